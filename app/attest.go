@@ -22,10 +22,7 @@ func (h *Host) attest(ctx context.Context) error {
 			return err
 		}
 		for _, s := range list {
-			err := h.patiently(ctx, func() error {
-				_, err := h.node.Attest(ctx, h.topic(s.topic), s.value)
-				return err
-			})
+			err := h.say(ctx, h.topic(s.topic), s.value)
 			if ctx.Err() != nil {
 				return err
 			}
@@ -43,6 +40,14 @@ func (h *Host) attest(ctx context.Context) error {
 			return ctx.Err()
 		}
 	}
+}
+
+// say has the node attest a value, and waits for the node if it is away.
+func (h *Host) say(ctx context.Context, topic string, value []byte) error {
+	return h.patiently(ctx, func() error {
+		_, err := h.node.Attest(ctx, topic, value)
+		return err
+	})
 }
 
 // wakeLate is how long after its time a wake-up waits for a block of others.

@@ -111,9 +111,9 @@ func (h *Host) attested(block uint64, a api.Attestation, hash bft.Hash) error {
 }
 
 // compareLast attests and compares the last state whenever the log rests. So hosts that differ say so
-// after the first command, and not after 64 blocks.
+// after the first command, and not after 64 blocks. It does so even if the state has not changed:
+// the last block is the only one at which all hosts are sure to meet.
 func (h *Host) compareLast(ctx context.Context) error {
-	var last bft.Hash
 	for {
 		moved := h.moved.Next()
 		select {
@@ -124,8 +124,7 @@ func (h *Host) compareLast(ctx context.Context) error {
 			return ctx.Err()
 		}
 		at := h.machine.written()
-		if hash, ok := h.machine.Hash(at.Last); ok && hash != last {
-			last = hash
+		if hash, ok := h.machine.Hash(at.Last); ok {
 			if err := h.compareUntil(ctx, moved, at, hash); err != nil {
 				return err
 			}
@@ -152,7 +151,7 @@ func (h *Host) compareUntil(ctx context.Context, moved <-chan struct{}, at progr
 		}
 	}()
 	// The node refuses if it has attested another state before. The answers below have that one, too.
-	_, _ = h.node.Attest(ctx, topic, []byte(hash.String()))
+	_ = h.say(ctx, topic, []byte(hash.String()))
 	for pause := firstComparePause; ; pause = min(2*pause, lastComparePause) {
 		a, err := h.node.Attestation(ctx, topic)
 		if err == nil && a.State == "attested" {

@@ -26,6 +26,7 @@ import (
 	"abad"
 	"abad/client"
 	"abad/internal/release"
+	"abad/internal/sleep"
 )
 
 // tally counts, by user.
@@ -137,6 +138,18 @@ func newKey(t testing.TB) ed25519.PrivateKey {
 	return key
 }
 
+// eventually waits until a condition holds.
+func eventually(t *testing.T, what string, holds func() bool) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	for !holds() {
+		if sleep.For(ctx, 5*time.Millisecond) != nil {
+			t.Fatal("waited in vain: ", what)
+		}
+	}
+}
+
 // get returns what a host answers, with the status.
 func get(t *testing.T, url string) string {
 	t.Helper()
@@ -146,8 +159,10 @@ func get(t *testing.T, url string) string {
 // patiently asks again while a host does not reach its node, which can be busy.
 func patiently(t *testing.T, ask func() (*http.Response, error)) (text string) {
 	t.Helper()
-	for text = "503 "; strings.HasPrefix(text, "503 "); text = answer(t)(ask()) {
-	}
+	eventually(t, "the host reaches its node", func() bool {
+		text = answer(t)(ask())
+		return !strings.HasPrefix(text, "503 ")
+	})
 	return text
 }
 
@@ -205,8 +220,7 @@ func TestHostWithoutNode(t *testing.T) {
 	if text, err := io.ReadAll(live.Body); err != nil || !strings.Contains(string(text), "data: 1") { // until the host ends it
 		t.Errorf("%q %v", text, err)
 	}
-	for !strings.HasPrefix(answer(t)(http.Get(host+"/ask/all")), "503 ") { // until the test's time is over
-	}
+	eventually(t, "the host refuses questions", func() bool { return strings.HasPrefix(answer(t)(http.Get(host+"/ask/all")), "503 ") })
 	command := Sign(alice.key, alice.cluster, "tally", alice.number(time.Now()), []byte(`{"Add":1}`))
 	if got := answer(t)(http.Post(host+"/commands", "", bytes.NewReader(command))); !strings.HasPrefix(got, "503 ") {
 		t.Error(got)
@@ -519,9 +533,5 @@ func testStates(t *testing.T, node, host string) {
 	if err := stop.wait(); !errors.Is(err, ErrDiffers) {
 		t.Errorf("the host with the mistake: %v", err)
 	}
-	for { // the certificate follows soon
-		if got := get(t, host+"/status"); strings.Contains(got, `"certificate":"`) {
-			break
-		}
-	}
+	awaitStatus(t, host, `"certificate":"`)
 }

@@ -200,8 +200,7 @@ func TestWakeUpsOfAClockThatIsAhead(t *testing.T) {
 	ended := make(chan error)
 	go func() { ended <- h.Run(ctx) }()
 	do(t, NewSession(newKey(t), served.URL), add{"Add": 1})
-	for get(t, served.URL+"/ask/all") != "200 2\n" { // until the test's time is over
-	}
+	eventually(t, "the wake-up", func() bool { return get(t, served.URL+"/ask/all") == "200 2\n" })
 	stop()
 	if err := <-ended; err != nil {
 		t.Error(err)
