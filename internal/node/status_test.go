@@ -80,9 +80,7 @@ func TestReadyWithEnoughPeers(t *testing.T) {
 		t.Error("ready with one peer of four nodes")
 	}
 	c.start(2)
-	for !ready(0) {
-	}
+	eventually(t, "ready with two peers", func() bool { return ready(0) })
 	c.kill(2)
-	for ready(0) {
-	}
+	eventually(t, "not ready with one peer", func() bool { return !ready(0) })
 }
