@@ -59,19 +59,20 @@ func TestOtherModulesCanUseIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	path := strings.TrimSpace(string(out))
-	modules, err := exec.Command("go", "env", "GOMODCACHE").Output()
+	out, err = exec.Command("go", "env", "GOMODCACHE", "GOPROXY").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+	cache, proxy, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
 	dir, server := t.TempDir(), t.TempDir()
 	program := "package main\n\nimport _ \"" + path + "/client\"\n\nfunc main() {}\n"
 	if err := os.WriteFile(dir+"/main.go", []byte(program), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	// The modules come from where this test has them. Nothing is left there. Without paths in them, packages that an
-	// earlier run has built are used again.
+	// Modules come from the user's cache, which stays as it is. "go mod tidy" also wants what the tests of dependencies
+	// import; no build downloads that, so it comes from the user's proxy. -trimpath lets runs share the build cache.
 	env := append(os.Environ(), "GOMODCACHE="+t.TempDir(), "GOFLAGS=-modcacherw -trimpath", "GONOPROXY=example.com", "GONOSUMDB=*",
-		"GOPROXY=file://"+strings.TrimSpace(string(modules))+"/cache/download",
+		"GOPROXY=file://"+cache+"/cache/download,"+proxy,
 		"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://"+server+".insteadOf", "GIT_CONFIG_VALUE_0=https://example.com/you/abad")
 	git := "git --git-dir=" + server + " --work-tree=" + here + " -c user.name=you -c user.email=you@example.com "
 	commands := []string{git + "init -q", git + "add .", git + "commit -q -m all", git + "tag v" + abad.Version, "go mod init example.com/mine"}
