@@ -13,6 +13,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
 
+	"abad/internal/badgerdir"
 	"abad/internal/codec"
 	"abad/internal/release"
 )
@@ -74,6 +75,9 @@ func openDatabase(dir string, log *slog.Logger, failed func(error)) (*badger.DB,
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
+		if err := dropEmptyLogs(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("state in %q: %w", dir, err)
+		}
 	}
 	o := badger.DefaultOptions(dir).WithInMemory(dir == "")
 	o.Logger = ears{log, failed}
@@ -93,6 +97,15 @@ func openDatabase(dir string, log *slog.Logger, failed func(error)) (*badger.DB,
 		return nil, fmt.Errorf("state in %q: %w", dir, err)
 	}
 	return db, nil
+}
+
+// dropEmptyLogs removes what would keep badger from opening after a crash.
+func dropEmptyLogs(dir string) error {
+	unlock, err := badgerdir.Lock(dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(badgerdir.DropEmptyLogs(dir), unlock())
 }
 
 // load reads the progress at a version. It is zero in a new database.

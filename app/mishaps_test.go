@@ -8,6 +8,8 @@ import (
 	"math"
 	"net/http/httptest"
 	"net/url"
+	"os"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -172,6 +174,32 @@ func TestTablesThatCannotBeMerged(t *testing.T) {
 		ears{slog.New(slog.DiscardHandler), func(err error) { failed = err }}.Warningf("%s", text)
 		if (failed != nil) != fails {
 			t.Errorf("%s: %v", text, failed)
+		}
+	}
+}
+
+// A host is killed while badger creates or deletes a log, which is empty for that moment.
+func TestEmptyLogFiles(t *testing.T) {
+	conf := Config{Name: "tally", Dir: t.TempDir()}
+	m, err := Open(tally{}, conf)
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := Command{From: "alice", Number: 1, Body: []byte(`{"Add":7}`), At: api.Position{Block: 1}}
+	if err := errors.Join(m.Apply(t.Context(), Block{Height: 1, Values: 1, Commands: []Command{c}}), m.Close()); err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"00001.mem", "000000.vlog", "000099.vlog"} {
+		if err := os.WriteFile(filepath.Join(conf.Dir, name), nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		m, err := Open(tally{}, conf)
+		if err != nil {
+			t.Fatalf("with an empty %s: %v", name, err)
+		}
+		got, _, err := m.Ask("all", nil)
+		if err := errors.Join(err, m.Close()); err != nil || string(got) != "7" {
+			t.Errorf("with an empty %s: %s, %v", name, got, err)
 		}
 	}
 }

@@ -261,6 +261,43 @@ func TestEmptyLogFile(t *testing.T) {
 	}
 }
 
+// Badger truncates an old log before it deletes it. A crash in between loses nothing. But an empty
+// log whose transactions are in no table is damage.
+func TestKilledWhileDeletingALog(t *testing.T) {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	write := func(s *Store, step int) {
+		t.Helper()
+		must(errors.Join(writeStep(s, step), s.SetMeta("large", make([]byte, maxRedo+1)))) // that goes to badger at once
+	}
+	dir := t.TempDir()
+	s := open(t, dir, Options{})
+	write(s, 1)
+	withoutTable, err := os.ReadFile(filepath.Join(dir, "MANIFEST"))
+	must(err)
+	must(s.Close()) // the log becomes a table
+	write(open(t, dir, Options{}), 2)
+	// Badger has begun again with log 1, so 0 is older.
+	for _, name := range []string{"00000.mem", "000000.vlog"} {
+		killed := crash(t, dir)
+		must(os.WriteFile(filepath.Join(killed, name), nil, 0o600))
+		verifySteps(t, open(t, killed, Options{}), 2)
+	}
+
+	lost := crash(t, dir)
+	must(os.WriteFile(filepath.Join(lost, "00000.mem"), nil, 0o600))
+	must(os.WriteFile(filepath.Join(lost, "MANIFEST"), withoutTable, 0o600))
+	for range 2 { // a refusal leaves the evidence
+		if _, err := Open(lost, Options{Log: quiet}); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "00000.mem") {
+			t.Fatalf("an empty log without its table: %v", err)
+		}
+	}
+}
+
 // A node is killed several times while it starts. Badger removes an empty log before it
 // creates the next one.
 func TestKilledBetweenTwoLogs(t *testing.T) {

@@ -2,7 +2,6 @@ package store
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -10,11 +9,12 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/dgraph-io/badger/v4"
+
+	"abad/internal/badgerdir"
 )
 
 // Badger drops the rest of a log after the first incomplete record. That is right after
@@ -52,7 +52,10 @@ func inspect(dir string) (m mark, err error) {
 	if m, err = readMark(dir); err != nil {
 		return m, err
 	}
-	if err := dropUnborn(dir); err != nil {
+	if err := inspectEmptyLogs(dir); err != nil {
+		return m, err
+	}
+	if err := badgerdir.DropEmptyLogs(dir); err != nil {
 		return m, err
 	}
 	had, err := readEnd(dir, m)
@@ -77,32 +80,59 @@ func inspect(dir string) (m mark, err error) {
 	return m, m.write(dir)
 }
 
-// dropUnborn removes log files that a crash has left empty. Badger creates a file
-// before it sets the size, and cannot open it after a crash in between. This only
-// happens to the newest file. If a write-ahead log that was in use has become empty,
-// the removal makes it missing, and that is detected.
-func dropUnborn(dir string) error {
-	for _, kind := range []string{"*.mem", "*.vlog"} {
-		logs, err := filepath.Glob(filepath.Join(dir, kind))
+// inspectEmptyLogs checks that the tables have the transactions of each write-ahead log that has
+// become empty: only then does badger delete one. Any other empty log counts as missing, and
+// later checks find out whether that is a loss.
+func inspectEmptyLogs(dir string) error {
+	empty, err := badgerdir.EmptyLogs(dir)
+	if err != nil {
+		return err
+	}
+	for _, path := range empty {
+		if filepath.Ext(path) != ".mem" {
+			continue
+		}
+		next, err := transactionAfter(path)
 		if err != nil {
 			return err
 		}
-		if len(logs) == 0 {
+		if next == 0 {
 			continue
 		}
-		newest := slices.MaxFunc(logs, func(a, b string) int { return cmp.Compare(logNumber(a), logNumber(b)) })
-		info, err := os.Stat(newest)
-		if err != nil {
+		last, err := inspectTables(dir)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
-		if info.Size() > 0 {
-			continue
-		}
-		if err := os.Remove(newest); err != nil {
-			return err
+		if last+1 < next {
+			return damaged(filepath.Base(path), "it is empty, and no table has transaction %d", next-1)
 		}
 	}
 	return nil
+}
+
+// transactionAfter returns the first transaction in the write-ahead logs after this one, or 0.
+func transactionAfter(log string) (first uint64, err error) {
+	logs, err := filepath.Glob(filepath.Join(filepath.Dir(log), "*.mem"))
+	for _, path := range logs {
+		if logNumber(path) <= logNumber(log) {
+			continue
+		}
+		data, err := os.ReadFile(path)
+		if err != nil {
+			return 0, err
+		}
+		for at := logHead; at < len(data); {
+			size, fin, ts := entryAt(data[at:])
+			if fin && (first == 0 || ts < first) {
+				first = ts
+			}
+			if fin || size == 0 {
+				break
+			}
+			at += size
+		}
+	}
+	return first, err
 }
 
 // inspectFiles returns the newest write-ahead log that is not empty.
@@ -144,7 +174,8 @@ func inspectFiles(dir string, m mark, had end) (used uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	return used, inspectTables(dir)
+	_, err = inspectTables(dir)
+	return used, err
 }
 
 func logNumber(path string) uint64 {

@@ -116,18 +116,3 @@ func punch(path string, at, size int64) error {
 	}
 	return err
 }
-
-// tryLock takes badger's lock on dir, so that nobody writes while the files are
-// checked.
-func tryLock(dir string) (unlock func() error, err error) {
-	f, err := os.Open(dir)
-	if err != nil {
-		return nil, err
-	}
-	if err := unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB); err != nil {
-		f.Close()
-		return nil, fmt.Errorf("%w by another process", ErrLocked)
-	}
-	// Closing the file is not enough: a process that is being started has a copy of it for a moment.
-	return func() error { return errors.Join(unix.Flock(int(f.Fd()), unix.LOCK_UN), f.Close()) }, nil
-}

@@ -11,6 +11,8 @@ import (
 	"syscall"
 
 	"github.com/dgraph-io/badger/v4"
+
+	"abad/internal/badgerdir"
 )
 
 // unfinishedFile exists from before the store's first file is made until the store is
@@ -78,6 +80,15 @@ func Free(dir string) error {
 		return fmt.Errorf("open %q: %w", dir, err)
 	}
 	return unlock()
+}
+
+// tryLock keeps others from writing while the files are checked.
+func tryLock(dir string) (unlock func() error, err error) {
+	unlock, err = badgerdir.Lock(dir)
+	if errors.Is(err, badgerdir.ErrLocked) {
+		err = fmt.Errorf("%w by another process", ErrLocked)
+	}
+	return unlock, err
 }
 
 // begin marks an empty directory as an unfinished store. If a crash has left an

@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync"
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
@@ -16,44 +17,53 @@ import (
 // inspectTables checks the tables completely, before badger opens them. Badger would leave out a damaged one,
 // and begin to merge the others without it. If the end of a table is damaged, it panics, in a goroutine
 // of its own. Tables that are not in the manifest were left by a crash, and badger removes them.
-func inspectTables(dir string) error {
+// It returns the last transaction in the tables.
+func inspectTables(dir string) (last uint64, err error) {
 	f, err := os.Open(filepath.Join(dir, badger.ManifestFilename))
 	if err != nil {
-		return err
+		return 0, err
 	}
 	defer f.Close()
 	manifest, _, err := badger.ReplayManifestFile(f, 0, badgerOptions(dir, nil))
 	if err != nil {
-		return damaged(badger.ManifestFilename, "%v", err)
+		return 0, damaged(badger.ManifestFilename, "%v", err)
 	}
+	var mu sync.Mutex
 	var tables errgroup.Group
 	tables.SetLimit(3) // like badger, to keep the disk busy
 	for number := range manifest.Tables {
-		tables.Go(func() error { return inspectTable(table.NewFilename(number, dir)) })
+		tables.Go(func() error {
+			version, err := inspectTable(table.NewFilename(number, dir))
+			mu.Lock()
+			defer mu.Unlock()
+			last = max(last, version)
+			return err
+		})
 	}
-	return tables.Wait()
+	err = tables.Wait()
+	return last, err
 }
 
-func inspectTable(path string) (err error) {
+func inspectTable(path string) (last uint64, err error) {
 	name := filepath.Base(path)
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return damaged(name, "it is missing")
+		return 0, damaged(name, "it is missing")
 	}
 	if err != nil {
-		return err
+		return 0, err
 	}
 	defer f.Close()
 	info, err := f.Stat()
 	if err != nil {
-		return err
+		return 0, err
 	}
 	if info.Size() == 0 {
-		return damaged(name, "it is empty")
+		return 0, damaged(name, "it is empty")
 	}
 	m, err := z.OpenMmapFileUsing(f, 0, false)
 	if err != nil {
-		return err
+		return 0, err
 	}
 	defer func() {
 		if recover() != nil {
@@ -66,7 +76,7 @@ func inspectTable(path string) (err error) {
 		err = t.VerifyChecksum()
 	}
 	if err != nil {
-		return damaged(name, "%v", err)
+		return 0, damaged(name, "%v", err)
 	}
-	return nil
+	return t.MaxVersion(), nil
 }
