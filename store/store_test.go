@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"io/fs"
 	"log/slog"
@@ -59,21 +60,42 @@ func pendingDigests(s *Store) (all []bft.Hash) {
 }
 
 // crash copies the directory of an open store: this is what remains after a power
-// failure, if the kernel had written everything. Badger may be flushing and removing a
-// log of an earlier process at the same time, and a copy from the middle of that would
-// be invalid.
+// failure, if the kernel had written everything. Badger works in the background, and a
+// copy with files from before and after one of its steps is nothing that a crash leaves.
+// So crash copies again until no step came in between.
 func crash(t testing.TB, dir string) string {
 	t.Helper()
 	for {
-		before := filesOf(t, dir)
-		to, err := copyStore(t, dir, before)
+		names := filesOf(t, dir)
+		before := committed(t, dir, names)
+		to, err := copyStore(t, dir, names)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			t.Fatal(err)
 		}
-		if err == nil && slices.Equal(before, filesOf(t, dir)) {
+		if err == nil && committed(t, dir, names) == before && slices.Equal(names, filesOf(t, dir)) {
 			return to
 		}
 	}
+}
+
+// committed returns a checksum of the files in which badger commits its steps.
+func committed(t testing.TB, dir string, names []string) uint32 {
+	t.Helper()
+	sum := crc32.New(castagnoli)
+	for _, name := range names {
+		if name != "MANIFEST" && filepath.Ext(name) != ".mem" {
+			continue
+		}
+		f, err := os.Open(filepath.Join(dir, name))
+		if err == nil {
+			_, err = io.Copy(sum, f)
+			f.Close()
+		}
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			t.Fatal(err)
+		}
+	}
+	return sum.Sum32()
 }
 
 func copyStore(t testing.TB, dir string, names []string) (to string, err error) {
