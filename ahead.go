@@ -10,7 +10,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/home"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	links "abad/net"
 )
@@ -31,7 +31,7 @@ func (n *Node) lookAhead(ctx context.Context) error {
 		return err
 	}
 	told, before := false, len(n.home.Roster.Nodes)-1
-	for pause := aheadPause; sleep.For(ctx, pause) == nil && !n.over.Load(); pause = min(2*pause, maxAheadPause) {
+	for pause := aheadPause; pace.Sleep(ctx, pause) == nil && !n.over.Load(); pause = min(2*pause, maxAheadPause) {
 		var down bft.IDSet
 		for i, p := range n.node.Transport().Stats().Peers {
 			if !p.Up && bft.ID(i) != n.home.Self {

@@ -22,7 +22,7 @@ var rooms = map[string][]string{
 	"bft":                {},
 	"internal/codec":     {},
 	"internal/release":   {"internal/text"},
-	"internal/sleep":     {},
+	"internal/pace":      {},
 	"internal/system":    {},
 	"internal/badgerdir": {},
 	"batch":              {"bft"},
@@ -38,9 +38,9 @@ var rooms = map[string][]string{
 	"internal/attest":    {"bft", "internal/codec", "coin", "internal/decision"},
 	"internal/replica":   {"bft", "batch", "acs", "aba", "rbc", "ledger", "internal/decision"},
 	"api":                {"bft", "batch"},
-	"client":             {"bft", "batch", "internal/sleep", "internal/text", "api", "coin", "proof"}, // the last two only for the deprecated Verify
+	"client":             {"bft", "batch", "internal/pace", "internal/text", "api", "coin", "proof"}, // the last two only for the deprecated Verify
 	"proof":              {"bft", "internal/codec", "internal/release", "internal/text", "batch", "coin", "ledger", "internal/decision", "internal/attest", "api"},
-	"app":                {"bft", "batch", "internal/codec", "internal/release", "internal/sleep", "internal/text", "internal/access", "internal/system", "internal/badgerdir", "api", "client"},
+	"app":                {"bft", "batch", "internal/codec", "internal/release", "internal/pace", "internal/text", "internal/access", "internal/system", "internal/badgerdir", "api", "client"},
 	"app/apptest":        {"bft", "api", "app"},
 	"examples/web":       {"internal/page"},
 	"examples/shop":      {"app"},
@@ -51,9 +51,9 @@ var rooms = map[string][]string{
 	"internal/sim":       {"bft", "internal/codec", "batch", "coin", "coin/cointest", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/replica"},
 	"internal/generals":  {"bft", "coin", "coin/cointest", "aba", "internal/decision"},
 	"internal/page":      {},
-	"net":                {"bft", "internal/codec", "internal/sleep"},
-	"store":              {"bft", "internal/codec", "internal/release", "internal/sleep", "internal/system", "internal/badgerdir", "batch"},
-	"internal/follow":    {"bft", "internal/codec", "internal/sleep", "batch", "coin", "ledger", "proof", "store", "internal/node", "client"},
+	"net":                {"bft", "internal/codec", "internal/pace"},
+	"store":              {"bft", "internal/codec", "internal/release", "internal/pace", "internal/system", "internal/badgerdir", "batch"},
+	"internal/follow":    {"bft", "internal/codec", "internal/pace", "batch", "coin", "ledger", "proof", "store", "internal/node", "client"},
 	"internal/metrics":   {"net", "store", "internal/node"},
 	"internal/survey":    {"bft", "api", "client"},
 	"internal/top":       {"api", "internal/survey"},
@@ -139,7 +139,7 @@ func TestProtocolsArePure(t *testing.T) {
 // The check finds each of these in packages that may have them.
 func TestImpureIsFound(t *testing.T) {
 	found := map[string]bool{}
-	for _, p := range load(t, read, []string{"net", "internal/node", "internal/sleep"}) {
+	for _, p := range load(t, read, []string{"net", "internal/node", "internal/pace"}) {
 		for _, file := range p.Syntax {
 			ast.Inspect(file, func(n ast.Node) bool {
 				found[impure(p.TypesInfo, n)] = true

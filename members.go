@@ -12,7 +12,7 @@ import (
 	"abad/internal/founding"
 	"abad/internal/home"
 	"abad/internal/node"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/proof"
 )
 
@@ -64,7 +64,7 @@ func (n *Node) awaitEnd(ctx context.Context) error {
 		return err
 	}
 	n.log.Info("the era has ended", "era", n.home.Roster.Ended.Era(), "block", over.Last.Height)
-	if sleep.For(ctx, overPause) != nil {
+	if pace.Sleep(ctx, overPause) != nil {
 		return nil
 	}
 	stop() // it uses the same files
@@ -77,7 +77,7 @@ func (n *Node) awaitEnd(ctx context.Context) error {
 		if err := n.askOver(ctx, over); err != nil {
 			return err
 		}
-		if sleep.For(ctx, pause) != nil {
+		if pace.Sleep(ctx, pause) != nil {
 			return nil
 		}
 	}

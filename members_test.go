@@ -22,7 +22,7 @@ import (
 	"abad/internal/freeport"
 	"abad/internal/home"
 	"abad/internal/node"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	links "abad/net"
 )
@@ -424,7 +424,7 @@ func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft
 		if now, err := home.LoadWithoutShare(dirs[3]); err == nil && now.Roster.Ended.Era() == 2 {
 			return
 		}
-		if sleep.For(ctx, 20*time.Millisecond) != nil {
+		if pace.Sleep(ctx, 20*time.Millisecond) != nil {
 			t.Fatal("it waits for ever")
 		}
 	}

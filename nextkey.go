@@ -10,7 +10,7 @@ import (
 	"abad/coin"
 	"abad/internal/founding"
 	"abad/internal/home"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	links "abad/net"
 )
 
@@ -55,7 +55,7 @@ func (n *Node) prepare(ctx context.Context) {
 				work.Go(func() { n.keepMaking(running, *c) })
 			}
 		}
-		if sleep.For(ctx, changePause) != nil {
+		if pace.Sleep(ctx, changePause) != nil {
 			return
 		}
 	}
@@ -74,7 +74,7 @@ func (n *Node) keepMaking(ctx context.Context, c home.Change) {
 			n.log.Error("the members cannot change", "err", err)
 		}
 		n.wants.Store(&wanted{change: c.ID(), err: err})
-		if sleep.For(ctx, pause) != nil {
+		if pace.Sleep(ctx, pause) != nil {
 			return
 		}
 	}

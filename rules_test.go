@@ -11,7 +11,7 @@ import (
 	"abad/bft"
 	"abad/internal/founding"
 	"abad/internal/home"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	links "abad/net"
 )
 
@@ -41,7 +41,7 @@ func TestNewRulesComeWithANewKey(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() { ended <- Run(ctx, dir, 0, Options{NoAPI: true}, func(context.Context, *Node) {}) }()
 	now := h
-	for now.Roster.Ended.Era() == 1 && sleep.For(ctx, 10*time.Millisecond) == nil {
+	for now.Roster.Ended.Era() == 1 && pace.Sleep(ctx, 10*time.Millisecond) == nil {
 		if next, err := home.Load(dir); err == nil { // otherwise it is being written
 			now = next
 		}

@@ -10,7 +10,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // ErrDiffers means that f+1 nodes attest another state than this host has.
@@ -160,7 +160,7 @@ func (h *Host) compareUntil(ctx context.Context, moved <-chan struct{}, at progr
 		if err == nil {
 			h.hear(at.Last, a, hash)
 		}
-		if sleep.For(ctx, pause) != nil {
+		if pace.Sleep(ctx, pause) != nil {
 			return nil
 		}
 	}

@@ -18,7 +18,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Options say what a [Host] needs.
@@ -47,7 +47,7 @@ type Host struct {
 	options  Options
 	machine  *Machine
 	node     *client.Client
-	moved    sleep.Broadcast // after each block
+	moved    pace.Broadcast // after each block
 	routes   http.Handler
 	begun    atomic.Bool // before that, nobody may read the state: it can be that of another host soon
 	waiting  gate
@@ -206,7 +206,7 @@ func (h *Host) patiently(ctx context.Context, ask func() error) error {
 		if err == nil || errors.As(err, &refused) && !refused.Passing() || errors.Is(err, client.ErrProtocol) {
 			return err
 		}
-		if err := sleep.For(ctx, pause); err != nil {
+		if err := pace.Sleep(ctx, pause); err != nil {
 			return err
 		}
 	}
@@ -220,7 +220,7 @@ func (h *Host) follow(ctx context.Context) error {
 			return err
 		}
 		h.options.Log.Warn("the node lacks blocks that this host has applied; waiting for them", "block", h.machine.Next(), "err", err)
-		if err := sleep.For(ctx, time.Second); err != nil {
+		if err := pace.Sleep(ctx, time.Second); err != nil {
 			return err
 		}
 	}
@@ -305,7 +305,7 @@ func (h *Host) beacon(ctx context.Context, height uint64) (random [32]byte, err 
 		if !notYet(err) {
 			return random, err
 		}
-		if err := sleep.For(ctx, beaconPause); err != nil {
+		if err := pace.Sleep(ctx, beaconPause); err != nil {
 			return random, err
 		}
 	}

@@ -25,8 +25,8 @@ import (
 
 	"abad"
 	"abad/client"
+	"abad/internal/pace"
 	"abad/internal/release"
-	"abad/internal/sleep"
 )
 
 // tally counts, by user.
@@ -144,7 +144,7 @@ func eventually(t *testing.T, what string, holds func() bool) {
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
 	for !holds() {
-		if sleep.For(ctx, 5*time.Millisecond) != nil {
+		if pace.Sleep(ctx, 5*time.Millisecond) != nil {
 			t.Fatal("waited in vain: ", what)
 		}
 	}

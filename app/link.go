@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/internal/system"
 )
 
@@ -87,7 +87,7 @@ func (h *Host) look(ctx context.Context) error {
 		if err := h.belongs(status.Ended); err != nil {
 			return err
 		}
-		if err := sleep.For(ctx, lookEvery); err != nil {
+		if err := pace.Sleep(ctx, lookEvery); err != nil {
 			return err
 		}
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Config says whose state a [Machine] keeps, and where.
@@ -151,8 +151,8 @@ var endWithin = 5 * time.Second
 // guard calls run, which uses the database, and returns its error. On a disk without room for
 // another file, run can hang for ever. Then guard returns why the database has failed.
 func (m *Machine) guard(run func() error) error {
-	err := sleep.Within(m.broken.Done(), endWithin, run)
-	if errors.Is(err, sleep.ErrStuck) {
+	err := pace.Within(m.broken.Done(), endWithin, run)
+	if errors.Is(err, pace.ErrStuck) {
 		err = context.Cause(m.broken)
 	}
 	return err

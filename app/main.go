@@ -23,8 +23,8 @@ import (
 
 	"abad/client"
 	"abad/internal/access"
+	"abad/internal/pace"
 	"abad/internal/release"
-	"abad/internal/sleep"
 	"abad/internal/text"
 )
 
@@ -46,7 +46,7 @@ func Main(name string, a App) {
 	context.AfterFunc(ctx, stop) // a second ctrl-C ends a host whose application loops
 	p := program{name: name, app: a, out: os.Stdout, errs: os.Stderr}
 	ended := make(chan int, 1)
-	err := sleep.Within(ctx.Done(), stopLimit, func() error { ended <- p.main(ctx, os.Args[1:]); return nil })
+	err := pace.Within(ctx.Done(), stopLimit, func() error { ended <- p.main(ctx, os.Args[1:]); return nil })
 	if err != nil {
 		fmt.Fprintf(p.errs, "%s: error: it had not ended %v after the request to stop, and was cut off\n", name, stopLimit)
 		os.Exit(1)

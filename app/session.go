@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Session sends a user's commands to hosts. It is safe for concurrent use.
@@ -177,7 +177,7 @@ func (s *Session) call(ctx context.Context, method, path string, body []byte, an
 		arrived = arrived || !errors.As(err, &failed) || failed.Op != "dial"
 		s.at.CompareAndSwap(at, at+1)
 		if tries%len(s.hosts) == 0 {
-			if ended := sleep.For(ctx, pause); ended != nil {
+			if ended := pace.Sleep(ctx, pause); ended != nil {
 				return fmt.Errorf("%w, and last: %w", ended, err)
 			}
 			pause = min(2*pause, maxPause)

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // lockFile waits until no other process has locked a file, which it makes if there is none. The
@@ -25,7 +25,7 @@ func lockFile(ctx context.Context, name string) (unlock func() error, err error)
 			return f.Close, nil
 		}
 		if errors.Is(err, syscall.EWOULDBLOCK) || errors.Is(err, syscall.EINTR) {
-			err = sleep.For(ctx, 5*time.Millisecond)
+			err = pace.Sleep(ctx, 5*time.Millisecond)
 		}
 		if err != nil {
 			return nil, errors.Join(err, f.Close())

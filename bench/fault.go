@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Fault is a fault of one node during a run.
@@ -58,7 +58,7 @@ func (f Fault) check(c Config) error {
 
 // strike waits for the time of the fault, and causes it.
 func (f Fault) strike(ctx context.Context, start time.Time, n Node) error {
-	if sleep.For(ctx, time.Until(start.Add(seconds(f.At)))) != nil {
+	if pace.Sleep(ctx, time.Until(start.Add(seconds(f.At)))) != nil {
 		return nil
 	}
 	var err error

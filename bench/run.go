@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Run puts load on the cluster and returns the measurements. The nodes must be ready. If
@@ -105,7 +105,7 @@ func (r *running) drive(ctx context.Context, workers []*worker) error {
 
 // sample reads the counters of the nodes during the measurement.
 func (r *running) sample(ctx context.Context) {
-	if sleep.For(ctx, time.Until(r.start)) != nil {
+	if pace.Sleep(ctx, time.Until(r.start)) != nil {
 		return
 	}
 	r.before, _ = readProcessors()
@@ -120,7 +120,7 @@ func (r *running) sample(ctx context.Context) {
 func (r *running) tell(ctx context.Context) {
 	const period = time.Second
 	began, before := time.Now(), int64(0)
-	for sleep.For(ctx, period) == nil {
+	for pace.Sleep(ctx, period) == nil {
 		now := r.done.Load()
 		part := float64(time.Since(began)) / float64(r.stop.Sub(began))
 		r.conf.Tell(min(part, 1), float64(now-before)/period.Seconds())
@@ -146,11 +146,11 @@ func Idle(ctx context.Context, c Config) (Result, error) {
 	telling.Go(func() { r.tell(beside) })
 	defer telling.Wait()
 	defer cancel()
-	if err := sleep.For(ctx, c.Warmup); err != nil {
+	if err := pace.Sleep(ctx, c.Warmup); err != nil {
 		return Result{}, err
 	}
 	s.round(ctx)
-	if err := sleep.For(ctx, seconds(c.Seconds)); err != nil {
+	if err := pace.Sleep(ctx, seconds(c.Seconds)); err != nil {
 		return Result{}, err
 	}
 	s.round(ctx)

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // samplePeriod is how often the sampler reads the counters.
@@ -61,7 +61,7 @@ func extend(spans []span, now client.Stats) []span {
 
 // run asks again and again until ctx ends.
 func (s *sampler) run(ctx context.Context) {
-	for sleep.For(ctx, samplePeriod) == nil {
+	for pace.Sleep(ctx, samplePeriod) == nil {
 		s.round(ctx)
 	}
 }

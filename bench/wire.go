@@ -16,7 +16,7 @@ import (
 
 	"github.com/quic-go/quic-go"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	links "abad/net"
 )
 
@@ -71,15 +71,15 @@ func (w Wire) Run(ctx context.Context, in io.Reader, out io.Writer) error {
 		traffic.Go(func() { blast(ctx, c, chunk) })
 		traffic.Go(func() { swallow(ctx, c, &got) })
 	}
-	if err := sleep.For(ctx, w.Warmup); err != nil {
+	if err := pace.Sleep(ctx, w.Warmup); err != nil {
 		return err
 	}
 	before, began := got.Load(), time.Now()
-	if err := sleep.For(ctx, seconds(w.Seconds)); err != nil {
+	if err := pace.Sleep(ctx, seconds(w.Seconds)); err != nil {
 		return err
 	}
 	result := WireResult{got.Load() - before, time.Since(began).Seconds()}
-	if err := sleep.For(ctx, w.Warmup); err != nil { // keep sending, because the others may still be counting
+	if err := pace.Sleep(ctx, w.Warmup); err != nil { // keep sending, because the others may still be counting
 		return err
 	}
 	cancel()
@@ -136,7 +136,7 @@ func (w Wire) meet(ctx context.Context, tr *quic.Transport, ln *quic.Listener, c
 				conns = append(conns, c)
 				break
 			}
-			if sleep.For(ctx, 50*time.Millisecond) != nil {
+			if pace.Sleep(ctx, 50*time.Millisecond) != nil {
 				return nil, fmt.Errorf("dial process %d: %w", i, err)
 			}
 		}

@@ -14,7 +14,7 @@ import (
 
 	"abad/batch"
 	"abad/client"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // worker is one client of the cluster. It has one pipeline at a time. If the node does
@@ -97,7 +97,7 @@ func (w *worker) run(ctx context.Context) error {
 		}
 		w.node = (w.node + 1) % len(w.clients)
 		w.moves++
-		if sleep.For(ctx, 20*time.Millisecond) != nil {
+		if pace.Sleep(ctx, 20*time.Millisecond) != nil {
 			continue // the loop then ends, because ctx has ended
 		}
 	}
@@ -170,7 +170,7 @@ func (w *worker) watch(ctx context.Context, cancel context.CancelCauseFunc) {
 			cancel(errImpatient)
 			return
 		}
-		if sleep.For(ctx, min(left, 100*time.Millisecond)) != nil {
+		if pace.Sleep(ctx, min(left, 100*time.Millisecond)) != nil {
 			return
 		}
 	}
@@ -250,7 +250,7 @@ func (w *worker) turn(ctx context.Context) (meant time.Time, ok bool) {
 		if !due.Before(w.stop) {
 			return due, false
 		}
-		if wait := time.Until(due); wait > 0 && sleep.For(ctx, wait) != nil || ctx.Err() != nil {
+		if wait := time.Until(due); wait > 0 && pace.Sleep(ctx, wait) != nil || ctx.Err() != nil {
 			return due, false
 		}
 		w.sched.next()
@@ -263,7 +263,7 @@ func (w *worker) turn(ctx context.Context) (meant time.Time, ok bool) {
 	meant = w.heard // there has been room since then
 	w.mu.Unlock()
 	if w.conf.Alone {
-		if sleep.For(ctx, alonePause) != nil {
+		if pace.Sleep(ctx, alonePause) != nil {
 			return meant, false
 		}
 		meant = time.Now()

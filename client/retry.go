@@ -6,7 +6,7 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // The pause between attempts grows from minPause to maxPause. So the client soon
@@ -45,5 +45,5 @@ func (r *retry) again(err error) (pause time.Duration, ok bool) {
 // backOff waits for d plus a random part of up to a quarter. So many clients that were
 // refused at the same time do not return at the same time.
 func backOff(ctx context.Context, d time.Duration) error {
-	return sleep.For(ctx, d+rand.N(d/4+1))
+	return pace.Sleep(ctx, d+rand.N(d/4+1))
 }

@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 
 	"github.com/quic-go/quic-go"
 )
@@ -73,7 +73,7 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 		if remoteCode(err, codeReplaced) {
 			wait = rivalPauses * b.hi // another process dials with this node's key: do not fight
 		}
-		if sleep.For(ctx, wait) != nil {
+		if pace.Sleep(ctx, wait) != nil {
 			return
 		}
 	}

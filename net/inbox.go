@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Kind is the kind of an [Event].
@@ -92,9 +92,9 @@ func (in *Inbox) Take() (Event, bool) {
 	} else if !q.held {
 		in.turn = append(in.turn, id)
 	}
-	sleep.Wake(q.room)
+	pace.Wake(q.room)
 	if len(in.turn) > 0 {
-		sleep.Wake(in.ready)
+		pace.Wake(in.ready)
 	}
 	return w.event, true
 }
@@ -116,7 +116,7 @@ func (in *Inbox) hold(peer bft.ID, pause time.Duration) {
 		q.held = false
 		if len(q.events) > 0 {
 			in.turn = append(in.turn, peer)
-			sleep.Wake(in.ready)
+			pace.Wake(in.ready)
 		}
 	})
 }
@@ -163,7 +163,7 @@ func (in *Inbox) append(e Event, bytes int) {
 	}
 	q.events = append(q.events, waiting{e, bytes})
 	q.bytes += bytes
-	sleep.Wake(in.ready)
+	pace.Wake(in.ready)
 }
 
 // depth returns the number and the size of a peer's waiting events.

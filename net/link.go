@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // peer is another node in the roster.
@@ -23,7 +23,7 @@ type peer struct {
 
 	mu      sync.Mutex
 	link    *link // the current one; nil if the peer is down
-	linked  sleep.Broadcast
+	linked  pace.Broadcast
 	waiting *quic.Conn // accepted, but without a HELLO yet
 	asking  *quic.Conn // for the roster
 	lastErr string     // the reason for the last failure

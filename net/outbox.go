@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Outgoing is a message to one peer or to all.
@@ -175,7 +175,7 @@ func (o *outbox) heard(peer bft.ID, at Position) {
 }
 
 func (o *outbox) wake(peer bft.ID) {
-	sleep.Wake(o.peers[peer].wake)
+	pace.Wake(o.peers[peer].wake)
 }
 
 // take appends the messages for the next frame to msgs, and returns this node's

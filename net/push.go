@@ -11,7 +11,7 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // MaxHead is the maximum size of a push's head, in bytes. It is enough for a name and a
@@ -133,7 +133,7 @@ func (l *link) receivePush(stream *quic.ReceiveStream) error {
 	}
 	if wait := l.peer.pushes.enter(time.Now(), 0); wait > 0 {
 		l.peer.count.push.delayed.Add(1)
-		if sleep.For(l.conn.Context(), wait) != nil {
+		if pace.Sleep(l.conn.Context(), wait) != nil {
 			return nil
 		}
 	}

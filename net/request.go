@@ -12,7 +12,7 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // maxRequest is the maximum size of a request's body, in bytes. It is read before the
@@ -172,7 +172,7 @@ func (l *link) serve(stream *quic.Stream) error {
 	}
 	if wait := l.peer.budget.enter(time.Now(), cost); wait > 0 {
 		l.peer.count.request.delayed.Add(1)
-		if err := sleep.For(l.conn.Context(), wait); err != nil {
+		if err := pace.Sleep(l.conn.Context(), wait); err != nil {
 			return err
 		}
 	}

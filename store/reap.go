@@ -4,7 +4,7 @@ import (
 	"os"
 	"slices"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // drop records that batches have lost their records.
@@ -37,7 +37,7 @@ func (s *Store) reap() error {
 		}
 	}
 	if len(gone) >= reapAtOnce {
-		sleep.Wake(s.upkeep)
+		pace.Wake(s.upkeep)
 	}
 	return nil
 }

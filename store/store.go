@@ -16,8 +16,8 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/pace"
 	"abad/internal/release"
-	"abad/internal/sleep"
 )
 
 // format is the version of everything in keys.go, and of the rules that made the
@@ -282,8 +282,8 @@ func (s *Store) bind() error {
 // [Options].Patience to end. Then Guard returns the reason alone: calls can hang for ever on a
 // disk that does not answer, or that has no room for another file.
 func (s *Store) Guard(run func() error) error {
-	err := sleep.Within(s.failure.broken, s.options.Patience, run)
-	if errors.Is(err, sleep.ErrStuck) {
+	err := pace.Within(s.failure.broken, s.options.Patience, run)
+	if errors.Is(err, pace.ErrStuck) {
 		err = s.failure.get()
 	}
 	return err

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 
 	"github.com/dgraph-io/badger/v4"
 )
@@ -50,7 +50,7 @@ func (s *Store) wrote(payload int) {
 		return
 	}
 	s.written.Store(0)
-	sleep.Wake(s.upkeep)
+	pace.Wake(s.upkeep)
 }
 
 func (s *Store) tidy(ctx context.Context) {

@@ -12,7 +12,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/internal/generals"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 func generalsCommand() *cli.Command {
@@ -146,7 +146,7 @@ func (t *teller) tell(ctx context.Context, lines []generals.Line) error {
 			return err
 		}
 		if t.pace > 0 {
-			if err := sleep.For(ctx, t.pace); err != nil {
+			if err := pace.Sleep(ctx, t.pace); err != nil {
 				return err
 			}
 		}

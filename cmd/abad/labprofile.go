@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"abad/bench"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // profile writes profiles of a node during the measurement. If that fails, it only
@@ -18,7 +18,7 @@ import (
 func (l *lab) profile(ctx context.Context, node int, url string, s bench.Scenario) {
 	err := os.MkdirAll(l.profiles, 0o755)
 	if err == nil {
-		err = sleep.For(ctx, s.Warmup)
+		err = pace.Sleep(ctx, s.Warmup)
 	}
 	for _, kind := range []string{fmt.Sprintf("profile?seconds=%d", max(1, int(s.Seconds)-1)), "allocs", "mutex", "block"} {
 		if err != nil {

@@ -22,7 +22,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	node "abad"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/internal/text"
 )
 
@@ -57,11 +57,11 @@ func run(args []string) int {
 	if ofNode(args) {
 		app.ErrWriter = newLogPipe(os.Stderr)
 	}
-	err := sleep.Within(ctx.Done(), stopLimit, func() error { return dispatch(ctx, app, args) })
+	err := pace.Within(ctx.Done(), stopLimit, func() error { return dispatch(ctx, app, args) })
 	switch {
 	case err == nil:
 		return 0
-	case errors.Is(err, sleep.ErrStuck):
+	case errors.Is(err, pace.ErrStuck):
 		err = hintf(fmt.Errorf("it had not ended %v after the request to stop, and was cut off", stopLimit), "if it was a node, its disk may not answer: dmesg says more. Nothing is lost")
 	case ctx.Err() != nil && errors.Is(err, context.Canceled):
 		err = interrupted(err)

@@ -10,7 +10,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // heed sets up the signals for a command, and returns a context that ends when the
@@ -55,8 +55,8 @@ const printTime = time.Second
 // prompt makes such a command end soon after a signal. It has no files, nodes or locks to take care of.
 func prompt(action cli.ActionFunc) cli.ActionFunc {
 	return func(c *cli.Context) error {
-		err := sleep.Within(c.Context.Done(), printTime, func() error { return action(c) })
-		if errors.Is(err, sleep.ErrStuck) {
+		err := pace.Within(c.Context.Done(), printTime, func() error { return action(c) })
+		if errors.Is(err, pace.ErrStuck) {
 			return context.Canceled
 		}
 		return err

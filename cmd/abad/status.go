@@ -15,7 +15,7 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/internal/survey"
 )
 
@@ -92,7 +92,7 @@ func awaitReady(ctx context.Context, node *client.Client, wait time.Duration) (a
 		if waiting.Err() == nil {
 			last = err
 		}
-		if sleep.For(waiting, readyPoll) != nil {
+		if pace.Sleep(waiting, readyPoll) != nil {
 			if ctx.Err() != nil {
 				last = context.Cause(ctx)
 			}
@@ -112,7 +112,7 @@ func awaitStatus(ctx context.Context, node *client.Client, wanted func(api.Statu
 		if err != nil && !busy(err) {
 			return err
 		}
-		if err := sleep.For(ctx, readyPoll); err != nil {
+		if err := pace.Sleep(ctx, readyPoll); err != nil {
 			return err
 		}
 	}

@@ -14,7 +14,7 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/internal/survey"
 )
 
@@ -86,7 +86,7 @@ func surveyWithin(ctx context.Context, targets []survey.Target, wait time.Durati
 		if ctx.Err() != nil {
 			return s, context.Cause(ctx)
 		}
-		if len(s.Problems()) == 0 || slices.ContainsFunc(s.Answers, survey.Answer.Barred) || wait == 0 || sleep.For(waiting, readyPoll) != nil {
+		if len(s.Problems()) == 0 || slices.ContainsFunc(s.Answers, survey.Answer.Barred) || wait == 0 || pace.Sleep(waiting, readyPoll) != nil {
 			return s, nil
 		}
 	}

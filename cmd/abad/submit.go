@@ -17,7 +17,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/proof"
 )
 
@@ -266,7 +266,7 @@ func (s *submitter) verify(ctx context.Context, r api.Receipt, value []byte) err
 		if !r.Ahead || !errors.As(err, &refused) || refused.Status != http.StatusNotFound {
 			return err
 		}
-		if sleep.For(ctx, time.Second) != nil {
+		if pace.Sleep(ctx, time.Second) != nil {
 			return fmt.Errorf("it is in block %d, which the node does not have yet: %w", r.Block, err)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // undecided is the error of a command that has waited for so long.
@@ -41,7 +41,7 @@ func sayTrouble(ctx context.Context, node *client.Client, out io.Writer) (stop f
 	ctx, cancel := context.WithCancel(ctx)
 	var watching sync.WaitGroup
 	watching.Go(func() {
-		for sleep.For(ctx, longWait) == nil {
+		for pace.Sleep(ctx, longWait) == nil {
 			if why := troubleOf(ctx, node); why != "" {
 				fmt.Fprintf(out, "abad: still waiting: %s\n", why)
 				return

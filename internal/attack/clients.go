@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // again is how long a client waits until it comes again.
@@ -40,7 +40,7 @@ func (c crowd) gather(ctx context.Context, t Target, ready func()) {
 
 // connection says a text, and takes what comes until the node ends it.
 func connection(ctx context.Context, t Target, text string, said func()) {
-	defer sleep.For(ctx, again)
+	defer pace.Sleep(ctx, again)
 	conn, err := (&net.Dialer{Timeout: time.Minute}).DialContext(ctx, "tcp", t.API)
 	if err != nil {
 		return
@@ -96,7 +96,7 @@ func values(ctx context.Context, t Target) {
 	defer c.Close()
 	value := make([]byte, 250)
 	side(ctx, 4, func(int) {
-		defer sleep.For(ctx, again)
+		defer pace.Sleep(ctx, again)
 		p, err := c.Pipeline(ctx)
 		if err != nil {
 			return

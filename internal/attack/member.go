@@ -14,7 +14,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/home"
 	"abad/internal/node"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/net"
 	"abad/rbc"
@@ -182,7 +182,7 @@ func (m *Member) say(ctx context.Context, texts [][]byte, to ...bft.ID) {
 	m.transport.Send(out...)
 	defer m.transport.ReleaseTopic(topic)
 	for range 100 {
-		sleep.For(ctx, 5*time.Millisecond)
+		pace.Sleep(ctx, 5*time.Millisecond)
 		left := 0
 		for _, peer := range m.transport.Stats().Peers {
 			left += peer.Backlog

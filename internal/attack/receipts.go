@@ -8,7 +8,7 @@ import (
 
 	"abad/batch"
 	"abad/client"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Receipts are those that clients got. The log has to keep to them.
@@ -40,7 +40,7 @@ func (r *Receipts) Check(ctx context.Context, node *client.Client) (lost, twice 
 		if err == nil && status.Height >= last {
 			break
 		}
-		if sleep.For(ctx, 50*time.Millisecond); ctx.Err() != nil {
+		if pace.Sleep(ctx, 50*time.Millisecond); ctx.Err() != nil {
 			return 0, 0, fmt.Errorf("a node does not come to block %d: %w", last, context.Cause(ctx))
 		}
 	}

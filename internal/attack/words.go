@@ -11,7 +11,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/node"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 )
 
@@ -29,7 +29,7 @@ func unlisted(ctx context.Context, t Target) {
 		digest := batch.Digest(data)
 		for _, peer := range t.Member.peers() {
 			for !t.Member.transport.Push(peer, digest[:], func() ([]byte, error) { return data, nil }) && ctx.Err() == nil {
-				sleep.For(ctx, 2*time.Millisecond)
+				pace.Sleep(ctx, 2*time.Millisecond)
 			}
 		}
 	})
@@ -80,7 +80,7 @@ func ask(ctx context.Context, m *Member, kind byte, body func(height uint64) []b
 	side(ctx, 30*len(peers), func(i int) {
 		height := 1 + rand.Uint64N(max(1, m.height.Load()))
 		if _, err := m.transport.Request(ctx, peers[i%len(peers)], kind, body(height), 32<<20, nil); err != nil {
-			sleep.For(ctx, time.Millisecond)
+			pace.Sleep(ctx, time.Millisecond)
 		}
 	})
 }
@@ -96,7 +96,7 @@ func ghosts(ctx context.Context, t Target) {
 			t.Member.list = append(t.Member.list, bft.Hash(random(len(bft.Hash{}))))
 		}
 		t.Member.mu.Unlock()
-		sleep.For(ctx, time.Millisecond)
+		pace.Sleep(ctx, time.Millisecond)
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/node"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/proof"
 	"abad/store"
@@ -50,7 +50,7 @@ type Follower struct {
 	*node.Reader
 	conf    Config
 	store   *store.Store
-	changed sleep.Broadcast // there are new blocks
+	changed pace.Broadcast // there are new blocks
 	view    view
 
 	// Only mirror uses these.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"abad/internal/node"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 const (
@@ -50,7 +50,7 @@ func (f *Follower) mirror(ctx context.Context) error {
 				f.conf.Log.Error("the copy ends here: "+nextEra, "height", f.store.Height())
 				ended = time.Now().Add(time.Hour)
 			}
-			_ = sleep.For(ctx, nextPause)
+			_ = pace.Sleep(ctx, nextPause)
 			continue
 		}
 		a, err := f.next(ctx)
@@ -81,7 +81,7 @@ func (f *Follower) mirror(ctx context.Context) error {
 func (f *Follower) next(ctx context.Context) (*answer, error) {
 	peers, later := f.order(time.Now())
 	if len(peers) == 0 {
-		_ = sleep.For(ctx, time.Until(later)) // the caller looks at ctx
+		_ = pace.Sleep(ctx, time.Until(later)) // the caller looks at ctx
 		return nil, nil
 	}
 	pruned, err := node.Pruned(f.store)
@@ -165,7 +165,7 @@ func (f *Follower) skip(ctx context.Context, values uint64) error {
 		f.pruned = time.Now()
 	}
 	if count < len(f.peers) && (count < f.conf.Quorum.Amplify() || time.Since(f.pruned) < f.conf.prunedPatience) {
-		_ = sleep.For(ctx, firstPause)
+		_ = pace.Sleep(ctx, firstPause)
 		return nil
 	}
 	f.conf.Log.Warn("the nodes have pruned old values: we have only the headers and certificates of these blocks", "from", values, "to", first-1)

@@ -11,7 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/agree"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/store"
 )
 
@@ -39,7 +39,7 @@ type agreer struct {
 	book *agree.Book
 	lost error // why the log cannot be read any further
 
-	changed sleep.Broadcast
+	changed pace.Broadcast
 }
 
 // newAgreer continues from the stored book.
@@ -92,7 +92,7 @@ func (n *Node) readAgreements(ctx context.Context) error {
 			n.config.Log.Error("agreements cannot be told any more", "height", height, "err", err)
 			return nil
 		}
-		if rest := 3 * time.Since(began); rest > time.Millisecond && sleep.For(ctx, rest) != nil { // so forged proposals take at most a quarter of a processor
+		if rest := 3 * time.Since(began); rest > time.Millisecond && pace.Sleep(ctx, rest) != nil { // so forged proposals take at most a quarter of a processor
 			return a.save()
 		}
 		if height >= a.stored.Load()+bookStep {

@@ -8,7 +8,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/attest"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Peers are asked again after a pause that doubles from the first to the last of these, as long as
@@ -25,7 +25,7 @@ type attester struct {
 	topics   *topics
 	wake     []chan struct{} // by peer
 	patience time.Duration   // how long a peer has to answer; tests raise it
-	changed  sleep.Broadcast
+	changed  pace.Broadcast
 
 	hearing sync.Mutex // held while a statement is taken in, so that a tally sees one after the other
 
@@ -68,7 +68,7 @@ func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
 			again = time.After(pause)
 		}
 		pause = min(2*pause, lastAttestPause)
-		if sleep.For(ctx, firstAttestPause) != nil {
+		if pace.Sleep(ctx, firstAttestPause) != nil {
 			return
 		}
 		select {
@@ -87,7 +87,7 @@ func (a *attester) news(name string) {
 		a.hear(a.node.config.Self, name, said)
 	}
 	for _, wake := range a.wake {
-		sleep.Wake(wake)
+		pace.Wake(wake)
 	}
 }
 

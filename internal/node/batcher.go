@@ -12,7 +12,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 )
 
@@ -106,7 +106,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		b.queued += sizeInBatch(v)
 		t.count++
 	}
-	sleep.Wake(b.wake)
+	pace.Wake(b.wake)
 	return t, nil
 }
 
@@ -350,7 +350,7 @@ func (b *batcher) epochOpens(at time.Time, rest time.Duration) {
 		b.sealBy = now.Add(b.maxWait)
 	}
 	if b.open != nil && b.sealBy.Before(before) {
-		sleep.Wake(b.wake)
+		pace.Wake(b.wake)
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 	"abad/bft"
 
 	"abad/internal/codec"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -401,7 +401,7 @@ func (f *follower) waitForArrival(ctx context.Context, d bft.Hash) ([]byte, erro
 		if !errors.Is(err, store.ErrNotFound) || !comes {
 			return data, err
 		}
-		if err := sleep.For(ctx, pushGrace); err != nil {
+		if err := pace.Sleep(ctx, pushGrace); err != nil {
 			return nil, err
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/store"
 )
@@ -40,7 +40,7 @@ func (w *certificateWriter) add(certs []ledger.Certified) {
 	w.mu.Lock()
 	w.certs = append(w.certs, certs...)
 	w.mu.Unlock()
-	sleep.Wake(w.wake)
+	pace.Wake(w.wake)
 }
 
 // prunePause is how often a node looks for old payload to delete. New certificates are no reason for that: an idle

@@ -11,7 +11,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/decision"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 )
 
@@ -137,7 +137,7 @@ func (c *certifier) add(j job) {
 	c.mu.Lock()
 	c.jobs = append(c.jobs, j)
 	c.mu.Unlock()
-	sleep.Wake(c.wake)
+	pace.Wake(c.wake)
 }
 
 func (c *certifier) run(ctx context.Context) {

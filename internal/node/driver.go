@@ -10,8 +10,8 @@ import (
 
 	"abad/bft"
 	"abad/internal/decision"
+	"abad/internal/pace"
 	"abad/internal/replica"
-	"abad/internal/sleep"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -57,10 +57,10 @@ type driver struct {
 	stopped        chan struct{}    // closed when the node has stopped
 
 	observers Observers
-	end       atomic.Uint64   // the last block of the era; 0: the log does not say yet
-	logTime   atomic.Uint64   // of the last block
-	height    atomic.Uint64   // the last block that is durable
-	changed   sleep.Broadcast // signals new durable blocks and certificates
+	end       atomic.Uint64  // the last block of the era; 0: the log does not say yet
+	logTime   atomic.Uint64  // of the last block
+	height    atomic.Uint64  // the last block that is durable
+	changed   pace.Broadcast // signals new durable blocks and certificates
 	skew      clockSkew
 
 	stored    []func() error // these wait for the batches that the replica knows of

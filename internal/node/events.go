@@ -8,7 +8,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/net"
 )
@@ -25,7 +25,7 @@ func (d *driver) event(e net.Event) {
 		for _, digest := range d.batcher.takeBack(e.From) {
 			d.offerTo(e.From, digest)
 		}
-		sleep.Wake(d.follower.linked)
+		pace.Wake(d.follower.linked)
 	}
 	if e.Kind == net.LinkUp || e.Kind == net.Frame {
 		d.follower.setPosition(e.From, e.Position)

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/net"
 )
@@ -204,7 +204,7 @@ func (f *fetcher) pull(ctx context.Context, w want) bool {
 			asking.Go(func() {
 				err := f.ask(ctx, peer, w, func() {
 					if time.Now().Before(until) {
-						sleep.Wake(progress)
+						pace.Wake(progress)
 					}
 				})
 				if err != nil && ctx.Err() == nil && !errors.Is(err, net.ErrDown) {

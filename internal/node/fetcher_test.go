@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/net"
 )
@@ -397,7 +397,7 @@ func TestAProposerThatDoesNotAnswer(t *testing.T) {
 			if !w.Decided {
 				return net.ErrDown
 			}
-			sleep.Wake(got)
+			pace.Wake(got)
 			return nil
 		}
 		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, 1<<20, disk, nil)
@@ -432,7 +432,7 @@ func TestAProposerThatDoesNotPush(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		asked := make(chan struct{}, 1)
-		f := askedFetcher(func(context.Context, bft.ID) error { sleep.Wake(asked); return nil })
+		f := askedFetcher(func(context.Context, bft.ID) error { pace.Wake(asked); return nil })
 		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, 1<<20, disk, nil)
 		var work sync.WaitGroup
 		work.Go(func() { f.run(ctx, 2) })

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/net"
 )
@@ -59,7 +59,7 @@ func (f *follower) setPosition(from bft.ID, p net.Position) {
 	f.positions[from] = p
 	f.mu.Unlock()
 	if mayHave(p) > f.certified() {
-		sleep.Wake(f.wake)
+		pace.Wake(f.wake)
 	}
 }
 

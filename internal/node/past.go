@@ -10,8 +10,8 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/pace"
 	"abad/internal/replica"
-	"abad/internal/sleep"
 	"abad/ledger"
 	"abad/store"
 )
@@ -185,7 +185,7 @@ func (n *Node) askPast(ctx context.Context, id bft.ID) {
 		if a, err := n.claim(ctx, id, silent); err == nil && n.driver.do(ctx, func() { n.driver.answered(id, a) }) != nil {
 			return
 		}
-		if sleep.For(ctx, pause) != nil {
+		if pace.Sleep(ctx, pause) != nil {
 			return
 		}
 	}

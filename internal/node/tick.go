@@ -8,8 +8,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/pace"
 	"abad/internal/replica"
-	"abad/internal/sleep"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -158,7 +158,7 @@ func (d *driver) announce(blocks []replica.Block) {
 	}
 	d.fetcher.observe(d.replica.Typical())
 	d.publish(blocks[len(blocks)-1].Block)
-	sleep.Wake(d.certificates.wake)
+	pace.Wake(d.certificates.wake)
 }
 
 // publish tells the other goroutines what follows from the log up to its last block. They learn it only

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 const (
@@ -50,7 +50,7 @@ func (t *batchTracker) launching() {
 }
 
 // launched must be called when the batcher has the batch: until then there is nothing to watch.
-func (t *batchTracker) launched() { sleep.Wake(t.wake) }
+func (t *batchTracker) launched() { pace.Wake(t.wake) }
 
 // advance notes that the blocks before to need no look. It returns the first block that does.
 func (t *batchTracker) advance(to uint64) uint64 {

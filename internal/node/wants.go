@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 	"abad/ledger"
 )
 
@@ -50,7 +50,7 @@ func (f *fetcher) want(w ledger.Want) {
 		}
 		q.add(want{w, now, due})
 	}
-	sleep.Wake(q.wake)
+	pace.Wake(q.wake)
 }
 
 // pauseProposer delays a proposer's batches, except those that blocks need. It has listed more than
@@ -116,5 +116,5 @@ func (f *fetcher) done(w want) {
 	defer f.mu.Unlock()
 	q := &f.queues[w.Proposer]
 	q.optional--
-	sleep.Wake(q.wake)
+	pace.Wake(q.wake)
 }

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 const (
@@ -70,7 +70,7 @@ func (a *incomingBody) claim(ctx context.Context, n int64) bool {
 		if !a.of.cutSlowest(a) {
 			return false
 		}
-		if sleep.For(ctx, busyPause) != nil {
+		if pace.Sleep(ctx, busyPause) != nil {
 			return false
 		}
 	}

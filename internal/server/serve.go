@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"time"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Serve runs a server with short answers until ctx ends. It keeps as many connections as most.
@@ -45,7 +45,7 @@ func serve(ctx context.Context, srv *http.Server, clients *conns, secure *tls.Co
 	grace, cancel := context.WithTimeout(context.Background(), stopTimeout)
 	defer cancel()
 	// From now on, net/http would close a connection when its first request comes.
-	for clients.anyNew() && sleep.For(grace, time.Millisecond) == nil {
+	for clients.anyNew() && pace.Sleep(grace, time.Millisecond) == nil {
 	}
 	if srv.Shutdown(grace) != nil {
 		srv.Close()

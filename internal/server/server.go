@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sync/singleflight"
 
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // Deadlines of a connection, which free what slow or silent clients hold. There is no deadline for
@@ -141,7 +141,7 @@ func (s *Server) Run(ctx context.Context) error {
 	}
 	s.log.Info("api is listening", "addr", ln.Addr().String())
 	err := serve(ctx, srv, clients, s.conf.TLS, func() { stop(errStopping) })
-	if sleep.Within(base.Done(), stopTimeout, s.leave) != nil {
+	if pace.Within(base.Done(), stopTimeout, s.leave) != nil {
 		s.log.Warn("api ends with requests that hang")
 	}
 	return err

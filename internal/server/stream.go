@@ -9,7 +9,7 @@ import (
 
 	"abad/api"
 	"abad/internal/node"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 const (
@@ -145,7 +145,7 @@ func (s *Server) pace(ctx context.Context) error {
 	if !s.crowded() {
 		return nil
 	}
-	return sleep.For(ctx, time.Duration(s.readers.taken())*time.Second/allPieces)
+	return pace.Sleep(ctx, time.Duration(s.readers.taken())*time.Second/allPieces)
 }
 
 // idle waits for a block, but at most until a certain time.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/internal/sleep"
+	"abad/internal/pace"
 )
 
 // promise stands for submitted values, or for a value that has its answer already.
@@ -44,15 +44,15 @@ func (st *valueStream) settle(ctx context.Context) {
 		}
 		st.give(ctx, piece)
 		st.flying.Add(-int64(p.len()))
-		sleep.Wake(st.settled)
+		pace.Wake(st.settled)
 	}
 	st.mu.Lock()
 	st.ended = true
 	st.mu.Unlock()
-	sleep.Wake(st.ready)
+	pace.Wake(st.ready)
 	for p := range st.flight { // after the end nobody needs the rest
 		st.flying.Add(-int64(p.len()))
-		sleep.Wake(st.settled)
+		pace.Wake(st.settled)
 	}
 }
 
@@ -106,7 +106,7 @@ func (st *valueStream) give(ctx context.Context, answers []byte) {
 		st.room.Wait()
 	}
 	st.answers = append(st.answers, answers...)
-	sleep.Wake(st.ready)
+	pace.Wake(st.ready)
 }
 
 // write sends answers as they come, all available ones at a time, until the last one. An error

@@ -1,4 +1,4 @@
-package sleep
+package pace
 
 import (
 	"errors"
@@ -33,5 +33,17 @@ func TestWithin(t *testing.T) {
 				time.Sleep(c.takes) // until it has ended
 			})
 		})
+	}
+}
+
+func TestBackoff(t *testing.T) {
+	b := Backoff{Min: 3, Max: 20}
+	for range 2 {
+		for _, want := range []time.Duration{3, 6, 12, 20, 20} {
+			if got := b.Next(); got != want {
+				t.Errorf("a pause of %d, want %d", got, want)
+			}
+		}
+		b.Reset()
 	}
 }
