@@ -52,6 +52,7 @@ var rooms = map[string][]string{
 	"internal/generals":  {"bft", "coin", "coin/cointest", "aba", "internal/decision"},
 	"internal/page":      {},
 	"net":                {"bft", "internal/codec", "internal/pace"},
+	"internal/wire":      {"bft", "internal/decision", "net"},
 	"store":              {"bft", "internal/codec", "internal/release", "internal/pace", "internal/system", "internal/badgerdir", "batch"},
 	"internal/follow":    {"bft", "internal/codec", "internal/pace", "batch", "coin", "ledger", "proof", "store", "internal/node", "client"},
 	"internal/metrics":   {"net", "store", "internal/node"},

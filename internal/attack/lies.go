@@ -7,7 +7,7 @@ import (
 	"abad/aba"
 	"abad/acs"
 	"abad/bft"
-	"abad/internal/node"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/rbc"
@@ -33,8 +33,10 @@ func (m *Member) lies(epoch uint64) {
 }
 
 func (m *Member) mention(to bft.ID, epoch uint64, set ...acs.Msg) {
-	m.transport.Send(net.Outgoing{Epoch: epoch, To: to, Msg: node.EncodeSet(ledger.Set{Epoch: epoch, ACS: set})})
+	m.transport.Send(net.Outgoing{Epoch: epoch, To: to, Msg: encodeSet(ledger.Set{Epoch: epoch, ACS: set})})
 }
+
+func encodeSet(set ledger.Set) []byte { return wire.Frame(wire.LedgerMsg, set.Encode()) }
 
 // stories is the deed of a member that lies.
 func stories(ctx context.Context, t Target) {

@@ -13,8 +13,8 @@ import (
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/home"
-	"abad/internal/node"
 	"abad/internal/pace"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/rbc"
@@ -66,7 +66,7 @@ var errMute = errors.New("not from me")
 func (m *Member) Decisions(heard func(decision.Msg)) { m.decisions = heard }
 
 // Decide tells a peer something about a one-shot decision.
-func (m *Member) Decide(to bft.ID, msg decision.Msg) { m.transport.Send(node.Outgoing(to, msg)) }
+func (m *Member) Decide(to bft.ID, msg decision.Msg) { m.transport.Send(wire.Decision(to, msg)) }
 
 // Run keeps the links, and proposes a header for every epoch that a peer has opened.
 func (m *Member) Run(ctx context.Context) error {
@@ -96,24 +96,27 @@ func (m *Member) Run(ctx context.Context) error {
 }
 
 func (m *Member) hear(said []byte) {
-	message, batch, decided := node.DecodeFrame(said)
-	if decided != nil && m.decisions != nil {
-		if msg, err := decision.Decode(decided); err == nil {
+	if len(said) == 0 {
+		return
+	}
+	kind, body := said[0], said[1:]
+	if kind == wire.DecisionMsg && m.decisions != nil {
+		if msg, err := decision.Decode(body); err == nil {
 			m.decisions(msg)
 		}
 	}
-	if batch != nil {
+	if kind == wire.BatchMsg {
 		m.mu.Lock()
 		heard := m.heard
 		m.mu.Unlock()
 		if heard != nil {
-			heard(batch)
+			heard(body)
 		}
 	}
-	if message == nil {
+	if kind != wire.LedgerMsg {
 		return
 	}
-	set, err := ledger.Decode(message)
+	set, err := ledger.Decode(body)
 	if err != nil || len(set.ACS) == 0 || set.ACS[0].RBC.Kind != rbc.Val || set.Epoch <= m.epoch {
 		return
 	}

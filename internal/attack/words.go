@@ -10,8 +10,9 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/client"
-	"abad/internal/node"
+	"abad/internal/codec"
 	"abad/internal/pace"
+	"abad/internal/wire"
 	"abad/ledger"
 )
 
@@ -48,7 +49,7 @@ func small(ctx context.Context, m *Member, to []bft.ID) {
 		var list []bft.Hash
 		for range atOnce {
 			data := made(batch.Value{ID: client.NewID(), Payload: []byte{1}})
-			texts, list = append(texts, node.EncodeBatch(data)), append(list, batch.Digest(data))
+			texts, list = append(texts, wire.Frame(wire.BatchMsg, data)), append(list, batch.Digest(data))
 		}
 		m.say(ctx, texts, to...)
 		m.next(list...)
@@ -60,7 +61,7 @@ func votes(ctx context.Context, m *Member, round func() uint32) {
 	for ctx.Err() == nil {
 		texts := make([][]byte, 20_000)
 		for i := range texts {
-			texts[i] = node.EncodeSet(ledger.Set{Epoch: m.height.Load() + 1, ACS: acs.Set{{
+			texts[i] = encodeSet(ledger.Set{Epoch: m.height.Load() + 1, ACS: acs.Set{{
 				Slot: bft.ID(rand.IntN(m.quorum.All())), ABA: aba.Msg{Kind: aba.BVal, Round: round(), Values: aba.One},
 			}}})
 		}
@@ -85,8 +86,13 @@ func ask(ctx context.Context, m *Member, kind byte, body func(height uint64) []b
 	})
 }
 
-func shares(ctx context.Context, t Target) { ask(ctx, t.Member, node.AskShares, node.SharesOf) }
-func blocks(ctx context.Context, t Target) { ask(ctx, t.Member, node.AskBlocks, node.BlocksFrom) }
+func shares(ctx context.Context, t Target) {
+	ask(ctx, t.Member, wire.AskShares, func(height uint64) []byte { return codec.Marshal(height) })
+}
+
+func blocks(ctx context.Context, t Target) {
+	ask(ctx, t.Member, wire.AskBlocks, func(height uint64) []byte { return codec.Marshal(wire.BlockRequest{From: height, Whole: true}) })
+}
 
 // ghosts fills every header with batches that nobody has.
 func ghosts(ctx context.Context, t Target) {
@@ -109,7 +115,7 @@ func ids(ctx context.Context, t Target) {
 		for _, v := range batch.Values(theirs) {
 			data := made(batch.Value{ID: v.ID, Payload: []byte("taken")})
 			t.Member.next(batch.Digest(data))
-			t.Member.tell(node.EncodeBatch(data))
+			t.Member.tell(wire.Frame(wire.BatchMsg, data))
 		}
 	})
 	defer t.Member.listen(nil)

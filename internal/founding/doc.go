@@ -7,5 +7,5 @@
 // node has its share.
 //
 // A member that comes when the others already work in their new cluster asks them for its row of the
-// key (node.AskKey). The command abad recover does the same for a member that has lost its share.
+// key (wire.AskKey). The command abad recover does the same for a member that has lost its share.
 package founding

@@ -15,7 +15,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/dkg"
-	"abad/internal/node"
+	"abad/internal/wire"
 	"abad/net"
 	"abad/store"
 )
@@ -261,7 +261,7 @@ func (f *founding) drain() error {
 		}
 		wasted := time.Duration(0)
 		for _, raw := range event.Msgs {
-			if len(raw) < 2 || raw[0] != node.FoundingMsg {
+			if len(raw) < 2 || raw[0] != wire.FoundingMsg {
 				continue // the peer's node runs already
 			}
 			begun := time.Now()
@@ -318,7 +318,7 @@ func (f *founding) take(step dkg.Step) {
 			f.own = append(f.own, e.Msg)
 		}
 		if e.To != f.conf.Self {
-			f.out = append(f.out, net.Outgoing{Topic: topic, To: e.To, Msg: append([]byte{node.FoundingMsg}, e.Msg.Encode()...)})
+			f.out = append(f.out, net.Outgoing{Topic: topic, To: e.To, Msg: wire.Frame(wire.FoundingMsg, e.Msg.Encode())})
 		}
 	}
 	for _, out := range step.Out {

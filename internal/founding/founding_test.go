@@ -19,7 +19,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/dkg"
-	"abad/internal/node"
+	"abad/internal/wire"
 	"abad/net"
 	"abad/net/nettest"
 )
@@ -85,7 +85,7 @@ func check(t testing.TB, all []made) {
 func work(ctx context.Context, conf Config, secret coin.Secret) error {
 	links, err := net.New(net.Config{Self: conf.Self, Key: conf.Key, Peers: conf.Peers, Cluster: conf.Cluster, Listen: conf.Listen,
 		OnRequest: func(_ context.Context, from bft.ID, kind byte, _ []byte) ([]byte, error) {
-			if msg, ok := dkg.Answer(secret, from); ok && kind == node.AskKey {
+			if msg, ok := dkg.Answer(secret, from); ok && kind == wire.AskKey {
 				return msg.Encode(), nil
 			}
 			return nil, errors.New("what?")
@@ -171,7 +171,7 @@ func TestFloodStopsNobody(t *testing.T) {
 	for i := range cap(votes) {
 		votes = append(votes, acs.Msg{ABA: aba.Msg{Kind: aba.Aux, Round: uint32(i % 2), Values: aba.One}})
 	}
-	said := net.Outgoing{Topic: topic, To: bft.Everyone, Msg: append([]byte{node.FoundingMsg}, dkg.Msg{Kind: dkg.Votes, Votes: votes}.Encode()...)}
+	said := net.Outgoing{Topic: topic, To: bft.Everyone, Msg: wire.Frame(wire.FoundingMsg, dkg.Msg{Kind: dkg.Votes, Votes: votes}.Encode())}
 	flooder := list[3]
 	links, err := net.New(net.Config{Self: flooder.Self, Key: flooder.Key, Peers: flooder.Peers, Cluster: flooder.Cluster, Listen: flooder.Listen})
 	if err != nil {

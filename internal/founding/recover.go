@@ -10,7 +10,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/dkg"
-	"abad/internal/node"
+	"abad/internal/wire"
 	"abad/net"
 )
 
@@ -38,7 +38,7 @@ func ask(ctx context.Context, transport *net.Transport, id bft.ID, answers chan<
 			return
 		case <-again.C:
 		}
-		msg, err := transport.Request(ctx, id, node.AskKey, nil, maxAnswer, nil)
+		msg, err := transport.Request(ctx, id, wire.AskKey, nil, maxAnswer, nil)
 		a = answer{id, msg, err}
 		select {
 		case answers <- a:

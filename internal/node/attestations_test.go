@@ -12,6 +12,7 @@ import (
 	"abad/coin"
 	"abad/internal/attest"
 	"abad/internal/codec"
+	"abad/internal/wire"
 	"abad/net"
 )
 
@@ -131,7 +132,7 @@ func TestAttestationWithSilentPeer(t *testing.T) {
 		Timing: patient,
 		Self:   3, Key: c.confs[3].NodeKey, Peers: c.confs[3].Peers, Cluster: c.confs[3].Cluster, Rules: c.confs[3].Rules, Log: c.confs[3].Log,
 		OnRequest: func(ctx context.Context, _ bft.ID, kind byte, _ []byte) ([]byte, error) {
-			if kind == askAttested {
+			if kind == wire.AskAttested {
 				close(asked) // a second request would be one too many
 				<-ctx.Done()
 				close(gaveUp)
@@ -278,11 +279,11 @@ func TestAttestationRequests(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, bad := range [][]byte{nil, []byte("x"), codec.Marshal([]string{""}), codec.Marshal(make([]string, attest.MaxTopics+1))} {
-		if _, err := n.answer(t.Context(), bft.ID(1), askAttested, bad); !errors.Is(err, attest.ErrMalformed) {
+		if _, err := n.answer(t.Context(), bft.ID(1), wire.AskAttested, bad); !errors.Is(err, attest.ErrMalformed) {
 			t.Errorf("%q: %v", bad, err)
 		}
 	}
-	data, err := n.answer(t.Context(), bft.ID(1), askAttested, attest.EncodeRequest([]string{"y", "x"}))
+	data, err := n.answer(t.Context(), bft.ID(1), wire.AskAttested, attest.EncodeRequest([]string{"y", "x"}))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"abad/coin"
 	"abad/internal/attest"
 	"abad/internal/pace"
+	"abad/internal/wire"
 )
 
 // Peers are asked again after a pause that doubles from the first to the last of these, as long as
@@ -116,7 +117,7 @@ func (a *attester) ask(ctx context.Context, id bft.ID, names []string) {
 func (a *attester) askedAll(t *awaitedTopic) bool { return t.asked.Len() >= a.node.quorum.All()-1 }
 
 func (a *attester) askPeer(ctx context.Context, id bft.ID, names []string) ([]attest.Statement, error) {
-	data, err := a.node.transport.Request(ctx, id, askAttested, attest.EncodeRequest(names), attest.MaxAnswer, nil)
+	data, err := a.node.transport.Request(ctx, id, wire.AskAttested, attest.EncodeRequest(names), attest.MaxAnswer, nil)
 	if err != nil {
 		return nil, err
 	}

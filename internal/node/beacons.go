@@ -13,6 +13,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -72,7 +73,7 @@ func (n *Node) Leave(last uint64) error {
 	return n.store.SetMeta(signedName(key.Group().PublicKey()), codec.Marshal(s))
 }
 
-// beaconAnswer answers [askBeacon]: the beacon of a block from before the present key, or a share of it.
+// beaconAnswer answers [wire.AskBeacon]: the beacon of a block from before the present key, or a share of it.
 type beaconAnswer struct {
 	Beacon []byte        `cbor:"0,keyasint,omitempty"`
 	Signed signedBeacons `cbor:"1,keyasint"` // only this one
@@ -126,7 +127,7 @@ func (n *Node) formerBeacon(ctx context.Context, height uint64) (c ledger.Certif
 	if !m.add(own) {
 		err = n.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 			var a beaconAnswer
-			answer, err := n.transport.Request(ctx, id, askBeacon, codec.Marshal(height), maxBeaconAnswer, nil)
+			answer, err := n.transport.Request(ctx, id, wire.AskBeacon, codec.Marshal(height), maxBeaconAnswer, nil)
 			if no := (*net.AnswerError)(nil); errors.As(err, &no) {
 				err = nil // it has nothing
 			} else if err == nil {

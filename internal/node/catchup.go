@@ -12,9 +12,9 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-
 	"abad/internal/codec"
 	"abad/internal/pace"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -175,7 +175,7 @@ func (f *follower) askPeer(ctx context.Context, id bft.ID, from uint64, whole bo
 }
 
 func (f *follower) request(ctx context.Context, id bft.ID, from uint64, whole bool) (*blockRange, error) {
-	answer, err := f.driver.transport.Request(ctx, id, askBlocks, codec.Marshal(blockRequest{From: from, Whole: whole}), maxRangeBytes, nil)
+	answer, err := f.driver.transport.Request(ctx, id, wire.AskBlocks, codec.Marshal(wire.BlockRequest{From: from, Whole: whole}), maxRangeBytes, nil)
 	if err != nil {
 		return nil, err
 	}

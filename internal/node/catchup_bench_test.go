@@ -7,6 +7,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/wire"
 	"abad/net"
 )
 
@@ -73,7 +74,7 @@ func BenchmarkRawTransfer(b *testing.B) {
 	b.ResetTimer()
 	for range b.N {
 		each(requests, 4, func(int) {
-			if _, err := links[1].Request(context.Background(), 0, askBatch, nil, batch.MaxSize, nil); err != nil {
+			if _, err := links[1].Request(context.Background(), 0, wire.AskBatch, nil, batch.MaxSize, nil); err != nil {
 				b.Error(err)
 			}
 		})

@@ -14,6 +14,7 @@ import (
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/netem"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
 )
@@ -196,7 +197,7 @@ func TestServedBlocksAreProved(t *testing.T) {
 	last := uint64(len(f.blocks))
 	proved := uint64(rangeBlocks + proofEvery - rangeBlocks%proofEvery)
 	for _, c := range []struct{ from, certified, end uint64 }{{1, last, proved}, {3, last, proved}, {last, last, last}, {4, proofEvery, proofEvery}} {
-		answer, err := serve(s, nil, c.certified, askBlocks, codec.Marshal(blockRequest{From: c.from}))
+		answer, err := serve(s, nil, c.certified, wire.AskBlocks, codec.Marshal(wire.BlockRequest{From: c.from}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -223,7 +224,7 @@ func TestServeBlocks(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, whole := range []bool{true, false} {
-			answer, err := serve(s, nil, 5, askBlocks, codec.Marshal(blockRequest{From: 1, Whole: whole}))
+			answer, err := serve(s, nil, 5, wire.AskBlocks, codec.Marshal(wire.BlockRequest{From: 1, Whole: whole}))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -15,6 +15,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/pace"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
 )
@@ -256,7 +257,7 @@ func (n *Node) gatherShares(ctx context.Context, height uint64, hash bft.Hash, o
 }
 
 func (n *Node) askShare(ctx context.Context, peer bft.ID, height uint64) (c ledger.Cert, err error) {
-	answer, err := n.transport.Request(ctx, peer, askShares, codec.Marshal(height), 4*ledger.ShareSize, nil)
+	answer, err := n.transport.Request(ctx, peer, wire.AskShares, codec.Marshal(height), 4*ledger.ShareSize, nil)
 	if err == nil {
 		err = codec.Unmarshal(answer, &c)
 	}

@@ -11,6 +11,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/wire"
 	"abad/ledger"
 )
 
@@ -144,7 +145,7 @@ func TestServeShares(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := n.answer(ctx, bft.ID(1), askShares, codec.Marshal(uint64(1))); !errors.Is(err, context.Canceled) {
+	if _, err := n.answer(ctx, bft.ID(1), wire.AskShares, codec.Marshal(uint64(1))); !errors.Is(err, context.Canceled) {
 		t.Errorf("shares of block 1, which does not exist: %v", err)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/wire"
 	"abad/net"
 	"abad/store"
 )
@@ -273,7 +274,7 @@ func (c *decider) askPeer(ctx context.Context, id bft.ID, name string) error {
 
 // outcome asks a peer for a result, and checks its certificate.
 func (c *decider) outcome(ctx context.Context, id bft.ID, name string) (r decision.Result, err error) {
-	answer, err := c.driver.transport.Request(ctx, id, askDecided, []byte(name), 1<<10, nil)
+	answer, err := c.driver.transport.Request(ctx, id, wire.AskDecided, []byte(name), 1<<10, nil)
 	if err != nil {
 		return r, err
 	}
@@ -405,9 +406,4 @@ func (n *Node) PruneDecision(ctx context.Context, name string) error {
 // DecidedMessage is what nodes sign for a decision.
 func (n *Node) DecidedMessage(name string, value bool) []byte {
 	return coin.DecidedMessage(n.config.Cluster, n.config.Ended.Era(), name, value)
-}
-
-// Outgoing puts a message about a decision on a link.
-func Outgoing(to bft.ID, msg decision.Msg) net.Outgoing {
-	return net.Outgoing{Topic: msg.Name, To: to, Msg: frame(decisionMsg, msg.Encode())}
 }

@@ -9,6 +9,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/pace"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 )
@@ -34,7 +35,7 @@ func (d *driver) event(e net.Event) {
 	idle, faults := 0, d.faults.count(e.From)
 	for _, raw := range e.Msgs {
 		news, votes := d.message(e.From, raw)
-		if news && raw[0] == batchMsg {
+		if news && raw[0] == wire.BatchMsg {
 			idle += batchCost
 			continue
 		}
@@ -64,12 +65,12 @@ func (d *driver) message(from bft.ID, raw []byte) (news bool, votes int) {
 		kind = raw[0]
 	}
 	switch kind {
-	case ledgerMsg:
-	case decisionMsg:
+	case wire.LedgerMsg:
+	case wire.DecisionMsg:
 		return d.decider.handle(from, raw[1:]), 0
-	case batchMsg:
+	case wire.BatchMsg:
 		return d.handleBatch(from, raw[1:]), 0
-	case foundingMsg:
+	case wire.FoundingMsg:
 		return false, 0 // it will ask for the key
 	default:
 		d.faults.note(bft.Fault{Peer: from, Why: errKind})

@@ -7,6 +7,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/replica"
+	"abad/internal/wire"
 )
 
 // A small batch counts as held when it arrives, and is stored with the next messages. A malformed
@@ -15,12 +16,12 @@ func TestSmallBatches(t *testing.T) {
 	n := unstarted(t)
 	d := n.driver
 	digest, data, _ := someBatch()
-	raw := frame(batchMsg, data)
+	raw := wire.Frame(wire.BatchMsg, data)
 	heard := func(raw []byte) (faults, held int) {
 		d.message(3, raw)
 		return int(d.faults.count(3)), int(d.intake.held()[3])
 	}
-	for _, bad := range [][]byte{{batchMsg}, frame(batchMsg, []byte("no batch")), frame(batchMsg, data[:len(data)-1]), frame(batchMsg, large(t))} {
+	for _, bad := range [][]byte{{wire.BatchMsg}, wire.Frame(wire.BatchMsg, []byte("no batch")), wire.Frame(wire.BatchMsg, data[:len(data)-1]), wire.Frame(wire.BatchMsg, large(t))} {
 		before, _ := heard(nil)
 		if faults, held := heard(bad); faults != before+1 || held != 0 {
 			t.Errorf("%d bytes: %d faults, %d bytes held", len(bad), faults-before, held)

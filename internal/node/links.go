@@ -10,6 +10,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/wire"
 )
 
 const (
@@ -110,7 +111,7 @@ func (n *Node) ownLinks() []Link {
 }
 
 func (n *Node) linksOf(ctx context.Context, id bft.ID) (links []Link, wants []byte, err error) {
-	answer, err := n.transport.Request(ctx, id, askLinks, nil, maxReport, nil)
+	answer, err := n.transport.Request(ctx, id, wire.AskLinks, nil, maxReport, nil)
 	if errors.Is(err, context.DeadlineExceeded) {
 		return nil, nil, fmt.Errorf("no answer within %s", linksTimeout)
 	}
@@ -120,7 +121,7 @@ func (n *Node) linksOf(ctx context.Context, id bft.ID) (links []Link, wants []by
 	return decodeLinks(answer, id, n.quorum.All())
 }
 
-// report answers [askLinks].
+// report answers [wire.AskLinks].
 type report struct {
 	Links []Link `cbor:"0,keyasint"`
 	Wants []byte `cbor:"1,keyasint,omitempty"`

@@ -8,8 +8,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-
 	"abad/internal/codec"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
 )
@@ -29,7 +29,7 @@ type offer struct {
 // blocks from height values on.
 func (r *Reader) Send(w io.Writer, from, values uint64) error {
 	o := offer{First: r.First(), Last: r.conf.Certified()}
-	a, err := answerBlocks(r.conf.Store, r.conf.Keys.Ended, o.Last, blockRequest{From: from})
+	a, err := answerBlocks(r.conf.Store, r.conf.Keys.Ended, o.Last, wire.BlockRequest{From: from})
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/wire"
 	"abad/store"
 )
 
@@ -17,7 +18,7 @@ func TestEachPeerGetsABatchOnce(t *testing.T) {
 	_, _ = launchOne(t, n, value(1)) // small, so no link pushes it
 	_, first := launchOne(t, n, largeValue(2))
 	_, second := launchOne(t, n, largeValue(3))
-	if _, err := n.answer(t.Context(), 2, askBatch, first.Digest[:]); err != nil && !errors.Is(err, store.ErrNotFound) {
+	if _, err := n.answer(t.Context(), 2, wire.AskBatch, first.Digest[:]); err != nil && !errors.Is(err, store.ErrNotFound) {
 		t.Fatal(err)
 	}
 	if n.batcher.give(first.Digest, 2) || !n.batcher.give(first.Digest, 1) || n.batcher.give(first.Digest, 1) {
@@ -30,7 +31,7 @@ func TestEachPeerGetsABatchOnce(t *testing.T) {
 		t.Error("a lost link counts for another peer")
 	}
 	for _, size := range []int{0, 1, 31, 33} {
-		if _, err := n.answer(t.Context(), 2, askBatch, make([]byte, size)); err == nil {
+		if _, err := n.answer(t.Context(), 2, wire.AskBatch, make([]byte, size)); err == nil {
 			t.Errorf("a name of %d bytes is answered", size)
 		}
 	}

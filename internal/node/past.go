@@ -12,6 +12,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/pace"
 	"abad/internal/replica"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
 )
@@ -218,7 +219,7 @@ func (d *driver) warnStuck() {
 func (n *Node) claim(ctx context.Context, id bft.ID, silent uint64) (a replica.Answer, err error) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	answer, err := n.transport.Request(ctx, id, askTip, codec.Marshal(tipRequest{silent}), rangeBytes, nil)
+	answer, err := n.transport.Request(ctx, id, wire.AskTip, codec.Marshal(tipRequest{silent}), rangeBytes, nil)
 	if err != nil {
 		return a, err
 	}

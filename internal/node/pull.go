@@ -8,6 +8,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/wire"
 	"abad/net"
 )
 
@@ -37,7 +38,7 @@ func newPuller(nodes int, t *net.Transport) *puller {
 // pull requests a batch from a peer. It calls gotOn, unless nil, when more bytes have arrived. The
 // caller must check the digest.
 func (p *puller) pull(ctx context.Context, peer bft.ID, d bft.Hash, gotOn func()) ([]byte, error) {
-	data, err := p.request(ctx, peer, askBatch, d[:], usualSize, gotOn)
+	data, err := p.request(ctx, peer, wire.AskBatch, d[:], usualSize, gotOn)
 	if errors.Is(err, net.ErrTooLarge) {
 		select {
 		case p.large[peer] <- struct{}{}:
@@ -45,7 +46,7 @@ func (p *puller) pull(ctx context.Context, peer bft.ID, d bft.Hash, gotOn func()
 		case <-ctx.Done():
 			return nil, context.Cause(ctx)
 		}
-		data, err = p.request(ctx, peer, askBatch, d[:], batch.MaxSize, gotOn)
+		data, err = p.request(ctx, peer, wire.AskBatch, d[:], batch.MaxSize, gotOn)
 	}
 	return data, err
 }

@@ -11,6 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -29,7 +30,7 @@ func TestLargePullsAreFew(t *testing.T) {
 			flying, most := 0, 0
 			p := newPuller(3, nil)
 			p.request = func(_ context.Context, _ bft.ID, kind byte, _ []byte, limit int, _ func()) ([]byte, error) {
-				if kind != askBatch || limit > batch.MaxSize {
+				if kind != wire.AskBatch || limit > batch.MaxSize {
 					t.Errorf("request %d of up to %d bytes", kind, limit)
 				}
 				if c.size > limit {

@@ -10,6 +10,7 @@ import (
 	"abad/acs"
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/rbc"
@@ -39,12 +40,12 @@ func TestMessagesThatTellNothing(t *testing.T) {
 // batches. An ordinary frame delays nobody.
 func TestIdlePeersWait(t *testing.T) {
 	header := ledger.Msg{Epoch: 1, ACS: acs.Msg{Slot: 1, RBC: rbc.Msg{Kind: rbc.Val, Payload: ledger.Header{Time: 1}.Encode()}}}.Set()
-	vote := frame(ledgerMsg, header.Encode())
+	vote := wire.Frame(wire.LedgerMsg, header.Encode())
 	var tiny [][]byte
 	for i := range redundantBurst/batchCost + 100 {
 		b := batch.NewBuilder([16]byte{})
 		b.Add(batch.Value{ID: batch.ValueID(binary.BigEndian.AppendUint64(make([]byte, 8), uint64(i))), Payload: []byte("x")})
-		tiny = append(tiny, frame(batchMsg, b.Bytes()))
+		tiny = append(tiny, wire.Frame(wire.BatchMsg, b.Bytes()))
 	}
 	var hidden [][]byte // a new vote in each, and a payload for which nobody has asked
 	payload := rbc.Msg{Kind: rbc.Found, Payload: make([]byte, rbc.MaxPayload)}
@@ -52,7 +53,7 @@ func TestIdlePeersWait(t *testing.T) {
 		set := ledger.Set{Epoch: uint64(1 + i/100), ACS: acs.Set{
 			{ABA: aba.Msg{Kind: aba.Aux, Round: uint32(i % 100), Values: aba.One}}, {RBC: payload},
 		}}
-		hidden = append(hidden, frame(ledgerMsg, set.Encode()))
+		hidden = append(hidden, wire.Frame(wire.LedgerMsg, set.Encode()))
 	}
 	for name, c := range map[string]struct {
 		msgs  [][]byte
@@ -60,7 +61,7 @@ func TestIdlePeersWait(t *testing.T) {
 	}{
 		"a vote":                     {[][]byte{vote}, 0},
 		"old votes":                  {slices.Repeat([][]byte{vote}, redundantBurst+100), 1},
-		"garbage":                    {slices.Repeat([][]byte{{ledgerMsg, 'x'}}, redundantBurst/faultCost+1), 1},
+		"garbage":                    {slices.Repeat([][]byte{{wire.LedgerMsg, 'x'}}, redundantBurst/faultCost+1), 1},
 		"tiny batches":               {tiny, 1},
 		"megabytes behind new votes": {hidden, 1},
 	} {

@@ -19,6 +19,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/dkg"
 	"abad/internal/replica"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -196,20 +197,20 @@ func (n *Node) build() error {
 // answer answers a peer's request.
 func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
 	switch kind {
-	case askLinks:
+	case wire.AskLinks:
 		return codec.Marshal(report{n.ownLinks(), n.wanted()}), nil
-	case askBatch:
+	case wire.AskBatch:
 		var d bft.Hash
 		if d.UnmarshalBinary(body) == nil {
 			n.batcher.give(d, from)
 		}
-	case askTip:
+	case wire.AskTip:
 		return n.asked(ctx, from, body)
-	case askShares:
+	case wire.AskShares:
 		return n.serveShares(ctx, body)
-	case askBeacon:
+	case wire.AskBeacon:
 		return serveBeacon(n.store, n.driver.certifier.keys, body)
-	case askKey:
+	case wire.AskKey:
 		if msg, ok := dkg.Answer(n.config.CoinKey.Secret(), from); ok {
 			if last, ok := n.helped.Swap(from, time.Now()); !ok || time.Since(last.(time.Time)) > time.Minute {
 				n.config.Log.Info("a node gets its share of the key again, or is late for the founding", "peer", int(from))
@@ -217,7 +218,7 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 			return msg.Encode(), nil
 		}
 		return nil, errors.New("this node has only its own share of the key, and cannot help others to theirs")
-	case askAttested:
+	case wire.AskAttested:
 		return n.attester.answer(body)
 	}
 	return serve(n.store, n.config.Ended, n.driver.certificates.height.Load(), kind, body)

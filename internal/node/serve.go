@@ -7,6 +7,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
 )
@@ -34,21 +35,14 @@ const (
 // topics as a request can have.
 func requestCost(kind byte) time.Duration {
 	switch kind {
-	case askShares, askKey:
+	case wire.AskShares, wire.AskKey:
 		return 1500 * time.Microsecond
-	case askBlocks:
+	case wire.AskBlocks:
 		return 4 * time.Millisecond
-	case askAttested:
+	case wire.AskAttested:
 		return time.Millisecond
 	}
 	return 0
-}
-
-// blockRequest asks for certified blocks from a height on.
-type blockRequest struct {
-	From uint64 `cbor:"0,keyasint"`
-	// Whole asks for small batches too. A node that is far behind has none of them.
-	Whole bool `cbor:"1,keyasint,omitempty"`
 }
 
 // certifiedBlock is how a block is sent to peers.
@@ -57,7 +51,7 @@ type certifiedBlock struct {
 	Certificate ledger.Certificate `cbor:"1,keyasint,omitzero"` // zero: a later block's certificate proves it
 }
 
-// blocksAnswer answers a [blockRequest]. The batches are in one list, whose length package codec limits.
+// blocksAnswer answers a [wire.BlockRequest]. The batches are in one list, whose length package codec limits.
 // In a list for each block, a liar could send millions of empty ones, which take 24 bytes of memory each.
 type blocksAnswer struct {
 	Blocks  []certifiedBlock `cbor:"0,keyasint,omitempty"`
@@ -67,26 +61,26 @@ type blocksAnswer struct {
 // serve answers requests of peers. They get blocks only up to the height certified.
 func serve(s *store.Store, ended bft.Ended, certified uint64, kind byte, body []byte) ([]byte, error) {
 	switch kind {
-	case askBatch:
+	case wire.AskBatch:
 		var d bft.Hash
 		if err := d.UnmarshalBinary(body); err != nil {
 			return nil, err
 		}
 		return s.Batch(d)
-	case askBlocks:
-		var r blockRequest
+	case wire.AskBlocks:
+		var r wire.BlockRequest
 		if err := codec.Unmarshal(body, &r); err != nil {
 			return nil, fmt.Errorf("request for blocks: %w", err)
 		}
 		a, err := answerBlocks(s, ended, certified, r)
 		return codec.Marshal(a), err
-	case askDecided:
+	case wire.AskDecided:
 		return serveDecided(s, string(body))
 	}
 	return nil, fmt.Errorf("unknown request %d", kind)
 }
 
-func answerBlocks(s *store.Store, ended bft.Ended, certified uint64, r blockRequest) (a blocksAnswer, err error) {
+func answerBlocks(s *store.Store, ended bft.Ended, certified uint64, r wire.BlockRequest) (a blocksAnswer, err error) {
 	size, proved := 0, true
 	for h := max(r.From, 1); h <= certified && len(a.Blocks) < maxRangeBlocks && (!proved || len(a.Blocks) < rangeBlocks && size < rangeBytes); h++ {
 		b, err := readCertified(s, h)

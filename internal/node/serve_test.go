@@ -6,6 +6,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/wire"
 	"abad/net"
 )
 
@@ -26,7 +27,7 @@ func TestRequestsAreCharged(t *testing.T) {
 	least := (requests - 1 - 200/4) * 4 * 10 * time.Millisecond
 	began := time.Now()
 	for range requests {
-		if _, err := asker.Request(ctx, bft.ID(0), askBlocks, codec.Marshal(blockRequest{From: 1}), 1<<20, nil); err != nil {
+		if _, err := asker.Request(ctx, bft.ID(0), wire.AskBlocks, codec.Marshal(wire.BlockRequest{From: 1}), 1<<20, nil); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"abad/bft"
 	"abad/internal/pace"
 	"abad/internal/replica"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -114,13 +115,13 @@ func (d *driver) persist(r replica.Ready) error {
 func (d *driver) send(r replica.Ready) {
 	out := make([]net.Outgoing, 0, len(r.Batches)+len(r.Messages)+len(r.Decisions))
 	for _, b := range r.Batches {
-		out = append(out, net.Outgoing{Epoch: b.Epoch, To: bft.Everyone, Msg: frame(batchMsg, b.Data)})
+		out = append(out, net.Outgoing{Epoch: b.Epoch, To: bft.Everyone, Msg: wire.Frame(wire.BatchMsg, b.Data)})
 	}
 	for _, e := range ledger.Gather(r.Messages) {
-		out = append(out, net.Outgoing{Epoch: e.Msg.Epoch, To: e.To, Msg: frame(ledgerMsg, e.Msg.Encode())})
+		out = append(out, net.Outgoing{Epoch: e.Msg.Epoch, To: e.To, Msg: wire.Frame(wire.LedgerMsg, e.Msg.Encode())})
 	}
 	for _, e := range r.Decisions {
-		out = append(out, Outgoing(e.To, e.Msg))
+		out = append(out, wire.Decision(e.To, e.Msg))
 	}
 	switch {
 	case len(out) > 0:

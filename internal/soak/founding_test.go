@@ -19,7 +19,7 @@ import (
 	"abad/coin"
 	"abad/internal/dkg"
 	"abad/internal/home"
-	"abad/internal/node"
+	"abad/internal/wire"
 	"abad/net"
 	"abad/net/nettest"
 )
@@ -200,7 +200,7 @@ func lie(ctx context.Context, dir string) error {
 						msg.Secret = slices.Clone(msg.Secret)
 						msg.Secret[31] ^= 1
 					}
-					links.Send(net.Outgoing{Topic: "lies", To: to, Msg: append([]byte{node.FoundingMsg}, msg.Encode()...)})
+					links.Send(net.Outgoing{Topic: "lies", To: to, Msg: wire.Frame(wire.FoundingMsg, msg.Encode())})
 				}
 			}
 		}
@@ -224,7 +224,7 @@ func lie(ctx context.Context, dir string) error {
 		for event, some := links.Inbox().Take(); some; event, some = links.Inbox().Take() {
 			for _, raw := range event.Msgs {
 				msg, err := dkg.Decode(raw[1:])
-				if raw[0] != node.FoundingMsg || err != nil {
+				if raw[0] != wire.FoundingMsg || err != nil {
 					continue // its node runs already
 				}
 				for i, face := range faces {

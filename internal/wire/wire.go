@@ -1,0 +1,45 @@
+// Package wire numbers the messages and requests between members. Nodes speak them, and so do
+// members that are making their key (package founding).
+package wire
+
+import (
+	"abad/bft"
+	"abad/internal/decision"
+	"abad/net"
+)
+
+// Kinds of messages, in the first byte.
+const (
+	LedgerMsg   byte = 1 // a set of votes, see package ledger
+	DecisionMsg byte = 2
+	BatchMsg    byte = 3 // a small batch
+	FoundingMsg byte = 4
+)
+
+// Kinds of requests, with what the body has.
+const (
+	AskBatch    byte = 1 // its digest
+	AskBlocks   byte = 2 // a [BlockRequest]
+	AskTip      byte = 3 // how long the asking node is silent
+	AskDecided  byte = 4 // the name of a decision
+	AskLinks    byte = 5 // nothing
+	AskShares   byte = 6 // the height of a block to sign
+	AskKey      byte = 7 // nothing; the answer helps the asking member to its share of the key
+	AskAttested byte = 8 // topics
+	AskBeacon   byte = 9 // the height of a block of an earlier key
+)
+
+// BlockRequest asks for certified blocks from a height on.
+type BlockRequest struct {
+	From uint64 `cbor:"0,keyasint"`
+	// Whole asks for small batches too. A node that is far behind has none of them.
+	Whole bool `cbor:"1,keyasint,omitempty"`
+}
+
+// Frame puts the kind before a message.
+func Frame(kind byte, msg []byte) []byte { return append([]byte{kind}, msg...) }
+
+// Decision puts a message about a decision on a link.
+func Decision(to bft.ID, msg decision.Msg) net.Outgoing {
+	return net.Outgoing{Topic: msg.Name, To: to, Msg: Frame(DecisionMsg, msg.Encode())}
+}
