@@ -14,6 +14,7 @@ import (
 
 	"abad/bench"
 	"abad/internal/home"
+	"abad/internal/lab"
 	"abad/internal/netem"
 	"abad/internal/text"
 )
@@ -68,9 +69,8 @@ func runBench(c *cli.Context) error {
 	if err := atMost(c, 0); err != nil {
 		return err
 	}
-	l := &lab{out: c.App.Writer, errs: c.App.ErrWriter, profiles: c.String("profile")}
 	if c.IsSet("suite") {
-		return runSuite(c, l)
+		return runSuite(c)
 	}
 	s, err := scenario(c)
 	if err != nil {
@@ -83,24 +83,52 @@ func runBench(c *cli.Context) error {
 	if len(s.Faults) > 0 && len(rates) > 1 {
 		return usagef("--kill and --stop take one --rate: a node that is dead stays so")
 	}
-	var results []bench.Result
+	b := lab.Bench{Scenario: s, Rates: rates, Depth: c.Int("depth")}
 	if c.IsSet("cluster") {
-		urls, bad := ownNodes(c)
-		if bad != nil {
-			return bad
+		if b.URLs, err = ownNodes(c); err != nil {
+			return err
 		}
-		access, bad := letIn(c)
-		if bad != nil {
-			return bad
+		if b.Access, err = letIn(c); err != nil {
+			return err
 		}
-		results, err = l.drive(c.Context, s, urls, access, rates, c.Int("depth"))
-	} else {
-		results, err = l.run(c.Context, s, rates, c.Int("depth"))
 	}
+	results, err := measure(c, b)
 	if len(results) == 0 {
 		return err
 	}
-	return cmp.Or(err, l.keep(results, c.String("out"), c.String("plots")))
+	return cmp.Or(err, saveResults(results, c.String("out"), c.String("plots")))
+}
+
+// measure runs a benchmark and prints the results. With an error, it returns those so far.
+func measure(c *cli.Context, b lab.Bench) ([]bench.Result, error) {
+	if err := b.Check(); err != nil {
+		return nil, usageError{err}
+	}
+	b.Profiles, b.Errs, b.Progress = c.String("profile"), c.App.ErrWriter, progress(c.App.ErrWriter)
+	results, err := b.Run(c.Context)
+	if b.URLs != nil {
+		err = apiError(b.URLs[0], err)
+	}
+	return results, cmp.Or(err, printResults(c.App.Writer, b.Scenario, results))
+}
+
+func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error {
+	for _, r := range results {
+		load := "saturation"
+		switch {
+		case s.Idle:
+			load = "idle"
+		case s.Alone:
+			load = "one value at a time"
+		case r.Rate > 0:
+			load = fmt.Sprintf("%g values/s", r.Rate)
+		}
+		fmt.Fprintf(out, "%s: %d nodes, values of %d bytes, %s, %.4g s\n", s.Name, r.Nodes, r.Size, load, r.Seconds)
+		if err := r.Print(out); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // scenario returns the scenario that the flags describe.
@@ -171,8 +199,8 @@ func network(c *cli.Context, s *bench.Scenario) error {
 	return nil
 }
 
-// keep writes the results and plots to files.
-func (l *lab) keep(results []bench.Result, out, plots string) error {
+// saveResults writes the results and plots to files.
+func saveResults(results []bench.Result, out, plots string) error {
 	if err := toFile(out, func(w io.Writer) error { return bench.WriteJSON(w, results...) }); err != nil {
 		return err
 	}
@@ -195,7 +223,7 @@ func (l *lab) keep(results []bench.Result, out, plots string) error {
 }
 
 // runSuite runs the scenarios for the page about performance.
-func runSuite(c *cli.Context, l *lab) error {
+func runSuite(c *cli.Context) error {
 	kind := c.String("suite")
 	if kind != "short" && kind != "full" {
 		return usagef("--suite: %q is neither short nor full", kind)
@@ -206,10 +234,10 @@ func runSuite(c *cli.Context, l *lab) error {
 		if !strings.Contains(s.Name, c.String("only")) {
 			continue
 		}
-		results, err := l.run(c.Context, s, []float64{s.Rate}, 0)
+		results, err := measure(c, lab.Bench{Scenario: s, Rates: []float64{s.Rate}})
 		if err != nil {
 			if len(rows) > 0 {
-				fmt.Fprint(l.out, "\n", bench.Table(rows, about)) // an hour's work, perhaps
+				fmt.Fprint(c.App.Writer, "\n", bench.Table(rows, about)) // an hour's work, perhaps
 			}
 			return fmt.Errorf("%s: %w", s.Name, err)
 		}
@@ -218,13 +246,13 @@ func runSuite(c *cli.Context, l *lab) error {
 			if err := os.MkdirAll(dir, 0o755); err != nil {
 				return err
 			}
-			if err := l.keep(results, filepath.Join(dir, s.Name+".json"), ""); err != nil {
+			if err := saveResults(results, filepath.Join(dir, s.Name+".json"), ""); err != nil {
 				return err
 			}
 		}
 	}
 	table := bench.Table(rows, about)
-	fmt.Fprint(l.out, "\n", table)
+	fmt.Fprint(c.App.Writer, "\n", table)
 	doc := c.String("doc")
 	if doc == "" {
 		return nil
@@ -246,7 +274,7 @@ func benchWireCommand() *cli.Command {
 		Name:   "wire",
 		Hidden: true,
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: flagNetwork},
+			&cli.StringFlag{Name: lab.FlagNetwork},
 			&cli.StringFlag{Name: "home"},
 			&cli.IntFlag{Name: "nodes"}, // number of nodes, from node 0 on
 			&cli.Float64Flag{Name: "seconds"},
@@ -260,7 +288,7 @@ func benchWireCommand() *cli.Command {
 			for _, n := range h.Roster.Nodes[:c.Int("nodes")] {
 				w.Addrs = append(w.Addrs, n.Addr)
 			}
-			if file := c.String(flagNetwork); file != "" {
+			if file := c.String(lab.FlagNetwork); file != "" {
 				if w.Wrap, err = testNetwork(file, h.Dir); err != nil {
 					return err
 				}

@@ -1,18 +1,11 @@
 package main
 
 import (
-	"context"
 	"encoding/json"
-	"errors"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"abad/client"
-	"abad/internal/home"
 )
 
 // One run with all features: bare processes, four nodes, one of them killed, results
@@ -99,47 +92,5 @@ func TestBenchUsage(t *testing.T) {
 		if strings.Contains(string(text), "level=INFO") {
 			t.Errorf("bench %v started nodes first: %s", args, text)
 		}
-	}
-}
-
-// If a node ends without a planned fault, nobody waits for the others.
-func TestFleetFailsIfANodeEnds(t *testing.T) {
-	lonely := httptest.NewServer(http.NotFoundHandler())
-	defer lonely.Close()
-	node, err := client.New(client.Config{URL: lonely.URL})
-	if err != nil {
-		t.Fatal(err)
-	}
-	ended := make(chan struct{})
-	close(ended)
-	ctx, fail := context.WithCancelCause(t.Context())
-	killed := &process{node: 1, ended: ended}
-	killed.meant.Store(true)
-	killed.watch(fail)
-	if ctx.Err() != nil {
-		t.Errorf("a node that was to be killed: %v", context.Cause(ctx))
-	}
-	(&process{node: 1, ended: ended, err: errors.New("the port is taken")}).watch(fail)
-	f := fleet{apis: []*client.Client{node}}
-	if err := f.await(ctx); err == nil || !strings.Contains(err.Error(), "node 1 has ended: the port is taken") {
-		t.Error(err)
-	}
-}
-
-func TestBenchRetain(t *testing.T) {
-	homes, err := createCluster(t.TempDir(), 4)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := retain(homes, 777); err != nil {
-		t.Fatal(err)
-	}
-	for _, h := range homes {
-		if loaded, err := home.Load(h.dir); err != nil || loaded.Config.Store.Retain != 777 {
-			t.Errorf("%d, %v", loaded.Config.Store.Retain, err)
-		}
-	}
-	if err := retain(homes, 777); err == nil {
-		t.Error("a config that says something else is changed")
 	}
 }

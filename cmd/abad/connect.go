@@ -4,9 +4,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
-	"net/netip"
 	"regexp"
 	"syscall"
 
@@ -14,7 +12,6 @@ import (
 
 	"abad/client"
 	"abad/internal/access"
-	"abad/internal/home"
 	"abad/internal/text"
 )
 
@@ -31,20 +28,6 @@ func tokenFlag() cli.Flag {
 
 func caFlag() cli.Flag {
 	return &cli.StringFlag{Name: "ca", TakesFile: true, EnvVars: []string{"ABAD_CA"}, Usage: "`FILE` with certificates to trust for https, besides the system's"}
-}
-
-// ownURL returns the URL of a node's API on the same machine.
-func ownURL(conf home.Config) string {
-	scheme, address := "http://", conf.API
-	if conf.Access.Certificate != "" {
-		scheme = "https://"
-	}
-	if host, port, err := net.SplitHostPort(address); err == nil {
-		if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
-			address = net.JoinHostPort("localhost", port)
-		}
-	}
-	return scheme + address
 }
 
 // reachable adds the flags for access to all commands that use an API.

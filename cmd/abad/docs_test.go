@@ -225,10 +225,10 @@ func runPage(t *testing.T, p page, steps []step, shown []string) {
 		script = strings.ReplaceAll(script, p.change[i], p.change[i+1])
 	}
 	ports := reserve(t, 8) // 4 nodes, and hosts of applications beside them
-	script = strings.ReplaceAll(script, "abad init ", fmt.Sprintf("abad init --port %d --api-port %d ", ports.peer, ports.api))
+	script = strings.ReplaceAll(script, "abad init ", fmt.Sprintf("abad init --port %d --api-port %d ", ports.Peer, ports.API))
 	for i := range 4 {
-		script = strings.ReplaceAll(script, fmt.Sprintf("127.0.0.1:%d", defaultAPIPort+i), freeport.Addr(ports.api+i))
-		script = strings.ReplaceAll(script, fmt.Sprintf("127.0.0.1:%d", 7600+i), freeport.Addr(ports.api+4+i))
+		script = strings.ReplaceAll(script, fmt.Sprintf("127.0.0.1:%d", defaultAPIPort+i), freeport.Addr(ports.API+i))
+		script = strings.ReplaceAll(script, fmt.Sprintf("127.0.0.1:%d", 7600+i), freeport.Addr(ports.API+4+i))
 	}
 	source, err := filepath.Abs("../..")
 	if err != nil {
@@ -236,7 +236,7 @@ func runPage(t *testing.T, p page, steps []step, shown []string) {
 	}
 	cmd := exec.Command("bash", "-c", shell+script)
 	cmd.Dir = t.TempDir()
-	cmd.Env = append(os.Environ(), "SOURCE="+source, "ABAD_API=http://"+freeport.Addr(ports.api), "ABAD_HOST="+freeport.Addr(ports.api+4), "no_proxy=*", "NO_PROXY=*")
+	cmd.Env = append(os.Environ(), "SOURCE="+source, "ABAD_API=http://"+freeport.Addr(ports.API), "ABAD_HOST="+freeport.Addr(ports.API+4), "no_proxy=*", "NO_PROXY=*")
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	err = cmd.Run()

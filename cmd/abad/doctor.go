@@ -65,7 +65,7 @@ func runDoctor(c *cli.Context) error {
 // node's certificate.
 func ownClient(c *cli.Context) func(*home.Home) (*client.Client, error) {
 	return func(h *home.Home) (*client.Client, error) {
-		conf := client.Config{URL: ownURL(h.Config), Token: c.String("token")}
+		conf := client.Config{URL: h.Config.OwnURL(), Token: c.String("token")}
 		if file := h.Config.Access.Certificate; file != "" {
 			pool, err := access.Trusted(file)
 			if err != nil {

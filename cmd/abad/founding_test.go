@@ -30,9 +30,9 @@ func TestFoundingPage(t *testing.T) {
 	script := "set -e -m\ntrap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT\n"
 	for i, then := range []string{" --api-port %d >> cards.txt", " >> fingerprints", " 2>> nodes.log &"} {
 		for member, name := range []string{"alice", "bob", "carol", "dave"} {
-			own := strings.NewReplacer("alice.example:7400", freeport.Addr(p.peer+member), "alice", name).Replace(commands[i][1])
+			own := strings.NewReplacer("alice.example:7400", freeport.Addr(p.Peer+member), "alice", name).Replace(commands[i][1])
 			if strings.Contains(then, "%d") {
-				script += own + fmt.Sprintf(then, p.api+member) + "\n"
+				script += own + fmt.Sprintf(then, p.API+member) + "\n"
 			} else {
 				script += own + then + "\n"
 			}
@@ -40,9 +40,9 @@ func TestFoundingPage(t *testing.T) {
 	}
 	script += "test $(sort -u fingerprints | wc -l) = 1\n"
 	for member := range 4 {
-		script += "abad status --wait 60s --api http://" + freeport.Addr(p.api+member) + "\n"
+		script += "abad status --wait 60s --api http://" + freeport.Addr(p.API+member) + "\n"
 	}
-	cmd := exec.Command(shell, "-c", script+"abad submit --api http://"+freeport.Addr(p.api)+" 'nobody knows our key'\n")
+	cmd := exec.Command(shell, "-c", script+"abad submit --api http://"+freeport.Addr(p.API)+" 'nobody knows our key'\n")
 	cmd.Dir = t.TempDir()
 	if out, err := cmd.CombinedOutput(); err != nil {
 		log, _ := os.ReadFile(cmd.Dir + "/nodes.log")

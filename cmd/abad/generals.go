@@ -1,10 +1,8 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"strings"
 	"time"
@@ -12,7 +10,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/internal/generals"
-	"abad/internal/pace"
+	"abad/internal/lab"
 )
 
 func generalsCommand() *cli.Command {
@@ -54,21 +52,25 @@ func playGenerals(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	t := &teller{out: c.App.Writer, colours: colourful(c.App.Writer)}
+	t := &lab.Teller{Out: c.App.Writer, Colours: colourful(c.App.Writer)}
 	if c.Bool("slow") {
-		t.pace = readingPace
+		t.Pause = readingPace
 	}
 	if c.Bool("real") {
-		return realGenerals(c.Context, o, t)
+		report, err := lab.Generals(c.Context, o, t)
+		if err != nil {
+			return err
+		}
+		return promised(report)
 	}
 	report, err := generals.Play(o)
 	if err != nil {
 		return err
 	}
-	if err := t.tell(c.Context, report.Story()); err != nil {
+	if err := t.Tell(c.Context, report.Story()); err != nil {
 		return err
 	}
-	fmt.Fprintf(t.out, "\nthe same again: abad generals %s\n", replay(c, o.Seed))
+	fmt.Fprintf(t.Out, "\nthe same again: abad generals %s\n", replay(c, o.Seed))
 	return promised(report)
 }
 
@@ -123,37 +125,3 @@ func promised(r *generals.Report) error {
 
 // readingPace is the pause after each line with --slow.
 const readingPace = 400 * time.Millisecond
-
-// teller prints the lines of a story.
-type teller struct {
-	out     io.Writer
-	colours bool
-	pace    time.Duration
-}
-
-// tones are the colours of lines (ECMA-48, section 8.3.117).
-var tones = map[generals.Tone]string{
-	generals.Title: "1", generals.Treason: "31", generals.Good: "32", generals.Bad: "1;31",
-}
-
-func (t *teller) tell(ctx context.Context, lines []generals.Line) error {
-	for _, line := range lines {
-		text := line.Text
-		if colour := tones[line.Tone]; t.colours && colour != "" {
-			text = "\x1b[" + colour + "m" + text + "\x1b[0m"
-		}
-		if _, err := fmt.Fprintln(t.out, text); err != nil {
-			return err
-		}
-		if t.pace > 0 {
-			if err := pace.Sleep(ctx, t.pace); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-func (t *teller) say(ctx context.Context, tone generals.Tone, format string, args ...any) error {
-	return t.tell(ctx, []generals.Line{{Tone: tone, Text: fmt.Sprintf(format, args...)}})
-}

@@ -52,9 +52,9 @@ func askHealth(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	url := ownURL(conf) + "/healthz"
+	url := conf.OwnURL() + "/healthz"
 	if c.Bool("ready") {
-		url = ownURL(conf) + "/readyz"
+		url = conf.OwnURL() + "/readyz"
 	}
 	request, err := http.NewRequestWithContext(c.Context, http.MethodGet, url, nil)
 	if err != nil {
@@ -65,7 +65,7 @@ func askHealth(c *cli.Context) error {
 	node := http.Client{Timeout: healthPatience, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
 	answer, err := node.Do(request)
 	if errors.Is(err, syscall.ECONNREFUSED) {
-		return fmt.Errorf("no node answers at %s: %w", ownURL(conf), syscall.ECONNREFUSED)
+		return fmt.Errorf("no node answers at %s: %w", conf.OwnURL(), syscall.ECONNREFUSED)
 	}
 	if err != nil {
 		return err
@@ -83,7 +83,7 @@ func askHealth(c *cli.Context) error {
 		}
 		return errors.New(said)
 	}
-	if err := ofHome(c.Context, c.String("home"), ownURL(conf)); err != nil {
+	if err := ofHome(c.Context, c.String("home"), conf.OwnURL()); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintln(c.App.Writer, said)

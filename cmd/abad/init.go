@@ -1,8 +1,10 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -11,6 +13,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/home"
+	"abad/internal/lab"
 	"abad/internal/text"
 )
 
@@ -80,13 +83,27 @@ func initCluster(c *cli.Context) error {
 		fmt.Fprintf(w, "abad: start each node with: abad start --home %s\n", text.Word(homes[0]))
 		if len(options.Hosts) == 0 {
 			fmt.Fprintf(w, "abad: or all of them together with: abad local --dir %s\n", options.Dir)
-			tellOccupants(c.Context, homes, w)
+			warnOfOccupants(c.Context, homes, w)
 		}
 	}
 	if options.TLS {
 		fmt.Fprintf(w, "abad: reach them from here with: . %s; keep that file secret\n", text.Word(filepath.Join(options.Dir, home.OperatorDir, home.EnvFile)))
 	}
 	return nil
+}
+
+// warnOfOccupants names the first port of a new cluster that is not free now.
+func warnOfOccupants(ctx context.Context, dirs []string, errs io.Writer) {
+	homes, err := lab.Load(dirs)
+	if err != nil {
+		return // who starts the nodes learns why
+	}
+	for i, who := range lab.Occupants(ctx, homes) {
+		if who != "" {
+			fmt.Fprintf(errs, "abad: node %d could not start now: %s; stop that first, or use other ports (--port, --api-port)\n", homes[i].Owner.Node, who)
+			return
+		}
+	}
 }
 
 func initOptions(c *cli.Context) (home.CreateOptions, error) {

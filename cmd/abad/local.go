@@ -5,22 +5,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math"
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 
 	"github.com/urfave/cli/v2"
 
 	"abad/bft"
 	"abad/internal/home"
+	"abad/internal/lab"
 	"abad/internal/text"
 )
-
-// localPatience is how long the nodes of a new cluster wait for one that does not start. They all
-// start now, on this machine.
-const localPatience = "5s"
 
 func localCommand() *cli.Command {
 	return &cli.Command{
@@ -62,24 +57,25 @@ func runLocal(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	return runCluster(c.Context, homes, own, stop, c.Bool("verbose"), c.App.Writer, c.App.ErrWriter)
+	return lab.Local{
+		Homes: homes, Free: own, Out: c.App.Writer, Errs: c.App.ErrWriter, Verbose: c.Bool("verbose"),
+		Banner: func(ready bool) string { return banner(own, len(homes), stop, ready) },
+	}.Run(c.Context)
 }
 
 // withPorts returns the homes whose ports are free, and names who has those of the others. It fails if too
 // few are left for a decision.
-func withPorts(ctx context.Context, homes []homeDir, errs io.Writer) (own []homeDir, err error) {
+func withPorts(ctx context.Context, homes []lab.Home, errs io.Writer) (own []lab.Home, err error) {
 	quorum, err := bft.NewQuorum(len(homes))
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, occupantPatience)
-	defer cancel()
 	var reasons []string
-	for _, h := range homes {
-		if who := h.occupant(ctx); who == "" {
+	for i, who := range lab.Occupants(ctx, homes) {
+		if h := homes[i]; who == "" {
 			own = append(own, h)
 		} else {
-			reasons = append(reasons, fmt.Sprintf("node %d cannot start: %s", h.owner.Node, who))
+			reasons = append(reasons, fmt.Sprintf("node %d cannot start: %s", h.Owner.Node, who))
 		}
 	}
 	if len(own) < quorum.Wait() {
@@ -96,12 +92,12 @@ func withPorts(ctx context.Context, homes []homeDir, errs io.Writer) (own []home
 }
 
 // localHomes returns the cluster in dir, or creates one.
-func localHomes(c *cli.Context, dir string) ([]homeDir, error) {
+func localHomes(c *cli.Context, dir string) ([]lab.Home, error) {
 	nodes, err := nodesFlag(c)
 	if err != nil {
 		return nil, err
 	}
-	homes, err := findCluster(dir)
+	homes, err := lab.Find(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -112,96 +108,23 @@ func localHomes(c *cli.Context, dir string) ([]homeDir, error) {
 		}
 		return homes, nil
 	}
-	want := ports{peer: defaultPort, api: defaultAPIPort}
-	homes, took, err := foundCluster(dir, nodes, want)
+	want := lab.Ports{Peer: defaultPort, API: defaultAPIPort}
+	homes, took, err := lab.Create(dir, nodes, lab.Founded, want)
 	if err == nil && took != want {
 		fmt.Fprintf(c.App.ErrWriter, "abad: the ports from %d and %d on are not all free: taking those from %d and %d on\n",
-			want.peer, want.api, took.peer, took.api)
+			want.Peer, want.API, took.Peer, took.API)
 	}
 	return homes, err
 }
 
-// runCluster runs the nodes until ctx ends or all nodes have ended. own are those that find their ports free.
-// stop says how to end them, and what is left then.
-func runCluster(ctx context.Context, homes, own []homeDir, stop string, verbose bool, out, errs io.Writer) error {
-	var lock sync.Mutex // protects errs
-	say := func(format string, args ...any) {
-		lock.Lock()
-		defer lock.Unlock()
-		fmt.Fprintf(errs, "abad: "+format+"\n", args...)
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	var nodes []*process
-	var watchers sync.WaitGroup
-	defer watchers.Wait()
-	defer func() {
-		cancel()
-		stopAll(context.Background(), nodes)
-	}()
-	for i, h := range homes {
-		output := &prefixer{prefix: fmt.Sprintf("node%d | ", i), lock: &lock, out: errs, brief: !verbose}
-		p, err := startProcess(i, h.dir, h.api, output, "--patience", localPatience)
-		if err != nil {
-			return err
-		}
-		nodes = append(nodes, p)
-		fmt.Fprintf(out, "node%d %s\n", i, h.api)
-		watchers.Go(func() {
-			<-p.ended
-			output.end()
-			if ctx.Err() == nil {
-				say("node %d has ended (%s); abad start --home %s starts it again", i, p.ending(), text.Word(h.dir))
-			}
-		})
-	}
-	watchers.Go(func() {
-		if err := allReady(ctx, own); ctx.Err() == nil {
-			say("%s", banner(own, len(homes), stop, err == nil))
-		}
-	})
-	none := make(chan struct{})
-	watchers.Go(func() {
-		defer close(none)
-		for _, p := range nodes {
-			<-p.ended
-		}
-	})
-	select {
-	case <-ctx.Done():
-		say("stopping %d nodes", len(nodes))
-		return nil
-	case <-none:
-		return fmt.Errorf("all %d nodes have ended", len(nodes))
-	}
-}
-
-// allReady waits until all nodes are ready. It returns an error if a node requires a token, or if
-// somebody else answers for it.
-func allReady(ctx context.Context, homes []homeDir) error {
-	for _, h := range homes {
-		node, err := h.client()
-		if err != nil {
-			return err
-		}
-		status, err := awaitReady(ctx, node, math.MaxInt64)
-		node.Close()
-		if err == nil {
-			err = h.target().Check(status)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // banner returns a message that says what to do next. homes are those of the nodes that run, of so many.
-func banner(homes []homeDir, of int, stop string, ready bool) string {
-	api := homes[0].api
+// stop says how to end them, and what is left then.
+func banner(homes []lab.Home, of int, stop string, ready bool) string {
+	api := homes[0].API
 	program := text.Word(os.Args[0])
 	submit := program + " submit hello" // works where abad is not in the path
 	watch := api + " in a browser"
-	dir := filepath.Dir(homes[0].dir)
+	dir := filepath.Dir(homes[0].Dir)
 	env := filepath.Join(dir, home.OperatorDir, home.EnvFile)
 	if _, err := os.Stat(env); err == nil {
 		submit = ". " + text.Word(env) + " && " + submit

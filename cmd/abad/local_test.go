@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"abad/internal/freeport"
+	"abad/internal/lab"
 	"abad/net/nettest"
 )
 
@@ -28,10 +29,10 @@ func program(t *testing.T, args ...string) *exec.Cmd {
 }
 
 // reserve reserves ports for n nodes until the test ends.
-func reserve(t *testing.T, n int) ports {
+func reserve(t *testing.T, n int) lab.Ports {
 	t.Helper()
 	first := nettest.FreePorts(t, 2*n)
-	return ports{peer: first, api: first + n}
+	return lab.Ports{Peer: first, API: first + n}
 }
 
 // running is a running `abad local` without --dir.

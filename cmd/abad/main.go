@@ -22,6 +22,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	node "abad"
+	"abad/internal/lab"
 	"abad/internal/pace"
 	"abad/internal/text"
 )
@@ -47,6 +48,9 @@ func ofNode(args []string) bool {
 // stopLimit is how long a command has to end after a signal. Then the process ends anyway, within
 // the ten seconds that service managers give it.
 const stopLimit = 9 * time.Second
+
+// A command that has started nodes needs a second to end after the last of them.
+const _ = uint64(stopLimit - lab.StopGrace - time.Second)
 
 func run(args []string) int {
 	log.SetFlags(0) // what has no logger of its own speaks in our voice

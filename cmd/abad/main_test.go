@@ -18,6 +18,7 @@ import (
 
 	"abad/client"
 	"abad/internal/freeport"
+	"abad/internal/lab"
 )
 
 // TestMain makes the test binary behave like the program if its name is abad. Scripts
@@ -81,13 +82,13 @@ func reservePorts(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	n, err := strconv.Atoi(args[0])
 	ts.Check(err)
-	p, err := freePorts(n)
+	p, err := lab.FreePorts(n)
 	ts.Check(err)
-	ts.Defer(func() { freeport.Release(p.peer) })
-	ts.Setenv("PORT", strconv.Itoa(p.peer))
-	ts.Setenv("APIPORT", strconv.Itoa(p.api))
+	ts.Defer(func() { freeport.Release(p.Peer) })
+	ts.Setenv("PORT", strconv.Itoa(p.Peer))
+	ts.Setenv("APIPORT", strconv.Itoa(p.API))
 	for i := range n {
-		ts.Setenv(fmt.Sprintf("API%d", i), "http://"+freeport.Addr(p.api+i))
+		ts.Setenv(fmt.Sprintf("API%d", i), "http://"+freeport.Addr(p.API+i))
 	}
 }
 

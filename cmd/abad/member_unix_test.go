@@ -92,9 +92,9 @@ func TestMembersComeAndGo(t *testing.T) {
 	p := reserve(t, 6)
 	cmd := exec.CommandContext(t.Context(), shell, "-c", memberScript)
 	cmd.Dir, cmd.WaitDelay = t.TempDir(), time.Second // a client may still be waiting when the script has failed
-	cmd.Env = append(os.Environ(), fmt.Sprint("PORT=", p.peer), fmt.Sprint("APIPORT=", p.api))
+	cmd.Env = append(os.Environ(), fmt.Sprint("PORT=", p.Peer), fmt.Sprint("APIPORT=", p.API))
 	for i := range 6 {
-		cmd.Env = append(cmd.Env, fmt.Sprintf("PEER%d=%s", i, freeport.Addr(p.peer+i)), fmt.Sprintf("API%d=http://%s", i, freeport.Addr(p.api+i)))
+		cmd.Env = append(cmd.Env, fmt.Sprintf("PEER%d=%s", i, freeport.Addr(p.Peer+i)), fmt.Sprintf("API%d=http://%s", i, freeport.Addr(p.API+i)))
 	}
 	if out, err := cmd.CombinedOutput(); err != nil {
 		logs, _ := exec.Command("sh", "-c", "tail -n 30 "+cmd.Dir+"/*.log").Output()

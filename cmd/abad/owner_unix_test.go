@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"abad/internal/home"
+	"abad/internal/lab"
 )
 
 // If root writes into the home of another user, that user still owns all files.
@@ -21,11 +22,11 @@ func TestRootLeavesAHomeToItsOwner(t *testing.T) {
 	}
 	const user = 54321
 	dir := t.TempDir()
-	homes, err := createCluster(filepath.Join(dir, "c"), 1)
+	homes, _, err := lab.Create(filepath.Join(dir, "c"), 1, lab.Dealt, lab.Ports{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	node := homes[0].dir
+	node := homes[0].Dir
 	bundle := filepath.Join(dir, "bundle")
 	if err := os.CopyFS(bundle, os.DirFS(node)); err != nil {
 		t.Fatal(err)
@@ -54,9 +55,9 @@ func TestRootLeavesAHomeToItsOwner(t *testing.T) {
 	if err := d.Start(); err != nil {
 		t.Fatal(err)
 	}
-	abad(t, "status", "--wait", "60s", "--api", homes[0].api)
+	abad(t, "status", "--wait", "60s", "--api", homes[0].API)
 	backup := filepath.Join(dir, "backup")
-	abad(t, "backup", "--api", homes[0].api, backup)
+	abad(t, "backup", "--api", homes[0].API, backup)
 	d.Process.Kill()
 	d.Wait()
 

@@ -1,21 +1,14 @@
 package main
 
 import (
-	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io"
-	"net"
-	"net/http"
-	"os"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
-	"abad/app"
 	"abad/examples/play"
 	"abad/internal/freeport"
+	"abad/internal/lab"
 )
 
 // playPort is the first port of the hosts, where users expect it.
@@ -44,16 +37,16 @@ func playCommand() *cli.Command {
 	}
 }
 
-func runPlay(c *cli.Context) (err error) {
+func runPlay(c *cli.Context) error {
 	if err := atMost(c, 0); err != nil {
 		return err
 	}
 	first := c.Int("port")
-	if first < 0 || first > 65535-demoNodes {
+	if first < 0 || first > 65536-lab.PlayPorts {
 		return usagef("--port: %d is no port", first)
 	}
-	if first == 0 || !freeport.Free(first, demoNodes+1) {
-		took, err := freeport.Take(demoNodes + 1)
+	if first == 0 || !freeport.Free(first, lab.PlayPorts) {
+		took, err := freeport.Take(lab.PlayPorts)
 		if err != nil {
 			return err
 		}
@@ -62,62 +55,9 @@ func runPlay(c *cli.Context) (err error) {
 		}
 		first = took
 	}
-	dir, err := os.MkdirTemp("", "abad-play-")
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	return runGround(c.Context, dir, first, c.App.Writer, c.App.ErrWriter)
-}
-
-// runGround runs all nodes and hosts until ctx ends.
-func runGround(ctx context.Context, dir string, first int, out, errs io.Writer) error {
-	listener, err := net.Listen("tcp", freeport.Addr(first+demoNodes))
-	if err != nil {
-		return err
-	}
-	defer listener.Close()
-	g, err := newGround(dir, first)
-	defer g.stop()
-	if err != nil {
-		return err
-	}
-	server := app.NewServer(g.serve())
-	go server.Serve(listener) // returns when it is closed
-	defer server.Close()
-	for i, url := range g.site.Hosts {
-		fmt.Fprintf(out, "host%d %s\n", i, url)
-	}
-	for _, url := range g.site.Hosts {
-		if err := awaitPage(ctx, url); err != nil {
-			return nil // ctx has ended
-		}
-	}
-	fmt.Fprintf(errs, "abad: four nodes and their hosts are ready\n\n   play   %s in a browser\n   stop   ctrl-C, which deletes everything\n", g.site.Hosts[0])
-	<-ctx.Done()
-	return nil
-}
-
-// awaitPage waits until a host has reached its node.
-func awaitPage(ctx context.Context, url string) error {
-	for {
-		req, err := http.NewRequestWithContext(ctx, http.MethodGet, url+"/sum/status", nil)
-		if err != nil {
-			return err
-		}
-		resp, err := http.DefaultClient.Do(req)
-		if err == nil {
-			resp.Body.Close()
-			if resp.StatusCode == http.StatusOK {
-				return nil
-			}
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(100 * time.Millisecond):
-		}
-	}
+	return lab.Play(c.Context, first, c.App.Writer, func(url string) {
+		fmt.Fprintf(c.App.ErrWriter, "abad: four nodes and their hosts are ready\n\n   play   %s in a browser\n   stop   ctrl-C, which deletes everything\n", url)
+	})
 }
 
 func runPlayHost(c *cli.Context) error {

@@ -12,6 +12,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/internal/home"
+	"abad/internal/lab"
 	"abad/internal/node"
 	"abad/internal/survey"
 	"abad/ledger"
@@ -68,7 +69,7 @@ func lookBeforeReopen(c *cli.Context) error {
 		return err
 	}
 	defer closeTargets(targets)
-	homes, err := findCluster(c.String("cluster")) // none if --cluster has URLs
+	homes, err := lab.Find(c.String("cluster")) // none if --cluster has URLs
 	if err != nil {
 		return err
 	}
@@ -89,7 +90,7 @@ func lookBeforeReopen(c *cli.Context) error {
 			st.eras, st.err = changed(known), err
 		}
 		if i < len(homes) {
-			st.home = homes[i].dir
+			st.home = homes[i].Dir
 		}
 		if errors.Is(a.Err, survey.ErrStranger) {
 			fmt.Fprintf(c.App.ErrWriter, "abad: %s: %v\n", a.Name, a.Err)

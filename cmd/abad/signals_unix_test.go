@@ -14,6 +14,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"abad/internal/lab"
 )
 
 // daemon is a cluster of one node, with its log.
@@ -27,15 +29,15 @@ type daemon struct {
 // startDaemon starts a node. via can be a command that runs it.
 func startDaemon(t *testing.T, via ...string) *daemon {
 	t.Helper()
-	homes, err := createCluster(t.TempDir(), 1)
+	homes, _, err := lab.Create(t.TempDir(), 1, lab.Dealt, lab.Ports{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	config, err := os.ReadFile(filepath.Join(homes[0].dir, "config.toml"))
+	config, err := os.ReadFile(filepath.Join(homes[0].Dir, "config.toml"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	d := &daemon{home: homes[0].dir, api: homes[0].api, config: string(config), cmd: program(t, "start", "--home", homes[0].dir)}
+	d := &daemon{home: homes[0].Dir, api: homes[0].API, config: string(config), cmd: program(t, "start", "--home", homes[0].Dir)}
 	if len(via) > 0 {
 		env := d.cmd.Env
 		d.cmd = exec.Command(via[0], append(via[1:], d.cmd.Args...)...)

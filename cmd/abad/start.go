@@ -14,6 +14,7 @@ import (
 	"abad/internal/access"
 	"abad/internal/founding"
 	"abad/internal/home"
+	"abad/internal/lab"
 	"abad/internal/server"
 	"abad/internal/text"
 )
@@ -30,7 +31,7 @@ func startCommand() *cli.Command {
 			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the node, from abad init or abad found"},
 			&cli.DurationFlag{Name: "patience", Value: founding.DefaultPatience, Usage: "after abad found: how long to wait for the last members, once enough are here"},
 			&cli.BoolFlag{Name: "pprof", Usage: "serve profiles at /debug/pprof/ even if there are no tokens"},
-			&cli.StringFlag{Name: flagNetwork, Hidden: true},
+			&cli.StringFlag{Name: lab.FlagNetwork, Hidden: true},
 		},
 		Action: startNode,
 	}
@@ -46,7 +47,7 @@ func startNode(c *cli.Context) error {
 		return hintf(usagef("--home is missing"), "abad init makes homes; ABAD_HOME can name one too")
 	}
 	options := node.Options{Output: c.App.ErrWriter, Profiles: c.Bool("pprof")}
-	if file := c.String(flagNetwork); file != "" {
+	if file := c.String(lab.FlagNetwork); file != "" {
 		var err error
 		if options.Wrap, err = testNetwork(file, dir); err != nil {
 			return err

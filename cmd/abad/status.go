@@ -101,23 +101,6 @@ func awaitReady(ctx context.Context, node *client.Client, wait time.Duration) (a
 	}
 }
 
-// awaitStatus waits until the status of a node is as wanted. It asks again if the node
-// is busy.
-func awaitStatus(ctx context.Context, node *client.Client, wanted func(api.Status) bool) error {
-	for {
-		status, err := node.Status(ctx)
-		if err == nil && wanted(status) {
-			return nil
-		}
-		if err != nil && !busy(err) {
-			return err
-		}
-		if err := pace.Sleep(ctx, readyPoll); err != nil {
-			return err
-		}
-	}
-}
-
 // busy reports whether the same request may succeed later.
 func busy(err error) bool {
 	var refused *client.Error

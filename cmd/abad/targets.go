@@ -13,6 +13,7 @@ import (
 
 	"abad/api"
 	"abad/internal/home"
+	"abad/internal/lab"
 	"abad/internal/survey"
 	"abad/internal/text"
 )
@@ -132,7 +133,7 @@ func clusterPlaces(spec string) ([]place, error) {
 		}
 		return anybodys(urls), nil
 	}
-	homes, err := findCluster(spec)
+	homes, err := lab.Find(spec)
 	if err != nil {
 		return nil, err
 	}
@@ -154,9 +155,9 @@ func anybodys(urls []string) (places []place) {
 	return places
 }
 
-func placesOf(homes []homeDir) (places []place) {
+func placesOf(homes []lab.Home) (places []place) {
 	for _, h := range homes {
-		places = append(places, place{h.api, h.owner})
+		places = append(places, place{h.API, h.Owner})
 	}
 	return places
 }
@@ -196,10 +197,10 @@ func rosterURLs(file string, roster home.Roster) (urls []string, err error) {
 	if o, ok := home.ReadOperator(filepath.Join(above, home.OperatorDir)); ok {
 		return o.URLs, nil
 	}
-	if homes, err := findCluster(above); here && err == nil && len(homes) == len(urls) {
+	if homes, err := lab.Find(above); here && err == nil && len(homes) == len(urls) {
 		urls = nil
 		for _, h := range homes {
-			urls = append(urls, h.api)
+			urls = append(urls, h.API)
 		}
 		return urls, nil
 	}

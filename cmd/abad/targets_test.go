@@ -8,13 +8,14 @@ import (
 	"testing"
 
 	"abad/internal/home"
+	"abad/internal/lab"
 )
 
 // The roster of members who have founded their cluster does not say where the APIs are. On one machine
 // the homes beside it do.
 func TestRosterWithoutAPIs(t *testing.T) {
 	dir := t.TempDir()
-	homes, err := createCluster(dir, 4)
+	homes, _, err := lab.Create(dir, 4, lab.Dealt, lab.Ports{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,10 +10,6 @@ import (
 	"abad/internal/netem"
 )
 
-// flagNetwork is a hidden flag of abad start, for tests and benchmarks. It is a file
-// with delays and losses, see package netem.
-const flagNetwork = "test-network"
-
 // testNetwork returns a wrapper for the node's socket that simulates the network.
 func testNetwork(file, dir string) (func(net.PacketConn) net.PacketConn, error) {
 	h, err := home.Load(dir)

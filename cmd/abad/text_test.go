@@ -1,13 +1,10 @@
 package main
 
 import (
-	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"abad/api"
@@ -85,45 +82,6 @@ func TestLinesOfABrokenInput(t *testing.T) {
 	}
 	if !slices.Equal(got, []string{"one"}) || !errors.Is(last, io.ErrUnexpectedEOF) {
 		t.Errorf("%q, and then %v", got, last)
-	}
-}
-
-func TestPrefixer(t *testing.T) {
-	var out bytes.Buffer
-	p := &prefixer{prefix: "node0 | ", lock: &sync.Mutex{}, out: &out}
-	for _, piece := range []string{"a", "b\nc\n", "\n", "d"} {
-		fmt.Fprint(p, piece)
-	}
-	p.end()
-	if want := "node0 | ab\nnode0 | c\nnode0 | \nnode0 | d\n"; out.String() != want {
-		t.Errorf("%q, not %q", out.String(), want)
-	}
-	out.Reset()
-	p.Write(bytes.Repeat([]byte("x"), longestLine+1))
-	if len(p.line) > longestLine {
-		t.Errorf("%d bytes wait for the end of a line", len(p.line))
-	}
-}
-
-// The demo succeeds only if each value is in the log once.
-func TestExactlyOnce(t *testing.T) {
-	a, b, c := batch.ValueID{1}, batch.ValueID{2}, batch.ValueID{3}
-	want := map[batch.ValueID]string{a: "a", b: "b"}
-	first, second := api.Entry{Block: 1, ID: a, Value: []byte("a")}, api.Entry{Block: 1, Index: 1, ID: b, Value: []byte("b")}
-	for name, test := range map[string]struct {
-		log []api.Entry
-		bad string
-	}{
-		"right":      {[]api.Entry{first, second}, ""},
-		"missing":    {[]api.Entry{first}, "is missing"},
-		"twice":      {[]api.Entry{first, second, first}, "is in the log twice"},
-		"unknown":    {[]api.Entry{first, {ID: c, Value: []byte("c")}}, "was never submitted"},
-		"other text": {[]api.Entry{first, {ID: b, Value: []byte("x")}}, `is "x", not "b"`},
-	} {
-		err := exactlyOnce(test.log, want)
-		if err == nil && test.bad != "" || err != nil && (test.bad == "" || !strings.Contains(err.Error(), test.bad)) {
-			t.Errorf("%s: %v, not %q", name, err, test.bad)
-		}
 	}
 }
 

@@ -180,7 +180,7 @@ func (r *Report) actions(s *story) {
 		case r.Threshold != Fraction{}:
 			s.say(Plain, "  general %d %ss at hour %d: he counts on %d, where %d are needed", id+1, deed(a.Attack), a.Hour, a.Count, r.Threshold.Of(r.Generals))
 		default:
-			s.say(Plain, "  general %d %ss at hour %d, in round %d, %s: %s", id+1, deed(a.Attack), a.Hour, v.Why.Round+1, coins(v.Coins), v.Why.says(r.Quorum, deed(a.Attack)))
+			s.say(Plain, "  general %d %ss at hour %d, in round %d, %s: %s", id+1, deed(a.Attack), a.Hour, v.Why.Round+1, Coins(v.Coins), v.Why.says(r.Quorum, deed(a.Attack)))
 		}
 	}
 }

@@ -85,7 +85,8 @@ func count(n int, what string) string {
 	return fmt.Sprintf("%d %ss", n, what)
 }
 
-func coins(n int) string {
+// Coins counts coins in words.
+func Coins(n int) string {
 	if n == 0 {
 		return "no coin"
 	}

@@ -3,6 +3,8 @@ package home
 import (
 	"fmt"
 	"log/slog"
+	"net"
+	"net/netip"
 
 	"abad/batch"
 )
@@ -57,6 +59,20 @@ const (
 	minBacklog = 4 * batch.MaxSize // with less, a correct author could get stuck
 	maxBacklog = 1 << 40
 )
+
+// OwnURL returns the URL of the node's API on the same machine.
+func (c Config) OwnURL() string {
+	scheme, address := "http://", c.API
+	if c.Access.Certificate != "" {
+		scheme = "https://"
+	}
+	if host, port, err := net.SplitHostPort(address); err == nil {
+		if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
+			address = net.JoinHostPort("localhost", port)
+		}
+	}
+	return scheme + address
+}
 
 func (c Config) withDefaults(own Node) Config {
 	if c.Listen == "" {

@@ -1,18 +1,23 @@
-package main
+package lab
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"math/rand/v2"
 	"net/http"
-	"os"
 	"time"
 
+	"abad/aba"
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
+	"abad/internal/attack"
+	"abad/internal/decision"
 	"abad/internal/generals"
 	"abad/internal/home"
+	"abad/internal/pace"
 	"abad/proof"
 )
 
@@ -28,87 +33,74 @@ const (
 type army struct {
 	*fleet
 	o      generals.Options
-	t      *teller
+	t      *Teller
 	report *generals.Report
 	key    *coin.PublicKey
 }
 
-// realGenerals plays on a temporary cluster of processes.
-func realGenerals(ctx context.Context, o generals.Options, t *teller) (err error) {
+// Generals plays on a temporary cluster of processes, and returns what happened.
+func Generals(ctx context.Context, o generals.Options, t *Teller) (*generals.Report, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, realTime, fmt.Errorf("not done after %v", realTime))
 	defer cancel()
-	dir, err := os.MkdirTemp("", "abad-generals-")
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	q, err := bft.NewQuorum(o.Generals)
 	if err != nil {
+		return nil, err
+	}
+	report := &generals.Report{Options: o, Quorum: q, Orders: o.Draw(), Actions: make([]generals.Action, o.Generals-o.Traitors)}
+	return report, withFleet(ctx, "generals", o.Generals, Dealt, io.Discard, func(ctx context.Context, f *fleet) error {
+		return (&army{fleet: f, o: o, t: t, report: report}).campaign(ctx)
+	})
+}
+
+// campaign is the whole story.
+func (a *army) campaign(ctx context.Context) error {
+	if err := a.muster(ctx); err != nil {
 		return err
 	}
-	ctx, fail := context.WithCancelCause(ctx)
-	defer fail(nil)
-	a := &army{o: o, t: t, report: &generals.Report{Options: o, Quorum: q, Orders: o.Draw(), Actions: make([]generals.Action, o.Generals-o.Traitors)}}
-	loyal, err := a.muster(ctx, dir)
-	if err != nil {
+	if err := a.parade(ctx); err != nil {
 		return err
 	}
-	a.fleet, err = startFleet(dir, loyal, "", fail)
-	defer a.stop()
-	if err == nil {
-		err = a.parade(ctx)
-	}
-	if err != nil {
-		return err
-	}
-	if err := t.tell(ctx, append(o.Opening(a.report.Orders), generals.Line{})); err != nil {
+	if err := a.t.Tell(ctx, append(a.o.Opening(a.report.Orders), generals.Line{})); err != nil {
 		return err
 	}
 	fight := a.fight
-	if (o.Threshold != generals.Fraction{}) {
+	if (a.o.Threshold != generals.Fraction{}) {
 		fight = a.council
 	}
 	if err := fight(ctx); err != nil {
 		return err
 	}
-	if err := t.tell(ctx, append([]generals.Line{{}}, a.report.Ending()...)); err != nil {
-		return err
-	}
-	return promised(a.report)
+	return a.t.Tell(ctx, append([]generals.Line{{}}, a.report.Ending()...))
 }
 
-// muster makes a cluster, speaks for the traitors, and returns the homes of the others.
-func (a *army) muster(ctx context.Context, dir string) (loyal []homeDir, err error) {
-	homes, err := createCluster(dir, a.o.Generals)
+// muster speaks for the traitors, and starts the processes of the others.
+func (a *army) muster(ctx context.Context) error {
+	first, err := home.Load(a.homes[0].Dir)
 	if err != nil {
-		return nil, err
-	}
-	first, err := home.Load(homes[0].dir)
-	if err != nil {
-		return nil, err
+		return err
 	}
 	a.key = first.Roster.Group.PublicKey()
-	loyal = homes[:len(a.report.Actions)]
-	for _, h := range homes[len(loyal):] {
-		t, err := newTraitor(h.dir, a.o)
+	loyal := len(a.report.Actions)
+	for _, h := range a.homes[loyal:] {
+		t, err := newTraitor(h.Dir, a.o)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		go t.Run(ctx)
+		a.hostile.Go(func() { t.Run(ctx) }) // if he cannot, no link comes up
 	}
-	return loyal, nil
+	return a.start(loyal)
 }
 
 // parade waits until all processes are ready, and names them.
 func (a *army) parade(ctx context.Context) error {
-	if err := a.await(ctx); err != nil {
+	if err := a.connect(ctx, ""); err != nil {
 		return err
 	}
 	lines := []generals.Line{{Tone: generals.Title, Text: "every loyal general is a process of his own"}}
 	for i, p := range a.nodes {
-		lines = append(lines, generals.Line{Text: fmt.Sprintf("  general %d: pid %d, %s", i+1, p.pid(), p.api)})
+		lines = append(lines, generals.Line{Text: fmt.Sprintf("  general %d: pid %d, %s", i+1, p.pid(), a.homes[i].API)})
 	}
-	return a.t.tell(ctx, append(lines, generals.Line{}))
+	return a.t.Tell(ctx, append(lines, generals.Line{}))
 }
 
 func (a *army) loyal(i int) bool { return i < len(a.report.Actions) }
@@ -137,7 +129,7 @@ func (a *army) fight(ctx context.Context) error {
 		}
 		a.report.Actions[i] = generals.Action{Known: true, Attack: *d.Value}
 		err = a.t.say(ctx, generals.Plain, "  general %d decides to %s: %d votes heard, %d rounds entered, %s, certificate %s... checked",
-			i+1, map[bool]string{true: "attack", false: "retreat"}[*d.Value], d.Votes, d.Rounds, shownCoins(d.Coins), d.Proof.Certificate[:shownHash])
+			i+1, map[bool]string{true: "attack", false: "retreat"}[*d.Value], d.Votes, d.Rounds, generals.Coins(d.Coins), d.Proof.Certificate[:shownHash])
 		if err != nil {
 			return err
 		}
@@ -227,4 +219,87 @@ func (a *army) count(ctx context.Context, node int, names []string) error {
 	action.Attack = action.Count >= a.o.Threshold.Of(a.o.Generals)
 	a.report.Actions[node] = action
 	return a.t.say(ctx, generals.Plain, "  general %d counts on %d, where %d are needed", node+1, action.Count, a.o.Threshold.Of(a.o.Generals))
+}
+
+// traitor lies with the keys of a node. Like the one in package generals, he has no machine: he
+// writes the messages that the others expect, with false contents.
+type traitor struct {
+	*attack.Member
+	home *home.Home
+	o    generals.Options
+	lied map[string]uint32 // by decision: the number of rounds that he has lied about
+}
+
+func newTraitor(dir string, o generals.Options) (*traitor, error) {
+	h, err := home.Load(dir)
+	if err != nil {
+		return nil, err
+	}
+	member, err := attack.NewMember(dir)
+	if err != nil {
+		return nil, err
+	}
+	t := &traitor{Member: member, home: h, o: o, lied: map[string]uint32{}}
+	if o.Lie != generals.Silent {
+		member.Decisions(t.hear)
+	}
+	return t, nil
+}
+
+// hear lies about a round when the first message of it arrives.
+func (t *traitor) hear(msg decision.Msg) {
+	if len(msg.Cert) > 0 {
+		return
+	}
+	for ; t.lied[msg.Name] <= msg.ABA.Round; t.lied[msg.Name]++ {
+		round := t.lied[msg.Name]
+		drawn := coin.DecisionMessage(t.home.Roster.Cluster, t.home.Roster.Ended.Era(), msg.Name, round)
+		for to := range bft.ID(t.o.Generals - t.o.Traitors) {
+			for _, lie := range generals.FalseRound(t.home.CoinKey, drawn, round, func() aba.Set { return t.told(to) }) {
+				t.Decide(to, decision.Msg{Name: msg.Name, ABA: lie})
+			}
+		}
+	}
+}
+
+func (t *traitor) told(to bft.ID) aba.Set {
+	if t.o.Lie == generals.Random {
+		return aba.Set(rand.IntN(int(aba.Both) + 1))
+	}
+	return aba.Of(t.o.Half(to))
+}
+
+// Teller prints the lines of a story.
+type Teller struct {
+	Out     io.Writer
+	Colours bool
+	Pause   time.Duration // after each line
+}
+
+// tones are the colours of lines (ECMA-48, section 8.3.117).
+var tones = map[generals.Tone]string{
+	generals.Title: "1", generals.Treason: "31", generals.Good: "32", generals.Bad: "1;31",
+}
+
+// Tell prints lines. It ends early if ctx does.
+func (t *Teller) Tell(ctx context.Context, lines []generals.Line) error {
+	for _, line := range lines {
+		text := line.Text
+		if colour := tones[line.Tone]; t.Colours && colour != "" {
+			text = "\x1b[" + colour + "m" + text + "\x1b[0m"
+		}
+		if _, err := fmt.Fprintln(t.Out, text); err != nil {
+			return err
+		}
+		if t.Pause > 0 {
+			if err := pace.Sleep(ctx, t.Pause); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (t *Teller) say(ctx context.Context, tone generals.Tone, format string, args ...any) error {
+	return t.Tell(ctx, []generals.Line{{Tone: tone, Text: fmt.Sprintf(format, args...)}})
 }

@@ -1,0 +1,375 @@
+package lab
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"abad/bench"
+	"abad/client"
+	"abad/internal/access"
+	"abad/internal/attack"
+	"abad/internal/home"
+	"abad/internal/netem"
+	"abad/internal/pace"
+)
+
+// FlagNetwork is a hidden flag of abad start and abad bench wire. It names a file with delays and
+// losses, see package netem.
+const FlagNetwork = "test-network"
+
+// Bench measures a scenario, once for each rate.
+type Bench struct {
+	Scenario bench.Scenario
+	Rates    []float64 // values per second; 0: as many as possible
+	Depth    int       // see [bench.Config]
+
+	URLs   []string      // of a running cluster; nil: start one
+	Access client.Config // to that cluster
+
+	Profiles string                           // directory for profiles of the nodes that are started; "": none
+	Errs     io.Writer                        // gets what explains a failure
+	Progress func(format string, args ...any) // shows a line in place of the previous one
+}
+
+// Check returns an error if the run is impossible with any of the rates. It starts nothing.
+func (b Bench) Check() error {
+	conf := b.config(b.given())
+	if b.URLs == nil {
+		conf.Nodes = slices.Repeat([]bench.Node{{Process: &process{}}}, b.Scenario.Nodes)
+	}
+	for _, conf.Rate = range b.Rates {
+		if _, err := conf.Validate(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Run measures. With an error, it returns the results so far.
+func (b Bench) Run(ctx context.Context) (results []bench.Result, err error) {
+	if b.URLs != nil {
+		return b.measure(ctx, b.given())
+	}
+	err = withFleet(ctx, "bench", b.Scenario.Nodes, Dealt, b.Errs, func(ctx context.Context, f *fleet) (err error) {
+		results, err = b.runOn(ctx, f)
+		return err
+	})
+	return results, err
+}
+
+func (b Bench) runOn(ctx context.Context, f *fleet) ([]bench.Result, error) {
+	s := b.Scenario
+	flags, err := networkFlags(f.dir, s.Network)
+	if err != nil {
+		return nil, err
+	}
+	if s.Retain > 0 {
+		if err := retain(f.homes, s.Retain); err != nil {
+			return nil, err
+		}
+	}
+	var all, left float64
+	if s.Ceiling {
+		if all, left, err = b.ceilings(ctx, f.homes, flags); err != nil {
+			return nil, fmt.Errorf("ceiling: %w", err)
+		}
+	}
+	ofNodes := slices.Clip(flags)
+	if b.Profiles != "" {
+		ofNodes = append(ofNodes, "--pprof")
+	}
+	if err := f.start(s.Nodes, ofNodes...); err != nil {
+		return nil, err
+	}
+	if err := f.connect(ctx, ""); err != nil {
+		return nil, err
+	}
+	results, err := b.measure(ctx, f.targets())
+	err = cmp.Or(context.Cause(ctx), err) // a node has ended
+	if err == nil && s.Ceiling {
+		f.stop() // the bare processes need its ports
+		allAfter, leftAfter, err := b.ceilings(ctx, f.homes, flags)
+		if err != nil {
+			return nil, fmt.Errorf("ceiling: %w", err)
+		}
+		// The speed of a shared machine changes within a minute, so use the mean.
+		all, left = (all+allAfter)/2, (left+leftAfter)/2
+	}
+	for i := range results {
+		results[i].Network = s.Network.String()
+		results[i].Against(all, left)
+	}
+	return results, err
+}
+
+// networkFlags writes a simulated network into dir, and returns the flags that make a process use it.
+func networkFlags(dir string, network netem.Network) ([]string, error) {
+	if network.Idle() {
+		return nil, nil
+	}
+	data, err := json.Marshal(network)
+	if err != nil {
+		return nil, err
+	}
+	file := filepath.Join(dir, "network.json")
+	return []string{"--" + FlagNetwork, file}, os.WriteFile(file, data, 0o666)
+}
+
+// retain sets how many blocks the nodes keep with their payload.
+func retain(homes []Home, blocks int) error {
+	const unset = "# retain = 0\n"
+	for _, h := range homes {
+		path := filepath.Join(h.Dir, home.ConfigFile)
+		data, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		before, after, found := strings.Cut(string(data), unset)
+		if !found {
+			return fmt.Errorf("%s does not say %q", path, unset)
+		}
+		if err := os.WriteFile(path, fmt.Appendf(nil, "%sretain = %d\n%s", before, blocks, after), 0o600); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// given returns the nodes of the running cluster.
+func (b Bench) given() (nodes []bench.Node) {
+	for _, url := range b.URLs {
+		nodes = append(nodes, bench.Node{URL: url})
+	}
+	return nodes
+}
+
+// targets returns the nodes that were started.
+func (f *fleet) targets() (nodes []bench.Node) {
+	for i, p := range f.nodes {
+		nodes = append(nodes, bench.Node{URL: f.homes[i].API, Process: p})
+	}
+	return nodes
+}
+
+func (b Bench) config(nodes []bench.Node) bench.Config {
+	s := b.Scenario
+	return bench.Config{
+		Nodes: nodes, Client: b.Access, Size: s.Size, Seconds: s.Seconds, Warmup: s.Warmup, Clients: s.Clients, Depth: b.Depth,
+		Alone: s.Alone, Faults: s.Faults, Delay: s.Delay,
+	}
+}
+
+// measure runs the scenario once for each rate, and shows the progress. With an error, it returns the
+// results so far.
+func (b Bench) measure(ctx context.Context, nodes []bench.Node) ([]bench.Result, error) {
+	s, conf := b.Scenario, b.config(nodes)
+	var results []bench.Result
+	for _, rate := range b.Rates {
+		conf.Rate = rate
+		if s.Idle {
+			conf.Rate = 0
+		}
+		var profiling sync.WaitGroup
+		if b.Profiles != "" && b.URLs == nil {
+			for i, n := range nodes {
+				profiling.Go(func() { b.profile(ctx, i, n.URL) })
+			}
+		}
+		length := (s.Warmup + time.Duration(s.Seconds*float64(time.Second))).Round(time.Second)
+		conf.Tell = func(done, rate float64) {
+			b.Progress("%s  %.0f %% of %v  %.0f values/s", s.Name, 100*done, length, rate)
+		}
+		run := bench.Run
+		if s.Idle {
+			run = bench.Idle
+		}
+		r, err := run(ctx, conf)
+		b.Progress("")
+		profiling.Wait()
+		if r.Seconds > 0 {
+			r.Name = s.Name
+			results = append(results, r)
+		}
+		if err != nil {
+			return results, err
+		}
+	}
+	return results, nil
+}
+
+// wireSeconds is the longest time for which a ceiling is measured, after a warm-up of a
+// second.
+const wireSeconds = 4.0
+
+// ceilings measures the ceiling of all nodes, and that of the nodes that remain after
+// the faults.
+func (b Bench) ceilings(ctx context.Context, homes []Home, flags []string) (all, left float64, err error) {
+	gone := map[int]bool{}
+	for _, f := range b.Scenario.Faults {
+		gone[f.Node] = true
+	}
+	seconds := min(wireSeconds, b.Scenario.Seconds)
+	if all, err = b.ceiling(ctx, homes, seconds, flags); err != nil {
+		return 0, 0, err
+	}
+	// All links are the same, so any nodes can stand for the remaining ones. A file
+	// with a simulated network needs all nodes.
+	if n := len(homes) - len(gone); len(gone) > 0 && n > 1 && len(flags) == 0 {
+		left, err = b.ceiling(ctx, homes[:n], seconds, flags)
+	}
+	return all, left, err
+}
+
+func (b Bench) ceiling(ctx context.Context, homes []Home, seconds float64, flags []string) (float64, error) {
+	var commands []*exec.Cmd
+	for _, h := range homes {
+		cmd, err := command(append([]string{"bench", "wire", "--home", h.Dir, "--nodes", fmt.Sprint(len(homes)), "--seconds", fmt.Sprint(seconds)}, flags...)...)
+		if err != nil {
+			return 0, err
+		}
+		cmd.Stderr = b.Errs
+		commands = append(commands, cmd)
+	}
+	return bench.Ceiling(ctx, commands)
+}
+
+// profile writes profiles of a node during the measurement. If that fails, it only
+// prints a message, because the measurement is still valid.
+func (b Bench) profile(ctx context.Context, node int, url string) {
+	s := b.Scenario
+	err := os.MkdirAll(b.Profiles, 0o755)
+	if err == nil {
+		err = pace.Sleep(ctx, s.Warmup)
+	}
+	for _, kind := range []string{fmt.Sprintf("profile?seconds=%d", max(1, int(s.Seconds)-1)), "allocs", "mutex", "block"} {
+		if err != nil {
+			break
+		}
+		name, _, _ := strings.Cut(kind, "?")
+		err = fetchTo(ctx, filepath.Join(b.Profiles, fmt.Sprintf("%s-node%d.%s.pprof", s.Name, node, name)), url+"/debug/pprof/"+kind)
+	}
+	if err != nil && ctx.Err() == nil {
+		fmt.Fprintf(b.Errs, "abad: no profile of node %d: %v\n", node, err)
+	}
+}
+
+func fetchTo(ctx context.Context, file, url string) error {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return err
+	}
+	resp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return err
+	}
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		return fmt.Errorf("%s: %s", url, resp.Status)
+	}
+	data, err := io.ReadAll(resp.Body)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(file, data, 0o666)
+}
+
+// Attacked is what came of a deed.
+type Attacked struct {
+	Before, During bench.Result
+	Lost, Twice    int // the most values that a node's log shows
+}
+
+// Attack measures one deed on a new cluster of three processes and a hostile member. conf has the load of
+// the other clients. errs gets what explains a failure.
+func Attack(ctx context.Context, deed attack.Deed, conf bench.Config, errs io.Writer) (r Attacked, err error) {
+	err = withFleet(ctx, "bench", 4, Dealt, errs, func(ctx context.Context, f *fleet) error { return r.measure(ctx, f, deed, conf) })
+	return r, err
+}
+
+func (r *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf bench.Config) error {
+	tokens, err := attackTokens(f.homes[:3])
+	if err != nil {
+		return err
+	}
+	member, err := attack.NewMember(f.homes[3].Dir)
+	if err != nil {
+		return err
+	}
+	f.hostile.Go(func() { member.Run(ctx) }) // if it cannot, no link comes up
+	if err := f.start(3); err != nil {
+		return err
+	}
+	if err := f.connect(ctx, tokens["others"]); err != nil {
+		return err
+	}
+	api, err := url.Parse(f.homes[0].API)
+	if err != nil {
+		return err
+	}
+	var receipts attack.Receipts
+	conf.Nodes, conf.Client.Token, conf.Answer = f.targets(), tokens["others"], receipts.Add
+	if r.Before, err = bench.Run(ctx, conf); err != nil {
+		return err
+	}
+	doing, done := context.WithCancel(ctx)
+	defer done()
+	ready := make(chan struct{})
+	f.hostile.Go(func() {
+		target := attack.Target{Member: member, API: api.Host, Reader: tokens["reader"], Writer: tokens["writer"]}
+		deed.Do(doing, target, func() { close(ready) })
+	})
+	begun, giveUp := context.WithTimeoutCause(ctx, fleetReady, fmt.Errorf("the deed is not under way after %v", fleetReady))
+	defer giveUp()
+	select {
+	case <-ready:
+	case <-begun.Done():
+		return context.Cause(begun)
+	}
+	if r.During, err = bench.Run(ctx, conf); err != nil {
+		return err
+	}
+	done()
+	for _, node := range f.apis {
+		lost, twice, err := receipts.Check(ctx, node)
+		if err != nil {
+			return err
+		}
+		r.Lost, r.Twice = max(r.Lost, lost), max(r.Twice, twice)
+	}
+	return context.Cause(ctx) // nil, unless a node has ended
+}
+
+// attackTokens makes the same tokens for all nodes, by who has them.
+func attackTokens(homes []Home) (map[string]string, error) {
+	tokens := map[string]string{}
+	first := filepath.Join(homes[0].Dir, home.TokensFile)
+	for name, role := range map[string]access.Role{"others": access.Submit, "reader": access.Read, "writer": access.Submit} {
+		token, err := home.AddToken(first, name, role)
+		if err != nil {
+			return nil, err
+		}
+		tokens[name] = string(token)
+	}
+	data, err := os.ReadFile(first)
+	if err != nil {
+		return nil, err
+	}
+	for _, h := range homes[1:] {
+		if err := os.WriteFile(filepath.Join(h.Dir, home.TokensFile), data, 0o600); err != nil {
+			return nil, err
+		}
+	}
+	return tokens, nil
+}
