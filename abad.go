@@ -22,18 +22,13 @@ import (
 	"io"
 	"log/slog"
 	"net"
-	"os"
-	"sync/atomic"
+	"time"
 
-	"golang.org/x/sync/errgroup"
-
+	"abad/client"
 	"abad/internal/freeport"
 	"abad/internal/home"
-	"abad/internal/metrics"
+	"abad/internal/member"
 	"abad/internal/node"
-	"abad/internal/page"
-	"abad/internal/server"
-	"abad/store"
 )
 
 // Options has settings that are not in the node's home. The zero value is usable.
@@ -49,126 +44,96 @@ type Options struct {
 	Profiles bool
 	// Wrap wraps the UDP socket, for tests with delays and losses.
 	Wrap func(net.PacketConn) net.PacketConn
-
-	socket *socket      // of the API, see [Run]
-	torn   func() error // for tests, see [store.Options].BeforeWrite
 }
+
+func (o Options) member(patience time.Duration) member.Options {
+	return member.Options{
+		Log: o.Log, Output: o.Output, NoAPI: o.NoAPI, Profiles: o.Profiles, Wrap: o.Wrap,
+		Version: Version, Revision: Revision(), Patience: patience,
+	}
+}
+
+// ErrNextEra is the error of [Node.Run] when the members of the cluster or its key have changed. Call
+// [Found] and then [Open] again, or let [Run] do all that.
+var ErrNextEra = member.ErrNextEra
+
+// ErrLeft is the error of [Node.Run] when this node is no longer a member of the cluster.
+var ErrLeft = member.ErrLeft
+
+// Run runs the node of a home until ctx ends: [Found], [Open] and [Node.Run], and again in each era. It calls
+// opened with each new Node, which must not block; ctx ends with that node. patience is for Found.
+//
+// The socket of the API stays open between two eras, so clients wait for a moment and are not refused.
+func Run(ctx context.Context, dir string, patience time.Duration, o Options, opened func(context.Context, *Node)) error {
+	return member.Run(ctx, dir, o.member(patience), func(ctx context.Context, n *member.Node) { opened(ctx, &Node{n, n.Node}) })
+}
+
+// Found makes the key of a new cluster together with the other members, if the home in dir is
+// waiting for that (see `abad found`). Then [Open] can open it. Found returns when the node has
+// its share of the key and the others no longer need it for theirs. It can be interrupted and
+// called again. patience is how long to wait for the last members once the others are there; 0
+// means 10 minutes. If there is nothing to found, it returns nil at once.
+//
+// It does the same for a node that joins a cluster (`abad join`), and finishes what a node has to do at
+// the beginning of an era, see [ErrNextEra].
+func Found(ctx context.Context, dir string, patience time.Duration, o Options) error {
+	return member.Ready(ctx, dir, o.member(patience))
+}
+
+// Recover gets the share of the cluster's key for a home that has lost it, from f+1 other nodes. The
+// node of this home must not run. Clusters of more than 108 nodes cannot do this. If the members or the key have
+// changed meanwhile, the home gets to their era.
+func Recover(ctx context.Context, dir string) error { return member.Recover(ctx, dir) }
 
 // Node is a node of a cluster. It is safe for concurrent use. Create one with [Open],
 // and run it once.
 type Node struct {
-	node  *node.Node
-	api   *server.Server // nil without an API
-	url   string         // URL of the API
-	dir   string
-	home  *home.Home
-	log   *slog.Logger
-	level *slog.LevelVar
-	wants atomic.Pointer[wanted] // how far the change is that the operator wants; nil: there is none
-	torn  func() error           // see [Options]
-	over  atomic.Bool            // the era has ended, and awaitEnd asks the others what follows
+	member *member.Node
+	node   *node.Node
 }
 
 // Open reads the home of a node, and opens its store and the socket of its API. The
 // caller must then call [Node.Run], which closes both.
 func Open(dir string, o Options) (*Node, error) {
-	h, err := home.Load(dir)
+	n, err := member.Open(dir, o.member(0))
 	if err != nil {
 		return nil, err
 	}
-	if err := h.CheckUser(); err != nil {
-		return nil, err
-	}
-	if err := store.Free(h.Data()); err != nil { // check this first, because "port in use" would be a less helpful error
-		return nil, err
-	}
-	n := &Node{dir: dir, home: h, log: o.Log, level: new(slog.LevelVar)}
-	n.level.Set(h.Config.Log.Level)
-	if n.log == nil {
-		n.log = logger(o.Output, h.Config.Log.Format, n.level)
-	}
-	served := server.Config{Level: n.level, Profiles: o.Profiles, Log: n.log}
-	if !o.NoAPI {
-		if err := openAPI(&served, h.Config, o.socket); err != nil {
-			return nil, err
-		}
-		n.url = address(served)
-	}
-	if err := n.open(h, o, served); err != nil {
-		if served.Listener != nil {
-			served.Listener.Close()
-		}
-		return nil, err
-	}
-	return n, nil
-}
-
-func (n *Node) open(h *home.Home, o Options, served server.Config) (err error) {
-	meters := metrics.New(Version, Revision())
-	conf := nodeConfig(h)
-	conf.Log, conf.Wrap, conf.Observers = n.log, o.Wrap, meters.Observers()
-	conf.BeforeWrite(o.torn)
-	n.torn = o.torn
-	if n.node, err = node.New(conf); err != nil {
-		return err
-	}
-	if err := h.Begun(); err != nil {
-		return err
-	}
-	if o.NoAPI {
-		return nil
-	}
-	meters.Watch(n.node)
-	served.Node, served.Metrics, served.Page = server.Of(n.node), meters.Registry, page.Handlers()
-	served.Members, served.Eras = n.members, h.Eras
-	n.api, err = server.New(served)
-	return err
+	return &Node{n, n.Node}, nil
 }
 
 // Run runs the node until ctx ends, and then returns nil. An error means a problem of
 // this node, [ErrNextEra] or [ErrLeft]. Peers and clients cannot cause one.
-func (n *Node) Run(ctx context.Context) error {
-	parts, ctx := errgroup.WithContext(ctx)
-	parts.Go(func() error { return n.node.Run(ctx) })
-	if n.api != nil {
-		parts.Go(func() error { return n.api.Run(ctx) })
-	}
-	parts.Go(func() error { n.announce(ctx); return nil })
-	parts.Go(func() error { return n.leave(ctx, n.awaitEnd(ctx)) })
-	parts.Go(func() error { return n.leave(ctx, n.lookAhead(ctx)) })
-	if err := parts.Wait(); err != nil {
-		return n.enter(err)
-	}
-	n.log.Info("node stopped", "height", n.node.Height())
-	return nil
-}
+func (n *Node) Run(ctx context.Context) error { return n.member.Run(ctx) }
 
 // URL returns the address of the node's API, or "" with [Options].NoAPI. Package app runs
 // an application beside it.
-func (n *Node) URL() string { return n.url }
+func (n *Node) URL() string { return n.member.URL }
 
 // Reload reads the home again and applies the log level, which is the only setting that
 // can change while the node runs. It logs the result. Tokens and certificates do not
 // need it, because they are read again whenever their files change.
-func (n *Node) Reload() {
-	h, err := home.Load(n.dir)
-	if err != nil {
-		n.log.Error("the home cannot be read again; all settings stay, and the next start would fail", "err", err)
-		return
-	}
-	n.log.Info("the level of the log is read again; other settings hold from the next start on", "level", h.Config.Log.Level)
-	n.level.Set(h.Config.Log.Level)
+func (n *Node) Reload() { n.member.Reload() }
+
+// FollowConfig describes a read-only follower.
+type FollowConfig struct {
+	// Dir is its home. Follow makes it, and keeps the log there.
+	Dir string
+	// Port is for clients on this machine. It matters only when Follow makes Dir. Then config.toml there
+	// says how to reach the follower.
+	Port int
+	// Roster is the path of the cluster's cluster.toml, from somebody you trust.
+	Roster string
+	// Nodes are the nodes to ask, each by itself: Others is ignored. They need no trust, and can be other
+	// followers.
+	Nodes []client.Config
 }
 
-func logger(out io.Writer, format string, level *slog.LevelVar) *slog.Logger {
-	if out == nil {
-		out = os.Stderr
-	}
-	options := &slog.HandlerOptions{Level: level}
-	if format == "json" {
-		return slog.New(slog.NewJSONHandler(out, options))
-	}
-	return slog.New(slog.NewTextHandler(out, options))
+// Follow copies the log of a cluster and verifies all of it. Until ctx ends, it serves the log with the
+// API of a node. When the members or the key change, it goes on if its nodes prove that. An error is about
+// this machine, or says that the cluster has two logs.
+func Follow(ctx context.Context, c FollowConfig, o Options) error {
+	return member.Follow(ctx, member.FollowerConfig(c), o.member(0))
 }
 
 // NewCluster creates the homes of a cluster on this machine, with free ports. It is for

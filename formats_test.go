@@ -138,7 +138,7 @@ func TestErasOfNewerReleases(t *testing.T) {
 	h := home.Home{Dir: t.TempDir()}
 	path := filepath.Join(h.Dir, "eras")
 	write(t, path, codec.Marshal(map[int]any{0: newerText(nil)}))
-	if _, err := h.Latest(); !refused(err, path) {
+	if _, err := h.ReadFollowed(); !refused(err, path) {
 		t.Error(err)
 	}
 }

@@ -14,8 +14,8 @@ import (
 
 	node "abad"
 	"abad/bft"
-	"abad/internal/founding"
 	"abad/internal/home"
+	"abad/internal/keygen"
 	"abad/internal/text"
 	"abad/store"
 )
@@ -171,7 +171,7 @@ func recoverShare(c *cli.Context) error {
 	ctx, cancel := context.WithTimeoutCause(c.Context, c.Duration("timeout"), fmt.Errorf("too few other nodes have answered within %v", c.Duration("timeout")))
 	defer cancel()
 	err := node.Recover(ctx, c.String("home"))
-	if errors.Is(err, founding.ErrRefused) {
+	if errors.Is(err, keygen.ErrRefused) {
 		return hintf(err, "take coin.key from your backup of the home")
 	}
 	if err == nil {

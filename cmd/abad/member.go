@@ -11,6 +11,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/home"
+	"abad/internal/member"
 	"abad/internal/text"
 )
 
@@ -99,7 +100,7 @@ func memberCommand() *cli.Command {
 					if _, err := memberHome(c); err != nil {
 						return err
 					}
-					return home.Want(c.String("home"), nil)
+					return home.WriteChange(c.String("home"), nil)
 				},
 			},
 		},
@@ -160,25 +161,18 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 	if _, err := home.ParseChange("the new list", wants.Encode()); err != nil {
 		return usageError{err}
 	}
-	if err := wants.Check(h.Roster); err != nil {
-		return err
-	}
-	before, _ := home.ReadChange(h.Dir) // if it cannot be read, it is replaced
-	if err := home.Want(h.Dir, &wants); err != nil {
-		return err
-	}
-	if before != nil && before.After == wants.After && before.ID() != wants.ID() {
-		fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: there is one at a time\n", before.Fingerprint())
-	}
-	q, err := bft.NewQuorum(len(h.Roster.Nodes))
+	replaced, err := member.Want(h, wants)
 	if err != nil {
 		return err
+	}
+	if replaced != nil {
+		fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: there is one at a time\n", replaced.Fingerprint())
 	}
 	fmt.Fprintln(c.App.Writer, wants.Fingerprint())
 	w := c.App.ErrWriter
 	printMembers(w, wants, h.Roster)
-	fmt.Fprintf(w, "abad: %d members that stay have to want this. Compare the line above with theirs: it must be the same\n", q.Wait())
-	if len(wants.Joiners(h.Roster)) > 0 && c.Command.Name != "rekey" {
+	fmt.Fprintf(w, "abad: %d members that stay have to want this. Compare the line above with theirs: it must be the same\n", h.Roster.Quorum().Wait())
+	if len(member.Joiners(wants, h.Roster)) > 0 && c.Command.Name != "rekey" {
 		fmt.Fprintf(w, "abad: a new home needs the file %s, and then runs: abad join --home DIR FILE\n", home.ChangeFile)
 	}
 	return nil
@@ -189,7 +183,7 @@ func printMembers(w interface{ Write([]byte) (int, error) }, wants home.Change, 
 	if err != nil {
 		return
 	}
-	joiners := wants.Joiners(old)
+	joiners := member.Joiners(wants, old)
 	fmt.Fprintf(w, "abad: era %d will have %d members, of which %d may be faulty, and a new key:\n", old.Ended.Era()+1, q.All(), q.Faulty())
 	for i, m := range wants.Members {
 		is := ""

@@ -12,8 +12,8 @@ import (
 
 	node "abad"
 	"abad/internal/access"
-	"abad/internal/founding"
 	"abad/internal/home"
+	"abad/internal/keygen"
 	"abad/internal/lab"
 	"abad/internal/server"
 	"abad/internal/text"
@@ -29,7 +29,7 @@ func startCommand() *cli.Command {
 			"Example:\n   abad start --home cluster/node0",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the node, from abad init or abad found"},
-			&cli.DurationFlag{Name: "patience", Value: founding.DefaultPatience, Usage: "after abad found: how long to wait for the last members, once enough are here"},
+			&cli.DurationFlag{Name: "patience", Value: keygen.DefaultPatience, Usage: "after abad found: how long to wait for the last members, once enough are here"},
 			&cli.BoolFlag{Name: "pprof", Usage: "serve profiles at /debug/pprof/ even if there are no tokens"},
 			&cli.StringFlag{Name: lab.FlagNetwork, Hidden: true},
 		},

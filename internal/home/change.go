@@ -26,8 +26,8 @@ const (
 	ChangeFile = "next-members.txt"
 	// changeDir has what the node has said and heard while it makes the next key: secret.
 	changeDir = "next"
-	// keptChange ends the names of the files in changeDir that have the changes themselves.
-	keptChange = ".txt"
+	// storedChange ends the names of the files in changeDir that have the changes themselves.
+	storedChange = ".txt"
 	// nextFile is a cluster.toml that is about to replace the old one, nextShare the share of its key, and
 	// nextIntroduction its introduction.
 	nextFile         = "next-cluster.toml"
@@ -96,46 +96,6 @@ func (c Change) place(key ed25519.PublicKey) bft.ID {
 	return bft.ID(slices.IndexFunc(c.Members, func(m Card) bool { return m.Key.Equal(key) }))
 }
 
-// Joiners returns the places of the members that are not in the roster.
-func (c Change) Joiners(r Roster) (list []bft.ID) {
-	for i, m := range c.Members {
-		if _, known := r.Index(m.Key); !known {
-			list = append(list, bft.ID(i))
-		}
-	}
-	return list
-}
-
-// ErrChange says that a change would be too much at once.
-var ErrChange = errors.New("too much at once")
-
-// Check returns an error if the cluster cannot go from this roster to these members. Enough old members
-// must stay to want the change, and so many that the new ones, which do not have the log yet, are not
-// needed at first.
-func (c Change) Check(r Roster) error {
-	old, err := bft.NewQuorum(len(r.Nodes))
-	if err != nil {
-		return err
-	}
-	next, err := bft.NewQuorum(len(c.Members))
-	if err != nil {
-		return err
-	}
-	joiners := len(c.Joiners(r))
-	stay := len(c.Members) - joiners
-	switch {
-	case c.After != r.Hash():
-		return errors.New("the change was made for other members than the present ones")
-	case stay < old.Wait() && old.Faulty() == 0:
-		return fmt.Errorf("a cluster of %d can only grow: no member can leave or get another key. Add members until there are 4", old.All())
-	case stay < old.Wait():
-		return fmt.Errorf("%w: %d members would leave, and at most %d of %d can at a time. Change the members in several steps", ErrChange, old.All()-stay, old.Faulty(), old.All())
-	case joiners > max(next.Faulty(), 1):
-		return fmt.Errorf("%w: %d new members, and at most %d can join %d others. Change the members in several steps", ErrChange, joiners, max(next.Faulty(), 1), stay)
-	}
-	return nil
-}
-
 // ReadChange reads the change that the operator of a home wants. It returns nil if there is none.
 func ReadChange(dir string) (*Change, error) {
 	path := filepath.Join(dir, ChangeFile)
@@ -150,8 +110,8 @@ func ReadChange(dir string) (*Change, error) {
 	return &c, err
 }
 
-// Want writes the change that the operator wants. Nil gives it up.
-func Want(dir string, c *Change) error {
+// WriteChange writes the change that the operator wants. Nil gives it up.
+func WriteChange(dir string, c *Change) error {
 	path := filepath.Join(dir, ChangeFile)
 	if c == nil {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -162,15 +122,15 @@ func Want(dir string, c *Change) error {
 	return replaceFile(path, c.Encode(), 0o644)
 }
 
-// Keep stores a change beside what the node says and hears for it. Once the log has the end of the era, the
+// Store puts a change beside what the node says and hears for it. Once the log has the end of the era, the
 // change comes, even if its operator has given it up since.
-func (c Change) Keep(dir string) error {
-	return replaceFile(filepath.Join(dir, changeDir, c.ID().String()+keptChange), c.Encode(), 0o644)
+func (c Change) Store(dir string) error {
+	return replaceFile(filepath.Join(dir, changeDir, c.ID().String()+storedChange), c.Encode(), 0o644)
 }
 
-// Kept returns the changes that [Change.Keep] has stored in this era, as far as they can be read.
-func Kept(dir string) (list []Change, err error) {
-	files, err := filepath.Glob(filepath.Join(dir, changeDir, "*"+keptChange))
+// StoredChanges returns the changes of [Change.Store] in this era, as far as they can be read.
+func StoredChanges(dir string) (list []Change, err error) {
+	files, err := filepath.Glob(filepath.Join(dir, changeDir, "*"+storedChange))
 	for _, path := range files {
 		data, broken := read(path, maxTOML, false)
 		if broken == nil {
@@ -217,16 +177,6 @@ func (r Roster) KeyIn(era uint64) *coin.PublicKey {
 	return r.Group.PublicKey()
 }
 
-// Had reports whether this is the key of the cluster, or was once.
-func (r Roster) Had(key *coin.PublicKey) bool {
-	for era := range r.Ended.Era() {
-		if r.KeyIn(era+1).String() == key.String() {
-			return true
-		}
-	}
-	return false
-}
-
 // Members returns the hash of everything in the roster that is known before the era begins. That includes
 // the addresses: a node that was away has them from the others.
 func (r Roster) Members() bft.Hash {
@@ -252,7 +202,7 @@ func Join(dir string, c Change) error {
 	if _, err := joining(dir, c); err != nil {
 		return err
 	}
-	return Want(dir, &c)
+	return WriteChange(dir, &c)
 }
 
 // LoadJoining reads the home of a node that joins a cluster. It returns nil if the node does not.

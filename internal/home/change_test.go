@@ -58,42 +58,6 @@ func (c *changing) sign(t *testing.T, header ledger.BlockHeader) []byte {
 	return certificate
 }
 
-// The first key of the cluster, and no other one, leads to the present one in what a node says at /v1/eras.
-func TestEras(t *testing.T) {
-	c := newChanging(t)
-	document := c.to.Document()
-	old, next := c.homes[0].Roster, c.next[0].Roster.Group.PublicKey()
-	for _, known := range []*coin.PublicKey{old.Group.PublicKey(), next} {
-		if key, err := proof.CheckKey(known, document); err != nil || key.String() != next.String() {
-			t.Errorf("from %s to %s, %v", known, key, err)
-		}
-	}
-	if len(document.Before) != 1 || document.Before[0].Key != old.Group.PublicKey().String() {
-		t.Errorf("before: %+v", document.Before)
-	}
-	back, err := ReadEras(document)
-	if err != nil || !back.Follows(old) {
-		t.Errorf("who has the old roster does not get to the new one: %v", err)
-	}
-	stranger := newChanging(t)
-	follower := &Home{Dir: t.TempDir(), Roster: old}
-	for want, i := range map[bft.Hash]Introduction{c.to.Roster.Hash(): back, old.Hash(): stranger.to} {
-		if err := follower.Follow(i); err != nil {
-			t.Fatal(err)
-		}
-		if latest, err := follower.Latest(); err != nil || latest.Roster.Hash() != want {
-			t.Errorf("a follower goes on with %s, %v", latest.Roster, err)
-		}
-	}
-	if _, err := proof.CheckKey(stranger.homes[0].Roster.Group.PublicKey(), document); !errors.Is(err, proof.ErrInvalid) {
-		t.Errorf("another cluster's key: %v", err)
-	}
-	document.Links = stranger.to.Document().Links
-	if _, err := proof.CheckKey(old.Group.PublicKey(), document); !errors.Is(err, proof.ErrInvalid) {
-		t.Errorf("another cluster's links: %v", err)
-	}
-}
-
 // However far a home was on its way into an era when its node was killed, the next start gets it there.
 func TestEnter(t *testing.T) {
 	c := newChanging(t)
@@ -138,7 +102,7 @@ func TestEnter(t *testing.T) {
 
 	// The operator wants another change already, before the home is quite there.
 	write(nextFile, next.Encode())
-	if err := errors.Join(Want(dir, &Change{After: next.Hash(), Members: next.Cards()}), FinishEntry(dir)); err != nil {
+	if err := errors.Join(WriteChange(dir, &Change{After: next.Hash(), Members: next.Cards()}), FinishEntry(dir)); err != nil {
 		t.Fatal(err)
 	}
 	if wants, err := ReadChange(dir); wants == nil || err != nil {
@@ -153,7 +117,7 @@ func TestEnter(t *testing.T) {
 	if err != nil || h.HasShare() || h.Roster.Hash() != next.Hash() || h.Roster.KeyIn(1).String() != c.homes[2].Roster.Group.PublicKey().String() {
 		t.Fatalf("%+v, %v", h, err)
 	}
-	if known, err := h.Introduction(); err != nil || !known.Follows(c.homes[0].Roster) {
+	if known, err := h.Introduction(); err != nil || !slices.Equal(known.Encode(), c.to.Encode()) {
 		t.Errorf("%+v, %v", known, err)
 	}
 }
@@ -181,7 +145,7 @@ func TestCrashBeforeAnEra(t *testing.T) {
 	}
 	if now, err := LoadWithoutShare(h.Dir); err != nil {
 		t.Error(err)
-	} else if known, err := now.Introduction(); err != nil || !known.Follows(h.Roster) {
+	} else if known, err := now.Introduction(); err != nil || !slices.Equal(known.Encode(), c.to.Encode()) {
 		t.Errorf("%+v, %v", known, err)
 	}
 }
@@ -215,40 +179,6 @@ func TestAdoptAfterAChange(t *testing.T) {
 	}
 }
 
-// A single peer can prove the next era to a node that was away, and cannot change anything in it.
-func TestIntroduction(t *testing.T) {
-	c := newChanging(t)
-	old := c.homes[0].Roster
-	again, err := ParseIntroduction(c.to.Encode())
-	if err != nil || !again.Follows(old) {
-		t.Fatalf("%+v, %v", again, err)
-	}
-	for name, lie := range map[string]func(i *Introduction){
-		"another key":    func(i *Introduction) { i.Roster.Group = old.Group },
-		"another member": func(i *Introduction) { i.Roster.Nodes[1].Key = i.Roster.Nodes[2].Key },
-		"a wrong way":    func(i *Introduction) { i.Roster.Nodes[1].Addr = "thief.example:7400" },
-		"another end":    func(i *Introduction) { i.Roster.Ended[0].Height++ },
-		"another past":   func(i *Introduction) { i.Roster.Former[0].Nodes++ },
-		"no proof":       func(i *Introduction) { i.Links = nil },
-		"another proof":  func(i *Introduction) { i.Links[0].Header.Time++ },
-		"no last block": func(i *Introduction) { // any peer can have a certificate of the block that announces the end
-			l := &i.Links[0]
-			l.Header.Epoch, l.Header.Last = 25, false
-			l.Certificate, i.Roster.Ended[0] = c.sign(t, l.Header), bft.Tip{Height: 25, Hash: l.Header.Hash()}
-		},
-		"a proof twice": func(i *Introduction) { i.Links = append(i.Links, i.Links...) },
-		"a later era":   func(i *Introduction) { i.Roster.Ended = append(i.Roster.Ended, bft.Tip{Height: 60, Hash: old.Cluster}) },
-	} {
-		i, err := ParseIntroduction(c.to.Encode())
-		if err != nil {
-			t.Fatal(err)
-		}
-		if lie(&i); i.Follows(old) {
-			t.Errorf("%s is believed", name)
-		}
-	}
-}
-
 // A share that waits for an era which this home has missed does not get into the next one.
 func TestEnterAfterAMissedEra(t *testing.T) {
 	c := newChanging(t)
@@ -268,47 +198,9 @@ func TestEnterAfterAMissedEra(t *testing.T) {
 	}
 }
 
-func TestChange(t *testing.T) {
+func TestChangeFile(t *testing.T) {
 	r := newChanging(t).homes[0].Roster
-	card := func(i byte) Card {
-		return Card{Key: slices.Repeat([]byte{i}, 32), Addr: "host" + string('a'+rune(i)) + ":7400"}
-	}
 	same := r.Cards()
-	for name, c := range map[string]struct {
-		members []Card
-		ok      bool
-	}{
-		"the same":       {same, true},
-		"one more":       {append(r.Cards(), card(1)), true},
-		"two more":       {append(r.Cards(), card(1), card(2)), false},
-		"one fewer":      {same[1:], true},
-		"two fewer":      {same[2:], false},
-		"one replaced":   {append(r.Cards()[1:], card(1)), true},
-		"two replaced":   {append(r.Cards()[2:], card(1), card(2)), false},
-		"only strangers": {[]Card{card(1), card(2), card(3), card(4)}, false},
-	} {
-		change := Change{After: r.Hash(), Members: c.members}
-		if err := change.Check(r); errors.Is(err, ErrChange) == c.ok || (err == nil) != c.ok {
-			t.Errorf("%s: %v", name, err)
-		}
-		again, err := ParseChange("next", change.Encode())
-		if err != nil || again.ID() != change.ID() {
-			t.Errorf("%s: %+v, %v", name, again, err)
-		}
-	}
-	small := r
-	small.Nodes = r.Nodes[:3]
-	for name, members := range map[string][]Card{"replaced": append(small.Cards()[1:], card(1)), "removed": small.Cards()[1:]} {
-		if err := (Change{After: small.Hash(), Members: members}).Check(small); err == nil || !strings.Contains(err.Error(), "a cluster of 3 can only grow") {
-			t.Errorf("%s: %v", name, err)
-		}
-	}
-	if err := (Change{After: small.Hash(), Members: same}).Check(small); err != nil {
-		t.Errorf("3 members do not get a fourth: %v", err)
-	}
-	if err := (Change{After: r.Cluster, Members: same}).Check(r); err == nil {
-		t.Error("a change for another era is possible")
-	}
 	text := string(Change{After: r.Hash(), Members: append(r.Cards(), same[0])}.Encode())
 	if _, err := ParseChange("next", []byte(text)); err == nil || !strings.Contains(err.Error(), "next:8: the same member as in line 4") {
 		t.Errorf("a member twice: %v", err)
@@ -339,9 +231,6 @@ func TestManyEras(t *testing.T) {
 	}
 	if told, err := now.Introduction(); err != nil || len(told.Links) != len(to.Links) || told.Roster.Hash() != to.Roster.Hash() {
 		t.Errorf("it tells the others of %d eras: %v", len(told.Links), err)
-	}
-	if err := (Change{After: now.Roster.Hash(), Members: now.Roster.Cards()}).Check(now.Roster); err != nil {
-		t.Error(err)
 	}
 }
 

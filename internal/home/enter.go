@@ -112,8 +112,8 @@ func FinishEntry(dir string) error {
 	if err := replaceFile(filepath.Join(dir, ClusterFile), data, 0o644); err != nil {
 		return err
 	}
-	done := []string{changeDir, ChangeFile, CardFile, nextFile}                      // nextFile last
-	if c, err := ReadChange(dir); c != nil && err == nil && c.After == next.Hash() { // the operator wants more already
+	done := []string{changeDir, ChangeFile, foundingDir, FoundersFile, CardFile, nextFile} // nextFile last
+	if c, err := ReadChange(dir); c != nil && err == nil && c.After == next.Hash() {       // the operator wants more already
 		done = slices.Delete(done, 1, 2)
 	}
 	for _, name := range done {

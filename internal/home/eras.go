@@ -32,7 +32,7 @@ func (i Introduction) Document() api.Eras {
 	return e
 }
 
-// ReadEras reads what somebody says about the keys of a cluster. Only [Introduction.Follows] proves it.
+// ReadEras reads what somebody says about the keys of a cluster. It checks only the form.
 func ReadEras(e api.Eras) (i Introduction, err error) {
 	var links []proof.Link
 	if err := codec.Unmarshal(e.Links, &links); err != nil {
@@ -41,29 +41,28 @@ func ReadEras(e api.Eras) (i Introduction, err error) {
 	return ParseIntroduction(codec.Marshal(introductionWire{[]byte(e.Roster), links}))
 }
 
-// Follow makes the home of a follower remember the present era.
-func (h *Home) Follow(i Introduction) error {
+// WriteFollowed makes the home of a follower remember an era.
+func (h *Home) WriteFollowed(i Introduction) error {
 	return replaceFile(filepath.Join(h.Dir, introductionFile), i.Encode(), 0o644)
 }
 
-// Latest returns the latest era that a follower knows: its operator's, or a later one that follows from it.
-func (h *Home) Latest() (Introduction, error) {
-	given := Introduction{Roster: h.Roster}
+// ReadFollowed returns that era, or nil if there is none or the file is damaged: the nodes can tell it again.
+func (h *Home) ReadFollowed() (*Introduction, error) {
 	path := filepath.Join(h.Dir, introductionFile)
 	data, err := read(path, maxRoster, false)
 	if errors.Is(err, fs.ErrNotExist) {
-		return given, nil
+		return nil, nil
 	}
 	if err != nil {
-		return given, err
+		return nil, err
 	}
 	i, err := ParseIntroduction(data)
-	if err == nil && (i.Roster.Hash() == h.Roster.Hash() || i.Follows(h.Roster)) {
-		return i, nil
-	}
 	if newer, ok := errors.AsType[*release.NewerError](err); ok {
 		newer.What = path
-		return given, newer
+		return nil, newer
 	}
-	return given, nil // it is damaged, or the operator has another cluster now
+	if err != nil {
+		return nil, nil
+	}
+	return &i, nil
 }

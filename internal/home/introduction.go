@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/release"
 	"abad/proof"
@@ -48,32 +47,6 @@ func begun(nodes []Node) (list []Node) {
 		list = append(list, Node{Key: n.Key, First: n.First, Addr: n.Addr})
 	}
 	return list
-}
-
-// Sound reports whether all links fit the roster. Each must have the last block of its era.
-func (i Introduction) Sound() bool {
-	r, era := i.Roster, uint64(0)
-	for _, l := range i.Links {
-		h := l.Header
-		if h.Era <= era || h.Era >= r.Ended.Era() || h.Cluster != r.Cluster || r.Ended[h.Era-1] != (bft.Tip{Height: h.Epoch, Hash: h.Hash()}) {
-			return false
-		}
-		era = h.Era
-		if next, err := l.Follow(r.KeyIn(era)); err != nil || next.String() != r.KeyIn(era+1).String() {
-			return false
-		}
-	}
-	return true
-}
-
-// Follows reports whether the links prove that the cluster has gone on from an old roster to this one.
-func (i Introduction) Follows(old Roster) bool {
-	r, from := i.Roster, old.Ended.Era()
-	if r.Ended.Era() <= from || !r.Ended.Extends(old.Ended) || r.Cluster != old.Cluster || r.KeyIn(from).String() != old.Group.PublicKey().String() {
-		return false
-	}
-	since := len(i.Links) - int(r.Ended.Era()-from) // one for each era from there
-	return since >= 0 && i.Links[since].Header.Era == from && i.Links[len(i.Links)-1].Members == r.Members() && i.Sound()
 }
 
 // introductionFile has the introduction to the present era, unless the members and the key are the first ones.

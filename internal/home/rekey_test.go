@@ -32,9 +32,6 @@ func TestNextKey(t *testing.T) {
 	members := c.to.Roster.Cards()
 	members[1] = card
 	change := Change{After: c.to.Roster.Hash(), Members: members}
-	if err := change.Check(c.to.Roster); err != nil {
-		t.Fatal(err)
-	}
 	if f := change.Founding(h.Dir, h.NodeKey, h.Config); f == nil || f.Self != 1 || !f.NodeKey.Public().(ed25519.PublicKey).Equal(card.Key) {
 		t.Errorf("the node does not take part with its next key: %+v", f)
 	}

@@ -88,6 +88,15 @@ func (r Roster) Hash() bft.Hash {
 	return bft.Sum(codec.Marshal(w))
 }
 
+// Quorum returns the thresholds of the era. The roster must have been read or made by this package.
+func (r Roster) Quorum() bft.Quorum {
+	q, err := bft.NewQuorum(len(r.Nodes))
+	if err != nil {
+		panic("home: internal error: " + err.Error())
+	}
+	return q
+}
+
 // Index returns the node that uses this key for its links.
 func (r Roster) Index(key ed25519.PublicKey) (bft.ID, bool) {
 	i := slices.IndexFunc(r.Nodes, func(n Node) bool { return bytes.Equal(n.Key, key) })

@@ -69,7 +69,7 @@ func TestEverybodyGivesUpTooLate(t *testing.T) {
 	}
 	m.said(0, "the log says when the era ends")
 	for _, d := range m.nodes {
-		if err := home.Want(d.home, nil); err != nil {
+		if err := home.WriteChange(d.home, nil); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -1,4 +1,4 @@
-package abad
+package member
 
 import (
 	"context"
@@ -9,18 +9,15 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/founding"
 	"abad/internal/home"
+	"abad/internal/keygen"
 	"abad/internal/pace"
-	links "abad/net"
+	"abad/net"
 )
 
 // A cluster from before there were numbers for the rules gets the newest ones with its next key.
 func TestNewRulesComeWithANewKey(t *testing.T) {
-	dirs, err := NewCluster(t.TempDir(), 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	dirs := newCluster(t, 1)
 	dir := dirs[0]
 	h, err := home.Load(dir)
 	if err != nil {
@@ -33,13 +30,13 @@ func TestNewRulesComeWithANewKey(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, home.ClusterFile), h.Roster.Encode(), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if err := home.Want(dir, &home.Change{After: h.Roster.Hash(), Members: h.Roster.Cards()}); err != nil {
+	if err := home.WriteChange(dir, &home.Change{After: h.Roster.Hash(), Members: h.Roster.Cards()}); err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	ended := make(chan error, 1)
-	go func() { ended <- Run(ctx, dir, 0, Options{NoAPI: true}, func(context.Context, *Node) {}) }()
+	go func() { ended <- Run(ctx, dir, Options{NoAPI: true}, func(context.Context, *Node) {}) }()
 	now := h
 	for now.Roster.Ended.Era() == 1 && pace.Sleep(ctx, 10*time.Millisecond) == nil {
 		if next, err := home.Load(dir); err == nil { // otherwise it is being written
@@ -56,14 +53,14 @@ func TestNewRulesComeWithANewKey(t *testing.T) {
 }
 
 func TestRulesThatAllMembersKnow(t *testing.T) {
-	newest := founding.Member{Rules: bft.NewestRules}
+	newest := keygen.Member{Rules: bft.NewestRules}
 	for _, c := range []struct {
 		now, want bft.Rules
-		members   []founding.Member
+		members   []keygen.Member
 	}{
-		{0, bft.NewestRules, []founding.Member{newest, newest}},
-		{0, 0, []founding.Member{newest, {}}},
-		{bft.NewestRules, bft.NewestRules, []founding.Member{newest, {}}}, // its program is not there, and had to know them before
+		{0, bft.NewestRules, []keygen.Member{newest, newest}},
+		{0, 0, []keygen.Member{newest, {}}},
+		{bft.NewestRules, bft.NewestRules, []keygen.Member{newest, {}}}, // its program is not there, and had to know them before
 	} {
 		if got := nextRules(c.now, c.members); got != c.want {
 			t.Errorf("after rules %d, %v get rules %d", c.now, c.members, got)
@@ -75,8 +72,8 @@ func TestRulesThatAllMembersKnow(t *testing.T) {
 func TestRulesOfAMemberWithoutALink(t *testing.T) {
 	old, joins := home.Card{Key: make([]byte, 32)}, home.Card{Key: []byte("somebody else")}
 	now := home.Roster{Nodes: []home.Node{{Key: joins.Key[:5]}, {Key: old.Key}}}
-	members := make([]founding.Member, 2)
-	lastKnown(members, []home.Card{old, joins}, now, []links.PeerStats{{}, {Rules: bft.NewestRules}})
+	members := make([]keygen.Member, 2)
+	lastKnown(members, []home.Card{old, joins}, now, []net.PeerStats{{}, {Rules: bft.NewestRules}})
 	if members[0].Rules != bft.NewestRules || members[1].Rules != 0 {
 		t.Errorf("the rules that they know are %+v", members)
 	}

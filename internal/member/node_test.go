@@ -1,4 +1,4 @@
-package abad
+package member
 
 import (
 	"testing"
@@ -13,7 +13,7 @@ func TestReadiness(t *testing.T) {
 	for _, step := range []struct {
 		at    int // seconds
 		ready bool
-		want  news
+		want  line
 	}{
 		{0, false, noNews}, {2, false, noNews}, {3, false, notYetReady}, {5, false, noNews}, {6, false, notYetReady}, {11, false, noNews},
 		{12, false, notYetReady}, {13, true, becameReady}, {14, true, noNews},

@@ -1,4 +1,4 @@
-package abad
+package member
 
 import (
 	"bufio"
@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"errors"
 	"io"
-	"log/slog"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -18,13 +17,13 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/founding"
 	"abad/internal/freeport"
 	"abad/internal/home"
+	"abad/internal/keygen"
 	"abad/internal/node"
 	"abad/internal/pace"
 	"abad/ledger"
-	links "abad/net"
+	"abad/net"
 )
 
 // changed is a cluster whose members have made the next key. Nobody has entered the next era.
@@ -33,13 +32,38 @@ type changed struct {
 	next  home.Introduction
 }
 
-// makeKey lets four nodes make a new key.
-func makeKey(t *testing.T) (c changed) {
+// enter takes a node to the next era, as if others had told it. It opens the store, to sign the last beacons.
+func (c changed) enter(t *testing.T, n *Node) {
 	t.Helper()
-	dirs, err := NewCluster(t.TempDir(), 4)
+	n, err := Open(n.Home.Dir, Options{NoAPI: true, Output: io.Discard})
 	if err != nil {
 		t.Fatal(err)
 	}
+	l := &life{dir: n.Home.Dir, node: n, beside: newTask(t.Context())}
+	l.beside.start(n.serve)
+	if _, err := l.enter(t.Context(), c.next, nil); err != nil {
+		t.Fatal(errors.Join(err, l.stop()))
+	}
+}
+
+// newCluster makes the homes of a cluster with a dealer's key.
+func newCluster(t *testing.T, nodes int) []string {
+	t.Helper()
+	first, err := freeport.Take(2 * nodes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	homes, err := home.Create(home.CreateOptions{Dir: t.TempDir(), Nodes: nodes, Port: first, APIPort: first + nodes})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return homes
+}
+
+// makeKey lets four nodes make a new key.
+func makeKey(t *testing.T) (c changed) {
+	t.Helper()
+	dirs := newCluster(t, 4)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	var making, ready sync.WaitGroup
@@ -50,14 +74,14 @@ func makeKey(t *testing.T) (c changed) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		n := &Node{dir: dir, home: h, log: slog.New(slog.DiscardHandler)}
+		n := newNode(h, Options{Output: io.Discard})
 		c.nodes = append(c.nodes, n)
 		change = home.Change{After: h.Roster.Hash(), Members: h.Roster.Cards()}
 		conf, err := n.nextConfig(change)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := change.Keep(dir); err != nil {
+		if err := change.Store(dir); err != nil {
 			t.Fatal(err)
 		}
 		ready.Add(1)
@@ -68,7 +92,7 @@ func makeKey(t *testing.T) (c changed) {
 			ready.Done()
 		}
 		making.Go(func() {
-			if _, _, err := founding.Run(ctx, *conf); ctx.Err() == nil {
+			if _, _, err := keygen.Run(ctx, *conf); ctx.Err() == nil {
 				t.Errorf("node %d: %v", i, err)
 				cancel()
 			}
@@ -86,7 +110,7 @@ func makeKey(t *testing.T) (c changed) {
 	if t.Failed() {
 		t.FailNow()
 	}
-	c.next.Roster = c.nodes[0].home.Roster.Next(change, group, bft.Tip{Height: 30, Hash: bft.Sum([]byte("the last block"))})
+	c.next.Roster = c.nodes[0].Home.Roster.Next(change, group, bft.Tip{Height: 30, Hash: bft.Sum([]byte("the last block"))})
 	return c
 }
 
@@ -95,10 +119,8 @@ func makeKey(t *testing.T) (c changed) {
 func TestLateNodeKeepsItsShare(t *testing.T) {
 	c := makeKey(t)
 	n := c.nodes[3]
-	if err := n.enter(&laterEra{Introduction: c.next}); err != ErrNextEra {
-		t.Fatal(err)
-	}
-	h, err := home.Load(n.dir)
+	c.enter(t, n)
+	h, err := home.Load(n.Home.Dir)
 	if err != nil {
 		t.Fatalf("the node has no share: %v", err)
 	}
@@ -111,7 +133,7 @@ func TestLateNodeKeepsItsShare(t *testing.T) {
 func TestDamagedShareDoesNotKeepANode(t *testing.T) {
 	c := makeKey(t)
 	n := c.nodes[3]
-	journals, err := filepath.Glob(filepath.Join(n.dir, "next", "*"))
+	journals, err := filepath.Glob(filepath.Join(n.Home.Dir, "next", "*"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -120,13 +142,11 @@ func TestDamagedShareDoesNotKeepANode(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if next := n.ownNext(new(node.Over)); next != nil {
+	if next := n.ownNext(new(node.Over)); next.event != "" {
 		t.Errorf("it goes on alone: %v", next)
 	}
-	if err := n.enter(&laterEra{Introduction: c.next}); err != ErrNextEra {
-		t.Fatal(err)
-	}
-	if h, err := home.LoadWithoutShare(n.dir); err != nil || h.Roster.Ended.Era() != 2 || h.HasShare() {
+	c.enter(t, n)
+	if h, err := home.LoadWithoutShare(n.Home.Dir); err != nil || h.Roster.Ended.Era() != 2 || h.HasShare() {
 		t.Errorf("%+v, %v", h, err)
 	}
 }
@@ -136,19 +156,17 @@ func TestDamagedProofsDoNotKeepANode(t *testing.T) {
 	c := makeKey(t)
 	n := c.nodes[3]
 	over := &node.Over{Last: c.next.Roster.Ended.Last(), Header: ledger.BlockHeader{Next: c.next.Roster.Name()}}
-	if next := n.ownNext(over); next == nil || next.Roster.Hash() != c.next.Roster.Hash() {
+	if next := n.ownNext(over); next.event != laterEra || next.era.Roster.Hash() != c.next.Roster.Hash() {
 		t.Fatalf("it does not go on alone: %v", next)
 	}
-	if err := os.WriteFile(filepath.Join(n.dir, "eras"), []byte("?"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(n.Home.Dir, "eras"), []byte("?"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if next := n.ownNext(over); next != nil {
+	if next := n.ownNext(over); next.event != "" {
 		t.Errorf("it goes on alone: %v", next)
 	}
-	if err := n.enter(&laterEra{Introduction: c.next}); err != ErrNextEra {
-		t.Fatal(err)
-	}
-	if h, err := home.Load(n.dir); err != nil {
+	c.enter(t, n)
+	if h, err := home.Load(n.Home.Dir); err != nil {
 		t.Error(err)
 	} else if known, err := h.Introduction(); err != nil || known.Roster.Hash() != c.next.Roster.Hash() {
 		t.Errorf("%+v, %v", known, err)
@@ -159,7 +177,7 @@ func TestDamagedProofsDoNotKeepANode(t *testing.T) {
 // the share may have to come from there.
 func TestNodeWithoutShareSaysItsEra(t *testing.T) {
 	c := makeKey(t)
-	dir := c.nodes[3].dir
+	dir := c.nodes[3].Home.Dir
 	if err := home.Enter(dir, c.next, nil); err != nil {
 		t.Fatal(err)
 	}
@@ -167,10 +185,10 @@ func TestNodeWithoutShareSaysItsEra(t *testing.T) {
 	defer cancel()
 	waiting := make(chan struct{})
 	go func() { _ = Recover(ctx, dir); close(waiting) }() // nobody answers
-	conf, name := nodeConfig(c.nodes[0].home), c.next.Roster.Hash()
-	ask := links.Config{Self: conf.Self, Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster}
+	conf, name := nodeConfig(c.nodes[0].Home), c.next.Roster.Hash()
+	ask := net.Config{Self: conf.Self, Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster}
 	for says := false; !says; {
-		data, err := links.AskRoster(ctx, ask, 3)
+		data, err := net.AskRoster(ctx, ask, 3)
 		if ctx.Err() != nil {
 			t.Fatal("it does not say its era")
 		}
@@ -190,17 +208,17 @@ func TestNodeWithoutShareSaysItsEra(t *testing.T) {
 func TestNodeWithoutShareAnswersClients(t *testing.T) {
 	c := makeKey(t)
 	n := c.nodes[3]
-	if err := home.Enter(n.dir, c.next, nil); err != nil {
+	if err := home.Enter(n.Home.Dir, c.next, nil); err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	ended := make(chan error)
-	go func() { ended <- Run(ctx, n.dir, 0, Options{Output: io.Discard}, nil) }()
+	go func() { ended <- Run(ctx, n.Home.Dir, Options{Output: io.Discard}, nil) }()
 	for says := ""; !strings.Contains(says, "waits for its share"); time.Sleep(20 * time.Millisecond) {
 		if ctx.Err() != nil {
 			t.Fatalf("it says %q", says)
 		}
-		if answer, err := http.Get("http://" + n.home.Config.API + "/v1/status"); err == nil {
+		if answer, err := http.Get("http://" + n.Home.Config.API + "/v1/status"); err == nil {
 			data, _ := io.ReadAll(answer.Body) // if it breaks off, the next one will do
 			answer.Body.Close()
 			says = string(data)
@@ -218,30 +236,26 @@ func TestPeersThatAreBehindDoNotEndANode(t *testing.T) {
 	n := withPeers(t, 0, 1, 2)
 	over := new(node.Over)
 	over.Met.Add(0)
-	if err := n.askOver(t.Context(), over); err != nil {
-		t.Errorf("only one of them has been in this era, and the node ends: %v", err)
+	if said := n.afterEnd(over).look(t.Context()); said.event != "" {
+		t.Errorf("only one of them has been in this era, and the node ends: %v", said.event)
 	}
 	over.Met.Add(1)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	err := n.askOver(ctx, over)
-	for err == nil && ctx.Err() == nil { // a busy machine may take longer than a question
-		err = n.askOver(ctx, over)
-	}
-	if !errors.Is(err, ErrLeft) {
-		t.Error(err)
+	if said, err := n.afterEnd(over).run(ctx); said.event != dismissed {
+		t.Errorf("%q, %v", said.event, err)
 	}
 }
 
 // The operator has given up another key for this node. That the others do not know this key means nothing.
 func TestGivenUpKeyDoesNotEndANode(t *testing.T) {
 	n := withPeers(t, 0)
-	if _, err := n.home.NextCard(rand.Reader); err != nil {
+	if _, err := n.Home.NextCard(rand.Reader); err != nil {
 		t.Fatal(err)
 	}
-	over := &node.Over{Met: peers(n.home)}
-	if err := n.askOver(t.Context(), over); err != nil {
-		t.Errorf("only one of them does not know the node, and the node ends: %v", err)
+	over := &node.Over{Met: others(4, 3)}
+	if said := n.afterEnd(over).look(t.Context()); said.event != "" {
+		t.Errorf("only one of them does not know the node, and the node ends: %v", said.event)
 	}
 }
 
@@ -253,14 +267,12 @@ func TestRecoverAfterAChange(t *testing.T) {
 	defer running.Wait()
 	defer cancel()
 	for _, n := range c.nodes[:3] {
-		if err := n.enter(&laterEra{Introduction: c.next}); err != ErrNextEra {
-			t.Fatal(err)
-		}
+		c.enter(t, n)
 		running.Go(func() {
-			_ = Run(ctx, n.dir, 0, Options{NoAPI: true, Output: io.Discard}, func(context.Context, *Node) {})
+			_ = Run(ctx, n.Home.Dir, Options{NoAPI: true, Output: io.Discard}, func(context.Context, *Node) {})
 		})
 	}
-	late := c.nodes[3].dir
+	late := c.nodes[3].Home.Dir
 	if err := os.Remove(filepath.Join(late, home.CoinKeyFile)); err != nil {
 		t.Fatal(err)
 	}
@@ -275,14 +287,12 @@ func TestRecoverAfterAChange(t *testing.T) {
 // withPeers returns node 3 of a cluster. The other three run, and these of them do not know it.
 func withPeers(t *testing.T, strangers ...int) *Node {
 	t.Helper()
-	dirs, err := NewCluster(t.TempDir(), 4)
-	if err != nil {
-		t.Fatal(err)
-	}
+	dirs := newCluster(t, 4)
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	t.Cleanup(func() { cancel(); running.Wait() })
 	var h *home.Home
+	var err error
 	for i, dir := range dirs {
 		if h, err = home.Load(dir); err != nil {
 			t.Fatal(err)
@@ -294,28 +304,25 @@ func withPeers(t *testing.T, strangers ...int) *Node {
 		if slices.Contains(strangers, i) {
 			conf.Peers = conf.Peers[:3]
 		}
-		peer, err := links.New(links.Config{Self: conf.Self, Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster, Listen: conf.Listen, Roster: conf.Introduction})
+		peer, err := net.New(net.Config{Self: conf.Self, Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster, Listen: conf.Listen, Roster: conf.Introduction})
 		if err != nil {
 			t.Fatal(err)
 		}
 		running.Go(func() { _ = peer.Run(ctx) })
 		<-peer.Listening()
 	}
-	return &Node{dir: h.Dir, home: h, log: slog.New(slog.DiscardHandler)}
+	return newNode(h, Options{Output: io.Discard})
 }
 
 // An error on the way to the next key, such as that of a full disk, does not end the change.
 func TestChangeGoesOnAfterAnError(t *testing.T) {
-	dirs, err := NewCluster(t.TempDir(), 1)
-	if err != nil {
-		t.Fatal(err)
-	}
+	dirs := newCluster(t, 1)
 	h, err := home.Load(dirs[0])
 	if err != nil {
 		t.Fatal(err)
 	}
 	wrong := filepath.Join(h.Dir, "next") // should be a directory
-	if err := errors.Join(os.WriteFile(wrong, nil, 0o600), home.Want(h.Dir, &home.Change{After: h.Roster.Hash(), Members: h.Roster.Cards()})); err != nil {
+	if err := errors.Join(os.WriteFile(wrong, nil, 0o600), home.WriteChange(h.Dir, &home.Change{After: h.Roster.Hash(), Members: h.Roster.Cards()})); err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
@@ -323,7 +330,7 @@ func TestChangeGoesOnAfterAnError(t *testing.T) {
 	read, write := io.Pipe()
 	ended := make(chan error, 1)
 	go func() {
-		ended <- Run(ctx, h.Dir, 0, Options{Output: write}, func(context.Context, *Node) {})
+		ended <- Run(ctx, h.Dir, Options{Output: write}, func(context.Context, *Node) {})
 		write.Close()
 	}()
 	era := uint64(0)
@@ -378,10 +385,7 @@ func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft
 		}
 		cards, dirs = append(cards, card), append(dirs, dir)
 	}
-	other, err := NewCluster(t.TempDir(), 4) // only for a key
-	if err != nil {
-		t.Fatal(err)
-	}
+	other := newCluster(t, 4) // only for a key
 	h, err := home.Load(other[0])
 	if err != nil {
 		t.Fatal(err)
@@ -408,18 +412,18 @@ func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft
 		if err != nil {
 			t.Fatal(err)
 		}
-		conf := links.Config{Self: bft.ID(i), Key: member.NodeKey, Cluster: cluster, Ended: now.Roster.Ended, Rules: now.Roster.Rules, Listen: member.Config.Listen, Roster: now.Encode()}
+		conf := net.Config{Self: bft.ID(i), Key: member.NodeKey, Cluster: cluster, Ended: now.Roster.Ended, Rules: now.Roster.Rules, Listen: member.Config.Listen, Roster: now.Encode()}
 		for _, c := range cards {
-			conf.Peers = append(conf.Peers, links.Peer{Key: c.Key, Addr: c.Addr})
+			conf.Peers = append(conf.Peers, net.Peer{Key: c.Key, Addr: c.Addr})
 		}
-		peer, err := links.New(conf)
+		peer, err := net.New(conf)
 		if err != nil {
 			t.Fatal(err)
 		}
 		running.Go(func() { _ = peer.Run(ctx) })
 		<-peer.Listening()
 	}
-	running.Go(func() { _ = Found(ctx, dirs[3], 0, Options{NoAPI: true, Output: io.Discard}) }) // nobody gives it its share
+	running.Go(func() { _ = Ready(ctx, dirs[3], Options{NoAPI: true, Output: io.Discard}) }) // nobody gives it its share
 	for {
 		if now, err := home.LoadWithoutShare(dirs[3]); err == nil && now.Roster.Ended.Era() == 2 {
 			return

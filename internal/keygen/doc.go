@@ -1,4 +1,4 @@
-// Package founding runs the members' part in the making of their cluster's key (package dkg) on real
+// Package keygen runs the members' part in the making of their cluster's key (package dkg) on real
 // links and disks, before the node itself can run. The members of a running cluster make the key of its
 // next era in the same way, beside their nodes.
 //
@@ -8,4 +8,4 @@
 //
 // A member that comes when the others already work in their new cluster asks them for its row of the
 // key (wire.AskKey). The command abad recover does the same for a member that has lost its share.
-package founding
+package keygen

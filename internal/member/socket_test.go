@@ -1,4 +1,4 @@
-package abad
+package member
 
 import (
 	"io"

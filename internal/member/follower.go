@@ -1,15 +1,13 @@
-package abad
+package member
 
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
 
 	"abad/api"
-	"abad/bft"
 	"abad/client"
 	"abad/internal/follow"
 	"abad/internal/home"
@@ -20,27 +18,20 @@ import (
 	"abad/store"
 )
 
-// FollowConfig describes a read-only follower.
-type FollowConfig struct {
-	// Dir is its home. Follow makes it, and keeps the log there.
-	Dir string
-	// Port is for clients on this machine. It matters only when Follow makes Dir. Then config.toml there
-	// says how to reach the follower.
-	Port int
-	// Roster is the path of the cluster's cluster.toml, from somebody you trust.
+// FollowerConfig is abad.FollowConfig.
+type FollowerConfig struct {
+	Dir    string
+	Port   int
 	Roster string
-	// Nodes are the nodes to ask, each by itself: Others is ignored. They need no trust, and can be other
-	// followers.
-	Nodes []client.Config
+	Nodes  []client.Config
 }
 
 // errMoved is the error of a follower that has found the next era.
 var errMoved = errors.New("the cluster is in its next era")
 
-// Follow copies the log of a cluster and verifies all of it. Until ctx ends, it serves the log with the
-// API of a node. When the members or the key change, it goes on if its nodes prove that. An error is about
-// this machine, or says that the cluster has two logs.
-func Follow(ctx context.Context, c FollowConfig, o Options) error {
+// Follow runs a follower until ctx ends. It goes from era to era like a member, but has no key and no share, so it needs
+// none of the states.
+func Follow(ctx context.Context, c FollowerConfig, o Options) error {
 	r, err := home.ReadRoster(c.Roster)
 	if err != nil {
 		return err
@@ -69,7 +60,7 @@ func Follow(ctx context.Context, c FollowConfig, o Options) error {
 	o.socket = new(socket)
 	defer o.socket.close()
 	for {
-		known, err := h.Latest()
+		known, err := latest(h)
 		if err != nil {
 			return err
 		}
@@ -79,36 +70,37 @@ func Follow(ctx context.Context, c FollowConfig, o Options) error {
 	}
 }
 
+// latest returns the latest era that a follower knows: its operator's, or a later one that follows from it.
+func latest(h *home.Home) (home.Introduction, error) {
+	i, err := h.ReadFollowed()
+	if i != nil && (i.Roster.Hash() == h.Roster.Hash() || follows(*i, h.Roster)) {
+		return *i, nil
+	}
+	return home.Introduction{Roster: h.Roster}, err // the operator may have another cluster now
+}
+
 // followEra follows until the end of an era. Then the error is [errMoved].
 func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers []follow.Peer, o Options) error {
 	r, settings := known.Roster, h.Config
-	quorum, err := bft.NewQuorum(len(r.Nodes))
-	if err != nil {
-		return err
-	}
-	level := new(slog.LevelVar)
-	level.Set(settings.Log.Level)
+	log, level := o.logger(settings)
 	keys := node.Keys{Present: r.Group.PublicKey(), Former: former(r), Rules: r.Rules}
 	conf := follow.Config{
-		Keys: keys, Rules: ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Quorums: keys.Quorums(), Roster: r.Hash(), Rules: r.Rules, FormerRules: keys.FormerRules()}, Quorum: quorum,
-		Peers: peers, Links: known.Links, Dir: h.Data(), Log: o.Log,
-	}
-	if conf.Log == nil {
-		conf.Log = logger(o.Output, settings.Log.Format, level)
+		Keys: keys, Rules: ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Quorums: keys.Quorums(), Roster: r.Hash(), Rules: r.Rules, FormerRules: keys.FormerRules()}, Quorum: r.Quorum(),
+		Peers: peers, Links: known.Links, Dir: h.Data(), Log: log,
 	}
 	conf.Next = func(ctx context.Context) error {
-		next := laterOf(ctx, r, peers)
+		next := askNodes(ctx, r, peers)
 		if next == nil {
 			return nil
 		}
-		conf.Log.Info("the members or the key have changed", "era", next.Roster.Ended.Era())
-		if err := h.Follow(*next); err != nil {
+		log.Info("the members or the key have changed", "era", next.Roster.Ended.Era())
+		if err := h.WriteFollowed(*next); err != nil {
 			return err
 		}
 		return errMoved
 	}
 	served := server.Config{
-		Metrics: metrics.New(Version, Revision()).Registry, Level: level, Profiles: o.Profiles, Log: conf.Log,
+		Metrics: metrics.New(o.Version, o.Revision).Registry, Level: level, Profiles: o.Profiles, Log: log,
 		Eras: func() (api.Eras, error) { return known.Document(), nil },
 	}
 	if err := openAPI(&served, settings, o.socket); err != nil {
@@ -126,16 +118,16 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 		end()
 		return errors.Join(err, f.Run(closed), served.Listener.Close())
 	}
-	conf.Log.Info("following", "height", f.Height(), "nodes", len(peers), "api", address(served))
+	log.Info("following", "height", f.Height(), "nodes", len(peers), "api", address(served))
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return f.Run(ctx) })
 	parts.Go(func() error { return api.Run(ctx) })
 	return parts.Wait()
 }
 
-// laterOf asks nodes for later eras, and returns the latest that follows from a roster.
-func laterOf(ctx context.Context, r home.Roster, peers []follow.Peer) (latest *home.Introduction) {
-	ctx, cancel := context.WithTimeout(ctx, aheadTimeout)
+// askNodes asks nodes for later eras, and returns the latest that follows from a roster.
+func askNodes(ctx context.Context, r home.Roster, peers []follow.Peer) (latest *home.Introduction) {
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	answers := make([]home.Introduction, len(peers))
 	var asking sync.WaitGroup
@@ -145,7 +137,7 @@ func laterOf(ctx context.Context, r home.Roster, peers []follow.Peer) (latest *h
 			if err != nil {
 				return
 			}
-			if next, err := home.ReadEras(document); err == nil && next.Follows(r) {
+			if next, err := home.ReadEras(document); err == nil && follows(next, r) {
 				answers[i] = next
 			}
 		})

@@ -1,4 +1,4 @@
-package abad
+package member
 
 import (
 	"context"
@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"abad/batch"
 	"abad/bft"
 	"abad/internal/freeport"
 	"abad/internal/home"
@@ -66,10 +67,10 @@ func stopAt(t *testing.T, homes []string, era uint64, moment int, doomed ...int)
 		var arrived sync.Once
 		opened := func(ctx context.Context, n *Node) {
 			running.Go(func() {
-				if n.home.Roster.Ended.Era() != era {
+				if n.Home.Roster.Ended.Era() != era {
 					return
 				}
-				if _, err := n.Submit(ctx, fmt.Append(nil, "from ", i)); err == nil {
+				if _, err := n.Node.Submit(ctx, batch.Value{ID: n.Node.NewID(), Payload: fmt.Append(nil, "from ", i)}); err == nil {
 					arrived.Do(func() {
 						if missing.Add(-1) == 0 {
 							done()
@@ -80,7 +81,7 @@ func stopAt(t *testing.T, homes []string, era uint64, moment int, doomed ...int)
 		}
 		running.Go(func() {
 			if slices.Contains(doomed, i) {
-				err := Run(first, dir, 0, Options{NoAPI: true, Log: slog.New(m), torn: m.pass}, opened)
+				err := Run(first, dir, Options{NoAPI: true, Log: slog.New(m), torn: m.pass}, opened)
 				dead.Done()
 				if dead.Wait(); ctx.Err() != nil {
 					return
@@ -89,7 +90,7 @@ func stopAt(t *testing.T, homes []string, era uint64, moment int, doomed ...int)
 					t.Errorf("node %d ends: %v", i, err)
 				}
 			}
-			if err := Run(ctx, dir, 0, Options{NoAPI: true, Log: slog.New(slog.DiscardHandler)}, opened); err != nil && ctx.Err() == nil {
+			if err := Run(ctx, dir, Options{NoAPI: true, Log: slog.New(slog.DiscardHandler)}, opened); err != nil && ctx.Err() == nil {
 				t.Errorf("moment %d, node %d: %v", moment, i, err)
 				done()
 			}
@@ -110,10 +111,7 @@ func stopAt(t *testing.T, homes []string, era uint64, moment int, doomed ...int)
 // smallCluster makes a cluster whose eras end soon.
 func smallCluster(t *testing.T, nodes int) []string {
 	t.Helper()
-	homes, err := NewCluster(t.TempDir(), nodes)
-	if err != nil {
-		t.Fatal(err)
-	}
+	homes := newCluster(t, nodes)
 	for _, dir := range homes {
 		h, err := home.Load(dir)
 		if err != nil {
@@ -141,7 +139,7 @@ func renew(t *testing.T, homes []string) (era uint64) {
 	t.Helper()
 	for _, dir := range homes {
 		r := load(t, dir).Roster
-		if err := home.Want(dir, &home.Change{After: r.Hash(), Members: r.Cards()}); err != nil {
+		if err := home.WriteChange(dir, &home.Change{After: r.Hash(), Members: r.Cards()}); err != nil {
 			t.Fatal(err)
 		}
 		era = r.Ended.Era() + 1
@@ -239,9 +237,9 @@ func TestStopWhileLeaving(t *testing.T) {
 	if err := n.Run(ctx); err != nil {
 		t.Fatal(err)
 	}
-	next := n.home.Roster
+	next := n.Home.Roster
 	next.Ended = bft.Ended{{Height: 1}}
-	if err := n.leave(ctx, &laterEra{Introduction: home.Introduction{Roster: next}}); err != nil {
+	if _, err := (&life{dir: dir, node: n}).enter(ctx, home.Introduction{Roster: next}, nil); unlessStopped(ctx, err) != nil {
 		t.Errorf("it says: %v", err)
 	}
 }

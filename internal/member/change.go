@@ -1,0 +1,375 @@
+package member
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"abad/api"
+	"abad/bft"
+	"abad/coin"
+	"abad/internal/home"
+	"abad/internal/keygen"
+	"abad/internal/node"
+	"abad/internal/pace"
+	"abad/net"
+	"abad/proof"
+)
+
+const (
+	// changePause is how often a node looks whether its operator wants other members.
+	changePause = time.Second
+	// changePatience is how long the new members wait for those whose operators want no change, or are
+	// away. These get their share later.
+	changePatience = 10 * time.Second
+	// overPause is how long a node stays after the end of an era if it can enter the next one alone. Its last
+	// signatures may still be on their way, and without them the others would have to ask.
+	overPause = 200 * time.Millisecond
+)
+
+// Want records that the operator of a home wants a change, if the cluster can make it. It returns the change that
+// this one replaces, or nil.
+func Want(h *home.Home, c home.Change) (replaced *home.Change, err error) {
+	if err := check(c, h.Roster); err != nil {
+		return nil, err
+	}
+	before, _ := home.ReadChange(h.Dir) // if it cannot be read, it is replaced
+	if before != nil && before.After == c.After && before.ID() != c.ID() {
+		replaced = before
+	}
+	return replaced, home.WriteChange(h.Dir, &c)
+}
+
+// Joiners returns the places of the members of a change that are not in the roster.
+func Joiners(c home.Change, r home.Roster) (list []bft.ID) {
+	for i, m := range c.Members {
+		if _, known := r.Index(m.Key); !known {
+			list = append(list, bft.ID(i))
+		}
+	}
+	return list
+}
+
+var errTooMuch = errors.New("too much at once")
+
+// check returns an error if the cluster cannot go from this roster to these members. Enough old members
+// must stay to want the change, and so many that the new ones, which do not have the log yet, are not
+// needed at first.
+func check(c home.Change, r home.Roster) error {
+	next, err := bft.NewQuorum(len(c.Members))
+	if err != nil {
+		return err
+	}
+	old, joiners := r.Quorum(), len(Joiners(c, r))
+	stay := len(c.Members) - joiners
+	switch {
+	case c.After != r.Hash():
+		return errors.New("the change was made for other members than the present ones")
+	case stay < old.Wait() && old.Faulty() == 0:
+		return fmt.Errorf("a cluster of %d can only grow: no member can leave or get another key. Add members until there are 4", old.All())
+	case stay < old.Wait():
+		return fmt.Errorf("%w: %d members would leave, and at most %d of %d can at a time. Change the members in several steps", errTooMuch, old.All()-stay, old.Faulty(), old.All())
+	case joiners > max(next.Faulty(), 1):
+		return fmt.Errorf("%w: %d new members, and at most %d can join %d others. Change the members in several steps", errTooMuch, joiners, max(next.Faulty(), 1), stay)
+	}
+	return nil
+}
+
+// awaitEnd is the [job] of a running node: it prepares the next era until this one has ended.
+func (n *Node) awaitEnd(ctx context.Context) (news, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	var preparing sync.WaitGroup
+	defer preparing.Wait() // the next state reads its files
+	defer cancel()
+	preparing.Go(func() { n.prepare(ctx) })
+	end, err := n.Node.AwaitEnd(ctx)
+	if end == nil || err != nil {
+		return news{}, err
+	}
+	n.log.Info("the era has ended", "era", n.Home.Roster.Ended.Era(), "block", end.Last.Height)
+	if pace.Sleep(ctx, overPause) != nil {
+		return news{}, nil
+	}
+	return news{event: eraEnded, end: end}, nil
+}
+
+// prepare makes the key of the next era whenever the operator wants one.
+func (n *Node) prepare(ctx context.Context) {
+	var wants bft.Hash
+	var broken error
+	var work sync.WaitGroup
+	defer work.Wait()
+	stop := func() {}
+	defer func() { stop() }()
+	for {
+		c, err := home.ReadChange(n.Home.Dir)
+		if err != nil && (broken == nil || broken.Error() != err.Error()) {
+			n.log.Error("the change of the members cannot be read", "err", err)
+		}
+		broken = err
+		now := bft.Hash{}
+		if c != nil && err == nil {
+			now = c.ID()
+		}
+		if now != wants {
+			stop()
+			work.Wait()
+			if !wants.IsZero() && n.Node.Succeed(ctx, bft.Hash{}) != nil {
+				return // the node is stopping
+			}
+			running, cancel := context.WithCancel(ctx)
+			wants, stop = now, cancel
+			n.wants.Store(nil)
+			n.Node.Want(nil)
+			if c != nil && err == nil {
+				n.Node.Want(c.Encode())
+				work.Go(func() { n.keepMaking(running, *c) })
+			}
+		}
+		if pace.Sleep(ctx, changePause) != nil {
+			return
+		}
+	}
+}
+
+// keepMaking calls makeNext again after an error, for instance while a disk is full.
+func (n *Node) keepMaking(ctx context.Context, c home.Change) {
+	said := ""
+	for pause := (pace.Backoff{Min: changePause, Max: maxLookPause}); ; {
+		err := n.makeNext(ctx, c)
+		if err == nil || ctx.Err() != nil {
+			return
+		}
+		if said != err.Error() {
+			said = err.Error()
+			n.log.Error("the members cannot change", "err", err)
+		}
+		n.wants.Store(&wanted{change: c.ID(), err: err})
+		if pause.Wait(ctx) != nil {
+			return
+		}
+	}
+}
+
+// makeNext takes part in making the key for a change, and tells the node when the next era can begin.
+func (n *Node) makeNext(ctx context.Context, c home.Change) error {
+	roster := n.Home.Roster
+	if err := check(c, roster); err != nil {
+		return err
+	}
+	conf, err := n.nextConfig(c)
+	if conf == nil || err != nil {
+		return err
+	}
+	joiners := Joiners(c, roster)
+	if err := c.Store(n.Home.Dir); err != nil {
+		return err
+	}
+	conf.Name, conf.Beside, conf.Patience = linksName(c.ID()), n.Node.Transport(), changePatience
+	conf.BeforeWrite(n.options.torn)
+	log := conf.Changed
+	var group coin.Group // of the next era, once Enough members have their shares
+	rules := roster.Rules
+	succeed := func() { // an error means that the node is stopping
+		next := roster.Next(c, group, bft.Tip{})
+		next.Rules = rules
+		_ = n.Node.Succeed(ctx, next.Name())
+	}
+	conf.Changed = func(members []keygen.Member) {
+		lastKnown(members, c.Members, roster, n.Node.Transport().Stats().Peers)
+		log(members)
+		n.wants.Store(&wanted{change: c.ID(), members: members})
+		if now := nextRules(roster.Rules, members); now != rules {
+			if rules = now; group.Nodes() > 0 {
+				succeed()
+			}
+		}
+	}
+	conf.Enough = func(members []keygen.Member) bool {
+		want := 0 // old members whose operators want this change
+		for i, m := range members {
+			joins := slices.Contains(joiners, bft.ID(i))
+			if joins && !m.Shared {
+				return false
+			}
+			if !joins && m.Dealt {
+				want++
+			}
+		}
+		return want >= n.quorum.Wait()
+	}
+	conf.Ready = func(made coin.Group, _ coin.Secret) {
+		group = made
+		n.log.Info("the next era can begin", "key", group.PublicKey().String(), "rules", int(rules))
+		succeed()
+	}
+	_, _, err = keygen.Run(ctx, *conf)
+	return err
+}
+
+// lastKnown adds the rules that members knew on their last link of this era, if they have none for the change
+// yet. Such a member can still take part, because others pass its messages on.
+func lastKnown(members []keygen.Member, cards []home.Card, now home.Roster, peers []net.PeerStats) {
+	for i, card := range cards {
+		if id, stays := now.Index(card.Key); stays && members[i].Rules == 0 {
+			members[i].Rules = peers[id].Rules
+		}
+	}
+}
+
+// nextRules returns the rules of the log for the next era: the newest ones that the programs of all its
+// members know. A faulty member can say different things to the others. As it has only two answers that
+// matter, f+1 correct ones still name the same era.
+func nextRules(now bft.Rules, members []keygen.Member) bft.Rules {
+	next := bft.NewestRules
+	for _, m := range members {
+		next = min(next, m.Rules)
+	}
+	return max(now, next)
+}
+
+// linksName separates the links for a change from others.
+func linksName(change bft.Hash) string { return "abad-" + change.String()[:32] }
+
+// nextConfig returns this node's part in a change, or nil if it leaves.
+func (n *Node) nextConfig(c home.Change) (*keygen.Config, error) {
+	f := c.Founding(n.Home.Dir, n.Home.NodeKey, n.Home.Config)
+	if f == nil {
+		n.log.Info("this node leaves the cluster with the change")
+		return nil, nil
+	}
+	conf, err := keygenConfig(f, &progress{members: f.Members, log: n.log, what: "the next era is being prepared"})
+	return &conf, err
+}
+
+// ownNext returns the next era if this node has helped to make its key and can prove it, and no news otherwise.
+func (n *Node) ownNext(end *node.Over) news {
+	var next home.Roster
+	made := n.madeKey(func(c home.Change, group coin.Group) bool {
+		next = n.Home.Roster.Next(c, group, end.Last)
+		for next.Rules < bft.NewestRules && next.Name() != end.Header.Next {
+			next.Rules++ // the members have agreed on newer ones
+		}
+		return next.Name() == end.Header.Next
+	})
+	if made == nil {
+		return news{}
+	}
+	known, err := n.Home.Introduction()
+	if err != nil {
+		n.log.Warn("the proofs of earlier eras cannot be read, and the others have to go on first", "err", err)
+		return news{}
+	}
+	known.Roster = next
+	known.Links = append(known.Links, proof.Link{Header: end.Header, Certificate: end.Certificate, Key: made.group.PublicKey().Bytes(), Members: next.Members()})
+	return news{event: laterEra, era: known, key: made}
+}
+
+// madeKey returns a key that this node has helped to make in this era, or nil if there is none.
+// If too many nodes gave their shares up and asked the others, nobody could answer. A journal that cannot be read
+// does not keep a node from the next era: then the others do give it its share.
+func (n *Node) madeKey(wanted func(home.Change, coin.Group) bool) *key {
+	unread := func(err error) {
+		if err != nil {
+			n.log.Warn("a share of the next key cannot be read, and the others have to give it", "err", err)
+		}
+	}
+	changes, err := home.StoredChanges(n.Home.Dir)
+	unread(err)
+	for _, c := range changes {
+		conf, err := n.nextConfig(c)
+		if conf == nil || err != nil {
+			unread(err)
+			continue
+		}
+		group, share, ok, err := keygen.Result(*conf)
+		unread(err)
+		if ok && wanted(c, group) {
+			return &key{group, share}
+		}
+	}
+	return nil
+}
+
+// wanted is how far the change is that the operator of this node wants.
+type wanted struct {
+	change  bft.Hash
+	members []keygen.Member // in the order of the next era; nil: this node does not take part
+	err     error           // why the change cannot be made
+}
+
+// members says for the API who the members are, and what they want.
+func (n *Node) members(ctx context.Context) (m api.Members, err error) {
+	roster := n.Home.Roster
+	status, err := n.Node.Status(ctx)
+	if err != nil {
+		return m, err
+	}
+	if m.Last, err = n.Node.End(ctx); err != nil {
+		return m, err
+	}
+	m.Node, m.Era, m.Needed = n.Home.Self, roster.Ended.Era(), n.quorum.Wait()
+	for i, node := range roster.Nodes {
+		m.Members = append(m.Members, api.Member{Node: bft.ID(i), Addr: node.Addr, Key: hex.EncodeToString(node.Key), Up: bft.ID(i) == n.Home.Self})
+	}
+	for _, p := range status.Peers {
+		m.Members[p.Node].Up = p.Up
+		if since := p.Since; !since.IsZero() {
+			m.Members[p.Node].Since = &since
+		}
+	}
+	m.Changes, err = n.changes(ctx)
+	return m, err
+}
+
+// changes asks all members what their operators want.
+func (n *Node) changes(ctx context.Context) ([]api.Change, error) {
+	views, err := n.Node.Links(ctx)
+	list, at := []api.Change{}, map[bft.Hash]int{}
+	for _, v := range views {
+		change, wrong := home.ParseChange(fmt.Sprint("node ", v.Node), v.Wants)
+		if wrong != nil || change.After != n.Home.Roster.Hash() {
+			continue // it wants nothing, or lies
+		}
+		i, known := at[change.ID()]
+		if !known {
+			i, at[change.ID()] = len(list), len(list)
+			list = append(list, n.describe(change))
+		}
+		list[i].Wanted = append(list[i].Wanted, v.Node)
+		for _, m := range list[i].Members {
+			if m.Node != nil && *m.Node == v.Node {
+				list[i].Yes++
+			}
+		}
+	}
+	return list, err
+}
+
+// describe says what this node knows of a change.
+func (n *Node) describe(change home.Change) api.Change {
+	c := api.Change{Fingerprint: change.Fingerprint()}
+	own := n.wants.Load()
+	if own == nil || own.change != change.ID() {
+		own = new(wanted)
+	}
+	if own.err != nil {
+		c.Error = own.err.Error()
+	}
+	for i, m := range change.Members {
+		next := api.NextMember{Addr: m.Addr, Key: hex.EncodeToString(m.Key)}
+		if id, stays := n.Home.Roster.Index(m.Key); stays {
+			next.Node = &id
+		}
+		if own.members != nil {
+			is := own.members[i]
+			next.Here, next.Ready, next.Error = is.Dealt && is.Up, is.Shared, is.Error // a new member may have died since
+		}
+		c.Members = append(c.Members, next)
+	}
+	return c
+}

@@ -1,0 +1,316 @@
+package member
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"net"
+	"os"
+	"sync"
+	"time"
+
+	"abad/coin"
+	"abad/internal/home"
+	"abad/internal/node"
+)
+
+// Options has what is not in a home. The first five are those of abad.Options.
+type Options struct {
+	Log      *slog.Logger
+	Output   io.Writer
+	NoAPI    bool
+	Profiles bool
+	Wrap     func(net.PacketConn) net.PacketConn
+
+	Version, Revision string        // of the program, for the metrics
+	Patience          time.Duration // for the last founders; 0: [keygen.DefaultPatience]
+
+	socket *socket      // of the API, if it stays open between eras
+	torn   func() error // for tests, see [store.Options].BeforeWrite
+}
+
+// logger returns the log of a home, and its level.
+func (o Options) logger(conf home.Config) (*slog.Logger, *slog.LevelVar) {
+	level := new(slog.LevelVar)
+	level.Set(conf.Log.Level)
+	out, options := o.Output, &slog.HandlerOptions{Level: level}
+	if out == nil {
+		out = os.Stderr
+	}
+	switch {
+	case o.Log != nil:
+		return o.Log, level
+	case conf.Log.Format == "json":
+		return slog.New(slog.NewJSONHandler(out, options)), level
+	}
+	return slog.New(slog.NewTextHandler(out, options)), level
+}
+
+// Errors that end a node although nothing is broken.
+var (
+	ErrNextEra = errors.New("the cluster is in its next era: the node has to be opened again")
+	ErrLeft    = errors.New("this node is no longer a member of the cluster")
+)
+
+// Run lives the life of the member in dir until ctx ends, and then returns nil. It calls opened with the node of
+// each era. The socket of the API stays open between two eras, so clients wait for a moment and are not refused.
+func Run(ctx context.Context, dir string, o Options, opened func(context.Context, *Node)) error {
+	o.socket = new(socket)
+	defer o.socket.close()
+	l := &life{dir: dir, options: o, opened: opened}
+	s, err := l.load()
+	if err == nil {
+		err = l.run(ctx, s, func(_, _ state) bool { return false })
+	}
+	return unlessStopped(ctx, err)
+}
+
+// Ready lives until the node of the member in dir can be opened.
+func Ready(ctx context.Context, dir string, o Options) error {
+	l := &life{dir: dir, options: o}
+	s, err := l.load()
+	if err != nil || s == running {
+		return err
+	}
+	return l.run(ctx, s, canRun)
+}
+
+// Recover gets a new copy of the member's share, whatever the home has.
+func Recover(ctx context.Context, dir string) error {
+	return (&life{dir: dir, options: Options{NoAPI: true, Output: io.Discard}}).run(ctx, shareless, canRun)
+}
+
+func canRun(_, to state) bool { return to == running }
+
+// Run lives for one era. It returns nil when ctx ends, and [ErrNextEra] when the home is in a later era.
+func (n *Node) Run(ctx context.Context) error {
+	l := &life{dir: n.Home.Dir, options: n.options, node: n}
+	if err := l.run(ctx, running, func(from, _ state) bool { return from == entering }); err != nil {
+		return unlessStopped(ctx, err)
+	}
+	return ErrNextEra
+}
+
+// unlessStopped returns nil for an error that only says that ctx has ended.
+func unlessStopped(ctx context.Context, err error) error {
+	if ctx.Err() != nil && (errors.Is(err, ctx.Err()) || errors.Is(err, context.Cause(ctx))) {
+		return nil
+	}
+	return err
+}
+
+// life does the work of each state on disks and links.
+type life struct {
+	dir     string
+	options Options
+	opened  func(context.Context, *Node) // can be nil
+
+	list   *home.Founding // founding, joining, joined: with whom it makes a key
+	node   *Node          // running, over
+	beside *task          // outlasts a state: the node from running on, the making of the key from joining on
+}
+
+// news is an event, with what the next state needs to know.
+type news struct {
+	event event
+	end   *node.Over        // eraEnded, dismissed
+	era   home.Introduction // laterEra
+	key   *key              // gotShare, laterEra; nil: none is at hand
+}
+
+// key is what a member has of a threshold key.
+type key struct {
+	group coin.Group
+	share coin.Secret
+}
+
+// load finishes what a crash has interrupted, and returns the state that follows from the files of the home. If they
+// are wrong or too few, that is running, and [Open] says why.
+func (l *life) load() (s state, err error) {
+	if err := home.FinishEntry(l.dir); err != nil {
+		return s, err
+	}
+	if l.list, err = home.LoadJoining(l.dir); l.list != nil || err != nil {
+		return next(carded, invited), err
+	}
+	if l.list, err = home.LoadFounding(l.dir); l.list != nil || err != nil {
+		return next(carded, listed), err
+	}
+	// In the first era the key may be a dealer's. Then nobody can help, and an error is better than a wait.
+	if h, err := home.LoadWithoutShare(l.dir); err == nil && len(h.Roster.Former) > 0 && !h.HasShare() {
+		return shareless, nil
+	}
+	return running, nil
+}
+
+// run goes from state to state, until a transition is the last one.
+func (l *life) run(ctx context.Context, s state, last func(from, to state) bool) error {
+	for said := (news{}); ; {
+		var err error
+		if said, err = l.work(ctx, s, said); err != nil {
+			if failed := l.stop(); failed != nil && ctx.Err() != nil {
+				return failed
+			}
+			if l.node != nil && ctx.Err() != nil {
+				l.node.log.Info("node stopped", "height", l.node.Node.Height())
+			}
+			return err
+		}
+		from := s
+		if s = next(s, said.event); last(from, s) {
+			return nil
+		}
+	}
+}
+
+// work does what a state is for, until an event ends it. before has ended the state before.
+func (l *life) work(ctx context.Context, s state, before news) (news, error) {
+	switch s {
+	case founding:
+		return l.found(ctx)
+	case joining:
+		return l.join(ctx)
+	case joined:
+		return l.awaitEra(ctx, before.key)
+	case shareless:
+		return l.recover(ctx)
+	case running:
+		return l.serve(ctx)
+	case over:
+		return l.help(ctx, before.end)
+	case entering:
+		return l.enter(ctx, before.era, before.key)
+	case left:
+		return news{}, fmt.Errorf("%w since block %d. Its home has the log up to there", ErrLeft, before.end.Last.Height)
+	}
+	panic("member: internal error: no work for state " + s)
+}
+
+// serve runs the node. If it has no links to its peers, they may be in a later era.
+func (l *life) serve(ctx context.Context) (_ news, err error) {
+	if l.node == nil {
+		if l.node, err = Open(l.dir, l.options); err != nil {
+			return news{}, err
+		}
+	}
+	l.beside = newTask(ctx)
+	if l.opened != nil {
+		l.opened(l.beside.ctx, l.node)
+	}
+	l.beside.start(l.node.serve)
+	return l.await(ctx, l.node.awaitEnd, l.node.whileUnlinked().run)
+}
+
+// help keeps the node running after the end of its era, unless it can prove the next one by itself.
+func (l *life) help(ctx context.Context, end *node.Over) (news, error) {
+	if own := l.node.ownNext(end); own.event != "" {
+		return own, nil
+	}
+	l.node.log.Info("this node does not go on alone, and stays until the others have gone")
+	return l.await(ctx, l.node.afterEnd(end).run)
+}
+
+// enter moves the home to a later era. If the process ends before that, the member stays in the old one, and its next
+// start comes here again.
+func (l *life) enter(ctx context.Context, to home.Introduction, made *key) (news, error) {
+	n := l.node
+	if n != nil {
+		if err := n.Node.Leave(to.Roster.Ended[len(n.Home.Roster.Ended)].Height); err != nil {
+			if ctx.Err() != nil {
+				err = context.Cause(ctx) // the store has closed meanwhile
+			}
+			return news{}, err
+		}
+	}
+	if err := l.stop(); err != nil && n != nil { // the making of a key ends only with an error
+		n.log.Warn("the node of the old era did not stop in order", "err", err)
+	}
+	l.node = nil
+	fits := func(_ home.Change, group coin.Group) bool {
+		return group.PublicKey().String() == to.Roster.Group.PublicKey().String()
+	}
+	if made == nil && n != nil {
+		made = n.madeKey(fits)
+	}
+	var share *coin.Secret
+	if made != nil && fits(home.Change{}, made.group) {
+		share = &made.share
+	}
+	if err := home.Enter(l.dir, to, share); err != nil {
+		return news{}, err
+	}
+	if !(&home.Home{Dir: l.dir}).HasShare() {
+		return news{event: enteredShareless}, nil
+	}
+	return news{event: entered}, nil
+}
+
+// job is a part of the work of a state. It returns no event if it has ended without one.
+type job func(context.Context) (news, error)
+
+// await runs jobs until one has an event or an error, or the task beside them ends. No job outlives it.
+func (l *life) await(ctx context.Context, jobs ...job) (news, error) {
+	work, cancel := context.WithCancel(ctx)
+	var working sync.WaitGroup
+	defer working.Wait()
+	defer cancel()
+	type result struct {
+		news
+		err error
+	}
+	results := make(chan result, len(jobs))
+	for _, j := range jobs {
+		working.Go(func() {
+			if said, err := j(work); said.event != "" || err != nil {
+				results <- result{said, err}
+			}
+		})
+	}
+	var ended <-chan struct{}
+	if l.beside != nil {
+		ended = l.beside.ended
+	}
+	select {
+	case r := <-results:
+		return r.news, r.err
+	case <-ended:
+		return news{}, cmp.Or(l.beside.err, context.Cause(ctx), node.ErrStopped)
+	case <-ctx.Done():
+		return news{}, context.Cause(ctx)
+	}
+}
+
+// stop ends the task that runs beside the states, and returns its error.
+func (l *life) stop() error {
+	t := l.beside
+	if t == nil {
+		return nil
+	}
+	l.beside = nil
+	t.cancel()
+	<-t.ended
+	return t.err
+}
+
+// task is a goroutine that runs until its context ends, or it fails.
+type task struct {
+	ctx    context.Context
+	cancel context.CancelFunc
+	ended  chan struct{}
+	err    error
+}
+
+func newTask(ctx context.Context) *task {
+	ctx, cancel := context.WithCancel(ctx)
+	return &task{ctx: ctx, cancel: cancel, ended: make(chan struct{})}
+}
+
+func (t *task) start(run func(context.Context) error) {
+	go func() {
+		defer close(t.ended)
+		t.err = run(t.ctx)
+	}()
+}

@@ -1,0 +1,240 @@
+package member
+
+import (
+	"context"
+	"log/slog"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"abad/bft"
+	"abad/internal/home"
+	"abad/internal/metrics"
+	"abad/internal/node"
+	"abad/internal/page"
+	"abad/internal/server"
+	"abad/store"
+)
+
+// Node is a member's node in one era, with its API.
+type Node struct {
+	Node *node.Node
+	Home *home.Home
+	URL  string // of the API; "" without one
+
+	api     *server.Server // nil without an API
+	quorum  bft.Quorum
+	options Options
+	log     *slog.Logger
+	level   *slog.LevelVar
+	wants   atomic.Pointer[wanted] // nil: the operator wants no change
+}
+
+// Open reads the home of a node, and opens its store and the socket of its API. [Node.Run] closes both.
+func Open(dir string, o Options) (*Node, error) {
+	h, err := home.Load(dir)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.CheckUser(); err != nil {
+		return nil, err
+	}
+	if err := store.Free(h.Data()); err != nil { // check this first, because "port in use" would be a less helpful error
+		return nil, err
+	}
+	n := newNode(h, o)
+	served := server.Config{Level: n.level, Profiles: o.Profiles, Log: n.log}
+	if !o.NoAPI {
+		if err := openAPI(&served, h.Config, o.socket); err != nil {
+			return nil, err
+		}
+		n.URL = address(served)
+	}
+	if err := n.open(served); err != nil {
+		if served.Listener != nil {
+			served.Listener.Close()
+		}
+		return nil, err
+	}
+	return n, nil
+}
+
+func newNode(h *home.Home, o Options) *Node {
+	n := &Node{Home: h, quorum: h.Roster.Quorum(), options: o}
+	n.log, n.level = o.logger(h.Config)
+	return n
+}
+
+func (n *Node) open(served server.Config) (err error) {
+	h, o := n.Home, n.options
+	meters := metrics.New(o.Version, o.Revision)
+	conf := nodeConfig(h)
+	conf.Log, conf.Wrap, conf.Observers = n.log, o.Wrap, meters.Observers()
+	conf.BeforeWrite(o.torn)
+	if n.Node, err = node.New(conf); err != nil {
+		return err
+	}
+	if err := h.Begun(); err != nil {
+		return err
+	}
+	if o.NoAPI {
+		return nil
+	}
+	meters.Watch(n.Node)
+	served.Node, served.Metrics, served.Page = server.Of(n.Node), meters.Registry, page.Handlers()
+	served.Members, served.Eras = n.members, h.Eras
+	n.api, err = server.New(served)
+	return err
+}
+
+// nodeConfig returns the configuration of the node in a home.
+func nodeConfig(h *home.Home) node.Config {
+	conf := node.Config{
+		Self:    h.Self,
+		Cluster: h.Roster.Cluster,
+		Ended:   h.Roster.Ended,
+		Roster:  h.Roster.Hash(),
+		Rules:   h.Roster.Rules,
+		Epochs:  h.Roster.Window,
+		Peers:   h.Links().Peers,
+		NodeKey: h.NodeKey,
+		CoinKey: h.CoinKey,
+		Listen:  h.Config.Listen,
+		Dir:     h.Data(),
+		First:   h.First,
+		Retain:  h.Config.Store.Retain, PruneAnyway: h.Config.Store.PruneAnyway,
+		Limits: node.Limits{
+			MaxValue:    h.Config.Limits.MaxValue,
+			BatchTarget: h.Config.Limits.BatchTarget,
+			Backlog:     h.Config.Limits.Backlog,
+		},
+	}
+	if known, err := h.Introduction(); err == nil { // otherwise only those who are away miss it
+		conf.Introduction, conf.Links = known.Encode(), known.Links
+	}
+	conf.Former = former(h.Roster)
+	return conf
+}
+
+// former returns what the earlier eras had.
+func former(r home.Roster) (list []node.Former) {
+	for _, f := range r.Former {
+		quorum, _ := bft.NewQuorum(f.Nodes) // the roster was checked
+		list = append(list, node.Former{Quorum: quorum, Key: f.Key, Rules: f.Rules})
+	}
+	return list
+}
+
+// serve runs the node and its API until ctx ends.
+func (n *Node) serve(ctx context.Context) error {
+	parts, ctx := errgroup.WithContext(ctx)
+	parts.Go(func() error { return n.Node.Run(ctx) })
+	if n.api != nil {
+		parts.Go(func() error { return n.api.Run(ctx) })
+	}
+	parts.Go(func() error { n.announce(ctx); return nil })
+	return parts.Wait()
+}
+
+// Reload reads the home again and applies the log level.
+func (n *Node) Reload() {
+	h, err := home.Load(n.Home.Dir)
+	if err != nil {
+		n.log.Error("the home cannot be read again; all settings stay, and the next start would fail", "err", err)
+		return
+	}
+	n.log.Info("the level of the log is read again; other settings hold from the next start on", "level", h.Config.Log.Level)
+	n.level.Set(h.Config.Log.Level)
+}
+
+const (
+	// readyPoll is how often a starting node checks whether it is ready. Later it checks every
+	// readyWatch.
+	readyPoll  = 50 * time.Millisecond
+	readyWatch = time.Second
+	// longUnready is how long a node is not ready before its log says so. A link that comes back
+	// at once is no news. It is said again after twice that time, and so on.
+	longUnready = 3 * time.Second
+)
+
+// announce logs when the node has become ready, with its addresses, and why it is not.
+func (n *Node) announce(ctx context.Context) {
+	select {
+	case <-n.Node.Listening(): // a cluster of one node is ready before that
+	case <-ctx.Done():
+		return
+	}
+	again := time.NewTicker(readyPoll)
+	defer again.Stop()
+	said := readiness{since: time.Now(), wait: longUnready}
+	for {
+		status, err := n.Node.Status(ctx)
+		if err != nil {
+			return // the node is stopping, and Run returns the reason
+		}
+		switch said.next(status.Ready, time.Now()) {
+		case becameReady:
+			n.log.Info("ready", "node", status.Node, "nodes", status.Nodes, "height", status.Height,
+				"peers", n.Node.Addr().String(), "api", n.URL)
+			again.Reset(readyWatch)
+		case notYetReady:
+			n.log.Info("not ready yet", "why", unready(status))
+		case noLongerReady:
+			n.log.Warn("not ready", "why", unready(status))
+		}
+		select {
+		case <-again.C:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+func unready(s node.Status) slog.Value {
+	var why []string
+	for _, c := range s.Checks {
+		if !c.OK {
+			why = append(why, c.Text)
+		}
+	}
+	return slog.StringValue(strings.Join(why, "; "))
+}
+
+// line is what the log says about readiness.
+type line int
+
+const (
+	noNews line = iota
+	becameReady
+	notYetReady
+	noLongerReady
+)
+
+// readiness decides what is news for the log.
+type readiness struct {
+	said  bool          // whether the log calls the node ready
+	ever  bool          // whether it ever did
+	since time.Time     // when the node was last ready, or started
+	wait  time.Duration // since then until the next line
+}
+
+func (r *readiness) next(ready bool, now time.Time) line {
+	switch {
+	case ready:
+		r.since, r.wait = now, longUnready
+		if r.said {
+			return noNews
+		}
+		r.said, r.ever = true, true
+		return becameReady
+	case now.Sub(r.since) < r.wait:
+		return noNews
+	}
+	r.said, r.wait = false, 2*r.wait
+	if r.ever {
+		return noLongerReady
+	}
+	return notYetReady
+}

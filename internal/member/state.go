@@ -1,0 +1,91 @@
+// Package member owns the life of a member: it founds a cluster or joins one, runs its node, goes from
+// era to era, gets a lost share back, and leaves.
+//
+//	carded -> founding ------------------------------> running <---------------+
+//	carded -> joining -> joined -+                       |  |                   |
+//	                             +-> entering <----------+  +-> over -> left    |
+//	                                  |  |  ^                    |              |
+//	                                  |  |  +--------------------+              |
+//	                                  |  +-> shareless -------------------------+
+//	                                  +-----------------------------------------+
+//
+// [transitions] is the whole table, and [life.run] the one loop around it. A member that was away has
+// missed the end of its era, and maybe of several. So in every state that waits for others, a [lookout]
+// asks them whether they are in a later era, and the member enters that one.
+//
+// The members of a cluster, and its key, change in four steps:
+//
+//  1. The operators of n-f members want the same new list ([Want]). Each node finds it in its home.
+//  2. The new members make a key, or share the old one anew, beside the running cluster ([Node.prepare]).
+//     Only a node whose operator wants the list takes part, so the others see who does.
+//  3. When the new members have their shares, their nodes say so in the log, which ends the era.
+//  4. Every node moves its home to the next era ([life.enter]), and opens it again.
+//
+// A node that has its share enters alone, and can then prove the end of the era to all others. A node without
+// one stays and helps the others until somebody has gone. So does a node that leaves: it may be the only one
+// with the last certificate.
+//
+// The state is never stored. It follows from the files of the home ([life.load]), so a crash loses nothing.
+package member
+
+import "fmt"
+
+// state is where a member is in its life.
+type state string
+
+const (
+	// carded has a home and a card, and waits for its operator to name the other members.
+	carded state = "carded"
+	// founding makes the first key of a cluster, together with the other founders.
+	founding state = "founding"
+	// joining makes the key of the next era, together with the members of a running cluster.
+	joining state = "joining"
+	// joined has its share of that key, and waits for the era to begin.
+	joined state = "joined"
+	// shareless is in an era without a share of its key, and asks the others for one.
+	shareless state = "shareless"
+	// running has a node that votes. It prepares the next era if its operator wants one.
+	running state = "running"
+	// over has the last block of its era, and helps the others until it can go on or is out.
+	over state = "over"
+	// entering knows a later era, stops what runs, and moves its home there.
+	entering state = "entering"
+	// left is not a member of the era that the others are in.
+	left state = "left"
+)
+
+// event is what ends a state.
+type event string
+
+const (
+	listed           event = "abad found has listed the founders"
+	invited          event = "abad join has listed the next members"
+	gotShare         event = "it has its share"
+	eraEnded         event = "the last block of the era has its certificate"
+	laterEra         event = "there is a later era"
+	dismissed        event = "f+1 members have gone on without it"
+	entered          event = "the home is in the era, with a share"
+	enteredShareless event = "the home is in the era, without a share"
+)
+
+// transitions has everything that can happen to a member.
+var transitions = map[state]map[event]state{
+	carded:    {listed: founding, invited: joining},
+	founding:  {gotShare: running, laterEra: entering},
+	joining:   {gotShare: joined, laterEra: entering},
+	joined:    {laterEra: entering},
+	shareless: {gotShare: running, laterEra: entering},
+	running:   {eraEnded: over, laterEra: entering},
+	over:      {laterEra: entering, dismissed: left},
+	entering:  {entered: running, enteredShareless: shareless},
+	left:      {},
+}
+
+// next returns the state after an event. Peers cannot cause one that the table lacks, so that is a bug.
+func next(s state, e event) state {
+	after, known := transitions[s][e]
+	if !known {
+		panic(fmt.Sprintf("member: internal error: in state %s, %s", s, e))
+	}
+	return after
+}
