@@ -139,7 +139,7 @@ func Follow(ctx context.Context, c FollowConfig, o Options) error {
 // NewCluster creates the homes of a cluster on this machine, with free ports. It is for
 // tests and for trying things out. For a cluster on several machines, see `abad init`.
 func NewCluster(dir string, nodes int) (homes []string, err error) {
-	first, err := freeport.Take(2 * nodes)
+	first, err := freeport.Reserve(2 * nodes)
 	if err != nil {
 		return nil, err
 	}

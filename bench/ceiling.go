@@ -27,7 +27,7 @@ func Ceiling(ctx context.Context, commands []*exec.Cmd) (float64, error) {
 	begin := make(chan struct{})
 	for i, cmd := range commands {
 		all.Go(func() {
-			errs[i] = one(ctx, cmd, &results[i], sync.OnceFunc(ready.Done), begin)
+			errs[i] = runBare(ctx, cmd, &results[i], sync.OnceFunc(ready.Done), begin)
 			if errs[i] != nil {
 				errs[i] = fmt.Errorf("bare process %d: %w", i, errs[i])
 				cancel() // otherwise the others would wait for it
@@ -47,9 +47,9 @@ func Ceiling(ctx context.Context, commands []*exec.Cmd) (float64, error) {
 	return rate / float64(n-1) / 1e6, nil
 }
 
-// one runs one process. The process says that it is ready, starts together with the
+// runBare runs one process. The process says that it is ready, starts together with the
 // others, and returns its count.
-func one(ctx context.Context, cmd *exec.Cmd, result *WireResult, ready func(), begin <-chan struct{}) error {
+func runBare(ctx context.Context, cmd *exec.Cmd, result *WireResult, ready func(), begin <-chan struct{}) error {
 	defer ready()
 	in, err := cmd.StdinPipe()
 	if err != nil {

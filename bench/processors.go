@@ -53,5 +53,5 @@ func parseProcessors(machine, self string) (p processors, err error) {
 func (p processors) others(before processors, nodes int64) float64 {
 	const tick = 1e7 // nanoseconds
 	used := p.used - before.used - (p.own - before.own) - nodes/tick
-	return max(0, over(float64(used), float64(p.all-before.all)))
+	return max(0, quotient(float64(used), float64(p.all-before.all)))
 }

@@ -74,27 +74,27 @@ func (c Config) result(all *record, t total, moves int) Result {
 		Time: time.Now().UTC(), Nodes: len(c.Nodes), Size: c.Size, Rate: c.Rate, Seconds: c.Seconds, Clients: c.Clients,
 		Delay: float64(c.Delay) / 1e6, Faults: c.Faults, Moves: moves, Missing: all.missing, Refused: all.refused,
 		Values: values / c.Seconds, Payload: payload / c.Seconds / 1e6,
-		Coins: t.coins, RSS: t.rssMost / 1e6, RSSMean: t.rssMean / 1e6, Rounds: over(float64(t.rounds), float64(t.slots)),
+		Coins: t.coins, RSS: t.rssMost / 1e6, RSSMean: t.rssMean / 1e6, Rounds: quotient(float64(t.rounds), float64(t.slots)),
 		Fsyncs: t.transactionsPerSecond, CPU: t.cpuPerSec / 1e9, Timeline: all.timeline(),
 	}
 	if all.latency.TotalCount() > 0 {
 		r.P50, r.P90, r.P99 = quantile(all.latency, 50), quantile(all.latency, 90), quantile(all.latency, 99)
 		r.Max = float64(all.latency.Max()) / 1000
 	}
-	r.P50D = over(r.P50, r.Delay)
+	r.P50D = quotient(r.P50, r.Delay)
 	links := float64(t.nodes * (t.nodes - 1))
 	sent := float64(t.wire)
-	r.LinkBytes = over(sent, links*t.seconds)
+	r.LinkBytes = quotient(sent, links*t.seconds)
 	// The counters of the nodes cover a slightly different time than the answers.
-	counted := over(t.seconds, c.Seconds)
+	counted := quotient(t.seconds, c.Seconds)
 	values, payload = values*counted, payload*counted
 	copies := payload * float64(max(t.nodes-1, 1)) // bytes to send: each other node needs a copy
-	r.Sent, r.SentFrames, r.Pulled = over(sent, copies), over(float64(t.control), copies), over(float64(t.request), copies)
-	r.CPUPerByte, r.CPUPerValue = over(float64(t.cpu), payload), over(float64(t.cpu), values)
-	r.CPUPerReceiver = over(r.CPUPerValue, float64(t.nodes))
-	r.Blocks = over(float64(t.blocks), t.seconds)
-	r.Messages, r.Frames = over(float64(t.messages), float64(t.blocks)), over(float64(t.frames), float64(t.blocks))
-	r.AllocationsPerVal, r.AllocatedPerByte = over(float64(t.allocations), values), over(float64(t.allocated), payload)
+	r.Sent, r.SentFrames, r.Pulled = quotient(sent, copies), quotient(float64(t.control), copies), quotient(float64(t.request), copies)
+	r.CPUPerByte, r.CPUPerValue = quotient(float64(t.cpu), payload), quotient(float64(t.cpu), values)
+	r.CPUPerReceiver = quotient(r.CPUPerValue, float64(t.nodes))
+	r.Blocks = quotient(float64(t.blocks), t.seconds)
+	r.Messages, r.Frames = quotient(float64(t.messages), float64(t.blocks)), quotient(float64(t.frames), float64(t.blocks))
+	r.AllocationsPerVal, r.AllocatedPerByte = quotient(float64(t.allocations), values), quotient(float64(t.allocated), payload)
 	r.afterFault()
 	return r
 }
@@ -123,21 +123,21 @@ func (r *Result) afterFault() {
 			after, nAfter = after+m.Rate, nAfter+1
 		}
 	}
-	r.After = over(after, nAfter) * float64(r.Size) / 1e6
-	r.AfterRatio = over(over(after, nAfter), over(before, nBefore))
+	r.After = quotient(after, nAfter) * float64(r.Size) / 1e6
+	r.AfterRatio = quotient(quotient(after, nAfter), quotient(before, nBefore))
 }
 
 // Against sets the ceiling of all nodes, and that of the nodes that remain after a
 // fault.
 func (r *Result) Against(all, left float64) {
-	r.Ceiling, r.Ratio = all, over(r.Payload, all)
+	r.Ceiling, r.Ratio = all, quotient(r.Payload, all)
 	if left > 0 {
-		r.AfterCeiling, r.AfterWire = left, over(r.After, left)
+		r.AfterCeiling, r.AfterWire = left, quotient(r.After, left)
 	}
 }
 
-// over returns a/b, or 0 if b is 0.
-func over(a, b float64) float64 {
+// quotient returns a/b, or 0 if b is 0.
+func quotient(a, b float64) float64 {
 	if b == 0 || math.IsNaN(a) {
 		return 0
 	}

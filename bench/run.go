@@ -91,7 +91,7 @@ func (r *running) drive(ctx context.Context, workers []*worker) error {
 	for i, f := range r.conf.Faults {
 		beside.Go(func() { errs[len(workers)+i] = f.strike(ctx, r.start, r.conf.Nodes[f.Node]) })
 	}
-	beside.Go(func() { r.tell(ctx) })
+	beside.Go(func() { r.showProgress(ctx) })
 	beside.Go(func() { r.sample(ctx) })
 	loading.Wait()
 	cancelled := ctx.Err() != nil
@@ -109,15 +109,15 @@ func (r *running) sample(ctx context.Context) {
 		return
 	}
 	r.before, _ = readProcessors()
-	r.sampler.round(ctx)
+	r.sampler.askAll(ctx)
 	during, done := context.WithDeadline(ctx, r.stop)
 	defer done()
 	r.sampler.run(during)
-	r.sampler.round(ctx)
+	r.sampler.askAll(ctx)
 	r.after, _ = readProcessors()
 }
 
-func (r *running) tell(ctx context.Context) {
+func (r *running) showProgress(ctx context.Context) {
 	const period = time.Second
 	began, before := time.Now(), int64(0)
 	for pace.Sleep(ctx, period) == nil {
@@ -143,17 +143,17 @@ func Idle(ctx context.Context, c Config) (Result, error) {
 	r := running{conf: c, stop: time.Now().Add(c.Warmup + seconds(c.Seconds)), done: new(atomic.Int64)}
 	beside, cancel := context.WithCancel(ctx)
 	var telling sync.WaitGroup
-	telling.Go(func() { r.tell(beside) })
+	telling.Go(func() { r.showProgress(beside) })
 	defer telling.Wait()
 	defer cancel()
 	if err := pace.Sleep(ctx, c.Warmup); err != nil {
 		return Result{}, err
 	}
-	s.round(ctx)
+	s.askAll(ctx)
 	if err := pace.Sleep(ctx, seconds(c.Seconds)); err != nil {
 		return Result{}, err
 	}
-	s.round(ctx)
+	s.askAll(ctx)
 	t := s.total()
 	if t.nodes == 0 {
 		return Result{}, fmt.Errorf("no node says what it does: %w", s.err)

@@ -30,8 +30,8 @@ func newSampler(clients []*client.Client) *sampler {
 	return &sampler{clients: clients, spans: make([][]span, len(clients)), rss: make([]int64, len(clients))}
 }
 
-// round asks all nodes at the same time.
-func (s *sampler) round(ctx context.Context) {
+// askAll asks all nodes at the same time.
+func (s *sampler) askAll(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
 	var all sync.WaitGroup
@@ -62,7 +62,7 @@ func extend(spans []span, now client.Stats) []span {
 // run asks again and again until ctx ends.
 func (s *sampler) run(ctx context.Context) {
 	for pace.Sleep(ctx, samplePeriod) == nil {
-		s.round(ctx)
+		s.askAll(ctx)
 	}
 }
 

@@ -79,7 +79,7 @@ func itinerary[T any](nodes []T, index int) []T {
 // until ctx ends.
 func (w *worker) run(ctx context.Context) error {
 	for {
-		err := w.connection(ctx)
+		err := w.usePipeline(ctx)
 		over := w.front == len(w.flight) && !time.Now().Before(w.stop) // nothing is in flight, and nothing will be
 		switch {
 		case unwelcome(err):
@@ -92,7 +92,7 @@ func (w *worker) run(ctx context.Context) error {
 			for _, v := range w.flight[w.front:] {
 				w.record.unanswered(v.meant, now)
 			}
-			w.missed(now)
+			w.recordMissed(now)
 			return nil
 		}
 		w.node = (w.node + 1) % len(w.clients)
@@ -111,9 +111,9 @@ func unwelcome(err error) bool {
 		errors.As(err, &refused) && (refused.Status == http.StatusUnauthorized || refused.Status == http.StatusForbidden)
 }
 
-// missed records the values of an open loop that should have been sent. They were not,
+// recordMissed records the values of an open loop that should have been sent. They were not,
 // because the connection was too slow.
-func (w *worker) missed(now time.Time) {
+func (w *worker) recordMissed(now time.Time) {
 	if w.sched == nil {
 		return
 	}
@@ -123,9 +123,9 @@ func (w *worker) missed(now time.Time) {
 	}
 }
 
-// connection uses one pipeline until it ends. It returns nil if all values were sent
+// usePipeline uses one pipeline until it ends. It returns nil if all values were sent
 // and answered.
-func (w *worker) connection(ctx context.Context) error {
+func (w *worker) usePipeline(ctx context.Context) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	w.mu.Lock()
@@ -149,7 +149,7 @@ func (w *worker) connection(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		w.take(a)
+		w.recordAnswer(a)
 	}
 }
 
@@ -182,8 +182,8 @@ func (w *worker) wake() {
 	w.room.Broadcast()
 }
 
-// take records an answer.
-func (w *worker) take(a client.Answer) {
+// recordAnswer records an answer.
+func (w *worker) recordAnswer(a client.Answer) {
 	w.mu.Lock()
 	v := w.flight[w.front]
 	if w.front++; w.front == len(w.flight) {
@@ -220,7 +220,7 @@ func (w *worker) send(ctx context.Context, p *client.Pipeline) {
 		}
 	}
 	for {
-		meant, ok := w.turn(ctx)
+		meant, ok := w.awaitTurn(ctx)
 		if !ok {
 			break
 		}
@@ -242,9 +242,9 @@ func (w *worker) send(ctx context.Context, p *client.Pipeline) {
 
 func (w *worker) value(v sent) []byte { return w.payload[v.at : v.at+w.conf.Size] }
 
-// turn waits until it is time for the next value, and returns the planned time. It
+// awaitTurn waits until it is time for the next value, and returns the planned time. It
 // returns false if there are no more values.
-func (w *worker) turn(ctx context.Context) (meant time.Time, ok bool) {
+func (w *worker) awaitTurn(ctx context.Context) (meant time.Time, ok bool) {
 	if w.sched != nil {
 		due := w.sched.due()
 		if !due.Before(w.stop) {

@@ -76,8 +76,8 @@ func suggestAccess(c *cli.Context) {
 	fmt.Fprintf(c.App.ErrWriter, "abad: if clients on other machines need this node, before that: abad access --home %s --operator %s\n", text.Word(c.String("home")), home.OperatorDir)
 }
 
-// untrusted says what to do about a node's certificate that a client does not accept.
-func untrusted(err *tls.CertificateVerificationError) string {
+// certificateHint says what to do about a node's certificate that a client does not accept.
+func certificateHint(err *tls.CertificateVerificationError) string {
 	const renew = "on the node's machine, abad access --home DIR makes a new certificate"
 	if unknown, ok := errors.AsType[x509.UnknownAuthorityError](err); ok && unknown.Cert != nil {
 		return "if abad init --tls made the cluster, run . DIR/operator/env first; give other certificates with --ca or ABAD_CA. If the node has a newer one, get a new copy of operator; " + renew

@@ -72,7 +72,7 @@ func runBench(c *cli.Context) error {
 	if c.IsSet("suite") {
 		return runSuite(c)
 	}
-	s, err := scenario(c)
+	s, err := scenarioFlags(c)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func runBench(c *cli.Context) error {
 		if b.URLs, err = ownNodes(c); err != nil {
 			return err
 		}
-		if b.Access, err = letIn(c); err != nil {
+		if b.Access, err = accessFlags(c); err != nil {
 			return err
 		}
 	}
@@ -131,8 +131,8 @@ func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error
 	return nil
 }
 
-// scenario returns the scenario that the flags describe.
-func scenario(c *cli.Context) (bench.Scenario, error) {
+// scenarioFlags returns the scenario that the flags describe.
+func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 	s := bench.Scenario{
 		Name: "bench", Nodes: c.Int("nodes"), Size: c.Int("size"), Seconds: c.Float64("seconds"), Warmup: c.Duration("warmup"),
 		Clients: c.Int("clients"), Alone: c.Bool("alone"), Idle: c.Bool("idle"), Ceiling: c.Bool("ceiling"),
@@ -152,11 +152,11 @@ func scenario(c *cli.Context) (bench.Scenario, error) {
 	if c.IsSet("cluster") && (s.Ceiling || len(s.Faults) > 0 || c.IsSet("delay") || c.IsSet("jitter") || c.IsSet("loss") || c.IsSet("bandwidth") || c.IsSet("matrix")) {
 		return s, usagef("--cluster: faults, networks and the ceiling need a cluster of our own")
 	}
-	return s, network(c, &s)
+	return s, networkFlags(c, &s)
 }
 
-// network reads the flags for a simulated network.
-func network(c *cli.Context, s *bench.Scenario) error {
+// networkFlags reads the flags for a simulated network.
+func networkFlags(c *cli.Context, s *bench.Scenario) error {
 	if c.Duration("delay") < 0 || c.Duration("jitter") < 0 {
 		return usagef("--delay and --jitter are not negative")
 	}

@@ -87,8 +87,8 @@ func inHome(path, wanted string) bool {
 	return false
 }
 
-// listening adds a hint to the error for an address that the node cannot use.
-func listening(err error, key string) error {
+// listenHint adds a hint to the error for an address that the node cannot use.
+func listenHint(err error, key string) error {
 	where := fmt.Sprintf("change %s in %s", key, home.ConfigFile)
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):

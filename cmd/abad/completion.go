@@ -35,9 +35,9 @@ func completionCommand() *cli.Command {
 	}
 }
 
-// offers returns the words that may follow args, or take the place of the last one if it begins with
+// completions returns the words that may follow args, or take the place of the last one if it begins with
 // a dash. It only looks at what the app has: completion never runs a command, whatever the words mean.
-func offers(app *cli.App, args []string) (words []string) {
+func completions(app *cli.App, args []string) (words []string) {
 	begun := ""
 	if last := args[len(args)-1]; len(args) > 1 && strings.HasPrefix(last, "-") {
 		begun, args = last, args[:len(args)-1] // "--" too: scripts of older releases send it

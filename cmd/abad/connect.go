@@ -30,8 +30,8 @@ func caFlag() cli.Flag {
 	return &cli.StringFlag{Name: "ca", TakesFile: true, EnvVars: []string{"ABAD_CA"}, Usage: "`FILE` with certificates to trust for https, besides the system's"}
 }
 
-// reachable adds the flags for access to all commands that use an API.
-func reachable(commands []*cli.Command) {
+// addAccessFlags adds the flags for access to all commands that use an API.
+func addAccessFlags(commands []*cli.Command) {
 	for _, c := range commands {
 		for _, f := range c.Flags {
 			if name := f.Names()[0]; name == "api" || name == "cluster" {
@@ -39,7 +39,7 @@ func reachable(commands []*cli.Command) {
 				break
 			}
 		}
-		reachable(c.Subcommands)
+		addAccessFlags(c.Subcommands)
 	}
 }
 
@@ -55,7 +55,7 @@ func newClient(c *cli.Context) (*client.Client, error) {
 // clientAt returns a client for the node at url, or for several nodes with commas
 // between their URLs. It uses --token and --ca.
 func clientAt(c *cli.Context, url string) (*client.Client, error) {
-	conf, err := letIn(c)
+	conf, err := accessFlags(c)
 	if err != nil {
 		return nil, err
 	}
@@ -65,8 +65,8 @@ func clientAt(c *cli.Context, url string) (*client.Client, error) {
 	return client.New(conf)
 }
 
-// letIn reads --token and --ca.
-func letIn(c *cli.Context) (client.Config, error) {
+// accessFlags reads --token and --ca.
+func accessFlags(c *cli.Context) (client.Config, error) {
 	conf := client.Config{Token: c.String("token"), Records: c.Bool("records")}
 	if name := c.String("ca"); name != "" {
 		pool, err := access.Trusted(name)
@@ -96,7 +96,7 @@ func apiError(url string, err error) error {
 	case errors.As(err, &refused) && refused.Status == http.StatusUnauthorized:
 		return hintf(errors.New(plain([]byte(refused.Message))), "give one with --token or ABAD_TOKEN; whoever runs the node makes it with abad token new")
 	case errors.As(err, &certificate):
-		return hintf(err, "%s", untrusted(certificate))
+		return hintf(err, "%s", certificateHint(certificate))
 	case errors.As(err, &refused):
 		err = errors.New(plain([]byte(refused.Message)))
 		if refused.Hint != "" {

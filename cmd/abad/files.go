@@ -19,8 +19,8 @@ var (
 	places = []string{"dir", "doc", "from", "home", "plots", "profile", "results"}
 )
 
-// dashes prepares standard output for a command, and refuses a - that can be no stream.
-func dashes(c *cli.Context) error {
+// checkDashes prepares standard output for a command, and refuses a - that can be no stream.
+func checkDashes(c *cli.Context) error {
 	for _, flag := range places {
 		if c.String(flag) == text.Dash {
 			return hintf(usagef("--%s: - is a stream, and this takes the name of a %s", flag, map[bool]string{true: "file", false: "directory"}[flag == "doc"]),

@@ -32,7 +32,7 @@ func flpCommand() *cli.Command {
 			&cli.StringFlag{Name: "json", Usage: "write all results to `FILE`"},
 			&cli.StringFlag{Name: "png", Usage: "draw the results to `FILE`"},
 		},
-		Action: prompt(showFLP),
+		Action: interruptible(showFLP),
 	}
 }
 

@@ -51,11 +51,11 @@ func follow(c *cli.Context) error {
 	case !strings.HasSuffix(conf.Roster, ".toml"):
 		return hintf(usagef("--key: a follower needs the file cluster.toml"), "every node has it in its home, and it is not secret")
 	}
-	urls, err := followed(c)
+	urls, err := followedURLs(c)
 	if err != nil {
 		return err
 	}
-	access, err := letIn(c)
+	access, err := accessFlags(c)
 	if err != nil {
 		return err
 	}
@@ -93,8 +93,8 @@ func nameStrangers(ctx context.Context, c *cli.Context, nodes []client.Config) {
 	}
 }
 
-// followed returns the URLs of the nodes: those of --api, or those that the roster knows.
-func followed(c *cli.Context) (urls []string, err error) {
+// followedURLs returns the URLs of the nodes: those of --api, or those that the roster knows.
+func followedURLs(c *cli.Context) (urls []string, err error) {
 	if urls := text.List(c.String("api")); len(urls) > 0 {
 		return urls, nil
 	}

@@ -61,7 +61,7 @@ func playGenerals(c *cli.Context) error {
 		if err != nil {
 			return err
 		}
-		return promised(report)
+		return brokenPromise(report)
 	}
 	report, err := generals.Play(o)
 	if err != nil {
@@ -70,8 +70,8 @@ func playGenerals(c *cli.Context) error {
 	if err := t.Tell(c.Context, report.Story()); err != nil {
 		return err
 	}
-	fmt.Fprintf(t.Out, "\nthe same again: abad generals %s\n", replay(c, o.Seed))
-	return promised(report)
+	fmt.Fprintf(t.Out, "\nthe same again: abad generals %s\n", replayFlags(c, o.Seed))
+	return brokenPromise(report)
 }
 
 func generalsOptions(c *cli.Context) (o generals.Options, err error) {
@@ -104,8 +104,8 @@ func generalsOptions(c *cli.Context) (o generals.Options, err error) {
 	return o, nil
 }
 
-// replay returns the flags that reproduce a run.
-func replay(c *cli.Context, seed uint64) string {
+// replayFlags returns the flags that reproduce a run.
+func replayFlags(c *cli.Context, seed uint64) string {
 	var flags []string
 	for _, name := range []string{"generals", "traitors", "lie", "messengers-lost", "orders", "threshold"} {
 		if c.IsSet(name) {
@@ -115,8 +115,8 @@ func replay(c *cli.Context, seed uint64) string {
 	return strings.Join(append(flags, fmt.Sprintf("--seed %d", seed)), " ")
 }
 
-// promised returns an error if the protocol broke a promise.
-func promised(r *generals.Report) error {
+// brokenPromise returns an error if the protocol broke a promise.
+func brokenPromise(r *generals.Report) error {
 	if r.Protected() && r.Outcome() != generals.Agreed {
 		return errors.New("n > 3t, and the loyal generals did not agree: this is a bug of this program")
 	}

@@ -37,11 +37,11 @@ func healthCommand() *cli.Command {
 			"keys.\n\n" +
 			"Example:\n   abad health --home /var/lib/abad",
 		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "ready", Usage: "ask whether the node can take part in decisions"}},
-		Action: askHealth,
+		Action: checkHealth,
 	}
 }
 
-func askHealth(c *cli.Context) error {
+func checkHealth(c *cli.Context) error {
 	if err := atMost(c, 0); err != nil {
 		return err
 	}

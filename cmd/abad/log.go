@@ -71,7 +71,7 @@ func printLog(c *cli.Context) error {
 	}
 	if last > 0 {
 		var found int
-		if from, found, err = newest(c, node, last); err != nil {
+		if from, found, err = findNewest(c, node, last); err != nil {
 			return apiError(c.String("api"), err)
 		}
 		if found == 0 && !c.Bool("follow") {
@@ -95,9 +95,9 @@ func printLog(c *cli.Context) error {
 	return apiError(c.String("api"), err)
 }
 
-// newest returns where the last n values begin, and how many there are if the node has fewer. Any release can
+// findNewest returns where the last n values begin, and how many there are if the node has fewer. Any release can
 // tell: it reads backwards, each time twice as many blocks.
-func newest(c *cli.Context, node *client.Client, n int) (api.Position, int, error) {
+func findNewest(c *cli.Context, node *client.Client, n int) (api.Position, int, error) {
 	status, err := node.Status(c.Context)
 	if err != nil {
 		return api.Position{}, 0, err
@@ -140,16 +140,16 @@ func newest(c *cli.Context, node *client.Client, n int) (api.Position, int, erro
 	return end, len(found), nil
 }
 
-// readLog passes values to take, from a position to the end of the log. limit is the
+// readLog passes values to each, from a position to the end of the log. limit is the
 // largest number of values. 0: no limit.
-func readLog(ctx context.Context, node *client.Client, from api.Position, limit int, take func(api.Entry) error) error {
+func readLog(ctx context.Context, node *client.Client, from api.Position, limit int, each func(api.Entry) error) error {
 	for left := limit; ; {
 		page, err := node.Page(ctx, from, left)
 		if err != nil {
 			return err
 		}
 		for _, e := range page.Values {
-			if err := take(e); err != nil {
+			if err := each(e); err != nil {
 				return err
 			}
 		}
@@ -164,7 +164,7 @@ func readLog(ctx context.Context, node *client.Client, from api.Position, limit 
 }
 
 // followLog is like readLog, but waits for new values until ctx ends.
-func followLog(ctx context.Context, node *client.Client, from api.Position, limit int, take func(api.Entry) error) error {
+func followLog(ctx context.Context, node *client.Client, from api.Position, limit int, each func(api.Entry) error) error {
 	// The stream would wait for a node that is down. This reports an error if it is
 	// down from the start.
 	if _, err := node.Status(ctx); err != nil {
@@ -176,7 +176,7 @@ func followLog(ctx context.Context, node *client.Client, from api.Position, limi
 			return nil // ctrl-C is the normal end
 		}
 		if err == nil {
-			err = take(e)
+			err = each(e)
 		}
 		if err != nil {
 			return err

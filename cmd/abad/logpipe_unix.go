@@ -39,7 +39,7 @@ func (l *logPipe) Write(line []byte) (int, error) {
 	if l.lost > 0 {
 		patience = 0
 	}
-	if !l.takes(patience) {
+	if !l.writable(patience) {
 		l.lost++
 		return len(line), nil
 	}
@@ -52,7 +52,7 @@ func (l *logPipe) Write(line []byte) (int, error) {
 		l.lost = 0
 	}
 	for at := 0; at < len(line); at += logPiece {
-		if at > 0 && !l.takes(l.patience) {
+		if at > 0 && !l.writable(l.patience) {
 			l.lost++
 			break
 		}
@@ -63,8 +63,8 @@ func (l *logPipe) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
-// takes waits until a write would not block.
-func (l *logPipe) takes(patience time.Duration) bool {
+// writable waits until a write would not block.
+func (l *logPipe) writable(patience time.Duration) bool {
 	fds := []unix.PollFd{{Fd: int32(l.file.Fd()), Events: unix.POLLOUT}}
 	for deadline := time.Now().Add(patience); ; {
 		n, err := unix.Poll(fds, int(max(0, time.Until(deadline)).Milliseconds()))

@@ -56,7 +56,7 @@ func run(args []string) int {
 	log.SetFlags(0) // what has no logger of its own speaks in our voice
 	log.SetPrefix("abad: ")
 	text.Environment("ABAD_")
-	ctx := heed(args)
+	ctx := handleSignals(args)
 	app := newApp()
 	if ofNode(args) {
 		app.ErrWriter = newLogPipe(os.Stderr)
@@ -70,18 +70,18 @@ func run(args []string) int {
 	case ctx.Err() != nil && errors.Is(err, context.Canceled):
 		err = interrupted(err)
 	}
-	return report(app.ErrWriter, err)
+	return printError(app.ErrWriter, err)
 }
 
 // dispatch runs the command of args, or answers the question of a shell.
 func dispatch(ctx context.Context, app *cli.App, args []string) error {
 	if last := len(args) - 1; last > 0 && args[last] == askedByShell {
-		for _, word := range offers(app, args[:last]) {
+		for _, word := range completions(app, args[:last]) {
 			fmt.Fprintln(app.Writer, word)
 		}
 		return nil
 	}
-	if err := corrected(app, args); err != nil {
+	if err := refuseAutocorrected(app, args); err != nil {
 		return err
 	}
 	return app.RunContext(ctx, flagsFirst(app, args))
@@ -104,16 +104,16 @@ func newApp() *cli.App {
 		app.Commands = append(app.Commands, g.commands...)
 	}
 	app.Commands = append(app.Commands, rekeyCommand())
-	strict(app.Commands)
-	reachable(app.Commands)
+	ownUsageErrors(app.Commands)
+	addAccessFlags(app.Commands)
 	cli.FlagStringer = typeset(app.Commands)
 	app.Setup()
 	app.Command("help").Usage = "explain a command"
 	return app
 }
 
-// strict makes all commands report wrong command lines in our own words, with a hint.
-func strict(commands []*cli.Command) {
+// ownUsageErrors makes all commands report wrong command lines in our own words, with a hint.
+func ownUsageErrors(commands []*cli.Command) {
 	for _, c := range commands {
 		c.OnUsageError = badFlag
 		c.HideHelpCommand = true
@@ -121,8 +121,8 @@ func strict(commands []*cli.Command) {
 			c.Description = strings.Replace(c.Description, "\n\nExample", "\n\nW"+dashHint[1:]+".\n\nExample", 1)
 		}
 		if c.Action != nil {
-			c.Action = hinted(c.Action)
+			c.Action = withUsageHint(c.Action)
 		}
-		strict(c.Subcommands)
+		ownUsageErrors(c.Subcommands)
 	}
 }

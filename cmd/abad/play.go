@@ -46,7 +46,7 @@ func runPlay(c *cli.Context) error {
 		return usagef("--port: %d is no port", first)
 	}
 	if first == 0 || !freeport.Free(first, lab.PlayPorts) {
-		took, err := freeport.Take(lab.PlayPorts)
+		took, err := freeport.Reserve(lab.PlayPorts)
 		if err != nil {
 			return err
 		}

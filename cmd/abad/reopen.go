@@ -87,7 +87,7 @@ func lookBeforeReopen(c *cli.Context) error {
 		}
 		if a.Err == nil {
 			known, err := targets[i].Client.Eras(c.Context)
-			st.eras, st.err = changed(known), err
+			st.eras, st.err = erasBeforeKey(known), err
 		}
 		if i < len(homes) {
 			st.home = homes[i].Dir
@@ -112,8 +112,8 @@ func lookBeforeReopen(c *cli.Context) error {
 	return newOutlook(quorum, nodes, unasked(asked)).advise(c)
 }
 
-// changed returns how many eras ended before the key last changed.
-func changed(e api.Eras) int {
+// erasBeforeKey returns how many eras ended before the key last changed.
+func erasBeforeKey(e api.Eras) int {
 	count := 0
 	for i, before := range e.Before {
 		if before.Key != e.Key {

@@ -13,7 +13,7 @@ import (
 	"abad/internal/pace"
 )
 
-// heed sets up the signals for a command, and returns a context that ends when the
+// handleSignals sets up the signals for a command, and returns a context that ends when the
 // process should stop.
 //
 //   - SIGTERM and ctrl-C end every command in order. A second ctrl-C ends it at once. More
@@ -22,7 +22,7 @@ import (
 //     its configuration again instead.
 //   - SIGPIPE means that nobody reads the output any more. It ends a command that only prints.
 //     It does not end a node, or a command that must stop its nodes.
-func heed(args []string) context.Context {
+func handleSignals(args []string) context.Context {
 	command := ""
 	if len(args) > 1 {
 		command = args[1]
@@ -52,8 +52,8 @@ func hangups() <-chan os.Signal {
 // printTime is how long a command that only computes has to print what is finished.
 const printTime = time.Second
 
-// prompt makes such a command end soon after a signal. It has no files, nodes or locks to take care of.
-func prompt(action cli.ActionFunc) cli.ActionFunc {
+// interruptible makes such a command end soon after a signal. It has no files, nodes or locks to take care of.
+func interruptible(action cli.ActionFunc) cli.ActionFunc {
 	return func(c *cli.Context) error {
 		err := pace.Within(c.Context.Done(), printTime, func() error { return action(c) })
 		if errors.Is(err, pace.ErrStuck) {

@@ -53,7 +53,7 @@ func simCommand() *cli.Command {
 			&cli.StringFlag{Name: "trace", TakesFile: true, Usage: "record the run in `FILE`, for abad sim explain"},
 		},
 		Subcommands:  []*cli.Command{simExplainCommand(), flpCommand()},
-		Action:       prompt(simulate),
+		Action:       interruptible(simulate),
 		OnUsageError: badFlag,
 	}
 }
@@ -113,7 +113,7 @@ func simulate(c *cli.Context) error {
 	if total.Seeds == 0 && c.Context.Err() != nil {
 		return context.Cause(c.Context)
 	}
-	tellTotal(c.App.Writer, total, time.Since(began))
+	printTotal(c.App.Writer, total, time.Since(began))
 	return simOutcome(total.Failed)
 }
 
@@ -134,7 +134,7 @@ func traceSeed(c *cli.Context, o sim.Options) error {
 	return simOutcome(&r)
 }
 
-func tellTotal(out io.Writer, t sim.Total, took time.Duration) {
+func printTotal(out io.Writer, t sim.Total, took time.Duration) {
 	clean := t.Seeds
 	if t.Failed != nil {
 		clean--

@@ -26,7 +26,7 @@ func simExplainCommand() *cli.Command {
 			&cli.BoolFlag{Name: "heard", Usage: "also print what each node hears"},
 			&cli.StringFlag{Name: "svg", Usage: "draw all messages over time, to `FILE`"},
 		},
-		Action:       prompt(explain),
+		Action:       interruptible(explain),
 		OnUsageError: badFlag,
 	}
 }

@@ -86,9 +86,9 @@ func startHint(err error, dir string) error {
 	case errors.Is(err, access.ErrCertificate):
 		return hintf(err, "abad access --home %s makes a new one; get one of your own from where it came", text.Word(dir))
 	case errors.As(err, &socket) && socket.Op == "listen" && socket.Net == "tcp":
-		return listening(err, "api")
+		return listenHint(err, "api")
 	case errors.As(err, &socket) && socket.Op == "listen":
-		return listening(err, "listen")
+		return listenHint(err, "listen")
 	}
 	return err
 }

@@ -46,7 +46,7 @@ func showCluster(c *cli.Context) error {
 		return err
 	}
 	if c.Bool("json") {
-		err = json.NewEncoder(c.App.Writer).Encode(document(s))
+		err = json.NewEncoder(c.App.Writer).Encode(surveyDocument(s))
 	} else {
 		err = printSurvey(c.App.Writer, s)
 	}
@@ -107,7 +107,7 @@ func printSurvey(out io.Writer, s survey.Survey) error {
 	return err
 }
 
-func document(s survey.Survey) clusterDocument {
+func surveyDocument(s survey.Survey) clusterDocument {
 	d := clusterDocument{Verdict: s.Verdict(), Spare: s.Spare(), Problems: []string{}}
 	for _, p := range s.Problems() {
 		d.Problems = append(d.Problems, p.Text)

@@ -55,7 +55,7 @@ func submitCommand() *cli.Command {
 }
 
 func submit(c *cli.Context) error {
-	given, err := values(c)
+	given, err := givenValues(c)
 	if err != nil {
 		return err
 	}
@@ -166,7 +166,7 @@ func (s *submitter) run(ctx context.Context, given iter.Seq2[[]byte, error]) err
 				return hintf(context.Cause(ctx), "%d values were under way, and may be decided all the same", n)
 			}
 			for _, o := range outcomes {
-				s.note(o)
+				s.printOutcome(o)
 			}
 			list = list[n:]
 		}
@@ -248,7 +248,7 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 		trouble = troubleOf(ctx, s.node)
 	}
 	for i := range outcomes {
-		outcomes[i].err = apiError(s.url, because(outcomes[i].err, trouble))
+		outcomes[i].err = apiError(s.url, withTrouble(outcomes[i].err, trouble))
 	}
 	return outcomes
 }
@@ -272,8 +272,8 @@ func (s *submitter) verify(ctx context.Context, r api.Receipt, value []byte) err
 	}
 }
 
-// note prints the outcome of the next value.
-func (s *submitter) note(o outcome) {
+// printOutcome prints the outcome of the next value.
+func (s *submitter) printOutcome(o outcome) {
 	s.count++
 	err := o.err
 	if err == nil {
@@ -287,16 +287,16 @@ func (s *submitter) note(o outcome) {
 	case s.gone != nil: // the same reason as before
 	case !s.many:
 		s.gone = err
-	case refused(err):
+	case ofOneValue(err):
 		fmt.Fprintf(s.errs, "abad: error: value %d: %v\n", s.count, err)
 	default:
 		s.gone = fmt.Errorf("value %d: %w", s.count, err)
 	}
 }
 
-// refused reports whether an error concerns a single value, so that the others can
+// ofOneValue reports whether an error concerns a single value, so that the others can
 // still succeed.
-func refused(err error) bool {
+func ofOneValue(err error) bool {
 	var unsettled *client.Unsettled
 	return errors.Is(err, errLine) || !errors.As(err, &unsettled)
 }

@@ -69,8 +69,8 @@ func roleFlag() cli.Flag {
 	return &cli.StringFlag{Name: "role", Usage: "`ROLE`: " + strings.Join(access.Roles(), ", ")}
 }
 
-// grant reads the command line of a new token.
-func grant(c *cli.Context) (path, name string, role access.Role, err error) {
+// tokenArguments reads the command line of a new token.
+func tokenArguments(c *cli.Context) (path, name string, role access.Role, err error) {
 	if c.NArg() != 1 {
 		return "", "", 0, hintf(notOne(c, "NAME"), "%s --home DIR --role read grafana", c.Command.HelpName)
 	}
@@ -89,7 +89,7 @@ func grant(c *cli.Context) (path, name string, role access.Role, err error) {
 }
 
 func addToken(c *cli.Context) error {
-	path, name, role, err := grant(c)
+	path, name, role, err := tokenArguments(c)
 	if err != nil {
 		return err
 	}
@@ -108,7 +108,7 @@ func addToken(c *cli.Context) error {
 }
 
 func newToken(c *cli.Context) error {
-	path, name, role, err := grant(c)
+	path, name, role, err := tokenArguments(c)
 	if err != nil {
 		return err
 	}

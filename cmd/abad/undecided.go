@@ -54,8 +54,8 @@ func sayTrouble(ctx context.Context, node *client.Client, out io.Writer) (stop f
 	}
 }
 
-// because adds a node's trouble to the error of a wait that was in vain.
-func because(err error, trouble string) error {
+// withTrouble adds a node's trouble to the error of a wait that was in vain.
+func withTrouble(err error, trouble string) error {
 	var late undecided
 	if trouble == "" || !errors.As(err, &late) {
 		return err

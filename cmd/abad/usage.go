@@ -52,10 +52,10 @@ func flagsFirst(app *cli.App, args []string) []string {
 	return append(append(flags, "--"), rest...)
 }
 
-// corrected returns an error if a word processor or a chat has corrected the command before somebody copied it:
+// refuseAutocorrected returns an error if a word processor or a chat has corrected the command before somebody copied it:
 // with a long dash for that of a flag, or with quotes that no shell knows. Its words would become values of their own,
 // and stay in the log for ever.
-func corrected(app *cli.App, args []string) error {
+func refuseAutocorrected(app *cli.App, args []string) error {
 	command, names, args := commandOf(app, args)
 	if command == nil {
 		return nil
@@ -156,7 +156,7 @@ func badTopic(c *cli.Context, name string) {
 	if c.Command != nil && len(c.Command.Subcommands) > 0 {
 		commands = c.Command.Subcommands
 	}
-	cli.OsExiter(report(c.App.ErrWriter, unknownCommand(commands, name)))
+	cli.OsExiter(printError(c.App.ErrWriter, unknownCommand(commands, name)))
 }
 
 func unknownCommand(commands []*cli.Command, name string) error {
@@ -181,7 +181,7 @@ func badFlag(c *cli.Context, err error, _ bool) error {
 		return unknownFlag(c.Command, name)
 	}
 	if name, ok := strings.CutPrefix(text, "flag needs an argument: -"); ok {
-		return hintf(usagef("--%s needs a value", name), "%s", meaning(c.Command, name))
+		return hintf(usagef("--%s needs a value", name), "%s", flagHelp(c.Command, name))
 	}
 	// The text is like: invalid value "x" for flag -nodes: parse error
 	if head, why, ok := strings.Cut(text, ": "); ok {
@@ -192,8 +192,8 @@ func badFlag(c *cli.Context, err error, _ bool) error {
 	return usageError{err}
 }
 
-// meaning returns the help text of a flag.
-func meaning(command *cli.Command, name string) string {
+// flagHelp returns the help text of a flag.
+func flagHelp(command *cli.Command, name string) string {
 	for _, flag := range command.Flags {
 		if documented, ok := flag.(cli.DocGenerationFlag); ok && slices.Contains(flag.Names(), name) {
 			return strings.ReplaceAll(documented.GetUsage(), "`", "")
@@ -202,10 +202,10 @@ func meaning(command *cli.Command, name string) string {
 	return command.HelpName + " --help lists the flags"
 }
 
-// hinted adds a hint to the errors in a command line that have none.
-func hinted(action cli.ActionFunc) cli.ActionFunc {
+// withUsageHint adds a hint to the errors in a command line that have none.
+func withUsageHint(action cli.ActionFunc) cli.ActionFunc {
 	return func(c *cli.Context) error {
-		err := dashes(c)
+		err := checkDashes(c)
 		if err == nil {
 			err = action(c)
 		}

@@ -18,9 +18,9 @@ import (
 // be submitted.
 var errLine = errors.New("not a value")
 
-// values iterates over the values to submit: the arguments, the lines of standard input
+// givenValues iterates over the values to submit: the arguments, the lines of standard input
 // for "-", or a file. It ends after any error other than [errLine].
-func values(c *cli.Context) (iter.Seq2[[]byte, error], error) {
+func givenValues(c *cli.Context) (iter.Seq2[[]byte, error], error) {
 	file := c.String("file")
 	switch {
 	case c.IsSet("file") && c.NArg() > 0:
@@ -35,7 +35,7 @@ func values(c *cli.Context) (iter.Seq2[[]byte, error], error) {
 		return nil, hintf(usagef("no value"), "abad submit hello, or abad submit - to read one value per line")
 	case c.NArg() == 1 && c.Args().First() == text.Dash:
 		in, err := text.Open(text.Dash)
-		return lines(in), err
+		return valueLines(in), err
 	}
 	return func(yield func([]byte, error) bool) {
 		for _, arg := range c.Args().Slice() {
@@ -77,8 +77,8 @@ func oneValue(arg string) ([]byte, error) {
 	return data, err
 }
 
-// lines iterates over the lines of r that say something, without their ends.
-func lines(r io.Reader) iter.Seq2[[]byte, error] {
+// valueLines iterates over the lines of r that say something, without their ends.
+func valueLines(r io.Reader) iter.Seq2[[]byte, error] {
 	return func(yield func([]byte, error) bool) {
 		in := bufio.NewReaderSize(text.Decode(r), 64<<10)
 		for {

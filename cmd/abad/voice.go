@@ -46,8 +46,8 @@ func interrupted(err error) error {
 	return errors.New("interrupted")
 }
 
-// report prints an error with its hint, and returns the exit code.
-func report(w io.Writer, err error) int {
+// printError prints an error with its hint, and returns the exit code.
+func printError(w io.Writer, err error) int {
 	if newer, ok := errors.AsType[*release.NewerError](err); ok {
 		err = newer // what else is said about the file is beside the point
 	}

@@ -124,7 +124,7 @@ func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Con
 		return err
 	}
 	defer node.Close()
-	ctx, cancel, err := timeout(c)
+	ctx, cancel, err := waitContext(c)
 	if err != nil {
 		return err
 	}
@@ -142,7 +142,7 @@ func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Con
 	}
 	var late undecided
 	if errors.As(err, &late) { // show how far it is
-		err = because(err, troubleOf(c.Context, node))
+		err = withTrouble(err, troubleOf(c.Context, node))
 		var unknown error
 		if state, unknown = t.get(node, c.Context, name); unknown != nil {
 			return err
@@ -156,8 +156,8 @@ func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Con
 	return errors.Join(err, t.print(c.App.Writer, state))
 }
 
-// timeout returns a context with --timeout, which requires --wait.
-func timeout(c *cli.Context) (context.Context, context.CancelFunc, error) {
+// waitContext returns a context with --timeout, which requires --wait.
+func waitContext(c *cli.Context) (context.Context, context.CancelFunc, error) {
 	if !c.IsSet("timeout") {
 		return c.Context, func() {}, nil
 	}

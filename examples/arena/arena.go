@@ -42,7 +42,7 @@ func (Arena) Apply(tx *app.Tx, c app.Command) (any, error) {
 	var result any
 	switch i := b.find(c.From); {
 	case c.From == "":
-		b.look(tx, o.Key, c.Time)
+		b.expire(tx, o.Key, c.Time)
 	case o.Do == "join" && i >= 0:
 		return nil, nil // he is in
 	case o.Do == "join":
@@ -81,8 +81,8 @@ func (p *Player) ready(now int64) bool {
 	return true
 }
 
-// look removes a player who does nothing, or looks again later.
-func (b *Board) look(tx *app.Tx, key string, now time.Time) {
+// expire removes a player who does nothing, or looks again later.
+func (b *Board) expire(tx *app.Tx, key string, now time.Time) {
 	i := b.find(key)
 	if end := time.UnixMilli(b.Players[i].Busy).Add(patience); end.After(now) {
 		tx.Wake(end, order{Do: "look", Key: key})

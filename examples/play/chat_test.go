@@ -23,7 +23,7 @@ const texts = `[...document.querySelectorAll("#messages li:not(.sending) .text")
 
 func join(p *browser.Tab, name string) {
 	p.Until("the question who one is", `!document.querySelector("#join").hidden`)
-	p.Enter("#join-name", name+kb.Enter)
+	p.Type("#join-name", name+kb.Enter)
 	p.Until(name+" is in", `!document.querySelector("#write").hidden`)
 }
 
@@ -74,7 +74,7 @@ func writeOn(t *testing.T, hosts []string) {
 	small := browser.Open(t, hosts[2]+"/chat/#garden")
 	join(small, "dora")
 	say := func(p *browser.Tab, text string) {
-		p.Enter("#write-text", text+kb.Enter)
+		p.Type("#write-text", text+kb.Enter)
 		p.Until("it is in the room", fmt.Sprintf("%s.endsWith(%q)", texts, text))
 	}
 	say(small, "Who waters the tomatoes this week?")
@@ -96,12 +96,12 @@ func writeOn(t *testing.T, hosts []string) {
 			do(t, hosts, 0, "crash")
 		}
 		word := fmt.Sprint("word ", i)
-		alice.Enter("#write-text", word+kb.Enter)
+		alice.Type("#write-text", word+kb.Enter)
 		want += word + ","
 	}
 	alice.Until("she is at another host", `document.querySelector(".host[aria-current]").textContent !== "0"`)
 	alice.Until("all that she wrote", fmt.Sprintf("(%s + ',').endsWith(%q)", texts, "hidden by alice,"+want))
-	bob.Enter("#write-text", "I have read it"+kb.Enter)
+	bob.Type("#write-text", "I have read it"+kb.Enter)
 	for _, p := range []*browser.Tab{alice, bob} {
 		p.Until("the same in one order", fmt.Sprintf("%s.endsWith(%q)", texts, "hidden by alice,"+want+"I have read it"))
 	}

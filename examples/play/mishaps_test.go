@@ -110,7 +110,7 @@ func oneSpin(t *testing.T, hosts []string) {
 func oneRoom(t *testing.T, hosts []string) {
 	p := browser.Open(t, hosts[1]+"/chat/#tea")
 	join(p, "rose")
-	p.Enter("#write-text", "Hello\r")
+	p.Type("#write-text", "Hello\r")
 	p.Until("it is in the room", texts+` === "Hello"`)
 	release := hold(p, "/ask/garden")
 	p.Eval(`location.hash = "garden"`)

@@ -67,7 +67,7 @@ func (Shop) Apply(tx *app.Tx, c app.Command) (any, error) {
 	mine, _ := carts.Get(tx, c.From)
 	switch {
 	case do.Do == "take":
-		return take(tx, c, mine, do.Item)
+		return reserve(tx, c, mine, do.Item)
 	case do.Do == "return":
 		return nil, putBack(tx, c.From, mine)
 	case do.Do == "buy":
@@ -84,7 +84,7 @@ func (Shop) Apply(tx *app.Tx, c app.Command) (any, error) {
 	return nil, errors.New("take, return, or buy")
 }
 
-func take(tx *app.Tx, c app.Command, mine cart, id string) (any, error) {
+func reserve(tx *app.Tx, c app.Command, mine cart, id string) (any, error) {
 	i := slices.IndexFunc(catalogue, func(item item) bool { return item.ID == id })
 	if i < 0 {
 		return nil, errors.New("there is no such thing")

@@ -28,8 +28,8 @@ func (c crowd) gather(ctx context.Context, t Target, ready func()) {
 	var missing atomic.Int64
 	missing.Store(int64(c.size))
 	said := make([]bool, c.size)
-	side(ctx, c.size, func(i int) {
-		connection(ctx, t, c.text, func() {
+	sideBySide(ctx, c.size, func(i int) {
+		holdConnection(ctx, t, c.text, func() {
 			if !said[i] && missing.Add(-1) == 0 {
 				ready()
 			}
@@ -38,8 +38,8 @@ func (c crowd) gather(ctx context.Context, t Target, ready func()) {
 	})
 }
 
-// connection says a text, and takes what comes until the node ends it.
-func connection(ctx context.Context, t Target, text string, said func()) {
+// holdConnection says a text, and takes what comes until the node ends it.
+func holdConnection(ctx context.Context, t Target, text string, said func()) {
 	defer pace.Sleep(ctx, again)
 	conn, err := (&net.Dialer{Timeout: time.Minute}).DialContext(ctx, "tcp", t.API)
 	if err != nil {
@@ -84,18 +84,18 @@ func costly(ctx context.Context, t Target) {
 		request("GET /v1/status", t.Reader, last),
 		request("GET /v1/status", t.Reader, "X: "+strings.Repeat("x", 1<<20)),
 	}
-	side(ctx, 10*len(texts), func(i int) { connection(ctx, t, texts[i%len(texts)], func() {}) })
+	sideBySide(ctx, 10*len(texts), func(i int) { holdConnection(ctx, t, texts[i%len(texts)], func() {}) })
 }
 
-// values submits as many values as the node takes.
-func values(ctx context.Context, t Target) {
+// submitMany submits as many values as the node takes.
+func submitMany(ctx context.Context, t Target) {
 	c, err := client.New(client.Config{URL: "http://" + t.API, Token: t.Writer})
 	if err != nil {
 		panic(fmt.Sprintf("attack: internal error: %v", err))
 	}
 	defer c.Close()
 	value := make([]byte, 250)
-	side(ctx, 4, func(int) {
+	sideBySide(ctx, 4, func(int) {
 		defer pace.Sleep(ctx, again)
 		p, err := c.Pipeline(ctx)
 		if err != nil {

@@ -39,7 +39,7 @@ func Deeds() []Deed {
 		{Name: "client: streams of the log", crowd: streams},
 		{Name: "client: bodies that never come", crowd: announced},
 		{Name: "client: costly requests", do: costly},
-		{Name: "client: flood of values", do: values},
+		{Name: "client: flood of values", do: submitMany},
 		{Name: "member: batches that it does not list", do: unlisted},
 		{Name: "member: batches of one byte", do: tiny},
 		{Name: "member: batches that one node does not get", do: partial},
@@ -53,8 +53,8 @@ func Deeds() []Deed {
 	}
 }
 
-// side runs so many loops side by side until ctx ends.
-func side(ctx context.Context, loops int, once func(i int)) {
+// sideBySide runs so many loops side by side until ctx ends.
+func sideBySide(ctx context.Context, loops int, once func(i int)) {
 	var all sync.WaitGroup
 	for i := range loops {
 		all.Go(func() {

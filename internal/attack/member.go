@@ -143,8 +143,8 @@ func (m *Member) show(to bft.ID, epoch uint64, h ledger.Header) {
 	m.mention(to, epoch, acs.Msg{Slot: m.self, RBC: rbc.Msg{Kind: rbc.Val, Payload: h.Encode()}})
 }
 
-// tell sends a text to everybody together with the next header. It is for who listens.
-func (m *Member) tell(text []byte) {
+// announce sends a text to everybody together with the next header. It is for who listens.
+func (m *Member) announce(text []byte) {
 	m.transport.Send(net.Outgoing{Epoch: m.epoch + 1, To: bft.Everyone, Msg: text})
 }
 

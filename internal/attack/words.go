@@ -16,8 +16,8 @@ import (
 	"abad/ledger"
 )
 
-// made makes a batch of a value.
-func made(v batch.Value) []byte {
+// batchOf makes a batch of a value.
+func batchOf(v batch.Value) []byte {
 	b := batch.NewBuilder([16]byte(random(16)))
 	b.Add(v)
 	return b.Bytes()
@@ -25,8 +25,8 @@ func made(v batch.Value) []byte {
 
 // unlisted pushes batches of a megabyte to everybody.
 func unlisted(ctx context.Context, t Target) {
-	side(ctx, 2, func(int) {
-		data := made(batch.Value{ID: client.NewID(), Payload: random(batch.MaxValue)})
+	sideBySide(ctx, 2, func(int) {
+		data := batchOf(batch.Value{ID: client.NewID(), Payload: random(batch.MaxValue)})
 		digest := batch.Digest(data)
 		for _, peer := range t.Member.peers() {
 			for !t.Member.transport.Push(peer, digest[:], func() ([]byte, error) { return data, nil }) && ctx.Err() == nil {
@@ -48,7 +48,7 @@ func small(ctx context.Context, m *Member, to []bft.ID) {
 		var texts [][]byte
 		var list []bft.Hash
 		for range atOnce {
-			data := made(batch.Value{ID: client.NewID(), Payload: []byte{1}})
+			data := batchOf(batch.Value{ID: client.NewID(), Payload: []byte{1}})
 			texts, list = append(texts, wire.Frame(wire.BatchMsg, data)), append(list, batch.Digest(data))
 		}
 		m.say(ctx, texts, to...)
@@ -75,10 +75,10 @@ func stale(ctx context.Context, t Target) {
 	votes(ctx, t.Member, func() uint32 { return 1 })
 }
 
-// ask asks everybody about blocks of the past, as often as they answer.
-func ask(ctx context.Context, m *Member, kind byte, body func(height uint64) []byte) {
+// pester asks everybody about blocks of the past, as often as they answer.
+func pester(ctx context.Context, m *Member, kind byte, body func(height uint64) []byte) {
 	peers := m.peers()
-	side(ctx, 30*len(peers), func(i int) {
+	sideBySide(ctx, 30*len(peers), func(i int) {
 		height := 1 + rand.Uint64N(max(1, m.height.Load()))
 		if _, err := m.transport.Request(ctx, peers[i%len(peers)], kind, body(height), 32<<20, nil); err != nil {
 			pace.Sleep(ctx, time.Millisecond)
@@ -87,11 +87,11 @@ func ask(ctx context.Context, m *Member, kind byte, body func(height uint64) []b
 }
 
 func shares(ctx context.Context, t Target) {
-	ask(ctx, t.Member, wire.AskShares, func(height uint64) []byte { return codec.Marshal(height) })
+	pester(ctx, t.Member, wire.AskShares, func(height uint64) []byte { return codec.Marshal(height) })
 }
 
 func blocks(ctx context.Context, t Target) {
-	ask(ctx, t.Member, wire.AskBlocks, func(height uint64) []byte { return codec.Marshal(wire.BlockRequest{From: height, Whole: true}) })
+	pester(ctx, t.Member, wire.AskBlocks, func(height uint64) []byte { return codec.Marshal(wire.BlockRequest{From: height, Whole: true}) })
 }
 
 // ghosts fills every header with batches that nobody has.
@@ -113,9 +113,9 @@ func ids(ctx context.Context, t Target) {
 			return
 		}
 		for _, v := range batch.Values(theirs) {
-			data := made(batch.Value{ID: v.ID, Payload: []byte("taken")})
+			data := batchOf(batch.Value{ID: v.ID, Payload: []byte("taken")})
 			t.Member.next(batch.Digest(data))
-			t.Member.tell(wire.Frame(wire.BatchMsg, data))
+			t.Member.announce(wire.Frame(wire.BatchMsg, data))
 		}
 	})
 	defer t.Member.listen(nil)

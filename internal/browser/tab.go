@@ -66,95 +66,101 @@ type Tab struct {
 // Open opens a page in a window of its own, with a fresh profile.
 func Open(t *testing.T, home string) *Tab {
 	t.Helper()
-	p := &Tab{t: t, home: home}
-	ctx, cancel := chromedp.NewContext(browser, chromedp.WithNewBrowserContext(), chromedp.WithListener(p.event))
+	tab := &Tab{t: t, home: home}
+	ctx, cancel := chromedp.NewContext(browser, chromedp.WithNewBrowserContext(), chromedp.WithListener(tab.event))
 	t.Cleanup(cancel)
-	p.Ctx = ctx
-	p.Size(1280, 800)
-	p.do(chromedp.Navigate(home))
-	return p
+	tab.Ctx = ctx
+	tab.Size(1280, 800)
+	tab.do(chromedp.Navigate(home))
+	return tab
 }
 
 // event takes in what the browser tells.
-func (p *Tab) event(e any) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
+func (tab *Tab) event(e any) {
+	tab.mu.Lock()
+	defer tab.mu.Unlock()
 	switch e := e.(type) {
 	case *runtime.EventExceptionThrown:
-		p.errors = append(p.errors, fmt.Sprintf("%+v", *e.ExceptionDetails))
+		tab.errors = append(tab.errors, fmt.Sprintf("%+v", *e.ExceptionDetails))
 	case *runtime.EventConsoleAPICalled:
 		if e.Type == "error" || e.Type == "warning" {
-			p.errors = append(p.errors, fmt.Sprintf("console: %s %v", e.Type, e.Args))
+			tab.errors = append(tab.errors, fmt.Sprintf("console: %s %v", e.Type, e.Args))
 		}
 	case *log.EventEntryAdded:
 		if e.Entry.Level == log.EntryLevelError || e.Entry.Level == log.EntryLevelWarning {
-			p.errors = append(p.errors, e.Entry.Text+" "+e.Entry.URL)
+			tab.errors = append(tab.errors, e.Entry.Text+" "+e.Entry.URL)
 		}
 	case *network.EventRequestWillBeSent:
-		p.requests = append(p.requests, e.Request.URL)
+		tab.requests = append(tab.requests, e.Request.URL)
 	}
 }
 
-func (p *Tab) do(steps ...chromedp.Action[chromedp.Void]) {
-	p.t.Helper()
-	if err := chromedp.Do(p.Ctx, steps...); err != nil {
-		p.t.Fatal(err)
+func (tab *Tab) do(steps ...chromedp.Action[chromedp.Void]) {
+	tab.t.Helper()
+	if err := chromedp.Do(tab.Ctx, steps...); err != nil {
+		tab.t.Fatal(err)
 	}
 }
 
 // Until waits until an expression is true in the page.
-func (p *Tab) Until(what, expression string) {
-	p.t.Helper()
+func (tab *Tab) Until(what, expression string) {
+	tab.t.Helper()
 	poll := chromedp.Poll[bool]("Boolean("+expression+")", chromedp.WithPollingTimeout(Patience), chromedp.WithPollingInterval(50*time.Millisecond))
-	if _, err := chromedp.Run(p.Ctx, poll); err != nil {
-		p.Screenshot("failure.png")
-		p.Quiet()
-		p.t.Fatalf("waited in vain: %s: %v; the page says: %s", what, err, p.Eval("document.body.innerText"))
+	if _, err := chromedp.Run(tab.Ctx, poll); err != nil {
+		tab.Screenshot("failure.png")
+		tab.Quiet()
+		tab.t.Fatalf("waited in vain: %s: %v; the page says: %s", what, err, tab.Eval("document.body.innerText"))
 	}
 }
 
 // Eval gives an expression's value as text.
-func (p *Tab) Eval(expression string) string {
-	p.t.Helper()
-	value, err := chromedp.Run(p.Ctx, chromedp.Evaluate[string]("String("+expression+")"))
+func (tab *Tab) Eval(expression string) string {
+	tab.t.Helper()
+	value, err := chromedp.Run(tab.Ctx, chromedp.Evaluate[string]("String("+expression+")"))
 	if err != nil {
-		p.t.Fatalf("%s: %v", expression, err)
+		tab.t.Fatalf("%s: %v", expression, err)
 	}
 	return value
 }
 
 // Click clicks on the element that a CSS selector finds. It clicks again if the page has moved the element away
 // meanwhile.
-func (p *Tab) Click(css string) {
-	p.t.Helper()
+func (tab *Tab) Click(css string) {
+	tab.t.Helper()
 	element := "document.querySelector(" + strconv.Quote(css) + ")"
-	p.Until("there is "+css, element)
+	tab.Until("there is "+css, element)
 	for late := time.Now().Add(Patience); ; {
-		p.Eval(`window.missed = true, ` + element + `.addEventListener("click", () => { window.missed = false }, { capture: true, once: true })`)
-		p.do(chromedp.Click(chromedp.CSS(css)))
-		if p.Eval("window.missed") != "true" { // it is undefined on the next page
+		tab.Eval(`window.missed = true, ` + element + `.addEventListener("click", () => { window.missed = false }, { capture: true, once: true })`)
+		tab.do(chromedp.Click(chromedp.CSS(css)))
+		if tab.Eval("window.missed") != "true" { // it is undefined on the next page
 			return
 		}
 		if time.Now().After(late) {
-			p.t.Fatalf("%s cannot be clicked", css)
+			tab.t.Fatalf("%s cannot be clicked", css)
 		}
 	}
 }
 
-// Enter and Put act on the element that a CSS selector finds.
+// Type and Put act on the element that a CSS selector finds.
 
-func (p *Tab) Enter(css, keys string) { p.t.Helper(); p.do(chromedp.SendKeys(chromedp.CSS(css), keys)) }
-
-func (p *Tab) Put(css, text string) { p.t.Helper(); p.do(chromedp.SetValue(chromedp.CSS(css), text)) }
-
-func (p *Tab) Size(width, height int64) {
-	p.t.Helper()
-	p.do(chromedp.EmulateViewport(width, height))
+func (tab *Tab) Type(css, keys string) {
+	tab.t.Helper()
+	tab.do(chromedp.SendKeys(chromedp.CSS(css), keys))
 }
 
-func (p *Tab) Scheme(name string) {
-	p.t.Helper()
-	p.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+func (tab *Tab) Put(css, text string) {
+	tab.t.Helper()
+	tab.do(chromedp.SetValue(chromedp.CSS(css), text))
+}
+
+func (tab *Tab) Size(width, height int64) {
+	tab.t.Helper()
+	tab.do(chromedp.EmulateViewport(width, height))
+}
+
+func (tab *Tab) Scheme(name string) {
+	tab.t.Helper()
+	tab.do(chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		_, err := cdp.Call(ctx, target, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
 			Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: name}},
 		})
@@ -163,46 +169,46 @@ func (p *Tab) Scheme(name string) {
 }
 
 // Screenshot keeps a picture of the whole page with the test's artifacts.
-func (p *Tab) Screenshot(name string) {
-	p.t.Helper()
+func (tab *Tab) Screenshot(name string) {
+	tab.t.Helper()
 	const png = 100
-	data, err := chromedp.Run(p.Ctx, chromedp.FullScreenshot(png))
+	data, err := chromedp.Run(tab.Ctx, chromedp.FullScreenshot(png))
 	if err != nil {
-		p.t.Fatal(err)
+		tab.t.Fatal(err)
 	}
-	where := filepath.Join(p.t.ArtifactDir(), name)
+	where := filepath.Join(tab.t.ArtifactDir(), name)
 	if err := os.WriteFile(where, data, 0o644); err != nil {
-		p.t.Fatal(err)
+		tab.t.Fatal(err)
 	}
-	p.t.Log(where)
+	tab.t.Log(where)
 }
 
 // Quiet fails the test for anything that the page complained of so far.
-func (p *Tab) Quiet() {
-	p.t.Helper()
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, e := range p.errors {
-		p.t.Error("in the browser: ", e)
+func (tab *Tab) Quiet() {
+	tab.t.Helper()
+	tab.mu.Lock()
+	defer tab.mu.Unlock()
+	for _, e := range tab.errors {
+		tab.t.Error("in the browser: ", e)
 	}
-	p.errors = nil
+	tab.errors = nil
 }
 
 // AtHome fails the test for any request to elsewhere.
-func (p *Tab) AtHome() {
-	p.t.Helper()
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	home, err := url.Parse(p.home)
+func (tab *Tab) AtHome() {
+	tab.t.Helper()
+	tab.mu.Lock()
+	defer tab.mu.Unlock()
+	home, err := url.Parse(tab.home)
 	if err != nil {
-		p.t.Fatal(err)
+		tab.t.Fatal(err)
 	}
-	for _, r := range p.requests {
+	for _, r := range tab.requests {
 		if u, err := url.Parse(r); err != nil || u.Host != home.Host || u.Scheme != home.Scheme {
-			p.t.Errorf("the page asks %s", r)
+			tab.t.Errorf("the page asks %s", r)
 		}
 	}
-	if len(p.requests) < 10 {
-		p.t.Errorf("only %d requests were seen: %s", len(p.requests), strings.Join(p.requests, " "))
+	if len(tab.requests) < 10 {
+		tab.t.Errorf("only %d requests were seen: %s", len(tab.requests), strings.Join(tab.requests, " "))
 	}
 }

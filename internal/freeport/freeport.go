@@ -18,12 +18,12 @@ import (
 // All ports are below 32768. From there on, Linux gives ports to sockets that did not ask for a
 // certain one.
 const (
-	blockSize   = 32
-	firstGuard  = 10000
-	blocks      = 660
-	firstPort   = firstGuard + blocks
-	takeTries   = 1000
-	maxTogether = 1024 // ports per call
+	blockSize    = 32
+	firstGuard   = 10000
+	blocks       = 660
+	firstPort    = firstGuard + blocks
+	reserveTries = 1000
+	maxTogether  = 1024 // ports per call
 )
 
 // taken holds the guards of this process, by the first port of their block. This also keeps the
@@ -33,14 +33,14 @@ var taken = struct {
 	guards map[int][]net.Listener
 }{guards: map[int][]net.Listener{}}
 
-// Take finds n consecutive ports that are free for UDP and TCP, and returns the first one. They
+// Reserve finds n consecutive ports that are free for UDP and TCP, and returns the first one. They
 // belong to the caller until Release, or until the process ends.
-func Take(n int) (first int, err error) {
+func Reserve(n int) (first int, err error) {
 	if n < 1 || n > maxTogether {
 		return 0, fmt.Errorf("%d ports: 1 to %d can be had together", n, maxTogether)
 	}
 	count := (n + blockSize - 1) / blockSize
-	for range takeTries {
+	for range reserveTries {
 		block := rand.IntN(blocks - count + 1)
 		guards := guard(block, count)
 		if guards == nil {
@@ -59,7 +59,7 @@ func Take(n int) (first int, err error) {
 	return 0, fmt.Errorf("no %d free ports in a row between %d and %d", n, firstPort, firstPort+blocks*blockSize)
 }
 
-// Release returns ports that Take has found.
+// Release returns ports that Reserve has found.
 func Release(first int) {
 	taken.Lock()
 	guards := taken.guards[first]

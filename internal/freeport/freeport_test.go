@@ -23,7 +23,7 @@ func TestMain(m *testing.M) {
 		os.Exit(m.Run())
 	}
 	for range takes {
-		first, err := Take(takePorts)
+		first, err := Reserve(takePorts)
 		if err != nil {
 			fmt.Println(err)
 			os.Exit(1)
@@ -91,7 +91,7 @@ func TestTakeInManyProcesses(t *testing.T) {
 
 func TestRelease(t *testing.T) {
 	for range 3 * blocks { // more often than there are blocks
-		first, err := Take(1)
+		first, err := Reserve(1)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -100,9 +100,9 @@ func TestRelease(t *testing.T) {
 	Release(1) // never taken
 }
 
-// Take does not return a port that another program uses without this package.
+// Reserve does not return a port that another program uses without this package.
 func TestStrangersPorts(t *testing.T) {
-	first, err := Take(2)
+	first, err := Reserve(2)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -130,7 +130,7 @@ func TestStrangersPorts(t *testing.T) {
 
 func TestTakeBounds(t *testing.T) {
 	for _, n := range []int{-1, 0, maxTogether + 1} {
-		if _, err := Take(n); err == nil {
+		if _, err := Reserve(n); err == nil {
 			t.Errorf("%d ports", n)
 		}
 	}

@@ -41,7 +41,7 @@ func (g *general) vote(topic int, attack bool) {
 	if err != nil {
 		panic(fmt.Sprintf("generals: internal error: %v", err)) // nobody else votes for him
 	}
-	g.note(topic, aba.Msg{}, before, step)
+	g.recordVerdict(topic, aba.Msg{}, before, step)
 	g.act(topic, step)
 }
 
@@ -62,14 +62,14 @@ func (g *general) read(l *Letter) {
 func (g *general) handle(topic int, from bft.ID, msg aba.Msg) decision.Step {
 	name := g.war.report.Topics[topic]
 	before, _ := g.machine.Lookup(name)
-	g.heard[topic].note(from, msg)
+	g.heard[topic].add(from, msg)
 	step := g.machine.Handle(from, decision.Msg{Name: name, ABA: msg})
-	g.note(topic, msg, before, step)
+	g.recordVerdict(topic, msg, before, step)
 	return step
 }
 
-// note records a decision.
-func (g *general) note(topic int, cause aba.Msg, before decision.Status, step decision.Step) {
+// recordVerdict records a decision.
+func (g *general) recordVerdict(topic int, cause aba.Msg, before decision.Status, step decision.Step) {
 	for _, out := range step.Out {
 		d, ok := out.(decision.Decided)
 		if !ok {
@@ -103,7 +103,7 @@ func (g *general) act(topic int, first decision.Step) {
 
 // conclude acts once everything needed is decided.
 func (g *general) conclude(action *Action) {
-	if g.war.council() {
+	if g.war.hasThreshold() {
 		g.count(action)
 		return
 	}

@@ -27,7 +27,7 @@ func (t *traitor) begin() {
 		t.command()
 	}
 	for topic := range t.lied {
-		if t.war.council() && topic == int(t.id) {
+		if t.war.hasThreshold() && topic == int(t.id) {
 			t.promise()
 		}
 		t.lie(topic)

@@ -97,7 +97,7 @@ func Play(o Options) (*Report, error) {
 
 // name sets the topics.
 func (w *war) name() {
-	if !w.council() {
+	if !w.hasThreshold() {
 		w.report.Topics = []string{"attack"}
 		return
 	}
@@ -106,8 +106,8 @@ func (w *war) name() {
 	}
 }
 
-// council reports whether there is a threshold, so that each general gets a decision.
-func (w *war) council() bool { return w.o.Threshold != Fraction{} }
+// hasThreshold reports whether there is a threshold, so that each general gets a decision.
+func (w *war) hasThreshold() bool { return w.o.Threshold != Fraction{} }
 
 // begin starts the run. Traitors write first, because they know what is coming.
 func (w *war) begin() {
@@ -118,7 +118,7 @@ func (w *war) begin() {
 	}
 	for id, g := range w.loyal {
 		switch {
-		case w.council():
+		case w.hasThreshold():
 			g.announce(w.report.Orders[id])
 		case w.o.Lie != Commander:
 			g.vote(0, w.report.Orders[id])

@@ -40,7 +40,7 @@ func bit(v bool) int {
 	return 0
 }
 
-func (h *heard) note(from bft.ID, msg aba.Msg) {
+func (h *heard) add(from bft.ID, msg aba.Msg) {
 	v, single := msg.Values.Single()
 	if !single {
 		return

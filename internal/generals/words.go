@@ -21,7 +21,7 @@ func (l *Letter) words(q bft.Quorum, commanded, decided bool) string {
 	var text []string
 	round := uint32(0)
 	for _, msg := range l.Msgs {
-		said := say(q, msg, decided)
+		said := inWords(q, msg, decided)
 		if msg.Kind != aba.Decide && msg.Round != round {
 			round = msg.Round
 			said = fmt.Sprintf("round %d: %s", round+1, said)
@@ -31,8 +31,8 @@ func (l *Letter) words(q bft.Quorum, commanded, decided bool) string {
 	return strings.Join(text, "; ")
 }
 
-// say describes a message of package aba.
-func say(q bft.Quorum, msg aba.Msg, decided bool) string {
+// inWords describes a message of package aba.
+func inWords(q bft.Quorum, msg aba.Msg, decided bool) string {
 	v, _ := msg.Values.Single()
 	switch {
 	case msg.Kind == aba.BVal && msg.Round > 0: // his value for this round, or one that f+1 others support

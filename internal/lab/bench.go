@@ -293,12 +293,12 @@ type Attacked struct {
 
 // Attack measures one deed on a new cluster of three processes and a hostile member. conf has the load of
 // the other clients. errs gets what explains a failure.
-func Attack(ctx context.Context, deed attack.Deed, conf bench.Config, errs io.Writer) (r Attacked, err error) {
-	err = withFleet(ctx, "bench", 4, Dealt, errs, func(ctx context.Context, f *fleet) error { return r.measure(ctx, f, deed, conf) })
-	return r, err
+func Attack(ctx context.Context, deed attack.Deed, conf bench.Config, errs io.Writer) (a Attacked, err error) {
+	err = withFleet(ctx, "bench", 4, Dealt, errs, func(ctx context.Context, f *fleet) error { return a.measure(ctx, f, deed, conf) })
+	return a, err
 }
 
-func (r *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf bench.Config) error {
+func (a *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf bench.Config) error {
 	tokens, err := attackTokens(f.homes[:3])
 	if err != nil {
 		return err
@@ -320,7 +320,7 @@ func (r *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf
 	}
 	var receipts attack.Receipts
 	conf.Nodes, conf.Client.Token, conf.Answer = f.targets(), tokens["others"], receipts.Add
-	if r.Before, err = bench.Run(ctx, conf); err != nil {
+	if a.Before, err = bench.Run(ctx, conf); err != nil {
 		return err
 	}
 	doing, done := context.WithCancel(ctx)
@@ -337,7 +337,7 @@ func (r *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf
 	case <-begun.Done():
 		return context.Cause(begun)
 	}
-	if r.During, err = bench.Run(ctx, conf); err != nil {
+	if a.During, err = bench.Run(ctx, conf); err != nil {
 		return err
 	}
 	done()
@@ -346,7 +346,7 @@ func (r *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf
 		if err != nil {
 			return err
 		}
-		r.Lost, r.Twice = max(r.Lost, lost), max(r.Twice, twice)
+		a.Lost, a.Twice = max(a.Lost, lost), max(a.Twice, twice)
 	}
 	return context.Cause(ctx) // nil, unless a node has ended
 }

@@ -49,7 +49,7 @@ func (p Ports) free(n int) bool { return freeport.Free(p.Peer, n) && freeport.Fr
 
 // FreePorts reserves ports for n nodes until this process ends.
 func FreePorts(n int) (Ports, error) {
-	first, err := freeport.Take(2 * n)
+	first, err := freeport.Reserve(2 * n)
 	return Ports{Peer: first, API: first + n}, err
 }
 

@@ -39,7 +39,7 @@ func TestFoundingLogIsShort(t *testing.T) {
 // While the cluster is being founded, a program on the same machine cannot keep any number of connections.
 // Otherwise it could take all files that the node may open.
 func TestFoundingEndsIdleConnections(t *testing.T) {
-	port, err := freeport.Take(1)
+	port, err := freeport.Reserve(1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +77,7 @@ func TestFoundingEndsIdleConnections(t *testing.T) {
 
 // Somebody who connects just before the node runs gets an answer.
 func TestFoundingAnswersEverybody(t *testing.T) {
-	port, err := freeport.Take(1)
+	port, err := freeport.Reserve(1)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -49,7 +49,7 @@ func (c changed) enter(t *testing.T, n *Node) {
 // newCluster makes the homes of a cluster with a dealer's key.
 func newCluster(t *testing.T, nodes int) []string {
 	t.Helper()
-	first, err := freeport.Take(2 * nodes)
+	first, err := freeport.Reserve(2 * nodes)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -370,7 +370,7 @@ func TestLateMembersGoToTheOthers(t *testing.T) {
 }
 
 func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft.Hash, error)) {
-	first, err := freeport.Take(4)
+	first, err := freeport.Reserve(4)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 
 // Between two eras, no server reads the socket. Clients wait for the next one.
 func TestClientsWaitForTheNextEra(t *testing.T) {
-	port, err := freeport.Take(1)
+	port, err := freeport.Reserve(1)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -198,7 +198,7 @@ func TestStopAtEveryMomentOfAFounding(t *testing.T) {
 		step = 1
 	}
 	for moment := 1; ; moment += step {
-		first, err := freeport.Take(2)
+		first, err := freeport.Reserve(2)
 		if err != nil {
 			t.Fatal(err)
 		}

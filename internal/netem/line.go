@@ -67,7 +67,7 @@ func (l *lines) find(addr net.Addr) *line {
 	if !ok {
 		return nil
 	}
-	i, ok := l.places[place(udp.AddrPort())]
+	i, ok := l.places[normalize(udp.AddrPort())]
 	if !ok {
 		return nil
 	}

@@ -141,7 +141,7 @@ func TestLossInBursts(t *testing.T) {
 	if len(l.to) != 0 {
 		t.Fatal("lines to nobody")
 	}
-	l = newLines(wrap, 0, map[netAddr]int{place(addr(1).AddrPort()): 0})
+	l = newLines(wrap, 0, map[netAddr]int{normalize(addr(1).AddrPort()): 0})
 	var burst []byte
 	for i := range 10 {
 		burst = append(burst, bytes.Repeat([]byte{byte(i)}, 100)...)

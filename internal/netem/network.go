@@ -164,7 +164,7 @@ func (n Network) Wrap(self int, addrs []string) (func(net.PacketConn) net.Packet
 		if err != nil {
 			return nil, fmt.Errorf("address of node %d: %w", i, err)
 		}
-		at := place(addr.AddrPort())
+		at := normalize(addr.AddrPort())
 		if other, taken := places[at]; taken {
 			return nil, fmt.Errorf("nodes %d and %d have the address %s", other, i, at)
 		}
@@ -173,7 +173,9 @@ func (n Network) Wrap(self int, addrs []string) (func(net.PacketConn) net.Packet
 	return func(c net.PacketConn) net.PacketConn { return wrap(c, newLines(n, self, places)) }, nil
 }
 
-// place normalizes an address, because sockets show IPv4 in two forms.
-func place(a netip.AddrPort) netip.AddrPort { return netip.AddrPortFrom(a.Addr().Unmap(), a.Port()) }
+// normalize normalizes an address, because sockets show IPv4 in two forms.
+func normalize(a netip.AddrPort) netip.AddrPort {
+	return netip.AddrPortFrom(a.Addr().Unmap(), a.Port())
+}
 
 var errClosed = errors.New("netem: use of closed connection")

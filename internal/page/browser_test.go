@@ -174,7 +174,7 @@ func TestBelowAPath(t *testing.T) {
 	t.Cleanup(proxy.Close)
 	p := browser.Open(t, proxy.URL+"/deep/abad/")
 	p.Until("all is well", `document.querySelector("#verdict-headline").textContent === "All 4 nodes are up" && document.title === "abad node 0"`)
-	p.Enter("#submit-text", "hello"+kb.Enter)
+	p.Type("#submit-text", "hello"+kb.Enter)
 	p.Until("a receipt", `document.querySelector("#receipts li")?.textContent.includes("in block ")`)
 	p.Quiet()
 }
@@ -186,7 +186,7 @@ func TestSubmit(t *testing.T) {
 	c := four(t)
 	p := browser.Open(t, c.URLs[1])
 	const evil = `<img src=/x onerror="document.title='owned'"> & "quotes"`
-	p.Enter("#submit-text", evil+kb.Enter)
+	p.Type("#submit-text", evil+kb.Enter)
 	p.Until("a receipt", `document.querySelector("#receipts li")?.textContent.includes("in block ")`)
 	place := strings.TrimPrefix(p.Eval(`document.querySelector("#receipts button").getAttribute("aria-label")`), "show value ")
 	p.Click("#receipts button")
@@ -224,7 +224,7 @@ func TestVote(t *testing.T) {
 	p := browser.Open(t, c.URLs[0])
 	p.Until("the panel", `!document.querySelector("#decisions-panel").hidden`)
 	const name = "open the gate / now?"
-	p.Enter("#vote-name", name)
+	p.Type("#vote-name", name)
 	p.Click(`#vote button[value="no"]`)
 	p.Until("a question", `document.querySelector(".ask")?.textContent.includes("Node 0 votes no")`)
 	p.Click(`.ask button[value="no"]`)
@@ -358,15 +358,15 @@ func TestToken(t *testing.T) {
 	p := browser.Open(t, c.URLs[0])
 	p.Until("it asks", `document.querySelector("#token").open`)
 	p.Until("it says why", `document.querySelector("#verdict").textContent.includes("a token is needed here")`)
-	p.Enter("#token-value", string(reader)+kb.Enter)
+	p.Type("#token-value", string(reader)+kb.Enter)
 	p.Until("it is in", `document.querySelector("#verdict").className === "good"`)
-	p.Enter("#submit-text", "not allowed"+kb.Enter)
+	p.Type("#submit-text", "not allowed"+kb.Enter)
 	p.Until("the role is too small", `document.querySelector("#receipts").textContent.includes("has the role read, and this needs submit")`)
 	p.Click("#token-open")
 	p.Put("#token-value", string(submitter))
 	p.Click(`#token button[value="yes"]`)
 	p.Click("#token-open")
-	p.Enter("#token-value", "of no use"+kb.Escape) // keeps what is there
+	p.Type("#token-value", "of no use"+kb.Escape) // keeps what is there
 	p.Until("it has gone", `!document.querySelector("#token").open`)
 	p.Click("#receipts button")
 	p.Until("the value is in", `document.querySelector("#receipts").textContent.includes("in block 1 ")`)

@@ -20,7 +20,7 @@ import (
 // While a cluster is being founded, the page says who is missing.
 func TestFounding(t *testing.T) {
 	t.Parallel()
-	first, err := freeport.Take(5)
+	first, err := freeport.Reserve(5)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -77,7 +77,7 @@ func (w *world) submitAt(n *node, values ...batch.Name) {
 	w.batches = append(w.batches, b)
 	w.numbers[b.digest] = number
 	n.waited[number] = n.correct()
-	w.note("node %d makes batch %d with %d values", n.id, number, len(b.values))
+	w.remark("node %d makes batch %d with %d values", n.id, number, len(b.values))
 	n.tellTime()
 	if w.cores == nil && w.dice.flip() { // its values wait for an epoch, or for the end of the rest
 		n.open = append(n.open, number)
@@ -90,7 +90,7 @@ func (w *world) submitAt(n *node, values ...batch.Name) {
 
 // launch stores a new batch of this node and sends it to the peers.
 func (n *node) launch(number int) {
-	n.hold(number)
+	n.holdBatch(number)
 	if n.batch(number).Data == nil {
 		n.push(number)
 	}
@@ -103,7 +103,7 @@ func (n *node) seal() (b replica.Batch, some bool) {
 	}
 	number := n.open[0]
 	n.open = n.open[1:]
-	n.keep(number)
+	n.storeBatch(number)
 	if b = n.batch(number); b.Data == nil {
 		n.push(number)
 	}
@@ -234,10 +234,10 @@ func (n *node) refuses(born uint64) bool {
 	return n.m.ExpiredBirths().Has(born) && (n.w.plan.rules < 1 || max(age, -age) > fresh)
 }
 
-// hold stores a batch and then gives it to the replica, so that it is durable before it
+// holdBatch stores a batch and then gives it to the replica, so that it is durable before it
 // has any effect.
-func (n *node) hold(number int) {
-	if n.keep(number) {
+func (n *node) holdBatch(number int) {
+	if n.storeBatch(number) {
 		n.w.inside = n
 		n.r.Hold(n.now(), n.batch(number))
 		n.w.inside = nil
@@ -245,9 +245,9 @@ func (n *node) hold(number int) {
 	}
 }
 
-// keep stores a batch and reports whether it is new. From then on, the values that this
+// storeBatch stores a batch and reports whether it is new. From then on, the values that this
 // node took from clients must get into the log.
-func (n *node) keep(number int) bool {
+func (n *node) storeBatch(number int) bool {
 	if !n.disk.put(number) {
 		return false
 	}
@@ -295,7 +295,7 @@ func (n *node) pull(ref int32) {
 	from := n.w.nodes[(int(n.at(p.Proposer).id)+p.asked)%n.w.n]
 	p.asked++
 	if exists && from != n && from.serves(n.id, number) {
-		n.hold(number)
+		n.holdBatch(number)
 		return
 	}
 	if p.asked%n.w.n == 0 && p.began == n.w.changes {
@@ -321,7 +321,7 @@ func (w *world) wakePulls(number int) {
 	keep := w.resting[:0]
 	for _, e := range w.resting {
 		if number < 0 || w.pulls[e.ref].Digest == w.batches[number].digest {
-			w.add(e)
+			w.enqueue(e)
 		} else {
 			keep = append(keep, e)
 		}

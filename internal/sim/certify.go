@@ -18,14 +18,14 @@ type job struct {
 	prove   decision.Combine
 }
 
-func (w *world) job(n *node, j job) {
+func (w *world) startJob(n *node, j job) {
 	w.jobs = append(w.jobs, j)
 	w.later(n, event{kind: evCertifier, ref: int32(len(w.jobs) - 1)})
 }
 
 // sign makes the node's shares for a block.
 func (n *node) sign(s replica.Sign) {
-	n.w.job(n, job{sign: true, epoch: s.Epoch, hash: s.Hash})
+	n.w.startJob(n, job{sign: true, epoch: s.Epoch, hash: s.Hash})
 }
 
 // certifierDone gives the result of a job to the driver.

@@ -34,7 +34,7 @@ func (f *Failure) Error() string {
 func (w *world) fail(class Class, property, format string, args ...any) {
 	if w.failure == nil {
 		w.failure = &Failure{class, property, fmt.Sprintf(format, args...), w.step}
-		w.note("FAILURE: %v", w.failure)
+		w.remark("FAILURE: %v", w.failure)
 	}
 }
 

@@ -15,7 +15,7 @@ func (w *world) committed(n *node, c ledger.Committed, want uint64) {
 		return
 	}
 	e, hash := c.Block.Header.Epoch, c.Block.Hash()
-	w.note("node %d commits block %d, %s, with %d values of slots %v", n.id, e, hash.Short(), len(c.Values), c.Block.Header.Accepted)
+	w.remark("node %d commits block %d, %s, with %d values of slots %v", n.id, e, hash.Short(), len(c.Values), c.Block.Header.Accepted)
 	w.digest = mix(w.digest ^ binary.BigEndian.Uint64(hash[:]))
 	if e != want {
 		w.fail(Safety, "blocks in order", "node %d commits block %d as its %dth", n.id, e, want)

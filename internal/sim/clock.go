@@ -18,13 +18,13 @@ const start = 1_000_000_000
 // now returns the true time in Unix milliseconds.
 func (w *world) now() uint64 { return start + uint64(w.time/time.Millisecond) }
 
-// pass advances the time for an event. If all links take equally long, it becomes the
+// advanceTime advances the time for an event. If all links take equally long, it becomes the
 // time at which the event is due. Otherwise each event takes the same time.
-func (w *world) pass(e *event) {
+func (w *world) advanceTime(e *event) {
 	if w.pool.timed {
 		at := e.at
 		if w.cores != nil {
-			at = w.cores.run(at, w.work(e))
+			at = w.cores.run(at, w.cpuTime(e))
 		}
 		w.time = max(w.time, at)
 	} else {

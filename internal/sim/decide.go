@@ -85,14 +85,14 @@ func (n *node) sendDecisions(list []bft.Envelope[decision.Msg]) {
 		}
 		n.spoken = append(n.spoken, e)
 		for id := range n.peers {
-			n.tell(bft.ID(id), e)
+			n.sendDecision(bft.ID(id), e)
 		}
 	}
 }
 
-// tell sends a peer a message of a one-shot decision. A faulty node tells one half of the
+// sendDecision sends a peer a message of a one-shot decision. A faulty node tells one half of the
 // nodes the opposite.
-func (n *node) tell(to bft.ID, e bft.Envelope[decision.Msg]) {
+func (n *node) sendDecision(to bft.ID, e bft.Envelope[decision.Msg]) {
 	if to == n.id || e.To != bft.Everyone && e.To != to || !n.peers[to].up {
 		return
 	}
@@ -115,8 +115,8 @@ func (n *node) hearDecision(from bft.ID, msg decision.Msg) {
 	n.w.inside = nil
 }
 
-// settleQuestions stores results, and deletes what led to them.
-func (n *node) settleQuestions(results []decision.Result) {
+// finishQuestions stores results, and deletes what led to them.
+func (n *node) finishQuestions(results []decision.Result) {
 	for _, r := range results {
 		n.w.decided(n, r)
 		n.disk.results = append(n.disk.results, r)

@@ -224,7 +224,7 @@ func (n *node) succeed() {
 	}
 	n.wants = want
 	n.keys = append(n.keys, want)
-	w.note("node %d wants era %s", n.id, want.Short())
+	w.remark("node %d wants era %s", n.id, want.Short())
 	n.input(ledger.Succeed{Next: want})
 }
 
@@ -258,7 +258,7 @@ func (n *node) goOver(peer int32) {
 	} else if len(ended) > len(n.disk.ended)+1 {
 		w.stats.Away++
 	}
-	n.disk.leave()
+	n.disk.keepForOthers()
 	past := replica.Past{New: w.eras[len(ended)].quorum.All() > 1 && n.correct()}
 	if n.outside() && w.plan.retain > 0 {
 		past = replica.Past{Silent: replica.Forgotten}
@@ -267,8 +267,8 @@ func (n *node) goOver(peer int32) {
 	n.host.skip(ended, n.outside())
 	n.halt()
 	n.unplug()
-	w.note("node %d goes over to era %d, after block %d", n.id, ended.Era(), ended.Last().Height)
-	n.disk.enter(ended, past)
+	w.remark("node %d goes over to era %d, after block %d", n.id, ended.Era(), ended.Last().Height)
+	n.disk.switchEra(ended, past)
 	w.entered(n)
 	n.restart()
 }
@@ -326,13 +326,13 @@ func (w *world) follows(n *node, name bft.Hash) bool {
 		return false
 	}
 	w.beginEra(n.era().next[i])
-	w.note("era %d has the members %v", len(w.eras), w.latest().members)
+	w.remark("era %d has the members %v", len(w.eras), w.latest().members)
 	w.forgive()
 	return true
 }
 
-// enter moves a disk to another era. What the node has said before does not bind it there.
-func (d *disk) enter(ended bft.Ended, p replica.Past) {
+// switchEra moves a disk to another era. What the node has said before does not bind it there.
+func (d *disk) switchEra(ended bft.Ended, p replica.Past) {
 	d.ended, d.past, d.journal, d.votes = ended, p, nil, nil
 }
 

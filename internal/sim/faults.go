@@ -29,7 +29,7 @@ func (w *world) disturb(idle bool) bool {
 	if i := slices.IndexFunc(f.queue, due); i >= 0 {
 		x := f.queue[i]
 		f.queue = slices.Delete(f.queue, i, i+1)
-		w.begin(x)
+		w.beginDisturbance(x)
 		x.step = w.step + x.after
 		f.ends = append(f.ends, x)
 		return true
@@ -38,7 +38,7 @@ func (w *world) disturb(idle bool) bool {
 	if i := slices.IndexFunc(f.ends, over); i >= 0 {
 		x := f.ends[i]
 		f.ends = slices.Delete(f.ends, i, i+1)
-		w.end(x)
+		w.endDisturbance(x)
 		return true
 	}
 	return false
@@ -50,7 +50,7 @@ func (w *world) ripe(x disturbance) bool {
 	return !x.torn || x.does == loses && n.leads() || x.does != loses && n.unwritten()
 }
 
-func (w *world) begin(x disturbance) {
+func (w *world) beginDisturbance(x disturbance) {
 	if x.node != x.peer {
 		w.disconnect(bft.ID(x.node), bft.ID(x.peer))
 		return
@@ -72,7 +72,7 @@ func (w *world) begin(x disturbance) {
 	}
 }
 
-func (w *world) end(x disturbance) {
+func (w *world) endDisturbance(x disturbance) {
 	if x.node != x.peer {
 		w.connect(bft.ID(x.node), bft.ID(x.peer))
 		return
@@ -87,7 +87,7 @@ func (w *world) disconnect(a, b bft.ID) {
 	}
 	w.gens[int(a)*w.n+int(b)]++
 	w.gens[int(b)*w.n+int(a)]++
-	w.note("the link of nodes %d and %d goes down", a, b)
+	w.remark("the link of nodes %d and %d goes down", a, b)
 	for _, pair := range [...][2]bft.ID{{a, b}, {b, a}} {
 		n := w.nodes[pair[0]]
 		n.peers[pair[1]].up, n.peers[pair[1]].noted = false, false
@@ -107,7 +107,7 @@ func (w *world) connect(a, b bft.ID) {
 	w.gens[int(a)*w.n+int(b)]++
 	w.gens[int(b)*w.n+int(a)]++
 	if w.step > 0 {
-		w.note("the link of nodes %d and %d comes up", a, b)
+		w.remark("the link of nodes %d and %d comes up", a, b)
 	}
 	w.nodes[a].peers[b].up, w.nodes[b].peers[a].up = true, true
 	w.attach(a, b)
@@ -120,9 +120,9 @@ func (w *world) attach(at, to bft.ID) {
 	n := w.nodes[at]
 	n.out.rewind(to)
 	for _, e := range n.spoken {
-		n.tell(to, e)
+		n.sendDecision(to, e)
 	}
 	n.input(ledger.Link{Peer: n.place(to), Up: true})
-	n.heard(to, w.nodes[to].position())
+	n.hearPosition(to, w.nodes[to].position())
 	n.step()
 }

@@ -48,7 +48,7 @@ func (n *node) fetch() {
 	from := n.w.nodes[ahead[n.asked]]
 	n.asked++
 	before := n.disk.certified
-	if span, ok := n.check(before+1, from.blocks(before+1, n.id)); ok && n.confirmed(from, span[len(span)-1].block) {
+	if span, ok := n.verifyBlocks(before+1, from.blocks(before+1, n.id)); ok && n.confirmed(from, span[len(span)-1].block) {
 		for _, b := range span {
 			if !n.adopt(b) {
 				break
@@ -84,9 +84,9 @@ func (n *node) blocks(from uint64, to bft.ID) []certifiedBlock {
 	return list
 }
 
-// check decodes an answer with the blocks from a height on, and reports whether its
+// verifyBlocks decodes an answer with the blocks from a height on, and reports whether its
 // last certificate proves them all. The last block of an earlier era needs none.
-func (n *node) check(from uint64, list []certifiedBlock) ([]certifiedBlock, bool) {
+func (n *node) verifyBlocks(from uint64, list []certifiedBlock) ([]certifiedBlock, bool) {
 	rules := ledger.Config{Cluster: n.w.cluster, Roster: n.w.roster, Ended: n.disk.ended}
 	for i := range list {
 		b := &list[i]
@@ -148,7 +148,7 @@ func (n *node) adopt(b certifiedBlock) bool {
 		n.w.stats.Adopted++
 	}
 	n.input(adopt)
-	n.finish()
+	n.carryOut()
 	return n.m.Height() >= h
 }
 

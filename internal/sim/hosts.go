@@ -64,8 +64,8 @@ func (d *disk) signsBeacon(era, height uint64) bool {
 	return d.signed[era] || era == d.ended.Era() && height <= d.certified
 }
 
-// leave keeps what others may need from this node after its era.
-func (d *disk) leave() {
+// keepForOthers keeps what others may need from this node after its era.
+func (d *disk) keepForOthers() {
 	if d.signed == nil {
 		d.signed = map[uint64]bool{}
 	}

@@ -31,9 +31,9 @@ func (l *liar) share(epoch uint64, slot bft.ID, round uint32) aba.Msg {
 	return aba.Msg{Kind: aba.Share, Round: round, Share: l.n.signer().Sign(name)}
 }
 
-// about returns the round that a message belongs to. If it belongs to none, ok is
+// roundOf returns the round that a message belongs to. If it belongs to none, ok is
 // false.
-func about(msg *ledger.Msg) (round uint32, ok bool) {
+func roundOf(msg *ledger.Msg) (round uint32, ok bool) {
 	return msg.ACS.ABA.Round, msg.Cert.IsZero() && msg.ACS.ABA.Kind != aba.Decide
 }
 
@@ -47,20 +47,20 @@ func noVotes(_ *liar, _ bft.ID, msg *ledger.Msg) bool {
 // faceVotes sends every node all votes of a round, as soon as some node is in it. Each
 // node gets the votes that the adversary wants it to see.
 func faceVotes(l *liar, _ bft.ID, msg *ledger.Msg) {
-	round, ok := about(msg)
+	round, ok := roundOf(msg)
 	if !ok || !l.first(twoFaced, msg.Epoch, msg.ACS.Slot, round) {
 		return
 	}
 	e, slot, w := msg.Epoch, msg.ACS.Slot, l.n.w
 	for to := range bft.ID(w.n) {
-		v := w.story(to, e, slot, round, aba.BVal)
+		v := w.firstSeen(to, e, slot, round, aba.BVal)
 		l.vote(to, e, slot, aba.Msg{Kind: aba.BVal, Round: round, Values: v, First: round == 0})
 		if l.both {
 			l.vote(to, e, slot, aba.Msg{Kind: aba.BVal, Round: round, Values: aba.Both &^ v})
 		}
-		l.vote(to, e, slot, aba.Msg{Kind: aba.Aux, Round: round, Values: w.story(to, e, slot, round, aba.Aux)})
+		l.vote(to, e, slot, aba.Msg{Kind: aba.Aux, Round: round, Values: w.firstSeen(to, e, slot, round, aba.Aux)})
 		if aba.Random(round) {
-			set := w.story(to, e, slot, round, aba.Conf)
+			set := w.firstSeen(to, e, slot, round, aba.Conf)
 			if l.both && w.dice.oneIn(4) {
 				set = aba.Both
 			}
@@ -75,7 +75,7 @@ func faceVotes(l *liar, _ bft.ID, msg *ledger.Msg) {
 // randomVotes sends random votes for the current round and the next two.
 func randomVotes(l *liar, _ bft.ID, msg *ledger.Msg) {
 	d := l.n.w.dice
-	round, ok := about(msg)
+	round, ok := roundOf(msg)
 	if !ok || !d.oneIn(4) {
 		return
 	}
@@ -125,7 +125,7 @@ func badShares(l *liar, to bft.ID, msg *ledger.Msg) bool {
 
 // earlyShares sends its shares of a slot's first coins at once.
 func earlyShares(l *liar, _ bft.ID, msg *ledger.Msg) {
-	if _, ok := about(msg); !ok || !l.first("early-shares", msg.Epoch, msg.ACS.Slot, 0) {
+	if _, ok := roundOf(msg); !ok || !l.first("early-shares", msg.Epoch, msg.ACS.Slot, 0) {
 		return
 	}
 	for to := range bft.ID(l.n.w.n) {
@@ -138,11 +138,11 @@ func earlyShares(l *liar, _ bft.ID, msg *ledger.Msg) {
 // decideLies sends DECIDE to every node, with the value that the adversary wants the
 // node to see.
 func decideLies(l *liar, _ bft.ID, msg *ledger.Msg) {
-	if _, ok := about(msg); !ok || !l.first("decide", msg.Epoch, msg.ACS.Slot, 0) {
+	if _, ok := roundOf(msg); !ok || !l.first("decide", msg.Epoch, msg.ACS.Slot, 0) {
 		return
 	}
 	for to := range bft.ID(l.n.w.n) {
-		l.vote(to, msg.Epoch, msg.ACS.Slot, aba.Msg{Kind: aba.Decide, Values: l.n.w.story(to, msg.Epoch, msg.ACS.Slot, 0, aba.BVal)})
+		l.vote(to, msg.Epoch, msg.ACS.Slot, aba.Msg{Kind: aba.Decide, Values: l.n.w.firstSeen(to, msg.Epoch, msg.ACS.Slot, 0, aba.BVal)})
 	}
 }
 

@@ -23,7 +23,7 @@ func replayOld(l *liar, from bft.ID, msg *ledger.Msg) {
 // nodes keep and beyond it.
 func farAway(l *liar, _ bft.ID, msg *ledger.Msg) {
 	d, w := l.n.w.dice, l.n.w
-	round, ok := about(msg)
+	round, ok := roundOf(msg)
 	if !ok || !d.oneIn(8) {
 		return
 	}

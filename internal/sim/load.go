@@ -38,8 +38,8 @@ func (c cores) run(at, work time.Duration) time.Duration {
 	return begin
 }
 
-// work returns how long an event keeps a processor busy.
-func (w *world) work(e *event) time.Duration {
+// cpuTime returns how long an event keeps a processor busy.
+func (w *world) cpuTime(e *event) time.Duration {
 	switch e.kind {
 	case evMessage:
 		votes := 1

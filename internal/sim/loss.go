@@ -96,10 +96,10 @@ func (n *node) lose() {
 	}
 	if len(n.disk.ended) != len(ended) { // the backup is from an earlier era
 		past.Met = bft.IDSet{}
-		n.disk.enter(ended, past)
+		n.disk.switchEra(ended, past)
 	}
 	n.disk.past = past
-	w.note("node %d has lost its disk, and has %d old blocks", n.id, n.disk.height())
+	w.remark("node %d has lost its disk, and has %d old blocks", n.id, n.disk.height())
 	w.forgive()
 }
 
@@ -142,9 +142,9 @@ func (n *node) answer(to bft.ID, silent uint64) {
 	n.w.send(event{kind: evAnswer, from: uint8(n.id), to: uint8(to), ref: int32(len(n.w.answers) - 1)})
 }
 
-// answered gives an answer to the replica. A new node takes part from the time when it
+// hearAnswer gives an answer to the replica. A new node takes part from the time when it
 // knows that it is new.
-func (n *node) answered(from bft.ID, a replica.Answer) {
+func (n *node) hearAnswer(from bft.ID, a replica.Answer) {
 	silent := n.r.Past().Silent
 	n.w.inside = n
 	n.r.Answered(n.now(), n.place(from), a)
@@ -168,9 +168,9 @@ func (n *node) takePart() {
 	}
 	n.begun = true
 	n.resume()
-	n.finish()
+	n.carryOut()
 	for _, e := range n.inbox {
-		n.w.add(e)
+		n.w.enqueue(e)
 	}
 	n.inbox = nil
 	if n.w.ballot {

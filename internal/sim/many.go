@@ -73,7 +73,7 @@ type many struct {
 func (m *many) work() {
 	var runner Runner
 	for {
-		o, ok := m.take()
+		o, ok := m.nextRun()
 		if !ok {
 			return
 		}
@@ -93,7 +93,7 @@ func (m *many) work() {
 	}
 }
 
-func (m *many) take() (Options, bool) {
+func (m *many) nextRun() (Options, bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.left == 0 || m.err != nil || m.total.Failed != nil || m.ctx.Err() != nil {

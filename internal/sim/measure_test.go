@@ -67,7 +67,7 @@ func (s *stopwatch) epoch() int {
 	for e, some := s.pool.take(s.dice); some; e, some = s.pool.take(s.dice) {
 		if s.hold != nil && !e.again && e.from == uint8(s.late) && e.kind == evMessage && s.class(&e) == int(rbc.Val) {
 			e.again, e.at = true, e.at+s.hold()
-			s.add(e)
+			s.enqueue(e)
 			continue
 		}
 		waited := slices.ContainsFunc(s.batches[first:], waits)

@@ -65,13 +65,13 @@ func newNode(w *world, id bft.ID) *node {
 	n.disk.past.New = w.plan.newborn && !w.plan.faulty(id)
 	n.host.behind = uint64(w.plan.behind)
 	if !n.outside() {
-		n.begin()
+		n.newReplica()
 	}
 	return n
 }
 
-// begin makes a replica for an empty log.
-func (n *node) begin() {
+// newReplica makes a replica for an empty log.
+func (n *node) newReplica() {
 	e, former, rules := n.era(), []bft.Quorum(nil), []bft.Rules(nil)
 	for _, before := range n.w.eras[:len(n.disk.ended)] {
 		former, rules = append(former, before.quorum), append(rules, before.rules)
@@ -135,7 +135,7 @@ func (n *node) step() {
 		n.w.later(n, event{kind: evSync})
 		return
 	}
-	n.finish()
+	n.carryOut()
 }
 
 // ready asks the replica for instructions.
@@ -159,8 +159,8 @@ func (n *node) committed(blocks []replica.Block) {
 	}
 }
 
-// finish carries out the replica's instructions in the required order.
-func (n *node) finish() {
+// carryOut carries out the replica's instructions in the required order.
+func (n *node) carryOut() {
 	n.succeed()
 	out := n.ready()
 	n.wakeBy(out.Wake)
@@ -176,19 +176,19 @@ func (n *node) finish() {
 		n.push(n.w.numbers[digest])
 	}
 	for _, c := range out.Combine {
-		n.w.job(n, job{combine: c})
+		n.w.startJob(n, job{combine: c})
 	}
 	for _, c := range out.Certified {
 		n.w.certified(n, c)
 		n.certs = append(n.certs, c)
 	}
 	for _, d := range out.Decided {
-		n.w.job(n, job{decided: d})
+		n.w.startJob(n, job{decided: d})
 	}
 	for _, c := range out.Prove {
-		n.w.job(n, job{prove: c})
+		n.w.startJob(n, job{prove: c})
 	}
-	n.settleQuestions(out.Outcomes)
+	n.finishQuestions(out.Outcomes)
 	n.disk.recall(out.Past)
 	n.committed(n.disk.persist(out.Blocks, out.Journal, len(out.Blocks)+len(out.Journal)))
 	n.disk.votes = append(n.disk.votes, out.Votes...)
@@ -204,7 +204,7 @@ func (n *node) finish() {
 	}
 	n.send(out.Messages)
 	n.sendDecisions(out.Decisions)
-	n.settle(out.Blocks)
+	n.giveReceipts(out.Blocks)
 	for _, s := range out.Sign {
 		n.sign(s)
 	}
@@ -255,9 +255,9 @@ func (n *node) announce() {
 	}
 }
 
-// heard handles a peer's position. It sends the messages that waited for it. If the
+// hearPosition handles a peer's position. It sends the messages that waited for it. If the
 // peer has certified more blocks, there is something to fetch.
-func (n *node) heard(from bft.ID, at position) {
+func (n *node) hearPosition(from bft.ID, at position) {
 	n.peers[from].at = at
 	n.r.Heard(n.place(from), at.committed)
 	n.pump(from)

@@ -14,9 +14,9 @@ type receipt struct {
 	index uint64 // among the values of the block
 }
 
-// settle gives receipts to the clients whose batches these blocks have taken. Clients of
+// giveReceipts gives receipts to the clients whose batches these blocks have taken. Clients of
 // an earlier life of the node do not wait any more.
-func (n *node) settle(blocks []replica.Block) {
+func (n *node) giveReceipts(blocks []replica.Block) {
 	for _, b := range blocks {
 		if h := b.Block.Header.Epoch; h > n.disk.height() && n.correct() {
 			n.w.fail(Safety, "receipts hold", "node %d gives receipts for block %d, and has %d on disk", n.id, h, n.disk.height())

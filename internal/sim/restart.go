@@ -55,7 +55,7 @@ func (n *node) halt() {
 	n.resting, n.sealing, n.host.reading = false, false, false
 	n.inbox, n.spoken, n.wants = nil, nil, bft.Hash{}
 	n.out.clear()
-	n.w.note("node %d crashes with %d blocks on disk", n.id, n.disk.height())
+	n.w.remark("node %d crashes with %d blocks on disk", n.id, n.disk.height())
 }
 
 // unplug ends the links of a node that has crashed.
@@ -71,8 +71,8 @@ func (n *node) restart() {
 	if n.r != nil || n.outside() || n.left {
 		return
 	}
-	n.w.note("node %d restarts with %d blocks and %d journal entries", n.id, n.disk.height(), len(n.disk.journal))
-	n.begin()
+	n.w.remark("node %d restarts with %d blocks and %d journal entries", n.id, n.disk.height(), len(n.disk.journal))
+	n.newReplica()
 	n.restoreBlocks()
 	n.told, n.compared = 0, 0
 	n.tellTime()

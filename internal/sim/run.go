@@ -127,7 +127,7 @@ func (w *world) safety() {
 // and events come in order or at random. So the events must run out. Then clients submit
 // values once more, because whatever has happened, the cluster must go on.
 func (w *world) liveness() {
-	w.note("the adversary relents")
+	w.remark("the adversary relents")
 	w.relent()
 	budget := w.step + w.pool.size*4 + (w.plan.epochs+16+w.plan.eras*2*w.plan.window)*w.epochEvents()*4
 	for w.failure == nil {
@@ -171,9 +171,9 @@ func (w *world) relent() {
 	w.voteAll()
 }
 
-// note adds a note to the trace, for what no event says.
-func (w *world) note(format string, args ...any) {
+// remark adds a note to the trace, for what no event says.
+func (w *world) remark(format string, args ...any) {
 	if w.tracer != nil {
-		w.tracer.note(format, args...)
+		w.tracer.remark(format, args...)
 	}
 }

@@ -70,9 +70,9 @@ func (w *world) coin(epoch uint64, slot bft.ID, round uint32) aba.Set {
 	return aba.Of(mix(mix(epoch)^uint64(slot)<<32^uint64(round))&1 == 1)
 }
 
-// story returns the value that a node should see first in a kind of vote. Faulty nodes
+// firstSeen returns the value that a node should see first in a kind of vote. Faulty nodes
 // tell it the same.
-func (w *world) story(to bft.ID, epoch uint64, slot bft.ID, round uint32, kind aba.Kind) aba.Set {
+func (w *world) firstSeen(to bft.ID, epoch uint64, slot bft.ID, round uint32, kind aba.Kind) aba.Set {
 	if !w.working() || round > maxRounds {
 		return aba.Of(w.face(to, epoch, slot))
 	}
@@ -112,9 +112,9 @@ func (s *scheduler) splitting(e *event) uint8 {
 	}
 	switch {
 	case m.RBC.Kind == rbc.Echo:
-		return 2 * late(!w.last(to, msg.Epoch))
+		return 2 * late(!w.isLast(to, msg.Epoch))
 	case m.RBC.Kind == rbc.Ready:
-		return late(w.story(to, msg.Epoch, m.Slot, 0, aba.BVal) != aba.One)
+		return late(w.firstSeen(to, msg.Epoch, m.Slot, 0, aba.BVal) != aba.One)
 	case m.RBC.Kind != 0 || m.ABA.Kind == aba.Share:
 		return 0
 	case m.ABA.Kind == aba.Decide:
@@ -123,7 +123,7 @@ func (s *scheduler) splitting(e *event) uint8 {
 		}
 		return 2
 	}
-	want := w.story(to, msg.Epoch, m.Slot, m.ABA.Round, m.ABA.Kind)
+	want := w.firstSeen(to, msg.Epoch, m.Slot, m.ABA.Round, m.ABA.Kind)
 	if m.ABA.Values == want {
 		return 0
 	}
@@ -133,8 +133,8 @@ func (s *scheduler) splitting(e *event) uint8 {
 	return 1
 }
 
-// last reports whether a node has the last role.
-func (w *world) last(id bft.ID, epoch uint64) bool {
+// isLast reports whether a node has the last role.
+func (w *world) isLast(id bft.ID, epoch uint64) bool {
 	e := w.eraOf(epoch)
 	return w.rank(id, epoch) == e.quorum.All()-e.liars-1
 }

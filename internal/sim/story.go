@@ -43,16 +43,16 @@ func Explain(out io.Writer, trace []Record, view View) error {
 		if r.Do == doSays {
 			why = b.why(r)
 		}
-		b.note(r)
+		b.record(r)
 		if view.shows(r) {
-			tell(&text, r, why)
+			writeLine(&text, r, why)
 		}
 	}
 	_, err = io.WriteString(out, text.String())
 	return err
 }
 
-func tell(out *strings.Builder, r Record, why string) {
+func writeLine(out *strings.Builder, r Record, why string) {
 	switch r.Do {
 	case doPlan:
 		fmt.Fprintf(out, "%s\n%s\n\n", r.Plan.Command, r.Plan.Text)

@@ -69,7 +69,7 @@ func TestGroundsSuffice(t *testing.T) {
 					}
 				}
 			}
-			b.note(r)
+			b.record(r)
 		}
 	}
 	if !coins {

@@ -105,7 +105,7 @@ func (t *tracer) said(n *node, msg *ledger.Msg) {
 	t.write(r)
 }
 
-func (t *tracer) note(format string, args ...any) {
+func (t *tracer) remark(format string, args ...any) {
 	t.write(Record{Do: doNote, Text: fmt.Sprintf(format, args...)})
 }
 

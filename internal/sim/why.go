@@ -26,9 +26,9 @@ type fact struct {
 
 func newBook(q bft.Quorum) *book { return &book{q, map[fact]bft.IDSet{}} }
 
-// note records what a node hears, also from itself. READY is also a vote for 1 in round
+// record records what a node hears, also from itself. READY is also a vote for 1 in round
 // 0.
-func (b *book) note(r Record) {
+func (b *book) record(r Record) {
 	from := r.From
 	switch r.Do {
 	case doSays:

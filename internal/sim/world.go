@@ -126,17 +126,17 @@ func (w *world) start() {
 func (w *world) send(e event) {
 	e.gen = w.gens[int(e.from)*w.n+int(e.to)]
 	e.sent, e.at = uint32(w.step), w.time+w.plan.hop()
-	w.add(e)
+	w.enqueue(e)
 }
 
 // later schedules an event of a node to itself, in its current life.
 func (w *world) later(n *node, e event) {
 	e.from, e.to, e.gen = uint8(n.id), uint8(n.id), n.life
 	e.sent, e.at = uint32(w.step), w.time+e.at
-	w.add(e)
+	w.enqueue(e)
 }
 
-func (w *world) add(e event) { w.pool.add(w.sched.lane(&e), e) }
+func (w *world) enqueue(e event) { w.pool.add(w.sched.lane(&e), e) }
 
 // void reports whether an event no longer counts. Its link or the node's life is over,
 // or the sender has deleted the message before sending it.
@@ -164,7 +164,7 @@ func (w *world) deliver(e event) {
 		return
 	}
 	w.step++
-	w.pass(&e)
+	w.advanceTime(&e)
 	var msgs []*ledger.Msg
 	if e.kind == evMessage {
 		msgs = w.arrived(&e)
@@ -173,7 +173,7 @@ func (w *world) deliver(e event) {
 	if e.kind == evMessage && !e.again && w.dice.oneIn(w.plan.twice) {
 		again := e
 		again.again = true
-		w.add(again)
+		w.enqueue(again)
 	}
 	n, from := w.nodes[e.to], bft.ID(e.from)
 	if n.liar != nil && n.liar.deaf && e.from != e.to {
@@ -198,16 +198,16 @@ func (w *world) deliver(e event) {
 		}
 	case evPosition:
 		w.nodes[from].peers[n.id].noted = false
-		n.heard(from, w.nodes[from].position())
+		n.hearPosition(from, w.nodes[from].position())
 	case evPush:
-		n.hold(int(e.ref))
+		n.holdBatch(int(e.ref))
 	case evPull:
 		n.pull(e.ref)
 	case evWake:
 		n.woken()
 	case evSync:
 		n.writing = false
-		n.finish()
+		n.carryOut()
 		return
 	case evSeal:
 		n.sealAll()
@@ -226,7 +226,7 @@ func (w *world) deliver(e event) {
 	case evQuestion:
 		n.answer(from, uint64(e.epoch))
 	case evAnswer:
-		n.answered(from, w.answers[e.ref])
+		n.hearAnswer(from, w.answers[e.ref])
 	}
 	n.step()
 }

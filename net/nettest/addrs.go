@@ -11,7 +11,7 @@ import (
 // ends. It returns the first one.
 func FreePorts(t testing.TB, n int) (first int) {
 	t.Helper()
-	first, err := freeport.Take(n)
+	first, err := freeport.Reserve(n)
 	if err != nil {
 		t.Fatal(err)
 	}

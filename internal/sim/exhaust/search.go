@@ -62,8 +62,8 @@ type step struct {
 	events []int32
 }
 
-// place encodes the current state as one number.
-func (s *searcher) place() (p uint64) {
+// encode encodes the current state as one number.
+func (s *searcher) encode() (p uint64) {
 	for i, q := range s.nodes {
 		p = p*uint64(len(q.said)) + uint64(s.at[i])
 	}
@@ -73,7 +73,7 @@ func (s *searcher) place() (p uint64) {
 // visit searches from the current state, and returns everything that is said from there
 // on.
 func (s *searcher) visit() Said {
-	place := s.place()
+	place := s.encode()
 	if future, ok := s.future[place]; ok {
 		return future
 	}
@@ -122,7 +122,7 @@ func (s *searcher) stand(i int, said []Said) stand {
 	}
 	here, ok := s.stands[i][at]
 	if !ok {
-		here = s.nodes[i].look(at)
+		here = s.nodes[i].stridesFrom(at)
 		s.stands[i][at] = here
 	}
 	return here

@@ -30,8 +30,8 @@ type spot struct {
 	enabled uint64
 }
 
-// look returns the strides from a spot.
-func (q *Quotient) look(at spot) (s stand) {
+// stridesFrom returns the strides from a spot.
+func (q *Quotient) stridesFrom(at spot) (s stand) {
 	reached, how := q.silently(at)
 	targets := map[int32]bool{}
 	for i, c := range reached {

@@ -117,8 +117,8 @@ var driverBugs = []Bug{
 	{
 		Name: "receipt-before-sync", Says: "clients get receipts for blocks that are not on disk yet",
 		Patches: []Patch{
-			{"internal/sim/node.go", "	n.settle(out.Blocks)\n", ""},
-			{"internal/sim/node.go", "	for _, b := range out.Blocks {\n", "	n.settle(out.Blocks)\n	for _, b := range out.Blocks {\n"},
+			{"internal/sim/node.go", "	n.giveReceipts(out.Blocks)\n", ""},
+			{"internal/sim/node.go", "	for _, b := range out.Blocks {\n", "	n.giveReceipts(out.Blocks)\n	for _, b := range out.Blocks {\n"},
 		},
 	},
 	{

@@ -21,7 +21,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "lost-beacons", Says: "a node deletes its share of the old key before the applications have the randomness of all blocks", Eras: 3,
-		Patches: patch("internal/sim/eras.go", "	n.disk.leave()\n", ""),
+		Patches: patch("internal/sim/eras.go", "	n.disk.keepForOthers()\n", ""),
 	},
 	{
 		Name: "one-is-enough", Says: "a single header names the next era", Eras: 3,
