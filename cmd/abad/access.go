@@ -5,10 +5,14 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path/filepath"
+	"strings"
+	"text/tabwriter"
 
 	"github.com/urfave/cli/v2"
 
+	"abad/internal/access"
 	"abad/internal/home"
 	"abad/internal/text"
 )
@@ -83,4 +87,146 @@ func certificateHint(err *tls.CertificateVerificationError) string {
 		return "if abad init --tls made the cluster, run . DIR/operator/env first; give other certificates with --ca or ABAD_CA. If the node has a newer one, get a new copy of operator; " + renew
 	}
 	return renew
+}
+
+func tokenCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "token",
+		Usage:     "manage who may use a node's API",
+		UsageText: "abad token new --home DIR --role ROLE NAME\nabad token add --home DIR --role ROLE NAME\nabad token list --home DIR\nabad token remove --home DIR NAME",
+		Description: "A token is shown once; the node keeps only its hash. From the first token on, everybody needs\n" +
+			"one. A running node notices changes at once. Programs send \"Authorization: Bearer\n" +
+			"TOKEN\"; these commands take --token or ABAD_TOKEN.\n\n" +
+			"Roles:\n" +
+			"   read     read the log, status and metrics\n" +
+			"   submit   also submit values\n" +
+			"   app      also attest topics that begin with NAME/, for an application called NAME\n" +
+			"   operate  do everything: vote, back up, take profiles\n\n" +
+			"Examples:\n   abad token new --home cluster/node0 --role submit billing\n   abad token list --home cluster/node0",
+		Subcommands: []*cli.Command{
+			{
+				Name: "new", Usage: "create a token and print it", UsageText: "abad token new --home DIR --role ROLE NAME",
+				Flags:  []cli.Flag{homeFlag(), roleFlag()},
+				Action: newToken,
+			},
+			{
+				Name: "add", Usage: "accept a token that another node has made", UsageText: "abad token add --home DIR --role ROLE NAME",
+				Description: "The token is that of --token or ABAD_TOKEN. So a program that asks all nodes, such as Prometheus,\n" +
+					"needs only one.\n\n" +
+					"Example:\n   export ABAD_TOKEN=$(abad token new --home node0 --role read prometheus)\n   abad token add --home node1 --role read prometheus",
+				Flags:  []cli.Flag{homeFlag(), roleFlag(), tokenFlag()},
+				Action: addToken,
+			},
+			{Name: "list", Usage: "list the tokens", UsageText: "abad token list --home DIR", Flags: []cli.Flag{homeFlag()}, Action: listTokens},
+			{Name: "remove", Usage: "revoke a token", UsageText: "abad token remove --home DIR NAME", Flags: []cli.Flag{homeFlag()}, Action: removeToken},
+		},
+		Action: func(c *cli.Context) error {
+			if c.NArg() > 0 {
+				return unknownCommand(c.Command.Subcommands, c.Args().First())
+			}
+			return hintf(usagef("new, add, list or remove is missing"), "abad help token")
+		},
+	}
+}
+
+// tokensFile returns the file of tokens for --home. It reads only config.toml, so it
+// works even if the user cannot read the keys.
+func tokensFile(c *cli.Context) (string, error) {
+	dir := c.String("home")
+	if dir == "" {
+		return "", hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+	}
+	conf, err := home.ReadConfig(dir)
+	return conf.Access.Tokens, err
+}
+
+func roleFlag() cli.Flag {
+	return &cli.StringFlag{Name: "role", Usage: "`ROLE`: " + strings.Join(access.Roles(), ", ")}
+}
+
+// tokenArguments reads the command line of a new token.
+func tokenArguments(c *cli.Context) (path, name string, role access.Role, err error) {
+	if c.NArg() != 1 {
+		return "", "", 0, hintf(notOne(c, "NAME"), "%s --home DIR --role read grafana", c.Command.HelpName)
+	}
+	if c.String("role") == "" {
+		return "", "", 0, hintf(usagef("--role is missing"), "it is one of %s", strings.Join(access.Roles(), ", "))
+	}
+	if role, err = access.ParseRole(c.String("role")); err != nil {
+		return "", "", 0, usageError{fmt.Errorf("--role: %w", err)}
+	}
+	name = c.Args().First()
+	if err := access.CheckName(name); err != nil {
+		return "", "", 0, usageError{err}
+	}
+	path, err = tokensFile(c)
+	return path, name, role, err
+}
+
+func addToken(c *cli.Context) error {
+	path, name, role, err := tokenArguments(c)
+	if err != nil {
+		return err
+	}
+	if c.String("token") == "" {
+		return hintf(usagef("there is no token"), "give the one of another node with --token or ABAD_TOKEN; abad token new makes a new one")
+	}
+	token, err := access.ParseToken(text.Trim(c.String("token")))
+	if err != nil {
+		return usageError{fmt.Errorf("--token: %w", err)}
+	}
+	if err := home.AcceptToken(path, name, role, token); err != nil {
+		return err
+	}
+	fmt.Fprintf(c.App.ErrWriter, "abad: the node accepts the token, as that of %s with the role %s\n", name, role)
+	return nil
+}
+
+func newToken(c *cli.Context) error {
+	path, name, role, err := tokenArguments(c)
+	if err != nil {
+		return err
+	}
+	token, err := home.AddToken(path, name, role)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(c.App.Writer, token)
+	fmt.Fprintf(c.App.ErrWriter, "token of %s with the role %s; it is shown this once, and %s has its hash\n", name, role, path)
+	return nil
+}
+
+func listTokens(c *cli.Context) error {
+	if err := atMost(c, 0); err != nil {
+		return err
+	}
+	path, err := tokensFile(c)
+	if err != nil {
+		return err
+	}
+	grants, err := home.ReadTokens(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		fmt.Fprintf(c.App.ErrWriter, "no tokens: everybody on this machine may use the API\n")
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(w, "name\trole\tsha256")
+	for _, g := range grants {
+		fmt.Fprintf(w, "%s\t%s\t%.16s\n", g.Name, g.Role, g.Hash)
+	}
+	return w.Flush()
+}
+
+func removeToken(c *cli.Context) error {
+	if c.NArg() != 1 {
+		return notOne(c, "NAME")
+	}
+	path, err := tokensFile(c)
+	if err != nil {
+		return err
+	}
+	return home.RemoveToken(path, c.Args().First())
 }

@@ -1,18 +1,26 @@
 package main
 
 import (
+	"bytes"
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"net/http"
+	"syscall"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
+	"abad/api"
 	"abad/client"
 	"abad/internal/access"
 	"abad/internal/doctor"
 	"abad/internal/home"
 	"abad/internal/node"
+	"abad/internal/survey"
 	"abad/store"
 )
 
@@ -95,4 +103,96 @@ func readStore(ctx context.Context, h *home.Home) (found, do string, err error) 
 		err = fmt.Errorf("%w: %s", store.ErrDamaged, r.Problems[0])
 	}
 	return fmt.Sprintf("%d blocks with %d values, all whole", r.Height, r.Values), wayOut(err), err
+}
+
+const (
+	// healthPatience is how long to wait for the node.
+	healthPatience = 5 * time.Second
+	// longestHealth is more than any answer needs.
+	longestHealth = 64 << 10
+)
+
+func healthCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "health",
+		Usage:     "ask the node of a home whether it is alive, for probes",
+		UsageText: "abad health --home DIR/node0 [--ready]",
+		Description: "The exit code is 0 for yes and 1 for no. Restart a node that is not alive. Never restart one\n" +
+			"because it is not ready: that also happens when other nodes are down. It needs no token and no\n" +
+			"keys.\n\n" +
+			"Example:\n   abad health --home /var/lib/abad",
+		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "ready", Usage: "ask whether the node can take part in decisions"}},
+		Action: checkHealth,
+	}
+}
+
+func checkHealth(c *cli.Context) error {
+	if err := atMost(c, 0); err != nil {
+		return err
+	}
+	if c.String("home") == "" {
+		return hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+	}
+	conf, err := home.ReadConfig(c.String("home"))
+	if err != nil {
+		return err
+	}
+	url := conf.OwnURL() + "/healthz"
+	if c.Bool("ready") {
+		url = conf.OwnURL() + "/readyz"
+	}
+	request, err := http.NewRequestWithContext(c.Context, http.MethodGet, url, nil)
+	if err != nil {
+		return err
+	}
+	// Accept any certificate, even with a wrong name or an expired one. The request has
+	// no secrets, and the answer only says whether the node is alive.
+	node := http.Client{Timeout: healthPatience, Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
+	answer, err := node.Do(request)
+	if errors.Is(err, syscall.ECONNREFUSED) {
+		return fmt.Errorf("no node answers at %s: %w", conf.OwnURL(), syscall.ECONNREFUSED)
+	}
+	if err != nil {
+		return err
+	}
+	defer answer.Body.Close()
+	text, err := io.ReadAll(io.LimitReader(answer.Body, longestHealth))
+	if err != nil {
+		return err
+	}
+	said := plain(bytes.TrimSpace(text))
+	if answer.StatusCode != http.StatusOK {
+		var why api.Error
+		if json.Unmarshal(text, &why) == nil && why.Error != "" {
+			said = plain([]byte(why.Error))
+		}
+		return errors.New(said)
+	}
+	if err := ofHome(c.Context, c.String("home"), conf.OwnURL()); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintln(c.App.Writer, said)
+	return err
+}
+
+// ofHome fails if another cluster has the node's address. It asks for what no node has to think about. One that
+// wants a token, or is of an early release, does not say it, and counts as the right one.
+func ofHome(ctx context.Context, dir, url string) error {
+	ctx, cancel := context.WithTimeout(ctx, healthPatience)
+	defer cancel()
+	own := survey.Target{Node: -1, Cluster: home.Identify(dir).Cluster}
+	node, err := client.New(client.Config{URL: url})
+	if own.Cluster.IsZero() || err != nil {
+		return nil
+	}
+	defer node.Close()
+	eras, err := node.Eras(ctx)
+	if err != nil {
+		return nil
+	}
+	roster, err := home.ParseRoster("the roster of "+url, []byte(eras.Roster))
+	if err != nil {
+		return nil
+	}
+	return own.Check(api.Status{Cluster: roster.Cluster})
 }

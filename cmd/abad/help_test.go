@@ -50,3 +50,54 @@ func TestHelpNamesEveryOption(t *testing.T) {
 	}
 	look(nil, slices.DeleteFunc(newApp().Commands, func(c *cli.Command) bool { return c.Name == "help" }))
 }
+
+// A shell may ask at any place of a command line. Nothing runs then: a value in the log stays for ever.
+func TestCompletionRunsNothing(t *testing.T) {
+	ran := false
+	fake := func(*cli.Context) error { ran = true; return nil }
+	var arm func(commands []*cli.Command)
+	arm = func(commands []*cli.Command) {
+		for i, c := range commands {
+			armed := *c // the library has one help command for all apps
+			armed.Action, commands[i] = fake, &armed
+			arm(c.Subcommands)
+		}
+	}
+	ask := func(args ...string) string {
+		app := newApp()
+		var out bytes.Buffer
+		app.Writer, app.ErrWriter, app.Action, ran = &out, &out, fake, false
+		arm(app.Commands)
+		args = slices.Concat([]string{"abad"}, args, []string{askedByShell})
+		if err := dispatch(context.Background(), app, args); err != nil || ran {
+			t.Errorf("%q ran a command, or failed: %v", args, err)
+		}
+		return out.String()
+	}
+	t.Setenv("ABAD_API", "no URL")
+	places := [][]string{{}, {"-"}, {"--"}, {"--", ""}, {"--", "--"}, {"value"}, {"value", "--"}, {"--unknown"}, {"--unknown", "x", "--"}, {"--help"}, {"--version"}}
+	var walk func(path []string, flags []cli.Flag, commands []*cli.Command)
+	walk = func(path []string, flags []cli.Flag, commands []*cli.Command) {
+		for _, place := range places {
+			ask(slices.Concat(path, place)...)
+		}
+		for _, f := range flags {
+			name := dashed(f.Names()[0])
+			ask(slices.Concat(path, []string{name})...)
+			ask(slices.Concat(path, []string{name, "--"})...)
+			if !strings.Contains(ask(slices.Concat(path, []string{"--"})...), name+"\n") && len(name) > 2 && isVisible(f) {
+				t.Errorf("abad %s -- offers no %s", strings.Join(path, " "), name)
+			}
+		}
+		for _, c := range commands {
+			walk(append(slices.Clone(path), c.Name), c.Flags, c.Subcommands)
+		}
+	}
+	app := newApp()
+	walk(nil, app.Flags, app.Commands)
+}
+
+func isVisible(f cli.Flag) bool {
+	visible, ok := f.(cli.VisibleFlag)
+	return ok && visible.IsVisible()
+}

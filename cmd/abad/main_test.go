@@ -1,14 +1,17 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -17,6 +20,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"abad/client"
+	"abad/internal/access/certtest"
 	"abad/internal/freeport"
 	"abad/internal/lab"
 )
@@ -162,4 +166,73 @@ func startProxy(ts *testscript.TestScript, neg bool, args []string) {
 	}))
 	ts.Defer(server.Close)
 	ts.Setenv("PROXY", server.URL)
+}
+
+// certificate FILE DURATION writes FILE.crt and FILE.key for 127.0.0.1, which are valid
+// for this time.
+func makeCertificate(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: certificate FILE DURATION")
+	}
+	d, err := time.ParseDuration(args[1])
+	ts.Check(err)
+	path := ts.MkAbs(args[0])
+	ts.Check(certtest.Write(filepath.Dir(path), filepath.Base(path), time.Now().Add(d)))
+}
+
+// token NAME FILE sets an environment variable to the token in a file.
+func setToken(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: token NAME FILE")
+	}
+	ts.Setenv(args[0], strings.TrimSpace(ts.ReadFile(args[1])))
+}
+
+// bytes COUNT FILE writes a file with this many bytes.
+func makeBytes(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 2 {
+		ts.Fatalf("usage: bytes COUNT FILE")
+	}
+	count, err := strconv.Atoi(args[0])
+	ts.Check(err)
+	ts.Check(os.WriteFile(ts.MkAbs(args[1]), bytes.Repeat([]byte{'x'}, count), 0o644))
+}
+
+// replace OLD NEW FILE replaces text in a file, which must contain OLD.
+func replace(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 3 {
+		ts.Fatalf("usage: replace OLD NEW FILE")
+	}
+	text := ts.ReadFile(args[2])
+	if !strings.Contains(text, args[0]) {
+		ts.Fatalf("%q is not in %s", args[0], args[2])
+	}
+	ts.Check(os.WriteFile(ts.MkAbs(args[2]), []byte(strings.Replace(text, args[0], args[1], 1)), 0o644))
+}
+
+// probe matches a health check in a Dockerfile, a compose file or a Helm chart.
+var probe = regexp.MustCompile(`(?:HEALTHCHECK .* CMD \[|test: \[CMD, |exec: \{command: \[)([^\]]+)\]`)
+
+// probes runs the health checks of all files in deploy. They get the home from
+// ABAD_HOME.
+func probes(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 0 {
+		ts.Fatalf("usage: probes")
+	}
+	for file, want := range map[string]int{
+		"../../Dockerfile": 1, "../../deploy/compose.yaml": 1, "../../deploy/abad/templates/statefulset.yaml": 3,
+	} {
+		text, err := os.ReadFile(file)
+		ts.Check(err)
+		found := probe.FindAllStringSubmatch(string(text), -1)
+		if len(found) != want {
+			ts.Fatalf("%s has %d probes, not %d", file, len(found), want)
+		}
+		for _, f := range found {
+			command := strings.Split(strings.ReplaceAll(f[1], `"`, ""), ", ")
+			if err := ts.Exec(strings.TrimPrefix(command[0], "/"), command[1:]...); err != nil {
+				ts.Fatalf("%s: %v: %v", file, command, err)
+			}
+		}
+	}
 }

@@ -1,17 +1,23 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"math"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"abad/internal/sim"
+	"abad/internal/sim/flp"
+	"abad/internal/text"
 )
 
 // Exit codes of abad sim, in addition to the common ones.
@@ -169,4 +175,137 @@ func simOutcome(failed *sim.Result) error {
 		code = exitSafety
 	}
 	return hintf(simFailure{fmt.Errorf("seed %d, %s: %w", failed.Options.Seed, failed.Plan, failed.Failure), code}, "%s", failed.Options.Command())
+}
+
+func simExplainCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "explain",
+		Usage:     "explain a recorded run step by step, and draw it",
+		UsageText: "abad sim explain [OPTIONS] FILE",
+		Description: "It prints who said what, and why. With --svg it also draws all messages over time.\n\n" +
+			"Examples:\n   abad sim explain 42.trace\n   abad sim explain --epoch 3 --slot 1 --svg 42.svg 42.trace",
+		Flags: []cli.Flag{
+			&cli.Uint64Flag{Name: "epoch", Usage: "only this epoch", DefaultText: "all; the last one in a diagram"},
+			&cli.IntFlag{Name: "slot", Usage: "only this slot", Value: -1, DefaultText: "all"},
+			&cli.IntFlag{Name: "node", Usage: "only what this node says", Value: -1, DefaultText: "all"},
+			&cli.BoolFlag{Name: "heard", Usage: "also print what each node hears"},
+			&cli.StringFlag{Name: "svg", Usage: "draw all messages over time, to `FILE`"},
+		},
+		Action:       interruptible(explain),
+		OnUsageError: badFlag,
+	}
+}
+
+func explain(c *cli.Context) error {
+	if err := atMost(c, 1); err != nil {
+		return err
+	}
+	if c.NArg() == 0 {
+		return hintf(usagef("which trace"), "abad sim --seed 1 --trace FILE writes one")
+	}
+	trace, err := readTrace(c.Args().First())
+	if err != nil {
+		return err
+	}
+	view := sim.View{Epoch: c.Uint64("epoch"), Slot: c.Int("slot"), Node: c.Int("node"), Deliveries: c.Bool("heard")}
+	about := func(r sim.Record) bool {
+		return r.Kind != "" && (view.Epoch == 0 || r.Epoch == view.Epoch) && (view.Slot < 0 || r.Slot == view.Slot)
+	}
+	if (view.Epoch > 0 || view.Slot >= 0) && !slices.ContainsFunc(trace, about) {
+		return hintf(errors.New("the run has no message about this epoch and slot"), "n nodes have the slots 0 to n-1, and the epochs begin with 1")
+	}
+	if err := sim.Explain(c.App.Writer, trace, view); err != nil {
+		return err
+	}
+	if view.Epoch == 0 {
+		for _, r := range trace {
+			view.Epoch = max(view.Epoch, r.Epoch)
+		}
+	}
+	return toFile(c.String("svg"), func(w io.Writer) error { return sim.Diagram(w, trace, view) })
+}
+
+func readTrace(name string) (trace []sim.Record, err error) {
+	file, err := text.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	if trace, err = sim.ReadTrace(file); err != nil {
+		return nil, fmt.Errorf("%q: %w", text.FileName(name), err)
+	}
+	return trace, nil
+}
+
+func flpCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "flp",
+		Usage:     "measure why the protocol needs a common coin",
+		UsageText: "abad sim flp [OPTIONS]",
+		Description: "Fischer, Lynch and Paterson proved that agreement without chance may never end. Here an\n" +
+			"adversary who controls the order of messages and up to f faulty nodes keeps the others undecided\n" +
+			"for as long as he can: with no coin, with a coin for each node, and with a common coin. Runs\n" +
+			"that do not end are cut off.\n\n" +
+			"Examples:\n   abad sim flp\n   abad sim flp --nodes 4,7 --seeds 50\n   abad sim flp --coin none --liars 0\n   abad sim flp --json flp.json --png flp.png",
+		Flags: []cli.Flag{
+			&cli.IntSliceFlag{Name: "nodes", Usage: "numbers of nodes: 4, 7, 10 and so on", Value: cli.NewIntSlice(4, 7, 10, 13)},
+			&cli.StringSliceFlag{Name: "coin", Usage: "coins: none, local, common", Value: cli.NewStringSlice("none", "local", "common")},
+			&cli.IntFlag{Name: "liars", Usage: "number of faulty nodes, up to f", Value: flp.AllFaulty, DefaultText: "f"},
+			&cli.Uint64Flag{Name: "seed", Usage: "the first seed"},
+			&cli.IntFlag{Name: "seeds", Usage: "runs with local coins for each number of nodes; ten times as many with the common coin, at most 5 with none", Value: 200},
+			&cli.IntFlag{Name: "rounds", Usage: "stop a run after so many rounds", Value: 10000},
+			&cli.StringFlag{Name: "json", Usage: "write all results to `FILE`"},
+			&cli.StringFlag{Name: "png", Usage: "draw the results to `FILE`"},
+		},
+		Action: interruptible(showFLP),
+	}
+}
+
+func showFLP(c *cli.Context) error {
+	if err := atMost(c, 0); err != nil {
+		return err
+	}
+	plan := flp.Plan{
+		Nodes: c.IntSlice("nodes"), Liars: c.Int("liars"),
+		First: c.Uint64("seed"), Seeds: c.Int("seeds"), MaxRounds: c.Int("rounds"),
+	}
+	for _, name := range c.StringSlice("coin") {
+		coin, err := flp.ParseCoin(name)
+		if err != nil {
+			return usagef("--coin: %w", err)
+		}
+		plan.Coins = append(plan.Coins, coin)
+	}
+	if err := plan.Check(); err != nil {
+		return usageError{err}
+	}
+	report, err := plan.Run(c.Context, func(cell flp.Cell) {
+		fmt.Fprintf(c.App.ErrWriter, "abad: %v coin, n = %d: %d runs, %d cut off\n", cell.Coin, cell.Nodes, cell.Runs, cell.CutOff)
+	})
+	if err != nil && (c.Context.Err() == nil || len(report.Cells) == 0) {
+		return flpOutcome(err)
+	}
+	if err := report.Print(c.App.Writer); err != nil {
+		return err
+	}
+	if err := toFile(c.String("json"), func(w io.Writer) error { return json.NewEncoder(w).Encode(report) }); err != nil {
+		return err
+	}
+	return cmp.Or(toFile(c.String("png"), report.PNG), err)
+}
+
+// flpOutcome adds the exit code for the violated property, and the command that
+// reproduces it.
+func flpOutcome(err error) error {
+	var failed *flp.Failure
+	if !errors.As(err, &failed) {
+		return err
+	}
+	code := exitLiveness
+	if errors.Is(err, flp.ErrDisagree) {
+		code = exitSafety
+	}
+	cfg := failed.Config
+	return hintf(simFailure{err, code}, "abad sim flp --coin %v --nodes %d --liars %d --seed %d --seeds 1 --rounds %d",
+		cfg.Coin, cfg.Nodes, cfg.Liars, cfg.Seed, cfg.MaxRounds)
 }

@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 	"strings"
+	"syscall"
 	"text/tabwriter"
 	"time"
 
@@ -17,6 +19,7 @@ import (
 	"abad/client"
 	"abad/internal/pace"
 	"abad/internal/survey"
+	"abad/internal/top"
 )
 
 func statusCommand() *cli.Command {
@@ -188,3 +191,138 @@ func yesNo(b bool) string {
 
 // milliseconds formats a latency with one decimal.
 func milliseconds(ms float64) string { return survey.Milliseconds(ms) }
+
+// clusterDocument is the output of `abad status --cluster --json`.
+type clusterDocument struct {
+	Healthy  bool           `json:"healthy"`
+	Verdict  string         `json:"verdict"`
+	Spare    int            `json:"spare"` // how many more nodes can fail
+	Problems []string       `json:"problems"`
+	Nodes    []nodeDocument `json:"nodes"`
+}
+
+type nodeDocument struct {
+	Node   int         `json:"node"` // -1 if unknown
+	API    string      `json:"api"`
+	Error  string      `json:"error,omitempty"`
+	Status *api.Status `json:"status,omitempty"`
+}
+
+// showCluster shows all nodes. It returns an error if there is any problem.
+func showCluster(c *cli.Context) error {
+	targets, err := clusterTargets(c)
+	if err != nil {
+		return err
+	}
+	defer closeTargets(targets)
+	s, err := surveyWithin(c.Context, targets, c.Duration("wait"))
+	if err != nil {
+		return err
+	}
+	if c.Bool("json") {
+		err = json.NewEncoder(c.App.Writer).Encode(surveyDocument(s))
+	} else {
+		err = printSurvey(c.App.Writer, s)
+	}
+	if err == nil && len(s.Problems()) > 0 {
+		err = whyNot(s)
+	}
+	return err
+}
+
+// whyNot returns the error for a cluster with problems.
+func whyNot(s survey.Survey) error {
+	barred := slices.IndexFunc(s.Answers, survey.Answer.Barred)
+	if barred >= 0 { // this comes first, because it may be the only reason
+		return apiError(s.Answers[barred].Name, s.Answers[barred].Err)
+	}
+	err := errors.New("the cluster is " + s.State())
+	if slices.ContainsFunc(s.Answers, func(a survey.Answer) bool { return errors.Is(a.Err, survey.ErrStranger) }) {
+		return hintf(err, strangerHint)
+	}
+	if n := s.Nodes(); n > 0 && len(s.Answers) > n {
+		return hintf(err, "it has %d members, and %d addresses were given. abad access --home DIR, with the home of a member, updates those in the directory operator", n, len(s.Answers))
+	}
+	if first := s.Answers[0].Err; s.Nodes() == 0 && !errors.Is(first, syscall.ECONNREFUSED) && client.Hint(first) != "" {
+		return hintf(err, "%s", client.Hint(first)) // the cause may be here
+	}
+	return hintf(err, "abad doctor --home DIR, on the machine of a node, looks for the cause")
+}
+
+// surveyWithin asks all nodes. It repeats this until there are no problems, or the time
+// is over.
+func surveyWithin(ctx context.Context, targets []survey.Target, wait time.Duration) (survey.Survey, error) {
+	waiting, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+	for {
+		s := survey.Ask(ctx, targets)
+		s.Compare(ctx, targets)
+		if ctx.Err() != nil {
+			return s, context.Cause(ctx)
+		}
+		if len(s.Problems()) == 0 || slices.ContainsFunc(s.Answers, survey.Answer.Barred) || wait == 0 || pace.Sleep(waiting, readyPoll) != nil {
+			return s, nil
+		}
+	}
+}
+
+func printSurvey(out io.Writer, s survey.Survey) error {
+	if err := s.Print(out); err != nil {
+		return err
+	}
+	fmt.Fprintln(out)
+	for _, p := range s.Problems() {
+		fmt.Fprintf(out, "problem: %s\n", p.Text)
+	}
+	_, err := fmt.Fprintln(out, s.Verdict())
+	if asked, of := len(s.Answers), s.Nodes(); err == nil && asked < of {
+		_, err = fmt.Fprintf(out, "%d of %d nodes were asked\n", asked, of)
+	}
+	return err
+}
+
+func surveyDocument(s survey.Survey) clusterDocument {
+	d := clusterDocument{Verdict: s.Verdict(), Spare: s.Spare(), Problems: []string{}}
+	for _, p := range s.Problems() {
+		d.Problems = append(d.Problems, p.Text)
+	}
+	d.Healthy = len(d.Problems) == 0
+	for _, a := range s.Answers {
+		n := nodeDocument{Node: a.Node, API: a.Name}
+		if a.Err != nil {
+			n.Error = a.Err.Error()
+		} else {
+			n.Status = &a.Status
+		}
+		d.Nodes = append(d.Nodes, n)
+	}
+	return d
+}
+
+func topCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "top",
+		Usage:     "watch a cluster in the terminal",
+		UsageText: "abad top --cluster DIR",
+		Description: "It shows each node and its links (+ works, - does not, ? is unknown), values per second,\n" +
+			"latency, and the votes under way. Press q to quit. In a pipe it prints one picture and exits.\n\n" +
+			"Examples:\n   abad top --cluster cluster\n   abad top --cluster http://127.0.0.1:7500,http://127.0.0.1:7501",
+		Flags:  []cli.Flag{clusterFlag()},
+		Action: showTop,
+	}
+}
+
+func showTop(c *cli.Context) error {
+	if err := atMost(c, 0); err != nil {
+		return err
+	}
+	if !c.IsSet("cluster") {
+		return hintf(usagef("--cluster is missing"), "it names the nodes: the directory of a cluster on this machine, as abad local prints it, or URLs of APIs with commas")
+	}
+	targets, err := clusterTargets(c)
+	if err != nil {
+		return err
+	}
+	defer closeTargets(targets)
+	return top.Run(c.Context, targets, c.App.Reader, c.App.Writer)
+}

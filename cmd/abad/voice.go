@@ -4,10 +4,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"os"
+	"os/user"
+	"path/filepath"
+	"slices"
+	"syscall"
 
 	"github.com/urfave/cli/v2"
 
+	"abad/internal/home"
 	"abad/internal/release"
+	"abad/internal/text"
+	"abad/store"
 )
 
 // Exit codes.
@@ -71,4 +80,160 @@ func printError(w io.Writer, err error) int {
 		return coded.ExitCode()
 	}
 	return exitFailure
+}
+
+// wayOut returns what to do about an error with a file or a store, or "" if the cause
+// is unknown.
+func wayOut(err error) string {
+	path := ""
+	var file *fs.PathError
+	if errors.As(err, &file) {
+		path = file.Path
+	}
+	_, newer := errors.AsType[*release.NewerError](err)
+	switch {
+	case newer:
+		return "abad version says which release this is. Nothing was changed"
+	case errors.Is(err, store.ErrLocked):
+		return "a node runs on this home: abad status asks it; stop it first if you want the home for something else"
+	case errors.Is(err, store.ErrVersion):
+		return "use the release that wrote it; abad version says which one this is"
+	case errors.Is(err, store.ErrIdentity):
+		return "the data directory came from another home: put this node's own one back"
+	case errors.Is(err, store.ErrDamaged):
+		return "move data away, and abad restore a backup or let the node fetch everything anew: it keeps silent until that is safe. If you have a copy of the file from after the last stop, put that back instead"
+	case errors.Is(err, syscall.EROFS):
+		return "mount the file system for writing; if the kernel made it read-only, dmesg says why. Nothing has to be deleted"
+	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
+		return "make room, and try again. Nothing is lost. If df shows room, df -i shows whether there are too many files"
+	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
+		return "allow more open files (ulimit -n, or LimitNOFILE= of the service)"
+	case errors.Is(err, syscall.ENOMEM):
+		return "allow more memory (ulimit -v, or MemoryMax= of the service)"
+	case errors.Is(err, syscall.EIO):
+		return "the disk fails: dmesg says more. Copy the home to a sound disk, and try there"
+	case path != "" && (errors.Is(err, syscall.EACCES) || errors.Is(err, syscall.EPERM)):
+		return refusedTo(path)
+	}
+	return ""
+}
+
+// refusedTo says to whom a file belongs that this user cannot access.
+func refusedTo(path string) string {
+	me, file := "this user", path
+	if u, err := user.Current(); err == nil {
+		me = u.Username
+	}
+	for {
+		if info, err := os.Stat(path); err == nil {
+			if owner, ok := home.OwnerOf(info); ok {
+				hint := fmt.Sprintf("%s belongs to %s, and this command runs as %s", path, owner, me)
+				if inHome(path, file) {
+					hint += fmt.Sprintf(": give %s all files of the home (chown -R), or run the command as %s", me, owner)
+				}
+				return hint
+			}
+			return ""
+		}
+		up := filepath.Dir(path)
+		if up == path {
+			return ""
+		}
+		path = up
+	}
+}
+
+// inHome reports whether a path is the home of a node, or a file in one. If nobody may look, it goes by the file that
+// the command wanted: the advice must not be to give away all files of another directory.
+func inHome(path, wanted string) bool {
+	ours := filepath.Ext(wanted) == ".toml" || filepath.Ext(wanted) == ".key"
+	for _, dir := range []string{path, filepath.Dir(path), filepath.Dir(filepath.Dir(path))} { // the store is in data
+		if _, err := os.Stat(filepath.Join(dir, home.ConfigFile)); err == nil || ours && errors.Is(err, fs.ErrPermission) {
+			return true
+		}
+	}
+	return false
+}
+
+// listenHint adds a hint to the error for an address that the node cannot use.
+func listenHint(err error, key string) error {
+	where := fmt.Sprintf("change %s in %s", key, home.ConfigFile)
+	switch {
+	case errors.Is(err, syscall.EADDRINUSE):
+		return hintf(err, "%s, or stop who has it", where)
+	case errors.Is(err, syscall.EADDRNOTAVAIL):
+		return hintf(err, "this machine does not have that address: %s", where)
+	case errors.Is(err, syscall.EACCES):
+		return hintf(err, "ports below 1024 need a privilege: %s", where)
+	}
+	return hintf(err, "%s", where)
+}
+
+// colourful reports whether out is a terminal whose user has not asked for plain
+// text (no-color.org).
+func colourful(out io.Writer) bool { return os.Getenv("NO_COLOR") == "" && terminal(out) }
+
+// terminal reports whether out is a terminal that can rewrite its lines.
+func terminal(out io.Writer) bool {
+	f, ok := out.(*os.File)
+	if !ok || os.Getenv("TERM") == "dumb" {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}
+
+// progress returns a function that rewrites the present line if out is a terminal.
+func progress(out io.Writer) (show func(format string, args ...any)) {
+	if !terminal(out) {
+		return func(string, ...any) {}
+	}
+	return func(format string, args ...any) { fmt.Fprintf(out, "\r\x1b[K"+format, args...) }
+}
+
+// Wherever a command takes the name of a file, - is standard input or output. [text.Open] reads it.
+
+var (
+	// results are the flags that name a file for results. Then standard output has nothing else.
+	results = []string{"json", "out", "png", "svg", "trace"}
+	// places are the flags that name a directory, or a file that is changed.
+	places = []string{"dir", "doc", "from", "home", "plots", "profile", "results"}
+)
+
+// checkDashes prepares standard output for a command, and refuses a - that can be no stream.
+func checkDashes(c *cli.Context) error {
+	for _, flag := range places {
+		if c.String(flag) == text.Dash {
+			return hintf(usagef("--%s: - is a stream, and this takes the name of a %s", flag, map[bool]string{true: "file", false: "directory"}[flag == "doc"]),
+				"if that is its name, write ./-")
+		}
+	}
+	streams := slices.DeleteFunc(slices.Clone(results), func(flag string) bool { return c.String(flag) != text.Dash })
+	if len(streams) > 1 {
+		return usagef("--%s and --%s cannot both go to standard output", streams[0], streams[1])
+	}
+	if len(streams) > 0 {
+		c.App.Writer = c.App.ErrWriter
+	}
+	return nil
+}
+
+// toFile writes a file, or standard output for -. It does nothing if the name is empty.
+func toFile(name string, write func(io.Writer) error) (err error) {
+	switch name {
+	case "":
+		return nil
+	case text.Dash:
+		return write(os.Stdout)
+	}
+	file, err := os.Create(name)
+	if err != nil {
+		return err
+	}
+	defer func() {
+		if closed := file.Close(); err == nil {
+			err = closed
+		}
+	}()
+	return write(file)
 }

@@ -1,11 +1,14 @@
 package sim
 
 import (
+	"encoding/binary"
 	"fmt"
+	"slices"
 
 	"abad/aba"
 	"abad/batch"
 	"abad/bft"
+	"abad/ledger"
 )
 
 // Class is the kind of a failure: something happened that no schedule may cause, or
@@ -107,4 +110,247 @@ func (w *world) blamed(n *node, f bft.Fault) {
 		return
 	}
 	w.stats.Blames++
+}
+
+// committed checks that there is one log. The first correct node to commit a block
+// defines it, and the block must be valid. All others must commit the same block.
+func (w *world) committed(n *node, c ledger.Committed, want uint64) {
+	if !n.correct() {
+		return
+	}
+	e, hash := c.Block.Header.Epoch, c.Block.Hash()
+	w.remark("node %d commits block %d, %s, with %d values of slots %v", n.id, e, hash.Short(), len(c.Values), c.Block.Header.Accepted)
+	w.digest = mix(w.digest ^ binary.BigEndian.Uint64(hash[:]))
+	if e != want {
+		w.fail(Safety, "blocks in order", "node %d commits block %d as its %dth", n.id, e, want)
+		return
+	}
+	w.client.grow(w, e)
+	w.bounded(n)
+	f := &w.facts
+	if e <= uint64(len(f.log)) {
+		if first := f.log[e-1]; first.hash != hash || !slices.Equal(first.values, c.Values) {
+			w.fail(Safety, "agreement on blocks", "node %d has block %d as %s with %d values, others as %s with %d",
+				n.id, e, hash.Short(), len(c.Values), first.hash.Short(), len(first.values))
+		}
+		return
+	}
+	w.validBlock(n, c)
+	block := logged{hash: hash, time: c.Block.Header.Time, wall: c.Block.Wall(), values: c.Values}
+	for _, t := range c.Block.Batches {
+		block.batches = append(block.batches, t.Digest)
+	}
+	f.log = append(f.log, block)
+}
+
+// validBlock checks a new block. Its values were submitted, and each is in the log
+// once. It has so many slots that one of them is a correct node's. Now and then, most of
+// them are.
+func (w *world) validBlock(n *node, c ledger.Committed) {
+	f, h := &w.facts, c.Block.Header
+	q := w.eras[h.Era-1].quorum
+	if least := q.All() - 2*q.Faulty(); len(h.Accepted) < least {
+		w.fail(Safety, "enough slots", "block %d of node %d has %d slots, fewer than %d", h.Epoch, n.id, len(h.Accepted), least)
+	}
+	if len(h.Accepted) >= q.Deliver() {
+		f.full = h.Epoch
+	} else if h.Epoch >= f.full+uint64(3*w.plan.window) {
+		w.fail(Safety, "enough slots", "no block from %d to %d has %d slots", f.full+1, h.Epoch, q.Deliver())
+	}
+	w.validTime(h)
+	w.validNext(h)
+	for _, t := range c.Block.Batches {
+		if before, twice := f.taken[t.Digest]; twice {
+			w.fail(Safety, "integrity", "batch %s is in blocks %d and %d", t.Digest.Short(), before, h.Epoch)
+		}
+		f.taken[t.Digest] = h.Epoch
+		if _, exists := w.numbers[t.Digest]; !exists {
+			w.fail(Safety, "validity", "block %d has batch %s, which nobody made", h.Epoch, t.Digest.Short())
+		}
+	}
+	for _, v := range c.Values {
+		if before, twice := f.values[v]; twice && (f.dated(v, before) || f.remembered(before, int(h.Epoch)-1)) {
+			w.fail(Safety, "integrity", "value %s is in blocks %d and %d", short(v), before, h.Epoch)
+		}
+		f.values[v] = h.Epoch
+		if at, refused := f.refused[v]; refused && at < h.Epoch && f.clocked(v, c.Block.Wall()) {
+			w.fail(Safety, "what has expired stays out", "block %d has value %s, which had expired at height %d", h.Epoch, short(v), at)
+		}
+		if i := binary.BigEndian.Uint64(v[8:]); i >= uint64(len(w.values)) || w.values[i] != v {
+			w.fail(Safety, "validity", "block %d has value %s, which nobody submitted", h.Epoch, short(v))
+		}
+	}
+}
+
+// dated reports whether the log promises that a value is in it once, however late a client submits it again.
+// Its id must have a time that can come from a clock. If the log cannot tell, that clock must have been right.
+func (f *facts) dated(v batch.Name, block uint64) bool {
+	return f.clocked(v, f.log[block-1].wall) && (f.w.plan.takesEarly() || v.Birth() != 0 && f.owed[v])
+}
+
+// clocked reports whether the time in an id can come from a clock. The newest rules take others for chance.
+func (f *facts) clocked(v batch.Name, now uint64) bool {
+	born := v.Birth()
+	return f.w.latest().rules < 1 || born < now+24*hour && (len(f.log) == 0 || born+ledger.MaxWait > f.log[0].time)
+}
+
+// remembered reports whether a log of this height still remembers the values of a
+// block.
+func (f *facts) remembered(block uint64, height int) bool {
+	limits := f.w.plan.limits
+	if height-int(block) <= f.w.plan.window {
+		return true
+	}
+	if limits.Blocks != 0 && height-int(block) >= limits.Blocks {
+		return false
+	}
+	values := 0
+	for h := int(block); h <= height; h++ {
+		values += len(f.log[h-1].values)
+	}
+	return limits.Values == 0 || values <= limits.Values
+}
+
+// validTime checks that the log's time moves forward, and that faulty clocks do not set
+// it.
+func (w *world) validTime(h ledger.BlockHeader) {
+	before := uint64(0)
+	if last := len(w.facts.log) - 1; last >= 0 {
+		before = w.facts.log[last].time
+	}
+	if highest := w.facts.clock; h.Time <= before || h.Time > max(highest, before+1) {
+		w.fail(Safety, "time", "block %d has time %d, after %d, and the highest correct clock says %d", h.Epoch, h.Time, before, highest)
+	}
+}
+
+// sameState checks that all nodes at the same height remember the same of earlier
+// blocks, however they got there.
+func (w *world) sameState(n *node) {
+	height := int(n.m.Height())
+	if !n.correct() || height == n.compared || height > len(w.facts.log) {
+		return
+	}
+	n.compared = height
+	if height > 0 && n.m.Hash() != w.facts.log[height-1].hash {
+		w.fail(Safety, "agreement on blocks", "node %d has another block %d than the others", n.id, height)
+		return
+	}
+	at, state := [2]int{height, len(n.disk.ended)}, n.m.StateDigest()
+	if known, some := w.facts.states[at]; some && known != state {
+		w.fail(Safety, "one state", "at height %d the rules of node %d know something else of earlier blocks than those of others", height, n.id)
+	}
+	w.facts.states[at] = state
+}
+
+func short(name batch.Name) string { return name.String()[24:] }
+
+// certified checks that a certificate which a correct node accepts is for the block in
+// the log.
+func (w *world) certified(n *node, c ledger.Certified) {
+	if !n.correct() {
+		return
+	}
+	if last, ended := n.disk.ended.At(c.Epoch); ended && c.Certificate.IsZero() && last.Hash == w.facts.log[c.Epoch-1].hash {
+		return
+	}
+	if c.Epoch > uint64(len(w.facts.log)) || !w.proved(c.Epoch, w.facts.log[c.Epoch-1].hash, c.Certificate) {
+		w.fail(Safety, "certificates prove blocks", "node %d has a certificate of block %d that does not", n.id, c.Epoch)
+	}
+}
+
+// opened checks that no node opens an epoch beyond its window.
+func (w *world) opened(n *node, epoch uint64) {
+	w.stats.Epochs = max(w.stats.Epochs, int(epoch))
+	if epoch > n.m.Height()+uint64(w.plan.window) {
+		w.fail(Safety, "bounded state", "node %d opens epoch %d at height %d with K=%d", n.id, epoch, n.m.Height(), w.plan.window)
+	}
+}
+
+// bounded checks that nobody can make a node keep state beyond its window, and that the
+// outbox holds no more messages per epoch than the rounds allow.
+func (w *world) bounded(n *node) {
+	if far := n.m.Height() + uint64(w.plan.window) + 1; n.m.Slots(far) != nil {
+		w.fail(Safety, "bounded state", "node %d at height %d keeps state of epoch %d", n.id, n.m.Height(), far)
+	}
+	if most := w.n * (8 + 2*w.n + 5*maxRounds); n.out.peak > most {
+		w.fail(Safety, "bounded state", "node %d retains %d messages of one epoch, more than %d", n.id, n.out.peak, most)
+	}
+}
+
+// grow tells the clients the height of the highest correct node.
+func (c *client) grow(w *world, height uint64) {
+	if height <= c.tallest {
+		return
+	}
+	c.tallest = height
+	if height >= uint64(w.plan.epochs) {
+		return
+	}
+	c.next = w.step // not now, because a node is in the middle of an event
+}
+
+// concluded checks the end of a run, when no events are left. Every correct node must
+// have the whole log with its certificates. Every value that a correct node took from a
+// client must be in the log.
+func (w *world) concluded() {
+	for _, n := range w.nodes {
+		if !n.correct() || !n.stays() {
+			continue
+		}
+		if n.m == nil {
+			w.fail(Liveness, "new members join", "node %d has never begun", n.id)
+			return
+		}
+		if n.m.Height() != uint64(len(w.facts.log)) {
+			w.fail(Liveness, "totality", "node %d has come to rest at block %d of %d", n.id, n.m.Height(), len(w.facts.log))
+		} else if n.m.Muted() > n.m.Height() {
+			w.fail(Liveness, "every silence ends", "node %d has lost its disk, and is silent up to epoch %d of %d", n.id, n.m.Muted(), n.m.Height())
+		} else if n.disk.certified != n.m.Height() {
+			w.fail(Liveness, "certificates", "node %d has come to rest with certificates up to %d of %d", n.id, n.disk.certified, n.m.Height())
+		}
+	}
+	for number, b := range w.batches {
+		author := w.nodes[b.author]
+		if _, in := w.facts.taken[b.digest]; author.correct() && author.stays() && author.disk.holds(number) && !in {
+			w.fail(Liveness, "every batch ends in a block", "batch %d of node %d is in none of %d", number, b.author, len(w.facts.log))
+		}
+	}
+	for _, n := range w.nodes {
+		if len(n.open) > 0 {
+			w.fail(Liveness, "every value ends in a block", "%d batches of values wait at node %d for an epoch that does not come", len(n.open), n.id)
+		}
+	}
+	for _, v := range w.values { // if clocks were ahead, what had expired for some time may not have expired now
+		if _, in := w.facts.values[v]; !in && w.facts.owed[v] && !w.expired(v) && !w.plan.ahead {
+			w.fail(Liveness, "every value ends in a block", "value %s is in none, and has not expired", short(v))
+		}
+	}
+	w.changed()
+	w.keptBatches()
+	w.keptReceipts()
+	w.keptHosts()
+	w.answeredQuestions()
+}
+
+// expired reports whether a value has expired for the correct nodes, which are all at
+// the same height.
+func (w *world) expired(v batch.Name) bool {
+	i := slices.IndexFunc(w.nodes, func(n *node) bool { return n.correct() && n.stays() })
+	return w.nodes[i].m.Expired(v)
+}
+
+// keptBatches checks that a node has the payload of every block that it has not pruned.
+func (w *world) keptBatches() {
+	for _, n := range w.nodes {
+		if !n.correct() {
+			continue
+		}
+		for _, c := range n.disk.blocks[min(n.disk.pruned, n.disk.height()):] {
+			for _, t := range c.Block.Batches {
+				if !n.disk.holds(w.numbers[t.Digest]) {
+					w.fail(Safety, "blocks are whole", "node %d lacks batch %s of block %d, and has pruned up to %d", n.id, t.Digest.Short(), c.Block.Header.Epoch, n.disk.pruned)
+				}
+			}
+		}
+	}
 }

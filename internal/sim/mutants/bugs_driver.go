@@ -65,19 +65,19 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "send-ahead", Says: "messages are sent to peers that must drop them",
-		Patches: patch("internal/sim/outbox.go", "if s.epoch > p.at.committed+uint64(n.w.plan.window) {", "if s.epoch > p.at.committed+1000 {"),
+		Patches: patch("internal/sim/node.go", "if s.epoch > p.at.committed+uint64(n.w.plan.window) {", "if s.epoch > p.at.committed+1000 {"),
 	},
 	{
 		Name: "blind-catch-up", Says: "blocks are adopted without a look at their certificates",
-		Patches: patch("internal/sim/follow.go", "!b.cert.IsZero() && !n.w.proved(h.Epoch, b.block.Hash(), b.cert)", "false"),
+		Patches: patch("internal/sim/catchup.go", "!b.cert.IsZero() && !n.w.proved(h.Epoch, b.block.Hash(), b.cert)", "false"),
 	},
 	{
 		Name: "loose-chain", Says: "blocks that a later one's certificate should prove are adopted without a look at the hashes between",
-		Patches: patch("internal/sim/follow.go", " || i > 0 && h.Previous != list[i-1].block.Hash()", ""),
+		Patches: patch("internal/sim/catchup.go", " || i > 0 && h.Previous != list[i-1].block.Hash()", ""),
 	},
 	{
 		Name: "no-catch-up", Says: "nobody fetches the blocks whose votes peers have forgotten",
-		Patches: patch("internal/sim/follow.go", "	if !n.following {\n", "	if !n.following && n.id < 0 {\n"),
+		Patches: patch("internal/sim/catchup.go", "	if !n.following {\n", "	if !n.following && n.id < 0 {\n"),
 	},
 	{
 		Name: "pruned-again", Says: "a node takes in old batches again that it has pruned, and lists them to those that still have them",
@@ -135,7 +135,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "unproved-result", Says: "a node believes the result of a one-shot decision without its certificate",
-		Patches: patch("internal/sim/decide.go", " || w.eras[0].verifier.Verify(w.resultMessage(name, r.Value), r.Certificate) != nil", ""),
+		Patches: patch("internal/sim/questions.go", " || w.eras[0].verifier.Verify(w.resultMessage(name, r.Value), r.Certificate) != nil", ""),
 	},
 	{
 		Name: "unasked-result", Says: "a node that was away does not ask for the results of one-shot decisions",

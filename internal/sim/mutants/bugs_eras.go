@@ -17,7 +17,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "end-missed", Says: "a node that restarts between the last block of its era and the certificate does not notice the end", Eras: 3,
-		Patches: patch("internal/sim/restart.go", "	n.restoreBlocks()\n	n.told", "	n.restoreBlocks()\n	n.leaving = n.stage() == endHere\n	n.told"),
+		Patches: patch("internal/sim/faults.go", "	n.restoreBlocks()\n	n.told", "	n.restoreBlocks()\n	n.leaving = n.stage() == endHere\n	n.told"),
 	},
 	{
 		Name: "lost-beacons", Says: "a node deletes its share of the old key before the applications have the randomness of all blocks", Eras: 3,
@@ -60,7 +60,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "another-past", Says: "a new member believes a block that former members have signed with the old key", Eras: 3,
-		Patches: patch("internal/sim/follow.go", " && n.confirmed(from, span[len(span)-1].block)", ""),
+		Patches: patch("internal/sim/catchup.go", " && n.confirmed(from, span[len(span)-1].block)", ""),
 	},
 	{
 		Name: "new-key-old-blocks", Says: "nodes sign blocks of an earlier era with the new key", Eras: 3,

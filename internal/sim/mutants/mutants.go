@@ -1,3 +1,14 @@
+// Package mutants measures how good the simulator is at finding bugs. It plants known
+// bugs, one at a time, and counts the seeds that the simulator needs to find each of
+// them.
+//
+// A bug is a replacement of text in a source file. The patched copy is in a temporary
+// directory. The go command compiles it instead of the original (`go build -overlay`),
+// into a program that runs seeds until one fails. So the code of the protocols has no
+// hooks and no test-only branches, and no bug can get into the daemon.
+//
+// The text to replace must occur exactly once. If the code changes, the bug must change
+// with it, or its test fails.
 package mutants
 
 import (
@@ -13,6 +24,39 @@ import (
 
 	"abad/internal/sim/mutants/found"
 )
+
+// Bug is one planted bug.
+type Bug struct {
+	Name    string
+	Says    string // what is wrong, for the reader of the table
+	Patches []Patch
+	Seeds   int // number of seeds within which the simulator must find it
+	Eras    int // how many eras a run has; 0: one
+}
+
+// usualSeeds are enough for most bugs.
+const usualSeeds = 1000
+
+// Patch replaces text that occurs exactly once in a file of the module.
+type Patch struct{ File, Old, New string }
+
+func patch(file, old, changed string) []Patch { return []Patch{{file, old, changed}} }
+
+// Bugs returns all bugs. First come those that other implementations have had (the same
+// number in brackets: variants of one), then thresholds, ledger, driver and the end of an
+// era.
+func Bugs() []Bug {
+	var list []Bug
+	for _, part := range [][]Bug{agreementBugs, thresholdBugs, ledgerBugs, driverBugs, eraBugs} {
+		for _, b := range part {
+			if b.Seeds == 0 {
+				b.Seeds = usualSeeds
+			}
+			list = append(list, b)
+		}
+	}
+	return list
+}
 
 // Root returns the directory of the module.
 func Root(ctx context.Context) (string, error) {

@@ -252,3 +252,107 @@ func shownCoins(n int) string {
 	}
 	return fmt.Sprintf("%d coins", n)
 }
+
+func agreeCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "agree",
+		Usage:     "propose a value as this node, or show what was agreed",
+		UsageText: "abad agree [OPTIONS] NAME VALUE\nabad agree [OPTIONS] NAME",
+		Description: "Each node has one proposal for a NAME, and cannot change it. The first n-f proposals in the log\n" +
+			"count, and the value with the most of them wins; if there is a tie, the earliest. So if all\n" +
+			"correct nodes propose the same value, it wins. If they do not, a faulty node's value may win. A VALUE of - is\n" +
+			"read from standard input.\n\n" +
+			"Examples:\n   abad agree capital byzantium\n   abad agree --wait --api http://127.0.0.1:7501 capital athens\n   abad agree --json capital",
+		Flags:  append([]cli.Flag{apiFlag()}, waitFlags()...),
+		Action: propose,
+	}
+}
+
+func propose(c *cli.Context) error {
+	if err := atMost(c, 2); err != nil {
+		return err
+	}
+	if c.NArg() == 0 {
+		return hintf(usagef("which agreement"), "abad agree capital byzantium proposes a value")
+	}
+	if c.NArg() == 1 {
+		return agreements.show(c, nil)
+	}
+	value, err := oneValue(c.Args().Get(1))
+	if err != nil {
+		return err
+	}
+	return agreements.show(c, func(node *client.Client, ctx context.Context, name string) (client.Agreement, error) {
+		return node.Propose(ctx, name, value)
+	})
+}
+
+func printAgreement(out io.Writer, a client.Agreement) error {
+	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintf(w, "name\t%s\nstate\t%s\n", plain([]byte(a.Name)), plain([]byte(a.State)))
+	if a.State == "agreed" {
+		var nodes []string
+		for _, id := range a.For {
+			nodes = append(nodes, fmt.Sprint(id))
+		}
+		fmt.Fprintf(w, "value\t%s\nnamed by\t%s, of the first %d\n", plain(a.Value), strings.Join(nodes, ", "), a.Needed)
+	} else {
+		fmt.Fprintf(w, "proposals\t%d, %d needed\n", len(a.Proposals), a.Needed)
+	}
+	for _, p := range a.Proposals {
+		fmt.Fprintf(w, "node %d\t%s\n", p.Node, plain(p.Value))
+	}
+	fmt.Fprintf(w, "at\t%s\n", a.At)
+	return w.Flush()
+}
+
+func attestCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "attest",
+		Usage:     "say as this node what a topic is, or show what nodes say",
+		UsageText: "abad attest [OPTIONS] TOPIC VALUE\nabad attest [OPTIONS] TOPIC",
+		Description: "Each node says what it has found out for itself, such as the hash of a build. It says one VALUE\n" +
+			"on a TOPIC, and cannot change it. Once f+1 nodes have said the same, the value is attested: at\n" +
+			"least one correct node says so. Their signature proves it; see abad help verify. --json prints it.\n" +
+			"A VALUE of - is read from standard input.\n\n" +
+			"Examples:\n   abad attest release/1.4 \"$(sha256sum <bin/abad)\"\n   abad attest --wait --json release/1.4",
+		Flags:  append([]cli.Flag{apiFlag()}, waitFlags()...),
+		Action: attest,
+	}
+}
+
+func attest(c *cli.Context) error {
+	if err := atMost(c, 2); err != nil {
+		return err
+	}
+	if c.NArg() == 0 {
+		return hintf(usagef("which topic"), "abad attest release/1.4 VALUE says that release/1.4 is VALUE")
+	}
+	if c.NArg() == 1 {
+		return attestations.show(c, nil)
+	}
+	value, err := oneValue(c.Args().Get(1))
+	if err != nil {
+		return err
+	}
+	return attestations.show(c, func(node *client.Client, ctx context.Context, name string) (client.Attestation, error) {
+		return node.Attest(ctx, name, value)
+	})
+}
+
+func printAttestation(out io.Writer, a client.Attestation) error {
+	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprintf(w, "topic\t%s\nstate\t%s\n", plain([]byte(a.Topic)), plain([]byte(a.State)))
+	if a.State == "attested" {
+		fmt.Fprintf(w, "value\t%s\n", plain(a.Value))
+	} else {
+		fmt.Fprintf(w, "needed\t%d nodes that say the same\n", a.Needed)
+	}
+	if len(a.Said) > 0 {
+		fmt.Fprintf(w, "this node\t%s\n", plain(a.Said))
+	}
+	for _, s := range a.Others {
+		fmt.Fprintf(w, "node %d\t%s\n", s.Node, plain(s.Value))
+	}
+	return w.Flush()
+}
