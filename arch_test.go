@@ -55,7 +55,7 @@ var rooms = map[string][]string{
 	"net":                {"bft", "internal/codec", "internal/pace"},
 	"internal/wire":      {"bft", "internal/decision", "net"},
 	"store":              {"bft", "internal/codec", "internal/release", "internal/pace", "internal/system", "internal/badgerdir", "batch"},
-	"internal/follow":    {"bft", "internal/codec", "internal/pace", "batch", "coin", "ledger", "proof", "store", "internal/node", "client"},
+	"internal/follow":    {"bft", "internal/codec", "internal/pace", "batch", "coin", "ledger", "proof", "store", "internal/node", "api", "client"},
 	"internal/metrics":   {"net", "store", "internal/node"},
 	"internal/survey":    {"bft", "api", "client"},
 	"internal/top":       {"api", "internal/survey"},

@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"abad/api"
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
@@ -87,7 +88,7 @@ func New(conf Config) (*Follower, error) {
 	})
 	for i, p := range conf.Peers {
 		f.peers = append(f.peers, &peer{Peer: p, index: i})
-		f.view.peers = append(f.view.peers, node.PeerStatus{Node: bft.ID(i), Addr: p.Name, Up: true})
+		f.view.peers = append(f.view.peers, api.Peer{Node: bft.ID(i), Addr: p.Name, Up: true})
 	}
 	err = node.CheckLog(s, conf.Rules)
 	if errors.Is(err, ledger.ErrEra) {

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"abad/api"
 	"abad/internal/node"
 )
 
@@ -31,7 +32,7 @@ type view struct {
 	started time.Time
 
 	mu    sync.Mutex
-	peers []node.PeerStatus
+	peers []api.Peer
 	heard time.Time // when a peer last gave a good answer
 	last  uint64    // the last block that this peer could prove
 }
@@ -40,7 +41,7 @@ func (v *view) good(peer int, last uint64) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	p := &v.peers[peer]
-	p.Up, p.LastError, p.Height, p.Certified = true, "", last, last
+	p.Up, p.Error, p.Height, p.Certified = true, "", last, last
 	v.heard, v.last = time.Now(), last
 }
 
@@ -48,7 +49,7 @@ func (v *view) failed(peer int, err error, lied bool) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	p := &v.peers[peer]
-	p.Up, p.LastError = false, err.Error()
+	p.Up, p.Error = false, err.Error()
 	if lied {
 		p.Faults++
 	}
@@ -57,11 +58,9 @@ func (v *view) failed(peer int, err error, lied bool) {
 // Status describes the follower in the words of a node. Its peers are those that it asks, in the given
 // order.
 func (f *Follower) Status(context.Context) (s node.Status, err error) {
-	q := f.conf.Quorum
-	s = node.Status{
-		Node: -1, Nodes: q.All(), Faulty: q.Faulty(), Cluster: f.conf.Rules.Cluster, Ended: f.conf.Rules.Ended, Rules: f.conf.Rules.Rules,
-		Height: f.Height(), Certified: f.certified(), Started: f.view.started,
-	}
+	s = node.NewStatus(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
+	s.Node, s.Started = -1, f.view.started
+	s.First, s.Height, s.Certified = f.First(), f.Height(), f.certified()
 	if s.Hash, err = node.HashAt(f.store, s.Height); err != nil {
 		return s, err
 	}
@@ -73,13 +72,13 @@ func (f *Follower) Status(context.Context) (s node.Status, err error) {
 	defer f.view.mu.Unlock()
 	s.Peers = slices.Clone(f.view.peers)
 	s.Behind = max(f.view.last, s.Height) - s.Height
-	s.Checks = []node.Check{
+	checks := []api.ReadyCheck{
 		{Name: "peers", OK: time.Since(f.view.heard) < silentAfter, Text: fmt.Sprintf("a node has to answer within %v", silentAfter)},
 		{Name: "caught_up", OK: s.Behind == 0, Text: fmt.Sprintf("the follower is %d blocks behind", s.Behind)},
 	}
 	if over {
-		s.Checks = append(s.Checks, node.Check{Name: "members", Text: nextEra})
+		checks = append(checks, api.ReadyCheck{Name: "members", Text: nextEra})
 	}
-	s.Ready = s.Checks[0].OK && s.Checks[1].OK && !over
+	s.SetChecks(checks...)
 	return s, nil
 }

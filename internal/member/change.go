@@ -318,7 +318,7 @@ func (n *Node) members(ctx context.Context) (m api.Members, err error) {
 	}
 	for _, p := range status.Peers {
 		m.Members[p.Node].Up = p.Up
-		if since := p.Since; !since.IsZero() {
+		if since := status.Since[p.Node]; !since.IsZero() {
 			m.Members[p.Node].Since = &since
 		}
 	}
@@ -328,10 +328,10 @@ func (n *Node) members(ctx context.Context) (m api.Members, err error) {
 
 // changes asks all members what their operators want.
 func (n *Node) changes(ctx context.Context) ([]api.Change, error) {
-	views, err := n.Node.Links(ctx)
+	wants, err := n.Node.Wants(ctx)
 	list, at := []api.Change{}, map[bft.Hash]int{}
-	for _, v := range views {
-		change, wrong := home.ParseChange(fmt.Sprint("node ", v.Node), v.Wants)
+	for id, wanted := range wants {
+		change, wrong := home.ParseChange(fmt.Sprint("node ", id), wanted)
 		if wrong != nil || change.After != n.Home.Roster.Hash() {
 			continue // it wants nothing, or lies
 		}
@@ -340,9 +340,9 @@ func (n *Node) changes(ctx context.Context) ([]api.Change, error) {
 			i, at[change.ID()] = len(list), len(list)
 			list = append(list, n.describe(change))
 		}
-		list[i].Wanted = append(list[i].Wanted, v.Node)
+		list[i].Wanted = append(list[i].Wanted, bft.ID(id))
 		for _, m := range list[i].Members {
-			if m.Node != nil && *m.Node == v.Node {
+			if m.Node != nil && *m.Node == bft.ID(id) {
 				list[i].Yes++
 			}
 		}

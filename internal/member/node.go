@@ -192,15 +192,7 @@ func (n *Node) announce(ctx context.Context) {
 	}
 }
 
-func unready(s node.Status) slog.Value {
-	var why []string
-	for _, c := range s.Checks {
-		if !c.OK {
-			why = append(why, c.Text)
-		}
-	}
-	return slog.StringValue(strings.Join(why, "; "))
-}
+func unready(s node.Status) string { return strings.Join(s.Unready, "; ") }
 
 // line is what the log says about readiness.
 type line int

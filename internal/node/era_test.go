@@ -203,7 +203,7 @@ func TestCrashOnTheWayIntoAnEra(t *testing.T) {
 	if _, err := c.nodes[3].Submit(within(t), value(1_000_000)); err != nil {
 		t.Fatal(err)
 	}
-	if s, err := c.nodes[3].Status(within(t)); err != nil || s.Silent > 0 || s.Ended.Era() != 2 {
+	if s, err := c.nodes[3].Status(within(t)); err != nil || s.Silent > 0 || s.Era != 2 {
 		t.Errorf("%+v, %v", s, err)
 	}
 	c.oneLog(0, 1, 2, 3)

@@ -1,11 +1,13 @@
 package node
 
 import (
+	"context"
 	"slices"
 	"sync"
 	"time"
 
 	"abad/acs"
+	"abad/api"
 	"abad/bft"
 	"abad/ledger"
 )
@@ -18,47 +20,42 @@ const (
 	historySeconds = 120
 )
 
-// Activity is what has happened recently at this node.
-type Activity struct {
-	Now     time.Time
-	Nodes   int           // in the roster
-	Blocks  []RecentBlock // up to 128, oldest first
-	Seconds []Second      // the last 120; those without blocks are left out
+// second counts the blocks that became durable here within one second.
+type second struct {
+	api.Second
+	timed int           // how many of them had their epoch opened here; the others were fetched from peers
+	took  time.Duration // the sum of their times from opening to disk
 }
 
-// RecentBlock summarizes a block.
-type RecentBlock struct {
-	Height   uint64
-	Time     uint64        // from the header, Unix milliseconds
-	Took     time.Duration // from opening the epoch to the disk; 0 if it was not opened by this process
-	Values   uint64
-	Accepted []bft.ID
+// epochVotes is an epoch as this node sees it. The driver records it for every block, and only a
+// reader pays for the document.
+type epochVotes struct {
+	epoch uint64
+	took  time.Duration // from opening the epoch here until now, or until its block was on disk
+	slots []acs.Slot
 }
 
-// Second counts the blocks that became durable here within one second.
-type Second struct {
-	Unix   int64
-	Blocks int
-	Values uint64
-	// Timed is how many of the blocks had their epoch opened here; the others were fetched from
-	// peers. Took is the sum of their times from opening to disk, Most the longest time.
-	Timed      int
-	Took, Most time.Duration
-}
+func (e epochVotes) view() api.EpochView { return EpochView(e.epoch, e.took, e.slots) }
 
-// EpochView is an epoch as this node sees it.
-type EpochView struct {
-	Epoch uint64
-	For   time.Duration // from opening the epoch here until now, or until its block was on disk
-	Slots []acs.Slot
+// EpochView describes an epoch that has been open for so long.
+func EpochView(epoch uint64, open time.Duration, slots []acs.Slot) api.EpochView {
+	list := func(set bft.IDSet) []bft.ID { return slices.AppendSeq([]bft.ID{}, set.All()) }
+	view := api.EpochView{Epoch: epoch, For: milliseconds(open), Slots: make([]api.Slot, len(slots))}
+	for i, s := range slots {
+		view.Slots[i] = api.Slot{
+			Val: s.Seen, Echo: list(s.Echo), Conflicting: list(s.Conflicting), Ready: list(s.Ready), Aux: list(s.Aux), AuxRound: s.AuxRound,
+			Rounds: s.Rounds, Coins: s.Coins, Benched: s.Benched, Rejected: s.Rejected, Decided: s.Decided, Accepted: s.Accepted,
+		}
+	}
+	return view
 }
 
 // history remembers recent blocks and epochs for display.
 type history struct {
 	mu      sync.Mutex
-	blocks  []RecentBlock
-	seconds [historySeconds]Second
-	epochs  []EpochView // of the newest blocks; each as it was when its block was committed
+	blocks  []api.BlockNote
+	seconds [historySeconds]second
+	epochs  []epochVotes // of the newest blocks; each as it was when its block was committed
 	counts  Counts
 }
 
@@ -66,39 +63,33 @@ type history struct {
 func (h *history) restored(b *ledger.Block) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.add(recentBlock(b))
+	h.add(b.Header, 0)
 }
 
 // committed adds a block that has just become durable, and its epoch.
-func (h *history) committed(b *ledger.Block, now time.Time, view EpochView) {
+func (h *history) committed(b *ledger.Block, now time.Time, e epochVotes) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	note := recentBlock(b)
-	note.Took = view.For
-	h.add(note)
-	if view.Slots != nil {
-		h.epochs = appendRecent(h.epochs, view)
+	h.add(b.Header, e.took)
+	if e.slots != nil {
+		h.epochs = appendRecent(h.epochs, e)
 	}
-	h.counts.add(b.Header, view.Slots, now)
+	h.counts.add(b.Header, e.slots, now)
 	s := &h.seconds[now.Unix()%historySeconds]
-	if s.Unix != now.Unix() {
-		*s = Second{Unix: now.Unix()}
+	if s.Second.Second != now.Unix() {
+		*s = second{Second: api.Second{Second: now.Unix()}}
 	}
 	s.Blocks++
-	s.Values += note.Values
-	if note.Took > 0 {
-		s.Timed++
-		s.Took += note.Took
-		s.Most = max(s.Most, note.Took)
+	s.Values += b.Header.Values
+	if e.took > 0 {
+		s.timed++
+		s.took += e.took
+		s.Mean, s.Most = milliseconds(s.took/time.Duration(s.timed)), max(s.Most, milliseconds(e.took))
 	}
 }
 
-func recentBlock(b *ledger.Block) RecentBlock {
-	return RecentBlock{Height: b.Header.Epoch, Time: b.Header.Time, Values: b.Header.Values, Accepted: b.Header.Accepted}
-}
-
-func (h *history) add(note RecentBlock) {
-	h.blocks = appendRecent(h.blocks, note)
+func (h *history) add(b ledger.BlockHeader, took time.Duration) {
+	h.blocks = appendRecent(h.blocks, api.BlockNote{Height: b.Epoch, Time: b.Time, Took: milliseconds(took), Values: b.Values, Accepted: b.Accepted})
 }
 
 // appendRecent appends to a list and keeps its length at historyBlocks.
@@ -109,14 +100,23 @@ func appendRecent[T any](list []T, v T) []T {
 	return append(list, v)
 }
 
-func (h *history) activity(now time.Time) Activity {
+func (h *history) activity(now time.Time, nodes int) api.Activity {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	a := Activity{Now: now, Blocks: slices.Clone(h.blocks)}
+	a := api.Activity{Time: now, Blocks: append([]api.BlockNote{}, h.blocks...), Seconds: []api.Second{}, Proposers: make([]api.Proposer, nodes)}
 	for unix := now.Unix() - historySeconds + 1; unix <= now.Unix(); unix++ {
-		if s := h.seconds[unix%historySeconds]; s.Unix == unix && s.Blocks > 0 {
+		if s := h.seconds[unix%historySeconds].Second; s.Second == unix && s.Blocks > 0 {
 			a.Seconds = append(a.Seconds, s)
 		}
+	}
+	for id := range a.Proposers {
+		p := api.Proposer{Node: bft.ID(id), Blocks: len(a.Blocks)}
+		for _, b := range a.Blocks {
+			if slices.Contains(b.Accepted, p.Node) {
+				p.Accepted++
+			}
+		}
+		a.Proposers[id] = p
 	}
 	return a
 }
@@ -129,7 +129,7 @@ func (h *history) counted() Counts {
 	return c
 }
 
-func (h *history) lastEpoch() (last EpochView) {
+func (h *history) lastEpoch() (last epochVotes) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if len(h.epochs) > 0 {
@@ -138,23 +138,37 @@ func (h *history) lastEpoch() (last EpochView) {
 	return last
 }
 
+// Epochs returns the epochs in progress, and the last one that this process has committed.
+func (n *Node) Epochs(ctx context.Context) (api.Epochs, error) {
+	d, q := n.driver, n.quorum
+	e := api.Epochs{Open: []api.EpochView{}, Thresholds: api.Thresholds{Echo: q.Echo(), Deliver: q.Deliver(), Wait: q.Wait()}}
+	err := d.do(ctx, func() {
+		log := d.replica.Log()
+		e.Height = log.Height()
+		for _, epoch := range log.Open() {
+			e.Open = append(e.Open, EpochView(epoch, d.replica.OpenFor(epoch, time.Now()), log.Slots(epoch)))
+		}
+		if last := d.history.lastEpoch(); last.epoch > 0 {
+			view := last.view()
+			e.Last = &view
+		}
+	})
+	return e, err
+}
+
 // Epoch returns the epoch of a recent block, as it was when the block was committed. It returns
 // [ErrNotFound] if 128 newer ones exist, or if this process did not open the epoch.
-func (n *Node) Epoch(epoch uint64) (EpochView, error) {
+func (n *Node) Epoch(epoch uint64) (api.EpochView, error) {
 	h := &n.driver.history
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	for _, view := range h.epochs {
-		if view.Epoch == epoch {
-			return view, nil
+	for _, e := range h.epochs {
+		if e.epoch == epoch {
+			return e.view(), nil
 		}
 	}
-	return EpochView{}, ErrNotFound
+	return api.EpochView{}, ErrNotFound
 }
 
 // Activity returns what has happened recently. It does not need the driver.
-func (n *Node) Activity() Activity {
-	a := n.driver.history.activity(time.Now())
-	a.Nodes = n.quorum.All()
-	return a
-}
+func (n *Node) Activity() api.Activity { return n.driver.history.activity(time.Now(), n.quorum.All()) }

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"math"
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
 	"abad/acs"
+	"abad/api"
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/ledger"
@@ -30,7 +32,7 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 	const submitted = 100 // fewer than historyBlocks, in case each of them gets its own block
 	c.submitAll(0, submitted, 0, 1, 2, 3)
 	a := c.nodes[0].Activity()
-	values, timed := uint64(0), 0
+	values, timed := uint64(0), false
 	for i, b := range a.Blocks {
 		values += b.Values
 		if b.Height != uint64(i)+1 || len(b.Accepted) < 3 {
@@ -39,27 +41,30 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 	}
 	inSeconds := uint64(0)
 	for _, s := range a.Seconds {
-		inSeconds, timed = inSeconds+s.Values, timed+s.Timed
-		if (s.Most > 0) != (s.Timed > 0) || s.Took < s.Most || s.Timed > s.Blocks { // all blocks of a second may come from peers
+		inSeconds, timed = inSeconds+s.Values, timed || s.Mean > 0
+		if (s.Most > 0) != (s.Mean > 0) || s.Mean > s.Most { // all blocks of a second may come from peers
 			t.Errorf("%+v", s)
 		}
 	}
-	if values < submitted/4 || inSeconds != values || timed == 0 { // at least those that clients of node 0 waited for
-		t.Errorf("%d values in blocks, %d in seconds, %d timed", values, inSeconds, timed)
+	if values < submitted/4 || inSeconds != values || !timed { // at least those that clients of node 0 waited for
+		t.Errorf("%d values in blocks, %d in seconds, timed: %v", values, inSeconds, timed)
 	}
 	next := submitted
 	eventually(t, "an epoch was opened and committed here", func() bool {
 		c.submitAll(next, next+1, 0)
 		next++
-		e, err := c.nodes[0].Status(within(t))
+		e, err := c.nodes[0].Epochs(within(t))
+		if err != nil || e.Last == nil {
+			return false
+		}
 		s := e.Last.Slots
-		return err == nil && e.Last.Epoch > 0 && len(s) == 4 && e.Last.For > 0 && s[0].Accepted && s[0].Seen && s[0].Ready.Len() >= 3
+		return e.Last.Epoch > 0 && len(s) == 4 && e.Last.For > 0 && s[0].Accepted && s[0].Val && len(s[0].Ready) >= 3
 	})
-	e, err := c.nodes[0].Status(within(t))
+	e, err := c.nodes[0].Epochs(within(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if past, err := c.nodes[0].Epoch(e.Last.Epoch); err != nil || !reflect.DeepEqual(past, e.Last) {
+	if past, err := c.nodes[0].Epoch(e.Last.Epoch); err != nil || !reflect.DeepEqual(&past, e.Last) {
 		t.Errorf("%+v %v, not %+v", past, err, e.Last)
 	}
 	if _, err := c.nodes[0].Epoch(e.Last.Epoch + 99); !errors.Is(err, ErrNotFound) {
@@ -71,6 +76,10 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 		views, err := c.nodes[0].lookAtLinks(t)
 		return err == nil && upLinks(views) == 6 && errors.Is(views[3].Err, errNoLink) && views[3].Links == nil &&
 			views[2].Links[1].Up && views[2].Links[1].Micros > 0 && !views[2].Links[3].Up && views[2].Links[3].Micros == 0
+	})
+	eventually(t, "the document says so", func() bool {
+		l, err := c.nodes[0].Links(within(t))
+		return err == nil && l.Views[3].Error == errNoLink.Error() && l.Views[3].Links != nil && l.Views[2].Error == "" && l.Views[2].Links[1].RTT > 0
 	})
 	eventually(t, "nothing is under way", func() bool { // two nodes could not end it
 		c.submitAll(next, next+1, 0)
@@ -89,16 +98,19 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 		t.Fatal(err)
 	}
 	eventually(t, "the epoch hangs for want of votes", func() bool {
-		e, err := c.nodes[0].Status(within(t))
+		e, err := c.nodes[0].Epochs(within(t))
 		return err == nil && len(e.Open) == 1 && e.Open[0].For > 0 && !e.Open[0].Slots[0].Decided &&
-			e.Open[0].Slots[0].Echo == setOf(0, 1) && e.Open[0].Slots[0].Ready == bft.IDSet{} && !e.Open[0].Slots[3].Seen
+			slices.Equal(e.Open[0].Slots[0].Echo, []bft.ID{0, 1}) && len(e.Open[0].Slots[0].Ready) == 0 && !e.Open[0].Slots[3].Val
 	})
+	if s, err := c.nodes[0].Status(within(t)); err != nil || !slices.Equal(s.Open, []api.Epoch{{Epoch: s.Height + 1}}) {
+		t.Errorf("%+v, %v", s, err)
+	}
 }
 
 // lookAtLinks asks the peers now, without the cache.
-func (n *Node) lookAtLinks(t *testing.T) ([]LinkView, error) { return n.askForLinks(within(t)) }
+func (n *Node) lookAtLinks(t *testing.T) ([]linkView, error) { return n.askForLinks(within(t)) }
 
-func upLinks(views []LinkView) (up int) {
+func upLinks(views []linkView) (up int) {
 	for _, v := range views {
 		for _, l := range v.Links {
 			if l.Up {
@@ -109,11 +121,10 @@ func upLinks(views []LinkView) (up int) {
 	return up
 }
 
-func setOf(ids ...bft.ID) (s bft.IDSet) {
-	for _, id := range ids {
-		s.Add(id)
+func TestCountDecided(t *testing.T) {
+	if got := countDecided([]acs.Slot{{Decided: true}, {}, {Decided: true}, {Seen: true}}); got != 2 {
+		t.Errorf("%d slots are decided", got)
 	}
-	return s
 }
 
 // After a restart the earlier blocks are still shown, but without their times.
@@ -141,20 +152,20 @@ func TestHistoryIsBounded(t *testing.T) {
 	start := time.Unix(1_700_000_000, 0)
 	for i := range historyBlocks + 1 {
 		b := &ledger.Block{Header: ledger.BlockHeader{Epoch: uint64(i) + 1, Values: 2}}
-		h.committed(b, start.Add(time.Duration(i)*time.Second), EpochView{Epoch: uint64(i) + 1, For: time.Millisecond, Slots: []acs.Slot{{}}})
+		h.committed(b, start.Add(time.Duration(i)*time.Second), epochVotes{uint64(i) + 1, time.Millisecond, []acs.Slot{{}}})
 	}
 	end := start.Add(historyBlocks * time.Second)
-	a := h.activity(end)
+	a := h.activity(end, 1)
 	if len(a.Blocks) != historyBlocks || a.Blocks[0].Height != 2 || len(a.Seconds) != historySeconds {
 		t.Errorf("%d blocks from %d on, %d seconds", len(a.Blocks), a.Blocks[0].Height, len(a.Seconds))
 	}
-	if len(h.epochs) != historyBlocks || h.epochs[0].Epoch != 2 || h.lastEpoch().Epoch != historyBlocks+1 {
-		t.Errorf("%d epochs from %d to %d", len(h.epochs), h.epochs[0].Epoch, h.lastEpoch().Epoch)
+	if len(h.epochs) != historyBlocks || h.epochs[0].epoch != 2 || h.lastEpoch().epoch != historyBlocks+1 {
+		t.Errorf("%d epochs from %d to %d", len(h.epochs), h.epochs[0].epoch, h.lastEpoch().epoch)
 	}
-	if a := h.activity(end.Add((historySeconds - 1) * time.Second)); len(a.Seconds) != 1 || a.Seconds[0].Unix != end.Unix() {
+	if a := h.activity(end.Add((historySeconds-1)*time.Second), 1); len(a.Seconds) != 1 || a.Seconds[0].Second != end.Unix() {
 		t.Errorf("%+v", a.Seconds)
 	}
-	if a := h.activity(end.Add(historySeconds * time.Second)); len(a.Seconds) != 0 {
+	if a := h.activity(end.Add(historySeconds*time.Second), 1); len(a.Seconds) != 0 {
 		t.Errorf("%+v", a.Seconds)
 	}
 }

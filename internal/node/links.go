@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"abad/api"
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/wire"
@@ -33,8 +34,8 @@ type Link struct {
 	Faults uint64 // messages from the other node that no correct node sends
 }
 
-// LinkView is what one node says about its links. Nobody can check what a peer says.
-type LinkView struct {
+// linkView is what one node says about its links. Nobody can check what a peer says.
+type linkView struct {
 	Node  bft.ID
 	Err   error  // why there is no answer; then Links is nil
 	Links []Link // in roster order; the node's own entry is zero
@@ -51,9 +52,37 @@ func (n *Node) wanted() []byte {
 	return nil
 }
 
-// Links asks all peers about their links, and returns the answers in roster order. They are at most
-// a second old. Callers must not change the result.
-func (n *Node) Links(ctx context.Context) ([]LinkView, error) {
+// Wants returns what the operator of each node wants, in roster order: nil if nothing, or if the
+// node does not answer. Callers must not change the bytes.
+func (n *Node) Wants(ctx context.Context) ([][]byte, error) {
+	views, err := n.recentViews(ctx)
+	wants := make([][]byte, len(views))
+	for i, v := range views {
+		wants[i] = v.Wants
+	}
+	return wants, err
+}
+
+// Links returns what each node says about its links.
+func (n *Node) Links(ctx context.Context) (api.Links, error) {
+	views, err := n.recentViews(ctx)
+	all := api.Links{Views: make([]api.View, len(views))}
+	for i, v := range views {
+		view := api.View{Node: v.Node, Links: make([]api.Link, len(v.Links))}
+		if v.Err != nil {
+			view.Error = v.Err.Error()
+		}
+		for j, l := range v.Links {
+			view.Links[j] = api.Link{Up: l.Up, RTT: float64(l.Micros) / 1000, Faults: l.Faults}
+		}
+		all.Views[i] = view
+	}
+	return all, err
+}
+
+// recentViews asks all peers about their links, and returns the answers in roster order. They are at
+// most a second old. Callers must not change the result.
+func (n *Node) recentViews(ctx context.Context) ([]linkView, error) {
 	select {
 	case n.links.turn <- struct{}{}:
 		defer func() { <-n.links.turn }()
@@ -74,16 +103,16 @@ func (n *Node) Links(ctx context.Context) ([]LinkView, error) {
 type linkViews struct {
 	turn    chan struct{} // capacity 1: held while somebody asks the peers
 	updated time.Time
-	list    []LinkView
+	list    []linkView
 }
 
 // errNoLink: the peer cannot be asked.
 var errNoLink = errors.New("no link to this node")
 
-func (n *Node) askForLinks(ctx context.Context) ([]LinkView, error) {
+func (n *Node) askForLinks(ctx context.Context) ([]linkView, error) {
 	asking, cancel := context.WithTimeout(ctx, linksTimeout)
 	defer cancel()
-	views := make([]LinkView, n.quorum.All())
+	views := make([]linkView, n.quorum.All())
 	own := n.ownLinks()
 	var questions sync.WaitGroup
 	for id := range n.quorum.IDs() {

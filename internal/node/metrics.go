@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"abad/acs"
+	"abad/api"
 	"abad/bft"
 	"abad/ledger"
 	"abad/net"
@@ -94,8 +95,6 @@ type Metrics struct {
 	Faults   []map[FaultKind]uint64 // per peer, with all kinds
 	Net      net.Stats
 	Disk     store.Usage
-	Synced   uint64 // transactions since the store was created
-	Started  time.Time
 	MaxQueue int64 // submissions are refused above this many bytes of own values
 }
 
@@ -116,12 +115,37 @@ func (n *Node) Metrics() (Metrics, error) {
 		Height: d.height.Load(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
 		Counts: d.history.counted(), Own: n.batcher.own(),
 		Held: d.intake.held(), HeldLimit: n.config.Limits.Backlog, Inputs: len(d.inputs) + len(d.decisionInputs),
-		Faults: d.faults.kinds(), Net: n.transport.Stats(), Synced: n.store.Transactions(),
-		Started: n.started, MaxQueue: n.batcher.limit(),
+		Faults: d.faults.kinds(), Net: n.transport.Stats(), MaxQueue: n.batcher.limit(),
 	}
 	var err error
 	f.Disk, err = n.store.Usage()
 	return f, err
+}
+
+// Stats returns the counters for benchmarks, without those of the process. Like [Node.Metrics], it
+// does not need the driver.
+func (n *Node) Stats() api.Stats {
+	counts := n.driver.history.counted()
+	s := api.Stats{
+		Time: time.Now(), Height: n.driver.height.Load(), Values: counts.Values, Coins: counts.Coins,
+		Transactions: n.store.Transactions(), Queued: n.batcher.queuedBytes(), Slots: counts.Voted, Rounds: counts.Rounds,
+	}
+	for _, p := range n.transport.Stats().Peers {
+		s.MessagesIn += p.MessagesIn
+		s.MessagesOut += p.MessagesOut
+		addTraffic(&s.Wire, net.Traffic{In: p.Wire.PacketsIn, Out: p.Wire.PacketsOut, BytesIn: p.Wire.BytesIn, BytesOut: p.Wire.BytesOut})
+		addTraffic(&s.Control, p.Control)
+		addTraffic(&s.Push, p.Push)
+		addTraffic(&s.Request, p.Request)
+	}
+	return s
+}
+
+func addTraffic(sum *api.Traffic, t net.Traffic) {
+	sum.In += t.In
+	sum.Out += t.Out
+	sum.BytesIn += t.BytesIn
+	sum.BytesOut += t.BytesOut
 }
 
 // own describes what waits. The first value of a batch is its oldest.

@@ -72,8 +72,8 @@ func TestMetrics(t *testing.T) {
 			t.Errorf("proposer %d: %+v of %d blocks", i, s, f.Blocks)
 		}
 	}
-	if f.BlockTime.IsZero() || f.Committed.Before(f.BlockTime.Add(-time.Minute)) || f.Started.After(f.Committed) {
-		t.Errorf("block of %s, committed %s, started %s", f.BlockTime, f.Committed, f.Started)
+	if f.BlockTime.IsZero() || f.Committed.Before(f.BlockTime.Add(-time.Minute)) || c.nodes[0].started.After(f.Committed) {
+		t.Errorf("block of %s, committed %s, started %s", f.BlockTime, f.Committed, c.nodes[0].started)
 	}
 	latencies := commit.seen()
 	if len(latencies) != count {
@@ -89,8 +89,8 @@ func TestMetrics(t *testing.T) {
 	if slots == 0 || uint64(slots) > 4*f.Blocks {
 		t.Errorf("rounds of %d slots in %d blocks", slots, f.Blocks)
 	}
-	if len(journal.seen()) == 0 || synced == 0 || uint64(synced) > f.Synced {
-		t.Errorf("%d appends, %d syncs, %d transactions", len(journal.seen()), synced, f.Synced)
+	if all := c.nodes[0].Stats().Transactions; len(journal.seen()) == 0 || synced == 0 || uint64(synced) > all {
+		t.Errorf("%d appends, %d syncs, %d transactions", len(journal.seen()), synced, all)
 	}
 	if f.Disk.Total() == 0 {
 		t.Errorf("%+v", f.Disk)

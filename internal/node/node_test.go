@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"abad/api"
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
@@ -141,7 +142,7 @@ func (c *cluster) linked(i int) {
 	c.t.Helper()
 	eventually(c.t, "all links", func() bool {
 		s, err := c.nodes[i].Status(within(c.t))
-		return err == nil && !slices.ContainsFunc(s.Peers, func(p PeerStatus) bool { return !p.Up })
+		return err == nil && !slices.ContainsFunc(s.Peers, func(p api.Peer) bool { return !p.Up })
 	})
 }
 

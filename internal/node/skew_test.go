@@ -46,7 +46,7 @@ func TestAWrongClockInTheStatus(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if st.Skew > MaxSkew {
+		if st.Skew > MaxSkew.Seconds() {
 			break
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"abad/api"
 	"abad/bft"
 )
 
@@ -29,9 +30,10 @@ func TestReadiness(t *testing.T) {
 		{up: 7, new: true, missing: []string{"memory"}},
 		{up: 1, behind: 100, silent: 1, missing: []string{"memory", "peers", "caught_up"}},
 	} {
-		checks := n.checks(Status{Nodes: 7, Behind: c.behind, Silent: c.silent, Over: c.over}, c.up, !c.new)
+		var s Status
+		s.SetChecks(n.checks(api.Status{Nodes: 7, Behind: c.behind, Silent: c.silent}, c.up, !c.new, c.over)...)
 		var missing []string
-		for _, k := range checks {
+		for _, k := range s.Checks {
 			if !k.OK {
 				missing = append(missing, k.Name)
 			}
@@ -39,7 +41,7 @@ func TestReadiness(t *testing.T) {
 				t.Errorf("%s says nothing", k.Name)
 			}
 		}
-		if !slices.Equal(missing, c.missing) || allOK(checks) != (len(c.missing) == 0) {
+		if !slices.Equal(missing, c.missing) || s.Ready != (len(c.missing) == 0) || len(s.Unready) != len(c.missing) {
 			t.Errorf("%+v: %v is missing, want %v", c, missing, c.missing)
 		}
 	}

@@ -144,7 +144,7 @@ func (d *driver) announce(blocks []replica.Block) {
 	now := time.Now()
 	for _, b := range blocks {
 		header := b.Block.Header
-		d.history.committed(b.Block, now, EpochView{Epoch: header.Epoch, For: b.Took, Slots: b.Slots})
+		d.history.committed(b.Block, now, epochVotes{header.Epoch, b.Took, b.Slots})
 		for _, s := range b.Slots {
 			if s.Decided {
 				d.observers.Rounds.Observe(float64(s.Rounds))

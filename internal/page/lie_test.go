@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"abad/acs"
+	"abad/api"
 	"abad/bft"
 	"abad/bft/bfttest"
 	"abad/coin/cointest"
@@ -26,10 +27,10 @@ const liar = 3
 // watched is a node that remembers one epoch.
 type watched struct {
 	server.Node
-	view node.EpochView
+	view api.EpochView
 }
 
-func (w watched) Epoch(uint64) (node.EpochView, error) { return w.view, nil }
+func (w watched) Epoch(uint64) (api.EpochView, error) { return w.view, nil }
 
 // The page's example of a lie is what the real protocol makes of that lie, as the API
 // tells it.
@@ -67,11 +68,11 @@ func TestLieIsReal(t *testing.T) {
 	}
 	net.Run()
 
-	view := node.EpochView{Epoch: 1}
+	var slots []acs.Slot
 	for id := range q.IDs() {
-		view.Slots = append(view.Slots, net.Nodes[0].(*acs.Machine).Slot(id))
+		slots = append(slots, net.Nodes[0].(*acs.Machine).Slot(id))
 	}
-	url, _ := apitest.Serve(t, server.Config{Node: watched{apitest.New(), view}})
+	url, _ := apitest.Serve(t, server.Config{Node: watched{apitest.New(), node.EpochView(1, 0, slots)}})
 	answer, err := http.Get(url + "/v1/epochs/1")
 	if err != nil {
 		t.Fatal(err)

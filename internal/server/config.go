@@ -148,10 +148,11 @@ type Node interface {
 	WaitAttestation(ctx context.Context, topic string) (node.Attestation, error)
 
 	// These show what the node does.
-	Metrics() (node.Metrics, error)
-	Epoch(epoch uint64) (node.EpochView, error)
-	Activity() node.Activity
-	Links(ctx context.Context) ([]node.LinkView, error)
+	Stats() api.Stats
+	Epochs(ctx context.Context) (api.Epochs, error)
+	Epoch(epoch uint64) (api.EpochView, error)
+	Activity() api.Activity
+	Links(ctx context.Context) (api.Links, error)
 
 	// Backup writes a copy of the store.
 	Backup(w io.Writer) error

@@ -88,7 +88,7 @@ func (l *lonely) Decisions(_ context.Context, from, limit int) ([]decision.Statu
 }
 
 func (l *lonely) Status(context.Context) (node.Status, error) {
-	return node.Status{Nodes: 4, Faulty: 1}, nil
+	return node.Status{Status: api.Status{Nodes: 4, Faulty: 1}}, nil
 }
 func (l *lonely) PublicKey() []byte { return make([]byte, coin.KeySize) }
 

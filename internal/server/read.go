@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"abad/api"
-	"abad/bft"
 	"abad/coin"
 	"abad/internal/node"
 	"abad/ledger"
@@ -77,35 +76,5 @@ func certificate(c ledger.Certificate) *api.Certificate {
 
 func (s *Server) getStatus(r *http.Request) (any, error) {
 	st, err := s.status(r.Context())
-	if err != nil {
-		return nil, err
-	}
-	document := api.Status{
-		Node: st.Node, Height: st.Height, First: s.source.First(), Hash: st.Hash, Ready: st.Ready, Unready: failed(st.Checks), Nodes: st.Nodes, Faulty: st.Faulty,
-		Cluster: st.Cluster, Era: st.Ended.Era(), Ended: append([]bft.Tip{}, st.Ended...), Rules: st.Rules, Certified: st.Certified, Silent: st.Silent, Stuck: st.Stuck, Converted: st.Converted, Behind: st.Behind, Waiting: st.Waiting,
-		Queued: st.Queued, Values: st.Values, Coins: st.Coins, Started: st.Started,
-		Skew:  st.Skew.Seconds(),
-		Peers: make([]api.Peer, len(st.Peers)), Open: make([]api.Epoch, len(st.Open)),
-	}
-	if s.conf.Node != nil {
-		document.MaxValue = s.conf.Node.Limits().MaxValue
-	}
-	if st.Rules < bft.NewestRules {
-		document.NewRules = bft.NewestRules
-	}
-	for i, p := range st.Peers {
-		document.Peers[i] = api.Peer{
-			Node: p.Node, Up: p.Up, Height: p.Height, Certified: p.Certified, Addr: p.Addr,
-			RTT: float64(p.RTT.Microseconds()) / 1000, Faults: p.Faults, Error: p.LastError,
-		}
-	}
-	for i, e := range st.Open {
-		document.Open[i].Epoch = e.Epoch
-		for _, slot := range e.Slots {
-			if slot.Decided {
-				document.Open[i].Decided++
-			}
-		}
-	}
-	return document, nil
+	return st.Status, err
 }

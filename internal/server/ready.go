@@ -39,12 +39,12 @@ func (s *Server) getReady(w *reply, r *http.Request) error {
 		unready(w, api.Ready{Checks: []api.ReadyCheck{{Name: "driver", Text: p.text}}}, p.text, p.hint)
 		return nil
 	}
-	document := readiness(st)
+	document := api.Ready{Ready: st.Ready, Checks: append([]api.ReadyCheck{{Name: "driver", OK: true, Text: "the node answers"}}, st.Checks...)}
 	if document.Ready {
 		answer(w, http.StatusOK, document)
 		return nil
 	}
-	unready(w, document, "not ready: "+strings.Join(failed(st.Checks), "; "),
+	unready(w, document, "not ready: "+strings.Join(st.Unready, "; "),
 		"it becomes ready by itself once enough nodes see each other; abad status says who is missing")
 	return nil
 }
@@ -52,22 +52,4 @@ func (s *Server) getReady(w *reply, r *http.Request) error {
 func unready(w *reply, document api.Ready, text, hint string) {
 	document.Error = &api.Error{Error: text, Hint: hint, RequestID: w.id}
 	answer(w, http.StatusServiceUnavailable, document)
-}
-
-// failed says why a node is not ready.
-func failed(checks []node.Check) (reasons []string) {
-	for _, c := range checks {
-		if !c.OK {
-			reasons = append(reasons, c.Text)
-		}
-	}
-	return reasons
-}
-
-func readiness(st node.Status) api.Ready {
-	document := api.Ready{Ready: st.Ready, Checks: []api.ReadyCheck{{Name: "driver", OK: true, Text: "the node answers"}}}
-	for _, c := range st.Checks {
-		document.Checks = append(document.Checks, api.ReadyCheck(c))
-	}
-	return document
 }

@@ -6,39 +6,14 @@ import (
 	"os"
 	"runtime/metrics"
 	"strconv"
-	"time"
-
-	"abad/api"
-	"abad/net"
 )
 
 // getStats returns counters for benchmarks.
 func (s *Server) getStats(r *http.Request) (any, error) {
-	m, err := s.conf.Node.Metrics()
-	if err != nil {
-		return nil, err
-	}
-	document := api.Stats{
-		Time: time.Now(), Height: m.Height, Values: m.Values, Coins: m.Coins, Transactions: m.Synced,
-		Queued: m.Own.Bytes, Slots: m.Voted, Rounds: m.Rounds, CPU: cpu(), RSS: resident(),
-	}
-	for _, p := range m.Net.Peers {
-		document.MessagesIn += p.MessagesIn
-		document.MessagesOut += p.MessagesOut
-		add(&document.Wire, net.Traffic{In: p.Wire.PacketsIn, Out: p.Wire.PacketsOut, BytesIn: p.Wire.BytesIn, BytesOut: p.Wire.BytesOut})
-		add(&document.Control, p.Control)
-		add(&document.Push, p.Push)
-		add(&document.Request, p.Request)
-	}
-	document.Allocations, document.Allocated = allocated()
-	return document, nil
-}
-
-func add(sum *api.Traffic, t net.Traffic) {
-	sum.In += t.In
-	sum.Out += t.Out
-	sum.BytesIn += t.BytesIn
-	sum.BytesOut += t.BytesOut
+	stats := s.conf.Node.Stats()
+	stats.CPU, stats.RSS = cpu(), resident()
+	stats.Allocations, stats.Allocated = allocated()
+	return stats, nil
 }
 
 // resident returns the memory of this process in bytes (proc(5)), or 0 if unknown.

@@ -3,7 +3,7 @@ package server_test
 import (
 	"context"
 	"encoding/hex"
-	"errors"
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -17,18 +17,16 @@ import (
 // speechless is a node whose driver never answers.
 type speechless struct{ server.Node }
 
-func (speechless) Status(ctx context.Context) (node.Status, error) {
+func (speechless) Epochs(ctx context.Context) (api.Epochs, error) {
 	<-ctx.Done()
-	return node.Status{}, context.Cause(ctx)
+	return api.Epochs{}, context.Cause(ctx)
 }
 
-func (speechless) Links(context.Context) ([]node.LinkView, error) {
-	return []node.LinkView{{Node: 0, Links: []node.Link{{}}}, {Node: 1, Err: errors.New("no link")}}, nil
+func (speechless) Links(context.Context) (api.Links, error) {
+	return api.Links{Views: []api.View{{Node: 0}, {Node: 1, Error: "no link"}, {Node: 2, Error: strings.Repeat("x", 1000)}}}, nil
 }
 
-func (speechless) Epoch(uint64) (node.EpochView, error) { return node.EpochView{}, node.ErrNotFound }
-
-func (speechless) Activity() node.Activity { return node.Activity{} }
+func (speechless) Epoch(uint64) (api.EpochView, error) { return api.EpochView{}, node.ErrNotFound }
 
 func TestWatchAnswers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -44,15 +42,23 @@ func TestWatchAnswers(t *testing.T) {
 		w := s.call("GET", "/v1/links", "")
 		s.want(w, 200, "")
 		l := decode[api.Links](t, w.Body.Bytes())
-		if l.Views[0].Error != "" || l.Views[1].Error != "no link" || l.Views[1].Links == nil {
+		if l.Views[0].Error != "" || l.Views[1].Error != "no link" || !strings.HasSuffix(l.Views[2].Error, "x...") {
 			t.Errorf("%s", w.Body)
 		}
-		w = s.call("GET", "/v1/activity", "")
-		s.want(w, 200, "")
-		if a := decode[api.Activity](t, w.Body.Bytes()); a.Blocks == nil || a.Seconds == nil || a.Proposers == nil {
-			t.Errorf("null instead of an empty list: %s", w.Body)
-		}
 	})
+}
+
+// A new node without peers has nothing to list, and says so with empty lists.
+func TestNoListIsNull(t *testing.T) {
+	n := single(t)
+	s := serve(t, func(conf *server.Config) { conf.Node = server.Of(n) })
+	for _, path := range []string{"/v1/status", "/v1/epochs", "/v1/links", "/v1/activity"} {
+		w := s.call("GET", path, "")
+		s.want(w, 200, "")
+		if strings.Contains(w.Body.String(), "null") {
+			t.Errorf("%s: null instead of an empty list: %s", path, w.Body)
+		}
+	}
 }
 
 // forger returns proofs of the right value with one part changed.

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"abad/acs"
+	"abad/api"
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/node"
@@ -285,23 +285,24 @@ func (l *Log) Status(context.Context) (node.Status, error) {
 	if l.stopped {
 		return node.Status{}, node.ErrStopped
 	}
-	s := node.Status{
-		Node: 0, Nodes: 4, Faulty: 1, Cluster: bft.Sum([]byte("apitest")),
-		Height: uint64(len(l.blocks)), Ready: !l.notReady, Silent: l.silent, Behind: 7, Started: time.Unix(1_700_000_000, 0).UTC(),
-		Open: []node.EpochView{{Epoch: uint64(len(l.blocks)) + 1, Slots: []acs.Slot{{Decided: true}, {}, {Decided: true}, {}}}},
-		Peers: []node.PeerStatus{
-			{Node: 1, Addr: "127.0.0.1:7401", Up: true, Height: 3, Certified: 2, RTT: 1500 * time.Microsecond},
+	s := node.Status{Status: api.Status{
+		Node: 0, Nodes: 4, Faulty: 1, Cluster: bft.Sum([]byte("apitest")), Era: 1, Ended: []bft.Tip{}, NewRules: bft.NewestRules,
+		First: l.pruned + 1, Height: uint64(len(l.blocks)), Silent: l.silent, Behind: 7, MaxValue: l.maxValue, Started: time.Unix(1_700_000_000, 0).UTC(),
+		Open: []api.Epoch{{Epoch: uint64(len(l.blocks)) + 1, Decided: 2}},
+		Peers: []api.Peer{
+			{Node: 1, Addr: "127.0.0.1:7401", Up: true, Height: 3, Certified: 2, RTT: 1.5},
 			{Node: 2, Addr: "127.0.0.1:7402", Up: true, Height: 3, Faults: 5},
-			{Node: 3, Addr: "127.0.0.1:7403", LastError: "no answer"},
+			{Node: 3, Addr: "127.0.0.1:7403", Error: "no answer"},
 		},
+	}}
+	memory, caughtUp := api.ReadyCheck{Name: "memory", OK: l.silent == 0}, api.ReadyCheck{Name: "caught_up", OK: !l.notReady}
+	if !memory.OK {
+		memory.Text = "stays silent"
 	}
-	s.Checks = []node.Check{{Name: "memory", OK: l.silent == 0}, {Name: "caught_up", OK: !l.notReady}}
-	if l.silent > 0 {
-		s.Checks[0].Text = "stays silent"
+	if !caughtUp.OK {
+		caughtUp.Text = "7 blocks behind"
 	}
-	if l.notReady {
-		s.Checks[1].Text = "7 blocks behind"
-	}
+	s.SetChecks(memory, caughtUp)
 	if s.Height > 0 {
 		s.Hash = l.blocks[s.Height-1].Hash()
 	}
