@@ -3,6 +3,8 @@ package net
 import (
 	"sync"
 	"time"
+
+	"abad/internal/pace"
 )
 
 const (
@@ -24,25 +26,22 @@ const (
 // do not. A correct node only reaches the limit when it fetches the whole log, at some
 // 40 MB/s from each peer.
 type budget struct {
-	mu   sync.Mutex
-	next time.Time // when the next request may begin; a time in the past is time to spare
+	mu     sync.Mutex
+	bucket pace.Bucket
 }
 
-// enter counts a request, and returns how long it has to wait.
-func (b *budget) enter(now time.Time, cost time.Duration) (wait time.Duration) {
+// charge counts a request, and returns how long it has to wait.
+func (b *budget) charge(now time.Time, cost time.Duration) (wait time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if full := now.Add(-requestSpare * requestParts); b.next.Before(full) {
-		b.next = full
-	}
-	wait = b.next.Sub(now)
-	b.next = b.next.Add((requestCost + cost) * requestParts)
-	return max(wait, 0)
+	wait = b.bucket.Delay(requestSpare*requestParts, now)
+	b.bucket.Add((requestCost+cost)*requestParts, now)
+	return wait
 }
 
-// answered adds the cost of an answer.
-func (b *budget) answered(bytes int) {
+// chargeAnswer adds the cost of the answer to a request that was charged at this time.
+func (b *budget) chargeAnswer(arrived time.Time, bytes int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.next = b.next.Add(time.Duration(bytes) * byteCost * requestParts)
+	b.bucket.Add(time.Duration(bytes)*byteCost*requestParts, arrived)
 }

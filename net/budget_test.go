@@ -16,7 +16,7 @@ func TestBudget(t *testing.T) {
 	var b budget
 	now := time.Now()
 	for range 100 {
-		if wait := b.enter(now, time.Millisecond); wait != 0 {
+		if wait := b.charge(now, time.Millisecond); wait != 0 {
 			t.Fatalf("a request now and then waits for %v", wait)
 		}
 		now = now.Add(requestParts * (time.Millisecond + requestCost))
@@ -24,8 +24,8 @@ func TestBudget(t *testing.T) {
 	began, spent := now, time.Duration(0)
 	for i := range 10_000 {
 		cost, bytes := time.Duration(i%7)*time.Millisecond, i%11<<16
-		now = now.Add(b.enter(now, cost))
-		b.answered(bytes)
+		now = now.Add(b.charge(now, cost))
+		b.chargeAnswer(now, bytes)
 		spent += cost + requestCost + time.Duration(bytes)*byteCost
 	}
 	if most := now.Sub(began)/requestParts + requestSpare + 10*time.Millisecond; spent > most {
@@ -105,7 +105,7 @@ func TestPushesOverTheBudget(t *testing.T) {
 	})
 	c.nodes[0].linksUp(t, 1)
 	c.nodes[1].linksUp(t, 1)
-	c.nodes[0].peers[1].pushes.enter(time.Now(), time.Hour)
+	c.nodes[0].peers[1].pushes.charge(time.Now(), time.Hour)
 	if !c.nodes[1].Push(0, nil, func() ([]byte, error) { return []byte("batch"), nil }) {
 		t.Fatal("not queued")
 	}

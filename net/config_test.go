@@ -1,7 +1,6 @@
 package net
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -60,66 +59,6 @@ func TestResetKey(t *testing.T) {
 	}
 	if keys[1] != keys[2] || keys[0] == keys[1] {
 		t.Errorf("keys %x", keys)
-	}
-}
-
-func TestQuiet(t *testing.T) {
-	var q quiet
-	now := time.Unix(1000, 0)
-	say := func(kind string) (bool, int) { return q.say(kind, once, now) }
-	if due, _ := say("a"); !due {
-		t.Error("the first is not said")
-	}
-	if due, _ := say("a"); due {
-		t.Error("said again")
-	}
-	for k := range often + 1 {
-		if due, _ := q.say("b", often, now); due != (k < often) {
-			t.Errorf("line %d of another kind: %t", k, due)
-		}
-	}
-	now = now.Add(quietFor)
-	if due, skipped := say("a"); !due || skipped != 1 {
-		t.Errorf("after a while: %t, %d skipped", due, skipped)
-	}
-	for i := range 3 * maxSpells {
-		say(fmt.Sprint(i))
-	}
-	if len(q.said) > maxSpells+1 {
-		t.Errorf("remembers %d kinds", len(q.said))
-	}
-	if due, _ := say("one more"); due {
-		t.Error("kinds beyond the limit are each said")
-	}
-	now = now.Add(quietFor)
-	if due, _ := say("one more"); !due || len(q.said) > 2 {
-		t.Errorf("does not forget: %d kinds", len(q.said))
-	}
-}
-
-// If a link goes down and up every second, two lines are logged, and then one per
-// minute with the number of changes that were left out.
-func TestFlapping(t *testing.T) {
-	var q quiet
-	now, lines, skipped := time.Unix(1000, 0), 0, 0
-	const minutes = 10
-	for range minutes * 60 {
-		if due, n := q.say("link 1", often, now); due {
-			lines, skipped = lines+1, skipped+n
-		}
-		now = now.Add(time.Second)
-	}
-	if lines != minutes+1 {
-		t.Errorf("%d lines in %d minutes", lines, minutes)
-	}
-	if lines+skipped < (minutes-1)*60 {
-		t.Errorf("only %d changes are accounted for", lines+skipped)
-	}
-	now = now.Add(quietFor)
-	for k := range often {
-		if due, _ := q.say("link 1", often, now.Add(time.Duration(k+1)*2*quietFor)); !due {
-			t.Errorf("after calm, line %d is not said", k)
-		}
 	}
 }
 

@@ -9,9 +9,9 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/pace"
-
 	"github.com/quic-go/quic-go"
+
+	"abad/internal/pace"
 )
 
 // rivalPauses is how many of the longest pauses a node waits after another process with
@@ -40,25 +40,14 @@ func (t *Transport) waitToDial(ctx context.Context) (ended func(), err error) {
 	return ended, nil
 }
 
-// backoff determines the pauses between dials.
-type backoff struct {
-	lo, hi time.Duration
-	next   time.Duration
-}
-
-func (b *backoff) reset() { b.next = b.lo }
-
-// pause returns the next pause. It is at least half of its nominal length, which
-// doubles each time. chance is a random number from 0 to 1.
-func (b *backoff) pause(chance float64) time.Duration {
-	d := min(max(b.next, b.lo), b.hi)
-	b.next = min(2*d, b.hi)
-	return d - time.Duration(chance*float64(d)/2)
+// jitter takes up to half off a pause. chance is a random number from 0 to 1.
+func jitter(pause time.Duration, chance float64) time.Duration {
+	return pause - time.Duration(chance*float64(pause)/2)
 }
 
 // dialForEver keeps up a link to a lower node until ctx ends.
 func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer) {
-	b := backoff{lo: t.conf.Timing.BackoffMin, hi: t.conf.Timing.BackoffMax}
+	b := pace.Backoff{Min: t.conf.Timing.BackoffMin, Max: t.conf.Timing.BackoffMax}
 	for attempt := 0; ; attempt++ {
 		began := time.Now()
 		err := t.dial(ctx, tr, p, attempt)
@@ -66,12 +55,12 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 			return
 		}
 		t.sayLost(p, err, time.Now())
-		if time.Since(began) > b.hi {
-			b.reset() // there was a link, so the peer does not refuse us
+		if time.Since(began) > b.Max {
+			b.Reset() // there was a link, so the peer does not refuse us
 		}
-		wait := b.pause(rand.Float64())
+		wait := jitter(b.Next(), rand.Float64())
 		if remoteCode(err, codeReplaced) {
-			wait = rivalPauses * b.hi // another process dials with this node's key: do not fight
+			wait = rivalPauses * b.Max // another process dials with this node's key: do not fight
 		}
 		if pace.Sleep(ctx, wait) != nil {
 			return
@@ -157,7 +146,7 @@ func (t *Transport) family() string {
 func (t *Transport) sayUp(p *peer, addr net.Addr, now time.Time) {
 	p.word.Lock()
 	defer p.word.Unlock()
-	if due, skipped := t.quiet.say(linkKind(p), often, now); due {
+	if due, skipped := t.quiet.AllowBurst(linkKind(p), often, now); due {
 		t.log.Info("link up", "peer", int(p.id), "addr", addr.String(), leftOut(skipped))
 		p.saidUp = true
 	}
@@ -187,7 +176,7 @@ func (t *Transport) sayLost(p *peer, err error, now time.Time) {
 	if p.up() && !stolen {
 		return // a newer link has replaced it
 	}
-	due, skipped := t.quiet.say(kind, lines, now)
+	due, skipped := t.quiet.AllowBurst(kind, lines, now)
 	switch {
 	case !due && !p.saidUp:
 		return

@@ -8,13 +8,15 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"abad/internal/pace"
 )
 
 // However often a link goes down and up, the last line about the peer is true: at once
 // if it is down, and within a period if it is up. There are still only a few lines.
 func TestLastLineAboutAPeerIsTrue(t *testing.T) {
 	var log bytes.Buffer
-	tr := &Transport{log: slog.New(slog.NewTextHandler(&log, nil))}
+	tr := &Transport{log: slog.New(slog.NewTextHandler(&log, nil)), quiet: pace.Throttle[string]{Period: quietFor}}
 	p, addr, now := &peer{id: 1}, &net.UDPAddr{}, time.Unix(1000, 0)
 	lastSaysUp := func() bool {
 		lines := strings.Split(strings.TrimSpace(log.String()), "\n")

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/pace"
 )
 
 func TestAllToAll(t *testing.T) {
@@ -252,15 +253,16 @@ func TestReplaced(t *testing.T) {
 }
 
 func TestBackoff(t *testing.T) {
-	b := backoff{lo: 1, hi: 1 << 20}
+	b := pace.Backoff{Min: 1, Max: 1 << 20}
 	var got []int64
 	for range 4 {
-		got = append(got, int64(b.pause(0)))
+		got = append(got, int64(jitter(b.Next(), 0)))
 	}
-	b.next = b.hi
-	got = append(got, int64(b.pause(0)), int64(b.pause(1)))
-	b.reset()
-	got = append(got, int64(b.pause(0)))
+	for b.Next() < b.Max {
+	}
+	got = append(got, int64(jitter(b.Next(), 0)), int64(jitter(b.Next(), 1)))
+	b.Reset()
+	got = append(got, int64(jitter(b.Next(), 0)))
 	if fmt.Sprint(got) != "[1 2 4 8 1048576 524288 1]" { // the longest ones, minus up to one half
 		t.Errorf("pauses %v", got)
 	}

@@ -131,7 +131,7 @@ func (l *link) receivePush(stream *quic.ReceiveStream) error {
 	if l.t.conf.OnPushBegins != nil {
 		defer l.t.conf.OnPushBegins(l.peer.id, head)()
 	}
-	if wait := l.peer.pushes.enter(time.Now(), 0); wait > 0 {
+	if wait := l.peer.pushes.charge(time.Now(), 0); wait > 0 {
 		l.peer.count.push.delayed.Add(1)
 		if pace.Sleep(l.conn.Context(), wait) != nil {
 			return nil

@@ -170,7 +170,8 @@ func (l *link) serve(stream *quic.Stream) error {
 	if l.t.conf.RequestCost != nil {
 		cost = l.t.conf.RequestCost(kind)
 	}
-	if wait := l.peer.budget.enter(time.Now(), cost); wait > 0 {
+	arrived := time.Now()
+	if wait := l.peer.budget.charge(arrived, cost); wait > 0 {
 		l.peer.count.request.delayed.Add(1)
 		if err := pace.Sleep(l.conn.Context(), wait); err != nil {
 			return err
@@ -181,7 +182,7 @@ func (l *link) serve(stream *quic.Stream) error {
 		return err
 	}
 	defer l.room.Release(room)
-	l.peer.budget.answered(len(answer))
+	l.peer.budget.chargeAnswer(arrived, len(answer))
 	stream.SetPriority(urgencyRequest, true)
 	l.peer.count.request.bytesOut.Add(uint64(requestHead + len(answer))) // even if it is cut short, because it may have cost that much
 	if err := writeBlock(stream, status, answer); err != nil {

@@ -15,6 +15,7 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
+	"abad/internal/pace"
 )
 
 // Transport manages all links of this node. It is safe for concurrent use, before,
@@ -26,7 +27,7 @@ type Transport struct {
 	inbox  *Inbox
 	peers  []*peer // in roster order; the entry of this node has no link
 	log    *slog.Logger
-	quiet  quiet
+	quiet  pace.Throttle[string]
 	dials  chan struct{} // has an element for each dial that waits for an answer
 
 	started   atomic.Bool
@@ -55,6 +56,7 @@ func New(conf Config) (*Transport, error) {
 		inbox:     newInbox(n, conf.Limits.InboxFrames, conf.Limits.InboxBytes),
 		peers:     make([]*peer, n),
 		log:       conf.Log,
+		quiet:     pace.Throttle[string]{Period: quietFor},
 		dials:     make(chan struct{}, maxDials),
 		listening: make(chan struct{}),
 		members:   members{peers: make([][2]netip.AddrPort, n)},
@@ -209,7 +211,7 @@ func (t *Transport) sayRefused(addr net.Addr, cause Cause, err error) {
 	if gaveUp(err) {
 		level, what = slog.LevelInfo, "connection given up by the other side"
 	}
-	if due, skipped := t.quiet.say(what+" "+string(cause)+" "+host, once, time.Now()); due {
+	if due, skipped := t.quiet.Allow(what+" "+string(cause)+" "+host, time.Now()); due {
 		t.log.Log(context.Background(), level, what, "cause", string(cause), "addr", addr.String(), "err", ending(err), leftOut(skipped))
 	}
 }
