@@ -65,13 +65,13 @@ func (h *Host) getAnswer(w http.ResponseWriter, r *http.Request) error {
 			return problem{http.StatusBadRequest, fmt.Sprintf("at=%.40q is no block", args.Get("at")), ""}
 		}
 		from := access.Origin(r.RemoteAddr)
-		if !h.late.enter(from) {
+		if !h.late.Acquire(from, 1) {
 			return crowded("questions that wait for a block", maxLate)
 		}
 		ctx, cancel := context.WithTimeout(r.Context(), commandWait)
 		err = h.reach(ctx, height)
 		cancel()
-		h.late.leave(from)
+		h.late.Release(from, 1)
 		if err != nil {
 			return fmt.Errorf("block %d was not applied yet", height)
 		}
@@ -106,10 +106,10 @@ const heartbeat = 15 * time.Second
 
 func (h *Host) followAnswer(w http.ResponseWriter, r *http.Request, args url.Values) error {
 	from := access.Origin(r.RemoteAddr)
-	if !h.live.enter(from) {
+	if !h.live.Acquire(from, 1) {
 		return crowded("readers that follow the state", maxLive)
 	}
-	defer h.live.leave(from)
+	defer h.live.Release(from, 1)
 	beat := time.NewTicker(heartbeat)
 	defer beat.Stop()
 	last, piece := "", "retry: 1000\n\n"
@@ -174,10 +174,10 @@ func (h *Host) getBlock(w http.ResponseWriter, r *http.Request) error {
 
 func (h *Host) getSnapshot(w http.ResponseWriter, r *http.Request) error {
 	from := access.Origin(r.RemoteAddr)
-	if !h.copying.enter(from) {
+	if !h.copying.Acquire(from, 1) {
 		return crowded("copies of the state at once", maxCopying)
 	}
-	defer h.copying.leave(from)
+	defer h.copying.Release(from, 1)
 	w.Header().Set("Content-Type", "application/octet-stream")
 	err := h.machine.Snapshot(w)
 	if errors.Is(err, ErrNoSnapshot) {

@@ -152,7 +152,8 @@ func (h *Host) compareUntil(ctx context.Context, moved <-chan struct{}, at progr
 	}()
 	// The node refuses if it has attested another state before. The answers below have that one, too.
 	_ = h.say(ctx, topic, []byte(hash.String()))
-	for pause := firstComparePause; ; pause = min(2*pause, lastComparePause) {
+	pause := pace.Backoff{Min: firstComparePause, Max: lastComparePause}
+	for {
 		a, err := h.node.Attestation(ctx, topic)
 		if err == nil && a.State == "attested" {
 			return h.attested(at.Last, a, hash)
@@ -160,7 +161,7 @@ func (h *Host) compareUntil(ctx context.Context, moved <-chan struct{}, at progr
 		if err == nil {
 			h.hear(at.Last, a, hash)
 		}
-		if pace.Sleep(ctx, pause) != nil {
+		if pause.Wait(ctx) != nil {
 			return nil
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"abad/client"
+	"abad/internal/pace"
 )
 
 // huge is an application with a large page.
@@ -71,11 +72,11 @@ func TestPlaces(t *testing.T) {
 	}
 	const greedy, other, third = "192.0.2.1", "192.0.2.2", "192.0.2.3"
 	for path, c := range map[string]struct {
-		places *gate
+		places *pace.Quota
 		most   int
-	}{"/ask/all?at=9": {&h.late, maxLate}, "/ask/all": {&h.live, maxLive}, "/snapshot": {&h.copying, maxCopying}} {
+	}{"/ask/all?at=9": {h.late, maxLate}, "/ask/all": {h.live, maxLive}, "/snapshot": {h.copying, maxCopying}} {
 		for range c.most / 2 {
-			c.places.enter(greedy)
+			c.places.Acquire(greedy, 1)
 		}
 		if got := ask(path, greedy); got != http.StatusTooManyRequests {
 			t.Errorf("%s: one address has half of all places, and gets %d", path, got)
@@ -84,7 +85,7 @@ func TestPlaces(t *testing.T) {
 			t.Errorf("%s: one address takes all places", path)
 		}
 		for range c.most / 2 {
-			c.places.enter(other)
+			c.places.Acquire(other, 1)
 		}
 		if got := ask(path, third); got != http.StatusTooManyRequests {
 			t.Errorf("%s: all places are taken, and another one gets %d", path, got)

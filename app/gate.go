@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"abad/internal/access"
+	"abad/internal/pace"
 )
 
 // Limits of a host. A user can have 64 commands under way at four hosts. One address can have half of
@@ -22,35 +23,15 @@ const (
 	maxConnections = 2048
 )
 
-// gate limits how many requests are under way, in total and for each user. A user is a public key or an
-// address.
-type gate struct {
-	mu         sync.Mutex
-	all        int
-	most, each int
-	of         map[string]int
-}
-
-func newGate(most, each int) gate { return gate{most: most, each: each, of: map[string]int{}} }
-
-func (g *gate) enter(user string) bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	if g.all == g.most || g.of[user] == g.each && user != access.ThisMachine {
-		return false
-	}
-	g.all++
-	g.of[user]++
-	return true
-}
-
-func (g *gate) leave(user string) {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	g.all--
-	if g.of[user]--; g.of[user] == 0 {
-		delete(g.of, user)
-	}
+// newQuota limits how many requests are under way, in total and for each user. A user is a public key or an
+// address. This machine can have all places, because a proxy on it speaks for many.
+func newQuota(most, each int64) *pace.Quota {
+	return &pace.Quota{Limit: most, Share: func(user string) int64 {
+		if user == access.ThisMachine {
+			return most
+		}
+		return each
+	}}
 }
 
 // writeWait is how long a reader can take for a piece of an answer. One that reads nothing would
@@ -70,13 +51,13 @@ func (s steady) Unwrap() http.ResponseWriter { return s.ResponseWriter }
 
 // crowd closes new connections while there are too many. Its method is for [http.Server.ConnState].
 type crowd struct {
-	places gate
+	places *pace.Quota
 	mu     sync.Mutex
 	open   map[net.Conn]bool
 }
 
-func newCrowd(most int) *crowd {
-	return &crowd{places: newGate(most, most/2), open: map[net.Conn]bool{}}
+func newCrowd(most int64) *crowd {
+	return &crowd{places: newQuota(most, most/2), open: map[net.Conn]bool{}}
 }
 
 func (c *crowd) note(conn net.Conn, state http.ConnState) {
@@ -84,12 +65,12 @@ func (c *crowd) note(conn net.Conn, state http.ConnState) {
 	defer c.mu.Unlock()
 	from := access.Origin(conn.RemoteAddr().String())
 	switch {
-	case state == http.StateNew && c.places.enter(from):
+	case state == http.StateNew && c.places.Acquire(from, 1):
 		c.open[conn] = true
 	case state == http.StateNew:
 		conn.Close()
 	case c.open[conn] && (state == http.StateClosed || state == http.StateHijacked):
 		delete(c.open, conn)
-		c.places.leave(from)
+		c.places.Release(from, 1)
 	}
 }

@@ -50,10 +50,10 @@ type Host struct {
 	moved    pace.Broadcast // after each block
 	routes   http.Handler
 	begun    atomic.Bool // before that, nobody may read the state: it can be that of another host soon
-	waiting  gate
-	live     gate
-	late     gate
-	copying  gate
+	waiting  *pace.Quota
+	live     *pace.Quota
+	late     *pace.Quota
+	copying  *pace.Quota
 	empty    atomic.Uint64 // the log has no values from [Machine.Next] up to this block, if that is later
 	asking   sync.Mutex    // held while somebody asks for that
 	compared compared
@@ -80,8 +80,8 @@ func NewHost(a App, o Options) (*Host, error) {
 		return nil, err
 	}
 	h := &Host{options: o, machine: m, node: node, now: time.Now}
-	h.waiting, h.live = newGate(maxWaiting, maxOfUser), newGate(maxLive, maxLive/2)
-	h.late, h.copying = newGate(maxLate, maxLate/2), newGate(maxCopying, maxCopying/2)
+	h.waiting, h.live = newQuota(maxWaiting, maxOfUser), newQuota(maxLive, maxLive/2)
+	h.late, h.copying = newQuota(maxLate, maxLate/2), newQuota(maxCopying, maxCopying/2)
 	h.routes = h.serve(a)
 	return h, nil
 }
@@ -200,13 +200,14 @@ func (h *Host) topic(name string) string { return h.options.Name + "/" + name }
 
 // patiently repeats a request until the node answers. It returns errors that will stay.
 func (h *Host) patiently(ctx context.Context, ask func() error) error {
-	for pause := 5 * time.Millisecond; ; pause = min(2*pause, time.Second) {
+	pause := pace.Backoff{Min: 5 * time.Millisecond, Max: time.Second}
+	for {
 		err := ask()
 		var refused *client.Error
 		if err == nil || errors.As(err, &refused) && !refused.Passing() || errors.Is(err, client.ErrProtocol) {
 			return err
 		}
-		if err := pace.Sleep(ctx, pause); err != nil {
+		if err := pause.Wait(ctx); err != nil {
 			return err
 		}
 	}

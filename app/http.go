@@ -144,11 +144,11 @@ func (h *Host) postCommand(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if !h.waiting.enter(c.From) {
+	if !h.waiting.Acquire(c.From, 1) {
 		return problem{http.StatusTooManyRequests, "too many commands are under way at this host",
 			fmt.Sprintf("a user can have %d here, and all together %d", maxOfUser, maxWaiting)}
 	}
-	defer h.waiting.leave(c.From)
+	defer h.waiting.Release(c.From, 1)
 	if r.URL.Query().Get("preview") == "true" {
 		c.Time = time.Now().UTC()
 		result, err := h.machine.Preview(c.Command)

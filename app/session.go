@@ -161,7 +161,7 @@ const (
 
 // call sends a request to one host after the other, until one has an answer.
 func (s *Session) call(ctx context.Context, method, path string, body []byte, answer any) error {
-	pause, arrived := 10*time.Millisecond, false
+	pause, arrived := pace.Backoff{Min: 10 * time.Millisecond, Max: maxPause}, false
 	for tries := 1; ; tries++ {
 		at := s.at.Load()
 		err := s.callOne(ctx, method, s.hosts[int(at)%len(s.hosts)]+path, body, answer)
@@ -177,10 +177,9 @@ func (s *Session) call(ctx context.Context, method, path string, body []byte, an
 		arrived = arrived || !errors.As(err, &failed) || failed.Op != "dial"
 		s.at.CompareAndSwap(at, at+1)
 		if tries%len(s.hosts) == 0 {
-			if ended := pace.Sleep(ctx, pause); ended != nil {
+			if ended := pause.Wait(ctx); ended != nil {
 				return fmt.Errorf("%w, and last: %w", ended, err)
 			}
-			pause = min(2*pause, maxPause)
 		}
 	}
 }

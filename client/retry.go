@@ -20,24 +20,31 @@ const (
 type retry struct {
 	attempts int // from [Config]
 	failed   int // number of attempts in a row without an answer
-	pause    time.Duration
+	backoff  pace.Backoff
+}
+
+func newRetry(attempts int) retry {
+	return retry{attempts: attempts, backoff: pace.Backoff{Min: minPause, Max: maxPause}}
 }
 
 // good resets the failures.
-func (r *retry) good() { r.failed, r.pause = 0, 0 }
+func (r *retry) good() {
+	r.failed = 0
+	r.backoff.Reset()
+}
 
 // again returns the pause before the next attempt. It returns false if there should not
 // be one.
 func (r *retry) again(err error) (pause time.Duration, ok bool) {
-	r.pause = min(max(2*r.pause, minPause), maxPause)
+	pause = r.backoff.Next()
 	var refused *Error
 	switch {
 	case errors.As(err, &refused):
 		r.failed = 0
-		return max(refused.RetryAfter, r.pause), refused.Passing()
+		return max(refused.RetryAfter, pause), refused.Passing()
 	case errors.Is(err, ErrUnreachable):
 		r.failed++
-		return r.pause, r.attempts == 0 || r.failed < r.attempts
+		return pause, r.attempts == 0 || r.failed < r.attempts
 	}
 	return 0, false
 }

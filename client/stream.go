@@ -29,7 +29,7 @@ const (
 // [ErrOtherLog] if the log has changed by then.
 func (c *Client) Stream(ctx context.Context, from Position) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
-		at, r := cursor{next: from}, retry{attempts: c.attempts * len(c.nodes.urls)}
+		at, r := cursor{next: from}, newRetry(c.attempts*len(c.nodes.urls))
 		for {
 			before := at
 			answered, err := c.follow(ctx, &at, yield)

@@ -100,7 +100,7 @@ func (c *Client) lookUp(ctx context.Context, node string, id batch.ValueID, payl
 // id is that of the first value in the request. again says that an earlier request may
 // have reached a node.
 func (c *Client) settle(ctx context.Context, id batch.ValueID, ask func(url string, again bool) error) error {
-	r := retry{attempts: c.attempts * len(c.nodes.urls)}
+	r := newRetry(c.attempts * len(c.nodes.urls))
 	var t tour
 	sent := false // whether a request may have reached a node
 	for {
