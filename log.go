@@ -10,6 +10,7 @@ import (
 	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/internal/node"
 )
 
@@ -30,7 +31,7 @@ var (
 	ErrStopped = node.ErrStopped
 	// ErrPruned means that the node has deleted the values of this block, because it
 	// keeps only the newest.
-	ErrPruned = node.ErrPruned
+	ErrPruned = logstore.ErrPruned
 )
 
 // Receipt is the position of a value in the log. It is the same at all correct nodes.

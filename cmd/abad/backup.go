@@ -15,6 +15,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/home"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/text"
 	"abad/store"
@@ -139,7 +140,7 @@ func restore(c *cli.Context) error {
 		return err
 	}
 	defer done()
-	conf := node.Config{Dir: h.Data(), Cluster: h.Roster.Cluster, Self: h.Self, Former: make([]node.Former, len(h.Roster.Former))}
+	conf := node.Config{Dir: h.Data(), Cluster: h.Roster.Cluster, Self: h.Self, Former: make([]logstore.Former, len(h.Roster.Former))}
 	err = errors.Join(conf.Restore(file), h.Settle())
 	if errors.Is(err, fs.ErrExist) {
 		return hintf(fmt.Errorf("%s is not empty, and nothing is overwritten", h.Data()), "move it away first")
@@ -256,10 +257,10 @@ func printReport(c *cli.Context, r node.Report) error {
 }
 
 // keysOf returns the keys that a cluster has had.
-func keysOf(r home.Roster) node.Keys {
-	k := node.Keys{Present: r.Group.PublicKey(), Ended: r.Ended, Rules: r.Rules}
+func keysOf(r home.Roster) logstore.Keys {
+	k := logstore.Keys{Present: r.Group.PublicKey(), Ended: r.Ended, Rules: r.Rules}
 	for _, f := range r.Former {
-		k.Former = append(k.Former, node.Former{Key: f.Key, Rules: f.Rules})
+		k.Former = append(k.Former, logstore.Former{Key: f.Key, Rules: f.Rules})
 	}
 	return k
 }

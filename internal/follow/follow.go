@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	"time"
 
@@ -15,6 +16,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/pace"
 	"abad/ledger"
@@ -24,7 +26,7 @@ import (
 
 // Config describes a follower.
 type Config struct {
-	Keys   node.Keys     // of the cluster; [New] takes Ended from Rules
+	Keys   logstore.Keys // of the cluster; [New] takes Ended from Rules
 	Rules  ledger.Config // Cluster, Ended, Quorums and Roster
 	Quorum bft.Quorum
 	Peers  []Peer       // nodes of the cluster or other followers; at least one
@@ -48,7 +50,7 @@ type Peer struct {
 // Follower has a copy of the log. It is safe for concurrent use. Create one with [New], and run it
 // once.
 type Follower struct {
-	*node.Reader
+	*logstore.Reader
 	conf    Config
 	store   *store.Store
 	changed pace.Broadcast // there are new blocks
@@ -57,7 +59,7 @@ type Follower struct {
 	// Only mirror uses these.
 	peers    []*peer
 	patience time.Duration // for each part of an answer
-	skips    node.SkipCheck
+	skips    logstore.SkipCheck
 	moved    bool      // a peer has blocks of another era
 	pruned   time.Time // since when values are missing that peers have pruned; zero: none are
 }
@@ -81,8 +83,8 @@ func New(conf Config) (*Follower, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &Follower{conf: conf, store: s, patience: shortestPatience, skips: node.SkipCheck{Store: s}, view: view{started: time.Now()}}
-	f.Reader = node.NewReader(node.ReaderConfig{
+	f := &Follower{conf: conf, store: s, patience: shortestPatience, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}}
+	f.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: s, Keys: conf.Keys, Links: conf.Links,
 		Height: s.Height, Certified: f.certified, Wait: f.waitFor, Certify: f.certify,
 	})
@@ -90,7 +92,7 @@ func New(conf Config) (*Follower, error) {
 		f.peers = append(f.peers, &peer{Peer: p, index: i})
 		f.view.peers = append(f.view.peers, api.Peer{Node: bft.ID(i), Addr: p.Name, Up: true})
 	}
-	err = node.CheckLog(s, conf.Rules)
+	err = logstore.CheckLog(s, conf.Rules)
 	if errors.Is(err, ledger.ErrEra) {
 		err = fmt.Errorf("%w: the log was reopened, and this copy has blocks that it dropped; begin with another directory", err)
 	}
@@ -107,6 +109,11 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { return f.mirror(ctx) })
 	parts.Go(func() error { return f.store.Run(ctx) })
 	return f.store.Guard(func() error { return errors.Join(parts.Wait(), f.store.Close()) })
+}
+
+// Send answers another follower, see [node.Send].
+func (f *Follower) Send(w io.Writer, from, values uint64) error {
+	return node.Send(w, f.store, f.conf.Rules.Ended, f.certified(), from, values)
 }
 
 // certified is the last block with a certificate. The last block of an era needs none.
@@ -140,7 +147,7 @@ const certifyTimeout = 3 * time.Second
 
 // certify asks the peers for a certificate of a block's own.
 func (f *Follower) certify(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	hash, err := node.HashAt(f.store, height)
+	hash, err := logstore.HashAt(f.store, height)
 	if err != nil {
 		return ledger.Certificate{}, err
 	}
@@ -184,7 +191,7 @@ func (f *Follower) certifyHash(ctx context.Context, height uint64, hash bft.Hash
 			answers <- answer{c, err}
 		}()
 	}
-	err := node.ErrUncertified
+	err := logstore.ErrUncertified
 	for range f.conf.Peers {
 		a := <-answers
 		if a.err == nil {

@@ -16,6 +16,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
@@ -40,7 +41,7 @@ func config(t *testing.T, c *apitest.Cluster, urls ...string) Config {
 		t.Fatal(err)
 	}
 	conf := Config{
-		Keys: node.Keys{Present: key}, Rules: ledger.Config{Cluster: block.Cluster, Roster: bft.Sum([]byte("roster"))}, Quorum: quorum, Dir: t.TempDir(),
+		Keys: logstore.Keys{Present: key}, Rules: ledger.Config{Cluster: block.Cluster, Roster: bft.Sum([]byte("roster"))}, Quorum: quorum, Dir: t.TempDir(),
 		Log: slog.New(slog.DiscardHandler), wait: time.Minute, hedge: 50 * time.Millisecond, certifyTimeout: time.Minute,
 	}
 	for _, url := range urls {
@@ -294,7 +295,7 @@ func TestFormerKey(t *testing.T) {
 	c := apitest.StartCluster(t, 1, nil)
 	height := submit(t, c, "value")
 	conf := config(t, c, c.URLs[0])
-	conf.Keys.Former = []node.Former{{Key: new(coin.PublicKey)}}
+	conf.Keys.Former = []logstore.Former{{Key: new(coin.PublicKey)}}
 	conf.Rules.Ended = bft.Ended{{Height: height + 1, Hash: bft.Hash{1}}}
 	f, err := New(conf)
 	if err != nil {
@@ -361,7 +362,7 @@ func prune(t *testing.T, dir string, until uint64) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	err = node.SetPruned(s, until)
+	err = logstore.SetPruned(s, until)
 	for h := uint64(1); h <= until && err == nil; h++ {
 		record, broken := s.Block(h)
 		if broken != nil {

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"abad/internal/node"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 )
 
@@ -84,7 +84,7 @@ func (f *Follower) next(ctx context.Context) (*answer, error) {
 		_ = pace.Sleep(ctx, time.Until(later)) // the caller looks at ctx
 		return nil, nil
 	}
-	pruned, err := node.Pruned(f.store)
+	pruned, err := logstore.Pruned(f.store)
 	if err != nil {
 		return nil, err
 	}
@@ -169,5 +169,5 @@ func (f *Follower) skip(ctx context.Context, values uint64) error {
 		return nil
 	}
 	f.conf.Log.Warn("the nodes have pruned old values: we have only the headers and certificates of these blocks", "from", values, "to", first-1)
-	return node.SetPruned(f.store, first-1)
+	return logstore.SetPruned(f.store, first-1)
 }

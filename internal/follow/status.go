@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/logstore"
 	"abad/internal/node"
 )
 
@@ -61,7 +62,7 @@ func (f *Follower) Status(context.Context) (s node.Status, err error) {
 	s = node.NewStatus(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
 	s.Node, s.Started = -1, f.view.started
 	s.First, s.Height, s.Certified = f.First(), f.Height(), f.certified()
-	if s.Hash, err = node.HashAt(f.store, s.Height); err != nil {
+	if s.Hash, err = logstore.HashAt(f.store, s.Height); err != nil {
 		return s, err
 	}
 	over, err := f.over()

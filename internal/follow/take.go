@@ -7,6 +7,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/ledger"
 )
@@ -42,7 +43,7 @@ func (f *Follower) take(a *answer) (lie, err error) {
 					break
 				}
 				if errors.Is(err, ledger.ErrUnsure) { // so we begin after this block
-					next.Names, err = nil, node.SetPruned(f.store, b.Header.Epoch)
+					next.Names, err = nil, logstore.SetPruned(f.store, b.Header.Epoch)
 				}
 				if err != nil {
 					return nil, err
@@ -107,7 +108,7 @@ func (w *writer) flush() error {
 func (f *Follower) follows(blocks []node.ProvedBlock) error {
 	height := f.store.Height()
 	check := func(at uint64, hash bft.Hash) error {
-		ours, err := node.HashAt(f.store, at)
+		ours, err := logstore.HashAt(f.store, at)
 		if err == nil && ours != hash {
 			err = fmt.Errorf("%w: block %d is %s here, and %s at a node", ErrTwoLogs, at, ours, hash)
 		}

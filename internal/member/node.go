@@ -11,6 +11,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/home"
+	"abad/internal/logstore"
 	"abad/internal/metrics"
 	"abad/internal/node"
 	"abad/internal/page"
@@ -119,10 +120,10 @@ func nodeConfig(h *home.Home) node.Config {
 }
 
 // former returns what the earlier eras had.
-func former(r home.Roster) (list []node.Former) {
+func former(r home.Roster) (list []logstore.Former) {
 	for _, f := range r.Former {
 		quorum, _ := bft.NewQuorum(f.Nodes) // the roster was checked
-		list = append(list, node.Former{Quorum: quorum, Key: f.Key, Rules: f.Rules})
+		list = append(list, logstore.Former{Quorum: quorum, Key: f.Key, Rules: f.Rules})
 	}
 	return list
 }

@@ -11,6 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/agree"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/store"
 )
@@ -119,14 +120,14 @@ func (n *Node) proposals(height uint64) (found []agree.Payload, err error) {
 		}
 		some := false
 		if err := n.store.LookBatch(t.Digest, func(data []byte) { some = mayHaveProposals(data) }); err != nil {
-			return nil, n.missing(height, err)
+			return nil, n.Missing(height, err)
 		}
 		if !some {
 			continue
 		}
-		data, err := readBatch(n.store, t.Digest)
+		data, err := logstore.ReadBatch(n.store, t.Digest)
 		if err != nil {
-			return nil, n.missing(height, err)
+			return nil, n.Missing(height, err)
 		}
 		for i, v := range batch.Values(data) {
 			if t.Skipped(i) {

@@ -7,12 +7,12 @@ import (
 	"testing"
 
 	drand "github.com/drand/kyber-bls12381"
-	//lint:ignore SA1019 its aggregation is deprecated, which nobody uses here
 	"github.com/drand/kyber/sign/bls"
 
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/ledger"
 )
 
@@ -81,27 +81,6 @@ func TestBeaconsAreNewAfterReopen(t *testing.T) {
 	}
 }
 
-// The rounds of earlier keys stay what they were.
-func TestRounds(t *testing.T) {
-	old, now := newCluster(t, 1).confs[0].CoinKey.Group().PublicKey(), newCluster(t, 1).confs[0].CoinKey.Group().PublicKey()
-	k := Keys{
-		Present: now, Rules: 1, Former: []Former{{Key: old}, {Key: old}}, // the first key had the first rules
-		Ended: bft.Ended{{Height: 10}, {Height: 20}, {Height: 30}, {Height: 25}}, // era 4 has given up five blocks
-	}
-	for height, want := range map[uint64]uint64{1: 1, 10: 10, 11: 11, 20: 20, 21: 21, 25: 25, 26: 2<<reopenedBit | 26, 31: 2<<reopenedBit | 31} {
-		if got := k.Round(height); got != want {
-			t.Errorf("block %d has round %d, want %d", height, got, want)
-		}
-	}
-	k.Former[0].Rules, k.Former[1].Rules = 1, 1
-	if got := k.Round(11); got != 1<<reopenedBit|11 {
-		t.Errorf("block 11 has round %d", got)
-	}
-	if _, known := k.HeightOf(26); known {
-		t.Error("a round that was given up has a block")
-	}
-}
-
 // After a change of the key nobody can make the beacons of earlier blocks, but the nodes have signed them before. A
 // new member gets them from the others, and f of these can lie.
 func TestBeaconsOutliveTheKey(t *testing.T) {
@@ -128,7 +107,7 @@ func TestBeaconsOutliveTheKey(t *testing.T) {
 	before.killAll()
 	c.confs[3].Dir = t.TempDir()
 	for i := range c.confs {
-		c.confs[i].Former = []Former{{Quorum: before.nodes[0].quorum, Key: key}}
+		c.confs[i].Former = []logstore.Former{{Quorum: before.nodes[0].quorum, Key: key}}
 	}
 	c.reopen()
 	c.startAll()
@@ -162,12 +141,12 @@ func TestBeaconThatNobodyHas(t *testing.T) {
 	}
 	for i := range c.confs {
 		c.give(i, f)
-		c.confs[i].Former = []Former{{Quorum: quorum, Key: before.confs[0].CoinKey.Group().PublicKey()}}
+		c.confs[i].Former = []logstore.Former{{Quorum: quorum, Key: before.confs[0].CoinKey.Group().PublicKey()}}
 	}
 	c.reopen()
 	c.start(0)
 	c.start(1)
-	if beacon, err := c.nodes[0].FormerBeacon(t.Context(), 2); !errors.Is(err, ErrUncertified) {
+	if beacon, err := c.nodes[0].FormerBeacon(t.Context(), 2); !errors.Is(err, logstore.ErrUncertified) {
 		t.Errorf("one node is away: %x, %v", beacon, err)
 	}
 	c.start(2)

@@ -13,6 +13,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
@@ -28,9 +29,8 @@ const (
 	// lastBeacons is how many beacons a node signs before it leaves an era: those of the last minute of a busy
 	// log. It takes a fifth of a millisecond and 48 bytes for each.
 	lastBeacons = 2048
-	// lastSigned and madeBeacon begin the names of these signatures and of the beacons made from them in the store.
+	// lastSigned begins the name of these signatures in the store.
 	lastSigned = "beacons-signed-"
-	madeBeacon = "beacon-"
 )
 
 // signedBeacons has the last beacons that a node has signed with its share of a key.
@@ -53,8 +53,6 @@ func (s signedBeacons) at(height uint64) []byte {
 
 // signedName returns the name of what a node has signed with its share of a key.
 func signedName(key *coin.PublicKey) string { return lastSigned + bft.Sum(key.Bytes()).String() }
-
-func beaconName(height uint64) string { return fmt.Sprint(madeBeacon, height) }
 
 // Leave signs what the others may still need from this node after the end of the era with this block.
 func (n *Node) Leave(last uint64) error {
@@ -80,19 +78,11 @@ type beaconAnswer struct {
 }
 
 // storedBeacon returns what the store has of a beacon.
-func storedBeacon(s *store.Store, keys Keys, height uint64) (a beaconAnswer, err error) {
-	key := keys.Of(height)
-	if height == 0 || height > s.Height() || key == keys.Present {
-		return a, fmt.Errorf("block %d is not from before the present key", height)
-	}
-	c, err := readCertificate(s, height)
-	if a.Beacon = c.Beacon; len(a.Beacon) == 0 {
-		a.Beacon, err = s.Meta(beaconName(height))
-	}
-	if !errors.Is(err, store.ErrNotFound) {
+func storedBeacon(s *store.Store, keys logstore.Keys, height uint64) (a beaconAnswer, err error) {
+	if a.Beacon, err = logstore.ReadFormerBeacon(s, keys, height); err != nil || len(a.Beacon) > 0 {
 		return a, err
 	}
-	a.Signed, err = readSigned(s, key)
+	a.Signed, err = readSigned(s, keys.Of(height))
 	a.Signed.Shares, a.Signed.First = a.Signed.at(height), height
 	return a, err
 }
@@ -102,7 +92,7 @@ func readSigned(s *store.Store, key *coin.PublicKey) (signed signedBeacons, err 
 	return signed, err
 }
 
-func serveBeacon(s *store.Store, keys Keys, body []byte) ([]byte, error) {
+func serveBeacon(s *store.Store, keys logstore.Keys, body []byte) ([]byte, error) {
 	var height uint64
 	if err := codec.Unmarshal(body, &height); err != nil {
 		return nil, fmt.Errorf("request for a beacon: %w", err)
@@ -115,7 +105,7 @@ func serveBeacon(s *store.Store, keys Keys, body []byte) ([]byte, error) {
 const maxBeaconAnswer = 32 << 10
 
 // formerBeacon gets the beacon of a block from before the present key. The certificate has nothing else, and not even
-// that if all nodes say that they do not have it. While some do not answer, the error is [ErrUncertified].
+// that if all nodes say that they do not have it. While some do not answer, the error is [logstore.ErrUncertified].
 func (n *Node) formerBeacon(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
 	keys := n.driver.certifier.keys
 	own, err := storedBeacon(n.store, keys, height)
@@ -138,9 +128,9 @@ func (n *Node) formerBeacon(ctx context.Context, height uint64) (c ledger.Certif
 	}
 	switch {
 	case m.beacon != nil:
-		return ledger.Certificate{Beacon: m.beacon}, n.store.SetMeta(beaconName(height), m.beacon)
+		return ledger.Certificate{Beacon: m.beacon}, logstore.PutFormerBeacon(n.store, height, m.beacon)
 	case said < n.quorum.All():
-		return c, errors.Join(ErrUncertified, err)
+		return c, errors.Join(logstore.ErrUncertified, err)
 	}
 	return c, nil
 }

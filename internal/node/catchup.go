@@ -13,6 +13,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -277,7 +278,7 @@ func (f *follower) check(id bft.ID, from uint64, answer []byte) (*blockRange, er
 }
 
 // checkBlocks verifies blocks from somebody who may lie. There must be at least one.
-func checkBlocks(rules ledger.Config, keys Keys, from uint64, raw []certifiedBlock) ([]ProvedBlock, error) {
+func checkBlocks(rules ledger.Config, keys logstore.Keys, from uint64, raw []certifiedBlock) ([]ProvedBlock, error) {
 	if len(raw) > maxRangeBlocks {
 		return nil, fmt.Errorf("answer with %d blocks", len(raw))
 	}
@@ -397,7 +398,7 @@ func (f *follower) waitForArrival(ctx context.Context, d bft.Hash) ([]byte, erro
 	in := f.driver.fetcher.intake
 	for began := time.Now(); ; {
 		comes := time.Since(began) < f.driver.fetcher.timeout() && in.isArriving(d, f.driver.fetcher.progressTimeout) || in.isPending(d)
-		data, err := readBatch(f.driver.store, d)
+		data, err := logstore.ReadBatch(f.driver.store, d)
 		if !errors.Is(err, store.ErrNotFound) || !comes {
 			return data, err
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"sort"
 	"sync"
@@ -14,6 +13,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -107,108 +107,12 @@ func (w *certificateWriter) write() error {
 	return nil
 }
 
-// sharesTimeout is how long peers have to send their shares. If too few did, they are not asked
-// again for as long as they were waited for.
+// sharesTimeout is how long peers have to send their shares.
 const sharesTimeout = time.Second
-
-// onDemandCertifier makes a certificate for a block that has none, or none yet.
-type onDemandCertifier struct {
-	store  *store.Store
-	gather func(ctx context.Context, height uint64) (ledger.Certificate, error)
-	// certified returns the last block whose certificate is stored
-	certified func() uint64
-	turn      chan struct{}                 // capacity 1: one at a time, because each certificate costs f+1 nodes a millisecond
-	pause     time.Time                     // the end of the pause after too few nodes have answered; guarded by turn
-	early     map[uint64]ledger.Certificate // made for blocks that were not proved yet; guarded by turn
-}
-
-// Certificate returns the certificate of a block, or [ErrNotFound] if there is no such block. It is
-// always by the present key. So blocks from before that key have no beacon: it would have two values.
-// On a busy log, a later block's certificate proves most blocks (see package ledger). These get
-// their own when somebody first asks for it, and so does a new block that cannot wait. That needs
-// answers from f+1 nodes, or it fails with [ErrUncertified].
-func (r *Reader) Certificate(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	if height > 0 && height <= r.conf.Certified() && r.conf.Keys.Of(height) != r.conf.Keys.Present {
-		c, err := r.onDemand.certifyOld(ctx, height)
-		c.Beacon = nil
-		return c, err
-	}
-	c, err := readCertificate(r.conf.Store, height)
-	if !errors.Is(err, store.ErrNotFound) || height == 0 || height > r.conf.Store.Height() {
-		return c, notFound(err)
-	}
-	return r.onDemand.certify(ctx, height)
-}
-
-// FormerBeacon returns the beacon of a block from before the present key, by the key of that time. It may ask other
-// nodes, and fail with [ErrUncertified]. It is nil if nobody has it any more.
-func (r *Reader) FormerBeacon(ctx context.Context, height uint64) ([]byte, error) {
-	a, err := storedBeacon(r.conf.Store, r.conf.Keys, height)
-	if err != nil || len(a.Beacon) > 0 || r.conf.FormerBeacon == nil {
-		return a.Beacon, err
-	}
-	c, err := r.former.certifyOld(ctx, height)
-	return c.Beacon, err
-}
-
-// earlyBlocks is for how many blocks that are not proved yet their own certificates are remembered.
-const earlyBlocks = 64
-
-func (o *onDemandCertifier) certify(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	select {
-	case o.turn <- struct{}{}:
-		defer func() { <-o.turn }()
-	case <-ctx.Done():
-		return ledger.Certificate{}, context.Cause(ctx)
-	}
-	c, err := readCertificate(o.store, height)
-	if !errors.Is(err, store.ErrNotFound) {
-		return c, err // the previous caller wanted the same
-	}
-	c, made := o.early[height]
-	if !made {
-		if c, err = o.make(ctx, height); err != nil {
-			return c, err
-		}
-	}
-	if height > o.certified() { // the protocol stores the certificates of new blocks, and counts on their order
-		maps.DeleteFunc(o.early, func(h uint64, _ ledger.Certificate) bool { return h+earlyBlocks < height })
-		o.early[height] = c
-		return c, nil
-	}
-	return c, o.store.PutCertificate(height, c.Encode())
-}
-
-// certifyOld makes a certificate by the present key for a block of an earlier one. It is not stored,
-// because peers expect one by the old key there.
-func (o *onDemandCertifier) certifyOld(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	select {
-	case o.turn <- struct{}{}:
-		defer func() { <-o.turn }()
-	case <-ctx.Done():
-		return ledger.Certificate{}, context.Cause(ctx)
-	}
-	return o.make(ctx, height)
-}
-
-// make asks the peers, unless too few have answered a moment ago.
-func (o *onDemandCertifier) make(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
-	began := time.Now()
-	if began.Before(o.pause) {
-		return c, ErrUncertified
-	}
-	if c, err = o.gather(ctx, height); err != nil {
-		if errors.Is(err, ErrUncertified) && ctx.Err() == nil { // not because the client has gone
-			o.pause = time.Now().Add(min(time.Since(began), sharesTimeout))
-		}
-		return c, err
-	}
-	return c, nil
-}
 
 // gatherCertificate makes a certificate for a block of the store.
 func (n *Node) gatherCertificate(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
-	block, err := readBlock(n.store, height)
+	block, err := logstore.ReadBlock(n.store, height)
 	if err != nil {
 		return c, err
 	}
@@ -251,7 +155,7 @@ func (n *Node) gatherShares(ctx context.Context, height uint64, hash bft.Hash, o
 		return func() bool { return add(id, share) }, err
 	})
 	if c.IsZero() {
-		return c, errors.Join(ErrUncertified, err)
+		return c, errors.Join(logstore.ErrUncertified, err)
 	}
 	return c, nil
 }
@@ -275,7 +179,7 @@ func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
 	if err := n.driver.waitFor(ctx, func() bool { return n.store.Height() >= height }); err != nil {
 		return nil, err
 	}
-	block, err := readBlock(n.store, height)
+	block, err := logstore.ReadBlock(n.store, height)
 	if err != nil {
 		return nil, err
 	}
@@ -290,7 +194,7 @@ func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
 // knows when to sign it.
 func (n *Node) share(h ledger.BlockHeader) (c ledger.Cert, err error) {
 	if h.Last && h.Epoch > n.driver.certificates.height.Load() {
-		return c, ErrUncertified
+		return c, logstore.ErrUncertified
 	}
 	return n.driver.certifier.shares(h.Epoch, h.Hash()), nil
 }

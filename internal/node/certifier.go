@@ -11,6 +11,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/ledger"
 )
@@ -19,7 +20,7 @@ import (
 // votes need not wait for it.
 type certifier struct {
 	key            *coin.Key
-	keys           Keys
+	keys           logstore.Keys
 	tell           func(context.Context, ledger.In) error
 	tellDecisions  func(context.Context, decision.In) error
 	decidedMessage func(name string, value bool) []byte
@@ -108,7 +109,7 @@ func (c *certifier) verify(epoch uint64, hash bft.Hash, cert ledger.Certificate)
 const verifyPart = 16
 
 // verifyAll checks the certificates of these blocks on all processors. Some blocks have none.
-func verifyAll(keys Keys, blocks []ProvedBlock) error {
+func verifyAll(keys logstore.Keys, blocks []ProvedBlock) error {
 	blocks = slices.DeleteFunc(slices.Clone(blocks), func(b ProvedBlock) bool { return b.Certificate.IsZero() })
 	var work errgroup.Group
 	for len(blocks) > 0 {

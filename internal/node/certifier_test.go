@@ -5,12 +5,11 @@ import (
 	"context"
 	"errors"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/wire"
 	"abad/ledger"
 )
@@ -45,7 +44,7 @@ func onDemand[T any](t *testing.T, ask func() (T, error)) (answer T) {
 	t.Helper()
 	eventually(t, "enough signatures", func() bool {
 		var err error
-		if answer, err = ask(); err != nil && !errors.Is(err, ErrUncertified) {
+		if answer, err = ask(); err != nil && !errors.Is(err, logstore.ErrUncertified) {
 			t.Fatal(err)
 		}
 		return err == nil
@@ -76,7 +75,7 @@ func TestCertificateOfABlocksOwn(t *testing.T) {
 	c.kill(6)
 	key := c.confs[0].CoinKey.Group().PublicKey()
 	for h := uint64(1); h <= height; h++ {
-		cert := onDemand(t, func() (ledger.Certificate, error) { return n.onDemand.gather(ctx, h) })
+		cert := onDemand(t, func() (ledger.Certificate, error) { return n.gatherCertificate(ctx, h) })
 		block, err := n.Block(h)
 		if err != nil {
 			t.Fatal(err)
@@ -91,50 +90,15 @@ func TestCertificateOfABlocksOwn(t *testing.T) {
 			t.Errorf("block %d has another certificate", h)
 		}
 	}
-	if _, err := n.Certificate(ctx, height+1000); !errors.Is(err, ErrNotFound) {
+	if _, err := n.Certificate(ctx, height+1000); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("a block to come: %v", err)
 	}
 	for i := 1; i < 6; i++ {
 		c.kill(i)
 	}
-	if _, err := n.onDemand.gather(ctx, 1); !errors.Is(err, ErrUncertified) {
+	if _, err := n.gatherCertificate(ctx, 1); !errors.Is(err, logstore.ErrUncertified) {
 		t.Errorf("a certificate without anybody else: %v", err)
 	}
-}
-
-// If too few peers answer, they are not asked again for as long as that took: a link that is still being made costs
-// nothing. Nor is there a pause if the client gave up first.
-func TestPeersAreAskedInVain(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		asked, takes := 0, time.Duration(0)
-		o := onDemandCertifier{gather: func(context.Context, uint64) (c ledger.Certificate, err error) {
-			asked++
-			time.Sleep(takes)
-			return c, ErrUncertified
-		}}
-		gone, leave := context.WithCancel(t.Context())
-		leave()
-		for i, call := range []struct {
-			ctx    context.Context
-			takes  time.Duration
-			pause  time.Duration // before
-			served bool
-		}{
-			{ctx: gone, takes: time.Second, served: true},
-			{ctx: t.Context(), served: true},
-			{ctx: t.Context(), takes: 400 * time.Millisecond, served: true},
-			{ctx: t.Context(), pause: 399 * time.Millisecond},
-			{ctx: t.Context(), pause: time.Millisecond, takes: time.Minute, served: true},
-			{ctx: t.Context(), pause: sharesTimeout, served: true},
-		} {
-			time.Sleep(call.pause)
-			before := asked
-			takes = call.takes
-			if _, err := o.make(call.ctx, 1); !errors.Is(err, ErrUncertified) || asked > before != call.served {
-				t.Errorf("call %d asks %d times: %v", i, asked-before, err)
-			}
-		}
-	})
 }
 
 // A malformed request for shares is refused. A request for a future block waits until its timeout.

@@ -12,6 +12,7 @@ import (
 	"abad/internal/agree"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/ledger"
 	"abad/store"
 )
@@ -46,11 +47,11 @@ func convert(from, to *store.Store, log *slog.Logger) error {
 	if log == nil {
 		log = slog.Default()
 	}
-	pruned, err := readPruned(from)
+	pruned, err := logstore.Pruned(from)
 	if err != nil {
 		return err
 	}
-	c := conversion{from: from, to: to, pruned: pruned, skips: SkipCheck{Store: from}}
+	c := conversion{from: from, to: to, pruned: pruned, skips: logstore.SkipCheck{Store: from}}
 	said := time.Now()
 	for h := uint64(1); h <= from.Height(); h++ {
 		if err := c.block(h); err != nil {
@@ -65,7 +66,7 @@ func convert(from, to *store.Store, log *slog.Logger) error {
 		return err
 	}
 	for p := range from.Pending() {
-		data, err := readBatch(from, p.Digest)
+		data, err := logstore.ReadBatch(from, p.Digest)
 		if err == nil {
 			err = to.PutBatch(p.Digest, p.Author, data)
 		}
@@ -80,7 +81,7 @@ func convert(from, to *store.Store, log *slog.Logger) error {
 type conversion struct {
 	from, to *store.Store
 	pruned   uint64
-	skips    SkipCheck
+	skips    logstore.SkipCheck
 
 	blocks       []store.Block
 	certificates []store.Certificate
@@ -89,11 +90,11 @@ type conversion struct {
 }
 
 func (c *conversion) block(height uint64) error {
-	block, err := readBlock(c.from, height)
+	block, err := logstore.ReadBlock(c.from, height)
 	if err != nil {
 		return err
 	}
-	b := store.Block{Height: height, Record: block.Encode(), Taken: digestsOf(block)}
+	b := store.Block{Height: height, Record: block.Encode(), Taken: logstore.Digests(block)}
 	if height <= c.pruned {
 		b.Gone = b.Taken
 	} else if b.Names, err = c.batches(block); err == nil {
@@ -121,7 +122,7 @@ func (c *conversion) block(height uint64) error {
 // batches copies the batches of a block, and returns the names of the values that it took.
 func (c *conversion) batches(block *ledger.Block) (names []byte, err error) {
 	for _, t := range block.Batches {
-		data, err := readBatch(c.from, t.Digest)
+		data, err := logstore.ReadBatch(c.from, t.Digest)
 		if err != nil {
 			return nil, err
 		}
@@ -186,7 +187,7 @@ func (c *conversion) metas() error {
 		return c.to.SetMeta(name, codec.Marshal(r))
 	})
 	if err == nil {
-		err = errors.Join(SetPruned(c.to, c.pruned), c.to.SetMeta(convertedMeta, codec.Marshal(c.pruned)))
+		err = errors.Join(logstore.SetPruned(c.to, c.pruned), c.to.SetMeta(convertedMeta, codec.Marshal(c.pruned)))
 	}
 	if book, broken := readRaw(c.from, agreedMeta); book != nil && err == nil {
 		err = c.to.SetMeta(formerMeta, book)
@@ -197,59 +198,4 @@ func (c *conversion) metas() error {
 		err = c.to.SetMeta(agreedMeta, agree.New(agree.Config{After: c.from.Height()}).Encode())
 	}
 	return err
-}
-
-// SkipCheck finds out whether blocks of the first release say the truth about what they skipped. It reads the
-// blocks before them, and their batches, in a store. It remembers what the next call can need.
-type SkipCheck struct {
-	Store *store.Store
-	known ledger.Repeats
-}
-
-// Check checks a block whose batches are in the store, like all blocks before it. Most blocks prove what they
-// skipped, and cost nothing. The errors are [ledger.ErrBlock], [ledger.ErrUnsure], and those of the store.
-func (c *SkipCheck) Check(b *ledger.Block) error {
-	height := b.Header.Epoch
-	if !b.Unproved() {
-		if height > c.known.Next()+ledger.RepeatBlocks {
-			c.known = ledger.Repeats{} // it takes much memory
-		}
-		return nil
-	}
-	from := height - min(height-1, ledger.RepeatBlocks)
-	if next := c.known.Next(); next < from || next > height {
-		c.known = ledger.Repeats{}
-	} else {
-		from = next
-	}
-	for h := from; h < height; h++ {
-		earlier, err := readBlock(c.Store, h)
-		if err == nil {
-			err = c.add(earlier)
-		}
-		if errors.Is(err, store.ErrNotFound) { // its values were pruned
-			c.known = ledger.Repeats{}
-		} else if err != nil && !errors.Is(err, ledger.ErrUnsure) {
-			return err
-		}
-	}
-	err := c.add(b)
-	if err != nil && !errors.Is(err, ledger.ErrUnsure) {
-		c.known = ledger.Repeats{}
-	}
-	return err
-}
-
-func (c *SkipCheck) add(b *ledger.Block) error {
-	ids := make([][]batch.ValueID, len(b.Batches))
-	for i, t := range b.Batches {
-		data, err := readBatch(c.Store, t.Digest)
-		if err != nil {
-			return err
-		}
-		for _, v := range batch.Values(data) {
-			ids[i] = append(ids[i], v.ID)
-		}
-	}
-	return c.known.Add(b, ids)
 }

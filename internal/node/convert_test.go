@@ -153,21 +153,6 @@ func TestPruneOldBlocks(t *testing.T) {
 	}
 }
 
-// The ids of old blocks take much memory, which is free again when no later block can need them.
-func TestSkipCheckForgets(t *testing.T) {
-	var c SkipCheck
-	at := func(height uint64) *ledger.Block { return &ledger.Block{Header: ledger.BlockHeader{Epoch: height}} }
-	if err := c.known.Add(at(9), nil); err != nil {
-		t.Fatal(err)
-	}
-	for height, next := range map[uint64]uint64{10 + ledger.RepeatBlocks: 10, 11 + ledger.RepeatBlocks: 0} {
-		check := c
-		if err := check.Check(at(height)); err != nil || check.known.Next() != next {
-			t.Errorf("block %d, and the next one is %d: %v", height, check.known.Next(), err)
-		}
-	}
-}
-
 // A single peer cannot make the operator believe that values are lost.
 func TestLostValuesNeedWitnesses(t *testing.T) {
 	n := unstarted(t)

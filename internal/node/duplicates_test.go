@@ -10,6 +10,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/agree"
+	"abad/internal/logstore"
 	"abad/internal/netem"
 	"abad/ledger"
 )
@@ -164,7 +165,7 @@ func TestPruneAnywayKeepsAgreements(t *testing.T) {
 		if _, err := n.Submit(within(t), value(next)); err != nil {
 			t.Fatal(err)
 		}
-		pruned, err := readPruned(n.store)
+		pruned, err := logstore.Pruned(n.store)
 		if err != nil {
 			t.Fatal(err)
 		}

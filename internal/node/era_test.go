@@ -9,6 +9,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/store"
@@ -226,7 +227,7 @@ func TestOwnBatchesOfAnotherNumber(t *testing.T) {
 	}
 	end := c.reopen()
 	for i := range c.confs {
-		c.confs[i].Former = []Former{{Quorum: n.quorum, Key: c.confs[i].CoinKey.Group().PublicKey()}}
+		c.confs[i].Former = []logstore.Former{{Quorum: n.quorum, Key: c.confs[i].CoinKey.Group().PublicKey()}}
 	}
 	c.confs[1].Dir = c.confs[0].Dir
 	for i := 1; i < 4; i++ {

@@ -8,6 +8,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/logstore"
 	"abad/ledger"
 )
 
@@ -19,7 +20,7 @@ func (c *cluster) onceASecond(f *forged, at func(height int) batch.Value) {
 		v := at(i + 1)
 		builder := batch.NewBuilder([16]byte{byte(i), byte(i >> 8)})
 		builder.Add(v)
-		f.data[i], f.names[i] = builder.Bytes(), joinNames([]batch.Name{v.Name()})
+		f.data[i], f.names[i] = builder.Bytes(), logstore.JoinNames([]batch.Name{v.Name()})
 		b.Header.Time, b.Header.Previous = bornAt(i+1), previous
 		if b.Clock > 0 {
 			b.Header.Time += 8 * 3_600_000
@@ -73,7 +74,7 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	cancel()
 	is := func(what string, ctx context.Context, id batch.ValueID, block uint64, want error) {
 		t.Helper()
-		if at, err := n.Find(ctx, id); at.Block != block || !errors.Is(err, want) || want != ErrNotFound && errors.Is(err, ErrNotFound) {
+		if at, err := n.Find(ctx, id); at.Block != block || !errors.Is(err, want) || want != logstore.ErrNotFound && errors.Is(err, logstore.ErrNotFound) {
 			t.Errorf("%s: block %d, %v; want block %d, %v", what, at.Block, err, block, want)
 		}
 	}
@@ -81,28 +82,29 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	is("taken long after its birth", t.Context(), ids[late], late, nil)
 	is("without a time", t.Context(), key, keyed, nil)
 	is("from a clock that is ahead of the log", t.Context(), ids[ahead], ahead, nil)
-	is("not there", t.Context(), madeAt(50, 9), 0, ErrNotFound)
-	is("not there, with a time before the log", t.Context(), madeAt(-500, 9), 0, ErrNotFound)
-	is("out of time", ended, madeAt(50, 0), 0, ErrUnsure)
+	is("not there", t.Context(), madeAt(50, 9), 0, logstore.ErrNotFound)
+	is("not there, with a time before the log", t.Context(), madeAt(-500, 9), 0, logstore.ErrNotFound)
+	is("out of time", ended, madeAt(50, 0), 0, logstore.ErrUnsure)
 
-	n.search.blocks = 65 // now the log is longer than a search without a time
+	usual := n.Search
+	n.Search.Blocks = 65 // now the log is longer than a search without a time
 	is("taken long after its birth", t.Context(), ids[late], late, nil)
-	is("without a time, too old", t.Context(), key, 0, ErrUnsure)
-	is("a time beyond the log, too old", t.Context(), ids[ahead], 0, ErrUnsure)
-	is("a random time", t.Context(), madeAt(-500, 9), 0, ErrUnsure)
-	n.search.blocks, n.search.bytes = findBlocks, 1000
-	is("too much to read", t.Context(), key, 0, ErrUnsure)
-	n.search.bytes = findBytes
+	is("without a time, too old", t.Context(), key, 0, logstore.ErrUnsure)
+	is("a time beyond the log, too old", t.Context(), ids[ahead], 0, logstore.ErrUnsure)
+	is("a random time", t.Context(), madeAt(-500, 9), 0, logstore.ErrUnsure)
+	n.Search.Blocks, n.Search.Bytes = usual.Blocks, 1000
+	is("too much to read", t.Context(), key, 0, logstore.ErrUnsure)
+	n.Search.Bytes = usual.Bytes
 
 	n.agreer.stored.Store(height)
 	if err := n.driver.certificates.pruner.prune(height); err != nil {
 		t.Fatal(err)
 	}
-	is("pruned", t.Context(), madeAt(50, 0), 0, ErrUnsure)
-	is("perhaps pruned", t.Context(), madeAt(50, 9), 0, ErrUnsure)
-	is("without a time, pruned", t.Context(), key, 0, ErrUnsure)
+	is("pruned", t.Context(), madeAt(50, 0), 0, logstore.ErrUnsure)
+	is("perhaps pruned", t.Context(), madeAt(50, 9), 0, logstore.ErrUnsure)
+	is("without a time, pruned", t.Context(), key, 0, logstore.ErrUnsure)
 	is("after what was pruned", t.Context(), madeAt(80, 0), 80, nil)
-	is("not there, after what was pruned", t.Context(), madeAt(80, 9), 0, ErrNotFound)
+	is("not there, after what was pruned", t.Context(), madeAt(80, 9), 0, logstore.ErrNotFound)
 }
 
 // While the log's time is ahead of the clocks, a block has the time of a birth long before that. So the search for a new
@@ -132,22 +134,9 @@ func TestFindWhileTheTimeIsAhead(t *testing.T) {
 	if at, err := n.Find(t.Context(), v.ID); err != nil || at.Block != taken {
 		t.Errorf("block %d, %v", at.Block, err)
 	}
-	n.search.blocks = 40
-	if _, err := n.Find(t.Context(), v.ID); !errors.Is(err, ErrUnsure) {
+	n.Search.Blocks = 40
+	if _, err := n.Find(t.Context(), v.ID); !errors.Is(err, logstore.ErrUnsure) {
 		t.Errorf("a search that ends too early says: %v", err)
-	}
-}
-
-// The log takes no value so late that a search for it would end before.
-func TestFindGoesAsFarAsTheLog(t *testing.T) {
-	q, err := bft.NewQuorum(4)
-	if err != nil {
-		t.Fatal(err)
-	}
-	m := ledger.New(ledger.Config{Quorum: q, Epochs: 64})
-	const height = 1 << 20
-	if far := height - m.RestoreFrom(height); far >= findBlocks {
-		t.Errorf("the log goes by the last %d blocks, a search covers %d", far, findBlocks)
 	}
 }
 
@@ -164,7 +153,7 @@ func TestFindAValueFromAFastClock(t *testing.T) {
 		return batch.Value{ID: batch.NewID(bornAt(h), [16]byte{15: 2})}
 	})
 	for _, h := range []int{25, 45} { // the log had forgotten it otherwise
-		f.names[h-1] = append(f.names[h-1], joinNames([]batch.Name{fast.Name()})...)
+		f.names[h-1] = append(f.names[h-1], logstore.JoinNames([]batch.Name{fast.Name()})...)
 	}
 	c.give(0, f)
 	n, err := New(c.confs[0])
@@ -172,11 +161,11 @@ func TestFindAValueFromAFastClock(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer n.store.Close()
-	n.search.blocks, n.search.before = 25, 5
+	n.Search.Blocks, n.Search.Before = 25, 5
 	if at, err := n.Find(t.Context(), fast.ID); at.Block != taken || err != nil {
 		t.Errorf("block %d, %v; want block %d", at.Block, err, taken)
 	}
-	if at, err := n.Find(t.Context(), batch.NewID(bornAt(made), [16]byte{15: 3})); !errors.Is(err, ErrNotFound) {
+	if at, err := n.Find(t.Context(), batch.NewID(bornAt(made), [16]byte{15: 3})); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("another value of that time: block %d, %v", at.Block, err)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/follow"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
@@ -39,7 +40,7 @@ func followed(t *testing.T, conf node.Config, n *node.Node, height uint64) (valu
 		t.Fatal(err)
 	}
 	f, err := follow.New(follow.Config{
-		Keys: node.Keys{Present: key}, Rules: ledger.Config{Cluster: conf.Cluster, Roster: conf.Roster}, Quorum: quorum,
+		Keys: logstore.Keys{Present: key}, Rules: ledger.Config{Cluster: conf.Cluster, Roster: conf.Roster}, Quorum: quorum,
 		Peers: []follow.Peer{{Name: url, API: api}}, Dir: t.TempDir(), Log: slog.New(slog.DiscardHandler),
 	})
 	if err != nil {

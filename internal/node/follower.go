@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/ledger"
 	"abad/net"
@@ -31,7 +32,7 @@ type follower struct {
 	batchPeers *peerSelector // chooses whom to ask for batches
 	windows    []*pullWindow // by peer
 	progress   catchUpProgress
-	skips      SkipCheck
+	skips      logstore.SkipCheck
 	without    bft.IDSet                                                     // peers whose blocks have values that are gone
 	told       sync.Once                                                     // that they are
 	signed     func(ctx context.Context, height uint64, hash bft.Hash) error // asks f+1 members to sign a block
@@ -48,7 +49,7 @@ type follower struct {
 func newFollower(d *driver, rules ledger.Config, signed func(context.Context, uint64, bft.Hash) error) *follower {
 	n := d.quorum.All()
 	return &follower{
-		driver: d, rules: rules, signed: signed, skips: SkipCheck{Store: d.store}, blockPeers: newPeerSelector(n), batchPeers: newPeerSelector(n), windows: newPullWindows(n), chainTime: chainTime,
+		driver: d, rules: rules, signed: signed, skips: logstore.SkipCheck{Store: d.store}, blockPeers: newPeerSelector(n), batchPeers: newPeerSelector(n), windows: newPullWindows(n), chainTime: chainTime,
 		positions: make([]net.Position, n), wake: make(chan struct{}, 1), linked: make(chan struct{}, 1),
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/logstore"
 	"abad/ledger"
 	"abad/store"
 )
@@ -39,7 +40,7 @@ func (c *cluster) forge(blocks, size int) *forged {
 		v.Payload = make([]byte, size)
 		rand.Read(v.Payload)
 		builder.Add(v)
-		f.data[i], f.names[i] = builder.Bytes(), joinNames([]batch.Name{v.Name()})
+		f.data[i], f.names[i] = builder.Bytes(), logstore.JoinNames([]batch.Name{v.Name()})
 		digest := batch.Digest(f.data[i])
 		f.blocks[i] = &ledger.Block{
 			Header: ledger.BlockHeader{

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/net"
 )
 
@@ -20,7 +21,7 @@ func TestAnotherPast(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i := range c.confs {
-		c.confs[i].Former = []Former{{Quorum: q, Key: before.confs[0].CoinKey.Group().PublicKey()}}
+		c.confs[i].Former = []logstore.Former{{Quorum: q, Key: before.confs[0].CoinKey.Group().PublicKey()}}
 		if i < 3 {
 			c.give(i, past)
 		}
@@ -40,7 +41,7 @@ func TestAnotherPast(t *testing.T) {
 			}
 			follower := c.nodes[i].driver.follower
 			signed := follower.signed
-			follower.signed = func(context.Context, uint64, bft.Hash) error { return ErrUncertified }
+			follower.signed = func(context.Context, uint64, bft.Hash) error { return logstore.ErrUncertified }
 			if err := confirm(); (err == nil) != (f == past) {
 				t.Errorf("nobody signs, and for node %d %s ends with %v", i, name, err)
 			}
@@ -54,7 +55,7 @@ func TestAnotherPast(t *testing.T) {
 	// A peer that is too slow does not keep the node from the others. All get more time in the end.
 	f := c.nodes[3].driver.follower
 	f.chain, f.chainTime = chain{}, 1
-	f.signed = func(context.Context, uint64, bft.Hash) error { return ErrUncertified }
+	f.signed = func(context.Context, uint64, bft.Hash) error { return logstore.ErrUncertified }
 	if s, err := f.askPeer(within(t), 0, 1, false); !errors.Is(err, net.ErrSlow) {
 		t.Errorf("%v, %v", s, err)
 	}

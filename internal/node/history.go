@@ -9,6 +9,7 @@ import (
 	"abad/acs"
 	"abad/api"
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/ledger"
 )
 
@@ -157,7 +158,7 @@ func (n *Node) Epochs(ctx context.Context) (api.Epochs, error) {
 }
 
 // Epoch returns the epoch of a recent block, as it was when the block was committed. It returns
-// [ErrNotFound] if 128 newer ones exist, or if this process did not open the epoch.
+// [logstore.ErrNotFound] if 128 newer ones exist, or if this process did not open the epoch.
 func (n *Node) Epoch(epoch uint64) (api.EpochView, error) {
 	h := &n.driver.history
 	h.mu.Lock()
@@ -167,7 +168,7 @@ func (n *Node) Epoch(epoch uint64) (api.EpochView, error) {
 			return e.view(), nil
 		}
 	}
-	return api.EpochView{}, ErrNotFound
+	return api.EpochView{}, logstore.ErrNotFound
 }
 
 // Activity returns what has happened recently. It does not need the driver.

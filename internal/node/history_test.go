@@ -13,6 +13,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/ledger"
 	"abad/net"
 )
@@ -67,7 +68,7 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 	if past, err := c.nodes[0].Epoch(e.Last.Epoch); err != nil || !reflect.DeepEqual(&past, e.Last) {
 		t.Errorf("%+v %v, not %+v", past, err, e.Last)
 	}
-	if _, err := c.nodes[0].Epoch(e.Last.Epoch + 99); !errors.Is(err, ErrNotFound) {
+	if _, err := c.nodes[0].Epoch(e.Last.Epoch + 99); !errors.Is(err, logstore.ErrNotFound) {
 		t.Error(err)
 	}
 

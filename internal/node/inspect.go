@@ -9,6 +9,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/logstore"
 	"abad/store"
 )
 
@@ -35,7 +36,7 @@ const maxProblems = 20
 // Inspect checks the whole store of a node that is not running: the chain of blocks, the
 // certificates, and the digests of all batches. keys are those of the cluster. Inspect calls
 // progress after each block. When ctx ends, it closes the store and returns the cause.
-func Inspect(ctx context.Context, dir string, keys Keys, progress func(done, of uint64)) (Report, error) {
+func Inspect(ctx context.Context, dir string, keys logstore.Keys, progress func(done, of uint64)) (Report, error) {
 	s, err := store.Open(dir, disk(store.Options{}))
 	if err != nil {
 		return Report{}, err
@@ -49,10 +50,10 @@ type nowhere struct{ context.Context }
 
 func (n nowhere) Write(p []byte) (int, error) { return len(p), n.Err() }
 
-func inspect(ctx context.Context, s *store.Store, keys Keys, progress func(done, of uint64)) (r Report, err error) {
+func inspect(ctx context.Context, s *store.Store, keys logstore.Keys, progress func(done, of uint64)) (r Report, err error) {
 	r.Height, r.Certified = s.Height(), s.Certified()
 	r.Uncertified = r.Height - r.Certified
-	if r.Pruned, err = readPruned(s); err != nil {
+	if r.Pruned, err = logstore.Pruned(s); err != nil {
 		return r, err
 	}
 	if r.Size, err = s.Size(); err != nil {
@@ -97,8 +98,8 @@ func (r *Report) problem(format string, args ...any) {
 	r.Problems = append(r.Problems, fmt.Sprintf(format, args...))
 }
 
-func (r *Report) checkBlock(s *store.Store, keys Keys, h uint64) {
-	block, err := readBlock(s, h)
+func (r *Report) checkBlock(s *store.Store, keys logstore.Keys, h uint64) {
+	block, err := logstore.ReadBlock(s, h)
 	if err != nil {
 		r.problem("%v", err)
 		r.Hash = bft.Hash{}
@@ -109,7 +110,7 @@ func (r *Report) checkBlock(s *store.Store, keys Keys, h uint64) {
 	}
 	r.Hash = block.Hash()
 	r.Values += block.Header.Values
-	cert, err := readCertificate(s, h)
+	cert, err := logstore.ReadCertificate(s, h)
 	switch {
 	case errors.Is(err, store.ErrNotFound): // a later certificate proves it, or will
 	case err != nil:

@@ -11,6 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/store"
@@ -221,7 +222,7 @@ func TestASlowPeerBringsNoSecondBatch(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if slices.Contains(digestsOf(b), digest) {
+				if slices.Contains(logstore.Digests(b), digest) {
 					blocks = append(blocks, h)
 				}
 			}

@@ -11,6 +11,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/logstore"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/proof"
@@ -130,7 +131,7 @@ func (o *old) change() {
 	}
 	o.killAll()
 	keys := newCluster(o.t, len(o.confs))
-	was := Former{Quorum: o.nodes[0].quorum, Key: o.confs[0].CoinKey.Group().PublicKey(), Rules: o.confs[0].Rules}
+	was := logstore.Former{Quorum: o.nodes[0].quorum, Key: o.confs[0].CoinKey.Group().PublicKey(), Rules: o.confs[0].Rules}
 	for i := range o.confs {
 		conf := &o.confs[i]
 		for len(conf.Former) <= len(conf.Ended) {
@@ -165,7 +166,7 @@ func TestPastEveryWindow(t *testing.T) {
 	o.grow(40, 0, 1, 2)
 	o.check("three nodes", 0, 1, 2)
 	for i := 1; i < 3; i++ {
-		eventually(t, "old values are deleted", func() bool { _, err := o.nodes[i].Values(1); return errors.Is(err, ErrPruned) })
+		eventually(t, "old values are deleted", func() bool { _, err := o.nodes[i].Values(1); return errors.Is(err, logstore.ErrPruned) })
 	}
 
 	o.start(3)

@@ -9,6 +9,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
@@ -27,9 +28,13 @@ type offer struct {
 
 // Send writes the blocks from a height on, as far as one answer goes. It adds the batches of the
 // blocks from height values on.
-func (r *Reader) Send(w io.Writer, from, values uint64) error {
-	o := offer{First: r.First(), Last: r.conf.Certified()}
-	a, err := answerBlocks(r.conf.Store, r.conf.Keys.Ended, o.Last, wire.BlockRequest{From: from})
+func Send(w io.Writer, s *store.Store, ended bft.Ended, certified, from, values uint64) error {
+	pruned, err := logstore.Pruned(s)
+	if err != nil {
+		return err
+	}
+	o := offer{First: pruned + 1, Last: certified}
+	a, err := answerBlocks(s, ended, o.Last, wire.BlockRequest{From: from})
 	if err != nil {
 		return err
 	}
@@ -46,7 +51,7 @@ func (r *Reader) Send(w io.Writer, from, values uint64) error {
 			continue
 		}
 		for _, t := range block.Batches {
-			data, err := readBatch(r.conf.Store, t.Digest)
+			data, err := logstore.ReadBatch(s, t.Digest)
 			if err != nil && !errors.Is(err, store.ErrNotFound) {
 				return err
 			}
@@ -92,7 +97,7 @@ type Offer struct {
 
 // ReadOffer reads the first frame of an answer, and verifies the blocks. There are none if he has no
 // more blocks. The error is [ledger.ErrEra] if they need the rules of a later era.
-func ReadOffer(r io.Reader, rules ledger.Config, keys Keys, from uint64) (Offer, error) {
+func ReadOffer(r io.Reader, rules ledger.Config, keys logstore.Keys, from uint64) (Offer, error) {
 	data, err := readFrame(r, maxRangeBytes)
 	if err != nil {
 		return Offer{}, err
@@ -159,7 +164,7 @@ func Mirror(s *store.Store, blocks []MirroredBlock) error {
 	var certificates []store.Certificate
 	for _, b := range blocks {
 		if b.height() > s.Height() {
-			records = append(records, store.Block{Height: b.height(), Record: b.Encode(), Names: joinNames(b.Names), Taken: digestsOf(b.Block)})
+			records = append(records, store.Block{Height: b.height(), Record: b.Encode(), Names: logstore.JoinNames(b.Names), Taken: logstore.Digests(b.Block)})
 		}
 		if !b.Certificate.IsZero() {
 			certificates = append(certificates, store.Certificate{Height: b.height(), Data: b.Certificate.Encode()})
@@ -169,24 +174,4 @@ func Mirror(s *store.Store, blocks []MirroredBlock) error {
 		return err
 	}
 	return s.PutCertificates(certificates)
-}
-
-// SetPruned notes that the values of the blocks up to a height are not in the store.
-func SetPruned(s *store.Store, height uint64) error {
-	return s.SetMeta(prunedMeta, binary.BigEndian.AppendUint64(nil, height))
-}
-
-// Pruned returns the last block whose values are not in the store; 0: all are there.
-func Pruned(s *store.Store) (uint64, error) { return readPruned(s) }
-
-// HashAt returns the hash of a block in the store, or zero for height 0.
-func HashAt(s *store.Store, height uint64) (h bft.Hash, err error) {
-	if height == 0 {
-		return h, nil
-	}
-	block, err := readBlock(s, height)
-	if err != nil {
-		return h, err
-	}
-	return block.Hash(), nil
 }

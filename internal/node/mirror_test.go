@@ -9,6 +9,7 @@ import (
 
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/ledger"
 )
 
@@ -32,7 +33,7 @@ func FuzzOffer(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		o, err := ReadOffer(bytes.NewReader(data), ledger.Config{}, Keys{Present: group.PublicKey()}, 1)
+		o, err := ReadOffer(bytes.NewReader(data), ledger.Config{}, logstore.Keys{Present: group.PublicKey()}, 1)
 		if err == nil && len(o.Blocks) > 0 {
 			t.Fatalf("%x is proved", data)
 		}
@@ -51,7 +52,7 @@ func TestEndOfAnEraWithoutCertificate(t *testing.T) {
 	if err := writeFrame(&frame, codec.Marshal(offer{First: 1, Last: 1, Blocks: []certifiedBlock{{Block: last.Encode()}}})); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := ReadOffer(&frame, ledger.Config{}, Keys{Present: group.PublicKey()}, 1); !errors.Is(err, ledger.ErrEra) {
+	if _, err := ReadOffer(&frame, ledger.Config{}, logstore.Keys{Present: group.PublicKey()}, 1); !errors.Is(err, ledger.ErrEra) {
 		t.Errorf("%v, want ErrEra", err)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/logstore"
 	"abad/ledger"
 	"abad/net"
 	"abad/proof"
@@ -20,10 +21,10 @@ import (
 type Config struct {
 	Self    bft.ID
 	Cluster bft.Hash
-	Ended   bft.Ended // the eras before the current one
-	Former  []Former  // what those eras had; if there are fewer, the others were like the current one
-	Roster  bft.Hash  // hash of the roster, part of every block
-	Rules   bft.Rules // of the log in this era
+	Ended   bft.Ended         // the eras before the current one
+	Former  []logstore.Former // what those eras had; if there are fewer, the others were like the current one
+	Roster  bft.Hash          // hash of the roster, part of every block
+	Rules   bft.Rules         // of the log in this era
 	// Introduction is what members in another era get, see [net.AskRoster].
 	Introduction []byte
 	// Links lead from each earlier key to the next one. Proofs have them.
@@ -108,10 +109,4 @@ var (
 	ErrExpired = errors.New("the value has expired: no block will take it any more")
 	// ErrStopped: the node is stopping or has failed. The value may still get into the log.
 	ErrStopped = errors.New("the node has stopped")
-	// ErrNotFound: there is no such block yet.
-	ErrNotFound = errors.New("no such block")
-	// ErrUnsure: the value may be in blocks that cannot be searched here.
-	ErrUnsure = errors.New("this node cannot tell whether the log has")
-	// ErrUncertified: too few nodes answer to make a certificate for this block.
-	ErrUncertified = errors.New("too few nodes answer for a certificate of the block's own")
 )

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/ledger"
 	"abad/net"
 )
@@ -44,11 +45,11 @@ func (n *Node) AwaitEnd(ctx context.Context) (*Over, error) {
 		return nil, nil
 	}
 	over.Last.Height = n.driver.end.Load()
-	block, err := readBlock(n.store, over.Last.Height)
+	block, err := logstore.ReadBlock(n.store, over.Last.Height)
 	if err != nil {
 		return nil, err
 	}
-	c, err := readCertificate(n.store, over.Last.Height)
+	c, err := logstore.ReadCertificate(n.store, over.Last.Height)
 	if err != nil {
 		return nil, err
 	}

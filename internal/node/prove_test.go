@@ -6,6 +6,7 @@ import (
 
 	"abad/batch"
 	"abad/coin"
+	"abad/internal/logstore"
 	"abad/proof"
 )
 
@@ -48,13 +49,13 @@ func TestProve(t *testing.T) {
 			t.Errorf("value %d: %v", i, err)
 		}
 	}
-	if _, err := n.Find(ctx, value(100).ID); !errors.Is(err, ErrNotFound) {
+	if _, err := n.Find(ctx, value(100).ID); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("an unknown value: %v", err)
 	}
-	if _, _, err := n.Prove(ctx, 1, 1000); !errors.Is(err, ErrNotFound) {
+	if _, _, err := n.Prove(ctx, 1, 1000); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("a value beyond the block: %v", err)
 	}
-	if _, _, err := n.Prove(ctx, n.Height()+1, 0); !errors.Is(err, ErrNotFound) {
+	if _, _, err := n.Prove(ctx, n.Height()+1, 0); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("a value of a block to come: %v", err)
 	}
 }

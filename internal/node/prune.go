@@ -1,19 +1,12 @@
 package node
 
 import (
-	"encoding/binary"
 	"errors"
-	"fmt"
 
+	"abad/internal/logstore"
 	"abad/ledger"
 	"abad/store"
 )
-
-// prunedMeta stores the last block whose payload was deleted.
-const prunedMeta = "pruned"
-
-// ErrPruned: the payload of the block was deleted. Its header and certificate are still here.
-var ErrPruned = errors.New("the block's values were pruned")
 
 // pruneStep is how many blocks are pruned at once, so that a large backlog does not delay
 // certificates.
@@ -24,25 +17,12 @@ const pruneStep = 256
 // from here. The operator can turn this off.
 type pruner struct {
 	retain   uint64 // blocks to keep; 0: all
-	old      uint64 // up to here, blocks can be of the first release, see [SkipCheck]
+	old      uint64 // up to here, blocks can be of the first release, see [logstore.SkipCheck]
 	pruned   uint64
 	checked  bool   // set once the payload that a crash may have left is gone
 	nameless uint64 // the names of values are deleted up to this block
 	driver   *driver
 	needed   func() uint64 // the last block whose payload nobody needs
-}
-
-func readPruned(s *store.Store) (uint64, error) {
-	data, err := s.Meta(prunedMeta)
-	switch {
-	case errors.Is(err, store.ErrNotFound):
-		return 0, nil
-	case err != nil:
-		return 0, err
-	case len(data) != 8:
-		return 0, fmt.Errorf("meta %q has %d bytes", prunedMeta, len(data))
-	}
-	return binary.BigEndian.Uint64(data), nil
 }
 
 // prune deletes the payload of old blocks, up to block certified at most. It first stores how far
@@ -66,7 +46,7 @@ func (p *pruner) prune(certified uint64) error {
 	if until <= p.pruned {
 		return nil
 	}
-	if err := SetPruned(p.driver.store, until); err != nil {
+	if err := logstore.SetPruned(p.driver.store, until); err != nil {
 		return err
 	}
 	if err := p.drop(p.pruned, until); err != nil {
@@ -80,7 +60,7 @@ func (p *pruner) prune(certified uint64) error {
 func (p *pruner) drop(after, until uint64) error {
 	s := p.driver.store
 	for h := after + 1; h <= until; h++ {
-		block, err := readBlock(s, h)
+		block, err := logstore.ReadBlock(s, h)
 		if err != nil {
 			return err
 		}

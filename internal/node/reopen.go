@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/ledger"
 	"abad/store"
 )
@@ -38,7 +39,7 @@ func CheckStore(dir string, rules ledger.Config, first bool) (st StoreState, err
 		return st, err
 	}
 	if st.Last.Height = s.Height(); st.Last.Height > 0 {
-		block, err := readBlock(s, st.Last.Height)
+		block, err := logstore.ReadBlock(s, st.Last.Height)
 		if err != nil {
 			return st, err
 		}
@@ -67,36 +68,14 @@ func checkEntry(s *store.Store, p past, rules ledger.Config) error {
 		}
 		return fmt.Errorf("%w: %d, not %d. What takes the home there: %s", ErrLaterEra, p.Ended.Era(), rules.Ended.Era(), way)
 	}
-	return CheckLog(s, rules)
+	return logstore.CheckLog(s, rules)
 }
 
 // changed reports whether one of these eras has ended with a change of the members or the key, as far as a
 // store knows.
 func changed(s *store.Store, ended bft.Ended) bool {
 	return slices.ContainsFunc(ended, func(t bft.Tip) bool {
-		block, err := readBlock(s, t.Height)
+		block, err := logstore.ReadBlock(s, t.Height)
 		return err == nil && block.Header.Last && t.Height <= s.Certified()
 	})
-}
-
-// CheckLog checks that all blocks of a store are in the log. It checks the last block, which proves
-// those before it, and the last block of each era.
-func CheckLog(s *store.Store, rules ledger.Config) error {
-	heights := []uint64{s.Height()}
-	for _, t := range rules.Ended {
-		heights = append(heights, min(t.Height, s.Height()))
-	}
-	for _, h := range heights {
-		if h == 0 {
-			continue
-		}
-		block, err := readBlock(s, h)
-		if err == nil {
-			err = rules.Check(block.Header)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

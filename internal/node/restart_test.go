@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/logstore"
 )
 
 // One of four nodes is killed half-way. The others go on. When it is back, it catches up and takes
@@ -178,7 +179,7 @@ func TestSubmitErrors(t *testing.T) {
 	if second, err := n.Submit(ctx, other); err != nil || second.Block == first.Block && second.Index == first.Index {
 		t.Errorf("another value under the same id: %+v, %v", second, err)
 	}
-	if _, err := n.Block(n.Height() + 1); !errors.Is(err, ErrNotFound) {
+	if _, err := n.Block(n.Height() + 1); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("a block to come: %v", err)
 	}
 	c.kill(0)

@@ -5,10 +5,8 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/bft"
-	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/ledger"
-	"abad/store"
 )
 
 // restore brings the ledger to where the store is: blocks, batches, journal.
@@ -17,7 +15,7 @@ func (d *driver) restore() error {
 		return err
 	}
 	for p := range d.store.Pending() {
-		data, err := readBatch(d.store, p.Digest)
+		data, err := logstore.ReadBatch(d.store, p.Digest)
 		if err != nil {
 			return err
 		}
@@ -70,7 +68,7 @@ func (d *driver) resume() error {
 func (d *driver) restoreBlocks() error {
 	height, certified := d.store.Height(), d.store.Certified()
 	if height > 0 {
-		first, err := readBlock(d.store, 1)
+		first, err := logstore.ReadBlock(d.store, 1)
 		if err != nil {
 			return err
 		}
@@ -78,7 +76,7 @@ func (d *driver) restoreBlocks() error {
 	}
 	last := new(ledger.Block)
 	for h := d.replica.Log().RestoreFrom(height); h <= height; h++ {
-		block, err := readBlock(d.store, h)
+		block, err := logstore.ReadBlock(d.store, h)
 		if err != nil {
 			return err
 		}
@@ -86,7 +84,7 @@ func (d *driver) restoreBlocks() error {
 		if err != nil {
 			return fmt.Errorf("names of block %d: %w", h, err)
 		}
-		names, err := splitNames(raw)
+		names, err := logstore.SplitNames(raw)
 		if err != nil {
 			return fmt.Errorf("names of block %d: %w", h, err)
 		}
@@ -104,62 +102,4 @@ func (d *driver) restoreBlocks() error {
 func (d *driver) tellExpired() {
 	births := d.replica.Log().ExpiredBirths()
 	d.batcher.expired.Store(&births)
-}
-
-func readBlock(s *store.Store, height uint64) (*ledger.Block, error) {
-	record, err := s.Block(height)
-	if err != nil {
-		return nil, fmt.Errorf("block %d: %w", height, err)
-	}
-	block, err := ledger.DecodeBlock(record)
-	if err != nil {
-		return nil, fmt.Errorf("block %d: %w", height, err)
-	}
-	if block.Header.Epoch != height {
-		return nil, fmt.Errorf("block %d: the store gives block %d", height, block.Header.Epoch)
-	}
-	return block, nil
-}
-
-// readBatch reads a batch and checks that it is the one: a disk may give a whole
-// record that is another.
-func readBatch(s *store.Store, d bft.Hash) ([]byte, error) {
-	data, err := s.Batch(d)
-	if err == nil && batch.Digest(data) != d {
-		err = fmt.Errorf("batch %s: the store gives bytes with another digest", d.Short())
-	}
-	return data, err
-}
-
-func readCertificate(s *store.Store, height uint64) (ledger.Certificate, error) {
-	var c ledger.Certificate
-	data, err := s.Certificate(height)
-	if err != nil {
-		return c, fmt.Errorf("certificate of block %d: %w", height, err)
-	}
-	if err := codec.Unmarshal(data, &c); err != nil {
-		return c, fmt.Errorf("certificate of block %d: %w", height, err)
-	}
-	return c, nil
-}
-
-// readValues gives a block's values in order, without what it skipped.
-func readValues(s *store.Store, height uint64) ([]batch.Value, error) {
-	block, err := readBlock(s, height)
-	if err != nil {
-		return nil, err
-	}
-	values := make([]batch.Value, 0, block.Header.Values)
-	for _, t := range block.Batches {
-		data, err := readBatch(s, t.Digest)
-		if err != nil {
-			return nil, fmt.Errorf("block %d: %w", height, err)
-		}
-		for i, v := range batch.Values(data) {
-			if !t.Skipped(i) {
-				values = append(values, v)
-			}
-		}
-	}
-	return values, nil
 }

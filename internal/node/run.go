@@ -18,6 +18,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/dkg"
+	"abad/internal/logstore"
 	"abad/internal/replica"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -27,7 +28,7 @@ import (
 
 // Node is a running member of a cluster.
 type Node struct {
-	*Reader
+	*logstore.Reader
 	config    Config
 	quorum    bft.Quorum
 	store     *store.Store
@@ -151,14 +152,14 @@ func (n *Node) build() error {
 	n.transport, n.driver, n.batcher = transport, d, newBatcher(c.Limits)
 	d.transport, d.batcher = transport, n.batcher
 	d.decisionInputs = make(chan decision.In, inputQueue)
-	keys := Keys{Present: c.CoinKey.Group().PublicKey(), Former: c.Former, Ended: c.Ended, Rules: c.Rules}
+	keys := logstore.Keys{Present: c.CoinKey.Group().PublicKey(), Former: c.Former, Ended: c.Ended, Rules: c.Rules}
 	d.certifier = &certifier{
 		key: c.CoinKey, keys: keys, tell: d.tell, tellDecisions: d.tellDecisions, decidedMessage: n.DecidedMessage,
 		wake: make(chan struct{}, 1),
 	}
 	d.decider = newDecider(d, c.Cluster, c.hooks.decisions)
 	d.certificates = newCertificateWriter(d)
-	n.Reader = NewReader(ReaderConfig{
+	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Keys: keys, Links: c.Links,
 		Height: d.height.Load, Certified: d.certificates.height.Load, Wait: d.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
 	})
@@ -166,7 +167,7 @@ func (n *Node) build() error {
 	if len(c.Ended) > 0 {
 		d.certificates.pruner.old = c.Ended[0].Height
 	}
-	if d.certificates.pruner.pruned, err = readPruned(n.store); err != nil {
+	if d.certificates.pruner.pruned, err = logstore.Pruned(n.store); err != nil {
 		return err
 	}
 	d.fetcher = newFetcher(n.quorum.All())

@@ -3,10 +3,12 @@ package node
 import (
 	"errors"
 	"fmt"
+	"io"
 	"time"
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
@@ -133,9 +135,14 @@ func readCertified(s *store.Store, h uint64) (certifiedBlock, error) {
 	if err != nil {
 		return certifiedBlock{}, err
 	}
-	cert, err := readCertificate(s, h)
+	cert, err := logstore.ReadCertificate(s, h)
 	if errors.Is(err, store.ErrNotFound) {
 		err = nil
 	}
 	return certifiedBlock{Block: record, Certificate: cert}, err
+}
+
+// Send answers a follower, see [Send].
+func (n *Node) Send(w io.Writer, from, values uint64) error {
+	return Send(w, n.store, n.config.Ended, n.driver.certificates.height.Load(), from, values)
 }

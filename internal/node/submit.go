@@ -6,15 +6,11 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/logstore"
 )
 
 // Receipt says where in the log a value is.
-type Receipt struct {
-	Block uint64        // height
-	Index uint64        // among the block's values, from 0
-	Ahead bool          // f+1 other nodes have the block, this one does not yet
-	Took  time.Duration // from the submission to the block; 0 from [Node.Find]
-}
+type Receipt = logstore.Receipt
 
 // Enqueue submits the first value, and as many of the others as fit into the same batch. The ticket
 // says how many. It copies the payloads and returns at once. [Receipt.Took] counts from came. The

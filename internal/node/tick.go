@@ -2,12 +2,11 @@ package node
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
-	"abad/batch"
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/wire"
@@ -87,7 +86,7 @@ func (d *driver) persist(r replica.Ready) error {
 			// The node was taken for new and is not. It has not reached yet what the others vote on.
 			return errors.Join(ErrForgotten, silence(d.store))
 		}
-		blocks[i] = store.Block{Height: b.Block.Header.Epoch, Record: b.Block.Encode(), Names: joinNames(slices.Concat(b.Values, b.Carried)), Taken: digestsOf(b.Block), Before: records[before:b.After]}
+		blocks[i] = store.Block{Height: b.Block.Header.Epoch, Record: b.Block.Encode(), Names: logstore.JoinNames(slices.Concat(b.Values, b.Carried)), Taken: logstore.Digests(b.Block), Before: records[before:b.After]}
 		before = b.After
 	}
 	records = records[before:]
@@ -155,7 +154,7 @@ func (d *driver) announce(blocks []replica.Block) {
 			then = d.now().Add(-now.Round(0).Sub(b.Began.Round(0)))
 		}
 		d.skew.block(b.Block, then, d.log)
-		d.intake.committed(digestsOf(b.Block), len(b.Slots) == 0)
+		d.intake.committed(logstore.Digests(b.Block), len(b.Slots) == 0)
 	}
 	d.fetcher.observe(d.replica.Typical())
 	d.publish(blocks[len(blocks)-1].Block)
@@ -173,32 +172,4 @@ func (d *driver) publish(last *ledger.Block) {
 	d.logTime.Store(last.Wall())
 	d.height.Store(last.Header.Epoch)
 	d.changed.Signal()
-}
-
-func joinNames(names []batch.Name) []byte {
-	all := make([]byte, 0, len(names)*len(batch.Name{}))
-	for _, name := range names {
-		all = append(all, name[:]...)
-	}
-	return all
-}
-
-func splitNames(all []byte) ([]batch.Name, error) {
-	const size = len(batch.Name{})
-	if len(all)%size != 0 {
-		return nil, fmt.Errorf("%d bytes of names", len(all))
-	}
-	names := make([]batch.Name, len(all)/size)
-	for i := range names {
-		copy(names[i][:], all[i*size:])
-	}
-	return names, nil
-}
-
-func digestsOf(b *ledger.Block) []bft.Hash {
-	list := make([]bft.Hash, len(b.Batches))
-	for i, t := range b.Batches {
-		list[i] = t.Digest
-	}
-	return list
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/ledger"
 )
 
@@ -53,7 +54,7 @@ func TestReceiptsOfANodeThatIsBehind(t *testing.T) {
 			t.Fatalf("receipt %+v of value %d: %v", r, i, err)
 		}
 	}
-	if _, err := c.nodes[3].Block(1); !errors.Is(err, ErrNotFound) {
+	if _, err := c.nodes[3].Block(1); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("node 3 has got block 1: %v", err)
 	}
 }

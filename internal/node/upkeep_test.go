@@ -3,7 +3,6 @@ package node
 import (
 	"bytes"
 	"context"
-	"encoding/binary"
 	"errors"
 	"log/slog"
 	"os"
@@ -13,6 +12,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/store"
@@ -34,7 +34,7 @@ func TestPrune(t *testing.T) {
 		c.submitAll(i*10, i*10+10, 0, 1, 2)
 	}
 	pruned := func(i int) uint64 {
-		p, err := readPruned(c.nodes[i].store)
+		p, err := logstore.Pruned(c.nodes[i].store)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -42,14 +42,14 @@ func TestPrune(t *testing.T) {
 	}
 	eventually(t, "node 1 prunes block 1", func() bool {
 		_, err := c.nodes[1].Values(1)
-		return errors.Is(err, ErrPruned)
+		return errors.Is(err, logstore.ErrPruned)
 	})
 	if got := pruned(0); got != 0 {
 		t.Errorf("node 0 has pruned %d blocks that node 3 needs", got)
 	}
 	eventually(t, "the proof of a value is refused because it was pruned", func() bool { // it may want signatures first
 		_, _, err := c.nodes[1].Prove(ctx, 1, 0)
-		return errors.Is(err, ErrPruned)
+		return errors.Is(err, logstore.ErrPruned)
 	})
 	if b, err := c.nodes[1].Block(1); err != nil {
 		t.Errorf("header of a pruned block: %v", err)
@@ -78,7 +78,7 @@ func TestNewNodeWhereValuesArePruned(t *testing.T) {
 	for i := range 3 {
 		eventually(t, "block 1 is pruned", func() bool {
 			_, err := c.nodes[i].Values(1)
-			return errors.Is(err, ErrPruned)
+			return errors.Is(err, logstore.ErrPruned)
 		})
 	}
 	said := make(chan struct{})
@@ -201,19 +201,19 @@ func TestInspect(t *testing.T) {
 		t.Fatal(err)
 	}
 	key := c.confs[0].CoinKey.Group().PublicKey()
-	if _, err := Inspect(t.Context(), c.confs[0].Dir, Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil || !strings.Contains(err.Error(), "in use") {
+	if _, err := Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil || !strings.Contains(err.Error(), "in use") {
 		t.Errorf("a node that runs: %v", err)
 	}
 	for i := range 4 {
 		c.kill(i)
 	}
 	blocks := uint64(0)
-	r, err := Inspect(t.Context(), c.confs[0].Dir, Keys{Present: key, Rules: bft.NewestRules}, func(done, of uint64) { blocks++ })
+	r, err := Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, func(done, of uint64) { blocks++ })
 	if err != nil || len(r.Problems) > 0 || r.Values < 200 || r.Height == 0 || blocks != r.Height || r.Silent {
 		t.Errorf("%+v, %v after %d blocks", r, err, blocks)
 	}
 	other := newCluster(t, 1).confs[0].CoinKey.Group().PublicKey()
-	if r, err := Inspect(t.Context(), c.confs[0].Dir, Keys{Present: other, Rules: bft.NewestRules}, nil); err != nil || len(r.Problems) == 0 || !strings.Contains(r.Problems[0], "certificate of block ") {
+	if r, err := Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: other, Rules: bft.NewestRules}, nil); err != nil || len(r.Problems) == 0 || !strings.Contains(r.Problems[0], "certificate of block ") {
 		t.Errorf("with another key: %+v, %v", r.Problems, err)
 	}
 	logs, err := filepath.Glob(filepath.Join(c.confs[1].Dir, "*.vlog"))
@@ -223,7 +223,7 @@ func TestInspect(t *testing.T) {
 	if err := os.Truncate(logs[0], 100); err != nil {
 		t.Fatal(err)
 	}
-	if r, err := Inspect(t.Context(), c.confs[1].Dir, Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil && len(r.Problems) == 0 {
+	if r, err := Inspect(t.Context(), c.confs[1].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil && len(r.Problems) == 0 {
 		t.Errorf("a value log of 100 bytes is found sound: %+v", r)
 	}
 }
@@ -235,14 +235,14 @@ func TestInspectUncertified(t *testing.T) {
 	f.certs[18] = f.certs[17]
 	c.give(0, f)
 	key := c.confs[0].CoinKey.Group().PublicKey()
-	r, err := Inspect(t.Context(), c.confs[0].Dir, Keys{Present: key, Rules: bft.NewestRules}, nil)
+	r, err := Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil)
 	if err != nil || r.Certified != 20 || r.Uncertified != 0 || len(r.Problems) > 0 {
 		t.Errorf("%+v, %v", r, err)
 	}
 	c.confs[0].Dir = t.TempDir()
 	f.blocks = f.blocks[:19]
 	c.give(0, f)
-	r, err = Inspect(t.Context(), c.confs[0].Dir, Keys{Present: key, Rules: bft.NewestRules}, nil)
+	r, err = Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil)
 	if err != nil || len(r.Problems) != 1 || !strings.Contains(r.Problems[0], "certificate of block 19") {
 		t.Errorf("a certificate of another block: %+v, %v", r, err)
 	}
@@ -259,7 +259,7 @@ func TestInspectUncertified(t *testing.T) {
 	if err := s.PutCertificate(3, f.certs[2].Encode()); err != nil {
 		t.Fatal(err)
 	}
-	if r, err := inspect(t.Context(), s, Keys{Present: key, Rules: bft.NewestRules}, nil); err != nil || r.Certified != 3 || r.Uncertified != 2 || len(r.Problems) > 0 {
+	if r, err := inspect(t.Context(), s, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err != nil || r.Certified != 3 || r.Uncertified != 2 || len(r.Problems) > 0 {
 		t.Errorf("%+v, %v", r, err)
 	}
 }
@@ -279,13 +279,13 @@ func TestPruningGoesOnAfterACrash(t *testing.T) {
 		t.Fatal(err)
 	}
 	// Only the first write of pruning happens.
-	err = errors.Join(n.store.SetMeta(prunedMeta, binary.BigEndian.AppendUint64(nil, last.Header.Epoch)), n.store.Close())
+	err = errors.Join(logstore.SetPruned(n.store, last.Header.Epoch), n.store.Close())
 	if err != nil {
 		t.Fatal(err)
 	}
 	c.start(0)
 	c.submitAll(10, 11, 0)
-	for _, d := range digestsOf(last) {
+	for _, d := range logstore.Digests(last) {
 		eventually(t, "the batch is gone", func() bool {
 			has, err := c.nodes[0].store.HasBatch(d)
 			return !has && err == nil

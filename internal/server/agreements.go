@@ -9,6 +9,7 @@ import (
 	"abad/api"
 	"abad/internal/agree"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/internal/node"
 )
 
@@ -75,7 +76,7 @@ func refusedProposal(name string, err error) error {
 			withHint("a node counts in %d that are not reached", agree.MaxOpen)
 		p.retry = true
 		return p
-	case errors.Is(err, node.ErrPruned):
+	case errors.Is(err, logstore.ErrPruned):
 		return problemf(http.StatusServiceUnavailable, "this node could not read the whole log, and tells no agreements").
 			withHint("ask another node")
 	}

@@ -10,6 +10,7 @@ import (
 	"abad/client"
 	"abad/internal/agree"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
@@ -40,7 +41,7 @@ func (s *stuck) WaitAgreement(ctx context.Context, name string) (agree.Agreement
 func TestProposalRefusals(t *testing.T) {
 	a := &stuck{errors: map[string]error{
 		"other": agree.ErrProposed, "late": agree.ErrAgreed, "flood": agree.ErrTooMany, "unknown": agree.ErrUnknown,
-		"lost": fmt.Errorf("agreements: %w", node.ErrPruned), "stopping": node.ErrStopped, "empty": agree.ErrValue,
+		"lost": fmt.Errorf("agreements: %w", logstore.ErrPruned), "stopping": node.ErrStopped, "empty": agree.ErrValue,
 	}}
 	s := serve(t, func(c *server.Config) { a.Node, c.Node = c.Node, a })
 	s.want(s.call("POST", "/v1/agreements/fine", "v"), 200, "")

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/logstore"
 	"abad/internal/node"
 )
 
@@ -59,7 +60,7 @@ func stopping() *problem {
 func explain(err error) *problem {
 	var known *problem
 	switch {
-	case errors.Is(err, node.ErrUnsure):
+	case errors.Is(err, logstore.ErrUnsure):
 		return problemf(http.StatusServiceUnavailable, "%s", err).
 			withHint("send the value again under its id to a node that keeps all blocks; take a new id only if that node refuses it (410), and then says that it is not in the log (404)")
 	case errors.As(err, &known):
@@ -75,13 +76,13 @@ func explain(err error) *problem {
 			withHint("an earlier submission of it may be in the log: abad proof ID or GET /v1/values/ID tells; submit it under a new id only if it is not there")
 	case errors.Is(err, node.ErrStopped):
 		return stopping()
-	case errors.Is(err, node.ErrPruned):
+	case errors.Is(err, logstore.ErrPruned):
 		return problemf(http.StatusGone, "the values of this block were pruned on this node").
 			withHint("ask a node that keeps more blocks")
-	case errors.Is(err, node.ErrUncertified):
+	case errors.Is(err, logstore.ErrUncertified):
 		return problemf(http.StatusServiceUnavailable, "too few nodes answer for a certificate of this block's own").
 			withHint("it takes the shares of f+1 nodes; a later block's certificate proves this one too")
-	case errors.Is(err, node.ErrNotFound):
+	case errors.Is(err, logstore.ErrNotFound):
 		return problemf(http.StatusNotFound, "no such block")
 	}
 	return nil
@@ -89,7 +90,7 @@ func explain(err error) *problem {
 
 // cannotRead explains why a reader cannot begin, and where the log of this node begins.
 func (s *Server) cannotRead(err error) error {
-	if !errors.Is(err, node.ErrPruned) {
+	if !errors.Is(err, logstore.ErrPruned) {
 		return err
 	}
 	first := s.source.First()

@@ -11,7 +11,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/agree"
-	"abad/internal/node"
+	"abad/internal/logstore"
 )
 
 const (
@@ -109,7 +109,7 @@ func (b *blocks) walk(ctx context.Context, pos api.Position, records bool, take 
 			return pos, context.Cause(ctx)
 		}
 		values, err := b.values(pos.Block)
-		if errors.Is(err, node.ErrPruned) && b.seen(pos) {
+		if errors.Is(err, logstore.ErrPruned) && b.seen(pos) {
 			values, err = nil, nil
 		}
 		if err != nil && pos != start {

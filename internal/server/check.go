@@ -7,7 +7,7 @@ import (
 
 	"abad/api"
 	"abad/coin"
-	"abad/internal/node"
+	"abad/internal/logstore"
 )
 
 // getCheck makes the proof of a value and checks it here, for clients that cannot compute pairings,
@@ -25,7 +25,7 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 	}
 	defer reserved.release()
 	v, p, err := s.source.Prove(r.Context(), pos.Block, pos.Index)
-	if errors.Is(err, node.ErrNotFound) {
+	if errors.Is(err, logstore.ErrNotFound) {
 		return s.noProof(pos)
 	}
 	if err != nil {
@@ -50,7 +50,7 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 // noProof explains why there is no proof.
 func (s *Server) noProof(pos api.Position) error {
 	b, err := s.source.Block(pos.Block)
-	if errors.Is(err, node.ErrNotFound) {
+	if errors.Is(err, logstore.ErrNotFound) {
 		return problemf(http.StatusNotFound, "there is no block %d", pos.Block).
 			withHint("blocks go from 1 to %d now", s.source.Height())
 	}

@@ -89,9 +89,9 @@ type Log interface {
 	First() uint64
 	// WaitHeight waits until Height is at least height.
 	WaitHeight(ctx context.Context, height uint64) error
-	// Block, Values and Certificate return [node.ErrNotFound] for what is not here. Values returns
+	// Block, Values and Certificate return [logstore.ErrNotFound] for what is not here. Values returns
 	// the values of a block in order; callers must not change them. Certificate may ask other
-	// nodes, and can return [node.ErrUncertified].
+	// nodes, and can return [logstore.ErrUncertified].
 	Block(height uint64) (*ledger.Block, error)
 	Values(height uint64) ([]batch.Value, error)
 	Certificate(ctx context.Context, height uint64) (ledger.Certificate, error)
@@ -102,7 +102,7 @@ type Log interface {
 	Round(height uint64) uint64
 	HeightOf(round uint64) (height uint64, known bool)
 
-	// Find returns where a value is in the log, [node.ErrNotFound] or [node.ErrUnsure]. Prove returns
+	// Find returns where a value is in the log, [logstore.ErrNotFound] or [logstore.ErrUnsure]. Prove returns
 	// the value at a position with its proof. While no certificate proves the block, the errors are
 	// those of Certificate.
 	Find(ctx context.Context, id batch.ValueID) (node.Receipt, error)
@@ -111,7 +111,7 @@ type Log interface {
 	WaitCertificate(ctx context.Context, height uint64) error
 	// PublicKey is the public key of the cluster, 96 bytes.
 	PublicKey() []byte
-	// Send writes blocks for a follower, see [node.Reader.Send].
+	// Send writes blocks for a follower, see [logstore.Reader.Send].
 	Send(w io.Writer, from, values uint64) error
 
 	Status(ctx context.Context) (node.Status, error)

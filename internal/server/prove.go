@@ -10,7 +10,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/node"
+	"abad/internal/logstore"
 )
 
 func (s *Server) getCertificate(r *http.Request) (any, error) {
@@ -23,7 +23,7 @@ func (s *Server) getCertificate(r *http.Request) (any, error) {
 		return nil, err
 	}
 	c, err := s.source.Certificate(r.Context(), height)
-	if errors.Is(err, node.ErrNotFound) {
+	if errors.Is(err, logstore.ErrNotFound) {
 		return nil, uncertified(height)
 	}
 	if err == nil && len(c.Beacon) == 0 {
@@ -57,7 +57,7 @@ func (s *Server) beacon(r *http.Request, height uint64) (any, error) {
 		return nil, problemf(http.StatusNotFound, "there is no beacon yet").withHint("every block brings one; submit a value")
 	}
 	c, err := s.source.Certificate(r.Context(), height)
-	if errors.Is(err, node.ErrNotFound) {
+	if errors.Is(err, logstore.ErrNotFound) {
 		return nil, uncertified(height)
 	}
 	if err != nil {
@@ -88,7 +88,7 @@ func (s *Server) getProof(r *http.Request) (any, error) {
 	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNoStatus)
 	defer cancel()
 	place, err := s.source.Find(ctx, id)
-	if errors.Is(err, node.ErrNotFound) {
+	if errors.Is(err, logstore.ErrNotFound) {
 		return nil, notInLog(id)
 	}
 	if err != nil {

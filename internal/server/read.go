@@ -8,7 +8,7 @@ import (
 
 	"abad/api"
 	"abad/coin"
-	"abad/internal/node"
+	"abad/internal/logstore"
 	"abad/ledger"
 )
 
@@ -30,7 +30,7 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 			withHint("the first block is /v1/blocks/1")
 	}
 	b, err := s.source.Block(height)
-	if errors.Is(err, node.ErrNotFound) {
+	if errors.Is(err, logstore.ErrNotFound) {
 		return problemf(http.StatusNotFound, "there is no block %d", height).
 			withHint("blocks go from 1 to %d now", s.source.Height())
 	}
@@ -43,7 +43,7 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 		return nil
 	}
 	cert, err := s.source.Certificate(r.Context(), height)
-	if err != nil && !errors.Is(err, node.ErrNotFound) && !errors.Is(err, node.ErrUncertified) {
+	if err != nil && !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUncertified) {
 		return err
 	}
 	if err == nil {

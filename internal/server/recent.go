@@ -11,6 +11,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/logstore"
 	"abad/internal/node"
 )
 
@@ -117,7 +118,7 @@ func (s *Server) getValue(r *http.Request) (any, error) {
 		// The node has refused it in the end.
 	}
 	place, err := ask(r.Context(), func(ctx context.Context) (node.Receipt, error) { return s.source.Find(ctx, id) })
-	if errors.Is(err, node.ErrNotFound) {
+	if errors.Is(err, logstore.ErrNotFound) {
 		return nil, notInLog(id)
 	}
 	if err != nil {

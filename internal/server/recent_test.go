@@ -12,6 +12,7 @@ import (
 	"abad/client"
 	"abad/coin/cointest"
 	"abad/internal/agree"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
@@ -66,7 +67,7 @@ func TestValueByID(t *testing.T) {
 type lost struct{ server.Node }
 
 func (lost) Find(context.Context, batch.ValueID) (node.Receipt, error) {
-	return node.Receipt{}, node.ErrUnsure
+	return node.Receipt{}, logstore.ErrUnsure
 }
 
 // Whoever cannot tell whether the log has a value does not say that it has not.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/pace"
 )
@@ -93,7 +94,7 @@ func (s *Server) canFollow(from api.Position) error {
 	}
 	for from.Block = max(from.Block, 1); from.Block < first; from = (api.Position{Block: from.Block + 1}) {
 		if !s.blocks.seen(from) {
-			return s.cannotRead(node.ErrPruned)
+			return s.cannotRead(logstore.ErrPruned)
 		}
 	}
 	return nil

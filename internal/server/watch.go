@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"abad/internal/node"
+	"abad/internal/logstore"
 )
 
 func (s *Server) getEpochs(r *http.Request) (any, error) {
@@ -19,7 +19,7 @@ func (s *Server) getEpoch(r *http.Request) (any, error) {
 			withHint("an epoch has the number of its block, like /v1/epochs/12")
 	}
 	view, err := s.conf.Node.Epoch(epoch)
-	if errors.Is(err, node.ErrNotFound) {
+	if errors.Is(err, logstore.ErrNotFound) {
 		return nil, problemf(http.StatusNotFound, "the votes of epoch %d are not remembered", epoch).
 			withHint("a node remembers those of its newest blocks, since it started; /v1/epochs has the epochs under way")
 	}

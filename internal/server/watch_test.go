@@ -9,7 +9,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/internal/node"
+	"abad/internal/logstore"
 	"abad/internal/server"
 	"abad/proof"
 )
@@ -26,7 +26,7 @@ func (speechless) Links(context.Context) (api.Links, error) {
 	return api.Links{Views: []api.View{{Node: 0}, {Node: 1, Error: "no link"}, {Node: 2, Error: strings.Repeat("x", 1000)}}}, nil
 }
 
-func (speechless) Epoch(uint64) (api.EpochView, error) { return api.EpochView{}, node.ErrNotFound }
+func (speechless) Epoch(uint64) (api.EpochView, error) { return api.EpochView{}, logstore.ErrNotFound }
 
 func TestWatchAnswers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -114,5 +114,5 @@ func TestCheck(t *testing.T) {
 type early struct{ server.Node }
 
 func (early) Prove(context.Context, uint64, uint64) (batch.Value, *proof.Proof, error) {
-	return batch.Value{}, nil, node.ErrNotFound
+	return batch.Value{}, nil, logstore.ErrNotFound
 }

@@ -15,6 +15,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/ledger"
@@ -243,7 +244,7 @@ func (l *Log) WaitHeight(ctx context.Context, height uint64) error {
 func (l *Log) Block(height uint64) (*ledger.Block, error) {
 	defer l.lock()()
 	if height == 0 || height > uint64(len(l.blocks)) {
-		return nil, node.ErrNotFound
+		return nil, logstore.ErrNotFound
 	}
 	return l.blocks[height-1], nil
 }
@@ -252,10 +253,10 @@ func (l *Log) Block(height uint64) (*ledger.Block, error) {
 func (l *Log) Values(height uint64) ([]batch.Value, error) {
 	defer l.lock()()
 	if height == 0 || height > uint64(len(l.blocks)) {
-		return nil, node.ErrNotFound
+		return nil, logstore.ErrNotFound
 	}
 	if height <= l.pruned {
-		return nil, node.ErrPruned
+		return nil, logstore.ErrPruned
 	}
 	return slices.Clone(l.values[height-1]), nil
 }
@@ -274,7 +275,7 @@ func (l *Log) Certificate(_ context.Context, height uint64) (ledger.Certificate,
 	defer l.lock()()
 	c, ok := l.certs[height]
 	if !ok {
-		return c, node.ErrNotFound
+		return c, logstore.ErrNotFound
 	}
 	return c, nil
 }

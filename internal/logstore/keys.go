@@ -1,4 +1,4 @@
-package node
+package logstore
 
 import (
 	"abad/bft"

@@ -1,4 +1,4 @@
-package node
+package logstore
 
 import (
 	"context"
@@ -6,12 +6,20 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"time"
 
 	"abad/batch"
 	"abad/ledger"
-	"abad/proof"
 	"abad/store"
 )
+
+// Receipt says where in the log a value is.
+type Receipt struct {
+	Block uint64        // height
+	Index uint64        // among the block's values, from 0
+	Ahead bool          // f+1 other nodes have the block, this one does not yet
+	Took  time.Duration // from the submission to the block; 0 from [Reader.Find]
+}
 
 const (
 	// findBlocks is how far a search for a value goes. After fewer blocks the log has forgotten the
@@ -24,8 +32,8 @@ const (
 	findBytes = 64 << 20
 )
 
-// search limits a search for a value; tests lower it.
-type search struct{ blocks, before, bytes uint64 }
+// SearchLimits are [findBlocks], [findBefore] and [findBytes].
+type SearchLimits struct{ Blocks, Before, Bytes uint64 }
 
 // Find returns where a value is in the log. [ErrNotFound] means that no block here has it. Where
 // values were pruned, or there is too much to read, the error is [ErrUnsure]. If the id contains the
@@ -47,10 +55,10 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 	if err != nil {
 		return Receipt{}, err
 	}
-	f := finding{id: id, born: born, timely: timely, left: int(r.search.bytes)}
+	f := finding{id: id, born: born, timely: timely, left: int(r.Search.Bytes)}
 	from, end := last, last
 	if timely {
-		from, end = born-min(born-1, r.search.before), min(last, born+r.search.blocks)
+		from, end = born-min(born-1, r.Search.Before), min(last, born+r.Search.Blocks)
 		for at := from; at <= end; at++ {
 			if receipt, err := r.findIn(ctx, &f, at); receipt.Block > 0 || err != nil {
 				return receipt, err
@@ -59,7 +67,7 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 		from--
 	}
 	for at, since := from, from; at > 0; at-- {
-		if since-at >= r.search.blocks {
+		if since-at >= r.Search.Blocks {
 			if timely {
 				break
 			}
@@ -74,7 +82,7 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 	}
 	if timely && end < last {
 		// If the clocks were past the birth by then, the log has forgotten that time within the other blocks, see findBlocks.
-		if block, err := readBlock(r.conf.Store, end-r.search.blocks*3/4); err != nil || block.Wall() < id.Birth() {
+		if block, err := ReadBlock(r.conf.Store, end-r.Search.Blocks*3/4); err != nil || block.Wall() < id.Birth() {
 			return Receipt{}, errors.Join(err, unsure(id, "the log's time was ahead then, and only blocks up to %d were searched", end))
 		}
 	}
@@ -92,7 +100,7 @@ func unsure(id batch.ValueID, reason string, args ...any) error {
 // with a time that it has not lived through like one without a time, and so timely is false.
 func (r *Reader) bornAt(id batch.ValueID, last uint64) (height uint64, timely bool, err error) {
 	timeOf := func(height uint64) uint64 {
-		block, broken := readBlock(r.conf.Store, height)
+		block, broken := ReadBlock(r.conf.Store, height)
 		if broken != nil {
 			err = broken
 			return 0
@@ -144,13 +152,13 @@ func (r *Reader) lookIn(f *finding, height uint64) (index uint64, found bool, er
 	if f.timely {
 		raw, err := r.conf.Store.BlockNames(height)
 		if err == nil {
-			names, err = splitNames(raw)
+			names, err = SplitNames(raw)
 		}
 		if err != nil || len(names) > 0 && !slices.ContainsFunc(names, twin) {
 			return 0, false, err
 		}
 	}
-	block, err := readBlock(r.conf.Store, height)
+	block, err := ReadBlock(r.conf.Store, height)
 	if err != nil {
 		return 0, false, err
 	}
@@ -185,41 +193,4 @@ func (r *Reader) lookIn(f *finding, height uint64) (index uint64, found bool, er
 		lost = errors.Join(lost, err)
 	}
 	return 0, false, lost
-}
-
-// Prove returns the value at a position in the log, with its proof. The error is [ErrNotFound] if
-// there is no such value or the block is not proved yet. The other errors are those of
-// [Reader.Certificate].
-func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error) {
-	block, err := r.Block(height)
-	if err != nil {
-		return batch.Value{}, nil, err
-	}
-	cert, err := r.Certificate(ctx, height)
-	if err != nil {
-		return batch.Value{}, nil, err
-	}
-	left := index
-	for _, t := range block.Batches {
-		if kept := uint64(t.Kept()); left >= kept {
-			left -= kept
-			continue
-		}
-		data, err := r.conf.Store.Batch(t.Digest)
-		if err != nil {
-			return batch.Value{}, nil, r.missing(height, err)
-		}
-		for i := range int(t.Total) {
-			if t.Skipped(i) {
-				continue
-			}
-			if left == 0 {
-				p, err := proof.New(block, cert.Block, data, i)
-				p.Links = r.conf.Links
-				return batch.At(data, i), &p, err
-			}
-			left--
-		}
-	}
-	return batch.Value{}, nil, fmt.Errorf("%w: block %d has %d values", ErrNotFound, height, block.Header.Values)
 }

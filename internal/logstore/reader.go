@@ -1,4 +1,4 @@
-package node
+package logstore
 
 import (
 	"context"
@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"abad/batch"
-
 	"abad/ledger"
 	"abad/proof"
 	"abad/store"
@@ -19,7 +18,9 @@ type Reader struct {
 	onDemand  onDemandCertifier
 	former    onDemandCertifier // for the beacons of earlier keys
 	searching chan struct{}     // capacity 1: held while somebody searches the log for a value
-	search    search
+
+	// Search limits [Reader.Find]; tests lower it.
+	Search SearchLimits
 }
 
 // ReaderConfig describes a log. All fields are required, except for FormerBeacon.
@@ -41,7 +42,7 @@ type ReaderConfig struct {
 // NewReader returns a reader.
 func NewReader(conf ReaderConfig) *Reader {
 	return &Reader{
-		conf: conf, searching: make(chan struct{}, 1), search: search{findBlocks, findBefore, findBytes},
+		conf: conf, searching: make(chan struct{}, 1), Search: SearchLimits{findBlocks, findBefore, findBytes},
 		onDemand: onDemandCertifier{store: conf.Store, gather: conf.Certify, certified: conf.Certified, turn: make(chan struct{}, 1), early: map[uint64]ledger.Certificate{}},
 		former:   onDemandCertifier{gather: conf.FormerBeacon, turn: make(chan struct{}, 1)},
 	}
@@ -71,7 +72,7 @@ func (r *Reader) HeightOf(round uint64) (height uint64, known bool) {
 
 // Block returns a block, or [ErrNotFound].
 func (r *Reader) Block(height uint64) (*ledger.Block, error) {
-	b, err := readBlock(r.conf.Store, height)
+	b, err := ReadBlock(r.conf.Store, height)
 	return b, notFound(err)
 }
 
@@ -79,15 +80,15 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 // [ErrNotFound] and [ErrPruned].
 func (r *Reader) Values(height uint64) ([]batch.Value, error) {
 	v, err := readValues(r.conf.Store, height)
-	return v, r.missing(height, err)
+	return v, r.Missing(height, err)
 }
 
-// missing returns [ErrPruned] if a batch is missing because it was pruned.
-func (r *Reader) missing(height uint64, err error) error {
+// Missing returns [ErrPruned] if a batch is missing because it was pruned.
+func (r *Reader) Missing(height uint64, err error) error {
 	if !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
-	if pruned, broken := readPruned(r.conf.Store); broken == nil && height <= pruned {
+	if pruned, broken := Pruned(r.conf.Store); broken == nil && height <= pruned {
 		return fmt.Errorf("%w: block %d of %d", ErrPruned, height, r.Height())
 	}
 	return notFound(err)
@@ -102,9 +103,46 @@ func notFound(err error) error {
 
 // First is the first block that still has its values, or will have them.
 func (r *Reader) First() uint64 {
-	pruned, err := readPruned(r.conf.Store)
+	pruned, err := Pruned(r.conf.Store)
 	if err != nil {
 		return 1 // reading the blocks will show what is wrong
 	}
 	return pruned + 1
+}
+
+// Prove returns the value at a position in the log, with its proof. The error is [ErrNotFound] if
+// there is no such value or the block is not proved yet. The other errors are those of
+// [Reader.Certificate].
+func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error) {
+	block, err := r.Block(height)
+	if err != nil {
+		return batch.Value{}, nil, err
+	}
+	cert, err := r.Certificate(ctx, height)
+	if err != nil {
+		return batch.Value{}, nil, err
+	}
+	left := index
+	for _, t := range block.Batches {
+		if kept := uint64(t.Kept()); left >= kept {
+			left -= kept
+			continue
+		}
+		data, err := r.conf.Store.Batch(t.Digest)
+		if err != nil {
+			return batch.Value{}, nil, r.Missing(height, err)
+		}
+		for i := range int(t.Total) {
+			if t.Skipped(i) {
+				continue
+			}
+			if left == 0 {
+				p, err := proof.New(block, cert.Block, data, i)
+				p.Links = r.conf.Links
+				return batch.At(data, i), &p, err
+			}
+			left--
+		}
+	}
+	return batch.Value{}, nil, fmt.Errorf("%w: block %d has %d values", ErrNotFound, height, block.Header.Values)
 }

@@ -1,0 +1,134 @@
+package logstore
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"time"
+
+	"abad/ledger"
+	"abad/store"
+)
+
+// Certificate returns the certificate of a block, or [ErrNotFound] if there is no such block. It is
+// always by the present key. So blocks from before that key have no beacon: it would have two values.
+// On a busy log, a later block's certificate proves most blocks (see package ledger). These get
+// their own when somebody first asks for it, and so does a new block that cannot wait. That needs
+// answers from f+1 nodes, or it fails with [ErrUncertified].
+func (r *Reader) Certificate(ctx context.Context, height uint64) (ledger.Certificate, error) {
+	if height > 0 && height <= r.conf.Certified() && r.conf.Keys.Of(height) != r.conf.Keys.Present {
+		c, err := r.onDemand.certifyOld(ctx, height)
+		c.Beacon = nil
+		return c, err
+	}
+	c, err := ReadCertificate(r.conf.Store, height)
+	if !errors.Is(err, store.ErrNotFound) || height == 0 || height > r.conf.Store.Height() {
+		return c, notFound(err)
+	}
+	return r.onDemand.certify(ctx, height)
+}
+
+// FormerBeacon returns the beacon of a block from before the present key, by the key of that time. It may ask other
+// nodes, and fail with [ErrUncertified]. It is nil if nobody has it any more.
+func (r *Reader) FormerBeacon(ctx context.Context, height uint64) ([]byte, error) {
+	beacon, err := ReadFormerBeacon(r.conf.Store, r.conf.Keys, height)
+	if err != nil || len(beacon) > 0 || r.conf.FormerBeacon == nil {
+		return beacon, err
+	}
+	c, err := r.former.certifyOld(ctx, height)
+	return c.Beacon, err
+}
+
+// beaconName is the name in the store of a beacon that was made after the key had changed.
+func beaconName(height uint64) string { return fmt.Sprint("beacon-", height) }
+
+// ReadFormerBeacon reads the beacon of a block from before the present key. It is nil if the store does not have it.
+func ReadFormerBeacon(s *store.Store, keys Keys, height uint64) ([]byte, error) {
+	if height == 0 || height > s.Height() || keys.Of(height) == keys.Present {
+		return nil, fmt.Errorf("block %d is not from before the present key", height)
+	}
+	if c, _ := ReadCertificate(s, height); len(c.Beacon) > 0 {
+		return c.Beacon, nil
+	}
+	beacon, err := s.Meta(beaconName(height))
+	if errors.Is(err, store.ErrNotFound) {
+		return nil, nil
+	}
+	return beacon, err
+}
+
+// PutFormerBeacon stores the beacon of a block from before the present key.
+func PutFormerBeacon(s *store.Store, height uint64, beacon []byte) error {
+	return s.SetMeta(beaconName(height), beacon)
+}
+
+// maxPause limits the pause after too few peers have answered. They are not asked again for as long as they were
+// waited for.
+const maxPause = time.Second
+
+// onDemandCertifier makes a certificate for a block that has none, or none yet.
+type onDemandCertifier struct {
+	store  *store.Store
+	gather func(ctx context.Context, height uint64) (ledger.Certificate, error)
+	// certified returns the last block whose certificate is stored
+	certified func() uint64
+	turn      chan struct{}                 // capacity 1: one at a time, because each certificate costs f+1 nodes a millisecond
+	pause     time.Time                     // the end of the pause after too few nodes have answered; guarded by turn
+	early     map[uint64]ledger.Certificate // made for blocks that were not proved yet; guarded by turn
+}
+
+// earlyBlocks is for how many blocks that are not proved yet their own certificates are remembered.
+const earlyBlocks = 64
+
+func (o *onDemandCertifier) certify(ctx context.Context, height uint64) (ledger.Certificate, error) {
+	select {
+	case o.turn <- struct{}{}:
+		defer func() { <-o.turn }()
+	case <-ctx.Done():
+		return ledger.Certificate{}, context.Cause(ctx)
+	}
+	c, err := ReadCertificate(o.store, height)
+	if !errors.Is(err, store.ErrNotFound) {
+		return c, err // the previous caller wanted the same
+	}
+	c, made := o.early[height]
+	if !made {
+		if c, err = o.gatherOrPause(ctx, height); err != nil {
+			return c, err
+		}
+	}
+	if height > o.certified() { // the protocol stores the certificates of new blocks, and counts on their order
+		maps.DeleteFunc(o.early, func(h uint64, _ ledger.Certificate) bool { return h+earlyBlocks < height })
+		o.early[height] = c
+		return c, nil
+	}
+	return c, o.store.PutCertificate(height, c.Encode())
+}
+
+// certifyOld makes a certificate by the present key for a block of an earlier one. It is not stored,
+// because peers expect one by the old key there.
+func (o *onDemandCertifier) certifyOld(ctx context.Context, height uint64) (ledger.Certificate, error) {
+	select {
+	case o.turn <- struct{}{}:
+		defer func() { <-o.turn }()
+	case <-ctx.Done():
+		return ledger.Certificate{}, context.Cause(ctx)
+	}
+	return o.gatherOrPause(ctx, height)
+}
+
+// gatherOrPause asks the peers, unless too few have answered a moment ago.
+func (o *onDemandCertifier) gatherOrPause(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
+	began := time.Now()
+	if began.Before(o.pause) {
+		return c, ErrUncertified
+	}
+	if c, err = o.gather(ctx, height); err != nil {
+		if errors.Is(err, ErrUncertified) && ctx.Err() == nil { // not because the client has gone
+			o.pause = time.Now().Add(min(time.Since(began), maxPause))
+		}
+		return c, err
+	}
+	return c, nil
+}

@@ -1,0 +1,229 @@
+// Package logstore reads the log in a store, and proves what is there. Package store keeps bytes; here
+// they become blocks, values and certificates. Nodes and followers both serve their readers with a [Reader].
+package logstore
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/ledger"
+	"abad/store"
+)
+
+// Errors of reading.
+var (
+	// ErrNotFound: there is no such block yet.
+	ErrNotFound = errors.New("no such block")
+	// ErrPruned: the payload of the block was deleted. Its header and certificate are still here.
+	ErrPruned = errors.New("the block's values were pruned")
+	// ErrUnsure: the value may be in blocks that cannot be searched here.
+	ErrUnsure = errors.New("this node cannot tell whether the log has")
+	// ErrUncertified: too few nodes answer to make a certificate for this block.
+	ErrUncertified = errors.New("too few nodes answer for a certificate of the block's own")
+)
+
+// ReadBlock reads a block. If there is none, the error is a [store.ErrNotFound].
+func ReadBlock(s *store.Store, height uint64) (*ledger.Block, error) {
+	record, err := s.Block(height)
+	if err != nil {
+		return nil, fmt.Errorf("block %d: %w", height, err)
+	}
+	block, err := ledger.DecodeBlock(record)
+	if err != nil {
+		return nil, fmt.Errorf("block %d: %w", height, err)
+	}
+	if block.Header.Epoch != height {
+		return nil, fmt.Errorf("block %d: the store gives block %d", height, block.Header.Epoch)
+	}
+	return block, nil
+}
+
+// HashAt returns the hash of a block in the store, or zero for height 0.
+func HashAt(s *store.Store, height uint64) (h bft.Hash, err error) {
+	if height == 0 {
+		return h, nil
+	}
+	block, err := ReadBlock(s, height)
+	if err != nil {
+		return h, err
+	}
+	return block.Hash(), nil
+}
+
+// ReadBatch reads a batch and checks that it is the one: a disk may give a whole
+// record that is another.
+func ReadBatch(s *store.Store, d bft.Hash) ([]byte, error) {
+	data, err := s.Batch(d)
+	if err == nil && batch.Digest(data) != d {
+		err = fmt.Errorf("batch %s: the store gives bytes with another digest", d.Short())
+	}
+	return data, err
+}
+
+// ReadCertificate reads the certificate of a block. If it has none of its own, the error is a [store.ErrNotFound].
+func ReadCertificate(s *store.Store, height uint64) (ledger.Certificate, error) {
+	var c ledger.Certificate
+	data, err := s.Certificate(height)
+	if err != nil {
+		return c, fmt.Errorf("certificate of block %d: %w", height, err)
+	}
+	if err := codec.Unmarshal(data, &c); err != nil {
+		return c, fmt.Errorf("certificate of block %d: %w", height, err)
+	}
+	return c, nil
+}
+
+// readValues gives a block's values in order, without what it skipped.
+func readValues(s *store.Store, height uint64) ([]batch.Value, error) {
+	block, err := ReadBlock(s, height)
+	if err != nil {
+		return nil, err
+	}
+	values := make([]batch.Value, 0, block.Header.Values)
+	for _, t := range block.Batches {
+		data, err := ReadBatch(s, t.Digest)
+		if err != nil {
+			return nil, fmt.Errorf("block %d: %w", height, err)
+		}
+		for i, v := range batch.Values(data) {
+			if !t.Skipped(i) {
+				values = append(values, v)
+			}
+		}
+	}
+	return values, nil
+}
+
+// JoinNames returns the stored form of the names of values.
+func JoinNames(names []batch.Name) []byte {
+	all := make([]byte, 0, len(names)*len(batch.Name{}))
+	for _, name := range names {
+		all = append(all, name[:]...)
+	}
+	return all
+}
+
+// SplitNames undoes [JoinNames].
+func SplitNames(all []byte) ([]batch.Name, error) {
+	const size = len(batch.Name{})
+	if len(all)%size != 0 {
+		return nil, fmt.Errorf("%d bytes of names", len(all))
+	}
+	names := make([]batch.Name, len(all)/size)
+	for i := range names {
+		copy(names[i][:], all[i*size:])
+	}
+	return names, nil
+}
+
+// Digests returns the digests of the batches of a block.
+func Digests(b *ledger.Block) []bft.Hash {
+	list := make([]bft.Hash, len(b.Batches))
+	for i, t := range b.Batches {
+		list[i] = t.Digest
+	}
+	return list
+}
+
+// prunedMeta stores the last block whose payload was deleted.
+const prunedMeta = "pruned"
+
+// Pruned returns the last block whose values are not in the store; 0: all are there.
+func Pruned(s *store.Store) (uint64, error) {
+	data, err := s.Meta(prunedMeta)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return 0, nil
+	case err != nil:
+		return 0, err
+	case len(data) != 8:
+		return 0, fmt.Errorf("meta %q has %d bytes", prunedMeta, len(data))
+	}
+	return binary.BigEndian.Uint64(data), nil
+}
+
+// SetPruned records that the values of the blocks up to a height are not in the store.
+func SetPruned(s *store.Store, height uint64) error {
+	return s.SetMeta(prunedMeta, binary.BigEndian.AppendUint64(nil, height))
+}
+
+// CheckLog checks that all blocks of a store are in the log. It checks the last block, which proves
+// those before it, and the last block of each era.
+func CheckLog(s *store.Store, rules ledger.Config) error {
+	heights := []uint64{s.Height()}
+	for _, t := range rules.Ended {
+		heights = append(heights, min(t.Height, s.Height()))
+	}
+	for _, h := range heights {
+		if h == 0 {
+			continue
+		}
+		block, err := ReadBlock(s, h)
+		if err == nil {
+			err = rules.Check(block.Header)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// SkipCheck finds out whether blocks of the first release say the truth about what they skipped. It reads the
+// blocks before them, and their batches, in a store. It remembers what the next call can need.
+type SkipCheck struct {
+	Store *store.Store
+	known ledger.Repeats
+}
+
+// Check checks a block whose batches are in the store, like all blocks before it. Most blocks prove what they
+// skipped, and cost nothing. The errors are [ledger.ErrBlock], [ledger.ErrUnsure], and those of the store.
+func (c *SkipCheck) Check(b *ledger.Block) error {
+	height := b.Header.Epoch
+	if !b.Unproved() {
+		if height > c.known.Next()+ledger.RepeatBlocks {
+			c.known = ledger.Repeats{} // it takes much memory
+		}
+		return nil
+	}
+	from := height - min(height-1, ledger.RepeatBlocks)
+	if next := c.known.Next(); next < from || next > height {
+		c.known = ledger.Repeats{}
+	} else {
+		from = next
+	}
+	for h := from; h < height; h++ {
+		earlier, err := ReadBlock(c.Store, h)
+		if err == nil {
+			err = c.add(earlier)
+		}
+		if errors.Is(err, store.ErrNotFound) { // its values were pruned
+			c.known = ledger.Repeats{}
+		} else if err != nil && !errors.Is(err, ledger.ErrUnsure) {
+			return err
+		}
+	}
+	err := c.add(b)
+	if err != nil && !errors.Is(err, ledger.ErrUnsure) {
+		c.known = ledger.Repeats{}
+	}
+	return err
+}
+
+func (c *SkipCheck) add(b *ledger.Block) error {
+	ids := make([][]batch.ValueID, len(b.Batches))
+	for i, t := range b.Batches {
+		data, err := ReadBatch(c.Store, t.Digest)
+		if err != nil {
+			return err
+		}
+		for _, v := range batch.Values(data) {
+			ids[i] = append(ids[i], v.ID)
+		}
+	}
+	return c.known.Add(b, ids)
+}
