@@ -49,7 +49,7 @@ var rooms = map[string][]string{
 	"examples/arena":     {"app"},
 	"examples/play":      {"app", "client", "examples/web", "examples/shop", "examples/slots", "examples/chat", "examples/arena"},
 	"internal/sim":       {"bft", "internal/codec", "batch", "coin", "coin/cointest", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/replica"},
-	"internal/generals":  {"bft", "coin", "coin/cointest", "aba", "internal/decision"},
+	"internal/generals":  {"bft", "coin", "coin/cointest", "aba", "internal/decision", "internal/text"},
 	"internal/lab":       {"bft", "batch", "coin", "aba", "api", "client", "proof", "app", "bench", "examples/play", "internal/pace", "internal/text", "internal/access", "internal/decision", "internal/home", "internal/survey", "internal/freeport", "internal/netem", "internal/attack", "internal/generals"},
 	"internal/page":      {},
 	"net":                {"bft", "internal/codec", "internal/pace"},

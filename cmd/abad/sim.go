@@ -231,7 +231,7 @@ func readTrace(name string) (trace []sim.Record, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	if trace, err = sim.ReadTrace(file); err != nil {
+	if trace, err = sim.ReadTrace(text.NewReader(file)); err != nil {
 		return nil, fmt.Errorf("%q: %w", text.FileName(name), err)
 	}
 	return trace, nil

@@ -107,7 +107,7 @@ func testNetwork(file, dir string) (func(net.PacketConn) net.PacketConn, error) 
 	if err != nil {
 		return nil, err
 	}
-	f, err := os.Open(file)
+	f, err := text.Open(file)
 	if err != nil {
 		return nil, err
 	}

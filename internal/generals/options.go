@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"abad/bft"
+	"abad/internal/text"
 )
 
 // MaxGenerals keeps runs short: with a threshold, n generals send about 3 n^3 letters, which takes
@@ -100,10 +101,10 @@ func ParseLie(name string) (Lie, error) {
 }
 
 // ParseOrders parses orders like "attack,attack,retreat".
-func ParseOrders(text string) ([]bool, error) {
+func ParseOrders(list string) ([]bool, error) {
 	var orders []bool
-	for word := range strings.SplitSeq(text, ",") {
-		switch strings.TrimSpace(word) {
+	for word := range strings.SplitSeq(list, ",") {
+		switch text.Trim(word) {
 		case "attack":
 			orders = append(orders, true)
 		case "retreat":
