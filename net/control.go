@@ -23,7 +23,7 @@ func (l *link) read() error {
 			return err
 		}
 		l.peer.count.control.in(lengthSize+len(body), len(msgs))
-		l.t.outbox.heard(l.peer.id, at)
+		l.outbox.heard(l.peer.id, at)
 		// A large frame is delivered in parts, so that other peers get their turn in
 		// between.
 		left := footprint(body, msgs)
@@ -32,7 +32,7 @@ func (l *link) read() error {
 			msgs = msgs[len(part):]
 			size := left / (1 + len(msgs)/eventMessages)
 			left -= size
-			if err := l.t.inbox.put(l.conn.Context(), Event{From: l.peer.id, Kind: Frame, Position: at, Msgs: part}, size); err != nil {
+			if err := l.inbox.put(l.conn.Context(), Event{From: l.peer.id, Kind: Frame, Position: at, Msgs: part}, size); err != nil {
 				return err
 			}
 		}
@@ -62,14 +62,14 @@ func (l *link) write() error {
 	var buf []byte
 	var received uint64
 	ctx := l.conn.Context()
-	wake := l.t.outbox.peers[l.peer.id].wake
+	wake := l.outbox.peers[l.peer.id].wake
 	for {
-		taken, at, some := l.t.outbox.take(l.peer.id, msgs[:0])
+		taken, at, some := l.outbox.take(l.peer.id, msgs[:0])
 		if !some {
 			select {
 			case <-wake:
 				continue
-			case <-time.After(l.t.conf.Timing.KeepAlive):
+			case <-time.After(l.conf.Timing.KeepAlive):
 				if now := l.conn.ConnectionStats().PacketsReceived; now != received {
 					received = now
 					continue

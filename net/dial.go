@@ -54,7 +54,7 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 		if ctx.Err() != nil {
 			return
 		}
-		t.sayLost(p, err, time.Now())
+		t.log.sayLost(p, err, time.Now())
 		if time.Since(began) > b.Max {
 			b.Reset() // there was a link, so the peer does not refuse us
 		}
@@ -136,63 +136,4 @@ func (t *Transport) family() string {
 		return "ip6"
 	}
 	return "ip"
-}
-
-// The last line about a peer in the log must be true, although the number of lines is
-// limited. So if the log says that a link is up, its end is always logged too. If the
-// start of a link was left out, it is logged later if the link lasts.
-
-// sayUp logs a new link.
-func (t *Transport) sayUp(p *peer, addr net.Addr, now time.Time) {
-	p.word.Lock()
-	defer p.word.Unlock()
-	if due, skipped := t.quiet.AllowBurst(linkKind(p), often, now); due {
-		t.log.Info("link up", "peer", int(p.id), "addr", addr.String(), leftOut(skipped))
-		p.saidUp = true
-	}
-}
-
-// sayStillUp logs a link that has lasted, if its start was left out.
-func (t *Transport) sayStillUp(p *peer, addr net.Addr, now time.Time) {
-	p.word.Lock()
-	said := p.saidUp
-	p.word.Unlock()
-	if !said {
-		t.sayUp(p, addr, now)
-	}
-}
-
-// sayLost logs why there is no link to a peer, once per kind of reason.
-func (t *Transport) sayLost(p *peer, err error, now time.Time) {
-	err = ending(err)
-	p.note(err)
-	lines, kind := once, fmt.Sprintf("lost %d %s", p.id, kindOf(err))
-	if benign(err) {
-		lines, kind = often, linkKind(p)
-	}
-	p.word.Lock()
-	defer p.word.Unlock()
-	stolen := remoteCode(err, codeReplaced)
-	if p.up() && !stolen {
-		return // a newer link has replaced it
-	}
-	due, skipped := t.quiet.AllowBurst(kind, lines, now)
-	switch {
-	case !due && !p.saidUp:
-		return
-	case benign(err) || !due: // there was already a line with the reason
-		t.log.Info("link down", "peer", int(p.id), "err", err, leftOut(skipped))
-	case stolen:
-		t.log.Error("another process uses this node's key", "peer", int(p.id), "err", err, leftOut(skipped))
-	default:
-		t.log.Warn("no link to peer", "peer", int(p.id), "err", err, leftOut(skipped))
-	}
-	p.saidUp = false
-}
-
-// up reports whether there is a link to the peer.
-func (p *peer) up() bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.link != nil
 }

@@ -35,12 +35,12 @@ func (t *Transport) welcome(ctx context.Context, conn *quic.Conn) {
 	if err != nil {
 		if err = t.turnAway(conn, err); !benign(err) {
 			p.note(err)
-			t.sayRefused(conn.RemoteAddr(), causeOf(err), err)
+			t.log.sayRefused(conn.RemoteAddr(), causeOf(err), err)
 		}
 		return
 	}
 	if err = link.run(ctx); ctx.Err() == nil {
-		t.sayLost(p, err, time.Now())
+		t.log.sayLost(p, err, time.Now())
 	}
 }
 
@@ -63,10 +63,11 @@ func (t *Transport) greet(ctx context.Context, conn *quic.Conn, p *peer,
 		return nil, err
 	}
 	ctrl.SetPriority(urgencyControl, true)
-	l := newLink(t, p, conn, ctrl)
+	l := t.newLink(p, conn, ctrl)
 	if l.their, err = l.hello(p.id < t.conf.Self); err != nil {
 		return nil, unheard(err)
 	}
+	t.members.note(p.id, fromLink, conn.RemoteAddr())
 	return l, ctrl.SetDeadline(time.Time{})
 }
 

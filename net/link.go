@@ -37,7 +37,11 @@ type peer struct {
 
 // link is one connection, from its HELLO until its end.
 type link struct {
-	t      *Transport
+	conf   *Config
+	inbox  *Inbox
+	outbox *outbox
+	log    *linkLog
+
 	peer   *peer
 	conn   *quic.Conn
 	ctrl   *quic.Stream
@@ -57,9 +61,10 @@ type link struct {
 	done    chan struct{} // closed when all goroutines of the link have ended
 }
 
-func newLink(t *Transport, p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
+func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 	return &link{
-		t: t, peer: p, conn: conn, ctrl: ctrl,
+		conf: &t.conf, inbox: t.inbox, outbox: t.outbox, log: t.log,
+		peer: p, conn: conn, ctrl: ctrl,
 		in:     newReader(ctrl),
 		own:    t.newHello(),
 		pushes: make(chan push, t.conf.Limits.PushQueue),
@@ -153,7 +158,7 @@ func (l *link) run(ctx context.Context) error {
 			l.work.Go(func() { l.fail(l.sendPushes()) })
 		}
 		l.work.Wait()
-		l.t.inbox.down(l.peer.id)
+		l.inbox.down(l.peer.id)
 	}
 	l.fail(err)
 	l.leave()
@@ -163,13 +168,12 @@ func (l *link) run(ctx context.Context) error {
 // up connects the link to the outbox, and tells the driver.
 func (l *link) up() error {
 	l.peer.count.links.Add(1)
-	l.t.members.note(l.peer.id, fromLink, l.conn.RemoteAddr())
-	l.t.outbox.connect(l.peer.id, l.their.position(), l.own.position())
+	l.outbox.connect(l.peer.id, l.their.position(), l.own.position())
 	event := Event{From: l.peer.id, Kind: LinkUp, Position: l.their.position()}
-	if err := l.t.inbox.put(l.conn.Context(), event, 0); err != nil {
+	if err := l.inbox.put(l.conn.Context(), event, 0); err != nil {
 		return err
 	}
-	l.t.sayUp(l.peer, l.conn.RemoteAddr(), time.Now())
+	l.log.sayUp(l.peer, l.conn.RemoteAddr(), time.Now())
 	return nil
 }
 
@@ -201,4 +205,11 @@ func (l *link) fail(err error) {
 		}
 		l.err = conclude(l.conn, err)
 	})
+}
+
+// up reports whether there is a link to the peer.
+func (p *peer) up() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.link != nil
 }

@@ -57,7 +57,7 @@ func (l *link) sendPushes() error {
 		case next := <-l.pushes:
 			if err := l.sendPush(ctx, next); err != nil {
 				l.peer.count.push.dropped.Add(1)
-				l.t.log.Debug("push not sent", "peer", int(l.peer.id), "err", err)
+				l.log.Debug("push not sent", "peer", int(l.peer.id), "err", err)
 			}
 		}
 	}
@@ -72,7 +72,7 @@ func (l *link) sendPush(ctx context.Context, p push) error {
 	}
 	// Load the body only now, so that a peer that accepts no pushes costs no memory.
 	body, err := p.body()
-	if err == nil && int64(len(body)) > l.t.conf.Limits.MaxBody {
+	if err == nil && int64(len(body)) > l.conf.Limits.MaxBody {
 		err = fmt.Errorf("%d bytes: %w", len(body), ErrTooLarge)
 	}
 	if err != nil {
@@ -120,16 +120,16 @@ func (l *link) acceptPushes() error {
 func (l *link) receivePush(stream *quic.ReceiveStream) error {
 	defer stream.ReleaseStreamCredit()
 	defer stream.CancelRead(streamUnwanted) // no effect after the stream was read to its end
-	head, size, err := readPushHead(stream, l.t.conf.Limits.MaxBody)
+	head, size, err := readPushHead(stream, l.conf.Limits.MaxBody)
 	if err != nil {
 		return onlyViolation(err)
 	}
-	if l.t.conf.OnPush == nil {
+	if l.conf.OnPush == nil {
 		l.peer.count.push.refused.Add(1)
 		return nil
 	}
-	if l.t.conf.OnPushBegins != nil {
-		defer l.t.conf.OnPushBegins(l.peer.id, head)()
+	if l.conf.OnPushBegins != nil {
+		defer l.conf.OnPushBegins(l.peer.id, head)()
 	}
 	if wait := l.peer.pushes.charge(time.Now(), 0); wait > 0 {
 		l.peer.count.push.delayed.Add(1)
@@ -144,7 +144,7 @@ func (l *link) receivePush(stream *quic.ReceiveStream) error {
 		return nil
 	}
 	body := &exactly{r: stream, left: size}
-	err = l.t.conf.OnPush(l.conn.Context(), l.peer.id, head, size, body)
+	err = l.conf.OnPush(l.conn.Context(), l.peer.id, head, size, body)
 	l.peer.count.push.in(int(size-body.left), 1)
 	if err == nil && body.left == 0 && !body.ended {
 		body.end() // a handler that reads exactly size bytes has not checked the end
@@ -154,7 +154,7 @@ func (l *link) receivePush(stream *quic.ReceiveStream) error {
 	}
 	if err != nil {
 		l.peer.count.push.refused.Add(1)
-		l.t.log.Debug("push refused", "peer", int(l.peer.id), "err", err)
+		l.log.Debug("push refused", "peer", int(l.peer.id), "err", err)
 	}
 	return nil
 }

@@ -167,8 +167,8 @@ func (l *link) serve(stream *quic.Stream) error {
 	}
 	l.peer.count.request.in(requestHead+len(body), 1)
 	cost := time.Duration(0)
-	if l.t.conf.RequestCost != nil {
-		cost = l.t.conf.RequestCost(kind)
+	if l.conf.RequestCost != nil {
+		cost = l.conf.RequestCost(kind)
 	}
 	arrived := time.Now()
 	if wait := l.peer.budget.charge(arrived, cost); wait > 0 {
@@ -187,17 +187,17 @@ func (l *link) serve(stream *quic.Stream) error {
 	l.peer.count.request.bytesOut.Add(uint64(requestHead + len(answer))) // even if it is cut short, because it may have cost that much
 	if err := writeBlock(stream, status, answer); err != nil {
 		stream.CancelWrite(streamGone)
-		l.t.log.Debug("answer not sent", "peer", int(l.peer.id), "err", err)
+		l.log.Debug("answer not sent", "peer", int(l.peer.id), "err", err)
 	}
 	return nil
 }
 
 func (l *link) answer(ctx context.Context, kind byte, body []byte) (status byte, answer []byte) {
-	if l.t.conf.OnRequest == nil {
+	if l.conf.OnRequest == nil {
 		return l.decline(errors.New("no requests are served here"))
 	}
-	answer, err := l.t.conf.OnRequest(ctx, l.peer.id, kind, body)
-	if err == nil && int64(len(answer)) > l.t.conf.Limits.MaxBody {
+	answer, err := l.conf.OnRequest(ctx, l.peer.id, kind, body)
+	if err == nil && int64(len(answer)) > l.conf.Limits.MaxBody {
 		err = fmt.Errorf("answer of %d bytes: %w", len(answer), ErrTooLarge)
 	}
 	if err != nil {

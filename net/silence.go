@@ -16,7 +16,7 @@ import (
 // section 6.2.1). If the network is down for ten seconds, the old connection may take
 // another ten seconds to notice that it is up again.
 func (l *link) watch() error {
-	silence := l.t.conf.Timing.Silence
+	silence := l.conf.Timing.Silence
 	tick := time.NewTicker(silence / 2)
 	defer tick.Stop()
 	ctx := l.conn.Context()
@@ -27,14 +27,14 @@ func (l *link) watch() error {
 			return context.Cause(ctx)
 		case now := <-tick.C:
 			if now.Sub(l.since) > quietFor {
-				l.t.sayStillUp(l.peer, l.conn.RemoteAddr(), now)
+				l.log.sayStillUp(l.peer, l.conn.RemoteAddr(), now)
 			}
 			s := l.conn.ConnectionStats()
 			patience := max(silence, 3*(s.SmoothedRTT+4*s.MeanDeviation)) // RFC 9002, section 6.2.1
 			event := Event{From: l.peer.id}
 			event.Kind = w.look(now, patience, s.PacketsReceived, s.PacketsSent)
 			if event.Kind != 0 {
-				if err := l.t.inbox.put(ctx, event, 0); err != nil {
+				if err := l.inbox.put(ctx, event, 0); err != nil {
 					return err
 				}
 			}

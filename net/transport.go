@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net"
 	"net/netip"
 	"slices"
@@ -15,7 +14,6 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
-	"abad/internal/pace"
 )
 
 // Transport manages all links of this node. It is safe for concurrent use, before,
@@ -26,8 +24,7 @@ type Transport struct {
 	outbox *outbox
 	inbox  *Inbox
 	peers  []*peer // in roster order; the entry of this node has no link
-	log    *slog.Logger
-	quiet  pace.Throttle[string]
+	log    *linkLog
 	dials  chan struct{} // has an element for each dial that waits for an answer
 
 	started   atomic.Bool
@@ -55,8 +52,7 @@ func New(conf Config) (*Transport, error) {
 		outbox:    newOutbox(conf.Self, n, conf.Window),
 		inbox:     newInbox(n, conf.Limits.InboxFrames, conf.Limits.InboxBytes),
 		peers:     make([]*peer, n),
-		log:       conf.Log,
-		quiet:     pace.Throttle[string]{Period: quietFor},
+		log:       newLinkLog(conf.Log),
 		dials:     make(chan struct{}, maxDials),
 		listening: make(chan struct{}),
 		members:   members{peers: make([][2]netip.AddrPort, n)},
@@ -198,20 +194,5 @@ func (t *Transport) refuse(addr net.Addr, err error) {
 	}
 	cause := causeOf(err)
 	t.refusals.count(cause)
-	t.sayRefused(addr, cause, err)
-}
-
-func (t *Transport) sayRefused(addr net.Addr, cause Cause, err error) {
-	// Use the address without the port, because repeated attempts come from many ports.
-	host := addr.String()
-	if h, _, err := net.SplitHostPort(host); err == nil {
-		host = h
-	}
-	level, what := slog.LevelWarn, "connection refused"
-	if gaveUp(err) {
-		level, what = slog.LevelInfo, "connection given up by the other side"
-	}
-	if due, skipped := t.quiet.Allow(what+" "+string(cause)+" "+host, time.Now()); due {
-		t.log.Log(context.Background(), level, what, "cause", string(cause), "addr", addr.String(), "err", ending(err), leftOut(skipped))
-	}
+	t.log.sayRefused(addr, cause, err)
 }

@@ -8,15 +8,13 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"abad/internal/pace"
 )
 
 // However often a link goes down and up, the last line about the peer is true: at once
 // if it is down, and within a period if it is up. There are still only a few lines.
 func TestLastLineAboutAPeerIsTrue(t *testing.T) {
 	var log bytes.Buffer
-	tr := &Transport{log: slog.New(slog.NewTextHandler(&log, nil)), quiet: pace.Throttle[string]{Period: quietFor}}
+	l := newLinkLog(slog.New(slog.NewTextHandler(&log, nil)))
 	p, addr, now := &peer{id: 1}, &net.UDPAddr{}, time.Unix(1000, 0)
 	lastSaysUp := func() bool {
 		lines := strings.Split(strings.TrimSpace(log.String()), "\n")
@@ -27,22 +25,22 @@ func TestLastLineAboutAPeerIsTrue(t *testing.T) {
 	for i := range flaps {
 		now = now.Add(time.Second)
 		p.link = &link{}
-		tr.sayUp(p, addr, now)
+		l.sayUp(p, addr, now)
 		p.link = nil
 		now = now.Add(time.Second)
-		tr.sayLost(p, reasons[i%len(reasons)], now)
+		l.sayLost(p, reasons[i%len(reasons)], now)
 		if lastSaysUp() {
 			t.Fatalf("after %d links the log ends with one, and there is none:\n%s", i+1, log.String())
 		}
 	}
 	p.link = &link{}
-	tr.sayUp(p, addr, now)
+	l.sayUp(p, addr, now)
 	now = now.Add(quietFor + time.Second)
-	tr.sayStillUp(p, addr, now)
+	l.sayStillUp(p, addr, now)
 	if !lastSaysUp() {
 		t.Errorf("the link is up, and the log ends without it:\n%s", log.String())
 	}
-	tr.sayLost(p, errReplaced, now) // an older link
+	l.sayLost(p, errReplaced, now) // an older link
 	if !lastSaysUp() {
 		t.Errorf("the last line is about an older link:\n%s", log.String())
 	}
