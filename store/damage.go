@@ -183,9 +183,10 @@ func logNumber(path string) uint64 {
 	return n // badger refuses other names
 }
 
-// inspectManifest checks the records of the manifest. Each has a length, a CRC-32C, and
-// the data. If the last record is cut off, it is torn, but not if only its length is
-// wrong. After an orderly stop, nothing is torn.
+// inspectManifest checks that the manifest only ends early if it is torn. Badger would cut it there,
+// and delete the tables that the rest lists. Each record has a length, a CRC-32C, and the data. If
+// the last one is cut off, it is torn, but not if only its length is wrong. After an orderly stop,
+// nothing is torn. Wrong checksums are found by badger itself, see inspectTables.
 func inspectManifest(path string, whole int64) error {
 	data, err := os.ReadFile(path)
 	if err != nil {
@@ -205,9 +206,6 @@ func inspectManifest(path string, whole int64) error {
 				}
 			}
 			return nil
-		}
-		if crc32.Checksum(rest[:size], castagnoli) != sum {
-			return damaged(filepath.Base(path), "a record has a wrong checksum")
 		}
 		at += head + int(size)
 	}

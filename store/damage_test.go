@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"maps"
@@ -274,6 +275,48 @@ func TestADamagedTable(t *testing.T) {
 	}
 	if got := after(t, closed, "all put back", all); got != "nothing lost" {
 		t.Error(got)
+	}
+}
+
+// If the manifest seems to end early, badger cuts it there and deletes the tables that the rest lists.
+// The store refuses it before that, so a copy of the file can be put back.
+func TestADamagedManifest(t *testing.T) {
+	crashed, closed, all := fullStore(t)
+	const head = 8 // of the file, and of each record
+	longer := func(data []byte, last int) []byte { data[last+3]++; return data }
+	for _, c := range []struct {
+		what, from string
+		change     func(data []byte, last int) []byte
+	}{
+		{"closed, cut within the last record", closed, func(data []byte, _ int) []byte { return data[:len(data)-1] }},
+		{"closed, without the last record", closed, func(data []byte, last int) []byte { return data[:last] }},
+		{"closed, too great a length", closed, longer},
+		{"crashed, too great a length", crashed, longer},
+		{"crashed, too small a length", crashed, func(data []byte, last int) []byte { data[last+3]--; return data }},
+		{"crashed, a wrong checksum", crashed, func(data []byte, last int) []byte { data[last+4] ^= 1; return data }},
+	} {
+		dir := crash(t, c.from)
+		path := filepath.Join(dir, badger.ManifestFilename)
+		sound, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		last := head
+		for at := head; at < len(sound); at += head + int(binary.BigEndian.Uint32(sound[at:])) {
+			last = at
+		}
+		if err := os.WriteFile(path, c.change(slices.Clone(sound), last), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if got := after(t, dir, c.what, all); got != "refused" {
+			t.Errorf("%s: %s", c.what, got)
+		}
+		if err := os.WriteFile(path, sound, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if got := after(t, dir, c.what+", put back", all); got != "nothing lost" {
+			t.Errorf("%s, and put back: %s", c.what, got)
+		}
 	}
 }
 
