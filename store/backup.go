@@ -76,7 +76,7 @@ func (s *Store) plain(key []byte, r record, fn func(key, value []byte) error) er
 	}
 	return r.value(func(value []byte) error {
 		if key[0] == batchKey && batch.Digest(value) != bft.Hash(key[1:]) {
-			return s.lost(damaged("*.vlog", "batch %s has other bytes than were stored", bft.Hash(key[1:]).Short()))
+			return s.failure.lost(damaged("*.vlog", "batch %s has other bytes than were stored", bft.Hash(key[1:]).Short()))
 		}
 		return fn(key, value)
 	})
@@ -147,7 +147,7 @@ func (s *Store) compare(backup io.ReadSeeker) error {
 		return s.findOne(keys, func(key []byte, r record) error {
 			return s.plain(key, r, func(_, got []byte) error {
 				if !bytes.Equal(got, want) {
-					return s.lost(damaged("badger's files", "a record is not what was written"))
+					return s.failure.lost(damaged("badger's files", "a record is not what was written"))
 				}
 				return nil
 			})

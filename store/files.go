@@ -264,7 +264,7 @@ func (s *Store) readFile(key []byte, r record) ([]byte, error) {
 	}
 	data, err := s.files.get(p, digest)
 	if err != nil {
-		return nil, s.lost(err)
+		return nil, s.failure.lost(err)
 	}
 	return data, nil
 }

@@ -122,7 +122,7 @@ func (s *Store) Journal(epoch uint64, fn func(data []byte) error) error {
 		})
 	})
 	if err == nil && len(stream) > 0 {
-		err = s.lost(errors.New("a record is cut off"))
+		err = s.failure.lost(errors.New("a record is cut off"))
 	}
 	if err != nil {
 		return fmt.Errorf("journal of epoch %d: %w", epoch, err)

@@ -365,3 +365,9 @@ func (f *failure) get() error {
 		return nil
 	}
 }
+
+// lost makes the store fail because of an error when reading.
+func (f *failure) lost(err error) error {
+	f.set(fmt.Errorf("read: %w", err))
+	return f.get()
+}

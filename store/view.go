@@ -3,7 +3,6 @@ package store
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"sync"
 
 	"github.com/dgraph-io/badger/v4"
@@ -97,17 +96,11 @@ func (s *Store) outlive() bool {
 	return true
 }
 
-// lost makes the store fail because of an error when reading.
-func (s *Store) lost(err error) error {
-	s.failure.set(fmt.Errorf("read: %w", err))
-	return s.failure.get()
-}
-
 // record is the value of a key, in memory or in badger.
 type record struct {
-	s    *Store
-	data []byte
-	item *badger.Item // nil: the value is data
+	failure *failure // of the store, in case the value cannot be read
+	data    []byte
+	item    *badger.Item // nil: the value is data
 }
 
 var errUnread = errors.New("a value cannot be read")
@@ -127,7 +120,7 @@ func (r record) value(fn func([]byte) error) error {
 		return fn(data)
 	})
 	if err != nil && !called {
-		return r.s.lost(err)
+		return r.failure.lost(err)
 	}
 	return err
 }
@@ -178,10 +171,10 @@ func (s *Store) lookUp(keys [][]byte, fn func(key []byte, r record) error) error
 	for _, key := range older {
 		item, err := txn.Get(key)
 		if err == nil {
-			return fn(key, record{s: s, item: item})
+			return fn(key, record{failure: &s.failure, item: item})
 		}
 		if !errors.Is(err, badger.ErrKeyNotFound) {
-			return s.lost(err)
+			return s.failure.lost(err)
 		}
 	}
 	return ErrNotFound
@@ -216,7 +209,7 @@ func (s *Store) scan(prefix, start []byte, fn func(key []byte, r record) error) 
 	it := txn.NewIterator(o)
 	defer it.Close()
 	err = merge(it, start, recent, func(key []byte, r record) error {
-		r.s = s
+		r.failure = &s.failure
 		return fn(key, r)
 	})
 	if errors.Is(err, errStop) {
