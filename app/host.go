@@ -19,6 +19,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/pace"
+	"abad/internal/text"
 )
 
 // Options say what a [Host] needs.
@@ -170,7 +171,7 @@ func (h *Host) belongs(ended bft.Ended) error {
 }
 
 func (h *Host) restore(ctx context.Context, ended bft.Ended) error {
-	from := strings.TrimRight(h.options.Restore, "/") + "/snapshot"
+	from := strings.TrimRight(text.Trim(h.options.Restore), "/") + "/snapshot"
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, from, nil)
 	if err != nil {
 		return err
@@ -181,8 +182,8 @@ func (h *Host) restore(ctx context.Context, ended bft.Ended) error {
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		text, _ := io.ReadAll(io.LimitReader(resp.Body, 1000))
-		return fmt.Errorf("%s: %s: %s", from, resp.Status, text)
+		reason, _ := io.ReadAll(io.LimitReader(resp.Body, 1000))
+		return fmt.Errorf("%s: %s: %s", from, resp.Status, reason)
 	}
 	return h.machine.Restore(resp.Body, func(block uint64, hash bft.Hash) error {
 		ctx, cancel := context.WithTimeout(ctx, time.Minute)

@@ -522,7 +522,7 @@ func testStates(t *testing.T, node, host string) {
 	for last.Block < attestEvery {
 		last = do(t, alice, add{"Add": 1})
 	}
-	fresh, _ := startHost(t, tally{}, Options{Dir: t.TempDir(), Node: conf, Restore: host})
+	fresh, _ := startHost(t, tally{}, Options{Dir: t.TempDir(), Node: conf, Restore: host + "\r"})
 	if got, want := get(t, fmt.Sprint(fresh, "/ask/all?at=", last.Block)), get(t, host+"/ask/all"); got != want {
 		t.Errorf("%s, want %s", got, want)
 	}

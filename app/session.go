@@ -18,6 +18,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/pace"
+	"abad/internal/text"
 )
 
 // Session sends a user's commands to hosts. It is safe for concurrent use.
@@ -48,7 +49,7 @@ func (r *Refused) Error() string { return r.Text }
 func NewSession(key ed25519.PrivateKey, hosts ...string) *Session {
 	s := &Session{key: key, http: &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: maxOfUser}}}
 	for _, host := range hosts {
-		if !strings.Contains(host, "://") {
+		if host = text.Trim(host); !strings.Contains(host, "://") {
 			host = "http://" + host
 		}
 		s.hosts = append(s.hosts, strings.TrimRight(host, "/"))

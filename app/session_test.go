@@ -21,7 +21,7 @@ import (
 func TestClockWasAhead(t *testing.T) {
 	host, _ := startHost(t, tally{}, Options{Node: client.Config{URL: cluster(t, 1)[0]}})
 	key := newKey(t)
-	before := NewSession(key, host)
+	before := NewSession(key, host+"\r")
 	do(t, before, add{"Add": 1})
 	number := uint64(time.Now().Add(8*time.Hour).UnixMilli()) * slots
 	send := func(number uint64) string {

@@ -255,7 +255,7 @@ func TestParse(t *testing.T) {
 			t.Errorf("%q: %v, %v", text, got, err)
 		}
 	}
-	for text, want := range map[string]string{"attack,retreat": "[true false]", "attack": "[true]", "attack, \u200bretreat": "[true false]", "": "", "attack,,": "", "flee": ""} {
+	for text, want := range map[string]string{"attack,retreat": "[true false]", "attack": "[true]", "\u200battack\r": "[true]", "attack, \u200bretreat": "[true false]", "": "", "attack,,": "", "flee": ""} {
 		if got, err := ParseOrders(text); (err == nil) != (want != "") || err == nil && fmt.Sprint(got) != want {
 			t.Errorf("%q: %v, %v", text, got, err)
 		}

@@ -3,7 +3,6 @@ package home
 import (
 	"bytes"
 	"cmp"
-	"crypto/tls"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
@@ -310,7 +309,7 @@ func (p *Published) certify(dir string, a Access, host, port string, trusted []b
 		roots := x509.NewCertPool()
 		roots.AppendCertsFromPEM(after)
 		_, err := old.Verify(x509.VerifyOptions{Roots: roots, DNSName: host, CurrentTime: time.Now().Add(renewBefore)})
-		if _, wrong := tls.LoadX509KeyPair(chain, key); err == nil && wrong == nil {
+		if _, wrong := access.LoadCertificate(chain, key); err == nil && wrong == nil {
 			return after, nil
 		}
 	}
@@ -374,6 +373,7 @@ func publicConfig(dir string, conf Config, api string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	before = text.Clean(before)
 	text := before
 	if host, _, err := net.SplitHostPort(conf.API); conf.API == "" || err == nil && local(host) && conf.API != api {
 		text = setLine(text, "", "api", api)

@@ -510,3 +510,20 @@ func TestPublishAtAnotherHost(t *testing.T) {
 		t.Errorf("%q, %v", conf.API, err)
 	}
 }
+
+// Files that an editor has saved with a byte order mark are the same files.
+func TestPublishAfterAnEditor(t *testing.T) {
+	homes, operator := secured(t)
+	const mark = "\ufeff"
+	for _, name := range []string{certificateFile, certificateKeyFile} {
+		data, err := os.ReadFile(filepath.Join(homes[1], name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		put(t, filepath.Join(homes[1], name), append([]byte(mark), data...))
+	}
+	put(t, filepath.Join(homes[1], ConfigFile), []byte(mark+"api = \"127.0.0.1:7500\"\r\n"))
+	if p := publish(t, homes[1], operator); p.Renewed || !p.Restart {
+		t.Errorf("%+v", p)
+	}
+}

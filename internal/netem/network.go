@@ -233,7 +233,7 @@ func ReadMatrix(r io.Reader) (Matrix, error) {
 		}
 		row := make([]float64, len(m.Places))
 		for j, field := range line[1:] {
-			if field = strings.TrimSpace(field); field == "" {
+			if field = text.Trim(field); field == "" {
 				continue
 			}
 			if row[j], err = strconv.ParseFloat(field, 64); err != nil || !(row[j] >= 0 && row[j] <= maxDelay) {
