@@ -82,7 +82,7 @@ func (h *Host) getAnswer(w http.ResponseWriter, r *http.Request) error {
 	}
 	answer, _, err := h.machine.Ask(r.PathValue("path"), args)
 	if err != nil {
-		return asked(err)
+		return questionError(err)
 	}
 	reply(w, http.StatusOK, answer)
 	return nil
@@ -93,7 +93,7 @@ func crowded(what string, most int) error {
 	return problem{http.StatusTooManyRequests, fmt.Sprintf("too many %s: this host takes %d, and half of them from one address", what, most), "try another host"}
 }
 
-func asked(err error) error {
+func questionError(err error) error {
 	if errors.Is(err, ErrClosed) {
 		return err
 	}
@@ -117,7 +117,7 @@ func (h *Host) followAnswer(w http.ResponseWriter, r *http.Request, args url.Val
 		moved := h.moved.Next()
 		answer, height, err := h.machine.Ask(r.PathValue("path"), args)
 		if err != nil && last == "" {
-			return asked(err)
+			return questionError(err)
 		} else if err != nil {
 			return nil // the reader comes again, and gets the error
 		}

@@ -37,7 +37,7 @@ func (m *Machine) Apply(ctx context.Context, b Block) error {
 		return nil
 	}
 	if err := m.apply(ctx, b); err != nil {
-		return errors.Join(fmt.Errorf("block %d: %w", b.Height, err), m.load())
+		return errors.Join(fmt.Errorf("block %d: %w", b.Height, err), m.reload())
 	}
 	return nil
 }
@@ -47,7 +47,7 @@ func (m *Machine) apply(ctx context.Context, b Block) error {
 		m.at.Block, m.at.Woken = b.Height, 0
 	}
 	random := sync.OnceValues(func() ([32]byte, error) { return b.Beacon(ctx) })
-	if err := m.wake(ctx, b, random); err != nil {
+	if err := m.runWakeUps(ctx, b, random); err != nil {
 		return err
 	}
 	for _, c := range b.Commands {
@@ -55,16 +55,16 @@ func (m *Machine) apply(ctx context.Context, b Block) error {
 		if err := m.once(c, random); err != nil {
 			return err
 		}
-		if err := m.step(ctx); err != nil {
+		if err := m.endCommand(ctx); err != nil {
 			return err
 		}
 	}
-	return m.finish(b.Era)
+	return m.endBlock(b.Era)
 }
 
-// step ends a command. It writes when much has come together, so that no transaction
+// endCommand ends a command. It writes when much has come together, so that no transaction
 // becomes too large.
-func (m *Machine) step(ctx context.Context) error {
+func (m *Machine) endCommand(ctx context.Context) error {
 	m.state.keep()
 	if m.state.size+m.unsaid.size() > commitAfter {
 		if err := m.write(nil); err != nil {
@@ -78,9 +78,9 @@ func (m *Machine) step(ctx context.Context) error {
 // can be stopped: that would happen at another place at each host.
 const slowAfter = time.Second
 
-// run has the application carry out a command. err is the application's, and fault that
+// execute has the application carry out a command. err is the application's, and fault that
 // of the machine.
-func (m *Machine) run(c Command, random func() ([32]byte, error)) (result json.RawMessage, err, fault error) {
+func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result json.RawMessage, err, fault error) {
 	tx := &Tx{state: m.state, command: c, random: random}
 	slow := time.AfterFunc(slowAfter, func() {
 		m.config.Log.Warn("a command takes long; until it ends, the application stands still", "at", c.At.String())
@@ -102,9 +102,9 @@ func (m *Machine) run(c Command, random func() ([32]byte, error)) (result json.R
 	return result, nil, nil
 }
 
-// wake carries out what is due. What was asked for in this block waits for the next one,
+// runWakeUps carries out what is due. What was asked for in this block waits for the next one,
 // so that a crash in between changes nothing.
-func (m *Machine) wake(ctx context.Context, b Block, random func() ([32]byte, error)) error {
+func (m *Machine) runWakeUps(ctx context.Context, b Block, random func() ([32]byte, error)) error {
 	until := numbered(ofWakes, uint64(max(b.Time.UnixMilli(), 0))+1)
 	for {
 		var due []string
@@ -129,7 +129,7 @@ func (m *Machine) wake(ctx context.Context, b Block, random func() ([32]byte, er
 			m.state.set(key, nil)
 			m.state.keep()
 			c := Command{Body: body, At: api.Position{Block: b.Height, Index: b.Values + m.at.Woken}, Time: b.Time}
-			_, refused, err := m.run(c, random)
+			_, refused, err := m.execute(c, random)
 			if err != nil {
 				return err
 			}
@@ -137,15 +137,15 @@ func (m *Machine) wake(ctx context.Context, b Block, random func() ([32]byte, er
 				m.config.Log.Warn("a wake-up was refused", "at", c.At.String(), "err", refused)
 			}
 			m.at.Woken++
-			if err := m.step(ctx); err != nil {
+			if err := m.endCommand(ctx); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-// finish ends a block.
-func (m *Machine) finish(era uint64) error {
+// endBlock ends a block.
+func (m *Machine) endBlock(era uint64) error {
 	height := m.at.Block
 	attested := height/attestEvery > m.at.Last/attestEvery
 	m.at.Block, m.at.Woken, m.at.Last, m.at.Era = height+1, 0, height, era

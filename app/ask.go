@@ -53,12 +53,12 @@ func (m *Machine) Read(fn func(View)) error {
 func (m *Machine) Ask(path string, args url.Values) (answer json.RawMessage, height uint64, err error) {
 	failed := m.read(func(s *state, at progress) {
 		height = at.Last
-		answer, err = m.ask(asOf{s}, path, args)
+		answer, err = m.query(asOf{s}, path, args)
 	})
 	return answer, height, errors.Join(failed, err)
 }
 
-func (m *Machine) ask(v View, path string, args url.Values) (answer json.RawMessage, err error) {
+func (m *Machine) query(v View, path string, args url.Values) (answer json.RawMessage, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			m.config.Log.Error("a question failed", "path", path, "cause", fmt.Sprint(cause))

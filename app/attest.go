@@ -29,7 +29,7 @@ func (h *Host) attest(ctx context.Context) error {
 			if err != nil && !strings.HasPrefix(s.topic, stateTopics) { // nothing will change it; states are compared, too
 				h.options.Log.Error("the node does not attest what the application says", "topic", h.topic(s.topic), "err", err, "hint", client.Hint(err))
 			}
-			h.machine.said()
+			h.machine.markSaid()
 		}
 		if len(list) > 0 {
 			continue

@@ -9,21 +9,21 @@ import (
 	"abad/internal/codec"
 )
 
-// back returns to the last attested state that the log still leads to, and reports whether there
+// rollBack returns to the last attested state that the log still leads to, and reports whether there
 // is one. A crash changes nothing: progress is written last, and says which version counts.
-func (m *Machine) back(leads func(point) bool) (bool, error) {
+func (m *Machine) rollBack(leads func(point) bool) (bool, error) {
 	for _, to := range m.at.Points {
 		if to.Block > 0 && leads(to) {
-			err := m.backTo(to)
-			m.unsaid.said.Store(0) // load knows what was said then
-			return true, errors.Join(err, m.load())
+			err := m.rollBackTo(to)
+			m.unsaid.said.Store(0) // reload knows what was said then
+			return true, errors.Join(err, m.reload())
 		}
 	}
 	return false, nil
 }
 
-func (m *Machine) backTo(to point) error {
-	p, err := load(m.db, to.Version)
+func (m *Machine) rollBackTo(to point) error {
+	p, err := readProgress(m.db, to.Version)
 	if err != nil {
 		return err
 	}

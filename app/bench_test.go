@@ -35,7 +35,7 @@ func BenchmarkApply(b *testing.B) {
 			in.add(api.Entry{Block: height, Index: uint64(i), Value: text}, "tally")
 		}
 		texts = texts[min(block, len(texts)):]
-		in.check("")
+		in.keepGenuine("")
 		if err := m.Apply(b.Context(), in.Block); err != nil {
 			b.Fatal(err)
 		}

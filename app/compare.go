@@ -44,8 +44,8 @@ func (c *compared) same(block uint64, a api.Attestation) {
 	}
 }
 
-// note takes in a difference, or that there is none any more, and reports whether that is news.
-func (c *compared) note(d *Difference) bool {
+// setDifference takes in a difference, or that there is none any more, and reports whether that is news.
+func (c *compared) setDifference(d *Difference) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	before := c.differ
@@ -183,11 +183,11 @@ func (h *Host) hear(block uint64, a api.Attestation, hash bft.Hash) {
 	}
 	switch {
 	case d.Nodes != nil:
-		if h.compared.note(&d) {
+		if h.compared.setDifference(&d) {
 			h.options.Log.Error("other hosts have another state, and too few say who is right", "block", block, "nodes", d.Nodes, "hint", differHint)
 		}
 	case agree:
-		h.compared.note(nil)
+		h.compared.setDifference(nil)
 	}
 }
 

@@ -95,7 +95,7 @@ func TestPlaces(t *testing.T) {
 
 func TestTooManyConnections(t *testing.T) {
 	server := httptest.NewUnstartedServer(http.NotFoundHandler())
-	server.Config.ConnState = newCrowd(2).note
+	server.Config.ConnState = newCrowd(2).track
 	server.Start()
 	defer server.Close()
 	ask := func() (net.Conn, error) {

@@ -80,7 +80,7 @@ func openDatabase(dir string, log *slog.Logger, failed func(error)) (*badger.DB,
 		}
 	}
 	o := badger.DefaultOptions(dir).WithInMemory(dir == "")
-	o.Logger = ears{log, failed}
+	o.Logger = badgerLog{log, failed}
 	o.SyncWrites = false // what a power cut takes back is in the log
 	o.ChecksumVerificationMode = options.OnTableRead
 	o.MemTableSize = memTable
@@ -108,8 +108,8 @@ func dropEmptyLogs(dir string) error {
 	return errors.Join(badgerdir.DropEmptyLogs(dir), unlock())
 }
 
-// load reads the progress at a version. It is zero in a new database.
-func load(db *badger.DB, version uint64) (p progress, err error) {
+// readProgress reads the progress at a version. It is zero in a new database.
+func readProgress(db *badger.DB, version uint64) (p progress, err error) {
 	txn := db.NewTransactionAt(version, false)
 	defer txn.Discard()
 	item, err := txn.Get([]byte(progressKey))
@@ -129,26 +129,26 @@ func numbered(of string, n uint64) string {
 	return string(binary.BigEndian.AppendUint64([]byte(of), n))
 }
 
-// ears passes badger's warnings and errors to slog. It also gives those to failed after which badger
+// badgerLog passes badger's warnings and errors to slog. It also gives those to failed after which badger
 // can try again for ever, as when it cannot make a file.
-type ears struct {
+type badgerLog struct {
 	log    *slog.Logger
 	failed func(error)
 }
 
-func (e ears) Errorf(format string, args ...any) {
+func (l badgerLog) Errorf(format string, args ...any) {
 	text := strings.TrimSpace(fmt.Sprintf(format, args...))
-	e.log.Error("the database reports an error", "err", text)
-	e.failed(errors.New("the database has failed: " + text))
+	l.log.Error("the database reports an error", "err", text)
+	l.failed(errors.New("the database has failed: " + text))
 }
 
-func (e ears) Warningf(format string, args ...any) {
+func (l badgerLog) Warningf(format string, args ...any) {
 	text := strings.TrimSpace(fmt.Sprintf(format, args...))
-	e.log.Warn("the database warns", "err", text)
+	l.log.Warn("the database warns", "err", text)
 	if strings.Contains(text, "Compact FAILED") { // writes wait for it
-		e.failed(errors.New("the database has failed: " + text))
+		l.failed(errors.New("the database has failed: " + text))
 	}
 }
 
-func (ears) Infof(string, ...any)  {}
-func (ears) Debugf(string, ...any) {}
+func (badgerLog) Infof(string, ...any)  {}
+func (badgerLog) Debugf(string, ...any) {}

@@ -60,7 +60,7 @@ func newCrowd(most int64) *crowd {
 	return &crowd{places: newQuota(most, most/2), open: map[net.Conn]bool{}}
 }
 
-func (c *crowd) note(conn net.Conn, state http.ConnState) {
+func (c *crowd) track(conn net.Conn, state http.ConnState) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	from := access.Origin(conn.RemoteAddr().String())

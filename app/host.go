@@ -61,7 +61,7 @@ type Host struct {
 	self     bft.ID // its node
 	latest   atomic.Pointer[latest]
 	now      func() time.Time // tests change it
-	link     link
+	link     nodeLink
 }
 
 // NewHost opens the state. The caller must call [Host.Run] next.
@@ -83,7 +83,7 @@ func NewHost(a App, o Options) (*Host, error) {
 	h := &Host{options: o, machine: m, node: node, now: time.Now}
 	h.waiting, h.live = newQuota(maxWaiting, maxOfUser), newQuota(maxLive, maxLive/2)
 	h.late, h.copying = newQuota(maxLate, maxLate/2), newQuota(maxCopying, maxCopying/2)
-	h.routes = h.serve(a)
+	h.routes = h.newRoutes(a)
 	return h, nil
 }
 
@@ -94,8 +94,8 @@ func (h *Host) Run(ctx context.Context) error {
 	return h.machine.guard(func() error { return h.run(ctx) })
 }
 
-// intact returns an error when the database fails.
-func (h *Host) intact(ctx context.Context) error {
+// watchDatabase returns an error when the database fails.
+func (h *Host) watchDatabase(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 		return nil
@@ -105,13 +105,13 @@ func (h *Host) intact(ctx context.Context) error {
 }
 
 func (h *Host) run(ctx context.Context) error {
-	err := h.room()
+	err := h.checkFreeSpace()
 	if err == nil {
 		err = h.begin(ctx)
 	}
 	if err == nil {
 		parts, ctx := errgroup.WithContext(ctx)
-		for _, part := range []func(context.Context) error{h.look, h.follow, h.attest, h.compare, h.compareLast, h.rouse, h.intact} {
+		for _, part := range []func(context.Context) error{h.watchNode, h.follow, h.attest, h.compare, h.compareLast, h.rouse, h.watchDatabase} {
 			parts.Go(func() error { return part(ctx) })
 		}
 		err = parts.Wait()
@@ -142,8 +142,8 @@ func (h *Host) begin(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := h.belongs(status.Ended); err != nil {
-		back, failed := h.machine.back(func(p point) bool { return p.Era >= bft.Ended(status.Ended).Of(p.Block) })
+	if err := h.checkEra(status.Ended); err != nil {
+		back, failed := h.machine.rollBack(func(p point) bool { return p.Era >= bft.Ended(status.Ended).Of(p.Block) })
 		if failed != nil {
 			return failed
 		}
@@ -160,9 +160,9 @@ func (h *Host) begin(ctx context.Context) error {
 // ErrDropped means that the log was reopened, and no longer has what this host has applied.
 var ErrDropped = errors.New("the log was reopened, and has dropped blocks that are in this state")
 
-// belongs checks that the last block of this state is still in the log, whose earlier eras have
+// checkEra checks that the last block of this state is still in the log, whose earlier eras have
 // ended there. If it was dropped, a later era has its height.
-func (h *Host) belongs(ended bft.Ended) error {
+func (h *Host) checkEra(ended bft.Ended) error {
 	at := h.machine.written()
 	if at.Last == 0 || at.Era >= ended.Of(at.Last) {
 		return nil
@@ -217,7 +217,7 @@ func (h *Host) patiently(ctx context.Context, ask func() error) error {
 // follow applies the log, block after block.
 func (h *Host) follow(ctx context.Context) error {
 	for {
-		err := h.read(ctx)
+		err := h.applyStream(ctx)
 		if !notYet(err) {
 			return err
 		}
@@ -233,7 +233,7 @@ func notYet(err error) bool {
 	return errors.As(err, &refused) && refused.Status == http.StatusNotFound
 }
 
-func (h *Host) read(ctx context.Context) error {
+func (h *Host) applyStream(ctx context.Context) error {
 	var b incoming
 	for e, err := range h.node.Stream(ctx, api.Position{Block: h.machine.Next()}) {
 		var refused *client.Error
@@ -244,7 +244,7 @@ func (h *Host) read(ctx context.Context) error {
 			return err
 		}
 		if e.Index == 0 {
-			if b, err = h.open(ctx, e); err != nil {
+			if b, err = h.beginBlock(ctx, e); err != nil {
 				return err
 			}
 		}
@@ -252,7 +252,7 @@ func (h *Host) read(ctx context.Context) error {
 		if e.Index+1 < b.Values {
 			continue
 		}
-		b.check(h.machine.cluster())
+		b.keepGenuine(h.machine.cluster())
 		h.latest.Store(&latest{b.Time, time.Now()})
 		if err := h.machine.Apply(ctx, b.Block); err != nil {
 			return err
@@ -262,8 +262,8 @@ func (h *Host) read(ctx context.Context) error {
 	return nil
 }
 
-// open begins a block with its first value.
-func (h *Host) open(ctx context.Context, first api.Entry) (b incoming, err error) {
+// beginBlock begins a block with its first value.
+func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, err error) {
 	height, of := first.Block, first.Of
 	if of == nil { // the node is of an older release
 		err = h.patiently(ctx, func() error {
@@ -279,7 +279,7 @@ func (h *Host) open(ctx context.Context, first api.Entry) (b incoming, err error
 			status, err = h.node.Status(ctx)
 			return err
 		})
-		err = errors.Join(err, h.belongs(status.Ended))
+		err = errors.Join(err, h.checkEra(status.Ended))
 	}
 	b.Beacon = func(ctx context.Context) ([32]byte, error) { return h.beacon(ctx, height) }
 	return b, err

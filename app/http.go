@@ -79,11 +79,11 @@ func (h *Host) ServeHTTP(w http.ResponseWriter, r *http.Request) { h.routes.Serv
 func NewServer(handler http.Handler) *http.Server {
 	return &http.Server{
 		Handler: handler, ReadTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10,
-		ConnState: newCrowd(maxConnections).note,
+		ConnState: newCrowd(maxConnections).track,
 	}
 }
 
-func (h *Host) serve(a App) http.Handler {
+func (h *Host) newRoutes(a App) http.Handler {
 	mux := http.NewServeMux()
 	for path, handle := range map[string]func(http.ResponseWriter, *http.Request) error{
 		"POST /commands":       h.postCommand,
@@ -194,7 +194,7 @@ func (h *Host) verify(text []byte) (signed, error) {
 func (h *Host) carryOut(ctx context.Context, c Command, text []byte) (Outcome, error) {
 	done, err := h.machine.Outcome(c)
 	if !errors.Is(err, ErrNotYet) {
-		return done, h.used(c, err, true)
+		return done, h.withFreeNumber(c, err, true)
 	}
 	receipt, err := h.node.SubmitID(ctx, valueID(text), text)
 	if err != nil {
@@ -204,19 +204,19 @@ func (h *Host) carryOut(ctx context.Context, c Command, text []byte) (Outcome, e
 		return done, undecided(err)
 	}
 	done, err = h.machine.Outcome(c)
-	return done, h.used(c, err, errors.Is(err, ErrNumber))
+	return done, h.withFreeNumber(c, err, errors.Is(err, ErrNumber))
 }
 
 // clocksDiffer is by how much clocks may differ without a word.
 const clocksDiffer = time.Minute
 
-// used says which number is free if that of a command is not. If lost is set, it is certain that the
+// withFreeNumber says which number is free if that of a command is not. If lost is set, it is certain that the
 // command does not count.
-func (h *Host) used(c Command, err error, lost bool) error {
+func (h *Host) withFreeNumber(c Command, err error, lost bool) error {
 	if !errors.Is(err, ErrNumber) && !errors.Is(err, ErrForgotten) {
 		return err
 	}
-	next, failed := h.machine.next(c.From)
+	next, failed := h.machine.nextNumber(c.From)
 	if failed != nil {
 		return failed
 	}

@@ -24,9 +24,9 @@ func (b *incoming) add(e api.Entry, name string) {
 	b.found = append(b.found, s)
 }
 
-// check keeps the commands that their users have signed. To check one takes 50
+// keepGenuine keeps the commands that their users have signed. To check one takes 50
 // microseconds, as long as most take to carry out, so all processors do it.
-func (b *incoming) check(cluster string) {
+func (b *incoming) keepGenuine(cluster string) {
 	workers := min(runtime.GOMAXPROCS(0), len(b.found))
 	genuine := make([]bool, len(b.found))
 	var busy sync.WaitGroup

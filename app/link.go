@@ -11,9 +11,9 @@ import (
 	"abad/internal/system"
 )
 
-// link says whether the host reaches its node. If it does not, users are better off at
+// nodeLink says whether the host reaches its node. If it does not, users are better off at
 // another host: this one takes no commands, and its state grows old.
-type link struct {
+type nodeLink struct {
 	mu   sync.Mutex
 	up   context.Context // ends when the node stops answering; nil: it does not answer
 	down context.CancelCauseFunc
@@ -24,7 +24,7 @@ var (
 	errNotReady = errors.New("the host is not ready: it waits for its node, or gets the state of another host")
 )
 
-func (l *link) set(up bool) {
+func (l *nodeLink) set(up bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if up && l.up == nil {
@@ -37,7 +37,7 @@ func (l *link) set(up bool) {
 
 // while returns ctx, which also ends when the host no longer reaches its node. Without a
 // node, the error is errNoNode.
-func (l *link) while(ctx context.Context) (context.Context, func(), error) {
+func (l *nodeLink) while(ctx context.Context) (context.Context, func(), error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.up == nil {
@@ -63,7 +63,7 @@ var minFree uint64 = 64 << 20
 // ErrFull means that the disk is nearly full.
 var ErrFull = errors.New("the disk is nearly full; nothing is lost: start the host when there is room")
 
-func (h *Host) room() error {
+func (h *Host) checkFreeSpace() error {
 	if h.options.Dir == "" {
 		return nil
 	}
@@ -74,17 +74,17 @@ func (h *Host) room() error {
 	return err
 }
 
-// look watches the node and the disk.
-func (h *Host) look(ctx context.Context) error {
+// watchNode watches the node and the disk.
+func (h *Host) watchNode(ctx context.Context) error {
 	for {
-		if err := h.room(); err != nil {
+		if err := h.checkFreeSpace(); err != nil {
 			return err
 		}
 		ask, cancel := context.WithTimeout(ctx, lookWait)
 		status, err := h.node.Status(ask)
 		cancel()
 		h.link.set(err == nil)
-		if err := h.belongs(status.Ended); err != nil {
+		if err := h.checkEra(status.Ended); err != nil {
 			return err
 		}
 		if err := pace.Sleep(ctx, lookEvery); err != nil {

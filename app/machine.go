@@ -60,9 +60,9 @@ func Open(a App, c Config) (*Machine, error) {
 		return nil, err
 	}
 	m := &Machine{app: a, config: c, db: db, broken: broken, readers: map[*state]uint64{}}
-	err = m.load()
+	err = m.reload()
 	if err == nil && m.at.Version == 0 && db.MaxVersion() > 0 { // a crash has left a part of a snapshot
-		err = errors.Join(m.empty(), m.load())
+		err = errors.Join(m.empty(), m.reload())
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("state in %q: %w", c.Dir, err), db.Close())
@@ -77,9 +77,9 @@ func checkName(name string) error {
 	return nil
 }
 
-// load goes back to what is written.
-func (m *Machine) load() error {
-	p, err := load(m.db, ^uint64(0))
+// reload goes back to what is written.
+func (m *Machine) reload() error {
+	p, err := readProgress(m.db, ^uint64(0))
 	if err != nil {
 		return err
 	}

@@ -116,10 +116,10 @@ func TestBack(t *testing.T) {
 	}
 	want, _ := m.Hash(2 * attestEvery)
 	later, _ := m.Hash(2*attestEvery + 1)
-	if ok, err := m.back(func(point) bool { return false }); ok || err != nil {
+	if ok, err := m.rollBack(func(point) bool { return false }); ok || err != nil {
 		t.Fatal(ok, err)
 	}
-	if ok, err := m.back(func(p point) bool { return p.Block < 3*attestEvery }); !ok || err != nil {
+	if ok, err := m.rollBack(func(p point) bool { return p.Block < 3*attestEvery }); !ok || err != nil {
 		t.Fatal(ok, err)
 	}
 	if err := m.Close(); err != nil {
@@ -171,7 +171,7 @@ func TestTablesThatCannotBeMerged(t *testing.T) {
 		"Block cache might be too small": false,
 	} {
 		var failed error
-		ears{slog.New(slog.DiscardHandler), func(err error) { failed = err }}.Warningf("%s", text)
+		badgerLog{slog.New(slog.DiscardHandler), func(err error) { failed = err }}.Warningf("%s", text)
 		if (failed != nil) != fails {
 			t.Errorf("%s: %v", text, failed)
 		}

@@ -61,7 +61,7 @@ func (m *Machine) once(c Command, random func() ([32]byte, error)) error {
 		return nil
 	}
 	r := result{Number: c.Number, Body: digest(c.Body), Block: c.At.Block, Index: c.At.Index}
-	answer, refused, err := m.run(c, random)
+	answer, refused, err := m.execute(c, random)
 	if err != nil {
 		return err
 	}
@@ -112,15 +112,15 @@ func (m *Machine) Outcome(c Command) (Outcome, error) {
 	return Outcome{At: api.Position{Block: r.Block, Index: r.Index}, Result: r.Result, Refused: string(r.Refused)}, nil
 }
 
-// next returns the number after the greatest that a user has used.
-func (m *Machine) next(from string) (next uint64, err error) {
+// nextNumber returns the number after the greatest that a user has used.
+func (m *Machine) nextNumber(from string) (nextNumber uint64, err error) {
 	err = m.read(func(s *state, _ progress) {
-		next = 1
+		nextNumber = 1
 		for slot := range uint64(slots) {
 			if r, known := s.result(from, slot); known {
-				next = max(next, r.Number+1)
+				nextNumber = max(nextNumber, r.Number+1)
 			}
 		}
 	})
-	return next, err
+	return nextNumber, err
 }

@@ -101,7 +101,7 @@ func (m *Machine) Restore(r io.Reader, attested func(block uint64, hash bft.Hash
 		err = attested(p.Last, m.sum.hash())
 	}
 	if err != nil {
-		return errors.Join(fmt.Errorf("restore: %w", err), m.empty(), m.load())
+		return errors.Join(fmt.Errorf("restore: %w", err), m.empty(), m.reload())
 	}
 	m.at = p
 	m.unsaid.said.Store(0)

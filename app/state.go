@@ -16,7 +16,7 @@ type state struct {
 	recent map[string][]byte // nil: deleted
 	keys   []string          // those of recent, sorted
 	undo   []change          // what the current command has changed in recent
-	size   int               // of recent: what written counts for each change
+	size   int               // of recent: what writeCost counts for each change
 	err    error             // the database failed, so no answer can be trusted
 }
 
@@ -32,7 +32,7 @@ func newState(txn *badger.Txn) *state { return &state{txn: txn, recent: map[stri
 // entryCost is what a small entry costs badger beyond its bytes.
 const entryCost = 128
 
-func written(key string, value []byte) int { return len(key) + len(value) + entryCost }
+func writeCost(key string, value []byte) int { return len(key) + len(value) + entryCost }
 
 func (s *state) get(key string) []byte {
 	if value, ok := s.recent[key]; ok {
@@ -88,7 +88,7 @@ func (s *state) set(key string, value []byte) {
 		s.keys = slices.Insert(s.keys, at, key)
 	}
 	s.recent[key] = value
-	s.size += written(key, value)
+	s.size += writeCost(key, value)
 }
 
 // keep makes the changes of the current command final.
@@ -97,7 +97,7 @@ func (s *state) keep() { s.undo = s.undo[:0] }
 // revert undoes the changes of the current command.
 func (s *state) revert() {
 	for _, c := range slices.Backward(s.undo) {
-		s.size -= written(c.key, s.recent[c.key])
+		s.size -= writeCost(c.key, s.recent[c.key])
 		if c.had {
 			s.recent[c.key] = c.value
 			continue

@@ -20,7 +20,7 @@ func (u *unsaid) add(said []statement) { u.list = append(u.list, said...) }
 // size counts like that of a state.
 func (u *unsaid) size() (sum int) {
 	for _, s := range u.list {
-		sum += written(s.topic, s.value)
+		sum += writeCost(s.topic, s.value)
 	}
 	return sum
 }
@@ -63,5 +63,5 @@ func (m *Machine) statements() (list []statement, err error) {
 	return list, err
 }
 
-// said notes that the node has taken the next statement.
-func (m *Machine) said() { m.unsaid.said.Add(1) }
+// markSaid records that the node has taken the next statement.
+func (m *Machine) markSaid() { m.unsaid.said.Add(1) }

@@ -56,11 +56,11 @@ func TestStatementsOutliveTheHost(t *testing.T) {
 	want("ab")
 	reopen()
 	want("ab")
-	m.said()
+	m.markSaid()
 	want("b")
 	reopen() // the host said a, and did not get to write that down
 	want("ab")
-	m.said()
+	m.markSaid()
 	say("c")
 	reopen()
 	want("bc")

@@ -60,7 +60,7 @@ func (t *Tx) write(key string, value []byte) {
 	if len(key)-len(ofApp) > MaxKey {
 		panic(limit(fmt.Sprintf("a key has at most %d bytes, not %d", MaxKey, len(key)-len(ofApp))))
 	}
-	if t.size += written(key[len(ofApp):], value); t.size > MaxWrites {
+	if t.size += writeCost(key[len(ofApp):], value); t.size > MaxWrites {
 		panic(limit(fmt.Sprintf("a command writes at most %d bytes", MaxWrites)))
 	}
 	s.set(key, value)
@@ -146,8 +146,8 @@ var (
 )
 
 // call calls Apply. The error is the application's answer. What a panic says is not in
-// it, because it can differ between hosts; note gets it.
-func (t *Tx) call(a App, note func(cause any)) (result []byte, err error) {
+// it, because it can differ between hosts; report gets it.
+func (t *Tx) call(a App, report func(cause any)) (result []byte, err error) {
 	defer func() {
 		t.finished = true
 		if cause := recover(); cause != nil {
@@ -155,7 +155,7 @@ func (t *Tx) call(a App, note func(cause any)) (result []byte, err error) {
 				result, err = nil, errors.New(string(over))
 				return
 			}
-			note(cause)
+			report(cause)
 			result, err = nil, errPanic
 		}
 	}()
@@ -165,7 +165,7 @@ func (t *Tx) call(a App, note func(cause any)) (result []byte, err error) {
 	}
 	result, err = json.Marshal(answer)
 	if err != nil || len(result) > MaxResult {
-		note(err)
+		report(err)
 		return nil, errResult
 	}
 	return result, nil

@@ -22,7 +22,7 @@ var agreementBounds = bounds{1 << 20, 1 << 12}
 func (c *Client) Propose(ctx context.Context, name string, value []byte) (Agreement, error) {
 	var a Agreement
 	err := c.send(ctx, http.MethodPost, agreementPath(name), "application/octet-stream", value, agreementBounds, &a)
-	return a, c.about(name, a.Name, err)
+	return a, c.checkName(name, a.Name, err)
 }
 
 // Agreement returns the state of an agreement. If nobody has proposed yet, the error is
@@ -30,16 +30,16 @@ func (c *Client) Propose(ctx context.Context, name string, value []byte) (Agreem
 func (c *Client) Agreement(ctx context.Context, name string) (Agreement, error) {
 	var a Agreement
 	err := c.get(ctx, agreementPath(name), agreementBounds, &a)
-	return a, c.about(name, a.Name, err)
+	return a, c.checkName(name, a.Name, err)
 }
 
 // WaitAgreement waits until the agreement is reached or ctx ends. It can be called
 // before anybody has proposed.
 func (c *Client) WaitAgreement(ctx context.Context, name string) (Agreement, error) {
-	return await(ctx, func(wait string) (Agreement, bool, error) {
+	return poll(ctx, func(wait string) (Agreement, bool, error) {
 		var a Agreement
 		err := c.get(ctx, agreementPath(name)+wait, agreementBounds, &a)
-		return a, a.State == "agreed", c.about(name, a.Name, err)
+		return a, a.State == "agreed", c.checkName(name, a.Name, err)
 	})
 }
 

@@ -15,7 +15,7 @@ type Attestation = api.Attestation
 func (c *Client) Attest(ctx context.Context, topic string, value []byte) (Attestation, error) {
 	var a Attestation
 	err := c.send(ctx, http.MethodPost, attestationPath(topic), "application/octet-stream", value, agreementBounds, &a)
-	return a, c.about(topic, a.Topic, err)
+	return a, c.checkName(topic, a.Topic, err)
 }
 
 // Attestation returns what the nodes say on a topic. If nobody has said anything, the
@@ -23,16 +23,16 @@ func (c *Client) Attest(ctx context.Context, topic string, value []byte) (Attest
 func (c *Client) Attestation(ctx context.Context, topic string) (Attestation, error) {
 	var a Attestation
 	err := c.get(ctx, attestationPath(topic), agreementBounds, &a)
-	return a, c.about(topic, a.Topic, err)
+	return a, c.checkName(topic, a.Topic, err)
 }
 
 // WaitAttestation waits until f+1 nodes have said the same value or ctx ends. It can be
 // called before anybody has said anything.
 func (c *Client) WaitAttestation(ctx context.Context, topic string) (Attestation, error) {
-	return await(ctx, func(wait string) (Attestation, bool, error) {
+	return poll(ctx, func(wait string) (Attestation, bool, error) {
 		var a Attestation
 		err := c.get(ctx, attestationPath(topic)+wait, agreementBounds, &a)
-		return a, a.State == "attested", c.about(topic, a.Topic, err)
+		return a, a.State == "attested", c.checkName(topic, a.Topic, err)
 	})
 }
 

@@ -39,7 +39,7 @@ func (c *Client) Vote(ctx context.Context, name string, vote bool) (Decision, er
 	}
 	var d Decision
 	err = c.send(ctx, http.MethodPost, decisionPath(name), "application/json", body, decisionBounds, &d)
-	return d, c.about(name, d.Name, err)
+	return d, c.checkName(name, d.Name, err)
 }
 
 // Decision returns the state of a decision. If the node does not know the name, the
@@ -47,31 +47,31 @@ func (c *Client) Vote(ctx context.Context, name string, vote bool) (Decision, er
 func (c *Client) Decision(ctx context.Context, name string) (Decision, error) {
 	var d Decision
 	err := c.get(ctx, decisionPath(name), decisionBounds, &d)
-	return d, c.about(name, d.Name, err)
+	return d, c.checkName(name, d.Name, err)
 }
 
 // WaitDecision waits until the decision is made and has its certificate, or until ctx
 // ends. It can be called before anybody has voted.
 func (c *Client) WaitDecision(ctx context.Context, name string) (Decision, error) {
-	return await(ctx, func(wait string) (Decision, bool, error) {
+	return poll(ctx, func(wait string) (Decision, bool, error) {
 		var d Decision
 		err := c.get(ctx, decisionPath(name)+wait, decisionBounds, &d)
-		return d, d.Proof != nil, c.about(name, d.Name, err)
+		return d, d.Proof != nil, c.checkName(name, d.Name, err)
 	})
 }
 
-// await repeats a request, which gets a parameter that makes the server wait, until the
+// poll repeats a request, which gets a parameter that makes the server wait, until the
 // outcome is there. An unknown name is not an error.
-func await[D any](ctx context.Context, ask func(wait string) (answer D, done bool, err error)) (D, error) {
+func poll[D any](ctx context.Context, ask func(wait string) (answer D, done bool, err error)) (D, error) {
 	for {
 		began := time.Now()
 		answer, done, err := ask("?wait=" + waitAtATime.String())
 		var refused *Error
-		unknown := errors.As(err, &refused) && refused.Status == http.StatusNotFound && !older(err)
+		unknown := errors.As(err, &refused) && refused.Status == http.StatusNotFound && !olderNode(err)
 		if err != nil && !unknown || done {
 			return answer, err
 		}
-		if err := backOff(ctx, max(0, quickPending-time.Since(began))); err != nil {
+		if err := sleepJittered(ctx, max(0, quickPending-time.Since(began))); err != nil {
 			return answer, err
 		}
 	}
@@ -105,8 +105,8 @@ func (c *Client) PruneDecision(ctx context.Context, name string) error {
 
 func decisionPath(name string) string { return "/v1/decisions/" + escaped(name) }
 
-// about checks that an answer has the name from the request. Nodes write a name that people type in one way.
-func (c *Client) about(name, got string, err error) error {
+// checkName checks that an answer has the name from the request. Nodes write a name that people type in one way.
+func (c *Client) checkName(name, got string, err error) error {
 	if err == nil && got != name && got != text.Normal(name) {
 		return c.protocol("an answer about %q, not %q", short(got), name)
 	}

@@ -69,7 +69,7 @@ func Hint(err error) string {
 	case errors.As(err, &refused):
 		return refused.Hint
 	case errors.Is(err, ErrUnreachable):
-		if hint := here(err); hint != "" {
+		if hint := localHint(err); hint != "" {
 			return hint
 		}
 		return "is the node running, and is its address right?"
@@ -98,8 +98,8 @@ func hasStatus(err error, status int) bool {
 	return errors.As(err, &refused) && refused.Status == status
 }
 
-// older reports whether a node has refused a request because it came from a later release.
-func older(err error) bool {
+// olderNode reports whether a node has refused a request because it came from a later release.
+func olderNode(err error) bool {
 	var refused *Error
 	return errors.As(err, &refused) && strings.HasPrefix(refused.Message, lacking)
 }
@@ -143,11 +143,11 @@ func (c *Client) unreachable(err error) error {
 	if errors.As(err, &u) {
 		err = u.Err
 	}
-	return fmt.Errorf("%s: %w: %w", c.nodes.now(), ErrUnreachable, err)
+	return fmt.Errorf("%s: %w: %w", c.nodes.current(), ErrUnreachable, err)
 }
 
 func (c *Client) protocol(format string, args ...any) error {
-	return fmt.Errorf("%s: %w: %w", c.nodes.now(), ErrProtocol, fmt.Errorf(format, args...))
+	return fmt.Errorf("%s: %w: %w", c.nodes.current(), ErrProtocol, fmt.Errorf(format, args...))
 }
 
 // neverSent reports whether the server cannot have received any part of the request.

@@ -17,8 +17,8 @@ type proxied struct {
 
 func (p *proxied) Unwrap() error { return p.error }
 
-// onTheWay names the proxy that a request went through, if there is one.
-func onTheWay(req *http.Request, err error) error {
+// nameProxy names the proxy that a request went through, if there is one.
+func nameProxy(req *http.Request, err error) error {
 	proxy, bad := http.ProxyFromEnvironment(req)
 	if bad != nil {
 		return &proxied{bad, "HTTP_PROXY or HTTPS_PROXY in the environment of this command is no URL"}
@@ -41,8 +41,8 @@ func aroundProxy(req *http.Request) string {
 	return fmt.Sprintf("the environment of this command names that proxy: NO_PROXY=%s goes to the node without it", req.URL.Hostname())
 }
 
-// here returns what to do about an error whose cause is on this machine, or "".
-func here(err error) string {
+// localHint returns what to do about an error whose cause is on this machine, or "".
+func localHint(err error) string {
 	var proxy *proxied
 	var name *net.DNSError
 	switch {

@@ -31,7 +31,7 @@ func TestHintNamesTheSide(t *testing.T) {
 		{&net.DNSError{Name: "node.example", IsNotFound: true}, "this machine does not know the name node.example"},
 		{&net.DNSError{Name: "node.example", IsTimeout: true}, "cannot look up names"},
 	} {
-		err := c.failed(t.Context(), &url.Error{Op: "Get", Err: &net.OpError{Op: "dial", Err: test.cause}})
+		err := c.connectionError(t.Context(), &url.Error{Op: "Get", Err: &net.OpError{Op: "dial", Err: test.cause}})
 		if hint := Hint(err); !errors.Is(err, ErrUnreachable) || !strings.Contains(hint, test.want) {
 			t.Errorf("%v: the hint is %q", err, hint)
 		}

@@ -24,9 +24,9 @@ func (c *Client) Page(ctx context.Context, from Position, limit int) (Page, erro
 		path += fmt.Sprint("&limit=", min(limit, maxPage))
 	}
 	var p Page
-	err := c.read(ctx, path+withRecords, pageBounds, &p)
-	if older(err) && !c.records {
-		err = c.read(ctx, path, pageBounds, &p)
+	err := c.getAny(ctx, path+withRecords, pageBounds, &p)
+	if olderNode(err) && !c.records {
+		err = c.getAny(ctx, path, pageBounds, &p)
 	}
 	if err != nil {
 		return Page{}, err

@@ -26,6 +26,6 @@ var erasBounds = bounds{8 << 20, 1 << 16}
 // present one.
 func (c *Client) Eras(ctx context.Context) (Eras, error) {
 	var e Eras
-	err := c.read(ctx, "/v1/eras", erasBounds, &e)
+	err := c.getAny(ctx, "/v1/eras", erasBounds, &e)
 	return e, err
 }

@@ -16,12 +16,12 @@ type nodes struct {
 // own returns the node for requests that concern a single node.
 func (n *nodes) own() string { return n.urls[0] }
 
-// now returns the current node.
-func (n *nodes) now() string { return n.urls[n.at.Load()] }
+// current returns the current node.
+func (n *nodes) current() string { return n.urls[n.at.Load()] }
 
-// leave switches to the next node if another node might not have this error. If several
+// switchFrom switches to the next node if another node might not have this error. If several
 // goroutines see the same node fail, only one of them switches.
-func (n *nodes) leave(url string, err error) (left bool) {
+func (n *nodes) switchFrom(url string, err error) (left bool) {
 	var refused *Error
 	if len(n.urls) == 1 || !errors.Is(err, ErrUnreachable) && !errors.Is(err, errPending) && !(errors.As(err, &refused) && refused.Passing()) {
 		return false

@@ -119,8 +119,8 @@ func (o *outflow) answered() (batch.ValueID, bool) {
 	return id, true
 }
 
-// settled reports whether all values have been sent and answered.
-func (o *outflow) settled() bool {
+// allAnswered reports whether all values have been sent and answered.
+func (o *outflow) allAnswered() bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.finished && o.front == len(o.flight)

@@ -18,7 +18,7 @@ var proofBounds = bounds{40 << 20, 64}
 // the value under a new id.
 func (c *Client) Proof(ctx context.Context, id batch.ValueID) (api.Proof, error) {
 	var p api.Proof
-	err := c.read(ctx, fmt.Sprintf("/v1/values/%s/proof", id), proofBounds, &p)
+	err := c.getAny(ctx, fmt.Sprintf("/v1/values/%s/proof", id), proofBounds, &p)
 	if err == nil && p.ID != id {
 		err = c.protocol("the proof of value %s instead of value %s", p.ID, id)
 	}

@@ -33,12 +33,12 @@ var (
 // readTimeout limits the time of a request that reads.
 const readTimeout = time.Minute
 
-// start sends a request. The answer has this type; "" for any. The error is that of ctx, an
+// roundTrip sends a request. The answer has this type; "" for any. The error is that of ctx, an
 // [*Error], [ErrUnreachable] or [ErrProtocol].
-func (c *Client) start(ctx context.Context, via *http.Client, req *http.Request, kind string) (*http.Response, error) {
+func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Request, kind string) (*http.Response, error) {
 	resp, err := via.Do(req)
 	if err != nil {
-		return nil, c.failed(ctx, onTheWay(req, err))
+		return nil, c.connectionError(ctx, nameProxy(req, err))
 	}
 	c.clock.answered(resp.Header)
 	if resp.StatusCode/100 != 2 {
@@ -55,7 +55,7 @@ func (c *Client) start(ctx context.Context, via *http.Client, req *http.Request,
 
 // do sends a request and returns the whole answer.
 func (c *Client) do(ctx context.Context, via *http.Client, req *http.Request, most bounds) (*http.Response, []byte, error) {
-	resp, err := c.start(ctx, via, req, "")
+	resp, err := c.roundTrip(ctx, via, req, "")
 	if err != nil {
 		return nil, nil, err
 	}
@@ -63,7 +63,7 @@ func (c *Client) do(ctx context.Context, via *http.Client, req *http.Request, mo
 	body, err := io.ReadAll(io.LimitReader(resp.Body, int64(most.bytes)+1))
 	switch {
 	case err != nil:
-		return nil, nil, c.failed(ctx, err)
+		return nil, nil, c.connectionError(ctx, err)
 	case len(body) > most.bytes:
 		return nil, nil, c.protocol("the answer has more than %d bytes", most.bytes)
 	case bytes.Count(body, []byte{','}) > most.commas:
@@ -72,8 +72,8 @@ func (c *Client) do(ctx context.Context, via *http.Client, req *http.Request, mo
 	return resp, body, nil
 }
 
-// failed returns the cause if ctx has ended, and otherwise an error of the connection.
-func (c *Client) failed(ctx context.Context, err error) error {
+// connectionError returns the cause if ctx has ended, and otherwise an error of the connection.
+func (c *Client) connectionError(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
@@ -83,13 +83,13 @@ func (c *Client) failed(ctx context.Context, err error) error {
 	return c.unreachable(err)
 }
 
-// read gets a document that all nodes have, from the first node that answers.
-func (c *Client) read(ctx context.Context, path string, most bounds, document any) error {
+// getAny gets a document that all nodes have, from the first node that answers.
+func (c *Client) getAny(ctx context.Context, path string, most bounds, document any) error {
 	var t tour
 	for {
-		url := c.nodes.now()
+		url := c.nodes.current()
 		err := c.getFrom(ctx, url, path, most, document)
-		if err == nil || ctx.Err() != nil || !c.nodes.leave(url, err) || t.next(&c.nodes) {
+		if err == nil || ctx.Err() != nil || !c.nodes.switchFrom(url, err) || t.next(&c.nodes) {
 			return err
 		}
 	}
@@ -135,7 +135,7 @@ func (c *Client) ask(ctx context.Context, method, url, kind string, body []byte,
 // used.
 func (c *Client) Status(ctx context.Context) (Status, error) {
 	var s Status
-	err := c.read(ctx, "/v1/status", statusBounds, &s)
+	err := c.getAny(ctx, "/v1/status", statusBounds, &s)
 	return s, err
 }
 
@@ -149,7 +149,7 @@ func (c *Client) Block(ctx context.Context, height uint64) (Block, error) {
 // much cheaper: on a busy log, the nodes make most certificates only on request.
 func (c *Client) Header(ctx context.Context, height uint64) (Block, error) {
 	b, err := c.block(ctx, height, "?certificate=false")
-	if older(err) {
+	if olderNode(err) {
 		b, err = c.block(ctx, height, "")
 		b.Certificate = nil
 	}
@@ -158,7 +158,7 @@ func (c *Client) Header(ctx context.Context, height uint64) (Block, error) {
 
 func (c *Client) block(ctx context.Context, height uint64, query string) (Block, error) {
 	var b Block
-	err := c.read(ctx, fmt.Sprint("/v1/blocks/", height, query), blockBounds, &b)
+	err := c.getAny(ctx, fmt.Sprint("/v1/blocks/", height, query), blockBounds, &b)
 	if err == nil && b.Height != height {
 		err = c.protocol("block %d instead of block %d", b.Height, height)
 	}
@@ -169,7 +169,7 @@ func (c *Client) block(ctx context.Context, height uint64, query string) (Block,
 // yet, the error is an [*Error] with status 404.
 func (c *Client) Certificate(ctx context.Context, height uint64) (api.Certified, error) {
 	var b api.Certified
-	err := c.read(ctx, fmt.Sprint("/v1/blocks/", height, "/certificate"), proofBounds, &b)
+	err := c.getAny(ctx, fmt.Sprint("/v1/blocks/", height, "/certificate"), proofBounds, &b)
 	if err == nil && b.Height != height {
 		err = c.protocol("the certificate of block %d instead of block %d", b.Height, height)
 	}

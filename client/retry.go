@@ -27,8 +27,8 @@ func newRetry(attempts int) retry {
 	return retry{attempts: attempts, backoff: pace.Backoff{Min: minPause, Max: maxPause}}
 }
 
-// good resets the failures.
-func (r *retry) good() {
+// reset forgets the failures.
+func (r *retry) reset() {
 	r.failed = 0
 	r.backoff.Reset()
 }
@@ -49,8 +49,8 @@ func (r *retry) again(err error) (pause time.Duration, ok bool) {
 	return 0, false
 }
 
-// backOff waits for d plus a random part of up to a quarter. So many clients that were
+// sleepJittered waits for d plus a random part of up to a quarter. So many clients that were
 // refused at the same time do not return at the same time.
-func backOff(ctx context.Context, d time.Duration) error {
+func sleepJittered(ctx context.Context, d time.Duration) error {
 	return pace.Sleep(ctx, d+rand.N(d/4+1))
 }

@@ -32,12 +32,12 @@ func (c *Client) Stream(ctx context.Context, from Position) iter.Seq2[Entry, err
 		at, r := cursor{next: from}, newRetry(c.attempts*len(c.nodes.urls))
 		for {
 			before := at
-			answered, err := c.follow(ctx, &at, yield)
+			answered, err := c.readConnection(ctx, &at, yield)
 			if errors.Is(err, errEnough) {
 				return
 			}
 			if at != before {
-				r.good()
+				r.reset()
 			}
 			if hasStatus(err, http.StatusNotFound) && at.next != from {
 				err = c.unreachable(err) // another node had the block, so this one will have it, too
@@ -47,7 +47,7 @@ func (c *Client) Stream(ctx context.Context, from Position) iter.Seq2[Entry, err
 			}
 			pause, again := r.again(err)
 			if again {
-				ended := backOff(ctx, pause)
+				ended := sleepJittered(ctx, pause)
 				if ended == nil {
 					continue
 				}
@@ -62,15 +62,15 @@ func (c *Client) Stream(ctx context.Context, from Position) iter.Seq2[Entry, err
 // errEnough means that the caller has left the loop.
 var errEnough = errors.New("enough")
 
-// follow reads the events of one connection until it ends, which is always an error. It
+// readConnection reads the events of one connection until it ends, which is always an error. It
 // reports whether the server has answered.
-func (c *Client) follow(ctx context.Context, at *cursor, yield func(Entry, error) bool) (answered bool, err error) {
+func (c *Client) readConnection(ctx context.Context, at *cursor, yield func(Entry, error) bool) (answered bool, err error) {
 	conn, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	watch := time.AfterFunc(silence, func() { cancel(errSilence) })
 	defer watch.Stop()
-	url := c.nodes.now()
-	defer func() { c.nodes.leave(url, err) }()
+	url := c.nodes.current()
+	defer func() { c.nodes.switchFrom(url, err) }()
 	from, again := at.next, at.last != seen{}
 	if again {
 		from = at.last.at // to see that it is still the same log
@@ -96,12 +96,12 @@ func (c *Client) follow(ctx context.Context, at *cursor, yield func(Entry, error
 	if ctx.Err() == nil && context.Cause(conn) != nil {
 		err = context.Cause(conn) // errSilence
 	}
-	return true, c.failed(ctx, err)
+	return true, c.connectionError(ctx, err)
 }
 
-// readEvents passes the values of a stream to take, until the stream ends or take
+// readEvents passes the values of a stream to yield, until the stream ends or yield
 // returns false. If again is set, the last value of the stream before comes first.
-func (c *Client) readEvents(in *events, at *cursor, again bool, take func(Entry) bool) error {
+func (c *Client) readEvents(in *events, at *cursor, again bool, yield func(Entry) bool) error {
 	var of *api.Summary
 	for ev := (event{}); ; {
 		err := in.next(&ev)
@@ -125,7 +125,7 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, take func(Entry)
 		}
 		if again {
 			if (seen{e.Position(), e.ID}) != at.last {
-				return fmt.Errorf("%s: %w: at %s it does not have value %s", c.nodes.now(), ErrOtherLog, at.last.at, at.last.id)
+				return fmt.Errorf("%s: %w: at %s it does not have value %s", c.nodes.current(), ErrOtherLog, at.last.at, at.last.id)
 			}
 			again = false // of stays: the value that had it may have been a record that the caller did not get
 			continue
@@ -141,7 +141,7 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, take func(Entry)
 			continue
 		}
 		e.Of, of = of, nil
-		if !take(e) {
+		if !yield(e) {
 			return errEnough
 		}
 	}
@@ -150,12 +150,12 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, take func(Entry)
 func (c *Client) openStream(ctx, conn context.Context, url string, from Position) (*http.Response, error) {
 	path := fmt.Sprint(url, "/v1/log/stream?from=", from)
 	if c.blocks {
-		if resp, err := c.openEvents(ctx, conn, path+withRecords+"&blocks=true"); !older(err) {
+		if resp, err := c.openEvents(ctx, conn, path+withRecords+"&blocks=true"); !olderNode(err) {
 			return resp, err
 		}
 	}
 	resp, err := c.openEvents(ctx, conn, path+withRecords)
-	if older(err) && !c.records {
+	if olderNode(err) && !c.records {
 		return c.openEvents(ctx, conn, path)
 	}
 	return resp, err
@@ -167,7 +167,7 @@ func (c *Client) openEvents(ctx, conn context.Context, url string) (*http.Respon
 		return nil, err
 	}
 	req.Header.Set("Accept", "text/event-stream")
-	return c.start(ctx, c.reads, req, "text/event-stream")
+	return c.roundTrip(ctx, c.reads, req, "text/event-stream")
 }
 
 var errSilence = fmt.Errorf("nothing came for %s", silence)

@@ -65,7 +65,7 @@ func (c *Client) SubmitID(ctx context.Context, id batch.ValueID, payload []byte)
 
 // trySubmit also returns the URL of the last node that it has asked.
 func (c *Client) trySubmit(ctx context.Context, id batch.ValueID, payload []byte) (receipt Receipt, node string, err error) {
-	err = c.settle(ctx, id, func(url string, _ bool) (err error) {
+	err = c.untilAnswered(ctx, id, func(url string, _ bool) (err error) {
 		node = url
 		receipt, err = c.submit(ctx, url, id, payload)
 		return err
@@ -96,16 +96,16 @@ func (c *Client) lookUp(ctx context.Context, node string, id batch.ValueID, payl
 	return Receipt{}, &Unsettled{ID: id, Err: err}
 }
 
-// settle calls ask with one node after the other until one has an answer, or ctx ends.
+// untilAnswered calls ask with one node after the other until one has an answer, or ctx ends.
 // id is that of the first value in the request. again says that an earlier request may
 // have reached a node.
-func (c *Client) settle(ctx context.Context, id batch.ValueID, ask func(url string, again bool) error) error {
+func (c *Client) untilAnswered(ctx context.Context, id batch.ValueID, ask func(url string, again bool) error) error {
 	r := newRetry(c.attempts * len(c.nodes.urls))
 	var t tour
 	sent := false // whether a request may have reached a node
 	for {
 		began := time.Now()
-		url := c.nodes.now()
+		url := c.nodes.current()
 		err := ask(url, sent)
 		if err == nil {
 			return nil
@@ -115,16 +115,16 @@ func (c *Client) settle(ctx context.Context, id batch.ValueID, ask func(url stri
 		var pause time.Duration
 		again := true
 		if errors.Is(err, errPending) {
-			r.good()
+			r.reset()
 			pause = max(0, quickPending-time.Since(began))
 		} else {
 			pause, again = r.again(err)
 		}
-		if again && c.nodes.leave(url, err) && !t.next(&c.nodes) {
+		if again && c.nodes.switchFrom(url, err) && !t.next(&c.nodes) {
 			pause = 0
 		}
 		if again {
-			ended := backOff(ctx, pause)
+			ended := sleepJittered(ctx, pause)
 			if ended == nil {
 				continue
 			}
@@ -146,8 +146,8 @@ func refusedForGood(err error, before bool) bool {
 		(refused.Status != http.StatusGone || !before)
 }
 
-// turn returns how long to wait for one node.
-func (c *Client) turn(ctx context.Context) time.Duration {
+// waitPerNode returns how long to wait for one node.
+func (c *Client) waitPerNode(ctx context.Context) time.Duration {
 	if len(c.nodes.urls) > 1 {
 		return turnWait
 	} else if deadline, ok := ctx.Deadline(); ok {
@@ -158,7 +158,7 @@ func (c *Client) turn(ctx context.Context) time.Duration {
 
 // submit sends one request.
 func (c *Client) submit(ctx context.Context, url string, id batch.ValueID, payload []byte) (Receipt, error) {
-	wait := c.turn(ctx)
+	wait := c.waitPerNode(ctx)
 	attempt, cancel := context.WithTimeout(ctx, wait+grace)
 	defer cancel()
 	url += "/v1/values?timeout=" + wait.Round(time.Millisecond).String()

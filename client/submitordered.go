@@ -31,7 +31,7 @@ func (c *Client) SubmitOrdered(ctx context.Context, values []batch.Value) (answe
 	for _, v := range values {
 		body = api.AppendValue(body, v.ID, v.Payload)
 	}
-	err = c.settle(ctx, values[0].ID, func(url string, again bool) (err error) {
+	err = c.untilAnswered(ctx, values[0].ID, func(url string, again bool) (err error) {
 		answers, err = c.submitOrdered(ctx, url, values, body)
 		for i, a := range answers {
 			// An earlier request may have put the value into the log.
@@ -41,7 +41,7 @@ func (c *Client) SubmitOrdered(ctx context.Context, values []batch.Value) (answe
 		}
 		return err
 	})
-	if older(err) {
+	if olderNode(err) {
 		return c.oneByOne(ctx, values), nil
 	}
 	if err != nil {
@@ -71,14 +71,14 @@ func (c *Client) oneByOne(ctx context.Context, values []batch.Value) []Answer {
 
 // submitOrdered sends one request.
 func (c *Client) submitOrdered(ctx context.Context, url string, values []batch.Value, body []byte) ([]Answer, error) {
-	attempt, cancel := context.WithTimeout(ctx, c.turn(ctx))
+	attempt, cancel := context.WithTimeout(ctx, c.waitPerNode(ctx))
 	defer cancel()
 	req, err := http.NewRequestWithContext(attempt, http.MethodPost, url+"/v1/values/stream?ordered=true", bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}
 	req.Header.Set("Content-Type", api.StreamType)
-	resp, err := c.start(ctx, c.submits, req, api.StreamType)
+	resp, err := c.roundTrip(ctx, c.submits, req, api.StreamType)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (c *Client) submitOrdered(ctx context.Context, url string, values []batch.V
 		case err != nil && ctx.Err() == nil && attempt.Err() != nil:
 			return nil, errPending
 		case err != nil:
-			return nil, c.failed(ctx, fmt.Errorf("the answers broke off: %w", err))
+			return nil, c.connectionError(ctx, fmt.Errorf("the answers broke off: %w", err))
 		case a.Kind == api.Ended:
 			return nil, &Error{Status: int(a.Status), Message: short(a.Reason)}
 		case a.Kind != api.Alive:

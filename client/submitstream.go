@@ -70,10 +70,10 @@ func (a *arriving) Read(p []byte) (int, error) {
 // Pipeline opens a pipeline. It ends with ctx at the latest. Pipeline does not retry.
 // Its errors are the same as those of [Client.Status].
 func (c *Client) Pipeline(ctx context.Context) (*Pipeline, error) {
-	url := c.nodes.now()
+	url := c.nodes.current()
 	p, err := c.pipeline(ctx, url)
 	if err != nil {
-		c.nodes.leave(url, err) // so that the next call tries another node
+		c.nodes.switchFrom(url, err) // so that the next call tries another node
 	}
 	return p, err
 }
@@ -92,7 +92,7 @@ func (c *Client) pipeline(ctx context.Context, url string) (*Pipeline, error) {
 	via, release := c.pipe()
 	// A server without streams answers only after the end of the body.
 	watch := time.AfterFunc(openTimeout, cancel)
-	p.resp, err = c.start(ctx, via, req, api.StreamType)
+	p.resp, err = c.roundTrip(ctx, via, req, api.StreamType)
 	if !watch.Stop() && ctx.Err() == nil {
 		err = c.unreachable(fmt.Errorf("no answer to a stream within %s", openTimeout))
 	}
@@ -135,7 +135,7 @@ func (p *Pipeline) Next() (Answer, error) {
 		a, err = api.ReadAnswer(p.in)
 	}
 	switch {
-	case err == io.EOF && p.out.settled():
+	case err == io.EOF && p.out.allAnswered():
 		return Answer{}, io.EOF
 	case err == io.EOF:
 		return Answer{}, p.broken(p.client.protocol("the stream ended before its last answer"))
@@ -144,7 +144,7 @@ func (p *Pipeline) Next() (Answer, error) {
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		return Answer{}, p.broken(p.client.unreachable(err))
 	case err != nil:
-		return Answer{}, p.broken(p.client.failed(p.resp.Request.Context(), err))
+		return Answer{}, p.broken(p.client.connectionError(p.resp.Request.Context(), err))
 	case a.Kind == api.Ended:
 		return Answer{}, p.broken(&Error{Status: int(a.Status), Message: short(a.Reason)})
 	}

@@ -19,8 +19,8 @@ import (
 // which links are meant. Everybody can read this name.
 const (
 	defaultName = "abad"
-	// eraName asks a node for its roster, see [AskRoster].
-	eraName = "abad-roster"
+	// rosterName asks a node for its roster, see [AskRoster].
+	rosterName = "abad-roster"
 )
 
 // maxRoster is the limit for the answer: a roster of 256 nodes, and the proofs of thousands of eras. Package home has the
@@ -40,20 +40,20 @@ type guest struct {
 	running   sync.WaitGroup
 }
 
-// at returns the guest with this name, or nil.
-func (h *hosted) at(name string) *guest {
+// lookUp returns the guest with this name, or nil.
+func (h *hosted) lookUp(name string) *guest {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.guests[name]
 }
 
-// serve runs a function for a connection of a guest, unless the guest has gone.
-func (h *hosted) serve(name string, serve func(*guest)) bool {
+// handOver runs a function for a connection of a guest, unless the guest has gone.
+func (h *hosted) handOver(name string, handOver func(*guest)) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	g := h.guests[name]
 	if g != nil {
-		g.running.Go(func() { serve(g) })
+		g.running.Go(func() { handOver(g) })
 	}
 	return g != nil
 }
@@ -92,22 +92,22 @@ func (t *Transport) runBeside(ctx context.Context) error {
 	return nil
 }
 
-// choose returns the TLS configuration for the links that a client wants.
-func (t *Transport) choose(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-	if g := t.hosted.at(hello.ServerName); g != nil {
+// tlsFor returns the TLS configuration for the links that a client wants.
+func (t *Transport) tlsFor(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+	if g := t.hosted.lookUp(hello.ServerName); g != nil {
 		return g.transport.who.accepting(), nil
 	}
 	return nil, nil // those of this transport
 }
 
-// direct serves an accepted connection: for this transport, for a guest, or for [AskRoster].
-func (t *Transport) direct(ctx context.Context, conn *quic.Conn) {
+// route serves an accepted connection: for this transport, for a guest, or for [AskRoster].
+func (t *Transport) route(ctx context.Context, conn *quic.Conn) {
 	switch name := conn.ConnectionState().TLS.ServerName; {
 	case name == t.conf.Name, name == "":
 		t.welcome(ctx, conn)
-	case name == eraName:
+	case name == rosterName:
 		t.tellRoster(ctx, conn)
-	case !t.hosted.serve(name, func(g *guest) { g.transport.welcome(g.ctx, conn) }):
+	case !t.hosted.handOver(name, func(g *guest) { g.transport.welcome(g.ctx, conn) }):
 		closeWith(conn, errShutdown) // this node does not have these links, or not yet
 	}
 }
@@ -120,8 +120,8 @@ func (t *Transport) tellRoster(ctx context.Context, conn *quic.Conn) {
 		return
 	}
 	p := t.peers[id]
-	p.guest(&p.asking, conn)
-	defer p.seated(&p.asking, conn)
+	p.setUnlinked(&p.asking, conn)
+	defer p.clearUnlinked(&p.asking, conn)
 	ctx, cancel := context.WithTimeout(ctx, t.conf.Timing.Handshake)
 	defer cancel()
 	stream, err := conn.OpenUniStreamSync(ctx)
@@ -159,7 +159,7 @@ func AskRoster(ctx context.Context, conf Config, peer bft.ID) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	who.name = eraName
+	who.name = rosterName
 	conn, err := quic.DialAddr(ctx, conf.Peers[peer].Addr, who.dialing(peer), quicConfig(conf.Timing))
 	if err != nil {
 		return nil, err // not [ErrStranger]: up to here, anybody on the way can refuse in the peer's name
@@ -167,7 +167,7 @@ func AskRoster(ctx context.Context, conf Config, peer bft.ID) ([]byte, error) {
 	defer closeWith(conn, errShutdown)
 	stream, err := conn.AcceptUniStream(ctx)
 	if err != nil {
-		return nil, strange(err)
+		return nil, asStranger(err)
 	}
 	stop := context.AfterFunc(ctx, func() { stream.CancelRead(streamUnwanted) })
 	defer stop()
@@ -178,8 +178,8 @@ func AskRoster(ctx context.Context, conf Config, peer bft.ID) ([]byte, error) {
 	return data, err
 }
 
-// strange recognises the refusal of a key. In TLS 1.3 it comes after the client's handshake.
-func strange(err error) error {
+// asStranger recognises the refusal of a key. In TLS 1.3 it comes after the client's handshake.
+func asStranger(err error) error {
 	var tr *quic.TransportError
 	if errors.As(err, &tr) && tr.Remote && tr.ErrorCode.IsCryptoError() {
 		return fmt.Errorf("%w: %w", ErrStranger, err)

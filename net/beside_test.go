@@ -67,7 +67,7 @@ func TestOneRosterAtATime(t *testing.T) {
 	c.start(0)
 	var before *rawPeer
 	for range 5 {
-		r, err := c.rawDialFor(eraName, 0, c.keys[1])
+		r, err := c.rawDialFor(rosterName, 0, c.keys[1])
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -55,7 +55,7 @@ func TestRequestsOverTheBudget(t *testing.T) {
 	eventually(t, "all wait", func() bool { return delayed() == requestStreams })
 	cancel()
 	asking.Wait()
-	if stream, err := c.nodes[1].peers[0].present().conn.OpenStream(); err == nil {
+	if stream, err := c.nodes[1].peers[0].current().conn.OpenStream(); err == nil {
 		stream.CancelWrite(streamGone)
 		t.Error("a request that was cancelled makes room for another one")
 	}

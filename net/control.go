@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// read reads frames from the control stream until it ends. It stops while the inbox has
+// readFrames reads frames from the control stream until it ends. It stops while the inbox has
 // no room for this peer, and then QUIC stops the peer.
-func (l *link) read() error {
+func (l *link) readFrames() error {
 	var body []byte
 	for {
 		var err error
@@ -22,8 +22,8 @@ func (l *link) read() error {
 		if err != nil {
 			return err
 		}
-		l.peer.count.control.in(lengthSize+len(body), len(msgs))
-		l.outbox.heard(l.peer.id, at)
+		l.peer.count.control.countIn(lengthSize+len(body), len(msgs))
+		l.outbox.setPeerPosition(l.peer.id, at)
 		// A large frame is delivered in parts, so that other peers get their turn in
 		// between.
 		left := footprint(body, msgs)
@@ -53,18 +53,18 @@ const keepBuffer = 1 << 20
 // the body, and even an empty message takes 40 bytes for the slice and the allocation.
 func footprint(body []byte, msgs [][]byte) int { return len(body) + 40*len(msgs) }
 
-// write sends the messages that wait in the outbox, as many as fit into each frame. If
+// writeFrames sends the messages that wait in the outbox, as many as fit into each frame. If
 // the connection breaks, the next one sends again whatever may have been lost. While there
 // are no messages, it sends empty frames (see Timing.KeepAlive), unless the peer does so: its
 // packets, and the acknowledgements of ours, show the same.
-func (l *link) write() error {
+func (l *link) writeFrames() error {
 	var msgs [][]byte
 	var buf []byte
 	var received uint64
 	ctx := l.conn.Context()
 	wake := l.outbox.peers[l.peer.id].wake
 	for {
-		taken, at, some := l.outbox.take(l.peer.id, msgs[:0])
+		taken, at, some := l.outbox.nextFrame(l.peer.id, msgs[:0])
 		if !some {
 			select {
 			case <-wake:
@@ -79,7 +79,7 @@ func (l *link) write() error {
 			}
 		}
 		buf = appendFrame(buf[:0], encodeFrame(at, taken))
-		l.peer.count.control.out(len(buf), len(taken))
+		l.peer.count.control.countOut(len(buf), len(taken))
 		if _, err := l.ctrl.Write(buf); err != nil {
 			return err
 		}

@@ -54,7 +54,7 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 		if ctx.Err() != nil {
 			return
 		}
-		t.log.sayLost(p, err, time.Now())
+		t.log.linkLost(p, err, time.Now())
 		if time.Since(began) > b.Max {
 			b.Reset() // there was a link, so the peer does not refuse us
 		}
@@ -98,7 +98,7 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 func (t *Transport) locate(ctx context.Context, p *peer, attempt int) (*net.UDPAddr, error) {
 	addr, err := t.resolve(ctx, t.conf.Peers[p.id].Addr, attempt)
 	if err == nil {
-		t.members.note(p.id, fromRoster, addr)
+		t.addresses.remember(p.id, fromRoster, addr)
 	}
 	return addr, err
 }

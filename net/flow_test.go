@@ -115,7 +115,7 @@ func TestBlockedPushesBlockNothingElse(t *testing.T) {
 		<-started
 	}
 	for _, node := range []*testNode{a, b} {
-		link := node.peers[1-node.conf.Self].present()
+		link := node.peers[1-node.conf.Self].current()
 		eventually(t, "all pushes have used up their windows", func() bool {
 			return link.conn.ConnectionStats().BytesReceived > pushStreams*streamWindow // plus the overhead of QUIC
 		})

@@ -29,18 +29,18 @@ func (t *Transport) welcome(ctx context.Context, conn *quic.Conn) {
 		closeWith(conn, errProbe) // the higher node dials
 		return
 	}
-	p.guest(&p.waiting, conn)
+	p.setUnlinked(&p.waiting, conn)
 	link, err := t.greet(ctx, conn, p, (*quic.Conn).AcceptStream)
-	p.seated(&p.waiting, conn)
+	p.clearUnlinked(&p.waiting, conn)
 	if err != nil {
 		if err = t.turnAway(conn, err); !benign(err) {
-			p.note(err)
-			t.log.sayRefused(conn.RemoteAddr(), causeOf(err), err)
+			p.setLastErr(err)
+			t.log.refused(conn.RemoteAddr(), causeOf(err), err)
 		}
 		return
 	}
 	if err = link.run(ctx); ctx.Err() == nil {
-		t.log.sayLost(p, err, time.Now())
+		t.log.linkLost(p, err, time.Now())
 	}
 }
 
@@ -64,15 +64,15 @@ func (t *Transport) greet(ctx context.Context, conn *quic.Conn, p *peer,
 	}
 	ctrl.SetPriority(urgencyControl, true)
 	l := t.newLink(p, conn, ctrl)
-	if l.their, err = l.hello(p.id < t.conf.Self); err != nil {
+	if l.their, err = l.exchangeHello(p.id < t.conf.Self); err != nil {
 		return nil, unheard(err)
 	}
-	t.members.note(p.id, fromLink, conn.RemoteAddr())
+	t.addresses.remember(p.id, fromLink, conn.RemoteAddr())
 	return l, ctrl.SetDeadline(time.Time{})
 }
 
-// hello sends our HELLO and checks theirs. The dialer sends first.
-func (l *link) hello(first bool) (hello, error) {
+// exchangeHello sends our HELLO and checks theirs. The dialer sends first.
+func (l *link) exchangeHello(first bool) (hello, error) {
 	if first {
 		if _, err := l.ctrl.Write(l.own.encode()); err != nil {
 			return hello{}, err

@@ -44,13 +44,13 @@ type Inbox struct {
 }
 
 type queue struct {
-	events []waiting
+	events []queued
 	bytes  int
 	room   chan struct{} // capacity 1; it gets a token when an event was taken
 	held   bool          // the peer gets no turn at the moment
 }
 
-type waiting struct {
+type queued struct {
 	event Event
 	bytes int
 }
@@ -84,7 +84,7 @@ func (in *Inbox) Take() (Event, bool) {
 	in.turn = in.turn[1:]
 	q := &in.queues[id]
 	w := q.events[0]
-	q.events[0] = waiting{}
+	q.events[0] = queued{}
 	q.events = q.events[1:]
 	q.bytes -= w.bytes
 	if len(q.events) == 0 {
@@ -161,7 +161,7 @@ func (in *Inbox) append(e Event, bytes int) {
 	if len(q.events) == 0 && !q.held {
 		in.turn = append(in.turn, e.From)
 	}
-	q.events = append(q.events, waiting{e, bytes})
+	q.events = append(q.events, queued{e, bytes})
 	q.bytes += bytes
 	pace.Wake(in.ready)
 }

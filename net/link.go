@@ -27,7 +27,7 @@ type peer struct {
 	waiting *quic.Conn // accepted, but without a HELLO yet
 	asking  *quic.Conn // for the roster
 	lastErr string     // the reason for the last failure
-	wire    Wire       // sum over all links, see weigh
+	wire    Wire       // sum over all links, see sumWire
 	lost    time.Time  // end of the last link
 	rules   bft.Rules  // see PeerStats
 
@@ -53,7 +53,7 @@ type link struct {
 	room   *semaphore.Weighted // for answers, in bytes
 	since  time.Time
 
-	weighed Wire // the part that is already in the peer's sum; protected by the peer's lock
+	summed Wire // the part that is already in the peer's sum; protected by the peer's lock
 
 	failing sync.Once
 	err     error // the reason for its end; set before the connection is closed
@@ -75,9 +75,9 @@ func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 	}
 }
 
-// guest records an accepted connection that has no link yet, in p.waiting or p.asking. A peer can
+// setUnlinked records an accepted connection that has no link yet, in p.waiting or p.asking. A peer can
 // have only one of each kind, so an older one is closed.
-func (p *peer) guest(place **quic.Conn, conn *quic.Conn) {
+func (p *peer) setUnlinked(place **quic.Conn, conn *quic.Conn) {
 	p.mu.Lock()
 	older := *place
 	*place = conn
@@ -87,7 +87,7 @@ func (p *peer) guest(place **quic.Conn, conn *quic.Conn) {
 	}
 }
 
-func (p *peer) seated(place **quic.Conn, conn *quic.Conn) {
+func (p *peer) clearUnlinked(place **quic.Conn, conn *quic.Conn) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if *place == conn {
@@ -122,14 +122,14 @@ func (t *Transport) AwaitLink(ctx context.Context, id bft.ID) error {
 	}
 }
 
-// present returns the current link, or nil if the peer is down.
-func (p *peer) present() *link {
+// current returns the current link, or nil if the peer is down.
+func (p *peer) current() *link {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.link
 }
 
-func (p *peer) note(err error) {
+func (p *peer) setLastErr(err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.lastErr = err.Error()
@@ -147,11 +147,11 @@ func (l *link) run(ctx context.Context) error {
 		older.fail(errReplaced)
 		<-older.done
 	}
-	err := l.up()
+	err := l.attach()
 	if err == nil {
-		l.work.Go(func() { l.fail(l.read()) })
-		l.work.Go(func() { l.fail(l.write()) })
-		l.work.Go(func() { l.fail(l.watch()) })
+		l.work.Go(func() { l.fail(l.readFrames()) })
+		l.work.Go(func() { l.fail(l.writeFrames()) })
+		l.work.Go(func() { l.fail(l.watchSilence()) })
 		l.work.Go(func() { l.fail(l.acceptPushes()) })
 		l.work.Go(func() { l.fail(l.acceptRequests()) })
 		for range pushHandlers {
@@ -161,26 +161,26 @@ func (l *link) run(ctx context.Context) error {
 		l.inbox.down(l.peer.id)
 	}
 	l.fail(err)
-	l.leave()
+	l.detach()
 	return l.err
 }
 
-// up connects the link to the outbox, and tells the driver.
-func (l *link) up() error {
+// attach connects the link to the outbox, and tells the driver.
+func (l *link) attach() error {
 	l.peer.count.links.Add(1)
 	l.outbox.connect(l.peer.id, l.their.position(), l.own.position())
 	event := Event{From: l.peer.id, Kind: LinkUp, Position: l.their.position()}
 	if err := l.inbox.put(l.conn.Context(), event, 0); err != nil {
 		return err
 	}
-	l.log.sayUp(l.peer, l.conn.RemoteAddr(), time.Now())
+	l.log.linkUp(l.peer, l.conn.RemoteAddr(), time.Now())
 	return nil
 }
 
-// leave removes the link from its peer, and drops the pushes that were not started.
-func (l *link) leave() {
+// detach removes the link from its peer, and drops the pushes that were not started.
+func (l *link) detach() {
 	l.peer.mu.Lock()
-	l.peer.weigh(l)
+	l.peer.sumWire(l)
 	if l.peer.link == l {
 		l.peer.link, l.peer.lost = nil, time.Now()
 	}

@@ -89,12 +89,12 @@ func (n *testNode) cut(t testing.TB, peer bft.ID) {
 	t.Helper()
 	var old *link
 	eventually(t, "a link to cut", func() bool {
-		old = n.peers[peer].present()
+		old = n.peers[peer].current()
 		return old != nil && old.conn.Context().Err() == nil
 	})
 	old.fail(errors.New("cut by the test"))
 	eventually(t, "the next link", func() bool {
-		now := n.peers[peer].present()
+		now := n.peers[peer].current()
 		return now != nil && now != old
 	})
 }
@@ -163,7 +163,7 @@ func TestLowerNodesOnlyProbe(t *testing.T) {
 	c := startCluster(t, 2, nil)
 	node := c.nodes[1]
 	node.linksUp(t, 1)
-	link := node.peers[0].present()
+	link := node.peers[0].current()
 	r, err := c.rawDialTo(1, c.keys[0])
 	if err == nil {
 		err = r.closed()
@@ -171,7 +171,7 @@ func TestLowerNodesOnlyProbe(t *testing.T) {
 	if !remoteCode(err, codeProbe) {
 		t.Errorf("closed with %v", err)
 	}
-	if node.peers[0].present() != link {
+	if node.peers[0].current() != link {
 		t.Error("the link is gone")
 	}
 }

@@ -34,8 +34,8 @@ func newLinkLog(log *slog.Logger) *linkLog {
 // limited. So if the log says that a link is up, its end is always logged too. If the
 // start of a link was left out, it is logged later if the link lasts.
 
-// sayUp logs a new link.
-func (l *linkLog) sayUp(p *peer, addr net.Addr, now time.Time) {
+// linkUp logs a new link.
+func (l *linkLog) linkUp(p *peer, addr net.Addr, now time.Time) {
 	p.word.Lock()
 	defer p.word.Unlock()
 	if due, skipped := l.lines.AllowBurst(linkKind(p), often, now); due {
@@ -44,20 +44,20 @@ func (l *linkLog) sayUp(p *peer, addr net.Addr, now time.Time) {
 	}
 }
 
-// sayStillUp logs a link that has lasted, if its start was left out.
-func (l *linkLog) sayStillUp(p *peer, addr net.Addr, now time.Time) {
+// linkStillUp logs a link that has lasted, if its start was left out.
+func (l *linkLog) linkStillUp(p *peer, addr net.Addr, now time.Time) {
 	p.word.Lock()
 	said := p.saidUp
 	p.word.Unlock()
 	if !said {
-		l.sayUp(p, addr, now)
+		l.linkUp(p, addr, now)
 	}
 }
 
-// sayLost logs why there is no link to a peer, once per kind of reason.
-func (l *linkLog) sayLost(p *peer, err error, now time.Time) {
+// linkLost logs why there is no link to a peer, once per kind of reason.
+func (l *linkLog) linkLost(p *peer, err error, now time.Time) {
 	err = ending(err)
-	p.note(err)
+	p.setLastErr(err)
 	lines, kind := once, fmt.Sprintf("lost %d %s", p.id, kindOf(err))
 	if benign(err) {
 		lines, kind = often, linkKind(p)
@@ -82,7 +82,7 @@ func (l *linkLog) sayLost(p *peer, err error, now time.Time) {
 	p.saidUp = false
 }
 
-func (l *linkLog) sayRefused(addr net.Addr, cause Cause, err error) {
+func (l *linkLog) refused(addr net.Addr, cause Cause, err error) {
 	// Use the address without the port, because repeated attempts come from many ports.
 	host := addr.String()
 	if h, _, err := net.SplitHostPort(host); err == nil {

@@ -25,22 +25,22 @@ func TestLastLineAboutAPeerIsTrue(t *testing.T) {
 	for i := range flaps {
 		now = now.Add(time.Second)
 		p.link = &link{}
-		l.sayUp(p, addr, now)
+		l.linkUp(p, addr, now)
 		p.link = nil
 		now = now.Add(time.Second)
-		l.sayLost(p, reasons[i%len(reasons)], now)
+		l.linkLost(p, reasons[i%len(reasons)], now)
 		if lastSaysUp() {
 			t.Fatalf("after %d links the log ends with one, and there is none:\n%s", i+1, log.String())
 		}
 	}
 	p.link = &link{}
-	l.sayUp(p, addr, now)
+	l.linkUp(p, addr, now)
 	now = now.Add(quietFor + time.Second)
-	l.sayStillUp(p, addr, now)
+	l.linkStillUp(p, addr, now)
 	if !lastSaysUp() {
 		t.Errorf("the link is up, and the log ends without it:\n%s", log.String())
 	}
-	l.sayLost(p, errReplaced, now) // an older link
+	l.linkLost(p, errReplaced, now) // an older link
 	if !lastSaysUp() {
 		t.Errorf("the last line is about an older link:\n%s", log.String())
 	}

@@ -13,11 +13,11 @@ import (
 // restarted in between.
 const memberHandshakes = 4
 
-// members knows the addresses of the peers: those in the roster, because each peer has
+// addresses knows the addresses of the peers: those in the roster, because each peer has
 // one socket for dialling and listening, and the source of the last link, which can be
 // behind a NAT. A flood cannot use these addresses, because when there are many
 // handshakes, clients must prove that their address is their own.
-type members struct {
+type addresses struct {
 	mu    sync.Mutex
 	peers [][2]netip.AddrPort
 }
@@ -27,18 +27,18 @@ const (
 	fromLink   = 1
 )
 
-func (m *members) note(id bft.ID, source int, addr net.Addr) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.peers[id][source] = addrPort(addr)
+func (a *addresses) remember(id bft.ID, source int, addr net.Addr) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.peers[id][source] = addrPort(addr)
 }
 
-// at returns the peer with an address.
-func (m *members) at(addr net.Addr) (bft.ID, bool) {
+// peerAt returns the peer with an address.
+func (a *addresses) peerAt(addr net.Addr) (bft.ID, bool) {
 	from := addrPort(addr)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for id, known := range m.peers {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for id, known := range a.peers {
 		if from.IsValid() && (from == known[fromRoster] || from == known[fromLink]) {
 			return bft.ID(id), true
 		}

@@ -27,7 +27,7 @@ type Outgoing struct {
 
 // outbox keeps messages until they are released. For each peer it knows how many of
 // them went to the current connection. It starts no goroutines and never blocks. add
-// and take are called from different goroutines.
+// and nextFrame are called from different goroutines.
 type outbox struct {
 	self   bft.ID
 	window uint64
@@ -38,7 +38,7 @@ type outbox struct {
 	topics   []*shelf // in the order of their first messages
 	epochs   []*shelf // ascending
 	size     Size
-	peers    []reader
+	peers    []recipient
 }
 
 // Size is the size of the outbox.
@@ -47,15 +47,15 @@ type Size struct {
 	Bytes    int // size of the messages; each takes another 40 bytes for bookkeeping
 }
 
-// reader is the state of one peer.
-type reader struct {
+// recipient is the state of one peer.
+type recipient struct {
 	at   Position      // the peer's position, as it told us
 	told uint64        // our committed epoch, as we told the peer
 	wake chan struct{} // capacity 1; has a token if there may be something to take
 }
 
 func newOutbox(self bft.ID, n int, window uint64) *outbox {
-	o := &outbox{self: self, window: window, peers: make([]reader, n)}
+	o := &outbox{self: self, window: window, peers: make([]recipient, n)}
 	for i := range o.peers {
 		o.peers[i].wake = make(chan struct{}, 1)
 	}
@@ -162,9 +162,9 @@ func (o *outbox) connect(peer bft.ID, at, told Position) {
 	}
 }
 
-// heard sets a peer's position. It can be lower than before, if the peer has lost its
+// setPeerPosition sets a peer's position. It can be lower than before, if the peer has lost its
 // state.
-func (o *outbox) heard(peer bft.ID, at Position) {
+func (o *outbox) setPeerPosition(peer bft.ID, at Position) {
 	o.mu.Lock()
 	moved := o.peers[peer].at != at
 	o.peers[peer].at = at
@@ -178,13 +178,13 @@ func (o *outbox) wake(peer bft.ID) {
 	pace.Wake(o.peers[peer].wake)
 }
 
-// take appends the messages for the next frame to msgs, and returns this node's
+// nextFrame appends the messages for the next frame to msgs, and returns this node's
 // position. The messages have about frameTarget bytes at most. It returns false if
 // there is nothing to send.
-func (o *outbox) take(peer bft.ID, msgs [][]byte) ([][]byte, Position, bool) {
+func (o *outbox) nextFrame(peer bft.ID, msgs [][]byte) ([][]byte, Position, bool) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	load := load{msgs: msgs}
+	load := cargo{msgs: msgs}
 	o.fill(&load, peer)
 	r := &o.peers[peer]
 	if len(load.msgs) == 0 && r.told == o.own.Committed {
@@ -194,10 +194,10 @@ func (o *outbox) take(peer bft.ID, msgs [][]byte) ([][]byte, Position, bool) {
 	return load.msgs, o.own, true
 }
 
-func (o *outbox) fill(l *load, peer bft.ID) {
+func (o *outbox) fill(c *cargo, peer bft.ID) {
 	at := o.peers[peer].at
 	for _, s := range o.topics {
-		if !l.from(s, peer) {
+		if !c.fillFrom(s, peer) {
 			return
 		}
 	}
@@ -208,7 +208,7 @@ func (o *outbox) fill(l *load, peer bft.ID) {
 		if s.epoch <= at.Certified {
 			continue // the peer has the block and its certificate
 		}
-		if !l.from(s, peer) {
+		if !c.fillFrom(s, peer) {
 			return
 		}
 	}

@@ -27,7 +27,7 @@ func TestOutboxAgainstOracle(t *testing.T) {
 			got[i], last[i] = map[string]bool{}, map[uint64]int{}
 		}
 		pull := func(peer bft.ID) {
-			msgs, _, _ := o.take(peer, nil)
+			msgs, _, _ := o.nextFrame(peer, nil)
 			for _, m := range msgs {
 				var epoch uint64
 				var k int
@@ -64,7 +64,7 @@ func TestOutboxAgainstOracle(t *testing.T) {
 			"heard": func(t *rapid.T) {
 				p := peer.Draw(t, "peer")
 				at[p].Committed = rapid.Uint64Range(0, 8).Draw(t, "committed")
-				o.heard(p, at[p])
+				o.setPeerPosition(p, at[p])
 			},
 			"release": func(t *rapid.T) {
 				e := rapid.Uint64Range(0, 4).Draw(t, "epoch")
@@ -107,8 +107,8 @@ func BenchmarkOutbox(b *testing.B) {
 		}
 		o.add(nil, step)
 		for peer := bft.ID(1); peer < 16; peer++ {
-			o.heard(peer, Position{Committed: epoch - 1})
-			if msgs, _, _ := o.take(peer, buf[:0]); len(msgs) != len(step) {
+			o.setPeerPosition(peer, Position{Committed: epoch - 1})
+			if msgs, _, _ := o.nextFrame(peer, buf[:0]); len(msgs) != len(step) {
 				b.Fatal(len(msgs))
 			}
 		}

@@ -11,7 +11,7 @@ import (
 // drain takes frames for a peer until there is nothing left.
 func drain(o *outbox, peer bft.ID) (got []string, frames int) {
 	for {
-		msgs, _, some := o.take(peer, nil)
+		msgs, _, some := o.nextFrame(peer, nil)
 		if !some {
 			return got, frames
 		}
@@ -69,13 +69,13 @@ func TestOutboxWindow(t *testing.T) {
 	send(o, 0, 1, "outside")
 	send(o, 1<<63, 1, "far")
 	expect(t, o, 1, "outside", "four")
-	o.heard(1, Position{Committed: 1})
+	o.setPeerPosition(1, Position{Committed: 1})
 	expect(t, o, 1, "five")
-	o.heard(1, Position{Committed: 0}) // the peer has lost its state, so accept a lower position
+	o.setPeerPosition(1, Position{Committed: 0}) // the peer has lost its state, so accept a lower position
 	expect(t, o, 1)
-	o.heard(1, Position{Committed: 2})
+	o.setPeerPosition(1, Position{Committed: 2})
 	expect(t, o, 1, "six")
-	o.heard(1, Position{Committed: 1<<64 - 1})
+	o.setPeerPosition(1, Position{Committed: 1<<64 - 1})
 	expect(t, o, 1, "far")
 }
 
@@ -128,11 +128,11 @@ func TestOutboxTellsPositionAlong(t *testing.T) {
 		default:
 			t.Errorf("the writer to %d sleeps", id)
 		}
-		msgs, at, some := o.take(id, nil)
+		msgs, at, some := o.nextFrame(id, nil)
 		if !some || len(msgs) != want || at.Committed != 1 {
 			t.Errorf("to %d: %d messages at %+v, %t", id, len(msgs), at, some)
 		}
-		if _, _, more := o.take(id, nil); more {
+		if _, _, more := o.nextFrame(id, nil); more {
 			t.Errorf("to %d: a second frame", id)
 		}
 	}
@@ -152,11 +152,11 @@ func TestOutboxTellsPosition(t *testing.T) {
 	default:
 		t.Error("the writer sleeps")
 	}
-	_, at, some := o.take(1, nil)
+	_, at, some := o.nextFrame(1, nil)
 	if !some || at.Committed != 6 {
 		t.Errorf("told %+v, %t", at, some)
 	}
-	if _, _, some := o.take(1, nil); some {
+	if _, _, some := o.nextFrame(1, nil); some {
 		t.Error("told twice")
 	}
 }
@@ -167,7 +167,7 @@ func TestOutboxSplits(t *testing.T) {
 	send(o, 1, 1, big, big, "over", string(make([]byte, 2*frameTarget)), "last")
 	var sizes []int
 	for {
-		msgs, _, some := o.take(1, nil)
+		msgs, _, some := o.nextFrame(1, nil)
 		if !some {
 			break
 		}
@@ -179,8 +179,8 @@ func TestOutboxSplits(t *testing.T) {
 	for range frameMessages + 1 {
 		send(o, 2, 1, "")
 	}
-	msgs, _, _ := o.take(1, nil)
-	rest, _, _ := o.take(1, nil)
+	msgs, _, _ := o.nextFrame(1, nil)
+	rest, _, _ := o.nextFrame(1, nil)
 	if len(msgs) != frameMessages || len(rest) != 1 {
 		t.Errorf("%d and %d messages", len(msgs), len(rest))
 	}

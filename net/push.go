@@ -97,7 +97,7 @@ func (l *link) sendPush(ctx context.Context, p push) error {
 	if err := stream.Close(); err != nil {
 		return err
 	}
-	l.peer.count.push.out(len(head)+len(body), 1)
+	l.peer.count.push.countOut(len(head)+len(body), 1)
 	return nil
 }
 
@@ -145,7 +145,7 @@ func (l *link) receivePush(stream *quic.ReceiveStream) error {
 	}
 	body := &exactly{r: stream, left: size}
 	err = l.conf.OnPush(l.conn.Context(), l.peer.id, head, size, body)
-	l.peer.count.push.in(int(size-body.left), 1)
+	l.peer.count.push.countIn(int(size-body.left), 1)
 	if err == nil && body.left == 0 && !body.ended {
 		body.end() // a handler that reads exactly size bytes has not checked the end
 	}

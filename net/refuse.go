@@ -67,14 +67,14 @@ const (
 	// or take the extra round trip.
 	retryAbove = 64
 	// maxHandshakes is the maximum number of handshakes in progress, which take 50 MiB.
-	// Peers have additional places, see members.
+	// Peers have additional places, see addresses.
 	maxHandshakes = 1024
 )
 
 // door counts the handshakes in progress, and reports those that fail.
 type door struct {
-	refused func(addr net.Addr, err error)
-	members *members
+	refused   func(addr net.Addr, err error)
+	addresses *addresses
 
 	mu       sync.Mutex
 	inFlight map[*handshake]struct{}
@@ -93,8 +93,8 @@ type handshake struct {
 
 type handshakeKey struct{}
 
-func newDoor(m *members, refused func(net.Addr, error)) *door {
-	return &door{refused: refused, members: m, inFlight: make(map[*handshake]struct{}), ofPeers: make([]int, len(m.peers))}
+func newDoor(a *addresses, refused func(net.Addr, error)) *door {
+	return &door{refused: refused, addresses: a, inFlight: make(map[*handshake]struct{}), ofPeers: make([]int, len(a.peers))}
 }
 
 func (d *door) crowded(net.Addr) bool {
@@ -109,7 +109,7 @@ func (d *door) knock(ctx context.Context, info *quic.ClientInfo) (context.Contex
 	h := &handshake{}
 	ctx = context.WithValue(ctx, handshakeKey{}, h)
 	if info.AddrVerified {
-		h.peer, h.member = d.members.at(info.RemoteAddr)
+		h.peer, h.member = d.addresses.peerAt(info.RemoteAddr)
 	}
 	if err := d.admit(ctx, h, info.RemoteAddr); err != nil {
 		return nil, err
@@ -137,22 +137,22 @@ func (d *door) admit(ctx context.Context, h *handshake, addr net.Addr) error {
 	d.reports.Add(1)
 	h.stop = context.AfterFunc(ctx, func() {
 		defer d.reports.Done()
-		if d.settle(h) {
+		if d.remove(h) {
 			d.refused(addr, context.Cause(ctx))
 		}
 	})
 	return nil
 }
 
-// enter marks the handshake of this connection as completed.
-func (d *door) enter(ctx context.Context) {
-	if h, ok := ctx.Value(handshakeKey{}).(*handshake); ok && d.settle(h) && h.stop() {
+// completed marks the handshake of this connection as completed.
+func (d *door) completed(ctx context.Context) {
+	if h, ok := ctx.Value(handshakeKey{}).(*handshake); ok && d.remove(h) && h.stop() {
 		d.reports.Done()
 	}
 }
 
-// settle removes h, and reports whether it was still in progress.
-func (d *door) settle(h *handshake) bool {
+// remove removes h, and reports whether it was still in progress.
+func (d *door) remove(h *handshake) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	_, waiting := d.inFlight[h]

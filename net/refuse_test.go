@@ -14,7 +14,7 @@ import (
 func TestDoor(t *testing.T) {
 	var mu sync.Mutex
 	causes := make(map[Cause]int)
-	peers := &members{peers: make([][2]netip.AddrPort, 2)}
+	peers := &addresses{peers: make([][2]netip.AddrPort, 2)}
 	d := newDoor(peers, func(_ net.Addr, err error) {
 		mu.Lock()
 		defer mu.Unlock()
@@ -42,21 +42,21 @@ func TestDoor(t *testing.T) {
 		t.Error("one over the limit")
 	}
 	home := &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 2}
-	peers.note(1, fromRoster, home)
+	peers.remember(1, fromRoster, home)
 	for k := range memberHandshakes + 1 { // strangers cannot use a peer's places, and a peer cannot use more than its own
 		ctx, err := d.knock(t.Context(), &quic.ClientInfo{RemoteAddr: home, AddrVerified: true})
 		if (err == nil) != (k < memberHandshakes) {
 			t.Errorf("handshake %d of a peer: %v", k, err)
 		}
 		if err == nil {
-			defer d.enter(ctx)
+			defer d.completed(ctx)
 		}
 	}
 	if _, err := d.knock(t.Context(), &quic.ClientInfo{RemoteAddr: home}); err == nil {
 		t.Error("a client that only claims a peer's address is accepted")
 	}
-	d.enter(inside[0])
-	d.enter(inside[0]) // a second call has no effect
+	d.completed(inside[0])
+	d.completed(inside[0]) // a second call has no effect
 	ends[0](errors.New("a link ended"))
 	if _, _, err := knock(); err != nil {
 		t.Errorf("with room again: %v", err)

@@ -37,7 +37,7 @@ func (t *Transport) Request(ctx context.Context, to bft.ID, kind byte, body []by
 	if len(body) > maxRequest {
 		return nil, fmt.Errorf("request of %d bytes: %w", len(body), ErrTooLarge)
 	}
-	l := t.peers[to].present()
+	l := t.peers[to].current()
 	if l == nil {
 		return nil, fmt.Errorf("node %d: %w", to, ErrDown)
 	}
@@ -81,7 +81,7 @@ func (l *link) request(ctx context.Context, kind byte, body []byte, limit int, g
 		stream.CancelWrite(streamGone)
 		return nil, err
 	}
-	l.peer.count.request.out(requestHead+len(body), 1)
+	l.peer.count.request.countOut(requestHead+len(body), 1)
 	status, answer, err := readBlock(stream, limit, gotOn)
 	if err != nil {
 		return nil, err
@@ -143,18 +143,18 @@ func (l *link) acceptRequests() error {
 			return err
 		}
 		l.work.Go(func() {
-			if err := l.serve(stream); err != nil {
+			if err := l.serveRequest(stream); err != nil {
 				l.fail(err)
 			}
 		})
 	}
 }
 
-// serve answers one request as soon as the peer's budget allows it. Until then the
+// serveRequest answers one request as soon as the peer's budget allows it. Until then the
 // stream counts, even if the peer has cancelled it. So a peer cannot bypass the limit
 // by cancelling. It returns an error only for a violation. Other errors end only the
 // stream.
-func (l *link) serve(stream *quic.Stream) error {
+func (l *link) serveRequest(stream *quic.Stream) error {
 	defer stream.ReleaseStreamCredit()
 	defer stream.CancelRead(streamUnwanted)
 	kind, body, err := readBlock(stream, maxRequest, func(int) {})
@@ -165,7 +165,7 @@ func (l *link) serve(stream *quic.Stream) error {
 		stream.CancelWrite(streamGone)
 		return onlyViolation(err)
 	}
-	l.peer.count.request.in(requestHead+len(body), 1)
+	l.peer.count.request.countIn(requestHead+len(body), 1)
 	cost := time.Duration(0)
 	if l.conf.RequestCost != nil {
 		cost = l.conf.RequestCost(kind)

@@ -45,23 +45,23 @@ func byEpoch(s *shelf, epoch uint64) int {
 	return 0
 }
 
-// load is a frame that is being filled.
-type load struct {
+// cargo is a frame that is being filled.
+type cargo struct {
 	msgs  [][]byte
 	bytes int
 }
 
-// from adds the messages in s that peer has not got yet. It reports whether there is
+// fillFrom adds the messages in s that peer has not got yet. It reports whether there is
 // room for more.
-func (l *load) from(s *shelf, peer bft.ID) bool {
+func (c *cargo) fillFrom(s *shelf, peer bft.ID) bool {
 	for s.next[peer] < len(s.msgs) {
 		m := s.msgs[s.next[peer]]
 		if m.to == bft.Everyone || m.to == peer {
-			if len(l.msgs) == frameMessages || len(l.msgs) > 0 && l.bytes+len(m.msg) > frameTarget {
+			if len(c.msgs) == frameMessages || len(c.msgs) > 0 && c.bytes+len(m.msg) > frameTarget {
 				return false
 			}
-			l.msgs = append(l.msgs, m.msg)
-			l.bytes += len(m.msg)
+			c.msgs = append(c.msgs, m.msg)
+			c.bytes += len(m.msg)
 		}
 		s.next[peer]++
 	}

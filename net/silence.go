@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// watch tells the driver when the peer becomes silent. This means that no packet
+// watchSilence tells the driver when the peer becomes silent. This means that no packet
 // arrives although QUIC has sent something that the peer must acknowledge within a
 // round trip. The connection would end only after its idle timeout, and until then the
 // driver would wait for the peer's messages.
@@ -15,7 +15,7 @@ import (
 // alive, because QUIC repeats lost packets after pauses that double each time (RFC 9002,
 // section 6.2.1). If the network is down for ten seconds, the old connection may take
 // another ten seconds to notice that it is up again.
-func (l *link) watch() error {
+func (l *link) watchSilence() error {
 	silence := l.conf.Timing.Silence
 	tick := time.NewTicker(silence / 2)
 	defer tick.Stop()
@@ -27,12 +27,12 @@ func (l *link) watch() error {
 			return context.Cause(ctx)
 		case now := <-tick.C:
 			if now.Sub(l.since) > quietFor {
-				l.log.sayStillUp(l.peer, l.conn.RemoteAddr(), now)
+				l.log.linkStillUp(l.peer, l.conn.RemoteAddr(), now)
 			}
 			s := l.conn.ConnectionStats()
 			patience := max(silence, 3*(s.SmoothedRTT+4*s.MeanDeviation)) // RFC 9002, section 6.2.1
 			event := Event{From: l.peer.id}
-			event.Kind = w.look(now, patience, s.PacketsReceived, s.PacketsSent)
+			event.Kind = w.observe(now, patience, s.PacketsReceived, s.PacketsSent)
 			if event.Kind != 0 {
 				if err := l.inbox.put(ctx, event, 0); err != nil {
 					return err
@@ -54,9 +54,9 @@ type watched struct {
 	silent   bool
 }
 
-// look returns the event for the driver, or 0. QUIC repeats packets that need an answer
+// observe returns the event for the driver, or 0. QUIC repeats packets that need an answer
 // until there is one. An acknowledgement is sent only once, and silence may follow it.
-func (w *watched) look(now time.Time, patience time.Duration, received, sent uint64) Kind {
+func (w *watched) observe(now time.Time, patience time.Duration, received, sent uint64) Kind {
 	if received != w.received {
 		heard := w.silent
 		*w = watched{received: received, sent: sent}

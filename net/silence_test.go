@@ -38,7 +38,7 @@ func TestLook(t *testing.T) {
 		{91, 5, 100, 0},
 		{94, 5, 101, PeerSilent},
 	} {
-		got := w.look(start.Add(step.after*time.Second), 2*time.Second, step.received, step.sent)
+		got := w.observe(start.Add(step.after*time.Second), 2*time.Second, step.received, step.sent)
 		if got != step.want {
 			t.Errorf("look %d: %v, want %v", i, got, step.want)
 		}

@@ -18,7 +18,7 @@ var silenceBufferWarning = sync.OnceValue(func() error {
 	return os.Setenv("QUIC_GO_DISABLE_RECEIVE_BUFFER_WARNING", "true")
 })
 
-func (t *Transport) open() (net.PacketConn, error) {
+func (t *Transport) openSocket() (net.PacketConn, error) {
 	if err := silenceBufferWarning(); err != nil {
 		return nil, err
 	}

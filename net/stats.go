@@ -71,7 +71,7 @@ func (t *Transport) Stats() Stats {
 // RTT returns the smoothed round-trip time of the link to a peer; 0 if there is no
 // link.
 func (t *Transport) RTT(id bft.ID) time.Duration {
-	if l := t.peers[id].present(); l != nil {
+	if l := t.peers[id].current(); l != nil {
 		return l.conn.ConnectionStats().SmoothedRTT
 	}
 	return 0
@@ -80,7 +80,7 @@ func (t *Transport) RTT(id bft.ID) time.Duration {
 // MinRTT returns the shortest round trip on the link to a peer; 0 if there is no link.
 // It shows the delay of the network without that of busy processors.
 func (t *Transport) MinRTT(id bft.ID) time.Duration {
-	if l := t.peers[id].present(); l != nil {
+	if l := t.peers[id].current(); l != nil {
 		return l.conn.ConnectionStats().MinRTT
 	}
 	return 0
@@ -101,7 +101,7 @@ func (p *peer) stats() PeerStats {
 	defer p.mu.Unlock()
 	s.LastError, s.Since, s.Rules = p.lastErr, p.lost, p.rules
 	if l := p.link; l != nil {
-		p.weigh(l)
+		p.sumWire(l)
 		s.Up = true
 		s.Since = l.since
 		s.Addr = l.conn.RemoteAddr().String()
@@ -125,13 +125,13 @@ type traffic struct {
 	dropped, refused, delayed            atomic.Uint64
 }
 
-func (c *traffic) in(bytes, messages int) {
+func (c *traffic) countIn(bytes, messages int) {
 	c.unitsIn.Add(1)
 	c.bytesIn.Add(uint64(bytes))
 	c.messagesIn.Add(uint64(messages))
 }
 
-func (c *traffic) out(bytes, messages int) {
+func (c *traffic) countOut(bytes, messages int) {
 	c.unitsOut.Add(1)
 	c.bytesOut.Add(uint64(bytes))
 	c.messagesOut.Add(uint64(messages))

@@ -31,7 +31,7 @@ type Transport struct {
 	listening chan struct{} // closed when addr is set
 	addr      net.Addr
 	refusals  refusals
-	members   members
+	addresses addresses
 	hosted    hosted
 }
 
@@ -55,7 +55,7 @@ func New(conf Config) (*Transport, error) {
 		log:       newLinkLog(conf.Log),
 		dials:     make(chan struct{}, maxDials),
 		listening: make(chan struct{}),
-		members:   members{peers: make([][2]netip.AddrPort, n)},
+		addresses: addresses{peers: make([][2]netip.AddrPort, n)},
 		hosted:    hosted{guests: map[string]*guest{}},
 	}
 	for i := range t.peers {
@@ -117,7 +117,7 @@ func (t *Transport) Run(ctx context.Context) error {
 	if t.conf.Beside != nil {
 		return t.runBeside(ctx)
 	}
-	socket, err := t.open()
+	socket, err := t.openSocket()
 	if err != nil {
 		return fmt.Errorf("net: %w", err)
 	}
@@ -135,7 +135,7 @@ func (t *Transport) serve(ctx context.Context, socket net.PacketConn) error {
 	if err != nil {
 		return err
 	}
-	door := newDoor(&t.members, t.refuse)
+	door := newDoor(&t.addresses, t.refuse)
 	defer door.close()
 	tr := &quic.Transport{
 		Conn:                inBursts(t.wrap(socket)),
@@ -146,7 +146,7 @@ func (t *Transport) serve(ctx context.Context, socket net.PacketConn) error {
 	}
 	defer tr.Close()
 	conf := t.who.accepting()
-	conf.GetConfigForClient = t.choose
+	conf.GetConfigForClient = t.tlsFor
 	ln, err := tr.Listen(conf, quicConfig(t.conf.Timing))
 	if err != nil {
 		return fmt.Errorf("listen: %w", err)
@@ -180,8 +180,8 @@ func (t *Transport) accept(ctx context.Context, ln *quic.Listener, door *door, r
 		if err != nil {
 			return fmt.Errorf("accept: %w", err)
 		}
-		door.enter(conn.Context())
-		running.Go(func() { t.direct(ctx, conn) })
+		door.completed(conn.Context())
+		running.Go(func() { t.route(ctx, conn) })
 	}
 }
 
@@ -194,5 +194,5 @@ func (t *Transport) refuse(addr net.Addr, err error) {
 	}
 	cause := causeOf(err)
 	t.refusals.count(cause)
-	t.log.sayRefused(addr, cause, err)
+	t.log.refused(addr, cause, err)
 }

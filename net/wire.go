@@ -19,16 +19,16 @@ func wireOf(s quic.ConnectionStats) Wire {
 	}
 }
 
-// weigh adds the traffic of a link since the last call to the sum of its peer. The
+// sumWire adds the traffic of a link since the last call to the sum of its peer. The
 // caller must hold the peer's lock. The last call comes after the end of the link, so
 // the sums include every link and never decrease.
-func (p *peer) weigh(l *link) {
+func (p *peer) sumWire(l *link) {
 	now := wireOf(l.conn.ConnectionStats())
-	now.PacketsLost = max(now.PacketsLost, l.weighed.PacketsLost) // QUIC sometimes reduces this number
-	p.wire.PacketsIn += now.PacketsIn - l.weighed.PacketsIn
-	p.wire.PacketsOut += now.PacketsOut - l.weighed.PacketsOut
-	p.wire.BytesIn += now.BytesIn - l.weighed.BytesIn
-	p.wire.BytesOut += now.BytesOut - l.weighed.BytesOut
-	p.wire.PacketsLost += now.PacketsLost - l.weighed.PacketsLost
-	l.weighed = now
+	now.PacketsLost = max(now.PacketsLost, l.summed.PacketsLost) // QUIC sometimes reduces this number
+	p.wire.PacketsIn += now.PacketsIn - l.summed.PacketsIn
+	p.wire.PacketsOut += now.PacketsOut - l.summed.PacketsOut
+	p.wire.BytesIn += now.BytesIn - l.summed.BytesIn
+	p.wire.BytesOut += now.BytesOut - l.summed.BytesOut
+	p.wire.PacketsLost += now.PacketsLost - l.summed.PacketsLost
+	l.summed = now
 }

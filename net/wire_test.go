@@ -55,7 +55,7 @@ func (c *testCluster) cut(of, to bft.ID, last *PeerStats) {
 	c.t.Helper()
 	node := c.nodes[of]
 	var old *link
-	eventually(c.t, "a link to cut", func() bool { old = node.peers[to].present(); return old != nil })
+	eventually(c.t, "a link to cut", func() bool { old = node.peers[to].current(); return old != nil })
 	before := node.peers[to].count.links.Load()
 	old.fail(errors.New("cut by the test"))
 	eventually(c.t, "the next link", func() bool {

@@ -41,7 +41,7 @@ func (s *Store) Backup(w io.Writer) error {
 		if key[0] == ownKey {
 			return nil
 		}
-		return s.plain(key, r, func(key, value []byte) error {
+		return s.asInBackup(key, r, func(key, value []byte) error {
 			return errors.Join(putBytes(out, key), putBytes(out, value))
 		})
 	})
@@ -60,9 +60,9 @@ func (s *Store) Backup(w io.Writer) error {
 	return nil
 }
 
-// plain calls fn with a record as a backup has it, which does not depend on what is in
+// asInBackup calls fn with a record as a backup has it, which does not depend on what is in
 // files. A batch must be what its name says.
-func (s *Store) plain(key []byte, r record, fn func(key, value []byte) error) error {
+func (s *Store) asInBackup(key []byte, r record, fn func(key, value []byte) error) error {
 	if inFiles(key[0]) {
 		data, err := s.readFile(key, r)
 		if err != nil {
@@ -76,7 +76,7 @@ func (s *Store) plain(key []byte, r record, fn func(key, value []byte) error) er
 	}
 	return r.value(func(value []byte) error {
 		if key[0] == batchKey && batch.Digest(value) != bft.Hash(key[1:]) {
-			return s.failure.lost(damaged("*.vlog", "batch %s has other bytes than were stored", bft.Hash(key[1:]).Short()))
+			return s.failure.setUnreadable(damaged("*.vlog", "batch %s has other bytes than were stored", bft.Hash(key[1:]).Short()))
 		}
 		return fn(key, value)
 	})
@@ -128,10 +128,10 @@ func (o Options) create(dir string, steps ...func(*Store) error) error {
 		}
 	}
 	if err = errors.Join(err, s.Close(), s.Err()); err != nil {
-		_, left := begin(dir) // removes the files
+		_, left := beginMaking(dir) // removes the files
 		return fmt.Errorf("restore into %q: %w", dir, errors.Join(err, left))
 	}
-	return finish(dir)
+	return finishMaking(dir)
 }
 
 // compare checks that the store has everything that the backup has.
@@ -145,9 +145,9 @@ func (s *Store) compare(backup io.ReadSeeker) error {
 			keys = append(keys, append([]byte{namesPlaceKey}, key[1:]...))
 		}
 		return s.findOne(keys, func(key []byte, r record) error {
-			return s.plain(key, r, func(_, got []byte) error {
+			return s.asInBackup(key, r, func(_, got []byte) error {
 				if !bytes.Equal(got, want) {
-					return s.failure.lost(damaged("badger's files", "a record is not what was written"))
+					return s.failure.setUnreadable(damaged("badger's files", "a record is not what was written"))
 				}
 				return nil
 			})
@@ -213,7 +213,7 @@ func (o Options) checkBackup(r io.Reader) error {
 			refused = append(refused, fmt.Errorf("%w: the store was damaged when it was made, and batch %s is not in it", ErrBackup, bft.Hash(key[1:]).Short()))
 		case string(key) == string(namedKey(formatName)):
 			known = true
-			if _, err := o.admit("the backup", value); err != nil {
+			if _, err := o.decodeFormat("the backup", value); err != nil {
 				refused = append(refused, err)
 			}
 		}

@@ -160,7 +160,7 @@ func (h *held) forget(gone []*pending) {
 // Batch returns the bytes of a batch. The caller may change them. The error can be
 // [ErrNotFound].
 func (s *Store) Batch(digest bft.Hash) (data []byte, err error) {
-	err = s.look(digest, func(shown []byte, own bool) {
+	err = s.lookBatch(digest, func(shown []byte, own bool) {
 		if data = shown; !own {
 			data = bytes.Clone(shown)
 		}
@@ -171,19 +171,19 @@ func (s *Store) Batch(digest bft.Hash) (data []byte, err error) {
 // LookBatch calls look with the bytes of a batch, which are valid during the call. This
 // saves a copy if they are in memory. The error can be [ErrNotFound].
 func (s *Store) LookBatch(digest bft.Hash, look func(data []byte)) error {
-	return s.look(digest, func(data []byte, _ bool) { look(data) })
+	return s.lookBatch(digest, func(data []byte, _ bool) { look(data) })
 }
 
-// look calls look with the bytes of a batch, and says whether they belong to the caller
+// lookBatch calls look with the bytes of a batch, and says whether they belong to the caller
 // alone.
-func (s *Store) look(digest bft.Hash, look func(data []byte, own bool)) error {
+func (s *Store) lookBatch(digest bft.Hash, lookBatch func(data []byte, own bool)) error {
 	err := s.findBatch(digest, func(r record, inFile bool) error {
 		if !inFile {
-			return r.value(func(data []byte) error { look(data, false); return nil })
+			return r.value(func(data []byte) error { lookBatch(data, false); return nil })
 		}
 		data, err := s.readFile(placeOf(digest), r)
 		if err == nil {
-			look(data, true)
+			lookBatch(data, true)
 		}
 		return err
 	})

@@ -31,11 +31,11 @@ const oldFormat = 5
 // errOldFormat is the [ErrVersion] for a store that [Options].Convert can convert.
 var errOldFormat = fmt.Errorf("%w: the first release wrote it (format %d), and only abad start, reopen, inspect and restore convert it", ErrVersion, oldFormat)
 
-// aside returns where the old store stays.
-func aside(dir string) string { return fmt.Sprintf("%s.format%d", behind(dir), oldFormat) }
+// oldStoreDir returns where the old store stays.
+func oldStoreDir(dir string) string { return fmt.Sprintf("%s.format%d", followLink(dir), oldFormat) }
 
-// behind follows a symbolic link, because the link leads to a disk with room for stores.
-func behind(dir string) string {
+// followLink follows a symbolic link, because the link leads to a disk with room for stores.
+func followLink(dir string) string {
 	to, err := os.Readlink(dir)
 	switch {
 	case err != nil:
@@ -51,13 +51,13 @@ func halfway(dir string) (bool, error) {
 	if there, err := exists(dir); there || err != nil {
 		return false, err
 	}
-	return exists(aside(dir))
+	return exists(oldStoreDir(dir))
 }
 
 // convert makes a store in dir from the old one there, or from the one that an interrupted conversion has left.
 func (o Options) convert(dir string) error {
-	dir = behind(dir)
-	old := aside(dir)
+	dir = followLink(dir)
+	old := oldStoreDir(dir)
 	if begun, err := halfway(dir); err != nil {
 		return err
 	} else if !begun {
@@ -112,7 +112,7 @@ func move(from, to string) error {
 
 // restoreOld restores a backup of the first release: first as it is, and then as a conversion of that.
 func (o Options) restoreOld(dir string, backup io.ReadSeeker, amend []func(*Store) error) error {
-	old := behind(dir) + ".restoring"
+	old := followLink(dir) + ".restoring"
 	reads := o
 	reads.format = oldFormat
 	err := os.RemoveAll(old) // of an interrupted restore

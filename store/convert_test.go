@@ -56,7 +56,7 @@ func TestConvert(t *testing.T) {
 			return nil
 		}
 		at := t.TempDir()
-		for _, name := range []string{dir, aside(dir)} {
+		for _, name := range []string{dir, oldStoreDir(dir)} {
 			if _, err := os.Stat(name); err != nil {
 				continue
 			}
@@ -72,7 +72,7 @@ func TestConvert(t *testing.T) {
 	s.Close()
 	o.BeforeWrite = nil
 	verifySteps(t, open(t, dir, o), oldSteps)
-	verifySteps(t, open(t, aside(dir), Options{format: oldFormat, Identity: []byte("me"), tune: small}), oldSteps)
+	verifySteps(t, open(t, oldStoreDir(dir), Options{format: oldFormat, Identity: []byte("me"), tune: small}), oldSteps)
 
 	if len(crashed) < 4 {
 		t.Errorf("only %d crashes", len(crashed))
@@ -99,7 +99,7 @@ func TestConvertBehindALink(t *testing.T) {
 	if to, err := os.Readlink(link); to != dir || err != nil {
 		t.Errorf("the link leads to %q, %v", to, err)
 	}
-	if _, err := os.Stat(aside(dir)); err != nil {
+	if _, err := os.Stat(oldStoreDir(dir)); err != nil {
 		t.Error(err)
 	}
 }
@@ -128,11 +128,11 @@ func TestNoConversion(t *testing.T) {
 		if _, err := Open(dir, c.o); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v", name, err)
 		}
-		if _, err := os.Stat(aside(dir)); err == nil {
+		if _, err := os.Stat(oldStoreDir(dir)); err == nil {
 			t.Errorf("%s: the store was moved", name)
 		}
 	}
-	if err := os.Mkdir(aside(dir), 0o700); err != nil {
+	if err := os.Mkdir(oldStoreDir(dir), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := Open(dir, Options{Log: quiet, Convert: copySteps}); err == nil {

@@ -42,7 +42,7 @@ func inspect(dir string) (m mark, err error) {
 		return m, err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	making, err := begin(dir)
+	making, err := beginMaking(dir)
 	if err != nil {
 		return m, err
 	}

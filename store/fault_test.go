@@ -114,7 +114,7 @@ func TestWhatBadgerTriesForEver(t *testing.T) {
 		"Block cache might be too small": nil,
 	} {
 		var got error
-		ears{quiet, func(err error) { got = err }}.Warningf("%s", text)
+		badgerLog{quiet, func(err error) { got = err }}.Warningf("%s", text)
 		if !errors.Is(got, want) || (got == nil) != (want == nil) {
 			t.Errorf("%s: %v, want %v", text, got, want)
 		}
@@ -124,7 +124,7 @@ func TestWhatBadgerTriesForEver(t *testing.T) {
 func TestErrorsThatBadgerOnlyLogs(t *testing.T) {
 	// If badger cannot sync a value log, it logs that and returns nil.
 	s := open(t, t.TempDir(), Options{})
-	ears := ears{quiet, s.failure.set}
+	ears := badgerLog{quiet, s.failure.set}
 	s.options.BeforeWrite = func() error { ears.Errorf("Error while curlf sync: %v\n", syscall.EIO); return nil }
 	err := s.SetMeta("m", make([]byte, maxRedo+1))
 	if !errors.Is(err, ErrFailed) {

@@ -92,7 +92,7 @@ func (s *Store) loadFiles() error {
 		}
 		places = places[n:]
 	}
-	return f.tidy()
+	return f.removeUnused()
 }
 
 // load checks a file against its places, which are in order. The gaps between them have
@@ -121,8 +121,8 @@ func (f *files) load(places []place) error {
 	return nil
 }
 
-// tidy creates the directory, or removes the files without batches.
-func (f *files) tidy() error {
+// removeUnused creates the directory, or removes the files without batches.
+func (f *files) removeUnused() error {
 	if err := os.Mkdir(f.dir, 0o700); err == nil {
 		return syncDir(filepath.Dir(f.dir))
 	} else if !errors.Is(err, fs.ErrExist) {
@@ -163,7 +163,7 @@ func (f *files) put(list []inFile) error {
 			}
 		}
 		if f.out == nil {
-			if err := f.begin(); err != nil {
+			if err := f.beginFile(); err != nil {
 				return err
 			}
 		}
@@ -179,8 +179,8 @@ func (f *files) put(list []inFile) error {
 	return f.flush()
 }
 
-// begin creates a new file.
-func (f *files) begin() error {
+// beginFile creates a new file.
+func (f *files) beginFile() error {
 	out, err := os.OpenFile(f.path(f.last+1), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
@@ -264,7 +264,7 @@ func (s *Store) readFile(key []byte, r record) ([]byte, error) {
 	}
 	data, err := s.files.get(p, digest)
 	if err != nil {
-		return nil, s.failure.lost(err)
+		return nil, s.failure.setUnreadable(err)
 	}
 	return data, nil
 }

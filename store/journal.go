@@ -77,7 +77,7 @@ func (s *Store) journalWrite(records []Record) *write {
 	for _, epoch := range order {
 		parts[epoch] = s.journal.add(w, epoch, streams[epoch], part)
 	}
-	w.applied = func() { s.journal.note(parts) }
+	w.applied = func() { s.journal.keepParts(parts) }
 	return w
 }
 
@@ -95,7 +95,7 @@ func (j *journal) add(w *write, epoch uint64, piece []byte, part int) (numbers [
 	return numbers
 }
 
-func (j *journal) note(parts map[uint64][]uint64) {
+func (j *journal) keepParts(parts map[uint64][]uint64) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	for e, numbers := range parts {
@@ -122,7 +122,7 @@ func (s *Store) Journal(epoch uint64, fn func(data []byte) error) error {
 		})
 	})
 	if err == nil && len(stream) > 0 {
-		err = s.failure.lost(errors.New("a record is cut off"))
+		err = s.failure.setUnreadable(errors.New("a record is cut off"))
 	}
 	if err != nil {
 		return fmt.Errorf("journal of epoch %d: %w", epoch, err)

@@ -8,24 +8,24 @@ import (
 	"strings"
 )
 
-// ears passes badger's warnings and errors to slog. It also gives the errors to failed,
+// badgerLog passes badger's warnings and errors to slog. It also gives the errors to failed,
 // because badger sometimes logs a disk failure and continues.
-type ears struct {
+type badgerLog struct {
 	log    *slog.Logger
 	failed func(error)
 }
 
-func (e ears) Errorf(format string, args ...any) {
+func (l badgerLog) Errorf(format string, args ...any) {
 	text := oneLine(format, args)
-	e.log.Error("store: badger reports an error", "err", text)
-	e.failed(heard(text))
+	l.log.Error("store: badger reports an error", "err", text)
+	l.failed(badgerError(text))
 }
 
-func (e ears) Warningf(format string, args ...any) {
+func (l badgerLog) Warningf(format string, args ...any) {
 	text := oneLine(format, args)
-	e.log.Warn("store: badger warns", "err", text)
+	l.log.Warn("store: badger warns", "err", text)
 	if strings.Contains(text, "Compact FAILED") { // badger tries again for ever, and writes wait for it
-		e.failed(heard(text))
+		l.failed(badgerError(text))
 	}
 }
 
@@ -39,14 +39,14 @@ func oneLine(format string, args []any) string {
 // read.
 var unreadable = regexp.MustCompile(`^Unable to read: .*(?:Fid:|file with ID: )(\d+)`)
 
-// heard returns the error for a message of badger.
-func heard(text string) error {
+// badgerError returns the error for a message of badger.
+func badgerError(text string) error {
 	if file := unreadable.FindStringSubmatch(text); file != nil {
 		_, why, _ := strings.Cut(text, "Error: ")
 		return damaged(fmt.Sprintf("%06s.vlog", file[1]), "%s", why)
 	}
 	err := errors.New("badger: " + text)
-	if refused := refusal(err); refused != nil {
+	if refused := systemError(err); refused != nil {
 		return refused
 	}
 	if strings.Contains(strings.ToLower(text), "checksum") {
@@ -55,5 +55,5 @@ func heard(text string) error {
 	return err
 }
 
-func (ears) Infof(string, ...any)  {}
-func (ears) Debugf(string, ...any) {}
+func (badgerLog) Infof(string, ...any)  {}
+func (badgerLog) Debugf(string, ...any) {}

@@ -34,9 +34,9 @@ const lockFile = "LOCK"
 // probeFile exists for a moment, to find out whether files can be made.
 const probeFile = "PROBE"
 
-// own reports whether a file in the directory belongs to the store. Others are left
+// ownsFile reports whether a file in the directory belongs to the store. Others are left
 // alone: a file system has a lost+found, for example.
-func own(name string) bool {
+func ownsFile(name string) bool {
 	switch filepath.Ext(name) {
 	case ".mem", ".vlog", ".sst":
 		return true
@@ -64,7 +64,7 @@ func exists(dir string) (bool, error) {
 		if e.Name() == unfinishedFile {
 			return false, err
 		}
-		found = found || own(e.Name()) && e.Name() != lockFile
+		found = found || ownsFile(e.Name()) && e.Name() != lockFile
 	}
 	return found, err
 }
@@ -91,10 +91,10 @@ func tryLock(dir string) (unlock func() error, err error) {
 	return unlock, err
 }
 
-// begin marks an empty directory as an unfinished store. If a crash has left an
-// unfinished store, begin deletes its files. It reports whether the caller must finish
+// beginMaking marks an empty directory as an unfinished store. If a crash has left an
+// unfinished store, it deletes its files. It reports whether the caller must finish
 // the store.
-func begin(dir string) (making bool, err error) {
+func beginMaking(dir string) (making bool, err error) {
 	there, err := exists(dir)
 	if there || err != nil {
 		return false, err
@@ -108,15 +108,15 @@ func begin(dir string) (making bool, err error) {
 	}
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
-		if own(e.Name()) {
+		if ownsFile(e.Name()) {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
 		}
 	}
 	return true, err
 }
 
-// finish marks a new store as complete.
-func finish(dir string) error {
+// finishMaking marks a new store as complete.
+func finishMaking(dir string) error {
 	// First sync all names in the directory, and then the removal of this one.
 	// Otherwise a power loss could bring it back, and the next Open would delete a
 	// store in use.
@@ -173,7 +173,7 @@ func usable(dir string) error {
 			return err
 		}
 		for _, e := range entries {
-			if e.IsDir() || d == dir && !own(e.Name()) {
+			if e.IsDir() || d == dir && !ownsFile(e.Name()) {
 				continue
 			}
 			if err := try(filepath.Join(d, e.Name()), os.O_RDWR); err != nil {
@@ -201,21 +201,21 @@ var refusals = []syscall.Errno{
 	syscall.ENFILE, syscall.EMFILE, syscall.ENOMEM, syscall.EIO,
 }
 
-// opening returns the real error if badger could not open the database. Badger keeps
+// openError returns the real error if badger could not open the database. Badger keeps
 // the texts of causes, but not their values. If the system has not refused anything,
 // the store is damaged.
-func opening(err error) error {
+func openError(err error) error {
 	if errors.Is(err, ErrDamaged) {
 		return err
 	}
-	if refused := refusal(err); refused != nil {
+	if refused := systemError(err); refused != nil {
 		return refused
 	}
 	return damaged("badger's files", "%v", err)
 }
 
-// refusal returns an error of badger with the [syscall.Errno] that its text names, or nil.
-func refusal(err error) error {
+// systemError returns an error of badger with the [syscall.Errno] that its text names, or nil.
+func systemError(err error) error {
 	for _, refusal := range refusals {
 		if errors.Is(err, refusal) {
 			return err

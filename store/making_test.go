@@ -185,12 +185,12 @@ func TestInterruptedRestore(t *testing.T) {
 func TestRefusedAccessIsNotDamage(t *testing.T) {
 	for _, refusal := range refusals {
 		// wrapped as badger does it
-		err := opening(errors.New("while opening memtables err: open 00001.mem: " + refusal.Error()))
+		err := openError(errors.New("while opening memtables err: open 00001.mem: " + refusal.Error()))
 		if !errors.Is(err, refusal) || errors.Is(err, ErrDamaged) {
 			t.Errorf("%v", err)
 		}
 	}
-	if err := opening(errors.New("manifest has bad magic")); !errors.Is(err, ErrDamaged) {
+	if err := openError(errors.New("manifest has bad magic")); !errors.Is(err, ErrDamaged) {
 		t.Errorf("%v", err)
 	}
 	crashed, closed, _ := fullStore(t)

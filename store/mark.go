@@ -19,7 +19,7 @@ const (
 
 // mark is the state of the store when it was last opened.
 type mark struct {
-	making  bool // the store was never finished, see [begin]
+	making  bool // the store was never finished, see [beginMaking]
 	exists  bool
 	Version uint64 // the last transaction that was on disk
 	Log     uint64 // the newest write-ahead log, which must exist; 0: the store was closed
@@ -71,18 +71,18 @@ func (s *Store) markOpen(before mark) error {
 	if err := m.write(s.dir); err != nil {
 		return fmt.Errorf("%s: %w", markFile, err)
 	}
-	s.place, err = os.Stat(s.dir)
+	s.dirInfo, err = os.Stat(s.dir)
 	return err
 }
 
-// present returns an error if the store's files are no longer at their place: somebody has deleted or
+// checkInPlace returns an error if the store's files are no longer at their place: somebody has deleted or
 // moved them, or the disk is gone. All writes would still succeed, and be lost at the end of the process.
-func (s *Store) present() error {
-	if s.place == nil {
+func (s *Store) checkInPlace() error {
+	if s.dirInfo == nil {
 		return nil
 	}
 	now, err := os.Stat(s.dir)
-	if err == nil && !os.SameFile(now, s.place) {
+	if err == nil && !os.SameFile(now, s.dirInfo) {
 		return fmt.Errorf("%s was replaced while it was in use", s.dir)
 	}
 	if err == nil {

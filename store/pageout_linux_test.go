@@ -36,7 +36,7 @@ func TestNoWarningWithoutPageOut(t *testing.T) {
 		}
 		locked++
 	}
-	s.tidy(context.Background())
+	s.maintain(context.Background())
 	if locked < 2 || log.Len() > 0 {
 		t.Errorf("%d files are locked, and the log says %s", locked, &log)
 	}

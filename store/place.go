@@ -48,9 +48,9 @@ func (r record) place(key []byte) (p place, digest bft.Hash, err error) {
 	return p, digest, err
 }
 
-// gone returns the places whose data is no longer used once these entries are written.
+// freedPlaces returns the places whose data is no longer used once these entries are written.
 // No other write may run at the same time.
-func (s *Store) gone(entries []entry) (gone []place, err error) {
+func (s *Store) freedPlaces(entries []entry) (freedPlaces []place, err error) {
 	recent := map[string]*place{} // nil: removed
 	for _, e := range entries {
 		if !inFiles(e.key[0]) {
@@ -68,7 +68,7 @@ func (s *Store) gone(entries []entry) (gone []place, err error) {
 			}
 		}
 		if old != nil {
-			gone = append(gone, *old)
+			freedPlaces = append(freedPlaces, *old)
 		}
 		recent[string(e.key)] = nil
 		if !e.remove {
@@ -79,5 +79,5 @@ func (s *Store) gone(entries []entry) (gone []place, err error) {
 			recent[string(e.key)] = &p
 		}
 	}
-	return gone, nil
+	return freedPlaces, nil
 }

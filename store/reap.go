@@ -26,7 +26,7 @@ const reapAtOnce = 512
 func (s *Store) reap() error {
 	f := s.files
 	gone := f.take()
-	if !s.outlive() {
+	if !s.outlastReaders() {
 		f.giveBack(gone)
 		return nil
 	}

@@ -121,12 +121,12 @@ func TestNobodyWaitsForTheReaper(t *testing.T) {
 		if holes++; holes == 1 {
 			return refused
 		}
-		free := s.files.mu.TryLock() && s.views.mu.TryLock()
+		free := s.files.mu.TryLock() && s.calls.mu.TryLock()
 		if !free {
 			t.Fatal("the disk works while the store is locked")
 		}
 		s.files.mu.Unlock()
-		s.views.mu.Unlock()
+		s.calls.mu.Unlock()
 		if _, err := s.Batch(kept); err != nil {
 			t.Error(err)
 		}
@@ -172,7 +172,7 @@ func TestGoneByOneGroup(t *testing.T) {
 		return record
 	}
 	key, other := placeOf(d), placeOf(bft.Hash{1})
-	gone, err := s.gone([]entry{
+	gone, err := s.freedPlaces([]entry{
 		{key: key, remove: true}, {key: key, remove: true}, {key: key, value: at(5)}, {key: key, remove: true}, {key: key, value: at(6)},
 		{key: other, remove: true}, {key: other, value: at(7)}, {key: numberKey(blockKey, 1), value: []byte("x")},
 	})

@@ -117,7 +117,7 @@ func openRedo(dir string, last uint64, sync bool) (*redo, []redoRecord, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	records := r.follow(data, last)
+	records := r.recordsAfter(data, last)
 	if len(records) > 0 {
 		last = records[len(records)-1].number
 	}
@@ -137,8 +137,8 @@ func openRedo(dir string, last uint64, sync bool) (*redo, []redoRecord, error) {
 	return r, records, nil
 }
 
-// follow returns the records after number last, and continues the log after them.
-func (r *redo) follow(data []byte, last uint64) (records []redoRecord) {
+// recordsAfter returns the records after number last, and continues the log after them.
+func (r *redo) recordsAfter(data []byte, last uint64) (records []redoRecord) {
 	for _, half := range []int{0, 1, 0} {
 		turned := len(records) > 0
 		for at := halves[half].begin; at < redoSize; at = r.at {
@@ -220,14 +220,14 @@ func (r *redo) append(number uint64, entries []entry) ([]entry, error) {
 	return decodeEntries(bytes.Clone(data[redoHead:end]))
 }
 
-// room reports whether a record with these entries still fits into the current half.
-func (r *redo) room(entries []entry) bool {
+// fits reports whether a record with these entries still fits into the current half.
+func (r *redo) fits(entries []entry) bool {
 	return r.at+pages(redoHead+encodedSize(entries)) <= halves[r.half].end
 }
 
-// turn begins the other half. Badger has everything in it, and will have the contents
+// switchHalf begins the other half. Badger has everything in it, and will have the contents
 // of the current half before the next turn.
-func (r *redo) turn() {
+func (r *redo) switchHalf() {
 	r.half = 1 - r.half
 	r.restart()
 }

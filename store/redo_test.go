@@ -17,7 +17,7 @@ import (
 // fold moves the contents of the redo log to badger.
 func fold(t *testing.T, s *Store) {
 	t.Helper()
-	if err := errors.Join(s.settle(), s.fold(nil, size{})); err != nil {
+	if err := errors.Join(s.awaitFold(), s.fold(nil, size{})); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -91,7 +91,7 @@ func TestRecentAndFolded(t *testing.T) {
 		case 4:
 			fold(t, s)
 		case 6:
-			if err := s.turn(); err != nil {
+			if err := s.foldHalf(); err != nil {
 				t.Fatal(err)
 			}
 		case 5:
@@ -184,7 +184,7 @@ func TestCrashDuringFold(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := s.settle(); err != nil {
+		if err := s.awaitFold(); err != nil {
 			t.Fatal(err)
 		}
 		if err := os.WriteFile(filepath.Join(before, redoFile), log, 0o600); err != nil {
@@ -227,7 +227,7 @@ func TestBadgerIsBehind(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := errors.Join(s.settle(), os.WriteFile(filepath.Join(before, redoFile), log, 0o600)); err != nil {
+		if err := errors.Join(s.awaitFold(), os.WriteFile(filepath.Join(before, redoFile), log, 0o600)); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := Open(before, Options{Log: quiet}); !errors.Is(err, ErrDamaged) {
@@ -242,7 +242,7 @@ func TestBadgerIsBehind(t *testing.T) {
 func TestOneFoldAtATime(t *testing.T) {
 	large := make([]byte, maxRedo+1)
 	for name, call := range map[string]func(*Store) error{
-		"the next half": (*Store).turn,
+		"the next half": (*Store).foldHalf,
 		"a large write": func(s *Store) error { return s.SetMeta("large", large) },
 		"Close":         (*Store).Close,
 	} {

@@ -29,10 +29,10 @@ type Store struct {
 	dir     string
 	options Options
 	db      *badger.DB
-	views   views
+	calls   calls
 	queue   queue
 	failure failure
-	place   fs.FileInfo // the directory, once the mark is in it
+	dirInfo fs.FileInfo // the directory, once the mark is in it
 
 	files   *files
 	redo    *redo
@@ -73,19 +73,19 @@ func Open(dir string, o Options) (*Store, error) {
 		s, making, err = openStore(dir, o)
 	}
 	if err == nil && making {
-		if err := finish(dir); err != nil {
+		if err := finishMaking(dir); err != nil {
 			return nil, errors.Join(fmt.Errorf("open store %q: %w", dir, err), s.Close())
 		}
 	}
 	return s, err
 }
 
-// openStore also reports whether the store is new and needs [finish].
+// openStore also reports whether the store is new and needs [finishMaking].
 func openStore(dir string, o Options) (s *Store, making bool, err error) {
 	s = &Store{dir: dir, options: o.withDefaults(), upkeep: make(chan struct{}, 1), pause: func() { time.Sleep(time.Millisecond) }}
 	s.failure.broken = make(chan struct{})
 	s.queue.ended.L = &s.queue.mu
-	tuned := badgerOptions(dir, ears{s.options.Log, s.failure.set})
+	tuned := badgerOptions(dir, badgerLog{s.options.Log, s.failure.set})
 	tuned.SyncWrites = !s.options.unsynced
 	if o.tune != nil {
 		o.tune(&tuned)
@@ -104,7 +104,7 @@ func openStore(dir string, o Options) (s *Store, making bool, err error) {
 		if strings.Contains(err.Error(), "Cannot acquire directory lock") {
 			return nil, false, fmt.Errorf("open %q: %w by another process", dir, ErrLocked)
 		}
-		return nil, false, fmt.Errorf("open store %q: %w", dir, opening(err))
+		return nil, false, fmt.Errorf("open store %q: %w", dir, openError(err))
 	}
 	s.db = db
 	s.durable.Store(db.MaxVersion())
@@ -220,9 +220,9 @@ type formatRecord struct {
 	Identity []byte `cbor:"1,keyasint,omitempty"`
 }
 
-// admit decodes the format record of a store or a backup, and checks that this version can
+// decodeFormat decodes the format record of a store or a backup, and checks that this version can
 // read its format, and that it belongs to this node. what names it in errors.
-func (o Options) admit(what string, data []byte) (r formatRecord, err error) {
+func (o Options) decodeFormat(what string, data []byte) (r formatRecord, err error) {
 	o = o.withDefaults()
 	var fields map[uint64]any // a later format can have more of them
 	if err := codec.Unmarshal(data, &fields); err != nil {
@@ -262,7 +262,7 @@ func (s *Store) bind() error {
 	case err != nil:
 		return err
 	default:
-		if r, err = s.options.admit(s.dir, data); err != nil {
+		if r, err = s.options.decodeFormat(s.dir, data); err != nil {
 			return err
 		}
 	}
@@ -295,10 +295,10 @@ func (s *Store) Guard(run func() error) error {
 func (s *Store) Close() error { return s.Guard(s.close) }
 
 func (s *Store) close() error {
-	if !s.views.close() {
+	if !s.calls.close() {
 		return nil
 	}
-	err := s.settle()
+	err := s.awaitFold()
 	if err == nil && s.failure.get() == nil && s.recent.count > 0 {
 		err = s.fold(nil, size{})
 	}
@@ -317,7 +317,7 @@ func (s *Store) shut(version uint64) error {
 	if s.redo != nil {
 		defer s.redo.file.Close()
 	}
-	if err := s.present(); err != nil {
+	if err := s.checkInPlace(); err != nil {
 		return err // badger would write into what is there now, which can be another store
 	}
 	if err := (mark{Version: version}).write(s.dir); err != nil {
@@ -366,8 +366,8 @@ func (f *failure) get() error {
 	}
 }
 
-// lost makes the store fail because of an error when reading.
-func (f *failure) lost(err error) error {
+// setUnreadable makes the store fail because of an error when reading.
+func (f *failure) setUnreadable(err error) error {
 	f.set(fmt.Errorf("read: %w", err))
 	return f.get()
 }

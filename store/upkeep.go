@@ -40,7 +40,7 @@ func (s *Store) Run(ctx context.Context) error {
 		case <-tick.C:
 		case <-s.upkeep:
 		}
-		s.tidy(ctx)
+		s.maintain(ctx)
 	}
 }
 
@@ -53,17 +53,17 @@ func (s *Store) wrote(payload int) {
 	pace.Wake(s.upkeep)
 }
 
-func (s *Store) tidy(ctx context.Context) {
-	in, err := s.views.enter(writes)
+func (s *Store) maintain(ctx context.Context) {
+	in, err := s.calls.acquire(writes)
 	if err != nil {
 		return // the store is being closed
 	}
-	defer s.views.leave(in)
-	if err := s.present(); err != nil {
+	defer s.calls.release(in)
+	if err := s.checkInPlace(); err != nil {
 		s.failure.set(err)
 		return
 	}
-	if version := s.durable.Load(); s.values.release(s) && s.outlive() {
+	if version := s.durable.Load(); s.values.release(s) && s.outlastReaders() {
 		s.db.SetDiscardTs(version)
 	}
 	if err := pageOut(s.dir); err != nil {
@@ -72,18 +72,18 @@ func (s *Store) tidy(ctx context.Context) {
 	if err := s.reap(); err != nil {
 		s.options.Log.Warn("store: the room of dropped batches stays", "err", err)
 	}
-	for ctx.Err() == nil && s.collect() {
+	for ctx.Err() == nil && s.collectGarbage() {
 	}
 }
 
-// collect rewrites the value log file with the most garbage. It reports whether there
+// collectGarbage rewrites the value log file with the most garbage. It reports whether there
 // was one.
-func (s *Store) collect() bool {
-	in, err := s.views.enter(writes)
+func (s *Store) collectGarbage() bool {
+	in, err := s.calls.acquire(writes)
 	if err != nil {
 		return false // the store is being closed
 	}
-	defer s.views.leave(in)
+	defer s.calls.release(in)
 	s.values.hold(s.db)
 	defer s.values.release(s)
 	err = s.db.RunValueLogGC(garbageRatio)
@@ -118,7 +118,7 @@ func (v *values) hold(db *badger.DB) {
 func (v *values) release(s *Store) bool {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	if v.held != nil && !s.outlive() {
+	if v.held != nil && !s.outlastReaders() {
 		return false
 	}
 	v.end()

@@ -28,7 +28,7 @@ func droppedBatchesGiveTheirRoomBack(t *testing.T, size int) {
 	if err != nil || before < int64(128*size) {
 		t.Fatalf("%d bytes before, %v", before, err)
 	}
-	s.tidy(context.Background())
+	s.maintain(context.Background())
 	if after, err := s.Size(); err != nil || after > before/2 {
 		t.Errorf("%d bytes of %d are left, %v", after, before, err)
 	}
@@ -96,7 +96,7 @@ func TestReadersKeepTheirFiles(t *testing.T) {
 	before, collected := logs(), 0
 	_, want := payload(0, LargeBatch-1)
 	err := s.findBatch(kept[0], func(r record, _ bool) error {
-		for s.collect() {
+		for s.collectGarbage() {
 			collected++
 		}
 		return r.value(func(data []byte) error {
@@ -109,7 +109,7 @@ func TestReadersKeepTheirFiles(t *testing.T) {
 	if err != nil || s.Err() != nil || collected == 0 {
 		t.Fatalf("%d files collected, %v, store: %v", collected, err, s.Err())
 	}
-	s.tidy(context.Background())
+	s.maintain(context.Background())
 	if after := logs(); after > before-collected/2 { // the rest of the data has moved to new ones
 		t.Errorf("%d files of %d are left, and %d were collected", after, before, collected)
 	}
@@ -141,7 +141,7 @@ func TestWrittenFilesLeaveResidentMemory(t *testing.T) {
 		}
 	}
 	before := residentLogs(t, dir)
-	s.tidy(context.Background())
+	s.maintain(context.Background())
 	after := residentLogs(t, dir)
 	if before < 10<<10 || after > 4<<10 { // the system may have taken some back itself
 		t.Errorf("%d KiB of value log resident before, %d after", before, after)
@@ -214,7 +214,7 @@ func TestManyAtOnce(t *testing.T) {
 			if err := s.PutBlock(h, []byte("r"), make([]byte, 160), nil); err != nil {
 				t.Error(err)
 			}
-			s.tidy(ctx)
+			s.maintain(ctx)
 		}
 	})
 	all.Wait()
@@ -271,11 +271,11 @@ func TestFilesThatVanish(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
-			s.tidy(context.Background())
+			s.maintain(context.Background())
 			if err := vanish(dir); err != nil {
 				t.Fatal(err)
 			}
-			s.tidy(context.Background())
+			s.maintain(context.Background())
 			if err := s.SetMeta("m", nil); !errors.Is(err, ErrFailed) {
 				t.Errorf("a write afterwards: %v", err)
 			}

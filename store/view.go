@@ -8,9 +8,9 @@ import (
 	"github.com/dgraph-io/badger/v4"
 )
 
-// views counts the running calls that use the database. It can be closed when there are
+// calls counts the running calls that use the database. It can be closed when there are
 // none. What readers may have found can be deleted when they have left.
-type views struct {
+type calls struct {
 	mu      sync.Mutex
 	readers [2]int // those of the present generation, and of the one before
 	present int    // index of the present generation
@@ -19,61 +19,61 @@ type views struct {
 	left    *sync.Cond
 }
 
-type access int
+type callKind int
 
 const (
-	reads access = iota
+	reads callKind = iota
 	writes
 )
 
-// enter adds a call, which must pass the count to leave. Calls can be nested: while the
+// acquire adds a call, which must pass the count to release. Calls can be nested: while the
 // store closes, it refuses the inner call and waits for the outer one.
-func (v *views) enter(kind access) (count *int, err error) {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	if v.closed {
+func (c *calls) acquire(kind callKind) (count *int, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closed {
 		return nil, ErrClosed
 	}
-	count = &v.writers
+	count = &c.writers
 	if kind == reads {
-		count = &v.readers[v.present]
+		count = &c.readers[c.present]
 	}
 	*count++
 	return count, nil
 }
 
-func (v *views) leave(count *int) {
-	v.mu.Lock()
-	defer v.mu.Unlock()
+func (c *calls) release(count *int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	*count--
-	if v.closed {
-		v.left.Broadcast()
+	if c.closed {
+		c.left.Broadcast()
 	}
 }
 
 // close waits for all running calls. It returns false if it was called before.
-func (v *views) close() bool {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	if v.closed {
+func (c *calls) close() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closed {
 		return false
 	}
-	v.closed = true
-	v.left = sync.NewCond(&v.mu)
-	for v.readers[0]+v.readers[1]+v.writers > 0 {
-		v.left.Wait()
+	c.closed = true
+	c.left = sync.NewCond(&c.mu)
+	for c.readers[0]+c.readers[1]+c.writers > 0 {
+		c.left.Wait()
 	}
 	return true
 }
 
-// turn begins a new generation of readers, if the one before the present has left.
-func (v *views) turn() bool {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	if v.readers[1-v.present] > 0 {
+// nextGeneration begins a new generation of readers, if the one before the present has left.
+func (c *calls) nextGeneration() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.readers[1-c.present] > 0 {
 		return false
 	}
-	v.present = 1 - v.present
+	c.present = 1 - c.present
 	return true
 }
 
@@ -81,12 +81,12 @@ func (v *views) turn() bool {
 // a millisecond, and a backup takes minutes.
 const readerTries = 100
 
-// outlive waits until everybody who reads now has left, however many come in the meantime. If some
+// outlastReaders waits until everybody who reads now has left, however many come in the meantime. If some
 // stay for long, it gives up and returns false.
-func (s *Store) outlive() bool {
+func (s *Store) outlastReaders() bool {
 	tries := 0
 	for range 2 { // with the second turn, those from before the first have left
-		for !s.views.turn() {
+		for !s.calls.nextGeneration() {
 			if tries++; tries == readerTries {
 				return false
 			}
@@ -120,7 +120,7 @@ func (r record) value(fn func([]byte) error) error {
 		return fn(data)
 	})
 	if err != nil && !called {
-		return r.failure.lost(err)
+		return r.failure.setUnreadable(err)
 	}
 	return err
 }
@@ -142,15 +142,15 @@ func (s *Store) find(key []byte, fn func(record) error) error {
 // findOne calls fn with the value of the first key that has one, or returns
 // [ErrNotFound].
 func (s *Store) findOne(keys [][]byte, fn func(key []byte, r record) error) error {
-	in, err := s.views.enter(reads)
+	in, err := s.calls.acquire(reads)
 	if err != nil {
 		return err
 	}
-	defer s.views.leave(in)
+	defer s.calls.release(in)
 	return s.lookUp(keys, fn)
 }
 
-// lookUp is findOne for a caller that is already counted in views.
+// lookUp is findOne for a caller that is already counted in calls.
 func (s *Store) lookUp(keys [][]byte, fn func(key []byte, r record) error) error {
 	// Look at recent first. A fold makes data visible in badger before it removes the
 	// data here.
@@ -174,7 +174,7 @@ func (s *Store) lookUp(keys [][]byte, fn func(key []byte, r record) error) error
 			return fn(key, record{failure: &s.failure, item: item})
 		}
 		if !errors.Is(err, badger.ErrKeyNotFound) {
-			return s.failure.lost(err)
+			return s.failure.setUnreadable(err)
 		}
 	}
 	return ErrNotFound
@@ -195,11 +195,11 @@ func (s *Store) get(key []byte) (data []byte, err error) {
 // sees a consistent snapshot. If fn returns an error, scan stops and returns it, except
 // for errStop. Key and record are valid during the call.
 func (s *Store) scan(prefix, start []byte, fn func(key []byte, r record) error) error {
-	in, err := s.views.enter(reads)
+	in, err := s.calls.acquire(reads)
 	if err != nil {
 		return err
 	}
-	defer s.views.leave(in)
+	defer s.calls.release(in)
 	var txn *badger.Txn
 	recent := s.recent.from(prefix, start, func() { txn = s.db.NewTransactionAt(s.durable.Load(), false) })
 	defer txn.Discard()
@@ -254,11 +254,11 @@ var errStop = errors.New("stop")
 // last returns the highest number in a family. The keys of the family must have one
 // number each and never be removed.
 func (s *Store) last(family byte) (n uint64, found bool, err error) {
-	in, err := s.views.enter(reads)
+	in, err := s.calls.acquire(reads)
 	if err != nil {
 		return 0, false, err
 	}
-	defer s.views.leave(in)
+	defer s.calls.release(in)
 	var txn *badger.Txn
 	recent := s.recent.from([]byte{family}, nil, func() { txn = s.db.NewTransactionAt(s.durable.Load(), false) })
 	defer txn.Discard()

@@ -151,11 +151,11 @@ func (w *write) check() error {
 // await makes w durable, with all earlier writes, or waits until another caller has
 // done so.
 func (s *Store) await(w *write) error {
-	in, err := s.views.enter(writes)
+	in, err := s.calls.acquire(writes)
 	if err != nil {
 		return err
 	}
-	defer s.views.leave(in)
+	defer s.calls.release(in)
 	q := &s.queue
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -226,8 +226,8 @@ func (s *Store) commit(group []*write) error {
 	return s.failure.get()
 }
 
-// room checks the free disk space. The redo log has its space reserved.
-func (s *Store) room(all size) error {
+// checkFreeSpace checks the free disk space. The redo log has its space reserved.
+func (s *Store) checkFreeSpace(all size) error {
 	need := s.options.MinFree + uint64(all.inline+all.payload+all.files)
 	free, err := system.FreeSpace(s.dir)
 	if err != nil {
@@ -247,14 +247,14 @@ func (s *Store) putAll(files []inFile, entries []entry, all size) error {
 		}
 	}
 	if len(files) > 0 {
-		if err := s.room(size{files: all.files}); err != nil {
+		if err := s.checkFreeSpace(size{files: all.files}); err != nil {
 			return err
 		}
 		if err := s.files.put(files); err != nil {
 			return fmt.Errorf("%s: %w", filesDir, err)
 		}
 	}
-	gone, err := s.gone(entries)
+	gone, err := s.freedPlaces(entries)
 	if err == nil {
 		err = s.put(entries, all)
 	}
@@ -270,14 +270,14 @@ func (s *Store) put(entries []entry, all size) error {
 	fits := s.recent.size.plus(all).fits()
 	var err error
 	switch {
-	case small && fits && s.redo.room(entries):
-		err = s.record(entries, all)
+	case small && fits && s.redo.fits(entries):
+		err = s.appendRedo(entries, all)
 	case small:
-		if err = s.turn(); err == nil {
-			err = s.record(entries, all)
+		if err = s.foldHalf(); err == nil {
+			err = s.appendRedo(entries, all)
 		}
 	default:
-		if err = s.settle(); err == nil && !fits {
+		if err = s.awaitFold(); err == nil && !fits {
 			err = s.fold(nil, size{})
 		}
 		if err == nil {
@@ -287,8 +287,8 @@ func (s *Store) put(entries []entry, all size) error {
 	return err
 }
 
-// record writes a group to the redo log.
-func (s *Store) record(entries []entry, all size) error {
+// appendRedo writes a group to the redo log.
+func (s *Store) appendRedo(entries []entry, all size) error {
 	number := s.writes.Load() + 1
 	kept, err := s.redo.append(number, entries)
 	if err != nil {
@@ -299,15 +299,15 @@ func (s *Store) record(entries []entry, all size) error {
 	return nil
 }
 
-// turn continues in the other half of the redo log. In the meantime, badger gets the
+// foldHalf continues in the other half of the redo log. In the meantime, badger gets the
 // contents of the first half, so votes need not wait for that.
-func (s *Store) turn() error {
-	if err := s.settle(); err != nil {
+func (s *Store) foldHalf() error {
+	if err := s.awaitFold(); err != nil {
 		return err
 	}
 	older, taken := s.recent.age()
 	number, folding := s.writes.Load(), make(chan error, 1)
-	s.redo.turn()
+	s.redo.switchHalf()
 	s.folding = folding
 	go func() {
 		err := s.transact(older, nil, taken, number)
@@ -319,8 +319,8 @@ func (s *Store) turn() error {
 	return nil
 }
 
-// settle waits until badger has the older layer of recent.
-func (s *Store) settle() (err error) {
+// awaitFold waits until badger has the older layer of recent.
+func (s *Store) awaitFold() (err error) {
 	if s.folding != nil {
 		err = <-s.folding
 		s.folding = nil
@@ -347,7 +347,7 @@ func (s *Store) fold(entries []entry, all size) error {
 // transact writes the older layer and these entries in one badger transaction.
 // Afterwards badger has all writes up to number.
 func (s *Store) transact(older layer, entries []entry, all size, number uint64) error {
-	if err := s.room(all); err != nil {
+	if err := s.checkFreeSpace(all); err != nil {
 		return err
 	}
 	now := s.durable.Load()
@@ -355,13 +355,13 @@ func (s *Store) transact(older layer, entries []entry, all size, number uint64) 
 	defer txn.Discard()
 	for _, family := range older {
 		for _, e := range family {
-			if err := put(txn, e); err != nil {
+			if err := applyEntry(txn, e); err != nil {
 				return err
 			}
 		}
 	}
 	for _, e := range entries {
-		if err := put(txn, e); err != nil {
+		if err := applyEntry(txn, e); err != nil {
 			return err
 		}
 	}
@@ -384,7 +384,7 @@ func (s *Store) transact(older layer, entries []entry, all size, number uint64) 
 	return nil
 }
 
-func put(txn *badger.Txn, e entry) error {
+func applyEntry(txn *badger.Txn, e entry) error {
 	if e.remove {
 		return txn.Delete(e.key)
 	}

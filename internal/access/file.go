@@ -9,9 +9,9 @@ import (
 // File is a value that is read from files, and read again when one of them changes. It
 // is safe for concurrent use.
 type File[T any] struct {
-	paths []string
-	read  func() (T, error)
-	note  func(error)
+	paths  []string
+	read   func() (T, error)
+	report func(error)
 
 	mu    sync.Mutex
 	value T
@@ -19,11 +19,11 @@ type File[T any] struct {
 }
 
 // Open reads the value for the first time, and returns the error of read. After each
-// later change, note gets the error of read, or nil. After an error the old value
+// later change, report gets the error of read, or nil. After an error the old value
 // remains.
-func Open[T any](read func() (T, error), note func(error), paths ...string) (*File[T], error) {
-	f := &File[T]{paths: paths, read: read, note: note}
-	f.seen = f.look() // before reading, so that a change in between is noticed
+func Open[T any](read func() (T, error), report func(error), paths ...string) (*File[T], error) {
+	f := &File[T]{paths: paths, read: read, report: report}
+	f.seen = f.refresh() // before reading, so that a change in between is noticed
 	var err error
 	f.value, err = read()
 	return f, err
@@ -34,18 +34,18 @@ func Open[T any](read func() (T, error), note func(error), paths ...string) (*Fi
 func (f *File[T]) Get() T {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if now := f.look(); !slices.EqualFunc(now, f.seen, same) {
+	if now := f.refresh(); !slices.EqualFunc(now, f.seen, same) {
 		f.seen = now // even if it cannot be read, so that the error is reported only once
 		value, err := f.read()
 		if err == nil {
 			f.value = value
 		}
-		f.note(err)
+		f.report(err)
 	}
 	return f.value
 }
 
-func (f *File[T]) look() []os.FileInfo {
+func (f *File[T]) refresh() []os.FileInfo {
 	infos := make([]os.FileInfo, len(f.paths))
 	for i, path := range f.paths {
 		if info, err := os.Stat(path); err == nil {

@@ -45,7 +45,7 @@ func (r *Replica) absorbDecision(now time.Time, first decision.Step) {
 		}
 		for _, e := range s.Send {
 			r.synced.decisions = append(r.synced.decisions, e)
-			r.within(now, 0)
+			r.syncWithin(now, 0)
 			todo = append(todo, r.decisions.Handle(r.self, e.Msg))
 		}
 	}

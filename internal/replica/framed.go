@@ -26,5 +26,5 @@ func (r *Replica) frame(now time.Time, b Batch) {
 	}
 	r.framed.bytes += len(b.Data)
 	r.synced.framed = append(r.synced.framed, Framed{next, b.Data})
-	r.within(now, lull)
+	r.syncWithin(now, lull)
 }

@@ -128,7 +128,7 @@ func (r *Replica) Answered(now time.Time, from bft.ID, a Answer) {
 		r.past = p
 		r.mute(now)
 		r.remember()
-		r.within(now, 0)
+		r.syncWithin(now, 0)
 	}
 }
 
@@ -152,7 +152,7 @@ func (r *Replica) remember() {
 func (r *Replica) met(now time.Time, from bft.ID) {
 	if r.past.Met.Add(from) {
 		r.remember()
-		r.within(now, lull)
+		r.syncWithin(now, lull)
 	}
 }
 

@@ -116,11 +116,11 @@ const (
 // say queues a message that can wait this long for others.
 func (r *Replica) say(now time.Time, e bft.Envelope[ledger.Msg], wait time.Duration) {
 	r.synced.messages = append(r.synced.messages, e)
-	r.within(now, wait)
+	r.syncWithin(now, wait)
 }
 
-// within makes the next sync happen within this time.
-func (r *Replica) within(now time.Time, wait time.Duration) {
+// syncWithin makes the next sync happen within this time.
+func (r *Replica) syncWithin(now time.Time, wait time.Duration) {
 	if due := now.Add(wait); r.synced.due.IsZero() || due.Before(r.synced.due) {
 		r.synced.due = due
 	}
@@ -167,7 +167,7 @@ func (r *Replica) Ready(now time.Time) Ready {
 		out.Messages = take(&s.messages, &given.messages)
 		out.Decisions = take(&s.decisions, &given.decisions)
 	}
-	out.Wake = r.wake(now)
+	out.Wake = r.nextWake(now)
 	return out
 }
 
@@ -208,8 +208,8 @@ func (r *Replica) notResting(end time.Time) time.Time {
 	return end
 }
 
-// wake returns the end of the next wait; zero if there is none.
-func (r *Replica) wake(now time.Time) (at time.Time) {
+// nextWake returns the end of the next wait; zero if there is none.
+func (r *Replica) nextWake(now time.Time) (at time.Time) {
 	rest := r.pacer.next
 	if !r.pacer.follow.IsZero() {
 		rest = r.pacer.follow

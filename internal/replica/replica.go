@@ -183,9 +183,9 @@ func (r *Replica) Hold(now time.Time, b Batch) {
 	r.synced.batches++
 	if b.Author == r.self {
 		r.large = b.Data == nil
-		r.within(now, lull) // a client may be waiting for it
+		r.syncWithin(now, lull) // a client may be waiting for it
 	} else {
-		r.within(now, silentSync)
+		r.syncWithin(now, silentSync)
 	}
 	if b.Data != nil {
 		r.frame(now, b)
@@ -228,7 +228,7 @@ func (r *Replica) beforeOpening(now time.Time, rested bool) {
 // absorb distributes the parts of a step, and then handles all of the node's messages
 // to itself.
 func (r *Replica) absorb(now time.Time, step ledger.Step) {
-	r.sort(now, step)
+	r.distribute(now, step)
 	for r.hearSelf(now) {
 	}
 }
@@ -242,11 +242,11 @@ func (r *Replica) hearSelf(now time.Time) bool {
 	}
 	msg := r.toSelf[r.heardSelf]
 	r.heardSelf++
-	r.sort(now, r.log.Handle(r.self, msg))
+	r.distribute(now, r.log.Handle(r.self, msg))
 	return true
 }
 
-func (r *Replica) sort(now time.Time, step ledger.Step) {
+func (r *Replica) distribute(now time.Time, step ledger.Step) {
 	r.ready.Faults = append(r.ready.Faults, step.Faults...)
 	for _, e := range step.Send {
 		if e.To == bft.Everyone || e.To == r.self {
@@ -257,7 +257,7 @@ func (r *Replica) sort(now time.Time, step ledger.Step) {
 		case r.forStragglers(e.Msg):
 			r.stragglers.keep(e, now.Add(r.straggle()))
 		case e.Msg.Cert.IsZero():
-			r.say(now, e, r.together.wait(e.Msg, r.hold()))
+			r.say(now, e, r.together.wait(e.Msg, r.voteWait()))
 		default:
 			r.say(now, e, max(lull, r.busy())) // no node waits for a certificate share
 		}
@@ -336,9 +336,9 @@ func (r *Replica) grace() time.Duration {
 // is twice the longest time that they took lately. Faulty nodes can make it grace.
 func (r *Replica) lastHeaders() time.Duration { return min(2*r.headers.late(), r.grace()) }
 
-// hold returns how long a vote waits for others, to share a frame. By then the headers of
+// voteWait returns how long a vote waits for others, to share a frame. By then the headers of
 // all nodes that are up have usually arrived.
-func (r *Replica) hold() time.Duration { return max(r.grace()/4, r.lastHeaders()) }
+func (r *Replica) voteWait() time.Duration { return max(r.grace()/4, r.lastHeaders()) }
 
 // busy returns how long votes keep an epoch waiting for processors. It is 0 if this node has
 // large batches: then these are what processors work on, and more open epochs keep them busy.

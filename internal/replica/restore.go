@@ -25,7 +25,7 @@ func (r *Replica) Replay(now time.Time, epoch uint64, e ledger.Entry) error {
 	for r.log.Heard(epoch) < e.Heard && r.hearSelf(now) {
 	}
 	step, err := r.log.Replay(epoch, e)
-	r.sort(now, step)
+	r.distribute(now, step)
 	return err
 }
 
