@@ -25,13 +25,15 @@ type Member struct {
 	Since *time.Time `json:"since,omitempty"` // since when it is up or down; absent for this node, and for one that was not seen yet
 }
 
-// Change is a new list of members, which get a new key.
+// Change is a new list of members, which get a new key or keep the present one.
 type Change struct {
 	Fingerprint string       `json:"fingerprint"`     // the same at all members that want the same
 	Members     []NextMember `json:"members"`         // in the order of the next era; present members that are not in it leave
 	Wanted      []bft.ID     `json:"wanted"`          // the present members whose operators want it
 	Yes         int          `json:"yes"`             // how many of these stay; it takes Needed of them
 	Error       string       `json:"error,omitempty"` // why it cannot be made
+
+	KeepKey bool `json:"keep_key,omitempty"` // the cluster's public key stays
 }
 
 // NextMember is a member of the next era. Only a node that wants the change sees Here, Ready and Error.

@@ -123,8 +123,8 @@ func (m *Machine) restore(in *bufio.Reader) (p progress, err error) {
 	first, _ := in.ReadSlice('\n') // at most the buffer
 	if string(first) != snapshotFormat {
 		var format uint64
-		if _, err := fmt.Sscanf(string(first), "abad/state/v%d", &format); err == nil && format > 1 {
-			return p, &release.NewerError{What: "the snapshot", Format: format, Known: 1}
+		if _, err := fmt.Sscanf(string(first), "abad/state/v%d", &format); err == nil && format > release.Format {
+			return p, &release.NewerError{What: "the snapshot", Format: format, Known: release.Format}
 		}
 		return p, ErrSnapshot
 	}

@@ -43,7 +43,16 @@ type Row struct{ poly *share.PriPoly }
 
 // Deal makes a secret from a seed, and returns the rows of so many nodes. Equal seeds give
 // equal secrets.
-func (s Sharing) Deal(nodes int, seed []byte) (Commitments, []Row) {
+func (s Sharing) Deal(nodes int, seed []byte) (Commitments, []Row) { return s.deal(nodes, seed, nil) }
+
+// Reshare is [Sharing.Deal] for a secret that exists: a node's share of a key. [Interpolate] makes a new
+// sharing of that key from such dealings (Desmedt and Jajodia, 1997).
+func (s Sharing) Reshare(nodes int, seed []byte, old Secret) (Commitments, []Row) {
+	return s.deal(nodes, seed, old.scalar)
+}
+
+// deal shares a secret; nil: a random one.
+func (s Sharing) deal(nodes int, seed []byte, secret kyber.Scalar) (Commitments, []Row) {
 	random := bls12381.Suite{}.XOF(seed)
 	f := make([][]kyber.Scalar, s.Threshold)
 	c := s.none()
@@ -51,6 +60,9 @@ func (s Sharing) Deal(nodes int, seed []byte) (Commitments, []Row) {
 		f[k] = make([]kyber.Scalar, s.Threshold)
 		for l := range k + 1 {
 			f[k][l] = s.Group.Scalar().Pick(random)
+			if k == 0 && secret != nil {
+				f[k][l] = secret
+			}
 			f[l][k] = f[k][l]
 			c.points[k][l] = s.Group.Point().Mul(f[k][l], nil)
 			c.points[l][k] = c.points[k][l]
@@ -133,6 +145,56 @@ func (c Commitments) Add(o Commitments) Commitments {
 		}
 	}
 	return sum
+}
+
+// Key returns the encoded commitment to the secret itself, which is its public key.
+func (c Commitments) Key() []byte { return encode(c.points[0][0]) }
+
+// Interpolate returns a node's row of an old key, and the commitments to it. It needs what the holders of the old
+// key's shares have dealt with [Sharing.Reshare]: their places among the old nodes, their commitments, and this
+// node's rows. The places must differ, and be at least as many as the threshold of the old key. The new shares do not
+// work together with the old ones.
+func Interpolate(places []bft.ID, dealt []Commitments, rows []Row) (key Commitments, row Row) {
+	for i, place := range places {
+		weight := weightOf(dealt[i].in.Group, place, places)
+		if c, r := dealt[i].times(weight), rows[i].times(dealt[i].in.Group, weight); i == 0 {
+			key, row = c, r
+		} else {
+			key, row = key.Add(c), row.Add(r)
+		}
+	}
+	return key, row
+}
+
+// weightOf returns the Lagrange weight of the share at one place in the value at 0. Place i has the value at i+1.
+func weightOf(g kyber.Group, place bft.ID, places []bft.ID) kyber.Scalar {
+	above, below := g.Scalar().One(), g.Scalar().One()
+	for _, other := range places {
+		if other != place {
+			above.Mul(above, g.Scalar().SetInt64(int64(other)+1))
+			below.Mul(below, g.Scalar().SetInt64(int64(other)-int64(place)))
+		}
+	}
+	return above.Div(above, below)
+}
+
+func (c Commitments) times(factor kyber.Scalar) Commitments {
+	product := c.in.none()
+	for k := range product.points {
+		for l := range k + 1 {
+			product.points[k][l] = c.in.Group.Point().Mul(factor, c.points[k][l])
+			product.points[l][k] = product.points[k][l]
+		}
+	}
+	return product
+}
+
+func (r Row) times(g kyber.Group, factor kyber.Scalar) Row {
+	var product []kyber.Scalar
+	for _, c := range r.poly.Coefficients() {
+		product = append(product, g.Scalar().Mul(factor, c))
+	}
+	return Row{share.CoefficientsToPriPoly(g, product)}
 }
 
 // row returns the commitments to the row of a node.

@@ -16,6 +16,7 @@ import (
 	"abad/bft"
 	"abad/internal/home"
 	"abad/internal/logstore"
+	"abad/internal/member"
 	"abad/internal/node"
 	"abad/internal/text"
 	"abad/store"
@@ -216,7 +217,7 @@ func inspect(c *cli.Context) error {
 	if there, err := store.Exists(h.Data()); !there || err != nil {
 		return errors.Join(err, fmt.Errorf("%s has no store: the node has never run, or its store was moved", h.Data()))
 	}
-	r, err := node.Inspect(c.Context, h.Data(), keysOf(h.Roster), func(done, of uint64) {
+	r, err := node.Inspect(c.Context, h.Data(), member.Keys(h.Roster), func(done, of uint64) {
 		if done%1000 == 0 {
 			fmt.Fprintf(c.App.ErrWriter, "%d of %d blocks\n", done, of)
 		}
@@ -254,13 +255,4 @@ func printReport(c *cli.Context, r node.Report) error {
 		fmt.Fprintf(w, "problem\t%s\n", p)
 	}
 	return w.Flush()
-}
-
-// keysOf returns the keys that a cluster has had.
-func keysOf(r home.Roster) logstore.Keys {
-	k := logstore.Keys{Present: r.Group.PublicKey(), Ended: r.Ended, Rules: r.Rules}
-	for _, f := range r.Former {
-		k.Former = append(k.Former, logstore.Former{Key: f.Key, Rules: f.Rules})
-	}
-	return k
 }

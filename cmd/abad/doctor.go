@@ -19,6 +19,7 @@ import (
 	"abad/internal/access"
 	"abad/internal/doctor"
 	"abad/internal/home"
+	"abad/internal/member"
 	"abad/internal/node"
 	"abad/internal/survey"
 	"abad/store"
@@ -97,7 +98,7 @@ func readStore(ctx context.Context, h *home.Home) (found, do string, err error) 
 		return "", "put it back, or start the node: it keeps silent until that is safe, and fetches everything from the others",
 			errors.New("it is gone, and the node has run")
 	}
-	r, err := node.Inspect(ctx, h.Data(), keysOf(h.Roster), nil)
+	r, err := node.Inspect(ctx, h.Data(), member.Keys(h.Roster), nil)
 	err = errors.Join(err, h.Settle())
 	if err == nil && len(r.Problems) > 0 {
 		err = fmt.Errorf("%w: %s", store.ErrDamaged, r.Problems[0])

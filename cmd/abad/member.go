@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strconv"
 
@@ -15,12 +16,23 @@ import (
 	"abad/internal/text"
 )
 
+// keepKeyHelp names the price wherever the flag is offered.
+const keepKeyHelp = "The cluster gets a new key, unless all who want the change say --keep-key. Then only the shares are\n" +
+	"new, and whoever checks proofs, beacons or attestations notices nothing. The price: f+1 former\n" +
+	"members who have kept their shares, or a thief with f+1 old homes or copies of them, can sign for\n" +
+	"the cluster and foresee its randomness, until a change without --keep-key. So can the members of\n" +
+	"a change that was given up, and the dealer of abad init.\n\n"
+
+func keepKeyFlag() cli.Flag {
+	return &cli.BoolFlag{Name: "keep-key", Usage: "keep the cluster's public key; f+1 former members can then still sign for it"}
+}
+
 func memberCommand() *cli.Command {
 	edit := func(name, args, usage, example string, least, most int, change func(args []string, cards []home.Card) ([]home.Card, error)) *cli.Command {
 		return &cli.Command{
-			Name: name, Usage: usage, UsageText: "abad member " + name + " --home DIR" + args,
-			Description: "Example:\n   " + example,
-			Flags:       []cli.Flag{homeFlag()},
+			Name: name, Usage: usage, UsageText: "abad member " + name + " --home DIR [--keep-key]" + args,
+			Description: keepKeyHelp + "Example:\n   " + example,
+			Flags:       []cli.Flag{homeFlag(), keepKeyFlag()},
 			Action: func(c *cli.Context) error {
 				if err := atMost(c, most); err != nil {
 					return err
@@ -35,15 +47,17 @@ func memberCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "member",
 		Usage:     "change the members of a running cluster, or its key",
-		UsageText: "abad member [--api URL | --home DIR]\nabad member renew|add|remove|replace|rekey|none --home DIR [NODE] [CARD]",
-		Description: "Without a subcommand it shows the members, the changes that they want, and who is missing.\n\n" +
+		UsageText: "abad member [--api URL | --home DIR]\nabad member renew|add|remove|replace|rekey|none --home DIR [--keep-key] [NODE] [CARD]",
+		Description: "Without a subcommand it shows the members, the keys that the cluster has had, the changes that\n" +
+			"the members want, and who is missing.\n\n" +
 			"The operators of n-f members run the same command, each with the home of a running node. Compare\n" +
 			"the line that it prints: it must be the same everywhere. Then the nodes make a new key together,\n" +
 			"and go over to it without a stop. New members run abad card before, and abad join after that.\n\n" +
+			keepKeyHelp +
 			"Example:\n   abad member replace --home alice 1 erin.example:7400/5f3a...",
 		Flags: []cli.Flag{homeFlag(), apiFlag()},
 		Subcommands: []*cli.Command{
-			edit("renew", "", "make a new key for the same members", "abad member renew --home alice", 0, 0,
+			edit("renew", "", "make a new key, or new shares, for the same members", "abad member renew --home alice", 0, 0,
 				func(_ []string, cards []home.Card) ([]home.Card, error) { return cards, nil }),
 			edit("add", " CARD...", "add members", "abad member add --home alice erin.example:7400/5f3a...", 1, bft.MaxNodes,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
@@ -84,10 +98,10 @@ func memberCommand() *cli.Command {
 					return cards, err
 				}),
 			{
-				Name: "rekey", Usage: "give this node a new key", UsageText: "abad member rekey --home DIR",
+				Name: "rekey", Usage: "give this node a new key", UsageText: "abad member rekey --home DIR [--keep-key]",
 				Description: "Use it when node.key may be stolen. The node keeps its place, its home and its log. This prints\n" +
-					"what the others have to run.\n\nExample:\n   abad member rekey --home alice",
-				Flags:  []cli.Flag{homeFlag()},
+					"what the others have to run.\n\n" + keepKeyHelp + "Example:\n   abad member rekey --home alice",
+				Flags:  []cli.Flag{homeFlag(), keepKeyFlag()},
 				Action: rekeyMember,
 			},
 			{
@@ -142,7 +156,11 @@ func rekeyMember(c *cli.Context) error {
 		return cards, nil
 	})
 	if err == nil {
-		fmt.Fprintf(c.App.ErrWriter, "abad: the others run: abad member replace --home DIR %d %s\n", h.Self, card)
+		flags := "--home DIR"
+		if c.Bool("keep-key") {
+			flags += " --keep-key"
+		}
+		fmt.Fprintf(c.App.ErrWriter, "abad: the others run: abad member replace %s %d %s\n", flags, h.Self, card)
 	}
 	return err
 }
@@ -157,7 +175,7 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 	if err != nil {
 		return usageError{err}
 	}
-	wants := home.Change{After: h.Roster.Hash(), Members: cards}
+	wants := home.Change{After: h.Roster.Hash(), Members: cards, KeepKey: c.Bool("keep-key")}
 	if _, err := home.ParseChange("the new list", wants.Encode()); err != nil {
 		return usageError{err}
 	}
@@ -178,13 +196,17 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 	return nil
 }
 
-func printMembers(w interface{ Write([]byte) (int, error) }, wants home.Change, old home.Roster) {
+func printMembers(w io.Writer, wants home.Change, old home.Roster) {
 	q, err := bft.NewQuorum(len(wants.Members))
 	if err != nil {
 		return
 	}
 	joiners := member.Joiners(wants, old)
-	fmt.Fprintf(w, "abad: era %d will have %d members, of which %d may be faulty, and a new key:\n", old.Ended.Era()+1, q.All(), q.Faulty())
+	key := "a new key"
+	if wants.KeepKey {
+		key = "the same key"
+	}
+	fmt.Fprintf(w, "abad: era %d will have %d members, of which %d may be faulty, and %s:\n", old.Ended.Era()+1, q.All(), q.Faulty(), key)
 	for i, m := range wants.Members {
 		is := ""
 		if slices.Contains(joiners, bft.ID(i)) {
@@ -199,6 +221,9 @@ func printMembers(w interface{ Write([]byte) (int, error) }, wants home.Change, 
 		if !slices.ContainsFunc(wants.Members, func(next home.Card) bool { return next.Key.Equal(m.Key) || next.Addr == m.Addr }) {
 			fmt.Fprintf(w, "abad:   -  %s  (leaves)\n", m.Addr)
 		}
+	}
+	if wants.KeepKey {
+		fmt.Fprintf(w, "abad: any %d of today's shares can still sign with that key: wipe the homes of those who leave, and all old copies of homes\n", old.Group.Threshold())
 	}
 }
 
@@ -220,6 +245,7 @@ func showMembers(c *cli.Context) error {
 		}
 		fmt.Fprintf(c.App.Writer, "%d  %s%s\n", i, m.Addr, own)
 	}
+	printKeys(c.App.ErrWriter, "abad: ", home.Introduction{Roster: h.Roster}.Document())
 	wants, err := home.ReadChange(h.Dir)
 	if wants == nil || err != nil {
 		return err

@@ -89,7 +89,9 @@ func lookBeforeReopen(c *cli.Context) error {
 		}
 		if a.Err == nil {
 			known, err := targets[i].Client.Eras(c.Context)
-			st.eras, st.err = erasBeforeKey(known), err
+			if st.err = err; err == nil {
+				st.eras, st.err = erasBeforeShares(known)
+			}
 		}
 		if i < len(homes) {
 			st.home = homes[i].Dir
@@ -114,15 +116,10 @@ func lookBeforeReopen(c *cli.Context) error {
 	return newOutlook(quorum, nodes, unasked(asked)).advise(c)
 }
 
-// erasBeforeKey returns how many eras ended before the key last changed.
-func erasBeforeKey(e api.Eras) int {
-	count := 0
-	for i, before := range e.Before {
-		if before.Key != e.Key {
-			count = i + 1
-		}
-	}
-	return count
+// erasBeforeShares returns how many eras ended before the members last got new shares.
+func erasBeforeShares(e api.Eras) (int, error) {
+	known, err := home.ReadEras(e)
+	return len(known.Roster.Former), err
 }
 
 // unasked returns the names of running nodes that were not asked. Others have links to
@@ -235,7 +232,7 @@ func newOutlook(quorum bft.Quorum, nodes []standing, unasked []string) outlook {
 		}
 	}
 	for _, st := range nodes {
-		missed := st.err == nil && len(st.ended) < eras // its home cannot go on with the old key
+		missed := st.err == nil && len(st.ended) < eras // its home cannot go on with the old share
 		if st.home != "" && !missed {
 			o.homes = append(o.homes, st.home)
 		}

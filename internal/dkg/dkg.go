@@ -19,6 +19,28 @@ type Config struct {
 	// Seed is secret, random, and drawn once. All that this node deals and tosses follows from it,
 	// so a restarted node repeats itself.
 	Seed []byte
+	Keep *Keep // nil: the key is new
+}
+
+// Keep describes a key that stays, see the package comment. A member that joins knows nothing of it: its Keep is zero.
+type Keep struct {
+	Threshold int               // of the old shares
+	Holders   map[bft.ID]Holder // the members that have one
+	Share     coin.Secret       // of this member, if it is among them
+}
+
+// Holder is a member that has a share of the key that stays.
+type Holder struct {
+	Place bft.ID // among the old members
+	Key   []byte // the public key of its share
+}
+
+// holder returns what a member has of a key that stays.
+func (c Config) holder(id bft.ID) (h Holder, holds bool) {
+	if c.Keep != nil {
+		h, holds = c.Keep.Holders[id]
+	}
+	return h, holds
 }
 
 // In is an input from the owner: [Deal] or [TimedOut].
@@ -114,8 +136,7 @@ func (m *Machine) Input(in In) (Step, error) {
 	var s Step
 	switch in.(type) {
 	case Deal:
-		seed := m.derive("deal")
-		c, rows := m.cfg.Sharing.Deal(m.cfg.Quorum.All(), seed[:])
+		c, rows := m.deal()
 		step, err := m.epoch.Input(acs.Propose{Header: c.Bytes()})
 		if err != nil {
 			return s, fmt.Errorf("dkg: %w", err)
@@ -129,6 +150,15 @@ func (m *Machine) Input(in In) (Step, error) {
 	}
 	m.settle(&s)
 	return s, nil
+}
+
+// deal shares this node's secret.
+func (m *Machine) deal() (coin.Commitments, []coin.Row) {
+	seed := m.derive("deal")
+	if _, holds := m.cfg.holder(m.cfg.Self); holds {
+		return m.cfg.Sharing.Reshare(m.cfg.Quorum.All(), seed[:], m.cfg.Keep.Share)
+	}
+	return m.cfg.Sharing.Deal(m.cfg.Quorum.All(), seed[:])
 }
 
 // inputEpoch gives the epoch an input that is always valid.
@@ -245,6 +275,9 @@ func (m *Machine) absorb(s *Step, step acs.Step) {
 func (m *Machine) commit(s *Step, slot bft.ID, data []byte) {
 	m.dealers[slot].hash = bft.Sum(data)
 	c, err := m.cfg.Sharing.ParseCommitments(data)
+	if h, holds := m.cfg.holder(slot); err == nil && holds && !bytes.Equal(c.Key(), h.Key) {
+		err = errOtherSecret
+	}
 	if err != nil {
 		s.Blame(slot, fmt.Errorf("%w: %w", ErrDealing, err))
 		return

@@ -132,8 +132,9 @@ func check(net *network, correct []bft.ID) error {
 	return nil
 }
 
-// found runs one founding with random members, lies, crashes and orders of messages.
-func found(seed uint64) (err error) {
+// found runs one founding with random members, lies, crashes and orders of messages. With keeping, most of
+// the members share a key already, which has to stay.
+func found(seed uint64, keeping bool) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			err = fmt.Errorf("%v", r)
@@ -141,6 +142,10 @@ func found(seed uint64) (err error) {
 	}()
 	r := rand.New(rand.NewPCG(seed, 30))
 	n := []int{1, 2, 3, 4, 4, 4, 4, 5, 6, 7, 7, 10, 13, 16}[r.IntN(14)]
+	var old *oldKey
+	if keeping {
+		old = newOldKey(n, r)
+	}
 	order := r.Perm(n)
 	faulty := order[:r.IntN((n-1)/3+1)]
 	var correct []bft.ID
@@ -148,6 +153,9 @@ func found(seed uint64) (err error) {
 	lost := func(from bft.ID) bool { return members[from] != nil && members[from].ended && r.IntN(2) == 0 }
 	net := bfttest.New(n, func(id bft.ID) bft.Machine[In, Msg, Out] {
 		cfg := config(n, id, seed)
+		if keeping {
+			cfg.Keep = old.keep(id)
+		}
 		if slices.Contains(faulty, int(id)) {
 			if r.IntN(4) == 0 {
 				return nil
@@ -215,6 +223,9 @@ func found(seed uint64) (err error) {
 	if err := check(net, correct); err != nil {
 		return err
 	}
+	if key, _ := keyOf(net, correct[0]); keeping && !old.is(key.Commitments) {
+		return errors.New("the key has not stayed")
+	}
 	return said()
 }
 
@@ -232,8 +243,7 @@ func watch(net *network, members []*member) func() error {
 		rows := make([][]coin.Row, len(members)) // by correct dealer
 		for i, m := range members {
 			if m != nil {
-				seed := m.derive("deal")
-				_, rows[i] = m.cfg.Sharing.Deal(len(members), seed[:])
+				_, rows[i] = m.deal()
 			}
 		}
 		for _, p := range said {
@@ -274,8 +284,11 @@ func TestFoundings(t *testing.T) {
 	}
 	seed := first
 	for ; seed-first < runs || time.Now().Before(end); seed++ {
-		if err := found(seed); err != nil {
+		if err := found(seed, false); err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
+		}
+		if err := found(seed, true); err != nil {
+			t.Fatalf("seed %d, with a key that stays: %v", seed, err)
 		}
 	}
 	t.Logf("%d foundings", seed-first)

@@ -31,6 +31,18 @@
 // Jarecki, Krawczyk and Rabin, EUROCRYPT'99). That does no harm to BLS signatures (Gurkan et
 // al., EUROCRYPT'21). Nothing else may rely on the key being uniformly random.
 //
+// A key can also stay while its holders change ([Keep]). Then each holder deals its share in place of
+// a fresh secret, and gets no ECHO from a holder unless the commitments begin with the public key of
+// that share. The rows of the holders that are in, weighted by Lagrange over their old places, are rows
+// of the old key. A member that joins deals too, so that its slot ends like any other, but its secret does
+// not count. It need not know the old key: it takes its row from SHARED. With f faulty among the old
+// members, and f' among the new ones, this needs
+//
+//	at most f' that join, if f' > 0   so each Echo quorum has a correct holder
+//	f+f'+1 holders                    so f+1 of them are in
+//
+// Any f+1 old shares can still sign, and so can any f'+1 of an attempt that was given up.
+//
 // There is no common coin before there is a key, so each node tosses for itself (aba.Config,
 // Toss). That matters only if a member is missing or lies, and the network is the adversary's:
 // then the vote on that member takes 2^(2f+1) random rounds on average.

@@ -27,6 +27,9 @@ func newLiar(cfg Config, r *rand.Rand) *liar {
 	for i := range l.faces {
 		cfg.Seed = append(slices.Clone(cfg.Seed), byte(i))
 		l.faces[i] = New(cfg)
+		if cfg.Keep != nil && r.IntN(2) == 0 {
+			l.faces[i].cfg.Keep = new(Keep) // so it deals a fresh secret in place of its share
+		}
 	}
 	for range l.n {
 		side := 0

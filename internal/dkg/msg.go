@@ -43,6 +43,8 @@ var (
 	ErrMalformed = errors.New("dkg: malformed message")
 	ErrConflict  = errors.New("dkg: a second, different message")
 	ErrDealing   = errors.New("dkg: commitments that are none, or a row that does not fit them")
+
+	errOtherSecret = errors.New("the secret is not the dealer's share of the key that stays")
 )
 
 // Encode returns the bytes of m on the wire.

@@ -52,10 +52,13 @@ func (m *Machine) vouch(s *Step, id bft.ID) {
 
 // add makes the row of the key from the rows of all dealers that are in, if all are here.
 func (m *Machine) add(s *Step) {
-	var sum *Key
+	var places []bft.ID
+	var dealt []coin.Commitments
+	var rows []coin.Row
 	for id := range m.cfg.Quorum.IDs() {
 		d := &m.dealers[id]
-		if !d.accepted {
+		h, holds := m.cfg.holder(id)
+		if !d.accepted || m.cfg.Keep != nil && !holds {
 			continue
 		}
 		if d.commitments == nil {
@@ -66,13 +69,20 @@ func (m *Machine) add(s *Step) {
 				return
 			}
 		}
-		if sum == nil {
-			sum = &Key{*d.row, *d.commitments}
-		} else {
-			sum = &Key{sum.Row.Add(*d.row), sum.Commitments.Add(*d.commitments)}
+		places, dealt, rows = append(places, h.Place), append(dealt, *d.commitments), append(rows, *d.row)
+	}
+	if len(rows) == 0 || m.cfg.Keep != nil && len(rows) < m.cfg.Keep.Threshold {
+		return // it joins, and learns the key from the others; or too few holders are members
+	}
+	key := Key{rows[0], dealt[0]}
+	if m.cfg.Keep != nil {
+		key.Commitments, key.Row = coin.Interpolate(places, dealt, rows)
+	} else {
+		for i := 1; i < len(rows); i++ {
+			key = Key{key.Row.Add(rows[i]), key.Commitments.Add(dealt[i])}
 		}
 	}
-	m.finish(s, *sum)
+	m.finish(s, key)
 }
 
 // recover makes a row of this node from what others know of it. It forgets the points that do not fit.

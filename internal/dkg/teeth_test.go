@@ -33,6 +33,8 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		plant("new-seed-after-a-crash", dkgFile, "m.cfg.Seed...)", "fmt.Sprintf(\"%p\", m)...)"),
 		plant("point-of-another", settleFile, "Secret: d.row.Point(to)", "Secret: d.row.Point(id)"),
 		plant("rows-for-everybody", dkgFile, "s.Reply(bft.ID(id), Msg{Kind: Row, Secret: row.Bytes()})", "_ = id; s.Broadcast(Msg{Kind: Row, Secret: row.Bytes()})"),
+		plant("any-secret-for-a-share", dkgFile, "!bytes.Equal(c.Key(), h.Key)", "!bytes.Equal(c.Key(), h.Key) && false"),
+		plant("weights-of-the-new-places", settleFile, "append(places, h.Place)", "append(places, id+0*h.Place)"),
 		plant("few-echoes", "rbc/rbc.go", "m.echoes.reached(m.quorum.Echo(), m.proposer)", "m.echoes.reached(m.quorum.Amplify(), m.proposer)"),
 	}
 	root, err := mutants.Root(t.Context())

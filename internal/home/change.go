@@ -39,13 +39,20 @@ const (
 type Change struct {
 	After   bft.Hash // roster hash of the era that it ends
 	Members []Card   // in the order of their bft.ID
+	KeepKey bool     // they get new shares of the present key, not of a new one
 }
+
+// keepKeyLine is the line of a change with KeepKey.
+const keepKeyLine = "keep-key"
 
 // ID names the change. All members that want the same have the same ID.
 func (c Change) ID() bft.Hash {
 	list := []string{"abad/change/v1", c.After.String()}
 	for _, m := range c.Members {
 		list = append(list, m.String())
+	}
+	if c.KeepKey {
+		list = append(list, keepKeyLine)
 	}
 	return bft.Sum(codec.Marshal(list))
 }
@@ -56,7 +63,11 @@ func (c Change) Fingerprint() string { return fingerprint(c.ID()) }
 // Encode returns the text of the change. A new member needs it too.
 func (c Change) Encode() []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "# The members of the next era, in order. New members need this file for abad join. It has no\n# secrets. To give up the change, delete the file.\nafter %s\n", c.After)
+	fmt.Fprintf(&b, "# The members of the next era, in order. New members need this file for abad join. It has no\n# secrets. To give up the change, delete the file.\n")
+	if c.KeepKey {
+		fmt.Fprintf(&b, "format 2\n%s\n", keepKeyLine)
+	}
+	fmt.Fprintf(&b, "after %s\n", c.After)
 	for _, m := range c.Members {
 		fmt.Fprintln(&b, m)
 	}
@@ -73,6 +84,9 @@ func ParseChange(file string, data []byte) (c Change, err error) {
 		if head == "" && strings.HasPrefix(line, "after ") {
 			head = strings.TrimSpace(strings.TrimPrefix(line, "after "))
 			line = "\n" // so that errors name the right lines
+		}
+		if bare, _, _ := strings.Cut(line, "#"); text.Trim(bare) == keepKeyLine {
+			c.KeepKey, line = true, "\n"
 		}
 		cards = append(cards, line...)
 	}
@@ -154,15 +168,16 @@ func (c Change) Founding(dir string, key ed25519.PrivateKey, conf Config) *Found
 	if self < 0 {
 		return nil
 	}
-	return &Founding{Dir: dir, Self: self, Members: c.Members, Cluster: c.ID(), Config: conf, NodeKey: key, journals: changeDir}
+	return &Founding{Dir: dir, Self: self, Members: c.Members, Cluster: c.ID(), KeepKey: c.KeepKey, Config: conf, NodeKey: key, journals: changeDir}
 }
 
 // Next returns the roster of the next era, which begins after a block. The rules stay the same.
 func (r Roster) Next(c Change, group coin.Group, last bft.Tip) Roster {
 	next := Roster{Cluster: r.Cluster, Ended: append(slices.Clone(r.Ended), last), Former: slices.Clone(r.Former), Window: r.Window, Group: group, Rules: r.Rules}
 	for len(next.Former) < len(next.Ended) {
-		next.Former = append(next.Former, Former{len(r.Nodes), r.Group.PublicKey(), r.Rules})
+		next.Former = append(next.Former, Former{Nodes: len(r.Nodes), Key: r.Group.PublicKey(), Rules: r.Rules})
 	}
+	next.Former[len(next.Former)-1].Kept = group.PublicKey().String() == r.Group.PublicKey().String()
 	for _, m := range c.Members {
 		next.Nodes = append(next.Nodes, Node{Key: m.Key, Addr: m.Addr})
 	}
@@ -187,6 +202,9 @@ func (r Roster) Members() bft.Hash {
 	}
 	if r.Rules > 0 {
 		list = append(list, "rules since "+r.rulesSince())
+	}
+	if kept := r.keptIn(); kept != "" {
+		list = append(list, "key kept in "+kept)
 	}
 	return bft.Sum(codec.Marshal(list))
 }

@@ -246,3 +246,57 @@ func TestServiceConditions(t *testing.T) {
 		}
 	}
 }
+
+// A change that keeps the key is another one, also in a file that an editor has saved.
+func TestChangeThatKeepsTheKey(t *testing.T) {
+	r := newChanging(t).homes[0].Roster
+	plain, keeps := Change{After: r.Hash(), Members: r.Cards()}, Change{After: r.Hash(), Members: r.Cards(), KeepKey: true}
+	if plain.ID() == keeps.ID() || strings.Contains(string(plain.Encode()), "format") {
+		t.Errorf("%s\n%s", plain.Encode(), keeps.Encode())
+	}
+	text := string(keeps.Encode())
+	for _, saved := range []string{text, "\ufeff" + strings.ReplaceAll(text, "\n", " \r\n"), strings.Replace(text, "keep-key", "\tkeep-key # as agreed", 1)} {
+		if again, err := ParseChange("next", []byte(saved)); err != nil || again.ID() != keeps.ID() {
+			t.Errorf("%q: %+v, %v", saved, again, err)
+		}
+	}
+	if _, err := ParseChange("next", []byte(strings.Replace(text, "keep-key", "keep-kye", 1))); err == nil || !strings.Contains(err.Error(), "next:4: ") {
+		t.Errorf("a typo: %v", err)
+	}
+}
+
+// A roster tells the eras that kept the key from those in which the log was reopened, and the name of the era covers that.
+func TestRosterWithAKeptKey(t *testing.T) {
+	c := newChanging(t)
+	r := c.homes[0].Roster
+	change := func(group coin.Group) {
+		r = r.Next(Change{Members: r.Cards()}, group, bft.Tip{Height: 10 * r.Ended.Era(), Hash: r.Cluster})
+	}
+	change(r.Group)                                                // era 2
+	r.Ended = append(r.Ended, bft.Tip{Height: 15, Hash: r.Hash()}) // era 3, reopened
+	change(c.to.Roster.Group)                                      // era 4, with a new key
+	change(r.Group)                                                // era 5
+	text := string(r.Encode())
+	again, err := ParseRoster("x", []byte(text))
+	if err != nil || again.Name() != r.Name() || !strings.Contains(text, "\n#key_kept_in = [2, 5]\n") {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	if again.KeyIn(1) != again.KeyIn(3) || again.KeyIn(4) != again.Group.PublicKey() {
+		t.Error("equal keys are not the same")
+	}
+	for list, refused := range map[string]bool{"5": false, "2, 3, 5": false, "2": true, "": true, "1, 5": true, "4, 5": true, "5, 6": true, "5, 99999999999999999999": true} {
+		lie, err := ParseRoster("x", []byte(strings.Replace(text, "[2, 5]", "["+list+"]", 1)))
+		if refused != (err != nil) || err == nil && lie.Name() == r.Name() {
+			t.Errorf("[%s]: %v", list, err)
+		}
+	}
+
+	// Members of release 112e69c compute the name without that.
+	r = c.homes[0].Roster
+	r.Rules = 0
+	change(r.Group)
+	name := r.Name()
+	if r.Former[0].Kept = false; r.Name() != name {
+		t.Error("with rules 0, an era that keeps the key has a name that old members do not know")
+	}
+}

@@ -84,6 +84,7 @@ type Founding struct {
 	Members []Card // in the order of their bft.ID
 	Rules   bft.Rules
 	Cluster bft.Hash
+	KeepKey bool // see [Change]
 	Config  Config
 	NodeKey ed25519.PrivateKey
 

@@ -31,11 +31,12 @@ type Roster struct {
 	Rules   bft.Rules // of the log in this era
 }
 
-// Former describes an earlier era, with other members, another key or other rules.
+// Former describes an earlier era, with other members, other shares or other rules.
 type Former struct {
 	Nodes int
-	Key   *coin.PublicKey
+	Key   *coin.PublicKey // in a roster that was read, the same pointer as that of the next era if the key is the same
 	Rules bft.Rules
+	Kept  bool // it ended with a change that kept the key. Only known if the next era has rules 1 or newer
 }
 
 // Node is one node in the roster.
@@ -166,6 +167,8 @@ func ParseRoster(file string, data []byte) (Roster, error) {
 			d.wrong("group.commitments", 0, "%w", err)
 		} else if is := r.Hash(); is != f.Hash {
 			d.wrong("roster_hash", 0, "it says %s, but this roster's is %s: the file was damaged, or edited where all nodes must agree", f.Hash.Short(), is.Short())
+		} else {
+			d.keptEras(&r)
 		}
 	}
 	if d.err != nil {
@@ -219,7 +222,7 @@ func (f rosterFile) former(d *document, r *Roster) {
 		d.between("era_before.nodes", i, e.Nodes, 1, bft.MaxNodes)
 		data, err := hex.DecodeString(e.Key)
 		was := Former{Nodes: e.Nodes}
-		if i > 0 && e.Key == f.Former[i-1].Key { // the log was reopened
+		if i > 0 && e.Key == f.Former[i-1].Key { // the log was reopened, or the key was kept
 			was.Key = r.Former[i-1].Key
 		} else if err == nil {
 			was.Key, err = coin.ParsePublicKey(data)
@@ -265,7 +268,7 @@ threshold = %d
 # The commitments to the polynomial that shares the key. The first one is the public
 # key, with which anybody can verify certificates and beacons.
 commitments = [
-`, r.Cluster, r.Ended.Era(), endedLines(r.Ended), r.Window, rulesLines(r), r.Hash(), r.Group.Threshold())
+`, r.Cluster, r.Ended.Era(), endedLines(r.Ended), r.Window, rulesLines(r)+keptLines(r), r.Hash(), r.Group.Threshold())
 	for _, c := range r.Group.Commitments() {
 		fmt.Fprintf(&b, "  %q,\n", c)
 	}
@@ -308,7 +311,63 @@ func formerLines(list []Former) (text string) {
 // rulesComment says with which era rules 1 of the log began, and rules 2, and so on. It looks like a comment,
 // because programs of release 112e69c read this file to check proofs and to follow a log, and refuse a key that
 // they do not know. As members they are refused, see [net.Config].
-var rulesComment = regexp.MustCompile(`(?m)^#\s*rules_since\s*=\s*\[([\d\s,]*)\]\s*$`)
+var rulesComment = listComment("rules_since")
+
+// keptComment lists the eras that began with new shares of the same key. Nothing else tells them from those that
+// began when the log was reopened, where the numbers of the beacons jump. It is a comment for the same reason. Rules 0
+// have no such jumps, so their eras are left out, and members of release 112e69c agree on their names.
+var keptComment = listComment("key_kept_in")
+
+func listComment(name string) *regexp.Regexp {
+	return regexp.MustCompile(`(?m)^#\s*` + name + `\s*=\s*\[([\d\s,]*)\]\s*$`)
+}
+
+// list returns the numbers in such a comment.
+func (d *document) list(comment *regexp.Regexp) []string {
+	line := comment.FindStringSubmatch(d.text)
+	if line == nil {
+		return nil
+	}
+	return strings.FieldsFunc(line[1], func(c rune) bool { return c == ',' || unicode.IsSpace(c) })
+}
+
+// keptLines returns the part of cluster.toml that exists only after a change that has kept the key.
+func keptLines(r Roster) string {
+	if r.keptIn() == "" {
+		return ""
+	}
+	return "\n# The eras that began with new shares of the same key. This line counts too.\n#key_kept_in = [" + r.keptIn() + "]\n"
+}
+
+func (r Roster) keptIn() string {
+	var eras []string
+	all := append(slices.Clone(r.Former), Former{Rules: r.Rules})
+	for i, f := range r.Former {
+		if f.Kept && all[i+1].Rules > 0 {
+			eras = append(eras, strconv.Itoa(i+2))
+		}
+	}
+	return strings.Join(eras, ", ")
+}
+
+// keptEras reads in which eras the key was kept.
+func (d *document) keptEras(r *Roster) {
+	present := r.Group.PublicKey()
+	for i := len(r.Former) - 1; i >= 0 && r.Former[i].Key.String() == present.String(); i-- {
+		r.Former[i].Key = present
+	}
+	for _, text := range d.list(keptComment) {
+		era, err := strconv.ParseUint(text, 10, 32)
+		if err != nil || era < 2 || era > uint64(len(r.Former))+1 || r.KeyIn(era-1) != r.KeyIn(era) {
+			d.wrong("key_kept_in", 0, "%q is not an era that began with a change, and with the key of the one before", text)
+			return
+		}
+		r.Former[era-2].Kept = true
+	}
+	if last := len(r.Former) - 1; last >= 0 && r.Former[last].Key == present && r.Rules > 0 && !r.Former[last].Kept {
+		d.wrong("key_kept_in", 0, "era %d has kept the key, and is not listed: take this file from another node", last+2)
+	}
+}
 
 // rulesLines returns the part of cluster.toml that clusters with the first rules do not have.
 func rulesLines(r Roster) string {
@@ -332,11 +391,7 @@ func (r Roster) rulesSince() string {
 
 // rules reads the rules of all eras. Without a line about them they are the first ones.
 func (d *document) rules(r *Roster) {
-	line := rulesComment.FindStringSubmatch(d.text)
-	if line == nil {
-		return
-	}
-	list := strings.FieldsFunc(line[1], func(c rune) bool { return c == ',' || unicode.IsSpace(c) })
+	list := d.list(rulesComment)
 	if len(list) > int(bft.NewestRules) {
 		d.wrong("rules_since", 0, "the log follows rules %d, and this release of abad knows them up to %d: install a newer one", len(list), bft.NewestRules)
 		return

@@ -45,6 +45,7 @@ type Config struct {
 	Listen   string
 	Dir      string        // of the journal
 	Patience time.Duration // 0: [DefaultPatience]
+	Keep *dkg.Keep // nil: the key is new
 
 	// Name and Beside are those of the links, see [net.Config]. The members of a running cluster make
 	// a new key beside it.
@@ -162,7 +163,7 @@ func open(conf Config) (*founding, []call, error) {
 	if err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("journal of the founding: %w", err), s.Close())
 	}
-	f.machine = dkg.New(dkg.Config{Quorum: q, Self: conf.Self, Seed: seed, Sharing: coin.NewSharing(q.Amplify())})
+	f.machine = dkg.New(dkg.Config{Quorum: q, Self: conf.Self, Seed: seed, Sharing: coin.NewSharing(q.Amplify()), Keep: conf.Keep})
 	return f, calls, nil
 }
 

@@ -5,11 +5,12 @@ import (
 	"abad/coin"
 )
 
-// Former describes an earlier era, with other members or another key.
+// Former describes an earlier era, with other shares of the key, or another key.
 type Former struct {
 	Quorum bft.Quorum
-	Key    *coin.PublicKey
+	Key    *coin.PublicKey // the same pointer for the same key, also as [Keys].Present
 	Rules  bft.Rules
+	Kept   bool // it ended with a change of the members that kept the key
 }
 
 // Keys are the public keys of a cluster.
@@ -37,14 +38,13 @@ const reopenedBit = 36
 
 // Round returns the number that the beacon of a block signs. It is the height, until the log is reopened. Then the
 // key stays, and heights that were given up come again, but their beacons are known. So a round is never used twice.
+// A change that keeps the key gives no blocks up, and the rounds go on.
 func (k Keys) Round(height uint64) uint64 {
-	era := k.Ended.Of(height)
-	if k.rules(era) < 1 {
-		return height
-	}
 	reopened := uint64(0)
-	for ; era > 1 && k.In(era-1) == k.In(era); era-- {
-		reopened++
+	for era := k.Ended.Of(height); era > 1 && k.rules(era) >= 1 && k.In(era-1) == k.In(era); era-- {
+		if before := int(era) - 2; before >= len(k.Former) || !k.Former[before].Kept {
+			reopened++
+		}
 	}
 	return reopened<<reopenedBit | height
 }

@@ -81,6 +81,15 @@ func TestRounds(t *testing.T) {
 	if _, known := k.HeightOf(26); known {
 		t.Error("a round that was given up has a block")
 	}
+
+	// Changes that keep the key make no jump, and undo none.
+	k.Former = []Former{{Key: now, Kept: true}, {Key: now, Rules: 1}, {Key: now, Rules: 1, Kept: true}}
+	k.Ended = bft.Ended{{Height: 10}, {Height: 20}, {Height: 30}}
+	for height, want := range map[uint64]uint64{10: 10, 11: 11, 21: 1<<reopenedBit | 21, 31: 1<<reopenedBit | 31} {
+		if got := k.Round(height); got != want {
+			t.Errorf("with one key, block %d has round %d, want %d", height, got, want)
+		}
+	}
 }
 
 // The log takes no value so late that a search for it would end before.

@@ -12,6 +12,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/dkg"
 	"abad/internal/home"
 	"abad/internal/keygen"
 	"abad/internal/node"
@@ -58,7 +59,7 @@ var errTooMuch = errors.New("too much at once")
 
 // check returns an error if the cluster cannot go from this roster to these members. Enough old members
 // must stay to want the change, and so many that the new ones, which do not have the log yet, are not
-// needed at first.
+// needed at first. That is also enough to keep the key, see package dkg.
 func check(c home.Change, r home.Roster) error {
 	next, err := bft.NewQuorum(len(c.Members))
 	if err != nil {
@@ -243,14 +244,29 @@ func (n *Node) nextConfig(c home.Change) (*keygen.Config, error) {
 		return nil, nil
 	}
 	conf, err := keygenConfig(f, &progress{members: f.Members, log: n.log, what: "the next era is being prepared"})
+	if c.KeepKey {
+		conf.Keep = keep(n.Home, c)
+	}
 	return &conf, err
+}
+
+// keep describes the key of a home for the members of a change that keeps it.
+func keep(h *home.Home, c home.Change) *dkg.Keep {
+	group := h.Roster.Group
+	k := &dkg.Keep{Threshold: group.Threshold(), Holders: map[bft.ID]dkg.Holder{}, Share: h.CoinKey.Secret()}
+	for i, m := range c.Members {
+		if place, stays := h.Roster.Index(m.Key); stays {
+			k.Holders[bft.ID(i)] = dkg.Holder{Place: place, Key: group.ShareKey(place).Bytes()}
+		}
+	}
+	return k
 }
 
 // ownNext returns the next era if this node has helped to make its key and can prove it, and no news otherwise.
 func (n *Node) ownNext(end *node.Over) news {
 	var next home.Roster
-	made := n.madeKey(func(c home.Change, group coin.Group) bool {
-		next = n.Home.Roster.Next(c, group, end.Last)
+	made := n.madeKey(func(c home.Change, k *key) bool {
+		next = n.Home.Roster.Next(c, k.group, end.Last)
 		for next.Rules < bft.NewestRules && next.Name() != end.Header.Next {
 			next.Rules++ // the members have agreed on newer ones
 		}
@@ -272,7 +288,7 @@ func (n *Node) ownNext(end *node.Over) news {
 // madeKey returns a key that this node has helped to make in this era, or nil if there is none.
 // If too many nodes gave their shares up and asked the others, nobody could answer. A journal that cannot be read
 // does not keep a node from the next era: then the others do give it its share.
-func (n *Node) madeKey(wanted func(home.Change, coin.Group) bool) *key {
+func (n *Node) madeKey(wanted func(home.Change, *key) bool) *key {
 	unread := func(err error) {
 		if err != nil {
 			n.log.Warn("a share of the next key cannot be read, and the others have to give it", "err", err)
@@ -288,8 +304,8 @@ func (n *Node) madeKey(wanted func(home.Change, coin.Group) bool) *key {
 		}
 		group, share, ok, err := keygen.Result(*conf)
 		unread(err)
-		if ok && wanted(c, group) {
-			return &key{group, share}
+		if made := (&key{group, share, conf.Key}); ok && wanted(c, made) {
+			return made
 		}
 	}
 	return nil
@@ -352,7 +368,7 @@ func (n *Node) changes(ctx context.Context) ([]api.Change, error) {
 
 // describe says what this node knows of a change.
 func (n *Node) describe(change home.Change) api.Change {
-	c := api.Change{Fingerprint: change.Fingerprint()}
+	c := api.Change{Fingerprint: change.Fingerprint(), KeepKey: change.KeepKey}
 	own := n.wants.Load()
 	if own == nil || own.change != change.ID() {
 		own = new(wanted)

@@ -171,3 +171,32 @@ func TestChange(t *testing.T) {
 		t.Error("a change for another era is possible")
 	}
 }
+
+// Whatever change is allowed leaves enough members to keep the key, see package dkg.
+func TestEveryChangeCanKeepTheKey(t *testing.T) {
+	var cards []home.Card
+	for i := range byte(40) {
+		cards = append(cards, home.Card{Key: []byte{i}})
+	}
+	allowed := 0
+	for n := 1; n <= 20; n++ {
+		var r home.Roster
+		for _, c := range cards[:n] {
+			r.Nodes = append(r.Nodes, home.Node{Key: c.Key})
+		}
+		for stay := 1; stay <= n; stay++ {
+			for join := range 12 {
+				if check(home.Change{After: r.Hash(), Members: cards[n-stay : n+join], KeepKey: true}, r) != nil {
+					continue
+				}
+				allowed++
+				if f, next := (n-1)/3, (stay+join-1)/3; stay < f+next+1 || next > 0 && join > next {
+					t.Errorf("of %d members %d stay, and %d join", n, stay, join)
+				}
+			}
+		}
+	}
+	if allowed < 100 {
+		t.Errorf("only %d changes are allowed", allowed)
+	}
+}

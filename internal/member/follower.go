@@ -11,7 +11,6 @@ import (
 	"abad/client"
 	"abad/internal/follow"
 	"abad/internal/home"
-	"abad/internal/logstore"
 	"abad/internal/metrics"
 	"abad/internal/server"
 	"abad/ledger"
@@ -83,7 +82,7 @@ func latest(h *home.Home) (home.Introduction, error) {
 func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers []follow.Peer, o Options) error {
 	r, settings := known.Roster, h.Config
 	log, level := o.logger(settings)
-	keys := logstore.Keys{Present: r.Group.PublicKey(), Former: former(r), Rules: r.Rules}
+	keys := Keys(r)
 	conf := follow.Config{
 		Keys: keys, Rules: ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Quorums: keys.Quorums(), Roster: r.Hash(), Rules: r.Rules, FormerRules: keys.FormerRules()}, Quorum: r.Quorum(),
 		Peers: peers, Links: known.Links, Dir: h.Data(), Log: log,

@@ -3,12 +3,14 @@ package member
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
 	"net"
 	"os"
+	"slices"
 	"sync"
 	"time"
 
@@ -123,8 +125,16 @@ type news struct {
 
 // key is what a member has of a threshold key.
 type key struct {
-	group coin.Group
-	share coin.Secret
+	group  coin.Group
+	share  coin.Secret
+	holder ed25519.PrivateKey // the member's node key in that list
+}
+
+// fits reports whether this is the member's share in an era. The public key does not say so: if it is kept, all
+// attempts at a change have the same.
+func (k *key) fits(r home.Roster) bool {
+	place, _ := r.Index(k.holder.Public().(ed25519.PublicKey))
+	return place == k.share.ID() && slices.Equal(k.group.Commitments(), r.Group.Commitments())
 }
 
 // load finishes what a crash has interrupted, and returns the state that follows from the files of the home. If they
@@ -229,14 +239,11 @@ func (l *life) enter(ctx context.Context, to home.Introduction, made *key) (news
 		n.log.Warn("the node of the old era did not stop in order", "err", err)
 	}
 	l.node = nil
-	fits := func(_ home.Change, group coin.Group) bool {
-		return group.PublicKey().String() == to.Roster.Group.PublicKey().String()
-	}
 	if made == nil && n != nil {
-		made = n.madeKey(fits)
+		made = n.madeKey(func(_ home.Change, k *key) bool { return k.fits(to.Roster) })
 	}
 	var share *coin.Secret
-	if made != nil && fits(home.Change{}, made.group) {
+	if made != nil && made.fits(to.Roster) {
 		share = &made.share
 	}
 	if err := home.Enter(l.dir, to, share); err != nil {

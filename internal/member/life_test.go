@@ -61,9 +61,14 @@ func newCluster(t *testing.T, nodes int) []string {
 }
 
 // makeKey lets four nodes make a new key.
-func makeKey(t *testing.T) (c changed) {
+func makeKey(t *testing.T) changed {
 	t.Helper()
-	dirs := newCluster(t, 4)
+	return makeKeyIn(t, newCluster(t, 4), func(*home.Change) {})
+}
+
+// makeKeyIn lets the nodes of these homes make the key for a change. All of them stay.
+func makeKeyIn(t *testing.T, dirs []string, edit func(*home.Change)) (c changed) {
+	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	var making, ready sync.WaitGroup
@@ -77,6 +82,7 @@ func makeKey(t *testing.T) (c changed) {
 		n := newNode(h, Options{Output: io.Discard})
 		c.nodes = append(c.nodes, n)
 		change = home.Change{After: h.Roster.Hash(), Members: h.Roster.Cards()}
+		edit(&change)
 		conf, err := n.nextConfig(change)
 		if err != nil {
 			t.Fatal(err)
@@ -126,6 +132,23 @@ func TestLateNodeKeepsItsShare(t *testing.T) {
 	}
 	if h.Roster.Ended.Era() != 2 {
 		t.Errorf("it is in era %d", h.Roster.Ended.Era())
+	}
+}
+
+// Two attempts at a change have kept the key, and so have the same public key. A late node takes the share of the one that came.
+func TestLateNodeTakesTheRightShare(t *testing.T) {
+	for _, nodes := range []int{2, 4} { // with 2, only the places tell the shares apart
+		dirs := newCluster(t, nodes)
+		attempts := []changed{
+			makeKeyIn(t, dirs, func(c *home.Change) { c.KeepKey = true }),
+			makeKeyIn(t, dirs, func(c *home.Change) { c.KeepKey, c.Members[0], c.Members[1] = true, c.Members[1], c.Members[0] }),
+		}
+		for i, n := range attempts[0].nodes {
+			attempts[i%2].enter(t, n)
+			if _, err := home.Load(n.Home.Dir); err != nil {
+				t.Errorf("node %d of %d: %v", i, nodes, err)
+			}
+		}
 	}
 }
 

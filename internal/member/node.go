@@ -115,17 +115,18 @@ func nodeConfig(h *home.Home) node.Config {
 	if known, err := h.Introduction(); err == nil { // otherwise only those who are away miss it
 		conf.Introduction, conf.Links = known.Encode(), known.Links
 	}
-	conf.Former = former(h.Roster)
+	conf.Former = Keys(h.Roster).Former
 	return conf
 }
 
-// former returns what the earlier eras had.
-func former(r home.Roster) (list []logstore.Former) {
+// Keys returns the keys that a cluster has had.
+func Keys(r home.Roster) logstore.Keys {
+	k := logstore.Keys{Present: r.Group.PublicKey(), Ended: r.Ended, Rules: r.Rules}
 	for _, f := range r.Former {
 		quorum, _ := bft.NewQuorum(f.Nodes) // the roster was checked
-		list = append(list, logstore.Former{Quorum: quorum, Key: f.Key, Rules: f.Rules})
+		k.Former = append(k.Former, logstore.Former{Quorum: quorum, Key: f.Key, Rules: f.Rules, Kept: f.Kept})
 	}
-	return list
+	return k
 }
 
 // serve runs the node and its API until ctx ends.

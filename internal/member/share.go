@@ -11,6 +11,7 @@ import (
 
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/dkg"
 	"abad/internal/home"
 	"abad/internal/keygen"
 	"abad/internal/pace"
@@ -37,7 +38,7 @@ func (l *life) found(ctx context.Context) (news, error) {
 	p.log.Info("founding a cluster", "members", len(f.Members), "fingerprint", f.Fingerprint(), "node", int(f.Self))
 	makeKey := func(ctx context.Context) (news, error) {
 		group, share, err := keygen.Run(ctx, conf)
-		return news{event: gotShare, key: &key{group, share}}, err
+		return news{event: gotShare, key: &key{group, share, conf.Key}}, err
 	}
 	tooLate := every(lookPause, func(ctx context.Context) *home.Introduction { // then the others no longer answer founders
 		return askListed(ctx, f, func(r home.Roster) bool { return r.Cluster == f.Cluster && r.Ended.Era() > 1 })
@@ -70,7 +71,7 @@ func (l *life) join(ctx context.Context) (news, error) {
 	conf.Patience, conf.Name = changePatience, linksName(l.list.Cluster)
 	conf.Ready = func(group coin.Group, share coin.Secret) {
 		p.log.Info("this node has its share, and waits for the next era", "key", group.PublicKey().String())
-		made <- &key{group, share}
+		made <- &key{group, share, conf.Key}
 	}
 	l.beside = newTask(ctx)
 	l.beside.start(func(ctx context.Context) error {
@@ -164,6 +165,9 @@ func keygenConfig(f *home.Founding, p *progress) (keygen.Config, error) {
 	conf := keygen.Config{
 		Self: f.Self, Key: f.NodeKey, Peers: peersOf(f.Members), Cluster: f.Cluster, Rules: f.Rules,
 		Listen: f.Config.Listen, Dir: f.Journal(), Log: p.log, Changed: p.update,
+	}
+	if f.KeepKey {
+		conf.Keep = new(dkg.Keep)
 	}
 	if err := os.MkdirAll(f.Journal(), 0o700); err != nil {
 		return conf, err

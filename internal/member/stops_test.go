@@ -135,11 +135,16 @@ func load(t *testing.T, dir string) *home.Home {
 }
 
 // renew makes all operators want a new key, and returns the next era.
-func renew(t *testing.T, homes []string) (era uint64) {
+func renew(t *testing.T, homes []string) (era uint64) { return want(t, homes, false) }
+
+// reshare does so for new shares of the same key.
+func reshare(t *testing.T, homes []string) (era uint64) { return want(t, homes, true) }
+
+func want(t *testing.T, homes []string, keepKey bool) (era uint64) {
 	t.Helper()
 	for _, dir := range homes {
 		r := load(t, dir).Roster
-		if err := home.WriteChange(dir, &home.Change{After: r.Hash(), Members: r.Cards()}); err != nil {
+		if err := home.WriteChange(dir, &home.Change{After: r.Hash(), Members: r.Cards(), KeepKey: keepKey}); err != nil {
 			t.Fatal(err)
 		}
 		era = r.Ended.Era() + 1
@@ -173,7 +178,7 @@ func reopen(t *testing.T, homes []string) (era uint64) {
 }
 
 func TestStopAtEveryMoment(t *testing.T) {
-	for name, next := range map[string]func(*testing.T, []string) uint64{"change": renew, "reopen": reopen} {
+	for name, next := range map[string]func(*testing.T, []string) uint64{"change": renew, "keep the key": reshare, "reopen": reopen} {
 		for _, c := range []struct{ nodes, doomed, step int }{{1, 1, 1}, {3, 3, 17}, {4, 1, 19}} {
 			t.Run(fmt.Sprintf("%s/%d of %d", name, c.doomed, c.nodes), func(t *testing.T) {
 				t.Parallel()

@@ -17,7 +17,9 @@ import (
 
 // Format is the newest format that this release reads. All kinds of files share the numbers, so one number says
 // enough. The store and the links between nodes have their own.
-const Format = 1
+//
+//	2  next-members.txt with the line keep-key
+const Format = 2
 
 // NewerError says that only a newer release can read something.
 type NewerError struct {

@@ -94,6 +94,7 @@ type daemon struct {
 	log    string // file
 	flags  []string
 	host   []string // the command line, if this is no node but the host of an application
+	url    string   // of the API
 	client *client.Client
 	cmd    *exec.Cmd // nil: not running
 	ended  chan error
@@ -125,12 +126,13 @@ func clusterIn(t *testing.T, dir string, n, first int) *cluster {
 	t.Helper()
 	c := &cluster{t: t, first: first}
 	for i := range n {
-		node, err := client.New(client.Config{URL: fmt.Sprint("http://127.0.0.1:", first+i)})
+		url := fmt.Sprint("http://127.0.0.1:", first+i)
+		node, err := client.New(client.Config{URL: url})
 		if err != nil {
 			t.Fatal(err)
 		}
 		home := filepath.Join(dir, fmt.Sprint("node", i))
-		c.nodes = append(c.nodes, &daemon{home: home, log: home + ".log", client: node})
+		c.nodes = append(c.nodes, &daemon{home: home, log: home + ".log", url: url, client: node})
 	}
 	t.Cleanup(func() {
 		for i := range c.nodes {

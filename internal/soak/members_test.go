@@ -22,10 +22,17 @@ import (
 // At the end all members have one log with every acknowledged value once.
 func TestMembersChangeAndNodesAreKilled(t *testing.T) {
 	t.Parallel()
+	t.Run("new keys", func(t *testing.T) { changeAndKill(t) })
+	t.Run("one key", func(t *testing.T) { changeAndKill(t, "--keep-key") })
+}
+
+func changeAndKill(t *testing.T, flags ...string) {
+	t.Parallel()
 	seed := uint64(time.Now().UnixNano())
 	t.Logf("seed %d", seed)
 	r := rand.New(rand.NewPCG(3, seed))
-	m := &members{cluster: newCluster(t, 4), r: r}
+	m := &members{cluster: newCluster(t, 4), r: r, flags: flags}
+	first := m.roster(0).Group.PublicKey().String()
 	m.startAll()
 	m.ready(m.all()...)
 	load := m.load(1) // clients of the first members, who stay
@@ -46,6 +53,9 @@ func TestMembersChangeAndNodesAreKilled(t *testing.T) {
 		}
 		m.inEra(era)
 		m.ready(m.all()...)
+		if same := m.roster(0).Group.PublicKey().String() == first; same != (len(flags) > 0) {
+			t.Errorf("era %d has the first key: %v", era, same)
+		}
 		if t.Failed() {
 			return
 		}
@@ -167,7 +177,8 @@ func TestNewMemberMissesItsEra(t *testing.T) {
 type members struct {
 	*cluster
 	r     *rand.Rand
-	extra int // members that have joined so far
+	flags []string // of each change
+	extra int      // members that have joined so far
 }
 
 // change makes the operators want a change, and starts or stops who joins or leaves. It returns what changes.
@@ -200,7 +211,7 @@ func (m *members) change() string {
 	}
 	m.t.Logf("%v of %d members, by %v", args, n, want)
 	for _, i := range want {
-		command(m.t, append([]string{"member", args[0], "--home", m.nodes[i].home}, args[1:]...)...)
+		command(m.t, slices.Concat([]string{"member", args[0], "--home", m.nodes[i].home}, m.flags, args[1:])...)
 	}
 	if joins {
 		command(m.t, "join", "--home", m.nodes[n].home, filepath.Join(m.nodes[want[0]].home, home.ChangeFile))
@@ -214,12 +225,17 @@ func (m *members) change() string {
 }
 
 // place returns the number that a daemon has in its cluster.
-func (m *members) place(i int) int {
+func (m *members) place(i int) int { return int(m.home(i).Self) }
+
+func (m *members) roster(i int) home.Roster { return m.home(i).Roster }
+
+func (m *members) home(i int) *home.Home {
+	m.t.Helper()
 	h, err := home.LoadWithoutShare(m.nodes[i].home)
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	return int(h.Self)
+	return h
 }
 
 // newcomer makes the home of a new member, and returns its card.
@@ -232,11 +248,12 @@ func (m *members) newcomer() string {
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	node, err := client.New(client.Config{URL: fmt.Sprint("http://127.0.0.1:", port)})
+	url := fmt.Sprint("http://127.0.0.1:", port)
+	node, err := client.New(client.Config{URL: url})
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	m.nodes = append(m.nodes, &daemon{home: dir, log: dir + ".log", client: node})
+	m.nodes = append(m.nodes, &daemon{home: dir, log: dir + ".log", client: node, url: url})
 	return string(out[:len(out)-1])
 }
 
