@@ -25,7 +25,7 @@ const (
 
 // InUse returns how many submissions, bytes and readers are in use.
 func (s *Server) InUse() [3]int64 {
-	return [3]int64{s.waiting.taken(), s.bodies.taken(), s.readers.taken()}
+	return [3]int64{s.waiting.Used(), s.bodies.Used(), s.readers.Used()}
 }
 
 // Kept returns the number of blocks in the cache, and their bytes.
@@ -51,7 +51,7 @@ func (s *Server) Paths() map[string][]string {
 func Needed(path, method string) access.Role { return needed(path, method) }
 
 // Short returns the number of short requests in progress.
-func (s *Server) Short() int64 { return s.short.taken() }
+func (s *Server) Short() int64 { return s.short.Used() }
 
 // ByClock describes a chain for clients that compute rounds from the clock.
 var ByClock = byClock

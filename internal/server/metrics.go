@@ -48,7 +48,7 @@ func (c requests) note(route string, status int) {
 func (s *Server) register(registry *prometheus.Registry) error {
 	inUse := func(name, help string, p *quota) prometheus.Collector {
 		return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "abad_api_" + name, Help: help},
-			func() float64 { return float64(p.taken()) })
+			func() float64 { return float64(p.Used()) })
 	}
 	for _, p := range []*quota{s.waiting, s.bodies, s.readers} {
 		s.refused.counts.WithLabelValues(p.name, access.ThisMachine) // so that rates include the first refusal

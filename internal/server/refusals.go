@@ -3,12 +3,12 @@ package server
 import (
 	"log/slog"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 
 	"abad/internal/access"
+	"abad/internal/pace"
 )
 
 // refusalLogPause is the least time between two log lines about refusals with the same reason.
@@ -18,15 +18,7 @@ const refusalLogPause = 10 * time.Second
 type refusals struct {
 	counts *prometheus.CounterVec
 	log    *slog.Logger
-
-	mu   *sync.Mutex
-	told map[string]*lastLogged // by reason
-}
-
-// lastLogged is when the last line was logged, and how many refusals there were since.
-type lastLogged struct {
-	at    time.Time
-	since int
+	lines  *pace.Throttle[string] // by reason
 }
 
 func newRefusals(log *slog.Logger) refusals {
@@ -35,7 +27,7 @@ func newRefusals(log *slog.Logger) refusals {
 			Name: "abad_api_refused_total",
 			Help: "What the API itself refused, by reason (waiting, watching, bodies, readers, requests, profiles, connections: a limit; token, origin, host, proxy: who asked) and client (a token, this machine or elsewhere).",
 		}, []string{"limit", "client"}),
-		log: log, mu: new(sync.Mutex), told: map[string]*lastLogged{},
+		log: log, lines: &pace.Throttle[string]{Period: refusalLogPause},
 	}
 }
 
@@ -46,16 +38,7 @@ func (r refusals) note(reason, client string) {
 		label = "elsewhere" // there are too many addresses for labels
 	}
 	r.counts.WithLabelValues(reason, label).Inc()
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	t := r.told[reason]
-	if t == nil {
-		t = &lastLogged{}
-		r.told[reason] = t
-	}
-	t.since++
-	if now := time.Now(); now.Sub(t.at) >= refusalLogPause {
-		r.log.Warn("api refuses a client", "client", client, "limit", reason, "times", t.since)
-		*t = lastLogged{at: now}
+	if due, skipped := r.lines.Allow(reason, time.Now()); due {
+		r.log.Warn("api refuses a client", "client", client, "limit", reason, "times", skipped+1)
 	}
 }

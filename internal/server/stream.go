@@ -138,7 +138,7 @@ func (s *Server) follow(ctx context.Context, w *reply, pos api.Position, with ex
 }
 
 // crowded reports whether there are so many readers that streams must wait.
-func (s *Server) crowded() bool { return s.readers.taken()+s.followers.taken() > freeReaders }
+func (s *Server) crowded() bool { return s.readers.Used()+s.followers.Used() > freeReaders }
 
 // pace makes a stream wait for its turn if there are many. What arrives meanwhile leaves in one
 // piece. Otherwise each block would wake hundreds of readers and take the processor from the node.
@@ -146,7 +146,7 @@ func (s *Server) pace(ctx context.Context) error {
 	if !s.crowded() {
 		return nil
 	}
-	return pace.Sleep(ctx, time.Duration(s.readers.taken())*time.Second/allPieces)
+	return pace.Sleep(ctx, time.Duration(s.readers.Used())*time.Second/allPieces)
 }
 
 // idle waits for a block, but at most until a certain time.
