@@ -112,7 +112,7 @@ func (s *Server) readBody(w *reply, r *http.Request, size int64, over error) (b 
 	if r.ContentLength > size {
 		return b, over // do not read it: a client that asks first (100-continue) need not send it
 	}
-	b.cost = s.arrivals.add(&reservation{of: s.bodies, client: w.client}, r.Body, func() { _ = http.NewResponseController(w).SetReadDeadline(time.Now()) })
+	b.cost = s.bodies.add(&reservation{of: s.bodies.quota, client: w.client}, r.Body, func() { _ = http.NewResponseController(w).SetReadDeadline(time.Now()) })
 	in := http.MaxBytesReader(w, io.NopCloser(b.cost), size)
 	room := int64(firstRead)
 	if r.ContentLength >= 0 {

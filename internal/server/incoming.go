@@ -21,6 +21,8 @@ const (
 // incomingBodies are the request bodies being received. If there is no room for a new one, the
 // slowest is cut off. So a client that announces much and sends little hurts only itself.
 type incomingBodies struct {
+	*quota // of bytes
+
 	mu  sync.Mutex
 	all map[*incomingBody]struct{}
 }
@@ -35,9 +37,11 @@ type incomingBody struct {
 	of    *incomingBodies
 }
 
-func newArrivals() *incomingBodies { return &incomingBodies{all: map[*incomingBody]struct{}{}} }
+func newIncomingBodies(limit int64) *incomingBodies {
+	return &incomingBodies{quota: newPlaces("bodies", limit), all: map[*incomingBody]struct{}{}}
+}
 
-// add registers a body that begins now. reserved is for its bytes. While the client sends, the
+// add registers a body that begins now. room is for its bytes. While the client sends, the
 // connection does not count as served.
 func (as *incomingBodies) add(room *reservation, in io.Reader, cut func()) *incomingBody {
 	a := &incomingBody{reservation: room, in: in, began: time.Now(), cut: cut, of: as}

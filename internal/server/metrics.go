@@ -50,7 +50,7 @@ func (s *Server) register(registry *prometheus.Registry) error {
 		return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "abad_api_" + name, Help: help},
 			func() float64 { return float64(p.Used()) })
 	}
-	for _, p := range []*quota{s.waiting, s.bodies, s.readers} {
+	for _, p := range []*quota{s.waiting, s.bodies.quota, s.readers} {
 		s.refused.counts.WithLabelValues(p.name, access.ThisMachine) // so that rates include the first refusal
 	}
 	expiry := prometheus.NewGaugeFunc(prometheus.GaugeOpts{
@@ -60,7 +60,7 @@ func (s *Server) register(registry *prometheus.Registry) error {
 		expiry, s.requests, s.refused.counts,
 		inUse("waiting_submissions", "Submissions whose clients wait for a receipt.", s.waiting),
 		inUse("watching_requests", "Requests that wait for decisions, agreements and attestations.", s.watchers),
-		inUse("body_bytes", "Bytes of request bodies in memory.", s.bodies),
+		inUse("body_bytes", "Bytes of request bodies in memory.", s.bodies.quota),
 		inUse("readers", "Readers of the log, pages and streams.", s.readers),
 	} {
 		if err := registry.Register(c); err != nil {

@@ -48,13 +48,12 @@ type Server struct {
 
 	waiting   *quota // submissions
 	watchers  *quota // requests that wait for decisions, agreements and attestations
-	bodies    *quota // bytes
 	readers   *quota // pages and streams
 	followers *quota // that are being sent blocks
 	short     *quota // all other requests
 	profiling *quota
 
-	arrivals *incomingBodies // bodies being received
+	bodies *incomingBodies
 
 	blocks  *blocks
 	origins *http.CrossOriginProtection
@@ -93,7 +92,7 @@ func New(conf Config) (*Server, error) {
 
 		waiting:   newPlaces("waiting", 2*int64(conf.Limits.Waiting)),
 		watchers:  newPlaces("watching", 2*int64(conf.Limits.Watching)),
-		bodies:    newPlaces("bodies", 2*max(conf.Limits.Bodies, largestCost(maxValue))),
+		bodies:    newIncomingBodies(2 * max(conf.Limits.Bodies, largestCost(maxValue))),
 		readers:   newPlaces("readers", 2*int64(conf.Limits.Readers)),
 		followers: newPlaces("followers", maxFollowers),
 		short:     newPlaces("requests", 2*int64(conf.Limits.Requests)),
@@ -101,7 +100,6 @@ func New(conf Config) (*Server, error) {
 
 		requests: newRequests(),
 	}
-	s.arrivals = newArrivals()
 	s.blocks = newBlocks(source, s.crowded)
 	for _, origin := range conf.Origins {
 		if err := s.origins.AddTrustedOrigin(origin); err != nil {

@@ -94,7 +94,7 @@ func (st *valueStream) explain(err error) *problem {
 	if why := explain(err); why != nil {
 		return why
 	}
-	st.server.log.Error("api stream failed", "err", err)
+	st.log.Error("api stream failed", "err", err)
 	return problemf(http.StatusInternalServerError, "internal error")
 }
 

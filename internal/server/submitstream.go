@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"log/slog"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -75,7 +76,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	}
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
-	st := newValueStream(s, w.client, cancel, r.Body, control.SetReadDeadline)
+	st := s.newValueStream(w.client, cancel, r.Body, control.SetReadDeadline)
 	st.list, st.body.came = list, time.Now()
 	st.within(0)
 	setStreamHeaders(w, api.StreamType)
@@ -96,7 +97,11 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 // valueStream is a stream of submissions. read takes values from the client and gives them to the
 // node. settle waits for their results in order. write sends the answers.
 type valueStream struct {
-	server *Server
+	submit   func(came time.Time, vs ...batch.Value) (Ticket, error) // see [Server.give]
+	maxValue int
+	bodies   *incomingBodies // for values that are larger than the buffer
+	log      *slog.Logger
+
 	client string
 	cancel context.CancelCauseFunc
 	body   *timedReader
@@ -119,9 +124,10 @@ type valueStream struct {
 	unread    bool // nothing more will be read
 }
 
-func newValueStream(s *Server, client string, cancel context.CancelCauseFunc, body io.Reader, deadline func(time.Time) error) *valueStream {
+func (s *Server) newValueStream(client string, cancel context.CancelCauseFunc, body io.Reader, deadline func(time.Time) error) *valueStream {
 	st := &valueStream{
-		server: s, client: client, cancel: cancel, body: &timedReader{r: body}, deadline: deadline,
+		submit: s.give, maxValue: s.conf.Node.Limits().MaxValue, bodies: s.bodies, log: s.log,
+		client: client, cancel: cancel, body: &timedReader{r: body}, deadline: deadline,
 		flight: make(chan promise, streamFlight), settled: make(chan struct{}, 1), ready: make(chan struct{}, 1),
 	}
 	st.in = bufio.NewReaderSize(st.body, streamBuffer)

@@ -12,7 +12,7 @@ const StreamFlight = streamFlight
 func (s *Server) ServeValues(ctx context.Context, body io.Reader) (answers []byte, err error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	st := newValueStream(s, "test", cancel, body, func(time.Time) error { return nil })
+	st := s.newValueStream("test", cancel, body, func(time.Time) error { return nil })
 	err = st.run(ctx, func(piece []byte) error {
 		answers = append(answers, piece...)
 		return nil

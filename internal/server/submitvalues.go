@@ -110,7 +110,7 @@ func (st *valueStream) readValues(ctx context.Context) error {
 	if err := st.until(ctx, func() bool { return st.flying.Load() < streamFlight }); err != nil {
 		return err
 	}
-	if large || int(length) > st.server.conf.Node.Limits().MaxValue {
+	if large || int(length) > st.maxValue {
 		st.in.Discard(api.ValueHead)
 		return st.takeLarge(ctx, id, int64(length))
 	}
@@ -120,13 +120,12 @@ func (st *valueStream) readValues(ctx context.Context) error {
 // takeBuffered gives the values in the buffer to the node, at least one.
 func (st *valueStream) takeBuffered(ctx context.Context) error {
 	most := min(streamPiece, streamFlight-int(st.flying.Load()))
-	limit := st.server.conf.Node.Limits().MaxValue
 	buf, _ := st.in.Peek(st.in.Buffered())
 	st.values = st.values[:0]
 	took := 0
 	for len(st.values) < most {
 		v, size := api.NextValue(buf[took:])
-		if size == 0 || len(v.Payload) > limit {
+		if size == 0 || len(v.Payload) > st.maxValue {
 			break
 		}
 		st.values = append(st.values, v)
@@ -140,7 +139,7 @@ func (st *valueStream) takeBuffered(ctx context.Context) error {
 // takeLarge reads a payload that does not fit into the buffer, or that is too large.
 func (st *valueStream) takeLarge(ctx context.Context, id batch.ValueID, length int64) error {
 	defer st.within(0)
-	if limit := int64(st.server.conf.Node.Limits().MaxValue); length > limit {
+	if length > int64(st.maxValue) {
 		st.within(readTimeout)
 		if err := st.skip(length); err != nil {
 			return st.cut(err)
@@ -150,12 +149,12 @@ func (st *valueStream) takeLarge(ctx context.Context, id batch.ValueID, length i
 	}
 	// Reserve the room for a large value at once. If streams held a part and waited for more, they
 	// could wait for each other.
-	room := &reservation{of: st.server.bodies, client: st.client}
-	if err := st.until(ctx, func() bool { return room.take(length) || st.server.arrivals.cutSlowest(nil) && room.take(length) }); err != nil {
+	room := &reservation{of: st.bodies.quota, client: st.client}
+	if err := st.until(ctx, func() bool { return room.take(length) || st.bodies.cutSlowest(nil) && room.take(length) }); err != nil {
 		return err
 	}
 	st.within(readTimeout) // only now, because the client was not responsible for the wait
-	in := st.server.arrivals.add(room, st.in, func() { st.within(time.Nanosecond) })
+	in := st.bodies.add(room, st.in, func() { st.within(time.Nanosecond) })
 	defer in.release()
 	payload := make([]byte, length)
 	if _, err := io.ReadFull(in, payload); err != nil {
@@ -179,7 +178,7 @@ func (st *valueStream) skip(length int64) error {
 // enqueue gives values to the node as soon as it has room.
 func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 	for len(vs) > 0 {
-		ticket, err := st.server.give(st.body.came, vs...)
+		ticket, err := st.submit(st.body.came, vs...)
 		if errors.Is(err, node.ErrBusy) {
 			ticket, err = st.enqueueLater(ctx, vs)
 		}
@@ -212,13 +211,13 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 }
 
 func (st *valueStream) tooLarge() *problem {
-	return problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", st.server.conf.Node.Limits().MaxValue)
+	return problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", st.maxValue)
 }
 
 // enqueueLater tries again until the node is not busy or ctx ends.
 func (st *valueStream) enqueueLater(ctx context.Context, vs []batch.Value) (ticket Ticket, err error) {
 	_ = st.until(ctx, func() bool {
-		ticket, err = st.server.give(st.body.came, vs...)
+		ticket, err = st.submit(st.body.came, vs...)
 		return !errors.Is(err, node.ErrBusy)
 	})
 	return ticket, err
