@@ -46,7 +46,7 @@ func Examine(ctx context.Context, p Patient) Report {
 		return e.machine()
 	}
 	e.access()
-	e.ask(ctx)
+	e.askNode(ctx)
 	e.ports()
 	e.store()
 	e.peers(ctx)

@@ -20,8 +20,8 @@ import (
 // patience is how long to wait for a peer or an API.
 const patience = 6 * time.Second
 
-// ask finds out whether the node is running.
-func (e *examination) ask(ctx context.Context) {
+// askNode finds out whether the node is running.
+func (e *examination) askNode(ctx context.Context) {
 	api, err := e.Client(e.home)
 	if err != nil {
 		e.fail("node", "mend api in config.toml", "%v", err)

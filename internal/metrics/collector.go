@@ -76,7 +76,9 @@ func (s scrape) put(m metric, value float64, labels ...string) {
 	s.out <- prometheus.MustNewConstMetric(m.desc, m.kind, value, labels...)
 }
 
-func (s scrape) count(m metric, value uint64, labels ...string) { s.put(m, float64(value), labels...) }
+func (s scrape) putCount(m metric, value uint64, labels ...string) {
+	s.put(m, float64(value), labels...)
+}
 
 func truth(b bool) float64 {
 	if b {
@@ -85,9 +87,9 @@ func truth(b bool) float64 {
 	return 0
 }
 
-// seconds returns a time in Unix seconds, as usual in Prometheus, or 0 for the zero
+// unixSeconds returns a time in Unix seconds, as usual in Prometheus, or 0 for the zero
 // time.
-func seconds(t time.Time) float64 {
+func unixSeconds(t time.Time) float64 {
 	if t.IsZero() {
 		return 0
 	}

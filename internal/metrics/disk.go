@@ -14,6 +14,6 @@ func (s scrape) disk(u store.Usage) {
 	s.put(storeSize, float64(u.Recent), "recent")
 	s.put(storeSize, float64(u.Values), "values")
 	s.put(storeSize, float64(u.Other), "other")
-	s.count(storeFree, u.Free)
-	s.count(storeMin, u.MinFree)
+	s.putCount(storeFree, u.Free)
+	s.putCount(storeMin, u.MinFree)
 }

@@ -4,7 +4,7 @@
 //
 // A scrape reads counters that the node keeps anyway, and the node never waits for it.
 // Only latencies and rounds are recorded as they happen, in the histograms of
-// [Metrics.Meters].
+// [Metrics.Observers].
 //
 // Some metrics must come from the driver. If it does not answer within [patience], they
 // are missing, and abad_driver_answers is 0. So a node that is stuck still has the

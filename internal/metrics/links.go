@@ -42,25 +42,25 @@ func (s scrape) link(peer string, p net.PeerStats) {
 	s.put(peerUp, truth(p.Up), peer)
 	s.put(roundTrip, p.RTT.Seconds(), peer)
 	s.put(window, float64(p.Window), peer)
-	s.count(linksMade, p.Links, peer)
+	s.putCount(linksMade, p.Links, peer)
 	for _, t := range []struct {
 		kind string
 		net.Traffic
 	}{{"control", p.Control}, {"push", p.Push}, {"request", p.Request}} {
-		s.count(framesOut, t.Out, peer, t.kind)
-		s.count(framesIn, t.In, peer, t.kind)
-		s.count(bytesOut, t.BytesOut, peer, t.kind)
-		s.count(bytesIn, t.BytesIn, peer, t.kind)
-		s.count(dropped, t.Dropped, peer, t.kind)
-		s.count(delayed, t.Delayed, peer, t.kind)
+		s.putCount(framesOut, t.Out, peer, t.kind)
+		s.putCount(framesIn, t.In, peer, t.kind)
+		s.putCount(bytesOut, t.BytesOut, peer, t.kind)
+		s.putCount(bytesIn, t.BytesIn, peer, t.kind)
+		s.putCount(dropped, t.Dropped, peer, t.kind)
+		s.putCount(delayed, t.Delayed, peer, t.kind)
 	}
-	s.count(messagesOut, p.MessagesOut, peer)
-	s.count(messagesIn, p.MessagesIn, peer)
-	s.count(wireOut, p.Wire.BytesOut, peer)
-	s.count(wireIn, p.Wire.BytesIn, peer)
-	s.count(packetsOut, p.Wire.PacketsOut, peer)
-	s.count(packetsIn, p.Wire.PacketsIn, peer)
-	s.count(packetsLost, p.Wire.PacketsLost, peer)
+	s.putCount(messagesOut, p.MessagesOut, peer)
+	s.putCount(messagesIn, p.MessagesIn, peer)
+	s.putCount(wireOut, p.Wire.BytesOut, peer)
+	s.putCount(wireIn, p.Wire.BytesIn, peer)
+	s.putCount(packetsOut, p.Wire.PacketsOut, peer)
+	s.putCount(packetsIn, p.Wire.PacketsIn, peer)
+	s.putCount(packetsLost, p.Wire.PacketsLost, peer)
 	s.put(inboxFrames, float64(p.InboxFrames), peer)
 	s.put(inboxBytes, float64(p.InboxBytes), peer)
 	s.put(pushQueue, float64(p.PushQueue), peer)
@@ -69,15 +69,15 @@ func (s scrape) link(peer string, p net.PeerStats) {
 
 func (s scrape) faults(peer string, kinds map[node.FaultKind]uint64, violations uint64) {
 	for kind, count := range kinds {
-		s.count(peerFaults, count, peer, string(kind))
+		s.putCount(peerFaults, count, peer, string(kind))
 	}
-	s.count(peerFaults, violations, peer, "wire")
+	s.putCount(peerFaults, violations, peer, "wire")
 }
 
 // links exports the metrics that do not belong to a single peer.
 func (s scrape) links(st net.Stats) {
 	for _, cause := range net.Causes() {
-		s.count(refusals, st.Refused[cause], strings.ReplaceAll(string(cause), " ", "_"))
+		s.putCount(refusals, st.Refused[cause], strings.ReplaceAll(string(cause), " ", "_"))
 	}
 	s.put(outboxCount, float64(st.Held.Messages))
 	s.put(outboxBytes, float64(st.Held.Bytes))

@@ -22,7 +22,7 @@ var (
 	roundBuckets  = []float64{1, 2, 3, 4, 6, 8, 12, 16, 32}
 )
 
-// Metrics has the metrics of a process. Pass [Metrics.Meters] to the node, and then the
+// Metrics has the metrics of a process. Pass [Metrics.Observers] to the node, and then the
 // node to [Metrics.Watch].
 type Metrics struct {
 	// Registry has all metrics. Other packages can add theirs.
@@ -37,7 +37,7 @@ func New(version, revision string) *Metrics {
 	m.Registry.MustRegister(
 		collectors.NewGoCollector(),
 		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}),
-		build(version, revision),
+		buildInfo(version, revision),
 	)
 	m.observers = node.Observers{
 		Commit: m.histogram("abad_commit_latency_seconds",
@@ -52,7 +52,7 @@ func New(version, revision string) *Metrics {
 	return m
 }
 
-// Meters returns the histograms for the node's configuration.
+// Observers returns the histograms for the node's configuration.
 func (m *Metrics) Observers() node.Observers { return m.observers }
 
 // Watch adds the metrics of a node. Call it only once.
@@ -64,7 +64,7 @@ func (m *Metrics) histogram(name, help string, buckets []float64) prometheus.His
 	return h
 }
 
-func build(version, revision string) prometheus.Collector {
+func buildInfo(version, revision string) prometheus.Collector {
 	info := prometheus.NewGauge(prometheus.GaugeOpts{
 		Name: "abad_build_info", Help: "1, with what this program was built from.",
 		ConstLabels: prometheus.Labels{"version": version, "revision": revision, "goversion": runtime.Version()},

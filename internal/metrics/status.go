@@ -30,17 +30,17 @@ func (s scrape) status(st node.Status) {
 			seen++
 		}
 		peer := strconv.Itoa(int(p.Node))
-		s.count(peerHeight, p.Height, peer)
-		s.count(peerCertified, p.Certified, peer)
+		s.putCount(peerHeight, p.Height, peer)
+		s.putCount(peerCertified, p.Certified, peer)
 	}
 	s.put(nodesSeen, float64(seen))
-	s.count(behind, st.Behind)
+	s.putCount(behind, st.Behind)
 	s.put(catchUpLeft, st.Left.Seconds())
 	switch {
 	case st.Stuck:
 		s.put(silent, math.Inf(1))
 	case st.Silent > st.Height:
-		s.count(silent, st.Silent-st.Height)
+		s.putCount(silent, st.Silent-st.Height)
 	default:
 		s.put(silent, 0)
 	}

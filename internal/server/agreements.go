@@ -29,7 +29,7 @@ func (s *Server) postProposal(w *reply, r *http.Request) error {
 		return err
 	}
 	reserved := s.waiting.reserve(w)
-	if !reserved.take(1) {
+	if !reserved.acquire(1) {
 		return s.waiting.full(manyWait)
 	}
 	defer reserved.release()
@@ -98,7 +98,7 @@ func (s *Server) getAgreement(w *reply, r *http.Request) error {
 // answerAgreement returns the state of an agreement. If the request asks for it, it first waits for
 // the agreement.
 func (s *Server) answerAgreement(w *reply, r *http.Request, name string, wait time.Duration) error {
-	err := s.await(w, r, wait, func(ctx context.Context) error {
+	err := s.waitAtMost(w, r, wait, func(ctx context.Context) error {
 		_, err := s.conf.Node.WaitAgreement(ctx, name)
 		return err
 	})
@@ -113,12 +113,12 @@ func (s *Server) answerAgreement(w *reply, r *http.Request, name string, wait ti
 	if err != nil {
 		return err
 	}
-	st.Name = called(r, st.Name)
-	answer(w, http.StatusOK, agreement(st, now.Nodes-now.Faulty))
+	st.Name = nameAsAsked(r, st.Name)
+	answer(w, http.StatusOK, agreementDocument(st, now.Nodes-now.Faulty))
 	return nil
 }
 
-func agreement(st agree.Agreement, needed int) api.Agreement {
+func agreementDocument(st agree.Agreement, needed int) api.Agreement {
 	document := api.Agreement{
 		Name: st.Name, State: "open", Needed: needed, Value: st.Value, For: st.For, At: api.Position(st.At),
 	}

@@ -112,7 +112,7 @@ func (s *Server) fail(w *reply, r *http.Request, err error) {
 		p = problemf(http.StatusInternalServerError, "internal error").withHint("the reason is in the node's log")
 	}
 	if p.reason != "" {
-		s.refused.note(p.reason, w.client)
+		s.refused.count(p.reason, w.client)
 	}
 	if w.status != 0 {
 		panic(http.ErrAbortHandler) // it is too late for an error, so cut off the answer

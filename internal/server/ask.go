@@ -15,11 +15,13 @@ const statusTimeout = 5 * time.Second
 var errNoStatus = problemf(http.StatusServiceUnavailable, "the node does not answer within %s", statusTimeout).
 	withHint("it is overloaded or stuck; look into its log")
 
-// ask gets an answer from the node, within [statusTimeout].
-func ask[T any](ctx context.Context, question func(context.Context) (T, error)) (T, error) {
+// inTime gets an answer from the node, within [statusTimeout].
+func inTime[T any](ctx context.Context, question func(context.Context) (T, error)) (T, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, statusTimeout, errNoStatus)
 	defer cancel()
 	return question(ctx)
 }
 
-func (s *Server) status(ctx context.Context) (node.Status, error) { return ask(ctx, s.source.Status) }
+func (s *Server) status(ctx context.Context) (node.Status, error) {
+	return inTime(ctx, s.source.Status)
+}

@@ -71,7 +71,7 @@ func (s *Server) getAttestation(w *reply, r *http.Request) error {
 		look = s.conf.Node.WaitAttestation
 	}
 	var st node.Attestation
-	err = s.await(w, r, cmp.Or(wait, maxWait), func(ctx context.Context) (err error) {
+	err = s.waitAtMost(w, r, cmp.Or(wait, maxWait), func(ctx context.Context) (err error) {
 		st, err = look(ctx, name)
 		return err
 	})
@@ -85,12 +85,12 @@ func (s *Server) getAttestation(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	st.Topic = called(r, st.Topic)
-	answer(w, http.StatusOK, attestation(st, now.Faulty+1))
+	st.Topic = nameAsAsked(r, st.Topic)
+	answer(w, http.StatusOK, attestationDocument(st, now.Faulty+1))
 	return nil
 }
 
-func attestation(st node.Attestation, needed int) api.Attestation {
+func attestationDocument(st node.Attestation, needed int) api.Attestation {
 	document := api.Attestation{
 		Topic: st.Topic, State: "open", Needed: needed, Said: st.Said, Value: st.Value, Certificate: hex.EncodeToString(st.Certificate),
 	}

@@ -15,7 +15,7 @@ func (s *Server) getBackup(w *reply, r *http.Request) error {
 // deadlineWriter extends the deadline for each piece.
 type deadlineWriter struct{ w http.ResponseWriter }
 
-func (p deadlineWriter) Write(data []byte) (int, error) {
-	extendDeadline(p.w)
-	return p.w.Write(data)
+func (d deadlineWriter) Write(data []byte) (int, error) {
+	extendDeadline(d.w)
+	return d.w.Write(data)
 }

@@ -24,10 +24,10 @@ const (
 	scanned = 1024
 )
 
-// blocks reads the values of the log for all readers.
-type blocks struct {
-	node  Log
-	slots chan struct{}
+// logReader reads the values of the log for all readers.
+type logReader struct {
+	source Source
+	slots  chan struct{}
 
 	// crowded reports whether there are so many readers that they must leave time to the node.
 	crowded func() bool
@@ -45,8 +45,8 @@ type loadedBlock struct {
 	values []batch.Value
 	size   int
 	err    error
-	done   bool   // guarded by blocks.mu
-	used   uint64 // guarded by blocks.mu: the value of blocks.uses at its last use
+	done   bool   // guarded by logReader.mu
+	used   uint64 // guarded by logReader.mu: the value of logReader.uses at its last use
 }
 
 // valueOverhead is the memory of a value apart from its payload.
@@ -65,42 +65,42 @@ func readSlots() int { return max(1, runtime.GOMAXPROCS(0)/2) }
 // one causes.
 const crowdedPause = 3
 
-func newBlocks(node Log, crowded func() bool) *blocks {
-	return &blocks{node: node, slots: make(chan struct{}, readSlots()), crowded: crowded, kept: map[uint64]*loadedBlock{}}
+func newLogReader(source Source, crowded func() bool) *logReader {
+	return &logReader{source: source, slots: make(chan struct{}, readSlots()), crowded: crowded, kept: map[uint64]*loadedBlock{}}
 }
 
-// turn waits for a slot. The caller must end its turn. With many readers the slot then stays taken for
+// awaitTurn waits for a slot. The caller must end its turn. With many readers the slot then stays taken for
 // a while, to leave the processor to others.
-func (b *blocks) turn(ctx context.Context) (end func(), err error) {
+func (r *logReader) awaitTurn(ctx context.Context) (end func(), err error) {
 	select {
-	case b.slots <- struct{}{}:
+	case r.slots <- struct{}{}:
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
 	began := time.Now()
 	return func() {
-		if !b.crowded() {
-			<-b.slots
+		if !r.crowded() {
+			<-r.slots
 			return
 		}
-		time.AfterFunc(crowdedPause*time.Since(began), func() { <-b.slots })
+		time.AfterFunc(crowdedPause*time.Since(began), func() { <-r.slots })
 	}, nil
 }
 
-// walk passes the values from pos on to take, in order. It stops when take returns false, when the
+// walk passes the values from pos on to visit, in order. It stops when visit returns false, when the
 // log ends, or after enough blocks. It includes records of the nodes only if records is set. It
-// returns where to continue: at the value that take refused, or after the last one. The arguments
-// of take are valid only during the call.
-func (b *blocks) walk(ctx context.Context, pos api.Position, records bool, take func(api.Entry) bool) (api.Position, error) {
+// returns where to continue: at the value that visit refused, or after the last one. The arguments
+// of visit are valid only during the call.
+func (r *logReader) walk(ctx context.Context, pos api.Position, records bool, visit func(api.Entry) bool) (api.Position, error) {
 	if pos.Block == 0 {
 		pos = api.Position{Block: 1} // there is no block 0
 	}
-	end, err := b.turn(ctx)
+	end, err := r.awaitTurn(ctx)
 	if err != nil {
 		return pos, err
 	}
 	defer end()
-	height, start := b.node.Height(), pos
+	height, start := r.source.Height(), pos
 	for range scanned {
 		if pos.Block > height {
 			return pos, nil
@@ -108,8 +108,8 @@ func (b *blocks) walk(ctx context.Context, pos api.Position, records bool, take 
 		if ctx.Err() != nil {
 			return pos, context.Cause(ctx)
 		}
-		values, err := b.values(pos.Block)
-		if errors.Is(err, logstore.ErrPruned) && b.seen(pos) {
+		values, err := r.values(pos.Block)
+		if errors.Is(err, logstore.ErrPruned) && r.pastEnd(pos) {
 			values, err = nil, nil
 		}
 		if err != nil && pos != start {
@@ -124,7 +124,7 @@ func (b *blocks) walk(ctx context.Context, pos api.Position, records bool, take 
 			if kind != "" && !records {
 				continue
 			}
-			if !take(api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: kind}) {
+			if !visit(api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: kind}) {
 				return pos, nil
 			}
 		}
@@ -142,61 +142,61 @@ func recordType(payload []byte) string {
 	return ""
 }
 
-// seen reports whether a position is after the last value of its block. A reader there misses
+// pastEnd reports whether a position is after the last value of its block. A reader there misses
 // nothing if the block is pruned.
-func (b *blocks) seen(pos api.Position) bool {
-	block, err := b.node.Block(pos.Block)
+func (r *logReader) pastEnd(pos api.Position) bool {
+	block, err := r.source.Block(pos.Block)
 	return err == nil && pos.Index >= block.Header.Values
 }
 
 // values returns the values of a block. If several readers want the same block, one of them loads
 // it.
-func (b *blocks) values(height uint64) ([]batch.Value, error) {
-	l, mine := b.find(height)
+func (r *logReader) values(height uint64) ([]batch.Value, error) {
+	l, mine := r.find(height)
 	if mine {
-		b.load(l)
+		r.load(l)
 	}
 	<-l.ready
 	return l.values, l.err
 }
 
 // find returns the entry of a block, and whether the caller must load it.
-func (b *blocks) find(height uint64) (l *loadedBlock, mine bool) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	b.uses++
-	if l, ok := b.kept[height]; ok {
-		l.used = b.uses
+func (r *logReader) find(height uint64) (l *loadedBlock, mine bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.uses++
+	if l, ok := r.kept[height]; ok {
+		l.used = r.uses
 		return l, false
 	}
-	l = &loadedBlock{height: height, ready: make(chan struct{}), err: errLoad, used: b.uses}
-	b.kept[height] = l
+	l = &loadedBlock{height: height, ready: make(chan struct{}), err: errLoad, used: r.uses}
+	r.kept[height] = l
 	return l, true
 }
 
-func (b *blocks) load(l *loadedBlock) {
-	defer b.settle(l)
+func (r *logReader) load(l *loadedBlock) {
+	defer r.evict(l)
 	defer close(l.ready)
-	l.values, l.err = b.node.Values(l.height)
+	l.values, l.err = r.source.Values(l.height)
 	for _, v := range l.values {
 		l.size += len(v.Payload) + valueOverhead
 	}
 }
 
-// settle drops a block that could not be loaded. If the cache is too large, it also drops the least
+// evict drops a block that could not be loaded. If the cache is too large, it also drops the least
 // recently used blocks, but not this one, because its reader will need it for the next piece.
-func (b *blocks) settle(l *loadedBlock) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
+func (r *logReader) evict(l *loadedBlock) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	l.done = true
 	if l.err != nil {
-		delete(b.kept, l.height)
+		delete(r.kept, l.height)
 		return
 	}
-	b.size += l.size
-	for len(b.kept) > keptBlocks || b.size > keptBytes {
+	r.size += l.size
+	for len(r.kept) > keptBlocks || r.size > keptBytes {
 		oldest := l
-		for _, k := range b.kept {
+		for _, k := range r.kept {
 			if k.done && k != l && (oldest == l || k.used < oldest.used) {
 				oldest = k
 			}
@@ -204,7 +204,7 @@ func (b *blocks) settle(l *loadedBlock) {
 		if oldest == l {
 			return
 		}
-		delete(b.kept, oldest.height)
-		b.size -= oldest.size
+		delete(r.kept, oldest.height)
+		r.size -= oldest.size
 	}
 }

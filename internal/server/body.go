@@ -37,18 +37,18 @@ func largestCost(maxValue int) int64 {
 // client takes more than twice what it has sent.
 const firstRead = 4 << 10
 
-// body is a submission as it was sent.
-type body struct {
+// submission is a value as it was sent.
+type submission struct {
 	payload []byte
 	id      *batch.ValueID // nil: none
 	cost    *incomingBody  // its share of Server.bodies; the caller must release it
 }
 
 // readValue reads a submission, raw or as JSON.
-func (s *Server) readValue(w *reply, r *http.Request) (body, error) {
+func (s *Server) readValue(w *reply, r *http.Request) (submission, error) {
 	isJSON, err := contentType(r.Header)
 	if err != nil {
-		return body{}, err
+		return submission{}, err
 	}
 	limit := int64(s.conf.Node.Limits().MaxValue)
 	over := problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", limit).
@@ -108,7 +108,7 @@ func contentType(h http.Header) (isJSON bool, err error) {
 
 // readBody reads a body of at most size bytes. Its buffer grows as the bytes arrive. If the body is
 // longer, it returns the error over.
-func (s *Server) readBody(w *reply, r *http.Request, size int64, over error) (b body, err error) {
+func (s *Server) readBody(w *reply, r *http.Request, size int64, over error) (b submission, err error) {
 	if r.ContentLength > size {
 		return b, over // do not read it: a client that asks first (100-continue) need not send it
 	}
@@ -152,8 +152,8 @@ func cutOff(err, over error) error {
 		withHint("nothing was submitted; send it again")
 }
 
-// submission is the JSON form.
-type submission struct {
+// jsonSubmission is the JSON form.
+type jsonSubmission struct {
 	Value *string `json:"value"`
 	Text  *string `json:"text"`
 	ID    *string `json:"id"`
@@ -164,7 +164,7 @@ func parseJSON(data []byte) (payload []byte, id *batch.ValueID, err error) {
 	if !utf8.Valid(data) {
 		return nil, nil, problemf(http.StatusBadRequest, "the JSON body is not UTF-8").withHint(jsonHint)
 	}
-	var in submission
+	var in jsonSubmission
 	dec := json.NewDecoder(bytes.NewReader(data))
 	dec.DisallowUnknownFields()
 	if err := dec.Decode(&in); err != nil {

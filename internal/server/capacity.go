@@ -22,8 +22,8 @@ const (
 	otherFiles = 4096
 )
 
-// capacity returns how many connections this process can have.
-func capacity() int {
+// connectionLimit returns how many connections this process can have.
+func connectionLimit() int {
 	return connectionsFor(system.OpenFiles(), usableMemory())
 }
 

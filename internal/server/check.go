@@ -20,7 +20,7 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 			withHint("write a height and an index, like 12.3")
 	}
 	reserved := s.readers.reserve(w)
-	if !reserved.take(1) {
+	if !reserved.acquire(1) {
 		return s.readers.full(manyReaders)
 	}
 	defer reserved.release()

@@ -34,8 +34,8 @@ func streamed(path string) bool {
 	return strings.HasPrefix(path, "/debug/")
 }
 
-// zipped wraps a handler whose answers may be compressed.
-func zipped(path string, next func(w *reply, r *http.Request)) func(w *reply, r *http.Request) {
+// withGzip wraps a handler whose answers may be compressed.
+func withGzip(path string, next func(w *reply, r *http.Request)) func(w *reply, r *http.Request) {
 	if streamed(path) {
 		return next
 	}

@@ -27,7 +27,7 @@ type Config struct {
 	Node Node
 	// Follower is served instead of Node, if that is nil: only the log, and nothing that a member of
 	// the cluster does.
-	Follower Log
+	Follower Source
 	// Metrics are served at /metrics. [New] adds those of the API. Nil: no metrics.
 	Metrics *prometheus.Registry
 	// Members says who the members of the cluster are, and Eras leads to its present key. Nil: these paths
@@ -82,8 +82,8 @@ type Limits struct {
 	Requests int
 }
 
-// Log is what the API needs to serve a log. Nodes have it, and so do followers (package follow).
-type Log interface {
+// Source is what the API needs to serve a log. Nodes have it, and so do followers (package follow).
+type Source interface {
 	// Height is the last block. First is the first block whose values are here.
 	Height() uint64
 	First() uint64
@@ -119,7 +119,7 @@ type Log interface {
 
 // Node is what the API needs from a node. [Of] converts a *node.Node.
 type Node interface {
-	Log
+	Source
 	// NewID makes an id for a value.
 	NewID() batch.ValueID
 	// Enqueue submits values, at least one, that came at this time. It copies the payloads. The
@@ -186,7 +186,7 @@ func (c Config) withDefaults() Config {
 // connections. So some connection is always idle and can make room for another client.
 func (l Limits) withDefaults() Limits {
 	if l.Connections == 0 {
-		l.Connections = capacity()
+		l.Connections = connectionLimit()
 	}
 	setDefault(&l.Waiting, max(1, min(4096, l.Connections*2/5)))
 	setDefault(&l.Watching, max(1, min(409, l.Connections/25)))

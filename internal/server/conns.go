@@ -117,12 +117,12 @@ type conn struct {
 func (c *conn) Close() error {
 	c.of.mu.Lock()
 	if c.at != nil {
-		crowd := c.of.by[c.from]
+		same := c.of.by[c.from]
 		c.list().Remove(c.at)
 		c.at = nil
 		c.of.open--
 		c.use()
-		if crowd.len() == 0 {
+		if same.len() == 0 {
 			delete(c.of.by, c.from)
 		}
 	}
@@ -138,7 +138,7 @@ func (c *conn) CloseWrite() error {
 	return nil
 }
 
-// use notes that the connection is not new anymore. The caller holds of.mu.
+// use records that the connection is not new anymore. The caller holds of.mu.
 func (c *conn) use() {
 	if !c.used {
 		c.used = true
@@ -154,8 +154,8 @@ func (c *conn) list() *list.List {
 	return &c.of.by[c.from].idle
 }
 
-// serve adds to the number of reservations. With 0 it only notes that bytes have arrived.
-func (c *conn) serve(seats int) {
+// addSeats adds to the number of reservations. With 0 it only records that bytes have arrived.
+func (c *conn) addSeats(seats int) {
 	if c == nil {
 		return
 	}

@@ -12,9 +12,9 @@ import (
 // preflightAge is how long a browser may cache what a page can do. No browser does it for longer.
 const preflightAge = 2 * time.Hour
 
-// share lets pages from these origins read answers (Fetch standard, section 3.2). Without origins
+// withCORS lets pages from these origins read answers (Fetch standard, section 3.2). Without origins
 // it sends no such header.
-func share(origins []string, next http.Handler) http.Handler {
+func withCORS(origins []string, next http.Handler) http.Handler {
 	if len(origins) == 0 {
 		return next
 	}

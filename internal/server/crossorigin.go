@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// free paths cost nothing and change nothing: probes, which must always get an answer, and the
+// anyOrigin paths cost nothing and change nothing: probes, which must always get an answer, and the
 // files of the page.
-func free(path string) bool {
+func anyOrigin(path string) bool {
 	return public[path] || strings.HasPrefix(path, "/page/")
 }
 
@@ -37,7 +37,7 @@ func (s *Server) admit(r *http.Request) error {
 			withHint("call it by 127.0.0.1, [::1] or localhost; other names are refused because a web page could use one to reach you (DNS rebinding)").
 			because("host")
 	}
-	if !free(r.URL.Path) && s.crossOrigin(r) {
+	if !anyOrigin(r.URL.Path) && s.crossOrigin(r) {
 		return problemf(http.StatusForbidden, "a browser sent this for a page of another origin").
 			withHint("type the address yourself, or use a program; an origin that may call is listed in [access] of config.toml").
 			because("origin")

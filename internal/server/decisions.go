@@ -128,13 +128,13 @@ func (s *Server) getDecision(w *reply, r *http.Request) error {
 	return s.answerDecision(w, r, r.PathValue("name"), wait)
 }
 
-// await waits with f until a client has what it asked for, but not longer than it wants to wait.
-func (s *Server) await(w *reply, r *http.Request, wait time.Duration, f func(context.Context) error) error {
+// waitAtMost waits with f until a client has what it asked for, but not longer than it wants to wait.
+func (s *Server) waitAtMost(w *reply, r *http.Request, wait time.Duration, f func(context.Context) error) error {
 	if wait == 0 {
 		return nil
 	}
 	reserved := s.watchers.reserve(w)
-	if !reserved.take(1) {
+	if !reserved.acquire(1) {
 		return s.watchers.full("too many requests are waiting on this node")
 	}
 	defer reserved.release()
@@ -153,7 +153,7 @@ func (s *Server) answerDecision(w *reply, r *http.Request, name string, wait tim
 	if err := node.CheckName(name); err != nil {
 		return refusedDecision(name, err)
 	}
-	err := s.await(w, r, wait, func(ctx context.Context) error {
+	err := s.waitAtMost(w, r, wait, func(ctx context.Context) error {
 		_, err := s.conf.Node.WaitDecision(ctx, name)
 		return err
 	})
@@ -164,17 +164,17 @@ func (s *Server) answerDecision(w *reply, r *http.Request, name string, wait tim
 	if err != nil {
 		return refusedDecision(name, err)
 	}
-	of, err := s.whose(r.Context())
+	of, err := s.identity(r.Context())
 	if err != nil {
 		return err
 	}
-	st.Name = called(r, st.Name)
+	st.Name = nameAsAsked(r, st.Name)
 	answer(w, http.StatusOK, of.document(st))
 	return nil
 }
 
-// called returns the name for an answer. Released clients in Go refuse an answer with another spelling than their own.
-func called(r *http.Request, name string) string {
+// nameAsAsked returns the name for an answer. Released clients in Go refuse an answer with another spelling than their own.
+func nameAsAsked(r *http.Request, name string) string {
 	if strings.HasPrefix(r.UserAgent(), "Go-http-client/") {
 		return r.PathValue("name")
 	}
@@ -191,11 +191,11 @@ func (s *Server) listDecisions(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	from, err := count(q, "from", 0)
+	from, err := parseCount(q, "from", 0)
 	if err != nil {
 		return err
 	}
-	limit, err := count(q, "limit", pageDecisions)
+	limit, err := parseCount(q, "limit", pageDecisions)
 	if err != nil {
 		return err
 	}
@@ -203,7 +203,7 @@ func (s *Server) listDecisions(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	of, err := s.whose(r.Context())
+	of, err := s.identity(r.Context())
 	if err != nil {
 		return err
 	}
@@ -240,8 +240,8 @@ func (s *Server) pruneDecision(w *reply, r *http.Request) error {
 	return nil
 }
 
-// count parses a parameter that is a number from 0 up.
-func count(q url.Values, name string, otherwise int) (int, error) {
+// parseCount parses a parameter that is a number from 0 up.
+func parseCount(q url.Values, name string, otherwise int) (int, error) {
 	if !q.Has(name) {
 		return otherwise, nil
 	}
@@ -281,7 +281,7 @@ type cluster struct {
 	key    string
 }
 
-func (s *Server) whose(ctx context.Context) (cluster, error) {
+func (s *Server) identity(ctx context.Context) (cluster, error) {
 	st, err := s.status(ctx)
 	return cluster{st.Cluster, st.Nodes - st.Faulty, hex.EncodeToString(s.source.PublicKey())}, err
 }

@@ -38,9 +38,9 @@ const (
 // thisChain replaces the hash in paths that have none.
 const thisChain = "-"
 
-// named adds thisChain to drand's paths without a chain, because the mux cannot tell
+// withChain adds thisChain to drand's paths without a chain, because the mux cannot tell
 // /public/{round} from /{chain}/info.
-func named(r *http.Request) *http.Request {
+func withChain(r *http.Request) *http.Request {
 	if r.URL.Path != "/info" && !strings.HasPrefix(r.URL.Path, "/public/") {
 		return r
 	}
@@ -140,7 +140,7 @@ func (s *Server) getRound(w *reply, r *http.Request) error {
 		return problemf(http.StatusNotFound, "no block has round %d", round).withHint("the numbers jump where the log was reopened: begin again with the latest round")
 	}
 	if r.PathValue("chain") == thisChain && height > st.Certified && height <= st.Certified+uint64(roundWait.Seconds())/clockPeriod {
-		err := s.await(w, r, roundWait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, height) })
+		err := s.waitAtMost(w, r, roundWait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, height) })
 		if err != nil {
 			return err
 		}

@@ -30,12 +30,12 @@ func (s *Server) InUse() [3]int64 {
 
 // Kept returns the number of blocks in the cache, and their bytes.
 func (s *Server) Kept() (count, size int) {
-	s.blocks.mu.Lock()
-	defer s.blocks.mu.Unlock()
-	for _, k := range s.blocks.kept {
+	s.reader.mu.Lock()
+	defer s.reader.mu.Unlock()
+	for _, k := range s.reader.kept {
 		size += k.size
 	}
-	return len(s.blocks.kept), size
+	return len(s.reader.kept), size
 }
 
 // Paths returns the methods of each path.
@@ -51,7 +51,7 @@ func (s *Server) Paths() map[string][]string {
 func Needed(path, method string) access.Role { return needed(path, method) }
 
 // Short returns the number of short requests in progress.
-func (s *Server) Short() int64 { return s.short.Used() }
+func (s *Server) Short() int64 { return s.others.Used() }
 
 // ByClock describes a chain for clients that compute rounds from the clock.
 var ByClock = byClock

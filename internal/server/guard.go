@@ -45,7 +45,7 @@ func (r *reply) Write(data []byte) (int, error) {
 
 // guard wraps all handlers. It refuses foreign requests, turns panics into 500 and counts requests.
 func (s *Server) guard(next http.Handler) http.Handler {
-	next = share(s.conf.Origins, next)
+	next = withCORS(s.conf.Origins, next)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		s.running.RLock()
 		defer s.running.RUnlock()
@@ -60,7 +60,7 @@ func (s *Server) guard(next http.Handler) http.Handler {
 		}
 		if err != nil {
 			s.fail(out, r, err)
-			s.requests.note(refusedRoute, out.status)
+			s.requests.count(refusedRoute, out.status)
 		} else {
 			next.ServeHTTP(out, r)
 		}

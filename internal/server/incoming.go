@@ -38,40 +38,40 @@ type incomingBody struct {
 }
 
 func newIncomingBodies(limit int64) *incomingBodies {
-	return &incomingBodies{quota: newPlaces("bodies", limit), all: map[*incomingBody]struct{}{}}
+	return &incomingBodies{quota: newQuota("bodies", limit), all: map[*incomingBody]struct{}{}}
 }
 
 // add registers a body that begins now. room is for its bytes. While the client sends, the
 // connection does not count as served.
-func (as *incomingBodies) add(room *reservation, in io.Reader, cut func()) *incomingBody {
-	a := &incomingBody{reservation: room, in: in, began: time.Now(), cut: cut, of: as}
-	as.mu.Lock()
-	defer as.mu.Unlock()
-	as.all[a] = struct{}{}
-	return a
+func (bs *incomingBodies) add(room *reservation, in io.Reader, cut func()) *incomingBody {
+	b := &incomingBody{reservation: room, in: in, began: time.Now(), cut: cut, of: bs}
+	bs.mu.Lock()
+	defer bs.mu.Unlock()
+	bs.all[b] = struct{}{}
+	return b
 }
 
-func (a *incomingBody) Read(p []byte) (int, error) {
-	n, err := a.in.Read(p)
-	a.came.Add(int64(n))
+func (b *incomingBody) Read(p []byte) (int, error) {
+	n, err := b.in.Read(p)
+	b.came.Add(int64(n))
 	return n, err
 }
 
 // release gives the room back.
-func (a *incomingBody) release() {
-	if a == nil {
+func (b *incomingBody) release() {
+	if b == nil {
 		return
 	}
-	a.of.mu.Lock()
-	delete(a.of.all, a)
-	a.of.mu.Unlock()
-	a.reservation.release()
+	b.of.mu.Lock()
+	delete(b.of.all, b)
+	b.of.mu.Unlock()
+	b.reservation.release()
 }
 
 // claim reserves room. If necessary it cuts off slow bodies, and waits only for those to end.
-func (a *incomingBody) claim(ctx context.Context, n int64) bool {
-	for !a.take(n) {
-		if !a.of.cutSlowest(a) {
+func (b *incomingBody) claim(ctx context.Context, n int64) bool {
+	for !b.acquire(n) {
+		if !b.of.cutSlowest(b) {
 			return false
 		}
 		if pace.Sleep(ctx, busyPause) != nil {
@@ -82,21 +82,21 @@ func (a *incomingBody) claim(ctx context.Context, n int64) bool {
 }
 
 // cutSlowest cuts off the slowest body, if it is too slow.
-func (as *incomingBodies) cutSlowest(other *incomingBody) bool {
-	as.mu.Lock()
-	defer as.mu.Unlock()
+func (bs *incomingBodies) cutSlowest(other *incomingBody) bool {
+	bs.mu.Lock()
+	defer bs.mu.Unlock()
 	var slowest *incomingBody
 	least := float64(slowBody)
-	for a := range as.all {
-		took := time.Since(a.began)
-		if speed := float64(a.came.Load()) / took.Seconds(); a != other && took > slowAfter && speed < least {
-			slowest, least = a, speed
+	for b := range bs.all {
+		took := time.Since(b.began)
+		if speed := float64(b.came.Load()) / took.Seconds(); b != other && took > slowAfter && speed < least {
+			slowest, least = b, speed
 		}
 	}
 	if slowest == nil {
 		return false
 	}
-	delete(as.all, slowest)
+	delete(bs.all, slowest)
 	slowest.cut()
 	return true
 }

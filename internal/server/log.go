@@ -42,7 +42,7 @@ func (s *Server) getLog(w *reply, r *http.Request) error {
 		return err
 	}
 	reserved := s.readers.reserve(w)
-	if !reserved.take(1) {
+	if !reserved.acquire(1) {
 		return s.readers.full(manyReaders)
 	}
 	defer reserved.release()
@@ -55,7 +55,7 @@ func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limi
 	sent, count := 0, 0
 	for more := true; more; {
 		more = false
-		next, err := s.blocks.walk(ctx, pos, records, func(e api.Entry) bool {
+		next, err := s.reader.walk(ctx, pos, records, func(e api.Entry) bool {
 			size := api.EntrySize(len(e.Value)) + len(pageHead)
 			if count == limit || count > 0 && sent+len(buf)+size > pageBytes {
 				return false
@@ -64,7 +64,7 @@ func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limi
 				more = true
 				return false
 			}
-			buf = e.Append(separate(buf, count))
+			buf = e.Append(appendSeparator(buf, count))
 			count++
 			return true
 		})
@@ -75,7 +75,7 @@ func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limi
 		if !more {
 			buf = s.endPage(buf, count, pos)
 		}
-		if err := send(w, "application/json", buf); err != nil {
+		if err := sendPiece(w, "application/json", buf); err != nil {
 			return nil // the client has gone
 		}
 		sent += len(buf)
@@ -86,8 +86,8 @@ func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limi
 
 const pageHead = `{"values":[`
 
-// separate adds what comes before value number count of a page.
-func separate(buf []byte, count int) []byte {
+// appendSeparator adds what comes before value number count of a page.
+func appendSeparator(buf []byte, count int) []byte {
 	if count == 0 {
 		return append(buf, pageHead...)
 	}
@@ -107,8 +107,8 @@ func (s *Server) endPage(buf []byte, count int, next api.Position) []byte {
 	return append(buf, "}\n"...)
 }
 
-// send writes a piece of a longer answer.
-func send(w *reply, kind string, piece []byte) error {
+// sendPiece writes a piece of a longer answer.
+func sendPiece(w *reply, kind string, piece []byte) error {
 	if w.status == 0 {
 		setHeaders(w, kind)
 	} else {

@@ -36,7 +36,7 @@ func newRequests() requests {
 // expect creates the first series of a route, so that rates include its first request.
 func (c requests) expect(route string) { c.WithLabelValues(route, strconv.Itoa(http.StatusOK)) }
 
-func (c requests) note(route string, status int) {
+func (c requests) count(route string, status int) {
 	code := "gone"
 	if status != 0 {
 		code = strconv.Itoa(status)
@@ -44,14 +44,14 @@ func (c requests) note(route string, status int) {
 	c.WithLabelValues(route, code).Inc()
 }
 
-// register adds the metrics of the API to the registry.
-func (s *Server) register(registry *prometheus.Registry) error {
-	inUse := func(name, help string, p *quota) prometheus.Collector {
+// registerMetrics adds the metrics of the API to the registry.
+func (s *Server) registerMetrics(registry *prometheus.Registry) error {
+	inUse := func(name, help string, q *quota) prometheus.Collector {
 		return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: "abad_api_" + name, Help: help},
-			func() float64 { return float64(p.Used()) })
+			func() float64 { return float64(q.Used()) })
 	}
-	for _, p := range []*quota{s.waiting, s.bodies.quota, s.readers} {
-		s.refused.counts.WithLabelValues(p.name, access.ThisMachine) // so that rates include the first refusal
+	for _, q := range []*quota{s.waiting, s.bodies.quota, s.readers} {
+		s.refused.counts.WithLabelValues(q.name, access.ThisMachine) // so that rates include the first refusal
 	}
 	expiry := prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "abad_api_certificate_expiry_timestamp_seconds", Help: "When the API's certificate expires; 0 without one.",

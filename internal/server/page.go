@@ -22,7 +22,7 @@ func (s *Server) servePage(mux *http.ServeMux) {
 		}
 		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
 			out := w.(*reply)
-			defer func() { s.requests.note(pageRoute, out.status) }()
+			defer func() { s.requests.count(pageRoute, out.status) }()
 			s.dispatch(out, r, "/", m)
 		})
 	}

@@ -39,7 +39,7 @@ func (s *Server) getProfile(w *reply, r *http.Request) error {
 		return err
 	}
 	reserved := s.profiling.reserve(w)
-	if !reserved.take(1) {
+	if !reserved.acquire(1) {
 		return s.profiling.full("a profile is being taken")
 	}
 	defer reserved.release()

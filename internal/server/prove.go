@@ -33,7 +33,7 @@ func (s *Server) getCertificate(r *http.Request) (any, error) {
 		return nil, err
 	}
 	return api.Certified{
-		Height: height, Round: s.source.Round(height), Hash: b.Hash(), Key: hex.EncodeToString(s.source.PublicKey()), Certificate: *certificate(c),
+		Height: height, Round: s.source.Round(height), Hash: b.Hash(), Key: hex.EncodeToString(s.source.PublicKey()), Certificate: *certificateDocument(c),
 	}, nil
 }
 

@@ -8,12 +8,12 @@ type quota struct {
 	name string // in metrics and logs
 }
 
-func newPlaces(name string, limit int64) *quota {
+func newQuota(name string, limit int64) *quota {
 	return &quota{Quota: pace.Quota{Limit: limit}, name: name}
 }
 
 // full returns the answer for a client that gets nothing.
-func (p *quota) full(what string) *problem { return busy(what).because(p.name) }
+func (q *quota) full(what string) *problem { return busy(what).because(q.name) }
 
 // reservation is what one request has taken from a quota. While it has anything, its connection
 // counts as served.
@@ -24,26 +24,26 @@ type reservation struct {
 	n      int64
 }
 
-func (p *quota) reserve(w *reply) *reservation {
-	return &reservation{of: p, client: w.client, conn: w.conn}
+func (q *quota) reserve(w *reply) *reservation {
+	return &reservation{of: q, client: w.client, conn: w.conn}
 }
 
-func (s *reservation) take(n int64) bool {
-	if !s.of.Acquire(s.client, n) {
+func (r *reservation) acquire(n int64) bool {
+	if !r.of.Acquire(r.client, n) {
 		return false
 	}
-	if s.n == 0 {
-		s.conn.serve(1)
+	if r.n == 0 {
+		r.conn.addSeats(1)
 	}
-	s.n += n
+	r.n += n
 	return true
 }
 
 // release returns everything.
-func (s *reservation) release() {
-	if s.n > 0 {
-		s.of.Release(s.client, s.n)
-		s.conn.serve(-1)
-		s.n = 0
+func (r *reservation) release() {
+	if r.n > 0 {
+		r.of.Release(r.client, r.n)
+		r.conn.addSeats(-1)
+		r.n = 0
 	}
 }

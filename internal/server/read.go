@@ -37,7 +37,7 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	document := block(b)
+	document := blockDocument(b)
 	if !certified {
 		answer(w, http.StatusOK, document)
 		return nil
@@ -47,13 +47,13 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 		return err
 	}
 	if err == nil {
-		document.Certificate = certificate(cert)
+		document.Certificate = certificateDocument(cert)
 	}
 	answer(w, http.StatusOK, document)
 	return nil
 }
 
-func block(b *ledger.Block) api.Block {
+func blockDocument(b *ledger.Block) api.Block {
 	h := b.Header
 	document := api.Block{
 		Height: h.Epoch, Hash: b.Hash(), Version: h.Version, Cluster: h.Cluster, Era: h.Era,
@@ -66,7 +66,7 @@ func block(b *ledger.Block) api.Block {
 	return document
 }
 
-func certificate(c ledger.Certificate) *api.Certificate {
+func certificateDocument(c ledger.Certificate) *api.Certificate {
 	document := &api.Certificate{Block: hex.EncodeToString(c.Block), Beacon: hex.EncodeToString(c.Beacon)}
 	if len(c.Beacon) > 0 {
 		document.Randomness = coin.Randomness(c.Beacon).String()

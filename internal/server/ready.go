@@ -36,7 +36,7 @@ func (s *Server) getReady(w *reply, r *http.Request) error {
 		if p == nil {
 			return err // for instance because the client has gone
 		}
-		unready(w, api.Ready{Checks: []api.ReadyCheck{{Name: "driver", Text: p.text}}}, p.text, p.hint)
+		answerUnready(w, api.Ready{Checks: []api.ReadyCheck{{Name: "driver", Text: p.text}}}, p.text, p.hint)
 		return nil
 	}
 	document := api.Ready{Ready: st.Ready, Checks: append([]api.ReadyCheck{{Name: "driver", OK: true, Text: "the node answers"}}, st.Checks...)}
@@ -44,12 +44,12 @@ func (s *Server) getReady(w *reply, r *http.Request) error {
 		answer(w, http.StatusOK, document)
 		return nil
 	}
-	unready(w, document, "not ready: "+strings.Join(st.Unready, "; "),
+	answerUnready(w, document, "not ready: "+strings.Join(st.Unready, "; "),
 		"it becomes ready by itself once enough nodes see each other; abad status says who is missing")
 	return nil
 }
 
-func unready(w *reply, document api.Ready, text, hint string) {
+func answerUnready(w *reply, document api.Ready, text, hint string) {
 	document.Error = &api.Error{Error: text, Hint: hint, RequestID: w.id}
 	answer(w, http.StatusServiceUnavailable, document)
 }

@@ -35,13 +35,13 @@ type submittedValue struct {
 
 func newRecent() recent { return recent{seed: maphash.MakeSeed()} }
 
-// give submits values to the node: the first one, and as many of the others as go with it. For the
+// submit submits values to the node: the first one, and as many of the others as go with it. For the
 // log, the same id with another payload is another value. A client that sends this has probably
 // made a mistake, so it gets an error here.
 //
 // Only nodes put records into the log. All nodes check the signature of each record, and a client
 // could keep them busy with forged ones for hours.
-func (s *Server) give(came time.Time, vs ...batch.Value) (Ticket, error) {
+func (s *Server) submit(came time.Time, vs ...batch.Value) (Ticket, error) {
 	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" }); {
 	case record == 0:
 		return nil, problemf(http.StatusBadRequest, "the value is a record that only nodes write").
@@ -117,7 +117,7 @@ func (s *Server) getValue(r *http.Request) (any, error) {
 		}
 		// The node has refused it in the end.
 	}
-	place, err := ask(r.Context(), func(ctx context.Context) (node.Receipt, error) { return s.source.Find(ctx, id) })
+	place, err := inTime(r.Context(), func(ctx context.Context) (node.Receipt, error) { return s.source.Find(ctx, id) })
 	if errors.Is(err, logstore.ErrNotFound) {
 		return nil, notInLog(id)
 	}

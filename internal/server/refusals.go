@@ -31,8 +31,8 @@ func newRefusals(log *slog.Logger) refusals {
 	}
 }
 
-// note counts a refusal. Reasons are a few constants.
-func (r refusals) note(reason, client string) {
+// count counts a refusal. Reasons are a few constants.
+func (r refusals) count(reason, client string) {
 	label := client
 	if client != access.ThisMachine && !strings.HasPrefix(client, tokenClient) {
 		label = "elsewhere" // there are too many addresses for labels

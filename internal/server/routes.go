@@ -43,7 +43,7 @@ func (s *Server) table() map[string]methods {
 	table := map[string]methods{
 		"/v1/values/{id}":                 {http.MethodGet: document(s.getValue)},
 		"/v1/values/{id}/proof":           {http.MethodGet: document(s.getProof)},
-		"/v1/blocks":                      {http.MethodGet: s.sendBlocks},
+		"/v1/blocks":                      {http.MethodGet: s.getBlocks},
 		"/v1/blocks/{height}":             {http.MethodGet: s.getBlock},
 		"/v1/blocks/{height}/certificate": {http.MethodGet: document(s.getCertificate)},
 		"/v1/log":                         {http.MethodGet: s.getLog},
@@ -63,7 +63,7 @@ func (s *Server) table() map[string]methods {
 		"/{chain}/info":           {http.MethodGet: document(s.getChain)},
 		"/{chain}/public/{round}": {http.MethodGet: bare(s.getRound)},
 	}
-	for path, m := range s.members() {
+	for path, m := range s.memberPaths() {
 		if s.conf.Node == nil {
 			for method := range m {
 				m[method] = onlyMembers
@@ -86,8 +86,8 @@ func (s *Server) table() map[string]methods {
 	return table
 }
 
-// members returns the paths for what only members of the cluster do.
-func (s *Server) members() map[string]methods {
+// memberPaths returns the paths for what only members of the cluster do.
+func (s *Server) memberPaths() map[string]methods {
 	return map[string]methods{
 		"/v1/values":        {http.MethodPost: s.postValue},
 		"/v1/values/stream": {http.MethodPost: s.postStream},
@@ -119,19 +119,19 @@ func (s *Server) routes() http.Handler {
 	table := s.table()
 	for path, m := range table {
 		s.requests.expect(path)
-		serve := zipped(path, func(w *reply, r *http.Request) { s.dispatch(w, r, path, m) })
+		serve := withGzip(path, func(w *reply, r *http.Request) { s.dispatch(w, r, path, m) })
 		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
 			out := w.(*reply)
-			defer func() { s.requests.note(path, out.status) }()
+			defer func() { s.requests.count(path, out.status) }()
 			serve(out, r)
 		})
 	}
 	s.servePage(mux)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
-		defer s.requests.note(otherRoute, http.StatusNotFound)
+		defer s.requests.count(otherRoute, http.StatusNotFound)
 		s.fail(w.(*reply), r, problemf(http.StatusNotFound, "nothing is at %q", short(r.URL.Path)).withHint("/v1/openapi.json lists the paths"))
 	})
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { mux.ServeHTTP(w, named(r)) })
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { mux.ServeHTTP(w, withChain(r)) })
 }
 
 func (s *Server) dispatch(w *reply, r *http.Request, path string, m methods) {
@@ -152,26 +152,26 @@ func (s *Server) dispatch(w *reply, r *http.Request, path string, m methods) {
 	}
 	err := s.authorise(w, r, needed(path, method))
 	if err == nil {
-		err = s.serve(w, r, path, h)
+		err = s.handleCounted(w, r, path, h)
 	}
 	if err != nil {
 		s.fail(w, r, err)
 	}
 }
 
-// counted paths have their own limits. All others share one.
-var counted = map[string]bool{
+// ownLimit paths have their own limits. All others share one.
+var ownLimit = map[string]bool{
 	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true,
 	"/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
 }
 
-func (s *Server) serve(w *reply, r *http.Request, path string, h handle) error {
-	if counted[path] {
+func (s *Server) handleCounted(w *reply, r *http.Request, path string, h handle) error {
+	if ownLimit[path] {
 		return h(w, r)
 	}
-	reserved := s.short.reserve(w)
-	if !reserved.take(1) {
-		return s.short.full("too many requests are under way on this node")
+	reserved := s.others.reserve(w)
+	if !reserved.acquire(1) {
+		return s.others.full("too many requests are under way on this node")
 	}
 	defer reserved.release()
 	return h(w, r)

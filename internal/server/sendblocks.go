@@ -13,9 +13,9 @@ import (
 // which has up to 8 MiB. Those that wait for the next block do not count.
 const maxFollowers = 16
 
-// sendBlocks sends a follower the next blocks with everything in them, see package follow. It
+// getBlocks sends a follower the next blocks with everything in them, see package follow. It
 // verifies all of it.
-func (s *Server) sendBlocks(w *reply, r *http.Request) error {
+func (s *Server) getBlocks(w *reply, r *http.Request) error {
 	q, err := query(r, "from", "values", "wait")
 	if err != nil {
 		return err
@@ -32,16 +32,16 @@ func (s *Server) sendBlocks(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if err := s.await(w, r, wait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, from) }); err != nil {
+	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, from) }); err != nil {
 		return err
 	}
 	reserved := s.followers.reserve(w)
-	if !reserved.take(1) {
+	if !reserved.acquire(1) {
 		return s.followers.full("too many followers are on this node's log")
 	}
 	defer reserved.release()
 	setStreamHeaders(w, "application/octet-stream")
-	turn := func() (end func(), err error) { return s.blocks.turn(r.Context()) }
+	turn := func() (end func(), err error) { return s.reader.awaitTurn(r.Context()) }
 	end, err := turn()
 	if err != nil {
 		return err

@@ -12,18 +12,18 @@ import (
 
 // Serve runs a server with short answers until ctx ends. It keeps as many connections as most.
 func Serve(ctx context.Context, srv *http.Server, ln net.Listener, most int) error {
-	return serve(ctx, srv, newConns(ln, most, func(string) {}), nil, func() {})
+	return serveConns(ctx, srv, newConns(ln, most, func(string) {}), nil, func() {})
 }
 
-// serve runs a server until ctx ends, and returns an error if that is not the reason. ending is called before it
+// serveConns runs a server until ctx ends, and returns an error if that is not the reason. ending is called before it
 // waits for the last answers, for stopTimeout at most.
 //
 // Whoever connected before gets an answer, and whoever connects later waits for the next server if the socket
 // stays open. So a client does not notice when one server follows another.
-func serve(ctx context.Context, srv *http.Server, clients *conns, secure *tls.Config, ending func()) error {
+func serveConns(ctx context.Context, srv *http.Server, clients *conns, secure *tls.Config, ending func()) error {
 	handler := srv.Handler
 	srv.Handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		connOf(r).serve(0)
+		connOf(r).addSeats(0)
 		handler.ServeHTTP(w, r)
 	})
 	srv.ConnContext = withConn

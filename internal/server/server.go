@@ -42,7 +42,7 @@ var errStopping = errors.New("the API is stopping")
 // Server serves one node. Create it with [New] and run it once.
 type Server struct {
 	conf    Config
-	source  Log // the node or the follower
+	source  Source // the node or the follower
 	handler http.Handler
 	log     *slog.Logger
 
@@ -50,12 +50,12 @@ type Server struct {
 	watchers  *quota // requests that wait for decisions, agreements and attestations
 	readers   *quota // pages and streams
 	followers *quota // that are being sent blocks
-	short     *quota // all other requests
+	others    *quota // all other requests
 	profiling *quota
 
 	bodies *incomingBodies
 
-	blocks  *blocks
+	reader  *logReader
 	origins *http.CrossOriginProtection
 	refused refusals
 
@@ -90,24 +90,24 @@ func New(conf Config) (*Server, error) {
 
 		sessions: newSessions(),
 
-		waiting:   newPlaces("waiting", 2*int64(conf.Limits.Waiting)),
-		watchers:  newPlaces("watching", 2*int64(conf.Limits.Watching)),
+		waiting:   newQuota("waiting", 2*int64(conf.Limits.Waiting)),
+		watchers:  newQuota("watching", 2*int64(conf.Limits.Watching)),
 		bodies:    newIncomingBodies(2 * max(conf.Limits.Bodies, largestCost(maxValue))),
-		readers:   newPlaces("readers", 2*int64(conf.Limits.Readers)),
-		followers: newPlaces("followers", maxFollowers),
-		short:     newPlaces("requests", 2*int64(conf.Limits.Requests)),
-		profiling: newPlaces("profiles", 1),
+		readers:   newQuota("readers", 2*int64(conf.Limits.Readers)),
+		followers: newQuota("followers", maxFollowers),
+		others:    newQuota("requests", 2*int64(conf.Limits.Requests)),
+		profiling: newQuota("profiles", 1),
 
 		requests: newRequests(),
 	}
-	s.blocks = newBlocks(source, s.crowded)
+	s.reader = newLogReader(source, s.crowded)
 	for _, origin := range conf.Origins {
 		if err := s.origins.AddTrustedOrigin(origin); err != nil {
 			return nil, fmt.Errorf("api config: Origins: %w", err)
 		}
 	}
 	if conf.Metrics != nil {
-		if err := s.register(conf.Metrics); err != nil {
+		if err := s.registerMetrics(conf.Metrics); err != nil {
 			return nil, fmt.Errorf("api config: Metrics: %w", err)
 		}
 		s.scraper = newScraper(conf.Metrics)
@@ -129,7 +129,7 @@ func (s *Server) Run(ctx context.Context) error {
 			return err
 		}
 	}
-	clients := newConns(ln, s.conf.Limits.Connections, func(from string) { s.refused.note("connections", from) })
+	clients := newConns(ln, s.conf.Limits.Connections, func(from string) { s.refused.count("connections", from) })
 	base, stop := context.WithCancelCause(context.WithoutCancel(ctx))
 	defer stop(nil)
 	srv := &http.Server{
@@ -138,16 +138,16 @@ func (s *Server) Run(ctx context.Context) error {
 		ErrorLog:    slog.NewLogLogger(s.log.Handler(), slog.LevelDebug),
 	}
 	s.log.Info("api is listening", "addr", ln.Addr().String())
-	err := serve(ctx, srv, clients, s.conf.TLS, func() { stop(errStopping) })
-	if pace.Within(base.Done(), stopTimeout, s.leave) != nil {
+	err := serveConns(ctx, srv, clients, s.conf.TLS, func() { stop(errStopping) })
+	if pace.Within(base.Done(), stopTimeout, s.drain) != nil {
 		s.log.Warn("api ends with requests that hang")
 	}
 	return err
 }
 
-// leave waits for running requests and prevents new ones. A connection may have read a request just
+// drain waits for running requests and prevents new ones. A connection may have read a request just
 // before it was closed.
-func (s *Server) leave() error {
+func (s *Server) drain() error {
 	s.running.Lock()
 	defer s.running.Unlock()
 	s.stopped = true

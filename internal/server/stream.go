@@ -35,17 +35,17 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 		return err
 	}
 	reserved := s.readers.reserve(w)
-	if !reserved.take(1) {
+	if !reserved.acquire(1) {
 		return s.readers.full(manyReaders)
 	}
 	defer reserved.release()
-	if err := s.canFollow(from); err != nil {
+	if err := s.canStream(from); err != nil {
 		return err
 	}
 	if err := sendEvents(w, []byte(streamHead)); err != nil || r.Method == http.MethodHead {
 		return nil
 	}
-	err = s.follow(r.Context(), w, from, with)
+	err = s.streamValues(r.Context(), w, from, with)
 	if r.Context().Err() != nil || errors.Is(err, node.ErrStopped) {
 		return nil // the client has gone or the server stops, and the stream ended between two events
 	}
@@ -84,28 +84,28 @@ func streamFrom(r *http.Request) (from api.Position, with extras, err error) {
 	return pos.Next(), with, nil
 }
 
-// canFollow returns why a stream cannot begin. This must come before the answer begins. Otherwise a
+// canStream returns why a stream cannot begin. This must come before the answer begins. Otherwise a
 // browser would reconnect for ever, or wait for ever.
-func (s *Server) canFollow(from api.Position) error {
+func (s *Server) canStream(from api.Position) error {
 	height, first := s.source.Height(), s.source.First()
 	if next := (api.Position{Block: height + 1}); next.Before(from) {
 		return problemf(http.StatusNotFound, "there is no block %d yet; the first block that is here is %d, the last one %d", from.Block, first, height).
 			withHint("from=%d waits for the next one", next.Block)
 	}
 	for from.Block = max(from.Block, 1); from.Block < first; from = (api.Position{Block: from.Block + 1}) {
-		if !s.blocks.seen(from) {
+		if !s.reader.pastEnd(from) {
 			return s.cannotRead(logstore.ErrPruned)
 		}
 	}
 	return nil
 }
 
-// follow sends values until the client has gone or ctx ends.
-func (s *Server) follow(ctx context.Context, w *reply, pos api.Position, with extras) error {
+// streamValues sends values until the client has gone or ctx ends.
+func (s *Server) streamValues(ctx context.Context, w *reply, pos api.Position, with extras) error {
 	buf, sent, summed := make([]byte, 0, pieceBytes), time.Now(), uint64(0)
 	for {
 		buf = buf[:0]
-		next, err := s.blocks.walk(ctx, pos, with.records, func(e api.Entry) bool {
+		next, err := s.reader.walk(ctx, pos, with.records, func(e api.Entry) bool {
 			if len(buf) > 0 && len(buf)+api.EntrySize(len(e.Value))+eventAround > pieceBytes {
 				return false
 			}
@@ -116,7 +116,7 @@ func (s *Server) follow(ctx context.Context, w *reply, pos api.Position, with ex
 			return true
 		})
 		if err == nil && next == pos {
-			err = s.idle(ctx, pos.Block, sent.Add(heartbeat))
+			err = s.awaitBlock(ctx, pos.Block, sent.Add(heartbeat))
 		}
 		if err != nil {
 			return err
@@ -131,7 +131,7 @@ func (s *Server) follow(ctx context.Context, w *reply, pos api.Position, with ex
 			}
 			sent = time.Now()
 		}
-		if err := s.pace(ctx); err != nil {
+		if err := s.slowDown(ctx); err != nil {
 			return err
 		}
 	}
@@ -140,17 +140,17 @@ func (s *Server) follow(ctx context.Context, w *reply, pos api.Position, with ex
 // crowded reports whether there are so many readers that streams must wait.
 func (s *Server) crowded() bool { return s.readers.Used()+s.followers.Used() > freeReaders }
 
-// pace makes a stream wait for its turn if there are many. What arrives meanwhile leaves in one
+// slowDown makes a stream wait for its turn if there are many. What arrives meanwhile leaves in one
 // piece. Otherwise each block would wake hundreds of readers and take the processor from the node.
-func (s *Server) pace(ctx context.Context) error {
+func (s *Server) slowDown(ctx context.Context) error {
 	if !s.crowded() {
 		return nil
 	}
 	return pace.Sleep(ctx, time.Duration(s.readers.Used())*time.Second/allPieces)
 }
 
-// idle waits for a block, but at most until a certain time.
-func (s *Server) idle(ctx context.Context, height uint64, until time.Time) error {
+// awaitBlock waits for a block, but at most until a certain time.
+func (s *Server) awaitBlock(ctx context.Context, height uint64, until time.Time) error {
 	wait, cancel := context.WithDeadline(ctx, until)
 	defer cancel()
 	err := s.source.WaitHeight(wait, height)

@@ -19,8 +19,8 @@ const (
 	maxWait     = 5 * time.Minute
 )
 
-// patience returns how long a submission waits for its block; 0: not at all.
-func patience(q url.Values) (time.Duration, error) {
+// parsePatience returns how long a submission waits for its block; 0: not at all.
+func parsePatience(q url.Values) (time.Duration, error) {
 	switch q.Get("wait") {
 	case "", "true":
 	case "false":
@@ -47,7 +47,7 @@ func (s *Server) postValue(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	wait, err := patience(q)
+	wait, err := parsePatience(q)
 	if err != nil {
 		return err
 	}
@@ -58,9 +58,9 @@ func (s *Server) postValue(w *reply, r *http.Request) error {
 		return err
 	}
 	if wait == 0 {
-		return pending(w, r, ticket, id)
+		return answerPending(w, r, ticket, id)
 	}
-	return await(w, r, ticket, id, wait)
+	return answerReceipt(w, r, ticket, id, wait)
 }
 
 const manyWait = "too many submissions are waiting on this node"
@@ -88,10 +88,10 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (Tick
 		return nil, batch.ValueID{}, problemf(http.StatusBadRequest, "the header %s and the body's %q differ", api.IDHeader, "id")
 	}
 	w.Header().Set(api.IDHeader, name.String())
-	if !reserved.take(1) {
+	if !reserved.acquire(1) {
 		return nil, *name, s.waiting.full(manyWait)
 	}
-	ticket, err := s.give(time.Now(), batch.Value{ID: *name, Payload: body.payload})
+	ticket, err := s.submit(time.Now(), batch.Value{ID: *name, Payload: body.payload})
 	return ticket, *name, err
 }
 
@@ -115,8 +115,8 @@ func parseID(where, text string) (*batch.ValueID, error) {
 	return &id, nil
 }
 
-// pending answers once the value is on the node's disk.
-func pending(w *reply, r *http.Request, ticket Ticket, id batch.ValueID) error {
+// answerPending answers once the value is on the node's disk.
+func answerPending(w *reply, r *http.Request, ticket Ticket, id batch.ValueID) error {
 	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNotKept)
 	defer cancel()
 	if err := ticket.Stored(ctx); err != nil {
@@ -129,14 +129,14 @@ func pending(w *reply, r *http.Request, ticket Ticket, id batch.ValueID) error {
 var errNotKept = problemf(http.StatusServiceUnavailable, "the value is not on this node's disk after %s", statusTimeout).
 	withHint("submit it again under the same id, here or at another node")
 
-// await answers when the value is in a block, or with 202 when the time is up.
-func await(w *reply, r *http.Request, ticket Ticket, id batch.ValueID, wait time.Duration) error {
+// answerReceipt answers when the value is in a block, or with 202 when the time is up.
+func answerReceipt(w *reply, r *http.Request, ticket Ticket, id batch.ValueID, wait time.Duration) error {
 	ctx, cancel := context.WithTimeout(r.Context(), wait)
 	defer cancel()
 	receipt, err := ticket.Wait(ctx, 0)
 	if err != nil {
 		if r.Context().Err() == nil && errors.Is(err, context.DeadlineExceeded) {
-			return pending(w, r, ticket, id)
+			return answerPending(w, r, ticket, id)
 		}
 		return err
 	}

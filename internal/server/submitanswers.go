@@ -24,8 +24,8 @@ func (p promise) len() int {
 	return p.ticket.Len()
 }
 
-// settle waits for the values in order and produces their answers.
-func (st *valueStream) settle(ctx context.Context) {
+// collect waits for the values in order and produces their answers.
+func (st *valueStream) collect(ctx context.Context) {
 	var piece []byte
 	ended := false
 	for !ended {
@@ -42,9 +42,9 @@ func (st *valueStream) settle(ctx context.Context) {
 			piece = answer.Append(piece)
 			ended = answer.Kind == api.Ended
 		}
-		st.give(ctx, piece)
+		st.queueAnswers(ctx, piece)
 		st.flying.Add(-int64(p.len()))
-		pace.Wake(st.settled)
+		pace.Wake(st.answered)
 	}
 	st.mu.Lock()
 	st.ended = true
@@ -52,7 +52,7 @@ func (st *valueStream) settle(ctx context.Context) {
 	pace.Wake(st.ready)
 	for p := range st.flight { // after the end nobody needs the rest
 		st.flying.Add(-int64(p.len()))
-		pace.Wake(st.settled)
+		pace.Wake(st.answered)
 	}
 }
 
@@ -78,15 +78,15 @@ func (p promise) await(ctx context.Context, i int) (api.Answer, error) {
 func (st *valueStream) failed(ctx context.Context, err error) api.Answer {
 	switch {
 	case errors.Is(context.Cause(ctx), errStopping):
-		return *end(stopping())
+		return *endAnswer(stopping())
 	case ctx.Err() != nil:
-		return *end(problemf(http.StatusBadRequest, "%s", errGone)) // nobody will read it
+		return *endAnswer(problemf(http.StatusBadRequest, "%s", errGone)) // nobody will read it
 	}
 	why := st.explain(err)
 	if why.retry || why.status >= 500 {
-		return *end(why)
+		return *endAnswer(why)
 	}
-	return *refuse(why)
+	return *refusalAnswer(why)
 }
 
 // explain never returns nil. It logs errors that are not for clients.
@@ -98,8 +98,8 @@ func (st *valueStream) explain(err error) *problem {
 	return problemf(http.StatusInternalServerError, "internal error")
 }
 
-// give passes answers to the writer. It waits while the writer has enough.
-func (st *valueStream) give(ctx context.Context, answers []byte) {
+// queueAnswers passes answers to the writer. It waits while the writer has enough.
+func (st *valueStream) queueAnswers(ctx context.Context, answers []byte) {
 	st.mu.Lock()
 	defer st.mu.Unlock()
 	for len(st.answers) >= streamAnswers && ctx.Err() == nil {
@@ -133,23 +133,23 @@ func (st *valueStream) write(ctx context.Context, send func([]byte) error) error
 			return errGone
 		}
 		if ended {
-			return broken(ctx)
+			return whyBroken(ctx)
 		}
 	}
 }
 
-// broken returns why a stream must not look as if it had ended normally.
-func broken(ctx context.Context) error {
+// whyBroken returns why a stream must not look as if it had ended normally.
+func whyBroken(ctx context.Context) error {
 	if cause := context.Cause(ctx); errors.Is(cause, errGone) {
 		return cause
 	}
 	return nil
 }
 
-func refuse(p *problem) *api.Answer {
+func refusalAnswer(p *problem) *api.Answer {
 	return &api.Answer{Kind: api.Refused, Status: uint16(p.status), Reason: p.text}
 }
 
-func end(p *problem) *api.Answer {
+func endAnswer(p *problem) *api.Answer {
 	return &api.Answer{Kind: api.Ended, Status: uint16(p.status), Reason: p.text}
 }

@@ -61,7 +61,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 		return err
 	}
 	reserved := s.waiting.reserve(w)
-	if !reserved.take(streamPlaces) {
+	if !reserved.acquire(streamPlaces) {
 		return s.waiting.full(manyWait)
 	}
 	defer reserved.release()
@@ -78,7 +78,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	defer cancel(nil)
 	st := s.newValueStream(w.client, cancel, r.Body, control.SetReadDeadline)
 	st.list, st.body.came = list, time.Now()
-	st.within(0)
+	st.limitRead(0)
 	setStreamHeaders(w, api.StreamType)
 	w.WriteHeader(http.StatusOK)
 	if control.Flush() != nil {
@@ -95,9 +95,9 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 }
 
 // valueStream is a stream of submissions. read takes values from the client and gives them to the
-// node. settle waits for their results in order. write sends the answers.
+// node. collect waits for their results in order. write sends the answers.
 type valueStream struct {
-	submit   func(came time.Time, vs ...batch.Value) (Ticket, error) // see [Server.give]
+	submit   func(came time.Time, vs ...batch.Value) (Ticket, error) // see [Server.submit]
 	maxValue int
 	bodies   *incomingBodies // for values that are larger than the buffer
 	log      *slog.Logger
@@ -107,14 +107,14 @@ type valueStream struct {
 	body   *timedReader
 	in     *bufio.Reader // reads from body
 
-	list    []batch.Value // nil: the values come from body
-	values  []batch.Value // reused by read
-	flight  chan promise  // values that the node has, oldest first
-	flying  atomic.Int64  // number of values in flight, at most streamFlight
-	settled chan struct{} // signals that some values have their results, so there may be room
+	list     []batch.Value // nil: the values come from body
+	values   []batch.Value // reused by read
+	flight   chan promise  // values that the node has, oldest first
+	flying   atomic.Int64  // number of values in flight, at most streamFlight
+	answered chan struct{} // signals that some values have their results, so there may be room
 
 	mu      sync.Mutex
-	room    sync.Cond // signals room in answers, for settle
+	room    sync.Cond // signals room in answers, for collect
 	answers []byte
 	ended   bool
 	ready   chan struct{} // signals that there is something to write
@@ -126,9 +126,9 @@ type valueStream struct {
 
 func (s *Server) newValueStream(client string, cancel context.CancelCauseFunc, body io.Reader, deadline func(time.Time) error) *valueStream {
 	st := &valueStream{
-		submit: s.give, maxValue: s.conf.Node.Limits().MaxValue, bodies: s.bodies, log: s.log,
+		submit: s.submit, maxValue: s.conf.Node.Limits().MaxValue, bodies: s.bodies, log: s.log,
 		client: client, cancel: cancel, body: &timedReader{r: body}, deadline: deadline,
-		flight: make(chan promise, streamFlight), settled: make(chan struct{}, 1), ready: make(chan struct{}, 1),
+		flight: make(chan promise, streamFlight), answered: make(chan struct{}, 1), ready: make(chan struct{}, 1),
 	}
 	st.in = bufio.NewReaderSize(st.body, streamBuffer)
 	st.room.L = &st.mu
@@ -146,7 +146,7 @@ func (st *valueStream) run(ctx context.Context, send func([]byte) error) error {
 	defer stop()
 	var parts sync.WaitGroup
 	parts.Go(func() { st.read(ctx) })
-	parts.Go(func() { st.settle(ctx) })
+	parts.Go(func() { st.collect(ctx) })
 	err := st.write(ctx, send)
 	st.cancel(err)
 	parts.Wait()

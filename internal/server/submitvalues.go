@@ -22,17 +22,17 @@ type timedReader struct {
 	err  error
 }
 
-func (s *timedReader) Read(p []byte) (int, error) {
-	n, err := s.r.Read(p)
-	s.came = time.Now() // shared by many values
+func (t *timedReader) Read(p []byte) (int, error) {
+	n, err := t.r.Read(p)
+	t.came = time.Now() // shared by many values
 	if err != nil {
-		s.err = err
+		t.err = err
 	}
 	return n, err
 }
 
-// within sets the deadline for the next read; 0: none.
-func (st *valueStream) within(d time.Duration) {
+// limitRead sets the deadline for the next read; 0: none.
+func (st *valueStream) limitRead(d time.Duration) {
 	st.deadlines.Lock()
 	defer st.deadlines.Unlock()
 	switch {
@@ -71,15 +71,15 @@ func (st *valueStream) read(ctx context.Context) {
 		st.unread = true // from now on net/http notices a client that disconnects
 		st.deadlines.Unlock()
 	case errors.Is(context.Cause(ctx), errStopping):
-		st.flight <- promise{answer: end(stopping())}
+		st.flight <- promise{answer: endAnswer(stopping())}
 	case errors.As(err, &p):
-		st.flight <- promise{answer: end(p)}
+		st.flight <- promise{answer: endAnswer(p)}
 	default:
 		st.cancel(err)
 	}
 }
 
-// readValues waits for a value and takes it, together with others that have arrived. It returns a
+// readValues waits for a value and submits it, together with others that have arrived. It returns a
 // *problem, or io.EOF between two values. With any other error the stream is dead.
 func (st *valueStream) readValues(ctx context.Context) error {
 	// A client may pause for any time between two values, because the stream has paid for its
@@ -93,32 +93,32 @@ func (st *valueStream) readValues(ctx context.Context) error {
 	}
 	buf, _ := st.in.Peek(st.in.Buffered())
 	if _, size := api.NextValue(buf); size == 0 {
-		st.within(readTimeout)
-		defer st.within(0)
+		st.limitRead(readTimeout)
+		defer st.limitRead(0)
 	}
 	head, err := st.in.Peek(api.ValueHead)
 	if err != nil {
-		return st.cut(err)
+		return st.whyIncomplete(err)
 	}
 	length, id := api.ReadValueHead([api.ValueHead]byte(head))
 	// Of a large value, wait only for as much as the buffer holds. Nobody gets memory for an
 	// announcement.
 	large := length > streamBuffer-uint32(api.ValueHead)
 	if _, err := st.in.Peek(int(min(streamBuffer, int64(length)+int64(api.ValueHead)))); err != nil {
-		return st.cut(err)
+		return st.whyIncomplete(err)
 	}
-	if err := st.until(ctx, func() bool { return st.flying.Load() < streamFlight }); err != nil {
+	if err := st.retry(ctx, func() bool { return st.flying.Load() < streamFlight }); err != nil {
 		return err
 	}
 	if large || int(length) > st.maxValue {
 		st.in.Discard(api.ValueHead)
-		return st.takeLarge(ctx, id, int64(length))
+		return st.submitLarge(ctx, id, int64(length))
 	}
-	return st.takeBuffered(ctx)
+	return st.submitBuffered(ctx)
 }
 
-// takeBuffered gives the values in the buffer to the node, at least one.
-func (st *valueStream) takeBuffered(ctx context.Context) error {
+// submitBuffered gives the values in the buffer to the node, at least one.
+func (st *valueStream) submitBuffered(ctx context.Context) error {
 	most := min(streamPiece, streamFlight-int(st.flying.Load()))
 	buf, _ := st.in.Peek(st.in.Buffered())
 	st.values = st.values[:0]
@@ -136,29 +136,29 @@ func (st *valueStream) takeBuffered(ctx context.Context) error {
 	return err
 }
 
-// takeLarge reads a payload that does not fit into the buffer, or that is too large.
-func (st *valueStream) takeLarge(ctx context.Context, id batch.ValueID, length int64) error {
-	defer st.within(0)
+// submitLarge reads a payload that does not fit into the buffer, or that is too large.
+func (st *valueStream) submitLarge(ctx context.Context, id batch.ValueID, length int64) error {
+	defer st.limitRead(0)
 	if length > int64(st.maxValue) {
-		st.within(readTimeout)
+		st.limitRead(readTimeout)
 		if err := st.skip(length); err != nil {
-			return st.cut(err)
+			return st.whyIncomplete(err)
 		}
-		st.promise(promise{answer: refuse(st.tooLarge())})
+		st.launch(promise{answer: refusalAnswer(st.tooLarge())})
 		return nil
 	}
 	// Reserve the room for a large value at once. If streams held a part and waited for more, they
 	// could wait for each other.
 	room := &reservation{of: st.bodies.quota, client: st.client}
-	if err := st.until(ctx, func() bool { return room.take(length) || st.bodies.cutSlowest(nil) && room.take(length) }); err != nil {
+	if err := st.retry(ctx, func() bool { return room.acquire(length) || st.bodies.cutSlowest(nil) && room.acquire(length) }); err != nil {
 		return err
 	}
-	st.within(readTimeout) // only now, because the client was not responsible for the wait
-	in := st.bodies.add(room, st.in, func() { st.within(time.Nanosecond) })
+	st.limitRead(readTimeout) // only now, because the client was not responsible for the wait
+	in := st.bodies.add(room, st.in, func() { st.limitRead(time.Nanosecond) })
 	defer in.release()
 	payload := make([]byte, length)
 	if _, err := io.ReadFull(in, payload); err != nil {
-		return st.cut(err)
+		return st.whyIncomplete(err)
 	}
 	return st.enqueue(ctx, batch.Value{ID: id, Payload: payload})
 }
@@ -194,9 +194,9 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 			if why.retry || why.status >= 500 {
 				return why
 			}
-			p = promise{answer: refuse(why)}
+			p = promise{answer: refusalAnswer(why)}
 		}
-		st.promise(p)
+		st.launch(p)
 		vs = vs[p.len():]
 		// The values must stay in order, but a later batch could get into an earlier block. So
 		// wait.
@@ -216,25 +216,25 @@ func (st *valueStream) tooLarge() *problem {
 
 // enqueueLater tries again until the node is not busy or ctx ends.
 func (st *valueStream) enqueueLater(ctx context.Context, vs []batch.Value) (ticket Ticket, err error) {
-	_ = st.until(ctx, func() bool {
+	_ = st.retry(ctx, func() bool {
 		ticket, err = st.submit(st.body.came, vs...)
 		return !errors.Is(err, node.ErrBusy)
 	})
 	return ticket, err
 }
 
-// promise never waits, because there is room in flight.
-func (st *valueStream) promise(p promise) {
+// launch never waits, because there is room in flight.
+func (st *valueStream) launch(p promise) {
 	st.flying.Add(int64(p.len()))
 	st.flight <- p
 }
 
-// until tries again when a value has its result, or after a short pause.
-func (st *valueStream) until(ctx context.Context, try func() bool) error {
+// retry tries again when a value has its result, or after a short pause.
+func (st *valueStream) retry(ctx context.Context, try func() bool) error {
 	for !try() {
 		timer := time.NewTimer(busyPause)
 		select {
-		case <-st.settled:
+		case <-st.answered:
 		case <-timer.C:
 		case <-ctx.Done():
 			timer.Stop()
@@ -245,8 +245,8 @@ func (st *valueStream) until(ctx context.Context, try func() bool) error {
 	return nil
 }
 
-// cut returns why a value is incomplete.
-func (st *valueStream) cut(err error) error {
+// whyIncomplete returns why a value is incomplete.
+func (st *valueStream) whyIncomplete(err error) error {
 	switch {
 	case st.body.err == io.EOF:
 		return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value")

@@ -9,7 +9,7 @@ import (
 )
 
 func (s *Server) getEpochs(r *http.Request) (any, error) {
-	return ask(r.Context(), s.conf.Node.Epochs)
+	return inTime(r.Context(), s.conf.Node.Epochs)
 }
 
 func (s *Server) getEpoch(r *http.Request) (any, error) {
@@ -29,7 +29,7 @@ func (s *Server) getEpoch(r *http.Request) (any, error) {
 func (s *Server) getActivity(*http.Request) (any, error) { return s.conf.Node.Activity(), nil }
 
 func (s *Server) getLinks(r *http.Request) (any, error) {
-	links, err := ask(r.Context(), s.conf.Node.Links)
+	links, err := inTime(r.Context(), s.conf.Node.Links)
 	for i, v := range links.Views {
 		links.Views[i].Error = short(v.Error) // a peer may have chosen the words
 	}

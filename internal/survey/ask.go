@@ -53,13 +53,13 @@ func Ask(ctx context.Context, targets []Target) Survey {
 		asking.Go(func() { s.Answers[i] = ask(ctx, t) })
 	}
 	asking.Wait()
-	s.place()
+	s.fillIndexes()
 	return s
 }
 
-// place finds the indexes of nodes that did not answer. If all nodes were asked, and
+// fillIndexes finds the indexes of nodes that did not answer. If all nodes were asked, and
 // the answers are in roster order, the index is the position in the list.
-func (s *Survey) place() {
+func (s *Survey) fillIndexes() {
 	if len(s.Answers) != s.Nodes() {
 		return
 	}

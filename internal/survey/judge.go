@@ -172,7 +172,7 @@ func (s *Survey) unheard(a Answer) string {
 	if a.Node < 0 {
 		return text
 	}
-	up, of := s.seen(a.Node)
+	up, of := s.linksTo(a.Node)
 	switch {
 	case of == 0:
 		return text
@@ -182,8 +182,8 @@ func (s *Survey) unheard(a Answer) string {
 	return text + ", and no node has a link to it"
 }
 
-// seen counts the answering nodes that have a link to this node.
-func (s *Survey) seen(node int) (up, of int) {
+// linksTo counts the answering nodes that have a link to this node.
+func (s *Survey) linksTo(node int) (up, of int) {
 	for _, a := range s.Answers {
 		if a.Err != nil || a.Node == node {
 			continue
@@ -213,7 +213,7 @@ func (s *Survey) nameless() (count int) {
 func (s *Survey) missing() (list []Problem) {
 	for n := range s.Nodes() {
 		asked := slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Node == n })
-		if up, of := s.seen(n); !asked && of > 0 && up == 0 {
+		if up, of := s.linksTo(n); !asked && of > 0 && up == 0 {
 			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d was not asked, and no node has a link to it", n)})
 		}
 	}
@@ -238,9 +238,9 @@ func (s *Survey) liars() (list []Problem) {
 		switch {
 		case len(by) == 0:
 		case len(by) > faulty:
-			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d sent what no correct node sends: %s counted %d such messages", n, named(by), count)})
+			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d sent what no correct node sends: %s counted %d such messages", n, nodeList(by), count)})
 		default:
-			list = append(list, Problem{append(nodes(n), by...), fmt.Sprintf("node %d sent what no correct node sends, or who says so lies: %s counted %d such messages", n, named(by), count)})
+			list = append(list, Problem{append(nodes(n), by...), fmt.Sprintf("node %d sent what no correct node sends, or who says so lies: %s counted %d such messages", n, nodeList(by), count)})
 		}
 	}
 	return list
@@ -355,8 +355,8 @@ func linked(s api.Status) int {
 	return up
 }
 
-// named returns a text like "node 0" or "nodes 0, 2".
-func named(list []int) string {
+// nodeList returns a text like "node 0" or "nodes 0, 2".
+func nodeList(list []int) string {
 	var words []string
 	for _, n := range list {
 		words = append(words, strconv.Itoa(n))

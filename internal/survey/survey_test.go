@@ -94,14 +94,14 @@ func TestProblems(t *testing.T) {
 			s.silence(3)
 			s.silence(1)
 			s.Answers[1].Node, s.Answers[3].Node = -1, -1
-			s.place()
+			s.fillIndexes()
 		}, "node 1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are bad, and the cluster survives 1"},
 		{"two down by URLs in no order", func(s *Survey) {
 			s.silence(3)
 			s.silence(1)
 			s.Answers[1].Node, s.Answers[3].Node = -1, -1
 			s.Answers[0], s.Answers[2] = s.Answers[2], s.Answers[0]
-			s.place()
+			s.fillIndexes()
 		}, "http://node1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are bad, and the cluster survives 1"},
 		{"the others are short of them", func(s *Survey) {
 			s.silence(3)

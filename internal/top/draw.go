@@ -31,8 +31,8 @@ func plot(values []float64) string {
 // Characters for the progress of a slot.
 const legend = "· nothing yet  V header  E echoed  R ready  A agreement  1 in  0 out"
 
-// sign returns the character for the latest step of a slot.
-func sign(s api.Slot, t api.Thresholds) rune {
+// slotSign returns the character for the latest step of a slot.
+func slotSign(s api.Slot, t api.Thresholds) rune {
 	switch {
 	case s.Decided && s.Accepted:
 		return '1'
@@ -50,10 +50,10 @@ func sign(s api.Slot, t api.Thresholds) rune {
 	return '·'
 }
 
-func signs(e api.EpochView, t api.Thresholds) string {
+func slotSigns(e api.EpochView, t api.Thresholds) string {
 	line := make([]rune, len(e.Slots))
 	for i, s := range e.Slots {
-		line[i] = sign(s, t)
+		line[i] = slotSign(s, t)
 	}
 	return string(line)
 }
@@ -120,7 +120,7 @@ func (s Sample) Print(out io.Writer) error {
 	if s.Reporter >= 0 {
 		fmt.Fprintf(&b, "\nnode %d, last %d seconds: %s, block latency %s\n", s.Reporter, recent, s.speedLine(), s.latencyLine())
 		for _, e := range s.epochs() {
-			fmt.Fprintf(&b, "epoch %d  %s  %s\n", e.Epoch, signs(e, s.Epochs.Thresholds), progress(e))
+			fmt.Fprintf(&b, "epoch %d  %s  %s\n", e.Epoch, slotSigns(e, s.Epochs.Thresholds), progress(e))
 		}
 	}
 	_, err := io.WriteString(out, b.String())

@@ -18,7 +18,7 @@ const pause = time.Second
 
 // Model is the model of the view. See [Run].
 type Model struct {
-	take          func() Sample // gets a new sample, which may take as long as the nodes need
+	fetch         func() Sample // gets a new sample, which may take as long as the nodes need
 	sample        *Sample       // the newest sample; nil before the first
 	width, height int
 }
@@ -29,12 +29,12 @@ type (
 	due     struct{}
 )
 
-// NewModel returns a model that calls take again and again.
-func NewModel(take func() Sample) Model { return Model{take: take, width: 100, height: 30} }
+// NewModel returns a model that calls fetch again and again.
+func NewModel(fetch func() Sample) Model { return Model{fetch: fetch, width: 100, height: 30} }
 
-func (m Model) Init() tea.Cmd { return m.ask }
+func (m Model) Init() tea.Cmd { return m.refresh }
 
-func (m Model) ask() tea.Msg { return sampled(m.take()) }
+func (m Model) refresh() tea.Msg { return sampled(m.fetch()) }
 
 func (m Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 	switch msg := msg.(type) {
@@ -50,7 +50,7 @@ func (m Model) Update(msg tea.Msg) (tea.Model, tea.Cmd) {
 		m.sample = &sample
 		return m, tea.Tick(pause, func(time.Time) tea.Msg { return due{} })
 	case due:
-		return m, m.ask
+		return m, m.refresh
 	}
 	return m, nil
 }
@@ -203,7 +203,7 @@ func (m Model) activity(s *Sample) []string {
 	}
 	for _, e := range s.epochs() {
 		name := fmt.Sprintf("%-8d ", e.Epoch)
-		lines = append(lines, name+m.slots(signs(e, s.Epochs.Thresholds))+"  "+progress(e))
+		lines = append(lines, name+m.slots(slotSigns(e, s.Epochs.Thresholds))+"  "+progress(e))
 	}
 	if len(s.Epochs.Open) == 0 {
 		lines = append(lines, faint.Render("none under way: the cluster is idle"))

@@ -16,7 +16,7 @@ import (
 // not a terminal, it prints one sample and returns.
 func Run(ctx context.Context, targets []survey.Target, in io.Reader, out io.Writer) error {
 	if !terminal(in) || !terminal(out) {
-		s := Take(ctx, targets)
+		s := NewSample(ctx, targets)
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -24,7 +24,7 @@ func Run(ctx context.Context, targets []survey.Target, in io.Reader, out io.Writ
 	}
 	asking, cancel := context.WithCancel(ctx)
 	defer cancel()
-	_, err := tea.NewProgram(NewModel(func() Sample { return Take(asking, targets) }), tea.WithContext(ctx), tea.WithInput(in), tea.WithOutput(out),
+	_, err := tea.NewProgram(NewModel(func() Sample { return NewSample(asking, targets) }), tea.WithContext(ctx), tea.WithInput(in), tea.WithOutput(out),
 		tea.WithoutSignalHandler()).Run()
 	if ctx.Err() != nil || errors.Is(err, tea.ErrInterrupted) {
 		return nil // this is a normal end

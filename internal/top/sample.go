@@ -19,8 +19,8 @@ type Sample struct {
 	Epochs   api.Epochs
 }
 
-// Take asks all nodes for their status, and one that is ready for its activity.
-func Take(ctx context.Context, targets []survey.Target) Sample {
+// NewSample asks all nodes for their status, and one that is ready for its activity.
+func NewSample(ctx context.Context, targets []survey.Target) Sample {
 	s := Sample{Survey: survey.Ask(ctx, targets), Reporter: -1}
 	best := s.best()
 	if best < 0 {

@@ -43,7 +43,7 @@ func TestWatchACluster(t *testing.T) {
 	nodes := targets(t, c.URLs...)
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	tm := teatest.NewTestModel(t, NewModel(func() Sample { return Take(ctx, nodes) }), teatest.WithInitialTermSize(120, 40))
+	tm := teatest.NewTestModel(t, NewModel(func() Sample { return NewSample(ctx, nodes) }), teatest.WithInitialTermSize(120, 40))
 	show := func(what string) {
 		teatest.WaitFor(t, tm.Output(), func(out []byte) bool {
 			tm.Send(tea.ClearScreen()) // otherwise only the letters that change are drawn again

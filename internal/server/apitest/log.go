@@ -147,7 +147,7 @@ func (l *Log) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) 
 	defer l.lock()()
 	t := &ticket{log: l, came: came}
 	for i, v := range vs {
-		if err := l.take(v); err != nil && i == 0 {
+		if err := l.validate(v); err != nil && i == 0 {
 			return nil, err
 		} else if err != nil {
 			break
@@ -162,8 +162,8 @@ func (l *Log) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) 
 	return t, nil
 }
 
-// take says what is wrong with a value, or with taking one now.
-func (l *Log) take(v batch.Value) error {
+// validate says what is wrong with a value, or with taking one now.
+func (l *Log) validate(v batch.Value) error {
 	l.asked++
 	switch {
 	case l.stopped:
