@@ -37,3 +37,38 @@ type Decisions struct {
 	Next      int        `json:"next"`  // where the next part begins
 	Total     int        `json:"total"` // length of the list; it ends here if Next is not less
 }
+
+// Agreement is the state of an agreement on one of many values. Values are base64.
+type Agreement struct {
+	Name      string     `json:"name"`
+	State     string     `json:"state"`               // "open" or "agreed"
+	Needed    int        `json:"needed"`              // number of proposals that count: n-f
+	Proposals []Proposal `json:"proposals,omitempty"` // in log order, while it is open
+	Value     []byte     `json:"value,omitempty"`     // the agreed value
+	For       []bft.ID   `json:"for,omitempty"`       // the nodes that proposed it, among the n-f that count
+	At        Position   `json:"at"`                  // position of the last proposal that counted
+}
+
+// Proposal is the proposal of one node, as it is in the log.
+type Proposal struct {
+	Node  bft.ID `json:"node"`
+	Value []byte `json:"value"`
+}
+
+// Attestation is what the nodes say on a topic, as far as one node knows.
+type Attestation struct {
+	Topic  string      `json:"topic"`
+	State  string      `json:"state"`            // "open" or "attested"
+	Needed int         `json:"needed"`           // number of nodes that must say the same value: f+1
+	Said   []byte      `json:"said,omitempty"`   // the value that this node has said
+	Others []Statement `json:"others,omitempty"` // what other nodes have said, while it is open
+
+	Value       []byte `json:"value,omitempty"`       // the attested value
+	Certificate string `json:"certificate,omitempty"` // threshold signature, 48 bytes in hexadecimal; see proof.CheckAttestation
+}
+
+// Statement is what one node says on a topic.
+type Statement struct {
+	Node  bft.ID `json:"node"`
+	Value []byte `json:"value"`
+}

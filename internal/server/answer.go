@@ -160,3 +160,11 @@ func setStreamHeaders(w http.ResponseWriter, kind string) {
 func extendDeadline(w http.ResponseWriter) {
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTimeout))
 }
+
+// deadlineWriter extends the deadline for each piece.
+type deadlineWriter struct{ w http.ResponseWriter }
+
+func (d deadlineWriter) Write(data []byte) (int, error) {
+	extendDeadline(d.w)
+	return d.w.Write(data)
+}

@@ -1,210 +1,173 @@
 package server
 
 import (
+	"bufio"
 	"context"
+	"encoding/hex"
 	"errors"
-	"runtime"
-	"sync"
-	"time"
-	"unsafe"
+	"io"
+	"net/http"
+	"strconv"
 
 	"abad/api"
-	"abad/batch"
-	"abad/internal/agree"
+	"abad/coin"
 	"abad/internal/logstore"
+	"abad/ledger"
 )
 
-const (
-	// keptBlocks and keptBytes limit the cache of blocks. Streams all read the newest blocks, many
-	// readers follow each other through the same ones, and a page that starts inside a large block
-	// should not load all of it again. A block without values needs 100 bytes.
-	keptBlocks = 1024
-	keptBytes  = 64 << 20
-	// scanned is how many blocks one walk looks at, because blocks may be empty.
-	scanned = 1024
-)
-
-// logReader reads the values of the log for all readers.
-type logReader struct {
-	source Source
-	slots  chan struct{}
-
-	// crowded reports whether there are so many readers that they must leave time to the node.
-	crowded func() bool
-
-	mu   sync.Mutex
-	kept map[uint64]*loadedBlock
-	size int    // of all kept and loading blocks
-	uses uint64 // counts uses of kept blocks
-}
-
-// loadedBlock holds the values of a block, once ready is closed.
-type loadedBlock struct {
-	height uint64
-	ready  chan struct{}
-	values []batch.Value
-	size   int
-	err    error
-	done   bool   // guarded by logReader.mu
-	used   uint64 // guarded by logReader.mu: the value of logReader.uses at its last use
-}
-
-// valueOverhead is the memory of a value apart from its payload.
-const valueOverhead = int(unsafe.Sizeof(batch.Value{}))
-
-// errLoad is the error of a block until it is loaded. It stays if the node panics.
-var errLoad = errors.New("the block was not read to its end")
-
-// readSlots is how many blocks can be loaded at once. A block comes from the store as a whole and
-// may have many megabytes. The limit is half the processors, so that readers do not keep the node
-// from voting.
-func readSlots() int { return max(1, runtime.GOMAXPROCS(0)/2) }
-
-// crowdedPause is how much longer than its use a slot stays taken while there are many readers.
-// Then all readers together use at most an eighth of the processors, however much work a hostile
-// one causes.
-const crowdedPause = 3
-
-func newLogReader(source Source, crowded func() bool) *logReader {
-	return &logReader{source: source, slots: make(chan struct{}, readSlots()), crowded: crowded, kept: map[uint64]*loadedBlock{}}
-}
-
-// awaitTurn waits for a slot. The caller must end its turn. With many readers the slot then stays taken for
-// a while, to leave the processor to others.
-func (r *logReader) awaitTurn(ctx context.Context) (end func(), err error) {
-	select {
-	case r.slots <- struct{}{}:
-	case <-ctx.Done():
-		return nil, context.Cause(ctx)
+func (s *Server) getBlock(w *reply, r *http.Request) error {
+	q, err := query(r, "certificate")
+	if err != nil {
+		return err
 	}
-	began := time.Now()
-	return func() {
-		if !r.crowded() {
-			<-r.slots
-			return
-		}
-		time.AfterFunc(crowdedPause*time.Since(began), func() { <-r.slots })
+	if !q.Has("certificate") {
+		q.Set("certificate", "true")
+	}
+	certified, err := parseTruth(q, "certificate")
+	if err != nil {
+		return err
+	}
+	height, err := strconv.ParseUint(r.PathValue("height"), 10, 64)
+	if err != nil {
+		return problemf(http.StatusBadRequest, "%q is not a height", short(r.PathValue("height"))).
+			withHint("the first block is /v1/blocks/1")
+	}
+	b, err := s.source.Block(height)
+	if errors.Is(err, logstore.ErrNotFound) {
+		return problemf(http.StatusNotFound, "there is no block %d", height).
+			withHint("blocks go from 1 to %d now", s.source.Height())
+	}
+	if err != nil {
+		return err
+	}
+	document := blockDocument(b)
+	if !certified {
+		answer(w, http.StatusOK, document)
+		return nil
+	}
+	cert, err := s.source.Certificate(r.Context(), height)
+	if err != nil && !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUncertified) {
+		return err
+	}
+	if err == nil {
+		document.Certificate = certificateDocument(cert)
+	}
+	answer(w, http.StatusOK, document)
+	return nil
+}
+
+func blockDocument(b *ledger.Block) api.Block {
+	h := b.Header
+	document := api.Block{
+		Height: h.Epoch, Hash: b.Hash(), Version: h.Version, Cluster: h.Cluster, Era: h.Era,
+		Previous: h.Previous, Time: h.Time, Accepted: h.Accepted, Root: h.Root, Values: h.Values, Roster: h.Roster,
+		Batches: make([]api.Batch, len(b.Batches)),
+	}
+	for i, t := range b.Batches {
+		document.Batches[i] = api.Batch{Digest: t.Digest, Total: t.Total, Values: t.Kept()}
+	}
+	return document
+}
+
+func certificateDocument(c ledger.Certificate) *api.Certificate {
+	document := &api.Certificate{Block: hex.EncodeToString(c.Block), Beacon: hex.EncodeToString(c.Beacon)}
+	if len(c.Beacon) > 0 {
+		document.Randomness = coin.Randomness(c.Beacon).String()
+	}
+	return document
+}
+
+func (s *Server) getCertificate(r *http.Request) (any, error) {
+	height, err := strconv.ParseUint(r.PathValue("height"), 10, 64)
+	if err != nil {
+		return nil, problemf(http.StatusBadRequest, "%q is not a height", short(r.PathValue("height")))
+	}
+	b, err := s.source.Block(height)
+	if err != nil {
+		return nil, err
+	}
+	c, err := s.source.Certificate(r.Context(), height)
+	if errors.Is(err, logstore.ErrNotFound) {
+		return nil, uncertified(height)
+	}
+	if err == nil && len(c.Beacon) == 0 {
+		c.Beacon, err = s.source.FormerBeacon(r.Context(), height)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return api.Certified{
+		Height: height, Round: s.source.Round(height), Hash: b.Hash(), Key: hex.EncodeToString(s.source.PublicKey()), Certificate: *certificateDocument(c),
 	}, nil
 }
 
-// walk passes the values from pos on to visit, in order. It stops when visit returns false, when the
-// log ends, or after enough blocks. It includes records of the nodes only if records is set. It
-// returns where to continue: at the value that visit refused, or after the last one. The arguments
-// of visit are valid only during the call.
-func (r *logReader) walk(ctx context.Context, pos api.Position, records bool, visit func(api.Entry) bool) (api.Position, error) {
-	if pos.Block == 0 {
-		pos = api.Position{Block: 1} // there is no block 0
-	}
-	end, err := r.awaitTurn(ctx)
+func uncertified(height uint64) error {
+	return problemf(http.StatusNotFound, "block %d has no certificate yet", height).
+		withHint("it follows the block within moments, if enough nodes are up; ask again")
+}
+
+// maxFollowers is how many followers can be sent blocks at once. Each answer has a batch in memory,
+// which has up to 8 MiB. Those that wait for the next block do not count.
+const maxFollowers = 16
+
+// getBlocks sends a follower the next blocks with everything in them, see package follow. It
+// verifies all of it.
+func (s *Server) getBlocks(w *reply, r *http.Request) error {
+	q, err := query(r, "from", "values", "wait")
 	if err != nil {
-		return pos, err
+		return err
 	}
-	defer end()
-	height, start := r.source.Height(), pos
-	for range scanned {
-		if pos.Block > height {
-			return pos, nil
-		}
-		if ctx.Err() != nil {
-			return pos, context.Cause(ctx)
-		}
-		values, err := r.values(pos.Block)
-		if errors.Is(err, logstore.ErrPruned) && r.pastEnd(pos) {
-			values, err = nil, nil
-		}
-		if err != nil && pos != start {
-			return pos, nil // the values so far are good, and the next walk will return the error again
-		}
-		if err != nil {
-			return pos, err
-		}
-		for ; pos.Index < uint64(len(values)); pos.Index++ {
-			v := values[pos.Index]
-			kind := recordType(v.Payload)
-			if kind != "" && !records {
-				continue
-			}
-			if !visit(api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: kind}) {
-				return pos, nil
-			}
-		}
-		pos = api.Position{Block: pos.Block + 1}
+	from, err := parseHeight(q, "from", 1)
+	if err != nil {
+		return err
 	}
-	return pos, nil
+	values, err := parseHeight(q, "values", from)
+	if err != nil {
+		return err
+	}
+	wait, err := parseWait(q)
+	if err != nil {
+		return err
+	}
+	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, from) }); err != nil {
+		return err
+	}
+	reserved := s.followers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.followers.full("too many followers are on this node's log")
+	}
+	defer reserved.release()
+	setStreamHeaders(w, "application/octet-stream")
+	turn := func() (end func(), err error) { return s.reader.awaitTurn(r.Context()) }
+	end, err := turn()
+	if err != nil {
+		return err
+	}
+	polite := &politeWriter{to: deadlineWriter{w}, turn: turn, end: end}
+	defer func() { polite.end() }()
+	out := bufio.NewWriterSize(polite, pieceBytes)
+	if err := s.source.Send(out, from, values); err != nil {
+		return err
+	}
+	return out.Flush()
 }
 
-// recordType returns the type of a record that nodes have put into the log, or "" for a client's
-// value.
-func recordType(payload []byte) string {
-	if agree.Is(payload) {
-		return api.RecordAgreement
-	}
-	return ""
+// politeWriter lets others read the log while it sends.
+type politeWriter struct {
+	to   io.Writer
+	turn func() (end func(), err error)
+	end  func() // of the present turn
 }
 
-// pastEnd reports whether a position is after the last value of its block. A reader there misses
-// nothing if the block is pruned.
-func (r *logReader) pastEnd(pos api.Position) bool {
-	block, err := r.source.Block(pos.Block)
-	return err == nil && pos.Index >= block.Header.Values
-}
-
-// values returns the values of a block. If several readers want the same block, one of them loads
-// it.
-func (r *logReader) values(height uint64) ([]batch.Value, error) {
-	l, mine := r.find(height)
-	if mine {
-		r.load(l)
+func (p *politeWriter) Write(data []byte) (n int, err error) {
+	p.end()
+	p.end = func() {}
+	if n, err = p.to.Write(data); err != nil {
+		return n, err
 	}
-	<-l.ready
-	return l.values, l.err
-}
-
-// find returns the entry of a block, and whether the caller must load it.
-func (r *logReader) find(height uint64) (l *loadedBlock, mine bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.uses++
-	if l, ok := r.kept[height]; ok {
-		l.used = r.uses
-		return l, false
+	end, err := p.turn()
+	if err == nil {
+		p.end = end
 	}
-	l = &loadedBlock{height: height, ready: make(chan struct{}), err: errLoad, used: r.uses}
-	r.kept[height] = l
-	return l, true
-}
-
-func (r *logReader) load(l *loadedBlock) {
-	defer r.evict(l)
-	defer close(l.ready)
-	l.values, l.err = r.source.Values(l.height)
-	for _, v := range l.values {
-		l.size += len(v.Payload) + valueOverhead
-	}
-}
-
-// evict drops a block that could not be loaded. If the cache is too large, it also drops the least
-// recently used blocks, but not this one, because its reader will need it for the next piece.
-func (r *logReader) evict(l *loadedBlock) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	l.done = true
-	if l.err != nil {
-		delete(r.kept, l.height)
-		return
-	}
-	r.size += l.size
-	for len(r.kept) > keptBlocks || r.size > keptBytes {
-		oldest := l
-		for _, k := range r.kept {
-			if k.done && k != l && (oldest == l || k.used < oldest.used) {
-				oldest = k
-			}
-		}
-		if oldest == l {
-			return
-		}
-		delete(r.kept, oldest.height)
-		r.size -= oldest.size
-	}
+	return n, err
 }

@@ -1,18 +1,12 @@
 package server
 
 import (
-	"bytes"
 	"context"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
-	"io"
 	"net/http"
-	"net/url"
-	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"abad/aba"
 	"abad/api"
@@ -44,34 +38,6 @@ func readVote(w http.ResponseWriter, r *http.Request) (bool, error) {
 		return false, err
 	}
 	return *in.Vote, nil
-}
-
-// readSmall reads a JSON document of a few members.
-func readSmall(w http.ResponseWriter, r *http.Request, document any, valid func() bool, what, hint string) error {
-	const most = 1 << 10 // with a lot of white space
-	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, most))
-	if err != nil {
-		return cutOff(err, problemf(http.StatusRequestEntityTooLarge, "the %s is over %d bytes", what, most).withHint("%s", hint))
-	}
-	if err := unmarshal(data, document); err != nil || !valid() {
-		return problemf(http.StatusBadRequest, "the body is not a %s: %q", what, short(string(data))).withHint("%s", hint)
-	}
-	return nil
-}
-
-var errJSON = errors.New("not one JSON document in UTF-8")
-
-// unmarshal decodes exactly one JSON document. Unknown members are errors.
-func unmarshal(data []byte, document any) error {
-	dec := json.NewDecoder(bytes.NewReader(data))
-	dec.DisallowUnknownFields()
-	if err := dec.Decode(document); err != nil {
-		return err
-	}
-	if _, err := dec.Token(); err != io.EOF || !utf8.Valid(data) {
-		return errJSON
-	}
-	return nil
 }
 
 // refusedVote explains why a vote does not count, and which vote does.
@@ -126,25 +92,6 @@ func (s *Server) getDecision(w *reply, r *http.Request) error {
 		return err
 	}
 	return s.answerDecision(w, r, r.PathValue("name"), wait)
-}
-
-// waitAtMost waits with f until a client has what it asked for, but not longer than it wants to wait.
-func (s *Server) waitAtMost(w *reply, r *http.Request, wait time.Duration, f func(context.Context) error) error {
-	if wait == 0 {
-		return nil
-	}
-	reserved := s.watchers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.watchers.full("too many requests are waiting on this node")
-	}
-	defer reserved.release()
-	ctx, cancel := context.WithTimeout(r.Context(), wait)
-	defer cancel()
-	err := f(ctx)
-	if r.Context().Err() == nil && errors.Is(err, context.DeadlineExceeded) {
-		return nil
-	}
-	return err
 }
 
 // answerDecision returns the state of a decision. If the request asks for it, it first waits for
@@ -238,40 +185,6 @@ func (s *Server) pruneDecision(w *reply, r *http.Request) error {
 	setHeaders(w, "application/json")
 	w.WriteHeader(http.StatusNoContent)
 	return nil
-}
-
-// parseCount parses a parameter that is a number from 0 up.
-func parseCount(q url.Values, name string, otherwise int) (int, error) {
-	if !q.Has(name) {
-		return otherwise, nil
-	}
-	n, err := strconv.ParseUint(q.Get(name), 10, 31)
-	if err != nil {
-		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a number", name, short(q.Get(name)))
-	}
-	return int(n), nil
-}
-
-// queryWait returns the parameter of requests that have no other.
-func queryWait(r *http.Request) (time.Duration, error) {
-	q, err := query(r, "wait")
-	if err != nil {
-		return 0, err
-	}
-	return parseWait(q)
-}
-
-// parseWait returns how long to wait for an answer. By default that is 0.
-func parseWait(q url.Values) (time.Duration, error) {
-	if !q.Has("wait") {
-		return 0, nil
-	}
-	d, err := time.ParseDuration(q.Get("wait"))
-	if err != nil || d < 0 || d > maxWait {
-		return 0, problemf(http.StatusBadRequest, "wait=%s: is not a duration up to %s", short(q.Get("wait")), maxWait).
-			withHint("write it like 30s, 500ms or 2m")
-	}
-	return d, nil
 }
 
 // cluster identifies the cluster in the answers.

@@ -2,11 +2,16 @@ package server
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"net/http"
-	"net/url"
 	"strconv"
+	"time"
 
 	"abad/api"
+	"abad/internal/logstore"
+	"abad/internal/node"
+	"abad/internal/pace"
 )
 
 const (
@@ -118,37 +123,183 @@ func sendPiece(w *reply, kind string, piece []byte) error {
 	return err
 }
 
-func parseFrom(q url.Values) (api.Position, error) {
-	if !q.Has("from") {
-		return api.Position{Block: 1}, nil
-	}
-	pos, err := api.ParsePosition(q.Get("from"))
+const (
+	// heartbeat keeps proxies and NATs from closing an idle stream (the shortest common limit is 30
+	// s). It also lets clients notice a dead connection.
+	heartbeat = 15 * time.Second
+	// streamHead tells browsers to wait a second before they reconnect.
+	streamHead = "retry: 1000\n\n"
+	// allPieces is how many pieces all streams together send per second. Each costs a system call
+	// and one or two wake-ups, 20 microseconds in total, so all cost four percent of a core. With
+	// 512 readers, each gets four pieces per second. With pieces of 64 KiB that is 128 MB/s.
+	allPieces = 2000
+	// freeReaders is up to how many readers no stream has to wait.
+	freeReaders = 4
+)
+
+// getStream sends each value from a position on as a server-sent event (HTML standard, section
+// 9.2). It ends when the client leaves or is too slow, or when the server stops.
+func (s *Server) getStream(w *reply, r *http.Request) error {
+	from, with, err := streamFrom(r)
 	if err != nil {
-		return pos, problemf(http.StatusBadRequest, "from=%s: is not a position", short(q.Get("from"))).
-			withHint("write a height, like 12, or a height and an index, like 12.3")
+		return err
 	}
-	return pos, nil
+	reserved := s.readers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.readers.full(manyReaders)
+	}
+	defer reserved.release()
+	if err := s.canStream(from); err != nil {
+		return err
+	}
+	if err := sendEvents(w, []byte(streamHead)); err != nil || r.Method == http.MethodHead {
+		return nil
+	}
+	err = s.streamValues(r.Context(), w, from, with)
+	if r.Context().Err() != nil || errors.Is(err, node.ErrStopped) {
+		return nil // the client has gone or the server stops, and the stream ended between two events
+	}
+	return err
 }
 
-// parseTruth parses a boolean parameter. The default is false.
-func parseTruth(q url.Values, name string) (bool, error) {
-	switch q.Get(name) {
-	case "", "false":
-		return false, nil
-	case "true":
-		return true, nil
-	}
-	return false, problemf(http.StatusBadRequest, "%s=%s: is neither true nor false", name, short(q.Get(name)))
+// extras are what a stream has besides the clients' values.
+type extras struct {
+	records bool // of the nodes
+	blocks  bool // a summary before the first value of each block
 }
 
-func parseLimit(q url.Values) (int, error) {
-	if !q.Has("limit") {
-		return pageValues, nil
+// streamFrom returns where a stream starts. After a reconnect, browsers request the original URL
+// again, so the id of the last event takes precedence.
+func streamFrom(r *http.Request) (from api.Position, with extras, err error) {
+	q, err := query(r, "from", "records", "blocks")
+	if err == nil {
+		with.records, err = parseTruth(q, "records")
 	}
-	limit, err := strconv.Atoi(q.Get("limit"))
-	if err != nil || limit < 1 {
-		return 0, problemf(http.StatusBadRequest, "limit=%s: is not a number of values over 0", short(q.Get("limit"))).
-			withHint("a page has at most %d", maxPageValues)
+	if err == nil {
+		with.blocks, err = parseTruth(q, "blocks")
 	}
-	return min(limit, maxPageValues), nil
+	if err != nil {
+		return from, with, err
+	}
+	last := r.Header.Get("Last-Event-ID")
+	if last == "" {
+		from, err = parseFrom(q)
+		return from, with, err
+	}
+	pos, err := api.ParsePosition(last)
+	if err != nil {
+		return pos, with, problemf(http.StatusBadRequest, "the header Last-Event-ID: %q is not a position", short(last)).
+			withHint("repeat the id of the last event as it came, like 12.3")
+	}
+	return pos.Next(), with, nil
+}
+
+// canStream returns why a stream cannot begin. This must come before the answer begins. Otherwise a
+// browser would reconnect for ever, or wait for ever.
+func (s *Server) canStream(from api.Position) error {
+	height, first := s.source.Height(), s.source.First()
+	if next := (api.Position{Block: height + 1}); next.Before(from) {
+		return problemf(http.StatusNotFound, "there is no block %d yet; the first block that is here is %d, the last one %d", from.Block, first, height).
+			withHint("from=%d waits for the next one", next.Block)
+	}
+	for from.Block = max(from.Block, 1); from.Block < first; from = (api.Position{Block: from.Block + 1}) {
+		if !s.reader.pastEnd(from) {
+			return s.cannotRead(logstore.ErrPruned)
+		}
+	}
+	return nil
+}
+
+// streamValues sends values until the client has gone or ctx ends.
+func (s *Server) streamValues(ctx context.Context, w *reply, pos api.Position, with extras) error {
+	buf, sent, summed := make([]byte, 0, pieceBytes), time.Now(), uint64(0)
+	for {
+		buf = buf[:0]
+		next, err := s.reader.walk(ctx, pos, with.records, func(e api.Entry) bool {
+			if len(buf) > 0 && len(buf)+api.EntrySize(len(e.Value))+eventAround > pieceBytes {
+				return false
+			}
+			if with.blocks && e.Block != summed {
+				buf, summed = s.appendSummary(buf, e.Block), e.Block
+			}
+			buf = appendEvent(buf, e)
+			return true
+		})
+		if err == nil && next == pos {
+			err = s.awaitBlock(ctx, pos.Block, sent.Add(heartbeat))
+		}
+		if err != nil {
+			return err
+		}
+		pos = next
+		if len(buf) == 0 && time.Since(sent) >= heartbeat { // even while blocks come that have nothing to show
+			buf = append(buf, ":\n\n"...)
+		}
+		if len(buf) > 0 {
+			if sendEvents(w, buf) != nil {
+				return nil
+			}
+			sent = time.Now()
+		}
+		if err := s.slowDown(ctx); err != nil {
+			return err
+		}
+	}
+}
+
+// crowded reports whether there are so many readers that streams must wait.
+func (s *Server) crowded() bool { return s.readers.Used()+s.followers.Used() > freeReaders }
+
+// slowDown makes a stream wait for its turn if there are many. What arrives meanwhile leaves in one
+// piece. Otherwise each block would wake hundreds of readers and take the processor from the node.
+func (s *Server) slowDown(ctx context.Context) error {
+	if !s.crowded() {
+		return nil
+	}
+	return pace.Sleep(ctx, time.Duration(s.readers.Used())*time.Second/allPieces)
+}
+
+// awaitBlock waits for a block, but at most until a certain time.
+func (s *Server) awaitBlock(ctx context.Context, height uint64, until time.Time) error {
+	wait, cancel := context.WithDeadline(ctx, until)
+	defer cancel()
+	err := s.source.WaitHeight(wait, height)
+	if ctx.Err() == nil && errors.Is(err, context.DeadlineExceeded) {
+		return nil
+	}
+	return err
+}
+
+// eventAround is the maximum size of an event apart from its entry.
+const eventAround = 64
+
+// appendSummary appends an event about a block. Its id is not changed: a reader that comes again has
+// not seen the value after it.
+func (s *Server) appendSummary(buf []byte, height uint64) []byte {
+	b, err := s.source.Block(height)
+	if err != nil {
+		return buf // the client asks for it by itself, and gets the error
+	}
+	h := b.Header
+	return fmt.Appendf(buf, "event: block\ndata: {\"height\":%d,\"era\":%d,\"time\":%d,\"values\":%d}\n\n", h.Epoch, h.Era, h.Time, h.Values)
+}
+
+func appendEvent(buf []byte, e api.Entry) []byte {
+	buf = append(buf, "id: "...)
+	buf = e.Position().Append(buf)
+	buf = append(buf, "\nevent: value\ndata: "...)
+	buf = e.Append(buf)
+	return append(buf, "\n\n"...)
+}
+
+// sendEvents writes a piece and flushes it.
+func sendEvents(w *reply, piece []byte) error {
+	if w.status == 0 {
+		setStreamHeaders(w, "text/event-stream")
+	}
+	extendDeadline(w)
+	if _, err := w.Write(piece); err != nil {
+		return err
+	}
+	return http.NewResponseController(w).Flush()
 }

@@ -2,10 +2,16 @@ package server
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"net/http"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
+
+	"abad/api"
 )
 
 // query returns the parameters of a request. It refuses unknown ones. Otherwise a mistyped
@@ -25,4 +31,103 @@ func query(r *http.Request, names ...string) (url.Values, error) {
 		}
 	}
 	return values, nil
+}
+
+// parseTruth parses a boolean parameter. The default is false.
+func parseTruth(q url.Values, name string) (bool, error) {
+	switch q.Get(name) {
+	case "", "false":
+		return false, nil
+	case "true":
+		return true, nil
+	}
+	return false, problemf(http.StatusBadRequest, "%s=%s: is neither true nor false", name, short(q.Get(name)))
+}
+
+// parseCount parses a parameter that is a number from 0 up.
+func parseCount(q url.Values, name string, otherwise int) (int, error) {
+	if !q.Has(name) {
+		return otherwise, nil
+	}
+	n, err := strconv.ParseUint(q.Get(name), 10, 31)
+	if err != nil {
+		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a number", name, short(q.Get(name)))
+	}
+	return int(n), nil
+}
+
+func parseHeight(q url.Values, name string, otherwise uint64) (uint64, error) {
+	if !q.Has(name) {
+		return otherwise, nil
+	}
+	height, err := strconv.ParseUint(q.Get(name), 10, 64)
+	if err != nil || height == 0 {
+		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a height", name, short(q.Get(name))).withHint("the first block is 1")
+	}
+	return height, nil
+}
+
+func parseFrom(q url.Values) (api.Position, error) {
+	if !q.Has("from") {
+		return api.Position{Block: 1}, nil
+	}
+	pos, err := api.ParsePosition(q.Get("from"))
+	if err != nil {
+		return pos, problemf(http.StatusBadRequest, "from=%s: is not a position", short(q.Get("from"))).
+			withHint("write a height, like 12, or a height and an index, like 12.3")
+	}
+	return pos, nil
+}
+
+func parseLimit(q url.Values) (int, error) {
+	if !q.Has("limit") {
+		return pageValues, nil
+	}
+	limit, err := strconv.Atoi(q.Get("limit"))
+	if err != nil || limit < 1 {
+		return 0, problemf(http.StatusBadRequest, "limit=%s: is not a number of values over 0", short(q.Get("limit"))).
+			withHint("a page has at most %d", maxPageValues)
+	}
+	return min(limit, maxPageValues), nil
+}
+
+// queryWait returns the parameter of requests that have no other.
+func queryWait(r *http.Request) (time.Duration, error) {
+	q, err := query(r, "wait")
+	if err != nil {
+		return 0, err
+	}
+	return parseWait(q)
+}
+
+// parseWait returns how long to wait for an answer. By default that is 0.
+func parseWait(q url.Values) (time.Duration, error) {
+	if !q.Has("wait") {
+		return 0, nil
+	}
+	d, err := time.ParseDuration(q.Get("wait"))
+	if err != nil || d < 0 || d > maxWait {
+		return 0, problemf(http.StatusBadRequest, "wait=%s: is not a duration up to %s", short(q.Get("wait")), maxWait).
+			withHint("write it like 30s, 500ms or 2m")
+	}
+	return d, nil
+}
+
+// waitAtMost waits with f until a client has what it asked for, but not longer than it wants to wait.
+func (s *Server) waitAtMost(w *reply, r *http.Request, wait time.Duration, f func(context.Context) error) error {
+	if wait == 0 {
+		return nil
+	}
+	reserved := s.watchers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.watchers.full("too many requests are waiting on this node")
+	}
+	defer reserved.release()
+	ctx, cancel := context.WithTimeout(r.Context(), wait)
+	defer cancel()
+	err := f(ctx)
+	if r.Context().Err() == nil && errors.Is(err, context.DeadlineExceeded) {
+		return nil
+	}
+	return err
 }

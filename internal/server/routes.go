@@ -1,11 +1,14 @@
 package server
 
 import (
+	_ "embed"
 	"maps"
 	"net/http"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/klauspost/compress/gzhttp"
 )
 
 // handle answers a request, or returns an error to answer it with.
@@ -175,4 +178,82 @@ func (s *Server) handleCounted(w *reply, r *http.Request, path string, h handle)
 	}
 	defer reserved.release()
 	return h(w, r)
+}
+
+// pageRoute is the label for all files of the page in metrics.
+const pageRoute = "page"
+
+// servePage serves the page next to the API. It needs no token, because a browser needs the page to
+// enter one. Its files are public anyway.
+func (s *Server) servePage(mux *http.ServeMux) {
+	if len(s.conf.Page) > 0 {
+		s.requests.expect(pageRoute)
+	}
+	for path, file := range s.conf.Page {
+		m := methods{http.MethodGet: func(w *reply, r *http.Request) error {
+			extendDeadline(w)
+			file.ServeHTTP(w, r)
+			return nil
+		}}
+		if path == "/" {
+			path = "/{$}" // only this path, nothing below it
+		}
+		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
+			out := w.(*reply)
+			defer func() { s.requests.count(pageRoute, out.status) }()
+			s.dispatch(out, r, "/", m)
+		})
+	}
+}
+
+// description is the API in OpenAPI 3.1. Tests compare it with the handlers, with package api and
+// with what a real node answers.
+//
+//go:embed openapi.json
+var description []byte
+
+func (s *Server) getDescription(w *reply, r *http.Request) error {
+	setHeaders(w, "application/json")
+	w.Header().Set("Content-Length", strconv.Itoa(len(description)))
+	_, _ = w.Write(description) // an error means that the client has gone
+	return nil
+}
+
+// compressed lists the content types to compress. Streams are never compressed, because each piece
+// must leave at once.
+var compressed = []string{"application/json", "text/html", "text/css", "text/javascript", "image/svg+xml"}
+
+// gzipMin is the minimum length to compress. A shorter answer fits into one packet anyway.
+const gzipMin = 1400
+
+// wrapGzip compresses the answers of a handler for clients that accept it.
+var wrapGzip = newGzip()
+
+func newGzip() func(http.Handler) http.HandlerFunc {
+	wrap, err := gzhttp.NewWrapper(gzhttp.MinSize(gzipMin), gzhttp.CompressionLevel(1), gzhttp.ContentTypes(compressed), gzhttp.EnableZstd(false))
+	if err != nil {
+		panic("api: internal error: " + err.Error())
+	}
+	return wrap
+}
+
+// streamed reports whether the answers of a path are streams, or compressed already.
+func streamed(path string) bool {
+	switch path {
+	case "/v1/blocks", "/v1/log/stream", "/v1/values/stream", "/v1/backup", "/metrics":
+		return true
+	}
+	return strings.HasPrefix(path, "/debug/")
+}
+
+// withGzip wraps a handler whose answers may be compressed.
+func withGzip(path string, next func(w *reply, r *http.Request)) func(w *reply, r *http.Request) {
+	if streamed(path) {
+		return next
+	}
+	return func(w *reply, r *http.Request) {
+		wrapGzip(http.HandlerFunc(func(inner http.ResponseWriter, r *http.Request) {
+			next(&reply{ResponseWriter: inner, id: w.id, client: w.client, conn: w.conn, outer: w}, r)
+		})).ServeHTTP(w, r)
+	}
 }

@@ -1,13 +1,50 @@
 package server
 
 import (
+	"log/slog"
 	"net/http"
 	"net/http/pprof"
 	"net/url"
 	profile "runtime/pprof"
+	"slices"
 	"strconv"
+	"strings"
 	"time"
+
+	"abad/api"
 )
+
+// getBackup streams a copy of the store. The copy ends with a digest, so a truncated one is
+// detected.
+func (s *Server) getBackup(w *reply, r *http.Request) error {
+	setStreamHeaders(w, "application/octet-stream")
+	w.Header().Set("Content-Disposition", `attachment; filename="abad.backup"`)
+	return s.conf.Node.Backup(deadlineWriter{w})
+}
+
+var levels = []string{"debug", "info", "warn", "error"}
+
+func (s *Server) getLevel(*http.Request) (any, error) {
+	return api.LogLevel{Level: strings.ToLower(s.conf.Level.Level().String())}, nil
+}
+
+// putLevel changes the log level until the node restarts.
+func (s *Server) putLevel(w *reply, r *http.Request) error {
+	var in api.LogLevel
+	valid := func() bool { return slices.Contains(levels, in.Level) }
+	if err := readSmall(w, r, &in, valid, "level", `send {"level": "debug"}, or info, warn or error`); err != nil {
+		return err
+	}
+	was := s.conf.Level.Level()
+	var level slog.Level
+	if err := level.UnmarshalText([]byte(in.Level)); err != nil {
+		return err
+	}
+	s.conf.Level.Set(min(level, slog.LevelInfo)) // so that the next line appears
+	s.log.Info("log level changed", "from", was.String(), "to", level.String(), "request", w.id, "token", w.who)
+	s.conf.Level.Set(level)
+	return document(s.getLevel)(w, r)
+}
 
 // maxProfile is the maximum duration of a profile. Only one runs at a time, because it slows the
 // node down by a few percent.

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"encoding/hex"
 	"errors"
 	"net/http"
@@ -9,6 +10,42 @@ import (
 	"abad/coin"
 	"abad/internal/logstore"
 )
+
+// getProof waits for the certificate of the value's block, because clients often ask right after
+// they have submitted a value.
+func (s *Server) getProof(r *http.Request) (any, error) {
+	id, err := pathID(r)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNoStatus)
+	defer cancel()
+	place, err := s.source.Find(ctx, id)
+	if errors.Is(err, logstore.ErrNotFound) {
+		return nil, notInLog(id)
+	}
+	if err != nil {
+		return nil, err
+	}
+	err = s.source.WaitCertificate(ctx, place.Block)
+	if err != nil && context.Cause(ctx) == errNoStatus {
+		p := problemf(http.StatusServiceUnavailable, "value %s is in block %d, which has no certificate yet", id, place.Block).
+			withHint("it follows the block within moments, if enough nodes are up; ask again")
+		p.retry = true
+		return nil, p
+	}
+	if err != nil {
+		return nil, err
+	}
+	v, p, err := s.source.Prove(r.Context(), place.Block, place.Index)
+	if err != nil {
+		return nil, err
+	}
+	return api.Proof{
+		Block: place.Block, Index: place.Index, ID: id, Value: v.Payload,
+		Key: hex.EncodeToString(s.source.PublicKey()), Proof: p.Encode(),
+	}, nil
+}
 
 // getCheck makes the proof of a value and checks it here, for clients that cannot compute pairings,
 // such as web pages. That shows that the block is certified and the stored bytes are the certified

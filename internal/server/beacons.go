@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"encoding/hex"
+	"errors"
 	"net/http"
 	"strconv"
 	"strings"
@@ -11,8 +12,40 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/coin"
+	"abad/internal/logstore"
 	"abad/internal/node"
 )
+
+// getBeacon returns the newest public randomness.
+func (s *Server) getBeacon(r *http.Request) (any, error) {
+	st, err := s.status(r.Context())
+	if err != nil {
+		return nil, err
+	}
+	return s.beacon(r, st.Certified)
+}
+
+// beacon returns the beacon of a block.
+func (s *Server) beacon(r *http.Request, height uint64) (any, error) {
+	if height == 0 {
+		return nil, problemf(http.StatusNotFound, "there is no beacon yet").withHint("every block brings one; submit a value")
+	}
+	c, err := s.source.Certificate(r.Context(), height)
+	if errors.Is(err, logstore.ErrNotFound) {
+		return nil, uncertified(height)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if len(c.Beacon) == 0 {
+		return nil, problemf(http.StatusNotFound, "block %d is from before the present key, and has no beacon by it", height)
+	}
+	randomness := coin.Randomness(c.Beacon)
+	return api.Beacon{
+		Round: s.source.Round(height), Randomness: randomness.String(), Signature: hex.EncodeToString(c.Beacon),
+	}, nil
+}
 
 // Beacons in the format of drand, for its clients.
 //

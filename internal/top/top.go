@@ -1,14 +1,51 @@
+// Package top shows a cluster live in a terminal: nodes, links, throughput, latency and
+// open epochs. It is updated every second.
+//
+// A [Sample] has the state of the cluster at one time. A [Model] shows the newest
+// sample (charm.land/bubbletea). Without a terminal, [Sample.Print] writes a single one
+// as text.
 package top
 
 import (
 	"cmp"
 	"context"
+	"errors"
+	"io"
+	"os"
 	"slices"
 	"sync"
+
+	tea "charm.land/bubbletea/v2"
+	"github.com/charmbracelet/x/term"
 
 	"abad/api"
 	"abad/internal/survey"
 )
+
+// Run shows the view until the user presses q or ctrl-C, or ctx ends. If in or out is
+// not a terminal, it prints one sample and returns.
+func Run(ctx context.Context, targets []survey.Target, in io.Reader, out io.Writer) error {
+	if !terminal(in) || !terminal(out) {
+		s := NewSample(ctx, targets)
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		return s.Print(out)
+	}
+	asking, cancel := context.WithCancel(ctx)
+	defer cancel()
+	_, err := tea.NewProgram(NewModel(func() Sample { return NewSample(asking, targets) }), tea.WithContext(ctx), tea.WithInput(in), tea.WithOutput(out),
+		tea.WithoutSignalHandler()).Run()
+	if ctx.Err() != nil || errors.Is(err, tea.ErrInterrupted) {
+		return nil // this is a normal end
+	}
+	return err
+}
+
+func terminal(stream any) bool {
+	f, ok := stream.(*os.File)
+	return ok && term.IsTerminal(f.Fd())
+}
 
 // Sample is the state of the cluster at one time. Throughput and epochs come from a
 // single node, because all correct nodes have the same blocks.

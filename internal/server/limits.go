@@ -1,0 +1,133 @@
+package server
+
+import (
+	"runtime/debug"
+
+	"github.com/KimMachineGun/automemlimit/memlimit"
+
+	"abad/internal/pace"
+	"abad/internal/system"
+)
+
+// Limits bound what one client can use. A client is a token or an address. All clients together get
+// twice as much, and when others use a lot, a new client gets less. The zero value has good
+// defaults. Requests over a limit get 429.
+type Limits struct {
+	// Connections is the number of open connections of all clients, idle ones included; 0: 10240,
+	// or less if the process can open only few files or has little memory. A further connection
+	// replaces an idle one.
+	Connections int
+	// Waiting is the number of submissions that wait for their blocks; 0: 4096, and at most two
+	// fifths of the connections. Each needs about 30 KiB for the buffers of its connection and a
+	// goroutine.
+	Waiting int
+	// Watching is the number of requests that wait for decisions, agreements and attestations; 0: 409, and at
+	// most a 25th of the connections.
+	Watching int
+	// Bodies is how many bytes of request bodies are in memory; 0: 32 MiB, and at most a 32nd of
+	// the memory, but always enough for the largest submission. A body counts from its first byte
+	// until the node has its value.
+	Bodies int64
+	// Readers is the number of pages and streams of the log being sent; 0: 256, and at most a 40th
+	// of the connections. Each needs up to 64 KiB, or one value if that is larger.
+	Readers int
+	// Requests is the number of all other requests, which are short; 0: 256, and at most a 40th of
+	// the connections. Some of them wait for the node's driver.
+	Requests int
+}
+
+// withDefaults fills in the defaults. All limits on requests together are lower than the limit on
+// connections. So some connection is always idle and can make room for another client.
+func (l Limits) withDefaults() Limits {
+	if l.Connections == 0 {
+		l.Connections = connectionLimit()
+	}
+	setDefault(&l.Waiting, max(1, min(4096, l.Connections*2/5)))
+	setDefault(&l.Watching, max(1, min(409, l.Connections/25)))
+	setDefault(&l.Readers, max(1, min(256, l.Connections/40)))
+	setDefault(&l.Requests, max(1, min(256, l.Connections/40)))
+	setDefault(&l.Bodies, int64(min(32<<20, usableMemory()/32)))
+	return l
+}
+
+const (
+	// mostConnections is enough for the clients of a busy node. If the process can open only few
+	// files or has little memory, the limit is lower.
+	mostConnections = 10240
+	// connectionBytes is the memory of a waiting client: buffers, a goroutine and, with TLS, its
+	// state.
+	connectionBytes = 32 << 10
+	// connections may use 1/memoryPart of the memory.
+	memoryPart = 8
+	// otherFiles is enough for the links and the store, whose errors would stop the node. If the
+	// process can open few files, these get half of them.
+	otherFiles = 4096
+)
+
+// connectionLimit returns how many connections this process can have.
+func connectionLimit() int {
+	return connectionsFor(system.OpenFiles(), usableMemory())
+}
+
+func connectionsFor(files, memory uint64) int {
+	files -= min(files/2, otherFiles)
+	return int(max(1, min(mostConnections, files, memory/memoryPart/connectionBytes)))
+}
+
+// usableMemory returns the lowest limit on memory, in bytes: of Go (GOMEMLIMIT), of the machine,
+// and of the process's control groups.
+func usableMemory() uint64 {
+	least := uint64(debug.SetMemoryLimit(-1)) // a negative limit changes nothing
+	for _, limit := range []memlimit.Provider{memlimit.FromSystem, memlimit.FromCgroup} {
+		if n, err := limit(); err == nil { // otherwise there is none
+			least = min(least, n)
+		}
+	}
+	return least
+}
+
+// quota is a limited resource that all clients share, such as waiting requests, readers or bytes.
+type quota struct {
+	pace.Quota
+	name string // in metrics and logs
+}
+
+func newQuota(name string, limit int64) *quota {
+	return &quota{Quota: pace.Quota{Limit: limit}, name: name}
+}
+
+// full returns the answer for a client that gets nothing.
+func (q *quota) full(what string) *problem { return busy(what).because(q.name) }
+
+// reservation is what one request has taken from a quota. While it has anything, its connection
+// counts as served.
+type reservation struct {
+	of     *quota
+	client string
+	conn   *conn
+	n      int64
+}
+
+func (q *quota) reserve(w *reply) *reservation {
+	return &reservation{of: q, client: w.client, conn: w.conn}
+}
+
+func (r *reservation) acquire(n int64) bool {
+	if !r.of.Acquire(r.client, n) {
+		return false
+	}
+	if r.n == 0 {
+		r.conn.addSeats(1)
+	}
+	r.n += n
+	return true
+}
+
+// release returns everything.
+func (r *reservation) release() {
+	if r.n > 0 {
+		r.of.Release(r.client, r.n)
+		r.conn.addSeats(-1)
+		r.n = 0
+	}
+}

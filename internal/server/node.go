@@ -1,0 +1,136 @@
+package server
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/internal/agree"
+	"abad/internal/decision"
+	"abad/internal/node"
+	"abad/ledger"
+	"abad/proof"
+)
+
+// Source is what the API needs to serve a log. Nodes have it, and so do followers (package follow).
+type Source interface {
+	// Height is the last block. First is the first block whose values are here.
+	Height() uint64
+	First() uint64
+	// WaitHeight waits until Height is at least height.
+	WaitHeight(ctx context.Context, height uint64) error
+	// Block, Values and Certificate return [logstore.ErrNotFound] for what is not here. Values returns
+	// the values of a block in order; callers must not change them. Certificate may ask other
+	// nodes, and can return [logstore.ErrUncertified].
+	Block(height uint64) (*ledger.Block, error)
+	Values(height uint64) ([]batch.Value, error)
+	Certificate(ctx context.Context, height uint64) (ledger.Certificate, error)
+	// FormerBeacon returns the beacon of a block whose certificate has none, or nil if nobody has it. The
+	// errors are those of Certificate.
+	FormerBeacon(ctx context.Context, height uint64) ([]byte, error)
+	// Round returns the number that the beacon of a block signs, and HeightOf the block of a round.
+	Round(height uint64) uint64
+	HeightOf(round uint64) (height uint64, known bool)
+
+	// Find returns where a value is in the log, [logstore.ErrNotFound] or [logstore.ErrUnsure]. Prove returns
+	// the value at a position with its proof. While no certificate proves the block, the errors are
+	// those of Certificate.
+	Find(ctx context.Context, id batch.ValueID) (node.Receipt, error)
+	Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error)
+	// WaitCertificate waits until a certificate proves the blocks up to height.
+	WaitCertificate(ctx context.Context, height uint64) error
+	// PublicKey is the public key of the cluster, 96 bytes.
+	PublicKey() []byte
+	// Send writes blocks for a follower, see [logstore.Reader.Send].
+	Send(w io.Writer, from, values uint64) error
+
+	Status(ctx context.Context) (node.Status, error)
+}
+
+// Node is what the API needs from a node. [Of] converts a *node.Node.
+type Node interface {
+	Source
+	// NewID makes an id for a value.
+	NewID() batch.ValueID
+	// Enqueue submits values, at least one, that came at this time. It copies the payloads. The
+	// ticket is for the first ones; its Len says how many. An error is about the first value:
+	// [node.ErrEmpty], [node.ErrTooLarge], [node.ErrBusy] or [node.ErrStopped].
+	Enqueue(came time.Time, vs ...batch.Value) (Ticket, error)
+	Limits() node.Limits
+
+	// These are the node's own votes on one-shot decisions, see [node.Node]. The errors are those of
+	// package decision.
+	Vote(ctx context.Context, name string, value bool) error
+	Decision(ctx context.Context, name string) (decision.Status, error)
+	WaitDecision(ctx context.Context, name string) (decision.Status, error)
+	Decisions(ctx context.Context, from, limit int) ([]decision.Status, int, error)
+	PruneDecision(ctx context.Context, name string) error
+
+	// These are the node's own proposals. The errors are those of package agree and of a submission.
+	Propose(ctx context.Context, name string, value []byte) (agree.Agreement, error)
+	Agreement(name string) (agree.Agreement, error)
+	WaitAgreement(ctx context.Context, name string) (agree.Agreement, error)
+
+	// These are what the node itself says on topics, and what f+1 nodes do. The errors are those of
+	// package attest.
+	Attest(topic string, value []byte) error
+	Attestation(ctx context.Context, topic string) (node.Attestation, error)
+	WaitAttestation(ctx context.Context, topic string) (node.Attestation, error)
+
+	// These show what the node does.
+	Stats() api.Stats
+	Epochs(ctx context.Context) (api.Epochs, error)
+	Epoch(epoch uint64) (api.EpochView, error)
+	Activity() api.Activity
+	Links(ctx context.Context) (api.Links, error)
+
+	// Backup writes a copy of the store.
+	Backup(w io.Writer) error
+}
+
+// Ticket stands for submitted values.
+type Ticket interface {
+	// Len is the number of values, at least one.
+	Len() int
+	// Stored waits until the values are on this node's disk. The errors are [node.ErrStopped] and
+	// those of the context.
+	Stored(ctx context.Context) error
+	// Wait waits until value i is in a block, counted from 0. The errors are [node.ErrExpired],
+	// [node.ErrStopped] and those of the context.
+	Wait(ctx context.Context, i int) (node.Receipt, error)
+}
+
+// Of converts a node for the API.
+func Of(n *node.Node) Node { return nodeAdapter{n} }
+
+// nodeAdapter adapts the result type of Enqueue, because Go needs exactly the same type.
+type nodeAdapter struct{ *node.Node }
+
+func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (Ticket, error) {
+	t, err := a.Node.Enqueue(came, vs...)
+	if err != nil {
+		return nil, err // a nil *node.Ticket would make a non-nil interface
+	}
+	return t, nil
+}
+
+// statusTimeout is how long the node's driver has to answer. It does so between two messages, so a
+// node that takes longer has a problem.
+const statusTimeout = 5 * time.Second
+
+var errNoStatus = problemf(http.StatusServiceUnavailable, "the node does not answer within %s", statusTimeout).
+	withHint("it is overloaded or stuck; look into its log")
+
+// inTime gets an answer from the node, within [statusTimeout].
+func inTime[T any](ctx context.Context, question func(context.Context) (T, error)) (T, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, statusTimeout, errNoStatus)
+	defer cancel()
+	return question(ctx)
+}
+
+func (s *Server) status(ctx context.Context) (node.Status, error) {
+	return inTime(ctx, s.source.Status)
+}

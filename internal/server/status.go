@@ -1,0 +1,133 @@
+package server
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"net/http"
+	"os"
+	"runtime/metrics"
+	"strconv"
+	"strings"
+
+	"abad/api"
+	"abad/internal/logstore"
+	"abad/internal/node"
+)
+
+func (s *Server) getStatus(r *http.Request) (any, error) {
+	st, err := s.status(r.Context())
+	return st.Status, err
+}
+
+// getHealth answers as long as the process works, whatever the state of the node. Supervisors
+// restart the process by this, and must not do so when peers are down.
+func (s *Server) getHealth(w *reply, r *http.Request) error {
+	answer(w, http.StatusOK, map[string]bool{"alive": true})
+	return nil
+}
+
+// getReady says whether the node can decide, and otherwise why not. It never asks peers, because
+// frequent probes should not cost them anything.
+//
+// It has no limit, so a probe gets its answer however much others ask. Simultaneous requests share
+// one status.
+func (s *Server) getReady(w *reply, r *http.Request) error {
+	looked := s.probes.DoChan("", func() (any, error) { return s.status(context.WithoutCancel(r.Context())) })
+	var st node.Status
+	var err error
+	select {
+	case look := <-looked:
+		st, err = look.Val.(node.Status), look.Err
+	case <-r.Context().Done():
+		err = r.Context().Err()
+	}
+	if err != nil {
+		p := explain(err)
+		if p == nil {
+			return err // for instance because the client has gone
+		}
+		answerUnready(w, api.Ready{Checks: []api.ReadyCheck{{Name: "driver", Text: p.text}}}, p.text, p.hint)
+		return nil
+	}
+	document := api.Ready{Ready: st.Ready, Checks: append([]api.ReadyCheck{{Name: "driver", OK: true, Text: "the node answers"}}, st.Checks...)}
+	if document.Ready {
+		answer(w, http.StatusOK, document)
+		return nil
+	}
+	answerUnready(w, document, "not ready: "+strings.Join(st.Unready, "; "),
+		"it becomes ready by itself once enough nodes see each other; abad status says who is missing")
+	return nil
+}
+
+func answerUnready(w *reply, document api.Ready, text, hint string) {
+	document.Error = &api.Error{Error: text, Hint: hint, RequestID: w.id}
+	answer(w, http.StatusServiceUnavailable, document)
+}
+
+// getMembers shows the members. They change only by the files in their homes: whoever could do that here,
+// at n-f nodes, would own the cluster.
+func (s *Server) getMembers(r *http.Request) (any, error) {
+	return inTime(r.Context(), s.conf.Members)
+}
+
+func (s *Server) getEras(*http.Request) (any, error) { return s.conf.Eras() }
+
+func (s *Server) getEpochs(r *http.Request) (any, error) {
+	return inTime(r.Context(), s.conf.Node.Epochs)
+}
+
+func (s *Server) getEpoch(r *http.Request) (any, error) {
+	epoch, err := strconv.ParseUint(r.PathValue("epoch"), 10, 64)
+	if err != nil {
+		return nil, problemf(http.StatusBadRequest, "%q is not an epoch", short(r.PathValue("epoch"))).
+			withHint("an epoch has the number of its block, like /v1/epochs/12")
+	}
+	view, err := s.conf.Node.Epoch(epoch)
+	if errors.Is(err, logstore.ErrNotFound) {
+		return nil, problemf(http.StatusNotFound, "the votes of epoch %d are not remembered", epoch).
+			withHint("a node remembers those of its newest blocks, since it started; /v1/epochs has the epochs under way")
+	}
+	return view, err
+}
+
+func (s *Server) getActivity(*http.Request) (any, error) { return s.conf.Node.Activity(), nil }
+
+func (s *Server) getLinks(r *http.Request) (any, error) {
+	links, err := inTime(r.Context(), s.conf.Node.Links)
+	for i, v := range links.Views {
+		links.Views[i].Error = short(v.Error) // a peer may have chosen the words
+	}
+	return links, err
+}
+
+// getStats returns counters for benchmarks.
+func (s *Server) getStats(r *http.Request) (any, error) {
+	stats := s.conf.Node.Stats()
+	stats.CPU, stats.RSS = cpu(), resident()
+	stats.Allocations, stats.Allocated = allocated()
+	return stats, nil
+}
+
+// resident returns the memory of this process in bytes (proc(5)), or 0 if unknown.
+func resident() int64 {
+	data, err := os.ReadFile("/proc/self/statm")
+	if err != nil {
+		return 0
+	}
+	fields := bytes.Fields(data)
+	if len(fields) < 2 {
+		return 0
+	}
+	pages, err := strconv.ParseInt(string(fields[1]), 10, 64)
+	if err != nil {
+		return 0
+	}
+	return pages * int64(os.Getpagesize())
+}
+
+func allocated() (count, size uint64) {
+	sample := []metrics.Sample{{Name: "/gc/heap/allocs:objects"}, {Name: "/gc/heap/allocs:bytes"}}
+	metrics.Read(sample)
+	return sample[0].Value.Uint64(), sample[1].Value.Uint64()
+}
