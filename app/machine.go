@@ -1,17 +1,24 @@
 package app
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
+	"net/url"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
 
+	"abad/api"
+	"abad/bft"
+	"abad/internal/codec"
 	"abad/internal/pace"
 )
 
@@ -177,4 +184,172 @@ func (m *Machine) written() progress {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	return m.done
+}
+
+// nextWake returns when the next wake-up is due, if there is one.
+func (m *Machine) nextWake() (due time.Time, any bool, err error) {
+	err = m.read(func(s *state, _ progress) {
+		for key := range s.scan(ofWakes, ofWakes) {
+			due, any = time.UnixMilli(int64(binary.BigEndian.Uint64([]byte(key[len(ofWakes):])))), true
+			return
+		}
+	})
+	return due, any, err
+}
+
+// read calls fn with the state after the last block.
+func (m *Machine) read(fn func(*state, progress)) error {
+	if err := m.use(); err != nil {
+		return err
+	}
+	defer m.using.Done()
+	m.mu.Lock()
+	at := m.done
+	s := newState(m.db.NewTransactionAt(at.Whole, false))
+	m.readers[s] = at.Whole
+	m.mu.Unlock()
+	defer func() {
+		s.txn.Discard()
+		m.mu.Lock()
+		delete(m.readers, s)
+		m.mu.Unlock()
+	}()
+	return s.attempt(func() { fn(s, at) })
+}
+
+// Read calls fn with the state after the last block.
+func (m *Machine) Read(fn func(View)) error {
+	return m.read(func(s *state, _ progress) { fn(asOf{s}) })
+}
+
+// Ask asks the application. The answer is JSON, from the state after block height.
+func (m *Machine) Ask(path string, args url.Values) (answer json.RawMessage, height uint64, err error) {
+	failed := m.read(func(s *state, at progress) {
+		height = at.Last
+		answer, err = m.query(asOf{s}, path, args)
+	})
+	return answer, height, errors.Join(failed, err)
+}
+
+func (m *Machine) query(v View, path string, args url.Values) (answer json.RawMessage, err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			m.config.Log.Error("a question failed", "path", path, "cause", fmt.Sprint(cause))
+			err = errPanic
+		}
+	}()
+	result, err := m.app.Ask(v, path, args)
+	if err != nil {
+		return nil, errors.New(err.Error()) // Error can panic too
+	}
+	return json.Marshal(result)
+}
+
+// Preview returns what a command would do now, and forgets it. The error is the
+// application's, or [ErrChance].
+func (m *Machine) Preview(c Command) (result json.RawMessage, err error) {
+	failed := m.read(func(s *state, at progress) {
+		c.At = api.Position{Block: at.Block}
+		tx := &Tx{state: s, command: c, random: unforeseen}
+		result, err = tx.call(m.app, func(cause any) {
+			m.config.Log.Debug("a preview failed", "cause", fmt.Sprint(cause))
+		})
+	})
+	if failed != nil {
+		return nil, failed
+	}
+	return result, err
+}
+
+const (
+	// attestEvery is how often the hosts attest the state, in blocks.
+	attestEvery = 64
+	// keptHashes is for how many blocks the hash of the state is kept.
+	keptHashes = 4096
+)
+
+type stateHash struct {
+	Height uint64   `cbor:"0,keyasint"`
+	Hash   bft.Hash `cbor:"1,keyasint"`
+}
+
+// Hash returns the hash of the state after a block. Two hosts whose hashes differ have
+// an application that is not deterministic, or one of them lies. ok is false if the
+// block had no values, or is too old.
+func (m *Machine) Hash(height uint64) (hash bft.Hash, ok bool) {
+	m.read(func(s *state, _ progress) {
+		var h stateHash
+		data := s.stored(numbered(ofHashes, height%keptHashes))
+		ok = data != nil && codec.Unmarshal(data, &h) == nil && h.Height == height
+		hash = h.Hash
+	})
+	return hash, ok
+}
+
+// rollBack returns to the last attested state that the log still leads to, and reports whether there
+// is one. A crash changes nothing: progress is written last, and says which version counts.
+func (m *Machine) rollBack(leads func(point) bool) (bool, error) {
+	for _, to := range m.at.Points {
+		if to.Block > 0 && leads(to) {
+			err := m.rollBackTo(to)
+			m.unsaid.said.Store(0) // reload knows what was said then
+			return true, errors.Join(err, m.reload())
+		}
+	}
+	return false, nil
+}
+
+func (m *Machine) rollBackTo(to point) error {
+	p, err := readProgress(m.db, to.Version)
+	if err != nil {
+		return err
+	}
+	then, now := m.db.NewTransactionAt(to.Version, false), m.db.NewTransactionAt(m.at.Version, false)
+	defer then.Discard()
+	defer now.Discard()
+	version := m.at.Version + 1
+	out := m.db.NewWriteBatchAt(version)
+	defer out.Cancel()
+	for _, txn := range []*badger.Txn{now, then} { // some keys are only in one
+		if err := restoreKeys(out, txn, newState(then), newState(now)); err != nil {
+			return err
+		}
+	}
+	if err := out.Flush(); err != nil {
+		return err
+	}
+	p.Version, p.Whole, p.Points = version, version, [2]point{{to.Block, version, to.Era}}
+	txn := m.db.NewTransactionAt(version, true)
+	defer txn.Discard()
+	if err := txn.Set([]byte(progressKey), codec.Marshal(p)); err != nil {
+		return err
+	}
+	return txn.CommitAt(version, nil)
+}
+
+// restoreKeys writes what has changed since then, of the keys in txn.
+func restoreKeys(out *badger.WriteBatch, txn *badger.Txn, then, now *state) error {
+	o := badger.DefaultIteratorOptions
+	o.PrefetchValues = false
+	it := txn.NewIterator(o)
+	defer it.Close()
+	for it.Rewind(); it.Valid(); it.Next() {
+		key := it.Item().KeyCopy(nil)
+		var old, value []byte
+		err := errors.Join(
+			then.attempt(func() { old = then.stored(string(key)) }),
+			now.attempt(func() { value = now.stored(string(key)) }))
+		switch {
+		case err != nil:
+		case string(key) == progressKey:
+		case old == nil:
+			err = out.Delete(key)
+		case value == nil || !bytes.Equal(old, value):
+			err = out.Set(key, old)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -3,9 +3,13 @@ package client
 import (
 	"context"
 	"fmt"
+	"io"
 	"iter"
+	"net/http"
 	"slices"
+	"time"
 
+	"abad/api"
 	"abad/batch"
 )
 
@@ -87,4 +91,88 @@ func (c *cursor) step(p Position) error {
 	}
 	c.next = p.Next()
 	return nil
+}
+
+// Block returns a block without its payloads. If the log is shorter, the error is an
+// [*Error] with status 404.
+func (c *Client) Block(ctx context.Context, height uint64) (Block, error) {
+	return c.block(ctx, height, "")
+}
+
+// Header is Block without the certificate. If one block after the other is read, that is
+// much cheaper: on a busy log, the nodes make most certificates only on request.
+func (c *Client) Header(ctx context.Context, height uint64) (Block, error) {
+	b, err := c.block(ctx, height, "?certificate=false")
+	if olderNode(err) {
+		b, err = c.block(ctx, height, "")
+		b.Certificate = nil
+	}
+	return b, err
+}
+
+func (c *Client) block(ctx context.Context, height uint64, query string) (Block, error) {
+	var b Block
+	err := c.getAny(ctx, fmt.Sprint("/v1/blocks/", height, query), blockBounds, &b)
+	if err == nil && b.Height != height {
+		err = c.protocol("block %d instead of block %d", b.Height, height)
+	}
+	return b, err
+}
+
+// Certificate returns the certificate of a block. If the block is so new that it has none
+// yet, the error is an [*Error] with status 404.
+func (c *Client) Certificate(ctx context.Context, height uint64) (api.Certified, error) {
+	var b api.Certified
+	err := c.getAny(ctx, fmt.Sprint("/v1/blocks/", height, "/certificate"), proofBounds, &b)
+	if err == nil && b.Height != height {
+		err = c.protocol("the certificate of block %d instead of block %d", b.Height, height)
+	}
+	return b, err
+}
+
+// Backup writes a copy of the node's store to w. If the copy is incomplete, Backup
+// returns an error, or abad restore notices it.
+func (c *Client) Backup(ctx context.Context, w io.Writer) error {
+	body, err := c.download(ctx, "/v1/backup")
+	if err != nil {
+		return err
+	}
+	defer body.Close()
+	to := sink{Writer: w}
+	if _, err := io.Copy(&to, body); err != nil && to.err == nil {
+		return c.connectionError(ctx, err)
+	}
+	return to.err
+}
+
+// sink remembers the error of a writer, which is not that of the node.
+type sink struct {
+	io.Writer
+	err error
+}
+
+func (s *sink) Write(p []byte) (n int, err error) {
+	n, err = s.Writer.Write(p)
+	s.err = err
+	return n, err
+}
+
+// RawBlocks returns the blocks from a height on, in the form that abad follow verifies and
+// stores. The values begin with block values. It waits for the first block, but not longer
+// than wait. The caller must close the answer, and must not trust it.
+func (c *Client) RawBlocks(ctx context.Context, from, values uint64, wait time.Duration) (io.ReadCloser, error) {
+	return c.download(ctx, fmt.Sprintf("/v1/blocks?from=%d&values=%d&wait=%s", from, values, wait))
+}
+
+// download returns an answer of any size from the first node.
+func (c *Client) download(ctx context.Context, path string) (io.ReadCloser, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.nodes.own()+path, nil)
+	if err != nil {
+		return nil, err
+	}
+	resp, err := c.roundTrip(ctx, c.reads, req, "")
+	if err != nil {
+		return nil, err
+	}
+	return resp.Body, nil
 }

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"errors"
+	"io"
 	"sync"
 	"time"
 
@@ -212,4 +213,163 @@ func (p *peer) up() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.link != nil
+}
+
+// readFrames reads frames from the control stream until it ends. It stops while the inbox has
+// no room for this peer, and then QUIC stops the peer.
+func (l *link) readFrames() error {
+	var body []byte
+	for {
+		var err error
+		body, err = readFrame(l.in, body, maxFrame)
+		if err == io.EOF {
+			return errEnded
+		}
+		if err != nil {
+			return err
+		}
+		at, msgs, err := decodeFrame(body)
+		if err != nil {
+			return err
+		}
+		l.peer.count.control.countIn(lengthSize+len(body), len(msgs))
+		l.outbox.setPeerPosition(l.peer.id, at)
+		// A large frame is delivered in parts, so that other peers get their turn in
+		// between.
+		left := footprint(body, msgs)
+		for first := true; first || len(msgs) > 0; first = false {
+			part := msgs[:min(len(msgs), eventMessages)]
+			msgs = msgs[len(part):]
+			size := left / (1 + len(msgs)/eventMessages)
+			left -= size
+			if err := l.inbox.put(l.conn.Context(), Event{From: l.peer.id, Kind: Frame, Position: at, Msgs: part}, size); err != nil {
+				return err
+			}
+		}
+		if cap(body) > keepBuffer {
+			body = nil
+		}
+	}
+}
+
+// eventMessages limits the messages in one event. The driver handles this many in a
+// millisecond.
+const eventMessages = 256
+
+// keepBuffer is the largest buffer that is kept from one frame to the next.
+const keepBuffer = 1 << 20
+
+// footprint returns the approximate memory of a decoded frame. Messages are copied from
+// the body, and even an empty message takes 40 bytes for the slice and the allocation.
+func footprint(body []byte, msgs [][]byte) int { return len(body) + 40*len(msgs) }
+
+// writeFrames sends the messages that wait in the outbox, as many as fit into each frame. If
+// the connection breaks, the next one sends again whatever may have been lost. While there
+// are no messages, it sends empty frames (see Timing.KeepAlive), unless the peer does so: its
+// packets, and the acknowledgements of ours, show the same.
+func (l *link) writeFrames() error {
+	var msgs [][]byte
+	var buf []byte
+	var received uint64
+	ctx := l.conn.Context()
+	wake := l.outbox.peers[l.peer.id].wake
+	for {
+		taken, at, some := l.outbox.nextFrame(l.peer.id, msgs[:0])
+		if !some {
+			select {
+			case <-wake:
+				continue
+			case <-time.After(l.conf.Timing.KeepAlive):
+				if now := l.conn.ConnectionStats().PacketsReceived; now != received {
+					received = now
+					continue
+				}
+			case <-ctx.Done():
+				return ctx.Err()
+			}
+		}
+		buf = appendFrame(buf[:0], encodeFrame(at, taken))
+		l.peer.count.control.countOut(len(buf), len(taken))
+		if _, err := l.ctrl.Write(buf); err != nil {
+			return err
+		}
+		clear(taken) // so that released messages can be freed
+		msgs = taken
+		if cap(buf) > keepBuffer {
+			buf = nil
+		}
+	}
+}
+
+// watchSilence tells the driver when the peer becomes silent. This means that no packet
+// arrives although QUIC has sent something that the peer must acknowledge within a
+// round trip. The connection would end only after its idle timeout, and until then the
+// driver would wait for the peer's messages.
+//
+// If a link stays silent, either side ends it, so that a dead peer does not count as up.
+// Then the dialer makes a new one. The old connection could be slow even if the peer is
+// alive, because QUIC repeats lost packets after pauses that double each time (RFC 9002,
+// section 6.2.1). If the network is down for ten seconds, the old connection may take
+// another ten seconds to notice that it is up again.
+func (l *link) watchSilence() error {
+	silence := l.conf.Timing.Silence
+	tick := time.NewTicker(silence / 2)
+	defer tick.Stop()
+	ctx := l.conn.Context()
+	var w watched
+	for {
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case now := <-tick.C:
+			if now.Sub(l.since) > quietFor {
+				l.log.linkStillUp(l.peer, l.conn.RemoteAddr(), now)
+			}
+			s := l.conn.ConnectionStats()
+			patience := max(silence, 3*(s.SmoothedRTT+4*s.MeanDeviation)) // RFC 9002, section 6.2.1
+			event := Event{From: l.peer.id}
+			event.Kind = w.observe(now, patience, s.PacketsReceived, s.PacketsSent)
+			if event.Kind != 0 {
+				if err := l.inbox.put(ctx, event, 0); err != nil {
+					return err
+				}
+			}
+			if w.silent && now.Sub(w.since) >= 2*patience {
+				return errSilent
+			}
+		}
+	}
+}
+
+// watched has the packet counters of a link at the last look.
+type watched struct {
+	received uint64
+	sent     uint64
+	repeats  int       // number of looks since the last received packet at which more had been sent
+	since    time.Time // the first of these looks
+	silent   bool
+}
+
+// observe returns the event for the driver, or 0. QUIC repeats packets that need an answer
+// until there is one. An acknowledgement is sent only once, and silence may follow it.
+func (w *watched) observe(now time.Time, patience time.Duration, received, sent uint64) Kind {
+	if received != w.received {
+		heard := w.silent
+		*w = watched{received: received, sent: sent}
+		if heard {
+			return PeerHeard
+		}
+		return 0
+	}
+	if sent != w.sent {
+		w.sent = sent
+		if w.repeats++; w.repeats == 1 {
+			w.since = now
+		}
+	}
+	if w.silent || w.repeats < 2 || now.Sub(w.since) < patience {
+		return 0
+	}
+	w.silent = true
+	return PeerSilent
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/quic-go/quic-go"
@@ -209,4 +210,102 @@ func (l *link) answer(ctx context.Context, kind byte, body []byte) (status byte,
 func (l *link) decline(err error) (status byte, text []byte) {
 	l.peer.count.request.refused.Add(1)
 	return declined, []byte(short(err.Error()))
+}
+
+const (
+	// answerRate is the number of bytes that extend the deadline by a second. So an
+	// answer over a slow link can still complete, while a peer that sends single bytes
+	// cannot block the caller for long.
+	answerRate = 64 << 10
+	// answerStep is the number of bytes after which the deadline is extended.
+	answerStep = 16 << 10
+)
+
+// deadline cancels a context with [ErrSlow] when an answer takes too long.
+type deadline struct {
+	at    time.Time
+	timer *time.Timer
+	cause context.CancelCauseFunc
+}
+
+func answerDeadline(ctx context.Context, patience time.Duration) (context.Context, *deadline) {
+	ctx, cause := context.WithCancelCause(ctx)
+	return ctx, &deadline{
+		at: time.Now().Add(patience), cause: cause,
+		timer: time.AfterFunc(patience, func() { cause(ErrSlow) }),
+	}
+}
+
+func (d *deadline) extend(bytes int) {
+	d.at = d.at.Add(time.Duration(bytes) * time.Second / answerRate)
+	d.timer.Reset(time.Until(d.at))
+}
+
+func (d *deadline) end() {
+	d.timer.Stop()
+	d.cause(nil)
+}
+
+// maxAnswers limits the answers to one peer that are in memory at once, in bytes. A peer can
+// request large ones and not read them. A correct node requests many of 1 MiB, but only a few
+// larger ones at a time.
+const maxAnswers = 64 << 20
+
+// answerInRoom answers a request and reserves room for the answer. While there is none, the answer
+// is not kept in memory, and made again later. The caller must release the room.
+func (l *link) answerInRoom(ctx context.Context, kind byte, body []byte) (status byte, answer []byte, room int64, err error) {
+	for {
+		status, answer = l.answer(ctx, kind, body)
+		size := min(int64(len(answer)), maxAnswers) // a larger answer needs all of the room
+		if size <= room {
+			return status, answer, room, nil
+		}
+		l.room.Release(room) // it has grown
+		if room = size; l.room.TryAcquire(room) {
+			return status, answer, room, nil
+		}
+		answer = nil
+		if err := l.room.Acquire(l.conn.Context(), room); err != nil {
+			return 0, nil, 0, err
+		}
+	}
+}
+
+const (
+	// requestParts limits the long-term share of one processor that a peer's requests
+	// can use, to 1/requestParts.
+	requestParts = 10
+	// requestSpare is the processor time that they can use at once after a pause.
+	requestSpare = 200 * time.Millisecond
+	// requestCost is the minimum cost of a request, in QUIC and TLS. byteCost is the
+	// additional cost per byte of the answer.
+	requestCost = 300 * time.Microsecond
+	byteCost    = 2 * time.Nanosecond
+)
+
+// budget limits the processor time that the requests or the pushes of one peer can use.
+// It counts the usual cost of each kind, because measured time would include waiting.
+//
+// If the budget is used up, further requests of the peer wait, and those of other peers
+// do not. A correct node only reaches the limit when it fetches the whole log, at some
+// 40 MB/s from each peer.
+type budget struct {
+	mu     sync.Mutex
+	bucket pace.Bucket
+}
+
+// charge counts a request, and returns how long it has to wait.
+func (b *budget) charge(now time.Time, cost time.Duration) (wait time.Duration) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	wait = b.bucket.Delay(requestSpare*requestParts, now)
+	b.bucket.Add((requestCost+cost)*requestParts, now)
+	return wait
+}
+
+// chargeAnswer adds the cost of the answer to a request that was charged at this time.
+func (b *budget) chargeAnswer(arrived time.Time, bytes int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.bucket.Add(time.Duration(bytes)*byteCost*requestParts, arrived)
 }

@@ -6,6 +6,8 @@ import (
 	"net"
 	"os"
 	"sync"
+
+	"github.com/quic-go/quic-go"
 )
 
 // udpBuffer is the size of the socket buffers that quic-go requests, in each direction.
@@ -65,5 +67,86 @@ func (t *Transport) checkBuffers(socket net.PacketConn) {
 	if min(receive, send) < udpBuffer {
 		t.log.Warn("UDP buffers are small; raise net.core.rmem_max and net.core.wmem_max",
 			"receive", receive, "send", send, "wanted", udpBuffer)
+	}
+}
+
+// Streams and windows of a connection.
+//
+// A receive window is the amount of data that a peer can send before it is read. So it
+// limits the memory that a peer can use without our consent. It also limits the data
+// per round trip. A batch of the usual size fits into the initial window of a stream,
+// so it takes one round trip. With forty streams this gives 35 MB/s at 300 ms. The
+// congestion window of quic-go allows about 45 MB/s (10,000 packets), and the
+// connection window 56 MB/s. The window of a stream grows while the stream is read, so
+// a larger batch needs few round trips.
+//
+// All streams share the connection window. Unread streams must not use it up, because
+// that would stop the votes. At most this much can stay unread:
+//
+//	pushes that OnPush does not read    pushStreams * streamWindow  =  11 MiB
+//	frames that wait for the driver     1 * maxStreamWindow         =   1 MiB
+//	requests                            requestStreams * maxRequest =   2 MiB
+//
+// That is 14 of 16 MiB. Answers do not count, because a node reads the answers to its
+// requests, or cancels them. The growth of windows does not count either: it happens
+// only while a stream is read, and OnPush reads a push to its end once it has begun.
+const (
+	streamWindow     = 272 << 10
+	maxStreamWindow  = 1 << 20
+	connectionWindow = 16 << 20
+
+	// pushStreams is the number of pushes that can be on their way. A stream can be
+	// used again one round trip after its push was handled.
+	pushStreams = 40
+	// pushHandlers is the number of pushes that are handled at once, and also the
+	// number that are sent at once. It is enough to hide the time for loading or
+	// storing a body. Each push has one body in memory.
+	pushHandlers = 4
+	// requestStreams is the number of a peer's requests that are served at once. If the
+	// peer cancels a request, it still counts until the server has finished with its
+	// stream.
+	requestStreams = 32
+
+	unreadAtMost = pushStreams*streamWindow + maxStreamWindow + requestStreams*maxRequest
+)
+
+// The rest is for answers. This line does not compile if there is not enough.
+const _ = uint(connectionWindow - unreadAtMost - 2*maxStreamWindow)
+
+// Urgencies (RFC 9218). Streams with a lower number are sent first. Votes are small,
+// and every node waits for them. A batch that was requested delays a vote. No node
+// waits for a pushed batch.
+const (
+	urgencyControl = 0
+	urgencyRequest = 2
+	urgencyPush    = 5
+)
+
+// connectionIDLength is long enough to make collisions and guesses negligible. It also makes
+// the packet of an empty frame longer than 42 bytes, because quic-go answers no shorter one
+// with a stateless reset. So a node notices within KeepAlive that its peer has restarted.
+const connectionIDLength = 14
+
+// packetSize is the packet size that every path can carry. IPv6 guarantees 1,280 bytes
+// (RFC 8200, section 5), and 48 of them are IP and UDP headers. QUIC would search for a
+// larger size, but never for a smaller one. If the path became narrower during a link,
+// as with a VPN, all larger packets would be lost.
+const packetSize = 1280 - 48
+
+func quicConfig(t Timing) *quic.Config {
+	return &quic.Config{
+		Versions:                       []quic.Version{quic.Version1},
+		HandshakeIdleTimeout:           t.Handshake,
+		MaxIdleTimeout:                 t.IdleTimeout,
+		InitialStreamReceiveWindow:     streamWindow,
+		MaxStreamReceiveWindow:         maxStreamWindow,
+		InitialConnectionReceiveWindow: connectionWindow,
+		MaxConnectionReceiveWindow:     connectionWindow,
+		MaxIncomingStreams:             requestStreams + 1, // one of them is the control stream
+		MaxIncomingUniStreams:          pushStreams,
+		RequireStreamCreditRelease:     true, // a stream counts until this node has finished with it
+		InitialPacketSize:              packetSize,
+		DisablePathMTUDiscovery:        true,
+		Allow0RTT:                      false, // an attacker can replay early data
 	}
 }

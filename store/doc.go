@@ -15,7 +15,7 @@
 // its own write is done.
 //
 // Small writes go to the redo log (redo.go), with a single request to the disk that
-// bypasses the system's cache. They also stay in memory (recent.go) until there are
+// bypasses the system's cache. They also stay in memory until there are
 // enough of them for a badger transaction, which runs in parallel with the next writes.
 // Large writes go to badger at once, together with all earlier ones. A large batch goes
 // to a file, and is on disk before its record. So payload is written once, and a vote
@@ -40,13 +40,13 @@
 // promises more. After "refused", nothing was deleted, and a copy of the file can be put back:
 //
 //	what badger does                            what the store does                 where
-//	cuts a log at the first entry it can't read refused, unless a crash explains it damage.go, end.go
+//	cuts a log at the first entry it can't read refused, unless a crash explains it damage.go, mark.go
 //	cuts the manifest, and deletes its tables   refused, unless a crash explains it damage.go
-//	goes on without a table, or panics          refused                             tables.go
-//	makes a missing file anew                   refused                             mark.go, end.go
-//	logs that a value can't be read, gives none fails, names the file               view.go, log.go
-//	logs that it can't sync, returns nil        fails, acknowledges nothing         write.go, log.go
-//	tries for ever to make a file               fails, gives up after Patience      store.go, log.go
+//	goes on without a table, or panics          refused                             damage.go
+//	makes a missing file anew                   refused                             mark.go
+//	logs that a value can't be read, gives none fails, names the file               view.go, options.go
+//	logs that it can't sync, returns nil        fails, acknowledges nothing         write.go, options.go
+//	tries for ever to make a file               fails, gives up after Patience      store.go, options.go
 //	deletes a file that somebody reads          keeps it until then                 upkeep.go
 //
 // TestAFlippedByte and TestADeletedFile try every kind of file. Of a store that was not closed,

@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -12,9 +13,11 @@ import (
 	"strconv"
 	"sync"
 	"syscall"
+	"unsafe"
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/pace"
 )
 
 // Large batches are in separate files, one after the other. Badger has a record with
@@ -267,4 +270,206 @@ func (s *Store) readFile(key []byte, r record) ([]byte, error) {
 		return nil, s.failure.setUnreadable(err)
 	}
 	return data, nil
+}
+
+// place is where a batch or a list of names is in the files.
+type place struct {
+	file uint64
+	at   int64
+	size int
+}
+
+const placeSize = 8 + 8 + 4
+
+func (p place) put(record []byte) {
+	binary.BigEndian.PutUint64(record, p.file)
+	binary.BigEndian.PutUint64(record[8:], uint64(p.at))
+	binary.BigEndian.PutUint32(record[16:], uint32(p.size))
+}
+
+// decodePlace returns a place, and the digest of the data there.
+func decodePlace(key, record []byte) (p place, digest bft.Hash, err error) {
+	switch {
+	case key[0] == placeKey && len(record) == placeSize:
+		digest = bft.Hash(key[1:])
+	case key[0] == namesPlaceKey && len(record) == placeSize+len(digest):
+		digest = bft.Hash(record[placeSize:])
+	default:
+		return p, digest, fmt.Errorf("the record of a place of kind %q has %d bytes", key[:1], len(record))
+	}
+	return place{
+		binary.BigEndian.Uint64(record), int64(binary.BigEndian.Uint64(record[8:])),
+		int(binary.BigEndian.Uint32(record[16:])),
+	}, digest, nil
+}
+
+// place decodes the record of data in a file.
+func (r record) place(key []byte) (p place, digest bft.Hash, err error) {
+	err = r.value(func(data []byte) error {
+		p, digest, err = decodePlace(key, data)
+		return err
+	})
+	return p, digest, err
+}
+
+// freedPlaces returns the places whose data is no longer used once these entries are written.
+// No other write may run at the same time.
+func (s *Store) freedPlaces(entries []entry) (freedPlaces []place, err error) {
+	recent := map[string]*place{} // nil: removed
+	for _, e := range entries {
+		if !inFiles(e.key[0]) {
+			continue
+		}
+		old, known := recent[string(e.key)]
+		if !known {
+			err := s.lookUp([][]byte{e.key}, func(_ []byte, r record) error {
+				p, _, err := r.place(e.key)
+				old = &p
+				return err
+			})
+			if err != nil && !errors.Is(err, ErrNotFound) {
+				return nil, err
+			}
+		}
+		if old != nil {
+			freedPlaces = append(freedPlaces, *old)
+		}
+		recent[string(e.key)] = nil
+		if !e.remove {
+			p, _, err := decodePlace(e.key, e.value)
+			if err != nil {
+				return nil, err
+			}
+			recent[string(e.key)] = &p
+		}
+	}
+	return freedPlaces, nil
+}
+
+// pageSize is a multiple of the disk's block size, as direct writes need it.
+const pageSize = 4 << 10
+
+// wholePage rounds up to the next page boundary.
+func wholePage(at int64) int64 { return (at + pageSize - 1) &^ (pageSize - 1) }
+
+// openPages opens a file of whole pages for writing in place. With sync, each write
+// waits for the disk. If possible, such writes bypass the system's cache, because it
+// would be flushed at once anyway.
+func openPages(path string, sync bool) (*os.File, error) {
+	if !sync {
+		return os.OpenFile(path, os.O_RDWR, 0)
+	}
+	f, err := os.OpenFile(path, os.O_RDWR|dsync|direct, 0)
+	if err == nil {
+		// Reads have the same restrictions as writes, and do no harm.
+		if _, err = f.ReadAt(wholePages(pageSize), 0); err == nil {
+			return f, nil
+		}
+		f.Close()
+	}
+	return os.OpenFile(path, os.O_RDWR|dsync, 0)
+}
+
+// wholePages returns a slice that begins at a page boundary in memory, as direct writes
+// need it. The size must be a multiple of the page size.
+func wholePages(size int) []byte {
+	data := make([]byte, size+pageSize-1)
+	skip := -uintptr(unsafe.Pointer(unsafe.SliceData(data))) % pageSize
+	return data[skip:][:size:size]
+}
+
+// writeDirect writes data to a page boundary in the file, and bypasses the system's
+// cache. It fills the last page with zeros. Data that does not begin at a page boundary
+// in memory is copied first. Large slices usually do.
+func writeDirect(f *os.File, data []byte, at int64) error {
+	whole := len(data) &^ (pageSize - 1)
+	pieces := [][]byte{data[:whole]}
+	if uintptr(unsafe.Pointer(unsafe.SliceData(data)))%pageSize != 0 {
+		pieces[0] = wholePages(whole)
+		copy(pieces[0], data)
+	}
+	if whole < len(data) {
+		last := wholePages(pageSize)
+		copy(last, data[whole:])
+		pieces = append(pieces, last)
+	}
+	n, err := writev(f, pieces, at)
+	if err == nil && int64(n) != wholePage(int64(len(data))) {
+		err = io.ErrShortWrite
+	}
+	return err
+}
+
+// drop records that batches have lost their records.
+func (f *files) drop(gone []place) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, p := range gone {
+		f.live[p.file]--
+	}
+	f.dropped = append(f.dropped, gone...)
+}
+
+// reapAtOnce is how many places are freed before the upkeep looks whether it has to end. A
+// hole can take a millisecond.
+const reapAtOnce = 512
+
+// reap frees the disk space of dropped batches. It waits for the readers that may have
+// found a record before it was deleted. Nobody waits while the disk works.
+func (s *Store) reap() error {
+	f := s.files
+	gone := f.take()
+	if !s.outlastReaders() {
+		f.giveBack(gone)
+		return nil
+	}
+	for i, p := range gone {
+		if err := f.free(p); err != nil {
+			f.giveBack(gone[i:])
+			return err
+		}
+	}
+	if len(gone) >= reapAtOnce {
+		pace.Wake(s.upkeep)
+	}
+	return nil
+}
+
+// take returns places to free, and forgets them. A file without batches is a place without
+// a size.
+func (f *files) take() (gone []place) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for number, batches := range f.live {
+		if batches > 0 || number == f.writing {
+			continue
+		}
+		gone = append(gone, place{file: number})
+		delete(f.live, number)
+		f.dropped = slices.DeleteFunc(f.dropped, func(p place) bool { return p.file == number })
+	}
+	n := min(len(f.dropped), reapAtOnce)
+	gone = append(gone, f.dropped[:n]...)
+	f.dropped = slices.Clone(f.dropped[n:])
+	return gone
+}
+
+func (f *files) free(p place) error {
+	if p.size == 0 {
+		return os.Remove(f.path(p.file))
+	}
+	return f.punch(f.path(p.file), p.at, int64(p.size))
+}
+
+// giveBack keeps places for the next time.
+func (f *files) giveBack(gone []place) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, p := range gone {
+		if p.size == 0 {
+			f.live[p.file] = 0
+		} else {
+			f.dropped = append(f.dropped, p)
+		}
+	}
 }

@@ -1,13 +1,21 @@
 package store
 
 import (
+	"bufio"
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"io"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
+
+	"github.com/dgraph-io/badger/v4"
+
+	"abad/internal/codec"
 )
 
 // markFile records, separately from badger's files, what must exist. It has a fixed
@@ -92,4 +100,217 @@ func (s *Store) checkInPlace() error {
 		return fmt.Errorf("the store was deleted or moved while it was in use: %w", err)
 	}
 	return nil
+}
+
+// When badger opens, it cuts off the newest value log at the first entry that it cannot read.
+// After a crash that is right, because the last transaction can be torn. Otherwise it would
+// delete up to 64 MiB of good data after one wrong byte. Two things show how much must be there:
+//
+//   - Badger writes a transaction to its write-ahead log only when the value log is on disk. So
+//     the places in the write-ahead log are never in the torn part. Each transaction has one,
+//     see endKey.
+//   - After an orderly stop there is no write-ahead log. Then endFile has the end of the logs.
+
+const endFile = "CLOSED"
+
+// endKey has a value without a meaning that is just large enough for the value log.
+var endKey = []byte{ownKey, 'e'}
+
+// end says how long the files are that badger would cut off.
+type end struct {
+	Version  uint64 `cbor:"0,keyasint"` // of the mark that this belongs to
+	Values   extent `cbor:"1,keyasint"`
+	Manifest int64  `cbor:"2,keyasint"`
+}
+
+// extent is a part of the value log, from its beginning.
+type extent struct {
+	_    struct{} `cbor:",toarray"`
+	File uint64   // the last one
+	End  int64    // in it
+}
+
+func (e extent) max(o extent) extent {
+	if o.File > e.File || o.File == e.File && o.End > e.End {
+		return o
+	}
+	return e
+}
+
+// untorn is the extent of a newest file in which nothing can be torn.
+const untorn = math.MaxInt64
+
+// readEnd returns what a store must have that was closed. Without endFile it was killed after
+// its last transaction, or a version without that file has closed it. Then nothing is torn either.
+func readEnd(dir string, m mark) (e end, err error) {
+	data, err := os.ReadFile(filepath.Join(dir, endFile))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return e, err
+	}
+	if !m.exists || m.Log != 0 {
+		return e, nil
+	}
+	if cut := len(data) - crcSize; cut > 0 && crc32.Checksum(data[:cut], castagnoli) == binary.BigEndian.Uint32(data[cut:]) &&
+		codec.Unmarshal(data[:cut], &e) == nil && e.Version == m.Version {
+		return e, nil
+	}
+	newest, err := newestValues(dir)
+	return end{Values: extent{File: newest, End: untorn}}, err
+}
+
+// writeEnd records the end of a store that was closed. If it has failed, its last transaction
+// can be torn.
+func writeEnd(dir string, version uint64, failed bool) (err error) {
+	unlock, err := tryLock(dir)
+	if errors.Is(err, ErrLocked) {
+		return nil // the next process has opened the store already
+	}
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, unlock()) }()
+	e := end{Version: version}
+	if !failed {
+		newest, err := newestValues(dir)
+		if err != nil {
+			return err
+		}
+		for path, size := range map[string]*int64{filepath.Join(dir, valuesName(newest)): &e.Values.End, filepath.Join(dir, badger.ManifestFilename): &e.Manifest} {
+			info, err := os.Stat(path)
+			if err != nil {
+				return err
+			}
+			*size = info.Size()
+		}
+		e.Values.File = newest
+	}
+	return e.write(dir)
+}
+
+func (e end) write(dir string) error {
+	f, err := os.OpenFile(filepath.Join(dir, endFile), os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
+	if err != nil {
+		return err
+	}
+	data := codec.Marshal(e)
+	_, err = f.Write(binary.BigEndian.AppendUint32(data, crc32.Checksum(data, castagnoli)))
+	return errors.Join(err, f.Sync(), f.Close(), syncDir(dir))
+}
+
+func forgetEnd(dir string) error {
+	err := os.Remove(filepath.Join(dir, endFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return errors.Join(err, syncDir(dir))
+}
+
+func valuesName(number uint64) string { return fmt.Sprintf("%06d.vlog", number) }
+
+// newestValues returns the number of the newest value log file, or 0.
+func newestValues(dir string) (newest uint64, err error) {
+	logs, err := filepath.Glob(filepath.Join(dir, "*.vlog"))
+	for _, path := range logs {
+		newest = max(newest, logNumber(path))
+	}
+	return newest, err
+}
+
+const (
+	metaPlace = 1 << 1 // the value is a place in the value log
+	maxHead   = 2 + 3*binary.MaxVarintLen64
+)
+
+// loggedValues returns how far the value log goes, as a write-ahead log shows it. A place there
+// has three numbers in the machine's byte order: file, size and offset.
+func loggedValues(path string) (had extent, err error) {
+	data, err := os.ReadFile(path)
+	for at := logHead; at < len(data); {
+		size, _, _ := entryAt(data[at:])
+		if size == 0 {
+			break
+		}
+		head, meta, key, value := entryHead(data[at:])
+		if meta&metaPlace != 0 && value == 12 {
+			place := data[at+head+int(key):]
+			number := func(i int) uint32 { return binary.NativeEndian.Uint32(place[4*i:]) }
+			had = had.max(extent{File: uint64(number(0)), End: int64(number(1)) + int64(number(2))})
+		}
+		at += size
+	}
+	return had, err
+}
+
+// inspectValues checks that badger will not cut off anything that was on disk. It opens only the
+// newest file in this way. Damage in the others is found when they are read.
+func inspectValues(dir string, had extent) error {
+	newest, err := newestValues(dir)
+	if err != nil || had.File < newest || had.File == 0 {
+		return err
+	}
+	name := valuesName(had.File)
+	if had.File > newest {
+		return damaged(name, "it is missing")
+	}
+	f, err := os.Open(filepath.Join(dir, name))
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	whole, err := readable(f, had.End)
+	if err != nil || whole >= had.End {
+		return err
+	}
+	if had.End == untorn {
+		zeros, err := onlyZeros(io.NewSectionReader(f, whole, untorn-whole))
+		if zeros || err != nil {
+			return err // badger had made room for more
+		}
+	}
+	return damaged(name, "what is at %d cannot be read, and there was more", whole)
+}
+
+// readable returns where the first entry begins that cannot be read, or an offset from until on.
+func readable(f *os.File, until int64) (at int64, err error) {
+	in := bufio.NewReaderSize(io.NewSectionReader(f, logHead, untorn-logHead), 1<<20)
+	for at = logHead; at < until; {
+		head, err := in.Peek(maxHead)
+		if err != nil && !errors.Is(err, io.EOF) {
+			return at, err
+		}
+		size, _, key, value := entryHead(head)
+		if size == 0 || value > MaxRecord {
+			break
+		}
+		sum, entry := crc32.New(castagnoli), int64(size)+int64(key)+int64(value)
+		_, err = io.CopyN(sum, in, entry)
+		var want [crcSize]byte
+		if err == nil {
+			_, err = io.ReadFull(in, want[:])
+		}
+		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) || err == nil && sum.Sum32() != binary.BigEndian.Uint32(want[:]) {
+			break
+		}
+		if err != nil {
+			return at, err
+		}
+		at += entry + crcSize
+	}
+	return at, nil
+}
+
+func onlyZeros(r io.Reader) (bool, error) {
+	data := make([]byte, 1<<20)
+	for {
+		n, err := r.Read(data)
+		if len(bytes.Trim(data[:n], "\x00")) > 0 {
+			return false, nil
+		}
+		if err != nil {
+			if errors.Is(err, io.EOF) {
+				err = nil
+			}
+			return true, err
+		}
+	}
 }

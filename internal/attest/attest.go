@@ -1,9 +1,29 @@
+// Package attest proves that f+1 nodes say the same: "TOPIC is VALUE". The operator of
+// each node, or a program beside it, says what it has found out for itself, such as the
+// hash of a build or of a computed state. The shares of f+1 nodes make one signature,
+// which anybody can check with the cluster's public key.
+//
+//	guarantee      at least one correct node says so
+//	secrecy        f nodes cannot make the signature before a correct node has said so
+//
+// This is no agreement. If correct nodes differ, two values can have a signature each.
+// What may differ is for packages decision and agree.
+//
+// Nodes send nothing by themselves. A node asks its peers when somebody waits for a
+// topic. A request is a list of topics, and the answer has a [Statement] for each, which
+// is empty if the peer has said nothing:
+//
+//	request  CBOR [topic, ...]
+//	answer   CBOR [{0: value, 1: share}, ...]
 package attest
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 
+	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/decision"
@@ -105,4 +125,46 @@ func DecodeAnswer(data []byte, topics int) ([]Statement, error) {
 		}
 	}
 	return statements, nil
+}
+
+// Tally has what nodes say on one topic. The zero value is empty.
+type Tally struct {
+	heard bft.IDSet
+	said  []Said
+}
+
+// Said is the statement of a node.
+type Said struct {
+	Node bft.ID
+	Statement
+}
+
+// Heard reports whether a node's statement is here, or was.
+func (t *Tally) Heard(node bft.ID) bool { return t.heard.Has(node) }
+
+// Said returns the statements in the order in which they came.
+func (t *Tally) Said() []Said { return slices.Clone(t.said) }
+
+// Add adds the statement of a node. Only its first one counts. If exactly so many nodes
+// now say this value, Add returns their shares.
+func (t *Tally) Add(node bft.ID, s Statement, threshold int) []coin.Share {
+	if s.Empty() || !t.heard.Add(node) {
+		return nil
+	}
+	t.said = append(t.said, Said{node, s})
+	var shares []coin.Share
+	for _, o := range t.said {
+		if bytes.Equal(o.Value, s.Value) {
+			shares = append(shares, coin.Share{From: o.Node, Sig: o.Share})
+		}
+	}
+	if len(shares) != threshold {
+		return nil
+	}
+	return shares
+}
+
+// Drop removes the statements of nodes whose shares are bad. They are not heard again.
+func (t *Tally) Drop(nodes []bft.ID) {
+	t.said = slices.DeleteFunc(t.said, func(s Said) bool { return slices.Contains(nodes, s.Node) })
 }

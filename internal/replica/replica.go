@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"abad/acs"
+	"abad/batch"
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/ledger"
@@ -368,4 +369,89 @@ func (r *Replica) resting() (until time.Time) {
 		return opened.Add(longestEpoch)
 	}
 	return opened.Add(min(max(minFollow, 2*r.pacer.took.value, r.OpenFor(r.log.Height()+1, opened)), maxSample))
+}
+
+// Decide gives an input to the one-shot decisions. The errors are those of package
+// decision, such as [decision.ErrVoted].
+func (r *Replica) Decide(now time.Time, in decision.In) error {
+	step, err := r.decisions.Input(in)
+	r.absorbDecision(now, step)
+	return err
+}
+
+// HandleDecision handles a peer's message about a one-shot decision, and reports
+// whether it was news.
+func (r *Replica) HandleDecision(now time.Time, from bft.ID, msg decision.Msg) (news bool) {
+	r.met(now, from)
+	step := r.decisions.Handle(from, msg)
+	r.absorbDecision(now, step)
+	return len(step.Out)+len(step.Send) > 0
+}
+
+// absorbDecision distributes the parts of a step, and handles the node's messages to
+// itself.
+func (r *Replica) absorbDecision(now time.Time, first decision.Step) {
+	for todo := []decision.Step{first}; len(todo) > 0; todo = todo[1:] {
+		s := todo[0]
+		r.ready.Faults = append(r.ready.Faults, s.Faults...)
+		for _, out := range s.Out {
+			switch out := out.(type) {
+			case decision.Journal:
+				r.synced.votes = append(r.synced.votes, out.Entry)
+			case decision.Decided:
+				r.ready.Decided = append(r.ready.Decided, out)
+			case decision.Combine:
+				r.ready.Prove = append(r.ready.Prove, out)
+			case decision.Certified:
+				r.ready.Outcomes = append(r.ready.Outcomes, out.Result)
+				r.synced.forget(out.Result.Name)
+			}
+		}
+		for _, e := range s.Send {
+			r.synced.decisions = append(r.synced.decisions, e)
+			r.syncWithin(now, 0)
+			todo = append(todo, r.decisions.Handle(r.self, e.Msg))
+		}
+	}
+}
+
+// Restore adds the next block from the store, with the names of its values. certified
+// says whether the store has a certificate of this block or of a later one. The first
+// necessary block is [ledger.Machine.RestoreFrom].
+func (r *Replica) Restore(b *ledger.Block, values []batch.Name, certified bool) error {
+	return r.log.Restore(b, values, certified)
+}
+
+// Replay repeats a call from an epoch's journal, in the same place among the node's
+// messages to itself. The epochs must come in order.
+func (r *Replica) Replay(now time.Time, epoch uint64, e ledger.Entry) error {
+	if epoch != r.replaying {
+		r.absorb(now, ledger.Step{}) // the remaining messages of the previous epoch
+		r.replaying = epoch
+	}
+	for r.log.Heard(epoch) < e.Heard && r.hearSelf(now) {
+	}
+	step, err := r.log.Replay(epoch, e)
+	r.distribute(now, step)
+	return err
+}
+
+// ReplayVote repeats a call from the journal of the one-shot decisions.
+func (r *Replica) ReplayVote(now time.Time, e decision.Entry) error {
+	step, err := r.decisions.Replay(e)
+	r.absorbDecision(now, step)
+	return err
+}
+
+// Resume ends the replay. From then on the node takes part.
+func (r *Replica) Resume(now time.Time) error {
+	r.absorb(now, ledger.Step{})
+	r.ready.Outcomes = nil // the store has them already
+	if height := r.log.Height(); height > max(r.log.CertifiedHeight(), r.begin) {
+		r.sign(Sign{height, r.log.Hash()}) // its certificate also proves the earlier blocks
+	}
+	if err := r.Decide(now, decision.Resume{}); err != nil {
+		return err
+	}
+	return r.Input(now, ledger.Resume{})
 }

@@ -23,7 +23,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "deaf-replay", Says: "a restart makes all calls of the journal before the node hears what it said to itself",
-		Patches: patch("internal/replica/restore.go", "for r.log.Heard(epoch) < e.Heard && r.hearSelf(now) {", "for false && r.hearSelf(now) {"),
+		Patches: patch("internal/replica/replica.go", "for r.log.Heard(epoch) < e.Heard && r.hearSelf(now) {", "for false && r.hearSelf(now) {"),
 	},
 	{
 		Name: "forgotten-rest", Says: "the end of a rest is missed if no epoch waits for it",
@@ -53,11 +53,11 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "selfish-votes", Says: "votes for stragglers are dropped as soon as one peer has the block, though it takes part for the others",
-		Patches: patch("internal/replica/stragglers.go", "least = min(least, p.height)", "least = max(least, p.height)"), Seeds: 20000,
+		Patches: patch("internal/replica/frames.go", "least = min(least, p.height)", "least = max(least, p.height)"), Seeds: 20000,
 	},
 	{
 		Name: "no-last-words", Says: "votes for stragglers are dropped when they are due",
-		Patches: patch("internal/replica/stragglers.go", "if w.Msg.Epoch > all {", "if w.Msg.Epoch > all+1 {"), Seeds: 20000,
+		Patches: patch("internal/replica/frames.go", "if w.Msg.Epoch > all {", "if w.Msg.Epoch > all+1 {"), Seeds: 20000,
 	},
 	{
 		Name: "no-resend", Says: "after a reconnect nothing is sent again",

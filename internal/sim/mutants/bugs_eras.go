@@ -41,7 +41,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "last-at-one", Says: "a node signs the last block of an era although only a member that leaves may have it", Eras: 3, Seeds: 20000,
-		Patches: patch("internal/replica/tail.go", "return 1+r.having(epoch) >= r.quorum.Wait()", "return true"),
+		Patches: patch("internal/replica/ready.go", "return 1+r.having(epoch) >= r.quorum.Wait()", "return true"),
 	},
 	{
 		Name: "gone-too-soon", Says: "a member that leaves goes as soon as it has the last certificate", Eras: 3, Seeds: 10000,
@@ -64,6 +64,6 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "new-key-old-blocks", Says: "nodes sign blocks of an earlier era with the new key", Eras: 3,
-		Patches: patch("internal/replica/restore.go", "max(r.log.CertifiedHeight(), r.begin)", "r.log.CertifiedHeight()"),
+		Patches: patch("internal/replica/replica.go", "height > max(r.log.CertifiedHeight(), r.begin)", "height > r.log.CertifiedHeight()"),
 	},
 }

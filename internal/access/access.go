@@ -1,3 +1,15 @@
+// Package access controls who may use the API of a node. It has named tokens with
+// roles, and the certificate of the API.
+//
+// A [Token] is 32 random bytes in text form. A node stores only a [Grant] for each: the
+// SHA-256 of the token, the name of its holder, and the role. A token has 256 bits of
+// randomness, so nobody can guess it, and the hash needs no salt and no slow function.
+//
+// Roles include each other: [Operate] includes [App], which includes [Submit], which
+// includes [Read].
+//
+// [File] reads a file again after a change. So a new token or a renewed certificate
+// takes effect without a restart.
 package access
 
 import (
@@ -7,8 +19,44 @@ import (
 	"encoding/base64"
 	"encoding/hex"
 	"fmt"
+	"net/netip"
 	"regexp"
+	"strings"
 )
+
+// Role says what a token may be used for. Each role includes the lower ones.
+type Role int
+
+// The roles. The zero value allows nothing.
+const (
+	Nobody  Role = iota
+	Read         // read the log, blocks, decisions, status and metrics
+	Submit       // submit values
+	App          // attest topics that begin with the token's name and a slash
+	Operate      // vote and propose for the node, make backups, change the log level, use the profiler
+)
+
+var names = [...]string{Nobody: "nobody", Read: "read", Submit: "submit", App: "app", Operate: "operate"}
+
+// Roles returns the names of the roles that a token can have.
+func Roles() []string { return names[Read:] }
+
+func (r Role) String() string {
+	if r < Nobody || r > Operate {
+		return fmt.Sprintf("Role(%d)", int(r))
+	}
+	return names[r]
+}
+
+// ParseRole returns the role with this name. A token cannot have the role Nobody.
+func ParseRole(text string) (Role, error) {
+	for r := Read; r <= Operate; r++ {
+		if names[r] == text {
+			return r, nil
+		}
+	}
+	return Nobody, fmt.Errorf("%.60q is none of %s", text, strings.Join(Roles(), ", "))
+}
 
 // Token is a secret that clients send: "abad_" and 43 characters of base64url (RFC
 // 4648, section 5), which are 256 random bits. Scanners of repositories and logs can
@@ -103,4 +151,25 @@ func CheckName(name string) error {
 type Policy struct {
 	Enforced bool // false: everybody may do everything
 	Grants   Grants
+}
+
+// ThisMachine is the origin of all programs on this machine. Among them can be a proxy with many
+// users behind it.
+const ThisMachine = "this machine"
+
+// Origin returns how an address counts as a client: this machine, an IPv4 address, or an IPv6
+// network of 64 bits, because one customer has at least that (RFC 6177, section 2).
+func Origin(address string) string {
+	at, err := netip.ParseAddrPort(address)
+	if err != nil {
+		return "unknown"
+	}
+	ip := at.Addr().Unmap().WithZone("")
+	if ip.IsLoopback() {
+		return ThisMachine
+	}
+	if ip.Is4() {
+		return ip.String()
+	}
+	return netip.PrefixFrom(ip, 64).Masked().String()
 }

@@ -75,7 +75,7 @@ func TestCauses(t *testing.T) {
 	for _, c := range Causes() {
 		listed[c] = true
 	}
-	source, err := os.ReadFile("refuse.go")
+	source, err := os.ReadFile("door.go")
 	if err != nil {
 		t.Fatal(err)
 	}

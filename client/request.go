@@ -5,13 +5,14 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
+	"math/rand/v2"
 	"mime"
 	"net/http"
+	"sync/atomic"
 	"time"
 
-	"abad/api"
+	"abad/internal/pace"
 )
 
 // bounds limits an answer. The number of bytes alone does not limit the memory, because
@@ -131,47 +132,85 @@ func (c *Client) ask(ctx context.Context, method, url, kind string, body []byte,
 	return nil
 }
 
-// Status returns the status of the node. With several nodes, the first that answers is
-// used.
-func (c *Client) Status(ctx context.Context) (Status, error) {
-	var s Status
-	err := c.getAny(ctx, "/v1/status", statusBounds, &s)
-	return s, err
+// nodes has the nodes that the client can use, and the current one. All nodes have the
+// same log and recognize a value by its id. So any node can take submissions and serve
+// the log. Requests that concern a single node, like votes, go to the first.
+type nodes struct {
+	urls []string
+	at   atomic.Uint32
 }
 
-// Block returns a block without its payloads. If the log is shorter, the error is an
-// [*Error] with status 404.
-func (c *Client) Block(ctx context.Context, height uint64) (Block, error) {
-	return c.block(ctx, height, "")
-}
+// own returns the node for requests that concern a single node.
+func (n *nodes) own() string { return n.urls[0] }
 
-// Header is Block without the certificate. If one block after the other is read, that is
-// much cheaper: on a busy log, the nodes make most certificates only on request.
-func (c *Client) Header(ctx context.Context, height uint64) (Block, error) {
-	b, err := c.block(ctx, height, "?certificate=false")
-	if olderNode(err) {
-		b, err = c.block(ctx, height, "")
-		b.Certificate = nil
+// current returns the current node.
+func (n *nodes) current() string { return n.urls[n.at.Load()] }
+
+// switchFrom switches to the next node if another node might not have this error. If several
+// goroutines see the same node fail, only one of them switches.
+func (n *nodes) switchFrom(url string, err error) (left bool) {
+	var refused *Error
+	if len(n.urls) == 1 || !errors.Is(err, ErrUnreachable) && !errors.Is(err, errPending) && !(errors.As(err, &refused) && refused.Passing()) {
+		return false
 	}
-	return b, err
+	at := n.at.Load()
+	if n.urls[at] == url {
+		n.at.CompareAndSwap(at, (at+1)%uint32(len(n.urls)))
+	}
+	return true
 }
 
-func (c *Client) block(ctx context.Context, height uint64, query string) (Block, error) {
-	var b Block
-	err := c.getAny(ctx, fmt.Sprint("/v1/blocks/", height, query), blockBounds, &b)
-	if err == nil && b.Height != height {
-		err = c.protocol("block %d instead of block %d", b.Height, height)
-	}
-	return b, err
+// tour counts the switches since the last success, so that the client tries all nodes
+// before it pauses.
+type tour struct{ left int }
+
+func (t *tour) next(n *nodes) (waits bool) {
+	t.left++
+	return t.left%len(n.urls) == 0
 }
 
-// Certificate returns the certificate of a block. If the block is so new that it has none
-// yet, the error is an [*Error] with status 404.
-func (c *Client) Certificate(ctx context.Context, height uint64) (api.Certified, error) {
-	var b api.Certified
-	err := c.getAny(ctx, fmt.Sprint("/v1/blocks/", height, "/certificate"), proofBounds, &b)
-	if err == nil && b.Height != height {
-		err = c.protocol("the certificate of block %d instead of block %d", b.Height, height)
+// The pause between attempts grows from minPause to maxPause. So the client soon
+// notices a node that has restarted, and does not flood one that is down.
+const (
+	minPause = 50 * time.Millisecond
+	maxPause = 2 * time.Second
+)
+
+// retry decides whether and when to repeat a request.
+type retry struct {
+	attempts int // from [Config]
+	failed   int // number of attempts in a row without an answer
+	backoff  pace.Backoff
+}
+
+func newRetry(attempts int) retry {
+	return retry{attempts: attempts, backoff: pace.Backoff{Min: minPause, Max: maxPause}}
+}
+
+// reset forgets the failures.
+func (r *retry) reset() {
+	r.failed = 0
+	r.backoff.Reset()
+}
+
+// again returns the pause before the next attempt. It returns false if there should not
+// be one.
+func (r *retry) again(err error) (pause time.Duration, ok bool) {
+	pause = r.backoff.Next()
+	var refused *Error
+	switch {
+	case errors.As(err, &refused):
+		r.failed = 0
+		return max(refused.RetryAfter, pause), refused.Passing()
+	case errors.Is(err, ErrUnreachable):
+		r.failed++
+		return pause, r.attempts == 0 || r.failed < r.attempts
 	}
-	return b, err
+	return 0, false
+}
+
+// sleepJittered waits for d plus a random part of up to a quarter. So many clients that were
+// refused at the same time do not return at the same time.
+func sleepJittered(ctx context.Context, d time.Duration) error {
+	return pace.Sleep(ctx, d+rand.N(d/4+1))
 }

@@ -1,0 +1,112 @@
+package client
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+
+	"abad/api"
+)
+
+// Status returns the status of the node. With several nodes, the first that answers is
+// used.
+func (c *Client) Status(ctx context.Context) (Status, error) {
+	var s Status
+	err := c.getAny(ctx, "/v1/status", statusBounds, &s)
+	return s, err
+}
+
+// Documents of the API for monitoring, see package api.
+type (
+	Epochs   = api.Epochs
+	Activity = api.Activity
+	Links    = api.Links
+	Check    = api.Check
+)
+
+// An epoch of n slots has up to 3n^2 votes. This has room for five epochs of 128 nodes.
+var watchBounds = bounds{4 << 20, 1 << 19}
+
+// Epochs returns the epochs in progress.
+func (c *Client) Epochs(ctx context.Context) (Epochs, error) {
+	var e Epochs
+	err := c.get(ctx, "/v1/epochs", watchBounds, &e)
+	return e, err
+}
+
+// Activity returns the recent activity of the node.
+func (c *Client) Activity(ctx context.Context) (Activity, error) {
+	var a Activity
+	err := c.get(ctx, "/v1/activity", watchBounds, &a)
+	return a, err
+}
+
+// Links returns the links between all nodes.
+func (c *Client) Links(ctx context.Context) (Links, error) {
+	var l Links
+	err := c.get(ctx, "/v1/links", watchBounds, &l)
+	return l, err
+}
+
+// Check makes the node prove and check a value. The result is only as trustworthy as
+// the node. For a check without trust, see [Client.Proof].
+func (c *Client) Check(ctx context.Context, pos Position) (Check, error) {
+	var check Check
+	err := c.get(ctx, "/v1/log/"+pos.String()+"/check", pageBounds, &check)
+	if err == nil && check.Position() != pos {
+		err = c.protocol("the check of value %s instead of value %s", check.Position(), pos)
+	}
+	return check, err
+}
+
+// Stats has the counters of a node.
+type Stats = api.Stats
+
+// Stats returns the counters of the node, for benchmarks.
+func (c *Client) Stats(ctx context.Context) (Stats, error) {
+	var s Stats
+	err := c.get(ctx, "/v1/stats", statusBounds, &s)
+	return s, err
+}
+
+// Documents of the API about the members, see package api.
+type (
+	Members = api.Members
+	Eras    = api.Eras
+)
+
+// Members returns who the members of the cluster are, and which changes they want.
+func (c *Client) Members(ctx context.Context) (Members, error) {
+	var m Members
+	err := c.get(ctx, "/v1/members", statusBounds, &m)
+	return m, err
+}
+
+// erasBounds has 2 KB for each of thousands of eras.
+var erasBounds = bounds{8 << 20, 1 << 16}
+
+// Eras returns the keys that the cluster has had. proof.CheckKey verifies that an old one leads to the
+// present one.
+func (c *Client) Eras(ctx context.Context) (Eras, error) {
+	var e Eras
+	err := c.getAny(ctx, "/v1/eras", erasBounds, &e)
+	return e, err
+}
+
+// LogLevel returns the lowest level that the node logs: "debug", "info", "warn" or
+// "error".
+func (c *Client) LogLevel(ctx context.Context) (string, error) {
+	var l api.LogLevel
+	err := c.get(ctx, "/v1/log/level", statusBounds, &l)
+	return l.Level, err
+}
+
+// SetLogLevel changes the lowest level that the node logs, until the node restarts.
+func (c *Client) SetLogLevel(ctx context.Context, level string) error {
+	body, err := json.Marshal(api.LogLevel{Level: level})
+	if err != nil {
+		return err
+	}
+	var now api.LogLevel
+	return c.send(ctx, http.MethodPut, "/v1/log/level", "application/json", body, statusBounds, &now)
+}
