@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"log/slog"
 	"sync"
 	"time"
 
@@ -22,11 +23,15 @@ const (
 // attester asks peers for what they say on the topics that somebody waits for, and makes
 // certificates. Each peer has a goroutine of its own, so one that never answers delays nobody else.
 type attester struct {
-	node     *Node
-	topics   *topics
-	wake     []chan struct{} // by peer
-	patience time.Duration   // how long a peer has to answer; tests raise it
-	changed  pace.Broadcast
+	peers     peers
+	certifier *certifier
+	keys      int // how many the cluster had before the present one
+	faults    *faults
+	log       *slog.Logger
+	topics    *topics
+	wake      []chan struct{} // by peer
+	patience  time.Duration   // how long a peer has to answer; tests raise it
+	changed   pace.Broadcast
 
 	hearing sync.Mutex // held while a statement is taken in, so that a tally sees one after the other
 
@@ -43,7 +48,10 @@ type awaitedTopic struct {
 
 func (n *Node) newAttester() (*attester, error) {
 	t, err := newTopics(n.store)
-	a := &attester{node: n, topics: t, patience: sharesTimeout, awaited: map[string]*awaitedTopic{}}
+	a := &attester{
+		peers: n.peers, certifier: n.driver.certifier, keys: len(n.config.Former), faults: n.driver.faults, log: n.config.Log,
+		topics: t, patience: sharesTimeout, awaited: map[string]*awaitedTopic{},
+	}
 	for range n.quorum.IDs() {
 		a.wake = append(a.wake, make(chan struct{}, 1))
 	}
@@ -51,13 +59,11 @@ func (n *Node) newAttester() (*attester, error) {
 }
 
 func (a *attester) run(ctx context.Context) {
-	var peers sync.WaitGroup
-	for id := range a.node.quorum.IDs() {
-		if id != a.node.config.Self {
-			peers.Go(func() { a.keepAsking(ctx, id) })
-		}
+	var asking sync.WaitGroup
+	for id := range a.peers.others() {
+		asking.Go(func() { a.keepAsking(ctx, id) })
 	}
-	peers.Wait()
+	asking.Wait()
 }
 
 func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
@@ -85,7 +91,7 @@ func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
 // news has all peers asked soon, and takes in what this node itself has said on a topic.
 func (a *attester) news(name string) {
 	if said, err := a.said(name); err == nil {
-		a.hear(a.node.config.Self, name, said)
+		a.hear(a.peers.self, name, said)
 	}
 	for _, wake := range a.wake {
 		pace.Wake(wake)
@@ -114,16 +120,16 @@ func (a *attester) ask(ctx context.Context, id bft.ID, names []string) {
 }
 
 // askedAll reports whether all peers were asked about a topic.
-func (a *attester) askedAll(t *awaitedTopic) bool { return t.asked.Len() >= a.node.quorum.All()-1 }
+func (a *attester) askedAll(t *awaitedTopic) bool { return t.asked.Len() >= a.peers.quorum.All()-1 }
 
 func (a *attester) askPeer(ctx context.Context, id bft.ID, names []string) ([]attest.Statement, error) {
-	data, err := a.node.transport.Request(ctx, id, wire.AskAttested, attest.EncodeRequest(names), attest.MaxAnswer, nil)
+	data, err := a.peers.transport.Request(ctx, id, wire.AskAttested, attest.EncodeRequest(names), attest.MaxAnswer, nil)
 	if err != nil {
 		return nil, err
 	}
 	said, err := attest.DecodeAnswer(data, len(names))
 	if err != nil {
-		a.node.driver.faults.note(bft.Fault{Peer: id, Why: err})
+		a.faults.note(bft.Fault{Peer: id, Why: err})
 	}
 	return said, err
 }
@@ -132,21 +138,20 @@ func (a *attester) askPeer(ctx context.Context, id bft.ID, names []string) ([]at
 func (a *attester) hear(from bft.ID, name string, s attest.Statement) {
 	a.hearing.Lock()
 	defer a.hearing.Unlock()
-	certifier := a.node.driver.certifier
 	var shares []coin.Share
 	a.mu.Lock()
 	t := a.awaited[name]
 	if t != nil {
-		shares = t.tally.Add(from, s, certifier.key.Threshold())
+		shares = t.tally.Add(from, s, a.certifier.key.Threshold())
 	}
 	a.mu.Unlock()
 	if shares == nil {
 		return
 	}
-	sigs, bad := certifier.combined([][]byte{coin.AttestedMessage(name, s.Value)}, shares)
+	sigs, bad := a.certifier.combined([][]byte{coin.AttestedMessage(name, s.Value)}, shares)
 	if sigs == nil {
 		for _, id := range bad {
-			a.node.driver.faults.note(bft.Fault{Peer: id, Why: coin.ErrBadShare})
+			a.faults.note(bft.Fault{Peer: id, Why: coin.ErrBadShare})
 		}
 		a.mu.Lock()
 		t.tally.Drop(bad)
@@ -160,7 +165,7 @@ func (a *attester) hear(from bft.ID, name string, s attest.Statement) {
 		return nil
 	})
 	if err != nil {
-		a.node.config.Log.Error("certificate not stored", "topic", name, "err", err)
+		a.log.Error("certificate not stored", "topic", name, "err", err)
 	}
 	a.changed.Signal()
 }
@@ -168,10 +173,10 @@ func (a *attester) hear(from bft.ID, name string, s attest.Statement) {
 // said returns what this node has said on a topic. If the cluster has a new key, it signs that again.
 func (a *attester) said(name string) (attest.Statement, error) {
 	t, err := a.topics.get(name)
-	if keys := len(a.node.config.Former); err == nil && !t.Said.Empty() && t.Keys != keys {
+	if err == nil && !t.Said.Empty() && t.Keys != a.keys {
 		err = a.topics.change(name, func(now *topic) error {
-			now.Said, err = attest.Say(a.node.config.CoinKey, name, now.Said.Value)
-			now.Keys, t = keys, *now
+			now.Said, err = attest.Say(a.certifier.key, name, now.Said.Value)
+			now.Keys, t = a.keys, *now
 			return err
 		})
 	}
@@ -244,7 +249,7 @@ func (a *attester) look(name string) (st Attestation, asked bool, err error) {
 		return st, false, nil
 	}
 	for _, s := range awaited.tally.Said() {
-		if s.Node != a.node.config.Self {
+		if s.Node != a.peers.self {
 			st.Others = append(st.Others, s)
 		}
 	}

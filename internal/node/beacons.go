@@ -63,7 +63,7 @@ func (n *Node) Leave(last uint64) error {
 	work.SetLimit(runtime.GOMAXPROCS(0))
 	for h := s.First; h <= last; h++ {
 		work.Go(func() error {
-			copy(s.at(h), key.Sign(coin.BeaconMessage(n.driver.certifier.keys.Round(h))))
+			copy(s.at(h), key.Sign(coin.BeaconMessage(n.keys.Round(h))))
 			return nil
 		})
 	}
@@ -107,7 +107,7 @@ const maxBeaconAnswer = 32 << 10
 // formerBeacon gets the beacon of a block from before the present key. The certificate has nothing else, and not even
 // that if all nodes say that they do not have it. While some do not answer, the error is [logstore.ErrUncertified].
 func (n *Node) formerBeacon(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
-	keys := n.driver.certifier.keys
+	keys := n.keys
 	own, err := storedBeacon(n.store, keys, height)
 	if err != nil || len(own.Beacon) > 0 {
 		return ledger.Certificate{Beacon: own.Beacon}, err
@@ -115,7 +115,7 @@ func (n *Node) formerBeacon(ctx context.Context, height uint64) (c ledger.Certif
 	m := beaconMaker{key: keys.Of(height), msg: coin.BeaconMessage(keys.Round(height)), shares: map[string][]coin.Share{}}
 	said := 1
 	if !m.add(own) {
-		err = n.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		err = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 			var a beaconAnswer
 			answer, err := n.transport.Request(ctx, id, wire.AskBeacon, codec.Marshal(height), maxBeaconAnswer, nil)
 			if no := (*net.AnswerError)(nil); errors.As(err, &no) {

@@ -95,7 +95,7 @@ func (f *follower) catchUp(ctx context.Context) bool {
 	}
 	if err == nil {
 		// An error means that the node is stopping.
-		_ = f.driver.waitFor(ctx, func() bool { return f.certified() >= applied })
+		_ = f.driver.head.waitFor(ctx, func() bool { return f.certified() >= applied })
 	}
 	f.progress.done(f.driver.log, f.certified(), f.credibleHeight())
 	return f.certified() > begin
@@ -318,7 +318,7 @@ func (f *follower) apply(ctx context.Context, s *blockRange, applied uint64) (ui
 		if err := f.fetchBatches(ctx, s, blocks[:n]); err != nil {
 			return applied, err
 		}
-		if err := f.driver.waitFor(ctx, func() bool { return f.driver.store.Height() >= applied }); err != nil {
+		if err := f.driver.head.waitFor(ctx, func() bool { return f.driver.store.Height() >= applied }); err != nil {
 			return applied, err
 		}
 		if err := f.checkTaken(blocks[:n]); err != nil {

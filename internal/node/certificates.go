@@ -2,39 +2,30 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 	"sort"
 	"sync"
-	"sync/atomic"
 	"time"
 
-	"abad/bft"
-	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/pace"
-	"abad/internal/wire"
 	"abad/ledger"
+	"abad/net"
 	"abad/store"
 )
 
 // certificateWriter stores certificates. Then it deletes what they make unnecessary: journals and
 // messages for peers. Votes do not wait for it.
 type certificateWriter struct {
-	driver *driver
-	pruner pruner
-	wake   chan struct{}
-
-	height atomic.Uint64 // the last block with a stored certificate, which also proves all earlier blocks
+	store     *store.Store
+	transport *net.Transport
+	head      *head
+	pruner    pruner
+	wake      chan struct{}
 
 	mu    sync.Mutex
 	certs []ledger.Certified // by height
-}
-
-func newCertificateWriter(d *driver) *certificateWriter {
-	return &certificateWriter{driver: d, wake: make(chan struct{}, 1)}
 }
 
 func (w *certificateWriter) add(certs []ledger.Certified) {
@@ -62,7 +53,7 @@ func (w *certificateWriter) run(ctx context.Context) error {
 		case <-w.wake:
 			err = w.write()
 		case <-look.C:
-			if certified := w.height.Load(); certified > 0 {
+			if certified := w.head.certified.Load(); certified > 0 {
 				err = w.pruner.prune(certified)
 			}
 		}
@@ -75,10 +66,9 @@ func (w *certificateWriter) run(ctx context.Context) error {
 // write stores the certificates that are ready. If the block of a certificate is not durable yet,
 // the certificate waits; the block will wake the writer again.
 func (w *certificateWriter) write() error {
-	d := w.driver
 	w.mu.Lock()
 	certs := w.certs
-	early := sort.Search(len(certs), func(i int) bool { return certs[i].Epoch > d.store.Height() })
+	early := sort.Search(len(certs), func(i int) bool { return certs[i].Epoch > w.store.Height() })
 	w.certs = certs[early:]
 	w.mu.Unlock()
 	if early == 0 {
@@ -91,16 +81,16 @@ func (w *certificateWriter) write() error {
 		}
 	}
 	certified := certs[early-1].Epoch
-	if err := d.store.PutCertificates(ready); err != nil {
+	if err := w.store.PutCertificates(ready); err != nil {
 		return err
 	}
-	if err := d.store.Trim(certified); err != nil {
+	if err := w.store.Trim(certified); err != nil {
 		return fmt.Errorf("journal: %w", err)
 	}
-	w.height.Store(certified)
-	d.transport.Release(certified)
-	d.transport.SetPosition(d.position())
-	d.changed.Signal()
+	w.head.certified.Store(certified)
+	w.transport.Release(certified)
+	w.transport.SetPosition(w.head.position(w.store))
+	w.head.changed.Signal()
 	if err := w.pruner.prune(certified); err != nil {
 		return fmt.Errorf("prune: %w", err)
 	}
@@ -120,52 +110,7 @@ func (n *Node) gatherCertificate(ctx context.Context, height uint64) (c ledger.C
 	if err != nil {
 		return c, err
 	}
-	return n.gatherShares(ctx, height, block.Hash(), own)
-}
-
-// signed makes sure that a block that is not here is in the log: f+1 members sign it.
-func (n *Node) signed(ctx context.Context, height uint64, hash bft.Hash) error {
-	_, err := n.gatherShares(ctx, height, hash)
-	return err
-}
-
-// gatherShares asks all peers for their shares and combines the first f+1 that are good.
-func (n *Node) gatherShares(ctx context.Context, height uint64, hash bft.Hash, own ...ledger.Cert) (c ledger.Certificate, err error) {
-	certifier := n.driver.certifier
-	in := ledger.Combine{Epoch: height, Hash: hash}
-	add := func(from bft.ID, share ledger.Cert) (done bool) {
-		in.Block = append(in.Block, coin.Share{From: from, Sig: share.Block})
-		in.Beacon = append(in.Beacon, coin.Share{From: from, Sig: share.Beacon})
-		if len(in.Block) < certifier.key.Threshold() {
-			return false
-		}
-		var bad []bft.ID
-		c, bad = certifier.certificate(in)
-		of := func(s coin.Share) bool { return slices.Contains(bad, s.From) }
-		in.Block, in.Beacon = slices.DeleteFunc(in.Block, of), slices.DeleteFunc(in.Beacon, of)
-		return !c.IsZero()
-	}
-	for _, share := range own {
-		if add(n.config.Self, share) {
-			return c, nil
-		}
-	}
-	err = n.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		share, err := n.askShare(ctx, id, height)
-		return func() bool { return add(id, share) }, err
-	})
-	if c.IsZero() {
-		return c, errors.Join(logstore.ErrUncertified, err)
-	}
-	return c, nil
-}
-
-func (n *Node) askShare(ctx context.Context, peer bft.ID, height uint64) (c ledger.Cert, err error) {
-	answer, err := n.transport.Request(ctx, peer, wire.AskShares, codec.Marshal(height), 4*ledger.ShareSize, nil)
-	if err == nil {
-		err = codec.Unmarshal(answer, &c)
-	}
-	return c, err
+	return n.driver.certifier.gather(ctx, n.peers, height, block.Hash(), own)
 }
 
 // serveShares signs a block for a peer. If the block is not here yet, it waits a little.
@@ -176,7 +121,7 @@ func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, sharesTimeout)
 	defer cancel()
-	if err := n.driver.waitFor(ctx, func() bool { return n.store.Height() >= height }); err != nil {
+	if err := n.head.waitFor(ctx, func() bool { return n.store.Height() >= height }); err != nil {
 		return nil, err
 	}
 	block, err := logstore.ReadBlock(n.store, height)
@@ -193,7 +138,7 @@ func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
 // share signs a block of the store. The last one of an era has to wait for its certificate: the replica
 // knows when to sign it.
 func (n *Node) share(h ledger.BlockHeader) (c ledger.Cert, err error) {
-	if h.Last && h.Epoch > n.driver.certificates.height.Load() {
+	if h.Last && h.Epoch > n.head.certified.Load() {
 		return c, logstore.ErrUncertified
 	}
 	return n.driver.certifier.shares(h.Epoch, h.Hash()), nil

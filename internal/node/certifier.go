@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -10,21 +11,23 @@ import (
 
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/pace"
+	"abad/internal/wire"
 	"abad/ledger"
 )
 
 // certifier signs and verifies for the driver. That takes a few milliseconds for each block, and
 // votes need not wait for it.
 type certifier struct {
-	key            *coin.Key
-	keys           logstore.Keys
-	tell           func(context.Context, ledger.In) error
-	tellDecisions  func(context.Context, decision.In) error
-	decidedMessage func(name string, value bool) []byte
-	wake           chan struct{}
+	key           *coin.Key
+	keys          logstore.Keys
+	tell          func(context.Context, ledger.In) error
+	tellDecisions func(context.Context, decision.In) error
+	cluster       bft.Hash
+	wake          chan struct{}
 
 	mu   sync.Mutex
 	jobs []job // at most two for each uncertified block or decision
@@ -65,6 +68,44 @@ func (c *certifier) certificate(in ledger.Combine) (ledger.Certificate, []bft.ID
 	return ledger.Certificate{Block: sigs[0], Beacon: sigs[1]}, nil
 }
 
+// gather asks all peers for their shares and combines the first f+1 that are good.
+func (c *certifier) gather(ctx context.Context, p peers, height uint64, hash bft.Hash, own ...ledger.Cert) (cert ledger.Certificate, err error) {
+	in := ledger.Combine{Epoch: height, Hash: hash}
+	add := func(from bft.ID, share ledger.Cert) (done bool) {
+		in.Block = append(in.Block, coin.Share{From: from, Sig: share.Block})
+		in.Beacon = append(in.Beacon, coin.Share{From: from, Sig: share.Beacon})
+		if len(in.Block) < c.key.Threshold() {
+			return false
+		}
+		var bad []bft.ID
+		cert, bad = c.certificate(in)
+		of := func(s coin.Share) bool { return slices.Contains(bad, s.From) }
+		in.Block, in.Beacon = slices.DeleteFunc(in.Block, of), slices.DeleteFunc(in.Beacon, of)
+		return !cert.IsZero()
+	}
+	for _, share := range own {
+		if add(p.self, share) {
+			return cert, nil
+		}
+	}
+	err = p.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		share, err := p.askShare(ctx, id, height)
+		return func() bool { return add(id, share) }, err
+	})
+	if cert.IsZero() {
+		return cert, errors.Join(logstore.ErrUncertified, err)
+	}
+	return cert, nil
+}
+
+func (p peers) askShare(ctx context.Context, peer bft.ID, height uint64) (c ledger.Cert, err error) {
+	answer, err := p.transport.Request(ctx, peer, wire.AskShares, codec.Marshal(height), 4*ledger.ShareSize, nil)
+	if err == nil {
+		err = codec.Unmarshal(answer, &c)
+	}
+	return c, err
+}
+
 // combined combines shares on each message. The nodes are the same for all messages.
 func (c *certifier) combined(msgs [][]byte, shares ...[]coin.Share) (sigs [][]byte, bad []bft.ID) {
 	if sigs, err := c.key.CombineAll(msgs, shares); err == nil {
@@ -79,6 +120,10 @@ func (c *certifier) combined(msgs [][]byte, shares ...[]coin.Share) (sigs [][]by
 		}
 	}
 	return nil, bad
+}
+
+func (c *certifier) decidedMessage(name string, value bool) []byte {
+	return coin.DecidedMessage(c.cluster, c.keys.Ended.Era(), name, value)
 }
 
 // signDecision signs the result of a decision.

@@ -144,7 +144,7 @@ func TestPruneOldBlocks(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer n.store.Close()
-	p := pruner{retain: 5, driver: n.driver, needed: func() uint64 { return 40 }}
+	p := pruner{retain: 5, store: n.store, restoreFrom: n.driver.replica.Log().RestoreFrom, needed: func() uint64 { return 40 }}
 	for _, step := range []struct{ old, pruned uint64 }{{100, 0}, {39, 34}} {
 		p.old = step.old
 		if err := p.prune(39); err != nil || p.pruned != step.pruned {

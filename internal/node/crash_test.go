@@ -178,7 +178,7 @@ func (c *cluster) tell(nodes ...int) {
 	for _, i := range nodes {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		s, err := c.nodes[i].Status(ctx)
-		c.t.Logf("node %d: %+v, %v; stored %d", i, s, err, c.nodes[i].driver.certificates.height.Load())
+		c.t.Logf("node %d: %+v, %v; stored %d", i, s, err, c.nodes[i].head.certified.Load())
 		for _, e := range s.Open {
 			slots := make(chan string, 1)
 			select {

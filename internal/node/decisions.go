@@ -5,14 +5,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"sync"
 	"time"
 
 	"abad/bft"
-	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/internal/replica"
 	"abad/internal/wire"
 	"abad/net"
 	"abad/store"
@@ -32,7 +35,15 @@ const (
 
 // decider stores decisions for the driver. Everything but askPeers runs on the driver's goroutine.
 type decider struct {
-	driver   *driver
+	peers   peers
+	replica *replica.Replica
+	store   *store.Store
+	keys    logstore.Keys
+	faults  *faults
+	changed *pace.Broadcast // signals new results
+	fail    func(error)     // stops the node
+	log     *slog.Logger
+
 	cluster  bft.Hash
 	journals map[string]uint64 // the journal of each open decision
 	next     uint64            // the next free journal
@@ -44,20 +55,16 @@ type decider struct {
 	awaited map[string]int // names that clients wait for, and how many clients
 }
 
-func newDecider(d *driver, cluster bft.Hash, keep int) *decider {
-	return &decider{driver: d, cluster: cluster, keep: cmp.Or(keep, decision.MaxKept), journals: map[string]uint64{}, next: firstTopic, awaited: map[string]int{}}
-}
-
 // input gives the decisions an input. An error is the caller's mistake.
-func (c *decider) input(in decision.In) error { return c.driver.replica.Decide(time.Now(), in) }
+func (c *decider) input(in decision.In) error { return c.replica.Decide(time.Now(), in) }
 
 func (c *decider) handle(from bft.ID, raw []byte) (news bool) {
 	msg, err := decision.Decode(raw)
 	if err != nil {
-		c.driver.faults.note(bft.Fault{Peer: from, Why: err})
+		c.faults.note(bft.Fault{Peer: from, Why: err})
 		return false
 	}
-	return c.driver.replica.HandleDecision(time.Now(), from, msg)
+	return c.replica.HandleDecision(time.Now(), from, msg)
 }
 
 // journal returns the journal number of a decision.
@@ -73,37 +80,37 @@ func (c *decider) journal(name string) uint64 {
 
 // stored returns a result from the store.
 func (c *decider) stored(name string) (r decision.Result, known bool) {
-	known, err := readMeta(c.driver.store, decidedMeta+name, &r)
+	known, err := readMeta(c.store, decidedMeta+name, &r)
 	if err == nil {
 		var closed []byte
-		if closed, err = readRaw(c.driver.store, closedMeta+name); closed != nil {
+		if closed, err = readRaw(c.store, closedMeta+name); closed != nil {
 			return decision.Result{Name: name, Pruned: true}, true
 		}
 	}
 	if err != nil {
-		c.driver.failed = fmt.Errorf("decision %q: %w", name, err)
+		c.fail(fmt.Errorf("decision %q: %w", name, err))
 		return decision.Result{Name: name, Pruned: true}, true // so that it stays closed
 	}
 	return r, known
 }
 
-// store stores results and deletes the votes behind them.
-func (c *decider) store(results []decision.Result) error {
+// persist stores results and deletes the votes behind them.
+func (c *decider) persist(results []decision.Result) error {
 	for _, r := range results {
 		c.last++
-		if c.driver.certifier.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
+		if c.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
 			r.Number = c.last
 		}
-		if err := c.driver.store.SetMeta(decidedMeta+r.Name, codec.Marshal(r)); err != nil {
+		if err := c.store.SetMeta(decidedMeta+r.Name, codec.Marshal(r)); err != nil {
 			return fmt.Errorf("decision %q: %w", r.Name, err)
 		}
 		if err := c.drop(r.Name); err != nil {
 			return err
 		}
-		c.driver.transport.ReleaseTopic(r.Name)
+		c.peers.transport.ReleaseTopic(r.Name)
 	}
 	if len(results) > 0 {
-		c.driver.changed.Signal()
+		c.changed.Signal()
 	}
 	return nil
 }
@@ -115,7 +122,7 @@ func (c *decider) drop(name string) error {
 		return nil
 	}
 	delete(c.journals, name)
-	if err := c.driver.store.Drop(topic); err != nil {
+	if err := c.store.Drop(topic); err != nil {
 		return fmt.Errorf("decision %q: %w", name, err)
 	}
 	return nil
@@ -133,7 +140,7 @@ func (c *decider) newest() ([]string, error) {
 		slices.SortStableFunc(list, func(a, b numbered) int { return cmp.Compare(a.number, b.number) })
 		list = slices.Delete(list, 0, max(0, len(list)-c.keep))
 	}
-	err := c.driver.store.Metas(decidedMeta, func(name string, data []byte) error {
+	err := c.store.Metas(decidedMeta, func(name string, data []byte) error {
 		var r decision.Result
 		if err := codec.Unmarshal(data, &r); err != nil {
 			return fmt.Errorf("stored result %q: %w", name, err)
@@ -155,7 +162,6 @@ func (c *decider) newest() ([]string, error) {
 
 // restore restores the decisions: first the newest results, then the journals of open ones.
 func (c *decider) restore() error {
-	d := c.driver
 	names, err := c.newest()
 	if err != nil {
 		return err
@@ -169,18 +175,18 @@ func (c *decider) restore() error {
 			return err
 		}
 	}
-	for _, topic := range d.store.Epochs() {
+	for _, topic := range c.store.Epochs() {
 		if topic < firstTopic {
 			continue
 		}
 		c.next = max(c.next, topic+1)
-		err := d.store.Journal(topic, func(data []byte) error {
-			e, err := decision.DecodeEntry(d.quorum, data)
+		err := c.store.Journal(topic, func(data []byte) error {
+			e, err := decision.DecodeEntry(c.peers.quorum, data)
 			if err != nil {
 				return err
 			}
 			c.journals[e.Name] = topic
-			return d.replica.ReplayVote(time.Now(), e)
+			return c.replica.ReplayVote(time.Now(), e)
 		})
 		if err != nil {
 			return fmt.Errorf("journal of a decision: %w", err)
@@ -199,18 +205,15 @@ func (c *decider) restore() error {
 
 // updatePending tells askPeers what to ask for.
 func (c *decider) updatePending() {
-	names := c.driver.replica.Decisions().Unfinished()
+	names := c.replica.Decisions().Unfinished()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.pending = names
 }
 
 // askPeers asks one peer after the other for the results of open decisions. Peers that have a
-// certificate have deleted the votes, so votes may never come.
-func (c *decider) askPeers(ctx context.Context) {
-	if c.driver.waitStarted(ctx) != nil {
-		return
-	}
+// certificate have deleted the votes, so votes may never come. It calls known with each result.
+func (c *decider) askPeers(ctx context.Context, known func(decision.Result) error) {
 	tick := time.NewTicker(askPause)
 	defer tick.Stop()
 	for peer := 0; ; peer++ {
@@ -220,14 +223,17 @@ func (c *decider) askPeers(ctx context.Context) {
 		case <-tick.C:
 		}
 		names := c.wanted()
-		id := bft.ID(peer % c.driver.quorum.All())
+		id := bft.ID(peer % c.peers.quorum.All())
 		for _, name := range names {
-			if id == c.driver.self || ctx.Err() != nil {
+			if id == c.peers.self || ctx.Err() != nil {
 				break
 			}
-			err := c.askPeer(ctx, id, name)
+			r, err := c.outcome(ctx, id, name)
+			if err == nil {
+				err = known(r)
+			}
 			if err != nil {
-				c.driver.log.Debug("outcome of a decision", "peer", id, "name", name, "err", err)
+				c.log.Debug("outcome of a decision", "peer", id, "name", name, "err", err)
 			}
 			if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, net.ErrDown) {
 				break // the next peer's turn: this one may not want to answer
@@ -264,17 +270,19 @@ func (c *decider) await(name string) (done func()) {
 	}
 }
 
-func (c *decider) askPeer(ctx context.Context, id bft.ID, name string) error {
-	r, err := c.outcome(ctx, id, name)
-	if err != nil {
-		return err
+// askForResults runs [decider.askPeers] once the node takes part.
+func (d *driver) askForResults(ctx context.Context) {
+	if d.waitStarted(ctx) != nil {
+		return
 	}
-	return c.driver.do(ctx, func() { _ = c.input(decision.Known{Result: r}) })
+	d.decider.askPeers(ctx, func(r decision.Result) error {
+		return d.do(ctx, func() { _ = d.decider.input(decision.Known{Result: r}) })
+	})
 }
 
 // outcome asks a peer for a result, and checks its certificate.
 func (c *decider) outcome(ctx context.Context, id bft.ID, name string) (r decision.Result, err error) {
-	answer, err := c.driver.transport.Request(ctx, id, wire.AskDecided, []byte(name), 1<<10, nil)
+	answer, err := c.peers.transport.Request(ctx, id, wire.AskDecided, []byte(name), 1<<10, nil)
 	if err != nil {
 		return r, err
 	}
@@ -284,7 +292,7 @@ func (c *decider) outcome(ctx context.Context, id bft.ID, name string) (r decisi
 	if r.Name != name {
 		return r, fmt.Errorf("an answer about %q", r.Name)
 	}
-	if err := decision.Verify(c.driver.certifier.keys.In(r.Era), c.cluster, r.Era, r); err != nil {
+	if err := decision.Verify(c.keys.In(r.Era), c.cluster, r.Era, r); err != nil {
 		return r, err
 	}
 	return decision.Result{Name: name, Value: r.Value, Certificate: r.Certificate, Era: r.Era}, nil // the rest describes the peer, not this node
@@ -358,7 +366,7 @@ func (n *Node) WaitDecision(ctx context.Context, name string) (decision.Status, 
 	}
 	defer n.driver.decider.await(name)()
 	for {
-		changed := n.driver.changed.Next()
+		changed := n.head.changed.Next()
 		st, err := n.Decision(ctx, name)
 		if err != nil && !errors.Is(err, decision.ErrUnknown) || len(st.Certificate) > 0 {
 			return st, err
@@ -405,5 +413,5 @@ func (n *Node) PruneDecision(ctx context.Context, name string) error {
 
 // DecidedMessage is what nodes sign for a decision.
 func (n *Node) DecidedMessage(name string, value bool) []byte {
-	return coin.DecidedMessage(n.config.Cluster, n.config.Ended.Era(), name, value)
+	return n.driver.certifier.decidedMessage(name, value)
 }

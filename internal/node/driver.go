@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime"
-	"sync/atomic"
 	"time"
 
 	"abad/bft"
 	"abad/internal/decision"
-	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/net"
@@ -35,8 +33,10 @@ type driver struct {
 	quorum       bft.Quorum
 	replica      *replica.Replica
 	store        *store.Store
+	head         *head
 	transport    *net.Transport
 	batcher      *batcher
+	receipts     receipts
 	tracker      *batchTracker
 	intake       *intake
 	fetcher      *fetcher
@@ -57,10 +57,6 @@ type driver struct {
 	stopped        chan struct{}    // closed when the node has stopped
 
 	observers Observers
-	end       atomic.Uint64  // the last block of the era; 0: the log does not say yet
-	logTime   atomic.Uint64  // of the last block
-	height    atomic.Uint64  // the last block that is durable
-	changed   pace.Broadcast // signals new durable blocks and certificates
 	skew      clockSkew
 
 	stored    []func() error // these wait for the batches that the replica knows of
@@ -219,22 +215,5 @@ func (d *driver) do(ctx context.Context, look func()) error {
 		return ErrStopped
 	case <-ctx.Done():
 		return context.Cause(ctx)
-	}
-}
-
-// waitFor waits until a condition on the store holds, or the driver has ended.
-func (d *driver) waitFor(ctx context.Context, holds func() bool) error {
-	for {
-		changed := d.changed.Next()
-		if holds() {
-			return nil
-		}
-		select {
-		case <-changed:
-		case <-d.ended:
-			return ErrStopped
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		}
 	}
 }

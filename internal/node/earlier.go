@@ -42,7 +42,7 @@ func (n *Node) earlier(ctx context.Context, name string, vote bool) (outcome *de
 	}
 	n.awaitLinks(ctx)
 	// An error only means that a peer does not know the outcome, or does not answer.
-	_ = n.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+	_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 		r, err := d.decider.outcome(ctx, id, name)
 		return func() bool { outcome = &r; return true }, err
 	})
@@ -56,10 +56,8 @@ func (n *Node) earlier(ctx context.Context, name string, vote bool) (outcome *de
 func (n *Node) awaitLinks(ctx context.Context) {
 	ctx, cancel := context.WithDeadline(ctx, n.started.Add(cmp.Or(n.config.hooks.awaitLinks, awaitLinks)))
 	defer cancel()
-	for id := range n.quorum.IDs() {
-		if id != n.config.Self {
-			_ = n.transport.AwaitLink(ctx, id)
-		}
+	for id := range n.peers.others() {
+		_ = n.transport.AwaitLink(ctx, id)
 	}
 }
 

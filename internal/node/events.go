@@ -24,7 +24,7 @@ func (d *driver) event(e net.Event) {
 	}
 	if e.Kind == net.LinkUp {
 		for _, digest := range d.batcher.takeBack(e.From) {
-			d.offerTo(e.From, digest)
+			d.tracker.offerTo(e.From, digest)
 		}
 		pace.Wake(d.follower.linked)
 	}

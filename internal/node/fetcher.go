@@ -30,7 +30,7 @@ const (
 	pushTimeout = time.Minute
 	// answerTimeout is the same for other peers, and for batches that a block needs. It is also how
 	// long a batch may wait while its author pushes others. Then it is requested, because it may be
-	// lost. That does not deliver it twice (see [driver.offer]).
+	// lost. That does not deliver it twice (see [batchTracker.offer]).
 	answerTimeout = 500 * time.Millisecond
 	// answerTimeoutHeaders makes the answerTimeout longer when processors are busy: it is at least
 	// this many times as long as the headers of n-f nodes take, up to maxPushGrace.

@@ -76,7 +76,7 @@ func (f *follower) position(id bft.ID) net.Position {
 }
 
 // certified is the last block that is proved here.
-func (f *follower) certified() uint64 { return f.driver.certificates.height.Load() }
+func (f *follower) certified() uint64 { return f.driver.head.certified.Load() }
 
 // credibleHeight is a height that some correct node has certified: the (f+1)th highest claim.
 func (f *follower) credibleHeight() uint64 {

@@ -112,7 +112,7 @@ func (n *Node) Metrics() (Metrics, error) {
 	d := n.driver
 	f := Metrics{
 		Nodes: n.quorum.All(), Needed: n.quorum.Wait(), Self: int(n.config.Self),
-		Height: d.height.Load(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
+		Height: d.head.height.Load(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
 		Counts: d.history.counted(), Own: n.batcher.own(),
 		Held: d.intake.held(), HeldLimit: n.config.Limits.Backlog, Inputs: len(d.inputs) + len(d.decisionInputs),
 		Faults: d.faults.kinds(), Net: n.transport.Stats(), MaxQueue: n.batcher.limit(),
@@ -127,7 +127,7 @@ func (n *Node) Metrics() (Metrics, error) {
 func (n *Node) Stats() api.Stats {
 	counts := n.driver.history.counted()
 	s := api.Stats{
-		Time: time.Now(), Height: n.driver.height.Load(), Values: counts.Values, Coins: counts.Coins,
+		Time: time.Now(), Height: n.head.height.Load(), Values: counts.Values, Coins: counts.Coins,
 		Transactions: n.store.Transactions(), Queued: n.batcher.queuedBytes(), Slots: counts.Voted, Rounds: counts.Rounds,
 	}
 	for _, p := range n.transport.Stats().Peers {

@@ -26,7 +26,7 @@ func CheckName(name string) error {
 // under a name.
 func (n *Node) spelled(name string, done func(name string) bool) string {
 	normal := text.Normal(name)
-	if normal == name || n.driver.certifier.keys.Rules < 1 || decision.CheckName(normal) != nil || done(name) {
+	if normal == name || n.keys.Rules < 1 || decision.CheckName(normal) != nil || done(name) {
 		return name
 	}
 	return normal

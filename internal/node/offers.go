@@ -9,26 +9,6 @@ import (
 	"abad/ledger"
 )
 
-// offer pushes an own batch to all peers that may not have it. The batch is loaded when a push
-// starts, so waiting pushes need no memory. A peer that has requested the batch before that does not
-// get it twice.
-func (d *driver) offer(digest bft.Hash) {
-	for id := range d.quorum.IDs() {
-		if id != d.self {
-			d.offerTo(id, digest)
-		}
-	}
-}
-
-func (d *driver) offerTo(id bft.ID, digest bft.Hash) {
-	d.transport.Push(id, digest[:], func() ([]byte, error) {
-		if !d.batcher.give(digest, id) {
-			return nil, errHave
-		}
-		return d.load(digest)
-	})
-}
-
 // launchSealed launches the batches that do not wait for an epoch.
 func (d *driver) launchSealed(ctx context.Context) error {
 	for {
@@ -79,15 +59,7 @@ func (d *driver) launch(b *ownBatch) (queuedBatch, error) {
 	if len(b.data) <= maxSmall {
 		out.Data = b.data
 	} else {
-		d.offer(digest)
+		d.tracker.offer(digest)
 	}
 	return out, nil
-}
-
-// load returns an own batch: from memory until it is in a block, then from disk.
-func (d *driver) load(digest bft.Hash) ([]byte, error) {
-	if data, some := d.batcher.inFlight(digest); some {
-		return data, nil
-	}
-	return d.store.Batch(digest)
 }

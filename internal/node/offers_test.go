@@ -41,7 +41,7 @@ func TestEachPeerGetsABatchOnce(t *testing.T) {
 func TestABatchThatIsPushed(t *testing.T) {
 	n := unstarted(t)
 	b, hold := launchOne(t, n, value(1))
-	if data, err := n.driver.load(hold.Digest); err != nil || &data[0] != &b.data[0] {
+	if data, err := n.driver.tracker.load(hold.Digest); err != nil || &data[0] != &b.data[0] {
 		t.Errorf("on its way: %d bytes, %v", len(data), err)
 	}
 	if err := hold.stored(); err != nil {
@@ -50,10 +50,10 @@ func TestABatchThatIsPushed(t *testing.T) {
 	if _, ours := n.batcher.landed(hold.Digest); !ours {
 		t.Fatal("it is not ours")
 	}
-	if data, err := n.driver.load(hold.Digest); err != nil || !bytes.Equal(data, b.data) || &data[0] == &b.data[0] {
+	if data, err := n.driver.tracker.load(hold.Digest); err != nil || !bytes.Equal(data, b.data) || &data[0] == &b.data[0] {
 		t.Errorf("in a block: %d bytes, %v", len(data), err)
 	}
-	if _, err := n.driver.load(bft.Sum(nil)); !errors.Is(err, store.ErrNotFound) {
+	if _, err := n.driver.tracker.load(bft.Sum(nil)); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("nobody's: %v", err)
 	}
 }

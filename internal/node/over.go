@@ -31,20 +31,14 @@ func (n *Node) End(ctx context.Context) (last uint64, err error) {
 // Transport returns the node's links.
 func (n *Node) Transport() *net.Transport { return n.transport }
 
-// over reports whether the era has ended: its last block has a certificate.
-func (d *driver) over() bool {
-	end := d.end.Load()
-	return end > 0 && d.certificates.height.Load() >= end
-}
-
 // AwaitEnd returns when the node has the last block of its era with the certificate, or nil when the
 // node stops. It goes on running, and helps the others to the same.
 func (n *Node) AwaitEnd(ctx context.Context) (*Over, error) {
 	over := new(Over)
-	if n.driver.waitFor(ctx, n.driver.over) != nil || n.driver.do(ctx, func() { over.Met = n.driver.replica.Past().Met }) != nil {
+	if n.head.waitFor(ctx, n.head.over) != nil || n.driver.do(ctx, func() { over.Met = n.driver.replica.Past().Met }) != nil {
 		return nil, nil
 	}
-	over.Last.Height = n.driver.end.Load()
+	over.Last.Height = n.head.end.Load()
 	block, err := logstore.ReadBlock(n.store, over.Last.Height)
 	if err != nil {
 		return nil, err

@@ -68,7 +68,7 @@ func (n *Node) recall() error {
 // enter runs again.
 func (n *Node) enter(p past, known bool) (past, error) {
 	if known {
-		if err := checkEntry(n.store, p, n.driver.follower.rules); err != nil {
+		if err := checkEntry(n.store, p, n.rules); err != nil {
 			return p, err
 		}
 		p.Silent = replica.Forgotten // in case somebody takes the home back to the old era
@@ -167,10 +167,8 @@ func (n *Node) remember(ctx context.Context) error {
 		return nil
 	}
 	var asking sync.WaitGroup
-	for id := range n.quorum.IDs() {
-		if id != n.config.Self {
-			asking.Go(func() { n.askPast(ctx, id) })
-		}
+	for id := range n.peers.others() {
+		asking.Go(func() { n.askPast(ctx, id) })
 	}
 	asking.Wait()
 	return nil
@@ -236,7 +234,7 @@ func (n *Node) claim(ctx context.Context, id bft.ID, silent uint64) (a replica.A
 		return a, err
 	}
 	if h := block.Header; h.Epoch > a.Proved {
-		if err := errors.Join(n.driver.follower.rules.Check(h), n.driver.certifier.verify(h.Epoch, h.Hash(), t.Block.Certificate)); err != nil {
+		if err := errors.Join(n.rules.Check(h), n.driver.certifier.verify(h.Epoch, h.Hash(), t.Block.Certificate)); err != nil {
 			return a, fmt.Errorf("proof of block %d: %w", h.Epoch, err)
 		}
 		a.Proved = h.Epoch
@@ -268,7 +266,7 @@ func (n *Node) asked(ctx context.Context, from bft.ID, body []byte) ([]byte, err
 	if err := n.driver.do(ctx, func() { n.driver.replica.Asked(time.Now(), from, r.Silent) }); err != nil {
 		return nil, err
 	}
-	return serveTip(n.store, n.driver.certificates.height.Load(), from)
+	return serveTip(n.store, n.head.certified.Load(), from)
 }
 
 func serveTip(s *store.Store, certified uint64, from bft.ID) ([]byte, error) {

@@ -16,13 +16,14 @@ const pruneStep = 256
 // reported a certificate for it, because otherwise a peer that was away for long could not catch up
 // from here. The operator can turn this off.
 type pruner struct {
-	retain   uint64 // blocks to keep; 0: all
-	old      uint64 // up to here, blocks can be of the first release, see [logstore.SkipCheck]
-	pruned   uint64
-	checked  bool   // set once the payload that a crash may have left is gone
-	nameless uint64 // the names of values are deleted up to this block
-	driver   *driver
-	needed   func() uint64 // the last block whose payload nobody needs
+	retain      uint64 // blocks to keep; 0: all
+	old         uint64 // up to here, blocks can be of the first release, see [logstore.SkipCheck]
+	pruned      uint64
+	checked     bool   // set once the payload that a crash may have left is gone
+	nameless    uint64 // the names of values are deleted up to this block
+	store       *store.Store
+	restoreFrom func(height uint64) uint64 // see [ledger.Machine.RestoreFrom]
+	needed      func() uint64              // the last block whose payload nobody needs
 }
 
 // prune deletes the payload of old blocks, up to block certified at most. It first stores how far
@@ -46,7 +47,7 @@ func (p *pruner) prune(certified uint64) error {
 	if until <= p.pruned {
 		return nil
 	}
-	if err := logstore.SetPruned(p.driver.store, until); err != nil {
+	if err := logstore.SetPruned(p.store, until); err != nil {
 		return err
 	}
 	if err := p.drop(p.pruned, until); err != nil {
@@ -58,14 +59,13 @@ func (p *pruner) prune(certified uint64) error {
 
 // drop deletes the payload of blocks after+1 to until.
 func (p *pruner) drop(after, until uint64) error {
-	s := p.driver.store
 	for h := after + 1; h <= until; h++ {
-		block, err := logstore.ReadBlock(s, h)
+		block, err := logstore.ReadBlock(p.store, h)
 		if err != nil {
 			return err
 		}
 		for _, t := range block.Batches {
-			if err := s.DropBatch(t.Digest); err != nil && !errors.Is(err, store.ErrNotFound) {
+			if err := p.store.DropBatch(t.Digest); err != nil && !errors.Is(err, store.ErrNotFound) {
 				return err
 			}
 		}
@@ -75,11 +75,11 @@ func (p *pruner) drop(after, until uint64) error {
 
 // forget deletes names of values that the ledger will not need again.
 func (p *pruner) forget() error {
-	last := min(p.pruned, p.driver.replica.Log().RestoreFrom(p.driver.store.Height())-1)
+	last := min(p.pruned, p.restoreFrom(p.store.Height())-1)
 	if last <= p.nameless {
 		return nil
 	}
-	next, err := p.driver.store.DropNames(p.nameless+1, last)
+	next, err := p.store.DropNames(p.nameless+1, last)
 	p.nameless = next - 1
 	return err
 }
@@ -96,10 +96,8 @@ func (n *Node) needed() uint64 {
 // common is the last block that all other nodes have certified, as far as this node knows.
 func (n *Node) common() uint64 {
 	least := n.Height()
-	for id := range n.quorum.IDs() {
-		if id != n.config.Self {
-			least = min(least, n.driver.follower.position(id).Certified)
-		}
+	for id := range n.peers.others() {
+		least = min(least, n.driver.follower.position(id).Certified)
 	}
 	return least
 }

@@ -128,7 +128,7 @@ func (c *cluster) busy() (list []string) {
 	c.t.Helper()
 	ctx := within(c.t)
 	for _, n := range c.nodes {
-		if err := n.driver.waitFor(ctx, func() bool { return n.driver.certificates.height.Load() >= c.nodes[0].Height() }); err != nil {
+		if err := n.head.waitFor(ctx, func() bool { return n.head.certified.Load() >= c.nodes[0].Height() }); err != nil {
 			c.t.Fatal(err)
 		}
 	}
@@ -336,11 +336,11 @@ func TestCertifiedHeightSurvivesARestart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	stored := n.driver.certificates.height.Load()
+	stored := n.head.certified.Load()
 	if err := n.driver.certificates.write(); err != nil { // as after a block
 		t.Fatal(err)
 	}
-	if got := n.driver.certificates.height.Load(); got != stored || stored == 0 {
+	if got := n.head.certified.Load(); got != stored || stored == 0 {
 		t.Errorf("certified up to %d, and up to %d after a round without news", stored, got)
 	}
 	if err := n.store.Close(); err != nil {

@@ -48,9 +48,9 @@ func (d *driver) restore() error {
 		}
 	}
 	certified := d.replica.Log().CertifiedHeight()
-	d.certificates.height.Store(certified)
+	d.head.certified.Store(certified)
 	d.transport.Release(certified)
-	d.transport.SetPosition(d.position())
+	d.transport.SetPosition(d.head.position(d.store))
 	return nil
 }
 

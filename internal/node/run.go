@@ -33,6 +33,10 @@ type Node struct {
 	quorum    bft.Quorum
 	store     *store.Store
 	transport *net.Transport
+	keys      logstore.Keys
+	rules     ledger.Config
+	head      *head
+	peers     peers
 	driver    *driver
 	batcher   *batcher
 	agreer    *agreer
@@ -125,61 +129,37 @@ func (c Config) bound(o store.Options) store.Options {
 	return o
 }
 
-// build connects the parts and restores the ledger.
-func (n *Node) build() error {
+// build makes the parts and restores the ledger.
+func (n *Node) build() (err error) {
 	c := n.config
-	d := &driver{
-		self: c.Self, quorum: n.quorum, store: n.store, log: c.Log, now: c.hooks.now,
-		inputs: make(chan ledger.In, inputQueue), calls: make(chan func()), part: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
-		faults: newFaults(n.quorum.All(), c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, n.quorum.All())}},
-		trips: make([]replica.Trip, n.quorum.All()), redundant: make([]leakyBucket, n.quorum.All()),
+	n.keys = logstore.Keys{Present: c.CoinKey.Group().PublicKey(), Former: c.Former, Ended: c.Ended, Rules: c.Rules}
+	n.rules = ledger.Config{
+		Quorum: n.quorum, Self: c.Self, Cluster: c.Cluster, Ended: c.Ended, Quorums: n.keys.Quorums(), Roster: c.Roster,
+		Rules: c.Rules, FormerRules: n.keys.FormerRules(),
+		Epochs: c.Epochs, Limits: c.hooks.limits, Signer: coin.Signer(c.CoinKey),
 	}
-	d.intake = newIntake(n.quorum.All(), c.Limits.Backlog, n.store, d.tell)
-	transport, err := net.New(net.Config{
+	n.transport, err = net.New(net.Config{
 		Self: c.Self, Key: c.NodeKey, Peers: c.Peers, Cluster: c.Cluster, Ended: c.Ended, Rules: c.Rules,
 		Roster: c.Introduction,
 		Window: uint64(c.Epochs), Listen: c.Listen, Wrap: c.Wrap, Log: c.Log, Timing: c.hooks.timing,
 		OnPush: func(ctx context.Context, from bft.ID, head []byte, size int64, body io.Reader) error {
-			return d.intake.push(ctx, from, head, size, body)
+			return n.driver.intake.push(ctx, from, head, size, body)
 		},
-		OnPushBegins: func(from bft.ID, head []byte) func() { return d.intake.pushBegins(from, head) },
+		OnPushBegins: func(from bft.ID, head []byte) func() { return n.driver.intake.pushBegins(from, head) },
 		OnRequest:    n.answer,
 		RequestCost:  requestCost,
 	})
 	if err != nil {
 		return err
 	}
-	n.transport, n.driver, n.batcher = transport, d, newBatcher(c.Limits)
-	d.transport, d.batcher = transport, n.batcher
-	d.decisionInputs = make(chan decision.In, inputQueue)
-	keys := logstore.Keys{Present: c.CoinKey.Group().PublicKey(), Former: c.Former, Ended: c.Ended, Rules: c.Rules}
-	d.certifier = &certifier{
-		key: c.CoinKey, keys: keys, tell: d.tell, tellDecisions: d.tellDecisions, decidedMessage: n.DecidedMessage,
-		wake: make(chan struct{}, 1),
-	}
-	d.decider = newDecider(d, c.Cluster, c.hooks.decisions)
-	d.certificates = newCertificateWriter(d)
+	n.head, n.peers, n.batcher = new(head), peers{c.Self, n.quorum, n.transport}, newBatcher(c.Limits)
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
-		Store: n.store, Keys: keys, Links: c.Links,
-		Height: d.height.Load, Certified: d.certificates.height.Load, Wait: d.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
+		Store: n.store, Keys: n.keys, Links: c.Links,
+		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
 	})
-	d.certificates.pruner = pruner{retain: c.Retain, driver: d, needed: n.needed}
-	if len(c.Ended) > 0 {
-		d.certificates.pruner.old = c.Ended[0].Height
-	}
-	if d.certificates.pruner.pruned, err = logstore.Pruned(n.store); err != nil {
+	if n.driver, err = n.newDriver(); err != nil {
 		return err
 	}
-	d.fetcher = newFetcher(n.quorum.All())
-	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(n.quorum.All(), transport), d.intake, c.Log
-	d.fetcher.height, d.fetcher.rtt = d.height.Load, transport.RTT
-	rules := ledger.Config{
-		Quorum: n.quorum, Self: c.Self, Cluster: c.Cluster, Ended: c.Ended, Quorums: keys.Quorums(), Roster: c.Roster,
-		Rules: c.Rules, FormerRules: keys.FormerRules(),
-		Epochs: c.Epochs, Limits: c.hooks.limits, Signer: coin.Signer(c.CoinKey),
-	}
-	d.replica, d.follower = replica.New(replica.Config{Seal: d.seal, Config: rules, Archive: d.decider.stored, KeepDecisions: d.decider.keep}), newFollower(d, rules, n.signed)
-	d.tracker = &batchTracker{driver: d, wake: make(chan struct{}, 1), behindFor: cmp.Or(c.hooks.askAheadAfter, askAheadAfter)}
 	if n.attester, err = n.newAttester(); err != nil {
 		return err
 	}
@@ -187,12 +167,56 @@ func (n *Node) build() error {
 		return err
 	}
 	if n.agreer, err = n.newAgreer(); err == nil { // the book may have begun anew with this era
-		err = d.restore()
+		err = n.driver.restore()
 	}
-	if err == nil && !d.replica.Past().New {
-		err = d.resume()
+	if err == nil && !n.driver.replica.Past().New {
+		err = n.driver.resume()
 	}
 	return err
+}
+
+// newDriver makes the driver and its parts. No part holds the driver: each gets what it needs.
+func (n *Node) newDriver() (*driver, error) {
+	c, nodes := n.config, n.quorum.All()
+	d := &driver{
+		self: c.Self, quorum: n.quorum, store: n.store, head: n.head, transport: n.transport, log: c.Log, now: c.hooks.now,
+		batcher: n.batcher, receipts: receipts{n.batcher, c.Observers.Commit},
+		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()),
+		part: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
+		faults: newFaults(nodes, c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
+		trips: make([]replica.Trip, nodes), redundant: make([]leakyBucket, nodes),
+	}
+	n.head.ended = d.ended
+	d.decider = &decider{
+		peers: n.peers, store: n.store, keys: n.keys, faults: d.faults, changed: &n.head.changed, fail: func(err error) { d.failed = err }, log: c.Log,
+		cluster: c.Cluster, keep: cmp.Or(c.hooks.decisions, decision.MaxKept), journals: map[string]uint64{}, next: firstTopic, awaited: map[string]int{},
+	}
+	d.replica = replica.New(replica.Config{Seal: d.seal, Config: n.rules, Archive: d.decider.stored, KeepDecisions: d.decider.keep})
+	d.decider.replica = d.replica
+	d.certifier = &certifier{
+		key: c.CoinKey, keys: n.keys, tell: d.tell, tellDecisions: d.tellDecisions, cluster: c.Cluster, wake: make(chan struct{}, 1),
+	}
+
+	d.intake = newIntake(nodes, c.Limits.Backlog, n.store, d.tell)
+	d.fetcher = newFetcher(nodes)
+	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
+	d.fetcher.height, d.fetcher.rtt = n.head.height.Load, n.transport.RTT
+	d.follower = newFollower(d, n.rules, func(ctx context.Context, height uint64, hash bft.Hash) error {
+		_, err := d.certifier.gather(ctx, n.peers, height, hash)
+		return err
+	})
+	d.tracker = &batchTracker{
+		peers: n.peers, store: n.store, batcher: n.batcher, receipts: d.receipts, follower: d.follower,
+		wake: make(chan struct{}, 1), behindFor: cmp.Or(c.hooks.askAheadAfter, askAheadAfter),
+	}
+
+	pruned, err := logstore.Pruned(n.store)
+	p := pruner{retain: c.Retain, pruned: pruned, store: n.store, restoreFrom: d.replica.Log().RestoreFrom, needed: n.needed}
+	if len(c.Ended) > 0 {
+		p.old = c.Ended[0].Height
+	}
+	d.certificates = &certificateWriter{store: n.store, transport: n.transport, head: n.head, pruner: p, wake: make(chan struct{}, 1)}
+	return d, err
 }
 
 // answer answers a peer's request.
@@ -210,7 +234,7 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 	case wire.AskShares:
 		return n.serveShares(ctx, body)
 	case wire.AskBeacon:
-		return serveBeacon(n.store, n.driver.certifier.keys, body)
+		return serveBeacon(n.store, n.keys, body)
 	case wire.AskKey:
 		if msg, ok := dkg.Answer(n.config.CoinKey.Secret(), from); ok {
 			if last, ok := n.helped.Swap(from, time.Now()); !ok || time.Since(last.(time.Time)) > time.Minute {
@@ -222,7 +246,7 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 	case wire.AskAttested:
 		return n.attester.answer(body)
 	}
-	return serve(n.store, n.config.Ended, n.driver.certificates.height.Load(), kind, body)
+	return serve(n.store, n.config.Ended, n.head.certified.Load(), kind, body)
 }
 
 // Run takes part in the cluster until ctx ends or something fails. Then it closes the store. A disk
@@ -254,7 +278,7 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("certificates", n.driver.certificates.run)
 	part("certifier", quiet(n.driver.certifier.run))
 	part("memory", n.remember)
-	part("decider", quiet(n.driver.decider.askPeers))
+	part("decider", quiet(n.driver.askForResults))
 	part("agreements", n.readAgreements)
 	part("attester", quiet(n.attester.run))
 	part("follower", quiet(n.driver.follower.run))

@@ -144,5 +144,5 @@ func readCertified(s *store.Store, h uint64) (certifiedBlock, error) {
 
 // Send answers a follower, see [Send].
 func (n *Node) Send(w io.Writer, from, values uint64) error {
-	return Send(w, n.store, n.config.Ended, n.driver.certificates.height.Load(), from, values)
+	return Send(w, n.store, n.config.Ended, n.head.certified.Load(), from, values)
 }

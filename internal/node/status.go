@@ -59,7 +59,7 @@ func (n *Node) status() Status {
 	d, log, counts := n.driver, n.driver.replica.Log(), n.driver.history.counted()
 	s := NewStatus(n.quorum, n.config.Cluster, n.config.Ended, n.config.Rules)
 	s.Node, s.Started, s.MaxValue = n.config.Self, n.started, n.config.Limits.MaxValue
-	s.Height, s.Hash, s.Certified = log.Height(), log.Hash(), d.certificates.height.Load()
+	s.Height, s.Hash, s.Certified = log.Height(), log.Hash(), d.head.certified.Load()
 	s.Waiting, s.Orphans, s.Queued = log.Waiting(), log.Orphans(), n.batcher.queuedBytes()
 	s.Values, s.Coins = counts.Values, counts.Coins
 	s.Skew = d.skew.value().Seconds()
@@ -90,7 +90,7 @@ func (n *Node) status() Status {
 			Height: position.Committed, Certified: position.Certified, Faults: d.faults.count(id),
 		})
 	}
-	s.SetChecks(n.checks(s.Status, up, d.hasStarted(), d.over())...)
+	s.SetChecks(n.checks(s.Status, up, d.hasStarted(), d.head.over())...)
 	return s
 }
 

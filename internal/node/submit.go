@@ -27,7 +27,7 @@ func (n *Node) NewID() batch.ValueID {
 	var random [16]byte
 	rand.Read(random[:]) // never fails
 	now := uint64(max(0, n.config.hooks.now().UnixMilli()))
-	return batch.NewID(max(now, n.driver.logTime.Load()), random)
+	return batch.NewID(max(now, n.head.logTime.Load()), random)
 }
 
 // Submit enqueues a value and waits for its receipt.

@@ -25,7 +25,7 @@ func (d *driver) finish() error {
 	d.wake = r.Wake
 	d.begin(r)
 	defer d.decider.updatePending()
-	if err := d.decider.store(r.Outcomes); err != nil {
+	if err := d.decider.persist(r.Outcomes); err != nil {
 		return err
 	}
 	if r.Sync {
@@ -34,7 +34,7 @@ func (d *driver) finish() error {
 		}
 		d.announce(r.Blocks)
 		d.send(r)
-		d.settle(r.Blocks)
+		d.receipts.give(r.Blocks, d.replica.Log())
 	}
 	for _, s := range r.Sign {
 		d.certifier.sign(s.Epoch, s.Hash)
@@ -54,7 +54,7 @@ func (d *driver) begin(r replica.Ready) {
 		d.intake.listed(r.Listed)
 	}
 	for _, digest := range r.Offer {
-		d.offer(digest)
+		d.tracker.offer(digest)
 	}
 	for _, c := range r.Combine {
 		d.certifier.combine(c)
@@ -124,15 +124,10 @@ func (d *driver) send(r replica.Ready) {
 	}
 	switch {
 	case len(out) > 0:
-		d.transport.SendAt(d.position(), out...)
+		d.transport.SendAt(d.head.position(d.store), out...)
 	case r.Quiet:
-		d.transport.SetPosition(d.position())
+		d.transport.SetPosition(d.head.position(d.store))
 	}
-}
-
-// position is what this node tells its peers: how many durable blocks and certificates it has.
-func (d *driver) position() net.Position {
-	return net.Position{Committed: d.store.Height(), Certified: d.certificates.height.Load()}
 }
 
 // announce updates everything that depends on durable blocks.
@@ -165,11 +160,11 @@ func (d *driver) announce(blocks []replica.Block) {
 // here, so after a restart they know the same.
 func (d *driver) publish(last *ledger.Block) {
 	end, _ := d.replica.Log().End()
-	if d.end.Swap(end) == 0 && end > 0 {
+	if d.head.end.Swap(end) == 0 && end > 0 {
 		d.log.Info("the log says when the era ends", "block", end)
 	}
 	d.tellExpired()
-	d.logTime.Store(last.Wall())
-	d.height.Store(last.Header.Epoch)
-	d.changed.Signal()
+	d.head.logTime.Store(last.Wall())
+	d.head.height.Store(last.Header.Epoch)
+	d.head.changed.Signal()
 }

@@ -13,9 +13,9 @@ import (
 	"abad/ledger"
 )
 
-// settledBatch returns the tickets of an own batch with five values. The last two were submitted
+// resolvedBatch returns the tickets of an own batch with five values. The last two were submitted
 // together. The block has skipped the second and the fourth.
-func settledBatch(t *testing.T) (tickets []*Ticket) {
+func resolvedBatch(t *testing.T) (tickets []*Ticket) {
 	t.Helper()
 	quorum, err := bft.NewQuorum(4)
 	if err != nil {
@@ -35,19 +35,19 @@ func settledBatch(t *testing.T) (tickets []*Ticket) {
 			tickets = append(tickets, ticket)
 		}
 	}
-	d := &driver{batcher: b, observers: Observers{}.withDefaults(), replica: replica.New(replica.Config{Config: ledger.Config{Quorum: quorum, Epochs: 8}})}
+	log := replica.New(replica.Config{Config: ledger.Config{Quorum: quorum, Epochs: 8}}).Log()
 	header := ledger.BlockHeader{Version: ledger.BlockVersion, Era: 1, Epoch: 1, Values: 2}
-	if err := d.replica.Log().Restore(&ledger.Block{Header: header}, []batch.Name{value(77).Name(), value(1).Name()}, true); err != nil {
+	if err := log.Restore(&ledger.Block{Header: header}, []batch.Name{value(77).Name(), value(1).Name()}, true); err != nil {
 		t.Fatal(err)
 	}
-	d.settleBatch(b.takeOpen(), ledger.Taken{Total: 5, Skip: []byte{0b01010}}, 7, 100, false)
+	receipts{b, noObserver{}}.resolve(b.takeOpen(), ledger.Taken{Total: 5, Skip: []byte{0b01010}}, 7, 100, log)
 	return tickets
 }
 
 // A skipped value has no position in the block. It gets the receipt of its first occurrence, if
 // there is one.
 func TestTicketsOfABatchWithRepeats(t *testing.T) {
-	tickets := settledBatch(t)
+	tickets := resolvedBatch(t)
 	for i, index := range map[int]uint64{0: 100, 2: 101, 4: 102} {
 		got, err := tickets[i].Wait(within(t), i-tickets[i].first)
 		if want := (Receipt{Block: 7, Index: index, Took: got.Took}); err != nil || got != want {
@@ -127,8 +127,7 @@ func TestReceiptsOfRepeats(t *testing.T) {
 		t.Fatal(err)
 	}
 	second := ledger.Committed{Block: &ledger.Block{Header: ledger.BlockHeader{Epoch: 2}, Batches: []ledger.Taken{{Digest: digest, Total: 2, Skip: []byte{3}}}}}
-	d := &driver{batcher: b, observers: Observers{}.withDefaults(), replica: r}
-	d.settle([]replica.Block{{Committed: first}, {Committed: second}})
+	receipts{b, noObserver{}}.give([]replica.Block{{Committed: first}, {Committed: second}}, r.Log())
 	if got, err := ticket.Wait(within(t), 0); err != nil || got.Block != 1 || got.Index != 1 {
 		t.Errorf("a value of block 1: %+v, %v", got, err)
 	}

@@ -5,12 +5,12 @@ import (
 	"sync"
 	"time"
 
+	"abad/bft"
 	"abad/internal/pace"
+	"abad/store"
 )
 
 const (
-	// askTimeout is for requests with small answers.
-	askTimeout = 5 * time.Second
 	// askAheadAfter is how long the node must be behind, or a client must wait, before the node
 	// asks peers for receipts. If the node will have the blocks soon, it waits for them, so that
 	// clients find a value here when they have its receipt.
@@ -32,7 +32,11 @@ const (
 // all earlier blocks, which takes long on a slow link. But blocks without payload are small, and
 // they say where its values are.
 type batchTracker struct {
-	driver    *driver
+	peers     peers
+	store     *store.Store
+	batcher   *batcher
+	receipts  receipts
+	follower  *follower
 	wake      chan struct{} // capacity 1: a batch was launched
 	behindFor time.Duration // normally the constant askAheadAfter
 	behind    time.Time     // since when the node is behind; zero: it is not
@@ -44,8 +48,8 @@ type batchTracker struct {
 // launching must be called before a batch is sent. If no other batch is in flight, blocks that
 // correct nodes already have cannot contain own batches.
 func (t *batchTracker) launching() {
-	if _, some := t.driver.batcher.oldestInFlight(); !some {
-		t.advance(t.driver.follower.credibleHeight() + 1)
+	if _, some := t.batcher.oldestInFlight(); !some {
+		t.advance(t.follower.credibleHeight() + 1)
 	}
 }
 
@@ -61,12 +65,12 @@ func (t *batchTracker) advance(to uint64) uint64 {
 }
 
 func (t *batchTracker) run(ctx context.Context) {
-	f := t.driver.follower
+	f := t.follower
 	for {
 		wake, timer := t.wake, (<-chan time.Time)(nil)
-		if since, some := t.driver.batcher.oldestInFlight(); some {
-			for _, d := range t.driver.batcher.overdue(time.Now()) {
-				t.driver.offer(d)
+		if since, some := t.batcher.oldestInFlight(); some {
+			for _, d := range t.batcher.overdue(time.Now()) {
+				t.offer(d)
 			}
 			from := t.advance(f.certified() + 1)
 			if far := f.farBehind(); !far {
@@ -89,17 +93,43 @@ func (t *batchTracker) run(ctx context.Context) {
 	}
 }
 
-// askAhead settles the next blocks that a peer can prove, and returns their number.
+// askAhead gives receipts for the next blocks that a peer can prove, and returns their number.
 func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	s := t.driver.follower.askOne(ctx, from, false)
+	s := t.follower.askOne(ctx, from, false)
 	if s == nil {
 		return 0
 	}
 	for _, b := range s.blocks {
-		t.driver.settleAhead(b.Block)
+		t.receipts.giveAhead(b.Block)
 	}
 	t.advance(from + uint64(len(s.blocks)))
 	return len(s.blocks)
+}
+
+// offer pushes an own batch to all peers that may not have it. The batch is loaded when a push
+// starts, so waiting pushes need no memory. A peer that has requested the batch before that does not
+// get it twice.
+func (t *batchTracker) offer(digest bft.Hash) {
+	for id := range t.peers.others() {
+		t.offerTo(id, digest)
+	}
+}
+
+func (t *batchTracker) offerTo(id bft.ID, digest bft.Hash) {
+	t.peers.transport.Push(id, digest[:], func() ([]byte, error) {
+		if !t.batcher.give(digest, id) {
+			return nil, errHave
+		}
+		return t.load(digest)
+	})
+}
+
+// load returns an own batch: from memory until it is in a block, then from disk.
+func (t *batchTracker) load(digest bft.Hash) ([]byte, error) {
+	if data, some := t.batcher.inFlight(digest); some {
+		return data, nil
+	}
+	return t.store.Batch(digest)
 }

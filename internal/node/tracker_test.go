@@ -61,9 +61,8 @@ func TestReceiptsOfANodeThatIsBehind(t *testing.T) {
 
 // A receipt that comes ahead counts the values before it. If the log already had a value of the
 // batch, the client waits for the block, because only the log knows where that value is.
-func TestSettleAhead(t *testing.T) {
+func TestReceiptsAhead(t *testing.T) {
 	b := newBatcher(Limits{}.withDefaults())
-	d := &driver{batcher: b, observers: Observers{}.withDefaults()}
 	launched := func(name string, values int) (bft.Hash, []*Ticket) {
 		var tickets []*Ticket
 		for i := range values {
@@ -84,7 +83,7 @@ func TestSettleAhead(t *testing.T) {
 		{Digest: partly, Total: 3, Skip: []byte{2}},
 		{Digest: whole, Total: 2},
 	}}
-	d.settleAhead(block)
+	receipts{b, noObserver{}}.giveAhead(block)
 	for i, ticket := range wholeTickets {
 		select {
 		case <-ticket.result.known:

@@ -13,7 +13,6 @@ import (
 
 	"abad/bft"
 	"abad/internal/logstore"
-	"abad/internal/replica"
 	"abad/ledger"
 	"abad/store"
 )
@@ -312,12 +311,12 @@ func TestPruneForgetsNames(t *testing.T) {
 			}
 		}
 	}
-	d := &driver{store: s, replica: replica.New(replica.Config{Config: ledger.Config{Quorum: four, Epochs: 8, Limits: ledger.Limits{Blocks: 10, Span: 1, Uncertified: 10}}})}
-	least := uint64(1000) - d.replica.Log().RestoreFrom(1000) // blocks before the last that a restart reads
-	p := pruner{pruned: 7, driver: d}
+	log := ledger.New(ledger.Config{Quorum: four, Epochs: 8, Limits: ledger.Limits{Blocks: 10, Span: 1, Uncertified: 10}})
+	least := uint64(1000) - log.RestoreFrom(1000) // blocks before the last that a restart reads
+	p := pruner{pruned: 7, store: s, restoreFrom: log.RestoreFrom}
 	for _, c := range []struct{ needed, first uint64 }{{1, 1}, {4, 4}, {6, 6}, {9, 8}} { // the last case: block 8 is not pruned
 		until(c.needed + least)
-		if got := d.replica.Log().RestoreFrom(s.Height()); got != c.needed {
+		if got := log.RestoreFrom(s.Height()); got != c.needed {
 			t.Fatalf("block %d is needed, want %d", got, c.needed)
 		}
 		if err := p.forget(); err != nil {
