@@ -7,7 +7,7 @@ HUNTSEED ?= $(shell date +%s)000000
 
 # What has goroutines. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
-CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/keygen ./internal/member ./internal/lab ./internal/metrics ./net/... ./internal/node ./internal/server ./internal/survey ./internal/top ./store
+CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/logsync ./internal/keygen ./internal/member ./internal/lab ./internal/metrics ./net/... ./internal/node ./internal/server ./internal/survey ./internal/top ./store
 
 # The longest tests of these packages. They build other programs, or open many stores or start many nodes, one
 # after another, and shorter tests do the same things at once.

@@ -1,11 +1,8 @@
 // Package follow mirrors the log of a cluster without being a member of it. It verifies everything
 // with the key of the cluster, so each peer may lie, or say nothing.
 //
-//	follower -> peer   GET /v1/blocks?from=H+1: what comes after my last certificate?
-//	peer -> follower   an offer: blocks, each with the hash of the one before, and certificates;
-//	                   then the batches of these blocks
-//
-// The certificates prove the blocks, and the blocks have the digests of their batches. A batch goes to
+// Package logsync gets proved blocks from the peers, here by GET /v1/blocks?from=H+1, and their batches follow
+// in the same answer. A batch goes to
 // the disk when it fits its digest. A block becomes visible when all of its batches are there. So a
 // crash leaves nothing behind that is not proved, and the next start goes on from there.
 //
@@ -18,6 +15,5 @@
 //
 // # Memory
 //
-// An offer has up to 32 MiB, and at most [maxAsked] of them are read at once. Batches of 8 MiB wait
-// for the disk.
+// Beside the offers (see package logsync), batches of 8 MiB wait for the disk.
 package follow

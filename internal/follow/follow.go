@@ -2,7 +2,6 @@ package follow
 
 import (
 	"context"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -14,10 +13,9 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
-	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
-	"abad/internal/node"
+	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/ledger"
 	"abad/proof"
@@ -56,11 +54,13 @@ type Follower struct {
 	changed pace.Broadcast // there are new blocks
 	view    view
 
+	source source
+	copier *logsync.Copier
+
 	// Only mirror uses these.
-	peers    []*peer
-	patience time.Duration // for each part of an answer
+	peers    []bft.ID // their places in conf
+	progress logsync.Progress
 	skips    logstore.SkipCheck
-	moved    bool      // a peer has blocks of another era
 	pruned   time.Time // since when values are missing that peers have pruned; zero: none are
 }
 
@@ -83,13 +83,15 @@ func New(conf Config) (*Follower, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &Follower{conf: conf, store: s, patience: shortestPatience, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}}
+	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}}
+	f.source = source{conf: &f.conf, view: &f.view, patience: shortestPatience}
+	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Hedge: conf.hedge})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: s, Keys: conf.Keys, Links: conf.Links,
 		Height: s.Height, Certified: f.certified, Wait: f.waitFor, Certify: f.certify,
 	})
 	for i, p := range conf.Peers {
-		f.peers = append(f.peers, &peer{Peer: p, index: i})
+		f.peers = append(f.peers, bft.ID(i))
 		f.view.peers = append(f.view.peers, api.Peer{Node: bft.ID(i), Addr: p.Name, Up: true})
 	}
 	err = logstore.CheckLog(s, conf.Rules)
@@ -111,9 +113,9 @@ func (f *Follower) Run(ctx context.Context) error {
 	return f.store.Guard(func() error { return errors.Join(parts.Wait(), f.store.Close()) })
 }
 
-// Send answers another follower, see [node.Send].
+// Send answers another follower, see [logsync.Log.Send].
 func (f *Follower) Send(w io.Writer, from, values uint64) error {
-	return node.Send(w, f.store, f.conf.Rules.Ended, f.certified(), from, values)
+	return logsync.Log{Store: f.store, Ended: f.conf.Rules.Ended, Certified: f.certified()}.Send(w, from, values)
 }
 
 // certified is the last block with a certificate. The last block of an era needs none.
@@ -142,79 +144,11 @@ func (f *Follower) waitFor(ctx context.Context, holds func() bool) error {
 	}
 }
 
-// certifyTimeout is how long a peer may take for a certificate. It has to ask others for that.
-const certifyTimeout = 3 * time.Second
-
 // certify asks the peers for a certificate of a block's own.
 func (f *Follower) certify(ctx context.Context, height uint64) (ledger.Certificate, error) {
 	hash, err := logstore.HashAt(f.store, height)
 	if err != nil {
 		return ledger.Certificate{}, err
 	}
-	return f.certifyHash(ctx, height, hash)
-}
-
-// confirm makes sure that a block of an earlier key is in the log. Its certificate does not prove it any
-// more: former members may have kept their shares of that key, or lost them to a thief. So the present key
-// has to sign the block.
-func (f *Follower) confirm(ctx context.Context, b node.ProvedBlock) error {
-	height := b.Header.Epoch
-	if _, known := f.conf.Rules.Ended.At(height); known || f.conf.Keys.Of(height) == f.conf.Keys.Present {
-		return nil
-	}
-	_, err := f.certifyHash(ctx, height, b.Hash())
-	return err
-}
-
-func (f *Follower) certifyHash(ctx context.Context, height uint64, hash bft.Hash) (ledger.Certificate, error) {
-	msgs := [][]byte{coin.BlockMessage(hash), coin.BeaconMessage(f.conf.Keys.Round(height))}
-	if f.conf.Keys.Of(height) != f.conf.Keys.Present {
-		msgs = msgs[:1] // there is no beacon by the present key
-	}
-	// Ask all at once, because one may hang.
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	type answer struct {
-		c   ledger.Certificate
-		err error
-	}
-	answers := make(chan answer, len(f.conf.Peers))
-	for _, p := range f.conf.Peers {
-		go func() {
-			c, err := f.certificate(ctx, p.API, height)
-			if err == nil {
-				err = f.conf.Keys.Present.VerifyAll(msgs, [][]byte{c.Block, c.Beacon}[:len(msgs)])
-			}
-			if err != nil {
-				err = fmt.Errorf("%s: %w", p.Name, err)
-			}
-			answers <- answer{c, err}
-		}()
-	}
-	err := logstore.ErrUncertified
-	for range f.conf.Peers {
-		a := <-answers
-		if a.err == nil {
-			return a.c, nil
-		}
-		err = errors.Join(err, a.err)
-	}
-	return ledger.Certificate{}, err
-}
-
-// certificate gets the certificate of a block from a peer.
-func (f *Follower) certificate(ctx context.Context, api *client.Client, height uint64) (c ledger.Certificate, err error) {
-	ctx, cancel := context.WithTimeout(ctx, f.conf.certifyTimeout)
-	defer cancel()
-	block, err := api.Block(ctx, height)
-	if err != nil {
-		return c, err
-	}
-	if block.Certificate == nil {
-		return c, errors.New("it has no certificate")
-	}
-	if c.Block, err = hex.DecodeString(block.Certificate.Block); err == nil {
-		c.Beacon, err = hex.DecodeString(block.Certificate.Beacon)
-	}
-	return c, err
+	return f.source.certify(ctx, height, hash)
 }

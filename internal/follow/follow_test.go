@@ -3,6 +3,7 @@ package follow
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -13,11 +14,12 @@ import (
 	"testing"
 	"time"
 
+	"abad/batch"
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
 	"abad/internal/logstore"
-	"abad/internal/node"
+	"abad/internal/logsync"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/ledger"
@@ -282,7 +284,7 @@ func TestLiars(t *testing.T) {
 				same(t, c, f, api, submit(t, c, fmt.Sprint("late ", i)))
 			}
 			stop()
-			if peers, _ := f.order(time.Now().Add(time.Hour)); peers[0].Name != honest {
+			if best, _ := f.copier.Peers.Pick(f.peers, nil); conf.Peers[best].Name != honest {
 				t.Error("the liar would be asked first")
 			}
 		})
@@ -306,12 +308,12 @@ func TestFormerKey(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := f.confirm(t.Context(), node.ProvedBlock{Block: block}); err != nil {
+	if err := f.copier.Confirm(t.Context(), 0, logsync.Block{Block: block}); err != nil {
 		t.Error(err)
 	}
 	forged := *block
 	forged.Header.Time++
-	if f.confirm(t.Context(), node.ProvedBlock{Block: &forged}) == nil {
+	if f.copier.Confirm(t.Context(), 0, logsync.Block{Block: &forged}) == nil {
 		t.Error("it takes a forged block")
 	}
 }
@@ -417,5 +419,50 @@ func TestCrashes(t *testing.T) {
 	}
 	if crashes < 3 {
 		t.Errorf("only %d crashes", crashes)
+	}
+}
+
+// A follower finds out itself which values the blocks of the first release skipped.
+func TestOldBlocks(t *testing.T) {
+	c := apitest.StartCluster(t, 1, nil)
+	for name, skip := range map[string]byte{"the truth": 1, "a lie": 2} {
+		f, err := New(config(t, c, c.URLs[0]))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer f.store.Close()
+		var blocks []logsync.Block
+		body := []byte{0, 0, 0, 5, 0xa2, 0, 1, 1, 0} // an offer without blocks
+		var previous bft.Hash
+		for i, values := range [][]string{{"once"}, {"once", "more"}} {
+			b := batch.NewBuilder([16]byte{byte(i)})
+			for _, v := range values {
+				b.Add(batch.Value{ID: batch.ValueID{v[0]}, Payload: []byte(v)})
+			}
+			data := b.Bytes()
+			body = append(binary.BigEndian.AppendUint32(body, uint32(len(data))), data...)
+			taken := ledger.Taken{Digest: batch.Digest(data), Total: uint32(len(values))}
+			if len(values) > 1 {
+				taken.Skip = []byte{skip}
+			}
+			block := &ledger.Block{Batches: []ledger.Taken{taken}, Header: ledger.BlockHeader{
+				Version: ledger.BlockVersion, Epoch: uint64(i) + 1, Previous: previous, Values: 1, Root: ledger.MerkleRoot([]bft.Hash{taken.Digest}),
+			}}
+			previous = block.Hash()
+			blocks = append(blocks, logsync.Block{Block: block})
+		}
+		o, err := logsync.Receive(t.Context(), logsync.Request{From: 1}, 1, time.Minute, func(context.Context) (io.ReadCloser, error) {
+			return io.NopCloser(bytes.NewReader(body)), nil
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		lie, err := f.write(blocks, o.Stream, 1)
+		if err != nil || errors.Is(lie, ledger.ErrBlock) != (skip == 2) || lie != nil && skip == 1 {
+			t.Errorf("%s: %v, %v", name, lie, err)
+		}
+		if want := uint64(3 - skip); f.store.Height() != want {
+			t.Errorf("%s: %d blocks, not %d", name, f.store.Height(), want)
+		}
 	}
 }

@@ -3,12 +3,16 @@ package follow
 import (
 	"context"
 	"errors"
-	"slices"
-	"sync"
+	"fmt"
 	"time"
 
+	"abad/batch"
+	"abad/bft"
 	"abad/internal/logstore"
+	"abad/internal/logsync"
 	"abad/internal/pace"
+	"abad/ledger"
+	"abad/store"
 )
 
 const (
@@ -16,15 +20,11 @@ const (
 	waitForBlock = 10 * time.Second
 	// hedge is how long one peer has for its offer before another one is asked too.
 	hedge = time.Second
-	// maxAsked is how many peers are asked at once.
-	maxAsked = 4
-	// shortestPatience is how long a batch may take. If it takes longer, the patience grows up to
-	// longestPatience, because the link may be slow.
-	shortestPatience = 5 * time.Second
-	longestPatience  = 2 * time.Minute
 	// prunedPatience is how long to wait for peers that do not answer, if the others have pruned the
 	// values that come next.
 	prunedPatience = time.Minute
+	// prunedPause is how often the peers are asked meanwhile.
+	prunedPause = time.Second
 	// nextPause is how often to look for the next era, and nextPatience how long the nodes may take to
 	// begin it until an operator has to know.
 	nextPause    = 500 * time.Millisecond
@@ -36,13 +36,13 @@ func (f *Follower) mirror(ctx context.Context) error {
 	var ended time.Time // when the copy had its whole era; zero: it has not
 	for ctx.Err() == nil {
 		over, err := f.over()
-		if err == nil && (over || f.moved) && f.conf.Next != nil {
+		if err == nil && (over || f.source.moved) && f.conf.Next != nil {
 			err = f.conf.Next(ctx)
 		}
 		if err != nil {
 			return err
 		}
-		f.moved = false
+		f.source.moved = false
 		if over {
 			if ended.IsZero() {
 				ended = time.Now()
@@ -53,121 +53,189 @@ func (f *Follower) mirror(ctx context.Context) error {
 			_ = pace.Sleep(ctx, nextPause)
 			continue
 		}
-		a, err := f.next(ctx)
-		if err != nil {
+		if err := f.copyNext(ctx); err != nil {
 			return err
-		}
-		if a == nil {
-			continue
-		}
-		lie, err := f.take(a)
-		if a.close(); err != nil {
-			return err
-		}
-		if lie == nil {
-			f.good(a)
-			f.patience = max(shortestPatience, f.patience*3/4)
-		} else if ctx.Err() == nil {
-			if errors.Is(lie, errSlow) {
-				f.patience = min(2*f.patience, longestPatience)
-			}
-			f.failed(a.peer, lie)
 		}
 	}
 	return nil
 }
 
-// next asks the peers, and returns the first offer that is proved. It returns nil if there is none yet.
-func (f *Follower) next(ctx context.Context) (*answer, error) {
-	peers, later := f.order(time.Now())
-	if len(peers) == 0 {
-		_ = pace.Sleep(ctx, time.Until(later)) // the caller looks at ctx
-		return nil, nil
-	}
+// copyNext stores the next offer that is proved, if there is one.
+func (f *Follower) copyNext(ctx context.Context) error {
 	pruned, err := logstore.Pruned(f.store)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	r := request{from: f.certified() + 1, values: max(pruned, f.store.Height()) + 1, most: f.patience}
-	answers := make(chan *answer)
-	var asking sync.WaitGroup
-	defer asking.Wait()
-	others, end := context.WithCancel(ctx)
-	defer end()
-	another := time.NewTimer(0)
-	defer another.Stop()
-	var asked []*peer // those that have not answered
-	for len(peers) > 0 || len(asked) > 0 {
-		var more <-chan time.Time
-		if len(peers) > 0 && len(asked) < maxAsked {
-			more = another.C
+	values := max(pruned, f.store.Height()) + 1
+	r := f.copier.Next(ctx, f.peers, logsync.Request{From: f.certified() + 1, Values: values, Wait: f.conf.wait})
+	if r == nil {
+		if ctx.Err() != nil {
+			return nil
 		}
-		select {
-		case <-ctx.Done():
-			return nil, nil
-		case <-more:
-			p := peers[0]
-			peers, asked = peers[1:], append(asked, p)
-			asking.Go(func() {
-				a := f.ask(ctx, others, p, r)
-				select {
-				case answers <- a:
-				case <-others.Done():
-					a.close()
-				}
-			})
-			another.Reset(f.conf.hedge)
-		case a := <-answers:
-			asked = slices.DeleteFunc(asked, func(p *peer) bool { return p == a.peer })
-			switch {
-			case ctx.Err() != nil:
-			case a.err != nil:
-				f.failed(a.peer, a.err)
-			case len(a.Blocks) == 0:
-				a.idle = time.Now()
-				f.good(a)
-				a.close()
-				return nil, nil
-			case a.First > r.values && a.Blocks[len(a.Blocks)-1].Header.Epoch >= r.values:
-				a.first = a.First // another peer may have the values still
-			default:
-				a.first = 0
-				a.keep()
-				a.slow.Stop()
-				for _, p := range asked {
-					p.idle = time.Now()
-				}
-				return a, nil
-			}
-			a.close()
-			another.Reset(0)
-		}
+		return f.skip(ctx, values)
 	}
-	return nil, f.skip(ctx, r.values)
+	var lie error
+	if len(r.Blocks) > 0 {
+		lie, err = f.write(r.Blocks, r.Stream, values)
+	}
+	if r.Close(); err != nil || lie != nil && ctx.Err() != nil {
+		return err
+	}
+	f.copier.Judge(r.Peer, lie)
+	if errors.Is(lie, logsync.ErrSlow) {
+		f.source.patience = min(2*f.source.patience, longestPatience)
+	}
+	if lie != nil {
+		return nil
+	}
+	if f.view.good(r.Peer, r.Last) {
+		f.conf.Log.Info("a node gives us the log again", "peer", f.conf.Peers[r.Peer].Name)
+	}
+	if len(r.Blocks) > 0 {
+		f.source.patience = max(shortestPatience, f.source.patience*3/4)
+	}
+	f.progress.Advance(f.conf.Log, f.certified(), r.Last)
+	f.progress.Finish(f.conf.Log, f.certified(), r.Last)
+	return nil
 }
 
 // skip gives up values that no peer has any more. Those that do not answer get some time, and a peer
 // that lies does not count.
 func (f *Follower) skip(ctx context.Context, values uint64) error {
-	first, count := uint64(0), 0
-	for _, p := range f.peers {
-		if p.first > values && p.pause == 0 {
-			count++
-			if first == 0 || p.first < first {
-				first = p.first
-			}
-		}
-	}
+	count, first := f.copier.Peers.Pruned(values)
 	if count == 0 {
-		return nil // they have failed, and next waits for them
+		return nil // they have failed, and the copier waits for them
 	}
 	if f.pruned.IsZero() {
 		f.pruned = time.Now()
 	}
 	if count < len(f.peers) && (count < f.conf.Quorum.Amplify() || time.Since(f.pruned) < f.conf.prunedPatience) {
-		_ = pace.Sleep(ctx, firstPause)
+		_ = pace.Sleep(ctx, prunedPause)
 		return nil
 	}
 	f.conf.Log.Warn("the nodes have pruned old values: we have only the headers and certificates of these blocks", "from", values, "to", first-1)
 	return logstore.SetPruned(f.store, first-1)
+}
+
+// writeBytes is how many bytes of batches wait for the disk. Small blocks share its syncs.
+const writeBytes = batch.MaxSize
+
+// ErrTwoLogs says that certificates prove two different blocks of the same height. So more than f nodes
+// lie, or somebody has f+1 shares of the key.
+var ErrTwoLogs = errors.New("the cluster has certified two different logs")
+
+// write stores proved blocks, and from height values on their batches. lie is what is wrong with the peer. The blocks
+// before that are stored. err is about this machine, or [ErrTwoLogs].
+func (f *Follower) write(blocks []logsync.Block, batches *logsync.Stream, values uint64) (lie, err error) {
+	if err := f.follows(blocks); err != nil {
+		return nil, err
+	}
+	w := writer{store: f.store, changed: &f.changed}
+	for _, b := range blocks {
+		var names []batch.Name
+		if b.Height() >= values {
+			if names, lie = w.addBatches(batches, b.Batches); lie != nil {
+				break
+			}
+			f.pruned = time.Time{}
+			if b.Unproved() { // only our own copy of the blocks before it can tell
+				if err := w.flush(); err != nil {
+					return nil, err
+				}
+				err := f.skips.Check(b.Block)
+				if errors.Is(err, ledger.ErrBlock) {
+					lie = err
+					break
+				}
+				if errors.Is(err, ledger.ErrUnsure) { // so we begin after this block
+					names, err = nil, logstore.SetPruned(f.store, b.Height())
+				}
+				if err != nil {
+					return nil, err
+				}
+			}
+		}
+		if w.addBlock(b, names); w.size >= writeBytes {
+			if err := w.flush(); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return lie, w.flush()
+}
+
+// writer collects blocks for the disk.
+type writer struct {
+	store   *store.Store
+	changed *pace.Broadcast // signals new blocks
+
+	blocks       []store.Block
+	certificates []store.Certificate
+	stored       []func() error // wait for the batches
+	size         int            // of these, in bytes
+}
+
+// addBatches reads the batches of a block, and returns the names of the values that it took.
+func (w *writer) addBatches(from *logsync.Stream, list []ledger.Taken) (names []batch.Name, lie error) {
+	for _, t := range list {
+		data, taken, err := from.Batch(t)
+		if err != nil {
+			return nil, err
+		}
+		names, w.size = append(names, taken...), w.size+len(data)
+		w.stored = append(w.stored, w.store.QueueBatch(t.Digest, 0, data))
+	}
+	return names, nil
+}
+
+// addBlock adds a block, or only its certificate if the store has it already. names is nil if its values were pruned.
+func (w *writer) addBlock(b logsync.Block, names []batch.Name) {
+	if b.Height() > w.store.Height() {
+		w.blocks = append(w.blocks, store.Block{Height: b.Height(), Record: b.Encode(), Names: logstore.JoinNames(names), Taken: logstore.Digests(b.Block)})
+	}
+	if !b.Certificate.IsZero() {
+		w.certificates = append(w.certificates, store.Certificate{Height: b.Height(), Data: b.Certificate.Encode()})
+	}
+}
+
+// flush makes the blocks durable, and shows them to readers.
+func (w *writer) flush() error {
+	for _, stored := range w.stored {
+		if err := stored(); err != nil {
+			return err
+		}
+	}
+	if err := w.store.Commit(w.blocks, nil); err != nil {
+		return err
+	}
+	if err := w.store.PutCertificates(w.certificates); err != nil {
+		return err
+	}
+	w.changed.Signal()
+	*w = writer{store: w.store, changed: w.changed}
+	return nil
+}
+
+// follows checks that the blocks go on from ours.
+func (f *Follower) follows(blocks []logsync.Block) error {
+	height := f.store.Height()
+	check := func(at uint64, hash bft.Hash) error {
+		ours, err := logstore.HashAt(f.store, at)
+		if err == nil && ours != hash {
+			err = fmt.Errorf("%w: block %d is %s here, and %s at a node", ErrTwoLogs, at, ours, hash)
+		}
+		return err
+	}
+	first := blocks[0].Header
+	if err := check(first.Epoch-1, first.Previous); err != nil {
+		return err
+	}
+	for _, b := range blocks {
+		if b.Header.Epoch <= height {
+			if err := check(b.Header.Epoch, b.Hash()); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }

@@ -8,8 +8,9 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/bft"
+	"abad/internal/health"
 	"abad/internal/logstore"
-	"abad/internal/node"
 )
 
 // silentAfter is how long no peer needs to answer until the follower is not ready.
@@ -38,28 +39,34 @@ type view struct {
 	last  uint64    // the last block that this peer could prove
 }
 
-func (v *view) good(peer int, last uint64) {
+// good records a good answer, and reports whether the one before was bad.
+func (v *view) good(peer bft.ID, last uint64) (back bool) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	p := &v.peers[peer]
+	back = !p.Up
 	p.Up, p.Error, p.Height, p.Certified = true, "", last, last
 	v.heard, v.last = time.Now(), last
+	return back
 }
 
-func (v *view) failed(peer int, err error, lied bool) {
+// failed records a bad answer, and reports whether the one before was good.
+func (v *view) failed(peer bft.ID, err error, lied bool) (first bool) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	p := &v.peers[peer]
+	first = p.Up
 	p.Up, p.Error = false, err.Error()
 	if lied {
 		p.Faults++
 	}
+	return first
 }
 
 // Status describes the follower in the words of a node. Its peers are those that it asks, in the given
 // order.
-func (f *Follower) Status(context.Context) (s node.Status, err error) {
-	s = node.NewStatus(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
+func (f *Follower) Status(context.Context) (s health.Status, err error) {
+	s = health.New(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
 	s.Node, s.Started = -1, f.view.started
 	s.First, s.Height, s.Certified = f.First(), f.Height(), f.certified()
 	if s.Hash, err = logstore.HashAt(f.store, s.Height); err != nil {

@@ -77,3 +77,8 @@ func (k Keys) FormerRules() (list []bft.Rules) {
 	}
 	return list
 }
+
+// Messages returns what the certificate of a block signs: the block, and its beacon.
+func (k Keys) Messages(height uint64, hash bft.Hash) [][]byte {
+	return [][]byte{coin.BlockMessage(hash), coin.BeaconMessage(k.Round(height))}
+}

@@ -98,6 +98,20 @@ func readValues(s *store.Store, height uint64) ([]batch.Value, error) {
 	return values, nil
 }
 
+// TakenNames checks a batch against what a block says of it, and returns the names of the values that the block took.
+func TakenNames(data []byte, t ledger.Taken) (names []batch.Name, err error) {
+	all, err := batch.Check(data)
+	if err != nil || len(all) != int(t.Total) {
+		return nil, fmt.Errorf("batch %s of %d values: %w", t.Digest.Short(), t.Total, errors.Join(batch.ErrMalformed, err))
+	}
+	for i, name := range all {
+		if !t.Skipped(i) {
+			names = append(names, name)
+		}
+	}
+	return names, nil
+}
+
 // JoinNames returns the stored form of the names of values.
 func JoinNames(names []batch.Name) []byte {
 	all := make([]byte, 0, len(names)*len(batch.Name{}))

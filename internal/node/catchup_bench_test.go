@@ -4,9 +4,11 @@ import (
 	"context"
 	"fmt"
 	"testing"
+	"time"
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/netem"
 	"abad/internal/wire"
 	"abad/net"
 )
@@ -40,6 +42,47 @@ func BenchmarkCatchUp(b *testing.B) {
 			}
 			b.ReportMetric(float64(shape.blocks)*float64(b.N)/b.Elapsed().Seconds(), "blocks/s")
 		})
+	}
+}
+
+// BenchmarkPullWindow shows why a catch-up adapts how many batches it requests at once: no fixed number suits both a
+// slow link and a long one.
+func BenchmarkPullWindow(b *testing.B) {
+	for _, link := range []struct {
+		name         string
+		network      netem.Network
+		blocks, size int
+	}{
+		{"slow", netem.Network{Bandwidth: 1}, 64, usualSize - 1<<10},
+		{"far", netem.Uniform(3, 300*time.Millisecond), 600, 64 << 10},
+	} {
+		for _, fixed := range []int{0, startPulls, maxPulls} {
+			b.Run(fmt.Sprintf("%s/fixed=%d", link.name, fixed), func(b *testing.B) {
+				c := newCluster(b, 3)
+				c.emulate(link.network)
+				c.meddle = func(n *Node) {
+					for _, w := range n.driver.catchUp.windows {
+						if fixed > 0 {
+							w.size, w.least, w.most = fixed, fixed, fixed
+						}
+					}
+				}
+				f := c.forge(link.blocks, link.size)
+				for i := range 2 {
+					c.give(i, f)
+					c.start(i)
+				}
+				for b.Loop() {
+					c.confs[2].Dir = b.TempDir()
+					c.start(2)
+					ctx, cancel := context.WithTimeout(b.Context(), 200*time.Second)
+					_ = c.nodes[2].WaitCertificate(ctx, uint64(link.blocks)) // the height says how far it got
+					cancel()
+					b.ReportMetric(float64(c.nodes[2].Height()), "blocks")
+					c.kill(2)
+				}
+			})
+		}
 	}
 }
 

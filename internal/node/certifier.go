@@ -3,11 +3,8 @@ package node
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"sync"
-
-	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
 	"abad/coin"
@@ -61,7 +58,7 @@ func (c *certifier) combine(in ledger.Combine) {
 // certificate combines the shares of f+1 nodes. If some are bad, it returns their nodes and no
 // certificate.
 func (c *certifier) certificate(in ledger.Combine) (ledger.Certificate, []bft.ID) {
-	sigs, bad := c.combined([][]byte{coin.BlockMessage(in.Hash), coin.BeaconMessage(c.keys.Round(in.Epoch))}, in.Block, in.Beacon)
+	sigs, bad := c.combined(c.keys.Messages(in.Epoch, in.Hash), in.Block, in.Beacon)
 	if sigs == nil {
 		return ledger.Certificate{}, bad
 	}
@@ -146,37 +143,7 @@ func (c *certifier) combineDecision(in decision.Combine) {
 
 // verify checks the certificate of a block.
 func (c *certifier) verify(epoch uint64, hash bft.Hash, cert ledger.Certificate) error {
-	return c.keys.Of(epoch).VerifyAll(
-		[][]byte{coin.BlockMessage(hash), coin.BeaconMessage(c.keys.Round(epoch))}, [][]byte{cert.Block, cert.Beacon})
-}
-
-// verifyPart is how many certificates one processor checks together.
-const verifyPart = 16
-
-// verifyAll checks the certificates of these blocks on all processors. Some blocks have none.
-func verifyAll(keys logstore.Keys, blocks []ProvedBlock) error {
-	blocks = slices.DeleteFunc(slices.Clone(blocks), func(b ProvedBlock) bool { return b.Certificate.IsZero() })
-	var work errgroup.Group
-	for len(blocks) > 0 {
-		n, key := 1, keys.Of(blocks[0].height())
-		for n < min(len(blocks), verifyPart) && keys.Of(blocks[n].height()) == key {
-			n++
-		}
-		part := blocks[:n]
-		blocks = blocks[n:]
-		work.Go(func() error {
-			var msgs, sigs [][]byte
-			for _, b := range part {
-				msgs = append(msgs, coin.BlockMessage(b.Hash()), coin.BeaconMessage(keys.Round(b.height())))
-				sigs = append(sigs, b.Certificate.Block, b.Certificate.Beacon)
-			}
-			if err := key.VerifyAll(msgs, sigs); err != nil {
-				return fmt.Errorf("certificates of blocks %d to %d: %w", part[0].height(), part[len(part)-1].height(), err)
-			}
-			return nil
-		})
-	}
-	return work.Wait()
+	return c.keys.Of(epoch).VerifyAll(c.keys.Messages(epoch, hash), [][]byte{cert.Block, cert.Beacon})
 }
 
 func (c *certifier) add(j job) {

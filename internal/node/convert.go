@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/codec"
@@ -126,15 +125,11 @@ func (c *conversion) batches(block *ledger.Block) (names []byte, err error) {
 		if err != nil {
 			return nil, err
 		}
-		all, err := batch.Check(data)
-		if err != nil || len(all) != int(t.Total) {
-			return nil, fmt.Errorf("batch %s of %d values: %w", t.Digest.Short(), t.Total, errors.Join(batch.ErrMalformed, err))
+		taken, err := logstore.TakenNames(data, t)
+		if err != nil {
+			return nil, err
 		}
-		for i, name := range all {
-			if !t.Skipped(i) {
-				names = append(names, name[:]...)
-			}
-		}
+		names = append(names, logstore.JoinNames(taken)...)
 		c.stored, c.size = append(c.stored, c.to.QueueBatch(t.Digest, 0, data)), c.size+len(data)
 	}
 	return names, nil

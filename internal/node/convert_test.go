@@ -77,13 +77,7 @@ func (c *cluster) catchUpDespite(f, lie *forged, at, height uint64) {
 	c.start(1)
 	c.start(2)
 	n := c.nodes[2]
-	peers := n.driver.follower.blockPeers
-	blamed := func() bool {
-		peers.mu.Lock()
-		defer peers.mu.Unlock()
-		return peers.peers[1].cost >= failureCost
-	}
-	for ctx := within(t); !blamed(); runtime.Gosched() {
+	for ctx := within(t); !n.driver.catchUp.copier.Peers.Suspect(1); runtime.Gosched() {
 		if ctx.Err() != nil {
 			t.Fatal("nobody blames the liar")
 		}
@@ -157,9 +151,9 @@ func TestPruneOldBlocks(t *testing.T) {
 func TestLostValuesNeedWitnesses(t *testing.T) {
 	n := unstarted(t)
 	said := false
-	n.driver.log = slog.New(hears{n.driver.log.Handler(), "no longer have old values", func() { said = true }})
+	n.driver.catchUp.log = slog.New(hears{n.driver.log.Handler(), "no longer have old values", func() { said = true }})
 	for i, from := range []bft.ID{1, 1, 2} {
-		n.driver.follower.useless(from, errGone)
+		n.driver.catchUp.blame(from, errGone)
 		if said != (i == 2) {
 			t.Errorf("after %d answers it was said: %v", i+1, said)
 		}

@@ -41,7 +41,7 @@ type driver struct {
 	intake       *intake
 	fetcher      *fetcher
 	certifier    *certifier
-	follower     *follower
+	catchUp      *catchUp
 	certificates *certificateWriter
 	decider      *decider
 	faults       *faults

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/logsync"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/store"
@@ -19,7 +19,7 @@ import (
 // get them, and waiting values get into the log.
 func TestEndWithoutCertificate(t *testing.T) {
 	c := newCluster(t, 3)
-	f := c.forge(rangeBlocks+20, 10)
+	f := c.forge(logsync.OfferBlocks+20, 10)
 	for k := 9; k < len(f.certs); k++ {
 		f.certs[k] = ledger.Certificate{}
 	}
@@ -90,11 +90,11 @@ func TestGivenUpBlocks(t *testing.T) {
 	}
 	defer n.store.Close()
 	offer := func(from, to int) error {
-		var blocks []certifiedBlock
+		var blocks []logsync.RawBlock
 		for k := from; k <= to; k++ {
-			blocks = append(blocks, certifiedBlock{Block: f.blocks[k-1].Encode(), Certificate: f.certs[k-1]})
+			blocks = append(blocks, logsync.RawBlock{Block: f.blocks[k-1].Encode(), Certificate: f.certs[k-1]})
 		}
-		_, err := n.driver.follower.check(0, uint64(from), codec.Marshal(blocksAnswer{Blocks: blocks}))
+		_, err := logsync.Verify(n.rules, n.keys, uint64(from), blocks)
 		return err
 	}
 	if err := offer(1, 20); err != nil {

@@ -26,10 +26,10 @@ func (d *driver) event(e net.Event) {
 		for _, digest := range d.batcher.takeBack(e.From) {
 			d.tracker.offerTo(e.From, digest)
 		}
-		pace.Wake(d.follower.linked)
+		pace.Wake(d.catchUp.linked)
 	}
 	if e.Kind == net.LinkUp || e.Kind == net.Frame {
-		d.follower.setPosition(e.From, e.Position)
+		d.catchUp.setPosition(e.From, e.Position)
 		d.replica.Heard(e.From, e.Position.Committed)
 	}
 	idle, faults := 0, d.faults.count(e.From)

@@ -2,43 +2,51 @@ package node
 
 import (
 	"context"
+	"errors"
+	"log/slog"
 	"slices"
 	"sync"
 	"time"
 
 	"abad/bft"
+	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/logsync"
 	"abad/internal/pace"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
+	"abad/store"
 )
 
 const (
-	// followAfter is how long a node that is slightly behind waits for votes before it requests
+	// catchUpAfter is how long a node that is slightly behind waits for votes before it requests
 	// blocks.
-	followAfter = 200 * time.Millisecond
+	catchUpAfter = 200 * time.Millisecond
 	// certificateAfter is the same for certificates, which come less often than blocks.
 	certificateAfter = time.Second
-	// maxBackoff is how often this time can double while peers have nothing to offer.
-	maxBackoff = 5
+	// maxCatchUpPause is how long the pause between attempts gets while peers have nothing to offer.
+	maxCatchUpPause = 32 * catchUpAfter
 )
 
-// follower fetches certified blocks if peers have already deleted the votes that this node would
-// need. It need not trust them, because certificates are proofs.
-type follower struct {
-	driver     *driver
-	rules      ledger.Config
-	blockPeers *peerSelector // chooses whom to ask for blocks
-	batchPeers *peerSelector // chooses whom to ask for batches
-	windows    []*pullWindow // by peer
-	progress   catchUpProgress
+// catchUp fetches certified blocks if peers have already deleted the votes that this node would
+// need, and gives them to the driver. Package logsync chooses the peers and checks what they say.
+type catchUp struct {
+	peers   peers
+	epochs  int // see [Config]
+	store   *store.Store
+	head    *head
+	fetcher *fetcher
+	tell    func(context.Context, ledger.In) error
+	log     *slog.Logger
+
+	copier     *logsync.Copier
+	batchPeers *logsync.Peers // chooses whom to ask for batches
+	windows    []*pullWindow  // by peer
+	progress   logsync.Progress
 	skips      logstore.SkipCheck
-	without    bft.IDSet                                                     // peers whose blocks have values that are gone
-	told       sync.Once                                                     // that they are
-	signed     func(ctx context.Context, height uint64, hash bft.Hash) error // asks f+1 members to sign a block
-	chain      chain                                                         // of an earlier key
-	chainTime  time.Duration                                                 // how long a peer may take for it
-	chainSlow  bool                                                          // some peer has taken longer
+	without    bft.IDSet // peers whose blocks have values that are gone
+	told       sync.Once // that they are
 
 	mu        sync.Mutex
 	positions []net.Position
@@ -46,21 +54,53 @@ type follower struct {
 	linked    chan struct{} // capacity 1: a link is up again
 }
 
-func newFollower(d *driver, rules ledger.Config, signed func(context.Context, uint64, bft.Hash) error) *follower {
-	n := d.quorum.All()
-	return &follower{
-		driver: d, rules: rules, signed: signed, skips: logstore.SkipCheck{Store: d.store}, blockPeers: newPeerSelector(n), batchPeers: newPeerSelector(n), windows: newPullWindows(n), chainTime: chainTime,
-		positions: make([]net.Position, n), wake: make(chan struct{}, 1), linked: make(chan struct{}, 1),
+func (n *Node) newCatchUp(d *driver) *catchUp {
+	nodes, source := n.quorum.All(), linkSource{n.peers, d.certifier, n.config.Log}
+	return &catchUp{
+		peers: n.peers, epochs: n.config.Epochs, store: n.store, head: n.head, fetcher: d.fetcher, tell: d.tell, log: n.config.Log,
+		copier:     logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: source, Peers: nodes}),
+		batchPeers: logsync.NewPeers(nodes), windows: newPullWindows(nodes), skips: logstore.SkipCheck{Store: n.store},
+		positions: make([]net.Position, nodes), wake: make(chan struct{}, 1), linked: make(chan struct{}, 1),
 	}
 }
 
+// linkSource is the [logsync.Source] of a node.
+type linkSource struct {
+	peers     peers
+	certifier *certifier
+	log       *slog.Logger
+}
+
+func (s linkSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (logsync.Offer, error) {
+	body := codec.Marshal(wire.BlockRequest{From: r.From, Whole: r.Values != logsync.NoValues})
+	answer, err := s.peers.transport.Request(ctx, peer, wire.AskBlocks, body, logsync.MaxOfferBytes, nil)
+	if err != nil {
+		return logsync.Offer{}, err
+	}
+	return logsync.DecodeMessage(answer)
+}
+
+// Signed asks f+1 members to sign a block.
+func (s linkSource) Signed(ctx context.Context, height uint64, hash bft.Hash) error {
+	_, err := s.certifier.gather(ctx, s.peers, height, hash)
+	return err
+}
+
+// Failed leaves no peer alone: it may be the only one with a block, and this node may be needed for a quorum.
+func (s linkSource) Failed(peer bft.ID, err error) time.Duration {
+	if !errors.Is(err, net.ErrDown) {
+		s.log.Debug("catch-up", "peer", peer, "err", err)
+	}
+	return 0
+}
+
 // setPosition notes what a peer reports about its log.
-func (f *follower) setPosition(from bft.ID, p net.Position) {
-	f.mu.Lock()
-	f.positions[from] = p
-	f.mu.Unlock()
-	if mayHave(p) > f.certified() {
-		pace.Wake(f.wake)
+func (c *catchUp) setPosition(from bft.ID, p net.Position) {
+	c.mu.Lock()
+	c.positions[from] = p
+	c.mu.Unlock()
+	if mayHave(p) > c.certified() {
+		pace.Wake(c.wake)
 	}
 }
 
@@ -69,50 +109,50 @@ func (f *follower) setPosition(from bft.ID, p net.Position) {
 func mayHave(p net.Position) uint64 { return max(p.Committed, p.Certified) }
 
 // position returns what a peer last reported.
-func (f *follower) position(id bft.ID) net.Position {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return f.positions[id]
+func (c *catchUp) position(id bft.ID) net.Position {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.positions[id]
 }
 
 // certified is the last block that is proved here.
-func (f *follower) certified() uint64 { return f.driver.head.certified.Load() }
+func (c *catchUp) certified() uint64 { return c.head.certified.Load() }
 
 // credibleHeight is a height that some correct node has certified: the (f+1)th highest claim.
-func (f *follower) credibleHeight() uint64 {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	claims := make([]uint64, 0, len(f.positions))
-	for _, p := range f.positions {
+func (c *catchUp) credibleHeight() uint64 {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	claims := make([]uint64, 0, len(c.positions))
+	for _, p := range c.positions {
 		claims = append(claims, p.Certified)
 	}
 	slices.Sort(claims)
-	return claims[len(claims)-f.driver.quorum.Amplify()]
+	return claims[len(claims)-c.peers.quorum.Amplify()]
 }
 
 // peersWith returns the peers that may have block h with its certificate.
-func (f *follower) peersWith(h uint64) (peers []bft.ID) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	for id, p := range f.positions {
-		if mayHave(p) >= h && bft.ID(id) != f.driver.self {
+func (c *catchUp) peersWith(h uint64) (peers []bft.ID) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for id, p := range c.positions {
+		if mayHave(p) >= h && bft.ID(id) != c.peers.self {
 			peers = append(peers, bft.ID(id))
 		}
 	}
 	return peers
 }
 
-func (f *follower) run(ctx context.Context) {
+func (c *catchUp) run(ctx context.Context) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
 	var blocks, certificates stallTimer
-	failures := 0 // failed attempts in a row
+	backoff := pace.Backoff{Min: 2 * catchUpAfter, Max: maxCatchUpPause}
 	for {
-		if len(f.peersWith(f.certified()+1)) == 0 {
+		if len(c.peersWith(c.certified()+1)) == 0 {
 			select {
 			case <-ctx.Done():
 				return
-			case <-f.wake:
+			case <-c.wake:
 				blocks, certificates = stallTimer{}, stallTimer{} // there was nothing to wait for until now
 				continue
 			}
@@ -120,24 +160,25 @@ func (f *follower) run(ctx context.Context) {
 		// Blocks may arrive without certificates, if peers have deleted their shares. Then this
 		// node could never delete its journal.
 		now := time.Now()
-		stuck := blocks.stalledFor(f.driver.store.Height(), now) >= followAfter && f.missesBlock() ||
-			certificates.stalledFor(f.certified(), now) >= certificateAfter && f.certified() < f.driver.store.Height()
+		stuck := blocks.stalledFor(c.store.Height(), now) >= catchUpAfter && c.missesBlock() ||
+			certificates.stalledFor(c.certified(), now) >= certificateAfter && c.certified() < c.store.Height()
 		if !stuck {
-			failures = 0
+			backoff.Reset()
 		}
-		if stuck || f.farBehind() {
-			if f.catchUp(ctx) {
-				failures = 0
+		pause := catchUpAfter
+		if stuck || c.farBehind() {
+			if c.fetch(ctx) {
+				backoff.Reset()
 				continue
 			}
-			failures = min(failures+1, maxBackoff)
+			pause = backoff.Next()
 		}
-		timer.Reset(max(followAfter<<failures, f.driver.fetcher.grace()))
+		timer.Reset(max(pause, c.fetcher.grace()))
 		select {
 		case <-ctx.Done():
 			return
-		case <-f.linked:
-			failures = 0 // this peer may have what the others lack
+		case <-c.linked:
+			backoff.Reset() // this peer may have what the others lack
 		case <-timer.C:
 		}
 	}
@@ -160,13 +201,13 @@ func (r *stallTimer) stalledFor(value uint64, now time.Time) time.Duration {
 // missesBlock reports whether a peer has the next block and this node is not just waiting for
 // batches of it. The fetcher looks for those already, and a second request would make a slow link
 // slower.
-func (f *follower) missesBlock() bool {
-	next := f.driver.store.Height() + 1
-	return len(f.peersWith(next)) > 0 && !f.driver.fetcher.blockWaits(next)
+func (c *catchUp) missesBlock() bool {
+	next := c.store.Height() + 1
+	return len(c.peersWith(next)) > 0 && !c.fetcher.blockWaits(next)
 }
 
 // farBehind reports whether a correct node has certified blocks whose votes are gone. The claim of
 // a single peer does not count here. That peer is asked if blocks stop coming.
-func (f *follower) farBehind() bool {
-	return f.credibleHeight() > f.driver.store.Height()+uint64(f.rules.Epochs)
+func (c *catchUp) farBehind() bool {
+	return c.credibleHeight() > c.store.Height()+uint64(c.epochs)
 }

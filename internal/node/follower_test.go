@@ -4,8 +4,8 @@ import "testing"
 
 // If one node claims to be far ahead, nobody believes it. If two of four do, it must be true.
 func TestFarBehind(t *testing.T) {
-	f := unstarted(t).driver.follower
-	epochs := uint64(f.rules.Epochs)
+	f := unstarted(t).driver.catchUp
+	epochs := uint64(f.epochs)
 	for name, c := range map[string]struct {
 		certified []uint64 // what the peers claim
 		want      bool

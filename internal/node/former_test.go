@@ -2,12 +2,11 @@ package node
 
 import (
 	"context"
-	"errors"
 	"testing"
 
 	"abad/bft"
 	"abad/internal/logstore"
-	"abad/net"
+	"abad/internal/logsync"
 )
 
 // Former members may keep their shares of the old key. With these they can certify another past, and a
@@ -15,7 +14,7 @@ import (
 // lead to the end of the era.
 func TestAnotherPast(t *testing.T) {
 	before, c := newCluster(t, 3), newCluster(t, 4)
-	past, other := before.forge(rangeBlocks+40, 10), before.forge(rangeBlocks+40, 10)
+	past, other := before.forge(logsync.OfferBlocks+40, 10), before.forge(logsync.OfferBlocks+40, 10)
 	q, err := bft.NewQuorum(3)
 	if err != nil {
 		t.Fatal(err)
@@ -31,37 +30,24 @@ func TestAnotherPast(t *testing.T) {
 	c.submitAll(100, 110, 0, 1, 2)
 	c.sameLogs(len(past.blocks)+10, 0, 1, 2, 3)
 	for name, f := range map[string]*forged{"the log": past, "another past": other} {
-		from := &blockRange{from: 0, blocks: []fetchedBlock{{ProvedBlock: ProvedBlock{f.blocks[9], f.certs[9]}}}}
+		block := logsync.Block{Block: f.blocks[9], Certificate: f.certs[9]}
 		for _, i := range []int{1, 3} {
-			confirm := func() error { return c.nodes[i].driver.follower.confirm(within(t), from) }
+			n := c.nodes[i]
+			confirm := func() error { return n.driver.catchUp.copier.Confirm(within(t), 0, block) }
 			if f == past {
 				onDemand(t, func() (bool, error) { return true, confirm() })
 			} else if confirm() == nil {
 				t.Errorf("node %d believes in %s", i, name)
 			}
-			follower := c.nodes[i].driver.follower
-			signed := follower.signed
-			follower.signed = func(context.Context, uint64, bft.Hash) error { return logstore.ErrUncertified }
-			if err := confirm(); (err == nil) != (f == past) {
+			alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{linkSource{peers: n.peers}}, Peers: 4})
+			if err := alone.Confirm(within(t), 0, block); (err == nil) != (f == past) {
 				t.Errorf("nobody signs, and for node %d %s ends with %v", i, name, err)
 			}
-			if _, known := follower.chain.at(uint64(len(past.blocks))); f == past && !known {
-				t.Errorf("node %d does not know the hashes", i)
-			}
-			follower.signed = signed
-		}
-	}
-
-	// A peer that is too slow does not keep the node from the others. All get more time in the end.
-	f := c.nodes[3].driver.follower
-	f.chain, f.chainTime = chain{}, 1
-	f.signed = func(context.Context, uint64, bft.Hash) error { return logstore.ErrUncertified }
-	if s, err := f.askPeer(within(t), 0, 1, false); !errors.Is(err, net.ErrSlow) {
-		t.Errorf("%v, %v", s, err)
-	}
-	for ctx := within(t); f.askOne(ctx, 1, false) == nil; {
-		if ctx.Err() != nil {
-			t.Fatal("it never has enough time")
 		}
 	}
 }
+
+// unsigned is a source whose members sign nothing.
+type unsigned struct{ linkSource }
+
+func (unsigned) Signed(context.Context, uint64, bft.Hash) error { return logstore.ErrUncertified }

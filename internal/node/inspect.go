@@ -8,7 +8,6 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/coin"
 	"abad/internal/logstore"
 	"abad/store"
 )
@@ -116,8 +115,7 @@ func (r *Report) checkBlock(s *store.Store, keys logstore.Keys, h uint64) {
 	case err != nil:
 		r.problem("%v", err)
 	default:
-		msgs := [][]byte{coin.BlockMessage(r.Hash), coin.BeaconMessage(keys.Round(h))}
-		if err := keys.In(block.Header.Era).VerifyAll(msgs, [][]byte{cert.Block, cert.Beacon}); err != nil {
+		if err := keys.In(block.Header.Era).VerifyAll(keys.Messages(h, r.Hash), [][]byte{cert.Block, cert.Beacon}); err != nil {
 			r.problem("certificate of block %d: %v", h, err)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/logsync"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/store"
@@ -115,8 +116,8 @@ func (k *intake) buffer(size int) []byte {
 
 // accept checks a batch against its digest, stores it and tells the driver.
 func (k *intake) accept(ctx context.Context, from source, digest bft.Hash, data []byte) error {
-	if batch.Digest(data) != digest {
-		return fmt.Errorf("batch %s: the bytes have another digest", digest.Short())
+	if err := logsync.CheckDigest(data, digest); err != nil {
+		return err
 	}
 	names, err := batch.Check(data)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/wire"
@@ -217,7 +218,7 @@ func (d *driver) warnStuck() {
 func (n *Node) claim(ctx context.Context, id bft.ID, silent uint64) (a replica.Answer, err error) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	answer, err := n.transport.Request(ctx, id, wire.AskTip, codec.Marshal(tipRequest{silent}), rangeBytes, nil)
+	answer, err := n.transport.Request(ctx, id, wire.AskTip, codec.Marshal(tipRequest{silent}), logsync.OfferBytes, nil)
 	if err != nil {
 		return a, err
 	}
@@ -249,10 +250,10 @@ type tipRequest struct {
 
 // tipAnswer is a node's height, and the last block that it can prove.
 type tipAnswer struct {
-	Height uint64         `cbor:"0,keyasint"`
-	Block  certifiedBlock `cbor:"1,keyasint,omitzero"`
-	Silent uint64         `cbor:"2,keyasint,omitempty"` // [past.Silent]
-	Met    bool           `cbor:"3,keyasint,omitempty"` // it has heard the asking node speak in this era
+	Height uint64           `cbor:"0,keyasint"`
+	Block  logsync.RawBlock `cbor:"1,keyasint,omitzero"`
+	Silent uint64           `cbor:"2,keyasint,omitempty"` // [past.Silent]
+	Met    bool             `cbor:"3,keyasint,omitempty"` // it has heard the asking node speak in this era
 }
 
 // asked answers a peer that does not know its past, and lets the log grow if the peer waits for that.
@@ -280,7 +281,7 @@ func serveTip(s *store.Store, certified uint64, from bft.ID) ([]byte, error) {
 	}
 	t := tipAnswer{Height: s.Height(), Silent: p.Silent, Met: met.Has(from)}
 	if certified > 0 {
-		b, err := readCertified(s, certified)
+		b, err := logsync.ReadRaw(s, certified)
 		if err != nil {
 			return nil, err
 		}

@@ -97,7 +97,7 @@ func (n *Node) needed() uint64 {
 func (n *Node) common() uint64 {
 	least := n.Height()
 	for id := range n.peers.others() {
-		least = min(least, n.driver.follower.position(id).Certified)
+		least = min(least, n.driver.catchUp.position(id).Certified)
 	}
 	return least
 }

@@ -63,19 +63,21 @@ const (
 )
 
 // pullWindow limits how many batches are requested from one peer at once. It grows by one while
-// answers are quick, and halves when they are slow, like the window of TCP.
+// answers are quick, and halves when they are slow, like the window of TCP. QUIC's own window
+// cannot do this: it shares a link fairly among all answers, so that on a slow link none of them arrives in time.
 type pullWindow struct {
-	mu       sync.Mutex
-	size     int
-	inFlight int
-	shrunk   time.Time     // older requests say nothing about the size since then
-	freed    chan struct{} // closed and replaced when there is room again
+	mu          sync.Mutex
+	size        int
+	least, most int // of size; a benchmark fixes it
+	inFlight    int
+	shrunk      time.Time     // older requests say nothing about the size since then
+	freed       chan struct{} // closed and replaced when there is room again
 }
 
 func newPullWindows(n int) []*pullWindow {
 	list := make([]*pullWindow, n)
 	for i := range list {
-		list[i] = &pullWindow{size: startPulls, freed: make(chan struct{})}
+		list[i] = &pullWindow{size: startPulls, least: 1, most: maxPulls, freed: make(chan struct{})}
 	}
 	return list
 }
@@ -108,9 +110,9 @@ func (w *pullWindow) leave(began time.Time, trip time.Duration, err error) {
 	switch full := w.inFlight >= w.size; {
 	case err != nil && !errors.Is(err, net.ErrSlow): // not about the link's capacity
 	case err == nil && took < quickAnswer && full:
-		w.size = min(w.size+1, maxPulls)
+		w.size = min(w.size+1, w.most)
 	case (err != nil || took > slowAnswer) && began.After(w.shrunk):
-		w.size, w.shrunk = max(w.size/2, 1), time.Now()
+		w.size, w.shrunk = max(w.size/2, w.least), time.Now()
 	}
 	w.inFlight--
 	close(w.freed)

@@ -69,14 +69,14 @@ func TestCatchUpChecksBatches(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer n.store.Close()
-	f := n.driver.follower
+	f := n.driver.catchUp
 	for id := range bft.ID(3) {
 		f.positions[id] = net.Position{Committed: 1, Certified: 1}
 	}
 	good, bad := []byte("the batch"), []byte("another")
 	d := batch.Digest(good)
 	for honest := range bft.ID(4) { // 3: nobody
-		f.driver.fetcher.puller.request = func(_ context.Context, to bft.ID, _ byte, _ []byte, _ int, _ func()) ([]byte, error) {
+		f.fetcher.puller.request = func(_ context.Context, to bft.ID, _ byte, _ []byte, _ int, _ func()) ([]byte, error) {
 			if to == honest {
 				return good, nil
 			}
@@ -92,7 +92,7 @@ func TestCatchUpChecksBatches(t *testing.T) {
 // A batch that is arriving is not requested as well, as long as it makes progress.
 func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 	n := unstarted(t)
-	f := n.driver.follower
+	f := n.driver.catchUp
 	for id := range bft.ID(4) {
 		f.positions[id] = net.Position{Committed: 1, Certified: 1}
 	}
@@ -103,7 +103,7 @@ func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 	data := builder.Bytes()
 	d := batch.Digest(data)
 	pulled := false
-	f.driver.fetcher.puller.request = func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) {
+	f.fetcher.puller.request = func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) {
 		pulled = true
 		return data, nil
 	}
@@ -130,16 +130,16 @@ func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 // block.
 func TestCatchUpLeavesBatchesToTheFetcher(t *testing.T) {
 	n := unstarted(t)
-	f := n.driver.follower
+	f := n.driver.catchUp
 	if f.missesBlock() {
 		t.Error("nobody has block 1")
 	}
 	f.positions[1].Committed = 1
-	f.driver.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1})
+	f.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1})
 	if !f.missesBlock() {
 		t.Error("no block needs what a header lists")
 	}
-	f.driver.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1, Decided: true})
+	f.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1, Decided: true})
 	if f.missesBlock() {
 		t.Error("block 1 is decided here")
 	}

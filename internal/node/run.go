@@ -201,12 +201,9 @@ func (n *Node) newDriver() (*driver, error) {
 	d.fetcher = newFetcher(nodes)
 	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
 	d.fetcher.height, d.fetcher.rtt = n.head.height.Load, n.transport.RTT
-	d.follower = newFollower(d, n.rules, func(ctx context.Context, height uint64, hash bft.Hash) error {
-		_, err := d.certifier.gather(ctx, n.peers, height, hash)
-		return err
-	})
+	d.catchUp = n.newCatchUp(d)
 	d.tracker = &batchTracker{
-		peers: n.peers, store: n.store, batcher: n.batcher, receipts: d.receipts, follower: d.follower,
+		peers: n.peers, store: n.store, batcher: n.batcher, receipts: d.receipts, catchUp: d.catchUp,
 		wake: make(chan struct{}, 1), behindFor: cmp.Or(c.hooks.askAheadAfter, askAheadAfter),
 	}
 
@@ -281,7 +278,7 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("decider", quiet(n.driver.askForResults))
 	part("agreements", n.readAgreements)
 	part("attester", quiet(n.attester.run))
-	part("follower", quiet(n.driver.follower.run))
+	part("catch-up", quiet(n.driver.catchUp.run))
 	part("tracker", quiet(n.driver.tracker.run))
 	for id := range n.quorum.IDs() {
 		for range pullsPerProposer {

@@ -7,43 +7,12 @@ import (
 
 	"abad/acs"
 	"abad/api"
-	"abad/bft"
+	"abad/internal/health"
 	"abad/internal/replica"
 )
 
-// Status is the state of a node or a follower at one moment: the document of /v1/status, and the
-// few things that others show.
-type Status struct {
-	api.Status
-	Checks  []api.ReadyCheck // the conditions for Ready, for /readyz; see [Status.SetChecks]
-	Since   []time.Time      // in roster order: since when a peer is up or down, for /v1/members; zero: it was not here yet
-	Left    time.Duration    // estimated time to catch up, for metrics; 0: not behind, or unknown
-	Orphans int              // waiting batches of other authors that recent blocks have left out, for metrics
-}
-
-// NewStatus begins a status with what is the same everywhere in a cluster. Lists are empty and not
-// nil, which would be null in JSON.
-func NewStatus(q bft.Quorum, cluster bft.Hash, ended bft.Ended, rules bft.Rules) Status {
-	s := api.Status{
-		Nodes: q.All(), Faulty: q.Faulty(), Cluster: cluster, Era: ended.Era(), Ended: append([]bft.Tip{}, ended...), Rules: rules,
-		Peers: []api.Peer{}, Open: []api.Epoch{},
-	}
-	if rules < bft.NewestRules {
-		s.NewRules = bft.NewestRules
-	}
-	return Status{Status: s}
-}
-
-// SetChecks sets the conditions for being ready, and what follows from them: Ready and Unready.
-func (s *Status) SetChecks(checks ...api.ReadyCheck) {
-	s.Checks, s.Unready = checks, nil
-	for _, c := range checks {
-		if !c.OK {
-			s.Unready = append(s.Unready, c.Text)
-		}
-	}
-	s.Ready = len(s.Unready) == 0
-}
+// Status is the state of a node at one moment.
+type Status = health.Status
 
 // Status returns the state of the node.
 func (n *Node) Status(ctx context.Context) (s Status, err error) {
@@ -57,7 +26,7 @@ func (n *Node) Status(ctx context.Context) (s Status, err error) {
 // status runs on the driver's goroutine.
 func (n *Node) status() Status {
 	d, log, counts := n.driver, n.driver.replica.Log(), n.driver.history.counted()
-	s := NewStatus(n.quorum, n.config.Cluster, n.config.Ended, n.config.Rules)
+	s := health.New(n.quorum, n.config.Cluster, n.config.Ended, n.config.Rules)
 	s.Node, s.Started, s.MaxValue = n.config.Self, n.started, n.config.Limits.MaxValue
 	s.Height, s.Hash, s.Certified = log.Height(), log.Hash(), d.head.certified.Load()
 	s.Waiting, s.Orphans, s.Queued = log.Waiting(), log.Orphans(), n.batcher.queuedBytes()
@@ -66,9 +35,9 @@ func (n *Node) status() Status {
 	if muted := log.Muted(); muted > max(s.Height, n.config.Ended.Last().Height) {
 		s.Silent, s.Stuck, s.Converted = muted, d.replica.Stuck(), d.converted
 	}
-	if claimed := max(d.follower.credibleHeight(), n.config.Ended.Last().Height); claimed > s.Height {
+	if claimed := max(d.catchUp.credibleHeight(), n.config.Ended.Last().Height); claimed > s.Height {
 		s.Behind = claimed - s.Height
-		s.Left = d.follower.progress.eta(s.Height, claimed)
+		s.Left = d.catchUp.progress.Left(s.Height, claimed)
 	}
 	for _, e := range log.Open() {
 		s.Open = append(s.Open, api.Epoch{Epoch: e, Decided: countDecided(log.Slots(e))})
@@ -80,7 +49,7 @@ func (n *Node) status() Status {
 		if id == n.config.Self {
 			continue
 		}
-		p, position := stats.Peers[id], d.follower.position(id)
+		p, position := stats.Peers[id], d.catchUp.position(id)
 		if p.Up {
 			up++
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/store"
 )
@@ -36,7 +37,7 @@ type batchTracker struct {
 	store     *store.Store
 	batcher   *batcher
 	receipts  receipts
-	follower  *follower
+	catchUp   *catchUp
 	wake      chan struct{} // capacity 1: a batch was launched
 	behindFor time.Duration // normally the constant askAheadAfter
 	behind    time.Time     // since when the node is behind; zero: it is not
@@ -49,7 +50,7 @@ type batchTracker struct {
 // correct nodes already have cannot contain own batches.
 func (t *batchTracker) launching() {
 	if _, some := t.batcher.oldestInFlight(); !some {
-		t.advance(t.follower.credibleHeight() + 1)
+		t.advance(t.catchUp.credibleHeight() + 1)
 	}
 }
 
@@ -65,21 +66,20 @@ func (t *batchTracker) advance(to uint64) uint64 {
 }
 
 func (t *batchTracker) run(ctx context.Context) {
-	f := t.follower
 	for {
 		wake, timer := t.wake, (<-chan time.Time)(nil)
 		if since, some := t.batcher.oldestInFlight(); some {
 			for _, d := range t.batcher.overdue(time.Now()) {
 				t.offer(d)
 			}
-			from := t.advance(f.certified() + 1)
-			if far := f.farBehind(); !far {
+			from := t.advance(t.catchUp.certified() + 1)
+			if far := t.catchUp.farBehind(); !far {
 				t.behind = time.Time{}
 			} else if t.behind.IsZero() {
 				t.behind = time.Now()
 			}
 			late := !t.behind.IsZero() && time.Since(t.behind) > t.behindFor || time.Since(since) > t.behindFor
-			if late && t.askAhead(ctx, from) >= rangeBlocks {
+			if late && t.askAhead(ctx, from) >= logsync.OfferBlocks {
 				continue // there may be more
 			}
 			wake, timer = nil, time.After(trackInterval)
@@ -97,15 +97,15 @@ func (t *batchTracker) run(ctx context.Context) {
 func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	s := t.follower.askOne(ctx, from, false)
+	s := t.catchUp.askRange(ctx, from, false)
 	if s == nil {
 		return 0
 	}
-	for _, b := range s.blocks {
+	for _, b := range s.Blocks {
 		t.receipts.giveAhead(b.Block)
 	}
-	t.advance(from + uint64(len(s.blocks)))
-	return len(s.blocks)
+	t.advance(from + uint64(len(s.Blocks)))
+	return len(s.Blocks)
 }
 
 // offer pushes an own batch to all peers that may not have it. The batch is loaded when a push

@@ -1,0 +1,274 @@
+// Package logsync copies a log from peers that may lie, be slow or say nothing. A node that is behind
+// uses it over its links, and a follower (package follow) over HTTP. Each brings a [Source].
+//
+//	copier -> peer   which blocks come from this height on?
+//	peer -> copier   an offer: blocks, each with the hash of the one before, and certificates
+//
+// The last block has a certificate, or is the known end of an era. That proves the others, and they have the
+// digests of their batches. A certificate by an earlier key is not enough, see [Copier.Confirm].
+//
+// [Copier.Next] chooses whom to ask, and returns only what is proved. The caller gets the batches and
+// stores all of it, because a node does that through its replica, and a follower by itself. Then it
+// tells [Copier.Judge] whether the peer has kept its word.
+//
+// # Memory
+//
+// An offer has up to [MaxOfferBytes], and at most four of them are read at once.
+package logsync
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"math"
+	"slices"
+	"sync"
+	"time"
+
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/ledger"
+)
+
+// maxAsked is how many peers are asked at once.
+const maxAsked = 4
+
+// Source is the way to the peers. It need not check what they say.
+type Source interface {
+	// Offer asks a peer for blocks. If the offer has a stream, that ends with ctx.
+	Offer(ctx context.Context, peer bft.ID, r Request) (Offer, error)
+	// Signed returns nil if the present key of the cluster signs this block.
+	Signed(ctx context.Context, height uint64, hash bft.Hash) error
+	// Failed hears that a peer has failed. It returns up to how long such a peer is left alone if it
+	// keeps failing. 0: others are asked first, and that is all.
+	Failed(peer bft.ID, err error) (longestPause time.Duration)
+}
+
+// Request says which blocks come next.
+type Request struct {
+	From   uint64        // the first block
+	Values uint64        // the first block whose batches are wanted; [NoValues]: none are
+	Wait   time.Duration // how long the peer waits for block From, if it does not have it yet
+}
+
+// NoValues asks for blocks without their batches.
+const NoValues = math.MaxUint64
+
+// Config describes a log and its peers.
+type Config struct {
+	Rules  ledger.Config // Cluster, Ended, Quorums, Roster and the rules of each era
+	Keys   logstore.Keys
+	Source Source
+	Peers  int // how many there are; they count from 0
+	// Hedge is how long a peer has for its offer before the next one is asked too. 0: one after the other.
+	Hedge time.Duration
+}
+
+// Copier gets proved blocks from peers. It is safe for concurrent use.
+type Copier struct {
+	Peers *Peers
+	conf  Config
+
+	mu        sync.Mutex
+	chain     chain         // of an earlier key
+	chainTime time.Duration // how long a peer may take for it
+	chainSlow bool          // some peer has taken longer
+}
+
+// New returns a copier.
+func New(conf Config) *Copier {
+	return &Copier{Peers: NewPeers(conf.Peers), conf: conf, chainTime: firstChainTime}
+}
+
+// Range is consecutive blocks of the log.
+type Range struct {
+	Peer    bft.ID // who has sent them
+	Last    uint64 // the last block that this peer says it can prove, if it says so
+	Blocks  []Block
+	Batches map[bft.Hash][]byte // those that the peer has sent along, by digest
+	Stream  *Stream             // has the batches that were asked for; nil: the source has no streams
+
+	first uint64 // see [Offer].First
+	end   context.CancelFunc
+}
+
+// Close ends the stream, if there is one.
+func (r *Range) Close() {
+	r.end()
+	if r.Stream != nil {
+		r.Stream.close()
+	}
+}
+
+// answer is what came of asking a peer.
+type answer struct {
+	*Range
+	err  error
+	keep func() bool // lets the stream go on when the other answers end
+}
+
+// Next asks the candidates, the best first, and returns the first offer that is proved. The caller must close it.
+// It has no blocks if a peer has waited in vain, see [Request].Wait. Next returns nil if no peer has helped.
+// If all of them are left alone at present, it first waits until that ends for one.
+func (c *Copier) Next(ctx context.Context, candidates []bft.ID, r Request) *Range {
+	candidates, later := c.Peers.ready(candidates, time.Now())
+	if len(candidates) == 0 {
+		_ = pace.Sleep(ctx, time.Until(later)) // the caller looks at ctx
+		return nil
+	}
+	var asking sync.WaitGroup
+	defer asking.Wait()
+	others, end := context.WithCancel(ctx)
+	defer end()
+	answers := make(chan answer)
+	another := time.NewTimer(0)
+	defer another.Stop()
+	var tried, asked []bft.ID // asked: those that have not answered yet
+	for len(tried) < len(candidates) || len(asked) > 0 {
+		var more <-chan time.Time
+		if len(tried) < len(candidates) && len(asked) < maxAsked {
+			more = another.C
+		}
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-more:
+			peer, _ := c.Peers.Pick(candidates, tried)
+			tried, asked = append(tried, peer), append(asked, peer)
+			asking.Go(func() {
+				a := c.ask(ctx, others, peer, r)
+				select {
+				case answers <- a:
+				case <-others.Done():
+					a.Close()
+				}
+			})
+			if c.conf.Hedge > 0 {
+				another.Reset(c.conf.Hedge)
+			}
+		case a := <-answers:
+			asked = slices.DeleteFunc(asked, func(peer bft.ID) bool { return peer == a.Peer })
+			switch {
+			case ctx.Err() != nil:
+			case a.err != nil:
+				c.Judge(a.Peer, a.err)
+			case len(a.Blocks) == 0 && r.Wait == 0: // it has no certificate yet, and the next peer may
+			case len(a.Blocks) == 0:
+				c.Peers.demote(a.Peer) // it may be hiding blocks
+				return a.Range
+			case a.first > r.Values && a.Blocks[len(a.Blocks)-1].Height() >= r.Values:
+				c.Peers.setFirst(a.Peer, a.first) // another peer may have the values still
+			default:
+				c.Peers.setFirst(a.Peer, 0)
+				c.Peers.demote(asked...)
+				a.keep()
+				return a.Range
+			}
+			a.Close()
+			another.Reset(0)
+		}
+	}
+	c.extendChainTime()
+	return nil
+}
+
+// ask asks one peer, which [Peers.Pick] has returned. The answer ends when others does, unless it is kept.
+func (c *Copier) ask(ctx, others context.Context, peer bft.ID, r Request) answer {
+	ctx, end := context.WithCancel(ctx)
+	a := answer{Range: &Range{Peer: peer, end: end}, keep: context.AfterFunc(others, end)}
+	began := time.Now()
+	o, err := c.conf.Source.Offer(ctx, peer, r)
+	a.Last, a.first, a.Stream = o.Last, o.First, o.Stream
+	switch {
+	case err != nil:
+	case len(o.Blocks) > 0:
+		if a.Blocks, err = Verify(c.conf.Rules, c.conf.Keys, r.From, o.Blocks); err == nil {
+			err = c.Confirm(ctx, peer, a.Blocks[len(a.Blocks)-1])
+		}
+	case time.Since(began) < r.Wait/2:
+		err = errors.New("it does not wait for the next block")
+	}
+	if a.err = err; err == nil {
+		a.Batches = make(map[bft.Hash][]byte, len(o.Batches))
+		for _, data := range o.Batches {
+			a.Batches[batch.Digest(data)] = data
+		}
+	}
+	took := time.Since(began)
+	if r.Wait > 0 {
+		took = 0 // it is the time until the log had the next block, and says nothing about the peer
+	}
+	c.Peers.Done(peer, took, err)
+	return a
+}
+
+// Judge records what came of a peer's blocks: nil, or what was wrong with them or their batches.
+func (c *Copier) Judge(peer bft.ID, err error) {
+	if err == nil {
+		c.Peers.trust(peer)
+		return
+	}
+	c.Peers.blame(peer, c.conf.Source.Failed(peer, err))
+}
+
+// progressPause is the least time between log lines about a catch-up.
+const progressPause = 10 * time.Second
+
+// Progress measures and logs how fast a catch-up is. The zero value is ready to use.
+type Progress struct {
+	mu    sync.Mutex
+	began time.Time // zero: no catch-up
+	first uint64    // height at that time
+	said  time.Time // zero: nothing logged in this catch-up
+	speed float64   // blocks per second
+}
+
+// Advance records the current height, and the height to reach.
+func (p *Progress) Advance(log *slog.Logger, height, most uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	now := time.Now()
+	if p.began.IsZero() {
+		p.began, p.first = now, height
+		return
+	}
+	if passed := now.Sub(p.began).Seconds(); passed > 0 {
+		p.speed = float64(height-p.first) / passed
+	}
+	if now.Sub(p.began) < progressPause || now.Sub(p.said) < progressPause {
+		return
+	}
+	p.said = now
+	log.Info("catching up", "height", height, "of", most, "blocks_per_second", int(p.speed),
+		"left", p.left(height, most).Round(time.Second))
+}
+
+// Finish ends the catch-up if the last known block is here.
+func (p *Progress) Finish(log *slog.Logger, height, most uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if height < most {
+		return // not finished
+	}
+	if !p.said.IsZero() {
+		log.Info("caught up", "height", height, "blocks", height-p.first, "took", time.Since(p.began).Round(time.Second))
+	}
+	p.began, p.said, p.speed = time.Time{}, time.Time{}, 0
+}
+
+// Left estimates how long the catch-up will take. 0 means that there is none, or that the speed is
+// unknown.
+func (p *Progress) Left(height, most uint64) time.Duration {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.left(height, most)
+}
+
+func (p *Progress) left(height, most uint64) time.Duration {
+	if p.speed <= 0 || most <= height {
+		return 0
+	}
+	return time.Duration(float64(most-height) / p.speed * float64(time.Second))
+}

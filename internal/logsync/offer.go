@@ -1,0 +1,136 @@
+package logsync
+
+import (
+	"errors"
+	"fmt"
+
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/logstore"
+	"abad/ledger"
+	"abad/store"
+)
+
+const (
+	// OfferBlocks and OfferBytes limit an offer. But it always continues to the next
+	// certificate or the end of an era, because otherwise nothing proves its last blocks.
+	OfferBlocks = 64
+	OfferBytes  = 4 << 20
+	// MaxOfferBytes is the largest offer that is accepted: [ledger.MilestoneBlocks] blocks with
+	// as many batches and duplicates as possible take 23 MB.
+	MaxOfferBytes = 8 * OfferBytes
+	// maxOfferBlocks is the same in blocks. No correct node has more blocks in a row without a
+	// certificate, and a bad certificate costs a millisecond to check.
+	maxOfferBlocks = OfferBlocks + ledger.MaxUncertified
+	// SmallBatch is the size up to which a node sends batches along with their block. A request for
+	// each would cost more.
+	SmallBatch = 32 << 10
+	// maxSmallBatches is how many of them an offer has, half of what package codec accepts.
+	maxSmallBatches = 1 << 15
+)
+
+// Offer is what a peer says to a [Request]. Nothing in it is checked.
+type Offer struct {
+	Blocks  []RawBlock
+	Batches [][]byte // some of those of the blocks, in any order
+	// Only a stream says these.
+	First  uint64 // the first block whose values the peer has
+	Last   uint64 // the last block that it can prove
+	Stream *Stream
+}
+
+// RawBlock is how a block is sent to peers.
+type RawBlock struct {
+	Block       []byte             `cbor:"0,keyasint"`
+	Certificate ledger.Certificate `cbor:"1,keyasint,omitzero"` // zero: a later block's certificate proves it
+}
+
+// ReadRaw reads a block for a peer, with its certificate if it has one.
+func ReadRaw(s *store.Store, height uint64) (RawBlock, error) {
+	record, err := s.Block(height)
+	if err != nil {
+		return RawBlock{}, err
+	}
+	cert, err := logstore.ReadCertificate(s, height)
+	if errors.Is(err, store.ErrNotFound) {
+		err = nil
+	}
+	return RawBlock{Block: record, Certificate: cert}, err
+}
+
+// Log is the part of a store that peers can copy.
+type Log struct {
+	Store     *store.Store
+	Ended     bft.Ended
+	Certified uint64 // the last block that is proved
+}
+
+// Between nodes, an offer is one message. The batches are in one list, whose length package codec limits.
+// In a list for each block, a liar could send millions of empty ones, which take 24 bytes of memory each.
+type message struct {
+	Blocks  []RawBlock `cbor:"0,keyasint,omitempty"`
+	Batches [][]byte   `cbor:"1,keyasint,omitempty"`
+}
+
+// Message returns an offer for a node: the blocks from a height on, and if whole is set, their small batches.
+func (l Log) Message(from uint64, whole bool) ([]byte, error) {
+	m, err := l.read(from, whole)
+	return codec.Marshal(m), err
+}
+
+// DecodeMessage decodes what [Log.Message] has returned at a peer.
+func DecodeMessage(data []byte) (Offer, error) {
+	var m message
+	if err := codec.Unmarshal(data, &m); err != nil {
+		return Offer{}, fmt.Errorf("answer with blocks: %w", err)
+	}
+	return Offer{Blocks: m.Blocks, Batches: m.Batches}, nil
+}
+
+func (l Log) read(from uint64, whole bool) (m message, err error) {
+	size, proved := 0, true
+	for h := max(from, 1); h <= l.Certified && len(m.Blocks) < maxOfferBlocks && (!proved || len(m.Blocks) < OfferBlocks && size < OfferBytes); h++ {
+		b, err := ReadRaw(l.Store, h)
+		if err != nil {
+			return m, err
+		}
+		m.Blocks = append(m.Blocks, b)
+		size += len(b.Block)
+		if whole {
+			sent := len(m.Batches)
+			if m.Batches, err = l.addSmallBatches(m.Batches, b.Block, max(OfferBytes-size, 0)); err != nil {
+				return m, err
+			}
+			for _, data := range m.Batches[sent:] {
+				size += len(data)
+			}
+		}
+		_, last := l.Ended.At(h)
+		proved = last || !b.Certificate.IsZero()
+	}
+	return m, nil
+}
+
+// addSmallBatches adds the small batches of a block to a list, up to room bytes in total.
+func (l Log) addSmallBatches(list [][]byte, record []byte, room int) ([][]byte, error) {
+	block, err := ledger.DecodeBlock(record)
+	if err != nil {
+		return list, err
+	}
+	for _, t := range block.Batches {
+		size, err := l.Store.BatchSize(t.Digest)
+		if errors.Is(err, store.ErrNotFound) || size > SmallBatch || size > room || len(list) == maxSmallBatches {
+			continue // pruned, or to be requested separately
+		}
+		var data []byte
+		if err == nil {
+			data, err = l.Store.Batch(t.Digest)
+		}
+		if err != nil {
+			return list, err
+		}
+		list = append(list, data)
+		room -= len(data)
+	}
+	return list, nil
+}

@@ -1,0 +1,176 @@
+package logsync
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"abad/bft"
+	"abad/internal/logstore"
+	"abad/ledger"
+)
+
+// Block is a block that is in the log of the cluster.
+type Block struct {
+	*ledger.Block
+	Certificate ledger.Certificate // zero: a later block's certificate proves it
+}
+
+// Height is the place of the block in the log.
+func (b Block) Height() uint64 { return b.Header.Epoch }
+
+// Verify decodes the blocks of an offer, and checks that they are those from a height on and that the last one is
+// proved. There must be at least one. The error is [ledger.ErrEra] if they are of other eras than those of rules.
+func Verify(rules ledger.Config, keys logstore.Keys, from uint64, raw []RawBlock) ([]Block, error) {
+	if len(raw) > maxOfferBlocks {
+		return nil, fmt.Errorf("answer with %d blocks", len(raw))
+	}
+	blocks := make([]Block, len(raw))
+	for i, r := range raw {
+		block, err := ledger.DecodeBlock(r.Block)
+		if err != nil {
+			return nil, err
+		}
+		if block.Header.Epoch != from+uint64(i) {
+			return nil, fmt.Errorf("block %d where %d was asked for", block.Header.Epoch, from+uint64(i))
+		}
+		if i > 0 && block.Header.Previous != blocks[i-1].Hash() {
+			return nil, fmt.Errorf("block %d does not follow the one before it", block.Header.Epoch)
+		}
+		if err := rules.Check(block.Header); err != nil {
+			return nil, err
+		}
+		blocks[i] = Block{block, r.Certificate}
+	}
+	last := blocks[len(blocks)-1]
+	if _, known := rules.Ended.At(last.Height()); last.Certificate.IsZero() && !known {
+		return nil, fmt.Errorf("answer with %d blocks, and nothing that proves the last one", len(raw))
+	}
+	return blocks, verifyCertificates(keys, blocks)
+}
+
+// verifyPart is how many certificates one processor checks together.
+const verifyPart = 16
+
+// verifyCertificates checks the certificates of these blocks on all processors. Some blocks have none.
+func verifyCertificates(keys logstore.Keys, blocks []Block) error {
+	blocks = slices.DeleteFunc(slices.Clone(blocks), func(b Block) bool { return b.Certificate.IsZero() })
+	var work errgroup.Group
+	for len(blocks) > 0 {
+		n, key := 1, keys.Of(blocks[0].Height())
+		for n < min(len(blocks), verifyPart) && keys.Of(blocks[n].Height()) == key {
+			n++
+		}
+		part := blocks[:n]
+		blocks = blocks[n:]
+		work.Go(func() error {
+			var msgs, sigs [][]byte
+			for _, b := range part {
+				msgs = append(msgs, keys.Messages(b.Height(), b.Hash())...)
+				sigs = append(sigs, b.Certificate.Block, b.Certificate.Beacon)
+			}
+			if err := key.VerifyAll(msgs, sigs); err != nil {
+				return fmt.Errorf("certificates of blocks %d to %d: %w", part[0].Height(), part[len(part)-1].Height(), err)
+			}
+			return nil
+		})
+	}
+	return work.Wait()
+}
+
+// Confirm makes sure that a block of an earlier key is in the log. Its certificate does not prove it any
+// more: former members may have kept their shares of that key, or lost them to a thief. So the present key
+// has to sign it, or the peer's blocks have to lead from it to the end of its era, whose hash is known. That takes
+// longer, but one correct peer with the old blocks is enough.
+func (c *Copier) Confirm(ctx context.Context, peer bft.ID, b Block) error {
+	keys := c.conf.Keys
+	if _, known := c.conf.Rules.Ended.At(b.Height()); known || keys.Of(b.Height()) == keys.Present {
+		return nil
+	}
+	c.mu.Lock()
+	known, patience := c.chain.has(b), c.chainTime
+	c.mu.Unlock()
+	if known {
+		return nil
+	}
+	few := c.conf.Source.Signed(ctx, b.Height(), b.Hash())
+	if few == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, patience, ErrSlow)
+	defer cancel()
+	found, err := c.askChain(ctx, peer, b)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if err != nil {
+		c.chainSlow = c.chainSlow || errors.Is(context.Cause(ctx), ErrSlow)
+		return fmt.Errorf("block %d of an earlier key: %w", b.Height(), errors.Join(few, err))
+	}
+	c.chain = found
+	return nil
+}
+
+const (
+	// maxChain is how many hashes a copier keeps: 8 MiB.
+	maxChain = 1 << 18
+	// firstChainTime is how long a peer has at first to lead to the end of an era. A faulty one could send one
+	// block after the other for years.
+	firstChainTime = 10 * time.Second
+)
+
+// chain has the hashes of consecutive blocks that lead to the end of their era.
+type chain struct {
+	from   uint64 // the height of the first one
+	hashes []bft.Hash
+}
+
+func (c chain) has(b Block) bool {
+	return b.Height() >= c.from && b.Height()-c.from < uint64(len(c.hashes)) && c.hashes[b.Height()-c.from] == b.Hash()
+}
+
+// askChain reads the log of a peer from a block to the end of its era.
+func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (chain, error) {
+	found, previous := chain{b.Height(), []bft.Hash{b.Hash()}}, b.Hash()
+	for height := b.Height() + 1; ; {
+		o, err := c.conf.Source.Offer(ctx, peer, Request{From: height, Values: NoValues})
+		if o.Stream != nil {
+			o.Stream.close()
+		}
+		if err != nil {
+			return chain{}, err
+		}
+		if len(o.Blocks) == 0 {
+			return chain{}, fmt.Errorf("it does not have block %d", height)
+		}
+		blocks, err := Verify(c.conf.Rules, c.conf.Keys, height, o.Blocks)
+		if err != nil {
+			return chain{}, err
+		}
+		if blocks[0].Header.Previous != previous {
+			return chain{}, fmt.Errorf("block %d does not follow", height)
+		}
+		for _, b := range blocks {
+			previous = b.Hash()
+			if len(found.hashes) < maxChain {
+				found.hashes = append(found.hashes, previous)
+			}
+			if _, end := c.conf.Rules.Ended.At(b.Height()); end { // Verify has compared the hash
+				return found, nil
+			}
+		}
+		height += uint64(len(blocks))
+	}
+}
+
+// extendChainTime doubles the time for a chain, if that was too short. All peers have had their turn.
+func (c *Copier) extendChainTime() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.chainSlow {
+		c.chainTime, c.chainSlow = 2*c.chainTime, false
+	}
+}

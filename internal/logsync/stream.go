@@ -1,0 +1,183 @@
+package logsync
+
+import (
+	"cmp"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/logstore"
+	"abad/ledger"
+	"abad/store"
+)
+
+// Followers get an offer as a stream of frames. Each frame is a length (uint32) and so many
+// bytes. The first has the blocks. The others have their batches, in their order. The frame
+// of a batch that was pruned is empty.
+
+// head is the first frame.
+type head struct {
+	First  uint64     `cbor:"0,keyasint"`
+	Last   uint64     `cbor:"1,keyasint"`
+	Blocks []RawBlock `cbor:"2,keyasint,omitempty"`
+}
+
+// Send writes an offer for a follower: the blocks from a height on, and the batches of those from height values on.
+func (l Log) Send(w io.Writer, from, values uint64) error {
+	pruned, err := logstore.Pruned(l.Store)
+	if err != nil {
+		return err
+	}
+	m, err := l.read(from, false)
+	if err != nil {
+		return err
+	}
+	if err := writeFrame(w, codec.Marshal(head{First: pruned + 1, Last: l.Certified, Blocks: m.Blocks})); err != nil {
+		return err
+	}
+	for _, b := range m.Blocks {
+		block, err := ledger.DecodeBlock(b.Block)
+		if err != nil {
+			return err
+		}
+		if block.Header.Epoch < values {
+			continue
+		}
+		for _, t := range block.Batches {
+			data, err := logstore.ReadBatch(l.Store, t.Digest)
+			if err != nil && !errors.Is(err, store.ErrNotFound) {
+				return err
+			}
+			if err := writeFrame(w, data); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// ErrSlow says that a peer did not send the next part in time.
+var ErrSlow = errors.New("it is too slow")
+
+// Stream reads what [Log.Send] writes at a peer.
+type Stream struct {
+	body     io.ReadCloser
+	patience time.Duration // for each frame
+	slow     *time.Timer   // ends the stream
+	end      context.CancelCauseFunc
+	cause    func() error // why it has ended; nil: it has not
+}
+
+// Receive opens a stream that answers a request, and reads its blocks. The body must end with the context that
+// open gets. The peer has so much patience for each frame, on top of its time to wait for the first block.
+// era is the one that the caller is in. The offer ends with that.
+func Receive(ctx context.Context, r Request, era uint64, patience time.Duration, open func(context.Context) (io.ReadCloser, error)) (o Offer, err error) {
+	ctx, end := context.WithCancelCause(ctx)
+	s := &Stream{patience: patience, end: end, cause: func() error { return context.Cause(ctx) }}
+	s.slow = time.AfterFunc(r.Wait+patience, func() { end(ErrSlow) })
+	defer s.slow.Stop()
+	if s.body, err = open(ctx); err == nil {
+		o, err = readHead(s.body, era, r.From)
+	}
+	if err != nil {
+		err = cmp.Or(s.cause(), err)
+		s.close()
+		return Offer{}, err
+	}
+	o.Stream = s
+	return o, nil
+}
+
+// readHead reads the first frame. The error is [ledger.ErrEra] if the blocks need the rules of a later era.
+func readHead(r io.Reader, era, from uint64) (Offer, error) {
+	data, err := readFrame(r, MaxOfferBytes)
+	if err != nil {
+		return Offer{}, err
+	}
+	var h head
+	if err := codec.Unmarshal(data, &h); err != nil {
+		return Offer{}, fmt.Errorf("offer of blocks: %w", err)
+	}
+	size := 0
+	for _, b := range h.Blocks {
+		size += len(b.Block)
+	}
+	if next := from + uint64(len(h.Blocks)); h.Last >= next && len(h.Blocks) < OfferBlocks && size < OfferBytes {
+		return Offer{}, fmt.Errorf("it says that it has block %d, and does not offer block %d", h.Last, next)
+	}
+	for i, b := range h.Blocks { // what comes after the end of the era needs another roster
+		if block, err := ledger.DecodeBlock(b.Block); err == nil && block.Header.Last && block.Header.Era == era {
+			if b.Certificate.IsZero() { // the others led this node to the next era; the links there prove the block
+				return Offer{}, fmt.Errorf("%w: it has no certificate of block %d, with which an era ended", ledger.ErrEra, block.Header.Epoch)
+			}
+			h.Blocks = h.Blocks[:i+1]
+			break
+		}
+	}
+	return Offer{First: h.First, Last: h.Last, Blocks: h.Blocks}, nil
+}
+
+// Batch reads the next batch, and checks that it is the one that a block took. It also returns the names of the
+// values that the block took from it. An error is the peer's fault.
+func (s *Stream) Batch(want ledger.Taken) (data []byte, names []batch.Name, err error) {
+	s.slow.Reset(s.patience)
+	data, err = readFrame(s.body, batch.MaxSize)
+	s.slow.Stop() // the caller's disk may take its time
+	if err != nil {
+		return nil, nil, cmp.Or(s.cause(), err)
+	}
+	if len(data) == 0 {
+		return nil, nil, errors.New("it does not have the values that it has offered")
+	}
+	if err := CheckDigest(data, want.Digest); err != nil {
+		return nil, nil, err
+	}
+	names, err = logstore.TakenNames(data, want)
+	return data, names, err
+}
+
+// CheckDigest checks that a batch from a peer is the one that was asked for.
+func CheckDigest(data []byte, want bft.Hash) error {
+	if batch.Digest(data) != want {
+		return fmt.Errorf("batch %s: the bytes have another digest", want.Short())
+	}
+	return nil
+}
+
+func (s *Stream) close() {
+	s.end(nil)
+	if s.body != nil {
+		s.body.Close()
+	}
+}
+
+func writeFrame(w io.Writer, data []byte) error {
+	_, err := w.Write(binary.BigEndian.AppendUint32(nil, uint32(len(data))))
+	if err == nil && len(data) > 0 {
+		_, err = w.Write(data)
+	}
+	return err
+}
+
+// readFrame takes only as much memory as bytes arrive.
+func readFrame(r io.Reader, limit uint32) ([]byte, error) {
+	var head [4]byte
+	if _, err := io.ReadFull(r, head[:]); err != nil {
+		return nil, err
+	}
+	size := binary.BigEndian.Uint32(head[:])
+	if size > limit {
+		return nil, fmt.Errorf("a frame of %d bytes, at most %d", size, limit)
+	}
+	data, err := io.ReadAll(io.LimitReader(r, int64(size)))
+	if err == nil && len(data) < int(size) {
+		err = io.ErrUnexpectedEOF
+	}
+	return data, err
+}
