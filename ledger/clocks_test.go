@@ -10,7 +10,7 @@ import (
 // tries enters a value into the next epoch, and reports whether that took it.
 func (m *memory) tries(name batch.Name) (taken bool) {
 	taken = true
-	m.enter([]batch.Name{name}, func(int) { taken = false })
+	m.admit([]batch.Name{name}, func(int) { taken = false })
 	return taken
 }
 
@@ -173,7 +173,7 @@ func TestFullBlocksHaveProofs(t *testing.T) {
 			m.hold(&s, Hold{Digest: digests[i], Author: 1, Values: []batch.Name{name}})
 		}
 		b := &Block{Header: BlockHeader{Era: 1, Epoch: 1, Time: 10_000}, Clock: clock}
-		m.take(b, digests)
+		m.fill(b, digests)
 		leaves := b.Leaves()
 		if len(leaves) != MaxBatches || !VerifyPath(b.Header.Root, leaves[0], 0, len(leaves), MerklePath(leaves, 0)) {
 			t.Errorf("clock %d: a full block has %d leaves", clock, len(leaves))

@@ -38,7 +38,7 @@ func (m *Machine) commit(s *Step) bool {
 	if m.cfg.Rules >= 1 {
 		block.Clock = clockBehind(m.cfg.Quorum, clocks, header.Time, m.memory.lag, m.cfg.Limits.Skew)
 	}
-	m.take(block, digests)
+	m.fill(block, digests)
 	m.append(s, block)
 	return true
 }
@@ -88,10 +88,10 @@ func (m *Machine) proposer(ep *epoch, d bft.Hash) bft.ID {
 	panic("ledger: internal error: a block's batch that nobody lists")
 }
 
-// take fills a block with held batches and enters their values. It skips values that the
+// fill fills a block with held batches and admits their values. It skips values that the
 // log has or may have had. Batches stay in the pool for a later block if they exceed
 // the limits of a block, or if the log could not remember their values for long enough.
-func (m *Machine) take(block *Block, digests []bft.Hash) {
+func (m *Machine) fill(block *Block, digests []bft.Hash) {
 	block.Header.Values = 0
 	listed := 0
 	for _, d := range digests {
@@ -110,7 +110,7 @@ func (m *Machine) take(block *Block, digests []bft.Hash) {
 		}
 		room -= len(names)
 		t := Taken{Digest: d, Total: uint32(len(names))}
-		m.memory.enter(names, t.skip)
+		m.memory.admit(names, t.skip)
 		block.Header.Values += uint64(t.Kept())
 		block.Batches = append(block.Batches, t)
 	}
@@ -121,7 +121,7 @@ func (m *Machine) take(block *Block, digests []bft.Hash) {
 func (m *Machine) append(s *Step, block *Block) {
 	ep := m.epoch(block.Header.Epoch)
 	values, before := m.memory.open, m.time
-	m.add(block)
+	m.extend(block)
 	milestone := block.Header.milestone(before) || ep.number == m.end.last
 	ep.cert.hash = m.hash
 	m.pool.drop(block.digests())

@@ -45,11 +45,11 @@ func (m *Machine) reach() uint64 {
 	return reach
 }
 
-// add makes block the last one, and learns from it when the era ends. Blocks of earlier eras do not
+// extend makes block the last one, and learns from it when the era ends. Blocks of earlier eras do not
 // count for that: the log may have been reopened before such an era reached its end.
-func (m *Machine) add(block *Block) {
+func (m *Machine) extend(block *Block) {
 	h := block.Header
-	m.enter(block, m.cfg.quorum(h.Era))
+	m.advance(block, m.cfg.quorum(h.Era))
 	if m.end.last == 0 && !h.Next.IsZero() && h.Era == m.cfg.Ended.Era() {
 		m.end.next, m.end.last = h.Next, h.Epoch+uint64(m.cfg.Epochs)
 	}

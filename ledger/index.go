@@ -119,8 +119,8 @@ func (x *index) warm(hashes *[warmAtOnce]uint32, names []batch.Name) {
 	x.touched = sum // otherwise the compiler could drop the reads
 }
 
-// enter adds the next value, unless find finds it.
-func (x *index) enter(hash uint32, same func(place uint32) bool) (entered bool) {
+// insert adds the next value, unless find finds it.
+func (x *index) insert(hash uint32, same func(place uint32) bool) (inserted bool) {
 	if _, found := x.find(hash, same); found {
 		return false
 	}

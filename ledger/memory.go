@@ -96,16 +96,16 @@ func (m *memory) limitHorizon(now uint64) {
 // expect makes room for values of the next epoch.
 func (m *memory) expect(values int) { m.open = slices.Grow(m.open, values) }
 
-// enter adds values to the next epoch. It calls skip for each value that the log has or
+// admit adds values to the next epoch. It calls skip for each value that the log has or
 // may have had.
-func (m *memory) enter(names []batch.Name, skip func(i int)) {
+func (m *memory) admit(names []batch.Name, skip func(i int)) {
 	var hashes [warmAtOnce]uint32
 	done := 0
 	for some := range slices.Chunk(names, warmAtOnce) {
 		m.makeRoom(len(some))
 		m.values.warm(&hashes, some)
 		for i, name := range some {
-			if !m.expired(name) && m.values.enter(hashes[i], func(place uint32) bool { return m.at(place) == name }) {
+			if !m.expired(name) && m.values.insert(hashes[i], func(place uint32) bool { return m.at(place) == name }) {
 				m.open = append(m.open, name)
 			} else {
 				skip(done + i)
@@ -282,7 +282,7 @@ func (m *memory) carry(forgotten [][]batch.Name) {
 				return
 			}
 			m.makeRoom(1)
-			if m.values.enter(m.values.hash(name), func(place uint32) bool { return m.at(place) == name }) {
+			if m.values.insert(m.values.hash(name), func(place uint32) bool { return m.at(place) == name }) {
 				newest.values = append(newest.values, name)
 				m.carried++
 			}

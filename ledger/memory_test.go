@@ -40,7 +40,7 @@ func TestMemoryIsAMap(t *testing.T) {
 				want[ids[i]] = epoch
 				entered = append(entered, ids[i])
 			}
-			r.enter(ids, func(i int) { repeats = append(repeats, i) })
+			r.admit(ids, func(i int) { repeats = append(repeats, i) })
 			if !slices.Equal(repeats, wantRepeats) {
 				t.Fatalf("epoch %d: repeats %v, want %v", epoch, repeats, wantRepeats)
 			}
@@ -84,7 +84,7 @@ func TestIndexIsAQueue(t *testing.T) {
 			for range min(n, fullAtBucket*smallIndex-x.len()) {
 				home := (smallIndex - 3 + dice.Uint32N(5)) % smallIndex
 				hash := home | dice.Uint32N(4)<<24
-				x.enter(hash, another)
+				x.insert(hash, another)
 				queue = append(queue, hash)
 			}
 			if gone := min(-n, len(queue)); gone > 0 {
@@ -190,7 +190,7 @@ func TestMemoryIsBounded(t *testing.T) {
 			ids[i] = named(n)
 			n++
 		}
-		r.enter(ids, func(i int) { t.Fatalf("value %d is not fresh", i) })
+		r.admit(ids, func(i int) { t.Fatalf("value %d is not fresh", i) })
 		r.end(epoch, epoch, true, []bft.Hash{{byte(epoch)}})
 	}
 	if len(r.epochs) != 3 || r.values.len() != 3*each || len(r.batches) != 5 {
@@ -217,7 +217,7 @@ func BenchmarkMemory(b *testing.B) {
 			ids[i] = named(n * 0x9e3779b97f4a7c15)
 			n++
 		}
-		r.enter(ids, func(int) {})
+		r.admit(ids, func(int) {})
 		if n%3000 == 0 {
 			epoch++
 			r.end(epoch, epoch, true, nil)
@@ -247,7 +247,7 @@ func TestMemoryKeepsBatchesForLateNodes(t *testing.T) {
 			for i := range names {
 				names[i] = named(epoch*100 + uint64(i))
 			}
-			m.enter(names, func(int) {})
+			m.admit(names, func(int) {})
 			m.end(epoch, epoch, true, []bft.Hash{{byte(epoch)}})
 			for old := uint64(1); old <= epoch; old++ {
 				d := bft.Hash{byte(old)}

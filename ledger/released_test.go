@@ -33,7 +33,7 @@ func TestRulesOfTheFirstRelease(t *testing.T) {
 			}
 		}
 		old, taken = append(old, names...), taken+len(names)
-		m.enter(names, func(i int) { said, taken = said+fmt.Sprint(" ", i), taken-1 })
+		m.admit(names, func(i int) { said, taken = said+fmt.Sprint(" ", i), taken-1 })
 		m.end(epoch, now, r.IntN(4) > 0, nil)
 		digest = bft.Sum(fmt.Append(nil, said, m.horizon))
 	}

@@ -41,11 +41,11 @@ func (m *Machine) Restore(block *Block, values []batch.Name, certified bool) err
 	m.remember(block, values)
 	if _, last := m.cfg.Ended.At(h.Epoch); certified || last {
 		m.proved(h.Epoch)
-		m.add(block)
+		m.extend(block)
 		return nil
 	}
 	ep := m.epoch(h.Epoch)
-	m.add(block)
+	m.extend(block)
 	ep.cert.hash = m.hash
 	return nil
 }

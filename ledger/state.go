@@ -74,8 +74,8 @@ type tip struct {
 	hash         bft.Hash
 }
 
-// enter makes block the last one. Its values are already in the memory. quorum is that of its era.
-func (s *state) enter(block *Block, quorum bft.Quorum) {
+// advance makes block the last one. Its values are already in the memory. quorum is that of its era.
+func (s *state) advance(block *Block, quorum bft.Quorum) {
 	h := block.Header
 	s.tip = tip{height: h.Epoch, time: h.Time, hash: h.Hash()}
 	full := h.full(quorum)

@@ -282,7 +282,7 @@ func TestABlockIsOlderThanItsValues(t *testing.T) {
 	late := born(60_000, 1)
 	in := func() (taken bool) {
 		taken = true
-		m.enter([]batch.Name{late}, func(int) { taken = false })
+		m.admit([]batch.Name{late}, func(int) { taken = false })
 		return taken
 	}
 	for epoch := uint64(1); epoch <= 20; epoch++ {

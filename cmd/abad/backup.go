@@ -142,7 +142,7 @@ func restore(c *cli.Context) error {
 	}
 	defer done()
 	conf := node.Config{Dir: h.Data(), Cluster: h.Roster.Cluster, Self: h.Self, Former: make([]logstore.Former, len(h.Roster.Former))}
-	err = errors.Join(conf.Restore(file), h.Settle())
+	err = errors.Join(conf.Restore(file), h.ChownStore())
 	if errors.Is(err, fs.ErrExist) {
 		return hintf(fmt.Errorf("%s is not empty, and nothing is overwritten", h.Data()), "move it away first")
 	}
@@ -222,7 +222,7 @@ func inspect(c *cli.Context) error {
 			fmt.Fprintf(c.App.ErrWriter, "%d of %d blocks\n", done, of)
 		}
 	})
-	if err = errors.Join(err, h.Settle()); err != nil {
+	if err = errors.Join(err, h.ChownStore()); err != nil {
 		return err
 	}
 	if c.Bool("json") {

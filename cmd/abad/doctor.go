@@ -99,7 +99,7 @@ func readStore(ctx context.Context, h *home.Home) (found, do string, err error) 
 			errors.New("it is gone, and the node has run")
 	}
 	r, err := node.Inspect(ctx, h.Data(), member.Keys(h.Roster), nil)
-	err = errors.Join(err, h.Settle())
+	err = errors.Join(err, h.ChownStore())
 	if err == nil && len(r.Problems) > 0 {
 		err = fmt.Errorf("%w: %s", store.ErrDamaged, r.Problems[0])
 	}

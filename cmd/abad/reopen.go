@@ -150,7 +150,7 @@ func lookAtStore(h *home.Home, ended bft.Ended) (node.StoreState, error) {
 		return node.StoreState{Silent: !h.First}, err
 	}
 	st, err := node.CheckStore(h.Data(), ledger.Config{Cluster: h.Roster.Cluster, Roster: h.Roster.Hash(), Ended: ended}, h.First)
-	return st, errors.Join(err, h.Settle())
+	return st, errors.Join(err, h.ChownStore())
 }
 
 // reopenHome moves the home of a stopped node to another era.

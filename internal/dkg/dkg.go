@@ -251,13 +251,13 @@ func (m *Machine) absorb(s *Step, step acs.Step) {
 		switch out := out.(type) {
 		case acs.Seen:
 			if !m.dealers[out.Slot].delivered {
-				m.commit(s, out.Slot, out.Header)
+				m.readCommitments(s, out.Slot, out.Header)
 			}
 		case acs.Delivered:
 			d := &m.dealers[out.Slot]
 			if d.hash != bft.Sum(out.Header) {
 				*d = dealer{sent: d.sent, points: d.points, heard: d.heard, accepted: d.accepted, vouched: true}
-				m.commit(s, out.Slot, out.Header)
+				m.readCommitments(s, out.Slot, out.Header)
 			}
 			d.delivered = true
 		case acs.Decided:
@@ -270,9 +270,9 @@ func (m *Machine) absorb(s *Step, step acs.Step) {
 	}
 }
 
-// commit reads a dealer's commitments: first those of VAL, then those that everybody delivers. They
+// readCommitments reads a dealer's commitments: first those of VAL, then those that everybody delivers. They
 // differ only if the dealer lies.
-func (m *Machine) commit(s *Step, slot bft.ID, data []byte) {
+func (m *Machine) readCommitments(s *Step, slot bft.ID, data []byte) {
 	m.dealers[slot].hash = bft.Sum(data)
 	c, err := m.cfg.Sharing.ParseCommitments(data)
 	if h, holds := m.cfg.holder(slot); err == nil && holds && !bytes.Equal(c.Key(), h.Key) {

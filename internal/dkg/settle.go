@@ -12,7 +12,7 @@ func (m *Machine) settle(s *Step) {
 		m.vouch(s, id)
 	}
 	if m.key == nil && m.complete {
-		m.add(s)
+		m.sumRows(s)
 	}
 	if m.key == nil {
 		m.learn(s)
@@ -50,8 +50,8 @@ func (m *Machine) vouch(s *Step, id bft.ID) {
 	}
 }
 
-// add makes the row of the key from the rows of all dealers that are in, if all are here.
-func (m *Machine) add(s *Step) {
+// sumRows makes the row of the key from the rows of all dealers that are in, if all are here.
+func (m *Machine) sumRows(s *Step) {
 	var places []bft.ID
 	var dealt []coin.Commitments
 	var rows []coin.Row

@@ -51,8 +51,8 @@ func checkAddress(address string, listen bool) error {
 	return checkHost(host)
 }
 
-// place returns a normal form, which is the same for all spellings of an address.
-func place(address string) string {
+// addressKey returns a normal form, which is the same for all spellings of an address.
+func addressKey(address string) string {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
 		return address

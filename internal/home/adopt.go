@@ -44,7 +44,7 @@ func Adopt(bundle, dir string) (made bool, err error) {
 		}
 		like, err := os.Stat(dir)
 		if err == nil {
-			err = belongs(filepath.Join(dir, DataDir), like)
+			err = chownLike(filepath.Join(dir, DataDir), like)
 		}
 		if err != nil {
 			return false, err
@@ -148,7 +148,7 @@ func replaceFile(path string, data []byte, mode fs.FileMode) error {
 	like, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		mode &= 0o600
-		like, err = keeper(filepath.Dir(path))
+		like, err = ownerFile(filepath.Dir(path))
 	} else if err == nil {
 		mode &= like.Mode().Perm()
 	}
@@ -164,7 +164,7 @@ func replaceFile(path string, data []byte, mode fs.FileMode) error {
 	if err := errors.Join(err, temp.Sync(), temp.Close()); err != nil {
 		return err
 	}
-	if err := errors.Join(os.Chmod(temp.Name(), mode), belongs(temp.Name(), like)); err != nil {
+	if err := errors.Join(os.Chmod(temp.Name(), mode), chownLike(temp.Name(), like)); err != nil {
 		return err
 	}
 	if err := os.Rename(temp.Name(), path); err != nil {

@@ -35,7 +35,7 @@ func TestAdopt(t *testing.T) {
 		t.Fatalf("%+v, %v", h, err)
 	}
 	// A node that has run stays that way, whatever the bundle says.
-	if err := h.Begun(); err != nil {
+	if err := h.MarkStarted(); err != nil {
 		t.Fatal(err)
 	}
 	replace(t, bundle, ClusterFile, "127.0.0.1:7402", "moved.example:7402")

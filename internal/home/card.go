@@ -85,13 +85,13 @@ func parseCards(file string, data []byte) (cards []Card, err error) {
 		if err == nil && keys[string(c.Key)] > 0 {
 			err = fmt.Errorf("the same member as in line %d", keys[string(c.Key)])
 		}
-		if err == nil && places[place(c.Addr)] > 0 {
-			err = fmt.Errorf("the same address as in line %d: %s", places[place(c.Addr)], c.Addr)
+		if err == nil && places[addressKey(c.Addr)] > 0 {
+			err = fmt.Errorf("the same address as in line %d: %s", places[addressKey(c.Addr)], c.Addr)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s:%d: %w", file, number, err)
 		}
-		keys[string(c.Key)], places[place(c.Addr)] = number, number
+		keys[string(c.Key)], places[addressKey(c.Addr)] = number, number
 		cards = append(cards, c)
 	}
 	switch {

@@ -161,7 +161,7 @@ func (o CreateOptions) spread(hosts []string, here map[string]string) ([]spot, e
 		host := hosts[i%len(hosts)]
 		at, shared := here[host]
 		if !shared {
-			at = place(net.JoinHostPort(host, ""))
+			at = addressKey(net.JoinHostPort(host, ""))
 		}
 		apiAt := at
 		if shared && !o.TLS && !local(host) {

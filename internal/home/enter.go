@@ -17,7 +17,7 @@ func Enter(dir string, to Introduction, share *coin.Secret) error {
 		return err
 	}
 	next := to.Roster
-	if err := next.keep(dir); err != nil {
+	if err := next.copyAPIs(dir); err != nil {
 		return err
 	}
 	if share == nil {
@@ -42,8 +42,8 @@ func Enter(dir string, to Introduction, share *coin.Secret) error {
 	return FinishEntry(dir)
 }
 
-// keep takes from the home's present roster what its operator has written about members that stay.
-func (r *Roster) keep(dir string) error {
+// copyAPIs takes from the home's present roster what its operator has written about members that stay.
+func (r *Roster) copyAPIs(dir string) error {
 	path := filepath.Join(dir, ClusterFile)
 	data, err := read(path, maxRoster, false)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -88,7 +88,7 @@ func FinishEntry(dir string) error {
 	if err := replaceFile(h.firstFile(), []byte(firstText), modeOf(FirstFile)); err != nil {
 		return err
 	}
-	if err := h.takeNextKey(); err != nil {
+	if err := h.switchToNextKey(); err != nil {
 		return err
 	}
 	if err := h.loadNodeKey(); err != nil {

@@ -420,7 +420,7 @@ func TestFirstStart(t *testing.T) {
 		if i == 0 {
 			continue // loading a home does not start the node
 		}
-		if err := h.Begun(); err != nil {
+		if err := h.MarkStarted(); err != nil {
 			t.Fatal(err)
 		}
 	}

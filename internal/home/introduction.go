@@ -37,12 +37,12 @@ func ParseIntroduction(data []byte) (i Introduction, err error) {
 	}
 	i.Links = w.Links
 	i.Roster, err = ParseRoster("roster", w.Roster)
-	i.Roster.Nodes = begun(i.Roster.Nodes)
+	i.Roster.Nodes = hashedPart(i.Roster.Nodes)
 	return i, err
 }
 
-// begun returns the nodes without what no hash covers.
-func begun(nodes []Node) (list []Node) {
+// hashedPart returns the nodes without what no hash covers.
+func hashedPart(nodes []Node) (list []Node) {
 	for _, n := range nodes {
 		list = append(list, Node{Key: n.Key, First: n.First, Addr: n.Addr})
 	}
@@ -57,7 +57,7 @@ func (h *Home) Introduction() (i Introduction, err error) {
 	data, err := read(filepath.Join(h.Dir, introductionFile), maxRoster, false)
 	if errors.Is(err, fs.ErrNotExist) {
 		i.Roster = h.Roster
-		i.Roster.Nodes = begun(h.Roster.Nodes)
+		i.Roster.Nodes = hashedPart(h.Roster.Nodes)
 		return i, nil
 	}
 	if err == nil {

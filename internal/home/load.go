@@ -63,8 +63,8 @@ func (h *Home) Links() net.Config {
 	return conf
 }
 
-// Begun records that the node has run in this era.
-func (h *Home) Begun() error {
+// MarkStarted records that the node has run in this era.
+func (h *Home) MarkStarted() error {
 	if !h.First {
 		return nil
 	}

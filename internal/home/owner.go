@@ -27,10 +27,10 @@ func OwnerOf(info fs.FileInfo) (name string, ok bool) {
 	return "user " + id, true
 }
 
-// belongs gives a file the same owner as another file. Root uses this when it writes
+// chownLike gives a file the same owner as another file. Root uses this when it writes
 // into a home, because the node's user must be able to read the file. Other users
 // cannot give files away, and get an error.
-func belongs(path string, to fs.FileInfo) error {
+func chownLike(path string, to fs.FileInfo) error {
 	info, err := os.Lstat(path)
 	if err != nil {
 		return err
@@ -46,10 +46,10 @@ func belongs(path string, to fs.FileInfo) error {
 	return err
 }
 
-// keeper returns the file whose owner should also own new files in dir. This is the
+// ownerFile returns the file whose owner should also own new files in dir. This is the
 // node's key, which only the node's user can read. If there is no key, it is the
 // directory.
-func keeper(dir string) (fs.FileInfo, error) {
+func ownerFile(dir string) (fs.FileInfo, error) {
 	info, err := os.Stat(filepath.Join(dir, NodeKeyFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		info, err = os.Stat(dir)
@@ -57,10 +57,10 @@ func keeper(dir string) (fs.FileInfo, error) {
 	return info, err
 }
 
-// Settle gives all files in the store to the owner of the home. Commands call it after
+// ChownStore gives all files in the store to the owner of the home. Commands call it after
 // writing to the store.
-func (h *Home) Settle() error {
-	to, err := keeper(h.Dir)
+func (h *Home) ChownStore() error {
+	to, err := ownerFile(h.Dir)
 	if err != nil || os.Geteuid() != 0 {
 		return err
 	}
@@ -71,7 +71,7 @@ func (h *Home) Settle() error {
 		if err != nil {
 			return err
 		}
-		return belongs(path, to)
+		return chownLike(path, to)
 	})
 }
 
@@ -82,7 +82,7 @@ var ErrOwner = errors.New("a node runs as the owner of its home")
 // CheckUser returns [ErrOwner] if root wants to run a node in another user's home. That
 // user could not start the node any more.
 func (h *Home) CheckUser() error {
-	to, err := keeper(h.Dir)
+	to, err := ownerFile(h.Dir)
 	if err != nil || os.Geteuid() != 0 || to.Sys().(*syscall.Stat_t).Uid == 0 {
 		return err
 	}

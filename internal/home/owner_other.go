@@ -11,12 +11,12 @@ import (
 // OwnerOf returns false, because files have no owner on this system.
 func OwnerOf(fs.FileInfo) (name string, ok bool) { return "", false }
 
-func belongs(string, fs.FileInfo) error { return nil }
+func chownLike(string, fs.FileInfo) error { return nil }
 
-func keeper(dir string) (fs.FileInfo, error) { return os.Stat(dir) }
+func ownerFile(dir string) (fs.FileInfo, error) { return os.Stat(dir) }
 
-// Settle does nothing on this system.
-func (h *Home) Settle() error { return nil }
+// ChownStore does nothing on this system.
+func (h *Home) ChownStore() error { return nil }
 
 // ErrOwner is not used on this system.
 var ErrOwner = errors.New("a node runs as the owner of its home")

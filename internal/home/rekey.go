@@ -42,8 +42,8 @@ func (h *Home) NextCard(random io.Reader) (Card, error) {
 	return Card{Key: key.Public().(ed25519.PublicKey), Addr: h.Roster.Nodes[h.Self].Addr}, nil
 }
 
-// takeNextKey replaces the node's key if the roster has the next one.
-func (h *Home) takeNextKey() error {
+// switchToNextKey replaces the node's key if the roster has the next one.
+func (h *Home) switchToNextKey() error {
 	key, err := NextKey(h.Dir)
 	if key == nil || err != nil {
 		return err

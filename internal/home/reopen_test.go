@@ -16,7 +16,7 @@ func TestReopen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := h.Begun(); err != nil {
+	if err := h.MarkStarted(); err != nil {
 		t.Fatal(err)
 	}
 	first := h.Roster.Hash()
@@ -29,7 +29,7 @@ func TestReopen(t *testing.T) {
 			t.Fatalf("%+v, %v", h, err)
 		}
 	}
-	if err := h.Begun(); err != nil {
+	if err := h.MarkStarted(); err != nil {
 		t.Fatal(err)
 	}
 	if h, err = Load(dir); err != nil || h.First {

@@ -197,7 +197,7 @@ func (f rosterFile) nodes(d *document, r *Roster) {
 			}
 			keys[string(key)] = i
 		}
-		at := place(n.Address)
+		at := addressKey(n.Address)
 		if first, taken := places[at]; taken {
 			d.wrong("node.address", i, "node %d has the address of node %d", i, first)
 		}

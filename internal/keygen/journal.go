@@ -31,8 +31,8 @@ type call struct {
 	TimedOut bool // the input; otherwise it is [dkg.Deal]
 }
 
-// of makes the call. It leaves only what was news in it.
-func (c *call) of(m *dkg.Machine) (dkg.Step, error) {
+// apply makes the call. It leaves only what was news in it.
+func (c *call) apply(m *dkg.Machine) (dkg.Step, error) {
 	if len(c.Msg) > 0 {
 		msg, err := dkg.Decode(c.Msg)
 		if err != nil {

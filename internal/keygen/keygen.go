@@ -45,7 +45,7 @@ type Config struct {
 	Listen   string
 	Dir      string        // of the journal
 	Patience time.Duration // 0: [DefaultPatience]
-	Keep *dkg.Keep // nil: the key is new
+	Keep     *dkg.Keep     // nil: the key is new
 
 	// Name and Beside are those of the links, see [net.Config]. The members of a running cluster make
 	// a new key beside it.
@@ -77,8 +77,8 @@ type Member struct {
 	Rules bft.Rules // the newest rules of the log that its program knows, see [net.PeerStats]
 }
 
-// founding is a running member. Only [founding.run] uses it.
-type founding struct {
+// participant is a running member. Only [participant.run] uses it.
+type participant struct {
 	conf      Config
 	machine   *dkg.Machine
 	journal   *journal
@@ -97,51 +97,51 @@ type founding struct {
 // Run takes part until the others can do without this member. It returns the public part of the
 // cluster's key, and this node's share. After an error or a crash, Run goes on where it was.
 func Run(ctx context.Context, conf Config) (group coin.Group, secret coin.Secret, err error) {
-	f, calls, err := open(conf)
+	p, calls, err := open(conf)
 	if err != nil {
 		return group, secret, err
 	}
-	err = f.journal.store.Guard(func() error {
-		return errors.Join(f.takePart(ctx, calls), f.journal.store.Close())
+	err = p.journal.store.Guard(func() error {
+		return errors.Join(p.takePart(ctx, calls), p.journal.store.Close())
 	})
 	if err != nil {
 		return group, secret, err
 	}
-	return f.result()
+	return p.result()
 }
 
 // takePart goes on after these calls, until the others can do without this member.
-func (f *founding) takePart(ctx context.Context, calls []call) (err error) {
-	conf := f.conf
-	f.transport, err = net.New(net.Config{
+func (p *participant) takePart(ctx context.Context, calls []call) (err error) {
+	conf := p.conf
+	p.transport, err = net.New(net.Config{
 		Self: conf.Self, Key: conf.Key, Peers: conf.Peers, Cluster: conf.Cluster, Rules: conf.Rules,
 		Listen: conf.Listen, Wrap: conf.Wrap, Log: conf.Log, Name: conf.Name, Beside: conf.Beside,
 	})
 	if err == nil {
-		err = f.replay(calls)
+		err = p.replay(calls)
 	}
 	if err == nil {
-		err = f.run(ctx)
+		err = p.run(ctx)
 	}
 	return err
 }
 
 // Result returns what an earlier [Run] has come to. ok is false if this member has no share yet.
 func Result(conf Config) (group coin.Group, secret coin.Secret, ok bool, err error) {
-	f, calls, err := open(conf)
+	p, calls, err := open(conf)
 	if err != nil {
 		return group, secret, false, err
 	}
-	defer func() { err = errors.Join(err, f.journal.store.Close()) }()
-	if err = f.replay(calls); err != nil || f.key == nil {
+	defer func() { err = errors.Join(err, p.journal.store.Close()) }()
+	if err = p.replay(calls); err != nil || p.key == nil {
 		return group, secret, false, err
 	}
-	group, secret, err = f.result()
+	group, secret, err = p.result()
 	return group, secret, err == nil, err
 }
 
 // open opens the journal, and returns its calls. The caller closes it.
-func open(conf Config) (*founding, []call, error) {
+func open(conf Config) (*participant, []call, error) {
 	q, err := bft.NewQuorum(len(conf.Peers))
 	if err != nil {
 		return nil, nil, err
@@ -158,68 +158,68 @@ func open(conf Config) (*founding, []call, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	f := &founding{conf: conf, journal: &journal{store: s}}
-	seed, calls, err := f.journal.read()
+	p := &participant{conf: conf, journal: &journal{store: s}}
+	seed, calls, err := p.journal.read()
 	if err != nil {
 		return nil, nil, errors.Join(fmt.Errorf("journal of the founding: %w", err), s.Close())
 	}
-	f.machine = dkg.New(dkg.Config{Quorum: q, Self: conf.Self, Seed: seed, Sharing: coin.NewSharing(q.Amplify()), Keep: conf.Keep})
-	return f, calls, nil
+	p.machine = dkg.New(dkg.Config{Quorum: q, Self: conf.Self, Seed: seed, Sharing: coin.NewSharing(q.Amplify()), Keep: conf.Keep})
+	return p, calls, nil
 }
 
-func (f *founding) replay(calls []call) error {
+func (p *participant) replay(calls []call) error {
 	for _, c := range calls {
-		if _, err := f.call(&c); err != nil {
+		if _, err := p.call(&c); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (f *founding) result() (coin.Group, coin.Secret, error) {
-	return coin.NewSecret(len(f.conf.Peers), f.conf.Self, f.key.Row, f.key.Commitments)
+func (p *participant) result() (coin.Group, coin.Secret, error) {
+	return coin.NewSecret(len(p.conf.Peers), p.conf.Self, p.key.Row, p.key.Commitments)
 }
 
-// give calls Ready when it is time.
-func (f *founding) give() error {
-	f.leave = nil
-	if f.given || f.key == nil || f.conf.Enough != nil && !(f.machine.Done() && f.conf.Enough(f.members)) {
+// handOver calls Ready when it is time.
+func (p *participant) handOver() error {
+	p.leave = nil
+	if p.given || p.key == nil || p.conf.Enough != nil && !(p.machine.Done() && p.conf.Enough(p.members)) {
 		return nil
 	}
-	f.given = true
-	group, secret, err := f.result()
+	p.given = true
+	group, secret, err := p.result()
 	if err == nil {
-		f.conf.Ready(group, secret)
+		p.conf.Ready(group, secret)
 	}
 	return err
 }
 
 // run takes part until the end.
-func (f *founding) run(ctx context.Context) error {
+func (p *participant) run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	var parts sync.WaitGroup
 	defer parts.Wait()
 	defer cancel()
 	broken := make(chan error, 1)
-	parts.Go(func() { broken <- f.transport.Run(ctx) })
+	parts.Go(func() { broken <- p.transport.Run(ctx) })
 	answers := make(chan answer)
-	for id := range f.conf.Peers {
-		if id := bft.ID(id); id != f.conf.Self {
-			parts.Go(func() { ask(ctx, f.transport, id, answers) })
+	for id := range p.conf.Peers {
+		if id := bft.ID(id); id != p.conf.Self {
+			parts.Go(func() { ask(ctx, p.transport, id, answers) })
 		}
 	}
 	look := time.NewTicker(askPause)
 	defer look.Stop()
 	for {
-		if err := f.finish(); err != nil {
+		if err := p.flush(); err != nil {
 			return err
 		}
-		f.report()
-		if f.conf.Ready != nil {
-			if err := f.give(); err != nil {
+		p.report()
+		if p.conf.Ready != nil {
+			if err := p.handOver(); err != nil {
 				return err
 			}
-		} else if f.machine.Done() && f.everybody() {
+		} else if p.machine.Done() && p.everybody() {
 			return nil
 		}
 		var err error
@@ -230,20 +230,20 @@ func (f *founding) run(ctx context.Context) error {
 			if err == nil {
 				err = context.Cause(ctx)
 			}
-		case <-f.leave:
+		case <-p.leave:
 			return nil
-		case <-f.patience:
-			_, err = f.hear(call{TimedOut: true})
+		case <-p.patience:
+			_, err = p.hear(call{TimedOut: true})
 		case a := <-answers:
 			if a.err == nil { // otherwise the member is not that far yet
-				_, err = f.hear(call{From: a.from, Msg: a.msg})
+				_, err = p.hear(call{From: a.from, Msg: a.msg})
 			}
-		case <-f.transport.Inbox().Ready():
-			err = f.drain()
+		case <-p.transport.Inbox().Ready():
+			err = p.drain()
 		case <-look.C: // links have come or gone
-			if f.patience != nil && f.key == nil && !f.waits {
-				f.waits = true
-				f.conf.Log.Info("enough members are here, and wait for the others", "patience", f.conf.Patience)
+			if p.patience != nil && p.key == nil && !p.waits {
+				p.waits = true
+				p.conf.Log.Info("enough members are here, and wait for the others", "patience", p.conf.Patience)
 			}
 		}
 		if err != nil {
@@ -254,9 +254,9 @@ func (f *founding) run(ctx context.Context) error {
 
 // drain takes a frame of each member, so that they share a sync. It does not wait for the end of what
 // arrives: a faulty member can send for ever.
-func (f *founding) drain() error {
-	for range f.conf.Peers {
-		event, ok := f.transport.Inbox().Take()
+func (p *participant) drain() error {
+	for range p.conf.Peers {
+		event, ok := p.transport.Inbox().Take()
 		if !ok {
 			return nil
 		}
@@ -266,7 +266,7 @@ func (f *founding) drain() error {
 				continue // the peer's node runs already
 			}
 			begun := time.Now()
-			news, err := f.hear(call{From: event.From, Msg: raw[1:]})
+			news, err := p.hear(call{From: event.From, Msg: raw[1:]})
 			if err != nil {
 				return err
 			}
@@ -275,95 +275,95 @@ func (f *founding) drain() error {
 			}
 		}
 		if wasted > 0 {
-			f.transport.Hold(event.From, min(holdFor*wasted, maxHold))
+			p.transport.Hold(event.From, min(holdFor*wasted, maxHold))
 		}
 	}
 	return nil
 }
 
 // hear makes a call that must be in the journal if it changes anything.
-func (f *founding) hear(c call) (news bool, err error) {
-	if news, err = f.call(&c); news {
-		f.journal.add(c)
+func (p *participant) hear(c call) (news bool, err error) {
+	if news, err = p.call(&c); news {
+		p.journal.add(c)
 	}
 	return news, err
 }
 
 // call makes a call, and those that follow from it at this node.
-func (f *founding) call(c *call) (news bool, err error) {
+func (p *participant) call(c *call) (news bool, err error) {
 	if c.TimedOut {
-		f.patience = nil
+		p.patience = nil
 	}
-	step, err := c.of(f.machine)
+	step, err := c.apply(p.machine)
 	if err != nil {
 		return false, err
 	}
-	f.take(step)
-	for len(f.own) > 0 {
-		msg := f.own[0]
-		f.own = f.own[1:]
-		f.take(f.machine.Handle(f.conf.Self, msg))
+	p.absorb(step)
+	for len(p.own) > 0 {
+		msg := p.own[0]
+		p.own = p.own[1:]
+		p.absorb(p.machine.Handle(p.conf.Self, msg))
 	}
 	return !step.Stale, nil
 }
 
-func (f *founding) take(step dkg.Step) {
+func (p *participant) absorb(step dkg.Step) {
 	for _, fault := range step.Faults {
-		if !f.blamed.Add(fault.Peer) {
+		if !p.blamed.Add(fault.Peer) {
 			continue // one line for each is enough, however much it sends
 		}
-		f.conf.Log.Warn("a member does what no correct one does", "peer", int(fault.Peer), "err", fault.Why)
+		p.conf.Log.Warn("a member does what no correct one does", "peer", int(fault.Peer), "err", fault.Why)
 	}
 	for _, e := range step.Send {
-		if e.To == bft.Everyone || e.To == f.conf.Self {
-			f.own = append(f.own, e.Msg)
+		if e.To == bft.Everyone || e.To == p.conf.Self {
+			p.own = append(p.own, e.Msg)
 		}
-		if e.To != f.conf.Self {
-			f.out = append(f.out, net.Outgoing{Topic: topic, To: e.To, Msg: wire.Frame(wire.FoundingMsg, e.Msg.Encode())})
+		if e.To != p.conf.Self {
+			p.out = append(p.out, net.Outgoing{Topic: topic, To: e.To, Msg: wire.Frame(wire.FoundingMsg, e.Msg.Encode())})
 		}
 	}
 	for _, out := range step.Out {
 		switch out := out.(type) {
 		case dkg.StartTimeout:
-			f.patience = time.After(f.conf.Patience)
+			p.patience = time.After(p.conf.Patience)
 		case dkg.Key:
-			f.key = &out
+			p.key = &out
 		case dkg.End:
-			f.leave = time.After(linger)
+			p.leave = time.After(linger)
 		}
 	}
 }
 
-// finish makes everything durable, and then sends.
-func (f *founding) finish() error {
-	if err := f.journal.sync(); err != nil {
+// flush makes everything durable, and then sends.
+func (p *participant) flush() error {
+	if err := p.journal.sync(); err != nil {
 		return err
 	}
-	f.transport.Send(f.out...)
-	f.out = nil
+	p.transport.Send(p.out...)
+	p.out = nil
 	return nil
 }
 
 // everybody reports whether all members have their rows of the key.
-func (f *founding) everybody() bool {
-	return !slices.ContainsFunc(f.machine.Members(), func(m dkg.Member) bool { return !m.Shared })
+func (p *participant) everybody() bool {
+	return !slices.ContainsFunc(p.machine.Members(), func(m dkg.Member) bool { return !m.Shared })
 }
 
-func (f *founding) report() {
-	links, members := f.transport.Stats().Peers, make([]Member, len(f.conf.Peers))
-	for i, m := range f.machine.Members() {
+func (p *participant) report() {
+	links, members := p.transport.Stats().Peers, make([]Member, len(p.conf.Peers))
+	for i, m := range p.machine.Members() {
 		members[i] = Member{Member: m, Up: links[i].Up, Rules: links[i].Rules}
-		if bft.ID(i) == f.conf.Self {
+		if bft.ID(i) == p.conf.Self {
 			members[i].Up, members[i].Rules = true, bft.NewestRules
 		}
 		if !members[i].Up {
 			members[i].Error = links[i].LastError
 		}
 	}
-	if !slices.Equal(members, f.members) {
-		f.members = members
-		if f.conf.Changed != nil {
-			f.conf.Changed(members)
+	if !slices.Equal(members, p.members) {
+		p.members = members
+		if p.conf.Changed != nil {
+			p.conf.Changed(members)
 		}
 	}
 }

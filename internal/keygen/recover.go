@@ -91,7 +91,7 @@ func Recover(ctx context.Context, conf net.Config, group coin.Group) (secret coi
 			if a.err != nil {
 				continue
 			}
-			step, _ := (&call{From: a.from, Msg: a.msg}).of(machine)
+			step, _ := (&call{From: a.from, Msg: a.msg}).apply(machine)
 			for _, out := range step.Out {
 				if key, ok := out.(dkg.Key); ok {
 					_, secret, err = coin.NewSecret(q.All(), conf.Self, key.Row, key.Commitments)

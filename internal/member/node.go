@@ -77,7 +77,7 @@ func (n *Node) open(served server.Config) (err error) {
 	if n.Node, err = node.New(conf); err != nil {
 		return err
 	}
-	if err := h.Begun(); err != nil {
+	if err := h.MarkStarted(); err != nil {
 		return err
 	}
 	if o.NoAPI {

@@ -13,7 +13,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "end-forgotten", Says: "a restarted node does not know that the era ends", Eras: 3,
-		Patches: patch("ledger/restore.go", "	m.add(block)\n	ep.cert", "	m.enter(block, m.cfg.Quorum)\n	ep.cert"),
+		Patches: patch("ledger/restore.go", "	m.extend(block)\n	ep.cert", "	m.advance(block, m.cfg.Quorum)\n	ep.cert"),
 	},
 	{
 		Name: "end-missed", Says: "a node that restarts between the last block of its era and the certificate does not notice the end", Eras: 3,

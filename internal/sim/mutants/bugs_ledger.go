@@ -21,7 +21,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "values-twice", Says: "one node does not skip the values that the log has",
-		Patches: patch(commitFile, "m.memory.enter(names, t.skip)", "m.memory.enter(names, func(i int) { if m.cfg.Self != 0 { t.skip(i) } })"),
+		Patches: patch(commitFile, "m.memory.admit(names, t.skip)", "m.memory.admit(names, func(i int) { if m.cfg.Self != 0 { t.skip(i) } })"),
 	},
 	{
 		Name: "batches-twice", Says: "nobody skips the batches that the log has",
@@ -73,7 +73,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "no-expiry", Says: "values that the log may have forgotten are taken again",
-		Patches: patch(memoryFile, "!m.expired(name) && m.values.enter(", "m.values.enter("),
+		Patches: patch(memoryFile, "!m.expired(name) && m.values.insert(", "m.values.insert("),
 	},
 	{
 		Name: "own-time", Says: "what has expired follows the time of the forgotten block, not of the one K later",
