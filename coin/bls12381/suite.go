@@ -1,8 +1,31 @@
+// Package bls12381 brings the pairing-friendly curve BLS12-381 to kyber
+// (go.dedis.ch/kyber/v3). The arithmetic is gnark-crypto's. Kyber's own pairing curve,
+// bn256, is slower and has only about 100 bits of security.
+//
+// Encodings are the usual ones for this curve (the "ZCash" form, appendix C of
+// draft-irtf-cfrg-pairing-friendly-curves-11): 48 bytes for a compressed point of G1,
+// 96 for one of G2, and 32 big-endian bytes for a scalar. An element of GT takes 576
+// bytes. Each element has exactly one encoding, and the decoders refuse everything
+// else: other lengths, the uncompressed form, coordinates and scalars that are not
+// reduced, points off the curve or outside the subgroup of order r. They accept the
+// neutral element, because kyber does. So check decoded keys and signatures with
+// IsNull.
+//
+// Three operations go beyond kyber's interface, to make threshold signatures fast:
+// [Sum], decoding without the subgroup check ([PointG1.UnmarshalOnCurve]), and pairings
+// with a prepared key ([Prepare]).
+//
+// Scalar multiplication is not constant time. A node multiplies by its secret a few
+// times a second at most, behind a network, and peers can choose the point only as the
+// hash of a message.
 package bls12381
 
 import (
 	"crypto/cipher"
 	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
 	"hash"
 	"io"
 	"reflect"
@@ -111,3 +134,61 @@ func (tools) XOF(seed []byte) kyber.XOF { return blake2xb.New(seed) }
 
 // RandomStream is the operating system's randomness.
 func (tools) RandomStream() cipher.Stream { return random.New() }
+
+// ErrPoint marks data that does not encode an element of the group.
+var ErrPoint = errors.New("bls12381: not a point of the group")
+
+// checkSize refuses input that gnark would accept although it is too long: gnark
+// ignores trailing bytes, and reads twice the size as the uncompressed form.
+func checkSize(data []byte, size int) error {
+	if len(data) != size {
+		return fmt.Errorf("%w: %d bytes, not %d", ErrPoint, len(data), size)
+	}
+	return nil
+}
+
+func marshalTo(w io.Writer, m kyber.Marshaling) (int, error) {
+	data, err := m.MarshalBinary()
+	if err != nil {
+		return 0, err
+	}
+	return w.Write(data)
+}
+
+func unmarshalFrom(r io.Reader, m kyber.Marshaling) (int, error) {
+	data := make([]byte, m.MarshalSize())
+	n, err := io.ReadFull(r, data)
+	if err != nil {
+		return n, err
+	}
+	return n, m.UnmarshalBinary(data)
+}
+
+// unmarshalPoint reads an encoding. If r is a cipher stream, it picks a random point
+// instead, as kyber wants it.
+func unmarshalPoint(r io.Reader, p kyber.Point) (int, error) {
+	if stream, ok := r.(cipher.Stream); ok {
+		p.Pick(stream)
+		return pickSize, nil
+	}
+	return unmarshalFrom(r, p)
+}
+
+func pointString(g *Group, p kyber.Point) string {
+	data, err := p.MarshalBinary()
+	if err != nil {
+		panic("bls12381: internal error: " + err.Error())
+	}
+	return g.name + "(" + hex.EncodeToString(data) + ")"
+}
+
+// pickBytes returns random bytes to be hashed to a point. Nobody knows the discrete
+// logarithm of such a point.
+func pickBytes(rand cipher.Stream) []byte {
+	seed := make([]byte, pickSize)
+	rand.XORKeyStream(seed, seed)
+	return seed
+}
+
+// pickTag keeps picked points apart from everything else that is hashed to the curve.
+var pickTag = []byte("abad/bls12381/pick/v1")

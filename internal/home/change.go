@@ -12,11 +12,9 @@ import (
 	"strings"
 
 	"abad/bft"
-	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/release"
 	"abad/internal/text"
-	"abad/ledger"
 )
 
 // Files for a change of the members, in the home of a node.
@@ -97,14 +95,6 @@ func ParseChange(file string, data []byte) (c Change, err error) {
 	return c, err
 }
 
-// Cards returns the cards of the present members.
-func (r Roster) Cards() (cards []Card) {
-	for _, n := range r.Nodes {
-		cards = append(cards, Card{Key: n.Key, Addr: n.Addr})
-	}
-	return cards
-}
-
 // place returns the place of a key among the members, or -1.
 func (c Change) place(key ed25519.PublicKey) bft.ID {
 	return bft.ID(slices.IndexFunc(c.Members, func(m Card) bool { return m.Key.Equal(key) }))
@@ -171,47 +161,6 @@ func (c Change) Founding(dir string, key ed25519.PrivateKey, conf Config) *Found
 	return &Founding{Dir: dir, Self: self, Members: c.Members, Cluster: c.ID(), KeepKey: c.KeepKey, Config: conf, NodeKey: key, journals: changeDir}
 }
 
-// Next returns the roster of the next era, which begins after a block. The rules stay the same.
-func (r Roster) Next(c Change, group coin.Group, last bft.Tip) Roster {
-	next := Roster{Cluster: r.Cluster, Ended: append(slices.Clone(r.Ended), last), Former: slices.Clone(r.Former), Window: r.Window, Group: group, Rules: r.Rules}
-	for len(next.Former) < len(next.Ended) {
-		next.Former = append(next.Former, Former{Nodes: len(r.Nodes), Key: r.Group.PublicKey(), Rules: r.Rules})
-	}
-	next.Former[len(next.Former)-1].Kept = group.PublicKey().String() == r.Group.PublicKey().String()
-	for _, m := range c.Members {
-		next.Nodes = append(next.Nodes, Node{Key: m.Key, Addr: m.Addr})
-	}
-	return next
-}
-
-// KeyIn returns the public key of an era.
-func (r Roster) KeyIn(era uint64) *coin.PublicKey {
-	if era > 0 && era <= uint64(len(r.Former)) {
-		return r.Former[era-1].Key
-	}
-	return r.Group.PublicKey()
-}
-
-// Members returns the hash of everything in the roster that is known before the era begins. That includes
-// the addresses: a node that was away has them from the others.
-func (r Roster) Members() bft.Hash {
-	r.Ended = nil
-	list := []string{"abad/members/v1", r.Hash().String()}
-	for _, n := range r.Nodes {
-		list = append(list, n.Addr)
-	}
-	if r.Rules > 0 {
-		list = append(list, "rules since "+r.rulesSince())
-	}
-	if kept := r.keptIn(); kept != "" {
-		list = append(list, "key kept in "+kept)
-	}
-	return bft.Sum(codec.Marshal(list))
-}
-
-// Name returns the name of the era in blocks of the one before.
-func (r Roster) Name() bft.Hash { return ledger.NextEra(r.Group.PublicKey().Bytes(), r.Members()) }
-
 // Join writes the change with which the node of a home joins a cluster. The home comes from [NewCard].
 func Join(dir string, c Change) error {
 	if _, err := os.Stat(filepath.Join(dir, ClusterFile)); err == nil {
@@ -256,10 +205,4 @@ func joining(dir string, c Change) (*Founding, error) {
 	}
 	f.Config = conf.withDefaults(Node{Addr: c.Members[f.Self].Addr})
 	return f, nil
-}
-
-// HasShare reports whether the home has a share of the cluster's key.
-func (h *Home) HasShare() bool {
-	_, err := os.Stat(filepath.Join(h.Dir, CoinKeyFile))
-	return !errors.Is(err, fs.ErrNotExist)
 }

@@ -1,10 +1,18 @@
 package home
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"log/slog"
 	"net"
 	"net/netip"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
 
 	"abad/batch"
 )
@@ -188,3 +196,192 @@ api = %[3]q
 # origins = []
 `, listen, defaultAPI, api, comment, certificateFile, certificateKeyFile)
 }
+
+// Access configures access to the API.
+type Access struct {
+	// Certificate and Key are PEM files for TLS. Default: none. The API then uses plain
+	// HTTP, which is allowed only on loopback.
+	Certificate, Key string
+	// Tokens is the file with the hashes of tokens. If it does not exist, everybody on
+	// this machine may use the API. Default: tokens.toml.
+	Tokens string
+	// Origins are the origins of web pages that may use the API from a browser, like
+	// https://ops.example.org. Default: none.
+	Origins []string
+}
+
+// TokensFile is the name of the file with the hashes of tokens.
+const TokensFile = "tokens.toml"
+
+// maxOrigins is more than anybody needs.
+const maxOrigins = 64
+
+// checkAccess refuses half a certificate, and an API without TLS that other machines can reach.
+func (c Config) checkAccess(d *document) {
+	a := c.Access
+	switch host, _, err := net.SplitHostPort(c.API); {
+	case a.Certificate != "" && a.Key == "":
+		d.wrong("access.certificate", 0, "needs a key too: key = \"api.key\"")
+	case a.Key != "" && a.Certificate == "":
+		d.wrong("access.key", 0, "needs a certificate too: certificate = \"api.crt\"")
+	case err == nil && !local(host) && a.Certificate == "":
+		d.wrong("api", 0, "%w", errPlain)
+	}
+	if len(a.Origins) > maxOrigins {
+		d.wrong("access.origins", 0, "%d are more than %d", len(a.Origins), maxOrigins)
+	}
+	for _, origin := range a.Origins {
+		if err := checkOrigin(origin); err != nil {
+			d.wrong("access.origins", 0, "%w", err)
+		}
+	}
+}
+
+// checkOrigin accepts scheme://host[:port] as browsers write it (RFC 6454, section
+// 6.2).
+func checkOrigin(text string) error {
+	u, err := url.Parse(text)
+	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || u.Scheme+"://"+u.Host != text {
+		return fmt.Errorf("%.100q is not an origin like https://ops.example.org", text)
+	}
+	return nil
+}
+
+var errPlain = errors.New("other machines can reach this address, and values and tokens would cross the network in the clear: " +
+	"abad access --home DIR makes a certificate for it; or take an address on 127.0.0.1")
+
+// In returns a with absolute paths for the home in dir, and with the default for
+// Tokens.
+func (a Access) In(dir string) Access {
+	if a.Tokens == "" {
+		a.Tokens = TokensFile
+	}
+	for _, path := range []*string{&a.Certificate, &a.Key, &a.Tokens} {
+		if *path != "" && !filepath.IsAbs(*path) {
+			*path = filepath.Join(dir, *path)
+		}
+	}
+	return a
+}
+
+var hostName = regexp.MustCompile(`^[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?\.?$`)
+
+// maxHost is the maximum length of a DNS name (RFC 1035, section 2.3.4).
+const maxHost = 253
+
+// checkHost accepts a host name or an IP address that other machines can reach.
+func checkHost(host string) error {
+	if ip, err := netip.ParseAddr(host); err == nil {
+		if ip.IsUnspecified() {
+			return fmt.Errorf("%q means every interface, and is no address that others can reach", host)
+		}
+		if ip.Zone() == "" {
+			return nil
+		}
+		host = ip.Zone() // netip accepts anything there, even what moves a terminal's cursor
+	}
+	if len(host) > maxHost || !hostName.MatchString(host) {
+		return fmt.Errorf("%.300q is neither a host name nor an IP address", host)
+	}
+	return nil
+}
+
+// checkAddress accepts host:port. If listen is set, the host can be empty or
+// unspecified. Otherwise other machines must be able to reach it.
+func checkAddress(address string, listen bool) error {
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		return fmt.Errorf("%.300q is not host:port", address)
+	}
+	if n, err := strconv.Atoi(port); err != nil || n < 1 || n > 65535 || port != strconv.Itoa(n) {
+		return fmt.Errorf("the port in %.300q is not a number from 1 to 65535", address)
+	}
+	if !listen {
+		return checkHost(host)
+	}
+	if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
+		return nil
+	}
+	return checkHost(host)
+}
+
+// addressKey returns a normal form, which is the same for all spellings of an address.
+func addressKey(address string) string {
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		return address
+	}
+	if ip, err := netip.ParseAddr(host); err == nil {
+		host = ip.Unmap().String()
+	}
+	return net.JoinHostPort(strings.TrimSuffix(strings.ToLower(host), "."), port)
+}
+
+// bareHost checks a host from the options of Create. An IPv6 address can be in
+// brackets.
+func bareHost(host string) (string, error) {
+	if strings.HasPrefix(host, "[") && strings.HasSuffix(host, "]") {
+		host = host[1 : len(host)-1]
+	}
+	if host == "" {
+		return "", errors.New("a host is empty")
+	}
+	if _, _, err := net.SplitHostPort(host); err == nil {
+		return "", fmt.Errorf("%.300q has a port: give hosts alone", host)
+	}
+	return host, checkHost(host)
+}
+
+// local reports whether only this machine can reach a host.
+func local(host string) bool {
+	ip, err := netip.ParseAddr(host)
+	return err == nil && ip.IsLoopback() || strings.EqualFold(host, "localhost")
+}
+
+// APIURL returns the URL of the API at host:port. It uses https, unless only this
+// machine can reach the host, because an API refuses plain HTTP elsewhere.
+func APIURL(address string) string {
+	if host, _, err := net.SplitHostPort(address); err == nil && local(host) {
+		return "http://" + address
+	}
+	return "https://" + address
+}
+
+// NewFollower returns the configuration of a follower's home. If dir does not have one, it makes one,
+// which serves the log on this port of the machine itself. A follower has no keys.
+func NewFollower(dir string, port int) (Config, error) {
+	if _, err := os.Stat(filepath.Join(dir, NodeKeyFile)); err == nil {
+		return Config{}, fmt.Errorf("%s is the home of a node, and a follower needs its own", dir)
+	}
+	if err := checkFormats(dir); err != nil {
+		return Config{}, err
+	}
+	if _, err := os.Stat(filepath.Join(dir, ConfigFile)); !errors.Is(err, fs.ErrNotExist) {
+		if err != nil {
+			return Config{}, err
+		}
+		return ReadConfig(dir)
+	}
+	api, err := portAbove("port", port, 0)
+	if err != nil {
+		return Config{}, err
+	}
+	if err := os.MkdirAll(filepath.Join(dir, DataDir), 0o700); err != nil {
+		return Config{}, err
+	}
+	if err := writeFiles(dir, []file{{ConfigFile, fmt.Appendf(nil, followerText, net.JoinHostPort(defaultHost, api)), 0o644}}); err != nil {
+		return Config{}, err
+	}
+	return ReadConfig(dir)
+}
+
+const followerText = `# How this follower serves the log. It reads this file when it starts. [access] and [log] are as in the
+# config.toml of a node.
+
+# Where clients reach it (HTTP). Other machines can do so only with TLS and tokens.
+api = %q
+
+[access]
+# certificate = "api.crt"
+# key = "api.key"
+`

@@ -415,3 +415,52 @@ func (d *document) rules(r *Roster) {
 func (r Roster) String() string {
 	return strings.Join([]string{"cluster", r.Cluster.Short(), "era", fmt.Sprint(r.Ended.Era()), "roster", r.Hash().Short()}, " ")
 }
+
+// Cards returns the cards of the present members.
+func (r Roster) Cards() (cards []Card) {
+	for _, n := range r.Nodes {
+		cards = append(cards, Card{Key: n.Key, Addr: n.Addr})
+	}
+	return cards
+}
+
+// Next returns the roster of the next era, which begins after a block. The rules stay the same.
+func (r Roster) Next(c Change, group coin.Group, last bft.Tip) Roster {
+	next := Roster{Cluster: r.Cluster, Ended: append(slices.Clone(r.Ended), last), Former: slices.Clone(r.Former), Window: r.Window, Group: group, Rules: r.Rules}
+	for len(next.Former) < len(next.Ended) {
+		next.Former = append(next.Former, Former{Nodes: len(r.Nodes), Key: r.Group.PublicKey(), Rules: r.Rules})
+	}
+	next.Former[len(next.Former)-1].Kept = group.PublicKey().String() == r.Group.PublicKey().String()
+	for _, m := range c.Members {
+		next.Nodes = append(next.Nodes, Node{Key: m.Key, Addr: m.Addr})
+	}
+	return next
+}
+
+// KeyIn returns the public key of an era.
+func (r Roster) KeyIn(era uint64) *coin.PublicKey {
+	if era > 0 && era <= uint64(len(r.Former)) {
+		return r.Former[era-1].Key
+	}
+	return r.Group.PublicKey()
+}
+
+// Members returns the hash of everything in the roster that is known before the era begins. That includes
+// the addresses: a node that was away has them from the others.
+func (r Roster) Members() bft.Hash {
+	r.Ended = nil
+	list := []string{"abad/members/v1", r.Hash().String()}
+	for _, n := range r.Nodes {
+		list = append(list, n.Addr)
+	}
+	if r.Rules > 0 {
+		list = append(list, "rules since "+r.rulesSince())
+	}
+	if kept := r.keptIn(); kept != "" {
+		list = append(list, "key kept in "+kept)
+	}
+	return bft.Sum(codec.Marshal(list))
+}
+
+// Name returns the name of the era in blocks of the one before.
+func (r Roster) Name() bft.Hash { return ledger.NextEra(r.Group.PublicKey().Bytes(), r.Members()) }

@@ -1,19 +1,19 @@
 package mutants
 
-const endFile = "ledger/end.go"
+const eraFile = "ledger/era.go"
 
 var eraBugs = []Bug{
 	{
 		Name: "ends-at-once", Says: "an era ends with the block that says so", Eras: 3,
-		Patches: patch(endFile, "h.Next, h.Epoch+uint64(m.cfg.Epochs)", "h.Next, h.Epoch"),
+		Patches: patch(eraFile, "h.Next, h.Epoch+uint64(m.cfg.Epochs)", "h.Next, h.Epoch"),
 	},
 	{
 		Name: "beyond-the-end", Says: "a node opens epochs after the last one of the era", Eras: 3,
-		Patches: patch(openFile, "next > m.reach()", "next > m.height+uint64(m.cfg.Epochs)"),
+		Patches: patch(proposalFile, "next > m.reach()", "next > m.height+uint64(m.cfg.Epochs)"),
 	},
 	{
 		Name: "end-forgotten", Says: "a restarted node does not know that the era ends", Eras: 3,
-		Patches: patch("ledger/restore.go", "	m.extend(block)\n	ep.cert", "	m.advance(block, m.cfg.Quorum)\n	ep.cert"),
+		Patches: patch("ledger/journal.go", "	m.extend(block)\n	ep.cert", "	m.advance(block, m.cfg.Quorum)\n	ep.cert"),
 	},
 	{
 		Name: "end-missed", Says: "a node that restarts between the last block of its era and the certificate does not notice the end", Eras: 3,
@@ -25,11 +25,11 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "one-is-enough", Says: "a single header names the next era", Eras: 3,
-		Patches: patch(endFile, "most := m.cfg.Quorum.Amplify() - 1", "most := 0"),
+		Patches: patch(eraFile, "most := m.cfg.Quorum.Amplify() - 1", "most := 0"),
 	},
 	{
 		Name: "idle-for-ever", Says: "the last epochs of an era wait for values", Eras: 3,
-		Patches: patch(endFile, "	if m.end.last > 0 {\n		return true\n	}\n", "	if m.end.last > 0 {\n		return false\n	}\n"),
+		Patches: patch(eraFile, "	if m.end.last > 0 {\n		return true\n	}\n", "	if m.end.last > 0 {\n		return false\n	}\n"),
 	},
 	{
 		Name: "leaves-early", Says: "a node leaves its era when it has the last block, without a certificate", Eras: 3,
@@ -52,11 +52,11 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "end-moves", Says: "an era that has an end gets another one", Eras: 3,
-		Patches: patch(endFile, "if m.end.last == 0 && !h.Next", "if !h.Next"),
+		Patches: patch(eraFile, "if m.end.last == 0 && !h.Next", "if !h.Next"),
 	},
 	{
 		Name: "mixed-minds", Says: "members that want different eras count together", Eras: 3,
-		Patches: patch(endFile, "if other == name {", "if !other.IsZero() {"),
+		Patches: patch(eraFile, "if other == name {", "if !other.IsZero() {"),
 	},
 	{
 		Name: "another-past", Says: "a new member believes a block that former members have signed with the old key", Eras: 3,

@@ -1,9 +1,9 @@
 package mutants
 
 const (
-	openFile   = "ledger/open.go"
-	commitFile = "ledger/commit.go"
-	memoryFile = "ledger/memory.go"
+	proposalFile = "ledger/proposal.go"
+	commitFile   = "ledger/commit.go"
+	memoryFile   = "ledger/memory.go"
 )
 
 var ledgerBugs = []Bug{
@@ -13,7 +13,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "window-open", Says: "K is ignored: a node opens epochs without end",
-		Patches: patch(openFile, "if next > m.reach() || ", "if "),
+		Patches: patch(proposalFile, "if next > m.reach() || ", "if "),
 	},
 	{
 		Name: "window-keep", Says: "K is ignored: a node keeps what comes for epochs far ahead",
@@ -41,7 +41,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "no-orphans", Says: "nobody lists a slow or dead author's batches",
-		Patches: patch(openFile, "b.author == m.cfg.Self || m.orphaned(b)", "b.author == m.cfg.Self"),
+		Patches: patch(proposalFile, "b.author == m.cfg.Self || m.orphaned(b)", "b.author == m.cfg.Self"),
 	},
 	{
 		Name: "half-a-set", Says: "the journal keeps only the first vote of a set",
@@ -53,11 +53,11 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "two-proposals", Says: "a replay forgets that the node has proposed",
-		Patches: patch("ledger/restore.go", "		m.proposed(ep, h)\n", "		_ = h\n"),
+		Patches: patch("ledger/journal.go", "		m.proposed(ep, h)\n", "		_ = h\n"),
 	},
 	{
 		Name: "uncovered-ignored", Says: "an epoch is opened only for a node's own batches",
-		Patches: patch(openFile, "		return !awaited.Has(b.author) &&", "		return b.author == m.cfg.Self && !awaited.Has(b.author) &&"), Seeds: 20000,
+		Patches: patch(proposalFile, "		return !awaited.Has(b.author) &&", "		return b.author == m.cfg.Self && !awaited.Has(b.author) &&"), Seeds: 20000,
 	},
 	{
 		Name: "vouched-and-gone", Says: "a block takes a batch again that the log remembered when nodes vouched for it",
@@ -65,11 +65,11 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "short-restart", Says: "a restart reads too few blocks for the rules that look back",
-		Patches: patch("ledger/restore.go", "remembered + uint64(6*m.cfg.Epochs+l.Uncertified+maxAbsences)", "remembered"),
+		Patches: patch("ledger/journal.go", "remembered + uint64(6*m.cfg.Epochs+l.Uncertified+maxAbsences)", "remembered"),
 	},
 	{
 		Name: "endless-absences", Says: "absences count for ever, so that a restart cannot know them",
-		Patches: patch("ledger/suspects.go", "min(s.absences[id]+1, maxAbsences)", "s.absences[id] + 1"), Seeds: 20000,
+		Patches: patch("ledger/state.go", "min(s.absences[id]+1, maxAbsences)", "s.absences[id] + 1"), Seeds: 20000,
 	},
 	{
 		Name: "no-expiry", Says: "values that the log may have forgotten are taken again",
@@ -102,7 +102,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "never-full", Says: "every epoch has suspects, so the log can stay without a block that has 2f+1 headers",
-		Patches: patch("ledger/suspects.go", "s.partial < s.window || ", "true || "), Seeds: 20000,
+		Patches: patch("ledger/state.go", "s.partial < s.window || ", "true || "), Seeds: 20000,
 	},
 	{
 		Name: "median-time", Says: "a block's time is the median of its clocks, even of two",

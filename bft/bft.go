@@ -1,4 +1,23 @@
+// Package bft is the vocabulary of the protocols: who a node is ([ID]), how many nodes
+// are enough for what ([Quorum]), and what a protocol is ([Machine], [Step]).
+//
+// Every machine in this module follows the same rules:
+//
+//   - Record, then settle. A message goes into its slot, one per peer, kind, round
+//     and value. Then every rule is applied until none applies. Rules compare with
+//     >= and remember that they have fired.
+//   - Peers cause faults, callers cause errors, our own bugs panic.
+//   - A machine never calls itself. When it sends to [Everyone], the driver hands
+//     the message back to it too.
+//
+// This package imports nothing else from this module.
 package bft
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+)
 
 // Machine is the interface of every protocol: a value that turns inputs and messages
 // into a [Step]. It has no goroutine, clock, randomness, log or IO, so the same calls
@@ -71,4 +90,45 @@ func Absorb[Msg, Out, SubMsg, SubOut any](parent *Step[Msg, Out], child Step[Sub
 	}
 	parent.Faults = append(parent.Faults, child.Faults...)
 	return child.Out
+}
+
+// Hash is a 32-byte digest: SHA-256 for what nodes agree on (headers, blocks),
+// BLAKE3-256 for payload (batches).
+type Hash [32]byte
+
+// Sum is the SHA-256 digest of data.
+func Sum(data []byte) Hash { return sha256.Sum256(data) }
+
+// IsZero reports whether h is all zeros, which means "no hash".
+func (h Hash) IsZero() bool { return h == Hash{} }
+
+// String returns h in hexadecimal.
+func (h Hash) String() string { return hex.EncodeToString(h[:]) }
+
+// Short returns the first 8 hexadecimal digits, for logs and tables.
+func (h Hash) Short() string { return hex.EncodeToString(h[:4]) }
+
+// MarshalText returns the hexadecimal form.
+func (h Hash) MarshalText() ([]byte, error) { return []byte(h.String()), nil }
+
+// UnmarshalText accepts exactly 64 hexadecimal digits.
+func (h *Hash) UnmarshalText(text []byte) error {
+	if len(text) != hex.EncodedLen(len(h)) {
+		return fmt.Errorf("a hash has %d hexadecimal digits, not %d", hex.EncodedLen(len(h)), len(text))
+	}
+	_, err := hex.Decode(h[:], text)
+	return err
+}
+
+// MarshalBinary returns the 32 bytes.
+func (h Hash) MarshalBinary() ([]byte, error) { return h[:], nil }
+
+// UnmarshalBinary accepts exactly 32 bytes. Padding a shorter digest would turn it into
+// a different one.
+func (h *Hash) UnmarshalBinary(data []byte) error {
+	if len(data) != len(h) {
+		return fmt.Errorf("a hash has %d bytes, not %d", len(h), len(data))
+	}
+	copy(h[:], data)
+	return nil
 }

@@ -1,18 +1,46 @@
+// Package home reads and writes the home directory of a node. The commands abad init and
+// abad card create it, and abad start reads it.
+//
+//	config.toml   how this node runs: addresses, log, limits     people edit it
+//	cluster.toml  the roster: who the nodes are                  the same on all nodes
+//	node.key      the node's Ed25519 key, PKCS #8 (RFC 8410)     secret
+//	coin.key      its share of the cluster's threshold key       secret
+//	tokens.toml   who may use the API: hashes of tokens          optional
+//	data/         the store
+//	first-start   exists until the node runs for the first time; first-start-2 in era 2
+//
+// While its members found a cluster, a home has no cluster.toml and no coin.key yet, but
+//
+//	card.txt      the node's own card
+//	founders.txt  the cards of all members
+//	founding/     what the node has said and heard               secret
+//
+// [Load] reads a home and checks that its parts belong together. Its errors contain the
+// file, the line and the key, and say what would be correct. [Create] makes the homes
+// of a new cluster.
+//
+// A file that a newer release has written is refused, see package release. Then nothing in the home changes.
+//
+// The roster hash covers everything that the nodes must agree on. It is part of every
+// block, so nodes with different rosters could not agree on any block. For this reason
+// cluster.toml contains the hash, and a file that was damaged or edited is refused.
+// Addresses are not covered, because a node can move, and its key identifies it.
 package home
 
 import (
 	"crypto/ed25519"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
+	"slices"
+	"strings"
+
+	"github.com/xrash/smetrics"
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/text"
 	"abad/net"
 )
 
@@ -186,27 +214,90 @@ func (h *Home) loadCoinKey() error {
 	return nil
 }
 
-// read returns a file of at most limit bytes. Only the owner may have access to a
-// secret file.
-func read(path string, limit int64, secret bool) ([]byte, error) {
-	f, err := os.Open(path)
+// LoadWithoutShare reads the home of a node that has lost its share of the threshold key. CoinKey
+// is nil.
+func LoadWithoutShare(dir string) (*Home, error) {
+	h := &Home{Dir: dir}
+	for _, step := range []func() error{h.checkFormats, h.loadRoster, h.loadNodeKey, h.loadConfig} {
+		if err := step(); err != nil {
+			return nil, err
+		}
+	}
+	return h, nil
+}
+
+// SetShare writes the node's share.
+func (h *Home) SetShare(secret coin.Secret) error {
+	key, err := encodeCoinKey(secret)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	defer f.Close()
-	info, err := f.Stat()
-	if err != nil {
-		return nil, err
+	return replaceFile(filepath.Join(h.Dir, CoinKeyFile), key, 0o600)
+}
+
+// HasShare reports whether the home has a share of the cluster's key.
+func (h *Home) HasShare() bool {
+	_, err := os.Stat(filepath.Join(h.Dir, CoinKeyFile))
+	return !errors.Is(err, fs.ErrNotExist)
+}
+
+// Identity says whose home a directory is, so that a client can notice who else answers.
+type Identity struct {
+	Cluster bft.Hash // zero: not known
+	Node    bft.ID   // -1: not known
+}
+
+// Identify returns what the files of a home say, also while its cluster is being founded. Users that cannot
+// read the keys do not learn the node's number.
+func Identify(dir string) Identity {
+	id := Identity{Node: -1}
+	var keys []ed25519.PublicKey
+	path := filepath.Join(dir, ClusterFile)
+	if data, err := read(path, maxRoster, false); err == nil {
+		r, err := ParseRoster(path, data)
+		if err != nil {
+			return id
+		}
+		id.Cluster = r.Cluster
+		for _, n := range r.Nodes {
+			keys = append(keys, n.Key)
+		}
+	} else {
+		path = filepath.Join(dir, FoundersFile)
+		data, err := read(path, maxTOML, false)
+		if err != nil {
+			return id
+		}
+		cards, rules, err := parseFounders(path, data)
+		if err != nil {
+			return id
+		}
+		id.Cluster = clusterOf(cards, rules)
+		for _, c := range cards {
+			keys = append(keys, c.Key)
+		}
 	}
-	if !info.Mode().IsRegular() {
-		return nil, fmt.Errorf("%s is not a file", path)
+	if own, err := readNodeKey(filepath.Join(dir, NodeKeyFile)); err == nil {
+		id.Node = bft.ID(slices.IndexFunc(keys, func(k ed25519.PublicKey) bool { return k.Equal(own.Public()) }))
 	}
-	if mode := info.Mode().Perm(); secret && mode&0o077 != 0 && runtime.GOOS != "windows" {
-		return nil, fmt.Errorf("%s can be read by others (mode %04o): chmod 600 %s", path, mode, text.Word(path))
+	return id
+}
+
+// Nearest returns the name that was most likely meant, or "" if none is similar. Of keys, it
+// ignores the tables, so a correct key in the wrong table is the best match.
+func Nearest(given string, names []string) string {
+	best, bestEdits := "", 1+min(max(2, len(given)/3), len(given)-1)
+	if len(given) > 64 {
+		return "" // nobody misspells such a long name, and the time grows with the square of its length
 	}
-	data, err := io.ReadAll(io.LimitReader(f, limit+1))
-	if err == nil && int64(len(data)) > limit {
-		err = fmt.Errorf("%s has more than %d bytes", path, limit)
+	given = strings.ToLower(given)
+	for _, name := range names {
+		last := name[strings.LastIndexByte(name, '.')+1:]
+		if n := smetrics.WagnerFischer(given, last, 1, 1, 1); n < bestEdits {
+			best, bestEdits = name, n
+		} else if best == "" && given != "" && strings.HasPrefix(last, given) {
+			best = name
+		}
 	}
-	return data, err
+	return best
 }
