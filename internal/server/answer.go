@@ -71,7 +71,7 @@ func explain(err error) *problem {
 		return problemf(http.StatusRequestEntityTooLarge, "the value is too large")
 	case errors.Is(err, node.ErrBusy):
 		return busy("too many values are waiting on this node")
-	case errors.Is(err, node.ErrExpired):
+	case errors.Is(err, node.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
 		return problemf(http.StatusGone, "%s", err).
 			withHint("an earlier submission of it may be in the log: abad proof ID or GET /v1/values/ID tells; submit it under a new id only if it is not there")
 	case errors.Is(err, node.ErrStopped):

@@ -57,7 +57,7 @@ type Node interface {
 	NewID() batch.ValueID
 	// Enqueue submits values, at least one, that came at this time. It copies the payloads. The
 	// ticket is for the first ones; its Len says how many. An error is about the first value:
-	// [node.ErrEmpty], [node.ErrTooLarge], [node.ErrBusy] or [node.ErrStopped].
+	// [node.ErrEmpty], [node.ErrTooLarge], [node.ErrExpired], [node.ErrBusy] or [node.ErrStopped].
 	Enqueue(came time.Time, vs ...batch.Value) (Ticket, error)
 	Limits() node.Limits
 
