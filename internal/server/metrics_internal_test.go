@@ -1,0 +1,30 @@
+package server
+
+import (
+	"log/slog"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+// Each reason gets one line per pause, which counts all refusals since the last one.
+func TestRefusalsInTheLog(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var lines strings.Builder
+		r := newRefusals(slog.New(slog.NewTextHandler(&lines, nil)))
+		r.count("readers", "a")
+		r.count("readers", "b")
+		r.count("token", "a")
+		time.Sleep(refusalLogPause - 1)
+		r.count("readers", "a")
+		time.Sleep(1)
+		r.count("readers", "a")
+		got := regexp.MustCompile(`limit=.*`).FindAllString(lines.String(), -1)
+		if want := []string{"limit=readers times=1", "limit=token times=1", "limit=readers times=3"}; !slices.Equal(got, want) {
+			t.Errorf("%q, want %q", got, want)
+		}
+	})
+}
