@@ -8,6 +8,20 @@ import (
 	"abad/bft"
 )
 
+const (
+	// unlistedRate is how many bytes per second a peer may push without listing them in its own
+	// headers. A correct peer lists all its batches, unless it dies.
+	unlistedRate = 1 << 20
+	// unlistedBurst is how many such bytes may come at once. The header follows a little later,
+	// perhaps a second on long, busy links.
+	unlistedBurst = 8 << 20
+)
+
+// unlistedCost is what pushed bytes that no header lists cost in the bucket of their author.
+func unlistedCost(bytes int64) time.Duration {
+	return time.Duration(bytes) * time.Second / unlistedRate
+}
+
 // source says to whose account a batch is charged. A pushed batch is charged to its author, a
 // pulled one to the proposer that lists it. These are separate accounts, because a correct node
 // also lists batches of others.
@@ -34,7 +48,7 @@ func (k *intake) charge(digest bft.Hash, o pendingBatch) {
 	k.pending[digest] = o
 	*k.account(o.source) += o.size
 	if !o.listed && !o.pulled {
-		k.unlisted[o.id].unlisted(o.size, time.Now())
+		k.unlisted[o.id].Add(unlistedCost(o.size), time.Now())
 	}
 }
 
@@ -59,7 +73,7 @@ func (k *intake) listed(digests []bft.Hash) {
 
 func (k *intake) list(d bft.Hash, o pendingBatch) {
 	if !o.listed && !o.pulled {
-		k.unlisted[o.id].unlisted(-o.size, time.Now())
+		k.unlisted[o.id].Add(unlistedCost(-o.size), time.Now())
 	}
 	o.listed = true
 	k.pending[d] = o
@@ -92,9 +106,9 @@ func (k *intake) free() {
 func (k *intake) beginPush(ctx context.Context, author bft.ID, size int64) error {
 	for {
 		k.mu.Lock()
-		wait, full, freed := k.unlisted[author].unlistedWait(time.Now()), k.backlog[author] >= k.limit, k.freed
+		wait, full, freed := k.unlisted[author].Delay(unlistedCost(unlistedBurst), time.Now()), k.backlog[author] >= k.limit, k.freed
 		if wait == 0 && !full {
-			k.unlisted[author].unlisted(size, time.Now())
+			k.unlisted[author].Add(unlistedCost(size), time.Now())
 			k.mu.Unlock()
 			return nil
 		}
@@ -119,7 +133,7 @@ func (k *intake) beginPush(ctx context.Context, author bft.ID, size int64) error
 func (k *intake) endPush(author bft.ID, size int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	k.unlisted[author].unlisted(-size, time.Now())
+	k.unlisted[author].Add(unlistedCost(-size), time.Now())
 	k.free()
 }
 

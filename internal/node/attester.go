@@ -67,20 +67,19 @@ func (a *attester) run(ctx context.Context) {
 }
 
 func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
-	pause := firstAttestPause
+	backoff := pace.Backoff{Min: firstAttestPause, Max: lastAttestPause}
 	for {
 		var again <-chan time.Time
 		if open := a.open(id); len(open) > 0 {
 			a.ask(ctx, id, open)
-			again = time.After(pause)
+			again = time.After(backoff.Next())
 		}
-		pause = min(2*pause, lastAttestPause)
 		if pace.Sleep(ctx, firstAttestPause) != nil {
 			return
 		}
 		select {
 		case <-a.wake[id]:
-			pause = firstAttestPause
+			backoff.Reset()
 		case <-again:
 		case <-ctx.Done():
 			return

@@ -9,6 +9,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/decision"
+	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/net"
@@ -64,7 +65,7 @@ type driver struct {
 	failed    error
 	trips     []replica.Trip
 	measured  time.Time     // when the round trips were measured
-	redundant []leakyBucket // by peer: limits messages without news
+	redundant []pace.Bucket // by peer: limits messages without news
 	stuck     bool          // see warnStuck
 	converted *uint64       // see [Status]
 }

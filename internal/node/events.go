@@ -45,7 +45,7 @@ func (d *driver) event(e net.Event) {
 		}
 	}
 	idle += faultCost * int(d.faults.count(e.From)-faults)
-	if wait := d.redundant[e.From].redundant(idle, time.Now()); wait > 0 {
+	if wait := chargeRedundant(&d.redundant[e.From], idle, time.Now()); wait > 0 {
 		d.transport.Hold(e.From, wait)
 	}
 }

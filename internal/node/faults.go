@@ -15,6 +15,7 @@ import (
 	"abad/internal/attest"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/rbc"
 )
@@ -25,16 +26,16 @@ const faultLogPause = time.Minute
 
 // faults counts what peers did wrong.
 type faults struct {
-	log *slog.Logger
+	log   *slog.Logger
+	lines pace.Throttle[bft.ID]
 
 	mu     sync.Mutex
 	counts []uint64
 	byKind []map[FaultKind]uint64
-	logged []time.Time
 }
 
 func newFaults(nodes int, log *slog.Logger) *faults {
-	f := &faults{log: log, counts: make([]uint64, nodes), logged: make([]time.Time, nodes)}
+	f := &faults{log: log, counts: make([]uint64, nodes), lines: pace.Throttle[bft.ID]{Period: faultLogPause}}
 	for range nodes {
 		kinds := make(map[FaultKind]uint64, len(faultKinds))
 		for _, k := range faultKinds {
@@ -51,12 +52,8 @@ func (f *faults) note(fault bft.Fault) {
 	f.counts[fault.Peer]++
 	f.byKind[fault.Peer][kind]++
 	count := f.counts[fault.Peer]
-	quiet := time.Since(f.logged[fault.Peer]) < faultLogPause
-	if !quiet {
-		f.logged[fault.Peer] = time.Now()
-	}
 	f.mu.Unlock()
-	if !quiet {
+	if due, _ := f.lines.Allow(fault.Peer, time.Now()); due {
 		f.log.Warn("peer misbehaves", "peer", fault.Peer, "err", fault.Why, "count", count)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/logsync"
+	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/store"
@@ -35,7 +36,7 @@ type intake struct {
 	lastPart []time.Time               // when each peer last sent a part of a batch
 	pending  map[bft.Hash]pendingBatch // here, but in no block
 	backlog  []int64                   // per author: bytes of pending batches that it pushed
-	unlisted []leakyBucket             // per author: limits what it pushes and does not list
+	unlisted []pace.Bucket             // per author: limits what it pushes and does not list
 	pulled   []int64                   // per proposer: bytes of pending batches that were pulled for it
 	freed    chan struct{}             // closed and replaced when there may be room again
 }
@@ -54,7 +55,7 @@ func newIntake(nodes int, limit int64, s *store.Store, tell func(context.Context
 	return &intake{
 		store: s, tell: tell, limit: limit, noProposals: newProposalFilter(),
 		arriving: map[arrival]time.Time{}, lastPart: make([]time.Time, nodes), pending: map[bft.Hash]pendingBatch{},
-		backlog: make([]int64, nodes), unlisted: make([]leakyBucket, nodes), pulled: make([]int64, nodes), freed: make(chan struct{}),
+		backlog: make([]int64, nodes), unlisted: make([]pace.Bucket, nodes), pulled: make([]int64, nodes), freed: make(chan struct{}),
 	}
 }
 

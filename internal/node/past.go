@@ -177,7 +177,8 @@ func (n *Node) remember(ctx context.Context) error {
 
 // askPast asks a peer as soon as there is a link to it, and then less and less often.
 func (n *Node) askPast(ctx context.Context, id bft.ID) {
-	for pause := askPastPause; n.transport.AwaitLink(ctx, id) == nil; pause = min(2*pause, maxAskPastPause) {
+	backoff := pace.Backoff{Min: askPastPause, Max: maxAskPastPause}
+	for n.transport.AwaitLink(ctx, id) == nil {
 		asks, silent := false, uint64(0)
 		if n.driver.do(ctx, func() { asks, silent = n.driver.replica.Asks(), n.driver.replica.Past().Silent }) != nil || !asks {
 			return
@@ -185,7 +186,7 @@ func (n *Node) askPast(ctx context.Context, id bft.ID) {
 		if a, err := n.claim(ctx, id, silent); err == nil && n.driver.do(ctx, func() { n.driver.answered(id, a) }) != nil {
 			return
 		}
-		if pace.Sleep(ctx, pause) != nil {
+		if backoff.Wait(ctx) != nil {
 			return
 		}
 	}

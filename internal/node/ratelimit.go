@@ -1,6 +1,10 @@
 package node
 
-import "time"
+import (
+	"time"
+
+	"abad/internal/pace"
+)
 
 const (
 	// redundantRate is how many messages without news a peer may send per second. They cost a
@@ -25,45 +29,11 @@ const (
 	// maxRedundantWait is the longest wait that one frame can cause. So a peer that was repaired is
 	// soon heard again.
 	maxRedundantWait = 10 * time.Second
-
-	// unlistedRate is how many bytes per second a peer may push without listing them in its own
-	// headers. A correct peer lists all its batches, unless it dies.
-	unlistedRate = 1 << 20
-	// unlistedBurst is how many such bytes may come at once. The header follows a little later,
-	// perhaps a second on long, busy links.
-	unlistedBurst = 8 << 20
 )
 
-// leakyBucket limits a rate. It fills with use and drains steadily. Its level is kept as the time
-// at which it will be empty.
-type leakyBucket struct{ empty time.Time }
-
-// add fills the bucket by what drains in the time cost. A negative cost takes that out again.
-func (b *leakyBucket) add(cost time.Duration, now time.Time) {
-	if b.empty.Before(now) {
-		b.empty = now
-	}
-	b.empty = b.empty.Add(cost)
-}
-
-// wait returns how long it takes until the level is at most spare.
-func (b *leakyBucket) wait(spare time.Duration, now time.Time) time.Duration {
-	return max(0, b.empty.Sub(now.Add(spare)))
-}
-
-// redundant counts messages without news. It returns how long the node should stop reading from the
+// chargeRedundant counts a peer's messages without news. It returns how long the node should stop reading from the
 // peer.
-func (b *leakyBucket) redundant(messages int, now time.Time) time.Duration {
-	b.add(min(time.Duration(messages)*time.Second/redundantRate, maxRedundantWait), now)
-	return b.wait(redundantBurst*time.Second/redundantRate, now)
-}
-
-// unlisted counts pushed bytes that no header lists. A negative number removes them again.
-func (b *leakyBucket) unlisted(bytes int64, now time.Time) {
-	b.add(time.Duration(bytes)*time.Second/unlistedRate, now)
-}
-
-// unlistedWait returns how long the peer's next push has to wait.
-func (b *leakyBucket) unlistedWait(now time.Time) time.Duration {
-	return b.wait(unlistedBurst*time.Second/unlistedRate, now)
+func chargeRedundant(b *pace.Bucket, messages int, now time.Time) time.Duration {
+	b.Add(min(time.Duration(messages)*time.Second/redundantRate, maxRedundantWait), now)
+	return b.Delay(redundantBurst*time.Second/redundantRate, now)
 }

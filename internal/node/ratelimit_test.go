@@ -10,6 +10,7 @@ import (
 	"abad/acs"
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/pace"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
@@ -19,19 +20,19 @@ import (
 // A peer can repeat itself as much as correct peers do. Beyond that it has to wait, as
 // redundantRate says.
 func TestMessagesThatTellNothing(t *testing.T) {
-	var i leakyBucket
+	var i pace.Bucket
 	now := time.Now()
 	for range 5 {
-		if wait := i.redundant(redundantBurst, now); wait != 0 {
+		if wait := chargeRedundant(&i, redundantBurst, now); wait != 0 {
 			t.Errorf("what a reconnect brings waits for %v", wait)
 		}
 		now = now.Add(redundantBurst * time.Second / redundantRate)
 	}
-	i.redundant(redundantBurst, now)
-	if wait := i.redundant(redundantRate, now); wait != time.Second {
+	chargeRedundant(&i, redundantBurst, now)
+	if wait := chargeRedundant(&i, redundantRate, now); wait != time.Second {
 		t.Errorf("a second's worth too much waits for %v", wait)
 	}
-	if wait := i.redundant(0, now.Add(time.Second)); wait != 0 {
+	if wait := chargeRedundant(&i, 0, now.Add(time.Second)); wait != 0 {
 		t.Errorf("after a second it still waits for %v", wait)
 	}
 }

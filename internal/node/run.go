@@ -19,6 +19,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/dkg"
 	"abad/internal/logstore"
+	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -44,7 +45,7 @@ type Node struct {
 	links     linkViews
 	wants     atomic.Pointer[[]byte] // see [Node.Want]
 	started   time.Time
-	helped    sync.Map // when each node last asked for its share of the key, so that it cannot fill the log
+	helped    pace.Throttle[bft.ID] // a node that keeps asking for its share of the key must not fill the log
 }
 
 // New opens the store and restores the ledger from it. It sends nothing and starts no goroutine.
@@ -72,6 +73,7 @@ func New(conf Config) (*Node, error) {
 		return nil, err
 	}
 	n := &Node{config: conf, quorum: quorum, store: s, started: time.Now(), links: linkViews{turn: make(chan struct{}, 1)}}
+	n.helped.Period = time.Minute
 	if err := n.build(); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
@@ -184,7 +186,7 @@ func (n *Node) newDriver() (*driver, error) {
 		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()),
 		part: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
 		faults: newFaults(nodes, c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
-		trips: make([]replica.Trip, nodes), redundant: make([]leakyBucket, nodes),
+		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes),
 	}
 	n.head.ended = d.ended
 	d.decider = &decider{
@@ -234,7 +236,7 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return serveBeacon(n.store, n.keys, body)
 	case wire.AskKey:
 		if msg, ok := dkg.Answer(n.config.CoinKey.Secret(), from); ok {
-			if last, ok := n.helped.Swap(from, time.Now()); !ok || time.Since(last.(time.Time)) > time.Minute {
+			if due, _ := n.helped.Allow(from, time.Now()); due {
 				n.config.Log.Info("a node gets its share of the key again, or is late for the founding", "peer", int(from))
 			}
 			return msg.Encode(), nil
