@@ -35,7 +35,7 @@ const (
 func (f *Follower) mirror(ctx context.Context) error {
 	var ended time.Time // when the copy had its whole era; zero: it has not
 	for ctx.Err() == nil {
-		over, err := f.over()
+		over, err := f.eraOver()
 		if err == nil && (over || f.source.moved) && f.conf.Next != nil {
 			err = f.conf.Next(ctx)
 		}
@@ -72,7 +72,7 @@ func (f *Follower) copyNext(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return nil
 		}
-		return f.skip(ctx, values)
+		return f.skipPruned(ctx, values)
 	}
 	var lie error
 	if len(r.Blocks) > 0 {
@@ -99,9 +99,9 @@ func (f *Follower) copyNext(ctx context.Context) error {
 	return nil
 }
 
-// skip gives up values that no peer has any more. Those that do not answer get some time, and a peer
+// skipPruned gives up values that no peer has any more. Those that do not answer get some time, and a peer
 // that lies does not count.
-func (f *Follower) skip(ctx context.Context, values uint64) error {
+func (f *Follower) skipPruned(ctx context.Context, values uint64) error {
 	count, first := f.copier.Peers.Pruned(values)
 	if count == 0 {
 		return nil // they have failed, and the copier waits for them
@@ -127,7 +127,7 @@ var ErrTwoLogs = errors.New("the cluster has certified two different logs")
 // write stores proved blocks, and from height values on their batches. lie is what is wrong with the peer. The blocks
 // before that are stored. err is about this machine, or [ErrTwoLogs].
 func (f *Follower) write(blocks []logsync.Block, batches *logsync.Stream, values uint64) (lie, err error) {
-	if err := f.follows(blocks); err != nil {
+	if err := f.checkContinues(blocks); err != nil {
 		return nil, err
 	}
 	w := writer{store: f.store, changed: &f.changed}
@@ -216,8 +216,8 @@ func (w *writer) flush() error {
 	return nil
 }
 
-// follows checks that the blocks go on from ours.
-func (f *Follower) follows(blocks []logsync.Block) error {
+// checkContinues checks that the blocks go on from ours.
+func (f *Follower) checkContinues(blocks []logsync.Block) error {
 	height := f.store.Height()
 	check := func(at uint64, hash bft.Hash) error {
 		ours, err := logstore.HashAt(f.store, at)

@@ -19,8 +19,8 @@ const silentAfter = time.Minute
 // nextEra says what to do at the end of an era.
 const nextEra = "the members or the key have changed, and no node proves what comes next. Start the follower again with the new cluster.toml"
 
-// over reports whether the copy ends with its era.
-func (f *Follower) over() (bool, error) {
+// eraOver reports whether the copy ends with its era.
+func (f *Follower) eraOver() (bool, error) {
 	height := f.store.Height()
 	if height == 0 || height <= f.conf.Rules.Ended.Last().Height {
 		return false, nil
@@ -72,7 +72,7 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	if s.Hash, err = logstore.HashAt(f.store, s.Height); err != nil {
 		return s, err
 	}
-	over, err := f.over()
+	over, err := f.eraOver()
 	if err != nil {
 		return s, err
 	}

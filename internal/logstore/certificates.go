@@ -94,7 +94,7 @@ func (o *onDemandCertifier) certify(ctx context.Context, height uint64) (ledger.
 	}
 	c, made := o.early[height]
 	if !made {
-		if c, err = o.gatherOrPause(ctx, height); err != nil {
+		if c, err = o.gatherUnlessPaused(ctx, height); err != nil {
 			return c, err
 		}
 	}
@@ -115,11 +115,11 @@ func (o *onDemandCertifier) certifyOld(ctx context.Context, height uint64) (ledg
 	case <-ctx.Done():
 		return ledger.Certificate{}, context.Cause(ctx)
 	}
-	return o.gatherOrPause(ctx, height)
+	return o.gatherUnlessPaused(ctx, height)
 }
 
-// gatherOrPause asks the peers, unless too few have answered a moment ago.
-func (o *onDemandCertifier) gatherOrPause(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
+// gatherUnlessPaused asks the peers, unless too few have answered a moment ago.
+func (o *onDemandCertifier) gatherUnlessPaused(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
 	began := time.Now()
 	if began.Before(o.pause) {
 		return c, ErrUncertified

@@ -40,7 +40,7 @@ func TestPeersAreAskedInVain(t *testing.T) {
 			time.Sleep(call.pause)
 			before := asked
 			takes = call.takes
-			if _, err := o.gatherOrPause(call.ctx, 1); !errors.Is(err, ErrUncertified) || asked > before != call.served {
+			if _, err := o.gatherUnlessPaused(call.ctx, 1); !errors.Is(err, ErrUncertified) || asked > before != call.served {
 				t.Errorf("call %d asks %d times: %v", i, asked-before, err)
 			}
 		}

@@ -22,97 +22,97 @@ func unlistedCost(bytes int64) time.Duration {
 	return time.Duration(bytes) * time.Second / unlistedRate
 }
 
-// source says to whose account a batch is charged. A pushed batch is charged to its author, a
+// account says to whom a batch is charged. A pushed batch is charged to its author, a
 // pulled one to the proposer that lists it. These are separate accounts, because a correct node
 // also lists batches of others.
-type source struct {
+type account struct {
 	id     bft.ID
 	pulled bool
 }
 
 type pendingBatch struct {
-	source
+	account
 	size   int64
 	listed bool // by its author
 }
 
-// charge adds a pending batch to its source's account. Small batches count as [maxSmall] bytes,
+// charge adds a pending batch to its account. Small batches count as [maxSmall] bytes,
 // because they cost more than their bytes.
-func (k *intake) charge(digest bft.Hash, o pendingBatch) {
+func (in *intake) charge(digest bft.Hash, o pendingBatch) {
 	o.size = max(o.size, maxSmall)
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if _, known := k.pending[digest]; known {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	if _, known := in.pending[digest]; known {
 		return
 	}
-	k.pending[digest] = o
-	*k.account(o.source) += o.size
+	in.pending[digest] = o
+	*in.balance(o.account) += o.size
 	if !o.listed && !o.pulled {
-		k.unlisted[o.id].Add(unlistedCost(o.size), time.Now())
+		in.unlisted[o.id].Add(unlistedCost(o.size), time.Now())
 	}
 }
 
-func (k *intake) account(of source) *int64 {
+func (in *intake) balance(of account) *int64 {
 	if of.pulled {
-		return &k.pulled[of.id]
+		return &in.pulled[of.id]
 	}
-	return &k.backlog[of.id]
+	return &in.backlog[of.id]
 }
 
-// listed notes that headers of their authors list these batches.
-func (k *intake) listed(digests []bft.Hash) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
+// listed records that headers of their authors list these batches.
+func (in *intake) listed(digests []bft.Hash) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
 	for _, d := range digests {
-		if o, ok := k.pending[d]; ok {
-			k.list(d, o)
+		if o, ok := in.pending[d]; ok {
+			in.markListed(d, o)
 		}
 	}
-	k.free()
+	in.wakeWaiters()
 }
 
-func (k *intake) list(d bft.Hash, o pendingBatch) {
+func (in *intake) markListed(d bft.Hash, o pendingBatch) {
 	if !o.listed && !o.pulled {
-		k.unlisted[o.id].Add(unlistedCost(-o.size), time.Now())
+		in.unlisted[o.id].Add(unlistedCost(-o.size), time.Now())
 	}
 	o.listed = true
-	k.pending[d] = o
+	in.pending[d] = o
 }
 
 // committed removes the batches of a block from the accounts. If the block was fetched, this node
 // has not seen its headers, so its batches count as listed.
-func (k *intake) committed(digests []bft.Hash, fetched bool) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
+func (in *intake) committed(digests []bft.Hash, fetched bool) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
 	for _, d := range digests {
-		if o, ok := k.pending[d]; ok {
+		if o, ok := in.pending[d]; ok {
 			if fetched {
-				k.list(d, o)
+				in.markListed(d, o)
 			}
-			delete(k.pending, d)
-			*k.account(o.source) -= o.size
+			delete(in.pending, d)
+			*in.balance(o.account) -= o.size
 		}
 	}
-	k.free()
+	in.wakeWaiters()
 }
 
-// free wakes those who wait for room.
-func (k *intake) free() {
-	close(k.freed)
-	k.freed = make(chan struct{})
+// wakeWaiters wakes those who wait for room.
+func (in *intake) wakeWaiters() {
+	close(in.freed)
+	in.freed = make(chan struct{})
 }
 
 // beginPush waits until an author is within its limits. Until endPush, the push counts as unlisted.
-func (k *intake) beginPush(ctx context.Context, author bft.ID, size int64) error {
+func (in *intake) beginPush(ctx context.Context, author bft.ID, size int64) error {
 	for {
-		k.mu.Lock()
-		wait, full, freed := k.unlisted[author].Delay(unlistedCost(unlistedBurst), time.Now()), k.backlog[author] >= k.limit, k.freed
+		in.mu.Lock()
+		wait, full, freed := in.unlisted[author].Delay(unlistedCost(unlistedBurst), time.Now()), in.backlog[author] >= in.limit, in.freed
 		if wait == 0 && !full {
-			k.unlisted[author].Add(unlistedCost(size), time.Now())
-			k.mu.Unlock()
+			in.unlisted[author].Add(unlistedCost(size), time.Now())
+			in.mu.Unlock()
 			return nil
 		}
-		k.mu.Unlock()
+		in.mu.Unlock()
 		if full {
 			wait = time.Hour // until a block takes something
 		}
@@ -130,34 +130,34 @@ func (k *intake) beginPush(ctx context.Context, author bft.ID, size int64) error
 }
 
 // endPush ends what beginPush started. If the batch has arrived, it has been charged by now.
-func (k *intake) endPush(author bft.ID, size int64) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.unlisted[author].Add(unlistedCost(-size), time.Now())
-	k.free()
+func (in *intake) endPush(author bft.ID, size int64) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	in.unlisted[author].Add(unlistedCost(-size), time.Now())
+	in.wakeWaiters()
 }
 
 // full reports whether an author has too many bytes that are in no block.
-func (k *intake) full(author bft.ID) bool {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.backlog[author] >= k.limit
+func (in *intake) full(author bft.ID) bool {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	return in.backlog[author] >= in.limit
 }
 
 // pullsTooMuch reports whether a proposer lists more than a correct one can: so much was pulled for
 // it that is in no block.
-func (k *intake) pullsTooMuch(proposer bft.ID) bool {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.pulled[proposer] >= k.limit*int64(len(k.pulled))
+func (in *intake) pullsTooMuch(proposer bft.ID) bool {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	return in.pulled[proposer] >= in.limit*int64(len(in.pulled))
 }
 
 // held is how many bytes of each peer's account are in no block.
-func (k *intake) held() []int64 {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	sums := slices.Clone(k.backlog)
-	for id, pulled := range k.pulled {
+func (in *intake) held() []int64 {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	sums := slices.Clone(in.backlog)
+	for id, pulled := range in.pulled {
 		sums[id] += pulled
 	}
 	return sums

@@ -19,7 +19,7 @@ func TestPushesThatAreNotListed(t *testing.T) {
 			if err := k.beginPush(t.Context(), 2, size); err != nil {
 				t.Fatal(err)
 			}
-			k.charge(bft.Hash{i}, pendingBatch{source: source{id: 2}, size: size})
+			k.charge(bft.Hash{i}, pendingBatch{account: account{id: 2}, size: size})
 			k.endPush(2, size)
 			return time.Since(began)
 		}

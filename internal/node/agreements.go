@@ -79,7 +79,7 @@ func (n *Node) readAgreements(ctx context.Context) error {
 		if n.WaitHeight(ctx, height) != nil {
 			return a.save()
 		}
-		found, err := n.proposals(height)
+		found, err := n.readProposals(height)
 		began := time.Now()
 		a.mu.Lock()
 		if err == nil {
@@ -104,9 +104,9 @@ func (n *Node) readAgreements(ctx context.Context) error {
 	}
 }
 
-// proposals returns the values of a block that may be proposals. On a busy log few blocks have any,
+// readProposals returns the values of a block that may be proposals. On a busy log few blocks have any,
 // and a quick look is much cheaper than reading. Only one batch is in memory at a time.
-func (n *Node) proposals(height uint64) (found []agree.Payload, err error) {
+func (n *Node) readProposals(height uint64) (found []agree.Payload, err error) {
 	block, err := n.Block(height)
 	if err != nil {
 		return nil, err
@@ -168,14 +168,14 @@ func (a *agreer) prunable(height uint64) uint64 {
 	return min(height, a.stored.Load())
 }
 
-// look calls a function with the book.
-func (a *agreer) look(look func(*agree.Book) error) error {
+// withBook calls a function with the book.
+func (a *agreer) withBook(withBook func(*agree.Book) error) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.lost != nil {
 		return a.lost
 	}
-	return look(a.book)
+	return withBook(a.book)
 }
 
 // lookup returns the state of a name.
@@ -195,7 +195,7 @@ func (a *agreer) lookup(b *agree.Book, name string) (agree.Agreement, bool) {
 func (n *Node) Propose(ctx context.Context, name string, value []byte) (agree.Agreement, error) {
 	name = n.agreementName(name)
 	reached := uint64(0)
-	if err := n.agreer.look(func(b *agree.Book) error { reached = b.Reached(); return nil }); err != nil {
+	if err := n.agreer.withBook(func(b *agree.Book) error { reached = b.Reached(); return nil }); err != nil {
 		return agree.Agreement{}, err
 	}
 	p, err := n.agreer.config.Domain.Propose(n.config.CoinKey, n.config.Self, reached, name, value)
@@ -203,7 +203,7 @@ func (n *Node) Propose(ctx context.Context, name string, value []byte) (agree.Ag
 		return agree.Agreement{}, err
 	}
 	counts := false
-	err = n.agreer.look(func(b *agree.Book) (err error) {
+	err = n.agreer.withBook(func(b *agree.Book) (err error) {
 		if st, _ := n.agreer.lookup(b, name); st.Agreed {
 			return agree.ErrAgreed
 		}
@@ -234,7 +234,7 @@ func (n *Node) Agreement(name string) (agree.Agreement, error) {
 
 func (n *Node) agreement(name string) (agree.Agreement, error) {
 	var st agree.Agreement
-	err := n.agreer.look(func(b *agree.Book) error {
+	err := n.agreer.withBook(func(b *agree.Book) error {
 		var known bool
 		if st, known = n.agreer.lookup(b, name); !known {
 			return fmt.Errorf("%w: %q", agree.ErrUnknown, name)
@@ -261,7 +261,7 @@ func (n *Node) WaitAgreement(ctx context.Context, name string) (agree.Agreement,
 func (a *agreer) wait(ctx context.Context, stopped <-chan struct{}, holds func(*agree.Book) bool) error {
 	for {
 		grown, held := a.changed.Next(), false
-		if err := a.look(func(b *agree.Book) error { held = holds(b); return nil }); err != nil || held {
+		if err := a.withBook(func(b *agree.Book) error { held = holds(b); return nil }); err != nil || held {
 			return err
 		}
 		select {

@@ -34,7 +34,7 @@ func (n *Node) Attest(name string, value []byte) error {
 		return nil
 	})
 	if err == nil {
-		n.attester.news(name)
+		n.attester.refresh(name)
 	}
 	return err
 }
@@ -57,14 +57,14 @@ func (n *Node) attestation(ctx context.Context, name string, wait bool) (Attesta
 		return Attestation{}, err
 	}
 	a := n.attester
-	if st, _, err := a.look(name); err != nil || st.Certificate != nil {
+	if st, _, err := a.lookup(name); err != nil || st.Certificate != nil {
 		return st, err
 	}
 	defer a.await(name)()
-	a.news(name)
+	a.refresh(name)
 	for {
 		changed := a.changed.Next()
-		st, asked, err := a.look(name)
+		st, asked, err := a.lookup(name)
 		switch {
 		case err != nil || st.Certificate != nil:
 			return st, err
@@ -78,7 +78,7 @@ func (n *Node) attestation(ctx context.Context, name string, wait bool) (Attesta
 		case <-n.driver.stopped:
 			return st, ErrStopped
 		case <-ctx.Done():
-			if st, _, err = a.look(name); err != nil || st.Certificate != nil {
+			if st, _, err = a.lookup(name); err != nil || st.Certificate != nil {
 				return st, err
 			}
 			return st, context.Cause(ctx)

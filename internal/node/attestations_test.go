@@ -264,10 +264,10 @@ func TestNewTopicsAreAskedFirst(t *testing.T) {
 		a.await(fmt.Sprint(i))
 	}
 	for range 2 {
-		a.ask(t.Context(), 1, a.open(1))
+		a.ask(t.Context(), 1, a.unansweredTopics(1))
 	}
 	a.await("new")
-	if open := a.open(1); len(open) != attest.MaxTopics || open[0] != "new" {
+	if open := a.unansweredTopics(1); len(open) != attest.MaxTopics || open[0] != "new" {
 		t.Errorf("%d topics, the first is %q", len(open), open[0])
 	}
 }

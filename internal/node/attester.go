@@ -70,7 +70,7 @@ func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
 	backoff := pace.Backoff{Min: firstAttestPause, Max: lastAttestPause}
 	for {
 		var again <-chan time.Time
-		if open := a.open(id); len(open) > 0 {
+		if open := a.unansweredTopics(id); len(open) > 0 {
 			a.ask(ctx, id, open)
 			again = time.After(backoff.Next())
 		}
@@ -87,10 +87,10 @@ func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
 	}
 }
 
-// news has all peers asked soon, and takes in what this node itself has said on a topic.
-func (a *attester) news(name string) {
-	if said, err := a.said(name); err == nil {
-		a.hear(a.peers.self, name, said)
+// refresh has all peers asked soon, and takes in what this node itself has said on a topic.
+func (a *attester) refresh(name string) {
+	if said, err := a.ownStatement(name); err == nil {
+		a.addStatement(a.peers.self, name, said)
 	}
 	for _, wake := range a.wake {
 		pace.Wake(wake)
@@ -103,7 +103,7 @@ func (a *attester) ask(ctx context.Context, id bft.ID, names []string) {
 	defer cancel()
 	said, _ := a.askPeer(ctx, id, names)
 	for i, s := range said {
-		a.hear(id, names[i], s)
+		a.addStatement(id, names[i], s)
 	}
 	complete := false
 	a.mu.Lock()
@@ -128,13 +128,13 @@ func (a *attester) askPeer(ctx context.Context, id bft.ID, names []string) ([]at
 	}
 	said, err := attest.DecodeAnswer(data, len(names))
 	if err != nil {
-		a.faults.note(bft.Fault{Peer: id, Why: err})
+		a.faults.record(bft.Fault{Peer: id, Why: err})
 	}
 	return said, err
 }
 
-// hear takes in what a node says. If f+1 nodes now say the same, it makes their certificate.
-func (a *attester) hear(from bft.ID, name string, s attest.Statement) {
+// addStatement takes in what a node says. If f+1 nodes now say the same, it makes their certificate.
+func (a *attester) addStatement(from bft.ID, name string, s attest.Statement) {
 	a.hearing.Lock()
 	defer a.hearing.Unlock()
 	var shares []coin.Share
@@ -147,10 +147,10 @@ func (a *attester) hear(from bft.ID, name string, s attest.Statement) {
 	if shares == nil {
 		return
 	}
-	sigs, bad := a.certifier.combined([][]byte{coin.AttestedMessage(name, s.Value)}, shares)
+	sigs, bad := a.certifier.combineShares([][]byte{coin.AttestedMessage(name, s.Value)}, shares)
 	if sigs == nil {
 		for _, id := range bad {
-			a.faults.note(bft.Fault{Peer: id, Why: coin.ErrBadShare})
+			a.faults.record(bft.Fault{Peer: id, Why: coin.ErrBadShare})
 		}
 		a.mu.Lock()
 		t.tally.Drop(bad)
@@ -169,8 +169,8 @@ func (a *attester) hear(from bft.ID, name string, s attest.Statement) {
 	a.changed.Signal()
 }
 
-// said returns what this node has said on a topic. If the cluster has a new key, it signs that again.
-func (a *attester) said(name string) (attest.Statement, error) {
+// ownStatement returns what this node has said on a topic. If the cluster has a new key, it signs that again.
+func (a *attester) ownStatement(name string) (attest.Statement, error) {
 	t, err := a.topics.get(name)
 	if err == nil && !t.Said.Empty() && t.Keys != a.keys {
 		err = a.topics.change(name, func(now *topic) error {
@@ -182,23 +182,23 @@ func (a *attester) said(name string) (attest.Statement, error) {
 	return t.Said, err
 }
 
-// answer tells a peer what this node has said. The shares are in the store, because to sign takes a
+// serve tells a peer what this node has said. The shares are in the store, because to sign takes a
 // millisecond.
-func (a *attester) answer(request []byte) ([]byte, error) {
+func (a *attester) serve(request []byte) ([]byte, error) {
 	names, err := attest.DecodeRequest(request)
 	if err != nil {
 		return nil, err
 	}
 	said := make([]attest.Statement, len(names))
 	for i, name := range names {
-		if said[i], err = a.said(name); err != nil {
+		if said[i], err = a.ownStatement(name); err != nil {
 			return nil, err
 		}
 	}
 	return attest.EncodeAnswer(said), nil
 }
 
-// await notes that somebody waits for a topic, until done is called.
+// await records that somebody waits for a topic, until done is called.
 func (a *attester) await(name string) (done func()) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -215,9 +215,9 @@ func (a *attester) await(name string) (done func()) {
 	}
 }
 
-// open returns awaited topics on which a peer has said nothing yet, as many as fit a request. New
+// unansweredTopics returns awaited topics on which a peer has said nothing yet, as many as fit a request. New
 // ones come first, so clients cannot delay each other by waiting for many.
-func (a *attester) open(id bft.ID) []string {
+func (a *attester) unansweredTopics(id bft.ID) []string {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	var fresh, asked []string
@@ -234,8 +234,8 @@ func (a *attester) open(id bft.ID) []string {
 	return names[:min(len(names), attest.MaxTopics)]
 }
 
-// look returns what is known about a topic, and whether all peers have been asked once.
-func (a *attester) look(name string) (st Attestation, asked bool, err error) {
+// lookup returns what is known about a topic, and whether all peers have been asked once.
+func (a *attester) lookup(name string) (st Attestation, asked bool, err error) {
 	t, err := a.topics.get(name)
 	st = Attestation{Topic: name, Said: t.Said.Value, Value: t.Value, Certificate: t.Certificate}
 	if err != nil || st.Certificate != nil {

@@ -54,9 +54,9 @@ type ownBatch struct {
 
 type batchSize struct{ bytes, values int }
 
-func (t *ownBatch) fail(err error) {
-	t.result.err = err
-	close(t.result.known)
+func (b *ownBatch) fail(err error) {
+	b.result.err = err
+	close(b.result.known)
 }
 
 func newBatcher(l Limits) *batcher {
@@ -123,7 +123,7 @@ func (b *batcher) check(v batch.Value) error {
 	case b.stopped:
 		return ErrStopped
 	case b.refuses(v.ID.Birth()):
-		return expired(v.ID.Birth())
+		return expiredError(v.ID.Birth())
 	case b.queued+sizeInBatch(v) > b.limit():
 		return ErrBusy
 	}
@@ -139,15 +139,15 @@ func (b *batcher) refuses(born uint64) bool {
 	return expired != nil && expired.Has(born) && time.Since(time.UnixMilli(int64(born))).Abs() > fresh
 }
 
-// expired returns the error for a value that is too old.
-func expired(birth uint64) error {
+// expiredError returns the error for a value that is too old.
+func expiredError(birth uint64) error {
 	if birth == 0 {
 		return fmt.Errorf("%w: the log has forgotten where it is", ErrExpired)
 	}
-	return fmt.Errorf("%w: it was born at %s", ErrExpired, stamp(birth))
+	return fmt.Errorf("%w: it was born at %s", ErrExpired, formatMillis(birth))
 }
 
-func stamp(ms uint64) string {
+func formatMillis(ms uint64) string {
 	return time.UnixMilli(int64(ms)).UTC().Format("2006-01-02T15:04:05.000Z")
 }
 
@@ -186,9 +186,9 @@ func (b *batcher) next(ctx context.Context) (*ownBatch, error) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
 	for {
-		t, wait := b.take()
-		if t != nil {
-			return t, nil
+		own, wait := b.take()
+		if own != nil {
+			return own, nil
 		}
 		timer.Reset(wait)
 		select {
@@ -204,10 +204,10 @@ func (b *batcher) next(ctx context.Context) (*ownBatch, error) {
 func (b *batcher) take() (*ownBatch, time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	var t *ownBatch
+	var own *ownBatch
 	switch {
 	case len(b.full) > 0:
-		t, b.full = b.full[0], b.full[1:]
+		own, b.full = b.full[0], b.full[1:]
 	case b.open == nil:
 		return nil, time.Hour
 	default:
@@ -219,66 +219,66 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 		if wait := time.Until(due); wait > 0 {
 			return nil, wait
 		}
-		t, b.open = b.open, nil
+		own, b.open = b.open, nil
 		b.sealBy = time.Now().Add(b.maxWait / 2) // when no epoch can be opened, this prevents many small batches
 	}
-	b.seal(t)
-	return t, 0
+	b.seal(own)
+	return own, 0
 }
 
 // takeOpen seals the open batch. It returns nil if there is none.
 func (b *batcher) takeOpen() *ownBatch {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	t := b.open
-	if t != nil {
+	own := b.open
+	if own != nil {
 		b.open = nil
-		b.seal(t)
+		b.seal(own)
 	}
-	return t
+	return own
 }
 
-func (b *batcher) seal(t *ownBatch) {
-	t.data, t.builder = t.builder.Bytes(), nil
-	b.last = [2]batchSize{{len(t.data), len(t.submitted)}, b.last[0]}
-	b.sealing = append(b.sealing, t)
+func (b *batcher) seal(own *ownBatch) {
+	own.data, own.builder = own.builder.Bytes(), nil
+	b.last = [2]batchSize{{len(own.data), len(own.submitted)}, b.last[0]}
+	b.sealing = append(b.sealing, own)
 }
 
-// launched notes that a batch is on its way to disk and peers.
-func (b *batcher) launched(d bft.Hash, t *ownBatch) {
+// launched records that a batch is on its way to disk and peers.
+func (b *batcher) launched(d bft.Hash, own *ownBatch) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.sealing = slices.DeleteFunc(b.sealing, func(s *ownBatch) bool { return s == t })
+	b.sealing = slices.DeleteFunc(b.sealing, func(s *ownBatch) bool { return s == own })
 	if b.stopped {
-		t.fail(ErrStopped)
+		own.fail(ErrStopped)
 		return
 	}
-	if t.reofferAfter = reofferAfter; len(t.data) <= maxSmall {
-		t.reofferAfter = reofferSmallAfter
+	if own.reofferAfter = reofferAfter; len(own.data) <= maxSmall {
+		own.reofferAfter = reofferSmallAfter
 	}
-	b.sealed[d] = t
+	b.sealed[d] = own
 }
 
 // landed removes an own batch that a block has taken. It reports false if the batch is not ours.
 func (b *batcher) landed(d bft.Hash) (*ownBatch, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	t, ours := b.sealed[d]
+	own, ours := b.sealed[d]
 	if !ours {
 		return nil, false
 	}
 	delete(b.sealed, d)
-	b.queued -= int64(len(t.data))
-	return t, true
+	b.queued -= int64(len(own.data))
+	return own, true
 }
 
 // oldestInFlight returns the time of the oldest batch that was launched and is in no block yet.
 func (b *batcher) oldestInFlight() (since time.Time, some bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for _, t := range b.sealed {
-		if !some || t.since.Before(since) {
-			since, some = t.since, true
+	for _, own := range b.sealed {
+		if !some || own.since.Before(since) {
+			since, some = own.since, true
 		}
 	}
 	return since, some
@@ -289,13 +289,13 @@ func (b *batcher) oldestInFlight() (since time.Time, some bool) {
 func (b *batcher) overdue(now time.Time) (list []bft.Hash) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for d, t := range b.sealed {
-		patience := t.reofferAfter
-		if len(t.data) <= maxSmall {
+	for d, own := range b.sealed {
+		patience := own.reofferAfter
+		if len(own.data) <= maxSmall {
 			patience = max(patience, 2*b.maxWait) // where epochs are slow, its frame may be, too
 		}
-		if age := now.Sub(t.since); age > patience {
-			list, t.reofferAfter = append(list, d), 2*age
+		if age := now.Sub(own.since); age > patience {
+			list, own.reofferAfter = append(list, d), 2*age
 		}
 	}
 	return list
@@ -305,28 +305,28 @@ func (b *batcher) overdue(now time.Time) (list []bft.Hash) {
 func (b *batcher) inFlight(d bft.Hash) ([]byte, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	t, some := b.sealed[d]
+	own, some := b.sealed[d]
 	if !some {
 		return nil, false
 	}
-	return t.data, true
+	return own.data, true
 }
 
-// give notes that a peer gets a batch. It reports false if the peer has got it before.
-func (b *batcher) give(d bft.Hash, id bft.ID) bool {
+// markGiven records that a peer gets a batch. It reports false if the peer has got it before.
+func (b *batcher) markGiven(d bft.Hash, id bft.ID) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	t, some := b.sealed[d]
-	return !some || t.given.Add(id)
+	own, some := b.sealed[d]
+	return !some || own.given.Add(id)
 }
 
-// takeBack returns the batches in flight that are pushed, oldest first. Nobody knows which of them
+// resetGiven returns the batches in flight that are pushed, oldest first. Nobody knows which of them
 // this peer got, because its link was lost.
-func (b *batcher) takeBack(id bft.ID) (list []bft.Hash) {
+func (b *batcher) resetGiven(id bft.ID) (list []bft.Hash) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for d, t := range b.sealed {
-		if t.given.Remove(id); len(t.data) > maxSmall { // the link repeats small ones by itself
+	for d, own := range b.sealed {
+		if own.given.Remove(id); len(own.data) > maxSmall { // the link repeats small ones by itself
 			list = append(list, d)
 		}
 	}
@@ -334,7 +334,7 @@ func (b *batcher) takeBack(id bft.ID) (list []bft.Hash) {
 	return list
 }
 
-// epochOpens notes when the next epoch opens if there is a batch for it; zero: at once. Usually rest
+// epochOpens records when the next epoch opens if there is a batch for it; zero: at once. Usually rest
 // lies between two epochs. If no epoch is opened, because this node is behind, values wait for twice
 // that time at most.
 func (b *batcher) epochOpens(at time.Time, rest time.Duration) {
@@ -369,11 +369,11 @@ func (b *batcher) stop() {
 	if b.open != nil {
 		b.full = append(b.full, b.open)
 	}
-	for _, t := range b.full {
-		t.fail(ErrStopped)
+	for _, own := range b.full {
+		own.fail(ErrStopped)
 	}
-	for _, t := range b.sealed {
-		t.fail(ErrStopped)
+	for _, own := range b.sealed {
+		own.fail(ErrStopped)
 	}
 	b.open, b.full, b.sealed = nil, nil, map[bft.Hash]*ownBatch{}
 }

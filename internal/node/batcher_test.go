@@ -63,8 +63,8 @@ func TestBatchesFollowTheEpochs(t *testing.T) {
 		t.Error("a batch is made during the rest")
 	}
 	enqueue()
-	if sealed := b.takeOpen(); sealed == nil || len(sealed.submitted) != 2 || b.own().Values != 2 {
-		t.Errorf("an epoch takes %v, and %d values wait", sealed, b.own().Values)
+	if sealed := b.takeOpen(); sealed == nil || len(sealed.submitted) != 2 || b.backlogStats().Values != 2 {
+		t.Errorf("an epoch takes %v, and %d values wait", sealed, b.backlogStats().Values)
 	}
 	if b.takeOpen() != nil {
 		t.Error("a batch of nothing")
@@ -147,8 +147,8 @@ func TestValuesThatComeTogether(t *testing.T) {
 		} else if len(c.vs) > 0 {
 			t.Errorf("%s: %d are left", name, len(c.vs))
 		}
-		if got := b.own().Submissions[OutcomeAccepted]; got != uint64(accepted) || b.own().Values != accepted || len(batches) != len(c.taken) {
-			t.Errorf("%s: %d accepted in %d batches, %d wait, want %d", name, got, len(batches), b.own().Values, accepted)
+		if got := b.backlogStats().Submissions[OutcomeAccepted]; got != uint64(accepted) || b.backlogStats().Values != accepted || len(batches) != len(c.taken) {
+			t.Errorf("%s: %d accepted in %d batches, %d wait, want %d", name, got, len(batches), b.backlogStats().Values, accepted)
 		}
 	}
 }

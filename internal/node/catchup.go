@@ -67,7 +67,7 @@ func (c *catchUp) fetch(ctx context.Context) bool {
 	})
 	var err error
 	for s := range next {
-		if applied, err = c.apply(ctx, s, applied); err != nil {
+		if applied, err = c.adopt(ctx, s, applied); err != nil {
 			c.blame(s.Peer, err)
 			break
 		}
@@ -88,7 +88,7 @@ func (c *catchUp) blame(from bft.ID, err error) {
 	if !errors.Is(err, errGone) && !errors.Is(err, ledger.ErrUnsure) {
 		return
 	}
-	if c.without.Add(from); c.without.Len() >= c.peers.quorum.Amplify() {
+	if c.witnesses.Add(from); c.witnesses.Len() >= c.peers.quorum.Amplify() {
 		c.told.Do(func() {
 			c.log.Warn("the other nodes no longer have old values that this node needs: stop it, move its data away, and restore a backup of another node", "block", c.certified()+1)
 		})
@@ -129,9 +129,9 @@ func (c *catchUp) askRange(ctx context.Context, from uint64, whole bool) *logsyn
 	return s
 }
 
-// apply fetches the batches of a range and gives its blocks to the driver. It waits until the
+// adopt fetches the batches of a range and gives its blocks to the driver. It waits until the
 // earlier blocks are durable, but not for these.
-func (c *catchUp) apply(ctx context.Context, s *logsync.Range, applied uint64) (uint64, error) {
+func (c *catchUp) adopt(ctx context.Context, s *logsync.Range, applied uint64) (uint64, error) {
 	blocks := make([]fetchedBlock, len(s.Blocks))
 	for i, b := range s.Blocks {
 		blocks[i].Block = b
@@ -192,7 +192,7 @@ func (c *catchUp) fetchBatches(ctx context.Context, s *logsync.Range, blocks []f
 		b.stored = make([]ledger.Hold, len(b.Batches))
 		for i, t := range b.Batches {
 			work.Go(func() (err error) {
-				b.stored[i], err = c.batch(ctx, b.Height(), s.Peer, t.Digest, s.Batches[t.Digest])
+				b.stored[i], err = c.storeBatch(ctx, b.Height(), s.Peer, t.Digest, s.Batches[t.Digest])
 				return err
 			})
 		}
@@ -200,9 +200,9 @@ func (c *catchUp) fetchBatches(ctx context.Context, s *logsync.Range, blocks []f
 	return work.Wait()
 }
 
-// batch makes sure that a batch is in the store. data is the batch if a peer has sent it along.
+// storeBatch makes sure that a batch is in the store. data is the batch if a peer has sent it along.
 // Otherwise it may be in the store, or has to be requested.
-func (c *catchUp) batch(ctx context.Context, height uint64, from bft.ID, d bft.Hash, data []byte) (ledger.Hold, error) {
+func (c *catchUp) storeBatch(ctx context.Context, height uint64, from bft.ID, d bft.Hash, data []byte) (ledger.Hold, error) {
 	var err error
 	if data == nil {
 		if data, err = c.waitForArrival(ctx, d); errors.Is(err, store.ErrNotFound) {
@@ -266,12 +266,12 @@ func (c *catchUp) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, 
 // pullFrom requests a batch from one peer, when its window has room.
 func (c *catchUp) pullFrom(ctx context.Context, id bft.ID, d bft.Hash) ([]byte, error) {
 	w := c.windows[id]
-	if err := w.enter(ctx); err != nil {
+	if err := w.acquire(ctx); err != nil {
 		return nil, err
 	}
 	began := time.Now()
 	data, err := c.fetcher.puller.pull(ctx, id, d, nil)
-	w.leave(began, 2*c.fetcher.rtt(id), err)
+	w.release(began, 2*c.fetcher.rtt(id), err)
 	if err == nil {
 		err = logsync.CheckDigest(data, d)
 	}

@@ -106,7 +106,7 @@ func (n *Node) gatherCertificate(ctx context.Context, height uint64) (c ledger.C
 	if err != nil {
 		return c, err
 	}
-	own, err := n.share(block.Header)
+	own, err := n.signBlock(block.Header)
 	if err != nil {
 		return c, err
 	}
@@ -128,16 +128,16 @@ func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	share, err := n.share(block.Header)
+	share, err := n.signBlock(block.Header)
 	if err != nil {
 		return nil, err
 	}
 	return codec.Marshal(share), nil
 }
 
-// share signs a block of the store. The last one of an era has to wait for its certificate: the replica
+// signBlock signs a block of the store. The last one of an era has to wait for its certificate: the replica
 // knows when to sign it.
-func (n *Node) share(h ledger.BlockHeader) (c ledger.Cert, err error) {
+func (n *Node) signBlock(h ledger.BlockHeader) (c ledger.Cert, err error) {
 	if h.Last && h.Epoch > n.head.certified.Load() {
 		return c, logstore.ErrUncertified
 	}

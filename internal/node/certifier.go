@@ -58,7 +58,7 @@ func (c *certifier) combine(in ledger.Combine) {
 // certificate combines the shares of f+1 nodes. If some are bad, it returns their nodes and no
 // certificate.
 func (c *certifier) certificate(in ledger.Combine) (ledger.Certificate, []bft.ID) {
-	sigs, bad := c.combined(c.keys.Messages(in.Epoch, in.Hash), in.Block, in.Beacon)
+	sigs, bad := c.combineShares(c.keys.Messages(in.Epoch, in.Hash), in.Block, in.Beacon)
 	if sigs == nil {
 		return ledger.Certificate{}, bad
 	}
@@ -103,8 +103,8 @@ func (p peers) askShare(ctx context.Context, peer bft.ID, height uint64) (c ledg
 	return c, err
 }
 
-// combined combines shares on each message. The nodes are the same for all messages.
-func (c *certifier) combined(msgs [][]byte, shares ...[]coin.Share) (sigs [][]byte, bad []bft.ID) {
+// combineShares combines shares on each message. The nodes are the same for all messages.
+func (c *certifier) combineShares(msgs [][]byte, shares ...[]coin.Share) (sigs [][]byte, bad []bft.ID) {
 	if sigs, err := c.key.CombineAll(msgs, shares); err == nil {
 		return sigs, nil
 	}
@@ -133,7 +133,7 @@ func (c *certifier) signDecision(in decision.Decided) {
 // combineDecision does for a decision what combine does for a block.
 func (c *certifier) combineDecision(in decision.Combine) {
 	c.add(func(ctx context.Context) error {
-		sigs, bad := c.combined([][]byte{c.decidedMessage(in.Name, in.Value)}, in.Shares)
+		sigs, bad := c.combineShares([][]byte{c.decidedMessage(in.Name, in.Value)}, in.Shares)
 		if sigs == nil {
 			return c.tellDecisions(ctx, decision.BadShares{Name: in.Name, Peers: bad})
 		}

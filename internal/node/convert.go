@@ -35,8 +35,8 @@ const (
 	convertPause = 5 * time.Second
 )
 
-// disk returns the options to open any store of a node.
-func disk(o store.Options) store.Options {
+// withConversion returns the options to open any store of a node.
+func withConversion(o store.Options) store.Options {
 	o.Convert = func(from, to *store.Store) error { return convert(from, to, o.Log) }
 	return o
 }
@@ -53,7 +53,7 @@ func convert(from, to *store.Store, log *slog.Logger) error {
 	c := conversion{from: from, to: to, pruned: pruned, skips: logstore.SkipCheck{Store: from}}
 	said := time.Now()
 	for h := uint64(1); h <= from.Height(); h++ {
-		if err := c.block(h); err != nil {
+		if err := c.copyBlock(h); err != nil {
 			return err
 		}
 		if time.Since(said) > convertPause {
@@ -73,7 +73,7 @@ func convert(from, to *store.Store, log *slog.Logger) error {
 			return err
 		}
 	}
-	return errors.Join(c.decisions(), c.metas(), silence(to))
+	return errors.Join(c.copyDecisions(), c.copyMetas(), markForgotten(to))
 }
 
 // conversion collects blocks for the new store.
@@ -88,7 +88,7 @@ type conversion struct {
 	size         int            // of these and of the names, in bytes
 }
 
-func (c *conversion) block(height uint64) error {
+func (c *conversion) copyBlock(height uint64) error {
 	block, err := logstore.ReadBlock(c.from, height)
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (c *conversion) block(height uint64) error {
 	b := store.Block{Height: height, Record: block.Encode(), Taken: logstore.Digests(block)}
 	if height <= c.pruned {
 		b.Gone = b.Taken
-	} else if b.Names, err = c.batches(block); err == nil {
+	} else if b.Names, err = c.copyBatches(block); err == nil {
 		err = c.skips.Check(block)
 		if c.pruned > 0 && errors.Is(err, ledger.ErrUnsure) {
 			err = nil // our own disk has to do
@@ -118,8 +118,8 @@ func (c *conversion) block(height uint64) error {
 	return c.flush()
 }
 
-// batches copies the batches of a block, and returns the names of the values that it took.
-func (c *conversion) batches(block *ledger.Block) (names []byte, err error) {
+// copyBatches copies the batches of a block, and returns the names of the values that it took.
+func (c *conversion) copyBatches(block *ledger.Block) (names []byte, err error) {
 	for _, t := range block.Batches {
 		data, err := logstore.ReadBatch(c.from, t.Digest)
 		if err != nil {
@@ -149,8 +149,8 @@ func (c *conversion) flush() error {
 	return err
 }
 
-// decisions copies the journals of open decisions.
-func (c *conversion) decisions() error {
+// copyDecisions copies the journals of open decisions.
+func (c *conversion) copyDecisions() error {
 	for _, topic := range c.from.Epochs() {
 		if topic < firstTopic {
 			continue
@@ -170,9 +170,9 @@ func (c *conversion) decisions() error {
 	return nil
 }
 
-// metas copies the results of decisions and agreements. The first release made all of them in the first era. Its
+// copyMetas copies the results of decisions and agreements. The first release made all of them in the first era. Its
 // proposals mean nothing today, so the present book begins after the log.
-func (c *conversion) metas() error {
+func (c *conversion) copyMetas() error {
 	err := c.from.Metas(decidedMeta, func(name string, data []byte) error {
 		var r decision.Result
 		if err := codec.Unmarshal(data, &r); err != nil {

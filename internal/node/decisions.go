@@ -56,81 +56,81 @@ type decider struct {
 }
 
 // input gives the decisions an input. An error is the caller's mistake.
-func (c *decider) input(in decision.In) error { return c.replica.Decide(time.Now(), in) }
+func (d *decider) input(in decision.In) error { return d.replica.Decide(time.Now(), in) }
 
-func (c *decider) handle(from bft.ID, raw []byte) (news bool) {
+func (d *decider) handle(from bft.ID, raw []byte) (news bool) {
 	msg, err := decision.Decode(raw)
 	if err != nil {
-		c.faults.note(bft.Fault{Peer: from, Why: err})
+		d.faults.record(bft.Fault{Peer: from, Why: err})
 		return false
 	}
-	return c.replica.HandleDecision(time.Now(), from, msg)
+	return d.replica.HandleDecision(time.Now(), from, msg)
 }
 
 // journal returns the journal number of a decision.
-func (c *decider) journal(name string) uint64 {
-	topic, open := c.journals[name]
+func (d *decider) journal(name string) uint64 {
+	topic, open := d.journals[name]
 	if !open {
-		topic = c.next
-		c.next++
-		c.journals[name] = topic
+		topic = d.next
+		d.next++
+		d.journals[name] = topic
 	}
 	return topic
 }
 
-// stored returns a result from the store.
-func (c *decider) stored(name string) (r decision.Result, known bool) {
-	known, err := readMeta(c.store, decidedMeta+name, &r)
+// storedResult returns a result from the store.
+func (d *decider) storedResult(name string) (r decision.Result, known bool) {
+	known, err := readMeta(d.store, decidedMeta+name, &r)
 	if err == nil {
 		var closed []byte
-		if closed, err = readRaw(c.store, closedMeta+name); closed != nil {
+		if closed, err = readRaw(d.store, closedMeta+name); closed != nil {
 			return decision.Result{Name: name, Pruned: true}, true
 		}
 	}
 	if err != nil {
-		c.fail(fmt.Errorf("decision %q: %w", name, err))
+		d.fail(fmt.Errorf("decision %q: %w", name, err))
 		return decision.Result{Name: name, Pruned: true}, true // so that it stays closed
 	}
 	return r, known
 }
 
 // persist stores results and deletes the votes behind them.
-func (c *decider) persist(results []decision.Result) error {
+func (d *decider) persist(results []decision.Result) error {
 	for _, r := range results {
-		c.last++
-		if c.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
-			r.Number = c.last
+		d.last++
+		if d.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
+			r.Number = d.last
 		}
-		if err := c.store.SetMeta(decidedMeta+r.Name, codec.Marshal(r)); err != nil {
+		if err := d.store.SetMeta(decidedMeta+r.Name, codec.Marshal(r)); err != nil {
 			return fmt.Errorf("decision %q: %w", r.Name, err)
 		}
-		if err := c.drop(r.Name); err != nil {
+		if err := d.dropJournal(r.Name); err != nil {
 			return err
 		}
-		c.peers.transport.ReleaseTopic(r.Name)
+		d.peers.transport.ReleaseTopic(r.Name)
 	}
 	if len(results) > 0 {
-		c.changed.Signal()
+		d.changed.Signal()
 	}
 	return nil
 }
 
-// drop deletes the journal of a decision.
-func (c *decider) drop(name string) error {
-	topic, open := c.journals[name]
+// dropJournal deletes the journal of a decision.
+func (d *decider) dropJournal(name string) error {
+	topic, open := d.journals[name]
 	if !open {
 		return nil
 	}
-	delete(c.journals, name)
-	if err := c.store.Drop(topic); err != nil {
+	delete(d.journals, name)
+	if err := d.store.Drop(topic); err != nil {
 		return fmt.Errorf("decision %q: %w", name, err)
 	}
 	return nil
 }
 
-// newest returns the names of the newest results in the store, the oldest first. Those without a
+// newestResults returns the names of the newest results in the store, the oldest first. Those without a
 // number are older than all others.
-func (c *decider) newest() ([]string, error) {
+func (d *decider) newestResults() ([]string, error) {
 	type numbered struct {
 		number uint64
 		name   string
@@ -138,16 +138,16 @@ func (c *decider) newest() ([]string, error) {
 	var list []numbered
 	cut := func() {
 		slices.SortStableFunc(list, func(a, b numbered) int { return cmp.Compare(a.number, b.number) })
-		list = slices.Delete(list, 0, max(0, len(list)-c.keep))
+		list = slices.Delete(list, 0, max(0, len(list)-d.keep))
 	}
-	err := c.store.Metas(decidedMeta, func(name string, data []byte) error {
+	err := d.store.Metas(decidedMeta, func(name string, data []byte) error {
 		var r decision.Result
 		if err := codec.Unmarshal(data, &r); err != nil {
 			return fmt.Errorf("stored result %q: %w", name, err)
 		}
-		c.last = max(c.last, r.Number)
+		d.last = max(d.last, r.Number)
 		list = append(list, numbered{r.Number, r.Name})
-		if len(list) > 2*c.keep {
+		if len(list) > 2*d.keep {
 			cut()
 		}
 		return nil
@@ -161,41 +161,41 @@ func (c *decider) newest() ([]string, error) {
 }
 
 // restore restores the decisions: first the newest results, then the journals of open ones.
-func (c *decider) restore() error {
-	names, err := c.newest()
+func (d *decider) restore() error {
+	names, err := d.newestResults()
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
-		r, _ := c.stored(name)
+		r, _ := d.storedResult(name)
 		if r.Pruned { // a crash came before the result was deleted
 			continue
 		}
-		if err := c.input(decision.Known{Result: r}); err != nil {
+		if err := d.input(decision.Known{Result: r}); err != nil {
 			return err
 		}
 	}
-	for _, topic := range c.store.Epochs() {
+	for _, topic := range d.store.Epochs() {
 		if topic < firstTopic {
 			continue
 		}
-		c.next = max(c.next, topic+1)
-		err := c.store.Journal(topic, func(data []byte) error {
-			e, err := decision.DecodeEntry(c.peers.quorum, data)
+		d.next = max(d.next, topic+1)
+		err := d.store.Journal(topic, func(data []byte) error {
+			e, err := decision.DecodeEntry(d.peers.quorum, data)
 			if err != nil {
 				return err
 			}
-			c.journals[e.Name] = topic
-			return c.replica.ReplayVote(time.Now(), e)
+			d.journals[e.Name] = topic
+			return d.replica.ReplayVote(time.Now(), e)
 		})
 		if err != nil {
 			return fmt.Errorf("journal of a decision: %w", err)
 		}
 	}
 	// After a crash, a result and its votes may both be here.
-	for name := range c.journals {
-		if _, decided := c.stored(name); decided {
-			if err := c.drop(name); err != nil {
+	for name := range d.journals {
+		if _, decided := d.storedResult(name); decided {
+			if err := d.dropJournal(name); err != nil {
 				return err
 			}
 		}
@@ -204,16 +204,16 @@ func (c *decider) restore() error {
 }
 
 // updatePending tells askPeers what to ask for.
-func (c *decider) updatePending() {
-	names := c.replica.Decisions().Unfinished()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.pending = names
+func (d *decider) updatePending() {
+	names := d.replica.Decisions().Unfinished()
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.pending = names
 }
 
 // askPeers asks one peer after the other for the results of open decisions. Peers that have a
 // certificate have deleted the votes, so votes may never come. It calls known with each result.
-func (c *decider) askPeers(ctx context.Context, known func(decision.Result) error) {
+func (d *decider) askPeers(ctx context.Context, known func(decision.Result) error) {
 	tick := time.NewTicker(askPause)
 	defer tick.Stop()
 	for peer := 0; ; peer++ {
@@ -222,18 +222,18 @@ func (c *decider) askPeers(ctx context.Context, known func(decision.Result) erro
 			return
 		case <-tick.C:
 		}
-		names := c.wanted()
-		id := bft.ID(peer % c.peers.quorum.All())
+		names := d.wanted()
+		id := bft.ID(peer % d.peers.quorum.All())
 		for _, name := range names {
-			if id == c.peers.self || ctx.Err() != nil {
+			if id == d.peers.self || ctx.Err() != nil {
 				break
 			}
-			r, err := c.outcome(ctx, id, name)
+			r, err := d.askResult(ctx, id, name)
 			if err == nil {
 				err = known(r)
 			}
 			if err != nil {
-				c.log.Debug("outcome of a decision", "peer", id, "name", name, "err", err)
+				d.log.Debug("outcome of a decision", "peer", id, "name", name, "err", err)
 			}
 			if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, net.ErrDown) {
 				break // the next peer's turn: this one may not want to answer
@@ -244,28 +244,28 @@ func (c *decider) askPeers(ctx context.Context, known func(decision.Result) erro
 
 // wanted returns the names to ask for. It includes names that clients wait for, because this node
 // may never hear of those otherwise.
-func (c *decider) wanted() []string {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	names := c.pending
-	for name := range c.awaited {
-		if !slices.Contains(c.pending, name) {
+func (d *decider) wanted() []string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	names := d.pending
+	for name := range d.awaited {
+		if !slices.Contains(d.pending, name) {
 			names = append(names[:len(names):len(names)], name)
 		}
 	}
 	return names
 }
 
-// await notes that a client waits for a name, until done is called.
-func (c *decider) await(name string) (done func()) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.awaited[name]++
+// await records that a client waits for a name, until done is called.
+func (d *decider) await(name string) (done func()) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.awaited[name]++
 	return func() {
-		c.mu.Lock()
-		defer c.mu.Unlock()
-		if c.awaited[name]--; c.awaited[name] == 0 {
-			delete(c.awaited, name)
+		d.mu.Lock()
+		defer d.mu.Unlock()
+		if d.awaited[name]--; d.awaited[name] == 0 {
+			delete(d.awaited, name)
 		}
 	}
 }
@@ -280,9 +280,9 @@ func (d *driver) askForResults(ctx context.Context) {
 	})
 }
 
-// outcome asks a peer for a result, and checks its certificate.
-func (c *decider) outcome(ctx context.Context, id bft.ID, name string) (r decision.Result, err error) {
-	answer, err := c.peers.transport.Request(ctx, id, wire.AskDecided, []byte(name), 1<<10, nil)
+// askResult asks a peer for a result, and checks its certificate.
+func (d *decider) askResult(ctx context.Context, id bft.ID, name string) (r decision.Result, err error) {
+	answer, err := d.peers.transport.Request(ctx, id, wire.AskDecided, []byte(name), 1<<10, nil)
 	if err != nil {
 		return r, err
 	}
@@ -292,7 +292,7 @@ func (c *decider) outcome(ctx context.Context, id bft.ID, name string) (r decisi
 	if r.Name != name {
 		return r, fmt.Errorf("an answer about %q", r.Name)
 	}
-	if err := decision.Verify(c.keys.In(r.Era), c.cluster, r.Era, r); err != nil {
+	if err := decision.Verify(d.keys.In(r.Era), d.cluster, r.Era, r); err != nil {
 		return r, err
 	}
 	return decision.Result{Name: name, Value: r.Value, Certificate: r.Certificate, Era: r.Era}, nil // the rest describes the peer, not this node
@@ -320,7 +320,7 @@ func (n *Node) Vote(ctx context.Context, name string, value bool) error {
 		return err
 	}
 	name = n.decisionName(ctx, name)
-	outcome, value, err := n.earlier(ctx, name, value)
+	outcome, value, err := n.askEarlierEras(ctx, name, value)
 	if err != nil {
 		return err
 	}
@@ -330,7 +330,7 @@ func (n *Node) Vote(ctx context.Context, name string, value bool) error {
 			err = d.decider.input(decision.Known{Result: *outcome})
 		}
 		if err == nil {
-			if failed := d.finish(); failed != nil {
+			if failed := d.finishTick(); failed != nil {
 				d.failed, err = failed, ErrStopped
 			}
 		}
@@ -396,7 +396,7 @@ func (n *Node) PruneDecision(ctx context.Context, name string) error {
 	name = n.decisionName(ctx, name)
 	var err error
 	looked := d.do(ctx, func() {
-		r, known := d.decider.stored(name)
+		r, known := d.decider.storedResult(name)
 		if !known || r.Pruned {
 			err = fmt.Errorf("%w: %q is not decided here", decision.ErrUnknown, name)
 			return

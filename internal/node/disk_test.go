@@ -99,7 +99,7 @@ func TestReceiptsFollowTheSync(t *testing.T) {
 		own, hold := launchOne(t, n, value(1))
 		n.driver.input(hold) // a single node decides at once
 		full = write
-		if err := n.driver.finish(); !errors.Is(err, write) {
+		if err := n.driver.finishTick(); !errors.Is(err, write) {
 			t.Errorf("the tick ended with %v, want %v", err, write)
 		}
 		select {

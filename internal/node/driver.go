@@ -53,7 +53,7 @@ type driver struct {
 	inputs         chan ledger.In
 	decisionInputs chan decision.In // from the certifier
 	calls          chan func()      // functions to run on the driver's goroutine
-	part           chan struct{}    // closed when the node takes part
+	started        chan struct{}    // closed when the node takes part
 	ended          chan struct{}    // closed when run has ended and nobody takes inputs any more
 	stopped        chan struct{}    // closed when the node has stopped
 
@@ -109,21 +109,21 @@ func (d *driver) run(ctx context.Context) error {
 		case look := <-d.calls:
 			look()
 		case in := <-d.decisionInputs:
-			d.decide(in)
+			d.inputDecision(in)
 		case in := <-d.inputs:
-			d.clock()
+			d.tellTime()
 			d.input(in)
 		case <-d.transport.Inbox().Ready():
-			d.clock()
+			d.tellTime()
 		case <-timer.C:
-			d.clock()
+			d.tellTime()
 		}
 		d.drain()
 		// Let goroutines that hold received messages put them into the inbox, so that these share
 		// the sync.
 		runtime.Gosched()
 		d.drain()
-		if err := d.finish(); err != nil {
+		if err := d.finishTick(); err != nil {
 			return err
 		}
 	}
@@ -142,12 +142,12 @@ func (d *driver) drain() {
 		if !ok {
 			return
 		}
-		d.event(event)
+		d.handleEvent(event)
 	}
 }
 
-// clock gives the replica the current time, and sometimes the round-trip times of its peers.
-func (d *driver) clock() {
+// tellTime gives the replica the current time, and sometimes the round-trip times of its peers.
+func (d *driver) tellTime() {
 	if now := time.Now(); now.Sub(d.measured) >= tripsPause {
 		d.measured = now
 		for id := range d.quorum.IDs() {
@@ -198,8 +198,8 @@ func (d *driver) seal() (replica.Batch, bool) {
 	return s.Batch, true
 }
 
-// decide gives the decisions an input from the certifier. Such an input is always valid.
-func (d *driver) decide(in decision.In) {
+// inputDecision gives the decisions an input from the certifier. Such an input is always valid.
+func (d *driver) inputDecision(in decision.In) {
 	if err := d.decider.input(in); err != nil {
 		d.failed = fmt.Errorf("%T: %w", in, err)
 	}

@@ -25,9 +25,9 @@ const (
 	awaitLinks = 10 * time.Second
 )
 
-// earlier returns what earlier eras say about a name: its outcome, or nil; and the vote that this node
+// askEarlierEras returns what earlier eras say about a name: its outcome, or nil; and the vote that this node
 // may cast now.
-func (n *Node) earlier(ctx context.Context, name string, vote bool) (outcome *decision.Result, now bool, err error) {
+func (n *Node) askEarlierEras(ctx context.Context, name string, vote bool) (outcome *decision.Result, now bool, err error) {
 	if len(n.config.Ended) == 0 || decision.CheckName(name) != nil {
 		return nil, vote, nil
 	}
@@ -43,7 +43,7 @@ func (n *Node) earlier(ctx context.Context, name string, vote bool) (outcome *de
 	n.awaitLinks(ctx)
 	// An error only means that a peer does not know the outcome, or does not answer.
 	_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		r, err := d.decider.outcome(ctx, id, name)
+		r, err := d.decider.askResult(ctx, id, name)
 		return func() bool { outcome = &r; return true }, err
 	})
 	if _, err := readMeta(n.store, backedMeta+name, &vote); err != nil {
@@ -67,7 +67,7 @@ func (n *Node) keepBacked(ended bft.Ended) error {
 		if topic < firstTopic {
 			continue
 		}
-		name, v, err := n.backed(topic, ended.Era())
+		name, v, err := n.readBacked(topic, ended.Era())
 		if err != nil { // the next era must begin all the same
 			n.config.Log.Warn("a vote of the last era is lost", "name", name, "err", err)
 		} else if v, some := v.Single(); some {
@@ -79,9 +79,9 @@ func (n *Node) keepBacked(ended bft.Ended) error {
 	return nil
 }
 
-// backed reads the journal of an open decision of an earlier era, and returns the value that this node
+// readBacked reads the journal of an open decision of an earlier era, and returns the value that this node
 // has helped to win.
-func (n *Node) backed(topic, era uint64) (name string, v aba.Set, err error) {
+func (n *Node) readBacked(topic, era uint64) (name string, v aba.Set, err error) {
 	quorum, sameKey := n.quorum, true
 	if era <= uint64(len(n.config.Former)) {
 		quorum, sameKey = n.config.Former[era-1].Quorum, false

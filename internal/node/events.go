@@ -14,8 +14,8 @@ import (
 	"abad/net"
 )
 
-// event handles one event of a peer.
-func (d *driver) event(e net.Event) {
+// handleEvent handles one event of a peer.
+func (d *driver) handleEvent(e net.Event) {
 	switch e.Kind {
 	case net.LinkUp, net.PeerHeard:
 		d.linkChanged(e.From, true)
@@ -23,7 +23,7 @@ func (d *driver) event(e net.Event) {
 		d.linkChanged(e.From, false)
 	}
 	if e.Kind == net.LinkUp {
-		for _, digest := range d.batcher.takeBack(e.From) {
+		for _, digest := range d.batcher.resetGiven(e.From) {
 			d.tracker.offerTo(e.From, digest)
 		}
 		pace.Wake(d.catchUp.linked)
@@ -34,7 +34,7 @@ func (d *driver) event(e net.Event) {
 	}
 	idle, faults := 0, d.faults.count(e.From)
 	for _, raw := range e.Msgs {
-		news, votes := d.message(e.From, raw)
+		news, votes := d.handleMessage(e.From, raw)
 		if news && raw[0] == wire.BatchMsg {
 			idle += batchCost
 			continue
@@ -57,9 +57,9 @@ func (d *driver) linkChanged(peer bft.ID, up bool) {
 
 var errKind = errors.New("message of an unknown kind")
 
-// message handles a message. It reports whether the message contained anything new, and how many
+// handleMessage handles a message. It reports whether the message contained anything new, and how many
 // votes it had.
-func (d *driver) message(from bft.ID, raw []byte) (news bool, votes int) {
+func (d *driver) handleMessage(from bft.ID, raw []byte) (news bool, votes int) {
 	kind := byte(0)
 	if len(raw) > 0 {
 		kind = raw[0]
@@ -73,12 +73,12 @@ func (d *driver) message(from bft.ID, raw []byte) (news bool, votes int) {
 	case wire.FoundingMsg:
 		return false, 0 // it will ask for the key
 	default:
-		d.faults.note(bft.Fault{Peer: from, Why: errKind})
+		d.faults.record(bft.Fault{Peer: from, Why: errKind})
 		return false, 0
 	}
 	set, err := ledger.Decode(raw[1:])
 	if err != nil {
-		d.faults.note(bft.Fault{Peer: from, Why: err})
+		d.faults.record(bft.Fault{Peer: from, Why: err})
 		return false, 0
 	}
 	return d.replica.Handle(time.Now(), from, set), len(set.ACS)
@@ -93,7 +93,7 @@ const maxSmall = 8 << 10
 // block, the batch is dropped, and pulled when a header lists it.
 func (d *driver) handleBatch(from bft.ID, data []byte) (news bool) {
 	if len(data) > maxSmall {
-		d.faults.note(bft.Fault{Peer: from, Why: fmt.Errorf("%w: %d bytes in a frame", batch.ErrMalformed, len(data))})
+		d.faults.record(bft.Fault{Peer: from, Why: fmt.Errorf("%w: %d bytes in a frame", batch.ErrMalformed, len(data))})
 		return false
 	}
 	if d.intake.full(from) {
@@ -105,9 +105,9 @@ func (d *driver) handleBatch(from bft.ID, data []byte) (news bool) {
 	}
 	names, err := batch.Check(data)
 	if err != nil {
-		d.faults.note(bft.Fault{Peer: from, Why: err})
+		d.faults.record(bft.Fault{Peer: from, Why: err})
 		return false
 	}
-	d.input(d.intake.queue(source{id: from}, digest, bytes.Clone(data), names)) // the frame's buffer is reused
+	d.input(d.intake.enqueue(account{id: from}, digest, bytes.Clone(data), names)) // the frame's buffer is reused
 	return true
 }

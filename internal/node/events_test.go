@@ -18,7 +18,7 @@ func TestSmallBatches(t *testing.T) {
 	digest, data, _ := someBatch()
 	raw := wire.Frame(wire.BatchMsg, data)
 	heard := func(raw []byte) (faults, held int) {
-		d.message(3, raw)
+		d.handleMessage(3, raw)
 		return int(d.faults.count(3)), int(d.intake.held()[3])
 	}
 	for _, bad := range [][]byte{{wire.BatchMsg}, wire.Frame(wire.BatchMsg, []byte("no batch")), wire.Frame(wire.BatchMsg, data[:len(data)-1]), wire.Frame(wire.BatchMsg, large(t))} {

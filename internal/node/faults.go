@@ -46,7 +46,7 @@ func newFaults(nodes int, log *slog.Logger) *faults {
 	return f
 }
 
-func (f *faults) note(fault bft.Fault) {
+func (f *faults) record(fault bft.Fault) {
 	kind := kindOf(fault)
 	f.mu.Lock()
 	f.counts[fault.Peer]++

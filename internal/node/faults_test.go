@@ -43,7 +43,7 @@ func TestFaultKinds(t *testing.T) {
 func TestFaultsByKind(t *testing.T) {
 	f := newFaults(2, slog.New(slog.DiscardHandler))
 	for _, why := range []error{rbc.ErrConflict, errKind, errKind} {
-		f.note(bft.Fault{Peer: 1, Why: why})
+		f.record(bft.Fault{Peer: 1, Why: why})
 	}
 	kinds := f.kinds()
 	if kinds[1][FaultConflict] != 1 || kinds[1][FaultMalformed] != 2 || f.count(1) != 3 || f.count(0) != 0 {

@@ -79,7 +79,7 @@ type fetcher struct {
 
 func newFetcher(nodes int) *fetcher {
 	f := &fetcher{queues: make([]wantQueue, nodes)}
-	f.ask = f.request
+	f.ask = f.askPeer
 	for i := range f.queues {
 		f.queues[i].wake = make(chan struct{}, pullsPerProposer)
 	}
@@ -93,7 +93,7 @@ func (f *fetcher) blockWaits(height uint64) bool {
 	return f.decided >= height
 }
 
-// setLate notes whether a peer is silent or takes too long to answer.
+// setLate records whether a peer is silent or takes too long to answer.
 func (f *fetcher) setLate(peer bft.ID, late bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -124,13 +124,13 @@ func (f *fetcher) run(ctx context.Context, proposer bft.ID) {
 			continue
 		}
 		f.fetch(ctx, w)
-		f.done(w)
+		f.release(w)
 	}
 }
 
 func (f *fetcher) fetch(ctx context.Context, w want) {
 	switch {
-	case f.isSettled(ctx, w):
+	case f.needsNoPull(ctx, w):
 	case f.isArriving(w):
 		f.requeue(w, pushGrace)
 	case !f.pull(ctx, w):
@@ -139,7 +139,7 @@ func (f *fetcher) fetch(ctx context.Context, w want) {
 			f.requeue(w, pullPause)
 		}
 	default:
-		f.noteNotPushed(w)
+		f.endGrace(w)
 	}
 }
 
@@ -158,14 +158,14 @@ func (f *fetcher) isArriving(w want) bool {
 	return waited < pushTimeout && sends && f.intake.hasBegun(arrival{w.Digest, w.Proposer})
 }
 
-// isSettled reports whether a batch needs no pull. If the batch is in an old block that the ledger
+// needsNoPull reports whether a batch needs no pull. If the batch is in an old block that the ledger
 // has forgotten, this node does not vouch for it again. But if a block needs it, it is taken from
 // the store. The same goes for a batch that a catch-up has already fetched.
 //
 // If only a header lists the batch, it is requested even when the epoch is over, but only once. Its
 // author will list it again, and with epochs shorter than pushGrace nobody would ever request a
 // batch whose push a crash has prevented.
-func (f *fetcher) isSettled(ctx context.Context, w want) bool {
+func (f *fetcher) needsNoPull(ctx context.Context, w want) bool {
 	if w.Decided && w.Epoch <= f.height() || !w.Decided && f.intake.isPending(w.Digest) {
 		return true
 	}
@@ -173,7 +173,7 @@ func (f *fetcher) isSettled(ctx context.Context, w want) bool {
 		return f.intake.has(w.Digest)
 	}
 	data, err := f.intake.store.Batch(w.Digest)
-	return err == nil && f.intake.accept(ctx, source{w.Proposer, true}, w.Digest, data) == nil
+	return err == nil && f.intake.accept(ctx, account{w.Proposer, true}, w.Digest, data) == nil
 }
 
 // pull asks the proposer first, then the others, late peers last. While an answer makes progress,
@@ -189,7 +189,7 @@ func (f *fetcher) pull(ctx context.Context, w want) bool {
 	progress := make(chan struct{}, 1)
 	waiting := 0
 	var last bft.ID // the last peer that was asked
-	for peers := f.askOrder(w); len(peers) > 0 || waiting > 0; {
+	for peers := f.pullOrder(w); len(peers) > 0 || waiting > 0; {
 		timeout := pullHedge
 		if len(peers) > 0 {
 			peer := peers[0]
@@ -239,9 +239,9 @@ func (f *fetcher) pull(ctx context.Context, w want) bool {
 	return false
 }
 
-// observe sets the timeouts from how long an epoch and the headers of n-f nodes usually take. Open
+// adaptTimeouts sets the timeouts from how long an epoch and the headers of n-f nodes usually take. Open
 // epochs do not count, because they may be waiting for the fetcher.
-func (f *fetcher) observe(epoch, headers time.Duration) {
+func (f *fetcher) adaptTimeouts(epoch, headers time.Duration) {
 	f.epochGrace.Store(int64(min(epoch/pushGraceShare, maxPushGrace)))
 	f.headersTimeout.Store(int64(min(headers*answerTimeoutHeaders, maxPushGrace)))
 }
@@ -263,8 +263,8 @@ func (f *fetcher) timeout() time.Duration {
 	return max(answerTimeout, f.grace(), time.Duration(f.headersTimeout.Load()))
 }
 
-// askOrder returns the peers in the order in which to ask them for a batch.
-func (f *fetcher) askOrder(w want) []bft.ID {
+// pullOrder returns the peers in the order in which to ask them for a batch.
+func (f *fetcher) pullOrder(w want) []bft.ID {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	var there, late []bft.ID
@@ -281,15 +281,15 @@ func (f *fetcher) askOrder(w want) []bft.ID {
 	return append(there, late...)
 }
 
-func (f *fetcher) request(ctx context.Context, peer bft.ID, w want, gotOn func()) error {
+func (f *fetcher) askPeer(ctx context.Context, peer bft.ID, w want, gotOn func()) error {
 	coming := arrival{w.Digest, peer}
 	defer f.intake.arrived(coming)
 	data, err := f.puller.pull(ctx, peer, w.Digest, func() {
 		f.intake.progressed(coming)
 		gotOn()
 	})
-	if err != nil || f.isSettled(ctx, w) { // the answer may have taken long, and meanwhile the log has moved on
+	if err != nil || f.needsNoPull(ctx, w) { // the answer may have taken long, and meanwhile the log has moved on
 		return err
 	}
-	return f.intake.accept(ctx, source{w.Proposer, true}, w.Digest, data)
+	return f.intake.accept(ctx, account{w.Proposer, true}, w.Digest, data)
 }

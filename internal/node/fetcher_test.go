@@ -233,7 +233,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 					cancel()
 					return nil
 				})
-				f.observe(c.took, 0)
+				f.adaptTimeouts(c.took, 0)
 				f.far, f.height = c.far, func() uint64 { return 0 }
 				f.intake = newIntake(4, 1, disk, nil)
 				in, out := io.Pipe()
@@ -246,7 +246,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 					work.Go(func() {
 						defer f.intake.arrived(pushed)
 						defer f.intake.pushBegins(pushed.from, pushed.digest[:])()
-						for f.intake.read(pushed, in, make([]byte, size)) == nil {
+						for f.intake.readPush(pushed, in, make([]byte, size)) == nil {
 						}
 					})
 					work.Go(func() { c.pushes(out) })
@@ -256,7 +256,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 						for ctx.Err() == nil {
 							half, cut := io.Pipe()
 							time.AfterFunc(30*time.Millisecond+7*time.Millisecond*time.Duration(from), func() { cut.Close() })
-							f.intake.read(arrival{bft.Hash{1}, from}, half, make([]byte, size))
+							f.intake.readPush(arrival{bft.Hash{1}, from}, half, make([]byte, size))
 							f.intake.arrived(arrival{bft.Hash{1}, from})
 						}
 					})
@@ -286,12 +286,12 @@ func TestEachBatchComesOnce(t *testing.T) {
 		gotOn()
 		return nil, net.ErrDown
 	}}
-	if _ = f.request(t.Context(), 2, want{}, func() {}); !f.intake.isSending(2, time.Hour) || f.intake.isSending(1, time.Hour) {
+	if _ = f.askPeer(t.Context(), 2, want{}, func() {}); !f.intake.isSending(2, time.Hour) || f.intake.isSending(1, time.Hour) {
 		t.Error("node 2 answers, and seems to send nothing")
 	}
 	f.intake.charge(bft.Hash{1}, pendingBatch{})
 	body := bytes.NewReader(make([]byte, 2*pushStep))
-	if err := f.intake.read(arrival{bft.Hash{1}, 2}, body, make([]byte, 2*pushStep)); !errors.Is(err, errHave) || body.Len() != 2*pushStep {
+	if err := f.intake.readPush(arrival{bft.Hash{1}, 2}, body, make([]byte, 2*pushStep)); !errors.Is(err, errHave) || body.Len() != 2*pushStep {
 		t.Errorf("%v, and %d bytes of a batch are left that is here already", err, body.Len())
 	}
 }
@@ -312,7 +312,7 @@ func TestPulledBatchesAreBounded(t *testing.T) {
 		const limit = 1 << 20
 		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, limit, disk, nil)
 		for i := range 4 {
-			f.intake.charge(bft.Hash{byte(i), 1}, pendingBatch{source: source{2, true}, size: limit})
+			f.intake.charge(bft.Hash{byte(i), 1}, pendingBatch{account: account{2, true}, size: limit})
 		}
 		if f.intake.full(2) || f.intake.held()[2] != 4*limit {
 			t.Errorf("pulled batches keep their proposer from pushing: %v", f.intake.held())

@@ -45,7 +45,7 @@ type catchUp struct {
 	windows    []*pullWindow  // by peer
 	progress   logsync.Progress
 	skips      logstore.SkipCheck
-	without    bft.IDSet // peers whose blocks have values that are gone
+	witnesses  bft.IDSet // peers whose blocks have values that are gone
 	told       sync.Once // that they are
 
 	mu        sync.Mutex
@@ -94,7 +94,7 @@ func (s linkSource) Failed(peer bft.ID, err error) time.Duration {
 	return 0
 }
 
-// setPosition notes what a peer reports about its log.
+// setPosition records what a peer reports about its log.
 func (c *catchUp) setPosition(from bft.ID, p net.Position) {
 	c.mu.Lock()
 	c.positions[from] = p
@@ -191,11 +191,11 @@ type stallTimer struct {
 }
 
 // stalledFor returns for how long the number has not changed.
-func (r *stallTimer) stalledFor(value uint64, now time.Time) time.Duration {
-	if r.since.IsZero() || value != r.value {
-		r.value, r.since = value, now
+func (t *stallTimer) stalledFor(value uint64, now time.Time) time.Duration {
+	if t.since.IsZero() || value != t.value {
+		t.value, t.since = value, now
 	}
-	return now.Sub(r.since)
+	return now.Sub(t.since)
 }
 
 // missesBlock reports whether a peer has the next block and this node is not just waiting for

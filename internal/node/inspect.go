@@ -36,7 +36,7 @@ const maxProblems = 20
 // certificates, and the digests of all batches. keys are those of the cluster. Inspect calls
 // progress after each block. When ctx ends, it closes the store and returns the cause.
 func Inspect(ctx context.Context, dir string, keys logstore.Keys, progress func(done, of uint64)) (Report, error) {
-	s, err := store.Open(dir, disk(store.Options{}))
+	s, err := store.Open(dir, withConversion(store.Options{}))
 	if err != nil {
 		return Report{}, err
 	}
@@ -44,10 +44,10 @@ func Inspect(ctx context.Context, dir string, keys logstore.Keys, progress func(
 	return r, errors.Join(err, s.Close())
 }
 
-// nowhere is a writer without a file, until ctx ends.
-type nowhere struct{ context.Context }
+// discardUntil is a writer without a file, until ctx ends.
+type discardUntil struct{ context.Context }
 
-func (n nowhere) Write(p []byte) (int, error) { return len(p), n.Err() }
+func (n discardUntil) Write(p []byte) (int, error) { return len(p), n.Err() }
 
 func inspect(ctx context.Context, s *store.Store, keys logstore.Keys, progress func(done, of uint64)) (r Report, err error) {
 	r.Height, r.Certified = s.Height(), s.Certified()
@@ -59,7 +59,7 @@ func inspect(ctx context.Context, s *store.Store, keys logstore.Keys, progress f
 		return r, err
 	}
 	// A backup also reads the records that the checks below do not cover.
-	if err := s.Backup(nowhere{ctx}); ctx.Err() != nil {
+	if err := s.Backup(discardUntil{ctx}); ctx.Err() != nil {
 		return r, context.Cause(ctx)
 	} else if err != nil {
 		r.problem("%v", err)
@@ -148,9 +148,9 @@ func Restore(dir string, backup io.ReadSeeker) error {
 // Restore creates the store of a node from a backup of it. A backup of another node is an
 // [store.ErrIdentity]. Only Self, Cluster, Former and Dir matter.
 func (c Config) Restore(backup io.ReadSeeker) error {
-	return restoreStore(c.Dir, c.bound(store.Options{}), backup)
+	return restoreStore(c.Dir, c.storeOptions(store.Options{}), backup)
 }
 
 func restoreStore(dir string, o store.Options, backup io.ReadSeeker) error {
-	return store.Restore(dir, disk(o), backup, silence)
+	return store.Restore(dir, withConversion(o), backup, markForgotten)
 }

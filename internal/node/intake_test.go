@@ -39,7 +39,7 @@ func TestAStoredBatchIsToldOf(t *testing.T) {
 	link, cancel := context.WithCancel(context.Background())
 	cancel()
 	digest, data, ids := someBatch()
-	if err := k.keep(link, source{id: 3}, digest, data, ids); err != nil || told != 1 {
+	if err := k.deliver(link, account{id: 3}, digest, data, ids); err != nil || told != 1 {
 		t.Errorf("told %d times, %v", told, err)
 	}
 }
@@ -50,7 +50,7 @@ func TestNothingIsSentBeforeItsBatchIsStored(t *testing.T) {
 	told := make(chan queuedBatch, 1)
 	k := newIntake(4, 1<<30, s, func(_ context.Context, in ledger.In) error { told <- in.(queuedBatch); return nil })
 	digest, data, ids := someBatch()
-	if err := k.keep(context.Background(), source{id: 3}, digest, data, ids); err != nil {
+	if err := k.deliver(context.Background(), account{id: 3}, digest, data, ids); err != nil {
 		t.Fatal(err)
 	}
 	if hold := <-told; hold.stored() != nil || !s.IsPending(digest) {
@@ -83,13 +83,13 @@ func TestAWantedBatchMayBeInTheStore(t *testing.T) {
 	f.intake, f.height = k, s.Height
 	digest, data, _ := someBatch()
 	wanted := want{Want: ledger.Want{Epoch: 7, Digest: digest, Proposer: 2}}
-	if f.isSettled(context.Background(), wanted) || len(told) > 0 {
+	if f.needsNoPull(context.Background(), wanted) || len(told) > 0 {
 		t.Error("a batch that is not here needs no pull")
 	}
 	f.height = func() uint64 { return 8 } // the epoch is over
 	decided := wanted
 	decided.Decided = true
-	if f.isSettled(context.Background(), wanted) || !f.isSettled(context.Background(), decided) {
+	if f.needsNoPull(context.Background(), wanted) || !f.needsNoPull(context.Background(), decided) {
 		t.Error("a batch that is not here is not looked for when its epoch is over, or one that a block needed is")
 	}
 	f.height = s.Height
@@ -97,7 +97,7 @@ func TestAWantedBatchMayBeInTheStore(t *testing.T) {
 		t.Fatal(err)
 	}
 	for range 2 {
-		if !f.isSettled(context.Background(), wanted) {
+		if !f.needsNoPull(context.Background(), wanted) {
 			t.Error("a batch in the store is pulled")
 		}
 	}
@@ -108,11 +108,11 @@ func TestAWantedBatchMayBeInTheStore(t *testing.T) {
 		t.Fatal(err)
 	}
 	k.committed([]bft.Hash{digest}, false)
-	if !f.isSettled(context.Background(), wanted) || len(told) != 1 {
+	if !f.needsNoPull(context.Background(), wanted) || len(told) != 1 {
 		t.Errorf("a batch of an old block: told %d times", len(told))
 	}
 	wanted.Decided = true
-	if !f.isSettled(context.Background(), wanted) || len(told) != 2 {
+	if !f.needsNoPull(context.Background(), wanted) || len(told) != 2 {
 		t.Errorf("a batch of an old block that a block needs: told %d times", len(told))
 	}
 }
@@ -185,7 +185,7 @@ func TestASlowPeerBringsNoSecondBatch(t *testing.T) {
 				slowly()
 				return data, nil
 			}
-			return n.driver.fetcher.request(within(t), 0, want{Want: ledger.Want{Epoch: 1, Digest: digest}}, func() {})
+			return n.driver.fetcher.askPeer(within(t), 0, want{Want: ledger.Want{Epoch: 1, Digest: digest}}, func() {})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -201,7 +201,7 @@ func TestASlowPeerBringsNoSecondBatch(t *testing.T) {
 				}
 			}
 			if err := bring(n, func() {
-				if err := n.driver.intake.accept(within(t), source{}, digest, data); err != nil {
+				if err := n.driver.intake.accept(within(t), account{}, digest, data); err != nil {
 					t.Error(err)
 				}
 				for seen, known := false, true; known || !seen; seen = seen || known {

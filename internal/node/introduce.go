@@ -9,7 +9,7 @@ import "context"
 func (d *driver) waitForStart(ctx context.Context) bool {
 	for d.failed == nil {
 		select {
-		case <-d.part:
+		case <-d.started:
 			return true
 		case <-ctx.Done():
 			return false
@@ -23,7 +23,7 @@ func (d *driver) waitForStart(ctx context.Context) bool {
 // hasStarted reports whether the node takes part.
 func (d *driver) hasStarted() bool {
 	select {
-	case <-d.part:
+	case <-d.started:
 		return true
 	default:
 		return false
@@ -33,7 +33,7 @@ func (d *driver) hasStarted() bool {
 // waitStarted waits until the node takes part.
 func (d *driver) waitStarted(ctx context.Context) error {
 	select {
-	case <-d.part:
+	case <-d.started:
 		return nil
 	case <-d.ended:
 		return ErrStopped

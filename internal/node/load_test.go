@@ -26,7 +26,7 @@ func BenchmarkSaturation(b *testing.B) {
 	for _, n := range c.nodes {
 		wg.Go(func() {
 			var waiting []*Ticket // oldest first
-			settle := func() {
+			collect := func() {
 				if _, err := waiting[0].Wait(within(b), 0); err != nil {
 					b.Error(err)
 				}
@@ -36,7 +36,7 @@ func BenchmarkSaturation(b *testing.B) {
 				v := batch.Value{ID: n.NewID(), Payload: make([]byte, 250)}
 				t, err := n.Enqueue(time.Now(), v)
 				for ; errors.Is(err, ErrBusy); t, err = n.Enqueue(time.Now(), v) {
-					settle()
+					collect()
 				}
 				if err != nil {
 					b.Error(err)
@@ -45,7 +45,7 @@ func BenchmarkSaturation(b *testing.B) {
 				waiting = append(waiting, t)
 			}
 			for len(waiting) > 0 && !b.Failed() {
-				settle()
+				collect()
 			}
 		})
 	}

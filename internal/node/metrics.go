@@ -22,13 +22,13 @@ type Observers struct {
 	Sync    store.Observer // seconds to write a transaction of the store
 }
 
-func (m Observers) withDefaults() Observers {
-	for _, o := range []*store.Observer{&m.Commit, &m.Rounds, &m.Journal, &m.Sync} {
-		if *o == nil {
-			*o = noObserver{}
+func (o Observers) withDefaults() Observers {
+	for _, field := range []*store.Observer{&o.Commit, &o.Rounds, &o.Journal, &o.Sync} {
+		if *field == nil {
+			*field = noObserver{}
 		}
 	}
-	return m
+	return o
 }
 
 // noObserver ignores all measurements.
@@ -113,7 +113,7 @@ func (n *Node) Metrics() (Metrics, error) {
 	f := Metrics{
 		Nodes: n.quorum.All(), Needed: n.quorum.Wait(), Self: int(n.config.Self),
 		Height: d.head.height.Load(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
-		Counts: d.history.counted(), Own: n.batcher.own(),
+		Counts: d.history.counted(), Own: n.batcher.backlogStats(),
 		Held: d.intake.held(), HeldLimit: n.config.Limits.Backlog, Inputs: len(d.inputs) + len(d.decisionInputs),
 		Faults: d.faults.kinds(), Net: n.transport.Stats(), MaxQueue: n.batcher.limit(),
 	}
@@ -148,8 +148,8 @@ func addTraffic(sum *api.Traffic, t net.Traffic) {
 	sum.BytesOut += t.BytesOut
 }
 
-// own describes what waits. The first value of a batch is its oldest.
-func (b *batcher) own() Own {
+// backlogStats describes what waits. The first value of a batch is its oldest.
+func (b *batcher) backlogStats() Own {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	o := Own{Bytes: b.queued, Submissions: maps.Clone(b.submissions)}

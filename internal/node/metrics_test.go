@@ -145,7 +145,7 @@ func TestOutcomes(t *testing.T) {
 		t.Errorf("the oldest is of %s, and was submitted between %s and %s", f.Own.Oldest, before, after)
 	}
 	c.kill(0)
-	if _, err := n.Enqueue(time.Now(), value(2)); !errors.Is(err, ErrStopped) || n.batcher.own().Submissions[OutcomeStopped] != 1 {
-		t.Errorf("%v %v", err, n.batcher.own().Submissions)
+	if _, err := n.Enqueue(time.Now(), value(2)); !errors.Is(err, ErrStopped) || n.batcher.backlogStats().Submissions[OutcomeStopped] != 1 {
+		t.Errorf("%v %v", err, n.batcher.backlogStats().Submissions)
 	}
 }

@@ -22,9 +22,9 @@ func CheckName(name string) error {
 	return decision.CheckName(text.Normal(name))
 }
 
-// spelled returns the name that the nodes use for the one in a request. done says whether there is an outcome
+// normalName returns the name that the nodes use for the one in a request. done says whether there is an outcome
 // under a name.
-func (n *Node) spelled(name string, done func(name string) bool) string {
+func (n *Node) normalName(name string, done func(name string) bool) string {
 	normal := text.Normal(name)
 	if normal == name || n.keys.Rules < 1 || decision.CheckName(normal) != nil || done(name) {
 		return name
@@ -33,7 +33,7 @@ func (n *Node) spelled(name string, done func(name string) bool) string {
 }
 
 func (n *Node) decisionName(ctx context.Context, name string) string {
-	return n.spelled(name, func(name string) bool {
+	return n.normalName(name, func(name string) bool {
 		m, done, other := n.driver.replica.Decisions(), false, false
 		_ = n.driver.do(ctx, func() { // the caller will meet the same error
 			st, _ := m.Lookup(name)
@@ -43,20 +43,20 @@ func (n *Node) decisionName(ctx context.Context, name string) string {
 		if done || other {
 			return done
 		}
-		outcome, _, _ := n.earlier(ctx, name, false) // this node may be new, or was away when it was decided
+		outcome, _, _ := n.askEarlierEras(ctx, name, false) // this node may be new, or was away when it was decided
 		return outcome != nil
 	})
 }
 
 func (n *Node) agreementName(name string) string {
-	return n.spelled(name, func(name string) bool {
+	return n.normalName(name, func(name string) bool {
 		st, err := n.agreement(name)
 		return err == nil && st.Agreed
 	})
 }
 
 func (n *Node) topicName(name string) string {
-	return n.spelled(name, func(name string) bool {
+	return n.normalName(name, func(name string) bool {
 		found, err := n.attester.topics.get(name)
 		return err == nil && found.Certificate != nil
 	})

@@ -21,13 +21,13 @@ func TestEachPeerGetsABatchOnce(t *testing.T) {
 	if _, err := n.answer(t.Context(), 2, wire.AskBatch, first.Digest[:]); err != nil && !errors.Is(err, store.ErrNotFound) {
 		t.Fatal(err)
 	}
-	if n.batcher.give(first.Digest, 2) || !n.batcher.give(first.Digest, 1) || n.batcher.give(first.Digest, 1) {
+	if n.batcher.markGiven(first.Digest, 2) || !n.batcher.markGiven(first.Digest, 1) || n.batcher.markGiven(first.Digest, 1) {
 		t.Error("a peer gets a batch twice, or not at all")
 	}
-	if again := n.batcher.takeBack(1); !slices.Equal(again, []bft.Hash{first.Digest, second.Digest}) {
+	if again := n.batcher.resetGiven(1); !slices.Equal(again, []bft.Hash{first.Digest, second.Digest}) {
 		t.Errorf("over a new link %v go again", again)
 	}
-	if !n.batcher.give(first.Digest, 1) || n.batcher.give(first.Digest, 2) {
+	if !n.batcher.markGiven(first.Digest, 1) || n.batcher.markGiven(first.Digest, 2) {
 		t.Error("a lost link counts for another peer")
 	}
 	for _, size := range []int{0, 1, 31, 33} {

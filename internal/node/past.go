@@ -40,12 +40,12 @@ type past struct {
 	New    bool      `cbor:"2,keyasint,omitempty"`
 }
 
-// recall gives the replica its past. If the store is empty or of another era, the past begins
+// recallPast gives the replica its past. If the store is empty or of another era, the past begins
 // now.
-func (n *Node) recall() error {
+func (n *Node) recallPast() error {
 	p, known, err := readPast(n.store)
 	if err == nil && (!known || !slices.Equal(p.Ended, n.config.Ended)) {
-		p, err = n.enter(p, known)
+		p, err = n.enterEra(p, known)
 	}
 	if err != nil {
 		return err
@@ -64,10 +64,10 @@ func (n *Node) recall() error {
 	return err
 }
 
-// enter begins an era. Blocks and batches stay. The journal goes, because what a node said in an
+// enterEra begins an era. Blocks and batches stay. The journal goes, because what a node said in an
 // earlier era does not bind it in this one, but for decisions that may have been made. After a crash,
-// enter runs again.
-func (n *Node) enter(p past, known bool) (past, error) {
+// it runs again.
+func (n *Node) enterEra(p past, known bool) (past, error) {
 	if known {
 		if err := checkEntry(n.store, p, n.rules); err != nil {
 			return p, err
@@ -106,8 +106,8 @@ func (n *Node) enter(p past, known bool) (past, error) {
 // silent at first.
 var ErrForgotten = errors.New("the store is not the one that this node has run with: start it again, and it will be silent until it cannot contradict itself")
 
-// silence records that the store does not know what the node has said.
-func silence(s *store.Store) error {
+// markForgotten records that the store does not know what the node has said.
+func markForgotten(s *store.Store) error {
 	p, _, err := readPast(s)
 	if err != nil {
 		return err
@@ -161,8 +161,8 @@ func (d *driver) persistPast(now *replica.Past) error {
 	return errors.Join(p.write(d.store), d.store.SetMeta(metMeta, codec.Marshal(now.Met)))
 }
 
-// remember asks the peers for as long as the replica needs their answers.
-func (n *Node) remember(ctx context.Context) error {
+// askPeersForPast asks the peers for as long as the replica needs their answers.
+func (n *Node) askPeersForPast(ctx context.Context) error {
 	asks := false
 	if n.driver.do(ctx, func() { asks = n.driver.replica.Asks(); n.driver.warnStuck() }) != nil || !asks {
 		return nil
@@ -183,7 +183,7 @@ func (n *Node) askPast(ctx context.Context, id bft.ID) {
 		if n.driver.do(ctx, func() { asks, silent = n.driver.replica.Asks(), n.driver.replica.Past().Silent }) != nil || !asks {
 			return
 		}
-		if a, err := n.claim(ctx, id, silent); err == nil && n.driver.do(ctx, func() { n.driver.answered(id, a) }) != nil {
+		if a, err := n.askTip(ctx, id, silent); err == nil && n.driver.do(ctx, func() { n.driver.answered(id, a) }) != nil {
 			return
 		}
 		if backoff.Wait(ctx) != nil {
@@ -215,8 +215,8 @@ func (d *driver) warnStuck() {
 	}
 }
 
-// claim asks a peer how far it is, and checks its proof.
-func (n *Node) claim(ctx context.Context, id bft.ID, silent uint64) (a replica.Answer, err error) {
+// askTip asks a peer how far it is, and checks its proof.
+func (n *Node) askTip(ctx context.Context, id bft.ID, silent uint64) (a replica.Answer, err error) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	answer, err := n.transport.Request(ctx, id, wire.AskTip, codec.Marshal(tipRequest{silent}), logsync.OfferBytes, nil)
@@ -257,8 +257,8 @@ type tipAnswer struct {
 	Met    bool             `cbor:"3,keyasint,omitempty"` // it has heard the asking node speak in this era
 }
 
-// asked answers a peer that does not know its past, and lets the log grow if the peer waits for that.
-func (n *Node) asked(ctx context.Context, from bft.ID, body []byte) ([]byte, error) {
+// serveTip answers a peer that does not know its past, and lets the log grow if the peer waits for that.
+func (n *Node) serveTip(ctx context.Context, from bft.ID, body []byte) ([]byte, error) {
 	var r tipRequest
 	if len(body) > 0 {
 		if err := codec.Unmarshal(body, &r); err != nil {
@@ -268,10 +268,10 @@ func (n *Node) asked(ctx context.Context, from bft.ID, body []byte) ([]byte, err
 	if err := n.driver.do(ctx, func() { n.driver.replica.Asked(time.Now(), from, r.Silent) }); err != nil {
 		return nil, err
 	}
-	return serveTip(n.store, n.head.certified.Load(), from)
+	return encodeTip(n.store, n.head.certified.Load(), from)
 }
 
-func serveTip(s *store.Store, certified uint64, from bft.ID) ([]byte, error) {
+func encodeTip(s *store.Store, certified uint64, from bft.ID) ([]byte, error) {
 	p, _, err := readPast(s)
 	if err != nil {
 		return nil, err

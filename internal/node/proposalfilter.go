@@ -33,8 +33,8 @@ func mayHaveProposals(data []byte) bool {
 	return false
 }
 
-// note examines a checked batch.
-func (p *proposalFilter) note(digest bft.Hash, data []byte) {
+// examine examines a checked batch.
+func (p *proposalFilter) examine(digest bft.Hash, data []byte) {
 	if mayHaveProposals(data) {
 		return
 	}

@@ -21,18 +21,18 @@ func TestProposalFilter(t *testing.T) {
 		return b.Bytes()
 	}
 	proposal := agree.Proposal{}.Encode()
-	p.note(name(0), of([]byte("a value"), proposal, []byte("another")))
+	p.examine(name(0), of([]byte("a value"), proposal, []byte("another")))
 	if p.has(name(0)) {
 		t.Error("a batch with a proposal is known to have none")
 	}
-	p.note(name(0), of(append([]byte("not at the beginning: "), proposal...)))
+	p.examine(name(0), of(append([]byte("not at the beginning: "), proposal...)))
 	if !p.has(name(0)) {
 		t.Error("a batch without a proposal is not known")
 	}
 	const more = 10
 	for i := 1; i <= filteredBatches+more; i++ {
-		p.note(name(i), of([]byte("value")))
-		p.note(name(i), of([]byte("value"))) // again, from another peer
+		p.examine(name(i), of([]byte("value")))
+		p.examine(name(i), of([]byte("value"))) // again, from another peer
 	}
 	for i := 1; i <= filteredBatches+more; i++ {
 		if p.has(name(i)) != (i > more) {

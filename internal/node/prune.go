@@ -31,7 +31,7 @@ type pruner struct {
 // deletes the rest.
 func (p *pruner) prune(certified uint64) error {
 	if !p.checked {
-		if err := p.drop(p.pruned-min(p.pruned, pruneStep), p.pruned); err != nil {
+		if err := p.dropBatches(p.pruned-min(p.pruned, pruneStep), p.pruned); err != nil {
 			return err
 		}
 		p.checked = true
@@ -50,15 +50,15 @@ func (p *pruner) prune(certified uint64) error {
 	if err := logstore.SetPruned(p.store, until); err != nil {
 		return err
 	}
-	if err := p.drop(p.pruned, until); err != nil {
+	if err := p.dropBatches(p.pruned, until); err != nil {
 		return err
 	}
 	p.pruned = until
-	return p.forget()
+	return p.dropNames()
 }
 
-// drop deletes the payload of blocks after+1 to until.
-func (p *pruner) drop(after, until uint64) error {
+// dropBatches deletes the payload of blocks after+1 to until.
+func (p *pruner) dropBatches(after, until uint64) error {
 	for h := after + 1; h <= until; h++ {
 		block, err := logstore.ReadBlock(p.store, h)
 		if err != nil {
@@ -73,8 +73,8 @@ func (p *pruner) drop(after, until uint64) error {
 	return nil
 }
 
-// forget deletes names of values that the ledger will not need again.
-func (p *pruner) forget() error {
+// dropNames deletes names of values that the ledger will not need again.
+func (p *pruner) dropNames() error {
 	last := min(p.pruned, p.restoreFrom(p.store.Height())-1)
 	if last <= p.nameless {
 		return nil
@@ -84,17 +84,17 @@ func (p *pruner) forget() error {
 	return err
 }
 
-// needed is the last block whose values nobody needs: neither the agreements of this node, nor a
+// lastUnneeded is the last block whose values nobody needs: neither the agreements of this node, nor a
 // peer. With PruneAnyway peers do not count.
-func (n *Node) needed() uint64 {
+func (n *Node) lastUnneeded() uint64 {
 	if n.config.PruneAnyway {
 		return n.agreer.prunable(n.Height())
 	}
-	return n.agreer.prunable(n.common())
+	return n.agreer.prunable(n.lastCertifiedByAll())
 }
 
-// common is the last block that all other nodes have certified, as far as this node knows.
-func (n *Node) common() uint64 {
+// lastCertifiedByAll is the last block that all other nodes have certified, as far as this node knows.
+func (n *Node) lastCertifiedByAll() uint64 {
 	least := n.Height()
 	for id := range n.peers.others() {
 		least = min(least, n.driver.catchUp.position(id).Certified)

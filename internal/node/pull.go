@@ -82,8 +82,8 @@ func newPullWindows(n int) []*pullWindow {
 	return list
 }
 
-// enter waits until there is room for a request.
-func (w *pullWindow) enter(ctx context.Context) error {
+// acquire waits until there is room for a request.
+func (w *pullWindow) acquire(ctx context.Context) error {
 	for {
 		w.mu.Lock()
 		if w.inFlight < w.size {
@@ -101,9 +101,9 @@ func (w *pullWindow) enter(ctx context.Context) error {
 	}
 }
 
-// leave ends a request that started at began, and adapts the size. The round-trip time does not
+// release ends a request that started at began, and adapts the size. The round-trip time does not
 // count, because it says nothing about the link's capacity.
-func (w *pullWindow) leave(began time.Time, trip time.Duration, err error) {
+func (w *pullWindow) release(began time.Time, trip time.Duration, err error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	took := time.Since(began) - trip

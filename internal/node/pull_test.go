@@ -113,7 +113,7 @@ func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 		go func() { read <- n.driver.intake.push(t.Context(), 2, d[:], int64(len(data)), in) }()
 		out.Write(data[:1])
 		time.AfterFunc(2*pushGrace, func() { out.Write(data[1:]) })
-		hold, err := f.batch(t.Context(), 1, 0, d, nil)
+		hold, err := f.storeBatch(t.Context(), 1, 0, d, nil)
 		if err != nil || hold.Digest != d || len(hold.Values) != 1 {
 			t.Errorf("%+v, %v", hold, err)
 		}
@@ -169,7 +169,7 @@ func TestWindowFindsWhatALinkCarries(t *testing.T) {
 				var asking sync.WaitGroup
 				for range batches {
 					asking.Go(func() {
-						if err := w.enter(t.Context()); err != nil {
+						if err := w.acquire(t.Context()); err != nil {
 							t.Error(err)
 							return
 						}
@@ -189,7 +189,7 @@ func TestWindowFindsWhatALinkCarries(t *testing.T) {
 						mu.Lock()
 						flying--
 						mu.Unlock()
-						w.leave(began, c.trip, nil)
+						w.release(began, c.trip, nil)
 					})
 				}
 				asking.Wait()
@@ -217,7 +217,7 @@ func TestWindowAfterFailures(t *testing.T) {
 			time.Sleep(time.Second)
 			for range 16 {
 				w.inFlight++
-				w.leave(began, 0, err)
+				w.release(began, 0, err)
 			}
 		}
 		fail(errors.New("no such batch"))
@@ -234,12 +234,12 @@ func TestWindowAfterFailures(t *testing.T) {
 		if w.size != 1 {
 			t.Errorf("size %d when nothing comes", w.size)
 		}
-		if err := w.enter(t.Context()); err != nil {
+		if err := w.acquire(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		if err := w.enter(ctx); !errors.Is(err, context.DeadlineExceeded) {
+		if err := w.acquire(ctx); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("a second one enters: %v", err)
 		}
 	})

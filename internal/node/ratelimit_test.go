@@ -67,7 +67,7 @@ func TestIdlePeersWait(t *testing.T) {
 		"megabytes behind new votes": {hidden, 1},
 	} {
 		n := unstarted(t)
-		n.driver.event(net.Event{Kind: net.Frame, From: 1, Msgs: c.msgs})
+		n.driver.handleEvent(net.Event{Kind: net.Frame, From: 1, Msgs: c.msgs})
 		for id := range bft.ID(4) {
 			want := uint64(0)
 			if id == 1 {

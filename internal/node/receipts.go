@@ -45,23 +45,23 @@ func (r receipts) giveAhead(b *ledger.Block) {
 // resolve sets the result of a batch. A skipped value gets the receipt of its first occurrence.
 // log is nil if this node does not have the block yet; then the block has skipped none.
 func (r receipts) resolve(own *ownBatch, taken ledger.Taken, height, first uint64, log *ledger.Machine) {
-	f := own.result
-	f.when, f.block, f.first, f.taken, f.ahead = time.Now(), height, first, taken, log == nil
+	result := own.result
+	result.when, result.block, result.first, result.taken, result.ahead = time.Now(), height, first, taken, log == nil
 	for i, came := range own.submitted {
 		if !taken.Skipped(i) {
-			r.commit.Observe(f.when.Sub(came).Seconds())
+			r.commit.Observe(result.when.Sub(came).Seconds())
 			continue
 		}
 		name := batch.At(own.data, i).Name()
 		block, at, _ := log.Place(name)
 		repeat := duplicate{at: logPosition{block, at}}
 		if repeat.at == (logPosition{}) {
-			repeat.err = expired(name.Birth())
+			repeat.err = expiredError(name.Birth())
 		}
-		if f.duplicates == nil {
-			f.duplicates = map[int]duplicate{}
+		if result.duplicates == nil {
+			result.duplicates = map[int]duplicate{}
 		}
-		f.duplicates[i] = repeat
+		result.duplicates[i] = repeat
 	}
-	close(f.known)
+	close(result.known)
 }

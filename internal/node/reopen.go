@@ -29,7 +29,7 @@ type StoreState struct {
 // is [ledger.ErrEra] if the store has blocks that are not in this log, or [ErrLaterEra]. first says
 // that the node has never run in the current era.
 func CheckStore(dir string, rules ledger.Config, first bool) (st StoreState, err error) {
-	s, err := store.Open(dir, disk(store.Options{}))
+	s, err := store.Open(dir, withConversion(store.Options{}))
 	if err != nil {
 		return st, err
 	}
@@ -54,7 +54,7 @@ func CheckStore(dir string, rules ledger.Config, first bool) (st StoreState, err
 		return st, err
 	}
 	if len(p.Ended) < len(rules.Ended) {
-		st.Next = changed(s, rules.Ended[len(p.Ended):])
+		st.Next = endedByChange(s, rules.Ended[len(p.Ended):])
 	}
 	return st, checkEntry(s, p, rules)
 }
@@ -63,7 +63,7 @@ func CheckStore(dir string, rules ledger.Config, first bool) (st StoreState, err
 func checkEntry(s *store.Store, p past, rules ledger.Config) error {
 	if len(p.Ended) > len(rules.Ended) {
 		way := p.Ended.Command("DIR")
-		if changed(s, p.Ended[len(rules.Ended):]) {
+		if endedByChange(s, p.Ended[len(rules.Ended):]) {
 			way = "the cluster.toml of another node, and then abad recover --home DIR"
 		}
 		return fmt.Errorf("%w: %d, not %d. What takes the home there: %s", ErrLaterEra, p.Ended.Era(), rules.Ended.Era(), way)
@@ -71,9 +71,9 @@ func checkEntry(s *store.Store, p past, rules ledger.Config) error {
 	return logstore.CheckLog(s, rules)
 }
 
-// changed reports whether one of these eras has ended with a change of the members or the key, as far as a
+// endedByChange reports whether one of these eras has ended with a change of the members or the key, as far as a
 // store knows.
-func changed(s *store.Store, ended bft.Ended) bool {
+func endedByChange(s *store.Store, ended bft.Ended) bool {
 	return slices.ContainsFunc(ended, func(t bft.Tip) bool {
 		block, err := logstore.ReadBlock(s, t.Height)
 		return err == nil && block.Header.Last && t.Height <= s.Certified()

@@ -26,7 +26,7 @@ func (d *driver) restore() error {
 		if !d.quorum.Valid(p.Author) { // it is ownBatches, or was a member once
 			p.Author = d.self
 		}
-		d.intake.charge(p.Digest, pendingBatch{source: source{id: p.Author}, size: int64(p.Size), listed: true}) // as far as is known
+		d.intake.charge(p.Digest, pendingBatch{account: account{id: p.Author}, size: int64(p.Size), listed: true}) // as far as is known
 		d.input(ledger.Hold{Digest: p.Digest, Author: p.Author, Values: names})
 	}
 	if err := d.decider.restore(); err != nil {
@@ -57,12 +57,12 @@ func (d *driver) restore() error {
 // resume takes part from there. Messages that the journal makes us send again go to the outbox,
 // for the peers that have not got them.
 func (d *driver) resume() error {
-	d.clock()
+	d.tellTime()
 	if err := d.replica.Resume(time.Now()); err != nil {
 		return err
 	}
-	close(d.part)
-	return d.finish()
+	close(d.started)
+	return d.finishTick()
 }
 
 func (d *driver) restoreBlocks() error {

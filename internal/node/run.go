@@ -66,9 +66,9 @@ func New(conf Config) (*Node, error) {
 		conf.hooks.now = time.Now
 	}
 	conf.Observers = conf.Observers.withDefaults()
-	options := conf.bound(conf.hooks.disk)
+	options := conf.storeOptions(conf.hooks.disk)
 	options.Log, options.Synced, options.Patience = conf.Log, conf.Observers.Sync, conf.hooks.grace
-	s, err := store.Open(conf.Dir, disk(options))
+	s, err := store.Open(conf.Dir, withConversion(options))
 	if err != nil {
 		return nil, err
 	}
@@ -106,8 +106,8 @@ func (c Config) identity(self bft.ID) []byte {
 	return codec.Marshal([]any{c.Cluster[:], int(self)})
 }
 
-// bound returns the options for a store that belongs to this node.
-func (c Config) bound(o store.Options) store.Options {
+// storeOptions returns the options for a store that belongs to this node.
+func (c Config) storeOptions(o store.Options) store.Options {
 	o.Identity = c.identity(c.Self)
 	given := o.Formerly // by tests
 	o.Formerly = func(identity []byte) bool {
@@ -165,7 +165,7 @@ func (n *Node) build() (err error) {
 	if n.attester, err = n.newAttester(); err != nil {
 		return err
 	}
-	if err = n.recall(); err != nil {
+	if err = n.recallPast(); err != nil {
 		return err
 	}
 	if n.agreer, err = n.newAgreer(); err == nil { // the book may have begun anew with this era
@@ -184,7 +184,7 @@ func (n *Node) newDriver() (*driver, error) {
 		self: c.Self, quorum: n.quorum, store: n.store, head: n.head, transport: n.transport, log: c.Log, now: c.hooks.now,
 		batcher: n.batcher, receipts: receipts{n.batcher, c.Observers.Commit},
 		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()),
-		part: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
+		started: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
 		faults: newFaults(nodes, c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
 		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes),
 	}
@@ -193,7 +193,7 @@ func (n *Node) newDriver() (*driver, error) {
 		peers: n.peers, store: n.store, keys: n.keys, faults: d.faults, changed: &n.head.changed, fail: func(err error) { d.failed = err }, log: c.Log,
 		cluster: c.Cluster, keep: cmp.Or(c.hooks.decisions, decision.MaxKept), journals: map[string]uint64{}, next: firstTopic, awaited: map[string]int{},
 	}
-	d.replica = replica.New(replica.Config{Seal: d.seal, Config: n.rules, Archive: d.decider.stored, KeepDecisions: d.decider.keep})
+	d.replica = replica.New(replica.Config{Seal: d.seal, Config: n.rules, Archive: d.decider.storedResult, KeepDecisions: d.decider.keep})
 	d.decider.replica = d.replica
 	d.certifier = &certifier{
 		key: c.CoinKey, keys: n.keys, tell: d.tell, tellDecisions: d.tellDecisions, cluster: c.Cluster, wake: make(chan struct{}, 1),
@@ -210,7 +210,7 @@ func (n *Node) newDriver() (*driver, error) {
 	}
 
 	pruned, err := logstore.Pruned(n.store)
-	p := pruner{retain: c.Retain, pruned: pruned, store: n.store, restoreFrom: d.replica.Log().RestoreFrom, needed: n.needed}
+	p := pruner{retain: c.Retain, pruned: pruned, store: n.store, restoreFrom: d.replica.Log().RestoreFrom, needed: n.lastUnneeded}
 	if len(c.Ended) > 0 {
 		p.old = c.Ended[0].Height
 	}
@@ -226,10 +226,10 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 	case wire.AskBatch:
 		var d bft.Hash
 		if d.UnmarshalBinary(body) == nil {
-			n.batcher.give(d, from)
+			n.batcher.markGiven(d, from)
 		}
 	case wire.AskTip:
-		return n.asked(ctx, from, body)
+		return n.serveTip(ctx, from, body)
 	case wire.AskShares:
 		return n.serveShares(ctx, body)
 	case wire.AskBeacon:
@@ -243,7 +243,7 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		}
 		return nil, errors.New("this node has only its own share of the key, and cannot help others to theirs")
 	case wire.AskAttested:
-		return n.attester.answer(body)
+		return n.attester.serve(body)
 	}
 	return serve(n.store, n.config.Ended, n.head.certified.Load(), kind, body)
 }
@@ -276,7 +276,7 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("batcher", n.driver.launchSealed)
 	part("certificates", n.driver.certificates.run)
 	part("certifier", quiet(n.driver.certifier.run))
-	part("memory", n.remember)
+	part("memory", n.askPeersForPast)
 	part("decider", quiet(n.driver.askForResults))
 	part("agreements", n.readAgreements)
 	part("attester", quiet(n.attester.run))

@@ -25,9 +25,9 @@ type clockSkew struct {
 	wall uint64 // of the last block
 }
 
-// block takes in a block, and what this node's clock said when it proposed for it. The node may have got the block
+// addBlock takes in a block, and what this node's clock said when it proposed for it. The node may have got the block
 // much later. If the block has no header of this node, then is zero, and the block says nothing about its clock.
-func (s *clockSkew) block(b *ledger.Block, then time.Time, log *slog.Logger) {
+func (s *clockSkew) addBlock(b *ledger.Block, then time.Time, log *slog.Logger) {
 	waits := b.Wall() == s.wall+1 // the log's time is ahead, and moves by the smallest step until the clocks are there
 	if s.wall = b.Wall(); !waits && !then.IsZero() {
 		s.add(time.UnixMilli(int64(s.wall)), then, log)

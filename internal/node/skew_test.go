@@ -66,10 +66,10 @@ func TestATimeThatWaitsIsNoClock(t *testing.T) {
 	} {
 		var s clockSkew
 		ahead := uint64(begin.Add(8 * time.Hour).UnixMilli())
-		s.block(&ledger.Block{Header: ledger.BlockHeader{Time: ahead}}, begin.Add(8*time.Hour), slog.New(slog.DiscardHandler))
+		s.addBlock(&ledger.Block{Header: ledger.BlockHeader{Time: ahead}}, begin.Add(8*time.Hour), slog.New(slog.DiscardHandler))
 		for i := range uint64(10) {
 			now := begin.Add(time.Duration(i) * 10 * time.Minute)
-			s.block(&ledger.Block{Header: ledger.BlockHeader{Time: ahead + 1 + i}, Clock: clock(i, uint64(now.UnixMilli()))}, now, slog.New(slog.DiscardHandler))
+			s.addBlock(&ledger.Block{Header: ledger.BlockHeader{Time: ahead + 1 + i}, Clock: clock(i, uint64(now.UnixMilli()))}, now, slog.New(slog.DiscardHandler))
 		}
 		if off := s.value(); off != 0 {
 			t.Errorf("%s: the clock is said to be off by %v", name, off)

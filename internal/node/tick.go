@@ -15,15 +15,15 @@ import (
 	"abad/store"
 )
 
-// finish carries out what the replica has decided. First it makes everything durable, then it sends
+// finishTick carries out what the replica has decided. First it makes everything durable, then it sends
 // messages, then it gives receipts.
-func (d *driver) finish() error {
+func (d *driver) finishTick() error {
 	r := d.replica.Ready(time.Now())
 	if d.failed != nil {
 		return d.failed
 	}
 	d.wake = r.Wake
-	d.begin(r)
+	d.startJobs(r)
 	defer d.decider.updatePending()
 	if err := d.decider.persist(r.Outcomes); err != nil {
 		return err
@@ -42,10 +42,10 @@ func (d *driver) finish() error {
 	return nil
 }
 
-// begin starts what does not have to wait for the disk.
-func (d *driver) begin(r replica.Ready) {
+// startJobs starts what does not have to wait for the disk.
+func (d *driver) startJobs(r replica.Ready) {
 	for _, f := range r.Faults {
-		d.faults.note(f)
+		d.faults.record(f)
 	}
 	for _, want := range r.Fetch {
 		d.fetcher.want(want)
@@ -84,7 +84,7 @@ func (d *driver) persist(r replica.Ready) error {
 	for i, b := range r.Blocks {
 		if b.Forgotten {
 			// The node was taken for new and is not. It has not reached yet what the others vote on.
-			return errors.Join(ErrForgotten, silence(d.store))
+			return errors.Join(ErrForgotten, markForgotten(d.store))
 		}
 		blocks[i] = store.Block{Height: b.Block.Header.Epoch, Record: b.Block.Encode(), Names: logstore.JoinNames(slices.Concat(b.Values, b.Carried)), Taken: logstore.Digests(b.Block), Before: records[before:b.After]}
 		before = b.After
@@ -148,10 +148,10 @@ func (d *driver) announce(blocks []replica.Block) {
 		if !b.Began.IsZero() && slices.Contains(header.Accepted, d.self) {
 			then = d.now().Add(-now.Round(0).Sub(b.Began.Round(0)))
 		}
-		d.skew.block(b.Block, then, d.log)
+		d.skew.addBlock(b.Block, then, d.log)
 		d.intake.committed(logstore.Digests(b.Block), len(b.Slots) == 0)
 	}
-	d.fetcher.observe(d.replica.Typical())
+	d.fetcher.adaptTimeouts(d.replica.Typical())
 	d.publish(blocks[len(blocks)-1].Block)
 	pace.Wake(d.certificates.wake)
 }

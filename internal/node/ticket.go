@@ -22,19 +22,19 @@ func (t *Ticket) Len() int { return t.count }
 
 // Wait waits until value i is in a block and returns its receipt. i counts from 0.
 func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
-	if err := until(ctx, t.result.known); err != nil {
+	if err := awaitClosed(ctx, t.result.known); err != nil {
 		return Receipt{}, err
 	}
-	f, index := t.result, t.first+i
-	at, err := logPosition{f.block, f.first}, f.err
-	at.index += uint64(index - f.taken.SkippedBefore(index))
-	if repeat, skipped := f.duplicates[index]; skipped {
+	result, index := t.result, t.first+i
+	at, err := logPosition{result.block, result.first}, result.err
+	at.index += uint64(index - result.taken.SkippedBefore(index))
+	if repeat, skipped := result.duplicates[index]; skipped {
 		at, err = repeat.at, repeat.err
 	}
 	if err != nil {
 		return Receipt{}, err
 	}
-	return Receipt{Block: at.block, Index: at.index, Ahead: f.ahead, Took: f.when.Sub(t.submitted)}, nil
+	return Receipt{Block: at.block, Index: at.index, Ahead: result.ahead, Took: result.when.Sub(t.submitted)}, nil
 }
 
 // Stored waits until the values are on this node's disk, or their result is known.
@@ -72,8 +72,8 @@ func newBatchResult() *batchResult {
 	return &batchResult{stored: make(chan struct{}), known: make(chan struct{})}
 }
 
-// markStored notes that the batch is on disk.
-func (f *batchResult) markStored() { f.once.Do(func() { close(f.stored) }) }
+// markStored records that the batch is on disk.
+func (r *batchResult) markStored() { r.once.Do(func() { close(r.stored) }) }
 
 // duplicate is a value that a block skipped, because the log already has it or it has expired.
 type duplicate struct {
@@ -81,8 +81,8 @@ type duplicate struct {
 	err error
 }
 
-// until waits for a channel to close.
-func until(ctx context.Context, closed <-chan struct{}) error {
+// awaitClosed waits for a channel to close.
+func awaitClosed(ctx context.Context, closed <-chan struct{}) error {
 	select {
 	case <-closed: // the usual case for streams
 		return nil

@@ -43,7 +43,7 @@ type topic struct {
 
 // contradicts reports whether this node has said another value.
 func (t *topic) contradicts(value []byte) bool {
-	return !t.Said.Empty() && !bytes.Equal(t.Said.Value, value) || t.before != nil && !bytes.Equal(t.before, brief(value))
+	return !t.Said.Empty() && !bytes.Equal(t.Said.Value, value) || t.before != nil && !bytes.Equal(t.before, shortHash(value))
 }
 
 // topics stores topics.
@@ -92,7 +92,7 @@ func ownerOf(name string) (owner string, state uint64) {
 	return parts[0], 0
 }
 
-// add notes a topic that has this number, or a new one if that is 0. It returns the number.
+// add records a topic that has this number, or a new one if that is 0. It returns the number.
 func (t *topics) add(name string, number uint64) uint64 {
 	owner, state := ownerOf(name)
 	if state > 0 {
@@ -118,7 +118,7 @@ func (t *topics) add(name string, number uint64) uint64 {
 // makeRoom makes room for a topic.
 func (t *topics) makeRoom(name string) error {
 	if owner, state := ownerOf(name); state > 0 && len(t.owners[owner]) >= t.states {
-		return t.reduce(owner)
+		return t.evictOldest(owner)
 	}
 	if t.count < t.limit {
 		return nil
@@ -129,15 +129,15 @@ func (t *topics) makeRoom(name string) error {
 			most = owner
 		}
 	}
-	return t.reduce(most)
+	return t.evictOldest(most)
 }
 
-// reduce forgets the first topic of an owner, but not what this node has said on it.
-func (t *topics) reduce(owner string) error {
+// evictOldest forgets the first topic of an owner, but not what this node has said on it.
+func (t *topics) evictOldest(owner string) error {
 	name := t.owners[owner][0].name
 	found, err := t.get(name)
 	if err == nil && !found.Said.Empty() {
-		err = t.store.SetMeta(saidMeta+hex.EncodeToString(brief([]byte(name))), brief(found.Said.Value))
+		err = t.store.SetMeta(saidMeta+hex.EncodeToString(shortHash([]byte(name))), shortHash(found.Said.Value))
 	}
 	if err == nil {
 		err = t.store.DropMeta(topicMeta + name)
@@ -152,7 +152,7 @@ func (t *topics) reduce(owner string) error {
 	return nil
 }
 
-func brief(data []byte) []byte {
+func shortHash(data []byte) []byte {
 	sum := sha256.Sum256(data)
 	return sum[:16]
 }
@@ -169,7 +169,7 @@ func (t *topics) change(name string, change func(*topic) error) error {
 	defer t.mu.Unlock()
 	found, err := t.get(name)
 	if err == nil && found.Said.Empty() {
-		found.before, err = readRaw(t.store, saidMeta+hex.EncodeToString(brief([]byte(name))))
+		found.before, err = readRaw(t.store, saidMeta+hex.EncodeToString(shortHash([]byte(name))))
 	}
 	if err == nil {
 		err = change(&found)

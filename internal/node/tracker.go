@@ -57,7 +57,7 @@ func (t *batchTracker) launching() {
 // launched must be called when the batcher has the batch: until then there is nothing to watch.
 func (t *batchTracker) launched() { pace.Wake(t.wake) }
 
-// advance notes that the blocks before to need no look. It returns the first block that does.
+// advance records that the blocks before to need no look. It returns the first block that does.
 func (t *batchTracker) advance(to uint64) uint64 {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -119,7 +119,7 @@ func (t *batchTracker) offer(digest bft.Hash) {
 
 func (t *batchTracker) offerTo(id bft.ID, digest bft.Hash) {
 	t.peers.transport.Push(id, digest[:], func() ([]byte, error) {
-		if !t.batcher.give(digest, id) {
+		if !t.batcher.markGiven(digest, id) {
 			return nil, errHave
 		}
 		return t.load(digest)

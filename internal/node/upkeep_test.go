@@ -319,7 +319,7 @@ func TestPruneForgetsNames(t *testing.T) {
 		if got := log.RestoreFrom(s.Height()); got != c.needed {
 			t.Fatalf("block %d is needed, want %d", got, c.needed)
 		}
-		if err := p.forget(); err != nil {
+		if err := p.dropNames(); err != nil {
 			t.Fatal(err)
 		}
 		for h := uint64(1); h <= 9; h++ {

@@ -62,8 +62,8 @@ func (f *fetcher) pauseProposer(proposer bft.ID) {
 	f.queues[proposer].pausedUntil = time.Now().Add(pullPause)
 }
 
-// noteNotPushed notes that a proposer had to be asked for a batch before a block needed it.
-func (f *fetcher) noteNotPushed(w want) {
+// endGrace records that a proposer had to be asked for a batch before a block needed it.
+func (f *fetcher) endGrace(w want) {
 	if w.Decided {
 		return
 	}
@@ -107,8 +107,8 @@ func (f *fetcher) take(proposer bft.ID) (w want, wait time.Duration, ok bool) {
 	return want{}, wait, false
 }
 
-// done ends what take has started.
-func (f *fetcher) done(w want) {
+// release ends what take has started.
+func (f *fetcher) release(w want) {
 	if w.Decided {
 		return
 	}
