@@ -5,308 +5,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
-	"slices"
-	"sync"
 	"time"
 
+	"abad/aba"
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/decision"
-	"abad/internal/logstore"
-	"abad/internal/pace"
-	"abad/internal/replica"
-	"abad/internal/wire"
-	"abad/net"
-	"abad/store"
+	"abad/internal/text"
 )
-
-const (
-	// firstTopic is the first journal number for decisions. Smaller numbers are epochs.
-	firstTopic = uint64(1) << 63
-	// decidedMeta is the prefix of stored results.
-	decidedMeta = "decided/"
-	// closedMeta is the prefix of names whose results were pruned.
-	closedMeta = "closed/"
-	// askPause is how often a peer is asked for results of decisions that may be finished
-	// elsewhere.
-	askPause = time.Second
-)
-
-// decider stores decisions for the driver. Everything but askPeers runs on the driver's goroutine.
-type decider struct {
-	peers   peers
-	replica *replica.Replica
-	store   *store.Store
-	keys    logstore.Keys
-	faults  *faults
-	changed *pace.Broadcast // signals new results
-	fail    func(error)     // stops the node
-	log     *slog.Logger
-
-	cluster  bft.Hash
-	journals map[string]uint64 // the journal of each open decision
-	next     uint64            // the next free journal
-	keep     int               // how many results are in memory
-	last     uint64            // number of the last result
-
-	mu      sync.Mutex     // guards the fields below
-	pending []string       // names without a result here
-	awaited map[string]int // names that clients wait for, and how many clients
-}
-
-// input gives the decisions an input. An error is the caller's mistake.
-func (d *decider) input(in decision.In) error { return d.replica.Decide(time.Now(), in) }
-
-func (d *decider) handle(from bft.ID, raw []byte) (news bool) {
-	msg, err := decision.Decode(raw)
-	if err != nil {
-		d.faults.record(bft.Fault{Peer: from, Why: err})
-		return false
-	}
-	return d.replica.HandleDecision(time.Now(), from, msg)
-}
-
-// journal returns the journal number of a decision.
-func (d *decider) journal(name string) uint64 {
-	topic, open := d.journals[name]
-	if !open {
-		topic = d.next
-		d.next++
-		d.journals[name] = topic
-	}
-	return topic
-}
-
-// storedResult returns a result from the store.
-func (d *decider) storedResult(name string) (r decision.Result, known bool) {
-	known, err := readMeta(d.store, decidedMeta+name, &r)
-	if err == nil {
-		var closed []byte
-		if closed, err = readRaw(d.store, closedMeta+name); closed != nil {
-			return decision.Result{Name: name, Pruned: true}, true
-		}
-	}
-	if err != nil {
-		d.fail(fmt.Errorf("decision %q: %w", name, err))
-		return decision.Result{Name: name, Pruned: true}, true // so that it stays closed
-	}
-	return r, known
-}
-
-// persist stores results and deletes the votes behind them.
-func (d *decider) persist(results []decision.Result) error {
-	for _, r := range results {
-		d.last++
-		if d.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
-			r.Number = d.last
-		}
-		if err := d.store.SetMeta(decidedMeta+r.Name, codec.Marshal(r)); err != nil {
-			return fmt.Errorf("decision %q: %w", r.Name, err)
-		}
-		if err := d.dropJournal(r.Name); err != nil {
-			return err
-		}
-		d.peers.transport.ReleaseTopic(r.Name)
-	}
-	if len(results) > 0 {
-		d.changed.Signal()
-	}
-	return nil
-}
-
-// dropJournal deletes the journal of a decision.
-func (d *decider) dropJournal(name string) error {
-	topic, open := d.journals[name]
-	if !open {
-		return nil
-	}
-	delete(d.journals, name)
-	if err := d.store.Drop(topic); err != nil {
-		return fmt.Errorf("decision %q: %w", name, err)
-	}
-	return nil
-}
-
-// newestResults returns the names of the newest results in the store, the oldest first. Those without a
-// number are older than all others.
-func (d *decider) newestResults() ([]string, error) {
-	type numbered struct {
-		number uint64
-		name   string
-	}
-	var list []numbered
-	cut := func() {
-		slices.SortStableFunc(list, func(a, b numbered) int { return cmp.Compare(a.number, b.number) })
-		list = slices.Delete(list, 0, max(0, len(list)-d.keep))
-	}
-	err := d.store.Metas(decidedMeta, func(name string, data []byte) error {
-		var r decision.Result
-		if err := codec.Unmarshal(data, &r); err != nil {
-			return fmt.Errorf("stored result %q: %w", name, err)
-		}
-		d.last = max(d.last, r.Number)
-		list = append(list, numbered{r.Number, r.Name})
-		if len(list) > 2*d.keep {
-			cut()
-		}
-		return nil
-	})
-	cut()
-	names := make([]string, len(list))
-	for i, n := range list {
-		names[i] = n.name
-	}
-	return names, err
-}
-
-// restore restores the decisions: first the newest results, then the journals of open ones.
-func (d *decider) restore() error {
-	names, err := d.newestResults()
-	if err != nil {
-		return err
-	}
-	for _, name := range names {
-		r, _ := d.storedResult(name)
-		if r.Pruned { // a crash came before the result was deleted
-			continue
-		}
-		if err := d.input(decision.Known{Result: r}); err != nil {
-			return err
-		}
-	}
-	for _, topic := range d.store.Epochs() {
-		if topic < firstTopic {
-			continue
-		}
-		d.next = max(d.next, topic+1)
-		err := d.store.Journal(topic, func(data []byte) error {
-			e, err := decision.DecodeEntry(d.peers.quorum, data)
-			if err != nil {
-				return err
-			}
-			d.journals[e.Name] = topic
-			return d.replica.ReplayVote(time.Now(), e)
-		})
-		if err != nil {
-			return fmt.Errorf("journal of a decision: %w", err)
-		}
-	}
-	// After a crash, a result and its votes may both be here.
-	for name := range d.journals {
-		if _, decided := d.storedResult(name); decided {
-			if err := d.dropJournal(name); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// updatePending tells askPeers what to ask for.
-func (d *decider) updatePending() {
-	names := d.replica.Decisions().Unfinished()
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.pending = names
-}
-
-// askPeers asks one peer after the other for the results of open decisions. Peers that have a
-// certificate have deleted the votes, so votes may never come. It calls known with each result.
-func (d *decider) askPeers(ctx context.Context, known func(decision.Result) error) {
-	tick := time.NewTicker(askPause)
-	defer tick.Stop()
-	for peer := 0; ; peer++ {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
-		names := d.wanted()
-		id := bft.ID(peer % d.peers.quorum.All())
-		for _, name := range names {
-			if id == d.peers.self || ctx.Err() != nil {
-				break
-			}
-			r, err := d.askResult(ctx, id, name)
-			if err == nil {
-				err = known(r)
-			}
-			if err != nil {
-				d.log.Debug("outcome of a decision", "peer", id, "name", name, "err", err)
-			}
-			if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, net.ErrDown) {
-				break // the next peer's turn: this one may not want to answer
-			}
-		}
-	}
-}
-
-// wanted returns the names to ask for. It includes names that clients wait for, because this node
-// may never hear of those otherwise.
-func (d *decider) wanted() []string {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	names := d.pending
-	for name := range d.awaited {
-		if !slices.Contains(d.pending, name) {
-			names = append(names[:len(names):len(names)], name)
-		}
-	}
-	return names
-}
-
-// await records that a client waits for a name, until done is called.
-func (d *decider) await(name string) (done func()) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.awaited[name]++
-	return func() {
-		d.mu.Lock()
-		defer d.mu.Unlock()
-		if d.awaited[name]--; d.awaited[name] == 0 {
-			delete(d.awaited, name)
-		}
-	}
-}
-
-// askForResults runs [decider.askPeers] once the node takes part.
-func (d *driver) askForResults(ctx context.Context) {
-	if d.waitStarted(ctx) != nil {
-		return
-	}
-	d.decider.askPeers(ctx, func(r decision.Result) error {
-		return d.do(ctx, func() { _ = d.decider.input(decision.Known{Result: r}) })
-	})
-}
-
-// askResult asks a peer for a result, and checks its certificate.
-func (d *decider) askResult(ctx context.Context, id bft.ID, name string) (r decision.Result, err error) {
-	answer, err := d.peers.transport.Request(ctx, id, wire.AskDecided, []byte(name), 1<<10, nil)
-	if err != nil {
-		return r, err
-	}
-	if err := codec.Unmarshal(answer, &r); err != nil {
-		return r, err
-	}
-	if r.Name != name {
-		return r, fmt.Errorf("an answer about %q", r.Name)
-	}
-	if err := decision.Verify(d.keys.In(r.Era), d.cluster, r.Era, r); err != nil {
-		return r, err
-	}
-	return decision.Result{Name: name, Value: r.Value, Certificate: r.Certificate, Era: r.Era}, nil // the rest describes the peer, not this node
-}
-
-func serveDecided(s *store.Store, name string) ([]byte, error) {
-	var r decision.Result
-	known, err := readMeta(s, decidedMeta+name, &r)
-	if err == nil && !known {
-		err = fmt.Errorf("decision %q: %w", name, store.ErrNotFound)
-	}
-	r.Number = 0
-	return codec.Marshal(r), err
-}
 
 // Vote casts this node's vote on a name. When it returns, the vote is durable. A new node first
 // waits until f+1 others confirm that it is new. If the name may have been decided in an earlier era,
@@ -414,4 +120,165 @@ func (n *Node) PruneDecision(ctx context.Context, name string) error {
 // DecidedMessage is what nodes sign for a decision.
 func (n *Node) DecidedMessage(name string, value bool) []byte {
 	return n.driver.certifier.decidedMessage(name, value)
+}
+
+// A decision can end with its era: some node has the outcome, and the others have votes. If they
+// began anew on that name, there could be a second, different outcome, and nobody at fault. So a node
+// asks for the outcome before its first vote on a name, and keeps the value that it helped to win.
+// If any node has decided v, then at most f correct ones have not helped v. They are too few for 1-v,
+// unless faulty nodes join them, and nobody who has the outcome answers.
+
+const (
+	// backedMeta is the prefix of those values.
+	backedMeta = "backed/"
+	// awaitLinks is how long after its start a node waits for links to its peers, because one of
+	// them may have the outcome. Later, those without a link are down.
+	awaitLinks = 10 * time.Second
+)
+
+// askEarlierEras returns what earlier eras say about a name: its outcome, or nil; and the vote that this node
+// may cast now.
+func (n *Node) askEarlierEras(ctx context.Context, name string, vote bool) (outcome *decision.Result, now bool, err error) {
+	if len(n.config.Ended) == 0 || decision.CheckName(name) != nil {
+		return nil, vote, nil
+	}
+	d := n.driver
+	begun := false
+	if err := d.do(ctx, func() {
+		m := d.replica.Decisions()
+		st, _ := m.Lookup(name)
+		begun = st.Vote != aba.None || st.State == decision.Done || m.Pruned(name)
+	}); err != nil || begun {
+		return nil, vote, err
+	}
+	n.awaitLinks(ctx)
+	// An error only means that a peer does not know the outcome, or does not answer.
+	_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		r, err := d.decider.askResult(ctx, id, name)
+		return func() bool { outcome = &r; return true }, err
+	})
+	if _, err := readMeta(n.store, backedMeta+name, &vote); err != nil {
+		return nil, vote, err
+	}
+	return outcome, vote, context.Cause(ctx)
+}
+
+// awaitLinks waits for links to all peers, if the node has just started.
+func (n *Node) awaitLinks(ctx context.Context) {
+	ctx, cancel := context.WithDeadline(ctx, n.started.Add(cmp.Or(n.config.hooks.awaitLinks, awaitLinks)))
+	defer cancel()
+	for id := range n.peers.others() {
+		_ = n.transport.AwaitLink(ctx, id)
+	}
+}
+
+// keepBacked stores which values this node has helped to win in the era that ends here.
+func (n *Node) keepBacked(ended bft.Ended) error {
+	for _, topic := range n.store.Epochs() {
+		if topic < firstTopic {
+			continue
+		}
+		name, v, err := n.readBacked(topic, ended.Era())
+		if err != nil { // the next era must begin all the same
+			n.config.Log.Warn("a vote of the last era is lost", "name", name, "err", err)
+		} else if v, some := v.Single(); some {
+			if err := n.store.SetMeta(backedMeta+name, codec.Marshal(v)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// readBacked reads the journal of an open decision of an earlier era, and returns the value that this node
+// has helped to win.
+func (n *Node) readBacked(topic, era uint64) (name string, v aba.Set, err error) {
+	quorum, sameKey := n.quorum, true
+	if era <= uint64(len(n.config.Former)) {
+		quorum, sameKey = n.config.Former[era-1].Quorum, false
+	}
+	var entries []decision.Entry
+	var self bft.ID // in that era
+	err = n.store.Journal(topic, func(data []byte) error {
+		e, err := decision.DecodeEntry(quorum, data)
+		if e.Vote != aba.None {
+			self = e.From
+		}
+		if sameKey || e.Msg.Kind != aba.Share { // nobody can check a share without its key
+			entries = append(entries, e)
+		}
+		name = e.Name
+		return err
+	})
+	if err != nil {
+		return name, aba.None, err
+	}
+	m := decision.New(decision.Config{Quorum: quorum, Self: self, Cluster: n.config.Cluster, Era: era, Signer: n.config.CoinKey})
+	for _, e := range entries {
+		step, err := m.Replay(e)
+		if err != nil {
+			return name, aba.None, err
+		}
+		for todo := step.Send; len(todo) > 0; todo = todo[1:] {
+			if msg := todo[0].Msg; sameKey || msg.ABA.Kind != aba.Share {
+				todo = append(todo, m.Handle(self, msg).Send...)
+			}
+		}
+	}
+	return name, m.Backed(name), nil
+}
+
+// People type the names of decisions, agreements and topics, each with another keyboard. What look like one name to them
+// are different bytes, and nodes that vote on different names never decide. So a node spells the names in its requests as
+// all others do, see [text.Normal]. Names in messages and in the log stay as they are.
+//
+// This is so since rules 1 of the log, because nodes of older releases take names literally. What was decided before is
+// still found by the bytes of its name.
+
+// CheckName returns [decision.ErrName] unless a request can have this name.
+func CheckName(name string) error {
+	if decision.CheckName(name) == nil {
+		return nil
+	}
+	return decision.CheckName(text.Normal(name))
+}
+
+// normalName returns the name that the nodes use for the one in a request. done says whether there is an outcome
+// under a name.
+func (n *Node) normalName(name string, done func(name string) bool) string {
+	normal := text.Normal(name)
+	if normal == name || n.keys.Rules < 1 || decision.CheckName(normal) != nil || done(name) {
+		return name
+	}
+	return normal
+}
+
+func (n *Node) decisionName(ctx context.Context, name string) string {
+	return n.normalName(name, func(name string) bool {
+		m, done, other := n.driver.replica.Decisions(), false, false
+		_ = n.driver.do(ctx, func() { // the caller will meet the same error
+			st, _ := m.Lookup(name)
+			done = st.State == decision.Done || m.Pruned(name)
+			_, other = m.Lookup(text.Normal(name))
+		})
+		if done || other {
+			return done
+		}
+		outcome, _, _ := n.askEarlierEras(ctx, name, false) // this node may be new, or was away when it was decided
+		return outcome != nil
+	})
+}
+
+func (n *Node) agreementName(name string) string {
+	return n.normalName(name, func(name string) bool {
+		st, err := n.agreement(name)
+		return err == nil && st.Agreed
+	})
+}
+
+func (n *Node) topicName(name string) string {
+	return n.normalName(name, func(name string) bool {
+		found, err := n.attester.topics.get(name)
+		return err == nil && found.Certificate != nil
+	})
 }

@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	"abad/aba"
+	"abad/bft"
 	"abad/coin"
 	"abad/internal/decision"
 	"abad/store"
@@ -254,5 +256,182 @@ func TestManyDecisions(t *testing.T) {
 			t.Errorf("%+v, %d, %v", list, total, err)
 		}
 		c.kill(0)
+	}
+}
+
+// All nodes have voted yes, and only node 0 has stored the outcome when the era ends. In the next one
+// the others say no. There is still one outcome: if node 0 is up, because they ask it; and if it is
+// down, because their journals tell what they have said.
+func TestADecisionOutlivesItsEra(t *testing.T) {
+	for what, up := range map[string]bool{"node 0 is up": true, "node 0 is down": false} {
+		t.Run(what, func(t *testing.T) {
+			c := newCluster(t, 4)
+			c.startAll()
+			for i := range 4 {
+				if err := c.nodes[i].Vote(within(t), "attack", true); err != nil && !errors.Is(err, decision.ErrDecided) {
+					t.Fatal(err)
+				}
+			}
+			c.outcome(within(t), "attack", 0, 1, 2, 3)
+			c.killAll()
+			for i := 1; i < 4; i++ {
+				c.forgetOutcome(i, "attack", !up)
+			}
+			c.reopen()
+			others := []int{1, 2, 3}
+			if up {
+				c.start(0)
+			}
+			for _, i := range others {
+				if !up {
+					c.confs[i].hooks.awaitLinks = time.Nanosecond
+				}
+				c.start(i)
+			}
+			for _, i := range others {
+				if err := c.nodes[i].Vote(within(t), "attack", false); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if !up {
+				for _, i := range others {
+					if st, err := c.nodes[i].WaitDecision(within(t), "attack"); err != nil || !st.Value {
+						t.Fatalf("node %d: %+v, %v", i, st, err)
+					}
+				}
+				c.start(0)
+			}
+			for i := range 4 {
+				if st, err := c.nodes[i].WaitDecision(within(t), "attack"); err != nil || !st.Value {
+					t.Errorf("node %d: %+v, %v", i, st, err)
+				}
+			}
+		})
+	}
+}
+
+// forgetOutcome takes the outcome of a decision from a stopped node. It can have the journal of three
+// yes votes instead, with the votes of the others still under way.
+func (c *cluster) forgetOutcome(i int, name string, journal bool) {
+	c.t.Helper()
+	s, err := store.Open(c.confs[i].Dir, store.Options{Identity: c.confs[i].identity(c.confs[i].Self), Log: c.confs[i].Log})
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	err = s.DropMeta(decidedMeta + name)
+	if journal {
+		entries := []decision.Entry{{Name: name, Vote: aba.One, From: bft.ID(i)}}
+		for _, from := range []int{0, i%3 + 1} {
+			entries = append(entries, decision.Entry{Name: name, From: bft.ID(from), Msg: aba.Msg{Kind: aba.BVal, Values: aba.One, First: true}})
+		}
+		var records []store.Record
+		for _, e := range entries {
+			records = append(records, store.Record{Epoch: firstTopic, Data: e.Encode()})
+		}
+		err = errors.Join(err, s.Commit(nil, records))
+	}
+	if err := errors.Join(err, s.Close()); err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// Three people type one name on three keyboards. The second has a telephone, and the third has copied it from a web page.
+func TestNamesThatLookTheSame(t *testing.T) {
+	c := newCluster(t, 4)
+	c.startAll()
+	ctx := within(t)
+	const name = "Café - it's now"
+	for i, typed := range []string{name, "Cafe\u0301  – it’s now ", "\u200bCａfé\u00a0-\u200f it's now\r\n"} {
+		n := c.nodes[i]
+		if err := n.Vote(ctx, typed, true); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := n.Propose(ctx, typed, []byte("v")); err != nil {
+			t.Fatal(err)
+		}
+		if err := n.Attest(typed, []byte("v")); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i, typed := range []string{name, " " + name} {
+		if st, err := c.nodes[i].WaitDecision(ctx, typed); err != nil || !st.Value || st.Name != name {
+			t.Errorf("%q is decided: %+v, %v", typed, st, err)
+		}
+		if st, err := c.nodes[i].WaitAgreement(ctx, typed); err != nil || string(st.Value) != "v" || st.Name != name {
+			t.Errorf("%q is agreed: %+v, %v", typed, st, err)
+		}
+		if st, err := c.nodes[i].WaitAttestation(ctx, typed); err != nil || string(st.Value) != "v" || st.Topic != name {
+			t.Errorf("%q is attested: %+v, %v", typed, st, err)
+		}
+	}
+	if err := c.nodes[0].PruneDecision(ctx, name+" "); err != nil {
+		t.Error(err)
+	}
+	for _, typed := range []string{"", "\u200b", "a\x00b", "Caf\xe9"} { // the last one is Latin-1
+		if err := c.nodes[0].Vote(ctx, typed, true); !errors.Is(err, decision.ErrName) {
+			t.Errorf("a vote on %q: %v", typed, err)
+		}
+	}
+}
+
+// Nodes of older releases take names literally, and so does everybody until the era ends. What was decided keeps its name.
+func TestNamesOfOlderReleases(t *testing.T) {
+	c := newCluster(t, 4)
+	for i := range c.confs {
+		c.confs[i].Rules = 0
+	}
+	c.startAll()
+	ctx := within(t)
+	const name = " go  live"
+	for i := range 3 {
+		if err := c.nodes[i].Vote(ctx, name, true); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if st, err := c.nodes[0].WaitDecision(ctx, name); err != nil || st.Name != name {
+		t.Errorf("%+v, %v", st, err)
+	}
+	for i := range c.confs {
+		c.kill(i)
+		c.confs[i].Rules = 1
+	}
+	c.startAll()
+	if st, err := c.nodes[0].Decision(ctx, name); err != nil || st.Name != name || !st.Value {
+		t.Errorf("later: %+v, %v", st, err)
+	}
+	if _, err := c.nodes[0].Decision(ctx, "go live"); !errors.Is(err, decision.ErrUnknown) {
+		t.Errorf("the same in one spelling: %v", err)
+	}
+}
+
+// A node that has not seen a decision of an older release asks the others for it, by the name that it had.
+func TestNamesOfOlderReleasesAtANewNode(t *testing.T) {
+	c := newCluster(t, 4)
+	for i := range c.confs {
+		c.confs[i].Rules = 0
+	}
+	const name = " go  live"
+	for i := range 3 {
+		c.start(i)
+	}
+	for i := range 3 {
+		if err := c.nodes[i].Vote(within(t), name, true); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.outcome(within(t), name, 0, 1, 2)
+	for i := range 3 {
+		c.kill(i)
+	}
+	c.reopen()
+	for i := range c.confs {
+		c.confs[i].Rules = 1
+	}
+	c.startAll()
+	if err := c.nodes[3].Vote(within(t), name, false); err != nil {
+		t.Fatal(err)
+	}
+	if st, err := c.nodes[3].WaitDecision(within(t), name); err != nil || !st.Value || st.Name != name {
+		t.Errorf("%+v, %v", st, err)
 	}
 }

@@ -5,10 +5,13 @@ import (
 	"fmt"
 	"log/slog"
 	"runtime"
+	"sync/atomic"
 	"time"
 
+	"abad/batch"
 	"abad/bft"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
@@ -216,5 +219,178 @@ func (d *driver) do(ctx context.Context, look func()) error {
 		return ErrStopped
 	case <-ctx.Done():
 		return context.Cause(ctx)
+	}
+}
+
+// A new node takes part only after its peers have confirmed that it is new (see [replica.Past]).
+
+// waitForStart only runs functions of [driver.do] until the node may take part. It returns false if
+// the node stops before, or fails.
+func (d *driver) waitForStart(ctx context.Context) bool {
+	for d.failed == nil {
+		select {
+		case <-d.started:
+			return true
+		case <-ctx.Done():
+			return false
+		case look := <-d.calls:
+			look()
+		}
+	}
+	return false
+}
+
+// hasStarted reports whether the node takes part.
+func (d *driver) hasStarted() bool {
+	select {
+	case <-d.started:
+		return true
+	default:
+		return false
+	}
+}
+
+// waitStarted waits until the node takes part.
+func (d *driver) waitStarted(ctx context.Context) error {
+	select {
+	case <-d.started:
+		return nil
+	case <-d.ended:
+		return ErrStopped
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
+
+// restore brings the ledger to where the store is: blocks, batches, journal.
+func (d *driver) restore() error {
+	if err := d.restoreBlocks(); err != nil {
+		return err
+	}
+	for p := range d.store.Pending() {
+		data, err := logstore.ReadBatch(d.store, p.Digest)
+		if err != nil {
+			return err
+		}
+		names, err := batch.Check(data)
+		if err != nil {
+			return fmt.Errorf("stored batch %s: %w", p.Digest.Short(), err)
+		}
+		if !d.quorum.Valid(p.Author) { // it is ownBatches, or was a member once
+			p.Author = d.self
+		}
+		d.intake.charge(p.Digest, pendingBatch{account: account{id: p.Author}, size: int64(p.Size), listed: true}) // as far as is known
+		d.input(ledger.Hold{Digest: p.Digest, Author: p.Author, Values: names})
+	}
+	if err := d.decider.restore(); err != nil {
+		return err
+	}
+	for _, epoch := range d.store.Epochs() {
+		if epoch >= firstTopic {
+			continue
+		}
+		err := d.store.Journal(epoch, func(data []byte) error {
+			entry, err := ledger.DecodeEntry(d.quorum, data)
+			if err != nil {
+				return err
+			}
+			return d.replica.Replay(time.Now(), epoch, entry)
+		})
+		if err != nil {
+			return fmt.Errorf("journal of epoch %d: %w", epoch, err)
+		}
+	}
+	certified := d.replica.Log().CertifiedHeight()
+	d.head.certified.Store(certified)
+	d.transport.Release(certified)
+	d.transport.SetPosition(d.head.position(d.store))
+	return nil
+}
+
+// resume takes part from there. Messages that the journal makes us send again go to the outbox,
+// for the peers that have not got them.
+func (d *driver) resume() error {
+	d.tellTime()
+	if err := d.replica.Resume(time.Now()); err != nil {
+		return err
+	}
+	close(d.started)
+	return d.finishTick()
+}
+
+func (d *driver) restoreBlocks() error {
+	height, certified := d.store.Height(), d.store.Certified()
+	if height > 0 {
+		first, err := logstore.ReadBlock(d.store, 1)
+		if err != nil {
+			return err
+		}
+		d.replica.Log().Began(first.Header.Time)
+	}
+	last := new(ledger.Block)
+	for h := d.replica.Log().RestoreFrom(height); h <= height; h++ {
+		block, err := logstore.ReadBlock(d.store, h)
+		if err != nil {
+			return err
+		}
+		raw, err := d.store.BlockNames(h)
+		if err != nil {
+			return fmt.Errorf("names of block %d: %w", h, err)
+		}
+		names, err := logstore.SplitNames(raw)
+		if err != nil {
+			return fmt.Errorf("names of block %d: %w", h, err)
+		}
+		if err := d.replica.Restore(block, names, h <= certified); err != nil {
+			return err
+		}
+		d.history.restored(block)
+		last = block
+	}
+	d.publish(last)
+	return nil
+}
+
+// tellExpired tells the batcher which values no block will take.
+func (d *driver) tellExpired() {
+	births := d.replica.Log().ExpiredBirths()
+	d.batcher.expired.Store(&births)
+}
+
+// head is how far the log is, for all goroutines. The driver and the writer of certificates move it.
+type head struct {
+	height    atomic.Uint64   // the last block that is durable
+	certified atomic.Uint64   // the last block with a stored certificate, which also proves all earlier blocks
+	end       atomic.Uint64   // the last block of the era; 0: the log does not say yet
+	logTime   atomic.Uint64   // of the last block
+	changed   pace.Broadcast  // signals new durable blocks, certificates and results of decisions
+	ended     <-chan struct{} // closed when the driver has ended, and the head moves no more
+}
+
+// over reports whether the era has ended: its last block has a certificate.
+func (h *head) over() bool {
+	end := h.end.Load()
+	return end > 0 && h.certified.Load() >= end
+}
+
+// position is what this node tells its peers: how many durable blocks and certificates it has.
+func (h *head) position(s *store.Store) net.Position {
+	return net.Position{Committed: s.Height(), Certified: h.certified.Load()}
+}
+
+// waitFor waits until a condition on the store holds, or the driver has ended.
+func (h *head) waitFor(ctx context.Context, holds func() bool) error {
+	for {
+		changed := h.changed.Next()
+		if holds() {
+			return nil
+		}
+		select {
+		case <-changed:
+		case <-h.ended:
+			return ErrStopped
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		}
 	}
 }

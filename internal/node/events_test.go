@@ -2,12 +2,21 @@ package node
 
 import (
 	"bytes"
+	"encoding/binary"
+	"slices"
 	"testing"
 	"time"
 
+	"abad/aba"
+	"abad/acs"
 	"abad/batch"
+	"abad/bft"
+	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/wire"
+	"abad/ledger"
+	"abad/net"
+	"abad/rbc"
 )
 
 // A small batch counts as held when it arrives, and is stored with the next messages. A malformed
@@ -81,5 +90,68 @@ func TestWhenBatchesAreOfferedAgain(t *testing.T) {
 	n.batcher.epochOpens(time.Time{}, time.Millisecond/2)
 	if got := after(7 * reofferSmallAfter); got != 2 {
 		t.Errorf("%d are offered again after %v, want both", got, 7*reofferSmallAfter)
+	}
+}
+
+// A peer can repeat itself as much as correct peers do. Beyond that it has to wait, as
+// redundantRate says.
+func TestMessagesThatTellNothing(t *testing.T) {
+	var i pace.Bucket
+	now := time.Now()
+	for range 5 {
+		if wait := chargeRedundant(&i, redundantBurst, now); wait != 0 {
+			t.Errorf("what a reconnect brings waits for %v", wait)
+		}
+		now = now.Add(redundantBurst * time.Second / redundantRate)
+	}
+	chargeRedundant(&i, redundantBurst, now)
+	if wait := chargeRedundant(&i, redundantRate, now); wait != time.Second {
+		t.Errorf("a second's worth too much waits for %v", wait)
+	}
+	if wait := chargeRedundant(&i, 0, now.Add(time.Second)); wait != 0 {
+		t.Errorf("after a second it still waits for %v", wait)
+	}
+}
+
+// The node stops reading for a while from a peer that sends old votes, garbage or many tiny
+// batches. An ordinary frame delays nobody.
+func TestIdlePeersWait(t *testing.T) {
+	header := ledger.Msg{Epoch: 1, ACS: acs.Msg{Slot: 1, RBC: rbc.Msg{Kind: rbc.Val, Payload: ledger.Header{Time: 1}.Encode()}}}.Set()
+	vote := wire.Frame(wire.LedgerMsg, header.Encode())
+	var tiny [][]byte
+	for i := range redundantBurst/batchCost + 100 {
+		b := batch.NewBuilder([16]byte{})
+		b.Add(batch.Value{ID: batch.ValueID(binary.BigEndian.AppendUint64(make([]byte, 8), uint64(i))), Payload: []byte("x")})
+		tiny = append(tiny, wire.Frame(wire.BatchMsg, b.Bytes()))
+	}
+	var hidden [][]byte // a new vote in each, and a payload for which nobody has asked
+	payload := rbc.Msg{Kind: rbc.Found, Payload: make([]byte, rbc.MaxPayload)}
+	for i := range redundantBurst*bytesPerMessage/rbc.MaxPayload + 1 {
+		set := ledger.Set{Epoch: uint64(1 + i/100), ACS: acs.Set{
+			{ABA: aba.Msg{Kind: aba.Aux, Round: uint32(i % 100), Values: aba.One}}, {RBC: payload},
+		}}
+		hidden = append(hidden, wire.Frame(wire.LedgerMsg, set.Encode()))
+	}
+	for name, c := range map[string]struct {
+		msgs  [][]byte
+		waits uint64
+	}{
+		"a vote":                     {[][]byte{vote}, 0},
+		"old votes":                  {slices.Repeat([][]byte{vote}, redundantBurst+100), 1},
+		"garbage":                    {slices.Repeat([][]byte{{wire.LedgerMsg, 'x'}}, redundantBurst/faultCost+1), 1},
+		"tiny batches":               {tiny, 1},
+		"megabytes behind new votes": {hidden, 1},
+	} {
+		n := unstarted(t)
+		n.driver.handleEvent(net.Event{Kind: net.Frame, From: 1, Msgs: c.msgs})
+		for id := range bft.ID(4) {
+			want := uint64(0)
+			if id == 1 {
+				want = c.waits
+			}
+			if got := n.transport.Stats().Peers[id].Control.Delayed; got != want {
+				t.Errorf("%s: node %d waits %d times, want %d", name, id, got, want)
+			}
+		}
 	}
 }

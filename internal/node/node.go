@@ -1,112 +1,301 @@
 package node
 
 import (
-	"crypto/ed25519"
+	"cmp"
+	"context"
 	"errors"
+	"fmt"
+	"io"
 	"log/slog"
 	stdnet "net"
+	"sync"
+	"sync/atomic"
 	"time"
 
-	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/codec"
+	"abad/internal/decision"
+	"abad/internal/dkg"
 	"abad/internal/logstore"
+	"abad/internal/logsync"
+	"abad/internal/pace"
+	"abad/internal/replica"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
-	"abad/proof"
 	"abad/store"
 )
 
-// Config describes a node. If a limit is zero, the default in its comment applies.
-type Config struct {
-	Self    bft.ID
-	Cluster bft.Hash
-	Ended   bft.Ended         // the eras before the current one
-	Former  []logstore.Former // what those eras had; if there are fewer, the others were like the current one
-	Roster  bft.Hash          // hash of the roster, part of every block
-	Rules   bft.Rules         // of the log in this era
-	// Introduction is what members in another era get, see [net.AskRoster].
-	Introduction []byte
-	// Links lead from each earlier key to the next one. Proofs have them.
-	Links  []proof.Link
-	Epochs int // K, epochs open at once; 0: [ledger.DefaultEpochs]
-
-	NodeKey ed25519.PrivateKey
-	CoinKey *coin.Key
-	Peers   []net.Peer // in roster order, this node included
-	Listen  string     // UDP address for peers
-
-	Dir string // of the store
-	// First says that this node has never run. If it is false and the store is empty, the store was
-	// lost.
-	First bool
-
-	// Retain is how many blocks keep their payload; 0 means all. Payload that a peer may still need
-	// stays longer, unless PruneAnyway is set.
-	Retain      uint64
-	PruneAnyway bool
-
-	Limits    Limits
-	Observers Observers
-	Log       *slog.Logger
-	// Wrap wraps the UDP socket of QUIC, for tests with delay and loss.
-	Wrap func(stdnet.PacketConn) stdnet.PacketConn
-
-	hooks hooks
+// Node is a running member of a cluster.
+type Node struct {
+	*logstore.Reader
+	config    Config
+	quorum    bft.Quorum
+	store     *store.Store
+	transport *net.Transport
+	keys      logstore.Keys
+	rules     ledger.Config
+	head      *head
+	peers     peers
+	driver    *driver
+	batcher   *batcher
+	agreer    *agreer
+	attester  *attester
+	links     linkViews
+	wants     atomic.Pointer[[]byte] // see [Node.Want]
+	started   time.Time
+	helped    pace.Throttle[bft.ID] // a node that keeps asking for its share of the key must not fill the log
 }
 
-// hooks are for tests of faults. The zero value is for a real node.
-type hooks struct {
-	disk          store.Options    // the node sets Identity and Log
-	timing        net.Timing       // of the links
-	now           func() time.Time // the clock; nil: time.Now
-	askAheadAfter time.Duration    // 0: the constant askAheadAfter
-	grace         time.Duration    // of the store, see [store.Options]
-	limits        ledger.Limits    // of what the log remembers; the same at all nodes
-	decisions     int              // results in memory; 0: [decision.MaxKept]
-	awaitLinks    time.Duration    // 0: the constant awaitLinks
-}
-
-// BeforeWrite sets what is called before each write to the disk, see [store.Options]. It is for tests.
-func (c *Config) BeforeWrite(call func() error) { c.hooks.disk.BeforeWrite = call }
-
-// Limits of a node.
-type Limits struct {
-	// MaxValue is the largest payload of a value in bytes; 1 MiB.
-	MaxValue int
-	// BatchTarget is the size in bytes at which a batch is sealed; 1 MiB.
-	BatchTarget int
-	// Backlog is how many bytes of one author's batches a node holds that are in no block yet; 64
-	// MiB. Clients of the author get [ErrBusy] before that.
-	Backlog int64
-}
-
-const defaultBatch = 1 << 20
-
-func (l Limits) withDefaults() Limits {
-	if l.MaxValue == 0 {
-		l.MaxValue = batch.MaxValue
+// New opens the store and restores the ledger from it. It sends nothing and starts no goroutine.
+// [Node.Run] does that, and closes the store at the end.
+func New(conf Config) (*Node, error) {
+	conf.Limits = conf.Limits.withDefaults()
+	if conf.Epochs == 0 {
+		conf.Epochs = ledger.DefaultEpochs
 	}
-	if l.BatchTarget == 0 {
-		l.BatchTarget = defaultBatch
+	if conf.Log == nil {
+		conf.Log = slog.New(slog.DiscardHandler)
 	}
-	if l.Backlog == 0 {
-		l.Backlog = 64 << 20
+	quorum, err := conf.validate()
+	if err != nil {
+		return nil, err
 	}
-	return l
+	if conf.hooks.now == nil {
+		conf.hooks.now = time.Now
+	}
+	conf.Observers = conf.Observers.withDefaults()
+	options := conf.storeOptions(conf.hooks.disk)
+	options.Log, options.Synced, options.Patience = conf.Log, conf.Observers.Sync, conf.hooks.grace
+	s, err := store.Open(conf.Dir, withConversion(options))
+	if err != nil {
+		return nil, err
+	}
+	n := &Node{config: conf, quorum: quorum, store: s, started: time.Now(), links: linkViews{turn: make(chan struct{}, 1)}}
+	n.helped.Period = time.Minute
+	if err := n.build(); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return n, nil
 }
 
-// Errors of a node.
-var (
-	// ErrEmpty: a value needs at least one byte.
-	ErrEmpty = errors.New("the value is empty")
-	// ErrTooLarge: the value is larger than [Limits.MaxValue].
-	ErrTooLarge = errors.New("the value is too large")
-	// ErrBusy: the node holds too many waiting values. Try again in a second.
-	ErrBusy = errors.New("too many values are waiting")
-	// ErrExpired: the value is older than what the log remembers, so no block will take it. An
-	// earlier submission of it may be in the log.
-	ErrExpired = errors.New("the value has expired: no block will take it any more")
-	// ErrStopped: the node is stopping or has failed. The value may still get into the log.
-	ErrStopped = errors.New("the node has stopped")
-)
+// build makes the parts and restores the ledger.
+func (n *Node) build() (err error) {
+	c := n.config
+	n.keys = logstore.Keys{Present: c.CoinKey.Group().PublicKey(), Former: c.Former, Ended: c.Ended, Rules: c.Rules}
+	n.rules = ledger.Config{
+		Quorum: n.quorum, Self: c.Self, Cluster: c.Cluster, Ended: c.Ended, Quorums: n.keys.Quorums(), Roster: c.Roster,
+		Rules: c.Rules, FormerRules: n.keys.FormerRules(),
+		Epochs: c.Epochs, Limits: c.hooks.limits, Signer: coin.Signer(c.CoinKey),
+	}
+	n.transport, err = net.New(net.Config{
+		Self: c.Self, Key: c.NodeKey, Peers: c.Peers, Cluster: c.Cluster, Ended: c.Ended, Rules: c.Rules,
+		Roster: c.Introduction,
+		Window: uint64(c.Epochs), Listen: c.Listen, Wrap: c.Wrap, Log: c.Log, Timing: c.hooks.timing,
+		OnPush: func(ctx context.Context, from bft.ID, head []byte, size int64, body io.Reader) error {
+			return n.driver.intake.push(ctx, from, head, size, body)
+		},
+		OnPushBegins: func(from bft.ID, head []byte) func() { return n.driver.intake.pushBegins(from, head) },
+		OnRequest:    n.answer,
+		RequestCost:  requestCost,
+	})
+	if err != nil {
+		return err
+	}
+	n.head, n.peers, n.batcher = new(head), peers{c.Self, n.quorum, n.transport}, newBatcher(c.Limits)
+	n.Reader = logstore.NewReader(logstore.ReaderConfig{
+		Store: n.store, Keys: n.keys, Links: c.Links,
+		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
+	})
+	if n.driver, err = n.newDriver(); err != nil {
+		return err
+	}
+	if n.attester, err = n.newAttester(); err != nil {
+		return err
+	}
+	if err = n.recallPast(); err != nil {
+		return err
+	}
+	if n.agreer, err = n.newAgreer(); err == nil { // the book may have begun anew with this era
+		err = n.driver.restore()
+	}
+	if err == nil && !n.driver.replica.Past().New {
+		err = n.driver.resume()
+	}
+	return err
+}
+
+// newDriver makes the driver and its parts. No part holds the driver: each gets what it needs.
+func (n *Node) newDriver() (*driver, error) {
+	c, nodes := n.config, n.quorum.All()
+	d := &driver{
+		self: c.Self, quorum: n.quorum, store: n.store, head: n.head, transport: n.transport, log: c.Log, now: c.hooks.now,
+		batcher: n.batcher, receipts: receipts{n.batcher, c.Observers.Commit},
+		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()),
+		started: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
+		faults: newFaults(nodes, c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
+		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes),
+	}
+	n.head.ended = d.ended
+	d.decider = &decider{
+		peers: n.peers, store: n.store, keys: n.keys, faults: d.faults, changed: &n.head.changed, fail: func(err error) { d.failed = err }, log: c.Log,
+		cluster: c.Cluster, keep: cmp.Or(c.hooks.decisions, decision.MaxKept), journals: map[string]uint64{}, next: firstTopic, awaited: map[string]int{},
+	}
+	d.replica = replica.New(replica.Config{Seal: d.seal, Config: n.rules, Archive: d.decider.storedResult, KeepDecisions: d.decider.keep})
+	d.decider.replica = d.replica
+	d.certifier = &certifier{
+		key: c.CoinKey, keys: n.keys, tell: d.tell, tellDecisions: d.tellDecisions, cluster: c.Cluster, wake: make(chan struct{}, 1),
+	}
+
+	d.intake = newIntake(nodes, c.Limits.Backlog, n.store, d.tell)
+	d.fetcher = newFetcher(nodes)
+	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
+	d.fetcher.height, d.fetcher.rtt = n.head.height.Load, n.transport.RTT
+	d.catchUp = n.newCatchUp(d)
+	d.tracker = &batchTracker{
+		peers: n.peers, store: n.store, batcher: n.batcher, receipts: d.receipts, catchUp: d.catchUp,
+		wake: make(chan struct{}, 1), behindFor: cmp.Or(c.hooks.askAheadAfter, askAheadAfter),
+	}
+
+	pruned, err := logstore.Pruned(n.store)
+	p := pruner{retain: c.Retain, pruned: pruned, store: n.store, restoreFrom: d.replica.Log().RestoreFrom, needed: n.lastUnneeded}
+	if len(c.Ended) > 0 {
+		p.old = c.Ended[0].Height
+	}
+	d.certificates = &certificateWriter{store: n.store, transport: n.transport, head: n.head, pruner: p, wake: make(chan struct{}, 1)}
+	return d, err
+}
+
+// Run takes part in the cluster until ctx ends or something fails. Then it closes the store. A disk
+// that hangs cannot keep it from returning.
+func (n *Node) Run(ctx context.Context) error {
+	stopped := sync.OnceFunc(func() { close(n.driver.stopped) })
+	defer stopped()
+	return n.store.Guard(func() error { return errors.Join(n.run(ctx, stopped), n.store.Close()) })
+}
+
+func (n *Node) run(ctx context.Context, stopped func()) error {
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	var parts sync.WaitGroup
+	part := func(name string, run func(context.Context) error) {
+		parts.Go(func() {
+			if err := run(ctx); err != nil && ctx.Err() == nil {
+				cancel(fmt.Errorf("%s: %w", name, err))
+			}
+		})
+	}
+	quiet := func(run func(context.Context)) func(context.Context) error {
+		return func(ctx context.Context) error { run(ctx); return nil }
+	}
+	part("network", n.transport.Run)
+	part("driver", n.driver.run)
+	part("store", n.store.Run)
+	part("batcher", n.driver.launchSealed)
+	part("certificates", n.driver.certificates.run)
+	part("certifier", quiet(n.driver.certifier.run))
+	part("memory", n.askPeersForPast)
+	part("decider", quiet(n.driver.askForResults))
+	part("agreements", n.readAgreements)
+	part("attester", quiet(n.attester.run))
+	part("catch-up", quiet(n.driver.catchUp.run))
+	part("tracker", quiet(n.driver.tracker.run))
+	for id := range n.quorum.IDs() {
+		for range pullsPerProposer {
+			part("fetcher", quiet(func(ctx context.Context) { n.driver.fetcher.run(ctx, id) }))
+		}
+	}
+	<-ctx.Done()
+	n.batcher.stop()
+	err := context.Cause(ctx)
+	if errors.Is(err, context.Canceled) {
+		err = nil
+	}
+	parts.Wait()
+	stopped()
+	return err
+}
+
+// Limits returns the limits, defaults filled in.
+func (n *Node) Limits() Limits { return n.config.Limits }
+
+// Addr is the address for peers; nil before the node listens.
+func (n *Node) Addr() stdnet.Addr { return n.transport.Addr() }
+
+// Listening is closed once peers can reach the node.
+func (n *Node) Listening() <-chan struct{} { return n.transport.Listening() }
+
+// Backup writes a consistent copy of the store while the node runs.
+func (n *Node) Backup(w io.Writer) error { return n.store.Backup(w) }
+
+// answer answers a peer's request.
+func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
+	switch kind {
+	case wire.AskLinks:
+		return codec.Marshal(report{n.ownLinks(), n.wanted()}), nil
+	case wire.AskBatch:
+		var d bft.Hash
+		if d.UnmarshalBinary(body) == nil {
+			n.batcher.markGiven(d, from)
+		}
+	case wire.AskTip:
+		return n.serveTip(ctx, from, body)
+	case wire.AskShares:
+		return n.serveShares(ctx, body)
+	case wire.AskBeacon:
+		return serveBeacon(n.store, n.keys, body)
+	case wire.AskKey:
+		if msg, ok := dkg.Answer(n.config.CoinKey.Secret(), from); ok {
+			if due, _ := n.helped.Allow(from, time.Now()); due {
+				n.config.Log.Info("a node gets its share of the key again, or is late for the founding", "peer", int(from))
+			}
+			return msg.Encode(), nil
+		}
+		return nil, errors.New("this node has only its own share of the key, and cannot help others to theirs")
+	case wire.AskAttested:
+		return n.attester.serve(body)
+	}
+	return serve(n.store, n.config.Ended, n.head.certified.Load(), kind, body)
+}
+
+// requestCost estimates the processor time of an answer: two signatures, about sixty blocks with
+// their small batches, the commitments of a large cluster's key, or the statements on as many
+// topics as a request can have.
+func requestCost(kind byte) time.Duration {
+	switch kind {
+	case wire.AskShares, wire.AskKey:
+		return 1500 * time.Microsecond
+	case wire.AskBlocks:
+		return 4 * time.Millisecond
+	case wire.AskAttested:
+		return time.Millisecond
+	}
+	return 0
+}
+
+// serve answers requests of peers. They get blocks only up to the height certified.
+func serve(s *store.Store, ended bft.Ended, certified uint64, kind byte, body []byte) ([]byte, error) {
+	switch kind {
+	case wire.AskBatch:
+		var d bft.Hash
+		if err := d.UnmarshalBinary(body); err != nil {
+			return nil, err
+		}
+		return s.Batch(d)
+	case wire.AskBlocks:
+		var r wire.BlockRequest
+		if err := codec.Unmarshal(body, &r); err != nil {
+			return nil, fmt.Errorf("request for blocks: %w", err)
+		}
+		return logsync.Log{Store: s, Ended: ended, Certified: certified}.Message(r.From, r.Whole)
+	case wire.AskDecided:
+		return serveDecided(s, string(body))
+	}
+	return nil, fmt.Errorf("unknown request %d", kind)
+}
+
+// Send answers a follower, see [logsync.Log.Send].
+func (n *Node) Send(w io.Writer, from, values uint64) error {
+	return logsync.Log{Store: n.store, Ended: n.config.Ended, Certified: n.head.certified.Load()}.Send(w, from, values)
+}

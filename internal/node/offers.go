@@ -2,11 +2,16 @@ package node
 
 import (
 	"context"
+	"sync"
+	"time"
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/logsync"
+	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
+	"abad/store"
 )
 
 // launchSealed launches the batches that do not wait for an epoch.
@@ -62,4 +67,127 @@ func (d *driver) launch(b *ownBatch) (queuedBatch, error) {
 		d.tracker.offer(digest)
 	}
 	return out, nil
+}
+
+const (
+	// askAheadAfter is how long the node must be behind, or a client must wait, before the node
+	// asks peers for receipts. If the node will have the blocks soon, it waits for them, so that
+	// clients find a value here when they have its receipt.
+	askAheadAfter = 10 * time.Second
+	// reofferAfter is how long a batch may be in no block before it is offered again.
+	reofferAfter = time.Second
+	// reofferSmallAfter is the same for small batches. They travel in frames, which the link
+	// repeats by itself. So this is longer than an epoch takes on almost all networks.
+	reofferSmallAfter = 4 * time.Second
+	// trackInterval is how often the tracker looks while batches wait.
+	trackInterval = 50 * time.Millisecond
+)
+
+// batchTracker watches this node's own batches until they are in a block. It offers them again to
+// peers that were away or too busy. Headers of this node would list them in the end, but if the
+// node is behind, its headers come too late.
+//
+// It also gives receipts while the node is behind. To have a block, the node needs the payload of
+// all earlier blocks, which takes long on a slow link. But blocks without payload are small, and
+// they say where its values are.
+type batchTracker struct {
+	peers     peers
+	store     *store.Store
+	batcher   *batcher
+	receipts  receipts
+	catchUp   *catchUp
+	wake      chan struct{} // capacity 1: a batch was launched
+	behindFor time.Duration // normally the constant askAheadAfter
+	behind    time.Time     // since when the node is behind; zero: it is not
+
+	mu   sync.Mutex
+	next uint64 // the first block that may have an own batch
+}
+
+// launching must be called before a batch is sent. If no other batch is in flight, blocks that
+// correct nodes already have cannot contain own batches.
+func (t *batchTracker) launching() {
+	if _, some := t.batcher.oldestInFlight(); !some {
+		t.advance(t.catchUp.credibleHeight() + 1)
+	}
+}
+
+// launched must be called when the batcher has the batch: until then there is nothing to watch.
+func (t *batchTracker) launched() { pace.Wake(t.wake) }
+
+// advance records that the blocks before to need no look. It returns the first block that does.
+func (t *batchTracker) advance(to uint64) uint64 {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.next = max(t.next, to)
+	return t.next
+}
+
+func (t *batchTracker) run(ctx context.Context) {
+	for {
+		wake, timer := t.wake, (<-chan time.Time)(nil)
+		if since, some := t.batcher.oldestInFlight(); some {
+			for _, d := range t.batcher.overdue(time.Now()) {
+				t.offer(d)
+			}
+			from := t.advance(t.catchUp.certified() + 1)
+			if far := t.catchUp.farBehind(); !far {
+				t.behind = time.Time{}
+			} else if t.behind.IsZero() {
+				t.behind = time.Now()
+			}
+			late := !t.behind.IsZero() && time.Since(t.behind) > t.behindFor || time.Since(since) > t.behindFor
+			if late && t.askAhead(ctx, from) >= logsync.OfferBlocks {
+				continue // there may be more
+			}
+			wake, timer = nil, time.After(trackInterval)
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-wake:
+		case <-timer:
+		}
+	}
+}
+
+// askAhead gives receipts for the next blocks that a peer can prove, and returns their number.
+func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	s := t.catchUp.askRange(ctx, from, false)
+	if s == nil {
+		return 0
+	}
+	for _, b := range s.Blocks {
+		t.receipts.giveAhead(b.Block)
+	}
+	t.advance(from + uint64(len(s.Blocks)))
+	return len(s.Blocks)
+}
+
+// offer pushes an own batch to all peers that may not have it. The batch is loaded when a push
+// starts, so waiting pushes need no memory. A peer that has requested the batch before that does not
+// get it twice.
+func (t *batchTracker) offer(digest bft.Hash) {
+	for id := range t.peers.others() {
+		t.offerTo(id, digest)
+	}
+}
+
+func (t *batchTracker) offerTo(id bft.ID, digest bft.Hash) {
+	t.peers.transport.Push(id, digest[:], func() ([]byte, error) {
+		if !t.batcher.markGiven(digest, id) {
+			return nil, errHave
+		}
+		return t.load(digest)
+	})
+}
+
+// load returns an own batch: from memory until it is in a block, then from disk.
+func (t *batchTracker) load(digest bft.Hash) ([]byte, error) {
+	if data, some := t.batcher.inFlight(digest); some {
+		return data, nil
+	}
+	return t.store.Batch(digest)
 }

@@ -5,9 +5,12 @@ import (
 	"errors"
 	"slices"
 	"testing"
+	"time"
 
 	"abad/bft"
+	"abad/internal/logstore"
 	"abad/internal/wire"
+	"abad/ledger"
 	"abad/store"
 )
 
@@ -55,5 +58,121 @@ func TestABatchThatIsPushed(t *testing.T) {
 	}
 	if _, err := n.driver.tracker.load(bft.Sum(nil)); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("nobody's: %v", err)
+	}
+}
+
+// A node cannot get the blocks, because nobody has the payload of the first one any more. It still
+// gives correct receipts for new values of its clients.
+func TestReceiptsOfANodeThatIsBehind(t *testing.T) {
+	c := newCluster(t, 4)
+	for i := range 3 {
+		c.start(i)
+	}
+	c.confs[3].hooks.askAheadAfter = 100 * time.Millisecond
+	c.submitAll(0, 30, 0, 1, 2)
+	ctx := within(t)
+	first, err := c.nodes[0].Block(1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range 3 {
+		if err := c.nodes[i].WaitHeight(ctx, 1); err != nil {
+			t.Fatal(err)
+		}
+		eventually(t, "node 3 is to be sent nothing more", func() bool { return c.nodes[i].transport.Held().Messages == 0 })
+		for _, taken := range first.Batches {
+			if err := c.nodes[i].store.DropBatch(taken.Digest); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	c.start(3)
+	for i := 30; i < 33; i++ {
+		want := value(i)
+		r, err := c.nodes[3].Submit(ctx, want)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := c.nodes[1].WaitHeight(ctx, r.Block); err != nil {
+			t.Fatal(err)
+		}
+		if !r.Ahead {
+			t.Errorf("receipt %+v does not say that the block is not here", r)
+		}
+		values, err := c.nodes[1].Values(r.Block)
+		if err != nil || r.Index >= uint64(len(values)) || values[r.Index].ID != want.ID || !bytes.Equal(values[r.Index].Payload, want.Payload) {
+			t.Fatalf("receipt %+v of value %d: %v", r, i, err)
+		}
+	}
+	if _, err := c.nodes[3].Block(1); !errors.Is(err, logstore.ErrNotFound) {
+		t.Errorf("node 3 has got block 1: %v", err)
+	}
+}
+
+// A receipt that comes ahead counts the values before it. If the log already had a value of the
+// batch, the client waits for the block, because only the log knows where that value is.
+func TestReceiptsAhead(t *testing.T) {
+	b := newBatcher(Limits{}.withDefaults())
+	launched := func(name string, values int) (bft.Hash, []*Ticket) {
+		var tickets []*Ticket
+		for i := range values {
+			ticket, err := b.enqueue(time.Now(), value(i))
+			if err != nil {
+				t.Fatal(err)
+			}
+			tickets = append(tickets, ticket)
+		}
+		digest := bft.Sum([]byte(name))
+		b.launched(digest, b.takeOpen())
+		return digest, tickets
+	}
+	whole, wholeTickets := launched("whole", 2)
+	partly, partlyTickets := launched("partly", 3)
+	block := &ledger.Block{Header: ledger.BlockHeader{Epoch: 7}, Batches: []ledger.Taken{
+		{Digest: bft.Sum([]byte("another's")), Total: 10, Skip: []byte{1, 0}},
+		{Digest: partly, Total: 3, Skip: []byte{2}},
+		{Digest: whole, Total: 2},
+	}}
+	receipts{b, noObserver{}}.giveAhead(block)
+	for i, ticket := range wholeTickets {
+		select {
+		case <-ticket.result.known:
+		default:
+			t.Fatalf("value %d has no receipt", i)
+		}
+		got, err := ticket.Wait(within(t), 0)
+		if want := (Receipt{Block: 7, Index: uint64(9 + 2 + i), Ahead: true, Took: got.Took}); got != want || err != nil || got.Took <= 0 {
+			t.Errorf("value %d: %+v, %v, want %+v", i, got, err, want)
+		}
+	}
+	for i, ticket := range partlyTickets {
+		select {
+		case <-ticket.result.known:
+			t.Errorf("value %d of a batch with a repeat has a receipt", i)
+		default:
+		}
+	}
+	if _, ours := b.landed(partly); !ours {
+		t.Error("the batch with a repeat does not wait any more")
+	}
+}
+
+// The tracker looks for batches when it is woken, and then sleeps if there are none. So it must not be woken before
+// the batch is there.
+func TestTheTrackerIsWokenForABatch(t *testing.T) {
+	n := unstarted(t)
+	woken := func() bool {
+		select {
+		case <-n.driver.tracker.wake:
+			return true
+		default:
+			return false
+		}
+	}
+	if n.driver.tracker.launching(); woken() {
+		t.Error("it is woken before there is a batch")
+	}
+	if launchOne(t, n, value(0)); !woken() {
+		t.Error("it sleeps although there is a batch")
 	}
 }

@@ -64,43 +64,6 @@ func (n *Node) recallPast() error {
 	return err
 }
 
-// enterEra begins an era. Blocks and batches stay. The journal goes, because what a node said in an
-// earlier era does not bind it in this one, but for decisions that may have been made. After a crash,
-// it runs again.
-func (n *Node) enterEra(p past, known bool) (past, error) {
-	if known {
-		if err := checkEntry(n.store, p, n.rules); err != nil {
-			return p, err
-		}
-		p.Silent = replica.Forgotten // in case somebody takes the home back to the old era
-		if err := p.write(n.store); err != nil {
-			return p, err
-		}
-		if err := n.keepBacked(p.Ended); err != nil {
-			return p, err
-		}
-		for _, epoch := range n.store.Epochs() {
-			if err := n.store.Drop(epoch); err != nil {
-				return p, err
-			}
-		}
-		if err := n.store.DropMeta(metMeta); err != nil {
-			return p, err
-		}
-		if len(p.Ended) < len(n.config.Former) { // the key has changed, and with it the book
-			if err := n.store.DropMeta(agreedMeta); err != nil {
-				return p, err
-			}
-		}
-	}
-	p = past{Ended: n.config.Ended, New: n.config.First && n.quorum.All() > 1}
-	if !n.config.First {
-		n.config.Log.Warn("the store is new but the node is not: silent until it is sure not to contradict itself")
-		p.Silent = replica.Forgotten
-	}
-	return p, p.write(n.store)
-}
-
 // ErrForgotten says that the log has headers of this node that its store does not know. So the
 // node has run before, with another store, and its peers did not say so. After a restart it is
 // silent at first.

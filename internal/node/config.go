@@ -1,0 +1,166 @@
+package node
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"log/slog"
+	stdnet "net"
+	"time"
+
+	"abad/batch"
+	"abad/bft"
+	"abad/coin"
+	"abad/internal/codec"
+	"abad/internal/logstore"
+	"abad/ledger"
+	"abad/net"
+	"abad/proof"
+	"abad/store"
+)
+
+// Config describes a node. If a limit is zero, the default in its comment applies.
+type Config struct {
+	Self    bft.ID
+	Cluster bft.Hash
+	Ended   bft.Ended         // the eras before the current one
+	Former  []logstore.Former // what those eras had; if there are fewer, the others were like the current one
+	Roster  bft.Hash          // hash of the roster, part of every block
+	Rules   bft.Rules         // of the log in this era
+	// Introduction is what members in another era get, see [net.AskRoster].
+	Introduction []byte
+	// Links lead from each earlier key to the next one. Proofs have them.
+	Links  []proof.Link
+	Epochs int // K, epochs open at once; 0: [ledger.DefaultEpochs]
+
+	NodeKey ed25519.PrivateKey
+	CoinKey *coin.Key
+	Peers   []net.Peer // in roster order, this node included
+	Listen  string     // UDP address for peers
+
+	Dir string // of the store
+	// First says that this node has never run. If it is false and the store is empty, the store was
+	// lost.
+	First bool
+
+	// Retain is how many blocks keep their payload; 0 means all. Payload that a peer may still need
+	// stays longer, unless PruneAnyway is set.
+	Retain      uint64
+	PruneAnyway bool
+
+	Limits    Limits
+	Observers Observers
+	Log       *slog.Logger
+	// Wrap wraps the UDP socket of QUIC, for tests with delay and loss.
+	Wrap func(stdnet.PacketConn) stdnet.PacketConn
+
+	hooks hooks
+}
+
+// hooks are for tests of faults. The zero value is for a real node.
+type hooks struct {
+	disk          store.Options    // the node sets Identity and Log
+	timing        net.Timing       // of the links
+	now           func() time.Time // the clock; nil: time.Now
+	askAheadAfter time.Duration    // 0: the constant askAheadAfter
+	grace         time.Duration    // of the store, see [store.Options]
+	limits        ledger.Limits    // of what the log remembers; the same at all nodes
+	decisions     int              // results in memory; 0: [decision.MaxKept]
+	awaitLinks    time.Duration    // 0: the constant awaitLinks
+}
+
+// BeforeWrite sets what is called before each write to the disk, see [store.Options]. It is for tests.
+func (c *Config) BeforeWrite(call func() error) { c.hooks.disk.BeforeWrite = call }
+
+// Limits of a node.
+type Limits struct {
+	// MaxValue is the largest payload of a value in bytes; 1 MiB.
+	MaxValue int
+	// BatchTarget is the size in bytes at which a batch is sealed; 1 MiB.
+	BatchTarget int
+	// Backlog is how many bytes of one author's batches a node holds that are in no block yet; 64
+	// MiB. Clients of the author get [ErrBusy] before that.
+	Backlog int64
+}
+
+const defaultBatch = 1 << 20
+
+func (l Limits) withDefaults() Limits {
+	if l.MaxValue == 0 {
+		l.MaxValue = batch.MaxValue
+	}
+	if l.BatchTarget == 0 {
+		l.BatchTarget = defaultBatch
+	}
+	if l.Backlog == 0 {
+		l.Backlog = 64 << 20
+	}
+	return l
+}
+
+// Errors of a node.
+var (
+	// ErrEmpty: a value needs at least one byte.
+	ErrEmpty = errors.New("the value is empty")
+	// ErrTooLarge: the value is larger than [Limits.MaxValue].
+	ErrTooLarge = errors.New("the value is too large")
+	// ErrBusy: the node holds too many waiting values. Try again in a second.
+	ErrBusy = errors.New("too many values are waiting")
+	// ErrExpired: the value is older than what the log remembers, so no block will take it. An
+	// earlier submission of it may be in the log.
+	ErrExpired = errors.New("the value has expired: no block will take it any more")
+	// ErrStopped: the node is stopping or has failed. The value may still get into the log.
+	ErrStopped = errors.New("the node has stopped")
+)
+
+func (c Config) validate() (bft.Quorum, error) {
+	q, err := bft.NewQuorum(len(c.Peers))
+	switch {
+	case err != nil:
+		return q, err
+	case !q.Valid(c.Self):
+		return q, fmt.Errorf("node %d is not in a roster of %d", c.Self, len(c.Peers))
+	case c.CoinKey == nil || c.CoinKey.ID() != c.Self || c.CoinKey.Threshold() != q.Amplify() || c.CoinKey.Group().Nodes() != q.All():
+		return q, fmt.Errorf("the coin key is not that of node %d of %d with threshold %d", c.Self, q.All(), q.Amplify())
+	case c.Limits.MaxValue < 1 || c.Limits.MaxValue > batch.MaxPayload:
+		return q, fmt.Errorf("the value limit is %d, and must be 1 to %d bytes", c.Limits.MaxValue, batch.MaxPayload)
+	case c.Limits.BatchTarget < 1 || c.Limits.BatchTarget > batch.MaxSize:
+		return q, fmt.Errorf("the batch target is %d, and must be 1 to %d bytes", c.Limits.BatchTarget, batch.MaxSize)
+	case c.Limits.Backlog < 4*batch.MaxSize:
+		return q, fmt.Errorf("the backlog limit is %d, and must be at least %d bytes", c.Limits.Backlog, 4*batch.MaxSize)
+	case c.Epochs < 1 || c.Epochs > 64:
+		return q, fmt.Errorf("%d epochs at once, and 1 to 64 are possible", c.Epochs)
+	}
+	return q, nil
+}
+
+// identity ties a store to its node.
+func (c Config) identity(self bft.ID) []byte {
+	return codec.Marshal([]any{c.Cluster[:], int(self)})
+}
+
+// storeOptions returns the options for a store that belongs to this node.
+func (c Config) storeOptions(o store.Options) store.Options {
+	o.Identity = c.identity(c.Self)
+	given := o.Formerly // by tests
+	o.Formerly = func(identity []byte) bool {
+		if given != nil && given(identity) {
+			return true
+		}
+		for id := range bft.ID(bft.MaxNodes) {
+			if len(c.Former) > 0 && bytes.Equal(identity, c.identity(id)) { // the node may have had another place then
+				return true
+			}
+		}
+		var first struct { // what the first release wrote
+			_       struct{} `cbor:",toarray"`
+			Cluster bft.Hash
+			Era     uint64
+			Self    bft.ID
+			Roster  bft.Hash
+		}
+		return codec.Unmarshal(identity, &first) == nil && first.Cluster == c.Cluster && (first.Self == c.Self || len(c.Former) > 0)
+	}
+	return o
+}
