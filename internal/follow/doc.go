@@ -1,10 +1,9 @@
 // Package follow mirrors the log of a cluster without being a member of it. It verifies everything
 // with the key of the cluster, so each peer may lie, or say nothing.
 //
-// Package logsync gets proved blocks from the peers, here by GET /v1/blocks?from=H+1, and their batches follow
-// in the same answer. A batch goes to
-// the disk when it fits its digest. A block becomes visible when all of its batches are there. So a
-// crash leaves nothing behind that is not proved, and the next start goes on from there.
+// Package logsync gets proved blocks from the peers, here by GET /v1/blocks?from=H+1. Their batches follow in
+// the same answer. A batch goes to the disk when it fits its digest. A block becomes visible when all of its
+// batches are there. So a crash leaves nothing behind that is not proved, and the next start goes on from there.
 //
 // A follower asks one peer. If no offer comes within a second, it asks the next one too, and takes the
 // first offer that is proved. So a peer that hides new blocks delays nothing for long. One that lies or
