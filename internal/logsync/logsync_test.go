@@ -178,6 +178,7 @@ func TestSilentPeers(t *testing.T) {
 		r := Request{From: 1, Wait: time.Minute}
 		s := newSource(silent, silent, l.honest)
 		c := l.copier(s, hedge)
+		c.Peers.demote(2) // it had no new block a while ago
 		s.expect(t, c, r, 2*hedge, 0, 1, 2)
 		s.expect(t, c, r, 0, 2)
 		if len(s.failed) > 0 {
@@ -187,6 +188,25 @@ func TestSilentPeers(t *testing.T) {
 		late := after(time.Minute, l.honest)
 		s = newSource(late, silent, silent, silent, l.honest)
 		s.expect(t, l.copier(s, hedge), r, time.Minute, 0, 1, 2, 3)
+	})
+}
+
+// The answer that is returned goes on until it is closed, because its batches are still to come. The others end.
+func TestOnlyTheBestAnswerGoesOn(t *testing.T) {
+	l := forge(t, 1, 0)
+	synctest.Test(t, func(t *testing.T) {
+		var answers [2]context.Context
+		watched := func(i int, p peer) peer {
+			return func(ctx context.Context, r Request) (Offer, error) { answers[i] = ctx; return p(ctx, r) }
+		}
+		s := newSource(watched(0, silent), watched(1, l.honest))
+		r := l.copier(s, time.Second).Next(t.Context(), s.all(), Request{From: 1})
+		if synctest.Wait(); answers[0].Err() == nil || answers[1].Err() != nil {
+			t.Errorf("the answers end with %v and %v", answers[0].Err(), answers[1].Err())
+		}
+		if r.Close(); answers[1].Err() == nil {
+			t.Error("a closed answer goes on")
+		}
 	})
 }
 
