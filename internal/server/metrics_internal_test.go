@@ -18,9 +18,9 @@ func TestRefusalsInTheLog(t *testing.T) {
 		r.count("readers", "a")
 		r.count("readers", "b")
 		r.count("token", "a")
-		time.Sleep(refusalLogPause - 1)
+		time.Sleep(refusalLogPause - time.Nanosecond)
 		r.count("readers", "a")
-		time.Sleep(1)
+		time.Sleep(time.Nanosecond)
 		r.count("readers", "a")
 		got := regexp.MustCompile(`limit=.*`).FindAllString(lines.String(), -1)
 		if want := []string{"limit=readers times=1", "limit=token times=1", "limit=readers times=3"}; !slices.Equal(got, want) {
