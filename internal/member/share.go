@@ -132,7 +132,7 @@ func (l *life) recover(ctx context.Context) (news, error) {
 		if pace.Sleep(ctx, lookPause) != nil {
 			return news{}, nil
 		}
-		p := &progress{what: "this node waits for its share of the new key, which f+1 others give it once they run"}
+		p := &progress{what: "this node waits for its share of the key, which f+1 others give it once they run"}
 		stop, err := p.serve(h.Config.API, l.options)
 		if err == nil {
 			<-ctx.Done()

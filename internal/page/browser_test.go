@@ -94,6 +94,11 @@ func TestChangeOfMembers(t *testing.T) {
 	other.Changes = []api.Change{rekey}
 	now.Store(&other)
 	p.Until("a new key", `document.querySelector("#changes h3").textContent === "Node 1 gets a new key" && document.querySelectorAll("#changes td").length === 4`)
+	rekey.KeepKey = true
+	kept := wanted
+	kept.Changes = []api.Change{rekey}
+	now.Store(&kept)
+	p.Until("a key that stays", `document.querySelector("#changes h3").textContent === "Node 1 gets a new key; the cluster keeps its key"`)
 	ends := wanted
 	ends.Last = 8134
 	now.Store(&ends)

@@ -150,6 +150,16 @@ func TestOneOldNode(t *testing.T) {
 	}
 	m.inEra(2) // with the old rules
 	m.ready(m.all()...)
+	key := m.roster(3).Group.PublicKey().String()
+	for _, d := range m.nodes[:3] { // the old one cannot want that, and follows
+		command(t, "member", "renew", "--home", d.home, "--keep-key")
+	}
+	m.inEra(3)
+	m.ready(m.all()...)
+	if m.roster(3).Group.PublicKey().String() != key {
+		t.Error("the key has not stayed")
+	}
+	m.together("with the kept key")
 	load.end()
 	m.submit(3, "the last one")
 	load.check(m.oneLog())

@@ -20,7 +20,7 @@ function show(change, known) {
   const gone = known.members.filter((m) => !staying.some((s) => s.node === m.node));
   const rekeyed = gone.filter((m) => joining.some((j) => j.addr === m.addr)), leaving = gone.filter((m) => !rekeyed.includes(m));
   return el("li", {},
-    el("h3", {}, headline(leaving, rekeyed, joining.length - rekeyed.length)),
+    el("h3", {}, headline(leaving, rekeyed, joining.length - rekeyed.length, change.keep_key)),
     el("p", {}, sentence(change, known.needed, staying.filter((m) => !wants(m)), joining.filter((m) => !m.ready))),
     el("table", {},
       el("thead", {}, el("tr", {}, el("th", { scope: "col" }, "Member"), el("th", { scope: "col" }, "State"))),
@@ -31,12 +31,13 @@ function show(change, known) {
     el("p", { class: "quiet" }, "Its fingerprint, the same at all who want this: ", el("code", {}, change.fingerprint)));
 }
 
-function headline(leaving, rekeyed, joining) {
+function headline(leaving, rekeyed, joining, keepKey) {
   const parts = [];
   if (rekeyed.length > 0) parts.push(`${list(rekeyed.map((m) => m.node))} ${rekeyed.length > 1 ? "get new keys" : "gets a new key"}`);
   if (leaving.length > 0) parts.push(`${list(leaving.map((m) => m.node))} ${leaving.length > 1 ? "leave" : "leaves"}`);
   if (joining > 0) parts.push(joining > 1 ? `${joining} new members join` : "a new member joins");
-  return parts.length > 0 ? capital(parts.join(", and ")) : "The members make a new key";
+  if (parts.length === 0) return keepKey ? "The members make new shares of the same key" : "The members make a new key";
+  return capital(parts.join(", and ")) + (keepKey ? "; the cluster keeps its key" : "");
 }
 
 // sentence says what the change waits for.
@@ -44,7 +45,7 @@ function sentence(change, needed, silent, missing) {
   if (change.error) return `It cannot be made: ${change.error}.`;
   if (change.yes < needed) return `It needs ${needed} members, and ${change.yes} ${change.yes === 1 ? "wants" : "want"} it. It waits for ${list(silent.map((m) => m.node))}.`;
   if (missing.length > 0) return "Enough members want it. It waits for the new ones.";
-  return "Enough members want it, and make the new key.";
+  return `Enough members want it, and make the new ${change.keep_key ? "shares" : "key"}.`;
 }
 
 const row = (name, member, state, good = false) => el("tr", {},
