@@ -1,11 +1,12 @@
-// Package abad_test checks the architecture: which package may import which, and that
-// the protocols are pure.
+// Package abad_test checks the architecture: which package may import which, that parts
+// do not hold their owner, and that the protocols are pure.
 package abad_test
 
 import (
 	"cmp"
 	"go/ast"
 	"go/types"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -15,54 +16,98 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// rooms lists for each package which packages of this module it may import.
-var rooms = map[string][]string{
-	"internal/text":      {},
-	"internal/access":    {"internal/text"},
-	"bft":                {},
-	"internal/codec":     {},
-	"internal/release":   {"internal/text"},
-	"internal/pace":      {},
-	"internal/system":    {},
-	"internal/badgerdir": {},
-	"batch":              {"bft"},
-	"rbc":                {"bft", "internal/codec"},
-	"coin/bls12381":      {},
-	"coin":               {"bft", "internal/codec", "coin/bls12381"},
-	"aba":                {"bft", "internal/codec", "coin"},
-	"acs":                {"bft", "internal/codec", "coin", "rbc", "aba"},
-	"internal/dkg":       {"bft", "internal/codec", "coin", "acs"},
-	"ledger":             {"bft", "internal/codec", "batch", "coin", "rbc", "aba", "acs"},
-	"internal/decision":  {"bft", "internal/codec", "coin", "aba"},
-	"internal/agree":     {"bft", "internal/codec", "coin", "internal/decision"},
-	"internal/attest":    {"bft", "internal/codec", "coin", "internal/decision"},
-	"internal/replica":   {"bft", "batch", "acs", "aba", "rbc", "ledger", "internal/decision"},
-	"api":                {"bft", "batch"},
-	"client":             {"bft", "batch", "internal/pace", "internal/text", "api", "coin", "proof"}, // the last two only for the deprecated Verify
-	"proof":              {"bft", "internal/codec", "internal/release", "internal/text", "batch", "coin", "ledger", "internal/decision", "internal/attest", "api"},
-	"app":                {"bft", "batch", "internal/codec", "internal/release", "internal/pace", "internal/text", "internal/access", "internal/system", "internal/badgerdir", "api", "client"},
-	"app/apptest":        {"bft", "api", "app"},
-	"examples/web":       {"internal/page"},
-	"examples/shop":      {"app"},
-	"examples/slots":     {"app"},
-	"examples/chat":      {"app"},
-	"examples/arena":     {"app"},
-	"examples/play":      {"app", "client", "examples/web", "examples/shop", "examples/slots", "examples/chat", "examples/arena"},
-	"internal/sim":       {"bft", "internal/codec", "batch", "coin", "coin/cointest", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/replica"},
-	"internal/generals":  {"bft", "coin", "coin/cointest", "aba", "internal/decision", "internal/text"},
-	"internal/lab":       {"bft", "batch", "coin", "aba", "api", "client", "proof", "app", "bench", "examples/play", "internal/pace", "internal/text", "internal/access", "internal/decision", "internal/home", "internal/survey", "internal/freeport", "internal/netem", "internal/attack", "internal/generals"},
-	"internal/page":      {},
-	"net":                {"bft", "internal/codec", "internal/pace"},
-	"internal/wire":      {"bft", "internal/decision", "net"},
-	"store":              {"bft", "internal/codec", "internal/release", "internal/pace", "internal/system", "internal/badgerdir", "batch"},
-	"internal/logstore":  {"bft", "internal/codec", "batch", "coin", "ledger", "proof", "store"},
-	"internal/logsync":   {"bft", "internal/codec", "internal/pace", "batch", "ledger", "store", "internal/logstore"},
-	"internal/health":    {"bft", "api"},
-	"internal/follow":    {"bft", "internal/codec", "internal/pace", "batch", "ledger", "proof", "store", "internal/logstore", "internal/logsync", "internal/health", "api", "client"},
-	"internal/metrics":   {"net", "store", "internal/node"},
-	"internal/survey":    {"bft", "api", "client"},
-	"internal/top":       {"api", "internal/survey"},
-	"internal/doctor":    {"bft", "net", "internal/access", "internal/text", "internal/home", "internal/release", "internal/system", "client", "api"},
+// room is a package, and those of this module that it may import. Paths are without "internal/".
+type room struct{ name, imports string }
+
+// house has the packages that run in a node or beside it, from the bottom up.
+var house = []room{
+	// The ground: what knows nothing of a cluster.
+	{"text", ""},
+	{"codec", ""},
+	{"pace", ""},
+	{"system", ""},
+	{"badgerdir", ""},
+	{"freeport", ""},
+	{"release", "text"},
+	{"access", "text"},
+	{"page", ""},
+
+	// The rules: values, no IO.
+	{"bft", ""},
+	{"batch", "bft"},
+	{"coin/bls12381", ""},
+	{"coin", "codec bft coin/bls12381"},
+	{"rbc", "codec bft"},
+	{"aba", "codec bft coin"},
+	{"acs", "codec bft coin rbc aba"},
+	{"ledger", "codec bft batch coin rbc acs"},
+	{"dkg", "codec bft coin acs"},
+	{"decision", "codec bft coin aba"},
+	{"agree", "codec bft coin decision"},
+	{"attest", "codec bft coin decision"},
+	{"replica", "bft batch rbc aba acs ledger decision"},
+
+	// Disks and links.
+	{"store", "codec pace system badgerdir release bft batch"},
+	{"net", "codec pace bft"},
+	{"wire", "bft decision net"},
+
+	// What strangers use.
+	{"api", "bft batch"},
+	{"proof", "text codec release bft batch coin ledger decision attest api"},
+	{"client", "text pace bft batch coin api proof"}, // proof and coin only for the deprecated Verify
+	{"app", "text codec pace system badgerdir release access bft batch api client"},
+
+	// The daemon.
+	{"home", "text codec release access bft batch coin ledger net api proof"},
+	{"keygen", "codec bft coin dkg store net wire"},
+	{"health", "bft api"},
+	{"logstore", "codec bft batch coin ledger store proof"},
+	{"logsync", "codec pace bft batch ledger store logstore"},
+	{"follow", "codec pace bft batch ledger store api proof client health logstore logsync"},
+	{"node", "text codec pace bft batch coin rbc aba acs ledger dkg decision agree attest replica store net wire api proof health logstore logsync"},
+	{"metrics", "store net node"},
+	{"server", "pace system access bft batch coin aba ledger decision agree attest api proof logstore node"},
+	{"member", "pace access page bft coin ledger dkg store net api proof client home keygen logstore follow node metrics server"},
+	{".", "freeport bft batch decision agree client home logstore node member"},
+
+	// What looks at a cluster.
+	{"survey", "bft api client"},
+	{"top", "api survey"},
+	{"doctor", "text system release access bft net api client home"},
+
+	// Applications.
+	{"examples/web", "page"},
+	{"examples/counter", "app"},
+	{"examples/shop", "app"},
+	{"examples/slots", "app"},
+	{"examples/chat", "app"},
+	{"examples/arena", "app"},
+	{"examples/play", "client app examples/web examples/shop examples/slots examples/chat examples/arena"},
+}
+
+// apart has the proving ground, which runs in no node, and the program, which has commands for all of it.
+var apart = []room{
+	{"bft/bfttest", "bft"},
+	{"coin/cointest", "bft coin/bls12381 coin"},
+	{"net/nettest", "freeport"},
+	{"access/certtest", ""},
+	{"app/apptest", "bft api app"},
+	{"server/apitest", "bft batch coin ledger net api logstore node server net/nettest"},
+	{"browser", ""},
+	{"soak", ""},
+	{"sim", "codec bft batch coin rbc aba acs ledger decision replica coin/cointest"},
+	{"sim/exhaust", ""},
+	{"sim/flp", "bft coin aba coin/cointest"},
+	{"sim/mutants/found", "sim"},
+	{"sim/mutants", "sim/mutants/found"},
+	{"sim/mutants/hunt", "sim sim/mutants/found"},
+	{"generals", "text bft coin aba decision coin/cointest"},
+	{"netem", "text"},
+	{"attack", "codec pace bft batch rbc aba acs ledger decision net wire client home"},
+	{"bench", "pace batch net client netem"},
+	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench"},
+	{"cmd/abad", "text pace freeport release access bft batch coin ledger store api proof client home keygen logstore node server member . survey top doctor examples/play sim sim/flp generals netem attack bench lab"},
 }
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate
@@ -97,20 +142,73 @@ func load(t *testing.T, mode packages.LoadMode, names []string) map[string]*pack
 		for _, err := range p.Errors {
 			t.Fatal(err)
 		}
-		loaded[strings.TrimPrefix(p.PkgPath, p.Module.Path+"/")] = p
+		name, _ := inModule(p, p.PkgPath)
+		loaded[name] = p
 	}
 	return loaded
 }
 
-func TestArrowsPointDown(t *testing.T) {
-	var names []string
-	for name := range rooms {
-		names = append(names, name)
+// inModule returns the directory of a package of p's module.
+func inModule(p *packages.Package, path string) (dir string, ours bool) {
+	if path == p.Module.Path {
+		return ".", true
 	}
-	for name, p := range load(t, packages.NeedName|packages.NeedImports|packages.NeedModule, names) {
+	return strings.CutPrefix(path, p.Module.Path+"/")
+}
+
+// Every package is listed, and imports only what is listed before it. So nothing in the house imports the proving ground.
+func TestArrowsPointDown(t *testing.T) {
+	short := strings.NewReplacer("internal/", "")
+	allowed := map[string][]string{}
+	for _, r := range slices.Concat(house, apart) {
+		for _, below := range strings.Fields(r.imports) {
+			if _, before := allowed[below]; !before {
+				t.Errorf("%s may import %s, which is not below it", r.name, below)
+			}
+		}
+		allowed[r.name] = strings.Fields(r.imports)
+	}
+	unseen := maps.Clone(allowed)
+	delete(unseen, "browser") // it has a build tag
+	for path, p := range load(t, packages.NeedName|packages.NeedImports|packages.NeedModule, []string{"..."}) {
+		name := short.Replace(path)
+		imports, listed := allowed[name]
+		if delete(unseen, name); !listed {
+			t.Errorf("package %s is not listed", path)
+		}
 		for path := range p.Imports {
-			if room, ours := strings.CutPrefix(path, p.Module.Path+"/"); ours && !slices.Contains(rooms[name], room) {
+			if room, ours := inModule(p, path); ours && !slices.Contains(imports, short.Replace(room)) {
 				t.Errorf("%s imports %s", name, room)
+			}
+		}
+	}
+	for name := range unseen {
+		t.Errorf("there is no package %s", name)
+	}
+}
+
+// owners has the type that owns all others in its package.
+var owners = map[string][]string{
+	"internal/node": {"Node", "driver"}, "internal/member": {"life"}, "internal/follow": {"Follower"},
+	"internal/logsync": {"Copier"}, "internal/server": {"Server"},
+}
+
+// A part gets what it needs, and not its owner. The driver is a part of the node, and an owner itself.
+func TestPartsDoNotHoldTheirOwner(t *testing.T) {
+	for name, p := range load(t, read, slices.Collect(maps.Keys(owners))) {
+		scope := p.Types.Scope()
+		for i, owner := range owners[name] {
+			whole := types.NewPointer(scope.Lookup(owner).Type())
+			for _, part := range scope.Names() {
+				fields, ok := scope.Lookup(part).Type().Underlying().(*types.Struct)
+				if !ok || slices.Contains(owners[name][:i], part) {
+					continue
+				}
+				for f := range fields.Fields() {
+					if types.Identical(f.Type(), whole) {
+						t.Errorf("%s: %s.%s points to the %s", name, part, f.Name(), owner)
+					}
+				}
 			}
 		}
 	}

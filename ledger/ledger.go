@@ -340,7 +340,7 @@ type Births struct{ After, UpTo uint64 }
 // Has reports whether a birth is in the range. 0 is none.
 func (b Births) Has(birth uint64) bool { return birth > b.After && birth <= b.UpTo }
 
-// Expired returns the births of the values that [Machine.Expired] reports.
+// ExpiredBirths returns the births of the values that [Machine.Expired] reports.
 func (m *Machine) ExpiredBirths() Births { return m.memory.expiredBirths() }
 
 // Horizon returns the time up to which values have expired, by their birth, in Unix

@@ -122,7 +122,7 @@ func (b *batcher) check(v batch.Value) error {
 		return fmt.Errorf("%w: %d bytes, and the limit is %d", ErrTooLarge, len(v.Payload), b.limits.MaxValue)
 	case b.stopped:
 		return ErrStopped
-	case b.refuses(v.ID.Birth()):
+	case b.tooOld(v.ID.Birth()):
 		return expiredError(v.ID.Birth())
 	case b.queued+sizeInBatch(v) > b.limit():
 		return ErrBusy
@@ -134,7 +134,9 @@ func (b *batcher) check(v batch.Value) error {
 // ahead, and so that new values have not expired.
 const fresh = (ledger.MemorySpan - ledger.MaxSkew) * time.Millisecond
 
-func (b *batcher) refuses(born uint64) bool {
+// tooOld reports whether a value is refused at once, because the log has forgotten the time in its id and so could
+// take it twice. The rule is [ledger.Machine.Expired]. A value that expires while it waits is refused by its ticket.
+func (b *batcher) tooOld(born uint64) bool {
 	expired := b.expired.Load()
 	return expired != nil && expired.Has(born) && time.Since(time.UnixMilli(int64(born))).Abs() > fresh
 }
