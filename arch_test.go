@@ -67,7 +67,7 @@ var house = []room{
 	{"follow", "codec pace bft batch ledger store api proof client health logstore logsync"},
 	{"node", "text codec pace bft batch coin rbc aba acs ledger dkg decision agree attest replica store net wire api proof health logstore logsync"},
 	{"metrics", "store net node"},
-	{"server", "pace system access bft batch coin aba ledger decision agree attest api proof logstore node"},
+	{"server", "pace system access bft batch coin aba ledger decision agree attest store api proof logstore node"},
 	{"member", "pace access page bft coin ledger dkg store net api proof client home keygen logstore follow node metrics server"},
 	{".", "freeport bft batch decision agree client home logstore node member"},
 

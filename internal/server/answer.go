@@ -12,6 +12,7 @@ import (
 	"abad/api"
 	"abad/internal/logstore"
 	"abad/internal/node"
+	"abad/store"
 )
 
 // problem is an error that a client gets to see.
@@ -74,7 +75,7 @@ func explain(err error) *problem {
 	case errors.Is(err, node.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
 		return problemf(http.StatusGone, "%s", err).
 			withHint("an earlier submission of it may be in the log: abad proof ID or GET /v1/values/ID tells; submit it under a new id only if it is not there")
-	case errors.Is(err, node.ErrStopped):
+	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
 		return stopping()
 	case errors.Is(err, logstore.ErrPruned):
 		return problemf(http.StatusGone, "the values of this block were pruned on this node").

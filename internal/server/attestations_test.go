@@ -2,6 +2,7 @@ package server_test
 
 import (
 	"context"
+	"fmt"
 	"net/http/httptest"
 	"strings"
 	"testing"
@@ -16,6 +17,7 @@ import (
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/proof"
+	"abad/store"
 )
 
 // doubtful is a node whose peers say something else, or nothing.
@@ -40,7 +42,7 @@ func (d *doubtful) WaitAttestation(ctx context.Context, topic string) (node.Atte
 
 func TestStatementRefusals(t *testing.T) {
 	d := &doubtful{errors: map[string]error{
-		"other": attest.ErrSaid, "unknown": attest.ErrUnknown, "stopping": node.ErrStopped, "empty": attest.ErrValue, "a\x00b": decision.ErrName,
+		"other": attest.ErrSaid, "unknown": attest.ErrUnknown, "stopping": node.ErrStopped, "closed": fmt.Errorf("topic: %w", store.ErrClosed), "empty": attest.ErrValue, "a\x00b": decision.ErrName,
 	}}
 	s := serve(t, func(c *server.Config) { d.Node, c.Node = c.Node, d })
 	s.want(s.call("POST", "/v1/attestations/a/b", "v"), 200, `"others":[{"node":2,"value":"dw=="}]`)
@@ -53,6 +55,7 @@ func TestStatementRefusals(t *testing.T) {
 	s.want(s.call("GET", "/v1/attestations/a%00b", ""), 400, "no topic can be named")
 	s.want(s.call("POST", "/v1/attestations/other", "v"), 409, "has said another value")
 	s.want(s.call("POST", "/v1/attestations/stopping", "v"), 503, "stopping")
+	s.want(s.call("POST", "/v1/attestations/closed", "v"), 503, "stopping")
 	s.want(s.call("POST", "/v1/attestations/empty", ""), 422, "empty")
 	s.want(s.call("GET", "/v1/attestations/unknown", ""), 404, "opens it")
 	s.want(s.call("GET", "/v1/attestations/silent?wait=1ms", ""), 404, "opens it")
