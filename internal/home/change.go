@@ -79,11 +79,11 @@ func ParseChange(file string, data []byte) (c Change, err error) {
 	}
 	head, cards := "", []byte(nil)
 	for line := range strings.Lines(string(data)) {
-		if head == "" && strings.HasPrefix(line, "after ") {
-			head = strings.TrimSpace(strings.TrimPrefix(line, "after "))
-			line = "\n" // so that errors name the right lines
-		}
-		if bare, _, _ := strings.Cut(line, "#"); text.Trim(bare) == keepKeyLine {
+		bare, _, _ := strings.Cut(line, "#")
+		switch words := strings.Fields(text.Trim(bare)); {
+		case head == "" && len(words) == 2 && words[0] == "after":
+			head, line = words[1], "\n" // so that errors name the right lines
+		case len(words) == 1 && words[0] == keepKeyLine:
 			c.KeepKey, line = true, "\n"
 		}
 		cards = append(cards, line...)

@@ -255,7 +255,7 @@ func TestChangeThatKeepsTheKey(t *testing.T) {
 		t.Errorf("%s\n%s", plain.Encode(), keeps.Encode())
 	}
 	text := string(keeps.Encode())
-	for _, saved := range []string{text, "\ufeff" + strings.ReplaceAll(text, "\n", " \r\n"), strings.Replace(text, "keep-key", "\tkeep-key # as agreed", 1)} {
+	for _, saved := range []string{text, "\ufeff" + strings.ReplaceAll(text, "\n", " \r\n"), strings.Replace(text, "keep-key", "\tkeep-key # as agreed", 1), strings.ReplaceAll(text, "\n", "\n    ")} {
 		if again, err := ParseChange("next", []byte(saved)); err != nil || again.ID() != keeps.ID() {
 			t.Errorf("%q: %+v, %v", saved, again, err)
 		}

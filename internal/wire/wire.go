@@ -1,5 +1,5 @@
 // Package wire numbers the messages and requests between members. Nodes speak them, and so do
-// members that are making their key (package founding).
+// members that are making their key (package keygen).
 package wire
 
 import (
