@@ -15,6 +15,14 @@
 //	founders.txt  the cards of all members
 //	founding/     what the node has said and heard               secret
 //
+// A change of the members adds
+//
+//	next-members.txt  the change that the operator wants
+//	next/             what the node has said and heard for it      secret
+//	eras              the proofs that lead to the present era
+//
+// What a member does with all this is in package member.
+//
 // [Load] reads a home and checks that its parts belong together. Its errors contain the
 // file, the line and the key, and say what would be correct. [Create] makes the homes
 // of a new cluster.

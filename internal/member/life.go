@@ -188,7 +188,7 @@ func (l *life) work(ctx context.Context, s state, before news) (news, error) {
 	case shareless:
 		return l.recover(ctx)
 	case running:
-		return l.serve(ctx)
+		return l.runNode(ctx)
 	case over:
 		return l.help(ctx, before.end)
 	case entering:
@@ -199,8 +199,8 @@ func (l *life) work(ctx context.Context, s state, before news) (news, error) {
 	panic("member: internal error: no work for state " + s)
 }
 
-// serve runs the node. If it has no links to its peers, they may be in a later era.
-func (l *life) serve(ctx context.Context) (_ news, err error) {
+// runNode runs the node. If it has no links to its peers, they may be in a later era.
+func (l *life) runNode(ctx context.Context) (_ news, err error) {
 	if l.node == nil {
 		if l.node, err = Open(l.dir, l.options); err != nil {
 			return news{}, err
@@ -210,7 +210,7 @@ func (l *life) serve(ctx context.Context) (_ news, err error) {
 	if l.opened != nil {
 		l.opened(l.beside.ctx, l.node)
 	}
-	l.beside.start(l.node.serve)
+	l.beside.start(l.node.runParts)
 	return l.await(ctx, l.node.awaitEnd, l.node.whileUnlinked().run)
 }
 

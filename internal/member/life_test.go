@@ -40,7 +40,7 @@ func (c changed) enter(t *testing.T, n *Node) {
 		t.Fatal(err)
 	}
 	l := &life{dir: n.Home.Dir, node: n, beside: newTask(t.Context())}
-	l.beside.start(n.serve)
+	l.beside.start(n.runParts)
 	if _, err := l.enter(t.Context(), c.next, nil); err != nil {
 		t.Fatal(errors.Join(err, l.stop()))
 	}

@@ -129,8 +129,8 @@ func Keys(r home.Roster) logstore.Keys {
 	return k
 }
 
-// serve runs the node and its API until ctx ends.
-func (n *Node) serve(ctx context.Context) error {
+// runParts runs the node and its API until ctx ends.
+func (n *Node) runParts(ctx context.Context) error {
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return n.Node.Run(ctx) })
 	if n.api != nil {

@@ -1,13 +1,12 @@
 // Package member owns the life of a member: it founds a cluster or joins one, runs its node, goes from
 // era to era, gets a lost share back, and leaves.
 //
-//	carded -> founding ------------------------------> running <---------------+
-//	carded -> joining -> joined -+                       |  |                   |
-//	                             +-> entering <----------+  +-> over -> left    |
-//	                                  |  |  ^                    |              |
-//	                                  |  |  +--------------------+              |
-//	                                  |  +-> shareless -------------------------+
-//	                                  +-----------------------------------------+
+//	a founder       carded -> founding -> running
+//	a new member    carded -> joining -> joined -> entering -> running
+//	one that stays  running -> over -> entering -> running
+//	one that goes   running -> over -> left
+//	one that was offline, or did not help to make the key
+//	                running -> entering -> shareless -> running
 //
 // [transitions] is the whole table, and [life.run] the one loop around it. A member that was away has
 // missed the end of its era, and maybe of several. So in every state that waits for others, a [lookout]

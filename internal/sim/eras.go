@@ -129,7 +129,7 @@ func (w *world) beginEra(e *era) {
 }
 
 // otherMembers draws the members of the next era. Some leave, and others join, within the limits of
-// package home.
+// package member.
 func (w *world) otherMembers(e *era) []bft.ID {
 	d := w.plan.changes
 	for range 20 {
