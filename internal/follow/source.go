@@ -47,6 +47,8 @@ func (s *source) Signed(ctx context.Context, height uint64, hash bft.Hash) error
 	return err
 }
 
+// Failed decides how long a peer is distrusted: briefly if it cannot be reached or refuses, and much longer if what it
+// has sent is wrong. Never for good, because it may be repaired.
 func (s *source) Failed(peer bft.ID, err error) time.Duration {
 	if errors.Is(err, ledger.ErrEra) {
 		s.moved = true

@@ -3,8 +3,8 @@
 // next era in the same way, beside their nodes.
 //
 // Everything that a member hears is on its disk before it answers. After a crash it reads that again,
-// and says the same. The journal has secrets, so it is in a store of its own, and is deleted when the
-// node has its share.
+// and says the same. The journal has secrets, so it is in a store of its own, and is deleted once the
+// share is in coin.key. Until the next era begins, only the journal has the next share.
 //
 // A member that comes when the others already work in their new cluster asks them for its row of the
 // key (wire.AskKey). The command abad recover does the same for a member that has lost its share.

@@ -138,7 +138,8 @@ func (k *key) fits(r home.Roster) bool {
 }
 
 // load finishes what a crash has interrupted, and returns the state that follows from the files of the home. If they
-// are wrong or too few, that is running, and [Open] says why.
+// are wrong or too few, that is running, and [Open] says why. A member that was joined or over gets there again
+// from its journal or its store.
 func (l *life) load() (s state, err error) {
 	if err := home.FinishEntry(l.dir); err != nil {
 		return s, err
@@ -211,7 +212,7 @@ func (l *life) runNode(ctx context.Context) (_ news, err error) {
 		l.opened(l.beside.ctx, l.node)
 	}
 	l.beside.start(l.node.runParts)
-	return l.await(ctx, l.node.awaitEnd, l.node.whileUnlinked().run)
+	return l.await(ctx, l.node.awaitEnd, l.node.findMissedEra)
 }
 
 // help keeps the node running after the end of its era, unless it can prove the next one by itself.

@@ -29,7 +29,7 @@ const (
 
 // lookout is how a member that was offline during a change catches up: members of different eras have no links, so
 // it asks its peers for their roster until one is of a later era. Then it enters that era ([life.enter]), gets its
-// share of the key from f+1 others ([life.recover]), and runs again.
+// share of the key from f+1 others unless it has made one ([life.recover]), and runs again.
 type lookout struct {
 	atOnce bool // the first look has no pause before it
 	pause  pace.Backoff
@@ -59,8 +59,8 @@ func later(era *home.Introduction) news {
 	return news{event: laterEra, era: *era}
 }
 
-// whileUnlinked is the lookout of a running node. It asks only the peers to which it has no link.
-func (n *Node) whileUnlinked() *lookout {
+// findMissedEra is the [job] of a running node's lookout. It asks only the peers to which it has no link.
+func (n *Node) findMissedEra(ctx context.Context) (news, error) {
 	o := &lookout{pause: pace.Backoff{Min: lookPause, Max: maxLookPause}}
 	told, before := false, n.quorum.All()-1
 	o.look = func(ctx context.Context) news {
@@ -86,7 +86,7 @@ func (n *Node) whileUnlinked() *lookout {
 		}
 		return news{}
 	}
-	return o
+	return o.run(ctx)
 }
 
 // afterEnd is the lookout of a node whose era is over. It also notices that the node is out.

@@ -24,7 +24,7 @@
 // one stays and helps the others until somebody has gone. So does a node that leaves: it may be the only one
 // with the last certificate.
 //
-// The state is never stored. It follows from the files of the home ([life.load]), so a crash loses nothing.
+// The state is never stored. After a crash, the files of the home say where to begin again ([life.load]).
 package member
 
 import "fmt"

@@ -135,7 +135,7 @@ func (b *batcher) check(v batch.Value) error {
 const fresh = (ledger.MemorySpan - ledger.MaxSkew) * time.Millisecond
 
 // tooOld reports whether a value is refused at once, because the log has forgotten the time in its id and so could
-// take it twice. The rule is [ledger.Machine.Expired]. A value that expires while it waits is refused by its ticket.
+// take it twice. See [ledger.Machine.ExpiredBirths]. If a value expires while it waits, [receipts.resolve] says so.
 func (b *batcher) tooOld(born uint64) bool {
 	expired := b.expired.Load()
 	return expired != nil && expired.Has(born) && time.Since(time.UnixMilli(int64(born))).Abs() > fresh

@@ -81,8 +81,8 @@ func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
 	result, index := t.result, t.first+i
 	at, err := logPosition{result.block, result.first}, result.err
 	at.index += uint64(index - result.taken.SkippedBefore(index))
-	if repeat, skipped := result.duplicates[index]; skipped {
-		at, err = repeat.at, repeat.err
+	if v, skipped := result.skipped[index]; skipped {
+		at, err = v.at, v.err
 	}
 	if err != nil {
 		return Receipt{}, err
@@ -118,7 +118,7 @@ type batchResult struct {
 	block, first uint64 // position of the first value that the block took
 	taken        ledger.Taken
 	ahead        bool
-	duplicates   map[int]duplicate // by index in the batch: the values that the block skipped
+	skipped      map[int]skippedValue // by index in the batch: the values that the block skipped
 }
 
 func newBatchResult() *batchResult {
@@ -128,8 +128,8 @@ func newBatchResult() *batchResult {
 // markStored records that the batch is on disk.
 func (r *batchResult) markStored() { r.once.Do(func() { close(r.stored) }) }
 
-// duplicate is a value that a block skipped, because the log already has it or it has expired.
-type duplicate struct {
+// skippedValue is a value that a block skipped, because the log already has it or it has expired.
+type skippedValue struct {
 	at  logPosition
 	err error
 }
@@ -194,14 +194,14 @@ func (r receipts) resolve(own *ownBatch, taken ledger.Taken, height, first uint6
 		}
 		name := batch.At(own.data, i).Name()
 		block, at, _ := log.Place(name)
-		repeat := duplicate{at: logPosition{block, at}}
-		if repeat.at == (logPosition{}) {
-			repeat.err = expiredError(name.Birth())
+		v := skippedValue{at: logPosition{block, at}}
+		if v.at == (logPosition{}) {
+			v.err = expiredError(name.Birth())
 		}
-		if result.duplicates == nil {
-			result.duplicates = map[int]duplicate{}
+		if result.skipped == nil {
+			result.skipped = map[int]skippedValue{}
 		}
-		result.duplicates[i] = repeat
+		result.skipped[i] = v
 	}
 	close(result.known)
 }
