@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"abad/api"
 	"abad/batch"
 	"abad/bft"
 	"abad/client"
@@ -463,6 +464,16 @@ func TestOldBlocks(t *testing.T) {
 		}
 		if want := uint64(3 - skip); f.store.Height() != want {
 			t.Errorf("%s: %d blocks, not %d", name, f.store.Height(), want)
+		}
+	}
+}
+
+// A peer that was down, and then has another log, is news twice. Otherwise the log would not say why the follower stands still.
+func TestFirstFaultIsNews(t *testing.T) {
+	v := view{peers: []api.Peer{{Up: true}}}
+	for i, c := range []struct{ lied, news bool }{{false, true}, {false, false}, {true, true}, {true, false}} {
+		if got := v.failed(0, errors.New("no"), c.lied); got != c.news {
+			t.Errorf("failure %d is news: %v", i, got)
 		}
 	}
 }

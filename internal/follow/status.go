@@ -50,12 +50,12 @@ func (v *view) good(peer bft.ID, last uint64) (back bool) {
 	return back
 }
 
-// failed records a bad answer, and reports whether the one before was good.
+// failed records a bad answer, and reports whether it is news: the one before was good, or this is the peer's first fault.
 func (v *view) failed(peer bft.ID, err error, lied bool) (first bool) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	p := &v.peers[peer]
-	first = p.Up
+	first = p.Up || lied && p.Faults == 0
 	p.Up, p.Error = false, err.Error()
 	if lied {
 		p.Faults++
