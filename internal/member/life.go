@@ -162,19 +162,28 @@ func (l *life) run(ctx context.Context, s state, last func(from, to state) bool)
 	for said := (news{}); ; {
 		var err error
 		if said, err = l.work(ctx, s, said); err != nil {
-			if failed := l.stop(); failed != nil && ctx.Err() != nil {
-				return failed
-			}
-			if l.node != nil && ctx.Err() != nil {
-				l.node.log.Info("node stopped", "height", l.node.Node.Height())
-			}
-			return err
+			return l.end(ctx, err)
 		}
 		from := s
 		if s = next(s, said.event); last(from, s) {
 			return nil
 		}
 	}
+}
+
+// end stops what still runs. If the node has failed, that comes first: why may only follow from it.
+func (l *life) end(ctx context.Context, why error) error {
+	failed := l.stop()
+	switch {
+	case l.node == nil: // the making of a key has no more to say
+	case failed == nil && ctx.Err() != nil:
+		l.node.log.Info("node stopped", "height", l.node.Node.Height())
+	case ctx.Err() != nil:
+		return failed
+	case failed != nil && !errors.Is(why, failed):
+		return errors.Join(failed, why)
+	}
+	return why
 }
 
 // work does what a state is for, until an event ends it. before has ended the state before.
