@@ -16,6 +16,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/member"
 	"abad/internal/text"
+	"abad/store"
 )
 
 // keepKeyHelp names the price wherever the flag is offered.
@@ -226,6 +227,9 @@ func printMembers(w io.Writer, wants home.Change, old home.Roster) {
 	}
 	if wants.KeepKey {
 		fmt.Fprintf(w, "abad: any %d of today's shares can still sign with that key: wipe the homes of those who leave, and all old copies of homes\n", old.Group.Threshold())
+		if q.Amplify() < old.Group.Threshold() {
+			fmt.Fprintf(w, "abad: as soon as enough members want this, any %d of the next members can sign with it, also if the change is given up\n", q.Amplify())
+		}
 	}
 }
 
@@ -284,6 +288,7 @@ func joinCommand() *cli.Command {
 			if err != nil {
 				return usageError{err}
 			}
+			before, _ := home.LoadJoining(c.String("home")) // if the home is wrong, Join says why
 			err = home.Join(c.String("home"), change)
 			if errors.Is(err, home.ErrFounded) {
 				return hintf(err, "make a new home with abad card")
@@ -293,6 +298,9 @@ func joinCommand() *cli.Command {
 			}
 			fmt.Fprintln(c.App.Writer, change.Fingerprint())
 			fmt.Fprintf(c.App.ErrWriter, "abad: compare the line above with that of the members. Then: abad start --home %s\n", text.Word(c.String("home")))
+			if before != nil && before.Cluster != change.ID() && store.Free(before.Journal()) != nil {
+				fmt.Fprintln(c.App.ErrWriter, "abad: the node still runs with the list from before: stop it first")
+			}
 			suggestAccess(c)
 			return nil
 		},
@@ -392,7 +400,7 @@ func printChange(w io.Writer, c api.Change, now api.Members) {
 			is += ", is here"
 		case m.Node == nil && m.Error != "":
 			is += ", is not here yet: " + plain([]byte(m.Error))
-		case m.Node == nil && slices.Contains(c.Wanted, now.Node):
+		case m.Node == nil && slices.Contains(c.Wanted, now.Node) && (!c.KeepKey || c.Yes >= now.Needed): // until then the node does not look
 			is += ", is not here yet"
 		}
 		fmt.Fprintf(w, "%d\t%s\t%s\n", i, plain([]byte(m.Addr)), is)

@@ -47,8 +47,14 @@ era 2 node0 node2 node3 erin
 test ! -e node0/next-members.txt
 
 card=$(abad card --home frank --address $PEER5 --api-port ${API5##*:})
-for home in node0 erin node2 node3; do abad member add --home $home $card; done
+abad member add --home erin $card
 abad join --home frank erin/next-members.txt
+go frank
+until grep -q msg=founding frank.log; do sleep 0.1; done
+for home in node0 erin node2 node3; do abad member add --home $home --keep-key $card; done
+abad join --home frank erin/next-members.txt 2> told
+grep -q "still runs with the list from before" told
+die frank
 go frank
 sleep 0.$((RANDOM % 10))
 die node3

@@ -162,6 +162,11 @@ func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 	if err := check(c, roster); err != nil {
 		return err
 	}
+	if c.KeepKey {
+		if err := n.awaitWanted(ctx, c); err != nil {
+			return err
+		}
+	}
 	conf, err := n.nextConfig(c)
 	if conf == nil || err != nil {
 		return err
@@ -210,6 +215,30 @@ func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 	}
 	_, _, err = keygen.Run(ctx, *conf)
 	return err
+}
+
+// awaitWanted waits until n-f members want a change that keeps the key. To deal is to entrust this node's share of the
+// present key to the next members, for good and with their f, which may be smaller. One operator's mistake must not do that.
+func (n *Node) awaitWanted(ctx context.Context, c home.Change) error {
+	stored, _ := home.StoredChanges(n.Home.Dir) // one that cannot be read counts as new
+	if slices.ContainsFunc(stored, func(s home.Change) bool { return s.ID() == c.ID() }) {
+		return nil // it has dealt before a restart
+	}
+	for first := true; ; first = false {
+		all, err := n.changes(ctx)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(all, func(w api.Change) bool { return w.Fingerprint == c.Fingerprint() && w.Yes >= n.quorum.Wait() }) {
+			return nil
+		}
+		if first {
+			n.log.Info("the key stays, so this node deals its share only when enough members want the change", "needed", n.quorum.Wait())
+		}
+		if err := pace.Sleep(ctx, changePause); err != nil {
+			return err
+		}
+	}
 }
 
 // lastKnown adds the rules that members knew on their last link of this era, if they have none for the change

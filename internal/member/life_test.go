@@ -456,3 +456,47 @@ func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft
 		}
 	}
 }
+
+// A node deals its share of the present key only when n-f members want that. Three members have f = 0, so here
+// each of them would get the whole share.
+func TestFewOperatorsCannotGiveTheKeyAway(t *testing.T) {
+	dirs := smallCluster(t, 4)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	var nodes sync.WaitGroup
+	defer nodes.Wait()
+	defer cancel()
+	r := load(t, dirs[0]).Roster
+	wants := func(dir string) {
+		if err := home.WriteChange(dir, &home.Change{After: r.Hash(), Members: r.Cards()[:3], KeepKey: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	wants(dirs[0])
+	wants(dirs[1])
+	read, write := io.Pipe()
+	defer read.Close()
+	context.AfterFunc(ctx, func() { read.Close() })
+	for i, dir := range dirs {
+		o := Options{NoAPI: true, Output: io.Discard}
+		if i == 0 {
+			o.Output = write
+		}
+		nodes.Go(func() { _ = Run(ctx, dir, o, nil) })
+	}
+	waited := false
+	for lines := bufio.NewScanner(read); lines.Scan(); {
+		switch line := lines.Text(); {
+		case strings.Contains(line, "only when enough members want"):
+			if _, err := os.Stat(filepath.Join(dirs[0], "next")); err == nil {
+				t.Error("it has begun to deal")
+			}
+			waited = true
+			wants(dirs[2])
+		case strings.Contains(line, "msg=founding") && !waited:
+			t.Fatal("it deals although only two members want the change")
+		case strings.Contains(line, "the era has ended"):
+			return
+		}
+	}
+	t.Error("the change does not come")
+}
