@@ -50,7 +50,7 @@ func memberCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "member",
 		Usage:     "change the members of a running cluster, or its key",
-		UsageText: "abad member [--api URL | --home DIR]\nabad member renew|add|remove|replace|rekey|none --home DIR [--keep-key] [NODE] [CARD]",
+		UsageText: "abad member [--api URL | --home DIR]\nabad member renew|add|remove|replace|rekey|none --home DIR [NODE] [CARD]",
 		Description: "Without a subcommand it shows the members, the keys that the cluster has had, the changes that\n" +
 			"the members want, and who is missing.\n\n" +
 			"The operators of n-f members run the same command, each with the home of a running node. Compare\n" +

@@ -229,7 +229,7 @@ func TestManyEras(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if told, err := now.Introduction(); err != nil || len(told.Links) != len(to.Links) || told.Roster.Hash() != to.Roster.Hash() {
+	if told, err := now.Introduction(); err != nil || len(told.Links) != len(to.Links) || told.Roster.Name() != to.Roster.Name() || told.Roster.Hash() != to.Roster.Hash() {
 		t.Errorf("it tells the others of %d eras: %v", len(told.Links), err)
 	}
 }

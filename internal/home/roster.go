@@ -322,32 +322,33 @@ func listComment(name string) *regexp.Regexp {
 	return regexp.MustCompile(`(?m)^#\s*` + name + `\s*=\s*\[([\d\s,]*)\]\s*$`)
 }
 
-// list returns the numbers in such a comment.
-func (d *document) list(comment *regexp.Regexp) []string {
-	line := comment.FindStringSubmatch(d.text)
-	if line == nil {
-		return nil
+// list returns the numbers in the first so many of such comments; -1: in all.
+func (d *document) list(comment *regexp.Regexp, lines int) (numbers []string) {
+	for _, line := range comment.FindAllStringSubmatch(d.text, lines) {
+		numbers = append(numbers, strings.FieldsFunc(line[1], func(c rune) bool { return c == ',' || unicode.IsSpace(c) })...)
 	}
-	return strings.FieldsFunc(line[1], func(c rune) bool { return c == ',' || unicode.IsSpace(c) })
+	return numbers
 }
 
 // keptLines returns the part of cluster.toml that exists only after a change that has kept the key.
-func keptLines(r Roster) string {
-	if r.keptIn() == "" {
+func keptLines(r Roster) (text string) {
+	for eras := range slices.Chunk(r.keptIn(), 16) { // readers refuse long lines
+		text += "#key_kept_in = [" + strings.Join(eras, ", ") + "]\n"
+	}
+	if text == "" {
 		return ""
 	}
-	return "\n# The eras that began with new shares of the same key. This line counts too.\n#key_kept_in = [" + r.keptIn() + "]\n"
+	return "\n# The eras that began with new shares of the same key. What follows counts too.\n" + text
 }
 
-func (r Roster) keptIn() string {
-	var eras []string
+func (r Roster) keptIn() (eras []string) {
 	all := append(slices.Clone(r.Former), Former{Rules: r.Rules})
 	for i, f := range r.Former {
 		if f.Kept && all[i+1].Rules > 0 {
 			eras = append(eras, strconv.Itoa(i+2))
 		}
 	}
-	return strings.Join(eras, ", ")
+	return eras
 }
 
 // keptEras reads in which eras the key was kept.
@@ -356,7 +357,7 @@ func (d *document) keptEras(r *Roster) {
 	for i := len(r.Former) - 1; i >= 0 && r.Former[i].Key.String() == present.String(); i-- {
 		r.Former[i].Key = present
 	}
-	for _, text := range d.list(keptComment) {
+	for _, text := range d.list(keptComment, -1) {
 		era, err := strconv.ParseUint(text, 10, 32)
 		if err != nil || era < 2 || era > uint64(len(r.Former))+1 || r.KeyIn(era-1) != r.KeyIn(era) {
 			d.wrong("key_kept_in", 0, "%q is not an era that began with a change, and with the key of the one before", text)
@@ -391,7 +392,7 @@ func (r Roster) rulesSince() string {
 
 // rules reads the rules of all eras. Without a line about them they are the first ones.
 func (d *document) rules(r *Roster) {
-	list := d.list(rulesComment)
+	list := d.list(rulesComment, 1)
 	if len(list) > int(bft.NewestRules) {
 		d.wrong("rules_since", 0, "the log follows rules %d, and this release of abad knows them up to %d: install a newer one", len(list), bft.NewestRules)
 		return
@@ -456,8 +457,8 @@ func (r Roster) Members() bft.Hash {
 	if r.Rules > 0 {
 		list = append(list, "rules since "+r.rulesSince())
 	}
-	if kept := r.keptIn(); kept != "" {
-		list = append(list, "key kept in "+kept)
+	if kept := r.keptIn(); len(kept) > 0 {
+		list = append(list, "key kept in "+strings.Join(kept, ", "))
 	}
 	return bft.Sum(codec.Marshal(list))
 }
