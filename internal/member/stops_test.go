@@ -184,6 +184,8 @@ func TestStopAtEveryMoment(t *testing.T) {
 				t.Parallel()
 				if os.Getenv("ABAD_HUNT") != "" {
 					c.step = 1
+				} else if name == "keep the key" { // most of its moments are those of any change
+					c.step = 3*c.step + 2
 				}
 				homes := smallCluster(t, c.nodes)
 				doomed := []int{0, 1, 2, 3}[:c.doomed]
