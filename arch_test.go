@@ -105,7 +105,7 @@ var apart = []room{
 	{"generals", "text bft coin aba decision coin/cointest"},
 	{"netem", "text"},
 	{"attack", "codec pace bft batch rbc aba acs ledger decision net wire client home"},
-	{"bench", "pace batch net client netem"},
+	{"bench", "text pace system batch net api client netem"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench"},
 	{"cmd/abad", "text pace freeport release access bft batch coin ledger store api proof client home keygen logstore node server member . survey top doctor examples/play sim sim/flp generals netem attack bench lab"},
 }

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/pace"
+	"abad/internal/system"
 )
 
 // Config describes one run. [Config.Validate] sets the defaults.
@@ -21,9 +23,15 @@ type Config struct {
 	Rate    float64       // values per second over all connections; 0: as many as possible
 	Seconds float64       // length of the measurement
 	Warmup  time.Duration // time before the measurement
-	Clients int           // number of connections; 0: two per node, or four without a Rate
+	Clients int           // number of clients, each with a connection; 0: two per node, four without a Rate, or 1000 with Requests
 	Depth   int           // values in flight per connection if there is no Rate; 0: 65536 over all connections, or 16 MiB if that is less
 	Alone   bool          // one value at a time, on an idle cluster with one connection
+	// Requests makes each client send one value a request, and wait for the answer before it sends the next.
+	// Otherwise values are streamed.
+	Requests bool
+	// HTTP2 is how many connections of HTTP/2 to each node the clients of Requests share. 0: each client has its
+	// own, of HTTP/1.1.
+	HTTP2 int
 	// Patience is how long a connection waits for an answer before it moves its values
 	// to another node. 0: 3 s if there are Faults, otherwise 30 s.
 	Patience time.Duration
@@ -92,6 +100,12 @@ const (
 	alonePause = 100 * time.Millisecond
 	maxClients = 4096
 	maxRate    = 10_000_000
+	// defaultCallers is the number of clients with which such systems are usually compared. Four nodes let
+	// maxCallers submissions wait.
+	defaultCallers = 1000
+	maxCallers     = 16384
+	// otherFiles is what the bench needs beside its connections for each node, and once more for itself.
+	otherFiles = 8
 )
 
 // drainTime is how long to wait for answers after the last value was sent. After that, a
@@ -100,6 +114,10 @@ var drainTime = 10 * time.Second
 
 // Validate checks the configuration and sets the defaults.
 func (c Config) Validate() (Config, error) {
+	most := maxClients
+	if c.Requests {
+		most, c.Clients, c.Depth = maxCallers, cmp.Or(c.Clients, defaultCallers), cmp.Or(c.Depth, 1)
+	}
 	switch {
 	case len(c.Nodes) == 0:
 		return c, errors.New("there is no node to load")
@@ -109,8 +127,12 @@ func (c Config) Validate() (Config, error) {
 		return c, fmt.Errorf("a rate of %v values per second is not from 0 to %d", c.Rate, maxRate)
 	case !(c.Seconds > 0 && c.Seconds <= 24*3600):
 		return c, fmt.Errorf("%v seconds are not up to a day", c.Seconds)
-	case c.Clients < 0 || c.Clients > maxClients || c.Depth < 0 || c.Warmup < 0 || c.Patience < 0:
-		return c, fmt.Errorf("a number is negative, or there are more than %d clients", maxClients)
+	case c.Clients < 0 || c.Clients > most || c.Depth < 0 || c.HTTP2 < 0 || c.Warmup < 0 || c.Patience < 0:
+		return c, fmt.Errorf("a number is negative, or there are more than %d clients", most)
+	case c.Requests && (c.Alone || c.Depth > 1):
+		return c, errors.New("a client of requests has one value in flight, and is not alone")
+	case c.HTTP2 > 0 && !c.Requests:
+		return c, errors.New("only clients of requests share connections of HTTP/2")
 	case c.Alone && c.Rate > 0:
 		return c, errors.New("values that are alone have no rate")
 	}
@@ -140,7 +162,23 @@ func (c Config) Validate() (Config, error) {
 	if c.Tell == nil {
 		c.Tell = func(float64, float64) {}
 	}
-	return c, nil
+	return c, c.checkConnections(system.OpenFiles())
+}
+
+// checkConnections returns an error if connections would stay unused, or if there are too many for a process
+// that may open so many files.
+func (c Config) checkConnections(files uint64) error {
+	connections := c.Clients
+	if c.HTTP2 > 0 {
+		if perNode := (c.Clients-1)/len(c.Nodes) + 1; c.HTTP2 > perNode {
+			return fmt.Errorf("%d connections to each node are more than its %d clients", c.HTTP2, perNode)
+		}
+		connections = c.HTTP2 * len(c.Nodes)
+	}
+	if need := uint64(connections + otherFiles*(len(c.Nodes)+1)); need > files {
+		return fmt.Errorf("%d connections need %d open files, and this process may have %d: raise the limit (ulimit -n), or use fewer", connections, need, files)
+	}
+	return nil
 }
 
 // Fault is a fault of one node during a run.

@@ -14,6 +14,11 @@
 // Without a rate, the load is a closed loop. Each connection keeps a fixed number of
 // values in flight, and the result is the throughput.
 //
+// With [Config.Requests] there are many more clients, and each sends one value a request
+// (POST /v1/values), as the clients of most such systems do. Both modes work in the same
+// way, with one value in flight for each client. These clients connect to the nodes
+// directly, whatever proxy the environment names.
+//
 // # The ceiling
 //
 // The speed of the network is measured in the same run. There is one bare process for

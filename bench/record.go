@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"sync"
 	"time"
 
 	"github.com/HdrHistogram/hdrhistogram-go"
@@ -14,13 +15,13 @@ const (
 	digitsInSlot = 2
 )
 
-// record has the measurements of one connection. Only one goroutine uses it. All
-// records are merged at the end.
+// record has the measurements of a run. All clients write to it.
 type record struct {
 	start time.Time // start of the measurement
 	end   time.Time
 	slot  time.Duration // length of a part of the timeline
 
+	mu      sync.Mutex
 	latency *hdrhistogram.Histogram
 	slots   []*hdrhistogram.Histogram // latencies for each part of the timeline, by the time of the answer
 	// values counts the answers that arrived during the measurement. meant counts the
@@ -46,6 +47,8 @@ func slotLength(length time.Duration) time.Duration {
 // meant. It counts for the throughput if now is within the measurement, and for the
 // latency if meant is.
 func (r *record) answered(meant, now time.Time) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if !now.Before(r.start) && now.Before(r.end) {
 		r.values++
 		i := int(now.Sub(r.start) / r.slot)
@@ -63,6 +66,8 @@ func (r *record) answered(meant, now time.Time) {
 // unanswered records a value that has no answer at the end. Its latency is at least the
 // time until now. To leave it out would make the result too good.
 func (r *record) unanswered(meant, now time.Time) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if r.within(meant) {
 		r.meant++
 		r.missing++
@@ -76,22 +81,11 @@ func (r *record) within(meant time.Time) bool {
 
 func micros(d time.Duration) int64 { return min(max(d.Microseconds(), 1), longest) }
 
-// merge adds the record of another connection of the same run.
-func (r *record) merge(o *record) {
-	r.latency.Merge(o.latency)
-	for i, slot := range o.slots {
-		switch {
-		case slot == nil:
-		case r.slots[i] == nil:
-			r.slots[i] = slot
-		default:
-			r.slots[i].Merge(slot)
-		}
-	}
-	r.values += o.values
-	r.meant += o.meant
-	r.missing += o.missing
-	r.refused += o.refused
+// refuse records a value that a node has refused.
+func (r *record) refuse() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.refused++
 }
 
 // Moment is a part of the timeline.

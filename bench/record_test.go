@@ -79,10 +79,8 @@ func TestRecordWindow(t *testing.T) {
 		t.Fatalf("%d values, %d meant, %d missing, %d latencies", r.values, r.meant, r.missing, r.latency.TotalCount())
 	}
 	near(t, "max", float64(r.latency.Max())/1000, 4000)
-	other := newRecord(epoch, time.Second)
-	other.answered(at(120), at(170))
-	other.answered(at(920), at(970))
-	r.merge(other)
+	r.answered(at(120), at(170))
+	r.answered(at(920), at(970))
 	line := r.timeline()
 	if r.values != 4 || len(line) != 10 {
 		t.Fatalf("%d values, %d parts", r.values, len(line))

@@ -25,21 +25,22 @@ func Run(ctx context.Context, c Config) (Result, error) {
 	}
 	defer closeAll(clients)
 	start := time.Now().Add(c.Warmup)
-	length := seconds(c.Seconds)
-	stop := start.Add(length)
+	all := newRecord(start, seconds(c.Seconds))
 	var done atomic.Int64
-	workers := make([]*worker, c.Clients)
-	for i := range workers {
-		w := newWorker(c, clients, i)
-		w.record, w.stop, w.done = newRecord(start, length), stop, &done
-		if c.Rate > 0 {
-			w.sched = &schedule{start: start.Add(-c.Warmup), rate: c.Rate, clients: c.Clients, client: i}
+	sources := newSources(&c, all, &done)
+	var loaders []loader
+	if c.Requests {
+		callers, release, err := newCallers(c, clients, sources)
+		if err != nil {
+			return Result{}, err
 		}
-		workers[i] = w
+		defer release()
+		loaders = callers
+	} else {
+		loaders = newWorkers(clients, sources)
 	}
-	r := &running{conf: c, start: start, stop: stop, done: &done, sampler: newSampler(clients)}
-	cut := r.drive(ctx, workers)
-	all := newRecord(start, length)
+	r := &running{conf: c, start: start, stop: all.end, done: &done, sampler: newSampler(clients)}
+	cut := r.drive(ctx, loaders)
 	if cut != nil {
 		all.end = time.Now()
 		if c.Seconds = all.end.Sub(start).Seconds(); ctx.Err() == nil || c.Seconds <= 0 {
@@ -48,12 +49,11 @@ func Run(ctx context.Context, c Config) (Result, error) {
 	}
 	moves := 0
 	var refused error
-	for _, w := range workers {
+	for _, w := range sources {
 		if err := cmp.Or(w.lost, w.refused); done.Load() == 0 && err != nil {
 			return Result{}, fmt.Errorf("no value got in: %w", err)
 		}
 		refused = cmp.Or(refused, w.refused)
-		all.merge(w.record)
 		moves += w.moves
 	}
 	t := r.sampler.total()
@@ -78,7 +78,7 @@ type running struct {
 }
 
 // drive runs the workers, the faults and the sampler concurrently.
-func (r *running) drive(ctx context.Context, workers []*worker) error {
+func (r *running) drive(ctx context.Context, workers []loader) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	patient, giveUp := context.WithDeadline(ctx, r.stop.Add(drainTime))

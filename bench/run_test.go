@@ -320,7 +320,7 @@ func TestSuites(t *testing.T) {
 				t.Errorf("%s: wrong, or twice", s.Name)
 			}
 			names[s.Name] = true
-			c := Config{Size: s.Size, Rate: s.Rate, Seconds: s.Seconds, Warmup: s.Warmup, Clients: s.Clients, Alone: s.Alone, Faults: s.Faults}
+			c := Config{Size: s.Size, Rate: s.Rate, Seconds: s.Seconds, Warmup: s.Warmup, Clients: s.Clients, Alone: s.Alone, Requests: s.Requests, HTTP2: s.HTTP2, Faults: s.Faults}
 			for range s.Nodes {
 				c.Nodes = append(c.Nodes, Node{Process: dummy{}})
 			}

@@ -11,22 +11,24 @@ import (
 
 // Scenario is a run on its own cluster.
 type Scenario struct {
-	Name    string // also the name of its file
-	What    string // description for the table
-	Target  string // target for the table; can be empty
-	Nodes   int
-	Size    int
-	Rate    float64 // 0: as many as possible
-	Seconds float64
-	Warmup  time.Duration
-	Clients int
-	Alone   bool // one value at a time
-	Idle    bool // no values at all
-	Ceiling bool // also measure the ceiling, before and after the run
-	Retain  int  // number of blocks whose payload the nodes keep; 0: all
-	Faults  []Fault
-	Network netem.Network
-	Delay   time.Duration // the delay of Network, if all links have the same
+	Name     string // also the name of its file
+	What     string // description for the table
+	Target   string // target for the table; can be empty
+	Nodes    int
+	Size     int
+	Rate     float64 // 0: as many as possible
+	Seconds  float64
+	Warmup   time.Duration
+	Clients  int
+	Requests bool // one value a request
+	HTTP2    int  // see [Config]
+	Alone    bool // one value at a time
+	Idle     bool // no values at all
+	Ceiling  bool // also measure the ceiling, before and after the run
+	Retain   int  // number of blocks whose payload the nodes keep; 0: all
+	Faults   []Fault
+	Network  netem.Network
+	Delay    time.Duration // the delay of Network, if all links have the same
 	// Figure returns the result for the table.
 	Figure func(Result) string
 }
@@ -66,6 +68,10 @@ func Suite(full bool) []Scenario {
 			s.Figure = func(r Result) string {
 				return fmt.Sprintf("%.3f (%.1f of %.1f MB/s)", r.AfterWire, r.After, r.AfterCeiling)
 			}
+		}),
+		with(func(s *Scenario) {
+			s.Name, s.What = "requests", "one value a request, 1,000 clients: p50, CPU per value"
+			s.Requests, s.Figure = true, perRequest
 		}),
 		with(func(s *Scenario) {
 			s.Name, s.What, s.Target = "rate5000", "p50 / p99 at 5,000 values/s, n=4", "8 / 40 ms"
@@ -140,6 +146,8 @@ func wireRatio(r Result) string {
 }
 
 func latencies(r Result) string { return fmt.Sprintf("%.1f / %.1f ms", r.P50, r.P99) }
+
+func perRequest(r Result) string { return fmt.Sprintf("%.1f ms, %.0f µs", r.P50, r.CPUPerValue/1000) }
 
 func inDelays(r Result) string { return fmt.Sprintf("%.2f", r.P50D) }
 

@@ -125,6 +125,9 @@ func pool(conf Config, connections int) *http.Client {
 	}
 }
 
+// URL returns [Config.URL] in full: with its scheme, and without a slash at the end.
+func (c *Client) URL() string { return c.nodes.own() }
+
 // Close closes idle connections.
 func (c *Client) Close() {
 	c.submits.CloseIdleConnections()

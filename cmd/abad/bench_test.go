@@ -67,6 +67,10 @@ func TestBenchOfARunningCluster(t *testing.T) {
 	if !strings.Contains(text, "one value at a time") || !strings.Contains(text, "1 nodes") {
 		t.Error(text)
 	}
+	text = abad(t, "bench", "--cluster", file, "--requests", "--clients", "20", "--seconds", "1", "--warmup", "0s")
+	if !strings.Contains(text, "one value a request from 20 clients") {
+		t.Error(text)
+	}
 	profiles := filepath.Join(t.TempDir(), "profiles")
 	abad(t, "bench", "--nodes", "1", "--seconds", "2", "--warmup", "0s", "--profile", profiles)
 	for _, kind := range []string{"profile", "allocs", "mutex", "block"} {
@@ -82,6 +86,8 @@ func TestBenchUsage(t *testing.T) {
 		{"--delay", "-1s"}, {"--delay", "1ms", "--matrix", "regions"}, {"--rate", "-1"}, {"--size", "0"}, {"--seconds", "0"},
 		{"--rate", "5", "--rate", "x"}, {"--rate", "5", "--rate", "-1"}, {"--clients", "-1"}, {"--alone", "--rate", "1"},
 		{"--suite", "long"}, {"--kill", "3@1", "--rate", "1", "--rate", "2"}, {"--cluster", "x", "--ceiling"}, {"extra"},
+		{"--requests", "--alone"}, {"--requests", "--idle"}, {"--requests", "--depth", "2"}, {"--requests", "--clients", "16385"},
+		{"--http2", "1"}, {"--requests", "--http2", "0"}, {"--requests", "--http2", "251"},
 		{"attack", "--rate", "-1"}, {"attack", "--seconds", "0"}, {"attack", "--only", "nothing like this"}, {"attack", "extra"},
 	} {
 		cmd := program(t, append([]string{"bench"}, args...)...)

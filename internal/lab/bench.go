@@ -167,7 +167,7 @@ func (b Bench) config(nodes []bench.Node) bench.Config {
 	s := b.Scenario
 	return bench.Config{
 		Nodes: nodes, Client: b.Access, Size: s.Size, Seconds: s.Seconds, Warmup: s.Warmup, Clients: s.Clients, Depth: b.Depth,
-		Alone: s.Alone, Faults: s.Faults, Delay: s.Delay,
+		Alone: s.Alone, Requests: s.Requests, HTTP2: s.HTTP2, Faults: s.Faults, Delay: s.Delay,
 	}
 }
 

@@ -1,0 +1,290 @@
+package bench
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/tls"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/client"
+	"abad/internal/pace"
+	"abad/internal/text"
+)
+
+// caller is a client that sends one value a request, and waits for the answer before it sends the next.
+// If the node does not answer, the caller moves to another.
+type caller struct {
+	*source
+	lines []line // to all nodes, in the order in which the caller tries them
+	node  int    // index of the current node in lines
+}
+
+// line carries requests to one node.
+type line interface {
+	// post sends POST /v1/values and returns the answer, whose body is valid until the next call.
+	post(ctx context.Context, id batch.ValueID, payload []byte) (status int, body []byte, err error)
+	close()
+}
+
+const (
+	// refusedPause keeps callers that a node refuses from using up the processors.
+	refusedPause = 100 * time.Millisecond
+	// maxAnswer is many times the size of a receipt or an error.
+	maxAnswer = 64 << 10
+)
+
+// newCallers makes a caller of each source. release closes the connections that they have shared.
+func newCallers(c Config, clients []*client.Client, sources []*source) (callers []loader, release func(), err error) {
+	doors := make([]*door, len(clients))
+	for i, to := range clients {
+		if doors[i], err = newDoor(c, to.URL()); err != nil {
+			return nil, nil, err
+		}
+	}
+	for i, s := range sources {
+		w := &caller{source: s}
+		for _, d := range itinerary(doors, i) {
+			w.lines = append(w.lines, d.line(i/len(doors)))
+		}
+		callers = append(callers, w)
+	}
+	return callers, func() {
+		for _, d := range doors {
+			for _, via := range d.shared {
+				via.CloseIdleConnections()
+			}
+		}
+	}, nil
+}
+
+// run sends values until the end of the measurement, and waits for the last answer until ctx ends.
+func (w *caller) run(ctx context.Context) error {
+	defer func() { w.lines[w.node].close() }()
+	for {
+		meant, ok := time.Now(), true
+		if w.sched != nil {
+			meant, ok = w.awaitDue(ctx)
+		}
+		if !ok || ctx.Err() != nil || !meant.Before(w.stop) {
+			w.recordMissed(time.Now())
+			return nil
+		}
+		v := w.draw(meant)
+		a, err := w.submit(ctx, v)
+		switch {
+		case unwelcome(err):
+			return err
+		case err != nil:
+			w.record.unanswered(v.meant, time.Now())
+			w.recordMissed(time.Now())
+			return nil
+		}
+		w.count(v, a)
+		if a.Err != nil && w.sched == nil {
+			_ = pace.Sleep(ctx, refusedPause) // the loop ends with ctx
+		}
+	}
+}
+
+// submit sends a value until it has an answer. It gives up when ctx ends, or when no node is left after the measurement.
+func (w *caller) submit(ctx context.Context, v sent) (client.Answer, error) {
+	for failed := 0; ; {
+		a, err := w.ask(ctx, v)
+		switch {
+		case err == nil || unwelcome(err) || ctx.Err() != nil:
+			return a, err
+		case failed >= len(w.lines) && !time.Now().Before(w.stop):
+			w.lost = err
+			return a, err
+		}
+		w.lines[w.node].close()
+		w.node = (w.node + 1) % len(w.lines)
+		w.moves++
+		failed++
+		if err := pace.Sleep(ctx, movePause); err != nil {
+			return a, err
+		}
+	}
+}
+
+// ask sends one request. An error means that the value has to be sent again, or that the caller is not let in.
+func (w *caller) ask(ctx context.Context, v sent) (client.Answer, error) {
+	status, body, err := w.lines[w.node].post(ctx, v.id, w.value(v))
+	a := client.Answer{ID: v.id, Came: time.Now()}
+	switch {
+	case err != nil:
+		return a, err
+	case status == http.StatusAccepted:
+		return a, errImpatient
+	case status == http.StatusOK:
+		if json.Unmarshal(body, &a.Receipt) != nil || a.Receipt.ID != v.id {
+			return a, fmt.Errorf("%w: the receipt for value %s is %.200q", client.ErrProtocol, v.id, body)
+		}
+		return a, nil
+	}
+	why := api.Error{Error: http.StatusText(status)}
+	_ = json.Unmarshal(body, &why) // otherwise the status has to do
+	refusal := &client.Error{Status: status, Message: why.Error, Hint: why.Hint}
+	if unwelcome(refusal) || status >= http.StatusInternalServerError {
+		return a, refusal
+	}
+	a.Err = refusal
+	return a, nil
+}
+
+// door has what all lines to one node share.
+type door struct {
+	url      *url.URL // of POST /v1/values
+	header   http.Header
+	head     []byte // of a request in HTTP/1.1, up to the value's id
+	tls      *tls.Config
+	patience time.Duration
+	shared   []*http.Transport // one for each connection of HTTP/2
+}
+
+func newDoor(c Config, base string) (*door, error) {
+	u, err := url.Parse(base + "/v1/values")
+	if err != nil {
+		return nil, err
+	}
+	d := &door{
+		url: u, header: http.Header{"Content-Type": {"application/octet-stream"}, "User-Agent": {"abad"}}, patience: c.Patience,
+		tls: &tls.Config{MinVersion: tls.VersionTLS13, RootCAs: c.Client.RootCAs, ServerName: u.Hostname()},
+	}
+	if token := text.Trim(c.Client.Token); token != "" {
+		d.header.Set("Authorization", "Bearer "+token)
+	}
+	var head bytes.Buffer
+	fmt.Fprintf(&head, "POST %s HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n", u.RequestURI(), u.Host, c.Size)
+	_ = d.header.Write(&head) // a buffer takes everything
+	d.head = append(head.Bytes(), api.IDHeader+": "...)
+	var only http.Protocols
+	only.SetHTTP2(true)
+	only.SetUnencryptedHTTP2(true)
+	for range c.HTTP2 {
+		d.shared = append(d.shared, &http.Transport{
+			Protocols: &only, TLSClientConfig: d.tls.Clone(), MaxConnsPerHost: 1, DisableCompression: true,
+			HTTP2: &http.HTTP2Config{StrictMaxConcurrentRequests: true},
+		})
+	}
+	return d, nil
+}
+
+// line returns the line of the node's caller with this number.
+func (d *door) line(caller int) line {
+	if len(d.shared) > 0 {
+		return &sharedLine{door: d, via: d.shared[caller%len(d.shared)]}
+	}
+	return &ownLine{door: d}
+}
+
+// ownLine is a connection of HTTP/1.1. It does without [http.Transport], whose three goroutines for a request would
+// take as much from the processors as the node that answers.
+type ownLine struct {
+	*door
+	conn    net.Conn // nil: not connected
+	unwatch func() bool
+	limited io.LimitedReader // what an answer may still take
+	in      *bufio.Reader
+	out     *bufio.Writer
+	body    bytes.Buffer
+}
+
+func (l *ownLine) connect(ctx context.Context) error {
+	dialer := &net.Dialer{Timeout: l.patience}
+	dial, port := dialer.DialContext, "80"
+	if l.url.Scheme == "https" {
+		dial, port = (&tls.Dialer{NetDialer: dialer, Config: l.tls}).DialContext, "443"
+	}
+	conn, err := dial(ctx, "tcp", net.JoinHostPort(l.url.Hostname(), cmp.Or(l.url.Port(), port)))
+	if err != nil {
+		return err
+	}
+	l.conn, l.limited.R, l.in, l.out = conn, conn, bufio.NewReader(&l.limited), bufio.NewWriter(conn)
+	l.unwatch = context.AfterFunc(ctx, func() { conn.Close() })
+	return nil
+}
+
+func (l *ownLine) post(ctx context.Context, id batch.ValueID, payload []byte) (int, []byte, error) {
+	if l.conn == nil {
+		if err := l.connect(ctx); err != nil {
+			return 0, nil, unreachable(l.url, err)
+		}
+	}
+	_ = l.conn.SetDeadline(time.Now().Add(l.patience)) // if it is closed, Flush says so
+	l.out.Write(append(hex.AppendEncode(append(l.out.AvailableBuffer(), l.head...), id[:]), "\r\n\r\n"...))
+	l.out.Write(payload)
+	if err := l.out.Flush(); err != nil {
+		return 0, nil, unreachable(l.url, err)
+	}
+	l.limited.N = 2 * maxAnswer // with the header
+	resp, err := http.ReadResponse(l.in, nil)
+	if err == nil {
+		err = readAnswer(&l.body, resp)
+	}
+	if err != nil {
+		return 0, nil, unreachable(l.url, err)
+	}
+	if resp.Close {
+		l.close()
+	}
+	return resp.StatusCode, l.body.Bytes(), nil
+}
+
+func (l *ownLine) close() {
+	if l.conn != nil {
+		l.unwatch()
+		l.conn.Close()
+		l.conn = nil
+	}
+}
+
+// sharedLine is a stream at a time of a connection of HTTP/2.
+type sharedLine struct {
+	*door
+	via  *http.Transport
+	body bytes.Buffer
+}
+
+func (l *sharedLine) post(ctx context.Context, id batch.ValueID, payload []byte) (int, []byte, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, l.patience, errImpatient)
+	defer cancel()
+	req := &http.Request{
+		Method: http.MethodPost, URL: l.url, Header: l.header.Clone(),
+		Body: io.NopCloser(bytes.NewReader(payload)), ContentLength: int64(len(payload)),
+	}
+	req.Header.Set(api.IDHeader, id.String())
+	resp, err := l.via.RoundTrip(req.WithContext(ctx))
+	if err == nil {
+		err = readAnswer(&l.body, resp)
+	}
+	if err != nil {
+		return 0, nil, unreachable(l.url, fmt.Errorf("over HTTP/2, which nodes of older releases do not speak: %w", err))
+	}
+	return resp.StatusCode, l.body.Bytes(), nil
+}
+
+// close leaves the connection to the other lines.
+func (l *sharedLine) close() {}
+
+func readAnswer(into *bytes.Buffer, resp *http.Response) error {
+	defer resp.Body.Close()
+	into.Reset()
+	_, err := into.ReadFrom(io.LimitReader(resp.Body, maxAnswer))
+	return err
+}
+
+func unreachable(u *url.URL, err error) error {
+	return fmt.Errorf("%s://%s: %w: %w", u.Scheme, u.Host, client.ErrUnreachable, err)
+}
