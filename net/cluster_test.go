@@ -40,6 +40,7 @@ type testCluster struct {
 	peers []Peer
 	nodes []*testNode
 	adapt func(*Config)
+	older bool                  // raw peers have the QUIC settings of release 112e69c
 	air   *simnet.PerfectRouter // the network under synctest; nil: sockets are real
 }
 

@@ -17,6 +17,9 @@
 //	          request:  kind (u8) | length (u32) | body
 //	          answer:   0 | length (u32) | answer      or  1 | length (u32) | error text
 //
+// The transport answers one request by itself: that of kind 255 with 2,904 bytes, which shows
+// that large packets still get through (see smallPacket).
+//
 // Votes are sent on the control stream. It has priority over requests, and these have
 // priority over pushes. If a receiver does not read a push, votes still get through
 // (see streamWindow).

@@ -32,7 +32,7 @@ func (e *AnswerError) Error() string { return fmt.Sprintf("node %d answered: %q"
 // Application error codes for closing connections (RFC 9000, section 20.2). The reason
 // is also sent as text.
 const (
-	codeShutdown  quic.ApplicationErrorCode = 1 // the node is stopping
+	codeShutdown  quic.ApplicationErrorCode = 1 // the node is stopping, or ends the link for a reason that is no failure
 	codeReplaced  quic.ApplicationErrorCode = 2 // the peer has made a newer connection
 	codeRefused   quic.ApplicationErrorCode = 3 // the HELLO does not match
 	codeViolation quic.ApplicationErrorCode = 4 // the peer has violated the wire format
@@ -69,7 +69,7 @@ func closing(err error) (quic.ApplicationErrorCode, string) {
 	var bad *violation
 	var no *refusal
 	switch {
-	case errors.Is(err, errShutdown):
+	case errors.Is(err, errShutdown), errors.Is(err, errWiden):
 		return codeShutdown, err.Error()
 	case errors.Is(err, errReplaced):
 		return codeReplaced, err.Error()
@@ -124,7 +124,7 @@ func benign(err error) bool {
 		return app.ErrorCode == codeShutdown || app.ErrorCode == codeReplaced && !app.Remote
 	}
 	return errors.Is(err, errShutdown) || errors.Is(err, errReplaced) || errors.Is(err, context.Canceled) ||
-		errors.Is(err, quic.ErrTransportClosed)
+		errors.Is(err, errWiden) || errors.Is(err, quic.ErrTransportClosed)
 }
 
 // kindOf returns the kind of an error, without the parts that a peer can choose.

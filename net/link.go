@@ -32,6 +32,9 @@ type peer struct {
 	lost    time.Time  // end of the last link
 	rules   bft.Rules  // see PeerStats
 
+	widest     int           // the largest packet size of all links
+	widenAfter time.Duration // see widenMin
+
 	word   sync.Mutex // held while a line about the link is logged
 	saidUp bool       // whether the last line said that the link is up
 }
@@ -51,6 +54,7 @@ type link struct {
 	their  hello
 	pushes chan push
 	slots  chan struct{}       // limits the pushes that are handled at once
+	asking chan struct{}       // limits the requests of this node, see ownRequests
 	room   *semaphore.Weighted // for answers, in bytes
 	since  time.Time
 
@@ -70,6 +74,7 @@ func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 		own:    t.newHello(),
 		pushes: make(chan push, t.conf.Limits.PushQueue),
 		slots:  make(chan struct{}, pushHandlers),
+		asking: make(chan struct{}, ownRequests),
 		room:   semaphore.NewWeighted(maxAnswers),
 		since:  time.Now(),
 		done:   make(chan struct{}),
@@ -317,6 +322,7 @@ func (l *link) watchSilence() error {
 	defer tick.Stop()
 	ctx := l.conn.Context()
 	var w watched
+	var way path
 	for {
 		select {
 		case <-ctx.Done():
@@ -336,6 +342,9 @@ func (l *link) watchSilence() error {
 			}
 			if w.silent && now.Sub(w.since) >= 2*patience {
 				return errSilent
+			}
+			if err := l.lookAtPath(&way, now, s, w.silent); err != nil {
+				return err
 			}
 		}
 	}

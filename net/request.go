@@ -65,6 +65,12 @@ func (t *Transport) Request(ctx context.Context, to bft.ID, kind byte, body []by
 }
 
 func (l *link) request(ctx context.Context, kind byte, body []byte, limit int, gotOn func(bytes int)) ([]byte, error) {
+	select {
+	case l.asking <- struct{}{}: // those who hold a place leave it when the link ends
+		defer func() { <-l.asking }()
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
 	stream, err := l.conn.OpenStreamSync(ctx)
 	if err != nil {
 		return nil, err
@@ -177,6 +183,10 @@ func (l *link) serveRequest(stream *quic.Stream) error {
 		if err := pace.Sleep(l.conn.Context(), wait); err != nil {
 			return err
 		}
+	}
+	if isProbe(kind, body) {
+		stream.SetPriority(urgencyControl, true)
+		return onlyViolation(writeBlock(stream, answered, nil))
 	}
 	status, answer, room, err := l.answerInRoom(stream.Context(), kind, body)
 	if err != nil {

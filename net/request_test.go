@@ -94,7 +94,7 @@ func TestRequestEnds(t *testing.T) {
 			}
 		})
 	}
-	for range requestStreams {
+	for range ownRequests {
 		<-entered
 	}
 	if len(entered) != 0 {
@@ -204,9 +204,10 @@ func TestRequestsOverTheBudget(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	var asking sync.WaitGroup
-	for range requestStreams {
+	for range ownRequests {
 		asking.Go(func() { _, _ = c.nodes[1].Request(ctx, 0, 0, nil, 0, nil) })
 	}
+	go c.nodes[1].peers[0].current().probe(ctx) // it has the last stream, and waits like the others
 	eventually(t, "all wait", func() bool { return delayed() == requestStreams })
 	cancel()
 	asking.Wait()

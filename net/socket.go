@@ -106,6 +106,8 @@ const (
 	// peer cancels a request, it still counts until the server has finished with its
 	// stream.
 	requestStreams = 32
+	// ownRequests is the number of requests that a node has open at once. It leaves a stream for a probe.
+	ownRequests = requestStreams - 1
 
 	unreadAtMost = pushStreams*streamWindow + maxStreamWindow + requestStreams*maxRequest
 )
@@ -127,12 +129,6 @@ const (
 // with a stateless reset. So a node notices within KeepAlive that its peer has restarted.
 const connectionIDLength = 14
 
-// packetSize is the packet size that every path can carry. IPv6 guarantees 1,280 bytes
-// (RFC 8200, section 5), and 48 of them are IP and UDP headers. QUIC would search for a
-// larger size, but never for a smaller one. If the path became narrower during a link,
-// as with a VPN, all larger packets would be lost.
-const packetSize = 1280 - 48
-
 func quicConfig(t Timing) *quic.Config {
 	return &quic.Config{
 		Versions:                       []quic.Version{quic.Version1},
@@ -145,8 +141,8 @@ func quicConfig(t Timing) *quic.Config {
 		MaxIncomingStreams:             requestStreams + 1, // one of them is the control stream
 		MaxIncomingUniStreams:          pushStreams,
 		RequireStreamCreditRelease:     true, // a stream counts until this node has finished with it
-		InitialPacketSize:              packetSize,
-		DisablePathMTUDiscovery:        true,
+		InitialPacketSize:              smallPacket,
+		EnableDatagrams:                true,  // only for packetSize; quic-go keeps 128 of a peer's datagrams, and drops the others
 		Allow0RTT:                      false, // an attacker can replay early data
 	}
 }

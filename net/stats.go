@@ -20,14 +20,15 @@ type Stats struct {
 
 // PeerStats has the statistics for one peer.
 type PeerStats struct {
-	Up        bool
-	Since     time.Time // start of the current link, or end of the last one; zero: there was none
-	Addr      string    // remote address of the current link
-	RTT       time.Duration
-	Window    uint64    // congestion window of the current link: the maximum number of bytes in flight
-	Links     uint64    // number of links so far, which is one more than reconnects
-	LastError string    // the reason for the last failure
-	Rules     bft.Rules // the newest rules that the peer's program knows, up to our own, according to the last link
+	Up         bool
+	Since      time.Time // start of the current link, or end of the last one; zero: there was none
+	Addr       string    // remote address of the current link
+	RTT        time.Duration
+	Window     uint64    // congestion window of the current link: the maximum number of bytes in flight
+	PacketSize int       // of this node's full packets on the current link, without UDP and IP; 0: unknown
+	Links      uint64    // number of links so far, which is one more than reconnects
+	LastError  string    // the reason for the last failure
+	Rules      bft.Rules // the newest rules that the peer's program knows, up to our own, according to the last link
 
 	Wire    Wire    // sum over all links
 	Control Traffic // in frames
@@ -109,6 +110,7 @@ func (p *peer) stats() PeerStats {
 		s.Addr = l.conn.RemoteAddr().String()
 		quic := l.conn.ConnectionStats()
 		s.RTT, s.Window = quic.SmoothedRTT, quic.CongestionWindow
+		s.PacketSize = packetSize(l.conn)
 		s.PushQueue = len(l.pushes)
 	}
 	s.Wire = p.wire
