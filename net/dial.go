@@ -30,6 +30,21 @@ const (
 	dialTurn = time.Second
 )
 
+// eagerFor is how long after the end of a link dials are given up as soon as the link would have counted as
+// silent. QUIC repeats the first packets of a dial after 0.2, 0.6 and 1.4 s, so short dials find out sooner
+// that a partition has healed. They cost twice as much, and would all fail if the path had become much slower.
+const eagerFor = 2 * time.Minute
+
+// dialTiming returns the times for the next dial to a peer.
+func (p *peer) dialTiming(t Timing, now time.Time) Timing {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.lost.IsZero() && now.Sub(p.lost) < eagerFor {
+		t.Handshake = min(t.Handshake, p.patience)
+	}
+	return t
+}
+
 // waitToDial waits until this node may dial. The caller must call ended when the dial has an answer.
 func (t *Transport) waitToDial(ctx context.Context) (ended func(), err error) {
 	select {
@@ -57,8 +72,8 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 			return
 		}
 		t.log.linkLost(p, err, time.Now())
-		if time.Since(began) > b.Max {
-			b.Reset() // there was a link, so the peer does not refuse us
+		if time.Since(began) >= b.Max {
+			b.Reset() // there was a link, or no answer, so the peer does not refuse us
 		}
 		wait := jitter(b.Next(), rand.Float64())
 		if remoteCode(err, codeReplaced) {
@@ -81,7 +96,7 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 	if err != nil {
 		return err
 	}
-	conn, err := tr.Dial(ctx, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing))
+	conn, err := tr.Dial(ctx, addr, t.who.dialing(p.id), quicConfig(p.dialTiming(t.conf.Timing, time.Now())))
 	if err != nil {
 		if cause := causeOf(err); cause != CauseHandshake {
 			t.refusals.count(cause) // somebody answered, but not the right peer

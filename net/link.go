@@ -22,15 +22,16 @@ type peer struct {
 	budget budget // for its requests, on all links
 	pushes budget // for its pushes; the limit is some 300 per second, which only tiny pushes reach
 
-	mu      sync.Mutex
-	link    *link // the current one; nil if the peer is down
-	linked  pace.Broadcast
-	waiting *quic.Conn // accepted, but without a HELLO yet
-	asking  *quic.Conn // for the roster
-	lastErr string     // the reason for the last failure
-	wire    Wire       // sum over all links, see sumWire
-	lost    time.Time  // end of the last link
-	rules   bft.Rules  // see PeerStats
+	mu       sync.Mutex
+	link     *link // the current one; nil if the peer is down
+	linked   pace.Broadcast
+	waiting  *quic.Conn    // accepted, but without a HELLO yet
+	asking   *quic.Conn    // for the roster
+	lastErr  string        // the reason for the last failure
+	wire     Wire          // sum over all links, see sumWire
+	lost     time.Time     // end of the last link
+	patience time.Duration // of that link, see link.patience
+	rules    bft.Rules     // see PeerStats
 
 	widest     int           // the largest packet size of all links
 	widenAfter time.Duration // see widenMin
@@ -188,7 +189,7 @@ func (l *link) detach() {
 	l.peer.mu.Lock()
 	l.peer.sumWire(l)
 	if l.peer.link == l {
-		l.peer.link, l.peer.lost = nil, time.Now()
+		l.peer.link, l.peer.lost, l.peer.patience = nil, time.Now(), l.patience(l.conn.ConnectionStats())
 	}
 	l.peer.mu.Unlock()
 	// Push holds the lock when it adds something, so no more pushes can follow.
@@ -317,8 +318,7 @@ func (l *link) writeFrames() error {
 // section 6.2.1). If the network is down for ten seconds, the old connection may take
 // another ten seconds to notice that it is up again.
 func (l *link) watchSilence() error {
-	silence := l.conf.Timing.Silence
-	tick := time.NewTicker(silence / 2)
+	tick := time.NewTicker(l.conf.Timing.Silence / 2)
 	defer tick.Stop()
 	ctx := l.conn.Context()
 	var w watched
@@ -332,7 +332,7 @@ func (l *link) watchSilence() error {
 				l.log.linkStillUp(l.peer, l.conn.RemoteAddr(), now)
 			}
 			s := l.conn.ConnectionStats()
-			patience := max(silence, 3*(s.SmoothedRTT+4*s.MeanDeviation)) // RFC 9002, section 6.2.1
+			patience := l.patience(s)
 			event := Event{From: l.peer.id}
 			event.Kind = w.observe(now, patience, s.PacketsReceived, s.PacketsSent)
 			if event.Kind != 0 {
@@ -348,6 +348,11 @@ func (l *link) watchSilence() error {
 			}
 		}
 	}
+}
+
+// patience returns how long the peer can leave packets unanswered before it counts as silent.
+func (l *link) patience(s quic.ConnectionStats) time.Duration {
+	return max(l.conf.Timing.Silence, 3*(s.SmoothedRTT+4*s.MeanDeviation)) // RFC 9002, section 6.2.1
 }
 
 // watched has the packet counters of a link at the last look.
