@@ -73,16 +73,16 @@ func (b *batcher) enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	t, err := b.add(came, vs)
-	count := 1
 	if err == nil {
-		count = t.count
+		b.submissions[OutcomeAccepted] += uint64(t.count)
+		return t, nil
 	}
 	for outcome, why := range outcomes {
 		if errors.Is(err, why) {
-			b.submissions[outcome] += uint64(count)
+			b.submissions[outcome]++
 		}
 	}
-	return t, err
+	return nil, err
 }
 
 func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
@@ -95,6 +95,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 	if b.open == nil {
 		b.open = newOwnBatch(b.expectedSize())
 		b.queued += int64(b.open.builder.Size())
+		pace.Wake(b.wake) // further values change nothing for next
 	}
 	t := &Ticket{submitted: came, result: b.open.result, first: len(b.open.submitted)}
 	for i, v := range vs {
@@ -106,7 +107,6 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		b.queued += sizeInBatch(v)
 		t.count++
 	}
-	pace.Wake(b.wake)
 	return t, nil
 }
 
@@ -345,13 +345,13 @@ func (b *batcher) epochOpens(at time.Time, rest time.Duration) {
 	if at.Equal(b.opens) {
 		return
 	}
-	now, before := time.Now(), b.sealBy
+	now := time.Now()
 	b.opens, b.maxWait, b.sealBy = at, 2*rest, now
 	if !at.IsZero() {
 		b.maxWait = max(b.maxWait, at.Sub(now))
 		b.sealBy = now.Add(b.maxWait)
 	}
-	if b.open != nil && b.sealBy.Before(before) {
+	if b.open != nil {
 		pace.Wake(b.wake)
 	}
 }

@@ -52,14 +52,14 @@ func needed(path, method string) access.Role {
 
 // authorise checks that the request has a token or session with this role (RFC 6750).
 func (s *Server) authorise(w *reply, r *http.Request, role access.Role) error {
-	policy := s.conf.Policy()
-	if role == access.Nobody || !policy.Enforced {
+	if role == access.Nobody || !w.policy.Enforced {
 		return nil
 	}
-	grant, known := s.sessions.find(r, policy.Grants)
-	if len(r.Header.Values("Authorization")) > 0 {
-		grant, known = bearer(r, policy.Grants)
-	} else if !known {
+	var grant access.Grant
+	var known bool
+	if len(r.Header["Authorization"]) > 0 {
+		grant, known = bearer(r, w.policy.Grants)
+	} else if grant, known = s.sessions.find(r, w.policy.Grants); !known {
 		w.Header().Set("WWW-Authenticate", `Bearer realm="abad"`)
 		return problemf(http.StatusUnauthorized, "a token is needed here").
 			withHint(`send "Authorization: Bearer TOKEN" with one of role %s; whoever runs the node makes it: abad token new NAME --role %s`, role, role)
@@ -70,11 +70,9 @@ func (s *Server) authorise(w *reply, r *http.Request, role access.Role) error {
 			withHint("each node has tokens of its own, unless their hashes were copied; abad token list --home DIR shows whose there are").
 			because("token")
 	}
-	for out := w; out != nil; out = out.outer {
-		out.who, out.client = grant.Name, tokenClient+grant.Name
-		if grant.Role == access.App {
-			out.topics = grant.Name + "/"
-		}
+	w.who, w.client = grant.Name, tokenClient+grant.Name
+	if grant.Role == access.App {
+		w.topics = grant.Name + "/"
 	}
 	if grant.Role < role {
 		w.Header().Set("WWW-Authenticate", `Bearer realm="abad", error="insufficient_scope", scope="`+role.String()+`"`)
@@ -103,8 +101,8 @@ func anyOrigin(path string) bool {
 
 // admit refuses requests that a browser sends for another site's page. While no token is needed, it
 // also refuses what proxies forward.
-func (s *Server) admit(r *http.Request) error {
-	open := !s.conf.Policy().Enforced
+func (s *Server) admit(r *http.Request, policy access.Policy) error {
+	open := !policy.Enforced
 	if r.URL.Path == "/healthz" || r.URL.Path == "/readyz" {
 		return nil
 	}
@@ -121,7 +119,7 @@ func (s *Server) admit(r *http.Request) error {
 	}
 	// HTTP/1.0 requests may have no host, but browsers do not use it. If a token is needed, DNS
 	// rebinding is useless, because the browser has none to send.
-	if r.Host != "" && !loopback(host) && open {
+	if open && r.Host != "" && !loopback(host) {
 		return problemf(http.StatusMisdirectedRequest, "the host %q is not this API's", short(r.Host)).
 			withHint("call it by 127.0.0.1, [::1] or localhost; other names are refused because a web page could use one to reach you (DNS rebinding)").
 			because("host")
@@ -138,7 +136,7 @@ func (s *Server) admit(r *http.Request) error {
 // includes GET: such a page could not read a backup, but could still start one. OPTIONS is allowed,
 // because it only asks.
 func (s *Server) crossOrigin(r *http.Request) bool {
-	if r.Method == http.MethodOptions {
+	if r.Method == http.MethodOptions || r.Header["Sec-Fetch-Site"] == nil && r.Header["Origin"] == nil { // no browser
 		return false
 	}
 	changing := *r
@@ -150,6 +148,10 @@ func (s *Server) crossOrigin(r *http.Request) bool {
 // 7239 and RFC 9110 (section 7.6.3), and older ones.
 func forwarding(h http.Header) string {
 	for name := range h {
+		switch name {
+		case "Accept", "Accept-Encoding", "Authorization", "Content-Length", "Content-Type", "User-Agent", api.IDHeader:
+			continue // the usual ones, without a copy in lower case
+		}
 		switch low := strings.ToLower(name); {
 		case low == "forwarded", low == "via", low == "x-real-ip",
 			strings.HasPrefix(low, "x-forwarded"), strings.HasPrefix(low, "x-original-"), strings.HasPrefix(low, "x-envoy-"),
@@ -230,8 +232,8 @@ func (s *sessions) find(r *http.Request, grants access.Grants) (access.Grant, bo
 
 // postSession starts a session for the token of the request.
 func (s *Server) postSession(w *reply, r *http.Request) error {
-	if policy := s.conf.Policy(); policy.Enforced {
-		grant, known := bearer(r, policy.Grants)
+	if w.policy.Enforced {
+		grant, known := bearer(r, w.policy.Grants)
 		if !known {
 			return problemf(http.StatusUnauthorized, "a session is made of a token").withHint(`send "Authorization: Bearer TOKEN"`)
 		}

@@ -130,21 +130,35 @@ func answer(w http.ResponseWriter, status int, document any) {
 	if err != nil {
 		panic(fmt.Sprintf("api: internal error: %v", err))
 	}
+	answerWith(w, status, body)
+}
+
+// answerWith writes a document that is JSON already.
+func answerWith(w http.ResponseWriter, status int, body []byte) {
 	body = append(body, '\n')
 	setHeaders(w, "application/json")
-	w.Header().Set("Content-Length", strconv.Itoa(len(body)))
+	w.Header()["Content-Length"] = []string{strconv.Itoa(len(body))}
 	w.WriteHeader(status)
 	// If writing fails, the client has gone, and net/http closes the connection.
 	_, _ = w.Write(body)
 }
 
+// Values of headers that all answers share. Nobody writes into them: [http.Header] replaces values, and
+// copies a full slice before it adds one.
+var (
+	jsonType   = []string{"application/json"}
+	noStore    = []string{"no-store"} // all answers can change, even blocks, because they get certificates later
+	noSniff    = []string{"nosniff"}  // payloads can be anything
+	sameOrigin = []string{"same-origin"}
+)
+
 // setHeaders sets the headers that all answers have, and the deadline for sending.
 func setHeaders(w http.ResponseWriter, kind string) {
 	h := w.Header()
-	h.Set("Content-Type", kind)
-	h.Set("Cache-Control", "no-store")         // all answers can change, even blocks, because they get certificates later
-	h.Set("X-Content-Type-Options", "nosniff") // payloads can be anything
-	h.Set("Cross-Origin-Resource-Policy", "same-origin")
+	if h["Content-Type"] = jsonType; kind != jsonType[0] {
+		h.Set("Content-Type", kind)
+	}
+	h["Cache-Control"], h["X-Content-Type-Options"], h["Cross-Origin-Resource-Policy"] = noStore, noSniff, sameOrigin
 	extendDeadline(w)
 }
 

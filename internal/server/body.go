@@ -55,15 +55,18 @@ func (s *Server) readValue(w *reply, r *http.Request) (submission, error) {
 		return submission{}, err
 	}
 	limit := int64(s.conf.Node.Limits().MaxValue)
-	over := problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", limit).
-		withHint("split it; the limit is max_value in /v1/status")
+	over := func() error {
+		return problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", limit).
+			withHint("split it; the limit is max_value in /v1/status")
+	}
 	if !isJSON {
 		return s.readBody(w, r, limit, over)
 	}
 	longest := limit*jsonSpelling + jsonAround
-	b, err := s.readBody(w, r, longest,
-		problemf(http.StatusRequestEntityTooLarge, "the JSON body is over %d bytes, and a value has at most %d", longest, limit).
-			withHint("send the bytes as they are, with Content-Type application/octet-stream"))
+	b, err := s.readBody(w, r, longest, func() error {
+		return problemf(http.StatusRequestEntityTooLarge, "the JSON body is over %d bytes, and a value has at most %d", longest, limit).
+			withHint("send the bytes as they are, with Content-Type application/octet-stream")
+	})
 	if err != nil {
 		return b, err
 	}
@@ -72,7 +75,7 @@ func (s *Server) readValue(w *reply, r *http.Request) (submission, error) {
 	}
 	b.payload, b.id, err = parseJSON(b.payload)
 	if err == nil && int64(len(b.payload)) > limit {
-		err = over
+		err = over()
 	}
 	return b, err
 }
@@ -88,7 +91,7 @@ func contentType(h http.Header) (isJSON bool, err error) {
 			withHint("send the value as it is")
 	}
 	given := h.Get("Content-Type")
-	if given == "" {
+	if given == "" || given == "application/octet-stream" {
 		return false, nil
 	}
 	kind, params, err := mime.ParseMediaType(given)
@@ -111,14 +114,13 @@ func contentType(h http.Header) (isJSON bool, err error) {
 }
 
 // readBody reads a body of at most size bytes. Its buffer grows as the bytes arrive. If the body is
-// longer, it returns the error over.
-func (s *Server) readBody(w *reply, r *http.Request, size int64, over error) (b submission, err error) {
+// longer, it returns the error of over.
+func (s *Server) readBody(w *reply, r *http.Request, size int64, over func() error) (b submission, err error) {
 	if r.ContentLength > size {
-		return b, over // do not read it: a client that asks first (100-continue) need not send it
+		return b, over() // do not read it: a client that asks first (100-continue) need not send it
 	}
-	b.cost = s.bodies.add(&reservation{of: s.bodies.quota, client: w.client}, r.Body, func() { _ = http.NewResponseController(w).SetReadDeadline(time.Now()) })
-	in := http.MaxBytesReader(w, io.NopCloser(b.cost), size)
-	room := int64(firstRead)
+	b.cost = s.bodies.add(reservation{of: s.bodies.quota, client: w.client}, &w.body, func() { _ = http.NewResponseController(w).SetReadDeadline(time.Now()) })
+	room := min(firstRead, size+1)
 	if r.ContentLength >= 0 {
 		room = min(room, r.ContentLength+1) // one more byte, to see the end
 	}
@@ -130,13 +132,15 @@ func (s *Server) readBody(w *reply, r *http.Request, size int64, over error) (b 
 		copy(grown, b.payload)
 		b.payload = grown
 		for len(b.payload) < cap(b.payload) {
-			n, err := in.Read(b.payload[len(b.payload):cap(b.payload)])
+			n, err := b.cost.Read(b.payload[len(b.payload):cap(b.payload)])
 			b.payload = b.payload[:len(b.payload)+n]
-			if err == io.EOF {
+			switch {
+			case int64(len(b.payload)) > size:
+				return b, over()
+			case err == io.EOF:
 				return b, nil
-			}
-			if err != nil {
-				return b, cutOff(err, over)
+			case err != nil:
+				return b, cutOff(err)
 			}
 		}
 		room = min(int64(len(b.payload)), size+1-int64(len(b.payload)))
@@ -144,12 +148,8 @@ func (s *Server) readBody(w *reply, r *http.Request, size int64, over error) (b 
 }
 
 // cutOff explains why a body is incomplete.
-func cutOff(err, over error) error {
-	var tooLong *http.MaxBytesError
-	switch {
-	case errors.As(err, &tooLong):
-		return over
-	case errors.Is(err, os.ErrDeadlineExceeded):
+func cutOff(err error) error {
+	if errors.Is(err, os.ErrDeadlineExceeded) {
 		return problemf(http.StatusRequestTimeout, "the body did not come within %s", readTimeout)
 	}
 	return problemf(http.StatusBadRequest, "the body is cut off or malformed: %s", short(err.Error())).
@@ -199,11 +199,14 @@ func parseJSON(data []byte) (payload []byte, id *batch.ValueID, err error) {
 const jsonHint = `send {"value": "<base64>"} or {"text": "..."}, with "id" if you like; for raw bytes take Content-Type application/octet-stream`
 
 // readSmall reads a JSON document of a few members.
-func readSmall(w http.ResponseWriter, r *http.Request, document any, valid func() bool, what, hint string) error {
+func readSmall(w *reply, document any, valid func() bool, what, hint string) error {
 	const most = 1 << 10 // with a lot of white space
-	data, err := io.ReadAll(http.MaxBytesReader(w, r.Body, most))
+	data, err := io.ReadAll(io.LimitReader(&w.body, most+1))
+	if len(data) > most {
+		return problemf(http.StatusRequestEntityTooLarge, "the %s is over %d bytes", what, most).withHint("%s", hint)
+	}
 	if err != nil {
-		return cutOff(err, problemf(http.StatusRequestEntityTooLarge, "the %s is over %d bytes", what, most).withHint("%s", hint))
+		return cutOff(err)
 	}
 	if err := unmarshal(data, document); err != nil || !valid() {
 		return problemf(http.StatusBadRequest, "the body is not a %s: %q", what, short(string(data))).withHint("%s", hint)
@@ -245,7 +248,7 @@ type incomingBodies struct {
 
 // incomingBody is a reader that reserves room for the bytes it reads.
 type incomingBody struct {
-	*reservation
+	reservation
 	in    io.Reader
 	began time.Time
 	came  atomic.Int64
@@ -259,7 +262,7 @@ func newIncomingBodies(limit int64) *incomingBodies {
 
 // add registers a body that begins now. room is for its bytes. While the client sends, the
 // connection does not count as served.
-func (bs *incomingBodies) add(room *reservation, in io.Reader, cut func()) *incomingBody {
+func (bs *incomingBodies) add(room reservation, in io.Reader, cut func()) *incomingBody {
 	b := &incomingBody{reservation: room, in: in, began: time.Now(), cut: cut, of: bs}
 	bs.mu.Lock()
 	defer bs.mu.Unlock()

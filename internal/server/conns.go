@@ -165,8 +165,12 @@ func (c *conn) addSeats(seats int) {
 		return
 	}
 	c.use()
-	c.list().Remove(c.at)
-	c.seats += seats
+	was := c.list()
+	if c.seats += seats; c.list() == was {
+		was.MoveToBack(c.at)
+		return
+	}
+	was.Remove(c.at)
 	c.at = c.list().PushBack(c)
 }
 

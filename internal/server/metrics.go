@@ -37,8 +37,18 @@ func newRequests() requests {
 	}, []string{"route", "code"})}
 }
 
-// expect creates the first series of a route, so that rates include its first request.
-func (c requests) expect(route string) { c.WithLabelValues(route, strconv.Itoa(http.StatusOK)) }
+// of returns what counts the requests of a route. It creates the first series, so that rates include
+// the first request.
+func (c requests) of(route string) (count func(status int)) {
+	ok := c.WithLabelValues(route, strconv.Itoa(http.StatusOK))
+	return func(status int) {
+		if status == http.StatusOK {
+			ok.Inc()
+		} else {
+			c.count(route, status)
+		}
+	}
+}
 
 func (c requests) count(route string, status int) {
 	code := "gone"

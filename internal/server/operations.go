@@ -32,7 +32,7 @@ func (s *Server) getLevel(*http.Request) (any, error) {
 func (s *Server) putLevel(w *reply, r *http.Request) error {
 	var in api.LogLevel
 	valid := func() bool { return slices.Contains(levels, in.Level) }
-	if err := readSmall(w, r, &in, valid, "level", `send {"level": "debug"}, or info, warn or error`); err != nil {
+	if err := readSmall(w, &in, valid, "level", `send {"level": "debug"}, or info, warn or error`); err != nil {
 		return err
 	}
 	was := s.conf.Level.Level()
@@ -56,7 +56,7 @@ var profilers = map[string]http.HandlerFunc{
 }
 
 func (s *Server) getProfile(w *reply, r *http.Request) error {
-	if !s.conf.Profiles && !s.conf.Policy().Enforced {
+	if !s.conf.Profiles && !w.policy.Enforced {
 		return problemf(http.StatusNotFound, "profiles are off").
 			withHint("make a token of role operate with abad token new, or start the node with --pprof")
 	}

@@ -2,10 +2,11 @@ package server
 
 import (
 	"context"
-	"crypto/rand"
+	"encoding/binary"
 	"encoding/hex"
 	"io"
 	"log/slog"
+	"math/rand/v2"
 	"net/http"
 	"runtime/debug"
 	"time"
@@ -14,18 +15,23 @@ import (
 	"abad/internal/access"
 )
 
+// exchange is what the server knows of a request.
+type exchange struct {
+	id     string        // of the request
+	who    string        // the token's name, or ""
+	topics string        // what the client may attest begins with this
+	client string        // whose quota it uses: a token's or an address's
+	policy access.Policy // as it was when the request came
+	conn   *conn
+	body   requestBody // handlers read this, and not the request's
+}
+
 // reply remembers whether the answer has begun. Unwrap gives [http.ResponseController] access to
-// the connection.
+// the connection. An answer that may be compressed has two replies, of the same exchange.
 type reply struct {
 	http.ResponseWriter
 	status int
-	id     string // of the request
-	who    string // the token's name, or ""
-	topics string // what the client may attest begins with this
-	client string // whose quota it uses: a token's or an address's
-	conn   *conn
-	body   *requestBody // nil: no body
-	outer  *reply       // if this reply compresses: the reply that it writes to; else nil
+	*exchange
 }
 
 func (r *reply) Unwrap() http.ResponseWriter { return r.ResponseWriter }
@@ -47,32 +53,36 @@ func (r *reply) Write(data []byte) (int, error) {
 	return r.ResponseWriter.Write(data)
 }
 
-// guard wraps all handlers. It refuses foreign requests, turns panics into 500 and counts requests.
-func (s *Server) guard(next http.Handler) http.Handler {
-	next = withCORS(s.conf.Origins, next)
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		s.running.RLock()
-		defer s.running.RUnlock()
-		out := &reply{ResponseWriter: w, id: requestID(r), client: access.Origin(r.RemoteAddr), conn: connOf(r)}
-		w.Header().Set(api.RequestIDHeader, out.id)
-		defer s.recover(out, r)
-		began := time.Now()
-		r, out.body = withBody(out, r)
-		err := s.admit(r)
-		if err == nil && s.stopped {
-			err = stopping()
-		}
-		if err != nil {
-			s.fail(out, r, err)
-			s.requests.count(refusedRoute, out.status)
-		} else {
-			next.ServeHTTP(out, r)
-		}
-		out.linger(r)
-		if s.log.Enabled(r.Context(), slog.LevelDebug) {
-			s.log.Debug("api request", "request", out.id, "token", out.who, "method", r.Method, "path", short(r.URL.Path), "status", out.status, "ms", time.Since(began).Milliseconds())
-		}
-	})
+// ServeHTTP answers one request in the same way as [Server.Run]. It refuses foreign requests, turns
+// panics into 500 and counts requests.
+func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	s.running.RLock()
+	defer s.running.RUnlock()
+	out := &reply{ResponseWriter: w, exchange: &exchange{id: requestID(r), conn: connOf(r)}}
+	if out.conn != nil {
+		out.client = out.conn.from
+	} else {
+		out.client = access.Origin(r.RemoteAddr)
+	}
+	w.Header()[api.RequestIDHeader] = []string{out.id}
+	defer s.recover(out, r)
+	began := time.Now()
+	out.expectBody(r, began)
+	out.policy = s.conf.Policy() // once, because it looks at a file
+	err := s.admit(r, out.policy)
+	if err == nil && s.stopped {
+		err = stopping()
+	}
+	if err != nil {
+		s.fail(out, r, err)
+		s.requests.count(refusedRoute, out.status)
+	} else {
+		s.router.ServeHTTP(out, withChain(r))
+	}
+	out.linger(r)
+	if s.log.Enabled(r.Context(), slog.LevelDebug) {
+		s.log.Debug("api request", "request", out.id, "token", out.who, "method", r.Method, "path", short(r.URL.Path), "status", out.status, "ms", time.Since(began).Milliseconds())
+	}
 }
 
 // recover handles the panic of a handler. One request must not stop the node.
@@ -110,7 +120,7 @@ func requestID(r *http.Request) string {
 		return given
 	}
 	var id [8]byte
-	rand.Read(id[:]) // never fails
+	binary.BigEndian.PutUint64(id[:], rand.Uint64())
 	return hex.EncodeToString(id[:])
 }
 
@@ -134,12 +144,12 @@ const (
 
 // requestBody is the body of a request. It remembers whether it was read to its end.
 type requestBody struct {
-	io.ReadCloser
+	in  io.Reader
 	err error
 }
 
 func (b *requestBody) Read(p []byte) (int, error) {
-	n, err := b.ReadCloser.Read(p)
+	n, err := b.in.Read(p)
 	if err != nil {
 		b.err = err
 	}
@@ -147,22 +157,20 @@ func (b *requestBody) Read(p []byte) (int, error) {
 }
 
 // ended reports whether there is nothing more to read.
-func (b *requestBody) ended() bool { return b == nil || b.err != nil }
+func (b *requestBody) ended() bool { return b.err != nil }
 
-// withBody sets the deadline for a request's body, and allows an answer before the body is
+// expectBody sets the deadline for a request's body, and allows an answer before the body is
 // complete. It must not set a deadline if there is no body: net/http clears the deadline when the
 // body is read, and without a body it reads in the background to notice a client that disconnects.
-func withBody(w http.ResponseWriter, r *http.Request) (*http.Request, *requestBody) {
-	if r.Body == nil || r.Body == http.NoBody {
-		return r, nil
+func (r *reply) expectBody(request *http.Request, now time.Time) {
+	if request.Body == nil || request.Body == http.NoBody {
+		r.body = requestBody{in: http.NoBody, err: io.EOF}
+		return
 	}
-	control := http.NewResponseController(w)
+	r.body.in = request.Body
+	control := http.NewResponseController(r.ResponseWriter)
 	_ = control.EnableFullDuplex() // fails only in tests
-	_ = control.SetReadDeadline(time.Now().Add(readTimeout))
-	body := &requestBody{ReadCloser: r.Body}
-	r = r.WithContext(r.Context()) // a copy, because net/http uses the original
-	r.Body = body
-	return r, body
+	_ = control.SetReadDeadline(now.Add(readTimeout))
 }
 
 // linger reads what a client still sends after it got its answer. Many clients read nothing before

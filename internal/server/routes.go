@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/klauspost/compress/gzhttp"
+
+	"abad/internal/access"
 )
 
 // handle answers a request, or returns an error to answer it with.
@@ -121,11 +123,11 @@ func (s *Server) routes() http.Handler {
 	mux := http.NewServeMux()
 	table := s.table()
 	for path, m := range table {
-		s.requests.expect(path)
-		serve := withGzip(path, func(w *reply, r *http.Request) { s.dispatch(w, r, path, m) })
+		count := s.requests.of(path)
+		serve := withGzip(path, s.dispatch(path, m))
 		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
 			out := w.(*reply)
-			defer func() { s.requests.count(path, out.status) }()
+			defer func() { count(out.status) }()
 			serve(out, r)
 		})
 	}
@@ -134,31 +136,39 @@ func (s *Server) routes() http.Handler {
 		defer s.requests.count(otherRoute, http.StatusNotFound)
 		s.fail(w.(*reply), r, problemf(http.StatusNotFound, "nothing is at %q", short(r.URL.Path)).withHint("/v1/openapi.json lists the paths"))
 	})
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { mux.ServeHTTP(w, withChain(r)) })
+	return mux
 }
 
-func (s *Server) dispatch(w *reply, r *http.Request, path string, m methods) {
-	method := r.Method
-	if method == http.MethodHead {
-		method = http.MethodGet // net/http drops the body
+// dispatch returns the handler of a path. What does not depend on the request is looked up here, once.
+func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request) {
+	type target struct {
+		role   access.Role
+		handle handle
 	}
-	h, ok := m[method]
-	if !ok {
-		allowed := slices.Sorted(maps.Keys(m))
-		if m[http.MethodGet] != nil {
-			allowed = append(allowed, http.MethodHead)
+	var targets []target // one for each allowed method
+	allowed := slices.Sorted(maps.Keys(m))
+	for _, method := range allowed {
+		targets = append(targets, target{needed(path, method), s.counted(path, m[method])})
+	}
+	if h := m[http.MethodGet]; h != nil { // net/http drops the body
+		targets = append(targets, target{needed(path, http.MethodGet), s.counted(path, h)})
+		allowed = append(allowed, http.MethodHead)
+	}
+	return func(w *reply, r *http.Request) {
+		i := slices.Index(allowed, r.Method)
+		if i < 0 {
+			w.Header().Set("Allow", strings.Join(allowed, ", "))
+			s.fail(w, r, problemf(http.StatusMethodNotAllowed, "%q does not work on %s", short(r.Method), r.URL.Path).
+				withHint("use %s", strings.Join(allowed, " or ")))
+			return
 		}
-		w.Header().Set("Allow", strings.Join(allowed, ", "))
-		s.fail(w, r, problemf(http.StatusMethodNotAllowed, "%q does not work on %s", short(r.Method), r.URL.Path).
-			withHint("use %s", strings.Join(allowed, " or ")))
-		return
-	}
-	err := s.authorise(w, r, needed(path, method))
-	if err == nil {
-		err = s.handleCounted(w, r, path, h)
-	}
-	if err != nil {
-		s.fail(w, r, err)
+		err := s.authorise(w, r, targets[i].role)
+		if err == nil {
+			err = targets[i].handle(w, r)
+		}
+		if err != nil {
+			s.fail(w, r, err)
+		}
 	}
 }
 
@@ -168,16 +178,19 @@ var ownLimit = map[string]bool{
 	"/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
 }
 
-func (s *Server) handleCounted(w *reply, r *http.Request, path string, h handle) error {
+// counted puts a handler under the shared limit, unless its path has its own.
+func (s *Server) counted(path string, h handle) handle {
 	if ownLimit[path] {
+		return h
+	}
+	return func(w *reply, r *http.Request) error {
+		reserved := s.others.reserve(w)
+		if !reserved.acquire(1) {
+			return s.others.full("too many requests are under way on this node")
+		}
+		defer reserved.release()
 		return h(w, r)
 	}
-	reserved := s.others.reserve(w)
-	if !reserved.acquire(1) {
-		return s.others.full("too many requests are under way on this node")
-	}
-	defer reserved.release()
-	return h(w, r)
 }
 
 // pageRoute is the label for all files of the page in metrics.
@@ -186,22 +199,20 @@ const pageRoute = "page"
 // servePage serves the page next to the API. It needs no token, because a browser needs the page to
 // enter one. Its files are public anyway.
 func (s *Server) servePage(mux *http.ServeMux) {
-	if len(s.conf.Page) > 0 {
-		s.requests.expect(pageRoute)
-	}
 	for path, file := range s.conf.Page {
-		m := methods{http.MethodGet: func(w *reply, r *http.Request) error {
+		count := s.requests.of(pageRoute)
+		serve := s.dispatch("/", methods{http.MethodGet: func(w *reply, r *http.Request) error {
 			extendDeadline(w)
 			file.ServeHTTP(w, r)
 			return nil
-		}}
+		}})
 		if path == "/" {
 			path = "/{$}" // only this path, nothing below it
 		}
 		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
 			out := w.(*reply)
-			defer func() { s.requests.count(pageRoute, out.status) }()
-			s.dispatch(out, r, "/", m)
+			defer func() { count(out.status) }()
+			serve(out, r)
 		})
 	}
 }
@@ -251,9 +262,20 @@ func withGzip(path string, next func(w *reply, r *http.Request)) func(w *reply, 
 	if streamed(path) {
 		return next
 	}
+	if path == "/v1/values" { // a receipt is far below gzipMin
+		vary := []string{"Accept-Encoding"}
+		return func(w *reply, r *http.Request) {
+			if h := w.Header(); h["Vary"] == nil {
+				h["Vary"] = vary
+			} else {
+				h.Add("Vary", vary[0])
+			}
+			next(w, r)
+		}
+	}
 	return func(w *reply, r *http.Request) {
 		wrapGzip(http.HandlerFunc(func(inner http.ResponseWriter, r *http.Request) {
-			next(&reply{ResponseWriter: inner, id: w.id, client: w.client, conn: w.conn, outer: w}, r)
+			next(&reply{ResponseWriter: inner, exchange: w.exchange}, r)
 		})).ServeHTTP(w, r)
 	}
 }

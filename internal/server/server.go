@@ -42,10 +42,10 @@ var errStopping = errors.New("the API is stopping")
 
 // Server serves one node. Create it with [New] and run it once.
 type Server struct {
-	conf    Config
-	source  Source // the node or the follower
-	handler http.Handler
-	log     *slog.Logger
+	conf   Config
+	source Source // the node or the follower
+	router http.Handler
+	log    *slog.Logger
 
 	waiting   *quota // submissions
 	watchers  *quota // requests that wait for decisions, agreements and attestations
@@ -61,7 +61,7 @@ type Server struct {
 	refused refusals
 
 	sessions sessions
-	recent   recent
+	recent   *recent
 	probes   singleflight.Group // shared by simultaneous probes
 
 	requests requests
@@ -83,7 +83,7 @@ func New(conf Config) (*Server, error) {
 	}
 	s := &Server{
 		source:  source,
-		recent:  newRecent(),
+		recent:  newRecent(recentValues),
 		conf:    conf,
 		log:     conf.Log,
 		origins: http.NewCrossOriginProtection(),
@@ -113,12 +113,9 @@ func New(conf Config) (*Server, error) {
 		}
 		s.scraper = newScraper(conf.Metrics)
 	}
-	s.handler = s.guard(s.routes())
+	s.router = withCORS(conf.Origins, s.routes())
 	return s, nil
 }
-
-// ServeHTTP answers one request in the same way as [Server.Run].
-func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.handler.ServeHTTP(w, r) }
 
 // Run serves until ctx ends. Then it waits for the last answers and returns nil. It returns an
 // error if it cannot listen.

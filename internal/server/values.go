@@ -2,13 +2,12 @@ package server
 
 import (
 	"context"
+	"encoding/hex"
 	"errors"
-	"hash/maphash"
-	"math"
 	"net/http"
 	"net/url"
 	"slices"
-	"sync"
+	"strconv"
 	"time"
 
 	"abad/api"
@@ -92,7 +91,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (Tick
 	case body.id != nil && *name != *body.id:
 		return nil, batch.ValueID{}, problemf(http.StatusBadRequest, "the header %s and the body's %q differ", api.IDHeader, "id")
 	}
-	w.Header().Set(api.IDHeader, name.String())
+	w.Header()[api.IDHeader] = []string{name.String()}
 	if !reserved.acquire(1) {
 		return nil, *name, s.waiting.full(manyWait)
 	}
@@ -101,7 +100,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (Tick
 }
 
 func headerID(r *http.Request) (*batch.ValueID, error) {
-	given := r.Header.Values(api.IDHeader)
+	given := r.Header[api.IDHeader]
 	if len(given) == 0 {
 		return nil, nil
 	}
@@ -145,30 +144,24 @@ func answerReceipt(w *reply, r *http.Request, ticket Ticket, id batch.ValueID, w
 		}
 		return err
 	}
-	ms := float64(receipt.Took.Microseconds()) / 1000
-	answer(w, http.StatusOK, api.Receipt{Block: receipt.Block, Index: receipt.Index, ID: id, MS: math.Round(ms*1000) / 1000, Ahead: receipt.Ahead})
+	answerWith(w, http.StatusOK, appendReceipt(make([]byte, 0, receiptSize), id, receipt))
 	return nil
 }
 
-// recentValues is how many submitted values are remembered, to tell waiting ones from unknown ones.
-const recentValues = 1 << 17
+// receiptSize is enough for nearly all receipts.
+const receiptSize = 128
 
-// recent remembers submitted values in two maps. When young is full, it becomes old, and the old
-// one is dropped.
-type recent struct {
-	seed       maphash.Seed
-	mu         sync.Mutex
-	young, old map[batch.ValueID]submittedValue
+// appendReceipt appends an [api.Receipt] as encoding/json does, without its reflection.
+func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt) []byte {
+	buf = strconv.AppendUint(append(buf, `{"block":`...), r.Block, 10)
+	buf = strconv.AppendUint(append(buf, `,"index":`...), r.Index, 10)
+	buf = hex.AppendEncode(append(buf, `,"id":"`...), id[:])
+	buf = strconv.AppendFloat(append(buf, `","ms":`...), float64(r.Took.Microseconds())/1000, 'f', -1, 64)
+	if r.Ahead {
+		buf = append(buf, `,"ahead":true`...)
+	}
+	return append(buf, '}')
 }
-
-// submittedValue says where to ask for the result of a value.
-type submittedValue struct {
-	ticket  Ticket
-	at      int
-	payload uint64 // hash of the payload
-}
-
-func newRecent() recent { return recent{seed: maphash.MakeSeed()} }
 
 // submit submits values to the node: the first one, and as many of the others as go with it. For the
 // log, the same id with another payload is another value. A client that sends this has probably
@@ -194,44 +187,6 @@ func (s *Server) submit(came time.Time, vs ...batch.Value) (Ticket, error) {
 		s.recent.add(ticket, vs[:ticket.Len()])
 	}
 	return ticket, err
-}
-
-// countUnchanged returns how many values, from the first on, have an id that was not used for
-// another payload.
-func (r *recent) countUnchanged(vs []batch.Value) int {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for i, v := range vs {
-		if h, known := r.get(v.ID); known && len(v.Payload) > 0 && h.payload != maphash.Bytes(r.seed, v.Payload) {
-			return i
-		}
-	}
-	return len(vs)
-}
-
-func (r *recent) add(ticket Ticket, vs []batch.Value) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.young == nil || len(r.young) >= recentValues/2 {
-		r.young, r.old = map[batch.ValueID]submittedValue{}, r.young
-	}
-	for i, v := range vs {
-		r.young[v.ID] = submittedValue{ticket, i, maphash.Bytes(r.seed, v.Payload)}
-	}
-}
-
-func (r *recent) find(id batch.ValueID) (submittedValue, bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.get(id)
-}
-
-func (r *recent) get(id batch.ValueID) (submittedValue, bool) {
-	h, ok := r.young[id]
-	if !ok {
-		h, ok = r.old[id]
-	}
-	return h, ok
 }
 
 // getValue returns the state of a value to a client that has its id but no receipt.

@@ -81,7 +81,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	}
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
-	st := s.newValueStream(w.client, cancel, r.Body, control.SetReadDeadline)
+	st := s.newValueStream(w.client, cancel, &w.body, control.SetReadDeadline)
 	st.list, st.body.came = list, time.Now()
 	st.limitRead(0)
 	setStreamHeaders(w, api.StreamType)
@@ -167,9 +167,10 @@ const listCost = 4
 
 // readList reads the whole body of an ordered stream. The caller must release the incomingBody.
 func (s *Server) readList(w *reply, r *http.Request) ([]batch.Value, *incomingBody, error) {
-	body, err := s.readBody(w, r, api.MaxOrdered,
-		problemf(http.StatusRequestEntityTooLarge, "an ordered stream has at most %d bytes", api.MaxOrdered).
-			withHint("send the rest when these values are in the log"))
+	body, err := s.readBody(w, r, api.MaxOrdered, func() error {
+		return problemf(http.StatusRequestEntityTooLarge, "an ordered stream has at most %d bytes", api.MaxOrdered).
+			withHint("send the rest when these values are in the log")
+	})
 	if err != nil {
 		return nil, body.cost, err
 	}
@@ -321,7 +322,7 @@ func (st *valueStream) submitLarge(ctx context.Context, id batch.ValueID, length
 	}
 	// Reserve the room for a large value at once. If streams held a part and waited for more, they
 	// could wait for each other.
-	room := &reservation{of: st.bodies.quota, client: st.client}
+	room := reservation{of: st.bodies.quota, client: st.client}
 	if err := st.retry(ctx, func() bool { return room.acquire(length) || st.bodies.cutSlowest(nil) && room.acquire(length) }); err != nil {
 		return err
 	}
