@@ -115,7 +115,7 @@ func Trusted(file string) (*x509.CertPool, error) {
 }
 
 // TLS returns the configuration for the API: TLS 1.3 with the latest certificate. It
-// allows only HTTP/1.1, because the limits of the API count connections.
+// offers HTTP/1.1; package server adds HTTP/2 where its limits allow.
 func TLS(certificate *File[*tls.Certificate]) *tls.Config {
 	return &tls.Config{
 		MinVersion:     tls.VersionTLS13,

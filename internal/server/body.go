@@ -119,7 +119,7 @@ func (s *Server) readBody(w *reply, r *http.Request, size int64, over func() err
 	if r.ContentLength > size {
 		return b, over() // do not read it: a client that asks first (100-continue) need not send it
 	}
-	b.cost = s.bodies.add(reservation{of: s.bodies.quota, client: w.client}, &w.body, func() { _ = http.NewResponseController(w).SetReadDeadline(time.Now()) })
+	b.cost = s.bodies.add(reservation{of: s.bodies.quota, client: w.client}, &w.body, func() { _ = w.SetReadDeadline(time.Now()) })
 	room := min(firstRead, size+1)
 	if r.ContentLength >= 0 {
 		room = min(room, r.ContentLength+1) // one more byte, to see the end

@@ -7,19 +7,22 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"syscall"
 
 	"abad/internal/access"
+	"abad/internal/pace"
 )
 
 // conns holds the open connections of a listener. It refuses none. If there are too many, it closes
 // the longest idle connection of the address with the most idle ones. A connection is idle until
 // the client's next request is complete, however slowly it arrives. It is served while the request
-// has a [reservation].
+// has a [reservation], or with HTTP/2 while one of its requests has.
 type conns struct {
 	net.Listener
-	limit int
-	lost  func(from string) // called when a client loses a connection
+	limit  int
+	shared pace.Quota        // places for connections of HTTP/2, by address
+	lost   func(from string) // called when a client loses a connection
 
 	mu   sync.Mutex
 	open int
@@ -33,7 +36,7 @@ type addressConns struct{ idle, served list.List }
 func (c *addressConns) len() int { return c.idle.Len() + c.served.Len() }
 
 func newConns(ln net.Listener, limit int, lost func(string)) *conns {
-	return &conns{Listener: ln, limit: limit, lost: lost, by: map[string]*addressConns{}}
+	return &conns{Listener: ln, limit: limit, shared: pace.Quota{Limit: int64(max(2, limit/sharedPart))}, lost: lost, by: map[string]*addressConns{}}
 }
 
 // Accept accepts a connection. If there are too many, it closes another one.
@@ -45,7 +48,7 @@ func (cs *conns) Accept() (net.Conn, error) {
 		}
 		return nil, err
 	}
-	c := &conn{Conn: inner, of: cs, from: access.Origin(inner.RemoteAddr().String())}
+	c := &conn{Conn: inner, of: cs, from: access.Origin(inner.RemoteAddr().String()), expected: preface}
 	cs.mu.Lock()
 	cs.open++
 	cs.new++
@@ -107,10 +110,14 @@ type conn struct {
 	of   *conns
 	from string
 
+	expected     string       // the rest of the preface, while the first bytes are those of it; only for Read
+	valueStreams atomic.Int32 // see [maxValueStreams]
+
 	// Guarded by of.mu.
-	at    *list.Element // nil: closed
-	used  bool          // had a request
-	seats int           // reservations of its request
+	at     *list.Element // nil: closed
+	used   bool          // had a request
+	seats  int           // reservations of its requests
+	shared bool          // has one of of.shared
 }
 
 // Close closes the connection and frees its place.
@@ -122,6 +129,9 @@ func (c *conn) Close() error {
 		c.at = nil
 		c.of.open--
 		c.use()
+		if c.shared {
+			c.of.shared.Release(c.from, 1)
+		}
 		if same.len() == 0 {
 			delete(c.of.by, c.from)
 		}

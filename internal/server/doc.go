@@ -105,4 +105,7 @@
 //
 // A limit is for one client, which is a token or an address; see [Limits]. Reading, submitting and
 // waiting for decisions have separate limits.
+//
+// The server speaks HTTP/1.1 and HTTP/2, the latter also without TLS. Limits and deadlines are the same
+// for both. Only a few connections may be of HTTP/2, because each holds many requests; see http2.go.
 package server

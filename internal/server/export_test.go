@@ -12,18 +12,26 @@ import (
 
 // Limits for tests of their boundaries.
 const (
-	MaxPageValues = maxPageValues
-	PageBytes     = pageBytes
-	PieceBytes    = pieceBytes
-	Scanned       = scanned
-	Heartbeat     = heartbeat
-	ReadTimeout   = readTimeout
-	WriteTimeout  = writeTimeout
-	IdleTimeout   = idleTimeout
-	StatusTimeout = statusTimeout
-	LingerPause   = lingerPause
-	JSONSpelling  = jsonSpelling
-	JSONAround    = jsonAround
+	MaxPageValues     = maxPageValues
+	PageBytes         = pageBytes
+	PieceBytes        = pieceBytes
+	Scanned           = scanned
+	Heartbeat         = heartbeat
+	ReadTimeout       = readTimeout
+	WriteTimeout      = writeTimeout
+	IdleTimeout       = idleTimeout
+	StatusTimeout     = statusTimeout
+	LingerPause       = lingerPause
+	MaxStreams        = maxStreams
+	StreamWindow      = streamWindow
+	SharedWindow      = sharedWindow
+	MaxValueStreams   = maxValueStreams
+	MaxFrame          = maxFrame
+	MaxHeader         = maxHeader
+	SharedPart        = sharedPart
+	SharedLingerPause = sharedLingerPause
+	JSONSpelling      = jsonSpelling
+	JSONAround        = jsonAround
 )
 
 // InUse returns how many submissions, bytes and readers are in use.

@@ -15,7 +15,7 @@ import (
 type Limits struct {
 	// Connections is the number of open connections of all clients, idle ones included; 0: 10240,
 	// or less if the process can open only few files or has little memory. A further connection
-	// replaces an idle one.
+	// replaces an idle one. One in 320 may be of HTTP/2.
 	Connections int
 	// Waiting is the number of submissions that wait for their blocks; 0: 4096, and at most two
 	// fifths of the connections. Each needs about 30 KiB for the buffers of its connection and a

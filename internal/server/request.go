@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"runtime/debug"
+	"sync"
 	"time"
 
 	"abad/api"
@@ -23,7 +24,28 @@ type exchange struct {
 	client string        // whose quota it uses: a token's or an address's
 	policy access.Policy // as it was when the request came
 	conn   *conn
+	shared bool        // other requests may use the connection: HTTP/2
 	body   requestBody // handlers read this, and not the request's
+
+	mu    sync.Mutex
+	under http.ResponseWriter // that of net/http; nil once the handler has returned
+}
+
+// SetReadDeadline may be called by any goroutine at any time. That of net/http must not be called after the
+// handler has returned: it would hit the next request, or with HTTP/2 panic.
+func (e *exchange) SetReadDeadline(deadline time.Time) error {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.under == nil {
+		return nil
+	}
+	return http.NewResponseController(e.under).SetReadDeadline(deadline)
+}
+
+func (e *exchange) end() {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.under = nil
 }
 
 // reply remembers whether the answer has begun. Unwrap gives [http.ResponseController] access to
@@ -40,7 +62,7 @@ func (r *reply) WriteHeader(status int) {
 	if r.status == 0 {
 		r.status = status
 	}
-	if !r.body.ended() {
+	if !r.body.ended() && !r.shared {
 		r.Header().Set("Connection", "close") // otherwise the rest of the body could be read as a request
 	}
 	r.ResponseWriter.WriteHeader(status)
@@ -58,7 +80,8 @@ func (r *reply) Write(data []byte) (int, error) {
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.running.RLock()
 	defer s.running.RUnlock()
-	out := &reply{ResponseWriter: w, exchange: &exchange{id: requestID(r), conn: connOf(r)}}
+	out := &reply{ResponseWriter: w, exchange: &exchange{id: requestID(r), conn: connOf(r), shared: r.ProtoMajor > 1, under: w}}
+	defer out.end()
 	if out.conn != nil {
 		out.client = out.conn.from
 	} else {
@@ -140,6 +163,9 @@ const (
 	// lingerPause. Meanwhile it uses an idle connection, but none of the limits on requests.
 	lingerPause = 10 * time.Second
 	lingerMax   = 30 * time.Second
+	// sharedLingerPause is for HTTP/2, where a client may stop sending without a word, and wait for the end
+	// of the answer, as Go's does.
+	sharedLingerPause = time.Second
 )
 
 // requestBody is the body of a request. It remembers whether it was read to its end.
@@ -163,29 +189,34 @@ func (b *requestBody) ended() bool { return b.err != nil }
 // complete. It must not set a deadline if there is no body: net/http clears the deadline when the
 // body is read, and without a body it reads in the background to notice a client that disconnects.
 func (r *reply) expectBody(request *http.Request, now time.Time) {
-	if request.Body == nil || request.Body == http.NoBody {
+	if request.Body == nil || request.Body == http.NoBody || r.shared && request.ContentLength == 0 {
 		r.body = requestBody{in: http.NoBody, err: io.EOF}
 		return
 	}
 	r.body.in = request.Body
-	control := http.NewResponseController(r.ResponseWriter)
-	_ = control.EnableFullDuplex() // fails only in tests
-	_ = control.SetReadDeadline(now.Add(readTimeout))
+	_ = http.NewResponseController(r.ResponseWriter).EnableFullDuplex() // fails only in tests
+	_ = r.SetReadDeadline(now.Add(readTimeout))
+	if r.shared && request.Method != http.MethodPost && request.Method != http.MethodPut {
+		r.body = requestBody{in: http.NoBody, err: io.EOF}
+		go dropBody(request.Body)
+	}
 }
 
 // linger reads what a client still sends after it got its answer. Many clients read nothing before
 // they have sent everything. If the connection ended early, they would see a broken connection, and
 // not the reason (RFC 9112, section 9.6).
 func (r *reply) linger(request *http.Request) {
-	control := http.NewResponseController(r.ResponseWriter)
-	if r.status == 0 || r.body.ended() || control.Flush() != nil {
+	if r.status == 0 || r.body.ended() || http.NewResponseController(r.ResponseWriter).Flush() != nil {
 		return // even if nobody is left to answer
 	}
-	stop := context.AfterFunc(request.Context(), func() { _ = control.SetReadDeadline(time.Now()) })
+	stop := context.AfterFunc(request.Context(), func() { _ = r.SetReadDeadline(time.Now()) })
 	defer stop()
-	rest := make([]byte, 32<<10)
+	rest, pause := make([]byte, 8<<10), lingerPause
+	if r.shared {
+		pause = sharedLingerPause
+	}
 	for last := time.Now().Add(lingerMax); !r.body.ended() && time.Now().Before(last) && request.Context().Err() == nil; {
-		_ = control.SetReadDeadline(time.Now().Add(lingerPause))
+		_ = r.SetReadDeadline(time.Now().Add(pause))
 		_, _ = r.body.Read(rest)
 	}
 }

@@ -16,7 +16,7 @@ import (
 	"abad/internal/pace"
 )
 
-// Deadlines of a connection, which free what slow or silent clients hold. There is no deadline for
+// Deadlines of a connection, or of a stream of HTTP/2, which free what slow or silent clients hold. There is no deadline for
 // a request as a whole, because a submission may wait for long.
 const (
 	// readTimeout is enough for a body of 1 MiB at 35 kB/s.
@@ -170,9 +170,10 @@ func serveConns(ctx context.Context, srv *http.Server, clients *conns, secure *t
 	})
 	srv.ConnContext = withConn
 	srv.ReadHeaderTimeout, srv.IdleTimeout, srv.MaxHeaderBytes = idleTimeout, idleTimeout, maxHeader
+	allowHTTP2(srv)
 	var ln net.Listener = clients
 	if secure != nil {
-		ln = tls.NewListener(ln, secure)
+		ln = tls.NewListener(ln, offerHTTP2(secure))
 	}
 	served := make(chan error, 1)
 	go func() { served <- srv.Serve(ln) }()

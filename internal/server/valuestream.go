@@ -71,7 +71,13 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	}
 	defer reserved.release()
 	var list []batch.Value
-	if ordered {
+	if !ordered {
+		end, err := w.addValueStream()
+		if err != nil {
+			return err
+		}
+		defer end()
+	} else { // read at once, so it keeps nobody waiting
 		var cost *incomingBody
 		list, cost, err = s.readList(w, r)
 		defer cost.release()
@@ -81,7 +87,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	}
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
-	st := s.newValueStream(w.client, cancel, &w.body, control.SetReadDeadline)
+	st := s.newValueStream(w.client, cancel, &w.body, w.SetReadDeadline)
 	st.list, st.body.came = list, time.Now()
 	st.limitRead(0)
 	setStreamHeaders(w, api.StreamType)
@@ -204,7 +210,8 @@ func (t *timedReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// limitRead sets the deadline for the next read; 0: none.
+// limitRead sets the deadline for the next read; 0: none. There must be none while the stream waits for the node:
+// with HTTP/2 a deadline that passes ends the body, even if nobody reads.
 func (st *valueStream) limitRead(d time.Duration) {
 	st.deadlines.Lock()
 	defer st.deadlines.Unlock()
@@ -264,6 +271,23 @@ func (st *valueStream) readValues(ctx context.Context) error {
 			return errors.Join(errGone, err)
 		}
 	}
+	length, id, err := st.awaitValue()
+	if err != nil {
+		return st.whyIncomplete(err)
+	}
+	if err := st.retry(ctx, func() bool { return st.flying.Load() < streamFlight }); err != nil {
+		return err
+	}
+	if length > streamBuffer-uint32(api.ValueHead) || int(length) > st.maxValue {
+		st.in.Discard(api.ValueHead)
+		return st.submitLarge(ctx, id, int64(length))
+	}
+	return st.submitBuffered(ctx)
+}
+
+// awaitValue waits until the buffer has the value that has begun. Of a large value it waits only for as much as
+// the buffer holds: nobody gets memory for an announcement.
+func (st *valueStream) awaitValue() (length uint32, id batch.ValueID, err error) {
 	buf, _ := st.in.Peek(st.in.Buffered())
 	if _, size := api.NextValue(buf); size == 0 {
 		st.limitRead(readTimeout)
@@ -271,23 +295,11 @@ func (st *valueStream) readValues(ctx context.Context) error {
 	}
 	head, err := st.in.Peek(api.ValueHead)
 	if err != nil {
-		return st.whyIncomplete(err)
+		return 0, id, err
 	}
-	length, id := api.ReadValueHead([api.ValueHead]byte(head))
-	// Of a large value, wait only for as much as the buffer holds. Nobody gets memory for an
-	// announcement.
-	large := length > streamBuffer-uint32(api.ValueHead)
-	if _, err := st.in.Peek(int(min(streamBuffer, int64(length)+int64(api.ValueHead)))); err != nil {
-		return st.whyIncomplete(err)
-	}
-	if err := st.retry(ctx, func() bool { return st.flying.Load() < streamFlight }); err != nil {
-		return err
-	}
-	if large || int(length) > st.maxValue {
-		st.in.Discard(api.ValueHead)
-		return st.submitLarge(ctx, id, int64(length))
-	}
-	return st.submitBuffered(ctx)
+	length, id = api.ReadValueHead([api.ValueHead]byte(head))
+	_, err = st.in.Peek(int(min(streamBuffer, int64(length)+int64(api.ValueHead))))
+	return length, id, err
 }
 
 // submitBuffered gives the values in the buffer to the node, at least one.
@@ -311,9 +323,9 @@ func (st *valueStream) submitBuffered(ctx context.Context) error {
 
 // submitLarge reads a payload that does not fit into the buffer, or that is too large.
 func (st *valueStream) submitLarge(ctx context.Context, id batch.ValueID, length int64) error {
-	defer st.limitRead(0)
 	if length > int64(st.maxValue) {
 		st.limitRead(readTimeout)
+		defer st.limitRead(0)
 		if err := st.skip(length); err != nil {
 			return st.whyIncomplete(err)
 		}
@@ -333,6 +345,7 @@ func (st *valueStream) submitLarge(ctx context.Context, id batch.ValueID, length
 	if _, err := io.ReadFull(in, payload); err != nil {
 		return st.whyIncomplete(err)
 	}
+	st.limitRead(0)
 	return st.enqueue(ctx, batch.Value{ID: id, Payload: payload})
 }
 
