@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -428,4 +429,17 @@ func TestRecordsAreHidden(t *testing.T) {
 		t.Errorf("%+v", plain)
 	}
 	s.want(s.call("GET", "/v1/log?records=maybe", ""), 400, "neither true nor false")
+}
+
+// A receipt has the same headers as other answers, although it takes a shorter way.
+func TestHeadersOfAReceipt(t *testing.T) {
+	s := serve(t, func(c *server.Config) { c.Origins = []string{"https://friend.example"} })
+	for _, s := range []*served{serve(t, nil), s} {
+		receipt, other := s.call("POST", "/v1/values", "x").Header(), s.call("GET", "/v1/status", "").Header()
+		for name, want := range other {
+			if got := receipt[name]; len(got) != len(want) || name != api.RequestIDHeader && name != "Content-Length" && !slices.Equal(got, want) {
+				t.Errorf("%s is %q, and elsewhere %q", name, got, want)
+			}
+		}
+	}
 }

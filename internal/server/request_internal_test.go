@@ -1,0 +1,34 @@
+package server
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+)
+
+// timed counts the deadlines that it gets.
+type timed struct {
+	http.ResponseWriter
+	deadlines int
+}
+
+func (w *timed) SetReadDeadline(time.Time) error { w.deadlines++; return nil }
+
+// A goroutine that outlives its handler does not reach the connection.
+func TestLateDeadline(t *testing.T) {
+	s, err := New(Config{Follower: struct{ Source }{}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var kept *reply
+	s.router = http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		kept = w.(*reply)
+		kept.SetReadDeadline(time.Now())
+	})
+	w := &timed{ResponseWriter: httptest.NewRecorder()}
+	s.ServeHTTP(w, httptest.NewRequest("GET", "http://localhost/", nil))
+	if kept.SetReadDeadline(time.Now()); w.deadlines != 1 {
+		t.Errorf("%d deadlines", w.deadlines)
+	}
+}
