@@ -10,15 +10,6 @@ func (c *Client) SetTransport(rt http.RoundTripper) {
 	c.submits.Transport, c.reads.Transport = rt, rt
 }
 
-// PipeBuffers returns the sizes of the buffers for the connection of a pipeline. 0: the
-// default.
-func (c *Client) PipeBuffers() (write, read int) {
-	via, release := c.pipe()
-	defer release()
-	own := via.Transport.(bearer)
-	return own.WriteBufferSize, own.ReadBufferSize
-}
-
 // Limits that tests need.
 const (
 	MaxEvent      = maxEvent

@@ -14,14 +14,9 @@ import (
 	"abad/batch"
 )
 
-const (
-	// pipelineBuffer is how many bytes of values can wait for the connection. If there
-	// are more, Send waits.
-	pipelineBuffer = 256 << 10
-	// pipelineWrite is the size of the connection's buffers. Package net/http copies
-	// bodies in pieces of 32 KiB.
-	pipelineWrite = 64 << 10
-)
+// pipelineBuffer is how many bytes of values can wait for the connection. If there
+// are more, Send waits.
+const pipelineBuffer = 256 << 10
 
 // openTimeout limits the time until the header of the answer, which a node sends at
 // once.
@@ -104,15 +99,14 @@ func (c *Client) pipeline(ctx context.Context, url string) (*Pipeline, error) {
 	}
 	p.release = release
 	p.answers = &arriving{r: p.resp.Body}
-	p.in = bufio.NewReaderSize(p.answers, pipelineWrite)
+	p.in = bufio.NewReader(p.answers)
 	return p, nil
 }
 
-// pipe returns an HTTP client with its own connection, which has larger buffers.
+// pipe returns an HTTP client with a new connection: a pipeline does not retry, and an idle one may be dead.
 func (c *Client) pipe() (via *http.Client, release func()) {
 	shared := c.reads.Transport.(bearer)
 	own := bearer{shared.Clone(), shared.token}
-	own.WriteBufferSize, own.ReadBufferSize = pipelineWrite, pipelineWrite
 	return &http.Client{Transport: own, CheckRedirect: c.reads.CheckRedirect}, own.CloseIdleConnections
 }
 

@@ -262,7 +262,7 @@ func TestPipelineBackPressure(t *testing.T) {
 	}
 }
 
-// The connection of a pipeline has larger buffers, and sends the token like all others.
+// The connection of a pipeline sends the token like all others.
 func TestPipelineConnection(t *testing.T) {
 	seen := make(chan string, 1)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -274,9 +274,6 @@ func TestPipelineConnection(t *testing.T) {
 	c, err := client.New(client.Config{URL: server.URL, Token: "abad_x"})
 	if err != nil {
 		t.Fatal(err)
-	}
-	if write, read := c.PipeBuffers(); write < 64<<10 || read < 64<<10 {
-		t.Errorf("buffers of %d and %d bytes", write, read)
 	}
 	if _, err := c.Pipeline(t.Context()); err == nil {
 		t.Error("no error")
