@@ -116,6 +116,9 @@ func Suite(full bool) []Scenario {
 			return fmt.Sprintf("%.1f, %d values without an answer", r.Payload, r.Missing)
 		}
 	}), with(func(s *Scenario) {
+		s.Name, s.What = "http2", "one value a request, 1,000 clients on one connection of HTTP/2 to each node: p50, CPU per value"
+		s.Requests, s.HTTP2, s.Figure = true, 1, perRequest
+	}), with(func(s *Scenario) {
 		s.Name, s.What = "regions", "ten regions of a public cloud, 1,000 values/s: p50 / p99"
 		s.Nodes, s.Rate, s.Network, s.Warmup, s.Figure = 10, 1000, netem.Regions().Network(10), 3*time.Second, latencies
 	}), with(func(s *Scenario) {

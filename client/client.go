@@ -104,7 +104,8 @@ func New(conf Config) (*Client, error) {
 	return c, nil
 }
 
-// pool returns an HTTP client with at most this many connections. 0: no limit.
+// pool returns an HTTP client with at most this many connections. 0: no limit. It speaks HTTP/1.1, with which
+// a node takes more values a second than with HTTP/2 (abad bench --requests, with and without --http2).
 func pool(conf Config, connections int) *http.Client {
 	const idleReaders = 16
 	transport := &http.Transport{
