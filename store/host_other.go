@@ -3,7 +3,6 @@
 package store
 
 import (
-	"errors"
 	"io/fs"
 	"os"
 )
@@ -14,11 +13,6 @@ const (
 	dsync  = os.O_SYNC
 	direct = 0
 )
-
-func setDirect(*os.File, bool) error { return errors.ErrUnsupported }
-
-// writev is only used for direct writes.
-func writev(*os.File, [][]byte, int64) (int, error) { return 0, errors.ErrUnsupported }
 
 func allocated(info fs.FileInfo) int64 { return info.Size() }
 
