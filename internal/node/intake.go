@@ -29,7 +29,6 @@ type intake struct {
 	tell        func(context.Context, ledger.In) error
 	limit       int64
 	noProposals *proposalFilter
-	spare       sync.Pool // buffers (*[]byte) for large pushes
 
 	mu       sync.Mutex
 	arriving map[arrival]time.Time     // batches on their way, and when the last bytes came
@@ -75,7 +74,7 @@ func (in *intake) push(ctx context.Context, from bft.ID, head []byte, size int64
 	if in.has(digest) {
 		return errHave
 	}
-	data := in.buffer(int(size))
+	data := make([]byte, size)
 	coming := arrival{digest, from}
 	defer in.arrived(coming)
 	if err := in.readPush(coming, body, data); err != nil {
@@ -84,13 +83,7 @@ func (in *intake) push(ctx context.Context, from bft.ID, head []byte, size int64
 	if in.has(digest) {
 		return errHave // it came from another peer, and may even have been in the log and forgotten
 	}
-	if err := in.accept(ctx, account{id: from}, digest, data); err != nil {
-		return err
-	}
-	if len(data) >= store.LargeBatch {
-		in.spare.Put(&data) // it is on disk, and nobody else uses the buffer
-	}
-	return nil
+	return in.accept(ctx, account{id: from}, digest, data)
 }
 
 // readPush fills data and records the progress.
@@ -107,14 +100,6 @@ func (in *intake) readPush(a arrival, body io.Reader, data []byte) error {
 	return nil
 }
 
-// buffer returns a buffer. Its contents are garbage.
-func (in *intake) buffer(size int) []byte {
-	if spare, ok := in.spare.Get().(*[]byte); ok && cap(*spare) >= size {
-		return (*spare)[:size]
-	}
-	return make([]byte, size)
-}
-
 // accept checks a batch against its digest, stores it and tells the driver.
 func (in *intake) accept(ctx context.Context, from account, digest bft.Hash, data []byte) error {
 	if err := logsync.CheckDigest(data, digest); err != nil {
@@ -129,7 +114,7 @@ func (in *intake) accept(ctx context.Context, from account, digest bft.Hash, dat
 
 // deliver takes in a checked batch. The driver writes small batches together with its next messages.
 // It hears of a large batch only when that is on disk, because its messages would have to wait for
-// the write. After that the caller may reuse data.
+// the write.
 func (in *intake) deliver(ctx context.Context, from account, digest bft.Hash, data []byte, names []batch.Name) error {
 	hold := in.enqueue(from, digest, data, names)
 	if len(data) >= store.LargeBatch {

@@ -138,7 +138,7 @@ func openStore(t *testing.T) *store.Store {
 	return s
 }
 
-// The buffer of a push is reused, but not before the batch is on disk.
+// Pushes that come at once are all stored as they came.
 func TestPushesDoNotShareBytes(t *testing.T) {
 	s := openStore(t)
 	k := newIntake(4, 1<<30, s, func(context.Context, ledger.In) error { return nil })
