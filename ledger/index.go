@@ -45,7 +45,9 @@ const (
 )
 
 func newIndex(buckets int) index {
-	return index{seed: maphash.MakeSeed(), buckets: make([]bucket, buckets)}
+	x := index{seed: maphash.MakeSeed(), buckets: make([]bucket, buckets)}
+	clear(x.buckets) // a new page that is read before it is written costs two page faults
+	return x
 }
 
 func (x *index) hash(name batch.Name) uint32 {

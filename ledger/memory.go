@@ -129,7 +129,9 @@ func (m *memory) restore(names []batch.Name, own int) {
 func (m *memory) makeRoom(values int) {
 	size := len(m.values.buckets)
 	for m.values.len()+values > fullAtBucket*size {
-		size *= 2
+		if size *= 2; fullAtBucket*size < m.limits.Values {
+			size *= 2 // fewer steps, because each enters all values again
+		}
 	}
 	if size == len(m.values.buckets) {
 		return
