@@ -146,22 +146,26 @@ func TestPacketsFitThePath(t *testing.T) {
 	}
 }
 
-// One direction of a path becomes as narrow as the standard allows. Small packets still get through,
-// so nobody is silent.
+// One direction of a path becomes narrower, by a few bytes or by all that the standard allows. Small
+// packets still get through, so nobody is silent.
 func TestNarrowPath(t *testing.T) {
 	for from := range bft.ID(2) {
-		for _, traffic := range []string{"idle", "votes", "batches"} {
-			for _, size := range []int{1400, 300_000} {
-				t.Run(fmt.Sprintf("node %d sends %d bytes beside %s", from, size, traffic), func(t *testing.T) {
-					synctest.Test(t, func(t *testing.T) { narrowPath(t, from, traffic, size) })
-				})
+		for _, limit := range []int{smallPacket, 1420 - 28, 1460 - 28} {
+			for _, traffic := range []string{"idle", "votes", "batches"} {
+				for _, size := range []int{1500, 300_000} {
+					t.Run(fmt.Sprintf("node %d sends %d bytes beside %s through %d", from, size, traffic, limit), func(t *testing.T) {
+						synctest.Test(t, func(t *testing.T) { narrowPath(t, from, limit, traffic, size) })
+					})
+				}
 			}
 		}
 	}
 }
 
-func narrowPath(t *testing.T, from bft.ID, traffic string, size int) {
-	c, routes := startOnRoutes(t, netem.Uniform(2, 10*time.Millisecond), wide, func(conf *Config) {
+func narrowPath(t *testing.T, from bft.ID, limit int, traffic string, size int) {
+	network := netem.Uniform(2, 10*time.Millisecond)
+	network.Jitter = 1
+	c, routes := startOnRoutes(t, network, wide, func(conf *Config) {
 		conf.OnPush = func(_ context.Context, _ bft.ID, _ []byte, _ int64, body io.Reader) error {
 			_, err := io.Copy(io.Discard, body)
 			return err
@@ -181,13 +185,16 @@ func narrowPath(t *testing.T, from bft.ID, traffic string, size int) {
 	}
 	time.Sleep(time.Second)
 	routes[from].refuses.Store(from == 0)
-	routes[from].limit.Store(smallPacket)
-	if took := c.deliver(from, size); took > 5*time.Second {
-		t.Errorf("the message took %v", took)
+	routes[from].limit.Store(int64(limit))
+	// A packet that is only a few bytes too large can get through when QUIC repeats its data. Many cannot.
+	for _, size := range []int{size, 100_000} {
+		if took := c.deliver(from, size); took > 5*time.Second {
+			t.Errorf("%d bytes took %v", size, took)
+		}
 	}
 	c.drive(t)
 	time.Sleep(searchTakes)
-	if s, back := c.linkOf(from), c.linkOf(1-from); s.Links != 2 || s.PacketSize != smallPacket || back.PacketSize < largePacket-searchStep {
+	if s, back := c.linkOf(from), c.linkOf(1-from); s.Links != 2 || s.PacketSize > limit || back.PacketSize < largePacket-searchStep {
 		t.Errorf("%d links, packets of %d bytes there and %d back", s.Links, s.PacketSize, back.PacketSize)
 	}
 }

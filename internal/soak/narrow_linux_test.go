@@ -2,8 +2,12 @@ package soak
 
 import (
 	"errors"
+	"fmt"
+	"io"
+	"net/http"
 	"os"
 	"os/exec"
+	"regexp"
 	"strings"
 	"syscall"
 	"testing"
@@ -25,9 +29,30 @@ func TestNarrowPath(t *testing.T) {
 	c.ready(c.all()...)
 	large := strings.Repeat("value", 60_000)
 	c.submit(0, large)
+	c.packetsOf("14[345].")
 	setLoopback(t, 1280)
 	for i := range c.nodes {
 		c.submit(i, large+string(rune('a'+i)))
+	}
+}
+
+// packetsOf waits until the packet size of all links matches a pattern.
+func (c *cluster) packetsOf(size string) {
+	c.t.Helper()
+	line := regexp.MustCompile(`(?m)^abad_peer_packet_size_bytes\{.*\} ` + size + `$`)
+	for i, d := range c.nodes {
+		c.poll("packets of "+size+" bytes", func() error {
+			answer, err := http.Get(d.url + "/metrics")
+			if err != nil {
+				return err
+			}
+			defer answer.Body.Close()
+			text, err := io.ReadAll(answer.Body)
+			if links := len(line.FindAll(text, -1)); err == nil && links != len(c.nodes)-1 {
+				err = fmt.Errorf("node %d has them on %d links", i, links)
+			}
+			return err
+		})
 	}
 }
 
