@@ -58,6 +58,7 @@ type link struct {
 	asking chan struct{}       // limits the requests of this node, see ownRequests
 	room   *semaphore.Weighted // for answers, in bytes
 	since  time.Time
+	pause  *pause
 
 	summed Wire // the part that is already in the peer's sum; protected by the peer's lock
 
@@ -78,6 +79,7 @@ func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 		asking: make(chan struct{}, ownRequests),
 		room:   semaphore.NewWeighted(maxAnswers),
 		since:  time.Now(),
+		pause:  newPause(time.Now(), t.conf.Timing.Silence),
 		done:   make(chan struct{}),
 	}
 }
@@ -332,6 +334,7 @@ func (l *link) watchSilence() error {
 				l.log.linkStillUp(l.peer, l.conn.RemoteAddr(), now)
 			}
 			s := l.conn.ConnectionStats()
+			l.pause.look(time.Now(), s.PacketsReceived) // now is when the tick was due
 			patience := l.patience(s)
 			event := Event{From: l.peer.id}
 			event.Kind = w.observe(now, patience, s.PacketsReceived, s.PacketsSent)

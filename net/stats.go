@@ -20,7 +20,7 @@ type Stats struct {
 
 // PeerStats has the statistics for one peer.
 type PeerStats struct {
-	Up         bool
+	Up         bool      // there is a link; after this process was paused for seconds, the peer must have been heard again
 	Since      time.Time // start of the current link, or end of the last one; zero: there was none
 	Addr       string    // remote address of the current link
 	RTT        time.Duration
@@ -105,7 +105,7 @@ func (p *peer) stats() PeerStats {
 	s.LastError, s.Since, s.Rules = p.lastErr, p.lost, p.rules
 	if l := p.link; l != nil {
 		p.sumWire(l)
-		s.Up = true
+		s.Up = !l.pause.doubtful(time.Now())
 		s.Since = l.since
 		s.Addr = l.conn.RemoteAddr().String()
 		quic := l.conn.ConnectionStats()

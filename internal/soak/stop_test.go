@@ -2,9 +2,12 @@ package soak
 
 import (
 	"context"
+	"fmt"
+	"slices"
 	"testing"
 	"time"
 
+	"abad/api"
 	"abad/client"
 )
 
@@ -26,6 +29,27 @@ func TestOneNodeStandsStill(t *testing.T) {
 	c.ready(c.all()...)
 	load.check(c.oneLog())
 	c.noFaults()
+}
+
+// A node that goes on after a pause does not count on the links that it had before.
+func TestNotReadyAfterAPause(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 4)
+	c.startAll()
+	c.ready(c.all()...)
+	c.pause(3)
+	paused := time.Now()
+	c.kill(1, 2) // they cannot say that their links have ended
+	c.poll("node 0 to end its links", func() error {
+		if peers := c.status(0).Peers; time.Since(paused) < 2*time.Second || slices.ContainsFunc(peers, func(p api.Peer) bool { return p.Up }) {
+			return fmt.Errorf("%+v", peers)
+		}
+		return nil
+	})
+	c.resume(3)
+	if s := c.status(3); s.Ready {
+		t.Errorf("with two of four nodes dead, node 3 is ready: %+v", s.Peers)
+	}
 }
 
 // While f+1 nodes are paused, nothing is decided. When they run again, all waiting values are.
