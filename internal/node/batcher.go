@@ -94,7 +94,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		b.queued += int64(b.open.builder.Size())
 		pace.Wake(b.wake) // further values change nothing for next
 	}
-	t := &Ticket{submitted: came, result: b.open.result, first: len(b.open.submitted)}
+	t := &Ticket{wake: b.wake, submitted: came, result: b.open.result, first: len(b.open.submitted)}
 	for i, v := range vs {
 		if i > 0 && (b.check(v) != nil || !b.fits(v)) {
 			break
@@ -200,6 +200,9 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 		if b.sealBy.Before(due) {
 			due = b.sealBy
 		}
+		if stalled := b.stalledUntil(); stalled.After(due) {
+			due = stalled
+		}
 		if wait := time.Until(due); wait > 0 {
 			return nil, wait
 		}
@@ -208,6 +211,28 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 	}
 	b.seal(own)
 	return own, 0
+}
+
+const (
+	// stalledBatches is how many batches in flight show that no block takes them: more than epochs can be open.
+	stalledBatches = ledger.DefaultEpochs + 8
+	// stalledParts is the part of such an outage for which the next batch stays open. So an hour adds 50 batches. Peers
+	// need all of them before they vote for the next header, and would request thousands for minutes.
+	stalledParts = 4
+	// maxStoredWait limits that time if a client waits until its value is on disk.
+	maxStoredWait = time.Second
+)
+
+// stalledUntil returns until when the open batch stays open because earlier ones get into no block; zero if they do.
+func (b *batcher) stalledUntil() time.Time {
+	if len(b.sealed) < stalledBatches {
+		return time.Time{}
+	}
+	wait := b.open.since.Sub(b.oldest()) / stalledParts
+	if b.open.result.awaited.Load() {
+		wait = min(wait, maxStoredWait)
+	}
+	return b.open.since.Add(wait)
 }
 
 // takeOpen seals the open batch. It returns nil if there is none.
@@ -252,6 +277,9 @@ func (b *batcher) landed(d bft.Hash) (*ownBatch, bool) {
 	}
 	delete(b.sealed, d)
 	b.queued -= int64(len(own.data))
+	if len(b.sealed) == stalledBatches-1 {
+		pace.Wake(b.wake)
+	}
 	return own, true
 }
 
@@ -259,12 +287,16 @@ func (b *batcher) landed(d bft.Hash) (*ownBatch, bool) {
 func (b *batcher) oldestInFlight() (since time.Time, some bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	return b.oldest(), len(b.sealed) > 0
+}
+
+func (b *batcher) oldest() (since time.Time) {
 	for _, own := range b.sealed {
-		if !some || own.since.Before(since) {
-			since, some = own.since, true
+		if since.IsZero() || own.since.Before(since) {
+			since = own.since
 		}
 	}
-	return since, some
+	return since
 }
 
 // overdue returns the batches that should be offered again. It returns each of them again after
@@ -303,15 +335,14 @@ func (b *batcher) markGiven(d bft.Hash, id bft.ID) bool {
 	return !some || own.given.Add(id)
 }
 
-// resetGiven returns the batches in flight that are pushed, oldest first. Nobody knows which of them
-// this peer got, because its link was lost.
+// resetGiven returns the batches in flight, oldest first. Nobody knows which of them this peer got,
+// because its link was lost. The link repeats only those that went with a header.
 func (b *batcher) resetGiven(id bft.ID) (list []bft.Hash) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for d, own := range b.sealed {
-		if own.given.Remove(id); len(own.data) > maxSmall { // the link repeats small ones by itself
-			list = append(list, d)
-		}
+		own.given.Remove(id)
+		list = append(list, d)
 	}
 	slices.SortFunc(list, func(x, y bft.Hash) int { return b.sealed[x].since.Compare(b.sealed[y].since) })
 	return list

@@ -2,11 +2,13 @@ package node
 
 import (
 	"errors"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"abad/batch"
+	"abad/bft"
 )
 
 // A batch that no epoch takes is sealed after a while, even if epochs keep opening.
@@ -151,4 +153,51 @@ func TestValuesThatComeTogether(t *testing.T) {
 			t.Errorf("%s: %d accepted in %d batches, %d wait, want %d", name, got, len(batches), b.backlogStats().Values, accepted)
 		}
 	}
+}
+
+// While no block takes them, batches get further and further apart: after the outage, peers need each of them.
+// A client that waits until its value is on disk does not wait for long.
+func TestFewBatchesInAnOutage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBatcher(Limits{}.withDefaults())
+		b.epochOpens(time.Now(), 20*time.Millisecond)
+		b.epochOpens(time.Time{}, 20*time.Millisecond)
+		var made atomic.Int32
+		go func() {
+			for own, err := b.next(t.Context()); err == nil; own, err = b.next(t.Context()) {
+				b.launched(bft.Hash{byte(made.Add(1)), byte(made.Load() >> 8)}, own)
+				own.result.markStored()
+			}
+		}()
+		enqueue := func() *Ticket {
+			ticket, err := b.enqueue(time.Now(), batch.Value{Payload: []byte("value")})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return ticket
+		}
+		for range 6000 {
+			enqueue()
+			time.Sleep(100 * time.Millisecond)
+		}
+		if made.Load() > stalledBatches+30 {
+			t.Errorf("%d batches in ten minutes", made.Load())
+		}
+		for range 2 { // the second one begins a batch
+			began := time.Now()
+			if err := enqueue().Stored(t.Context()); err != nil || time.Since(began) > maxStoredWait {
+				t.Errorf("a value is on disk after %v: %v", time.Since(began), err)
+			}
+		}
+		enqueue()
+		synctest.Wait()
+		before := made.Load()
+		for _, d := range b.resetGiven(1) {
+			b.landed(d)
+		}
+		time.Sleep(40 * time.Millisecond)
+		if made.Load() != before+1 {
+			t.Error("the open batch goes on waiting after the outage")
+		}
+	})
 }

@@ -18,7 +18,7 @@ import (
 // malformed request gets an error.
 func TestEachPeerGetsABatchOnce(t *testing.T) {
 	n := unstarted(t)
-	_, _ = launchOne(t, n, value(1)) // small, so no link pushes it
+	_, small := launchOne(t, n, value(1)) // no header may have taken it along
 	_, first := launchOne(t, n, largeValue(2))
 	_, second := launchOne(t, n, largeValue(3))
 	if _, err := n.answer(t.Context(), 2, wire.AskBatch, first.Digest[:]); err != nil && !errors.Is(err, store.ErrNotFound) {
@@ -27,7 +27,7 @@ func TestEachPeerGetsABatchOnce(t *testing.T) {
 	if n.batcher.markGiven(first.Digest, 2) || !n.batcher.markGiven(first.Digest, 1) || n.batcher.markGiven(first.Digest, 1) {
 		t.Error("a peer gets a batch twice, or not at all")
 	}
-	if again := n.batcher.resetGiven(1); !slices.Equal(again, []bft.Hash{first.Digest, second.Digest}) {
+	if again := n.batcher.resetGiven(1); !slices.Equal(again, []bft.Hash{small.Digest, first.Digest, second.Digest}) {
 		t.Errorf("over a new link %v go again", again)
 	}
 	if !n.batcher.markGiven(first.Digest, 1) || n.batcher.markGiven(first.Digest, 2) {

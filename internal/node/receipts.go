@@ -4,10 +4,12 @@ import (
 	"context"
 	"crypto/rand"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/batch"
 	"abad/internal/logstore"
+	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/store"
@@ -64,6 +66,7 @@ var outcomes = map[Outcome]error{
 // Ticket stands for consecutive values of one batch that were submitted together. It gives their
 // receipts.
 type Ticket struct {
+	wake      chan struct{} // the batcher's
 	submitted time.Time
 	result    *batchResult
 	first     int // index in the batch
@@ -92,6 +95,9 @@ func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
 
 // Stored waits until the values are on this node's disk, or their result is known.
 func (t *Ticket) Stored(ctx context.Context) error {
+	if !t.result.awaited.Swap(true) {
+		pace.Wake(t.wake)
+	}
 	select {
 	case <-t.result.stored:
 		return nil
@@ -108,9 +114,10 @@ type logPosition struct{ block, index uint64 }
 // batchResult says what became of an own batch. Tickets refer only to this, so a client that does
 // not read its receipts keeps no batch in memory.
 type batchResult struct {
-	once   sync.Once
-	stored chan struct{} // closed when the batch is on this node's disk
-	known  chan struct{} // closed when the other fields are set
+	awaited atomic.Bool // a client waits for stored
+	once    sync.Once
+	stored  chan struct{} // closed when the batch is on this node's disk
+	known   chan struct{} // closed when the other fields are set
 
 	err error // why there are no receipts
 
