@@ -151,6 +151,9 @@ func printTotal(out io.Writer, t sim.Total, took time.Duration) {
 	}
 	fmt.Fprintf(out, "%d blocks, %d values, %d events, %d messages, %d crashes, %d lost disks, %d blocks adopted, %d common coins, %d faults found, round %d at most\n",
 		t.Blocks, t.Values, t.Steps, t.Messages, t.Crashes, t.Lost, t.Adopted, t.Coins, t.Blames, t.Rounds)
+	if t.Healing > 0 {
+		fmt.Fprintf(out, "%d partitions with all epochs open; after each, the first receipt took %d message delays at most\n", t.Outages, t.Healing)
+	}
 }
 
 // simFailure is the error for a violated property.

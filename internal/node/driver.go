@@ -121,6 +121,7 @@ func (d *driver) run(ctx context.Context) error {
 		case <-timer.C:
 			d.tellTime()
 		}
+		woken := time.Now()
 		d.drain()
 		// Let goroutines that hold received messages put them into the inbox, so that these share
 		// the sync.
@@ -129,6 +130,7 @@ func (d *driver) run(ctx context.Context) error {
 		if err := d.finishTick(); err != nil {
 			return err
 		}
+		d.replica.Worked(time.Since(woken))
 	}
 }
 

@@ -36,6 +36,9 @@ func (d *driver) finishTick() error {
 		d.send(r)
 		d.receipts.give(r.Blocks, d.replica.Log())
 	}
+	if r.Announce {
+		d.transport.SetPosition(d.head.position(d.store))
+	}
 	for _, s := range r.Sign {
 		d.certifier.sign(s.Epoch, s.Hash)
 	}
@@ -122,11 +125,8 @@ func (d *driver) send(r replica.Ready) {
 	for _, e := range r.Decisions {
 		out = append(out, wire.Decision(e.To, e.Msg))
 	}
-	switch {
-	case len(out) > 0:
+	if len(out) > 0 {
 		d.transport.SendAt(d.head.position(d.store), out...)
-	case r.Quiet:
-		d.transport.SetPosition(d.head.position(d.store))
 	}
 }
 

@@ -24,12 +24,12 @@ type together struct {
 
 // votes counts the votes that this node has sent in an epoch.
 type votes struct {
-	epoch       uint64
-	echo, ready int
+	epoch            uint64
+	echo, ready, aux int
 }
 
-// wait returns how long a message may wait for others of its kind: grace, or 0. READY
-// does not wait for slots without an ECHO. If a header was too late for the ECHOs, it
+// wait returns how long a message may wait for others of its kind: grace, or 0. READY and AUX
+// do not wait for slots without an ECHO. If a header was too late for the ECHOs, it
 // would otherwise cost the same wait again.
 func (t *together) wait(m ledger.Msg, grace time.Duration) time.Duration {
 	v := &t.said[m.Epoch%votedEpochs]
@@ -37,13 +37,16 @@ func (t *together) wait(m ledger.Msg, grace time.Duration) time.Duration {
 		*v = votes{epoch: m.Epoch}
 	}
 	said, all := 0, t.slots
-	switch m.ACS.RBC.Kind {
-	case rbc.Echo:
+	switch {
+	case m.ACS.RBC.Kind == rbc.Echo:
 		v.echo++
 		said = v.echo
-	case rbc.Ready:
+	case m.ACS.RBC.Kind == rbc.Ready:
 		v.ready++
 		said, all = v.ready, min(all, v.echo)
+	case accepts(m.ACS.ABA):
+		v.aux++
+		said, all = v.aux, min(all, v.echo)
 	default:
 		return 0
 	}
@@ -51,6 +54,12 @@ func (t *together) wait(m ledger.Msg, grace time.Duration) time.Duration {
 		return 0
 	}
 	return grace
+}
+
+// voted reports whether this node has sent READY for as many slots of an epoch as the last block had.
+func (t *together) voted(epoch uint64) bool {
+	v := &t.said[epoch%votedEpochs]
+	return v.epoch == epoch && v.ready >= t.slots
 }
 
 // incomplete reports whether this node has voted in an epoch, but not for as many slots
@@ -67,10 +76,11 @@ const (
 	// promptBlocks is how many blocks in a row must be decided by the first votes of all nodes
 	// before AUX is held back again. A single faulty node can make all others need AUX.
 	promptBlocks = 32
-	// busyBlocks is the same where votes keep processors busy, whatever these blocks needed. AUX
-	// then often comes before the last first votes, and decides. So such blocks do not show
-	// whether it was needed, and to hold it back again is the only way to see.
-	busyBlocks = 8
+	// busyBlocks is the same where votes keep processors busy, and AUX costs more than a wait.
+	busyBlocks = 4
+	// announceParts is the part of the wait for stragglers after which the position travels alone.
+	// Peers should know it before their wait ends.
+	announceParts = 3
 )
 
 // stragglers holds back messages that only nodes behind the others need. If every node
@@ -78,8 +88,9 @@ const (
 // of an epoch's messages, are only for nodes that have missed some votes. Once every
 // node has the block, nobody needs them.
 type stragglers struct {
-	words  []lastWord // in the order in which they were said
-	prompt int        // for how many blocks AUX is still sent at once
+	words   []lastWord // in the order in which they were said
+	prompt  int        // for how many blocks AUX is still sent at once
+	lacking uint64     // the last block, while first votes for it are missing; 0: none are
 }
 
 type lastWord struct {
@@ -90,20 +101,28 @@ type lastWord struct {
 // forStragglers reports whether to hold a message back. AUX is needed if a node is
 // missing, and for a slot that is voted out, because first votes only decide 1.
 func (r *Replica) forStragglers(m ledger.Msg) bool {
-	vote := m.ACS.ABA
-	return vote.Kind == aba.Decide ||
-		vote.Kind == aba.Aux && vote.Round == 0 && vote.Values == aba.One && r.stragglers.prompt == 0 && !r.together.incomplete(m.Epoch)
+	return m.ACS.ABA.Kind == aba.Decide || accepts(m.ACS.ABA) && r.stragglers.prompt == 0 && !r.together.incomplete(m.Epoch)
 }
 
-// committed records whether the first votes of all nodes decided a block.
-func (s *stragglers) committed(unanimous, busy bool) {
+// accepts reports whether a vote is the AUX that follows when enough first votes are for a slot.
+func accepts(vote aba.Msg) bool {
+	return vote.Kind == aba.Aux && vote.Round == 0 && vote.Values == aba.One
+}
+
+// committed records whether the first votes of all nodes decided a block. AUX that is sent at once often
+// decides before the last of them, though it was not needed. So these votes have time until the next block.
+func (s *stragglers) committed(epoch uint64, unanimous, busy bool) {
 	switch {
-	case !unanimous && !busy:
-		s.prompt = promptBlocks
-	case !unanimous && s.prompt == 0:
-		s.prompt = busyBlocks
-	case s.prompt > 0:
+	case s.prompt == 0 && unanimous:
+	case s.prompt > 0 && s.lacking == 0:
 		s.prompt--
+	case busy:
+		s.prompt = busyBlocks
+	default:
+		s.prompt = promptBlocks
+	}
+	if s.lacking = epoch; unanimous {
+		s.lacking = 0
 	}
 }
 

@@ -72,22 +72,37 @@ func TestMessagesForStragglers(t *testing.T) {
 	}
 }
 
-// After a block that needed AUX, it is sent at once until enough blocks in a row have not needed
-// it. Where processors are busy, a few blocks are enough, whatever they needed.
+// After a block that needed AUX, it is sent at once until enough blocks in a row have not needed it. A block
+// that AUX has decided just before the last first votes has not.
 func TestPromptForSomeBlocks(t *testing.T) {
-	for _, busy := range []bool{false, true} {
+	for busy, blocks := range map[bool]int{false: promptBlocks, true: busyBlocks} {
 		var s stragglers
-		for block := range 3 * (promptBlocks + 1) {
-			if held, want := s.prompt == 0, block == 0 || busy && block%(busyBlocks+1) == 0; held != want {
-				t.Errorf("block %d, busy %v: AUX held back: %v, want %v", block, busy, held, want)
+		epoch := uint64(0)
+		commit := func() { epoch++; s.committed(epoch, false, busy) }
+		for range 3 * promptBlocks {
+			if commit(); s.prompt == 0 {
+				t.Fatalf("busy %v: AUX is held back after block %d, and no block has had all first votes", busy, epoch)
 			}
-			s.committed(false, busy)
 		}
-		for range promptBlocks {
-			s.committed(true, busy)
+		for i := range blocks {
+			s.lacking = 0 // as when they come
+			if commit(); (s.prompt == 0) != (i == blocks-1) {
+				t.Errorf("busy %v: after %d blocks whose votes were just late, AUX goes at once for %d more", busy, i+1, s.prompt)
+			}
 		}
-		if s.prompt > 0 {
-			t.Errorf("busy %v: AUX is still sent at once", busy)
+	}
+}
+
+// AUX for the slots that are in waits for that of the others, as READY does.
+func TestAuxGoesTogether(t *testing.T) {
+	c := together{slots: 2}
+	for range c.slots {
+		c.wait(ledger.Msg{Epoch: 1, ACS: acs.Msg{RBC: rbc.Msg{Kind: rbc.Echo}}}, time.Second)
+	}
+	for i, want := range []time.Duration{0, time.Second, 0} {
+		vote := aba.Msg{Kind: aba.Aux, Values: aba.Of(i > 0)}
+		if got := c.wait(ledger.Msg{Epoch: 1, ACS: acs.Msg{ABA: vote}}, time.Second); got != want {
+			t.Errorf("AUX %d waits for %v, want %v", i, got, want)
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/ledger"
 )
 
 const (
@@ -15,8 +14,11 @@ const (
 	// is at least minRest, to save processor time.
 	minRest   = 20 * time.Millisecond
 	restParts = 8
-	// maxBusyRest limits the rest if it is long because processors are slow. More than
-	// that helps very little.
+	// leastRest holds even if epochs take less. The log's time moves by a millisecond with each block, and must
+	// not run ahead of the clocks.
+	leastRest = time.Millisecond
+	// maxBusyRest limits the rest if it is long because large batches keep processors busy. More
+	// than that helps very little. If votes do, the rest grows until one epoch follows the other.
 	maxBusyRest = 80 * time.Millisecond
 	// minFollow is the least time after which an epoch is opened although the last one has
 	// not ended, see [Replica.resting].
@@ -27,6 +29,9 @@ const (
 	// epochTrips is the number of round trips in an epoch, which has four message
 	// delays.
 	epochTrips = 2
+	// workParts says how much of an epoch's time processors can explain. Where they are the limit, a node's driver
+	// works or waits for them half of the time. Otherwise it is less than a fifth.
+	workParts = 3
 	// followPart is the part of the rest after which one peer is enough to open the next epoch.
 	// Headers are late if nodes do not follow each other. But a faulty node that never rests must
 	// not make the others open more epochs than their processors can finish.
@@ -37,38 +42,69 @@ const (
 // epoch costs about the same whatever it contains, so unnecessary epochs take processor
 // time away from the others.
 //
-// On a fast network, one epoch follows the other, and each takes all values that have
-// arrived in the meantime. If an epoch takes longer than minRest, several are open at a
-// time. They begin a rest apart: one that begins whenever another ends makes values wait
-// longer. But if an epoch takes longer because processors are busy, fewer are better, see
-// [Replica.resting].
+// On a fast network, an epoch is opened with the last votes of the one before ([Replica.endRest]),
+// and takes all values that have arrived in the meantime. If an epoch takes much longer than minRest,
+// several are open at a time. They begin a rest apart: one that begins whenever another ends makes
+// values wait longer. But if an epoch takes longer because processors are busy, fewer are better,
+// see [Replica.resting].
 type pacer struct {
 	took  median        // from opening an epoch until enough slots are in; f nodes cannot delay this
 	first time.Duration // until took is known: how long ago the first epoch had enough headers
 	trip  time.Duration // round trip to enough peers for a quorum
-	next  time.Time     // end of the rest; zero: it is over
+	large bool          // the last batch of this node did not fit into a frame
 
+	work    median        // how long the driver works for a block, with its waits for processors and disk
+	working time.Duration // the same since the last block
+
+	began  time.Time // of the last rest
+	next   time.Time // end of the rest; zero: it is over
 	follow time.Time // from then on one peer is enough to end the rest; zero: it is so already
 }
 
-// rest returns how long to rest. It is minRest until it is known how long epochs take.
+// rest returns how long to rest while an epoch is open. One that takes twice as long as usual
+// probably waits for a node that has died, and the next one had better begin to wait too.
 func (p *pacer) rest() time.Duration {
-	took := p.took.value
+	took, most := p.took.value, maxBusyRest
 	if took == 0 {
 		return minRest
 	}
-	busy := p.busy()
-	return min(took*5/4, max(minRest, took/restParts, min(2*(busy-minRest), maxBusyRest)))
+	if !p.large {
+		most = max(most, epochTrips*p.trip)
+	}
+	return min(2*took, max(minRest, took/restParts, min(2*(p.busy()-minRest), most)))
 }
 
-// busy returns the part of an epoch's time that the network does not explain.
+// busy returns the part of an epoch's time that it waits for processors. Round trips do not explain all the rest:
+// lost packets and dead nodes take time too. So it is at most workParts times this node's own work.
 func (p *pacer) busy() time.Duration {
-	return max(0, max(p.took.value, p.first)-epochTrips*p.trip)
+	unexplained := max(0, max(p.took.value, p.first)-epochTrips*p.trip)
+	if p.work.count == 0 {
+		return unexplained
+	}
+	return min(unexplained, workParts*p.work.value)
+}
+
+// committed records a block.
+func (p *pacer) committed(now time.Time) {
+	if p.working > 0 {
+		p.work.add(now, p.working)
+	}
+	p.working = 0
+}
+
+// endRest ends the rest as soon as it may.
+func (p *pacer) endRest(now time.Time) {
+	if least := p.began.Add(leastRest); now.Before(least) {
+		now = least
+	}
+	if p.next.After(now) {
+		p.follow, p.next = now, now
+	}
 }
 
 // opened begins a rest.
 func (p *pacer) opened(now time.Time, rest time.Duration) {
-	p.follow, p.next = now.Add(rest/followPart), now.Add(rest)
+	p.began, p.follow, p.next = now, now.Add(rest/followPart), now.Add(rest)
 }
 
 // over returns true once, after the end of a wait.
@@ -148,12 +184,12 @@ func (p *phase) opened(q bft.Quorum, epoch uint64, now time.Time, rest time.Dura
 	return min(max(middle/phaseGain, -rest/phaseGain), rest/phaseGain)
 }
 
-// median is the median of the latest samples of a duration; 0 until there is one. While
-// the network is down, at most K epochs can be open. So most samples of a node that has
-// run for a while always come from times when it is up.
+// median is the median of the latest samples of a duration; 0 until there is one. Of waits that
+// overlap it takes only the first. So an outage counts once, however many epochs were open in it.
 type median struct {
-	last  [2*ledger.DefaultEpochs + 1]time.Duration
-	count int // of all samples so far
+	last  [15]time.Duration
+	count int       // of all samples so far
+	ended time.Time // of the last one
 	value time.Duration
 }
 
@@ -161,11 +197,15 @@ type median struct {
 // these waits, so without a limit one could lengthen the other for ever.
 const maxSample = 10 * time.Second
 
-func (m *median) add(sample time.Duration) {
+// add takes a wait that ends now.
+func (m *median) add(now time.Time, sample time.Duration) {
+	if now.Add(-sample).Before(m.ended) {
+		return
+	}
 	m.last[m.count%len(m.last)] = min(sample, maxSample)
-	m.count++
+	m.count, m.ended = m.count+1, now
 	sorted := m.last
 	here := sorted[:min(m.count, len(sorted))]
 	slices.Sort(here)
-	m.value = here[len(here)/2]
+	m.value = here[(len(here)-1)/2]
 }

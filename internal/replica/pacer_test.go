@@ -11,7 +11,7 @@ import (
 func TestPace(t *testing.T) {
 	ms := time.Millisecond
 	for took, want := range map[time.Duration]time.Duration{
-		0: minRest, 2 * ms: 5 * ms / 2, 12 * ms: 15 * ms, 17 * ms: 20 * ms, 100 * ms: 20 * ms, 160 * ms: 20 * ms, 800 * ms: 100 * ms,
+		0: minRest, 2 * ms: 4 * ms, 8 * ms: 16 * ms, 12 * ms: 20 * ms, 100 * ms: 20 * ms, 160 * ms: 20 * ms, 800 * ms: 100 * ms,
 	} {
 		p := pacer{took: median{value: took}, trip: took / epochTrips}
 		if got := p.rest(); got != want {
@@ -32,11 +32,43 @@ func TestPaceOfBusyProcessors(t *testing.T) {
 		{210 * ms, 100 * ms, 210 * ms / 8},
 		{240 * ms, 100 * ms, 40 * ms},
 		{190 * ms, 100 * ms, 190 * ms / 8},
+		{300 * ms, 100 * ms, 160 * ms},
+		{500 * ms, 100 * ms, 200 * ms},
 		{2000 * ms, 100 * ms, 250 * ms},
 	} {
 		p := pacer{took: median{value: c.took}, trip: c.trip}
 		if got := p.rest(); got != c.want {
 			t.Errorf("epochs of %v with round trips of %v: rest %v, want %v", c.took, c.trip, got, c.want)
+		}
+	}
+}
+
+// Epochs that are slow because packets are lost or nodes are dead follow each other as closely as ever.
+// Only a node that has much to do takes them for a sign of busy processors.
+func TestLossIsNotTakenForBusyProcessors(t *testing.T) {
+	ms := time.Millisecond
+	for work, want := range map[time.Duration]time.Duration{5 * ms: 0, 10 * ms: 0, 100 * ms: minFollow} {
+		r := newReplica(t, nil)
+		r.pacer.took.add(at(0), 480*ms)
+		r.pacer.trip = 100 * ms
+		r.Worked(time.Hour) // no epoch is open, so it is other work
+		r.Hold(at(0), own(1))
+		r.Worked(work / 2)
+		r.Worked(work / 2)
+		r.pacer.committed(at(0))
+		if got := r.resting(); got.IsZero() != (want == 0) || want == 0 && r.Rest() != 480*ms/restParts {
+			t.Errorf("with %v of work for a block, the rest is %v, and no epoch opens before %v", work, r.Rest(), got)
+		}
+	}
+}
+
+// However short epochs are, they are a millisecond apart, like the times of their blocks.
+func TestLeastRest(t *testing.T) {
+	for _, took := range []time.Duration{0, leastRest / 2, 2 * leastRest, 2 * minRest} {
+		var p pacer
+		p.opened(start, minRest)
+		if p.endRest(start.Add(took)); p.next.Sub(start) != min(max(took, leastRest), minRest) {
+			t.Errorf("an epoch of %v: the next opens after %v", took, p.next.Sub(start))
 		}
 	}
 }
@@ -104,11 +136,11 @@ func TestOneEpochAfterTheOther(t *testing.T) {
 		made := byte(1)
 		r := newReplica(t, func() (Batch, bool) { made++; return own(made), made == 2 })
 		if c.took > 0 {
-			r.pacer.took.add(c.took)
+			r.pacer.took.add(start, c.took)
 		}
 		r.pacer.trip = c.trip
 		r.Hold(at(0), own(1)) // opens an epoch
-		r.large = c.large
+		r.pacer.large = c.large
 		r.Ready(at(0))
 		out := r.Ready(at(999))
 		if got := len(r.log.Open()); got != c.want {
@@ -237,24 +269,28 @@ func TestPhaseOfOthers(t *testing.T) {
 	}
 }
 
-// The median is there from the first sample on, and follows a lasting change. Epochs that waited for a network that was down
-// do not change it, even if these are K epochs and the wait was long. No sample counts more
-// than maxSample.
+// The median is there from the first sample on, and follows a lasting change. An outage counts once, however
+// many epochs have waited in it, and even for a node that has just begun. No sample counts more than maxSample.
 func TestMedian(t *testing.T) {
 	var took median
-	add := func(samples int, sample, want time.Duration) {
+	now := start
+	add := func(samples int, apart, sample, want time.Duration) {
 		t.Helper()
+		now = now.Add(sample)
 		for range samples {
-			took.add(sample)
+			took.add(now, sample)
+			now = now.Add(apart)
 		}
 		if took.value != want {
 			t.Errorf("%v, want %v", took.value, want)
 		}
 	}
-	add(1, 9, 9)
-	add(ledger.DefaultEpochs, time.Hour, maxSample)
-	add(2*ledger.DefaultEpochs, 10, 10)
-	add(ledger.DefaultEpochs, time.Hour, 10)
-	add(1, time.Hour, maxSample)
-	add(ledger.DefaultEpochs+1, 7, 7)
+	add(1, 0, 9, 9)
+	add(ledger.DefaultEpochs, time.Millisecond, time.Hour, 9)
+	add(1, 0, time.Hour, maxSample)
+	add(len(took.last), 10, 10, 10)
+	for range len(took.last) / 2 {
+		add(ledger.DefaultEpochs, time.Millisecond, time.Hour, 10)
+	}
+	add(len(took.last)/2+1, 7, 7, 7)
 }

@@ -42,9 +42,9 @@ type Ready struct {
 	Batches   []Framed
 	Messages  []bft.Envelope[ledger.Msg]
 	Decisions []bft.Envelope[decision.Msg]
-	// Quiet says that there are no messages now, and that none are waiting either. So
-	// the driver must tell peers of new blocks in a separate frame.
-	Quiet bool
+	// Every frame has this node's position. Announce says that no message has taken the
+	// last blocks along in time, so the position needs a frame of its own.
+	Announce bool
 
 	// Then sign these blocks, which are durable by now. Answer with [ledger.Signed].
 	Sign []Sign
@@ -98,6 +98,7 @@ type synced struct {
 	messages  []bft.Envelope[ledger.Msg]
 	decisions []bft.Envelope[decision.Msg]
 	due       time.Time // when the next sync is due; zero: there is no need for one
+	announce  time.Time // when the position is due; zero: the peers have it
 }
 
 const (
@@ -108,8 +109,9 @@ const (
 	lull = 10 * time.Millisecond
 	// maxUnsynced limits the journal entries and batches that wait for a sync.
 	maxUnsynced = 1024
-	// silentSync is how long a batch of a peer waits for a sync. Usually this node has something to say before
-	// that. But one that is silent would never store the batch, and wait for it while it catches up.
+	// silentSync is how long a batch of a peer waits for a sync, or longer where epochs are slow: the sync would send votes
+	// that wait for others. Usually this node has something to say before that. But one that is silent would never store
+	// the batch, and wait for it while it catches up.
 	silentSync = 100 * time.Millisecond
 )
 
@@ -158,7 +160,6 @@ func (r *Replica) Ready(now time.Time) Ready {
 		out.Journal = take(&s.journal, &given.journal)
 		out.Votes = take(&s.votes, &given.votes)
 	}
-	out.Quiet = len(s.messages) == 0
 	if due {
 		s.due = time.Time{}
 		if len(s.messages) > 0 { // the header that lists the batches is among these, or follows soon
@@ -167,6 +168,10 @@ func (r *Replica) Ready(now time.Time) Ready {
 		out.Messages = take(&s.messages, &given.messages)
 		out.Decisions = take(&s.decisions, &given.decisions)
 	}
+	if len(out.Messages)+len(out.Decisions) > 0 {
+		s.announce = time.Time{}
+	}
+	out.Announce = over(&s.announce, now)
 	out.Wake = r.nextWake(now)
 	return out
 }
@@ -214,7 +219,7 @@ func (r *Replica) nextWake(now time.Time) (at time.Time) {
 	if !r.pacer.follow.IsZero() {
 		rest = r.pacer.follow
 	}
-	for _, t := range []time.Time{r.notResting(rest), r.synced.due, r.tail.at, r.timeouts.next(now), r.stragglers.next()} {
+	for _, t := range []time.Time{r.notResting(rest), r.synced.due, r.synced.announce, r.tail.at, r.timeouts.next(now), r.stragglers.next()} {
 		if !t.IsZero() && (at.IsZero() || t.Before(at)) {
 			at = t
 		}

@@ -84,7 +84,6 @@ type Replica struct {
 	furthest uint64               // the last epoch in any message from a peer
 	sealed   uint64               // the last epoch for which Seal returned a batch
 	framed   framed
-	large    bool // the last batch of this node did not fit into a frame
 
 	pacer      pacer
 	phase      phase
@@ -161,6 +160,13 @@ func (r *Replica) Trips(trips []Trip) {
 	r.trip = quorumTrip(r.quorum, there)
 }
 
+// Worked says how long the driver was just at work, from waking up until its frames were on their way.
+func (r *Replica) Worked(took time.Duration) {
+	if len(r.opened) > 0 {
+		r.pacer.working += took
+	}
+}
+
 // Heard sets the last block that a peer says it has.
 func (r *Replica) Heard(from bft.ID, height uint64) {
 	r.peers[from].height = height
@@ -183,10 +189,10 @@ func (r *Replica) Input(now time.Time, in ledger.In) error {
 func (r *Replica) Hold(now time.Time, b Batch) {
 	r.synced.batches++
 	if b.Author == r.self {
-		r.large = b.Data == nil
+		r.pacer.large = b.Data == nil
 		r.syncWithin(now, lull) // a client may be waiting for it
 	} else {
-		r.syncWithin(now, silentSync)
+		r.syncWithin(now, max(silentSync, r.busy()))
 	}
 	if b.Data != nil {
 		r.frame(now, b)
@@ -208,6 +214,9 @@ func (r *Replica) Handle(now time.Time, from bft.ID, set ledger.Set) (news bool)
 		r.beforeOpening(now, false)
 	}
 	step := r.log.HandleSet(from, set)
+	if set.Epoch == r.stragglers.lacking && len(step.Out) > 0 && unanimous(r.log.Slots(set.Epoch)) {
+		r.stragglers.lacking = 0
+	}
 	r.absorb(now, step)
 	return len(step.Out)+len(step.Send) > 0 // every recorded message causes a journal entry
 }
@@ -259,6 +268,9 @@ func (r *Replica) distribute(now time.Time, step ledger.Step) {
 			r.stragglers.keep(e, now.Add(r.straggle()))
 		case e.Msg.Cert.IsZero():
 			r.say(now, e, r.together.wait(e.Msg, r.voteWait()))
+			if e.Msg.ACS.RBC.Kind == rbc.Ready && r.together.voted(e.Msg.Epoch) && r.pacer.rest() <= minRest {
+				r.endRest(now, e.Msg.Epoch)
+			}
 		default:
 			r.say(now, e, max(lull, r.busy())) // no node waits for a certificate share
 		}
@@ -283,7 +295,7 @@ func (r *Replica) output(now time.Time, out ledger.Out) {
 	case ledger.StartTimeout:
 		age := r.OpenFor(out.Epoch, now)
 		if age > 0 && out.Epoch > r.alone {
-			r.pacer.took.add(age)
+			r.pacer.took.add(now, age)
 			r.pacer.first, r.pacer.trip = 0, r.trip
 		}
 		r.startTimeout(now, out.Epoch, max(age, r.pacer.took.value))
@@ -306,7 +318,12 @@ func (r *Replica) committed(now time.Time, c ledger.Committed) {
 	b := Block{Committed: c, Took: r.OpenFor(epoch, now), Began: r.opened[epoch], Slots: r.log.Slots(epoch), After: len(r.synced.journal)}
 	delete(r.opened, epoch)
 	r.timeouts.done(epoch)
-	r.stragglers.committed(unanimous(b.Slots), r.busy() > maxBusyRest)
+	r.pacer.committed(now)
+	r.endRest(now, epoch)
+	r.stragglers.committed(epoch, unanimous(b.Slots), r.busy() > maxBusyRest)
+	if r.synced.announce.IsZero() {
+		r.synced.announce = now.Add(r.straggle() / announceParts)
+	}
 	r.together.slots = len(c.Block.Header.Accepted)
 	r.synced.blocks = append(r.synced.blocks, b)
 	// The last block of an earlier era proves that era's blocks. They are not signed with the key of
@@ -344,10 +361,18 @@ func (r *Replica) voteWait() time.Duration { return max(r.grace()/4, r.lastHeade
 // busy returns how long votes keep an epoch waiting for processors. It is 0 if this node has
 // large batches: then these are what processors work on, and more open epochs keep them busy.
 func (r *Replica) busy() time.Duration {
-	if r.large {
+	if r.pacer.large {
 		return 0
 	}
 	return r.pacer.busy()
+}
+
+// endRest is called when this node has no more to say in an epoch. If no later one is open, the next header need
+// not wait: it shares the sync and the frames of the last votes, or the sync of the block.
+func (r *Replica) endRest(now time.Time, epoch uint64) {
+	if epoch >= r.last && r.quorum.All() > 1 {
+		r.pacer.endRest(now)
+	}
 }
 
 // resting returns until when no epoch may be opened although the rest is over. Where epochs

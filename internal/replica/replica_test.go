@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"abad/aba"
 	"abad/acs"
 	"abad/batch"
 	"abad/bft"
@@ -129,7 +130,7 @@ func TestMessagesWaitForOthers(t *testing.T) {
 func TestEpochTakesWaitingValues(t *testing.T) {
 	made := 0
 	r := newReplica(t, func() (Batch, bool) { made++; return own(byte(made)), true })
-	r.pacer.took.add(minRest)
+	r.pacer.took.add(start, minRest)
 	listed := map[uint64][]bft.Hash{}
 	ready := func(ms, want int) {
 		t.Helper()
@@ -300,5 +301,62 @@ func TestSilentNodeStoresBatches(t *testing.T) {
 	}
 	if !r.Ready(out.Wake).Sync {
 		t.Error("it is not synced")
+	}
+}
+
+// decide has the peers say all that epoch 1 needs. The last one has not sent its READY yet, and AUX has decided. It returns that
+// READY.
+func decide(t *testing.T, r *Replica) (late ledger.Set) {
+	t.Helper()
+	r.Hold(at(0), own(1))
+	for from := range bft.ID(3) {
+		r.Handle(at(1), from+1, val(from+1, 1).Set())
+	}
+	var votes, ready acs.Set
+	for _, e := range r.Ready(at(1)).Messages {
+		if m := e.Msg.ACS; m.RBC.Kind == rbc.Echo {
+			ready = append(ready, acs.Msg{Slot: m.Slot, First: true, RBC: rbc.Msg{Kind: rbc.Ready, Hash: m.RBC.Hash}})
+			votes = append(votes, m, ready[len(ready)-1], acs.Msg{Slot: m.Slot, ABA: aba.Msg{Kind: aba.Aux, Values: aba.One}})
+		}
+	}
+	r.stragglers.prompt = promptBlocks
+	for from := range bft.ID(2) {
+		r.Handle(at(2), from+1, ledger.Set{Epoch: 1, ACS: slices.Clone(votes)})
+	}
+	if r.log.Height() != 1 {
+		t.Fatal("there is no block")
+	}
+	return ledger.Set{Epoch: 1, ACS: ready}
+}
+
+func TestFirstVotesAfterTheirBlock(t *testing.T) {
+	r := newReplica(t, nil)
+	late := decide(t, r)
+	if r.stragglers.lacking != 1 {
+		t.Fatal("a block has all first votes, though one node has not voted")
+	}
+	if r.Handle(at(3), 3, late); r.stragglers.lacking != 0 {
+		t.Error("the last first votes do not count")
+	}
+}
+
+// The position of a new block travels with the next messages. If there are none, it goes alone, before peers
+// send their votes for stragglers. It never needs a sync.
+func TestPositionTravelsWithVotes(t *testing.T) {
+	for _, votes := range []bool{false, true} {
+		r := newReplica(t, nil)
+		r.Trips([]Trip{{}, {Least: 15 * time.Millisecond}, {Least: 15 * time.Millisecond}, {}})
+		decide(t, r)
+		r.synced.messages, r.synced.due = nil, time.Time{} // they have left before the block
+		if out := r.Ready(at(2)); len(out.Blocks) != 1 || out.Announce || !out.Wake.Equal(at(12)) {
+			t.Errorf("%d blocks; the position goes at once: %v, or after %v", len(out.Blocks), out.Announce, out.Wake.Sub(at(2)))
+		}
+		if votes {
+			r.Hold(at(5), own(2))
+			r.Ready(at(5))
+		}
+		if out := r.Ready(at(12)); out.Announce == votes || out.Sync || r.Ready(at(13)).Announce {
+			t.Errorf("with votes %v: the position goes alone: %v, after a sync: %v", votes, out.Announce, out.Sync)
+		}
 	}
 }

@@ -153,7 +153,7 @@ func (h *headers) opened(q bft.Quorum, epoch uint64, now time.Time) {
 	}
 	if a.opened = now; a.from.Len()+1 >= q.Wait() {
 		a.enough = now
-		h.took.add(0)
+		h.took.add(now, 0)
 	}
 }
 
@@ -169,7 +169,7 @@ func (h *headers) heard(q bft.Quorum, from bft.ID, epoch uint64, now time.Time) 
 		a.late = now.Sub(a.enough)
 	case a.from.Len()+1 == q.Wait():
 		a.enough = now
-		h.took.add(now.Sub(a.opened))
+		h.took.add(now, now.Sub(a.opened))
 	}
 }
 

@@ -62,10 +62,16 @@ func (w *world) submitLast() bool {
 // were open.
 const maxTries = 8
 
-func (w *world) submitAt(n *node, values ...batch.Name) {
+// submitAt submits values at a node, and returns the number of their batch.
+func (w *world) submitAt(n *node, values ...batch.Name) int {
 	b := bundle{author: n.id, values: values}
 	for range 1 + w.dice.below(3) {
 		b.values = append(b.values, w.value(n))
+	}
+	if w.pool.timed && len(n.open) > 0 { // an epoch takes all values that wait, and time would show it if it did not
+		open := &w.batches[n.open[0]]
+		open.values = append(open.values, b.values...)
+		return n.open[0]
 	}
 	for i := 0; i < len(b.digest); i += 8 {
 		binary.BigEndian.PutUint64(b.digest[i:], w.dice.src.Uint64())
@@ -82,10 +88,11 @@ func (w *world) submitAt(n *node, values ...batch.Name) {
 	if w.cores == nil && w.dice.flip() { // its values wait for an epoch, or for the end of the rest
 		n.open = append(n.open, number)
 		n.sealSoon()
-		return
+		return number
 	}
 	n.launch(number)
 	n.step()
+	return number
 }
 
 // launch stores a new batch of this node and sends it to the peers.

@@ -18,18 +18,22 @@ const start = 1_000_000_000
 // now returns the true time in Unix milliseconds.
 func (w *world) now() uint64 { return start + uint64(w.time/time.Millisecond) }
 
-// advanceTime advances the time for an event. If all links take equally long, it becomes the
-// time at which the event is due. Otherwise each event takes the same time.
-func (w *world) advanceTime(e *event) {
-	if w.pool.timed {
-		at := e.at
-		if w.cores != nil {
-			at = w.cores.run(at, w.cpuTime(e))
-		}
-		w.time = max(w.time, at)
-	} else {
+// advanceTime advances the time for an event, and returns how long its node works on it. If all links
+// take equally long, the time becomes that at which the event is due. Otherwise each event takes the same time.
+func (w *world) advanceTime(e *event) (worked time.Duration) {
+	switch {
+	case !w.pool.timed:
 		w.time += w.plan.pace
+		return w.plan.pace
+	case w.cores == nil:
+		w.time = max(w.time, e.at)
+		return wakeWork
 	}
+	n, work := w.nodes[e.to], w.cpuTime(e)
+	begin := w.cores.run(e.at, work)
+	worked = max(0, begin+work-max(e.at, n.working)) // with its wait for a processor
+	w.time, n.working = max(w.time, begin), max(n.working, begin+work)
+	return worked
 }
 
 // wakeBy schedules the node's next hint. The adversary may choose when the node's time

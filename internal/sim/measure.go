@@ -18,7 +18,8 @@ type Cost struct {
 	Epochs      int     // that were measured
 	Delays      int     // message delays from the submission until the last node has the block
 	Messages    float64 // per epoch, between different nodes
-	Frames      float64 // per epoch
+	Frames      float64 // per epoch, also those that only have a position
+	Syncs       float64 // per epoch and node, without those for certificates
 	Bytes       float64 // per epoch, in frames
 	Payload     float64 // how often a node is sent each batch of another node
 }
@@ -27,8 +28,8 @@ type Cost struct {
 type meter struct {
 	now []bft.Envelope[ledger.Msg] // the messages of the frame
 
-	delays, messages, frames, bytes int
-	payload                         int // number of batches sent
+	delays, messages, frames, bytes, syncs int
+	payload                                int // number of batches sent
 }
 
 // frame ends a frame, which holds all messages that go to a peer at once, and begins the
@@ -44,6 +45,18 @@ func (m *meter) frame() {
 		m.bytes += len(codec.Marshal(e.Msg.Encode())) // a byte string in the frame
 	}
 	m.now = m.now[:0]
+}
+
+// carriedOut counts the sync of a node's step, and the frames that have nothing but its position.
+func (m *meter) carriedOut(n *node, out *replica.Ready) {
+	if len(out.Blocks)+len(out.Journal)+len(out.Batches) > 0 {
+		m.syncs++
+	}
+	for _, p := range n.peers {
+		if p.up && out.Announce {
+			m.frames, m.bytes = m.frames+1, m.bytes+frameHead
+		}
+	}
 }
 
 // frameHead is the size of a frame without its messages: its length, the head of the
@@ -101,13 +114,8 @@ func quiet(nodes, down int, delay time.Duration) (*world, error) {
 		return nil, err
 	}
 	w := newWorld(o, new(letters))
-	p := w.plan
-	p.limits, p.retain = ledger.Limits{}, 0
-	p.pace = 4 * delay / time.Duration(epochEvents(nodes))
-	p.window, p.leak, p.twice, p.lost, p.retry, p.disturb = 4, 0, 0, 0, 0, nil
-	p.newborn, w.questions = false, nil
-	p.sync = 1 // messages that are due at the same time share a sync and a frame
-	p.join = 1 // and so they arrive together
+	w.plan.steady(delay)
+	w.plan.window, w.questions = 4, nil
 	w.pool.leak, w.faults, w.durable = 0, faults{}, false
 	return w, nil
 }
@@ -119,6 +127,7 @@ func (m *meter) cost(w *world, epochs int) Cost {
 		Nodes: w.n, Down: w.plan.liarCount, Epochs: epochs, Delays: m.delays,
 		Messages: float64(m.messages) / float64(epochs),
 		Frames:   float64(m.frames) / float64(epochs),
+		Syncs:    float64(m.syncs) / float64(epochs*up),
 		Bytes:    float64(m.bytes) / float64(epochs),
 		Payload:  float64(m.payload) / float64(epochs*up*(up-1)),
 	}
@@ -210,6 +219,9 @@ type Loaded struct {
 	Made     int
 	Blocks   int
 	Out      int // slots that are not in their block
+
+	Frames float64 // for a block, by all nodes
+	Syncs  float64 // for a block, by each node
 }
 
 // Load gives a cluster, whose nodes share some processors, batches at a steady rate. It
@@ -228,7 +240,7 @@ func Load(nodes, processors, rate int, span time.Duration, restless ...bft.ID) (
 	}
 	w.build()
 	w.start()
-	w.cores = make(cores, processors)
+	w.cores, w.meter = make(cores, processors), new(meter)
 	var out Loaded
 	var made, took []time.Duration
 	every := time.Second / time.Duration(rate)
@@ -266,6 +278,8 @@ func Load(nodes, processors, rate int, span time.Duration, restless ...bft.ID) (
 		return Loaded{}, w.failure
 	}
 	out.Made, out.Done = len(made), len(took)
+	cost := w.meter.cost(w, max(1, out.Blocks))
+	out.Frames, out.Syncs = cost.Frames, cost.Syncs
 	if slices.Sort(took); len(took) > 0 {
 		out.P50, out.P99 = took[len(took)/2], took[len(took)*99/100]
 	}

@@ -98,7 +98,7 @@ func (s *stopwatch) slowest(t *testing.T, epochs int) (delays int) {
 // it calls then. It returns the longest time that a value took before that, and after it.
 func (s *stopwatch) stream(t *testing.T, values int, then func()) (before, after int) {
 	t.Helper()
-	began, first := s.time, len(s.batches)
+	began, numbers := s.time, []int(nil)
 	for made, done := 0, 0; done < values; {
 		due := began + time.Duration(made)*delay
 		if made < values && (len(s.pool.queue) == 0 || s.pool.queue[0].at >= due) {
@@ -106,7 +106,7 @@ func (s *stopwatch) stream(t *testing.T, values int, then func()) (before, after
 				before, after = after, 0
 				then()
 			}
-			s.submitAt(s.living[made%len(s.living)])
+			numbers = append(numbers, s.submitAt(s.living[made%len(s.living)]))
 			made++
 			continue
 		}
@@ -115,7 +115,7 @@ func (s *stopwatch) stream(t *testing.T, values int, then func()) (before, after
 			t.Fatalf("value %d never comes: %v", done, s.failure)
 		}
 		for s.deliver(e); done < made; done++ {
-			if _, taken := s.facts.taken[s.batches[first+done].digest]; !taken {
+			if _, taken := s.facts.taken[s.batches[numbers[done]].digest]; !taken {
 				break
 			}
 			after = max(after, int((s.time-began+delay/2)/delay)-done)
@@ -238,6 +238,24 @@ func TestLoad(t *testing.T) {
 		t.Logf("%d nodes: %+v", nodes, l)
 		if l.P50 > most || l.Done < l.Made || l.Out > 0 {
 			t.Errorf("%d nodes: %+v, want a median of %v at most, and every slot in its block", nodes, l, most)
+		}
+	}
+}
+
+// While values keep coming on a fast network, a block takes two frames on each link and two syncs at each node: the next header
+// goes with READY, and the block and its position with the next ECHO. Where votes keep processors busy, it takes three.
+func TestFramesAndSyncs(t *testing.T) {
+	for _, c := range []struct {
+		nodes, rate   int
+		frames, syncs float64
+	}{{4, 2000, 25, 2.1}, {16, 200, 3.25 * 16 * 15, 3.4}} {
+		l, err := Load(c.nodes, 2, c.rate, time.Duration(c.nodes)*time.Second/4)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Logf("%d nodes: %+v", c.nodes, l)
+		if l.Frames > c.frames || l.Syncs > c.syncs || l.Done < l.Made {
+			t.Errorf("%d nodes: %+v, want %v frames and %v syncs at most", c.nodes, l, c.frames, c.syncs)
 		}
 	}
 }

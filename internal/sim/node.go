@@ -38,6 +38,8 @@ type node struct {
 	wake      time.Time     // when the replica wants to be called again
 	waking    bool          // evWake is on its way
 	writing   bool          // evSync is on its way
+	news      bool          // it has blocks of which it has not told its peers
+	working   time.Duration // until when it works, if nodes share processors
 	following bool          // evFollow is on its way
 	asked     int           // number of peers asked in vain since the last position came
 	wants     bft.Hash      // the next era that its log has been told of
@@ -194,8 +196,11 @@ func (n *node) carryOut() {
 	n.committed(n.disk.persist(out.Blocks, out.Journal, len(out.Blocks)+len(out.Journal)))
 	n.disk.votes = append(n.disk.votes, out.Votes...)
 	archived := n.archive()
-	if archived || len(out.Blocks) > 0 {
+	if n.news = n.news || len(out.Blocks) > 0; archived || out.Announce || n.news && len(out.Messages)+len(out.Decisions) > 0 {
 		n.announce()
+	}
+	if n.w.meter != nil {
+		n.w.meter.carriedOut(n, &out)
 	}
 	if archived {
 		n.hostReads()
@@ -248,6 +253,7 @@ func (n *node) position() position {
 
 // announce sends this node's position to every peer.
 func (n *node) announce() {
+	n.news = false
 	for id := range n.peers {
 		if p := &n.peers[id]; p.up && !p.noted {
 			p.noted = true

@@ -31,6 +31,7 @@ type plan struct {
 	losses    int       // number of correct nodes that lose their disks
 	questions int       // number of one-shot decisions
 	eras      int       // how many follow each other
+	outages   int       // for that adversary
 	behind    int       // how many blocks the hosts are behind
 	changes   *dice     // for these; other runs stay as they are
 	rules     bft.Rules // of the first era
@@ -103,7 +104,7 @@ func draw(o Options, d *dice) *plan {
 		p.steps = p.epochs * epochEvents(n) * 8
 	}
 	if p.adversary == Mixed {
-		p.adversary = pick(d, Adversaries()...)
+		p.adversary = pick(d, slices.DeleteFunc(Adversaries(), func(name string) bool { return name == outage })...)
 	}
 	for range n {
 		p.faces = append(p.faces, d.flip())
@@ -122,7 +123,9 @@ func draw(o Options, d *dice) *plan {
 	}
 	p.join = pick(d, 0, 1, 1, 2)
 	p.drawClocks(newDice(o.Seed ^ 0xc10c))
-	if p.changes = newDice(o.Seed ^ 0xe7a5); p.drawEras(o) > 1 {
+	if p.changes = newDice(o.Seed ^ 0xe7a5); p.adversary == outage || drawsOutage(o, n) {
+		p.drawOutage(o, d)
+	} else if p.drawEras(o) > 1 {
 		p.questions = 0 // one-shot decisions end with the era
 		p.window = min(p.window, 4)
 		p.steps += p.eras * 2 * p.window * epochEvents(n)
@@ -216,6 +219,15 @@ func (p *plan) drawMemory(o Options, d *dice) {
 	p.retain = uint64(pick(d, 0, 1, 2, 4))
 	// Otherwise new values would be older than everything that the log remembers.
 	p.pace = time.Duration(pick(d, 3, 10)*ledger.MaxSkew) * time.Millisecond / time.Duration(beyond*epochEvents(n)/2)
+}
+
+// steady removes all mishaps from the plan, and lets every message take as long as delay.
+func (p *plan) steady(delay time.Duration) {
+	p.limits, p.retain = ledger.Limits{}, 0
+	p.pace = 4 * delay / time.Duration(epochEvents(p.quorum.All()))
+	p.leak, p.twice, p.lost, p.retry, p.disturb, p.newborn = 0, 0, 0, 0, nil, false
+	p.sync = 1 // messages that are due at the same time share a sync and a frame
+	p.join = 1 // and so they arrive together
 }
 
 // hop returns the delay of a message if all take equally long: a quarter of an epoch.

@@ -72,6 +72,9 @@ func (o Options) Check() error {
 	if err := known("adversary", o.Adversary, append(Adversaries(), Mixed)); err != nil {
 		return err
 	}
+	if o.Adversary == outage && o.Eras > 1 {
+		return fmt.Errorf("%w: the adversary %s runs one era, not %d", ErrOptions, outage, o.Eras)
+	}
 	for _, name := range o.Byzantine {
 		if err := known("Byzantine behaviour", name, Behaviours()); err != nil {
 			return err
@@ -151,6 +154,8 @@ type Stats struct {
 	Adopted  int // blocks that nodes took from peers, with a certificate
 	Coins    int // random rounds in which a correct node sent its share
 	Rounds   int // the highest round of any agreement
+	Outages  int // partitions with all epochs open
+	Healing  int // the most message delays from the end of one until the next receipt
 }
 
 // Run runs one seed. An error is about the options. What went wrong in the run is in
@@ -185,8 +190,12 @@ func (r *Runner) Run(o Options) (Result, error) {
 func (w *world) run() {
 	defer w.caught()
 	w.start()
-	w.submit()
-	w.safety()
+	if w.plan.adversary == outage {
+		w.outages()
+	} else {
+		w.submit()
+		w.safety()
+	}
 	if w.failure == nil {
 		w.liveness()
 	}
@@ -319,6 +328,8 @@ func (t *Total) add(r Result) {
 	t.Adopted += r.Adopted
 	t.Coins += r.Coins
 	t.Rounds = max(t.Rounds, r.Rounds)
+	t.Outages += r.Outages
+	t.Healing = max(t.Healing, r.Healing)
 	if r.Failure != nil && (t.Failed == nil || r.Options.Seed < t.Failed.Options.Seed) {
 		t.Failed = &r
 	}

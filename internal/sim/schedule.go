@@ -18,6 +18,7 @@ const (
 	coinAware   = "coin-aware"
 	slowest     = "slowest-f"
 	partition   = "partition"
+	outage      = "outage"
 
 	fair = "fair" // for the liveness phase
 )
@@ -32,6 +33,7 @@ var schedulers = []struct{ name, says string }{
 	{coinAware, "like split, and uses each coin as soon as it can be known"},
 	{slowest, "delays what f correct nodes send, or the headers of f+1"},
 	{partition, "cuts the nodes into two sides, again and again"},
+	{outage, "cuts them until all epochs are open, and times the next receipt"},
 }
 
 // Adversaries returns the names of the adversaries.

@@ -93,7 +93,7 @@ func newWorld(o Options, msgs *letters) *world {
 	w.build()
 	w.drawQuestions()
 	w.sched = newScheduler(w, p.adversary)
-	w.pool.leak, w.pool.timed = p.leak, p.adversary == lockStep
+	w.pool.leak, w.pool.timed = p.leak, p.adversary == lockStep || p.adversary == outage
 	return w
 }
 
@@ -167,7 +167,7 @@ func (w *world) deliver(e event) {
 		return
 	}
 	w.step++
-	w.advanceTime(&e)
+	worked := w.advanceTime(&e)
 	var msgs []*ledger.Msg
 	if e.kind == evMessage {
 		msgs = w.arrived(&e)
@@ -190,6 +190,7 @@ func (w *world) deliver(e event) {
 		return
 	}
 	n.tellTime()
+	n.r.Worked(worked)
 	switch e.kind {
 	case evMessage:
 		n.receive(from, together(msgs))

@@ -1,0 +1,26 @@
+package sim
+
+import (
+	"errors"
+	"testing"
+)
+
+// Partitions with all epochs open leave no waits behind, with and without dead nodes.
+func TestOutages(t *testing.T) {
+	var runner Runner
+	var total Total
+	for seed := range uint64(16) {
+		o := Defaults(seed)
+		o.Nodes, o.Faulty, o.Adversary = []int{4, 4, 4, 7}[seed%4], int(seed/4%2), outage
+		total.add(clean(t, &runner, o))
+	}
+	t.Logf("%d outages, %d delays at most", total.Outages, total.Healing)
+	if total.Outages < 16 || total.Healing < 3 {
+		t.Errorf("the outages are too tame: %+v", total.Stats)
+	}
+	o := Defaults(0)
+	o.Adversary, o.Eras = outage, 2
+	if err := o.Check(); !errors.Is(err, ErrOptions) {
+		t.Errorf("two eras: %v", err)
+	}
+}
