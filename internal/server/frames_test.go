@@ -5,6 +5,7 @@ import (
 	"io"
 	"net"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -29,7 +30,7 @@ type framed struct {
 	reset    map[uint32]http2.ErrCode
 	away     *http2.ErrCode
 	deaf     bool // read nothing after the next frame
-	closed   bool
+	closed   atomic.Bool
 }
 
 func framesInBubble(t *testing.T, change func(*server.Config), test func(*testing.T, *piped, *framed)) {
@@ -67,7 +68,8 @@ func (f *framed) listen() {
 		case *http2.GoAwayFrame:
 			f.away = new(frame.ErrCode)
 		}
-		if f.closed = err != nil; f.closed {
+		if err != nil {
+			f.closed.Store(true)
 			return
 		}
 	}
@@ -122,7 +124,7 @@ func TestValueStreamsOfAConnection(t *testing.T) {
 			t.Errorf("the last two got %s; GOAWAY: %v", got, f.away)
 		}
 		time.Sleep(2 * server.IdleTimeout)
-		if synctest.Wait(); f.closed {
+		if synctest.Wait(); f.closed.Load() {
 			t.Error("the streams under way have lost their connection")
 		}
 	})
@@ -156,11 +158,11 @@ func TestSlowListOfHeaders(t *testing.T) {
 	framesInBubble(t, nil, func(t *testing.T, p *piped, f *framed) {
 		f.WriteHeaders(http2.HeadersFrameParam{StreamID: 1, BlockFragment: []byte{0x82}})
 		time.Sleep(server.IdleTimeout - time.Second)
-		if synctest.Wait(); f.closed {
+		if synctest.Wait(); f.closed.Load() {
 			t.Error("closed too early")
 		}
 		time.Sleep(3 * time.Second)
-		if synctest.Wait(); !f.closed {
+		if synctest.Wait(); !f.closed.Load() {
 			t.Error("still open")
 		}
 	})
