@@ -31,6 +31,7 @@ type batcher struct {
 	sealing []*ownBatch // sealed but not launched yet
 	sealed  map[bft.Hash]*ownBatch
 	queued  int64         // bytes in all of these
+	last    [2]batchSize  // of the last two sealed batches
 	opens   time.Time     // see epochOpens
 	sealBy  time.Time     // the open batch is sealed then at the latest, unless an epoch is opened before
 	maxWait time.Duration // the longest that a value waits for an epoch
@@ -50,6 +51,8 @@ type ownBatch struct {
 	reofferAfter time.Duration // see overdue
 	given        bft.IDSet     // peers that got the batch over their current links
 }
+
+type batchSize struct{ bytes, values int }
 
 func (b *ownBatch) fail(err error) {
 	b.result.err = err
@@ -90,7 +93,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		b.full, b.open = append(b.full, b.open), nil
 	}
 	if b.open == nil {
-		b.open = newOwnBatch()
+		b.open = newOwnBatch(b.expectedSize())
 		b.queued += int64(b.open.builder.Size())
 		pace.Wake(b.wake) // further values change nothing for next
 	}
@@ -159,10 +162,25 @@ func (b *batcher) fits(v batch.Value) bool {
 // never stop reading.
 func (b *batcher) limit() int64 { return b.limits.Backlog / 2 }
 
-func newOwnBatch() *ownBatch {
+// expectedSize guesses the size of the next batch: the larger one of the last two. Two, because a
+// full batch is followed by a small one with the rest of its epoch.
+func (b *batcher) expectedSize() batchSize {
+	return batchSize{
+		min(max(b.last[0].bytes, b.last[1].bytes), b.limits.BatchTarget),
+		max(b.last[0].values, b.last[1].values),
+	}
+}
+
+// newOwnBatch makes a batch with room for the expected size.
+func newOwnBatch(like batchSize) *ownBatch {
 	var salt [16]byte
 	rand.Read(salt[:]) // never fails
-	return &ownBatch{builder: batch.NewBuilder(salt), since: time.Now(), result: newBatchResult()}
+	builder := batch.NewBuilder(salt)
+	builder.Grow(like.bytes)
+	return &ownBatch{
+		builder: builder, submitted: make([]time.Time, 0, like.values), since: time.Now(),
+		result: newBatchResult(),
+	}
 }
 
 // next waits until there is a batch to seal, and returns it sealed.
@@ -249,6 +267,7 @@ func (b *batcher) takeOpen() *ownBatch {
 
 func (b *batcher) seal(own *ownBatch) {
 	own.data, own.builder = own.builder.Bytes(), nil
+	b.last = [2]batchSize{{len(own.data), len(own.submitted)}, b.last[0]}
 	b.sealing = append(b.sealing, own)
 }
 
