@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"syscall"
 	"unsafe"
 
 	"abad/batch"
@@ -28,8 +29,11 @@ import (
 // A batch is on disk before its record. If a crash leaves data after the last recorded
 // batch of a file, nothing refers to it. Each start begins a new file.
 //
-// A dropped batch becomes a hole in its file (fallocate(2)). Each batch begins at a page
-// boundary, so that the hole frees all of its space. A file without batches is deleted.
+// Each batch begins at a page boundary, so that it can bypass the system's cache. A
+// copy into the cache would cost as much as everything else on the way to the disk.
+//
+// A dropped batch becomes a hole in its file (fallocate(2)). A file without batches is
+// deleted.
 
 const (
 	// filesDir is the directory of these files within the store's directory.
@@ -48,9 +52,10 @@ type files struct {
 	punch func(path string, at, size int64) error // the function of this name, or a test's
 
 	// Only the leader of the queue uses these.
-	out  *os.File // nil: the next batch begins a new file
-	last uint64   // the number of the newest file
-	end  int64    // the end of the data in out
+	out    *os.File // nil: the next batch begins a new file
+	direct bool     // writes to out bypass the cache
+	last   uint64   // the number of the newest file
+	end    int64    // the end of the data in out
 
 	mu      sync.Mutex
 	live    map[uint64]int // number of batches that have a record or are getting one, by file
@@ -168,7 +173,7 @@ func (f *files) put(list []inFile) error {
 		f.mu.Lock()
 		f.live[f.last]++ // now, because the file may be full before the record is written, and must not be deleted
 		f.mu.Unlock()
-		if _, err := f.out.WriteAt(b.data, f.end); err != nil {
+		if err := f.write(b.data); err != nil {
 			return err
 		}
 		place{f.last, f.end, len(b.data)}.put(b.record)
@@ -184,6 +189,7 @@ func (f *files) beginFile() error {
 		return err
 	}
 	f.out, f.last, f.end = out, f.last+1, 0
+	f.direct = f.sync && setDirect(out, true) == nil
 	f.mu.Lock()
 	f.writing = f.last
 	f.mu.Unlock()
@@ -191,6 +197,23 @@ func (f *files) beginFile() error {
 		return nil
 	}
 	return syncDir(f.dir)
+}
+
+// write writes data at the end of the file.
+func (f *files) write(data []byte) error {
+	if f.direct {
+		err := writeDirect(f.out, data, f.end)
+		if !errors.Is(err, syscall.EINVAL) {
+			return err
+		}
+		// This file system needs another alignment.
+		f.direct = false
+		if err := setDirect(f.out, false); err != nil {
+			return err
+		}
+	}
+	_, err := f.out.WriteAt(data, f.end)
+	return err
 }
 
 func (f *files) flush() error {
@@ -353,6 +376,28 @@ func wholePages(size int) []byte {
 	data := make([]byte, size+pageSize-1)
 	skip := -uintptr(unsafe.Pointer(unsafe.SliceData(data))) % pageSize
 	return data[skip:][:size:size]
+}
+
+// writeDirect writes data to a page boundary in the file, and bypasses the system's
+// cache. It fills the last page with zeros. Data that does not begin at a page boundary
+// in memory is copied first. Large slices usually do.
+func writeDirect(f *os.File, data []byte, at int64) error {
+	whole := len(data) &^ (pageSize - 1)
+	pieces := [][]byte{data[:whole]}
+	if uintptr(unsafe.Pointer(unsafe.SliceData(data)))%pageSize != 0 {
+		pieces[0] = wholePages(whole)
+		copy(pieces[0], data)
+	}
+	if whole < len(data) {
+		last := wholePages(pageSize)
+		copy(last, data[whole:])
+		pieces = append(pieces, last)
+	}
+	n, err := writev(f, pieces, at)
+	if err == nil && int64(n) != wholePage(int64(len(data))) {
+		err = io.ErrShortWrite
+	}
+	return err
 }
 
 // drop records that batches have lost their records.

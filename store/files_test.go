@@ -68,23 +68,46 @@ func TestLargeBatchesAreInFiles(t *testing.T) {
 	}
 }
 
-// Batches need not fill their last page, and leave no gaps that a restart would take for dropped ones.
+// A batch bypasses the system's cache, wherever its bytes are in memory. If the disk
+// cannot write whole pages directly, the batch goes through the cache.
 func TestWritesOfBatches(t *testing.T) {
-	dir := t.TempDir()
-	s := open(t, dir, Options{})
-	sizes := []int{LargeBatch + 1, LargeBatch, LargeBatch + 77}
-	for n, size := range sizes {
-		putBatch(t, s, n, size)
-	}
-	for _, s := range []*Store{s, open(t, crash(t, dir), Options{})} {
-		for n, size := range sizes {
-			d, want := payload(n, size)
-			if got, err := s.Batch(d); err != nil || !bytes.Equal(got, want) {
-				t.Errorf("batch %d: %d bytes, %v", n, len(got), err)
-			}
+	for _, c := range []struct {
+		what   string
+		shift  int64 // of the offset in the file
+		from   int   // offset in memory
+		size   int
+		direct bool
+	}{
+		{"whole pages", 0, 0, LargeBatch, true},
+		{"a part of a page at the end", 0, 0, LargeBatch + 1, true},
+		{"in the middle of a page of memory", 0, 5, LargeBatch + 77, true},
+		{"on a disk that takes no pages", 1, 0, LargeBatch, false},
+	} {
+		dir := t.TempDir()
+		s := open(t, dir, Options{})
+		putBatch(t, s, 1, LargeBatch+1)
+		if !s.files.direct {
+			t.Skip("this file system has no direct writes")
 		}
-		if len(s.files.dropped) > 0 {
-			t.Errorf("%v have no batch", s.files.dropped)
+		s.files.end += c.shift
+		d, data := payload(2, c.size)
+		if err := s.PutBatch(d, 0, append(wholePages(pageSize)[:c.from:c.from], data...)[c.from:]); err != nil {
+			t.Fatal(err)
+		}
+		if s.files.direct != c.direct {
+			t.Errorf("%s: direct writes: %t", c.what, s.files.direct)
+		}
+		putBatch(t, s, 3, LargeBatch)
+		for _, s := range []*Store{s, open(t, crash(t, dir), Options{})} {
+			for n, size := range map[int]int{1: LargeBatch + 1, 2: c.size, 3: LargeBatch} {
+				d, want := payload(n, size)
+				if got, err := s.Batch(d); err != nil || !bytes.Equal(got, want) {
+					t.Errorf("%s: batch %d: %d bytes, %v", c.what, n, len(got), err)
+				}
+			}
+			if c.shift == 0 && len(s.files.dropped) > 0 {
+				t.Errorf("%s: %v have no batch", c.what, s.files.dropped)
+			}
 		}
 	}
 }

@@ -21,6 +21,31 @@ const dsync = unix.O_DSYNC
 // sizes and memory addresses must be multiples of the disk's block size.
 const direct = unix.O_DIRECT
 
+// setDirect turns direct writes on or off for an open file. Some file systems do not
+// support them.
+func setDirect(f *os.File, on bool) error {
+	flags, err := unix.FcntlInt(f.Fd(), unix.F_GETFL, 0)
+	if err != nil {
+		return err
+	}
+	flags &^= direct
+	if on {
+		flags |= direct
+	}
+	_, err = unix.FcntlInt(f.Fd(), unix.F_SETFL, flags)
+	return err
+}
+
+// writev writes several pieces one after the other with one request.
+func writev(f *os.File, pieces [][]byte, at int64) (n int, err error) {
+	for {
+		n, err = unix.Pwritev(int(f.Fd()), pieces, at)
+		if err != unix.EINTR {
+			return n, err
+		}
+	}
+}
+
 // allocated returns the disk space that a file uses. Badger's newest files are sparse.
 func allocated(info fs.FileInfo) int64 {
 	if st, ok := info.Sys().(*syscall.Stat_t); ok {

@@ -3,6 +3,7 @@
 package store
 
 import (
+	"errors"
 	"io/fs"
 	"os"
 )
@@ -13,6 +14,11 @@ const (
 	dsync  = os.O_SYNC
 	direct = 0
 )
+
+func setDirect(*os.File, bool) error { return errors.ErrUnsupported }
+
+// writev is only used for direct writes.
+func writev(*os.File, [][]byte, int64) (int, error) { return 0, errors.ErrUnsupported }
 
 func allocated(info fs.FileInfo) int64 { return info.Size() }
 
