@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"net"
 
-	"github.com/quic-go/quic-go"
 	"golang.org/x/net/ipv4"
 	"golang.org/x/sys/unix"
 )
@@ -30,12 +29,6 @@ type burstConn struct {
 	reads   [burstReads]ipv4.Message
 	bursts  [burstReads]burst
 	waiting []burst // the part of bursts that was not returned yet
-}
-
-// socket has the methods that QUIC and [ipv4.NewPacketConn] need.
-type socket interface {
-	quic.OOBCapablePacketConn
-	net.Conn
 }
 
 // burst has packets from one sender. They have the same size, but the last one can be

@@ -46,6 +46,7 @@ type link struct {
 	inbox  *Inbox
 	outbox *outbox
 	log    *linkLog
+	lossy  *lossy
 
 	peer   *peer
 	conn   *quic.Conn
@@ -70,7 +71,7 @@ type link struct {
 
 func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 	return &link{
-		conf: &t.conf, inbox: t.inbox, outbox: t.outbox, log: t.log,
+		conf: &t.conf, inbox: t.inbox, outbox: t.outbox, log: t.log, lossy: &t.lossy,
 		peer: p, conn: conn, ctrl: ctrl,
 		in:     newReader(ctrl),
 		own:    t.newHello(),
@@ -325,6 +326,8 @@ func (l *link) watchSilence() error {
 	ctx := l.conn.Context()
 	var w watched
 	var way path
+	lost, addr := losses{looked: l.since}, l.conn.RemoteAddr()
+	defer l.lossy.set(addr, false)
 	for {
 		select {
 		case <-ctx.Done():
@@ -346,6 +349,7 @@ func (l *link) watchSilence() error {
 			if w.silent && now.Sub(w.since) >= 2*patience {
 				return errSilent
 			}
+			l.lossy.set(addr, lost.twice(now, s))
 			if err := l.lookAtPath(&way, now, s, w.silent); err != nil {
 				return err
 			}

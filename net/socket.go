@@ -20,6 +20,12 @@ var silenceBufferWarning = sync.OnceValue(func() error {
 	return os.Setenv("QUIC_GO_DISABLE_RECEIVE_BUFFER_WARNING", "true")
 })
 
+// socket has the methods of a UDP socket that QUIC needs to be fast.
+type socket interface {
+	quic.OOBCapablePacketConn
+	net.Conn
+}
+
 func (t *Transport) openSocket() (net.PacketConn, error) {
 	if err := silenceBufferWarning(); err != nil {
 		return nil, err

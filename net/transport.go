@@ -33,6 +33,7 @@ type Transport struct {
 	refusals  refusals
 	addresses addresses
 	hosted    hosted
+	lossy     lossy
 }
 
 // New returns a transport after checking the configuration. It starts nothing.
@@ -58,6 +59,7 @@ func New(conf Config) (*Transport, error) {
 		addresses: addresses{peers: make([][2]netip.AddrPort, n)},
 		hosted:    hosted{guests: map[string]*guest{}},
 	}
+	t.lossy.addrs = map[netip.AddrPort]bool{}
 	for i := range t.peers {
 		t.peers[i] = &peer{id: bft.ID(i)}
 	}
@@ -138,7 +140,7 @@ func (t *Transport) serve(ctx context.Context, socket net.PacketConn) error {
 	door := newDoor(&t.addresses, t.refuse)
 	defer door.close()
 	tr := &quic.Transport{
-		Conn:                inBursts(t.wrap(socket)),
+		Conn:                inBursts(t.lossy.wrap(t.wrap(socket))),
 		ConnectionIDLength:  connectionIDLength,
 		StatelessResetKey:   reset,
 		VerifySourceAddress: door.crowded,

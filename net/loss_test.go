@@ -1,0 +1,87 @@
+package net
+
+import (
+	"net"
+	"net/netip"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/quic-go/quic-go"
+)
+
+// Only a link that often loses packets, carries little and has no queue sends them twice, and only for a while.
+func TestLossyLinks(t *testing.T) {
+	const trip = 100 * time.Millisecond
+	for name, c := range map[string]struct {
+		every, bytes uint64 // a loss in so many seconds of 100 packets; bytes in each
+		trip         time.Duration
+		want         bool
+	}{
+		"1 % lost":       {1, twiceRate, trip, true},
+		"0.25 % lost":    {4, 1000, trip, true},
+		"0.2 % lost":     {5, 1000, trip, false},
+		"much to carry":  {1, twiceRate + 1, trip, false},
+		"behind a queue": {1, 1000, trip * 3 / 2, false},
+	} {
+		now := time.Now()
+		l, s := losses{looked: now}, quic.ConnectionStats{MinRTT: trip, SmoothedRTT: c.trip}
+		look := func(lost bool) bool {
+			now, s.PacketsSent, s.BytesSent = now.Add(time.Second), s.PacketsSent+100, s.BytesSent+c.bytes
+			if lost {
+				s.PacketsLost++
+			}
+			return l.twice(now, s)
+		}
+		twice := false
+		for second := range 2 * c.every {
+			twice = look((second+1)%c.every == 0)
+		}
+		if twice != c.want {
+			t.Errorf("%s: twice: %v", name, twice)
+		}
+		for range twiceFor/time.Second - 1 {
+			twice = look(false)
+		}
+		if twice != c.want || look(false) {
+			t.Errorf("%s: the copies end early, or not at all", name)
+		}
+	}
+}
+
+// countedSocket counts writes.
+type countedSocket struct {
+	socket
+	writes atomic.Int32
+}
+
+func (c *countedSocket) WriteMsgUDP(data, oob []byte, _ *net.UDPAddr) (int, int, error) {
+	c.writes.Add(1)
+	return len(data), len(oob), nil
+}
+
+// Small packets to lossy addresses have a copy, a little later.
+func TestCopies(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := lossy{addrs: map[netip.AddrPort]bool{}}
+		bad, good := &net.UDPAddr{IP: net.IPv6loopback, Port: 1}, &net.UDPAddr{IP: net.IPv6loopback, Port: 2}
+		l.set(bad, true)
+		l.set(good, true)
+		l.set(good, false)
+		for _, c := range []struct {
+			to     *net.UDPAddr
+			size   int
+			writes int32
+		}{{bad, 2 * largePacket, 2}, {bad, 2*largePacket + 1, 1}, {good, 100, 1}} {
+			under, data := new(countedSocket), make([]byte, c.size)
+			if _, _, err := l.wrap(under).(socket).WriteMsgUDP(data, nil, c.to); err != nil || under.writes.Load() != 1 {
+				t.Fatalf("%d writes at once: %v", under.writes.Load(), err)
+			}
+			time.Sleep(2 * copyAfter)
+			if under.writes.Load() != c.writes {
+				t.Errorf("%d bytes to port %d are written %d times", c.size, c.to.Port, under.writes.Load())
+			}
+		}
+	})
+}
