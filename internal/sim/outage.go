@@ -20,7 +20,7 @@ const (
 	// were cut off may need a second round, and one with a dead node a timeout before that.
 	maxHealing = 16
 	// maxAfterwards limits the delays that a value takes once those of the partition are in the log. It is up
-	// to 7 with dead nodes and short delays, as without a partition.
+	// to 7 with dead nodes, as without a partition.
 	maxAfterwards = 8
 	// outagePatience is after how many delays a value counts as lost.
 	outagePatience = 100_000
@@ -35,7 +35,7 @@ func drawsOutage(o Options, nodes int) bool {
 
 // drawOutage makes the plan. Faulty nodes are dead, unless the options say otherwise.
 func (p *plan) drawOutage(o Options, d *dice) {
-	p.steady(pick(d, 10*time.Millisecond, 50*time.Millisecond, 150*time.Millisecond))
+	p.steady(pick(d, 50*time.Millisecond, 100*time.Millisecond, 150*time.Millisecond))
 	p.window, p.rules, p.drifts, p.ahead, p.eras, p.losses = ledger.DefaultEpochs, bft.NewestRules, nil, false, 1, 0
 	p.trips = slices.Repeat([]replica.Trip{{Least: 2 * p.hop(), Usual: 2 * p.hop()}}, len(p.liars))
 	for id, names := range p.liars {
