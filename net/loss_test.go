@@ -3,12 +3,15 @@ package net
 import (
 	"net"
 	"net/netip"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/quic-go/quic-go"
+
+	"abad/internal/netem"
 )
 
 // Only a link that often loses packets, carries little and has no queue sends them twice, and only for a while.
@@ -83,5 +86,40 @@ func TestCopies(t *testing.T) {
 				t.Errorf("%d bytes to port %d are written %d times", c.size, c.to.Port, under.writes.Load())
 			}
 		}
+	})
+}
+
+// leakySocket loses every fifth write, and notices one that it has seen before.
+type leakySocket struct {
+	socket
+	writes atomic.Int32
+	seen   sync.Map
+	again  *atomic.Bool
+}
+
+func (c *leakySocket) WriteMsgUDP(data, oob []byte, to *net.UDPAddr) (int, int, error) {
+	if _, again := c.seen.LoadOrStore(string(data), true); again && data[0]&0x80 == 0 { // not of a handshake
+		c.again.Store(true)
+	}
+	if c.writes.Add(1)%5 == 0 {
+		return len(data), len(oob), nil
+	}
+	return c.socket.WriteMsgUDP(data, oob, to)
+}
+
+func TestALossyLinkMakesCopies(t *testing.T) {
+	var again atomic.Bool
+	c := startCluster(t, 2, func(conf *Config) {
+		far, err := netem.Uniform(2, 100*time.Millisecond).Wrap(int(conf.Self), []string{conf.Peers[0].Addr, conf.Peers[1].Addr})
+		if err != nil {
+			t.Fatal(err)
+		}
+		conf.Timing.Silence = time.Second
+		conf.Wrap = func(c net.PacketConn) net.PacketConn { return &leakySocket{socket: far(c).(socket), again: &again} }
+	})
+	eventually(t, "a copy", func() bool {
+		c.nodes[0].Send(Outgoing{Epoch: 1, To: 1, Msg: []byte("vote")})
+		c.nodes[1].Inbox().Take()
+		return again.Load()
 	})
 }
