@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"runtime"
 	"sync/atomic"
 	"time"
 
@@ -66,7 +65,7 @@ type driver struct {
 	stored    []func() error // these wait for the batches that the replica knows of
 	wake      time.Time      // when the replica wants to be called again; zero: no such time
 	failed    error
-	trips     []replica.Trip
+	trips     []time.Duration
 	measured  time.Time     // when the round trips were measured
 	redundant []pace.Bucket // by peer: limits messages without news
 	stuck     bool          // see warnStuck
@@ -123,10 +122,6 @@ func (d *driver) run(ctx context.Context) error {
 		}
 		woken := time.Now()
 		d.drain()
-		// Let goroutines that hold received messages put them into the inbox, so that these share
-		// the sync.
-		runtime.Gosched()
-		d.drain()
 		if err := d.finishTick(); err != nil {
 			return err
 		}
@@ -157,7 +152,7 @@ func (d *driver) tellTime() {
 		d.measured = now
 		for id := range d.quorum.IDs() {
 			if id != d.self {
-				d.trips[id] = replica.Trip{Least: d.transport.MinRTT(id), Usual: d.transport.RTT(id)}
+				d.trips[id] = d.transport.MinRTT(id)
 			}
 		}
 		d.replica.Trips(d.trips)
