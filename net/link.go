@@ -342,6 +342,7 @@ func (l *link) watchSilence() error {
 			event := Event{From: l.peer.id}
 			event.Kind = w.observe(now, patience, s.PacketsReceived, s.PacketsSent)
 			if event.Kind != 0 {
+				l.pause.excuse() // the inbox may be full
 				if err := l.inbox.put(ctx, event, 0); err != nil {
 					return err
 				}

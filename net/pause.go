@@ -11,9 +11,9 @@ type pause struct {
 	limit time.Duration // a shorter pause ends no link
 
 	mu       sync.Mutex
-	looked   time.Time
-	received uint64 // packets at the last look
-	doubts   int    // looks until the link counts as up again
+	looked   time.Time // zero: see excuse
+	received uint64    // packets at the last look
+	doubts   int       // looks until the link counts as up again
 }
 
 func newPause(now time.Time, silence time.Duration) *pause {
@@ -25,7 +25,7 @@ func (p *pause) look(now time.Time, received uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
-	case now.Sub(p.looked) >= p.limit:
+	case p.overdue(now):
 		p.doubts = 2
 	case p.doubts == 2 || p.doubts == 1 && received != p.received:
 		p.doubts--
@@ -37,5 +37,16 @@ func (p *pause) look(now time.Time, received uint64) {
 func (p *pause) doubtful(now time.Time) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.doubts > 0 || now.Sub(p.looked) >= p.limit
+	return p.doubts > 0 || p.overdue(now)
+}
+
+// excuse says that the next look may be late for another reason.
+func (p *pause) excuse() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.looked = time.Time{}
+}
+
+func (p *pause) overdue(now time.Time) bool {
+	return !p.looked.IsZero() && now.Sub(p.looked) >= p.limit
 }

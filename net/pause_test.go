@@ -2,7 +2,11 @@ package net
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"abad/bft"
+	"abad/internal/netem"
 )
 
 // After a pause, a link is in doubt from the first moment until a new packet has come.
@@ -28,4 +32,21 @@ func TestPause(t *testing.T) {
 			t.Errorf("look %d: in doubt before: %v, and after: %v", i, before, p.doubtful(now))
 		}
 	}
+}
+
+// A link whose watcher waits for room in the inbox is up all the same.
+func TestAFullInboxIsNoPause(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, routes := startOnRoutes(t, netem.Uniform(2, time.Millisecond), wide, func(conf *Config) { conf.Limits.InboxFrames = 1 })
+		for _, limit := range []int64{wide, cut} { // the first frame fills the inbox, and then the peer is silent
+			routes[1].limit.Store(limit)
+			for _, node := range c.nodes {
+				node.Send(Outgoing{Epoch: 1, To: bft.Everyone, Msg: []byte("vote")})
+			}
+			time.Sleep(4 * time.Second)
+		}
+		if s := c.nodes[0].Stats().Peers[1]; !s.Up {
+			t.Errorf("%+v", s)
+		}
+	})
 }
