@@ -65,7 +65,7 @@ type driver struct {
 	stored    []func() error // these wait for the batches that the replica knows of
 	wake      time.Time      // when the replica wants to be called again; zero: no such time
 	failed    error
-	trips     []time.Duration
+	trips     []replica.Trip
 	measured  time.Time     // when the round trips were measured
 	redundant []pace.Bucket // by peer: limits messages without news
 	stuck     bool          // see warnStuck
@@ -152,7 +152,7 @@ func (d *driver) tellTime() {
 		d.measured = now
 		for id := range d.quorum.IDs() {
 			if id != d.self {
-				d.trips[id] = d.transport.MinRTT(id)
+				d.trips[id] = replica.Trip{Least: d.transport.MinRTT(id), Usual: d.transport.RTT(id)}
 			}
 		}
 		d.replica.Trips(d.trips)

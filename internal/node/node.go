@@ -135,7 +135,7 @@ func (n *Node) newDriver() (*driver, error) {
 		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()),
 		started: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
 		faults: newFaults(nodes, c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
-		trips: make([]time.Duration, nodes), redundant: make([]pace.Bucket, nodes),
+		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes),
 	}
 	n.head.ended = d.ended
 	d.decider = &decider{

@@ -136,9 +136,9 @@ func (r *Replica) straggle() time.Duration {
 // everywhere returns the last block that all nodes say they have.
 func (r *Replica) everywhere() uint64 {
 	least := r.log.Height()
-	for id, height := range r.heights {
+	for id, p := range r.peers {
 		if bft.ID(id) != r.self {
-			least = min(least, height)
+			least = min(least, p.height)
 		}
 	}
 	return least

@@ -66,7 +66,7 @@ func TestLossIsNotTakenForBusyProcessors(t *testing.T) {
 func TestLeastRest(t *testing.T) {
 	for _, took := range []time.Duration{0, leastRest / 2, 2 * leastRest, 2 * minRest} {
 		var p pacer
-		p.opened(start)
+		p.opened(start, minRest)
 		if p.endRest(start.Add(took)); p.next.Sub(start) != min(max(took, leastRest), minRest) {
 			t.Errorf("an epoch of %v: the next opens after %v", took, p.next.Sub(start))
 		}
@@ -107,7 +107,7 @@ func TestRestEndsOnce(t *testing.T) {
 		t.Error("a rest is over before it has begun")
 	}
 	p.took.value = 20 * time.Millisecond
-	p.opened(now)
+	p.opened(now, p.rest())
 	if over(&p.next, now.Add(19*time.Millisecond)) {
 		t.Error("the rest is over early")
 	}
@@ -156,15 +156,115 @@ func TestOneEpochAfterTheOther(t *testing.T) {
 func TestEpochWithoutPeers(t *testing.T) {
 	for up, want := range map[int]int{1: 0, 2: 1} {
 		r := newReplica(t, nil)
-		trips := make([]time.Duration, 4)
+		trips := make([]Trip, 4)
 		for id := range up {
-			trips[id+1] = time.Millisecond
+			trips[id+1].Least = time.Millisecond
 		}
 		r.Trips(trips)
 		r.Hold(at(0), own(1)) // opens epoch 1
 		r.output(at(15_000), ledger.StartTimeout{Epoch: 1})
 		if got := r.pacer.took.count; got != want {
 			t.Errorf("with %d peers there are %d samples, want %d", up, got, want)
+		}
+	}
+}
+
+// Nodes that begin up to a rest apart come together and stay together. It works on
+// links of any length, and whatever one of the four nodes says.
+func TestPhase(t *testing.T) {
+	const rest = 30 * time.Millisecond
+	q, err := bft.NewQuorum(4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	honest := func(at time.Time, _ int) time.Time { return at }
+	for name, c := range map[string]struct {
+		delay time.Duration
+		heard func(at time.Time, by int) time.Time // what the openings of node 3 look like to others
+	}{
+		"no delay":          {0, honest},
+		"a rest of delay":   {rest, honest},
+		"two rests":         {2 * rest, honest},
+		"one is early":      {rest, func(at time.Time, _ int) time.Time { return at.Add(-time.Hour) }},
+		"one is late":       {rest, func(at time.Time, _ int) time.Time { return at.Add(time.Hour) }},
+		"one is two-faced":  {rest, func(at time.Time, by int) time.Time { return at.Add(time.Duration(2*(by%2)-1) * rest) }},
+		"one is never seen": {rest, func(time.Time, int) time.Time { return time.Time{} }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			start := time.Now()
+			var nodes [4]phase
+			next := [4]time.Time{start, start.Add(rest / 3), start.Add(rest / 2), start.Add(rest)}
+			for i := range nodes {
+				nodes[i].peers = make([]opening, 4)
+			}
+			const epochs = 100
+			var opened [epochs + 1][4]time.Time
+			for e := uint64(1); e <= epochs; e++ {
+				for i := range nodes {
+					for past := uint64(1); past <= e; past++ {
+						for j, at := range opened[past] {
+							if j == i || at.IsZero() || at.Add(c.delay).After(next[i]) {
+								continue
+							}
+							if j == 3 {
+								if at = c.heard(at, i); at.IsZero() {
+									continue
+								}
+							}
+							nodes[i].heard(bft.ID(j), past, at)
+						}
+					}
+				}
+				now := next
+				for i := range nodes {
+					next[i] = now[i].Add(rest + nodes[i].opened(q, e, now[i], rest))
+					if d := next[i].Sub(now[i]); d < rest*2/3 || d > rest*4/3 {
+						t.Fatalf("epoch %d: node %d waits %v", e, i, d)
+					}
+				}
+				opened[e] = now
+				if e < epochs/2 {
+					continue
+				}
+				first, last := now[0], now[0]
+				for _, at := range now[:3] {
+					if at.Before(first) {
+						first = at
+					}
+					if at.After(last) {
+						last = at
+					}
+				}
+				if apart := last.Sub(first); apart > rest/8 {
+					t.Fatalf("epoch %d is opened %v apart", e, apart)
+				}
+			}
+		})
+	}
+}
+
+// A peer does no harm if it claims an epoch far ahead, or if it was silent for a long
+// time.
+func TestPhaseOfOthers(t *testing.T) {
+	const rest = 30 * time.Millisecond
+	q, err := bft.NewQuorum(1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	now := time.Now()
+	for what, c := range map[string]struct {
+		peer opening
+		want time.Duration
+	}{
+		"never heard":  {opening{}, 0},
+		"long ago":     {opening{5, now.Add(-time.Minute)}, 0},
+		"a little off": {opening{100, now.Add(6 * time.Millisecond)}, time.Millisecond},
+		"far ahead":    {opening{1 << 60, now}, -rest / phaseGain},
+		"a future one": {opening{100, now.Add(time.Hour)}, rest / phaseGain},
+	} {
+		p := phase{peers: []opening{{}, c.peer}}
+		if got := p.opened(q, 100, now, rest); got != c.want {
+			t.Errorf("%s: %v longer, want %v", what, got, c.want)
 		}
 	}
 }

@@ -261,8 +261,8 @@ func (r *Replica) signs(epoch uint64) bool {
 
 // having returns how many peers say that they have a block.
 func (r *Replica) having(epoch uint64) (count int) {
-	for id, height := range r.heights {
-		if bft.ID(id) != r.self && height >= epoch {
+	for id, p := range r.peers {
+		if bft.ID(id) != r.self && p.height >= epoch {
 			count++
 		}
 	}

@@ -8,7 +8,7 @@
 // The replica has the log and the one-shot decisions. It also owns everything that
 // depends on time:
 //
-//   - when to open the next epoch (pacer);
+//   - when to open the next epoch (pacer, phase);
 //   - how long a block waits for a late slot (timeouts);
 //   - which messages wait for others, to share a frame (together, stragglers);
 //   - when to sign the last block if no other follows (tail).
@@ -67,9 +67,9 @@ type Replica struct {
 	answers   answers
 	grown     []grown // by peer
 
-	heights []uint64      // by peer: its last block, as it claims
-	trip    time.Duration // round trip to enough peers for a quorum
-	silent  bft.IDSet     // nodes that have said nothing since a timeout ended without their header
+	peers  []peer
+	trip   time.Duration // round trip to enough peers for a quorum
+	silent bft.IDSet     // nodes that have said nothing since a timeout ended without their header
 
 	replaying uint64       // the epoch whose journal is being replayed
 	toSelf    []ledger.Msg // this node's messages to itself
@@ -86,11 +86,24 @@ type Replica struct {
 	framed   framed
 
 	pacer      pacer
+	phase      phase
 	headers    headers
 	timeouts   timeouts
 	together   together
 	stragglers stragglers
 	tail       tail
+}
+
+// peer is what this node knows of another node.
+type peer struct {
+	height uint64 // its last block, as it claims
+	trip   Trip
+}
+
+// Trip is the round trip to a peer.
+type Trip struct {
+	Least time.Duration // the shortest one so far; 0: the peer is down
+	Usual time.Duration // the current one
 }
 
 // New returns a replica for an empty log. After a restart, the driver first restores
@@ -106,7 +119,8 @@ func New(c Config) *Replica {
 		log:       ledger.New(c.Config),
 		decisions: decision.New(decision.Config{Quorum: c.Quorum, Self: c.Self, Cluster: c.Cluster, Era: c.Ended.Era(), Signer: c.Signer, Archive: c.Archive, Keep: c.KeepDecisions}),
 		answers:   answers{silent: make([]uint64, c.Quorum.All())}, grown: make([]grown, c.Quorum.All()),
-		heights: make([]uint64, c.Quorum.All()), opened: map[uint64]time.Time{},
+		peers: make([]peer, c.Quorum.All()), opened: map[uint64]time.Time{},
+		phase: phase{peers: make([]opening, c.Quorum.All())},
 	}
 }
 
@@ -134,12 +148,13 @@ func (r *Replica) Typical() (epoch, headers time.Duration) {
 // Rest returns how long this node usually rests between two epochs.
 func (r *Replica) Rest() time.Duration { return r.pacer.rest() }
 
-// Trips sets the shortest round trips to the peers, by node; 0: the peer is down.
-func (r *Replica) Trips(trips []time.Duration) {
+// Trips sets the round trips to the peers, by node.
+func (r *Replica) Trips(trips []Trip) {
 	there := make([]time.Duration, 0, len(trips))
 	for id, trip := range trips {
-		if trip > 0 && bft.ID(id) != r.self {
-			there = append(there, trip)
+		r.peers[id].trip = trip
+		if trip.Least > 0 && bft.ID(id) != r.self {
+			there = append(there, trip.Least)
 		}
 	}
 	r.trip = quorumTrip(r.quorum, there)
@@ -154,7 +169,7 @@ func (r *Replica) Worked(took time.Duration) {
 
 // Heard sets the last block that a peer says it has.
 func (r *Replica) Heard(from bft.ID, height uint64) {
-	r.heights[from] = height
+	r.peers[from].height = height
 	if end := r.tail.end; end.Epoch > 0 && r.signs(end.Epoch) {
 		r.tail.end = Sign{}
 		r.ready.Sign = append(r.ready.Sign, end)
@@ -193,6 +208,7 @@ func (r *Replica) Handle(now time.Time, from bft.ID, set ledger.Set) (news bool)
 	if set.Epoch <= r.log.Height()+r.window { // others do not count
 		r.furthest = max(r.furthest, set.Epoch)
 		if slices.ContainsFunc(set.ACS, func(m acs.Msg) bool { return m.RBC.Kind == rbc.Val && m.Slot == from }) {
+			r.phase.heard(from, set.Epoch, now.Add(-r.peers[from].trip.Usual/2))
 			r.headers.heard(r.quorum, from, set.Epoch, now)
 		}
 		r.beforeOpening(now, false)
@@ -274,7 +290,8 @@ func (r *Replica) output(now time.Time, out ledger.Out) {
 			r.alone = out.Epoch
 		}
 		r.headers.opened(r.quorum, out.Epoch, now)
-		r.pacer.opened(now)
+		rest := r.pacer.rest()
+		r.pacer.opened(now, rest+r.phase.opened(r.quorum, out.Epoch, now, rest))
 	case ledger.StartTimeout:
 		age := r.OpenFor(out.Epoch, now)
 		if age > 0 && out.Epoch > r.alone {

@@ -345,7 +345,7 @@ func TestFirstVotesAfterTheirBlock(t *testing.T) {
 func TestPositionTravelsWithVotes(t *testing.T) {
 	for _, votes := range []bool{false, true} {
 		r := newReplica(t, nil)
-		r.Trips([]time.Duration{0, 15 * time.Millisecond, 15 * time.Millisecond, 0})
+		r.Trips([]Trip{{}, {Least: 15 * time.Millisecond}, {Least: 15 * time.Millisecond}, {}})
 		decide(t, r)
 		r.synced.messages, r.synced.due = nil, time.Time{} // they have left before the block
 		if out := r.Ready(at(2)); len(out.Blocks) != 1 || out.Announce || !out.Wake.Equal(at(12)) {

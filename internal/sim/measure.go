@@ -236,7 +236,7 @@ func Load(nodes, processors, rate int, span time.Duration, restless ...bft.ID) (
 	p := w.plan
 	p.window = ledger.DefaultEpochs
 	for i := range p.trips {
-		p.trips[i] = 2 * loadedHop
+		p.trips[i] = replica.Trip{Least: 2 * loadedHop, Usual: 2 * loadedHop}
 	}
 	w.build()
 	w.start()

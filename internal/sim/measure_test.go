@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/replica"
 	"abad/ledger"
 	"abad/rbc"
 )
@@ -45,7 +46,7 @@ func newStopwatch(t *testing.T, nodes int) *stopwatch {
 	w.plan.window = ledger.DefaultEpochs
 	w.build()
 	w.start()
-	w.plan.trips = slices.Repeat([]time.Duration{2 * delay}, nodes)
+	w.plan.trips = slices.Repeat([]replica.Trip{{Least: 2 * delay, Usual: 2 * delay}}, nodes)
 	for _, n := range w.nodes {
 		n.r.Trips(w.plan.trips)
 	}

@@ -84,7 +84,7 @@ func (n *node) newReplica() {
 		Epochs: n.w.plan.window, Limits: n.w.plan.limits, Signer: n.signer(), Ended: n.disk.ended,
 	}})
 	n.m = n.r.Log()
-	trips := make([]time.Duration, 0, len(e.members))
+	trips := make([]replica.Trip, 0, len(e.members))
 	for _, id := range e.members {
 		trips = append(trips, n.w.plan.trips[id])
 	}

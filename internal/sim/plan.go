@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/replica"
 	"abad/ledger"
 )
 
@@ -17,10 +18,10 @@ type plan struct {
 	quorum    bft.Quorum
 	window    int // K
 	limits    ledger.Limits
-	retain    uint64          // number of blocks that keep their batches; 0: all
-	pace      time.Duration   // how long an event takes
-	trips     []time.Duration // the nodes' estimates of the round trips to their peers
-	skews     []int           // how far the clocks of correct nodes are ahead, in milliseconds
+	retain    uint64         // number of blocks that keep their batches; 0: all
+	pace      time.Duration  // how long an event takes
+	trips     []replica.Trip // the nodes' estimates of the round trips to their peers
+	skews     []int          // how far the clocks of correct nodes are ahead, in milliseconds
 	epochs    int
 	steps     int
 	adversary string
@@ -200,7 +201,7 @@ func (p *plan) drawMemory(o Options, d *dice) {
 	p.pace = pick(d, 10*time.Microsecond, time.Millisecond, 10*time.Millisecond)
 	for range n {
 		trip := pick(d, 0, time.Millisecond, 300*time.Millisecond)
-		p.trips = append(p.trips, trip)
+		p.trips = append(p.trips, replica.Trip{Least: trip, Usual: 2 * trip})
 	}
 	long := p.epochs >= 2*epochsOfFour // long enough for a restart to leave blocks out, if limits are small
 	if !long && d.oneIn(3) {

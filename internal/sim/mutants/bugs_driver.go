@@ -57,7 +57,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "selfish-votes", Says: "votes for stragglers are dropped as soon as one peer has the block, though it takes part for the others",
-		Patches: patch("internal/replica/frames.go", "least = min(least, height)", "least = max(least, height)"), Seeds: 20000,
+		Patches: patch("internal/replica/frames.go", "least = min(least, p.height)", "least = max(least, p.height)"), Seeds: 20000,
 	},
 	{
 		Name: "no-last-words", Says: "votes for stragglers are dropped when they are due",
