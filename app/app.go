@@ -60,6 +60,9 @@ type Command struct {
 	Body   []byte       // at most MaxBody bytes
 	At     api.Position // in the log; no two commands have the same
 	Time   time.Time    // of the block, the same at all hosts; it never goes back
+	// Rules is the version of this package's rules that holds for the block, the same at all hosts: 1, or 0 in an
+	// application that began under release 112e69c, before [Options].RulesFrom.
+	Rules int
 }
 
 // Decode reads the body as JSON. A member that v does not have is an error, so that a

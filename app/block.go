@@ -51,7 +51,7 @@ func (m *Machine) apply(ctx context.Context, b Block) error {
 		return err
 	}
 	for _, c := range b.Commands {
-		c.Time = b.Time
+		c.Time, c.Rules = b.Time, 1
 		if err := m.once(c, random); err != nil {
 			return err
 		}
@@ -128,7 +128,7 @@ func (m *Machine) runWakeUps(ctx context.Context, b Block, random func() ([32]by
 			}
 			m.state.set(key, nil)
 			m.state.keep()
-			c := Command{Body: body, At: api.Position{Block: b.Height, Index: b.Values + m.at.Woken}, Time: b.Time}
+			c := Command{Body: body, At: api.Position{Block: b.Height, Index: b.Values + m.at.Woken}, Time: b.Time, Rules: 1}
 			_, refused, err := m.execute(c, random)
 			if err != nil {
 				return err

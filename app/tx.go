@@ -230,6 +230,18 @@ func (t Table[T]) From(v View, id string) iter.Seq2[string, T] {
 	}
 }
 
+// In returns the part of the table that belongs to one owner, room or the like. Use it for keys of several parts:
+//
+//	keys.In(name).Put(tx, id, key)
+//	for id, key := range keys.In(name).All(tx) { ... }
+//
+// Texts that are joined get mixed up: "a/b" and "c" would be "a" and "b/c". Here no part reaches into the next,
+// as long as all keys of a table have the same number of parts. They are NAME/PART/ID, where / and % in PART are
+// written as in a URL.
+func (t Table[T]) In(part string) Table[T] { return Table[T](t.key(escapePart.Replace(part))) }
+
+var escapePart = strings.NewReplacer("%", "%25", "/", "%2F")
+
 func (t Table[T]) key(id string) string { return string(t) + "/" + id }
 
 func (t Table[T]) decode(data []byte) (value T) {

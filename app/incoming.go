@@ -1,0 +1,47 @@
+package app
+
+import (
+	"runtime"
+	"slices"
+	"sync"
+
+	"abad/api"
+)
+
+// incoming is a block while it is being read.
+type incoming struct {
+	Block
+	found []signed
+}
+
+// add takes a value of the log in, if it is a command for this application.
+func (b *incoming) add(e api.Entry, name string) {
+	s, err := parse(e.Value)
+	if err != nil || s.app != name {
+		return
+	}
+	s.At = e.Position()
+	b.found = append(b.found, s)
+}
+
+// keepGenuine keeps the commands that their users have signed. To check one takes 50
+// microseconds, as long as most take to carry out, so all processors do it.
+func (b *incoming) keepGenuine(cluster string) {
+	workers := min(runtime.GOMAXPROCS(0), len(b.found))
+	genuine := make([]bool, len(b.found))
+	var busy sync.WaitGroup
+	for w := range workers {
+		busy.Go(func() {
+			for i := w; i < len(b.found); i += workers {
+				genuine[i] = b.found[i].genuine(cluster)
+			}
+		})
+	}
+	busy.Wait()
+	b.Commands = slices.Grow(b.Commands, len(b.found))
+	for i, s := range b.found {
+		if genuine[i] {
+			b.Commands = append(b.Commands, s.Command)
+		}
+	}
+}
