@@ -77,13 +77,14 @@ var house = []room{
 	{"doctor", "text system release access bft net api client home"},
 
 	// Applications.
+	{"liar", ""}, // abad play lets people make a host lie
 	{"examples/web", "page"},
 	{"examples/counter", "app"},
 	{"examples/shop", "app"},
 	{"examples/slots", "app"},
 	{"examples/chat", "app"},
 	{"examples/arena", "app"},
-	{"examples/play", "client app examples/web examples/shop examples/slots examples/chat examples/arena"},
+	{"examples/play", "client app liar examples/web examples/shop examples/slots examples/chat examples/arena"},
 }
 
 // apart has the proving ground, which runs in no node, and the program, which has commands for all of it.
