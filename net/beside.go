@@ -146,6 +146,10 @@ func (t *Transport) tellRoster(ctx context.Context, conn *quic.Conn) {
 // ErrStranger says that the peer does not know this node's key, so this node is not in its roster.
 var ErrStranger = errors.New("the peer does not know this node")
 
+// ErrGoneOn is the [ErrStranger] of a peer that says that it is in a later era than [Config].Ended. Any other one may
+// be behind, or have a wrong key in its roster. Peers of release 112e69c never say so.
+var ErrGoneOn = fmt.Errorf("%w, and is in a later era", ErrStranger)
+
 // AskRoster asks a peer for the roster that it works with, see [Config].Roster. The peer may be in
 // another era, in which there are no links with this node. It uses a socket of its own, so the node
 // can run meanwhile. The peer answers only if this node's key is in its roster; otherwise the error is
@@ -167,7 +171,7 @@ func AskRoster(ctx context.Context, conf Config, peer bft.ID) ([]byte, error) {
 	defer closeWith(conn, errShutdown)
 	stream, err := conn.AcceptUniStream(ctx)
 	if err != nil {
-		return nil, asStranger(err)
+		return nil, asStranger(err, eraOf(conn.ConnectionState().TLS) > conf.Ended.Era())
 	}
 	stop := context.AfterFunc(ctx, func() { stream.CancelRead(streamUnwanted) })
 	defer stop()
@@ -179,10 +183,13 @@ func AskRoster(ctx context.Context, conf Config, peer bft.ID) ([]byte, error) {
 }
 
 // asStranger recognises the refusal of a key. In TLS 1.3 it comes after the client's handshake.
-func asStranger(err error) error {
+func asStranger(err error, later bool) error {
 	var tr *quic.TransportError
-	if errors.As(err, &tr) && tr.Remote && tr.ErrorCode.IsCryptoError() {
-		return fmt.Errorf("%w: %w", ErrStranger, err)
+	switch {
+	case !errors.As(err, &tr) || !tr.Remote || !tr.ErrorCode.IsCryptoError():
+		return err
+	case later:
+		return fmt.Errorf("%w: %w", ErrGoneOn, err)
 	}
-	return err
+	return fmt.Errorf("%w: %w", ErrStranger, err)
 }

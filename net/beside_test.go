@@ -61,6 +61,27 @@ func TestTwoRostersOnOneSocket(t *testing.T) {
 	}
 }
 
+// A stranger learns whether the peer is in a later era, and a member gets the roster in any.
+func TestStrangerLearnsOfALaterEra(t *testing.T) {
+	c := newCluster(t, 3, nil)
+	ended := bft.Ended{{Height: 1, Hash: bft.Sum([]byte("1"))}, {Height: 2, Hash: bft.Sum([]byte("2"))}}
+	conf := c.config(0)
+	conf.Peers, conf.Ended = c.peers[:2], ended[:1]
+	c.startWith(0, conf)
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	for i, later := range []bool{true, false, false} {
+		member, stranger := c.config(1), c.config(2)
+		member.Ended, stranger.Ended = ended[:i], ended[:i]
+		if _, err := AskRoster(ctx, member, 0); err != nil {
+			t.Errorf("a member in era %d: %v", i+1, err)
+		}
+		if _, err := AskRoster(ctx, stranger, 0); !errors.Is(err, ErrStranger) || errors.Is(err, ErrGoneOn) != later {
+			t.Errorf("a stranger in era %d: %v", i+1, err)
+		}
+	}
+}
+
 // A member that asks for the roster again and again, and never ends, takes the memory of one connection.
 func TestOneRosterAtATime(t *testing.T) {
 	c := newCluster(t, 2, func(conf *Config) { conf.Timing.Handshake = patience })

@@ -57,7 +57,7 @@ type identity struct {
 }
 
 func newIdentity(c Config) (*identity, error) {
-	cert, err := Certificate(c.Key)
+	cert, err := certificate(c.Key, c.Ended.Era())
 	if err != nil {
 		return nil, fmt.Errorf("net config: Key: %w", err)
 	}
@@ -75,9 +75,13 @@ func newIdentity(c Config) (*identity, error) {
 // Certificate makes a certificate for a key, because Go's TLS has no other way to show a
 // key. Only the key is used. The dates are those of RFC 5280, section 4.1.2.5, for "no
 // well-defined expiration".
-func Certificate(key ed25519.PrivateKey) (tls.Certificate, error) {
+func Certificate(key ed25519.PrivateKey) (tls.Certificate, error) { return certificate(key, 1) }
+
+// certificate has the node's era as its serial number, because a node whose key is refused gets
+// nothing else, see [ErrGoneOn]. Release 112e69c always says 1.
+func certificate(key ed25519.PrivateKey, era uint64) (tls.Certificate, error) {
 	template := &x509.Certificate{
-		SerialNumber: big.NewInt(1),
+		SerialNumber: new(big.Int).SetUint64(era),
 		Subject:      pkix.Name{CommonName: "abad"},
 		NotBefore:    time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC),
 		NotAfter:     time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC),
@@ -87,6 +91,14 @@ func Certificate(key ed25519.PrivateKey) (tls.Certificate, error) {
 		return tls.Certificate{}, fmt.Errorf("sign a certificate: %w", err)
 	}
 	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}, nil
+}
+
+// eraOf returns the era that a peer has shown in its [certificate], or 0 if that is no era.
+func eraOf(state tls.ConnectionState) uint64 {
+	if len(state.PeerCertificates) == 0 || !state.PeerCertificates[0].SerialNumber.IsUint64() {
+		return 0
+	}
+	return state.PeerCertificates[0].SerialNumber.Uint64()
 }
 
 // accepting returns the TLS configuration for incoming connections. Higher nodes dial

@@ -118,7 +118,7 @@ type life struct {
 // news is an event, with what the next state needs to know.
 type news struct {
 	event event
-	end   *node.Over        // eraEnded, dismissed
+	end   *node.Over        // eraEnded, dismissed; nil: it has not seen the end
 	era   home.Introduction // laterEra
 	key   *key              // gotShare, laterEra; nil: none is at hand
 }
@@ -204,6 +204,9 @@ func (l *life) work(ctx context.Context, s state, before news) (news, error) {
 	case entering:
 		return l.enter(ctx, before.era, before.key)
 	case left:
+		if before.end == nil {
+			return news{}, fmt.Errorf("%w: the others are in a later era, and do not know its key", ErrLeft)
+		}
 		return news{}, fmt.Errorf("%w since block %d. Its home has the log up to there", ErrLeft, before.end.Last.Height)
 	}
 	panic("member: internal error: no work for state " + s)
@@ -221,7 +224,7 @@ func (l *life) runNode(ctx context.Context) (_ news, err error) {
 		l.opened(l.beside.ctx, l.node)
 	}
 	l.beside.start(l.node.runParts)
-	return l.await(ctx, l.node.awaitEnd, l.node.findMissedEra)
+	return l.await(ctx, l.node.awaitEnd, l.node.whileRunning().run)
 }
 
 // help keeps the node running after the end of its era, unless it can prove the next one by itself.

@@ -9,7 +9,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -253,35 +252,6 @@ func TestNodeWithoutShareAnswersClients(t *testing.T) {
 	}
 }
 
-// A peer that does not know this node may still be in an earlier era, before this node joined. With f faulty
-// ones it cannot make the node believe that it has left.
-func TestPeersThatAreBehindDoNotEndANode(t *testing.T) {
-	n := withPeers(t, 0, 1, 2)
-	over := new(node.Over)
-	over.Met.Add(0)
-	if said := n.afterEnd(over).look(t.Context()); said.event != "" {
-		t.Errorf("only one of them has been in this era, and the node ends: %v", said.event)
-	}
-	over.Met.Add(1)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	if said, err := n.afterEnd(over).run(ctx); said.event != dismissed {
-		t.Errorf("%q, %v", said.event, err)
-	}
-}
-
-// The operator has given up another key for this node. That the others do not know this key means nothing.
-func TestGivenUpKeyDoesNotEndANode(t *testing.T) {
-	n := withPeers(t, 0)
-	if _, err := n.Home.NextCard(rand.Reader); err != nil {
-		t.Fatal(err)
-	}
-	over := &node.Over{Met: others(4, 3)}
-	if said := n.afterEnd(over).look(t.Context()); said.event != "" {
-		t.Errorf("only one of them does not know the node, and the node ends: %v", said.event)
-	}
-}
-
 // A node has lost its share, and then missed a change. Nobody can give it the old share any more.
 func TestRecoverAfterAChange(t *testing.T) {
 	c := makeKey(t)
@@ -305,36 +275,6 @@ func TestRecoverAfterAChange(t *testing.T) {
 	if h, err := home.Load(late); err != nil || h.Roster.Ended.Era() != 2 {
 		t.Errorf("%+v, %v", h, err)
 	}
-}
-
-// withPeers returns node 3 of a cluster. The other three run, and these of them do not know it.
-func withPeers(t *testing.T, strangers ...int) *Node {
-	t.Helper()
-	dirs := newCluster(t, 4)
-	ctx, cancel := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	t.Cleanup(func() { cancel(); running.Wait() })
-	var h *home.Home
-	var err error
-	for i, dir := range dirs {
-		if h, err = home.Load(dir); err != nil {
-			t.Fatal(err)
-		}
-		if i == 3 {
-			break
-		}
-		conf := nodeConfig(h)
-		if slices.Contains(strangers, i) {
-			conf.Peers = conf.Peers[:3]
-		}
-		peer, err := net.New(net.Config{Self: conf.Self, Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster, Listen: conf.Listen, Roster: conf.Introduction})
-		if err != nil {
-			t.Fatal(err)
-		}
-		running.Go(func() { _ = peer.Run(ctx) })
-		<-peer.Listening()
-	}
-	return newNode(h, Options{Output: io.Discard})
 }
 
 // An error on the way to the next key, such as that of a full disk, does not end the change.

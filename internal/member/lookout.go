@@ -29,7 +29,8 @@ const (
 
 // lookout is how a member that was offline during a change catches up: members of different eras have no links, so
 // it asks its peers for their roster until one is of a later era. Then it enters that era ([life.enter]), gets its
-// share of the key from f+1 others unless it has made one ([life.recover]), and runs again.
+// share of the key from f+1 others unless it has made one ([life.recover]), and runs again. If they have gone on
+// without it, it leaves.
 type lookout struct {
 	atOnce bool // the first look has no pause before it
 	pause  pace.Backoff
@@ -59,8 +60,24 @@ func later(era *home.Introduction) news {
 	return news{event: laterEra, era: *era}
 }
 
-// findMissedEra is the [job] of a running node's lookout. It asks only the peers to which it has no link.
-func (n *Node) findMissedEra(ctx context.Context) (news, error) {
+// replies is what peers say when they are asked for their roster.
+type replies struct {
+	era       *home.Introduction // nil: none can be believed
+	strangers bft.IDSet          // do not know this node: they may be behind, or have a wrong key for it
+	gone      bft.IDSet          // those of them that are in a later era
+}
+
+// dismissal returns the news that this member is out, if f+1 peers have gone on without it. One of them is correct,
+// and can prove the end of the era to the rest, so nobody needs this member any more.
+func (r replies) dismissal(q bft.Quorum, end *node.Over) news {
+	if r.gone.Len() < q.Amplify() {
+		return news{}
+	}
+	return news{event: dismissed, end: end}
+}
+
+// whileRunning is the lookout of a running node. It asks only the peers to which it has no link.
+func (n *Node) whileRunning() *lookout {
 	o := &lookout{pause: pace.Backoff{Min: lookPause, Max: maxLookPause}}
 	told, before := false, n.quorum.All()-1
 	o.look = func(ctx context.Context) news {
@@ -75,37 +92,30 @@ func (n *Node) findMissedEra(ctx context.Context) (news, error) {
 			o.pause.Reset()
 			return news{}
 		}
-		era, strangers := askAfter(ctx, n.Home, down)
-		if era != nil && n.fits(era.Roster) {
-			n.log.Info("the cluster has gone on without this node", "era", era.Roster.Ended.Era())
-			return later(era)
+		said := askAfter(ctx, n.Home, down, bft.IDSet{})
+		if said.era != nil && n.fits(said.era.Roster) {
+			n.log.Info("the cluster has gone on without this node", "era", said.era.Roster.Ended.Era())
+			return later(said.era)
 		}
-		if strangers.Len() >= n.quorum.Amplify() && !told {
+		out := said.dismissal(n.quorum, nil)
+		if out.event == "" && said.strangers.Len() >= n.quorum.Amplify() && !told {
 			told = true
-			n.log.Error("the others do not know this node: it is no longer a member, or its key has changed and they have the old one", "nodes", strangers.Len())
+			n.log.Error("the others do not know this node: it is no longer a member, or its key has changed and they have the old one", "nodes", said.strangers.Len())
 		}
-		return news{}
+		return out
 	}
-	return o.run(ctx)
+	return o
 }
 
-// afterEnd is the lookout of a node whose era is over. It also notices that the node is out.
+// afterEnd is the lookout of a node whose era is over. Peers of release 112e69c do not say which era they are in. But
+// now a stranger that has spoken in this era must be in a later one.
 func (n *Node) afterEnd(end *node.Over) *lookout {
 	return &lookout{atOnce: true, pause: pace.Backoff{Min: enterPause, Max: lookPause}, look: func(ctx context.Context) news {
-		era, strangers := askAfter(ctx, n.Home, others(n.quorum.All(), n.Home.Self))
-		if era != nil && n.fits(era.Roster) {
-			return later(era)
+		said := askAfter(ctx, n.Home, others(n.quorum.All(), n.Home.Self), end.Met)
+		if said.era != nil && n.fits(said.era.Roster) {
+			return later(said.era)
 		}
-		gone := 0
-		for id := range strangers.All() { // who has not spoken in this era may still be in an earlier one, without this node
-			if end.Met.Has(id) {
-				gone++
-			}
-		}
-		if gone >= n.quorum.Amplify() { // one of them is correct, and has the end of the era
-			return news{event: dismissed, end: end}
-		}
-		return news{}
+		return said.dismissal(n.quorum, end)
 	}}
 }
 
@@ -132,11 +142,12 @@ func others(members int, self bft.ID) (list bft.IDSet) {
 	return list
 }
 
-// askAfter asks peers for an era after that of a home, see [askRosters].
-func askAfter(ctx context.Context, h *home.Home, peers bft.IDSet) (era *home.Introduction, strangers bft.IDSet) {
+// askAfter asks peers for an era after that of a home, see [askRosters]. Strangers among the leaving count as
+// gone, whatever era they show.
+func askAfter(ctx context.Context, h *home.Home, peers, leaving bft.IDSet) replies {
 	own := h.Roster
-	askAs := func(key ed25519.PrivateKey, peers bft.IDSet) (*home.Introduction, bft.IDSet) {
-		conf := net.Config{Self: h.Self, Key: key, Peers: h.Links().Peers, Cluster: own.Cluster, Listen: h.Config.Listen}
+	askAs := func(key ed25519.PrivateKey, peers bft.IDSet) replies {
+		conf := net.Config{Self: h.Self, Key: key, Peers: h.Links().Peers, Cluster: own.Cluster, Ended: own.Ended, Listen: h.Config.Listen}
 		conf.Peers[h.Self].Key = key.Public().(ed25519.PublicKey)
 		return askRosters(ctx, conf, peers, func(i home.Introduction) (later, proved bool) {
 			r := i.Roster
@@ -144,28 +155,38 @@ func askAfter(ctx context.Context, h *home.Home, peers bft.IDSet) (era *home.Int
 			return later, later && follows(i, own)
 		})
 	}
-	era, strangers = askAs(h.NodeKey, peers)
-	if key, err := home.NextKey(h.Dir); era == nil && strangers.Len() > 0 && err == nil && key != nil { // they may know that one by now
-		return askAs(key, strangers)
+	said := askAs(h.NodeKey, peers)
+	if said.era != nil || said.strangers.Len() == 0 {
+		return said
 	}
-	return era, strangers
+	switch key, err := home.NextKey(h.Dir); { // they may know that one by now
+	case err != nil:
+		return replies{strangers: said.strangers}
+	case key != nil:
+		said = askAs(key, said.strangers)
+	}
+	for id := range said.strangers.All() {
+		if leaving.Has(id) {
+			said.gone.Add(id)
+		}
+	}
+	return said
 }
 
 // askListed asks those with whom a home makes a key for the roster of their cluster. The home has none from which
 // a proof could lead, so it takes f+1 of them.
 func askListed(ctx context.Context, f *home.Founding, right func(home.Roster) bool) *home.Introduction {
 	conf := net.Config{Self: f.Self, Key: f.NodeKey, Peers: peersOf(f.Members), Cluster: f.Cluster, Listen: f.Config.Listen}
-	era, _ := askRosters(ctx, conf, others(len(f.Members), f.Self), func(i home.Introduction) (later, proved bool) { return right(i.Roster), false })
-	return era
+	return askRosters(ctx, conf, others(len(f.Members), f.Self), func(i home.Introduction) (later, proved bool) { return right(i.Roster), false }).era
 }
 
 // askRosters asks these peers once for their roster. It returns one that is proved, or that f+1 of them have,
 // because one of these is correct. It also returns those that do not know this node. Nobody can have left a
 // proof out: it returns the one with the most links.
-func askRosters(ctx context.Context, conf net.Config, peers bft.IDSet, check func(home.Introduction) (later, proved bool)) (era *home.Introduction, strangers bft.IDSet) {
+func askRosters(ctx context.Context, conf net.Config, peers bft.IDSet, check func(home.Introduction) (later, proved bool)) (said replies) {
 	q, err := bft.NewQuorum(len(conf.Peers))
 	if err != nil {
-		return nil, strangers
+		return said
 	}
 	ctx, cancel := context.WithTimeout(ctx, maxLookPause)
 	defer cancel()
@@ -192,7 +213,10 @@ func askRosters(ctx context.Context, conf net.Config, peers bft.IDSet, check fun
 			missing--
 			giveUp()
 			if errors.Is(err, net.ErrStranger) {
-				strangers.Add(id)
+				said.strangers.Add(id)
+			}
+			if errors.Is(err, net.ErrGoneOn) {
+				said.gone.Add(id)
 			}
 			if err != nil {
 				return
@@ -215,13 +239,13 @@ func askRosters(ctx context.Context, conf net.Config, peers bft.IDSet, check fun
 				h.best = i
 			}
 			if proved || h.count >= q.Amplify() {
-				era = &h.best
+				said.era = &h.best
 				cancel() // the others may be down
 			}
 		})
 	}
 	asking.Wait()
-	return era, strangers
+	return said
 }
 
 // sound reports whether all links of an introduction fit its roster. Each must have the last block of its era.

@@ -140,10 +140,13 @@ func (l *life) recover(ctx context.Context) (news, error) {
 		}
 		return news{}, err
 	}
-	goneOn := every(lookPause, func(ctx context.Context) *home.Introduction {
-		era, _ := askAfter(ctx, h, others(len(h.Roster.Nodes), h.Self))
-		return era
-	})
+	goneOn := &lookout{pause: pace.Backoff{Min: lookPause, Max: lookPause}, look: func(ctx context.Context) news {
+		said := askAfter(ctx, h, others(len(h.Roster.Nodes), h.Self), bft.IDSet{})
+		if said.era != nil {
+			return later(said.era)
+		}
+		return said.dismissal(h.Roster.Quorum(), nil)
+	}}
 	return l.await(ctx, askShare, tellClients, goneOn.run)
 }
 

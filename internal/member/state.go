@@ -4,13 +4,13 @@
 //	a founder       carded -> founding -> running
 //	a new member    carded -> joining -> joined -> entering -> running
 //	one that stays  running -> over -> entering -> running
-//	one that goes   running -> over -> left
+//	one that goes   running -> over -> left, or running -> left if the others are faster
 //	one that was offline, or did not help to make the key
 //	                running -> entering -> shareless -> running
 //
 // [transitions] is the whole table, and [life.run] the one loop around it. A member that was away has
 // missed the end of its era, and maybe of several. So in every state that waits for others, a [lookout]
-// asks them whether they are in a later era, and the member enters that one.
+// asks them whether they are in a later era, and the member enters that one, or leaves if it is not in it.
 //
 // The members of a cluster, and its key, change in four steps:
 //
@@ -73,8 +73,8 @@ var transitions = map[state]map[event]state{
 	founding:  {gotShare: running, laterEra: entering},
 	joining:   {gotShare: joined, laterEra: entering},
 	joined:    {laterEra: entering},
-	shareless: {gotShare: running, laterEra: entering},
-	running:   {eraEnded: over, laterEra: entering},
+	shareless: {gotShare: running, laterEra: entering, dismissed: left},
+	running:   {eraEnded: over, laterEra: entering, dismissed: left},
 	over:      {laterEra: entering, dismissed: left},
 	entering:  {entered: running, enteredShareless: shareless},
 	left:      {},

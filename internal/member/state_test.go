@@ -27,6 +27,8 @@ func TestLives(t *testing.T) {
 		"one that was offline":      {running, []step{{laterEra, entering}, {enteredShareless, shareless}, {gotShare, running}}},
 		"and misses another change": {shareless, []step{{laterEra, entering}, {enteredShareless, shareless}}},
 		"a member that is removed":  {running, []step{{eraEnded, over}, {dismissed, left}}},
+		"and has missed the end":    {running, []step{{dismissed, left}}},
+		"or has no share":           {shareless, []step{{dismissed, left}}},
 	} {
 		s := c.from
 		for _, step := range c.steps {
@@ -49,6 +51,9 @@ func TestEveryWaitEndsWithALaterEra(t *testing.T) {
 	for s, row := range transitions {
 		if s != carded && s != entering && s != left && row[laterEra] != entering {
 			t.Errorf("a member that is %s does not follow the others", s)
+		}
+		if (s == running || s == over || s == shareless) && row[dismissed] != left {
+			t.Errorf("a member that is %s does not notice that it is out", s)
 		}
 	}
 }

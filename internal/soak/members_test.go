@@ -149,7 +149,7 @@ func TestNewMemberMissesItsEra(t *testing.T) {
 
 	m.nodes = append(m.nodes, &old)
 	m.start(4)
-	m.said(4, "no longer a member")
+	m.said(4, "this node is no longer a member")
 	m.kill(4)
 	m.nodes = m.nodes[:4]
 
