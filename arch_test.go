@@ -56,7 +56,8 @@ var house = []room{
 	{"api", "bft batch"},
 	{"proof", "text codec release bft batch coin ledger decision attest api"},
 	{"client", "text pace bft batch coin api proof"}, // proof and coin only for the deprecated Verify
-	{"app", "text codec pace system badgerdir release access bft batch api client"},
+	{"probe", ""},
+	{"app", "text probe codec pace system badgerdir release access bft batch api client"},
 
 	// The daemon.
 	{"home", "text codec release access bft batch coin ledger net api proof"},
@@ -93,7 +94,7 @@ var apart = []room{
 	{"coin/cointest", "bft coin/bls12381 coin"},
 	{"net/nettest", "freeport"},
 	{"access/certtest", ""},
-	{"app/apptest", "bft api app"},
+	{"app/apptest", "probe bft api app"},
 	{"server/apitest", "bft batch coin ledger net api logstore node server net/nettest"},
 	{"browser", ""},
 	{"soak", ""},

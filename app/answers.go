@@ -1,7 +1,9 @@
 package app
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -12,6 +14,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/bft"
 	"abad/internal/access"
 )
 
@@ -80,12 +83,40 @@ func (h *Host) getAnswer(w http.ResponseWriter, r *http.Request) error {
 	if strings.Contains(r.Header.Get("Accept"), "text/event-stream") {
 		return h.followAnswer(w, r, args)
 	}
-	answer, _, err := h.machine.Ask(r.PathValue("path"), args)
+	answer, _, sent, err := h.answer(r, args)
 	if err != nil {
-		return questionError(err)
+		return err
 	}
+	defer sent()
 	reply(w, http.StatusOK, answer)
 	return nil
+}
+
+// think waits until the application can work on one more question or preview. The caller must call done.
+func (h *Host) think(ctx context.Context) (done func(), err error) {
+	select {
+	case h.thinking <- struct{}{}:
+		return func() { <-h.thinking }, nil
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
+}
+
+// answer asks the application. The answer counts against maxSending until the caller calls sent.
+func (h *Host) answer(r *http.Request, args url.Values) (answer json.RawMessage, height uint64, sent func(), err error) {
+	done, err := h.think(r.Context())
+	if err != nil {
+		return nil, 0, nil, err
+	}
+	defer done()
+	if answer, height, err = h.machine.Ask(r.PathValue("path"), args); err != nil {
+		return nil, 0, nil, questionError(err)
+	}
+	from, size := access.Origin(r.RemoteAddr), int64(len(answer))
+	if !h.sending.Acquire(from, size) {
+		return nil, 0, nil, crowded("MiB of answers on their way", maxSending>>20)
+	}
+	return answer, height, func() { h.sending.Release(from, size) }, nil
 }
 
 // crowded says that all places are taken.
@@ -112,28 +143,31 @@ func (h *Host) followAnswer(w http.ResponseWriter, r *http.Request, args url.Val
 	defer h.live.Release(from, 1)
 	beat := time.NewTicker(heartbeat)
 	defer beat.Stop()
-	last, piece := "", "retry: 1000\n\n"
-	for {
+	var last bft.Hash // of the answer, which a reader who waits must not keep in memory
+	for piece := "retry: 1000\n\n"; ; {
 		moved := h.moved.Next()
-		answer, height, err := h.machine.Ask(r.PathValue("path"), args)
-		if err != nil && last == "" {
-			return questionError(err)
+		answer, height, sent, err := h.answer(r, args)
+		if err != nil && last == (bft.Hash{}) {
+			return err
 		} else if err != nil {
 			return nil // the reader comes again, and gets the error
 		}
-		if last == "" {
+		if last == (bft.Hash{}) {
 			w.Header().Set("Content-Type", "text/event-stream")
 			w.Header().Set("Cache-Control", "no-store")
 			w.Header().Set("X-Accel-Buffering", "no") // for nginx
 		}
-		if string(answer) != last {
-			last = string(answer)
+		if hash := bft.Sum(answer); hash != last {
+			last = hash
 			piece += fmt.Sprintf("id: %d\ndata: %s\n\n", height, answer)
 		}
 		if piece != "" {
-			if _, err := io.WriteString(w, piece); err != nil || http.NewResponseController(w).Flush() != nil {
-				return nil
+			if _, err = io.WriteString(w, piece); err == nil {
+				err = http.NewResponseController(w).Flush()
 			}
+		}
+		if sent(); err != nil {
+			return nil
 		}
 		piece = ""
 		select {
@@ -147,7 +181,11 @@ func (h *Host) followAnswer(w http.ResponseWriter, r *http.Request, args url.Val
 }
 
 func (h *Host) getStatus(w http.ResponseWriter, _ *http.Request) error {
-	s := HostStatus{App: h.options.Name, Cluster: h.machine.cluster(), Block: h.machine.Height()}
+	at := h.machine.written()
+	s := HostStatus{App: h.options.Name, Cluster: at.Cluster, Block: at.Last, RulesFrom: cmp.Or(at.RulesFrom, h.options.RulesFrom)}
+	if h.machine.rulesDue(at, at.Block, true) {
+		s.Rules = 1
+	}
 	s.Attested, s.Differs = h.compared.get()
 	if hash, ok := h.machine.Hash(s.Block); ok {
 		s.State = hash.String()

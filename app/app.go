@@ -27,11 +27,6 @@
 package app
 
 import (
-	"bytes"
-	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
 	"iter"
 	"net/url"
 	"time"
@@ -45,8 +40,8 @@ import (
 // changes.
 type App interface {
 	// Apply carries out a command. The result is sent to the user as JSON. An error is
-	// an answer too: the user gets its text, and everything that the call has written is
-	// undone. The same happens if Apply panics.
+	// an answer too: the user gets its text, which is not part of the state, and everything that the
+	// call has written is undone. The same happens if Apply panics.
 	Apply(tx *Tx, c Command) (result any, err error)
 	// Ask answers a question from the state after some block. The result is sent as
 	// JSON. Several calls can run at the same time.
@@ -63,20 +58,8 @@ type Command struct {
 	// Rules is the version of this package's rules that holds for the block, the same at all hosts: 1, or 0 in an
 	// application that began under release 112e69c, before [Options].RulesFrom.
 	Rules int
-}
 
-// Decode reads the body as JSON. A member that v does not have is an error, so that a
-// typing mistake does not go unnoticed.
-func (c Command) Decode(v any) error {
-	d := json.NewDecoder(bytes.NewReader(c.Body))
-	d.DisallowUnknownFields()
-	if err := d.Decode(v); err != nil {
-		return fmt.Errorf("the command is not understood: %w", err)
-	}
-	if _, err := d.Token(); err != io.EOF {
-		return errors.New("the command is not understood: something follows its end")
-	}
-	return nil
+	decoded *[]any // for package apptest
 }
 
 // View reads the state. Keys are sorted by their bytes.
@@ -84,7 +67,7 @@ type View interface {
 	// Get returns the value of a key, or nil if it has none.
 	Get(key string) []byte
 	// Range iterates over the keys that begin with prefix, from the key prefix+from on.
-	// It does not notice what the loop itself writes.
+	// It does not notice what the loop itself writes. Who uses [iter.Pull2] must call stop.
 	Range(prefix, from string) iter.Seq2[string, []byte]
 }
 
@@ -97,3 +80,6 @@ const (
 	MaxSays   = 64        // calls of Tx.Say
 	MaxWakes  = 64        // calls of Tx.Wake
 )
+
+// MaxAnswer limits the answer to a question, in bytes of JSON. Hosts and users hold it in memory.
+const MaxAnswer = 8 << 20

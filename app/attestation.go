@@ -72,10 +72,7 @@ func (h *Host) rouse(ctx context.Context) error {
 	var early time.Time // the wake-up that this host wanted too early: its clock is ahead of the log's time
 	for {
 		moved := h.moved.Next()
-		due, any, err := h.machine.nextWake()
-		if err != nil {
-			return err
-		}
+		due, any := h.machine.nextWake()
 		var late <-chan time.Time
 		if last := h.latest.Load(); any && due.Equal(early) {
 			late = time.After(lateFrom(last.made.Add(time.Since(last.got)), due))
@@ -92,7 +89,7 @@ func (h *Host) rouse(ctx context.Context) error {
 		height := h.machine.Height()
 		value := fmt.Appendf(nil, "abad/wake/v1\n%s\n%d after block %d", h.options.Name, due.Unix(), height)
 		submit, cancel := context.WithTimeout(ctx, time.Second)
-		if _, err := h.node.SubmitID(submit, valueID(value), value); err != nil {
+		if _, err := h.submit(submit, value, height); err != nil {
 			h.options.Log.Debug("no wake-up", "err", err)
 		}
 		select {

@@ -64,7 +64,7 @@ func BenchmarkCommands(b *testing.B) {
 			var sessions []*Session
 			for i := range users {
 				s := NewSession(newKey(b), hosts[i%len(hosts)])
-				if err := s.prepare(b.Context()); err != nil {
+				if _, err := s.prepare(b.Context()); err != nil {
 					b.Fatal(err)
 				}
 				sessions = append(sessions, s)

@@ -1,19 +1,18 @@
 package app
 
 import (
-	"bytes"
 	"context"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log/slog"
 	"sync"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
 
-	"abad/api"
 	"abad/internal/codec"
+	"abad/internal/probe"
 )
 
 // Block is what the log says in one block.
@@ -26,6 +25,8 @@ type Block struct {
 	// Beacon returns the 32 random bytes of the block. It is only called if a command
 	// needs them.
 	Beacon func(context.Context) ([32]byte, error)
+
+	older bool // its first command was not put into the log by a host that knows rules 1
 }
 
 // Apply applies a block. It must have a greater height than all before. If it was
@@ -46,12 +47,13 @@ func (m *Machine) apply(ctx context.Context, b Block) error {
 	if b.Height > m.at.Block {
 		m.at.Block, m.at.Woken = b.Height, 0
 	}
+	m.adoptRules(b)
 	random := sync.OnceValues(func() ([32]byte, error) { return b.Beacon(ctx) })
 	if err := m.runWakeUps(ctx, b, random); err != nil {
 		return err
 	}
 	for _, c := range b.Commands {
-		c.Time, c.Rules = b.Time, 1
+		c.Time = b.Time
 		if err := m.once(c, random); err != nil {
 			return err
 		}
@@ -81,66 +83,58 @@ const slowAfter = time.Second
 // execute has the application carry out a command. err is the application's, and fault that
 // of the machine.
 func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result json.RawMessage, err, fault error) {
-	tx := &Tx{state: m.state, command: c, random: random}
+	c.Rules = m.at.rules()
+	watcher, watched := m.app.(probe.Watcher)
+	if watched {
+		c.decoded = new([]any)
+	}
+	tx := &Tx{view: view{state: m.state}, command: c, random: random}
 	slow := time.AfterFunc(slowAfter, func() {
 		m.config.Log.Warn("a command takes long; until it ends, the application stands still", "at", c.At.String())
 	})
 	defer slow.Stop()
 	result, err = tx.call(m.app, func(cause any) {
 		if m.state.err == nil {
-			m.config.Log.Error("a command failed, and changes nothing", "at", c.At.String(), "cause", fmt.Sprint(cause))
+			m.complain(slog.LevelError, "a command failed, and changes nothing", "at", c.At.String(), "cause", fmt.Sprint(cause))
 		}
 	})
 	if m.state.err != nil {
 		return nil, nil, m.state.err
 	}
+	m.checkLoops(&tx.view, "at", c.At.String())
 	if err != nil {
 		m.state.revert()
-		return nil, err, nil
+		tx.said, tx.wakes = nil, nil
 	}
 	m.unsaid.add(tx.said)
-	return result, nil, nil
+	for _, key := range tx.wakes {
+		m.agenda.add(key)
+	}
+	if watched {
+		fault = m.state.attempt(func() {
+			watcher.Watch(probe.Call{
+				Result: result, Refusal: err, Decoded: *c.decoded, Unfinished: tx.view.unfinished,
+				Wakes: len(tx.wakes), Effect: len(tx.said) > 0 || m.state.altered(),
+			})
+		})
+	}
+	return result, err, fault
 }
 
-// runWakeUps carries out what is due. What was asked for in this block waits for the next one,
-// so that a crash in between changes nothing.
-func (m *Machine) runWakeUps(ctx context.Context, b Block, random func() ([32]byte, error)) error {
-	until := numbered(ofWakes, uint64(max(b.Time.UnixMilli(), 0))+1)
-	for {
-		var due []string
-		err := m.state.attempt(func() {
-			for key := range m.state.scan(ofWakes, ofWakes) {
-				if key >= until || len(due) == MaxWakes {
-					break
-				}
-				if binary.BigEndian.Uint64([]byte(key[len(ofWakes)+8:])) < b.Height {
-					due = append(due, key)
-				}
-			}
-		})
-		if err != nil || len(due) == 0 {
-			return err
+// checkLoops warns of what iter.Pull keeps until the process ends.
+func (m *Machine) checkLoops(v *view, where ...any) {
+	if v.unfinished > 0 {
+		m.complain(slog.LevelWarn, "the application has not stopped a loop over the state, which costs memory each time", where...)
+	}
+}
+
+// complain logs what the application has done wrong. Users can make it do so again and again, so not each time.
+func (m *Machine) complain(level slog.Level, what string, args ...any) {
+	if due, skipped := m.complaints.AllowBurst(what, 10, time.Now()); due {
+		if skipped > 0 {
+			args = append(args, "skipped", skipped)
 		}
-		for _, key := range due {
-			var body []byte
-			if err := m.state.attempt(func() { body = m.state.get(key) }); err != nil {
-				return err
-			}
-			m.state.set(key, nil)
-			m.state.keep()
-			c := Command{Body: body, At: api.Position{Block: b.Height, Index: b.Values + m.at.Woken}, Time: b.Time, Rules: 1}
-			_, refused, err := m.execute(c, random)
-			if err != nil {
-				return err
-			}
-			if refused != nil {
-				m.config.Log.Warn("a wake-up was refused", "at", c.At.String(), "err", refused)
-			}
-			m.at.Woken++
-			if err := m.endCommand(ctx); err != nil {
-				return err
-			}
-		}
+		m.config.Log.Log(context.Background(), level, what, args...)
 	}
 }
 
@@ -154,7 +148,7 @@ func (m *Machine) endBlock(era uint64) error {
 		hash := m.sum.hash()
 		if attested {
 			m.at.Points = [2]point{{height, m.at.Version, era}, m.at.Points[0]}
-			m.unsaid.add([]statement{{stateTopic(era, height), []byte(hash.String())}})
+			m.unsaid.add([]statement{sizeStatement(m.at.Points[0], m.size), {stateTopic(era, height), []byte(hash.String())}})
 		}
 		return txn.Set([]byte(numbered(ofHashes, height%keptHashes)), codec.Marshal(stateHash{height, hash}))
 	})
@@ -183,6 +177,9 @@ func (m *Machine) write(more func(*badger.Txn) error) error {
 		err = txn.Set([]byte(progressKey), codec.Marshal(m.at))
 	}
 	if err == nil {
+		err = txn.Set([]byte(sizeKey), codec.Marshal(storedSize{m.at.Version, m.size}))
+	}
+	if err == nil {
 		err = txn.CommitAt(m.at.Version, nil)
 	}
 	if err != nil {
@@ -192,18 +189,22 @@ func (m *Machine) write(more func(*badger.Txn) error) error {
 	return nil
 }
 
-// put writes a changed entry, and changes the sum with it.
+// put writes a changed entry, and changes sum and size with it.
 func (m *Machine) put(txn *badger.Txn, key string, value []byte) error {
 	before := m.state.stored(key)
-	if (before == nil) == (value == nil) && bytes.Equal(before, value) {
+	if same(before, value) {
 		return nil
 	}
-	if before != nil {
+	if before != nil && hashed(key) {
 		m.sum.remove(key, before)
+		m.size -= entrySize(key, before)
 	}
 	if value == nil {
 		return txn.Delete([]byte(key))
 	}
-	m.sum.add(key, value)
+	if hashed(key) {
+		m.sum.add(key, value)
+		m.size += entrySize(key, value)
+	}
 	return txn.Set([]byte(key), value)
 }

@@ -2,20 +2,16 @@ package app
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
-	"abad/api"
 	"abad/batch"
-	"abad/bft"
-	"abad/internal/codec"
 )
 
 // A command is one value in the log, and hosts take it in the same form. It is text, so
@@ -37,6 +33,10 @@ import (
 //	BODY
 const commandFormat = "abad/command/v1\n"
 
+// previewFormat takes the place of commandFormat, in the text and in what is signed, if the user only wants to know what the
+// command would do.
+const previewFormat = "abad/preview/v1\n"
+
 // maxNumber is the largest integer that JavaScript counts to.
 const maxNumber = 1<<53 - 1
 
@@ -46,18 +46,23 @@ const maxCommand = len(commandFormat) + 33 + 65 + 17 + 129
 // Sign makes a command in the form in which hosts take it. Cluster is the id of the
 // cluster in hexadecimal, which GET /status of a host returns.
 func Sign(key ed25519.PrivateKey, cluster, app string, number uint64, body []byte) []byte {
-	signature := ed25519.Sign(key, signedText(cluster, app, number, body))
-	text := fmt.Appendf(nil, "%s%s\n%x\n%d\n%x\n", commandFormat, app, []byte(key.Public().(ed25519.PublicKey)), number, signature)
+	return sign(commandFormat, key, cluster, app, number, body)
+}
+
+func sign(format string, key ed25519.PrivateKey, cluster, app string, number uint64, body []byte) []byte {
+	signature := ed25519.Sign(key, signedText(format, cluster, app, number, body))
+	text := fmt.Appendf(nil, "%s%s\n%x\n%d\n%x\n", format, app, []byte(key.Public().(ed25519.PublicKey)), number, signature)
 	return append(text, body...)
 }
 
-func signedText(cluster, app string, number uint64, body []byte) []byte {
-	return append(fmt.Appendf(nil, "%s%s\n%s\n%d\n", commandFormat, cluster, app, number), body...)
+func signedText(format, cluster, app string, number uint64, body []byte) []byte {
+	return append(fmt.Appendf(nil, "%s%s\n%s\n%d\n", format, cluster, app, number), body...)
 }
 
 // signed is a command whose signature was not checked.
 type signed struct {
 	Command
+	format    string
 	app       string
 	signature []byte
 }
@@ -67,11 +72,14 @@ var errCommand = errors.New("not a command")
 
 // parse reads a command. There is only one form of each, so a number has no leading zeros,
 // and hexadecimal digits are lower-case.
-func parse(text []byte) (s signed, err error) {
-	rest, ok := bytes.CutPrefix(text, []byte(commandFormat))
+func parse(text []byte) (signed, error) { return parseAs(commandFormat, text) }
+
+func parseAs(format string, text []byte) (s signed, err error) {
+	s.format = format
+	rest, ok := bytes.CutPrefix(text, []byte(format))
 	lines := bytes.SplitN(rest, []byte{'\n'}, 5)
 	if !ok || len(lines) < 5 {
-		return s, fmt.Errorf("%w: it begins with five lines, the first is %q", errCommand, strings.TrimSpace(commandFormat))
+		return s, fmt.Errorf("%w: it begins with five lines, the first is %q", errCommand, strings.TrimSpace(format))
 	}
 	if s.app = string(lines[0]); checkName(s.app) != nil {
 		return s, fmt.Errorf("%w: no application is called %.40q", errCommand, s.app)
@@ -105,130 +113,44 @@ func unhex(text string, size int) ([]byte, error) {
 // genuine reports whether the user has signed the command for this cluster.
 func (s *signed) genuine(cluster string) bool {
 	key, err := hex.DecodeString(s.From)
-	return err == nil && ed25519.Verify(key, signedText(cluster, s.app, s.Number, s.Body), s.signature)
+	return err == nil && ed25519.Verify(key, signedText(s.format, cluster, s.app, s.Number, s.Body), s.signature)
 }
+
+// smallOrder reports whether a user's key is one of the eight points whose order divides 8, in any of their encodings. Anybody can
+// sign for such a key, and RFC 8032 does not refuse it.
+func smallOrder(user string) bool {
+	if len(user) != 2*ed25519.PublicKeySize {
+		return false
+	}
+	key, err := hex.DecodeString(user)
+	if err != nil {
+		return false
+	}
+	key[len(key)-1] &= 0x7f // the sign of x
+	return slices.Contains(smallOrderY, hex.EncodeToString(key))
+}
+
+// smallOrderY has their y, with the lowest byte first. p is 2^255-19.
+var smallOrderY = []string{
+	"0000000000000000000000000000000000000000000000000000000000000000", // order 4
+	"0100000000000000000000000000000000000000000000000000000000000000", // order 1
+	"ecffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f", // p-1, order 2
+	"edffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f", // p, which is 0
+	"eeffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f", // p+1, which is 1
+	"26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05", // order 8
+	"c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a", // order 8
+}
+
+// idMark begins the ids under which hosts submit values if they know rules 1.
+const idMark = "abad/1"
 
 // valueID returns the id under which hosts submit a value. It is the same at all hosts, so
 // a command that was sent to several is in the log once.
 func valueID(value []byte) (id batch.ValueID) {
 	digest := sha256.Sum256(value)
 	copy(id[:], digest[:])
+	copy(id[:], idMark)
 	id[6] = 8<<4 | id[6]&0x0f // a UUID of version 8 (RFC 9562, section 5.8), which says no time
 	id[8] = 2<<6 | id[8]&0x3f
 	return id
-}
-
-// Each number of a user counts once. The state remembers the user's last command in each
-// of 64 slots, where a number belongs to the slot number modulo 64. A command counts if
-// its number is greater than that in its slot. So a user can have 64 commands under way,
-// in any order, and nobody can bring an old one into the log again.
-const slots = 64
-
-// result is what became of a command.
-type result struct {
-	Number  uint64   `cbor:"0,keyasint"`
-	Body    [16]byte `cbor:"1,keyasint"` // start of its SHA-256
-	Block   uint64   `cbor:"2,keyasint"`
-	Index   uint64   `cbor:"3,keyasint"`
-	Result  []byte   `cbor:"4,keyasint,omitempty"`
-	Refused []byte   `cbor:"5,keyasint,omitempty"` // not a string, which CBOR refuses to read if it is not UTF-8
-}
-
-// maxRefused is how much of an error's text is kept.
-const maxRefused = 1 << 10
-
-func resultKey(from string, number uint64) string {
-	return ofResults + from + string([]byte{byte(number % slots)})
-}
-
-func digest(body []byte) (d [16]byte) {
-	sum := bft.Sum(body)
-	copy(d[:], sum[:])
-	return d
-}
-
-func (s *state) result(from string, number uint64) (r result, ok bool) {
-	data := s.get(resultKey(from, number))
-	if data == nil {
-		return r, false
-	}
-	if err := codec.Unmarshal(data, &r); err != nil {
-		s.fail(err)
-	}
-	return r, true
-}
-
-// once carries out a command, unless its number has counted already.
-func (m *Machine) once(c Command, random func() ([32]byte, error)) error {
-	var before result
-	var known bool
-	if err := m.state.attempt(func() { before, known = m.state.result(c.From, c.Number) }); err != nil {
-		return err
-	}
-	if known && c.Number <= before.Number {
-		return nil
-	}
-	r := result{Number: c.Number, Body: digest(c.Body), Block: c.At.Block, Index: c.At.Index}
-	answer, refused, err := m.execute(c, random)
-	if err != nil {
-		return err
-	}
-	if r.Result = answer; refused != nil {
-		text := cmp.Or(refused.Error(), "refused")
-		r.Refused = []byte(text[:min(len(text), maxRefused)])
-	}
-	m.state.set(resultKey(c.From, c.Number), codec.Marshal(r))
-	return nil
-}
-
-// Outcome is what became of a command: its result, or the text of the application's
-// error.
-type Outcome struct {
-	At      api.Position
-	Result  json.RawMessage
-	Refused string
-}
-
-// Errors of [Machine.Outcome].
-var (
-	// ErrNotYet means that the command was not carried out yet.
-	ErrNotYet = errors.New("the command was not carried out yet")
-	// ErrNumber means that the number belongs to another command of this user. So this one
-	// does not count.
-	ErrNumber = errors.New("this number was used before")
-	// ErrForgotten means that a later command of the user has taken the place of this one. It may
-	// have counted before that.
-	ErrForgotten = errors.New("a later command has taken the place of this one, which may have counted or not")
-)
-
-// Outcome returns what became of a command, of which it needs From, Number and Body. The
-// last 64 of each user are known.
-func (m *Machine) Outcome(c Command) (Outcome, error) {
-	var r result
-	var known bool
-	if err := m.read(func(s *state, _ progress) { r, known = s.result(c.From, c.Number) }); err != nil {
-		return Outcome{}, err
-	}
-	switch {
-	case !known || r.Number < c.Number:
-		return Outcome{}, ErrNotYet
-	case r.Number > c.Number:
-		return Outcome{}, ErrForgotten
-	case r.Body != digest(c.Body):
-		return Outcome{}, ErrNumber
-	}
-	return Outcome{At: api.Position{Block: r.Block, Index: r.Index}, Result: r.Result, Refused: string(r.Refused)}, nil
-}
-
-// nextNumber returns the number after the greatest that a user has used.
-func (m *Machine) nextNumber(from string) (nextNumber uint64, err error) {
-	err = m.read(func(s *state, _ progress) {
-		nextNumber = 1
-		for slot := range uint64(slots) {
-			if r, known := s.result(from, slot); known {
-				nextNumber = max(nextNumber, r.Number+1)
-			}
-		}
-	})
-	return nextNumber, err
 }

@@ -20,16 +20,51 @@ import (
 )
 
 // The first byte of a key in the database says what it is for. The hash of the state
-// covers the first three.
+// covers the first four.
 const (
 	ofApp     = "a" // what the application has written
 	ofResults = "r" // user and slot: a result
 	ofWakes   = "w" // time, position of the command that asked, and its count: a wake-up's body
+	rulesKey  = "v" // the first block under rules 1
 
+	ofReasons    = "t" // user and slot: the text of the last refusal there
+	sizeKey      = "z" // a storedSize
 	ofHashes     = "h" // height modulo keptHashes: a stateHash
 	ofStatements = "s" // a number: what the host still has to say
 	progressKey  = "p" // a progress
 )
+
+// hashed reports whether the hash of the state covers a key.
+func hashed(key string) bool { return strings.Contains(ofApp+ofResults+ofWakes+rulesKey, key[:1]) }
+
+// storedSize is the size of what is hashed. It is not part of progress, so that release 112e69c can go on
+// with a state under rules 0. That one does not keep it up.
+type storedSize struct {
+	Version uint64 `cbor:"0,keyasint"` // at which it was true
+	Size    uint64 `cbor:"1,keyasint"`
+}
+
+// entrySize also counts what an entry costs beyond its bytes, so that a size limits their number too.
+func entrySize(key string, value []byte) uint64 { return uint64(writeCost(key, value)) }
+
+// readSize returns the size of the state at a version.
+func readSize(db *badger.DB, version uint64) (size uint64, err error) {
+	s := newState(db.NewTransactionAt(version, false))
+	defer s.txn.Discard()
+	err = s.attempt(func() {
+		var stored storedSize
+		if codec.Unmarshal(s.stored(sizeKey), &stored) == nil && stored.Version == version {
+			size = stored.Size
+			return
+		}
+		for _, of := range []string{ofApp, ofResults, rulesKey, ofWakes} {
+			for key, value := range s.scan(of, of) {
+				size += entrySize(key, value)
+			}
+		}
+	})
+	return size, err
+}
 
 // progress says how far the log was applied. It is written together with the state.
 type progress struct {
@@ -47,6 +82,8 @@ type progress struct {
 	// newer one first. They can be read until the next comes.
 	Points [2]point `cbor:"10,keyasint"`
 	Era    uint64   `cbor:"11,keyasint"` // of the log, in the last block
+	// RulesFrom is what rulesKey has. Release 112e69c refuses a state with it.
+	RulesFrom uint64 `cbor:"12,keyasint,omitempty"`
 }
 
 type point struct {

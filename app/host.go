@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -27,10 +28,14 @@ type Options struct {
 	// Node is the API of the node beside the host. The host believes it, so it must be
 	// yours. The token needs the role app.
 	Node client.Config
-	// Restore is the address of another host. If Dir is empty, the host begins with the
-	// state of that one, after it has checked that the cluster attests it. "": the host
+	// Restore is the address of another host, or several with commas. If Dir is empty, the host
+	// begins with the state of the first that has one which the cluster attests. "": the host
 	// begins with the first block.
 	Restore string
+	// RulesFrom is the first block with rules 1 (see [Command].Rules), for an application that began under
+	// release 112e69c. All its hosts must have the same one before that block, and for ever. With 0 such an
+	// application keeps its rules. Any other has rules 1 from the start, and needs 0.
+	RulesFrom uint64
 	// Inspect keeps a host running that has another state than the cluster attests, so that somebody
 	// can find out since when. Nobody should use it.
 	Inspect bool
@@ -51,6 +56,8 @@ type Host struct {
 	live     *pace.Quota
 	late     *pace.Quota
 	copying  *pace.Quota
+	sending  *pace.Quota   // bytes of answers
+	thinking chan struct{} // has an element for each question or preview that the application works on
 	empty    atomic.Uint64 // the log has no values from [Machine.Next] up to this block, if that is later
 	asking   sync.Mutex    // held while somebody asks for that
 	compared compared
@@ -72,13 +79,14 @@ func NewHost(a App, o Options) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	m, err := Open(a, Config{Name: o.Name, Dir: o.Dir, Log: o.Log})
+	m, err := Open(a, Config{Name: o.Name, Dir: o.Dir, RulesFrom: o.RulesFrom, Log: o.Log})
 	if err != nil {
 		return nil, err
 	}
 	h := &Host{options: o, machine: m, node: node, now: time.Now}
 	h.waiting, h.live = newQuota(maxWaiting, maxOfUser), newQuota(maxLive, maxLive/2)
 	h.late, h.copying = newQuota(maxLate, maxLate/2), newQuota(maxCopying, maxCopying/2)
+	h.sending, h.thinking = newQuota(maxSending, maxSending/2), make(chan struct{}, maxThinking)
 	h.routes = h.newRoutes(a)
 	return h, nil
 }
@@ -107,7 +115,7 @@ func (h *Host) run(ctx context.Context) error {
 	}
 	if err == nil {
 		parts, ctx := errgroup.WithContext(ctx)
-		for _, part := range []func(context.Context) error{h.watchNode, h.follow, h.attest, h.compare, h.compareLast, h.rouse, h.watchDatabase} {
+		for _, part := range []func(context.Context) error{h.watchNode, h.follow, h.attest, h.saySizes, h.compare, h.compareLast, h.rouse, h.watchDatabase} {
 			parts.Go(func() error { return part(ctx) })
 		}
 		err = parts.Wait()
@@ -148,6 +156,9 @@ func (h *Host) begin(ctx context.Context) error {
 		}
 		h.options.Log.Warn("the log was reopened, and has dropped blocks that were in this state: it goes back", "block", h.machine.Height())
 	}
+	if at := h.machine.written(); at.RulesFrom == 0 && h.options.RulesFrom == 0 && !at.empty() {
+		h.options.Log.Warn("the application has the rules of release 112e69c, under which one command can make hosts differ", "hint", rulesHint)
+	}
 	h.link.set(true)
 	h.begun.Store(true)
 	return nil
@@ -169,4 +180,15 @@ func (h *Host) patiently(ctx context.Context, ask func() error) error {
 			return err
 		}
 	}
+}
+
+// submit puts a value into the log, in a block after this one. Anybody who sees a command knows its id, and a host
+// that lies can give it to another value first. So the second attempt has an id that nobody knows.
+func (h *Host) submit(ctx context.Context, value []byte, after uint64) (client.Receipt, error) {
+	receipt, err := h.node.SubmitID(ctx, valueID(value), value)
+	refused, _ := errors.AsType[*client.Error](err)
+	if err == nil && receipt.Block <= after || refused != nil && refused.Status == http.StatusConflict {
+		return h.node.SubmitID(ctx, valueID([]byte(rand.Text())), value)
+	}
+	return receipt, err
 }

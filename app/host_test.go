@@ -123,7 +123,7 @@ func startHost(t testing.TB, a App, o Options) (url string, r running) {
 	})
 	reached, give := context.WithTimeout(t.Context(), time.Minute)
 	defer give()
-	if err := NewSession(nil, served.URL).prepare(reached); err != nil { // returns when the host has reached its node
+	if _, err := NewSession(nil, served.URL).prepare(reached); err != nil { // returns when the host has reached its node
 		t.Fatal(err)
 	}
 	return served.URL, r
@@ -221,7 +221,7 @@ func TestHostWithoutNode(t *testing.T) {
 		t.Errorf("%q %v", text, err)
 	}
 	eventually(t, "the host refuses questions", func() bool { return strings.HasPrefix(answer(t)(http.Get(host+"/ask/all")), "503 ") })
-	command := Sign(alice.key, alice.cluster, "tally", alice.number(time.Now()), []byte(`{"Add":1}`))
+	command := Sign(alice.key, alice.target.cluster, "tally", alice.numbers.next(0, time.Now()), []byte(`{"Add":1}`))
 	if got := answer(t)(http.Post(host+"/commands", "", bytes.NewReader(command))); !strings.HasPrefix(got, "503 ") {
 		t.Error(got)
 	}
@@ -355,11 +355,11 @@ func TestHosts(t *testing.T) {
 func testRequests(t *testing.T, hosts []string) {
 	key := newKey(t)
 	cluster := NewSession(key, hosts[0])
-	if err := cluster.prepare(t.Context()); err != nil {
+	if _, err := cluster.prepare(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	sign := func(number uint64, body string) string {
-		return string(Sign(key, cluster.cluster, "tally", number, []byte(body)))
+		return string(Sign(key, cluster.target.cluster, "tally", number, []byte(body)))
 	}
 	post := func(host int, text string) string {
 		t.Helper()

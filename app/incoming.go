@@ -11,7 +11,8 @@ import (
 // incoming is a block while it is being read.
 type incoming struct {
 	Block
-	found []signed
+	found  []signed
+	marked []bool // of found: its id has idMark
 }
 
 // add takes a value of the log in, if it is a command for this application.
@@ -21,7 +22,7 @@ func (b *incoming) add(e api.Entry, name string) {
 		return
 	}
 	s.At = e.Position()
-	b.found = append(b.found, s)
+	b.found, b.marked = append(b.found, s), append(b.marked, string(e.ID[:len(idMark)]) == idMark)
 }
 
 // keepGenuine keeps the commands that their users have signed. To check one takes 50
@@ -40,8 +41,12 @@ func (b *incoming) keepGenuine(cluster string) {
 	busy.Wait()
 	b.Commands = slices.Grow(b.Commands, len(b.found))
 	for i, s := range b.found {
-		if genuine[i] {
-			b.Commands = append(b.Commands, s.Command)
+		if !genuine[i] {
+			continue
 		}
+		if len(b.Commands) == 0 {
+			b.older = !b.marked[i]
+		}
+		b.Commands = append(b.Commands, s.Command)
 	}
 }

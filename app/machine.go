@@ -1,10 +1,8 @@
 package app
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -28,6 +26,9 @@ type Config struct {
 	Name string
 	// Dir is the directory of the state. "": it is in memory.
 	Dir string
+	// RulesFrom is the first block with rules 1, for an application that began under release 112e69c. With 0, a stored
+	// state keeps its rules, and a new one has rules 1. See [Options].
+	RulesFrom uint64
 	// Log gets panics of the application, and warnings. Default: slog.Default().
 	Log *slog.Logger
 }
@@ -42,14 +43,20 @@ type Machine struct {
 
 	at     progress // with what is not written yet
 	sum    sum
+	size   uint64 // of what sum covers
 	state  *state
+	agenda agenda
 	unsaid unsaid
 
-	mu      sync.RWMutex
-	done    progress // as it is written
-	readers map[*state]uint64
-	using   sync.WaitGroup
-	closed  bool
+	displaced  displaced
+	complaints pace.Throttle[string]
+
+	mu        sync.RWMutex
+	done      progress // as it is written
+	firstWake string   // of agenda, as it is written
+	readers   map[*state]uint64
+	using     sync.WaitGroup
+	closed    bool
 }
 
 // Open opens the state of an application, or begins a new one. The caller must call
@@ -67,11 +74,18 @@ func Open(a App, c Config) (*Machine, error) {
 		return nil, err
 	}
 	m := &Machine{app: a, config: c, db: db, broken: broken, readers: map[*state]uint64{}}
+	m.complaints.Period = time.Minute
 	err = m.reload()
 	if err == nil && m.at.Version == 0 && db.MaxVersion() > 0 { // a crash has left a part of a snapshot
 		err = errors.Join(m.empty(), m.reload())
 	}
+	if err == nil {
+		err = m.checkRules(m.at)
+	}
 	if err != nil {
+		if m.state != nil {
+			m.state.txn.Discard()
+		}
 		return nil, errors.Join(fmt.Errorf("state in %q: %w", c.Dir, err), db.Close())
 	}
 	return m, nil
@@ -97,8 +111,19 @@ func (m *Machine) reload() error {
 	m.at = p
 	m.sum.load(p.Sum)
 	m.unsaid.said.Store(max(m.unsaid.said.Load(), p.Said))
+	horizon := p.Last
+	if p.Version > p.Whole { // a part of the next block is written
+		horizon = p.Block
+	}
+	m.displaced.reset(horizon)
+	if m.size, err = readSize(m.db, p.Version); err != nil {
+		return err
+	}
+	written := newState(m.db.NewTransactionAt(p.Version, false))
+	defer written.txn.Discard()
+	err = m.agenda.load(written)
 	m.renew()
-	return nil
+	return err
 }
 
 // bind says which cluster's log this is. The state of another one is refused.
@@ -126,6 +151,9 @@ func (m *Machine) renew() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.done = m.at
+	if m.at.Version == m.at.Whole || m.firstWake == "" {
+		m.firstWake = m.agenda.first()
+	}
 	oldest := min(m.at.Points[1].Version, m.at.Whole)
 	for _, version := range m.readers {
 		oldest = min(oldest, version)
@@ -186,17 +214,6 @@ func (m *Machine) written() progress {
 	return m.done
 }
 
-// nextWake returns when the next wake-up is due, if there is one.
-func (m *Machine) nextWake() (due time.Time, any bool, err error) {
-	err = m.read(func(s *state, _ progress) {
-		for key := range s.scan(ofWakes, ofWakes) {
-			due, any = time.UnixMilli(int64(binary.BigEndian.Uint64([]byte(key[len(ofWakes):])))), true
-			return
-		}
-	})
-	return due, any, err
-}
-
 // read calls fn with the state after the last block.
 func (m *Machine) read(fn func(*state, progress)) error {
 	if err := m.use(); err != nil {
@@ -219,38 +236,40 @@ func (m *Machine) read(fn func(*state, progress)) error {
 
 // Read calls fn with the state after the last block.
 func (m *Machine) Read(fn func(View)) error {
-	return m.read(func(s *state, _ progress) { fn(asOf{s}) })
+	return m.read(func(s *state, _ progress) { fn(&view{state: s}) })
 }
 
-// Ask asks the application. The answer is JSON, from the state after block height.
+// Ask asks the application. The answer is JSON of at most [MaxAnswer] bytes, from the state after block height.
 func (m *Machine) Ask(path string, args url.Values) (answer json.RawMessage, height uint64, err error) {
 	failed := m.read(func(s *state, at progress) {
 		height = at.Last
-		answer, err = m.query(asOf{s}, path, args)
+		v := &view{state: s, limited: true}
+		err = v.call(func() error {
+			result, err := m.app.Ask(v, path, args)
+			if err == nil {
+				answer, err = json.Marshal(result)
+			}
+			return err
+		}, func(cause any) {
+			m.complain(slog.LevelError, "a question failed", "path", path, "cause", fmt.Sprint(cause))
+		})
+		m.checkLoops(v, "path", path)
 	})
-	return answer, height, errors.Join(failed, err)
-}
-
-func (m *Machine) query(v View, path string, args url.Values) (answer json.RawMessage, err error) {
-	defer func() {
-		if cause := recover(); cause != nil {
-			m.config.Log.Error("a question failed", "path", path, "cause", fmt.Sprint(cause))
-			err = errPanic
-		}
-	}()
-	result, err := m.app.Ask(v, path, args)
-	if err != nil {
-		return nil, errors.New(err.Error()) // Error can panic too
+	if len(answer) > MaxAnswer {
+		return nil, height, fmt.Errorf("an answer has at most %d MiB, and this one has %d bytes; ask for less", MaxAnswer>>20, len(answer))
 	}
-	return json.Marshal(result)
+	return answer, height, errors.Join(failed, err)
 }
 
 // Preview returns what a command would do now, and forgets it. The error is the
 // application's, or [ErrChance].
 func (m *Machine) Preview(c Command) (result json.RawMessage, err error) {
 	failed := m.read(func(s *state, at progress) {
-		c.At = api.Position{Block: at.Block}
-		tx := &Tx{state: s, command: c, random: unforeseen}
+		c.At, c.Rules = api.Position{Block: at.Block}, 0
+		if m.rulesDue(at, at.Block, true) {
+			c.Rules = 1
+		}
+		tx := &Tx{view: view{state: s, limited: true}, command: c, random: unforeseen}
 		result, err = tx.call(m.app, func(cause any) {
 			m.config.Log.Debug("a preview failed", "cause", fmt.Sprint(cause))
 		})
@@ -284,72 +303,4 @@ func (m *Machine) Hash(height uint64) (hash bft.Hash, ok bool) {
 		hash = h.Hash
 	})
 	return hash, ok
-}
-
-// rollBack returns to the last attested state that the log still leads to, and reports whether there
-// is one. A crash changes nothing: progress is written last, and says which version counts.
-func (m *Machine) rollBack(leads func(point) bool) (bool, error) {
-	for _, to := range m.at.Points {
-		if to.Block > 0 && leads(to) {
-			err := m.rollBackTo(to)
-			m.unsaid.said.Store(0) // reload knows what was said then
-			return true, errors.Join(err, m.reload())
-		}
-	}
-	return false, nil
-}
-
-func (m *Machine) rollBackTo(to point) error {
-	p, err := readProgress(m.db, to.Version)
-	if err != nil {
-		return err
-	}
-	then, now := m.db.NewTransactionAt(to.Version, false), m.db.NewTransactionAt(m.at.Version, false)
-	defer then.Discard()
-	defer now.Discard()
-	version := m.at.Version + 1
-	out := m.db.NewWriteBatchAt(version)
-	defer out.Cancel()
-	for _, txn := range []*badger.Txn{now, then} { // some keys are only in one
-		if err := restoreKeys(out, txn, newState(then), newState(now)); err != nil {
-			return err
-		}
-	}
-	if err := out.Flush(); err != nil {
-		return err
-	}
-	p.Version, p.Whole, p.Points = version, version, [2]point{{to.Block, version, to.Era}}
-	txn := m.db.NewTransactionAt(version, true)
-	defer txn.Discard()
-	if err := txn.Set([]byte(progressKey), codec.Marshal(p)); err != nil {
-		return err
-	}
-	return txn.CommitAt(version, nil)
-}
-
-// restoreKeys writes what has changed since then, of the keys in txn.
-func restoreKeys(out *badger.WriteBatch, txn *badger.Txn, then, now *state) error {
-	o := badger.DefaultIteratorOptions
-	o.PrefetchValues = false
-	it := txn.NewIterator(o)
-	defer it.Close()
-	for it.Rewind(); it.Valid(); it.Next() {
-		key := it.Item().KeyCopy(nil)
-		var old, value []byte
-		err := errors.Join(
-			then.attempt(func() { old = then.stored(string(key)) }),
-			now.attempt(func() { value = now.stored(string(key)) }))
-		switch {
-		case err != nil:
-		case string(key) == progressKey:
-		case old == nil:
-			err = out.Delete(key)
-		case value == nil || !bytes.Equal(old, value):
-			err = out.Set(key, old)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -3,18 +3,12 @@ package app
 import (
 	"cmp"
 	"context"
-	"crypto/ed25519"
-	"crypto/rand"
-	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
-	"io/fs"
 	"log/slog"
 	"net"
-	"net/http"
 	"os"
 	"os/signal"
 	"strings"
@@ -24,7 +18,6 @@ import (
 	"abad/client"
 	"abad/internal/access"
 	"abad/internal/pace"
-	"abad/internal/release"
 	"abad/internal/text"
 )
 
@@ -84,19 +77,31 @@ func (p *program) main(ctx context.Context, args []string) (code int) {
 	case errors.Is(err, errUsage):
 		return 2
 	}
-	fmt.Fprintf(p.errs, "%s: error: %v\n", p.name, err)
-	var refused *Refused
+	p.say("error", err.Error())
 	hint := client.Hint(err)
-	if errors.As(err, &refused) {
-		hint = refused.Hint
+	if hinted, ok := errors.AsType[hinted](err); ok {
+		hint = hinted.hint
 	}
 	if errors.Is(err, ErrDiffers) {
-		hint = "if the program no longer has the rules of old blocks, let it begin with the state of a host that goes on: -restore URL"
+		hint = "if the program no longer has the rules of old blocks, let it begin with the state of a host that goes on: -restore URL. If other hosts have -rules-from, this one needs the same"
 	}
 	if hint != "" {
-		fmt.Fprintf(p.errs, "%s: hint: %s\n", p.name, hint)
+		p.say("hint", hint)
 	}
 	return 1
+}
+
+// hinted is an error with what to do about it.
+type hinted struct {
+	error
+	hint string
+}
+
+func (h hinted) Unwrap() error { return h.error }
+
+// say writes one line, which can have the words of a stranger.
+func (p *program) say(kind, line string) {
+	fmt.Fprintf(p.errs, "%s: %s: %s\n", p.name, kind, text.Printable(strings.ReplaceAll(line, "\n", "; ")))
 }
 
 // flags begins the description of a command. parse checks that so many arguments follow.
@@ -130,7 +135,8 @@ func (p *program) host(ctx context.Context, args []string) error {
 	ca := f.String("ca", os.Getenv("ABAD_CA"), "`FILE` with certificates to trust for https, besides the system's (ABAD_CA)")
 	listen := f.String("listen", defaultListen, "`ADDRESS` for users")
 	dir := f.String("dir", p.name+".state", "`DIRECTORY` of the state")
-	restore := f.String("restore", "", "`URL` of another host; if there is no state yet, begin with its state")
+	restore := f.String("restore", "", "`URL` of another host, or several with commas; if there is no state yet, begin with its state")
+	rulesFrom := f.Uint64("rules-from", 0, "for an application that began under release 112e69c: the `BLOCK` from which all its hosts have today's rules")
 	inspect := f.Bool("inspect", false, "go on with another state than the cluster has, to find out since when")
 	if err := parseFlags(f, args, 0); err != nil {
 		return err
@@ -143,7 +149,7 @@ func (p *program) host(ctx context.Context, args []string) error {
 			return err
 		}
 	}
-	h, err := NewHost(p.app, Options{Name: p.name, Dir: *dir, Node: conf, Restore: *restore, Inspect: *inspect, Log: log})
+	h, err := NewHost(p.app, Options{Name: p.name, Dir: *dir, Node: conf, Restore: *restore, RulesFrom: *rulesFrom, Inspect: *inspect, Log: log})
 	if err != nil {
 		return err
 	}
@@ -156,99 +162,4 @@ func (p *program) host(ctx context.Context, args []string) error {
 	server.ErrorLog = slog.NewLogLogger(log.Handler(), slog.LevelDebug)
 	go server.Serve(ln) // returns when it is closed
 	return errors.Join(h.Run(ctx), server.Close())
-}
-
-const hostsUsage = "`URL` of a host, or several with commas: if one fails, the next is used (ABAD_HOST)"
-
-// patience is how long do and ask try to reach a host.
-const patience = time.Minute
-
-func (p *program) do(ctx context.Context, args []string) error {
-	f := p.flags(`do [flags] COMMAND        sends a command, like '{"add":1}'`)
-	hosts := f.String("host", cmp.Or(os.Getenv("ABAD_HOST"), defaultListen), hostsUsage)
-	file := f.String("key", p.name+".key", "`FILE` with the user's private key; it is made if there is none; - is standard input")
-	if err := parseFlags(f, args, 1); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	if *file != text.Dash {
-		unlock, err := lockFile(ctx, *file) // two commands at once could have the same number, or make two keys
-		if err != nil {
-			return err
-		}
-		defer unlock()
-	}
-	key, err := userKey(*file)
-	if err != nil {
-		return err
-	}
-	s := NewSession(key, hostsOf(*hosts)...)
-	s.app = p.name
-	done, err := s.Do(ctx, []byte(f.Arg(0)))
-	if err == nil {
-		fmt.Fprintf(p.out, "%s\n", done.Result)
-	}
-	p.warn(ctx, s)
-	return err
-}
-
-// hostsOf returns the URLs in a flag. If it has none, an error will show the flag.
-func hostsOf(flag string) []string {
-	if list := text.List(flag); len(list) > 0 {
-		return list
-	}
-	return []string{flag}
-}
-
-// warn tells a user whose host has another state than others.
-func (p *program) warn(ctx context.Context, s *Session) {
-	var status HostStatus
-	host := s.hosts[int(s.at.Load())%len(s.hosts)]
-	if s.callOne(ctx, http.MethodGet, host+"/status", nil, &status) != nil || status.Differs == nil {
-		return
-	}
-	fmt.Fprintf(p.errs, "%s: warning: after block %d, node %s attests another state than %s has, and too few say who is right\n",
-		p.name, status.Differs.Block, strings.Trim(strings.ReplaceAll(fmt.Sprint(status.Differs.Nodes), " ", ", "), "[]"), host)
-	fmt.Fprintf(p.errs, "%s: hint: %s\n", p.name, differHint)
-}
-
-// userKey reads a private key: the seed of RFC 8032 in hexadecimal.
-func userKey(file string) (ed25519.PrivateKey, error) {
-	data, err := text.Read(file, 4<<10) // more than any key has
-	if errors.Is(err, fs.ErrNotExist) || err == nil && len(data) == 0 && file != text.Dash {
-		seed := make([]byte, ed25519.SeedSize)
-		rand.Read(seed) // never fails
-		data = fmt.Appendf(nil, "%x\n", seed)
-		err = os.WriteFile(file, data, 0o600)
-	}
-	if err == nil {
-		data, err = release.Text(file, data)
-	}
-	if err != nil {
-		return nil, err
-	}
-	seed, err := hex.DecodeString(text.Trim(string(data)))
-	if err != nil || len(seed) != ed25519.SeedSize {
-		return nil, fmt.Errorf("%s has no key, which is %d hexadecimal digits", text.FileName(file), 2*ed25519.SeedSize)
-	}
-	return ed25519.NewKeyFromSeed(seed), nil
-}
-
-func (p *program) ask(ctx context.Context, args []string) error {
-	f := p.flags("ask [flags] QUESTION        prints the answer to a question, like 'total'")
-	hosts := f.String("host", cmp.Or(os.Getenv("ABAD_HOST"), defaultListen), hostsUsage)
-	if err := parseFlags(f, args, 1); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
-	defer cancel()
-	var answer json.RawMessage
-	s := NewSession(nil, hostsOf(*hosts)...)
-	if err := s.Ask(ctx, f.Arg(0), &answer); err != nil {
-		return err
-	}
-	fmt.Fprintf(p.out, "%s\n", answer)
-	p.warn(ctx, s)
-	return nil
 }

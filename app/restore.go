@@ -1,39 +1,217 @@
 package app
 
 import (
+	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
-	"strings"
+	"strconv"
 	"time"
 
 	"abad/bft"
+	"abad/internal/system"
 	"abad/internal/text"
 )
 
-func (h *Host) restore(ctx context.Context, ended bft.Ended) error {
-	from := strings.TrimRight(text.Trim(h.options.Restore), "/") + "/snapshot"
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, from, nil)
+// sizeStatement says how large the state at a point is, so that a new host knows how much to take from a stranger.
+func sizeStatement(at point, size uint64) statement {
+	return statement{sizeTopic(at.Era, at.Block), strconv.AppendUint(nil, size, 10)}
+}
+
+func sizeTopic(era, block uint64) string { return stateTopic(era, block) + "/size" }
+
+// sizesTopic is attested once f+1 hosts say sizes, which those of release 112e69c do not. From then on a snapshot needs one.
+const sizesTopic = stateTopics + "sizes"
+
+// saySizes says that this host says sizes, and the size of its snapshot, which an older release may have made.
+func (h *Host) saySizes(ctx context.Context) error {
+	at, size, err := h.machine.snapshotSize()
 	if err != nil {
 		return err
 	}
-	resp, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return err
+	list := []statement{{sizesTopic, []byte("yes")}}
+	if at.Block > 0 {
+		list = []statement{sizeStatement(at, size), list[0]}
 	}
-	defer resp.Body.Close()
-	if resp.StatusCode != http.StatusOK {
-		reason, _ := io.ReadAll(io.LimitReader(resp.Body, 1000))
-		return fmt.Errorf("%s: %s: %s", from, resp.Status, reason)
+	for _, s := range list {
+		_ = h.say(ctx, h.topic(s.topic), s.value) // the node refuses if it has said another size; states are compared, too
 	}
-	return h.machine.Restore(resp.Body, func(block uint64, hash bft.Hash) error {
-		ctx, cancel := context.WithTimeout(ctx, time.Minute)
-		defer cancel()
-		a, err := h.node.WaitAttestation(ctx, h.topic(stateTopic(ended.Of(block), block)))
-		if err == nil && string(a.Value) != hash.String() {
-			err = fmt.Errorf("the cluster attests the state %s after block %d, not %s", a.Value, block, hash)
+	return nil
+}
+
+// restore begins with the state of another host, or else with that of the next.
+func (h *Host) restore(ctx context.Context, ended bft.Ended) (failed error) {
+	for _, from := range hostsOf(h.options.Restore) {
+		err := h.restoreFrom(ctx, hostURL(from), ended)
+		if err == nil {
+			h.options.Log.Info("restored", "from", from, "block", h.machine.Height())
+			return nil
 		}
+		failed = errors.Join(failed, fmt.Errorf("the state of %s: %w", from, err))
+		if ctx.Err() != nil || errors.Is(err, ErrFull) {
+			break
+		}
+	}
+	return failed
+}
+
+// restoreFrom believes nothing but the height in the head of the snapshot. The rest is from the host's own node.
+func (h *Host) restoreFrom(ctx context.Context, from string, ended bft.Ended) error {
+	source, err := download(ctx, from+"/snapshot")
+	if err != nil {
+		return err
+	}
+	defer source.Close()
+	in := bufio.NewReaderSize(source, snapshotBuffer)
+	head, err := h.machine.readHead(in)
+	if err != nil {
+		return err
+	}
+	head.Era = ended.Of(head.Block)
+	hash, size, err := h.vouched(ctx, head.Era, head.Block)
+	if err != nil {
+		return err
+	}
+	attested := func(block uint64, got bft.Hash) error {
+		if got.String() != hash {
+			return fmt.Errorf("the cluster attests the state %.64s after block %d, not %s", hash, block, got)
+		}
+		return nil
+	}
+	if err := errors.Join(attested(head.Block, head.Hash), h.roomFor(size)); err != nil {
+		return err
+	}
+	var looked uint64
+	told := time.Now()
+	return h.machine.load(in, head, attested, func(got uint64) error {
+		if size > 0 && got > size {
+			return fmt.Errorf("%w: it is larger than the %d bytes that the cluster attests", ErrSnapshot, size)
+		}
+		if got < looked+minFree/16 {
+			return nil
+		}
+		if looked = got; time.Since(told) > tellEvery {
+			told = time.Now()
+			h.options.Log.Info("restoring", "from", from, "MiB", got>>20, "of", size>>20)
+		}
+		return h.checkFreeSpace()
+	})
+}
+
+const (
+	// vouchWait is how long the cluster has to attest a snapshot. The other host waits writeWait for its reader.
+	vouchWait = 20 * time.Second
+	tellEvery = 5 * time.Second
+)
+
+// vouched returns the hash and the size that the cluster attests. The size is 0 if too few hosts say sizes.
+func (h *Host) vouched(ctx context.Context, era, block uint64) (hash string, size uint64, err error) {
+	ctx, cancel := context.WithTimeout(ctx, vouchWait)
+	defer cancel()
+	state, err := h.node.WaitAttestation(ctx, h.topic(stateTopic(era, block)))
+	if err != nil {
+		return "", 0, fmt.Errorf("the cluster does not attest a state after block %d: %w", block, err)
+	}
+	if !h.sizesSaid(ctx) {
+		h.options.Log.Warn("too few hosts are of a release that attests the size of a snapshot: only the disk limits it")
+		return string(state.Value), 0, nil
+	}
+	said, err := h.node.WaitAttestation(ctx, h.topic(sizeTopic(era, block)))
+	if err == nil {
+		size, err = strconv.ParseUint(string(said.Value), 10, 64)
+	}
+	if err != nil {
+		return "", 0, fmt.Errorf("the cluster does not attest the size of the state after block %d: %w", block, err)
+	}
+	return string(state.Value), max(size, 1), nil
+}
+
+// sizesWait is for a node that has to ask its peers.
+const sizesWait = 2 * time.Second
+
+func (h *Host) sizesSaid(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, sizesWait)
+	defer cancel()
+	_, err := h.node.WaitAttestation(ctx, h.topic(sizesTopic))
+	return err == nil
+}
+
+func (h *Host) roomFor(size uint64) error {
+	if h.options.Dir == "" {
+		return nil
+	}
+	free, err := system.FreeSpace(h.options.Dir)
+	if err == nil && free < minFree+size {
+		err = fmt.Errorf("%w: %s has %d MiB, and needs %d for the snapshot", ErrFull, h.options.Dir, free>>20, (minFree+size)>>20)
+	}
+	return err
+}
+
+// A host has pieceWait for each piece of a snapshot, so one that sends a byte now and then is left.
+const (
+	piece     = 64 << 10
+	pieceWait = 15 * time.Second
+)
+
+var errSlow = fmt.Errorf("the host has sent less than %d KiB in %v", piece>>10, pieceWait)
+
+// paced reads from a host. Only the time that it waits for the host counts.
+type paced struct {
+	body   io.ReadCloser
+	ctx    context.Context
+	cancel context.CancelCauseFunc
+	got    int // of this piece
+	waited time.Duration
+}
+
+func download(ctx context.Context, url string) (*paced, error) {
+	p := &paced{}
+	p.ctx, p.cancel = context.WithCancelCause(ctx)
+	var resp *http.Response
+	req, err := http.NewRequestWithContext(p.ctx, http.MethodGet, url, nil)
+	if err == nil {
+		err = p.wait(func() (err error) {
+			resp, err = (&http.Client{CheckRedirect: sameMachine}).Do(req)
+			return err
+		})
+	}
+	if err != nil {
+		p.cancel(nil)
+		return nil, err
+	}
+	if p.body = resp.Body; resp.StatusCode != http.StatusOK {
+		defer p.Close()
+		reason, _ := io.ReadAll(io.LimitReader(p, maxRefused))
+		return nil, fmt.Errorf("%d: %s", resp.StatusCode, text.Printable(text.Trim(string(reason))))
+	}
+	return p, nil
+}
+
+func (p *paced) wait(fn func() error) error {
+	began := time.Now()
+	late := time.AfterFunc(pieceWait-p.waited, func() { p.cancel(errSlow) })
+	defer late.Stop()
+	err := fn()
+	if p.waited += time.Since(began); err != nil && p.ctx.Err() != nil {
+		return context.Cause(p.ctx)
+	}
+	return err
+}
+
+func (p *paced) Read(into []byte) (n int, err error) {
+	err = p.wait(func() (err error) {
+		n, err = p.body.Read(into)
 		return err
 	})
+	if p.got += n; p.got >= piece {
+		p.got, p.waited = 0, 0
+	}
+	return n, err
+}
+
+func (p *paced) Close() error {
+	p.cancel(nil)
+	return p.body.Close()
 }

@@ -27,7 +27,7 @@ func TestClockWasAhead(t *testing.T) {
 	send := func(number uint64) string {
 		t.Helper()
 		return patiently(t, func() (*http.Response, error) {
-			return http.Post(host+"/commands", "", strings.NewReader(string(Sign(key, before.cluster, "tally", number, []byte(`{"Add":1}`)))))
+			return http.Post(host+"/commands", "", strings.NewReader(string(Sign(key, before.target.cluster, "tally", number, []byte(`{"Add":1}`)))))
 		})
 	}
 	for slot := range uint64(slots) {
@@ -59,11 +59,11 @@ func TestNoNewNumberInDoubt(t *testing.T) {
 	}))
 	defer host.Close()
 	s := NewSession(newKey(t), host.URL)
-	var refused *Refused
-	if _, err := s.Do(t.Context(), "x"); !errors.As(err, &refused) || commands.Load() != 2 {
+	var unknown *Unknown
+	if _, err := s.Do(t.Context(), "x"); !errors.As(err, &unknown) || commands.Load() != 2 {
 		t.Errorf("%v after %d requests", err, commands.Load())
 	}
-	if ahead := time.Until(time.UnixMilli(int64(s.number(time.Now()) / slots))); ahead < 50*time.Minute {
+	if ahead := time.Until(time.UnixMilli(int64(s.numbers.next(0, time.Now()) / slots))); ahead < 50*time.Minute {
 		t.Errorf("the next command has a number of %v ahead", ahead)
 	}
 }
@@ -98,11 +98,11 @@ func TestLieAboutTheNumber(t *testing.T) {
 // A host that lies cannot lead a user to the last numbers.
 func TestLieAboutTheNextNumber(t *testing.T) {
 	now := time.Now()
-	s := NewSession(newKey(t))
-	if s.skip(maxNumber, now) || s.number(now) > uint64(now.Add(time.Second).UnixMilli())*slots {
+	n := newNumbers()
+	if n.skip(maxNumber, now) || n.next(0, now) > uint64(now.Add(time.Hour).UnixMilli())*slots {
 		t.Error("the session follows")
 	}
-	if year := uint64(now.AddDate(99, 0, 0).UnixMilli()) * slots; !s.skip(year, now) || s.number(now) != year {
+	if year := uint64(now.AddDate(99, 0, 0).UnixMilli()) * slots; !n.skip(year, now) || n.next(0, now) != year {
 		t.Error("a clock that was 99 years ahead locks the user out")
 	}
 }

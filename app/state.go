@@ -98,6 +98,19 @@ func (s *state) set(key string, value []byte) {
 // keep makes the changes of the current command final.
 func (s *state) keep() { s.undo = s.undo[:0] }
 
+// altered reports whether the current command has given a key another value.
+func (s *state) altered() bool {
+	return slices.ContainsFunc(s.undo, func(c change) bool {
+		if !c.had {
+			c.value = s.stored(c.key)
+		}
+		return !same(c.value, s.recent[c.key])
+	})
+}
+
+// same compares values, of which nil is none.
+func same(a, b []byte) bool { return (a == nil) == (b == nil) && bytes.Equal(a, b) }
+
 // revert undoes the changes of the current command.
 func (s *state) revert() {
 	for _, c := range slices.Backward(s.undo) {
@@ -113,41 +126,55 @@ func (s *state) revert() {
 	s.keep()
 }
 
-// scan iterates over the keys with a prefix, from a key on, as they are when it begins.
+// scan iterates over the keys with a prefix, from a key on, as they are when it begins. It reads page by page, so nothing
+// of the database is open while the loop's body runs, which may be the application's and never come back.
 func (s *state) scan(prefix, from string) iter.Seq2[string, []byte] {
 	return func(yield func(string, []byte) bool) {
 		recent := s.changed(prefix, from)
-		o := badger.DefaultIteratorOptions
-		o.PrefetchValues, o.Prefix = false, []byte(prefix)
-		stored := s.txn.NewIterator(o)
-		defer stored.Close()
-		stored.Seek([]byte(from))
-		for {
-			var key string
-			var value []byte
-			if stored.Valid() {
-				key = string(stored.Item().Key())
-			} else if len(recent) == 0 {
+		var stored []change
+		for next, size := from, firstPage; ; {
+			if len(stored) == 0 && next != "" {
+				stored, next = s.page(prefix, next, size)
+				size = min(8*size, lastPage)
+			}
+			var c change
+			switch {
+			case len(recent) > 0 && (len(stored) == 0 || recent[0].key <= stored[0].key):
+				if len(stored) > 0 && recent[0].key == stored[0].key {
+					stored = stored[1:]
+				}
+				c, recent = change{key: recent[0].key, value: bytes.Clone(recent[0].value)}, recent[1:]
+			case len(stored) > 0:
+				c, stored = stored[0], stored[1:]
+			default:
 				return
 			}
-			if len(recent) > 0 && (!stored.Valid() || recent[0].key <= key) {
-				if stored.Valid() && recent[0].key == key {
-					stored.Next()
-				}
-				key, value, recent = recent[0].key, recent[0].value, recent[1:]
-				if value == nil {
-					continue
-				}
-				value = bytes.Clone(value)
-			} else {
-				value = s.read(stored.Item(), nil)
-				stored.Next()
-			}
-			if !yield(key, value) {
+			if c.value != nil && !yield(c.key, c.value) {
 				return
 			}
 		}
 	}
+}
+
+// Pages have so many entries, or fewer if these have MaxWrites bytes. Many loops end after the first entry.
+const firstPage, lastPage = 4, 1024
+
+// page returns stored entries, and the key after them, or "".
+func (s *state) page(prefix, from string, most int) (list []change, next string) {
+	o := badger.DefaultIteratorOptions
+	o.PrefetchValues, o.Prefix = false, []byte(prefix)
+	it := s.txn.NewIterator(o)
+	defer it.Close()
+	size := 0
+	for it.Seek([]byte(from)); it.Valid(); it.Next() {
+		key := string(it.Item().Key())
+		if len(list) == most || size >= MaxWrites {
+			return list, key
+		}
+		list = append(list, change{key: key, value: s.read(it.Item(), nil)})
+		size += len(list[len(list)-1].value)
+	}
+	return list, ""
 }
 
 // changed returns the part of recent that scan goes over.

@@ -7,7 +7,8 @@
 //	}
 //
 // [Check] applies thousands of random commands at several hosts, and looks for what
-// would make them differ.
+// would make them differ or stand still. [Audit] also abuses the commands, and
+// compares the state with what has happened.
 package apptest
 
 import (

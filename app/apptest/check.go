@@ -28,10 +28,44 @@ import (
 // has come out of nothing. It can be nil.
 //
 // This finds most applications that are not deterministic: that range over a map and
-// depend on its order, keep something in a variable, or read the clock.
+// depend on its order, keep something in a variable, or read the clock, if only for the
+// text of a refusal. It also finds an iterator that is left open, and wake-ups that multiply.
+// [Audit] finds more.
 func Check(t testing.TB, newApp func() app.App, command func(*rand.Rand) (from string, body any), invariant func(app.View) error) {
 	t.Helper()
-	c := check{t: t, newApp: newApp, log: newLedger(), random: rand.New(rand.NewPCG(1, 2))}
+	compare(t, newApp, command, func(v app.View, _ []Event) error {
+		if invariant == nil {
+			return nil
+		}
+		return invariant(v)
+	})
+}
+
+// Event is a command or wake-up that was carried out.
+type Event struct {
+	app.Command
+	Result  string // JSON; "" if it was refused
+	Refused bool
+}
+
+// Audit is [Check] for an application that strangers use. It goes on to abuse the commands, and finds
+//
+//   - one that is carried out with a number which does not fit into the int of a 32-bit host;
+//   - wake-ups that a user can pile up, and that do nothing when they come.
+//
+// Its invariant, which can be nil, also gets everything that has happened, in order. A state that adds up can still be wrong:
+// a shop that delivers too much also counts too much. So compare it with what users were told, such as the sales in their results.
+func Audit(t testing.TB, newApp func() app.App, command func(*rand.Rand) (from string, body any), invariant func(app.View, []Event) error) {
+	t.Helper()
+	if c, ok := compare(t, newApp, command, invariant); ok && c.withLargeNumbers(command) {
+		c.withRepeats(command)
+	}
+}
+
+// compare reports whether it has found nothing.
+func compare(t testing.TB, newApp func() app.App, command func(*rand.Rand) (string, any), invariant func(app.View, []Event) error) (*check, bool) {
+	t.Helper()
+	c := &check{t: t, newApp: newApp, log: newLedger(), random: rand.New(rand.NewPCG(1, 2))}
 	for i := range c.hosts {
 		if i == killed {
 			c.dir = t.TempDir()
@@ -45,10 +79,11 @@ func Check(t testing.TB, newApp func() app.App, command func(*rand.Rand) (from s
 	}()
 	for range checkedBlocks {
 		c.next(command)
-		if !c.same() || invariant != nil && !c.holds(invariant) {
-			return
+		if !c.same() || !c.watched[0].sound(t) || invariant != nil && !c.holds(invariant) {
+			return c, false
 		}
 	}
+	return c, true
 }
 
 // same has all hosts apply the last block, and reports whether they get the same state.
@@ -64,13 +99,31 @@ func (c *check) same() bool {
 			return false
 		}
 	}
+	return c.sameReasons()
+}
+
+// sameReasons compares the texts of refusals, which the hash does not cover. Users would hear different ones.
+func (c *check) sameReasons() bool {
+	c.t.Helper()
+	for at, reason := range c.watched[0].reasons {
+		for _, w := range c.watched[1:] {
+			if other, ok := w.reasons[at]; ok && other != reason {
+				c.t.Errorf("command %s is refused with %.200q at one host and with %.200q at another: the application is not deterministic", at, reason, other)
+				c.show()
+				return false
+			}
+		}
+	}
+	for _, w := range c.watched {
+		clear(w.reasons)
+	}
 	return true
 }
 
-func (c *check) holds(invariant func(app.View) error) bool {
+func (c *check) holds(invariant func(app.View, []Event) error) bool {
 	c.t.Helper()
 	var wrong error
-	if err := c.hosts[0].Read(func(v app.View) { wrong = invariant(v) }); err != nil || wrong != nil {
+	if err := c.hosts[0].Read(func(v app.View) { wrong = invariant(v, slices.Clip(c.watched[0].events)) }); err != nil || wrong != nil {
 		c.t.Errorf("after block %d: %v", c.log.height, errors.Join(err, wrong))
 		c.show()
 		return false
@@ -92,13 +145,14 @@ const (
 )
 
 type check struct {
-	t      testing.TB
-	newApp func() app.App
-	log    *ledger
-	random *rand.Rand
-	dir    string
-	hosts  [3]*app.Machine
-	blocks []app.Block // all of them
+	t       testing.TB
+	newApp  func() app.App
+	log     *ledger
+	random  *rand.Rand
+	dir     string
+	hosts   [3]*app.Machine
+	watched [3]*watched // their applications
+	blocks  []app.Block // all of them
 }
 
 func (c *check) open(i int) {
@@ -111,7 +165,8 @@ func (c *check) open(i int) {
 	if i > 0 {
 		conf.Log = slog.New(slog.DiscardHandler) // it would say the same
 	}
-	m, err := app.Open(c.newApp(), conf)
+	c.watched[i] = watch(c.newApp())
+	m, err := app.Open(c.watched[i], conf)
 	if err != nil {
 		c.t.Fatal(err)
 	}

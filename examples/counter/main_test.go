@@ -28,7 +28,7 @@ func TestCounterIsTheSameEverywhere(t *testing.T) {
 	add := func(r *rand.Rand) (from string, body any) {
 		return "alice", map[string]int{"add": r.IntN(12)}
 	}
-	apptest.Check(t, func() app.App { return counter{} }, add, nil)
+	apptest.Audit(t, func() app.App { return counter{} }, add, nil)
 }
 
 // The page shows what is here.

@@ -1,0 +1,107 @@
+package app
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"reflect"
+	"slices"
+	"strings"
+)
+
+// Decode reads the body as JSON. A member that v does not have is an error, so that a typing mistake does not go
+// unnoticed. So is one that is there twice, since another program could show the one that does not count.
+//
+// Give numbers the type int64. An int has 32 bits at some hosts, which refuse what others take.
+func (c Command) Decode(v any) error {
+	d := json.NewDecoder(bytes.NewReader(c.Body))
+	d.DisallowUnknownFields()
+	err := d.Decode(v)
+	if err == nil {
+		if _, end := d.Token(); end != io.EOF {
+			err = errors.New("something follows its end")
+		}
+	}
+	if err == nil && c.Rules >= 1 {
+		d = json.NewDecoder(bytes.NewReader(c.Body))
+		d.UseNumber()
+		err = checkMembers(d, reflect.TypeOf(v))
+	}
+	if err != nil {
+		return fmt.Errorf("the command is not understood: %w", err)
+	}
+	if c.decoded != nil {
+		*c.decoded = append(*c.decoded, v)
+	}
+	return nil
+}
+
+// checkMembers reads a value that was decoded into the type t, and looks for two members of an object that
+// went to one place. With t nil, only equal names do.
+func checkMembers(d *json.Decoder, t reflect.Type) error {
+	open, err := d.Token()
+	if open != json.Delim('{') && open != json.Delim('[') {
+		return err
+	}
+	for t != nil && t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	seen := map[string]bool{}
+	for d.More() {
+		var name string
+		if open == json.Delim('{') {
+			token, err := d.Token()
+			if err != nil {
+				return err
+			}
+			name, _ = token.(string)
+		}
+		place, inner := placeOf(t, name)
+		if seen[place] {
+			return fmt.Errorf("the member %.40q is there twice", name)
+		}
+		seen[place] = open == json.Delim('{')
+		if err := checkMembers(d, inner); err != nil {
+			return err
+		}
+	}
+	_, err = d.Token()
+	return err
+}
+
+// placeOf returns where in a t package json puts a member, and its type if that is known. A field also takes a name that
+// differs in case, unless another field has exactly that one.
+func placeOf(t reflect.Type, name string) (string, reflect.Type) {
+	if t == nil {
+		return name, nil
+	}
+	switch t.Kind() {
+	case reflect.Map, reflect.Slice, reflect.Array:
+		return name, t.Elem()
+	case reflect.Struct:
+		fields := fieldsOf(t)
+		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return f.Name == name })
+		if i < 0 {
+			i = slices.IndexFunc(fields, func(f reflect.StructField) bool { return strings.EqualFold(f.Name, name) })
+		}
+		if i >= 0 {
+			return fields[i].Name, fields[i].Type
+		}
+	}
+	return name, nil
+}
+
+// fieldsOf returns the fields of a struct under the names that they have in JSON.
+func fieldsOf(t reflect.Type) (fields []reflect.StructField) {
+	for _, f := range reflect.VisibleFields(t) {
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		if f.IsExported() && f.Tag.Get("json") != "-" {
+			f.Name = cmp.Or(name, f.Name)
+			fields = append(fields, f)
+		}
+	}
+	return fields
+}

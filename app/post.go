@@ -1,0 +1,168 @@
+package app
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"abad/client"
+)
+
+// commandWait is how long a user waits for the outcome of a command.
+const commandWait = 30 * time.Second
+
+func isPreview(r *http.Request) bool { return r.URL.Query().Get("preview") == "true" }
+
+// postCommand puts a command into the log, and answers when it was carried out here.
+func (h *Host) postCommand(w http.ResponseWriter, r *http.Request) error {
+	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(maxCommand+MaxBody)))
+	if _, large := errors.AsType[*http.MaxBytesError](err); large {
+		return refuseCommand(http.StatusRequestEntityTooLarge, fmt.Sprintf("a command has at most %d bytes", MaxBody), "")
+	} else if err != nil {
+		return err
+	}
+	c, err := h.verify(text, isPreview(r))
+	if err != nil {
+		return err
+	}
+	after, err := strconv.ParseUint(cmp.Or(r.URL.Query().Get("after"), "0"), 10, 64)
+	if err != nil {
+		return problem{http.StatusBadRequest, fmt.Sprintf("after=%.40q is no block", r.URL.Query().Get("after")), ""}
+	}
+	if !h.waiting.Acquire(c.From, 1) {
+		return problem{http.StatusTooManyRequests, "too many commands are under way at this host",
+			fmt.Sprintf("a user can have %d here, and all together %d", maxOfUser, maxWaiting)}
+	}
+	defer h.waiting.Release(c.From, 1)
+	ctx, cancel := context.WithTimeout(r.Context(), commandWait)
+	defer cancel()
+	var done Outcome
+	if isPreview(r) {
+		done.Result, err = h.preview(ctx, c.Command)
+	} else {
+		done, err = h.carryOut(ctx, c.Command, text, after)
+	}
+	if err != nil {
+		return err
+	}
+	if done.Refused != "" {
+		return fate{problem: problem{http.StatusUnprocessableEntity, done.Refused, ""}, outcome: outcomeRefused, at: done.At}
+	}
+	reply(w, http.StatusOK, Done{Block: done.At.Block, Index: done.At.Index, Result: done.Result})
+	return nil
+}
+
+// refuseCommand is for a command that cannot count at any host.
+func refuseCommand(status int, text, hint string) error {
+	return fate{problem: problem{status, text, hint}, outcome: outcomeRefused}
+}
+
+// fateOf makes an error say what became of the command. Unless this host knows better, another one may have it.
+func fateOf(err error) fate {
+	if f, ok := errors.AsType[fate](err); ok {
+		return f
+	}
+	p, ok := errors.AsType[problem](err)
+	if !ok {
+		p = problem{status: http.StatusServiceUnavailable, text: err.Error()}
+	}
+	p.text += "; the command may still count"
+	p.hint = strings.TrimPrefix(p.hint+"; send the same again, here or at another host: it counts once", "; ")
+	return fate{problem: p, outcome: outcomeUnknown}
+}
+
+// verify reads a command. For a preview it also takes what release 112e69c wanted: a command, which any host could carry out.
+func (h *Host) verify(text []byte, preview bool) (signed, error) {
+	format := commandFormat
+	if preview && !bytes.HasPrefix(text, []byte(commandFormat)) {
+		format = previewFormat
+	}
+	c, err := parseAs(format, text)
+	cluster := h.machine.cluster()
+	switch {
+	case err != nil:
+		return c, refuseCommand(http.StatusBadRequest, err.Error(), "docs/applications.md shows how to make one")
+	case c.app != h.options.Name:
+		return c, refuseCommand(http.StatusNotFound, fmt.Sprintf("this is %q, not %q", h.options.Name, c.app), "")
+	case smallOrder(c.From):
+		return c, refuseCommand(http.StatusForbidden, "anybody can sign with this key, which is a point of small order", "make a key from a random seed")
+	case !c.genuine(cluster):
+		return c, refuseCommand(http.StatusForbidden, "the signature is not the user's", "the cluster is part of what is signed: "+cluster)
+	}
+	return c, nil
+}
+
+func (h *Host) preview(ctx context.Context, c Command) (json.RawMessage, error) {
+	done, err := h.think(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
+	c.Time = time.Now().UTC()
+	result, err := h.machine.Preview(c)
+	if err != nil {
+		return nil, questionError(err)
+	}
+	return result, nil
+}
+
+// carryOut submits a command, unless it was carried out before, and waits for the outcome. The user has signed it after
+// that block.
+func (h *Host) carryOut(ctx context.Context, c Command, text []byte, after uint64) (Outcome, error) {
+	ctx, leave, err := h.link.while(ctx)
+	if err != nil {
+		return Outcome{}, err
+	}
+	defer leave()
+	height := h.machine.Height()
+	done, err := h.machine.recall(c, after)
+	if !errors.Is(err, ErrNotYet) {
+		return done, h.conflict(c, err, true)
+	}
+	receipt, err := h.submit(ctx, text, height)
+	if refused, ok := errors.AsType[*client.Error](err); ok && !refused.Passing() {
+		return done, problem{http.StatusBadGateway, "the node refuses: " + refused.Message, refused.Hint}
+	}
+	if err == nil {
+		err = h.reach(ctx, receipt.Block)
+	}
+	if err != nil {
+		return done, fmt.Errorf("%w: %w", ErrNotYet, err)
+	}
+	done, err = h.machine.recall(c, max(after, height)) // it had not counted by then
+	return done, h.conflict(c, err, false)
+}
+
+// clocksDiffer is by how much clocks may differ without a word.
+const clocksDiffer = time.Minute
+
+// conflict says which number is free if that of a command is not. Clients of release 112e69c take that as leave to sign again, so
+// a command that may have counted gets it only at first sight.
+func (h *Host) conflict(c Command, err error, firstSight bool) error {
+	f := fate{outcome: outcomeRefused}
+	if errors.Is(err, ErrForgotten) {
+		f.outcome = outcomeUnknown
+	} else if !errors.Is(err, ErrNumber) && !errors.Is(err, errOvertaken) {
+		return err
+	}
+	next, failed := h.machine.nextNumber(c.From)
+	if failed != nil {
+		return failed
+	}
+	f.problem = problem{http.StatusConflict, err.Error(), fmt.Sprintf("the next one that is free is %d", next)}
+	if ahead := time.Until(time.UnixMilli(int64(next / slots))); ahead > clocksDiffer {
+		f.text += fmt.Sprintf("; the user's last number is from a clock that is %v ahead of this host's", ahead.Round(time.Minute))
+	}
+	if firstSight || f.outcome == outcomeRefused {
+		f.next = next
+	}
+	return f
+}
