@@ -25,7 +25,8 @@ type watched struct {
 	command app.Command // the last one
 	events  []Event
 	reasons map[api.Position]string // of refusals
-	pending int                     // wake-ups
+	woken   bool                    // a wake-up was asked for
+	bred    int                     // how many more wake-ups those that have come have asked for than they were
 	futile  int                     // wake-ups that have had no effect
 	fault   error                   // the first one
 }
@@ -38,8 +39,8 @@ func (w *watched) Apply(tx *app.Tx, c app.Command) (any, error) {
 	return w.App.Apply(tx, c)
 }
 
-// maxPending is far more wake-ups than a test has commands.
-const maxPending = 20_000
+// maxBred is several times as many wake-ups as a test has commands.
+const maxBred = 8000
 
 // Watch is for [probe.Watcher].
 func (w *watched) Watch(call probe.Call) {
@@ -48,8 +49,8 @@ func (w *watched) Watch(call probe.Call) {
 	if call.Refusal != nil {
 		w.reasons[c.At] = call.Refusal.Error()
 	}
-	if w.pending += call.Wakes; c.From == "" {
-		w.pending--
+	if w.woken = w.woken || call.Wakes > 0; c.From == "" {
+		w.bred = max(w.bred+call.Wakes-1, 0)
 		if !call.Effect {
 			w.futile++
 		}
@@ -58,8 +59,8 @@ func (w *watched) Watch(call probe.Call) {
 	case w.fault != nil:
 	case call.Unfinished > 0:
 		w.fault = fmt.Errorf("%.200s leaves an iterator over the state open, which costs each host memory for ever: call the stop of iter.Pull", c.Body)
-	case w.pending > maxPending && c.From == "" && call.Wakes > 1:
-		w.fault = fmt.Errorf("wake-ups multiply: %d wait, and %.200s asks for %d more", w.pending, c.Body, call.Wakes)
+	case w.bred > maxBred:
+		w.fault = fmt.Errorf("wake-ups multiply: they have become %d more by themselves, and %.200s asks for %d", w.bred, c.Body, call.Wakes)
 	case call.Refusal == nil && slices.ContainsFunc(call.Decoded, func(v any) bool { return wide(reflect.ValueOf(v), 0) }):
 		w.fault = fmt.Errorf("%.200s is carried out, and a 32-bit host would refuse it, since a number does not fit into its int: use int64", c.Body)
 	}
@@ -154,8 +155,8 @@ const (
 // when they come, one user can make a block as long as they like.
 func (c *check) withRepeats(command func(*rand.Rand) (string, any)) {
 	c.t.Helper()
-	if c.watched[0].pending == 0 && !slices.ContainsFunc(c.watched[0].events, func(e Event) bool { return e.From == "" }) {
-		return // it asks for none
+	if !c.watched[0].woken {
+		return
 	}
 	run, w := c.abused()
 	defer run.machine.Close()

@@ -238,11 +238,15 @@ func jsonFields(path string, t reflect.Type) (lines []string) {
 
 // ofHosts lists the flags and variables of the programs that package app makes.
 func ofHosts(t *testing.T) (lines []string) {
-	source, err := os.ReadFile("../../app/main.go")
-	if err != nil {
-		t.Fatal(err)
+	var source []byte
+	for _, file := range []string{"../../app/main.go", "../../app/user.go"} {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		source = append(source, text...)
 	}
-	for _, m := range regexp.MustCompile(`f\.[A-Z]\w+\("(\w+)"`).FindAllSubmatch(source, -1) {
+	for _, m := range regexp.MustCompile(`f\.[A-Z]\w+\("([\w-]+)"`).FindAllSubmatch(source, -1) {
 		lines = append(lines, fmt.Sprintf("flag of app.Main -%s", m[1]))
 	}
 	for _, m := range regexp.MustCompile(`Getenv\("(\w+)"`).FindAllSubmatch(source, -1) {
