@@ -2,6 +2,7 @@ package soak
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -79,6 +81,19 @@ func length(t *testing.T, usual time.Duration) time.Duration {
 		t.Fatalf("%s: %v", huntEnv, err)
 	}
 	return d
+}
+
+// seed returns the seed for a test's choices: always the same, but a new one in a hunt, or that of ABAD_HUNT_SEED.
+func seed(t *testing.T) uint64 {
+	if os.Getenv(huntEnv) == "" {
+		return 1
+	}
+	n, err := strconv.ParseUint(cmp.Or(os.Getenv(huntEnv+"_SEED"), fmt.Sprint(time.Now().UnixNano())), 10, 64)
+	if err != nil {
+		t.Fatalf("%s_SEED: %v", huntEnv, err)
+	}
+	t.Logf("seed %d", n)
+	return n
 }
 
 // cluster is a set of daemons on this machine.
