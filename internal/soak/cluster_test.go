@@ -227,6 +227,16 @@ func (c *cluster) kill(nodes ...int) {
 	}
 }
 
+// stop asks a process to end, and waits until it has.
+func (c *cluster) stop(i int) {
+	c.t.Helper()
+	c.signal(i, syscall.SIGTERM)
+	if err := <-c.nodes[i].ended; err != nil {
+		c.t.Errorf("daemon %d stopped with %v", i, err)
+	}
+	c.nodes[i].cmd = nil
+}
+
 func (c *cluster) signal(i int, s syscall.Signal) {
 	c.t.Helper()
 	if err := c.nodes[i].cmd.Process.Signal(s); err != nil {

@@ -11,11 +11,11 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -37,21 +37,56 @@ func (c *cluster) hosts() *hosts {
 	first := nettest.FreePorts(c.t, len(c.nodes))
 	h := &hosts{cluster: &cluster{t: c.t}}
 	for i, node := range c.nodes {
-		listen := fmt.Sprint("127.0.0.1:", first+i)
-		h.urls = append(h.urls, "http://"+listen)
-		h.nodes = append(h.nodes, &daemon{log: node.home + "-host.log", host: []string{
-			filepath.Join(filepath.Dir(program), "counter"), "--api", fmt.Sprint("http://127.0.0.1:", c.first+i), "--listen", listen, "--dir", node.home + "-host",
-		}})
+		h.add(counterBeside(program), node.url, first+i, node.home+"-host")
 	}
 	c.t.Cleanup(func() {
-		h.kill(h.all()...)
-		if c.t.Failed() {
-			h.tellLogs()
+		if h.end(); c.t.Failed() {
 			c.tellStatus()
-			c.tellLogs()
 		}
 	})
 	return h
+}
+
+// counterBeside returns the counter that was built with a daemon.
+func counterBeside(daemon string) string { return filepath.Join(filepath.Dir(daemon), "counter") }
+
+// add adds a host, and does not start it.
+func (h *hosts) add(counter, api string, port int, dir string) {
+	listen := fmt.Sprint("127.0.0.1:", port)
+	h.urls = append(h.urls, "http://"+listen)
+	h.nodes = append(h.nodes, &daemon{log: dir + ".log", host: []string{counter, "--api", api, "--listen", listen, "--dir", dir}})
+}
+
+func (h *hosts) end() {
+	if h.kill(h.all()...); h.t.Failed() {
+		h.tellLogs()
+	}
+}
+
+// does sends a command to a host with the counter beside a daemon, and checks the total.
+func (h *hosts) does(daemon string, i int, key, body string, total int) {
+	h.t.Helper()
+	out, err := exec.Command(counterBeside(daemon), "do", "--host", h.urls[i], "--key", key, body).CombinedOutput()
+	if err != nil || string(out) != fmt.Sprintln(total) {
+		h.t.Fatalf("%s at host %d: %q, and the total must be %d: %v", body, i, out, total, err)
+	}
+}
+
+// refuses does so for a command that must fail.
+func (h *hosts) refuses(daemon string, i int, key, body, why string) {
+	h.t.Helper()
+	out, err := exec.Command(counterBeside(daemon), "do", "--host", h.urls[i], "--key", key, body).CombinedOutput()
+	if err == nil || !bytes.Contains(out, []byte(why)) {
+		h.t.Fatalf("%s at host %d: %q, and not %q: %v", body, i, out, why, err)
+	}
+}
+
+// last returns the last block that a host has applied.
+func (h *hosts) last(i int) uint64 {
+	h.t.Helper()
+	var status app.HostStatus
+	h.get(i, "/status", &status)
+	return status.Block
 }
 
 // get gets a document from a host, or returns false if it does not have it.
@@ -333,11 +368,7 @@ func TestHostOfANodeThatIsBehind(t *testing.T) {
 	for range 20 {
 		add()
 	}
-	h.signal(0, syscall.SIGTERM) // after a kill, it may have to apply its last blocks again
-	if err := <-h.nodes[0].ended; err != nil {
-		t.Error(err)
-	}
-	h.nodes[0].cmd = nil
+	h.stop(0)
 	c.kill(0, 1, 2)
 	c.start(3)
 	args := h.nodes[0].host

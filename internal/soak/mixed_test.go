@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -22,7 +21,7 @@ import (
 // released is the release before this one. Its nodes and clients work together with today's.
 const released = "112e69c"
 
-// previous returns the program of that release, built from the repository's history.
+// previous returns the program of that release, built from the repository's history with an application beside it.
 var previous = sync.OnceValues(func() (string, error) {
 	if shallow, err := exec.Command("git", "rev-parse", "--is-shallow-repository").Output(); err != nil || string(shallow) == "true\n" {
 		return "", errShallow
@@ -32,7 +31,7 @@ var previous = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	const build = `git -C "$(git rev-parse --show-toplevel)" archive "$0" | tar x -C "$1" && cd "$1" &&
-		go build -trimpath -buildvcs=false -ldflags "-s -w" -o abad ./cmd/abad`
+		go build -trimpath -buildvcs=false -ldflags "-s -w" -o . ./cmd/abad ./examples/counter`
 	if out, err := exec.Command("sh", "-c", build, released, source).CombinedOutput(); err != nil {
 		return "", fmt.Errorf("build release %s: %w\n%s", released, err, out)
 	}
@@ -80,11 +79,7 @@ func (m *mixed) runs(i int, program string) {
 // replace stops a node, and starts it with this program.
 func (m *mixed) replace(i int, program string) {
 	m.t.Helper()
-	m.signal(i, syscall.SIGTERM)
-	if err := <-m.nodes[i].ended; err != nil {
-		m.t.Errorf("node %d stopped with %v", i, err)
-	}
-	m.nodes[i].cmd = nil
+	m.stop(i)
 	m.runs(i, program)
 	m.start(i)
 	m.ready(i)
@@ -270,4 +265,54 @@ func TestRollingUpgrade(t *testing.T) {
 		t.Errorf("the new era has rules %d", now.Rules)
 	}
 	t.Logf("%d values acknowledged", load.count())
+}
+
+// Hosts are upgraded one after the other, and then change their rules. All along they have one state, also after refused
+// commands, and serve the clients of both releases. At the end, one of them reads the whole log again.
+func TestRollingUpgradeOfHosts(t *testing.T) {
+	t.Parallel()
+	old := oldProgram(t)
+	c := newCluster(t, 4)
+	h, key, total := c.hosts(), filepath.Join(t.TempDir(), "user.key"), 0
+	use := func() {
+		t.Helper()
+		for i := range h.nodes {
+			for _, client := range []string{old, program} {
+				total++
+				h.does(client, i, key, `{"add": 1}`, total)
+				h.refuses(client, i, key, `{"add": 11}`, "add 1 to 10")
+				h.refuses(client, i, key, `{"add": "one"}`, "error")
+			}
+		}
+		h.oneState(h.last(3))
+	}
+	for _, d := range h.nodes {
+		d.host[0] = counterBeside(old)
+	}
+	c.startAll()
+	h.startAll()
+	for i, d := range h.nodes {
+		use()
+		total += 2
+		h.does(program, i, key, `{"add": 1, "add": 2}`, total)
+		h.stop(i)
+		d.host[0] = counterBeside(program)
+		h.start(i)
+	}
+	use()
+	from := h.last(3) + 16 // among the next commands
+	for i, d := range h.nodes {
+		h.stop(i)
+		d.host = append(d.host, "--rules-from", fmt.Sprint(from))
+		h.start(i)
+	}
+	use()
+	h.refuses(old, 0, key, `{"add": 1, "add": 2}`, "twice")
+	h.stop(0)
+	if err := os.RemoveAll(c.nodes[0].home + "-host"); err != nil {
+		t.Fatal(err)
+	}
+	h.start(0)
+	h.checked = 0
+	use()
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"abad/api"
+	"abad/app"
 	"abad/batch"
 	"abad/bft"
 	"abad/client"
@@ -63,7 +64,7 @@ type stored struct {
 	t     *testing.T
 	said  string // directory with what the program of the release said
 	dir   string // of the homes
-	first int    // port of node 0; the follower and the application's host have the fifth and the sixth
+	first int    // port of node 0; the follower and the application's hosts have the fifth and the sixth
 	m     *members
 }
 
@@ -319,7 +320,7 @@ func (s *stored) goesOn() {
 	if err != nil || string(a.Value) != "later" {
 		s.t.Errorf("the open attestation: %+v, %v", a, err)
 	}
-	s.host()
+	s.hosts()
 	// The next era has the newest rules. The oldest reader still reads its proofs.
 	for _, d := range c.nodes {
 		command(s.t, "member", "renew", "--home", d.home)
@@ -345,22 +346,37 @@ func (s *stored) goesOn() {
 	c.oneLog()
 }
 
-// host lets a user of the application go on.
-func (s *stored) host() {
+// hosts runs the application with its stored state, and beside it with none, so that it reads the log again. Both have
+// the hashes that the release had, and a user goes on.
+func (s *stored) hosts() {
 	s.t.Helper()
-	at := fmt.Sprint("127.0.0.1:", s.first+5)
-	counter := filepath.Join(filepath.Dir(program), "counter")
-	h := &cluster{t: s.t, nodes: []*daemon{{log: filepath.Join(s.dir, "host.log"), host: []string{
-		counter, "--api", s.url(0), "--listen", at, "--dir", filepath.Join(s.dir, "host"),
-	}}}}
-	h.start(0)
-	defer h.kill(0)
+	h := &hosts{cluster: &cluster{t: s.t}}
+	h.add(counterBeside(program), s.url(0), s.first+5, filepath.Join(s.dir, "host"))
+	h.add(counterBeside(program), s.url(1), s.first+4, filepath.Join(s.dir, "empty"))
+	h.startAll()
+	defer h.end()
+	for line := range bytes.Lines(s.read("states")) {
+		var was app.BlockState
+		if err := json.Unmarshal(line, &was); err != nil {
+			s.t.Fatal(err)
+		}
+		for i := range h.nodes {
+			var now app.BlockState
+			h.get(i, fmt.Sprint("/ask/total?at=", was.Block), new(int))
+			if h.get(i, fmt.Sprint("/blocks/", was.Block), &now); now != was {
+				s.t.Fatalf("host %d has %+v, and the release had %+v", i, now, was)
+			}
+		}
+	}
 	total, err := strconv.Atoi(strings.TrimSpace(string(s.read("total"))))
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	out, err := exec.Command(counter, "do", "--host", at, "--key", filepath.Join(s.dir, "user.key"), `{"add": 3}`).CombinedOutput()
-	if want := fmt.Sprintln(total + 3); err != nil || string(out) != want {
-		s.t.Errorf("the application's total is %q and must be %q: %v", out, want, err)
+	key := filepath.Join(s.dir, "user.key")
+	for i := range h.nodes {
+		h.refuses(program, i, key, `{"add": 11}`, "add 1 to 10")
+		total += 3
+		h.does(program, i, key, `{"add": 3}`, total)
 	}
+	h.oneState(h.last(1))
 }
