@@ -96,7 +96,7 @@ func (h *Host) restoreFrom(ctx context.Context, from string, ended bft.Ended) er
 			told = time.Now()
 			h.options.Log.Info("restoring", "from", from, "MiB", got>>20, "of", size>>20)
 		}
-		return h.checkFreeSpace()
+		return h.roomFor(0)
 	})
 }
 
@@ -138,11 +138,14 @@ func (h *Host) sizesSaid(ctx context.Context) bool {
 	return err == nil
 }
 
+// freeSpace is changed by tests.
+var freeSpace = system.FreeSpace
+
 func (h *Host) roomFor(size uint64) error {
 	if h.options.Dir == "" {
 		return nil
 	}
-	free, err := system.FreeSpace(h.options.Dir)
+	free, err := freeSpace(h.options.Dir)
 	if err == nil && free < minFree+size {
 		err = fmt.Errorf("%w: %s has %d MiB, and needs %d for the snapshot", ErrFull, h.options.Dir, free>>20, (minFree+size)>>20)
 	}
@@ -166,9 +169,13 @@ type paced struct {
 	waited time.Duration
 }
 
+func newPaced(ctx context.Context) *paced {
+	ctx, cancel := context.WithCancelCause(ctx)
+	return &paced{ctx: ctx, cancel: cancel}
+}
+
 func download(ctx context.Context, url string) (*paced, error) {
-	p := &paced{}
-	p.ctx, p.cancel = context.WithCancelCause(ctx)
+	p := newPaced(ctx)
 	var resp *http.Response
 	req, err := http.NewRequestWithContext(p.ctx, http.MethodGet, url, nil)
 	if err == nil {

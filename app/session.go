@@ -1,7 +1,6 @@
 package app
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/ed25519"
@@ -37,13 +36,6 @@ type Session struct {
 
 	mu     sync.Mutex
 	target target
-}
-
-// target is what commands are signed for.
-type target struct {
-	app, cluster string
-	sure         bool   // enough hosts have said so
-	block        uint64 // enough hosts have applied it
 }
 
 // Refused means that a command has had no effect, and never will, or that a question has no answer.
@@ -154,67 +146,15 @@ func (s *Session) request(method, path string, most int, meaning func(*voice) (s
 	return r
 }
 
+func (s *Session) enoughHosts(r request) error {
+	if n := len(s.panel.hosts()); n < r.needed {
+		return &Refused{Text: fmt.Sprintf("%d hosts have to say the same, and there are %d", r.needed, n)}
+	}
+	return nil
+}
+
 // maxBrief limits what a host says about itself or a command. A result has half of it.
 const maxBrief = 2 * MaxResult
-
-// prepare finds out what commands are signed for. The first call asks the hosts.
-func (s *Session) prepare(ctx context.Context) (target, error) {
-	s.mu.Lock()
-	to := s.target
-	s.mu.Unlock()
-	if to.cluster != "" {
-		return to, nil
-	}
-	r := s.request(http.MethodGet, "/status", maxBrief, func(v *voice) (string, error) {
-		to, err := s.targetOf(*v)
-		return fmt.Sprint(to.app, " ", to.cluster, " ", err == nil), nil
-	})
-	if n := len(s.panel.hosts()); n < r.needed {
-		return to, &Refused{Text: fmt.Sprintf("%d hosts have to say the same, and there are %d", r.needed, n)}
-	}
-	h, err := s.panel.poll(ctx, r)
-	if err != nil || h.agreed == nil && !r.lenient {
-		return to, h.explain(err, r.needed)
-	}
-	if h.agreed != nil {
-		h.voices = h.agreed
-	}
-	for _, v := range h.voices {
-		named, refused := s.targetOf(v)
-		switch {
-		case refused != nil:
-			err = cmp.Or(err, refused)
-		case to.cluster == "":
-			to = named
-		default:
-			to.block = min(to.block, named.block)
-		}
-	}
-	if to.cluster == "" {
-		return to, err
-	}
-	if to.sure = h.agreed != nil; !to.sure {
-		to.block = 0
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.target = to
-	return to, nil
-}
-
-// targetOf reads a host's status. One that lies here could get the signature on something else.
-func (s *Session) targetOf(v voice) (target, error) {
-	if v.status != http.StatusOK {
-		return target{}, &Refused{Status: v.status, Text: v.host + " is no host: " + v.refusal.Error}
-	}
-	var status HostStatus
-	err := json.Unmarshal(v.body, &status)
-	_, wrong := unhex(status.Cluster, len(bft.Hash{}))
-	if errors.Join(err, wrong, checkName(status.App)) != nil || cmp.Or(s.App, status.App) != status.App || cmp.Or(s.Cluster, status.Cluster) != status.Cluster {
-		return target{}, &Refused{Text: fmt.Sprintf("%s is no host of this application: it has %.40q of cluster %.70q", v.host, status.App, status.Cluster)}
-	}
-	return target{app: status.App, cluster: status.Cluster, block: status.Block}, nil
-}
 
 // send sends a command under one number. Again says that it was sent before. Free is a number that hosts call free, or 0.
 func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (done Done, free uint64, err error) {
@@ -228,14 +168,12 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 			return s.conclude(believed, len(believed) >= r.needed, c, again)
 		}
 		again = sent
-		stranger := slices.IndexFunc(h.voices, func(v voice) bool { return v.status == http.StatusForbidden || v.status == http.StatusNotFound })
-		compare := stranger >= 0 && !to.sure && tries <= len(h.voices)
+		compare := !to.sure && tries <= len(h.voices) && slices.ContainsFunc(h.voices, voice.foreign)
 		if ended == nil && (compare || !h.all && len(h.voices) == 1) {
-			ended = pause.Wait(ctx)
-			if ended == nil && compare {
-				to = s.compare(ctx, to, h.voices[stranger].host)
-			}
-			if ended == nil {
+			if ended = pause.Wait(ctx); ended == nil {
+				if compare {
+					to = s.compare(ctx, to)
+				}
 				continue
 			}
 		}
@@ -246,16 +184,9 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 	}
 }
 
-// compare asks again what to sign for, since a host refuses what too few have named. It has the first word now.
-func (s *Session) compare(ctx context.Context, to target, host string) target {
-	s.mu.Lock()
-	s.target = target{}
-	s.mu.Unlock()
-	s.panel.rank(map[string]int{host: -1})
-	if other, err := s.prepare(ctx); err == nil {
-		return other
-	}
-	return to
+// foreign reports whether a host takes a command for one of another cluster or application.
+func (v voice) foreign() bool {
+	return v.status == http.StatusForbidden || v.status == http.StatusNotFound
 }
 
 // meaningOfOutcome leaves out what honest hosts can differ in: texts, and the last digits of a free number.
@@ -276,7 +207,7 @@ func meaningOfOutcome(v *voice) (string, error) {
 // believed returns the voices that say what became of a command. If one will do, that is the only one that has seen
 // the command in the log, or that of the only host which the command has reached.
 func (h hearing) believed(oneWillDo, sure bool) []voice {
-	if h.agreed != nil && (sure || h.agreed[0].status != http.StatusForbidden) || !oneWillDo {
+	if h.agreed != nil && (sure || !h.agreed[0].foreign()) || !oneWillDo {
 		return h.agreed
 	}
 	witnesses := slices.DeleteFunc(slices.Clone(h.voices), func(v voice) bool {
@@ -325,70 +256,4 @@ func (s *Session) conclude(voices []voice, enough bool, c Unknown, again bool) (
 
 func refusedBy(voices []voice) *Refused {
 	return &Refused{Status: voices[0].status, Text: voices[0].refusal.Error, Hint: voices[0].refusal.Hint, Hosts: len(voices)}
-}
-
-// Preview returns what a command would do now, and hosts agree on it as in [Session.Ask]. What the user signs for it is no
-// command, so no host can carry it out.
-func (s *Session) Preview(ctx context.Context, body any) (json.RawMessage, error) {
-	data, err := bodyOf(body)
-	if err != nil {
-		return nil, err
-	}
-	to, err := s.prepare(ctx)
-	if err != nil {
-		return nil, err
-	}
-	r := s.request(http.MethodPost, "/commands?preview=true", maxBrief, meaningOfOutcome)
-	r.body = sign(previewFormat, s.key, to.cluster, to.app, uint64(time.Now().UnixMilli())*slots, data)
-	var done Done
-	_, err = s.read(ctx, r, &done)
-	return done.Result, err
-}
-
-// Ask asks a question, like "board?round=3", and reads the answer into v. It looks for an answer that as many hosts
-// give as a command needs. Honest hosts differ while the state changes, so after three attempts it takes the word of one, and
-// also if no other answers. With [Session].Needed it goes on until ctx ends.
-func (s *Session) Ask(ctx context.Context, question string, v any) error {
-	_, err := s.ask(ctx, question, v)
-	return err
-}
-
-func (s *Session) ask(ctx context.Context, question string, into any) (hosts int, err error) {
-	return s.read(ctx, s.request(http.MethodGet, "/ask/"+question, MaxAnswer+1, func(v *voice) (string, error) {
-		if v.status == http.StatusOK && !json.Valid(v.body) {
-			return "", errors.New("the answer is no JSON")
-		}
-		return fmt.Sprint(v.status, " ", bft.Sum(bytes.TrimSpace(v.body))), nil
-	}), into)
-}
-
-// readTries is how often hosts are asked for the same answer, if one voice will do.
-const readTries = 3
-
-// read sends a request that changes nothing, and returns how many hosts give the answer.
-func (s *Session) read(ctx context.Context, r request, into any) (hosts int, err error) {
-	r.lenient = s.Needed <= 0
-	if n := len(s.panel.hosts()); n < r.needed {
-		return 0, &Refused{Text: fmt.Sprintf("%d hosts have to say the same, and there are %d", r.needed, n)}
-	}
-	pause := pace.Backoff{Min: 10 * time.Millisecond, Max: maxPause}
-	for tries := 1; ; tries++ {
-		h, err := s.panel.poll(ctx, r)
-		voices := h.agreed
-		if voices == nil && err == nil && r.lenient && (len(h.voices) == 1 || tries == readTries) {
-			at := slices.IndexFunc(h.voices, func(v voice) bool { return v.status == http.StatusOK })
-			voices = h.voices[max(at, 0):][:1]
-		}
-		switch {
-		case voices != nil && voices[0].status == http.StatusOK:
-			return len(voices), json.Unmarshal(voices[0].body, into)
-		case voices != nil:
-			return len(voices), refusedBy(voices)
-		case err == nil:
-			err = pause.Wait(ctx)
-		}
-		if err != nil {
-			return 0, h.explain(err, r.needed)
-		}
-	}
 }

@@ -1,0 +1,81 @@
+package app
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"abad/bft"
+	"abad/internal/pace"
+)
+
+// Preview returns what a command would do now, and hosts agree on it as in [Session.Ask]. What the user signs for it is no
+// command, so no host can carry it out.
+func (s *Session) Preview(ctx context.Context, body any) (json.RawMessage, error) {
+	data, err := bodyOf(body)
+	if err != nil {
+		return nil, err
+	}
+	to, err := s.prepare(ctx)
+	if err != nil {
+		return nil, err
+	}
+	r := s.request(http.MethodPost, "/commands?preview=true", maxBrief, meaningOfOutcome)
+	r.body = sign(previewFormat, s.key, to.cluster, to.app, uint64(time.Now().UnixMilli())*slots, data)
+	var done Done
+	_, err = s.read(ctx, r, &done)
+	return done.Result, err
+}
+
+// Ask asks a question, like "board?round=3", and reads the answer into v. It looks for an answer that as many hosts
+// give as a command needs. Honest hosts differ while the state changes, so after three attempts it takes the word of one, and
+// also if no other answers. With [Session].Needed it goes on until ctx ends.
+func (s *Session) Ask(ctx context.Context, question string, v any) error {
+	_, err := s.ask(ctx, question, v)
+	return err
+}
+
+func (s *Session) ask(ctx context.Context, question string, into any) (hosts int, err error) {
+	return s.read(ctx, s.request(http.MethodGet, "/ask/"+question, MaxAnswer+1, func(v *voice) (string, error) {
+		if v.status == http.StatusOK && !json.Valid(v.body) {
+			return "", errors.New("the answer is no JSON")
+		}
+		return fmt.Sprint(v.status, " ", bft.Sum(bytes.TrimSpace(v.body))), nil
+	}), into)
+}
+
+// readTries is how often hosts are asked for the same answer, if one voice will do.
+const readTries = 3
+
+// read sends a request that changes nothing, and returns how many hosts give the answer.
+func (s *Session) read(ctx context.Context, r request, into any) (hosts int, err error) {
+	r.lenient = s.Needed <= 0
+	if err := s.enoughHosts(r); err != nil {
+		return 0, err
+	}
+	pause := pace.Backoff{Min: 10 * time.Millisecond, Max: maxPause}
+	for tries := 1; ; tries++ {
+		h, err := s.panel.poll(ctx, r)
+		voices := h.agreed
+		if voices == nil && err == nil && r.lenient && (len(h.voices) == 1 || tries == readTries) {
+			at := slices.IndexFunc(h.voices, func(v voice) bool { return v.status == http.StatusOK })
+			voices = h.voices[max(at, 0):][:1]
+		}
+		switch {
+		case voices != nil && voices[0].status == http.StatusOK:
+			return len(voices), json.Unmarshal(voices[0].body, into)
+		case voices != nil:
+			return len(voices), refusedBy(voices)
+		case err == nil:
+			err = pause.Wait(ctx)
+		}
+		if err != nil {
+			return 0, h.explain(err, r.needed)
+		}
+	}
+}
