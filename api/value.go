@@ -12,6 +12,7 @@ import (
 	"strconv"
 
 	"abad/batch"
+	"abad/bft"
 )
 
 // IDHeader is the request header with the id of a submitted value, as 32 hexadecimal
@@ -23,6 +24,10 @@ const IDHeader = "Idempotency-Key"
 // the client's id if that has at most 64 letters, digits and - _ . : / + =. Otherwise
 // it makes one.
 const RequestIDHeader = "X-Request-Id"
+
+// ClusterHeader names the cluster that a request is for, in hexadecimal. A node of another one refuses the request
+// with status 412. Pages and streams of the log have the header too, with the node's cluster.
+const ClusterHeader = "Abad-Cluster"
 
 // Receipt is the answer to a submission once the value is in a block.
 type Receipt struct {
@@ -73,6 +78,9 @@ type Summary struct {
 	Era    uint64 `json:"era"`
 	Time   uint64 `json:"time"`   // of the log, in Unix milliseconds
 	Values uint64 `json:"values"` // number of values that the block adds to the log
+
+	Hash     bft.Hash `json:"hash"`
+	Previous bft.Hash `json:"previous"` // of the block before, which a stream leaves out if it has no values
 }
 
 // Position returns the position of the entry in the log.

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -12,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"abad/api"
@@ -70,6 +72,10 @@ type Client struct {
 	blocks   bool
 	submits  *http.Client // has its own connections, so that readers
 	reads    *http.Client // never wait for submissions
+	probes   *http.Client // has a new connection for each request
+
+	bound atomic.Pointer[binding] // nil: any cluster will do
+	dials atomic.Uint64           // number of connections of submits and reads so far
 }
 
 const (
@@ -79,6 +85,8 @@ const (
 	idleTimeout = 90 * time.Second
 	maxHeader   = 64 << 10
 )
+
+var dialer = net.Dialer{Timeout: dialTimeout}
 
 // New returns a client. It does not connect yet.
 func New(conf Config) (*Client, error) {
@@ -100,17 +108,19 @@ func New(conf Config) (*Client, error) {
 	if conf.Connections == 0 {
 		conf.Connections = 1024
 	}
-	c.submits, c.reads = pool(conf, conf.Connections), pool(conf, 0)
+	c.submits, c.reads = pool(conf, conf.Connections, c.dial), pool(conf, 0, c.dial)
+	c.probes = pool(conf, 0, dialer.DialContext)
+	c.probes.Transport.(bearer).DisableKeepAlives = true
 	return c, nil
 }
 
 // pool returns an HTTP client with at most this many connections. 0: no limit. It speaks HTTP/1.1, with which
 // a node takes more values a second than with HTTP/2 (abad bench --requests, with and without --http2).
-func pool(conf Config, connections int) *http.Client {
+func pool(conf Config, connections int, dial func(ctx context.Context, network, addr string) (net.Conn, error)) *http.Client {
 	const idleReaders = 16
 	transport := &http.Transport{
 		Proxy:                  http.ProxyFromEnvironment, // never for loopback addresses
-		DialContext:            (&net.Dialer{Timeout: dialTimeout}).DialContext,
+		DialContext:            dial,
 		TLSHandshakeTimeout:    dialTimeout,
 		MaxConnsPerHost:        connections,
 		MaxIdleConnsPerHost:    max(connections, idleReaders),

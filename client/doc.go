@@ -35,6 +35,11 @@
 // the same id. It tries all nodes before it pauses. Votes, proposals, backups and the
 // log level concern a single node, so these requests never go to another.
 //
+// # Another cluster at the same address
+//
+// A program that runs for long should call [Client.Bind] with the cluster of its first [Client.Status]. Otherwise
+// it submits to whoever has the address. A stream stays in the cluster in which it began.
+//
 // # Hostile servers
 //
 // The size of answers, events and headers is limited, and so is the number of their

@@ -24,8 +24,8 @@ var (
 	ErrUnreachable = errors.New("no answer")
 	// ErrProtocol means that the answer does not follow the API.
 	ErrProtocol = errors.New("not an answer of this API")
-	// ErrOtherLog means that the log has changed since the stream began: the cluster went on from an
-	// older backup, or another cluster answers now. What was read of it does not hold any more.
+	// ErrOtherLog means that the log has changed since the stream began, or since [Client.Bind]: the cluster
+	// went on from an older backup, or another cluster answers now. What was read of it does not hold any more.
 	ErrOtherLog = errors.New("this is another log")
 )
 
@@ -38,6 +38,11 @@ type Error struct {
 }
 
 func (e *Error) Error() string { return fmt.Sprintf("%q (status %d)", e.Message, e.Status) }
+
+// Is makes the refusal by a node of another cluster an [ErrOtherLog].
+func (e *Error) Is(target error) bool {
+	return target == ErrOtherLog && e.Status == http.StatusPreconditionFailed
+}
 
 // Passing reports whether the same request may succeed later.
 func (e *Error) Passing() bool {
@@ -154,7 +159,7 @@ func (c *Client) protocol(format string, args ...any) error {
 // neverSent reports whether the server cannot have received any part of the request.
 func neverSent(err error) bool {
 	var op *net.OpError
-	return errors.As(err, &op) && op.Op == "dial"
+	return errors.As(err, &op) && op.Op == "dial" || errors.As(err, new(unsent))
 }
 
 // proxied is the error of a request that had to go through a proxy. The node may be well.

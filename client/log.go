@@ -11,6 +11,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/bft"
 )
 
 // maxPage is the largest page of a server.
@@ -75,8 +76,9 @@ func (c *Client) Log(ctx context.Context, from Position) iter.Seq2[Entry, error]
 
 // cursor checks that positions ascend, without gaps within a block.
 type cursor struct {
-	next Position
-	last seen // the value before, if this is a stream that has begun
+	next    Position
+	last    seen     // the value before, if this is a stream that has begun
+	cluster bft.Hash // in which it has begun; zero if the node did not say
 }
 
 // seen is a value that the caller has.

@@ -37,8 +37,12 @@ const readTimeout = time.Minute
 // roundTrip sends a request. The answer has this type; "" for any. The error is that of ctx, an
 // [*Error], [ErrUnreachable] or [ErrProtocol].
 func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Request, kind string) (*http.Response, error) {
-	resp, err := via.Do(req)
-	if err != nil {
+	var stopped error
+	resp, err := via.Do(c.guard(req, &stopped))
+	switch {
+	case err != nil && stopped != nil && req.Context().Err() == nil:
+		return nil, unsent{stopped}
+	case err != nil:
 		return nil, c.connectionError(ctx, nameProxy(req, err))
 	}
 	c.clock.answered(resp.Header)

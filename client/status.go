@@ -13,6 +13,11 @@ import (
 func (c *Client) Status(ctx context.Context) (Status, error) {
 	var s Status
 	err := c.getAny(ctx, "/v1/status", statusBounds, &s)
+	if err == nil {
+		if err := c.bound.Load().check(s.Cluster); err != nil {
+			return Status{}, err
+		}
+	}
 	return s, err
 }
 

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/bft"
 )
 
 const (
@@ -77,15 +78,18 @@ func (c *Client) readConnection(ctx context.Context, at *cursor, yield func(Entr
 	if again {
 		from = at.last.at // to see that it is still the same log
 	}
-	resp, err := c.openStream(ctx, conn, url, from)
+	resp, err := c.openStream(ctx, conn, url, from, at.cluster)
 	if again && hasStatus(err, http.StatusGone) { // its block has gone, but perhaps not the next one
 		again = false
-		resp, err = c.openStream(ctx, conn, url, at.next)
+		resp, err = c.openStream(ctx, conn, url, at.next, at.cluster)
 	}
 	if err != nil {
 		return false, err
 	}
 	defer resp.Body.Close()
+	if at.cluster.IsZero() && at.cluster.UnmarshalText([]byte(resp.Header.Get(api.ClusterHeader))) != nil {
+		at.cluster = bft.Hash{} // a node of an older release
+	}
 	in := newEvents(watched{resp.Body, watch}, maxEvent)
 	err = c.readEvents(in, at, again, func(e Entry) bool {
 		watch.Stop() // the caller may take as long as it likes
@@ -149,26 +153,29 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, yield func(Entry
 	}
 }
 
-func (c *Client) openStream(ctx, conn context.Context, url string, from Position) (*http.Response, error) {
+func (c *Client) openStream(ctx, conn context.Context, url string, from Position, cluster bft.Hash) (*http.Response, error) {
 	path := fmt.Sprint(url, "/v1/log/stream?from=", from)
 	if c.blocks {
-		if resp, err := c.openEvents(ctx, conn, path+withRecords+"&blocks=true"); !olderNode(err) {
+		if resp, err := c.openEvents(ctx, conn, path+withRecords+"&blocks=true", cluster); !olderNode(err) {
 			return resp, err
 		}
 	}
-	resp, err := c.openEvents(ctx, conn, path+withRecords)
+	resp, err := c.openEvents(ctx, conn, path+withRecords, cluster)
 	if olderNode(err) && !c.records {
-		return c.openEvents(ctx, conn, path)
+		return c.openEvents(ctx, conn, path, cluster)
 	}
 	return resp, err
 }
 
-func (c *Client) openEvents(ctx, conn context.Context, url string) (*http.Response, error) {
+func (c *Client) openEvents(ctx, conn context.Context, url string, cluster bft.Hash) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(conn, http.MethodGet, url, nil)
 	if err != nil {
 		return nil, err
 	}
 	req.Header.Set("Accept", "text/event-stream")
+	if !cluster.IsZero() {
+		req.Header.Set(api.ClusterHeader, cluster.String())
+	}
 	return c.roundTrip(ctx, c.reads, req, "text/event-stream")
 }
 

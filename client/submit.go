@@ -133,7 +133,7 @@ func (c *Client) untilAnswered(ctx context.Context, id batch.ValueID, ask func(u
 			}
 			err = fmt.Errorf("%w, and last: %w", ended, err)
 		}
-		if sent && !refusedForGood(err, before) {
+		if sent && (neverSent(err) || !refusedForGood(err, before)) {
 			err = &Unsettled{ID: id, Err: err}
 		}
 		return err
@@ -141,12 +141,12 @@ func (c *Client) untilAnswered(ctx context.Context, id batch.ValueID, ask func(u
 }
 
 // refusedForGood reports whether the value will not be in the log, because the server
-// refused the request itself. If the value is too old, this holds only if no earlier
-// request can have put it into the log.
+// refused the request itself. If the value is too old, or the node is in another cluster, this
+// holds only if no earlier request can have put it into the log.
 func refusedForGood(err error, before bool) bool {
 	var refused *Error
 	return errors.As(err, &refused) && refused.Status < 500 && !refused.Passing() &&
-		(refused.Status != http.StatusGone || !before)
+		(refused.Status != http.StatusGone && refused.Status != http.StatusPreconditionFailed || !before)
 }
 
 // waitPerNode returns how long to wait for one node.

@@ -179,9 +179,11 @@ func readLog(ctx context.Context, node *client.Client, from api.Position, limit 
 func followLog(ctx context.Context, node *client.Client, from api.Position, limit int, each func(api.Entry) error) error {
 	// The stream would wait for a node that is down. This reports an error if it is
 	// down from the start.
-	if _, err := node.Status(ctx); err != nil {
+	status, err := node.Status(ctx)
+	if err != nil {
 		return err
 	}
+	node.Bind(status.Cluster)
 	count := 0
 	for e, err := range node.Stream(ctx, from) {
 		if ctx.Err() != nil {

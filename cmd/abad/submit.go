@@ -81,6 +81,7 @@ func submit(c *cli.Context) error {
 	if err != nil && !busy(err) {
 		return apiError(c.String("api"), err)
 	}
+	node.Bind(status.Cluster) // standard input can last for days
 	var key *coin.PublicKey
 	if c.Bool("verify") {
 		if !c.IsSet("key") {

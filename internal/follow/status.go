@@ -63,6 +63,9 @@ func (v *view) failed(peer bft.ID, err error, lied bool) (first bool) {
 	return first
 }
 
+// Cluster returns the id of the cluster.
+func (f *Follower) Cluster() bft.Hash { return f.conf.Rules.Cluster }
+
 // Status describes the follower in the words of a node. Its peers are those that it asks, in the given
 // order.
 func (f *Follower) Status(context.Context) (s health.Status, err error) {

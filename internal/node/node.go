@@ -220,6 +220,9 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 // Limits returns the limits, defaults filled in.
 func (n *Node) Limits() Limits { return n.config.Limits }
 
+// Cluster returns the id of the cluster.
+func (n *Node) Cluster() bft.Hash { return n.config.Cluster }
+
 // Addr is the address for peers; nil before the node listens.
 func (n *Node) Addr() stdnet.Addr { return n.transport.Addr() }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/rs/cors"
 
 	"abad/api"
+	"abad/bft"
 	"abad/internal/access"
 )
 
@@ -78,6 +79,22 @@ func (s *Server) authorise(w *reply, r *http.Request, role access.Role) error {
 		w.Header().Set("WWW-Authenticate", `Bearer realm="abad", error="insufficient_scope", scope="`+role.String()+`"`)
 		return problemf(http.StatusForbidden, "token %q has the role %s, and this needs %s", grant.Name, grant.Role, role).
 			withHint("use a token with that role")
+	}
+	return nil
+}
+
+// checkCluster refuses a request that is for another cluster: this node has taken the address of one of its nodes.
+func (s *Server) checkCluster(r *http.Request) error {
+	for _, given := range r.Header[api.ClusterHeader] {
+		var wanted bft.Hash
+		if wanted.UnmarshalText([]byte(given)) != nil {
+			return problemf(http.StatusBadRequest, "the header %s: %q is not the id of a cluster", api.ClusterHeader, short(given)).
+				withHint("it has 64 hexadecimal digits, as cluster in /v1/status")
+		}
+		if own := s.source.Cluster(); wanted != own {
+			return problemf(http.StatusPreconditionFailed, "this node is in cluster %s, and the request is for cluster %s", own.Short(), wanted.Short()).
+				withHint("another cluster has this address now: turn to a node of yours")
+		}
 	}
 	return nil
 }
@@ -149,7 +166,7 @@ func (s *Server) crossOrigin(r *http.Request) bool {
 func forwarding(h http.Header) string {
 	for name := range h {
 		switch name {
-		case "Accept", "Accept-Encoding", "Authorization", "Content-Length", "Content-Type", "User-Agent", api.IDHeader:
+		case "Accept", "Accept-Encoding", "Authorization", "Content-Length", "Content-Type", "User-Agent", api.ClusterHeader, api.IDHeader:
 			continue // the usual ones, without a copy in lower case
 		}
 		switch low := strings.ToLower(name); {
@@ -174,8 +191,8 @@ func withCORS(origins []string, next http.Handler) http.Handler {
 	return cors.New(cors.Options{
 		AllowedOrigins: origins,
 		AllowedMethods: []string{http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodDelete},
-		AllowedHeaders: []string{"Authorization", "Content-Type", "Last-Event-ID", api.IDHeader, api.RequestIDHeader},
-		ExposedHeaders: []string{"Retry-After", api.IDHeader, api.RequestIDHeader},
+		AllowedHeaders: []string{"Authorization", "Content-Type", "Last-Event-ID", api.ClusterHeader, api.IDHeader, api.RequestIDHeader},
+		ExposedHeaders: []string{"Retry-After", api.ClusterHeader, api.IDHeader, api.RequestIDHeader},
 		MaxAge:         int(preflightAge.Seconds()),
 	}).Handler(next)
 }

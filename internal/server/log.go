@@ -51,6 +51,7 @@ func (s *Server) getLog(w *reply, r *http.Request) error {
 		return s.readers.full(manyReaders)
 	}
 	defer reserved.release()
+	w.Header().Set(api.ClusterHeader, s.source.Cluster().String())
 	return s.writePage(w, r.Context(), from, limit, records)
 }
 
@@ -152,6 +153,7 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 	if err := s.canStream(from); err != nil {
 		return err
 	}
+	w.Header().Set(api.ClusterHeader, s.source.Cluster().String())
 	if err := sendEvents(w, []byte(streamHead)); err != nil || r.Method == http.MethodHead {
 		return nil
 	}
@@ -281,7 +283,8 @@ func (s *Server) appendSummary(buf []byte, height uint64) []byte {
 		return buf // the client asks for it by itself, and gets the error
 	}
 	h := b.Header
-	return fmt.Appendf(buf, "event: block\ndata: {\"height\":%d,\"era\":%d,\"time\":%d,\"values\":%d}\n\n", h.Epoch, h.Era, h.Time, h.Values)
+	return fmt.Appendf(buf, "event: block\ndata: "+`{"height":%d,"era":%d,"time":%d,"values":%d,"hash":"%s","previous":"%s"}`+"\n\n",
+		h.Epoch, h.Era, h.Time, h.Values, b.Hash(), h.Previous)
 }
 
 func appendEvent(buf []byte, e api.Entry) []byte {

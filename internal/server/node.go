@@ -8,6 +8,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/decision"
 	"abad/internal/node"
@@ -42,6 +43,8 @@ type Source interface {
 	Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error)
 	// WaitCertificate waits until a certificate proves the blocks up to height.
 	WaitCertificate(ctx context.Context, height uint64) error
+	// Cluster is the id of the cluster.
+	Cluster() bft.Hash
 	// PublicKey is the public key of the cluster, 96 bytes.
 	PublicKey() []byte
 	// Send writes blocks for a follower, see [logstore.Reader.Send].

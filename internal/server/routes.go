@@ -163,6 +163,9 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 			return
 		}
 		err := s.authorise(w, r, targets[i].role)
+		if err == nil && targets[i].role != access.Nobody { // who needs no token does not learn the cluster
+			err = s.checkCluster(r)
+		}
 		if err == nil {
 			err = targets[i].handle(w, r)
 		}

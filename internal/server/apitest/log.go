@@ -25,6 +25,8 @@ import (
 type Log struct {
 	server.Node // nil: a log proves nothing, and takes no votes
 
+	cluster bft.Hash
+
 	mu      sync.Mutex
 	changed chan struct{} // closed and replaced at every change
 	blocks  []*ledger.Block
@@ -42,11 +44,16 @@ type Log struct {
 	maxValue int
 	pruned   uint64 // blocks up to here have no values
 	asked    int
+	later    uint64 // milliseconds that the time of blocks has jumped
 }
 
 // New gives an empty log that makes a block of every value at once.
-func New() *Log {
+func New() *Log { return NewIn(bft.Sum([]byte("apitest"))) }
+
+// NewIn is [New] for a cluster with this id.
+func NewIn(cluster bft.Hash) *Log {
 	return &Log{
+		cluster: cluster,
 		changed: make(chan struct{}), maxValue: batch.MaxValue,
 		certs: map[uint64]ledger.Certificate{}, placed: map[batch.Name]node.Receipt{},
 	}
@@ -56,6 +63,9 @@ func (l *Log) lock() func() {
 	l.mu.Lock()
 	return l.mu.Unlock
 }
+
+// Cluster is the id of the cluster.
+func (l *Log) Cluster() bft.Hash { return l.cluster }
 
 // Hold makes values wait for [Log.Commit].
 func (l *Log) Hold() { defer l.lock()(); l.held = true }
@@ -74,6 +84,9 @@ func (l *Log) SetMaxValue(size int) { defer l.lock()(); l.maxValue = size }
 
 // Behind makes the receipts of all later values those of a node that is behind.
 func (l *Log) Behind() { defer l.lock()(); l.behind = true }
+
+// Later makes the time of the next blocks jump.
+func (l *Log) Later(d time.Duration) { defer l.lock()(); l.later += uint64(d.Milliseconds()) }
 
 // Stop makes everything fail with ErrStopped.
 func (l *Log) Stop() { defer l.lock()(); l.stopped = true; l.wake() }
@@ -122,11 +135,12 @@ func (l *Log) commit() {
 		bytes.Add(v)
 	}
 	b := &ledger.Block{Header: ledger.BlockHeader{
-		Version: ledger.BlockVersion, Cluster: bft.Sum([]byte("apitest")), Era: 1, Epoch: height,
-		Time: 1_700_000_000_000 + height, Accepted: []bft.ID{0}, Values: uint64(len(kept)),
+		Version: ledger.BlockVersion, Cluster: l.cluster, Era: 1, Epoch: height,
+		Time: 1_700_000_000_000 + l.later + height, Accepted: []bft.ID{0}, Values: uint64(len(kept)),
 	}}
 	if len(kept) > 0 {
 		b.Batches = []ledger.Taken{{Digest: batch.Digest(bytes.Bytes()), Total: uint32(len(kept))}}
+		b.Header.Root = b.Batches[0].Digest // so that other values give another hash
 	}
 	if height > 1 {
 		b.Header.Previous = l.blocks[height-2].Hash()
@@ -287,7 +301,7 @@ func (l *Log) Status(context.Context) (node.Status, error) {
 		return node.Status{}, node.ErrStopped
 	}
 	s := node.Status{Status: api.Status{
-		Node: 0, Nodes: 4, Faulty: 1, Cluster: bft.Sum([]byte("apitest")), Era: 1, Ended: []bft.Tip{}, NewRules: bft.NewestRules,
+		Node: 0, Nodes: 4, Faulty: 1, Cluster: l.cluster, Era: 1, Ended: []bft.Tip{}, NewRules: bft.NewestRules,
 		First: l.pruned + 1, Height: uint64(len(l.blocks)), Silent: l.silent, Behind: 7, MaxValue: l.maxValue, Started: time.Unix(1_700_000_000, 0).UTC(),
 		Open: []api.Epoch{{Epoch: uint64(len(l.blocks)) + 1, Decided: 2}},
 		Peers: []api.Peer{

@@ -1,0 +1,134 @@
+package client
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptrace"
+	"net/url"
+	"strings"
+	"sync/atomic"
+
+	"abad/api"
+	"abad/bft"
+)
+
+// Bind ties the client to the cluster with this id, which [Client.Status] has. From then on a node of another
+// cluster gets nothing done for it: the error is an [*Error] with status 412, and an [ErrOtherLog]. A program that
+// runs for long needs that, because an address can change hands. The zero id unties the client.
+//
+// Each request names the cluster. Nodes of release 112e69c and before ignore that, so the client also asks for the
+// status before it uses a new connection. Behind a proxy that keeps the connection, such a node goes unnoticed
+// until the next call of Status.
+func (c *Client) Bind(cluster bft.Hash) {
+	if cluster.IsZero() {
+		c.bound.Store(nil)
+		return
+	}
+	b := &binding{cluster: cluster, name: cluster.String()}
+	for _, url := range c.nodes.urls {
+		b.nodes = append(b.nodes, &checked{probe: &Client{nodes: nodes{urls: []string{url}}, reads: c.probes}, turn: make(chan struct{}, 1)})
+	}
+	c.bound.Store(b)
+}
+
+// binding is the cluster of a client.
+type binding struct {
+	cluster bft.Hash
+	name    string // cluster, as in a header
+	nodes   []*checked
+}
+
+// checked says up to which connection a node is known to be in the cluster.
+type checked struct {
+	probe *Client       // of this node alone, and not bound
+	turn  chan struct{} // held by who asks; the others share the answer
+	dials atomic.Uint64 // [Client.dials] before the last request for the status that had the right answer
+}
+
+// nodeOf returns the node that a request goes to.
+func (b *binding) nodeOf(req *http.Request) *checked {
+	for _, node := range b.nodes[1:] {
+		if base, err := url.Parse(node.probe.URL()); err == nil && base.Host == req.URL.Host && strings.HasPrefix(req.URL.Path, base.Path+"/v1/") {
+			return node
+		}
+	}
+	return b.nodes[0]
+}
+
+// check compares the cluster that a node is in.
+func (b *binding) check(cluster bft.Hash) error {
+	if b == nil || cluster == b.cluster {
+		return nil
+	}
+	return &Error{
+		Status:  http.StatusPreconditionFailed,
+		Message: fmt.Sprintf("this node is in cluster %s, and the request is for cluster %s", cluster.Short(), b.cluster.Short()),
+		Hint:    "another cluster has this address now: turn to a node of yours",
+	}
+}
+
+// dial makes a connection, and counts it.
+func (c *Client) dial(ctx context.Context, network, addr string) (net.Conn, error) {
+	conn, err := dialer.DialContext(ctx, network, addr)
+	if err == nil {
+		c.dials.Add(1)
+	}
+	return conn, err
+}
+
+// unsent is why a request did not leave.
+type unsent struct{ error }
+
+func (u unsent) Unwrap() error { return u.error }
+
+// guard returns req for the client's cluster, if it is bound. If the request is kept from a node, stopped gets the
+// reason.
+func (c *Client) guard(req *http.Request, stopped *error) *http.Request {
+	b, ctx := c.bound.Load(), req.Context()
+	if b == nil {
+		return req
+	}
+	req.Header.Set(api.ClusterHeader, b.name)
+	return req.WithContext(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
+		GotConn: func(got httptrace.GotConnInfo) { // in this goroutine, before anything is written
+			if *stopped == nil {
+				*stopped = c.checkNode(ctx, b, b.nodeOf(req))
+			}
+			if *stopped != nil {
+				got.Conn.Close()
+				if req.Body != nil {
+					req.Body.Close() // package http would wait for more of a pipeline's
+				}
+			}
+		},
+	}))
+}
+
+// checkNode asks a node for its cluster, unless it has answered that on a connection that is newer than all others.
+// Those then lead to the same process, or to one that has given up the address.
+func (c *Client) checkNode(ctx context.Context, b *binding, node *checked) error {
+	needed := c.dials.Load()
+	if node.dials.Load() >= needed {
+		return nil
+	}
+	select {
+	case node.turn <- struct{}{}:
+		defer func() { <-node.turn }()
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+	if node.dials.Load() >= needed {
+		return nil
+	}
+	dials := c.dials.Load()
+	s, err := node.probe.Status(ctx)
+	if err == nil {
+		err = b.check(s.Cluster)
+	}
+	if err == nil {
+		node.dials.Store(dials)
+	}
+	return err
+}
