@@ -50,7 +50,7 @@ func (h *Host) attest(ctx context.Context) error {
 
 // say has the node attest a value, and waits for the node if it is away.
 func (h *Host) say(ctx context.Context, topic string, value []byte) error {
-	return h.patiently(ctx, func() error {
+	return h.inOwnLog(ctx, func() error {
 		_, err := h.node.Attest(ctx, topic, value)
 		return err
 	})

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/bft"
 	"abad/client"
 	"abad/internal/pace"
 	"abad/internal/system"
@@ -19,34 +18,57 @@ import (
 // follow applies the log, block after block.
 func (h *Host) follow(ctx context.Context) error {
 	for {
-		err := h.applyStream(ctx)
-		if !notYet(err) {
-			return err
+		err := h.patiently(ctx, func() error { return h.adoptLast(ctx) })
+		if err == nil {
+			err = h.applyStream(ctx)
 		}
-		h.options.Log.Warn("the node lacks blocks that this host has applied; waiting for them", "block", h.machine.Next(), "err", err)
-		if err := pace.Sleep(ctx, time.Second); err != nil {
-			return err
+		switch {
+		case notYet(err):
+			h.options.Log.Warn("the node lacks blocks that this host has applied; waiting for them", "block", h.machine.Next(), "err", err)
+			err = pace.Sleep(ctx, time.Second)
+		case errors.Is(err, errAway):
+			err = pace.Sleep(ctx, awayPause)
+		}
+		if err != nil {
+			return h.explain(ctx, err)
 		}
 	}
 }
 
-func notYet(err error) bool {
-	var refused *client.Error
-	return errors.As(err, &refused) && refused.Status == http.StatusNotFound
+// errAway ends a stream whose node does not answer a question about it. The node that answers next can have another
+// log than what is left of the stream.
+var errAway = errors.New("the node is away")
+
+// awayPause is short, because the new stream waits for the node by itself.
+const awayPause = 50 * time.Millisecond
+
+func hasStatus(err error, status int) bool {
+	refused, ok := errors.AsType[*client.Error](err)
+	return ok && refused.Status == status
+}
+
+func notYet(err error) bool { return hasStatus(err, http.StatusNotFound) }
+
+// away reports whether the node is down or busy.
+func away(err error) bool {
+	refused, ok := errors.AsType[*client.Error](err)
+	return ok && refused.Passing() || errors.Is(err, client.ErrUnreachable)
 }
 
 func (h *Host) applyStream(ctx context.Context) error {
 	var b incoming
+	var at mark
 	for e, err := range h.node.Stream(ctx, api.Position{Block: h.machine.Next()}) {
-		var refused *client.Error
-		if errors.As(err, &refused) && refused.Status == http.StatusGone {
+		if hasStatus(err, http.StatusGone) {
 			return fmt.Errorf("the node no longer has block %d; remove %s, and begin with the state of another host (restore): %w", h.machine.Next(), h.options.Dir, err)
 		}
 		if err != nil {
 			return err
 		}
 		if e.Index == 0 {
-			if b, err = h.beginBlock(ctx, e); err != nil {
+			if b, at, err = h.beginBlock(ctx, e); away(err) {
+				return errAway
+			} else if err != nil {
 				return err
 			}
 		}
@@ -56,6 +78,9 @@ func (h *Host) applyStream(ctx context.Context) error {
 		}
 		b.keepGenuine(h.machine.cluster())
 		h.latest.Store(&latest{b.Time, time.Now()})
+		if err := h.machine.setMark(at); err != nil {
+			return err
+		}
 		if err := h.machine.Apply(ctx, b.Block); err != nil {
 			return err
 		}
@@ -65,26 +90,28 @@ func (h *Host) applyStream(ctx context.Context) error {
 }
 
 // beginBlock begins a block with its first value.
-func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, err error) {
-	height, of := first.Block, first.Of
-	if of == nil { // the node is of an older release
-		err = h.patiently(ctx, func() error {
-			header, err := h.node.Header(ctx, height)
-			of = &api.Summary{Height: height, Era: header.Era, Time: header.Time, Values: header.Values}
-			return err
-		})
+func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, at mark, err error) {
+	of := first.Of
+	if of == nil || of.Hash.IsZero() { // the node is of an older release
+		header, err := h.node.Header(ctx, first.Block)
+		if err != nil {
+			return b, at, err
+		}
+		of = &api.Summary{Height: header.Height, Era: header.Era, Time: header.Time, Values: header.Values, Hash: header.Hash, Previous: header.Previous}
 	}
-	b.Block = Block{Height: height, Era: of.Era, Time: time.UnixMilli(int64(of.Time)).UTC(), Values: of.Values}
-	if err == nil && b.Era != h.machine.written().Era {
-		var status api.Status
-		err = h.patiently(ctx, func() (err error) {
-			status, err = h.node.Status(ctx)
-			return err
-		})
-		err = errors.Join(err, h.checkEra(status.Ended))
+	at = mark{of.Height, of.Era, of.Time, of.Hash}
+	b.Block = Block{Height: of.Height, Era: of.Era, Time: time.UnixMilli(int64(of.Time)).UTC(), Values: of.Values}
+	b.Beacon = func(ctx context.Context) ([32]byte, error) { return h.beacon(ctx, at) }
+	if b.Era != h.machine.written().Era {
+		status, err := h.node.Status(ctx)
+		if err == nil {
+			err = h.checkEra(status.Ended)
+		}
+		if err != nil {
+			return b, at, err
+		}
 	}
-	b.Beacon = func(ctx context.Context) ([32]byte, error) { return h.beacon(ctx, height) }
-	return b, err
+	return b, at, h.checkFollows(ctx, of)
 }
 
 // ErrNoBeacon means that a command needs the randomness of a block, and nobody made that before
@@ -92,13 +119,16 @@ func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, err
 var ErrNoBeacon = errors.New("the randomness of this block was lost when the cluster got a new key")
 
 // beacon returns the randomness of a block, which f+1 nodes make soon after it.
-func (h *Host) beacon(ctx context.Context, height uint64) (random [32]byte, err error) {
+func (h *Host) beacon(ctx context.Context, of mark) (random [32]byte, err error) {
 	for {
 		var c api.Certified
 		err := h.patiently(ctx, func() (err error) {
-			c, err = h.node.Certificate(ctx, height)
+			c, err = h.node.Certificate(ctx, of.Height)
 			return err
 		})
+		if err == nil && c.Hash != of.Hash {
+			return random, of.replacedBy(c.Hash)
+		}
 		if err == nil {
 			data, err := hex.DecodeString(c.Randomness)
 			if copy(random[:], data) < len(random) || err != nil {
@@ -117,19 +147,6 @@ func (h *Host) beacon(ctx context.Context, height uint64) (random [32]byte, err 
 
 // beaconPause is how often to ask for a beacon that is not there yet.
 const beaconPause = 5 * time.Millisecond
-
-// ErrDropped means that the log was reopened, and no longer has what this host has applied.
-var ErrDropped = errors.New("the log was reopened, and has dropped blocks that are in this state")
-
-// checkEra checks that the last block of this state is still in the log, whose earlier eras have
-// ended there. If it was dropped, a later era has its height.
-func (h *Host) checkEra(ended bft.Ended) error {
-	at := h.machine.written()
-	if at.Last == 0 || at.Era >= ended.Of(at.Last) {
-		return nil
-	}
-	return fmt.Errorf("%w, such as block %d; start the host again, and it goes back", ErrDropped, at.Last)
-}
 
 // nodeLink says whether the host reaches its node. If it does not, users are better off at
 // another host: this one takes no commands, and its state grows old.
@@ -202,11 +219,15 @@ func (h *Host) watchNode(ctx context.Context) error {
 		}
 		ask, cancel := context.WithTimeout(ctx, lookWait)
 		status, err := h.node.Status(ask)
-		cancel()
-		h.link.set(err == nil)
-		if err := h.checkEra(status.Ended); err != nil {
-			return err
+		up := err == nil
+		if up {
+			err = h.checkStatus(ask, status)
 		}
+		cancel()
+		if estranged(err) {
+			return h.explain(ctx, err)
+		}
+		h.link.set(up)
 		if err := pace.Sleep(ctx, lookEvery); err != nil {
 			return err
 		}

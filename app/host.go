@@ -141,6 +141,7 @@ func (h *Host) begin(ctx context.Context) error {
 	if err := h.machine.bind(status.Cluster.String()); err != nil {
 		return err
 	}
+	h.node.Bind(status.Cluster)
 	if h.options.Restore != "" && h.machine.Height() == 0 {
 		if err := h.restore(ctx, status.Ended); err != nil {
 			return err
@@ -159,6 +160,9 @@ func (h *Host) begin(ctx context.Context) error {
 	if at := h.machine.written(); at.RulesFrom == 0 && h.options.RulesFrom == 0 && !at.empty() {
 		h.options.Log.Warn("the application has the rules of release 112e69c, under which one command can make hosts differ", "hint", rulesHint)
 	}
+	if err := h.patiently(ctx, func() error { return h.checkLog(ctx) }); err != nil && !notYet(err) {
+		return h.explain(ctx, err)
+	}
 	h.link.set(true)
 	h.begun.Store(true)
 	return nil
@@ -171,9 +175,7 @@ func (h *Host) topic(name string) string { return h.options.Name + "/" + name }
 func (h *Host) patiently(ctx context.Context, ask func() error) error {
 	pause := pace.Backoff{Min: 5 * time.Millisecond, Max: time.Second}
 	for {
-		err := ask()
-		var refused *client.Error
-		if err == nil || errors.As(err, &refused) && !refused.Passing() || errors.Is(err, client.ErrProtocol) {
+		if err := ask(); !away(err) {
 			return err
 		}
 		if err := pause.Wait(ctx); err != nil {

@@ -129,7 +129,7 @@ func (m *Machine) reload() error {
 // bind says which cluster's log this is. The state of another one is refused.
 func (m *Machine) bind(cluster string) error {
 	if m.at.Cluster != "" && m.at.Cluster != cluster {
-		return fmt.Errorf("state in %q: it is from cluster %.8s, and the node is in %.8s", m.config.Dir, m.at.Cluster, cluster)
+		return fmt.Errorf("state in %q: it is from cluster %.8s, and the node is in %.8s; give the host a node of its cluster, or remove the state, and let it begin again in the new one", m.config.Dir, m.at.Cluster, cluster)
 	}
 	m.at.Cluster = cluster
 	m.mu.Lock()
