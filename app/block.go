@@ -148,7 +148,7 @@ func (m *Machine) endBlock(era uint64) error {
 		hash := m.sum.hash()
 		if attested {
 			m.at.Points = [2]point{{height, m.at.Version, era}, m.at.Points[0]}
-			m.unsaid.add([]statement{sizeStatement(m.at.Points[0], m.size), {stateTopic(era, height), []byte(hash.String())}})
+			m.unsaid.add(append(sizeStatements(m.at.Points[0], m.size), statement{stateTopic(era, height), []byte(hash.String())}))
 		}
 		return txn.Set([]byte(numbered(ofHashes, height%keptHashes)), codec.Marshal(stateHash{height, hash}))
 	})

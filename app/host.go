@@ -44,7 +44,7 @@ type Options struct {
 }
 
 // Host runs an application beside a node. It reads the log from the node, and serves users
-// over HTTP. See docs/applications.md for the requests.
+// over HTTP. See docs/users.md for the requests.
 type Host struct {
 	options  Options
 	machine  *Machine

@@ -89,7 +89,7 @@ func (h *Host) verify(text []byte, preview bool) (signed, error) {
 	cluster := h.machine.cluster()
 	switch {
 	case err != nil:
-		return c, refuseCommand(http.StatusBadRequest, err.Error(), "docs/applications.md shows how to make one")
+		return c, refuseCommand(http.StatusBadRequest, err.Error(), "docs/users.md shows how to make one")
 	case c.app != h.options.Name:
 		return c, refuseCommand(http.StatusNotFound, fmt.Sprintf("this is %q, not %q", h.options.Name, c.app), "")
 	case smallOrder(c.From):

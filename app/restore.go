@@ -15,9 +15,12 @@ import (
 	"abad/internal/text"
 )
 
-// sizeStatement says how large the state at a point is, so that a new host knows how much to take from a stranger.
-func sizeStatement(at point, size uint64) statement {
-	return statement{sizeTopic(at.Era, at.Block), strconv.AppendUint(nil, size, 10)}
+// sizeStatements say how large the state at a point is, so that a new host knows how much to take from a stranger.
+func sizeStatements(at point, size uint64) (list []statement) {
+	if at.Block > 0 {
+		list = append(list, statement{sizeTopic(at.Era, at.Block), strconv.AppendUint(nil, size, 10)})
+	}
+	return append(list, statement{sizesTopic, []byte("yes")}) // each time, since nodes forget old topics
 }
 
 func sizeTopic(era, block uint64) string { return stateTopic(era, block) + "/size" }
@@ -31,11 +34,7 @@ func (h *Host) saySizes(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	list := []statement{{sizesTopic, []byte("yes")}}
-	if at.Block > 0 {
-		list = []statement{sizeStatement(at, size), list[0]}
-	}
-	for _, s := range list {
+	for _, s := range sizeStatements(at, size) {
 		_ = h.say(ctx, h.topic(s.topic), s.value) // the node refuses if it has said another size; states are compared, too
 	}
 	return nil

@@ -156,10 +156,10 @@ func newTopics(s *store.Store) (*topics, error) {
 }
 
 // ownerOf returns to whom a topic belongs: what is before the first slash, as with tokens. The states
-// of an application, like shop/state/1/64, count by themselves, and have their order from the log.
+// of an application, like shop/state/1/64, and their sizes count by themselves, and have their order from the log.
 func ownerOf(name string) (owner string, state uint64) {
 	parts := strings.Split(name, "/")
-	if len(parts) == 4 && parts[1] == "state" {
+	if (len(parts) == 4 || len(parts) == 5 && parts[4] == "size") && parts[1] == "state" {
 		era, bad := strconv.ParseUint(parts[2], 10, 16)
 		block, worse := strconv.ParseUint(parts[3], 10, 47)
 		if bad == nil && worse == nil {

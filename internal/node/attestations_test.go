@@ -231,13 +231,13 @@ func TestOldTopicsAreNotContradicted(t *testing.T) {
 		}
 	}
 	shop := []string{"shop/a", "shop/b", "shop/c", "shop/d", "shop/e"}
-	states := []string{"shop/state/1/64", "shop/state/1/128", "shop/state/1/1024", "shop/state/2/64"}
+	states := []string{"shop/state/1/64", "shop/state/1/128", "shop/state/1/1024/size", "shop/state/2/64"}
 	say("v", "release")
 	for range 2 { // after a restart the host says some again
 		say("v", shop...)
 		say("v", states...)
 		for name, want := range map[string]bool{
-			"release": true, "shop/a": false, "shop/e": true, states[0]: false, states[2]: true, states[3]: true,
+			"release": true, "shop/a": false, "shop/e": true, states[0]: false, states[1]: false, states[2]: true, states[3]: true,
 		} {
 			if whole(name) != want {
 				t.Errorf("%s is here: %v", name, !want)

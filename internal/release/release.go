@@ -18,7 +18,7 @@ import (
 // Format is the newest format that this release reads. All kinds of files share the numbers, so one number says
 // enough. The store and the links between nodes have their own.
 //
-//	2  next-members.txt with the line keep-key
+//	2  next-members.txt with the line keep-key; the snapshot of an application under rules 1
 const Format = 2
 
 // NewerError says that only a newer release can read something.
