@@ -69,11 +69,11 @@ var house = []room{
 	{"node", "text codec pace bft batch coin rbc aba acs ledger dkg decision agree attest replica store net wire api proof health logstore logsync"},
 	{"metrics", "store net node"},
 	{"server", "pace system access bft batch coin aba ledger decision agree attest store api proof logstore node"},
-	{"member", "pace access page bft coin ledger dkg store net api proof client home keygen logstore follow node metrics server"},
+	{"member", "text pace access page bft coin ledger dkg store net api proof client home keygen logstore follow node metrics server"},
 	{".", "freeport bft batch decision agree client home logstore node member"},
 
 	// What looks at a cluster.
-	{"survey", "bft api client"},
+	{"survey", "text bft api client"},
 	{"top", "api survey"},
 	{"doctor", "text system release access bft net api client home"},
 

@@ -11,7 +11,6 @@ import (
 	"net"
 	"os"
 	"os/signal"
-	"strings"
 	"syscall"
 	"time"
 
@@ -101,7 +100,7 @@ func (h hinted) Unwrap() error { return h.error }
 
 // say writes one line, which can have the words of a stranger.
 func (p *program) say(kind, line string) {
-	fmt.Fprintf(p.errs, "%s: %s: %s\n", p.name, kind, text.Printable(strings.ReplaceAll(line, "\n", "; ")))
+	fmt.Fprintf(p.errs, "%s: %s: %s\n", p.name, kind, text.OneLine(line))
 }
 
 // flags begins the description of a command. parse checks that so many arguments follow.
@@ -141,7 +140,7 @@ func (p *program) host(ctx context.Context, args []string) error {
 	if err := parseFlags(f, args, 0); err != nil {
 		return err
 	}
-	log := slog.New(slog.NewTextHandler(p.errs, nil))
+	log := slog.New(slog.NewTextHandler(text.NewScreen(p.errs), nil))
 	conf := client.Config{URL: *node, Token: os.Getenv("ABAD_TOKEN")}
 	if *ca != "" {
 		var err error

@@ -94,7 +94,7 @@ func backupStream(c *cli.Context) error {
 		_, left := io.Copy(io.Discard, checked)
 		verdict <- errors.Join(err, left)
 	}()
-	err = api.Backup(c.Context, io.MultiWriter(c.App.Writer, copied))
+	err = api.Backup(c.Context, io.MultiWriter(verbatim(c.App.Writer), copied))
 	copied.Close()
 	if wrong := <-verdict; err == nil && wrong != nil {
 		return fmt.Errorf("what the node has sent: %w", wrong)
@@ -252,7 +252,7 @@ func printReport(c *cli.Context, r node.Report) error {
 		fmt.Fprintf(w, "silent\tthe node has lost its memory\n")
 	}
 	for _, p := range r.Problems {
-		fmt.Fprintf(w, "problem\t%s\n", p)
+		fmt.Fprintf(w, "problem\t%s\n", text.OneLine(p))
 	}
 	return w.Flush()
 }

@@ -103,13 +103,13 @@ func apiError(url string, err error) error {
 	case errors.As(err, &unsettled):
 		return hintf(err, "submit it again with --id %s to find out: it will be in the log once", unsettled.ID)
 	case errors.As(err, &refused) && refused.Status == http.StatusUnauthorized:
-		return hintf(errors.New(plain([]byte(refused.Message))), "give one with --token or ABAD_TOKEN; whoever runs the node makes it with abad token new")
+		return hintf(errors.New(refused.Message), "give one with --token or ABAD_TOKEN; whoever runs the node makes it with abad token new")
 	case errors.As(err, &certificate):
 		return hintf(err, "%s", certificateHint(certificate))
 	case errors.As(err, &refused):
-		err = errors.New(plain([]byte(refused.Message)))
+		err = errors.New(refused.Message)
 		if refused.Hint != "" {
-			err = hintf(err, "%s", plain([]byte(refused.Hint)))
+			err = hintf(err, "%s", refused.Hint)
 		}
 		return err
 	case errors.Is(err, syscall.ECONNREFUSED) && !port.MatchString(url):

@@ -174,14 +174,14 @@ func waitContext(c *cli.Context) (context.Context, context.CancelFunc, error) {
 
 func printDecision(out io.Writer, d client.Decision) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(w, "name\t%s\nstate\t%s\n", plain([]byte(d.Name)), plain([]byte(d.State)))
+	fmt.Fprintf(w, "name\t%s\nstate\t%s\n", plain([]byte(d.Name)), text.Printable(d.State))
 	if d.Value != nil {
 		fmt.Fprintf(w, "value\t%s\n", shownBit(d.Value))
 	}
 	fmt.Fprintf(w, "own vote\t%s\nvotes\t%d heard, %d needed\n", shownBit(d.Vote), d.Votes, d.Needed)
 	fmt.Fprintf(w, "rounds\t%d entered, %s\n", d.Rounds, shownCoins(d.Coins))
 	if d.Proof != nil {
-		fmt.Fprintf(w, "certificate\t%s\n", plain([]byte(d.Proof.Certificate)))
+		fmt.Fprintf(w, "certificate\t%s\n", text.Printable(d.Proof.Certificate))
 	}
 	return w.Flush()
 }
@@ -224,7 +224,7 @@ func listDecisions(c *cli.Context) (err error) {
 				}
 				continue
 			}
-			fmt.Fprintf(w, "%s\t%s\t%s\t%d of %d\t%d\t%d\t%s\n", plain([]byte(d.State)), shownBit(d.Value), shownBit(d.Vote),
+			fmt.Fprintf(w, "%s\t%s\t%s\t%d of %d\t%d\t%d\t%s\n", text.Printable(d.State), shownBit(d.Value), shownBit(d.Vote),
 				d.Votes, d.Needed, d.Rounds, d.Coins, plain([]byte(d.Name)))
 		}
 		from, total = page.Next, page.Total
@@ -289,7 +289,7 @@ func propose(c *cli.Context) error {
 
 func printAgreement(out io.Writer, a client.Agreement) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(w, "name\t%s\nstate\t%s\n", plain([]byte(a.Name)), plain([]byte(a.State)))
+	fmt.Fprintf(w, "name\t%s\nstate\t%s\n", plain([]byte(a.Name)), text.Printable(a.State))
 	if a.State == "agreed" {
 		var nodes []string
 		for _, id := range a.For {
@@ -342,7 +342,7 @@ func attest(c *cli.Context) error {
 
 func printAttestation(out io.Writer, a client.Attestation) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(w, "topic\t%s\nstate\t%s\n", plain([]byte(a.Topic)), plain([]byte(a.State)))
+	fmt.Fprintf(w, "topic\t%s\nstate\t%s\n", plain([]byte(a.Topic)), text.Printable(a.State))
 	if a.State == "attested" {
 		fmt.Fprintf(w, "value\t%s\n", plain(a.Value))
 	} else {

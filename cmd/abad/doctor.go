@@ -22,6 +22,7 @@ import (
 	"abad/internal/member"
 	"abad/internal/node"
 	"abad/internal/survey"
+	"abad/internal/text"
 	"abad/store"
 )
 
@@ -157,15 +158,15 @@ func checkHealth(c *cli.Context) error {
 		return err
 	}
 	defer answer.Body.Close()
-	text, err := io.ReadAll(io.LimitReader(answer.Body, longestHealth))
+	body, err := io.ReadAll(io.LimitReader(answer.Body, longestHealth))
 	if err != nil {
 		return err
 	}
-	said := plain(bytes.TrimSpace(text))
+	said := text.Printable(string(bytes.TrimSpace(body)))
 	if answer.StatusCode != http.StatusOK {
 		var why api.Error
-		if json.Unmarshal(text, &why) == nil && why.Error != "" {
-			said = plain([]byte(why.Error))
+		if json.Unmarshal(body, &why) == nil && why.Error != "" {
+			said = why.Error
 		}
 		return errors.New(said)
 	}

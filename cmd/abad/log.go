@@ -202,18 +202,14 @@ func followLog(ctx context.Context, node *client.Client, from api.Position, limi
 	return nil
 }
 
-// plain returns text as it is if it is a single printable line that does not look
-// quoted. Otherwise it returns the text in quotes.
-func plain(text []byte) string {
-	if len(text) == 0 || text[0] == '"' || !utf8.Valid(text) {
-		return strconv.Quote(string(text))
+// plain shows a value or a name so that a program can get its bytes back, which [text.Printable] does not allow: in
+// quotes, unless it is a single printable line that does not look quoted.
+func plain(value []byte) string {
+	s := string(value)
+	if s == "" || s[0] == '"' || !utf8.Valid(value) || strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsPrint(r) }) {
+		return strconv.Quote(s)
 	}
-	for _, r := range string(text) {
-		if !unicode.IsPrint(r) {
-			return strconv.Quote(string(text))
-		}
-	}
-	return string(text)
+	return s
 }
 
 // Limits of the files that abad verify reads.
@@ -359,7 +355,7 @@ func verifyValue(c *cli.Context, key *coin.PublicKey, claim api.Proof) error {
 	if c.NArg() > 0 {
 		return nil
 	}
-	_, err := c.App.Writer.Write(claim.Value)
+	_, err := verbatim(c.App.Writer).Write(claim.Value)
 	return err
 }
 
@@ -396,6 +392,6 @@ func verifyAttestation(c *cli.Context, key *coin.PublicKey, a api.Attestation) e
 	if c.NArg() > 0 {
 		return nil
 	}
-	_, err := fmt.Fprintln(c.App.Writer, string(a.Value))
+	_, err := fmt.Fprintln(verbatim(c.App.Writer), string(a.Value))
 	return err
 }

@@ -55,12 +55,14 @@ const _ = uint64(stopLimit - lab.StopGrace - time.Second)
 func run(args []string) int {
 	log.SetFlags(0) // what has no logger of its own speaks in our voice
 	log.SetPrefix("abad: ")
+	log.SetOutput(text.NewScreen(os.Stderr))
 	text.Environment("ABAD_")
 	ctx := handleSignals(args)
 	app := newApp()
 	if ofNode(args) {
 		app.ErrWriter = newLogPipe(os.Stderr)
 	}
+	errs := app.ErrWriter
 	err := pace.Within(ctx.Done(), stopLimit, func() error { return dispatch(ctx, app, args) })
 	switch {
 	case err == nil:
@@ -70,11 +72,13 @@ func run(args []string) int {
 	case ctx.Err() != nil && errors.Is(err, context.Canceled):
 		err = interrupted(err)
 	}
-	return printError(app.ErrWriter, err)
+	return printError(errs, err)
 }
 
-// dispatch runs the command of args, or answers the question of a shell.
+// dispatch runs the command of args, or answers the question of a shell. Commands repeat what nodes, peers and files
+// say, so they all write through a screen.
 func dispatch(ctx context.Context, app *cli.App, args []string) error {
+	app.Writer, app.ErrWriter = text.NewScreen(app.Writer), text.NewScreen(app.ErrWriter)
 	if last := len(args) - 1; last > 0 && args[last] == askedByShell {
 		for _, word := range completions(app, args[:last]) {
 			fmt.Fprintln(app.Writer, word)

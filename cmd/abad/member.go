@@ -331,7 +331,7 @@ func askMembers(c *cli.Context) error {
 		} else if member.Since != nil {
 			is += " since " + member.Since.Local().Format("2006-01-02 15:04:05 MST")
 		}
-		fmt.Fprintf(w, "%d\t%s\t%s\n", member.Node, plain([]byte(member.Addr)), is)
+		fmt.Fprintf(w, "%d\t%s\t%s\n", member.Node, text.Printable(member.Addr), is)
 	}
 	fmt.Fprintln(w)
 	printKeys(w, "", eras)
@@ -359,7 +359,7 @@ func printKeys(w io.Writer, prefix string, e api.Eras) {
 		for ; len(eras) > 0 && eras[len(eras)-1].Key == last.Key; eras = eras[:len(eras)-1] {
 			first = eras[len(eras)-1]
 		}
-		key := plain(fmt.Appendf(nil, "%.16s", last.Key))
+		key := text.Printable(fmt.Sprintf("%.16s", last.Key))
 		switch {
 		case shown == 0:
 			fmt.Fprintf(w, "%sthe cluster has the key %s... since era %d\n", prefix, key, first.Era)
@@ -372,14 +372,14 @@ func printKeys(w io.Writer, prefix string, e api.Eras) {
 }
 
 func printChange(w io.Writer, c api.Change, now api.Members) {
-	fmt.Fprintf(w, "\nchange %s\n%d of %d needed members want it\n", plain([]byte(c.Fingerprint)), c.Yes, now.Needed)
+	fmt.Fprintf(w, "\nchange %s\n%d of %d needed members want it\n", text.Printable(c.Fingerprint), c.Yes, now.Needed)
 	if c.KeepKey {
 		fmt.Fprintln(w, "the cluster keeps its key")
 	} else {
 		fmt.Fprintln(w, "the cluster gets a new key")
 	}
 	if c.Error != "" {
-		fmt.Fprintf(w, "it cannot be made: %s\n", plain([]byte(c.Error)))
+		fmt.Fprintf(w, "it cannot be made: %s\n", text.Printable(c.Error))
 	}
 	for i, m := range c.Members {
 		is := ""
@@ -399,15 +399,15 @@ func printChange(w io.Writer, c api.Change, now api.Members) {
 		case m.Node == nil && m.Here:
 			is += ", is here"
 		case m.Node == nil && m.Error != "":
-			is += ", is not here yet: " + plain([]byte(m.Error))
+			is += ", is not here yet: " + text.Printable(m.Error)
 		case m.Node == nil && slices.Contains(c.Wanted, now.Node) && (!c.KeepKey || c.Yes >= now.Needed): // until then the node does not look
 			is += ", is not here yet"
 		}
-		fmt.Fprintf(w, "%d\t%s\t%s\n", i, plain([]byte(m.Addr)), is)
+		fmt.Fprintf(w, "%d\t%s\t%s\n", i, text.Printable(m.Addr), is)
 	}
 	for _, m := range now.Members {
 		if !slices.ContainsFunc(c.Members, func(next api.NextMember) bool { return next.Node != nil && *next.Node == m.Node || next.Addr == m.Addr }) {
-			fmt.Fprintf(w, "-\t%s\tleaves\n", plain([]byte(m.Addr)))
+			fmt.Fprintf(w, "-\t%s\tleaves\n", text.Printable(m.Addr))
 		}
 	}
 }

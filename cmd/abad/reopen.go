@@ -97,7 +97,7 @@ func lookBeforeReopen(c *cli.Context) error {
 			st.home = homes[i].Dir
 		}
 		if errors.Is(a.Err, survey.ErrStranger) {
-			fmt.Fprintf(c.App.ErrWriter, "abad: %s: %v\n", a.Name, a.Err)
+			fmt.Fprintf(c.App.ErrWriter, "abad: %s: %s\n", a.Name, text.OneLine(a.Err.Error()))
 		}
 		if a.Err != nil && st.home != "" {
 			h, err := home.Load(st.home)

@@ -263,7 +263,7 @@ func logLevelCommand() *cli.Command {
 			if err != nil {
 				return apiError(c.String("api"), err)
 			}
-			fmt.Fprintln(c.App.Writer, level)
+			fmt.Fprintln(c.App.Writer, text.Printable(level))
 			return nil
 		},
 	}

@@ -19,6 +19,7 @@ import (
 	"abad/client"
 	"abad/internal/pace"
 	"abad/internal/survey"
+	"abad/internal/text"
 	"abad/internal/top"
 )
 
@@ -166,7 +167,7 @@ func printStatus(out io.Writer, s api.Status) error {
 		} else if p.Error != "" {
 			problem = fmt.Sprintf("%q", p.Error) // the text may come from a faulty peer
 		}
-		fmt.Fprintf(w, "%d\t%s\t%d\t%s\t%s\t%d\t%s\n", p.Node, yesNo(p.Up), p.Height, rtt, p.Addr, p.Faults, problem)
+		fmt.Fprintf(w, "%d\t%s\t%d\t%s\t%s\t%d\t%s\n", p.Node, yesNo(p.Up), p.Height, rtt, text.Printable(p.Addr), p.Faults, problem)
 	}
 	return w.Flush()
 }
@@ -272,7 +273,7 @@ func printSurvey(out io.Writer, s survey.Survey) error {
 	}
 	fmt.Fprintln(out)
 	for _, p := range s.Problems() {
-		fmt.Fprintf(out, "problem: %s\n", p.Text)
+		fmt.Fprintf(out, "problem: %s\n", p)
 	}
 	_, err := fmt.Fprintln(out, s.Verdict())
 	if asked, of := len(s.Answers), s.Nodes(); err == nil && asked < of {
@@ -324,5 +325,5 @@ func showTop(c *cli.Context) error {
 		return err
 	}
 	defer closeTargets(targets)
-	return top.Run(c.Context, targets, c.App.Reader, c.App.Writer)
+	return top.Run(c.Context, targets, c.App.Reader, text.Behind(c.App.Writer))
 }

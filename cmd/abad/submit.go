@@ -293,7 +293,7 @@ func (s *submitter) printOutcome(o outcome) {
 	case !s.many:
 		s.gone = err
 	case ofOneValue(err):
-		fmt.Fprintf(s.errs, "abad: error: value %d: %v\n", s.count, err)
+		fmt.Fprintf(s.errs, "abad: error: value %d: %s\n", s.count, text.OneLine(err.Error()))
 	default:
 		s.gone = fmt.Errorf("value %d: %w", s.count, err)
 	}
@@ -453,7 +453,7 @@ func troubleOf(ctx context.Context, node *client.Client) string {
 	if err != nil || status.Ready {
 		return ""
 	}
-	return strings.Join(status.Unready, "; ")
+	return text.Printable(strings.Join(status.Unready, "; "))
 }
 
 // longWait is how long a command waits before it says why.

@@ -11,10 +11,12 @@ import (
 	"slices"
 	"syscall"
 
+	"github.com/charmbracelet/x/term"
 	"github.com/urfave/cli/v2"
 
 	"abad/internal/home"
 	"abad/internal/release"
+	"abad/internal/sim"
 	"abad/internal/text"
 	"abad/store"
 )
@@ -60,7 +62,11 @@ func printError(w io.Writer, err error) int {
 	if newer, ok := errors.AsType[*release.NewerError](err); ok {
 		err = newer // what else is said about the file is beside the point
 	}
-	fmt.Fprintf(w, "abad: error: %v\n", err)
+	message := err.Error()
+	if !errors.Is(err, sim.ErrInternal) { // which has a stack
+		message = text.OneLine(message)
+	}
+	fmt.Fprintf(text.NewScreen(w), "abad: error: %s\n", message)
 	var hinted hintedError
 	hint := ""
 	if errors.As(err, &hinted) {
@@ -69,7 +75,7 @@ func printError(w io.Writer, err error) int {
 		hint = wayOut(err)
 	}
 	if hint != "" {
-		fmt.Fprintf(w, "abad: hint: %s\n", hint)
+		fmt.Fprintf(w, "abad: hint: %s\n", text.OneLine(hint))
 	}
 	var usage usageError
 	var coded cli.ExitCoder
@@ -175,7 +181,7 @@ func colourful(out io.Writer) bool { return os.Getenv("NO_COLOR") == "" && termi
 
 // terminal reports whether out is a terminal that can rewrite its lines.
 func terminal(out io.Writer) bool {
-	f, ok := out.(*os.File)
+	f, ok := text.Behind(out).(*os.File)
 	if !ok || os.Getenv("TERM") == "dumb" {
 		return false
 	}
@@ -188,7 +194,18 @@ func progress(out io.Writer) (show func(format string, args ...any)) {
 	if !terminal(out) {
 		return func(string, ...any) {}
 	}
-	return func(format string, args ...any) { fmt.Fprintf(out, "\r\x1b[K"+format, args...) }
+	return func(format string, args ...any) {
+		fmt.Fprint(text.Behind(out), "\r\x1b[K", text.Printable(fmt.Sprintf(format, args...)))
+	}
+}
+
+// verbatim returns where to write data that a file or a pipe must get byte for byte. A terminal gets it as text.
+func verbatim(out io.Writer) io.Writer {
+	out = text.Behind(out)
+	if f, ok := out.(*os.File); ok && term.IsTerminal(f.Fd()) {
+		return text.NewScreen(out)
+	}
+	return out
 }
 
 // Wherever a command takes the name of a file, - is standard input or output. [text.Open] reads it.
@@ -224,7 +241,7 @@ func toFile(name string, write func(io.Writer) error) (err error) {
 	case "":
 		return nil
 	case text.Dash:
-		return write(os.Stdout)
+		return write(verbatim(os.Stdout))
 	}
 	file, err := os.Create(name)
 	if err != nil {

@@ -17,6 +17,18 @@ db = sqlite3.connect(file)
 db.execute("CREATE TABLE IF NOT EXISTS words (word TEXT PRIMARY KEY, count INTEGER)")
 db.execute("CREATE TABLE IF NOT EXISTS cursor (position TEXT, number INTEGER)")
 position, number = db.execute("SELECT * FROM cursor").fetchone() or ("1.0", 0)
+db.execute("CREATE TABLE IF NOT EXISTS last (height INTEGER, hash TEXT)")
+last = db.execute("SELECT * FROM last").fetchone()
+
+
+def get(path):
+    with urllib.request.urlopen(f"{api}/v1/{path}") as answer:
+        return json.load(answer)
+
+
+def block_hash(height):
+    """It covers the cluster, and all blocks up to this one."""
+    return get(f"blocks/{height}?certificate=false")["hash"]
 
 
 def attest():
@@ -27,9 +39,17 @@ def attest():
 
 
 while True:
-    with urllib.request.urlopen(f"{api}/v1/log?from={position}") as answer:
-        page = json.load(answer)
+    page = get(f"log?from={position}")
+    if last and page["height"] < last[0]:
+        sys.exit(f"the node lacks block {last[0]}: try again when it has caught up")
+    if last and block_hash(last[0]) != last[1]:
+        sys.exit(f"the node has another log than the one that was counted: remove {file}, and begin again")
     with db:  # counts and cursor change together, or not at all
+        if page["values"]:
+            height = page["values"][-1]["block"]
+            last = (height, block_hash(height))
+            db.execute("DELETE FROM last")
+            db.execute("INSERT INTO last VALUES (?, ?)", last)
         for entry in page["values"]:
             for word in base64.b64decode(entry["value"]).decode(errors="replace").split():
                 db.execute("INSERT INTO words VALUES (?, 1) ON CONFLICT DO UPDATE SET count = count + 1", [word])
@@ -43,4 +63,4 @@ while True:
         break
 
 for word, count in db.execute("SELECT * FROM words ORDER BY count DESC, word LIMIT 3"):
-    print(count, word)
+    print(count, word if word.isprintable() else ascii(word))  # a terminal would obey it

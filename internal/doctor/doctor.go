@@ -217,11 +217,11 @@ func (r Report) Print(out io.Writer) error {
 		wide = max(wide, len(f.Check))
 	}
 	for _, f := range r {
-		if _, err := fmt.Fprintf(out, "%-4s  %-*s  %s\n", f.Level, wide, f.Check, f.Text); err != nil {
+		if _, err := fmt.Fprintf(out, "%-4s  %-*s  %s\n", f.Level, wide, f.Check, text.OneLine(f.Text)); err != nil {
 			return err
 		}
 		if f.Do != "" {
-			if _, err := fmt.Fprintf(out, "%s> %s\n", strings.Repeat(" ", 4+2+wide+2), f.Do); err != nil {
+			if _, err := fmt.Fprintf(out, "%s> %s\n", strings.Repeat(" ", 4+2+wide+2), text.OneLine(f.Do)); err != nil {
 				return err
 			}
 		}

@@ -17,6 +17,7 @@ import (
 	"abad/coin"
 	"abad/internal/home"
 	"abad/internal/node"
+	"abad/internal/text"
 )
 
 // Options has what is not in a home. The first five are those of abad.Options.
@@ -42,6 +43,7 @@ func (o Options) logger(conf home.Config) (*slog.Logger, *slog.LevelVar) {
 	if out == nil {
 		out = os.Stderr
 	}
+	out = text.NewScreen(out) // slog lets DEL pass, and in JSON also C1 controls and what turns the direction
 	switch {
 	case o.Log != nil:
 		return o.Log, level

@@ -14,6 +14,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/text"
 )
 
 // MaxUncertified is the normal limit for blocks without a certificate. Until a block
@@ -26,6 +27,9 @@ type Problem struct {
 	Nodes []int // nodes that have the problem, ascending; a link has two
 	Text  string
 }
+
+// String returns the text as a line for a terminal. Parts of it are what nodes say.
+func (p Problem) String() string { return text.OneLine(p.Text) }
 
 // Problems lists all problems, the worst first.
 func (s *Survey) Problems() []Problem {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/text"
 )
 
 // Row is a row of the table, for one node.
@@ -27,7 +28,7 @@ func (s *Survey) Rows() []Row {
 }
 
 func (s *Survey) row(a Answer) Row {
-	r := Row{Node: "?", State: "no answer", Height: "-", Certified: "-", Open: "-", RTT: "-", Faults: "-", Name: a.Name}
+	r := Row{Node: "?", State: "no answer", Height: "-", Certified: "-", Open: "-", RTT: "-", Faults: "-", Name: text.Printable(a.Name)}
 	if a.Node >= 0 {
 		r.Node = fmt.Sprint(a.Node)
 	}

@@ -118,7 +118,7 @@ func (m Model) verdict(s *Sample) string {
 func (m Model) problems(s *Sample) []string {
 	var lines []string
 	for _, p := range s.Survey.Problems() {
-		lines = append(lines, yellow.Render("problem: ")+p.Text)
+		lines = append(lines, yellow.Render("problem: ")+p.String())
 	}
 	return lines
 }

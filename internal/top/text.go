@@ -115,7 +115,7 @@ func (s Sample) Print(out io.Writer) error {
 		return err
 	}
 	for _, p := range s.Survey.Problems() {
-		fmt.Fprintf(&b, "problem: %s\n", p.Text)
+		fmt.Fprintf(&b, "problem: %s\n", p)
 	}
 	if s.Reporter >= 0 {
 		fmt.Fprintf(&b, "\nnode %d, last %d seconds: %s, block latency %s\n", s.Reporter, recent, s.speedLine(), s.latencyLine())
