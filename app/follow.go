@@ -197,16 +197,20 @@ const (
 // change it.
 var minFree uint64 = 64 << 20
 
+// freeSpace is changed by tests.
+var freeSpace = system.FreeSpace
+
 // ErrFull means that the disk is nearly full.
 var ErrFull = errors.New("the disk is nearly full; nothing is lost: start the host when there is room")
 
-func (h *Host) checkFreeSpace() error {
+// checkFreeSpace looks whether there is room for so many bytes, and minFree besides.
+func (h *Host) checkFreeSpace(more uint64) error {
 	if h.options.Dir == "" {
 		return nil
 	}
-	free, err := system.FreeSpace(h.options.Dir)
-	if err == nil && free < minFree {
-		err = fmt.Errorf("%w: %s has %d MiB, and needs %d", ErrFull, h.options.Dir, free>>20, minFree>>20)
+	free, err := freeSpace(h.options.Dir)
+	if err == nil && (free < minFree || free-minFree < more) {
+		err = fmt.Errorf("%w: %s has %d MiB, and needs %d", ErrFull, h.options.Dir, free>>20, minFree>>20+more>>20)
 	}
 	return err
 }
@@ -214,7 +218,7 @@ func (h *Host) checkFreeSpace() error {
 // watchNode watches the node and the disk.
 func (h *Host) watchNode(ctx context.Context) error {
 	for {
-		if err := h.checkFreeSpace(); err != nil {
+		if err := h.checkFreeSpace(0); err != nil {
 			return err
 		}
 		ask, cancel := context.WithTimeout(ctx, lookWait)

@@ -109,7 +109,7 @@ func (h *Host) watchDatabase(ctx context.Context) error {
 }
 
 func (h *Host) run(ctx context.Context) error {
-	err := h.checkFreeSpace()
+	err := h.checkFreeSpace(0)
 	if err == nil {
 		err = h.begin(ctx)
 	}

@@ -82,7 +82,8 @@ func (p *program) main(ctx context.Context, args []string) (code int) {
 		hint = hinted.hint
 	}
 	if errors.Is(err, ErrDiffers) {
-		hint = "if the program no longer has the rules of old blocks, let it begin with the state of a host that goes on: -restore URL. If other hosts have -rules-from, this one needs the same"
+		hint = "if the program no longer has the rules of old blocks, let it begin with the state of a host that goes on: -restore URL. " +
+			"If other hosts have -rules-from, this one needs the same; if they are of release 112e69c, it needs one far ahead"
 	}
 	if hint != "" {
 		p.say("hint", hint)

@@ -103,15 +103,16 @@ type hearing struct {
 const (
 	// hedgeAfter is how long hosts have before one more is asked.
 	hedgeAfter = time.Second
-	// turnWait is how long a second opinion can take, where one voice will do. Nobody waits for a host that has missed it
-	// during silentFor.
-	turnWait  = 5 * time.Second
-	silentFor = 30 * time.Second
+	silentFor  = 30 * time.Second // see turnWait
 	// attemptWait is longer than a host waits for a command.
 	attemptWait = commandWait + 10*time.Second
 	maxPause    = time.Second
 	maxHeader   = 16 << 10
 )
+
+// turnWait is how long a second opinion can take, where one voice will do. Nobody waits for a host that has missed it
+// during silentFor. Tests change it.
+var turnWait = 5 * time.Second
 
 // report is an answer of a host, or why there was none this time.
 type report struct {

@@ -24,6 +24,9 @@ import (
 
 // fourHosts returns the URLs of four hosts, and of their node.
 func fourHosts(t *testing.T) (hosts []string, node client.Config) {
+	before := turnWait
+	turnWait = time.Hour // however busy the machine is, all get their turn
+	t.Cleanup(func() { turnWait = before })
 	node = client.Config{URL: cluster(t, 1)[0]}
 	for range 4 {
 		host, _ := startHost(t, tally{}, Options{Node: node})

@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"time"
 
+	"abad/api"
 	"abad/bft"
-	"abad/internal/system"
 	"abad/internal/text"
 )
 
@@ -79,7 +79,7 @@ func (h *Host) restoreFrom(ctx context.Context, from string, ended bft.Ended) er
 		}
 		return nil
 	}
-	if err := errors.Join(attested(head.Block, head.Hash), h.roomFor(size)); err != nil {
+	if err := errors.Join(attested(head.Block, head.Hash), h.checkFreeSpace(size)); err != nil {
 		return err
 	}
 	var looked uint64
@@ -95,7 +95,7 @@ func (h *Host) restoreFrom(ctx context.Context, from string, ended bft.Ended) er
 			told = time.Now()
 			h.options.Log.Info("restoring", "from", from, "MiB", got>>20, "of", size>>20)
 		}
-		return h.roomFor(0)
+		return h.checkFreeSpace(0)
 	})
 }
 
@@ -113,7 +113,15 @@ func (h *Host) vouched(ctx context.Context, era, block uint64) (hash string, siz
 	if err != nil {
 		return "", 0, fmt.Errorf("the cluster does not attest a state after block %d: %w", block, err)
 	}
-	if !h.sizesSaid(ctx) {
+	var sizes api.Attestation
+	err = h.patiently(ctx, func() (err error) {
+		sizes, err = h.node.Attestation(ctx, h.topic(sizesTopic))
+		return err
+	})
+	if err != nil && !notYet(err) {
+		return "", 0, err
+	}
+	if sizes.State != "attested" {
 		h.options.Log.Warn("too few hosts are of a release that attests the size of a snapshot: only the disk limits it")
 		return string(state.Value), 0, nil
 	}
@@ -125,30 +133,6 @@ func (h *Host) vouched(ctx context.Context, era, block uint64) (hash string, siz
 		return "", 0, fmt.Errorf("the cluster does not attest the size of the state after block %d: %w", block, err)
 	}
 	return string(state.Value), max(size, 1), nil
-}
-
-// sizesWait is for a node that has to ask its peers.
-const sizesWait = 2 * time.Second
-
-func (h *Host) sizesSaid(ctx context.Context) bool {
-	ctx, cancel := context.WithTimeout(ctx, sizesWait)
-	defer cancel()
-	_, err := h.node.WaitAttestation(ctx, h.topic(sizesTopic))
-	return err == nil
-}
-
-// freeSpace is changed by tests.
-var freeSpace = system.FreeSpace
-
-func (h *Host) roomFor(size uint64) error {
-	if h.options.Dir == "" {
-		return nil
-	}
-	free, err := freeSpace(h.options.Dir)
-	if err == nil && free < minFree+size {
-		err = fmt.Errorf("%w: %s has %d MiB, and needs %d for the snapshot", ErrFull, h.options.Dir, free>>20, (minFree+size)>>20)
-	}
-	return err
 }
 
 // A host has pieceWait for each piece of a snapshot, so one that sends a byte now and then is left.
