@@ -18,11 +18,13 @@ import (
 type Arena struct{}
 
 const (
-	boards     = app.Table[Board]("board") // there is one
+	boards     = app.Table[Board]("board")   // there is one
+	entered    = app.Table[int64]("entered") // by player, until the last look at him: when, in milliseconds
 	maxPlayers = 8
-	moveTime   = 100         // milliseconds
-	burst      = 300         // so much earlier a move may come, because the network is not even
-	patience   = time.Minute // then a player who does nothing has to go
+	moveTime   = 100             // milliseconds
+	burst      = 300             // so much earlier a move may come, because the network is not even
+	patience   = time.Minute     // then a player who does nothing has to go
+	turn       = 5 * time.Minute // then a player has to give way if the arena is full
 )
 
 type order struct {
@@ -37,6 +39,9 @@ func (Arena) Apply(tx *app.Tx, c app.Command) (any, error) {
 	if err := c.Decode(&o); err != nil {
 		return nil, err
 	}
+	if c.Rules >= 1 && o.Move != int(int32(o.Move)) {
+		return nil, errors.New("no game has so many moves") // a host with 32 bits cannot even read it
+	}
 	b, _ := boards.Get(tx, "")
 	now := c.Time.UnixMilli()
 	var result any
@@ -46,11 +51,9 @@ func (Arena) Apply(tx *app.Tx, c app.Command) (any, error) {
 	case o.Do == "join" && i >= 0:
 		return nil, nil // he is in
 	case o.Do == "join":
-		if len(b.Players) == maxPlayers {
-			return nil, errors.New("the arena is full; wait until somebody leaves")
+		if err := b.join(tx, c); err != nil {
+			return nil, err
 		}
-		b.Players = append(b.Players, Player{Key: c.From, Colour: b.colour(), Tile: b.anywhere(tx), Busy: now})
-		tx.Wake(c.Time.Add(patience), order{Do: "look", Key: c.From})
 	case o.Do == "move" && i >= 0:
 		p := &b.Players[i]
 		if o.Move <= p.Last {
@@ -66,6 +69,25 @@ func (Arena) Apply(tx *app.Tx, c app.Command) (any, error) {
 	}
 	boards.Put(tx, "", b)
 	return result, nil
+}
+
+// join lets a player in. Nobody has a place for ever, or eight keys would close the arena.
+func (b *Board) join(tx *app.Tx, c app.Command) error {
+	now := c.Time.UnixMilli()
+	if len(b.Players) == maxPlayers {
+		if since, _ := entered.Get(tx, b.Players[0].Key); c.Rules == 0 || now < since+turn.Milliseconds() {
+			return errors.New("the arena is full; wait until somebody leaves")
+		}
+		b.Players = b.Players[1:]
+	}
+	b.Players = append(b.Players, Player{Key: c.From, Colour: b.colour(), Tile: b.anywhere(tx), Busy: now})
+	if _, watched := entered.Get(tx, c.From); !watched {
+		tx.Wake(c.Time.Add(patience), order{Do: "look", Key: c.From})
+	}
+	if c.Rules >= 1 {
+		entered.Put(tx, c.From, now)
+	}
+	return nil
 }
 
 func (b *Board) find(key string) int {
@@ -84,11 +106,14 @@ func (p *Player) ready(now int64) bool {
 // expire removes a player who does nothing, or looks again later.
 func (b *Board) expire(tx *app.Tx, key string, now time.Time) {
 	i := b.find(key)
-	if end := time.UnixMilli(b.Players[i].Busy).Add(patience); end.After(now) {
-		tx.Wake(end, order{Do: "look", Key: key})
-		return
+	if i >= 0 { // else he has given way
+		if end := time.UnixMilli(b.Players[i].Busy).Add(patience); end.After(now) {
+			tx.Wake(end, order{Do: "look", Key: key})
+			return
+		}
+		b.Players = slices.Delete(b.Players, i, i+1)
 	}
-	b.Players = slices.Delete(b.Players, i, i+1)
+	entered.Delete(tx, key)
 }
 
 // colour returns the first that nobody has.

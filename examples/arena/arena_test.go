@@ -50,6 +50,42 @@ func TestArena(t *testing.T) {
 	}
 }
 
+func TestNobodyStaysForEver(t *testing.T) {
+	run := apptest.New(t, Arena{})
+	for i := range maxPlayers {
+		run.Do(fmt.Sprint("player", i), order{Do: "join"})
+	}
+	for round := 1; round <= int(turn/(patience/2)); round++ {
+		if _, err := run.Do("alice", order{Do: "join"}); err == nil && round < int(turn/patience) {
+			t.Fatal("somebody had to give way before his turn was over")
+		}
+		for i := range maxPlayers {
+			run.Do(fmt.Sprint("player", i), order{Do: "move", Move: round})
+		}
+		run.Pass(patience / 2)
+	}
+	run.Do("alice", order{Do: "join"})
+	if b := look(t, run); b.find("alice") < 0 || b.find("player0") >= 0 || len(b.Players) != maxPlayers {
+		t.Error(b.Players)
+	}
+	run.Pass(2 * patience)
+	run.Read(func(v app.View) {
+		for key := range entered.All(v) {
+			t.Errorf("%s has gone, and is still watched", key)
+		}
+	})
+}
+
+func TestMovesFit32Bits(t *testing.T) {
+	run := apptest.New(t, Arena{})
+	run.Do("alice", order{Do: "join"})
+	for _, move := range []int64{1<<31 - 1, 1 << 31} {
+		if _, err := run.Do("alice", map[string]any{"do": "move", "move": move}); (err == nil) != (move < 1<<31) {
+			t.Errorf("move %d: %v", move, err)
+		}
+	}
+}
+
 // A script cannot run faster than the others.
 func TestTenMovesASecond(t *testing.T) {
 	var p Player
@@ -75,7 +111,7 @@ func TestArenaIsTheSameEverywhere(t *testing.T) {
 		}
 		return from, order{Do: "move", Way: []string{"left", "right", "up", "down", "?"}[r.IntN(5)], Move: moves - r.IntN(3)}
 	}
-	apptest.Check(t, func() app.App { return Arena{} }, next, func(v app.View) error {
+	apptest.Audit(t, func() app.App { return Arena{} }, next, func(v app.View, _ []apptest.Event) error {
 		b, _ := boards.Get(v, "")
 		on := map[Tile]string{}
 		for _, p := range b.Players {

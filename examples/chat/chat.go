@@ -46,17 +46,20 @@ const (
 	devices  = app.Table[Device]("device") // by its key
 	people   = app.Table[bool]("person")
 	rooms    = app.Table[Room]("room")
-	messages = app.Table[Message]("message")
+	messages = app.Table[Message]("message") // by room and number
+	lively   = app.Table[[]string]("lively") // there is one: names of rooms, the last that was written in first
 )
 
-// message is the id of a message.
-func message(room string, n int) string { return fmt.Sprintf("%s/%09d", room, n) }
+// numbered is the id of a message in its room.
+func numbered(n int) string { return fmt.Sprintf("%09d", n) }
 
+// Keys and names cost nothing, so one user could take all of anything that is limited, whatever each may
+// have. The limits are on what is listed, and the oldest gives way.
 const (
 	maxText  = 2000 // bytes
-	maxMuted = 100
-	maxRooms = 100
-	page     = 50 // messages in an answer
+	maxMuted = 100  // in a room
+	maxRooms = 100  // in the lobby's list
+	page     = 50   // messages in an answer
 )
 
 // names are short and without look-alikes, so that nobody can pass for somebody else.
@@ -72,19 +75,38 @@ type order struct {
 	Login   *Login
 }
 
+// decode reads a command. Under rules 0 the text of its error is part of the state, and names the type.
+func decode(c app.Command) (o order, m making, err error) {
+	if c.Rules == 0 {
+		err = c.Decode(&o)
+		return o, m, err
+	}
+	var all struct {
+		order
+		Making making
+	}
+	if err = c.Decode(&all); err == nil && all.Message != int(int32(all.Message)) {
+		err = errors.New("there is no such message") // a host with 32 bits cannot even read it
+	}
+	return all.order, all.Making, err
+}
+
 func (Chat) Apply(tx *app.Tx, c app.Command) (any, error) {
-	var o order
-	if err := c.Decode(&o); err != nil {
+	o, made, err := decode(c)
+	if err != nil {
 		return nil, err
 	}
 	device, _ := devices.Get(tx, c.From)
 	me := device.Owner
+	if c.Rules >= 1 {
+		me = device.checked().Owner
+	}
 	if me == "" {
 		switch {
 		case o.Do == "join":
 			return o.Name, join(tx, c.From, device, o.Name)
 		case o.Do == "login" && o.Login != nil:
-			return login(tx, c.From, device, *o.Login)
+			return login(tx, c, device, *o.Login)
 		}
 		return nil, errors.New("choose a name first, or log in")
 	}
@@ -94,15 +116,23 @@ func (Chat) Apply(tx *app.Tx, c app.Command) (any, error) {
 		devices.Put(tx, c.From, device)
 		return nil, nil
 	case "passkey":
-		return nil, addPasskey(tx, me, o.Passkey)
+		return nil, addPasskey(tx, c, me, o.Passkey, made)
 	case "write":
-		return write(tx, me, o.Room, o.Text, c.Time.UnixMilli())
+		return write(tx, c, me, o.Room, o.Text)
 	case "hide":
-		return nil, hide(tx, me, o.Room, o.Message)
+		return nil, hide(tx, c, me, o.Room, o.Message)
 	case "mute", "unmute":
-		return nil, mute(tx, me, o.Room, o.Name, o.Do == "mute")
+		return nil, mute(tx, c, me, o.Room, o.Name, o.Do == "mute")
 	}
 	return nil, errors.New("this is not possible")
+}
+
+// checked logs a device out whose owner has never joined. Under rules 0 a passkey could make one up.
+func (d Device) checked() Device {
+	if !names.MatchString(d.Owner) {
+		d.Owner = ""
+	}
+	return d
 }
 
 func join(tx *app.Tx, key string, device Device, name string) error {
@@ -118,7 +148,7 @@ func join(tx *app.Tx, key string, device Device, name string) error {
 	return nil
 }
 
-func write(tx *app.Tx, me, room, text string, now int64) (number int, err error) {
+func write(tx *app.Tx, c app.Command, me, room, text string) (number int, err error) {
 	if !names.MatchString(room) {
 		return 0, errors.New("the name of a room has up to 16 letters from a to z, or digits")
 	}
@@ -126,32 +156,50 @@ func write(tx *app.Tx, me, room, text string, now int64) (number int, err error)
 		return 0, fmt.Errorf("a message has 1 to %d bytes", maxText)
 	}
 	r, old := rooms.Get(tx, room)
-	if !old && len(lobby(tx, "").Rooms) == maxRooms {
+	if c.Rules == 0 && !old && len(listed(tx)) == maxRooms {
 		return 0, fmt.Errorf("there are %d rooms already; use one of them", maxRooms)
 	}
 	if slices.Contains(r.Muted, me) {
 		return 0, fmt.Errorf("%s has muted you here", r.Owner)
 	}
+	if c.Rules >= 1 {
+		others := slices.DeleteFunc(listed(tx), func(name string) bool { return name == room })
+		lively.Put(tx, "", append([]string{room}, others[:min(len(others), maxRooms-1)]...))
+	}
 	r.Name, r.Owner = room, cmp.Or(r.Owner, me)
 	r.Last++
 	r.change(tx)
-	messages.Put(tx, message(room, r.Last), Message{By: me, Text: text, Time: now})
+	messages.In(room).Put(tx, numbered(r.Last), Message{By: me, Text: text, Time: c.Time.UnixMilli()})
 	return r.Last, nil
 }
 
-func hide(tx *app.Tx, me, room string, n int) error {
+// listed returns the names of the rooms in the lobby's list.
+func listed(v app.View) []string {
+	list, ok := lively.Get(v, "")
+	if !ok { // under rules 0 there are no others
+		for name := range rooms.All(v) {
+			list = append(list, name)
+		}
+	}
+	return list
+}
+
+func hide(tx *app.Tx, c app.Command, me, room string, n int) error {
 	r, _ := rooms.Get(tx, room)
-	m, ok := messages.Get(tx, message(room, n))
+	m, ok := messages.In(room).Get(tx, numbered(n))
 	if !ok || me != r.Owner && me != m.By {
 		return errors.New("you can hide your own messages, and all in a room of yours")
 	}
+	if c.Rules >= 1 && m.Hidden != "" {
+		return errors.New("this message is hidden already")
+	}
 	m.Text, m.Hidden = "", me
-	messages.Put(tx, message(room, n), m)
+	messages.In(room).Put(tx, numbered(n), m)
 	r.change(tx)
 	return nil
 }
 
-func mute(tx *app.Tx, me, room, name string, on bool) error {
+func mute(tx *app.Tx, c app.Command, me, room, name string, on bool) error {
 	r, _ := rooms.Get(tx, room)
 	if me != r.Owner || name == me {
 		return errors.New("the owner of a room can mute others there")
@@ -163,9 +211,10 @@ func mute(tx *app.Tx, me, room, name string, on bool) error {
 	if on {
 		r.Muted = append(r.Muted, name)
 	}
-	if len(r.Muted) > maxMuted {
+	if c.Rules == 0 && len(r.Muted) > maxMuted {
 		return fmt.Errorf("%d are muted already", maxMuted)
 	}
+	r.Muted = r.Muted[max(0, len(r.Muted)-maxMuted):]
 	r.change(tx)
 	return nil
 }
@@ -175,10 +224,11 @@ func (r Room) change(tx *app.Tx) {
 	rooms.Put(tx, r.Name, r)
 }
 
-// Lobby is the answer to the question "".
+// Lobby is the answer to the question "", with key=KEY of a device.
 type Lobby struct {
 	Me    Device `json:"me"`
-	Rooms []Room `json:"rooms"`
+	Rooms []Room `json:"rooms"`          // those that were written in last, and the one that was asked for
+	Here  *Part  `json:"here,omitempty"` // with room=tea: the end of that room
 }
 
 // Part is the answer to the name of a room.
@@ -190,26 +240,36 @@ type Part struct {
 // Ask returns the end of a room, or with before=120 what is before message 120.
 func (Chat) Ask(v app.View, room string, args url.Values) (any, error) {
 	if room == "" {
-		return lobby(v, args.Get("key")), nil
+		return lobby(v, args.Get("key"), args.Get("room")), nil
 	}
+	return part(v, room, args.Get("before")), nil
+}
+
+func part(v app.View, room, upTo string) Part {
 	r, _ := rooms.Get(v, room)
 	end := r.Last + 1
-	if before, err := strconv.Atoi(args.Get("before")); err == nil {
+	if before, err := strconv.Atoi(upTo); err == nil {
 		end = min(max(before, 1), end)
 	}
 	p := Part{First: max(1, end-page), Messages: []Message{}}
 	for n := p.First; n < end; n++ {
-		m, _ := messages.Get(v, message(room, n))
+		m, _ := messages.In(room).Get(v, numbered(n))
 		p.Messages = append(p.Messages, m)
 	}
-	return p, nil
+	return p
 }
 
-func lobby(v app.View, key string) Lobby {
-	l := Lobby{Rooms: []Room{}}
-	l.Me, _ = devices.Get(v, key)
-	for _, r := range rooms.All(v) {
-		l.Rooms = append(l.Rooms, r)
+func lobby(v app.View, key, room string) Lobby {
+	device, _ := devices.Get(v, key)
+	l := Lobby{Me: device.checked(), Rooms: []Room{}}
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(append(listed(v), room)))) {
+		if r, is := rooms.Get(v, name); is {
+			l.Rooms = append(l.Rooms, r)
+		}
+	}
+	if room != "" {
+		here := part(v, room, "")
+		l.Here = &here
 	}
 	return l
 }

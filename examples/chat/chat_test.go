@@ -1,15 +1,9 @@
 package chat
 
 import (
-	"crypto/ecdsa"
-	"crypto/elliptic"
-	"crypto/rand"
-	"crypto/sha256"
-	"crypto/x509"
-	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	mathrand "math/rand/v2"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -17,41 +11,6 @@ import (
 	"abad/app"
 	"abad/app/apptest"
 )
-
-// phone makes and uses passkeys.
-type phone struct{ key *ecdsa.PrivateKey }
-
-func newPhone(t *testing.T) phone {
-	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return phone{key}
-}
-
-func (p phone) passkey(t *testing.T) map[string]any {
-	der, err := x509.MarshalPKIXPublicKey(&p.key.PublicKey)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return map[string]any{"do": "passkey", "passkey": Passkey{ID: "phone", Key: der, Domain: "localhost"}}
-}
-
-// login signs what a browser would have signed for a page that wants to log this key in.
-func (p phone) login(t *testing.T, key, domain, kind string, flags byte) map[string]any {
-	client, err := json.Marshal(map[string]string{"type": kind, "challenge": base64.RawURLEncoding.EncodeToString([]byte(challenge(key, Device{}))), "origin": "http://localhost:7601"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	hash, text := sha256.Sum256([]byte(domain)), sha256.Sum256(client)
-	authenticator := append(hash[:], flags, 0, 0, 0, 0)
-	signed := sha256.Sum256(slices.Concat(authenticator, text[:]))
-	signature, err := ecdsa.SignASN1(rand.Reader, p.key, signed[:])
-	if err != nil {
-		t.Fatal(err)
-	}
-	return map[string]any{"do": "login", "login": Login{"alice", "phone", client, authenticator, signature}}
-}
 
 func TestChat(t *testing.T) {
 	run := apptest.New(t, Chat{})
@@ -75,6 +34,9 @@ func TestChat(t *testing.T) {
 	do("other", `{"do":"hide","room":"tea","message":1}`, "you can hide your own")
 	do("other", `{"do":"mute","room":"tea","name":"alice"}`, "the owner of a room")
 	do("laptop", `{"do":"hide","room":"tea","message":2}`, "null")
+	do("other", `{"do":"hide","room":"tea","message":2}`, "hidden already") // he would say that he has done it
+	do("other", `{"do":"write","room":"tea","text":"x","message":2147483648}`, "message")
+	do("other", `{"do":"write","room":"tea","text":"I pay 1","TEXT":"I pay 1000"}`, "not understood")
 	do("laptop", `{"do":"mute","room":"tea","name":"bob"}`, "null")
 	do("other", `{"do":"write","room":"tea","text":"but"}`, "alice has muted you here")
 	do("laptop", `{"do":"unmute","room":"tea","name":"bob"}`, "null")
@@ -88,56 +50,62 @@ func TestChat(t *testing.T) {
 	}
 }
 
-func TestRoomsAreLimited(t *testing.T) {
-	run := apptest.New(t, Chat{})
-	run.Do("laptop", order{Do: "join", Name: "alice"})
-	for i := range maxRooms + 1 {
-		if _, err := run.Do("laptop", order{Do: "write", Room: fmt.Sprint("r", i), Text: "hello"}); (err != nil) != (i == maxRooms) {
-			t.Errorf("room %d: %v", i, err)
-		}
-	}
-	if _, err := run.Do("laptop", order{Do: "write", Room: "r0", Text: "hello"}); err != nil {
-		t.Error("the others stay open:", err)
+// must has a user carry out a command that counts.
+func must(t *testing.T, run *apptest.Run, from string, body any) {
+	t.Helper()
+	if _, err := run.Do(from, body); err != nil {
+		t.Fatalf("%s: %.200v: %v", from, body, err)
 	}
 }
 
-func TestPasskey(t *testing.T) {
-	run := apptest.New(t, Chat{})
-	phone, thief := newPhone(t), newPhone(t)
-	run.Do("laptop", `{"do":"join","name":"alice"}`)
-	if _, err := run.Do("laptop", phone.passkey(t)); err != nil {
-		t.Fatal(err)
+func lobbyOf(t *testing.T, run *apptest.Run, args string) (l Lobby) {
+	t.Helper()
+	text, err := run.Ask("", args)
+	if err != nil || json.Unmarshal([]byte(text), &l) != nil {
+		t.Fatal(text, err)
 	}
-	good := phone.login(t, "tablet", "localhost", "webauthn.get", 5)
-	for what, body := range map[string]any{
-		"another passkey":         thief.login(t, "tablet", "localhost", "webauthn.get", 5),
-		"for another key":         phone.login(t, "laptop", "localhost", "webauthn.get", 5),
-		"on a page of others":     phone.login(t, "tablet", "evil.example", "webauthn.get", 5),
-		"made, not used":          phone.login(t, "tablet", "localhost", "webauthn.create", 5),
-		"nobody was recognized":   phone.login(t, "tablet", "localhost", "webauthn.get", 1),
-		"nothing":                 `{"do":"login","login":{}}`,
-		"only the passkey's name": `{"do":"login","login":{"id":"phone"}}`,
-	} {
-		if got, err := run.Do("tablet", body); err == nil {
-			t.Errorf("%s: logged in as %s", what, got)
+	return l
+}
+
+// Whoever opens rooms without end takes nothing from others, and the answer does not grow.
+func TestNobodyTakesAllRooms(t *testing.T) {
+	run := apptest.New(t, Chat{})
+	must(t, run, "laptop", order{Do: "join", Name: "alice"})
+	must(t, run, "laptop", order{Do: "write", Room: "tea", Text: "hello"})
+	has := func(args string, want bool, rooms int) {
+		t.Helper()
+		l := lobbyOf(t, run, args)
+		if slices.ContainsFunc(l.Rooms, func(r Room) bool { return r.Name == "tea" }) != want || len(l.Rooms) != rooms {
+			t.Errorf("%q: %d rooms: %.100v", args, len(l.Rooms), l.Rooms)
 		}
 	}
-	if got, err := run.Do("copycat", good); err == nil {
-		t.Errorf("somebody copied a log-in, and is %s", got)
+	for i := range maxRooms {
+		has("", true, i+1)
+		name := fmt.Sprint("m", i)
+		must(t, run, name, order{Do: "join", Name: name})
+		must(t, run, name, order{Do: "write", Room: name, Text: "mine"})
 	}
-	if got, err := run.Do("tablet", good); got != `"alice"` || err != nil {
-		t.Errorf("%s %v", got, err)
+	has("", false, maxRooms)
+	has("room=tea", true, maxRooms+1)
+	must(t, run, "laptop", order{Do: "write", Room: "lobby", Text: "hello"})
+	must(t, run, "laptop", order{Do: "write", Room: "tea", Text: "again"})
+	has("", true, maxRooms)
+	if here := lobbyOf(t, run, "room=tea").Here; len(here.Messages) != 2 {
+		t.Error(here)
 	}
-	run.Do("thief", `{"do":"join","name":"mallory"}`)
-	if _, err := run.Do("thief", phone.passkey(t)); err != nil {
-		t.Error(err)
-	}
-	if got, err := run.Do("watch", phone.login(t, "watch", "localhost", "webauthn.get", 5)); got != `"alice"` {
-		t.Errorf("mallory has claimed alice's passkey, and alice is %s %v", got, err)
-	}
-	run.Do("tablet", `{"do":"logout"}`)
-	if got, err := run.Do("tablet", good); err == nil {
-		t.Errorf("a log-in was repeated after the log-out: %s", got)
+}
+
+func TestOwnerCanAlwaysMute(t *testing.T) {
+	run := apptest.New(t, Chat{})
+	must(t, run, "laptop", order{Do: "join", Name: "alice"})
+	must(t, run, "laptop", order{Do: "write", Room: "tea", Text: "hello"})
+	for i := range maxMuted + 1 {
+		name := fmt.Sprint("m", i)
+		must(t, run, name, order{Do: "join", Name: name})
+		must(t, run, "laptop", order{Do: "mute", Room: "tea", Name: name})
+		if muted := lobbyOf(t, run, "").Rooms[0].Muted; len(muted) != min(i+1, maxMuted) || muted[len(muted)-1] != name {
+			t.Fatal(muted)
+		}
 	}
 }
 
@@ -145,7 +113,7 @@ func TestPasskey(t *testing.T) {
 func TestChatIsTheSameEverywhere(t *testing.T) {
 	keys := []string{"d0", "d1", "d2", "d3", "d4", "d5"}
 	phone := newPhone(t)
-	next := func(r *mathrand.Rand) (from string, body any) {
+	next := func(r *rand.Rand) (from string, body any) {
 		from = keys[r.IntN(len(keys))]
 		room := []string{"tea", "go", "?"}[r.IntN(3)]
 		name := []string{"alice", "bob", "carol"}[r.IntN(3)]
@@ -163,11 +131,11 @@ func TestChatIsTheSameEverywhere(t *testing.T) {
 		}
 		return from, order{Do: "write", Room: room, Text: from}
 	}
-	apptest.Check(t, func() app.App { return Chat{} }, next, func(v app.View) error {
+	apptest.Audit(t, func() app.App { return Chat{} }, next, func(v app.View, _ []apptest.Event) error {
 		for name, room := range rooms.All(v) {
 			var before int64
 			for n := 1; n <= room.Last; n++ {
-				m, ok := messages.Get(v, message(name, n))
+				m, ok := messages.In(name).Get(v, numbered(n))
 				if !ok || m.Time < before {
 					return fmt.Errorf("%s: message %d is missing or too old", name, n)
 				}
@@ -176,7 +144,7 @@ func TestChatIsTheSameEverywhere(t *testing.T) {
 				}
 				before = m.Time
 			}
-			if _, more := messages.Get(v, message(name, room.Last+1)); more {
+			if _, more := messages.In(name).Get(v, numbered(room.Last+1)); more {
 				return fmt.Errorf("%s has more than %d messages", name, room.Last)
 			}
 		}

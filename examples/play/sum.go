@@ -14,8 +14,8 @@ import (
 type sum struct{}
 
 type total struct {
-	Sum   int `json:"sum"`
-	Count int `json:"count"` // of the numbers
+	Sum   int64 `json:"sum"`
+	Count int64 `json:"count"` // of the numbers
 }
 
 const totals = app.Table[total]("total")
@@ -29,7 +29,7 @@ func (sum) Apply(tx *app.Tx, c app.Command) (any, error) {
 		return nil, errors.New("add 1 to 9")
 	}
 	t, _ := totals.Get(tx, "all")
-	t = total{t.Sum + add.Add, t.Count + 1}
+	t = total{t.Sum + int64(add.Add), t.Count + 1}
 	totals.Put(tx, "all", t)
 	tx.Say(fmt.Sprint(t.Count), fmt.Append(nil, t.Sum)) // the cluster signs "sum/COUNT is SUM"
 	return t, nil

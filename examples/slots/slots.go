@@ -25,12 +25,12 @@ type spin struct {
 	User  string `json:"user"`
 	At    string `json:"at"` // position in the log
 	Reels [3]int `json:"reels"`
-	Won   int    `json:"won"`
+	Won   int64  `json:"won"`
 }
 
 const (
-	purses = app.Table[int]("purse") // credits by user
-	house  = app.Table[int]("house") // "jackpot", and "gifts": the sum of all
+	purses = app.Table[int64]("purse") // credits by user
+	house  = app.Table[int64]("house") // "jackpot", and "gifts": the sum of all
 	latest = app.Table[[]spin]("latest")
 )
 
@@ -74,7 +74,7 @@ const (
 	star    = 7
 )
 
-func prize(reels [3]int, pot int) int {
+func prize(reels [3]int, pot int64) int64 {
 	a, b, c := reels[0], reels[1], reels[2]
 	switch {
 	case a == b && b == c && a == star:
@@ -87,7 +87,7 @@ func prize(reels [3]int, pot int) int {
 	return 0
 }
 
-func jackpot(v app.View) int {
+func jackpot(v app.View) int64 {
 	if pot, ok := house.Get(v, "jackpot"); ok {
 		return pot
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 func TestPrize(t *testing.T) {
-	for reels, want := range map[[3]int]int{{7, 7, 7}: 900, {1, 1, 1}: 100, {1, 2, 1}: 10, {0, 1, 2}: 0} {
+	for reels, want := range map[[3]int]int64{{7, 7, 7}: 900, {1, 1, 1}: 100, {1, 2, 1}: 10, {0, 1, 2}: 0} {
 		if got := prize(reels, 900); got != want {
 			t.Errorf("%v wins %d, not %d", reels, got, want)
 		}
@@ -33,7 +33,7 @@ func TestNoCreditsFromNothing(t *testing.T) {
 	random := func(r *rand.Rand) (string, any) {
 		return []string{"alice", "bob", "carol"}[r.IntN(3)], map[string]int{"bet": []int{5, 5, 5, 500, -5}[r.IntN(5)]}
 	}
-	apptest.Check(t, func() app.App { return Slots{} }, random, func(v app.View) error {
+	apptest.Audit(t, func() app.App { return Slots{} }, random, func(v app.View, _ []apptest.Event) error {
 		sum := jackpot(v)
 		for user, credits := range purses.All(v) {
 			if credits < 0 {
