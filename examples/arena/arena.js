@@ -1,5 +1,5 @@
 import { el, svg, byID, text, keyed } from "../page/dom.js";
-import { frame } from "../web/frame.js";
+import { frame, plain } from "../web/frame.js";
 import { user } from "../web/keys.js";
 import { Application } from "../web/live.js";
 import { Prediction } from "./predict.js";
@@ -12,8 +12,14 @@ frame(arena, "Arena");
 const colours = ["blue", "orange", "green", "pink", "brown", "purple", "teal", "grey"];
 const moveTime = 100; // ms
 const size = 40; // of a tile
+const maxUnderWay = 64; // moves; more would all be made at once when the cluster is back
 
-const walls = await arena.ask("walls");
+const walls = await new Promise((resolve) => {
+  const stop = arena.follow("walls", (answer) => {
+    stop();
+    resolve(answer);
+  });
+});
 const mine = (board) => board.players.find((p) => p.key === user);
 const prediction = new Prediction((board, command) => {
   const me = mine(board);
@@ -37,13 +43,31 @@ arena.follow("", (board) => {
   });
 });
 
+// send tells what has become of a command, if the next board does not.
+let underWay = 0, trouble = "";
+async function send(command) {
+  const say = (words) => {
+    if (words === trouble) return;
+    trouble = words;
+    show(false);
+  };
+  underWay++;
+  try {
+    await arena.insist(command, (doubt) => say(plain(doubt)));
+    say("");
+  } catch (error) {
+    say(command.do === "move" ? "" : plain(error));
+  }
+  underWay--;
+}
+
 function go(way) {
   const me = prediction.confirmed && mine(prediction.confirmed);
-  if (!me) return;
+  if (!me || underWay >= maxUnderWay) return;
   moves = Math.max(moves, me.last) + 1;
   const command = { do: "move", way, move: moves };
   prediction.add(command);
-  later(() => arena.send(command).catch(() => {})); // the next board says what has become of it
+  later(() => send(command));
   show(false);
 }
 
@@ -60,7 +84,7 @@ function show(confirmed) {
   byID("join").hidden = Boolean(me);
   byID("pad").hidden = !me;
   text(document.querySelector(".you b"), me ? colours[me.colour] : "a guest");
-  text(byID("note"), me ? "Use the arrows, here or on your keyboard." : "Whoever does nothing for a minute has to go.");
+  text(byID("note"), trouble || (me ? "Use the arrows, here or on your keyboard." : "Whoever does nothing for a minute has to go."));
   text(byID("moves"), String(moves));
   text(byID("waiting"), String(prediction.underWay));
   text(byID("wrong"), String(wrong));
@@ -121,7 +145,7 @@ for (const [way, sign] of Object.entries({ left: "←", up: "↑", down: "↓", 
   byID("pad").append(el("button", { type: "button", class: "plain", "aria-label": way, pointerdown: () => hold(way), pointerup: () => hold(null), pointerleave: () => hold(null) }, sign));
 }
 
-byID("join").addEventListener("click", () => arena.send({ do: "join" }).catch((error) => text(byID("note"), error.message)));
+byID("join").addEventListener("click", () => send({ do: "join" }));
 byID("predict").addEventListener("change", () => show(false));
 const says = () => text(byID("delay-says"), delay.value + " ms");
 delay.addEventListener("input", says);

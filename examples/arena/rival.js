@@ -15,7 +15,7 @@ export async function play(arena, walls, board) {
   const me = board.players.find((p) => p.key === rival);
   if (me) moves = Math.max(moves, me.last) + 1;
   const body = me ? { do: "move", way: towards(walls, board, me), move: moves } : { do: "join" };
-  await arena.send(body, signer).catch(() => {}); // he tries again anyway
+  await arena.insist(body, () => {}, signer).catch(() => {}); // he tries again anyway
   busy = false;
 }
 

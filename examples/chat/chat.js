@@ -1,7 +1,7 @@
 import { el, byID, text, keyed } from "../page/dom.js";
-import { frame } from "../web/frame.js";
+import { frame, plain } from "../web/frame.js";
 import { user } from "../web/keys.js";
-import { Application, Refused } from "../web/live.js";
+import { Application, Refused, site } from "../web/live.js";
 import * as passkey from "./passkey.js";
 
 const chat = new Application("chat");
@@ -13,40 +13,44 @@ let sending = []; // my messages that are not in the room yet
 
 const hereNow = () => lobby?.rooms.find((r) => r.name === room) ?? { owner: "", muted: [], last: 0, changes: 0 };
 
+const keep = (part) => part.messages.forEach((m, i) => messages.set(part.first + i, m));
+
+let leave = () => {};
 function enter() {
+  leave();
   room = location.hash.slice(1) || "lobby";
   messages = new Map();
   show(); // nobody should write into this room and see another
-  load();
+  leave = chat.follow("?" + new URLSearchParams({ key: user, room }), (answer) => {
+    lobby = answer;
+    if (!messages.has(answer.here.first - 1)) messages.clear(); // or there would be a gap
+    keep(answer.here);
+    show();
+  });
 }
 addEventListener("hashchange", enter);
 
-// load reads messages, and shows them unless somebody has gone to another room.
-async function load(question = "") {
+// earlier reads earlier messages, and shows them unless somebody has gone to another room.
+async function earlier() {
   const into = messages;
-  const part = await chat.ask(encodeURIComponent(room) + question);
+  const part = await chat.ask(encodeURIComponent(room) + "?before=" + Math.min(...messages.keys()));
   if (into !== messages) return;
-  part.messages.forEach((m, i) => messages.set(part.first + i, m));
+  keep(part);
   show();
 }
 
-let known = "";
-chat.follow("?key=" + user, (answer, block) => {
-  lobby = answer;
-  const now = room + " " + hereNow().changes;
-  if (now !== known) load("?at=" + block);
-  known = now;
-  show();
-});
+const complain = (error) => text(byID("error"), plain(error));
 
 // act sends a command, and says what was wrong with it.
 async function act(command) {
   text(byID("error"), "");
   text(byID("done"), "");
   try {
-    return await chat.send(await command);
+    const done = await chat.insist(await command, complain);
+    text(byID("error"), "");
+    return done;
   } catch (error) {
-    text(byID("error"), error.message);
+    complain(error);
   }
 }
 
@@ -57,9 +61,13 @@ function write(words) {
   sending.push(mine);
   before = before.then(async () => {
     try {
-      mine.number = (await chat.send({ do: "write", room: mine.room, text: words })).result;
+      const doubt = () => {
+        mine.note = "not known yet whether this has arrived; the page goes on asking";
+        show();
+      };
+      mine.number = (await chat.insist({ do: "write", room: mine.room, text: words }, doubt)).result;
     } catch (error) {
-      mine.note = error instanceof Refused ? error.message : "no host answers, so nobody knows whether this has arrived";
+      mine.note = (error instanceof Refused ? "not sent: " : "") + error.message;
     }
     show();
   });
@@ -78,7 +86,7 @@ function show() {
   keyed(byID("rooms"), names, (n) => n, (n) => el("li", {}, el("a", { href: "#" + n }, n)), (li, n) => li.firstChild.toggleAttribute("aria-current", n === room));
 
   const scroll = byID("scroll"), atEnd = scroll.scrollHeight - scroll.scrollTop - scroll.clientHeight < 40;
-  sending = sending.filter((s) => !(s.room === room && messages.has(s.number)));
+  sending = sending.filter((s) => !(s.room === room && s.number <= Math.max(...messages.keys())));
   const numbers = [...messages.keys()].sort((a, b) => a - b);
   byID("earlier").hidden = !(numbers[0] > 1);
   keyed(byID("messages"), [...numbers, ...sending.filter((s) => s.room === room)], (n) => n.id ?? room + n, () => el("li"), (li, n) => {
@@ -88,7 +96,7 @@ function show() {
     li.looks = looks;
     li.className = m.note !== undefined ? "sending" : m.hidden ? "hidden" : "";
     li.replaceChildren(face(m.by), el("div", {},
-      el("p", { class: "by" }, el("b", {}, m.by), el("span", { class: "quiet" }, m.time ? new Date(m.time).toLocaleTimeString([], { timeStyle: "short" }) : m.note), ...deeds(n, m, me, here)),
+      el("p", { class: "by" }, el("b", {}, el("bdi", {}, m.by)), el("span", { class: "quiet" }, m.time ? new Date(m.time).toLocaleTimeString([], { timeStyle: "short" }) : m.note), ...deeds(n, m, me, here)),
       el("p", { class: "text" }, m.hidden ? "hidden by " + m.hidden : m.text)));
   });
   if (atEnd) scroll.scrollTop = scroll.scrollHeight;
@@ -125,10 +133,11 @@ on("open", (name) => (location.hash = name.toLowerCase()));
 on("join", (name) => act({ do: "join", name: name.toLowerCase() }));
 byID("login").addEventListener("click", () => act(passkey.login(user, lobby.me.logins).then((login) => ({ do: "login", login }))));
 byID("add").addEventListener("click", async () => {
-  const done = await act(passkey.make(lobby.me.owner).then((made) => ({ do: "passkey", passkey: made })));
+  const origins = site.hosts.map((url) => new URL(url).origin);
+  const done = await act(passkey.makeFor(lobby.me.owner, origins).then((made) => ({ do: "passkey", ...made })));
   if (done) text(byID("done"), "You have a passkey now. Open the page of another host, and log in there.");
 });
 byID("logout").addEventListener("click", () => act({ do: "logout" }));
-byID("earlier").addEventListener("click", () => load("?before=" + Math.min(...messages.keys())));
+byID("earlier").addEventListener("click", () => earlier().catch(complain));
 
 enter();

@@ -5,7 +5,10 @@ const base64 = (buffer) => btoa(String.fromCharCode(...new Uint8Array(buffer)));
 const domain = location.hostname; // all hosts have to be in one
 
 // make returns a new passkey for somebody.
-export async function make(name) {
+export const make = async (name) => (await makeFor(name, [location.origin])).passkey;
+
+// makeFor returns a new passkey, which counts only on pages of these origins, and what else the command needs.
+export async function makeFor(name, origins) {
   const made = await navigator.credentials.create({
     publicKey: {
       rp: { id: domain, name: "abad chat" },
@@ -15,7 +18,10 @@ export async function make(name) {
       authenticatorSelection: { residentKey: "required", userVerification: "required" },
     },
   });
-  return { id: made.id, key: base64(made.response.getPublicKey()), domain };
+  return {
+    passkey: { id: made.id, key: base64(made.response.getPublicKey()), domain },
+    making: { origins, authenticator: base64(made.response.getAuthenticatorData()) },
+  };
 }
 
 // login has a passkey sign that this user's key belongs to its owner.

@@ -152,10 +152,10 @@ func TestStory(t *testing.T) {
 		player.Click("#spin")
 	}
 	spin()
-	player.Until("the browser has caught its host", text("#proof", "This host is wrong"))
+	player.Until("a true result, though its host is wrong", text("#proof", "That is what the hosts have said"))
 	player.Until("the page uses another one", `document.querySelector(".host[aria-current]").textContent !== "3"`)
 	spin()
-	player.Until("a true result", text("#proof", "That is what the host has said"))
+	player.Until("a true result", text("#proof", "That is what the hosts have said"))
 	player.Until("both spins", `document.querySelectorAll("#latest li").length === 2`)
 	pictures(player, "slots")
 	other := browser.Open(t, hosts[1]+"/slots/")

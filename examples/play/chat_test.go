@@ -34,8 +34,8 @@ func TestChat(t *testing.T) {
 	t.Run("killed", func(t *testing.T) { writeOn(t, hosts) })
 }
 
-// do does something to a machine: "crash" kills its node and its host, and "err" makes its host
-// compute wrongly.
+// do does something to a machine: "crash" kills its node and its host, "err" makes its host
+// compute wrongly, and "lie" makes it lie.
 func do(t *testing.T, hosts []string, machine int, deed string) {
 	t.Helper()
 	var site play.Site

@@ -14,6 +14,7 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"golang.org/x/sync/errgroup"
@@ -25,6 +26,7 @@ import (
 	"abad/examples/shop"
 	"abad/examples/slots"
 	"abad/examples/web"
+	"abad/internal/liar"
 )
 
 // Application is one of the examples.
@@ -60,7 +62,11 @@ type Host struct {
 	Site  Site
 	Dir   string // for the states
 	Wrong bool   // carry out every command twice
+	Lies  bool   // compute rightly, and tell users something else
 }
+
+// lies leaves out endless answers: the start page goes on listening to a liar, and would do nothing else.
+var lies = slices.DeleteFunc(slices.Clone(liar.Ways), func(w liar.Way) bool { return w == liar.Endless })
 
 // Run serves the applications until ctx ends. If one of them fails, all end.
 func (h Host) Run(ctx context.Context) error {
@@ -102,7 +108,11 @@ func (h Host) Run(ctx context.Context) error {
 	}}
 	mux.Handle("GET /node/blocks/{height}/certificate", proofs)
 	mux.Handle("GET /node/attestations/{topic...}", proofs)
-	server := app.NewServer(h.guard(mux))
+	var served http.Handler = mux
+	if h.Lies {
+		served = liar.New(mux, 1, lies...)
+	}
+	server := app.NewServer(h.guard(served))
 	parts.Go(func() error { return server.Serve(listener) })
 	parts.Go(func() error { <-ctx.Done(); return server.Close() })
 	if err := parts.Wait(); !errors.Is(err, http.ErrServerClosed) {
@@ -156,6 +166,7 @@ func (h Host) guard(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", policy)
 		w.Header().Set("Access-Control-Allow-Origin", "*")
+		w.Header().Set("Access-Control-Expose-Headers", "Date") // pages take the time from several hosts
 		next.ServeHTTP(w, r)
 	})
 }

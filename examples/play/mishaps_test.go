@@ -17,7 +17,6 @@ func TestMishaps(t *testing.T) {
 	t.Parallel()
 	hosts := abadPlay(t)
 	t.Run("clock", func(t *testing.T) { clockWasAhead(t, hosts) })
-	t.Run("number", func(t *testing.T) { liesAboutANumber(t, hosts) })
 	t.Run("slots", func(t *testing.T) { oneSpin(t, hosts) })
 	t.Run("chat", func(t *testing.T) { oneRoom(t, hosts) })
 	t.Run("outlook", func(t *testing.T) { outlook(t, hosts) })
@@ -44,33 +43,12 @@ func clockWasAhead(t *testing.T, hosts []string) {
 		const before = await Signer.of(key), after = await Signer.of(key);
 		Math.random = random;
 		Date.now = () => now() + 8 * 60 * 60 * 1000;
-		await sum.send({ add: 1 }, before);
+		await sum.insist({ add: 1 }, () => {}, before);
 		Date.now = now;
-		window.sent = (await sum.send({ add: 1 }, after)).result.sum;
+		window.sent = (await sum.insist({ add: 1 }, () => {}, after)).result.sum;
 	})().catch((error) => (window.sent = String(error)))`)
 	p.Until("both commands", "window.sent")
 	if sent := p.Eval("window.sent"); sent != "2" {
-		t.Error(sent)
-	}
-}
-
-// The host has the command carried out, and says that its number was used before. The page must not sign it anew.
-func liesAboutANumber(t *testing.T, hosts []string) {
-	p := browser.Open(t, hosts[0]+"/")
-	p.Until("the page", `document.querySelector("#add button")`)
-	p.Eval(`void (async () => {
-		const { Application } = await import("/web/live.js"), real = window.fetch, sent = [];
-		window.fetch = async (url, options) => {
-			const answer = await real(url, options);
-			if (!String(url).endsWith("/commands") || sent.push(options.body) > 1) return answer;
-			return new Response(JSON.stringify({ error: "x", next: (Date.now() + 3600000) * 64 }), { status: 409 });
-		};
-		await new Application("sum").send({ add: 1 });
-		window.fetch = real;
-		window.sent = sent.length + " requests, " + new Set(sent).size + " command";
-	})().catch((error) => (window.sent = String(error)))`)
-	p.Until("the command", "window.sent")
-	if sent := p.Eval("window.sent"); sent != "2 requests, 1 command" {
 		t.Error(sent)
 	}
 }
@@ -89,7 +67,7 @@ func oneSpin(t *testing.T, hosts []string) {
 	p := browser.Open(t, hosts[1]+"/slots/")
 	p.Until("ready", `document.querySelector("#credits")?.textContent`)
 	p.Click("#spin")
-	p.Until("the first spin is checked", text("#proof", "That is what the host has said"))
+	p.Until("the first spin is checked", text("#proof", "That is what the hosts have said"))
 	p.Until("ready again", `!document.querySelector("#spin").disabled`)
 	p.Eval(`void new MutationObserver(() => {
 		const say = (css) => document.querySelector(css).textContent;
@@ -102,7 +80,7 @@ func oneSpin(t *testing.T, hosts []string) {
 		t.Errorf("beside each other: %s", p.Eval("JSON.stringify(moment)"))
 	}
 	release()
-	p.Until("the second spin is checked", text("#proof", "That is what the host has said"))
+	p.Until("the second spin is checked", text("#proof", "That is what the hosts have said"))
 	p.Quiet()
 }
 
@@ -112,7 +90,7 @@ func oneRoom(t *testing.T, hosts []string) {
 	join(p, "rose")
 	p.Type("#write-text", "Hello\r")
 	p.Until("it is in the room", texts+` === "Hello"`)
-	release := hold(p, "/ask/garden")
+	release := hold(p, "room=garden")
 	p.Eval(`location.hash = "garden"`)
 	p.Until("the other room", text("#room-title", "garden"))
 	if got := p.Eval(texts); got != "" {
@@ -122,7 +100,7 @@ func oneRoom(t *testing.T, hosts []string) {
 	p.Quiet()
 }
 
-// outlook looks at what the start page says of machines: k are killed, and w compute wrongly.
+// outlook looks at what the start page says of machines: k are killed, w compute wrongly, and l lie.
 func outlook(t *testing.T, hosts []string) {
 	p := browser.Open(t, hosts[1]+"/")
 	p.Eval(`void import("/sum/outlook.js").then((m) => (window.judge = m.outlook))`)
@@ -136,9 +114,11 @@ func outlook(t *testing.T, hosts []string) {
 		"kww.": "bad Hosts 1 and 2 compute wrongly: do not believe them, nor the majority",
 		"k.k.": "bad Machines 0 and 2 are down: nothing can be decided",
 		"kwk.": "bad Machines 0 and 2 are down: nothing can be decided",
+		".l..": "warn Host 1 lies",
+		".lw.": "bad Hosts 1 and 2 compute wrongly or lie: do not believe them, nor the majority",
 		"kkkk": "bad Machines 0, 1, 2 and 3 are down: nothing can be decided",
 	} {
-		got := p.Eval(fmt.Sprintf(`judge([...%q].map((m) => ({ node: m !== "k", host: m !== "k", wrong: m === "w" }))).slice(0, 2).join(" ").trim()`, machines))
+		got := p.Eval(fmt.Sprintf(`judge([...%q].map((m) => ({ node: m !== "k", host: m !== "k", wrong: m === "w", lies: m === "l" }))).slice(0, 2).join(" ").trim()`, machines))
 		if got != want {
 			t.Errorf("%s: %s, want %s", machines, got, want)
 		}
@@ -149,7 +129,7 @@ func outlook(t *testing.T, hosts []string) {
 // page can be reloaded, and its user is the same.
 func tooMany(t *testing.T, hosts []string) {
 	p := browser.Open(t, hosts[2]+"/")
-	p.Until("the sum", text(".machine .big", "3"))
+	p.Until("the sum", text(".machine .big", "2"))
 	user := p.Eval(`document.querySelector(".you b").title`)
 	do(t, hosts[1:], 0, "crash")
 	p.Until("one is down", text("#outlook", "The others go on."))
@@ -165,8 +145,10 @@ func tooMany(t *testing.T, hosts []string) {
 	}
 	p.Click("#add button")
 	p.Until("what a click does", text("#said", "has to wait"))
+	p.Until("the third answer", text("#said", "not known yet whether this has counted"))
+	p.Screenshot("unknown.png")
 	do(t, hosts[1:], 2, "start")
-	p.Until("it has waited", text(".machine:nth-child(2) .big", "4"))
+	p.Until("it has waited", text(".machine:nth-child(2) .big", "3"))
 
 	do(t, hosts[1:], 3, "err")
 	p.Until("the lesson", text("#outlook", "Its node is honest"))

@@ -1,5 +1,5 @@
 import { el, svg, byID, text, keyed } from "../page/dom.js";
-import { frame } from "../web/frame.js";
+import { frame, plain } from "../web/frame.js";
 import { user } from "../web/keys.js";
 import { Application, now } from "../web/live.js";
 
@@ -15,16 +15,24 @@ const pictures = {
 let until = 0;
 let offers = [];
 
+let latest; // the command of which the page speaks
+
 async function send(command) {
-  text(byID("said"), "");
+  const say = (words, look = "error") => {
+    if (latest !== command) return;
+    text(byID("said"), words);
+    byID("said").className = look;
+  };
+  latest = command;
+  say("");
   try {
-    await shop.send(command);
+    await shop.insist(command, (doubt) => say(plain(doubt), "doubt"));
+    say("");
   } catch (error) {
-    text(byID("said"), error.message[0].toUpperCase() + error.message.slice(1) + ".");
+    latest = command;
+    say(plain(error));
   }
 }
-
-shop.addEventListener("moved", () => text(byID("said"), "")); // the last host can have been wrong
 
 const list = (items) => items.flatMap((n, i) => (n > 0 ? [n + " × " + offers[i].name] : [])).join(", ");
 

@@ -1,7 +1,7 @@
 import { el, byID, text } from "../page/dom.js";
-import { frame } from "../web/frame.js";
+import { frame, list, plain } from "../web/frame.js";
 import { hex, nameOf, user } from "../web/keys.js";
-import { Application, site } from "../web/live.js";
+import { Application } from "../web/live.js";
 
 const slots = new Application("slots");
 frame(slots, "Slot machine");
@@ -37,16 +37,18 @@ function show(reels, name) {
 
 // What is on the page belongs to one spin: the proof of the last one goes when the next begins, and the
 // reels stop when the table is there.
+let spins = 0;
 async function spin() {
+  spins++;
   byID("spin").disabled = spinning = true;
   text(byID("outcome"), "");
   say("Your bet is on its way into the log.");
   const rolling = setInterval(() => show([0, 0, 0].map(() => Math.floor(Math.random() * 8)), "rolling"), 60);
   let done = null, failed;
   try {
-    done = await slots.send({ bet: 5 });
+    done = await slots.insist({ bet: 5 }, (doubt) => say(plain(doubt)));
     if (newest.block < done.block) {
-      const table = await slots.ask(question + "&at=" + done.block);
+      const table = await slots.ask(question);
       if (newest.block < done.block) newest = { table, block: done.block };
     }
   } catch (error) {
@@ -60,58 +62,30 @@ async function spin() {
     show(reels, won ? "won" : "");
     text(byID("outcome"), won ? "You win " + won + "." : "Nothing this time.");
     say("The hosts are asked for the random number of block " + done.block + ".");
-    await check(done.result);
+    check(done.result);
   } else {
     show([7, 7, 7], "");
-    text(byID("outcome"), failed.message);
+    text(byID("outcome"), plain(failed));
     say("Bet, and see how.");
   }
   byID("spin").disabled = false;
 }
 
-const patience = 30000; // ms
-
-// beacon asks all hosts for a block's random number. It believes what at least two of them say:
-// one of four may lie. Those that do not answer at all are gone, and the others can be slow.
-async function beacon(block) {
-  const late = performance.now() + patience;
-  const said = await Promise.all(
-    site.hosts.map(async (url) => {
-      while (performance.now() < late) {
-        try {
-          const answer = await fetch(url + "/node/blocks/" + block + "/certificate", { signal: AbortSignal.timeout(patience) });
-          if (answer.ok) return (await answer.json()).randomness;
-        } catch {
-          return null;
-        }
-        await new Promise((resolve) => setTimeout(resolve, 100)); // the node is not there yet
-      }
-      return null;
-    }),
-  );
-  const most = said.filter((r) => r).toSorted((a, b) => said.filter((r) => r === b).length - said.filter((r) => r === a).length)[0];
-  return { random: most, hosts: said.flatMap((r, i) => (r && r === most ? [i] : [])) };
-}
-
 // check computes the reels from the beacon, as docs/applications.md says.
 async function check(result) {
-  const { random, hosts } = await beacon(result.at.split(".")[0]);
-  const steps = [];
-  if (hosts.length >= 2) {
-    const input = random + " " + result.at + " 0";
-    const sum = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(input)));
-    const reels = [...sum.subarray(0, 3)].map((byte) => byte % 8);
-    const right = String(reels) === String(result.reels);
-    steps.push(
-      ["Hosts " + hosts.join(", ") + " give the same random number for block " + result.at.split(".")[0] + ": ", el("code", {}, random.slice(0, 12) + "…")],
-      ["SHA-256 of it and of your bet’s place in the log, " + result.at + ", begins with ", el("code", {}, hex(sum.subarray(0, 3)).replace(/..(?=.)/g, "$& "))],
-      ["Each byte stops a reel: ", el("b", {}, reels.map((r) => symbols[r]).join(" "))],
-      [el("b", { class: right ? "good" : "bad" }, right ? "That is what the host has said." : "This host is wrong. It has said " + result.reels.map((r) => symbols[r]).join(" ") + ".")],
-    );
-  } else {
-    steps.push(["Too few hosts answer to check this spin."]);
-  }
-  byID("proof").replaceChildren(...steps.map((step) => el("li", {}, step)));
+  const mine = spins, block = result.at.split(".")[0];
+  const { random, hosts } = await slots.beacon(block);
+  const input = random + " " + result.at + " 0";
+  const sum = new Uint8Array(await crypto.subtle.digest("SHA-256", new TextEncoder().encode(input)));
+  const reels = [...sum.subarray(0, 3)].map((byte) => byte % 8);
+  const right = String(reels) === String(result.reels);
+  const steps = [
+    ["Hosts " + list(hosts) + " give the same random number for block " + block + ": ", el("code", {}, random.slice(0, 12) + "…")],
+    ["SHA-256 of it and of your bet’s place in the log, " + result.at + ", begins with ", el("code", {}, hex(sum.subarray(0, 3)).replace(/..(?=.)/g, "$& "))],
+    ["Each byte stops a reel: ", el("b", {}, reels.map((r) => symbols[r]).join(" "))],
+    [el("b", { class: right ? "good" : "bad" }, right ? "That is what the hosts have said." : "The hosts are wrong. They have said " + result.reels.map((r) => symbols[r]).join(" ") + ".")],
+  ];
+  if (mine === spins) byID("proof").replaceChildren(...steps.map((step) => el("li", {}, step)));
 }
 
 byID("spin").addEventListener("click", spin);

@@ -6,22 +6,26 @@ import { user, nameOf } from "./keys.js";
 import { site } from "./live.js";
 
 const words = {
-  same: "has the same state as most", outvoted: "was outvoted", gone: "does not answer",
+  same: "has the same state as most", outvoted: "was outvoted", gone: "does not answer", lying: "was caught lying",
   unclear: "has another state than others, and nobody can tell who is right", "": "has not said anything yet",
 };
 
 // list makes "0, 1 and 3" of numbers.
 export const list = (numbers) => numbers.join(", ").replace(/, (\d+)$/, " and $1");
 
+// plain makes a sentence of an error.
+export const plain = ({ message }) => message.charAt(0).toUpperCase() + message.slice(1) + ".";
+
 // sentence says who agrees, and who does not.
 export function sentence(application) {
   const are = (state) => application.states.flatMap((s, i) => (s === state ? [i] : []));
   const say = (hosts, one, many) => (hosts.length === 0 ? "" : hosts.length === 1 ? " Host " + hosts[0] + " " + one + "." : " Hosts " + list(hosts) + " " + many + ".");
   const same = are("same"), after = " after block " + application.block + ".";
-  const gone = say(are("gone"), "is gone", "are gone");
-  if (application.block === null) return "";
+  const liars = say(are("lying"), "was caught lying, and the page has left it", "were caught lying, and the page has left them");
+  const gone = say(are("gone"), "is gone", "are gone") + liars;
+  if (application.block === null) return liars.trim();
   if (application.block === 0 && application.seen > 0) return "The hosts are being compared." + gone;
-  if (application.block === 0) return gone ? "Too few hosts answer." + gone : "The log is empty: nobody has done anything yet.";
+  if (application.block === 0) return (are("gone").length > 0 ? "Too few hosts answer." : "The log is empty: nobody has done anything yet.") + gone;
   if (are("unclear").length > 0) return "Hosts " + list(are("unclear")) + " have different states" + after + " Nobody can tell who is right." + gone;
   if (same.length === 0) return "Too few hosts answer to compare them." + gone;
   return (
@@ -45,7 +49,7 @@ export function frame(application, title) {
     hosts.replaceChildren(
       ...site.hosts.map((url, i) => {
         const state = application.states[i], here = application.at === i;
-        const says = "Host " + i + " " + words[state] + (here ? ", and you use it" : ". Open the page there: you are another user then");
+        const says = "Host " + i + " " + words[state] + (here ? ", and you ask it first" : ". Open the page there: you are another user then");
         return el("a", { href: url + "/" + application.name + "/", class: "host " + state, "aria-current": here && "true", title: says, "aria-label": says }, String(i));
       }),
     );

@@ -30,10 +30,38 @@ export const hex = (bytes) => [...new Uint8Array(bytes)].map((b) => b.toString(1
 
 const maxAhead = 100 * 365 * 24 * 60 * 60 * 1000; // ms
 
+const slots = 64; // see docs/applications.md
+
+// Places are few, and whoever finds none waits in line.
+export class Places {
+  #free; // the one that is free for longest comes first
+  #waiting = [];
+
+  // They are numbered from 0, and the first to be taken is first.
+  constructor(count, first = 0) {
+    this.#free = Array.from({ length: count }, (_, i) => (first + i) % count);
+  }
+
+  // hold calls use with a place that nobody else has until use has ended.
+  async hold(use) {
+    const place = this.#free.shift() ?? (await new Promise((resolve) => this.#waiting.push(resolve)));
+    try {
+      return await use(place);
+    } finally {
+      if (this.#waiting.length > 0) this.#waiting.shift()(place);
+      else this.#free.push(place);
+    }
+  }
+}
+
 // Signer makes a user's commands.
 export class Signer {
   #key;
-  #last = Math.floor(Math.random() * 64);
+  #last = 0; // number
+
+  // A command holds its slot until it has ended: a later one there would keep it from counting. The first is
+  // random, since another tab has the same key.
+  slots = new Places(slots, Math.floor(Math.random() * slots));
 
   // id is the public key, by which applications know the user.
   constructor(key, id) {
@@ -48,23 +76,26 @@ export class Signer {
   // fresh returns a user whom nobody knows yet.
   static fresh = async () => Signer.of(await newKey());
 
-  async command(cluster, application, body) {
-    const text = JSON.stringify(body), number = this.#number();
+  // command signs a command. Without a slot it takes the next, and does not hold it.
+  async command(cluster, application, body, slot) {
+    if (slot === undefined) return this.slots.hold((free) => this.command(cluster, application, body, free));
+    const text = JSON.stringify(body), number = this.#number(slot);
     const signed = new TextEncoder().encode(["abad/command/v1", cluster, application, number, text].join("\n"));
     const signature = hex(await crypto.subtle.sign("Ed25519", this.#key.privateKey, signed));
     return ["abad/command/v1", application, this.id, number, signature, text].join("\n");
   }
 
-  // Each number counts once. See docs/applications.md.
-  #number() {
-    this.#last = Math.max(this.#last + 1, Date.now() * 64 + ((this.#last + 1) % 64));
+  // Each number counts once.
+  #number(slot) {
+    const least = Math.max(this.#last + 1, Date.now() * slots);
+    this.#last = least + ((slot - (least % slots) + slots) % slots);
     return this.#last;
   }
 
-  // skip goes on with a number that a host calls free: some clock was ahead. A host that lies cannot
+  // skip goes on with a number that hosts call free: some clock was ahead. Not even all of them can
   // lead the user to the last number there is.
   skip(next) {
-    if (!next || next > (Date.now() + maxAhead) * 64) return false;
+    if (!next || next > (Date.now() + maxAhead) * slots) return false;
     this.#last = Math.max(this.#last, next - 1);
     return true;
   }

@@ -1,22 +1,49 @@
-// The way to the hosts of an application. A page uses one host. If that one is gone, or has another
-// state than most, the page goes on at the next.
+// The way to the hosts of an application. One host is one voice: a page believes what more hosts say than
+// may be faulty, so that an honest one is among them.
 
-import { me } from "./keys.js";
+import { me, Places } from "./keys.js";
 
 // site says where the hosts are, and which of them has served this page.
-const served = await fetch(new URL("../site", import.meta.url), { cache: "no-store" });
-export const site = await served.json();
+export const site = await (await fetch(new URL("../site", import.meta.url), { cache: "no-store" })).json();
 
-// now is the time at the host, since the clock of a browser can be wrong.
-const ahead = Date.now() - Date.parse(served.headers.get("Date"));
+const everybody = site.hosts.map((_, i) => i);
+const faulty = Math.floor((site.hosts.length - 1) / 3);
+const enough = faulty + 1;
+
+const slow = 1000; // ms after which one more host is asked
+const turn = 5000; // ms that a host has to answer at first
+const lookEvery = 1000;
+const maxReply = 128 << 10; // bytes: twice app.MaxResult
+const maxAnswer = (8 << 20) + 1024; // bytes: app.MaxAnswer, and what is around it
+const maxAhead = 64; // answers of a host that wait for others to give them too
+const minute = 60 * 1000 * 64; // in numbers of commands
+
+// A browser has six connections to a host, and lets further requests wait, for which the host would be blamed.
+// Commands leave one for a stream, and one for all else.
+const sending = new Places(4);
+
+const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+const isCount = (n) => Number.isSafeInteger(n) && n >= 0;
+
+// vouched returns the highest number that an honest host has reached, or undefined.
+const vouched = (numbers) => numbers.toSorted((a, b) => b - a)[faulty];
+
+// most returns the largest group of voices that say the same.
+const most = (voices, says) => [...Map.groupBy(voices, says).values()].reduce((a, b) => (b.length > a.length ? b : a), []);
+
+// now is the time at the hosts, since the clock of a browser can be wrong.
+let ahead = 0;
 export const now = () => Date.now() - ahead;
 
-const turn = 5000; // ms that a host has to answer, as long as there are others
-const lookEvery = 1000;
-const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+// setClock takes the median, which lies between two honest clocks. The browser's stands in for missing ones.
+function setClock(differences) {
+  while (differences.length <= 2 * faulty) differences.push(0);
+  const median = differences.toSorted((a, b) => a - b)[differences.length >> 1];
+  if (Math.abs(median - ahead) > 2000) ahead = median; // hosts tell whole seconds
+}
 
-// Refused is the application's own error. If the command certainly does not count because of its
-// number, next is one that is free.
+// Refused means that a command has had no effect, and never will, or that the application does not take a
+// question. If it is because of the command's number, next is one that is free.
 export class Refused extends Error {
   constructor({ error, next = 0 }) {
     super(error);
@@ -24,14 +51,123 @@ export class Refused extends Error {
   }
 }
 
+// Unknown means that too few hosts have said the same. A command may have counted, or still may: whoever
+// signs a new one may pay twice. The same one is sent again until that is known, and again() waits for it
+// once more. again is null if there is nothing to wait for.
+export class Unknown extends Error {
+  constructor(message, again = null) {
+    super(message);
+    this.again = again;
+  }
+}
+
+class TooLong extends Error {}
+
+// pieces cuts a body where it has the text end. Without one, it is one piece.
+async function* pieces(response, limit, end) {
+  const reader = response.body.getReader(), decoder = new TextDecoder();
+  let rest = [], size = 0;
+  try {
+    for (let read; !(read = await reader.read()).done; ) {
+      const text = decoder.decode(read.value, { stream: true });
+      for (const [i, part] of (end ? text.split(end) : [text]).entries()) {
+        if (i > 0) {
+          yield rest.join("");
+          [rest, size] = [[], 0];
+        }
+        if ((size += part.length) > limit) throw new TooLong();
+        rest.push(part);
+      }
+    }
+    if (!end) yield rest.join("");
+  } finally {
+    reader.cancel().catch(() => {}); // it has failed before
+  }
+}
+
+async function documentOf(response) {
+  for await (const text of pieces(response, maxReply)) return Object(JSON.parse(text));
+}
+
+// whileVisible runs work, which ends with a signal, whenever somebody can see the page: all tabs share
+// the six connections to a host, and each stream keeps one. It returns a function that ends this.
+function whileVisible(work) {
+  const stopped = new AbortController();
+  let running;
+  const look = () => {
+    running?.abort();
+    if (!document.hidden) work(AbortSignal.any([stopped.signal, (running = new AbortController()).signal]));
+  };
+  document.addEventListener("visibilitychange", look, { signal: stopped.signal });
+  look();
+  return () => stopped.abort();
+}
+
+// Tally finds the answers that enough hosts have given to one question. A host skips answers when the state
+// changes fast, and names the block at which it has looked, so honest streams are similar and not the same.
+class Tally {
+  block = -1; // of the last answer that enough have given
+  #text;
+  #given = everybody.map(() => []); // after that block
+  #proven = {}; // the last answer for which enough have also named the same block
+
+  constructor(show, caught) {
+    this.show = show;
+    this.caught = caught;
+  }
+
+  // add reports whether the host has given more than is kept.
+  add(host, block, text) {
+    if (block === this.#proven.block && text !== this.#proven.text) this.caught(host);
+    if (block <= this.block) return false;
+    this.#given[host].push({ block, text });
+    const blocks = this.#given.flatMap((list) => list.findLast((a) => a.text === text)?.block ?? []);
+    if (blocks.length >= enough) this.#take(vouched(blocks), text);
+    const kept = this.#given[host], before = kept.length;
+    while (kept.length > maxAhead || kept.reduce((sum, a) => sum + a.text.length, 0) > 2 * maxAnswer) kept.shift();
+    return kept.length < before;
+  }
+
+  #take(block, text) {
+    const there = this.#given.map((list) => list.find((a) => a.block === block)?.text);
+    if (there.filter((t) => t === text).length >= enough) {
+      this.#proven = { block, text };
+      there.forEach((t, host) => t !== undefined && t !== text && this.caught(host));
+    }
+    this.#given = this.#given.map((list) => list.filter((a) => a.block > block));
+    this.block = block;
+    if (text !== this.#text) this.show((this.#text = text), block);
+  }
+}
+
+// refuses says whether a host claims that a command has no effect. Those of release 112e69c give no outcome,
+// and also answer 409 to a command that has counted.
+const refuses = ({ status, body }) => [400, 403, 404, 409, 413, 422].includes(status) && (body.outcome ?? (status === 409 ? "unknown" : "refused")) === "refused";
+
+// ofCommand is what a host says of a command, for Application.#poll.
+function ofCommand(reply) {
+  const { status, body: { block, index, result, error, next } } = reply;
+  if (status === 200) return { fact: { block, index, result } };
+  if (!refuses(reply)) return null;
+  return { fact: "refused", detail: status === 409 && isCount(next) ? { minute: Math.floor(next / minute) } : { status, block, index, error } };
+}
+
 export class Application extends EventTarget {
-  // at is the number of the host in use. states says of each host whether it has the "same" state as
-  // most, is "outvoted", or "gone". It is "unclear" if hosts differ and nobody can tell who is right; ""
-  // means that nothing is known. After a change of either there is an event "hosts".
+  // at is the number of the host that is asked first; after a change there is an event "moved". states says of
+  // each host whether it has the "same" state as most, is "outvoted", "gone", or was caught "lying". It is
+  // "unclear" if hosts differ and nobody can tell who is right; "" means that nothing is known. After a change
+  // of either there is an event "hosts".
   at = site.here;
   states = site.hosts.map(() => "");
   block = null; // the last one after which states were compared; 0: there is none yet
-  seen = 0; // the last one that this page has heard of
+  seen = 0; // the last one that an honest host is known to have applied
+  patience = 15000; // ms until send and ask say that they do not know
+
+  #order = everybody.map((i) => (site.here + i) % site.hosts.length);
+  #compared = site.hosts.map(() => ""); // states, but for lies
+  #liars = new Set();
+  #begun;
+  #streams = new Set(); // {host, block}: the last block that each has named
 
   constructor(name) {
     super();
@@ -39,65 +175,217 @@ export class Application extends EventTarget {
     this.#compare();
   }
 
-  // send has the cluster carry out a command, and returns {block, index, result}. It sends the same
-  // command to one host after the other until one answers. The command counts once.
-  async send(body, from = me) {
-    this.cluster ??= (await this.#call("status")).cluster;
-    for (let tries = 1; ; tries++) {
-      const command = { method: "POST", body: await from.command(this.cluster, this.name, body) };
+  // send has the cluster carry out a command, once. It returns {block, index, result}, or throws Refused or
+  // Unknown.
+  send(body, from = me) {
+    const outcome = from.slots.hold((slot) => this.#carryOut(body, from, slot));
+    const wait = () => this.#inTime(outcome, new Unknown("it is not known yet whether this has counted, and it still may: do not repeat it, the page goes on asking", wait));
+    return wait();
+  }
+
+  // insist is send without an end to its patience. It calls doubt with the Unknown while it waits.
+  async insist(body, doubt, from = me) {
+    for (let sent = this.send(body, from); ; ) {
       try {
-        const done = await this.#call("commands", command).catch((error) => {
-          if (!error.next || error.inDoubt || site.hosts.length === 1) throw error;
-          this.#leave(this.at); // if this host lies, the command would count again with another number
-          return this.#call("commands", command);
-        });
-        this.#see(done.block);
-        return done;
+        return await sent;
       } catch (error) {
-        if (!from.skip(error.next) || error.inDoubt || tries === 4) throw error;
+        if (!error.again) throw error;
+        doubt(error);
+        sent = error.again();
       }
     }
   }
 
-  // ask asks a question once.
-  ask(question) {
-    return this.#call("ask/" + question);
+  // ask asks a question once. The answer is not older than what the page has seen. It throws Refused or Unknown.
+  async ask(question) {
+    const over = new AbortController();
+    const answer = new Promise((resolve, reject) => this.#watch(question, new Tally(resolve, this.#caught), over.signal, reject));
+    return JSON.parse(await this.#inTime(answer, new Unknown("too few hosts give the same answer")).finally(() => over.abort()));
   }
 
-  // signed returns what the cluster has signed on a topic, with the certificate. It waits until f+1
-  // nodes have said the same.
-  async signed(topic) {
-    for (let limit = turn; ; limit = Math.min(2 * limit, 8 * turn)) { // a busy machine answers late
-      try {
-        const response = await fetch(site.hosts[this.at] + "/node/attestations/" + this.name + "/" + topic + "?wait=2s", { signal: AbortSignal.timeout(limit) });
-        const said = response.ok ? await response.json() : {};
-        if (said.certificate) return { value: atob(said.value), certificate: said.certificate };
-      } catch {
-        // another host is in use by then
-      }
-      await pause(500);
-    }
-  }
-
-  // follow calls show with the answer, and again whenever it changes. It never goes back to an older state.
+  // follow calls show with the answer and its block, and again whenever it changes. The blocks never go back.
+  // It returns a function that ends this.
   follow(question, show) {
-    let source, block = 0;
-    const open = () => {
-      source?.close();
-      source = new EventSource(this.#url(this.at, "ask/" + question + (question.includes("?") ? "&" : "?") + "at=" + block));
-      source.onmessage = (event) => {
-        block = Number(event.lastEventId);
-        this.#see(block);
-        show(JSON.parse(event.data), block);
-      };
-      source.onerror = () => {
-        source.close();
-        const from = this.at;
-        setTimeout(() => this.#leave(from), 100);
-      };
+    const tally = new Tally((text, block) => {
+      this.#see(block);
+      try {
+        show(JSON.parse(text), block);
+      } catch (error) {
+        reportError(error); // it is the page's, and no reason to leave a host
+      }
+    }, this.#caught);
+    return whileVisible((signal) => this.#watch(question, tally, signal));
+  }
+
+  // overhear is follow for the word of one host, be it true or not.
+  overhear(host, question, show) {
+    return whileVisible(async (signal) => {
+      for (; !signal.aborted; await pause(lookEvery)) await this.#read(host, question, signal, (_, text) => show(JSON.parse(text)));
+    });
+  }
+
+  // signed returns what the cluster has signed on a topic, with the certificate. It waits until there is one.
+  async signed(topic) {
+    const { said } = await this.#agree("/node/attestations/" + this.name + "/" + topic + "?wait=2s", ({ body }) => body.certificate && { fact: body.value, detail: body.certificate });
+    return { value: atob(said.fact), certificate: said.detail };
+  }
+
+  // beacon returns the random number of a block, and the hosts that have given it. It waits until there is one.
+  async beacon(block) {
+    const { said, agreed } = await this.#agree("/node/blocks/" + block + "/certificate", ({ body }) => body.randomness && { fact: body.randomness });
+    return { random: said.fact, hosts: agreed.map((v) => v.host).sort((a, b) => a - b) };
+  }
+
+  // forgive forgets that a host has lied.
+  forgive(host) {
+    this.#liars.delete(host);
+    this.#judge();
+  }
+
+  #inTime(promise, late) {
+    let timer;
+    return Promise.race([promise, new Promise((_, reject) => (timer = setTimeout(reject, this.patience, late)))]).finally(() => clearTimeout(timer));
+  }
+
+  // #carryOut returns or throws only when the command has ended, so that its slot is free.
+  async #carryOut(body, from, slot) {
+    await (this.#begun ??= this.#begin());
+    for (let tries = 1; ; tries++) {
+      const path = this.#path("commands?after=" + this.seen);
+      try {
+        return await this.#outcome(path, await from.command(this.cluster, this.name, body, slot));
+      } catch (error) {
+        if (!from.skip(error.next) || !(error instanceof Refused) || tries === 4) throw error;
+      }
+    }
+  }
+
+  // #begin finds out which cluster this is.
+  async #begin() {
+    const { said, agreed } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && isCount(body.block) && { fact: body.cluster });
+    this.cluster = said.fact;
+    this.#see(vouched(agreed.map((v) => v.body.block)));
+  }
+
+  async #outcome(path, command) {
+    for await (const { said, agreed, replies } of this.#polls(path, ofCommand, { method: "POST", body: command })) {
+      if (said?.detail?.minute !== undefined) throw new Refused({ error: "the hosts do not take the number of this command", next: Math.max(...agreed.map((v) => v.body.next)) });
+      if (said?.fact === "refused") throw new Refused({ error: said.detail.error });
+      if (said) {
+        this.#see(said.fact.block);
+        return said.fact;
+      }
+      // Honest hosts can have different words for a refusal. Those of a single one are not shown.
+      const refusals = replies.filter((r) => r.status !== 409 && refuses(r) && [r.body.block ?? 0, r.body.index ?? 0].every(isCount));
+      if (most(refusals, (r) => [r.status, r.body.block, r.body.index].join()).length >= enough) throw new Refused({ error: "the hosts refuse this, and give different reasons" });
+      const forgotten = replies.filter((r) => r.status === 409 && !refuses(r));
+      if (forgotten.length >= enough) {
+        const next = vouched(forgotten.map((r) => r.body.next).filter(isCount)); // for later commands
+        throw Object.assign(new Unknown("the hosts no longer know whether this has counted: look before you repeat it"), { next });
+      }
+    }
+  }
+
+  async #agree(path, claim) {
+    for await (const poll of this.#polls(path, claim)) if (poll.said) return poll;
+  }
+
+  // #polls polls for ever, with more and more patience: a busy machine answers late.
+  async *#polls(path, claim, options) {
+    for (let round = 0; ; round++) {
+      const poll = () => this.#poll(path, claim, Math.min(round + 1, 6) * turn, options);
+      yield await (options?.body ? sending.hold(poll) : poll());
+      await pause(Math.min(100 * 2 ** round, 2000));
+    }
+  }
+
+  // #poll asks enough hosts, and further ones if one fails, differs or is slow. claim makes {fact, detail} of a
+  // reply, or nothing. Honest hosts never differ in the fact. If enough agree in both, that is returned as said.
+  async #poll(path, claim, limit, options) {
+    const over = new AbortController(), left = [...this.#order], first = left.slice(0, enough), open = new Map(), replies = [], voices = [];
+    const hear = async (host) => {
+      const reply = await this.#get(host, path, limit, { ...options, signal: over.signal });
+      open.delete(host);
+      if (!reply) return;
+      replies.push(reply);
+      try {
+        const claimed = claim(reply);
+        if (claimed) voices.push({ ...reply, fact: JSON.stringify(claimed.fact), text: JSON.stringify(claimed) });
+      } catch {
+        this.#caught(host); // nested too deeply
+      }
     };
-    this.addEventListener("moved", open);
-    open();
+    const askNext = () => left.length > 0 && open.set(left[0], hear(left.shift()));
+    let agreed;
+    while ((agreed = most(voices, (v) => v.text)).length < enough) {
+      while (agreed.length + open.size < enough && askNext());
+      if (open.size === 0) return { replies };
+      if (await Promise.race([...open.values(), pause(slow).then(() => true)])) askNext();
+    }
+    over.abort();
+    for (const v of voices) if (v.fact !== agreed[0].fact) this.#caught(v.host);
+    this.#leave(first.filter((host) => !agreed.some((v) => v.host === host)));
+    return { said: JSON.parse(agreed[0].text), agreed, replies };
+  }
+
+  // #get returns a host's reply, or null.
+  async #get(host, path, limit, { signal, ...options } = {}) {
+    const over = new AbortController(), timer = setTimeout(() => over.abort(), limit);
+    signal?.addEventListener("abort", () => over.abort());
+    try {
+      const response = await fetch(site.hosts[host] + path, { ...options, cache: "no-store", redirect: "error", signal: over.signal });
+      const ahead = Date.now() - Date.parse(response.headers.get("Date"));
+      return { host, status: response.status, ahead, body: await documentOf(response) };
+    } catch (error) {
+      if (error instanceof TooLong) this.#caught(host);
+      return null;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  // #watch reads the answers of all hosts into a tally, but for those that are known to be wrong.
+  #watch(question, tally, signal, refused = () => {}) {
+    const errors = [];
+    everybody.forEach(async (host) => {
+      const wrong = () => ["lying", "outvoted"].includes(this.states[host]);
+      for (; !signal.aborted; await pause(lookEvery)) {
+        if (wrong()) continue;
+        const error = (errors[host] = await this.#read(host, question, signal, async (block, text) => {
+          if (tally.add(host, block, text)) await pause(100); // so that no host can keep the page busy
+          return wrong();
+        }));
+        if (error && errors.filter((e) => e === error).length >= enough) refused(new Refused({ error }));
+      }
+    });
+  }
+
+  // #read passes a host's answers on, until they end or take returns true. If the application does not take the
+  // question, it returns the reason. An EventSource would read without a limit.
+  async #read(host, question, signal, take) {
+    const url = new URL(site.hosts[host] + this.#path("ask/" + question)), stream = { host, block: 0 };
+    url.searchParams.set("at", Math.max(this.seen, Number(url.searchParams.get("at"))));
+    this.#streams.add(stream);
+    try {
+      const response = await fetch(url, { headers: { Accept: "text/event-stream" }, cache: "no-store", redirect: "error", signal });
+      if (!response.ok) {
+        const { error } = await documentOf(response);
+        return response.status === 422 ? String(error) : undefined;
+      }
+      for await (const line of pieces(response, maxAnswer, "\n")) {
+        if (signal.aborted) break;
+        if (/^id: \d{1,16}$/.test(line)) stream.block = Number(line.slice(4));
+        if (line.startsWith("data: ") && (await take(stream.block, line.slice(6)))) break;
+      }
+    } catch (error) {
+      if (error instanceof TooLong) this.#caught(host);
+    } finally {
+      this.#streams.delete(stream);
+    }
+  }
+
+  #path(path) {
+    return "/" + this.name + "/" + path;
   }
 
   #see(block) {
@@ -106,62 +394,58 @@ export class Application extends EventTarget {
     if (first) this.dispatchEvent(new Event("hosts"));
   }
 
-  #url(host, path) {
-    return site.hosts[host] + "/" + this.name + "/" + path;
+  #caught = (host) => {
+    this.#liars.add(host);
+    this.#judge();
+  };
+
+  // #judge brings states up to date. A host with another state says what it believes, and is no liar.
+  #judge(block = this.block) {
+    for (const host of this.#liars) if (["outvoted", "unclear"].includes(this.#compared[host])) this.#liars.delete(host);
+    const states = this.#compared.map((state, host) => (this.#liars.has(host) ? "lying" : state));
+    const changed = String(states) !== String(this.states) || block !== this.block;
+    [this.states, this.block] = [states, block];
+    this.#leave([]);
+    if (changed) this.dispatchEvent(new Event("hosts"));
   }
 
-  // #leave goes on at the next host that is not known to be gone or outvoted.
-  #leave(from) {
-    if (this.at !== from) return; // somebody else was faster
-    const others = site.hosts.map((_, i) => (from + 1 + i) % site.hosts.length);
-    this.at = others.find((i) => i !== from && !["gone", "outvoted"].includes(this.states[i])) ?? others[0];
+  // #leave moves hosts to the end of the list, but not behind those that are known to be of no use.
+  #leave(hosts) {
+    const rank = (host) => (["gone", "outvoted", "lying"].includes(this.states[host]) ? 2 : hosts.includes(host) ? 1 : 0);
+    this.#order.sort((a, b) => rank(a) - rank(b));
+    if (this.at === this.#order[0]) return;
+    this.at = this.#order[0];
     this.dispatchEvent(new Event("moved"));
     this.dispatchEvent(new Event("hosts"));
   }
 
-  async #call(path, options = {}) {
-    for (let tries = 1; ; tries++) {
-      const at = this.at;
-      try {
-        const response = await fetch(this.#url(at, path), { ...options, cache: "no-store", signal: AbortSignal.timeout(turn) });
-        const answer = await response.json();
-        if (response.ok) return answer;
-        if (response.status !== 429 && response.status < 500) throw new Refused(answer);
-      } catch (error) {
-        if (error instanceof Refused) throw Object.assign(error, { inDoubt: tries > 1 }); // it may have counted by now
-      }
-      if (tries === 5 * site.hosts.length) throw new Error("no host has carried it out yet, and one still may");
-      this.#leave(at);
-      if (tries >= site.hosts.length) await pause(500);
-    }
-  }
-
-  // #compare asks all hosts for the hash of their state after the same block. If more hosts say the
-  // same than may be faulty, one of them is correct.
+  // #compare asks all hosts for the hash of their state after the same block, and for their time.
   async #compare() {
-    const get = async (host, path) => {
-      try {
-        const response = await fetch(this.#url(host, path), { cache: "no-store", signal: AbortSignal.timeout(turn) });
-        return response.ok ? await response.json() : {};
-      } catch {
-        return null;
-      }
-    };
     for (; ; await pause(lookEvery)) {
-      const last = await Promise.all(site.hosts.map((_, i) => get(i, "status")));
-      const heights = last.flatMap((s) => s?.block || []);
-      const block = heights.length ? Math.min(...heights) : 0;
-      const after = await Promise.all(last.map((s, i) => (s?.block > block ? get(i, "blocks/" + block) : s)));
-      const votes = Map.groupBy(after.filter((s) => s?.state), (s) => s.state);
-      const enough = [...votes].filter(([, hosts]) => hosts.length > Math.floor((site.hosts.length - 1) / 3));
-      const right = enough.length === 1 ? enough[0][0] : null; // if there are two, too many are wrong
-      const known = after.map((s) => (!s ? "gone" : !s.state ? "" : right ? (s.state === right ? "same" : "outvoted") : votes.size > 1 ? "unclear" : ""));
-      if (String(known) !== String(this.states) || block !== this.block) {
-        this.states = known;
-        this.block = block;
-        this.dispatchEvent(new Event("hosts"));
+      const reached = this.seen, named = [...this.#streams].map((stream) => [stream, stream.block]);
+      const replies = await Promise.all(everybody.map((host) => this.#get(host, this.#path("status"), turn)));
+      const told = replies.filter((r) => r?.status === 200 && isCount(r.body.block));
+      setClock(replies.map((r) => r?.ahead).filter(Number.isFinite));
+      this.#see(vouched(told.map((r) => r.body.block)) ?? 0);
+
+      const cluster = most(told, (r) => r.body.cluster);
+      if (cluster.length >= enough) told.filter((r) => !cluster.includes(r)).forEach((r) => this.#caught(r.host));
+      for (const [stream, block] of named) { // an answer from a block that the host has not even reached now
+        if (this.#streams.has(stream) && told.some((r) => r.host === stream.host && r.body.block < block)) this.#caught(stream.host);
       }
-      if (known[this.at] === "outvoted") this.#leave(this.at);
+
+      // Nobody waits for a host that has not reached the block of the last time.
+      const block = Math.min(this.seen, ...told.map((r) => r.body.block).filter((b) => b > 0 && b >= reached));
+      const hashes = await Promise.all(replies.map(async (r) => {
+        if (!told.includes(r) || block === 0 || r.body.block < block) return undefined;
+        const { state } = r.body.block === block ? r.body : ((await this.#get(r.host, this.#path("blocks/" + block), turn))?.body ?? {});
+        return typeof state === "string" ? state : undefined;
+      }));
+      const votes = Map.groupBy(hashes.filter(Boolean), (hash) => hash);
+      const backed = [...votes.keys()].filter((hash) => votes.get(hash).length >= enough);
+      const right = backed.length === 1 ? backed[0] : null; // if there are two, too many are wrong
+      this.#compared = hashes.map((hash, host) => (!replies[host] ? "gone" : !hash ? "" : right ? (hash === right ? "same" : "outvoted") : votes.size > 1 ? "unclear" : ""));
+      this.#judge(told.length < enough ? 0 : block);
     }
   }
 }

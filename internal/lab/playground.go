@@ -90,6 +90,7 @@ type ground struct {
 type machine struct {
 	node, host *process
 	wrong      bool         // the host computes wrongly
+	lies       bool         // the host lies to its users
 	pages      *http.Server // in place of the host while that is gone; nil: it is there
 }
 
@@ -119,8 +120,11 @@ func (g *ground) open() error {
 // its state.
 func (g *ground) start(i int) error {
 	m := g.machines[i]
-	if m.wrong {
+	if m.wrong || m.lies {
 		m.host.Kill()
+		m.lies = false
+	}
+	if m.wrong {
 		m.wrong = false
 		if err := os.RemoveAll(g.states(i)); err != nil {
 			return err
@@ -144,7 +148,7 @@ func (g *ground) states(i int) string { return filepath.Join(g.fleet.dir, fmt.Sp
 func (g *ground) host(i int) play.Host {
 	site := g.site
 	site.Here = i
-	return play.Host{Site: site, Dir: g.states(i), Wrong: g.machines[i].wrong}
+	return play.Host{Site: site, Dir: g.states(i), Wrong: g.machines[i].wrong, Lies: g.machines[i].lies}
 }
 
 func (g *ground) startHost(i int) error {
@@ -201,6 +205,14 @@ func (g *ground) miscompute(i int) error {
 	return g.startHost(i)
 }
 
+// lie makes a host lie to its users from now on.
+func (g *ground) lie(i int) error {
+	m := g.machines[i]
+	m.host.Kill()
+	m.lies = true
+	return g.startHost(i)
+}
+
 // close ends the pages that stand in for hosts. The processes end with the fleet.
 func (g *ground) close() {
 	g.mu.Lock()
@@ -218,6 +230,7 @@ type machineStatus struct {
 	Node  int  `json:"node"` // pid
 	Host  int  `json:"host"` // pid
 	Wrong bool `json:"wrong"`
+	Lies  bool `json:"lies"`
 }
 
 // handler does what the start page asks for: GET / tells how the machines are, and POST /2/crash
@@ -225,7 +238,7 @@ type machineStatus struct {
 func (g *ground) handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, _ *http.Request) { g.writeStatus(w) })
-	for name, deed := range map[string]func(int) error{"crash": g.crash, "start": g.start, "err": g.miscompute} {
+	for name, deed := range map[string]func(int) error{"crash": g.crash, "start": g.start, "err": g.miscompute, "lie": g.lie} {
 		mux.HandleFunc("POST /{machine}/"+name, func(w http.ResponseWriter, r *http.Request) {
 			i, err := strconv.Atoi(r.PathValue("machine"))
 			if err != nil || i < 0 || i >= len(g.machines) {
@@ -258,7 +271,7 @@ func (g *ground) writeStatus(w http.ResponseWriter) {
 	defer g.mu.Unlock()
 	var list []machineStatus
 	for _, m := range g.machines {
-		list = append(list, machineStatus{m.node.pid(), m.host.pid(), m.wrong})
+		list = append(list, machineStatus{m.node.pid(), m.host.pid(), m.wrong, m.lies})
 	}
 	w.Header().Set("Content-Type", "application/json")
 	json.NewEncoder(w).Encode(list) // an error means that the page has gone

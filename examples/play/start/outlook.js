@@ -14,9 +14,10 @@ export const decides = (machines) => machines.filter((m) => m.node).length >= ma
 // outlook returns a mood, a headline and a sentence.
 export function outlook(machines) {
   const are = (test) => machines.flatMap((m, i) => (test(m) ? [i] : []));
-  const down = are((m) => !m.node), wrong = are((m) => m.host && m.wrong);
+  const down = are((m) => !m.node), wrong = are((m) => m.host && (m.wrong || m.lies));
   const all = machines.length, most = faulty(machines), is = (of) => (of.length === 1 ? " is" : " are");
-  const compute = wrong.length === 1 ? " computes wrongly" : " compute wrongly";
+  const does = (test, one, many) => (wrong.some((i) => test(machines[i])) ? [wrong.length === 1 ? one : many] : []);
+  const compute = [...does((m) => m.wrong, " computes wrongly", " compute wrongly"), ...does((m) => m.lies, " lies", " lie")].join(" or");
   if (!decides(machines))
     return ["bad", name("Machine", down) + is(down) + " down: nothing can be decided",
       "The cluster needs " + numbers[all - most] + " of its " + numbers[all] + " nodes. What you add waits until you have repaired enough machines."];
@@ -26,7 +27,7 @@ export function outlook(machines) {
   if (wrong.length && down.length)
     return ["warn", name("Machine", down) + is(down) + " down, machine " + list(wrong) + compute + ", and it still works",
       "Only the host of machine " + list(wrong) + " is wrong. Its node is honest, so " + numbers[all - down.length] + " nodes go on with the log, and the right hosts outvote the wrong one."];
-  if (wrong.length) return ["warn", name("Host", wrong) + compute, "The others outvote it, and the cluster signs only what they say."];
+  if (wrong.length) return ["warn", name("Host", wrong) + compute, "The others outvote it: pages show, and the cluster signs, only what " + numbers[most + 1] + " of them say."];
   if (down.length) return ["warn", name("Machine", down) + is(down) + " down: no further one may crash", "The others go on."];
   return ["good", "", ""];
 }

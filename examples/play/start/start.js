@@ -1,5 +1,5 @@
 import { el, byID, text, keyed } from "../page/dom.js";
-import { frame } from "../web/frame.js";
+import { frame, plain } from "../web/frame.js";
 import { Application, site } from "../web/live.js";
 import { decides, outlook } from "./outlook.js";
 
@@ -14,11 +14,15 @@ let machines = site.hosts.map(() => ({ node: 1, host: 1, wrong: false }));
 let said = () => "";
 
 async function add(n) {
-  const mine = (said = () => (decides(machines) ? "Adding " + n + " …" : "Adding " + n + " has to wait."));
+  let doubted = "";
+  const mine = (said = () => (decides(machines) ? "Adding " + n + " …" : "Adding " + n + " has to wait.") + doubted);
   text(byID("signed"), "");
   show();
   try {
-    const done = await sum.send({ add: n });
+    const done = await sum.insist({ add: n }, (doubt) => {
+      doubted = " " + plain(doubt);
+      show();
+    });
     if (said === mine) said = () => "Block " + done.block + " adds " + n + ".";
     showSigned(done.result);
   } catch (error) {
@@ -38,7 +42,14 @@ async function showSigned({ count }) {
 
 async function deed(i, name) {
   const answer = await fetch(site.machines + "/" + i + "/" + name, { method: "POST" });
-  machines = await answer.json();
+  learn(await answer.json());
+}
+
+// learn takes in how the machines are. A host that was started again is not the one that has lied.
+function learn(now) {
+  const before = machines;
+  machines = now;
+  now.forEach((m, i) => m.host !== before[i].host && !m.lies && sum.forgive(i));
   show();
 }
 
@@ -47,10 +58,11 @@ function says(i) {
   if (!m.node && !m.host) return "Killed with kill -9." + (site.here === i ? " abad play still serves this page." : decides(machines) ? " The others go on." : "");
   if (!m.host) return "The host has crashed.";
   if (sum.states[i] === "outvoted") return "Outvoted: the others have another sum.";
+  if (m.lies) return sum.states[i] === "lying" ? "Caught lying. Its state is right, and its word is not." : "Lies to its users from now on.";
   if (m.wrong && sum.states[i] === "unclear") return "Carries out every command twice.";
   if (m.wrong) return "Carries out every command twice from now on. Add something.";
   if (sum.states[i] === "gone") return "Is starting.";
-  return sum.at === i ? "You use this host." : "";
+  return sum.at === i ? "You ask this host first." : "";
 }
 
 function show() {
@@ -66,40 +78,34 @@ function show() {
     (i) => {
       const button = (name, label) => el("button", { type: "button", class: "plain " + name, click: () => deed(i, name) }, label);
       return el("li", {}, el("h3", {}, "Machine " + i, el("a", { href: site.nodes[i] }, "its node")), el("p", { class: "big" }), el("p", { class: "says" }),
-        el("div", { class: "row" }, button("crash", "Crash it"), button("err", "Make it wrong"), button("start", "Repair it")));
+        el("div", { class: "row" }, button("crash", "Crash it"), button("err", "Make it wrong"), button("lie", "Make it lie"), button("start", "Repair it")));
     },
     (item, i) => {
-      const m = machines[i], well = m.node && m.host && !m.wrong;
+      const m = machines[i], well = m.node && m.host && !m.wrong && !m.lies;
       item.className = "machine " + (m.host ? sum.states[i] : "gone");
       text(item.querySelector(".big"), m.host && sums[i] !== null ? String(sums[i]) : "–");
       text(item.querySelector(".says"), says(i));
       item.querySelector("a").hidden = !m.node;
       item.querySelector(".crash").hidden = !m.node;
       item.querySelector(".err").hidden = !well;
+      item.querySelector(".lie").hidden = !well;
       item.querySelector(".start").hidden = well;
     },
   );
 }
 
-// listen asks a host for itself.
-function listen(i) {
-  const source = new EventSource(site.hosts[i] + "/sum/ask/total");
-  source.onmessage = (event) => {
-    sums[i] = JSON.parse(event.data).sum;
+site.hosts.forEach((_, i) =>
+  sum.overhear(i, "total", (total) => {
+    sums[i] = total.sum;
     show();
-  };
-  source.onerror = () => {
-    source.close();
-    setTimeout(listen, 500, i);
-  };
-}
-site.hosts.forEach((_, i) => listen(i));
+  }),
+);
 sum.addEventListener("hosts", show);
 show();
 
 async function look() {
   try {
-    machines = await (await fetch(site.machines + "/")).json();
+    learn(await (await fetch(site.machines + "/")).json());
   } catch {
     said = () => "abad play has ended.";
   }
