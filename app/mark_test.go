@@ -174,7 +174,7 @@ func TestNodeWithTheSameLog(t *testing.T) {
 		reaches(t, h, 3)
 		stop()
 		s.replace(behind)
-		h, _, stop = s.start(t)
+		_, _, stop = s.start(t)
 		eventually(t, "the host waits", func() bool { return behind.headers.Load() > 6 })
 		if behind.said.Load() > 0 {
 			t.Error("the node was to attest a state whose block it lacks")

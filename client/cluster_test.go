@@ -152,7 +152,11 @@ func TestValueBeforeAnotherCluster(t *testing.T) {
 		go func() { ended <- requests["Submit"](t.Context(), c) }()
 		ours.AwaitQueued()
 		at.serve(t, otherCluster())
-		at.CloseClientConnections()
+		if old {
+			at.CloseClientConnections()
+		} else {
+			ours.Stop() // the connection stays, so it is the node that refuses
+		}
 		err := <-ended
 		if _, unsettled := errors.AsType[*client.Unsettled](err); !unsettled || !errors.Is(err, client.ErrOtherLog) {
 			t.Errorf("old: %v: %v", old, err)
