@@ -3,6 +3,7 @@ package app
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -180,11 +181,19 @@ func (h *Host) followAnswer(w http.ResponseWriter, r *http.Request, args url.Val
 	}
 }
 
-func (h *Host) getStatus(w http.ResponseWriter, _ *http.Request) error {
+func (h *Host) getStatus(w http.ResponseWriter, r *http.Request) (err error) {
 	at := h.machine.written()
 	s := HostStatus{App: h.options.Name, Cluster: at.Cluster, Block: at.Last, RulesFrom: cmp.Or(at.RulesFrom, h.options.RulesFrom)}
 	if h.machine.rulesDue(at, at.Block, true) {
 		s.Rules = 1
+	}
+	if user := r.URL.Query().Get("user"); user != "" {
+		if _, err := unhex(user, ed25519.PublicKeySize); err != nil {
+			return problem{http.StatusBadRequest, "the user: " + err.Error(), ""}
+		}
+		if s.Next, err = h.machine.nextNumber(user); err != nil {
+			return err
+		}
 	}
 	s.Attested, s.Differs = h.compared.get()
 	if hash, ok := h.machine.Hash(s.Block); ok {

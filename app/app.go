@@ -59,7 +59,7 @@ type Command struct {
 	// application that began under release 112e69c, before [Options].RulesFrom.
 	Rules int
 
-	decoded *[]any // for package apptest
+	decoded func(any) // for package apptest
 }
 
 // View reads the state. Keys are sorted by their bytes.

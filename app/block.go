@@ -86,7 +86,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	c.Rules = m.at.rules()
 	watcher, watched := m.app.(probe.Watcher)
 	if watched {
-		c.decoded = new([]any)
+		c.decoded = watcher.Decoded
 	}
 	tx := &Tx{view: view{state: m.state}, command: c, random: random}
 	slow := time.AfterFunc(slowAfter, func() {
@@ -113,7 +113,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	if watched {
 		fault = m.state.attempt(func() {
 			watcher.Watch(probe.Call{
-				Result: result, Refusal: err, Decoded: *c.decoded, Unfinished: tx.view.unfinished,
+				Result: result, Refusal: err, Unfinished: tx.view.unfinished,
 				Wakes: len(tx.wakes), Effect: len(tx.said) > 0 || m.state.altered(),
 			})
 		})

@@ -34,7 +34,7 @@ func (c Command) Decode(v any) error {
 		return fmt.Errorf("the command is not understood: %w", err)
 	}
 	if c.decoded != nil {
-		*c.decoded = append(*c.decoded, v)
+		c.decoded(v)
 	}
 	return nil
 }
@@ -79,8 +79,10 @@ func placeOf(t reflect.Type, name string) (string, reflect.Type) {
 		return name, nil
 	}
 	switch t.Kind() {
-	case reflect.Map, reflect.Slice, reflect.Array:
+	case reflect.Slice, reflect.Array:
 		return name, t.Elem()
+	case reflect.Map:
+		return keyOf(t, name), t.Elem()
 	case reflect.Struct:
 		fields := fieldsOf(t)
 		i := slices.IndexFunc(fields, func(f reflect.StructField) bool { return f.Name == name })
@@ -94,13 +96,40 @@ func placeOf(t reflect.Type, name string) (string, reflect.Type) {
 	return name, nil
 }
 
-// fieldsOf returns the fields of a struct under the names that they have in JSON.
+// keyOf returns the key that a member has in a map. With numbers as keys, "1" and "01" have the same.
+func keyOf(t reflect.Type, name string) string {
+	if t.Key() == reflect.TypeFor[string]() {
+		return name
+	}
+	member, _ := json.Marshal(map[string]bool{name: true}) // never fails
+	one := reflect.New(reflect.MapOf(t.Key(), reflect.TypeFor[bool]()))
+	if json.Unmarshal(member, one.Interface()) == nil {
+		if written, err := json.Marshal(one.Interface()); err == nil {
+			return string(written)
+		}
+	}
+	return name
+}
+
+// fieldsOf returns the fields of a struct under the names that they have in JSON, before those of embedded structs.
 func fieldsOf(t reflect.Type) (fields []reflect.StructField) {
-	for _, f := range reflect.VisibleFields(t) {
-		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-		if f.IsExported() && f.Tag.Get("json") != "-" {
-			f.Name = cmp.Or(name, f.Name)
-			fields = append(fields, f)
+	for structs, i := []reflect.Type{t}, 0; i < len(structs); i++ {
+		for f := range structs[i].Fields() {
+			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+			inner := f.Type
+			if inner.Kind() == reflect.Pointer {
+				inner = inner.Elem()
+			}
+			switch embedded := f.Anonymous && inner.Kind() == reflect.Struct; {
+			case f.Tag.Get("json") == "-":
+			case embedded && name == "":
+				if !slices.Contains(structs, inner) {
+					structs = append(structs, inner)
+				}
+			case embedded || f.IsExported():
+				f.Name = cmp.Or(name, f.Name)
+				fields = append(fields, f)
+			}
 		}
 	}
 	return fields

@@ -11,17 +11,26 @@ type note struct {
 	Kind string `json:"kind"`
 }
 
+type sender struct {
+	Text string `json:"from"`
+}
+
 type letter struct {
 	note
-	Small  string `json:"r"`
-	Large  string `json:"R"`
-	Notes  []*note
-	ByName map[string]note
-	Any    any
-	Raw    json.RawMessage
+	sender
+	ByNumber map[int64]int
+	Small    string `json:"r"`
+	Large    string `json:"R"`
+	Notes    []*note
+	ByName   map[string]note
+	Any      any
+	Raw      json.RawMessage
 }
 
 var members = map[string]bool{ // whether one is there twice
+	`{"from":"1","FROM":"2"}`:                        true,
+	`{"bynumber":{"1":5,"2":5}}`:                     false,
+	`{"bynumber":{"1":5,"+01":500}}`:                 true,
 	`{"text":"1","kind":"2"}`:                        false,
 	`{"text":"1","text":"2"}`:                        true,
 	`{"text":"1","TEXT":"2"}`:                        true,

@@ -165,3 +165,21 @@ func TestForgottenOutcome(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// Anybody can repeat what a user has signed. As previews, that takes none of the user's places.
+func TestPreviewsCountAgainstTheAddress(t *testing.T) {
+	h, key := aloneHost(t), newKey(t)
+	preview := func() int {
+		w := httptest.NewRecorder()
+		h.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/commands?preview=true", bytes.NewReader(Sign(key, "", "tally", 1, []byte("{}")))))
+		return w.Code
+	}
+	h.waiting.Acquire("others", maxWaiting)
+	if got := preview(); got != http.StatusOK {
+		t.Errorf("while commands have all their places: %d", got)
+	}
+	h.late.Acquire("192.0.2.1", maxLate/2)
+	if got := preview(); got != http.StatusTooManyRequests {
+		t.Errorf("from an address that has its share: %d", got)
+	}
+}

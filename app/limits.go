@@ -15,7 +15,7 @@ const (
 	maxWaiting  = 1024 // commands
 	maxOfUser   = slots
 	maxLive     = 256            // answers that follow the state
-	maxLate     = 256            // questions that wait for a block
+	maxLate     = 256            // previews, and questions that wait for a block
 	maxCopying  = 4              // snapshots on their way
 	maxSending  = 16 * MaxAnswer // bytes of answers that readers have not taken yet
 	maxThinking = 8              // questions and previews that the application works on; others wait

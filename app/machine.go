@@ -18,6 +18,7 @@ import (
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/pace"
+	"abad/internal/probe"
 )
 
 // Config says whose state a [Machine] keeps, and where.
@@ -254,6 +255,9 @@ func (m *Machine) Ask(path string, args url.Values) (answer json.RawMessage, hei
 			m.complain(slog.LevelError, "a question failed", "path", path, "cause", fmt.Sprint(cause))
 		})
 		m.checkLoops(v, "path", path)
+		if watcher, ok := m.app.(probe.Watcher); ok {
+			watcher.Asked(path, v.unfinished)
+		}
 	})
 	if len(answer) > MaxAnswer {
 		return nil, height, fmt.Errorf("an answer has at most %d MiB, and this one has %d bytes; ask for less", MaxAnswer>>20, len(answer))

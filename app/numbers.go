@@ -74,3 +74,6 @@ func (n *numbers) skip(free uint64, now time.Time) bool {
 	n.least = max(n.least, free)
 	return true
 }
+
+// roughly returns the minute of a number. Honest hosts agree on that, even if one has seen a command more.
+func roughly(number uint64) uint64 { return number / slots / uint64(time.Minute.Milliseconds()) }

@@ -10,9 +10,11 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"net/http/httptrace"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/internal/pace"
@@ -78,7 +80,8 @@ type request struct {
 	// meaning returns what is equal in answers that agree. After an error the host is asked again.
 	meaning func(*voice) (string, error)
 	needed  int  // so many have to agree
-	lenient bool // fewer will do if the others do not answer
+	lenient bool // one will do if the others do not answer, since there are too few to outvote anybody
+	round   int  // how often they were asked before
 }
 
 // voice is the answer of one host.
@@ -110,8 +113,8 @@ const (
 	maxHeader   = 16 << 10
 )
 
-// turnWait is how long a second opinion can take, where one voice will do. Nobody waits for a host that has missed it
-// during silentFor. Tests change it.
+// turnWait is how long the other hosts have, once as many have answered as would do if they agreed. It grows with each round. Where one
+// will do, nobody waits for a host that has missed it during silentFor. Tests change it.
 var turnWait = 5 * time.Second
 
 // report is an answer of a host, or why there was none this time.
@@ -121,7 +124,7 @@ type report struct {
 }
 
 // poll asks as many hosts as have to agree, and more when one fails, differs or is slow. It returns when enough
-// agree, or all have answered, or a lenient request has waited enough. The error is that of ctx.
+// agree, or all have answered, or the others have had their turn. The error is that of ctx.
 func (p *panel) poll(ctx context.Context, r request) (h hearing, err error) {
 	c := count{request: r, panel: p, order: p.hosts(), said: map[string]voice{}, failed: map[string]error{}, reached: map[string]bool{}}
 	asking, stop := context.WithCancel(ctx)
@@ -137,8 +140,8 @@ func (p *panel) poll(ctx context.Context, r request) (h hearing, err error) {
 		}
 		select {
 		case got := <-reports:
-			if c.note(got); enough == nil && r.lenient && len(c.said) > 0 {
-				enough = time.After(turnWait)
+			if c.note(got); enough == nil && c.begun() {
+				enough = time.After(turnWait * time.Duration(r.round+1))
 			}
 		case <-hedge.C:
 			late++
@@ -176,23 +179,27 @@ func (p *panel) insist(ctx context.Context, host string, r request, reports chan
 	}
 }
 
-func unreachable(err error) bool {
-	failed, ok := errors.AsType[*net.OpError](err)
-	return ok && failed.Op == "dial"
-}
+// errNoConnection means that a host cannot have got a request.
+var errNoConnection = errors.New("no connection")
+
+func unreachable(err error) bool { return errors.Is(err, errNoConnection) }
 
 // ask sends a request to one host. An error can pass.
 func (p *panel) ask(ctx context.Context, host string, r request) (voice, error) {
 	v := voice{host: host}
 	ctx, cancel := context.WithTimeout(ctx, attemptWait)
 	defer cancel()
+	var connected atomic.Bool // a dial can also fail after a redirection
+	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }})
 	req, err := http.NewRequestWithContext(ctx, r.method, host+r.path, bytes.NewReader(r.body))
 	if err != nil {
 		v.refusal.Error, v.meaning = err.Error(), "no request"
 		return v, nil
 	}
 	resp, err := p.http.Do(req)
-	if err != nil {
+	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Op == "dial" && !connected.Load() {
+		return v, fmt.Errorf("%w: %w", errNoConnection, failed)
+	} else if err != nil {
 		return v, cmp.Or(errors.Unwrap(err), err) // without the URL
 	}
 	defer resp.Body.Close()
@@ -264,6 +271,9 @@ func (c *count) leading() (most []voice) {
 	return most
 }
 
+// begun reports whether as many have answered as would do.
+func (c *count) begun() bool { return len(c.said) >= c.needed || c.lenient && len(c.said) > 0 }
+
 // settled reports whether there is nobody left to wait for.
 func (c *count) settled() bool {
 	if len(c.leading()) >= c.needed || len(c.said) == len(c.order) {
@@ -271,7 +281,7 @@ func (c *count) settled() bool {
 	}
 	c.panel.mu.Lock()
 	defer c.panel.mu.Unlock()
-	return c.lenient && len(c.said) > 0 && !slices.ContainsFunc(c.order, func(host string) bool {
+	return c.begun() && !slices.ContainsFunc(c.order, func(host string) bool {
 		_, answered := c.said[host]
 		return !answered && !unreachable(c.failed[host]) && !time.Now().Before(c.panel.silent[host])
 	})
@@ -282,7 +292,7 @@ func (c *count) giveUp() {
 	c.panel.mu.Lock()
 	defer c.panel.mu.Unlock()
 	for _, host := range c.order {
-		if _, answered := c.said[host]; !answered {
+		if _, answered := c.said[host]; !answered && c.lenient {
 			c.panel.silent[host] = time.Now().Add(silentFor)
 		}
 	}

@@ -106,6 +106,11 @@ func TestOneOfTwoLies(t *testing.T) {
 			}
 		}
 	}
+	t.Run("without the key", func(t *testing.T) {
+		if code, out, errs := run(t, "do", "-key", t.TempDir()+"/key", "-host", hosts[1], "-number", "7", `{"Add":1}`); code != 1 || !strings.Contains(errs, "needs the key") {
+			t.Errorf("%d %s %s", code, out, errs)
+		}
+	})
 	t.Run("alone", func(t *testing.T) {
 		code, out, errs := run(t, "do", "-key", t.TempDir()+"/key", "-host", "127.0.0.1:1,"+hosts[1], `{"Add":1}`)
 		if code != 0 || out != "1\n" || !strings.Contains(errs, "the word of one host") {
@@ -226,36 +231,41 @@ func TestThreeAnswers(t *testing.T) {
 		"forbidden": saying(403, `{"error":"x","outcome":"refused"}`),
 		"proxy":     saying(404, `<html>`),
 		"busy":      saying(503, `{"error":"x"}`),
+		"renumber":  saying(409, `{"error":"x","outcome":"refused","next":5}`),
 		"frozen":    frozen,
 	}
 	for hosts, want := range map[string]string{
-		"done":                           "done by 1",
-		"no":                             "refused by 1",
-		"forbidden":                      "refused by 1",
-		"proxy":                          "refused by 1",
-		"forgotten":                      "unknown",
-		"old":                            "unknown",
-		"busy":                           "unknown",
-		"frozen":                         "unknown",
-		"long":                           "unknown",
-		"gone":                           "not sent",
-		"":                               "refused by 0",
-		"done done":                      "done by 2",
-		"frozen done":                    "done by 1",
-		"busy no":                        "refused by 1",
-		"gone forbidden":                 "refused by 1",
-		"busy forbidden":                 "unknown",
-		"no done":                        "unknown",
-		"other done done":                "done by 2",
-		"other done gone":                "unknown",
-		"no nay done done":               "refused by 2",
-		"frozen other done done":         "done by 2",
-		"other busy frozen done":         "unknown",
-		"no busy busy busy":              "unknown",
-		"done gone gone gone":            "not sent",
-		"no forgotten forgotten no":      "unknown",
-		"busy proxy proxy proxy":         "unknown",
-		"no no done done done busy busy": "done by 3",
+		"done":                             "done by 1",
+		"no":                               "refused by 1",
+		"forbidden":                        "refused by 1",
+		"proxy":                            "refused by 1",
+		"forgotten":                        "unknown",
+		"old":                              "unknown",
+		"busy":                             "unknown",
+		"frozen":                           "unknown",
+		"long":                             "unknown",
+		"gone":                             "not sent",
+		"":                                 "refused by 0",
+		"done done":                        "done by 2",
+		"frozen done":                      "done by 1",
+		"busy no":                          "refused by 1",
+		"gone forbidden":                   "refused by 1",
+		"busy forbidden":                   "unknown",
+		"no done":                          "unknown",
+		"other done done":                  "done by 2",
+		"other done gone":                  "unknown",
+		"no nay done done":                 "refused by 2",
+		"frozen other done done":           "done by 2",
+		"other busy frozen done":           "unknown",
+		"no busy busy busy":                "unknown",
+		"done gone gone gone":              "not sent",
+		"forgotten forgotten done done":    "done by 2",
+		"forgotten forgotten gone frozen":  "unknown",
+		"gone renumber":                    "unknown",
+		"forgotten renumber renumber busy": "refused by 2",
+		"no forgotten forgotten done":      "unknown",
+		"busy proxy proxy proxy":           "unknown",
+		"no no done done done busy busy":   "done by 3",
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			network, names := offline{}, strings.Fields(hosts)
@@ -381,5 +391,38 @@ func TestHostThatWritesEscapes(t *testing.T) {
 				t.Errorf("%s, %d: %q", args[0], status, all)
 			}
 		}
+	}
+}
+
+// Of four hosts one is never enough for an answer, unless the others differ too.
+func TestAnswersOfFour(t *testing.T) {
+	for _, needed := range []int{0, 2} {
+		synctest.Test(t, func(t *testing.T) {
+			var asked atomic.Int32
+			slow := func(w http.ResponseWriter, r *http.Request) {
+				select {
+				case <-time.After(8 * time.Second):
+					fmt.Fprint(w, min(asked.Add(1), 3)) // the state changes at first
+				case <-r.Context().Done():
+				}
+			}
+			s := offline{"a": saying(200, "666"), "b": slow, "c": slow}.session(t, "a", "b", "c", "gone")
+			s.Needed = needed
+			for range 2 {
+				var got int
+				if err := s.Ask(t.Context(), "all", &got); err != nil || got != 3 {
+					t.Errorf("%d %v", got, err)
+				}
+			}
+		})
+	}
+}
+
+// A host takes the command, and sends the user on to a port that is closed.
+func TestRedirectionHasReachedTheHost(t *testing.T) {
+	host := serve(t, http.RedirectHandler("https://127.0.0.1:1/", http.StatusTemporaryRedirect))
+	s := NewSession(newKey(t), host)
+	if _, err := s.panel.ask(t.Context(), host, s.request(http.MethodPost, "/commands", maxBrief, meaningOfOutcome)); err == nil || unreachable(err) {
+		t.Error(err)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"abad/client"
+	"abad/internal/access"
 )
 
 // commandWait is how long a user waits for the outcome of a command.
@@ -37,16 +38,11 @@ func (h *Host) postCommand(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return problem{http.StatusBadRequest, fmt.Sprintf("after=%.40q is no block", r.URL.Query().Get("after")), ""}
 	}
-	if !h.waiting.Acquire(c.From, 1) {
-		return problem{http.StatusTooManyRequests, "too many commands are under way at this host",
-			fmt.Sprintf("a user can have %d here, and all together %d", maxOfUser, maxWaiting)}
-	}
-	defer h.waiting.Release(c.From, 1)
 	ctx, cancel := context.WithTimeout(r.Context(), commandWait)
 	defer cancel()
 	var done Outcome
 	if isPreview(r) {
-		done.Result, err = h.preview(ctx, c.Command)
+		done.Result, err = h.preview(ctx, c.Command, access.Origin(r.RemoteAddr))
 	} else {
 		done, err = h.carryOut(ctx, c.Command, text, after)
 	}
@@ -100,7 +96,12 @@ func (h *Host) verify(text []byte, preview bool) (signed, error) {
 	return c, nil
 }
 
-func (h *Host) preview(ctx context.Context, c Command) (json.RawMessage, error) {
+// preview counts against the address, and not against the user: anybody can repeat what a user has signed.
+func (h *Host) preview(ctx context.Context, c Command, from string) (json.RawMessage, error) {
+	if !h.late.Acquire(from, 1) {
+		return nil, crowded("previews and questions that wait", maxLate)
+	}
+	defer h.late.Release(from, 1)
 	done, err := h.think(ctx)
 	if err != nil {
 		return nil, err
@@ -125,8 +126,13 @@ func (h *Host) carryOut(ctx context.Context, c Command, text []byte, after uint6
 	height := h.machine.Height()
 	done, err := h.machine.recall(c, after)
 	if !errors.Is(err, ErrNotYet) {
-		return done, h.conflict(c, err, true)
+		return done, h.conflict(c, err)
 	}
+	if !h.waiting.Acquire(c.From, 1) {
+		return done, problem{http.StatusTooManyRequests, "too many commands are under way at this host",
+			fmt.Sprintf("a user can have %d here, and all together %d", maxOfUser, maxWaiting)}
+	}
+	defer h.waiting.Release(c.From, 1)
 	receipt, err := h.submit(ctx, text, height)
 	if refused, ok := errors.AsType[*client.Error](err); ok && !refused.Passing() {
 		return done, problem{http.StatusBadGateway, "the node refuses: " + refused.Message, refused.Hint}
@@ -138,15 +144,14 @@ func (h *Host) carryOut(ctx context.Context, c Command, text []byte, after uint6
 		return done, fmt.Errorf("%w: %w", ErrNotYet, err)
 	}
 	done, err = h.machine.recall(c, max(after, height)) // it had not counted by then
-	return done, h.conflict(c, err, false)
+	return done, h.conflict(c, err)
 }
 
 // clocksDiffer is by how much clocks may differ without a word.
 const clocksDiffer = time.Minute
 
-// conflict says which number is free if that of a command is not. Clients of release 112e69c take that as leave to sign again, so
-// a command that may have counted gets it only at first sight.
-func (h *Host) conflict(c Command, err error, firstSight bool) error {
+// conflict says which number is free if that of a command is not.
+func (h *Host) conflict(c Command, err error) error {
 	f := fate{outcome: outcomeRefused}
 	if errors.Is(err, ErrForgotten) {
 		f.outcome = outcomeUnknown
@@ -161,8 +166,6 @@ func (h *Host) conflict(c Command, err error, firstSight bool) error {
 	if ahead := time.Until(time.UnixMilli(int64(next / slots))); ahead > clocksDiffer {
 		f.text += fmt.Sprintf("; the user's last number is from a clock that is %v ahead of this host's", ahead.Round(time.Minute))
 	}
-	if firstSight || f.outcome == outcomeRefused {
-		f.next = next
-	}
+	f.next = next
 	return f
 }

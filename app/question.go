@@ -25,7 +25,13 @@ func (s *Session) Preview(ctx context.Context, body any) (json.RawMessage, error
 	if err != nil {
 		return nil, err
 	}
-	r := s.request(http.MethodPost, "/commands?preview=true", maxBrief, meaningOfOutcome)
+	r := s.request(http.MethodPost, "/commands?preview=true", maxBrief, func(v *voice) (string, error) {
+		if v.status == http.StatusBadRequest && v.refusal.Outcome == "" {
+			v.refusal = refusal{Error: v.host + " is of a release that only previews what it could also carry out"}
+			return v.host, nil
+		}
+		return meaningOfOutcome(v)
+	})
 	r.body = sign(previewFormat, s.key, to.cluster, to.app, uint64(time.Now().UnixMilli())*slots, data)
 	var done Done
 	_, err = s.read(ctx, r, &done)
@@ -33,8 +39,8 @@ func (s *Session) Preview(ctx context.Context, body any) (json.RawMessage, error
 }
 
 // Ask asks a question, like "board?round=3", and reads the answer into v. It looks for an answer that as many hosts
-// give as a command needs. Honest hosts differ while the state changes, so after three attempts it takes the word of one, and
-// also if no other answers. With [Session].Needed it goes on until ctx ends.
+// give as a command needs. Honest hosts differ while the state changes, so it takes the word of one if all differ three
+// times. With [Session].Needed it goes on until ctx ends.
 func (s *Session) Ask(ctx context.Context, question string, v any) error {
 	_, err := s.ask(ctx, question, v)
 	return err
@@ -54,15 +60,16 @@ const readTries = 3
 
 // read sends a request that changes nothing, and returns how many hosts give the answer.
 func (s *Session) read(ctx context.Context, r request, into any) (hosts int, err error) {
-	r.lenient = s.Needed <= 0
 	if err := s.enoughHosts(r); err != nil {
 		return 0, err
 	}
 	pause := pace.Backoff{Min: 10 * time.Millisecond, Max: maxPause}
-	for tries := 1; ; tries++ {
+	for ; ; r.round++ {
 		h, err := s.panel.poll(ctx, r)
 		voices := h.agreed
-		if voices == nil && err == nil && r.lenient && (len(h.voices) == 1 || tries == readTries) {
+		// Among more voices than are needed, two honest ones differ.
+		changing := s.Needed <= 0 && r.round+1 >= readTries && (r.lenient || len(h.voices) > r.needed)
+		if voices == nil && err == nil && (changing || r.lenient && len(h.voices) == 1) {
 			at := slices.IndexFunc(h.voices, func(v voice) bool { return v.status == http.StatusOK })
 			voices = h.voices[max(at, 0):][:1]
 		}

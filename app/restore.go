@@ -49,7 +49,7 @@ func (h *Host) restore(ctx context.Context, ended bft.Ended) (failed error) {
 			return nil
 		}
 		failed = errors.Join(failed, fmt.Errorf("the state of %s: %w", from, err))
-		if ctx.Err() != nil || errors.Is(err, ErrFull) {
+		if ctx.Err() != nil {
 			break
 		}
 	}
@@ -72,6 +72,9 @@ func (h *Host) restoreFrom(ctx context.Context, from string, ended bft.Ended) er
 	hash, size, err := h.vouched(ctx, head.Era, head.Block)
 	if err != nil {
 		return err
+	}
+	if _, err := h.node.Page(ctx, api.Position{Block: head.Block + 1}, 1); hasStatus(err, http.StatusGone) {
+		return fmt.Errorf("it is of block %d, and the node no longer has the next one", head.Block)
 	}
 	attested := func(block uint64, got bft.Hash) error {
 		if got.String() != hash {

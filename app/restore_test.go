@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -16,6 +17,7 @@ import (
 
 	"abad/client"
 	"abad/internal/codec"
+	"abad/internal/liar"
 )
 
 func serve(t *testing.T, handler http.Handler) string {
@@ -72,6 +74,21 @@ func TestRestoreFromALiar(t *testing.T) {
 		t.Errorf("the second of two: block %d of era %d: %v", at.Last, at.Era, err)
 	}
 
+	t.Run("a true one that is too old", func(t *testing.T) {
+		node, _ := url.Parse(conf.URL)
+		before := conf
+		defer func() { conf = before }()
+		conf.URL = serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.URL.Path == "/v1/log" {
+				http.Error(w, `{"error":"pruned"}`, http.StatusGone)
+			} else {
+				liar.Proxy(node).ServeHTTP(w, r)
+			}
+		}))
+		if m, err := restore("tally", honest); err == nil || !strings.Contains(err.Error(), "no longer has the next") || m.Height() > 0 {
+			t.Error(err)
+		}
+	})
 	t.Run("hosts of the last release attest no size", func(t *testing.T) {
 		node, err := client.New(conf)
 		if err != nil {

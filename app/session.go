@@ -160,16 +160,21 @@ const maxBrief = 2 * MaxResult
 func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (done Done, free uint64, err error) {
 	r := s.request(http.MethodPost, fmt.Sprint("/commands?after=", c.after), maxBrief, meaningOfOutcome)
 	pause, sent := pace.Backoff{Min: 10 * time.Millisecond, Max: maxPause}, again
-	for tries := 1; ; tries++ {
+	for ; ; r.round++ {
 		r.body = Sign(s.key, to.cluster, to.app, c.Number, c.Body)
 		h, ended := s.panel.poll(ctx, r)
 		again, sent = again || h.doubt, sent || h.reached > 0
-		if believed := h.believed(r.lenient && ended == nil, to.sure); believed != nil {
+		if believed := h.believed(r.lenient && ended == nil, to.sure); believed != nil && !believed[0].forgotten() {
 			return s.conclude(believed, len(believed) >= r.needed, c, again)
 		}
 		again = sent
-		compare := !to.sure && tries <= len(h.voices) && slices.ContainsFunc(h.voices, voice.foreign)
-		if ended == nil && (compare || !h.all && len(h.voices) == 1) {
+		if lost := slices.DeleteFunc(slices.Clone(h.voices), func(v voice) bool { return !v.forgotten() }); len(lost) >= r.needed {
+			slices.SortFunc(lost, func(a, b voice) int { return cmp.Compare(b.refusal.Next, a.refusal.Next) })
+			c.Err = errors.New(text.Printable(lost[0].refusal.Error))
+			return done, lost[r.needed-1].refusal.Next, &c
+		}
+		compare := !to.sure && r.round < len(h.voices) && slices.ContainsFunc(h.voices, voice.foreign)
+		if ended == nil && (compare || !h.all && (!r.lenient || len(h.voices) == 1)) {
 			if ended = pause.Wait(ctx); ended == nil {
 				if compare {
 					to = s.compare(ctx, to)
@@ -184,6 +189,11 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 	}
 }
 
+// forgotten reports whether a host cannot tell if the command has had its slot. One of release 112e69c never says.
+func (v voice) forgotten() bool {
+	return v.status == http.StatusConflict && v.refusal.Outcome != outcomeRefused
+}
+
 // foreign reports whether a host takes a command for one of another cluster or application.
 func (v voice) foreign() bool {
 	return v.status == http.StatusForbidden || v.status == http.StatusNotFound
@@ -191,8 +201,11 @@ func (v voice) foreign() bool {
 
 // meaningOfOutcome leaves out what honest hosts can differ in: texts, and the last digits of a free number.
 func meaningOfOutcome(v *voice) (string, error) {
-	if v.status == http.StatusConflict && v.refusal.Outcome != outcomeUnknown {
-		return fmt.Sprint(v.status, " ", v.refusal.Next/slots/uint64(clocksDiffer.Milliseconds()), " ", v.refusal.Next > 0), nil
+	if v.forgotten() {
+		return v.host, nil // another one may know
+	}
+	if v.status == http.StatusConflict {
+		return fmt.Sprint(v.status, " ", roughly(v.refusal.Next)), nil
 	}
 	if v.status != http.StatusOK {
 		return fmt.Sprint(v.status), nil
@@ -205,7 +218,7 @@ func meaningOfOutcome(v *voice) (string, error) {
 }
 
 // believed returns the voices that say what became of a command. If one will do, that is the only one that has seen
-// the command in the log, or that of the only host which the command has reached.
+// the command in the log, or that of the only host which the command has reached. But one voice among several never gets it another number.
 func (h hearing) believed(oneWillDo, sure bool) []voice {
 	if h.agreed != nil && (sure || !h.agreed[0].foreign()) || !oneWillDo {
 		return h.agreed
@@ -213,7 +226,7 @@ func (h hearing) believed(oneWillDo, sure bool) []voice {
 	witnesses := slices.DeleteFunc(slices.Clone(h.voices), func(v voice) bool {
 		return v.status != http.StatusOK && v.status != http.StatusUnprocessableEntity
 	})
-	if len(witnesses) == 0 && h.reached == 1 {
+	if len(witnesses) == 0 && h.reached == 1 && len(h.voices) == 1 && h.voices[0].status != http.StatusConflict {
 		witnesses = h.voices
 	}
 	if len(witnesses) != 1 {
@@ -235,23 +248,15 @@ func (s *Session) conclude(voices []voice, enough bool, c Unknown, again bool) (
 		}
 		return done, 0, err
 	}
-	certain := true
-	for _, v := range voices {
-		free = max(free, v.refusal.Next)
-		// A host of release 112e69c, or a proxy, knows nothing of earlier attempts.
-		plain := v.refusal.Outcome == "" && !again && (v.status != http.StatusConflict || v.refusal.Next > 0)
-		certain = certain && (v.status == http.StatusUnprocessableEntity || v.refusal.Outcome == outcomeRefused || plain)
+	if first.status == http.StatusConflict {
+		return done, slices.MaxFunc(voices, func(a, b voice) int { return cmp.Compare(a.refusal.Next, b.refusal.Next) }).refusal.Next, refusedBy(voices)
 	}
-	if first.status != http.StatusConflict {
-		free = 0
-	} else if !certain { // they need not agree on it
-		free = slices.MinFunc(voices, func(a, b voice) int { return cmp.Compare(a.refusal.Next, b.refusal.Next) }).refusal.Next
-	}
-	if !certain {
+	// A proxy knows nothing of earlier attempts.
+	if again && first.status != http.StatusUnprocessableEntity && slices.ContainsFunc(voices, func(v voice) bool { return v.refusal.Outcome != outcomeRefused }) {
 		c.Err = errors.New(text.Printable(first.refusal.Error))
-		return done, free, &c
+		return done, 0, &c
 	}
-	return done, free, refusedBy(voices)
+	return done, 0, refusedBy(voices)
 }
 
 func refusedBy(voices []voice) *Refused {

@@ -11,7 +11,8 @@ import (
 //
 //	const items = app.Table[Item]("item")
 //
-// All sorts by id, and "10" comes before "9". Write numbers with leading zeros.
+// All sorts by id, and "10" comes before "9". Write numbers with leading zeros. A loop also steps over ids that were
+// deleted lately, so a queue should store where it begins, and use From.
 type Table[T any] string
 
 // Get returns the value with this id. ok is false if there is none.

@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"time"
 
 	"abad/bft"
+	"abad/internal/pace"
 )
 
 // target is what commands are signed for.
@@ -17,6 +19,7 @@ type target struct {
 	host         string // the first that has named them
 	sure         bool   // enough hosts have said so
 	block        uint64 // enough hosts have applied it
+	next         uint64 // the user's next number then, which is ahead if a clock was
 }
 
 // prepare finds out what commands are signed for. The first call asks the hosts.
@@ -27,14 +30,24 @@ func (s *Session) prepare(ctx context.Context) (target, error) {
 	if to.cluster != "" {
 		return to, nil
 	}
-	r := s.request(http.MethodGet, "/status", maxBrief, func(v *voice) (string, error) {
+	path, soon := "/status", roughly(uint64(time.Now().Add(time.Minute).UnixMilli())*slots)
+	if s.key != nil {
+		path += "?user=" + s.User()
+	}
+	r := s.request(http.MethodGet, path, maxBrief, func(v *voice) (string, error) {
 		to, err := s.targetOf(*v)
-		return fmt.Sprint(to.app, " ", to.cluster, " ", err == nil), nil
+		return fmt.Sprint(to.app, " ", to.cluster, " ", max(roughly(to.next), soon), " ", err == nil), nil
 	})
 	if err := s.enoughHosts(r); err != nil {
 		return to, err
 	}
 	h, err := s.panel.poll(ctx, r)
+	for pause := (pace.Backoff{Min: 10 * time.Millisecond, Max: maxPause}); err == nil && h.agreed == nil && !r.lenient && !h.all; {
+		if r.round++; pause.Wait(ctx) != nil {
+			return to, h.explain(ctx.Err(), r.needed)
+		}
+		h, err = s.panel.poll(ctx, r)
+	}
 	if err != nil || h.agreed == nil && !r.lenient {
 		return to, h.explain(err, r.needed)
 	}
@@ -49,7 +62,7 @@ func (s *Session) prepare(ctx context.Context) (target, error) {
 		case to.cluster == "":
 			to = named
 		default:
-			to.block = min(to.block, named.block)
+			to.block, to.next = min(to.block, named.block), min(to.next, named.next)
 		}
 	}
 	if to.cluster == "" {
@@ -58,6 +71,7 @@ func (s *Session) prepare(ctx context.Context) (target, error) {
 	if to.sure = h.agreed != nil; !to.sure {
 		to.block = 0
 	}
+	s.numbers.skip(to.next, time.Now())
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.target = to
@@ -75,7 +89,7 @@ func (s *Session) targetOf(v voice) (target, error) {
 	if errors.Join(err, wrong, checkName(status.App)) != nil || cmp.Or(s.App, status.App) != status.App || cmp.Or(s.Cluster, status.Cluster) != status.Cluster {
 		return target{}, &Refused{Text: fmt.Sprintf("%s is no host of this application: it has %.40q of cluster %.70q", v.host, status.App, status.Cluster)}
 	}
-	return target{app: status.App, cluster: status.Cluster, host: v.host, block: status.Block}, nil
+	return target{app: status.App, cluster: status.Cluster, host: v.host, block: status.Block, next: status.Next}, nil
 }
 
 // compare asks again what to sign for, since a host refuses what one alone has named. That one comes last now.

@@ -56,6 +56,9 @@ func (p *program) do(ctx context.Context, args []string) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
+	if _, err := os.Stat(*file); *number > 0 && *file != text.Dash && err != nil { // a new key would make it a new command
+		return fmt.Errorf("-number needs the key that has signed the command: %w", err)
+	}
 	if *file != text.Dash {
 		unlock, err := lockFile(ctx, *file) // two commands at once could have the same number, or make two keys
 		if err != nil {

@@ -23,6 +23,7 @@ import (
 type watched struct {
 	app.App
 	command app.Command // the last one
+	wide    bool        // it has a number that 32 bits cannot hold, in an int
 	events  []Event
 	reasons map[api.Position]string // of refusals
 	woken   bool                    // a wake-up was asked for
@@ -34,7 +35,7 @@ type watched struct {
 func watch(a app.App) *watched { return &watched{App: a, reasons: map[api.Position]string{}} }
 
 func (w *watched) Apply(tx *app.Tx, c app.Command) (any, error) {
-	w.command = c
+	w.command, w.wide = c, false
 	c.Body = bytes.Clone(c.Body) // the hosts share it
 	return w.App.Apply(tx, c)
 }
@@ -42,7 +43,18 @@ func (w *watched) Apply(tx *app.Tx, c app.Command) (any, error) {
 // maxBred is several times as many wake-ups as a test has commands.
 const maxBred = 8000
 
-// Watch is for [probe.Watcher].
+var _ probe.Watcher = (*watched)(nil)
+
+func (w *watched) Decoded(v any) { w.wide = w.wide || wide(reflect.ValueOf(v), 0) }
+
+const leftOpen = "leaves an iterator over the state open, which costs each host memory for ever: call the stop of iter.Pull"
+
+func (w *watched) Asked(path string, unfinished int) {
+	if w.fault == nil && unfinished > 0 {
+		w.fault = fmt.Errorf("the question %q %s", path, leftOpen)
+	}
+}
+
 func (w *watched) Watch(call probe.Call) {
 	c := w.command
 	w.events = append(w.events, Event{Command: c, Result: string(call.Result), Refused: call.Refusal != nil})
@@ -58,10 +70,10 @@ func (w *watched) Watch(call probe.Call) {
 	switch {
 	case w.fault != nil:
 	case call.Unfinished > 0:
-		w.fault = fmt.Errorf("%.200s leaves an iterator over the state open, which costs each host memory for ever: call the stop of iter.Pull", c.Body)
+		w.fault = fmt.Errorf("%.200s %s", c.Body, leftOpen)
 	case w.bred > maxBred:
 		w.fault = fmt.Errorf("wake-ups multiply: they have become %d more by themselves, and %.200s asks for %d", w.bred, c.Body, call.Wakes)
-	case call.Refusal == nil && slices.ContainsFunc(call.Decoded, func(v any) bool { return wide(reflect.ValueOf(v), 0) }):
+	case call.Refusal == nil && w.wide:
 		w.fault = fmt.Errorf("%.200s is carried out, and a 32-bit host would refuse it, since a number does not fit into its int: use int64", c.Body)
 	}
 }
@@ -118,7 +130,7 @@ func (c *check) abused() (*Run, *watched) {
 }
 
 // number finds those of JSON, and also some in its strings.
-var number = regexp.MustCompile(`[:,\[]\s*(-?[0-9]+)\b`)
+var number = regexp.MustCompile(`(?:^|[:,\[])\s*(-?[0-9]+)\b`)
 
 // withLargeNumbers sends commands as they are, and before that with one number that needs 33 bits.
 func (c *check) withLargeNumbers(command func(*rand.Rand) (string, any)) bool {
@@ -137,6 +149,7 @@ func (c *check) withLargeNumbers(command func(*rand.Rand) (string, any)) bool {
 			}
 		}
 		run.apply(run.log.block(append(list, plain)...))
+		run.Ask("", "") // the only question that can be guessed
 		if !w.sound(c.t) {
 			return false
 		}

@@ -35,12 +35,14 @@ func (k kiosk) Apply(tx *app.Tx, c app.Command) (any, error) {
 	order := func(what string) { tx.Wake(c.Time.Add(time.Second), map[string]string{"Do": what}) }
 	switch k.mistake {
 	case "int":
-		if err := c.Decode(&struct {
+		var small struct {
 			Do  string
 			Tip int
-		}{}); err != nil {
+		}
+		if err := c.Decode(&small); err != nil {
 			return nil, err
 		}
+		small.Tip = min(max(small.Tip, 0), 10) // too late
 	case "iterator":
 		next, _ := iter.Pull2(stock.All(tx))
 		next()
@@ -78,7 +80,12 @@ func (k kiosk) Apply(tx *app.Tx, c app.Command) (any, error) {
 	return nil, nil
 }
 
-func (kiosk) Ask(app.View, string, url.Values) (any, error) { return nil, nil }
+func (k kiosk) Ask(v app.View, _ string, _ url.Values) (any, error) {
+	if next, _ := iter.Pull2(stock.All(v)); k.mistake == "question" {
+		next()
+	}
+	return nil, nil
+}
 
 func customers(r *rand.Rand) (string, any) {
 	return users[r.IntN(len(users))], map[string]any{"Do": []string{"buy", "look"}[r.IntN(2)], "Tip": r.IntN(3)}
@@ -107,6 +114,7 @@ func TestAudit(t *testing.T) {
 		"pile":       "wake-ups pile up",
 		"multiply":   "wake-ups multiply",
 		"iterator":   "leaves an iterator",
+		"question":   "leaves an iterator",
 		"deliveries": "papers have come",
 	} {
 		t.Run(mistake, func(t *testing.T) {

@@ -5,11 +5,14 @@ package probe
 type Call struct {
 	Result     []byte // JSON; nil if the command was refused
 	Refusal    error
-	Decoded    []any // what Command.Decode has filled
-	Unfinished int   // loops over the state that were begun, and neither ended nor stopped
-	Wakes      int   // wake-ups that it has asked for
-	Effect     bool  // it has changed an entry, asked for a wake-up, or said something
+	Unfinished int  // loops over the state that were begun, and neither ended nor stopped
+	Wakes      int  // wake-ups that it has asked for
+	Effect     bool // it has changed an entry, asked for a wake-up, or said something
 }
 
 // Watcher is an application that wants to know.
-type Watcher interface{ Watch(Call) }
+type Watcher interface {
+	Decoded(v any) // Command.Decode has filled v
+	Watch(Call)
+	Asked(path string, unfinished int)
+}
