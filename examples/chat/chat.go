@@ -204,6 +204,9 @@ func mute(tx *app.Tx, c app.Command, me, room, name string, on bool) error {
 	if me != r.Owner || name == me {
 		return errors.New("the owner of a room can mute others there")
 	}
+	if c.Rules >= 1 && !names.MatchString(name) {
+		return nil // old messages can be by such a name, and nobody can write under it any more
+	}
 	if _, is := people.Get(tx, name); !is {
 		return fmt.Errorf("nobody is called %.16q", name)
 	}

@@ -236,4 +236,6 @@ func TestNobodyIsMadeUp(t *testing.T) {
 	if _, err := run.Do("early", order{Do: "write", Room: "tea", Text: "spam"}); err == nil || lobbyOf(t, run, "key=early").Me.Owner != "" {
 		t.Error("he is still logged in")
 	}
+	must(t, run, "laptop", order{Do: "write", Room: "tea", Text: "hello"})
+	must(t, run, "laptop", order{Do: "mute", Room: "tea", Name: forged.Name})
 }
