@@ -181,7 +181,7 @@ func TestModules(t *testing.T) {
 				const first = fresh(), { block, result } = await first.send({ add: 1 });
 				const refused = await fresh().send({ add: 10 }).catch((e) => e instanceof Refused && e.message);
 				const second = fresh(), asked = await second.ask("total?at=" + block), signed = await second.signed(result.count);
-				await until(() => shown.at(-1)?.count === result.count);
+				await until(() => shown.at(-1)?.count === result.count && sum.block !== null);
 				const number = Number((await me.command("", "", 0)).split("\n")[3]), hour = 3600000;
 				window.liars = () => [sum, first, second].flatMap((a) => a.states.flatMap((s, i) => (s === "lying" ? [i] : [])));
 				return [result.sum, asked.sum, signed.value, refused, shown.every((s) => s.sum === s.count && s.block < 1e6), block < 1e6,
@@ -210,6 +210,13 @@ func TestModules(t *testing.T) {
 			const sums = await Promise.all(Array.from({ length: 80 }, () => sum.send({ add: 1 }).then((done) => (others++, done.result.sum))));
 			await until(() => shown.at(-1) === Math.max(...sums));
 			return [new Set(sums).size, signed.size, Math.max(...sums), shown.every((n, i) => i === 0 || n > shown[i - 1])]`, fmt.Sprintf("80,80,%d,true", added))
+	})
+
+	t.Run("the browser's clock is wrong", func(t *testing.T) {
+		p := front(t, hosts, first(func(honest http.Handler) http.Handler { return liar.New(honest, 1, liar.Clock) }))
+		run(p, `const real = Date.now, hour = 3600000;
+			Date.now = () => real() - 8 * hour;
+			await until(() => Math.abs(now() - real()) < hour)`)
 	})
 
 	t.Run("not known", func(t *testing.T) {

@@ -83,7 +83,11 @@ func New(honest http.Handler, seed uint64, ways ...Way) *Host {
 // Proxy returns the host at a URL as a handler for [New].
 func Proxy(host *url.URL) http.Handler {
 	return &httputil.ReverseProxy{
-		Rewrite:      func(r *httputil.ProxyRequest) { r.SetURL(host) },
+		Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(host) },
+		ModifyResponse: func(r *http.Response) error {
+			r.Header.Del("Date") // the liar has its own
+			return nil
+		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) },
 	}
 }
