@@ -27,6 +27,7 @@ type Block struct {
 	Beacon func(context.Context) ([32]byte, error)
 
 	older bool // its first command was not put into the log by a host that knows rules 1
+	mark  mark
 }
 
 // Apply applies a block. It must have a greater height than all before. If it was
@@ -37,7 +38,11 @@ func (m *Machine) Apply(ctx context.Context, b Block) error {
 	if b.Height < m.at.Block {
 		return nil
 	}
-	if err := m.apply(ctx, b); err != nil {
+	var err error
+	for err == nil && !apart(func() { err = m.apply(ctx, b) }) {
+		m.exits, err = true, m.reload() // and again, as after a crash
+	}
+	if err != nil {
 		return errors.Join(fmt.Errorf("block %d: %w", b.Height, err), m.reload())
 	}
 	return nil
@@ -46,6 +51,10 @@ func (m *Machine) Apply(ctx context.Context, b Block) error {
 func (m *Machine) apply(ctx context.Context, b Block) error {
 	if b.Height > m.at.Block {
 		m.at.Block, m.at.Woken = b.Height, 0
+	}
+	if b.mark.Height > 0 { // with the first write, since a crash can leave a part of the block
+		m.state.set(markKey, codec.Marshal(b.mark))
+		m.state.keep()
 	}
 	m.adoptRules(b)
 	random := sync.OnceValues(func() ([32]byte, error) { return b.Beacon(ctx) })
@@ -88,7 +97,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	if watched {
 		c.decoded = watcher.Decoded
 	}
-	tx := &Tx{view: view{state: m.state}, command: c, random: random}
+	tx := &Tx{view: view{state: m.state, inline: !m.exits}, command: c, random: random}
 	slow := time.AfterFunc(slowAfter, func() {
 		m.config.Log.Warn("a command takes long; until it ends, the application stands still", "at", c.At.String())
 	})
@@ -101,7 +110,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	if m.state.err != nil {
 		return nil, nil, m.state.err
 	}
-	m.checkLoops(&tx.view, "at", c.At.String())
+	m.checkLoops(&tx.view, "at", c.At)
 	if err != nil {
 		m.state.revert()
 		tx.said, tx.wakes = nil, nil

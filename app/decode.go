@@ -10,6 +10,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Decode reads the body as JSON. A member that v does not have is an error, so that a typing mistake does not go
@@ -113,6 +114,9 @@ func keyOf(t reflect.Type, name string) string {
 
 // fieldsOf returns the fields of a struct under the names that they have in JSON, before those of embedded structs.
 func fieldsOf(t reflect.Type) (fields []reflect.StructField) {
+	if known, ok := knownFields.Load(t); ok {
+		return known.([]reflect.StructField)
+	}
 	for structs, i := []reflect.Type{t}, 0; i < len(structs); i++ {
 		for f := range structs[i].Fields() {
 			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
@@ -132,5 +136,8 @@ func fieldsOf(t reflect.Type) (fields []reflect.StructField) {
 			}
 		}
 	}
+	knownFields.Store(t, fields)
 	return fields
 }
+
+var knownFields sync.Map // by type

@@ -57,7 +57,6 @@ func away(err error) bool {
 
 func (h *Host) applyStream(ctx context.Context) error {
 	var b incoming
-	var at mark
 	for e, err := range h.node.Stream(ctx, api.Position{Block: h.machine.Next()}) {
 		if hasStatus(err, http.StatusGone) {
 			return fmt.Errorf("the node no longer has block %d; remove %s, and begin with the state of another host (restore): %w", h.machine.Next(), h.options.Dir, err)
@@ -66,7 +65,7 @@ func (h *Host) applyStream(ctx context.Context) error {
 			return err
 		}
 		if e.Index == 0 {
-			if b, at, err = h.beginBlock(ctx, e); away(err) {
+			if b, err = h.beginBlock(ctx, e); away(err) {
 				return errAway
 			} else if err != nil {
 				return err
@@ -78,9 +77,6 @@ func (h *Host) applyStream(ctx context.Context) error {
 		}
 		b.keepGenuine(h.machine.cluster())
 		h.latest.Store(&latest{b.Time, time.Now()})
-		if err := h.machine.setMark(at); err != nil {
-			return err
-		}
 		if err := h.machine.Apply(ctx, b.Block); err != nil {
 			return err
 		}
@@ -90,17 +86,17 @@ func (h *Host) applyStream(ctx context.Context) error {
 }
 
 // beginBlock begins a block with its first value.
-func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, at mark, err error) {
+func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, err error) {
 	of := first.Of
 	if of == nil || of.Hash.IsZero() { // the node is of an older release
 		header, err := h.node.Header(ctx, first.Block)
 		if err != nil {
-			return b, at, err
+			return b, err
 		}
 		of = &api.Summary{Height: header.Height, Era: header.Era, Time: header.Time, Values: header.Values, Hash: header.Hash, Previous: header.Previous}
 	}
-	at = mark{of.Height, of.Era, of.Time, of.Hash}
-	b.Block = Block{Height: of.Height, Era: of.Era, Time: time.UnixMilli(int64(of.Time)).UTC(), Values: of.Values}
+	at := mark{of.Height, of.Era, of.Time, of.Hash}
+	b.Block = Block{Height: of.Height, Era: of.Era, Time: time.UnixMilli(int64(of.Time)).UTC(), Values: of.Values, mark: at}
 	b.Beacon = func(ctx context.Context) ([32]byte, error) { return h.beacon(ctx, at) }
 	if b.Era != h.machine.written().Era {
 		status, err := h.node.Status(ctx)
@@ -108,10 +104,10 @@ func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, at 
 			err = h.checkEra(status.Ended)
 		}
 		if err != nil {
-			return b, at, err
+			return b, err
 		}
 	}
-	return b, at, h.checkFollows(ctx, of)
+	return b, h.checkFollows(ctx, of)
 }
 
 // ErrNoBeacon means that a command needs the randomness of a block, and nobody made that before

@@ -48,6 +48,7 @@ type Machine struct {
 	state  *state
 	agenda agenda
 	unsaid unsaid
+	exits  bool // a command has ended its goroutine, so each gets one, which takes as long as most commands
 
 	displaced  displaced
 	complaints pace.Throttle[string]

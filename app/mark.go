@@ -29,8 +29,7 @@ type mark struct {
 // markKey is where the database has the mark. The hash of the state does not cover it, and release 112e69c ignores it.
 const markKey = "l"
 
-// setMark is called before a block is applied, because a crash can leave a part of it. It is for the goroutine
-// that calls Apply.
+// setMark is for the goroutine that calls Apply.
 func (m *Machine) setMark(to mark) error {
 	whole := m.at.Whole == m.at.Version
 	return m.write(func(txn *badger.Txn) error {

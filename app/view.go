@@ -9,6 +9,7 @@ import (
 // view is the state as one call of the application sees it.
 type view struct {
 	state      *state
+	inline     bool // the caller is apart already
 	limited    bool // by maxRead
 	read       int  // what writeCost counts for each entry that it has read
 	unfinished int  // loops that have begun and not ended
@@ -57,12 +58,10 @@ type limit string
 
 var errPanic = errors.New("the application failed")
 
-// call calls the application, and outlives whatever fn does. The error is the answer for the user. What a
+// call calls the application, and outlives its panics. The error is the answer for the user. What a
 // panic says is not in it, because it can differ between hosts; report gets it.
 func (v *view) call(fn func() error, report func(cause any)) (err error) {
-	ended := make(chan struct{})
-	go func() { // runtime.Goexit would end the caller's goroutine
-		defer close(ended)
+	guarded := func() {
 		defer func() {
 			v.returned = true
 			cause := recover()
@@ -78,7 +77,23 @@ func (v *view) call(fn func() error, report func(cause any)) (err error) {
 		} else {
 			err = nil
 		}
+	}
+	if v.inline {
+		guarded()
+	} else {
+		apart(guarded)
+	}
+	return err
+}
+
+// apart calls fn in a goroutine of its own, which is all that runtime.Goexit ends then. It reports whether fn has returned.
+func apart(fn func()) (returned bool) {
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		fn()
+		returned = true
 	}()
 	<-ended
-	return err
+	return returned
 }

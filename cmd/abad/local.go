@@ -185,7 +185,7 @@ func playCommand() *cli.Command {
 		UsageText: "abad play [--port 7600]",
 		Description: "It runs four nodes on this machine, and beside each a host with all example applications. Open the\n" +
 			"address of any host in a browser. There you can stop nodes and hosts, and make a host compute\n" +
-			"wrongly. ctrl-C stops everything, and deletes it.\n\n" +
+			"wrongly or lie. ctrl-C stops everything, and deletes it.\n\n" +
 			"Example:\n   abad play",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "port", Value: playPort, Usage: "first port of the hosts; 0 takes free ones"},
