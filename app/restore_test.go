@@ -15,6 +15,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"abad/api"
+	"abad/bft"
 	"abad/client"
 	"abad/internal/codec"
 	"abad/internal/liar"
@@ -158,5 +160,46 @@ func TestSlowSnapshots(t *testing.T) {
 				t.Error(fmt.Sprint(rate, " bytes a second: ", err))
 			}
 		})
+	}
+}
+
+// overtaken is a reader of a snapshot, during each of whose pieces the machine goes on.
+type overtaken struct {
+	bytes.Buffer
+	meanwhile func()
+}
+
+func (o *overtaken) Write(piece []byte) (int, error) {
+	o.meanwhile()
+	return o.Buffer.Write(piece)
+}
+
+// A snapshot is the state that its hash is of, even if commands overwrite all of it while it is read.
+func TestSnapshotWhileCommandsArrive(t *testing.T) {
+	m, height := open(t, tally{}, Config{Dir: t.TempDir()}), uint64(0)
+	overwrite := func() {
+		height += attestEvery
+		b := Block{Height: height, Values: 3000}
+		for i := range b.Values {
+			b.Commands = append(b.Commands, Command{From: fmt.Sprint("user", i), Number: height, Body: []byte(`{"Add":1}`), At: api.Position{Block: height, Index: i}})
+		}
+		if err := m.Apply(t.Context(), b); err != nil {
+			t.Fatal(err)
+		}
+	}
+	overwrite()
+	want, _ := m.Hash(height)
+	snapshot := &overtaken{meanwhile: overwrite}
+	if err := m.Snapshot(snapshot); err != nil || height < 4*attestEvery {
+		t.Fatalf("at block %d: %v", height, err)
+	}
+	err := open(t, tally{}, Config{}).Restore(snapshot, func(block uint64, hash bft.Hash) error {
+		if block != attestEvery || hash != want {
+			return fmt.Errorf("%s after block %d", hash, block)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Error(err)
 	}
 }
