@@ -2,7 +2,9 @@ package server_test
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"regexp"
 	"strings"
@@ -44,7 +46,7 @@ func breaks(t *testing.T, then, now []byte) (list []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	updated, err := libopenapi.NewDocument(now)
+	updated, err := libopenapi.NewDocument(withoutNewResponses(t, then, now))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,6 +80,34 @@ func breaks(t *testing.T, then, now []byte) (list []string) {
 	}
 	look("", tree)
 	return list
+}
+
+// withoutNewResponses leaves out the statuses that an operation has got since. They break nothing, and libopenapi writes
+// to a new response from the goroutines of all operations that share it.
+func withoutNewResponses(t *testing.T, then, now []byte) []byte {
+	t.Helper()
+	var old, updated object
+	if err := errors.Join(json.Unmarshal(then, &old), json.Unmarshal(now, &updated)); err != nil {
+		t.Fatal(err)
+	}
+	child := func(v any, names ...string) object {
+		o, _ := v.(object)
+		for _, name := range names {
+			o, _ = o[name].(object)
+		}
+		return o
+	}
+	for path, methods := range child(old, "paths") {
+		for method, operation := range child(methods) {
+			had := child(operation, "responses")
+			maps.DeleteFunc(child(updated, "paths", path, method, "responses"), func(status string, _ any) bool { return had[status] == nil })
+		}
+	}
+	text, err := json.MarshalIndent(updated, "", " ")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return text
 }
 
 // sent reports whether a schema, like "components schemas Vote", is that of a request. Answers can have more.
