@@ -187,7 +187,7 @@ func (h *Host) getStatus(w http.ResponseWriter, r *http.Request) (err error) {
 	if h.machine.rulesDue(at, at.Block, true) {
 		s.Rules = 1
 	}
-	if user := r.URL.Query().Get("user"); user != "" {
+	if user := r.Header.Get(userHeader); user != "" {
 		if _, err := unhex(user, ed25519.PublicKeySize); err != nil {
 			return problem{http.StatusBadRequest, "the user: " + err.Error(), ""}
 		}

@@ -110,8 +110,11 @@ func unhex(text string, size int) ([]byte, error) {
 	return data, nil
 }
 
-// genuine reports whether the user has signed the command for this cluster.
-func (s *signed) genuine(cluster string) bool {
+// genuine reports whether the user, and nobody else, has signed the command for this cluster.
+func (s *signed) genuine(cluster string) bool { return !smallOrder(s.From) && s.verifies(cluster) }
+
+// verifies reports whether the signature fits, which is all that rules 0 ask for.
+func (s *signed) verifies(cluster string) bool {
 	key, err := hex.DecodeString(s.From)
 	return err == nil && ed25519.Verify(key, signedText(s.format, cluster, s.app, s.Number, s.Body), s.signature)
 }

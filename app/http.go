@@ -34,13 +34,15 @@ type HostStatus struct {
 	// Rules is [Command].Rules in the next block, and RulesFrom the first block with rules 1, if it is known.
 	Rules     int    `json:"rules"`
 	RulesFrom uint64 `json:"rules_from,omitempty"`
-	// Next is a free number of the user that the request names with ?user=KEY.
+	// Next is a free number of the user that the request names in the header Abad-User.
 	Next uint64 `json:"next,omitempty"`
 	// Attested is the last state that f+1 nodes attest, with their signature.
 	Attested *api.Attestation `json:"attested,omitempty"`
 	// Differs is there while another host has another state, and nobody can tell who is right.
 	Differs *Difference `json:"differs,omitempty"`
 }
+
+const userHeader = "Abad-User"
 
 // BlockState is the answer of GET /blocks/HEIGHT.
 type BlockState struct {

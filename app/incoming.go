@@ -34,7 +34,7 @@ func (b *incoming) keepGenuine(cluster string) {
 	for w := range workers {
 		busy.Go(func() {
 			for i := w; i < len(b.found); i += workers {
-				genuine[i] = b.found[i].genuine(cluster)
+				genuine[i] = b.found[i].verifies(cluster) // the machine knows the rules, and looks at the key
 			}
 		})
 	}

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"fmt"
 	"math/rand/v2"
 	"sync"
 	"time"
@@ -27,11 +28,14 @@ func newNumbers() *numbers {
 
 // take waits for a slot. The caller must give it back.
 func (n *numbers) take(ctx context.Context) (slot uint64, err error) {
+	if err := ctx.Err(); err != nil {
+		return 0, err
+	}
 	select {
 	case slot = <-n.free:
 		return slot, nil
 	case <-ctx.Done():
-		return 0, ctx.Err()
+		return 0, fmt.Errorf("%d others were under way: %w", slots, ctx.Err())
 	}
 }
 

@@ -76,12 +76,21 @@ func (p *panel) rank(of map[string]int) {
 type request struct {
 	method, path string
 	body         []byte
-	most         int // bytes of an answer
+	user         string // for userHeader
+	most         int    // bytes of an answer
 	// meaning returns what is equal in answers that agree. After an error the host is asked again.
 	meaning func(*voice) (string, error)
 	needed  int  // so many have to agree
 	lenient bool // one will do if the others do not answer, since there are too few to outvote anybody
 	round   int  // how often they were asked before
+}
+
+// turn grows where the others are needed, so that slow ones get through in the end.
+func (r request) turn() time.Duration {
+	if r.lenient {
+		return turnWait
+	}
+	return turnWait * time.Duration(r.round+1)
 }
 
 // voice is the answer of one host.
@@ -113,7 +122,7 @@ const (
 	maxHeader   = 16 << 10
 )
 
-// turnWait is how long the other hosts have, once as many have answered as would do if they agreed. It grows with each round. Where one
+// turnWait is how long the other hosts have, once as many have answered as would do if they agreed. Where one
 // will do, nobody waits for a host that has missed it during silentFor. Tests change it.
 var turnWait = 5 * time.Second
 
@@ -141,7 +150,7 @@ func (p *panel) poll(ctx context.Context, r request) (h hearing, err error) {
 		select {
 		case got := <-reports:
 			if c.note(got); enough == nil && c.begun() {
-				enough = time.After(turnWait * time.Duration(r.round+1))
+				enough = time.After(r.turn())
 			}
 		case <-hedge.C:
 			late++
@@ -196,6 +205,9 @@ func (p *panel) ask(ctx context.Context, host string, r request) (voice, error) 
 		v.refusal.Error, v.meaning = err.Error(), "no request"
 		return v, nil
 	}
+	if r.user != "" {
+		req.Header.Set(userHeader, r.user)
+	}
 	resp, err := p.http.Do(req)
 	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Op == "dial" && !connected.Load() {
 		return v, fmt.Errorf("%w: %w", errNoConnection, failed)
@@ -246,9 +258,6 @@ func (c *count) note(r report) {
 	}
 	c.said[r.host] = r.voice
 	delete(c.failed, r.host)
-	c.panel.mu.Lock()
-	defer c.panel.mu.Unlock()
-	delete(c.panel.silent, r.host)
 }
 
 // voices returns those that have a meaning, or all for "".

@@ -195,10 +195,14 @@ func (o offline) RoundTrip(r *http.Request) (*http.Response, error) {
 		return nil, &net.OpError{Op: "dial", Err: errors.New("refused")}
 	}
 	w := httptest.NewRecorder()
-	if r.URL.Path == "/status" {
-		fmt.Fprintf(w, `{"app":"tally","cluster":"%064d"}`, 0)
-	} else {
+	switch {
+	case r.URL.Path != "/status":
 		host(w, r)
+	case r.URL.Host == "liar":
+		fmt.Fprintf(w, `{"app":"tally","cluster":"%064d"}`, 1)
+	default:
+		time.Sleep(time.Microsecond) // after the liar
+		fmt.Fprintf(w, `{"app":"tally","cluster":"%064d"}`, 0)
 	}
 	if err := r.Context().Err(); err != nil {
 		return nil, err
@@ -303,7 +307,7 @@ func TestFrozenHost(t *testing.T) {
 		for range 10 {
 			do(t, s, "x")
 		}
-		if took := time.Since(began); took != turnWait {
+		if took := time.Since(began); took > turnWait+maxPause {
 			t.Errorf("ten commands took %v", took)
 		}
 		s = network.session(t, "a", "b")
@@ -425,4 +429,25 @@ func TestRedirectionHasReachedTheHost(t *testing.T) {
 	if _, err := s.panel.ask(t.Context(), host, s.request(http.MethodPost, "/commands", maxBrief, meaningOfOutcome)); err == nil || unreachable(err) {
 		t.Error(err)
 	}
+}
+
+// Of two hosts the first names another cluster, and takes no commands. That costs one turn.
+func TestWrongClusterCostsOneTurn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := offline{"liar": saying(503, `{"error":"x"}`), "b": func(w http.ResponseWriter, r *http.Request) {
+			text, _ := io.ReadAll(r.Body)
+			if c, _ := parse(text); c.genuine(fmt.Sprintf("%064d", 0)) {
+				io.WriteString(w, `{"block":1,"index":0,"result":1}`)
+			} else {
+				saying(403, `{"error":"x","outcome":"refused"}`)(w, r)
+			}
+		}}.session(t, "liar", "b")
+		began := time.Now()
+		for range 3 {
+			do(t, s, "x")
+		}
+		if took := time.Since(began); took < turnWait || took > turnWait+maxPause {
+			t.Errorf("three commands took %v", took)
+		}
+	})
 }

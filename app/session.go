@@ -84,7 +84,7 @@ func (s *Session) Do(ctx context.Context, body any) (Done, error) {
 	}
 	slot, err := s.numbers.take(ctx)
 	if err != nil {
-		return Done{}, notSent(fmt.Errorf("%d others were under way: %w", slots, err))
+		return Done{}, notSent(err)
 	}
 	defer s.numbers.giveBack(slot)
 	for tries := 1; ; tries++ {

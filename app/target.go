@@ -30,14 +30,14 @@ func (s *Session) prepare(ctx context.Context) (target, error) {
 	if to.cluster != "" {
 		return to, nil
 	}
-	path, soon := "/status", roughly(uint64(time.Now().Add(time.Minute).UnixMilli())*slots)
-	if s.key != nil {
-		path += "?user=" + s.User()
-	}
-	r := s.request(http.MethodGet, path, maxBrief, func(v *voice) (string, error) {
+	soon := roughly(uint64(time.Now().Add(time.Minute).UnixMilli()) * slots)
+	r := s.request(http.MethodGet, "/status", maxBrief, func(v *voice) (string, error) {
 		to, err := s.targetOf(*v)
 		return fmt.Sprint(to.app, " ", to.cluster, " ", max(roughly(to.next), soon), " ", err == nil), nil
 	})
+	if s.key != nil {
+		r.user = s.User()
+	}
 	if err := s.enoughHosts(r); err != nil {
 		return to, err
 	}
