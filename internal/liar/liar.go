@@ -61,6 +61,9 @@ var Ways = slices.Concat(OfCommands, []Way{Cluster, WrongAnswer, WrongProof, Clo
 // farBlock is a height that no log reaches, and that JavaScript can count to.
 const farBlock = 1 << 50
 
+// maxCommand is more than a host takes.
+const maxCommand = 1 << 20
+
 // Host is a host that lies.
 type Host struct {
 	honest http.Handler
@@ -159,6 +162,9 @@ func (h *Host) falseOutcome(w http.ResponseWriter, r *http.Request, way Way) {
 		Block, Index uint64
 		Result       json.RawMessage
 	}{Block: 1, Result: []byte("1000000")}
+	// A server notices that the user has gone only after the whole request, which a host that is down does not read.
+	command, _ := io.ReadAll(io.LimitReader(r.Body, maxCommand))
+	r.Body = io.NopCloser(bytes.NewReader(command))
 	if way != MadeUp && way != FarNext {
 		json.Unmarshal(h.truth(r).Body.Bytes(), &done) // if it was not carried out, the lie is a bolder one
 	}

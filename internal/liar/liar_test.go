@@ -2,6 +2,7 @@ package liar
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -83,4 +84,18 @@ func TestSilentUntilTheUserGivesUp(t *testing.T) {
 		}
 	}()
 	host.ServeHTTP(httptest.NewRecorder(), httptest.NewRequestWithContext(ctx, http.MethodPost, "/commands", nil))
+}
+
+// A silent liar ends when its user has gone, also if the host behind it has not read the command.
+func TestSilenceEnds(t *testing.T) {
+	ctx, leave := context.WithCancel(t.Context())
+	server := httptest.NewServer(New(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { leave() }), 1, Silent))
+	defer server.Close() // waits for the liar, until the test's time is over
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, server.URL+"/commands", strings.NewReader("x"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := server.Client().Do(req); !errors.Is(err, context.Canceled) {
+		t.Error(err)
+	}
 }
