@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -25,6 +26,7 @@ type standIn struct {
 	*apitest.Log
 	api     http.Handler
 	said    atomic.Int32 // statements that it was to attest
+	topics  sync.Map     // of these
 	headers atomic.Int32 // requests for a block
 }
 
@@ -73,6 +75,7 @@ func newSeat(t *testing.T, first *standIn, old bool) *seat {
 		case strings.HasPrefix(path, "/v1/attestations/"):
 			if r.Method == http.MethodPost {
 				n.said.Add(1)
+				n.topics.Store(strings.TrimPrefix(path, "/v1/attestations/tally/"), true)
 			}
 			fmt.Fprintf(w, `{"topic":%q,"state":"open"}`, strings.TrimPrefix(path, "/v1/attestations/"))
 		case path == "/v1/status" && s.deaf.Load() && !r.Close: // but for the client's check of a connection
@@ -113,6 +116,15 @@ func reaches(t *testing.T, h *Host, height uint64) {
 	eventually(t, fmt.Sprint("block ", height), func() bool { return h.machine.Height() == height })
 }
 
+// rests waits until the host has said all that it has to say after block 3. A seat changes its node in no time, which
+// could be between the host's look at the log and its statement.
+func rests(t *testing.T, n *standIn) {
+	t.Helper()
+	for _, topic := range []string{sizesTopic, stateTopic(1, 3)} {
+		eventually(t, topic, func() bool { _, said := n.topics.Load(topic); return said })
+	}
+}
+
 func bothReleases(t *testing.T, name string, test func(t *testing.T, old bool)) {
 	for _, old := range []bool{false, true} {
 		t.Run(fmt.Sprintf("%s/old=%v", name, old), func(t *testing.T) { t.Parallel(); test(t, old) })
@@ -144,7 +156,7 @@ func TestNodeWithAnotherLog(t *testing.T) {
 				other.Prune(c.pruned)
 				s := newSeat(t, first, old)
 				h, end, stop := s.start(t)
-				reaches(t, h, 3)
+				rests(t, first)
 				if !running {
 					stop()
 				}
@@ -168,10 +180,10 @@ func TestNodeWithAnotherLog(t *testing.T) {
 // A node that is behind is told nothing until it has the host's block. Pruned and empty blocks are no obstacle.
 func TestNodeWithTheSameLog(t *testing.T) {
 	bothReleases(t, "behind", func(t *testing.T, old bool) {
-		behind := newStandIn(t, "ours", "a")
-		s := newSeat(t, newStandIn(t, "ours", "abc"), old)
-		h, _, stop := s.start(t)
-		reaches(t, h, 3)
+		first, behind := newStandIn(t, "ours", "abc"), newStandIn(t, "ours", "a")
+		s := newSeat(t, first, old)
+		_, _, stop := s.start(t)
+		rests(t, first)
 		stop()
 		s.replace(behind)
 		_, _, stop = s.start(t)
@@ -184,7 +196,7 @@ func TestNodeWithTheSameLog(t *testing.T) {
 		stop()
 		behind.grow(t, "  d e")
 		behind.Prune(3)
-		h, _, stop = s.start(t)
+		h, _, stop := s.start(t)
 		reaches(t, h, 8)
 		stop()
 	})
