@@ -188,8 +188,7 @@ func (h *Host) patiently(ctx context.Context, ask func() error) error {
 // that lies can give it to another value first. So the second attempt has an id that nobody knows.
 func (h *Host) submit(ctx context.Context, value []byte, after uint64) (client.Receipt, error) {
 	receipt, err := h.node.SubmitID(ctx, valueID(value), value)
-	refused, _ := errors.AsType[*client.Error](err)
-	if err == nil && receipt.Block <= after || refused != nil && refused.Status == http.StatusConflict {
+	if err == nil && receipt.Block <= after || hasStatus(err, http.StatusConflict) {
 		return h.node.SubmitID(ctx, valueID([]byte(rand.Text())), value)
 	}
 	return receipt, err

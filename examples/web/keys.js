@@ -30,7 +30,7 @@ export const hex = (bytes) => [...new Uint8Array(bytes)].map((b) => b.toString(1
 
 const maxAhead = 100 * 365 * 24 * 60 * 60 * 1000; // ms
 
-const slots = 64; // see docs/applications.md
+const slots = 64; // see docs/users.md
 
 // Places are few, and whoever finds none waits in line.
 export class Places {
