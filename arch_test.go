@@ -37,6 +37,7 @@ var house = []room{
 	{"batch", "bft"},
 	{"coin/bls12381", ""},
 	{"coin", "codec bft coin/bls12381"},
+	{"seal", "batch coin"},
 	{"rbc", "codec bft"},
 	{"aba", "codec bft coin"},
 	{"acs", "codec bft coin rbc aba"},

@@ -36,6 +36,8 @@ type Receipt struct {
 	ID    batch.ValueID `json:"id"`
 	MS    float64       `json:"ms"`              // time from the node's accepting the value until it was in a block, in milliseconds
 	Ahead bool          `json:"ahead,omitempty"` // f+1 other nodes have the block, but this one does not have it yet
+	// Sealed says whether the nodes open a sealed value. Answers on a stream of values do not have it.
+	Sealed Sealed `json:"sealed,omitempty"`
 }
 
 // Pending is the answer to a submission whose value is in no block yet.
@@ -66,8 +68,12 @@ type Entry struct {
 	Block uint64        `json:"block"`
 	Index uint64        `json:"index"`
 	ID    batch.ValueID `json:"id"`
-	Value []byte        `json:"value"`
+	Value []byte        `json:"value"`          // as it was submitted, and as proofs have it; see [Entry.Content]
 	Type  string        `json:"type,omitempty"` // type of a record that the nodes wrote themselves, which are shown on request; "" for a client's value
+
+	Sealed  Sealed `json:"sealed,omitempty"`
+	Text    []byte `json:"text,omitempty"`    // what was in a sealed value that is open
+	Opening string `json:"opening,omitempty"` // the cluster's signature that opens it, in hexadecimal
 
 	Of *Summary `json:"-"` // the block, with its first value in a stream that has summaries; nil otherwise
 }
@@ -86,6 +92,14 @@ type Summary struct {
 // Position returns the position of the entry in the log.
 func (e Entry) Position() Position { return Position{e.Block, e.Index} }
 
+// Content returns what the sender has to say: the value, or its text if it was sealed. It is nil if that is not open.
+func (e Entry) Content() []byte {
+	if e.Sealed != "" {
+		return e.Text
+	}
+	return e.Value
+}
+
 // Append appends the entry to buf as JSON. The result is that of encoding/json, but
 // without its allocations, because clients read millions of entries.
 func (e Entry) Append(buf []byte) []byte {
@@ -101,11 +115,29 @@ func (e Entry) Append(buf []byte) []byte {
 		buf = append(buf, `","type":"`...)
 		buf = append(buf, e.Type...) // a constant that needs no escaping
 	}
+	if e.Sealed != "" {
+		buf = append(append(buf, `","sealed":"`...), e.Sealed...) // so is this
+	}
+	if len(e.Text) > 0 {
+		buf = base64.StdEncoding.AppendEncode(append(buf, `","text":"`...), e.Text)
+	}
+	if e.Opening != "" {
+		buf = append(append(buf, `","opening":"`...), e.Opening...)
+	}
 	return append(buf, `"}`...)
 }
 
+// Size returns the largest size that [Entry.Append] can add, in bytes.
+func (e Entry) Size() int {
+	size := EntrySize(len(e.Value))
+	if e.Sealed != "" {
+		size += len(`,"sealed":"","text":"","opening":""`) + len(e.Sealed) + base64.StdEncoding.EncodedLen(len(e.Text)) + len(e.Opening)
+	}
+	return size
+}
+
 // EntrySize returns the largest size that [Entry.Append] can add for a payload of this
-// size, in bytes: two numbers of 20 digits, the id, and 60 bytes of JSON.
+// size that is not sealed, in bytes: two numbers of 20 digits, the id, and 60 bytes of JSON.
 func EntrySize(payload int) int {
 	return base64.StdEncoding.EncodedLen(payload) + 2*20 + 2*len(batch.ValueID{}) + 60
 }

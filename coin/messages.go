@@ -10,12 +10,13 @@ import (
 // Prefixes of what the group key signs. A signature for one purpose must never serve
 // another: if a certificate were also a coin, that coin would be known too early. Prefixes
 // separate the purposes, and fixed widths make each encoding unambiguous. The lengths differ
-// too: beacon 32, block 45, epoch coin 67, attested value 80, decision 88, decision coin 91 bytes.
+// too: beacon 32, block 45, opening 46, epoch coin 67, attested value 80, decision 88, decision coin 91 bytes.
 const (
 	coinPrefix     = "abad/coin/v1"
 	blockPrefix    = "abad/block/v1"
 	decidedPrefix  = "abad/decided/v1"
 	attestedPrefix = "abad/attested/v1"
+	openingPrefix  = "abad/opened/v1"
 )
 
 // What a coin belongs to.
@@ -85,6 +86,10 @@ func AttestedMessage(topic string, value []byte) []byte {
 	name, content := sha256.Sum256([]byte(topic)), sha256.Sum256(value)
 	return append(append([]byte(attestedPrefix), name[:]...), content[:]...)
 }
+
+// OpeningMessage is what nodes sign to open a sealed value: "abad/opened/v1" and the key that its sender has used
+// once. See package seal.
+func OpeningMessage(sender [32]byte) []byte { return append([]byte(openingPrefix), sender[:]...) }
 
 // BeaconMessage is what the beacon of a round signs: the SHA-256 digest of the round's
 // big-endian number, as in drand's unchained schemes.

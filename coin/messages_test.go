@@ -57,11 +57,13 @@ func (n name) message() []byte {
 		return DecidedMessage(bft.Hash{n.hash}, n.era, n.decision, n.value == "a")
 	case "attested":
 		return AttestedMessage(n.decision, []byte(n.value))
+	case "opening":
+		return OpeningMessage([32]byte{n.hash})
 	}
 	return BeaconMessage(n.epoch)
 }
 
-var kinds = []string{"epoch", "decision", "block", "beacon", "decided", "attested"}
+var kinds = []string{"epoch", "decision", "block", "beacon", "decided", "attested", "opening"}
 
 func drawName(t *rapid.T) name {
 	few := rapid.Uint64Range(0, 2) // so that names often differ in one place only

@@ -90,7 +90,7 @@ func (w *certificateWriter) write() error {
 	}
 	w.head.certified.Store(certified)
 	w.transport.Release(certified)
-	w.transport.SetPosition(w.head.position(w.store))
+	w.transport.SetPosition(w.head.position())
 	w.head.changed.Signal()
 	if err := w.pruner.prune(certified); err != nil {
 		return fmt.Errorf("prune: %w", err)

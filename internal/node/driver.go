@@ -300,7 +300,7 @@ func (d *driver) restore() error {
 	certified := d.replica.Log().CertifiedHeight()
 	d.head.certified.Store(certified)
 	d.transport.Release(certified)
-	d.transport.SetPosition(d.head.position(d.store))
+	d.transport.SetPosition(d.position())
 	return nil
 }
 
@@ -357,6 +357,7 @@ func (d *driver) tellExpired() {
 // head is how far the log is, for all goroutines. The driver and the writer of certificates move it.
 type head struct {
 	height    atomic.Uint64   // the last block that is durable
+	claimed   atomic.Uint64   // the same for peers, see [replica.Replica.Claimed]
 	certified atomic.Uint64   // the last block with a stored certificate, which also proves all earlier blocks
 	end       atomic.Uint64   // the last block of the era; 0: the log does not say yet
 	logTime   atomic.Uint64   // of the last block
@@ -371,8 +372,8 @@ func (h *head) over() bool {
 }
 
 // position is what this node tells its peers: how many durable blocks and certificates it has.
-func (h *head) position(s *store.Store) net.Position {
-	return net.Position{Committed: s.Height(), Certified: h.certified.Load()}
+func (h *head) position() net.Position {
+	return net.Position{Committed: h.claimed.Load(), Certified: h.certified.Load()}
 }
 
 // waitFor waits until a condition on the store holds, or the driver has ended.

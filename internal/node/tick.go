@@ -37,7 +37,7 @@ func (d *driver) finishTick() error {
 		d.receipts.give(r.Blocks, d.replica.Log())
 	}
 	if r.Announce {
-		d.transport.SetPosition(d.head.position(d.store))
+		d.transport.SetPosition(d.position())
 	}
 	for _, s := range r.Sign {
 		d.certifier.sign(s.Epoch, s.Hash)
@@ -126,8 +126,14 @@ func (d *driver) send(r replica.Ready) {
 		out = append(out, wire.Decision(e.To, e.Msg))
 	}
 	if len(out) > 0 {
-		d.transport.SendAt(d.head.position(d.store), out...)
+		d.transport.SendAt(d.position(), out...)
 	}
+}
+
+// position returns what the node tells its peers now.
+func (d *driver) position() net.Position {
+	d.head.claimed.Store(d.replica.Claimed(d.store.Height()))
+	return d.head.position()
 }
 
 // announce updates everything that depends on durable blocks.
@@ -164,6 +170,7 @@ func (d *driver) publish(last *ledger.Block) {
 		d.log.Info("the log says when the era ends", "block", end)
 	}
 	d.tellExpired()
+	d.replica.Unsealed(time.Now(), last.Header.Epoch)
 	d.head.logTime.Store(last.Wall())
 	d.head.height.Store(last.Header.Epoch)
 	d.head.changed.Signal()

@@ -83,6 +83,7 @@ type Replica struct {
 	alone    uint64               // the last epoch opened without enough peers; how long it takes means nothing
 	furthest uint64               // the last epoch in any message from a peer
 	sealed   uint64               // the last epoch for which Seal returned a batch
+	unsealed uint64               // see Unsealed
 	framed   framed
 
 	pacer      pacer
@@ -170,10 +171,7 @@ func (r *Replica) Worked(took time.Duration) {
 // Heard sets the last block that a peer says it has.
 func (r *Replica) Heard(from bft.ID, height uint64) {
 	r.peers[from].height = height
-	if end := r.tail.end; end.Epoch > 0 && r.signs(end.Epoch) {
-		r.tail.end = Sign{}
-		r.ready.Sign = append(r.ready.Sign, end)
-	}
+	r.signEnd()
 }
 
 // Input gives an input to the log. An error means that a certified block contradicts

@@ -225,6 +225,7 @@ func (n *node) restoreBlocks() {
 		c := n.disk.blocks[h-1]
 		n.sound(n.r.Restore(c.Block, slices.Concat(c.Values, c.Carried), h <= n.disk.certified), "restoring block %d", h)
 	}
+	n.r.Unsealed(n.now(), height)
 	n.disk.certified = max(n.disk.certified, n.m.CertifiedHeight()) // the end of an era proves its blocks
 	n.w.sameState(n)
 }

@@ -159,6 +159,7 @@ func (n *node) ready() replica.Ready {
 func (n *node) committed(blocks []replica.Block) {
 	for i, b := range blocks {
 		n.w.committed(n, b.Committed, n.disk.height()-uint64(len(blocks)-i-1))
+		n.r.Unsealed(n.now(), b.Block.Header.Epoch)
 	}
 }
 

@@ -1,0 +1,50 @@
+package api
+
+// Sealed says that a value is sealed (see package seal), and what has become of it. It is empty for other values, and
+// for all under rules 0 of the log.
+type Sealed string
+
+// What becomes of a sealed value.
+const (
+	SealedOpen    Sealed = "open"    // an entry has its text; a receipt says that the nodes open it
+	SealedPending Sealed = "pending" // too few nodes have answered yet. Only pages say this: streams wait
+	SealedLost    Sealed = "lost"    // nobody has its opening any more, and the key has changed; it takes more than f faults
+
+	// These stay shut for ever, at all nodes.
+
+	SealedExpired   Sealed = "expired"
+	SealedForeign   Sealed = "foreign"
+	SealedMalformed Sealed = "malformed"
+	SealedForged    Sealed = "forged"
+	SealedGarbled   Sealed = "garbled" // only entries say this: it shows when the value is opened
+)
+
+// Reason says for people why a value has no text; "" if it has one, or is not sealed.
+func (s Sealed) Reason() string {
+	switch s {
+	case "", SealedOpen:
+		return ""
+	case SealedPending:
+		return "too few nodes have answered to open it yet"
+	case SealedLost:
+		return "nobody has its opening any more"
+	case SealedExpired:
+		return "it is sealed to a key that the cluster no longer had"
+	case SealedForeign:
+		return "it is sealed to another cluster's key"
+	case SealedMalformed:
+		return "it is cut short, or has a length that nothing sealed has"
+	case SealedForged:
+		return "its signature is wrong, or for another id"
+	case SealedGarbled:
+		return "it does not decrypt"
+	}
+	return "this program does not know why"
+}
+
+// Openings has the signatures that open the sealed values of a block.
+type Openings struct {
+	Height uint64 `json:"height"`
+	// Openings has one for each value that the nodes open, in their order, in hexadecimal; "": it is lost.
+	Openings []string `json:"openings"`
+}
