@@ -123,6 +123,16 @@ func (tab *Tab) Eval(expression string) string {
 	return value
 }
 
+// Await is Eval for an expression that may use await.
+func (tab *Tab) Await(expression string) string {
+	tab.t.Helper()
+	value, err := chromedp.Run(tab.Ctx, chromedp.Evaluate[string]("(async () => String(await ("+expression+")))()", chromedp.EvalAwaitPromise))
+	if err != nil {
+		tab.t.Fatalf("%.300s: %v", expression, err)
+	}
+	return value
+}
+
 // Click clicks on the element that a CSS selector finds. It clicks again if the page has moved the element away
 // meanwhile.
 func (tab *Tab) Click(css string) {
