@@ -30,7 +30,7 @@ test:
 ## check: what a change has to pass, short of the race detector
 check: lint test
 
-## lint: gofmt, go vet, staticcheck
+## lint: gofmt, go vet, staticcheck, eslint
 lint:
 	@unformatted=$$(gofmt -l .); if [ -n "$$unformatted" ]; then \
 		echo "gofmt -w these:"; echo "$$unformatted"; exit 1; fi
@@ -38,6 +38,7 @@ lint:
 	$(GO) tool staticcheck ./...
 	$(GO) vet -tags browser $(BROWSER)
 	$(GO) tool staticcheck -tags browser $(BROWSER)
+	.ci/eslint/run
 
 ## browser: only the tests of the pages
 browser:

@@ -1,6 +1,6 @@
 // Two plots of the last two minutes: values per second, and how long epochs took.
 
-import { byID, el, svg, text } from "./dom.js";
+import { byID, el, svg } from "./dom.js";
 import { ms, perSecond } from "./format.js";
 
 const span = 120; // seconds
