@@ -307,6 +307,7 @@ func (r *Replica) output(now time.Time, out ledger.Out) {
 		r.ready.Combine = append(r.ready.Combine, out)
 	case ledger.Certified:
 		r.ready.Certified = append(r.ready.Certified, out)
+		r.claim(now, out.Epoch)
 	}
 }
 

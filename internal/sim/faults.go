@@ -35,7 +35,7 @@ func (w *world) disturb(idle bool) bool {
 		f.ends = append(f.ends, x)
 		return true
 	}
-	over := func(x disturbance) bool { return idle || x.step <= w.step }
+	over := func(x disturbance) bool { return idle && !x.away || x.step <= w.step }
 	if i := slices.IndexFunc(f.ends, over); i >= 0 {
 		x := f.ends[i]
 		f.ends = slices.Delete(f.ends, i, i+1)

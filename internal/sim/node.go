@@ -249,7 +249,10 @@ func (n *node) position() position {
 	if n.liar != nil && n.liar.boast > 0 {
 		return position{n.disk.height() + n.liar.boast, n.disk.certified + n.liar.boast}
 	}
-	return position{n.disk.height(), n.disk.certified}
+	if n.r == nil { // it has died, and its peers have not noticed
+		return position{n.disk.height(), n.disk.certified}
+	}
+	return position{n.r.Claimed(n.disk.height()), n.disk.certified}
 }
 
 // announce sends this node's position to every peer.

@@ -62,6 +62,7 @@ type disturbance struct {
 	peer  int  // the other end of a link; equal to node in a crash
 	after int  // number of steps until it is over
 	torn  bool // a crash that waits until the node has a block that is not synced, or if it loses its disk, one that no other node has
+	away  bool // a crash that lasts although nothing else can happen, so that the node can miss whole eras
 	does  mishap
 	at    stage // if set, it happens only where an era ends
 }
@@ -153,7 +154,7 @@ func (p *plan) drawJoiners(o Options) {
 	if away := slices.IndexFunc(p.liars, func(names []string) bool { return names != nil }); away >= 0 && o.Faulty == Drawn && d.flip() {
 		p.liars[away] = nil
 		p.liarCount--
-		p.disturb = append(p.disturb, disturbance{step: d.below(2 * epochEvents(n)), node: away, peer: away, after: p.steps})
+		p.disturb = append(p.disturb, disturbance{step: d.below(2 * epochEvents(n)), node: away, peer: away, after: p.steps, away: true})
 	}
 	for range p.eras - 1 {
 		if d.flip() {

@@ -1,6 +1,9 @@
 package mutants
 
-const eraFile = "ledger/era.go"
+const (
+	eraFile = "ledger/era.go"
+	endFile = "internal/replica/end.go"
+)
 
 var eraBugs = []Bug{
 	{
@@ -41,7 +44,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "last-at-one", Says: "a node signs the last block of an era although only a member that leaves may have it", Eras: 3, Seeds: 20000,
-		Patches: patch("internal/replica/ready.go", "return having >= r.quorum.Wait()", "return true"),
+		Patches: patch(endFile, "return having >= r.quorum.Wait()", "return true"),
 	},
 	{
 		Name: "gone-too-soon", Says: "a member that leaves goes as soon as it has the last certificate", Eras: 3, Seeds: 10000,
