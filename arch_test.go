@@ -58,7 +58,7 @@ var house = []room{
 	{"proof", "text codec release bft batch coin ledger decision attest api"},
 	{"client", "text pace bft batch coin api proof"}, // proof and coin only for the deprecated Verify
 	{"probe", ""},
-	{"app", "text probe codec pace system badgerdir release access bft batch api client"},
+	{"app", "text probe codec pace system badgerdir release access bft batch coin seal api client"},
 
 	// The daemon.
 	{"home", "text codec release access bft batch coin ledger net api proof"},
@@ -95,7 +95,7 @@ var apart = []room{
 	{"coin/cointest", "bft coin/bls12381 coin"},
 	{"net/nettest", "freeport"},
 	{"access/certtest", ""},
-	{"app/apptest", "probe bft api app"},
+	{"app/apptest", "probe bft coin seal api app"},
 	{"server/apitest", "bft batch coin ledger net api logstore node server net/nettest"},
 	{"browser", ""},
 	{"soak", ""},

@@ -187,6 +187,10 @@ func (h *Host) getStatus(w http.ResponseWriter, r *http.Request) (err error) {
 	if h.machine.rulesDue(at, at.Block, true) {
 		s.Rules = 1
 	}
+	keys, rules := h.keys.get()
+	if s.LogRules = rules; len(keys) > 0 {
+		s.Key = keys[len(keys)-1].String()
+	}
 	if user := r.Header.Get(userHeader); user != "" {
 		if _, err := unhex(user, ed25519.PublicKeySize); err != nil {
 			return problem{http.StatusBadRequest, "the user: " + err.Error(), ""}

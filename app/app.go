@@ -32,6 +32,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/seal"
 )
 
 // App is an application. All hosts carry out the same commands in the same order, and
@@ -48,7 +49,7 @@ type App interface {
 	Ask(v View, path string, args url.Values) (result any, err error)
 }
 
-// Command is what a user wants, or what [Tx.Wake] has asked for.
+// Command is what a user wants, or what [Tx.Wake] or [Tx.Reveal] has asked for.
 type Command struct {
 	From   string       // the user's public key, as 64 hexadecimal digits; "" for a wake-up
 	Number uint64       // chosen by the user; each number counts once; 0 for a wake-up
@@ -58,8 +59,12 @@ type Command struct {
 	// Rules is the version of this package's rules that holds for the block, the same at all hosts: 1, or 0 in an
 	// application that began under release 112e69c, before [Options].RulesFrom.
 	Rules int
+	// Certificate is the cluster's signature on the statement, in the call that [Tx.Reveal] has asked for; otherwise nil.
+	// That call is like a wake-up, and can [Command.Open] envelopes.
+	Certificate []byte
 
-	decoded func(any) // for package apptest
+	signer  seal.KeyID // of Certificate
+	decoded func(any)  // for package apptest
 }
 
 // View reads the state. Keys are sorted by their bytes.
@@ -77,7 +82,7 @@ const (
 	MaxResult = 64 << 10  // bytes of JSON; the last 64 results of each user are in the state
 	MaxKey    = 1 << 10   // bytes
 	MaxWrites = 256 << 10 // bytes of all keys and values, where each write counts 128 bytes more
-	MaxSays   = 64        // calls of Tx.Say
+	MaxSays   = 64        // calls of Tx.Say and Tx.Reveal
 	MaxWakes  = 64        // calls of Tx.Wake
 )
 

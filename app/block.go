@@ -6,11 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
 	"sync"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
 
+	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/probe"
 )
@@ -25,6 +27,10 @@ type Block struct {
 	// Beacon returns the 32 random bytes of the block. It is only called if a command
 	// needs them.
 	Beacon func(context.Context) ([32]byte, error)
+	// Certificates are in order of their positions, too. The machine checks them with Key, which returns the cluster's
+	// key in this era or an earlier one. See [Machine.Reveals].
+	Certificates []Certificate
+	Key          func(ctx context.Context, era uint64) (*coin.PublicKey, error)
 
 	older bool // its first command was not put into the log by a host that knows rules 1
 	mark  mark
@@ -32,7 +38,7 @@ type Block struct {
 
 // Apply applies a block. It must have a greater height than all before. If it was
 // applied already, nothing happens. After an error, call Apply again with the same
-// block: the error is that of ctx, of the beacon or of the disk, and never the
+// block: the error is that of ctx, of the beacon, of the key or of the disk, and never the
 // application's.
 func (m *Machine) Apply(ctx context.Context, b Block) error {
 	if b.Height < m.at.Block {
@@ -56,12 +62,23 @@ func (m *Machine) apply(ctx context.Context, b Block) error {
 		m.state.set(markKey, codec.Marshal(b.mark))
 		m.state.keep()
 	}
+	m.era = b.Era
 	m.adoptRules(b)
 	random := sync.OnceValues(func() ([32]byte, error) { return b.Beacon(ctx) })
 	if err := m.runWakeUps(ctx, b, random); err != nil {
 		return err
 	}
+	certificates := b.Certificates
+	revealBefore := func(index uint64) (err error) {
+		for ; err == nil && len(certificates) > 0 && certificates[0].At.Index < index; certificates = certificates[1:] {
+			err = m.reveal(ctx, b, certificates[0], random)
+		}
+		return err
+	}
 	for _, c := range b.Commands {
+		if err := revealBefore(c.At.Index); err != nil {
+			return err
+		}
 		c.Time = b.Time
 		if err := m.once(c, random); err != nil {
 			return err
@@ -69,6 +86,9 @@ func (m *Machine) apply(ctx context.Context, b Block) error {
 		if err := m.endCommand(ctx); err != nil {
 			return err
 		}
+	}
+	if err := revealBefore(math.MaxUint64); err != nil {
+		return err
 	}
 	return m.endBlock(b.Era)
 }
@@ -97,7 +117,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	if watched {
 		c.decoded = watcher.Decoded
 	}
-	tx := &Tx{view: view{state: m.state, inline: !m.exits}, command: c, random: random}
+	tx := &Tx{view: view{state: m.state, inline: !m.exits}, command: c, random: random, era: m.era}
 	slow := time.AfterFunc(slowAfter, func() {
 		m.config.Log.Warn("a command takes long; until it ends, the application stands still", "at", c.At.String())
 	})
@@ -113,7 +133,10 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	m.checkLoops(&tx.view, "at", c.At)
 	if err != nil {
 		m.state.revert()
-		tx.said, tx.wakes = nil, nil
+		tx.said, tx.wakes, tx.reveals = nil, nil, 0
+	}
+	if tx.reveals > 0 {
+		m.revealed.Store(c.At.Block)
 	}
 	m.unsaid.add(tx.said)
 	for _, key := range tx.wakes {
@@ -123,7 +146,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 		fault = m.state.attempt(func() {
 			watcher.Watch(probe.Call{
 				Result: result, Refusal: err, Unfinished: tx.view.unfinished,
-				Wakes: len(tx.wakes), Effect: len(tx.said) > 0 || m.state.altered(),
+				Wakes: len(tx.wakes) + tx.reveals, Effect: len(tx.said) > 0 || m.state.altered(),
 			})
 		})
 	}

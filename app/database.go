@@ -20,11 +20,12 @@ import (
 )
 
 // The first byte of a key in the database says what it is for. The hash of the state
-// covers the first four.
+// covers the first five.
 const (
 	ofApp     = "a" // what the application has written
 	ofResults = "r" // user and slot: a result
 	ofWakes   = "w" // time, position of the command that asked, and its count: a wake-up's body
+	ofReveals = "o" // a RevealID: a storedReveal
 	rulesKey  = "v" // the first block under rules 1
 
 	ofReasons    = "t" // user and slot: the text of the last refusal there
@@ -35,7 +36,9 @@ const (
 )
 
 // hashed reports whether the hash of the state covers a key.
-func hashed(key string) bool { return strings.Contains(ofApp+ofResults+ofWakes+rulesKey, key[:1]) }
+func hashed(key string) bool {
+	return strings.Contains(ofApp+ofResults+ofWakes+ofReveals+rulesKey, key[:1])
+}
 
 // storedSize is the size of what is hashed. It is not part of progress, so that release 112e69c can go on
 // with a state under rules 0. That one does not keep it up.
@@ -57,7 +60,7 @@ func readSize(db *badger.DB, version uint64) (size uint64, err error) {
 			size = stored.Size
 			return
 		}
-		for _, of := range []string{ofApp, ofResults, rulesKey, ofWakes} {
+		for _, of := range []string{ofApp, ofResults, rulesKey, ofWakes, ofReveals} {
 			for key, value := range s.scan(of, of) {
 				size += entrySize(key, value)
 			}

@@ -96,11 +96,12 @@ func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, err
 		of = &api.Summary{Height: header.Height, Era: header.Era, Time: header.Time, Values: header.Values, Hash: header.Hash, Previous: header.Previous}
 	}
 	at := mark{of.Height, of.Era, of.Time, of.Hash}
-	b.Block = Block{Height: of.Height, Era: of.Era, Time: time.UnixMilli(int64(of.Time)).UTC(), Values: of.Values, mark: at}
+	b.Block = Block{Height: of.Height, Era: of.Era, Time: time.UnixMilli(int64(of.Time)).UTC(), Values: of.Values, Key: h.keyOf, mark: at}
 	b.Beacon = func(ctx context.Context) ([32]byte, error) { return h.beacon(ctx, at) }
 	if b.Era != h.machine.written().Era {
 		status, err := h.node.Status(ctx)
 		if err == nil {
+			h.noteEra(ctx, status)
 			err = h.checkEra(status.Ended)
 		}
 		if err != nil {
@@ -221,6 +222,7 @@ func (h *Host) watchNode(ctx context.Context) error {
 		status, err := h.node.Status(ask)
 		up := err == nil
 		if up {
+			h.noteEra(ask, status)
 			err = h.checkStatus(ask, status)
 		}
 		cancel()

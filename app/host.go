@@ -61,6 +61,7 @@ type Host struct {
 	empty    atomic.Uint64 // the log has no values from [Machine.Next] up to this block, if that is later
 	asking   sync.Mutex    // held while somebody asks for that
 	compared compared
+	keys     eraKeys
 	self     bft.ID // its node
 	latest   atomic.Pointer[latest]
 	now      func() time.Time // tests change it
@@ -115,7 +116,7 @@ func (h *Host) run(ctx context.Context) error {
 	}
 	if err == nil {
 		parts, ctx := errgroup.WithContext(ctx)
-		for _, part := range []func(context.Context) error{h.watchNode, h.follow, h.attest, h.saySizes, h.compare, h.compareLast, h.rouse, h.watchDatabase} {
+		for _, part := range []func(context.Context) error{h.watchNode, h.follow, h.attest, h.saySizes, h.compare, h.compareLast, h.rouse, h.certify, h.watchDatabase} {
 			parts.Go(func() error { return part(ctx) })
 		}
 		err = parts.Wait()
@@ -142,6 +143,7 @@ func (h *Host) begin(ctx context.Context) error {
 		return err
 	}
 	h.node.Bind(status.Cluster)
+	h.noteEra(ctx, status)
 	if h.options.Restore != "" && h.machine.Height() == 0 {
 		if err := h.restore(ctx, status.Ended); err != nil {
 			return err

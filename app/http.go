@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/bft"
 )
 
 // Pages is what an [App] can have besides its two methods: files that the host serves, such
@@ -34,6 +35,11 @@ type HostStatus struct {
 	// Rules is [Command].Rules in the next block, and RulesFrom the first block with rules 1, if it is known.
 	Rules     int    `json:"rules"`
 	RulesFrom uint64 `json:"rules_from,omitempty"`
+	// Key is the cluster's present key in hexadecimal, to which users seal. Whoever makes you take another one reads
+	// what you seal: see [Session.Key].
+	Key string `json:"key,omitempty"`
+	// LogRules are the rules of the log. Sealed commands need 1 here and in Rules.
+	LogRules bft.Rules `json:"log_rules"`
 	// Next is a free number of the user that the request names in the header Abad-User.
 	Next uint64 `json:"next,omitempty"`
 	// Attested is the last state that f+1 nodes attest, with their signature.

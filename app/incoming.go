@@ -15,8 +15,13 @@ type incoming struct {
 	marked []bool // of found: its id has idMark
 }
 
-// add takes a value of the log in, if it is a command for this application.
+// add takes a value of the log in, if it is a command or a certificate for this application.
 func (b *incoming) add(e api.Entry, name string) {
+	if c, ok := parseCertificate(e.Value, name); ok {
+		c.At = e.Position()
+		b.Certificates = append(b.Certificates, c)
+		return
+	}
 	s, err := parse(e.Value)
 	if err != nil || s.app != name {
 		return

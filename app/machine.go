@@ -10,6 +10,7 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
@@ -49,6 +50,9 @@ type Machine struct {
 	agenda agenda
 	unsaid unsaid
 	exits  bool // a command has ended its goroutine, so each gets one, which takes as long as most commands
+
+	era      uint64        // of the block that is being applied
+	revealed atomic.Uint64 // the last block with a call of Tx.Reveal since Open
 
 	displaced  displaced
 	complaints pace.Throttle[string]

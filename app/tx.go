@@ -19,6 +19,8 @@ type Tx struct {
 	drawn   int
 	said    []statement
 	wakes   []string // keys
+	reveals int
+	era     uint64 // of the block
 	size    int
 }
 
@@ -72,6 +74,17 @@ func (t *Tx) Random() [32]byte {
 //
 // A wake-up cannot be called off. Keep one for each thing that waits, and let it ask for another if it comes too early.
 func (t *Tx) Wake(at time.Time, body any) {
+	data := laterBody(body)
+	if len(t.wakes) == MaxWakes {
+		panic(limit(fmt.Sprintf("a command can ask for %d wake-ups", MaxWakes)))
+	}
+	key := wakeKey(at, t.command.At, len(t.wakes)+1)
+	t.write(key, append([]byte{}, data...))
+	t.wakes = append(t.wakes, key)
+}
+
+// laterBody returns the body of a call that the application asks for.
+func laterBody(body any) []byte {
 	data, raw := body.([]byte)
 	if !raw {
 		var err error
@@ -82,12 +95,7 @@ func (t *Tx) Wake(at time.Time, body any) {
 	if len(data) > MaxBody {
 		panic(limit(fmt.Sprintf("a command has at most %d bytes, not %d", MaxBody, len(data))))
 	}
-	if len(t.wakes) == MaxWakes {
-		panic(limit(fmt.Sprintf("a command can ask for %d wake-ups", MaxWakes)))
-	}
-	key := wakeKey(at, t.command.At, len(t.wakes)+1)
-	t.write(key, append([]byte{}, data...))
-	t.wakes = append(t.wakes, key)
+	return data
 }
 
 // Say makes the hosts attest that APP/topic is value, where APP is the application's

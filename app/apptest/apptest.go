@@ -65,6 +65,8 @@ func (r *Run) Do(from string, body any) (result string, err error) {
 }
 
 // Pass lets time pass, and carries out the wake-ups that are due then.
+//
+// The call that [app.Tx.Reveal] asks for comes at the end of the next block: in Pass(0), or after the command of the next [Run.Do].
 func (r *Run) Pass(d time.Duration) {
 	r.t.Helper()
 	r.log.now = r.log.now.Add(d)
@@ -93,13 +95,13 @@ func (r *Run) Read(fn func(app.View)) {
 
 func (r *Run) apply(b app.Block) {
 	r.t.Helper()
-	if err := r.machine.Apply(context.Background(), b); err != nil {
+	if err := r.machine.Apply(context.Background(), certify(r.t, b, r.machine, func() bool { return true })); err != nil {
 		r.t.Fatal(err)
 	}
 }
 
 func config(t testing.TB, dir string) app.Config {
-	return app.Config{Name: "test", Dir: dir, Log: slog.New(slog.NewTextHandler(t.Output(), nil))}
+	return app.Config{Name: Name, Dir: dir, Log: slog.New(slog.NewTextHandler(t.Output(), nil))}
 }
 
 // ledger makes blocks.
@@ -145,7 +147,7 @@ func (l *ledger) block(commands ...app.Command) app.Block {
 	}
 	height := l.height
 	return app.Block{
-		Height: height, Time: l.now, Values: uint64(len(commands)), Commands: commands,
+		Height: height, Time: l.now, Values: uint64(len(commands)), Commands: commands, Key: keyOf,
 		Beacon: func(context.Context) ([32]byte, error) { return sha256.Sum256(fmt.Append(nil, "beacon ", height)), nil },
 	}
 }

@@ -20,7 +20,7 @@ import (
 // Check has several hosts carry out random commands, and compares their states after each
 // block. One host is never disturbed. Another is killed at random, also in the middle of a
 // block, and goes on from its disk. A third begins again and again from a snapshot. Some
-// commands come twice.
+// commands come twice. The certificates for [app.Tx.Reveal] come after a few blocks.
 //
 // newApp makes the application of a host. command makes up a user and a command, like the
 // arguments of [Run.Do]. Make senseless ones too, and few users, so that they meet.
@@ -188,7 +188,8 @@ func (c *check) next(command func(*rand.Rand) (string, any)) {
 	if c.random.IntN(20) == 0 {
 		c.log.now = c.log.now.Add(time.Duration(c.random.IntN(1000)) * time.Second) // so that wake-ups come
 	}
-	c.blocks = append(c.blocks, c.log.block(list...))
+	soon := func() bool { return c.random.IntN(3) == 0 } // so that commands come while envelopes can be read
+	c.blocks = append(c.blocks, certify(c.t, c.log.block(list...), c.hosts[0], soon))
 }
 
 // follow brings a host to the end of the log, and disturbs it.

@@ -6,7 +6,7 @@ type Call struct {
 	Result     []byte // JSON; nil if the command was refused
 	Refusal    error
 	Unfinished int  // loops over the state that were begun, and neither ended nor stopped
-	Wakes      int  // wake-ups that it has asked for
+	Wakes      int  // wake-ups that it has asked for, also with Tx.Reveal
 	Effect     bool // it has changed an entry, asked for a wake-up, or said something
 }
 
