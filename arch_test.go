@@ -55,8 +55,8 @@ var house = []room{
 
 	// What strangers use.
 	{"api", "bft batch"},
-	{"proof", "text codec release bft batch coin ledger decision attest api"},
-	{"client", "text pace bft batch coin api proof"}, // proof and coin only for the deprecated Verify
+	{"proof", "text codec release bft batch coin seal ledger decision attest api"},
+	{"client", "text pace bft batch coin seal api proof"},
 	{"probe", ""},
 	{"app", "text probe codec pace system badgerdir release access bft batch coin seal api client"},
 
@@ -108,9 +108,9 @@ var apart = []room{
 	{"generals", "text bft coin aba decision coin/cointest"},
 	{"netem", "text"},
 	{"attack", "codec pace bft batch rbc aba acs ledger decision net wire client home"},
-	{"bench", "text pace system batch net api client netem"},
+	{"bench", "text pace system batch coin seal net api client netem"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench"},
-	{"cmd/abad", "text pace freeport release access bft batch coin ledger store api proof client home keygen logstore node server member . survey top doctor examples/play sim sim/flp generals netem attack bench lab"},
+	{"cmd/abad", "text pace freeport release access bft batch coin seal ledger store api proof client home keygen logstore node server member . survey top doctor examples/play sim sim/flp generals netem attack bench lab"},
 }
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate

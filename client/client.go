@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/coin"
 	"abad/internal/text"
 )
 
@@ -61,6 +62,9 @@ type Config struct {
 	Token string
 	// RootCAs are the trusted certificates for https. nil: those of the system.
 	RootCAs *x509.CertPool
+	// Key is the cluster's public key for sealed values, from somebody you trust. It can be of an earlier era, unless
+	// f+1 shares of that one are in wrong hands. nil: the nodes' word, see [Client.SealingKey].
+	Key *coin.PublicKey
 }
 
 // Client is a client of the API. It is safe for concurrent use.
@@ -68,6 +72,7 @@ type Client struct {
 	nodes    nodes // URLs without a trailing slash
 	attempts int
 	clock    clock
+	sealing  sealing
 	records  bool
 	blocks   bool
 	submits  *http.Client // has its own connections, so that readers
@@ -90,7 +95,7 @@ var dialer = net.Dialer{Timeout: dialTimeout}
 
 // New returns a client. It does not connect yet.
 func New(conf Config) (*Client, error) {
-	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks}
+	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks, sealing: sealing{trusted: conf.Key}}
 	conf.Token = text.Trim(conf.Token) // from a file, it may end with its line
 	for _, url := range append([]string{conf.URL}, conf.Others...) {
 		base, err := parseURL(text.Trim(url))

@@ -28,6 +28,11 @@
 //	              at this node or another
 //	other errors  the value was refused and will not be in the log
 //
+// # Sealed values
+//
+// [Client.SubmitSealed] encrypts a text, so that no node can read it before its place in the log is final. Set
+// Config.Key for that. Readers get it from [Entry].Content.
+//
 // # Several nodes
 //
 // With Config.Others, the client turns to the next node if one cannot be reached, is

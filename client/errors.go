@@ -16,6 +16,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/proof"
 )
 
 var (
@@ -81,6 +82,12 @@ func Hint(err error) string {
 		return "is the node running, and is its address right?"
 	case errors.Is(err, ErrOtherLog):
 		return "the cluster was restored from a backup, or another one answers here: read the log again from its beginning"
+	case errors.Is(err, ErrOldRules):
+		return "when all nodes run a release that knows sealed values, abad member renew brings the rules for them"
+	case errors.Is(err, ErrNoKey) && errors.Is(err, proof.ErrInvalid):
+		return "the key is another cluster's, or the node is behind or faulty"
+	case errors.Is(err, ErrNoKey):
+		return "name all nodes of one cluster, or give its key from somebody you trust"
 	case errors.Is(err, ErrProtocol):
 		return "is another service at this address?"
 	}
@@ -102,6 +109,14 @@ const lacking = "this node's release does not know "
 func hasStatus(err error, status int) bool {
 	var refused *Error
 	return errors.As(err, &refused) && refused.Status == status
+}
+
+func isUnsettled(err error) bool { return errors.As(err, new(*Unsettled)) }
+
+// passing reports whether a node may answer later, or another one now.
+func passing(err error) bool {
+	var refused *Error
+	return errors.Is(err, ErrUnreachable) || errors.As(err, &refused) && refused.Passing()
 }
 
 // olderNode reports whether a node has refused a request because it came from a later release.

@@ -17,6 +17,7 @@ const (
 	MaxRetryAfter = maxRetryAfter
 	Silence       = silence
 	DefaultWait   = defaultWait
+	KeyAge        = keyAge
 	Grace         = grace
 )
 

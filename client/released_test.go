@@ -38,7 +38,7 @@ var unserved = map[string][]string{
 func TestNodesOfReleases(t *testing.T) {
 	arguments := []any{
 		t.Context(), []byte("value"), "info", client.NewID(), client.Position{Block: 1}, 1, uint64(1), time.Second, true, io.Discard,
-		new(coin.PublicKey), batch.Value{},
+		new(coin.PublicKey), batch.Value{}, [][]byte{[]byte("a"), []byte("b")},
 		[]batch.Value{{ID: client.NewID(), Payload: []byte("a")}, {ID: client.NewID(), Payload: []byte("b")}},
 	}
 	for release, missing := range unserved {

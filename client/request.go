@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"mime"
 	"net/http"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -26,8 +27,8 @@ var (
 	// A block has up to 256 headers with 1024 batches each. A batch takes about 110
 	// bytes and three commas.
 	blockBounds = bounds{64 << 20, 1 << 20}
-	// A page has up to 4 MiB, or one value of 8 MiB in base64. It has up to 10,000
-	// entries with four commas each. Later versions may have twice as many.
+	// A page has up to 4 MiB, or one entry of the size of [maxEvent]. It has up to 10,000
+	// entries with four commas each, or seven if they are sealed.
 	pageBounds = bounds{16 << 20, 8 * 10_000}
 )
 
@@ -147,14 +148,16 @@ type nodes struct {
 // own returns the node for requests that concern a single node.
 func (n *nodes) own() string { return n.urls[0] }
 
+// distinct returns each node once.
+func (n *nodes) distinct() []string { return slices.Compact(slices.Sorted(slices.Values(n.urls))) }
+
 // current returns the current node.
 func (n *nodes) current() string { return n.urls[n.at.Load()] }
 
 // switchFrom switches to the next node if another node might not have this error. If several
 // goroutines see the same node fail, only one of them switches.
 func (n *nodes) switchFrom(url string, err error) (left bool) {
-	var refused *Error
-	if len(n.urls) == 1 || !errors.Is(err, ErrUnreachable) && !errors.Is(err, errPending) && !(errors.As(err, &refused) && refused.Passing()) {
+	if len(n.urls) == 1 || !passing(err) && !errors.Is(err, errPending) {
 		return false
 	}
 	at := n.at.Load()

@@ -19,7 +19,7 @@ import (
 
 const (
 	// maxEvent has room for the largest value that a node can accept, which is 8 MiB,
-	// in base64.
+	// in base64. A sealed one has half of that at most, and its text the other half.
 	maxEvent = 12 << 20
 	// silence is three heartbeats of the server. If nothing arrives for so long, the
 	// connection is dead, even if it has not noticed.

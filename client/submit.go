@@ -14,6 +14,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/seal"
 )
 
 const (
@@ -38,8 +39,11 @@ var errPending = errors.New("not in a block yet")
 
 // Submit puts a value into the log and waits until it is there. It retries until ctx
 // ends. See the package comment for the meaning of the errors. payload must not change
-// before Submit returns.
+// before Submit returns. A sealed payload goes under the id that it names.
 func (c *Client) Submit(ctx context.Context, payload []byte) (Receipt, error) {
+	if id, ok := seal.ID(payload); ok {
+		return c.SubmitID(ctx, id, payload)
+	}
 	id := c.NewID()
 	receipt, node, err := c.trySubmit(ctx, id, payload)
 	var unsettled *Unsettled
@@ -61,7 +65,10 @@ func (c *Client) Submit(ctx context.Context, payload []byte) (Receipt, error) {
 func (c *Client) SubmitID(ctx context.Context, id batch.ValueID, payload []byte) (Receipt, error) {
 	receipt, node, err := c.trySubmit(ctx, id, payload)
 	if expired(err) {
-		return c.lookUp(ctx, node, id, payload, err)
+		receipt, err = c.lookUp(ctx, node, id, payload, err)
+	}
+	if receipt.Sealed == api.SealedExpired {
+		c.sealing.doubt()
 	}
 	return receipt, err
 }
@@ -90,13 +97,22 @@ func (c *Client) lookUp(ctx context.Context, node string, id batch.ValueID, payl
 	case asked == nil && v.State == api.Decided:
 		page, failed := c.Page(ctx, Position{Block: v.Block, Index: v.Index}, 1)
 		if failed == nil && len(page.Values) == 1 && bytes.Equal(page.Values[0].Value, payload) { // ids can be used twice
-			return Receipt{Block: v.Block, Index: v.Index, ID: id}, nil
+			return Receipt{Block: v.Block, Index: v.Index, ID: id, Sealed: promised(page.Values[0].Sealed)}, nil
 		}
 	case errors.As(asked, &refused) && refused.Status == http.StatusNotFound:
 		errors.As(err, &refused)
 		return Receipt{}, refused // without Unsettled
 	}
 	return Receipt{}, &Unsettled{ID: id, Err: err}
+}
+
+// promised returns what the receipt of an entry has said.
+func promised(s api.Sealed) api.Sealed {
+	switch s {
+	case api.SealedPending, api.SealedLost, api.SealedGarbled:
+		return api.SealedOpen
+	}
+	return s
 }
 
 // untilAnswered calls ask with one node after the other until one has an answer, or ctx ends.

@@ -1,0 +1,242 @@
+package client
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"abad/api"
+	"abad/bft"
+	"abad/coin"
+	"abad/proof"
+)
+
+// Errors of [Client.SealingKey]. Nothing was sealed or sent.
+var (
+	// ErrOldRules means that the cluster would take a sealed value for plain bytes, and never open it.
+	ErrOldRules = errors.New("this cluster opens no sealed values: its log has rules 0")
+	// ErrNoKey means that the nodes' word is not enough to trust a key, or does not fit [Config].Key.
+	ErrNoKey = errors.New("no key to seal to")
+)
+
+// keyAge is how long the client goes without asking whether the key has changed. Asking costs a pairing for each era.
+const keyAge = 10 * time.Second
+
+// sealing is what the client knows of the cluster's key.
+type sealing struct {
+	trusted *coin.PublicKey // [Config].Key
+
+	mu    sync.Mutex
+	key   *coin.PublicKey // the latest; nil until nodes have answered
+	asked time.Time
+}
+
+// SealingKey returns the cluster's present key, to which [Client.Seal] seals. Whoever makes the client take a key of
+// his own can read all that it seals. So the key comes from the first of these:
+//
+//   - [Config].Key, and the certified links from it to the present key. No node is trusted.
+//   - Several nodes: the key that more than two thirds of them have, and at least f+1. Name all nodes of the cluster:
+//     of a few, two thirds can be faulty.
+//   - One node: its word. If it is faulty, it reads the texts before their places are fixed.
+//
+// The first call retries like Submit. The client keeps the key, and from then on takes only keys to which it leads. It
+// asks for those every ten seconds, and after a receipt that says expired.
+func (c *Client) SealingKey(ctx context.Context) (*coin.PublicKey, error) {
+	key, stale := c.sealing.known()
+	switch {
+	case key == nil:
+		first, err := c.firstKey(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return c.sealing.replace(nil, first), nil
+	case stale:
+		return c.sealing.replace(key, c.laterKey(ctx, key)), nil
+	}
+	return key, nil
+}
+
+// known returns the key. It tells only one caller that it is stale, so the others do not wait.
+func (s *sealing) known() (key *coin.PublicKey, stale bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if stale = time.Since(s.asked) >= keyAge; stale {
+		s.asked = time.Now()
+	}
+	return s.key, stale
+}
+
+// replace sets the key, unless another caller has replaced the old one. It returns the key that holds.
+func (s *sealing) replace(old, key *coin.PublicKey) *coin.PublicKey {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.key == old {
+		s.key = key
+	}
+	return s.key
+}
+
+// doubt makes the key stale.
+func (s *sealing) doubt() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.asked = time.Time{}
+}
+
+func sameKey(a, b *coin.PublicKey) bool { return a.String() == b.String() }
+
+// laterKey returns the key to which this one has changed. If no node shows a change, the key stays: at worst, what is
+// sealed to it expires.
+func (c *Client) laterKey(ctx context.Context, key *coin.PublicKey) *coin.PublicKey {
+	ctx, cancel := context.WithTimeout(ctx, turnWait)
+	defer cancel()
+	urls := c.nodes.distinct()
+	voices := c.askAll(ctx, urls, key)
+	for left, same := len(urls), 0; left > 0 && same < quorumOf(urls).Amplify(); left-- {
+		switch v := <-voices; {
+		case v.err != nil:
+		case !sameKey(v.key, key):
+			return v.key
+		default:
+			same++
+		}
+	}
+	return key
+}
+
+// firstKey asks the nodes until they have settled the key, or cannot.
+func (c *Client) firstKey(ctx context.Context) (*coin.PublicKey, error) {
+	for r, polls := newRetry(c.attempts), 1; ; polls++ {
+		key, err := c.pollKey(ctx)
+		if err == nil {
+			return key, nil
+		}
+		pause, again := r.again(err)
+		if errors.Is(err, errChanging) {
+			pause, again = time.Second, polls < changePolls
+		}
+		if !again {
+			return nil, err
+		}
+		if ended := sleepJittered(ctx, pause); ended != nil {
+			return nil, fmt.Errorf("%w, and last: %w", ended, err)
+		}
+	}
+}
+
+// changePolls, a second apart, give nodes time to follow the others into an era.
+const changePolls = 10
+
+var errChanging = fmt.Errorf("%w: the nodes are in different eras", ErrNoKey)
+
+// pollKey asks each node once. It returns as soon as it has a key, so a node that hangs delays nothing.
+func (c *Client) pollKey(ctx context.Context) (*coin.PublicKey, error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	urls := c.nodes.distinct()
+	voices := c.askAll(ctx, urls, c.sealing.trusted)
+	// Faulty nodes can say any f. But they are hardly most of those that the user has named.
+	most, refusals := quorumOf(urls).Wait(), 0
+	var heard []voice
+	for range urls {
+		v := <-voices
+		heard = append(heard, v)
+		switch {
+		case passing(v.err):
+		case v.err != nil:
+			if refusals++; refusals >= most {
+				return nil, v.err
+			}
+		case c.sealing.trusted != nil, len(urls) == 1, v.among(heard) >= max(most, v.quorum.Amplify()):
+			return v.key, nil
+		}
+	}
+	return nil, whyNoKey(heard)
+}
+
+// quorumOf takes these nodes for a cluster.
+func quorumOf(urls []string) bft.Quorum {
+	q, _ := bft.NewQuorum(min(len(urls), bft.MaxNodes)) // there is at least one
+	return q
+}
+
+// whyNoKey returns the error of a poll. One that may pass comes first, so that the caller asks again.
+func whyNoKey(heard []voice) error {
+	if i := slices.IndexFunc(heard, func(v voice) bool { return passing(v.err) }); i >= 0 {
+		return heard[i].err
+	}
+	first := heard[0]
+	if slices.ContainsFunc(heard, func(v voice) bool { return v.era != 0 && first.era != 0 && v.era != first.era }) {
+		return errChanging
+	}
+	if i := slices.IndexFunc(heard, func(v voice) bool { return v.err != nil }); i >= 0 {
+		return heard[i].err
+	}
+	if first.among(heard) < len(heard) {
+		return fmt.Errorf("%w: the nodes do not have the same", ErrNoKey)
+	}
+	return fmt.Errorf("%w: it takes the word of %d nodes, and the client has %d", ErrNoKey, first.quorum.Amplify(), len(heard))
+}
+
+// voice is what a node says about the key.
+type voice struct {
+	key    *coin.PublicKey
+	quorum bft.Quorum
+	era    uint64 // 0 if the node has not said, or is of another cluster
+	err    error
+}
+
+// among counts the voices that say the same.
+func (v voice) among(heard []voice) (count int) {
+	for _, other := range heard {
+		if other.err == nil && other.quorum == v.quorum && sameKey(other.key, v.key) {
+			count++
+		}
+	}
+	return count
+}
+
+// askAll asks nodes for the key at the same time. There is one voice for each, at the latest when ctx ends.
+func (c *Client) askAll(ctx context.Context, urls []string, from *coin.PublicKey) <-chan voice {
+	voices := make(chan voice, len(urls))
+	for _, url := range urls {
+		go func() { voices <- c.askKey(ctx, url, from) }()
+	}
+	return voices
+}
+
+// askKey asks one node. If from is not nil, the node has to show that it leads to its key.
+func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey) (v voice) {
+	var status Status
+	if v.err = c.getFrom(ctx, url, "/v1/status", statusBounds, &status); v.err != nil {
+		return v
+	}
+	if status.Rules < 1 { // so are all nodes of releases that know no sealed values
+		return voice{era: status.Era, err: ErrOldRules}
+	}
+	var eras api.Eras
+	if v.err = c.getFrom(ctx, url, "/v1/eras", erasBounds, &eras); v.err != nil {
+		return v
+	}
+	data, err := hex.DecodeString(eras.Key)
+	if err == nil {
+		v.key, err = coin.ParsePublicKey(data)
+	}
+	if err == nil {
+		v.quorum, err = bft.NewQuorum(status.Nodes)
+	}
+	if err != nil {
+		return voice{err: fmt.Errorf("%s: %w: %w", url, ErrProtocol, err)}
+	}
+	if from != nil {
+		if _, err := proof.CheckKey(from, eras); err != nil {
+			return voice{err: fmt.Errorf("%w: %s: %w", ErrNoKey, url, err)}
+		}
+	}
+	v.era = status.Era
+	return v
+}

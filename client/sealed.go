@@ -1,0 +1,197 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"abad/api"
+	"abad/batch"
+	"abad/coin"
+	"abad/proof"
+	"abad/seal"
+)
+
+var (
+	// ErrText means that a text is empty, or too large for any node once it is sealed.
+	ErrText = errors.New("this text cannot be sealed")
+	// ErrShut means that a sealed value is in the log, and that nobody will read it.
+	ErrShut = errors.New("the value is in the log, and stays shut")
+)
+
+// maxSealings limits how often a text is sealed. Each further time takes a change of the key while the value is under way.
+const maxSealings = 4
+
+// Seal encrypts a text to [Client.SealingKey], so that no node can read it before its place in the log is final. Give
+// the result to [Client.SubmitID], [Client.SubmitOrdered] or a [Pipeline], as often as you like: the log takes it
+// once. Each call returns another value, also for the same text.
+//
+// If the key changes before the value is in a block, it stays shut as [api.SealedExpired]. The receipt of SubmitID
+// says so, and the log; other answers do not. [Client.SubmitSealed] takes care of that.
+//
+// Texts are padded to a power of two, so the largest is a byte short of half of what a node takes: 512 KiB by default.
+func (c *Client) Seal(ctx context.Context, text []byte) (batch.Value, error) {
+	if err := checkText(text); err != nil {
+		return batch.Value{}, err
+	}
+	key, err := c.SealingKey(ctx)
+	if err != nil {
+		return batch.Value{}, err
+	}
+	return c.sealTo(key, text), nil
+}
+
+func (c *Client) sealTo(key *coin.PublicKey, text []byte) batch.Value {
+	id := c.NewID()
+	return batch.Value{ID: id, Payload: seal.New(key, id, text)}
+}
+
+func checkText(text []byte) error {
+	switch size := seal.Size(len(text)); {
+	case len(text) == 0:
+		return fmt.Errorf("%w: it is empty", ErrText)
+	case size > batch.MaxPayload:
+		return fmt.Errorf("%w: its %d bytes are %d once padded and sealed, and no node takes more than %d", ErrText, len(text), size, batch.MaxPayload)
+	}
+	return nil
+}
+
+// SubmitSealed is [Client.Seal] and [Client.SubmitID]. With a nil error the nodes open the value. If the node proves
+// that the key had changed before the value's block, nobody has read it, and SubmitSealed seals the text again under a
+// new id.
+//
+// After an [*Unsettled], look for its ID in the log: to seal the text again could put it there twice. A program that
+// has to find out by submitting again keeps the result of Seal. [ErrShut] comes with the receipt.
+func (c *Client) SubmitSealed(ctx context.Context, text []byte) (Receipt, error) {
+	a := c.SubmitSealedOrdered(ctx, [][]byte{text})[0]
+	return a.Receipt, a.Err
+}
+
+// SubmitSealedOrdered is [Client.SubmitSealed] for texts that keep their order, with an answer for each. Their
+// sizes by seal.Size have the limit of [Client.SubmitOrdered].
+func (c *Client) SubmitSealedOrdered(ctx context.Context, texts [][]byte) []Answer {
+	answers := make([]Answer, len(texts))
+	var left []*letter
+	for i, text := range texts {
+		if answers[i].Err = checkText(text); answers[i].Err == nil {
+			left = append(left, &letter{text: text, Answer: &answers[i]})
+		}
+	}
+	for range maxSealings {
+		if len(left) == 0 {
+			break
+		}
+		c.post(ctx, left)
+		left = slices.DeleteFunc(left, func(l *letter) bool { return !l.again })
+	}
+	return answers
+}
+
+// letter is a text on its way into the log.
+type letter struct {
+	*Answer
+	text  []byte
+	value batch.Value
+	again bool // nobody will read value, and another one may do better
+}
+
+// post seals and submits letters once, and gives each its answer.
+func (c *Client) post(ctx context.Context, letters []*letter) {
+	key, err := c.SealingKey(ctx)
+	if err != nil {
+		for _, l := range letters {
+			*l.Answer, l.again = Answer{Err: err}, false
+		}
+		return
+	}
+	values := make([]batch.Value, len(letters))
+	for i, l := range letters {
+		l.value, l.again = c.sealTo(key, l.text), false
+		values[i] = l.value
+	}
+	answers, err := c.SubmitOrdered(ctx, values)
+	opens := false // a key that held for a value has held for those before it
+	for i, l := range slices.Backward(letters) {
+		if err == nil {
+			*l.Answer = answers[i]
+		} else if *l.Answer = (Answer{ID: l.value.ID, Err: err}); isUnsettled(err) {
+			l.Err = &Unsettled{ID: l.ID, Err: errors.Unwrap(err)} // err has the id of the first
+		}
+		switch {
+		case l.Err != nil:
+			c.refused(l)
+		case opens:
+			l.Receipt.Sealed = api.SealedOpen
+		default:
+			l.Err = c.learnFate(ctx, key, l)
+			opens = l.Err == nil
+		}
+	}
+}
+
+// refused deals with the error in a letter's answer.
+func (c *Client) refused(l *letter) {
+	refusal, ok := errors.AsType[*Error](l.Err)
+	switch {
+	case !ok || isUnsettled(l.Err):
+	case refusal.Status == http.StatusGone:
+		c.clock.correct() // as in Submit
+		l.again = true
+	case refusal.Status == http.StatusRequestEntityTooLarge:
+		told := *refusal
+		told.Message = fmt.Sprintf("a text of %d bytes has %d once padded and sealed: %s", len(l.text), len(l.value.Payload), told.Message)
+		l.Err = &told
+	}
+}
+
+// learnFate returns nil if the nodes open the value of a letter, which is in the log.
+func (c *Client) learnFate(ctx context.Context, key *coin.PublicKey, l *letter) error {
+	if l.Receipt.Sealed == "" { // an answer on a stream does not say, and the log takes the value once
+		again, err := c.SubmitID(ctx, l.ID, l.value.Payload)
+		if isUnsettled(err) {
+			return err
+		} else if err != nil {
+			return &Unsettled{ID: l.ID, Err: err}
+		}
+		l.Receipt.Sealed = again.Sealed
+	}
+	if l.Receipt.Sealed == api.SealedExpired {
+		// On a node's word alone, a text that everybody has read could get into the log again.
+		then, err := c.keyAt(ctx, key, l.value)
+		if err != nil {
+			return &Unsettled{ID: l.ID, Err: fmt.Errorf("the node says that its key had changed, and does not prove it: %w", err)}
+		}
+		if l.again = !sameKey(then, key); l.again {
+			c.sealing.replace(key, then)
+		} else {
+			l.Receipt.Sealed = api.SealedOpen
+		}
+	}
+	switch l.Receipt.Sealed {
+	case api.SealedOpen:
+		return nil
+	case "":
+		return fmt.Errorf("%w: %w", ErrShut, ErrOldRules)
+	}
+	return fmt.Errorf("%w: %s", ErrShut, l.Receipt.Sealed.Reason())
+}
+
+// keyAt returns the key that the cluster had in the block of a value. It waits for a node that has the block.
+func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) (*coin.PublicKey, error) {
+	for r := newRetry(c.attempts); ; {
+		document, err := c.Proof(ctx, v.ID)
+		if err == nil {
+			document.Value = v.Payload
+			return proof.KeyAt(key, document)
+		}
+		pause, again := r.again(err)
+		if !again && !hasStatus(err, http.StatusNotFound) {
+			return nil, err
+		}
+		if ended := sleepJittered(ctx, pause); ended != nil {
+			return nil, fmt.Errorf("%w, and last: %w", ended, err)
+		}
+	}
+}
