@@ -42,9 +42,13 @@ func (s Sealed) Reason() string {
 	return "this program does not know why"
 }
 
-// Openings has the signatures that open the sealed values of a block.
+// Openings has one [Opening] for each name that was asked for.
 type Openings struct {
-	Height uint64 `json:"height"`
-	// Openings has one for each value that the nodes open, in their order, in hexadecimal; "": it is lost.
-	Openings []string `json:"openings"`
+	Openings []Opening `json:"openings"`
+}
+
+// Opening is the cluster's signature that opens a sealed value. It is empty if the node does not have it yet.
+type Opening struct {
+	Signature string `json:"signature,omitempty"` // in hexadecimal
+	Lost      bool   `json:"lost,omitempty"`      // see [SealedLost]
 }

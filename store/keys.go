@@ -55,14 +55,28 @@ func number(key []byte, i int) uint64 { return binary.BigEndian.Uint64(key[1+8*i
 
 // SetMeta stores a small record under a name. The name has 1 to 255 bytes, and none of
 // them is zero.
-func (s *Store) SetMeta(name string, data []byte) error {
-	if name == "" || len(name) > 255 || strings.Contains(name, "\x00") {
-		return fmt.Errorf("set meta %q: a name has 1 to 255 bytes, none of them zero", name)
+func (s *Store) SetMeta(name string, data []byte) error { return s.SetMetas([]Meta{{name, data}}) }
+
+// Meta is a small record with its name.
+type Meta struct {
+	Name string
+	Data []byte
+}
+
+// SetMetas is [Store.SetMeta] for several records, in one write.
+func (s *Store) SetMetas(records []Meta) error {
+	if len(records) == 0 {
+		return nil
 	}
 	var w write
-	w.set(namedKey(name), data)
+	for _, r := range records {
+		if r.Name == "" || len(r.Name) > 255 || strings.Contains(r.Name, "\x00") {
+			return fmt.Errorf("set meta %q: a name has 1 to 255 bytes, none of them zero", r.Name)
+		}
+		w.set(namedKey(r.Name), r.Data)
+	}
 	if err := s.write(&w); err != nil {
-		return fmt.Errorf("set meta %q: %w", name, err)
+		return fmt.Errorf("set meta %q: %w", records[0].Name, err)
 	}
 	return nil
 }

@@ -17,6 +17,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/pace"
+	"abad/internal/unseal"
 	"abad/ledger"
 	"abad/proof"
 	"abad/store"
@@ -54,8 +55,9 @@ type Follower struct {
 	changed pace.Broadcast // there are new blocks
 	view    view
 
-	source source
-	copier *logsync.Copier
+	source   source
+	copier   *logsync.Copier
+	unsealer *unseal.Unsealer
 
 	// Only mirror uses these.
 	peers    []bft.ID // their places in conf
@@ -98,6 +100,9 @@ func New(conf Config) (*Follower, error) {
 	if errors.Is(err, ledger.ErrEra) {
 		err = fmt.Errorf("%w: the log was reopened, and this copy has blocks that it dropped; begin with another directory", err)
 	}
+	if err == nil {
+		f.unsealer, err = f.newUnsealer()
+	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
@@ -109,6 +114,7 @@ func New(conf Config) (*Follower, error) {
 func (f *Follower) Run(ctx context.Context) error {
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return f.mirror(ctx) })
+	parts.Go(func() error { return f.unsealer.Run(ctx) })
 	parts.Go(func() error { return f.store.Run(ctx) })
 	return f.store.Guard(func() error { return errors.Join(parts.Wait(), f.store.Close()) })
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/ledger"
 	"abad/proof"
 	"abad/store"
@@ -81,6 +82,57 @@ func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 func (r *Reader) Values(height uint64) ([]batch.Value, error) {
 	v, err := readValues(r.conf.Store, height)
 	return v, r.Missing(height, err)
+}
+
+// Scan visits those values of a block whose payloads are wanted, with the number of their batch and their index in the
+// block. It is for what few blocks have: it skips batches that are known to be plain, and a quick look at the others is much
+// cheaper than reading. Only one batch is in memory at a time. The errors are those of [Reader.Values] and of visit.
+func (r *Reader) Scan(height uint64, plain func(bft.Hash) bool, wanted func(payload []byte) bool, visit func(number int, index uint64, v batch.Value) error) error {
+	block, err := r.Block(height)
+	if err != nil {
+		return err
+	}
+	first := uint64(0)
+	for number, t := range block.Batches {
+		index := first
+		first += uint64(t.Kept())
+		if plain(t.Digest) {
+			continue
+		}
+		some := false
+		if err := r.conf.Store.LookBatch(t.Digest, func(data []byte) { some = HasAny(data, wanted) }); err != nil {
+			return r.Missing(height, err)
+		}
+		if !some {
+			continue
+		}
+		data, err := ReadBatch(r.conf.Store, t.Digest)
+		if err != nil {
+			return r.Missing(height, err)
+		}
+		for i, v := range batch.Values(data) {
+			if t.Skipped(i) {
+				continue
+			}
+			if wanted(v.Payload) {
+				if err := visit(number, index, v); err != nil {
+					return err
+				}
+			}
+			index++
+		}
+	}
+	return nil
+}
+
+// HasAny reports whether a checked batch has a payload that is wanted.
+func HasAny(data []byte, wanted func(payload []byte) bool) bool {
+	for _, v := range batch.Values(data) {
+		if wanted(v.Payload) {
+			return true
+		}
+	}
+	return false
 }
 
 // Missing returns [ErrPruned] if a batch is missing because it was pruned.

@@ -10,9 +10,7 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/bft"
 	"abad/internal/agree"
-	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/store"
 )
@@ -105,42 +103,15 @@ func (n *Node) readAgreements(ctx context.Context) error {
 	}
 }
 
-// readProposals returns the values of a block that may be proposals. On a busy log few blocks have any,
-// and a quick look is much cheaper than reading. Only one batch is in memory at a time.
+// readProposals returns the values of a block that may be proposals.
 func (n *Node) readProposals(height uint64) (found []agree.Payload, err error) {
-	block, err := n.Block(height)
-	if err != nil {
-		return nil, err
-	}
-	first := uint64(0)
-	for number, t := range block.Batches {
-		index := first
-		first += uint64(t.Kept())
-		if n.driver.intake.noProposals.has(t.Digest) {
-			continue
+	err = n.Scan(height, n.driver.intake.plain.has, agree.May, func(number int, index uint64, v batch.Value) error {
+		if _, err := agree.Decode(v.Payload); err == nil {
+			found = append(found, agree.Payload{Index: index, Batch: number, Data: bytes.Clone(v.Payload)})
 		}
-		some := false
-		if err := n.store.LookBatch(t.Digest, func(data []byte) { some = mayHaveProposals(data) }); err != nil {
-			return nil, n.Missing(height, err)
-		}
-		if !some {
-			continue
-		}
-		data, err := logstore.ReadBatch(n.store, t.Digest)
-		if err != nil {
-			return nil, n.Missing(height, err)
-		}
-		for i, v := range batch.Values(data) {
-			if t.Skipped(i) {
-				continue
-			}
-			if _, err := agree.Decode(v.Payload); err == nil {
-				found = append(found, agree.Payload{Index: index, Batch: number, Data: bytes.Clone(v.Payload)})
-			}
-			index++
-		}
-	}
-	return found, nil
+		return nil
+	})
+	return found, err
 }
 
 // save stores the book if it has changed.
@@ -273,52 +244,4 @@ func (a *agreer) wait(ctx context.Context, stopped <-chan struct{}, holds func(*
 			return context.Cause(ctx)
 		}
 	}
-}
-
-// filteredBatches is how many batches are remembered: a few seconds of a busy log.
-const filteredBatches = 1024
-
-// proposalFilter remembers recent batches that contain no proposals. They are examined when they
-// arrive, while their bytes are in memory, so the agreements need not read them again. Batches that
-// it has forgotten are read.
-type proposalFilter struct {
-	mu   sync.Mutex
-	ring [filteredBatches]bft.Hash
-	next int
-	set  map[bft.Hash]struct{}
-}
-
-func newProposalFilter() *proposalFilter { return &proposalFilter{set: map[bft.Hash]struct{}{}} }
-
-// mayHaveProposals reports whether a checked batch may contain proposals.
-func mayHaveProposals(data []byte) bool {
-	for _, v := range batch.Values(data) {
-		if agree.May(v.Payload) {
-			return true
-		}
-	}
-	return false
-}
-
-// examine examines a checked batch.
-func (p *proposalFilter) examine(digest bft.Hash, data []byte) {
-	if mayHaveProposals(data) {
-		return
-	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if _, known := p.set[digest]; known {
-		return
-	}
-	delete(p.set, p.ring[p.next])
-	p.ring[p.next], p.set[digest] = digest, struct{}{}
-	p.next = (p.next + 1) % len(p.ring)
-}
-
-// has reports whether a batch is known to contain no proposals.
-func (p *proposalFilter) has(digest bft.Hash) bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	_, known := p.set[digest]
-	return known
 }

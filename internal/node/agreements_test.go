@@ -144,7 +144,7 @@ func TestFormerAgreements(t *testing.T) {
 
 // Only batches without proposals are remembered, and only recent ones.
 func TestProposalFilter(t *testing.T) {
-	p := newProposalFilter()
+	p := newPlainBatches()
 	name := func(i int) bft.Hash { return bft.Sum(binary.BigEndian.AppendUint64(nil, uint64(i))) }
 	of := func(payloads ...[]byte) []byte {
 		b := batch.NewBuilder([16]byte{})
@@ -163,16 +163,16 @@ func TestProposalFilter(t *testing.T) {
 		t.Error("a batch without a proposal is not known")
 	}
 	const more = 10
-	for i := 1; i <= filteredBatches+more; i++ {
+	for i := 1; i <= plainRemembered+more; i++ {
 		p.examine(name(i), of([]byte("value")))
 		p.examine(name(i), of([]byte("value"))) // again, from another peer
 	}
-	for i := 1; i <= filteredBatches+more; i++ {
+	for i := 1; i <= plainRemembered+more; i++ {
 		if p.has(name(i)) != (i > more) {
-			t.Fatalf("batch %d of %d is known: %t", i, filteredBatches+more, p.has(name(i)))
+			t.Fatalf("batch %d of %d is known: %t", i, plainRemembered+more, p.has(name(i)))
 		}
 	}
-	if len(p.set) != filteredBatches {
-		t.Errorf("%d batches are remembered, at most %d", len(p.set), filteredBatches)
+	if len(p.set) != plainRemembered {
+		t.Errorf("%d batches are remembered, at most %d", len(p.set), plainRemembered)
 	}
 }

@@ -21,6 +21,8 @@ import (
 // at once. So an idle node adds no delay, and a busy node fills its batches.
 type batcher struct {
 	limits Limits
+	load   *sealedLoad
+	self   account       // in load
 	wake   chan struct{} // capacity 1: there may be a batch to seal
 
 	expired atomic.Pointer[ledger.Births] // see [ledger.Machine.ExpiredBirths]
@@ -47,6 +49,7 @@ type ownBatch struct {
 	submitted []time.Time // when each value was submitted
 	since     time.Time   // when the first value came
 	result    *batchResult
+	secrets   int // sealed values
 
 	reofferAfter time.Duration // see overdue
 	given        bft.IDSet     // peers that got the batch over their current links
@@ -59,8 +62,8 @@ func (b *ownBatch) fail(err error) {
 	close(b.result.known)
 }
 
-func newBatcher(l Limits) *batcher {
-	b := &batcher{limits: l, wake: make(chan struct{}, 1), sealed: map[bft.Hash]*ownBatch{}, submissions: map[Outcome]uint64{}}
+func newBatcher(l Limits, load *sealedLoad, self bft.ID) *batcher {
+	b := &batcher{limits: l, load: load, self: account{id: self}, wake: make(chan struct{}, 1), sealed: map[bft.Hash]*ownBatch{}, submissions: map[Outcome]uint64{}}
 	for outcome := range outcomes {
 		b.submissions[outcome] = 0
 	}
@@ -105,6 +108,10 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		b.open.builder.Add(v)
 		b.open.submitted = append(b.open.submitted, came)
 		b.queued += sizeInBatch(v)
+		if b.load.counted(v.Payload) {
+			b.open.secrets++
+			b.load.add(b.self, 1)
+		}
 		t.count++
 	}
 	return t, nil
@@ -124,7 +131,7 @@ func (b *batcher) check(v batch.Value) error {
 		return ErrStopped
 	case b.tooOld(v.ID.Birth()):
 		return expiredError(v.ID.Birth())
-	case b.queued+sizeInBatch(v) > b.limit():
+	case b.queued+sizeInBatch(v) > b.limit(), b.load.counted(v.Payload) && b.load.of(b.self) >= ownSealed:
 		return ErrBusy
 	}
 	return nil
@@ -155,7 +162,7 @@ func formatMillis(ms uint64) string {
 
 // fits reports whether the open batch has room for a value.
 func (b *batcher) fits(v batch.Value) bool {
-	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget
+	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && (b.open.secrets < maxSealed || !b.load.counted(v.Payload))
 }
 
 // limit is how many bytes of own values may wait. It is half of what peers hold for us, so they
@@ -287,7 +294,7 @@ func (b *batcher) launched(d bft.Hash, own *ownBatch) {
 }
 
 // landed removes an own batch that a block has taken. It reports false if the batch is not ours.
-func (b *batcher) landed(d bft.Hash) (*ownBatch, bool) {
+func (b *batcher) landed(d bft.Hash, height uint64) (*ownBatch, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	own, ours := b.sealed[d]
@@ -296,6 +303,7 @@ func (b *batcher) landed(d bft.Hash) (*ownBatch, bool) {
 	}
 	delete(b.sealed, d)
 	b.queued -= int64(len(own.data))
+	b.load.place(b.self, own.secrets, height)
 	if len(b.sealed) == stalledBatches-1 {
 		pace.Wake(b.wake)
 	}

@@ -22,7 +22,7 @@ func TestBatchesAreNotPutOff(t *testing.T) {
 			"once":            {time.Hour, 2 * rest},
 			"again and again": {rest / 4, 2 * rest},
 		} {
-			b := newBatcher(Limits{}.withDefaults())
+			b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 			began := time.Now()
 			b.epochOpens(time.Now().Add(rest), rest)
 			if _, err := b.enqueue(time.Now(), batch.Value{Payload: []byte("value")}); err != nil {
@@ -52,7 +52,7 @@ func TestBatchesAreNotPutOff(t *testing.T) {
 
 // An epoch takes the open batch. After a pause, a value is sealed at once.
 func TestBatchesFollowTheEpochs(t *testing.T) {
-	b := newBatcher(Limits{}.withDefaults())
+	b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 	enqueue := func() {
 		t.Helper()
 		if _, err := b.enqueue(time.Now(), batch.Value{Payload: []byte("value")}); err != nil {
@@ -85,7 +85,7 @@ func TestBatchesFollowTheEpochs(t *testing.T) {
 // A value that comes during the rest does not wait for longer than the rest does, although nothing else comes.
 func TestTheRestEndsForTheOpenBatch(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBatcher(Limits{}.withDefaults())
+		b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 		b.epochOpens(time.Now().Add(time.Minute), time.Second)
 		if _, err := b.enqueue(time.Now(), batch.Value{Payload: []byte("value")}); err != nil {
 			t.Fatal(err)
@@ -131,7 +131,7 @@ func TestValuesThatComeTogether(t *testing.T) {
 		"the first of it": {vs: append([]batch.Value{empty}, values(1)...), err: ErrEmpty},
 		"room for two":    {vs: values(3), queued: limits.Backlog/2 - 700, taken: []int{2}, err: ErrBusy},
 	} {
-		b := newBatcher(limits)
+		b := newBatcher(limits, newSealedLoad(true), 0)
 		b.queued = c.queued
 		accepted, batches := 0, map[*batchResult]int{}
 		for _, n := range c.taken {
@@ -159,7 +159,7 @@ func TestValuesThatComeTogether(t *testing.T) {
 // A client that waits until its value is on disk does not wait for long.
 func TestFewBatchesInAnOutage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b := newBatcher(Limits{}.withDefaults())
+		b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 		b.epochOpens(time.Now(), 20*time.Millisecond)
 		b.epochOpens(time.Time{}, 20*time.Millisecond)
 		var made atomic.Int32
@@ -193,7 +193,7 @@ func TestFewBatchesInAnOutage(t *testing.T) {
 		synctest.Wait()
 		before := made.Load()
 		for _, d := range b.resetGiven(1) {
-			b.landed(d)
+			b.landed(d, 1)
 		}
 		time.Sleep(40 * time.Millisecond)
 		if made.Load() != before+1 {

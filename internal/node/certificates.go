@@ -221,13 +221,13 @@ func (p *pruner) dropNames() error {
 	return err
 }
 
-// lastUnneeded is the last block whose values nobody needs: neither the agreements of this node, nor a
+// lastUnneeded is the last block whose values nobody needs: neither the agreements and the unsealer of this node, nor a
 // peer. With PruneAnyway peers do not count.
 func (n *Node) lastUnneeded() uint64 {
 	if n.config.PruneAnyway {
-		return n.agreer.prunable(n.Height())
+		return n.agreer.prunable(n.unsealer.Height())
 	}
-	return n.agreer.prunable(n.lastCertifiedByAll())
+	return n.agreer.prunable(min(n.unsealer.Height(), n.lastCertifiedByAll()))
 }
 
 // lastCertifiedByAll is the last block that all other nodes have certified, as far as this node knows.

@@ -174,7 +174,7 @@ func (d *driver) input(in ledger.In) {
 		d.stored = append(d.stored, s.stored)
 		d.replica.Hold(time.Now(), s.Batch)
 		if d.replica.Log().Logged(s.Digest) { // it arrived twice, the second time late
-			d.intake.committed([]bft.Hash{s.Digest}, true)
+			d.intake.committed(d.replica.Log().Height(), []bft.Hash{s.Digest}, true)
 		}
 		return
 	}
@@ -276,7 +276,11 @@ func (d *driver) restore() error {
 		if !d.quorum.Valid(p.Author) { // it is ownBatches, or was a member once
 			p.Author = d.self
 		}
-		d.intake.charge(p.Digest, pendingBatch{account: account{id: p.Author}, size: int64(p.Size), listed: true}) // as far as is known
+		sealed := d.intake.sealed.count(data)
+		if sealed > maxSealed { // a liar's, from an era with rules 0; peers would vouch for no header that lists it
+			continue
+		}
+		d.intake.charge(p.Digest, pendingBatch{account: account{id: p.Author}, size: int64(p.Size), sealed: sealed, listed: true}) // as far as is known
 		d.input(ledger.Hold{Digest: p.Digest, Author: p.Author, Values: names})
 	}
 	if err := d.decider.restore(); err != nil {

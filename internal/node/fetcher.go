@@ -176,7 +176,7 @@ func (f *fetcher) needsNoPull(ctx context.Context, w want) bool {
 		return f.intake.has(w.Digest)
 	}
 	data, err := f.intake.store.Batch(w.Digest)
-	return err == nil && f.intake.accept(ctx, account{w.Proposer, true}, w.Digest, data) == nil
+	return err == nil && f.intake.accept(ctx, account{w.Proposer, true}, w.Digest, data, w.Decided) == nil
 }
 
 // pull asks the proposer first, then the others, late peers last. While an answer makes progress,
@@ -294,7 +294,7 @@ func (f *fetcher) askPeer(ctx context.Context, peer bft.ID, w want, gotOn func()
 	if err != nil || f.needsNoPull(ctx, w) { // the answer may have taken long, and meanwhile the log has moved on
 		return err
 	}
-	return f.intake.accept(ctx, account{w.Proposer, true}, w.Digest, data)
+	return f.intake.accept(ctx, account{w.Proposer, true}, w.Digest, data, w.Decided)
 }
 
 // wantQueue holds the missing batches that one proposer lists.

@@ -235,7 +235,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 				})
 				f.adaptTimeouts(c.took, 0)
 				f.far, f.height = c.far, func() uint64 { return 0 }
-				f.intake = newIntake(4, 1, disk, nil)
+				f.intake = newIntake(4, 1, disk, newSealedLoad(true), nil)
 				in, out := io.Pipe()
 				var work sync.WaitGroup
 				pushed := arrival{bft.Hash{1}, max(c.from, 2)}
@@ -281,7 +281,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 // And when a batch has come one way, its sender can stop on the other.
 func TestEachBatchComesOnce(t *testing.T) {
 	f := newFetcher(4)
-	f.intake = newIntake(4, 1<<20, openStore(t), nil)
+	f.intake = newIntake(4, 1<<20, openStore(t), newSealedLoad(true), nil)
 	f.puller = &puller{request: func(_ context.Context, _ bft.ID, _ byte, _ []byte, _ int, gotOn func()) ([]byte, error) {
 		gotOn()
 		return nil, net.ErrDown
@@ -310,7 +310,7 @@ func TestPulledBatchesAreBounded(t *testing.T) {
 			return nil
 		}
 		const limit = 1 << 20
-		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, limit, disk, nil)
+		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, limit, disk, newSealedLoad(true), nil)
 		for i := range 4 {
 			f.intake.charge(bft.Hash{byte(i), 1}, pendingBatch{account: account{2, true}, size: limit})
 		}
@@ -331,7 +331,7 @@ func TestPulledBatchesAreBounded(t *testing.T) {
 		if len(asked) != 1 || asked[0] != (bft.Hash{8}) {
 			t.Errorf("asked for %v where a block needs one", asked)
 		}
-		f.intake.committed([]bft.Hash{{0, 1}}, false)
+		f.intake.committed(1, []bft.Hash{{0, 1}}, false)
 		time.Sleep(2 * pullPause)
 		synctest.Wait()
 		if len(asked) != 2 || asked[1] != (bft.Hash{7}) {
@@ -358,7 +358,7 @@ func TestBatchesThatNobodyHas(t *testing.T) {
 			asked.Add(1)
 			return net.ErrDown
 		}
-		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, 1<<20, disk, nil)
+		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, 1<<20, disk, newSealedLoad(true), nil)
 		for i := range ledger.MaxListed {
 			f.want(ledger.Want{Proposer: 2, Digest: bft.Hash{byte(i), byte(i >> 8), 1}, Epoch: 1})
 		}
@@ -400,7 +400,7 @@ func TestAProposerThatDoesNotAnswer(t *testing.T) {
 			pace.Wake(got)
 			return nil
 		}
-		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, 1<<20, disk, nil)
+		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, 1<<20, disk, newSealedLoad(true), nil)
 		for i := range 2 * pullsPerProposer {
 			f.want(ledger.Want{Proposer: 2, Digest: bft.Hash{byte(i), 1}, Epoch: 1})
 		}
@@ -433,7 +433,7 @@ func TestAProposerThatDoesNotPush(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		asked := make(chan struct{}, 1)
 		f := askedFetcher(func(context.Context, bft.ID) error { pace.Wake(asked); return nil })
-		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, 1<<20, disk, nil)
+		f.height, f.intake = func() uint64 { return 0 }, newIntake(4, 1<<20, disk, newSealedLoad(true), nil)
 		var work sync.WaitGroup
 		work.Go(func() { f.run(ctx, 2) })
 		for i, c := range []struct {

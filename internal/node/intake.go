@@ -25,10 +25,11 @@ var errHave = errors.New("have it")
 // author has too much that is in no block or in none of its headers, the node stops reading from
 // it, and flow control makes the author wait.
 type intake struct {
-	store       *store.Store
-	tell        func(context.Context, ledger.In) error
-	limit       int64
-	noProposals *proposalFilter
+	store  *store.Store
+	tell   func(context.Context, ledger.In) error
+	limit  int64
+	plain  *plainBatches
+	sealed *sealedLoad
 
 	mu       sync.Mutex
 	arriving map[arrival]time.Time     // batches on their way, and when the last bytes came
@@ -50,9 +51,9 @@ type arrival struct {
 // arriving.
 const pushStep = 16 << 10
 
-func newIntake(nodes int, limit int64, s *store.Store, tell func(context.Context, ledger.In) error) *intake {
+func newIntake(nodes int, limit int64, s *store.Store, sealed *sealedLoad, tell func(context.Context, ledger.In) error) *intake {
 	return &intake{
-		store: s, tell: tell, limit: limit, noProposals: newProposalFilter(),
+		store: s, tell: tell, limit: limit, plain: newPlainBatches(), sealed: sealed,
 		arriving: map[arrival]time.Time{}, lastPart: make([]time.Time, nodes), pending: map[bft.Hash]pendingBatch{},
 		backlog: make([]int64, nodes), unlisted: make([]pace.Bucket, nodes), pulled: make([]int64, nodes), freed: make(chan struct{}),
 	}
@@ -83,7 +84,7 @@ func (in *intake) push(ctx context.Context, from bft.ID, head []byte, size int64
 	if in.has(digest) {
 		return errHave // it came from another peer, and may even have been in the log and forgotten
 	}
-	return in.accept(ctx, account{id: from}, digest, data)
+	return in.accept(ctx, account{id: from}, digest, data, false)
 }
 
 // readPush fills data and records the progress.
@@ -100,8 +101,8 @@ func (in *intake) readPush(a arrival, body io.Reader, data []byte) error {
 	return nil
 }
 
-// accept checks a batch against its digest, stores it and tells the driver.
-func (in *intake) accept(ctx context.Context, from account, digest bft.Hash, data []byte) error {
+// accept checks a batch against its digest, stores it and tells the driver. One that a block needs is never refused.
+func (in *intake) accept(ctx context.Context, from account, digest bft.Hash, data []byte, needed bool) error {
 	if err := logsync.CheckDigest(data, digest); err != nil {
 		return err
 	}
@@ -109,7 +110,15 @@ func (in *intake) accept(ctx context.Context, from account, digest bft.Hash, dat
 	if err != nil {
 		return fmt.Errorf("batch %s: %w", digest.Short(), err)
 	}
+	if !needed && !in.admits(from, data) {
+		return fmt.Errorf("batch %s: %w", digest.Short(), errSealed)
+	}
 	return in.deliver(ctx, from, digest, data, names)
+}
+
+// admits reports whether there is room for the sealed values of a checked batch. If not, it is pulled when a header lists it.
+func (in *intake) admits(from account, data []byte) bool {
+	return in.sealed.admits(from, in.sealed.count(data), time.Now())
 }
 
 // deliver takes in a checked batch. The driver writes small batches together with its next messages.
@@ -129,9 +138,9 @@ func (in *intake) deliver(ctx context.Context, from account, digest bft.Hash, da
 
 // enqueue starts to store a checked batch. It returns what the driver must be told.
 func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []batch.Name) queuedBatch {
-	in.noProposals.examine(digest, data)
+	in.plain.examine(digest, data)
 	stored := in.store.QueueBatch(digest, from.id, data)
-	in.charge(digest, pendingBatch{account: from, size: int64(len(data))})
+	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: in.sealed.count(data)})
 	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names}}, stored}
 }
 
@@ -245,6 +254,7 @@ type account struct {
 type pendingBatch struct {
 	account
 	size   int64
+	sealed int  // values
 	listed bool // by its author
 }
 
@@ -259,6 +269,7 @@ func (in *intake) charge(digest bft.Hash, o pendingBatch) {
 	}
 	in.pending[digest] = o
 	*in.balance(o.account) += o.size
+	in.sealed.add(o.account, o.sealed)
 	if !o.listed && !o.pulled {
 		in.unlisted[o.id].Add(unlistedCost(o.size), time.Now())
 	}
@@ -293,7 +304,7 @@ func (in *intake) markListed(d bft.Hash, o pendingBatch) {
 
 // committed removes the batches of a block from the accounts. If the block was fetched, this node
 // has not seen its headers, so its batches count as listed.
-func (in *intake) committed(digests []bft.Hash, fetched bool) {
+func (in *intake) committed(height uint64, digests []bft.Hash, fetched bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	for _, d := range digests {
@@ -303,6 +314,7 @@ func (in *intake) committed(digests []bft.Hash, fetched bool) {
 			}
 			delete(in.pending, d)
 			*in.balance(o.account) -= o.size
+			in.sealed.place(o.account, o.sealed, height)
 		}
 	}
 	in.wakeWaiters()

@@ -31,7 +31,7 @@ func someBatch() (bft.Hash, []byte, []batch.Name) {
 func TestAStoredBatchIsToldOf(t *testing.T) {
 	s := openStore(t)
 	told := 0
-	k := newIntake(4, 1<<30, s, func(ctx context.Context, in ledger.In) error {
+	k := newIntake(4, 1<<30, s, newSealedLoad(true), func(ctx context.Context, in ledger.In) error {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -50,7 +50,7 @@ func TestAStoredBatchIsToldOf(t *testing.T) {
 func TestNothingIsSentBeforeItsBatchIsStored(t *testing.T) {
 	s := openStore(t)
 	told := make(chan queuedBatch, 1)
-	k := newIntake(4, 1<<30, s, func(_ context.Context, in ledger.In) error { told <- in.(queuedBatch); return nil })
+	k := newIntake(4, 1<<30, s, newSealedLoad(true), func(_ context.Context, in ledger.In) error { told <- in.(queuedBatch); return nil })
 	digest, data, ids := someBatch()
 	if err := k.deliver(context.Background(), account{id: 3}, digest, data, ids); err != nil {
 		t.Fatal(err)
@@ -77,7 +77,7 @@ func TestNothingIsSentBeforeItsBatchIsStored(t *testing.T) {
 func TestAWantedBatchMayBeInTheStore(t *testing.T) {
 	s := openStore(t)
 	var told []queuedBatch
-	k := newIntake(4, 1<<30, s, func(_ context.Context, in ledger.In) error {
+	k := newIntake(4, 1<<30, s, newSealedLoad(true), func(_ context.Context, in ledger.In) error {
 		told = append(told, in.(queuedBatch))
 		return nil
 	})
@@ -109,7 +109,7 @@ func TestAWantedBatchMayBeInTheStore(t *testing.T) {
 	if err := s.Commit([]store.Block{{Height: 1, Record: []byte("r"), Taken: []bft.Hash{digest}}}, nil); err != nil {
 		t.Fatal(err)
 	}
-	k.committed([]bft.Hash{digest}, false)
+	k.committed(1, []bft.Hash{digest}, false)
 	if !f.needsNoPull(context.Background(), wanted) || len(told) != 1 {
 		t.Errorf("a batch of an old block: told %d times", len(told))
 	}
@@ -141,7 +141,7 @@ func openStore(t *testing.T) *store.Store {
 // Pushes that come at once are all stored as they came.
 func TestPushesDoNotShareBytes(t *testing.T) {
 	s := openStore(t)
-	k := newIntake(4, 1<<30, s, func(context.Context, ledger.In) error { return nil })
+	k := newIntake(4, 1<<30, s, newSealedLoad(true), func(context.Context, ledger.In) error { return nil })
 	batchOf := func(n int) (bft.Hash, []byte) {
 		b := batch.NewBuilder([16]byte{byte(n), byte(n >> 8)})
 		for b.Size() < store.LargeBatch+n {
@@ -203,7 +203,7 @@ func TestASlowPeerBringsNoSecondBatch(t *testing.T) {
 				}
 			}
 			if err := bring(n, func() {
-				if err := n.driver.intake.accept(within(t), account{}, digest, data); err != nil {
+				if err := n.driver.intake.accept(within(t), account{}, digest, data, false); err != nil {
 					t.Error(err)
 				}
 				for seen, known := false, true; known || !seen; seen = seen || known {
@@ -244,7 +244,7 @@ func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
 func TestPushesThatAreNotListed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const size = 1 << 20
-		k := newIntake(4, 1<<30, nil, nil)
+		k := newIntake(4, 1<<30, nil, newSealedLoad(true), nil)
 		push := func(i byte) time.Duration {
 			began := time.Now()
 			if err := k.beginPush(t.Context(), 2, size); err != nil {

@@ -84,6 +84,8 @@ type Metrics struct {
 
 	Height    uint64 // the last block that is durable
 	Certified uint64 // as stored
+	Unsealed  uint64 // the last block up to which all sealed values are open
+	Openings  uint64 // stored since the start of the process
 	Bytes     uint64 // of all batches in blocks
 	Counts
 
@@ -113,6 +115,7 @@ func (n *Node) Metrics() (Metrics, error) {
 	f := Metrics{
 		Nodes: n.quorum.All(), Needed: n.quorum.Wait(), Self: int(n.config.Self),
 		Height: d.head.height.Load(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
+		Unsealed: n.unsealer.Height(), Openings: n.unsealer.Opened(),
 		Counts: d.history.counted(), Own: n.batcher.backlogStats(),
 		Held: d.intake.held(), HeldLimit: n.config.Limits.Backlog, Inputs: len(d.inputs) + len(d.decisionInputs),
 		Faults: d.faults.kinds(), Net: n.transport.Stats(), MaxQueue: n.batcher.limit(),

@@ -21,6 +21,7 @@ import (
 	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/internal/replica"
+	"abad/internal/unseal"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
@@ -42,6 +43,7 @@ type Node struct {
 	batcher   *batcher
 	agreer    *agreer
 	attester  *attester
+	unsealer  *unseal.Unsealer
 	links     linkViews
 	wants     atomic.Pointer[[]byte] // see [Node.Want]
 	started   time.Time
@@ -103,7 +105,7 @@ func (n *Node) build() (err error) {
 	if err != nil {
 		return err
 	}
-	n.head, n.peers, n.batcher = new(head), peers{c.Self, n.quorum, n.transport}, newBatcher(c.Limits)
+	n.head, n.peers, n.batcher = new(head), peers{c.Self, n.quorum, n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Keys: n.keys, Links: c.Links,
 		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
@@ -112,6 +114,9 @@ func (n *Node) build() (err error) {
 		return err
 	}
 	if n.attester, err = n.newAttester(); err != nil {
+		return err
+	}
+	if n.unsealer, err = unseal.New(n.unsealing()); err != nil {
 		return err
 	}
 	if err = n.recallPast(); err != nil {
@@ -148,7 +153,7 @@ func (n *Node) newDriver() (*driver, error) {
 		key: c.CoinKey, keys: n.keys, tell: d.tell, tellDecisions: d.tellDecisions, cluster: c.Cluster, wake: make(chan struct{}, 1),
 	}
 
-	d.intake = newIntake(nodes, c.Limits.Backlog, n.store, d.tell)
+	d.intake = newIntake(nodes, c.Limits.Backlog, n.store, n.batcher.load, d.tell)
 	d.fetcher = newFetcher(nodes)
 	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
 	d.fetcher.height, d.fetcher.rtt = n.head.height.Load, n.transport.RTT
@@ -198,6 +203,7 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("memory", n.askPeersForPast)
 	part("decider", quiet(n.driver.askForResults))
 	part("agreements", n.readAgreements)
+	part("unsealer", n.unsealer.Run)
 	part("attester", quiet(n.attester.run))
 	part("catch-up", quiet(n.driver.catchUp.run))
 	part("tracker", quiet(n.driver.tracker.run))
@@ -258,13 +264,15 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return nil, errors.New("this node has only its own share of the key, and cannot help others to theirs")
 	case wire.AskAttested:
 		return n.attester.serve(body)
+	case wire.AskOpenings:
+		return n.serveOpenings(ctx, body)
 	}
 	return serve(n.store, n.config.Ended, n.head.certified.Load(), kind, body)
 }
 
 // requestCost estimates the processor time of an answer: two signatures, about sixty blocks with
-// their small batches, the commitments of a large cluster's key, or the statements on as many
-// topics as a request can have.
+// their small batches, the commitments of a large cluster's key, or as many statements or
+// openings as a request can ask for.
 func requestCost(kind byte) time.Duration {
 	switch kind {
 	case wire.AskShares, wire.AskKey:
@@ -273,6 +281,8 @@ func requestCost(kind byte) time.Duration {
 		return 4 * time.Millisecond
 	case wire.AskAttested:
 		return time.Millisecond
+	case wire.AskOpenings:
+		return 200 * time.Microsecond
 	}
 	return 0
 }

@@ -48,7 +48,7 @@ func (d *driver) launch(b *ownBatch) (queuedBatch, error) {
 		b.fail(ErrStopped)
 		return queuedBatch{}, err
 	}
-	d.intake.noProposals.examine(digest, b.data)
+	d.intake.plain.examine(digest, b.data)
 	queued := d.store.QueueBatch(digest, ownBatches, b.data)
 	stored := func() error {
 		err := queued()

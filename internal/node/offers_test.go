@@ -50,7 +50,7 @@ func TestABatchThatIsPushed(t *testing.T) {
 	if err := hold.stored(); err != nil {
 		t.Fatal(err)
 	}
-	if _, ours := n.batcher.landed(hold.Digest); !ours {
+	if _, ours := n.batcher.landed(hold.Digest, 1); !ours {
 		t.Fatal("it is not ours")
 	}
 	if data, err := n.driver.tracker.load(hold.Digest); err != nil || !bytes.Equal(data, b.data) || &data[0] == &b.data[0] {
@@ -112,7 +112,7 @@ func TestReceiptsOfANodeThatIsBehind(t *testing.T) {
 // A receipt that comes ahead counts the values before it. If the log already had a value of the
 // batch, the client waits for the block, because only the log knows where that value is.
 func TestReceiptsAhead(t *testing.T) {
-	b := newBatcher(Limits{}.withDefaults())
+	b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 	launched := func(name string, values int) (bft.Hash, []*Ticket) {
 		var tickets []*Ticket
 		for i := range values {
@@ -152,7 +152,7 @@ func TestReceiptsAhead(t *testing.T) {
 		default:
 		}
 	}
-	if _, ours := b.landed(partly); !ours {
+	if _, ours := b.landed(partly, 1); !ours {
 		t.Error("the batch with a repeat does not wait any more")
 	}
 }

@@ -167,7 +167,7 @@ func (r receipts) give(blocks []replica.Block, log *ledger.Machine) {
 	for _, c := range blocks {
 		height, index := c.Block.Header.Epoch, uint64(0)
 		for _, taken := range c.Block.Batches {
-			if own, ok := r.batcher.landed(taken.Digest); ok {
+			if own, ok := r.batcher.landed(taken.Digest, height); ok {
 				r.resolve(own, taken, height, index, log)
 			}
 			index += uint64(taken.Kept())
@@ -181,7 +181,7 @@ func (r receipts) giveAhead(b *ledger.Block) {
 	index := uint64(0)
 	for _, taken := range b.Batches {
 		if taken.Kept() == int(taken.Total) {
-			if own, ok := r.batcher.landed(taken.Digest); ok {
+			if own, ok := r.batcher.landed(taken.Digest, b.Header.Epoch); ok {
 				r.resolve(own, taken, b.Header.Epoch, index, nil)
 			}
 		}

@@ -21,7 +21,7 @@ func resolvedBatch(t *testing.T) (tickets []*Ticket) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := newBatcher(Limits{}.withDefaults())
+	b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 	for i := 0; i < 5; i = len(tickets) {
 		vs := []batch.Value{value(i), value(i + 1)}
 		if i < 3 {
@@ -89,7 +89,7 @@ func TestStoredValuesOutliveAStop(t *testing.T) {
 
 // If a batch is never stored, its tickets end with the node.
 func TestStoredOfANodeThatStops(t *testing.T) {
-	b := newBatcher(Limits{}.withDefaults())
+	b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 	ticket, err := b.enqueue(time.Now(), value(1))
 	if err != nil {
 		t.Fatal(err)
@@ -112,7 +112,7 @@ func TestReceiptsOfRepeats(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	b := newBatcher(Limits{}.withDefaults())
+	b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 	ticket, err := b.enqueue(time.Now(), value(0), value(1))
 	if err != nil {
 		t.Fatal(err)

@@ -155,7 +155,7 @@ func (d *driver) announce(blocks []replica.Block) {
 			then = d.now().Add(-now.Round(0).Sub(b.Began.Round(0)))
 		}
 		d.skew.addBlock(b.Block, then, d.log)
-		d.intake.committed(logstore.Digests(b.Block), len(b.Slots) == 0)
+		d.intake.committed(header.Epoch, logstore.Digests(b.Block), len(b.Slots) == 0)
 	}
 	d.fetcher.adaptTimeouts(d.replica.Typical())
 	d.publish(blocks[len(blocks)-1].Block)
@@ -170,7 +170,6 @@ func (d *driver) publish(last *ledger.Block) {
 		d.log.Info("the log says when the era ends", "block", end)
 	}
 	d.tellExpired()
-	d.replica.Unsealed(time.Now(), last.Header.Epoch)
 	d.head.logTime.Store(last.Wall())
 	d.head.height.Store(last.Header.Epoch)
 	d.head.changed.Signal()

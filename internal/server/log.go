@@ -25,6 +25,11 @@ const (
 	// pieceBytes is how much a reader holds at a time. It is enough to make system calls cheap, and
 	// small enough for hundreds of slow readers.
 	pieceBytes = 64 << 10
+	// pageWait is how long a page waits for openings. Then it says that values are pending, so the log of a node
+	// without peers can still be read.
+	pageWait = 3 * time.Second
+	// pageSealed is how many sealed values a page has at most: a second of work.
+	pageSealed = 1000
 )
 
 const manyReaders = "too many readers are on this node's log"
@@ -58,12 +63,13 @@ func (s *Server) getLog(w *reply, r *http.Request) error {
 // writePage sends a page piece by piece while it reads the log.
 func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limit int, records bool) error {
 	buf := make([]byte, 0, pieceBytes)
-	sent, count := 0, 0
+	sent, count, sealed := 0, 0, 0
+	with, patience := extras{records: records}, pageWait
 	for more := true; more; {
 		more = false
-		next, err := s.reader.walk(ctx, pos, records, func(e api.Entry) bool {
-			size := api.EntrySize(len(e.Value)) + len(pageHead)
-			if count == limit || count > 0 && sent+len(buf)+size > pageBytes {
+		next, err := s.reader.walk(ctx, pos, with, func(e api.Entry) bool {
+			size := e.Size() + len(pageHead)
+			if count == limit || sealed == pageSealed || count > 0 && sent+len(buf)+size > pageBytes {
 				return false
 			}
 			if len(buf) > 0 && len(buf)+size > pieceBytes {
@@ -71,13 +77,26 @@ func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limi
 				return false
 			}
 			buf = e.Append(appendSeparator(buf, count))
-			count++
+			if count++; e.Sealed != "" {
+				sealed++
+			}
 			return true
 		})
+		pos = next
+		if pending, waits := errors.AsType[pendingError](err); waits {
+			if err = nil; count < limit {
+				began := time.Now()
+				if err := s.awaitOpening(ctx, pending.name, began.Add(patience)); err != nil {
+					return err
+				}
+				patience -= time.Since(began)
+				more, with.pending = true, patience <= 0
+				continue
+			}
+		}
 		if err != nil {
 			return s.cannotRead(err)
 		}
-		pos = next
 		if !more {
 			buf = s.endPage(buf, count, pos)
 		}
@@ -164,10 +183,11 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 	return err
 }
 
-// extras are what a stream has besides the clients' values.
+// extras are what a reader gets besides the clients' values.
 type extras struct {
 	records bool // of the nodes
 	blocks  bool // a summary before the first value of each block
+	pending bool // sealed values that are not open yet, instead of a [pendingError]
 }
 
 // streamFrom returns where a stream starts. After a reconnect, browsers request the original URL
@@ -217,8 +237,8 @@ func (s *Server) streamValues(ctx context.Context, w *reply, pos api.Position, w
 	buf, sent, summed := make([]byte, 0, pieceBytes), time.Now(), uint64(0)
 	for {
 		buf = buf[:0]
-		next, err := s.reader.walk(ctx, pos, with.records, func(e api.Entry) bool {
-			if len(buf) > 0 && len(buf)+api.EntrySize(len(e.Value))+eventAround > pieceBytes {
+		next, err := s.reader.walk(ctx, pos, with, func(e api.Entry) bool {
+			if len(buf) > 0 && len(buf)+e.Size()+eventAround > pieceBytes {
 				return false
 			}
 			if with.blocks && e.Block != summed {
@@ -227,7 +247,12 @@ func (s *Server) streamValues(ctx context.Context, w *reply, pos api.Position, w
 			buf = appendEvent(buf, e)
 			return true
 		})
-		if err == nil && next == pos {
+		switch pending, waits := errors.AsType[pendingError](err); {
+		case waits && len(buf) > 0: // those before it leave first
+			err = nil
+		case waits:
+			err = s.awaitOpening(ctx, pending.name, sent.Add(heartbeat))
+		case err == nil && next == pos:
 			err = s.awaitBlock(ctx, pos.Block, sent.Add(heartbeat))
 		}
 		if err != nil {
@@ -263,9 +288,14 @@ func (s *Server) slowDown(ctx context.Context) error {
 
 // awaitBlock waits for a block, but at most until a certain time.
 func (s *Server) awaitBlock(ctx context.Context, height uint64, until time.Time) error {
-	wait, cancel := context.WithDeadline(ctx, until)
+	return waitUntil(ctx, until, func(ctx context.Context) error { return s.source.WaitHeight(ctx, height) })
+}
+
+// waitUntil ends a wait at a certain time, which is no error.
+func waitUntil(ctx context.Context, until time.Time, wait func(context.Context) error) error {
+	limited, cancel := context.WithDeadline(ctx, until)
 	defer cancel()
-	err := s.source.WaitHeight(wait, height)
+	err := wait(limited)
 	if ctx.Err() == nil && errors.Is(err, context.DeadlineExceeded) {
 		return nil
 	}

@@ -12,6 +12,7 @@ import (
 	"abad/batch"
 	"abad/internal/agree"
 	"abad/internal/logstore"
+	"abad/seal"
 )
 
 const (
@@ -45,12 +46,17 @@ type loadedBlock struct {
 	values []batch.Value
 	size   int
 	err    error
-	done   bool   // guarded by logReader.mu
-	used   uint64 // guarded by logReader.mu: the value of logReader.uses at its last use
+	opened sync.Map // index -> logstore.Unsealed; each has cost a pairing
+	done   bool     // guarded by logReader.mu
+	used   uint64   // guarded by logReader.mu: the value of logReader.uses at its last use
 }
 
-// valueOverhead is the memory of a value apart from its payload.
-const valueOverhead = int(unsafe.Sizeof(batch.Value{}))
+const (
+	// valueOverhead is the memory of a value apart from its payload.
+	valueOverhead = int(unsafe.Sizeof(batch.Value{}))
+	// unsealedOverhead is what a sealed value adds apart from its text, with its place in the map.
+	unsealedOverhead = 256
+)
 
 // errLoad is the error of a block until it is loaded. It stays if the node panics.
 var errLoad = errors.New("the block was not read to its end")
@@ -88,10 +94,9 @@ func (r *logReader) awaitTurn(ctx context.Context) (end func(), err error) {
 }
 
 // walk passes the values from pos on to visit, in order. It stops when visit returns false, when the
-// log ends, or after enough blocks. It includes records of the nodes only if records is set. It
-// returns where to continue: at the value that visit refused, or after the last one. The arguments
-// of visit are valid only during the call.
-func (r *logReader) walk(ctx context.Context, pos api.Position, records bool, visit func(api.Entry) bool) (api.Position, error) {
+// log ends, or after enough blocks. It returns where to continue: at the value that visit refused, or after the last one.
+// That also holds with a [pendingError]. The arguments of visit are valid only during the call.
+func (r *logReader) walk(ctx context.Context, pos api.Position, with extras, visit func(api.Entry) bool) (api.Position, error) {
 	if pos.Block == 0 {
 		pos = api.Position{Block: 1} // there is no block 0
 	}
@@ -108,7 +113,8 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, records bool, vi
 		if ctx.Err() != nil {
 			return pos, context.Cause(ctx)
 		}
-		values, err := r.values(pos.Block)
+		block := r.block(pos.Block)
+		values, err := block.values, block.err
 		if errors.Is(err, logstore.ErrPruned) && r.pastEnd(pos) {
 			values, err = nil, nil
 		}
@@ -121,16 +127,39 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, records bool, vi
 		for ; pos.Index < uint64(len(values)); pos.Index++ {
 			v := values[pos.Index]
 			kind := recordType(v.Payload)
-			if kind != "" && !records {
+			if kind != "" && !with.records {
 				continue
 			}
-			if !visit(api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: kind}) {
+			e := api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: kind}
+			if seal.Is(v.Payload) {
+				u, err := r.unseal(block, pos.Index)
+				if err == nil && u.State == api.SealedPending && !with.pending {
+					err = pendingError{u.Name}
+				}
+				if err != nil {
+					return pos, err
+				}
+				e = withUnsealed(e, u)
+			}
+			if !visit(e) {
 				return pos, nil
 			}
 		}
 		pos = api.Position{Block: pos.Block + 1}
 	}
 	return pos, nil
+}
+
+// unseal opens a value of a block, once for all readers.
+func (r *logReader) unseal(l *loadedBlock, index uint64) (logstore.Unsealed, error) {
+	if u, known := l.opened.Load(index); known {
+		return u.(logstore.Unsealed), nil
+	}
+	u, err := r.source.TryUnseal(l.height, l.values[index])
+	if err == nil && u.State != api.SealedPending {
+		l.opened.Store(index, u)
+	}
+	return u, err
 }
 
 // recordType returns the type of a record that nodes have put into the log, or "" for a client's
@@ -149,15 +178,15 @@ func (r *logReader) pastEnd(pos api.Position) bool {
 	return err == nil && pos.Index >= block.Header.Values
 }
 
-// values returns the values of a block. If several readers want the same block, one of them loads
+// block returns a block, loaded or with an error. If several readers want the same block, one of them loads
 // it.
-func (r *logReader) values(height uint64) ([]batch.Value, error) {
+func (r *logReader) block(height uint64) *loadedBlock {
 	l, mine := r.find(height)
 	if mine {
 		r.load(l)
 	}
 	<-l.ready
-	return l.values, l.err
+	return l
 }
 
 // find returns the entry of a block, and whether the caller must load it.
@@ -180,6 +209,9 @@ func (r *logReader) load(l *loadedBlock) {
 	l.values, l.err = r.source.Values(l.height)
 	for _, v := range l.values {
 		l.size += len(v.Payload) + valueOverhead
+		if seal.Is(v.Payload) {
+			l.size += len(v.Payload) + unsealedOverhead
+		}
 	}
 }
 

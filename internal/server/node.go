@@ -11,9 +11,11 @@ import (
 	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/ledger"
 	"abad/proof"
+	"abad/seal"
 )
 
 // Source is what the API needs to serve a log. Nodes have it, and so do followers (package follow).
@@ -35,6 +37,12 @@ type Source interface {
 	// Round returns the number that the beacon of a block signs, and HeightOf the block of a round.
 	Round(height uint64) uint64
 	HeightOf(round uint64) (height uint64, known bool)
+
+	// These are about sealed values, see [logstore.Reader].
+	Sealed(height uint64, key seal.KeyID, flaw error) api.Sealed
+	TryUnseal(height uint64, v batch.Value) (logstore.Unsealed, error)
+	Opening(name logstore.OpeningName) (logstore.Opening, error)
+	WaitOpening(ctx context.Context, name logstore.OpeningName) error
 
 	// Find returns where a value is in the log, [logstore.ErrNotFound] or [logstore.ErrUnsure]. Prove returns
 	// the value at a position with its proof. While no certificate proves the block, the errors are

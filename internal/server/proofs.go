@@ -72,8 +72,12 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	u, err := s.source.TryUnseal(pos.Block, v)
+	if err != nil {
+		return err
+	}
 	document := api.Check{
-		Entry: api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: recordType(v.Payload)},
+		Entry: withUnsealed(api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: recordType(v.Payload)}, u),
 		Key:   hex.EncodeToString(s.source.PublicKey()), Hash: p.Header.Hash(), Batch: p.Batch,
 		Record: p.Record, Path: len(p.Path), Bytes: len(p.Encode()), Valid: true,
 	}

@@ -51,6 +51,7 @@ func (s *Server) table() map[string]methods {
 		"/v1/blocks":                      {http.MethodGet: s.getBlocks},
 		"/v1/blocks/{height}":             {http.MethodGet: s.getBlock},
 		"/v1/blocks/{height}/certificate": {http.MethodGet: document(s.getCertificate)},
+		"/v1/openings":                    {http.MethodGet: s.getOpenings},
 		"/v1/log":                         {http.MethodGet: s.getLog},
 		"/v1/log/stream":                  {http.MethodGet: s.getStream},
 		"/v1/log/{position}/check":        {http.MethodGet: bare(s.getCheck)},

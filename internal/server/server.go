@@ -62,6 +62,7 @@ type Server struct {
 
 	sessions sessions
 	recent   *recent
+	sealers  sealers
 	probes   singleflight.Group // shared by simultaneous probes
 
 	requests requests
@@ -84,6 +85,7 @@ func New(conf Config) (*Server, error) {
 	s := &Server{
 		source:  source,
 		recent:  newRecent(recentValues),
+		sealers: sealers{buckets: map[string]pace.Bucket{}},
 		conf:    conf,
 		log:     conf.Log,
 		origins: http.NewCrossOriginProtection(),

@@ -14,6 +14,7 @@ import (
 	"abad/batch"
 	"abad/internal/logstore"
 	"abad/internal/node"
+	"abad/seal"
 )
 
 // How long a submission waits for its block by default, and at most. Proxies and firewalls would
@@ -57,14 +58,21 @@ func (s *Server) postValue(w *reply, r *http.Request) error {
 	}
 	reserved := s.waiting.reserve(w)
 	defer reserved.release()
-	ticket, id, err := s.enqueue(w, r, reserved)
+	sent, err := s.enqueue(w, r, reserved)
 	if err != nil {
 		return err
 	}
 	if wait == 0 {
-		return answerPending(w, r, ticket, id)
+		return answerPending(w, r, sent.ticket, sent.id)
 	}
-	return answerReceipt(w, r, ticket, id, wait)
+	return s.answerReceipt(w, r, sent, wait)
+}
+
+// enqueued is a value that the node has, without its payload.
+type enqueued struct {
+	ticket Ticket
+	id     batch.ValueID
+	sealed *claim // nil: it is not
 }
 
 const manyWait = "too many submissions are waiting on this node"
@@ -72,31 +80,38 @@ const manyWait = "too many submissions are waiting on this node"
 // enqueue reads the value, reserves room for a waiting submission and gives the value to the node.
 // Then the body is no longer needed, so a waiting submission holds no payload. While its body
 // arrives, a submission does not count as waiting.
-func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (Ticket, batch.ValueID, error) {
+func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent enqueued, err error) {
 	name, err := headerID(r)
 	if err != nil {
-		return nil, batch.ValueID{}, err
+		return sent, err
 	}
 	body, err := s.readValue(w, r)
 	defer body.cost.release()
 	if err != nil {
-		return nil, batch.ValueID{}, err
+		return sent, err
 	}
 	switch {
 	case name == nil && body.id == nil:
-		id := s.conf.Node.NewID()
+		id, sealed := seal.ID(body.payload) // it counts under no other
+		if !sealed {
+			id = s.conf.Node.NewID()
+		}
 		name = &id
 	case name == nil:
 		name = body.id
 	case body.id != nil && *name != *body.id:
-		return nil, batch.ValueID{}, problemf(http.StatusBadRequest, "the header %s and the body's %q differ", api.IDHeader, "id")
+		return sent, problemf(http.StatusBadRequest, "the header %s and the body's %q differ", api.IDHeader, "id")
 	}
 	w.Header()[api.IDHeader] = []string{name.String()}
 	if !reserved.acquire(1) {
-		return nil, *name, s.waiting.full(manyWait)
+		return sent, s.waiting.full(manyWait)
 	}
-	ticket, err := s.submit(time.Now(), batch.Value{ID: *name, Payload: body.payload})
-	return ticket, *name, err
+	came, v := time.Now(), batch.Value{ID: *name, Payload: body.payload}
+	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
+		return sent, err
+	}
+	ticket, err := s.submit(came, v)
+	return enqueued{ticket, v.ID, claimOf(v)}, err
 }
 
 func headerID(r *http.Request) (*batch.ValueID, error) {
@@ -134,17 +149,21 @@ var errNotKept = problemf(http.StatusServiceUnavailable, "the value is not on th
 	withHint("submit it again under the same id, here or at another node")
 
 // answerReceipt answers when the value is in a block, or with 202 when the time is up.
-func answerReceipt(w *reply, r *http.Request, ticket Ticket, id batch.ValueID, wait time.Duration) error {
+func (s *Server) answerReceipt(w *reply, r *http.Request, sent enqueued, wait time.Duration) error {
 	ctx, cancel := context.WithTimeout(r.Context(), wait)
 	defer cancel()
-	receipt, err := ticket.Wait(ctx, 0)
+	receipt, err := sent.ticket.Wait(ctx, 0)
 	if err != nil {
 		if r.Context().Err() == nil && errors.Is(err, context.DeadlineExceeded) {
-			return answerPending(w, r, ticket, id)
+			return answerPending(w, r, sent.ticket, sent.id)
 		}
 		return err
 	}
-	answerWith(w, http.StatusOK, appendReceipt(make([]byte, 0, receiptSize), id, receipt))
+	var sealed api.Sealed
+	if sent.sealed != nil {
+		sealed = s.source.Sealed(receipt.Block, sent.sealed.key, sent.sealed.flaw)
+	}
+	answerWith(w, http.StatusOK, appendReceipt(make([]byte, 0, receiptSize), sent.id, receipt, sealed))
 	return nil
 }
 
@@ -152,13 +171,16 @@ func answerReceipt(w *reply, r *http.Request, ticket Ticket, id batch.ValueID, w
 const receiptSize = 128
 
 // appendReceipt appends an [api.Receipt] as encoding/json does, without its reflection.
-func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt) []byte {
+func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Sealed) []byte {
 	buf = strconv.AppendUint(append(buf, `{"block":`...), r.Block, 10)
 	buf = strconv.AppendUint(append(buf, `,"index":`...), r.Index, 10)
 	buf = hex.AppendEncode(append(buf, `,"id":"`...), id[:])
 	buf = strconv.AppendFloat(append(buf, `","ms":`...), float64(r.Took.Microseconds())/1000, 'f', -1, 64)
 	if r.Ahead {
 		buf = append(buf, `,"ahead":true`...)
+	}
+	if sealed != "" {
+		buf = append(append(append(buf, `,"sealed":"`...), sealed...), '"')
 	}
 	return append(buf, '}')
 }

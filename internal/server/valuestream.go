@@ -111,6 +111,7 @@ type valueStream struct {
 	submit   func(came time.Time, vs ...batch.Value) (Ticket, error) // see [Server.submit]
 	maxValue int
 	bodies   *incomingBodies // for values that are larger than the buffer
+	sealers  *sealers
 	log      *slog.Logger
 
 	client string
@@ -137,7 +138,7 @@ type valueStream struct {
 
 func (s *Server) newValueStream(client string, cancel context.CancelCauseFunc, body io.Reader, deadline func(time.Time) error) *valueStream {
 	st := &valueStream{
-		submit: s.submit, maxValue: s.conf.Node.Limits().MaxValue, bodies: s.bodies, log: s.log,
+		submit: s.submit, maxValue: s.conf.Node.Limits().MaxValue, bodies: s.bodies, sealers: &s.sealers, log: s.log,
 		client: client, cancel: cancel, body: &timedReader{r: body}, deadline: deadline,
 		flight: make(chan promise, streamFlight), answered: make(chan struct{}, 1), ready: make(chan struct{}, 1),
 	}
@@ -363,10 +364,16 @@ func (st *valueStream) skip(length int64) error {
 
 // enqueue gives values to the node as soon as it has room.
 func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
-	for len(vs) > 0 {
-		ticket, err := st.submit(st.body.came, vs...)
+	for due := 0; len(vs) > 0; {
+		if due == 0 {
+			var err error
+			if due, err = st.sealers.await(ctx, st.client, vs...); err != nil {
+				return err
+			}
+		}
+		ticket, err := st.submit(st.body.came, vs[:due]...)
 		if errors.Is(err, node.ErrBusy) {
-			ticket, err = st.enqueueLater(ctx, vs)
+			ticket, err = st.enqueueLater(ctx, vs[:due])
 		}
 		if errors.Is(err, node.ErrBusy) { // to the end
 			return context.Cause(ctx)
@@ -383,7 +390,7 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 			p = promise{answer: refusalAnswer(why)}
 		}
 		st.launch(p)
-		vs = vs[p.len():]
+		vs, due = vs[p.len():], due-p.len()
 		// The values must stay in order, but a later batch could get into an earlier block. So
 		// wait.
 		if st.list != nil && len(vs) > 0 {

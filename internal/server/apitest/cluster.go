@@ -50,7 +50,7 @@ func StartCluster(t testing.TB, n int, change func(i int, conf *server.Config)) 
 			t.Fatal(err)
 		}
 		c.start(t, node.Config{
-			Self: bft.ID(i), First: true, Cluster: bft.Sum([]byte(t.Name())), Roster: bft.Sum([]byte("roster")),
+			Self: bft.ID(i), First: true, Cluster: bft.Sum([]byte(t.Name())), Roster: bft.Sum([]byte("roster")), Rules: bft.NewestRules,
 			NodeKey: keys[i], CoinKey: key, Peers: peers, Dir: t.TempDir(),
 		}, change)
 	}

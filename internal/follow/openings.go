@@ -1,0 +1,52 @@
+package follow
+
+import (
+	"context"
+	"encoding/hex"
+	"time"
+
+	"abad/bft"
+	"abad/internal/logstore"
+	"abad/internal/unseal"
+)
+
+// openingHedge is how long a peer has for openings before the next one is asked too. It has them before the certificate
+// that brings their block here, unless it is behind.
+const openingHedge = 250 * time.Millisecond
+
+func (f *Follower) newUnsealer() (*unseal.Unsealer, error) {
+	return unseal.New(unseal.Config{
+		Reader: f.Reader, Store: f.store, Keys: f.conf.Keys, Log: f.conf.Log,
+		Peers: f.peers, Ask: f.askOpenings, Hedge: openingHedge,
+		Plain: func(bft.Hash) bool { return false },
+		Lied: func(peer bft.ID, why error) {
+			if f.view.failed(peer, why, true) {
+				f.conf.Log.Warn("a node gives us wrong openings", "peer", f.conf.Peers[peer].Name, "err", why)
+			}
+		},
+		Passed: func(_ context.Context, _ uint64, stored bool) {
+			if stored {
+				f.changed.Signal()
+			}
+		},
+	})
+}
+
+func (f *Follower) askOpenings(ctx context.Context, peer bft.ID, names []logstore.OpeningName) (answers []unseal.Answer, err error) {
+	var of []string
+	for _, name := range names {
+		of = append(of, name.String())
+	}
+	document, err := f.conf.Peers[peer].API.Openings(ctx, of)
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range document.Openings {
+		signature, err := hex.DecodeString(o.Signature)
+		if err != nil {
+			return nil, err
+		}
+		answers = append(answers, unseal.Answer{Opening: signature, Lost: o.Lost})
+	}
+	return answers, nil
+}

@@ -1,0 +1,183 @@
+package unseal
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/seal"
+)
+
+const (
+	// A peer that had nothing new is asked again after a pause that doubles from the first to the last of these.
+	firstAskPause = 10 * time.Millisecond
+	lastAskPause  = time.Second
+	// distrustFor is how long a peer is not asked after a wrong signature. Each one costs as much as a whole run.
+	distrustFor = 10 * time.Second
+	// longRun is after how long the operator hears that a run is stuck.
+	longRun = 30 * time.Second
+	// Patience is how long a peer waits for its first answer. Usually it has the block within moments.
+	Patience = time.Second
+)
+
+// Answer is what a peer has for one name: one of these, or nothing.
+type Answer struct {
+	Opening []byte `cbor:"0,keyasint,omitempty"`
+	Share   []byte `cbor:"1,keyasint,omitempty"`
+	Lost    bool   `cbor:"2,keyasint,omitempty"` // it does not have the opening, and cannot help to make it
+}
+
+var errRequest = fmt.Errorf("a request is for 1 to %d openings", MaxRun)
+
+// MaxAnswer is the size of [MaxRun] answers, in bytes.
+const MaxAnswer = MaxRun*56 + 8
+
+// gather returns the openings of a run, unless ctx ends first.
+func (u *Unsealer) gather(ctx context.Context, run []due) []logstore.Opening {
+	if len(run) == 0 {
+		return nil
+	}
+	t := newTally(u.conf.Keys.Of(run[0].height), len(u.conf.Peers), run)
+	if t.former = !u.isPresent(run[0].name); !t.former && u.conf.Key != nil {
+		t.key = u.conf.Key
+		t.add(t.key.ID(), t.lacks(t.key.ID()), u.sign(run))
+	}
+	if t.done() {
+		return t.openings
+	}
+	stuck := time.AfterFunc(longRun, func() {
+		u.conf.Log.Warn("sealed values wait for their openings: too few peers answer", "block", run[0].height)
+	})
+	defer stuck.Stop()
+	ctx, done := context.WithCancel(ctx)
+	defer done()
+	g := gathering{Unsealer: u, run: run, tally: t, done: done}
+	var asking sync.WaitGroup
+	best := u.best
+	for i := range u.conf.Peers {
+		asking.Go(func() { g.keepAsking(ctx, (best+i)%len(u.conf.Peers), time.Duration(i)*u.conf.Hedge) })
+	}
+	asking.Wait()
+	if slices.ContainsFunc(t.openings, func(o logstore.Opening) bool { return o.Lost }) {
+		u.conf.Log.Error("no peer has the openings of sealed values from before the present key", "block", run[0].height)
+	}
+	return t.openings
+}
+
+// isPresent reports whether an opening is by the present key.
+func (u *Unsealer) isPresent(name logstore.OpeningName) bool {
+	return name.Key() == seal.IDOf(u.conf.Keys.Present)
+}
+
+// sign makes this member's shares for a run, and lets peers have them.
+func (u *Unsealer) sign(run []due) (own []Answer) {
+	shares := make(map[logstore.OpeningName][]byte, len(run))
+	for _, d := range run {
+		shares[d.name] = u.conf.Key.Sign(d.name.Message())
+		own = append(own, Answer{Share: shares[d.name]})
+	}
+	u.mu.Lock()
+	u.shares = shares
+	u.mu.Unlock()
+	u.changed.Signal()
+	return own
+}
+
+// gathering is a run while its peers are asked, each on a goroutine of its own. So one that is silent delays nobody.
+type gathering struct {
+	*Unsealer
+	run  []due
+	done func()
+
+	turn  sync.Mutex // guards the tally, best and distrust
+	tally *tally
+}
+
+// keepAsking asks a peer until it has said all that it can, or ctx ends.
+func (g *gathering) keepAsking(ctx context.Context, place int, pause time.Duration) {
+	peer, backoff := g.conf.Peers[place], pace.Backoff{Min: firstAskPause, Max: lastAskPause}
+	for pace.Sleep(ctx, pause) == nil && ctx.Err() == nil {
+		g.turn.Lock()
+		asked, distrusted := g.tally.lacks(peer), time.Until(g.distrust[peer])
+		g.turn.Unlock()
+		if len(asked) == 0 || distrusted > 0 { // its shares may still turn out to be wrong
+			pause = max(distrusted, lastAskPause)
+			continue
+		}
+		names := make([]logstore.OpeningName, len(asked))
+		for i, at := range asked {
+			names[i] = g.run[at].name
+		}
+		answers, err := g.conf.Ask(ctx, peer, names)
+		if pause = 0; err != nil || !g.hear(place, asked, answers) {
+			pause = backoff.Next()
+		}
+	}
+}
+
+// hear takes answers in, and reports whether they have helped.
+func (g *gathering) hear(place int, asked []int, answers []Answer) bool {
+	g.turn.Lock()
+	defer g.turn.Unlock()
+	if g.tally.done() {
+		return false
+	}
+	peer := g.conf.Peers[place]
+	before := len(g.tally.lacks(peer))
+	for _, fault := range g.tally.add(peer, asked, answers) {
+		g.distrust[fault.Peer] = time.Now().Add(distrustFor)
+		g.conf.Lied(fault.Peer, fault.Why)
+	}
+	if g.tally.done() {
+		g.best = place
+		g.done()
+	}
+	return len(g.tally.lacks(peer)) < before
+}
+
+// Answer is a member's answer to a peer. It waits a little if it has nothing for the first name.
+func (u *Unsealer) Answer(ctx context.Context, names []logstore.OpeningName) ([]Answer, error) {
+	if len(names) == 0 || len(names) > MaxRun {
+		return nil, errRequest
+	}
+	ctx, cancel := context.WithTimeout(ctx, Patience)
+	defer cancel()
+	for {
+		changed := u.changed.Next()
+		if answers, err := u.lookUp(names); err != nil || len(answers) > 0 {
+			return answers, err
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return nil, nil
+		}
+	}
+}
+
+// lookUp returns answers up to the first name for which there is none.
+func (u *Unsealer) lookUp(names []logstore.OpeningName) (answers []Answer, err error) {
+	u.mu.Lock()
+	shares := u.shares
+	u.mu.Unlock()
+	for _, name := range names {
+		o, err := u.conf.Reader.Opening(name)
+		switch {
+		case err != nil:
+			return nil, err
+		case o.Signature != nil:
+			answers = append(answers, Answer{Opening: o.Signature})
+		case shares[name] != nil:
+			answers = append(answers, Answer{Share: shares[name]})
+		case !u.isPresent(name):
+			answers = append(answers, Answer{Lost: true})
+		default:
+			return answers, nil
+		}
+	}
+	return answers, nil
+}

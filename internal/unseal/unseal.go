@@ -1,0 +1,193 @@
+// Package unseal gets the openings of the sealed values in a log (see package seal), and stores them. Nodes run it, and
+// so do followers.
+//
+// It goes through the durable blocks in order, a run of values at a time. A member signs its shares for the run, and asks
+// its peers for theirs. A peer answers with the opening if it has that, or with its share if it has come to the same
+// value. f+1 shares make an opening. Followers, and members after a change of the key, can only ask for openings.
+//
+// Nobody signs on request. So a share exists only for a value that a durable block has taken, whatever peers say.
+//
+// The member whose run ends first can always finish it: every other correct one has a share or the opening for each of
+// its values, or will have.
+package unseal
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/bft"
+	"abad/coin"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/seal"
+	"abad/store"
+)
+
+const (
+	// MaxRun is how many openings are made, and asked for, at once. They share a pairing and a sync, and their names
+	// fit into a URL.
+	MaxRun = 64
+	// runPause is the least time from one run to the next. More requests would use up what a peer allows for them.
+	runPause = 10 * time.Millisecond
+	// markStep is after how many blocks without sealed values the progress is stored. A restart looks at these again.
+	markStep = 1024
+	markMeta = "unsealed"
+)
+
+// Config describes a log, and the peers that have it too.
+type Config struct {
+	Reader *logstore.Reader
+	Store  *store.Store
+	Keys   logstore.Keys
+	Key    *coin.Key // this member's share of the present key; nil for a follower
+	Log    *slog.Logger
+
+	Peers []bft.ID
+	// Ask asks a peer for up to [MaxRun] openings. It need not check the answers, and there may be fewer.
+	Ask func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]Answer, error)
+	// Hedge is how long a peer has until the next one is asked too. 0: all are asked at once.
+	Hedge time.Duration
+	// Lied hears of a peer whose signatures are wrong.
+	Lied func(peer bft.ID, why error)
+
+	// Plain reports that a batch is known to have no sealed value, which saves reading it.
+	Plain func(digest bft.Hash) bool
+	// Passed hears that all openings up to a block are durable. stored says that some of them are new.
+	Passed func(ctx context.Context, height uint64, stored bool)
+}
+
+// Unsealer follows one log. It is safe for concurrent use. Run it once.
+type Unsealer struct {
+	conf   Config
+	passed atomic.Uint64
+	opened atomic.Uint64
+
+	// Only Run uses these.
+	marked   uint64
+	best     int                  // in Peers: who has finished the last run
+	distrust map[bft.ID]time.Time // until when
+
+	mu      sync.Mutex
+	shares  map[logstore.OpeningName][]byte // own ones, for the present run
+	changed pace.Broadcast                  // there are new shares
+}
+
+// New continues where the store says.
+func New(conf Config) (*Unsealer, error) {
+	u := &Unsealer{conf: conf, distrust: map[bft.ID]time.Time{}}
+	switch data, err := conf.Store.Meta(markMeta); {
+	case errors.Is(err, store.ErrNotFound):
+	case err != nil:
+		return nil, err
+	case len(data) != 8:
+		return nil, fmt.Errorf("meta %q has %d bytes", markMeta, len(data))
+	default:
+		u.marked = binary.BigEndian.Uint64(data)
+	}
+	u.passed.Store(u.marked)
+	return u, nil
+}
+
+// Height returns the last block up to which all openings are durable.
+func (u *Unsealer) Height() uint64 { return u.passed.Load() }
+
+// Opened returns how many openings this process has stored.
+func (u *Unsealer) Opened() uint64 { return u.opened.Load() }
+
+// due is a value that the cluster opens.
+type due struct {
+	height uint64
+	name   logstore.OpeningName
+}
+
+// Run follows the log until ctx ends or the log stops. An error is about the store.
+func (u *Unsealer) Run(ctx context.Context) error {
+	var queue []due
+	read := u.Height()
+	u.conf.Passed(ctx, read, false)
+	for len(queue) > 0 || u.conf.Reader.WaitHeight(ctx, read+1) == nil {
+		began := time.Now()
+		for last := min(u.conf.Reader.Height(), read+markStep); read < last && len(queue) < MaxRun; read++ {
+			found, err := u.find(read + 1)
+			if err != nil {
+				return fmt.Errorf("block %d: %w", read+1, err)
+			}
+			queue = append(queue, found...)
+		}
+		run := firstRun(queue)
+		queue = queue[len(run):]
+		openings := u.gather(ctx, run)
+		if ctx.Err() != nil {
+			return nil
+		}
+		passed := read
+		if len(queue) > 0 {
+			passed = queue[0].height - 1
+		}
+		if err := u.save(run, openings, passed); err != nil {
+			return err
+		}
+		u.conf.Passed(ctx, passed, len(run) > 0)
+		if len(run) > 0 && pace.Sleep(ctx, runPause-time.Since(began)) != nil {
+			return nil
+		}
+	}
+	return nil
+}
+
+// firstRun returns the first values that are sealed to the same key.
+func firstRun(queue []due) []due {
+	queue = queue[:min(len(queue), MaxRun)]
+	if other := slices.IndexFunc(queue, func(d due) bool { return d.name.Key() != queue[0].name.Key() }); other >= 0 {
+		return queue[:other]
+	}
+	return queue
+}
+
+// find returns the values of a block that the cluster opens, without those whose openings are known.
+func (u *Unsealer) find(height uint64) (found []due, err error) {
+	if !u.conf.Keys.Opens(height) {
+		return nil, nil
+	}
+	err = u.conf.Reader.Scan(height, u.conf.Plain, seal.Is, func(_ int, _ uint64, v batch.Value) error {
+		s, flaw := seal.Parse(v)
+		if u.conf.Keys.Sealed(height, s.Key, flaw) != api.SealedOpen {
+			return nil
+		}
+		o, err := u.conf.Reader.Opening(logstore.NameOf(s))
+		if !o.Known() {
+			found = append(found, due{height, logstore.NameOf(s)})
+		}
+		return err
+	})
+	if errors.Is(err, logstore.ErrPruned) { // a node prunes only what is unsealed, and a follower never had it
+		return nil, nil
+	}
+	return found, err
+}
+
+// save stores the openings of a run, and how far the log is unsealed with them.
+func (u *Unsealer) save(run []due, openings []logstore.Opening, passed uint64) error {
+	if len(run) > 0 || passed >= u.marked+markStep && u.conf.Keys.Opens(passed) {
+		records := []store.Meta{{Name: markMeta, Data: binary.BigEndian.AppendUint64(nil, passed)}}
+		for i, o := range openings {
+			records = append(records, o.Record(run[i].name))
+		}
+		if err := u.conf.Store.SetMetas(records); err != nil {
+			return err
+		}
+		u.marked = passed
+		u.opened.Add(uint64(len(run)))
+	}
+	u.passed.Store(passed)
+	return nil
+}
