@@ -87,7 +87,8 @@ var house = []room{
 	{"examples/slots", "app"},
 	{"examples/chat", "app"},
 	{"examples/arena", "app"},
-	{"examples/play", "client app liar examples/web examples/shop examples/slots examples/chat examples/arena"},
+	{"examples/auction", "seal app"},
+	{"examples/play", "client app liar examples/web examples/shop examples/slots examples/chat examples/arena examples/auction"},
 }
 
 // apart has the proving ground, which runs in no node, and the program, which has commands for all of it.

@@ -22,6 +22,7 @@ import (
 	"abad/app"
 	"abad/client"
 	"abad/examples/arena"
+	"abad/examples/auction"
 	"abad/examples/chat"
 	"abad/examples/shop"
 	"abad/examples/slots"
@@ -47,6 +48,7 @@ var Applications = []Application{
 	{"slots", "Slot machine", "No operator can rig it, and your browser checks every spin.", slots.Slots{}},
 	{"chat", "Chat", "Nobody can write in your name. Crash the machine that you use, and write on.", chat.Chat{}},
 	{"arena", "Arena", "Run for a coin. Your moves show at once, and the cluster decides who was first.", arena.Arena{}},
+	{"auction", "Auction", "Bid in secret. Not even the hosts can read it before the lot is closed.", auction.Auction{}},
 }
 
 // Site is what the pages know of the whole.

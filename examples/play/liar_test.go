@@ -95,6 +95,18 @@ func TestGamesWithALiar(t *testing.T) {
 		ann.Until("her moves count", count("#waiting")+" === 0")
 		caught(ann)
 	})
+	t.Run("auction", func(t *testing.T) {
+		ann, bob := browser.Open(t, hosts[0]+"/auction/"), browser.Open(t, hosts[0]+"/auction/")
+		sell(ann)
+		bid(ann, "70")
+		bid(bob, "50")
+		ann.Until("both bids", all("#bids .sealed", 2))
+		ann.Click("#close")
+		ann.Until("the true price", text("#outcome", "You win, and pay 50 drachmas")+" && "+text("#checked", "reads the same amounts"))
+		ann.Until("the liar's word", text("#known > .lying", "71")+" && "+text("#known > :nth-child(2)", "70"))
+		caught(ann)
+		ann.Screenshot("liar-auction.png")
+	})
 
 	start.Click(".machine:nth-child(1) .start")
 	start.Until("all is well again", state("same same same same"))
@@ -217,6 +229,18 @@ func TestModules(t *testing.T) {
 		run(p, `const real = Date.now, hour = 3600000;
 			Date.now = () => real() - 8 * hour;
 			await until(() => Math.abs(now() - real()) < hour)`)
+	})
+
+	t.Run("a false key", func(t *testing.T) {
+		p := front(t, hosts, first(func(honest http.Handler) http.Handler {
+			return instead(honest, "/status", func(w http.ResponseWriter, r *http.Request) {
+				truth := httptest.NewRecorder()
+				honest.ServeHTTP(truth, r)
+				io.WriteString(w, strings.Replace(truth.Body.String(), `"key":"`, `"key":"false`, 1))
+			})
+		}))
+		expect(t, p, `const word = async (host) => (await (await fetch(site.hosts[host] + "/sum/status")).json()).key;
+			return [(await sum.key()) === (await word(1)), (await word(0)).slice(0, 5)]`, "true,false")
 	})
 
 	t.Run("not known", func(t *testing.T) {

@@ -36,6 +36,9 @@ func TestOldLogsGiveTheOldStates(t *testing.T) {
 		"arena": "eab6a5cac18b6af586a7881a1c83ea65eabfe5aa9a71bde83d0b0835cb1c85a7",
 	}
 	for _, a := range play.Applications {
+		if want[a.Name] == "" { // it came later
+			continue
+		}
 		m, err := app.Open(a.App, app.Config{Name: a.Name, Log: slog.New(slog.DiscardHandler), RulesFrom: oldBlocks + 1})
 		if err != nil {
 			t.Fatal(err)

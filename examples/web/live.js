@@ -230,6 +230,13 @@ export class Application extends EventTarget {
     return { value: atob(said.fact), certificate: said.detail };
   }
 
+  // key returns the cluster's present key, to seal to. A host that could slip in its own would read everything.
+  // Honest hosts differ for a moment when it changes, so nobody is called a liar for it.
+  async key() {
+    const { said } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && typeof body.key === "string" && { fact: "key", detail: body.key });
+    return said.detail;
+  }
+
   // beacon returns the random number of a block, and the hosts that have given it. It waits until there is one.
   async beacon(block) {
     const { said, agreed } = await this.#agree("/node/blocks/" + block + "/certificate", ({ body }) => body.randomness && { fact: body.randomness });

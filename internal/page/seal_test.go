@@ -139,6 +139,7 @@ func TestWhatStaysShutInTheBrowser(t *testing.T) {
 		want, function string
 		args           []any
 	}{
+		{"", "openEnvelope", []any{envelope, right, "ann"}},
 		{"garbled", "openEnvelope", []any{envelope, right, "bob"}},
 		{"garbled", "openEnvelope", []any{envelope, wrong, "ann"}},
 		{"garbled", "openEnvelope", []any{envelope, "no signature", "ann"}},
