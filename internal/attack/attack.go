@@ -54,6 +54,7 @@ func Deeds() []Deed {
 		{Name: "member: batches that it does not list", do: unlisted},
 		{Name: "member: batches of one byte", do: tiny},
 		{Name: "member: batches that one node does not get", do: partial},
+		{Name: "member: flood of sealed values", do: sealed},
 		{Name: "member: votes for unreachable rounds", do: rounds},
 		{Name: "member: the same votes again", do: stale},
 		{Name: "member: requests for shares", do: shares},

@@ -2,10 +2,12 @@ package attack
 
 import (
 	"context"
+	"crypto/ed25519"
 	"fmt"
 	"io"
 	"math/rand/v2"
 	"net"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -19,6 +21,7 @@ import (
 	"abad/internal/pace"
 	"abad/internal/wire"
 	"abad/ledger"
+	"abad/seal"
 )
 
 // again is how long a client waits until it comes again.
@@ -157,6 +160,32 @@ func small(ctx context.Context, m *Member, to []bft.ID) {
 		}
 		m.say(ctx, texts, to...)
 		m.next(list...)
+	}
+}
+
+// sealed gives everybody sealed values that the nodes have to open. They have the same ciphertext, so each costs the
+// member only a signature.
+func sealed(ctx context.Context, t Target) {
+	const atOnce, perBatch = 8, 24 // so many fit into a frame
+	model := seal.New(t.Member.key, batch.ValueID{}, nil)
+	model = model[:len(model)-ed25519.SignatureSize]
+	idAt := len("abad/sealed/v1") + len(seal.KeyID{})
+	for ctx.Err() == nil {
+		var texts [][]byte
+		var list []bft.Hash
+		for range atOnce {
+			b := batch.NewBuilder([16]byte(random(16)))
+			for range perBatch {
+				id, sender := client.NewID(), ed25519.NewKeyFromSeed(random(ed25519.SeedSize))
+				copy(model[idAt:], slices.Concat(id[:], sender.Public().(ed25519.PublicKey)))
+				b.Add(batch.Value{ID: id, Payload: slices.Concat(model, ed25519.Sign(sender, model))})
+			}
+			data := b.Bytes()
+			texts, list = append(texts, wire.Frame(wire.BatchMsg, data)), append(list, batch.Digest(data))
+		}
+		t.Member.say(ctx, texts, t.Member.peers()...)
+		t.Member.next(list...)
+		pace.Sleep(ctx, 50*time.Millisecond) // still several times what the nodes can open, and leaves them the processors
 	}
 }
 

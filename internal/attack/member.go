@@ -12,6 +12,7 @@ import (
 	"abad/aba"
 	"abad/acs"
 	"abad/bft"
+	"abad/coin"
 	"abad/internal/decision"
 	"abad/internal/home"
 	"abad/internal/pace"
@@ -26,6 +27,7 @@ type Member struct {
 	transport *net.Transport
 	quorum    bft.Quorum
 	self      bft.ID
+	key       *coin.PublicKey // of the cluster
 	height    atomic.Uint64 // the last block that a peer speaks of
 
 	lying atomic.Bool
@@ -58,7 +60,7 @@ func NewMember(dir string) (*Member, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Member{transport: transport, quorum: quorum, self: h.Self}, nil
+	return &Member{transport: transport, quorum: quorum, self: h.Self, key: h.Roster.Group.PublicKey()}, nil
 }
 
 var errMute = errors.New("not from me")

@@ -44,7 +44,7 @@ func config(t *testing.T, c *apitest.Cluster, urls ...string) Config {
 		t.Fatal(err)
 	}
 	conf := Config{
-		Keys: logstore.Keys{Present: key}, Rules: ledger.Config{Cluster: block.Cluster, Roster: bft.Sum([]byte("roster"))}, Quorum: quorum, Dir: t.TempDir(),
+		Keys: logstore.Keys{Present: key, Rules: block.Rules}, Rules: ledger.Config{Rules: block.Rules, Cluster: block.Cluster, Roster: bft.Sum([]byte("roster"))}, Quorum: quorum, Dir: t.TempDir(),
 		Log: slog.New(slog.DiscardHandler), wait: time.Minute, hedge: 50 * time.Millisecond, certifyTimeout: time.Minute,
 	}
 	for _, url := range urls {
@@ -119,7 +119,7 @@ func same(t *testing.T, c *apitest.Cluster, f *Follower, api *client.Client, hei
 				t.Fatal(err)
 			}
 			if e.Block <= height {
-				text += fmt.Sprintln(e.Block, e.Index, e.ID, string(e.Value))
+				text += fmt.Sprintln(e.Block, e.Index, e.ID, string(e.Value), e.Sealed, string(e.Text))
 			}
 		}
 		return text

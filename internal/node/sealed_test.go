@@ -16,6 +16,7 @@ import (
 	"abad/coin"
 	"abad/internal/logstore"
 	"abad/internal/unseal"
+	"abad/ledger"
 	"abad/seal"
 )
 
@@ -180,15 +181,22 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 		}
 	})
 	t.Run("by a batch whose block skips it", func(t *testing.T) {
-		c, _, _ := begin(t)
-		id := batch.NewID(uint64(born.Add(-24*time.Hour).UnixMilli()), [16]byte{}) // older than the log
+		t.Parallel()
+		c := newCluster(t, 4)
+		for i := range c.confs {
+			c.confs[i].hooks.limits, c.confs[i].Epochs = ledger.Limits{Blocks: 20, Span: ledger.MaxSkew + 1000}, 4
+		}
+		c.startAll()
+		id := c.nodes[0].NewID()
 		bid := batch.Value{ID: id, Payload: seal.New(c.key(), id, []byte("too late"))}
-		c.submit(3, value(1))
-		c.nodes[3].batcher.expired.Store(nil)
-		if _, err := c.nodes[3].Submit(within(t), bid); !errors.Is(err, ErrExpired) {
+		for !c.expired(3, bid) {
+			c.submit(3, batch.Value{ID: c.nodes[3].NewID(), Payload: []byte("filler")})
+		}
+		if _, err := c.nodes[3].Submit(within(t), bid); !errors.Is(err, ErrExpired) { // so young that only a block refuses it
 			t.Fatal(err)
 		}
-		c.shows(c.submit(3, c.sealed(2)), api.SealedOpen, "value 2", 0, 1, 2)
+		id = c.nodes[3].NewID()
+		c.shows(c.submit(3, batch.Value{ID: id, Payload: seal.New(c.key(), id, []byte("later"))}), api.SealedOpen, "later", 0, 1, 2)
 		c.givesNothing(3, openingOf(t, bid), 0, 1, 2)
 	})
 	t.Run("by asking while it is on the disks and in no block, also after a restart", func(t *testing.T) {

@@ -70,7 +70,10 @@ var ByClock = byClock
 // ConnectionsFor returns how many connections this many files and bytes of memory allow.
 var ConnectionsFor = connectionsFor
 
-const StreamFlight = streamFlight
+const (
+	StreamFlight = streamFlight
+	SealedRate   = sealedRate
+)
 
 // ServeValues serves a stream of submissions without a connection.
 func (s *Server) ServeValues(ctx context.Context, body io.Reader) (answers []byte, err error) {

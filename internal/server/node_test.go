@@ -38,7 +38,7 @@ func single(t testing.TB) *node.Node {
 		t.Fatal(err)
 	}
 	n, err := node.New(node.Config{
-		First: true, Cluster: bft.Sum([]byte(t.Name())), NodeKey: private, CoinKey: key,
+		First: true, Rules: bft.NewestRules, Cluster: bft.Sum([]byte(t.Name())), NodeKey: private, CoinKey: key,
 		Peers: []net.Peer{{Key: public, Addr: nettest.FreeAddrs(t, 1)[0]}}, Dir: t.TempDir(),
 	})
 	if err != nil {

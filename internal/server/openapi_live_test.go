@@ -3,6 +3,7 @@ package server_test
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
@@ -110,6 +111,10 @@ func TestDescriptionIsTrue(t *testing.T) {
 
 	receipt := decode[api.Receipt](t, l.ask("POST", "/v1/values", "hello", 200))
 	l.ask("POST", "/v1/values?wait=false", `{"text":"later"}`, 202, "Content-Type", "application/json")
+	sealed := sealedValue(t, n, "bid")
+	l.ask("GET", "/v1/log/"+fmt.Sprint(decode[api.Receipt](t, l.ask("POST", "/v1/values", string(sealed.Payload), 200)).Block)+"/check", "", 200)
+	l.ask("GET", "/v1/openings?of="+openingName(t, sealed), "", 200)
+	l.ask("GET", "/v1/openings?of=12", "", 400)
 	l.ask("POST", "/v1/values?wait=maybe", "hello", 400)
 	l.ask("POST", "/v1/values", "hello", 400, "Idempotency-Key", strings.Repeat("x", 129))
 	l.ask("POST", "/v1/values", "other", 409, "Idempotency-Key", receipt.ID.String())
