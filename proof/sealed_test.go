@@ -1,8 +1,12 @@
 package proof
 
 import (
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/ed25519"
 	"crypto/rand"
 	"errors"
+	"slices"
 	"testing"
 
 	"abad/api"
@@ -11,6 +15,18 @@ import (
 	"abad/ledger"
 	"abad/seal"
 )
+
+// twoFaced returns a value that names one key, and that a signature by another one opens.
+func twoFaced(named, opens *coin.PublicKey) []byte {
+	sender, secret, _ := ed25519.GenerateKey(nil)
+	capsule, key := opens.Encapsulate(coin.OpeningMessage([32]byte(sender)))
+	id := seal.IDOf(named)
+	head := slices.Concat([]byte("abad/sealed/v1"), id[:], make([]byte, 16), sender, capsule)
+	block, _ := aes.NewCipher(key[:])
+	gcm, _ := cipher.NewGCM(block)
+	data := gcm.Seal(slices.Clone(head), make([]byte, gcm.NonceSize()), append([]byte("bid\x80"), make([]byte, 60)...), head)
+	return append(data, ed25519.Sign(secret, data)...)
+}
 
 func TestCheckText(t *testing.T) {
 	var keys [3]*coin.PublicKey // of the eras 1 to 3
@@ -37,6 +53,7 @@ func TestCheckText(t *testing.T) {
 	for name, c := range map[string]struct {
 		known, sealed, opened int
 		id                    batch.ValueID
+		twoFaced              bool
 		want                  error
 	}{
 		"the key of its era": {known: 1, sealed: 1, opened: 1},
@@ -44,9 +61,13 @@ func TestCheckText(t *testing.T) {
 		"a younger key":      {known: 2, sealed: 1, opened: 1, want: ErrOtherKey},
 		"expired":            {known: 0, sealed: 0, opened: 0, want: ErrOtherKey},
 		"another opening":    {known: 1, sealed: 1, opened: 2, want: ErrInvalid},
+		"a sender's own key": {known: 1, sealed: 1, opened: 2, twoFaced: true, want: ErrInvalid},
 		"another id":         {known: 1, sealed: 1, opened: 1, id: batch.ValueID{1}, want: ErrInvalid},
 	} {
 		payload := seal.New(keys[c.sealed], c.id, []byte("bid"))
+		if c.twoFaced {
+			payload = twoFaced(keys[c.sealed], keys[c.opened])
+		}
 		v, err := seal.Parse(batch.Value{ID: c.id, Payload: payload})
 		if err != nil {
 			t.Fatal(err)
