@@ -72,7 +72,7 @@ var house = []room{
 	{"metrics", "store net node"},
 	{"server", "pace system access bft batch coin seal aba ledger decision agree attest store api proof logstore unseal node"},
 	{"member", "text pace access page bft coin ledger dkg store net api proof client home keygen logstore follow node metrics server"},
-	{".", "freeport bft batch decision agree client home logstore node member"},
+	{".", "freeport bft batch seal decision agree api client home logstore node member"},
 
 	// What looks at a cluster.
 	{"survey", "text bft api client"},

@@ -51,7 +51,7 @@ func Example() {
 			log.Fatal(err)
 		}
 		for _, v := range block.Values {
-			fmt.Printf("%s\n", v.Payload)
+			fmt.Printf("%s\n", v.Content())
 		}
 		if block.Height == receipt.Block {
 			break

@@ -6,12 +6,14 @@ import (
 	"iter"
 	"time"
 
+	"abad/api"
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/node"
+	"abad/seal"
 )
 
 // Errors of a submission. Except for [ErrBusy] and [ErrStopped], they are permanent.
@@ -38,13 +40,18 @@ var (
 type Receipt struct {
 	Block uint64 // height of the block, from 1
 	Index uint64 // among the values of the block, from 0
+	// Sealed says whether the nodes open a sealed value. It is empty for others.
+	Sealed api.Sealed
 }
 
 // Value is a value in the log.
 type Value struct {
 	ID      batch.ValueID
-	Payload []byte // shared; do not change it
+	Payload []byte // as it was submitted, see [Value.Content]. It is shared; do not change it
 	Index   uint64 // among the values of the block, from 0
+
+	Sealed api.Sealed // what has become of a sealed value; empty for others
+	Text   []byte     // what was in it, if it is open
 }
 
 // Block is a block of the log.
@@ -57,16 +64,25 @@ type Block struct {
 
 // Submit puts a value into the log and returns once it is there. If ctx ends earlier,
 // the value may still get into the log. If that matters, use [Node.SubmitID]. Once a
-// node has accepted a value, it continues with it even after a restart.
+// node has accepted a value, it continues with it even after a restart. A sealed payload
+// goes under the id that it names.
 func (n *Node) Submit(ctx context.Context, payload []byte) (Receipt, error) {
-	return n.SubmitID(ctx, n.NewID(), payload)
+	id, sealed := seal.ID(payload)
+	if !sealed {
+		id = n.NewID()
+	}
+	return n.SubmitID(ctx, id, payload)
 }
 
 // SubmitID is like Submit for a value with an id. The value is in the log only once,
 // even if it is submitted several times or at several nodes.
 func (n *Node) SubmitID(ctx context.Context, id batch.ValueID, payload []byte) (Receipt, error) {
-	r, err := n.node.Submit(ctx, batch.Value{ID: id, Payload: payload})
-	return Receipt{Block: r.Block, Index: r.Index}, err
+	v := batch.Value{ID: id, Payload: payload}
+	r, err := n.node.Submit(ctx, v)
+	if err != nil {
+		return Receipt{}, err
+	}
+	return Receipt{Block: r.Block, Index: r.Index, Sealed: n.sealed(r.Block, v)}, nil
 }
 
 // NewID returns an id for a value. It contains the time, so that the log can refuse a
@@ -76,8 +92,8 @@ func (n *Node) NewID() batch.ValueID { return n.node.NewID() }
 // Height returns the height of the last block, or 0 if there is none.
 func (n *Node) Height() uint64 { return n.node.Height() }
 
-// Blocks iterates over the blocks from a height on, and waits for new ones. It ends
-// with an error: that of ctx, [ErrStopped] or [ErrPruned].
+// Blocks iterates over the blocks from a height on, and waits for new ones, and for
+// their sealed values to open. It ends with an error: that of ctx, [ErrStopped] or [ErrPruned].
 func (n *Node) Blocks(ctx context.Context, from uint64) iter.Seq2[Block, error] {
 	return func(yield func(Block, error) bool) {
 		for height := max(from, 1); ; height++ {
@@ -101,12 +117,21 @@ func (n *Node) block(ctx context.Context, height uint64) (Block, error) {
 	if err != nil {
 		return Block{}, err
 	}
+	unsealed, err := n.node.Unseal(ctx, height, values)
+	if err != nil {
+		return Block{}, err
+	}
 	h := block.Header
 	b := Block{Height: height, Hash: h.Hash(), Time: time.UnixMilli(int64(h.Time))}
 	for i, v := range values {
-		if !agree.Is(v.Payload) { // leave out records of the nodes
-			b.Values = append(b.Values, Value{ID: v.ID, Payload: v.Payload, Index: uint64(i)})
+		if agree.Is(v.Payload) { // a record of the nodes
+			continue
 		}
+		value := Value{ID: v.ID, Payload: v.Payload, Index: uint64(i)}
+		if unsealed != nil {
+			value.Sealed, value.Text = unsealed[i].State, unsealed[i].Text
+		}
+		b.Values = append(b.Values, value)
 	}
 	return b, nil
 }
