@@ -166,7 +166,7 @@ func newDoor(c Config, base string) (*door, error) {
 		d.header.Set("Authorization", "Bearer "+token)
 	}
 	var head bytes.Buffer
-	fmt.Fprintf(&head, "POST %s HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n", u.RequestURI(), u.Host, c.Size)
+	fmt.Fprintf(&head, "POST %s HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n", u.RequestURI(), u.Host, c.valueSize())
 	_ = d.header.Write(&head) // a buffer takes everything
 	d.head = append(head.Bytes(), api.IDHeader+": "...)
 	var only http.Protocols

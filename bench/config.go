@@ -12,8 +12,10 @@ import (
 
 	"abad/batch"
 	"abad/client"
+	"abad/coin"
 	"abad/internal/pace"
 	"abad/internal/system"
+	"abad/seal"
 )
 
 // Config describes one run. [Config.Validate] sets the defaults.
@@ -32,6 +34,10 @@ type Config struct {
 	// HTTP2 is how many connections of HTTP/2 to each node the clients of Requests share. 0: each client has its
 	// own, of HTTP/1.1.
 	HTTP2 int
+	// Sealed seals each value, which takes the client's time too.
+	Sealed bool
+	// Read reads the log at each node, for [Result].Read. It needs a Rate or Alone, and goes with no Faults.
+	Read bool
 	// Patience is how long a connection waits for an answer before it moves its values
 	// to another node. 0: 3 s if there are Faults, otherwise 30 s.
 	Patience time.Duration
@@ -72,6 +78,24 @@ func (c Config) clients() (all []*client.Client, err error) {
 		all = append(all, to)
 	}
 	return all, nil
+}
+
+// valueSize is the size of what is sent.
+func (c Config) valueSize() int {
+	if c.Sealed {
+		return seal.Size(c.Size)
+	}
+	return c.Size
+}
+
+// sealingKey returns the key to seal to; nil if values are not sealed. They hold no secret, so one node's word will do.
+func (c Config) sealingKey(ctx context.Context, node *client.Client) (*coin.PublicKey, error) {
+	if !c.Sealed {
+		return nil, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, c.Patience)
+	defer cancel()
+	return node.SealingKey(ctx)
 }
 
 func closeAll(clients []*client.Client) {
@@ -135,6 +159,10 @@ func (c Config) Validate() (Config, error) {
 		return c, errors.New("only clients of requests share connections of HTTP/2")
 	case c.Alone && c.Rate > 0:
 		return c, errors.New("values that are alone have no rate")
+	case c.Read && (c.Rate == 0 && !c.Alone || len(c.Faults) > 0):
+		return c, errors.New("readers keep up only with a rate, and only with nodes that run")
+	case c.valueSize() > batch.MaxPayload:
+		return c, fmt.Errorf("texts of %d bytes have %d once padded and sealed: %d are possible", c.Size, c.valueSize(), batch.MaxPayload)
 	}
 	for _, f := range c.Faults {
 		if err := f.check(c); err != nil {

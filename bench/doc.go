@@ -19,6 +19,9 @@
 // way, with one value in flight for each client. These clients connect to the nodes
 // directly, whatever proxy the environment names.
 //
+// With [Config.Read] there is also a reader at each node. It measures the time until a value's content can be
+// read, which for a sealed value ([Config.Sealed]) is later than its receipt.
+//
 // # The ceiling
 //
 // The speed of the network is measured in the same run. There is one bare process for

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -20,11 +21,12 @@ type Result struct {
 	Name     string    `json:"name,omitempty"`
 	Time     time.Time `json:"time"`
 	Nodes    int       `json:"nodes"`
-	Size     int       `json:"size"`                        // size of a value in bytes
-	Rate     float64   `json:"rate,omitempty"`              // planned values per second; 0: as many as possible
-	Seconds  float64   `json:"seconds"`                     // length of the measurement
-	Clients  int       `json:"clients"`                     // number of clients
-	Requests bool      `json:"requests,omitempty"`          // one value a request
+	Size     int       `json:"size"`               // size of a value in bytes
+	Rate     float64   `json:"rate,omitempty"`     // planned values per second; 0: as many as possible
+	Seconds  float64   `json:"seconds"`            // length of the measurement
+	Clients  int       `json:"clients"`            // number of clients
+	Requests bool      `json:"requests,omitempty"` // one value a request
+	Sealed   bool      `json:"sealed,omitempty"`
 	HTTP2    int       `json:"http2_connections,omitempty"` // to each node; 0: each client has a connection of HTTP/1.1
 	Delay    float64   `json:"delay_ms,omitempty"`          // simulated delay, one way
 	Network  string    `json:"network,omitempty"`           // description for people
@@ -52,7 +54,10 @@ type Result struct {
 	Max  float64 `json:"max_ms"`
 	P50D float64 `json:"p50_delays,omitempty"` // p50 divided by the delay
 
-	CPUPerByte        float64 `json:"cpu_ns_per_payload_byte"` // sum over all nodes
+	Read *Reading `json:"read,omitempty"` // nil without [Config].Read
+
+	ClientCPUPerValue float64 `json:"client_cpu_ns_per_value,omitempty"` // of this process; 0 if it is not known
+	CPUPerByte        float64 `json:"cpu_ns_per_payload_byte"`           // sum over all nodes
 	CPUPerValue       float64 `json:"cpu_ns_per_value"`
 	CPUPerReceiver    float64 `json:"cpu_ns_per_value_and_node"`
 	CPU               float64 `json:"cpu_share_per_node"`            // 1 is a whole core
@@ -75,12 +80,27 @@ type Result struct {
 	Timeline []Moment `json:"timeline,omitempty"`
 }
 
+// Reading says when the content of values could be read. Each value counts once for each node.
+type Reading struct {
+	Values  float64 `json:"values_per_s"` // mean of the nodes
+	P50     float64 `json:"p50_ms"`
+	P99     float64 `json:"p99_ms"`
+	Missing int     `json:"unread"`
+}
+
+func (c Config) reading(all *record) *Reading {
+	return &Reading{
+		Values: float64(all.values) / float64(len(c.Nodes)) / c.Seconds, Missing: all.missing,
+		P50: quantile(all.latency, 50), P99: quantile(all.latency, 99),
+	}
+}
+
 func (c Config) result(all *record, t total, moves int) Result {
 	values := float64(all.values)
 	payload := values * float64(c.Size)
 	r := Result{
 		Time: time.Now().UTC(), Nodes: len(c.Nodes), Size: c.Size, Rate: c.Rate, Seconds: c.Seconds, Clients: c.Clients,
-		Requests: c.Requests, HTTP2: c.HTTP2,
+		Requests: c.Requests, HTTP2: c.HTTP2, Sealed: c.Sealed,
 		Delay: float64(c.Delay) / 1e6, Faults: c.Faults, Moves: moves, Missing: all.missing, Refused: all.refused,
 		Values: values / c.Seconds, Payload: payload / c.Seconds / 1e6,
 		Coins: t.coins, RSS: t.rssMost / 1e6, RSSMean: t.rssMean / 1e6, Rounds: quotient(float64(t.rounds), float64(t.slots)),
@@ -188,6 +208,33 @@ func (r Result) Print(out io.Writer) error {
 	row("fsyncs/s per node", "%.0f", r.Fsyncs)
 	row("RSS per node, mean / most", "%.0f / %.0f MB", r.RSSMean, r.RSS)
 	row("allocations per value", "%.1f, %.1f B per payload byte", r.AllocationsPerVal, r.AllocatedPerByte)
+	return w.Flush()
+}
+
+// PrintBeside writes what sealing costs, from two runs with [Config].Read.
+func PrintBeside(out io.Writer, plain, sealed Result) error {
+	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	fmt.Fprint(w, "  \tplain\tsealed\n")
+	row := func(name string, cell func(r Result) string) {
+		fmt.Fprintf(w, "  %s\t%s\t%s\n", name, cell(plain), cell(sealed))
+	}
+	row("receipts / read, a second", func(r Result) string { return fmt.Sprintf("%.0f / %.0f", r.Values, r.Read.Values) })
+	row("until the receipt, p50 / p99", func(r Result) string { return fmt.Sprintf("%.1f / %.1f ms", r.P50, r.P99) })
+	row("until it can be read, p50 / p99", func(r Result) string { return fmt.Sprintf("%.1f / %.1f ms", r.Read.P50, r.Read.P99) })
+	row("CPU per value, each node", func(r Result) string { return fmt.Sprintf("%.2f ms", r.CPUPerReceiver/1e6) })
+	if sealed.ClientCPUPerValue > 0 {
+		row("CPU per value, clients and readers", func(r Result) string { return fmt.Sprintf("%.2f ms", r.ClientCPUPerValue/1e6) })
+	}
+	row("blocks/s", func(r Result) string { return fmt.Sprintf("%.1f", r.Blocks) })
+	if plain.Missing+plain.Refused+plain.Read.Missing+sealed.Missing+sealed.Refused+sealed.Read.Missing > 0 {
+		row("unanswered / refused / unread", func(r Result) string { return fmt.Sprintf("%d / %d / %d", r.Missing, r.Refused, r.Read.Missing) })
+	}
+	if refusal := cmp.Or(sealed.Refusal, plain.Refusal); refusal != "" {
+		fmt.Fprintf(w, "  refused, for example because %s\n", refusal)
+	}
+	if max(plain.Others, sealed.Others) >= muchOfOthers {
+		row("other programs had, of all processors", func(r Result) string { return fmt.Sprintf("%.0f %%", 100*r.Others) })
+	}
 	return w.Flush()
 }
 

@@ -24,6 +24,10 @@ func Run(ctx context.Context, c Config) (Result, error) {
 		return Result{}, err
 	}
 	defer closeAll(clients)
+	key, err := c.sealingKey(ctx, clients[0])
+	if err != nil {
+		return Result{}, err
+	}
 	start := time.Now().Add(c.Warmup)
 	all := newRecord(start, seconds(c.Seconds))
 	var done atomic.Int64
@@ -40,7 +44,17 @@ func Run(ctx context.Context, c Config) (Result, error) {
 		loaders = newWorkers(clients, sources)
 	}
 	r := &running{conf: c, start: start, stop: all.end, done: &done, sampler: newSampler(clients)}
+	var read *readers
+	if c.Read {
+		read = startReaders(ctx, clients, newRecord(start, seconds(c.Seconds)))
+	}
+	for _, s := range sources {
+		s.key, s.readers = key, read
+	}
 	cut := r.drive(ctx, loaders)
+	if c.Read {
+		cut = cmp.Or(cut, read.finish(ctx))
+	}
 	if cut != nil {
 		all.end = time.Now()
 		if c.Seconds = all.end.Sub(start).Seconds(); ctx.Err() == nil || c.Seconds <= 0 {
@@ -60,6 +74,12 @@ func Run(ctx context.Context, c Config) (Result, error) {
 	result := c.result(all, t, moves)
 	if c.here() && r.after.all > 0 {
 		result.Others = r.after.others(r.before, t.cpu)
+	}
+	if r.before.all > 0 && r.after.all > 0 {
+		result.ClientCPUPerValue = quotient(float64(r.after.own-r.before.own)*tick, float64(all.values))
+	}
+	if c.Read {
+		result.Read = c.reading(read.record)
 	}
 	if refused != nil {
 		result.Refusal = refused.Error()

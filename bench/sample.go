@@ -134,6 +134,9 @@ type processors struct {
 	own  int64 // by this process
 }
 
+// tick is the unit of [processors] in nanoseconds.
+const tick = 1e7
+
 // readProcessors fails where the system is not Linux.
 func readProcessors() (processors, error) {
 	machine, err1 := os.ReadFile("/proc/stat")
@@ -170,7 +173,6 @@ func parseProcessors(machine, self string) (p processors, err error) {
 // others returns the share of the processors that other programs have had since before. The nodes, which run on
 // this machine, have used so many nanoseconds.
 func (p processors) others(before processors, nodes int64) float64 {
-	const tick = 1e7 // nanoseconds
 	used := p.used - before.used - (p.own - before.own) - nodes/tick
 	return max(0, quotient(float64(used), float64(p.all-before.all)))
 }

@@ -12,7 +12,9 @@ import (
 
 	"abad/batch"
 	"abad/client"
+	"abad/coin"
 	"abad/internal/pace"
+	"abad/seal"
 )
 
 // loader is one client of the cluster: a [worker] or a [caller].
@@ -30,6 +32,8 @@ type source struct {
 	done    *atomic.Int64
 	payload []byte // each value is a piece of this
 	dice    *mathrand.ChaCha8
+	key     *coin.PublicKey // nil: values are not sealed
+	readers *readers        // nil: nobody reads
 
 	moves   int   // how often the client moved to another node
 	refused error // why the first of the refused values was refused
@@ -38,9 +42,10 @@ type source struct {
 
 // sent is a value in flight.
 type sent struct {
-	id    batch.ValueID
-	at    int // start of the value in payload
-	meant time.Time
+	id     batch.ValueID
+	at     int // start of the value in payload
+	meant  time.Time
+	sealed []byte // nil if it is not
 }
 
 const (
@@ -72,10 +77,22 @@ func newSources(c *Config, all *record, done *atomic.Int64) []*source {
 func (s *source) draw(meant time.Time) sent {
 	var random [16]byte
 	s.dice.Read(random[:])
-	return sent{id: batch.NewID(uint64(time.Now().UnixMilli()), random), at: int(s.dice.Uint64() % spare), meant: meant}
+	v := sent{id: batch.NewID(uint64(time.Now().UnixMilli()), random), at: int(s.dice.Uint64() % spare), meant: meant}
+	if s.key != nil {
+		v.sealed = seal.New(s.key, v.id, s.value(v))
+	}
+	if s.readers != nil {
+		s.readers.expect(v)
+	}
+	return v
 }
 
-func (s *source) value(v sent) []byte { return s.payload[v.at : v.at+s.conf.Size] }
+func (s *source) value(v sent) []byte {
+	if v.sealed != nil {
+		return v.sealed
+	}
+	return s.payload[v.at : v.at+s.conf.Size]
+}
 
 // awaitDue waits until the next value of an open loop is due, and returns that time. It returns false if
 // there are no more values.
@@ -101,6 +118,9 @@ func (s *source) count(v sent, a client.Answer) {
 			s.refused = a.Err
 		}
 		s.record.refuse()
+		if s.readers != nil {
+			s.readers.forget(v.id)
+		}
 		return
 	}
 	s.record.answered(v.meant, a.Came)
@@ -115,6 +135,9 @@ func (s *source) recordMissed(now time.Time) {
 	}
 	for due := s.sched.due(); due.Before(s.stop) && due.Before(now); due = s.sched.due() {
 		s.record.unanswered(due, now)
+		if s.readers != nil {
+			s.readers.expect(sent{id: client.NewID(), meant: due}) // in vain
+		}
 		s.sched.next()
 	}
 }

@@ -22,6 +22,7 @@ type Scenario struct {
 	Clients  int
 	Requests bool // one value a request
 	HTTP2    int  // see [Config]
+	Sealed   bool // each run comes twice: with plain values, and with sealed ones
 	Alone    bool // one value at a time
 	Idle     bool // no values at all
 	Ceiling  bool // also measure the ceiling, before and after the run

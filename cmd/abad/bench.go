@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -31,9 +32,11 @@ func benchCommand() *cli.Command {
 			"the moment at which a value was due to be sent. Several rates make several runs. --ceiling\n" +
 			"compares the throughput with what bare QUIC moves between the same processes. Values are\n" +
 			"streamed, unless --requests has many clients send one value a request.\n\n" +
+			"--sealed runs each load twice, plain and sealed, with a reader at each node, and prints both side\n" +
+			"by side. Its rate is 50 unless you give one. A node takes 200 sealed values a second from a client.\n\n" +
 			"Examples:\n   abad bench --ceiling\n   abad bench --rate 1000 --rate 5000 --seconds 20 --out bench.json\n" +
 			"   abad bench --nodes 7 --kill 6@10s --stop 5@10s --seconds 30\n   abad bench --rate 500 --delay 50ms --jitter 5ms --loss 0.1%\n" +
-			"   abad bench --requests --clients 3000\n   abad bench --nodes 10 --rate 500 --matrix regions",
+			"   abad bench --requests --clients 3000\n   abad bench --nodes 10 --rate 500 --matrix regions\n   abad bench --sealed --rate 20 --rate 100",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes"},
 			&cli.StringFlag{Name: "cluster", TakesFile: true, Usage: "use a running cluster: its cluster.toml, a `FILE` with a URL on each line, or what abad status takes"},
@@ -46,6 +49,7 @@ func benchCommand() *cli.Command {
 			&cli.IntFlag{Name: "http2", Usage: "with --requests: the clients share `N` connections of HTTP/2 to each node", DefaultText: "HTTP/1.1"},
 			&cli.IntFlag{Name: "depth", Usage: "values in flight on each connection, without --rate", DefaultText: "65536 on all together, at most 16 MiB"},
 			&cli.BoolFlag{Name: "alone", Usage: "submit one value at a time"},
+			&cli.BoolFlag{Name: "sealed", Usage: "compare the load with the same of sealed values"},
 			&cli.BoolFlag{Name: "idle", Usage: "submit nothing"},
 			&cli.BoolFlag{Name: "ceiling", Usage: "also measure bare QUIC, before and after"},
 			&cli.StringSliceFlag{Name: "kill", Usage: "kill node N after time T: `N@T`, like 3@10s"},
@@ -70,9 +74,15 @@ func benchCommand() *cli.Command {
 	}
 }
 
+// sealedRate is what four nodes and their clients can open on two cores, with time to spare.
+const sealedRate = 50
+
 func runBench(c *cli.Context) error {
 	if err := atMost(c, 0); err != nil {
 		return err
+	}
+	if c.Bool("sealed") && slices.ContainsFunc([]string{"suite", "idle", "ceiling", "kill", "stop"}, c.IsSet) {
+		return usagef("--sealed does not go with --suite, --idle, --ceiling, --kill or --stop: it compares two runs on one cluster")
 	}
 	if c.IsSet("suite") {
 		return runSuite(c)
@@ -84,6 +94,9 @@ func runBench(c *cli.Context) error {
 	rates := c.Float64Slice("rate")
 	if len(rates) == 0 {
 		rates = []float64{0}
+		if s.Sealed && !s.Alone {
+			rates[0] = sealedRate
+		}
 	}
 	if len(s.Faults) > 0 && len(rates) > 1 {
 		return usagef("--kill and --stop take one --rate: a node that is dead stays so")
@@ -118,7 +131,10 @@ func measure(c *cli.Context, b lab.Bench) ([]bench.Result, error) {
 }
 
 func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error {
-	for _, r := range results {
+	for i, r := range results {
+		if s.Sealed && !r.Sealed && i+1 < len(results) {
+			continue // it is printed beside the next one
+		}
 		load := "saturation"
 		switch {
 		case s.Idle:
@@ -135,7 +151,11 @@ func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error
 			load += " over HTTP/2"
 		}
 		fmt.Fprintf(out, "%s: %d nodes, values of %d bytes, %s, %.4g s\n", s.Name, r.Nodes, r.Size, load, r.Seconds)
-		if err := r.Print(out); err != nil {
+		table := r.Print
+		if r.Sealed {
+			table = func(out io.Writer) error { return bench.PrintBeside(out, results[i-1], r) }
+		}
+		if err := table(out); err != nil {
 			return err
 		}
 	}
@@ -147,7 +167,7 @@ func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 	s := bench.Scenario{
 		Name: "bench", Nodes: c.Int("nodes"), Size: c.Int("size"), Seconds: c.Float64("seconds"), Warmup: c.Duration("warmup"),
 		Clients: c.Int("clients"), Alone: c.Bool("alone"), Idle: c.Bool("idle"), Ceiling: c.Bool("ceiling"),
-		Requests: c.Bool("requests"), HTTP2: c.Int("http2"),
+		Requests: c.Bool("requests"), HTTP2: c.Int("http2"), Sealed: c.Bool("sealed"),
 	}
 	if s.Requests && (s.Idle || s.Alone || c.IsSet("depth")) {
 		return s, usagef("--requests does not go with --idle, --alone or --depth: each client has one value in flight")

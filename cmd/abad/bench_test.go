@@ -71,6 +71,13 @@ func TestBenchOfARunningCluster(t *testing.T) {
 	if !strings.Contains(text, "one value a request from 20 clients") {
 		t.Error(text)
 	}
+	text = abad(t, "bench", "--cluster", file, "--sealed", "--rate", "20", "--seconds", "0.5", "--warmup", "0s")
+	if !strings.Contains(text, "until it can be read") || strings.Contains(text, "unread") {
+		t.Error(text)
+	}
+	if log := abad(t, "log", "--api", nodes.apis[0]); strings.Count(log, "\" sealed\n") != 10 {
+		t.Errorf("the log has %d sealed values", strings.Count(log, "\" sealed\n"))
+	}
 	profiles := filepath.Join(t.TempDir(), "profiles")
 	abad(t, "bench", "--nodes", "1", "--seconds", "2", "--warmup", "0s", "--profile", profiles)
 	for _, kind := range []string{"profile", "allocs", "mutex", "block"} {
@@ -88,6 +95,7 @@ func TestBenchUsage(t *testing.T) {
 		{"--suite", "long"}, {"--kill", "3@1", "--rate", "1", "--rate", "2"}, {"--cluster", "x", "--ceiling"}, {"extra"},
 		{"--requests", "--alone"}, {"--requests", "--idle"}, {"--requests", "--depth", "2"}, {"--requests", "--clients", "16385"},
 		{"--http2", "1"}, {"--requests", "--http2", "0"}, {"--requests", "--http2", "251"},
+		{"--sealed", "--idle"}, {"--sealed", "--kill", "3@1"}, {"--sealed", "--suite", "short"}, {"--sealed", "--rate", "0"}, {"--sealed", "--size", "4194304"},
 		{"attack", "--rate", "-1"}, {"attack", "--seconds", "0"}, {"attack", "--only", "nothing like this"}, {"attack", "extra"},
 	} {
 		cmd := program(t, append([]string{"bench"}, args...)...)

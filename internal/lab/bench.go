@@ -49,7 +49,7 @@ func (b Bench) Check() error {
 	if b.URLs == nil {
 		conf.Nodes = slices.Repeat([]bench.Node{{Process: &process{}}}, b.Scenario.Nodes)
 	}
-	for _, conf.Rate = range b.Rates {
+	for _, conf := range b.runs(conf) {
 		if _, err := conf.Validate(); err != nil {
 			return err
 		}
@@ -167,17 +167,29 @@ func (b Bench) config(nodes []bench.Node) bench.Config {
 	s := b.Scenario
 	return bench.Config{
 		Nodes: nodes, Client: b.Access, Size: s.Size, Seconds: s.Seconds, Warmup: s.Warmup, Clients: s.Clients, Depth: b.Depth,
-		Alone: s.Alone, Requests: s.Requests, HTTP2: s.HTTP2, Faults: s.Faults, Delay: s.Delay,
+		Alone: s.Alone, Requests: s.Requests, HTTP2: s.HTTP2, Faults: s.Faults, Delay: s.Delay, Read: s.Sealed,
 	}
+}
+
+// runs returns the configuration of each run.
+func (b Bench) runs(conf bench.Config) (runs []bench.Config) {
+	for _, conf.Rate = range b.Rates {
+		runs = append(runs, conf)
+		if b.Scenario.Sealed {
+			sealed := conf
+			sealed.Sealed = true
+			runs = append(runs, sealed)
+		}
+	}
+	return runs
 }
 
 // measure runs the scenario once for each rate, and shows the progress. With an error, it returns the
 // results so far.
 func (b Bench) measure(ctx context.Context, nodes []bench.Node) ([]bench.Result, error) {
-	s, conf := b.Scenario, b.config(nodes)
+	s := b.Scenario
 	var results []bench.Result
-	for _, rate := range b.Rates {
-		conf.Rate = rate
+	for _, conf := range b.runs(b.config(nodes)) {
 		if s.Idle {
 			conf.Rate = 0
 		}
