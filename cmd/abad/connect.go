@@ -17,6 +17,7 @@ import (
 
 	"abad/api"
 	"abad/client"
+	"abad/coin"
 	"abad/internal/access"
 	"abad/internal/home"
 	"abad/internal/lab"
@@ -52,8 +53,11 @@ func addAccessFlags(commands []*cli.Command) {
 	}
 }
 
-func newClient(c *cli.Context) (*client.Client, error) {
-	api, err := clientAt(c, c.String("api"))
+func newClient(c *cli.Context) (*client.Client, error) { return newSealingClient(c, nil) }
+
+// newSealingClient is newClient with a key that the user trusts, or nil.
+func newSealingClient(c *cli.Context, key *coin.PublicKey) (*client.Client, error) {
+	api, err := clientAt(c, c.String("api"), key)
 	var usage usageError
 	if err != nil && !errors.As(err, &usage) {
 		return nil, usageError{fmt.Errorf("--api: %w", err)}
@@ -63,7 +67,7 @@ func newClient(c *cli.Context) (*client.Client, error) {
 
 // clientAt returns a client for the node at url, or for several nodes with commas
 // between their URLs. It uses --token and --ca.
-func clientAt(c *cli.Context, url string) (*client.Client, error) {
+func clientAt(c *cli.Context, url string, key *coin.PublicKey) (*client.Client, error) {
 	conf, err := accessFlags(c)
 	if err != nil {
 		return nil, err
@@ -71,6 +75,7 @@ func clientAt(c *cli.Context, url string) (*client.Client, error) {
 	if urls := text.List(url); len(urls) > 0 {
 		conf.URL, conf.Others = urls[0], urls[1:]
 	}
+	conf.Key = key
 	return client.New(conf)
 }
 
@@ -141,7 +146,7 @@ func clusterTargets(c *cli.Context) ([]survey.Target, error) {
 	}
 	var targets []survey.Target
 	for _, p := range places {
-		api, err := clientAt(c, p.url)
+		api, err := clientAt(c, p.url, nil)
 		if err != nil {
 			return nil, usageError{fmt.Errorf("--cluster: %w", err)}
 		}

@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
 	"strconv"
@@ -25,6 +26,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/text"
 	"abad/proof"
+	"abad/seal"
 )
 
 func logCommand() *cli.Command {
@@ -34,6 +36,8 @@ func logCommand() *cli.Command {
 		UsageText: "abad log [OPTIONS]",
 		Description: "Each line has block, index, id and value. Values that are not plain text are quoted. All nodes\n" +
 			"have the same log.\n\n" +
+			"Of a sealed value it shows the text, always in quotes and with the word sealed behind them. If\n" +
+			"there is no text, the reason follows. With --json, these are the fields sealed and text.\n\n" +
 			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --follow --last 10",
 		Flags: []cli.Flag{
 			apiFlag(),
@@ -75,10 +79,9 @@ func printLog(c *cli.Context) error {
 	write := func(e api.Entry) error {
 		count++
 		if c.Bool("json") {
-			_, err := out.Write(append(e.Append(nil), '\n'))
-			return err
+			return writeEntry(out, e)
 		}
-		_, err := fmt.Fprintf(out, "%d %d %s %s\n", e.Block, e.Index, e.ID, plain(e.Value))
+		_, err := fmt.Fprintf(out, "%d %d %s %s\n", e.Block, e.Index, e.ID, content(e))
 		return err
 	}
 	if last > 0 {
@@ -105,6 +108,24 @@ func printLog(c *cli.Context) error {
 		}
 	}
 	return apiError(c.String("api"), err)
+}
+
+// writeEntry writes a line of JSON. Append is faster, but trusts the words in an entry, and these are a node's.
+func writeEntry(out io.Writer, e api.Entry) error {
+	if e.Type != "" || e.Sealed != "" || e.Opening != "" {
+		return json.NewEncoder(out).Encode(e)
+	}
+	_, err := out.Write(append(e.Append(nil), '\n'))
+	return err
+}
+
+// content shows what an entry says. No other value looks like a sealed one: if [plain] begins with a quote, it
+// ends with one.
+func content(e api.Entry) string {
+	if e.Sealed == "" {
+		return plain(e.Value)
+	}
+	return strconv.Quote(string(e.Text)) + " " + sealedNote(e.Sealed)
 }
 
 // findNewest returns where the last n values begin, and how many there are if the node has fewer. Any release can
@@ -224,7 +245,7 @@ func proofCommand() *cli.Command {
 		Usage:     "get the proof that a value is in the log",
 		UsageText: "abad proof [--api URL] ID",
 		Description: "It prints the proof as JSON. Anybody who has it and the cluster's public key can check it with\n" +
-			"abad verify, without a node.\n\n" +
+			"abad verify, without a node. That of a sealed value has its opening, which shows the text.\n\n" +
 			"Example:\n   abad proof 1f0e...9c > proof.json",
 		Flags:  []cli.Flag{apiFlag()},
 		Action: printProof,
@@ -257,7 +278,11 @@ func printProof(c *cli.Context) error {
 	if err != nil {
 		return apiError(c.String("api"), err)
 	}
-	return json.NewEncoder(c.App.Writer).Encode(p)
+	opening, err := openingOf(c.Context, node, p)
+	if err != nil {
+		fmt.Fprintf(c.App.ErrWriter, "abad: the proof does not show the text of this sealed value: %s\n", text.OneLine(err.Error()))
+	}
+	return json.NewEncoder(c.App.Writer).Encode(openedProof{p, opening})
 }
 
 func verifyCommand() *cli.Command {
@@ -267,7 +292,8 @@ func verifyCommand() *cli.Command {
 		UsageText: "abad verify --key KEY --proof FILE [VALUE]",
 		Description: "KEY is the cluster's public key (192 hexadecimal digits) or its cluster.toml. Get it from\n" +
 			"somebody you trust, not from the node that gave you the proof. If you pass VALUE, it must be the\n" +
-			"proved value. If not, the proved value is printed.\n\n" +
+			"proved value. If not, the proved value is printed. For a sealed value that is its text, if the\n" +
+			"proof has the opening and KEY is not younger than the value.\n\n" +
 			"FILE can also be a decision from abad decision --json, whose VALUE is yes or no, or what abad\n" +
 			"attest --json prints.\n\n" +
 			"Examples:\n   abad verify --key cluster.toml --proof proof.json hello\n" +
@@ -337,25 +363,34 @@ func verify(c *cli.Context) error {
 	if err := json.Unmarshal(data, &attested); err == nil && attested.Certificate != "" {
 		return verifyAttestation(c, key, attested)
 	}
-	var claim api.Proof
-	if err := json.Unmarshal(data, &claim); err != nil || len(claim.Proof) == 0 {
+	var claim openedProof
+	if err := json.Unmarshal(data, &claim); err != nil || len(claim.Proof.Proof) == 0 {
 		return hintf(errors.Join(fmt.Errorf("%s is not a proof", text.FileName(name)), err), "abad proof ID prints one, and so do abad decision NAME --json and abad attest TOPIC --json")
 	}
 	return verifyValue(c, key, claim)
 }
 
-func verifyValue(c *cli.Context, key *coin.PublicKey, claim api.Proof) error {
+func verifyValue(c *cli.Context, key *coin.PublicKey, document openedProof) error {
+	claim := document.Proof
+	if seal.Is(claim.Value) && c.Args().First() != string(claim.Value) {
+		return verifySealed(c, key, document)
+	}
 	if c.NArg() == 1 {
 		claim.Value = []byte(c.Args().First())
 	}
 	if err := proof.CheckValue(key, claim); err != nil {
 		return err
 	}
+	return sayProved(c, claim, claim.Value)
+}
+
+// sayProved says that a proof holds, and prints what it proves unless the user has given that.
+func sayProved(c *cli.Context, claim api.Proof, value []byte) error {
 	fmt.Fprintf(c.App.ErrWriter, "value %s is in block %d of the cluster with this key\n", claim.ID, claim.Block)
 	if c.NArg() > 0 {
 		return nil
 	}
-	_, err := verbatim(c.App.Writer).Write(claim.Value)
+	_, err := verbatim(c.App.Writer).Write(value)
 	return err
 }
 

@@ -23,6 +23,7 @@ import (
 	"abad/internal/access/certtest"
 	"abad/internal/freeport"
 	"abad/internal/lab"
+	"abad/seal"
 )
 
 // TestMain makes the test binary behave like the program if its name is abad. Scripts
@@ -53,6 +54,7 @@ func TestScripts(t *testing.T) {
 			"bytes":   makeBytes,
 			"replace": replace,
 			"probes":  probes,
+			"seal":    sealText,
 
 			"certificate": makeCertificate,
 			"token":       setToken,
@@ -196,6 +198,16 @@ func makeBytes(ts *testscript.TestScript, neg bool, args []string) {
 	count, err := strconv.Atoi(args[0])
 	ts.Check(err)
 	ts.Check(os.WriteFile(ts.MkAbs(args[1]), bytes.Repeat([]byte{'x'}, count), 0o644))
+}
+
+// seal ROSTER TEXT FILE writes a value that is sealed to the key in a cluster.toml.
+func sealText(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 3 {
+		ts.Fatalf("usage: seal ROSTER TEXT FILE")
+	}
+	key, err := publicKey(ts.MkAbs(args[0]))
+	ts.Check(err)
+	ts.Check(os.WriteFile(ts.MkAbs(args[2]), seal.New(key, client.NewID(), []byte(args[1])), 0o644))
 }
 
 // replace OLD NEW FILE replaces text in a file, which must contain OLD.

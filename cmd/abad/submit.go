@@ -23,6 +23,7 @@ import (
 	"abad/internal/pace"
 	"abad/internal/text"
 	"abad/proof"
+	"abad/seal"
 )
 
 const (
@@ -44,7 +45,11 @@ func submitCommand() *cli.Command {
 			"Values keep their order. If you do not know whether a value got in, submit it again with the\n" +
 			"same --id: the log takes it once.\n\n" +
 			"With -, blank lines and line ends are no part of the values. --file keeps every byte.\n\n" +
-			"Examples:\n   abad submit hello\n   seq 1000 | abad submit -\n   abad submit --file photo.jpg --json --api http://127.0.0.1:7502",
+			"With --sealed, no node can read a value before its place is final. It is encrypted to the\n" +
+			"cluster's key: that of --key, or of the operator's directory that --ca is in, or else what the\n" +
+			"nodes of --api say. Each sealing makes another value, so it takes no --id.\n\n" +
+			"Examples:\n   abad submit hello\n   seq 1000 | abad submit -\n   abad submit --file photo.jpg --json --api http://127.0.0.1:7502\n" +
+			"   abad submit --sealed --key cluster.toml 'I bid 120'",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "id", Usage: "`ID` of the value: a UUID, preferably of version 7, or any text of up to 128 characters", DefaultText: "a new UUID"},
@@ -52,6 +57,7 @@ func submitCommand() *cli.Command {
 			&cli.DurationFlag{Name: "timeout", Value: 30 * time.Second, Usage: "how long to wait for a value"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value"},
 			&cli.BoolFlag{Name: "verify", Usage: "check a proof of each value with --key, so that you need not trust the node"},
+			&cli.BoolFlag{Name: "sealed", Usage: "encrypt each value, so that no node can read it before its place is final"},
 			keyFlag(),
 		},
 		Action: submit,
@@ -70,7 +76,14 @@ func submit(c *cli.Context) error {
 	if c.Duration("timeout") <= 0 {
 		return usagef("--timeout: %v is not a time to wait", c.Duration("timeout"))
 	}
-	node, err := newClient(c)
+	if c.Bool("verify") && !c.IsSet("key") {
+		return hintf(usagef("--verify needs --key"), "take the key, or cluster.toml, from somebody you trust")
+	}
+	key, err := trustedKey(c)
+	if err != nil {
+		return err
+	}
+	node, err := newSealingClient(c, key)
 	if err != nil {
 		return err
 	}
@@ -82,22 +95,23 @@ func submit(c *cli.Context) error {
 		return apiError(c.String("api"), err)
 	}
 	node.Bind(status.Cluster) // standard input can last for days
-	var key *coin.PublicKey
-	if c.Bool("verify") {
-		if !c.IsSet("key") {
-			return hintf(usagef("--verify needs --key"), "take the key, or cluster.toml, from somebody you trust")
-		}
-		if key, err = publicKey(c.String("key")); err != nil {
-			return err
-		}
+	if key != nil && err == nil {
 		if err := ofCluster(c.String("key"), c.String("api"), status); err != nil {
 			return err
 		}
 	}
 	s := &submitter{
-		key:  key,
-		node: node, id: id, url: c.String("api"), timeout: c.Duration("timeout"),
+		sealed: c.Bool("sealed"),
+		node:   node, id: id, url: c.String("api"), timeout: c.Duration("timeout"),
 		out: c.App.Writer, errs: c.App.ErrWriter, json: c.Bool("json"), many: c.NArg() > 1 || c.Args().First() == "-",
+	}
+	if c.Bool("verify") {
+		s.key = key
+	}
+	if s.sealed {
+		if err := s.getKey(c.Context, key != nil); err != nil {
+			return err
+		}
 	}
 	return s.run(c.Context, given)
 }
@@ -106,6 +120,10 @@ func submit(c *cli.Context) error {
 func idFlag(c *cli.Context) (*batch.ValueID, error) {
 	if !c.IsSet("id") {
 		return nil, nil
+	}
+	if c.Bool("sealed") {
+		return nil, hintf(usagef("--id does not go with --sealed: each sealing makes another value, so the log would take the text twice"),
+			"abad proof ID tells whether a sealed value is in the log")
 	}
 	if c.NArg() > 1 || c.Args().First() == "-" {
 		return nil, usagef("--id names one value, and there are more")
@@ -126,6 +144,7 @@ type submitter struct {
 	out     io.Writer
 	errs    io.Writer
 	json    bool
+	sealed  bool
 	key     *coin.PublicKey // nil if the node is trusted
 	many    bool            // whether there are several values, so that errors must say which one they mean
 
@@ -165,7 +184,7 @@ func (s *submitter) run(ctx context.Context, given iter.Seq2[[]byte, error]) err
 	for more := true; more && s.gone == nil; {
 		var list []item
 		for list, more = gather(ctx, items); len(list) > 0 && s.gone == nil; {
-			n := fitting(list)
+			n := s.fitting(list)
 			outcomes := s.submit(ctx, list[:n])
 			if ctx.Err() != nil && n > 1 {
 				return hintf(context.Cause(ctx), "%d values were under way, and may be decided all the same", n)
@@ -203,10 +222,17 @@ func gather(ctx context.Context, items <-chan item) (list []item, more bool) {
 }
 
 // fitting returns how many of these items fit into one request. It is at least one.
-func fitting(list []item) int {
+func (s *submitter) fitting(list []item) int {
+	if s.sealed {
+		list = list[:min(len(list), sealedTogether)]
+	}
 	size := 0
 	for n, i := range list {
-		if size += api.ValueHead + len(i.value); n > 0 && (size > api.MaxOrdered || i.err != nil || list[0].err != nil) {
+		payload := len(i.value)
+		if s.sealed {
+			payload = seal.Size(payload)
+		}
+		if size += api.ValueHead + payload; n > 0 && (size > api.MaxOrdered || i.err != nil || list[0].err != nil) {
 			return n
 		}
 	}
@@ -221,15 +247,8 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 	}
 	waiting, cancel := context.WithTimeoutCause(ctx, s.timeout, undecided(s.timeout))
 	defer cancel()
-	values := make([]batch.Value, len(list))
-	for i := range values {
-		values[i] = batch.Value{ID: s.node.NewID(), Payload: list[i].value}
-	}
-	if s.id != nil {
-		values[0].ID = *s.id
-	}
 	stop := sayTrouble(waiting, s.node, s.errs)
-	answers, err := s.node.SubmitOrdered(waiting, values)
+	answers, err := s.send(waiting, list)
 	stop()
 	outcomes := make([]outcome, len(list))
 	var proved sync.WaitGroup
@@ -242,7 +261,7 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 		if o.err == nil && s.key != nil {
 			free <- struct{}{}
 			proved.Go(func() {
-				o.err = s.verify(waiting, o.receipt, values[i].Payload)
+				o.err = s.verify(waiting, o.receipt, list[i].value)
 				<-free
 			})
 		}
@@ -253,9 +272,40 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 		trouble = troubleOf(ctx, s.node)
 	}
 	for i := range outcomes {
-		outcomes[i].err = apiError(s.url, withTrouble(outcomes[i].err, trouble))
+		outcomes[i].err = s.explain(withTrouble(outcomes[i].err, trouble))
 	}
 	return outcomes
+}
+
+// send gives the values to the node.
+func (s *submitter) send(ctx context.Context, list []item) ([]client.Answer, error) {
+	if s.sealed {
+		texts := make([][]byte, len(list))
+		for i := range list {
+			texts[i] = list[i].value
+		}
+		return s.node.SubmitSealedOrdered(ctx, texts), nil
+	}
+	values := make([]batch.Value, len(list))
+	for i := range values {
+		id, sealed := seal.ID(list[i].value) // by another program
+		if !sealed {
+			id = s.node.NewID()
+		}
+		values[i] = batch.Value{ID: id, Payload: list[i].value}
+	}
+	if s.id != nil {
+		values[0].ID = *s.id
+	}
+	return s.node.SubmitOrdered(ctx, values)
+}
+
+// explain is apiError, which would advise --id.
+func (s *submitter) explain(err error) error {
+	if unsettled, ok := errors.AsType[*client.Unsettled](err); ok && s.sealed {
+		return hintf(err, "abad proof %s succeeds once it is in the log. Do not just submit it again: it could be there twice", unsettled.ID)
+	}
+	return apiError(s.url, err)
 }
 
 // verify checks the proof of a value. If the node does not have the block yet, it asks
@@ -263,7 +313,9 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 func (s *submitter) verify(ctx context.Context, r api.Receipt, value []byte) error {
 	for {
 		claim, err := s.node.Proof(ctx, r.ID)
-		if err == nil {
+		if err == nil && s.sealed {
+			err = s.verifyText(ctx, claim, value)
+		} else if err == nil {
 			claim.Value = value
 			err = proof.CheckValue(s.key, claim)
 		}
@@ -313,6 +365,9 @@ func (s *submitter) print(r api.Receipt) error {
 	note := ""
 	if r.Ahead {
 		note = " ahead"
+	}
+	if r.Sealed != "" {
+		note += " " + sealedNote(r.Sealed)
 	}
 	_, err := fmt.Fprintf(s.out, "%d %d %s %s%s\n", r.Block, r.Index, r.ID, milliseconds(r.MS), note)
 	return err

@@ -1,0 +1,166 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"abad/api"
+	"abad/client"
+	"abad/coin"
+	"abad/internal/home"
+	"abad/internal/pace"
+	"abad/internal/text"
+	"abad/proof"
+	"abad/seal"
+)
+
+// sealedTogether is how many sealed values go in one request. A node takes 200 a second, and --timeout is for one value.
+const sealedTogether = 100
+
+// trustedKey returns the key for --verify and --sealed, or nil if there is none or no need.
+func trustedKey(c *cli.Context) (*coin.PublicKey, error) {
+	switch {
+	case !c.Bool("verify") && !c.Bool("sealed"):
+		return nil, nil
+	case c.IsSet("key"):
+		return publicKey(c.String("key"))
+	case c.String("ca") == "":
+		return nil, nil
+	}
+	// Who has made the certificates is trusted anyway.
+	dir := filepath.Dir(c.String("ca"))
+	file := filepath.Join(dir, home.ClusterFile)
+	_, operator := home.ReadOperator(dir)
+	if _, err := os.Stat(file); err != nil || !operator {
+		return nil, nil
+	}
+	return publicKey(file)
+}
+
+// getKey makes sure that there is a key to seal to, before any value is read.
+func (s *submitter) getKey(ctx context.Context, trusted bool) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, fmt.Errorf("no key to seal to after %v", s.timeout))
+	defer cancel()
+	if _, err := s.node.SealingKey(ctx); err != nil {
+		if !trusted && (ctx.Err() != nil || errors.Is(err, client.ErrNoKey)) {
+			return hintf(err, "give the cluster's key, or its cluster.toml, with --key; or all nodes of one cluster with --api")
+		}
+		return apiError(s.url, err)
+	}
+	if !trusted && oneNode(s.url) {
+		fmt.Fprintln(s.errs, "abad: the key is this node's word: if it is faulty, it can read what you seal. --key takes one that you trust")
+	}
+	return nil
+}
+
+// oneNode reports whether --api names a single node, perhaps more than once.
+func oneNode(urls string) bool {
+	nodes := map[string]bool{}
+	for _, url := range text.List(urls) {
+		if c, err := client.New(client.Config{URL: url}); err == nil {
+			nodes[c.URL()] = true
+		}
+	}
+	return len(nodes) < 2
+}
+
+// sealedNote says what has become of a sealed value. It never ends with a quote.
+func sealedNote(state api.Sealed) string {
+	switch {
+	case state == api.SealedOpen:
+		return "sealed"
+	case slices.Contains([]api.Sealed{api.SealedExpired, api.SealedForeign, api.SealedMalformed, api.SealedForged, api.SealedGarbled}, state):
+		return fmt.Sprintf("sealed and shut, %s: %s", state, state.Reason())
+	}
+	return fmt.Sprintf("sealed, %s: %s", text.Printable(string(state)), state.Reason())
+}
+
+// openedProof is what abad proof prints.
+type openedProof struct {
+	api.Proof
+	Opening string `json:"opening,omitempty"` // as in the value's entry
+}
+
+var errNotYet = errors.New(api.SealedPending.Reason())
+
+// openingOf returns the opening of a proof's value, or why it has none. It is "" if the value is not sealed.
+func openingOf(ctx context.Context, node *client.Client, p api.Proof) (string, error) {
+	if !seal.Is(p.Value) {
+		return "", nil
+	}
+	page, err := node.Page(ctx, api.Position{Block: p.Block, Index: p.Index}, 1)
+	if err != nil {
+		return "", err
+	}
+	if len(page.Values) == 0 || page.Values[0].ID != p.ID {
+		return "", fmt.Errorf("the node's log does not have it at %d.%d", p.Block, p.Index)
+	}
+	switch e := page.Values[0]; e.Sealed {
+	case "", api.SealedOpen:
+		return e.Opening, nil
+	case api.SealedPending:
+		return "", errNotYet
+	default:
+		return "", errors.New(e.Sealed.Reason())
+	}
+}
+
+// checkText returns the text that a proof shows.
+func (p openedProof) checkText(key *coin.PublicKey) ([]byte, error) {
+	opening, err := hex.DecodeString(p.Opening)
+	if err != nil {
+		return nil, fmt.Errorf("%w: the opening: %w", proof.ErrInvalid, err)
+	}
+	return proof.CheckText(key, p.Proof, opening)
+}
+
+var errOtherText = fmt.Errorf("%w: the sealed value has another text", proof.ErrInvalid)
+
+// verifyText checks that a value is in the log, and that the cluster has opened it to this text.
+func (s *submitter) verifyText(ctx context.Context, claim api.Proof, sent []byte) error {
+	opening, err := openingOf(ctx, s.node, claim)
+	for errors.Is(err, errNotYet) && pace.Sleep(ctx, time.Second) == nil {
+		opening, err = openingOf(ctx, s.node, claim)
+	}
+	if err != nil {
+		return fmt.Errorf("value %s is in block %d, and the node does not show its text: %w", claim.ID, claim.Block, err)
+	}
+	shown, err := openedProof{claim, opening}.checkText(s.key)
+	if err == nil && !bytes.Equal(shown, sent) {
+		return errOtherText
+	}
+	return err
+}
+
+// verifySealed is verifyValue for a sealed value. If the proof does not show the text, it prints the value as it is.
+func verifySealed(c *cli.Context, key *coin.PublicKey, document openedProof) error {
+	shown, err := []byte(nil), proof.CheckValue(key, document.Proof)
+	if err != nil {
+		return err
+	}
+	if err = errors.New("the proof has no opening"); document.Opening != "" {
+		shown, err = document.checkText(key)
+	}
+	switch {
+	case errors.Is(err, proof.ErrInvalid):
+		return err
+	case err != nil && c.NArg() == 1:
+		return hintf(fmt.Errorf("the value is sealed, and its text cannot be checked: %w", err), "that takes what abad proof prints, and the key that the cluster had then, or an older one")
+	case err != nil:
+		fmt.Fprintf(c.App.ErrWriter, "abad: the value is sealed, and this is not its text: %v\n", err)
+		return sayProved(c, document.Proof, document.Value)
+	case c.NArg() == 1 && c.Args().First() != string(shown):
+		return errOtherText
+	}
+	fmt.Fprintln(c.App.ErrWriter, "abad: the value was sealed, and the cluster has opened it to this text")
+	return sayProved(c, document.Proof, shown)
+}
