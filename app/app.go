@@ -59,6 +59,9 @@ type Command struct {
 	// Rules is the version of this package's rules that holds for the block, the same at all hosts: 1, or 0 in an
 	// application that began under release 112e69c, before [Options].RulesFrom.
 	Rules int
+	// Sealed says that the command was sealed in the log, see [Session.DoSealed]. Whoever gets a command in the clear
+	// can seal it, too.
+	Sealed bool
 	// Certificate is the cluster's signature on the statement, in the call that [Tx.Reveal] has asked for; otherwise nil.
 	// That call is like a wake-up, and can [Command.Open] envelopes.
 	Certificate []byte

@@ -71,6 +71,9 @@ func (h *Host) applyStream(ctx context.Context) error {
 				return err
 			}
 		}
+		if err := h.checkOpened(e); err != nil {
+			return err
+		}
 		b.add(e, h.options.Name)
 		if e.Index+1 < b.Values {
 			continue

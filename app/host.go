@@ -53,6 +53,7 @@ type Host struct {
 	routes   http.Handler
 	begun    atomic.Bool // before that, nobody may read the state: it can be that of another host soon
 	waiting  *pace.Quota
+	sealed   *pace.Quota
 	live     *pace.Quota
 	late     *pace.Quota
 	copying  *pace.Quota
@@ -88,6 +89,7 @@ func NewHost(a App, o Options) (*Host, error) {
 	h.waiting, h.live = newQuota(maxWaiting, maxOfUser), newQuota(maxLive, maxLive/2)
 	h.late, h.copying = newQuota(maxLate, maxLate/2), newQuota(maxCopying, maxCopying/2)
 	h.sending, h.thinking = newQuota(maxSending, maxSending/2), make(chan struct{}, maxThinking)
+	h.sealed = newQuota(maxSealed, maxSealedFrom)
 	h.routes = h.newRoutes(a)
 	return h, nil
 }

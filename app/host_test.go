@@ -115,7 +115,7 @@ func startHost(t testing.TB, a App, o Options) (url string, r running) {
 	r = running{cancel, sync.OnceValue(func() error { return <-ended })}
 	t.Cleanup(func() {
 		cancel()
-		if err := r.wait(); err != nil && !errors.Is(err, ErrDiffers) && !errors.Is(err, ErrDropped) && !errors.Is(err, ErrNoBeacon) {
+		if err := r.wait(); err != nil && !errors.Is(err, ErrDiffers) && !errors.Is(err, ErrDropped) && !errors.Is(err, ErrNoBeacon) && !errors.Is(err, ErrNoOpening) {
 			t.Error(err)
 		}
 		served.CloseClientConnections()

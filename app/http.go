@@ -70,6 +70,7 @@ type fate struct {
 	outcome string
 	at      api.Position // if the application has refused it
 	next    uint64       // a free number
+	sealed  api.Sealed   // why a sealed command stays shut
 }
 
 func (f fate) Unwrap() error { return f.problem }
@@ -81,12 +82,13 @@ const (
 
 // refusal is the answer to a request that failed.
 type refusal struct {
-	Error   string  `json:"error"`
-	Hint    string  `json:"hint,omitempty"`
-	Outcome string  `json:"outcome,omitempty"`
-	Block   uint64  `json:"block,omitempty"`
-	Index   *uint64 `json:"index,omitempty"`
-	Next    uint64  `json:"next,omitempty"`
+	Error   string     `json:"error"`
+	Hint    string     `json:"hint,omitempty"`
+	Outcome string     `json:"outcome,omitempty"`
+	Block   uint64     `json:"block,omitempty"`
+	Index   *uint64    `json:"index,omitempty"`
+	Next    uint64     `json:"next,omitempty"`
+	Sealed  api.Sealed `json:"sealed,omitempty"`
 }
 
 // ServeHTTP serves users. The paths are relative: to serve it elsewhere than at /, use
@@ -145,7 +147,7 @@ func (h *Host) refuse(w http.ResponseWriter, err error) {
 		w.Header().Set("Retry-After", "1")
 	}
 	f, _ := errors.AsType[fate](err)
-	r := refusal{Error: p.text, Hint: p.hint, Outcome: f.outcome, Next: f.next}
+	r := refusal{Error: p.text, Hint: p.hint, Outcome: f.outcome, Next: f.next, Sealed: f.sealed}
 	if f.at.Block > 0 {
 		r.Block, r.Index = f.at.Block, &f.at.Index
 	}

@@ -12,7 +12,7 @@ import (
 type incoming struct {
 	Block
 	found  []signed
-	marked []bool // of found: its id has idMark
+	marked []bool // of found: it is sealed, or its id has idMark
 }
 
 // add takes a value of the log in, if it is a command or a certificate for this application.
@@ -22,12 +22,12 @@ func (b *incoming) add(e api.Entry, name string) {
 		b.Certificates = append(b.Certificates, c)
 		return
 	}
-	s, err := parse(e.Value)
+	s, err := parse(e.Content())
 	if err != nil || s.app != name {
 		return
 	}
-	s.At = e.Position()
-	b.found, b.marked = append(b.found, s), append(b.marked, string(e.ID[:len(idMark)]) == idMark)
+	s.At, s.Sealed = e.Position(), e.Sealed != ""
+	b.found, b.marked = append(b.found, s), append(b.marked, s.Sealed || string(e.ID[:len(idMark)]) == idMark)
 }
 
 // keepGenuine keeps the commands that their users have signed. To check one takes 50

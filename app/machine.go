@@ -274,10 +274,7 @@ func (m *Machine) Ask(path string, args url.Values) (answer json.RawMessage, hei
 // application's, or [ErrChance].
 func (m *Machine) Preview(c Command) (result json.RawMessage, err error) {
 	failed := m.read(func(s *state, at progress) {
-		c.At, c.Rules = api.Position{Block: at.Block}, 0
-		if m.rulesDue(at, at.Block, true) {
-			c.Rules = 1
-		}
+		c.At, c.Rules = api.Position{Block: at.Block}, m.nextRules(at)
 		tx := &Tx{view: view{state: s, limited: true}, command: c, random: unforeseen}
 		result, err = tx.call(m.app, func(cause any) {
 			m.config.Log.Debug("a preview failed", "cause", fmt.Sprint(cause))

@@ -66,7 +66,7 @@ func (s *state) result(from string, number uint64) (r result) {
 
 // once carries out a command, unless its number has counted already.
 func (m *Machine) once(c Command, random func() ([32]byte, error)) error {
-	if m.at.rules() >= 1 && smallOrder(c.From) {
+	if m.at.rules() >= 1 && smallOrder(c.From) || m.at.rules() == 0 && c.Sealed {
 		return nil
 	}
 	var before result

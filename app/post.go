@@ -15,6 +15,7 @@ import (
 
 	"abad/client"
 	"abad/internal/access"
+	"abad/seal"
 )
 
 // commandWait is how long a user waits for the outcome of a command.
@@ -24,15 +25,18 @@ func isPreview(r *http.Request) bool { return r.URL.Query().Get("preview") == "t
 
 // postCommand puts a command into the log, and answers when it was carried out here.
 func (h *Host) postCommand(w http.ResponseWriter, r *http.Request) error {
-	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(maxCommand+MaxBody)))
-	if _, large := errors.AsType[*http.MaxBytesError](err); large {
+	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(seal.Size(maxCommand+MaxBody))))
+	sealed := seal.Is(text) && !isPreview(r)
+	if _, large := errors.AsType[*http.MaxBytesError](err); large || !sealed && len(text) > maxCommand+MaxBody {
 		return refuseCommand(http.StatusRequestEntityTooLarge, fmt.Sprintf("a command has at most %d bytes", MaxBody), "")
 	} else if err != nil {
 		return err
 	}
-	c, err := h.verify(text, isPreview(r))
-	if err != nil {
-		return err
+	var c signed
+	if !sealed {
+		if c, err = h.verify(text, isPreview(r)); err != nil {
+			return err
+		}
 	}
 	after, err := strconv.ParseUint(cmp.Or(r.URL.Query().Get("after"), "0"), 10, 64)
 	if err != nil {
@@ -41,9 +45,12 @@ func (h *Host) postCommand(w http.ResponseWriter, r *http.Request) error {
 	ctx, cancel := context.WithTimeout(r.Context(), commandWait)
 	defer cancel()
 	var done Outcome
-	if isPreview(r) {
-		done.Result, err = h.preview(ctx, c.Command, access.Origin(r.RemoteAddr))
-	} else {
+	switch from := access.Origin(r.RemoteAddr); {
+	case sealed:
+		done, err = h.carryOutSealed(ctx, text, from, after)
+	case isPreview(r):
+		done.Result, err = h.preview(ctx, c.Command, from)
+	default:
 		done, err = h.carryOut(ctx, c.Command, text, after)
 	}
 	if err != nil {
@@ -134,17 +141,25 @@ func (h *Host) carryOut(ctx context.Context, c Command, text []byte, after uint6
 	}
 	defer h.waiting.Release(c.From, 1)
 	receipt, err := h.submit(ctx, text, height)
+	if err := h.await(ctx, receipt, err); err != nil {
+		return done, err
+	}
+	done, err = h.machine.recall(c, max(after, height)) // it had not counted by then
+	return done, h.conflict(c, err)
+}
+
+// await takes the answer to a submission, and waits until its block has been applied.
+func (h *Host) await(ctx context.Context, receipt client.Receipt, err error) error {
 	if refused, ok := errors.AsType[*client.Error](err); ok && !refused.Passing() {
-		return done, problem{http.StatusBadGateway, "the node refuses: " + refused.Message, refused.Hint}
+		return problem{http.StatusBadGateway, "the node refuses: " + refused.Message, refused.Hint}
 	}
 	if err == nil {
 		err = h.reach(ctx, receipt.Block)
 	}
 	if err != nil {
-		return done, fmt.Errorf("%w: %w", ErrNotYet, err)
+		return fmt.Errorf("%w: %w", ErrNotYet, err)
 	}
-	done, err = h.machine.recall(c, max(after, height)) // it had not counted by then
-	return done, h.conflict(c, err)
+	return nil
 }
 
 // clocksDiffer is by how much clocks may differ without a word.

@@ -244,3 +244,16 @@ func TestRevealsInSnapshots(t *testing.T) {
 		}
 	}
 }
+
+// secretive says whether a command was sealed.
+type secretive struct{ box }
+
+func (secretive) Apply(_ *app.Tx, c app.Command) (any, error) { return c.Sealed, nil }
+
+func TestSealedInTests(t *testing.T) {
+	run := apptest.New(t, secretive{})
+	sealed, _ := run.Do("alice", apptest.Sealed("{}"))
+	if plain, _ := run.Do("alice", "{}"); sealed != "true" || plain != "false" {
+		t.Error(sealed, plain)
+	}
+}

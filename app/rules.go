@@ -11,10 +11,10 @@ import (
 //
 //	0  release 112e69c
 //	1  only that a command was refused is state, and not why; a key of small order is nobody's; Decode
-//	   refuses a member that is there twice
+//	   refuses a member that is there twice; sealed commands count
 //
-// An application has rules 1 from its first command on, unless a host of the older release has put that into the log.
-// Then its operators name the block. Either way the state says since when, so a snapshot does too.
+// An application has rules 1 from its first command on, unless a host of the older release has put that into the log,
+// which none does with a sealed one. Then its operators name the block. Either way the state says since when, so a snapshot does too.
 
 // rules returns the version of the rules for the block that is being applied.
 func (p *progress) rules() int {
@@ -31,6 +31,14 @@ func (m *Machine) rulesDue(p progress, height uint64, first bool) bool {
 		return height >= cmp.Or(p.RulesFrom, from)
 	}
 	return first && p.empty()
+}
+
+// nextRules returns the version of the rules for a command that a host submits now.
+func (m *Machine) nextRules(p progress) int {
+	if m.rulesDue(p, p.Block, true) {
+		return 1
+	}
+	return 0
 }
 
 // empty reports whether no command has counted yet.

@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"fmt"
 	"net/http"
@@ -9,6 +10,7 @@ import (
 
 	"abad/coin"
 	"abad/internal/pace"
+	"abad/seal"
 )
 
 // Key returns the cluster's present key, for [seal.To]. Whoever makes you take another one reads what you seal. So as
@@ -61,3 +63,37 @@ func (s *Session) keyOf(v voice) (key *coin.PublicKey, status HostStatus, err er
 	}
 	return key, status, nil
 }
+
+// DoSealed is [Session.Do] for a command that no host or node can read before its place in the log is final. Then
+// everybody can. It seals to [Session.Key], and again if the key changes in between.
+//
+// If hosts refuse its number, it does not get another one: by then it is no secret any more.
+func (s *Session) DoSealed(ctx context.Context, body any) (Done, error) { return s.do(ctx, body, true) }
+
+// maxSealings is how often a command is sealed. The second time will do, unless the key changes again.
+const maxSealings = 8
+
+// sealFor seals a command, and returns what each host gets. A host that lies can give the id of what it has seen to another
+// value. So after the first time each gets a value of its own.
+func (s *Session) sealFor(ctx context.Context, c Unknown, first bool) (map[string][]byte, error) {
+	key, status, err := s.askKey(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if p := cannotSeal(status.LogRules, status.Rules); p != nil {
+		return nil, &Refused{Status: p.status, Text: p.text, Hint: p.hint}
+	}
+	text := Sign(s.key, status.Cluster, status.App, c.Number, c.Body)
+	bodies := map[string][]byte{}
+	var value []byte
+	for _, host := range s.panel.hosts() {
+		if value == nil || !first {
+			value = seal.New(key, valueID([]byte(rand.Text())), text)
+		}
+		bodies[host] = value
+	}
+	return bodies, nil
+}
+
+// stale reports whether a host wants a command sealed again.
+func (v voice) stale() bool { return v.status == http.StatusGone }

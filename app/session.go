@@ -54,6 +54,7 @@ func (r *Refused) Error() string { return text.Printable(r.Text) }
 type Unknown struct {
 	Number uint64
 	Body   []byte
+	Sealed bool  // Redo seals it, too
 	Err    error // why it is not known
 
 	after uint64 // a block that was applied before the command was signed
@@ -77,7 +78,9 @@ func (s *Session) User() string { return hex.EncodeToString(s.key.Public().(ed25
 // more and more hosts until enough agree, or ctx ends. 64 commands can be under way, and others wait.
 //
 // There are three answers: done, [*Refused] and [*Unknown]. After any other error nothing was sent.
-func (s *Session) Do(ctx context.Context, body any) (Done, error) {
+func (s *Session) Do(ctx context.Context, body any) (Done, error) { return s.do(ctx, body, false) }
+
+func (s *Session) do(ctx context.Context, body any, sealed bool) (Done, error) {
 	data, err := bodyOf(body)
 	if err != nil {
 		return Done{}, err
@@ -92,8 +95,8 @@ func (s *Session) Do(ctx context.Context, body any) (Done, error) {
 		if err != nil {
 			return Done{}, notSent(err)
 		}
-		done, free, err := s.send(ctx, to, Unknown{Number: s.numbers.next(slot, time.Now()), Body: data, after: to.block}, false)
-		if _, refused := errors.AsType[*Refused](err); !s.numbers.skip(free, time.Now()) || !refused || tries == maxNumbers {
+		done, free, err := s.send(ctx, to, Unknown{Number: s.numbers.next(slot, time.Now()), Body: data, Sealed: sealed, after: to.block}, false)
+		if _, refused := errors.AsType[*Refused](err); !s.numbers.skip(free, time.Now()) || !refused || sealed || tries == maxNumbers {
 			return done, err
 		}
 	}
@@ -103,7 +106,7 @@ func (s *Session) Do(ctx context.Context, body any) (Done, error) {
 // another session of the user is faster.
 const maxNumbers = 8
 
-// Redo sends a command again whose fate is not known, of which it needs Number and Body. The command counts once, and
+// Redo sends a command again whose fate is not known, of which it needs Number, Body and Sealed. The command counts once, and
 // the answers are those of [Session.Do]. Hosts know the last 64 results of a user, and recent ones before these.
 func (s *Session) Redo(ctx context.Context, command *Unknown) (Done, error) {
 	c := *command
@@ -160,11 +163,34 @@ const maxBrief = 2 * MaxResult
 func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (done Done, free uint64, err error) {
 	r := s.request(http.MethodPost, fmt.Sprint("/commands?after=", c.after), maxBrief, meaningOfOutcome)
 	pause, sent := pace.Backoff{Min: 10 * time.Millisecond, Max: maxPause}, again
-	for ; ; r.round++ {
-		r.body = Sign(s.key, to.cluster, to.app, c.Number, c.Body)
+	fail := func(why error) error {
+		if !sent {
+			return notSent(why)
+		}
+		if c.Err = why; errors.As(why, new(*Refused)) { // of the key, which says nothing about the command
+			c.Err = errors.New(why.Error())
+		}
+		return &c
+	}
+	for sealings := 0; ; r.round++ {
+		if !c.Sealed {
+			r.body = Sign(s.key, to.cluster, to.app, c.Number, c.Body)
+		} else if r.sealed == nil {
+			if r.sealed, err = s.sealFor(ctx, c, sealings == 0 && !again); err != nil {
+				return done, 0, fail(err)
+			}
+			sealings++
+		}
 		h, ended := s.panel.poll(ctx, r)
 		again, sent = again || h.doubt, sent || h.reached > 0
-		if believed := h.believed(r.lenient && ended == nil, to.sure); believed != nil && !believed[0].forgotten() {
+		believed := h.believed(r.lenient && ended == nil, to.sure)
+		if c.Sealed && slices.ContainsFunc(h.voices, voice.stale) && (believed == nil || believed[0].stale()) {
+			if r.sealed, again = nil, true; sealings == maxSealings || pause.Wait(ctx) != nil {
+				return done, 0, fail(h.explain(ctx.Err(), r.needed))
+			}
+			continue
+		}
+		if believed != nil && !believed[0].forgotten() {
 			return s.conclude(believed, len(believed) >= r.needed, c, again)
 		}
 		again = sent
@@ -182,10 +208,7 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 				continue
 			}
 		}
-		if c.Err = h.explain(ended, r.needed); !sent {
-			return done, 0, notSent(c.Err)
-		}
-		return done, 0, &c
+		return done, 0, fail(h.explain(ended, r.needed))
 	}
 }
 

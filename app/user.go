@@ -51,8 +51,13 @@ func (p *program) do(ctx context.Context, args []string) error {
 	cluster := f.String("cluster", "", "sign only for the cluster with this `ID`, whatever hosts say")
 	number := f.Uint64("number", 0, "send the command with this `NUMBER` again, to find out what became of it")
 	preview := f.Bool("preview", false, "only print what the command would do")
+	sealed := f.Bool("sealed", false, "let no host or node read the command before its place in the log is final")
 	if err := parseFlags(f, args, 1); err != nil {
 		return err
+	}
+	if *sealed && *preview {
+		p.say("error", "a preview shows the command to the hosts, so -preview does not go with -sealed")
+		return errUsage
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -77,9 +82,9 @@ func (p *program) do(ctx context.Context, args []string) error {
 	case *preview:
 		done.Result, err = s.Preview(ctx, body)
 	case *number > 0:
-		done, err = s.Redo(ctx, &Unknown{Number: *number, Body: body})
+		done, err = s.Redo(ctx, &Unknown{Number: *number, Body: body, Sealed: *sealed})
 	default:
-		done, err = s.Do(ctx, body)
+		done, err = s.do(ctx, body, *sealed)
 	}
 	if unknown, ok := errors.AsType[*Unknown](err); ok {
 		return hinted{err, fmt.Sprintf("a new command could do it twice; to find out, run the same with -number %d", unknown.Number)}

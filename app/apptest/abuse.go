@@ -144,7 +144,7 @@ func (c *check) withLargeNumbers(command func(*rand.Rand) (string, any)) bool {
 		for _, at := range number.FindAllSubmatchIndex(plain.Body, maxCommands) {
 			for _, large := range []string{"5000000000", "-5000000000"} {
 				if body := slices.Concat(plain.Body[:at[2]], []byte(large), plain.Body[at[3]:]); len(body) <= app.MaxBody {
-					list = append(list, run.log.command(c.t, from, body))
+					list = append(list, run.log.like(c.t, plain, body))
 				}
 			}
 		}
@@ -184,7 +184,7 @@ func (c *check) withRepeats(command func(*rand.Rand) (string, any)) {
 		var list []app.Command
 		for range repeats {
 			for _, one := range cycle {
-				list = append(list, run.log.command(c.t, from, one.Body))
+				list = append(list, run.log.like(c.t, one, one.Body))
 			}
 		}
 		entries, futile := run.entries(), w.futile
@@ -203,6 +203,14 @@ func (c *check) withRepeats(command func(*rand.Rand) (string, any)) {
 			return
 		}
 	}
+}
+
+// like makes a command that has another body.
+func (l *ledger) like(t testing.TB, c app.Command, body []byte) app.Command {
+	t.Helper()
+	other := l.command(t, c.From, body)
+	other.Sealed = c.Sealed
+	return other
 }
 
 // entries counts those of the application.

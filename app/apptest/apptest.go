@@ -117,6 +117,10 @@ func newLedger() *ledger {
 
 func (l *ledger) command(t testing.TB, from string, body any) app.Command {
 	t.Helper()
+	hidden, isSealed := body.(sealed)
+	if isSealed {
+		body = hidden.body
+	}
 	var data []byte
 	switch b := body.(type) {
 	case []byte:
@@ -133,7 +137,7 @@ func (l *ledger) command(t testing.TB, from string, body any) app.Command {
 		t.Fatalf("no host takes a command of %d bytes from %q", len(data), from)
 	}
 	l.numbers[from]++
-	return app.Command{From: from, Number: l.numbers[from], Body: data}
+	return app.Command{From: from, Number: l.numbers[from], Body: data, Sealed: isSealed}
 }
 
 // blockTime is the time between two blocks.

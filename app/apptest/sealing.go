@@ -36,6 +36,11 @@ func Envelope(topic string, value []byte, owner string, text []byte) []byte {
 	return seal.To(Key(), seal.Statement{Topic: Name + "/" + topic, Value: value}, owner, text)
 }
 
+// Sealed wraps the body of a command, so that the application gets it with [app.Command].Sealed.
+func Sealed(body any) any { return sealed{body} }
+
+type sealed struct{ body any }
+
 func keyOf(context.Context, uint64) (*coin.PublicKey, error) { return Key(), nil }
 
 // certify ends a block with the certificates that a machine waits for, if they are to come now.
