@@ -3,6 +3,7 @@
 import { get } from "./api.js";
 import { byID, el } from "./dom.js";
 import { bytes, clock, count, fromBase64, hex, nodes, plural, readable, short } from "./format.js";
+import { contentOf, isShut, mark, reason } from "./sealed.js";
 
 const page = 20; // values shown at a time
 
@@ -86,8 +87,9 @@ function valueView(value, chosen) {
   return el("li", { class: chosen ? "chosen" : "" },
     el("span", { class: "place" }, `${value.block}.${value.index}`),
     value.type ? el("b", {}, value.type + " ") : null,
-    content(data),
-    el("span", { class: "quiet" }, `${bytes(data.length)}, id `, el("code", {}, value.id), " "),
+    mark(value),
+    isShut(value) ? el("i", { class: "content" }, reason(value.sealed)) : content(contentOf(value)),
+    el("span", { class: "quiet" }, `${bytes(data.length)}${value.sealed ? " in the log" : ""}, id `, el("code", {}, value.id), " "),
     el("button", { type: "button", class: "link", "aria-label": `check the proof of value ${value.block}.${value.index}`, click: () => check(value, said) }, "check the proof"),
     said);
 }
@@ -115,6 +117,7 @@ async function check(value, said) {
         el("li", {}, `the value is record ${c.record} of the batch with the BLAKE3 digest `, el("code", {}, short(c.batch))),
         el("li", {}, `the batch is under the Merkle root of block ${count(c.block)}, by ${plural(c.path, "hash", "hashes")} beside the path`),
         el("li", {}, "the block’s header ", el("code", {}, short(c.hash)), " is signed by f+1 nodes with the cluster’s key ", el("code", {}, short(c.key)))),
+      value.sealed === "open" ? el("p", {}, "The proof is of the sealed bytes. This node has opened them with the cluster’s signature ", el("code", {}, short(value.opening)), ".") : "",
       el("p", { class: "quiet" }, "This node made the proof and checked it, not the browser: it shows that what is on this node’s disk is what the cluster has certified. " +
         "If you do not trust this node, check elsewhere: ", el("code", {}, "abad proof " + value.id), " writes the proof, ", el("code", {}, "abad verify"), " reads it."));
   } catch (error) {

@@ -2,7 +2,8 @@
 
 import { get } from "./api.js";
 import { byID, el, keyed, text } from "./dom.js";
-import { bytes, count, fromBase64, plural, readable } from "./format.js";
+import { bytes, count, plural, readable } from "./format.js";
+import { contentOf, isShut, mark, reason } from "./sealed.js";
 
 const shown = 9; // values
 const letters = 120; // of a value
@@ -16,10 +17,10 @@ export async function look({ status, activity }, open) {
   if (empty || status.height === height) return;
   const from = start(activity.blocks);
   const values = from ? (await get(`/v1/log?from=${from}&limit=${shown}&records=true`)).values : [];
-  height = status.height;
-  const last = Math.max(height, values.at(-1)?.block ?? 0); // blocks may have come since the status
+  height = values.some((v) => v.sealed === "pending") ? -1 : status.height; // then they are read again
+  const last = Math.max(status.height, values.at(-1)?.block ?? 0); // blocks may have come since the status
   text(byID("log-note"), `${plural(last, "block")}, the same on every node`);
-  keyed(byID("log"), values.reverse(), (v) => `${v.block}.${v.index}`, (v) => row(v, open));
+  keyed(byID("log"), values.reverse(), (v) => `${v.block}.${v.index}${v.sealed === "pending" ? "?" : ""}`, (v) => row(v, open));
 }
 
 // start is the place from which on the newest values are.
@@ -34,9 +35,9 @@ function start(blocks) {
 }
 
 function row(v, open) {
-  const place = `${v.block}.${v.index}`, data = fromBase64(v.value), words = readable(data);
-  const what = words === null ? el("i", {}, bytes(data.length)) : words.length > letters ? words.slice(0, letters) + "…" : words;
+  const place = `${v.block}.${v.index}`, data = contentOf(v), words = readable(data);
+  const what = isShut(v) ? el("i", {}, reason(v.sealed)) : words === null ? el("i", {}, bytes(data.length)) : words.length > letters ? words.slice(0, letters) + "…" : words;
   return el("li", {}, el("button", { type: "button", class: "entry", click: () => open(place), title: "show this value" },
     el("span", { class: "place" }, count(v.block)),
-    el("span", { class: "what" }, v.type ? el("b", {}, v.type + " ") : null, what)));
+    el("span", { class: "what" }, v.type ? el("b", {}, v.type + " ") : null, mark(v), what)));
 }

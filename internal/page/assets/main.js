@@ -30,6 +30,7 @@ async function look() {
   try {
     known.status = await get("/v1/status");
     Object.assign(known, nodes.look(known.status, known.links));
+    submit.look(known.status);
     health.answered(known.status, nodes.verdict(known.status, known.wrong));
   } catch (error) {
     health.failed(error);
