@@ -424,3 +424,26 @@ func TestSealingAgain(t *testing.T) {
 		}
 	})
 }
+
+// A node that has forgotten a payload gives the receipt of the value that had the id first.
+func TestSealedWithAnothersReceipt(t *testing.T) {
+	c := newRenewable(t, 1)
+	other, err := c.client.Submit(t.Context(), []byte("first"))
+	node, wrong := url.Parse(c.urls[0])
+	if err := errors.Join(err, wrong); err != nil {
+		t.Fatal(err)
+	}
+	forward := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(node) }}
+	between := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/values" {
+			reply(w, http.StatusOK, other)
+		} else {
+			forward.ServeHTTP(w, r)
+		}
+	}))
+	host, _ := startHost(t, diary{}, Options{Node: client.Config{URL: between}})
+	value := seal.New(c.key(t), other.ID, nil)
+	if got := patiently(t, func() (*http.Response, error) { return http.Post(host+"/commands", "", bytes.NewReader(value)) }); !strings.HasPrefix(got, "410 ") {
+		t.Error(got)
+	}
+}
