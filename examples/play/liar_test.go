@@ -125,6 +125,7 @@ func front(t *testing.T, hosts []string, change func(host int, honest http.Handl
 		proxy, mux := liar.Proxy(address), http.NewServeMux()
 		mux.Handle("/", change(i, proxy))
 		mux.Handle("/web/", proxy)
+		mux.Handle("/page/", proxy)
 		mux.HandleFunc("/site", func(w http.ResponseWriter, _ *http.Request) { json.NewEncoder(w).Encode(site) })
 		mux.HandleFunc("/empty", func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, "<!doctype html>") })
 		server := httptest.NewUnstartedServer(mux)
@@ -175,6 +176,16 @@ func instead(honest http.Handler, end string, answer http.HandlerFunc) http.Hand
 		}
 		w.Header().Set("Access-Control-Allow-Origin", "*")
 		answer(w, r)
+	})
+}
+
+// replaced changes a text in a host's status.
+func replaced(honest http.Handler, old, by string) http.Handler {
+	return instead(honest, "/status", func(w http.ResponseWriter, r *http.Request) {
+		truth := httptest.NewRecorder()
+		honest.ServeHTTP(truth, r)
+		w.WriteHeader(truth.Code)
+		io.WriteString(w, strings.Replace(truth.Body.String(), old, by, 1))
 	})
 }
 
@@ -232,16 +243,40 @@ func TestModules(t *testing.T) {
 	})
 
 	t.Run("a false key", func(t *testing.T) {
-		p := front(t, hosts, first(func(honest http.Handler) http.Handler {
-			return instead(honest, "/status", func(w http.ResponseWriter, r *http.Request) {
-				truth := httptest.NewRecorder()
-				honest.ServeHTTP(truth, r)
-				io.WriteString(w, strings.Replace(truth.Body.String(), `"key":"`, `"key":"false`, 1))
-			})
-		}))
+		p := front(t, hosts, first(func(honest http.Handler) http.Handler { return replaced(honest, `"key":"`, `"key":"false`) }))
 		expect(t, p, `const word = async (host) => (await (await fetch(site.hosts[host] + "/sum/status")).json()).key;
 			return [(await sum.key()) === (await word(1)), (await word(0)).slice(0, 5)]`, "true,false")
 	})
+
+	t.Run("sealed", func(t *testing.T) {
+		p := front(t, hosts, first(func(honest http.Handler) http.Handler { return liar.New(honest, 1, liar.MadeUp) }))
+		added++
+		expect(t, p, `const real = window.fetch, sent = [];
+			window.fetch = (url, options) => (options.body && sent.push(options.body), real(url, options));
+			const { result } = await sum.send({ add: 1 }, me, { sealed: true });
+			const refused = await sum.send({ add: 10 }, me, { sealed: true }).catch((e) => e instanceof Refused && e.message);
+			const shut = sent.every((b) => /^abad.sealed/.test(new TextDecoder().decode(b))), ids = new Set(sent.map((b) => hex(b.subarray(22, 38))));
+			return [result.sum, refused, shut, ids.size === sent.length]`, fmt.Sprintf("%d,add 1 to 9,true,true", added))
+	})
+
+	for name, c := range map[string]struct{ rules, want string }{
+		"sealed under rules 0":      {"0", "Refused: sealed commands need rules 1"},
+		"sealed with a used number": {"1", "1 signed: the hosts do not take the number"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := front(t, hosts, func(_ int, honest http.Handler) http.Handler {
+				used := instead(honest, "/commands", func(w http.ResponseWriter, _ *http.Request) {
+					w.WriteHeader(http.StatusConflict)
+					io.WriteString(w, `{"error":"used","outcome":"refused","next":64}`)
+				})
+				return replaced(used, `"log_rules":1`, `"log_rules":`+c.rules)
+			})
+			expect(t, p, `const command = me.command.bind(me);
+				let signed = 0;
+				me.command = (...all) => (signed++, command(...all));
+				return sum.send({ add: 1 }, me, { sealed: true }).catch((e) => (signed ? signed + " signed: " + e.message : Promise.reject(e)))`, c.want)
+		})
+	}
 
 	t.Run("not known", func(t *testing.T) {
 		p := front(t, hosts, func(_ int, honest http.Handler) http.Handler { return honest })

@@ -1,7 +1,7 @@
 // The way to the hosts of an application. One host is one voice: a page believes what more hosts say than
 // may be faulty, so that an honest one is among them.
 
-import { me, Places } from "./keys.js";
+import { hex, me, Places } from "./keys.js";
 
 // site says where the hosts are, and which of them has served this page.
 export const site = await (await fetch(new URL("../site", import.meta.url), { cache: "no-store" })).json();
@@ -176,16 +176,16 @@ export class Application extends EventTarget {
   }
 
   // send has the cluster carry out a command, once. It returns {block, index, result}, or throws Refused or
-  // Unknown.
-  send(body, from = me) {
-    const outcome = from.slots.hold((slot) => this.#carryOut(body, from, slot));
+  // Unknown. If it is sealed, no host or node can read it before its place in the log is final.
+  send(body, from = me, { sealed = false } = {}) {
+    const outcome = from.slots.hold((slot) => this.#carryOut(body, from, slot, sealed));
     const wait = () => this.#inTime(outcome, new Unknown("it is not known yet whether this has counted, and it still may: do not repeat it, the page goes on asking", wait));
     return wait();
   }
 
   // insist is send without an end to its patience. It calls doubt with the Unknown while it waits.
-  async insist(body, doubt, from = me) {
-    for (let sent = this.send(body, from); ; ) {
+  async insist(body, doubt, from = me, options = {}) {
+    for (let sent = this.send(body, from, options); ; ) {
       try {
         return await sent;
       } catch (error) {
@@ -255,16 +255,28 @@ export class Application extends EventTarget {
   }
 
   // #carryOut returns or throws only when the command has ended, so that its slot is free.
-  async #carryOut(body, from, slot) {
+  async #carryOut(body, from, slot, sealed) {
     await (this.#begun ??= this.#begin());
+    const seal = sealed && (await this.#sealer());
     for (let tries = 1; ; tries++) {
       const path = this.#path("commands?after=" + this.seen);
       try {
-        return await this.#outcome(path, await from.command(this.cluster, this.name, body, slot));
+        const command = await from.command(this.cluster, this.name, body, slot);
+        return await this.#outcome(path, sealed ? () => seal(command) : command);
       } catch (error) {
-        if (!from.skip(error.next) || !(error instanceof Refused) || tries === 4) throw error;
+        // A sealed command whose number is refused has been read, so a second one would be no secret.
+        if (!from.skip(error.next) || !(error instanceof Refused) || sealed || tries === 4) throw error;
       }
     }
+  }
+
+  // #sealer returns what seals a command for one request. The key may have changed since the last, and a host
+  // that lies can give an id that it has seen to another value.
+  async #sealer() {
+    const { said } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && { fact: "rules", detail: body.rules >= 1 && body.log_rules >= 1 });
+    if (!said.detail) throw new Refused({ error: "sealed commands need rules 1 of the log and of the application" });
+    const { sealValue } = await import("../page/seal.js");
+    return async (command) => sealValue(await this.key(), hex(crypto.getRandomValues(new Uint8Array(16))), command);
   }
 
   // #begin finds out which cluster this is.
@@ -311,7 +323,8 @@ export class Application extends EventTarget {
   async #poll(path, claim, limit, options) {
     const over = new AbortController(), left = [...this.#order], first = left.slice(0, enough), open = new Map(), replies = [], voices = [];
     const hear = async (host) => {
-      const reply = await this.#get(host, path, limit, { ...options, signal: over.signal });
+      const body = typeof options?.body === "function" ? await options.body() : options?.body;
+      const reply = over.signal.aborted ? null : await this.#get(host, path, limit, { ...options, body, signal: over.signal });
       open.delete(host);
       if (!reply) return;
       replies.push(reply);
