@@ -200,6 +200,7 @@ const maxLag = 100
 func (w *world) newValue(born uint64) (v batch.Name) {
 	binary.BigEndian.PutUint64(v[:], born<<16)
 	binary.BigEndian.PutUint64(v[8:], uint64(len(w.values)))
+	w.sealValue(v)
 	w.values = append(w.values, v)
 	return v
 }

@@ -325,6 +325,7 @@ func (w *world) concluded() {
 			w.fail(Liveness, "every value ends in a block", "value %s is in none, and has not expired", short(v))
 		}
 	}
+	w.keptOpenings()
 	w.changed()
 	w.keptBatches()
 	w.keptReceipts()

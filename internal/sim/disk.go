@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"abad/batch"
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/replica"
@@ -17,6 +18,8 @@ type disk struct {
 
 	beacons map[uint64]bool // those that the node's host has needed
 	signed  map[uint64]bool // the eras whose beacons the node signed before it left them
+
+	openings map[batch.Name]bool // of sealed values
 
 	ended   bft.Ended        // the eras before the one in which the node is
 	numbers map[bft.Hash]int // the same map as the world's

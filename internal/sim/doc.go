@@ -24,7 +24,7 @@
 // order is random but fair. Then the events must run out, and all correct nodes must have
 // the same certified log with every value in it, at the place that its receipt names. The
 // applications beside them must have the randomness of each block. In some runs the nodes also
-// take one-shot decisions.
+// take one-shot decisions. In others the members and the key change, and values are sealed.
 //
 // Checkers (check*.go) look at every step. A failure has the name of its property, its
 // class ([Safety] or [Liveness]) and its seed, which reproduces it.

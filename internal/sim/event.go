@@ -28,10 +28,11 @@ const (
 	evAnswer                // the answer; ref is its index in world.answers
 	evHost                  // the host of a node reads on
 	evOver                  // a node goes over to the next era; ref is a peer that is there already, or -1
+	evUnseal                // the unsealer of a node goes on
 )
 
 func (k kind) String() string {
-	return [...]string{"message", "bytes", "position", "push", "pull", "wake", "sync", "seal", "certifier", "catch-up", "decision", "question", "answer", "host", "next era"}[k]
+	return [...]string{"message", "bytes", "position", "push", "pull", "wake", "sync", "seal", "certifier", "catch-up", "decision", "question", "answer", "host", "next era", "unseal"}[k]
 }
 
 // event is something that can happen next. If from equals to, it is a node's own event.

@@ -125,6 +125,7 @@ func (w *world) attach(at, to bft.ID) {
 	}
 	n.input(ledger.Link{Peer: n.place(to), Up: true})
 	n.hearPosition(to, w.nodes[to].position())
+	n.unsealSoon()
 	n.step()
 }
 
@@ -173,7 +174,7 @@ func (n *node) halt() {
 	n.life++
 	n.writing, n.waking, n.following, n.begun, n.decided, n.leaving = false, false, false, false, false, false
 	n.resting, n.sealing, n.host.reading = false, false, false
-	n.inbox, n.spoken, n.wants = nil, nil, bft.Hash{}
+	n.inbox, n.spoken, n.wants, n.unsealer = nil, nil, bft.Hash{}, unsealer{}
 	n.out.clear()
 	n.w.remark("node %d crashes with %d blocks on disk", n.id, n.disk.height())
 }
@@ -203,6 +204,7 @@ func (n *node) restart() {
 	n.restoreQuestions()
 	n.replay()
 	n.out.released = n.disk.certified
+	n.unsealSoon()
 	n.takePart()
 	for id := range n.peers {
 		n.w.connect(n.id, bft.ID(id))
@@ -225,7 +227,6 @@ func (n *node) restoreBlocks() {
 		c := n.disk.blocks[h-1]
 		n.sound(n.r.Restore(c.Block, slices.Concat(c.Values, c.Carried), h <= n.disk.certified), "restoring block %d", h)
 	}
-	n.r.Unsealed(n.now(), height)
 	n.disk.certified = max(n.disk.certified, n.m.CertifiedHeight()) // the end of an era proves its blocks
 	n.w.sameState(n)
 }

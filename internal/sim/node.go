@@ -34,6 +34,7 @@ type node struct {
 	inbox   []event                      // what waits for that
 
 	host      host
+	unsealer  unsealer
 	ahead     time.Duration // how far this node's time is ahead of the run's
 	wake      time.Time     // when the replica wants to be called again
 	waking    bool          // evWake is on its way
@@ -159,7 +160,6 @@ func (n *node) ready() replica.Ready {
 func (n *node) committed(blocks []replica.Block) {
 	for i, b := range blocks {
 		n.w.committed(n, b.Committed, n.disk.height()-uint64(len(blocks)-i-1))
-		n.r.Unsealed(n.now(), b.Block.Header.Epoch)
 	}
 }
 
@@ -196,6 +196,9 @@ func (n *node) carryOut() {
 	n.disk.recall(out.Past)
 	n.committed(n.disk.persist(out.Blocks, out.Journal, len(out.Blocks)+len(out.Journal)))
 	n.disk.votes = append(n.disk.votes, out.Votes...)
+	if len(out.Blocks) > 0 {
+		n.unsealSoon()
+	}
 	archived := n.archive()
 	if n.news = n.news || len(out.Blocks) > 0; archived || out.Announce || n.news && len(out.Messages)+len(out.Decisions) > 0 {
 		n.announce()

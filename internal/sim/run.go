@@ -141,21 +141,23 @@ type Result struct {
 
 // Stats counts what happened in a run.
 type Stats struct {
-	Steps    int
-	Messages int // between nodes
-	Blocks   uint64
-	Values   int
-	Epochs   int // opened by a correct node
-	Crashes  int
-	Lost     int // disks
-	Blames   int // faults of faulty nodes that correct nodes found
-	Joined   int // new members that have begun
-	Away     int // times that a member has missed a whole era
-	Adopted  int // blocks that nodes took from peers, with a certificate
-	Coins    int // random rounds in which a correct node sent its share
-	Rounds   int // the highest round of any agreement
-	Outages  int // partitions with all epochs open
-	Healing  int // the most message delays from the end of one until the next receipt
+	Steps     int
+	Messages  int // between nodes
+	Blocks    uint64
+	Values    int
+	Epochs    int // opened by a correct node
+	Crashes   int
+	Lost      int // disks
+	Blames    int // faults of faulty nodes that correct nodes found
+	Joined    int // new members that have begun
+	Away      int // times that a member has missed a whole era
+	Openings  int // of sealed values, that correct nodes have stored
+	Inherited int // those of them that only a peer could give, because the key had changed
+	Adopted   int // blocks that nodes took from peers, with a certificate
+	Coins     int // random rounds in which a correct node sent its share
+	Rounds    int // the highest round of any agreement
+	Outages   int // partitions with all epochs open
+	Healing   int // the most message delays from the end of one until the next receipt
 }
 
 // Run runs one seed. An error is about the options. What went wrong in the run is in
@@ -324,6 +326,8 @@ func (t *Total) add(r Result) {
 	t.Lost += r.Lost
 	t.Joined += r.Joined
 	t.Away += r.Away
+	t.Openings += r.Openings
+	t.Inherited += r.Inherited
 	t.Blames += r.Blames
 	t.Adopted += r.Adopted
 	t.Coins += r.Coins

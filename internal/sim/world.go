@@ -45,7 +45,8 @@ type world struct {
 
 	batches []bundle
 	numbers map[bft.Hash]int
-	values  []batch.Name // all values that clients have made
+	values  []batch.Name          // all values that clients have made
+	sealed  map[batch.Name]uint64 // the era to whose key a value is sealed
 	client  client
 
 	step     int
@@ -78,7 +79,7 @@ func newWorld(o Options, msgs *letters) *world {
 	n := len(p.liars)
 	w := &world{
 		plan: p, dice: d, seed: o.Seed, n: n, msgs: msgs, gens: make([]uint16, n*n), numbers: map[bft.Hash]int{},
-		cluster: bft.Hash{1}, roster: bft.Hash{2},
+		cluster: bft.Hash{1}, roster: bft.Hash{2}, sealed: map[batch.Name]uint64{},
 		durable: len(p.disturb) > 0,
 	}
 	w.faults.queue = slices.Clone(p.disturb)
@@ -225,6 +226,8 @@ func (w *world) deliver(e event) {
 		return
 	case evOver:
 		n.goOver(e.ref)
+	case evUnseal:
+		n.unseal()
 	case evDecision:
 		n.hearDecision(from, w.words[e.ref])
 	case evQuestion:
