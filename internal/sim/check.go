@@ -169,7 +169,7 @@ func (w *world) validBlock(n *node, c ledger.Committed) {
 		}
 	}
 	for _, v := range c.Values {
-		if before, twice := f.values[v]; twice && (f.dated(v, before) || f.remembered(before, int(h.Epoch)-1)) {
+		if before, twice := f.values[v]; twice && (f.dated(v, before) && !f.rushed(v, c.Block.Wall()) || f.remembered(before, int(h.Epoch)-1)) {
 			w.fail(Safety, "integrity", "value %s is in blocks %d and %d", short(v), before, h.Epoch)
 		}
 		f.values[v] = h.Epoch
@@ -186,6 +186,12 @@ func (w *world) validBlock(n *node, c ledger.Committed) {
 // Its id must have a time that can come from a clock. If the log cannot tell, that clock must have been right.
 func (f *facts) dated(v batch.Name, block uint64) bool {
 	return f.clocked(v, f.log[block-1].wall) && (f.w.plan.takesEarly() || v.Birth() != 0 && f.owed[v])
+}
+
+// rushed reports whether the log may have forgotten a value that is too new to be refused. Clocks that jump ahead
+// make all blocks seem old, so only the limit of blocks keeps it. A real log has not so many in a few seconds.
+func (f *facts) rushed(v batch.Name, now uint64) bool {
+	return f.w.plan.ahead && v.Birth()+ledger.MemorySpan > now+ledger.MaxSkew
 }
 
 // clocked reports whether the time in an id can come from a clock. The newest rules take others for chance.
