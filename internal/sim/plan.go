@@ -133,7 +133,7 @@ func draw(o Options, d *dice) *plan {
 		p.steps += p.eras * 2 * p.window * epochEvents(n)
 		p.behind = p.changes.below(4 * p.window)
 		p.drawJoiners(o)
-		p.lagging = draws(p.changes, len(p.liars), pick(p.changes, 0, 2, 2, 1))
+		p.lagging = draws(p.changes, len(p.liars), pick(p.changes, 0, 0, 0, 0, 2, 1)) // mostly none: while they lag, all get the last block
 	}
 	return p
 }
@@ -161,6 +161,9 @@ func (p *plan) drawJoiners(o Options) {
 	for range p.eras - 1 {
 		if d.flip() {
 			p.disturb = append(p.disturb, disturbance{after: 1 + d.below(epochEvents(n)), torn: d.flip(), does: stopsAll, at: pick(d, endKnown, endHere, endHere, endProved)})
+		}
+		if at := d.below(n); d.flip() { // a member sleeps through the end
+			p.disturb = append(p.disturb, disturbance{node: at, peer: at, after: 2 * p.window * epochEvents(n), at: endKnown})
 		}
 	}
 	for id := n; id < min(n+2+2*p.quorum.Faulty(), bft.MaxNodes); id++ {

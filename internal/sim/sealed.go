@@ -40,15 +40,15 @@ func (n *node) unsealSoon() {
 	}
 }
 
-// unseal goes on up to the first value that has to wait. A faulty node opens nothing. It claims that it has, or
-// never does if it is silent.
+// unseal goes on up to the first value that has to wait. A faulty node opens nothing. It claims that it has, but
+// half of the silent ones never do.
 func (n *node) unseal() {
 	u := &n.unsealer
 	u.soon = false
 	for u.height < n.disk.height() && (!n.correct() || n.openBlock(n.disk.blocks[u.height].Block)) {
 		u.height++
 	}
-	if n.correct() || !n.liar.mute {
+	if n.correct() || !n.liar.mute || !n.liar.quits {
 		before := n.position()
 		n.r.Unsealed(n.now(), u.height)
 		n.news = n.news || n.position() != before

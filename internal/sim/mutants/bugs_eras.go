@@ -43,7 +43,7 @@ var eraBugs = []Bug{
 		Patches: patch("ledger/ledger.go", "		muted: cfg.Ended.Last().Height,\n", ""),
 	},
 	{
-		Name: "last-at-one", Says: "a node signs the last block of an era although only a member that leaves may have it", Eras: 3, Seeds: 20000,
+		Name: "last-at-one", Says: "a node signs the last block of an era although only a member that leaves may have it", Eras: 3,
 		Patches: patch(endFile, "return having >= r.quorum.Wait()", "return true"),
 	},
 	{
