@@ -33,7 +33,7 @@ type plan struct {
 	eras      int       // how many follow each other
 	outages   int       // for that adversary
 	behind    int       // how many blocks the hosts are behind
-	lagging   []bool    // by node: its unsealer works only when nothing else can happen
+	lagging   bool      // the unsealers of members that stay work only when nothing else can happen
 	changes   *dice     // for these; other runs stay as they are
 	rules     bft.Rules // of the first era
 	drifts    []drift
@@ -133,7 +133,7 @@ func draw(o Options, d *dice) *plan {
 		p.steps += p.eras * 2 * p.window * epochEvents(n)
 		p.behind = p.changes.below(4 * p.window)
 		p.drawJoiners(o)
-		p.lagging = draws(p.changes, len(p.liars), pick(p.changes, 0, 0, 0, 0, 2, 1)) // mostly none: while they lag, all get the last block
+		p.lagging = p.changes.oneIn(3) // not more often: meanwhile all get the last block
 	}
 	return p
 }

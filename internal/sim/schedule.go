@@ -98,7 +98,7 @@ func (s *scheduler) lane(e *event) uint8 {
 	switch {
 	case e.kind == evFollow:
 		return s.asking
-	case e.kind == evUnseal && s.name != fair && s.w.plan.lagging[e.to]:
+	case e.kind == evUnseal && s.name != fair && s.w.nodes[e.to].lags():
 		return lanes - 1
 	case e.from == e.to:
 		return s.hints

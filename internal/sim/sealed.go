@@ -40,6 +40,13 @@ func (n *node) unsealSoon() {
 	}
 }
 
+// lags reports whether the adversary holds the node's unsealer back. It does most harm if only members that leave
+// have the openings.
+func (n *node) lags() bool {
+	next := n.era().next
+	return n.w.plan.lagging && n.correct() && (len(next) == 0 || next[0].places[n.id] >= 0)
+}
+
 // unseal goes on up to the first value that has to wait. A faulty node opens nothing. It claims that it has, but
 // half of the silent ones never do.
 func (n *node) unseal() {
