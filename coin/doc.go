@@ -1,5 +1,5 @@
 // Package coin is the common coin, and the threshold signatures behind it. The
-// signatures also certify blocks and decisions.
+// signatures also certify blocks and decisions, and decrypt ([PublicKey.Encapsulate]).
 //
 // A cluster has one BLS key on the curve BLS12-381, and nobody knows its secret half. It
 // is shared among the n nodes with a polynomial (Shamir), either by a trusted dealer

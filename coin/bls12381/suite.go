@@ -15,9 +15,8 @@
 // [Sum], decoding without the subgroup check ([PointG1.UnmarshalOnCurve]), and pairings
 // with a prepared key ([Prepare]).
 //
-// Scalar multiplication is not constant time. A node multiplies by its secret a few
-// times a second at most, behind a network, and peers can choose the point only as the
-// hash of a message.
+// Scalar multiplication is not constant time. A node always multiplies by the same secret,
+// behind a network, and others can choose the point only as the hash of a message.
 package bls12381
 
 import (
