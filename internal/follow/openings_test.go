@@ -1,10 +1,12 @@
 package follow
 
 import (
+	"context"
 	"encoding/hex"
 	"encoding/json"
 	"net/http"
 	"testing"
+	"time"
 
 	"abad/api"
 	"abad/client"
@@ -66,7 +68,9 @@ func TestOpenings(t *testing.T) {
 func streamed(t *testing.T, from *client.Client, prefix string, n int) {
 	t.Helper()
 	want := texts(prefix, n)
-	for e, err := range from.Stream(t.Context(), api.Position{}) {
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	for e, err := range from.Stream(ctx, api.Position{}) {
 		if err != nil || e.Sealed != api.SealedOpen || string(e.Text) != want[0] {
 			t.Fatalf("%q %q, %v; want %q", e.Sealed, e.Text, err, want[0])
 		}

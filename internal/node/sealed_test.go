@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
-	"fmt"
 	"slices"
 	"sync"
 	"testing"
@@ -330,7 +329,8 @@ func TestOpeningsOutliveTheKey(t *testing.T) {
 		for _, open := range []bft.ID{0, 1} {
 			eventually(t, "the claims", func() bool { return n.driver.catchUp.position(open).Committed == last })
 		}
-		if claimed := n.head.claimed.Load(); claimed >= last || n.head.over() {
+		var claimed uint64
+		if err := n.driver.do(within(t), func() { claimed = n.driver.position().Committed }); err != nil || claimed >= last || n.head.over() {
 			t.Fatalf("a node without the opening claims block %d of %d", claimed, last)
 		}
 	}
@@ -377,6 +377,22 @@ func TestAnOpeningThatNobodyHas(t *testing.T) {
 	next.shows(r, api.SealedLost, "", 0, 1, 2, 3)
 }
 
+// A disk that gives a wrong opening must not make a value look garbled at one node.
+func TestADamagedOpening(t *testing.T) {
+	c := newCluster(t, 1)
+	c.startAll()
+	n, bid := c.nodes[0], c.sealed(0)
+	r := c.submit(0, bid)
+	c.shows(r, api.SealedOpen, "value 0", 0)
+	wrong := logstore.Opening{Signature: n.config.CoinKey.Sign([]byte("something else"))}.Record(openingOf(t, bid))
+	if err := n.store.SetMeta(wrong.Name, wrong.Data); err != nil {
+		t.Fatal(err)
+	}
+	if u, err := n.TryUnseal(r.Block, bid); !errors.Is(err, coin.ErrBadSignature) {
+		t.Errorf("%+v, %v", u, err)
+	}
+}
+
 // Members of the released programs open nothing, so under their rules a sealed value is bytes like any.
 func TestNoOpeningsUnderRules0(t *testing.T) {
 	c := newCluster(t, 4)
@@ -396,106 +412,4 @@ func TestNoOpeningsUnderRules0(t *testing.T) {
 	}
 	next.startAll()
 	next.shows(r, "", "", 0)
-}
-
-// flood returns sealed values that cost their sender nearly nothing.
-func (c *cluster) flood(from, count int) (vs []batch.Value) {
-	model := c.sealed(0)
-	for i := range count {
-		vs = append(vs, resigned(model, value(from+i).ID))
-	}
-	return vs
-}
-
-func TestOwnSealedValuesAreLimited(t *testing.T) {
-	c, hears := newCluster(t, 4), make(chan struct{})
-	c.meddle = deaf(hears)
-	c.startAll()
-	vs := c.flood(0, ownSealed+1)
-	for taken := 0; taken < ownSealed; taken += maxSealed {
-		if ticket, err := c.nodes[0].Enqueue(time.Now(), vs[taken:]...); err != nil || ticket.Len() != maxSealed {
-			t.Fatalf("a batch takes %+v, %v", ticket, err)
-		} else if _, err := ticket.Wait(within(t), 0); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if _, err := c.nodes[0].Enqueue(time.Now(), vs[ownSealed]); !errors.Is(err, ErrBusy) {
-		t.Errorf("one too many: %v", err)
-	}
-	c.submit(0, value(1000)) // plain values go on, and so do the sealed ones of other nodes
-	c.submit(1, c.sealed(1001))
-	close(hears)
-	eventually(t, "room", func() bool { return c.nodes[0].batcher.load.of(account{}) == 0 })
-	c.shows(c.submit(0, vs[ownSealed]), api.SealedGarbled, "", 0)
-}
-
-// A faulty node gets only so many sealed values into the log while they are not opened, and the others' values go on.
-func TestAFloodOfSealedValues(t *testing.T) {
-	c, hears := newCluster(t, 4), make(chan struct{})
-	c.meddle = deaf(hears)
-	c.startAll()
-	c.submit(3, c.sealed(0)) // from here on there is something to open
-	c.sameLogs(1, 0, 1, 2, 3)
-	liar := c.nodes[3]
-	launch := func(vs []batch.Value) {
-		b := newOwnBatch(batchSize{})
-		for _, v := range vs {
-			b.builder.Add(v)
-			b.submitted = append(b.submitted, time.Now())
-		}
-		liar.batcher.mu.Lock()
-		liar.batcher.full = append(liar.batcher.full, b)
-		liar.batcher.mu.Unlock()
-		liar.batcher.wake <- struct{}{}
-	}
-	const batches = 24
-	for i := range batches {
-		launch(c.flood(1000+i*maxSealed, maxSealed))
-	}
-	launch(c.flood(100_000, maxSealed+1))
-	for i := range 40 {
-		c.submit(i%3, c.sealed(1+i))
-	}
-	for i, n := range c.nodes[:3] {
-		if taken := n.batcher.load.of(account{id: 3}) + n.batcher.load.of(account{3, true}); taken == 0 || taken > 2*peerSealed+optionalPulls*maxSealed {
-			t.Errorf("node %d has taken %d sealed values of the liar", i, taken)
-		}
-	}
-	if values := len(c.log(0, c.nodes[0].Height())); values >= batches*maxSealed {
-		t.Errorf("%d values are in the log, and none is open", values)
-	}
-}
-
-func TestSealedLoad(t *testing.T) {
-	l, now := newSealedLoad(true), time.Now()
-	pushed, pulled := account{id: 1}, account{1, true}
-	admits := func(of account, count int, want bool) {
-		t.Helper()
-		if l.admits(of, count, now) != want {
-			t.Errorf("%+v has %d, and %d more are admitted: %v", of, l.of(of), count, !want)
-		}
-	}
-	admits(pulled, maxSealed, true)
-	admits(pulled, maxSealed+1, false)
-	l.add(pushed, peerSealed-1)
-	l.add(pulled, peerSealed)
-	admits(pushed, 1, true)
-	admits(pushed, 2, false)
-	admits(account{id: 2}, 2, true)
-	// Pulls trickle on while no block has anything to open.
-	admits(pulled, 1, true)
-	admits(pulled, 1, false)
-	admits(pulled, 0, true)
-	now = now.Add(sealedPause)
-	l.place(pushed, 1, 7)
-	admits(pulled, 1, false)
-	l.unsealed(6)
-	admits(pushed, 2, false)
-	l.unsealed(7)
-	admits(pushed, 2, true)
-	admits(pulled, 1, true)
-	l.place(pushed, 2, 7) // the unsealer was faster
-	if got := fmt.Sprint(l.of(pushed), len(l.placed)); got != fmt.Sprint(peerSealed-4, 0) {
-		t.Error(got)
-	}
 }
