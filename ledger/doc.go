@@ -33,7 +33,8 @@
 // A header lists this node's own batches that are in no block, unless an earlier header
 // of this node still may bring them in. It also lists orphans: batches of other nodes
 // that [OrphanAge] blocks have left out. So a batch survives a slow author. If the author is
-// linked, only a few epochs list its orphans ([AbsentAge], [PresentAge]).
+// linked, only a few epochs list its orphans ([AbsentAge], [PresentAge]). Orphans with sealed values
+// come a few at a time ([MaxSealedOrphans]).
 //
 // # What a block contains
 //

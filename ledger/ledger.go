@@ -61,6 +61,7 @@ type Hold struct {
 	Digest bft.Hash
 	Author bft.ID
 	Values []batch.Name
+	Sealed int // how many of them are sealed, see [MaxSealedOrphans]
 }
 
 // Link says whether a peer seems to be reachable.

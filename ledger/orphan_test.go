@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"slices"
 	"testing"
 
 	"abad/bft"
@@ -61,5 +62,26 @@ func TestListedByItsMaker(t *testing.T) {
 	m.hold(&s, Hold{Digest: bft.Hash{1}, Author: 3})
 	if m.listedBy(&s, 1, Header{Batches: []bft.Hash{{1}}}); len(s.Out) > 0 {
 		t.Errorf("a batch that another node lists: %v", s.Out)
+	}
+}
+
+func TestSealedOrphansComeAFewAtATime(t *testing.T) {
+	q, err := bft.NewQuorum(4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	m := New(Config{Quorum: q})
+	for i, b := range []Hold{{Author: 0, Sealed: 999}, {Author: 3, Sealed: MaxSealedOrphans - 1}, {Author: 3, Sealed: 2}, {Author: 2, Sealed: 1}, {Author: 2, Sealed: 1}, {Author: 3}} {
+		b.Digest = bft.Hash{byte(i)}
+		m.hold(new(Step), b)
+	}
+	m.height, m.certified = OrphanAge, OrphanAge
+	first := m.propose(m.height + 1)
+	if want := []bft.Hash{{0}, {1}, {3}, {5}}; !slices.Equal(first.Batches, want) {
+		t.Errorf("the first header lists %v", first.Batches)
+	}
+	m.proposed(m.epoch(m.height+1), first)
+	if second := m.propose(m.height + 2); len(second.Batches) > 0 {
+		t.Errorf("beside the first header, the second lists %v", second.Batches)
 	}
 }

@@ -41,16 +41,29 @@ func (m *Machine) open(s *Step) bool {
 // grows reports whether a silent node waits for an epoch.
 func (m *Machine) grows(next uint64) bool { return next == m.height+1 && next <= m.needed }
 
+// MaxSealedOrphans is how many sealed values the orphans in a node's open headers have at most. Peers take only so many
+// of these from each node, because they are costly, and must never have to refuse a correct header for that.
+const MaxSealedOrphans = 256
+
 // propose returns this node's header for an epoch.
 func (m *Machine) propose(epoch uint64) Header {
 	h := Header{Time: min(m.now, MaxTime), Next: m.headerNext()}
+	room := MaxSealedOrphans
+	for _, b := range m.pool.waiting {
+		if b.sealed > 0 && b.author != m.cfg.Self && m.listed(m.cfg.Self, b.digest) {
+			room -= b.sealed
+		}
+	}
 	for _, b := range m.pool.waiting {
 		if len(h.Batches) == MaxListed {
 			break
 		}
-		ours := b.author == m.cfg.Self || m.orphaned(b) && m.adopts(b.author, epoch)
+		orphan := b.author != m.cfg.Self
+		ours := !orphan || m.orphaned(b) && m.adopts(b.author, epoch) && b.sealed <= max(room, 0)
 		if ours && !m.listed(m.cfg.Self, b.digest) {
-			h.Batches = append(h.Batches, b.digest)
+			if h.Batches = append(h.Batches, b.digest); orphan {
+				room -= b.sealed
+			}
 		}
 	}
 	return h
@@ -159,6 +172,7 @@ type held struct {
 	digest bft.Hash
 	author bft.ID
 	values []batch.Name
+	sealed int
 	since  uint64 // the height when it arrived
 }
 
@@ -216,7 +230,7 @@ func (m *Machine) hold(s *Step, in Hold) {
 	if m.here(in.Digest) {
 		return
 	}
-	h := &held{digest: in.Digest, author: in.Author, values: in.Values, since: m.height}
+	h := &held{digest: in.Digest, author: in.Author, values: in.Values, sealed: in.Sealed, since: m.height}
 	m.pool.held[in.Digest] = h
 	m.pool.waiting = append(m.pool.waiting, h)
 	m.pool.changed = true

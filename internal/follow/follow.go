@@ -101,7 +101,7 @@ func New(conf Config) (*Follower, error) {
 		err = fmt.Errorf("%w: the log was reopened, and this copy has blocks that it dropped; begin with another directory", err)
 	}
 	if err == nil {
-		f.unsealer, err = f.newUnsealer()
+		f.unsealer, err = unseal.New(f.unsealing())
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())

@@ -14,22 +14,24 @@ import (
 // that brings their block here, unless it is behind.
 const openingHedge = 250 * time.Millisecond
 
-func (f *Follower) newUnsealer() (*unseal.Unsealer, error) {
-	return unseal.New(unseal.Config{
+// unsealing ties the unsealer to the follower's peers.
+func (f *Follower) unsealing() unseal.Config {
+	return unseal.Config{
 		Reader: f.Reader, Store: f.store, Keys: f.conf.Keys, Log: f.conf.Log,
 		Peers: f.peers, Ask: f.askOpenings, Hedge: openingHedge,
-		Plain: func(bft.Hash) bool { return false },
+		Witnesses: max(len(f.peers), f.conf.Quorum.Amplify()), // members say so only when all have
+		Plain:     func(bft.Hash) bool { return false },
 		Lied: func(peer bft.ID, why error) {
 			if f.view.failed(peer, why, true) {
 				f.conf.Log.Warn("a node gives us wrong openings", "peer", f.conf.Peers[peer].Name, "err", why)
 			}
 		},
-		Passed: func(_ context.Context, _ uint64, stored bool) {
-			if stored {
+		Passed: func(_ context.Context, _ uint64, opened int) {
+			if opened > 0 {
 				f.changed.Signal()
 			}
 		},
-	})
+	}
 }
 
 func (f *Follower) askOpenings(ctx context.Context, peer bft.ID, names []logstore.OpeningName) (answers []unseal.Answer, err error) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/bft"
 	"abad/client"
 	"abad/internal/server/apitest"
 	"abad/seal"
@@ -76,6 +77,17 @@ func streamed(t *testing.T, from *client.Client, prefix string, n int) {
 		}
 		if want = want[1:]; len(want) == 0 {
 			return
+		}
+	}
+}
+
+// One node's word does not make an opening lost, even if the follower knows no other.
+func TestOneNodeCannotLoseAnOpening(t *testing.T) {
+	c := apitest.StartCluster(t, 4, nil)
+	for peers, want := range map[int]int{1: 2, 2: 2, 4: 4} {
+		f := Follower{conf: config(t, c), peers: make([]bft.ID, peers)}
+		if got := f.unsealing().Witnesses; got != want {
+			t.Errorf("of %d peers, %d have to say so", peers, got)
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"abad/bft"
 	"abad/internal/pace"
 	"abad/ledger"
+	"abad/seal"
 )
 
 // batcher collects the values of this node's clients into batches. A batch is sealed when it is
@@ -108,7 +109,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		b.open.builder.Add(v)
 		b.open.submitted = append(b.open.submitted, came)
 		b.queued += sizeInBatch(v)
-		if b.load.counted(v.Payload) {
+		if seal.Is(v.Payload) {
 			b.open.secrets++
 			b.load.add(b.self, 1)
 		}
@@ -131,7 +132,7 @@ func (b *batcher) check(v batch.Value) error {
 		return ErrStopped
 	case b.tooOld(v.ID.Birth()):
 		return expiredError(v.ID.Birth())
-	case b.queued+sizeInBatch(v) > b.limit(), b.load.counted(v.Payload) && b.load.of(b.self) >= ownSealed:
+	case b.queued+sizeInBatch(v) > b.limit(), seal.Is(v.Payload) && b.load.of(b.self) >= ownSealed:
 		return ErrBusy
 	}
 	return nil
@@ -162,7 +163,7 @@ func formatMillis(ms uint64) string {
 
 // fits reports whether the open batch has room for a value.
 func (b *batcher) fits(v batch.Value) bool {
-	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && (b.open.secrets < maxSealed || !b.load.counted(v.Payload))
+	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && (b.open.secrets < maxSealed || !seal.Is(v.Payload))
 }
 
 // limit is how many bytes of own values may wait. It is half of what peers hold for us, so they

@@ -25,7 +25,7 @@
 //	decider            decider.go       stores one-shot decisions
 //	agreer             agreements.go    reads proposals from the log
 //	attester           attester.go      asks peers what they say on a topic
-//	sealedLoad         sealed.go        limits the sealed values of each author, which package unseal opens
+//	sealedLoad         sealedload.go    limits the sealed values of each author; package unseal opens them (sealed.go)
 //
 // past.go has what a node does if it is new or has lost its store, and era.go the end of an era and the
 // beginning of the next. Package logstore reads and proves the stored log.

@@ -276,12 +276,13 @@ func (d *driver) restore() error {
 		if !d.quorum.Valid(p.Author) { // it is ownBatches, or was a member once
 			p.Author = d.self
 		}
-		sealed := d.intake.sealed.count(data)
-		if sealed > maxSealed { // a liar's, from an era with rules 0; peers would vouch for no header that lists it
+		sealed := countSealed(data)
+		if d.intake.sealed.never(sealed) { // from an era with rules 0, and by no node of this release
+			d.log.Warn("a waiting batch has too many sealed values for any block, and is left out", "batch", p.Digest.Short())
 			continue
 		}
 		d.intake.charge(p.Digest, pendingBatch{account: account{id: p.Author}, size: int64(p.Size), sealed: sealed, listed: true}) // as far as is known
-		d.input(ledger.Hold{Digest: p.Digest, Author: p.Author, Values: names})
+		d.input(ledger.Hold{Digest: p.Digest, Author: p.Author, Values: names, Sealed: sealed})
 	}
 	if err := d.decider.restore(); err != nil {
 		return err

@@ -224,8 +224,8 @@ func (f *fetcher) pull(ctx context.Context, w want) bool {
 		for {
 			select {
 			case err := <-answers:
-				if err == nil {
-					return true
+				if err == nil || errors.Is(err, errSealed) { // the others have the same batch
+					return err == nil
 				}
 				waiting--
 				break waits

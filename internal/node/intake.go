@@ -118,7 +118,7 @@ func (in *intake) accept(ctx context.Context, from account, digest bft.Hash, dat
 
 // admits reports whether there is room for the sealed values of a checked batch. If not, it is pulled when a header lists it.
 func (in *intake) admits(from account, data []byte) bool {
-	return in.sealed.admits(from, in.sealed.count(data), time.Now())
+	return in.sealed.admits(from, countSealed(data), time.Now())
 }
 
 // deliver takes in a checked batch. The driver writes small batches together with its next messages.
@@ -140,8 +140,9 @@ func (in *intake) deliver(ctx context.Context, from account, digest bft.Hash, da
 func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []batch.Name) queuedBatch {
 	in.plain.examine(digest, data)
 	stored := in.store.QueueBatch(digest, from.id, data)
-	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: in.sealed.count(data)})
-	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names}}, stored}
+	sealed := countSealed(data)
+	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: sealed})
+	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed}}, stored}
 }
 
 // queuedBatch is a batch on its way to disk. Messages that depend on it wait until it is stored.

@@ -8,6 +8,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/pace"
 )
 
 // flood returns sealed values that cost their sender nearly nothing.
@@ -94,21 +95,74 @@ func TestSealedLoad(t *testing.T) {
 	admits(pushed, 1, true)
 	admits(pushed, 2, false)
 	admits(account{id: 2}, 2, true)
-	// Pulls trickle on while no block has anything to open.
-	admits(pulled, 1, true)
+	// Pulls trickle on while no block has anything to open, however small their batches are.
+	for range trickleRate/4 + 1 {
+		admits(pulled, 1, true)
+	}
 	admits(pulled, 1, false)
 	admits(pulled, 0, true)
-	now = now.Add(sealedPause)
+	now = now.Add(time.Second)
 	l.place(pushed, 1, 7)
 	admits(pulled, 1, false)
-	l.unsealed(6)
+	l.unsealed(6, 0)
 	admits(pushed, 2, false)
-	l.unsealed(7)
+	l.unsealed(7, 0)
 	admits(pushed, 2, true)
 	admits(pulled, 1, true)
 	l.place(pushed, 2, 7) // the unsealer was faster
 	if got := fmt.Sprint(l.of(pushed), len(l.placed)); got != fmt.Sprint(peerSealed-4, 0) {
 		t.Error(got)
+	}
+	// A node that is far behind makes room as fast as it works, and one that is not counts no opening twice.
+	l.place(pushed, 10, 1000)
+	l.place(pulled, 10, 1001)
+	l.unsealed(8, 4)
+	l.unsealed(1000, 6)
+	if got := fmt.Sprint(l.of(pushed), l.of(pulled)); got != fmt.Sprint(peerSealed-14, peerSealed) {
+		t.Error(got)
+	}
+	l.unsealed(1000, 3)
+	if got := l.of(pulled); got != peerSealed-3 {
+		t.Error(got)
+	}
+}
+
+// A liar fills both of its accounts at one node, and falls silent. That node's headers are needed, and list it all.
+func TestSealedOrphansHoldNobodyUp(t *testing.T) {
+	c := newCluster(t, 4)
+	c.meddle = func(n *Node) {
+		if n.config.Self > 0 { // only the limit on a header's orphans is left
+			n.batcher.load.trickle[account{0, true}] = func() (never pace.Bucket) { never.Add(time.Hour, time.Now()); return }()
+		}
+	}
+	for i := range 3 {
+		c.start(i)
+	}
+	c.submit(0, value(0))
+	const batches = 2 * peerSealed / maxSealed
+	var given [][]byte
+	for i := range batches {
+		var vs []batch.Value
+		for k := range maxSealed {
+			vs = append(vs, batch.Value{ID: value(1000 + i*maxSealed + k).ID, Payload: []byte("abad/sealed/v1")})
+		}
+		given = append(given, batchOfAll(vs))
+	}
+	for i, data := range given {
+		if err := c.nodes[0].driver.intake.accept(within(t), account{3, i%2 == 0}, batch.Digest(data), data, false); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i := 1; len(c.log(1, c.nodes[1].Height())) < i+batches*maxSealed; i++ {
+		c.submit(1, value(-1-i))
+	}
+}
+
+// What a node has taken under rules 0 must fit a block under rules 1.
+func TestOwnBatchesHaveFewSealedValuesUnderAllRules(t *testing.T) {
+	b := newBatcher(Limits{}.withDefaults(), newSealedLoad(false), 0)
+	if ticket, err := b.enqueue(time.Now(), newCluster(t, 1).flood(0, maxSealed+1)...); err != nil || ticket.Len() != maxSealed {
+		t.Errorf("%+v, %v", ticket, err)
 	}
 }
 

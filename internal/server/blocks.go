@@ -138,7 +138,10 @@ func (s *Server) getBlocks(w *reply, r *http.Request) error {
 	}
 	defer reserved.release()
 	setStreamHeaders(w, "application/octet-stream")
-	turn := func() (end func(), err error) { return s.reader.awaitTurn(r.Context()) }
+	turn := func() (func(), error) {
+		end, err := s.reader.awaitTurn(r.Context())
+		return func() { end(0) }, err
+	}
 	end, err := turn()
 	if err != nil {
 		return err

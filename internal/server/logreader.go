@@ -37,6 +37,8 @@ type logReader struct {
 	kept map[uint64]*loadedBlock
 	size int    // of all kept and loading blocks
 	uses uint64 // counts uses of kept blocks
+
+	furthest api.Position // see leads
 }
 
 // loadedBlock holds the values of a block, once ready is closed.
@@ -76,20 +78,20 @@ func newLogReader(source Source, crowded func() bool) *logReader {
 }
 
 // awaitTurn waits for a slot. The caller must end its turn. With many readers the slot then stays taken for
-// a while, to leave the processor to others.
-func (r *logReader) awaitTurn(ctx context.Context) (end func(), err error) {
+// a while, to leave the processor to others. The time that the caller has had for free does not count for that.
+func (r *logReader) awaitTurn(ctx context.Context) (end func(free time.Duration), err error) {
 	select {
 	case r.slots <- struct{}{}:
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
 	began := time.Now()
-	return func() {
+	return func(free time.Duration) {
 		if !r.crowded() {
 			<-r.slots
 			return
 		}
-		time.AfterFunc(crowdedPause*time.Since(began), func() { <-r.slots })
+		time.AfterFunc(crowdedPause*(time.Since(began)-free), func() { <-r.slots })
 	}, nil
 }
 
@@ -104,7 +106,8 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, with extras, vis
 	if err != nil {
 		return pos, err
 	}
-	defer end()
+	var free time.Duration
+	defer func() { end(free) }()
 	height, start := r.source.Height(), pos
 	for range scanned {
 		if pos.Block > height {
@@ -132,7 +135,11 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, with extras, vis
 			}
 			e := api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: kind}
 			if seal.Is(v.Payload) {
+				began := time.Now()
 				u, err := r.unseal(block, pos.Index)
+				if u.State != api.SealedPending && r.leads(pos) {
+					free += time.Since(began)
+				}
 				if err == nil && u.State == api.SealedPending && !with.pending {
 					err = pendingError{u.Name}
 				}
@@ -160,6 +167,18 @@ func (r *logReader) unseal(l *loadedBlock, index uint64) (logstore.Unsealed, err
 		l.opened.Store(index, u)
 	}
 	return u, err
+}
+
+// leads reports whether no sealed value so far in the log was read before. To open it is work that the log causes, and
+// not its readers. If it were slowed down, streams could not keep up.
+func (r *logReader) leads(pos api.Position) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if !r.furthest.Before(pos) {
+		return false
+	}
+	r.furthest = pos
+	return true
 }
 
 // recordType returns the type of a record that nodes have put into the log, or "" for a client's

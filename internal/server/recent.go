@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"abad/batch"
+	"abad/seal"
 )
 
 // recentValues is how many submissions are remembered, to tell waiting values from unknown ones.
@@ -37,13 +38,15 @@ func newRecent(size uint64) *recent {
 }
 
 // countUnchanged returns how many values, from the first on, have an id that was not used for
-// another payload.
+// another payload. A sealed value cannot take another id, so nobody who has seen it may use that up.
 func (r *recent) countUnchanged(vs []batch.Value) int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for i, v := range vs {
 		if _, known := r.follow(r.chain(v.ID), v.ID); known != nil && len(v.Payload) > 0 && known.payload != maphash.Bytes(r.seed, v.Payload) {
-			return i
+			if own, sealed := seal.ID(v.Payload); !sealed || own != v.ID {
+				return i
+			}
 		}
 	}
 	return len(vs)

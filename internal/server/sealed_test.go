@@ -93,6 +93,7 @@ func TestSealedValuesInReceiptsPagesAndStreams(t *testing.T) {
 		text    string
 	}{
 		{good.Payload, n.NewID().String(), api.SealedForged, ""},
+		{[]byte("its id is taken"), good.ID.String(), "", ""},
 		{good.Payload, "", api.SealedOpen, record},
 		{foreign.Payload, "", api.SealedForeign, ""},
 		{sealedValue(t, n, "cut").Payload[:200], "", api.SealedMalformed, ""},

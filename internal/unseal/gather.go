@@ -41,10 +41,13 @@ func (u *Unsealer) gather(ctx context.Context, run []due) []logstore.Opening {
 	if len(run) == 0 {
 		return nil
 	}
-	t := newTally(u.conf.Keys.Of(run[0].height), len(u.conf.Peers), run)
+	t := newTally(u.conf.Keys.Of(run[0].height), u.conf.Witnesses, run)
 	if t.former = !u.isPresent(run[0].name); !t.former && u.conf.Key != nil {
 		t.key = u.conf.Key
 		t.add(t.key.ID(), t.lacks(t.key.ID()), u.sign(run))
+	}
+	if t.former && u.conf.Witnesses == 0 { // a cluster of one node
+		return slices.Repeat([]logstore.Opening{{Lost: true}}, len(run))
 	}
 	if t.done() {
 		return t.openings
@@ -55,11 +58,10 @@ func (u *Unsealer) gather(ctx context.Context, run []due) []logstore.Opening {
 	defer stuck.Stop()
 	ctx, done := context.WithCancel(ctx)
 	defer done()
-	g := gathering{Unsealer: u, run: run, tally: t, done: done}
+	g := gathering{Unsealer: u, run: run, tally: t, first: u.best, began: time.Now(), done: done}
 	var asking sync.WaitGroup
-	best := u.best
 	for i := range u.conf.Peers {
-		asking.Go(func() { g.keepAsking(ctx, (best+i)%len(u.conf.Peers), time.Duration(i)*u.conf.Hedge) })
+		asking.Go(func() { g.keepAsking(ctx, (g.first+i)%len(u.conf.Peers), time.Duration(i)*u.conf.Hedge) })
 	}
 	asking.Wait()
 	if slices.ContainsFunc(t.openings, func(o logstore.Opening) bool { return o.Lost }) {
@@ -90,8 +92,10 @@ func (u *Unsealer) sign(run []due) (own []Answer) {
 // gathering is a run while its peers are asked, each on a goroutine of its own. So one that is silent delays nobody.
 type gathering struct {
 	*Unsealer
-	run  []due
-	done func()
+	run   []due
+	first int // in Peers
+	began time.Time
+	done  func()
 
 	turn  sync.Mutex // guards the tally, best and distrust
 	tally *tally
@@ -133,7 +137,9 @@ func (g *gathering) hear(place int, asked []int, answers []Answer) bool {
 		g.conf.Lied(fault.Peer, fault.Why)
 	}
 	if g.tally.done() {
-		g.best = place
+		if g.best = place; place == g.first && time.Since(g.began) > g.conf.Hedge/2 { // it may be slow on purpose
+			g.best = (place + 1) % len(g.conf.Peers)
+		}
 		g.done()
 	}
 	return len(g.tally.lacks(peer)) < before

@@ -11,10 +11,10 @@ import (
 
 // tally makes the openings of a run from what peers say. It checks signatures together, and one by one only to find a liar.
 type tally struct {
-	public *coin.PublicKey
-	key    *coin.Key // nil: shares are of no use
-	former bool      // the key is an earlier one, so openings can be lost
-	peers  int
+	public    *coin.PublicKey
+	key       *coin.Key // nil: shares are of no use
+	former    bool      // the key is an earlier one, so openings can be lost
+	witnesses int       // see [Config]
 
 	// By value.
 	messages [][]byte
@@ -23,9 +23,9 @@ type tally struct {
 	without  []bft.IDSet // peers that say that it is lost
 }
 
-func newTally(public *coin.PublicKey, peers int, run []due) *tally {
+func newTally(public *coin.PublicKey, witnesses int, run []due) *tally {
 	t := &tally{
-		public: public, peers: peers,
+		public: public, witnesses: witnesses,
 		openings: make([]logstore.Opening, len(run)), shares: make([][]coin.Share, len(run)), without: make([]bft.IDSet, len(run)),
 	}
 	for _, d := range run {
@@ -64,9 +64,8 @@ func (t *tally) add(peer bft.ID, asked []int, answers []Answer) []bft.Fault {
 		case len(a.Share) > 0 && t.key != nil:
 			t.shares[i] = append(t.shares[i], coin.Share{From: peer, Sig: a.Share})
 		case a.Lost && t.former:
-			// All must say so. After each change of the key, one correct member has every opening.
 			t.without[i].Add(peer)
-			t.openings[i].Lost = t.without[i].Len() == t.peers
+			t.openings[i].Lost = t.without[i].Len() >= t.witnesses
 		}
 	}
 	var faults []bft.Fault

@@ -52,6 +52,9 @@ type Config struct {
 	Log    *slog.Logger
 
 	Peers []bft.ID
+	// Witnesses is how many peers have to say that an opening by an earlier key is lost. After each change of the key,
+	// one correct member has them all.
+	Witnesses int
 	// Ask asks a peer for up to [MaxRun] openings. It need not check the answers, and there may be fewer.
 	Ask func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]Answer, error)
 	// Hedge is how long a peer has until the next one is asked too. 0: all are asked at once.
@@ -61,8 +64,8 @@ type Config struct {
 
 	// Plain reports that a batch is known to have no sealed value, which saves reading it.
 	Plain func(digest bft.Hash) bool
-	// Passed hears that all openings up to a block are durable. stored says that some of them are new.
-	Passed func(ctx context.Context, height uint64, stored bool)
+	// Passed hears that all openings up to a block are durable, and how many were stored since the last call.
+	Passed func(ctx context.Context, height uint64, opened int)
 }
 
 // Unsealer follows one log. It is safe for concurrent use. Run it once.
@@ -73,7 +76,7 @@ type Unsealer struct {
 
 	// Only Run uses these.
 	marked   uint64
-	best     int                  // in Peers: who has finished the last run
+	best     int                  // in Peers: whom to ask first
 	distrust map[bft.ID]time.Time // until when
 
 	mu      sync.Mutex
@@ -113,7 +116,7 @@ type due struct {
 func (u *Unsealer) Run(ctx context.Context) error {
 	var queue []due
 	read := u.Height()
-	u.conf.Passed(ctx, read, false)
+	u.conf.Passed(ctx, read, 0)
 	for len(queue) > 0 || u.conf.Reader.WaitHeight(ctx, read+1) == nil {
 		began := time.Now()
 		for last := min(u.conf.Reader.Height(), read+markStep); read < last && len(queue) < MaxRun; read++ {
@@ -136,7 +139,7 @@ func (u *Unsealer) Run(ctx context.Context) error {
 		if err := u.save(run, openings, passed); err != nil {
 			return err
 		}
-		u.conf.Passed(ctx, passed, len(run) > 0)
+		u.conf.Passed(ctx, passed, len(run))
 		if len(run) > 0 && pace.Sleep(ctx, runPause-time.Since(began)) != nil {
 			return nil
 		}
