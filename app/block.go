@@ -62,7 +62,7 @@ func (m *Machine) apply(ctx context.Context, b Block) error {
 		m.state.set(markKey, codec.Marshal(b.mark))
 		m.state.keep()
 	}
-	m.era = b.Era
+	m.era, m.key = b.Era, func() (*coin.PublicKey, error) { return b.Key(ctx, b.Era) }
 	m.adoptRules(b)
 	random := sync.OnceValues(func() ([32]byte, error) { return b.Beacon(ctx) })
 	if err := m.runWakeUps(ctx, b, random); err != nil {
@@ -117,7 +117,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	if watched {
 		c.decoded = watcher.Decoded
 	}
-	tx := &Tx{view: view{state: m.state, inline: !m.exits}, command: c, random: random, era: m.era}
+	tx := &Tx{view: view{state: m.state, inline: !m.exits}, command: c, random: random, era: m.era, key: m.key}
 	slow := time.AfterFunc(slowAfter, func() {
 		m.config.Log.Warn("a command takes long; until it ends, the application stands still", "at", c.At.String())
 	})

@@ -17,6 +17,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/pace"
 	"abad/internal/probe"
@@ -51,8 +52,9 @@ type Machine struct {
 	unsaid unsaid
 	exits  bool // a command has ended its goroutine, so each gets one, which takes as long as most commands
 
-	era      uint64        // of the block that is being applied
-	revealed atomic.Uint64 // the last block with a call of Tx.Reveal since Open
+	era      uint64                          // of the block that is being applied
+	key      func() (*coin.PublicKey, error) // of that era
+	revealed atomic.Uint64                   // the last block with a call of Tx.Reveal since Open
 
 	displaced  displaced
 	complaints pace.Throttle[string]

@@ -27,9 +27,27 @@ func (t *Tx) Reveal(topic string, value []byte, body any) {
 	t.reveals++
 }
 
-// ErrOtherKey means that an envelope is sealed to another key than the one that has signed the statement: the cluster has
-// changed its key since, or it is that of another cluster.
-var ErrOtherKey = errors.New("it is sealed to another key than the one that has signed")
+// ErrOtherKey means that an envelope is not sealed to the cluster's key: that has changed since, or it is for another cluster.
+var ErrOtherKey = errors.New("it is sealed to another key than the cluster's")
+
+// CheckEnvelope returns nil if an envelope is sealed to the key that the cluster has in this block. The errors are
+// [seal.ErrMalformed] and [ErrOtherKey]; a preview knows no key, and finds only the first. If you take no other envelopes,
+// ErrOtherKey later on means that the key has changed, and not that a user wants you to think so.
+func (t *Tx) CheckEnvelope(envelope []byte) error {
+	s := t.view.open()
+	id, err := seal.Envelope(envelope).Key()
+	if err != nil || t.key == nil {
+		return err
+	}
+	key, err := t.key()
+	if err != nil {
+		s.fail(fmt.Errorf("the key of era %d: %w", t.era, err))
+	}
+	if id != seal.IDOf(key) {
+		return ErrOtherKey
+	}
+	return nil
+}
 
 var errNoCertificate = errors.New("envelopes open only in the call that Tx.Reveal asks for")
 

@@ -9,6 +9,8 @@ import (
 	"iter"
 	"strings"
 	"time"
+
+	"abad/coin"
 )
 
 // Tx is the state as one command sees it. It is valid until Apply returns.
@@ -20,7 +22,8 @@ type Tx struct {
 	said    []statement
 	wakes   []string // keys
 	reveals int
-	era     uint64 // of the block
+	era     uint64                          // of the block
+	key     func() (*coin.PublicKey, error) // of that era; nil in a preview
 	size    int
 }
 

@@ -15,9 +15,14 @@ import (
 // Name is the name that an application has in these tests.
 const Name = "test"
 
-// signer has the whole key of the cluster.
-var signer = sync.OnceValue(func() *coin.Key {
-	group, secrets, err := coin.Deal(1, 1, rand.NewChaCha8([32]byte{}))
+// signers has the whole key of the cluster, by era.
+var signers sync.Map
+
+func signer(era uint64) *coin.Key {
+	if key, known := signers.Load(era); known {
+		return key.(*coin.Key)
+	}
+	group, secrets, err := coin.Deal(1, 1, rand.NewChaCha8([32]byte{byte(era), byte(era >> 8)}))
 	if err != nil {
 		panic("apptest: internal error: " + err.Error())
 	}
@@ -25,15 +30,28 @@ var signer = sync.OnceValue(func() *coin.Key {
 	if err != nil {
 		panic("apptest: internal error: " + err.Error())
 	}
+	signers.Store(era, key)
 	return key
-})
+}
 
-// Key returns the key of the cluster in these tests. It is always the same.
-func Key() *coin.PublicKey { return signer().Group().PublicKey() }
+// Key returns the key with which the cluster begins in these tests. It is always the same.
+func Key() *coin.PublicKey { return signer(0).Group().PublicKey() }
 
 // Envelope seals a text in the name of its owner, until the application calls [app.Tx.Reveal] with this topic and value.
 func Envelope(topic string, value []byte, owner string, text []byte) []byte {
-	return seal.To(Key(), seal.Statement{Topic: Name + "/" + topic, Value: value}, owner, text)
+	return envelope(0, topic, value, owner, text)
+}
+
+// NewKey gives the cluster a new key from the next block on, as a change of the members does.
+func (r *Run) NewKey() { r.log.era++ }
+
+// Envelope is [Envelope] with the key that the cluster has now.
+func (r *Run) Envelope(topic string, value []byte, owner string, text []byte) []byte {
+	return envelope(r.log.era, topic, value, owner, text)
+}
+
+func envelope(era uint64, topic string, value []byte, owner string, text []byte) []byte {
+	return seal.To(signer(era).Group().PublicKey(), seal.Statement{Topic: Name + "/" + topic, Value: value}, owner, text)
 }
 
 // Sealed wraps the body of a command, so that the application gets it with [app.Command].Sealed.
@@ -41,7 +59,9 @@ func Sealed(body any) any { return sealed{body} }
 
 type sealed struct{ body any }
 
-func keyOf(context.Context, uint64) (*coin.PublicKey, error) { return Key(), nil }
+func keyOf(_ context.Context, era uint64) (*coin.PublicKey, error) {
+	return signer(era).Group().PublicKey(), nil
+}
 
 // certify ends a block with the certificates that a machine waits for, if they are to come now.
 func certify(t testing.TB, b app.Block, m *app.Machine, now func() bool) app.Block {
@@ -53,8 +73,8 @@ func certify(t testing.TB, b app.Block, m *app.Machine, now func() bool) app.Blo
 	for _, r := range list {
 		if now() {
 			at := api.Position{Block: b.Height, Index: b.Values}
-			signature := signer().Sign(r.Statement.Message()) // the only share is the signature
-			b.Certificates, b.Values = append(b.Certificates, app.Certificate{At: at, For: r.ID, Signature: signature}), b.Values+1
+			signature := signer(b.Era).Sign(r.Statement.Message()) // the only share is the signature
+			b.Certificates, b.Values = append(b.Certificates, app.Certificate{At: at, For: r.ID, Era: b.Era, Signature: signature}), b.Values+1
 		}
 	}
 	return b

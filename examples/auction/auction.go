@@ -14,7 +14,6 @@ import (
 	"unicode/utf8"
 
 	"abad/app"
-	"abad/seal"
 )
 
 // Auction is the application.
@@ -27,7 +26,6 @@ const (
 
 	maxLots      = 12 // a page gets them all
 	maxBids      = 32 // on a lot; to open one takes each host a millisecond
-	maxRounds    = 3  // or one bidder with a false key could keep a lot open for ever
 	maxTitle     = 60 // characters
 	leastSeconds = 10
 	maxSeconds   = 600
@@ -114,6 +112,8 @@ func (Auction) Apply(tx *app.Tx, c app.Command) (any, error) {
 		}
 	case c.From != "" && c.From != l.Seller:
 		return nil, errors.New("only the seller can close a lot early")
+	case slices.ContainsFunc(l.Bids, func(b bid) bool { return tx.CheckEnvelope(b.Envelope) != nil }):
+		again(tx, c, &l) // the key has changed, and later bids must not win for that
 	default:
 		l.State = closed
 		tx.Reveal(l.topic(), []byte(closed), command{Do: "settle", Lot: l.ID})
@@ -157,6 +157,14 @@ func begin(tx *app.Tx, c app.Command, l *lot) {
 	tx.Wake(l.Until, command{Do: "close", Lot: l.ID, Round: l.Round})
 }
 
+// again offers a lot anew, because its bids cannot be opened. Nobody has read any.
+func again(tx *app.Tx, c app.Command, l *lot) {
+	for _, b := range l.Bids {
+		pay(tx, b.User, b.Deposit)
+	}
+	begin(tx, c, l)
+}
+
 // take takes a bid, in place of its bidder's earlier one.
 //
 // It takes a deposit too. Everybody can read the bids a moment before they are counted, and one who did not like them could
@@ -167,7 +175,9 @@ func take(tx *app.Tx, c app.Command, l *lot, envelope []byte) error {
 	if c.From == l.Seller {
 		return errors.New("this is your own lot")
 	}
-	if _, err := seal.Envelope(envelope).Key(); err != nil || len(envelope) != envelopeSize {
+	if err := tx.CheckEnvelope(envelope); errors.Is(err, app.ErrOtherKey) {
+		return errors.New("the bid is not sealed to the key that the cluster has now: bid again")
+	} else if err != nil || len(envelope) != envelopeSize {
 		return fmt.Errorf("a bid is an envelope of %d bytes", envelopeSize)
 	}
 	if i := slices.IndexFunc(l.Bids, func(b bid) bool { return b.User == c.From }); i >= 0 {

@@ -23,7 +23,6 @@ const drachmas = (n) => n + (n === 1 ? " drachma" : " drachmas");
 const reasons = {
   copied: "Caught: a copy. It opens only in the name of its owner.",
   garbled: "Void: it does not open in this bidder’s name.",
-  expired: "Void: it is sealed to another key than the one that has signed.",
   senseless: "Void: there is no amount in it.",
   uncovered: "Void: it is more than the deposit.",
 };

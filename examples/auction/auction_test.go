@@ -71,7 +71,8 @@ func (s sale) bid(bids string) {
 	s.t.Helper()
 	for b := range strings.FieldsSeq(bids) {
 		user, text, _ := strings.Cut(b, ":")
-		s.must(user, bidOn(s.lot(), user, text))
+		l := s.lot()
+		s.must(user, command{Do: "bid", Lot: l.ID, Round: l.Round, Envelope: s.Envelope(l.topic(), []byte(closed), user, []byte(text))})
 	}
 }
 
@@ -164,30 +165,39 @@ func TestMoneyCannotBeSpentTwice(t *testing.T) {
 }
 
 func TestAnotherKey(t *testing.T) {
-	t.Run("the lot is offered again", func(t *testing.T) {
-		s := newSale(t)
-		first := s.lot()
-		s.must("ann", toOtherKey(bidOn(first, "ann", "70")))
-		s.end("open nobody 0")
-		if l := s.lot(); l.topic() == first.topic() || len(l.Bids) > 0 || s.purse("ann") != gift {
-			t.Fatalf("%+v, and ann has %d", l, s.purse("ann"))
+	offeredAgain := func(s sale, first lot) {
+		s.t.Helper()
+		if l := s.lot(); l.State != open || l.topic() == first.topic() || len(l.Bids) > 0 || s.purse("ann") != gift {
+			s.t.Fatalf("%+v, and ann has %d", l, s.purse("ann"))
 		}
 		s.refused("ann", bidOn(first, "ann", "70"), "too late")
+		s.bid("ann:70 eve:1")
+		s.end("done ann 1")
+	}
+	t.Run("between two bids gives the later one no bargain", func(t *testing.T) {
+		s := newSale(t)
+		first := s.lot()
+		s.bid("ann:70")
+		s.NewKey()
+		s.refused("bob", bidOn(first, "bob", "90"), "bid again")
+		s.bid("eve:1")
+		s.end("open nobody 0")
+		offeredAgain(s, first)
+	})
+	t.Run("between the close and the certificate", func(t *testing.T) {
+		s := newSale(t)
+		first := s.lot()
+		s.bid("ann:70")
+		s.must("sam", command{Do: "close", Lot: s.id, Round: 1})
+		s.NewKey()
+		s.Pass(0)
+		offeredAgain(s, first)
+	})
+	t.Run("that a bidder pretends buys no second try", func(t *testing.T) {
+		s := newSale(t)
+		s.refused("eve", toOtherKey(bidOn(s.lot(), "eve", "1")), "bid again")
 		s.bid("ann:70")
 		s.end("done ann 1")
-	})
-	t.Run("but gives nobody a second try", func(t *testing.T) {
-		s := newSale(t)
-		s.must("eve", toOtherKey(bidOn(s.lot(), "eve", "1")))
-		s.bid("ann:70")
-		s.end("done ann 1 eve:expired")
-	})
-	t.Run("and not for ever", func(t *testing.T) {
-		s := newSale(t)
-		for _, want := range []string{"open nobody 0", "open nobody 0", "done nobody 0 eve:expired"} {
-			s.must("eve", toOtherKey(bidOn(s.lot(), "eve", "1")))
-			s.end(want)
-		}
 	})
 }
 

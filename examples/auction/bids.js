@@ -26,7 +26,7 @@ export async function check(auction, lot) {
   const certificate = hex(bytesOf(lot.certificate));
   if (!(await certifies(await auction.key(), statementOf(lot), certificate))) return ["doubt", "Your browser cannot check it: it is not of the key that the cluster has now."];
   for (const bid of lot.bids ?? []) {
-    if (bid.void === "expired" || bid.void === "senseless") continue;
+    if (bid.void === "senseless") continue;
     if (Number(await read(certificate, bid)) !== (bid.amount ?? 0)) return ["bad", "The hosts are wrong: your browser reads other amounts."];
   }
   return ["good", lot.bids ? "Your browser has checked it, and reads the same amounts with it." : "Your browser has checked it."];

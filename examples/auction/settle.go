@@ -11,7 +11,6 @@ import (
 
 // Why a bid is void.
 const (
-	expired   = "expired" // sealed to another key than the one that has signed
 	garbled   = "garbled" // it does not open in its bidder's name
 	copied    = "copied"  // nor does this, but it does in another's
 	senseless = "senseless"
@@ -20,6 +19,12 @@ const (
 
 // settle opens the bids, gives the deposits back, and sells the lot.
 func settle(tx *app.Tx, c app.Command, l *lot) {
+	if len(l.Bids) > 0 { // all are sealed to the key that the cluster had at the close
+		if _, err := c.Open(l.Bids[0].User, l.Bids[0].Envelope); errors.Is(err, app.ErrOtherKey) {
+			again(tx, c, l)
+			return
+		}
+	}
 	for i := range l.Bids {
 		b := &l.Bids[i]
 		b.Amount, b.Void = read(c, *b)
@@ -38,12 +43,6 @@ func settle(tx *app.Tx, c app.Command, l *lot) {
 			second = max(second, b.Amount)
 		}
 	}
-	// After a change of the key the lot is offered again, but not if a bid counts. Anybody can seal to another
-	// key, and would get a second try after reading all the others.
-	if l.Winner == "" && l.Round < maxRounds && slices.ContainsFunc(l.Bids, func(b bid) bool { return b.Void == expired }) {
-		begin(tx, c, l)
-		return
-	}
 	l.State, l.Certificate = done, c.Certificate
 	if l.Winner != "" {
 		l.Price = max(second, leastBid)
@@ -55,9 +54,7 @@ func settle(tx *app.Tx, c app.Command, l *lot) {
 // read opens a bid, whose text is a decimal number.
 func read(c app.Command, b bid) (amount int64, void string) {
 	text, err := c.Open(b.User, b.Envelope)
-	if errors.Is(err, app.ErrOtherKey) {
-		return 0, expired
-	} else if err != nil {
+	if err != nil {
 		return 0, garbled
 	}
 	switch amount, err = strconv.ParseInt(string(text), 10, 32); {
