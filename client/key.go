@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"abad/api"
 	"abad/bft"
 	"abad/coin"
 	"abad/proof"
@@ -211,16 +210,18 @@ func (c *Client) askAll(ctx context.Context, urls []string, from *coin.PublicKey
 
 // askKey asks one node. If from is not nil, the node has to show that it leads to its key.
 func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey) (v voice) {
-	var status Status
-	if v.err = c.getFrom(ctx, url, "/v1/status", statusBounds, &status); v.err != nil {
-		return v
+	node := &Client{nodes: nodes{urls: []string{url}}, reads: c.reads} // so that errors name this one
+	node.bound.Store(c.bound.Load())
+	status, err := node.Status(ctx)
+	if err != nil {
+		return voice{err: err}
 	}
 	if status.Rules < 1 { // so are all nodes of releases that know no sealed values
 		return voice{era: status.Era, err: ErrOldRules}
 	}
-	var eras api.Eras
-	if v.err = c.getFrom(ctx, url, "/v1/eras", erasBounds, &eras); v.err != nil {
-		return v
+	eras, err := node.Eras(ctx)
+	if err != nil {
+		return voice{err: err}
 	}
 	data, err := hex.DecodeString(eras.Key)
 	if err == nil {
@@ -230,7 +231,7 @@ func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey) (
 		v.quorum, err = bft.NewQuorum(status.Nodes)
 	}
 	if err != nil {
-		return voice{err: fmt.Errorf("%s: %w: %w", url, ErrProtocol, err)}
+		return voice{err: node.protocol("its key: %w", err)}
 	}
 	if from != nil {
 		if _, err := proof.CheckKey(from, eras); err != nil {
