@@ -29,8 +29,8 @@ import (
 
 // unserved has the releases, and which of the client's methods their nodes cannot serve.
 var unserved = map[string][]string{
-	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks"},
-	"112e69c": {},
+	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings"},
+	"112e69c": {"Openings"},
 }
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,
@@ -38,7 +38,7 @@ var unserved = map[string][]string{
 func TestNodesOfReleases(t *testing.T) {
 	arguments := []any{
 		t.Context(), []byte("value"), "info", client.NewID(), client.Position{Block: 1}, 1, uint64(1), time.Second, true, io.Discard,
-		new(coin.PublicKey), batch.Value{}, [][]byte{[]byte("a"), []byte("b")},
+		new(coin.PublicKey), batch.Value{}, []string{"name"}, [][]byte{[]byte("a"), []byte("b")},
 		[]batch.Value{{ID: client.NewID(), Payload: []byte("a")}, {ID: client.NewID(), Payload: []byte("b")}},
 	}
 	for release, missing := range unserved {
