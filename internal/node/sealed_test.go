@@ -191,7 +191,7 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 		for !c.expired(3, bid) {
 			c.submit(3, batch.Value{ID: c.nodes[3].NewID(), Payload: []byte("filler")})
 		}
-		if _, err := c.nodes[3].Submit(within(t), bid); !errors.Is(err, ErrExpired) { // so young that only a block refuses it
+		if _, err := force(c.nodes[3], bid).Wait(within(t), 0); !errors.Is(err, ErrExpired) {
 			t.Fatal(err)
 		}
 		id = c.nodes[3].NewID()

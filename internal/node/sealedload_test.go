@@ -20,6 +20,20 @@ func (c *cluster) flood(from, count int) (vs []batch.Value) {
 	return vs
 }
 
+// force makes a node send a batch, whatever its limits say.
+func force(n *Node, vs ...batch.Value) *Ticket {
+	b := newOwnBatch(batchSize{})
+	for _, v := range vs {
+		b.builder.Add(v)
+		b.submitted = append(b.submitted, time.Now())
+	}
+	n.batcher.mu.Lock()
+	defer n.batcher.mu.Unlock()
+	n.batcher.full = append(n.batcher.full, b)
+	pace.Wake(n.batcher.wake)
+	return &Ticket{result: b.result}
+}
+
 func TestOwnSealedValuesAreLimited(t *testing.T) {
 	c, hears := newCluster(t, 4), make(chan struct{})
 	c.meddle = deaf(hears)
@@ -49,23 +63,11 @@ func TestAFloodOfSealedValues(t *testing.T) {
 	c.startAll()
 	c.submit(3, c.sealed(0)) // from here on there is something to open
 	c.sameLogs(1, 0, 1, 2, 3)
-	liar := c.nodes[3]
-	launch := func(vs []batch.Value) {
-		b := newOwnBatch(batchSize{})
-		for _, v := range vs {
-			b.builder.Add(v)
-			b.submitted = append(b.submitted, time.Now())
-		}
-		liar.batcher.mu.Lock()
-		liar.batcher.full = append(liar.batcher.full, b)
-		liar.batcher.mu.Unlock()
-		liar.batcher.wake <- struct{}{}
-	}
 	const batches = 24
 	for i := range batches {
-		launch(c.flood(1000+i*maxSealed, maxSealed))
+		force(c.nodes[3], c.flood(1000+i*maxSealed, maxSealed)...)
 	}
-	launch(c.flood(100_000, maxSealed+1))
+	force(c.nodes[3], c.flood(100_000, maxSealed+1)...)
 	for i := range 40 {
 		c.submit(i%3, c.sealed(1+i))
 	}
