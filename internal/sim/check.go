@@ -169,7 +169,7 @@ func (w *world) validBlock(n *node, c ledger.Committed) {
 		}
 	}
 	for _, v := range c.Values {
-		if before, twice := f.values[v]; twice && (f.dated(v, before) && !f.rushed(v, c.Block.Wall()) || f.remembered(before, int(h.Epoch)-1)) {
+		if before, twice := f.values[v]; twice && (f.dated(v, before) && !f.rushed(v, before, c.Block.Wall()) || f.remembered(before, int(h.Epoch)-1)) {
 			w.fail(Safety, "integrity", "value %s is in blocks %d and %d", short(v), before, h.Epoch)
 		}
 		f.values[v] = h.Epoch
@@ -188,10 +188,17 @@ func (f *facts) dated(v batch.Name, block uint64) bool {
 	return f.clocked(v, f.log[block-1].wall) && (f.w.plan.takesEarly() || v.Birth() != 0 && f.owed[v])
 }
 
-// rushed reports whether the log may have forgotten a value that is too new to be refused. Clocks that jump ahead
-// make all blocks seem old, so only the limit of blocks keeps it. A real log has not so many in a few seconds.
-func (f *facts) rushed(v batch.Name, now uint64) bool {
-	return f.w.plan.ahead && v.Birth()+ledger.MemorySpan > now+ledger.MaxSkew
+// rushed reports whether clocks were set back since a block, when a value was still too new to be refused. While they
+// were ahead, all blocks seemed old, so only the limit of blocks kept it. A real log has not so many in a few seconds.
+func (f *facts) rushed(v batch.Name, block, now uint64) bool {
+	for h := uint64(len(f.log)); f.w.plan.ahead && h >= block; h-- {
+		before := f.log[h-1].wall
+		if now+ledger.MaxSkew < before && v.Birth()+ledger.MemorySpan > now+ledger.MaxSkew {
+			return true
+		}
+		now = before
+	}
+	return false
 }
 
 // clocked reports whether the time in an id can come from a clock. The newest rules take others for chance.

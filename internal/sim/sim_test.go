@@ -175,3 +175,7 @@ func TestFortyNodes(t *testing.T) {
 		t.Logf("%d blocks, %d events", r.Blocks, r.Steps)
 	}
 }
+
+// Clocks jump hours ahead and back, and a memory of 13 blocks forgets values that are two seconds old. The log
+// does not promise to refuse those.
+func TestClocksJumpAndComeBack(t *testing.T) { clean(t, new(Runner), Defaults(4928)) }
