@@ -41,7 +41,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "no-orphans", Says: "nobody lists a slow or dead author's batches",
-		Patches: patch(proposalFile, "b.author == m.cfg.Self || m.orphaned(b)", "b.author == m.cfg.Self"),
+		Patches: patch(proposalFile, "!orphan || m.orphaned(b)", "!orphan || false"),
 	},
 	{
 		Name: "half-a-set", Says: "the journal keeps only the first vote of a set",
