@@ -54,7 +54,7 @@ type Log struct {
 type Limits struct {
 	// MaxValue is the maximum payload of a value, in bytes. Default: 1 MiB.
 	MaxValue int `toml:"max_value"`
-	// BatchTarget is the size at which a batch is sealed at the latest, in bytes.
+	// BatchTarget is the size at which a batch is packed at the latest, in bytes.
 	// Default: 1 MiB.
 	BatchTarget int `toml:"batch_target"`
 	// Backlog is the maximum size of the batches from one node that are in no block

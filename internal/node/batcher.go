@@ -17,26 +17,26 @@ import (
 	"abad/seal"
 )
 
-// batcher collects the values of this node's clients into batches. A batch is sealed when it is
-// full, or when the driver is about to open an epoch. If no epoch was opened recently, it is sealed
+// batcher collects the values of this node's clients into batches. A batch is packed when it is
+// full, or when the driver is about to open an epoch. If no epoch was opened recently, it is packed
 // at once. So an idle node adds no delay, and a busy node fills its batches.
 type batcher struct {
 	limits Limits
 	load   *sealedLoad
 	self   account       // in load
-	wake   chan struct{} // capacity 1: there may be a batch to seal
+	wake   chan struct{} // capacity 1: there may be a batch to pack
 
 	expired atomic.Pointer[ledger.Births] // see [ledger.Machine.ExpiredBirths]
 
 	mu      sync.Mutex
 	open    *ownBatch   // takes new values; may be nil
-	full    []*ownBatch // to be sealed, oldest first
-	sealing []*ownBatch // sealed but not launched yet
-	sealed  map[bft.Hash]*ownBatch
+	full    []*ownBatch // to be packed, oldest first
+	packing []*ownBatch // packed but not launched yet
+	packed  map[bft.Hash]*ownBatch
 	queued  int64         // bytes in all of these
-	last    [2]batchSize  // of the last two sealed batches
+	last    [2]batchSize  // of the last two packed batches
 	opens   time.Time     // see epochOpens
-	sealBy  time.Time     // the open batch is sealed then at the latest, unless an epoch is opened before
+	packBy  time.Time     // the open batch is packed then at the latest, unless an epoch is opened before
 	maxWait time.Duration // the longest that a value waits for an epoch
 	stopped bool
 
@@ -46,11 +46,11 @@ type batcher struct {
 // ownBatch is a batch of this node's clients, and what their tickets need.
 type ownBatch struct {
 	builder   *batch.Builder
-	data      []byte      // set when the batch is sealed
+	data      []byte      // set when the batch is packed
 	submitted []time.Time // when each value was submitted
 	since     time.Time   // when the first value came
 	result    *batchResult
-	secrets   int // sealed values
+	sealed    int // values
 
 	reofferAfter time.Duration // see overdue
 	given        bft.IDSet     // peers that got the batch over their current links
@@ -64,7 +64,7 @@ func (b *ownBatch) fail(err error) {
 }
 
 func newBatcher(l Limits, load *sealedLoad, self bft.ID) *batcher {
-	b := &batcher{limits: l, load: load, self: account{id: self}, wake: make(chan struct{}, 1), sealed: map[bft.Hash]*ownBatch{}, submissions: map[Outcome]uint64{}}
+	b := &batcher{limits: l, load: load, self: account{id: self}, wake: make(chan struct{}, 1), packed: map[bft.Hash]*ownBatch{}, submissions: map[Outcome]uint64{}}
 	for outcome := range outcomes {
 		b.submissions[outcome] = 0
 	}
@@ -110,7 +110,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		b.open.submitted = append(b.open.submitted, came)
 		b.queued += sizeInBatch(v)
 		if seal.Is(v.Payload) {
-			b.open.secrets++
+			b.open.sealed++
 			b.load.add(b.self, 1)
 		}
 		t.count++
@@ -163,7 +163,7 @@ func formatMillis(ms uint64) string {
 
 // fits reports whether the open batch has room for a value.
 func (b *batcher) fits(v batch.Value) bool {
-	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && (b.open.secrets < maxSealed || !seal.Is(v.Payload))
+	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && (b.open.sealed < maxSealed || !seal.Is(v.Payload))
 }
 
 // limit is how many bytes of own values may wait. It is half of what peers hold for us, so they
@@ -191,7 +191,7 @@ func newOwnBatch(like batchSize) *ownBatch {
 	}
 }
 
-// next waits until there is a batch to seal, and returns it sealed.
+// next waits until there is a batch to pack, and returns it packed.
 func (b *batcher) next(ctx context.Context) (*ownBatch, error) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
@@ -210,7 +210,7 @@ func (b *batcher) next(ctx context.Context) (*ownBatch, error) {
 	}
 }
 
-// take returns a sealed batch, or how long to wait until there may be one.
+// take returns a packed batch, or how long to wait until there may be one.
 func (b *batcher) take() (*ownBatch, time.Duration) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -221,10 +221,10 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 	case b.open == nil:
 		return nil, time.Hour
 	default:
-		// Each new epoch moves sealBy, but a value must not wait for ever.
+		// Each new epoch moves packBy, but a value must not wait for ever.
 		due := b.open.since.Add(b.maxWait)
-		if b.sealBy.Before(due) {
-			due = b.sealBy
+		if b.packBy.Before(due) {
+			due = b.packBy
 		}
 		if stalled := b.stalledUntil(); stalled.After(due) {
 			due = stalled
@@ -233,9 +233,9 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 			return nil, wait
 		}
 		own, b.open = b.open, nil
-		b.sealBy = time.Now().Add(b.maxWait / 2) // when no epoch can be opened, this prevents many small batches
+		b.packBy = time.Now().Add(b.maxWait / 2) // when no epoch can be opened, this prevents many small batches
 	}
-	b.seal(own)
+	b.pack(own)
 	return own, 0
 }
 
@@ -251,7 +251,7 @@ const (
 
 // stalledUntil returns until when the open batch stays open because earlier ones get into no block; zero if they do.
 func (b *batcher) stalledUntil() time.Time {
-	if len(b.sealed) < stalledBatches {
+	if len(b.packed) < stalledBatches {
 		return time.Time{}
 	}
 	wait := b.open.since.Sub(b.oldest()) / stalledParts
@@ -261,29 +261,29 @@ func (b *batcher) stalledUntil() time.Time {
 	return b.open.since.Add(wait)
 }
 
-// takeOpen seals the open batch. It returns nil if there is none.
+// takeOpen packs the open batch. It returns nil if there is none.
 func (b *batcher) takeOpen() *ownBatch {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	own := b.open
 	if own != nil {
 		b.open = nil
-		b.seal(own)
+		b.pack(own)
 	}
 	return own
 }
 
-func (b *batcher) seal(own *ownBatch) {
+func (b *batcher) pack(own *ownBatch) {
 	own.data, own.builder = own.builder.Bytes(), nil
 	b.last = [2]batchSize{{len(own.data), len(own.submitted)}, b.last[0]}
-	b.sealing = append(b.sealing, own)
+	b.packing = append(b.packing, own)
 }
 
 // launched records that a batch is on its way to disk and peers.
 func (b *batcher) launched(d bft.Hash, own *ownBatch) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.sealing = slices.DeleteFunc(b.sealing, func(s *ownBatch) bool { return s == own })
+	b.packing = slices.DeleteFunc(b.packing, func(s *ownBatch) bool { return s == own })
 	if b.stopped {
 		own.fail(ErrStopped)
 		return
@@ -291,21 +291,21 @@ func (b *batcher) launched(d bft.Hash, own *ownBatch) {
 	if own.reofferAfter = reofferAfter; len(own.data) <= maxSmall {
 		own.reofferAfter = reofferSmallAfter
 	}
-	b.sealed[d] = own
+	b.packed[d] = own
 }
 
 // landed removes an own batch that a block has taken. It reports false if the batch is not ours.
 func (b *batcher) landed(d bft.Hash, height uint64) (*ownBatch, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	own, ours := b.sealed[d]
+	own, ours := b.packed[d]
 	if !ours {
 		return nil, false
 	}
-	delete(b.sealed, d)
+	delete(b.packed, d)
 	b.queued -= int64(len(own.data))
-	b.load.place(b.self, own.secrets, height)
-	if len(b.sealed) == stalledBatches-1 {
+	b.load.place(b.self, own.sealed, height)
+	if len(b.packed) == stalledBatches-1 {
 		pace.Wake(b.wake)
 	}
 	return own, true
@@ -315,11 +315,11 @@ func (b *batcher) landed(d bft.Hash, height uint64) (*ownBatch, bool) {
 func (b *batcher) oldestInFlight() (since time.Time, some bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return b.oldest(), len(b.sealed) > 0
+	return b.oldest(), len(b.packed) > 0
 }
 
 func (b *batcher) oldest() (since time.Time) {
-	for _, own := range b.sealed {
+	for _, own := range b.packed {
 		if since.IsZero() || own.since.Before(since) {
 			since = own.since
 		}
@@ -332,7 +332,7 @@ func (b *batcher) oldest() (since time.Time) {
 func (b *batcher) overdue(now time.Time) (list []bft.Hash) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for d, own := range b.sealed {
+	for d, own := range b.packed {
 		patience := own.reofferAfter
 		if len(own.data) <= maxSmall {
 			patience = max(patience, 2*b.maxWait) // where epochs are slow, its frame may be, too
@@ -348,7 +348,7 @@ func (b *batcher) overdue(now time.Time) (list []bft.Hash) {
 func (b *batcher) inFlight(d bft.Hash) ([]byte, bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	own, some := b.sealed[d]
+	own, some := b.packed[d]
 	if !some {
 		return nil, false
 	}
@@ -359,7 +359,7 @@ func (b *batcher) inFlight(d bft.Hash) ([]byte, bool) {
 func (b *batcher) markGiven(d bft.Hash, id bft.ID) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	own, some := b.sealed[d]
+	own, some := b.packed[d]
 	return !some || own.given.Add(id)
 }
 
@@ -368,11 +368,11 @@ func (b *batcher) markGiven(d bft.Hash, id bft.ID) bool {
 func (b *batcher) resetGiven(id bft.ID) (list []bft.Hash) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	for d, own := range b.sealed {
+	for d, own := range b.packed {
 		own.given.Remove(id)
 		list = append(list, d)
 	}
-	slices.SortFunc(list, func(x, y bft.Hash) int { return b.sealed[x].since.Compare(b.sealed[y].since) })
+	slices.SortFunc(list, func(x, y bft.Hash) int { return b.packed[x].since.Compare(b.packed[y].since) })
 	return list
 }
 
@@ -386,10 +386,10 @@ func (b *batcher) epochOpens(at time.Time, rest time.Duration) {
 		return
 	}
 	now := time.Now()
-	b.opens, b.maxWait, b.sealBy = at, 2*rest, now
+	b.opens, b.maxWait, b.packBy = at, 2*rest, now
 	if !at.IsZero() {
 		b.maxWait = max(b.maxWait, at.Sub(now))
-		b.sealBy = now.Add(b.maxWait)
+		b.packBy = now.Add(b.maxWait)
 	}
 	if b.open != nil {
 		pace.Wake(b.wake)
@@ -414,8 +414,8 @@ func (b *batcher) stop() {
 	for _, own := range b.full {
 		own.fail(ErrStopped)
 	}
-	for _, own := range b.sealed {
+	for _, own := range b.packed {
 		own.fail(ErrStopped)
 	}
-	b.open, b.full, b.sealed = nil, nil, map[bft.Hash]*ownBatch{}
+	b.open, b.full, b.packed = nil, nil, map[bft.Hash]*ownBatch{}
 }

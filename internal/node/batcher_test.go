@@ -11,7 +11,7 @@ import (
 	"abad/bft"
 )
 
-// A batch that no epoch takes is sealed after a while, even if epochs keep opening.
+// A batch that no epoch takes is packed after a while, even if epochs keep opening.
 func TestBatchesAreNotPutOff(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const rest = 20 * time.Millisecond
@@ -30,8 +30,8 @@ func TestBatchesAreNotPutOff(t *testing.T) {
 			}
 			next := began.Add(c.every)
 			for {
-				sealed, wait := b.take()
-				if sealed != nil {
+				packed, wait := b.take()
+				if packed != nil {
 					break
 				}
 				time.Sleep(min(wait, time.Until(next)))
@@ -50,7 +50,7 @@ func TestBatchesAreNotPutOff(t *testing.T) {
 	})
 }
 
-// An epoch takes the open batch. After a pause, a value is sealed at once.
+// An epoch takes the open batch. After a pause, a value is packed at once.
 func TestBatchesFollowTheEpochs(t *testing.T) {
 	b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
 	enqueue := func() {
@@ -61,23 +61,23 @@ func TestBatchesFollowTheEpochs(t *testing.T) {
 	}
 	b.epochOpens(time.Now().Add(time.Hour), time.Hour)
 	enqueue()
-	if sealed, _ := b.take(); sealed != nil {
+	if packed, _ := b.take(); packed != nil {
 		t.Error("a batch is made during the rest")
 	}
 	enqueue()
-	if sealed := b.takeOpen(); sealed == nil || len(sealed.submitted) != 2 || b.backlogStats().Values != 2 {
-		t.Errorf("an epoch takes %v, and %d values wait", sealed, b.backlogStats().Values)
+	if packed := b.takeOpen(); packed == nil || len(packed.submitted) != 2 || b.backlogStats().Values != 2 {
+		t.Errorf("an epoch takes %v, and %d values wait", packed, b.backlogStats().Values)
 	}
 	if b.takeOpen() != nil {
 		t.Error("a batch of nothing")
 	}
 	enqueue()
 	b.epochOpens(time.Time{}, time.Hour)
-	if sealed, _ := b.take(); sealed == nil {
+	if packed, _ := b.take(); packed == nil {
 		t.Error("after the rest a value waits")
 	}
 	enqueue()
-	if sealed, wait := b.take(); sealed != nil || wait < time.Hour/2 {
+	if packed, wait := b.take(); packed != nil || wait < time.Hour/2 {
 		t.Errorf("each value gets a batch of its own where no epoch is opened: the next after %v", wait)
 	}
 }
@@ -90,16 +90,16 @@ func TestTheRestEndsForTheOpenBatch(t *testing.T) {
 		if _, err := b.enqueue(time.Now(), batch.Value{Payload: []byte("value")}); err != nil {
 			t.Fatal(err)
 		}
-		began, sealed := time.Now(), make(chan time.Duration)
+		began, packed := time.Now(), make(chan time.Duration)
 		go func() {
 			if _, err := b.next(t.Context()); err != nil {
 				t.Error(err)
 			}
-			sealed <- time.Since(began)
+			packed <- time.Since(began)
 		}()
 		synctest.Wait()
 		b.epochOpens(time.Time{}, time.Second)
-		if waited := <-sealed; waited != 0 {
+		if waited := <-packed; waited != 0 {
 			t.Errorf("it waits for %v after the rest", waited)
 		}
 	})

@@ -77,7 +77,7 @@ func (c *Config) BeforeWrite(call func() error) { c.hooks.disk.BeforeWrite = cal
 type Limits struct {
 	// MaxValue is the largest payload of a value in bytes; 1 MiB.
 	MaxValue int
-	// BatchTarget is the size in bytes at which a batch is sealed; 1 MiB.
+	// BatchTarget is the size in bytes at which a batch is packed; 1 MiB.
 	BatchTarget int
 	// Backlog is how many bytes of one author's batches a node holds that are in no block yet; 64
 	// MiB. Clients of the author get [ErrBusy] before that.

@@ -183,8 +183,8 @@ func (d *driver) input(in ledger.In) {
 	}
 }
 
-// seal closes the open batch, if there is one, and sends it off.
-func (d *driver) seal() (replica.Batch, bool) {
+// pack closes the open batch, if there is one, and sends it off.
+func (d *driver) pack() (replica.Batch, bool) {
 	b := d.batcher.takeOpen()
 	if b == nil {
 		return replica.Batch{}, false

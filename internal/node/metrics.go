@@ -166,13 +166,13 @@ func (b *batcher) backlogStats() Own {
 		}
 	}
 	count(b.open)
-	for _, t := range b.sealing {
+	for _, t := range b.packing {
 		count(t)
 	}
 	for _, t := range b.full {
 		count(t)
 	}
-	for _, t := range b.sealed {
+	for _, t := range b.packed {
 		count(t)
 	}
 	return o

@@ -147,7 +147,7 @@ func (n *Node) newDriver() (*driver, error) {
 		peers: n.peers, store: n.store, keys: n.keys, faults: d.faults, changed: &n.head.changed, fail: func(err error) { d.failed = err }, log: c.Log,
 		cluster: c.Cluster, keep: cmp.Or(c.hooks.decisions, decision.MaxKept), journals: map[string]uint64{}, next: firstTopic, awaited: map[string]int{},
 	}
-	d.replica = replica.New(replica.Config{Seal: d.seal, Config: n.rules, Archive: d.decider.storedResult, KeepDecisions: d.decider.keep})
+	d.replica = replica.New(replica.Config{Pack: d.pack, Config: n.rules, Archive: d.decider.storedResult, KeepDecisions: d.decider.keep})
 	d.decider.replica = d.replica
 	d.certifier = &certifier{
 		key: c.CoinKey, keys: n.keys, tell: d.tell, tellDecisions: d.tellDecisions, cluster: c.Cluster, wake: make(chan struct{}, 1),
@@ -197,7 +197,7 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("network", n.transport.Run)
 	part("driver", n.driver.run)
 	part("store", n.store.Run)
-	part("batcher", n.driver.launchSealed)
+	part("batcher", n.driver.launchPacked)
 	part("certificates", n.driver.certificates.run)
 	part("certifier", quiet(n.driver.certifier.run))
 	part("memory", n.askPeersForPast)

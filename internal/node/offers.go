@@ -14,8 +14,8 @@ import (
 	"abad/store"
 )
 
-// launchSealed launches the batches that do not wait for an epoch.
-func (d *driver) launchSealed(ctx context.Context) error {
+// launchPacked launches the batches that do not wait for an epoch.
+func (d *driver) launchPacked(ctx context.Context) error {
 	for {
 		b, err := d.batcher.next(ctx)
 		if err != nil {

@@ -34,10 +34,10 @@ import (
 // Config describes the replica of a node.
 type Config struct {
 	ledger.Config
-	// Seal returns a batch of the values that clients are waiting for, if there are
+	// Pack returns a batch of the values that clients are waiting for, if there are
 	// any. It is called just before an epoch may be opened, so that the header of that
 	// epoch can list the batch.
-	Seal func() (Batch, bool)
+	Pack func() (Batch, bool)
 	// Archive and KeepDecisions are for the one-shot decisions, see [decision.Config].
 	Archive       func(name string) (decision.Result, bool)
 	KeepDecisions int
@@ -59,7 +59,7 @@ type Replica struct {
 	quorum bft.Quorum
 	window uint64 // K, the number of epochs that can be open
 	begin  uint64 // the last block before this era
-	seal   func() (Batch, bool)
+	pack   func() (Batch, bool)
 
 	log       *ledger.Machine
 	decisions *decision.Machine
@@ -82,7 +82,7 @@ type Replica struct {
 	last     uint64               // the last epoch that this node opened
 	alone    uint64               // the last epoch opened without enough peers; how long it takes means nothing
 	furthest uint64               // the last epoch in any message from a peer
-	sealed   uint64               // the last epoch for which Seal returned a batch
+	packed   uint64               // the last epoch for which Pack returned a batch
 	unsealed uint64               // see Unsealed
 	framed   framed
 
@@ -116,7 +116,7 @@ func New(c Config) *Replica {
 		c.Epochs = ledger.DefaultEpochs
 	}
 	return &Replica{
-		self: c.Self, quorum: c.Quorum, window: uint64(c.Epochs), begin: c.Ended.Last().Height, seal: c.Seal,
+		self: c.Self, quorum: c.Quorum, window: uint64(c.Epochs), begin: c.Ended.Last().Height, pack: c.Pack,
 		log:       ledger.New(c.Config),
 		decisions: decision.New(decision.Config{Quorum: c.Quorum, Self: c.Self, Cluster: c.Cluster, Era: c.Ended.Era(), Signer: c.Signer, Archive: c.Archive, Keep: c.KeepDecisions}),
 		answers:   answers{silent: make([]uint64, c.Quorum.All())}, grown: make([]grown, c.Quorum.All()),
@@ -224,11 +224,11 @@ func (r *Replica) Handle(now time.Time, from bft.ID, set ledger.Set) (news bool)
 // miss the epoch. A peer can cause this only once per epoch, so peers cannot split our
 // values into many small batches.
 func (r *Replica) beforeOpening(now time.Time, rested bool) {
-	if r.seal == nil || !rested && (r.furthest <= r.last || r.sealed > r.last) {
+	if r.pack == nil || !rested && (r.furthest <= r.last || r.packed > r.last) {
 		return
 	}
-	if b, some := r.seal(); some {
-		r.sealed = r.last + 1
+	if b, some := r.pack(); some {
+		r.packed = r.last + 1
 		r.Hold(now, b)
 	}
 }

@@ -20,13 +20,13 @@ var start = time.UnixMilli(1_000_000_000)
 func at(ms int) time.Time { return start.Add(time.Duration(ms) * time.Millisecond) }
 
 // newReplica returns node 0 of four, with all links up.
-func newReplica(t *testing.T, seal func() (Batch, bool)) *Replica {
+func newReplica(t *testing.T, pack func() (Batch, bool)) *Replica {
 	t.Helper()
 	q, err := bft.NewQuorum(4)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := New(Config{Seal: seal, Config: ledger.Config{Quorum: q, Signer: cointest.Signers(4, q.Amplify(), 1)[0]}})
+	r := New(Config{Pack: pack, Config: ledger.Config{Quorum: q, Signer: cointest.Signers(4, q.Amplify(), 1)[0]}})
 	if err := r.Resume(start); err != nil {
 		t.Fatal(err)
 	}

@@ -87,7 +87,7 @@ func (w *world) submitAt(n *node, values ...batch.Name) int {
 	n.tellTime()
 	if w.cores == nil && w.dice.flip() { // its values wait for an epoch, or for the end of the rest
 		n.open = append(n.open, number)
-		n.sealSoon()
+		n.packSoon()
 		return number
 	}
 	n.launch(number)
@@ -103,8 +103,8 @@ func (n *node) launch(number int) {
 	}
 }
 
-// seal gives the replica a batch of the waiting values.
-func (n *node) seal() (b replica.Batch, some bool) {
+// pack gives the replica a batch of the waiting values.
+func (n *node) pack() (b replica.Batch, some bool) {
 	if len(n.open) == 0 {
 		return b, false
 	}
@@ -117,17 +117,17 @@ func (n *node) seal() (b replica.Batch, some bool) {
 	return b, true
 }
 
-// sealSoon has the waiting values launched, unless this node rests before it opens another epoch.
-func (n *node) sealSoon() {
-	if !n.resting && !n.sealing && len(n.open) > 0 {
-		n.sealing = true
-		n.w.later(n, event{kind: evSeal})
+// packSoon has the waiting values launched, unless this node rests before it opens another epoch.
+func (n *node) packSoon() {
+	if !n.resting && !n.packing && len(n.open) > 0 {
+		n.packing = true
+		n.w.later(n, event{kind: evPack})
 	}
 }
 
-// sealAll launches the batches that no epoch has taken.
-func (n *node) sealAll() {
-	n.sealing = false
+// packAll launches the batches that no epoch has taken.
+func (n *node) packAll() {
+	n.packing = false
 	for ; len(n.open) > 0; n.open = n.open[1:] {
 		n.launch(n.open[0])
 	}

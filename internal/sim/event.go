@@ -20,7 +20,7 @@ const (
 	evPull                  // a node looks for a listed batch; ref is the index in world.pulls
 	evWake                  // a node's time reaches its next hint
 	evSync                  // a node's disk has written, and the node sends what waited for that
-	evSeal                  // the values that wait for an epoch wait no longer
+	evPack                  // the values that wait for an epoch wait no longer
 	evCertifier             // the certifier has finished a job; ref is its index in world.jobs
 	evFollow                // a node asks a peer for certified blocks
 	evDecision              // a message of a one-shot decision; ref is its index in world.words
@@ -32,7 +32,7 @@ const (
 )
 
 func (k kind) String() string {
-	return [...]string{"message", "bytes", "position", "push", "pull", "wake", "sync", "seal", "certifier", "catch-up", "decision", "question", "answer", "host", "next era", "unseal"}[k]
+	return [...]string{"message", "bytes", "position", "push", "pull", "wake", "sync", "pack", "certifier", "catch-up", "decision", "question", "answer", "host", "next era", "unseal"}[k]
 }
 
 // event is something that can happen next. If from equals to, it is a node's own event.

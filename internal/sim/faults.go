@@ -173,7 +173,7 @@ func (n *node) halt() {
 	n.r, n.m, n.certs, n.open = nil, nil, nil, nil
 	n.life++
 	n.writing, n.waking, n.following, n.begun, n.decided, n.leaving = false, false, false, false, false, false
-	n.resting, n.sealing, n.host.reading = false, false, false
+	n.resting, n.packing, n.host.reading = false, false, false
 	n.inbox, n.spoken, n.wants, n.unsealer = nil, nil, bft.Hash{}, unsealer{}
 	n.out.clear()
 	n.w.remark("node %d crashes with %d blocks on disk", n.id, n.disk.height())

@@ -28,7 +28,7 @@ type node struct {
 	spoken  []bft.Envelope[decision.Msg] // of one-shot decisions without a result
 	open    []int                        // batches whose values wait for the next epoch
 	resting bool                         // they do so because it rests between two epochs
-	sealing bool                         // evSeal is on its way
+	packing bool                         // evPack is on its way
 	waited  map[int]bool                 // batches for which clients wait
 	begun   bool                         // it takes part
 	inbox   []event                      // what waits for that
@@ -80,7 +80,7 @@ func (n *node) newReplica() {
 	for _, before := range n.w.eras[:len(n.disk.ended)] {
 		former, rules = append(former, before.quorum), append(rules, before.rules)
 	}
-	n.r = replica.New(replica.Config{Seal: n.seal, Config: ledger.Config{
+	n.r = replica.New(replica.Config{Pack: n.pack, Config: ledger.Config{
 		Quorum: e.quorum, Quorums: former, Self: n.place(n.id), Cluster: n.w.cluster, Roster: n.w.roster, Rules: e.rules, FormerRules: rules,
 		Epochs: n.w.plan.window, Limits: n.w.plan.limits, Signer: n.signer(), Ended: n.disk.ended,
 	}})
@@ -169,7 +169,7 @@ func (n *node) carryOut() {
 	out := n.ready()
 	n.wakeBy(out.Wake)
 	n.resting = !out.Opens.IsZero()
-	n.sealSoon()
+	n.packSoon()
 	for _, f := range out.Faults {
 		n.w.blamed(n, f)
 	}

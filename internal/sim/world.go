@@ -214,8 +214,8 @@ func (w *world) deliver(e event) {
 		n.writing = false
 		n.carryOut()
 		return
-	case evSeal:
-		n.sealAll()
+	case evPack:
+		n.packAll()
 	case evCertifier:
 		n.certifierDone(w.jobs[e.ref])
 	case evFollow:
