@@ -54,6 +54,9 @@ var pages = map[string]page{
 			"abad status --wait 60s --api $follower", "abad status --wait 60s --api $follower >ready",
 		},
 	},
+	"docs/sealed.md": {
+		before: "abad init --dir cluster; start cluster/node*; ln -s cluster/node0/cluster.toml .; abad status --cluster cluster --wait 60s",
+	},
 	"docs/applications.md": {change: []string{
 		"go build -o bin/ ./cmd/abad ./examples/counter", `mkdir bin; ln -s "$(command -v abad)" bin; go build -C "$SOURCE" -o "$PWD/bin/" ./examples/counter`,
 		"~/counter-tour", "counter-tour",

@@ -236,6 +236,36 @@ tests:
       - eval_time: 20m
         alertname: AbadCertificatesLag
         exp_alerts: []
+  # a stands, b catches up, and c is idle.
+  - interval: 1m
+    input_series:
+      - series: 'abad_height{job="abad",instance="a:1"}'
+        values: '0+20x30'
+      - series: 'abad_unsealed_height{job="abad",instance="a:1"}'
+        values: '0+20x3 60x30'
+      - series: 'abad_height{job="abad",instance="b:1"}'
+        values: '1000+20x30'
+      - series: 'abad_unsealed_height{job="abad",instance="b:1"}'
+        values: '0+30x30'
+      - series: 'abad_height{job="abad",instance="c:1"}'
+        values: '7x30'
+      - series: 'abad_unsealed_height{job="abad",instance="c:1"}'
+        values: '7x30'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: AbadSealedValuesWait
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: AbadSealedValuesWait
+        exp_alerts:
+          - exp_labels:
+              severity: "warning"
+              job: "abad"
+              instance: "a:1"
+            exp_annotations:
+              summary: "a:1 opens no sealed values"
+              description: "Streams of its log stand after block 60."
+              runbook_url: docs/runbook.md#abadsealedvalueswait
   # One in twenty: the month's budget would be gone in 14 hours.
   - interval: 1m
     input_series:

@@ -68,6 +68,15 @@ groups:
           summary: "{{ $labels.instance }} lacks certificates"
           description: "{{ $value }} blocks have no certificate. At 256, the node stops opening epochs."
           runbook_url: docs/runbook.md#abadcertificateslag
+      - alert: AbadSealedValuesWait
+        expr: abad_unsealed_height < abad_height offset 2m and changes(abad_unsealed_height[2m]) == 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} opens no sealed values"
+          description: "Streams of its log stand after block {{ $value }}."
+          runbook_url: docs/runbook.md#abadsealedvalueswait
       - alert: AbadVersionsDiffer
         expr: count by (job) (count by (job, version) (abad_build_info)) > 1
         for: 1d
