@@ -76,9 +76,8 @@ func (p *panel) rank(of map[string]int) {
 type request struct {
 	method, path string
 	body         []byte
-	sealed       map[string][]byte // by host, in the place of body
-	user         string            // for userHeader
-	most         int               // bytes of an answer
+	user         string // for userHeader
+	most         int    // bytes of an answer
 	// meaning returns what is equal in answers that agree. After an error the host is asked again.
 	meaning func(*voice) (string, error)
 	needed  int  // so many have to agree
@@ -201,9 +200,6 @@ func (p *panel) ask(ctx context.Context, host string, r request) (voice, error) 
 	defer cancel()
 	var connected atomic.Bool // a dial can also fail after a redirection
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }})
-	if r.sealed != nil {
-		r.body = r.sealed[host]
-	}
 	req, err := http.NewRequestWithContext(ctx, r.method, host+r.path, bytes.NewReader(r.body))
 	if err != nil {
 		v.refusal.Error, v.meaning = err.Error(), "no request"

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -91,8 +90,8 @@ func (h *Host) carryOutSealed(ctx context.Context, payload []byte, from string, 
 // place puts a sealed value into the log, and returns its text when that block has been applied.
 func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]byte, error) {
 	receipt, err := h.node.SubmitID(ctx, id, payload)
-	if hasStatus(err, http.StatusConflict) || hasStatus(err, http.StatusGone) {
-		return nil, errIDTaken
+	if hasStatus(err, http.StatusGone) {
+		return nil, errOldID
 	}
 	if err := h.await(ctx, receipt, err); err != nil {
 		return nil, err
@@ -101,8 +100,8 @@ func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]b
 	if err != nil {
 		return nil, err
 	}
-	if len(page.Values) == 0 || !bytes.Equal(page.Values[0].Value, payload) {
-		return nil, errIDTaken
+	if len(page.Values) == 0 {
+		return nil, fmt.Errorf("the node has no value at %d.%d", receipt.Block, receipt.Index)
 	}
 	switch e := page.Values[0]; e.Sealed {
 	case api.SealedOpen:
@@ -116,8 +115,7 @@ func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]b
 
 const sealAgain = "seal the same command again, with the key in /status and a new id: it counts once"
 
-// errIDTaken can be the doing of a host that lies.
-var errIDTaken = fate{problem: problem{http.StatusGone, "the id of the sealed value is that of another one, or too old", sealAgain}, outcome: outcomeUnknown}
+var errOldID = fate{problem: problem{http.StatusGone, "the id of the sealed value is too old", sealAgain}, outcome: outcomeUnknown}
 
 func shut(why api.Sealed) fate {
 	f := fate{problem: problem{http.StatusBadRequest, "the value stays shut: " + why.Reason(), ""}, outcome: outcomeRefused, sealed: why}

@@ -145,7 +145,14 @@ func TestSealedCommands(t *testing.T) {
 		t.Fatal(err)
 	}
 	note(done, "secret late", true)
-	expired := false
+
+	late, _ := startHost(t, diary{}, Options{Node: client.Config{URL: c.urls[3]}})
+	for _, host := range append(hosts, late) {
+		if got := get(t, fmt.Sprint(host, "/ask/all?at=", last.Block)); got != fmt.Sprintf("200 %q\n", want) {
+			t.Errorf("%s, want %s", got, want)
+		}
+	}
+	expired := false // only now: the first node may have been behind
 	for e, err := range c.client.Log(t.Context(), api.Position{Block: 1}) {
 		if expired = expired || e.Sealed == api.SealedExpired; err != nil {
 			t.Fatal(err)
@@ -153,13 +160,6 @@ func TestSealedCommands(t *testing.T) {
 	}
 	if !expired {
 		t.Error("no value has expired")
-	}
-
-	late, _ := startHost(t, diary{}, Options{Node: client.Config{URL: c.urls[3]}})
-	for _, host := range append(hosts, late) {
-		if got := get(t, fmt.Sprint(host, "/ask/all?at=", last.Block)); got != fmt.Sprintf("200 %q\n", want) {
-			t.Errorf("%s, want %s", got, want)
-		}
 	}
 }
 
@@ -189,9 +189,9 @@ func TestSealedRequests(t *testing.T) {
 	}{
 		{good[:len(good)-1], "400", `"outcome":"refused","sealed":"malformed"`},
 		{forged, "400", `"outcome":"refused","sealed":"forged"`},
-		{good, "200", `"result":true`}, // those have not taken its id
 		{good, "200", `"result":true`},
-		{seal.New(key, id, command(2, "two")), "410", `"outcome":"unknown"`},
+		{good, "200", `"result":true`},
+		{seal.New(key, id, command(2, "two")), "200", `"result":true`}, // another value, so nobody can use up an id
 		{sealed(key, command(1, "another")), "409", `"outcome":"refused"`},
 		{sealed(old, command(3, "three")), "410", `"outcome":"unknown","sealed":"expired"`},
 		{sealed(someKey(t), command(4, "four")), "400", `"outcome":"refused","sealed":"foreign"`},
@@ -207,7 +207,7 @@ func TestSealedRequests(t *testing.T) {
 	if got := send("?preview=true", sealed(key, command(7, "seven"))); !strings.HasPrefix(got, "400 ") {
 		t.Error(got)
 	}
-	if got := get(t, host+"/ask/all"); strings.Count(got, ";") != 1 {
+	if got := get(t, host+"/ask/all"); strings.Count(got, ";") != 2 {
 		t.Error(got)
 	}
 
@@ -401,7 +401,7 @@ func TestKeyOfHosts(t *testing.T) {
 	})
 }
 
-// After the first time each host gets a value of its own, and there is an end.
+// Sealing again has an end.
 func TestSealingAgain(t *testing.T) {
 	status := saying(200, fmt.Sprintf(`{"app":"tally","cluster":"%064d","key":%q,"rules":1,"log_rules":1}`, 1, someKey(t)))
 	synctest.Test(t, func(t *testing.T) {
@@ -419,31 +419,8 @@ func TestSealingAgain(t *testing.T) {
 			saying(http.StatusGone, `{"error":"expired","outcome":"unknown"}`)(w, r)
 		}
 		_, err := direct{"a": host, "b": host}.session(t, "a", "b").DoSealed(t.Context(), []byte("secret"))
-		if unknown, ok := errors.AsType[*Unknown](err); !ok || !unknown.Sealed || len(values) != 2*maxSealings-1 {
+		if unknown, ok := errors.AsType[*Unknown](err); !ok || !unknown.Sealed || len(values) != maxSealings {
 			t.Error(len(values), err)
 		}
 	})
-}
-
-// A node that has forgotten a payload gives the receipt of the value that had the id first.
-func TestSealedWithAnothersReceipt(t *testing.T) {
-	c := newRenewable(t, 1)
-	other, err := c.client.Submit(t.Context(), []byte("first"))
-	node, wrong := url.Parse(c.urls[0])
-	if err := errors.Join(err, wrong); err != nil {
-		t.Fatal(err)
-	}
-	forward := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(node) }}
-	between := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == "/v1/values" {
-			reply(w, http.StatusOK, other)
-		} else {
-			forward.ServeHTTP(w, r)
-		}
-	}))
-	host, _ := startHost(t, diary{}, Options{Node: client.Config{URL: between}})
-	value := seal.New(c.key(t), other.ID, nil)
-	if got := patiently(t, func() (*http.Response, error) { return http.Post(host+"/commands", "", bytes.NewReader(value)) }); !strings.HasPrefix(got, "410 ") {
-		t.Error(got)
-	}
 }

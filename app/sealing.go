@@ -73,9 +73,8 @@ func (s *Session) DoSealed(ctx context.Context, body any) (Done, error) { return
 // maxSealings is how often a command is sealed. The second time will do, unless the key changes again.
 const maxSealings = 8
 
-// sealFor seals a command, and returns what each host gets. A host that lies can give the id of what it has seen to another
-// value. So after the first time each gets a value of its own.
-func (s *Session) sealFor(ctx context.Context, c Unknown, first bool) (map[string][]byte, error) {
+// seal signs a command, and seals it to the present key.
+func (s *Session) seal(ctx context.Context, c Unknown) ([]byte, error) {
 	key, status, err := s.askKey(ctx)
 	if err != nil {
 		return nil, err
@@ -84,15 +83,7 @@ func (s *Session) sealFor(ctx context.Context, c Unknown, first bool) (map[strin
 		return nil, &Refused{Status: p.status, Text: p.text, Hint: p.hint}
 	}
 	text := Sign(s.key, status.Cluster, status.App, c.Number, c.Body)
-	bodies := map[string][]byte{}
-	var value []byte
-	for _, host := range s.panel.hosts() {
-		if value == nil || !first {
-			value = seal.New(key, valueID([]byte(rand.Text())), text)
-		}
-		bodies[host] = value
-	}
-	return bodies, nil
+	return seal.New(key, valueID([]byte(rand.Text())), text), nil
 }
 
 // stale reports whether a host wants a command sealed again.

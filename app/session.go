@@ -175,8 +175,8 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 	for sealings := 0; ; r.round++ {
 		if !c.Sealed {
 			r.body = Sign(s.key, to.cluster, to.app, c.Number, c.Body)
-		} else if r.sealed == nil {
-			if r.sealed, err = s.sealFor(ctx, c, sealings == 0 && !again); err != nil {
+		} else if r.body == nil {
+			if r.body, err = s.seal(ctx, c); err != nil {
 				return done, 0, fail(err)
 			}
 			sealings++
@@ -185,7 +185,7 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 		again, sent = again || h.doubt, sent || h.reached > 0
 		believed := h.believed(r.lenient && ended == nil, to.sure)
 		if c.Sealed && slices.ContainsFunc(h.voices, voice.stale) && (believed == nil || believed[0].stale()) {
-			if r.sealed, again = nil, true; sealings == maxSealings || pause.Wait(ctx) != nil {
+			if r.body, again = nil, true; sealings == maxSealings || pause.Wait(ctx) != nil {
 				return done, 0, fail(h.explain(ctx.Err(), r.needed))
 			}
 			continue

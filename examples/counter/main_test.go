@@ -34,16 +34,16 @@ func TestCounterIsTheSameEverywhere(t *testing.T) {
 // The page shows what is here.
 func TestPageIsTrue(t *testing.T) {
 	var code string
-	for _, file := range []string{"main.go", "main_test.go"} {
+	for _, file := range []string{"main.go", "main_test.go", "../auction/auction.go", "../auction/settle.go"} {
 		code += read(t, file)
 	}
 	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(read(t, "../../docs/applications.md"), -1)
 	for _, b := range blocks {
 		if !strings.Contains(code, b[1]) {
-			t.Errorf("not in this directory:\n%s", b[1])
+			t.Errorf("in no example:\n%s", b[1])
 		}
 	}
-	if len(blocks) != 2 {
+	if len(blocks) != 4 {
 		t.Errorf("%d blocks", len(blocks))
 	}
 }

@@ -270,8 +270,7 @@ export class Application extends EventTarget {
     }
   }
 
-  // #sealer returns what seals a command for one request. The key may have changed since the last, and a host
-  // that lies can give an id that it has seen to another value.
+  // #sealer returns what seals a command for one request. The key may have changed since the last.
   async #sealer() {
     const { said } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && { fact: "rules", detail: body.rules >= 1 && body.log_rules >= 1 });
     if (!said.detail) throw new Refused({ error: "sealed commands need rules 1 of the log and of the application" });

@@ -28,7 +28,7 @@ type Member struct {
 	quorum    bft.Quorum
 	self      bft.ID
 	key       *coin.PublicKey // of the cluster
-	height    atomic.Uint64 // the last block that a peer speaks of
+	height    atomic.Uint64   // the last block that a peer speaks of
 
 	lying atomic.Bool
 	epoch uint64 // the last one that it has proposed for; of Run's goroutine

@@ -98,6 +98,13 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	n.Search.Bytes = usual.Bytes
 
 	n.agreer.stored.Store(height)
+	running, stop := context.WithCancel(t.Context())
+	unsealing := make(chan error)
+	go func() { unsealing <- n.unsealer.Run(running) }()
+	eventually(t, "the unsealer", func() bool { return n.unsealer.Height() == height })
+	if stop(); <-unsealing != nil {
+		t.Fatal("the unsealer has failed")
+	}
 	if err := n.driver.certificates.pruner.prune(height); err != nil {
 		t.Fatal(err)
 	}
