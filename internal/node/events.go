@@ -108,11 +108,11 @@ func (d *driver) handleBatch(from bft.ID, data []byte) (news bool) {
 		d.faults.record(bft.Fault{Peer: from, Why: err})
 		return false
 	}
-	if !d.intake.admits(account{id: from}, data) {
-		return false
+	hold, err := d.intake.enqueue(account{id: from}, digest, bytes.Clone(data), names, false) // the frame's buffer is reused
+	if err == nil {
+		d.input(hold)
 	}
-	d.input(d.intake.enqueue(account{id: from}, digest, bytes.Clone(data), names)) // the frame's buffer is reused
-	return true
+	return err == nil
 }
 
 const (

@@ -31,6 +31,8 @@ type intake struct {
 	plain  *plainBatches
 	sealed *sealedLoad
 
+	admitting sync.Mutex // held from the look at the room for sealed values until they are charged
+
 	mu       sync.Mutex
 	arriving map[arrival]time.Time     // batches on their way, and when the last bytes came
 	lastPart []time.Time               // when each peer last sent a part of a batch
@@ -110,22 +112,17 @@ func (in *intake) accept(ctx context.Context, from account, digest bft.Hash, dat
 	if err != nil {
 		return fmt.Errorf("batch %s: %w", digest.Short(), err)
 	}
-	if !needed && !in.admits(from, data) {
-		return fmt.Errorf("batch %s: %w", digest.Short(), errSealed)
-	}
-	return in.deliver(ctx, from, digest, data, names)
-}
-
-// admits reports whether there is room for the sealed values of a checked batch. If not, it is pulled when a header lists it.
-func (in *intake) admits(from account, data []byte) bool {
-	return in.sealed.admits(from, countSealed(data), time.Now())
+	return in.deliver(ctx, from, digest, data, names, needed)
 }
 
 // deliver takes in a checked batch. The driver writes small batches together with its next messages.
 // It hears of a large batch only when that is on disk, because its messages would have to wait for
 // the write.
-func (in *intake) deliver(ctx context.Context, from account, digest bft.Hash, data []byte, names []batch.Name) error {
-	hold := in.enqueue(from, digest, data, names)
+func (in *intake) deliver(ctx context.Context, from account, digest bft.Hash, data []byte, names []batch.Name, needed bool) error {
+	hold, err := in.enqueue(from, digest, data, names, needed)
+	if err != nil {
+		return err
+	}
 	if len(data) >= store.LargeBatch {
 		if err := hold.stored(); err != nil {
 			return err
@@ -136,13 +133,21 @@ func (in *intake) deliver(ctx context.Context, from account, digest bft.Hash, da
 	return in.tell(context.WithoutCancel(ctx), hold)
 }
 
-// enqueue starts to store a checked batch. It returns what the driver must be told.
-func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []batch.Name) queuedBatch {
+// enqueue starts to store a checked batch. It returns what the driver must be told, or [errSealed]. Then the batch is
+// pulled when a header lists it.
+func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []batch.Name, needed bool) (queuedBatch, error) {
+	sealed := countSealed(data)
+	if sealed > 0 && !needed {
+		in.admitting.Lock()
+		defer in.admitting.Unlock()
+		if !in.sealed.admits(from, sealed, time.Now()) {
+			return queuedBatch{}, fmt.Errorf("batch %s: %w", digest.Short(), errSealed)
+		}
+	}
 	in.plain.examine(digest, data)
 	stored := in.store.QueueBatch(digest, from.id, data)
-	sealed := countSealed(data)
 	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: sealed})
-	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed}}, stored}
+	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed}}, stored}, nil
 }
 
 // queuedBatch is a batch on its way to disk. Messages that depend on it wait until it is stored.

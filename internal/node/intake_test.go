@@ -41,7 +41,7 @@ func TestAStoredBatchIsToldOf(t *testing.T) {
 	link, cancel := context.WithCancel(context.Background())
 	cancel()
 	digest, data, ids := someBatch()
-	if err := k.deliver(link, account{id: 3}, digest, data, ids); err != nil || told != 1 {
+	if err := k.deliver(link, account{id: 3}, digest, data, ids, false); err != nil || told != 1 {
 		t.Errorf("told %d times, %v", told, err)
 	}
 }
@@ -52,7 +52,7 @@ func TestNothingIsSentBeforeItsBatchIsStored(t *testing.T) {
 	told := make(chan queuedBatch, 1)
 	k := newIntake(4, 1<<30, s, newSealedLoad(true), func(_ context.Context, in ledger.In) error { told <- in.(queuedBatch); return nil })
 	digest, data, ids := someBatch()
-	if err := k.deliver(context.Background(), account{id: 3}, digest, data, ids); err != nil {
+	if err := k.deliver(context.Background(), account{id: 3}, digest, data, ids, false); err != nil {
 		t.Fatal(err)
 	}
 	if hold := <-told; hold.stored() != nil || !s.IsPending(digest) {

@@ -14,6 +14,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/logstore"
+	"abad/internal/pace"
 	"abad/internal/unseal"
 	"abad/ledger"
 	"abad/seal"
@@ -88,10 +89,14 @@ func (c *cluster) givesNothing(asker int, name logstore.OpeningName, nodes ...in
 	var asking sync.WaitGroup
 	for _, i := range nodes {
 		asking.Go(func() {
-			if err := c.nodes[asker].transport.AwaitLink(within(c.t), bft.ID(i)); err != nil {
-				c.t.Error(err)
+			ctx := within(c.t)
+			ask := func() ([]unseal.Answer, error) {
+				return c.nodes[asker].peers.askOpenings(ctx, bft.ID(i), []logstore.OpeningName{name})
 			}
-			answers, err := c.nodes[asker].peers.askOpenings(within(c.t), bft.ID(i), []logstore.OpeningName{name})
+			answers, err := ask()
+			for err != nil && pace.Sleep(ctx, askPastPause) == nil { // until there is a link
+				answers, err = ask()
+			}
 			if err != nil || slices.ContainsFunc(answers, func(a unseal.Answer) bool { return a.Share != nil || a.Opening != nil }) {
 				c.t.Errorf("node %d answers %v, %v", i, answers, err)
 			}
@@ -211,7 +216,6 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 		c.givesNothing(3, name, 0)
 		c.kill(0)
 		c.start(0)
-		c.linkedTo(3, 0)
 		c.givesNothing(3, name, 0)
 		c.start(1)
 		c.shows(c.submit(0, bid), api.SealedOpen, "value 0", 0, 1, 3)
@@ -228,14 +232,6 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 		next.givesNothing(3, name, 0, 1, 2)
 		copy(name[:], again.Payload[len("abad/sealed/v1"):][:len(seal.KeyID{})])
 		next.givesNothing(3, name, 0, 1, 2)
-	})
-}
-
-// linkedTo waits until a node gets answers from another one.
-func (c *cluster) linkedTo(from, to int) {
-	eventually(c.t, "an answer", func() bool {
-		_, err := c.nodes[from].askTip(within(c.t), bft.ID(to), 0)
-		return err == nil
 	})
 }
 

@@ -3,11 +3,13 @@ package node
 import (
 	"errors"
 	"fmt"
+	"sync"
 	"testing"
 	"time"
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 )
 
@@ -56,28 +58,43 @@ func TestOwnSealedValuesAreLimited(t *testing.T) {
 	c.shows(c.submit(0, vs[ownSealed]), api.SealedGarbled, "", 0)
 }
 
-// A faulty node gets only so many sealed values into the log while they are not opened, and the others' values go on.
+// A faulty node sends what no limit of its own allows. The others' sealed values are opened all the same, and a batch
+// that has too many gets into no block.
 func TestAFloodOfSealedValues(t *testing.T) {
-	c, hears := newCluster(t, 4), make(chan struct{})
-	c.meddle = deaf(hears)
+	c := newCluster(t, 4)
 	c.startAll()
-	c.submit(3, c.sealed(0)) // from here on there is something to open
-	c.sameLogs(1, 0, 1, 2, 3)
-	const batches = 24
-	for i := range batches {
-		force(c.nodes[3], c.flood(1000+i*maxSealed, maxSealed)...)
+	c.submit(3, value(0))
+	tooMany := c.flood(1000, maxSealed+1)
+	force(c.nodes[3], tooMany...)
+	taken := force(c.nodes[3], c.flood(2000, maxSealed)...)
+	if _, err := taken.Wait(within(t), 0); err != nil { // as an orphan: the liar's headers list the other batch too
+		t.Fatal(err)
 	}
-	force(c.nodes[3], c.flood(100_000, maxSealed+1)...)
-	for i := range 40 {
-		c.submit(i%3, c.sealed(1+i))
+	for i := range 3 {
+		c.shows(c.submit(i, c.sealed(1+i)), api.SealedOpen, fmt.Sprint("value ", 1+i), 0, 1, 2)
 	}
-	for i, n := range c.nodes[:3] {
-		if taken := n.batcher.load.of(account{id: 3}) + n.batcher.load.of(account{3, true}); taken == 0 || taken > 2*peerSealed+optionalPulls*maxSealed {
-			t.Errorf("node %d has taken %d sealed values of the liar", i, taken)
-		}
+	if _, err := c.nodes[0].Find(within(t), tooMany[0].ID); !errors.Is(err, logstore.ErrNotFound) {
+		t.Errorf("the batch with too many: %v", err)
 	}
-	if values := len(c.log(0, c.nodes[0].Height())); values >= batches*maxSealed {
-		t.Errorf("%d values are in the log, and none is open", values)
+}
+
+// Pushes come side by side, and each sees the room that the others leave.
+func TestPushesOfSealedValuesAreLimited(t *testing.T) {
+	n, flooder := unstarted(t), newCluster(t, 1)
+	var batches [][]byte
+	for i := range 3 * peerSealed / maxSealed {
+		batches = append(batches, batchOfAll(flooder.flood(i*maxSealed, maxSealed)))
+	}
+	var pushing sync.WaitGroup
+	for _, data := range batches {
+		pushing.Go(func() {
+			if err := n.driver.intake.accept(within(t), account{id: 3}, batch.Digest(data), data, false); err != nil && !errors.Is(err, errSealed) {
+				t.Error(err)
+			}
+		})
+	}
+	if pushing.Wait(); n.batcher.load.of(account{id: 3}) != peerSealed {
+		t.Errorf("%d are taken", n.batcher.load.of(account{id: 3}))
 	}
 }
 
