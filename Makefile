@@ -24,7 +24,7 @@ BROWSER = ./internal/browser ./internal/page ./examples/play ./examples/arena
 ## test: every test, with the pages in Chromium, which is installed where that is possible. Most tests
 ## wait for other processes or for a browser, so there are twice as many test programs as processors.
 test:
-	@echo "This takes about 7 minutes on two cores. The first time it also builds everything, and installs Chromium."
+	@echo "This takes about 10 minutes on two cores. The first time it also builds everything, and installs Chromium."
 	@GO="$(GO)" .ci/browser -p $$((2 * $$(getconf _NPROCESSORS_ONLN))) ./...
 
 ## check: what a change has to pass, short of the race detector

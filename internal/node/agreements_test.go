@@ -143,7 +143,7 @@ func TestFormerAgreements(t *testing.T) {
 }
 
 // Only batches without proposals are remembered, and only recent ones.
-func TestProposalFilter(t *testing.T) {
+func TestPlainBatches(t *testing.T) {
 	p := newPlainBatches()
 	name := func(i int) bft.Hash { return bft.Sum(binary.BigEndian.AppendUint64(nil, uint64(i))) }
 	of := func(payloads ...[]byte) []byte {
