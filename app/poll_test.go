@@ -326,25 +326,24 @@ func TestFrozenHost(t *testing.T) {
 // While a command is under way, no other one gets its slot.
 func TestASlotIsHeld(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var held atomic.Uint64
+		numbers, release := make(chan uint64, 1), make(chan struct{})
 		s := offline{"a": func(w http.ResponseWriter, r *http.Request) {
 			text, _ := io.ReadAll(r.Body)
 			c, _ := parse(text)
-			if string(c.Body) == `"slow"` {
-				held.Store(c.Number)
-				time.Sleep(time.Second)
-			} else if c.Number%slots == held.Load()%slots {
-				t.Errorf("%d takes the slot of %d", c.Number, held.Load())
+			if numbers <- c.Number; string(c.Body) == `"slow"` {
+				<-release
 			}
 			io.WriteString(w, `{"block":1,"index":0,"result":1}`)
 		}}.session(t, "a")
-		var slow sync.WaitGroup
-		slow.Go(func() { s.Do(t.Context(), "slow") })
-		synctest.Wait()
+		defer close(release)
+		go s.Do(t.Context(), "slow")
+		held := <-numbers
 		for range 3 * slots {
 			do(t, s, "x")
+			if number := <-numbers; number%slots == held%slots {
+				t.Errorf("%d takes the slot of %d", number, held)
+			}
 		}
-		slow.Wait()
 	})
 }
 
