@@ -7,6 +7,7 @@ import (
 	"iter"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"abad/api"
@@ -164,6 +165,16 @@ func (s *sink) Write(p []byte) (n int, err error) {
 // than wait. The caller must close the answer, and must not trust it.
 func (c *Client) RawBlocks(ctx context.Context, from, values uint64, wait time.Duration) (io.ReadCloser, error) {
 	return c.download(ctx, fmt.Sprintf("/v1/blocks?from=%d&values=%d&wait=%s", from, values, wait))
+}
+
+var openingsBounds = bounds{16 << 10, 256}
+
+// Openings returns up to 64 openings of sealed values from the first node, as abad follow asks for them. A name is the key id and the
+// sender's key of a value, in hexadecimal. The caller must not trust the answer. Readers need none of this: entries have the text.
+func (c *Client) Openings(ctx context.Context, names []string) (api.Openings, error) {
+	var o api.Openings
+	err := c.get(ctx, "/v1/openings?of="+strings.Join(names, ","), openingsBounds, &o)
+	return o, err
 }
 
 // download returns an answer of any size from the first node.
