@@ -256,7 +256,16 @@ func TestModules(t *testing.T) {
 			const { result } = await sum.send({ add: 1 }, me, { sealed: true });
 			const refused = await sum.send({ add: 10 }, me, { sealed: true }).catch((e) => e instanceof Refused && e.message);
 			const shut = sent.every((b) => /^abad.sealed/.test(new TextDecoder().decode(b))), ids = new Set(sent.map((b) => hex(b.subarray(22, 38))));
-			return [result.sum, refused, shut, ids.size === sent.length]`, fmt.Sprintf("%d,add 1 to 9,true,true", added))
+			return [result.sum, refused, shut, 2 * ids.size <= sent.length]`, fmt.Sprintf("%d,add 1 to 9,true,true", added))
+	})
+
+	t.Run("sealed too late", func(t *testing.T) {
+		p := front(t, hosts, func(_ int, honest http.Handler) http.Handler { return honest })
+		added++
+		expect(t, p, `const real = window.fetch, gone = () => new Response('{"error":"shut","outcome":"unknown","sealed":"expired"}', { status: 410 });
+			let late;
+			window.fetch = async (url, options) => (options.body && (late ??= hex(options.body)) === hex(options.body) ? gone() : real(url, options));
+			return (await sum.send({ add: 1 }, me, { sealed: true })).result.sum`, fmt.Sprint(added))
 	})
 
 	for name, c := range map[string]struct{ rules, want string }{

@@ -262,7 +262,7 @@ export class Application extends EventTarget {
       const path = this.#path("commands?after=" + this.seen);
       try {
         const command = await from.command(this.cluster, this.name, body, slot);
-        return await this.#outcome(path, sealed ? () => seal(command) : command);
+        return await this.#outcome(path, () => (sealed ? seal(command) : command));
       } catch (error) {
         // A sealed command whose number is refused has been read, so a second one would be no secret.
         if (!from.skip(error.next) || !(error instanceof Refused) || sealed || tries === 4) throw error;
@@ -270,7 +270,7 @@ export class Application extends EventTarget {
     }
   }
 
-  // #sealer returns what seals a command for one request. The key may have changed since the last.
+  // #sealer returns what seals a command for one poll. The key may have changed since the last.
   async #sealer() {
     const { said } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && { fact: "rules", detail: body.rules >= 1 && body.log_rules >= 1 });
     if (!said.detail) throw new Refused({ error: "sealed commands need rules 1 of the log and of the application" });
@@ -285,8 +285,8 @@ export class Application extends EventTarget {
     this.#see(vouched(agreed.map((v) => v.body.block)));
   }
 
-  async #outcome(path, command) {
-    for await (const { said, agreed, replies } of this.#polls(path, ofCommand, { method: "POST", body: command })) {
+  async #outcome(path, write) {
+    for await (const { said, agreed, replies } of this.#polls(path, ofCommand, write)) {
       if (said?.detail?.minute !== undefined) throw new Refused({ error: "the hosts do not take the number of this command", next: Math.max(...agreed.map((v) => v.body.next)) });
       if (said?.fact === "refused") throw new Refused({ error: said.detail.error });
       if (said) {
@@ -308,11 +308,12 @@ export class Application extends EventTarget {
     for await (const poll of this.#polls(path, claim)) if (poll.said) return poll;
   }
 
-  // #polls polls for ever, with more and more patience: a busy machine answers late.
-  async *#polls(path, claim, options) {
+  // #polls polls for ever, with more and more patience: a busy machine answers late. write, if there is one,
+  // returns what a poll posts.
+  async *#polls(path, claim, write) {
     for (let round = 0; ; round++) {
-      const poll = () => this.#poll(path, claim, Math.min(round + 1, 6) * turn, options);
-      yield await (options?.body ? sending.hold(poll) : poll());
+      const poll = (options) => this.#poll(path, claim, Math.min(round + 1, 6) * turn, options);
+      yield await (write ? sending.hold(async () => poll({ method: "POST", body: await write() })) : poll());
       await pause(Math.min(100 * 2 ** round, 2000));
     }
   }
@@ -322,8 +323,7 @@ export class Application extends EventTarget {
   async #poll(path, claim, limit, options) {
     const over = new AbortController(), left = [...this.#order], first = left.slice(0, enough), open = new Map(), replies = [], voices = [];
     const hear = async (host) => {
-      const body = typeof options?.body === "function" ? await options.body() : options?.body;
-      const reply = over.signal.aborted ? null : await this.#get(host, path, limit, { ...options, body, signal: over.signal });
+      const reply = await this.#get(host, path, limit, { ...options, signal: over.signal });
       open.delete(host);
       if (!reply) return;
       replies.push(reply);
