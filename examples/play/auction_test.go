@@ -4,6 +4,8 @@ package play_test
 
 import (
 	"fmt"
+	"os/exec"
+	"path/filepath"
 	"testing"
 
 	"abad/internal/browser"
@@ -65,4 +67,35 @@ func TestAuction(t *testing.T) {
 	bob.Put("#seconds", "10")
 	bob.Click("#offer button")
 	bob.Until("a lot ends by the clock", text("#title", "<b>My</b> sandals")+" && "+text("#clock", "not sold")+" && "+text("#checked", "has checked it"))
+}
+
+// The cluster gets a new key while a lot has a bid. That bid stays shut, its deposit comes back, and the lot is sold in a second round.
+func TestAuctionWithANewKey(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	hosts := abadPlay(t, "TMPDIR="+dir)
+	ann := browser.Open(t, hosts[0]+"/auction/")
+	sell(ann)
+	bid(ann, "417")
+	ann.Until("her deposit", text("#purse", "500 on deposit"))
+
+	homes, _ := filepath.Glob(filepath.Join(dir, "*", "node?"))
+	if len(homes) != len(hosts) {
+		t.Fatalf("the homes are %q", homes)
+	}
+	run(ann, `window.asked = new (await import("/web/live.js")).Application("auction"); window.old = await asked.key()`)
+	for _, home := range homes[1:] { // the first follows by itself
+		if out, err := exec.Command(program, "member", "renew", "--home", home).CombinedOutput(); err != nil {
+			t.Fatalf("%v\n%s", err, out)
+		}
+	}
+	expect(t, ann, `while ((await asked.key()) === old) await new Promise((resolve) => setTimeout(resolve, 100)); return "new"`, "new")
+
+	ann.Click("#close")
+	ann.Until("the second round", `!document.querySelector("#again").hidden && `+text("#purse", "You have 1000 drachmas.")+" && "+all("#bids li", 0))
+	bid(ann, "300")
+	ann.Until("her new bid", text("#purse", "you bid 300"))
+	ann.Click("#close")
+	ann.Until("she wins", text("#outcome", "You win, and pay 1 drachma")+" && "+text("#checked", "reads the same amounts"))
+	ann.Until("the hosts agree", state("same same same same"))
 }

@@ -39,11 +39,11 @@ func build(m *testing.M) int {
 	return browser.Run(m)
 }
 
-// abadPlay runs the command, and returns the addresses of its hosts.
-func abadPlay(t *testing.T) (hosts []string) {
+// abadPlay runs the command with more variables in its environment, and returns the addresses of its hosts.
+func abadPlay(t *testing.T, env ...string) (hosts []string) {
 	t.Helper()
 	cmd := exec.Command(program, "play", "--port", "0")
-	cmd.Stderr = t.Output()
+	cmd.Env, cmd.Stderr = append(os.Environ(), env...), t.Output()
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
