@@ -79,5 +79,5 @@ func (n *numbers) skip(free uint64, now time.Time) bool {
 	return true
 }
 
-// roughly returns the minute of a number. Honest hosts agree on that, even if one has seen a command more.
+// roughly returns the minute of a number. Honest hosts nearly always agree on that, even if one has seen a command more.
 func roughly(number uint64) uint64 { return number / slots / uint64(time.Minute.Milliseconds()) }

@@ -299,6 +299,38 @@ func TestThreeAnswers(t *testing.T) {
 	}
 }
 
+// Hosts that refuse a number can name free ones of different minutes, since one has seen a command more, or lies.
+// The command is refused all the same, and its next number is one that enough of them call free.
+func TestFreeNumbersDiffer(t *testing.T) {
+	for _, c := range []struct {
+		free []uint64 // milliseconds from a full minute
+		want uint64
+	}{
+		{[]uint64{59_999, 60_000}, 59_999},
+		{[]uint64{9e9, 60_000}, 60_000},
+		{[]uint64{0, 9e9, 60_000, 59_999 + 120_000}, 59_999 + 120_000},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			soon := uint64(time.Now().AddDate(90, 0, 0).UnixMilli()) // beyond the numbers that other tests have used
+			network, names := offline{}, []string{}
+			for i, free := range c.free {
+				names = append(names, fmt.Sprint("host", i))
+				network[names[i]] = func(w http.ResponseWriter, r *http.Request) {
+					text, _ := io.ReadAll(r.Body)
+					if command, _ := parse(text); command.Number >= (soon+c.want)*slots {
+						fmt.Fprintf(w, `{"block":1,"index":0,"result":%d}`, command.Number/slots-soon)
+					} else {
+						saying(409, fmt.Sprintf(`{"error":"x","outcome":"refused","next":%d}`, (soon+free)*slots))(w, r)
+					}
+				}
+			}
+			if done, err := network.session(t, names...).Do(t.Context(), "x"); err != nil || string(done.Result) != fmt.Sprint(c.want) {
+				t.Errorf("%v: %s %v, want %d", c.free, done.Result, err, c.want)
+			}
+		})
+	}
+}
+
 // A host that is frozen costs one turn, and not one for each command. With Needed, one voice never does.
 func TestFrozenHost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -194,8 +194,7 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 			return s.conclude(believed, len(believed) >= r.needed, c, again)
 		}
 		again = sent
-		if lost := slices.DeleteFunc(slices.Clone(h.voices), func(v voice) bool { return !v.forgotten() }); len(lost) >= r.needed {
-			slices.SortFunc(lost, func(a, b voice) int { return cmp.Compare(b.refusal.Next, a.refusal.Next) })
+		if lost := h.byNext(voice.forgotten); len(lost) >= r.needed {
 			c.Err = errors.New(text.Printable(lost[0].refusal.Error))
 			return done, lost[r.needed-1].refusal.Next, &c
 		}
@@ -208,9 +207,22 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 				continue
 			}
 		}
+		if used := h.byNext(voice.renumbers); len(used) >= r.needed { // they differ only in which number is free
+			return done, used[r.needed-1].refusal.Next, refusedBy(used)
+		}
 		return done, 0, fail(h.explain(ended, r.needed))
 	}
 }
+
+// byNext returns the voices of a kind, the highest free number first. So f liars cannot raise that of voice f+1.
+func (h hearing) byNext(kind func(voice) bool) []voice {
+	list := slices.DeleteFunc(slices.Clone(h.voices), func(v voice) bool { return !kind(v) })
+	slices.SortFunc(list, func(a, b voice) int { return cmp.Compare(b.refusal.Next, a.refusal.Next) })
+	return list
+}
+
+// renumbers reports whether a host says that the command never counts with its number.
+func (v voice) renumbers() bool { return v.status == http.StatusConflict && !v.forgotten() }
 
 // forgotten reports whether a host cannot tell if the command has had its slot. One of release 112e69c never says.
 func (v voice) forgotten() bool {
