@@ -190,18 +190,26 @@ func TestCertificatesOfNodes(t *testing.T) {
 	}
 	second, _ := startHost(t, letters{}, Options{Node: client.Config{URL: c.urls[1]}})
 	opened(t, "1", "secret", first, second)
+	if got := get(t, c.urls[2]+"/v1/attestations/tally/1?wait=30s"); !strings.Contains(got, `"certificate"`) {
+		t.Fatal(got)
+	}
 
 	c.renew(t)
 	do(t, alice, post{Topic: "2"})
 	opened(t, "2", " "+ErrOtherKey.Error(), first, second)
 	awaitStatus(t, first, c.key(t).String())
 	leave(t, alice, c.key(t), "3")
-	do(t, alice, post{Topic: "1"}) // the nodes have only its old certificate, and that holds up no other
+	do(t, alice, post{Topic: "1"}) // three nodes have its old certificate, and that holds up no other
 	do(t, alice, post{Topic: "3"})
 	late, _ := startHost(t, letters{}, Options{Node: client.Config{URL: c.urls[2]}})
 	opened(t, "3", "secret", first, second, late)
 	opened(t, "2", " "+ErrOtherKey.Error(), first, late)
 	opened(t, "1", "secret", first, late)
+
+	fourth, _ := startHost(t, letters{}, Options{Node: client.Config{URL: c.urls[3]}}) // its node has none, and makes one with the new key
+	for _, host := range []string{first, late, fourth} {
+		eventually(t, "the second call", func() bool { return strings.Contains(get(t, host+"/ask/1"), "; "+ErrOtherKey.Error()) })
+	}
 }
 
 // The key changes, and the host starts again, while the certificate is on its way. Nodes do not make another one.
