@@ -103,6 +103,8 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 		}
 		return fmt.Errorf("dial %s: %w", addr, err)
 	}
+	p.setUnlinked(&p.waiting, conn)
+	defer p.clearUnlinked(&p.waiting, conn)
 	link, err := t.greet(ctx, conn, p, (*quic.Conn).OpenStreamSync)
 	ended()
 	if err != nil {

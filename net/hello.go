@@ -157,8 +157,8 @@ func (t *Transport) welcome(ctx context.Context, conn *quic.Conn) {
 		return
 	}
 	p.setUnlinked(&p.waiting, conn)
+	defer p.clearUnlinked(&p.waiting, conn)
 	link, err := t.greet(ctx, conn, p, (*quic.Conn).AcceptStream)
-	p.clearUnlinked(&p.waiting, conn)
 	if err != nil {
 		if err = t.turnAway(conn, err); !benign(err) {
 			p.setLastErr(err)

@@ -25,7 +25,7 @@ type peer struct {
 	mu       sync.Mutex
 	link     *link // the current one; nil if the peer is down
 	linked   pace.Broadcast
-	waiting  *quic.Conn    // accepted, but without a HELLO yet
+	waiting  *quic.Conn    // the newest connection, until it has a link
 	asking   *quic.Conn    // for the roster
 	lastErr  string        // the reason for the last failure
 	wire     Wire          // sum over all links, see sumWire
@@ -85,7 +85,7 @@ func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 	}
 }
 
-// setUnlinked records an accepted connection that has no link yet, in p.waiting or p.asking. A peer can
+// setUnlinked records a connection that has no link yet, in p.waiting or p.asking. A peer can
 // have only one of each kind, so an older one is closed.
 func (p *peer) setUnlinked(place **quic.Conn, conn *quic.Conn) {
 	p.mu.Lock()
@@ -105,15 +105,17 @@ func (p *peer) clearUnlinked(place **quic.Conn, conn *quic.Conn) {
 	}
 }
 
-func (p *peer) swap(l *link) (older *link) {
+// swap makes a link the current one, unless a newer connection has come since its HELLO.
+func (p *peer) swap(l *link) (older *link, ok bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	older, p.link = p.link, l
-	if l != nil {
-		p.rules, _ = rulesOf(l.conn.ConnectionState().TLS.NegotiatedProtocol)
+	if p.waiting != l.conn {
+		return nil, false
 	}
+	older, p.link, p.waiting = p.link, l, nil
+	p.rules, _ = rulesOf(l.conn.ConnectionState().TLS.NegotiatedProtocol)
 	p.linked.Signal()
-	return older
+	return older, true
 }
 
 // AwaitLink waits until there is a link to a peer. The error is the cause of ctx's end.
@@ -153,7 +155,11 @@ func (l *link) run(ctx context.Context) error {
 	defer close(l.done)
 	stop := context.AfterFunc(ctx, func() { l.fail(errShutdown) })
 	defer stop()
-	if older := l.peer.swap(l); older != nil {
+	older, ok := l.peer.swap(l)
+	if !ok {
+		return errReplaced // the newer connection closes this one
+	}
+	if older != nil {
 		older.fail(errReplaced)
 		<-older.done
 	}

@@ -239,16 +239,26 @@ func TestReplaced(t *testing.T) {
 	c := newCluster(t, 2, nil)
 	node := c.start(0)
 	first := c.rawLink()
+	var kinds []Kind
+	await := func(what string, kind Kind) {
+		node.until(t, what, func(e Event) bool {
+			kinds = append(kinds, e.Kind)
+			return e.Kind == kind
+		})
+	}
+	await("the first link", LinkUp)
+	older := node.peers[1].current()
 	second := c.rawLink()
 	if err := first.closed(); !remoteCode(err, codeReplaced) {
 		t.Errorf("the first was closed with %v", err)
 	}
+	await("the second link", LinkUp)
+	// As if the first had been held up after its HELLO.
+	if err := node.newLink(older.peer, older.conn, older.ctrl).run(t.Context()); err != errReplaced {
+		t.Fatalf("a connection that comes too late ends with %v", err)
+	}
 	second.write(appendFrame(nil, encodeFrame(Position{Committed: 3}, [][]byte{[]byte("second")})))
-	var kinds []Kind
-	node.until(t, "the second's frame", func(e Event) bool {
-		kinds = append(kinds, e.Kind)
-		return e.Kind == Frame
-	})
+	await("the second's frame", Frame)
 	if want := []Kind{LinkUp, LinkDown, LinkUp, Frame}; fmt.Sprint(kinds) != fmt.Sprint(want) {
 		t.Errorf("events %v, want %v", kinds, want)
 	}
