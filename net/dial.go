@@ -190,14 +190,14 @@ func Probe(ctx context.Context, conf Config, peer bft.ID) (time.Duration, error)
 	}
 	began := time.Now()
 	conn, err := quic.DialAddr(ctx, conf.Peers[peer].Addr, who.dialing(peer), quicConfig(conf.Timing))
-	if err != nil {
-		if ctx.Err() != nil {
-			return 0, context.Cause(ctx)
-		}
-		return 0, probeError(err)
-	}
 	took := time.Since(began)
-	closeWith(conn, errShutdown)
+	if err == nil {
+		closeWith(conn, errShutdown)
+	} else if ctx.Err() != nil {
+		return 0, context.Cause(ctx)
+	} else if err := probeError(err); err != nil {
+		return 0, err
+	}
 	return took, nil
 }
 
@@ -205,7 +205,11 @@ func Probe(ctx context.Context, conf Config, peer bft.ID) (time.Duration, error)
 // form of a QUIC error code (RFC 9001, section 4.8).
 const noApplicationProtocol = 0x100 + 120
 
+// probeError explains the error of a dial. It is nil if the peer has ended the probe before the dial returned.
 func probeError(err error) error {
+	if remoteCode(err, codeProbe) {
+		return nil
+	}
 	var tr *quic.TransportError
 	if errors.As(err, &tr) && tr.ErrorCode == noApplicationProtocol {
 		return ErrOtherWire

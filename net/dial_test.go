@@ -66,6 +66,19 @@ func TestProbe(t *testing.T) {
 	if strings.Contains(lower.log.String(), "WARN") {
 		t.Errorf("node 0 complains:\n%s", lower.log)
 	}
+
+	// On a busy machine, the dial itself returns what ends the connection.
+	who, err := newIdentity(c.config(1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	conn, err := quic.DialAddr(t.Context(), c.peers[2].Addr, who.dialing(2), nil)
+	if err == nil {
+		_, err = conn.AcceptStream(t.Context())
+	}
+	if err := probeError(err); err != nil {
+		t.Errorf("a peer that is quick to end the probe: %v", err)
+	}
 }
 
 func TestProbeFinds(t *testing.T) {
