@@ -19,11 +19,13 @@ function stored(mode, use) {
 
 const newKey = () => crypto.subtle.generateKey("Ed25519", false, ["sign", "verify"]);
 
-async function ownKey() {
+async function keptKey(name) {
+  const kept = () => stored("readonly", (keys) => keys.get(name)), known = await kept();
+  if (known) return known;
   const made = await newKey();
   // If two tabs do this at once, the first key stays.
-  await stored("readwrite", (keys) => keys.add(made, "user")).catch(() => {});
-  return stored("readonly", (keys) => keys.get("user"));
+  await stored("readwrite", (keys) => keys.add(made, name)).catch(() => {});
+  return kept();
 }
 
 export const hex = (bytes) => [...new Uint8Array(bytes)].map((b) => b.toString(16).padStart(2, "0")).join("");
@@ -76,6 +78,9 @@ export class Signer {
   // fresh returns a user whom nobody knows yet.
   static fresh = async () => Signer.of(await newKey());
 
+  // kept returns the user whom this browser keeps under a name.
+  static kept = async (name) => Signer.of(await keptKey(name));
+
   // command signs a command. Without a slot it takes the next, and does not hold it.
   async command(cluster, application, body, slot) {
     if (slot === undefined) return this.slots.hold((free) => this.command(cluster, application, body, free));
@@ -101,7 +106,7 @@ export class Signer {
   }
 }
 
-export const me = await Signer.of((await stored("readonly", (keys) => keys.get("user"))) ?? (await ownKey()));
+export const me = await Signer.kept("user");
 export const user = me.id;
 
 const colours = ["amber", "black", "blue", "copper", "golden", "green", "grey", "ivory", "orange", "pink", "purple", "red", "silver", "teal", "white", "yellow"];

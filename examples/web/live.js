@@ -89,14 +89,14 @@ async function documentOf(response) {
   for await (const text of pieces(response, maxReply)) return Object(JSON.parse(text));
 }
 
-// whileVisible runs work, which ends with a signal, whenever somebody can see the page: all tabs share
-// the six connections to a host, and each stream keeps one. It returns a function that ends this.
-function whileVisible(work) {
+// whileVisible runs work, which ends with a signal, whenever somebody can see the page or it is needed: all tabs
+// share the six connections to a host, and each stream keeps one. It returns a function that ends this.
+function whileVisible(work, needed = () => false) {
   const stopped = new AbortController();
   let running;
   const look = () => {
     running?.abort();
-    if (!document.hidden) work(AbortSignal.any([stopped.signal, (running = new AbortController()).signal]));
+    if (!document.hidden || needed()) work(AbortSignal.any([stopped.signal, (running = new AbortController()).signal]));
   };
   document.addEventListener("visibilitychange", look, { signal: stopped.signal });
   look();
@@ -204,8 +204,8 @@ export class Application extends EventTarget {
   }
 
   // follow calls show with the answer and its block, and again whenever it changes. The blocks never go back.
-  // It returns a function that ends this.
-  follow(question, show) {
+  // It rests while the page is hidden, unless needed says otherwise then. It returns a function that ends this.
+  follow(question, show, { needed } = {}) {
     const tally = new Tally((text, block) => {
       this.#see(block);
       try {
@@ -214,7 +214,7 @@ export class Application extends EventTarget {
         reportError(error); // it is the page's, and no reason to leave a host
       }
     }, this.#caught);
-    return whileVisible((signal) => this.#watch(question, tally, signal));
+    return whileVisible((signal) => this.#watch(question, tally, signal), needed);
   }
 
   // overhear is follow for the word of one host, be it true or not.
