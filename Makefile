@@ -17,7 +17,7 @@ ONE_BY_ONE = TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|Te
 COMMANDS = ^Test(Bench|BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|MembersComeAndGo|RealGenerals|SignalsToANode)$$|^TestScripts$$/^single$$
 
 # What is tested in a browser.
-BROWSER = ./internal/browser ./internal/page ./examples/play ./examples/arena
+BROWSER = ./internal/browser ./internal/page ./examples/play ./examples/arena ./examples/poker/internal/deck
 
 .PHONY: attack bench bench-full browser build check demo deploy hunt lint module race release screenshots test
 

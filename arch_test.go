@@ -88,7 +88,9 @@ var house = []room{
 	{"examples/chat", "app"},
 	{"examples/arena", "app"},
 	{"examples/auction", "seal app"},
-	{"examples/play", "client app liar examples/web examples/shop examples/slots examples/chat examples/arena examples/auction"},
+	{"examples/poker/deck", ""},
+	{"examples/poker", "app examples/poker/deck"},
+	{"examples/play", "client app liar examples/web examples/shop examples/slots examples/chat examples/arena examples/auction examples/poker"},
 }
 
 // apart has the proving ground, which runs in no node, and the program, which has commands for all of it.

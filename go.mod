@@ -21,6 +21,7 @@ require (
 	github.com/drand/kyber v1.3.1
 	github.com/drand/kyber-bls12381 v0.3.4
 	github.com/fxamacker/cbor/v2 v2.9.6
+	github.com/gtank/ristretto255 v0.2.0
 	github.com/kilic/bls12-381 v0.1.0
 	github.com/klauspost/compress v1.20.1
 	github.com/pb33f/libopenapi v0.36.6
@@ -51,6 +52,7 @@ require (
 	codeberg.org/go-fonts/liberation v0.5.0 // indirect
 	codeberg.org/go-latex/latex v0.2.0 // indirect
 	codeberg.org/go-pdf/fpdf v0.11.1 // indirect
+	filippo.io/edwards25519 v1.2.0 // indirect
 	git.sr.ht/~sbinet/gg v0.7.0 // indirect
 	github.com/ajstarks/svgo v0.0.0-20211024235047-1546f124cd8b // indirect
 	github.com/aymanbagabas/go-udiff v0.4.1 // indirect

@@ -40,7 +40,7 @@ func build(m *testing.M) int {
 }
 
 // abadPlay runs the command with more variables in its environment, and returns the addresses of its hosts.
-func abadPlay(t *testing.T, env ...string) (hosts []string) {
+func abadPlay(t testing.TB, env ...string) (hosts []string) {
 	t.Helper()
 	cmd := exec.Command(program, "play", "--port", "0")
 	cmd.Env, cmd.Stderr = append(os.Environ(), env...), t.Output()
@@ -69,7 +69,7 @@ func abadPlay(t *testing.T, env ...string) (hosts []string) {
 }
 
 // answers waits until an application is ready.
-func answers(t *testing.T, url string) {
+func answers(t testing.TB, url string) {
 	t.Helper()
 	late := time.Now().Add(browser.Patience)
 	for range time.Tick(50 * time.Millisecond) {

@@ -38,16 +38,7 @@ func TestChat(t *testing.T) {
 // compute wrongly, and "lie" makes it lie.
 func do(t *testing.T, hosts []string, machine int, deed string) {
 	t.Helper()
-	var site play.Site
-	resp, err := http.Get(hosts[0] + "/site")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer resp.Body.Close()
-	if err := json.NewDecoder(resp.Body).Decode(&site); err != nil {
-		t.Fatal(err)
-	}
-	resp, err = http.Post(fmt.Sprintf("%s/%d/%s", site.Machines, machine, deed), "", nil)
+	resp, err := http.Post(fmt.Sprintf("%s/%d/%s", siteOf(t, hosts).Machines, machine, deed), "", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,4 +128,17 @@ func logIn(t *testing.T, hosts []string) {
 	p.Click("#login")
 	p.Until("carol again", `document.querySelector(".you b").textContent === "carol"`)
 	p.Quiet()
+}
+
+func siteOf(t *testing.T, hosts []string) (site play.Site) {
+	t.Helper()
+	resp, err := http.Get(hosts[0] + "/site")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer resp.Body.Close()
+	if err := json.NewDecoder(resp.Body).Decode(&site); err != nil {
+		t.Fatal(err)
+	}
+	return site
 }

@@ -24,6 +24,7 @@ import (
 	"abad/examples/arena"
 	"abad/examples/auction"
 	"abad/examples/chat"
+	"abad/examples/poker"
 	"abad/examples/shop"
 	"abad/examples/slots"
 	"abad/examples/web"
@@ -49,6 +50,7 @@ var Applications = []Application{
 	{"chat", "Chat", "Nobody can write in your name. Crash the machine that you use, and write on.", chat.Chat{}},
 	{"arena", "Arena", "Run for a coin. Your moves show at once, and the cluster decides who was first.", arena.Arena{}},
 	{"auction", "Auction", "Bid in secret. Not even the hosts can read it before the lot is closed.", auction.Auction{}},
+	{"poker", "Poker", "Nobody deals, and nobody sees your cards. Try to cheat, and get caught.", poker.Poker{}},
 }
 
 // Site is what the pages know of the whole.
@@ -161,10 +163,10 @@ func reply(w http.ResponseWriter, document any) {
 }
 
 // guard lets pages load nothing from elsewhere, and talk to nobody but the hosts. What users have
-// written cannot become markup.
+// written cannot become markup. The one policy of trusted types gives poker the address of its worker.
 func (h Host) guard(next http.Handler) http.Handler {
 	policy := "default-src 'self'; connect-src 'self' " + strings.Join(h.Site.Hosts, " ") + " " + h.Site.Machines +
-		"; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'"
+		"; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types worker"
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Security-Policy", policy)
 		w.Header().Set("Access-Control-Allow-Origin", "*")

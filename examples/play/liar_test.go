@@ -107,6 +107,15 @@ func TestGamesWithALiar(t *testing.T) {
 		caught(ann)
 		ann.Screenshot("liar-auction.png")
 	})
+	t.Run("poker", func(t *testing.T) {
+		p := browser.Open(t, hosts[0]+"/poker/")
+		openTable(p, unhurried)
+		invite(p, 1)
+		p.Click("#start")
+		callUntil(p, text("#story", " chips with "))
+		p.Until("all proofs", text("#checked", "has checked 14 proofs")+" && "+chips(2000))
+		caught(p)
+	})
 
 	start.Click(".machine:nth-child(1) .start")
 	start.Until("all is well again", state("same same same same"))

@@ -54,7 +54,7 @@ func Run(m *testing.M) (code int) {
 
 // Tab is a page in a real browser, with what went wrong in it.
 type Tab struct {
-	t    *testing.T
+	t    testing.TB
 	Ctx  context.Context // of the tab
 	home string          // where the page is
 
@@ -64,7 +64,7 @@ type Tab struct {
 }
 
 // Open opens a page in a window of its own, with a fresh profile.
-func Open(t *testing.T, home string) *Tab {
+func Open(t testing.TB, home string) *Tab {
 	t.Helper()
 	tab := &Tab{t: t, home: home}
 	ctx, cancel := chromedp.NewContext(browser, chromedp.WithNewBrowserContext(), chromedp.WithListener(tab.event))
@@ -73,6 +73,14 @@ func Open(t *testing.T, home string) *Tab {
 	tab.Size(1280, 800)
 	tab.do(chromedp.Navigate(home))
 	return tab
+}
+
+// Close closes the window, as its user would.
+func (tab *Tab) Close() {
+	tab.t.Helper()
+	if err := chromedp.Cancel(tab.Ctx); err != nil {
+		tab.t.Fatal(err)
+	}
 }
 
 // event takes in what the browser tells.
