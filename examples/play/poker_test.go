@@ -289,7 +289,7 @@ func TestPokerAgainstAllHosts(t *testing.T) {
 	expect(t, p, `return ask("show")`, "Error: the hosts show another deck")
 }
 
-// A full table, for the eye: somebody is caught, and the robots play without him. Then he plays a hand with them.
+// Somebody plays a hand with five robots. In the next he is caught, and they go on without him.
 func TestPokerTable(t *testing.T) {
 	t.Parallel()
 	p := browser.Open(t, abadPlay(t)[0]+"/poker/")
@@ -317,35 +317,40 @@ func TestPokerTable(t *testing.T) {
 	p.Until("all have left", text("#story", "Nobody sits here"))
 }
 
-// BenchmarkPokerCards measures the time from a click until all players see their cards. Each has a browser window of his own.
+// BenchmarkPokerCards measures the time from a click until all players see their cards. With robots, one window does everybody's work, and
+// checks each proof once. Otherwise each player has a window, which checks all proofs.
 func BenchmarkPokerCards(b *testing.B) {
 	for _, n := range []int{2, 6, 9} {
-		b.Run(fmt.Sprint(n, " players"), func(b *testing.B) {
-			hosts := abadPlay(b)
-			players := []*browser.Tab{browser.Open(b, hosts[0]+"/poker/")}
-			table := openTable(players[0], unhurried)
-			for len(players) < n {
-				players = append(players, sitDown(b, hosts[len(players)%len(hosts)]+table))
-			}
-			var took time.Duration
-			for b.Loop() {
-				players[0].Until("all are there", all(".seat", n)+" && "+ready("#start"))
-				began := time.Now()
-				players[0].Click("#start")
-				for _, p := range players {
-					p.Until("the cards", all(".mine .face", 2)+" && "+text("#pot", "Pot")+" && "+all("#board .face", 0))
-				}
-				took += time.Since(began)
-				for _, p := range players {
-					call(p)
-				}
-				for _, p := range players {
-					p.Until("the end", isOver+" && "+all("#ticks .due", 0))
-					p.Eval("clearInterval(window.calling)")
-				}
-			}
-			b.ReportMetric(took.Seconds()/float64(b.N), "s/deal")
-			b.ReportMetric(0, "ns/op")
-		})
+		b.Run(fmt.Sprint(n, " with robots"), func(b *testing.B) { deals(b, 1, n-1) })
+		b.Run(fmt.Sprint(n, " in windows"), func(b *testing.B) { deals(b, n, 0) })
 	}
+}
+
+func deals(b *testing.B, people, robots int) {
+	hosts := abadPlay(b)
+	players := []*browser.Tab{browser.Open(b, hosts[0]+"/poker/")}
+	table := openTable(players[0], unhurried)
+	invite(players[0], robots)
+	for len(players) < people {
+		players = append(players, sitDown(b, hosts[len(players)%len(hosts)]+table))
+	}
+	var took time.Duration
+	for b.Loop() {
+		players[0].Until("all are there", all(".seat", people+robots)+" && "+ready("#start"))
+		began := time.Now()
+		players[0].Click("#start")
+		for _, p := range players {
+			p.Until("the cards", all(".mine .face", 2)+" && "+text("#pot", "Pot")+" && "+all("#board .face", 0))
+		}
+		took += time.Since(began)
+		for _, p := range players {
+			call(p)
+		}
+		for _, p := range players {
+			p.Until("the end", isOver+" && "+all("#ticks .due", 0))
+			p.Eval("clearInterval(window.calling)")
+		}
+	}
+	b.ReportMetric(took.Seconds()/float64(b.N), "s/deal")
+	b.ReportMetric(0, "ns/op")
 }

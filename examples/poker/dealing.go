@@ -43,13 +43,17 @@ func (g game) showTopic(p *player) string { return g.within(fmt.Sprint("show/", 
 
 func (g game) prover(p *player) deck.Player { return deck.Player{Name: g.within(p.User), Key: p.Key} }
 
-// deck returns the deck after the shuffles so far.
-func (g game) deck() deck.Deck {
+func (g game) newDeck() deck.Deck {
 	var all []deck.Player
 	for _, p := range g.hand.Players {
 		all = append(all, g.prover(p))
 	}
-	d := deck.New(all)
+	return deck.New(all)
+}
+
+// deck returns the deck after the shuffles so far.
+func (g game) deck() deck.Deck {
+	d := g.newDeck()
 	if n := len(g.hand.those(func(p *player) bool { return p.Shuffled })); n > 0 {
 		last, _ := shuffles.In(g.ID).Get(g.tx, strconv.Itoa(n-1))
 		d = d.After(last)

@@ -66,6 +66,6 @@ export function showFelt(game, seen) {
 
 export function showClock({ table, hand }) {
   const left = hand.due ? Math.max(0, (Date.parse(hand.until) - now()) / 1000) : 0;
-  byID("seats").style.setProperty("--left", Math.min(left / table.seconds, 1));
+  for (const plate of document.querySelectorAll(".due .plate")) plate.style.setProperty("--left", Math.min(left / table.seconds, 1).toFixed(2));
   text(byID("clock"), hand.due && left < Math.min(60, table.seconds - 2) ? Math.ceil(left) + " s" : "");
 }

@@ -189,5 +189,5 @@ for (const button of document.querySelectorAll("[data-cheat]")) {
 }
 
 addEventListener("hashchange", follow);
-setInterval(() => showClock(game), 250);
+setInterval(() => showClock(game), 500);
 follow();

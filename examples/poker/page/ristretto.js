@@ -1,16 +1,11 @@
 // The group ristretto255 (RFC 9496). A point is [X, Y, Z, T] on the curve -x² + y² = 1 + dx²y², and is never changed.
 // The time that BigInt takes depends on the numbers.
 
-const p = 2n ** 255n - 19n, low = 2n ** 255n - 1n;
+const p = 2n ** 255n - 19n;
 export const order = 2n ** 252n + 27742317777372353535851937790883648493n;
 export const pointSize = 32;
 
-// mul takes any sign, and leaves a little more than 255 bits. That is faster than to divide.
-function mul(a, b) {
-  let x = a * b;
-  x = (x & low) + 19n * (x >> 255n);
-  return (x & low) + 19n * (x >> 255n);
-}
+const mul = (a, b) => (a * b) % p; // it can be negative
 
 export const modulo = (x, m) => ((x % m) + m) % m;
 const reduce = (x) => modulo(x, p);

@@ -1,6 +1,6 @@
 // The proofs of a hand: a row for each player, and a mark for each step.
 
-import { byID, el, svg, text } from "../page/dom.js";
+import { byID, el, keyed, svg, text } from "../page/dom.js";
 import { nameOf, user } from "../web/keys.js";
 
 const steps = ["key", "shuffle", "deal", "flop", "turn", "river", "show"];
@@ -23,15 +23,18 @@ function markOf(hand, p, step, tick) {
   return (step === "show" ? p.allIn : p.envelopes?.[street]) ? "sealed" : "none";
 }
 
-function cell(mark) {
+function showMark(cell, mark) {
+  if (cell.className === mark) return;
   const [label, d] = marks[mark];
-  return el("td", { class: mark, title: label }, svg("svg", { viewBox: "0 0 20 20", role: "img", "aria-label": label }, svg("path", { d })));
+  [cell.className, cell.title] = [mark, label];
+  cell.replaceChildren(svg("svg", { viewBox: "0 0 20 20", role: "img", "aria-label": label }, svg("path", { d })));
 }
 
 export function showTicks({ hand }, seen) {
   const players = hand.players ?? [], dropped = (hand.faults ?? []).filter((f) => f.hand < hand.number).map((f) => ({ user: f.user }));
-  byID("ticks").replaceChildren(...[...players, ...dropped].map((p, i) =>
-    el("tr", {}, el("th", { scope: "row" }, p.user === user ? "you" : nameOf(p.user)), steps.map((step) => cell(markOf(hand, p, step, seen.ticks[i]?.[step]))))));
+  keyed(byID("ticks"), [...players, ...dropped], (p) => p.user,
+    (p) => el("tr", {}, el("th", { scope: "row" }, p.user === user ? "you" : nameOf(p.user)), steps.map(() => el("td"))),
+    (row, p) => steps.forEach((step, n) => showMark(row.cells[n + 1], markOf(hand, p, step, seen.ticks[players.indexOf(p)]?.[step]))));
 
   const all = seen.ticks.flatMap(Object.values), same = (ours, theirs = []) => (ours ?? []).every((card, n) => n >= theirs.length || card === theirs[n]);
   const lied = all.includes(false) || !same(seen.board, hand.board) || players.some((p, i) => !same(seen.cards[i], p.cards));

@@ -1,0 +1,108 @@
+//go:build browser
+
+package deck
+
+import (
+	"bytes"
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"strconv"
+	"testing"
+
+	"abad/internal/browser"
+)
+
+func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }
+
+// page has the browser's modules loaded. given is a document for them.
+func page(t testing.TB, given any) *browser.Tab {
+	mux := http.NewServeMux()
+	mux.Handle("/", http.FileServer(http.Dir("../../page")))
+	mux.HandleFunc("/given", func(w http.ResponseWriter, _ *http.Request) { json.NewEncoder(w).Encode(given) })
+	server := httptest.NewServer(mux)
+	t.Cleanup(server.Close)
+	p := browser.Open(t, server.URL+"/deck.js")
+	p.Await(`Object.assign(window, await import("/ristretto.js"), await import("/deck.js"), {
+		given: await (await fetch("/given")).json(),
+		bytes: (base64) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0)),
+	})`)
+	return p
+}
+
+func (p party) page(t testing.TB, claims []claim) *browser.Tab {
+	tab := page(t, map[string]any{"players": p.players, "first": p.first, "claims": claims, "k": p.secrets[1].k.Bytes()})
+	tab.Await(`window.players = given.players.map((p) => ({ name: p.Name, key: bytes(p.Key) })), window.k = numberOf(bytes(given.k)),
+		window.deck = await Deck.of(players).after(players[0], bytes(given.first))`)
+	return tab
+}
+
+// The browser takes and refuses what hosts do, and they take what it makes.
+func TestBrowserHasTheSameProofs(t *testing.T) {
+	p := newParty()
+	claims := p.claims()
+	tab := p.page(t, claims)
+	for i, c := range claims {
+		data := "bytes(given.claims[" + strconv.Itoa(i) + "].Data)"
+		check := map[string]string{
+			"key":     "checkKey({ name: players[1].name, key: " + data + " })",
+			"shuffle": "deck.after(players[1], " + data + ").then(Boolean)",
+			"shares":  "deck.checkShares(players[1], { positions: [3, 7], data: " + data + " })",
+		}[c.Kind]
+		if got := tab.Await(check); got != strconv.FormatBool(c.Right) {
+			t.Errorf("%s, %s: it passes: %s", c.Kind, c.Name, got)
+		}
+	}
+	for kind, made := range map[string]string{"key": "makeKey(players[1].name, k)", "shuffle": "deck.shuffle(players[1], k)", "shares": "deck.share(players[1], k, [3, 7])"} {
+		c := claim{Kind: kind}
+		if err := json.Unmarshal([]byte(tab.Await(`JSON.stringify(btoa(String.fromCharCode(...await `+made+`)))`)), &c.Data); err != nil || !p.holds(c) {
+			t.Errorf("the browser's %s does not pass: %v", kind, err)
+		}
+	}
+}
+
+// Of random bytes, the browser takes the same for points as the library, and computes the same with them.
+func TestBrowserHasTheSameGroup(t *testing.T) {
+	type sample struct{ Data, Scalar, Product []byte }
+	random, points := newParty().random, 0
+	prime := append(append([]byte{0xed}, bytes.Repeat([]byte{0xff}, 30)...), 0x7f)
+	var samples []sample
+	for i := range 4000 {
+		s := sample{Data: randomBytes(random, pointSize)}
+		switch {
+		case i < 256: // near the prime
+			s.Data = append([]byte{byte(i)}, prime[1:]...)
+		case i < 512:
+			s.Data = append([]byte{byte(i)}, make([]byte, 31)...)
+		}
+		if p, _, ok := decode(s.Data, 1); ok {
+			k := randomScalar(random)
+			s.Scalar, s.Product, points = k.Bytes(), encode(minus(times(k, p[0]), times(k, generator))), points+1
+		}
+		samples = append(samples, s)
+	}
+	if points < 200 {
+		t.Fatalf("only %d are points", points)
+	}
+	wrong := page(t, samples).Await(`given.findIndex(({ Data, Scalar, Product }) => {
+		const p = decode(bytes(Data));
+		if (!p || !Product) return Boolean(p || Product);
+		const k = numberOf(bytes(Scalar));
+		return String(encode(combine([k, -k], [p, generator]))) !== String(bytes(Product));
+	})`)
+	if wrong != "-1" {
+		t.Errorf("sample %s is wrong", wrong)
+	}
+}
+
+func BenchmarkBrowser(b *testing.B) {
+	tab := newParty().page(b, nil)
+	for _, work := range [][2]string{{"shuffle", "window.made = await deck.shuffle(players[1], k)"}, {"check", "deck.after(players[1], made)"}} {
+		b.Run(work[0], func(b *testing.B) {
+			for b.Loop() {
+				tab.Await("(" + work[1] + ")")
+			}
+		})
+	}
+}
