@@ -30,7 +30,7 @@ func openTable(p *browser.Tab, seconds int) string {
 	before := p.Eval("location.hash")
 	p.Put("#seconds", strconv.Itoa(seconds))
 	p.Click("#open button")
-	p.Until("a new table", fmt.Sprintf("location.hash !== %q && ", before)+ready("#open button")+" && "+all(".seat", 1)+" && "+all(".seat.mine", 1))
+	p.Until("a new table", fmt.Sprintf("location.hash !== %q && ", before)+all(".seat", 1)+" && "+all(".seat.mine", 1))
 	return "/poker/" + p.Eval("location.hash")
 }
 
@@ -58,9 +58,9 @@ func press(p *browser.Tab, css string) {
 	p.Click(css)
 }
 
-// call has a player check or call whenever it is his turn, until window.calling is cleared.
+// call has a player check, call or show whenever it is his turn, until window.calling is cleared.
 func call(p *browser.Tab) {
-	p.Eval(`clearInterval(window.calling), window.calling = setInterval(() => ` + ready("#call") + ` && document.querySelector("#call").click(), 100)`)
+	p.Eval(`clearInterval(window.calling), window.calling = setInterval(() => document.querySelector("#call:not([hidden]), #show:not([hidden])")?.click(), 100)`)
 }
 
 func callUntil(p *browser.Tab, condition string) {
@@ -205,7 +205,7 @@ func TestPokerAllIn(t *testing.T) {
 	bob.Until("his cards", all(".mine .face", 2))
 	hers, his := ann.Eval(ownCards), bob.Eval(ownCards)
 	press(bob, "#most")
-	ann.Until("he is all in", text("#call", "Call 980")+" && "+all("#ticks .sealed", 7))
+	ann.Until("he is all in", text("#call", "All in")+" && "+all("#ticks .sealed", 7))
 	bob.Quiet()
 	bob.Close()
 	ann.Quiet()
@@ -235,7 +235,6 @@ func TestPokerCheats(t *testing.T) {
 		press(p, "[data-cheat="+c.cheat+"]")
 		callUntil(p, text("#faults", "You were caught with "+c.verdict)+" && "+c.then+" && "+all("#ticks .wrong", 1)+" && "+text(".mine .said", "caught"))
 	}
-	p.Quiet()
 
 	for _, step := range []string{"key", "shuffle", "deal", "bet", "show"} {
 		t.Run("silent "+step, func(t *testing.T) {
@@ -261,7 +260,7 @@ func TestPokerCheats(t *testing.T) {
 	}
 }
 
-// Hosts that all lie cannot make a browser unlock its player's cards: neither with a forged deck, nor with a second one.
+// Hosts that all lie cannot make a browser unlock its player's cards: not with a forged deck, not with a second one, and not by asking.
 func TestPokerAgainstAllHosts(t *testing.T) {
 	t.Parallel()
 	p := browser.Open(t, abadPlay(t)[0]+"/poker/hand.js")
@@ -270,9 +269,10 @@ func TestPokerAgainstAllHosts(t *testing.T) {
 		let sent, shuffles = [];
 		const hosts = { key: () => cluster.key(), insist: async (command) => (sent = command) };
 		const players = users.map((user, seat) => ({ user, seat })), told = () => ({ name, players, shuffles });
-		window.ask = async (step, due = 0) => {
+		window.ask = async (step, deed = "look") => {
 			const work = { name, run: (what, _, ...args) => H[what](told(), ...args) };
-			await new Player(hosts, { id: "a1" }).look({ table: { id: "1.0" }, hand: { number: 1, step, players, due: [due] }, work });
+			sent = "nothing";
+			await new Player(hosts, { id: "a1" })[deed]({ table: { id: "1.0" }, hand: { number: 1, step, players, due: [0] }, work });
 			return sent;
 		};
 		players[0].key = (await ask("key")).data;
@@ -285,8 +285,9 @@ func TestPokerAgainstAllHosts(t *testing.T) {
 		expect(t, p, `return ask("deal")`, "Error: the hosts have taken a key or shuffle that is wrong")
 	}
 	expect(t, p, `await shuffle(); return (await ask("deal")).envelopes.length`, "3")
+	expect(t, p, `return [await ask("show"), await ask("allIn")]`, "nothing,nothing")
 	expect(t, p, `await shuffle(); return ask("deal")`, "Error: the hosts show another deck")
-	expect(t, p, `return ask("show")`, "Error: the hosts show another deck")
+	expect(t, p, `return ask("show", "show")`, "Error: the hosts show another deck")
 }
 
 // Somebody plays a hand with five robots. In the next he is caught, and they go on without him.

@@ -27,12 +27,16 @@ func (h *hand) toAct() []*player {
 	return nil
 }
 
+func (h *hand) blinds() (small, big *player) {
+	if len(h.Players) == 2 { // the button pays the small one
+		return h.Players[1], h.Players[0]
+	}
+	return h.Players[0], h.Players[1]
+}
+
 func (g game) postBlinds() {
 	h := g.hand
-	small, big := h.Players[0], h.Players[1]
-	if len(h.Players) == 2 { // the button pays the small one
-		small, big = big, small
-	}
+	small, big := h.blinds()
 	g.stake(small, smallBlind, "small blind")
 	g.stake(big, bigBlind, "big blind")
 	h.Raise = bigBlind

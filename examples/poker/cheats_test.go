@@ -94,6 +94,7 @@ func TestShowdown(t *testing.T) {
 	}{
 		{"silence", "ann 1020, bob 980 silent", func(c *club) { c.must("ann", c.of("ann")); c.wait(late) }},
 		{"silence of all", "ann 1000 silent, bob 1000 silent", func(c *club) { c.wait(late) }},
+		{"a fold", "ann 1020, bob 980", func(c *club) { c.must(c.move("bob:fold")) }},
 		{"other cards", "ann 1020, bob 980 caught", func(c *club) { c.must("bob", command{Do: showing, Hand: 1, Data: c.shares(1, own(0)).Data}) }},
 		{"another's shares", "ann 1020, bob 980 caught", func(c *club) { c.must("bob", c.of("ann")) }},
 	} {
@@ -198,6 +199,18 @@ func TestAllInAndAway(t *testing.T) {
 		if want := []fault{{1, "bob", showing, caught, 0}}; c.hand.Step != over || c.hand.Players[1].Won > 0 || !slices.Equal(c.hand.Faults, want) {
 			t.Errorf("%+v", c.hand)
 		}
+	})
+	t.Run("he can win before it is opened", func(t *testing.T) {
+		c := newClub(t, "ann bob:20")
+		c.playTo(betting)
+		do := c.of("bob")
+		do.Envelopes = slices.Repeat(c.showEnvelope(1), 2)
+		c.refused("bob", do, "takes 1 envelopes")
+		do.Envelopes = do.Envelopes[:1]
+		c.must("bob", do)
+		c.playTo(showing)
+		c.must(c.move("ann:fold")) // the certificate comes in the same block
+		c.want("hand 1 over: ann 980, bob 40")
 	})
 	t.Run("under a new key he shows them himself", func(t *testing.T) {
 		c := allIn(t, honest)

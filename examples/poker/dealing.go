@@ -127,7 +127,7 @@ func (g game) revealNext() {
 func (g game) unseal(c app.Command, do command) {
 	h := g.hand
 	if do.Hand != h.Number || do.Do != h.Step {
-		return // the players were faster
+		return // the others have folded meanwhile
 	}
 	if h.Step == opening {
 		g.openStreet(c)
@@ -135,9 +135,6 @@ func (g game) unseal(c app.Command, do command) {
 	}
 	i := slices.IndexFunc(h.Players, func(p *player) bool { return int64(p.Seat) == do.Seat })
 	p := h.Players[i]
-	if p.Folded || p.Show != nil {
-		return
-	}
 	shares, err := c.Open(p.User, p.AllIn)
 	if errors.Is(err, app.ErrOtherKey) { // he has to show them himself
 		p.AllIn = nil

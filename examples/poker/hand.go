@@ -122,12 +122,9 @@ func (g game) play(user string, do command) error {
 	if i < 0 {
 		return errors.New("you have no cards in this hand")
 	}
-	p, step := h.Players[i], do.Do
-	if step == "fold" {
-		step = betting
-	}
-	early := step == showing && live(p) && p.Show == nil // he need not wait for his envelope
-	if step != h.Step || !early && !slices.Contains(h.due(), p) || step == betting && do.Move != h.Move {
+	p, folds := h.Players[i], do.Do == "fold"
+	fits := do.Do == h.Step || folds && (h.Step == betting || h.Step == showing)
+	if stale := (folds || do.Do == betting) && do.Move != h.Move; stale || !fits || !slices.Contains(h.due(), p) {
 		return fmt.Errorf("it is not your turn to %s", do.Do)
 	}
 	switch do.Do {

@@ -74,7 +74,7 @@ func (Poker) Apply(tx *app.Tx, c app.Command) (any, error) {
 	case c.From == "":
 		g.wake()
 	default:
-		g.Used, err = c.Time, g.obey(c.From, do)
+		err = g.obey(c.From, do)
 	}
 	if err != nil {
 		return nil, err
@@ -113,7 +113,7 @@ func open(tx *app.Tx, c app.Command, seconds int64) (any, error) {
 		}
 		remove(tx, all[i].ID)
 	}
-	g := game{&table{ID: c.At.String(), Seconds: seconds, Used: c.Time}, &hand{Step: over}, tx, c.Time}
+	g := game{&table{ID: c.At.String(), Seconds: seconds}, &hand{Step: over}, tx, c.Time}
 	if err := g.sit(c.From); err != nil {
 		return nil, err
 	}
@@ -137,6 +137,7 @@ func load(tx *app.Tx, id string, now time.Time) (game, bool) {
 
 // save also sets the clock. A table has at most one wake-up, and stays until that has come, or anybody could pile these up.
 func (g game) save() {
+	g.Used = g.now
 	if len(g.hand.Due) > 0 && !g.Waking {
 		g.Waking = true
 		g.tx.Wake(g.hand.Until, command{Do: "wake", Table: g.ID})

@@ -126,6 +126,19 @@ func TestSeats(t *testing.T) {
 	c.want("hand 2 over: ann 990, bob 1010, cid 1030, dot 990")
 }
 
+func TestThreeBecomeTwo(t *testing.T) {
+	t.Parallel()
+	for leaver, big := range map[string]string{"ann": "cid", "bob": "cid", "cid": "ann"} {
+		c := newClub(t, "ann bob cid")
+		c.bets("cid:fold ann:fold")
+		c.must(leaver, command{Do: "leave"})
+		c.start()
+		if _, p := c.hand.blinds(); p.User != big {
+			t.Errorf("without %s, %s has the big blind", leaver, p.User)
+		}
+	}
+}
+
 func TestFullTable(t *testing.T) {
 	t.Parallel()
 	c := newClub(t, "a b c d e f g h i")
@@ -155,6 +168,7 @@ func TestTables(t *testing.T) {
 			t.Errorf("%s: %d bytes, %v", question, len(answer), err)
 		}
 	}
+	c.wait(deserted - time.Second) // its clock runs out
 	c.wait(deserted)
 	c.must("eve", command{Do: "open"})
 	c.refused("ann", command{Do: "sit"}, "no such table")
@@ -163,6 +177,27 @@ func TestTables(t *testing.T) {
 			t.Errorf("%s is left", key)
 		}
 	})
+}
+
+// A table whose clock has just run out is not deserted, and one that everybody has left goes when its wake-up has come.
+func TestTableInUse(t *testing.T) {
+	t.Parallel()
+	c := newClub(t, "ann bob cid")
+	c.playToTurn(betting, "bob")
+	for range maxTables - 1 {
+		c.must("eve", command{Do: "open"})
+	}
+	c.wait(deserted)
+	c.must("eve", command{Do: "open"})
+	c.want("hand 1 bet: ann 980, bob 980 silent, cid 980")
+	for _, user := range []string{"ann", "bob", "cid"} {
+		c.must(user, command{Do: "leave"})
+	}
+	if room, _ := c.Ask("room", "table="+c.id); !strings.Contains(room, `"step":"over"`) {
+		t.Error(room)
+	}
+	c.wait(late)
+	c.refused("ann", command{Do: "sit"}, "no such table")
 }
 
 // Honest players, cheats and strangers send commands in any order, to hosts that crash.
@@ -188,9 +223,11 @@ func TestSameEverywhere(t *testing.T) {
 			if do.Chips = s.hand.Limit - p.Stake; do.Chips == s.Seats[p.Seat].Chips {
 				do.Envelopes = s.showEnvelope(i)
 			}
+		case do.Do == betting && r.IntN(8) == 0:
+			do.Do = "fold"
 		case do.Do == betting && r.IntN(4) == 0:
 			do.Chips += r.Int64N(100)
-		case do.Do == dealing && r.IntN(15) == 0:
+		case do.Do == dealing && r.IntN(8) == 0:
 			slices.Reverse(do.Envelopes)
 		case do.Data != nil && r.IntN(40) == 0:
 			do.Data = do.Data[1:]

@@ -118,6 +118,11 @@ func (g game) start(user string, number int64) error {
 	if len(seats) < 2 {
 		return errors.New("it takes two to play")
 	}
+	if len(seats) == 2 && h.Players != nil {
+		if _, big := h.blinds(); big.Seat == seats[1] { // he must not pay it twice when three have become two
+			slices.Reverse(seats)
+		}
+	}
 	g.begin(append(seats[1:], seats[0]), nil)
 	return nil
 }

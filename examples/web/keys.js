@@ -19,14 +19,16 @@ function stored(mode, use) {
 
 const newKey = () => crypto.subtle.generateKey("Ed25519", false, ["sign", "verify"]);
 
-async function keptKey(name) {
+// keep returns what the browser keeps under a name, and makes it if there is nothing. If two tabs do this at once, the first one's stays.
+export async function keep(name, make) {
   const kept = () => stored("readonly", (keys) => keys.get(name)), known = await kept();
   if (known) return known;
-  const made = await newKey();
-  // If two tabs do this at once, the first key stays.
+  const made = await make();
   await stored("readwrite", (keys) => keys.add(made, name)).catch(() => {});
   return kept();
 }
+
+export const forget = (name) => stored("readwrite", (keys) => keys.delete(name));
 
 export const hex = (bytes) => [...new Uint8Array(bytes)].map((b) => b.toString(16).padStart(2, "0")).join("");
 
@@ -79,7 +81,7 @@ export class Signer {
   static fresh = async () => Signer.of(await newKey());
 
   // kept returns the user whom this browser keeps under a name.
-  static kept = async (name) => Signer.of(await keptKey(name));
+  static kept = async (name) => Signer.of(await keep(name, newKey));
 
   // command signs a command. Without a slot it takes the next, and does not hold it.
   async command(cluster, application, body, slot) {

@@ -25,7 +25,7 @@ function saying(seat, p, hand) {
   if (seat.out && !p?.allIn) return [seat.out === "caught" ? "caught" : "", { silent: "sits out", caught: "caught", broke: "no chips", left: "has left" }[seat.out]];
   if (hand.step === "over") return ["", p?.best?.kind ?? (p?.folded ? "folds" : "")];
   if (hand.step === "shuffle" && hand.players[hand.due[0]] === p) return ["", "shuffles"];
-  return bet > 0 && !p.folded ? ["bet", p.said + " " + bet] : ["", p?.said ?? ""];
+  return bet > 0 && !p.folded && p.said !== "checks" ? ["bet", p.said + " " + bet] : ["", p?.said ?? ""];
 }
 
 // faceAmong dims a card that is not among the best, if there are any.

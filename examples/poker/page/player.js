@@ -1,17 +1,20 @@
-// A player does by himself whatever a hand needs of him, but for his bets.
+// A player does by himself whatever a hand needs of him, but for his choices: to bet, and to show. Hosts that lie together could ask for
+// his cards at any time, so they are given only for a button that says so.
+
+import { forget, keep } from "../web/keys.js";
 
 const prefix = "poker/";
 const keptFor = 24 * 60 * 60 * 1000; // ms; a hand is over by then
 
 // The secrets stand under their public keys, so that a hand goes on after a reload, or in another tab.
-const recall = (key) => JSON.parse(localStorage.getItem(prefix + key));
-const keep = (key, secret) => localStorage.setItem(prefix + key, JSON.stringify(secret));
-for (const name of Object.keys(localStorage)) {
-  if (name.startsWith(prefix) && recall(name.slice(prefix.length)).made < Date.now() - keptFor) localStorage.removeItem(name);
+for (const [name, secret] of Object.entries(localStorage)) {
+  if (!name.startsWith(prefix) || JSON.parse(secret).made > Date.now() - keptFor) continue;
+  localStorage.removeItem(name);
+  forget(name);
 }
 
-// secretOf returns k, if this browser has made the player's key.
-export const secretOf = ({ key }) => BigInt(recall(key)?.k ?? 0);
+// secretOf returns k, or 0 if this browser has not made the player's key.
+export const secretOf = ({ key }) => BigInt(JSON.parse(localStorage.getItem(prefix + key))?.k ?? 0);
 
 const newSecret = () => "0x" + Array.from(crypto.getRandomValues(new Uint8Array(64)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 
@@ -25,7 +28,7 @@ export class Player {
   #duty; // the last one that he has taken on
   #shirked;
 
-  // choose, if there is one, gets the game and his index, and returns his bet.
+  // choose makes the choices of a robot. It gets the player and the game.
   constructor(poker, signer, choose) {
     Object.assign(this, { poker, signer, choose, id: signer.id });
   }
@@ -34,55 +37,68 @@ export class Player {
     return this.poker.insist(command, () => {}, this.signer);
   }
 
-  // look does what is due, once. game is {table, hand, work}. If it throws, the next look tries again.
+  // indexIn returns his place among the players of a game, which is {table, hand, work}, or -1.
+  indexIn({ hand }) {
+    return (hand.players ?? []).findIndex((p) => p.user === this.id);
+  }
+
+  isDue(game) {
+    return Boolean(game.hand.due?.includes(this.indexIn(game)));
+  }
+
+  // isSilent reports whether he lets his time run out on purpose.
+  isSilent(game) {
+    return this.isDue(game) && this.#shirked === dutyOf(game);
+  }
+
+  // look does what is due, once. If it throws, the next look tries again.
   async look(game) {
-    const { step, players = [], due = [] } = game.hand, i = players.findIndex((p) => p.user === this.id), duty = dutyOf(game);
-    if (!due.includes(i) || duty === this.#duty) return;
+    if (!this.isDue(game) || dutyOf(game) === this.#duty) return;
+    const { step, due } = game.hand, duty = dutyOf(game);
     if (this.cheat === "master" && step === "key" && due.length > 1) return; // he needs the others' keys
     this.#duty = duty;
-    const cheat = stepOf[this.cheat] === step || this.cheat === "silent " + step ? this.cheat : null;
-    if (cheat) this.cheat = null;
-    if (cheat?.startsWith("silent")) return void (this.#shirked = duty);
     try {
-      if (step !== "bet") await this.#command(game, { do: step, ...(await this.#part(game, i, step, cheat)) });
-      else if (this.choose) await this.bet(game, await this.choose(game, i));
+      if (this.cheat === "silent " + step) [this.cheat, this.#shirked] = [null, duty];
+      else if (["key", "shuffle", "deal"].includes(step)) await this.#command(game, { do: step, ...(await this.#part(game, step)) });
+      else await this.choose?.(this, game);
     } catch (error) {
       if (this.#duty === duty) this.#duty = null;
       throw error;
     }
   }
 
-  // isSilent reports whether he lets his time run out on purpose.
-  isSilent(game) {
-    return this.#shirked === dutyOf(game);
+  // bet puts more chips into the pot. If he says that he is all in, an envelope goes with them, which shows his cards if he is away.
+  async bet(game, chips, allIn) {
+    return this.#command(game, { do: "bet", move: game.hand.move, chips, ...(allIn && (await this.#part(game, "allIn"))) });
   }
 
-  // bet puts more chips into the pot; null folds. With his last ones goes the envelope that shows his cards if he is away.
-  async bet(game, chips) {
-    const { table, hand } = game, i = hand.players.findIndex((p) => p.user === this.id);
-    if (chips === null) return this.#command(game, { do: "fold", move: hand.move });
-    const last = chips === (table.seats[hand.players[i].seat].chips ?? 0);
-    return this.#command(game, { do: "bet", move: hand.move, chips, ...(last && (await this.#part(game, i, "allIn"))) });
+  fold(game) {
+    return this.#command(game, { do: "fold", move: game.hand.move });
+  }
+
+  async show(game) {
+    return this.#command(game, { do: "show", ...(await this.#part(game, "show")) });
   }
 
   #command({ table, hand }, command) {
     return this.send({ table: table.id, hand: hand.number, ...command });
   }
 
-  async #part({ hand, work }, i, step, cheat) {
+  async #part(game, step) {
+    const { hand, work } = game, i = this.indexIn(game), cheat = stepOf[this.cheat] === step ? this.cheat : null;
+    if (cheat) this.cheat = null;
     if (step === "key") {
       const k = newSecret(), part = await work.run(step, hand, i, BigInt(k), cheat);
-      keep(part.data, { k, made: Date.now() });
+      localStorage.setItem(prefix + part.data, JSON.stringify({ k, made: Date.now() }));
       return part;
     }
-    const { key } = hand.players[i];
-    if (!recall(key)) throw new Error("this browser does not have your key for this hand");
+    const k = secretOf(hand.players[i]);
+    if (!k) throw new Error("this browser does not have your key for this hand");
     if (step !== "shuffle") {
       // Hosts that lie together could show him a second deck, with his cards where he takes them for another's.
-      const place = await work.run("fingerprint", hand, i), secret = recall(key);
-      if ((secret.place ??= place) !== place) throw new Error("the hosts show another deck than before, so your browser does not go on");
-      keep(key, secret);
+      const place = await work.run("fingerprint", hand, i);
+      if ((await keep(prefix + hand.players[i].key, () => place)) !== place) throw new Error("the hosts show another deck than before, so your browser does not go on");
     }
-    return work.run(step, hand, i, secretOf({ key }), cheat, ["deal", "allIn"].includes(step) && (await this.poker.key()));
+    return work.run(step, hand, i, k, cheat, ["deal", "allIn"].includes(step) && (await this.poker.key()));
   }
 }

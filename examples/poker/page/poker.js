@@ -10,6 +10,7 @@ import { story, verdict } from "./words.js";
 import { Work } from "./work.js";
 
 const seats = 9;
+const allIn = "All in";
 const again = 1000; // ms after which something that has failed is tried again
 
 const poker = new Application("poker");
@@ -22,7 +23,7 @@ let seen = nothing, begun; // what the browser has made of it, and when it has s
 
 const seatOf = ({ id }) => game.table.seats.find((seat) => seat.user === id);
 const plays = (player) => Boolean(seatOf(player)) && !seatOf(player).out;
-const myIndex = () => (game.hand.players ?? []).findIndex((p) => p.user === user);
+const myIndex = () => you.indexIn(game);
 
 function say(words, look = "") {
   text(byID("said"), words);
@@ -31,17 +32,20 @@ function say(words, look = "") {
 
 let shownMove;
 function showBets() {
-  const { table, hand, work } = game, turn = hand.step === "bet" && hand.due[0] === myIndex() && !you.isSilent(game);
-  byID("bets").hidden = !turn;
-  if (!turn || shownMove === work.name + hand.move) return;
+  const { table, hand, work } = game, step = you.isDue(game) && !you.isSilent(game) && hand.step;
+  byID("fold").hidden = step !== "bet" && step !== "show";
+  byID("show").hidden = step !== "show";
+  byID("call").hidden = step !== "bet";
+  byID("more").hidden = step !== "bet" || hand.level === hand.limit;
+  if (step !== "bet" || shownMove === work.name + hand.move) return;
   shownMove = work.name + hand.move;
   const { stake = 0, seat } = hand.players[myIndex()], call = hand.level - stake, most = hand.limit - hand.floor;
   const least = Math.min(hand.level + hand.raise - hand.floor, most);
-  text(byID("call"), call === 0 ? "Check" : "Call " + call);
+  const chips = table.seats[seat].chips ?? 0;
+  text(byID("call"), call === chips ? allIn : call === 0 ? "Check" : "Call " + call);
   text(byID("raise"), hand.level === hand.floor ? "Bet" : "Raise to");
-  text(byID("most"), hand.limit - stake === table.seats[seat].chips ? "All in" : "The most: " + most);
+  text(byID("most"), hand.limit - stake === chips ? allIn : "The most: " + most);
   Object.assign(byID("amount"), { min: least, max: most, value: least });
-  byID("more").hidden = hand.level === hand.limit;
 }
 
 function showButtons() {
@@ -50,7 +54,9 @@ function showButtons() {
   text(byID("sit"), !seat ? "Sit down" : seat.chips >= game.bigBlind || running ? "Play again" : "Get new chips");
   byID("start").hidden = running || !plays(you) || game.table.seats.filter((s) => s.user && !s.out).length + robots.filter((r) => seatOf(r)?.out).length < 2;
   byID("invite").hidden = game.table.seats.filter((s) => s.user).length === seats || robots.every(seatOf);
-  byID("leave").hidden = !seat || seat.out === "left";
+  const here = [you, ...robots].some((player) => seatOf(player) && seatOf(player).out !== "left");
+  byID("leave").hidden = byID("stay").hidden = !here;
+  byID("open").hidden = byID("tables").inert = here; // the page plays at one table
   for (const button of document.querySelectorAll("[data-cheat]")) button.ariaPressed = String(button.dataset.cheat === you.cheat);
   byID("armed").hidden = !you.cheat;
 }
@@ -60,8 +66,8 @@ function show() {
   showTicks(game, seen);
   showBets();
   showButtons();
-  text(byID("story"), game.work && you.isSilent(game) ? "You are silent, and your time runs out." : story(game));
-  keyed(byID("faults"), game.hand.faults ?? [], (f) => [f.hand, f.user, f.step], (f) => el("li", { class: f.what }, verdict(f)));
+  text(byID("story"), you.isSilent(game) ? "You are silent, and your time runs out." : story(game));
+  keyed(byID("faults"), game.hand.faults ?? [], (f) => [f.hand, f.user, f.step], (f) => el("li", { class: f.what }, verdict(f, game.hand)));
   keyed(byID("tables"), tables, (t) => t.id, (t) => el("li", {}, el("a", { href: "#" + t.id }, el("span", {}), el("span", { class: "quiet" }, t.seconds + " s"))), (item, t) => {
     item.firstChild.ariaCurrent = t === game.table ? "true" : null;
     text(item.querySelector("span"), t.seats.filter((s) => s.user).map((s) => (s.user === user ? "you" : nameOf(s.user))).join(", ") || "nobody");
@@ -157,18 +163,19 @@ async function attempt(button, deed) {
   button.disabled = false;
 }
 
-const bet = (toStake) => you.bet(game, toStake - (game.hand.players[myIndex()].stake ?? 0));
+const bet = (button, stake) => you.bet(game, stake - (game.hand.players[myIndex()].stake ?? 0), byID(button).textContent === allIn);
 const deeds = {
   sit: () => sit(you),
   invite,
   start,
   leave: () => Promise.all([you, ...robots].filter(seatOf).map((player) => player.send({ do: "leave", table: game.table.id }))),
-  fold: () => you.bet(game, null),
-  call: () => bet(game.hand.level),
-  most: () => bet(game.hand.limit),
+  fold: () => you.fold(game),
+  show: () => you.show(game),
+  call: () => bet("call", game.hand.level),
+  most: () => bet("most", game.hand.limit),
 };
 for (const [id, deed] of Object.entries(deeds)) byID(id).addEventListener("click", () => attempt(byID(id), deed));
-for (const [form, deed] of [["more", () => bet(game.hand.floor + byID("amount").valueAsNumber)], ["open", () => open(you)]]) {
+for (const [form, deed] of [["more", () => bet("raise", game.hand.floor + byID("amount").valueAsNumber)], ["open", () => open(you)]]) {
   byID(form).addEventListener("submit", (event) => {
     event.preventDefault();
     attempt(byID(form).querySelector("button"), deed);

@@ -24,7 +24,7 @@ export function story({ table, hand }) {
     case "deal": return "Everybody unlocks the others’ cards, and seals his part of the board.";
     case "bet": return due[0].user === user ? "It is your turn." : "It is the turn of " + who(due[0].user) + ".";
     case "board": return "The cluster signs for the " + ["flop", "turn", "river"][hand.players[0].opened?.length ?? 0] + ", which opens the envelopes.";
-    case "show": return "Showdown.";
+    case "show": return due.some((p) => p.user === user) ? "Showdown: show your cards, or give up the pot." : "Showdown.";
   }
   if (hand.players) return outcome(hand);
   const seated = table.seats.filter((seat) => seat.user).length;
@@ -38,8 +38,8 @@ const wrongs = {
 const missed = { key: "no key", shuffle: "no shuffle", deal: "no shares", bet: "no bet", show: "no cards" };
 
 // verdict says what a fault was, and what it has cost.
-export function verdict(fault) {
-  const { step, what, paid } = fault;
+export function verdict(fault, hand) {
+  const { step, what, paid } = fault, folded = hand.players.some((p) => p.user === fault.user && p.folded);
   const deed = what === "caught" ? they([fault], "were", "was") + " caught with " + wrongs[step] : what === "left" ? they([fault], "have", "has") + " left" : they([fault], "have", "has") + " sent " + missed[step] + " in time";
-  return deed + (paid ? ". The others get " + paid + " chips for it." : ["bet", "show"].includes(step) ? ". That is a fold." : ".");
+  return deed + (paid ? ". The others get " + paid + " chips for it." : folded && ["bet", "show"].includes(step) ? ". That is a fold." : ".");
 }
