@@ -144,7 +144,11 @@ async function sit(player) {
   await until(() => game !== before);
 }
 
-const invite = () => sit(robots.find((robot) => !seatOf(robot)));
+// There are few names, so it looks for a robot whose name nobody here has.
+function invite() {
+  const free = robots.filter((robot) => !seatOf(robot)), names = [user, ...game.table.seats.flatMap((s) => s.user ?? [])].map(nameOf);
+  return sit(free.find((robot) => !names.includes(nameOf(robot.id))) ?? free[0]);
+}
 
 async function start() {
   for (const robot of robots) if (seatOf(robot)) await sit(robot);
