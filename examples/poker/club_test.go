@@ -106,12 +106,15 @@ type club struct {
 	*scene
 	t  *testing.T
 	id string
+
+	wakes int // that have come
 }
 
 // newClub takes the players of the first hand in their order, like "ann bob:300 cid": the last has the button, and bob has 300 chips.
 func newClub(t *testing.T, players string) *club {
 	t.Helper()
-	c := &club{Run: apptest.New(t, staked{}), scene: newScene(), t: t}
+	c := &club{scene: newScene(), t: t}
+	c.Run = apptest.New(t, staked{wakes: &c.wakes})
 	c.envelope = c.Envelope
 	list := strings.Fields(players)
 	for i := range list { // the button begins at the second seat
@@ -130,9 +133,15 @@ func newClub(t *testing.T, players string) *club {
 }
 
 // staked is poker in which a player can say how many chips he has, in place of playing until it is so.
-type staked struct{ Poker }
+type staked struct {
+	Poker
+	wakes *int
+}
 
 func (s staked) Apply(tx *app.Tx, c app.Command) (any, error) {
+	if c.From == "" && c.Certificate == nil {
+		*s.wakes++
+	}
 	var do command
 	if json.Unmarshal(c.Body, &do); do.Do != "have" {
 		return s.Poker.Apply(tx, c)
@@ -196,7 +205,10 @@ func (c *club) of(user string) command { return c.honest(c.index(user)) }
 // playWhile has players check and call, and the nodes sign, as long as goOn says so. It stops if only the absent could go on.
 func (c *club) playWhile(goOn func() bool, absent ...string) {
 	c.t.Helper()
-	for goOn() && c.hand.Step != over {
+	for moves := 0; goOn() && c.hand.Step != over; moves++ {
+		if moves > 200 {
+			c.t.Fatalf("the hand stands still in step %s", c.hand.Step)
+		}
 		i := slices.IndexFunc(c.hand.Due, func(i int) bool { return !slices.Contains(absent, c.hand.Players[i].User) })
 		switch {
 		case i >= 0:

@@ -28,6 +28,9 @@ func TestAHand(t *testing.T) {
 			c.playWhile(func() bool { return c.hand.Step == betting })
 		}
 		c.playTo(over)
+		if c.wait(time.Hour); c.wakes != 1 {
+			t.Errorf("%d wake-ups", c.wakes)
+		}
 		var scores []int32
 		for i := range n {
 			scores = append(scores, bestOf(slices.Concat(cards[2*i:][:2], cards[2*n:])).Score)

@@ -141,6 +141,10 @@ func (p party) claims() []claim {
 		{"a forged face", "shuffle", p.mix(same, same, func(d Deck) { d.b[5] = plus(d.b[5], generator) }), false},
 		{"a forged lock", "shuffle", p.mix(same, same, func(d Deck) { d.a[5] = plus(d.a[5], generator) }), false},
 		{"a copied card", "shuffle", p.mix(same, same, func(d Deck) { d.a[5], d.b[5] = d.a[6], d.b[6] }), false},
+		{"forged after the weights", "shuffle", p.mix(same, same, func(next Deck) {
+			_, u := d.weigh(me.Player, next, bases()[:Size])
+			next.b[5], next.b[6] = plus(next.b[5], times(u[6], generator)), minus(next.b[6], times(u[5], generator))
+		}), false},
 		{"one card halved, one doubled", "shuffle", p.mix(scale, scale, nil), false},
 		{"the same, committed as a shuffle", "shuffle", p.mix(same, scale, nil), false},
 		{"two cards blended", "shuffle", p.mix(blend, blend, nil), false},
