@@ -254,7 +254,10 @@ func TestPokerCheats(t *testing.T) {
 				openTable(p, seconds)
 				press(p, "[data-cheat='silent "+step+"']")
 				callUntil(p, isOver)
-				return p.Eval(`document.querySelector("#faults").textContent`) == want && p.Eval(chips(2000)) == "true"
+				right := p.Eval(`document.querySelector("#faults").textContent`) == want && p.Eval(chips(2000)) == "true"
+				press(p, "#leave") // there are only twelve tables
+				p.Until("he has left", `document.querySelector("#leave").hidden`)
+				return right
 			})
 		})
 	}
