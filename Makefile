@@ -7,7 +7,7 @@ HUNTSEED ?= $(shell date +%s)000000
 
 # What has goroutines. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
-CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/logsync ./internal/keygen ./internal/member ./internal/lab ./internal/metrics ./net/... ./internal/node ./internal/server ./internal/survey ./internal/top ./store
+CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/logsync ./internal/keygen ./internal/member ./internal/lab ./internal/metrics ./net/... ./internal/node ./internal/server ./internal/survey ./internal/tiles ./internal/top ./internal/transparency ./store
 
 # The longest tests of these packages. They build other programs, or open many stores or start many nodes, one
 # after another, and shorter tests do the same things at once.
@@ -38,6 +38,8 @@ lint:
 	$(GO) tool staticcheck ./...
 	$(GO) vet -tags browser $(BROWSER)
 	$(GO) tool staticcheck -tags browser $(BROWSER)
+	$(GO) -C .ci/tlog vet ./...
+	cd .ci/tlog && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
 	.ci/eslint/run
 
 ## browser: only the tests of the pages

@@ -19,6 +19,7 @@ package abad
 
 import (
 	"context"
+	"crypto/x509"
 	"io"
 	"log/slog"
 	"net"
@@ -127,6 +128,15 @@ type FollowConfig struct {
 	// Nodes are the nodes to ask, each by itself: Others is ignored. They need no trust, and can be other
 	// followers.
 	Nodes []client.Config
+
+	// Tiles is a directory in which the follower publishes all values as a transparency log, see
+	// docs/transparency.md. It serves them too, without a token. "": it does neither.
+	Tiles string
+	// Origin is the name of that log, and Policy the path of the file that says who cosigns it. With only Origin, the
+	// follower signs alone.
+	Origin, Policy string
+	// WitnessCAs are the trusted certificates for the addresses in the policy. nil: those of the system.
+	WitnessCAs *x509.CertPool
 }
 
 // Follow copies the log of a cluster and verifies all of it. Until ctx ends, it serves the log with the

@@ -31,6 +31,8 @@ var house = []room{
 	{"release", "text"},
 	{"access", "text"},
 	{"page", ""},
+	{"c2sp", "text"},
+	{"tiles", "system"},
 
 	// The rules: values, no IO.
 	{"bft", ""},
@@ -61,17 +63,18 @@ var house = []room{
 	{"app", "text probe codec pace system badgerdir release access bft batch coin seal api client"},
 
 	// The daemon.
-	{"home", "text codec release access bft batch coin ledger net api proof"},
+	{"home", "text codec system release access bft batch coin ledger net api proof"},
 	{"keygen", "codec bft coin dkg store net wire"},
 	{"health", "bft api"},
 	{"logstore", "codec bft batch coin seal ledger store api proof"},
 	{"unseal", "pace bft batch coin seal store api logstore"},
 	{"logsync", "codec pace bft batch ledger store logstore"},
 	{"follow", "codec pace bft batch ledger store api proof client health logstore unseal logsync"},
+	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
 	{"node", "text codec pace bft batch coin seal rbc aba acs ledger dkg decision agree attest replica store net wire api proof health logstore unseal logsync"},
 	{"metrics", "store net node"},
-	{"server", "pace system access bft batch coin seal aba ledger decision agree attest store api proof logstore unseal node"},
-	{"member", "text pace access page bft coin ledger dkg store net api proof client home keygen logstore follow node metrics server"},
+	{"server", "pace system access c2sp tiles bft batch coin seal aba ledger decision agree attest store api proof logstore unseal transparency node"},
+	{"member", "text pace access page bft coin ledger dkg store net api proof client home keygen logstore follow transparency node metrics server"},
 	{".", "freeport bft batch seal decision agree api client home logstore node member"},
 
 	// What looks at a cluster.
@@ -114,7 +117,7 @@ var apart = []room{
 	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire client home"},
 	{"bench", "text pace system batch coin seal net api client netem"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench"},
-	{"cmd/abad", "text pace freeport release access bft batch coin seal ledger store api proof client home keygen logstore node server member . survey top doctor examples/play sim sim/flp generals netem attack bench lab"},
+	{"cmd/abad", "text pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node server member . survey top doctor examples/play sim sim/flp generals netem attack bench lab"},
 }
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate
@@ -197,7 +200,7 @@ func TestArrowsPointDown(t *testing.T) {
 // owners has the type that owns all others in its package.
 var owners = map[string][]string{
 	"internal/node": {"Node", "driver"}, "internal/member": {"life"}, "internal/follow": {"Follower"},
-	"internal/logsync": {"Copier"}, "internal/server": {"Server"},
+	"internal/logsync": {"Copier"}, "internal/server": {"Server"}, "internal/transparency": {"Log"},
 }
 
 // A part gets what it needs, and not its owner. The driver is a part of the node, and an owner itself.

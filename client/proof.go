@@ -28,6 +28,13 @@ func (c *Client) Proof(ctx context.Context, id batch.ValueID) (api.Proof, error)
 	return p, err
 }
 
+// TlogProof gets the proof that a value is in the transparency log, as the text of c2sp.org/tlog-proof. Only followers with
+// tiles have one. They wait some seconds for the value and a checkpoint. It does not check the proof.
+func (c *Client) TlogProof(ctx context.Context, id batch.ValueID) (text []byte, err error) {
+	err = c.getAny(ctx, fmt.Sprintf("/v1/values/%s/tlog-proof", id), statusBounds, &text)
+	return text, err
+}
+
 // Verify gets the node's proof for a value and checks it with the cluster's public key.
 //
 // Deprecated: use [Client.Proof] and proof.CheckValue.

@@ -29,8 +29,8 @@ import (
 
 // unserved has the releases, and which of the client's methods their nodes cannot serve.
 var unserved = map[string][]string{
-	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings"},
-	"112e69c": {"Openings"},
+	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof"},
+	"112e69c": {"Openings", "TlogProof"},
 }
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,

@@ -131,6 +131,10 @@ func (c *Client) ask(ctx context.Context, method, url, kind string, body []byte,
 	if err != nil || document == nil {
 		return err
 	}
+	if plain, ok := document.(*[]byte); ok {
+		*plain = answer
+		return nil
+	}
 	if err := json.Unmarshal(answer, document); err != nil {
 		return c.protocol("%s: %w", req.URL.Path, err)
 	}

@@ -107,7 +107,7 @@ func roomFor(dir string, spare uint64) error {
 }
 
 func move(from, to string) error {
-	return errors.Join(os.Rename(from, to), syncDir(filepath.Dir(to)))
+	return errors.Join(os.Rename(from, to), system.SyncDir(filepath.Dir(to)))
 }
 
 // restoreOld restores a backup of the first release: first as it is, and then as a conversion of that.

@@ -18,6 +18,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/pace"
+	"abad/internal/system"
 )
 
 // Large batches are in separate files, one after the other. Badger has a record with
@@ -127,7 +128,7 @@ func (f *files) load(places []place) error {
 // removeUnused creates the directory, or removes the files without batches.
 func (f *files) removeUnused() error {
 	if err := os.Mkdir(f.dir, 0o700); err == nil {
-		return syncDir(filepath.Dir(f.dir))
+		return system.SyncDir(filepath.Dir(f.dir))
 	} else if !errors.Is(err, fs.ErrExist) {
 		return err
 	}
@@ -196,7 +197,7 @@ func (f *files) beginFile() error {
 	if !f.sync {
 		return nil
 	}
-	return syncDir(f.dir)
+	return system.SyncDir(f.dir)
 }
 
 // write writes data at the end of the file.

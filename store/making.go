@@ -13,6 +13,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"abad/internal/badgerdir"
+	"abad/internal/system"
 )
 
 // unfinishedFile exists from before the store's first file is made until the store is
@@ -101,7 +102,7 @@ func beginMaking(dir string) (making bool, err error) {
 	}
 	marker, err := os.OpenFile(filepath.Join(dir, unfinishedFile), os.O_CREATE|os.O_WRONLY, 0o600)
 	if err == nil {
-		err = errors.Join(marker.Close(), syncDir(dir))
+		err = errors.Join(marker.Close(), system.SyncDir(dir))
 	}
 	if err != nil {
 		return false, err
@@ -120,12 +121,12 @@ func finishMaking(dir string) error {
 	// First sync all names in the directory, and then the removal of this one.
 	// Otherwise a power loss could bring it back, and the next Open would delete a
 	// store in use.
-	err := syncDir(dir)
+	err := system.SyncDir(dir)
 	if err == nil {
 		err = os.Remove(filepath.Join(dir, unfinishedFile))
 	}
 	if err == nil {
-		err = syncDir(dir)
+		err = system.SyncDir(dir)
 	}
 	return err
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"abad/internal/codec"
+	"abad/internal/system"
 )
 
 // markFile records, separately from badger's files, what must exist. It has a fixed
@@ -194,7 +195,7 @@ func (e end) write(dir string) error {
 	}
 	data := codec.Marshal(e)
 	_, err = f.Write(binary.BigEndian.AppendUint32(data, crc32.Checksum(data, castagnoli)))
-	return errors.Join(err, f.Sync(), f.Close(), syncDir(dir))
+	return errors.Join(err, f.Sync(), f.Close(), system.SyncDir(dir))
 }
 
 func forgetEnd(dir string) error {
@@ -202,7 +203,7 @@ func forgetEnd(dir string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return errors.Join(err, syncDir(dir))
+	return errors.Join(err, system.SyncDir(dir))
 }
 
 func valuesName(number uint64) string { return fmt.Sprintf("%06d.vlog", number) }

@@ -12,6 +12,8 @@ import (
 	"sync"
 
 	"github.com/zeebo/blake3"
+
+	"abad/internal/system"
 )
 
 // The redo log makes small writes cheap. A badger transaction syncs two growing
@@ -81,15 +83,7 @@ func createRedo(dir string) (err error) {
 	if err := os.Rename(path+".new", path); err != nil {
 		return err
 	}
-	return syncDir(dir)
-}
-
-func syncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
+	return system.SyncDir(dir)
 }
 
 // headSum returns the checksum of the magic and the key in the first page.

@@ -54,6 +54,11 @@ var pages = map[string]page{
 			"abad status --wait 60s --api $follower", "abad status --wait 60s --api $follower >ready",
 		},
 	},
+	"docs/transparency.md": {change: []string{
+		"go build -o bin/abad ./cmd/abad", `mkdir bin; ln -s "$(command -v abad)" bin`,
+		"go build -C .ci/tlog", `go build -C "$SOURCE/.ci/tlog"`,
+		"~/tlog-tour", "tlog-tour",
+	}},
 	"docs/sealed.md": {
 		before: "abad init --dir cluster; start cluster/node*; ln -s cluster/node0/cluster.toml .; abad status --cluster cluster --wait 60s",
 	},
@@ -227,11 +232,13 @@ func runPage(t *testing.T, p page, steps []step, shown []string) {
 		}
 		script = strings.ReplaceAll(script, p.change[i], p.change[i+1])
 	}
-	ports := reserve(t, 8) // 4 nodes, and hosts of applications beside them
+	ports := reserve(t, 8) // 4 nodes, and hosts of applications or followers beside them
 	script = strings.ReplaceAll(script, "abad init ", fmt.Sprintf("abad init --port %d --api-port %d ", ports.Peer, ports.API))
 	for i := range 4 {
 		script = strings.ReplaceAll(script, fmt.Sprintf("127.0.0.1:%d", defaultAPIPort+i), freeport.Addr(ports.API+i))
 		script = strings.ReplaceAll(script, fmt.Sprintf("127.0.0.1:%d", 7600+i), freeport.Addr(ports.API+4+i))
+		script = strings.ReplaceAll(script, fmt.Sprintf("127.0.0.1:%d", defaultFollowerPort+i), freeport.Addr(ports.API+4+i))
+		script = strings.ReplaceAll(script, fmt.Sprint("--port ", defaultFollowerPort+i, " --key"), fmt.Sprint("--port ", ports.API+4+i, " --key"))
 	}
 	source, err := filepath.Abs("../..")
 	if err != nil {

@@ -25,7 +25,7 @@ func groups() []group {
 		{"Use the log", []*cli.Command{submitCommand(), logCommand(), proofCommand(), verifyCommand()}},
 		{"Decide together", []*cli.Command{voteCommand(), decisionCommand(), decisionsCommand(), agreeCommand(), attestCommand()}},
 		{"Set up a cluster", []*cli.Command{initCommand(), cardCommand(), foundCommand(), joinCommand(), memberCommand(), accessCommand(), adoptCommand()}},
-		{"Run a node", []*cli.Command{startCommand(), followCommand(), tokenCommand(), logLevelCommand()}},
+		{"Run a node", []*cli.Command{startCommand(), followCommand(), tlogCommand(), tokenCommand(), logLevelCommand()}},
 		{"See how it is", []*cli.Command{statusCommand(), topCommand(), doctorCommand(), healthCommand()}},
 		{"Save and repair", []*cli.Command{backupCommand(), restoreCommand(), inspectCommand(), recoverCommand(), reopenCommand()}},
 		{"Test and measure", []*cli.Command{simCommand(), benchCommand()}},

@@ -65,7 +65,7 @@ func hostileNode(cluster bft.Hash, refuses *atomic.Bool) http.HandlerFunc {
 	decision, list, agreement, attestation := poisoned[api.Decision](), poisoned[api.Decisions](), poisoned[api.Agreement](), poisoned[api.Attestation]()
 	decision.Name, list.Next, agreement.Name, attestation.Topic = "x", 1, "x", "x"
 	documents := map[string]any{
-		"/v1/status": status, "/v1/log": page, "/v1/values/" + proof.ID.String() + "/proof": proof,
+		"/v1/status": status, "/v1/log": page, "/v1/values/" + proof.ID.String() + "/proof": proof, "/v1/values/" + proof.ID.String() + "/tlog-proof": hostile,
 		"/v1/decisions": list, "/v1/decisions/x": decision, "/v1/agreements/x": agreement, "/v1/attestations/x": attestation,
 		"/v1/members": poisoned[api.Members](), "/v1/eras": poisoned[api.Eras](), "/v1/log/level": poisoned[api.LogLevel](),
 		"/v1/links": poisoned[api.Links](), "/v1/activity": api.Activity{}, "/v1/epochs": api.Epochs{}, "/healthz": hostile,
@@ -150,7 +150,7 @@ func TestHostileTexts(t *testing.T) {
 	unheard := []string{"demo", "play", "generals", "completion", "version", "help"} // they read nothing
 	for _, line := range []string{
 		"submit x", "submit --json x y", "submit --sealed x", "submit --sealed --key KEY x y",
-		"log", "log --json", "log --follow --limit 1", "proof ID", "log-level", "log-level debug",
+		"log", "log --json", "log --follow --limit 1", "proof ID", "proof --format tlog ID", "log-level", "log-level debug",
 		"vote x yes", "decision x", "decision --json x", "decisions", "decisions --json", "agree x y", "agree --json x", "attest x y", "attest --json x",
 		"status", "status --json", "status --cluster URL", "status --cluster URL --json", "top --cluster URL", "member",
 		"doctor --home HOME", "doctor --home HOME --json", "health --home HOME", "health --home HOME --ready", "reopen --cluster URL",
@@ -160,6 +160,7 @@ func TestHostileTexts(t *testing.T) {
 		"start --home BAD", "inspect --home BAD", "recover --home BAD", "restore --home BAD FILE", "rekey --home BAD", "member renew --home BAD",
 		"found --home BAD FILE", "join --home BAD NOWHERE", "token list --home BAD", "access --home BAD --operator NOWHERE", "card --home NOWHERE",
 		"adopt --from NOWHERE --home NOWHERE", "init --dir NOWHERE", "local --dir NOWHERE",
+		"tlog policy --key KEY FILE", "tlog card --home NEW --origin NOWHERE --name n --url URL", "verify --policy FILE --proof FILE x",
 	} {
 		args := strings.Fields(line)
 		unheard = append(unheard, args[0])

@@ -34,9 +34,11 @@ func TestMain(m *testing.M) {
 
 // TestScripts runs the transcripts in testdata/script. They show the output of each
 // command, also for wrong input.
-func TestScripts(t *testing.T) {
-	testscript.Run(t, testscript.Params{
-		Dir:                 "testdata/script",
+func TestScripts(t *testing.T) { testscript.Run(t, scriptsIn("testdata/script")) }
+
+func scriptsIn(dir string) testscript.Params {
+	return testscript.Params{
+		Dir:                 dir,
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		Setup: func(env *testscript.Env) error {
@@ -58,8 +60,9 @@ func TestScripts(t *testing.T) {
 
 			"certificate": makeCertificate,
 			"token":       setToken,
+			"eventually":  eventually,
 		},
-	})
+	}
 }
 
 // exits CODE PROGRAM ARGS... runs a program that must end with this exit code.
@@ -78,6 +81,14 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	if strconv.Itoa(code) != args[0] {
 		ts.Fatalf("exit code %d, not %s", code, args[0])
 	}
+}
+
+// eventually COMMAND runs a command of the shell until it succeeds.
+func eventually(ts *testscript.TestScript, neg bool, args []string) {
+	if neg || len(args) != 1 {
+		ts.Fatalf("usage: eventually COMMAND")
+	}
+	ts.Check(ts.Exec("bash", "-c", `until bash -o pipefail -c "$0" >.out 2>&1; do ((SECONDS < 180)) || { cat .out; tail -n 20 *.log; exit 1; }; sleep 0.1; done; cat .out`, args[0]))
 }
 
 // ports N reserves free ports for N nodes. It sets PORT and APIPORT to the first ones,

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"crypto/ed25519"
 	"flag"
 	"fmt"
 	"go/types"
+	"log/slog"
 	"maps"
 	"os"
 	"reflect"
@@ -23,6 +25,7 @@ import (
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/internal/sim/flp"
+	"abad/internal/transparency"
 )
 
 var update = flag.Bool("update", false, "add what is new to testdata/api.txt")
@@ -263,6 +266,15 @@ func metricNames(t *testing.T) (lines []string) {
 	if _, err := server.New(server.Config{Node: apitest.New(), Metrics: all.Registry}); err != nil {
 		t.Fatal(err)
 	}
+	_, key, _ := ed25519.GenerateKey(nil)
+	tlog, err := transparency.Open(transparency.Config{
+		Tiles: t.TempDir(), State: t.TempDir(), Origin: "log", LogKey: key, CosignerKey: key, Log: slog.New(slog.DiscardHandler),
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer tlog.Close()
+	all.Registry.MustRegister(tlog.Metrics()...)
 	described := make(chan *prometheus.Desc)
 	go func() { all.Registry.Describe(described); close(described) }()
 	for d := range described {

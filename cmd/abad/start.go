@@ -11,19 +11,16 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/urfave/cli/v2"
 
 	node "abad"
-	"abad/client"
 	"abad/internal/access"
 	"abad/internal/home"
 	"abad/internal/keygen"
 	"abad/internal/lab"
 	"abad/internal/netem"
 	"abad/internal/server"
-	"abad/internal/survey"
 	"abad/internal/text"
 )
 
@@ -132,103 +129,6 @@ func testNetwork(file, dir string) (func(net.PacketConn) net.PacketConn, error) 
 func profileWaits() {
 	runtime.SetMutexProfileFraction(100)
 	runtime.SetBlockProfileRate(100_000)
-}
-
-// defaultFollowerPort leaves the ports before it to nodes on the same machine.
-const defaultFollowerPort = 7700
-
-func followCommand() *cli.Command {
-	return &cli.Command{
-		Name:      "follow",
-		Usage:     "keep a copy of the log, and serve it to readers",
-		UsageText: "abad follow --home DIR --key cluster.toml [--api URL,URL,...]",
-		Description: "A follower is no member of the cluster. It checks everything with the cluster's key, so it needs\n" +
-			"to trust none of the nodes. If one lies or is silent, it asks another. abad log, abad proof and\n" +
-			"other clients can read from it as from a node. After a restart it goes on where it was.\n\n" +
-			"Example:\n   abad follow --home mirror --key cluster.toml --api https://a.example:7500",
-		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "home", TakesFile: true, Usage: "`DIR` of the follower; it is made if there is none"},
-			&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "`FILE` cluster.toml of the cluster, from somebody you trust"},
-			&cli.StringFlag{Name: "api", EnvVars: []string{"ABAD_API"}, Usage: "`URL`s of nodes with commas, or of other followers", DefaultText: "those in cluster.toml"},
-			&cli.IntFlag{Name: "port", Value: defaultFollowerPort, Usage: "TCP port of a new follower for clients on this machine; config.toml in DIR can change it"},
-		},
-		Action: follow,
-	}
-}
-
-func follow(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
-	conf := node.FollowConfig{Dir: c.String("home"), Port: c.Int("port"), Roster: c.String("key")}
-	switch {
-	case conf.Dir == "":
-		return hintf(usagef("--home is missing"), "it is a new directory for the copy")
-	case conf.Roster == "":
-		return hintf(usagef("--key is missing"), "it is the cluster.toml of the cluster, from somebody you trust")
-	case !strings.HasSuffix(conf.Roster, ".toml"):
-		return hintf(usagef("--key: a follower needs the file cluster.toml"), "every node has it in its home, and it is not secret")
-	}
-	urls, err := followedURLs(c)
-	if err != nil {
-		return err
-	}
-	access, err := accessFlags(c)
-	if err != nil {
-		return err
-	}
-	for _, url := range urls {
-		access.URL = url
-		conf.Nodes = append(conf.Nodes, access)
-	}
-	asking, stop := context.WithCancel(c.Context)
-	var done sync.WaitGroup
-	done.Go(func() { nameStrangers(asking, c, conf.Nodes) })
-	defer done.Wait()
-	defer stop()
-	return startHint(node.Follow(c.Context, conf, node.Options{Output: c.App.ErrWriter}), conf.Dir)
-}
-
-// nameStrangers warns of nodes in other clusters. The follower itself notices them only when they have blocks.
-func nameStrangers(ctx context.Context, c *cli.Context, nodes []client.Config) {
-	roster, err := home.ReadRoster(c.String("key"))
-	if err != nil {
-		return // the follower reports it
-	}
-	for _, conf := range nodes {
-		api, err := client.New(conf)
-		if err != nil {
-			return
-		}
-		status, err := api.Status(ctx)
-		api.Close()
-		if err == nil {
-			err = survey.Target{Node: -1, Cluster: roster.Cluster}.Check(status)
-		}
-		if errors.Is(err, survey.ErrStranger) {
-			fmt.Fprintf(c.App.ErrWriter, "abad: %s: %v\n", conf.URL, err)
-		}
-	}
-}
-
-// followedURLs returns the URLs of the nodes: those of --api, or those that the roster knows.
-func followedURLs(c *cli.Context) (urls []string, err error) {
-	if urls := text.List(c.String("api")); len(urls) > 0 {
-		return urls, nil
-	}
-	roster, err := home.ReadRoster(c.String("key"))
-	if err != nil {
-		return nil, err
-	}
-	for _, n := range roster.Nodes {
-		if n.API != "" {
-			urls = append(urls, home.APIURL(n.API))
-		}
-	}
-	if len(urls) == 0 {
-		return nil, hintf(usagef("--api is missing"), "%s does not say where the APIs of the nodes are", c.String("key"))
-	}
-	return urls, nil
 }
 
 // levels of a log, from the lowest to the highest.

@@ -14,6 +14,7 @@ import (
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/release"
+	"abad/internal/system"
 	"abad/internal/text"
 )
 
@@ -121,7 +122,7 @@ func WriteChange(dir string, c *Change) error {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
-		return syncDir(dir)
+		return system.SyncDir(dir)
 	}
 	return replaceFile(path, c.Encode(), 0o644)
 }

@@ -350,10 +350,7 @@ func APIURL(address string) string {
 // NewFollower returns the configuration of a follower's home. If dir does not have one, it makes one,
 // which serves the log on this port of the machine itself. A follower has no keys.
 func NewFollower(dir string, port int) (Config, error) {
-	if _, err := os.Stat(filepath.Join(dir, NodeKeyFile)); err == nil {
-		return Config{}, fmt.Errorf("%s is the home of a node, and a follower needs its own", dir)
-	}
-	if err := checkFormats(dir); err != nil {
+	if err := checkFollower(dir); err != nil {
 		return Config{}, err
 	}
 	if _, err := os.Stat(filepath.Join(dir, ConfigFile)); !errors.Is(err, fs.ErrNotExist) {
@@ -373,6 +370,14 @@ func NewFollower(dir string, port int) (Config, error) {
 		return Config{}, err
 	}
 	return ReadConfig(dir)
+}
+
+// checkFollower refuses a directory that cannot be the home of a follower.
+func checkFollower(dir string) error {
+	if _, err := os.Stat(filepath.Join(dir, NodeKeyFile)); err == nil {
+		return fmt.Errorf("%s is the home of a node, and a follower needs its own", dir)
+	}
+	return checkFormats(dir)
 }
 
 const followerText = `# How this follower serves the log. It reads this file when it starts. [access] and [log] are as in the

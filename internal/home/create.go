@@ -18,6 +18,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/access"
+	"abad/internal/system"
 )
 
 // CreateOptions describes a new cluster.
@@ -299,7 +300,7 @@ func (c *cluster) write(dir string) (homes []string, err error) {
 		}
 		homes = append(homes, home)
 	}
-	return homes, syncDir(dir)
+	return homes, system.SyncDir(dir)
 }
 
 func homeName(i int) string { return fmt.Sprintf("node%d", i) }

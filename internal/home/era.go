@@ -13,6 +13,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/release"
+	"abad/internal/system"
 	"abad/proof"
 )
 
@@ -151,7 +152,7 @@ func Enter(dir string, to Introduction, share *coin.Secret) error {
 			return err
 		}
 	}
-	if err := syncDir(dir); err != nil {
+	if err := system.SyncDir(dir); err != nil {
 		return err
 	}
 	if err := replaceFile(filepath.Join(dir, nextFile), next.Encode(), 0o644); err != nil {
@@ -224,7 +225,7 @@ func FinishEntry(dir string) error {
 	if err := os.Rename(filepath.Join(dir, nextIntroduction), filepath.Join(dir, introductionFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if err := syncDir(dir); err != nil {
+	if err := system.SyncDir(dir); err != nil {
 		return err
 	}
 	if err := replaceFile(filepath.Join(dir, ClusterFile), data, 0o644); err != nil {
@@ -239,7 +240,7 @@ func FinishEntry(dir string) error {
 			return err
 		}
 	}
-	return syncDir(dir)
+	return system.SyncDir(dir)
 }
 
 // Reopen moves a home to another era, in which its node has not run yet. If it crashes,

@@ -10,6 +10,7 @@ import (
 	"runtime"
 
 	"abad/internal/release"
+	"abad/internal/system"
 	"abad/internal/text"
 )
 
@@ -67,7 +68,7 @@ func replaceFile(path string, data []byte, mode fs.FileMode) error {
 	if err := os.Rename(temp.Name(), path); err != nil {
 		return err
 	}
-	return syncDir(filepath.Dir(path))
+	return system.SyncDir(filepath.Dir(path))
 }
 
 // modeOf returns the maximum permissions for a file in a home. Only the owner can read
@@ -93,7 +94,7 @@ func writeFiles(dir string, files []file) error {
 			return err
 		}
 	}
-	return syncDir(dir)
+	return system.SyncDir(dir)
 }
 
 func writeFile(path string, data []byte, mode os.FileMode) error {
@@ -108,21 +109,12 @@ func writeFile(path string, data []byte, mode os.FileMode) error {
 	return errors.Join(err, f.Close())
 }
 
-// syncDir makes the names in a directory durable.
-func syncDir(dir string) error {
-	f, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
-}
-
 // checkFormats refuses a home in which a newer release has written anything. Who writes into a home calls it first:
 // some files are replaced without being read.
 func checkFormats(dir string) error {
 	for _, name := range []string{
 		ConfigFile, ClusterFile, NodeKeyFile, CoinKeyFile, TokensFile, CardFile, FoundersFile,
-		ChangeFile, NextKeyFile, nextFile, nextShare, introductionFile, nextIntroduction,
+		ChangeFile, NextKeyFile, nextFile, nextShare, introductionFile, nextIntroduction, LogKeyFile, CosignerKeyFile,
 	} {
 		path := filepath.Join(dir, name)
 		data, err := read(path, maxRoster, false)

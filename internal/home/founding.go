@@ -21,6 +21,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/release"
+	"abad/internal/system"
 	"abad/internal/text"
 )
 
@@ -340,5 +341,5 @@ func (f *Founding) clean() error {
 			return err
 		}
 	}
-	return syncDir(f.Dir)
+	return system.SyncDir(f.Dir)
 }

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 
 	"abad/coin"
+	"abad/internal/system"
 	"abad/internal/text"
 )
 
@@ -40,6 +41,22 @@ func readNodeKey(path string) (ed25519.PrivateKey, error) {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return key, nil
+}
+
+// keyIn returns the key in a file. If there is none, it makes one from random, unless that is nil.
+func keyIn(path string, random io.Reader) (ed25519.PrivateKey, error) {
+	key, err := readNodeKey(path)
+	if random == nil || !errors.Is(err, fs.ErrNotExist) {
+		return key, err
+	}
+	if key, err = newNodeKey(random); err != nil {
+		return nil, err
+	}
+	text, err := encodeNodeKey(key)
+	if err != nil {
+		return nil, err
+	}
+	return key, replaceFile(path, text, 0o600)
 }
 
 // parseNodeKey decodes node.key.
@@ -130,21 +147,9 @@ func NextKey(dir string) (ed25519.PrivateKey, error) {
 
 // NextCard makes the next key of this node from random, if there is none yet, and returns its card.
 func (h *Home) NextCard(random io.Reader) (Card, error) {
-	key, err := NextKey(h.Dir)
+	key, err := keyIn(filepath.Join(h.Dir, NextKeyFile), random)
 	if err != nil {
 		return Card{}, err
-	}
-	if key == nil {
-		if key, err = newNodeKey(random); err != nil {
-			return Card{}, err
-		}
-		text, err := encodeNodeKey(key)
-		if err != nil {
-			return Card{}, err
-		}
-		if err := replaceFile(filepath.Join(h.Dir, NextKeyFile), text, modeOf(NextKeyFile)); err != nil {
-			return Card{}, err
-		}
 	}
 	return Card{Key: key.Public().(ed25519.PublicKey), Addr: h.Roster.Nodes[h.Self].Addr}, nil
 }
@@ -161,5 +166,5 @@ func (h *Home) switchToNextKey() error {
 	if err := os.Rename(filepath.Join(h.Dir, NextKeyFile), filepath.Join(h.Dir, NodeKeyFile)); err != nil {
 		return err
 	}
-	return syncDir(h.Dir)
+	return system.SyncDir(h.Dir)
 }

@@ -2,7 +2,12 @@ package member
 
 import (
 	"context"
+	"crypto/rand"
+	"crypto/x509"
 	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
@@ -13,6 +18,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/metrics"
 	"abad/internal/server"
+	"abad/internal/transparency"
 	"abad/ledger"
 	"abad/store"
 )
@@ -23,6 +29,9 @@ type FollowerConfig struct {
 	Port   int
 	Roster string
 	Nodes  []client.Config
+
+	Tiles, Origin, Policy string
+	WitnessCAs            *x509.CertPool
 }
 
 // errMoved is the error of a follower that has found the next era.
@@ -32,6 +41,10 @@ var errMoved = errors.New("the cluster is in its next era")
 // none of the states.
 func Follow(ctx context.Context, c FollowerConfig, o Options) error {
 	r, err := home.ReadRoster(c.Roster)
+	if err != nil {
+		return err
+	}
+	published, err := tlogConfig(c)
 	if err != nil {
 		return err
 	}
@@ -63,7 +76,7 @@ func Follow(ctx context.Context, c FollowerConfig, o Options) error {
 		if err != nil {
 			return err
 		}
-		if err := followEra(ctx, h, known, peers, o); !errors.Is(err, errMoved) {
+		if err := followEra(ctx, h, known, peers, published, o); !errors.Is(err, errMoved) {
 			return err
 		}
 	}
@@ -78,8 +91,8 @@ func latest(h *home.Home) (home.Introduction, error) {
 	return home.Introduction{Roster: h.Roster}, err // the operator may have another cluster now
 }
 
-// followEra follows until the end of an era. Then the error is [errMoved].
-func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers []follow.Peer, o Options) error {
+// followEra follows until the end of an era. Then the error is [errMoved]. published is nil without tiles.
+func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers []follow.Peer, published *transparency.Config, o Options) error {
 	r, settings := known.Roster, h.Config
 	log, level := o.logger(settings)
 	keys := Keys(r)
@@ -102,6 +115,16 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 		Metrics: metrics.New(o.Version, o.Revision).Registry, Level: level, Profiles: o.Profiles, Log: log,
 		Eras: func() (api.Eras, error) { return known.Document(), nil },
 	}
+	if published != nil {
+		published.Quorum, published.Log = r.Quorum(), log
+		tlog, err := transparency.Open(*published)
+		if err != nil {
+			return err
+		}
+		defer tlog.Close()
+		served.Tlog = tlog
+		served.Metrics.MustRegister(tlog.Metrics()...)
+	}
 	if err := openAPI(&served, settings, o.socket); err != nil {
 		return err
 	}
@@ -121,7 +144,61 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return f.Run(ctx) })
 	parts.Go(func() error { return api.Run(ctx) })
+	if served.Tlog != nil {
+		log.Info("publishing all values as a transparency log, which needs no token", "origin", served.Tlog.Origin(), "dir", published.Tiles, "url", address(served)+"/tlog/")
+		parts.Go(func() error {
+			if err := served.Tlog.Run(ctx, f); !errors.Is(err, store.ErrClosed) { // then the follower has the reason
+				return err
+			}
+			return nil
+		})
+	}
 	return parts.Wait()
+}
+
+// tlogConfig reads keys and policy of the transparency log. It returns nil if there is none.
+func tlogConfig(c FollowerConfig) (conf *transparency.Config, err error) {
+	switch {
+	case c.Tiles == "" && c.Origin == "" && c.Policy == "":
+		return nil, nil
+	case c.Tiles == "" || c.Origin == "" && c.Policy == "":
+		return nil, errors.New("a transparency log needs a directory for its tiles, and an origin or a policy")
+	case within(c.Dir, c.Tiles):
+		return nil, fmt.Errorf("%s is for everybody to read, and would contain the keys in %s: choose another directory for the tiles", c.Tiles, c.Dir)
+	case within(c.Tiles, filepath.Join(c.Dir, home.DataDir)) || within(c.Tiles, filepath.Join(c.Dir, home.TlogDir)):
+		return nil, fmt.Errorf("the follower needs %s for itself: choose another directory for the tiles", c.Tiles)
+	}
+	conf = &transparency.Config{Tiles: c.Tiles, State: filepath.Join(c.Dir, home.TlogDir), Origin: c.Origin, RootCAs: c.WitnessCAs}
+	random := rand.Reader
+	if c.Policy != "" {
+		if conf.Policy, err = transparency.ReadPolicy(c.Policy); err != nil {
+			return nil, err
+		}
+		random = nil // new keys would not be in it
+	}
+	conf.LogKey, conf.CosignerKey, err = home.TlogKeys(c.Dir, random)
+	if random == nil && errors.Is(err, fs.ErrNotExist) {
+		err = fmt.Errorf("%w: %w", transparency.ErrNoCard, err)
+	}
+	return conf, err
+}
+
+// within reports whether a path is a directory or below it. Neither has to exist.
+func within(path, dir string) bool {
+	rest, err := filepath.Rel(resolve(dir), resolve(path))
+	return err == nil && filepath.IsLocal(rest)
+}
+
+// resolve returns a path without links, as far as it exists.
+func resolve(path string) string {
+	path, _ = filepath.Abs(path) // fails only if nothing can be opened either
+	if resolved, err := filepath.EvalSymlinks(path); err == nil {
+		return resolved
+	}
+	if above := filepath.Dir(path); above != path {
+		return filepath.Join(resolve(above), filepath.Base(path))
+	}
+	return path
 }
 
 // askNodes asks nodes for later eras, and returns the latest that follows from a roster.

@@ -35,7 +35,7 @@ var operations = map[string]bool{"/v1/backup": true, "/v1/log/level": true}
 func needed(path, method string) access.Role {
 	reads := method == http.MethodGet || method == http.MethodHead
 	switch {
-	case reads && public[path]:
+	case reads && public[path], strings.HasPrefix(path, tlogPrefix):
 		return access.Nobody
 	case operations[path] || strings.HasPrefix(path, "/debug/"):
 		return access.Operate

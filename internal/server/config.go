@@ -15,6 +15,7 @@ import (
 
 	"abad/api"
 	"abad/internal/access"
+	"abad/internal/transparency"
 )
 
 // Config says what to serve, and where.
@@ -23,6 +24,8 @@ type Config struct {
 	// Follower is served instead of Node, if that is nil: only the log, and nothing that a member of
 	// the cluster does.
 	Follower Source
+	// Tlog is served to everybody, below /tlog/. Nil: there is none.
+	Tlog *transparency.Log
 	// Metrics are served at /metrics. [New] adds those of the API. Nil: no metrics.
 	Metrics *prometheus.Registry
 	// Members says who the members of the cluster are, and Eras leads to its present key. Nil: these paths

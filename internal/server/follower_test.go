@@ -30,7 +30,7 @@ func TestFollowerHasNoVote(t *testing.T) {
 				t.Errorf("%s %s: %d %s", method, path, w.Code, w.Body)
 			case strings.Contains(w.Body.String(), "read-only follower"):
 				refused++
-			case method == http.MethodPost && path != "/v1/session":
+			case method == http.MethodPost && path != "/v1/session" && !strings.Contains(w.Body.String(), "no transparency log"):
 				t.Errorf("%s %s: %d %s", method, path, w.Code, w.Body)
 			}
 		}

@@ -104,7 +104,9 @@ func (l *live) ask(method, path, body string, status int, headers ...string) []b
 // The answers of a running node match the description.
 func TestDescriptionIsTrue(t *testing.T) {
 	n := single(t)
-	url, _ := apitest.Serve(t, fullConfig(n))
+	conf := fullConfig(n)
+	conf.Tlog = runTlog(t, n)
+	url, _ := apitest.Serve(t, conf)
 	spec := readSpec(t)
 	closed(spec)
 	l := &live{T: t, url: url, check: load(t, spec)}
@@ -175,7 +177,12 @@ func TestDescriptionIsTrue(t *testing.T) {
 	l.ask("GET", "/debug/pprof/nothing", "", 404)
 	l.ask("GET", "/debug/pprof/profile?seconds=61", "", 400)
 	l.ask("POST", "/v1/values/stream", string(api.AppendValue(nil, receipt.ID, []byte("hello"))), 200, "Content-Type", api.StreamType)
-	l.all(spec, "GET /v1/log/stream") // it never ends, and has its own tests
+	l.ask("GET", "/v1/values/"+receipt.ID.String()+"/tlog-proof", "", 200)
+	l.ask("GET", "/tlog/policy", "", 200)
+	l.ask("POST", "/tlog/add-checkpoint", "old 0\n\n"+string(l.ask("GET", "/tlog/checkpoint", "", 200)), 409)
+	l.ask("POST", "/tlog/add-checkpoint", "new", 400)
+	// A stream never ends, a tile has slashes in its parameter, and a cosignature needs a log that rests. They have their own tests.
+	l.all(spec, "GET /v1/log/stream", "GET /tlog/tile/{path}", "POST /tlog/add-checkpoint")
 }
 
 // all reports operations that never succeeded.

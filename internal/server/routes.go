@@ -77,6 +77,14 @@ func (s *Server) table() map[string]methods {
 		}
 		table[path] = m
 	}
+	for path, m := range s.tlogPaths() {
+		if s.conf.Tlog == nil {
+			for method := range m {
+				m[method] = onlyWithTiles
+			}
+		}
+		table[path] = m
+	}
 	if s.conf.Metrics != nil {
 		table["/metrics"] = methods{http.MethodGet: s.getMetrics}
 	}
@@ -180,6 +188,7 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 var ownLimit = map[string]bool{
 	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true,
 	"/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
+	"/tlog/tile/{path...}": true, "/tlog/add-checkpoint": true, "/v1/values/{id}/tlog-proof": true,
 }
 
 // counted puts a handler under the shared limit, unless its path has its own.
@@ -236,7 +245,7 @@ func (s *Server) getDescription(w *reply, r *http.Request) error {
 
 // compressed lists the content types to compress. Streams are never compressed, because each piece
 // must leave at once.
-var compressed = []string{"application/json", "text/html", "text/css", "text/javascript", "image/svg+xml"}
+var compressed = []string{"application/json", "text/html", "text/css", "text/javascript", "image/svg+xml", "application/octet-stream"}
 
 // gzipMin is the minimum length to compress. A shorter answer fits into one packet anyway.
 const gzipMin = 1400

@@ -1,10 +1,13 @@
 //go:build linux || darwin
 
-// Package system asks the system for its limits. A limit that it does not tell is [math.MaxUint64].
+// Package system asks the system for its limits, and has what files need to survive a crash. A limit that it does not
+// tell is [math.MaxUint64].
 package system
 
 import (
+	"errors"
 	"math"
+	"os"
 
 	"golang.org/x/sys/unix"
 )
@@ -27,3 +30,15 @@ func FreeSpace(dir string) (uint64, error) {
 }
 
 func freeSpace(s *unix.Statfs_t) uint64 { return s.Bavail * blockSize(s) }
+
+// TryLock keeps a directory for this process, until it ends at the latest. If another has it, the error is an [ErrLocked].
+func TryLock(dir string) (unlock func() error, err error) {
+	f, err := os.Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	if err = unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB); errors.Is(err, unix.EWOULDBLOCK) {
+		return nil, errors.Join(&os.PathError{Op: "lock", Path: dir, Err: ErrLocked}, f.Close())
+	}
+	return f.Close, nil // some network file systems have no locks
+}

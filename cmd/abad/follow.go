@@ -1,0 +1,130 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+
+	"github.com/urfave/cli/v2"
+
+	node "abad"
+	"abad/client"
+	"abad/internal/home"
+	"abad/internal/survey"
+	"abad/internal/text"
+)
+
+// defaultFollowerPort leaves the ports before it to nodes on the same machine.
+const defaultFollowerPort = 7700
+
+func followCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "follow",
+		Usage:     "keep a copy of the log, and serve it to readers",
+		UsageText: "abad follow --home DIR --key cluster.toml [OPTIONS]",
+		Description: "A follower is no member of the cluster. It checks everything with the cluster's key, so it needs\n" +
+			"to trust none of the nodes. If one lies or is silent, it asks another. abad log, abad proof and\n" +
+			"other clients can read from it as from a node. After a restart it goes on where it was.\n\n" +
+			"With --tiles it publishes all values as a transparency log: as files for any web server, and\n" +
+			"itself below /tlog/, where it asks nobody for a token. abad help tlog says how members cosign it.\n\n" +
+			"Examples:\n   abad follow --home mirror --key cluster.toml --api https://a.example:7500\n" +
+			"   abad follow --home m --key cluster.toml --tiles www --origin a.example/log",
+		Flags: []cli.Flag{
+			&cli.StringFlag{Name: "home", TakesFile: true, Usage: "`DIR` of the follower; it is made if there is none"},
+			&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "`FILE` cluster.toml of the cluster, from somebody you trust"},
+			&cli.StringFlag{Name: "api", EnvVars: []string{"ABAD_API"}, Usage: "`URL`s of nodes with commas, or of other followers", DefaultText: "those in cluster.toml"},
+			&cli.IntFlag{Name: "port", Value: defaultFollowerPort, Usage: "TCP port of a new follower for clients on this machine; config.toml in DIR can change it"},
+			&cli.StringFlag{Name: "tiles", TakesFile: true, Usage: "`DIR` for the files of a transparency log"},
+			&cli.StringFlag{Name: "origin", Usage: "`NAME` of the transparency log, like logs.example/minutes", DefaultText: "that in the policy"},
+			&cli.StringFlag{Name: "policy", TakesFile: true, Usage: "`FILE` from abad tlog policy, which says who cosigns", DefaultText: "nobody else"},
+		},
+		Action: follow,
+	}
+}
+
+func follow(c *cli.Context) error {
+	if err := atMost(c, 0); err != nil {
+		return err
+	}
+	conf := node.FollowConfig{Dir: c.String("home"), Port: c.Int("port"), Roster: c.String("key")}
+	conf.Tiles, conf.Origin, conf.Policy = c.String("tiles"), text.Trim(c.String("origin")), c.String("policy")
+	switch {
+	case conf.Dir == "":
+		return hintf(usagef("--home is missing"), "it is a new directory for the copy")
+	case conf.Roster == "":
+		return hintf(usagef("--key is missing"), "it is the cluster.toml of the cluster, from somebody you trust")
+	case !strings.HasSuffix(conf.Roster, ".toml"):
+		return hintf(usagef("--key: a follower needs the file cluster.toml"), "every node has it in its home, and it is not secret")
+	case conf.Tiles == "" && (c.IsSet("tiles") || c.IsSet("origin") || c.IsSet("policy")):
+		return hintf(usagef("--tiles is missing"), "it is a directory for the files of the transparency log")
+	case conf.Tiles != "" && conf.Origin == "" && conf.Policy == "":
+		return hintf(usagef("--origin is missing"), "it is the name of the transparency log for ever, like logs.example/minutes")
+	case conf.Origin != "":
+		if err := checkName("origin", conf.Origin); err != nil {
+			return err
+		}
+	}
+	urls, err := followedURLs(c)
+	if err != nil {
+		return err
+	}
+	access, err := accessFlags(c)
+	if err != nil {
+		return err
+	}
+	conf.WitnessCAs = access.RootCAs
+	for _, url := range urls {
+		access.URL = url
+		conf.Nodes = append(conf.Nodes, access)
+	}
+	asking, stop := context.WithCancel(c.Context)
+	var done sync.WaitGroup
+	done.Go(func() { nameStrangers(asking, c, conf.Nodes) })
+	defer done.Wait()
+	defer stop()
+	return startHint(tlogHint(node.Follow(c.Context, conf, node.Options{Output: c.App.ErrWriter}), conf), conf.Dir)
+}
+
+// nameStrangers warns of nodes in other clusters. The follower itself notices them only when they have blocks.
+func nameStrangers(ctx context.Context, c *cli.Context, nodes []client.Config) {
+	roster, err := home.ReadRoster(c.String("key"))
+	if err != nil {
+		return // the follower reports it
+	}
+	for _, conf := range nodes {
+		api, err := client.New(conf)
+		if err != nil {
+			return
+		}
+		status, err := api.Status(ctx)
+		api.Close()
+		if err == nil {
+			err = survey.Target{Node: -1, Cluster: roster.Cluster}.Check(status)
+		}
+		if errors.Is(err, survey.ErrStranger) {
+			fmt.Fprintf(c.App.ErrWriter, "abad: %s: %v\n", conf.URL, err)
+		}
+	}
+}
+
+// followedURLs returns the URLs of the nodes: those of --api, or those that the roster knows.
+func followedURLs(c *cli.Context) (urls []string, err error) {
+	if urls := text.List(c.String("api")); len(urls) > 0 {
+		return urls, nil
+	}
+	roster, err := home.ReadRoster(c.String("key"))
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range roster.Nodes {
+		if n.API != "" {
+			urls = append(urls, home.APIURL(n.API))
+		}
+	}
+	if len(urls) == 0 {
+		return nil, hintf(usagef("--api is missing"), "%s does not say where the APIs of the nodes are", c.String("key"))
+	}
+	return urls, nil
+}

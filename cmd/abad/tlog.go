@@ -1,0 +1,226 @@
+package main
+
+import (
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	node "abad"
+	"abad/batch"
+	"abad/client"
+	"abad/internal/c2sp"
+	"abad/internal/home"
+	"abad/internal/system"
+	"abad/internal/text"
+	"abad/internal/tiles"
+	"abad/internal/transparency"
+)
+
+func tlogCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "tlog",
+		Usage:     "set up the cosigning of a transparency log",
+		UsageText: "abad tlog card|policy [OPTIONS]",
+		Description: "Each member runs a follower with --tiles, and these cosign each other's checkpoints. First everybody\n" +
+			"makes a card, and sends it to all others. The cards give the policy. Followers are started with\n" +
+			"it, and readers check proofs with it.\n\n" +
+			"Example:\n   abad tlog policy --key cluster.toml *.card > policy",
+		Action: func(c *cli.Context) error {
+			if c.NArg() > 0 {
+				return unknownCommand(c.Command.Subcommands, c.Args().First())
+			}
+			return hintf(usagef("card or policy is missing"), "abad help tlog explains them")
+		},
+		Subcommands: []*cli.Command{{
+			Name:      "card",
+			Usage:     "make the keys of a follower, and its lines of the policy",
+			UsageText: "abad tlog card --home DIR --origin NAME --name NAME --url URL",
+			Description: "A card is not secret. The keys never leave the home, and a second call keeps them.\n\n" +
+				"Example:\n   abad tlog card --home mirror --origin logs.example/minutes \\\n" +
+				"      --name alice.example --url https://alice.example:7700 > alice.card",
+			Flags: []cli.Flag{
+				&cli.StringFlag{Name: "home", TakesFile: true, Usage: "`DIR` of the follower; it is made if there is none"},
+				&cli.StringFlag{Name: "origin", Usage: "`NAME` of the log, the same on all cards"},
+				&cli.StringFlag{Name: "name", Usage: "`NAME` of this member in its cosignatures"},
+				&cli.StringFlag{Name: "url", Usage: "`URL` at which the others reach the follower; without a path, /tlog is added"},
+			},
+			Action: tlogCard,
+		}, {
+			Name:      "policy",
+			Usage:     "print the policy for the cards in some files",
+			UsageText: "abad tlog policy --key cluster.toml FILE...",
+			Description: "It needs the cosignatures of one more member than may be faulty. So a correct one has computed\n" +
+				"each checkpoint. The same cards give the same policy, in any order.\n\n" +
+				"Example:\n   abad tlog policy --key cluster.toml *.card > policy",
+			Flags:  []cli.Flag{&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "`FILE` cluster.toml of the cluster"}},
+			Action: tlogPolicy,
+		}},
+	}
+}
+
+func checkName(flag, name string) error {
+	if err := c2sp.CheckName(name); err != nil {
+		return usagef("--%s: %v", flag, err)
+	}
+	return nil
+}
+
+func tlogCard(c *cli.Context) error {
+	if err := atMost(c, 0); err != nil {
+		return err
+	}
+	for _, flag := range []string{"home", "origin", "name", "url"} {
+		if c.String(flag) == "" {
+			return hintf(usagef("--%s is missing", flag), "abad tlog card --help has an example")
+		}
+	}
+	origin, name := text.Trim(c.String("origin")), text.Trim(c.String("name"))
+	if err := checkName("origin", origin); err != nil {
+		return err
+	}
+	if err := checkName("name", name); err != nil {
+		return err
+	}
+	address, err := transparency.Address(text.Trim(c.String("url")))
+	if err != nil {
+		return usagef("--url: %v", err)
+	}
+	logKey, cosignerKey, err := home.TlogKeys(c.String("home"), rand.Reader)
+	if err != nil {
+		return err
+	}
+	card, err := transparency.Card(origin, name, address, logKey, cosignerKey)
+	if err != nil {
+		return usageError{err}
+	}
+	if _, err := fmt.Fprint(c.App.Writer, card); err != nil {
+		return err
+	}
+	fmt.Fprintln(c.App.ErrWriter, "abad: send these two lines to all other members; abad tlog policy takes the cards of all")
+	return nil
+}
+
+func tlogPolicy(c *cli.Context) error {
+	switch {
+	case !strings.HasSuffix(c.String("key"), ".toml"):
+		return hintf(usagef("--key has to be the file cluster.toml"), "it says how many members may be faulty")
+	case c.NArg() == 0:
+		return hintf(usagef("the files with the cards are missing"), "abad tlog card makes one. A follower that runs has its policy beside the tiles")
+	}
+	roster, err := home.ReadRoster(c.String("key"))
+	if err != nil {
+		return err
+	}
+	var cards c2sp.Policy
+	for _, file := range c.Args().Slice() {
+		data, err := text.Read(file, c2sp.MaxPolicy)
+		if err != nil {
+			return err
+		}
+		before := len(cards.Witnesses) + len(cards.Logs)
+		if err := cards.Add(data); err != nil {
+			return fmt.Errorf("%s: %w", text.FileName(file), err)
+		}
+		if before == len(cards.Witnesses)+len(cards.Logs) {
+			return fmt.Errorf("%s has no card", text.FileName(file))
+		}
+	}
+	q := roster.Quorum()
+	policy, err := transparency.NewPolicy(&cards, q)
+	if err != nil {
+		return err
+	}
+	if _, err := fmt.Fprint(c.App.Writer, policy); err != nil {
+		return err
+	}
+	n := len(policy.Witnesses)
+	fmt.Fprintf(c.App.ErrWriter, "abad: a checkpoint needs the cosignatures of %d of these %d members\n", q.Amplify(), n)
+	if spare := n - q.Amplify(); spare < q.Faulty() {
+		fmt.Fprintf(c.App.ErrWriter, "abad: the cluster survives %d faulty, and the checkpoints only %d: that takes %d cards\n", q.Faulty(), spare, q.Deliver())
+	}
+	return nil
+}
+
+// tlogHint adds a hint to the error of a follower with tiles.
+func tlogHint(err error, conf node.FollowConfig) error {
+	switch {
+	case errors.Is(err, transparency.ErrNoCard):
+		return hintf(err, "abad tlog card --home %s prints it, and abad tlog policy takes it with those of the others", text.Word(conf.Dir))
+	case errors.Is(err, transparency.ErrNoPolicy):
+		return hintf(err, "start it with --policy. To sign alone, remove that file")
+	case errors.Is(err, transparency.ErrOtherLog):
+		return hintf(err, "is --key that of the right cluster? If the log was reopened without blocks that were signed, it needs a new origin, home and directory")
+	case errors.Is(err, transparency.ErrPruned):
+		return hintf(err, "add a node or follower that has all values to --api, and begin with another home. Or start with the members' --policy: then their tiles are copied")
+	case errors.Is(err, tiles.ErrDiffers):
+		return hintf(err, "if %s is the right directory, move %s away: the follower writes all tiles again", text.Word(conf.Tiles), text.Word(filepath.Join(conf.Tiles, "tile")))
+	case errors.Is(err, system.ErrLocked):
+		return hintf(err, "each follower needs its own directory for --tiles")
+	}
+	return err
+}
+
+func printTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) error {
+	data, err := follower.TlogProof(c.Context, id)
+	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Status == http.StatusNotFound && strings.HasPrefix(refused.Message, "nothing is at") {
+		return hintf(fmt.Errorf("%s is of a release without transparency logs", c.String("api")), "ask a follower that was started with --tiles")
+	}
+	if err != nil {
+		return err
+	}
+	p, err := c2sp.ParseProof(data)
+	if err == nil {
+		_, err = c2sp.Unsigned(p.Note)
+	}
+	if err != nil {
+		return fmt.Errorf("the answer of %s is no proof: %w", c.String("api"), err)
+	}
+	_, err = c.App.Writer.Write(p.Bytes())
+	return err
+}
+
+func verifyTlog(c *cli.Context) error {
+	if c.IsSet("file") == (c.NArg() == 1) {
+		return hintf(usagef("give either VALUE or --file"), "the proof of a transparency log does not contain its value")
+	}
+	policy, err := transparency.ReadPolicy(c.String("policy"))
+	if err != nil {
+		return err
+	}
+	name := c.String("proof")
+	data, err := text.Read(name, c2sp.MaxProof)
+	if err != nil {
+		return err
+	}
+	p, err := c2sp.ParseProof(data)
+	if err != nil {
+		return hintf(fmt.Errorf("%s: %w", text.FileName(name), err), "abad proof --format tlog prints a proof for --policy; one in JSON needs --key")
+	}
+	value := []byte(c.Args().First())
+	if c.IsSet("file") {
+		if value, err = readValue(c.String("file")); err != nil {
+			return err
+		}
+	}
+	s, err := p.Verify(policy, tiles.Leaf(value))
+	if errors.Is(err, c2sp.ErrLeaf) {
+		return hintf(err, "every byte counts, also a line end. Of a sealed value, the tree has the sealed bytes, and not the text")
+	}
+	if err != nil {
+		return err
+	}
+	what, by := "the value", "nobody"
+	if len(tiles.Leaf(value)) != len(value) {
+		what = "the SHA-256 of the value"
+	}
+	if names := policy.Cosigners(s); len(names) > 0 {
+		by = strings.Join(names, ", ")
+	}
+	fmt.Fprintf(c.App.ErrWriter, "%s has index %d among %d in the log %s, cosigned by %s\n", what, p.Index, s.N, s.Origin, text.Printable(by))
+	return nil
+}

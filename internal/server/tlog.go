@@ -1,0 +1,176 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"strconv"
+	"time"
+
+	"abad/batch"
+	"abad/internal/c2sp"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/internal/tiles"
+	"abad/internal/transparency"
+)
+
+// tlogPrefix begins the paths of the transparency log. They need no token: such a log is for strangers, and a request
+// for a cosignature is signed.
+const tlogPrefix = "/tlog/"
+
+const (
+	plainText = "text/plain; charset=utf-8"
+	// findPatience is how long a follower looks for a value whose receipt may be faster than its block, and findPause how often.
+	findPatience = 5 * time.Second
+	findPause    = 250 * time.Millisecond
+	// checkpointPatience has room for a round of cosignatures that fails, and for the next.
+	checkpointPatience = 30 * time.Second
+)
+
+func (s *Server) tlogPaths() map[string]methods {
+	return map[string]methods{
+		"/tlog/checkpoint":           {http.MethodGet: s.tlogFile(transparency.CheckpointFile)},
+		"/tlog/policy":               {http.MethodGet: s.tlogFile(transparency.PolicyFile)},
+		"/tlog/tile/{path...}":       {http.MethodGet: s.getTile},
+		"/tlog/add-checkpoint":       {http.MethodPost: s.addCheckpoint},
+		"/v1/values/{id}/tlog-proof": {http.MethodGet: bare(s.getTlogProof)},
+	}
+}
+
+// onlyWithTiles takes the place of these on all other servers. The status is not 404, which says that there is no such value.
+func onlyWithTiles(*reply, *http.Request) error {
+	return problemf(http.StatusForbidden, "there is no transparency log here").withHint("ask a follower that was started with --tiles")
+}
+
+func answerText(w *reply, status int, kind string, text []byte) {
+	setHeaders(w, kind)
+	w.Header().Set("Content-Length", strconv.Itoa(len(text)))
+	w.WriteHeader(status)
+	_, _ = w.Write(text) // an error means that the client has gone
+}
+
+func (s *Server) tlogFile(name string) handle {
+	return func(w *reply, r *http.Request) error {
+		text, err := s.conf.Tlog.File(name)
+		if errors.Is(err, fs.ErrNotExist) {
+			return noCheckpoint("there is no %s yet", name)
+		}
+		if err == nil {
+			answerText(w, http.StatusOK, plainText, text)
+		}
+		return err
+	}
+}
+
+func noCheckpoint(format string, args ...any) *problem {
+	p := problemf(http.StatusServiceUnavailable, format, args...).
+		withHint("a checkpoint needs the cosignatures that the policy names; the follower's log says whose are missing")
+	p.retry = true
+	return p
+}
+
+func (s *Server) getTile(w *reply, r *http.Request) error {
+	t, err := tiles.ParsePath("tile/" + r.PathValue("path"))
+	if err != nil {
+		return problemf(http.StatusNotFound, "%s", err).withHint("names are like tile/0/000, tile/1/x001/234.p/5 and tile/entries/000")
+	}
+	reserved := s.readers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.readers.full(manyReaders)
+	}
+	defer reserved.release()
+	content, file, err := s.conf.Tlog.Tile(t)
+	if errors.Is(err, fs.ErrNotExist) {
+		return problemf(http.StatusNotFound, "the tree has no %s", tiles.Path(t))
+	}
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	setHeaders(w, "application/octet-stream")
+	w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
+	w.Header().Set("Content-Length", strconv.FormatInt(content.Size(), 10))
+	if r.Method != http.MethodHead {
+		_, _ = io.Copy(deadlineWriter{w}, content) // the client notices that it is too short
+	}
+	return nil
+}
+
+func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
+	reserved := s.watchers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.watchers.full("too many requests wait on this follower")
+	}
+	defer reserved.release()
+	request, err := io.ReadAll(io.LimitReader(&w.body, c2sp.MaxNote+1))
+	if err != nil {
+		return cutOff(err)
+	}
+	if len(request) > c2sp.MaxNote {
+		return problemf(http.StatusRequestEntityTooLarge, "the request is over the limit of %d bytes", c2sp.MaxNote)
+	}
+	line, err := s.conf.Tlog.Cosign(r.Context(), request)
+	refused, isRefusal := errors.AsType[*transparency.Refusal](err)
+	switch {
+	case err == nil:
+		answerText(w, http.StatusOK, plainText, line)
+	case !isRefusal:
+		return err
+	case refused.Status == http.StatusConflict:
+		answerText(w, refused.Status, "text/x.tlog.size", fmt.Appendln(nil, refused.Size))
+	default:
+		return &problem{status: refused.Status, text: refused.Error(), retry: refused.Status == http.StatusServiceUnavailable}
+	}
+	return nil
+}
+
+// getTlogProof waits for the value and for a checkpoint, because clients ask right after a node has given them the receipt.
+func (s *Server) getTlogProof(w *reply, r *http.Request) error {
+	id, err := pathID(r)
+	if err != nil {
+		return err
+	}
+	reserved := s.watchers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.watchers.full("too many requests wait on this follower")
+	}
+	defer reserved.release()
+	ctx, cancel := context.WithTimeoutCause(r.Context(), checkpointPatience, errNoStatus)
+	defer cancel()
+	place, err := s.findSoon(ctx, id)
+	if err != nil {
+		return err
+	}
+	proof, err := s.conf.Tlog.Prove(ctx, place.Block, place.Index)
+	if errors.Is(err, errNoStatus) {
+		return noCheckpoint("value %s is in block %d, and in no checkpoint yet", id, place.Block)
+	}
+	if err == nil {
+		answerText(w, http.StatusOK, plainText, proof)
+	}
+	return err
+}
+
+// findSoon finds a value that is in the log, or comes within [findPatience].
+func (s *Server) findSoon(ctx context.Context, id batch.ValueID) (logstore.Receipt, error) {
+	soon, cancel := context.WithTimeout(ctx, findPatience)
+	defer cancel()
+	for {
+		height := s.source.Height()
+		place, err := s.source.Find(ctx, id)
+		missing := errors.Is(err, logstore.ErrNotFound)
+		if !missing && !errors.Is(err, logstore.ErrUnsure) {
+			return place, err
+		}
+		if pace.Sleep(soon, findPause) != nil || s.source.WaitHeight(soon, height+1) != nil {
+			if missing {
+				err = notInLog(id)
+			}
+			return place, err
+		}
+	}
+}

@@ -1,0 +1,118 @@
+package server_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"fmt"
+	"io"
+	"log/slog"
+	"net/http"
+	"strings"
+	"testing"
+
+	"abad/client"
+	"abad/internal/access"
+	"abad/internal/c2sp"
+	"abad/internal/node"
+	"abad/internal/server"
+	"abad/internal/server/apitest"
+	"abad/internal/transparency"
+)
+
+// runTlog publishes the log of a node, which reads like that of a follower.
+func runTlog(t *testing.T, n *node.Node) *transparency.Log {
+	t.Helper()
+	key := func(seed byte) ed25519.PrivateKey { return ed25519.NewKeyFromSeed(bytes.Repeat([]byte{seed}, 32)) }
+	l, err := transparency.Open(transparency.Config{
+		Tiles: t.TempDir(), State: t.TempDir(), Origin: "logs.example", LogKey: key(1), CosignerKey: key(2), Log: slog.New(slog.DiscardHandler),
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	ended := make(chan error)
+	go func() { ended <- l.Run(ctx, n) }()
+	t.Cleanup(func() {
+		cancel()
+		if err := <-ended; err != nil {
+			t.Error(err)
+		}
+		l.Close()
+	})
+	return l
+}
+
+// The routes are as tlog-tiles and tlog-witness want them, and need no token.
+func TestTlogRoutes(t *testing.T) {
+	n := single(t)
+	l := runTlog(t, n)
+	open, _ := apitest.Serve(t, server.Config{Node: server.Of(n), Tlog: l})
+	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n), Tlog: l, Policy: func() access.Policy { return access.Policy{Enforced: true} }})
+	c, err := client.New(client.Config{URL: open})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	long := strings.Repeat("long ", 1000) // it is compressed
+	var last client.Receipt
+	for _, value := range []string{"one", long} {
+		if last, err = c.Submit(t.Context(), []byte(value)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	text, err := c.TlogProof(t.Context(), last.ID)
+	if err != nil {
+		t.Fatal(err)
+	}
+	proof, err := c2sp.ParseProof(text)
+	if err != nil || proof.Index != 1 {
+		t.Fatalf("%s: %v", text, err)
+	}
+	request := "old 2\n\n" + string(proof.Note)
+	padded := func(length int) string { // with the signature of a stranger
+		line := "— x " + strings.Repeat("A", 400) + "\n"
+		return request + strings.Replace(line, "x", strings.Repeat("x", 1+length-len(request)-len(line)), 1)
+	}
+	const plain, binary, json, forEver = "text/plain; charset=utf-8", "application/octet-stream", "application/json", "public, max-age=31536000, immutable"
+	for _, tt := range []struct {
+		path, body        string
+		status            int
+		kind, cache, want string
+	}{
+		{"/tlog/checkpoint", "", 200, plain, "no-store", string(proof.Note)},
+		{"/tlog/policy?t=1", "", 200, plain, "no-store", "log logs.example+"},
+		{"/tlog/tile/entries/000.p/2", "", 200, binary, forEver, "\x00\x03one\x13\x88" + long},
+		{"/tlog/tile/entries/000.p/1", "", 200, binary, forEver, "\x00\x03one"},
+		{"/tlog/tile/0/000.p/1", "", 200, binary, forEver, string(proof.Hashes[0][:])},
+		{"/tlog/tile/0/000.p/3", "", 404, json, "no-store", ""},
+		{"/tlog/tile/0/000", "", 404, json, "no-store", ""},
+		{"/tlog/tile/0/000.p", "", 404, json, "no-store", ""},
+		{"/tlog/tile/..%2Fpolicy", "", 404, json, "no-store", ""},
+		{"/tlog/add-checkpoint", request, 200, plain, "no-store", "— follower-"},
+		{"/tlog/add-checkpoint", padded(c2sp.MaxNote), 200, plain, "no-store", "— follower-"},
+		{"/tlog/add-checkpoint", padded(c2sp.MaxNote + 1), 413, json, "no-store", ""},
+		{"/tlog/add-checkpoint", strings.Replace(request, "old 2", "old 0", 1), 409, "text/x.tlog.size", "no-store", "2\n"},
+		{"/tlog/add-checkpoint", strings.Replace(request, "logs.example\n", "other\n", 1), 404, json, "no-store", ""},
+		{fmt.Sprintf("/v1/values/%s/tlog-proof", last.ID), "", 401, json, "no-store", ""},
+	} {
+		method := http.MethodGet
+		if tt.body != "" {
+			method = http.MethodPost
+		}
+		req, err := http.NewRequestWithContext(t.Context(), method, url+tt.path, strings.NewReader(tt.body))
+		if err != nil {
+			t.Fatal(err)
+		}
+		resp, err := http.DefaultClient.Do(req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		body, err := io.ReadAll(resp.Body)
+		resp.Body.Close()
+		if err != nil || resp.StatusCode != tt.status || resp.Header.Get("Content-Type") != tt.kind || resp.Header.Get("Cache-Control") != tt.cache ||
+			!strings.HasPrefix(string(body), tt.want) || tt.kind == binary && (len(body) != len(tt.want) || resp.Uncompressed != (len(body) > len(long))) {
+			t.Errorf("%s %.20q: %d %v %.200q, %v", tt.path, tt.body, resp.StatusCode, resp.Header, body, err)
+		}
+	}
+}

@@ -1,0 +1,243 @@
+package tiles
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"sync"
+
+	"golang.org/x/mod/sumdb/tlog"
+
+	"abad/internal/system"
+)
+
+// unfinished is the directory of files that are being written, so that readers see only whole ones.
+const unfinished = ".unfinished"
+
+// Dir is a directory that any web server can serve. It is safe for concurrent use.
+type Dir struct {
+	path   string
+	unlock func() error
+
+	mu     sync.Mutex // held while partial tiles are pinned or removed
+	pinned [2]int64   // the sizes whose partial tiles stay, the newer one first
+}
+
+// Open makes or opens a directory, for one process at a time.
+func Open(path string) (*Dir, error) {
+	if err := os.MkdirAll(path, 0o755); err != nil {
+		return nil, err
+	}
+	unlock, err := system.TryLock(path)
+	if err != nil {
+		return nil, err
+	}
+	d := &Dir{path: path, unlock: unlock}
+	if err := errors.Join(os.RemoveAll(d.File(unfinished)), os.Mkdir(d.File(unfinished), 0o700)); err != nil {
+		return nil, errors.Join(err, unlock())
+	}
+	return d, nil
+}
+
+// Close lets others open the directory.
+func (d *Dir) Close() error { return errors.Join(os.RemoveAll(d.File(unfinished)), d.unlock()) }
+
+// File returns the path of a file in the directory.
+func (d *Dir) File(name string) string { return filepath.Join(d.path, filepath.FromSlash(name)) }
+
+// Replace writes a file that is no tile, atomically and durably.
+func (d *Dir) Replace(name string, data []byte) error {
+	if err := d.write(d.File(name), data); err != nil {
+		return err
+	}
+	return system.SyncDir(d.path)
+}
+
+// write is atomic. The file is durable once its directories are synced.
+func (d *Dir) write(path string, data []byte) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	return system.WriteAtomically(path, d.File(unfinished), data, 0o644)
+}
+
+// partials returns the directory of a tile's partial forms, and their widths in ascending order.
+func (d *Dir) partials(t tlog.Tile) (dir string, widths []int) {
+	dir = d.File(Path(Full(t))) + ".p"
+	entries, _ := os.ReadDir(dir) // who needs a file says what is wrong
+	for _, e := range entries {
+		if w, err := strconv.Atoi(e.Name()); err == nil && w > 0 && w < Width {
+			widths = append(widths, w)
+		}
+	}
+	slices.Sort(widths)
+	return dir, widths
+}
+
+// openWidest opens the widest form of a tile that is there.
+func (d *Dir) openWidest(t tlog.Tile) (*os.File, tlog.Tile, error) {
+	f, err := os.Open(d.File(Path(Full(t))))
+	if !errors.Is(err, fs.ErrNotExist) {
+		return f, Full(t), err
+	}
+	if _, widths := d.partials(t); len(widths) > 0 {
+		t.W = widths[len(widths)-1]
+		if f, err := os.Open(d.File(Path(t))); !errors.Is(err, fs.ErrNotExist) {
+			return f, t, err
+		}
+	}
+	f, err = os.Open(d.File(Path(Full(t)))) // it may just have replaced the partial ones
+	return f, Full(t), err
+}
+
+// Open returns a tile, also if only a wider form is there. If there is none, the error is a [fs.ErrNotExist].
+func (d *Dir) Open(t tlog.Tile) (*io.SectionReader, io.Closer, error) {
+	f, err := os.Open(d.File(Path(t)))
+	found := t
+	if errors.Is(err, fs.ErrNotExist) {
+		f, found, err = d.openWidest(t)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	info, err := f.Stat()
+	var content *io.SectionReader
+	switch {
+	case err != nil:
+	case found.W < t.W:
+		err = &fs.PathError{Op: "open", Path: d.File(Path(t)), Err: fs.ErrNotExist}
+	case info.Size() > MaxBytes(found):
+		err = fmt.Errorf("%s is too long for a tile", f.Name())
+	case found.W > t.W:
+		content, err = Cut(t, f, info.Size())
+	default:
+		content = io.NewSectionReader(f, 0, info.Size())
+	}
+	if err != nil {
+		return nil, nil, errors.Join(err, f.Close())
+	}
+	return content, f, nil
+}
+
+// Read is the [Source] of the directory.
+func (d *Dir) Read(t tlog.Tile) ([]byte, error) {
+	content, f, err := d.Open(t)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	data := make([]byte, content.Size())
+	_, err = io.ReadFull(content, data)
+	return data, err
+}
+
+// ErrDiffers says that a directory has another tile than the one to be written. That is never replaced: readers keep
+// it for ever, and it may be the last trace of another log.
+var ErrDiffers = errors.New("is damaged, or of another log")
+
+// put writes a tile, unless it is there.
+func (d *Dir) put(t tlog.Tile, data []byte) error {
+	f, found, err := d.openWidest(t)
+	if errors.Is(err, fs.ErrNotExist) {
+		return d.write(d.File(Path(t)), data)
+	}
+	if err != nil {
+		return err
+	}
+	old, err := io.ReadAll(io.LimitReader(f, MaxBytes(found)+1))
+	if err := errors.Join(err, f.Close()); err != nil {
+		return err
+	}
+	if found.W >= t.W && !bytes.HasPrefix(old, data) || found.W <= t.W && !bytes.HasPrefix(data, old) {
+		return fmt.Errorf("%s %w", f.Name(), ErrDiffers)
+	}
+	if found.W >= t.W {
+		return nil
+	}
+	return d.write(d.File(Path(t)), data)
+}
+
+// sweep removes the partial forms of a full tile, except pinned ones. The caller holds mu.
+func (d *Dir) sweep(t tlog.Tile) error {
+	dir, widths := d.partials(t)
+	if _, err := os.Stat(d.File(Path(Full(t)))); err != nil || len(widths) == 0 {
+		return nil
+	}
+	if err := system.SyncDir(filepath.Dir(dir)); err != nil { // first the full one
+		return err
+	}
+	pinned := slices.Concat(edge(d.pinned[0]), edge(d.pinned[1]))
+	for _, t.W = range widths {
+		if !slices.Contains(pinned, t) {
+			if err := os.Remove(d.File(Path(t))); err != nil {
+				return err
+			}
+		}
+	}
+	_ = os.Remove(dir) // fails if pinned ones are left
+	return nil
+}
+
+// Pin makes sure that a tree has files for its partial tiles, before its checkpoint is published. They stay until
+// two more trees are pinned, so that readers who have just fetched the checkpoint find them.
+func (d *Dir) Pin(size int64) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if size == d.pinned[0] {
+		return nil
+	}
+	var written []tlog.Tile
+	for _, t := range edge(size) {
+		if _, err := os.Stat(d.File(Path(t))); err == nil {
+			continue
+		}
+		data, err := d.Read(t)
+		if err == nil {
+			err = d.write(d.File(Path(t)), data)
+		}
+		if err != nil {
+			return err
+		}
+		written = append(written, t)
+	}
+	if err := d.sync(holders(nil, written...)); err != nil {
+		return err
+	}
+	free := d.pinned[1]
+	d.pinned = [2]int64{size, d.pinned[0]}
+	for _, t := range edge(free) {
+		if err := d.sweep(t); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// holders adds to a set the directories on the way to some tiles.
+func holders(set map[string]bool, list ...tlog.Tile) map[string]bool {
+	if set == nil {
+		set = map[string]bool{}
+	}
+	for _, t := range list {
+		for name := Path(t); name != "."; {
+			name = filepath.Dir(name)
+			set[name] = true
+		}
+	}
+	return set
+}
+
+func (d *Dir) sync(dirs map[string]bool) error {
+	for name := range dirs {
+		if err := system.SyncDir(d.File(name)); err != nil && !errors.Is(err, fs.ErrNotExist) { // or swept
+			return err
+		}
+	}
+	return nil
+}

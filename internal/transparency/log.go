@@ -1,0 +1,243 @@
+// Package transparency publishes a follower's copy of the log as a transparency log in the formats of C2SP. It has three
+// parts, see docs/transparency.md:
+//
+//   - The builder turns blocks into tiles. About once a second it makes them durable, and hands the tree on.
+//   - The cosigner signs that tree, and those of other members if they are a start of it.
+//   - The publisher asks the others for their cosignatures, and writes the checkpoint when it has a quorum.
+//
+// The builder never waits for the publisher. So members who wait for each other's signatures still get on.
+package transparency
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"os"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"golang.org/x/mod/sumdb/tlog"
+	"golang.org/x/sync/errgroup"
+
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/c2sp"
+	"abad/internal/text"
+	"abad/internal/tiles"
+	"abad/ledger"
+)
+
+// The files beside the tiles.
+const (
+	CheckpointFile = "checkpoint"
+	PolicyFile     = "policy"
+)
+
+const (
+	// pause is the least time between two trees that a follower signs by itself, and between two checkpoints. Each leaves
+	// partial tiles.
+	pause = time.Second
+	// patience is how long a cosigner waits for a tree that it does not have yet.
+	patience = 5 * time.Second
+)
+
+// Blocks is a verified copy of the log, see logstore.Reader.
+type Blocks interface {
+	Height() uint64
+	First() uint64
+	WaitHeight(ctx context.Context, height uint64) error
+	Block(height uint64) (*ledger.Block, error)
+	Values(height uint64) ([]batch.Value, error)
+}
+
+// Config describes a follower's part in a transparency log.
+type Config struct {
+	Tiles  string // the directory for readers
+	State  string // a directory for nobody else
+	Origin string // the name of the log; "": that in Policy
+	// Policy has the keys of this follower, and the addresses of those to ask. Nil: it signs alone.
+	Policy              *c2sp.Policy
+	LogKey, CosignerKey ed25519.PrivateKey
+	Quorum              bft.Quorum     // of the cluster
+	RootCAs             *x509.CertPool // for the addresses in Policy; nil: those of the system
+	Log                 *slog.Logger   // required
+
+	// These are for tests. 0: the constant of the same name.
+	pause, patience time.Duration
+}
+
+// Log is a transparency log. It is safe for concurrent use. Create one with [Open], run it once, and close it.
+type Log struct {
+	conf      Config
+	dir       *tiles.Dir
+	state     *state
+	earlier   []tlog.Tree // what was signed or published before, and must be the start of all that follows
+	others    *others
+	cosigner  *cosigner
+	publisher *publisher
+}
+
+// Open checks the directories, and writes the policy. It starts nothing.
+func Open(conf Config) (_ *Log, err error) {
+	conf.pause, conf.patience = cmp.Or(conf.pause, pause), cmp.Or(conf.patience, patience)
+	self, err := identify(conf)
+	if err != nil {
+		return nil, err
+	}
+	l := &Log{conf: conf}
+	if l.dir, err = tiles.Open(conf.Tiles); err != nil {
+		return nil, err
+	}
+	defer func() {
+		if err != nil {
+			err = errors.Join(err, l.Close())
+		}
+	}()
+	if l.state, err = openState(conf.State, self.origin()); err != nil {
+		return nil, err
+	}
+	if l.state.last != nil {
+		l.earlier = append(l.earlier, l.state.last.Tree)
+	}
+	found, err := l.readCheckpoint(self)
+	if err != nil {
+		return nil, err
+	}
+	if err := l.writePolicy(self.policy); err != nil {
+		return nil, err
+	}
+	if members, _ := self.policy.Group(Members); members.Needed < conf.Quorum.Amplify() {
+		conf.Log.Warn("a checkpoint does not show that a correct member has this log: the policy's group "+Members+" needs too few cosignatures",
+			"needs", members.Needed, "should_need", conf.Quorum.Amplify())
+	}
+	l.others = newOthers(self, conf.RootCAs)
+	l.cosigner = &cosigner{self: self, dir: l.dir, patience: conf.patience, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
+	l.publisher = newPublisher(conf, l.cosigner, l.others, found)
+	return l, nil
+}
+
+// readCheckpoint returns the checkpoint in the directory, if it is valid.
+func (l *Log) readCheckpoint(self identity) (*c2sp.Signed, error) {
+	path := l.dir.File(CheckpointFile)
+	data, err := text.Read(path, c2sp.MaxNote)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	c, err := c2sp.Unsigned(data)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	if c.Origin != self.origin() {
+		return nil, fmt.Errorf("%s is of the log %.60q, and this is %q: choose another directory", path, c.Origin, self.origin())
+	}
+	if s, err := self.policy.Open(data); err == nil {
+		l.earlier = append(l.earlier, c.Tree)
+		return &s, nil
+	}
+	if _, err := c2sp.Open(data, self.log.Key); err == nil { // under an earlier policy
+		l.earlier = append(l.earlier, c.Tree)
+	}
+	return nil, nil
+}
+
+// ErrNoPolicy says that a follower would sign alone where others have cosigned.
+var ErrNoPolicy = errors.New("names other signers, and this follower has no policy")
+
+func (l *Log) writePolicy(policy *c2sp.Policy) error {
+	path := l.dir.File(PolicyFile)
+	old, err := ReadPolicy(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+	case err != nil:
+		return err
+	case l.conf.Policy == nil && len(old.Witnesses) > 1:
+		return fmt.Errorf("%s %w", path, ErrNoPolicy)
+	}
+	return l.dir.Replace(PolicyFile, []byte(policy.String()))
+}
+
+// Run publishes the blocks until ctx ends, and then returns nil. An error is about this machine, [ErrOtherLog], or
+// [ErrPruned].
+func (l *Log) Run(ctx context.Context, blocks Blocks) error {
+	b := &builder{conf: l.conf, blocks: blocks, dir: l.dir, state: l.state, earlier: l.earlier, others: l.others, cosigner: l.cosigner}
+	parts, running := errgroup.WithContext(ctx)
+	parts.Go(func() error { return b.run(running) })
+	parts.Go(func() error { return l.publisher.run(running) })
+	if err := parts.Wait(); ctx.Err() == nil {
+		return fmt.Errorf("transparency log: %w", err)
+	}
+	return nil
+}
+
+// Close gives up the directories.
+func (l *Log) Close() error {
+	if l.others != nil {
+		l.others.client.CloseIdleConnections()
+	}
+	return errors.Join(l.state.close(), l.dir.Close())
+}
+
+// Origin returns the name of the log.
+func (l *Log) Origin() string { return l.cosigner.self.origin() }
+
+// File returns [CheckpointFile] or [PolicyFile]. Before the first checkpoint, the error is a [fs.ErrNotExist].
+func (l *Log) File(name string) ([]byte, error) { return os.ReadFile(l.dir.File(name)) }
+
+// Tile is [tiles.Dir.Open].
+func (l *Log) Tile(t tlog.Tile) (*io.SectionReader, io.Closer, error) { return l.dir.Open(t) }
+
+// Cosign answers add-checkpoint of tlog-witness. What is wrong with a request is a [*Refusal].
+func (l *Log) Cosign(ctx context.Context, request []byte) ([]byte, error) {
+	return l.cosigner.answer(ctx, request)
+}
+
+// Prove waits until a checkpoint is published that has the value at a position, and returns its proof.
+func (l *Log) Prove(ctx context.Context, block, index uint64) ([]byte, error) {
+	if _, err := l.cosigner.head.wait(ctx, func(h *head) bool { return h.height >= block }); err != nil {
+		return nil, err
+	}
+	before, err := l.state.sizeAfter(block - 1)
+	if err != nil {
+		return nil, err
+	}
+	p := c2sp.Proof{Index: before + int64(index)}
+	s, err := l.publisher.published.wait(ctx, func(s *c2sp.Signed) bool { return s.N > p.Index })
+	if err != nil {
+		return nil, err
+	}
+	if p.Hashes, err = tlog.ProveRecord(s.N, p.Index, tiles.NewReader(s.Tree, l.dir.Read)); err != nil {
+		return nil, damaged(l.dir, err)
+	}
+	p.Note = s.Bytes()
+	return p.Bytes(), nil
+}
+
+// damaged explains why our own tiles cannot be read.
+func damaged(dir *tiles.Dir, err error) error {
+	return fmt.Errorf("%s %w: %w", dir.File("tile"), tiles.ErrDiffers, err)
+}
+
+// Metrics returns what to register.
+func (l *Log) Metrics() []prometheus.Collector {
+	gauge := func(name, help string, value func() int64) prometheus.Collector {
+		return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, func() float64 { return float64(value()) })
+	}
+	return []prometheus.Collector{
+		gauge("abad_tlog_tree_size", "Values in the last tree that this follower has signed.", func() int64 {
+			return cmp.Or(l.cosigner.head.get(), new(head)).N
+		}),
+		gauge("abad_tlog_checkpoint_size", "Values in the published checkpoint.", func() int64 {
+			return cmp.Or(l.publisher.published.get(), new(c2sp.Signed)).N
+		}),
+		l.publisher.cosigned, l.cosigner.evidence.count,
+	}
+}

@@ -1,0 +1,156 @@
+package transparency
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/mod/sumdb/note"
+	"golang.org/x/mod/sumdb/tlog"
+
+	"abad/internal/c2sp"
+	"abad/internal/tiles"
+)
+
+const (
+	// askTimeout is how long a witness has for a cosignature or a checkpoint: twice its [patience].
+	askTimeout = 2 * patience
+	// attempts is how often a witness is asked for one tree at a time: to learn its size, with that size, and again if it has
+	// just moved on.
+	attempts = 3
+)
+
+// others asks the witnesses of the policy that have an address. It trusts none of them, and sends no token.
+type others struct {
+	self      identity
+	witnesses []c2sp.Party
+	client    *http.Client
+}
+
+func newOthers(self identity, trusted *x509.CertPool) *others {
+	return &others{
+		self:      self,
+		witnesses: slices.DeleteFunc(slices.Clone(self.policy.Witnesses), func(w c2sp.Party) bool { return w.URL == "" || w.Key == self.cosigner.Key }),
+		client: &http.Client{
+			Transport: &http.Transport{
+				Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{RootCAs: trusted},
+				TLSHandshakeTimeout: askTimeout, IdleConnTimeout: 90 * time.Second, MaxResponseHeaderBytes: c2sp.MaxNote,
+			},
+			// A witness must not send us to addresses that only we can reach.
+			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+		},
+	}
+}
+
+// members returns those witnesses that are followers, and so have tiles and a checkpoint too.
+func (o *others) members() []c2sp.Party {
+	return slices.DeleteFunc(slices.Clone(o.witnesses), func(w c2sp.Party) bool { return !o.isMember(w) })
+}
+
+func (o *others) isMember(w c2sp.Party) bool {
+	members, _ := o.self.policy.Group(Members)
+	return slices.Contains(members.Members, w.Name)
+}
+
+// answerError is an answer that is no success.
+type answerError struct {
+	status int
+	body   []byte
+}
+
+func (e *answerError) Error() string {
+	said := struct{ Error string }{string(bytes.TrimSpace(e.body))}
+	_ = json.Unmarshal(e.body, &said) // as a follower answers
+	return fmt.Sprintf("it answers %d: %.200q", e.status, said.Error)
+}
+
+// ask returns an answer of limited length.
+func (o *others) ask(ctx context.Context, w c2sp.Party, method, path string, body []byte, most int64) ([]byte, error) {
+	req, err := http.NewRequestWithContext(ctx, method, strings.TrimRight(w.URL, "/")+"/"+path, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	req.Header.Set("User-Agent", "abad")
+	resp, err := o.client.Do(req)
+	if err != nil {
+		return nil, err
+	}
+	defer resp.Body.Close()
+	if resp.StatusCode != http.StatusOK {
+		data, _ := io.ReadAll(io.LimitReader(resp.Body, c2sp.MaxNote)) // an incomplete reason is better than none
+		return nil, &answerError{resp.StatusCode, data}
+	}
+	data, err := io.ReadAll(io.LimitReader(resp.Body, most+1))
+	if err == nil && int64(len(data)) > most {
+		err = fmt.Errorf("its answer to %s has more than %d bytes", path, most)
+	}
+	return data, err
+}
+
+// checkpoint returns what a member has published.
+func (o *others) checkpoint(ctx context.Context, m c2sp.Party) ([]byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	return o.ask(ctx, m, http.MethodGet, CheckpointFile, nil, c2sp.MaxNote)
+}
+
+// tile returns a tile of a member. A plain web server may have only the full one by now.
+func (o *others) tile(ctx context.Context, m c2sp.Party, t tlog.Tile) ([]byte, error) {
+	data, err := o.ask(ctx, m, http.MethodGet, tiles.Path(t), nil, tiles.MaxBytes(t))
+	if refused, ok := errors.AsType[*answerError](err); !ok || refused.status != http.StatusNotFound || t == tiles.Full(t) {
+		return data, err
+	}
+	if data, err = o.tile(ctx, m, tiles.Full(t)); err != nil {
+		return nil, err
+	}
+	start, err := tiles.Cut(t, bytes.NewReader(data), int64(len(data)))
+	if err != nil {
+		return nil, err
+	}
+	return data[:start.Size()], nil
+}
+
+// errAhead says that a witness has cosigned a larger tree, and so will not cosign this one.
+var errAhead = errors.New("it has cosigned a larger tree")
+
+// cosignature asks a witness to cosign a checkpoint. known is the size that it has cosigned last, as far as we know.
+func (o *others) cosignature(ctx context.Context, w c2sp.Party, known *int64, s c2sp.Signed, ours tlog.HashReader) (none note.Signature, err error) {
+	for range attempts {
+		r := c2sp.Request{Old: min(*known, s.N), Note: s.Bytes()}
+		if r.Old > 0 {
+			if r.Hashes, err = tlog.ProveTree(s.N, r.Old, ours); err != nil {
+				return none, fmt.Errorf("our tiles give no proof: %w", err)
+			}
+		}
+		lines, err := o.ask(ctx, w, http.MethodPost, "add-checkpoint", r.Bytes(), c2sp.MaxNote)
+		if err == nil {
+			cosigned, err := c2sp.Open(append([]byte(s.String()+"\n"), lines...), w.Key)
+			// With an empty line, the answer could make the signed text another.
+			if err != nil || cosigned.Checkpoint != s.Checkpoint {
+				return none, fmt.Errorf("its answer is no good cosignature by the key in the policy: %.200q", lines)
+			}
+			*known = s.N
+			return cosigned.Signatures[0], nil
+		}
+		refused, ok := errors.AsType[*answerError](err)
+		if !ok || refused.status != http.StatusConflict {
+			return none, err
+		}
+		if *known, err = c2sp.ParseSize(strings.TrimSuffix(string(refused.body), "\n")); err != nil {
+			return none, refused
+		}
+		if *known > s.N {
+			return none, errAhead
+		}
+	}
+	return none, errors.New("it names another old size each time")
+}

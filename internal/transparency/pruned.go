@@ -1,0 +1,130 @@
+package transparency
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"strings"
+	"time"
+
+	"golang.org/x/mod/sumdb/tlog"
+
+	"abad/internal/c2sp"
+	"abad/internal/pace"
+	"abad/internal/tiles"
+)
+
+// turn is how long tiles are copied from one member before it is the next one's turn. So a slow one holds nobody up.
+const turn = time.Minute
+
+// ErrPruned says that values are missing, and that there is nobody to ask for them.
+var ErrPruned = errors.New("the nodes have pruned values that the tree needs")
+
+// copyTiles gets the leaves up to a size that the copy of the log does not have: from the directory, where somebody may
+// have put another follower's tiles, or from the other members.
+func (b *builder) copyTiles(ctx context.Context, size int64) error {
+	members := b.others.members()
+	var names []string
+	for _, m := range members {
+		names = append(names, m.Name+" at "+m.URL)
+	}
+	local := func(ctx context.Context) (lie, err error) {
+		note, lie := os.ReadFile(b.dir.File(CheckpointFile))
+		if lie != nil {
+			return lie, nil
+		}
+		return b.copyFrom(ctx, note, b.dir.Read)
+	}
+	lie, err := local(ctx)
+	if err != nil || b.tree.Size() >= size {
+		return err
+	}
+	if lie != nil && !errors.Is(lie, fs.ErrNotExist) {
+		b.conf.Log.Warn("the tiles in the directory are of no use", "dir", b.conf.Tiles, "err", lie)
+	}
+	if len(members) == 0 {
+		return fmt.Errorf("%w, from number %d on, and the policy names no member to copy them from", ErrPruned, b.tree.Size())
+	}
+	b.conf.Log.Warn("the nodes have pruned values that the tree needs: copying tiles", "from", strings.Join(names, ", "), "first", b.tree.Size())
+	for retry := (pace.Backoff{Min: b.conf.pause, Max: reportPause}); ; {
+		for _, m := range members {
+			lie, err := b.copyFromMember(ctx, m)
+			if err != nil || b.tree.Size() >= size {
+				return err
+			}
+			if lie == nil {
+				lie = errors.New("its checkpoint does not have them yet")
+			}
+			if due, _ := b.reports.Allow(m.Name, time.Now()); due && ctx.Err() == nil {
+				b.conf.Log.Warn("a member does not give us the tiles", "member", m.Name, "url", m.URL, "values", b.tree.Size(), "err", lie)
+			}
+		}
+		if err := retry.Wait(ctx); err != nil {
+			return err
+		}
+	}
+}
+
+func (b *builder) copyFromMember(ctx context.Context, m c2sp.Party) (lie, err error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, turn, errors.New("it is the next one's turn"))
+	defer cancel()
+	note, lie := b.others.checkpoint(ctx, m)
+	if lie != nil {
+		return lie, nil
+	}
+	return b.copyFrom(ctx, note, func(t tlog.Tile) ([]byte, error) { return b.others.tile(ctx, m, t) })
+}
+
+// copyFrom appends the leaves of a checkpoint's tree, each after it is checked. lie is what is wrong with the source, and
+// err is about this machine.
+func (b *builder) copyFrom(ctx context.Context, note []byte, source tiles.Source) (lie, err error) {
+	s, lie := b.vouched(note)
+	if lie != nil || s.N <= b.tree.Size() {
+		return lie, nil
+	}
+	theirs, ours := tiles.NewReader(s.Tree, source), b.tree.Tree()
+	root, lie := theirs.Root(ours.N)
+	if lie != nil {
+		return lie, nil
+	}
+	if root != ours.Hash {
+		return nil, fmt.Errorf("%w: the members have another root for its first %d values", ErrOtherLog, ours.N)
+	}
+	for b.tree.Size() < s.N {
+		if ctx.Err() != nil {
+			return context.Cause(ctx), nil
+		}
+		leaves, lie := theirs.Leaves(b.tree.Size())
+		if lie != nil {
+			return lie, nil
+		}
+		for _, leaf := range leaves {
+			if err := b.tree.Append(leaf); err != nil {
+				return nil, err
+			}
+		}
+		if due, _ := b.reports.Allow("progress", time.Now()); due {
+			b.conf.Log.Info("copying tiles", "values", b.tree.Size(), "of", s.N)
+		}
+	}
+	b.conf.Log.Info("the tiles are copied and checked", "values", s.N, "cosigned_by", strings.Join(b.cosigner.self.policy.Cosigners(s), ", "))
+	return nil, nil
+}
+
+// vouched checks that a correct member has computed a checkpoint: one of f+1, or this one. The quorum of the policy may be
+// weaker than that, or count witnesses who know nothing of the values.
+func (b *builder) vouched(note []byte) (c2sp.Signed, error) {
+	self := b.cosigner.self
+	s, _, err := self.policy.OpenLog(note, self.policy.Witnesses...)
+	if err != nil {
+		return s, err
+	}
+	members, _ := self.policy.Group(Members)
+	count, needed := members.Count(self.policy.Cosigners(s)), b.conf.Quorum.Amplify()
+	if _, own := s.By(self.cosigner.Key); !own && count < needed {
+		return s, fmt.Errorf("its checkpoint is cosigned by %d of the group %s, and it takes %d", count, Members, needed)
+	}
+	return s, nil
+}
