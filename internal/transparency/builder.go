@@ -38,6 +38,7 @@ type builder struct {
 	block  bft.Hash // its hash
 	values int64    // in the blocks up to there. The tree has more if it was copied from others
 
+	turns   int // of members to give tiles, so far
 	reports pace.Throttle[string]
 }
 
@@ -52,14 +53,14 @@ func (b *builder) run(ctx context.Context) (err error) {
 	for {
 		wait, cancel := ctx, context.CancelFunc(func() {})
 		if b.signable() {
-			if time.Since(signed) >= b.conf.pause {
+			if time.Since(signed) >= pause {
 				if err := b.sign(); err != nil {
 					return err
 				}
 				signed = time.Now()
 				continue
 			}
-			wait, cancel = context.WithDeadline(ctx, signed.Add(b.conf.pause))
+			wait, cancel = context.WithDeadline(ctx, signed.Add(pause))
 		}
 		err := b.blocks.WaitHeight(wait, b.height+1)
 		if err != nil && wait.Err() == nil {
@@ -68,7 +69,7 @@ func (b *builder) run(ctx context.Context) (err error) {
 		}
 		cancel()
 		// Blocks come in groups. Followers that take a whole one sign the same tree.
-		for began := time.Now(); b.height < b.blocks.Height() && time.Since(began) < b.conf.pause && ctx.Err() == nil; {
+		for began := time.Now(); b.height < b.blocks.Height() && time.Since(began) < pause && ctx.Err() == nil; {
 			if err := b.add(ctx); err != nil {
 				return err
 			}

@@ -9,7 +9,6 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"golang.org/x/mod/sumdb/note"
 	"golang.org/x/mod/sumdb/tlog"
@@ -26,7 +25,6 @@ import (
 type cosigner struct {
 	self     identity
 	dir      *tiles.Dir
-	patience time.Duration
 	evidence *evidence
 
 	head    newest[head]
@@ -137,7 +135,7 @@ func (c *cosigner) await(ctx context.Context, r c2sp.Request, claim *claim) (ver
 		return verdict{}, err
 	}
 	defer c.withdraw(claim)
-	ctx, cancel := context.WithTimeout(ctx, c.patience)
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	select {
 	case v := <-claim.verdict:

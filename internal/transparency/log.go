@@ -67,9 +67,6 @@ type Config struct {
 	Quorum              bft.Quorum     // of the cluster
 	RootCAs             *x509.CertPool // for the addresses in Policy; nil: those of the system
 	Log                 *slog.Logger   // required
-
-	// These are for tests. 0: the constant of the same name.
-	pause, patience time.Duration
 }
 
 // Log is a transparency log. It is safe for concurrent use. Create one with [Open], run it once, and close it.
@@ -85,7 +82,6 @@ type Log struct {
 
 // Open checks the directories, and writes the policy. It starts nothing.
 func Open(conf Config) (_ *Log, err error) {
-	conf.pause, conf.patience = cmp.Or(conf.pause, pause), cmp.Or(conf.patience, patience)
 	self, err := identify(conf)
 	if err != nil {
 		return nil, err
@@ -117,8 +113,8 @@ func Open(conf Config) (_ *Log, err error) {
 			"needs", members.Needed, "should_need", conf.Quorum.Amplify())
 	}
 	l.others = newOthers(self, conf.RootCAs)
-	l.cosigner = &cosigner{self: self, dir: l.dir, patience: conf.patience, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
-	l.publisher = newPublisher(conf, l.cosigner, l.others, found)
+	l.cosigner = &cosigner{self: self, dir: l.dir, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
+	l.publisher = newPublisher(conf.Log, l.cosigner, l.others, found)
 	return l, nil
 }
 

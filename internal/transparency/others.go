@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/mod/sumdb/note"
@@ -123,9 +124,12 @@ func (o *others) tile(ctx context.Context, m c2sp.Party, t tlog.Tile) ([]byte, e
 var errAhead = errors.New("it has cosigned a larger tree")
 
 // cosignature asks a witness to cosign a checkpoint. known is the size that it has cosigned last, as far as we know.
-func (o *others) cosignature(ctx context.Context, w c2sp.Party, known *int64, s c2sp.Signed, ours tlog.HashReader) (none note.Signature, err error) {
+func (o *others) cosignature(ctx context.Context, w c2sp.Party, known *atomic.Int64, s c2sp.Signed, ours tlog.HashReader) (none note.Signature, err error) {
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	r := c2sp.Request{Old: min(known.Load(), s.N), Note: s.Bytes()}
 	for range attempts {
-		r := c2sp.Request{Old: min(*known, s.N), Note: s.Bytes()}
+		r.Hashes = nil
 		if r.Old > 0 {
 			if r.Hashes, err = tlog.ProveTree(s.N, r.Old, ours); err != nil {
 				return none, fmt.Errorf("our tiles give no proof: %w", err)
@@ -138,17 +142,17 @@ func (o *others) cosignature(ctx context.Context, w c2sp.Party, known *int64, s 
 			if err != nil || cosigned.Checkpoint != s.Checkpoint {
 				return none, fmt.Errorf("its answer is no good cosignature by the key in the policy: %.200q", lines)
 			}
-			*known = s.N
+			known.Store(s.N)
 			return cosigned.Signatures[0], nil
 		}
 		refused, ok := errors.AsType[*answerError](err)
 		if !ok || refused.status != http.StatusConflict {
 			return none, err
 		}
-		if *known, err = c2sp.ParseSize(strings.TrimSuffix(string(refused.body), "\n")); err != nil {
+		if r.Old, err = c2sp.ParseSize(strings.TrimSuffix(string(refused.body), "\n")); err != nil {
 			return none, refused
 		}
-		if *known > s.N {
+		if known.Store(r.Old); r.Old > s.N {
 			return none, errAhead
 		}
 	}

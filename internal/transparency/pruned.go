@@ -1,6 +1,7 @@
 package transparency
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,45 +27,59 @@ var ErrPruned = errors.New("the nodes have pruned values that the tree needs")
 // have put another follower's tiles, or from the other members.
 func (b *builder) copyTiles(ctx context.Context, size int64) error {
 	members := b.others.members()
-	var names []string
-	for _, m := range members {
-		names = append(names, m.Name+" at "+m.URL)
-	}
-	local := func(ctx context.Context) (lie, err error) {
-		note, lie := os.ReadFile(b.dir.File(CheckpointFile))
-		if lie != nil {
-			return lie, nil
+	if b.turns == 0 {
+		if err := b.copyFromDir(ctx); err != nil || b.tree.Size() >= size {
+			return err
 		}
-		return b.copyFrom(ctx, note, b.dir.Read)
-	}
-	lie, err := local(ctx)
-	if err != nil || b.tree.Size() >= size {
-		return err
-	}
-	if lie != nil && !errors.Is(lie, fs.ErrNotExist) {
-		b.conf.Log.Warn("the tiles in the directory are of no use", "dir", b.conf.Tiles, "err", lie)
 	}
 	if len(members) == 0 {
 		return fmt.Errorf("%w, from number %d on, and the policy names no member to copy them from", ErrPruned, b.tree.Size())
 	}
-	b.conf.Log.Warn("the nodes have pruned values that the tree needs: copying tiles", "from", strings.Join(names, ", "), "first", b.tree.Size())
-	for retry := (pace.Backoff{Min: b.conf.pause, Max: reportPause}); ; {
+	if due, _ := b.reports.Allow("pruned", time.Now()); due {
+		var names []string
 		for _, m := range members {
+			names = append(names, m.Name+" at "+m.URL)
+		}
+		b.conf.Log.Warn("the nodes have pruned values that the tree needs: copying tiles", "from", strings.Join(names, ", "), "first", b.tree.Size())
+	}
+	for retry := (pace.Backoff{Min: pause, Max: reportPause}); ; {
+		for range members {
+			m := members[b.turns%len(members)]
+			b.turns++
 			lie, err := b.copyFromMember(ctx, m)
-			if err != nil || b.tree.Size() >= size {
-				return err
+			if err != nil || ctx.Err() != nil {
+				return cmp.Or(err, ctx.Err())
 			}
-			if lie == nil {
+			if lie == nil && b.tree.Size() < size {
 				lie = errors.New("its checkpoint does not have them yet")
 			}
-			if due, _ := b.reports.Allow(m.Name, time.Now()); due && ctx.Err() == nil {
-				b.conf.Log.Warn("a member does not give us the tiles", "member", m.Name, "url", m.URL, "values", b.tree.Size(), "err", lie)
+			if lie != nil {
+				if due, _ := b.reports.Allow("member "+m.Name, time.Now()); due {
+					b.conf.Log.Warn("a member does not give us the tiles", "member", m.Name, "url", m.URL, "values", b.tree.Size(), "err", lie)
+				}
+			}
+			if b.tree.Size() >= size {
+				return nil
 			}
 		}
 		if err := retry.Wait(ctx); err != nil {
 			return err
 		}
 	}
+}
+
+func (b *builder) copyFromDir(ctx context.Context) (err error) {
+	note, lie := os.ReadFile(b.dir.File(CheckpointFile))
+	if errors.Is(lie, fs.ErrNotExist) {
+		return nil
+	}
+	if lie == nil {
+		lie, err = b.copyFrom(ctx, note, b.dir.Read)
+	}
+	if lie != nil && ctx.Err() == nil {
+		b.conf.Log.Warn("the tiles in the directory are of no use", "dir", b.conf.Tiles, "err", lie)
+	}
+	return cmp.Or(err, ctx.Err())
 }
 
 func (b *builder) copyFromMember(ctx context.Context, m c2sp.Party) (lie, err error) {
