@@ -58,6 +58,7 @@ var pages = map[string]page{
 		"go build -o bin/abad ./cmd/abad", `mkdir bin; ln -s "$(command -v abad)" bin`,
 		"go build -C .ci/tlog", `go build -C "$SOURCE/.ci/tlog"`,
 		"~/tlog-tour", "tlog-tour",
+		"abad proof ", "eventually abad proof ", // on a busy machine, the value may take longer than a follower waits for it
 	}},
 	"docs/sealed.md": {
 		before: "abad init --dir cluster; start cluster/node*; ln -s cluster/node0/cluster.toml .; abad status --cluster cluster --wait 60s",

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -15,6 +16,7 @@ import (
 	"abad/client"
 	"abad/internal/c2sp"
 	"abad/internal/home"
+	"abad/internal/pace"
 	"abad/internal/system"
 	"abad/internal/text"
 	"abad/internal/tiles"
@@ -152,11 +154,11 @@ func tlogHint(err error, conf node.FollowConfig) error {
 	case errors.Is(err, transparency.ErrNoCard):
 		return hintf(err, "abad tlog card --home %s prints it, and abad tlog policy takes it with those of the others", text.Word(conf.Dir))
 	case errors.Is(err, transparency.ErrNoPolicy):
-		return hintf(err, "start it with --policy. To sign alone, remove that file")
+		return hintf(err, "start it with --policy, or with the --home that has signed so far. To sign alone, remove that file")
 	case errors.Is(err, transparency.ErrOtherLog):
 		return hintf(err, "is --key that of the right cluster? If the log was reopened without blocks that were signed, it needs a new origin, home and directory")
 	case errors.Is(err, transparency.ErrPruned):
-		return hintf(err, "add a node or follower that has all values to --api, and begin with another home. Or start with the members' --policy: then their tiles are copied")
+		return hintf(err, "move %s away, and add a node or follower that has all values to --api. With the members' --policy, their tiles are copied", text.Word(filepath.Join(conf.Dir, home.DataDir)))
 	case errors.Is(err, tiles.ErrDiffers):
 		return hintf(err, "if %s is the right directory, move %s away: the follower writes all tiles again", text.Word(conf.Tiles), text.Word(filepath.Join(conf.Tiles, "tile")))
 	case errors.Is(err, system.ErrLocked):
@@ -165,8 +167,24 @@ func tlogHint(err error, conf node.FollowConfig) error {
 	return err
 }
 
+// proofPatience is how long a follower is asked again that is catching up, or between two eras. It waits as long itself
+// for a checkpoint.
+const proofPatience = 30 * time.Second
+
+func fetchTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) ([]byte, error) {
+	slow := time.AfterFunc(3*time.Second, func() { fmt.Fprintln(c.App.ErrWriter, "abad: waiting for a checkpoint that has the value") })
+	defer slow.Stop()
+	for began := time.Now(); ; {
+		data, err := follower.TlogProof(c.Context, id)
+		refused, ok := errors.AsType[*client.Error](err)
+		if !ok || refused.Status != http.StatusServiceUnavailable || time.Since(began) >= proofPatience || pace.Sleep(c.Context, time.Second) != nil {
+			return data, err
+		}
+	}
+}
+
 func printTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) error {
-	data, err := follower.TlogProof(c.Context, id)
+	data, err := fetchTlogProof(c, follower, id)
 	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Status == http.StatusNotFound && strings.HasPrefix(refused.Message, "nothing is at") {
 		return hintf(fmt.Errorf("%s is of a release without transparency logs", c.String("api")), "ask a follower that was started with --tiles")
 	}
@@ -212,7 +230,7 @@ func verifyTlog(c *cli.Context) error {
 		return hintf(err, "every byte counts, also a line end. Of a sealed value, the tree has the sealed bytes, and not the text")
 	}
 	if err != nil {
-		return err
+		return fmt.Errorf("%s: %w", text.FileName(name), err)
 	}
 	what, by := "the value", "nobody"
 	if len(tiles.Leaf(value)) != len(value) {

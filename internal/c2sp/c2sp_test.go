@@ -141,6 +141,8 @@ func TestNames(t *testing.T) {
 func TestAsPeopleSaveThem(t *testing.T) {
 	for name, save := range map[string]func(string) string{
 		"CRLF and a mark": func(s string) string { return "\ufeff" + strings.ReplaceAll(s, "\n", "\r\n") },
+		"PowerShell":      func(s string) string { return strings.ReplaceAll(s, "—", "ΓÇö") },
+		"ANSI":            func(s string) string { return strings.ReplaceAll(s, "—", "\x97") },
 		"no last end":     strings.TrimSpace,
 		"blanks":          func(s string) string { return "\n  " + strings.ReplaceAll(s, "\n", " \n  ") + "\n\n" },
 		"UTF-16": func(s string) string {

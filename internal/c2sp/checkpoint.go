@@ -118,10 +118,10 @@ func Open(data []byte, keys ...Key) (Signed, error) {
 	switch {
 	case errors.As(err, &wrong):
 		return Signed{}, fmt.Errorf("%w by %q: it is not what that key has signed", ErrSignature, wrong.Name)
-	case errors.As(err, &unknown):
+	case errors.As(err, &unknown), err != nil && bytes.HasSuffix(data, []byte("\n\n")) && bytes.Count(data, []byte("\n\n")) == 1:
 		return Signed{}, fmt.Errorf("%w by a key of the policy", ErrSignature)
 	case err != nil:
-		return Signed{}, fmt.Errorf("the signatures of the checkpoint: %w", err)
+		return Signed{}, fmt.Errorf("%w: a checkpoint is UTF-8, and ends with up to 100 whole lines like \"— NAME BASE64\"", err)
 	}
 	c, err := ParseCheckpoint(n.Text)
 	return Signed{c, n.Sigs}, err

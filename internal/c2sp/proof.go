@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"golang.org/x/mod/sumdb/tlog"
@@ -36,6 +37,9 @@ func (p Proof) Bytes() []byte {
 // IsProof reports whether a clean text claims to be such a proof, of any version.
 func IsProof(data []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(data), []byte(proofName)) }
 
+// garbledDashes is what becomes of the dash before a signature in code pages 1252, 437 and 850 of Windows, and in ASCII.
+var garbledDashes = []string{"\x97", "â€”", "ΓÇö", "ÔÇö", "--"}
+
 // ParseProof reads a proof, as people save it. It drops extra data, which nobody has signed.
 func ParseProof(data []byte) (p Proof, err error) {
 	if len(data) > MaxProof {
@@ -43,7 +47,11 @@ func ParseProof(data []byte) (p Proof, err error) {
 	}
 	var tidy strings.Builder
 	for line := range strings.Lines(text.Trim(string(text.Clean(data)))) {
-		tidy.WriteString(text.Trim(line) + "\n")
+		line = text.Trim(line)
+		if dash, rest, _ := strings.Cut(line, " "); slices.Contains(garbledDashes, dash) {
+			line = "— " + rest
+		}
+		tidy.WriteString(line + "\n")
 	}
 	header, rest, _ := strings.Cut(tidy.String(), "\n")
 	if header != proofHeader {

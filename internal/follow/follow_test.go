@@ -29,7 +29,7 @@ import (
 )
 
 // config returns the configuration of a follower that asks these addresses.
-func config(t *testing.T, c *apitest.Cluster, urls ...string) Config {
+func config(t testing.TB, c *apitest.Cluster, urls ...string) Config {
 	t.Helper()
 	key, err := coin.ParsePublicKey(c.Nodes[0].PublicKey())
 	if err != nil {
@@ -53,7 +53,7 @@ func config(t *testing.T, c *apitest.Cluster, urls ...string) Config {
 	return conf
 }
 
-func connect(t *testing.T, url string) *client.Client {
+func connect(t testing.TB, url string) *client.Client {
 	t.Helper()
 	api, err := client.New(client.Config{URL: url})
 	if err != nil {
@@ -64,7 +64,7 @@ func connect(t *testing.T, url string) *client.Client {
 }
 
 // run runs a follower until the end of the test, or until stop. It returns a client for its API.
-func run(t *testing.T, conf Config) (f *Follower, api *client.Client, stop func()) {
+func run(t testing.TB, conf Config) (f *Follower, api *client.Client, stop func()) {
 	t.Helper()
 	f, err := New(conf)
 	if err != nil {

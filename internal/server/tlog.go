@@ -84,11 +84,11 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 	}
 	defer reserved.release()
 	content, file, err := s.conf.Tlog.Tile(t)
-	if errors.Is(err, fs.ErrNotExist) {
+	if err != nil && !errors.Is(err, transparency.ErrDamaged) {
 		return problemf(http.StatusNotFound, "the tree has no %s", tiles.Path(t))
 	}
 	if err != nil {
-		return err
+		return s.tlogError(err)
 	}
 	defer file.Close()
 	setHeaders(w, "application/octet-stream")
@@ -100,26 +100,38 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 	return nil
 }
 
+// tlogError tells the client of damage, and the operator what to do. Anybody can cause that line, so there are few.
+func (s *Server) tlogError(err error) error {
+	if !errors.Is(err, transparency.ErrDamaged) {
+		return err
+	}
+	if due, _ := s.refused.lines.Allow("damage", time.Now()); due {
+		s.log.Error("a request has found damage", "err", err)
+	}
+	return problemf(http.StatusInternalServerError, "%s", transparency.ErrDamaged).withHint("ask another member's follower; the log of this one says how to repair it")
+}
+
 func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
+	// Behind a proxy, strangers have the address of the members. So a slow body holds no place among those who wait.
+	request, err := s.readBody(w, r, c2sp.MaxNote, func() error {
+		return problemf(http.StatusRequestEntityTooLarge, "the request is over the limit of %d bytes", c2sp.MaxNote)
+	})
+	defer request.cost.release()
+	if err != nil {
+		return err
+	}
 	reserved := s.watchers.reserve(w)
 	if !reserved.acquire(1) {
-		return s.watchers.full("too many requests wait on this follower")
+		return s.watchers.full("too many requests wait for cosignatures")
 	}
 	defer reserved.release()
-	request, err := io.ReadAll(io.LimitReader(&w.body, c2sp.MaxNote+1))
-	if err != nil {
-		return cutOff(err)
-	}
-	if len(request) > c2sp.MaxNote {
-		return problemf(http.StatusRequestEntityTooLarge, "the request is over the limit of %d bytes", c2sp.MaxNote)
-	}
-	line, err := s.conf.Tlog.Cosign(r.Context(), request)
+	line, err := s.conf.Tlog.Cosign(r.Context(), request.payload)
 	refused, isRefusal := errors.AsType[*transparency.Refusal](err)
 	switch {
 	case err == nil:
 		answerText(w, http.StatusOK, plainText, line)
 	case !isRefusal:
-		return err
+		return s.tlogError(err)
 	case refused.Status == http.StatusConflict:
 		answerText(w, refused.Status, "text/x.tlog.size", fmt.Appendln(nil, refused.Size))
 	default:
@@ -134,9 +146,9 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved := s.watchers.reserve(w)
+	reserved := s.waiting.reserve(w) // not among the requests for cosignatures, for which these wait
 	if !reserved.acquire(1) {
-		return s.watchers.full("too many requests wait on this follower")
+		return s.waiting.full("too many requests wait for a checkpoint")
 	}
 	defer reserved.release()
 	ctx, cancel := context.WithTimeoutCause(r.Context(), checkpointPatience, errNoStatus)
@@ -145,14 +157,18 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	proof, err := s.conf.Tlog.Prove(ctx, place.Block, place.Index)
+	block, err := s.source.Block(place.Block)
+	if err != nil {
+		return err
+	}
+	proof, err := s.conf.Tlog.Prove(ctx, block.Header, place.Index)
 	if errors.Is(err, errNoStatus) {
 		return noCheckpoint("value %s is in block %d, and in no checkpoint yet", id, place.Block)
 	}
 	if err == nil {
 		answerText(w, http.StatusOK, plainText, proof)
 	}
-	return err
+	return s.tlogError(err)
 }
 
 // findSoon finds a value that is in the log, or comes within [findPatience].
@@ -162,15 +178,27 @@ func (s *Server) findSoon(ctx context.Context, id batch.ValueID) (logstore.Recei
 	for {
 		height := s.source.Height()
 		place, err := s.source.Find(ctx, id)
-		missing := errors.Is(err, logstore.ErrNotFound)
-		if !missing && !errors.Is(err, logstore.ErrUnsure) {
+		if !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUnsure) {
 			return place, err
 		}
 		if pace.Sleep(soon, findPause) != nil || s.source.WaitHeight(soon, height+1) != nil {
-			if missing {
-				err = notInLog(id)
-			}
-			return place, err
+			return place, s.notFoundSoon(ctx, id, err)
 		}
 	}
+}
+
+// notFoundSoon says that a value is not in the log only if the follower can know that.
+func (s *Server) notFoundSoon(ctx context.Context, id batch.ValueID, err error) error {
+	if errors.Is(context.Cause(ctx), errStopping) { // as at the end of an era
+		return stopping()
+	}
+	if errors.Is(err, logstore.ErrUnsure) {
+		return err
+	}
+	if status, err := s.source.Status(ctx); err != nil || !status.Ready {
+		p := problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withHint("abad status says why; ask again")
+		p.retry = true
+		return p
+	}
+	return notInLog(id)
 }

@@ -1,19 +1,26 @@
 package server_test
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"crypto/ed25519"
 	"fmt"
 	"io"
 	"log/slog"
+	"net"
 	"net/http"
+	"net/http/httptest"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 
+	"abad/batch"
 	"abad/client"
 	"abad/internal/access"
 	"abad/internal/c2sp"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
@@ -48,7 +55,7 @@ func TestTlogRoutes(t *testing.T) {
 	n := single(t)
 	l := runTlog(t, n)
 	open, _ := apitest.Serve(t, server.Config{Node: server.Of(n), Tlog: l})
-	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n), Tlog: l, Policy: func() access.Policy { return access.Policy{Enforced: true} }})
+	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n), Tlog: l, Limits: server.Limits{Watching: 2}, Policy: func() access.Policy { return access.Policy{Enforced: true} }})
 	c, err := client.New(client.Config{URL: open})
 	if err != nil {
 		t.Fatal(err)
@@ -73,6 +80,17 @@ func TestTlogRoutes(t *testing.T) {
 	padded := func(length int) string { // with the signature of a stranger
 		line := "— x " + strings.Repeat("A", 400) + "\n"
 		return request + strings.Replace(line, "x", strings.Repeat("x", 1+length-len(request)-len(line)), 1)
+	}
+	for range 10 { // strangers with the same address, whose bodies do not come
+		conn, err := net.Dial("tcp", strings.TrimPrefix(url, "http://"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer conn.Close()
+		fmt.Fprint(conn, "POST /tlog/add-checkpoint HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: 60000\r\n\r\n")
+		if line, err := bufio.NewReader(conn).ReadString('\n'); !strings.Contains(line, " 100 ") {
+			t.Fatal(line, err)
+		}
 	}
 	const plain, binary, json, forEver = "text/plain; charset=utf-8", "application/octet-stream", "application/json", "public, max-age=31536000, immutable"
 	for _, tt := range []struct {
@@ -114,5 +132,65 @@ func TestTlogRoutes(t *testing.T) {
 			!strings.HasPrefix(string(body), tt.want) || tt.kind == binary && (len(body) != len(tt.want) || resp.Uncompressed != (len(body) > len(long))) {
 			t.Errorf("%s %.20q: %d %v %.200q, %v", tt.path, tt.body, resp.StatusCode, resp.Header, body, err)
 		}
+	}
+}
+
+// lagging is a follower that does not have the last block when it is first asked.
+type lagging struct {
+	server.Source
+	misses atomic.Int32
+	ready  bool
+}
+
+func (l *lagging) Height() uint64 { return l.Source.Height() - 1 }
+
+func (l *lagging) Find(ctx context.Context, id batch.ValueID) (node.Receipt, error) {
+	if l.misses.Add(-1) >= 0 {
+		return node.Receipt{}, logstore.ErrNotFound
+	}
+	return l.Source.Find(ctx, id)
+}
+
+func (l *lagging) Status(context.Context) (s node.Status, _ error) {
+	s.Ready = l.ready
+	return s, nil
+}
+
+// A proof waits for its value, and only a follower that is up to date says that there is none.
+func TestTlogProofWaits(t *testing.T) {
+	n := single(t)
+	l := runTlog(t, n)
+	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n)})
+	c, err := client.New(client.Config{URL: url})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	receipt, err := c.Submit(t.Context(), []byte("one"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := c.Proof(t.Context(), receipt.ID); err != nil {
+		t.Fatal(err)
+	}
+	var asking sync.WaitGroup
+	defer asking.Wait()
+	for _, tt := range []struct {
+		misses int32
+		ready  bool
+		want   int
+	}{{1, true, 200}, {1000, true, 404}, {1000, false, 503}} {
+		source := &lagging{Source: n, ready: tt.ready}
+		source.misses.Store(tt.misses)
+		s, err := server.New(server.Config{Follower: source, Tlog: l})
+		if err != nil {
+			t.Fatal(err)
+		}
+		asking.Go(func() {
+			w := httptest.NewRecorder()
+			if s.ServeHTTP(w, httptest.NewRequest(http.MethodGet, fmt.Sprintf("http://localhost/v1/values/%s/tlog-proof", receipt.ID), nil)); w.Code != tt.want {
+				t.Errorf("%+v: %d %s", tt, w.Code, w.Body)
+			}
+		})
 	}
 }

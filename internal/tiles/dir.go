@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"golang.org/x/mod/sumdb/tlog"
@@ -135,6 +136,25 @@ func (d *Dir) Read(t tlog.Tile) ([]byte, error) {
 	data := make([]byte, content.Size())
 	_, err = io.ReadFull(content, data)
 	return data, err
+}
+
+// complete checks that no full tile of a tree is missing. It reads only directories.
+func (d *Dir) complete(size int64) error {
+	for level := bundles; size>>(height*max(level, 0)) >= Width; level++ {
+		var listed string
+		var entries []fs.DirEntry
+		for n := range size >> (height * max(level, 0)) / Width {
+			dir, name := filepath.Split(d.File(Path(tlog.Tile{H: height, L: level, N: n, W: Width})))
+			if dir != listed {
+				listed = dir
+				entries, _ = os.ReadDir(dir) // sorted; what cannot be read is missing
+			}
+			if _, found := slices.BinarySearchFunc(entries, name, func(e fs.DirEntry, name string) int { return strings.Compare(e.Name(), name) }); !found {
+				return fmt.Errorf("%s%s is missing", dir, name)
+			}
+		}
+	}
+	return nil
 }
 
 // ErrDiffers says that a directory has another tile than the one to be written. That is never replaced: readers keep

@@ -60,6 +60,15 @@ func MaxBytes(t tlog.Tile) int64 {
 	return int64(t.W) * tlog.HashSize
 }
 
+// InTree reports whether a tree of some size has a tile.
+func InTree(t tlog.Tile, size int64) bool {
+	if t.L >= 64/height {
+		return false
+	}
+	n := size >> (height * max(t.L, 0))
+	return t.N < n/Width || t.N == n/Width && int64(t.W) <= n%Width
+}
+
 // edge returns the partial bundle and tiles of a tree.
 func edge(size int64) (list []tlog.Tile) {
 	for level := bundles; size>>(height*max(level, 0)) > 0; level++ {

@@ -180,7 +180,7 @@ func TestDamage(t *testing.T) {
 			if err == nil {
 				t.Errorf("%s of %d bytes is read", name, len(bad))
 			}
-			if _, err := d.Resume(tree); (err != nil) != strings.Contains(name, ".p") {
+			if _, err := d.Resume(tree); (err != nil) != (bad == nil || strings.Contains(name, ".p")) {
 				t.Errorf("%s of %d bytes is resumed: %v", name, len(bad), err)
 			}
 			check(t, os.WriteFile(path, good, 0o644))

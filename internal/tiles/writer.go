@@ -25,9 +25,12 @@ type Writer struct {
 	dirty   map[string]bool // directories to sync
 }
 
-// Resume returns a writer that goes on from a tree that was flushed, or from the empty one. It fails if the
-// directory does not have that tree's edge.
+// Resume returns a writer that goes on from a tree that was flushed, or from the empty one. It fails if a
+// tile of that tree is missing, or its edge is wrong.
 func (d *Dir) Resume(tree tlog.Tree) (*Writer, error) {
+	if err := d.complete(tree.N); err != nil {
+		return nil, err
+	}
 	w := &Writer{dir: d, size: tree.N}
 	w.writing, w.failed = newGroup()
 	for _, t := range edge(tree.N) {

@@ -86,11 +86,14 @@ func (b *builder) resume(ctx context.Context) (err error) {
 	last := b.state.last
 	if last == nil {
 		b.least = b.blocks.Height() // this key may have signed as much
-	} else {
+	} else if last.N > 0 { // every log begins with the empty tree
 		if b.blocks.Height() < last.height {
 			b.conf.Log.Warn("the transparency log waits until the copy has the last block that was signed", "height", b.blocks.Height(), "signed", last.height)
 		}
 		if err := b.blocks.WaitHeight(ctx, last.height); err != nil {
+			return err
+		}
+		if err := b.checkBlock(last); err != nil {
 			return err
 		}
 		if b.tree, err = b.reopen(last); err == nil {
@@ -105,16 +108,16 @@ func (b *builder) resume(ctx context.Context) (err error) {
 	return b.state.goOnAfter(0)
 }
 
-func (b *builder) reopen(last *mark) (*tiles.Writer, error) {
-	if last.height > 0 {
-		block, err := b.blocks.Block(last.height)
-		if err != nil {
-			return nil, err
-		}
-		if block.Hash() != last.block {
-			return nil, fmt.Errorf("block %d is not the one that was signed", last.height)
-		}
+// checkBlock notices another log before any of its tiles is written.
+func (b *builder) checkBlock(last *mark) error {
+	block, err := b.blocks.Block(last.height)
+	if err == nil && block.Hash() != last.block {
+		err = fmt.Errorf("%w: block %d is another one", ErrOtherLog, last.height)
 	}
+	return err
+}
+
+func (b *builder) reopen(last *mark) (*tiles.Writer, error) {
 	if size, err := b.state.sizeAfter(last.height); err != nil || size != last.N {
 		return nil, fmt.Errorf("%s does not fit what was signed", b.state.sizes.Name())
 	}

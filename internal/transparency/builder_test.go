@@ -42,7 +42,7 @@ func (w *world) history() {
 // Whatever is lost, the follower goes on with the same tree, and signs no smaller one on its way there.
 func TestLosses(t *testing.T) {
 	for _, lost := range []string{
-		"", "tlog", "tlog/signed", "tlog/sizes", "www", "www/tile", "www/checkpoint", "www/tile/1", "www/tile/entries/002.p", "tlog www",
+		"", "tlog", "tlog/signed", "tlog/sizes", "www", "www/tile", "www/checkpoint", "www/tile/1", "www/tile/entries/001", "www/tile/0/000", "www/tile/entries/002.p", "tlog www",
 		"copy", "copy www", "copy tlog",
 	} {
 		t.Run(lost, func(t *testing.T) {
@@ -75,7 +75,7 @@ func TestLosses(t *testing.T) {
 
 // After a log was reopened without signed values, or with the key of another cluster, nothing is signed.
 func TestOtherLog(t *testing.T) {
-	for lost, want := range map[string]error{"": tiles.ErrDiffers, "tlog": tiles.ErrDiffers, "www": ErrOtherLog, "tlog www/tile": ErrOtherLog} {
+	for lost, want := range map[string]error{"": ErrOtherLog, "tlog": tiles.ErrDiffers, "www": ErrOtherLog, "tlog www/tile": ErrOtherLog} {
 		t.Run(lost, func(t *testing.T) {
 			simulate(t, 4, func(w *world) {
 				m := w.members[0]
@@ -89,6 +89,9 @@ func TestOtherLog(t *testing.T) {
 				}
 				if err := w.stop(m); !errors.Is(err, want) {
 					w.Error(err)
+				}
+				if _, err := os.Stat(filepath.Join(m.conf.Tiles, "tile")); lost == "www" && err == nil {
+					w.Error("it has written tiles")
 				}
 			})
 		})
@@ -120,6 +123,27 @@ func TestDiskFails(t *testing.T) {
 			})
 		})
 	}
+}
+
+// A follower gives no wrong proof, and does not call a tile unknown that it has lost.
+func TestDamageWhileRunning(t *testing.T) {
+	simulate(t, 4, func(w *world) {
+		m := w.members[0]
+		w.history()
+		w.lose(m, "www/tile/0/000")
+		if proof, err := m.prove(w.Context(), 1, 0); !errors.Is(err, ErrDamaged) {
+			w.Errorf("%s, %v", proof, err)
+		}
+		for path, want := range map[string]bool{"0/000": true, "0/000.p/7": true, "0/002": false, "0/002.p/89": false, "1/000.p/3": false, "9/000.p/1": false} {
+			if _, _, err := m.log.Tile(must(tiles.ParsePath("tile/" + path))); err == nil || errors.Is(err, ErrDamaged) != want {
+				w.Errorf("%s: %v", path, err)
+			}
+		}
+		must(m.log.state.sizes.WriteAt(make([]byte, 2*sizeBytes), 0))
+		if proof, err := m.prove(w.Context(), 3, 199); err == nil || !strings.Contains(err.Error(), "is wrong about block 3") {
+			w.Errorf("%s, %v", proof, err)
+		}
+	})
 }
 
 func TestFilesOfTheState(t *testing.T) {

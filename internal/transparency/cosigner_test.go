@@ -78,7 +78,8 @@ func TestAddCheckpoint(t *testing.T) {
 		try("again", good, "200", 0)
 		try("with a stranger's signature too", append(good, c2sp.Line(signed(stranger, w.values).Signatures[0])...), "200", 0)
 		try("nothing", nil, "400", 0)
-		try("no signature", good[:bytes.Index(good, []byte("—"))], "400", 0)
+		try("no signature", good[:bytes.Index(good, []byte("—"))], "403", 0)
+		try("half a signature", good[:len(good)-9], "400", 0)
 		try("extension lines", resigned(5, w.values, func(c *c2sp.Checkpoint) { c.Extension = "pay 100\n" }), "400", 0)
 		try("an old size above the new one", request(other, 5, w.values[:4]).Bytes(), "400", 0)
 		try("another origin", resigned(5, w.values, func(c *c2sp.Checkpoint) { c.Origin = "other" }), "404", 0)
@@ -145,7 +146,9 @@ func TestEvidence(t *testing.T) {
 			w.Errorf("%d lies in %d files", count, len(files))
 		}
 		w.check(w.stop(m))
-		w.start(m)
+		if w.start(m); m.log.cosigner.evidence.files() != 1 {
+			w.Error("a restart hides the lie")
+		}
 		for i := range 2 * maxEvidence {
 			w.ask(m, request(liar, 0, []string{strconv.Itoa(i)}).Bytes())
 		}

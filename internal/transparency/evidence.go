@@ -86,8 +86,14 @@ func (e *evidence) keep(c *claim) (string, error) {
 		}
 	}
 	file := filepath.Join(e.dir, name)
-	if err := system.WriteAtomically(file, e.dir, c.request, 0o600); err != nil {
+	if err := system.WriteAtomically(file, filepath.Dir(e.dir), c.request, 0o600); err != nil {
 		return "", err
 	}
 	return file, errors.Join(system.SyncDir(e.dir), system.SyncDir(filepath.Dir(e.dir)))
+}
+
+// files returns how many requests are kept.
+func (e *evidence) files() int64 {
+	files, _ := os.ReadDir(e.dir) // there is no directory before the first
+	return int64(len(files))
 }

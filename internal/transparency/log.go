@@ -115,6 +115,11 @@ func Open(conf Config) (_ *Log, err error) {
 	l.others = newOthers(self, conf.RootCAs)
 	l.cosigner = &cosigner{self: self, dir: l.dir, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
 	l.publisher = newPublisher(conf.Log, l.cosigner, l.others, found)
+	if found == nil { // readers may have seen any of these
+		for _, t := range l.earlier {
+			l.publisher.least = max(l.publisher.least, t.N)
+		}
+	}
 	return l, nil
 }
 
@@ -130,7 +135,7 @@ func (l *Log) readCheckpoint(self identity) (*c2sp.Signed, error) {
 	}
 	c, err := c2sp.Unsigned(data)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
+		return nil, fmt.Errorf("%s: %w: remove it, or choose another directory", path, err)
 	}
 	if c.Origin != self.origin() {
 		return nil, fmt.Errorf("%s is of the log %.60q, and this is %q: choose another directory", path, c.Origin, self.origin())
@@ -145,7 +150,7 @@ func (l *Log) readCheckpoint(self identity) (*c2sp.Signed, error) {
 	return nil, nil
 }
 
-// ErrNoPolicy says that a follower would sign alone where others have cosigned.
+// ErrNoPolicy says that a follower would sign alone where readers trust other keys.
 var ErrNoPolicy = errors.New("names other signers, and this follower has no policy")
 
 func (l *Log) writePolicy(policy *c2sp.Policy) error {
@@ -154,15 +159,15 @@ func (l *Log) writePolicy(policy *c2sp.Policy) error {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 	case err != nil:
-		return err
-	case l.conf.Policy == nil && len(old.Witnesses) > 1:
+		return fmt.Errorf("%w: remove it, or choose another directory", err)
+	case l.conf.Policy == nil && old.String() != policy.String():
 		return fmt.Errorf("%s %w", path, ErrNoPolicy)
 	}
 	return l.dir.Replace(PolicyFile, []byte(policy.String()))
 }
 
-// Run publishes the blocks until ctx ends, and then returns nil. An error is about this machine, [ErrOtherLog], or
-// [ErrPruned].
+// Run publishes the blocks until ctx ends, and then returns nil. An error is about this machine, [ErrDamaged],
+// [ErrOtherLog] or [ErrPruned].
 func (l *Log) Run(ctx context.Context, blocks Blocks) error {
 	b := &builder{conf: l.conf, blocks: blocks, dir: l.dir, state: l.state, earlier: l.earlier, others: l.others, cosigner: l.cosigner}
 	parts, running := errgroup.WithContext(ctx)
@@ -188,8 +193,15 @@ func (l *Log) Origin() string { return l.cosigner.self.origin() }
 // File returns [CheckpointFile] or [PolicyFile]. Before the first checkpoint, the error is a [fs.ErrNotExist].
 func (l *Log) File(name string) ([]byte, error) { return os.ReadFile(l.dir.File(name)) }
 
-// Tile is [tiles.Dir.Open].
-func (l *Log) Tile(t tlog.Tile) (*io.SectionReader, io.Closer, error) { return l.dir.Open(t) }
+// Tile is [tiles.Dir.Open]. If the tree should have the tile, an error is an [ErrDamaged].
+func (l *Log) Tile(t tlog.Tile) (*io.SectionReader, io.Closer, error) {
+	signed := l.cosigner.head.get()
+	content, file, err := l.dir.Open(t)
+	if err != nil && signed != nil && tiles.InTree(t, signed.N) {
+		err = damaged(l.dir, err)
+	}
+	return content, file, err
+}
 
 // Cosign answers add-checkpoint of tlog-witness. What is wrong with a request is a [*Refusal].
 func (l *Log) Cosign(ctx context.Context, request []byte) ([]byte, error) {
@@ -197,13 +209,14 @@ func (l *Log) Cosign(ctx context.Context, request []byte) ([]byte, error) {
 }
 
 // Prove waits until a checkpoint is published that has the value at a position, and returns its proof.
-func (l *Log) Prove(ctx context.Context, block, index uint64) ([]byte, error) {
-	if _, err := l.cosigner.head.wait(ctx, func(h *head) bool { return h.height >= block }); err != nil {
+func (l *Log) Prove(ctx context.Context, block ledger.BlockHeader, index uint64) ([]byte, error) {
+	if _, err := l.cosigner.head.wait(ctx, func(h *head) bool { return h.height >= block.Epoch }); err != nil {
 		return nil, err
 	}
-	before, err := l.state.sizeAfter(block - 1)
-	if err != nil {
-		return nil, err
+	before, err := l.state.sizeAfter(block.Epoch - 1)
+	after, later := l.state.sizeAfter(block.Epoch)
+	if err != nil || later != nil || before < 0 || after-before != int64(block.Values) {
+		return nil, fmt.Errorf("%w: %s is wrong about block %d: stop the follower, and remove that file", ErrDamaged, l.state.sizes.Name(), block.Epoch)
 	}
 	p := c2sp.Proof{Index: before + int64(index)}
 	s, err := l.publisher.published.wait(ctx, func(s *c2sp.Signed) bool { return s.N > p.Index })
@@ -217,9 +230,12 @@ func (l *Log) Prove(ctx context.Context, block, index uint64) ([]byte, error) {
 	return p.Bytes(), nil
 }
 
+// ErrDamaged says that files of this follower are wrong, which it can compute again.
+var ErrDamaged = errors.New("the transparency log of this follower is damaged")
+
 // damaged explains why our own tiles cannot be read.
 func damaged(dir *tiles.Dir, err error) error {
-	return fmt.Errorf("%s %w: %w", dir.File("tile"), tiles.ErrDiffers, err)
+	return fmt.Errorf("%w: %w: stop the follower, and move %s away", ErrDamaged, err, dir.File("tile"))
 }
 
 // Metrics returns what to register.
@@ -234,6 +250,7 @@ func (l *Log) Metrics() []prometheus.Collector {
 		gauge("abad_tlog_checkpoint_size", "Values in the published checkpoint.", func() int64 {
 			return cmp.Or(l.publisher.published.get(), new(c2sp.Signed)).N
 		}),
+		gauge("abad_tlog_evidence_files", "False checkpoints that are kept, also from before this start.", l.cosigner.evidence.files),
 		l.publisher.cosigned, l.cosigner.evidence.count,
 	}
 }

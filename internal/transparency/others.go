@@ -82,6 +82,9 @@ func (o *others) ask(ctx context.Context, w c2sp.Party, method, path string, bod
 	}
 	req.Header.Set("User-Agent", "abad")
 	resp, err := o.client.Do(req)
+	if _, ok := errors.AsType[x509.UnknownAuthorityError](err); ok {
+		err = fmt.Errorf("%w: add its certificate to the file of --ca", err)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -62,6 +62,10 @@ func (b *builder) copyTiles(ctx context.Context, size int64) error {
 				return nil
 			}
 		}
+		if due, _ := b.reports.Allow("nobody", time.Now()); due {
+			b.conf.Log.Error("no member gives us the tiles. If too few have the values to cosign them: move the directory data of this follower away, " +
+				"and start it with --api of a follower that has them")
+		}
 		if err := retry.Wait(ctx); err != nil {
 			return err
 		}

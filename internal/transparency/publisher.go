@@ -30,6 +30,7 @@ type publisher struct {
 	others    *others
 	witnesses []*witness
 	found     *c2sp.Signed // in the directory at the start; nil: none that is valid
+	least     int64        // no smaller tree is published
 	work      *errgroup.Group
 
 	best, published newest[c2sp.Signed]
@@ -179,7 +180,7 @@ func (p *publisher) adopt(ctx context.Context, s c2sp.Signed) error {
 
 // offer has a checkpoint published if it has its quorum, and more values or cosignatures than the best one so far.
 func (p *publisher) offer(s c2sp.Signed) {
-	if p.self.policy.CheckQuorum(s) != nil {
+	if s.N < p.least || p.self.policy.CheckQuorum(s) != nil {
 		return
 	}
 	p.mu.Lock()

@@ -3,6 +3,7 @@ package transparency
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -145,7 +146,7 @@ func TestWithoutQuorum(t *testing.T) {
 		w.decide(300)
 		ctx, cancel := context.WithTimeout(w.Context(), time.Minute)
 		defer cancel()
-		if proof, err := m.log.Prove(ctx, 2, 0); err == nil {
+		if proof, err := m.prove(ctx, 2, 0); err == nil {
 			w.Errorf("%s", proof)
 		}
 		w.check(w.stop(m))
@@ -153,7 +154,7 @@ func TestWithoutQuorum(t *testing.T) {
 		if size, _ := w.published(m); size != 3 || m.logged("no new checkpoint is published") != 1 {
 			w.Errorf("%d values are published", size)
 		}
-		must(m.log.Prove(w.Context(), 1, 2))
+		must(m.prove(w.Context(), 1, 2))
 		time.Sleep(time.Minute)
 		w.start(w.members[3])
 		w.expect(reportPause+pause, "m0 m3", m)
@@ -234,4 +235,34 @@ func TestFalseCheckpointWithQuorum(t *testing.T) {
 			w.Errorf("%d values are published, and the evidence is %v", size, kept)
 		}
 	})
+}
+
+// If the last checkpoint is lost or of an earlier policy, an older one of another member does not take its place.
+func TestCheckpointsNeverShrink(t *testing.T) {
+	for _, lost := range []string{"", "www/checkpoint"} {
+		t.Run(lost, func(t *testing.T) {
+			simulate(t, 4, func(w *world) {
+				m, other := w.members[0], w.members[1]
+				w.start(m, other)
+				w.decide(10)
+				w.expect(5*time.Second, "m0 m1", m, other)
+				w.check(w.stop(other))
+				w.start(w.members[3])
+				w.decide(10)
+				w.expect(5*time.Second, "m0 m3", m)
+				w.check(errors.Join(w.stop(m), w.stop(w.members[3])))
+				w.lose(m, lost)
+				var cards c2sp.Policy
+				cards.Logs, cards.Witnesses = w.policy.Logs[:3], w.policy.Witnesses[:3]
+				m.conf.Policy = must(NewPolicy(&cards, m.conf.Quorum))
+				other.copy.add([]string{"value 20"})
+				w.start(other)
+				time.Sleep(2 * pause) // it is ahead now, and has published 10 values
+				w.start(m)
+				if time.Sleep(5 * time.Second); m.log.publisher.published.get() != nil {
+					w.Errorf("it has published %s", m.log.publisher.published.get())
+				}
+			})
+		})
+	}
 }

@@ -127,6 +127,10 @@ func (m *member) logged(text string) int {
 	return strings.Count(m.lines.String(), text)
 }
 
+func (m *member) prove(ctx context.Context, height, index uint64) ([]byte, error) {
+	return m.log.Prove(ctx, must(m.copy.Block(height)).Header, index)
+}
+
 func (m *member) behave(answer http.HandlerFunc) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -337,7 +341,7 @@ func (w *world) proves(m *member) {
 	before := 0
 	for i, block := range w.blocks {
 		for _, index := range []int{0, len(block) - 1}[:min(len(block), 2)] {
-			p := must(c2sp.ParseProof(must(m.log.Prove(w.Context(), uint64(i+1), uint64(index)))))
+			p := must(c2sp.ParseProof(must(m.prove(w.Context(), uint64(i+1), uint64(index)))))
 			if _, err := p.Verify(w.policy, []byte(block[index])); err != nil || p.Index != int64(before+index) {
 				w.Fatalf("%d.%d: index %d, %v", i+1, index, p.Index, err)
 			}
