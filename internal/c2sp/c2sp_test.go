@@ -199,6 +199,7 @@ func TestRequests(t *testing.T) {
 		"old 0\n\nnote": true, "old 5\n" + hashes(63) + "\nnote": true, fmt.Sprintf("old %d\n\n", maxSize): true,
 		"old 5\n" + hashes(64) + "\nnote": false, fmt.Sprintf("old %d\n\n", maxSize+1): false,
 		"": false, "old 0\n": false, "old 05\n\n": false, "old +5\n\n": false, "old -1\n\n": false, "old 5\r\n\r\n": false, "old 5\nAAAA\n\n": false,
+		"old 5\n" + strings.Repeat("A", 42) + "B=\n\n": false,
 	} {
 		if r, err := ParseRequest([]byte(text)); (err == nil) != good || good && string(r.Bytes()) != text {
 			t.Errorf("%.60q: %v", text, err)

@@ -168,7 +168,7 @@ func TestDamage(t *testing.T) {
 		path := d.File("tile/" + name)
 		good := must(os.ReadFile(path))
 		changed := slices.Clone(good)
-		changed[len(good)/2] ^= 1
+		changed[len(good)-1] ^= 1
 		for _, bad := range [][]byte{changed, good[:len(good)-1], {}, nil} {
 			if check(t, os.Remove(path)); bad != nil {
 				check(t, os.WriteFile(path, bad, 0o644))

@@ -266,6 +266,26 @@ func TestPruned(t *testing.T) {
 			}
 		})
 	})
+	t.Run("the members have another start", func(t *testing.T) {
+		simulate(t, 4, func(w *world) {
+			m := w.members[0]
+			m.copy.add([]string{"ours"})
+			w.start(m)
+			w.check(w.stop(m))
+			m.copy.add([]string{"second"})
+			m.copy.pruned = 2
+			for _, other := range w.members[1:] {
+				other.copy.add([]string{"theirs"}, []string{"second"})
+			}
+			w.start(w.members[1:]...)
+			time.Sleep(5 * time.Second)
+			w.start(m)
+			time.Sleep(5 * time.Second)
+			if err := w.stop(m); !errors.Is(err, ErrOtherLog) {
+				w.Error(err)
+			}
+		})
+	})
 	t.Run("a follower alone has only its own tiles", func(t *testing.T) {
 		simulate(t, 4, func(w *world) {
 			m := w.members[0]

@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -212,28 +210,57 @@ func TestLyingWitnesses(t *testing.T) {
 	}
 }
 
+// cosignedBy returns a checkpoint that some members have signed, the first also as the log.
+func cosignedBy(c c2sp.Checkpoint, members ...*member) []byte {
+	s := c2sp.Signed{Checkpoint: c}
+	s.Signatures = append(s.Signatures, must(c2sp.NewSigner(origin, c2sp.LogKey, members[0].conf.LogKey)).Sign(c))
+	for _, m := range members {
+		s.Signatures = append(s.Signatures, must(c2sp.NewSigner(m.name, c2sp.CosignerKey, m.conf.CosignerKey)).Sign(c))
+	}
+	return s.Bytes()
+}
+
 // Even if more than f members cosign a false checkpoint, a follower does not publish it.
 func TestFalseCheckpointWithQuorum(t *testing.T) {
-	simulate(t, 4, func(w *world) {
-		m := w.members[0]
-		forged := signed(w.members[3], []string{"forged"})
-		for _, liar := range w.members[2:] {
-			forged.Signatures = append(forged.Signatures, must(c2sp.NewSigner(liar.name, c2sp.CosignerKey, liar.conf.CosignerKey)).Sign(forged.Checkpoint))
-		}
-		w.members[3].behave(func(out http.ResponseWriter, r *http.Request) {
-			if r.Method == http.MethodGet {
-				out.Write(forged.Bytes())
-			} else {
-				http.Error(out, "100", http.StatusConflict)
-			}
+	for name, c := range map[string]c2sp.Checkpoint{
+		"another root":    {Origin: origin, Tree: treeOf([]string{"forged"})},
+		"extension lines": {Origin: origin, Tree: treeOf([]string{"value 0"}), Extension: "pay 100\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			simulate(t, 4, func(w *world) {
+				m, forged := w.members[0], cosignedBy(c, w.members[2:]...)
+				w.members[3].behave(func(out http.ResponseWriter, r *http.Request) {
+					if r.Method == http.MethodGet {
+						out.Write(forged)
+					} else {
+						http.Error(out, "100", http.StatusConflict)
+					}
+				})
+				w.decide(2)
+				w.start(m)
+				time.Sleep(5 * time.Second)
+				_, kept := evidenceOf(m)
+				if size, _ := w.published(m); size != -1 || (len(kept) == 1 && bytes.Equal(kept[0], forged)) != (c.Extension == "") {
+					w.Errorf("%d values are published, and the evidence is %q", size, kept)
+				}
+			})
 		})
-		w.decide(2)
-		w.start(m)
-		time.Sleep(5 * time.Second)
-		kept := must(filepath.Glob(filepath.Join(m.conf.State, "evidence", "*")))
-		if size, _ := w.published(m); size != -1 || len(kept) != 1 || !bytes.Equal(must(os.ReadFile(kept[0])), forged.Bytes()) {
-			w.Errorf("%d values are published, and the evidence is %v", size, kept)
-		}
+	}
+}
+
+func TestAtMostOneCheckpointASecond(t *testing.T) {
+	simulate(t, 4, func(w *world) {
+		w.decide(1)
+		w.start(w.members[1:]...)
+		late := w.members[3]
+		late.behave(func(out http.ResponseWriter, r *http.Request) {
+			time.Sleep(pause * 6 / 10) // it is asked twice
+			serve(late.log, out, r)
+		})
+		w.start(w.members[0])
+		w.expect(pause*19/10, "m0 m1 m2", w.members[0])
+		w.expect(pause*2/10, all, w.members[0])
+		time.Sleep(time.Minute)
 	})
 }
 
