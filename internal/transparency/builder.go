@@ -28,6 +28,7 @@ type builder struct {
 	state    *state
 	others   *others
 	cosigner *cosigner
+	pause    func() time.Duration // between two trees that are signed
 
 	// Nothing is signed before the tree has the earlier ones, and this block.
 	earlier []tlog.Tree
@@ -53,14 +54,15 @@ func (b *builder) run(ctx context.Context) (err error) {
 	for {
 		wait, cancel := ctx, context.CancelFunc(func() {})
 		if b.signable() {
-			if time.Since(signed) >= pause {
+			due := signed.Add(b.pause())
+			if !time.Now().Before(due) {
 				if err := b.sign(); err != nil {
 					return err
 				}
 				signed = time.Now()
 				continue
 			}
-			wait, cancel = context.WithDeadline(ctx, signed.Add(pause))
+			wait, cancel = context.WithDeadline(ctx, due)
 		}
 		err := b.blocks.WaitHeight(wait, b.height+1)
 		if err != nil && wait.Err() == nil {

@@ -69,7 +69,7 @@ func TestAddCheckpoint(t *testing.T) {
 		try("a proof from nothing", needless.Bytes(), "422", 0)
 
 		w.decide(5)
-		time.Sleep(2 * pause)
+		time.Sleep(longestPause)
 		good, forged := request(other, 5, w.values).Bytes(), []string{"a", "b", "c", "d", "e"}
 		stranger := &member{conf: Config{LogKey: other.conf.CosignerKey}}
 		wrongProof := request(other, 5, append(w.values, "more", "more"))
@@ -132,7 +132,7 @@ func TestEvidence(t *testing.T) {
 		w.ask(m, lie)
 		w.ask(m, request(liar, 1, []string{"a", "b", "c"}).Bytes())
 		w.decide(1)
-		time.Sleep(2 * pause)
+		time.Sleep(longestPause)
 		count, files := evidenceOf(m)
 		if count != 1 || len(files) != 1 || !bytes.Equal(files[0], lie) || m.logged("request="+strconv.Quote(string(lie))) != 1 {
 			w.Fatalf("%d lies: %q", count, files)

@@ -43,6 +43,8 @@ const (
 	// pause is the least time between two trees that a follower signs by itself, and between two checkpoints. Each leaves
 	// partial tiles.
 	pause = time.Second
+	// longestPause is that time while there is no quorum. It leaves requests on slow links time to arrive.
+	longestPause = 4 * time.Second
 	// patience is how long a cosigner waits for a tree that it does not have yet.
 	patience = 5 * time.Second
 )
@@ -169,7 +171,7 @@ func (l *Log) writePolicy(policy *c2sp.Policy) error {
 // Run publishes the blocks until ctx ends, and then returns nil. An error is about this machine, [ErrDamaged],
 // [ErrOtherLog] or [ErrPruned].
 func (l *Log) Run(ctx context.Context, blocks Blocks) error {
-	b := &builder{conf: l.conf, blocks: blocks, dir: l.dir, state: l.state, earlier: l.earlier, others: l.others, cosigner: l.cosigner}
+	b := &builder{conf: l.conf, blocks: blocks, dir: l.dir, state: l.state, earlier: l.earlier, others: l.others, cosigner: l.cosigner, pause: l.publisher.pause}
 	parts, running := errgroup.WithContext(ctx)
 	parts.Go(func() error { return b.run(running) })
 	parts.Go(func() error { return l.publisher.run(running) })

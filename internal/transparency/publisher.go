@@ -254,3 +254,14 @@ func (p *publisher) complain(s c2sp.Signed, lack error) {
 		}
 	}
 }
+
+// pause returns how long the builder should wait between two trees. If all members sign larger trees before the others'
+// requests arrive, nobody gets a quorum. So then they all slow down.
+func (p *publisher) pause() time.Duration {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.stuck.IsZero() {
+		return pause
+	}
+	return min(max(pause, time.Since(p.stuck)), longestPause)
+}

@@ -90,6 +90,13 @@ func TestCheckpointsKeepUp(t *testing.T) {
 			w.steady(7, 4*time.Second)
 		})
 	})
+	t.Run("with a round trip of a second", func(t *testing.T) {
+		simulate(t, 4, func(w *world) {
+			w.delay = 500 * time.Millisecond
+			w.apart()
+			w.steady(4, 16*time.Second)
+		})
+	})
 	t.Run("with followers that lag", func(t *testing.T) {
 		simulate(t, 4, func(w *world) {
 			w.members[2].lag, w.members[3].lag = 2*time.Second, 6*time.Second
@@ -284,7 +291,7 @@ func TestCheckpointsNeverShrink(t *testing.T) {
 				m.conf.Policy = must(NewPolicy(&cards, m.conf.Quorum))
 				other.copy.add([]string{"value 20"})
 				w.start(other)
-				time.Sleep(2 * pause) // it is ahead now, and has published 10 values
+				time.Sleep(longestPause) // it is ahead now, and has published 10 values
 				w.start(m)
 				if time.Sleep(5 * time.Second); m.log.publisher.published.get() != nil {
 					w.Errorf("it has published %s", m.log.publisher.published.get())
