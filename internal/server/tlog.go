@@ -100,7 +100,7 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 	return nil
 }
 
-// tlogError tells the client of damage, and the operator what to do. Anybody can cause that line, so there are few.
+// tlogError tells the client of damage, and the operator what to do. Anybody can trigger the log line, so it is throttled.
 func (s *Server) tlogError(err error) error {
 	if !errors.Is(err, transparency.ErrDamaged) {
 		return err
@@ -112,7 +112,7 @@ func (s *Server) tlogError(err error) error {
 }
 
 func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
-	// Behind a proxy, strangers have the address of the members. So a slow body holds no place among those who wait.
+	// Read first: behind a proxy, strangers share the members' quota, and slow bodies would use it up.
 	request, err := s.readBody(w, r, c2sp.MaxNote, func() error {
 		return problemf(http.StatusRequestEntityTooLarge, "the request is over the limit of %d bytes", c2sp.MaxNote)
 	})
@@ -146,7 +146,7 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved := s.waiting.reserve(w) // not among the requests for cosignatures, for which these wait
+	reserved := s.waiting.reserve(w) // not watchers: proofs wait for the cosignatures, which need that quota
 	if !reserved.acquire(1) {
 		return s.waiting.full("too many requests wait for a checkpoint")
 	}

@@ -29,7 +29,7 @@ type cosigner struct {
 
 	head    newest[head]
 	mu      sync.Mutex          // held while signing
-	waiting []*claim            // as many as the API takes requests
+	waiting []*claim            // bounded by the API's limit on requests
 	early   map[c2sp.Key]*claim // of each member, the smallest that was too large to be compared
 }
 
