@@ -31,6 +31,7 @@ import (
 var unserved = map[string][]string{
 	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof"},
 	"112e69c": {"Openings", "TlogProof"},
+	"34f4a9c": {},
 }
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,

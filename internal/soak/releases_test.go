@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,12 +26,15 @@ import (
 	"abad/internal/home"
 	"abad/net/nettest"
 	"abad/proof"
+	"abad/seal"
 	old "abad/testdata/releases/112e69c"
 )
 
 // What users stored with a release opens whole in every later one: the homes of a cluster, also of a node that
 // was killed and of one that has pruned its log, a backup, a follower, and the state of an application. It
-// says what it said, and goes on. .ci/golden makes what is in testdata/releases.
+// says what it said, and goes on. So do sealed values, a kept key, a transparency log and a poker table, which
+// releases have since 34f4a9c. .ci/golden makes what is in testdata/releases. The store of fb49bce has to be
+// converted, which upgrade.txtar in cmd/abad does.
 func TestWhatReleasesStored(t *testing.T) {
 	archives, err := filepath.Glob("../../testdata/releases/*/homes.tar.zst")
 	if err != nil || len(archives) == 0 {
@@ -48,10 +52,14 @@ func TestWhatReleasesStored(t *testing.T) {
 			if err := lookAtSources(); err != nil {
 				t.Fatal(err)
 			}
-			s := &stored{t: t, said: filepath.Dir(archive), dir: t.TempDir(), first: nettest.FreePorts(t, 6)}
+			s := &stored{t: t, said: filepath.Dir(archive), dir: t.TempDir(), first: nettest.FreePorts(t, storedPorts), eras: 2}
+			if s.later = release != "112e69c"; s.later {
+				s.eras = 3
+			}
 			s.unpack(archive)
 			s.m = &members{cluster: clusterIn(t, s.dir, 4, s.first)}
 			s.proofs()
+			s.copies()
 			s.backup()
 			s.nodes()
 			s.goesOn()
@@ -59,12 +67,23 @@ func TestWhatReleasesStored(t *testing.T) {
 	}
 }
 
+// The ports of what .ci/golden runs, counted from that of node 0.
+const (
+	copyPort    = 4
+	counterPort = 5
+	witnessPort = 6 // and the next
+	pokerPort   = 8 // and the next
+	storedPorts = 10
+)
+
 // stored is what users of a release stored.
 type stored struct {
 	t     *testing.T
 	said  string // directory with what the program of the release said
 	dir   string // of the homes
-	first int    // port of node 0; the follower and the application's hosts have the fifth and the sixth
+	first int    // port of node 0
+	later bool   // than 112e69c
+	eras  int
 	m     *members
 }
 
@@ -77,12 +96,19 @@ func (s *stored) read(name string) []byte {
 	return data
 }
 
+func (s *stored) must(err error) {
+	s.t.Helper()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+}
+
 // unpack unpacks the homes, and gives them other ports.
 func (s *stored) unpack(archive string) {
 	s.t.Helper()
 	const first = 27400 // as in .ci/golden
 	var ports []string
-	for i := range 6 {
+	for i := range storedPorts {
 		ports = append(ports, fmt.Sprint("127.0.0.1:", first+i), fmt.Sprint("127.0.0.1:", s.first+i))
 	}
 	fail := func(err error) {
@@ -114,8 +140,16 @@ func (s *stored) unpack(archive string) {
 			n, err := io.ReadFull(in, piece[:min(int64(len(piece)), h.Size-at)])
 			fail(err)
 			data := piece[:n]
-			if filepath.Ext(path) == ".toml" {
+			if filepath.Ext(path) == ".toml" || filepath.Base(path) == "policy" {
 				data = []byte(strings.NewReplacer(ports...).Replace(string(data)))
+			}
+			if filepath.Base(path) == home.ChangeFile { // the checksum of a card covers its port
+				data = regexp.MustCompile(`(?m)^127\.0\.0\.1:.*`).ReplaceAllFunc(data, func(line []byte) []byte {
+					card, err := home.ParseCard(string(line))
+					fail(err)
+					card.Addr = strings.NewReplacer(ports...).Replace(card.Addr)
+					return []byte(card.String())
+				})
 			}
 			if !bytes.Equal(data, zeros[:n]) { // badger makes large files beforehand
 				_, err = out.WriteAt(data, at)
@@ -138,10 +172,10 @@ func (s *stored) key(era int) *coin.PublicKey {
 	return r.Group.PublicKey()
 }
 
-// proofs checks the proofs of both eras, with the key of their time.
+// proofs checks the proofs of all eras, with the key of their time.
 func (s *stored) proofs() {
 	s.t.Helper()
-	for era := 1; era <= 2; era++ {
+	for era := 1; era <= s.eras; era++ {
 		key, count := s.key(era), 0
 		for line := range bytes.Lines(s.read(fmt.Sprintf("proofs%d.json", era))) {
 			var p api.Proof
@@ -164,6 +198,18 @@ func (s *stored) proofs() {
 		if err != nil || count < 2 {
 			s.t.Errorf("era %d has %d proofs, and an attestation: %v", era, count, err)
 		}
+		if s.later {
+			s.verifiesSealed(era, filepath.Join(s.said, fmt.Sprintf("sealed%d.json", era)))
+			s.verifiesLeaf(fmt.Sprint("from all nodes, a", era), filepath.Join(s.said, fmt.Sprintf("a%d.tlog-proof", era)))
+		}
+	}
+}
+
+// verifiesSealed checks that the proof of an era's sealed value shows the text to somebody with the first key.
+func (s *stored) verifiesSealed(era int, file string) {
+	s.t.Helper()
+	if got := command(s.t, "verify", "--key", filepath.Join(s.said, "cluster1.toml"), "--proof", file); got != fmt.Sprint("secret of era ", era) {
+		s.t.Errorf("%s shows %q", file, got)
 	}
 }
 
@@ -221,6 +267,38 @@ func holds(old, now any) bool {
 	return old == now
 }
 
+// follower returns the follower that has this home and port, and reads from a node.
+func (s *stored) follower(name string, port, node int, flags ...string) *daemon {
+	s.t.Helper()
+	c, err := client.New(client.Config{URL: s.url(port)})
+	s.must(err)
+	dir := filepath.Join(s.dir, name)
+	args := []string{program, "follow", "--home", dir, "--key", filepath.Join(s.said, "cluster1.toml"), "--api", s.url(node)}
+	return &daemon{home: dir, log: dir + ".log", client: c, host: append(args, flags...)}
+}
+
+// beside returns daemons that are no nodes as a cluster, which ends with the test.
+func (s *stored) beside(daemons ...*daemon) *cluster {
+	c := clusterIn(s.t, s.dir, 0, 0)
+	c.nodes = daemons
+	return c
+}
+
+// copies reads the followers before any node runs, so all that they say is from their own stores.
+func (s *stored) copies() {
+	s.t.Helper()
+	c := s.beside(s.follower("copy", copyPort, 0))
+	if s.later {
+		c.nodes = append(c.nodes, s.witness(0))
+	}
+	c.startAll()
+	s.says(copyPort, "log", "log", "--records")
+	if s.later {
+		s.says(witnessPort, "log", "log", "--records")
+	}
+	c.kill(c.all()...)
+}
+
 // backup restores the backup of node 1 in its place, for a while.
 func (s *stored) backup() {
 	s.t.Helper()
@@ -241,7 +319,7 @@ func (s *stored) backup() {
 	fail(os.Rename(own, data))
 }
 
-// nodes starts all nodes, and a follower.
+// nodes starts all nodes.
 func (s *stored) nodes() {
 	s.t.Helper()
 	var err error
@@ -270,8 +348,23 @@ func (s *stored) nodes() {
 		s.says(i, "log", "log", "--records")
 	}
 	s.says(0, "decisions.json", "decisions", "--json")
-	s.says(0, "agreement.json", "agree", "--json", "capital of era 2")
-	s.says(0, "attestation2.json", "attest", "--json", "release/2")
+	s.says(0, "agreement.json", "agree", "--json", fmt.Sprint("capital of era ", s.eras))
+	s.says(0, fmt.Sprintf("attestation%d.json", s.eras), "attest", "--json", fmt.Sprint("release/", s.eras))
+	for era := 1; s.later && era <= s.eras; era++ {
+		file := fmt.Sprintf("sealed%d.json", era)
+		var was api.Proof
+		s.must(json.Unmarshal(s.read(file), &was))
+		now := command(s.t, "proof", "--api", s.url(2), was.ID.String()) // it was killed
+		s.verifiesSealed(era, s.save(now))
+	}
+}
+
+// save returns a file with this text.
+func (s *stored) save(text string) string {
+	s.t.Helper()
+	file := filepath.Join(s.t.TempDir(), "saved")
+	s.must(os.WriteFile(file, []byte(text), 0o600))
+	return file
 }
 
 // goesOn goes on with everything.
@@ -321,29 +414,64 @@ func (s *stored) goesOn() {
 		s.t.Errorf("the open attestation: %+v, %v", a, err)
 	}
 	s.hosts()
+	era := uint64(s.eras) + 1
+	if s.later {
+		s.poker()
+		s.keepsKey(era)
+		era++
+	}
 	// The next era has the newest rules. The oldest reader still reads its proofs.
 	for _, d := range c.nodes {
 		command(s.t, "member", "renew", "--home", d.home)
 	}
-	s.m.inEra(3)
+	s.m.inEra(era)
 	c.ready(c.all()...)
 	if now := c.status(0); now.Rules != bft.NewestRules {
-		s.t.Errorf("era 3 has rules %d", now.Rules)
+		s.t.Errorf("era %d has rules %d", era, now.Rules)
 	}
 	for i := range c.nodes {
-		r := c.submit(i, fmt.Sprint("era 3, node ", i))
+		r := c.submit(i, fmt.Sprint("the last era, node ", i))
 		if err := old.Check(s.key(1), []byte(command(s.t, "proof", "--api", s.url(0), r.ID.String()))); err != nil {
 			s.t.Errorf("the old reader and a new proof: %v", err)
 		}
 	}
+	if s.later {
+		s.transparency()
+	}
 	c.kill(3) // it has pruned the log
-	follower, err := client.New(client.Config{URL: s.url(4)})
-	fail(err)
-	c.nodes = append(c.nodes[:3:3], &daemon{log: filepath.Join(s.dir, "copy.log"), client: follower, host: []string{
-		program, "follow", "--home", filepath.Join(s.dir, "copy"), "--key", filepath.Join(s.said, "cluster1.toml"), "--api", s.url(0),
-	}})
+	c.nodes = append(c.nodes[:3:3], s.follower("copy", copyPort, 0))
 	c.start(3)
 	c.oneLog()
+}
+
+// keepsKey changes the era once more with the key that the release has kept. Node 0 has wanted that since then, and
+// the others now want the same. A text that is sealed to this key opens afterwards.
+func (s *stored) keepsKey(era uint64) {
+	s.t.Helper()
+	wish := func(i int) home.Change {
+		file := filepath.Join(s.m.nodes[i].home, home.ChangeFile)
+		data, err := os.ReadFile(file)
+		s.must(err)
+		change, err := home.ParseChange(file, data)
+		s.must(err)
+		return change
+	}
+	for i := 1; i < 4; i++ {
+		command(s.t, "member", "renew", "--home", s.m.nodes[i].home, "--keep-key")
+		if i == 1 && wish(0).ID() != wish(1).ID() { // two are too few, so both still wait
+			s.t.Fatalf("the release has wanted %+v, and the same command now wants %+v", wish(0), wish(1))
+		}
+	}
+	s.m.inEra(era)
+	s.m.ready(s.m.all()...)
+	first, kept := s.key(1).String(), s.key(2).String()
+	if then, now := s.key(3).String(), s.m.roster(0).Group.PublicKey().String(); first == kept || then != kept || now != kept {
+		s.t.Errorf("the keys of the eras are %.8s, %.8s, %.8s and %.8s", first, kept, then, now)
+	}
+	id := client.NewID()
+	_, err := s.m.nodes[2].client.SubmitID(within(s.t), id, seal.New(s.key(2), id, fmt.Append(nil, "secret of era ", era)))
+	s.must(err)
+	s.verifiesSealed(int(era), s.save(command(s.t, "proof", "--api", s.url(2), id.String())))
 }
 
 // hosts runs the application with its stored state, and beside it with none, so that it reads the log again. Both have
@@ -351,23 +479,11 @@ func (s *stored) goesOn() {
 func (s *stored) hosts() {
 	s.t.Helper()
 	h := &hosts{cluster: &cluster{t: s.t}}
-	h.add(counterBeside(program), s.url(0), s.first+5, filepath.Join(s.dir, "host"))
-	h.add(counterBeside(program), s.url(1), s.first+4, filepath.Join(s.dir, "empty"))
+	h.add(counterBeside(program), s.url(0), s.first+counterPort, filepath.Join(s.dir, "host"))
+	h.add(counterBeside(program), s.url(1), s.first+copyPort, filepath.Join(s.dir, "empty"))
 	h.startAll()
 	defer h.end()
-	for line := range bytes.Lines(s.read("states")) {
-		var was app.BlockState
-		if err := json.Unmarshal(line, &was); err != nil {
-			s.t.Fatal(err)
-		}
-		for i := range h.nodes {
-			var now app.BlockState
-			h.get(i, fmt.Sprint("/ask/total?at=", was.Block), new(int))
-			if h.get(i, fmt.Sprint("/blocks/", was.Block), &now); now != was {
-				s.t.Fatalf("host %d has %+v, and the release had %+v", i, now, was)
-			}
-		}
-	}
+	s.sameStates(h, "states", "total")
 	total, err := strconv.Atoi(strings.TrimSpace(string(s.read("total"))))
 	if err != nil {
 		s.t.Fatal(err)
@@ -379,4 +495,22 @@ func (s *stored) hosts() {
 		h.does(program, i, key, `{"add": 3}`, total)
 	}
 	h.oneState(h.last(1))
+}
+
+// sameStates compares the hashes of hosts with those in a file. Any question will do to wait for a block.
+func (s *stored) sameStates(h *hosts, file, question string) {
+	s.t.Helper()
+	for line := range bytes.Lines(s.read(file)) {
+		var was app.BlockState
+		if err := json.Unmarshal(line, &was); err != nil {
+			s.t.Fatal(err)
+		}
+		for i := range h.nodes {
+			var now app.BlockState
+			h.get(i, fmt.Sprint("/ask/", question, "?at=", was.Block), new(any))
+			if h.get(i, fmt.Sprint("/blocks/", was.Block), &now); now != was {
+				s.t.Fatalf("host %d has %+v, and the release had %+v", i, now, was)
+			}
+		}
+	}
 }
