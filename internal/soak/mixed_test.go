@@ -9,46 +9,68 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"abad/bft"
 	"abad/client"
+	"abad/internal/home"
 	"abad/net/nettest"
 )
 
-// released is the release before this one. Its nodes and clients work together with today's.
-const released = "112e69c"
+// release is an earlier release whose nodes and clients work together with today's.
+type release struct {
+	commit string
+	rules  bft.Rules              // the newest that it knows; with rules 1 came sealed values, --keep-key and today's hosts
+	build  func() (string, error) // returns its program, which is built once, with an application beside it
+}
 
-// previous returns the program of that release, built from the repository's history with an application beside it.
-var previous = sync.OnceValues(func() (string, error) {
-	if shallow, err := exec.Command("git", "rev-parse", "--is-shallow-repository").Output(); err != nil || string(shallow) == "true\n" {
-		return "", errShallow
-	}
-	source := filepath.Join(filepath.Dir(program), released)
-	if err := os.Mkdir(source, 0o700); err != nil {
-		return "", err
-	}
-	const build = `git -C "$(git rev-parse --show-toplevel)" archive "$0" | tar x -C "$1" && cd "$1" &&
-		go build -trimpath -buildvcs=false -ldflags "-s -w" -o . ./cmd/abad ./examples/counter`
-	if out, err := exec.Command("sh", "-c", build, released, source).CombinedOutput(); err != nil {
-		return "", fmt.Errorf("build release %s: %w\n%s", released, err, out)
-	}
-	return filepath.Join(source, "abad"), nil
-})
+// releases begins with the one before this.
+var releases = []release{newRelease("34f4a9c", 1), newRelease("112e69c", 0)}
 
-var errShallow = errors.New("this clone has no history")
+var errNoCommit = errors.New("this clone does not have the commit")
 
-// mixed is a cluster that release 112e69c has made.
+func newRelease(commit string, rules bft.Rules) release {
+	return release{commit, rules, sync.OnceValues(func() (string, error) {
+		if err := exec.Command("git", "cat-file", "-e", commit+"^{commit}").Run(); err != nil {
+			return "", fmt.Errorf("%w: git: %w", errNoCommit, err)
+		}
+		source := filepath.Join(filepath.Dir(program), commit)
+		if err := os.Mkdir(source, 0o700); err != nil {
+			return "", err
+		}
+		// With -trimpath, Go would compile all dependencies again.
+		const build = `git -C "$(git rev-parse --show-toplevel)" archive "$0" | tar x -C "$1" && cd "$1" &&
+			go build -buildvcs=false -ldflags "-s -w" -o . ./cmd/abad ./examples/counter`
+		if out, err := exec.Command("sh", "-c", build, commit, source).CombinedOutput(); err != nil {
+			return "", fmt.Errorf("build: %w\n%s", err, out)
+		}
+		return filepath.Join(source, "abad"), nil
+	})}
+}
+
+// withReleases runs a test with each release.
+func withReleases(t *testing.T, test func(*testing.T, release)) {
+	t.Parallel()
+	for _, r := range releases {
+		t.Run(r.commit, func(t *testing.T) {
+			t.Parallel()
+			test(t, r)
+		})
+	}
+}
+
+// mixed is a cluster that an earlier release has made.
 type mixed struct {
 	*members
 	old string // program
 }
 
-func newMixed(t *testing.T) *mixed {
+func newMixed(t *testing.T, r release) *mixed {
 	t.Helper()
-	old := oldProgram(t)
+	old := oldProgram(t, r)
 	m := &mixed{&members{cluster: newClusterBy(t, old, 4)}, old}
 	for i := range m.nodes {
 		m.runs(i, m.old)
@@ -56,17 +78,17 @@ func newMixed(t *testing.T) *mixed {
 	return m
 }
 
-func oldProgram(t *testing.T) string {
+func oldProgram(t *testing.T, r release) string {
 	t.Helper()
 	if os.Getenv(huntEnv) == "" {
 		t.Skip("make hunt runs the previous release beside this one")
 	}
-	old, err := previous()
-	if errors.Is(err, errShallow) {
-		t.Skipf("RELEASE %s IS NOT TRIED: %v", released, err)
+	old, err := r.build()
+	if errors.Is(err, errNoCommit) && os.Getenv("CI") == "" {
+		t.Skipf("RELEASE %s IS NOT TRIED: %v", r.commit, err)
 	}
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("release %s: %v", r.commit, err)
 	}
 	return old
 }
@@ -117,9 +139,10 @@ func (l *load) oldClient(old string, node int) {
 
 // An old node among new ones, under load by old and new clients, while nodes are killed now and then.
 // It decides, agrees and attests with the others, and all have one log with every acknowledged value once.
-func TestOneOldNode(t *testing.T) {
-	t.Parallel()
-	m := newMixed(t)
+func TestOneOldNode(t *testing.T) { withReleases(t, oneOldNode) }
+
+func oneOldNode(t *testing.T, earlier release) {
+	m := newMixed(t, earlier)
 	for i := range 3 {
 		m.runs(i, program)
 	}
@@ -146,7 +169,7 @@ func TestOneOldNode(t *testing.T) {
 	m.inEra(2) // with the old rules
 	m.ready(m.all()...)
 	key := m.roster(3).Group.PublicKey().String()
-	for _, d := range m.nodes[:3] { // the old one cannot want that, and follows
+	for _, d := range m.nodes[:3] { // the old one follows; one of 112e69c cannot want that
 		command(t, "member", "renew", "--home", d.home, "--keep-key")
 	}
 	m.inEra(3)
@@ -158,8 +181,44 @@ func TestOneOldNode(t *testing.T) {
 	load.end()
 	m.submit(3, "the last one")
 	load.check(m.oneLog())
+	if earlier.rules >= 1 {
+		m.sealTogether()
+	}
 	m.noFaults()
 	t.Logf("%d kills, %d values acknowledged", kills, load.count())
+}
+
+// sealTogether checks that each program opens what the other one seals, and reads the text in its proofs.
+func (m *mixed) sealTogether() {
+	m.t.Helper()
+	key := filepath.Join(m.nodes[3].home, home.ClusterFile)
+	run := func(program, input string, args ...string) string {
+		m.t.Helper()
+		var errs bytes.Buffer
+		cmd := exec.Command(program, args...)
+		cmd.Stdin, cmd.Stderr = strings.NewReader(input), &errs
+		out, err := cmd.Output()
+		if err != nil {
+			m.t.Fatalf("%s: %v\n%s", cmd, err, errs.String())
+		}
+		return string(out)
+	}
+	type side struct{ program, url string }
+	old, now := side{m.old, m.nodes[3].url}, side{program, m.nodes[0].url}
+	for _, way := range [][2]side{{old, now}, {now, old}} {
+		from, to, id := way[0], way[1], ""
+		var at client.Position
+		text := "sealed at " + from.url
+		receipt := run(from.program, "", "submit", "--api", from.url, "--sealed", "--key", key, text)
+		if _, err := fmt.Sscan(receipt, &at.Block, &at.Index, &id); err != nil {
+			m.t.Fatalf("the receipt %q: %v", receipt, err)
+		}
+		m.oneLog() // so the other node has the block
+		proof := run(to.program, "", "proof", "--api", to.url, id)
+		if got := run(from.program, proof, "verify", "--key", key, "--proof", "-"); got != text {
+			m.t.Errorf("%q is opened as %q", text, got)
+		}
+	}
 }
 
 // together checks that the nodes decide, agree and attest something, whatever their programs.
@@ -195,10 +254,11 @@ func (m *mixed) together(name string) {
 }
 
 // Members found a cluster with programs of two releases.
-func TestFoundersOfTwoReleases(t *testing.T) {
-	t.Parallel()
+func TestFoundersOfTwoReleases(t *testing.T) { withReleases(t, foundersOfTwoReleases) }
+
+func foundersOfTwoReleases(t *testing.T, earlier release) {
 	dir, first, cards := t.TempDir(), nettest.FreePorts(t, 4), filepath.Join(t.TempDir(), "cards.txt")
-	m := &mixed{&members{cluster: clusterIn(t, dir, 4, first)}, oldProgram(t)}
+	m := &mixed{&members{cluster: clusterIn(t, dir, 4, first)}, oldProgram(t, earlier)}
 	programs, list := []string{m.old, program, m.old, program}, []byte(nil)
 	for i, d := range m.nodes {
 		card, err := exec.Command(programs[i], "card", "--home", d.home, "--address", fmt.Sprint("127.0.0.1:", first+i), "--api-port", fmt.Sprint(first+i)).Output()
@@ -212,8 +272,8 @@ func TestFoundersOfTwoReleases(t *testing.T) {
 	}
 	for i, d := range m.nodes {
 		args := []string{"found", "--home", d.home, cards}
-		if programs[i] == program {
-			args = append(args, "--rules", "0")
+		if programs[i] == program && earlier.rules < bft.NewestRules {
+			args = append(args, "--rules", fmt.Sprint(int(earlier.rules)))
 		}
 		if out, err := exec.Command(programs[i], args...).CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
@@ -231,9 +291,10 @@ func TestFoundersOfTwoReleases(t *testing.T) {
 
 // A release is rolled out under load, one node after the other, and the first one goes back once. Clients
 // need nothing but patience. Then a change of the key brings the new rules.
-func TestRollingUpgrade(t *testing.T) {
-	t.Parallel()
-	m := newMixed(t)
+func TestRollingUpgrade(t *testing.T) { withReleases(t, rollingUpgrade) }
+
+func rollingUpgrade(t *testing.T, earlier release) {
+	m := newMixed(t, earlier)
 	m.startAll()
 	m.ready(m.all()...)
 	load := m.load(1)
@@ -267,11 +328,12 @@ func TestRollingUpgrade(t *testing.T) {
 	t.Logf("%d values acknowledged", load.count())
 }
 
-// Hosts are upgraded one after the other, and then change their rules. All along they have one state, also after refused
-// commands, and serve the clients of both releases. At the end, one of them reads the whole log again.
-func TestRollingUpgradeOfHosts(t *testing.T) {
-	t.Parallel()
-	old := oldProgram(t)
+// Hosts are upgraded one after the other, and those of 112e69c then change their rules. All along they have one state, also
+// after refused commands, and serve the clients of both releases. At the end, one of them reads the whole log again.
+func TestRollingUpgradeOfHosts(t *testing.T) { withReleases(t, rollingUpgradeOfHosts) }
+
+func rollingUpgradeOfHosts(t *testing.T, earlier release) {
+	old := oldProgram(t, earlier)
 	c := newCluster(t, 4)
 	h, key, total := c.hosts(), filepath.Join(t.TempDir(), "user.key"), 0
 	use := func() {
@@ -293,20 +355,24 @@ func TestRollingUpgradeOfHosts(t *testing.T) {
 	h.startAll()
 	for i, d := range h.nodes {
 		use()
-		total += 2
-		h.does(program, i, key, `{"add": 1, "add": 2}`, total)
+		if earlier.rules == 0 {
+			total += 2
+			h.does(program, i, key, `{"add": 1, "add": 2}`, total)
+		}
 		h.stop(i)
 		d.host[0] = counterBeside(program)
 		h.start(i)
 	}
 	use()
-	from := h.last(3) + 16 // among the next commands
-	for i, d := range h.nodes {
-		h.stop(i)
-		d.host = append(d.host, "--rules-from", fmt.Sprint(from))
-		h.start(i)
+	if earlier.rules == 0 {
+		from := h.last(3) + 16 // among the next commands
+		for i, d := range h.nodes {
+			h.stop(i)
+			d.host = append(d.host, "--rules-from", fmt.Sprint(from))
+			h.start(i)
+		}
+		use()
 	}
-	use()
 	h.refuses(old, 0, key, `{"add": 1, "add": 2}`, "twice")
 	h.stop(0)
 	if err := os.RemoveAll(c.nodes[0].home + "-host"); err != nil {
