@@ -105,6 +105,7 @@ var apart = []room{
 	{"app/apptest", "probe bft coin seal api app"},
 	{"server/apitest", "bft batch coin ledger net api logstore node server net/nettest"},
 	{"browser", ""},
+	{"statetest", ""},
 	{"soak", ""},
 	{"sim", "codec bft batch coin rbc aba acs ledger decision replica coin/cointest"},
 	{"sim/exhaust", ""},
