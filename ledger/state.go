@@ -90,22 +90,29 @@ func (m *Machine) StateDigest() bft.Hash {
 		_       struct{} `cbor:",toarray"`
 		Number  uint64
 		Time    uint64
+		Age     uint64
+		Full    bool
+		Own     int
 		Batches []bft.Hash
 		Values  []batch.Name
 	}
 	var all struct {
 		_         struct{} `cbor:",toarray"`
 		Tip       bft.Hash
-		Horizon   uint64
+		Expired   Births
+		Lag       uint64
+		Carried   int
 		Epochs    []epoch
 		Forgotten [][]bft.Hash
 		Absences  []int
+		Partial   uint64
 		Suspects  []bft.IDSet
 	}
-	all.Tip, all.Horizon, all.Absences = m.hash, m.memory.horizon, m.suspects.absences
+	all.Tip, all.Expired, all.Lag, all.Carried = m.hash, m.ExpiredBirths(), m.memory.lag, m.memory.carried
+	all.Absences, all.Partial = m.suspects.absences, m.suspects.partial
 	for _, e := range m.memory.epochs {
 		all.Epochs = append(all.Epochs, epoch{
-			Number: e.epoch, Time: e.wall,
+			Number: e.epoch, Time: e.wall, Age: m.memory.age - e.age, Full: e.full, Own: e.own,
 			Batches: append([]bft.Hash{}, e.batches...), Values: append([]batch.Name{}, e.values...),
 		})
 	}
