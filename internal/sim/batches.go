@@ -190,7 +190,8 @@ func (w *world) value(n *node) batch.Name {
 	}
 	if !w.plan.takesEarly() {
 		born = min(born, w.clock(n)+ledger.MaxSkew)
-	} else if w.dice.oneIn(16) {
+	}
+	if w.plan.takesEarly() && w.dice.oneIn(16) || w.dice.oneIn(w.plan.fast) {
 		born += uint64(w.dice.below(12 * hour))
 	}
 	if w.dice.oneIn(8) || n.refuses(born) {

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"abad/bft"
@@ -119,6 +120,19 @@ func (p *plan) drawClocks(d *dice) {
 // takesEarly reports whether the log can cope with values that seem to be born after it takes them. It remembers
 // them until its time has come there. So there must not be too many, and that time must be right.
 func (p *plan) takesEarly() bool { return p.rules >= 1 && p.limits.Values == 0 && !p.ahead }
+
+// drawFastIDs lets ids from fast clocks meet a limit of values. Their names are carried on, and take up to half
+// of the memory from the others. Rules 1 cannot keep repeats out then, so these are runs without any. And a
+// batch must fit into the other half, as it does with the real limits.
+func (p *plan) drawFastIDs(d *dice) {
+	repeats := p.retry > 0 || slices.ContainsFunc(p.liars, func(names []string) bool { return slices.Contains(names, thief) })
+	if p.rules >= 1 && p.limits.Values >= 2*largestBatch && !repeats {
+		p.fast = pick(d, 0, 2, 4, 16)
+	}
+}
+
+// largestBatch is how many values a batch has at most, unless it waits for an epoch.
+const largestBatch = 4
 
 // setClocks makes the clocks right that are ahead.
 func (w *world) setClocks() {

@@ -201,6 +201,17 @@ func (n *node) restart() {
 		return
 	}
 	n.w.remark("node %d restarts with %d blocks and %d journal entries", n.id, n.disk.height(), len(n.disk.journal))
+	n.restore()
+	n.out.released = n.disk.certified
+	n.unsealSoon()
+	n.takePart()
+	for id := range n.peers {
+		n.w.connect(n.id, bft.ID(id))
+	}
+}
+
+// restore makes a replica from the disk, up to where it would resume.
+func (n *node) restore() {
 	n.newReplica()
 	n.restoreBlocks()
 	n.told, n.compared = 0, 0
@@ -211,12 +222,6 @@ func (n *node) restart() {
 	}
 	n.restoreQuestions()
 	n.replay()
-	n.out.released = n.disk.certified
-	n.unsealSoon()
-	n.takePart()
-	for id := range n.peers {
-		n.w.connect(n.id, bft.ID(id))
-	}
 }
 
 func (n *node) resume() {

@@ -18,7 +18,8 @@ const (
 	twoFaced   = "two-faced"
 	accomplice = "accomplice"
 	oldBatches = "old-batches" // if the log forgets soon
-	silent     = "silent"      // in long runs
+	thief      = "thief"
+	silent     = "silent" // in long runs
 )
 
 // behaviours, in the order in which the help shows them.
@@ -28,7 +29,7 @@ var behaviours = []behaviour{
 	{name: "equivocate", says: "sends one half of the nodes another header than the other half", change: equivocate},
 	{name: "few", says: "sends its header only to f+1 nodes", change: toFew},
 	{name: "withhold", says: "sends its batches only to f+1 nodes, even if others ask", begin: func(l *liar) { l.hides = true }},
-	{name: "thief", says: "submits others' values before they do, and other values under their ids", begin: func(l *liar) { l.steals = true }},
+	{name: thief, says: "submits others' values before they do, and other values under their ids", begin: func(l *liar) { l.steals = true }},
 	{name: "clock", says: "has a wrong clock, accepts values from the future, and ignores one node's headers", begin: beginClock, change: shun},
 	{name: oldBatches, says: "lists batches that are in the log already, even forgotten ones", change: relist},
 	{name: "phantom", says: "lists batches that do not exist", change: phantom},

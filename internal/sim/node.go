@@ -221,6 +221,9 @@ func (n *node) carryOut() {
 	for _, s := range out.Sign {
 		n.sign(s)
 	}
+	if out.Sync && n.w.synced != nil {
+		n.w.synced(n)
+	}
 	if last, _ := n.m.End(); last > 0 && n.disk.certified >= last && !n.leaving {
 		n.leaving = true
 		n.w.later(n, event{kind: evOver, ref: -1})

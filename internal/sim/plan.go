@@ -38,6 +38,7 @@ type plan struct {
 	rules     bft.Rules // of the first era
 	drifts    []drift
 	ahead     bool // some of them let clocks be ahead
+	fast      int  // one in so many ids is from a fast clock, although the log has a limit of values; 0: none
 	newborn   bool // nodes ask their peers at first whether they are new
 	confides  bool // whether one of them is an accomplice
 
@@ -135,6 +136,7 @@ func draw(o Options, d *dice) *plan {
 		p.drawJoiners(o)
 		p.lagging = p.changes.oneIn(3) // not more often: meanwhile all get the last block
 	}
+	p.drawFastIDs(newDice(o.Seed ^ 0xfa57))
 	return p
 }
 

@@ -60,7 +60,8 @@ type world struct {
 	stats    Stats
 	tracer   *tracer
 	meter    *meter
-	cores    cores // nil: work takes no time
+	synced   func(*node) // if set, it is called whenever all that a node knows is on its disk
+	cores    cores       // nil: work takes no time
 	broken   error
 }
 

@@ -56,6 +56,10 @@ var ledgerBugs = []Bug{
 		Patches: patch("ledger/journal.go", "		m.proposed(ep, h)\n", "		_ = h\n"),
 	},
 	{
+		Name: "restart-forgets-more", Says: "a restart counts carried names against the limit of values too early",
+		Patches: patch(memoryFile, "limit := m.limits.Values + m.again", "limit := m.limits.Values"),
+	},
+	{
 		Name: "uncovered-ignored", Says: "an epoch is opened only for a node's own batches",
 		Patches: patch(proposalFile, "		return !awaited.Has(b.author) &&", "		return b.author == m.cfg.Self && !awaited.Has(b.author) &&"), Seeds: 20000,
 	},
