@@ -25,7 +25,7 @@ BROWSER = ./internal/browser ./internal/page ./internal/sim/play/web ./examples/
 ## wait for other processes or for a browser, so there are twice as many test programs as processors.
 test:
 	@echo "This takes about 10 minutes on two cores. The first time it also builds everything, and installs Chromium."
-	@GO="$(GO)" .ci/browser -p $$((2 * $$(getconf _NPROCESSORS_ONLN))) ./...
+	@GO="$(GO)" scripts/browser -p $$((2 * $$(getconf _NPROCESSORS_ONLN))) ./...
 
 ## check: what a change has to pass, short of the race detector
 check: lint test
@@ -40,25 +40,25 @@ lint:
 	$(GO) tool staticcheck -tags browser $(BROWSER)
 	GOOS=js GOARCH=wasm $(GO) vet ./internal/sim/play/site
 	staticcheck=$$($(GO) tool -n staticcheck) && GOOS=js GOARCH=wasm "$$staticcheck" ./internal/sim/play/site
-	$(GO) -C .ci/tlog vet ./...
-	cd .ci/tlog && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
-	.ci/eslint/run
+	$(GO) -C tools/tlog vet ./...
+	cd tools/tlog && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
+	tools/eslint/run
 
 ## browser: only the tests of the pages
 browser:
-	@GO="$(GO)" .ci/browser $(BROWSER)
+	@GO="$(GO)" scripts/browser $(BROWSER)
 
 ## race: the tests of what has goroutines under the race detector (needs a C compiler)
 race:
-	$(GO) tool -modfile=.ci/tools/go.mod gotestsum --format pkgname -- -race -timeout 30m -skip '^($(ONE_BY_ONE))$$' $(CONCURRENT)
-	$(GO) tool -modfile=.ci/tools/go.mod gotestsum --format pkgname -- -race -timeout 30m -run '$(COMMANDS)' ./cmd/abad
+	$(GO) tool -modfile=tools/go.mod gotestsum --format pkgname -- -race -timeout 30m -skip '^($(ONE_BY_ONE))$$' $(CONCURRENT)
+	$(GO) tool -modfile=tools/go.mod gotestsum --format pkgname -- -race -timeout 30m -run '$(COMMANDS)' ./cmd/abad
 
 ## hunt: new seeds of the simulator, planted bugs, daemons that are killed, and fuzz targets, each
 ## of these for HUNTTIME seconds
 hunt:
 	$(GO) run ./cmd/abad sim --seed $(HUNTSEED) --for $(HUNTTIME)s
 	ABAD_HUNT=$(HUNTTIME)s ABAD_HUNT_SEED=$(HUNTSEED) $(GO) test -v -count=1 -timeout 6h ./internal/dkg ./internal/node ./internal/sim/exhaust ./internal/sim/mutants ./internal/sim/play ./internal/soak ./store
-	GO="$(GO)" .ci/fuzz $(HUNTTIME)
+	GO="$(GO)" scripts/fuzz $(HUNTTIME)
 
 ## bench: the table of docs/performance.md, about a minute of measuring
 bench: build
@@ -78,7 +78,7 @@ demo:
 ## release: archives for five systems, packages for Linux, checksums and a bill of materials (needs zip)
 release:
 	rm -rf dist
-	.ci/release dist
+	scripts/release dist
 
 ## deploy: checks the chart, the unit, the packages, and that a release is reproducible
 deploy:
@@ -86,16 +86,16 @@ deploy:
 
 ## module: gives the module another path, for a fork or to import it: make module TO=example.com/you/abad
 module:
-	@GO="$(GO)" .ci/module $(TO)
+	@GO="$(GO)" scripts/module $(TO)
 
 ## site: the page of abad sim play as static files, for any web server
 site:
 	rm -rf dist/site
-	GO="$(GO)" .ci/site dist/site
+	GO="$(GO)" scripts/site dist/site
 
 ## screenshots: the pictures in docs, from real clusters
 screenshots:
-	.ci/screenshots
+	scripts/screenshots
 
 build:
 	$(GO) build -o bin/abad ./cmd/abad

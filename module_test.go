@@ -19,7 +19,7 @@ func TestModuleCanBeRenamed(t *testing.T) {
 	if err := os.CopyFS(dir, os.DirFS(".")); err != nil {
 		t.Fatal(err)
 	}
-	rename := exec.Command(dir+"/.ci/module", path) // the script fails if an import does not exist
+	rename := exec.Command(dir+"/scripts/module", path) // the script fails if an import does not exist
 	if out, err := rename.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

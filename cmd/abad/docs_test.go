@@ -58,7 +58,7 @@ var pages = map[string]page{
 	},
 	"docs/transparency.md": {change: []string{
 		"go build -o bin/abad ./cmd/abad", `mkdir bin; ln -s "$(command -v abad)" bin`,
-		"go build -C .ci/tlog", `go build -C "$SOURCE/.ci/tlog"`,
+		"go build -C tools/tlog", `go build -C "$SOURCE/tools/tlog"`,
 		"~/tlog-tour", "tlog-tour",
 		"abad proof ", "eventually abad proof ", // on a busy machine, the value may take longer than a follower waits for it
 	}},

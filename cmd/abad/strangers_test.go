@@ -20,7 +20,7 @@ import (
 func TestStrangers(t *testing.T) {
 	t.Parallel()
 	bin := t.TempDir()
-	if out, err := exec.Command("go", "build", "-C", "../../.ci/tlog", "-o", bin, "./reader", "tool").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-C", "../../tools/tlog", "-o", bin, "./reader", "tool").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	scripts := scriptsIn("testdata/strangers")

@@ -1,4 +1,4 @@
-# The packages for Debian and Red Hat's systems, made by .ci/release in a directory with
+# The packages for Debian and Red Hat's systems, made by scripts/release in a directory with
 # everything that belongs to a release for Linux. They contain no file in /var/lib/abad,
 # so whoever removes or purges them keeps the log.
 name: abad

@@ -19,7 +19,7 @@ type violation struct {
 }
 
 // Accessible fails the test for each rule of WCAG 2.2 A and AA that axe-core finds broken, at each width, in light
-// and in dark. ABAD_AXE names axe.min.js, which .ci/browser gets; without it nothing is checked.
+// and in dark. ABAD_AXE names axe.min.js, which scripts/browser gets; without it nothing is checked.
 func (tab *Tab) Accessible(what string, widths ...int64) {
 	tab.t.Helper()
 	name := os.Getenv("ABAD_AXE")

@@ -54,7 +54,7 @@ func (s *stored) poker() {
 	s.must(json.Unmarshal(s.read("poker.json"), &dealt))
 	players := map[string]*app.Session{}
 	for i := range 3 {
-		p := app.NewSession(ed25519.NewKeyFromSeed(fmt.Appendf(nil, "%32d", i)), h.urls[0]) // as in .ci/golden
+		p := app.NewSession(ed25519.NewKeyFromSeed(fmt.Appendf(nil, "%32d", i)), h.urls[0]) // as in scripts/golden
 		players[p.User()] = p
 	}
 	var room pokerRoom

@@ -33,7 +33,7 @@ import (
 // What users stored with a release opens whole in every later one: the homes of a cluster, also of a node that
 // was killed and of one that has pruned its log, a backup, a follower, and the state of an application. It
 // says what it said, and goes on. So do sealed values, a kept key, a transparency log and a poker table, which
-// releases have since 34f4a9c. .ci/golden makes what is in testdata/releases. The store of fb49bce has to be
+// releases have since 34f4a9c. scripts/golden makes what is in testdata/releases. The store of fb49bce has to be
 // converted, which upgrade.txtar in cmd/abad does.
 func TestWhatReleasesStored(t *testing.T) {
 	archives, err := filepath.Glob("../../testdata/releases/*/homes.tar.zst")
@@ -67,7 +67,7 @@ func TestWhatReleasesStored(t *testing.T) {
 	}
 }
 
-// The ports of what .ci/golden runs, counted from that of node 0.
+// The ports of what scripts/golden runs, counted from that of node 0.
 const (
 	copyPort    = 4
 	counterPort = 5
@@ -106,7 +106,7 @@ func (s *stored) must(err error) {
 // unpack unpacks the homes, and gives them other ports.
 func (s *stored) unpack(archive string) {
 	s.t.Helper()
-	const first = 27400 // as in .ci/golden
+	const first = 27400 // as in scripts/golden
 	var ports []string
 	for i := range storedPorts {
 		ports = append(ports, fmt.Sprint("127.0.0.1:", first+i), fmt.Sprint("127.0.0.1:", s.first+i))

@@ -190,7 +190,7 @@ func TestEveryLevel(t *testing.T) {
 func TestSite(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	if out, err := exec.Command("../../../../.ci/site", filepath.Join(dir, "a talk")).CombinedOutput(); err != nil {
+	if out, err := exec.Command("../../../../scripts/site", filepath.Join(dir, "a talk")).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
