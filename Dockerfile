@@ -1,5 +1,7 @@
 # One static file and nothing else. docker build -t abad .
 FROM golang:1.26 AS build
+# The image may be older than the toolchain that go.mod names.
+ENV GOTOOLCHAIN=auto
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
