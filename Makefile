@@ -1,13 +1,26 @@
-# make test is what the README promises and what .ci/run calls. It needs Go, bash, curl and Python 3, and
-# Chromium for the page, which it installs where it may.
+# make test is what the README promises. CONTRIBUTING.md says what the other checks need, and .ci/run calls all of them.
 
 GO       ?= go
 HUNTTIME ?= 600
 HUNTSEED ?= $(shell date +%s)000000
 
+# What is too long for each commit takes turns. A commit always gets the same one.
+ifndef ABAD_TURN
+export ABAD_TURN := $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
+endif
+
+# The Go of releases, also where the go command is told to keep to the installed one.
+TOOLCHAIN = GOTOOLCHAIN=$(shell sed -n 's/^toolchain //p' go.mod)
+
+# The advisories that make check knows, so that a commit passes or fails for good. make audit takes the newest.
+ADVISORIES = v0.0.0-20261105234957-e22db6528018
+
+# Many tests wait for other processes, so there are more test programs than processors. make lint has run vet.
+TESTFLAGS = -count=1 -vet=off -timeout 1h -p $(shell echo $$((1 + $$(getconf _NPROCESSORS_ONLN))))
+
 # What has goroutines. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
-CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/logsync ./internal/keygen ./internal/member ./internal/lab ./internal/metrics ./net/... ./internal/node ./internal/server ./internal/survey ./internal/tiles ./internal/top ./internal/transparency ./store
+CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/keygen ./internal/lab ./internal/logsync ./internal/member ./internal/metrics ./internal/node ./internal/pace ./internal/server ./internal/survey ./internal/tiles ./internal/top ./internal/transparency ./internal/unseal ./net ./store
 
 # The longest tests of these packages. They build other programs, or open many stores or start many nodes, one
 # after another, and shorter tests do the same things at once.
@@ -16,48 +29,63 @@ ONE_BY_ONE = TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|Te
 # The commands that have goroutines of their own.
 COMMANDS = ^Test(Bench|BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|MembersComeAndGo|RealGenerals|SignalsToANode)$$|^TestScripts$$/^single$$
 
+# What searches, or takes turns.
+HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed|Share|Turn)\b' .)))
+
 # What is tested in a browser.
-BROWSER = ./internal/browser ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck
+BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck
 
-.PHONY: attack bench bench-full browser build check demo deploy hunt lint module race release screenshots site test
+.PHONY: advisories attack audit bench bench-full benchmarks browser build check demo deploy hunt lint module race release screenshots site test test-slow
 
-## test: every test, with the pages in Chromium, which is installed where that is possible. Most tests
-## wait for other processes or for a browser, so there are twice as many test programs as processors.
+## test: the quick tests of every package, the README and the quickstart. It installs nothing.
 test:
-	@echo "This takes about 10 minutes on two cores. The first time it also builds everything, and installs Chromium."
-	@GO="$(GO)" scripts/browser -p $$((2 * $$(getconf _NPROCESSORS_ONLN))) ./...
+	$(GO) test $(TESTFLAGS) ./...
 
-## check: what a change has to pass, short of the race detector
+## test-slow: all other tests, with the pages in Chromium
+test-slow:
+	scripts/tests slow | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS)
+
+## benchmarks: runs each benchmark once, to see that it works
+benchmarks:
+	scripts/tests benchmark | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS) -benchtime 1x
+
+## check: what every change has to pass before anything slower is tried
 check: lint test
 
 ## lint: gofmt, go vet, staticcheck, eslint
 lint:
 	@unformatted=$$(gofmt -l .); if [ -n "$$unformatted" ]; then \
 		echo "gofmt -w these:"; echo "$$unformatted"; exit 1; fi
-	$(GO) vet ./...
-	$(GO) tool staticcheck ./...
-	$(GO) vet -tags browser $(BROWSER)
-	$(GO) tool staticcheck -tags browser $(BROWSER)
+	$(GO) vet -tags browser ./...
+	$(GO) tool staticcheck -tags browser ./...
 	GOOS=js GOARCH=wasm $(GO) vet ./internal/sim/play/site
 	staticcheck=$$($(GO) tool -n staticcheck) && GOOS=js GOARCH=wasm "$$staticcheck" ./internal/sim/play/site
 	$(GO) -C tools/tlog vet ./...
 	cd tools/tlog && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
 	tools/eslint/run
 
+## advisories: fails if the code can reach a vulnerability of the pinned database
+advisories:
+	$(TOOLCHAIN) GO="$(GO)" scripts/audit $(ADVISORIES)
+
+## audit: the same with the newest database
+audit:
+	$(TOOLCHAIN) GO="$(GO)" scripts/audit latest
+
 ## browser: only the tests of the pages
 browser:
-	@GO="$(GO)" scripts/browser $(BROWSER)
+	scripts/browser $(GO) test -tags browser $(TESTFLAGS) $(BROWSER)
 
 ## race: the tests of what has goroutines under the race detector (needs a C compiler)
 race:
-	$(GO) tool -modfile=tools/go.mod gotestsum --format pkgname -- -race -timeout 30m -skip '^($(ONE_BY_ONE))$$' $(CONCURRENT)
-	$(GO) tool -modfile=tools/go.mod gotestsum --format pkgname -- -race -timeout 30m -run '$(COMMANDS)' ./cmd/abad
+	scripts/tests all $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests -race $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
+	CGO_ENABLED=1 $(GO) test -race $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
 
-## hunt: new seeds of the simulator, planted bugs, daemons that are killed, and fuzz targets, each
-## of these for HUNTTIME seconds
+## hunt: new seeds of the simulator, daemons that are killed, and fuzz targets, each of these for
+## HUNTTIME seconds, and all that takes turns in test-slow, like the planted bugs
 hunt:
 	$(GO) run ./cmd/abad sim --seed $(HUNTSEED) --for $(HUNTTIME)s
-	ABAD_HUNT=$(HUNTTIME)s ABAD_HUNT_SEED=$(HUNTSEED) $(GO) test -v -count=1 -timeout 6h ./internal/dkg ./internal/node ./internal/sim/exhaust ./internal/sim/mutants ./internal/sim/play ./internal/soak ./store
+	scripts/tests all $(HUNTED) | ABAD_HUNT=$(HUNTTIME)s ABAD_HUNT_SEED=$(HUNTSEED) GO="$(GO)" scripts/run-tests -v $(TESTFLAGS) -timeout 12h
 	GO="$(GO)" scripts/fuzz $(HUNTTIME)
 
 ## bench: the table of docs/performance.md, about a minute of measuring
@@ -78,7 +106,7 @@ demo:
 ## release: archives for five systems, packages for Linux, checksums and a bill of materials (needs zip)
 release:
 	rm -rf dist
-	scripts/release dist
+	$(TOOLCHAIN) scripts/release dist
 
 ## deploy: checks the chart, the unit, the packages, and that a release is reproducible
 deploy:

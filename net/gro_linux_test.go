@@ -11,6 +11,8 @@ import (
 
 	"golang.org/x/net/ipv4"
 	"golang.org/x/sys/unix"
+
+	"abad/internal/tier"
 )
 
 func udpSocket(t testing.TB) *net.UDPConn {
@@ -50,7 +52,7 @@ func burstsOf(t testing.TB, c *net.UDPConn) *burstConn {
 	t.Helper()
 	b, ok := inBursts(c).(*burstConn)
 	if !ok {
-		t.Skip("this system has no UDP_GRO")
+		tier.Lacks(t, "UDP_GRO")
 	}
 	b.SetReadDeadline(time.Now().Add(patience))
 	return b

@@ -175,12 +175,9 @@ func TestAFlippedByte(t *testing.T) {
 	}
 }
 
-// places returns some offsets within a file, and more of them with make hunt.
+// places returns some offsets within a file.
 func places(size int) (list []int) {
-	most := 5
-	if os.Getenv("ABAD_HUNT") != "" {
-		most = 14
-	}
+	const most = 14
 	for i := range min(most, size) {
 		list = append(list, i*size/min(most, size))
 	}

@@ -12,6 +12,7 @@ import (
 	"unsafe"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // batchFiles returns the files with batches.
@@ -87,7 +88,7 @@ func TestWritesOfBatches(t *testing.T) {
 		s := open(t, dir, Options{})
 		putBatch(t, s, 1, LargeBatch+1)
 		if !s.files.direct {
-			t.Skip("this file system has no direct writes")
+			tier.Lacks(t, "a file system with direct writes")
 		}
 		s.files.end += c.shift
 		d, data := payload(2, c.size)

@@ -7,10 +7,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"abad/internal/freeport"
+	"abad/internal/tier"
 )
 
 // page says how the commands of a page are run. A page that needs nothing has no entry in pages.
@@ -130,7 +132,8 @@ var elsewhere = map[string]string{
 	"go mod tidy":            "TestOtherModulesCanUseIt",
 	"go test":                "make test",
 	"make test":              ".ci/run",
-	"make hunt":              ".ci/run",
+	"make test-slow":         ".ci/run",
+	"make hunt":              ".ci/hunt, for a moment",
 	"make site":              "TestSite in internal/sim/play/web",
 	"make bench":             "a person, since it measures the machine; TestBench measures for a moment",
 	"make bench-full":        "the same",
@@ -142,10 +145,21 @@ var elsewhere = map[string]string{
 	"abad status --api https://node0.example.org:7500": "a second machine; testdata/script/token.txtar does it on one",
 }
 
-// Every command in README.md and docs does what its page says. The commands of a page run in one
-// shell, in their order.
+// firstPages are those with which a newcomer begins.
+var firstPages = []string{"README.md", "docs/quickstart.md"}
+
+func TestFirstPages(t *testing.T) { testPages(t, true, "bash", "curl") }
+
 func TestDocs(t *testing.T) {
-	for _, tool := range []string{"bash", "curl", "python3"} {
+	tier.Slow(t)
+	testPages(t, false, "bash", "curl", "python3")
+}
+
+// testPages sees that every command in the first pages, or in all others, does what its page says. The commands of a
+// page run in one shell, in their order.
+func testPages(t *testing.T, first bool, tools ...string) {
+	t.Parallel()
+	for _, tool := range tools {
 		if _, err := exec.LookPath(tool); err != nil {
 			t.Fatalf("the docs cannot be tested without %s: %v", tool, err)
 		}
@@ -164,7 +178,7 @@ func TestDocs(t *testing.T) {
 				steps = append(steps, s)
 			}
 		}
-		if len(steps) > 0 {
+		if len(steps) > 0 && slices.Contains(firstPages, name) == first {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				runPage(t, pages[name], steps, shown)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"abad/internal/freeport"
+	"abad/internal/tier"
 )
 
 // TestFoundingPage runs the commands of docs/founding.md for four members on this machine.
@@ -23,8 +24,7 @@ func TestFoundingPage(t *testing.T) {
 	}
 	shell, err := exec.LookPath("bash")
 	if err != nil {
-		t.Log("there is no bash here to run them with")
-		return
+		tier.Lacks(t, "bash")
 	}
 	p := reserve(t, 4)
 	script := "set -e -m\ntrap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT\n"

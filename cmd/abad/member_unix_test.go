@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"abad/internal/freeport"
+	"abad/internal/tier"
 )
 
 // memberScript replaces a dead node, adds one, removes one and gives one a new key, while a client submits
@@ -92,8 +93,7 @@ test $(wc -l < log) = $(($(wc -l < receipts) + 1))
 func TestMembersComeAndGo(t *testing.T) {
 	shell, err := exec.LookPath("bash")
 	if err != nil {
-		t.Log("there is no bash here to run it with")
-		return
+		tier.Lacks(t, "bash")
 	}
 	p := reserve(t, 6)
 	cmd := exec.CommandContext(t.Context(), shell, "-c", memberScript)

@@ -13,12 +13,13 @@ import (
 
 	"abad/internal/home"
 	"abad/internal/lab"
+	"abad/internal/tier"
 )
 
 // If root writes into the home of another user, that user still owns all files.
 func TestRootLeavesAHomeToItsOwner(t *testing.T) {
 	if os.Geteuid() != 0 {
-		t.Skip("only root can do this")
+		tier.Lacks(t, "root")
 	}
 	const user = 54321
 	dir := t.TempDir()

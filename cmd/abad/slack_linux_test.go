@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"abad/internal/tier"
 )
 
 // All threads of a node have timerSlack, unless the process was started with a slack
@@ -54,7 +56,7 @@ func TestTimersOfNodes(t *testing.T) {
 	for _, pid := range children {
 		slack, err := os.ReadFile(fmt.Sprintf("/proc/%d/timerslack_ns", pid))
 		if errors.Is(err, fs.ErrPermission) {
-			t.Skip(err) // reading the slack of another process needs CAP_SYS_NICE
+			tier.Lacks(t, "CAP_SYS_NICE, to read the slack of another process")
 		}
 		if want := fmt.Sprintln(timerSlack.Nanoseconds()); err != nil || string(slack) != want {
 			t.Errorf("process %d has a slack of %q ns, %v, want %q", pid, slack, err, want)

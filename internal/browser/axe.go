@@ -7,6 +7,8 @@ import (
 	"os"
 
 	"github.com/chromedp/chromedp"
+
+	"abad/internal/tier"
 )
 
 // violation is a rule of axe-core that the page breaks, and where.
@@ -19,13 +21,12 @@ type violation struct {
 }
 
 // Accessible fails the test for each rule of WCAG 2.2 A and AA that axe-core finds broken, at each width, in light
-// and in dark. ABAD_AXE names axe.min.js, which scripts/browser gets; without it nothing is checked.
+// and in dark. ABAD_AXE names axe.min.js, which scripts/browser gets.
 func (tab *Tab) Accessible(what string, widths ...int64) {
 	tab.t.Helper()
 	name := os.Getenv("ABAD_AXE")
 	if name == "" {
-		tab.t.Log("axe-core is not here: the rules of WCAG were not checked")
-		return
+		tier.Lacks(tab.t, "axe-core, in ABAD_AXE")
 	}
 	if tab.Eval("typeof axe") == "undefined" {
 		axe, err := os.ReadFile(name)

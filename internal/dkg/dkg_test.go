@@ -5,9 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
@@ -19,6 +17,7 @@ import (
 	"abad/bft/bfttest"
 	"abad/coin"
 	"abad/coin/cointest"
+	"abad/internal/tier"
 	"abad/rbc"
 )
 
@@ -269,19 +268,7 @@ func watch(net *network, members []*member) func() error {
 // All correct members get the same key, and each gets its row, whatever up to f others do. With
 // ABAD_HUNT it tries new seeds for that long, or those from ABAD_HUNT_SEED on.
 func TestFoundings(t *testing.T) {
-	first, runs, end := uint64(0), uint64(300), time.Time{}
-	if hunt := os.Getenv("ABAD_HUNT"); hunt != "" {
-		d, err := time.ParseDuration(hunt)
-		if err != nil {
-			t.Fatal(err)
-		}
-		first, end = uint64(time.Now().UnixNano()), time.Now().Add(d)
-		if seed := os.Getenv("ABAD_HUNT_SEED"); seed != "" {
-			if first, err = strconv.ParseUint(seed, 10, 64); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
+	first, runs, end := tier.Seed(t, 0), uint64(300), time.Now().Add(tier.Hunt(t))
 	seed := first
 	for ; seed-first < runs || time.Now().Before(end); seed++ {
 		if err := found(seed, false); err != nil {

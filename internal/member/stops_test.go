@@ -19,6 +19,7 @@ import (
 	"abad/internal/freeport"
 	"abad/internal/home"
 	"abad/internal/node"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
@@ -178,19 +179,19 @@ func reopen(t *testing.T, homes []string) (era uint64) {
 }
 
 func TestStopAtEveryMoment(t *testing.T) {
+	tier.Slow(t)
 	for name, next := range map[string]func(*testing.T, []string) uint64{"change": renew, "keep the key": reshare, "reopen": reopen} {
 		for _, c := range []struct{ nodes, doomed, step int }{{1, 1, 1}, {3, 3, 17}, {4, 1, 19}} {
 			t.Run(fmt.Sprintf("%s/%d of %d", name, c.doomed, c.nodes), func(t *testing.T) {
 				t.Parallel()
-				if os.Getenv("ABAD_HUNT") != "" {
-					c.step = 1
-				} else if name == "keep the key" { // most of its moments are those of any change
+				if name == "keep the key" { // most of its moments are those of any change
 					c.step = 3*c.step + 2
 				}
 				homes := smallCluster(t, c.nodes)
 				doomed := []int{0, 1, 2, 3}[:c.doomed]
-				moment := 1
-				for ; stopAt(t, homes, next(t, homes), moment, doomed...); moment += c.step {
+				share, step := tier.Turn(t, c.step)
+				moment := 1 + share
+				for ; stopAt(t, homes, next(t, homes), moment, doomed...); moment += step {
 				}
 				t.Logf("%d moments", moment)
 			})
@@ -199,12 +200,10 @@ func TestStopAtEveryMoment(t *testing.T) {
 }
 
 func TestStopAtEveryMomentOfAFounding(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
-	step := 11
-	if os.Getenv("ABAD_HUNT") != "" {
-		step = 1
-	}
-	for moment := 1; ; moment += step {
+	share, step := tier.Turn(t, 11)
+	for moment := 1 + share; ; moment += step {
 		first, err := freeport.Reserve(2)
 		if err != nil {
 			t.Fatal(err)

@@ -2,27 +2,24 @@ package metrics_test
 
 import (
 	"io"
-	"os"
 	"os/exec"
 	"testing"
+
+	"abad/internal/tier"
 )
 
-// promtool runs Prometheus's tool if it is installed. Debian has it in the package
-// prometheus. If ABAD_PROMTOOL_REQUIRED is set, as in CI, the test fails without the
-// tool.
+// promtool runs Prometheus's tool. It does so in a subtest, so that the rest of a test runs without the tool too.
 func promtool(t *testing.T, stdin io.Reader, args ...string) {
 	t.Helper()
-	path, err := exec.LookPath("promtool")
-	if err != nil && os.Getenv("ABAD_PROMTOOL_REQUIRED") == "" {
-		t.Logf("no promtool here, so nobody ran it with %q", args)
-		return
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	tool := exec.CommandContext(t.Context(), path, args...)
-	tool.Stdin = stdin
-	if out, err := tool.CombinedOutput(); err != nil {
-		t.Errorf("promtool %q: %v\n%s", args, err, out)
-	}
+	t.Run("promtool", func(t *testing.T) {
+		path, err := exec.LookPath("promtool")
+		if err != nil {
+			tier.Lacks(t, "promtool, which Debian has in the package prometheus")
+		}
+		tool := exec.CommandContext(t.Context(), path, args...)
+		tool.Stdin = stdin
+		if out, err := tool.CombinedOutput(); err != nil {
+			t.Errorf("promtool %q: %v\n%s", args, err, out)
+		}
+	})
 }

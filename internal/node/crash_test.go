@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -12,36 +11,23 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/tier"
 	"abad/store"
 )
 
-// hunting is set by make hunt. It makes the bounded tests of this package exhaustive.
-var hunting = os.Getenv("ABAD_HUNT") != ""
-
 var errTorn = errors.New("the disk is gone")
-
-// crashes lists the writes, counted from the start, at which a node fails: each of the first few,
-// which cover start and replay, and only some of the later ones unless hunting.
-func crashes() []int {
-	var all []int
-	for k := 1; k <= 60; k++ {
-		if hunting || k <= 12 || k%12 == 0 {
-			all = append(all, k)
-		}
-	}
-	return all
-}
 
 // A node fails at its first write, restarts, fails at its second write, and so on. It must always
 // start again, never contradict what it said before, lose no value, and have the same log as the
 // others. Each start continues from the previous crash, so one epoch can see two crashes.
 func TestCrashAtEveryWrite(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	for i := range 3 {
 		c.start(i)
 	}
 	load := c.load(0, 1)
-	for _, k := range crashes() {
+	for k := 1; k <= 60; k++ {
 		if err := c.liveUntilWrite(3, k); !errors.Is(err, store.ErrFailed) || !errors.Is(err, errTorn) {
 			c.tell(0, 1, 2)
 			t.Fatalf("at write %d: %v, want a store that has failed", k, err)

@@ -16,6 +16,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/replica"
+	"abad/internal/tier"
 	"abad/ledger"
 	"abad/store"
 )
@@ -298,10 +299,8 @@ func (c *cluster) killAll() {
 // However many nodes lose their stores or go back to old backups, the log continues with every
 // block that some node still has. Up to f nodes recover by themselves, more need a new era.
 func TestStoresLost(t *testing.T) {
+	tier.Slow(t)
 	cases := []struct{ nodes, lost int }{{1, 1}, {4, 1}, {4, 2}, {4, 4}, {7, 2}, {7, 1}, {7, 3}, {7, 7}}
-	if !hunting {
-		cases = cases[:5]
-	}
 	for _, s := range cases {
 		t.Run(fmt.Sprintf("%d of %d", s.lost, s.nodes), func(t *testing.T) { testStoresLost(t, s.nodes, s.lost) })
 	}

@@ -10,7 +10,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -20,11 +19,9 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
+	"abad/internal/tier"
 	"abad/net/nettest"
 )
-
-// huntEnv sets how long the loops last, for instance "10m". Normal test runs do not set it.
-const huntEnv = "ABAD_HUNT"
 
 // programEnv is the path of the daemon, for test processes that a test starts.
 const programEnv = "ABAD_SOAK_PROGRAM"
@@ -72,29 +69,11 @@ var lookAtSources = sync.OnceValue(func() error {
 
 // length returns how long a loop lasts.
 func length(t *testing.T, usual time.Duration) time.Duration {
-	text := os.Getenv(huntEnv)
-	if text == "" {
-		return usual
-	}
-	d, err := time.ParseDuration(text)
-	if err != nil {
-		t.Fatalf("%s: %v", huntEnv, err)
-	}
-	return d
+	return cmp.Or(tier.Hunt(t), usual)
 }
 
-// seed returns the seed for a test's choices: always the same, but a new one in a hunt, or that of ABAD_HUNT_SEED.
-func seed(t *testing.T) uint64 {
-	if os.Getenv(huntEnv) == "" {
-		return 1
-	}
-	n, err := strconv.ParseUint(cmp.Or(os.Getenv(huntEnv+"_SEED"), fmt.Sprint(time.Now().UnixNano())), 10, 64)
-	if err != nil {
-		t.Fatalf("%s_SEED: %v", huntEnv, err)
-	}
-	t.Logf("seed %d", n)
-	return n
-}
+// seed returns the seed for a test's choices.
+func seed(t *testing.T) uint64 { return tier.Seed(t, 1) }
 
 // cluster is a set of daemons on this machine.
 type cluster struct {

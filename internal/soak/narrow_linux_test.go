@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"abad/internal/tier"
 )
 
 // The path MTU between real nodes drops to the minimum while links are up, as when a VPN starts.
@@ -67,7 +69,7 @@ func inOwnNetwork(t *testing.T) {
 	out, err := cmd.CombinedOutput()
 	var failed *exec.ExitError
 	if err != nil && !errors.As(err, &failed) {
-		t.Skipf("no network of its own: %v", err)
+		tier.Lacks(t, fmt.Sprintf("a network of its own (%v)", err))
 	}
 	if err != nil {
 		t.Errorf("%v\n%s", err, out)

@@ -1,7 +1,6 @@
 package exhaust
 
 import (
-	"flag"
 	"fmt"
 	"testing"
 
@@ -39,13 +38,8 @@ type abaEvent struct {
 	msg  aba.Msg
 }
 
-// shares is the number of shares from other correct nodes that can arrive. With its own
-// share, a node needs one to learn the coin. If none can arrive, the game ends at the
-// coin.
-var shares = flag.Int("shares", 0, "shares of other nodes that can arrive, 0 to 2; with 2, every node is explored by itself")
-
 // abaEvents returns the events that can happen at node self in the round.
-func abaEvents(self int, signers []coin.Signer) (events []abaEvent) {
+func abaEvents(self, shares int, signers []coin.Signer) (events []abaEvent) {
 	for p := range 4 {
 		add := func(letter int, msg aba.Msg) {
 			msg.Round = abaRound
@@ -67,7 +61,7 @@ func abaEvents(self int, signers []coin.Signer) (events []abaEvent) {
 			add(abaConf+i, aba.Msg{Kind: aba.Conf, Values: set})
 		}
 	}
-	for i := range *shares {
+	for i := range shares {
 		p := (self + 1 + i) % abaLiar
 		msg := aba.Msg{Kind: aba.Share, Round: abaRound, Share: signers[p].Sign(flp.CoinName(4, abaSeed, abaRound))}
 		events = append(events, abaEvent{Event{Name: fmt.Sprintf("SHARE of %d", p), From: p, Letter: abaShare}, bft.ID(p), msg})
@@ -78,7 +72,7 @@ func abaEvents(self int, signers []coin.Signer) (events []abaEvent) {
 // abaQuotients explores the three correct nodes. Nodes 0 and 1 have the same estimate.
 // A machine does not know its own id and only counts other ids, so both nodes can do
 // the same, with the same events in the same places of their lists.
-func abaQuotients(t *testing.T, kind flp.Coin) (nodes []*Quotient) {
+func abaQuotients(t *testing.T, kind flp.Coin, shares int) (nodes []*Quotient) {
 	t.Helper()
 	machines, estimates, err := flp.Standoff(flp.Config{Nodes: 4, Liars: 1, Coin: kind, Seed: abaSeed}, abaRound)
 	if err != nil {
@@ -87,13 +81,13 @@ func abaQuotients(t *testing.T, kind flp.Coin) (nodes []*Quotient) {
 	signers := cointest.Signers(4, 2, abaSeed)
 	coin := abaCoin(signers)
 	for self, m := range machines {
-		if kind == flp.Common && *shares < 2 && self > 0 && estimates[self] == estimates[self-1] {
+		if kind == flp.Common && shares < 2 && self > 0 && estimates[self] == estimates[self-1] {
 			twin := *nodes[self-1]
-			twin.Events = abaNames(abaEvents(self, signers))
+			twin.Events = abaNames(abaEvents(self, shares, signers))
 			nodes = append(nodes, &twin)
 			continue
 		}
-		events := abaEvents(self, signers)
+		events := abaEvents(self, shares, signers)
 		node := Node[aba.Machine]{
 			Start: m, Said: 1 << abaBVal,
 			OneOf: OneOf{3 << abaAux, 7 << abaConf, 15 << abaOn, 3 << abaDecide},

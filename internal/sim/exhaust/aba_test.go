@@ -1,9 +1,11 @@
 package exhaust
 
 import (
+	"fmt"
 	"testing"
 
 	"abad/internal/sim/flp"
+	"abad/internal/tier"
 )
 
 // One random round, in every order of deliveries and with every lie.
@@ -16,20 +18,28 @@ import (
 // Progress: when everything is delivered, every node has sent its share. If it has the
 // coin, it has decided or gone on.
 func TestRandomRound(t *testing.T) {
-	hunting(t)
+	tier.Slow(t)
+	for _, shares := range tier.Share(t, []int{0, 1, 2}, 3) {
+		t.Run(fmt.Sprint(shares, " shares"), func(t *testing.T) { testRandomRound(t, shares) })
+	}
+}
+
+// shares is the number of shares from other correct nodes that can arrive. With its own share, a
+// node needs one to learn the coin. If none can arrive, the game ends at the coin.
+func testRandomRound(t *testing.T, shares int) {
 	first := Said(0)
-	found := search(t, abaQuotients(t, flp.Common), func(s State) string {
+	found := search(t, abaQuotients(t, flp.Common, shares), func(s State) string {
 		first = s.Future // search visits the first state last
 		if bad := abaBad(s); bad != "" {
 			return bad
 		}
-		return abaStuck(s)
+		return abaStuck(s, shares)
 	})
 	// Both outcomes must exist. Otherwise binding would mean nothing.
 	if first>>abaOn&3 != 3 {
 		t.Errorf("of V = {0} and V = {1}, only %b is ever reached", first>>abaOn&3)
 	}
-	if *shares > 0 && (first>>abaToss&3 == 0 || first>>abaDecide == 0) {
+	if shares > 0 && (first>>abaToss&3 == 0 || first>>abaDecide == 0) {
 		t.Errorf("nobody tosses or nobody decides: %b", first)
 	}
 	if found.Quiet == 0 {
@@ -40,8 +50,8 @@ func TestRandomRound(t *testing.T) {
 // The same round where every node tosses for itself: whatever happens, nobody decides, and
 // everybody goes on.
 func TestTossedRound(t *testing.T) {
-	hunting(t)
-	found := search(t, abaQuotients(t, flp.Local), func(s State) string {
+	tier.Slow(t)
+	found := search(t, abaQuotients(t, flp.Local, 0), func(s State) string {
 		if s.Any()>>abaDecide != 0 {
 			return "a node decides by its own toss"
 		}
@@ -73,12 +83,12 @@ func abaBad(s State) string {
 	return ""
 }
 
-func abaStuck(s State) string {
+func abaStuck(s State, shares int) string {
 	for _, said := range s.Said {
 		if s.Quiet && said>>abaShare&1 == 0 {
 			return "all is delivered, and a node has not asked for the coin"
 		}
-		if s.Quiet && *shares > 0 && said>>abaOn == 0 {
+		if s.Quiet && shares > 0 && said>>abaOn == 0 {
 			return "all is delivered, and a node has neither gone on nor decided"
 		}
 	}

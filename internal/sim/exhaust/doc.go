@@ -30,6 +30,5 @@
 //	random round, own and one more share  302976    22632     5872  25 s
 //	random round, all correct shares      610112    36650     8877  90 s
 //
-// The usual tests search broadcasts, and make hunt the random round up to the coin, too. To run
-// the last search: ABAD_HUNT=1s go test -run RandomRound ./internal/sim/exhaust -args -shares=2.
+// make test searches broadcasts. The three searches of the random round take turns in make test-slow.
 package exhaust

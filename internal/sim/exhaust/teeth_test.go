@@ -7,12 +7,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // Each case removes one defence from the code, and the search must find the violation.
 // The go command's overlay does this without changing a file of the module.
 func TestSearchFindsWhatADefenceKeepsOut(t *testing.T) {
-	hunting(t)
+	tier.Slow(t)
 	type taken struct {
 		name, file, old, new string
 		test                 string
@@ -41,21 +43,13 @@ func TestSearchFindsWhatADefenceKeepsOut(t *testing.T) {
 			"TestRandomRound", "both V = {0} and V = {1} can still come",
 		},
 	}
-	for _, c := range list {
+	for _, c := range tier.Share(t, list, len(list)) {
 		t.Run(c.name, func(t *testing.T) {
 			out := runWith(t, c.file, c.old, c.new, c.test)
 			if !strings.Contains(out, violation) || !strings.Contains(out, c.found) {
 				t.Fatalf("found something else, or nothing:\n%s", out)
 			}
 		})
-	}
-}
-
-// hunting skips what takes too long for the usual tests.
-func hunting(t *testing.T) {
-	t.Helper()
-	if os.Getenv("ABAD_HUNT") == "" {
-		t.Skip("make hunt does this")
 	}
 }
 
@@ -87,8 +81,9 @@ func runWith(t *testing.T, file, old, changed, test string) string {
 		t.Fatal(err)
 	}
 	// The child ends by itself or with this test, and never later than its own limit.
-	cmd := exec.CommandContext(t.Context(), "go", "test", "-overlay", overlayFile, "-count=1", "-timeout=5m",
+	cmd := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlayFile, "-count=1", "-timeout=5m",
 		"-run=^"+test+"$", ".")
+	cmd.Env = append(os.Environ(), "ABAD_HUNT=", "ABAD_TURN=") // the smallest search
 	out, err := cmd.CombinedOutput()
 	if err == nil {
 		t.Fatalf("the test passes without the defence:\n%s", out)

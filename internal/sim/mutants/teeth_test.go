@@ -3,14 +3,13 @@ package mutants
 import (
 	"flag"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"abad/internal/sim/mutants/found"
+	"abad/internal/tier"
 )
 
 var (
@@ -18,41 +17,46 @@ var (
 	table = flag.String("teeth.table", "", "hunt every planted bug, and write the table of the documentation to this file")
 )
 
-// chosen returns the bugs to hunt, and how long new hunts can begin. With make hunt it is all
-// but the rarest, in random order, as time allows.
-func chosen(t *testing.T) (bugs []Bug, begin time.Duration) {
-	bugs, begin = Bugs(), time.Hour
+// chosen returns the bugs to hunt.
+func chosen(t *testing.T) []Bug {
 	switch {
 	case *only != "":
-		bugs = slices.DeleteFunc(bugs, func(b Bug) bool { return !slices.Contains(strings.Split(*only, ","), b.Name) })
+		return slices.DeleteFunc(Bugs(), func(b Bug) bool { return !slices.Contains(strings.Split(*only, ","), b.Name) })
 	case *table != "":
-	default:
-		var err error
-		if begin, err = time.ParseDuration(os.Getenv("ABAD_HUNT")); err != nil {
-			t.Fatal(err)
-		}
-		bugs = slices.DeleteFunc(bugs, func(b Bug) bool { return b.Seeds > usualSeeds })
-		rand.Shuffle(len(bugs), func(i, j int) { bugs[i], bugs[j] = bugs[j], bugs[i] })
+		return Bugs()
 	}
-	return bugs, begin
+	return tier.Share(t, Bugs(), 35)
+}
+
+// Each bug has its turn, also those that take many seeds.
+func TestEveryBugIsHunted(t *testing.T) {
+	hunted := map[string]bool{}
+	for turn := range len(Bugs()) {
+		t.Setenv("ABAD_TURN", fmt.Sprint(turn))
+		for _, b := range chosen(t) {
+			hunted[b.Name] = true
+		}
+	}
+	for _, b := range Bugs() {
+		if !hunted[b.Name] {
+			t.Errorf("no turn hunts %s", b.Name)
+		}
+	}
 }
 
 // Every planted bug is found within its number of seeds.
 func TestTeeth(t *testing.T) {
-	if *only == "" && *table == "" && os.Getenv("ABAD_HUNT") == "" {
-		t.Skip("make hunt does this")
-	}
+	tier.Slow(t)
 	root, err := Root(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	var rows []string
-	began := time.Now()
-	bugs, begin := chosen(t)
+	bugs := chosen(t)
+	if len(bugs) == 0 {
+		t.Fatalf("there is no bug %q", *only)
+	}
 	for _, b := range bugs {
-		if time.Since(began) > begin {
-			break
-		}
 		t.Run(b.Name, func(t *testing.T) {
 			f := hunt(t, root, b)
 			if f.Failure == nil {
@@ -85,9 +89,7 @@ func hunt(t *testing.T, root string, b Bug) found.Found {
 
 // The control: without a bug the hunter finds nothing.
 func TestNothingPlanted(t *testing.T) {
-	if os.Getenv("ABAD_HUNT") == "" {
-		t.Skip("make hunt does this")
-	}
+	tier.Slow(t)
 	root, err := Root(t.Context())
 	if err != nil {
 		t.Fatal(err)

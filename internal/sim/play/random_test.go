@@ -4,13 +4,14 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"os"
 	"reflect"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"abad/internal/tier"
 )
 
 // monkey makes random moves. Some of them are not possible.
@@ -109,8 +110,7 @@ func playAtRandom(t *testing.T, l *Level, seed uint64) (*Game, map[string]bool) 
 // Random moves win no level that has all defences, and every game replays. With ABAD_HUNT it goes on for that long.
 func TestRandomMoves(t *testing.T) {
 	const seeds = 180
-	long, _ := time.ParseDuration(os.Getenv("ABAD_HUNT"))
-	first, _ := strconv.ParseUint(os.Getenv("ABAD_HUNT_SEED"), 10, 64)
+	long, first := tier.Hunt(t), tier.Seed(t, 0)
 	began, made, outcomes, games, total := time.Now(), map[string]bool{}, map[string]int{}, uint64(0), 0
 	for ; games < seeds || time.Since(began) < long; games++ {
 		l := &levels[games%uint64(len(levels))]
