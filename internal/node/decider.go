@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -160,15 +161,35 @@ func (d *decider) newestResults() ([]string, error) {
 	return names, err
 }
 
+// finishPruning deletes the results that a crash has left after their names were closed.
+func (d *decider) finishPruning() error {
+	var left []string
+	err := d.store.Metas(closedMeta, func(meta string, _ []byte) error {
+		result := decidedMeta + strings.TrimPrefix(meta, closedMeta)
+		data, err := readRaw(d.store, result)
+		if data != nil {
+			left = append(left, result)
+		}
+		return err
+	})
+	for _, result := range left {
+		err = errors.Join(err, d.store.DropMeta(result))
+	}
+	return err
+}
+
 // restore restores the decisions: first the newest results, then the journals of open ones.
 func (d *decider) restore() error {
+	if err := d.finishPruning(); err != nil {
+		return err
+	}
 	names, err := d.newestResults()
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
 		r, _ := d.storedResult(name)
-		if r.Pruned { // a crash came before the result was deleted
+		if r.Pruned { // it cannot be read, and the node fails
 			continue
 		}
 		if err := d.input(decision.Known{Result: r}); err != nil {
