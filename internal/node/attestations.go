@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -184,11 +185,8 @@ func (t *topics) add(name string, number uint64) uint64 {
 		t.last = max(t.last, number)
 	}
 	list := t.owners[owner]
-	at, _ := slices.BinarySearchFunc(list, number, func(n numbered, number uint64) int {
-		if n.number < number {
-			return -1
-		}
-		return 1
+	at, _ := slices.BinarySearchFunc(list, numbered{number, name}, func(a, b numbered) int {
+		return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.name, b.name)) // a state and its size have one number
 	})
 	t.owners[owner] = slices.Insert(list, at, numbered{number, name})
 	t.count++
@@ -205,7 +203,7 @@ func (t *topics) makeRoom(name string) error {
 	}
 	most := ""
 	for owner, list := range t.owners {
-		if len(list) > len(t.owners[most]) {
+		if more := len(list) - len(t.owners[most]); more > 0 || more == 0 && owner < most {
 			most = owner
 		}
 	}
