@@ -169,12 +169,21 @@ func open(conf Config) (*participant, []call, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	p, calls, err := newParticipant(conf, s, q, coin.NewSharing(q.Amplify()))
+	if err != nil {
+		return nil, nil, errors.Join(err, s.Close())
+	}
+	return p, calls, nil
+}
+
+// newParticipant returns a member as it was at first, and the calls that its journal has since then.
+func newParticipant(conf Config, s *store.Store, q bft.Quorum, sharing coin.Sharing) (*participant, []call, error) {
 	p := &participant{conf: conf, journal: &journal{store: s}}
 	seed, calls, err := p.journal.read()
 	if err != nil {
-		return nil, nil, errors.Join(fmt.Errorf("journal of the founding: %w", err), s.Close())
+		return nil, nil, fmt.Errorf("journal of the founding: %w", err)
 	}
-	p.machine = dkg.New(dkg.Config{Quorum: q, Self: conf.Self, Seed: seed, Sharing: coin.NewSharing(q.Amplify()), Keep: conf.Keep})
+	p.machine = dkg.New(dkg.Config{Quorum: q, Self: conf.Self, Seed: seed, Sharing: sharing, Keep: conf.Keep})
 	return p, calls, nil
 }
 
