@@ -78,6 +78,7 @@ type Log struct {
 	state     *state
 	earlier   []tlog.Tree // what was signed or published before, and must be the start of all that follows
 	others    *others
+	builder   *builder
 	cosigner  *cosigner
 	publisher *publisher
 }
@@ -117,6 +118,7 @@ func Open(conf Config) (_ *Log, err error) {
 	l.others = newOthers(self, conf.RootCAs)
 	l.cosigner = &cosigner{self: self, dir: l.dir, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
 	l.publisher = newPublisher(conf.Log, l.cosigner, l.others, found)
+	l.builder = &builder{conf: conf, dir: l.dir, state: l.state, earlier: l.earlier, others: l.others, cosigner: l.cosigner, pause: l.publisher.pause}
 	if found == nil { // readers may have seen any of these
 		for _, t := range l.earlier {
 			l.publisher.least = max(l.publisher.least, t.N)
@@ -171,9 +173,9 @@ func (l *Log) writePolicy(policy *c2sp.Policy) error {
 // Run publishes the blocks until ctx ends, and then returns nil. An error is about this machine, [ErrDamaged],
 // [ErrOtherLog] or [ErrPruned].
 func (l *Log) Run(ctx context.Context, blocks Blocks) error {
-	b := &builder{conf: l.conf, blocks: blocks, dir: l.dir, state: l.state, earlier: l.earlier, others: l.others, cosigner: l.cosigner, pause: l.publisher.pause}
+	l.builder.blocks = blocks
 	parts, running := errgroup.WithContext(ctx)
-	parts.Go(func() error { return b.run(running) })
+	parts.Go(func() error { return l.builder.run(running) })
 	parts.Go(func() error { return l.publisher.run(running) })
 	if err := parts.Wait(); ctx.Err() == nil {
 		return fmt.Errorf("transparency log: %w", err)
