@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/dgraph-io/badger/v4"
+
 	"abad/api"
 	"abad/bft"
 	"abad/client"
@@ -244,5 +246,27 @@ func TestWakeUpsOfAClockThatIsAhead(t *testing.T) {
 	}
 	if len(page.Values) > 4 { // the command, the first attempt, the right one, and perhaps one that was a little early
 		t.Errorf("%d values", len(page.Values))
+	}
+}
+
+// The warning is known by its text, so a new version of badger has to keep that.
+func TestBadgersOwnWarning(t *testing.T) {
+	dir := t.TempDir()
+	var failed error
+	o := badger.DefaultOptions(dir).WithMemTableSize(memTable).WithNumCompactors(0).WithValueLogFileSize(1 << 20).
+		WithLogger(badgerLog{slog.New(slog.DiscardHandler), func(err error) { failed = err }})
+	for _, merge := range []bool{false, true} {
+		db, err := badger.Open(o.WithCompactL0OnClose(merge))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if merge {
+			err = os.Remove(filepath.Join(dir, "000001.sst")) // so the merge cannot delete it
+		} else {
+			err = db.Update(func(txn *badger.Txn) error { return txn.Set([]byte("k"), nil) })
+		}
+		if err := errors.Join(err, db.Close()); err != nil || (failed != nil) != merge {
+			t.Fatalf("closed: %v; reported: %v", err, failed)
+		}
 	}
 }
