@@ -48,6 +48,10 @@ type Config struct {
 	// once per peer. It must return when ctx ends. If it returns an error, the peer
 	// gets the first 400 bytes of its text.
 	OnRequest func(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error)
+	// RefusalCode returns the code that the peer gets with an error of OnRequest. If a text with a
+	// code exceeds the limit of the request, a peer of release 34f4a9ca or earlier sees [ErrTooLarge]
+	// in its place. Default: nil, always [CodeNone].
+	RefusalCode func(error) Code
 	// RequestCost returns the processor time that a request of this kind usually takes,
 	// apart from its transport. Each peer can use a tenth of a processor, and waits if
 	// it needs more. Default: nil, no additional time.

@@ -15,7 +15,7 @@
 //	          head length (u16) | head | body length (u32) | body
 //	request   one bidirectional stream per request, opened by either node
 //	          request:  kind (u8) | length (u32) | body
-//	          answer:   0 | length (u32) | answer      or  1 | length (u32) | error text
+//	          answer:   0 | length (u32) | answer      or  code (u8, from 1) | length (u32) | error text
 //
 // The transport answers one request by itself: that of kind 255 with 2,904 bytes, which shows
 // that large packets still get through (see smallPacket).

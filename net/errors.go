@@ -20,11 +20,23 @@ var (
 	ErrSlow = errors.New("no answer in time")
 )
 
-// AnswerError is returned if the peer answers a request with an error. Text comes from
-// the peer, so it cannot be trusted.
+// Code says why a peer refuses a request. It is the first byte of the answer, where all releases take
+// anything but 0 for a refusal. Later releases add codes: treat one that you do not know like [CodeOther].
+type Code byte
+
+// Codes of refusals.
+const (
+	CodeNone     Code = 1 // the peer does not say, like release 34f4a9ca and earlier ones
+	CodeOther    Code = 2
+	CodeNotFound Code = 3 // the peer does not have what it is asked for
+)
+
+// AnswerError is returned if the peer answers a request with an error. Code and Text come from
+// the peer, so they cannot be trusted.
 type AnswerError struct {
 	Peer bft.ID
-	Text string
+	Text string // for people
+	Code Code   // for programs
 }
 
 func (e *AnswerError) Error() string { return fmt.Sprintf("node %d answered: %q", e.Peer, e.Text) }

@@ -20,11 +20,8 @@ import (
 // request is served, and has room for 2,000 digests.
 const maxRequest = 64 << 10
 
-// The first byte of an answer.
-const (
-	answered = 0
-	declined = 1
-)
+// answered is the first byte of an answer. That of a refusal is its [Code].
+const answered = 0
 
 // requestHead is the size of kind and length, or of status and length.
 const requestHead = 1 + 4
@@ -95,7 +92,7 @@ func (l *link) request(ctx context.Context, kind byte, body []byte, limit int, g
 	}
 	l.peer.count.request.bytesIn.Add(uint64(requestHead + len(answer)))
 	if status != answered {
-		return nil, &AnswerError{l.peer.id, short(string(answer))}
+		return nil, &AnswerError{Peer: l.peer.id, Text: short(string(answer)), Code: Code(status)}
 	}
 	return answer, nil
 }
@@ -122,7 +119,7 @@ func readBlock(r io.Reader, limit int, gotOn func(bytes int)) (first byte, body 
 	}
 	first = head[0]
 	limit = max(limit, 0)
-	if first == declined {
+	if first != answered {
 		limit = max(limit, maxText) // the error text can be longer than a short answer
 	}
 	size := binary.BigEndian.Uint32(head[1:])
@@ -205,21 +202,23 @@ func (l *link) serveRequest(stream *quic.Stream) error {
 
 func (l *link) answer(ctx context.Context, kind byte, body []byte) (status byte, answer []byte) {
 	if l.conf.OnRequest == nil {
-		return l.decline(errors.New("no requests are served here"))
+		return l.decline(CodeOther, errors.New("no requests are served here"))
 	}
 	answer, err := l.conf.OnRequest(ctx, l.peer.id, kind, body)
-	if err == nil && int64(len(answer)) > l.conf.Limits.MaxBody {
-		err = fmt.Errorf("answer of %d bytes: %w", len(answer), ErrTooLarge)
-	}
-	if err != nil {
-		return l.decline(err)
+	switch {
+	case err != nil && l.conf.RefusalCode != nil:
+		return l.decline(max(l.conf.RefusalCode(err), CodeNone), err) // 0 would make the text an answer
+	case err != nil:
+		return l.decline(CodeNone, err)
+	case int64(len(answer)) > l.conf.Limits.MaxBody:
+		return l.decline(CodeOther, fmt.Errorf("answer of %d bytes: %w", len(answer), ErrTooLarge))
 	}
 	return answered, answer
 }
 
-func (l *link) decline(err error) (status byte, text []byte) {
+func (l *link) decline(code Code, err error) (status byte, text []byte) {
 	l.peer.count.request.refused.Add(1)
-	return declined, []byte(short(err.Error()))
+	return byte(code), []byte(short(err.Error()))
 }
 
 const (

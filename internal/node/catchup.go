@@ -420,14 +420,22 @@ func (c *catchUp) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, 
 		var data []byte
 		data, err = c.pullFrom(ctx, id, d)
 		c.batchPeers.Done(id, time.Since(began), err)
-		var no *net.AnswerError
-		if errors.As(err, &no) && strings.Contains(no.Text, store.ErrNotFound.Error()) {
+		if no, ok := errors.AsType[*net.AnswerError](err); ok && codeOrReleasedText(no) == net.CodeNotFound {
 			without.Add(id)
 		}
 		if err == nil || ctx.Err() != nil {
 			return data, err
 		}
 	}
+}
+
+// codeOrReleasedText returns the code of a refusal. Peers of release 34f4a9ca and earlier send none, so their text
+// stands in for it. Nothing else reads a peer's texts.
+func codeOrReleasedText(no *net.AnswerError) net.Code {
+	if no.Code == net.CodeNone && strings.Contains(no.Text, "not in the store") {
+		return net.CodeNotFound
+	}
+	return no.Code
 }
 
 // pullFrom requests a batch from one peer, when its window has room.

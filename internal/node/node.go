@@ -100,6 +100,7 @@ func (n *Node) build() (err error) {
 		},
 		OnPushBegins: func(from bft.ID, head []byte) func() { return n.driver.intake.pushBegins(from, head) },
 		OnRequest:    n.answer,
+		RefusalCode:  refusalCode,
 		RequestCost:  requestCost,
 	})
 	if err != nil {
@@ -268,6 +269,14 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return n.serveOpenings(ctx, body)
 	}
 	return serve(n.store, n.config.Ended, n.head.certified.Load(), kind, body)
+}
+
+// refusalCode returns the code for an error of [Node.answer].
+func refusalCode(err error) net.Code {
+	if errors.Is(err, store.ErrNotFound) {
+		return net.CodeNotFound
+	}
+	return net.CodeOther
 }
 
 // requestCost estimates the processor time of an answer: two signatures, about sixty blocks with
