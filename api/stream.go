@@ -21,6 +21,10 @@ import (
 //	         4 | block (u64) | index (u64) | microseconds (u32)   the value is in the log, but this node
 //	                                                              does not have the block yet
 //	         5                                                    no news; the node is still there
+//	         6 | as 2 | length (u8) | code                        2 with the [Code] of the error
+//	         7 | as 3 | length (u8) | code                        3 with the code
+//
+// Only a request with [CodesHeader] gets 6 and 7, in place of 2 and 3.
 //
 // With ?ordered=true the values keep their order in the log. The node then reads the
 // whole body first, which can have [MaxOrdered] bytes. Without it, a value may get into
@@ -31,6 +35,10 @@ import (
 
 // StreamType is the media type of the body and of the answer.
 const StreamType = "application/octet-stream"
+
+// CodesHeader, with the value "true", asks for the codes of errors in the answers. Clients of earlier releases
+// could not read them. It is no parameter, because nodes of those releases would refuse one.
+const CodesHeader = "Abad-Codes"
 
 const (
 	// ValueHead is the size of a value on the stream, without its payload.
@@ -82,6 +90,9 @@ const (
 	Alive   AnswerKind = 5 // no news; this keeps proxies from closing the connection
 )
 
+// coded is added to Refused and Ended in a stream if a code follows.
+const coded AnswerKind = 4
+
 // Answer is one answer of a stream.
 type Answer struct {
 	Kind   AnswerKind
@@ -90,11 +101,16 @@ type Answer struct {
 	Micros uint32 // time from the node's accepting the value until it was in a block
 	Status uint16 // HTTP status, for Refused and Ended
 	Reason string
+	Code   Code // "" if there is no valid one
 }
 
 // Append appends the answer to buf in the format of the stream. It cuts a long reason.
 func (a Answer) Append(buf []byte) []byte {
-	buf = append(buf, byte(a.Kind))
+	kind := a.Kind
+	if (kind == Refused || kind == Ended) && a.Code.Valid() {
+		kind += coded
+	}
+	buf = append(buf, byte(kind))
 	if a.Kind == Alive {
 		return buf
 	}
@@ -106,7 +122,10 @@ func (a Answer) Append(buf []byte) []byte {
 	reason := a.Reason[:min(len(a.Reason), MaxReason)]
 	buf = binary.BigEndian.AppendUint16(buf, a.Status)
 	buf = binary.BigEndian.AppendUint16(buf, uint16(len(reason)))
-	return append(buf, reason...)
+	if buf = append(buf, reason...); kind != a.Kind {
+		buf = append(append(buf, byte(len(a.Code))), a.Code...)
+	}
+	return buf
 }
 
 // errAnswer marks data that is not an answer.
@@ -136,7 +155,7 @@ func ReadAnswer(r *bufio.Reader) (a Answer, err error) {
 			return a, fmt.Errorf("%w: a value in block 0", errAnswer)
 		}
 		return a, nil
-	case Refused, Ended:
+	case Refused, Ended, Refused + coded, Ended + coded:
 		buf, err := r.Peek(refusalSize)
 		if err != nil {
 			return a, midway(err)
@@ -151,10 +170,25 @@ func ReadAnswer(r *bufio.Reader) (a Answer, err error) {
 		if _, err := io.ReadFull(r, reason); err != nil {
 			return a, midway(err)
 		}
-		a.Reason = string(reason)
-		return a, nil
+		if a.Reason = string(reason); a.Kind > Ended {
+			a.Kind -= coded
+			a.Code, err = readCode(r)
+		}
+		return a, midway(err)
 	}
 	return a, fmt.Errorf("%w: kind %d", errAnswer, kind[0])
+}
+
+func readCode(r *bufio.Reader) (Code, error) {
+	size, err := r.ReadByte()
+	if err != nil {
+		return "", err
+	}
+	code := make([]byte, size)
+	if _, err := io.ReadFull(r, code); err != nil || !Code(code).Valid() {
+		return "", err
+	}
+	return Code(code), nil
 }
 
 func midway(err error) error {

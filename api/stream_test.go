@@ -39,7 +39,9 @@ func TestAnswers(t *testing.T) {
 func FuzzAnswer(f *testing.F) {
 	f.Add(Answer{Kind: Placed, Block: 3, Index: 4, Micros: 5}.Append(nil))
 	f.Add(Answer{Kind: Refused, Status: 409, Reason: "taken"}.Append(nil))
+	f.Add(Answer{Kind: Ended, Status: 503, Reason: "stops", Code: CodeStopping}.Append(nil))
 	f.Add([]byte{3, 0, 0, 4, 1})
+	f.Add([]byte{6, 0, 0, 0, 0, 1, '!'})
 	f.Fuzz(func(t *testing.T, data []byte) {
 		in := bufio.NewReader(bytes.NewReader(data))
 		a, err := ReadAnswer(in)
@@ -48,6 +50,9 @@ func FuzzAnswer(f *testing.F) {
 				t.Fatalf("the end of %x is in the middle of an answer", data)
 			}
 			return
+		}
+		if AnswerKind(data[0]) > Alive && a.Code == "" {
+			return // a code that is not valid is dropped
 		}
 		if again := a.Append(nil); !bytes.Equal(again, data[:len(again)]) {
 			t.Fatalf("%x became %x", data, again)

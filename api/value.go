@@ -154,7 +154,8 @@ func (p Page) End() bool { return p.Next.Block > p.Height }
 
 // Error is the body of every answer that reports an error.
 type Error struct {
-	Error string `json:"error"`
+	Error string `json:"error"`          // for people
+	Code  Code   `json:"code,omitempty"` // for programs; release 34f4a9ca and earlier ones send none
 	Hint  string `json:"hint,omitempty"` // what to do about it
 
 	RequestID string `json:"request_id,omitempty"` // also in the node's log

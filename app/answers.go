@@ -129,7 +129,7 @@ func questionError(err error) error {
 	if errors.Is(err, ErrClosed) {
 		return err
 	}
-	return problem{http.StatusUnprocessableEntity, err.Error(), ""}
+	return fate{problem: problem{http.StatusUnprocessableEntity, err.Error(), ""}, code: codeOf(err)}
 }
 
 // heartbeat keeps proxies from closing a connection, and lets the host notice that a reader

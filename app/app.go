@@ -42,7 +42,8 @@ import (
 type App interface {
 	// Apply carries out a command. The result is sent to the user as JSON. An error is
 	// an answer too: the user gets its text, which is not part of the state, and everything that the
-	// call has written is undone. The same happens if Apply panics.
+	// call has written is undone. The same happens if Apply panics. An error that
+	// programs must tell from others is a [*Refused] with Text and Code.
 	Apply(tx *Tx, c Command) (result any, err error)
 	// Ask answers a question from the state after some block. The result is sent as
 	// JSON. Several calls can run at the same time.

@@ -29,6 +29,7 @@ const (
 	rulesKey  = "v" // the first block under rules 1
 
 	ofReasons    = "t" // user and slot: the text of the last refusal there
+	ofCodes      = "c" // user and slot: number, blank and code of the last refusal there that had a code
 	sizeKey      = "z" // a storedSize
 	ofHashes     = "h" // height modulo keptHashes: a stateHash
 	ofStatements = "s" // a number: what the host still has to say

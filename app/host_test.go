@@ -45,7 +45,7 @@ func (tally) Apply(tx *Tx, c Command) (any, error) {
 	}
 	switch {
 	case add.Add < 0:
-		return nil, errors.New("only up")
+		return nil, &Refused{Code: "negative", Text: "only up"}
 	case add.Later:
 		tx.Wake(c.Time, map[string]int{"Add": add.Add})
 		return nil, nil
@@ -386,7 +386,7 @@ func testRequests(t *testing.T, hosts []string) {
 	}
 	for text, want := range map[string]string{
 		sign(7, `{"Add":2}`):                     "409 ",
-		sign(8, `{"Add":-2}`):                    `422 {"error":"only up"`,
+		sign(8, `{"Add":-2}`):                    `422 {"error":"only up","code":"negative"`,
 		change(5, `{"Add":9}`):                   "403 ",
 		change(3, "9"):                           "403 ",
 		change(3, "07"):                          "400 ",

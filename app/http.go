@@ -1,8 +1,10 @@
 package app
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"net/http"
 	"time"
@@ -64,9 +66,10 @@ type problem struct {
 
 func (p problem) Error() string { return p.text }
 
-// fate is the problem of a command, with what became of it.
+// fate is a problem with its cause, and with what became of a command.
 type fate struct {
 	problem
+	code    api.Code // "": that of the status
 	outcome string
 	at      api.Position // if the application has refused it
 	next    uint64       // a free number
@@ -83,6 +86,7 @@ const (
 // refusal is the answer to a request that failed.
 type refusal struct {
 	Error   string     `json:"error"`
+	Code    api.Code   `json:"code,omitempty"`
 	Hint    string     `json:"hint,omitempty"`
 	Outcome string     `json:"outcome,omitempty"`
 	Block   uint64     `json:"block,omitempty"`
@@ -134,9 +138,37 @@ func (h *Host) newRoutes(a App) http.Handler {
 		// Commands are signed and everybody may read. So a page can go on at another host
 		// when its own does not answer.
 		w.Header().Set("Access-Control-Allow-Origin", "*")
-		mux.ServeHTTP(steady{w}, r)
+		mux.ServeHTTP(&unrouted{ResponseWriter: steady{w}}, r)
 	})
 }
+
+// unrouted gives the answers 404 and 405 of package http the form of other errors.
+type unrouted struct {
+	http.ResponseWriter
+	replaced bool
+}
+
+func (u *unrouted) WriteHeader(status int) {
+	code := api.CodeMethodNotAllowed
+	if status == http.StatusNotFound && u.Header().Get("Content-Type") != "application/json" {
+		code = api.CodeUnknownPath
+	} else if status != http.StatusMethodNotAllowed {
+		u.ResponseWriter.WriteHeader(status)
+		return
+	}
+	u.replaced = true
+	reply(u.ResponseWriter, status, refusal{Error: fmt.Sprint(status, " ", http.StatusText(status)), Code: code})
+}
+
+func (u *unrouted) Write(piece []byte) (int, error) {
+	if u.replaced {
+		return len(piece), nil
+	}
+	return u.ResponseWriter.Write(piece)
+}
+
+// Unwrap is for [http.ResponseController].
+func (u *unrouted) Unwrap() http.ResponseWriter { return u.ResponseWriter }
 
 func (h *Host) refuse(w http.ResponseWriter, err error) {
 	var p problem
@@ -147,7 +179,7 @@ func (h *Host) refuse(w http.ResponseWriter, err error) {
 		w.Header().Set("Retry-After", "1")
 	}
 	f, _ := errors.AsType[fate](err)
-	r := refusal{Error: p.text, Hint: p.hint, Outcome: f.outcome, Next: f.next, Sealed: f.sealed}
+	r := refusal{Error: p.text, Code: cmp.Or(f.code, api.CodeOf(p.status)), Hint: p.hint, Outcome: f.outcome, Next: f.next, Sealed: f.sealed}
 	if f.at.Block > 0 {
 		r.Block, r.Index = f.at.Block, &f.at.Index
 	}

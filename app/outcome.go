@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"strings"
 	"sync"
 
 	"abad/api"
@@ -27,6 +29,8 @@ type result struct {
 	Refused []byte   `cbor:"5,keyasint,omitempty"` // not a string, which CBOR refuses to read if it is not UTF-8
 	// Failed stands for Refused in what is hashed under rules 1. A text can depend on the version of Go, or the size of an int.
 	Failed bool `cbor:"6,keyasint,omitempty"`
+
+	code api.Code // is not hashed, so that an application can get codes one host after the other
 }
 
 func (r result) exists() bool { return r.Body != [16]byte{} }
@@ -61,6 +65,11 @@ func (s *state) result(from string, number uint64) (r result) {
 			r.Refused = []byte(noReason)
 		}
 	}
+	if len(r.Refused) > 0 {
+		if code, ok := strings.CutPrefix(string(s.get(slotKey(ofCodes, from, number))), fmt.Sprint(r.Number, " ")); ok {
+			r.code = api.Code(code)
+		}
+	}
 	return r
 }
 
@@ -85,6 +94,9 @@ func (m *Machine) once(c Command, random func() ([32]byte, error)) error {
 		text := cmp.Or(refused.Error(), "refused")
 		r.Refused = []byte(text[:min(len(text), maxRefused)])
 	}
+	if code := codeOf(refused); code != "" {
+		m.state.set(slotKey(ofCodes, c.From, c.Number), fmt.Appendf(nil, "%d %s", c.Number, code))
+	}
 	if refused != nil && m.at.rules() >= 1 {
 		m.state.set(slotKey(ofReasons, c.From, c.Number), r.Refused)
 		r.Refused, r.Failed = nil, true
@@ -96,12 +108,13 @@ func (m *Machine) once(c Command, random func() ([32]byte, error)) error {
 	return nil
 }
 
-// Outcome is what became of a command: its result, or the text of the application's
-// error. The text is not part of the state, and can differ between hosts.
+// Outcome is what became of a command: its result, or the text and the code of the application's
+// error. These are not part of the state, and can differ between hosts.
 type Outcome struct {
 	At      api.Position
 	Result  json.RawMessage
 	Refused string
+	Code    api.Code // "" if the error has none
 }
 
 // Errors of [Machine.Outcome].
@@ -137,7 +150,7 @@ func (r result) outcome(c Command) (Outcome, error) {
 	case r.Body != digest(c.Body):
 		return Outcome{}, ErrNumber
 	}
-	return Outcome{At: api.Position{Block: r.Block, Index: r.Index}, Result: r.Result, Refused: string(r.Refused)}, nil
+	return Outcome{At: api.Position{Block: r.Block, Index: r.Index}, Result: r.Result, Refused: string(r.Refused), Code: r.code}, nil
 }
 
 // recall is [Machine.Outcome] for a command that was signed after a block had been applied. It also

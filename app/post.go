@@ -57,7 +57,7 @@ func (h *Host) postCommand(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	if done.Refused != "" {
-		return fate{problem: problem{http.StatusUnprocessableEntity, done.Refused, ""}, outcome: outcomeRefused, at: done.At}
+		return fate{problem: problem{http.StatusUnprocessableEntity, done.Refused, ""}, code: done.Code, outcome: outcomeRefused, at: done.At}
 	}
 	reply(w, http.StatusOK, Done{Block: done.At.Block, Index: done.At.Index, Result: done.Result})
 	return nil

@@ -115,7 +115,7 @@ func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]b
 
 const sealAgain = "seal the same command again, with the key in /status and a new id: it counts once"
 
-var errOldID = fate{problem: problem{http.StatusGone, "the id of the sealed value is too old", sealAgain}, outcome: outcomeUnknown}
+var errOldID = fate{problem: problem{http.StatusGone, "the id of the sealed value is too old", sealAgain}, code: api.CodeIDExpired, outcome: outcomeUnknown}
 
 func shut(why api.Sealed) fate {
 	f := fate{problem: problem{http.StatusBadRequest, "the value stays shut: " + why.Reason(), ""}, outcome: outcomeRefused, sealed: why}

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"abad/api"
 	"abad/bft"
 	"abad/internal/pace"
 	"abad/internal/text"
@@ -38,16 +39,28 @@ type Session struct {
 	target target
 }
 
-// Refused means that a command has had no effect, and never will, or that a question has no answer.
+// Refused means that a command has had no effect, and never will, or that a question has no answer. An [App]
+// can return one to give its error a code, which has to be [api.Code.Valid].
 type Refused struct {
-	Status int    // 422 if the error is the application's
-	Text   string // is the word of one host
-	Hint   string
-	Hosts  int // how many refuse
+	Status int // 422 if the error is the application's
+	// Code is the cause, for programs: the application's own, or one of package api. It is empty
+	// unless all hosts that refuse send the same.
+	Code  api.Code
+	Text  string // is the word of one host
+	Hint  string
+	Hosts int // how many refuse
 }
 
 // Error returns the text in a form that a terminal does not obey.
 func (r *Refused) Error() string { return text.Printable(r.Text) }
+
+// codeOf returns the code that an application has given its error, or "".
+func codeOf(err error) api.Code {
+	if r, ok := errors.AsType[*Refused](err); ok && r.Code.Valid() {
+		return r.Code
+	}
+	return ""
+}
 
 // Unknown means that a command may have counted, or still may. To do it again could do it twice;
 // [Session.Redo] cannot.
@@ -127,7 +140,7 @@ func bodyOf(body any) (data []byte, err error) {
 		}
 	}
 	if len(data) > MaxBody {
-		return nil, notSent(&Refused{Status: http.StatusRequestEntityTooLarge, Text: fmt.Sprintf("a command has at most %d bytes", MaxBody)})
+		return nil, notSent(&Refused{Status: http.StatusRequestEntityTooLarge, Code: api.CodeTooLarge, Text: fmt.Sprintf("a command has at most %d bytes", MaxBody)})
 	}
 	return data, nil
 }
@@ -295,5 +308,9 @@ func (s *Session) conclude(voices []voice, enough bool, c Unknown, again bool) (
 }
 
 func refusedBy(voices []voice) *Refused {
-	return &Refused{Status: voices[0].status, Text: voices[0].refusal.Error, Hint: voices[0].refusal.Hint, Hosts: len(voices)}
+	first := voices[0].refusal
+	if slices.ContainsFunc(voices, func(v voice) bool { return v.refusal.Code != first.Code }) {
+		first.Code = "" // programs act on it, so one host must not choose it
+	}
+	return &Refused{Status: voices[0].status, Code: first.Code, Text: first.Error, Hint: first.Hint, Hosts: len(voices)}
 }

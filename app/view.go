@@ -73,7 +73,7 @@ func (v *view) call(fn func() error, report func(cause any)) (err error) {
 		}()
 		err = errPanic
 		if refused := fn(); refused != nil {
-			err = errors.New(refused.Error()) // Error can panic too
+			err = detach(refused)
 		} else {
 			err = nil
 		}
@@ -84,6 +84,14 @@ func (v *view) call(fn func() error, report func(cause any)) (err error) {
 		apart(guarded)
 	}
 	return err
+}
+
+// detach copies the text and the code of an application's error, whose methods can panic too.
+func detach(err error) error {
+	if code := codeOf(err); code != "" {
+		return &Refused{Code: code, Text: err.Error()}
+	}
+	return errors.New(err.Error())
 }
 
 // apart calls fn in a goroutine of its own, which is all that runtime.Goexit ends then. It reports whether fn has returned.

@@ -135,7 +135,7 @@ func (w *caller) ask(ctx context.Context, v sent) (client.Answer, error) {
 	}
 	why := api.Error{Error: http.StatusText(status)}
 	_ = json.Unmarshal(body, &why) // otherwise the status has to do
-	refusal := &client.Error{Status: status, Message: why.Error, Hint: why.Hint}
+	refusal := &client.Error{Status: status, Code: why.Code, Message: why.Error, Hint: why.Hint}
 	if unwelcome(refusal) || status >= http.StatusInternalServerError {
 		return a, refusal
 	}

@@ -64,6 +64,7 @@ func (b *binding) check(cluster bft.Hash) error {
 	}
 	return &Error{
 		Status:  http.StatusPreconditionFailed,
+		Code:    api.CodeOtherCluster,
 		Message: fmt.Sprintf("this node is in cluster %s, and the request is for cluster %s", cluster.Short(), b.cluster.Short()),
 		Hint:    "another cluster has this address now: turn to a node of yours",
 	}

@@ -2,13 +2,13 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"net/url"
-	"regexp"
 	"strconv"
 	"strings"
 	"syscall"
@@ -32,9 +32,10 @@ var (
 
 // Error is an error that the server reported.
 type Error struct {
-	Status     int    // HTTP status
-	Message    string // what went wrong
-	Hint       string // what to do about it; can be empty
+	Status     int      // HTTP status
+	Code       api.Code // the cause, for programs; can be empty or of a later release: go by Status then
+	Message    string   // what went wrong, for people
+	Hint       string   // what to do about it; can be empty
 	RetryAfter time.Duration
 }
 
@@ -101,10 +102,19 @@ const (
 	maxRetryAfter = 30 * time.Second
 )
 
-// unknown matches what nodes say to requests that only later releases know.
-var unknown = regexp.MustCompile(`^there is no parameter ("\w+") here$|^nothing is at ("/v1/.*")$`)
-
-const lacking = "this node's release does not know "
+// codeOfReleasedText stands in for the code that nodes of release 34f4a9ca and earlier do not send. Nothing else in
+// this package reads a node's texts.
+func codeOfReleasedText(text string) api.Code {
+	switch {
+	case strings.HasPrefix(text, `there is no parameter "`):
+		return api.CodeUnknownParameter
+	case strings.HasPrefix(text, `nothing is at "/v1/`) && !strings.HasPrefix(text, `nothing is at "/v1/v1/`):
+		return api.CodeUnknownPath
+	case strings.HasPrefix(text, `nothing is at "`):
+		return api.CodeWrongAddress
+	}
+	return ""
+}
 
 func hasStatus(err error, status int) bool {
 	var refused *Error
@@ -122,7 +132,7 @@ func passing(err error) bool {
 // olderNode reports whether a node has refused a request because it came from a later release.
 func olderNode(err error) bool {
 	var refused *Error
-	return errors.As(err, &refused) && strings.HasPrefix(refused.Message, lacking)
+	return errors.As(err, &refused) && (refused.Code == api.CodeUnknownParameter || refused.Code == api.CodeUnknownPath)
 }
 
 // refusal decodes an answer that reports an error.
@@ -130,11 +140,11 @@ func refusal(req *http.Request, resp *http.Response, body []byte) *Error {
 	var e api.Error
 	out := &Error{Status: resp.StatusCode}
 	if json.Unmarshal(body, &e) == nil && e.Error != "" {
-		out.Message, out.Hint = short(e.Error), short(e.Hint)
-		if strings.HasPrefix(out.Message, `nothing is at "/v1/v1/`) {
+		out.Code, out.Message, out.Hint = cmp.Or(e.Code, codeOfReleasedText(e.Error)), short(e.Error), short(e.Hint)
+		if out.Code == api.CodeWrongAddress && strings.Contains(req.URL.Path, "/v1/v1/") {
 			out.Hint = "the address of a node ends before /v1"
-		} else if m := unknown.FindStringSubmatch(out.Message); m != nil {
-			out.Message, out.Hint = lacking+m[1]+m[2], "ask a node with a newer release"
+		} else if olderNode(out) {
+			out.Message, out.Hint = "this node's release does not know the request: "+out.Message, "ask a node with a newer release"
 		}
 	} else if bytes.Contains(body, []byte("HTTP request to an HTTPS server")) { // from package http
 		out.Message, out.Hint = "the node speaks https here", "write https:// before its address"
@@ -148,6 +158,11 @@ func refusal(req *http.Request, resp *http.Response, body []byte) *Error {
 		out.RetryAfter = min(time.Duration(seconds)*time.Second, maxRetryAfter)
 	}
 	return out
+}
+
+// streamRefusal returns the error in an answer of a stream of values.
+func streamRefusal(a api.Answer) *Error {
+	return &Error{Status: int(a.Status), Code: a.Code, Message: short(a.Reason)}
 }
 
 func short(text string) string {

@@ -85,6 +85,7 @@ func (c *Client) pipeline(ctx context.Context, url string) (*Pipeline, error) {
 		return nil, err
 	}
 	req.Header.Set("Content-Type", api.StreamType)
+	req.Header.Set(api.CodesHeader, "true")
 	via, release := c.pipe()
 	// A server without streams answers only after the end of the body.
 	watch := time.AfterFunc(openTimeout, cancel)
@@ -141,7 +142,7 @@ func (p *Pipeline) Next() (Answer, error) {
 	case err != nil:
 		return Answer{}, p.broken(p.client.connectionError(p.resp.Request.Context(), err))
 	case a.Kind == api.Ended:
-		return Answer{}, p.broken(&Error{Status: int(a.Status), Message: short(a.Reason)})
+		return Answer{}, p.broken(streamRefusal(a))
 	}
 	id, ok := p.out.answered()
 	if !ok {
@@ -152,7 +153,7 @@ func (p *Pipeline) Next() (Answer, error) {
 
 func answerTo(id batch.ValueID, a api.Answer, came time.Time) Answer {
 	if a.Kind == api.Refused {
-		return Answer{ID: id, Err: &Error{Status: int(a.Status), Message: short(a.Reason)}, Came: came}
+		return Answer{ID: id, Err: streamRefusal(a), Came: came}
 	}
 	receipt := Receipt{Block: a.Block, Index: a.Index, ID: id, MS: float64(a.Micros) / 1000, Ahead: a.Kind == api.Ahead}
 	return Answer{ID: id, Receipt: receipt, Came: came}

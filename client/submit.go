@@ -266,6 +266,7 @@ func (c *Client) submitOrdered(ctx context.Context, url string, values []batch.V
 		return nil, err
 	}
 	req.Header.Set("Content-Type", api.StreamType)
+	req.Header.Set(api.CodesHeader, "true")
 	resp, err := c.roundTrip(ctx, c.submits, req, api.StreamType)
 	if err != nil {
 		return nil, err
@@ -282,7 +283,7 @@ func (c *Client) submitOrdered(ctx context.Context, url string, values []batch.V
 		case err != nil:
 			return nil, c.connectionError(ctx, fmt.Errorf("the answers broke off: %w", err))
 		case a.Kind == api.Ended:
-			return nil, &Error{Status: int(a.Status), Message: short(a.Reason)}
+			return nil, streamRefusal(a)
 		case a.Kind != api.Alive:
 			answers = append(answers, answerTo(values[len(answers)].ID, a, in.came))
 		}

@@ -58,6 +58,9 @@ func (r *Run) Do(from string, body any) (result string, err error) {
 	if err != nil {
 		r.t.Fatal(err)
 	}
+	if done.Code != "" {
+		return "", &app.Refused{Code: done.Code, Text: done.Refused}
+	}
 	if done.Refused != "" {
 		return "", errors.New(done.Refused)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	node "abad"
+	"abad/api"
 	"abad/batch"
 	"abad/client"
 	"abad/internal/c2sp"
@@ -185,7 +186,7 @@ func fetchTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) (
 
 func printTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) error {
 	data, err := fetchTlogProof(c, follower, id)
-	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Status == http.StatusNotFound && strings.HasPrefix(refused.Message, "nothing is at") {
+	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Code == api.CodeUnknownPath {
 		return hintf(fmt.Errorf("%s is of a release without transparency logs", c.String("api")), "ask a follower that was started with --tiles")
 	}
 	if err != nil {

@@ -105,7 +105,7 @@ func (Auction) Apply(tx *app.Tx, c app.Command) (any, error) {
 	case !ok:
 		return nil, errors.New("there is no such lot")
 	case !running:
-		return nil, errors.New("too late: the lot is closed")
+		return nil, &app.Refused{Code: "too_late", Text: "too late: the lot is closed"}
 	case do.Do == "bid":
 		if err := take(tx, c, &l, do.Envelope); err != nil {
 			return nil, err

@@ -129,6 +129,9 @@ async function attempt(button, where, deed) {
 // onLot gives a button a deed, which keeps to the lot that was shown when it began.
 const onLot = (id, deed) => byID(id).addEventListener("click", () => attempt(byID(id), "said", deed.bind(null, lot)));
 
+// Hosts of release 34f4a9ca send no code, so their text stands in for it.
+const codeOrReleasedText = ({ code, message }) => code || (message.startsWith("too late") ? "too_late" : "");
+
 async function bid(lot, amount, send) {
   const command = await sealBid(auction, lot, user, amount);
   amounts.set(command.envelope, amount);
@@ -137,7 +140,7 @@ async function bid(lot, amount, send) {
   } catch (error) {
     if (!(error instanceof Refused)) throw error;
     const warning = error.message + ". The hosts have your bid all the same, and ";
-    if (!error.message.startsWith("too late")) throw new Error(warning + "can read it when the lot is closed");
+    if (codeOrReleasedText(error) !== "too_late") throw new Error(warning + "can read it when the lot is closed");
     const { certificate } = await auction.signed(lot.id + "/" + lot.round), seen = await read(certificate, { user, envelope: command.envelope });
     throw seen === null ? error : new Error(warning + "can read it with the signature: " + seen);
   }

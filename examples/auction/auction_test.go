@@ -144,7 +144,11 @@ func TestNoBidAfterTheClose(t *testing.T) {
 		t.Fatalf("%+v", l)
 	}
 	s.refused("ann", bidOn(s.lot(), "ann", "0"), "too late")
-	s.refused("eve", bidOn(s.lot(), "eve", "71"), "too late")
+	// The page matches the code, and that of release 34f4a9ca how the text begins.
+	_, err := s.Do("eve", bidOn(s.lot(), "eve", "71"))
+	if late, ok := err.(*app.Refused); !ok || late.Code != "too_late" || !strings.HasPrefix(late.Text, "too late") {
+		t.Errorf("%#v", err)
+	}
 	s.end("done ann 60")
 }
 

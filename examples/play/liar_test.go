@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -333,6 +334,27 @@ func TestModules(t *testing.T) {
 			expect(t, p, `await sum.send({ add: 1 })`, c.want)
 		})
 	}
+
+	// A page acts on a code, so one host cannot choose it.
+	t.Run("codes", func(t *testing.T) {
+		var bodies atomic.Pointer[[4]string]
+		p := front(t, hosts, func(host int, honest http.Handler) http.Handler {
+			return instead(honest, "/commands", func(w http.ResponseWriter, _ *http.Request) {
+				w.WriteHeader(http.StatusUnprocessableEntity)
+				fmt.Fprintf(w, `{"outcome":"refused",%s}`, bodies.Load()[host])
+			})
+		})
+		const late, old, odd = `"error":"no","code":"late"`, `"error":"no"`, `"error":"no","code":["late"]`
+		for says, want := range map[[4]string]string{
+			{late, late, late, late}: "<late>",
+			{late, old, old, old}:    "<>",
+			{odd, odd, odd, odd}:     "<>",
+			{late, `"error":"nay","code":"late"`, `"error":"never"`, `"error":"not"`}: "<late>",
+		} {
+			bodies.Store(&says)
+			expect(t, p, `return "<" + (await sum.send({ add: 1 }).catch((e) => e)).code + ">"`, want)
+		}
+	})
 
 	// Hosts 0 and 1 skip different answers, and come to the last one at different blocks. Host 2 has its own.
 	t.Run("skipped answers", func(t *testing.T) {

@@ -43,10 +43,12 @@ function setClock(differences) {
 }
 
 // Refused means that a command has had no effect, and never will, or that the application does not take a
-// question. If it is because of the command's number, next is one that is free.
+// question. If it is because of the command's number, next is one that is free. code is the cause for
+// programs, if enough hosts name the same for a command, and otherwise "".
 export class Refused extends Error {
-  constructor({ error, next = 0 }) {
+  constructor({ error, code = "", next = 0 }) {
     super(error);
+    this.code = code;
     this.next = next;
   }
 }
@@ -143,6 +145,13 @@ class Tally {
 // refuses says whether a host claims that a command has no effect. Those of release 112e69c give no outcome,
 // and also answer 409 to a command that has counted.
 const refuses = ({ status, body }) => [400, 403, 404, 409, 413, 422].includes(status) && (body.outcome ?? (status === 409 ? "unknown" : "refused")) === "refused";
+
+// codeOf returns the code that enough of some refusals have, or "". It is no part of what hosts have to agree in,
+// because those of release 34f4a9ca send none.
+function codeOf(refusals) {
+  const same = most(refusals.map((r) => r.body.code).filter((code) => typeof code === "string" && /^[a-z0-9_]{1,64}$/.test(code)), (code) => code);
+  return same.length >= enough ? same[0] : "";
+}
 
 // ofCommand is what a host says of a command, for Application.#poll.
 function ofCommand(reply) {
@@ -287,15 +296,16 @@ export class Application extends EventTarget {
 
   async #outcome(path, write) {
     for await (const { said, agreed, replies } of this.#polls(path, ofCommand, write)) {
-      if (said?.detail?.minute !== undefined) throw new Refused({ error: "the hosts do not take the number of this command", next: Math.max(...agreed.map((v) => v.body.next)) });
-      if (said?.fact === "refused") throw new Refused({ error: said.detail.error });
+      if (said?.detail?.minute !== undefined) throw new Refused({ error: "the hosts do not take the number of this command", code: codeOf(agreed), next: Math.max(...agreed.map((v) => v.body.next)) });
+      if (said?.fact === "refused") throw new Refused({ error: said.detail.error, code: codeOf(agreed) });
       if (said) {
         this.#see(said.fact.block);
         return said.fact;
       }
       // Honest hosts can have different words for a refusal. Those of a single one are not shown.
       const refusals = replies.filter((r) => r.status !== 409 && refuses(r) && [r.body.block ?? 0, r.body.index ?? 0].every(isCount));
-      if (most(refusals, (r) => [r.status, r.body.block, r.body.index].join()).length >= enough) throw new Refused({ error: "the hosts refuse this, and give different reasons" });
+      const alike = most(refusals, (r) => [r.status, r.body.block, r.body.index].join());
+      if (alike.length >= enough) throw new Refused({ error: "the hosts refuse this, and give different reasons", code: codeOf(alike) });
       const forgotten = replies.filter((r) => r.status === 409 && !refuses(r));
       if (forgotten.length >= enough) {
         const next = vouched(forgotten.map((r) => r.body.next).filter(isCount)); // for later commands

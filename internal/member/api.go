@@ -149,7 +149,7 @@ func (p *progress) serve(address string, o Options) (stop func(), err error) {
 	}
 	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, `{"alive":true}`) })
 	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
-		answer := api.Error{Error: p.what, Hint: p.hint}
+		answer := api.Error{Error: p.what, Code: api.CodeNotReady, Hint: p.hint}
 		if text := p.now.Load(); text != nil {
 			answer.Error = *text
 		}

@@ -109,6 +109,9 @@ func TestFoundingAnswersEverybody(t *testing.T) {
 		early.Close()
 		<-ended
 		if bytes.Contains(answer, []byte(" 503 ")) {
+			if !bytes.Contains(answer, []byte(`"code":"not_ready"`)) {
+				t.Errorf("the answer is %q", answer)
+			}
 			return
 		}
 		if time.Since(began) < time.Second { // longer than that, it waits for nobody

@@ -66,10 +66,10 @@ func refusedProposal(name string, err error) error {
 		return problemf(http.StatusNotFound, "no agreement %q is known here", short(name)).
 			withHint("a proposal opens it; the last %d are remembered", agree.MaxKept)
 	case errors.Is(err, agree.ErrProposed):
-		return problemf(http.StatusConflict, "this node has proposed another value on %q", short(name)).
+		return problemf(http.StatusConflict, "this node has proposed another value on %q", short(name)).withCode(api.CodeAlreadySaid).
 			withHint("a proposal is final")
 	case errors.Is(err, agree.ErrAgreed):
-		return problemf(http.StatusConflict, "agreement %q is reached", short(name)).
+		return problemf(http.StatusConflict, "agreement %q is reached", short(name)).withCode(api.CodeAlreadyDecided).
 			withHint("take another name for another agreement")
 	case errors.Is(err, agree.ErrTooMany):
 		p := problemf(http.StatusTooManyRequests, "too many agreements are open").
@@ -77,7 +77,7 @@ func refusedProposal(name string, err error) error {
 		p.retry = true
 		return p
 	case errors.Is(err, logstore.ErrPruned):
-		return problemf(http.StatusServiceUnavailable, "this node could not read the whole log, and tells no agreements").
+		return problemf(http.StatusServiceUnavailable, "this node could not read the whole log, and tells no agreements").withCode(api.CodeUnsure).
 			withHint("ask another node")
 	}
 	return err

@@ -18,6 +18,7 @@ import (
 // problem is an error that a client gets to see.
 type problem struct {
 	status int
+	code   api.Code
 	text   string
 	hint   string
 	retry  bool   // the client should try again in a second
@@ -27,7 +28,18 @@ type problem struct {
 func (p *problem) Error() string { return p.text }
 
 func problemf(status int, format string, args ...any) *problem {
-	return &problem{status: status, text: fmt.Sprintf(format, args...)}
+	return &problem{status: status, code: api.CodeOf(status), text: fmt.Sprintf(format, args...)}
+}
+
+// withCode names a cause that clients have to tell from others with the same status.
+func (p *problem) withCode(code api.Code) *problem {
+	p.code = code
+	return p
+}
+
+// document returns the body of the answer.
+func (p *problem) document(w *reply) *api.Error {
+	return &api.Error{Error: p.text, Code: p.code, Hint: p.hint, RequestID: w.id}
 }
 
 func (p *problem) withHint(format string, args ...any) *problem {
@@ -51,7 +63,7 @@ func busy(what string) *problem {
 }
 
 func stopping() *problem {
-	p := problemf(http.StatusServiceUnavailable, "the node is stopping").
+	p := problemf(http.StatusServiceUnavailable, "the node is stopping").withCode(api.CodeStopping).
 		withHint("a value that was sent may be decided all the same: send it again under the same id, here later or to another node now")
 	p.retry = true
 	return p
@@ -62,7 +74,7 @@ func explain(err error) *problem {
 	var known *problem
 	switch {
 	case errors.Is(err, logstore.ErrUnsure):
-		return problemf(http.StatusServiceUnavailable, "%s", err).
+		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
 			withHint("send the value again under its id to a node that keeps all blocks; take a new id only if that node refuses it (410), and then says that it is not in the log (404)")
 	case errors.As(err, &known):
 		return known
@@ -73,15 +85,15 @@ func explain(err error) *problem {
 	case errors.Is(err, node.ErrBusy):
 		return busy("too many values are waiting on this node")
 	case errors.Is(err, node.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
-		return problemf(http.StatusGone, "%s", err).
+		return problemf(http.StatusGone, "%s", err).withCode(api.CodeIDExpired).
 			withHint("an earlier submission of it may be in the log: abad proof ID or GET /v1/values/ID tells; submit it under a new id only if it is not there")
 	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
 		return stopping()
 	case errors.Is(err, logstore.ErrPruned):
-		return problemf(http.StatusGone, "the values of this block were pruned on this node").
+		return problemf(http.StatusGone, "the values of this block were pruned on this node").withCode(api.CodePruned).
 			withHint("ask a node that keeps more blocks")
 	case errors.Is(err, logstore.ErrUncertified):
-		return problemf(http.StatusServiceUnavailable, "too few nodes answer for a certificate of this block's own").
+		return problemf(http.StatusServiceUnavailable, "too few nodes answer for a certificate of this block's own").withCode(api.CodeUncertified).
 			withHint("it takes the shares of f+1 nodes; a later block's certificate proves this one too")
 	case errors.Is(err, logstore.ErrNotFound):
 		return problemf(http.StatusNotFound, "no such block")
@@ -95,7 +107,7 @@ func (s *Server) cannotRead(err error) error {
 		return err
 	}
 	first := s.source.First()
-	return problemf(http.StatusGone, "the values of this block were pruned on this node; the first block that is here is %d", first).
+	return problemf(http.StatusGone, "the values of this block were pruned on this node; the first block that is here is %d", first).withCode(api.CodePruned).
 		withHint("go on from there, ?from=%d, or ask a node that keeps more blocks", first)
 }
 
@@ -121,7 +133,7 @@ func (s *Server) fail(w *reply, r *http.Request, err error) {
 	if p.retry {
 		w.Header().Set("Retry-After", "1")
 	}
-	answer(w, p.status, api.Error{Error: p.text, Hint: p.hint, RequestID: w.id})
+	answer(w, p.status, p.document(w))
 }
 
 // answer writes a complete JSON document.

@@ -50,7 +50,7 @@ func refusedStatement(name string, err error) error {
 	case errors.Is(err, attest.ErrValue):
 		return problemf(http.StatusUnprocessableEntity, "the value is empty").withHint("a value has at least one byte")
 	case errors.Is(err, attest.ErrSaid):
-		return problemf(http.StatusConflict, "this node has said another value on %q", short(name)).
+		return problemf(http.StatusConflict, "this node has said another value on %q", short(name)).withCode(api.CodeAlreadySaid).
 			withHint("what a node has said is final")
 	case errors.Is(err, attest.ErrUnknown):
 		return problemf(http.StatusNotFound, "no node that answers has said anything on %q", short(name)).

@@ -119,8 +119,7 @@ func (s *Server) ownChain(r *http.Request) (api.Chain, node.Status, error) {
 	}
 	c := s.chain(st.Cluster)
 	if name := r.PathValue("chain"); name != c.Hash && name != thisChain && name != "" {
-		return c, st, problemf(http.StatusNotFound, "nothing is at %q", short(r.URL.Path)).
-			withHint("the beacons of this cluster are at /%s/info", c.Hash)
+		return c, st, nothingAt(r.URL.Path).withHint("the beacons of this cluster are at /%s/info", c.Hash)
 	}
 	return c, st, nil
 }

@@ -102,7 +102,7 @@ func (s *Server) getCertificate(r *http.Request) (any, error) {
 }
 
 func uncertified(height uint64) error {
-	return problemf(http.StatusNotFound, "block %d has no certificate yet", height).
+	return problemf(http.StatusNotFound, "block %d has no certificate yet", height).withCode(api.CodeUncertified).
 		withHint("it follows the block within moments, if enough nodes are up; ask again")
 }
 

@@ -71,6 +71,7 @@ func (s *served) want(w *httptest.ResponseRecorder, status int, text string) {
 		if e.Error == "" || !strings.Contains(e.Error+" "+e.Hint, text) {
 			s.t.Fatalf("the error is %+v, want %q in it", e, text)
 		}
+		checkCode(s.t, status, e.Code)
 	}
 	if s.srv.InUse() != [3]int64{} {
 		s.t.Fatalf("still in use after the answer: %v", s.srv.InUse())

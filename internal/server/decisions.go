@@ -49,14 +49,14 @@ func (s *Server) refusedVote(ctx context.Context, name string, err error) error 
 			return known
 		}
 		vote, _ := st.Vote.Single()
-		return problemf(http.StatusConflict, "this node has voted %s on %q", yesNo(vote), name).
+		return problemf(http.StatusConflict, "this node has voted %s on %q", yesNo(vote), name).withCode(api.CodeAlreadySaid).
 			withHint("a vote is final: others may have it already")
 	case errors.Is(err, decision.ErrDecided):
 		st, known := s.conf.Node.Decision(ctx, name)
 		if known != nil {
 			return known
 		}
-		return problemf(http.StatusConflict, "decision %q is made: %s", name, yesNo(st.Value)).
+		return problemf(http.StatusConflict, "decision %q is made: %s", name, yesNo(st.Value)).withCode(api.CodeAlreadyDecided).
 			withHint("the others were enough; take another name for another decision")
 	}
 	return refusedDecision(name, err)
@@ -72,7 +72,7 @@ func refusedDecision(name string, err error) error {
 		return problemf(http.StatusNotFound, "no decision %q is known here", short(name)).
 			withHint("a vote opens it")
 	case errors.Is(err, decision.ErrPruned):
-		return problemf(http.StatusGone, "decision %q was made, and pruned on this node", short(name)).
+		return problemf(http.StatusGone, "decision %q was made, and pruned on this node", short(name)).withCode(api.CodePruned).
 			withHint("another node may have it; take another name for another decision")
 	case errors.Is(err, decision.ErrTooMany):
 		p := problemf(http.StatusTooManyRequests, "too many decisions are open").
@@ -80,7 +80,7 @@ func refusedDecision(name string, err error) error {
 		p.retry = true
 		return p
 	case errors.Is(err, decision.ErrSilent):
-		return problemf(http.StatusServiceUnavailable, "the node has lost its store and may have voted on %q before", short(name)).
+		return problemf(http.StatusServiceUnavailable, "the node has lost its store and may have voted on %q before", short(name)).withCode(api.CodeUnsure).
 			withHint("the others decide without it; it follows what they decide, and never votes again")
 	}
 	return err
@@ -173,7 +173,7 @@ func (s *Server) pruneDecision(w *reply, r *http.Request) error {
 	}
 	st, err := s.conf.Node.Decision(r.Context(), name)
 	if err == nil && len(st.Certificate) == 0 {
-		return problemf(http.StatusConflict, "decision %q is not made and certified here", name).
+		return problemf(http.StatusConflict, "decision %q is not made and certified here", name).withCode(api.CodeUncertified).
 			withHint("what is open cannot be forgotten: this node may have to finish it")
 	}
 	if err == nil {

@@ -72,7 +72,7 @@
 //
 // # Errors
 //
-// Every error is {"error": what, "hint": what to do, "request_id": id}. The id is the caller's
+// Every error is {"error": what, "code": cause, "hint": what to do, "request_id": id}. The id is the caller's
 // X-Request-Id or a new one. It is also in that header of the answer and in the node's log. Unknown
 // paths and heights get 404, wrong methods 405 with Allow. Only requests that net/http cannot parse
 // get its plain text.

@@ -58,6 +58,7 @@ func FuzzEveryHandler(f *testing.F) {
 			if err := json.Unmarshal(w.Body.Bytes(), &e); err != nil || e.Error == "" || e.RequestID == "" {
 				t.Fatalf("%s %s?%s: %d, %v: %s", method, path, query, w.Code, err, w.Body)
 			}
+			checkCode(t, w.Code, e.Code)
 		}
 		if s.InUse() != [3]int64{} || s.Short() != 0 {
 			t.Fatalf("%s %s?%s: in use after the answer: %v %d", method, path, query, s.InUse(), s.Short())

@@ -89,6 +89,9 @@ func (l *live) ask(method, path, body string, status int, headers ...string) []b
 		asked, _, _ := strings.Cut(method+" "+path, "?")
 		l.succeeded = append(l.succeeded, asked)
 	}
+	if status >= 400 && resp.Header.Get("Content-Type") == "application/json" {
+		checkCode(l, status, failure(l, data).Code)
+	}
 	resp.Body = io.NopCloser(bytes.NewReader(data))
 	if ok, errs := l.check.ValidateHttpResponse(request(), resp); !ok {
 		for _, e := range errs {

@@ -29,7 +29,7 @@ func (s *Server) getProof(r *http.Request) (any, error) {
 	}
 	err = s.source.WaitCertificate(ctx, place.Block)
 	if err != nil && context.Cause(ctx) == errNoStatus {
-		p := problemf(http.StatusServiceUnavailable, "value %s is in block %d, which has no certificate yet", id, place.Block).
+		p := problemf(http.StatusServiceUnavailable, "value %s is in block %d, which has no certificate yet", id, place.Block).withCode(api.CodeUncertified).
 			withHint("it follows the block within moments, if enough nodes are up; ask again")
 		p.retry = true
 		return nil, p

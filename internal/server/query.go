@@ -23,7 +23,7 @@ func query(r *http.Request, names ...string) (url.Values, error) {
 	}
 	for name, given := range values {
 		if !slices.Contains(names, name) {
-			return nil, problemf(http.StatusBadRequest, "there is no parameter %q here", short(name)).
+			return nil, problemf(http.StatusBadRequest, "there is no parameter %q here", short(name)).withCode(api.CodeUnknownParameter).
 				withHint("the parameters of %s are: %s", r.URL.Path, cmp.Or(strings.Join(names, ", "), "none"))
 		}
 		if len(given) > 1 {

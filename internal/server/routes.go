@@ -10,6 +10,7 @@ import (
 
 	"github.com/klauspost/compress/gzhttp"
 
+	"abad/api"
 	"abad/internal/access"
 )
 
@@ -122,7 +123,7 @@ func (s *Server) memberPaths() map[string]methods {
 
 // onlyMembers takes the place of these on a follower.
 func onlyMembers(*reply, *http.Request) error {
-	return problemf(http.StatusForbidden, "this is a read-only follower, and no node of the cluster").
+	return problemf(http.StatusForbidden, "this is a read-only follower, and no node of the cluster").withCode(api.CodeReadOnly).
 		withHint("send this to a node")
 }
 
@@ -143,9 +144,18 @@ func (s *Server) routes() http.Handler {
 	s.servePage(mux)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		defer s.requests.count(otherRoute, http.StatusNotFound)
-		s.fail(w.(*reply), r, problemf(http.StatusNotFound, "nothing is at %q", short(r.URL.Path)).withHint("/v1/openapi.json lists the paths"))
+		s.fail(w.(*reply), r, nothingAt(r.URL.Path))
 	})
 	return mux
+}
+
+// nothingAt tells a path that a later release may have from one that comes of a wrong address.
+func nothingAt(path string) *problem {
+	code := api.CodeWrongAddress
+	if strings.HasPrefix(path, "/v1/") && !strings.HasPrefix(path, "/v1/v1/") {
+		code = api.CodeUnknownPath
+	}
+	return problemf(http.StatusNotFound, "nothing is at %q", short(path)).withCode(code).withHint("/v1/openapi.json lists the paths")
 }
 
 // dispatch returns the handler of a path. What does not depend on the request is looked up here, once.

@@ -47,7 +47,7 @@ func (s *Server) getReady(w *reply, r *http.Request) error {
 		if p == nil {
 			return err // for instance because the client has gone
 		}
-		answerUnready(w, api.Ready{Checks: []api.ReadyCheck{{Name: "driver", Text: p.text}}}, p.text, p.hint)
+		answerUnready(w, api.Ready{Checks: []api.ReadyCheck{{Name: "driver", Text: p.text}}}, p)
 		return nil
 	}
 	document := api.Ready{Ready: st.Ready, Checks: append([]api.ReadyCheck{{Name: "driver", OK: true, Text: "the node answers"}}, st.Checks...)}
@@ -55,13 +55,13 @@ func (s *Server) getReady(w *reply, r *http.Request) error {
 		answer(w, http.StatusOK, document)
 		return nil
 	}
-	answerUnready(w, document, "not ready: "+strings.Join(st.Unready, "; "),
-		"it becomes ready by itself once enough nodes see each other; abad status says who is missing")
+	answerUnready(w, document, problemf(http.StatusServiceUnavailable, "not ready: %s", strings.Join(st.Unready, "; ")).withCode(api.CodeNotReady).
+		withHint("it becomes ready by itself once enough nodes see each other; abad status says who is missing"))
 	return nil
 }
 
-func answerUnready(w *reply, document api.Ready, text, hint string) {
-	document.Error = &api.Error{Error: text, Hint: hint, RequestID: w.id}
+func answerUnready(w *reply, document api.Ready, p *problem) {
+	document.Error = p.document(w)
 	answer(w, http.StatusServiceUnavailable, document)
 }
 

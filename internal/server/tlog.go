@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"time"
 
+	"abad/api"
 	"abad/batch"
 	"abad/internal/c2sp"
 	"abad/internal/logstore"
@@ -43,7 +44,7 @@ func (s *Server) tlogPaths() map[string]methods {
 
 // onlyWithTiles takes the place of these on all other servers. The status is not 404, which says that there is no such value.
 func onlyWithTiles(*reply, *http.Request) error {
-	return problemf(http.StatusForbidden, "there is no transparency log here").withHint("ask a follower that was started with --tiles")
+	return problemf(http.StatusForbidden, "there is no transparency log here").withCode(api.CodeNoTlog).withHint("ask a follower that was started with --tiles")
 }
 
 func answerText(w *reply, status int, kind string, text []byte) {
@@ -135,7 +136,9 @@ func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
 	case refused.Status == http.StatusConflict:
 		answerText(w, refused.Status, "text/x.tlog.size", fmt.Appendln(nil, refused.Size))
 	default:
-		return &problem{status: refused.Status, text: refused.Error(), retry: refused.Status == http.StatusServiceUnavailable}
+		p := problemf(refused.Status, "%s", refused)
+		p.retry = refused.Status == http.StatusServiceUnavailable
+		return p
 	}
 	return nil
 }
@@ -196,7 +199,7 @@ func (s *Server) notFoundSoon(ctx context.Context, id batch.ValueID, err error) 
 		return err
 	}
 	if status, err := s.source.Status(ctx); err != nil || !status.Ready {
-		p := problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withHint("abad status says why; ask again")
+		p := problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withCode(api.CodeUnsure).withHint("abad status says why; ask again")
 		p.retry = true
 		return p
 	}

@@ -201,7 +201,7 @@ func (s *Server) submit(came time.Time, vs ...batch.Value) (Ticket, error) {
 	}
 	alike := s.recent.countUnchanged(vs)
 	if alike == 0 {
-		return nil, problemf(http.StatusConflict, "the id belongs to another value").
+		return nil, problemf(http.StatusConflict, "the id belongs to another value").withCode(api.CodeIDTaken).
 			withHint("take a new id for a new value")
 	}
 	ticket, err := s.conf.Node.Enqueue(came, vs[:alike]...)

@@ -88,7 +88,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
 	st := s.newValueStream(w.client, cancel, &w.body, w.SetReadDeadline)
-	st.list, st.body.came = list, time.Now()
+	st.list, st.body.came, st.codes = list, time.Now(), r.Header.Get(api.CodesHeader) == "true"
 	st.limitRead(0)
 	setStreamHeaders(w, api.StreamType)
 	w.WriteHeader(http.StatusOK)
@@ -115,6 +115,7 @@ type valueStream struct {
 	log      *slog.Logger
 
 	client string
+	codes  bool // the client can read answers with codes
 	cancel context.CancelCauseFunc
 	body   *timedReader
 	in     *bufio.Reader // reads from body
@@ -477,6 +478,9 @@ func (st *valueStream) collect(ctx context.Context) {
 			if err != nil {
 				answer = st.failed(ctx, err)
 			}
+			if !st.codes {
+				answer.Code = ""
+			}
 			piece = answer.Append(piece)
 			ended = answer.Kind == api.Ended
 		}
@@ -585,9 +589,9 @@ func whyBroken(ctx context.Context) error {
 }
 
 func refusalAnswer(p *problem) *api.Answer {
-	return &api.Answer{Kind: api.Refused, Status: uint16(p.status), Reason: p.text}
+	return &api.Answer{Kind: api.Refused, Status: uint16(p.status), Reason: p.text, Code: p.code}
 }
 
 func endAnswer(p *problem) *api.Answer {
-	return &api.Answer{Kind: api.Ended, Status: uint16(p.status), Reason: p.text}
+	return &api.Answer{Kind: api.Ended, Status: uint16(p.status), Reason: p.text, Code: p.code}
 }

@@ -1,0 +1,95 @@
+package api
+
+import (
+	"encoding/json"
+	"net/http"
+	"regexp"
+)
+
+// Code names the cause of an error for programs; its text is for people, and can change. Later
+// releases add codes, and earlier ones send none: go by the status unless you know the code.
+type Code string
+
+// Codes of errors of which the status says enough, see [CodeOf].
+const (
+	CodeBadRequest       Code = "bad_request"
+	CodeUnauthorized     Code = "unauthorized"
+	CodeForbidden        Code = "forbidden"
+	CodeNotFound         Code = "not_found"
+	CodeMethodNotAllowed Code = "method_not_allowed"
+	CodeTimeout          Code = "timeout"
+	CodeConflict         Code = "conflict"
+	CodeGone             Code = "gone"
+	CodeOtherCluster     Code = "other_cluster"
+	CodeTooLarge         Code = "too_large"
+	CodeUnsupportedType  Code = "unsupported_type"
+	CodeWrongHost        Code = "wrong_host"
+	CodeUnprocessable    Code = "unprocessable"
+	CodeBusy             Code = "busy"
+	CodeInternal         Code = "internal"
+	CodeNotImplemented   Code = "not_implemented"
+	CodeBadGateway       Code = "bad_gateway"
+	CodeUnavailable      Code = "unavailable"
+)
+
+// Codes that tell causes with the same status apart. docs/api.md explains them.
+const (
+	CodeUnknownParameter Code = "unknown_parameter"
+	CodeReadOnly         Code = "read_only"
+	CodeNoTlog           Code = "no_tlog"
+	CodeUnknownPath      Code = "unknown_path"
+	CodeWrongAddress     Code = "wrong_address"
+	CodeUncertified      Code = "uncertified"
+	CodeIDTaken          Code = "id_taken"
+	CodeAlreadySaid      Code = "already_said"
+	CodeAlreadyDecided   Code = "already_decided"
+	CodeIDExpired        Code = "id_expired"
+	CodePruned           Code = "pruned"
+	CodeNotReady         Code = "not_ready"
+	CodeStopping         Code = "stopping"
+	CodeUnsure           Code = "unsure"
+)
+
+var statusCodes = map[int]Code{
+	http.StatusUnauthorized:          CodeUnauthorized,
+	http.StatusForbidden:             CodeForbidden,
+	http.StatusNotFound:              CodeNotFound,
+	http.StatusMethodNotAllowed:      CodeMethodNotAllowed,
+	http.StatusRequestTimeout:        CodeTimeout,
+	http.StatusConflict:              CodeConflict,
+	http.StatusGone:                  CodeGone,
+	http.StatusPreconditionFailed:    CodeOtherCluster,
+	http.StatusRequestEntityTooLarge: CodeTooLarge,
+	http.StatusUnsupportedMediaType:  CodeUnsupportedType,
+	http.StatusMisdirectedRequest:    CodeWrongHost,
+	http.StatusUnprocessableEntity:   CodeUnprocessable,
+	http.StatusTooManyRequests:       CodeBusy,
+	http.StatusNotImplemented:        CodeNotImplemented,
+	http.StatusBadGateway:            CodeBadGateway,
+	http.StatusServiceUnavailable:    CodeUnavailable,
+}
+
+// CodeOf returns the code of an error with this HTTP status that has no code of its own. It is never empty.
+func CodeOf(status int) Code {
+	if code, ok := statusCodes[status]; ok {
+		return code
+	}
+	if status >= http.StatusInternalServerError {
+		return CodeInternal
+	}
+	return CodeBadRequest
+}
+
+// codeForm has room for any name, and for nothing that harms a log or a terminal.
+var codeForm = regexp.MustCompile(`^[a-z0-9_]{1,64}$`)
+
+// Valid reports whether a code consists of 1 to 64 of the characters a-z, 0-9 and _.
+func (c Code) Valid() bool { return codeForm.MatchString(string(c)) }
+
+// UnmarshalJSON reads anything but a valid code as none, so that the rest of the error still counts.
+func (c *Code) UnmarshalJSON(data []byte) error {
+	if json.Unmarshal(data, (*string)(c)) != nil || !c.Valid() {
+		*c = ""
+	}
+	return nil
+}
