@@ -269,8 +269,7 @@ func restoreDecisions(t *testing.T, conf Config, keys []*coin.Key, seed uint64, 
 			do := func(v *voter) bool {
 				return v.call(func(ctx context.Context) error { return v.Vote(ctx, name, value) })
 			}
-			// Once the others have decided, a vote makes no message, and so waits for the next sync.
-			happen(do, func(news bool) (incident, bool) { return incident{do, true}, news && st.State == decision.Done })
+			happen(do, nil)
 		case what == 2:
 			for _, from := range r.Perm(3)[:1+r.IntN(2)] {
 				say(bft.ID(1+from), decision.Msg{Name: name, Cert: keys[1+from*r.IntN(2)].Sign(decided)})

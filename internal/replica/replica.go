@@ -422,6 +422,9 @@ func (r *Replica) absorbDecision(now time.Time, first decision.Step) {
 			switch out := out.(type) {
 			case decision.Journal:
 				r.synced.votes = append(r.synced.votes, out.Entry)
+				if out.Entry.From == r.self { // the operator hears that the vote is durable, also if it makes no message
+					r.syncWithin(now, 0)
+				}
 			case decision.Decided:
 				r.ready.Decided = append(r.ready.Decided, out)
 			case decision.Combine:
