@@ -39,7 +39,7 @@ BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/are
 
 ## test: the quick tests of every package, the README and the quickstart. It installs nothing.
 test:
-	$(GO) test $(TESTFLAGS) ./...
+	$(GO) test -parallel 4 $(TESTFLAGS) ./...
 
 ## test-slow: all other tests, with the pages in Chromium
 test-slow:

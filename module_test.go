@@ -10,10 +10,12 @@ import (
 	"testing"
 
 	"abad"
+	"abad/internal/tier"
 )
 
 // Whoever owns the module chooses its path. A script changes it everywhere.
 func TestModuleCanBeRenamed(t *testing.T) {
+	tier.Slow(t)
 	const path = "example.com/you/abad"
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(".")); err != nil {
@@ -42,6 +44,7 @@ func TestModuleCanBeRenamed(t *testing.T) {
 // A program of another module, outside of any clone, uses this one with the commands in docs/go.md.
 // A git server has what is in this directory.
 func TestOtherModulesCanUseIt(t *testing.T) {
+	tier.Slow(t)
 	here, err := os.Getwd()
 	if err != nil {
 		t.Fatal(err)
@@ -88,6 +91,7 @@ func TestOtherModulesCanUseIt(t *testing.T) {
 
 // The program in docs/go.md says what is wrong while another one has its port, and then it works.
 func TestProgramInDocs(t *testing.T) {
+	tier.Slow(t)
 	page, err := os.ReadFile("docs/go.md")
 	if err != nil {
 		t.Fatal(err)

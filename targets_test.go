@@ -130,7 +130,7 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 	for file, lines := range map[string][]string{
 		".ci/run":  {"step make test", "step make test-slow", "step make benchmarks", "step make race", "step .ci/hunt"},
 		".ci/hunt": {"scripts/fuzz"},
-		"Makefile": {"test $(TESTFLAGS) ./...", "scripts/tests slow", "scripts/tests benchmark"},
+		"Makefile": {"$(TESTFLAGS) ./...", "scripts/tests slow", "scripts/tests benchmark"},
 	} {
 		for _, line := range lines {
 			if !regexp.MustCompile(`(?m)^[^#]*` + regexp.QuoteMeta(line) + `( |$)`).MatchString(readFile(t, file)) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // doubter runs an epoch twice. One machine gets every message twice, in sets with older
@@ -64,6 +65,7 @@ func (d doubter) same(what string, in any, a, b Step) {
 // A machine that never gets the stale messages says exactly the same. So a journal can
 // leave them out.
 func TestStaleMessagesChangeNothing(t *testing.T) {
+	tier.Slow(t)
 	stale := 0
 	for seed := range uint64(200) {
 		r := rand.New(rand.NewPCG(seed, 11))

@@ -23,6 +23,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/home"
+	"abad/internal/tier"
 	"abad/seal"
 )
 
@@ -170,6 +171,7 @@ func opened(t *testing.T, topic, want string, hosts ...string) {
 }
 
 func TestCertificatesOfNodes(t *testing.T) {
+	tier.Slow(t)
 	c := newRenewable(t, 4)
 	first, _ := startHost(t, letters{}, Options{Node: client.Config{URL: c.urls[0]}})
 	alice := NewSession(newKey(t), first)

@@ -27,6 +27,7 @@ import (
 	"abad/client"
 	"abad/internal/pace"
 	"abad/internal/release"
+	"abad/internal/tier"
 )
 
 // tally counts, by user.
@@ -301,6 +302,7 @@ func TestHostOfAnOlderNode(t *testing.T) {
 }
 
 func TestHosts(t *testing.T) {
+	tier.Slow(t)
 	nodes := cluster(t, 4)
 	var hosts []string
 	for _, node := range nodes[:3] {

@@ -20,6 +20,7 @@ import (
 	"abad/app"
 	"abad/app/apptest"
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // script does what its commands say. Each is a list of words.
@@ -87,6 +88,7 @@ func scripts(r *rand.Rand) (from string, body any) {
 
 // A crash in the middle of a block changes nothing, wherever the block was committed.
 func TestCrashInsideBlock(t *testing.T) {
+	tier.Slow(t)
 	app.CommitAfterEach(t)
 	apptest.Check(t, func() app.App { return script{} }, scripts, nil)
 }

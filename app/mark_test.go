@@ -19,6 +19,7 @@ import (
 	"abad/client"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 )
 
 // standIn is a node with a log in memory. It attests nothing.
@@ -133,6 +134,7 @@ func bothReleases(t *testing.T, name string, test func(t *testing.T, old bool)) 
 
 // The host has read the blocks "abc".
 func TestNodeWithAnotherLog(t *testing.T) {
+	tier.Slow(t)
 	for name, c := range map[string]struct {
 		cluster, blocks string
 		later           time.Duration

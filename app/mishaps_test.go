@@ -18,6 +18,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/tier"
 )
 
 // nobody is an error that is nil, and yet no nil error.
@@ -218,6 +219,7 @@ func (s sleeper) Apply(tx *Tx, c Command) (any, error) {
 
 // A host whose clock is ahead does not fill the log with attempts to bring a wake-up about.
 func TestWakeUpsOfAClockThatIsAhead(t *testing.T) {
+	tier.Slow(t)
 	node := client.Config{URL: cluster(t, 1)[0], Records: true}
 	h, err := NewHost(sleeper{}, Options{Name: "tally", Node: node})
 	if err != nil {

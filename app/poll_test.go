@@ -20,6 +20,7 @@ import (
 
 	"abad/client"
 	"abad/internal/liar"
+	"abad/internal/tier"
 )
 
 // fourHosts returns the URLs of four hosts, and of their node.
@@ -166,6 +167,7 @@ func run(t *testing.T, args ...string) (code int, out, errs string) {
 
 // Many more commands than slots, from two sessions of a user: each is done, and has a result of its own.
 func TestManyCommandsAtOnce(t *testing.T) {
+	tier.Slow(t)
 	hosts, _ := fourHosts(t)
 	key := newKey(t)
 	var results sync.Map

@@ -16,6 +16,7 @@ import (
 	"abad/app/apptest"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/tier"
 	"abad/seal"
 )
 
@@ -116,6 +117,7 @@ func TestEnvelopes(t *testing.T) {
 
 // Hosts that crash or begin with a snapshot open the same.
 func TestEnvelopesAreTheSameEverywhere(t *testing.T) {
+	tier.Slow(t)
 	app.CommitAfterEach(t)
 	envelope := apptest.Envelope("1", []byte("closed"), "alice", []byte("12"))
 	opened := false

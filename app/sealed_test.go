@@ -23,6 +23,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/liar"
+	"abad/internal/tier"
 	"abad/seal"
 )
 
@@ -79,6 +80,7 @@ func someKey(t *testing.T) *coin.PublicKey {
 }
 
 func TestSealedCommands(t *testing.T) {
+	tier.Slow(t)
 	before := turnWait
 	turnWait = time.Hour // however busy the machine is, all get their turn
 	t.Cleanup(func() { turnWait = before })
@@ -164,6 +166,7 @@ func TestSealedCommands(t *testing.T) {
 }
 
 func TestSealedRequests(t *testing.T) {
+	tier.Slow(t)
 	c := newRenewable(t, 1)
 	host, _ := startHost(t, diary{}, Options{Node: client.Config{URL: c.urls[0]}})
 	old := c.key(t)
@@ -236,6 +239,7 @@ func TestSealedRequests(t *testing.T) {
 
 // One address cannot make a host submit more than its share, also if it has its answers, or does not wait for them.
 func TestSealedLimits(t *testing.T) {
+	tier.Slow(t)
 	before := sealedFor
 	sealedFor = time.Hour
 	t.Cleanup(func() { sealedFor = before })

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/tier"
 )
 
 // alarms asks for the wake-ups that a test wants, and tells it of those that come.
@@ -32,6 +33,7 @@ func blockOf(height uint64, now time.Time, commands uint64) Block {
 // Each wake-up comes once, in order, with the first later block that is late enough. No search begins among those that
 // have come, also if the application asks for times long past.
 func TestAgenda(t *testing.T) {
+	tier.Slow(t)
 	type alarm struct {
 		due time.Time
 		id  string

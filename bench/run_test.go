@@ -28,6 +28,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 	"abad/net/nettest"
 )
 
@@ -337,6 +338,7 @@ func TestSuites(t *testing.T) {
 
 // If a connection is given up while its sender waits for room, both end.
 func TestRunWithoutPatience(t *testing.T) {
+	tier.Slow(t)
 	log := apitest.New()
 	log.Hold()
 	url, _ := apitest.Serve(t, server.Config{Node: log})

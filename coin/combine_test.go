@@ -12,6 +12,7 @@ import (
 
 	"abad/bft"
 	"abad/coin/bls12381"
+	"abad/internal/tier"
 )
 
 func sign(keys []*Key, msg []byte, from ...int) []Share {
@@ -43,6 +44,7 @@ func TestEveryThresholdSubsetGivesTheSameSignature(t *testing.T) {
 
 // The oracle is kyber's own threshold signature, which checks every share.
 func TestCombineIsKybersRecover(t *testing.T) {
+	tier.Slow(t)
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 8).Draw(t, "n")
 		threshold := rapid.IntRange(1, n).Draw(t, "threshold")

@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // An idle cluster ends its era K blocks after the block in which f+1 nodes name the next one, also if
 // the others know nothing of it.
 func TestEndOfAnEra(t *testing.T) {
+	tier.Slow(t)
 	next := NextEra([]byte("key"), bft.Sum([]byte("members")))
 	for _, n := range []int{1, 4, 7, 10} {
 		for seed := range uint64(20) {

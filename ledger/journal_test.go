@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // restart rebuilds a node from its blocks, batches and journal, as a driver does after
@@ -57,6 +58,7 @@ func (w *world) restart(at bft.ID) (sent []bft.Envelope[Msg]) {
 // In the replay, a restarted node sends exactly what it had sent for the open epochs.
 // It then continues: no other node finds a contradiction, and the log is complete.
 func TestRestartNeverContradictsItself(t *testing.T) {
+	tier.Slow(t)
 	replayed := 0
 	for seed := range uint64(120) {
 		n := []int{4, 4, 5, 7}[seed%4]

@@ -8,6 +8,7 @@ import (
 
 	"abad/acs"
 	"abad/bft"
+	"abad/internal/tier"
 	"abad/rbc"
 )
 
@@ -225,6 +226,7 @@ func TestEpochsRest(t *testing.T) {
 // Random order, duplicates, silent nodes, batches that reach only some nodes, and new
 // batches during epochs. There is one log, which loses no value and has none twice.
 func TestRandomRuns(t *testing.T) {
+	tier.Slow(t)
 	heights := 0
 	for seed := range uint64(150) {
 		n := []int{1, 2, 3, 4, 4, 5, 7}[seed%7]

@@ -7,6 +7,7 @@ import (
 	"abad/acs"
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/tier"
 	"abad/rbc"
 )
 
@@ -37,6 +38,7 @@ func (w *world) restored(blocks []Committed, from uint64) *Machine {
 // The state at a height is the same, however a node got there: it voted, it restored
 // all blocks or only the necessary ones, or it adopted blocks from others.
 func TestStateIsAFunctionOfTheLog(t *testing.T) {
+	tier.Slow(t)
 	carried, behind := 0, 0
 	for seed := range uint64(6) {
 		n := []int{4, 7}[seed%2]
@@ -301,6 +303,7 @@ func TestABlockIsOlderThanItsValues(t *testing.T) {
 // correct node is cut off. It ignores the headers of another one, so the blocks have two
 // clocks, and the lower one counts. The log must not forget by such a time.
 func TestStoppedClock(t *testing.T) {
+	tier.Slow(t)
 	w := newLimited(t, 4, 1, tight)
 	now, cut, faulty := uint64(1_000_000), false, false
 	window := w.Wait

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 func TestWindowHoldsBack(t *testing.T) {
@@ -85,6 +86,7 @@ func TestSlowReader(t *testing.T) {
 // A receiver that does not read any push still gets and answers everything else. This
 // checks the calculation at connectionWindow.
 func TestBlockedPushesBlockNothingElse(t *testing.T) {
+	tier.Slow(t)
 	blocked := make(chan struct{})
 	started := make(chan struct{}, 100)
 	c := startCluster(t, 2, func(conf *Config) {

@@ -9,6 +9,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/netem"
+	"abad/internal/tier"
 )
 
 // healing cuts all nodes off from each other for a time, and returns how long it takes after that until
@@ -44,6 +45,7 @@ func healing(t *testing.T, nodes int, after, partition time.Duration) (took time
 // Votes flow soon after a partition has healed, at whatever moment. Of that time, 250 ms are the five
 // delays of a new link.
 func TestHealing(t *testing.T) {
+	tier.Slow(t)
 	const span = 3 * time.Second // in which all timers go through their phases
 	for _, c := range []struct {
 		nodes, moments int

@@ -17,6 +17,7 @@ import (
 	"abad/bft"
 	"abad/internal/netem"
 	"abad/internal/pace"
+	"abad/internal/tier"
 )
 
 // route is the way from one node to all others, under synctest.
@@ -149,6 +150,7 @@ func TestPacketsFitThePath(t *testing.T) {
 // One direction of a path becomes narrower, by a few bytes or by all that the standard allows. Small
 // packets still get through, so nobody is silent.
 func TestNarrowPath(t *testing.T) {
+	tier.Slow(t)
 	for from := range bft.ID(2) {
 		for _, limit := range []int{smallPacket, 1420 - 28, 1460 - 28} {
 			for _, traffic := range []string{"idle", "votes", "batches"} {

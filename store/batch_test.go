@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 func TestPutBatchIsIdempotent(t *testing.T) {
@@ -118,6 +119,7 @@ func TestSmallBatchesGoWithTheNextWrite(t *testing.T) {
 }
 
 func TestBlockTakesArrivingBatch(t *testing.T) {
+	tier.Slow(t)
 	// In whatever order the two calls run, the batch is stored and not pending, on disk
 	// too.
 	for round := range 30 {

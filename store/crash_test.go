@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // childDir makes the test binary run as the process that is killed.
@@ -136,6 +137,7 @@ func TestKill(t *testing.T) {
 }
 
 func TestTornTail(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	s := open(t, dir, Options{})
 	const steps = 12
@@ -264,6 +266,7 @@ func TestEmptyLogFile(t *testing.T) {
 // Badger truncates an old log before it deletes it. A crash in between loses nothing. But an empty
 // log whose transactions are in no table is damage.
 func TestKilledWhileDeletingALog(t *testing.T) {
+	tier.Slow(t)
 	must := func(err error) {
 		t.Helper()
 		if err != nil {

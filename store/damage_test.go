@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/dgraph-io/badger/v4"
+
+	"abad/internal/tier"
 )
 
 // everything returns all records of a store.
@@ -121,6 +123,7 @@ func kindOf(name string) string {
 // leaves out the last transaction of a store that was not closed, because damage there
 // looks like that of a crash.
 func TestAFlippedByte(t *testing.T) {
+	tier.Slow(t)
 	crashed, closed, all := fullStore(t)
 	outcomes := map[string]map[string]int{}
 	for state, from := range map[string]string{"crashed": crashed, "closed": closed} {
@@ -201,6 +204,7 @@ func lastTransaction(t *testing.T, data []byte) int {
 
 // If a file is missing, the store detects it, or the file is not needed.
 func TestADeletedFile(t *testing.T) {
+	tier.Slow(t)
 	crashed, closed, all := fullStore(t)
 	outcomes := map[string][]string{}
 	for state, from := range map[string]string{"crashed": crashed, "closed": closed} {

@@ -72,6 +72,7 @@ func TestLargeBatchesAreInFiles(t *testing.T) {
 // A batch bypasses the system's cache, wherever its bytes are in memory. If the disk
 // cannot write whole pages directly, the batch goes through the cache.
 func TestWritesOfBatches(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		what   string
 		shift  int64 // of the offset in the file

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // works checks that a store is new and can be used.
@@ -41,6 +43,7 @@ func works(t *testing.T, dir, what string) {
 // If a store was never finished, the next Open makes a new one, whatever the directory
 // contains.
 func TestCrashBeforeTheStoreIsFinished(t *testing.T) {
+	tier.Slow(t)
 	made := t.TempDir()
 	marker := filepath.Join(made, unfinishedFile)
 	writes := 0

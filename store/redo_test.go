@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // fold moves the contents of the redo log to badger.
@@ -46,6 +48,7 @@ func lastRecord(t *testing.T, dir string) (data []byte, begin, end int) {
 // Reads return the same whether the data is in memory, in badger or in both, and also
 // after a crash.
 func TestRecentAndFolded(t *testing.T) {
+	tier.Slow(t)
 	random := rand.New(rand.NewPCG(1, 2))
 	dir := t.TempDir()
 	s := open(t, dir, Options{})
@@ -109,6 +112,7 @@ func TestRecentAndFolded(t *testing.T) {
 // When the log is full, it begins again. It can still be read completely, whatever
 // older records remain after the end.
 func TestRedoLogWrapsAround(t *testing.T) {
+	tier.Slow(t)
 	s := open(t, t.TempDir(), Options{})
 	rounds, before := 0, int64(0)
 	var last string
@@ -167,6 +171,7 @@ func TestInterruptedFold(t *testing.T) {
 // The process ends or the power fails while badger is still missing one half of the
 // log, and the other half has newer records. The test does this several times.
 func TestCrashDuringFold(t *testing.T) {
+	tier.Slow(t)
 	s := open(t, t.TempDir(), Options{})
 	n := 0
 	fill := func() {

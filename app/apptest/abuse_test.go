@@ -12,6 +12,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/internal/tier"
 )
 
 // kiosk has one paper, and orders the next when that is sold. It can have one mistake.
@@ -107,6 +108,7 @@ func noMoreThanWasSold(v app.View, happened []apptest.Event) error {
 }
 
 func TestAudit(t *testing.T) {
+	tier.Slow(t)
 	for mistake, want := range map[string]string{
 		"":           "",
 		"int":        "a 32-bit host would refuse it",

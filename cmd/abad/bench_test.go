@@ -6,11 +6,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // One run with all features: bare processes, four nodes, one of them killed, results
 // and plots.
 func TestBench(t *testing.T) {
+	tier.Slow(t)
 	dir := t.TempDir()
 	out := filepath.Join(dir, "bench.json")
 	text := abad(t, "bench", "--ceiling", "--rate", "300", "--seconds", "2", "--warmup", "500ms", "--clients", "4",
@@ -56,6 +59,7 @@ func TestBench(t *testing.T) {
 // abad bench works on a running cluster, and with one value at a time. It can write
 // profiles of its own nodes.
 func TestBenchOfARunningCluster(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	nodes := runLocalNodes(t, 1)
 	file := filepath.Join(t.TempDir(), "urls")

@@ -14,6 +14,7 @@ import (
 
 // TestFoundingPage runs the commands of docs/founding.md for four members on this machine.
 func TestFoundingPage(t *testing.T) {
+	tier.Slow(t)
 	page, err := os.ReadFile("../../docs/founding.md")
 	if err != nil {
 		t.Fatal(err)

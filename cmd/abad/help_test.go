@@ -9,6 +9,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/urfave/cli/v2"
+
+	"abad/internal/tier"
 )
 
 // `abad help COMMAND` and `abad COMMAND --help` list all flags and subcommands.
@@ -53,6 +55,7 @@ func TestHelpNamesEveryOption(t *testing.T) {
 
 // A shell may ask at any place of a command line. Nothing runs then: a value in the log stays for ever.
 func TestCompletionRunsNothing(t *testing.T) {
+	tier.Slow(t)
 	ran := false
 	fake := func(*cli.Context) error { ran = true; return nil }
 	var arm func(commands []*cli.Command)

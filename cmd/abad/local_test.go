@@ -13,6 +13,7 @@ import (
 
 	"abad/internal/freeport"
 	"abad/internal/lab"
+	"abad/internal/tier"
 	"abad/net/nettest"
 )
 
@@ -189,6 +190,7 @@ func TestRealGenerals(t *testing.T) {
 
 // With three generals, a single silent one prevents a decision.
 func TestRealGeneralsTooFew(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	text := abad(t, "generals", "--real", "--generals", "3", "--lie", "silent")
 	if want := "no decision: generals 1,2 wait for ever\n"; !strings.Contains(text, want) {

@@ -91,6 +91,7 @@ test $(wc -l < log) = $(($(wc -l < receipts) + 1))
 `
 
 func TestMembersComeAndGo(t *testing.T) {
+	tier.Slow(t)
 	shell, err := exec.LookPath("bash")
 	if err != nil {
 		tier.Lacks(t, "bash")

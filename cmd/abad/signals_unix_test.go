@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"abad/internal/lab"
+	"abad/internal/tier"
 )
 
 // daemon is a cluster of one node, with its log.
@@ -153,6 +154,7 @@ func TestBlockedLogDoesNotStopTheNode(t *testing.T) {
 
 // Ctrl-C ends a command that computes for long, and shows what is finished.
 func TestInterruptedMeasurement(t *testing.T) {
+	tier.Slow(t)
 	cmd := program(t, "sim", "flp", "--coin", "none", "--nodes", "4,13", "--rounds", "32768")
 	var out strings.Builder
 	cmd.Stdout = &out

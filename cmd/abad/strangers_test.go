@@ -13,11 +13,14 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/crypto/ssh/agent"
+
+	"abad/internal/tier"
 )
 
 // Programs of others read and cosign the transparency log. They are in a module of their own, and share no code with it
 // but golang.org/x/mod.
 func TestStrangers(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	bin := t.TempDir()
 	if out, err := exec.Command("go", "build", "-C", "../../tools/tlog", "-o", bin, "./reader", "tool").CombinedOutput(); err != nil {

@@ -9,12 +9,15 @@ import (
 	"go.dedis.ch/kyber/v3/proof"
 	kybertest "go.dedis.ch/kyber/v3/util/test"
 	"pgregory.net/rapid"
+
+	"abad/internal/tier"
 )
 
 var groups = []*Group{G1, G2, GT}
 
 // Kyber's own conformance test of a suite.
 func TestKyberConformance(t *testing.T) {
+	tier.Slow(t)
 	for _, g := range groups {
 		t.Run(g.String(), func(t *testing.T) { kybertest.SuiteTest(t, g) })
 	}

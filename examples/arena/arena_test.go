@@ -10,6 +10,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/internal/tier"
 )
 
 func look(t *testing.T, run *apptest.Run) (b Board) {
@@ -102,6 +103,7 @@ func TestTenMovesASecond(t *testing.T) {
 
 // No two players stand on one tile, and none in a wall.
 func TestArenaIsTheSameEverywhere(t *testing.T) {
+	tier.Slow(t)
 	moves := 0
 	next := func(r *rand.Rand) (from string, body any) {
 		moves++

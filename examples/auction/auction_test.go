@@ -13,6 +13,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/internal/tier"
 )
 
 // sale is an auction in which sam has put up one lot for a minute.
@@ -259,6 +260,7 @@ func (o observed) Apply(tx *app.Tx, c app.Command) (any, error) {
 
 // No money comes or goes, and each lot ends as the bids that were taken say.
 func TestAudit(t *testing.T) {
+	tier.Slow(t)
 	users, ids := []string{"ann", "bob", "cy", "di", "eve"}, []string{"none"}
 	amounts := map[string]int64{} // by owner and envelope
 	var last command

@@ -10,6 +10,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/internal/tier"
 )
 
 func TestChat(t *testing.T) {
@@ -111,6 +112,7 @@ func TestOwnerCanAlwaysMute(t *testing.T) {
 
 // Nobody writes as somebody else, and each room has one order.
 func TestChatIsTheSameEverywhere(t *testing.T) {
+	tier.Slow(t)
 	keys := []string{"d0", "d1", "d2", "d3", "d4", "d5"}
 	phone := newPhone(t)
 	next := func(r *rand.Rand) (from string, body any) {

@@ -20,6 +20,7 @@ import (
 	"abad/app"
 	"abad/examples/chat"
 	"abad/examples/play"
+	"abad/internal/tier"
 )
 
 // oldBlocks is enough for each fault of rules 0 to show.
@@ -28,6 +29,7 @@ const oldBlocks = 600
 // Hosts that read an old log again come to the states that release 112e69c has attested. The hashes are what
 // this test prints there.
 func TestOldLogsGiveTheOldStates(t *testing.T) {
+	tier.Slow(t)
 	want := map[string]string{
 		"sum":   "79066d9da492fb93d5ed5ab59ffc30faffcb1f52d9c278169f2dc2afce53cf00",
 		"shop":  "d85c2273c8b35688c00a5b14a66fa3367d8cbbc7edf45992fcedbd02ecad30a6",

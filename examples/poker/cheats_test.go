@@ -4,12 +4,15 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"abad/internal/tier"
 )
 
 const late = usualSeconds * time.Second
 
 // Bob is caught before the deal is complete. He pays a big blind, and the others play a hand without him.
 func TestCheatsBeforeTheDeal(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	const point = 32
 	for _, test := range []struct {
@@ -46,6 +49,7 @@ func TestCheatsBeforeTheDeal(t *testing.T) {
 
 // Who is silent has the time of the table. Who says that he leaves holds up nobody even for that long.
 func TestSilence(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for step, want := range map[string][2]string{
 		keying:    {"hand 2 key: ann 1010, bob 980 silent, cid 1010", "hand 2 key: ann 1010, cid 1010"},
@@ -109,6 +113,7 @@ func TestShowdown(t *testing.T) {
 
 // Bob's envelope is bad. It does not help him to fold, to leave or to have his seat taken.
 func TestBadEnvelope(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for name, test := range map[string]struct {
 		street int
@@ -172,6 +177,7 @@ func allIn(t *testing.T, envelope func(*club) [][]byte) *club {
 }
 
 func TestAllInAndAway(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	honest := func(c *club) [][]byte { return c.showEnvelope(1) }
 	t.Run("his cards are shown", func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/internal/tier"
 )
 
 // The hosts show the cards that were dealt, each street only when its bets are in, and the best hand gets the pot.
@@ -44,6 +45,7 @@ func TestAHand(t *testing.T) {
 }
 
 func TestBets(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, test := range []struct{ name, players, moves, want string }{
 		{"the blinds", "ann bob cid", "cid:fold ann:fold", "over: ann 990, bob 1010, cid 1000"},
@@ -205,6 +207,7 @@ func TestTableInUse(t *testing.T) {
 
 // Honest players, cheats and strangers send commands in any order, to hosts that crash.
 func TestSameEverywhere(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	s, users := newScene(), []string{"ann", "bob", "cid", "dot"}
 	var todo []int
@@ -257,6 +260,7 @@ func TestSameEverywhere(t *testing.T) {
 
 // Strangers can neither pile up wake-ups, nor bring chips to a table but by sitting down.
 func TestStrangers(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	ids, numbers := []string{""}, []int64{0}
 	next := func(r *rand.Rand) (string, any) {

@@ -12,6 +12,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/internal/tier"
 )
 
 func TestShop(t *testing.T) {
@@ -193,6 +194,7 @@ func stockIsRight(v app.View, happened []apptest.Event) error {
 }
 
 func TestNothingIsSoldTwice(t *testing.T) {
+	tier.Slow(t)
 	apptest.Audit(t, func() app.App { return Shop{} }, anyCommand, stockIsRight)
 }
 

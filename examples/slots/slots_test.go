@@ -8,6 +8,7 @@ import (
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/internal/tier"
 )
 
 func TestPrize(t *testing.T) {
@@ -30,6 +31,7 @@ func TestBet(t *testing.T) {
 
 // Credits come from gifts and go nowhere, after every block and at every host.
 func TestNoCreditsFromNothing(t *testing.T) {
+	tier.Slow(t)
 	random := func(r *rand.Rand) (string, any) {
 		return []string{"alice", "bob", "carol"}[r.IntN(3)], map[string]int{"bet": []int{5, 5, 5, 500, -5}[r.IntN(5)]}
 	}

@@ -23,6 +23,7 @@ import (
 	"abad/internal/logsync"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 	"abad/ledger"
 	"abad/proof"
 	"abad/store"
@@ -139,6 +140,7 @@ func texts(prefix string, n int) (list []string) {
 // A follower has the log of the cluster, proves each value, and goes on after a restart. Others can
 // follow it.
 func TestFollow(t *testing.T) {
+	tier.Slow(t)
 	c := apitest.StartCluster(t, 4, nil)
 	submit(t, c, texts("early ", 10)...)
 	conf := config(t, c, c.URLs...)
@@ -218,6 +220,7 @@ func silent(w http.ResponseWriter, r *http.Request, _ []byte) { <-r.Context().Do
 
 // Nobody can give a follower another log, nor keep it from the right one.
 func TestLiars(t *testing.T) {
+	tier.Slow(t)
 	first := func(body []byte) int { return 4 + int(body[2])<<8 + int(body[3]) } // after the offer
 	for name, l := range map[string]struct {
 		tell  lie

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"reflect"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 func play(t *testing.T, o Options) *Report {
@@ -18,6 +20,7 @@ func play(t *testing.T, o Options) *Report {
 // Agreement, validity and termination hold against every lie and with lost messengers while n > 3t.
 // Every decision has a reason.
 func TestLoyalGeneralsAgree(t *testing.T) {
+	tier.Slow(t)
 	rules := map[Rule]int{}
 	for seed := range uint64(1000) {
 		for _, lie := range Lies() {
@@ -72,6 +75,7 @@ func TestTooManyTraitors(t *testing.T) {
 // With a threshold, all loyal generals get the same count. They count no loyal general who does not
 // attack, and leave out at most f who do.
 func TestThreshold(t *testing.T) {
+	tier.Slow(t)
 	attacks := map[bool]int{}
 	for seed := range uint64(250) {
 		for _, lie := range []Lie{Split, Silent, Random} {

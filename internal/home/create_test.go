@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"abad/internal/access"
+	"abad/internal/tier"
 )
 
 func TestHosts(t *testing.T) {
@@ -185,6 +186,7 @@ func TestFailureLeavesNoNode(t *testing.T) {
 }
 
 func TestTheLargestRosterIsRead(t *testing.T) {
+	tier.Slow(t)
 	hosts := make([]string, 256)
 	for i := range hosts {
 		hosts[i] = fmt.Sprintf("%0*d.example", maxHost-len(".example"), i)

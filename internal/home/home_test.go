@@ -17,6 +17,7 @@ import (
 
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/tier"
 )
 
 // create makes the homes of a cluster. The same seed gives the same homes.
@@ -133,6 +134,7 @@ func replace(t testing.TB, dir, file, old, new string) {
 }
 
 func TestErrorsSayWhatIsWrong(t *testing.T) {
+	tier.Slow(t)
 	key := func(i int) string {
 		h, err := Load(create(t, CreateOptions{Nodes: 4})[i])
 		if err != nil {
@@ -272,6 +274,7 @@ func TestTheLineIsThatOfTheRightNode(t *testing.T) {
 }
 
 func TestAFlippedByte(t *testing.T) {
+	tier.Slow(t)
 	// Damage causes an error, unless it is in a comment, an address or something else
 	// that the nodes need not agree on. It never causes a panic or gives another
 	// roster.

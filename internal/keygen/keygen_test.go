@@ -19,6 +19,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/dkg"
+	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/net"
 	"abad/net/nettest"
@@ -163,6 +164,7 @@ func TestLateMember(t *testing.T) {
 // A member says the same for ever, and more in a second than the others can read in one. They found
 // their cluster nevertheless.
 func TestFloodStopsNobody(t *testing.T) {
+	tier.Slow(t)
 	list := members(t, 4)
 	for i := range list {
 		list[i].Patience = time.Nanosecond

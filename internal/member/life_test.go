@@ -21,6 +21,7 @@ import (
 	"abad/internal/keygen"
 	"abad/internal/node"
 	"abad/internal/pace"
+	"abad/internal/tier"
 	"abad/ledger"
 	"abad/net"
 )
@@ -136,6 +137,7 @@ func TestLateNodeKeepsItsShare(t *testing.T) {
 
 // Two attempts at a change have kept the key, and so have the same public key. A late node takes the share of the one that came.
 func TestLateNodeTakesTheRightShare(t *testing.T) {
+	tier.Slow(t)
 	for _, nodes := range []int{2, 4} { // with 2, only the places tell the shares apart
 		dirs := newCluster(t, nodes)
 		attempts := []changed{
@@ -228,6 +230,7 @@ func TestNodeWithoutShareSaysItsEra(t *testing.T) {
 
 // A node that waits for its share does not leave clients without an answer.
 func TestNodeWithoutShareAnswersClients(t *testing.T) {
+	tier.Slow(t)
 	c := makeKey(t)
 	n := c.nodes[3]
 	if err := home.Enter(n.Home.Dir, c.next, nil); err != nil {
@@ -254,6 +257,7 @@ func TestNodeWithoutShareAnswersClients(t *testing.T) {
 
 // A node has lost its share, and then missed a change. Nobody can give it the old share any more.
 func TestRecoverAfterAChange(t *testing.T) {
+	tier.Slow(t)
 	c := makeKey(t)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	var running sync.WaitGroup
@@ -318,6 +322,7 @@ func TestChangeGoesOnAfterAnError(t *testing.T) {
 // A founder comes when the others have changed their key already, or a new member has lost what it did for its
 // key. Nobody answers them any more, so they go to the era of the others.
 func TestLateMembersGoToTheOthers(t *testing.T) {
+	tier.Slow(t)
 	for name, list := range map[string]func(dir string, cards []home.Card) (cluster bft.Hash, err error){
 		"a founder": func(dir string, cards []home.Card) (bft.Hash, error) {
 			f, err := home.Found(dir, cards)

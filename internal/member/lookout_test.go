@@ -14,6 +14,7 @@ import (
 	"abad/bft"
 	"abad/internal/home"
 	"abad/internal/node"
+	"abad/internal/tier"
 	"abad/net"
 )
 
@@ -87,11 +88,13 @@ func leaves(t *testing.T, dir string) {
 // The others have gone on before the removed node had the last certificate. Here it has not even a block, and has
 // never heard them.
 func TestRemovedNodeThatIsBehindLeaves(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	leaves(t, withPeers(t, gone, stranger, gone).Home.Dir)
 }
 
 func TestRemovedNodeWithoutShareLeaves(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	dirs := newCluster(t, 4)
 	r := load(t, dirs[3]).Roster

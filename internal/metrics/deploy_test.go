@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v2"
+
+	"abad/internal/tier"
 )
 
 // Files for operators.
@@ -150,6 +152,7 @@ func TestAlertsHaveTheirRunbook(t *testing.T) {
 
 // The tests for promtool have each alert fire, and not fire.
 func TestAlertsAreTested(t *testing.T) {
+	tier.Slow(t)
 	fires, quiet := map[string]bool{}, map[string]bool{}
 	files := []string{"abad.alerts.test.yml", "abad.slow.test.yml"}
 	for _, name := range files {

@@ -18,6 +18,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/netem"
+	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
@@ -27,6 +28,7 @@ import (
 // A new node fetches the whole log, small batches with their blocks and large ones separately. Then
 // it takes part.
 func TestCatchUpFromNothing(t *testing.T) {
+	tier.Slow(t)
 	for _, shape := range []struct{ blocks, size int }{{3*logsync.OfferBlocks + 7, 100}, {20, 2 * logsync.SmallBatch}, {3, 2 * usualSize}} {
 		c := newCluster(t, 3)
 		f := c.forge(shape.blocks, shape.size)
@@ -67,6 +69,7 @@ func TestCatchUpFromNothing(t *testing.T) {
 // All batches arrive over links that carry fewer than ten of them within the timeout for an answer,
 // and one link that is slower still.
 func TestCatchUpOverSlowLinks(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel() // it mostly waits
 	for _, shape := range []struct{ blocks, size int }{{12, usualSize - 1<<10}, {1, 7 * usualSize}} {
 		t.Run(fmt.Sprint(shape.blocks, " blocks"), func(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"abad/internal/agree"
 	"abad/internal/logstore"
 	"abad/internal/netem"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
@@ -81,6 +82,7 @@ func TestNobodyTakesAnID(t *testing.T) {
 // A client sends a value to a node that is cut off, gets no answer, and sends it to another node.
 // When the first node comes back, the log has forgotten the value, but does not take it again.
 func TestALateRetryIsNoSecondValue(t *testing.T) {
+	tier.Slow(t)
 	const remembered = 20
 	c := newCluster(t, 4)
 	for i := range c.confs {

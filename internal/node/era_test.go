@@ -377,6 +377,7 @@ func testStoresLost(t *testing.T, nodes, lost int) {
 // must not learn from each other, or from a node that is far behind, how long to be silent.
 // Otherwise the log would continue by itself, with other votes than before.
 func TestStoresLostWhileTheBestNodeIsAway(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	c.startAll()
 	c.submitAll(0, 10, 0, 1, 2, 3)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/tier"
 	"abad/net"
 )
 
@@ -34,6 +35,7 @@ func (s switched) WriteTo(p []byte, addr stdnet.Addr) (int, error) {
 // A node is unreachable until its links time out. Then it is reachable again, comes back by itself,
 // and its clients' values get into the log.
 func TestUnreachableForAWhile(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	var off atomic.Bool
 	for i := range c.confs {

@@ -13,6 +13,7 @@ import (
 	"abad/coin"
 	"abad/internal/logstore"
 	"abad/internal/replica"
+	"abad/internal/tier"
 	"abad/ledger"
 	"abad/proof"
 )
@@ -146,6 +147,7 @@ func (o *old) change() {
 // A log that is longer than everything that it remembers works like a new one: for its clients, after
 // restarts and losses, for new nodes and followers, and in the next era.
 func TestPastEveryWindow(t *testing.T) {
+	tier.Slow(t)
 	o := &old{cluster: newCluster(t, 4)}
 	for i := range o.confs {
 		conf := &o.confs[i]

@@ -17,6 +17,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/replica"
+	"abad/internal/tier"
 )
 
 // One of four nodes is killed half-way. The others go on. When it is back, it catches up and takes
@@ -38,6 +39,7 @@ func TestOneOfFourKilledHalfWay(t *testing.T) {
 // All nodes are killed at random moments, again and again. Every acknowledged value is in the log
 // once, and nobody sees a contradiction.
 func TestAllRestartAgainAndAgain(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	r := rand.New(rand.NewPCG(1, 2))
 	acknowledged := 0
@@ -275,6 +277,7 @@ func BenchmarkSubmit(b *testing.B) {
 // A node that has lost its store follows the others silently until it cannot contradict itself any
 // more. Then it takes part again.
 func TestLostStore(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	c.startAll()
 	c.submitAll(0, 500, 0, 1, 2, 3)
@@ -357,6 +360,7 @@ func TestCertifiedHeightSurvivesARestart(t *testing.T) {
 // run before, and is silent at first. If the others do not know, it finds its own headers in the
 // log and stops.
 func TestNotItsFirstStart(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	c.startAll()
 	ctx := within(t)

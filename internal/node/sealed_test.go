@@ -15,6 +15,7 @@ import (
 	"abad/coin"
 	"abad/internal/logstore"
 	"abad/internal/pace"
+	"abad/internal/tier"
 	"abad/internal/unseal"
 	"abad/ledger"
 	"abad/seal"
@@ -153,6 +154,7 @@ func TestBadSealsCostNoSignature(t *testing.T) {
 
 // Node 3 sees a bid, and wants to read it while it can still put its own in front.
 func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
+	tier.Slow(t)
 	begin := func(t *testing.T) (*cluster, batch.Value, logstore.OpeningName) {
 		t.Parallel()
 		c := newCluster(t, 4)
@@ -237,6 +239,7 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 
 // The shares of f nodes open nothing, and the others give none for a value that never gets into the log.
 func TestFNodesAskEarly(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 7)
 	c.startAll()
 	bid := c.sealed(0)

@@ -11,6 +11,7 @@ import (
 	"abad/batch"
 	"abad/internal/logstore"
 	"abad/internal/pace"
+	"abad/internal/tier"
 )
 
 // flood returns sealed values that cost their sender nearly nothing.
@@ -37,6 +38,7 @@ func force(n *Node, vs ...batch.Value) *Ticket {
 }
 
 func TestOwnSealedValuesAreLimited(t *testing.T) {
+	tier.Slow(t)
 	c, hears := newCluster(t, 4), make(chan struct{})
 	c.meddle = deaf(hears)
 	c.startAll()
@@ -61,6 +63,7 @@ func TestOwnSealedValuesAreLimited(t *testing.T) {
 // A faulty node sends what no limit of its own allows. The others' sealed values are opened all the same, and a batch
 // that has too many gets into no block.
 func TestAFloodOfSealedValues(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	c.startAll()
 	c.submit(3, value(0))

@@ -13,6 +13,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/logstore"
+	"abad/internal/tier"
 	"abad/ledger"
 	"abad/store"
 )
@@ -20,6 +21,7 @@ import (
 // Pruning deletes old payload, but not headers and certificates. Payload that an absent node may
 // need stays until that node has it, or the operator decides otherwise.
 func TestPrune(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	for i := range 3 {
 		c.confs[i].Retain = 3
@@ -129,6 +131,7 @@ func (h hears) Handle(ctx context.Context, r slog.Record) error {
 // A backup of a running node can be restored. Its node starts, catches up and takes part again,
 // without contradicting what it said after the backup.
 func TestBackupAndRestore(t *testing.T) {
+	tier.Slow(t)
 	c := newCluster(t, 4)
 	c.startAll()
 	c.submitAll(0, 200, 0, 1, 2, 3)

@@ -24,6 +24,7 @@ import (
 	"abad/internal/page"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 )
 
 // shared is a connection of HTTP/2.
@@ -359,6 +360,7 @@ func TestHTTP2IsOffered(t *testing.T) {
 
 // Every method of every path gets the same status and headers over both protocols, also from other origins.
 func TestBothProtocolsAnswerAlike(t *testing.T) {
+	tier.Slow(t)
 	ofServer, ofClient := secured(t)
 	conf := server.Config{Node: apitest.New(), TLS: ofServer, Page: page.Handlers(), Origins: []string{"https://friend.example"}}
 	url, _ := apitest.Serve(t, conf)

@@ -66,8 +66,8 @@ func servePipes(t *testing.T, change func(*server.Config)) *piped {
 	return p
 }
 
-// end stops the server and checks that nothing is left.
-func (p *piped) end() {
+// end stops the server, checks that nothing is left, and returns when the server had stopped.
+func (p *piped) end() (ended time.Time) {
 	p.t.Helper()
 	p.stop()
 	if err := <-p.done; err != nil {
@@ -76,7 +76,9 @@ func (p *piped) end() {
 	if p.srv.InUse() != [3]int64{} {
 		p.t.Errorf("still in use: %v", p.srv.InUse())
 	}
+	ended = time.Now()
 	time.Sleep(600 * time.Millisecond) // synctest time: net/http closes refused connections a little later
+	return ended
 }
 
 // from is a connection that seems to come from another machine.

@@ -22,6 +22,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 	"abad/seal"
 )
 
@@ -160,6 +161,7 @@ func (l late) WaitOpening(ctx context.Context, name logstore.OpeningName) error 
 
 // A stream waits at a value that is not open, and blocks no other reader. A page gives up, and says so.
 func TestReadersOfAValueThatIsNotOpenYet(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	n := single(t)
 	slow := late{server.Of(n), make(chan struct{})}

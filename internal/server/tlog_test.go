@@ -24,6 +24,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 	"abad/internal/transparency"
 )
 
@@ -158,6 +159,7 @@ func (l *lagging) Status(context.Context) (s node.Status, _ error) {
 
 // A proof waits for its value, and only a follower that is up to date says that there is none.
 func TestTlogProofWaits(t *testing.T) {
+	tier.Slow(t)
 	n := single(t)
 	l := runTlog(t, n)
 	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n)})

@@ -406,8 +406,7 @@ func TestValueStreamStops(t *testing.T) {
 			v.want("-503")
 			v.wantEnd()
 		}
-		p.end()
-		if took := time.Since(began); took > time.Second {
+		if took := p.end().Sub(began); took > time.Second {
 			t.Fatalf("the server took %v to stop", took)
 		}
 	})

@@ -1,9 +1,14 @@
 package sim
 
-import "testing"
+import (
+	"testing"
+
+	"abad/internal/tier"
+)
 
 // A cluster gets other members and a new key again and again, while the adversary does its worst.
 func TestEras(t *testing.T) {
+	tier.Slow(t)
 	var runner Runner
 	var total Total
 	for seed := range uint64(30) {

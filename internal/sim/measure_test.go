@@ -7,6 +7,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/replica"
+	"abad/internal/tier"
 	"abad/ledger"
 	"abad/rbc"
 )
@@ -128,6 +129,7 @@ func (s *stopwatch) stream(t *testing.T, values int, then func()) (before, after
 // as before: not if all nodes have values, not if one has, and not if there are always new
 // ones, whatever the node was doing when it died.
 func TestNobodyNoticesADeath(t *testing.T) {
+	tier.Slow(t)
 	for _, nodes := range []int{4, 7} {
 		for _, clients := range []int{nodes, 1} {
 			s := newStopwatch(t, nodes)
@@ -230,6 +232,7 @@ func BenchmarkCost(b *testing.B) {
 
 // Where processors are what epochs wait for, more open epochs do not make them slower still.
 func TestLoad(t *testing.T) {
+	tier.Slow(t)
 	for nodes, most := range map[int]time.Duration{4: 5 * time.Millisecond, 16: 150 * time.Millisecond, 32: 800 * time.Millisecond} {
 		l, err := Load(nodes, 2, 200, 4*time.Second)
 		if err != nil {
@@ -245,6 +248,7 @@ func TestLoad(t *testing.T) {
 // While values keep coming on a fast network, a block takes two frames on each link and two syncs at each node: the next header
 // goes with READY, and the block and its position with the next ECHO. Where votes keep processors busy, it takes three.
 func TestFramesAndSyncs(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		nodes, rate   int
 		frames, syncs float64
@@ -263,6 +267,7 @@ func TestFramesAndSyncs(t *testing.T) {
 // A faulty node that never rests cannot make the others open more epochs than their processors
 // can finish. Without the limit, the median is 1.8 s.
 func TestRestless(t *testing.T) {
+	tier.Slow(t)
 	l, err := Load(16, 2, 200, 6*time.Second, 15)
 	if err != nil {
 		t.Fatal(err)

@@ -3,10 +3,13 @@ package sim
 import (
 	"errors"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // Partitions with all epochs open leave no waits behind, with and without dead nodes.
 func TestOutages(t *testing.T) {
+	tier.Slow(t)
 	var runner Runner
 	var total Total
 	for seed := range uint64(16) {

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // clean runs a seed that must not fail.
@@ -36,6 +38,7 @@ func TestSeeds(t *testing.T) {
 
 // A seed determines a run: the same events in the same order, whatever ran before.
 func TestSameSeedSameRun(t *testing.T) {
+	tier.Slow(t)
 	var reused Runner
 	digests := map[uint64]bool{}
 	for seed := range uint64(10) {
@@ -62,6 +65,7 @@ func TestSameSeedSameRun(t *testing.T) {
 
 // Every scheduler and every behaviour on its own, with seven nodes.
 func TestEachAdversary(t *testing.T) {
+	tier.Slow(t)
 	var runner Runner
 	for _, name := range Adversaries() {
 		for seed := range uint64(3) {
@@ -81,6 +85,7 @@ func TestEachAdversary(t *testing.T) {
 
 // Nodes that receive lies with evidence in them blame the liar.
 func TestLiesAreBlamed(t *testing.T) {
+	tier.Slow(t)
 	for _, name := range []string{"equivocate", "bad-shares", "malformed", "far", "two-faced", "decide", "random"} {
 		o := Defaults(3)
 		o.Nodes, o.Faulty, o.Epochs, o.Byzantine = 4, 1, 6, []string{name}
@@ -127,6 +132,7 @@ func TestLocalCoinFails(t *testing.T) {
 // Without a coin, the split scheduler keeps an agreement undecided for as long as it
 // likes. Fischer, Lynch and Paterson show this for every deterministic protocol.
 func TestNoCoinNeverEnds(t *testing.T) {
+	tier.Slow(t)
 	o := Defaults(0)
 	o.Nodes, o.Faulty, o.Coin, o.Adversary, o.Byzantine = 4, 1, NoCoin, split, []string{twoFaced}
 	total, err := Many(t.Context(), o, 1000, 1, func() {})

@@ -7,6 +7,8 @@ import (
 	"io"
 	"strings"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 // traced runs a seed and returns its trace.
@@ -51,6 +53,7 @@ func TestStory(t *testing.T) {
 // Whenever a node says something because of a quorum, the story lists a full quorum.
 // This also holds in runs with common coins.
 func TestGroundsSuffice(t *testing.T) {
+	tier.Slow(t)
 	coins := false
 	for seed := range uint64(15) {
 		o := Defaults(seed)

@@ -19,6 +19,7 @@ import (
 	"abad/coin"
 	"abad/internal/dkg"
 	"abad/internal/home"
+	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/net"
 	"abad/net/nettest"
@@ -50,6 +51,7 @@ func newFounders(t *testing.T, n int) *cluster {
 // another one to the others, with wrong rows, and it votes on both sides. When it has become honest,
 // it gets its share too.
 func TestFoundingWithALiar(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newFounders(t, 4)
 	ctx, stop := context.WithCancel(t.Context())
@@ -83,6 +85,7 @@ func TestFoundingWithALiar(t *testing.T) {
 // Founders are killed again and again, each time after some more lines in their logs, until all are
 // ready. They have one key, and nobody has seen another one contradict itself.
 func TestFoundersAreKilled(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	r := rand.New(rand.NewPCG(2, uint64(time.Now().UnixNano())))
 	kills := 0

@@ -13,6 +13,7 @@ import (
 
 	"abad/batch"
 	"abad/client"
+	"abad/internal/tier"
 )
 
 // history records what clients saw, and when.
@@ -220,6 +221,7 @@ func (c *cluster) trouble(ctx context.Context, links *relays) (kills, cuts int) 
 // and links are cut. What they saw must be a valid history of one append-only log. A falsified
 // history must not be.
 func TestHistory(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCluster(t, 4)
 	links := c.relay()

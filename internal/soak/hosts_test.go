@@ -23,6 +23,7 @@ import (
 	"abad/client"
 	"abad/internal/liar"
 	"abad/internal/pace"
+	"abad/internal/tier"
 	"abad/net/nettest"
 )
 
@@ -275,6 +276,7 @@ func (c *cluster) repeat(block uint64, patience time.Duration) (count int, last 
 // somebody repeats old commands. No command is lost, none counts twice, and all hosts have the
 // same state after every block.
 func TestHostsAreKilled(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCluster(t, 4)
 	h := c.hosts()
@@ -283,6 +285,7 @@ func TestHostsAreKilled(t *testing.T) {
 
 // So it is if the host that all users ask first lies whenever it can.
 func TestHostsAreKilledAndOneLies(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c, seed := newCluster(t, 4), seed(t)
 	h := c.hosts()
@@ -345,6 +348,7 @@ func killHosts(c *cluster, h *hosts, seed uint64, hostsOf func(user int) []strin
 
 // A host is moved to a node that is far behind, and alone. It keeps its state, and goes on when the node has caught up.
 func TestHostOfANodeThatIsBehind(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCluster(t, 4)
 	h := c.hosts()

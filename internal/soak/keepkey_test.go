@@ -26,6 +26,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/tier"
 	"abad/net/nettest"
 	"abad/proof"
 )
@@ -33,6 +34,7 @@ import (
 // With --keep-key a member is replaced, and then another one is added while a third is offline. Whoever knows
 // only the first key notices nothing, also at the new members, which have never had a share of the first era.
 func TestNobodyNoticesAKeptKey(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	m := &members{cluster: newCluster(t, 4)}
 	m.startAll()

@@ -14,6 +14,7 @@ import (
 
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/tier"
 	"abad/net/nettest"
 )
 
@@ -21,6 +22,7 @@ import (
 // random moments.
 // At the end all members have one log with every acknowledged value once.
 func TestMembersChangeAndNodesAreKilled(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	t.Run("new keys", func(t *testing.T) { changeAndKill(t) })
 	t.Run("one key", func(t *testing.T) { changeAndKill(t, "--keep-key") })
@@ -69,6 +71,7 @@ func changeAndKill(t *testing.T, flags ...string) {
 
 // All operators give a change up when the log already has the end of the era. The next era begins all the same.
 func TestEverybodyGivesUpTooLate(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	m := &members{cluster: newCluster(t, 4)}
 	m.startAll()
@@ -91,6 +94,7 @@ func TestEverybodyGivesUpTooLate(t *testing.T) {
 // A member is killed when it has entered an era, and does not have its share of the key yet. When it comes back, the
 // cluster has another key again.
 func TestKilledBeforeItsShare(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	m := &members{cluster: newCluster(t, 4)}
 	m.startAll()
@@ -117,6 +121,7 @@ func TestKilledBeforeItsShare(t *testing.T) {
 // A new member dies as soon as the others know that it has its share. The cluster goes on without it, and changes its key again. Then the
 // new member comes back, and so does the one whose place it has. That one was away too, and learns that it is out.
 func TestNewMemberMissesItsEra(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	m := &members{cluster: newCluster(t, 4)}
 	first, err := os.ReadFile(filepath.Join(m.nodes[0].home, home.ClusterFile))

@@ -17,6 +17,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/tier"
 	"abad/net/nettest"
 )
 
@@ -41,7 +42,6 @@ func newRelease(commit string, rules bft.Rules) release {
 		if err := os.Mkdir(source, 0o700); err != nil {
 			return "", err
 		}
-		// With -trimpath, Go would compile all dependencies again.
 		const build = `git -C "$(git rev-parse --show-toplevel)" archive "$0" | tar x -C "$1" && cd "$1" &&
 			go build -buildvcs=false -ldflags "-s -w" -o . ./cmd/abad ./examples/counter`
 		if out, err := exec.Command("sh", "-c", build, commit, source).CombinedOutput(); err != nil {
@@ -80,12 +80,9 @@ func newMixed(t *testing.T, r release) *mixed {
 
 func oldProgram(t *testing.T, r release) string {
 	t.Helper()
-	if os.Getenv(huntEnv) == "" {
-		t.Skip("make hunt runs the previous release beside this one")
-	}
 	old, err := r.build()
-	if errors.Is(err, errNoCommit) && os.Getenv("CI") == "" {
-		t.Skipf("RELEASE %s IS NOT TRIED: %v", r.commit, err)
+	if errors.Is(err, errNoCommit) {
+		tier.Lacks(t, fmt.Sprintf("release %s: %v", r.commit, err))
 	}
 	if err != nil {
 		t.Fatalf("release %s: %v", r.commit, err)
@@ -139,7 +136,10 @@ func (l *load) oldClient(old string, node int) {
 
 // An old node among new ones, under load by old and new clients, while nodes are killed now and then.
 // It decides, agrees and attests with the others, and all have one log with every acknowledged value once.
-func TestOneOldNode(t *testing.T) { withReleases(t, oneOldNode) }
+func TestOneOldNode(t *testing.T) {
+	tier.Slow(t)
+	withReleases(t, oneOldNode)
+}
 
 func oneOldNode(t *testing.T, earlier release) {
 	m := newMixed(t, earlier)
@@ -254,7 +254,10 @@ func (m *mixed) together(name string) {
 }
 
 // Members found a cluster with programs of two releases.
-func TestFoundersOfTwoReleases(t *testing.T) { withReleases(t, foundersOfTwoReleases) }
+func TestFoundersOfTwoReleases(t *testing.T) {
+	tier.Slow(t)
+	withReleases(t, foundersOfTwoReleases)
+}
 
 func foundersOfTwoReleases(t *testing.T, earlier release) {
 	dir, first, cards := t.TempDir(), nettest.FreePorts(t, 4), filepath.Join(t.TempDir(), "cards.txt")
@@ -291,7 +294,10 @@ func foundersOfTwoReleases(t *testing.T, earlier release) {
 
 // A release is rolled out under load, one node after the other, and the first one goes back once. Clients
 // need nothing but patience. Then a change of the key brings the new rules.
-func TestRollingUpgrade(t *testing.T) { withReleases(t, rollingUpgrade) }
+func TestRollingUpgrade(t *testing.T) {
+	tier.Slow(t)
+	withReleases(t, rollingUpgrade)
+}
 
 func rollingUpgrade(t *testing.T, earlier release) {
 	m := newMixed(t, earlier)
@@ -330,7 +336,10 @@ func rollingUpgrade(t *testing.T, earlier release) {
 
 // Hosts are upgraded one after the other, and those of 112e69c then change their rules. All along they have one state, also
 // after refused commands, and serve the clients of both releases. At the end, one of them reads the whole log again.
-func TestRollingUpgradeOfHosts(t *testing.T) { withReleases(t, rollingUpgradeOfHosts) }
+func TestRollingUpgradeOfHosts(t *testing.T) {
+	tier.Slow(t)
+	withReleases(t, rollingUpgradeOfHosts)
+}
 
 func rollingUpgradeOfHosts(t *testing.T, earlier release) {
 	old := oldProgram(t, earlier)

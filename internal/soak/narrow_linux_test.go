@@ -21,6 +21,7 @@ import (
 // The test runs in a network namespace of its own. If the system does not allow that, the test of
 // the same name in package net still covers a path that loses large packets.
 func TestNarrowPath(t *testing.T) {
+	tier.Slow(t)
 	if os.Getenv(programEnv) == "" {
 		inOwnNetwork(t)
 		return

@@ -24,6 +24,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/home"
+	"abad/internal/tier"
 	"abad/net/nettest"
 	"abad/proof"
 	"abad/seal"
@@ -36,6 +37,7 @@ import (
 // releases have since 34f4a9c. scripts/golden makes what is in testdata/releases. The store of fb49bce has to be
 // converted, which upgrade.txtar in cmd/abad does.
 func TestWhatReleasesStored(t *testing.T) {
+	tier.Slow(t)
 	archives, err := filepath.Glob("../../testdata/releases/*/homes.tar.zst")
 	if err != nil || len(archives) == 0 {
 		t.Fatalf("there are no releases: %v", err)

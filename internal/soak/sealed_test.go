@@ -14,12 +14,14 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/tier"
 	"abad/net/nettest"
 )
 
 // Clients seal and submit while nodes are killed, the key changes, and newcomers take the place of a member. At the end
 // each text is open once, at the place of its receipt, for all members and a follower.
 func TestSealedWhileMembersChange(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	r := rand.New(rand.NewPCG(4, seed(t)))
 	m := &members{cluster: newCluster(t, 4)}

@@ -9,11 +9,13 @@ import (
 
 	"abad/api"
 	"abad/client"
+	"abad/internal/tier"
 )
 
 // One node is paused until its links time out. The others continue, and it catches up when it runs
 // again.
 func TestOneNodeStandsStill(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCluster(t, 4)
 	c.startAll()
@@ -33,6 +35,7 @@ func TestOneNodeStandsStill(t *testing.T) {
 
 // A node that goes on after a pause does not count on the links that it had before.
 func TestNotReadyAfterAPause(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCluster(t, 4)
 	c.startAll()
@@ -54,6 +57,7 @@ func TestNotReadyAfterAPause(t *testing.T) {
 
 // While f+1 nodes are paused, nothing is decided. When they run again, all waiting values are.
 func TestTooManyNodesStandStill(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCluster(t, 4)
 	c.startAll()
@@ -103,6 +107,7 @@ func TestTooManyNodesStandStill(t *testing.T) {
 
 // All nodes are killed at the same time, several times, while values are waiting.
 func TestAllKilledTogether(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newCluster(t, 4)
 	c.startAll()

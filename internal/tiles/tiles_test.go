@@ -16,6 +16,7 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 
 	"abad/internal/system"
+	"abad/internal/tier"
 )
 
 func must[T any](v T, err error) T {
@@ -79,6 +80,7 @@ func files(t *testing.T, d *Dir) string {
 
 // At each size around the edges of tiles, the tree has the right root, can be resumed, and has all earlier ones.
 func TestTree(t *testing.T) {
+	tier.Slow(t)
 	d := open(t)
 	var tree tlog.Tree
 	var earlier []tlog.Tree

@@ -16,6 +16,7 @@ import (
 	"abad/internal/c2sp"
 	"abad/internal/pace"
 	"abad/internal/release"
+	"abad/internal/tier"
 	"abad/internal/tiles"
 )
 
@@ -41,6 +42,7 @@ func (w *world) history() {
 
 // Whatever is lost, the follower goes on with the same tree, and signs no smaller one on its way there.
 func TestLosses(t *testing.T) {
+	tier.Slow(t)
 	for _, lost := range []string{
 		"", "tlog", "tlog/signed", "tlog/sizes", "www", "www/tile", "www/checkpoint", "www/tile/1", "www/tile/entries/001", "www/tile/0/000", "www/tile/entries/002.p", "tlog www",
 		"copy", "copy www", "copy tlog",

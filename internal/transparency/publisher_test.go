@@ -15,6 +15,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 
 	"abad/internal/c2sp"
+	"abad/internal/tier"
 )
 
 const all = "m0 m1 m2 m3"
@@ -84,6 +85,7 @@ func (w *world) apart() {
 func silent(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }
 
 func TestCheckpointsKeepUp(t *testing.T) {
+	tier.Slow(t)
 	t.Run("with seven members", func(t *testing.T) {
 		simulate(t, 7, func(w *world) {
 			w.apart()

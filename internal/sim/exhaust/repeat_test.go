@@ -28,7 +28,7 @@ func TestRepeatsHaveNoEffect(t *testing.T) {
 	for seed := range uint64(300) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		self := int(seed % 3)
-		vote := abaEvents(self, signers)
+		vote := abaEvents(self, 0, signers)
 		repeat(t, r, machines[self], abaNames(vote), func(m *aba.Machine, e int) Said {
 			return abaDrive(bft.ID(self), coin, m, m.Handle(vote[e].from, vote[e].msg))
 		})

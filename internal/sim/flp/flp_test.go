@@ -5,6 +5,8 @@ import (
 	"errors"
 	"math"
 	"testing"
+
+	"abad/internal/tier"
 )
 
 func run1(t *testing.T, cfg Config) Result {
@@ -22,6 +24,7 @@ func run1(t *testing.T, cfg Config) Result {
 // Without a coin there is no decision in 2,000 rounds, with f liars or without any. No
 // correct node finds evidence against another.
 func TestWithoutACoinForEver(t *testing.T) {
+	tier.Slow(t)
 	for _, n := range []int{4, 7, 13} {
 		for _, liars := range []int{0, (n - 1) / 3} {
 			if r := run1(t, Config{Nodes: n, Liars: liars, Coin: None, MaxRounds: 2000}); r.Decided || r.Rounds != 2000 || r.Random != 500 || r.Faults != 0 {
@@ -34,6 +37,7 @@ func TestWithoutACoinForEver(t *testing.T) {
 // With local and common coins, every run decides and agrees (Run checks that). The
 // means are those in the package comment.
 func TestMeansMatchTheory(t *testing.T) {
+	tier.Slow(t)
 	for _, c := range []struct {
 		coin  Coin
 		nodes int

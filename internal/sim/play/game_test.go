@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"abad/internal/sim"
+	"abad/internal/tier"
 )
 
 // scripted is a line of testdata/scripts.txt.
@@ -72,6 +73,7 @@ func (g *Game) tells(text string) bool {
 
 // Each level ends as its script says, whatever the seed. Those without a defence are won, and only those.
 func TestLevels(t *testing.T) {
+	tier.Slow(t)
 	left := Names()
 	for _, s := range scripts(t) {
 		left = slices.DeleteFunc(left, func(name string) bool { return name == s.level })
@@ -160,6 +162,7 @@ func TestEndings(t *testing.T) {
 
 // Against the real coin the best strategy gets past a coin every second time.
 func TestCoinIsFair(t *testing.T) {
+	tier.Slow(t)
 	const games = 400
 	var past [3]int // games that got past 1, 2 and 3 coins
 	for seed := range uint64(games) {

@@ -109,6 +109,7 @@ func playAtRandom(t *testing.T, l *Level, seed uint64) (*Game, map[string]bool) 
 
 // Random moves win no level that has all defences, and every game replays. With ABAD_HUNT it goes on for that long.
 func TestRandomMoves(t *testing.T) {
+	tier.Slow(t)
 	const seeds = 180
 	long, first := tier.Hunt(t), tier.Seed(t, 0)
 	began, made, outcomes, games, total := time.Now(), map[string]bool{}, map[string]int{}, uint64(0), 0
