@@ -169,8 +169,14 @@ func found(seed uint64, keeping bool) (err error) {
 	said := watch(net, members)
 	// The links of some members are slow: nothing passes until the others can do no more.
 	slow := r.Perm(n)[:r.IntN((n-1)/3+1)*r.IntN(2)]
-	net.Wait = func(p bfttest.Packet[Msg]) bool {
-		return slices.Contains(slow, int(p.From)) || slices.Contains(slow, int(p.To))
+	var late []bfttest.Packet[Msg] // net.Wait would look at all of them after each step
+	watched := net.Lose
+	net.Lose = func(p bfttest.Packet[Msg]) bool {
+		waits := slices.Contains(slow, int(p.From)) || slices.Contains(slow, int(p.To))
+		if waits {
+			late = append(late, p)
+		}
+		return waits || watched(p)
 	}
 	// Some wait for all others, and some for nobody.
 	var waiting []bft.ID
@@ -197,6 +203,9 @@ func found(seed uint64, keeping bool) (err error) {
 	for net.Run(); len(waiting)+len(slow) > 0; net.Run() {
 		if len(waiting) == 0 {
 			slow = nil
+			for _, p := range late {
+				net.Send(p.From, p.To, 0, p.Msg)
+			}
 			continue
 		}
 		at := waiting[0]
