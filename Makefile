@@ -22,6 +22,9 @@ TESTFLAGS = -count=1 -vet=off -timeout 1h -p $(shell echo $$((1 + $$(getconf _NP
 # protocols that are values, nor in daemons that a test builds and starts.
 CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/keygen ./internal/lab ./internal/logsync ./internal/member ./internal/metrics ./internal/node ./internal/pace ./internal/server ./internal/survey ./internal/tiles ./internal/top ./internal/transparency ./internal/unseal ./net ./store
 
+# The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
+RACE = -race -exec 'env CGO_ENABLED=$(shell $(GO) env CGO_ENABLED)'
+
 # The longest tests of these packages. They build other programs, or open many stores or start many nodes, one
 # after another, and shorter tests do the same things at once.
 ONE_BY_ONE = TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|TestAFlippedByte|TestCatchUpFromNothing|TestCatchUpOverSlowLinks|TestCrashAtEveryWrite|TestCrashBeforeTheStoreIsFinished|TestRecentAndFolded|TestRedoLogWrapsAround|TestRefusedAccessIsNotDamage|TestStoresLost
@@ -45,7 +48,7 @@ test:
 test-slow:
 	scripts/tests slow | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS)
 
-## benchmarks: runs each benchmark once, to see that it works
+## benchmarks: runs each benchmark once, to see that it works. With ONE_IN=N they take turns.
 benchmarks:
 	scripts/tests benchmark | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS) -benchtime 1x
 
@@ -76,10 +79,11 @@ audit:
 browser:
 	scripts/browser $(GO) test -tags browser $(TESTFLAGS) $(BROWSER)
 
-## race: the tests of what has goroutines under the race detector (needs a C compiler)
+## race: the tests of what has goroutines under the race detector (needs a C compiler). With ONE_IN=N the slow ones take turns.
 race:
-	scripts/tests all $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests -race $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
-	CGO_ENABLED=1 $(GO) test -race $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
+	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) $(CONCURRENT)
+	scripts/tests slow $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
+	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
 
 ## hunt: new seeds of the simulator, daemons that are killed, and fuzz targets, each of these for
 ## HUNTTIME seconds, and all that takes turns in test-slow, like the planted bugs
