@@ -424,7 +424,7 @@ func TestFewOperatorsCannotGiveTheKeyAway(t *testing.T) {
 	for i, dir := range dirs {
 		o := Options{NoAPI: true, Output: io.Discard}
 		if i == 0 {
-			o.Output = write
+			o.Output = io.MultiWriter(t.Output(), write)
 		}
 		nodes.Go(func() { _ = Run(ctx, dir, o, nil) })
 	}
@@ -439,7 +439,7 @@ func TestFewOperatorsCannotGiveTheKeyAway(t *testing.T) {
 			wants(dirs[2])
 		case strings.Contains(line, "msg=founding") && !waited:
 			t.Fatal("it deals although only two members want the change")
-		case strings.Contains(line, "the era has ended"):
+		case strings.Contains(line, "msg=ready node=0 nodes=3"): // a slow node gets there without seeing its era end
 			return
 		}
 	}
