@@ -1,6 +1,7 @@
 package soak
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -80,7 +81,14 @@ func TestEverybodyGivesUpTooLate(t *testing.T) {
 	for i := range m.nodes {
 		command(t, "member", "renew", "--home", m.nodes[i].home)
 	}
-	m.said(0, "the log says when the era ends")
+	m.poll("the end of the era", func() error {
+		for _, d := range m.nodes { // a slow one follows the others without ever seeing it
+			if log, err := os.ReadFile(d.log); err != nil || bytes.Contains(log, []byte("the log says when the era ends")) {
+				return err
+			}
+		}
+		return errors.New("no node has logged it")
+	})
 	for _, d := range m.nodes {
 		if err := home.WriteChange(d.home, nil); err != nil {
 			t.Fatal(err)
