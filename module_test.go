@@ -74,7 +74,7 @@ func TestOtherModulesCanUseIt(t *testing.T) {
 	}
 	// Modules come from the user's cache, which stays as it is. "go mod tidy" also wants what the tests of dependencies
 	// import; no build downloads that, so it comes from the user's proxy. -trimpath lets runs share the build cache.
-	env := append(os.Environ(), "GOMODCACHE="+t.TempDir(), "GOFLAGS=-modcacherw -trimpath", "GONOPROXY=example.com", "GONOSUMDB=*",
+	env := append(os.Environ(), "GOMODCACHE="+t.TempDir(), "GOFLAGS=-modcacherw -trimpath "+os.Getenv("GOFLAGS"), "GONOPROXY=example.com", "GONOSUMDB=*",
 		"GOPROXY=file://"+cache+"/cache/download,"+proxy,
 		"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://"+server+".insteadOf", "GIT_CONFIG_VALUE_0=https://example.com/you/abad")
 	git := "git --git-dir=" + server + " --work-tree=" + here + " -c user.name=you -c user.email=you@example.com "

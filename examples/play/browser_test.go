@@ -32,7 +32,7 @@ func build(m *testing.M) int {
 	}
 	defer os.RemoveAll(dir)
 	program = filepath.Join(dir, "abad")
-	if out, err := exec.Command("go", "build", "-o", program, "../../cmd/abad").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-ldflags", "-s -w", "-o", program, "../../cmd/abad").CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "build abad: %v\n%s", err, out)
 		return 1
 	}
