@@ -44,7 +44,7 @@ func TestEveryBugIsHunted(t *testing.T) {
 	}
 }
 
-// Every planted bug is found within its number of seeds.
+// Every planted bug is found within its number of seeds, by a seed that passes without it.
 func TestTeeth(t *testing.T) {
 	tier.Slow(t)
 	root, err := Root(t.Context())
@@ -56,11 +56,22 @@ func TestTeeth(t *testing.T) {
 	if len(bugs) == 0 {
 		t.Fatalf("there is no bug %q", *only)
 	}
+	control, err := Bug{Name: "none"}.Build(t.Context(), root, t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, b := range bugs {
 		t.Run(b.Name, func(t *testing.T) {
 			f := hunt(t, root, b)
 			if f.Failure == nil {
 				t.Fatalf("not found in %d seeds: %s", f.Seeds, b.Says)
+			}
+			same, err := Bug{Seeds: 1, Eras: b.Eras}.Hunt(t.Context(), control, uint64(f.Seeds-1))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if same.Failure != nil {
+				t.Fatalf("%s fails without the bug too: %v", same.Command, same.Failure)
 			}
 			t.Logf("%d seeds: %v\n%s\n%s", f.Seeds, f.Failure, f.Plan, f.Command)
 			rows = append(rows, fmt.Sprintf("| `%s` | %s | %d | %s: %s |", b.Name, b.Says, f.Seeds, f.Failure.Class, f.Failure.Property))
