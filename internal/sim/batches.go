@@ -68,9 +68,10 @@ func (w *world) submitAt(n *node, values ...batch.Name) int {
 		values = append(values, w.value(n))
 	}
 	if w.pool.timed && len(n.open) > 0 { // an epoch takes all values that wait, and time would show it if it did not
-		open := &w.batches[n.open[0]]
-		open.values = append(open.values, values...)
-		return n.open[0]
+		if open := &w.batches[n.open[0]]; w.plan.fast == 0 || w.plan.fitsBesideCarried(len(open.values)+len(values)) {
+			open.values = append(open.values, values...)
+			return n.open[0]
+		}
 	}
 	number := n.newBatch(values)
 	if w.cores == nil && w.dice.flip() { // its values wait for an epoch, or for the end of the rest

@@ -122,14 +122,17 @@ func (p *plan) drawClocks(d *dice) {
 func (p *plan) takesEarly() bool { return p.rules >= 1 && p.limits.Values == 0 && !p.ahead }
 
 // drawFastIDs lets ids from fast clocks meet a limit of values. Their names are carried on, and take up to half
-// of the memory from the others. Rules 1 cannot keep repeats out then, so these are runs without any. And a
-// batch must fit into the other half, as it does with the real limits.
+// of the memory from the others. Rules 1 cannot keep repeats out then, so these are runs without any.
 func (p *plan) drawFastIDs(d *dice) {
 	repeats := p.retry > 0 || slices.ContainsFunc(p.liars, func(names []string) bool { return slices.Contains(names, thief) })
-	if p.rules >= 1 && p.limits.Values >= 2*largestBatch && !repeats {
+	if p.rules >= 1 && p.fitsBesideCarried(largestBatch) && !repeats {
 		p.fast = pick(d, 0, 2, 4, 16)
 	}
 }
+
+// fitsBesideCarried reports whether a batch of so many values fits into the half of the memory that carried names
+// leave. With the real limits every batch does.
+func (p *plan) fitsBesideCarried(values int) bool { return values <= p.limits.Values/2 }
 
 // largestBatch is how many values a batch has at most, unless it waits for an epoch.
 const largestBatch = 4

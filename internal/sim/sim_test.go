@@ -6,7 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"abad/batch"
 	"abad/internal/tier"
+	"abad/ledger"
 )
 
 // clean runs a seed that must not fail.
@@ -34,6 +36,15 @@ func TestSeeds(t *testing.T) {
 		t.Errorf("the seeds are too tame: %+v", total.Stats)
 	}
 	t.Logf("%+v", total.Stats)
+}
+
+// A batch that does not fit beside the carried names waits for hours. No real one is that large, so no simulated one is.
+func TestBatchesFitBesideCarriedNames(t *testing.T) {
+	daemon := plan{limits: ledger.Limits{Values: ledger.MemoryValues}}
+	if most := batch.MaxSize / batch.Overhead; !daemon.fitsBesideCarried(most) {
+		t.Errorf("a real batch can have %d values", most)
+	}
+	clean(t, new(Runner), Defaults(852)) // eight values wait at one node, and the log remembers eight
 }
 
 // A seed determines a run: the same events in the same order, whatever ran before.
