@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -263,7 +264,8 @@ func TestStopEndsStreams(t *testing.T) {
 		p.log.Hold()
 		events, v := c.open("GET", "/v1/log/stream", nil), c.values()
 		v.send("one")
-		go c.want("POST", "/v1/values", strings.NewReader("two"), 503, "stopping")
+		var waiting sync.WaitGroup
+		waiting.Go(func() { c.want("POST", "/v1/values", strings.NewReader("two"), 503, "stopping") })
 		synctest.Wait()
 		began := time.Now()
 		p.stop()
@@ -272,6 +274,9 @@ func TestStopEndsStreams(t *testing.T) {
 		if _, err := io.ReadAll(events.Body); err != nil {
 			t.Error(err)
 		}
+		waiting.Wait()
+		// Go's client hangs up by itself only if GOAWAY overtakes the last answer. If not, net/http waits a second for it.
+		c.Close()
 		p.done <- <-p.done
 		if took := time.Since(began); took >= time.Second {
 			t.Errorf("the server stopped after %v", took)
