@@ -130,7 +130,7 @@ func (m *Member) hear(said []byte) {
 // propose says the header of an epoch, with what there is to list, or lies.
 func (m *Member) propose() {
 	if m.lying.Load() {
-		m.lies(m.epoch)
+		m.Equivocate(m.epoch)
 		return
 	}
 	m.mu.Lock()
@@ -208,9 +208,9 @@ func random(n int) []byte {
 // Lie makes the member say in every epoch something else to everybody, or stop that.
 func (m *Member) Lie(on bool) { m.lying.Store(on) }
 
-// lies tells each peer another header for this member's slot, and in one set echoes of headers that
+// Equivocate tells each peer another header for this member's slot, and in one set echoes of headers that
 // nobody has proposed, and both votes on every slot.
-func (m *Member) lies(epoch uint64) {
+func (m *Member) Equivocate(epoch uint64) {
 	for _, peer := range m.peers() {
 		m.show(peer, epoch, ledger.Header{Time: uint64(time.Now().UnixMilli()) + uint64(peer)})
 		var set acs.Set

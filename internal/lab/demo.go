@@ -2,7 +2,6 @@ package lab
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"reflect"
@@ -125,29 +124,36 @@ func (s *story) tell(ctx context.Context) error {
 	}
 
 	s.heading("3. Node %d comes back, and lies: it tells every other node something else.", victim.node)
-	if err := s.lie(ctx, s.homes[victim.node]); err != nil {
+	liar, err := attack.NewMember(s.homes[victim.node].Dir)
+	if err != nil {
+		return err
+	}
+	liar.Lie(true)
+	s.hostile.Go(func() { liar.Run(ctx) }) // if it cannot, nobody catches it
+	if err := s.lie(ctx, liar); err != nil {
 		return err
 	}
 	return s.compare(ctx)
 }
 
-// lie puts a liar in the place of a node that is down, for one act.
-func (s *story) lie(ctx context.Context, h Home) error {
-	liar, err := attack.NewMember(h.Dir)
-	if err != nil {
-		return err
-	}
-	liar.Lie(true)
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	s.hostile.Go(func() { liar.Run(ctx) }) // if it cannot, no link comes up
-	last := bft.ID(len(s.nodes) - 1)
-	up := func(st api.Status) bool {
-		return slices.ContainsFunc(st.Peers, func(p api.Peer) bool { return p.Node == last && p.Up })
+// lie is the act in which a liar has taken the place of the last node.
+func (s *story) lie(ctx context.Context, liar *attack.Member) error {
+	// The others need not wait for the liar, and ignore lies about a finished epoch. A link that is
+	// up may still be that of the killed process. So the values wait until each node has heard a lie.
+	last, liedAbout := bft.ID(len(s.nodes)-1), uint64(0)
+	heard := func(st api.Status) bool {
+		if slices.ContainsFunc(st.Peers, func(p api.Peer) bool { return p.Node == last && p.Faults > 0 }) {
+			return true
+		}
+		if next := st.Height + 1; next > liedAbout {
+			liar.Equivocate(next)
+			liedAbout = next
+		}
+		return false
 	}
 	for _, node := range s.live() {
-		if _, err := awaitStatus(ctx, s.apis[node], up); err != nil {
-			return fmt.Errorf("node %d: %w", node, err)
+		if _, err := awaitStatus(ctx, s.apis[node], heard); err != nil {
+			return fmt.Errorf("node %d has not caught the liar: %w", node, err)
 		}
 	}
 	if err := s.act(ctx, lieWords); err != nil {
@@ -162,9 +168,6 @@ func (s *story) lie(ctx context.Context, h Home) error {
 		for _, p := range st.Peers {
 			caught += p.Faults
 		}
-	}
-	if caught == 0 {
-		return errors.New("nobody has caught the liar")
 	}
 	s.say("   They caught it contradicting itself %d times.", caught)
 	return nil

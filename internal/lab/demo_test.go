@@ -1,11 +1,17 @@
 package lab
 
 import (
+	"cmp"
+	"context"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/attack"
+	"abad/internal/pace"
 )
 
 // The demo succeeds only if each value is in the log once.
@@ -27,5 +33,32 @@ func TestExactlyOnce(t *testing.T) {
 		if err == nil && test.bad != "" || err != nil && (test.bad == "" || !strings.Contains(err.Error(), test.bad)) {
 			t.Errorf("%s: %v, not %q", name, err, test.bad)
 		}
+	}
+}
+
+// Three nodes decide without the liar, and their links to the killed node still count as up.
+func TestDemoWaitsForALateLiar(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), demoTime)
+	defer cancel()
+	var out strings.Builder
+	err := withFleet(ctx, "test", demoNodes, Dealt, &out, func(ctx context.Context, f *fleet) error {
+		s := &story{out: &out, fleet: f}
+		if err := cmp.Or(f.start(demoNodes), f.connect(ctx, "")); err != nil {
+			return err
+		}
+		f.nodes[3].Kill()
+		liar, err := attack.NewMember(f.homes[3].Dir)
+		if err != nil {
+			return err
+		}
+		liar.Lie(true)
+		f.hostile.Go(func() {
+			pace.Sleep(ctx, time.Second)
+			liar.Run(ctx)
+		})
+		return cmp.Or(s.lie(ctx, liar), s.compare(ctx))
+	})
+	if err != nil || !regexp.MustCompile(`contradicting itself [1-9]`).MatchString(out.String()) {
+		t.Errorf("%v\n%s", err, &out)
 	}
 }
