@@ -44,6 +44,7 @@ const (
 	CodeAlreadySaid      Code = "already_said"
 	CodeAlreadyDecided   Code = "already_decided"
 	CodeIDExpired        Code = "id_expired"
+	CodeIDEarly          Code = "id_early"
 	CodePruned           Code = "pruned"
 	CodeNotReady         Code = "not_ready"
 	CodeStopping         Code = "stopping"

@@ -91,3 +91,22 @@ func NewID(born uint64, random [16]byte) ValueID {
 	id[8] = 2<<6 | id[8]&0x3f
 	return id
 }
+
+// FirstHeight is the birth of an id that was made before the first block. Births from here on are heights of the
+// log and no times: as a time it would be in the year 10887.
+const FirstHeight = 0xfff << 36
+
+// NewIDAfter makes an id for a value that is born after the block with this height, so that no clock matters. Use it
+// only for a log with rules 2 or later: earlier rules see no birth in it. It is a UUID of version 7 like those of
+// [NewID], with [FirstHeight] + height as its time.
+func NewIDAfter(height uint64, random [16]byte) ValueID {
+	return NewID(FirstHeight+min(height, 1<<36-1), random)
+}
+
+// Height returns the height in an id from [NewIDAfter].
+func (id ValueID) Height() (height uint64, ok bool) {
+	if born := id.Birth(); born >= FirstHeight {
+		return born - FirstHeight, true
+	}
+	return 0, false
+}
