@@ -53,6 +53,9 @@ type Eras struct {
 	Before []Era  `json:"before"` // the earlier eras, from the first
 	Links  []byte `json:"links"`  // base64; proves that each key names the next one, see proof.CheckKey
 	Roster string `json:"roster"` // cluster.toml as the era began, without the addresses of the APIs
+	// Reopened lists the eras that began when the log was reopened under rules 2 or newer. The key stayed, so what
+	// was attested because of dropped blocks is still valid: count these eras in topics that follow from the log.
+	Reopened []uint64 `json:"reopened,omitempty"`
 }
 
 // Era is an earlier era.

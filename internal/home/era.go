@@ -83,7 +83,7 @@ func (h *Home) Eras() (api.Eras, error) {
 // Document returns the introduction as a document of the API.
 func (i Introduction) Document() api.Eras {
 	r := i.Roster
-	e := api.Eras{Era: r.Ended.Era(), Key: r.Group.PublicKey().String(), Before: []api.Era{}, Links: codec.Marshal(i.Links), Roster: string(r.Encode())}
+	e := api.Eras{Era: r.Ended.Era(), Key: r.Group.PublicKey().String(), Before: []api.Era{}, Links: codec.Marshal(i.Links), Roster: string(r.Encode()), Reopened: r.reopened()}
 	for n, last := range r.Ended {
 		before := api.Era{Era: uint64(n + 1), Nodes: len(r.Nodes), Key: r.KeyIn(uint64(n + 1)).String(), Last: last}
 		if n < len(r.Former) {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/coin"
 )
 
 func TestReopen(t *testing.T) {
@@ -47,6 +48,43 @@ func TestReopen(t *testing.T) {
 	}
 	if h, err := Load(old); err != nil || h.First {
 		t.Errorf("the node counts as new in the old era: %+v, %v", h, err)
+	}
+}
+
+// Only reopenings under rules 2 count, and no change of the members does, whether it keeps the key or not.
+func TestReopenedEras(t *testing.T) {
+	var groups []coin.Group
+	var r Roster
+	for range 2 {
+		h, err := Load(create(t, CreateOptions{Nodes: 4})[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, groups = h.Roster, append(groups, h.Roster.Group)
+	}
+	r.Rules = 1
+	var want []uint64
+	for i, step := range strings.Fields("reopen keep reopen! renew reopen! reopen! keep reopen!") {
+		last := bft.Tip{Height: uint64(i + 1), Hash: r.Cluster}
+		switch step {
+		case "keep":
+			r = r.Next(Change{Members: r.Cards()}, r.Group, last)
+			r.Rules = 2
+		case "renew":
+			r = r.Next(Change{Members: r.Cards()}, groups[0], last)
+		default:
+			r.Ended = append(r.Ended, last)
+		}
+		if strings.HasSuffix(step, "!") {
+			want = append(want, r.Ended.Era())
+		}
+		read, err := ParseRoster("f", r.Encode())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := (Introduction{Roster: read}).Document().Reopened; !slices.Equal(got, want) {
+			t.Errorf("era %d: %v, want %v", r.Ended.Era(), got, want)
+		}
 	}
 }
 

@@ -446,6 +446,20 @@ func (r Roster) KeyIn(era uint64) *coin.PublicKey {
 	return r.Group.PublicKey()
 }
 
+// reopened returns [api.Eras].Reopened. Earlier rules do not count, or applications would read their old blocks differently.
+func (r Roster) reopened() (eras []uint64) {
+	for era := uint64(2); era <= r.Ended.Era(); era++ {
+		rules, changed := r.Rules, false
+		if i := int(era) - 2; i < len(r.Former) {
+			rules, changed = r.Former[i].Rules, r.Former[i].Kept || r.KeyIn(era-1).String() != r.KeyIn(era).String()
+		}
+		if rules >= 2 && !changed {
+			eras = append(eras, era)
+		}
+	}
+	return eras
+}
+
 // Members returns the hash of everything in the roster that is known before the era begins. That includes
 // the addresses: a node that was away has them from the others.
 func (r Roster) Members() bft.Hash {
