@@ -69,12 +69,13 @@ func foundCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "found",
 		Usage:     "found a cluster with the members whose cards are in a file",
-		UsageText: "abad found --home DIR [--rules 0] FILE",
+		UsageText: "abad found --home DIR [--rules NUMBER] FILE",
 		Description: "The file has the cards of all members, one on each line, in any order. Compare the fingerprint\n" +
 			"with those of the others, for example by telephone. If all are the same, everybody starts the\n" +
 			"node. The nodes make the cluster's key together, and nobody ever knows it.\n\n" +
-			"If a member has an older release of abad, without --rules, all others need --rules 0. Else their\n" +
-			"fingerprint is another one. The next change of the members brings the newest rules.\n\n" +
+			"If a member has an older release of abad, all others need the --rules that its help shows as the\n" +
+			"default, or --rules 0 if it has no such flag. Else their fingerprint is another one. A change of the\n" +
+			"members brings the newest rules once all have upgraded.\n\n" +
 			"Example:\n   abad found --home a cards.txt",
 		Flags:  []cli.Flag{homeFlag(), &cli.IntFlag{Name: "rules", Value: int(bft.NewestRules), Usage: "`NUMBER` of the log's first rules"}},
 		Action: found,

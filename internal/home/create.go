@@ -333,7 +333,7 @@ func (c *cluster) writeHome(i int, dir string) error {
 	}
 	threshold := []file{{FoundersFile, foundersLines(c.founders, bft.NewestRules), 0o644}}
 	if c.founders == nil {
-		coinKey, err := encodeCoinKey(c.secrets[i])
+		coinKey, err := shareFile(c.secrets[i], c.roster.Rules)
 		if err != nil {
 			return err
 		}

@@ -144,7 +144,7 @@ func Enter(dir string, to Introduction, share *coin.Secret) error {
 			return err
 		}
 	} else {
-		key, err := encodeCoinKey(*share)
+		key, err := shareFile(*share, next.Rules)
 		if err != nil {
 			return err
 		}

@@ -318,7 +318,7 @@ func (f *Founding) Finish(group coin.Group, secret coin.Secret) error {
 	for _, c := range f.Members {
 		r.Nodes = append(r.Nodes, Node{Key: c.Key, Addr: c.Addr})
 	}
-	if err := (&Home{Dir: f.Dir}).SetShare(secret); err != nil {
+	if err := (&Home{Dir: f.Dir, Roster: r}).SetShare(secret); err != nil {
 		return err
 	}
 	roster := filepath.Join(f.Dir, ClusterFile)

@@ -236,7 +236,7 @@ func LoadWithoutShare(dir string) (*Home, error) {
 
 // SetShare writes the node's share.
 func (h *Home) SetShare(secret coin.Secret) error {
-	key, err := encodeCoinKey(secret)
+	key, err := shareFile(secret, h.Roster.Rules)
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"abad/bft"
 	"abad/coin"
 	"abad/internal/system"
 	"abad/internal/text"
@@ -93,6 +94,7 @@ func encodeNodeKey(key ed25519.PrivateKey) ([]byte, error) {
 
 // parseCoinKey decodes coin.key.
 func parseCoinKey(data []byte) (secret coin.Secret, err error) {
+	data = bytes.TrimPrefix(data, []byte(shareFormat))
 	wire, err := parsePEM(coinKeyType, data)
 	if err != nil {
 		return secret, err
@@ -113,6 +115,19 @@ func encodeCoinKey(secret coin.Secret) ([]byte, error) {
 		return nil, err
 	}
 	return pem.EncodeToMemory(&pem.Block{Type: coinKeyType, Bytes: wire}), nil
+}
+
+// shareFormat begins coin.key from rules 2 on. Release 34f4a9c takes cluster.toml for one with rules 1, and only this
+// keeps it from running a node by those.
+const shareFormat = "format 3\n"
+
+// shareFile returns coin.key for an era with these rules.
+func shareFile(secret coin.Secret, rules bft.Rules) ([]byte, error) {
+	key, err := encodeCoinKey(secret)
+	if rules >= 2 {
+		key = append([]byte(shareFormat), key...)
+	}
+	return key, err
 }
 
 // errNotPlain is for changes that PEM decoders ignore. If a key file is not exactly as

@@ -310,7 +310,8 @@ func formerLines(list []Former) (text string) {
 
 // rulesComment says with which era rules 1 of the log began, and rules 2, and so on. It looks like a comment,
 // because programs of release 112e69c read this file to check proofs and to follow a log, and refuse a key that
-// they do not know. As members they are refused, see [net.Config].
+// they do not know. As members they are refused, see [net.Config]. Each number has a line of its own, because
+// release 34f4a9c reads only the first line, and refuses a second number there. See also [shareFormat].
 var rulesComment = listComment("rules_since")
 
 // keptComment lists the eras that began with new shares of the same key. Nothing else tells them from those that
@@ -322,9 +323,9 @@ func listComment(name string) *regexp.Regexp {
 	return regexp.MustCompile(`(?m)^#\s*` + name + `\s*=\s*\[([\d\s,]*)\]\s*$`)
 }
 
-// list returns the numbers in the first so many of such comments; -1: in all.
-func (d *document) list(comment *regexp.Regexp, lines int) (numbers []string) {
-	for _, line := range comment.FindAllStringSubmatch(d.text, lines) {
+// list returns the numbers in all such comments.
+func (d *document) list(comment *regexp.Regexp) (numbers []string) {
+	for _, line := range comment.FindAllStringSubmatch(d.text, -1) {
 		numbers = append(numbers, strings.FieldsFunc(line[1], func(c rune) bool { return c == ',' || unicode.IsSpace(c) })...)
 	}
 	return numbers
@@ -357,7 +358,7 @@ func (d *document) keptEras(r *Roster) {
 	for i := len(r.Former) - 1; i >= 0 && r.Former[i].Key.String() == present.String(); i-- {
 		r.Former[i].Key = present
 	}
-	for _, text := range d.list(keptComment, -1) {
+	for _, text := range d.list(keptComment) {
 		era, err := strconv.ParseUint(text, 10, 32)
 		if err != nil || era < 2 || era > uint64(len(r.Former))+1 || r.KeyIn(era-1) != r.KeyIn(era) {
 			d.wrong("key_kept_in", 0, "%q is not an era that began with a change, and with the key of the one before", text)
@@ -376,23 +377,22 @@ func rulesLines(r Roster) string {
 		return ""
 	}
 	return "\n# The eras with which rules 1 of the log began, rules 2, and so on. New ones come with a change of\n" +
-		"# the members. The next line counts, although it is a comment for programs that only read the log.\n" +
-		"#rules_since = [" + r.rulesSince() + "]\n"
+		"# the members. What follows counts, although it is a comment for programs that only read the log.\n" +
+		"#rules_since = [" + strings.Join(r.rulesSince(), "]\n#rules_since = [") + "]\n"
 }
 
-func (r Roster) rulesSince() string {
-	var since []string
+func (r Roster) rulesSince() (since []string) {
 	for i, f := range append(slices.Clone(r.Former), Former{Rules: r.Rules}) {
 		for len(since) < int(f.Rules) {
 			since = append(since, strconv.Itoa(i+1))
 		}
 	}
-	return strings.Join(since, ", ")
+	return since
 }
 
 // rules reads the rules of all eras. Without a line about them they are the first ones.
 func (d *document) rules(r *Roster) {
-	list := d.list(rulesComment, 1)
+	list := d.list(rulesComment)
 	if len(list) > int(bft.NewestRules) {
 		d.wrong("rules_since", 0, "the log follows rules %d, and this release of abad knows them up to %d: install a newer one", len(list), bft.NewestRules)
 		return
@@ -469,7 +469,7 @@ func (r Roster) Members() bft.Hash {
 		list = append(list, n.Addr)
 	}
 	if r.Rules > 0 {
-		list = append(list, "rules since "+r.rulesSince())
+		list = append(list, "rules since "+strings.Join(r.rulesSince(), ", "))
 	}
 	if kept := r.keptIn(); len(kept) > 0 {
 		list = append(list, "key kept in "+strings.Join(kept, ", "))

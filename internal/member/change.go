@@ -251,15 +251,14 @@ func lastKnown(members []keygen.Member, cards []home.Card, now home.Roster, peer
 	}
 }
 
-// nextRules returns the rules of the log for the next era: the newest ones that the programs of all its
-// members know. A faulty member can say different things to the others. As it has only two answers that
-// matter, f+1 correct ones still name the same era.
+// nextRules returns the rules of the log for the next era: the newest ones if the programs of all its
+// members know them, else the present ones. A faulty member can say different things to the others. With only two
+// results, f+1 correct ones still name the same era; with those in between too, they could be split for ever.
 func nextRules(now bft.Rules, members []keygen.Member) bft.Rules {
-	next := bft.NewestRules
-	for _, m := range members {
-		next = min(next, m.Rules)
+	if slices.ContainsFunc(members, func(m keygen.Member) bool { return m.Rules < bft.NewestRules }) {
+		return now
 	}
-	return max(now, next)
+	return bft.NewestRules
 }
 
 // linksName separates the links for a change from others.

@@ -19,7 +19,8 @@ import (
 // enough. The store and the links between nodes have their own.
 //
 //	2  next-members.txt with the line keep-key; the snapshot of an application under rules 1
-const Format = 2
+//	3  coin.key in an era with rules 2 of the log
+const Format = 3
 
 // NewerError says that only a newer release can read something.
 type NewerError struct {
