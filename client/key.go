@@ -9,8 +9,10 @@ import (
 	"sync"
 	"time"
 
+	"abad/api"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/codec"
 	"abad/proof"
 )
 
@@ -37,7 +39,8 @@ type sealing struct {
 // SealingKey returns the cluster's present key, to which [Client.Seal] seals. Whoever makes the client take a key of
 // his own can read all that it seals. So the key comes from the first of these:
 //
-//   - [Config].Key, and the certified links from it to the present key. No node is trusted.
+//   - [Config].Key, and the certified links from it to the present key. Former members who have kept their shares can
+//     forge links from an earlier key, so f+1 of the client's nodes must have the same key too. Name all nodes.
 //   - Several nodes: the key that more than two thirds of them have, and at least f+1. Name all nodes of the cluster:
 //     of a few, two thirds can be faulty.
 //   - One node: its word. If it is faulty, it reads the texts before their places are fixed.
@@ -48,13 +51,18 @@ func (c *Client) SealingKey(ctx context.Context) (*coin.PublicKey, error) {
 	key, stale := c.sealing.known()
 	switch {
 	case key == nil:
-		first, err := c.firstKey(ctx)
+		first, err := c.settleKey(ctx, c.sealing.trusted)
 		if err != nil {
 			return nil, err
 		}
 		return c.sealing.replace(nil, first), nil
 	case stale:
-		return c.sealing.replace(key, c.laterKey(ctx, key)), nil
+		later, err := c.laterKey(ctx, key)
+		if err != nil {
+			c.sealing.doubt()
+			return nil, err
+		}
+		return c.sealing.replace(key, later), nil
 	}
 	return key, nil
 }
@@ -89,28 +97,38 @@ func (s *sealing) doubt() {
 func sameKey(a, b *coin.PublicKey) bool { return a.String() == b.String() }
 
 // laterKey returns the key to which this one has changed. If no node shows a change, the key stays: at worst, what is
-// sealed to it expires.
-func (c *Client) laterKey(ctx context.Context, key *coin.PublicKey) *coin.PublicKey {
-	ctx, cancel := context.WithTimeout(ctx, turnWait)
+// sealed to it expires. Once one does, the key is retired, and nothing is sealed until the next one is settled.
+func (c *Client) laterKey(ctx context.Context, key *coin.PublicKey) (*coin.PublicKey, error) {
+	brief, cancel := context.WithTimeout(ctx, turnWait)
 	defer cancel()
-	urls := c.nodes.distinct()
-	voices := c.askAll(ctx, urls, key)
-	for left, same := len(urls), 0; left > 0 && same < quorumOf(urls).Amplify(); left-- {
-		switch v := <-voices; {
-		case v.err != nil:
-		case !sameKey(v.key, key):
-			return v.key
-		default:
-			same++
+	later, heard, err := c.pollKey(brief, key)
+	switch {
+	case err == nil:
+		return later, nil
+	case slices.ContainsFunc(heard, func(v voice) bool { return v.err == nil && !sameKey(v.key, key) }):
+		return c.settleKey(ctx, key)
+	}
+	return key, nil
+}
+
+// backedKey returns the only key that so many voices have and that none shows to be retired, or nil.
+func backedKey(heard []voice, needed int) (key *coin.PublicKey) {
+	for _, v := range heard {
+		if v.err != nil || v.among(heard) < needed || slices.ContainsFunc(heard, v.precedes) {
+			continue
 		}
+		if key != nil && !sameKey(key, v.key) {
+			return nil
+		}
+		key = v.key
 	}
 	return key
 }
 
-// firstKey asks the nodes until they have settled the key, or cannot.
-func (c *Client) firstKey(ctx context.Context) (*coin.PublicKey, error) {
+// settleKey asks the nodes until they have settled the key, or cannot. If from is not nil, it has to lead to that key.
+func (c *Client) settleKey(ctx context.Context, from *coin.PublicKey) (*coin.PublicKey, error) {
 	for r, polls := newRetry(c.attempts), 1; ; polls++ {
-		key, err := c.pollKey(ctx)
+		key, _, err := c.pollKey(ctx, from)
 		if err == nil {
 			return key, nil
 		}
@@ -132,29 +150,49 @@ const changePolls = 10
 
 var errChanging = fmt.Errorf("%w: the nodes are in different eras", ErrNoKey)
 
+// secondWait is how long a client with two or three nodes waits for a second one, which could expose the links of the first.
+const secondWait = time.Second
+
 // pollKey asks each node once. It returns as soon as it has a key, so a node that hangs delays nothing.
-func (c *Client) pollKey(ctx context.Context) (*coin.PublicKey, error) {
+func (c *Client) pollKey(ctx context.Context, from *coin.PublicKey) (*coin.PublicKey, []voice, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	urls := c.nodes.distinct()
-	voices := c.askAll(ctx, urls, c.sealing.trusted)
+	voices := c.askAll(ctx, urls, from)
 	// Faulty nodes can say any f. But they are hardly most of those that the user has named.
-	most, refusals := quorumOf(urls).Wait(), 0
+	most, some, refusals := quorumOf(urls).Wait(), quorumOf(urls).Amplify(), 0
 	var heard []voice
-	for range urls {
-		v := <-voices
+	var backed *coin.PublicKey
+	var waited <-chan time.Time
+	for len(heard) < len(urls) {
+		var v voice
+		select {
+		case v = <-voices:
+		case <-waited:
+			return backed, heard, nil
+		}
 		heard = append(heard, v)
 		switch {
 		case passing(v.err):
 		case v.err != nil:
 			if refusals++; refusals >= most {
-				return nil, v.err
+				return nil, heard, v.err
 			}
-		case c.sealing.trusted != nil, len(urls) == 1, v.among(heard) >= max(most, v.quorum.Amplify()):
-			return v.key, nil
+		case from != nil:
+			if key := backedKey(heard, max(some, 2)); key != nil {
+				return key, heard, nil
+			}
+			if backed, waited = backedKey(heard, some), nil; backed != nil {
+				waited = time.After(secondWait)
+			}
+		case len(urls) == 1, v.among(heard) >= max(most, v.quorum.Amplify()):
+			return v.key, heard, nil
 		}
 	}
-	return nil, whyNoKey(heard)
+	if backed != nil {
+		return backed, heard, nil
+	}
+	return nil, heard, whyNoKey(heard)
 }
 
 // quorumOf takes these nodes for a cluster.
@@ -187,6 +225,13 @@ type voice struct {
 	quorum bft.Quorum
 	era    uint64 // 0 if the node has not said, or is of another cluster
 	err    error
+
+	retired []*coin.PublicKey // those from which its links lead to key, beginning with the client's
+}
+
+// precedes reports whether the other voice has proved that the key of this one is retired.
+func (v voice) precedes(other voice) bool {
+	return slices.ContainsFunc(other.retired, func(key *coin.PublicKey) bool { return sameKey(key, v.key) })
 }
 
 // among counts the voices that say the same.
@@ -237,7 +282,26 @@ func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey) (
 		if _, err := proof.CheckKey(from, eras); err != nil {
 			return voice{err: fmt.Errorf("%w: %s: %w", ErrNoKey, url, err)}
 		}
+		v.retired = retiredKeys(from, v.key, eras)
 	}
 	v.era = status.Era
 	return v
+}
+
+// retiredKeys returns the keys on the way from one to another, which [proof.CheckKey] has checked.
+func retiredKeys(from, to *coin.PublicKey, eras api.Eras) (keys []*coin.PublicKey) {
+	var links []proof.Link
+	if sameKey(from, to) || codec.Unmarshal(eras.Links, &links) != nil {
+		return nil
+	}
+	for _, l := range links {
+		next, err := l.Follow(from)
+		if err == nil && !sameKey(from, to) { // a change can keep the key
+			keys = append(keys, from)
+		}
+		if err == nil {
+			from = next
+		}
+	}
+	return keys
 }
