@@ -201,8 +201,8 @@ func resolve(path string) string {
 	return path
 }
 
-// askNodes asks nodes for later eras, and returns the latest that follows from a roster.
-func askNodes(ctx context.Context, r home.Roster, peers []follow.Peer) (latest *home.Introduction) {
+// askNodes asks nodes for later eras, and returns the one that follows from a roster and that a [poll] believes.
+func askNodes(ctx context.Context, r home.Roster, peers []follow.Peer) *home.Introduction {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	answers := make([]home.Introduction, len(peers))
@@ -219,10 +219,11 @@ func askNodes(ctx context.Context, r home.Roster, peers []follow.Peer) (latest *
 		})
 	}
 	asking.Wait()
-	for i, a := range answers {
-		if len(a.Links) > 0 && (latest == nil || a.Roster.Ended.Era() > latest.Roster.Ended.Era()) {
-			latest = &answers[i]
+	said := poll{quorum: r.Quorum()}
+	for _, a := range answers {
+		if len(a.Links) > 0 {
+			said.add(a, true)
 		}
 	}
-	return latest
+	return said.believed()
 }

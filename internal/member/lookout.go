@@ -180,9 +180,8 @@ func askListed(ctx context.Context, f *home.Founding, right func(home.Roster) bo
 	return askRosters(ctx, conf, others(len(f.Members), f.Self), func(i home.Introduction) (later, proved bool) { return right(i.Roster), false }).era
 }
 
-// askRosters asks these peers once for their roster. It returns one that is proved, or that f+1 of them have,
-// because one of these is correct. It also returns those that do not know this node. Nobody can have left a
-// proof out: it returns the one with the most links.
+// askRosters asks these peers once for their roster, and returns the one that a [poll] believes. It also returns those
+// that do not know this node.
 func askRosters(ctx context.Context, conf net.Config, peers bft.IDSet, check func(home.Introduction) (later, proved bool)) (said replies) {
 	q, err := bft.NewQuorum(len(conf.Peers))
 	if err != nil {
@@ -192,26 +191,22 @@ func askRosters(ctx context.Context, conf net.Config, peers bft.IDSet, check fun
 	defer cancel()
 	var mu sync.Mutex
 	var asking sync.WaitGroup
-	// On a slow network, wait longer, but not for f peers that may be down.
+	answers := poll{quorum: q}
+	// On a slow network, wait longer, but not for f peers that may be down, and not with an answer in hand.
 	late, missing := false, peers.Len()
 	giveUp := func() {
-		if late && missing <= q.Faulty() {
+		if answers.confirmed() != nil || late && (missing <= q.Faulty() || answers.believed() != nil) {
 			cancel()
 		}
 	}
 	defer time.AfterFunc(askTimeout, func() { mu.Lock(); defer mu.Unlock(); late = true; giveUp() }).Stop()
-	type heard struct {
-		count int
-		best  home.Introduction
-	}
-	all := map[[2]bft.Hash]*heard{}
 	for id := range peers.All() {
 		asking.Go(func() {
 			data, err := net.AskRoster(ctx, conf, id)
 			mu.Lock()
 			defer mu.Unlock()
 			missing--
-			giveUp()
+			defer giveUp()
 			if errors.Is(err, net.ErrStranger) {
 				said.strangers.Add(id)
 			}
@@ -225,26 +220,15 @@ func askRosters(ctx context.Context, conf net.Config, peers bft.IDSet, check fun
 			if err != nil {
 				return
 			}
-			later, proved := check(i)
-			if !later || !proved && !sound(i) {
-				return
-			}
-			name := [2]bft.Hash{i.Roster.Hash(), i.Roster.Members()}
-			h := all[name]
-			if h == nil {
-				h = &heard{best: i}
-				all[name] = h
-			}
-			if h.count++; len(i.Links) > len(h.best.Links) {
-				h.best = i
-			}
-			if proved || h.count >= q.Amplify() {
-				said.era = &h.best
-				cancel() // the others may be down
+			if later, proved := check(i); later && (proved || sound(i)) {
+				answers.add(i, proved)
 			}
 		})
 	}
 	asking.Wait()
+	mu.Lock()
+	defer mu.Unlock()
+	said.era = answers.believed()
 	return said
 }
 
