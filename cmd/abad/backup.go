@@ -211,6 +211,9 @@ func inspect(c *cli.Context) error {
 		return err
 	}
 	h, err := loadHome(c)
+	if errors.Is(err, home.ErrLeft) {
+		h, err = memberHome(c)
+	}
 	if err != nil {
 		return err
 	}

@@ -101,6 +101,9 @@ func lookBeforeReopen(c *cli.Context) error {
 		}
 		if a.Err != nil && st.home != "" {
 			h, err := home.Load(st.home)
+			if errors.Is(err, home.ErrLeft) {
+				h, err = home.LoadWithoutShare(st.home)
+			}
 			if err != nil {
 				return err
 			}

@@ -63,6 +63,10 @@ func Adopt(bundle, dir string) (made bool, err error) {
 			delete(files, NodeKeyFile)
 			delete(files, CoinKeyFile)
 		}
+		if h := (&Home{Dir: dir}); h.loadRoster() == nil && h.HasLeft() {
+			delete(files, CoinKeyFile)
+			changed = true
+		}
 	}
 	for _, name := range slices.Concat(optionalFiles, requiredFiles) {
 		data, ok := files[name]

@@ -222,6 +222,9 @@ func FinishEntry(dir string) error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
+	if err := removeHalfWrittenShares(dir); err != nil {
+		return err
+	}
 	if err := os.Rename(filepath.Join(dir, nextIntroduction), filepath.Join(dir, introductionFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
@@ -231,8 +234,8 @@ func FinishEntry(dir string) error {
 	if err := replaceFile(filepath.Join(dir, ClusterFile), data, 0o644); err != nil {
 		return err
 	}
-	done := []string{changeDir, ChangeFile, foundingDir, FoundersFile, CardFile, nextFile} // nextFile last
-	if c, err := ReadChange(dir); c != nil && err == nil && c.After == next.Hash() {       // the operator wants more already
+	done := []string{changeDir, ChangeFile, foundingDir, FoundersFile, CardFile, leftFile, nextFile} // nextFile last
+	if c, err := ReadChange(dir); c != nil && err == nil && c.After == next.Hash() {                 // the operator wants more already
 		done = slices.Delete(done, 1, 2)
 	}
 	for _, name := range done {

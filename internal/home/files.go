@@ -39,6 +39,9 @@ func read(path string, limit int64, secret bool) ([]byte, error) {
 	return data, err
 }
 
+// temporaryPrefix begins the name of a file while it is written.
+const temporaryPrefix = ".new-"
+
 // replaceFile replaces a file atomically and durably. The new file has the owner and the mode of
 // the old one. If there is no old one, only the owner can use the file, and the owner
 // is that of the other files in the directory. mode limits the permissions.
@@ -53,7 +56,7 @@ func replaceFile(path string, data []byte, mode fs.FileMode) error {
 	if err != nil {
 		return err
 	}
-	temp, err := os.CreateTemp(filepath.Dir(path), ".new-")
+	temp, err := os.CreateTemp(filepath.Dir(path), temporaryPrefix)
 	if err != nil {
 		return err
 	}
@@ -114,7 +117,7 @@ func writeFile(path string, data []byte, mode os.FileMode) error {
 func checkFormats(dir string) error {
 	for _, name := range []string{
 		ConfigFile, ClusterFile, NodeKeyFile, CoinKeyFile, TokensFile, CardFile, FoundersFile,
-		ChangeFile, NextKeyFile, nextFile, nextShare, introductionFile, nextIntroduction, LogKeyFile, CosignerKeyFile,
+		ChangeFile, NextKeyFile, nextFile, nextShare, introductionFile, nextIntroduction, LogKeyFile, CosignerKeyFile, leftFile,
 	} {
 		path := filepath.Join(dir, name)
 		data, err := read(path, maxRoster, false)

@@ -20,6 +20,7 @@
 //	next-members.txt  the change that the operator wants
 //	next/             what the node has said and heard for it      secret
 //	eras              the proofs that lead to the present era
+//	left              the node is no longer a member, and has deleted its share
 //
 // What a member does with all this is in package member.
 //
@@ -204,6 +205,9 @@ func (h *Home) loadNodeKey() error {
 }
 
 func (h *Home) loadCoinKey() error {
+	if h.HasLeft() {
+		return fmt.Errorf("%s: %w, and has no share of its key", h.Dir, ErrLeft)
+	}
 	path := filepath.Join(h.Dir, CoinKeyFile)
 	data, err := read(path, maxShare, true)
 	if err != nil {
@@ -238,6 +242,9 @@ func LoadWithoutShare(dir string) (*Home, error) {
 func (h *Home) SetShare(secret coin.Secret) error {
 	key, err := shareFile(secret, h.Roster.Rules)
 	if err != nil {
+		return err
+	}
+	if err := os.RemoveAll(filepath.Join(h.Dir, leftFile)); err != nil { // f+1 members have just given it the share
 		return err
 	}
 	return replaceFile(filepath.Join(h.Dir, CoinKeyFile), key, 0o600)

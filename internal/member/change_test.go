@@ -255,7 +255,7 @@ func TestRulesThatAllMembersKnow(t *testing.T) {
 		{1, bft.NewestRules, []keygen.Member{newest, newest}},
 		{0, 0, []keygen.Member{newest, {}}},
 		{1, 1, []keygen.Member{newest, {Rules: 1}}},
-		{0, 0, []keygen.Member{newest, {Rules: 1}}}, // or a liar could have three nodes name three eras
+		{0, 0, []keygen.Member{newest, {Rules: 1}}},                     // or a liar could have three nodes name three eras
 		{bft.NewestRules, bft.NewestRules, []keygen.Member{newest, {}}}, // its program is not there, and had to know them before
 	} {
 		if got := nextRules(c.now, c.members); got != c.want {

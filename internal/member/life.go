@@ -56,7 +56,7 @@ func (o Options) logger(conf home.Config) (*slog.Logger, *slog.LevelVar) {
 // Errors that end a node although nothing is broken.
 var (
 	ErrNextEra = errors.New("the cluster is in its next era: the node has to be opened again")
-	ErrLeft    = errors.New("this node is no longer a member of the cluster")
+	ErrLeft    = home.ErrLeft
 )
 
 // Run lives the life of the member in dir until ctx ends, and then returns nil. It calls opened with the node of
@@ -152,8 +152,12 @@ func (l *life) load() (s state, err error) {
 	if l.list, err = home.LoadFounding(l.dir); l.list != nil || err != nil {
 		return next(carded, listed), err
 	}
+	switch h, err := home.LoadWithoutShare(l.dir); {
+	case err != nil:
+	case h.HasLeft():
+		return left, nil
 	// In the first era the key may be a dealer's. Then nobody can help, and an error is better than a wait.
-	if h, err := home.LoadWithoutShare(l.dir); err == nil && len(h.Roster.Former) > 0 && !h.HasShare() {
+	case len(h.Roster.Former) > 0 && !h.HasShare():
 		return shareless, nil
 	}
 	return running, nil
@@ -206,12 +210,29 @@ func (l *life) work(ctx context.Context, s state, before news) (news, error) {
 	case entering:
 		return l.enter(ctx, before.era, before.key)
 	case left:
-		if before.end == nil {
-			return news{}, fmt.Errorf("%w: the others are in a later era, and do not know its key", ErrLeft)
-		}
-		return news{}, fmt.Errorf("%w since block %d. Its home has the log up to there", ErrLeft, before.end.Last.Height)
+		return news{}, l.leave(before.end)
 	}
 	panic("member: internal error: no work for state " + s)
+}
+
+// leave deletes the member's share, and returns why its life ends. A correct member is in a later era by now, so nobody
+// needs the share any more. Until then the node must be able to start again: it may have the only last certificate.
+func (l *life) leave(end *node.Over) error {
+	why := fmt.Errorf("%w: the others are in a later era, and do not know its key", ErrLeft)
+	if end != nil {
+		why = fmt.Errorf("%w since block %d. Its home has the log up to there", ErrLeft, end.Last.Height)
+	}
+	var h *home.Home
+	var err error
+	if l.node != nil { // whatever has been edited since it started
+		h = l.node.Home
+	} else if h, err = home.LoadWithoutShare(l.dir); err != nil {
+		return errors.Join(why, err)
+	}
+	if err := h.Leave(); err != nil {
+		return fmt.Errorf("%w; make sure that its share of the key is deleted: %w", why, err)
+	}
+	return why
 }
 
 // runNode runs the node. If it has no links to its peers, they may be in a later era.

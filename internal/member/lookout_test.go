@@ -83,6 +83,9 @@ func leaves(t *testing.T, dir string) {
 	if err := Run(ctx, dir, Options{NoAPI: true, Output: io.Discard}, nil); !errors.Is(err, ErrLeft) {
 		t.Errorf("it does not leave: %v", err)
 	}
+	if kept := secrets(t, dir); kept != nil {
+		t.Errorf("it has left, and keeps %q", kept)
+	}
 }
 
 // The others have gone on before the removed node had the last certificate. Here it has not even a block, and has
@@ -139,6 +142,7 @@ func TestRunningNodeStays(t *testing.T) {
 			if err := n.Run(ctx); err != nil { // closes the store
 				t.Error(err)
 			}
+			load(t, n.Home.Dir) // with its share
 		})
 	}
 }

@@ -49,7 +49,7 @@ const (
 	over state = "over"
 	// entering knows a later era, stops what runs, and moves its home there.
 	entering state = "entering"
-	// left is not a member of the era that the others are in.
+	// left is not a member of the era that the others are in, and deletes its share.
 	left state = "left"
 )
 
