@@ -20,6 +20,10 @@ import (
 // idempotency keys.
 const IDHeader = "Idempotency-Key"
 
+// OwnIDHeader, with the value "true", says that the client has made the ids of a request at random. The node then takes
+// the values even if it knows the ids from others: a faulty node that has seen an id cannot use it up.
+const OwnIDHeader = "Abad-Own-Id"
+
 // RequestIDHeader identifies a request in logs. Every answer has it. The server keeps
 // the client's id if that has at most 64 letters, digits and - _ . : / + =. Otherwise
 // it makes one.

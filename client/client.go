@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -39,9 +40,9 @@ func ParsePosition(text string) (Position, error) { return api.ParsePosition(tex
 type Config struct {
 	// URL is the address of the node's API. Without a scheme it is http. A port alone is one of this machine.
 	URL string
-	// Others are more nodes of the same cluster. The client uses them if a node cannot
-	// be reached or is busy. It sends a value to the next node with the same id, so it
-	// is in the log only once. Requests that concern a single node go only to URL:
+	// Others are more nodes of the same cluster, each under one address. The client uses them if a
+	// node cannot be reached, is busy, or refuses a value. It sends a value to the next node with the same
+	// id, so it is in the log only once. Requests that concern a single node go only to URL:
 	// votes, proposals, backups and the log level.
 	Others []string
 	// Connections limits the connections for submissions. More submissions than that
@@ -71,7 +72,10 @@ type Config struct {
 type Client struct {
 	nodes    nodes // URLs without a trailing slash
 	attempts int
-	clock    clock
+	each     []*Client        // one for each node alone, in the order of nodes
+	of       *Client          // the client in whose each this one is, or nil
+	now      func() time.Time // this machine's clock; tests change it
+	reports  reports
 	sealing  sealing
 	records  bool
 	blocks   bool
@@ -95,7 +99,7 @@ var dialer = net.Dialer{Timeout: dialTimeout}
 
 // New returns a client. It does not connect yet.
 func New(conf Config) (*Client, error) {
-	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks, sealing: sealing{trusted: conf.Key}}
+	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks, sealing: sealing{trusted: conf.Key}, now: time.Now}
 	conf.Token = text.Trim(conf.Token) // from a file, it may end with its line
 	for _, url := range append([]string{conf.URL}, conf.Others...) {
 		base, err := parseURL(text.Trim(url))
@@ -105,7 +109,9 @@ func New(conf Config) (*Client, error) {
 		if err := conf.checkToken(base); err != nil {
 			return nil, err
 		}
-		c.nodes.urls = append(c.nodes.urls, base)
+		if !slices.Contains(c.nodes.urls, base) { // a node has one voice
+			c.nodes.urls = append(c.nodes.urls, base)
+		}
 	}
 	if conf.Connections < 0 || conf.Attempts < 0 {
 		return nil, fmt.Errorf("client config: Connections or Attempts is negative")
@@ -116,8 +122,15 @@ func New(conf Config) (*Client, error) {
 	c.submits, c.reads = pool(conf, conf.Connections, c.dial), pool(conf, 0, c.dial)
 	c.probes = pool(conf, 0, dialer.DialContext)
 	c.probes.Transport.(bearer).DisableKeepAlives = true
+	for _, url := range c.nodes.urls {
+		c.each = append(c.each, &Client{nodes: nodes{urls: []string{url}}, of: c, submits: c.submits, reads: c.reads})
+	}
+	c.reports.nodes = make([]reporter, len(c.each))
 	return c, nil
 }
+
+// whole returns the client that has the binding and the key.
+func (c *Client) whole() *Client { return cmp.Or(c.of, c) }
 
 // pool returns an HTTP client with at most this many connections. 0: no limit. It speaks HTTP/1.1, with which
 // a node takes more values a second than with HTTP/2 (abad bench --requests, with and without --http2).
@@ -146,6 +159,7 @@ func (c *Client) URL() string { return c.nodes.own() }
 
 // Close closes idle connections.
 func (c *Client) Close() {
+	c.reports.stop()
 	c.submits.CloseIdleConnections()
 	c.reads.CloseIdleConnections()
 }

@@ -87,6 +87,7 @@ func (u unsent) Unwrap() error { return u.error }
 // guard returns req for the client's cluster, if it is bound. If the request is kept from a node, stopped gets the
 // reason.
 func (c *Client) guard(req *http.Request, stopped *error) *http.Request {
+	c = c.whole()
 	b, ctx := c.bound.Load(), req.Context()
 	if b == nil {
 		return req

@@ -121,7 +121,7 @@ func TestBoundClientWithSeveralNodes(t *testing.T) {
 	first, second := newAddress(t, ours, true), newAddress(t, theirs, true)
 	c := several(t, first.URL, second.URL)
 	c.Bind(ours.Cluster())
-	if _, err := c.Submit(t.Context(), []byte("x")); err != nil {
+	if _, err := c.SubmitID(t.Context(), client.NewID(), []byte("x")); err != nil {
 		t.Fatal(err)
 	}
 	node := *first.node.Load()
@@ -131,11 +131,11 @@ func TestBoundClientWithSeveralNodes(t *testing.T) {
 		}
 		node.ServeHTTP(w, r)
 	}))))
-	if _, err := c.Submit(t.Context(), []byte("y")); err != nil {
+	if _, err := c.SubmitID(t.Context(), client.NewID(), []byte("y")); err != nil {
 		t.Fatal(err)
 	}
-	ours.Stop()
-	if _, err := c.Submit(t.Context(), []byte("z")); !errors.Is(err, client.ErrOtherLog) || theirs.Asked() > 0 {
+	first.Close()
+	if _, err := c.SubmitID(t.Context(), client.NewID(), []byte("z")); !errors.Is(err, client.ErrOtherLog) || theirs.Asked() > 0 {
 		t.Error(err)
 	}
 }

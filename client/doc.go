@@ -15,11 +15,11 @@
 //
 // # Submissions
 //
-// [Client.Submit] gives each value an id. If the connection breaks, or the node is busy
+// [Client.Submit] gives each value one id. If the connection breaks, or the node is busy
 // or restarts, it sends the value again with the same id, until ctx ends. The id
-// contains the time, so the log can refuse a value that is too old to be recognized as
-// a repetition. So a value is in the log at most once, unless this machine's clock is
-// ahead.
+// contains the height of the log, so the log can refuse a value that is too old to be recognized as
+// a repetition. So a value is in the log at most once, whatever this machine's clock says.
+// See [Client.NewID] for logs with rules 0 or 1.
 //
 // The error of a submission has one of three meanings:
 //
@@ -36,9 +36,14 @@
 // # Several nodes
 //
 // With Config.Others, the client turns to the next node if one cannot be reached, is
-// busy, or does not decide a value within five seconds. It sends the value there with
+// busy, refuses a value, or does not decide it within five seconds. It sends the value there with
 // the same id. It tries all nodes before it pauses. Votes, proposals, backups and the
 // log level concern a single node, so these requests never go to another.
+//
+// A faulty node can refuse a value and put it into the log all the same. So the client believes
+// a refusal, or that a value is not in the log, only from f+1 nodes. With fewer the error is an
+// [*Unsettled]. A client with one node trusts it. A receipt is the word of one node: [Client.Proof]
+// gets the evidence.
 //
 // # Another cluster at the same address
 //

@@ -57,8 +57,8 @@ func (e *Error) Passing() bool {
 }
 
 // Unsettled is the error if a value may get into the log or not. To find out, submit
-// the value again with its ID. If Err is an [*Error] with status 410, do that at a node
-// that keeps all blocks. Err is the last error.
+// the value again with its ID. If Err is an [*Error] with status 410, do that at f+1 nodes
+// that keep all blocks. Err is a refusal that too few nodes confirm, or else the last error.
 type Unsettled struct {
 	ID  batch.ValueID
 	Err error
@@ -119,6 +119,14 @@ func codeOfReleasedText(text string) api.Code {
 func hasStatus(err error, status int) bool {
 	var refused *Error
 	return errors.As(err, &refused) && refused.Status == status
+}
+
+// statusOf returns the status of an [*Error], or 0.
+func statusOf(err error) int {
+	if refused, ok := errors.AsType[*Error](err); ok {
+		return refused.Status
+	}
+	return 0
 }
 
 func isUnsettled(err error) bool { return errors.As(err, new(*Unsettled)) }

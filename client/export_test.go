@@ -3,11 +3,17 @@ package client
 import (
 	"io"
 	"net/http"
+	"time"
 )
 
 // SetTransport replaces all connections by rt.
 func (c *Client) SetTransport(rt http.RoundTripper) {
 	c.submits.Transport, c.reads.Transport = rt, rt
+}
+
+// SetClock makes this machine's clock wrong by so much.
+func (c *Client) SetClock(ahead time.Duration) {
+	c.now = func() time.Time { return time.Now().Add(ahead) }
 }
 
 // Limits that tests need.

@@ -33,6 +33,7 @@ var ErrClosed = errors.New("the pipeline is closed")
 // [Client.SubmitID]. Each will be in the log at most once.
 type Pipeline struct {
 	client  *Client
+	url     string
 	out     *outflow
 	resp    *http.Response
 	answers *arriving
@@ -45,8 +46,9 @@ type Pipeline struct {
 type Answer struct {
 	ID      batch.ValueID
 	Receipt Receipt // valid if Err is nil
-	// Err is an [*Error] if the value was refused and will not be in the log. With status 410
-	// an earlier submission of it may be there: [Client.SubmitID] finds out.
+	// Err has the meanings of the package comment. A pipeline hears only one node. So if the client has several, each
+	// refusal is in an [*Unsettled], and if it has one, an earlier submission may be in the log after status 410 or 425.
+	// [Client.SubmitID] finds out.
 	Err  error
 	Came time.Time // when the answer arrived
 }
@@ -69,14 +71,14 @@ func (c *Client) Pipeline(ctx context.Context) (*Pipeline, error) {
 	url := c.nodes.current()
 	p, err := c.pipeline(ctx, url)
 	if err != nil {
-		c.nodes.switchFrom(url, err) // so that the next call tries another node
+		c.nodes.leave(url) // so that the next call tries another node
 	}
 	return p, err
 }
 
 func (c *Client) pipeline(ctx context.Context, url string) (*Pipeline, error) {
 	conn, cancel := context.WithCancel(ctx)
-	p := &Pipeline{client: c, out: newOutflow(), cancel: cancel}
+	p := &Pipeline{client: c, url: url, out: newOutflow(), cancel: cancel}
 	// Package http does not cancel a request while it waits for more of the body.
 	context.AfterFunc(conn, func() { p.out.fail(context.Cause(conn)) })
 	req, err := http.NewRequestWithContext(conn, http.MethodPost, url+"/v1/values/stream", p.out)
@@ -148,7 +150,12 @@ func (p *Pipeline) Next() (Answer, error) {
 	if !ok {
 		return Answer{}, p.broken(p.client.protocol("an answer to no value"))
 	}
-	return answerTo(id, a, p.answers.came), nil
+	answer := answerTo(id, a, p.answers.came)
+	if answer.Err != nil && len(p.client.each) > 1 {
+		answer.Err = &Unsettled{ID: id, Err: answer.Err}
+		p.client.nodes.leave(p.url)
+	}
+	return answer, nil
 }
 
 func answerTo(id batch.ValueID, a api.Answer, came time.Time) Answer {
@@ -160,6 +167,7 @@ func answerTo(id batch.ValueID, a api.Answer, came time.Time) Answer {
 }
 
 func (p *Pipeline) broken(err error) error {
+	p.client.nodes.leave(p.url)
 	p.out.fail(fmt.Errorf("the pipeline is broken: %w", err))
 	return err
 }

@@ -17,11 +17,11 @@ var proofBounds = bounds{40 << 20, 64}
 
 // Proof returns the node's proof for a value in the log. It does not check the proof, see
 // proof.CheckValue. If the value is not in the log, the error is an [*Error] with status
-// 404. Status 503 means that the node cannot tell, or not yet: that is no reason to submit
+// 404, which takes f+1 nodes if the client has several. Status 503 means that the node cannot tell, or not yet: that is no reason to submit
 // the value under a new id.
 func (c *Client) Proof(ctx context.Context, id batch.ValueID) (api.Proof, error) {
 	var p api.Proof
-	err := c.getAny(ctx, fmt.Sprintf("/v1/values/%s/proof", id), proofBounds, &p)
+	err := c.findAny(ctx, fmt.Sprintf("/v1/values/%s/proof", id), proofBounds, &p)
 	if err == nil && p.ID != id {
 		err = c.protocol("the proof of value %s instead of value %s", p.ID, id)
 	}
@@ -31,7 +31,7 @@ func (c *Client) Proof(ctx context.Context, id batch.ValueID) (api.Proof, error)
 // TlogProof gets the proof that a value is in the transparency log, as the text of c2sp.org/tlog-proof. Only followers with
 // tiles have one. They wait some seconds for the value and a checkpoint. It does not check the proof.
 func (c *Client) TlogProof(ctx context.Context, id batch.ValueID) (text []byte, err error) {
-	err = c.getAny(ctx, fmt.Sprintf("/v1/values/%s/tlog-proof", id), statusBounds, &text)
+	err = c.findAny(ctx, fmt.Sprintf("/v1/values/%s/tlog-proof", id), statusBounds, &text)
 	return text, err
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"math/rand/v2"
 	"mime"
@@ -13,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"abad/api"
 	"abad/internal/pace"
 )
 
@@ -46,7 +48,6 @@ func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Requ
 	case err != nil:
 		return nil, c.connectionError(ctx, nameProxy(req, err))
 	}
-	c.clock.answered(resp.Header)
 	if resp.StatusCode/100 != 2 {
 		defer resp.Body.Close()
 		body, _ := io.ReadAll(io.LimitReader(resp.Body, maxErrorBody)) // an incomplete reason is better than none
@@ -99,6 +100,48 @@ func (c *Client) getAny(ctx context.Context, path string, most bounds, document 
 			return err
 		}
 	}
+}
+
+// find asks one node after the other for a value until one shows it. The error has status 404 only if f+1 nodes say so.
+func (c *Client) find(ctx context.Context, ask func(context.Context, *Client) error) error {
+	if len(c.each) < 2 {
+		return ask(ctx, c)
+	}
+	var denied, failed error
+	denials, first := 0, int(c.nodes.at.Load())
+	for step := range c.each {
+		node := c.each[(first+step)%len(c.each)]
+		switch err := ask(ctx, node); {
+		case err == nil || ctx.Err() != nil:
+			return err
+		case hasStatus(err, http.StatusNotFound) && !olderNode(err):
+			denied, denials = err, denials+1
+		default:
+			if c.nodes.switchFrom(node.URL(), err); !passing(failed) {
+				failed = err
+			}
+		}
+		if denials >= c.nodes.most() && denials >= c.witnesses(ctx) {
+			return denied
+		}
+	}
+	if denials == 0 {
+		return failed
+	}
+	needed := c.witnesses(ctx)
+	if denials >= needed {
+		return denied
+	}
+	return &Error{
+		Status: http.StatusServiceUnavailable, Code: api.CodeUnsure,
+		Message: fmt.Sprintf("the value may be in the log: it takes %d nodes to deny that, and %d did", needed, denials),
+		Hint:    "ask again later, or name more nodes of the cluster",
+	}
+}
+
+// findAny gets a document about a value from the first node that has one, see [Client.find].
+func (c *Client) findAny(ctx context.Context, path string, most bounds, document any) error {
+	return c.find(ctx, func(ctx context.Context, node *Client) error { return node.get(ctx, path, most, document) })
 }
 
 // get gets a document from the first node.
@@ -155,6 +198,12 @@ func (n *nodes) own() string { return n.urls[0] }
 // distinct returns each node once.
 func (n *nodes) distinct() []string { return slices.Compact(slices.Sorted(slices.Values(n.urls))) }
 
+// liars returns how many of these nodes can be faulty. A client with one node trusts it.
+func (n *nodes) liars() int { return min(len(n.urls)-1, max(1, quorumOf(n.urls).Faulty())) }
+
+// most returns how many nodes the client can wait for, but at least one that is correct.
+func (n *nodes) most() int { return max(len(n.urls)-n.liars(), n.liars()+1) }
+
 // current returns the current node.
 func (n *nodes) current() string { return n.urls[n.at.Load()] }
 
@@ -164,11 +213,16 @@ func (n *nodes) switchFrom(url string, err error) (left bool) {
 	if len(n.urls) == 1 || !passing(err) && !errors.Is(err, errPending) {
 		return false
 	}
+	n.leave(url)
+	return true
+}
+
+// leave switches to the next node if this is the current one.
+func (n *nodes) leave(url string) {
 	at := n.at.Load()
 	if n.urls[at] == url {
 		n.at.CompareAndSwap(at, (at+1)%uint32(len(n.urls)))
 	}
-	return true
 }
 
 // tour counts the switches since the last success, so that the client tries all nodes

@@ -28,7 +28,7 @@ func TestRetryAfter(t *testing.T) {
 		c, log, d := shortcut(t, client.Config{})
 		log.Busy(3)
 		began := time.Now()
-		r, err := c.Submit(t.Context(), []byte("x"))
+		r, err := c.SubmitID(t.Context(), client.NewID(), []byte("x"))
 		if err != nil || r.Block != 1 || d.calls.Load() != 4 {
 			t.Fatalf("%+v %v after %d calls", r, err, d.calls.Load())
 		}
@@ -148,7 +148,7 @@ func TestNodeComesBack(t *testing.T) {
 		d.err = func(int32) error { return errors.New("connection reset") }
 		ctx, cancel = context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		if _, err = c.Submit(ctx, []byte("z")); !errors.As(err, &u) || !errors.Is(err, client.ErrUnreachable) {
+		if _, err = c.SubmitID(ctx, client.NewID(), []byte("z")); !errors.As(err, &u) || !errors.Is(err, client.ErrUnreachable) {
 			t.Errorf("perhaps sent: %v", err)
 		}
 	})
@@ -167,7 +167,7 @@ func TestDeafServer(t *testing.T) {
 			real.ServeHTTP(w, r)
 		})
 		began := time.Now()
-		if _, err := c.Submit(t.Context(), []byte("x")); err != nil || log.Height() != 1 {
+		if _, err := c.SubmitID(t.Context(), client.NewID(), []byte("x")); err != nil || log.Height() != 1 {
 			t.Fatal(err)
 		}
 		if took := time.Since(began); took < client.DefaultWait+client.Grace || took > client.DefaultWait+client.Grace+time.Second {

@@ -40,11 +40,11 @@ func (c *Client) Seal(ctx context.Context, text []byte) (batch.Value, error) {
 	if err != nil {
 		return batch.Value{}, err
 	}
-	return c.sealTo(key, text), nil
+	born, _ := c.birth(ctx) // like NewID
+	return sealTo(key, born.id(c.now()), text), nil
 }
 
-func (c *Client) sealTo(key *coin.PublicKey, text []byte) batch.Value {
-	id := c.NewID()
+func sealTo(key *coin.PublicKey, id batch.ValueID, text []byte) batch.Value {
 	return batch.Value{ID: id, Payload: seal.New(key, id, text)}
 }
 
@@ -58,7 +58,7 @@ func checkText(text []byte) error {
 	return nil
 }
 
-// SubmitSealed is [Client.Seal] and [Client.SubmitID]. With a nil error the nodes open the value. If the node proves
+// SubmitSealed is [Client.Seal] and [Client.SubmitID]. With a nil error the nodes open the value. If a node proves
 // that the key had changed before the value's block, nobody has read it, and SubmitSealed seals the text again under a
 // new id.
 //
@@ -99,7 +99,11 @@ type letter struct {
 
 // post seals and submits letters once, and gives each its answer.
 func (c *Client) post(ctx context.Context, letters []*letter) {
+	var born birth
 	key, err := c.SealingKey(ctx)
+	if err == nil {
+		born, err = c.awaitBirth(ctx)
+	}
 	if err != nil {
 		for _, l := range letters {
 			*l.Answer, l.again = Answer{Err: err}, false
@@ -108,20 +112,15 @@ func (c *Client) post(ctx context.Context, letters []*letter) {
 	}
 	values := make([]batch.Value, len(letters))
 	for i, l := range letters {
-		l.value, l.again = c.sealTo(key, l.text), false
+		l.value, l.again = sealTo(key, born.id(c.now()), l.text), false
 		values[i] = l.value
 	}
-	answers, err := c.SubmitOrdered(ctx, values)
+	answers, _ := c.deliver(ctx, values, true)
 	opens := false // a key that held for a value has held for those before it
 	for i, l := range slices.Backward(letters) {
-		if err == nil {
-			*l.Answer = answers[i]
-		} else if *l.Answer = (Answer{ID: l.value.ID, Err: err}); isUnsettled(err) {
-			l.Err = &Unsettled{ID: l.ID, Err: errors.Unwrap(err)} // err has the id of the first
-		}
-		switch {
+		switch *l.Answer = answers[i]; {
 		case l.Err != nil:
-			c.refused(l)
+			l.explainSize()
 		case opens:
 			l.Receipt.Sealed = api.SealedOpen
 		default:
@@ -131,15 +130,9 @@ func (c *Client) post(ctx context.Context, letters []*letter) {
 	}
 }
 
-// refused deals with the error in a letter's answer.
-func (c *Client) refused(l *letter) {
-	refusal, ok := errors.AsType[*Error](l.Err)
-	switch {
-	case !ok || isUnsettled(l.Err):
-	case refusal.Status == http.StatusGone:
-		c.clock.correct() // as in Submit
-		l.again = true
-	case refusal.Status == http.StatusRequestEntityTooLarge:
+// explainSize adds the size of the text to a refusal of the value as too large.
+func (l *letter) explainSize() {
+	if refusal, ok := l.Err.(*Error); ok && refusal.Status == http.StatusRequestEntityTooLarge {
 		told := *refusal
 		told.Message = fmt.Sprintf("a text of %d bytes has %d once padded and sealed: %s", len(l.text), len(l.value.Payload), told.Message)
 		l.Err = &told
@@ -157,11 +150,11 @@ func (c *Client) learnFate(ctx context.Context, key *coin.PublicKey, l *letter) 
 		}
 		l.Receipt.Sealed = again.Sealed
 	}
-	if l.Receipt.Sealed == api.SealedExpired {
+	if l.Receipt.Sealed == api.SealedExpired || l.Receipt.Sealed != api.SealedOpen && len(c.each) > 1 {
 		// On a node's word alone, a text that everybody has read could get into the log again.
 		then, err := c.keyAt(ctx, key, l.value)
 		if err != nil {
-			return &Unsettled{ID: l.ID, Err: fmt.Errorf("the node says that its key had changed, and does not prove it: %w", err)}
+			return &Unsettled{ID: l.ID, Err: fmt.Errorf("a node says that it stays shut, and none proves it: %w", err)}
 		}
 		if l.again = !sameKey(then, key); l.again {
 			c.sealing.replace(key, then)
@@ -178,13 +171,20 @@ func (c *Client) learnFate(ctx context.Context, key *coin.PublicKey, l *letter) 
 	return fmt.Errorf("%w: %s", ErrShut, l.Receipt.Sealed.Reason())
 }
 
-// keyAt returns the key that the cluster had in the block of a value. It waits for a node that has the block.
-func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) (*coin.PublicKey, error) {
+// keyAt returns the key that the cluster had in the block of a value. It waits for a node that proves it.
+func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) (then *coin.PublicKey, err error) {
 	for r := newRetry(c.attempts); ; {
-		document, err := c.Proof(ctx, v.ID)
+		err := c.find(ctx, func(ctx context.Context, node *Client) error {
+			var document api.Proof
+			err := node.get(ctx, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document)
+			if err == nil {
+				document.ID, document.Value = v.ID, v.Payload
+				then, err = proof.KeyAt(key, document)
+			}
+			return err
+		})
 		if err == nil {
-			document.Value = v.Payload
-			return proof.KeyAt(key, document)
+			return then, nil
 		}
 		pause, again := r.again(err)
 		if !again && !hasStatus(err, http.StatusNotFound) {

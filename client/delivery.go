@@ -1,0 +1,351 @@
+package client
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+)
+
+// refusalWait is how long a value that a node has refused waits for other nodes that do not answer, and how long
+// for a node that has not reached the height in its id.
+const refusalWait = 5 * time.Second
+
+// delivery takes values to one node after the other, under the same ids, until each has an answer. A faulty node
+// can refuse a value and put it into the log all the same, so no refusal ends that while another node may take it.
+type delivery struct {
+	*Client
+	parcels []parcel
+	ownIDs  bool // the client has made the ids, so no other value has a right to them
+	began   time.Time
+	alive   time.Time // when a node last said that it is busy, or is working on the values
+	last    error     // of the last request, if that has failed as a whole
+}
+
+// parcel is a value on its way.
+type parcel struct {
+	batch.Value
+	answer Answer
+	done   bool
+	sent   bool    // a request may have reached a node
+	err    error   // the last one
+	heard  []reply // by node; nil until one has failed
+}
+
+// reply is what a node has said about a value, other than a receipt.
+type reply struct {
+	refusal error // nil: it may still take the value
+	holds   bool  // it may have taken the value
+	denies  bool  // the id has expired there, and its log does not have the value
+}
+
+// deliver returns an answer for each value. whole is not nil if they all have that error.
+func (c *Client) deliver(ctx context.Context, values []batch.Value, ownIDs bool) (answers []Answer, whole error) {
+	d := delivery{Client: c, parcels: make([]parcel, len(values)), ownIDs: ownIDs, began: time.Now()}
+	d.alive = d.began
+	for i, v := range values {
+		d.parcels[i].Value = v
+	}
+	ended := d.run(ctx)
+	alike := d.last != nil
+	answers = make([]Answer, len(values))
+	for i := range d.parcels {
+		p := &d.parcels[i]
+		if !p.done {
+			p.giveUp(ended)
+		}
+		answers[i], alike = p.answer, alike && p.answer.Err != nil && errors.Is(p.err, d.last)
+	}
+	if alike {
+		whole = answers[0].Err
+	}
+	return answers, whole
+}
+
+// run asks all nodes in each round, and pauses in between. It returns the cause if ctx has ended.
+func (d *delivery) run(ctx context.Context) error {
+	first, r := int(d.nodes.at.Load()), newRetry(d.attempts*len(d.each))
+	for {
+		pause := maxRetryAfter
+		for step := range d.each {
+			node := (first + step) % len(d.each)
+			open := d.openAt(node)
+			if len(open) == 0 {
+				continue
+			}
+			asked := time.Now()
+			err := d.ask(ctx, node, open)
+			switch {
+			case !slices.ContainsFunc(d.parcels, func(p parcel) bool { return !p.done }):
+				return nil
+			case ctx.Err() != nil:
+				return context.Cause(ctx)
+			case errors.Is(err, errPending):
+				r.reset()
+				pause, d.alive = min(pause, max(0, quickPending-time.Since(asked))), time.Now()
+			case passing(err):
+				wait, again := r.again(err)
+				if !again {
+					return nil
+				}
+				if pause = min(pause, wait); hasStatus(err, http.StatusTooManyRequests) {
+					d.alive = time.Now()
+				}
+			case err != nil:
+				pause = min(pause, r.backoff.Next())
+			}
+			d.nodes.switchFrom(d.nodes.urls[node], err)
+		}
+		if d.conclude(ctx) {
+			return nil
+		}
+		if ended := sleepJittered(ctx, pause); ended != nil {
+			return ended
+		}
+	}
+}
+
+// openAt returns the values that a node may still take.
+func (d *delivery) openAt(node int) (open []*parcel) {
+	for i := range d.parcels {
+		if p := &d.parcels[i]; !p.done && (p.heard == nil || p.heard[node].refusal == nil || ahead(p.ID, p.heard[node].refusal)) {
+			open = append(open, p)
+		}
+	}
+	return open
+}
+
+// ahead reports whether a node has refused an id because of a height that it may reach in a moment.
+func ahead(id batch.ValueID, err error) bool {
+	_, ok := id.Height()
+	return ok && hasStatus(err, http.StatusTooEarly)
+}
+
+// ask sends values to a node, and records what it says. The error is that of the last value without an answer.
+func (d *delivery) ask(ctx context.Context, node int, open []*parcel) (err error) {
+	values := make([]batch.Value, len(open))
+	for i, p := range open {
+		values[i] = p.Value
+	}
+	insist := d.ownIDs && len(d.each) > 1
+	answers, failed := d.each[node].submitAt(ctx, values, d.waitPerNode(ctx), insist)
+	d.last = failed
+	placed := -1 // the last value with a receipt
+	for i, a := range answers {
+		if a.Err == nil {
+			open[i].answer, open[i].done, placed = a, true, i
+		}
+	}
+	if placed >= 0 && open[placed].heard != nil {
+		d.nodes.at.Store(uint32(node)) // leave a node that refuses what others take
+	}
+	var looking context.Context // one limit for all values, so that a faulty node cannot keep them from the others
+	for i, p := range open {
+		if p.done {
+			continue
+		}
+		why := failed
+		if i < len(answers) {
+			why = answers[i].Err
+		}
+		p.note(node, len(d.each), why)
+		if looking == nil && (expired(why) || hasStatus(why, http.StatusConflict)) {
+			var cancel context.CancelFunc
+			looking, cancel = context.WithTimeout(ctx, d.waitPerNode(ctx))
+			defer cancel()
+		}
+		switch {
+		case expired(why): // a correct node says that only if no other can take the value, so the order is safe
+			d.lookUp(ctx, looking, node, p)
+		case i < placed: // at another node it would come after its successors
+			p.refuse(d.believed(ctx, p))
+		case hasStatus(why, http.StatusConflict) && !d.ownIDs:
+			d.checkConflict(looking, node, p)
+		}
+		if !p.done {
+			err = why
+		}
+	}
+	return err
+}
+
+// expired reports whether a node has refused a value because its id is too old.
+func expired(err error) bool { return hasStatus(err, http.StatusGone) }
+
+// note records the error of a request to one of so many nodes.
+func (p *parcel) note(node, nodes int, err error) {
+	if p.heard == nil {
+		p.heard = make([]reply, nodes)
+	}
+	r := &p.heard[node]
+	p.err, p.sent, r.refusal = err, p.sent || !neverSent(err), nil
+	refused, ok := errors.AsType[*Error](err)
+	switch {
+	case neverSent(err), ok && refused.Status == http.StatusTooManyRequests:
+	case !ok, refused.Status >= 500, refused.Passing():
+		r.holds = true
+	case ofTheValue(refused.Status):
+		r.holds = false // it has refused earlier requests for the same reason
+	}
+	if ok && !refused.Passing() || errors.Is(err, ErrProtocol) {
+		r.refusal = err
+	}
+}
+
+// ofTheValue reports whether a refusal depends on the value, and not on the time, the token or the address.
+func ofTheValue(status int) bool {
+	switch status {
+	case http.StatusBadRequest, http.StatusConflict, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity:
+		return true
+	}
+	return false
+}
+
+// lookUp finds out whether the log has a value whose id has expired at a node. Only that node's 404 counts: another
+// one may lack the value's block.
+func (d *delivery) lookUp(ctx, looking context.Context, node int, p *parcel) {
+	receipt, err := d.each[node].locate(looking, p.Value)
+	if err == nil {
+		p.answer, p.done = Answer{ID: p.ID, Receipt: receipt, Came: time.Now()}, true
+		return
+	}
+	p.heard[node].denies = errors.Is(err, errNotInLog)
+	if denials := p.count(func(r reply) bool { return r.denies }); denials > d.nodes.liars() && denials >= d.witnesses(ctx) {
+		p.refuse(p.err)
+	}
+}
+
+// checkConflict ends a submission whose id the caller has used before. Only the node that took the other value
+// refuses this one, so the rest are asked what their logs have.
+func (d *delivery) checkConflict(ctx context.Context, refuser int, p *parcel) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	others, v := make(chan error, len(d.each)), p.Value
+	for node, c := range d.each {
+		if node != refuser {
+			go func() {
+				_, err := c.locate(ctx, v)
+				others <- err
+			}()
+		}
+	}
+	for left, agreed := len(d.each)-1, 1; left > 0; left-- {
+		if errors.Is(<-others, errOtherValue) {
+			if agreed++; agreed > d.nodes.liars() {
+				p.refuse(&Unsettled{ID: p.ID, Err: p.err}) // the node that has refused it has seen it
+				return
+			}
+		}
+	}
+}
+
+var (
+	errNotInLog   = errors.New("the log has no value with this id")
+	errOtherValue = errors.New("the log has another value with this id")
+)
+
+// locate asks the client's only node where a value is.
+func (c *Client) locate(ctx context.Context, v batch.Value) (Receipt, error) {
+	var at api.Value
+	err := c.get(ctx, "/v1/values/"+v.ID.String(), bounds{maxReceipt, maxReceipt}, &at)
+	switch {
+	case hasStatus(err, http.StatusNotFound) && !olderNode(err):
+		return Receipt{}, errNotInLog
+	case err != nil:
+		return Receipt{}, err
+	case at.State != api.Decided:
+		return Receipt{}, errPending
+	}
+	page, err := c.Page(ctx, Position{Block: at.Block, Index: at.Index}, 1)
+	switch {
+	case err != nil:
+		return Receipt{}, err
+	case len(page.Values) != 1 || !bytes.Equal(page.Values[0].Value, v.Payload):
+		return Receipt{}, errOtherValue
+	}
+	return Receipt{Block: at.Block, Index: at.Index, ID: v.ID, Sealed: promised(page.Values[0].Sealed)}, nil
+}
+
+// promised returns what the receipt of an entry has said.
+func promised(s api.Sealed) api.Sealed {
+	switch s {
+	case api.SealedPending, api.SealedLost, api.SealedGarbled:
+		return api.SealedOpen
+	}
+	return s
+}
+
+// conclude ends the values that nearly all nodes have refused, or some while the others are silent. It reports
+// whether all values are done.
+func (d *delivery) conclude(ctx context.Context) bool {
+	all, late := true, time.Since(d.alive) >= refusalWait
+	for i := range d.parcels {
+		p := &d.parcels[i]
+		if p.done {
+			continue
+		}
+		refusals := p.count(func(r reply) bool { return r.refusal != nil })
+		if time.Since(d.began) < refusalWait {
+			refusals -= p.count(func(r reply) bool { return ahead(p.ID, r.refusal) })
+		}
+		if refusals >= d.nodes.most() || refusals > 0 && late {
+			p.refuse(d.believed(ctx, p))
+		}
+		all = all && p.done
+	}
+	return all
+}
+
+// believed returns the refusal that most nodes agree on: as it is if the value will not be in the log, or else in an
+// [*Unsettled].
+func (d *delivery) believed(ctx context.Context, p *parcel) error {
+	err, voices := p.err, 0
+	for _, r := range p.heard {
+		if alike := p.count(func(other reply) bool { return other.refusal != nil && statusOf(other.refusal) == statusOf(r.refusal) }); r.refusal != nil && alike > voices {
+			err, voices = r.refusal, alike
+		}
+	}
+	// A faulty node that has the value can wait until its id is due, and can cause a conflict at all others.
+	forged := len(d.each) > 1 && (statusOf(err) == http.StatusTooEarly || statusOf(err) == http.StatusConflict)
+	switch {
+	case !p.sent, len(p.Payload) == 0 && voices > 0: // no block has an empty value
+		return err
+	case expired(err), forged, p.count(func(r reply) bool { return r.holds }) > 0, voices < d.witnesses(ctx):
+		return &Unsettled{ID: p.ID, Err: err}
+	}
+	return err
+}
+
+func (p *parcel) count(is func(reply) bool) (n int) {
+	for _, r := range p.heard {
+		if is(r) {
+			n++
+		}
+	}
+	return n
+}
+
+func (p *parcel) refuse(err error) {
+	p.answer, p.done = Answer{ID: p.ID, Err: err, Came: time.Now()}, true
+}
+
+// giveUp ends a value when ctx has ended for this cause, or with nil when the attempts are used up.
+func (p *parcel) giveUp(cause error) {
+	err := p.err
+	if i := slices.IndexFunc(p.heard, func(r reply) bool { return r.refusal != nil }); i >= 0 {
+		err = p.heard[i].refusal // says more than that another node is down
+	}
+	if cause != nil && !errors.Is(err, cause) {
+		err = fmt.Errorf("%w, and last: %w", cause, err)
+	}
+	if p.sent {
+		err = &Unsettled{ID: p.ID, Err: err}
+	}
+	p.refuse(err)
+}

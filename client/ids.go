@@ -1,0 +1,305 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"abad/batch"
+	"abad/internal/pace"
+)
+
+const (
+	// reportAge is how long a node's height is used. The log remembers at least five seconds. After half of it the
+	// client asks again in the background, so a busy one never waits.
+	reportAge = time.Second
+	// straggle is how long an id waits for further nodes if those that have answered are enough for a time.
+	straggle = time.Second
+	// heightSlack is by how many blocks nodes can differ that are not behind.
+	heightSlack = 32
+	// This machine's clock counts as right if it is less than that behind or ahead of the nodes'. Date has whole
+	// seconds, and a node corrects its own clock only from a minute on.
+	clockBehind, clockAhead = 2 * time.Second, time.Minute + 2*time.Second
+	// timeZones is how far a clock is corrected on the word of nodes that can all be faulty. Rules 1 see no birth in
+	// an id that is a day ahead, and could take its value twice.
+	timeZones = 15 * time.Hour
+)
+
+// NewID returns an id for a value. It contains the time of this machine, so it works only if that is right. Prefer
+// [Client.NewID].
+func NewID() batch.ValueID { return birth{}.id(time.Now()) }
+
+// NewID returns an id for a value that is submitted soon. This machine's clock does not matter: the id contains the
+// height of the log, or the nodes' time if the log has rules 0 or 1, or if too few nodes agree on a height.
+//
+// If the client has not made an id in the last second, NewID asks the nodes, for five seconds at most. If none
+// answers, it goes by their last answers, or else by this machine's clock.
+func (c *Client) NewID() batch.ValueID {
+	b, _ := c.birth(context.Background()) // a wrong birth gets a refusal, and never a repeat
+	return b.id(c.now())
+}
+
+// awaitBirth retries like a submission until a node has answered.
+func (c *Client) awaitBirth(ctx context.Context) (birth, error) {
+	for r := newRetry(c.attempts); ; c.reports.forgetFailures() {
+		b, err := c.birth(ctx)
+		if !passing(err) {
+			return b, context.Cause(ctx) // a node that refuses its status refuses the value too, or takes it
+		}
+		pause, again := r.again(err)
+		if !again {
+			return b, err
+		}
+		if ended := sleepJittered(ctx, pause); ended != nil {
+			return b, fmt.Errorf("%w, and last: %w", ended, err)
+		}
+	}
+}
+
+// birth is what new ids contain.
+type birth struct {
+	byHeight bool
+	height   uint64
+	offset   time.Duration // to add to this machine's clock
+}
+
+func (b birth) id(now time.Time) batch.ValueID {
+	var random [16]byte
+	rand.Read(random[:]) // never fails
+	if b.byHeight {
+		return batch.NewIDAfter(b.height, random)
+	}
+	return batch.NewID(uint64(now.Add(b.offset).UnixMilli()), random)
+}
+
+// report is the outcome of a request for a node's status.
+type report struct {
+	birth        // on this node's word
+	faulty int   // f, on its word
+	err    error // birth is empty then
+	hung   bool  // no answer came in time, so ids do not wait for the next one
+	came   time.Time
+}
+
+// reports has the last report of each node.
+type reports struct {
+	changed pace.Broadcast
+
+	mu    sync.Mutex
+	nodes []reporter // like [Client].each
+	last  birth
+	until time.Time // last is good until then
+}
+
+type reporter struct {
+	report
+	asked  time.Time
+	cancel context.CancelFunc // of the request that is under way; nil: none
+}
+
+// birth asks the nodes unless their reports are fresh. If none has answered, it returns the last birth with the error.
+func (c *Client) birth(ctx context.Context) (birth, error) {
+	for since := time.Now().Add(-reportAge); ; {
+		changed := c.reports.changed.Next()
+		b, wait, err := c.weighReports(since)
+		if wait <= 0 {
+			return b, err
+		}
+		select {
+		case <-changed:
+		case <-time.After(wait):
+		case <-ctx.Done():
+			return b, context.Cause(ctx)
+		}
+	}
+}
+
+// weighReports returns the birth by the reports since a time, or how long to wait for more.
+func (c *Client) weighReports(since time.Time) (b birth, wait time.Duration, err error) {
+	r, now := &c.reports, time.Now()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if now.Before(r.until) {
+		return r.last, 0, nil
+	}
+	var heard []birth
+	var asked time.Time // the last node that is worth waiting for
+	for i := range r.nodes {
+		node := &r.nodes[i]
+		if node.cancel == nil && now.Sub(node.came) >= reportAge/2 {
+			c.askReport(i, now)
+		}
+		switch fresh := node.came.After(since); {
+		case fresh && node.err == nil:
+			heard = append(heard, node.birth)
+		case fresh || node.hung:
+			if !passing(err) {
+				err = node.err
+			}
+		case node.asked.After(asked):
+			asked = node.asked
+		}
+	}
+	liars := c.nodes.liars()
+	b = vouched(heard, liars)
+	switch enough := len(heard) >= len(r.nodes)-liars; {
+	case asked.IsZero(), len(heard) >= c.nodes.most() && agree(heard, b):
+	case enough && (len(heard) > 2*liars || len(heard) == 1 && heard[0].offset == 0): // more would only be better
+		if wait = straggle - now.Sub(asked); wait > 0 {
+			return r.last, wait, nil
+		}
+	default:
+		return r.last, reportAge / 2, nil // each request ends after turnWait
+	}
+	if len(heard) == 0 {
+		return r.last, 0, err
+	}
+	r.last, r.until = b, now.Add(reportAge/10)
+	return b, 0, nil
+}
+
+// vouched returns a birth that so many liars cannot move past what correct nodes say, if there are enough reports for
+// that. If not, this machine's clock is one more voice for the time.
+func vouched(heard []birth, liars int) birth {
+	var heights []uint64
+	var offsets []time.Duration
+	for _, one := range heard {
+		if offsets = append(offsets, one.offset); one.byHeight {
+			heights = append(heights, one.height)
+		}
+	}
+	if len(heights) > liars { // so a correct node has rules 2, and has reached that height
+		slices.Sort(heights)
+		if b := (birth{byHeight: true, height: heights[len(heights)-1-liars]}); len(heard) > 2*liars || agree(heard, b) {
+			return b
+		}
+	}
+	if len(heard) == 0 || liars < len(heard) && len(heard) <= 2*liars {
+		offsets = append(offsets, 0)
+	}
+	slices.Sort(offsets)
+	if median := offsets[len(offsets)/2]; len(heard) > liars || median.Abs() <= timeZones {
+		return birth{offset: median}
+	}
+	return birth{}
+}
+
+// agree reports whether further reports are not needed, because none of these contradicts a birth.
+func agree(heard []birth, b birth) bool {
+	return !slices.ContainsFunc(heard, func(one birth) bool {
+		if b.byHeight {
+			return !one.byHeight || one.height > b.height+heightSlack
+		}
+		return one.byHeight || (one.offset-b.offset).Abs() > clockBehind
+	})
+}
+
+// askReport starts a request that serves all callers, and so outlives this one. The caller holds the lock.
+func (c *Client) askReport(i int, now time.Time) {
+	r := &c.reports
+	ctx, cancel := context.WithTimeout(context.Background(), turnWait)
+	r.nodes[i].asked, r.nodes[i].cancel = now, cancel
+	go func() {
+		defer cancel()
+		got, err := c.each[i].report(ctx, c.now)
+		got.err, got.hung, got.came = err, ctx.Err() == context.DeadlineExceeded, time.Now()
+		r.mu.Lock()
+		if err != nil {
+			got.faulty = r.nodes[i].faulty
+		}
+		r.nodes[i] = reporter{report: got}
+		r.mu.Unlock()
+		r.changed.Signal()
+	}()
+}
+
+// report asks the client's only node.
+func (c *Client) report(ctx context.Context, now func() time.Time) (report, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.nodes.own()+"/v1/status", http.NoBody)
+	if err != nil {
+		return report{}, err
+	}
+	req.Header.Set("User-Agent", "abad")
+	resp, body, err := c.do(context.Background(), c.reads, req, statusBounds) // so that the end of ctx is an ErrUnreachable
+	if err != nil {
+		return report{}, err
+	}
+	var s Status
+	if err := json.Unmarshal(body, &s); err != nil {
+		return report{}, c.protocol("its status: %w", err)
+	}
+	if err := c.whole().bound.Load().check(s.Cluster); err != nil {
+		return report{}, err
+	}
+	const most = 1 << 40 // far more than an id has room for, and far from an overflow
+	r := report{faulty: (s.Nodes - 1) / 3}
+	r.byHeight, r.height = s.Rules >= 2, min(s.Height, most)+min(s.Behind, most)
+	if date, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
+		if offset := date.Sub(now()) - time.Duration(s.Skew*float64(time.Second)); offset > clockBehind || offset < -clockAhead {
+			r.offset = offset
+		}
+	}
+	return r, nil
+}
+
+// forgetFailures makes the next id ask the nodes that have failed, and wait for them.
+func (r *reports) forgetFailures() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for i := range r.nodes {
+		if node := &r.nodes[i]; node.err != nil {
+			node.hung, node.came = false, time.Time{}
+		}
+	}
+}
+
+// stop ends the requests that are under way.
+func (r *reports) stop() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, node := range r.nodes {
+		if node.cancel != nil {
+			node.cancel()
+		}
+	}
+}
+
+// witnesses returns how many nodes have to deny a value, so that a correct one is among them: f+1 of the cluster,
+// which can have more nodes than the client knows. A client with one node trusts it.
+func (c *Client) witnesses(ctx context.Context) int {
+	if len(c.each) == 1 {
+		return 1
+	}
+	c.birth(ctx) // asks all nodes
+	for {
+		changed := c.reports.changed.Next()
+		if claims, all := c.reports.claims(); all {
+			return 1 + max(c.nodes.liars(), claims[quorumOf(c.nodes.urls).Faulty()])
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return len(c.each) + 1
+		}
+	}
+}
+
+// claims returns the f of each node, the highest first, and whether all have had their time to say it.
+func (r *reports) claims() (claims []int, all bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, node := range r.nodes {
+		if node.cancel != nil && node.came.IsZero() {
+			return nil, false
+		}
+		claims = append(claims, node.faulty)
+	}
+	slices.SortFunc(claims, func(a, b int) int { return cmp.Compare(b, a) })
+	return claims, true
+}
