@@ -104,7 +104,9 @@ func apiError(url string, err error) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &unsettled) && errors.As(err, &refused) && refused.Status == http.StatusGone:
-		return hintf(err, "its id has expired, and this node cannot tell whether the log has it: submit it again with --id %s at a node that keeps all blocks", unsettled.ID)
+		return hintf(err, "its id has expired, and too few nodes can tell whether the log has it: submit it again with --id %s, and name nodes that keep all blocks in --api", unsettled.ID)
+	case errors.As(err, &unsettled) && errors.As(err, &refused) && (refused.Status == http.StatusTooEarly || refused.Status == http.StatusConflict):
+		return hintf(err, "a faulty node could still put it into the log under this id, and under a new one it would then be there twice; without --id, abad submit makes ids that always work")
 	case errors.As(err, &unsettled):
 		return hintf(err, "submit it again with --id %s to find out: it will be in the log once", unsettled.ID)
 	case errors.As(err, &refused) && refused.Status == http.StatusUnauthorized:

@@ -248,16 +248,14 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 	waiting, cancel := context.WithTimeoutCause(ctx, s.timeout, undecided(s.timeout))
 	defer cancel()
 	stop := sayTrouble(waiting, s.node, s.errs)
-	answers, err := s.send(waiting, list)
+	answers := s.send(waiting, list)
 	stop()
 	outcomes := make([]outcome, len(list))
 	var proved sync.WaitGroup
 	free := make(chan struct{}, proofs)
 	for i := range outcomes {
 		o := &outcomes[i]
-		if o.err = err; err == nil {
-			o.receipt, o.err = answers[i].Receipt, answers[i].Err
-		}
+		o.receipt, o.err = answers[i].Receipt, answers[i].Err
 		if o.err == nil && s.key != nil {
 			free <- struct{}{}
 			proved.Go(func() {
@@ -278,26 +276,19 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 }
 
 // send gives the values to the node.
-func (s *submitter) send(ctx context.Context, list []item) ([]client.Answer, error) {
-	if s.sealed {
-		texts := make([][]byte, len(list))
-		for i := range list {
-			texts[i] = list[i].value
-		}
-		return s.node.SubmitSealedOrdered(ctx, texts), nil
+func (s *submitter) send(ctx context.Context, list []item) []client.Answer {
+	payloads := make([][]byte, len(list))
+	for i := range list {
+		payloads[i] = list[i].value
 	}
-	values := make([]batch.Value, len(list))
-	for i := range values {
-		id, sealed := seal.ID(list[i].value) // by another program
-		if !sealed {
-			id = s.node.NewID()
-		}
-		values[i] = batch.Value{ID: id, Payload: list[i].value}
+	switch {
+	case s.sealed:
+		return s.node.SubmitSealedOrdered(ctx, payloads)
+	case s.id != nil: // of the only value
+		receipt, err := s.node.SubmitID(ctx, *s.id, payloads[0])
+		return []client.Answer{{ID: *s.id, Receipt: receipt, Err: err}}
 	}
-	if s.id != nil {
-		values[0].ID = *s.id
-	}
-	return s.node.SubmitOrdered(ctx, values)
+	return s.node.SubmitAll(ctx, payloads)
 }
 
 // explain is apiError, which would advise --id.

@@ -114,7 +114,7 @@ func submitMany(ctx context.Context, t Target) {
 		}
 		defer p.Close()
 		go func() {
-			for p.Send(client.NewID(), value) == nil {
+			for p.Send(c.NewID(), value) == nil {
 			}
 		}()
 		for err == nil {

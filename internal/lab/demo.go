@@ -197,7 +197,7 @@ func (s *story) submit(ctx context.Context, words []string) ([]*submission, erro
 	var sent []*submission
 	var all sync.WaitGroup
 	for i, word := range words {
-		v := &submission{node: live[i%len(live)], text: word, id: client.NewID()}
+		v := &submission{node: live[i%len(live)], text: word, id: s.apis[live[i%len(live)]].NewID()}
 		sent = append(sent, v)
 		all.Go(func() {
 			v.receipt, v.err = s.apis[v.node].SubmitID(ctx, v.id, []byte(v.text))
