@@ -9,10 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"abad/api"
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
 	"abad/proof"
 )
 
@@ -279,29 +277,10 @@ func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey) (
 		return voice{err: node.protocol("its key: %w", err)}
 	}
 	if from != nil {
-		if _, err := proof.CheckKey(from, eras); err != nil {
+		if v.retired, _, err = proof.CheckKeys(from, eras); err != nil {
 			return voice{err: fmt.Errorf("%w: %s: %w", ErrNoKey, url, err)}
 		}
-		v.retired = retiredKeys(from, v.key, eras)
 	}
 	v.era = status.Era
 	return v
-}
-
-// retiredKeys returns the keys on the way from one to another, which [proof.CheckKey] has checked.
-func retiredKeys(from, to *coin.PublicKey, eras api.Eras) (keys []*coin.PublicKey) {
-	var links []proof.Link
-	if sameKey(from, to) || codec.Unmarshal(eras.Links, &links) != nil {
-		return nil
-	}
-	for _, l := range links {
-		next, err := l.Follow(from)
-		if err == nil && !sameKey(from, to) { // a change can keep the key
-			keys = append(keys, from)
-		}
-		if err == nil {
-			from = next
-		}
-	}
-	return keys
 }

@@ -101,17 +101,29 @@ func (l Link) Follow(key *coin.PublicKey) (*coin.PublicKey, error) {
 }
 
 // CheckKey returns the present key of the cluster that had the old key, according to a document from the
-// API. If the old key does not lead to it, the error is an [ErrInvalid].
+// API. If the old key does not lead to it, the error is an [ErrInvalid]. Whoever has f+1 shares of a retired key can
+// forge the links from there, so compare the result with that of f+1 nodes.
 func CheckKey(old *coin.PublicKey, document api.Eras) (*coin.PublicKey, error) {
+	_, key, err := CheckKeys(old, document)
+	return key, err
+}
+
+// CheckKeys is [CheckKey], and also returns the keys that were retired on the way, from the old one on.
+func CheckKeys(old *coin.PublicKey, document api.Eras) (retired []*coin.PublicKey, present *coin.PublicKey, err error) {
 	var links []Link
 	if err := codec.Unmarshal(document.Links, &links); err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrInvalid, err)
+		return nil, nil, fmt.Errorf("%w: %w", ErrInvalid, err)
 	}
-	key := latest(old, links)
-	if key.String() != document.Key {
-		return nil, fmt.Errorf("%w: this key does not lead to that of era %d", ErrInvalid, document.Era)
+	present = old
+	for _, l := range links {
+		if next, err := l.Follow(present); err == nil && next.String() != present.String() { // a change can keep the key
+			retired, present = append(retired, present), next
+		}
 	}
-	return key, nil
+	if present.String() != document.Key {
+		return nil, nil, fmt.Errorf("%w: this key does not lead to that of era %d", ErrInvalid, document.Era)
+	}
+	return retired, present, nil
 }
 
 // latest returns the last key to which the links lead, if one of them begins with this key. If none
