@@ -30,7 +30,8 @@ type Config struct {
 	Quorum bft.Quorum
 	Peers  []Peer       // nodes of the cluster or other followers; at least one
 	Links  []proof.Link // from earlier keys to the present one; proofs bring them along
-	// Next looks for the next era when this one has ended. An error ends Run. Nil: there is none.
+	// Next looks for a later era: before the first block, and when this one seems to have ended.
+	// An error ends Run. Nil: there is none.
 	Next func(context.Context) error
 	Dir  string       // of the store
 	Log  *slog.Logger // required
@@ -86,7 +87,7 @@ func New(conf Config) (*Follower, error) {
 		return nil, err
 	}
 	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}}
-	f.source = source{conf: &f.conf, view: &f.view, patience: shortestPatience}
+	f.source = source{conf: &f.conf, view: &f.view, patience: shortestPatience, moved: true} // the key may be a retired one
 	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Hedge: conf.hedge})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: s, Keys: conf.Keys, Links: conf.Links,

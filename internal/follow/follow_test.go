@@ -137,6 +137,24 @@ func texts(prefix string, n int) (list []string) {
 	return list
 }
 
+// The key that a follower is given may be a retired one. It looks for a later era before it takes a block by that key.
+func TestLaterEraComesBeforeTheFirstBlock(t *testing.T) {
+	c := apitest.StartCluster(t, 1, nil)
+	submit(t, c, "by the key that it is given")
+	conf, later := config(t, c, c.URLs...), errors.New("there is a later era")
+	conf.Next = func(context.Context) error { return later }
+	f, err := New(conf)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	go func() { _ = f.WaitCertificate(ctx, 1); cancel() }()
+	if err := f.Run(ctx); !errors.Is(err, later) || f.Height() > 0 {
+		t.Errorf("it ends with %d blocks: %v", f.Height(), err)
+	}
+}
+
 // A follower has the log of the cluster, proves each value, and goes on after a restart. Others can
 // follow it.
 func TestFollow(t *testing.T) {

@@ -33,7 +33,7 @@ type source struct {
 
 	// Only the goroutine of [Follower.mirror] changes these.
 	patience time.Duration // for each part of an answer
-	moved    bool          // a peer has blocks of another era
+	moved    bool          // the cluster may be in another era
 }
 
 func (s *source) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (logsync.Offer, error) {
