@@ -164,6 +164,10 @@ func TestNewMemberMissesItsEra(t *testing.T) {
 	m.start(4)
 	m.said(4, "this node is no longer a member")
 	m.kill(4)
+	if (&home.Home{Dir: old.home}).HasShare() {
+		t.Error("the member that was away has left, and keeps its share")
+	}
+	command(t, "inspect", "--home", old.home) // its log stays
 	m.nodes = m.nodes[:4]
 
 	// A follower with the first cluster.toml follows through both changes, and knows them after a restart.
