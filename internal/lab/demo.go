@@ -14,7 +14,6 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
-	"abad/client"
 	"abad/internal/attack"
 	"abad/internal/survey"
 )
