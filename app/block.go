@@ -31,6 +31,8 @@ type Block struct {
 	// key in this era or an earlier one. See [Machine.Reveals].
 	Certificates []Certificate
 	Key          func(ctx context.Context, era uint64) (*coin.PublicKey, error)
+	// Reopenings is what [Reopenings] returns for the commands of this block.
+	Reopenings uint64
 
 	older bool // its first command was not put into the log by a host that knows rules 1
 	mark  mark
@@ -63,6 +65,8 @@ func (m *Machine) apply(ctx context.Context, b Block) error {
 		m.state.keep()
 	}
 	m.era, m.key = b.Era, func() (*coin.PublicKey, error) { return b.Key(ctx, b.Era) }
+	m.reopened = b.Reopenings
+	m.noteReopenings(b.Reopenings)
 	m.adoptRules(b)
 	random := sync.OnceValues(func() ([32]byte, error) { return b.Beacon(ctx) })
 	if err := m.runWakeUps(ctx, b, random); err != nil {
@@ -117,7 +121,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	if watched {
 		c.decoded = watcher.Decoded
 	}
-	tx := &Tx{view: view{state: m.state, inline: !m.exits}, command: c, random: random, era: m.era, key: m.key}
+	tx := &Tx{view: view{state: m.state, inline: !m.exits, reopenings: m.reopened}, command: c, random: random, era: m.era, key: m.key}
 	slow := time.AfterFunc(slowAfter, func() {
 		m.config.Log.Warn("a command takes long; until it ends, the application stands still", "at", c.At.String())
 	})

@@ -111,6 +111,9 @@ func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, err
 			return b, err
 		}
 	}
+	if b.Reopenings, err = h.reopeningsUntil(ctx, b.Era); err != nil {
+		return b, err
+	}
 	return b, h.checkFollows(ctx, of)
 }
 

@@ -16,6 +16,8 @@ type eraKeys struct {
 	mu    sync.Mutex
 	list  []*coin.PublicKey // of era 1 and all later ones
 	rules bft.Rules         // of the log
+
+	reopened []uint64 // see [api.Eras]
 }
 
 func (k *eraKeys) get() ([]*coin.PublicKey, bft.Rules) {
@@ -39,6 +41,10 @@ func (h *Host) learnKeys(ctx context.Context) ([]*coin.PublicKey, error) {
 			return nil, fmt.Errorf("the node has no key for era %d", i+1)
 		}
 		h.keys.list = append(h.keys.list, key)
+	}
+	if len(eras.Reopened) > len(h.keys.reopened) {
+		h.keys.reopened = eras.Reopened
+		h.machine.noteReopenings(uint64(len(eras.Reopened)))
 	}
 	return h.keys.list, nil
 }

@@ -54,6 +54,7 @@ type Machine struct {
 
 	era      uint64                          // of the block that is being applied
 	key      func() (*coin.PublicKey, error) // of that era
+	reopened uint64                          // its [Block].Reopenings
 	revealed atomic.Uint64                   // the last block with a call of Tx.Reveal since Open
 
 	displaced  displaced
@@ -65,6 +66,8 @@ type Machine struct {
 	readers   map[*state]uint64
 	using     sync.WaitGroup
 	closed    bool
+
+	reopenings uint64 // the highest that the machine has heard of
 }
 
 // Open opens the state of an application, or begins a new one. The caller must call
@@ -244,14 +247,14 @@ func (m *Machine) read(fn func(*state, progress)) error {
 
 // Read calls fn with the state after the last block.
 func (m *Machine) Read(fn func(View)) error {
-	return m.read(func(s *state, _ progress) { fn(&view{state: s}) })
+	return m.read(func(s *state, _ progress) { fn(new(m.latestView(s, false))) })
 }
 
 // Ask asks the application. The answer is JSON of at most [MaxAnswer] bytes, from the state after block height.
 func (m *Machine) Ask(path string, args url.Values) (answer json.RawMessage, height uint64, err error) {
 	failed := m.read(func(s *state, at progress) {
 		height = at.Last
-		v := &view{state: s, limited: true}
+		v := new(m.latestView(s, true))
 		err = v.call(func() error {
 			result, err := m.app.Ask(v, path, args)
 			if err == nil {
@@ -277,7 +280,7 @@ func (m *Machine) Ask(path string, args url.Values) (answer json.RawMessage, hei
 func (m *Machine) Preview(c Command) (result json.RawMessage, err error) {
 	failed := m.read(func(s *state, at progress) {
 		c.At, c.Rules = api.Position{Block: at.Block}, m.nextRules(at)
-		tx := &Tx{view: view{state: s, limited: true}, command: c, random: unforeseen}
+		tx := &Tx{view: m.latestView(s, true), command: c, random: unforeseen}
 		result, err = tx.call(m.app, func(cause any) {
 			m.config.Log.Debug("a preview failed", "cause", fmt.Sprint(cause))
 		})

@@ -18,7 +18,7 @@ import (
 // an empty From. In that call [Command.Open] works. A body that is no []byte becomes JSON.
 //
 // Everybody can read the envelopes some blocks before that call, so take no more from now on. Use a topic once: if it has
-// been said before, the call may never come.
+// been said before, the call may never come. A topic that follows from the state needs [Reopenings] for that.
 func (t *Tx) Reveal(topic string, value []byte, body any) {
 	data := laterBody(body)
 	t.Say(topic, value)

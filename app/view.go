@@ -14,6 +14,8 @@ type view struct {
 	read       int  // what writeCost counts for each entry that it has read
 	unfinished int  // loops that have begun and not ended
 	returned   bool // the call
+
+	reopenings uint64 // see [Reopenings]
 }
 
 // maxRead is how much a question or a preview can read, which anybody can ask for: two million small entries, or

@@ -111,6 +111,7 @@ func config(t testing.TB, dir string) app.Config {
 type ledger struct {
 	height  uint64
 	era     uint64
+	reopens uint64
 	now     time.Time
 	numbers map[string]uint64 // the last one of each user
 }
@@ -155,7 +156,7 @@ func (l *ledger) block(commands ...app.Command) app.Block {
 	}
 	height := l.height
 	return app.Block{
-		Height: height, Era: l.era, Time: l.now, Values: uint64(len(commands)), Commands: commands, Key: keyOf,
+		Height: height, Era: l.era, Time: l.now, Values: uint64(len(commands)), Commands: commands, Key: keyOf, Reopenings: l.reopens,
 		Beacon: func(context.Context) ([32]byte, error) { return sha256.Sum256(fmt.Append(nil, "beacon ", height)), nil },
 	}
 }

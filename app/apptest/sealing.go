@@ -45,6 +45,14 @@ func Envelope(topic string, value []byte, owner string, text []byte) []byte {
 // NewKey gives the cluster a new key from the next block on, as a change of the members does.
 func (r *Run) NewKey() { r.log.era++ }
 
+// Reopen applies an empty block that begins a reopened log, see [app.Reopenings]. It drops no blocks: for that, use
+// another Run, which has the same key.
+func (r *Run) Reopen() {
+	r.t.Helper()
+	r.log.reopens++
+	r.Pass(0)
+}
+
 // Envelope is [Envelope] with the key that the cluster has now.
 func (r *Run) Envelope(topic string, value []byte, owner string, text []byte) []byte {
 	return envelope(r.log.era, topic, value, owner, text)

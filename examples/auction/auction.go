@@ -50,13 +50,29 @@ type lot struct {
 	State   string    `json:"state"`
 	Bids    []bid     `json:"bids,omitempty"` // the earliest first
 
+	Reopenings  uint64 `json:"reopenings,omitempty"` // of the log at the close; in the answer about an open lot, now
 	Certificate []byte `json:"certificate,omitempty"`
 	Winner      string `json:"winner,omitempty"`
 	Price       int64  `json:"price,omitempty"`
 }
 
-// topic is that of the statement. Each round has its own.
-func (l lot) topic() string { return fmt.Sprintf("%s/%d", l.ID, l.Round) }
+// topic is that of the statement. Each round has its own, and a new one if the log is reopened: the dropped blocks may
+// have closed this lot, or another one at the same position.
+func (l lot) topic() string {
+	if l.Reopenings > 0 {
+		return fmt.Sprintf("%s/%d/%d", l.ID, l.Round, l.Reopenings)
+	}
+	return fmt.Sprintf("%s/%d", l.ID, l.Round)
+}
+
+// shown returns a lot with the topic to which bids have to be sealed.
+func shown(v app.View, id string) lot {
+	l, _ := lots.Get(v, id)
+	if l.State == open {
+		l.Reopenings = app.Reopenings(v)
+	}
+	return l
+}
 
 type bid struct {
 	User     string    `json:"user"`
@@ -64,6 +80,8 @@ type bid struct {
 	Time     time.Time `json:"time"`
 	Deposit  int64     `json:"deposit"`
 	Envelope []byte    `json:"envelope"`
+
+	Reopenings uint64 `json:"reopenings,omitempty"` // of the log when the bid was taken
 
 	Amount int64  `json:"amount,omitempty"`
 	Void   string `json:"void,omitempty"` // why it does not count
@@ -112,10 +130,10 @@ func (Auction) Apply(tx *app.Tx, c app.Command) (any, error) {
 		}
 	case c.From != "" && c.From != l.Seller:
 		return nil, errors.New("only the seller can close a lot early")
-	case slices.ContainsFunc(l.Bids, func(b bid) bool { return tx.CheckEnvelope(b.Envelope) != nil }):
-		again(tx, c, &l) // the key has changed, and later bids must not win for that
+	case slices.ContainsFunc(l.Bids, func(b bid) bool { return tx.CheckEnvelope(b.Envelope) != nil || b.Reopenings != app.Reopenings(tx) }):
+		again(tx, c, &l) // the key or the topic has changed, and later bids must not win for that
 	default:
-		l.State = closed
+		l.State, l.Reopenings = closed, app.Reopenings(tx)
 		tx.Reveal(l.topic(), []byte(closed), command{Do: "settle", Lot: l.ID})
 	}
 	lots.Put(tx, l.ID, l)
@@ -157,7 +175,7 @@ func begin(tx *app.Tx, c app.Command, l *lot) {
 	tx.Wake(l.Until, command{Do: "close", Lot: l.ID, Round: l.Round})
 }
 
-// again offers a lot anew, because its bids cannot be opened. Nobody has read any.
+// again offers a lot anew, because its bids cannot be opened.
 func again(tx *app.Tx, c app.Command, l *lot) {
 	for _, b := range l.Bids {
 		pay(tx, b.User, b.Deposit)
@@ -192,7 +210,7 @@ func take(tx *app.Tx, c app.Command, l *lot, envelope []byte) error {
 		return errors.New("you have nothing left for a deposit")
 	}
 	pay(tx, c.From, -deposit)
-	l.Bids = append(l.Bids, bid{User: c.From, Block: c.At.Block, Time: c.Time, Deposit: deposit, Envelope: envelope})
+	l.Bids = append(l.Bids, bid{User: c.From, Block: c.At.Block, Time: c.Time, Deposit: deposit, Envelope: envelope, Reopenings: app.Reopenings(tx)})
 	return nil
 }
 
@@ -214,13 +232,12 @@ func pay(tx *app.Tx, to string, amount int64) {
 // Ask answers "floor?user=KEY" with the user's money and all lots, the oldest first, and "lot?id=ID" with one lot.
 func (Auction) Ask(v app.View, path string, args url.Values) (any, error) {
 	if path == "lot" {
-		l, _ := lots.Get(v, args.Get("id"))
-		return l, nil
+		return shown(v, args.Get("id")), nil
 	}
 	ids, _ := order.Get(v, "")
 	list := make([]lot, len(ids))
 	for i, id := range ids {
-		list[i], _ = lots.Get(v, id)
+		list[i] = shown(v, id)
 	}
 	return map[string]any{"purse": purse(v, args.Get("user")), "maxDeposit": maxDeposit, "lots": list}, nil
 }

@@ -14,6 +14,7 @@ import (
 	"abad/app"
 	"abad/app/apptest"
 	"abad/internal/tier"
+	"abad/seal"
 )
 
 // sale is an auction in which sam has put up one lot for a minute.
@@ -48,7 +49,7 @@ func (s sale) refused(from string, do command, why string) {
 }
 
 func (s sale) lot() (l lot) {
-	s.Read(func(v app.View) { l, _ = lots.Get(v, s.id) })
+	s.Read(func(v app.View) { l = shown(v, s.id) })
 	return l
 }
 
@@ -92,6 +93,39 @@ func (s sale) end(want string) {
 	if got != want {
 		s.t.Errorf("%s, and not %s", got, want)
 	}
+}
+
+// The log is reopened without the blocks that have closed a lot. Everybody has the certificate from these.
+func TestCertificateOfDroppedBlocksOpensNoNewBid(t *testing.T) {
+	dropped := newSale(t)
+	dropped.end("done nobody 0")
+	certificate := dropped.lot().Certificate
+
+	s := newSale(t)
+	s.bid("ann:70")
+	if _, err := seal.Envelope(s.lot().Bids[0].Envelope).Open(certificate, "ann"); err != nil {
+		t.Fatalf("the two logs do not have the same lot: %v", err)
+	}
+	s.Reopen()
+	s.bid("bob:71")
+	if text, err := seal.Envelope(s.lot().Bids[1].Envelope).Open(certificate, "bob"); err == nil {
+		t.Errorf("everybody reads the bid of %s", text)
+	}
+	s.end("open nobody 0") // bob may have read ann's bid
+	if s.purse("ann") != gift || s.purse("bob") != gift {
+		t.Errorf("ann has %d, and bob %d", s.purse("ann"), s.purse("bob"))
+	}
+	s.bid("ann:90 bob:80")
+	s.end("done ann 80")
+}
+
+// The close is in the blocks that stay, and its certificate comes later.
+func TestClosedLotOutlastsAReopening(t *testing.T) {
+	s := newSale(t)
+	s.bid("ann:70 bob:50")
+	s.must("sam", command{Do: "close", Lot: s.id, Round: 1})
+	s.Reopen()
+	s.end("done ann 50")
 }
 
 func TestWhoWinsAndPays(t *testing.T) {

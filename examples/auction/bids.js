@@ -5,7 +5,7 @@ import { certifies, openEnvelope, sealTo } from "../page/seal.js";
 
 export const bytesOf = (base64) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
 
-export const statementOf = (lot) => ({ topic: "auction/" + lot.id + "/" + lot.round, value: "closed" });
+export const statementOf = (lot) => ({ topic: "auction/" + lot.id + "/" + lot.round + (lot.reopenings ? "/" + lot.reopenings : ""), value: "closed" });
 
 // ciphertextOf returns what follows the head and the capsule of an envelope, in hexadecimal.
 export const ciphertextOf = (envelope) => hex(bytesOf(envelope).subarray(120));
