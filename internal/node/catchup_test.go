@@ -247,6 +247,33 @@ func TestAnotherPast(t *testing.T) {
 	}
 }
 
+// A member that was away has taken another past while the old key was the latest that it knew. In the next era it
+// must not sign that: with one faulty member, the present key would prove it to everybody.
+func TestAnotherPastGetsNoShare(t *testing.T) {
+	before, c := newCluster(t, 3), newCluster(t, 4)
+	past, other := before.forge(20, 10), before.forge(19, 10)
+	q, err := bft.NewQuorum(3)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := range c.confs {
+		c.confs[i].Former = []logstore.Former{{Quorum: q, Key: before.confs[0].CoinKey.Group().PublicKey()}}
+	}
+	c.give(0, past)
+	c.give(1, other)
+	c.reopenAfter(bft.Tip{Height: 20, Hash: past.blocks[19].Hash()})
+	for i, want := range []error{nil, logstore.ErrUncertified} {
+		n, err := New(c.confs[i])
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer n.store.Close()
+		if _, err := n.serveShares(t.Context(), codec.Marshal(uint64(10))); !errors.Is(err, want) {
+			t.Errorf("node %d: %v, want %v", i, err, want)
+		}
+	}
+}
+
 // unsigned is a source whose members sign nothing.
 type unsigned struct{ linkSource }
 

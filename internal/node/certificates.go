@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sort"
 	"sync"
 	"time"
 
+	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/pace"
@@ -107,6 +109,9 @@ func (n *Node) gatherCertificate(ctx context.Context, height uint64) (c ledger.C
 	if err != nil {
 		return c, err
 	}
+	if n.onRetiredKeyAlone(block.Header) {
+		return n.driver.certifier.gather(ctx, n.peers, height, block.Hash())
+	}
 	own, err := n.signBlock(block.Header)
 	if err != nil {
 		return c, err
@@ -139,10 +144,20 @@ func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
 // signBlock signs a block of the store. The last one of an era has to wait for its certificate: the replica
 // knows when to sign it.
 func (n *Node) signBlock(h ledger.BlockHeader) (c ledger.Cert, err error) {
-	if h.Last && h.Epoch > n.head.certified.Load() {
+	if h.Last && h.Epoch > n.head.certified.Load() || n.onRetiredKeyAlone(h) {
 		return c, logstore.ErrUncertified
 	}
 	return n.driver.certifier.shares(h.Epoch, h.Hash()), nil
+}
+
+// onRetiredKeyAlone reports whether a block of the store is of an earlier key, and does not lead to a known end of an
+// era yet. This node may have taken it from former members while it was away, so it must not vouch for it.
+func (n *Node) onRetiredKeyAlone(h ledger.BlockHeader) bool {
+	if n.keys.Of(h.Epoch) == n.keys.Present {
+		return false
+	}
+	height := n.store.Height()
+	return !slices.ContainsFunc(n.keys.Ended[n.keys.Ended.Of(h.Epoch)-1:], func(end bft.Tip) bool { return end.Height <= height })
 }
 
 // pruneStep is how many blocks are pruned at once, so that a large backlog does not delay
