@@ -25,7 +25,8 @@ const (
 type attester struct {
 	peers     peers
 	certifier *certifier
-	keys      int // how many the cluster had before the present one
+	keys      int         // how many the cluster had before the present one
+	unsure    func() bool // the log may be forged, and so may what a program has concluded from it
 	faults    *faults
 	log       *slog.Logger
 	topics    *topics
@@ -51,6 +52,7 @@ func (n *Node) newAttester() (*attester, error) {
 	a := &attester{
 		peers: n.peers, certifier: n.driver.certifier, keys: len(n.config.Former), faults: n.driver.faults, log: n.config.Log,
 		topics: t, patience: sharesTimeout, awaited: map[string]*awaitedTopic{},
+		unsure: func() bool { return n.onRetiredKeyAlone(n.store.Height()) },
 	}
 	for range n.quorum.IDs() {
 		a.wake = append(a.wake, make(chan struct{}, 1))
@@ -170,7 +172,11 @@ func (a *attester) addStatement(from bft.ID, name string, s attest.Statement) {
 }
 
 // ownStatement returns what this node has said on a topic. If the cluster has a new key, it signs that again.
+// While the node is unsure of its log, it says nothing yet.
 func (a *attester) ownStatement(name string) (attest.Statement, error) {
+	if a.unsure() {
+		return attest.Statement{}, nil
+	}
 	t, err := a.topics.get(name)
 	if err == nil && !t.Said.Empty() && t.Keys != a.keys {
 		err = a.topics.change(name, func(now *topic) error {

@@ -14,6 +14,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/attest"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
@@ -248,7 +249,7 @@ func TestAnotherPast(t *testing.T) {
 }
 
 // A member that was away has taken another past while the old key was the latest that it knew. In the next era it
-// must not sign that: with one faulty member, the present key would prove it to everybody.
+// must not sign that, nor what follows from it: with one faulty member, the present key would prove it to everybody.
 func TestAnotherPastGetsNoShare(t *testing.T) {
 	before, c := newCluster(t, 3), newCluster(t, 4)
 	past, other := before.forge(20, 10), before.forge(19, 10)
@@ -270,6 +271,14 @@ func TestAnotherPastGetsNoShare(t *testing.T) {
 		defer n.store.Close()
 		if _, err := n.serveShares(t.Context(), codec.Marshal(uint64(10))); !errors.Is(err, want) {
 			t.Errorf("node %d: %v, want %v", i, err, want)
+		}
+		if err := n.Attest("app/block/10", []byte("what its host has read there")); err != nil {
+			t.Fatal(err)
+		}
+		answer, err := n.attester.serve(attest.EncodeRequest([]string{"app/block/10"}))
+		said, wrong := attest.DecodeAnswer(answer, 1)
+		if err := errors.Join(err, wrong); err != nil || said[0].Empty() != (want != nil) {
+			t.Errorf("node %d says %q: %v", i, said, err)
 		}
 	}
 }

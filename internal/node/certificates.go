@@ -109,7 +109,7 @@ func (n *Node) gatherCertificate(ctx context.Context, height uint64) (c ledger.C
 	if err != nil {
 		return c, err
 	}
-	if n.onRetiredKeyAlone(block.Header) {
+	if n.onRetiredKeyAlone(height) {
 		return n.driver.certifier.gather(ctx, n.peers, height, block.Hash())
 	}
 	own, err := n.signBlock(block.Header)
@@ -144,7 +144,7 @@ func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
 // signBlock signs a block of the store. The last one of an era has to wait for its certificate: the replica
 // knows when to sign it.
 func (n *Node) signBlock(h ledger.BlockHeader) (c ledger.Cert, err error) {
-	if h.Last && h.Epoch > n.head.certified.Load() || n.onRetiredKeyAlone(h) {
+	if h.Last && h.Epoch > n.head.certified.Load() || n.onRetiredKeyAlone(h.Epoch) {
 		return c, logstore.ErrUncertified
 	}
 	return n.driver.certifier.shares(h.Epoch, h.Hash()), nil
@@ -152,12 +152,12 @@ func (n *Node) signBlock(h ledger.BlockHeader) (c ledger.Cert, err error) {
 
 // onRetiredKeyAlone reports whether a block of the store is of an earlier key, and does not lead to a known end of an
 // era yet. This node may have taken it from former members while it was away, so it must not vouch for it.
-func (n *Node) onRetiredKeyAlone(h ledger.BlockHeader) bool {
-	if n.keys.Of(h.Epoch) == n.keys.Present {
+func (n *Node) onRetiredKeyAlone(block uint64) bool {
+	if block == 0 || n.keys.Of(block) == n.keys.Present {
 		return false
 	}
 	height := n.store.Height()
-	return !slices.ContainsFunc(n.keys.Ended[n.keys.Ended.Of(h.Epoch)-1:], func(end bft.Tip) bool { return end.Height <= height })
+	return !slices.ContainsFunc(n.keys.Ended[n.keys.Ended.Of(block)-1:], func(end bft.Tip) bool { return end.Height <= height })
 }
 
 // pruneStep is how many blocks are pruned at once, so that a large backlog does not delay
