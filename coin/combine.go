@@ -55,7 +55,7 @@ func (g Group) interpolate(shares []Share) (*bls12381.PointG1, error) {
 		return nil, ErrBadShares
 	}
 	if inverse != nil {
-		sig.Mul(inverse, sig)
+		sig.MulPublic(inverse, sig)
 	}
 	sig.Normalize()
 	return sig, nil

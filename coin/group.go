@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"go.dedis.ch/kyber/v3"
-	"go.dedis.ch/kyber/v3/share"
 
 	"abad/bft"
 	"abad/coin/bls12381"
@@ -79,10 +78,9 @@ func newGroup(nodes int, commitments []*bls12381.PointG2) Group {
 	for i, c := range commitments {
 		points[i] = c
 	}
-	poly := share.NewPubPoly(bls12381.G2, nil, points)
 	for i := range g.shareKeys {
 		g.shareKeys[i] = sync.OnceValue(func() *PublicKey {
-			return newPublicKey(poly.Eval(i).V.(*bls12381.PointG2))
+			return newPublicKey(valueAt(bls12381.G2, points, bft.ID(i)).(*bls12381.PointG2))
 		})
 	}
 	return g

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"go.dedis.ch/kyber/v3"
 	"go.dedis.ch/kyber/v3/share"
@@ -182,7 +183,7 @@ func (c Commitments) times(factor kyber.Scalar) Commitments {
 	product := c.in.none()
 	for k := range product.points {
 		for l := range k + 1 {
-			product.points[k][l] = c.in.Group.Point().Mul(factor, c.points[k][l])
+			product.points[k][l] = mulPublic(c.in.Group, factor, c.points[k][l])
 			product.points[l][k] = product.points[k][l]
 		}
 	}
@@ -198,17 +199,35 @@ func (r Row) times(g kyber.Group, factor kyber.Scalar) Row {
 }
 
 // row returns the commitments to the row of a node.
-func (c Commitments) row(of bft.ID) *share.PubPoly {
+func (c Commitments) row(of bft.ID) []kyber.Point {
 	row := make([]kyber.Point, len(c.points))
 	for l := range row {
-		row[l] = share.NewPubPoly(c.in.Group, nil, c.points[l]).Eval(int(of)).V
+		row[l] = valueAt(c.in.Group, c.points[l], of)
 	}
-	return share.NewPubPoly(c.in.Group, nil, row)
+	return row
+}
+
+// valueAt returns the commitment to a node's value of a polynomial, from those to its coefficients. Kyber's
+// PubPoly.Eval would take the node's number for a secret, and many times as long.
+func valueAt(g kyber.Group, coefficients []kyber.Point, of bft.ID) kyber.Point {
+	x, value := g.Scalar().SetInt64(int64(of)+1), g.Point().Null()
+	for _, c := range slices.Backward(coefficients) {
+		value.Add(mulPublic(g, x, value), c)
+	}
+	return value
+}
+
+// mulPublic returns s*p for an s that everybody knows.
+func mulPublic(g kyber.Group, s kyber.Scalar, p kyber.Point) kyber.Point {
+	if product, real := g.Point().(*bls12381.PointG2); real {
+		return product.MulPublic(s, p)
+	}
+	return g.Point().Mul(s, p)
 }
 
 // Fits reports whether this is the row of a node.
 func (c Commitments) Fits(of bft.ID, r Row) bool {
-	return r.poly.Threshold() == len(c.points) && r.poly.Commit(nil).Equal(c.row(of))
+	return r.poly.Threshold() == len(c.points) && r.poly.Commit(nil).Equal(share.NewPubPoly(c.in.Group, nil, c.row(of)))
 }
 
 // Recover returns the row of a node from what others know of it: points has the result of
@@ -222,7 +241,7 @@ func (c Commitments) Recover(of bft.ID, points [][]byte) (row Row, wrong bft.IDS
 			continue
 		}
 		p := &share.PriShare{I: from, V: c.in.Group.Scalar()}
-		if p.V.UnmarshalBinary(data) != nil || !public.Check(p) {
+		if p.V.UnmarshalBinary(data) != nil || !c.in.Group.Point().Mul(p.V, nil).Equal(valueAt(c.in.Group, public, bft.ID(from))) {
 			wrong.Add(bft.ID(from))
 			continue
 		}

@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"testing"
 
+	"go.dedis.ch/kyber/v3"
 	"go.dedis.ch/kyber/v3/xof/blake2xb"
 )
 
@@ -73,5 +74,22 @@ func BenchmarkDecodeG1(b *testing.B) {
 				}
 			}
 		})
+	}
+}
+
+// BenchmarkMul compares a long scalar with one of 16 bits. Only MulPublic may tell them apart.
+func BenchmarkMul(b *testing.B) {
+	for _, s := range []kyber.Scalar{new(Scalar).Pick(blake2xb.New(nil)), new(Scalar).SetInt64(0xbeef)} {
+		for _, m := range []struct {
+			name string
+			mul  func(kyber.Scalar, kyber.Point) kyber.Point
+		}{{"G1/secret", new(PointG1).Mul}, {"G1/public", new(PointG1).MulPublic}, {"G2/secret", new(PointG2).Mul}, {"G2/public", new(PointG2).MulPublic}} {
+			b.Run(fmt.Sprintf("%s/bits=%d", m.name, s.(*Scalar).big().BitLen()), func(b *testing.B) {
+				b.ReportAllocs()
+				for b.Loop() {
+					m.mul(s, nil)
+				}
+			})
+		}
 	}
 }

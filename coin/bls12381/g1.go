@@ -81,14 +81,24 @@ func (p *PointG1) Neg(a kyber.Point) kyber.Point {
 	return p
 }
 
-// Mul sets p to s*q, and to s times the generator if q is nil.
+// Mul sets p to s*q, and to s times the generator if q is nil. s may be a secret.
 func (p *PointG1) Mul(s kyber.Scalar, q kyber.Point) kyber.Point {
-	base := baseG1
-	if q != nil {
-		base = q.(*PointG1).p
-	}
+	p.p = mulSecret(curveG1{}, orBaseG1(q), s.(*Scalar))
+	return p.setAffine(p.affine()) // so that no randomness is left in p
+}
+
+// MulPublic is Mul for an s that everybody may know. A small one takes less time.
+func (p *PointG1) MulPublic(s kyber.Scalar, q kyber.Point) kyber.Point {
+	base := orBaseG1(q)
 	p.p.ScalarMultiplication(&base, s.(*Scalar).big())
 	return p
+}
+
+func orBaseG1(q kyber.Point) bls.G1Jac {
+	if q == nil {
+		return baseG1
+	}
+	return q.(*PointG1).p
 }
 
 // Pick sets p to a random point whose discrete logarithm nobody knows.

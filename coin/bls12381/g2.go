@@ -73,14 +73,24 @@ func (p *PointG2) Neg(a kyber.Point) kyber.Point {
 	return p
 }
 
-// Mul sets p to s*q, and to s times the generator if q is nil.
+// Mul sets p to s*q, and to s times the generator if q is nil. s may be a secret.
 func (p *PointG2) Mul(s kyber.Scalar, q kyber.Point) kyber.Point {
-	base := baseG2
-	if q != nil {
-		base = q.(*PointG2).p
-	}
+	p.p = mulSecret(curveG2{}, orBaseG2(q), s.(*Scalar))
+	return p.setAffine(p.affine()) // so that no randomness is left in p
+}
+
+// MulPublic is Mul for an s that everybody may know. A small one takes less time.
+func (p *PointG2) MulPublic(s kyber.Scalar, q kyber.Point) kyber.Point {
+	base := orBaseG2(q)
 	p.p.ScalarMultiplication(&base, s.(*Scalar).big())
 	return p
+}
+
+func orBaseG2(q kyber.Point) bls.G2Jac {
+	if q == nil {
+		return baseG2
+	}
+	return q.(*PointG2).p
 }
 
 // Pick sets p to a random point of unknown discrete logarithm.

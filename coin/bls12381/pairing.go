@@ -198,13 +198,16 @@ func (p *PointGT) Neg(a kyber.Point) kyber.Point {
 	return p
 }
 
-// Mul sets p to s*q, and to s times Base if q is nil.
+// Mul sets p to s*q, and to s times Base if q is nil. It blinds s by splitting it into two random parts.
 func (p *PointGT) Mul(s kyber.Scalar, q kyber.Point) kyber.Point {
 	base := baseGT()
 	if q != nil {
 		base = q.(*PointGT).e
 	}
-	p.e.ExpGLV(base, s.(*Scalar).big())
+	var mask, rest Scalar
+	var a, b bls.GT
+	rest.Sub(s, mask.Pick(GT.RandomStream()))
+	p.e.Mul(a.ExpGLV(base, mask.big()), b.ExpGLV(base, rest.big()))
 	return p
 }
 

@@ -2,6 +2,7 @@ package bls12381
 
 import (
 	"crypto/cipher"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -64,19 +65,19 @@ func (s *Scalar) One() kyber.Scalar {
 
 // Add sets s to a + b.
 func (s *Scalar) Add(a, b kyber.Scalar) kyber.Scalar {
-	s.v.Add(&a.(*Scalar).v, &b.(*Scalar).v)
+	s.v = subtract(a.(*Scalar).v, subtract(fr.Element{}, b.(*Scalar).v))
 	return s
 }
 
 // Sub sets s to a - b.
 func (s *Scalar) Sub(a, b kyber.Scalar) kyber.Scalar {
-	s.v.Sub(&a.(*Scalar).v, &b.(*Scalar).v)
+	s.v = subtract(a.(*Scalar).v, b.(*Scalar).v)
 	return s
 }
 
 // Neg sets s to -a.
 func (s *Scalar) Neg(a kyber.Scalar) kyber.Scalar {
-	s.v.Neg(&a.(*Scalar).v)
+	s.v = subtract(fr.Element{}, a.(*Scalar).v)
 	return s
 }
 
@@ -86,13 +87,13 @@ func (s *Scalar) Mul(a, b kyber.Scalar) kyber.Scalar {
 	return s
 }
 
-// Div sets s to a / b, and to 0 if b is 0.
+// Div sets s to a / b, and to 0 if b is 0. b must not be a secret.
 func (s *Scalar) Div(a, b kyber.Scalar) kyber.Scalar {
 	s.v.Div(&a.(*Scalar).v, &b.(*Scalar).v)
 	return s
 }
 
-// Inv sets s to 1 / a, and to 0 if a is 0.
+// Inv sets s to 1 / a, and to 0 if a is 0. a must not be a secret.
 func (s *Scalar) Inv(a kyber.Scalar) kyber.Scalar {
 	s.v.Inverse(&a.(*Scalar).v)
 	return s
@@ -108,8 +109,13 @@ func (s *Scalar) Pick(rand cipher.Stream) kyber.Scalar {
 // SetBytes sets s to a big-endian integer of any size, modulo r. To decode, use
 // UnmarshalBinary.
 func (s *Scalar) SetBytes(data []byte) kyber.Scalar {
-	s.v.SetBytes(data)
-	return s
+	var sum, word, base Scalar // word by word, since gnark would divide, in a time that depends on the data
+	base.v.SetUint64(1 << 32)
+	for padded := append(make([]byte, -len(data)&3), data...); len(padded) > 0; padded = padded[4:] {
+		word.v.SetUint64(uint64(binary.BigEndian.Uint32(padded)))
+		sum.Add(sum.Mul(&sum, &base), &word)
+	}
+	return s.Set(&sum)
 }
 
 // Format prints a placeholder. Most scalars are secrets, and whatever can be printed

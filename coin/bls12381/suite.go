@@ -15,8 +15,9 @@
 // [Sum], decoding without the subgroup check ([PointG1.UnmarshalOnCurve]), and pairings
 // with a prepared key ([Prepare]).
 //
-// Scalar multiplication is not constant time. A node always multiplies by the same secret,
-// behind a network, and others can choose the point only as the hash of a message.
+// Mul takes every scalar for a secret. In G1 and G2 its steps and memory accesses do not depend on the scalar,
+// and it blinds the point with fresh randomness, which does not show in the result. MulPublic, [Sum], the
+// inverse of a scalar and pairings take variable time.
 package bls12381
 
 import (
