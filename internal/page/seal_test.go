@@ -224,3 +224,20 @@ func TestSealingTime(t *testing.T) {
 		})([])`))
 	}
 }
+
+// The secret of a capsule is never a factor as it is, and its parts are new for each product.
+func TestTheBrowserBlindsItsSecret(t *testing.T) {
+	t.Parallel()
+	p := newSealing(t, "1")
+	p.Eval(`window.factors = new Map([g1, g2].map((g) => [g, []])), [g1, g2].forEach((g) => {
+		const real = g.multiplyPublic;
+		g.multiplyPublic = (point, factor) => (factor < order && factor > seed + 1n && factors.get(g).push(factor), real.call(g, point, factor));
+	})`)
+	if _, failure := p.run("sealTo", p.key, closed, "ann", "7"); failure != "" {
+		t.Fatal(failure)
+	}
+	const parts = `[...factors.values()]`
+	if got := p.Eval(`new Set(` + parts + `.flat()).size + " parts of " + new Set(` + parts + `.map(([a, b = 0n]) => (a + b) % order)).size`); got != "4 parts of 1" {
+		t.Error(got)
+	}
+}

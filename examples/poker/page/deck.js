@@ -1,12 +1,12 @@
 // Keys, shuffles and shares, as in ../internal/deck, which explains them. A player is {name, key}, and his secret is k.
 
 import { challengeSize, hash, prove, take, verify } from "./proof.js";
-import { combine, decode, equal, generator, minus, numberOf, order, plus, pointSize, prepare, randomScalar, times } from "./ristretto.js";
+import { combine, combinePublic, decode, equal, generator, minus, numberOf, order, plus, pointSize, prepare, randomScalar, times } from "./ristretto.js";
 
 export const size = 52;
 export const range = (from, n) => Array.from({ length: n }, (_, i) => from + i);
 
-export const faces = range(1, size).map((c) => times(BigInt(c), generator));
+export const faces = range(1, size).map((c) => combinePublic([BigInt(c)], [generator]));
 
 export const keyOf = (player) => take(player.key, 1)[0][0];
 const owns = (key) => [key, [0, generator]];
@@ -85,10 +85,10 @@ export class Deck {
     return [
       owns(keyOf(player)),
       [minus(plus(...commitments), plus(...bases)), [ofCommitments, generator]],
-      [combine(weights, commitments), [ofWeighted, generator], ...moved(bases)],
-      [combine(weights, this.a), [ofCards, generator], ...moved(next.a)],
-      [combine(weights, this.b), [ofCards, this.y], ...moved(next.b)],
-      [minus(chain.at(-1), times(weights.reduce((all, u) => (all * u) % order), start)), [ofChain, generator]],
+      [combinePublic(weights, commitments), [ofWeighted, generator], ...moved(bases)],
+      [combinePublic(weights, this.a), [ofCards, generator], ...moved(next.a)],
+      [combinePublic(weights, this.b), [ofCards, this.y], ...moved(next.b)],
+      [minus(chain.at(-1), combinePublic([weights.reduce((all, u) => (all * u) % order)], [start])), [ofChain, generator]],
       ...chain.map((link, i) => [link, [ofLinks + i, generator], [ofWeights + i, chain[i - 1] ?? start]]),
     ];
   }
@@ -112,7 +112,7 @@ export class Deck {
   // open returns the card at a position, or -1. all are {positions, data}, and have been checked. k stands in for its owner's share.
   open(position, all, k = 0n) {
     const shares = all.filter(({ positions }) => positions.includes(position)).map(({ positions, data }) => take(data.subarray(positions.indexOf(position) * pointSize), 1)[0][0]);
-    const face = minus(this.b[position], plus(times(k, this.a[position]), ...shares));
-    return faces.findIndex((point) => equal(point, face));
+    const face = minus(this.b[position], plus(...shares, ...(k ? [times(k, this.a[position])] : [])));
+    return faces.map((point) => equal(point, face)).indexOf(true); // all are compared, or the time would tell the card
   }
 }

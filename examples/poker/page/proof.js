@@ -1,7 +1,7 @@
 // Proofs that somebody knows secrets for which equations hold, as in ../internal/deck/proof.go.
 // An equation is [sum, ...terms], and a term is [number of a secret, point].
 
-import { bytesOf, combine, decode, encode, modulo, numberOf, order, pointSize, randomScalar } from "./ristretto.js";
+import { bytesOf, combine, combinePublic, decode, encode, modulo, numberOf, order, pointSize, randomScalar } from "./ristretto.js";
 
 export const challengeSize = 16;
 const scalarSize = 32;
@@ -17,17 +17,18 @@ export function take(data, n) {
   return points.includes(null) ? [] : [points, data.subarray(n * pointSize)];
 }
 
-async function challenge(label, equations, values, c) {
+// commit gets the scalars and points of an equation, its sum first.
+async function challenge(label, equations, values, c, commit) {
   const all = equations.flatMap(([sum, ...terms]) => {
     const points = [sum, ...terms.map(([, base]) => base)];
-    return [...points, combine([c, ...terms.map(([secret]) => values[secret])], points)];
+    return [...points, commit([c, ...terms.map(([secret]) => values[secret])], points)];
   });
   return (await hash(label, all)).subarray(0, challengeSize);
 }
 
 // prove returns the points, and the proof behind them.
 export async function prove(points, label, equations, secrets) {
-  const nonces = secrets.map(randomScalar), c = await challenge(label, equations, nonces, 0n);
+  const nonces = secrets.map(randomScalar), c = await challenge(label, equations, nonces, 0n, (scalars, bases) => combine(scalars.slice(1), bases.slice(1)));
   return join([...points.map(encode), c, ...secrets.map((secret, i) => bytesOf(modulo(nonces[i] - numberOf(c) * secret, order)))]);
 }
 
@@ -35,5 +36,5 @@ export async function verify(label, equations, secrets, proof) {
   if (proof.length !== challengeSize + secrets * scalarSize) return false;
   const c = numberOf(proof.subarray(0, challengeSize));
   const responses = Array.from({ length: secrets }, (_, i) => numberOf(proof.subarray(challengeSize + i * scalarSize, challengeSize + (i + 1) * scalarSize)));
-  return responses.every((response) => response < order) && numberOf(await challenge(label, equations, responses, c)) === c;
+  return responses.every((response) => response < order) && numberOf(await challenge(label, equations, responses, c, combinePublic)) === c;
 }

@@ -1,5 +1,5 @@
 // The group ristretto255 (RFC 9496). A point is [X, Y, Z, T] on the curve -x² + y² = 1 + dx²y², and is never changed.
-// The time that BigInt takes depends on the numbers.
+// The time that BigInt takes depends on the numbers, so combine and times blind their scalars.
 
 const p = 2n ** 255n - 19n;
 export const order = 2n ** 252n + 27742317777372353535851937790883648493n;
@@ -104,8 +104,8 @@ export function prepare(point) {
   return point;
 }
 
-// combine returns the sum of the products of scalars and points. They share the doublings.
-export function combine(scalars, points) {
+// combinePublic returns the sum of the products of scalars and points. They share the doublings. Its time depends on the scalars.
+export function combinePublic(scalars, points) {
   let prepared = neutral, sum = neutral;
   const others = [];
   scalars.forEach((scalar, i) => {
@@ -118,6 +118,17 @@ export function combine(scalars, points) {
     for (const [digits, row] of others) if (digits[place]) sum = add(sum, row[digits[place]]);
   }
   return add(sum, prepared);
+}
+
+/**
+ * Is combinePublic for secrets: it splits each into two random parts, anew for each call.
+ * @param {bigint[]} scalars
+ * @param {bigint[][]} points
+ * @returns {bigint[]}
+ */
+export function combine(scalars, points) {
+  const masks = scalars.map(randomScalar);
+  return combinePublic([...masks, ...scalars.map((scalar, i) => scalar - masks[i])], [...points, ...points]);
 }
 
 export const times = (scalar, point) => combine([scalar], [point]);

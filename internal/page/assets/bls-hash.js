@@ -110,5 +110,5 @@ function toCurve(u) {
 export async function hashToG1(message, tag) {
   const bytes = await expand(message, tag);
   const [a, b] = [bytes.subarray(0, 64), bytes.subarray(64)].map((half) => toCurve(mod(numberOf(half))));
-  return g1.multiply(g1.add(a, b), seed + 1n);
+  return g1.multiplyPublic(g1.add(a, b), seed + 1n);
 }

@@ -1,7 +1,6 @@
 // The groups of BLS12-381 and their pairing, in the encodings of the Go package coin/bls12381.
 //
-// BigInt takes more time for some numbers than for others. That will do for a scalar that is used once, and
-// not for a key that lasts.
+// BigInt takes more time for some numbers than for others, so multiply blinds its factor.
 
 import { p, mod, raise, fp2, fp12 } from "./bls-field.js";
 
@@ -16,6 +15,9 @@ const compressed = 0x80, atInfinity = 0x40, larger = 0x20; // flags in the first
 
 export const numberOf = (bytes) => bytes.reduce((n, byte) => (n << 8n) | BigInt(byte), 0n);
 const bytesOf = (numbers) => Uint8Array.from(numbers.flatMap((n) => n.toString(16).padStart(2 * size, "0").match(/../g)), (pair) => parseInt(pair, 16));
+
+/** @returns {bigint} a number from 1 to order - 1 */
+export const randomScalar = () => (numberOf(crypto.getRandomValues(new Uint8Array(64))) % (order - 1n)) + 1n;
 
 const isLarger = (y) => 2n * (y[1] || y[0]) > p; // than -y
 
@@ -35,8 +37,19 @@ class Group {
     return [sub(mul(xy, minus), mul(yz, bxz)), add(mul(plus, minus), mul(xx3, bxz)), add(mul(yz, plus), mul(xx3, xy))];
   };
 
-  // multiply takes a factor of at least 1.
+  /**
+   * Multiplies by a secret below the order. It adds the products with two random parts of it, so the time says nothing of its bits.
+   * @param {bigint[][]} point of the group
+   * @param {bigint} factor
+   * @returns {bigint[][]}
+   */
   multiply(point, factor) {
+    const mask = randomScalar();
+    return this.add(this.multiplyPublic(point, mask), this.multiplyPublic(point, (factor + order - mask) % order || order));
+  }
+
+  // multiplyPublic takes a factor of at least 1, which everybody may know.
+  multiplyPublic(point, factor) {
     return raise(this.add, point, factor);
   }
 
@@ -56,7 +69,7 @@ class Group {
     const y = fp2.root(add(mul(x, mul(x, x)), this.b));
     if (!y || (this.degree === 1 && y[1] !== 0n)) return null;
     const point = [x, isLarger(y) === Boolean(bytes[0] & larger) ? y : sub(zero, y), one];
-    return equal(this.multiply(point, order)[2], zero) ? point : null;
+    return equal(this.multiplyPublic(point, order)[2], zero) ? point : null;
   }
 }
 

@@ -3,7 +3,7 @@
 //
 // Whoever gives you a wrong key can read the text: take it from a source that you trust, or from f+1 hosts.
 
-import { g1, g2, generator, numberOf, order, pair } from "./bls.js";
+import { g1, g2, generator, pair, randomScalar } from "./bls.js";
 import { hashToG1, join, sha256 } from "./bls-hash.js";
 
 // canSeal is false on a page that came by plain HTTP from another machine: browsers keep their cryptography from it.
@@ -53,7 +53,7 @@ async function gcm(use, head, pairing, owner, data) {
 
 // lock appends to head a capsule for the message, and the encrypted text.
 async function lock(head, key, message, owner, text) {
-  const r = (numberOf(crypto.getRandomValues(new Uint8Array(64))) % (order - 1n)) + 1n;
+  const r = randomScalar();
   head = join(head, g2.encode(g2.multiply(generator, r)));
   const bytes = join(text), plain = new Uint8Array(padded(bytes.length));
   plain.set(bytes);

@@ -106,3 +106,29 @@ func BenchmarkBrowser(b *testing.B) {
 		})
 	}
 }
+
+// The page multiplies digit by digit. It never does so with a secret or a nonce, all of which it has from randomScalar, but with
+// parts that differ each time.
+func TestBrowserBlindsItsSecrets(t *testing.T) {
+	tab := newParty().page(t, nil)
+	tab.Await(`window.spied = async (work) => {
+		const { toString } = BigInt.prototype, { getRandomValues } = crypto, factors = [], drawn = [];
+		BigInt.prototype.toString = function (base) { return factors.push(this.valueOf()), toString.call(this, base) };
+		crypto.getRandomValues = (bytes) => (drawn.push(numberOf(getRandomValues.call(crypto, bytes)) % order), bytes);
+		await work();
+		[BigInt.prototype.toString, crypto.getRandomValues] = [toString, getRandomValues];
+		const long = factors.filter((f) => f >= 2n ** 128n), masks = long.filter((f) => drawn.includes(f));
+		return [long.includes(k) ? "the key" : "no key", masks.length + " masks", long.length - masks.length + " rests"].join(", ");
+	}`)
+	for work, want := range map[string]string{
+		"makeKey(players[1].name, k)":       "no key, 2 masks, 2 rests",
+		"deck.share(players[1], k, [3, 7])": "no key, 5 masks, 5 rests",
+		"deck.open(3, [], k)":               "no key, 1 masks, 1 rests",
+		// 5 products for each card, and 266 terms of the proof. The product of the weights is public.
+		"deck.shuffle(players[1], k)": "no key, 526 masks, 527 rests",
+	} {
+		if got := tab.Await("spied(() => " + work + ")"); got != want {
+			t.Errorf("%s: %s, and not %s", work, got, want)
+		}
+	}
+}

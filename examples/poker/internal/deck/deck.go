@@ -109,5 +109,9 @@ func (d Deck) Open(position int, all []Shares) int {
 			face = minus(face, mustDecode(s.Data[i*pointSize:], 1)[0])
 		}
 	}
-	return slices.IndexFunc(faces, func(p point) bool { return p.Equal(face) == 1 })
+	card := -1
+	for c, p := range faces { // all of them, or the time would tell the card
+		card += (c + 1) * p.Equal(face)
+	}
+	return card
 }

@@ -32,8 +32,11 @@ func minus(p, q point) point { return plus().Subtract(p, q) }
 
 func times(s scalar, p point) point { return plus().ScalarMult(s, p) }
 
-// combine returns the sum of the products. Its time depends on the scalars.
-func combine(scalars []scalar, points []point) point {
+// combine returns the sum of the products. Like times, it takes constant time.
+func combine(scalars []scalar, points []point) point { return plus().MultiScalarMult(scalars, points) }
+
+// combinePublic is faster, and its time depends on the scalars.
+func combinePublic(scalars []scalar, points []point) point {
 	return plus().VarTimeMultiScalarMult(scalars, points)
 }
 

@@ -31,7 +31,7 @@ func prove(label string, equations []equation, secrets []scalar, random io.Reade
 	for i := range nonces {
 		nonces[i] = randomScalar(random)
 	}
-	proof := challenge(label, equations, nonces, scalarOf())
+	proof := challenge(label, equations, nonces, scalarOf(), combine)
 	c := scalarOf(proof...)
 	for i, secret := range secrets {
 		proof = append(proof, mulAdd(negative(c), secret, nonces[i]).Bytes()...)
@@ -51,19 +51,19 @@ func verify(label string, equations []equation, secrets int, proof []byte) bool 
 		}
 	}
 	c := proof[:challengeSize]
-	return bytes.Equal(c, challenge(label, equations, responses, scalarOf(c...)))
+	return bytes.Equal(c, challenge(label, equations, responses, scalarOf(c...), combinePublic))
 }
 
 // challenge hashes each equation and its commitment: the terms with these values for the secrets, plus c times the sum. The prover's
 // nonces with c = 0 give the same commitments as his responses with the challenge.
-func challenge(label string, equations []equation, values []scalar, c scalar) []byte {
+func challenge(label string, equations []equation, values []scalar, c scalar, commit func([]scalar, []point) point) []byte {
 	var all []point
 	for _, e := range equations {
 		scalars, points := []scalar{c}, []point{e.sum}
 		for _, t := range e.terms {
 			scalars, points = append(scalars, values[t.secret]), append(points, t.base)
 		}
-		all = append(append(all, points...), combine(scalars, points))
+		all = append(append(all, points...), commit(scalars, points))
 	}
 	return hash(label, encode(all...))[:challengeSize]
 }

@@ -111,10 +111,10 @@ func (d Deck) shuffling(p Player, next Deck, commitments, chain []point, weights
 		// Each position gets one weight in all.
 		{minus(plus(commitments...), plus(h...)), []term{{ofCommitments, generator}}},
 		// The weights are moved as committed.
-		{combine(weights, commitments), moved(term{ofWeighted, generator}, h)},
+		{combinePublic(weights, commitments), moved(term{ofWeighted, generator}, h)},
 		// The cards are moved like the weights.
-		{combine(weights, d.a), moved(term{ofCards, generator}, next.a)},
-		{combine(weights, d.b), moved(term{ofCards, d.y}, next.b)},
+		{combinePublic(weights, d.a), moved(term{ofCards, generator}, next.a)},
+		{combinePublic(weights, d.b), moved(term{ofCards, d.y}, next.b)},
 		// The chain ends with the product of the weights, and each link multiplies by a moved one. So none are mixed.
 		{minus(chain[Size-1], times(all, start)), []term{{ofChain, generator}}},
 	}
