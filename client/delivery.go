@@ -100,7 +100,9 @@ func (d *delivery) run(ctx context.Context) error {
 			case err != nil:
 				pause = min(pause, r.backoff.Next())
 			}
-			d.nodes.switchFrom(d.nodes.urls[node], err)
+			if !expired(err) {
+				d.nodes.switchFrom(d.nodes.urls[node], err)
+			}
 		}
 		if d.conclude(ctx) {
 			return nil

@@ -239,13 +239,24 @@ func (c *Client) report(ctx context.Context, now func() time.Time) (report, erro
 	}
 	const most = 1 << 40 // far more than an id has room for, and far from an overflow
 	r := report{faulty: (s.Nodes - 1) / 3}
-	r.byHeight, r.height = s.Rules >= 2, min(s.Height, most)+min(s.Behind, most)
+	r.byHeight, r.height = s.Rules >= 2 && !cutOff(s), min(s.Height, most)+min(s.Behind, most)
 	if date, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
 		if offset := date.Sub(now()) - time.Duration(s.Skew*float64(time.Second)); offset > clockBehind || offset < -clockAhead {
 			r.offset = offset
 		}
 	}
 	return r, nil
+}
+
+// cutOff reports whether the log may have gone on without a node knowing, so that its height may have expired.
+func cutOff(s Status) bool {
+	links := 0
+	for _, p := range s.Peers {
+		if p.Up {
+			links++
+		}
+	}
+	return s.Faulty > 0 && links <= s.Faulty && links < len(s.Peers)
 }
 
 // forgetFailures makes the next id ask the nodes that have failed, and wait for them.

@@ -117,7 +117,10 @@ func (c *Client) find(ctx context.Context, ask func(context.Context, *Client) er
 		case hasStatus(err, http.StatusNotFound) && !olderNode(err):
 			denied, denials = err, denials+1
 		default:
-			if c.nodes.switchFrom(node.URL(), err); !passing(failed) {
+			if errors.Is(err, ErrUnreachable) {
+				c.nodes.leave(node.URL())
+			}
+			if !passing(failed) {
 				failed = err
 			}
 		}
@@ -210,7 +213,7 @@ func (n *nodes) current() string { return n.urls[n.at.Load()] }
 // switchFrom switches to the next node if another node might not have this error. If several
 // goroutines see the same node fail, only one of them switches.
 func (n *nodes) switchFrom(url string, err error) (left bool) {
-	if len(n.urls) == 1 || !passing(err) && !errors.Is(err, errPending) {
+	if len(n.urls) == 1 || !passing(err) && !errors.Is(err, errPending) && !hasStatus(err, http.StatusGone) {
 		return false
 	}
 	n.leave(url)

@@ -58,9 +58,9 @@ func checkText(text []byte) error {
 	return nil
 }
 
-// SubmitSealed is [Client.Seal] and [Client.SubmitID]. With a nil error the nodes open the value. If a node proves
-// that the key had changed before the value's block, nobody has read it, and SubmitSealed seals the text again under a
-// new id.
+// SubmitSealed is [Client.Seal] and [Client.SubmitID]. With a nil error the nodes open the value. If the key had changed
+// before the value's block, nobody has read it. Once the client's only node or f+1 of them prove that, SubmitSealed seals
+// the text again under a new id. Nothing else gives it a second one.
 //
 // After an [*Unsettled], look for its ID in the log: to seal the text again could put it there twice. A program that
 // has to find out by submitting again keeps the result of Seal. [ErrShut] comes with the receipt.
@@ -154,10 +154,11 @@ func (c *Client) learnFate(ctx context.Context, key *coin.PublicKey, l *letter) 
 		// On a node's word alone, a text that everybody has read could get into the log again.
 		then, err := c.keyAt(ctx, key, l.value)
 		if err != nil {
-			return &Unsettled{ID: l.ID, Err: fmt.Errorf("a node says that it stays shut, and none proves it: %w", err)}
+			return &Unsettled{ID: l.ID, Err: fmt.Errorf("a node says that it stays shut, and that is not proved: %w", err)}
 		}
 		if l.again = !sameKey(then, key); l.again {
 			c.sealing.replace(key, then)
+			c.sealing.doubt() // it may have changed again
 		} else {
 			l.Receipt.Sealed = api.SealedOpen
 		}
@@ -171,17 +172,26 @@ func (c *Client) learnFate(ctx context.Context, key *coin.PublicKey, l *letter) 
 	return fmt.Errorf("%w: %s", ErrShut, l.Receipt.Sealed.Reason())
 }
 
-// keyAt returns the key that the cluster had in the block of a value. It waits for a node that proves it.
+var errOneProof = &Error{Status: http.StatusServiceUnavailable, Code: api.CodeUnsure, Message: "too few nodes prove that the key had changed"}
+
+// keyAt returns the key that the cluster had in the block of a value, and waits for proofs. A change takes those of
+// f+1 nodes: with the shares of a retired key, one could forge it.
 func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) (then *coin.PublicKey, err error) {
 	for r := newRetry(c.attempts); ; {
+		proved := map[string]int{}
 		err := c.find(ctx, func(ctx context.Context, node *Client) error {
 			var document api.Proof
-			err := node.get(ctx, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document)
-			if err == nil {
-				document.ID, document.Value = v.ID, v.Payload
-				then, err = proof.KeyAt(key, document)
+			if err := node.get(ctx, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document); err != nil {
+				return err
 			}
-			return err
+			document.ID, document.Value = v.ID, v.Payload
+			if then, err = proof.KeyAt(key, document); err != nil || sameKey(then, key) {
+				return err
+			}
+			if proved[then.String()]++; proved[then.String()] < min(c.witnesses(ctx), len(c.each)) {
+				return errOneProof
+			}
+			return nil
 		})
 		if err == nil {
 			return then, nil

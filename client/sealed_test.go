@@ -170,10 +170,12 @@ func sealer(t *testing.T, key *coin.PublicKey, nodes ...http.Handler) *client.Cl
 var hangs = http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
 
 // slow answers after all others.
-func slow(h http.Handler) http.Handler {
+func slow(h http.Handler) http.Handler { return delayed(time.Second, h) }
+
+func delayed(by time.Duration, h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		select {
-		case <-time.After(time.Second):
+		case <-time.After(by):
 			h.ServeHTTP(w, r)
 		case <-r.Context().Done():
 		}
@@ -315,6 +317,58 @@ func TestExpiredWithoutProof(t *testing.T) {
 	_, err := sealer(t, nil, e).SubmitSealed(t.Context(), []byte("a"))
 	if unsettled, ok := errors.AsType[*client.Unsettled](err); !ok || len(e.log) != 1 || unsettled.ID != e.log[0].ID {
 		t.Errorf("%d values: %v", len(e.log), err)
+	}
+}
+
+// One node of four says that a value stays shut.
+func TestOneNodeCannotMakeATextSealedAgain(t *testing.T) {
+	lying := func(e *eras, says api.Sealed, prove http.HandlerFunc) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			switch {
+			case r.URL.Path == "/v1/values":
+				e.mu.Lock()
+				defer e.mu.Unlock()
+				receipt := e.take(valuesOf(r)[0])
+				receipt.Sealed = says
+				json.NewEncoder(w).Encode(receipt)
+			case strings.HasSuffix(r.URL.Path, "/proof"):
+				prove(w, r)
+			default:
+				e.ServeHTTP(w, r)
+			}
+		})
+	}
+	for name, liar := range map[string]func(*eras) http.Handler{
+		"and denies it":  func(e *eras) http.Handler { return lying(e, api.SealedExpired, http.NotFound) },
+		"for good":       func(e *eras) http.Handler { return lying(e, api.SealedForeign, e.ServeHTTP) },
+		"by saying less": func(e *eras) http.Handler { return lying(e, "", e.ServeHTTP) },
+		"with the shares of the retired key": func(e *eras) http.Handler {
+			return lying(e, api.SealedExpired, func(w http.ResponseWriter, r *http.Request) {
+				e.mu.Lock()
+				forged := &eras{t: t, keys: slices.Clone(e.keys), sign: e.sign}
+				value := e.log[len(e.log)-1].Value
+				e.mu.Unlock()
+				forged.renew()
+				forged.log = []logged{{Value: value, era: 2}}
+				forged.ServeHTTP(w, r)
+			})
+		},
+	} {
+		e := newEras(t, 4)
+		r, err := sealer(t, e.key(), liar(e), e, e, e).SubmitSealed(t.Context(), []byte("a"))
+		if err != nil || r.Sealed != api.SealedOpen || e.texts() != "a" {
+			t.Errorf("%s: the log is %q: %+v, %v", name, e.texts(), r, err)
+		}
+	}
+
+	e := newEras(t, 4)
+	e.before = func(values int) {
+		if values == 0 {
+			e.renew()
+		}
+	}
+	if _, err := sealer(t, e.key(), lying(e, api.SealedExpired, http.NotFound), e, e, e).SubmitSealed(t.Context(), []byte("a")); err != nil || e.texts() != "-a" {
+		t.Errorf("the key has changed, and the log is %q: %v", e.texts(), err)
 	}
 }
 

@@ -33,7 +33,7 @@ const (
 func (c *Client) Stream(ctx context.Context, from Position) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
 		at, r := cursor{next: from}, newRetry(c.attempts*len(c.nodes.urls))
-		for {
+		for pruned := 0; ; {
 			before := at
 			answered, err := c.readConnection(ctx, &at, yield)
 			if errors.Is(err, errEnough) {
@@ -41,6 +41,12 @@ func (c *Client) Stream(ctx context.Context, from Position) iter.Seq2[Entry, err
 			}
 			if at != before {
 				r.reset()
+				pruned = 0
+			}
+			if hasStatus(err, http.StatusGone) {
+				if pruned++; pruned < len(c.nodes.urls) {
+					continue // another node may keep more blocks
+				}
 			}
 			if hasStatus(err, http.StatusNotFound) && at.next != from {
 				err = c.unreachable(err) // another node had the block, so this one will have it, too
