@@ -10,6 +10,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
+	"abad/client"
 	"abad/seal"
 )
 
@@ -92,6 +93,8 @@ func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]b
 	receipt, err := h.node.SubmitID(ctx, id, payload)
 	if hasStatus(err, http.StatusGone) {
 		return nil, errOldID
+	} else if refused, ok := errors.AsType[*client.Error](err); ok && refused.Status == http.StatusTooEarly {
+		return nil, fate{problem: problem{refused.Status, refused.Message, sealWithoutTime}, code: api.CodeIDEarly, outcome: outcomeUnknown}
 	}
 	if err := h.await(ctx, receipt, err); err != nil {
 		return nil, err
@@ -113,7 +116,10 @@ func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]b
 	}
 }
 
-const sealAgain = "seal the same command again, with the key in /status and a new id: it counts once"
+const (
+	sealAgain       = "if f+1 hosts say so, seal the same command again, with the key in /status and a new id: it counts once"
+	sealWithoutTime = "seal the same command again with a UUID of version 4, which needs no clock: it counts once"
+)
 
 var errOldID = fate{problem: problem{http.StatusGone, "the id of the sealed value is too old", sealAgain}, code: api.CodeIDExpired, outcome: outcomeUnknown}
 

@@ -428,3 +428,37 @@ func TestSealingAgain(t *testing.T) {
 		}
 	})
 }
+
+// A host can put a sealed command into the log, and say that it has expired. The others know better, but are slow.
+func TestOneHostCannotMakeACommandSealedAgain(t *testing.T) {
+	status := saying(200, fmt.Sprintf(`{"app":"tally","cluster":"%064d","key":%q,"rules":1,"log_rules":1}`, 1, someKey(t)))
+	synctest.Test(t, func(t *testing.T) {
+		var mu sync.Mutex
+		values, ready := map[string]bool{}, time.Now().Add(time.Minute)
+		host := func(answer http.HandlerFunc) http.HandlerFunc {
+			return func(w http.ResponseWriter, r *http.Request) {
+				if r.Method == http.MethodGet {
+					status(w, r)
+					return
+				}
+				body, _ := io.ReadAll(r.Body)
+				mu.Lock()
+				values[string(body)] = true
+				mu.Unlock()
+				answer(w, r)
+			}
+		}
+		liar, done := host(saying(http.StatusGone, `{"error":"expired","outcome":"unknown"}`)), saying(200, `{"block":1,"result":1}`)
+		slow := host(func(w http.ResponseWriter, r *http.Request) {
+			if time.Now().Before(ready) {
+				w.WriteHeader(http.StatusServiceUnavailable)
+				return
+			}
+			done(w, r)
+		})
+		_, err := direct{"a": liar, "b": host(done), "c": slow, "d": slow}.session(t, "a", "b", "c", "d").DoSealed(t.Context(), []byte("secret"))
+		if err != nil || len(values) != 1 {
+			t.Errorf("%d sealings: %v", len(values), err)
+		}
+	})
+}

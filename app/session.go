@@ -197,7 +197,7 @@ func (s *Session) send(ctx context.Context, to target, c Unknown, again bool) (d
 		h, ended := s.panel.poll(ctx, r)
 		again, sent = again || h.doubt, sent || h.reached > 0
 		believed := h.believed(r.lenient && ended == nil, to.sure)
-		if c.Sealed && slices.ContainsFunc(h.voices, voice.stale) && (believed == nil || believed[0].stale()) {
+		if c.Sealed && believed != nil && believed[0].stale() { // on one host's word, the log could get the text twice
 			if r.body, again = nil, true; sealings == maxSealings || pause.Wait(ctx) != nil {
 				return done, 0, fail(h.explain(ctx.Err(), r.needed))
 			}

@@ -278,6 +278,17 @@ func TestModules(t *testing.T) {
 			return (await sum.send({ add: 1 }, me, { sealed: true })).result.sum`, fmt.Sprint(added))
 	})
 
+	t.Run("sealed once", func(t *testing.T) {
+		p := front(t, hosts, func(_ int, honest http.Handler) http.Handler { return honest })
+		added++
+		expect(t, p, `const real = window.fetch, ids = [];
+			window.fetch = async (url, options) => {
+				if (!options.body || ids.push(hex(options.body.subarray(22, 38))) > 12) return real(url, options);
+				return new Response('{"error":"shut","outcome":"unknown"}', { status: url.startsWith(site.hosts[0]) ? 410 : 503 });
+			};
+			return [(await sum.send({ add: 1 }, me, { sealed: true })).result.sum, new Set(ids).size, ids[0][12]]`, fmt.Sprint(added, ",1,4"))
+	})
+
 	for name, c := range map[string]struct{ rules, want string }{
 		"sealed under rules 0":      {"0", "Refused: sealed commands need rules 1"},
 		"sealed with a used number": {"1", "1 signed: the hosts do not take the number"},

@@ -1,7 +1,7 @@
 // The way to the hosts of an application. One host is one voice: a page believes what more hosts say than
 // may be faulty, so that an honest one is among them.
 
-import { hex, me, Places } from "./keys.js";
+import { me, Places } from "./keys.js";
 
 // site says where the hosts are, and which of them has served this page.
 export const site = await (await fetch(new URL("../site", import.meta.url), { cache: "no-store" })).json();
@@ -279,12 +279,12 @@ export class Application extends EventTarget {
     }
   }
 
-  // #sealer returns what seals a command for one poll. The key may have changed since the last.
+  // #sealer returns what seals a command to the present key. Its id is a UUID of version 4, so no clock matters.
   async #sealer() {
     const { said } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && { fact: "rules", detail: body.rules >= 1 && body.log_rules >= 1 });
     if (!said.detail) throw new Refused({ error: "sealed commands need rules 1 of the log and of the application" });
     const { sealValue } = await import("../page/seal.js");
-    return async (command) => sealValue(await this.key(), hex(crypto.getRandomValues(new Uint8Array(16))), command);
+    return async (command) => sealValue(await this.key(), crypto.randomUUID().replaceAll("-", ""), command);
   }
 
   // #begin finds out which cluster this is.
@@ -294,8 +294,12 @@ export class Application extends EventTarget {
     this.#see(vouched(agreed.map((v) => v.body.block)));
   }
 
+  // #outcome posts what write returns, and the same again until enough hosts say that it has expired. On the word of
+  // fewer, a sealed text could get into the log twice.
   async #outcome(path, write) {
-    for await (const { said, agreed, replies } of this.#polls(path, ofCommand, write)) {
+    let body;
+    for await (const { said, agreed, replies } of this.#polls(path, ofCommand, () => (body ??= write()))) {
+      if (!said && replies.filter((r) => r.status === 410).length >= enough) body = undefined;
       if (said?.detail?.minute !== undefined) throw new Refused({ error: "the hosts do not take the number of this command", code: codeOf(agreed), next: Math.max(...agreed.map((v) => v.body.next)) });
       if (said?.fact === "refused") throw new Refused({ error: said.detail.error, code: codeOf(agreed) });
       if (said) {

@@ -204,8 +204,8 @@ func TestSubmit(t *testing.T) {
 		t.Error("the value became markup")
 	}
 	id := p.Eval(`document.querySelector("#found .chosen code:last-of-type").textContent`)
-	if v, err := batch.ParseID(id); err != nil || time.Since(time.UnixMilli(int64(v.Birth()))).Abs() > time.Hour {
-		t.Errorf("the id %s does not say when it was made: %v", id, err)
+	if v, err := batch.ParseID(id); err != nil || v.Birth() != batch.FirstHeight {
+		t.Errorf("the id %s does not say that it was made before the first block: %v", id, err)
 	}
 	p.Put("#find-what", id)
 	p.Click("#find button")

@@ -19,6 +19,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"abad"
+	"abad/bft"
 	"abad/client"
 	"abad/internal/browser"
 	"abad/internal/home"
@@ -62,7 +63,7 @@ func renewed(t *testing.T) (node *url.URL, before []byte) {
 	return node, before
 }
 
-// The browser seals a value, and again when the key was too old. The page shows its text, and why others stay shut.
+// The browser seals a value, and offers to do it again when the key was too old. The page shows its text, and why others stay shut.
 func TestSeal(t *testing.T) {
 	t.Parallel()
 	node, old := renewed(t)
@@ -75,7 +76,7 @@ func TestSeal(t *testing.T) {
 				return nil
 			}
 			text, err := io.ReadAll(r.Body)
-			r.Body = io.NopCloser(bytes.NewReader(bytes.Replace(text, []byte(`"rules":1`), []byte(`"rules":0`), 1)))
+			r.Body = io.NopCloser(bytes.NewReader(bytes.Replace(text, fmt.Append(nil, `"rules":`, bft.NewestRules), []byte(`"rules":0`), 1)))
 			return err
 		},
 	}
@@ -119,6 +120,11 @@ func TestSeal(t *testing.T) {
 	const bid = "my bid: <b>12 €</b>"
 	p.Put("#submit-text", bid)
 	p.Click("#submit button")
+	p.Until("it stays shut", `document.querySelector("#receipts li").textContent.includes("submit as a new value")`)
+	if posts.Load() != 2 {
+		t.Error("the text is sealed again on the word of the node")
+	}
+	p.Click("#receipts button")
 	p.Until("a receipt", `document.querySelector("#receipts li").textContent.includes("✓ sealed, in block ")`)
 	want := strings.Join([]string{
 		"was sealed " + bid, "shut it is sealed to a key that the cluster no longer had", "in the clear",

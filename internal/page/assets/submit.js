@@ -7,19 +7,25 @@ import { count, ms } from "./format.js";
 import { reason } from "./sealed.js";
 
 const kept = 5;
-const sealings = 3; // of one value; the second will do, unless the key changes again
+const firstHeight = 0xfff * 2 ** 36; // batch.FirstHeight
 
-// newID makes a UUID of version 7 (RFC 9562). It says when it was made, so the log
-// knows a value again, however late it is repeated.
-function newID() {
+/**
+ * newID makes a UUID of version 7 (RFC 9562) that says when it was made, so the log never takes its value twice.
+ * That is the log's height, as in batch.NewIDAfter, or under rules 0 and 1 the node's time: never the browser's.
+ * @returns {Promise<string>} 32 hexadecimal digits
+ */
+async function newID() {
+  const status = await get("/v1/status");
+  const cutOff = status.faulty > 0 && status.peers.filter((p) => p.up).length <= status.faulty; // its height may have expired
+  const born = status.rules >= 2 && !cutOff ? firstHeight + status.height + status.behind : Math.round(now() - (status.skew_s ?? 0) * 1000);
   const random = [...crypto.getRandomValues(new Uint8Array(9))].map((b) => b.toString(16).padStart(2, "0")).join("");
-  return now().toString(16).padStart(12, "0") + "7" + random.slice(0, 3) + "8" + random.slice(3);
+  return born.toString(16).padStart(12, "0") + "7" + random.slice(0, 3) + "8" + random.slice(3);
 }
 
 export function start(open) {
   const field = byID("submit-text");
   const submit = (value) => {
-    send({ id: newID(), words: value, seal: byID("submit-seal").checked }, receipt(value), open);
+    send({ words: value, seal: byID("submit-seal").checked }, receipt(value), open);
     field.value = "";
     field.focus();
   };
@@ -70,22 +76,50 @@ function receipt(value) {
   return line.lastElementChild;
 }
 
-async function send(value, line, open, sealed = 1) {
+/**
+ * placeOf asks where the log has a value whose id has expired.
+ * @param {string} id
+ * @returns {Promise<{block: number, index: number} | null>} null if it does not have it
+ */
+async function placeOf(id) {
+  try {
+    const found = await get("/v1/values/" + id);
+    if (found.state === "decided") return found;
+  } catch (error) {
+    if (error instanceof Refused && error.status === 404) return null;
+    throw error;
+  }
+  throw new Error("its id has expired, and the node does not know yet whether the log has it");
+}
+
+/**
+ * send submits a value under its one id. Only the user gives the same words another one.
+ * @param {{words: string, seal: boolean, id?: string, sealed?: Uint8Array}} value
+ * @param {Element} line says what becomes of it
+ * @param {(place: string) => void} open shows a value of the log
+ */
+async function send(value, line, open) {
   const say = (...parts) => line.replaceChildren(...parts);
-  const again = () => el("button", { type: "button", class: "link", click: () => send(value, line, open) }, "send again");
+  const button = (words, click, more) => el("button", { type: "button", class: "link", click, ...more }, words);
+  const again = () => button("send again", () => send(value, line, open));
+  const anew = () => button("submit as a new value", () => send({ words: value.words, seal: value.seal }, line, open));
+  const show = (r) => button("show", () => open(`${r.block}.${r.index}`), { "aria-label": `show value ${r.block}.${r.index}` });
+  const good = el("b", { class: "good" }, "✓"), bad = el("b", { class: "bad" }, "✕");
   say("is on its way …");
   const began = performance.now();
   try {
-    const { status, document: r } = await post("/v1/values", await bodyOf(value),
-      { "Content-Type": value.seal ? "application/octet-stream" : "text/plain; charset=utf-8", "Idempotency-Key": value.id });
-    if (status === 202) return say("was accepted and is not in a block yet; ", again(), " to keep waiting");
-    if (r.sealed === "expired" && value.seal && sealed < sealings) return send({ id: newID(), words: value.words, seal: true }, line, open, sealed + 1);
-    const place = `${r.block}.${r.index}`;
-    if (r.sealed && r.sealed !== "open") return say(el("b", { class: "bad" }, "✕"), ` stays shut in block ${count(r.block)}: ${reason(r.sealed)}`);
-    say(el("b", { class: "good" }, "✓"), `${value.seal ? " sealed," : ""} in block ${count(r.block)} after ${ms(r.ms)} (${ms(performance.now() - began)} with the way to this browser) `,
-      el("button", { type: "button", class: "link", click: () => open(place), "aria-label": "show value " + place }, "show"));
+    value.id ??= await newID();
+    const answer = await post("/v1/values", await bodyOf(value),
+      { "Content-Type": value.seal ? "application/octet-stream" : "text/plain; charset=utf-8", "Idempotency-Key": value.id })
+      .catch((error) => (error instanceof Refused && error.status === 410 ? error : Promise.reject(error)));
+    const r = answer.status === 410 ? await placeOf(value.id) : answer.document;
+    if (answer.status === 202) return say("was accepted and is not in a block yet; ", again(), " to keep waiting");
+    if (!r) return say(bad, " is not in the log, and its id has expired; ", anew());
+    if (answer.status === 410) return say(good, ` in block ${count(r.block)} `, show(r));
+    if (r.sealed && r.sealed !== "open") return say(bad, ` stays shut in block ${count(r.block)}: ${reason(r.sealed)}`, ...(r.sealed === "expired" ? ["; ", anew()] : []));
+    say(good, `${value.seal ? " sealed," : ""} in block ${count(r.block)} after ${ms(r.ms)} (${ms(performance.now() - began)} with the way to this browser) `, show(r));
   } catch (error) {
     const hint = error instanceof Refused && error.hint ? ` (${error.hint})` : "";
-    say(el("b", { class: "bad" }, "✕"), ` ${error.message}${hint}; `, again(), " (it cannot end up in the log twice)");
+    say(bad, ` ${error.message}${hint}; `, again(), " (it cannot end up in the log twice)");
   }
 }
