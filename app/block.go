@@ -121,7 +121,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	if watched {
 		c.decoded = watcher.Decoded
 	}
-	tx := &Tx{view: view{state: m.state, inline: !m.exits, reopenings: m.reopened}, command: c, random: random, era: m.era, key: m.key}
+	tx := &Tx{view: view{state: m.state, inline: !m.exits, reopenings: m.reopened}, command: c, random: random, app: m.config.Name, era: m.era, key: m.key}
 	slow := time.AfterFunc(slowAfter, func() {
 		m.config.Log.Warn("a command takes long; until it ends, the application stands still", "at", c.At.String())
 	})

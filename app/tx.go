@@ -22,6 +22,7 @@ type Tx struct {
 	said    []statement
 	wakes   []string // keys
 	reveals int
+	app     string                          // its name
 	era     uint64                          // of the block
 	key     func() (*coin.PublicKey, error) // of that era; nil in a preview
 	size    int
