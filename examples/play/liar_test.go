@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"abad/app"
+	"abad/bft"
 	"abad/examples/play"
 	"abad/internal/browser"
 	"abad/internal/liar"
@@ -299,7 +300,7 @@ func TestModules(t *testing.T) {
 					w.WriteHeader(http.StatusConflict)
 					io.WriteString(w, `{"error":"used","outcome":"refused","next":64}`)
 				})
-				return replaced(used, `"log_rules":1`, `"log_rules":`+c.rules)
+				return replaced(used, fmt.Sprint(`"log_rules":`, bft.NewestRules), `"log_rules":`+c.rules)
 			})
 			expect(t, p, `const command = me.command.bind(me);
 				let signed = 0;
