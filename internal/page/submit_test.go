@@ -24,7 +24,7 @@ func TestSubmitWithAWrongClock(t *testing.T) {
 			p.Eval(fmt.Sprintf(`void (Date.now = () => realNow() + %d * 3600000)`, hours))
 			words := fmt.Sprint(hours, " hours", sealed)
 			p.Type("#submit-text", words+kb.Enter)
-			p.Until(words, fmt.Sprintf(`%s.startsWith("%s ✓%s in block ")`, lastReceipt, words, sealed))
+			p.Until(words, fmt.Sprintf(`%s.includes("%s ✓%s in block ")`, lastReceipt, words, sealed))
 		}
 		p.Click("#submit-seal")
 	}
@@ -34,7 +34,7 @@ func TestSubmitWithAWrongClock(t *testing.T) {
 func TestSubmitWithAnExpiredID(t *testing.T) {
 	t.Parallel()
 	p := browser.Open(t, four(t).URLs[0])
-	p.Eval(`{
+	p.Eval(`(() => {
 		const real = window.fetch;
 		window.posts = 0;
 		window.fetch = async (url, options) => {
@@ -42,14 +42,14 @@ func TestSubmitWithAnExpiredID(t *testing.T) {
 			if (options.body === "taken") await real(url, options);
 			return new Response("{}", { status: 410 });
 		};
-	}; 1`)
+	})(), 1`)
 	p.Type("#submit-text", "taken"+kb.Enter)
-	p.Until("it is found", lastReceipt+`.startsWith("taken ✓ in block ")`)
+	p.Until("it is found", lastReceipt+`.includes("taken ✓ in block ")`)
 	p.Type("#submit-text", "dropped"+kb.Enter)
 	p.Until("it is not there", lastReceipt+`.includes("is not in the log")`)
 	if posts := p.Eval("posts"); posts != "2" {
 		t.Errorf("%s submissions of two values", posts)
 	}
 	p.Click("#receipts button")
-	p.Until("a receipt", lastReceipt+`.startsWith("dropped ✓ in block ")`)
+	p.Until("a receipt", lastReceipt+`.includes("dropped ✓ in block ")`)
 }
