@@ -69,6 +69,8 @@ func TestNoValueIsRepeatedAcrossRules(t *testing.T) {
 	if got := command(t, "status", "--api", m.nodes[0].url); !strings.Contains(got, "abad member renew brings rules 2") {
 		t.Errorf("the status does not say how to get rules 2:\n%s", got)
 	}
+	follower := m.follower()
+	follower.start(0)
 	for _, d := range m.nodes {
 		command(t, "member", "renew", "--home", d.home)
 	}
@@ -91,6 +93,10 @@ func TestNoValueIsRepeatedAcrossRules(t *testing.T) {
 		}
 	}
 	m.noFaults()
+	oldFollower := m.follower() // with the new cluster.toml
+	oldFollower.nodes[0].host[0] = m.old
+	oldFollower.start(0)
+	(&cluster{t: t, nodes: []*daemon{m.nodes[0], follower.nodes[0], oldFollower.nodes[0]}}).oneLog()
 
 	m.stop(0)
 	if out, err := exec.CommandContext(within(t), m.old, "start", "--home", m.nodes[0].home).CombinedOutput(); !strings.Contains(string(out), "written by a newer release") {
