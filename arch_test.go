@@ -47,6 +47,7 @@ var house = []room{
 	{"dkg", "codec bft coin acs"},
 	{"decision", "codec bft coin aba"},
 	{"agree", "codec bft coin decision"},
+	{"outcome", "codec bft coin ledger decision agree"},
 	{"attest", "codec bft coin decision"},
 	{"replica", "bft batch rbc aba acs ledger decision"},
 
@@ -71,11 +72,11 @@ var house = []room{
 	{"logsync", "codec pace bft batch ledger store logstore"},
 	{"follow", "codec pace bft batch ledger store api proof client health logstore unseal logsync"},
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
-	{"node", "text codec pace bft batch coin seal rbc aba acs ledger dkg decision agree attest replica store net wire api proof health logstore unseal logsync"},
+	{"node", "text codec pace bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest replica store net wire api proof health logstore unseal logsync"},
 	{"metrics", "store net node"},
-	{"server", "pace system access c2sp tiles bft batch coin seal aba ledger decision agree attest store api proof logstore unseal transparency node"},
+	{"server", "pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof logstore unseal transparency node"},
 	{"member", "text pace access page bft coin ledger dkg store net api proof client home keygen logstore follow transparency node metrics server"},
-	{".", "freeport bft batch seal decision agree api client home logstore node member"},
+	{".", "freeport bft batch seal decision agree outcome api client home logstore node member"},
 
 	// What looks at a cluster.
 	{"survey", "text bft api client"},
@@ -108,7 +109,7 @@ var apart = []room{
 	{"tier", ""},
 	{"browser", "tier"},
 	{"soak", ""},
-	{"sim", "codec bft batch coin rbc aba acs ledger decision replica coin/cointest"},
+	{"sim", "codec bft batch coin rbc aba acs ledger decision agree outcome replica coin/cointest"},
 	{"sim/exhaust", ""},
 	{"sim/play", "bft aba acs sim"},
 	{"sim/play/web", "access page sim/play"},
@@ -126,7 +127,7 @@ var apart = []room{
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate
 // over maps.
-var pure = []string{"bft", "internal/codec", "batch", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/agree", "internal/attest", "internal/replica", "internal/dkg"}
+var pure = []string{"bft", "internal/codec", "batch", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/agree", "internal/outcome", "internal/attest", "internal/replica", "internal/dkg"}
 
 // forbidden lists the imports that pure packages must not have.
 var forbidden = []string{

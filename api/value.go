@@ -67,6 +67,9 @@ type Value struct {
 // RecordAgreement is the type of an entry that is a node's proposal in an agreement.
 const RecordAgreement = "agreement"
 
+// RecordOutcome is the type of an entry that makes the outcome of a vote or an agreement final.
+const RecordOutcome = "outcome"
+
 // Entry is a value in the log.
 type Entry struct {
 	Block uint64        `json:"block"`

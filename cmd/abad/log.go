@@ -34,7 +34,7 @@ func logCommand() *cli.Command {
 			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "with the oldest"},
 			&cli.IntFlag{Name: "limit", Usage: "print at most so many values", DefaultText: "all"},
 			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until ctrl-C or the limit"},
-			&cli.BoolFlag{Name: "records", Usage: "also show the proposals of abad agree"},
+			&cli.BoolFlag{Name: "records", Usage: "also show the proposals and outcomes of abad agree and abad vote"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value, with the value in base64"},
 		},
 		Action: printLog,

@@ -40,7 +40,7 @@ type Entry struct {
 // Agreement is the state of a name.
 type Agreement struct {
 	Name      string   `cbor:"0,keyasint"`
-	Proposals []Entry  `cbor:"1,keyasint,omitempty"` // in log order; none once agreed
+	Proposals []Entry  `cbor:"1,keyasint,omitempty"` // in log order; none once agreed and final
 	Agreed    bool     `cbor:"2,keyasint,omitempty"`
 	Value     []byte   `cbor:"3,keyasint,omitempty"` // the outcome, once agreed
 	For       []bft.ID `cbor:"4,keyasint,omitempty"` // the nodes that proposed the outcome, of the first n-f
@@ -77,17 +77,47 @@ type Payload struct {
 // Block reads the payloads of the next block, in order. Blocks must come in order and
 // without gaps. After a proposal with a wrong signature, the rest of its batch is
 // ignored.
-func (b *Book) Block(height uint64, payloads []Payload) {
+func (b *Book) Block(height uint64, payloads []Payload) { b.read(height, payloads, nil) }
+
+// Nominate is [Book.Block] where the log has the outcomes, see package outcome. Proposals on names that are final do
+// not count. An agreement that is reached keeps its proposals, until [Book.Forget] says that it is final.
+func (b *Book) Nominate(height uint64, payloads []Payload, final func(name string) bool) {
+	b.read(height, payloads, final)
+}
+
+func (b *Book) read(height uint64, payloads []Payload, final func(name string) bool) {
 	if height != b.height+1 {
 		panic(fmt.Sprintf("agree: internal error: block %d after block %d", height, b.height))
 	}
 	forged := -1 // the last batch with such a proposal
 	for _, v := range payloads {
-		if p, err := Decode(v.Data); err == nil && v.Batch != forged && b.add(Place{height, v.Index}, p) != nil {
+		p, err := Decode(v.Data)
+		if err != nil || v.Batch == forged || final != nil && final(p.Name) {
+			continue
+		}
+		if b.add(Place{height, v.Index}, p) != nil {
 			forged = v.Batch
+		} else if a := b.named[p.Name]; a != nil && a.Agreed && final == nil {
+			a.Proposals = nil
 		}
 	}
 	b.height = height
+}
+
+// Forget removes a name, whether it is open or reached.
+func (b *Book) Forget(name string) {
+	is := func(a *Agreement) bool { return a.Name == name }
+	b.open, b.kept = slices.DeleteFunc(b.open, is), slices.DeleteFunc(b.kept, is)
+	delete(b.named, name)
+}
+
+// Kept returns the agreements that are reached, the latest last.
+func (b *Book) Kept() []Agreement {
+	list := make([]Agreement, len(b.kept))
+	for i, a := range b.kept {
+		list[i] = *a
+	}
+	return list
 }
 
 // add adds a proposal, unless it does not count. The error is an [ErrSignature]. The most
@@ -127,7 +157,6 @@ func (b *Book) close(a *Agreement) {
 			a.Value, a.For = e.Value, supporters
 		}
 	}
-	a.Proposals = nil
 	b.open = slices.DeleteFunc(b.open, func(o *Agreement) bool { return o == a })
 	b.kept = append(b.kept, a)
 	if len(b.kept) > MaxKept {
@@ -148,7 +177,7 @@ func (a *Agreement) naming(value []byte) []bft.ID {
 }
 
 // Of returns a node's proposal. It is nil if there is none, or once the agreement is
-// reached.
+// final.
 func (a *Agreement) Of(node bft.ID) []byte {
 	for _, e := range a.Proposals {
 		if e.Node == node {

@@ -27,14 +27,17 @@
 //
 // Integers are big-endian, and the numbers are sizes in bytes. The shares of the
 // threshold key change only at the end of an era, and then the book begins anew: open
-// names are void, and old outcomes are forgotten. So all nodes judge a signature alike.
+// names are void. So all nodes judge a signature alike.
 // Link keys would not do: they can change, on one node after the other. No two nodes sign
 // the same text, so these shares never combine to a signature of the cluster. A value
 // that is no well-formed proposal is an ordinary value.
 //
+// Under rules 0 and 1 of the log the book has the outcomes, and they end with it. Since
+// rules 2 it only nominates them, and package outcome makes them final for good.
+//
 // Limits. Only a node's first proposal on a name counts. Open names cost memory, so
-// only proposals on [MaxOpen] open names count per node. The last [MaxKept] outcomes
-// are remembered; after that a name can be used again. Old proposals on it cannot:
+// only proposals on [MaxOpen] open names count per node. The book keeps the last [MaxKept]
+// outcomes; before rules 2 a name can then be used again. Old proposals on it cannot:
 // anybody could put them into the log once more, so each proposal says how many
 // agreements its node knew of, and it expires after [MaxKept] more.
 //

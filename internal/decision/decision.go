@@ -31,7 +31,7 @@ type Config struct {
 }
 
 // In is an input from the driver: [Vote], [Signed], [BadShares], [Certified], [Mute],
-// [Known], [Prune] or [Resume].
+// [UseLog], [Logged], [Known], [Prune] or [Resume].
 type In interface{ in() }
 
 // Vote is the vote of this node's operator. Repeating it does nothing. Changing it is
@@ -44,6 +44,13 @@ type Vote struct {
 // Mute says that this node has lost its store, so it may have voted on any name before.
 // From now on it neither votes nor takes part, and learns decisions from [Known].
 type Mute struct{}
+
+// UseLog says that a decision is final only when the log has it. It comes before all other inputs. The archive then
+// also returns what the log has, as results without a certificate.
+type UseLog struct{}
+
+// Logged says that the archive has a result from the log. The machine then sees to its certificate.
+type Logged struct{ Name string }
 
 // Known is a result from an earlier run, or one that a peer has proved.
 type Known struct{ Result Result }
@@ -60,6 +67,8 @@ func (Signed) in()    {}
 func (BadShares) in() {}
 func (Certified) in() {}
 func (Mute) in()      {}
+func (UseLog) in()    {}
+func (Logged) in()    {}
 func (Known) in()     {}
 func (Prune) in()     {}
 func (Resume) in()    {}
@@ -73,8 +82,9 @@ type Journal struct{ Entry Entry }
 
 // Decided says what was decided. The driver answers with [Signed].
 type Decided struct {
-	Name  string
-	Value bool
+	Name    string
+	Value   bool
+	Endorse bool // it is not final yet: sign its record for the log, and not its certificate
 }
 
 // Result is a decision with its proof.
@@ -93,6 +103,9 @@ type Result struct {
 	Pruned bool   `cbor:"-"`                    // only the name is left
 }
 
+// Closed reports whether nothing is left to do. A result from the log is not closed until it has a certificate.
+func (r Result) Closed() bool { return r.Pruned || len(r.Certificate) > 0 }
+
 func (Journal) out()   {}
 func (Decided) out()   {}
 func (Combine) out()   {}
@@ -109,6 +122,7 @@ type Machine struct {
 	done  map[string]Result
 	order []string // the names in done that are not pruned, oldest first
 	muted bool
+	inLog bool // see [UseLog]
 
 	replaying bool // from New to Resume
 }
@@ -144,7 +158,7 @@ func (m *Machine) Input(in In) (Step, error) {
 		err = m.vote(&s, in)
 	case Signed:
 		if i := m.named[in.Name]; i != nil && !m.replaying {
-			s.Broadcast(Msg{Name: in.Name, Cert: in.Share})
+			s.Broadcast(Msg{Name: in.Name, Cert: in.Share, Endorse: in.Endorse})
 		}
 	case BadShares:
 		m.badShares(&s, in)
@@ -153,12 +167,19 @@ func (m *Machine) Input(in In) (Step, error) {
 		m.known(&s, in.Result)
 	case Mute:
 		m.muted = true
+	case UseLog:
+		m.inLog = true
+	case Logged:
+		m.logged(&s, in.Name)
 	case Known:
 		m.known(&s, in.Result)
 	case Prune:
 		err = m.prune(in.Name)
 	case Resume:
 		m.replaying = false
+		for _, i := range slices.Clone(m.open) {
+			m.logged(&s, i.name)
+		}
 	}
 	return s, err
 }
@@ -170,6 +191,10 @@ func (m *Machine) Handle(from bft.ID, msg Msg) Step {
 		s.Blame(from, err)
 		return s
 	}
+	if msg.Endorse && !m.inLog {
+		s.Blame(from, fmt.Errorf("%w: an endorsement, and the log has no outcomes", ErrMalformed))
+		return s
+	}
 	if _, done := m.result(msg.Name); done {
 		return s
 	}
@@ -178,7 +203,7 @@ func (m *Machine) Handle(from bft.ID, msg Msg) Step {
 		return s
 	}
 	if len(msg.Cert) > 0 {
-		i.recordCert(&s, from, msg.Cert)
+		i.shares(msg.Endorse).record(&s, from, msg.Cert)
 		m.combine(&s, i)
 		return s
 	}
@@ -198,7 +223,7 @@ func (m *Machine) Done() bool { return false }
 // decision exists.
 func (m *Machine) Replay(e Entry) (Step, error) {
 	var s Step
-	if _, done := m.result(e.Name); done {
+	if r, _ := m.result(e.Name); r.Closed() {
 		return s, nil
 	}
 	v, own := e.Vote.Single()
@@ -225,6 +250,9 @@ func (m *Machine) vote(s *Step, in Vote) error {
 		return m.tooLate(r, in)
 	}
 	i := m.named[in.Name]
+	if i != nil && i.logged != aba.None {
+		return m.tooLate(Result{Vote: i.vote}, in)
+	}
 	if m.muted {
 		return ErrSilent
 	}
@@ -309,13 +337,12 @@ func (m *Machine) known(s *Step, r Result) {
 	if _, done := m.done[r.Name]; done {
 		return
 	}
-	if _, done := m.result(r.Name); done && !m.replaying { // a replay gives what is in the archive
+	if old, _ := m.result(r.Name); old.Closed() && !m.replaying { // a replay gives what is in the archive
 		return
 	}
 	if i := m.named[r.Name]; i != nil {
 		r.Rounds, r.Coins, r.Vote, r.Voters = i.agreement.Rounds(), i.agreement.Coins(), i.vote, i.agreement.Voters()
-		delete(m.named, r.Name)
-		m.open = slices.DeleteFunc(m.open, func(o *instance) bool { return o == i })
+		m.close(i)
 	}
 	m.done[r.Name] = r
 	m.order = append(m.order, r.Name)
@@ -328,8 +355,48 @@ func (m *Machine) known(s *Step, r Result) {
 	}
 }
 
+func (m *Machine) close(i *instance) {
+	delete(m.named, i.name)
+	m.open = slices.DeleteFunc(m.open, func(o *instance) bool { return o == i })
+}
+
+// logged takes the outcome of a name from the log, if the archive has one.
+func (m *Machine) logged(s *Step, name string) {
+	if !m.inLog || m.replaying {
+		return
+	}
+	r, final := m.cfg.Archive(name)
+	i := m.named[name]
+	if r.Pruned && i != nil {
+		m.close(i)
+		s.Emit(Certified{r})
+	}
+	if !final || r.Closed() {
+		return
+	}
+	if _, overruled := m.done[name]; overruled { // a result from before rules 2
+		delete(m.done, name)
+		m.order = slices.DeleteFunc(m.order, func(n string) bool { return n == name })
+	}
+	if i == nil { // the others are done with it, so the driver has to ask for their shares
+		if len(m.Unfinished()) < MaxVotes {
+			i = m.newInstance(name)
+			i.logged = aba.Of(r.Value)
+			m.named[name], m.open = i, append(m.open, i)
+		}
+		return
+	}
+	if i.logged == aba.None {
+		i.logged = aba.Of(r.Value)
+		if !m.muted {
+			s.Emit(Decided{Name: name, Value: r.Value})
+			m.combine(s, i)
+		}
+	}
+}
+
 func (m *Machine) prune(name string) error {
-	if r, done := m.result(name); !done || r.Pruned && m.cfg.Archive == nil {
+	if r, done := m.result(name); !done || m.inLog && !r.Closed() || r.Pruned && m.cfg.Archive == nil {
 		return fmt.Errorf("%w: %q is not decided here", ErrUnknown, name)
 	}
 	// Without this, a late message would open the decision again. It would stay open

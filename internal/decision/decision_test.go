@@ -290,7 +290,7 @@ func (w *world) restart(at bft.ID) {
 	}
 	w.input(at, 0, Resume{})
 	for name, v := range decided {
-		w.input(at, 0, Signed{name, w.signers[at].Sign(coin.DecidedMessage(bft.Sum([]byte("test")), 1, name, v))})
+		w.input(at, 0, Signed{Name: name, Share: w.signers[at].Sign(coin.DecidedMessage(bft.Sum([]byte("test")), 1, name, v))})
 	}
 	for _, p := range w.heard[at] {
 		w.Again(p)

@@ -1,11 +1,12 @@
-// Package decision is binary agreement by itself, outside the log: the operators of the
+// Package decision is binary agreement by itself: the operators of the
 // nodes vote yes or no on a name, and the cluster decides one bit.
 //
 // Each decision is one [aba.Machine], with bias yes and without re-propose. Its
 // messages carry the name:
 //
 //	ABA     a message of the agreement; a node says nothing before its operator has voted
-//	CERT    this value was decided: here is my share of its certificate
+//	ENDORSE this value was decided: here is my share of its record for the log
+//	CERT    this value is final: here is my share of its certificate
 //
 // With at most f faulty nodes:
 //
@@ -15,6 +16,9 @@
 //
 // Nothing is decided before n-f nodes have voted. A decision takes 1 message delay if
 // all n nodes vote alike, and 2 if n-f vote yes and nobody votes no.
+//
+// Since rules 2 of the log, a decision is final only when the log has its record, see
+// [UseLog] and package outcome. Before, it is final at once, and there is no ENDORSE.
 //
 // Certificates. f+1 shares make a certificate, as for a block. Then the nodes forget
 // the votes, and a node that comes later gets the value and its certificate on request.

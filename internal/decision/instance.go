@@ -10,8 +10,9 @@ import (
 
 // Signed is this node's share of the certificate for a decided value.
 type Signed struct {
-	Name  string
-	Share []byte
+	Name    string
+	Share   []byte
+	Endorse bool // as in [Decided]
 }
 
 // Combine asks the driver for the certificate: combine the shares and verify the
@@ -21,12 +22,15 @@ type Combine struct {
 	Name   string
 	Value  bool
 	Shares []coin.Share
+	// Endorse says that they are shares of the record. If it is good, submit it to the log. There is no answer then.
+	Endorse bool
 }
 
 // BadShares names the peers whose shares do not verify.
 type BadShares struct {
-	Name  string
-	Peers []bft.ID
+	Name    string
+	Peers   []bft.ID
+	Endorse bool // as in [Combine]
 }
 
 // Certified is a result with a verified certificate. As an output it says that the
@@ -39,10 +43,32 @@ type instance struct {
 	agreement *aba.Machine
 	vote      aba.Set   // this node's, if it has voted
 	speakers  bft.IDSet // nodes that have sent anything
+	logged    aba.Set   // the outcome in the log
 
+	record, certificate tally
+}
+
+// tally collects the shares of one signature.
+type tally struct {
 	shares    []coin.Share // not verified; one per node
 	from, bad bft.IDSet
 	combining bool
+}
+
+func (i *instance) shares(endorse bool) *tally {
+	if endorse {
+		return &i.record
+	}
+	return &i.certificate
+}
+
+// outcome returns the value, if there is one, and whether it is final.
+func (m *Machine) outcome(i *instance) (v, decided, final bool) {
+	if v, logged := i.logged.Single(); logged {
+		return v, true, true
+	}
+	v, decided = i.agreement.Decided()
+	return v, decided, decided && !m.inLog
 }
 
 func (m *Machine) newInstance(name string) *instance {
@@ -60,35 +86,38 @@ func (m *Machine) newInstance(name string) *instance {
 func (m *Machine) absorb(s *Step, i *instance, step aba.Step) {
 	wrap := func(msg aba.Msg) (Msg, bool) { return Msg{Name: i.name, ABA: msg}, true }
 	for _, out := range bft.Absorb(s, step, wrap) {
-		s.Emit(Decided{Name: i.name, Value: out.Value})
-		m.combine(s, i)
+		if i.logged == aba.None {
+			s.Emit(Decided{Name: i.name, Value: out.Value, Endorse: m.inLog})
+			m.combine(s, i)
+		}
 	}
 }
 
-// recordCert keeps a peer's first share, without verifying it.
-func (i *instance) recordCert(s *Step, from bft.ID, share []byte) {
-	if i.from.Add(from) {
-		i.shares = append(i.shares, coin.Share{From: from, Sig: share})
+// record keeps a peer's first share, without verifying it.
+func (t *tally) record(s *Step, from bft.ID, share []byte) {
+	if t.from.Add(from) {
+		t.shares = append(t.shares, coin.Share{From: from, Sig: share})
 		return
 	}
-	for _, kept := range i.shares {
+	for _, kept := range t.shares {
 		if kept.From == from && !bytes.Equal(kept.Sig, share) {
 			s.Blame(from, ErrConflict)
 		}
 	}
 }
 
-// combine asks for the certificate once the value is decided and there are enough
-// shares.
+// combine asks for the certificate once the value is final and there are enough
+// shares. While it is only decided, it asks for the record.
 func (m *Machine) combine(s *Step, i *instance) {
-	v, decided := i.agreement.Decided()
-	if !decided || i.combining || i.from.Len()-i.bad.Len() < m.cfg.Quorum.Amplify() {
+	v, decided, final := m.outcome(i)
+	t := i.shares(!final)
+	if !decided || t.combining || t.from.Len()-t.bad.Len() < m.cfg.Quorum.Amplify() {
 		return
 	}
-	i.combining = true
-	out := Combine{Name: i.name, Value: v}
-	for _, share := range i.shares {
-		if len(out.Shares) < m.cfg.Quorum.Amplify() && !i.bad.Has(share.From) {
+	t.combining = true
+	out := Combine{Name: i.name, Value: v, Endorse: !final}
+	for _, share := range t.shares {
+		if len(out.Shares) < m.cfg.Quorum.Amplify() && !t.bad.Has(share.From) {
 			out.Shares = append(out.Shares, share)
 		}
 	}
@@ -100,9 +129,10 @@ func (m *Machine) badShares(s *Step, in BadShares) {
 	if i == nil {
 		return
 	}
-	i.combining = false
+	t := i.shares(in.Endorse)
+	t.combining = false
 	for _, id := range in.Peers {
-		if i.bad.Add(id) {
+		if t.bad.Add(id) {
 			s.Blame(id, ErrBadShare)
 		}
 	}
@@ -152,7 +182,7 @@ func (m *Machine) Lookup(name string) (Status, bool) {
 	if st.Voters >= m.cfg.Quorum.Wait() {
 		st.State = Deciding
 	}
-	if v, decided := i.agreement.Decided(); decided {
+	if v, _, final := m.outcome(i); final {
 		st.State, st.Value = Done, v
 	}
 	return st, true
@@ -193,11 +223,12 @@ func (m *Machine) List(from, limit int) (list []Status, total int) {
 
 // Unfinished returns the names of the decisions that a driver should ask peers about:
 // they have no certificate here, and this node has voted, or has lost its store, or a
-// correct peer speaks of them.
+// correct peer speaks of them. After [UseLog] they are those that the log has.
 func (m *Machine) Unfinished() []string {
 	var names []string
 	for _, i := range m.open {
-		if i.vote != aba.None || m.muted || i.speakers.Len() >= m.cfg.Quorum.Amplify() {
+		heard := i.vote != aba.None || m.muted || i.speakers.Len() >= m.cfg.Quorum.Amplify()
+		if i.logged != aba.None || heard && !m.inLog {
 			names = append(names, i.name)
 		}
 	}

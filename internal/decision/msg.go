@@ -16,11 +16,13 @@ import (
 const MaxName = 128
 
 // Msg is a message of one decision: either of its agreement, or a share of its
-// certificate.
+// certificate or record.
 type Msg struct {
 	Name string  `cbor:"0,keyasint"`
 	ABA  aba.Msg `cbor:"1,keyasint,omitzero"`
 	Cert []byte  `cbor:"2,keyasint,omitempty"`
+	// Endorse says that Cert is a share of the record for the log.
+	Endorse bool `cbor:"3,keyasint,omitempty"`
 }
 
 // Errors for a vote, and reasons for a fault.
@@ -58,7 +60,7 @@ func (m Msg) Check() error {
 	if hasABA := !m.ABA.IsZero(); hasABA == (len(m.Cert) > 0) {
 		return fmt.Errorf("%w: neither or both of vote and certificate share", ErrMalformed)
 	}
-	if len(m.Cert) > 0 {
+	if len(m.Cert) > 0 || m.Endorse {
 		if len(m.Cert) != coin.SignatureSize {
 			return fmt.Errorf("%w: a certificate share of %d bytes", ErrMalformed, len(m.Cert))
 		}
@@ -69,6 +71,9 @@ func (m Msg) Check() error {
 
 // Kind returns the name of the message, for logs, traces and counters.
 func (m Msg) Kind() string {
+	if m.Endorse {
+		return "ENDORSE"
+	}
 	if len(m.Cert) > 0 {
 		return "CERT"
 	}

@@ -10,34 +10,41 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/coin"
 	"abad/internal/agree"
+	"abad/internal/codec"
+	"abad/internal/outcome"
 	"abad/internal/pace"
+	"abad/ledger"
 	"abad/store"
 )
 
 const (
 	// agreedMeta is where the store keeps the agreements.
 	agreedMeta = "agreements"
-	// formerMeta has those of the first release. Their outcomes stay until the members change, like all others.
+	// formerMeta has those of the first release. Their outcomes end or are handed over with the first key, like all others.
 	formerMeta = "former-agreements"
+	// readToMeta has the last block whose outcomes are stored. Unlike the book it outlives an era.
+	readToMeta = "outcomes-read"
 	// bookStep is after how many blocks the agreements are stored again. After a crash, the node
 	// reads at most this many blocks twice.
 	bookStep = 256
 )
 
-// agreer reads proposals from the log and keeps the book of agreements.
+// agreer reads proposals and outcomes from the log. It keeps the book of agreements, and stores the outcomes.
 type agreer struct {
 	config agree.Config
 	store  *store.Store
+	inLog  bool // the present rules have outcomes in the log
 
-	saving sync.Mutex // one save at a time, so that an old book never replaces a newer one
-	stored atomic.Uint64
+	stored atomic.Uint64 // the height that is on disk
 
 	former *agree.Book // of the first release; nil: there is none
 
-	mu   sync.Mutex
-	book *agree.Book
-	lost error // why the log cannot be read any further
+	mu     sync.Mutex
+	height uint64 // the last block that was read. The book can begin later
+	book   *agree.Book
+	lost   error // why the log cannot be read any further
 
 	changed pace.Broadcast
 }
@@ -48,7 +55,7 @@ func (n *Node) newAgreer() (*agreer, error) {
 	if keys := len(n.config.Former); keys > 0 {
 		c.After = n.config.Ended[keys-1].Height // when the present key came
 	}
-	a := &agreer{config: c, store: n.store, book: agree.New(c)}
+	a := &agreer{config: c, store: n.store, book: agree.New(c), inLog: n.keys.Rules >= outcome.Rules}
 	data, err := readRaw(n.store, formerMeta)
 	if data != nil && len(n.config.Former) == 0 {
 		a.former, err = agree.Restore(c, data)
@@ -56,17 +63,19 @@ func (n *Node) newAgreer() (*agreer, error) {
 	if err != nil {
 		return nil, err
 	}
-	data, err = n.store.Meta(agreedMeta)
-	if errors.Is(err, store.ErrNotFound) {
-		return a, nil
-	}
-	if err == nil {
+	if data, err = readRaw(n.store, agreedMeta); data != nil {
 		a.book, err = agree.Restore(c, data)
 	}
 	if err != nil {
 		return nil, err
 	}
-	a.stored.Store(a.book.Height())
+	if a.height = a.book.Height(); a.inLog && data == nil { // outcomes of earlier eras may still be unread
+		a.height = n.config.Ended[:n.firstWithOutcomes()-1].Last().Height
+		if _, err := readMeta(n.store, readToMeta, &a.height); err != nil {
+			return nil, err
+		}
+	}
+	a.stored.Store(a.height)
 	return a, nil
 }
 
@@ -74,26 +83,24 @@ func (n *Node) newAgreer() (*agreer, error) {
 // without agreements.
 func (n *Node) readAgreements(ctx context.Context) error {
 	a := n.agreer
-	for height := a.book.Height() + 1; ; height++ {
-		if n.WaitHeight(ctx, height) != nil {
+	for height := a.height + 1; ; height++ {
+		lastChance := !a.inLog && n.head.over() // in the next era nobody can check these proposals
+		if n.WaitHeight(ctx, height) != nil || ctx.Err() != nil && !lastChance {
 			return a.save()
 		}
-		found, err := n.readProposals(height)
 		began := time.Now()
-		a.mu.Lock()
-		if err == nil {
-			a.book.Block(height, found)
-		} else {
-			a.lost = fmt.Errorf("agreements: %w", err)
-		}
-		a.mu.Unlock()
+		final, err := n.readBlock(height)
 		a.changed.Signal()
 		if err != nil {
-			n.config.Log.Error("agreements cannot be told any more", "height", height, "err", err)
+			n.config.Log.Error("agreements and votes cannot be told any more", "height", height, "err", err)
 			return nil
 		}
-		if rest := 3 * time.Since(began); rest > time.Millisecond && pace.Sleep(ctx, rest) != nil { // so forged proposals take at most a quarter of a processor
-			return a.save()
+		for _, o := range final {
+			n.tellOutcome(ctx, o)
+		}
+		// So forged proposals take at most a quarter of a processor. Since rules 2 a block has a limit for them.
+		if rest := 3 * time.Since(began); !a.inLog && rest > time.Millisecond {
+			_ = pace.Sleep(ctx, rest)
 		}
 		if height >= a.stored.Load()+bookStep {
 			if err := a.save(); err != nil {
@@ -103,10 +110,44 @@ func (n *Node) readAgreements(ctx context.Context) error {
 	}
 }
 
-// readProposals returns the values of a block that may be proposals.
+// readBlock reads the next block, and stores the outcomes that it makes final.
+func (n *Node) readBlock(height uint64) (final []outcome.Outcome, err error) {
+	a := n.agreer
+	found, err := n.readProposals(height)
+	block := &ledger.Block{Header: ledger.BlockHeader{Epoch: height}}
+	if err == nil && len(found) > 0 {
+		block, err = n.Block(height)
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	switch {
+	case err != nil:
+	case a.inLog:
+		final = outcome.Config{
+			Cluster: n.config.Cluster,
+			Key:     func(era uint64) coin.Verifier { return n.keys.In(era) },
+			Final: func(t outcome.Topic) bool {
+				_, logged, broken := readOutcome(a.store, t)
+				err = errors.Join(err, broken)
+				return logged
+			},
+		}.Read(a.book, block.Header, found)
+	default:
+		a.book.Block(height, found)
+	}
+	if a.height = height; err == nil && len(final) > 0 {
+		err = a.write(final)
+	}
+	if err != nil {
+		a.lost = fmt.Errorf("agreements: %w", err)
+	}
+	return final, err
+}
+
+// readProposals returns the values of a block that may be proposals or outcomes.
 func (n *Node) readProposals(height uint64) (found []agree.Payload, err error) {
-	err = n.Scan(height, n.driver.intake.plain.has, agree.May, func(number int, index uint64, v batch.Value) error {
-		if _, err := agree.Decode(v.Payload); err == nil {
+	err = n.Scan(height, n.driver.intake.plain.has, outcome.May, func(number int, index uint64, v batch.Value) error {
+		if agree.Is(v.Payload) || outcome.Is(v.Payload) {
 			found = append(found, agree.Payload{Index: index, Batch: number, Data: bytes.Clone(v.Payload)})
 		}
 		return nil
@@ -116,17 +157,29 @@ func (n *Node) readProposals(height uint64) (found []agree.Payload, err error) {
 
 // save stores the book if it has changed.
 func (a *agreer) save() error {
-	a.saving.Lock()
-	defer a.saving.Unlock()
 	a.mu.Lock()
-	data, height := a.book.Encode(), a.book.Height()
-	a.mu.Unlock()
-	if height == a.stored.Load() {
+	defer a.mu.Unlock()
+	if a.lost != nil || a.height == a.stored.Load() {
 		return nil
 	}
-	err := a.store.SetMeta(agreedMeta, data)
+	return a.write(nil)
+}
+
+// write stores new outcomes, the book and the height, all or nothing.
+func (a *agreer) write(final []outcome.Outcome) error {
+	var records []store.Meta
+	for _, o := range final {
+		records = append(records, store.Meta{Name: outcomeMeta(o.Topic), Data: codec.Marshal(o)})
+	}
+	if a.height == a.book.Height() {
+		records = append(records, store.Meta{Name: agreedMeta, Data: a.book.Encode()})
+	}
+	if a.inLog {
+		records = append(records, store.Meta{Name: readToMeta, Data: codec.Marshal(a.height)})
+	}
+	err := a.store.SetMetas(records)
 	if err == nil {
-		a.stored.Store(height)
+		a.stored.Store(a.height)
 	}
 	return err
 }
@@ -150,53 +203,84 @@ func (a *agreer) withBook(withBook func(*agree.Book) error) error {
 	return withBook(a.book)
 }
 
-// lookup returns the state of a name.
-func (a *agreer) lookup(b *agree.Book, name string) (agree.Agreement, bool) {
-	st, known := b.Lookup(name)
-	if !st.Agreed && a.former != nil {
-		if old, _ := a.former.Lookup(name); old.Agreed {
-			return old, true
+// lookup returns the state of a name. An agreement that is only nominated is still open.
+func (a *agreer) lookup(b *agree.Book, name string) (st agree.Agreement, known bool, err error) {
+	if a.inLog {
+		o, final, err := readOutcome(a.store, outcome.Topic{Kind: outcome.Agreement, Name: name})
+		if err == nil && !final {
+			final, err = readMeta(a.store, earlierMeta+name, &o)
+		}
+		if err != nil || final {
+			return o.Agreement(), final, err
 		}
 	}
-	return st, known
+	if st, known = b.Lookup(name); a.inLog {
+		st = agree.Agreement{Name: name, Proposals: st.Proposals, At: st.At}
+	}
+	if !st.Agreed && a.former != nil {
+		if old, _ := a.former.Lookup(name); old.Agreed {
+			return old, true, nil
+		}
+	}
+	return st, known, nil
 }
 
-// Propose submits this node's proposal for a name and waits until it is in the log. Only a node's
+// Propose submits this node's proposal for a name and waits until it is in the log. If it is the last one that is
+// needed, Propose also waits for the outcome. Only a node's
 // first proposal counts. Proposing the same value again has no effect. The errors are those of
 // package agree, [decision.ErrName] and those of [Node.Submit].
 func (n *Node) Propose(ctx context.Context, name string, value []byte) (agree.Agreement, error) {
 	name = n.agreementName(name)
-	reached := uint64(0)
-	if err := n.agreer.withBook(func(b *agree.Book) error { reached = b.Reached(); return nil }); err != nil {
-		return agree.Agreement{}, err
+	for again := false; ; again = true {
+		p, counts, err := n.proposal(name, value)
+		switch {
+		case errors.Is(err, agree.ErrAgreed):
+			st, err := n.WaitAgreement(ctx, name)
+			if err == nil && !again {
+				return agree.Agreement{}, agree.ErrAgreed
+			}
+			return st, err
+		case counts:
+			return n.Agreement(name)
+		case err != nil:
+			return agree.Agreement{}, err
+		}
+		if err := n.submitAndRead(ctx, batch.Value{ID: n.NewID(), Payload: p.Encode()}); err != nil {
+			return agree.Agreement{}, err
+		}
 	}
-	p, err := n.agreer.config.Domain.Propose(n.config.CoinKey, n.config.Self, reached, name, value)
-	if err != nil {
-		return agree.Agreement{}, err
-	}
-	counts := false
-	err = n.agreer.withBook(func(b *agree.Book) (err error) {
-		if st, _ := n.agreer.lookup(b, name); st.Agreed {
+}
+
+// proposal signs this node's proposal, and says whether it can count, see [agree.Book.May].
+func (n *Node) proposal(name string, value []byte) (p agree.Proposal, counts bool, err error) {
+	a := n.agreer
+	err = a.withBook(func(b *agree.Book) error {
+		if p, err = a.config.Domain.Propose(n.config.CoinKey, n.config.Self, b.Reached(), name, value); err != nil {
+			return err
+		}
+		st, _, err := a.lookup(b, name)
+		if st.Agreed {
 			return agree.ErrAgreed
 		}
-		counts, err = b.May(p)
+		if err == nil {
+			counts, err = b.May(p)
+		}
 		return err
 	})
+	return p, counts, err
+}
+
+// submitAndRead submits a proposal or a record, and waits until the agreer has read its block. The caller checks
+// whether it has counted: it may have expired, or have been hidden behind a forged one.
+func (n *Node) submitAndRead(ctx context.Context, v batch.Value) error {
+	receipt, err := n.Submit(ctx, v)
+	if errors.Is(err, ErrExpired) {
+		return pace.Sleep(ctx, recordPause)
+	}
 	if err != nil {
-		return agree.Agreement{}, err
+		return err
 	}
-	if counts {
-		return n.Agreement(name)
-	}
-	receipt, err := n.Submit(ctx, batch.Value{ID: n.NewID(), Payload: p.Encode()})
-	if err != nil {
-		return agree.Agreement{}, err
-	}
-	err = n.agreer.wait(ctx, n.driver.stopped, func(b *agree.Book) bool { return b.Height() >= receipt.Block })
-	if err != nil {
-		return agree.Agreement{}, err
-	}
-	return n.Agreement(name)
+	return n.agreer.wait(ctx, n.driver.stopped, func(*agree.Book) bool { return n.agreer.height >= receipt.Block })
 }
 
 // Agreement returns the state of a name, or [agree.ErrUnknown].
@@ -206,12 +290,12 @@ func (n *Node) Agreement(name string) (agree.Agreement, error) {
 
 func (n *Node) agreement(name string) (agree.Agreement, error) {
 	var st agree.Agreement
-	err := n.agreer.withBook(func(b *agree.Book) error {
+	err := n.agreer.withBook(func(b *agree.Book) (err error) {
 		var known bool
-		if st, known = n.agreer.lookup(b, name); !known {
+		if st, known, err = n.agreer.lookup(b, name); err == nil && !known {
 			return fmt.Errorf("%w: %q", agree.ErrUnknown, name)
 		}
-		return nil
+		return err
 	})
 	return st, err
 }
@@ -220,8 +304,8 @@ func (n *Node) agreement(name string) (agree.Agreement, error) {
 func (n *Node) WaitAgreement(ctx context.Context, name string) (agree.Agreement, error) {
 	name = n.agreementName(name)
 	err := n.agreer.wait(ctx, n.driver.stopped, func(b *agree.Book) bool {
-		st, _ := n.agreer.lookup(b, name)
-		return st.Agreed
+		st, _, err := n.agreer.lookup(b, name)
+		return st.Agreed || err != nil
 	})
 	if err != nil {
 		return agree.Agreement{}, err

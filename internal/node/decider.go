@@ -15,6 +15,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
+	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/wire"
@@ -79,15 +80,28 @@ func (d *decider) journal(name string) uint64 {
 	return topic
 }
 
-// storedResult returns a result from the store.
-func (d *decider) storedResult(name string) (r decision.Result, known bool) {
-	known, err := readMeta(d.store, decidedMeta+name, &r)
-	if err == nil {
-		var closed []byte
-		if closed, err = readRaw(d.store, closedMeta+name); closed != nil {
-			return decision.Result{Name: name, Pruned: true}, true
-		}
+// storedResult returns a result from the store. It has no certificate if only the log has it.
+func (d *decider) storedResult(name string) (decision.Result, bool) {
+	r, known := d.ownResult(name)
+	if d.keys.Rules < outcome.Rules {
+		return r, known
 	}
+	o, logged, err := readOutcome(d.store, outcome.Topic{Kind: outcome.Vote, Name: name})
+	switch {
+	case err != nil:
+		d.fail(err)
+		return decision.Result{Name: name, Pruned: true}, true // so that it stays closed
+	case logged && known:
+		return outcome.Prevailing(r, o.Result()), true
+	case logged:
+		return o.Result(), true
+	}
+	return r, known
+}
+
+// ownResult returns a result that this node has stored with its certificate, or has pruned.
+func (d *decider) ownResult(name string) (decision.Result, bool) {
+	r, known, err := readResult(d.store, name)
 	if err != nil {
 		d.fail(fmt.Errorf("decision %q: %w", name, err))
 		return decision.Result{Name: name, Pruned: true}, true // so that it stays closed
@@ -95,14 +109,18 @@ func (d *decider) storedResult(name string) (r decision.Result, known bool) {
 	return r, known
 }
 
+func readResult(s *store.Store, name string) (r decision.Result, known bool, err error) {
+	if closed, err := readRaw(s, closedMeta+name); closed != nil || err != nil {
+		return decision.Result{Name: name, Pruned: true}, err == nil, err
+	}
+	known, err = readMeta(s, decidedMeta+name, &r)
+	return r, known, err
+}
+
 // persist stores results and deletes the votes behind them.
 func (d *decider) persist(results []decision.Result) error {
 	for _, r := range results {
-		d.last++
-		if d.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
-			r.Number = d.last
-		}
-		if err := d.store.SetMeta(decidedMeta+r.Name, codec.Marshal(r)); err != nil {
+		if err := d.storeResult(r); err != nil {
 			return fmt.Errorf("decision %q: %w", r.Name, err)
 		}
 		if err := d.dropJournal(r.Name); err != nil {
@@ -114,6 +132,17 @@ func (d *decider) persist(results []decision.Result) error {
 		d.changed.Signal()
 	}
 	return nil
+}
+
+func (d *decider) storeResult(r decision.Result) error {
+	if r.Pruned { // the log says so, and that is stored
+		return nil
+	}
+	d.last++
+	if d.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
+		r.Number = d.last
+	}
+	return d.store.SetMeta(decidedMeta+r.Name, codec.Marshal(r))
 }
 
 // dropJournal deletes the journal of a decision.
@@ -183,13 +212,16 @@ func (d *decider) restore() error {
 	if err := d.finishPruning(); err != nil {
 		return err
 	}
+	if d.keys.Rules >= outcome.Rules {
+		_ = d.input(decision.UseLog{}) // cannot fail
+	}
 	names, err := d.newestResults()
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
 		r, _ := d.storedResult(name)
-		if r.Pruned { // it cannot be read, and the node fails
+		if len(r.Certificate) == 0 { // the log has overruled it; or it cannot be read, and the node fails
 			continue
 		}
 		if err := d.input(decision.Known{Result: r}); err != nil {
@@ -215,7 +247,7 @@ func (d *decider) restore() error {
 	}
 	// After a crash, a result and its votes may both be here.
 	for name := range d.journals {
-		if _, decided := d.storedResult(name); decided {
+		if r, _ := d.storedResult(name); r.Closed() {
 			if err := d.dropJournal(name); err != nil {
 				return err
 			}
@@ -291,18 +323,53 @@ func (d *decider) await(name string) (done func()) {
 	}
 }
 
-// askForResults runs [decider.askPeers] once the node takes part.
-func (d *driver) askForResults(ctx context.Context) {
+// askForResults gets the certificates that this node lacks, once it takes part.
+func (n *Node) askForResults(ctx context.Context) {
+	d := n.driver
 	if d.waitStarted(ctx) != nil {
 		return
 	}
-	d.decider.askPeers(ctx, func(r decision.Result) error {
+	known := func(r decision.Result) error {
 		return d.do(ctx, func() { _ = d.decider.input(decision.Known{Result: r}) })
-	})
+	}
+	if n.keys.Rules < outcome.Rules {
+		d.decider.askPeers(ctx, known)
+		return
+	}
+	for pace.Sleep(ctx, askPause) == nil {
+		for _, name := range d.decider.wanted() {
+			if r, err := n.gatherResult(ctx, name); err == nil && known(r) != nil {
+				return
+			}
+		}
+	}
 }
 
-// askResult asks a peer for a result, and checks its certificate.
-func (d *decider) askResult(ctx context.Context, id bft.ID, name string) (r decision.Result, err error) {
+// askResult asks a peer for a result, under rules 0 or 1. Former members can sign anything with their old shares, so a
+// result from their time counts only if f+1 present members have it.
+func (d *decider) askResult(ctx context.Context, id bft.ID, name string) (decision.Result, error) {
+	r, err := d.askCertified(ctx, id, name)
+	if err != nil || r.Era > uint64(len(d.keys.Former)) {
+		return r, err
+	}
+	have := 0
+	_ = d.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		other, err := d.askCertified(ctx, id, name)
+		return func() bool {
+			if other.Value == r.Value {
+				have++
+			}
+			return have >= d.peers.quorum.Amplify()
+		}, err
+	})
+	if have < d.peers.quorum.Amplify() {
+		return decision.Result{}, fmt.Errorf("only %d members have this outcome of era %d", have, r.Era)
+	}
+	return r, nil
+}
+
+// askCertified asks a peer for a result, and checks its certificate.
+func (d *decider) askCertified(ctx context.Context, id bft.ID, name string) (r decision.Result, err error) {
 	answer, err := d.peers.transport.Request(ctx, id, wire.AskDecided, []byte(name), 1<<10, nil)
 	if err != nil {
 		return r, err

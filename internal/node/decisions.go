@@ -11,11 +11,12 @@ import (
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/outcome"
 	"abad/internal/text"
 )
 
 // Vote casts this node's vote on a name. When it returns, the vote is durable. A new node first
-// waits until f+1 others confirm that it is new. If the name may have been decided in an earlier era,
+// waits until f+1 others confirm that it is new. If the name may have been decided before rules 2,
 // the node repeats what it said then, and its status shows that vote. The errors are
 // [decision.ErrName], [decision.ErrVoted], [decision.ErrDecided], [decision.ErrPruned],
 // [decision.ErrTooMany], [decision.ErrSilent] and [ErrStopped].
@@ -26,14 +27,14 @@ func (n *Node) Vote(ctx context.Context, name string, value bool) error {
 		return err
 	}
 	name = n.decisionName(ctx, name)
-	outcome, value, err := n.askEarlierEras(ctx, name, value)
+	earlier, value, err := n.askEarlierEras(ctx, name, value)
 	if err != nil {
 		return err
 	}
 	looked := d.do(ctx, func() {
 		err = d.decider.input(decision.Vote{Name: name, Value: value})
-		if err == nil && outcome != nil { // then the vote is not sent
-			err = d.decider.input(decision.Known{Result: *outcome})
+		if err == nil && earlier != nil { // then the vote is not sent
+			err = d.decider.input(decision.Known{Result: *earlier})
 		}
 		if err == nil {
 			if failed := d.finishTick(); failed != nil {
@@ -51,7 +52,14 @@ func (n *Node) Decision(ctx context.Context, name string) (decision.Status, erro
 	var known, pruned bool
 	m := n.driver.replica.Decisions()
 	name = n.decisionName(ctx, name)
-	if err := n.driver.do(ctx, func() { st, known = m.Lookup(name); pruned = m.Pruned(name) }); err != nil {
+	err := n.driver.do(ctx, func() {
+		st, known = m.Lookup(name)
+		pruned = m.Pruned(name)
+		if st.State == decision.Done && len(st.Certificate) == 0 { // it may have been one of too many at once
+			n.driver.inputDecision(decision.Logged{Name: name})
+		}
+	})
+	if err != nil {
 		return st, err
 	}
 	switch {
@@ -102,8 +110,7 @@ func (n *Node) PruneDecision(ctx context.Context, name string) error {
 	name = n.decisionName(ctx, name)
 	var err error
 	looked := d.do(ctx, func() {
-		r, known := d.decider.storedResult(name)
-		if !known || r.Pruned {
+		if r, _ := d.decider.storedResult(name); len(r.Certificate) == 0 {
 			err = fmt.Errorf("%w: %q is not decided here", decision.ErrUnknown, name)
 			return
 		}
@@ -122,11 +129,13 @@ func (n *Node) DecidedMessage(name string, value bool) []byte {
 	return n.driver.certifier.decidedMessage(name, value)
 }
 
-// A decision can end with its era: some node has the outcome, and the others have votes. If they
+// Under rules 0 and 1, a decision can end with its era: some node has the outcome, and the others have votes. If they
 // began anew on that name, there could be a second, different outcome, and nobody at fault. So a node
 // asks for the outcome before its first vote on a name, and keeps the value that it helped to win.
 // If any node has decided v, then at most f correct ones have not helped v. They are too few for 1-v,
 // unless faulty nodes join them, and nobody who has the outcome answers.
+//
+// Under rules 2 nobody is asked, because those who have such an outcome put it into the log (see [Node.handOver]).
 
 const (
 	// backedMeta is the prefix of those values.
@@ -138,7 +147,7 @@ const (
 
 // askEarlierEras returns what earlier eras say about a name: its outcome, or nil; and the vote that this node
 // may cast now.
-func (n *Node) askEarlierEras(ctx context.Context, name string, vote bool) (outcome *decision.Result, now bool, err error) {
+func (n *Node) askEarlierEras(ctx context.Context, name string, vote bool) (earlier *decision.Result, now bool, err error) {
 	if len(n.config.Ended) == 0 || decision.CheckName(name) != nil {
 		return nil, vote, nil
 	}
@@ -151,16 +160,18 @@ func (n *Node) askEarlierEras(ctx context.Context, name string, vote bool) (outc
 	}); err != nil || begun {
 		return nil, vote, err
 	}
-	n.awaitLinks(ctx)
-	// An error only means that a peer does not know the outcome, or does not answer.
-	_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		r, err := d.decider.askResult(ctx, id, name)
-		return func() bool { outcome = &r; return true }, err
-	})
+	if n.keys.Rules < outcome.Rules {
+		n.awaitLinks(ctx)
+		// An error only means that a peer does not know the outcome, or does not answer.
+		_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+			r, err := d.decider.askResult(ctx, id, name)
+			return func() bool { earlier = &r; return true }, err
+		})
+	}
 	if _, err := readMeta(n.store, backedMeta+name, &vote); err != nil {
 		return nil, vote, err
 	}
-	return outcome, vote, context.Cause(ctx)
+	return earlier, vote, context.Cause(ctx)
 }
 
 // awaitLinks waits for links to all peers, if the node has just started.
@@ -173,7 +184,11 @@ func (n *Node) awaitLinks(ctx context.Context) {
 }
 
 // keepBacked stores which values this node has helped to win in the era that ends here.
+// Under rules 2 none is needed: what the log does not have was not decided.
 func (n *Node) keepBacked(ended bft.Ended) error {
+	if n.rulesOf(ended.Era()) >= outcome.Rules {
+		return nil
+	}
 	for _, topic := range n.store.Epochs() {
 		if topic < firstTopic {
 			continue
@@ -264,8 +279,8 @@ func (n *Node) decisionName(ctx context.Context, name string) string {
 		if done || other {
 			return done
 		}
-		outcome, _, _ := n.askEarlierEras(ctx, name, false) // this node may be new, or was away when it was decided
-		return outcome != nil
+		earlier, _, _ := n.askEarlierEras(ctx, name, false) // this node may be new, or was away when it was decided
+		return earlier != nil
 	})
 }
 

@@ -162,9 +162,7 @@ func TestVoteSurvivesRestart(t *testing.T) {
 	if got := c.outcome(ctx, "x", 0, 1, 2, 3); got.Value {
 		t.Error("three no, and it is decided yes")
 	}
-	if held := c.nodes[0].transport.Held(); held.Messages > 0 {
-		t.Errorf("%d messages are kept after the certificate", held.Messages)
-	}
+	eventually(t, "no message is kept after the certificates", func() bool { return c.nodes[0].transport.Held().Messages == 0 })
 	for i := range 4 {
 		if err := c.nodes[i].PruneDecision(ctx, "x"); err != nil {
 			t.Error(err)
@@ -259,13 +257,14 @@ func TestManyDecisions(t *testing.T) {
 	}
 }
 
-// All nodes have voted yes, and only node 0 has stored the outcome when the era ends. In the next one
+// Under rules 1, all nodes have voted yes, and only node 0 has stored the outcome when the era ends. In the next one
 // the others say no. There is still one outcome: if node 0 is up, because they ask it; and if it is
 // down, because their journals tell what they have said.
 func TestADecisionOutlivesItsEra(t *testing.T) {
 	for what, up := range map[string]bool{"node 0 is up": true, "node 0 is down": false} {
 		t.Run(what, func(t *testing.T) {
 			c := newCluster(t, 4)
+			c.setRules(1)
 			c.startAll()
 			for i := range 4 {
 				if err := c.nodes[i].Vote(within(t), "attack", true); err != nil && !errors.Is(err, decision.ErrDecided) {

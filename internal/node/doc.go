@@ -23,7 +23,8 @@
 //	certifier          certifier.go     signs, and combines shares
 //	certificateWriter  certificates.go  stores certificates, and prunes behind them
 //	decider            decider.go       stores one-shot decisions
-//	agreer             agreements.go    reads proposals from the log
+//	agreer             agreements.go    reads proposals and outcomes from the log
+//	recordQueue        outcomes.go      puts outcomes into the log
 //	attester           attester.go      asks peers what they say on a topic
 //	sealedLoad         sealedload.go    limits the sealed values of each author; package unseal opens them (sealed.go)
 //

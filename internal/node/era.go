@@ -80,7 +80,7 @@ func (n *Node) enterEra(p past, known bool) (past, error) {
 			return p, err
 		}
 		if len(p.Ended) < len(n.config.Former) { // the key has changed, and with it the book
-			if err := n.store.DropMeta(agreedMeta); err != nil {
+			if err := n.endBook(p.Ended.Era()); err != nil {
 				return p, err
 			}
 		}

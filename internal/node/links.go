@@ -46,7 +46,7 @@ type linkView struct {
 func (n *Node) Want(change []byte) { n.wants.Store(&change) }
 
 func (n *Node) wanted() []byte {
-	if w := n.wants.Load(); w != nil {
+	if w := n.wants.Load(); w != nil && !n.handing.Load() {
 		return *w
 	}
 	return nil

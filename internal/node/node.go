@@ -19,6 +19,7 @@ import (
 	"abad/internal/dkg"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
+	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/unseal"
@@ -46,6 +47,7 @@ type Node struct {
 	unsealer  *unseal.Unsealer
 	links     linkViews
 	wants     atomic.Pointer[[]byte] // see [Node.Want]
+	handing   atomic.Bool            // see [Node.handOver]
 	started   time.Time
 	helped    pace.Throttle[bft.ID] // a node that keeps asking for its share of the key must not fill the log
 }
@@ -76,6 +78,7 @@ func New(conf Config) (*Node, error) {
 	}
 	n := &Node{config: conf, quorum: quorum, store: s, started: time.Now(), links: linkViews{turn: make(chan struct{}, 1)}}
 	n.helped.Period = time.Minute
+	n.handing.Store(conf.Rules >= outcome.Rules && len(conf.Ended) > 0)
 	if err := n.build(); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
@@ -139,6 +142,7 @@ func (n *Node) newDriver() (*driver, error) {
 		self: c.Self, quorum: n.quorum, store: n.store, head: n.head, transport: n.transport, log: c.Log, now: c.hooks.now,
 		batcher: n.batcher, receipts: receipts{n.batcher, c.Observers.Commit},
 		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()),
+		records: &recordQueue{wake: make(chan struct{}, 1)},
 		started: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
 		faults: newFaults(nodes, c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
 		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes),
@@ -202,7 +206,10 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("certificates", n.driver.certificates.run)
 	part("certifier", quiet(n.driver.certifier.run))
 	part("memory", n.askPeersForPast)
-	part("decider", quiet(n.driver.askForResults))
+	part("decider", quiet(n.askForResults))
+	part("records", quiet(n.submitRecords))
+	part("nominations", quiet(n.recordAgreements))
+	part("handover", n.handOver)
 	part("agreements", n.readAgreements)
 	part("unsealer", n.unsealer.Run)
 	part("attester", quiet(n.attester.run))
@@ -265,6 +272,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return nil, errors.New("this node has only its own share of the key, and cannot help others to theirs")
 	case wire.AskAttested:
 		return n.attester.serve(body)
+	case wire.AskOutcome:
+		return n.serveOutcome(ctx, body)
 	case wire.AskOpenings:
 		return n.serveOpenings(ctx, body)
 	}
@@ -284,7 +293,7 @@ func refusalCode(err error) net.Code {
 // openings as a request can ask for.
 func requestCost(kind byte) time.Duration {
 	switch kind {
-	case wire.AskShares, wire.AskKey:
+	case wire.AskShares, wire.AskKey, wire.AskOutcome:
 		return 1500 * time.Microsecond
 	case wire.AskBlocks:
 		return 4 * time.Millisecond

@@ -19,6 +19,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/wire"
+	"abad/internal/outcome"
 	"abad/net"
 	"abad/net/nettest"
 )
@@ -173,7 +174,9 @@ func (c *cluster) log(i int, height uint64) []string {
 			c.t.Fatalf("node %d: %v", i, err)
 		}
 		for _, v := range values {
-			all = append(all, fmt.Sprintf("%d %s %s", h, v.ID, v.Payload))
+			if !outcome.Is(v.Payload) {
+				all = append(all, fmt.Sprintf("%d %s %s", h, v.ID, v.Payload))
+			}
 		}
 	}
 	return all

@@ -167,7 +167,7 @@ func diffVoters(ran, restored *voter, names []string, pruned bool) string {
 		// Numbers that are free are used again. [voter.verdicts] checks them against the store.
 		"node.decider.journals", "node.decider.next", "node.decider.last", "decision.Result.Number",
 		// The order of these depends on what came first. They are compared in verdicts, named and from.
-		"node.decider.pending", "decision.Machine.open", "decision.instance.shares",
+		"node.decider.pending", "decision.Machine.open", "decision.tally.shares",
 	}
 	a, b := ran.verdicts(names), restored.verdicts(names)
 	switch {

@@ -66,10 +66,18 @@ func (d *driver) startJobs(r replica.Ready) {
 		d.certificates.add(r.Certified)
 	}
 	for _, out := range r.Decided {
-		d.certifier.signDecision(out)
+		if out.Endorse {
+			d.certifier.endorse(out)
+		} else {
+			d.certifier.signDecision(out)
+		}
 	}
 	for _, c := range r.Prove {
-		d.certifier.combineDecision(c)
+		if c.Endorse {
+			d.certifier.combineRecord(c, d.records.add)
+		} else {
+			d.certifier.combineDecision(c)
+		}
 	}
 	d.batcher.epochOpens(r.Opens, d.replica.Rest())
 }

@@ -11,6 +11,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/agree"
+	"abad/internal/outcome"
 	"abad/internal/logstore"
 	"abad/seal"
 )
@@ -186,6 +187,9 @@ func (r *logReader) leads(pos api.Position) bool {
 func recordType(payload []byte) string {
 	if agree.Is(payload) {
 		return api.RecordAgreement
+	}
+	if outcome.Is(payload) {
+		return api.RecordOutcome
 	}
 	return ""
 }

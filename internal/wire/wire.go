@@ -28,6 +28,7 @@ const (
 	AskAttested byte = 8  // topics
 	AskBeacon   byte = 9  // the height of a block of an earlier key
 	AskOpenings byte = 10 // the names of openings of sealed values
+	AskOutcome  byte = 11 // the outcome of a vote or an agreement to sign
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -1,0 +1,81 @@
+package outcome
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"abad/bft"
+	"abad/coin"
+	"abad/internal/agree"
+	"abad/ledger"
+)
+
+// Of one block, this many batches with records or proposals are read: batchesPerSlot for each of its slots, and at
+// least minBatches. A correct node makes about one batch for each block.
+const (
+	batchesPerSlot = 2
+	minBatches     = 8
+)
+
+// MaxPerBlock is how many outcomes a block can make final. So many fit into one write of a store.
+const MaxPerBlock = 512
+
+// Config says whose log it is.
+type Config struct {
+	Cluster bft.Hash
+	Key     func(era uint64) coin.Verifier
+	// Final reports whether an earlier block has an outcome of the topic.
+	Final func(Topic) bool
+}
+
+// Read returns the outcomes that a block makes final. The block has [Rules] or later ones, and payloads are its records
+// and proposals. The driver stores the outcomes before it reads the next block.
+//
+// If it is the book's next block, the book reads the proposals. What they reach is only nominated, until a later block
+// has its record.
+func (c Config) Read(book *agree.Book, h ledger.BlockHeader, payloads []agree.Payload) (final []Outcome) {
+	now := map[Topic]bool{}
+	closed := func(t Topic) bool { return now[t] || c.Final(t) }
+	payloads = sample(h, payloads)
+	forged := -1 // the last batch with such a record
+	for _, p := range payloads {
+		r, err := Decode(p.Data)
+		if err != nil || p.Batch == forged || len(final) == MaxPerBlock || r.Era != h.Era || closed(r.Outcome.Topic) {
+			continue
+		}
+		if c.Key(r.Era).Verify(r.Outcome.Message(c.Cluster, r.Era), r.Signature) != nil {
+			forged = p.Batch
+			continue
+		}
+		now[r.Outcome.Topic] = true
+		final = append(final, r.Outcome)
+		if r.Outcome.Topic.Kind == Agreement {
+			book.Forget(r.Outcome.Topic.Name)
+		}
+	}
+	if h.Epoch == book.Height()+1 {
+		book.Nominate(h.Epoch, payloads, func(name string) bool { return closed(Topic{Agreement, name}) })
+	}
+	return final
+}
+
+// sample returns the payloads that are read. If there are too many batches, each has the same chance.
+func sample(h ledger.BlockHeader, payloads []agree.Payload) (read []agree.Payload) {
+	var batches []int
+	for _, p := range payloads {
+		batches = append(batches, p.Batch)
+	}
+	batches = slices.Compact(batches)
+	most := max(minBatches, batchesPerSlot*len(h.Accepted))
+	if len(batches) <= most {
+		return payloads
+	}
+	hash := h.Hash()
+	shift := int(binary.BigEndian.Uint64(hash[:]) % uint64(len(batches)))
+	for _, p := range payloads {
+		if i, _ := slices.BinarySearch(batches, p.Batch); (i+shift)%len(batches) < most {
+			read = append(read, p)
+		}
+	}
+	return read
+}
