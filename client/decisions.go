@@ -99,8 +99,8 @@ func (c *Client) Decisions(ctx context.Context, from, limit int) (Decisions, err
 	return page, err
 }
 
-// PruneDecision makes the node forget a decision that has a certificate. A later vote
-// on the same name starts a new decision.
+// PruneDecision makes the node forget a decision that has a certificate. The name stays
+// taken: a later vote on it is an [*Error] with status 410.
 func (c *Client) PruneDecision(ctx context.Context, name string) error {
 	return c.send(ctx, http.MethodDelete, decisionPath(name), "", nil, decisionBounds, nil)
 }

@@ -143,7 +143,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "unasked-result", Says: "a node that was away does not ask for the results of one-shot decisions",
-		Patches: patch("internal/decision/instance.go", "if i.vote != aba.None || m.muted ||", "if"),
+		Patches: patch("internal/decision/instance.go", "heard := i.vote != aba.None || m.muted ||", "heard :="),
 	},
 	{
 		Name: "biased-vote", Says: "a node that has voted no in a one-shot decision tells the others yes",
