@@ -18,8 +18,8 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
-	"abad/internal/wire"
 	"abad/internal/outcome"
+	"abad/internal/wire"
 	"abad/net"
 	"abad/net/nettest"
 )

@@ -11,8 +11,8 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/agree"
-	"abad/internal/outcome"
 	"abad/internal/logstore"
+	"abad/internal/outcome"
 	"abad/seal"
 )
 
