@@ -92,7 +92,7 @@ var house = []room{
 	{"examples/chat", "app"},
 	{"examples/arena", "app"},
 	{"examples/auction", "seal app"},
-	{"examples/poker/deck", ""},
+	{"examples/poker/deck", "coin/bls12381"},
 	{"examples/poker", "app examples/poker/deck"},
 	{"examples/play", "client app liar examples/web examples/shop examples/slots examples/chat examples/arena examples/auction examples/poker"},
 }

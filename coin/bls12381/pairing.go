@@ -200,14 +200,17 @@ func (p *PointGT) Neg(a kyber.Point) kyber.Point {
 
 // Mul sets p to s*q, and to s times Base if q is nil. It blinds s by splitting it into two random parts.
 func (p *PointGT) Mul(s kyber.Scalar, q kyber.Point) kyber.Point {
+	mask := new(Scalar).Pick(GT.RandomStream())
+	return p.Add(new(PointGT).MulPublic(mask, q), new(PointGT).MulPublic(new(Scalar).Sub(s, mask), q))
+}
+
+// MulPublic is Mul for an s that everybody may know.
+func (p *PointGT) MulPublic(s kyber.Scalar, q kyber.Point) kyber.Point {
 	base := baseGT()
 	if q != nil {
 		base = q.(*PointGT).e
 	}
-	var mask, rest Scalar
-	var a, b bls.GT
-	rest.Sub(s, mask.Pick(GT.RandomStream()))
-	p.e.Mul(a.ExpGLV(base, mask.big()), b.ExpGLV(base, rest.big()))
+	p.e.ExpGLV(base, s.(*Scalar).big())
 	return p
 }
 

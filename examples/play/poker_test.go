@@ -218,6 +218,23 @@ func TestPokerAllIn(t *testing.T) {
 	}
 }
 
+// Ann's envelopes are bad. The hosts open her escrow, Bob's browser checks the cards that come of it, and the others play to the showdown.
+func TestPokerEscrow(t *testing.T) {
+	t.Parallel()
+	hosts := abadPlay(t)
+	ann := browser.Open(t, hosts[0]+"/poker/")
+	table := openTable(ann, unhurried)
+	bob, cid := sitDown(t, hosts[1]+table), sitDown(t, hosts[2]+table)
+	ann.Until("three players", all(".seat", 3))
+	for _, p := range []*browser.Tab{ann, bob, cid} {
+		call(p)
+	}
+	press(ann, "[data-cheat=envelope]")
+	bob.Until("a showdown", text("#story", " chips with ")+" && "+all(".seat .face", 4)+" && "+all("#board .face", 5)+" && "+chips(3000))
+	bob.Until("the verdict", text("#faults", "a bad envelope for the flop. That is a fold.")+" && "+all("#ticks .wrong", 1)+" && "+text("#checked", "has checked 20 proofs"))
+	pictures(bob, "poker-escrow")
+}
+
 // Each button cheats, and is caught.
 func TestPokerCheats(t *testing.T) {
 	t.Parallel()
@@ -225,12 +242,12 @@ func TestPokerCheats(t *testing.T) {
 	p := browser.Open(t, hosts[0]+"/poker/")
 	openTable(p, unhurried)
 	for _, c := range []struct{ cheat, verdict, then string }{
-		{"master", "a key without its secret. The others get 20 chips", text(".mine .chips", "980")},
-		{"forged", "a deck that is no shuffle of the one before. The others get 20 chips", text(".mine .chips", "960")},
-		{"copied", "a deck that is no shuffle of the one before. The others get 20 chips", text(".mine .chips", "940")},
-		{"share", "a wrong share. The others get 20 chips", text(".mine .chips", "920")},
-		{"envelope", "a bad envelope for the flop. The others get 920 chips", text("#story", "void") + " && " + text("#sit", "Get new chips")},
-		{"aces", "false cards. That is a fold", text("#story", " wins ") + " && " + chips(3000)},
+		{"master", "a key without its secret. That costs 20 chips", text(".mine .chips", "980")},
+		{"forged", "a deck that is no shuffle of the one before. That costs 20 chips", text(".mine .chips", "960")},
+		{"copied", "a deck that is no shuffle of the one before. That costs 20 chips", text(".mine .chips", "940")},
+		{"share", "a wrong share. That costs 20 chips", text(".mine .chips", "920")},
+		{"envelope", "a bad envelope for the flop. That is a fold", text("#story", " wins ") + " && " + chips(2000)},
+		{"aces", "false cards. That is a fold", text("#story", " wins ") + " && " + chips(2000)},
 	} {
 		press(p, "[data-cheat="+c.cheat+"]")
 		callUntil(p, text("#faults", "You were caught with "+c.verdict)+" && "+c.then+" && "+all("#ticks .wrong", 1)+" && "+text(".mine .said", "caught"))
@@ -239,7 +256,7 @@ func TestPokerCheats(t *testing.T) {
 	for _, step := range []string{"key", "shuffle", "deal", "bet", "show"} {
 		t.Run("silent "+step, func(t *testing.T) {
 			t.Parallel()
-			want := "You have sent no " + step + " in time. The others get 20 chips for it."
+			want := "You have sent no " + step + " in time. That costs 20 chips."
 			switch step {
 			case "deal":
 				want = strings.Replace(want, step, "shares", 1)
@@ -271,7 +288,7 @@ func TestPokerAgainstAllHosts(t *testing.T) {
 		const cluster = new Application("poker"), users = ["a1", "b2"], name = "1.0/1";
 		let sent, shuffles = [];
 		const hosts = { key: () => cluster.key(), insist: async (command) => (sent = command) };
-		const players = users.map((user, seat) => ({ user, seat })), told = () => ({ name, players, shuffles });
+		const players = users.map((user, seat) => ({ user, seat })), told = () => ({ name, rules: 1, players, shuffles });
 		window.ask = async (step, deed = "look") => {
 			const work = { name, run: (what, _, ...args) => H[what](told(), ...args) };
 			sent = "nothing";

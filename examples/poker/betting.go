@@ -1,6 +1,7 @@
 package poker
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -9,12 +10,13 @@ import (
 // bets counts chips over the whole hand, like a player's Stake.
 type bets struct {
 	Pot   int64 `json:"pot"`
-	Floor int64 `json:"floor"` // what was staked before this street
-	Level int64 `json:"level"` // what it takes to stay
-	Raise int64 `json:"raise"` // the least
-	Limit int64 `json:"limit"` // all that the smallest stack in the hand can stake, so there are no side pots
-	Next  int   `json:"next"`  // the player from whom the turn goes round
-	Move  int64 `json:"move"`  // counts the turns
+	Dead  int64 `json:"dead,omitempty"` // in the pot, from those who have dropped out before the deal
+	Floor int64 `json:"floor"`          // what was staked before this street
+	Level int64 `json:"level"`          // what it takes to stay
+	Raise int64 `json:"raise"`          // the least
+	Limit int64 `json:"limit"`          // all that the smallest stack in the hand can stake, so there are no side pots
+	Next  int   `json:"next"`           // the player from whom the turn goes round
+	Move  int64 `json:"move"`           // counts the turns
 }
 
 // toAct returns the player whose turn it is, or nobody at the end of the street.
@@ -27,7 +29,19 @@ func (h *hand) toAct() []*player {
 	return nil
 }
 
+// blinds returns nil for one whose player has dropped out before the deal.
 func (h *hand) blinds() (small, big *player) {
+	if h.Rules > 0 {
+		for _, p := range h.Players {
+			switch p.Blind {
+			case smallBlind:
+				small = p
+			case bigBlind:
+				big = p
+			}
+		}
+		return small, big
+	}
 	if len(h.Players) == 2 { // the button pays the small one
 		return h.Players[1], h.Players[0]
 	}
@@ -37,10 +51,14 @@ func (h *hand) blinds() (small, big *player) {
 func (g game) postBlinds() {
 	h := g.hand
 	small, big := h.blinds()
-	g.stake(small, smallBlind, "small blind")
-	g.stake(big, bigBlind, "big blind")
-	h.Raise = bigBlind
-	g.pass(big)
+	if small != nil {
+		g.stake(small, smallBlind, "small blind")
+	}
+	if big != nil {
+		g.stake(big, bigBlind, "big blind")
+	}
+	h.Level, h.Raise = bigBlind, bigBlind
+	g.pass(cmp.Or(big, small, h.Players[len(h.Players)-1]))
 }
 
 // beginStreet lets everybody act again, unless somebody is all in.
@@ -86,7 +104,7 @@ func (g game) bet(p *player, chips int64, envelopes [][]byte) error {
 	case len(envelopes) > 0 && !all:
 		return errors.New("only your last chips come with an envelope")
 	case len(envelopes) > 0:
-		if err := g.checkEnvelopes(envelopes, 1); err != nil {
+		if err := g.checkEnvelopes(envelopes, 1, maxEnvelope); err != nil {
 			return err
 		}
 		p.AllIn = envelopes[0]

@@ -2,6 +2,7 @@ package poker
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -28,8 +29,8 @@ func TestCheatsBeforeTheDeal(t *testing.T) {
 			return data
 		}},
 		{"a copied shuffle", shuffling, func(c *club, _ []byte) []byte { return c.last }},
-		{"a wrong share", dealing, func(c *club, _ []byte) []byte { return c.shares(1, []int{0, 1, 4, 6}).Data }},
-		{"copied shares", dealing, func(c *club, _ []byte) []byte { return c.hand.Players[0].Deal }},
+		{"a wrong share", dealing, func(c *club, _ []byte) []byte { return c.seal(1, unlocking, []int{0, 1, 4, 6}) }},
+		{"copied shares", dealing, func(c *club, _ []byte) []byte { return c.hand.Players[0].Sealed }},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := newClub(t, "ann bob cid")
@@ -37,7 +38,8 @@ func TestCheatsBeforeTheDeal(t *testing.T) {
 			do := c.of("bob")
 			do.Data = test.change(c, do.Data)
 			c.must("bob", do)
-			c.want("hand 2 key: ann 1010, bob 980 caught, cid 1010")
+			c.wait(0) // for the certificate of the deal
+			c.want("hand 2 key: ann 1000, bob 980 caught, cid 1000")
 			if want := []fault{{1, "bob", test.step, caught, bigBlind}}; !slices.Equal(c.hand.Faults, want) {
 				t.Error(c.hand.Faults)
 			}
@@ -52,9 +54,9 @@ func TestSilence(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
 	for step, want := range map[string][2]string{
-		keying:    {"hand 2 key: ann 1010, bob 980 silent, cid 1010", "hand 2 key: ann 1010, cid 1010"},
-		shuffling: {"hand 2 key: ann 1010, bob 980 silent, cid 1010", "hand 2 key: ann 1010, cid 1010"},
-		dealing:   {"hand 2 key: ann 1010, bob 980 silent, cid 1010", "hand 2 key: ann 1010, cid 1010"},
+		keying:    {"hand 2 key: ann 1000, bob 980 silent, cid 1000", "hand 2 key: ann 1000, cid 1000"},
+		shuffling: {"hand 2 key: ann 1000, bob 980 silent, cid 1000", "hand 2 key: ann 1000, cid 1000"},
+		dealing:   {"hand 2 key: ann 1000, bob 980 silent, cid 1000", "hand 2 key: ann 1000, cid 1000"},
 		betting:   {"hand 1 board: ann 980, bob 980 silent, cid 980", "hand 1 board: ann 980, bob 980 left, cid 980"},
 	} {
 		t.Run(step, func(t *testing.T) {
@@ -111,7 +113,7 @@ func TestShowdown(t *testing.T) {
 	}
 }
 
-// Bob's envelope is bad. It does not help him to fold, to leave or to have his seat taken.
+// Bob's envelope is bad. The others get the same cards from the escrow, although he has folded and left.
 func TestBadEnvelope(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
@@ -131,10 +133,15 @@ func TestBadEnvelope(t *testing.T) {
 			do.Envelopes[test.street] = test.bad(c)
 			c.must("bob", do)
 			c.bets("cid:300 ann:290 bob:fold")
+			board := c.peek(c.hand.board()...)
+			won := c.best(0, 2)
 			c.must("bob", command{Do: "leave"})
 			c.playTo(over)
-			c.want("hand 1 over envelope: ann 1500, cid 1500")
-			if want := []fault{{1, "bob", streets[test.street].name, caught, buyIn}}; !slices.Equal(c.hand.Faults, want) {
+			c.want("hand 1 over: " + map[string]string{"ann": "ann 1320, cid 700", "cid": "ann 700, cid 1320", "ann cid": "ann 1010, cid 1010"}[strings.Join(won, " ")])
+			if !slices.Equal(c.hand.Board, board) {
+				t.Errorf("the board is %v, and not %v", c.hand.Board, board)
+			}
+			if want := []fault{{1, "bob", streets[test.street].name, caught, 0}}; !slices.Equal(c.hand.Faults, want) {
 				t.Error(c.hand.Faults)
 			}
 		})
@@ -159,6 +166,13 @@ func TestNoEnvelope(t *testing.T) {
 	c.NewKey()
 	do.Envelopes = good
 	c.refused("bob", do, "seal again")
+	c.must("dot", command{Do: "sit"}) // the players learn the new key
+	sealed := do.Data
+	do = c.of("bob")
+	do.Data = sealed
+	c.refused("bob", do, "seal again")
+	do.Data = c.Envelope(c.within(unlocking), []byte(due), "bob", make([]byte, 1024))
+	c.refused("bob", do, "at most 1160 bytes")
 	c.playTo(over)
 	if len(c.hand.Board) != 5 {
 		t.Error(c.hand.Void)

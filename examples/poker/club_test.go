@@ -1,6 +1,7 @@
 package poker
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -8,12 +9,15 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"abad/app"
 	"abad/app/apptest"
+	"abad/coin"
 	"abad/examples/poker/internal/deck"
+	"abad/seal"
 )
 
 // scene is what players see of a table, and their secrets.
@@ -23,10 +27,12 @@ type scene struct {
 	secrets  map[string]deck.Secret // by key
 	random   io.Reader
 	envelope func(topic string, value []byte, owner string, text []byte) []byte
+	key      *coin.PublicKey // of the cluster
+	rules    int64           // that the players name
 }
 
 func newScene() *scene {
-	return &scene{secrets: map[string]deck.Secret{}, random: rand.NewChaCha8([32]byte{}), envelope: apptest.Envelope}
+	return &scene{secrets: map[string]deck.Secret{}, random: rand.NewChaCha8([32]byte{}), envelope: apptest.Envelope, key: apptest.Key(), rules: newestRules}
 }
 
 func (s *scene) look(v app.View, id string) {
@@ -51,10 +57,24 @@ func (s *scene) seal(i int, name string, positions []int) []byte {
 	return s.envelope(s.within(name), []byte(due), s.hand.Players[i].User, s.shares(i, positions).Data)
 }
 
+// madeEscrows has them by name and key. They take long to make, and many tests have the same names.
+var madeEscrows sync.Map
+
+func (s *scene) escrow(i int) deck.Escrow {
+	p := s.hand.Players[i]
+	name, statement := s.prover(p).Name, seal.Statement{Topic: apptest.Name + "/" + s.escrowTopic(p), Value: []byte(due)}
+	lock := deck.Lock{Key: s.key.Bytes(), Message: statement.Message()}
+	id := fmt.Sprint(name, lock)
+	made, _ := madeEscrows.LoadOrStore(id, sync.OnceValue(func() deck.Escrow {
+		return deck.NewEscrow(name, lock, rand.NewChaCha8(sha256.Sum256([]byte(id))))
+	}))
+	return made.(func() deck.Escrow)()
+}
+
 // honest returns a player's command for this step. His bet is a call.
 func (s *scene) honest(i int) command {
 	h, p := s.hand, s.hand.Players[i]
-	do := command{Do: h.Step, Table: s.ID, Hand: h.Number}
+	do := command{Do: h.Step, Table: s.ID, Hand: h.Number, Rules: s.rules}
 	switch h.Step {
 	case keying:
 		secret := deck.NewSecret(s.within(p.User), s.random)
@@ -62,7 +82,13 @@ func (s *scene) honest(i int) command {
 	case shuffling:
 		do.Data = s.deck().Shuffle(s.secrets[string(p.Key)], s.random)
 	case dealing:
-		do.Data = s.shares(i, h.others(i)).Data
+		if h.Rules == 0 {
+			do.Data = s.shares(i, h.others(i)).Data
+		} else {
+			escrow := s.escrow(i)
+			do.Data, do.Escrow = s.seal(i, unlocking, h.others(i)), escrow.Data
+			do.Rest = s.deck().Rest(s.secrets[string(p.Key)], escrow, h.board(), s.random).Data
+		}
 		for n, street := range streets {
 			do.Envelopes = append(do.Envelopes, s.seal(i, street.name, h.street(n)))
 		}
@@ -80,7 +106,7 @@ func (s *scene) showEnvelope(i int) [][]byte {
 
 // sound returns an error unless the chips add up, and the hand waits for nobody without a clock.
 func (s *scene) sound() error {
-	chips, stakes := s.hand.Pot, int64(0)
+	chips, stakes := s.hand.Pot, s.hand.Dead
 	for _, seat := range s.Seats {
 		if chips += seat.Chips; seat.Chips < 0 {
 			return fmt.Errorf("%s has %d chips", seat.User, seat.Chips)
@@ -113,14 +139,19 @@ type club struct {
 // newClub takes the players of the first hand in their order, like "ann bob:300 cid": the last has the button, and bob has 300 chips.
 func newClub(t *testing.T, players string) *club {
 	t.Helper()
+	return newClubUnder(t, newestRules, players)
+}
+
+func newClubUnder(t *testing.T, rules int64, players string) *club {
+	t.Helper()
 	c := &club{scene: newScene(), t: t}
-	c.Run = apptest.New(t, staked{wakes: &c.wakes})
+	c.rules, c.Run = rules, apptest.New(t, staked{wakes: &c.wakes, key: &c.key})
 	c.envelope = c.Envelope
 	list := strings.Fields(players)
 	for i := range list { // the button begins at the second seat
 		user, chips, _ := strings.Cut(list[(i+len(list)-2)%len(list)], ":")
 		if i == 0 {
-			c.id = strings.Trim(c.must(user, command{Do: "open"}), `"`)
+			c.id = strings.Trim(c.must(user, command{Do: "open", Rules: rules}), `"`)
 		} else {
 			c.must(user, command{Do: "sit"})
 		}
@@ -136,9 +167,11 @@ func newClub(t *testing.T, players string) *club {
 type staked struct {
 	Poker
 	wakes *int
+	key   **coin.PublicKey // as of the last command
 }
 
 func (s staked) Apply(tx *app.Tx, c app.Command) (any, error) {
+	*s.key, _ = tx.Lock("", nil)
 	if c.From == "" && c.Certificate == nil {
 		*s.wakes++
 	}
@@ -276,4 +309,16 @@ func (c *club) peek(positions ...int) (cards []int) {
 		cards = append(cards, c.scene.deck().Open(at, all))
 	}
 	return cards
+}
+
+// best returns those of these players whose cards are the best with the whole board.
+func (c *club) best(players ...int) (users []string) {
+	var hands []*player
+	for _, i := range players {
+		hands = append(hands, &player{User: c.hand.Players[i].User, Best: new(bestOf(c.peek(slices.Concat(own(i), c.hand.board())...)))})
+	}
+	for _, p := range winners(hands) {
+		users = append(users, p.User)
+	}
+	return users
 }

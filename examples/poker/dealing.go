@@ -21,6 +21,8 @@ var streets = []struct {
 const (
 	due         = "due" // the value of all statements
 	maxEnvelope = 392   // bytes of one with the flop's shares
+	maxDeal     = 1160  // and of one with the shares of eight players' cards
+	boardSize   = 5
 )
 
 func span(from, n int) (positions []int) {
@@ -37,7 +39,12 @@ func (h *hand) others(i int) []int { return slices.Delete(span(0, 2*len(h.Player
 func (h *hand) street(s int) []int { return span(2*len(h.Players)+streets[s].first, streets[s].size) }
 
 // within gives something a name that only this hand has: a statement, or a player in his proofs.
-func (g game) within(name string) string { return fmt.Sprintf("%s/%d/%s", g.ID, g.hand.Number, name) }
+func (g game) within(name string) string {
+	if n := g.hand.Reopenings; n > 0 {
+		name = fmt.Sprint(n, "/", name)
+	}
+	return fmt.Sprintf("%s/%d/%s", g.ID, g.hand.Number, name)
+}
 
 func (g game) showTopic(p *player) string { return g.within(fmt.Sprint("show/", p.Seat)) }
 
@@ -81,29 +88,43 @@ func (g game) takeShuffle(i int, shuffle []byte) {
 }
 
 // takeDeal takes all that the hand needs of a player. From then on, he holds up nobody.
-func (g game) takeDeal(i int, shares []byte, envelopes [][]byte) error {
-	if err := g.checkEnvelopes(envelopes, len(streets)); err != nil {
+func (g game) takeDeal(i int, do command) error {
+	if err := g.checkEnvelopes(do.Envelopes, len(streets), maxEnvelope); err != nil {
 		return err
 	}
 	p := g.hand.Players[i]
-	if !g.deck().CheckShares(g.prover(p), deck.Shares{Positions: g.hand.others(i), Data: shares}) {
-		g.drop(caught, p)
+	if g.hand.Rules == 0 {
+		if g.deck().CheckShares(g.prover(p), deck.Shares{Positions: g.hand.others(i), Data: do.Data}) {
+			p.Deal, p.Envelopes = do.Data, do.Envelopes
+		} else {
+			g.drop(caught, p)
+		}
 		return nil
 	}
-	p.Deal, p.Envelopes = shares, envelopes
+	if do.Escrow == nil {
+		return errors.New("this hand has rules 1, under which a deal is sealed and comes with an escrow: load the page again")
+	}
+	if err := g.checkEnvelopes([][]byte{do.Data}, 1, maxDeal); err != nil {
+		return err
+	}
+	if g.takeEscrow(i, do.Escrow, do.Rest) {
+		p.Sealed, p.Envelopes = do.Data, do.Envelopes
+	} else {
+		g.drop(caught, p)
+	}
 	return nil
 }
 
 // checkEnvelopes blames nobody: the cluster's key may have changed while the command was under way.
-func (g game) checkEnvelopes(envelopes [][]byte, want int) error {
+func (g game) checkEnvelopes(envelopes [][]byte, want, size int) error {
 	if len(envelopes) != want {
 		return fmt.Errorf("this takes %d envelopes, not %d", want, len(envelopes))
 	}
 	for _, e := range envelopes {
 		if err := g.tx.CheckEnvelope(e); errors.Is(err, app.ErrOtherKey) {
 			return errors.New("an envelope is not sealed to the key that the cluster has now: seal again")
-		} else if err != nil || len(e) > maxEnvelope {
-			return fmt.Errorf("shares come in envelopes of at most %d bytes", maxEnvelope)
+		} else if err != nil || len(e) > size {
+			return fmt.Errorf("shares come in envelopes of at most %d bytes", size)
 		}
 	}
 	return nil
@@ -129,12 +150,23 @@ func (g game) unseal(c app.Command, do command) {
 	if do.Hand != h.Number || do.Do != h.Step {
 		return // the others have folded meanwhile
 	}
-	if h.Step == opening {
-		g.openStreet(c)
-		return
-	}
 	i := slices.IndexFunc(h.Players, func(p *player) bool { return int64(p.Seat) == do.Seat })
-	p := h.Players[i]
+	switch {
+	case h.Step == unlocking:
+		g.openDeal(c)
+	case h.Step == opening && h.Rules == 0:
+		g.openStreet(c)
+	case h.Step == opening:
+		g.openEnvelopes(c)
+	case h.Step == recovering:
+		g.openEscrow(c, i)
+	default:
+		g.openShow(c, i)
+	}
+}
+
+func (g game) openShow(c app.Command, i int) {
+	p := g.hand.Players[i]
 	shares, err := c.Open(p.User, p.AllIn)
 	if errors.Is(err, app.ErrOtherKey) { // he has to show them himself
 		p.AllIn = nil
@@ -144,39 +176,39 @@ func (g game) unseal(c app.Command, do command) {
 	g.takeShow(i, shares)
 }
 
-// openStreet opens everybody's envelope. If one is bad, nobody can know the card, and its owner may have done it to see a hand for
-// nothing. So he pays with all that he has.
-func (g game) openStreet(c app.Command) {
-	h, d := g.hand, g.deck()
-	s := len(h.Players[0].Opened)
-	var all []deck.Shares
-	var good, bad []*player
-	for _, p := range h.Players {
-		text, err := c.Open(p.User, p.Envelopes[s])
+// openAll opens an envelope of each player. One that is bad has no text. If the cluster has a new key, the hand is void.
+func (g game) openAll(c app.Command, envelope func(*player) []byte) (texts [][]byte, ok bool) {
+	for _, p := range g.hand.Players {
+		text, err := c.Open(p.User, envelope(p))
 		if errors.Is(err, app.ErrOtherKey) {
 			g.void(newKey)
-			return
+			return nil, false
 		}
-		if shares := (deck.Shares{Positions: h.street(s), Data: text}); d.CheckShares(g.prover(p), shares) {
-			good, all = append(good, p), append(all, shares)
+		texts = append(texts, text)
+	}
+	return texts, true
+}
+
+// openDeal gives all players their cards at once. So whoever has made a mistake in dealing has done it without seeing a card.
+func (g game) openDeal(c app.Command) {
+	h, d := g.hand, g.deck()
+	texts, ok := g.openAll(c, func(p *player) []byte { return p.Sealed })
+	if !ok {
+		return
+	}
+	var bad []*player
+	for i, p := range h.Players {
+		if p.Sealed = nil; d.CheckShares(g.prover(p), deck.Shares{Positions: h.others(i), Data: texts[i]}) {
+			p.Deal = texts[i]
 		} else {
 			bad = append(bad, p)
 		}
 	}
-	for i, p := range good {
-		p.Opened = append(p.Opened, all[i].Data)
-	}
-	if len(bad) > 0 {
-		g.void(badEnvelope)
-		for _, p := range bad {
-			g.blame(p, streets[s].name, caught, g.Seats[p.Seat].Chips, good)
-		}
+	if h.Step = dealing; len(bad) > 0 {
+		g.drop(caught, bad...)
 		return
 	}
-	for _, at := range h.street(s) {
-		h.Board = append(h.Board, d.Open(at, all))
-	}
-	g.beginStreet()
+	g.postBlinds()
 }
 
 func (g game) takeShow(i int, data []byte) {

@@ -5,17 +5,21 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"abad/app"
 )
 
 // The steps of a hand. Those in which players act have the names of their commands.
 const (
-	keying    = "key"
-	shuffling = "shuffle"
-	dealing   = "deal"
-	betting   = "bet"
-	opening   = "board" // the nodes sign for a street
-	showing   = "show"
-	over      = "over"
+	keying     = "key"
+	shuffling  = "shuffle"
+	dealing    = "deal"
+	unlocking  = "cards" // the nodes sign for the deal
+	betting    = "bet"
+	opening    = "board"  // the nodes sign for a street
+	recovering = "escrow" // and for the escrows of those whose envelopes were bad
+	showing    = "show"
+	over       = "over"
 )
 
 type hand struct {
@@ -29,6 +33,9 @@ type hand struct {
 	Faults  []fault   `json:"faults,omitempty"` // also those for which it has begun again
 	Void    string    `json:"void,omitempty"`   // why nobody has won
 
+	Rules      int64  `json:"rules,omitempty"`      // see newestRules
+	Reopenings uint64 `json:"reopenings,omitempty"` // of the log, when it began
+
 	bets
 }
 
@@ -38,12 +45,16 @@ type player struct {
 
 	Key       []byte   `json:"key,omitempty"`
 	Shuffled  bool     `json:"shuffled,omitempty"`
+	Sealed    []byte   `json:"sealed,omitempty"`    // an envelope with Deal, until all have dealt
 	Deal      []byte   `json:"deal,omitempty"`      // his shares of the others' cards
 	Envelopes [][]byte `json:"envelopes,omitempty"` // those of the board, by street
-	Opened    [][]byte `json:"opened,omitempty"`    // what was in them
+	Opened    [][]byte `json:"opened,omitempty"`    // what was in them; nil if it was bad
+	Rest      []byte   `json:"rest,omitempty"`      // shares of the board for the part of the key that is not in escrow
+	Part      []byte   `json:"part,omitempty"`      // the other part, once the escrow is open
 	AllIn     []byte   `json:"allIn,omitempty"`     // an envelope with Show
 	Show      []byte   `json:"show,omitempty"`      // his shares of his own cards
 
+	Blind  int64  `json:"blind,omitempty"` // from rules 1 on
 	Stake  int64  `json:"stake,omitempty"` // in the whole hand
 	Acted  bool   `json:"acted,omitempty"` // on this street
 	Said   string `json:"said,omitempty"`  // there
@@ -66,7 +77,8 @@ type fault struct {
 const (
 	tooFew      = "too few"
 	badEnvelope = "envelope"
-	newKey      = "new key" // of the cluster, so envelopes stay shut
+	newKey      = "new key"  // of the cluster, so envelopes stay shut
+	reopened    = "reopened" // the log, whose dropped blocks may have shown the cards
 )
 
 func (h *hand) those(are func(*player) bool) (list []*player) {
@@ -82,7 +94,7 @@ func live(p *player) bool { return !p.Folded }
 
 // begin begins a hand among these seats. The last has the button.
 func (g game) begin(seats []int, faults []fault) {
-	*g.hand = hand{Number: g.hand.Number + 1, Button: seats[len(seats)-1], Faults: faults}
+	*g.hand = hand{Number: g.hand.Number + 1, Button: seats[len(seats)-1], Faults: faults, Reopenings: app.Reopenings(g.tx)}
 	for _, i := range seats {
 		g.hand.Players = append(g.hand.Players, &player{User: g.Seats[i].User, Seat: i})
 	}
@@ -103,7 +115,7 @@ func (h *hand) due() []*player {
 		list := h.those(func(p *player) bool { return !p.Shuffled })
 		return list[:min(len(list), 1)]
 	case dealing:
-		return h.those(func(p *player) bool { return p.Deal == nil })
+		return h.those(func(p *player) bool { return p.Envelopes == nil })
 	case betting:
 		return h.toAct()
 	case showing:
@@ -133,7 +145,7 @@ func (g game) play(user string, do command) error {
 	case shuffling:
 		g.takeShuffle(i, do.Data)
 	case dealing:
-		return g.takeDeal(i, do.Data, do.Envelopes)
+		return g.takeDeal(i, do)
 	case betting:
 		return g.bet(p, do.Chips, do.Envelopes)
 	case showing:
@@ -156,24 +168,28 @@ func (g game) settle() {
 }
 
 func (g game) fire() bool {
+	g.adoptRules()
 	h := g.hand
-	due, standing := h.due(), h.those(live)
-	gone := h.those(func(p *player) bool { return g.Seats[p.Seat].Out != "" && slices.Contains(due, p) })
+	waiting, standing := h.due(), h.those(live)
+	gone := h.those(func(p *player) bool { return g.Seats[p.Seat].Out != "" && slices.Contains(waiting, p) })
 	switch {
-	case h.Step == over || h.Step == opening:
+	case h.Step == over || h.Step == unlocking || h.Step == opening || h.Step == recovering:
 		return false
 	case len(standing) == 1:
 		g.award(standing)
 	case len(gone) > 0:
 		g.drop(left, gone...)
-	case len(due) > 0:
+	case len(waiting) > 0:
 		return false
 	case h.Step == keying:
 		g.enter(shuffling)
 	case h.Step == shuffling:
 		g.enter(dealing)
-	case h.Step == dealing:
+	case h.Step == dealing && h.Rules == 0:
 		g.postBlinds()
+	case h.Step == dealing:
+		g.enter(unlocking)
+		g.tx.Reveal(g.within(unlocking), []byte(due), command{Do: unlocking, Table: g.ID, Hand: h.Number})
 	case h.Step == betting:
 		g.revealNext()
 	case slices.ContainsFunc(standing, func(p *player) bool { return p.Show == nil }):
@@ -206,9 +222,6 @@ func (g game) blame(p *player, step, what string, fine int64, others []*player) 
 }
 
 // drop takes players out of the hand who have not done their part.
-//
-// Before the deal is complete, no card can be opened without them, so the others begin again. The last to deal has seen his cards:
-// if this cost less than a big blind, he would do it whenever they are bad.
 func (g game) drop(what string, faulty ...*player) {
 	h := g.hand
 	others := h.those(func(p *player) bool { return live(p) && !slices.Contains(faulty, p) })
@@ -224,31 +237,61 @@ func (g game) drop(what string, faulty ...*player) {
 		}
 		return
 	}
-	for _, p := range faulty {
-		g.blame(p, h.Step, what, bigBlind, others)
-	}
-	var seats []int
-	for _, p := range others {
-		if g.Seats[p.Seat].Out == "" {
-			seats = append(seats, p.Seat)
-		}
-	}
-	if len(seats) < 2 {
-		g.void(tooFew)
+	if h.Rules == 0 {
+		g.restart(what, faulty, others)
 		return
 	}
-	g.begin(seats, h.Faults)
+	g.redeal(what, faulty, others)
+}
+
+// redeal begins again without the faulty, since no card can be opened without them. It is as if they had called and folded: their
+// big blinds are in the pot, and the others keep their places and their blinds. Nobody has seen a card, so nobody can choose new ones.
+func (g game) redeal(what string, faulty, others []*player) {
+	h := g.hand
+	forfeit := func(p *player, chips int64) {
+		g.Seats[p.Seat].Chips -= chips
+		h.Pot, h.Dead = h.Pot+chips, h.Dead+chips
+	}
+	for _, p := range faulty {
+		g.blame(p, h.Step, what, 0, nil)
+		if len(others) > 0 {
+			forfeit(p, bigBlind)
+			h.Faults[len(h.Faults)-1].Paid = bigBlind
+		}
+	}
+	var staying []*player
+	for _, p := range others {
+		if g.Seats[p.Seat].Out == "" {
+			staying = append(staying, &player{User: p.User, Seat: p.Seat, Blind: p.Blind})
+		} else {
+			forfeit(p, p.Blind)
+		}
+	}
+	if len(staying) > 1 {
+		*h = hand{Number: h.Number + 1, Button: h.Button, Players: staying, Faults: h.Faults, Rules: h.Rules, Reopenings: h.Reopenings, bets: bets{Pot: h.Pot, Dead: h.Dead}}
+		g.enter(keying)
+		return
+	}
+	switch h.Void = tooFew; {
+	case len(staying) > 0:
+		g.award(h.those(func(p *player) bool { return p.Seat == staying[0].Seat }))
+	case len(others) > 0:
+		g.award(others)
+	default:
+		g.award(faulty)
+	}
 }
 
 func (g game) award(to []*player) {
 	g.spread(g.hand.Pot, to)
-	g.hand.Pot, g.hand.Step = 0, over
+	g.hand.Pot, g.hand.Dead, g.hand.Step = 0, 0, over
 }
 
-// void gives the stakes back.
+// void gives the stakes back. Under rules 1, no player can cause it.
 func (g game) void(why string) {
 	for _, p := range g.hand.Players {
 		g.Seats[p.Seat].Chips += p.Stake
 	}
-	g.hand.Pot, g.hand.Step, g.hand.Void = 0, over, why
+	g.spread(g.hand.Dead, g.hand.Players)
+	g.hand.Pot, g.hand.Dead, g.hand.Step, g.hand.Void = 0, 0, over, why
 }

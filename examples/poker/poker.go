@@ -31,6 +31,7 @@ const (
 	tables   = app.Table[table]("table")    // by id
 	hands    = app.Table[hand]("hand")      // by table: the running one, or the last
 	shuffles = app.Table[[]byte]("shuffle") // in a table, by player; apart, since each has 10 KB
+	escrows  = app.Table[[]byte]("escrow")  // likewise, with 7 KB
 )
 
 // command is what users send, and what Wake and Reveal give back.
@@ -38,10 +39,13 @@ type command struct {
 	Do      string
 	Table   string `json:",omitempty"`
 	Seconds int64  `json:",omitempty"`
+	Rules   int64  `json:",omitempty"` // that the sender plays by
 
 	Hand      int64    `json:",omitempty"`
 	Data      []byte   `json:",omitempty"` // a key, a shuffle or shares, with the proof
 	Envelopes [][]byte `json:",omitempty"`
+	Escrow    []byte   `json:",omitempty"`
+	Rest      []byte   `json:",omitempty"` // see player
 	Move      int64    `json:",omitempty"` // so that a late bet does not count for a later turn
 	Chips     int64    `json:",omitempty"`
 	Seat      int64    `json:",omitempty"` // whose envelope is opened
@@ -61,14 +65,19 @@ func (Poker) Apply(tx *app.Tx, c app.Command) (any, error) {
 		return nil, err
 	}
 	if do.Do == "open" {
-		return open(tx, c, do.Seconds)
+		return open(tx, c, do.Seconds, do.Rules)
 	}
 	g, ok := load(tx, do.Table, c.Time)
 	if !ok {
 		return nil, errors.New("there is no such table")
 	}
+	dropped := g.hand.Step != over && g.hand.Reopenings != app.Reopenings(tx)
+	if dropped {
+		g.void(reopened)
+	}
 	var err error
 	switch {
+	case dropped && c.From != "" && do.Hand == g.hand.Number: // a refusal would undo that
 	case c.Certificate != nil: // from Reveal: users cannot send this
 		g.unseal(c, do)
 	case c.From == "":
@@ -85,6 +94,9 @@ func (Poker) Apply(tx *app.Tx, c app.Command) (any, error) {
 }
 
 func (g game) obey(user string, do command) error {
+	if err := g.askRules(do.Rules); err != nil {
+		return err
+	}
 	switch do.Do {
 	case "sit":
 		return g.sit(user)
@@ -99,7 +111,7 @@ func (g game) obey(user string, do command) error {
 }
 
 // open makes a table, at which the user sits, and returns its id.
-func open(tx *app.Tx, c app.Command, seconds int64) (any, error) {
+func open(tx *app.Tx, c app.Command, seconds, rules int64) (any, error) {
 	if seconds == 0 {
 		seconds = usualSeconds
 	}
@@ -114,7 +126,7 @@ func open(tx *app.Tx, c app.Command, seconds int64) (any, error) {
 		remove(tx, all[i].ID)
 	}
 	g := game{&table{ID: c.At.String(), Seconds: seconds}, &hand{Step: over}, tx, c.Time}
-	if err := g.sit(c.From); err != nil {
+	if err := g.obey(c.From, command{Do: "sit", Rules: rules}); err != nil {
 		return nil, err
 	}
 	g.save()
@@ -155,6 +167,7 @@ func remove(tx *app.Tx, id string) {
 	hands.Delete(tx, id)
 	for i := range maxSeats {
 		shuffles.In(id).Delete(tx, strconv.Itoa(i))
+		escrows.In(id).Delete(tx, strconv.Itoa(i))
 	}
 }
 

@@ -154,13 +154,13 @@ func TestFullTable(t *testing.T) {
 	c.must("a", c.of("a"))
 	c.must("a", command{Do: "leave"})
 	c.refused("k", command{Do: "sit"}, "all 9 seats") // a's still belongs to the hand
-	c.want("hand 2 key: a 1003 left, b 1003, d 1003, e 1003, f 1002, g 1002, h 1002, i 1002, j 1000")
+	c.want("hand 2 key: a 1000 left, b 1000, d 1000, e 1000, f 1000, g 1000, h 1000, i 1000, j 1000")
 }
 
 func TestTables(t *testing.T) {
 	t.Parallel()
 	c := newClub(t, "ann bob")
-	c.playTo(dealing)
+	c.playToTurn(dealing, "bob")
 	for _, seconds := range []int64{-1, leastSeconds - 1, maxSeconds + 1} {
 		c.refused("eve", command{Do: "open", Seconds: seconds}, "10 to 600 seconds")
 	}
@@ -178,8 +178,10 @@ func TestTables(t *testing.T) {
 	c.must("eve", command{Do: "open"})
 	c.refused("ann", command{Do: "sit"}, "no such table")
 	c.Read(func(v app.View) {
-		for key := range v.Range("shuffle/", "") {
-			t.Errorf("%s is left", key)
+		for _, prefix := range []string{"shuffle/", "escrow/"} {
+			for key := range v.Range(prefix, "") {
+				t.Errorf("%s is left", key)
+			}
 		}
 	})
 }
@@ -216,7 +218,7 @@ func TestSameEverywhere(t *testing.T) {
 		user := users[r.IntN(len(users))]
 		switch {
 		case s.table == nil || s.ID == "":
-			return user, command{Do: "open", Seconds: maxSeconds}
+			return user, command{Do: "open", Seconds: maxSeconds, Rules: newestRules}
 		case r.IntN(60) == 0:
 			return user, command{Do: "leave", Table: s.ID}
 		case len(todo) == 0:
@@ -233,7 +235,7 @@ func TestSameEverywhere(t *testing.T) {
 			do.Do = "fold"
 		case do.Do == betting && r.IntN(4) == 0:
 			do.Chips += r.Int64N(100)
-		case do.Do == dealing && r.IntN(8) == 0:
+		case do.Do == dealing && r.IntN(3) == 0:
 			slices.Reverse(do.Envelopes)
 		case do.Data != nil && r.IntN(40) == 0:
 			do.Data = do.Data[1:]
@@ -250,10 +252,11 @@ func TestSameEverywhere(t *testing.T) {
 		if todo = slices.Clone(s.hand.Due); s.hand.Step == over && s.hand.Players != nil && ended != s.within("") {
 			ended = s.within("")
 			ends[fmt.Sprint(s.hand.Void, len(s.hand.those(func(p *player) bool { return p.Best != nil })) > 1)]++
+			ends[recovering] += len(s.hand.those(func(p *player) bool { return p.Part != nil }))
 		}
 		return s.sound()
 	})
-	if ends["true"] == 0 || ends["false"] == 0 || ends[badEnvelope+"false"] == 0 {
+	if ends["true"] == 0 || ends["false"] == 0 || ends[recovering] == 0 {
 		t.Errorf("a dull evening: hands have ended so: %v", ends)
 	}
 }
@@ -266,7 +269,7 @@ func TestStrangers(t *testing.T) {
 	next := func(r *rand.Rand) (string, any) {
 		i := r.IntN(len(ids))
 		do := strings.Fields("open sit sit sit start start leave key")[r.IntN(8)]
-		return fmt.Sprint("user", r.IntN(3)), command{Do: do, Table: ids[i], Hand: numbers[i] + r.Int64N(2)}
+		return fmt.Sprint("user", r.IntN(3)), command{Do: do, Table: ids[i], Hand: numbers[i] + r.Int64N(2), Rules: r.Int64N(newestRules + 1)}
 	}
 	apptest.Audit(t, func() app.App { return Poker{} }, next, func(v app.View, events []apptest.Event) error {
 		ids, numbers = ids[:1], numbers[:1]

@@ -21,6 +21,7 @@ type table struct {
 	Brought int64          `json:"brought"` // chips that have come to the table, less those that were taken away
 	Used    time.Time      `json:"used"`
 	Waking  bool           `json:"waking,omitempty"`
+	Rules   int64          `json:"rules,omitempty"` // of its next hands
 }
 
 type seat struct {
@@ -119,7 +120,7 @@ func (g game) start(user string, number int64) error {
 		return errors.New("it takes two to play")
 	}
 	if len(seats) == 2 && h.Players != nil {
-		if _, big := h.blinds(); big.Seat == seats[1] { // he must not pay it twice when three have become two
+		if _, big := h.blinds(); big != nil && big.Seat == seats[1] { // he must not pay it twice when three have become two
 			slices.Reverse(seats)
 		}
 	}

@@ -1,7 +1,7 @@
 // Keys, shuffles and shares, as in ../internal/deck, which explains them. A player is {name, key}, and his secret is k.
 
-import { challengeSize, hash, prove, take, verify } from "./proof.js";
-import { combine, combinePublic, decode, equal, generator, minus, numberOf, order, plus, pointSize, prepare, randomScalar, times } from "./ristretto.js";
+import { challengeSize, hash, join, prove, take, verify } from "./proof.js";
+import { combine, combinePublic, decode, encode, equal, generator, minus, numberOf, order, plus, pointSize, prepare, randomScalar, times } from "./ristretto.js";
 
 export const size = 52;
 export const range = (from, n) => Array.from({ length: n }, (_, i) => from + i);
@@ -10,6 +10,14 @@ export const faces = range(1, size).map((c) => combinePublic([BigInt(c)], [gener
 
 export const keyOf = (player) => take(player.key, 1)[0][0];
 const owns = (key) => [key, [0, generator]];
+
+/**
+ * Returns a player with the rest of the key, whose part e is in escrow.
+ * @param {{name: string, key: Uint8Array}} player
+ * @param {bigint} e
+ * @returns {{name: string, key: Uint8Array}}
+ */
+export const without = (player, e) => ({ name: player.name, key: encode(minus(keyOf(player), times(e, generator))) });
 
 export function makeKey(name, k) {
   const key = times(k, generator);
@@ -103,6 +111,19 @@ export class Deck {
   async checkShares(player, { positions, data }) {
     const [shares, proof] = take(data, positions.length);
     return Boolean(shares) && verify("shares " + player.name, this.#sharing(player, positions, shares), 1, proof);
+  }
+
+  /**
+   * Returns a player's shares from those for the rest of the key and the opened escrow, or null if they do not fit the key.
+   * @param {{name: string, key: Uint8Array}} player
+   * @param {{positions: number[], data: Uint8Array}} rest
+   * @param {bigint} e
+   * @returns {Promise<Uint8Array | null>} without a proof
+   */
+  async recover(player, rest, e) {
+    if (!take(without(player, e).key, 1)[0] || !(await this.checkShares(without(player, e), rest))) return null;
+    const [shares] = take(rest.data, rest.positions.length);
+    return join(rest.positions.map((at, i) => encode(plus(shares[i], times(e, this.a[at])))));
   }
 
   #sharing(player, positions, shares) {

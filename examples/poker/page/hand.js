@@ -1,12 +1,13 @@
 // What a browser checks of a hand, and what it adds to it. It takes nothing about cards on the hosts' word.
 //
-// All functions get what the hosts say: {name, players, board, shuffles}, with bytes in base64. i is the index of a player, and k his secret.
+// All functions get what the hosts say: {name, rules, players, shuffles}, with bytes in base64. i is the index of a player, and k his secret.
 
 import { sealTo } from "../page/seal.js";
 import { cheats } from "./cheats.js";
-import { checkKey, Deck, makeKey, range } from "./deck.js";
+import { checkKey, Deck, makeKey, range, without } from "./deck.js";
+import { makeEscrow } from "./escrow.js";
 import { hash } from "./proof.js";
-import { numberOf } from "./ristretto.js";
+import { numberOf, pointSize } from "./ristretto.js";
 
 const streets = [["flop", 0, 3], ["turn", 3, 1], ["river", 4, 1]];
 
@@ -17,6 +18,7 @@ const prover = ({ name, players }, i) => ({ name: name + "/" + players[i].user, 
 const own = (i) => range(2 * i, 2);
 const others = ({ players }, i) => range(0, 2 * players.length).filter((at) => !own(i).includes(at));
 const street = ({ players }, [, first, size]) => range(2 * players.length + first, size);
+const board = ({ players }) => range(2 * players.length, 5);
 
 // once remembers work on something by all that goes into it, so hosts that change their story get it checked again.
 const known = new WeakMap();
@@ -69,6 +71,12 @@ export async function review(hand, secrets) {
       tick[step] = await once(deck, [i, p.user, step, text], () => deck.checkShares(prover(hand, i), shares));
       if (tick[step]) right.push(shares);
     }
+    if (!deck || !p.part) continue;
+    const recovered = await once(deck, [i, p.user, p.rest, p.part], () => deck.recover(prover(hand, i), { positions: board(hand), data: bytesOf(p.rest) }, numberOf(bytesOf(p.part))));
+    for (const s of streets.filter((_, n) => p.opened[n] === null)) {
+      tick[s[0]] = Boolean(recovered);
+      if (recovered) right.push({ positions: street(hand, s), data: recovered.subarray(s[1] * pointSize) });
+    }
   }
   const open = (positions, k) => {
     const all = right.filter((s) => s.positions.includes(positions[0]) && !(k && s.step === "show"));
@@ -98,12 +106,17 @@ export async function shuffle(hand, i, k, cheat) {
 
 const share = async (hand, i, k, positions, change) => (await deckAfter(hand, hand.players.length)).share(prover(hand, i), k, positions, change);
 
-const seal = async (hand, i, clusterKey, topic, shares) =>
-  base64Of(await sealTo(clusterKey, { topic: "poker/" + hand.name + "/" + topic, value: "due" }, hand.players[i].user, await shares));
+const statement = (hand, topic) => ({ topic: "poker/" + hand.name + "/" + topic, value: "due" });
+
+const seal = async (hand, i, clusterKey, topic, shares) => base64Of(await sealTo(clusterKey, statement(hand, topic), hand.players[i].user, await shares));
 
 export async function deal(hand, i, k, cheat, clusterKey) {
   const envelopes = await Promise.all(streets.map((s) => seal(hand, i, clusterKey, s[0], share(hand, i, k, street(hand, s), cheats.board[cheat]))));
-  return { data: base64Of(await share(hand, i, k, others(hand, i), cheats.deal[cheat])), envelopes };
+  const shares = await share(hand, i, k, others(hand, i), cheats.deal[cheat]);
+  if (!hand.rules) return { data: base64Of(shares), envelopes };
+  const player = prover(hand, i), { e, data } = await makeEscrow(player.name, clusterKey, statement(hand, "escrow/" + hand.players[i].seat));
+  const rest = await (await deckAfter(hand, hand.players.length)).share(without(player, e), k - e, board(hand));
+  return { data: await seal(hand, i, clusterKey, "cards", shares), envelopes, escrow: base64Of(data), rest: base64Of(rest) };
 }
 
 export async function allIn(hand, i, k, _, clusterKey) {

@@ -3,6 +3,7 @@
 
 import { forget, keep } from "../web/keys.js";
 
+const rules = 1; // see ../rules.go
 const prefix = "poker/";
 const keptFor = 24 * 60 * 60 * 1000; // ms; a hand is over by then
 
@@ -34,7 +35,7 @@ export class Player {
   }
 
   send(command) {
-    return this.poker.insist(command, () => {}, this.signer);
+    return this.poker.insist({ ...command, rules }, () => {}, this.signer);
   }
 
   // indexIn returns his place among the players of a game, which is {table, hand, work}, or -1.

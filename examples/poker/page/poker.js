@@ -108,7 +108,7 @@ function hear(id, room) {
     return location.replace("#" + (tables.find((t) => t.seats.some((s) => s.user === user)) ?? latest).id);
   }
   let { work } = game;
-  if (work?.name !== id + "/" + hand?.number) [work, seen, begun] = [table && new Work(poker, id, hand.number), nothing, hand?.step === "key" && performance.now()];
+  if (work?.name !== Work.nameOf(id, hand)) [work, seen, begun] = [table && new Work(poker, id, hand), nothing, hand?.step === "key" && performance.now()];
   game = table ? { table, hand, work, bigBlind } : nowhere;
   if (table) [you, ...robots].forEach((player) => persist((game) => player.look(game)));
   persist(review);

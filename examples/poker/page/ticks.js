@@ -20,7 +20,7 @@ function markOf(hand, p, step, tick) {
   if (tick !== undefined) return tick ? "right" : "wrong";
   const street = steps.indexOf(step) - 3, given = { key: p.key, shuffle: p.shuffled, deal: p.deal, show: p.show }[step] ?? p.opened?.[street];
   if (given || (running && hand.step === step && hand.due?.includes(hand.players.indexOf(p)))) return "due";
-  return (step === "show" ? p.allIn : p.envelopes?.[street]) ? "sealed" : "none";
+  return (step === "show" ? p.allIn : step === "deal" ? p.sealed : p.envelopes?.[street]) ? "sealed" : "none";
 }
 
 function showMark(cell, mark) {

@@ -10,7 +10,7 @@ const names = (players) => new Intl.ListFormat("en-GB").format(players.map((p) =
 const they = (players, many, one) => capital(names(players)) + " " + (players.length === 1 && players[0].user !== user ? one : many);
 
 function outcome({ players, void: why }) {
-  if (why) return { "too few": "Too few are left for this hand.", envelope: "This hand is void, and the stakes go back.", "new key": "The cluster has a new key, so the envelopes stay shut. The stakes go back." }[why];
+  if (why) return { "too few": "Too few are left for this hand.", envelope: "This hand is void, and the stakes go back.", reopened: "The log was reopened, so the cards may be known. The stakes go back.", "new key": "The cluster has a new key, so the envelopes stay shut. The stakes go back." }[why];
   const winners = players.filter((p) => p.won), pot = winners.reduce((sum, p) => sum + p.won, 0), { best } = winners[0];
   return they(winners, winners.length > 1 ? "share" : "win", "wins") + " " + pot + " chips" + (best ? " with " + best.kind : "") + ".";
 }
@@ -21,7 +21,9 @@ export function story({ table, hand }) {
   switch (hand.step) {
     case "key": return "Everybody makes a key for this hand.";
     case "shuffle": return they(due, "shuffle", "shuffles") + ": " + (hand.due[0] + 1) + " of " + hand.players.length + ".";
-    case "deal": return "Everybody unlocks the others’ cards, and seals his part of the board.";
+    case "deal": return "Everybody seals their shares of the others’ cards and of the board.";
+    case "cards": return "The cluster signs for the deal, which gives everybody their cards at once.";
+    case "escrow": return "An envelope is bad. The cluster signs for its owner’s escrow, which has the same shares.";
     case "bet": return due[0].user === user ? "It is your turn." : "It is the turn of " + who(due[0].user) + ".";
     case "board": return "The cluster signs for the " + ["flop", "turn", "river"][hand.players[0].opened?.length ?? 0] + ", which opens the envelopes.";
     case "show": return due.some((p) => p.user === user) ? "Showdown: show your cards, or give up the pot." : "Showdown.";
@@ -41,5 +43,5 @@ const missed = { key: "no key", shuffle: "no shuffle", deal: "no shares", bet: "
 export function verdict(fault, hand) {
   const { step, what, paid } = fault, folded = hand.players.some((p) => p.user === fault.user && p.folded);
   const deed = what === "caught" ? they([fault], "were", "was") + " caught with " + wrongs[step] : what === "left" ? they([fault], "have", "has") + " left" : they([fault], "have", "has") + " sent " + missed[step] + " in time";
-  return deed + (paid ? ". The others get " + paid + " chips for it." : folded && ["bet", "show"].includes(step) ? ". That is a fold." : ".");
+  return deed + (paid ? ". That costs " + paid + " chips." : folded ? ". That is a fold." : ".");
 }

@@ -126,8 +126,34 @@ function finalPower(f) {
   return [raise(times, b, seed ** 2n), frobenius(b, 2), conjugate(b), f, f, f].reduce(times);
 }
 
+/** @type {(a: bigint[][], b: bigint[][]) => bigint[][]} the pairing of a point of G1 and one of G2, in Fp12 */
+export const pairing = (a, b) => finalPower(miller(affine(a), affine(b)));
+
+/** @type {(f: bigint[][]) => Uint8Array} */
+export const encodePairing = (f) => bytesOf([5, 3, 1, 4, 2, 0].flatMap((k) => [f[k][1], f[k][0]]));
+
 // pair returns the pairing of a point of G1 and one of G2, as 576 bytes.
-export function pair(a, b) {
-  const f = finalPower(miller(affine(a), affine(b)));
-  return bytesOf([5, 3, 1, 4, 2, 0].flatMap((k) => [f[k][1], f[k][0]]));
+export const pair = (a, b) => encodePairing(pairing(a, b));
+
+const places = 64, ones = BigInt("0x" + "1".repeat(places));
+const tables = new WeakMap();
+
+/**
+ * Multiplies one element by many secrets, with a table. Each is split into a random mask, which is new for each call, and a rest.
+ * Digits count from 1 to 16, so each product takes the same additions.
+ * @param {(a: bigint[][], b: bigint[][]) => bigint[][]} plus the operation of the group
+ * @param {bigint[][]} base of G1 or G2, or a pairing
+ * @param {bigint[]} factors
+ * @returns {bigint[][][]}
+ */
+export function multiplyAll(plus, base, factors) {
+  const rows = tables.get(base) ?? tables.set(base, []).get(base);
+  while (rows.length < places) {
+    const row = [rows.at(-1)?.at(-1) ?? base];
+    while (row.length < 16) row.push(plus(row.at(-1), row[0]));
+    rows.push(row);
+  }
+  const timesWithOnes = (n) => rows.map((row, place) => row[Number((n >> BigInt(4 * place)) & 15n)]).reduce((sum, term) => plus(sum, term));
+  const mask = randomScalar(), masked = timesWithOnes(mask);
+  return factors.map((factor) => plus(masked, timesWithOnes((factor + 2n * order - mask - 2n * ones) % order)));
 }

@@ -3,7 +3,7 @@
 //
 // Whoever gives you a wrong key can read the text: take it from a source that you trust, or from f+1 hosts.
 
-import { g1, g2, generator, pair, randomScalar } from "./bls.js";
+import { g1, g2, generator, pair, pairing, randomScalar } from "./bls.js";
 import { hashToG1, join, sha256 } from "./bls-hash.js";
 
 // canSeal is false on a page that came by plain HTTP from another machine: browsers keep their cryptography from it.
@@ -46,8 +46,8 @@ async function keyOf(keyHex) {
 const attested = async ({ topic, value }) => join("abad/attested/v1", await sha256(topic), await sha256(value));
 
 // gcm encrypts or decrypts the one text of a capsule, so the nonce can be zero. head ends with the capsule.
-async function gcm(use, head, pairing, owner, data) {
-  const secret = await crypto.subtle.importKey("raw", await sha256("abad/kem/v1", head.subarray(-capsuleSize), pairing), "AES-GCM", false, [use]);
+async function gcm(use, head, paired, owner, data) {
+  const secret = await crypto.subtle.importKey("raw", await sha256("abad/kem/v1", head.subarray(-capsuleSize), paired), "AES-GCM", false, [use]);
   return new Uint8Array(await crypto.subtle[use]({ name: "AES-GCM", iv: new Uint8Array(12), additionalData: join(head, owner) }, secret, data));
 }
 
@@ -102,6 +102,17 @@ export async function openValue(payload, openingHex) {
 export async function sealTo(keyHex, statement, owner, text) {
   const key = await keyOf(keyHex);
   return lock(join(envelopePrefix, key.id), key, await attested(statement), owner, text);
+}
+
+/**
+ * Is for proofs about what a statement opens, like Tx.Lock of package app.
+ * @param {string} keyHex
+ * @param {{topic: string, value: string | Uint8Array}} statement
+ * @returns {Promise<{key: Uint8Array, message: Uint8Array, pairing: bigint[][]}>} the key, what it will sign, and the pairing of the two
+ */
+export async function lockOf(keyHex, statement) {
+  const key = await keyOf(keyHex), message = await attested(statement);
+  return { key: fromHex(keyHex), message, pairing: pairing(await hashToG1(message, tag), key.point) };
 }
 
 // openEnvelope returns the text, or throws Shut. Ask certifies first, for the reason that openValue gives.

@@ -5,6 +5,7 @@ package deck
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -12,6 +13,8 @@ import (
 	"testing"
 
 	"abad/internal/browser"
+	assets "abad/internal/page"
+	"abad/seal"
 )
 
 func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }
@@ -20,11 +23,16 @@ func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }
 func page(t testing.TB, given any) *browser.Tab {
 	mux := http.NewServeMux()
 	mux.Handle("/", http.FileServer(http.Dir("../../page")))
+	for path, file := range assets.Handlers() {
+		if path != "/" {
+			mux.Handle(path, file)
+		}
+	}
 	mux.HandleFunc("/given", func(w http.ResponseWriter, _ *http.Request) { json.NewEncoder(w).Encode(given) })
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
 	p := browser.Open(t, server.URL+"/deck.js")
-	p.Await(`Object.assign(window, await import("/ristretto.js"), await import("/deck.js"), {
+	p.Await(`Object.assign(window, await import("/ristretto.js"), await import("/deck.js"), await import("/escrow.js"), {
 		given: await (await fetch("/given")).json(),
 		bytes: (base64) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0)),
 	})`)
@@ -59,6 +67,30 @@ func TestBrowserHasTheSameProofs(t *testing.T) {
 		if err := json.Unmarshal([]byte(tab.Await(`JSON.stringify(btoa(String.fromCharCode(...await `+made+`)))`)), &c.Data); err != nil || !p.holds(c) {
 			t.Errorf("the browser's %s does not pass: %v", kind, err)
 		}
+	}
+}
+
+// escrowInPage returns a lock, its signature, and the call that makes an escrow for it.
+func escrowInPage() (lock Lock, signature []byte, call string) {
+	lock, signature = lockOf(7, string(seal.Statement{Topic: "t", Value: []byte("v")}.Message()))
+	return lock, signature, fmt.Sprintf(`makeEscrow(players[1].name, "%x", { topic: "t", value: "v" })`, lock.Key)
+}
+
+func TestBrowserMakesAnEscrowThatOpens(t *testing.T) {
+	p := newParty()
+	lock, signature, call := escrowInPage()
+	var made struct{ Data, E, Rest []byte }
+	text := p.page(t, nil).Await(call + `.then(async ({ e, data }) => JSON.stringify({
+		data: data.toBase64(), e: bytesOf(e).toBase64(), rest: (await deck.share(without(players[1], e), k - e, [3, 7])).toBase64(),
+	}))`)
+	if err := json.Unmarshal([]byte(text), &made); err != nil {
+		t.Fatal(err, text)
+	}
+	if !p.players[1].CheckEscrow(lock, made.Data) || !p.deck.CheckRest(p.players[1], made.Data, Shares{positions, made.Rest}) {
+		t.Fatal("it does not pass")
+	}
+	if !bytes.Equal(OpenEscrow(made.Data, signature), made.E) {
+		t.Error("it stays shut")
 	}
 }
 
@@ -98,7 +130,8 @@ func TestBrowserHasTheSameGroup(t *testing.T) {
 
 func BenchmarkBrowser(b *testing.B) {
 	tab := newParty().page(b, nil)
-	for _, work := range [][2]string{{"shuffle", "window.made = await deck.shuffle(players[1], k)"}, {"check", "deck.after(players[1], made)"}} {
+	_, _, escrow := escrowInPage()
+	for _, work := range [][2]string{{"shuffle", "window.made = await deck.shuffle(players[1], k)"}, {"check", "deck.after(players[1], made)"}, {"escrow", escrow}} {
 		b.Run(work[0], func(b *testing.B) {
 			for b.Loop() {
 				tab.Await("(" + work[1] + ")")

@@ -25,14 +25,14 @@ func TestOnlyPublicScalarsTakeVariableTime(t *testing.T) {
 			case *ast.FuncDecl:
 				in = n.Name.Name
 			case *ast.Ident:
-				if n.Name == "combinePublic" || strings.HasPrefix(n.Name, "VarTime") {
+				if strings.HasSuffix(n.Name, "Public") || strings.HasPrefix(n.Name, "VarTime") {
 					users = append(users, in)
 				}
 			}
 			return true
 		})
 	}
-	if want := []string{"combinePublic", "verify", "shuffling"}; !slices.Equal(slices.Compact(users), want) {
+	if want := []string{"CheckEscrow", "combinePublic", "verify", "shuffling"}; !slices.Equal(slices.Compact(users), want) {
 		t.Errorf("%q multiply in variable time, and not only %q", slices.Compact(users), want)
 	}
 }
