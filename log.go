@@ -16,7 +16,7 @@ import (
 	"abad/seal"
 )
 
-// Errors of a submission. Except for [ErrBusy] and [ErrStopped], they are permanent.
+// Errors of a submission. Except for [ErrBusy], [ErrEarly] and [ErrStopped], they are permanent.
 var (
 	// ErrEmpty means that the value is empty.
 	ErrEmpty = node.ErrEmpty
@@ -29,6 +29,9 @@ var (
 	// ErrExpired means that the id is too old for the log to recognize a repetition.
 	// The value is in the log only if an earlier submission succeeded.
 	ErrExpired = node.ErrExpired
+	// ErrEarly means that the time or the height in the id is ahead of the log. This node has dropped the
+	// value. It can be submitted again under its id when the log is there.
+	ErrEarly = node.ErrEarly
 	// ErrStopped means that the node is stopping. The value may still get into the log.
 	ErrStopped = node.ErrStopped
 	// ErrPruned means that the node has deleted the values of this block, because it
@@ -85,7 +88,7 @@ func (n *Node) SubmitID(ctx context.Context, id batch.ValueID, payload []byte) (
 	return Receipt{Block: r.Block, Index: r.Index, Sealed: n.sealed(r.Block, v)}, nil
 }
 
-// NewID returns an id for a value. It contains the time, so that the log can refuse a
+// NewID returns an id for a value. It contains the log's height or the time, so that the log can refuse a
 // value that is too old to recognize a repetition.
 func (n *Node) NewID() batch.ValueID { return n.node.NewID() }
 

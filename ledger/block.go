@@ -44,6 +44,9 @@ type Block struct {
 	// and always under rules 0. The header has it in its root, and not as a field: released programs that check
 	// proofs know all fields of a header.
 	Clock uint64 `cbor:"2,keyasint,omitzero"`
+	// Horizon is the latest time in an id that had expired before this block. It is 0 under rules 0 and 1. It follows
+	// from all earlier blocks, and a restart reads only the latest ones. The header has it in its root, too.
+	Horizon uint64 `cbor:"3,keyasint,omitzero"`
 }
 
 // Wall returns when the block was made, according to the clocks of the nodes. Unlike the header's time it can
@@ -137,17 +140,25 @@ func DecodeBlock(data []byte) (*Block, error) {
 	return b, nil
 }
 
-// Leaves returns the leaves of the block's Merkle tree: one for each batch, and then one for Clock if it is set.
+// Leaves returns the leaves of the block's Merkle tree: one for each batch, and then those for Clock and Horizon
+// if they are set.
 func (b *Block) Leaves() []bft.Hash {
 	if b.Unproved() {
 		return b.digests()
 	}
-	leaves := make([]bft.Hash, len(b.Batches), len(b.Batches)+1)
+	leaves := make([]bft.Hash, len(b.Batches), len(b.Batches)+2)
 	for i, t := range b.Batches {
 		leaves[i] = t.Leaf()
 	}
+	return append(leaves, b.timeLeaves()...)
+}
+
+func (b *Block) timeLeaves() (leaves []bft.Hash) {
 	if b.Clock > 0 {
 		leaves = append(leaves, bft.Sum(binary.BigEndian.AppendUint64([]byte("clock"), b.Clock)))
+	}
+	if b.Horizon > 0 {
+		leaves = append(leaves, bft.Sum(binary.BigEndian.AppendUint64([]byte("horizon"), b.Horizon)))
 	}
 	return leaves
 }

@@ -7,6 +7,8 @@ import (
 	"abad/bft"
 )
 
+// Most of these tests are about rules 1, which go by the clocks. births_test.go has those of rules 2.
+
 // tries enters a value into the next epoch, and reports whether that took it.
 func (m *memory) tries(name batch.Name) (taken bool) {
 	taken = true
@@ -30,7 +32,7 @@ func TestSlowTimeTakesNothingTwice(t *testing.T) {
 		now += step
 		clocks := []uint64{0, now - slow, now}
 		h := BlockHeader{Epoch: epoch, Accepted: []bft.ID{1, 2, 3}, Time: blockTime(q, clocks, before)}
-		m.begin(&Block{Header: h, Clock: clockBehind(q, clocks, h.Time, m.lag, MaxSkew)}, bft.NewestRules)
+		m.begin(&Block{Header: h, Clock: clockBehind(q, clocks, h.Time, m.lag, MaxSkew)}, 1)
 		if epoch > 5 && m.tries(early) {
 			taken++
 		}
@@ -55,7 +57,7 @@ func TestClocksThatComeBack(t *testing.T) {
 		liar  uint64 // how far the clock of node 3 is ahead then
 		down  []bft.ID
 	}{{ahead: 3}, {ahead: 30}, {ahead: 30, liar: hours}, {ahead: 30, liar: hours, down: []bft.ID{2}}} {
-		w := newLimited(t, 4, 1, tight, c.down...)
+		w := newLimited(t, 4, 1, tight, c.down...).under(1)
 		now, count := uint64(1_000_000), 0
 		put := func(off, liar uint64, names ...batch.Name) {
 			now += 1000
@@ -107,7 +109,7 @@ func TestFastClocksHaveTheirLimit(t *testing.T) {
 		first := born(now+hour, 0)
 		for epoch := uint64(1); epoch <= 200; epoch++ {
 			now += 1000
-			m.begin(&Block{Header: BlockHeader{Epoch: epoch, Time: now}}, bft.NewestRules)
+			m.begin(&Block{Header: BlockHeader{Epoch: epoch, Time: now}}, 1)
 			if flood == 0 && m.tries(first) != (epoch == 1) {
 				t.Fatalf("epoch %d takes a value again", epoch)
 			}
@@ -141,7 +143,7 @@ func TestBirthsThatAreNone(t *testing.T) {
 	const began = 1_800_000_000_000
 	for epoch := uint64(1); epoch <= 40; epoch++ {
 		h := BlockHeader{Epoch: epoch, Time: began + 1000*epoch}
-		m.begin(&Block{Header: h}, bft.NewestRules)
+		m.begin(&Block{Header: h}, 1)
 		for i, birth := range []uint64{1, began - MaxWait, h.Time + 2*maxEarly, 1<<48 - 1} {
 			if !m.tries(born(birth, 10*epoch+uint64(i))) {
 				t.Errorf("epoch %d refuses a value with birth %d", epoch, birth)

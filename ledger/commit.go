@@ -38,6 +38,12 @@ func (m *Machine) commit(s *Step) bool {
 	if m.cfg.Rules >= 1 {
 		block.Clock = clockBehind(m.cfg.Quorum, clocks, header.Time, m.memory.lag, m.cfg.Limits.Skew)
 	}
+	if m.cfg.Rules >= 2 {
+		block.Horizon = m.memory.nextHorizon()
+		if block.Clock > 0 { // otherwise a faulty clock that stays ahead could stop it, and new values would be early
+			block.Clock = max(block.Clock, blockTime(m.cfg.Quorum, clocks, 0))
+		}
+	}
 	m.fill(block, digests)
 	m.append(s, block)
 	return true
@@ -89,7 +95,7 @@ func (m *Machine) proposer(ep *epoch, d bft.Hash) bft.ID {
 }
 
 // fill fills a block with held batches and admits their values. It skips values that the
-// log has or may have had. Batches stay in the pool for a later block if they exceed
+// log has or may have had, and early ones. Batches stay in the pool for a later block if they exceed
 // the limits of a block, or if the log could not remember their values for long enough.
 func (m *Machine) fill(block *Block, digests []bft.Hash) {
 	block.Header.Values = 0
@@ -99,10 +105,8 @@ func (m *Machine) fill(block *Block, digests []bft.Hash) {
 	}
 	m.memory.begin(block, m.cfg.rules(block.Header.Era))
 	m.memory.expect(min(listed, MaxValues))
-	room, most := min(m.memory.room(block.Header.Time), MaxValues), MaxBatches
-	if block.Clock > 0 {
-		most-- // the clock is a leaf too, and a proof has at most MaxBatches
-	}
+	room := min(m.memory.room(block.Header.Time), MaxValues)
+	most := MaxBatches - len(block.timeLeaves()) // a proof has at most MaxBatches leaves
 	for _, d := range digests {
 		names := m.pool.held[d].values
 		if len(names) > room || len(block.Batches) == most {
@@ -120,7 +124,7 @@ func (m *Machine) fill(block *Block, digests []bft.Hash) {
 // append makes block the last one.
 func (m *Machine) append(s *Step, block *Block) {
 	ep := m.epoch(block.Header.Epoch)
-	values, before := m.memory.open, m.time
+	values, before, early := m.memory.open, m.time, m.ownEarly(block)
 	m.extend(block)
 	milestone := block.Header.milestone(before) || ep.number == m.end.last
 	ep.cert.hash = m.hash
@@ -128,7 +132,7 @@ func (m *Machine) append(s *Step, block *Block) {
 	m.pool.changed = true
 	forgotten := ep.number > m.muted && !ep.slots[m.cfg.Self].seen && slices.Contains(block.Header.Accepted, m.cfg.Self)
 	carried := m.memory.epochs[len(m.memory.epochs)-1].values[len(values):]
-	s.Emit(Committed{Block: block, Values: values, Carried: carried, Milestone: milestone, Forgotten: forgotten})
+	s.Emit(Committed{Block: block, Values: values, Carried: carried, Early: early, Milestone: milestone, Forgotten: forgotten})
 	m.combine(s, ep)
 }
 

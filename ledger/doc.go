@@ -42,8 +42,9 @@
 // A block is a function of the log and of the accepted headers. It takes the batches
 // that these list, slot by slot. The hash of the previous block decides which slot
 // comes first. It skips batches and values that the log has already, or may have had:
-// the log remembers only the latest blocks ([Limits]), and refuses values that are
-// older.
+// the log remembers only the latest blocks ([Limits]), and refuses values that it may have
+// forgotten, by the height or the time in their ids. It also skips values whose height or
+// time has not come ([EarlyValue]).
 //
 // The time of a block is the median of the clocks in the accepted headers. If f wrong
 // clocks could set the median, it is the highest time that they cannot set. It is

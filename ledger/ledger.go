@@ -150,6 +150,9 @@ type Committed struct {
 	// Forgotten says that the block has a header from this node that the node does not
 	// know. So the node has lost its memory after it proposed.
 	Forgotten bool
+	// Early has this node's values that came too early for the block, in order. For those that [Machine.Retries], the
+	// driver makes a new batch, which must be durable before the block is.
+	Early []EarlyValue
 }
 
 func (Journal) out()      {}
@@ -331,8 +334,8 @@ func (m *Machine) Place(name batch.Name) (block, index uint64, logged bool) {
 	return m.memory.placeOf(name)
 }
 
-// Expired reports whether no block will take a value any more, because it is older than
-// everything that the log remembers.
+// Expired reports whether no block will take a value any more, because the log may have had
+// and forgotten it.
 func (m *Machine) Expired(name batch.Name) bool { return m.memory.expired(name) }
 
 // Births is a range of births, in Unix milliseconds.
@@ -341,8 +344,11 @@ type Births struct{ After, UpTo uint64 }
 // Has reports whether a birth is in the range. 0 is none.
 func (b Births) Has(birth uint64) bool { return birth > b.After && birth <= b.UpTo }
 
-// ExpiredBirths returns the births of the values that [Machine.Expired] reports.
+// ExpiredBirths returns the births of the values with a time that [Machine.Expired] reports.
 func (m *Machine) ExpiredBirths() Births { return m.memory.expiredBirths() }
+
+// ExpiredHeights returns those of the values with a height, see [batch.FirstHeight].
+func (m *Machine) ExpiredHeights() Births { return m.memory.expiredHeights() }
 
 // Horizon returns the time up to which values have expired, by their birth, in Unix
 // milliseconds.

@@ -169,6 +169,7 @@ type pool struct {
 }
 
 type held struct {
+	own    bool // this node has made it, whoever is taken for its author
 	digest bft.Hash
 	author bft.ID
 	values []batch.Name
@@ -228,9 +229,12 @@ func (m *Machine) listedBy(s *Step, author bft.ID, h Header) {
 // hold adds a batch that is now in the store.
 func (m *Machine) hold(s *Step, in Hold) {
 	if m.here(in.Digest) {
+		if h := m.pool.held[in.Digest]; h != nil && in.Author == m.cfg.Self {
+			h.own = true // a peer has sent it back faster
+		}
 		return
 	}
-	h := &held{digest: in.Digest, author: in.Author, values: in.Values, sealed: in.Sealed, since: m.height}
+	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height}
 	m.pool.held[in.Digest] = h
 	m.pool.waiting = append(m.pool.waiting, h)
 	m.pool.changed = true

@@ -281,6 +281,7 @@ func TestOneClockDoesNotSetTheTime(t *testing.T) {
 // birth of its values. These values are still refused once the log has forgotten them.
 func TestABlockIsOlderThanItsValues(t *testing.T) {
 	m := newMemory(Limits{Blocks: 6, Values: 100}, 2)
+	m.rules = 1
 	late := born(60_000, 1)
 	in := func() (taken bool) {
 		taken = true
@@ -304,7 +305,7 @@ func TestABlockIsOlderThanItsValues(t *testing.T) {
 // clocks, and the lower one counts. The log must not forget by such a time.
 func TestStoppedClock(t *testing.T) {
 	tier.Slow(t)
-	w := newLimited(t, 4, 1, tight)
+	w := newLimited(t, 4, 1, tight).under(1)
 	now, cut, faulty := uint64(1_000_000), false, false
 	window := w.Wait
 	w.Wait = func(p packet) bool { return window(p) || cut && p.From != p.To && (p.From == 0 || p.To == 0) }

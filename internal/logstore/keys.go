@@ -62,6 +62,8 @@ func (k Keys) rules(era uint64) bft.Rules {
 	return k.Rules
 }
 
+func (k Keys) rulesAt(height uint64) bft.Rules { return k.rules(k.Ended.Of(height)) }
+
 // Quorums returns the quorums of the earlier eras, for [ledger.Config].
 func (k Keys) Quorums() (list []bft.Quorum) {
 	for _, f := range k.Former {

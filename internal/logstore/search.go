@@ -1,6 +1,7 @@
 package logstore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -22,8 +23,8 @@ type Receipt struct {
 }
 
 const (
-	// findBlocks is how far a search for a value goes. After fewer blocks the log has forgotten the
-	// time of the value's birth, and refuses it for ever (see [ledger.Machine.RestoreFrom]).
+	// findBlocks is how far a search for a value goes. The log remembers fewer blocks (see
+	// [ledger.Machine.RestoreFrom]), and a value expires when its block is forgotten.
 	findBlocks = 2 * ledger.MemoryBlocks
 	// findBefore is how many blocks before its birth a value is looked for, in case the clock that
 	// made its id was ahead.
@@ -37,7 +38,7 @@ type SearchLimits struct{ Blocks, Before, Bytes uint64 }
 
 // Find returns where a value is in the log. [ErrNotFound] means that no block here has it. Where
 // values were pruned, or there is too much to read, the error is [ErrUnsure]. If the id contains the
-// time of its creation, the search covers the blocks that can have it. If the clock was far ahead, those are
+// height or the time of its creation, the search covers the blocks that can have it. If the clock was far ahead, those are
 // long before: then the log has carried the name on until its time came. Without a time the search goes back
 // from the newest block. There is only one search at a time.
 func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
@@ -51,6 +52,14 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 	if last == 0 {
 		return Receipt{}, fmt.Errorf("%w: value %s", ErrNotFound, id)
 	}
+	if height, has := id.Height(); has && height < last && r.conf.Keys.rulesAt(last) >= 2 {
+		f := finding{id: id, born: height + 1, timely: true, left: int(r.Search.Bytes)}
+		receipt, err := r.findBetween(ctx, &f, f.born, min(last, height+r.Search.Blocks))
+		if receipt.Block > 0 || err != nil {
+			return receipt, err
+		}
+		return Receipt{}, f.missing()
+	}
 	born, timely, err := r.bornAt(id, last)
 	if err != nil {
 		return Receipt{}, err
@@ -59,10 +68,8 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 	from, end := last, last
 	if timely {
 		from, end = born-min(born-1, r.Search.Before), min(last, born+r.Search.Blocks)
-		for at := from; at <= end; at++ {
-			if receipt, err := r.findIn(ctx, &f, at); receipt.Block > 0 || err != nil {
-				return receipt, err
-			}
+		if receipt, err := r.findBetween(ctx, &f, from, end); receipt.Block > 0 || err != nil {
+			return receipt, err
 		}
 		from--
 	}
@@ -80,16 +87,49 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 			since = at
 		}
 	}
-	if timely && end < last {
+	if timely && end < last && r.conf.Keys.rulesAt(last) >= 2 {
+		// A block can take a time long after it was, until it expires. Then the log forgets the value at the latest.
+		expired, err := r.expiredAt(id, last)
+		if err != nil {
+			return Receipt{}, err
+		}
+		if receipt, err := r.findBetween(ctx, &f, max(end, expired-min(expired, r.Search.Blocks))+1, expired); receipt.Block > 0 || err != nil {
+			return receipt, err
+		}
+	}
+	if timely && end < last && r.conf.Keys.rulesAt(born) < 2 {
 		// If the clocks were past the birth by then, the log has forgotten that time within the other blocks, see findBlocks.
 		if block, err := ReadBlock(r.conf.Store, end-r.Search.Blocks*3/4); err != nil || block.Wall() < id.Birth() {
 			return Receipt{}, errors.Join(err, unsure(id, "the log's time was ahead then, and only blocks up to %d were searched", end))
 		}
 	}
+	return Receipt{}, f.missing()
+}
+
+// missing returns the error for a search that has looked everywhere.
+func (f *finding) missing() error {
 	if f.unread > 0 {
-		return Receipt{}, unsure(id, "the values of block %d are not here any more", f.unread)
+		return unsure(f.id, "the values of block %d are not here any more", f.unread)
 	}
-	return Receipt{}, fmt.Errorf("%w: value %s", ErrNotFound, id)
+	return fmt.Errorf("%w: value %s", ErrNotFound, f.id)
+}
+
+// expiredAt returns the last block that could take a value with a time, under rules 2.
+func (r *Reader) expiredAt(id batch.ValueID, last uint64) (height uint64, err error) {
+	height = uint64(sort.Search(int(last), func(i int) bool {
+		block, broken := ReadBlock(r.conf.Store, uint64(i)+1)
+		err = cmp.Or(err, broken)
+		return broken != nil || block.Horizon >= id.Birth()
+	}))
+	return height, err
+}
+
+// findBetween looks for a value in the blocks from one height up to another.
+func (r *Reader) findBetween(ctx context.Context, f *finding, from, to uint64) (receipt Receipt, err error) {
+	for at := from; at <= to && receipt.Block == 0 && err == nil; at++ {
+		receipt, err = r.findIn(ctx, f, at)
+	}
+	return receipt, err
 }
 
 func unsure(id batch.ValueID, reason string, args ...any) error {
@@ -145,7 +185,7 @@ func (r *Reader) findIn(ctx context.Context, f *finding, height uint64) (Receipt
 }
 
 // lookIn returns the index of a value in a block. If its id has a time that counts, only batches with a value
-// from the same millisecond are read. The error is a [store.ErrNotFound] if they are not here.
+// with the same birth are read. The error is a [store.ErrNotFound] if they are not here.
 func (r *Reader) lookIn(f *finding, height uint64) (index uint64, found bool, err error) {
 	twin := func(name batch.Name) bool { return name.Birth() == f.id.Birth() }
 	var names []batch.Name // of all values, or none if they were pruned

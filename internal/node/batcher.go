@@ -26,7 +26,7 @@ type batcher struct {
 	self   account       // in load
 	wake   chan struct{} // capacity 1: there may be a batch to pack
 
-	expired atomic.Pointer[ledger.Births] // see [ledger.Machine.ExpiredBirths]
+	expiry atomic.Pointer[expiry]
 
 	mu      sync.Mutex
 	open    *ownBatch   // takes new values; may be nil
@@ -50,13 +50,22 @@ type ownBatch struct {
 	submitted []time.Time // when each value was submitted
 	since     time.Time   // when the first value came
 	result    *batchResult
-	sealed    int // values
+	sealed    int    // values
+	skippedBy uint64 // the first block for which its values were too early; 0: none
 
 	reofferAfter time.Duration // see overdue
 	given        bft.IDSet     // peers that got the batch over their current links
 }
 
 type batchSize struct{ bytes, values int }
+
+func (b *ownBatch) add(v batch.Value, came time.Time) {
+	b.builder.Add(v)
+	b.submitted = append(b.submitted, came)
+	if seal.Is(v.Payload) {
+		b.sealed++
+	}
+}
 
 func (b *ownBatch) fail(err error) {
 	b.result.err = err
@@ -106,16 +115,28 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		if i > 0 && (b.check(v) != nil || !b.fits(v)) {
 			break
 		}
-		b.open.builder.Add(v)
-		b.open.submitted = append(b.open.submitted, came)
+		b.open.add(v, came)
 		b.queued += sizeInBatch(v)
 		if seal.Is(v.Payload) {
-			b.open.sealed++
 			b.load.add(b.self, 1)
 		}
 		t.count++
 	}
 	return t, nil
+}
+
+// requeue takes a batch of values that were too early for a block. They were admitted before, so no limit applies.
+func (b *batcher) requeue(own *ownBatch) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.stopped {
+		own.fail(ErrStopped)
+		return
+	}
+	b.full = append(b.full, own)
+	b.queued += int64(own.builder.Size())
+	b.load.add(b.self, own.sealed)
+	pace.Wake(b.wake)
 }
 
 // sizeInBatch is how much a value adds to a batch.
@@ -130,35 +151,12 @@ func (b *batcher) check(v batch.Value) error {
 		return fmt.Errorf("%w: %d bytes, and the limit is %d", ErrTooLarge, len(v.Payload), b.limits.MaxValue)
 	case b.stopped:
 		return ErrStopped
-	case b.tooOld(v.ID.Birth()):
-		return expiredError(v.ID.Birth())
+	case b.expiry.Load().has(v.ID.Birth()):
+		return b.expiry.Load().explain(v.ID.Birth())
 	case b.queued+sizeInBatch(v) > b.limit(), seal.Is(v.Payload) && b.load.of(b.self) >= ownSealed:
 		return ErrBusy
 	}
 	return nil
-}
-
-// fresh is the age up to which a value is not refused here. Only a block can show that the log's time was
-// ahead, and so that new values have not expired.
-const fresh = (ledger.MemorySpan - ledger.MaxSkew) * time.Millisecond
-
-// tooOld reports whether a value is refused at once, because the log has forgotten the time in its id and so could
-// take it twice. See [ledger.Machine.ExpiredBirths]. If a value expires while it waits, [receipts.resolve] says so.
-func (b *batcher) tooOld(born uint64) bool {
-	expired := b.expired.Load()
-	return expired != nil && expired.Has(born) && time.Since(time.UnixMilli(int64(born))).Abs() > fresh
-}
-
-// expiredError returns the error for a value that is too old.
-func expiredError(birth uint64) error {
-	if birth == 0 {
-		return fmt.Errorf("%w: the log has forgotten where it is", ErrExpired)
-	}
-	return fmt.Errorf("%w: it was born at %s", ErrExpired, formatMillis(birth))
-}
-
-func formatMillis(ms uint64) string {
-	return time.UnixMilli(int64(ms)).UTC().Format("2006-01-02T15:04:05.000Z")
 }
 
 // fits reports whether the open batch has room for a value.
@@ -344,15 +342,19 @@ func (b *batcher) overdue(now time.Time) (list []bft.Hash) {
 	return list
 }
 
-// inFlight returns an own batch that was launched and is in no block yet.
-func (b *batcher) inFlight(d bft.Hash) ([]byte, bool) {
+// launchedAs returns an own batch that was launched and is in no block yet, or nil.
+func (b *batcher) launchedAs(d bft.Hash) *ownBatch {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	own, some := b.packed[d]
-	if !some {
-		return nil, false
+	return b.packed[d]
+}
+
+// inFlight returns the bytes of such a batch.
+func (b *batcher) inFlight(d bft.Hash) ([]byte, bool) {
+	if own := b.launchedAs(d); own != nil {
+		return own.data, true
 	}
-	return own.data, true
+	return nil, false
 }
 
 // markGiven records that a peer gets a batch. It reports false if the peer has got it before.

@@ -354,12 +354,6 @@ func (d *driver) restoreBlocks() error {
 	return nil
 }
 
-// tellExpired tells the batcher which values no block will take.
-func (d *driver) tellExpired() {
-	births := d.replica.Log().ExpiredBirths()
-	d.batcher.expired.Store(&births)
-}
-
 // head is how far the log is, for all goroutines. The driver and the writer of certificates move it.
 type head struct {
 	height    atomic.Uint64   // the last block that is durable

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"crypto/rand"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -23,17 +22,11 @@ type Receipt = logstore.Receipt
 // errors are those of the first value: [ErrEmpty], [ErrTooLarge], [ErrBusy], [ErrStopped] and
 // [ErrExpired].
 func (n *Node) Enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
-	return n.batcher.enqueue(came, vs...)
-}
-
-// NewID makes an id for a value. It contains the current time, or the time of the last block if
-// that is later. Otherwise a node with a slow clock would make values that the log takes for old
-// ones.
-func (n *Node) NewID() batch.ValueID {
-	var random [16]byte
-	rand.Read(random[:]) // never fails
-	now := uint64(max(0, n.config.hooks.now().UnixMilli()))
-	return batch.NewID(max(now, n.head.logTime.Load()), random)
+	t, err := n.batcher.enqueue(came, vs...)
+	if err == nil {
+		t.doubtful = n.seemsEarly(vs[0].ID.Birth())
+	}
+	return t, err
 }
 
 // Submit enqueues a value and waits for its receipt.
@@ -71,6 +64,7 @@ type Ticket struct {
 	result    *batchResult
 	first     int // index in the batch
 	count     int
+	doubtful  bool // the first value seems to be from the future
 }
 
 // Len is the number of values, at least one.
@@ -78,23 +72,33 @@ func (t *Ticket) Len() int { return t.count }
 
 // Wait waits until value i is in a block and returns its receipt. i counts from 0.
 func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
-	if err := awaitClosed(ctx, t.result.known); err != nil {
-		return Receipt{}, err
-	}
 	result, index := t.result, t.first+i
-	at, err := logPosition{result.block, result.first}, result.err
-	at.index += uint64(index - result.taken.SkippedBefore(index))
-	if v, skipped := result.skipped[index]; skipped {
-		at, err = v.at, v.err
+	for {
+		if err := awaitClosed(ctx, result.known); err != nil {
+			return Receipt{}, err
+		}
+		at, err := logPosition{result.block, result.first}, result.err
+		at.index += uint64(index - result.taken.SkippedBefore(index))
+		if v, skipped := result.skipped[index]; skipped && v.again != nil {
+			result, index = v.again, v.index
+			continue
+		} else if skipped {
+			at, err = v.at, v.err
+		}
+		if err != nil {
+			return Receipt{}, err
+		}
+		return Receipt{Block: at.block, Index: at.index, Ahead: result.ahead, Took: result.when.Sub(t.submitted)}, nil
 	}
-	if err != nil {
-		return Receipt{}, err
-	}
-	return Receipt{Block: at.block, Index: at.index, Ahead: result.ahead, Took: result.when.Sub(t.submitted)}, nil
 }
 
-// Stored waits until the values are on this node's disk, or their result is known.
+// Stored waits until the values are on this node's disk, or their result is known. If the first one seems to be from
+// the future, the disk promises nothing, so Stored waits for its block.
 func (t *Ticket) Stored(ctx context.Context) error {
+	if t.doubtful {
+		_, err := t.Wait(ctx, 0)
+		return err
+	}
 	if !t.result.awaited.Swap(true) {
 		pace.Wake(t.wake)
 	}
@@ -135,10 +139,19 @@ func newBatchResult() *batchResult {
 // markStored records that the batch is on disk.
 func (r *batchResult) markStored() { r.once.Do(func() { close(r.stored) }) }
 
-// skippedValue is a value that a block skipped, because the log already has it or it has expired.
+func (r *batchResult) skip(index int, v skippedValue) {
+	if r.skipped == nil {
+		r.skipped = map[int]skippedValue{}
+	}
+	r.skipped[index] = v
+}
+
+// skippedValue is a value that a block skipped, because the log already has it, it has expired, or it is early.
 type skippedValue struct {
-	at  logPosition
-	err error
+	at    logPosition
+	err   error
+	again *batchResult // the batch that tries it again
+	index int          // in that batch
 }
 
 // awaitClosed waits for a channel to close.
@@ -199,16 +212,16 @@ func (r receipts) resolve(own *ownBatch, taken ledger.Taken, height, first uint6
 			r.commit.Observe(result.when.Sub(came).Seconds())
 			continue
 		}
+		if _, early := result.skipped[i]; early { // see driver.retryEarly
+			continue
+		}
 		name := batch.At(own.data, i).Name()
 		block, at, _ := log.Place(name)
 		v := skippedValue{at: logPosition{block, at}}
 		if v.at == (logPosition{}) {
-			v.err = expiredError(name.Birth())
+			v.err = expiryOf(log).explain(name.Birth())
 		}
-		if result.skipped == nil {
-			result.skipped = map[int]skippedValue{}
-		}
-		result.skipped[i] = v
+		result.skip(i, v)
 	}
 	close(result.known)
 }

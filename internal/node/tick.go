@@ -29,6 +29,9 @@ func (d *driver) finishTick() error {
 		return err
 	}
 	if r.Sync {
+		if err := d.retryEarly(r.Blocks); err != nil {
+			return err
+		}
 		if err := d.persist(r); err != nil {
 			return err
 		}
@@ -177,7 +180,7 @@ func (d *driver) publish(last *ledger.Block) {
 	if d.head.end.Swap(end) == 0 && end > 0 {
 		d.log.Info("the log says when the era ends", "block", end)
 	}
-	d.tellExpired()
+	d.batcher.expiry.Store(expiryOf(d.replica.Log()))
 	d.head.logTime.Store(last.Wall())
 	d.head.height.Store(last.Header.Epoch)
 	d.head.changed.Signal()

@@ -69,13 +69,16 @@ func stopping() *problem {
 	return p
 }
 
+// whenNewID says when a value is surely not in the log, and never will be. One node's word is not enough.
+const whenNewID = "take a new id only if f+1 nodes refuse this one (410) and then say that it is not in the log (404)"
+
 // explain returns the answer for an error of the node, or nil if the error is not for clients.
 func explain(err error) *problem {
 	var known *problem
 	switch {
 	case errors.Is(err, logstore.ErrUnsure):
 		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
-			withHint("send the value again under its id to a node that keeps all blocks; take a new id only if that node refuses it (410), and then says that it is not in the log (404)")
+			withHint("send the value again under its id to a node that keeps all blocks; %s", whenNewID)
 	case errors.As(err, &known):
 		return known
 	case errors.Is(err, node.ErrEmpty):
@@ -86,7 +89,11 @@ func explain(err error) *problem {
 		return busy("too many values are waiting on this node")
 	case errors.Is(err, node.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
 		return problemf(http.StatusGone, "%s", err).withCode(api.CodeIDExpired).
-			withHint("an earlier submission of it may be in the log: abad proof ID or GET /v1/values/ID tells; submit it under a new id only if it is not there")
+			withHint("an earlier submission of it may be in the log: abad proof ID or GET /v1/values/ID tells; %s", whenNewID)
+	case errors.Is(err, node.ErrEarly):
+		return problemf(http.StatusTooEarly, "%s", err).withCode(api.CodeIDEarly).
+			withHint("if another node has the value, it can still get into the log: send it again later under the same id; " +
+				"if you have sent it only here, take a new id, or leave the id out and the node makes one that needs no clock")
 	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
 		return stopping()
 	case errors.Is(err, logstore.ErrPruned):

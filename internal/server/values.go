@@ -129,7 +129,7 @@ func parseID(where, text string) (*batch.ValueID, error) {
 	id, err := batch.ParseID(text)
 	if err != nil {
 		return nil, problemf(http.StatusBadRequest, "%s: %s", where, err).
-			withHint("a UUID of version 7 is best; leave it away to get one")
+			withHint("a UUID of version 7 is best; leave it out to get one")
 	}
 	return &id, nil
 }
@@ -145,7 +145,7 @@ func answerPending(w *reply, r *http.Request, ticket Ticket, id batch.ValueID) e
 	return nil
 }
 
-var errNotKept = problemf(http.StatusServiceUnavailable, "the value is not on this node's disk after %s", statusTimeout).
+var errNotKept = problemf(http.StatusServiceUnavailable, "after %s the value is not on this node's disk, or its id is still ahead of this node", statusTimeout).
 	withHint("submit it again under the same id, here or at another node")
 
 // answerReceipt answers when the value is in a block, or with 202 when the time is up.
@@ -246,8 +246,8 @@ func pathID(r *http.Request) (id batch.ValueID, err error) {
 	return id, nil
 }
 
-// notInLog does not say that the value will never be there: only this node's 410 does.
+// notInLog does not say that the value will never be there: that takes a 410 too.
 func notInLog(id batch.ValueID) error {
 	return problemf(http.StatusNotFound, "value %s is not in the log", id).
-		withHint("it can still get in: send it again under its id, and take a new one only if this node has answered that it has expired (410)")
+		withHint("it can still get in: send it again under its id; %s", whenNewID)
 }

@@ -18,6 +18,7 @@ import (
 	"abad/batch"
 	"abad/internal/node"
 	"abad/internal/pace"
+	"abad/ledger"
 )
 
 const (
@@ -368,7 +369,7 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 	for due := 0; len(vs) > 0; {
 		if due == 0 {
 			var err error
-			if due, err = st.sealers.await(ctx, st.client, vs...); err != nil {
+			if due, err = st.sealers.await(ctx, st.client, st.together(vs)...); err != nil {
 				return err
 			}
 		}
@@ -394,14 +395,25 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 		vs, due = vs[p.len():], due-p.len()
 		// The values must stay in order, but a later batch could get into an earlier block. So
 		// wait.
-		if st.list != nil && len(vs) > 0 {
-			_, _ = p.await(ctx, 0)
+		for i := 0; st.list != nil && len(vs) > 0 && i < p.len(); i++ {
+			_, _ = p.await(ctx, i)
 			if ctx.Err() != nil {
 				return context.Cause(ctx)
 			}
 		}
 	}
 	return nil
+}
+
+// together returns the first values that can share a batch. If the time of one is too early for a block, it comes in a
+// later block. To keep the order, all that follow it in the batch must be too early as well.
+func (st *valueStream) together(vs []batch.Value) []batch.Value {
+	for i := 1; st.list != nil && i < len(vs); i++ {
+		if ledger.TimeOf(vs[i].ID.Birth()) < ledger.TimeOf(vs[i-1].ID.Birth()) {
+			return vs[:i]
+		}
+	}
+	return vs
 }
 
 func (st *valueStream) tooLarge() *problem {
