@@ -2,6 +2,7 @@ package sim
 
 import (
 	"encoding/binary"
+	"slices"
 	"time"
 
 	"abad/batch"
@@ -12,10 +13,12 @@ import (
 
 // bundle is a batch in the simulation. No protocol needs its bytes.
 type bundle struct {
-	digest bft.Hash
-	author bft.ID
-	values []batch.Name
-	hidden []bool // nodes to which the faulty author does not give it
+	made      uint64 // when its values were submitted
+	skippedBy uint64 // the first block for which they were too early; 0: none
+	digest    bft.Hash
+	author    bft.ID
+	values    []batch.Name
+	hidden    []bool // nodes to which the faulty author does not give it
 }
 
 // submit makes a batch at a random node that is up. It holds new values, and sometimes
@@ -50,7 +53,7 @@ func (w *world) submitLast() bool {
 	at := w.dice.below(w.n)
 	for i := range w.n {
 		if n := w.nodes[(at+i)%w.n]; n.correct() && n.stays() && n.begun {
-			w.submitAt(n, w.newValue(w.now()))
+			w.submitAt(n, w.newValue(n.birth()))
 			w.client.last = len(w.batches)
 			return true
 		}
@@ -67,7 +70,7 @@ func (w *world) submitAt(n *node, values ...batch.Name) int {
 	for range 1 + w.dice.below(3) {
 		values = append(values, w.value(n))
 	}
-	if w.pool.timed && len(n.open) > 0 { // an epoch takes all values that wait, and time would show it if it did not
+	if w.pool.timed && len(n.open) > 0 && w.batches[n.open[0]].skippedBy == 0 { // an epoch takes all values that wait, and time would show it if it did not
 		if open := &w.batches[n.open[0]]; w.plan.fast == 0 || w.plan.fitsBesideCarried(len(open.values)+len(values)) {
 			open.values = append(open.values, values...)
 			return n.open[0]
@@ -86,7 +89,13 @@ func (w *world) submitAt(n *node, values ...batch.Name) int {
 
 // newBatch makes a batch of this node, and returns its number.
 func (n *node) newBatch(values []batch.Name) int {
-	w, b := n.w, bundle{author: n.id, values: values}
+	number := n.addBatch(values)
+	n.tellTime()
+	return number
+}
+
+func (n *node) addBatch(values []batch.Name) int {
+	w, b := n.w, bundle{made: n.w.now(), author: n.id, values: values}
 	for i := 0; i < len(b.digest); i += 8 {
 		binary.BigEndian.PutUint64(b.digest[i:], w.dice.src.Uint64())
 	}
@@ -98,7 +107,6 @@ func (n *node) newBatch(values []batch.Name) int {
 	w.numbers[b.digest] = number
 	n.waited[number] = n.correct()
 	w.remark("node %d makes batch %d with %d values", n.id, number, len(b.values))
-	n.tellTime()
 	return number
 }
 
@@ -189,7 +197,14 @@ func (w *world) value(n *node) batch.Name {
 	if n.liar != nil && n.liar.clock != nil {
 		born = n.liar.clock(born)
 	}
-	if !w.plan.takesEarly() {
+	if w.plan.rules >= 2 && w.dice.flip() {
+		born = n.birth() + uint64(pick(w.dice, 0, 0, 0, 0, 1, 8)) // some heights are from the future
+		return w.newValue(born)
+	}
+	if w.plan.rules >= 2 {
+		born += uint64(pick(w.dice, 0, 0, 0, 0, 0, 0, int(w.clock(n)-w.now()), pick(w.dice, -48*hour, 48*hour, 1<<42)))
+		born %= 1 << 48
+	} else if !w.plan.takesEarly() {
 		born = min(born, w.clock(n)+ledger.MaxSkew)
 	}
 	if w.plan.takesEarly() && w.dice.oneIn(16) || w.dice.oneIn(w.plan.fast) {
@@ -200,6 +215,17 @@ func (w *world) value(n *node) batch.Name {
 	}
 	return w.newValue(born)
 }
+
+// birth returns the birth in an id that this node makes.
+func (n *node) birth() uint64 {
+	if n.rules() >= 2 {
+		return batch.FirstHeight + n.m.Height()
+	}
+	return n.w.now()
+}
+
+// rules returns those of the era that the node is in.
+func (n *node) rules() bft.Rules { return n.w.eras[len(n.disk.ended)].rules }
 
 // maxLag is the maximum age, in milliseconds, of a new value when its node gets it.
 const maxLag = 100
@@ -230,7 +256,7 @@ func (n *node) accepts(v batch.Name) bool {
 		n.tellExpired(v)
 		return false
 	}
-	return n.w.plan.takesEarly() || v.Birth() <= n.w.clock(n)+ledger.MaxSkew
+	return n.w.plan.rules >= 2 || n.w.plan.takesEarly() || v.Birth() <= n.w.clock(n)+ledger.MaxSkew
 }
 
 // tellExpired tells a client that its value has expired. It may submit the same under another id now, so no
@@ -245,6 +271,9 @@ func (n *node) tellExpired(v batch.Name) {
 // refuses reports whether the node tells clients that values born then have expired. It does not say so of
 // new ones, because only a block can show that the log's time was ahead.
 func (n *node) refuses(born uint64) bool {
+	if heights := n.m.ExpiredHeights(); heights != (ledger.Births{}) {
+		return heights.Has(born) || n.m.ExpiredBirths().Has(born)
+	}
 	const fresh = ledger.MemorySpan - ledger.MaxSkew
 	age := int64(n.w.clock(n) - born)
 	return n.m.ExpiredBirths().Has(born) && (n.w.plan.rules < 1 || max(age, -age) > fresh)
@@ -253,7 +282,7 @@ func (n *node) refuses(born uint64) bool {
 // holdBatch stores a batch and then gives it to the replica, so that it is durable before it
 // has any effect.
 func (n *node) holdBatch(number int) {
-	if n.storeBatch(number) {
+	if b := n.w.batches[number]; n.storeBatch(number) || b.skippedBy > 0 && b.author == n.id && !n.disk.batch(number).taken { // see retryEarly
 		n.w.inside = n
 		n.r.Hold(n.now(), n.batch(number))
 		n.w.inside = nil
@@ -370,7 +399,9 @@ func (n *node) giveReceipts(blocks []replica.Block) {
 					if t.Skipped(i) {
 						var logged bool
 						if r.block, r.index, logged = n.m.Place(v); !logged {
-							n.tellExpired(v)
+							if !slices.ContainsFunc(b.Early, func(e ledger.EarlyValue) bool { return e.Name == v }) {
+								n.tellExpired(v)
+							}
 							continue
 						}
 					}

@@ -63,6 +63,7 @@ type facts struct {
 
 type logged struct {
 	hash    bft.Hash
+	rules   bft.Rules
 	time    uint64
 	wall    uint64 // the same by the clocks of the nodes
 	batches []bft.Hash
@@ -139,7 +140,7 @@ func (w *world) committed(n *node, c ledger.Committed, want uint64) {
 		return
 	}
 	w.validBlock(n, c)
-	block := logged{hash: hash, time: c.Block.Header.Time, wall: c.Block.Wall(), values: c.Values}
+	block := logged{hash: hash, rules: w.eras[c.Block.Header.Era-1].rules, time: c.Block.Header.Time, wall: c.Block.Wall(), values: c.Values}
 	for _, t := range c.Block.Batches {
 		block.batches = append(block.batches, t.Digest)
 	}
@@ -172,11 +173,11 @@ func (w *world) validBlock(n *node, c ledger.Committed) {
 		}
 	}
 	for _, v := range c.Values {
-		if before, twice := f.values[v]; twice && (f.dated(v, before) && !f.rushed(v, before, c.Block.Wall()) || f.remembered(before, int(h.Epoch)-1)) {
+		if before, twice := f.values[v]; twice && (f.once(v, before) || f.dated(v, before) && !f.rushed(v, before, c.Block.Wall()) || f.remembered(before, int(h.Epoch)-1)) {
 			w.fail(Safety, "integrity", "value %s is in blocks %d and %d", short(v), before, h.Epoch)
 		}
 		f.values[v] = h.Epoch
-		if at, refused := f.refused[v]; refused && at < h.Epoch && f.clocked(v, c.Block.Wall()) {
+		if at, refused := f.refused[v]; refused && at < h.Epoch && (f.once(v, at) || f.w.plan.rules < 2 && f.clocked(v, c.Block.Wall())) {
 			w.fail(Safety, "what has expired stays out", "block %d has value %s, which had expired at height %d", h.Epoch, short(v), at)
 		}
 		if i := binary.BigEndian.Uint64(v[8:]); i >= uint64(len(w.values)) || w.values[i] != v {
@@ -185,10 +186,15 @@ func (w *world) validBlock(n *node, c ledger.Committed) {
 	}
 }
 
-// dated reports whether the log promises that a value is in it once, however late a client submits it again.
+// once reports whether a value has a birth, and a block has rules 2. Then no clock and no limit excuses a repeat.
+func (f *facts) once(v batch.Name, block uint64) bool {
+	return hasBirth(v) && block > 0 && f.log[block-1].rules >= 2
+}
+
+// dated reports whether rules 0 and 1 promise that a value is in it once, however late a client submits it again.
 // Its id must have a time that can come from a clock. If the log cannot tell, that clock must have been right.
 func (f *facts) dated(v batch.Name, block uint64) bool {
-	return f.clocked(v, f.log[block-1].wall) && (f.w.plan.takesEarly() || v.Birth() != 0 && f.owed[v])
+	return f.log[block-1].rules < 2 && f.clocked(v, f.log[block-1].wall) && (f.w.plan.takesEarly() || v.Birth() != 0 && f.owed[v])
 }
 
 // rushed reports whether clocks were set back since a block, when a value was still too new to be refused. While they

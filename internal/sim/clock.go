@@ -88,8 +88,12 @@ const (
 
 // drawClocks lets clocks be hours ahead for a while, or up to f of them minutes slow, beside the liars. The
 // oldest rules cannot cope with that.
-func (p *plan) drawClocks(d *dice) {
-	if p.rules = bft.Rules(pick(d, 0, 1, 1, 1)); p.rules < 1 {
+func (p *plan) drawClocks(d, newest *dice) {
+	if p.rules = bft.Rules(pick(d, 0, 1, 1, 1)); newest.oneIn(3) {
+		p.rules = 2
+		p.drawAnyClocks(newest)
+	}
+	if p.rules != 1 {
 		return
 	}
 	n, span := p.quorum.All(), p.epochs*epochEvents(p.quorum.All())
@@ -117,7 +121,22 @@ func (p *plan) drawClocks(d *dice) {
 	}
 }
 
-// takesEarly reports whether the log can cope with values that seem to be born after it takes them. It remembers
+// drawAnyClocks lets any of the clocks be fast or slow for a while, several times, whatever the limits are.
+func (p *plan) drawAnyClocks(d *dice) {
+	span := p.epochs * epochEvents(p.quorum.All())
+	for range d.below(3) {
+		x := drift{nodes: make([]bool, bft.MaxNodes), by: pick(d, 3*ledger.MaxSkew, 10*minute, 8*hour, 48*hour) * pick(d, 1, -1), from: d.below(span)}
+		x.until = x.from + 1 + d.below(span/2)
+		all := d.flip()
+		for id := range x.nodes {
+			x.nodes[id] = all || d.flip()
+		}
+		p.drifts = append(p.drifts, x)
+	}
+	p.fast = pick(d, 0, 2, 4, 16)
+}
+
+// takesEarly reports whether rules 1 can cope with values that seem to be born after it takes them. It remembers
 // them until its time has come there. So there must not be too many, and that time must be right.
 func (p *plan) takesEarly() bool { return p.rules >= 1 && p.limits.Values == 0 && !p.ahead }
 
@@ -125,22 +144,22 @@ func (p *plan) takesEarly() bool { return p.rules >= 1 && p.limits.Values == 0 &
 // of the memory from the others. Rules 1 cannot keep repeats out then, so these are runs without any.
 func (p *plan) drawFastIDs(d *dice) {
 	repeats := p.retry > 0 || slices.ContainsFunc(p.liars, func(names []string) bool { return slices.Contains(names, thief) })
-	if p.rules >= 1 && p.fitsBesideCarried(largestBatch) && !repeats {
+	if p.rules == 1 && p.fitsBesideCarried(largestBatch) && !repeats {
 		p.fast = pick(d, 0, 2, 4, 16)
 	}
 }
 
 // fitsBesideCarried reports whether a batch of so many values fits into the half of the memory that carried names
 // leave. With the real limits every batch does.
-func (p *plan) fitsBesideCarried(values int) bool { return values <= p.limits.Values/2 }
+func (p *plan) fitsBesideCarried(values int) bool { return p.rules >= 2 || values <= p.limits.Values/2 }
 
 // largestBatch is how many values a batch has at most, unless it waits for an epoch.
 const largestBatch = 4
 
-// setClocks makes the clocks right that are ahead.
+// setClocks makes the clocks right that are ahead, and under rules 2 all.
 func (w *world) setClocks() {
 	for i, x := range w.plan.drifts {
-		if x.by > 0 {
+		if x.by > 0 || w.plan.rules >= 2 {
 			w.plan.drifts[i].until = min(x.until, w.step)
 		}
 	}

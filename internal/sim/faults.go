@@ -173,6 +173,7 @@ func (n *node) halt() {
 			wrote = out.Blocks[blocks-1].After + blocks
 		}
 		n.disk.recall(out.Past)
+		n.retryEarly(out.Blocks)
 		n.committed(n.disk.persist(out.Blocks, out.Journal, wrote))
 		if wrote == blocks+entries && n.w.dice.flip() {
 			n.disk.votes = append(n.disk.votes, out.Votes...)

@@ -113,7 +113,9 @@ func (w *world) forgive() {
 			continue
 		}
 		for _, v := range b.values {
-			w.facts.owed[v] = true
+			if !w.facts.skippedEarly(b.digest, v) { // then it was refused, or is in a later batch of its node
+				w.facts.owed[v] = true
+			}
 		}
 	}
 }

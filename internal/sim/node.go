@@ -197,6 +197,7 @@ func (n *node) carryOut() {
 	}
 	n.finishQuestions(out.Outcomes)
 	n.disk.recall(out.Past)
+	n.retryEarly(out.Blocks)
 	n.committed(n.disk.persist(out.Blocks, out.Journal, len(out.Blocks)+len(out.Journal)))
 	n.disk.votes = append(n.disk.votes, out.Votes...)
 	if len(out.Blocks) > 0 {

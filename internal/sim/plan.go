@@ -125,7 +125,7 @@ func draw(o Options, d *dice) *plan {
 		p.disturb = append(p.disturb, disturbance{step: epochEvents(n), node: away, peer: away, after: p.steps})
 	}
 	p.join = pick(d, 0, 1, 1, 2)
-	p.drawClocks(newDice(o.Seed ^ 0xc10c))
+	p.drawClocks(newDice(o.Seed^0xc10c), newDice(o.Seed^0xb127))
 	if p.changes = newDice(o.Seed ^ 0xe7a5); p.adversary == outage || drawsOutage(o, n) {
 		p.drawOutage(o, d)
 	} else if p.drawEras(o) > 1 {

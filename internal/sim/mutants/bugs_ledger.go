@@ -80,15 +80,19 @@ var ledgerBugs = []Bug{
 		Patches: patch(memoryFile, "!m.expired(name) && m.values.insert(", "m.values.insert("),
 	},
 	{
+		Name: "horizon-follows-clocks", Says: "under rules 2 the horizon goes back with the clocks, which one faulty node and a stall can set back",
+		Patches: patch(memoryFile, "		m.horizon = max(m.horizon, b.Horizon)\n", "		m.horizon = max(m.horizon, b.Horizon)\n		m.limitHorizon(b.Wall())\n"), Seeds: 20000,
+	},
+	{
 		Name: "own-time", Says: "what has expired follows the time of the forgotten block, not of the one K later",
 		Patches: []Patch{
 			{memoryFile, "		*oldest = taken{}\n", "		own := oldest.wall\n		*oldest = taken{}\n"},
-			{memoryFile, "m.epochs[next].wall + m.limits.Skew", "own + m.limits.Skew"},
+			{memoryFile, "m.afterForgotten().wall + m.limits.Skew", "own + m.limits.Skew"},
 		}, Seeds: 20000,
 	},
 	{
 		Name: "early-values", Says: "a value that seems to be born later than its block is forgotten before its time has come",
-		Patches: patch(memoryFile, "		m.carry(forgotten)\n", "		_ = forgotten\n"),
+		Patches: patch(memoryFile, "			m.carry(t.values)\n", "			_ = t\n"),
 	},
 	{
 		Name: "time-ahead", Says: "after clocks were ahead, new values are refused until the others get there",
