@@ -13,6 +13,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/node"
+	"abad/internal/outcome"
 	"abad/seal"
 )
 
@@ -127,7 +128,7 @@ func (n *Node) block(ctx context.Context, height uint64) (Block, error) {
 	h := block.Header
 	b := Block{Height: height, Hash: h.Hash(), Time: time.UnixMilli(int64(h.Time))}
 	for i, v := range values {
-		if agree.Is(v.Payload) { // a record of the nodes
+		if agree.Is(v.Payload) || outcome.Is(v.Payload) { // a record of the nodes
 			continue
 		}
 		value := Value{ID: v.ID, Payload: v.Payload, Index: uint64(i)}

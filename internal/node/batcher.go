@@ -12,6 +12,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/ledger"
 	"abad/seal"
@@ -74,8 +75,8 @@ func (b *ownBatch) fail(err error) {
 
 func newBatcher(l Limits, load *sealedLoad, self bft.ID) *batcher {
 	b := &batcher{limits: l, load: load, self: account{id: self}, wake: make(chan struct{}, 1), packed: map[bft.Hash]*ownBatch{}, submissions: map[Outcome]uint64{}}
-	for outcome := range outcomes {
-		b.submissions[outcome] = 0
+	for o := range outcomes {
+		b.submissions[o] = 0
 	}
 	return b
 }
@@ -90,9 +91,9 @@ func (b *batcher) enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 		b.submissions[OutcomeAccepted] += uint64(t.count)
 		return t, nil
 	}
-	for outcome, why := range outcomes {
+	for o, why := range outcomes {
 		if errors.Is(err, why) {
-			b.submissions[outcome]++
+			b.submissions[o]++
 		}
 	}
 	return nil, err
@@ -147,7 +148,7 @@ func (b *batcher) check(v batch.Value) error {
 	switch {
 	case len(v.Payload) == 0:
 		return ErrEmpty
-	case len(v.Payload) > b.limits.MaxValue:
+	case len(v.Payload) > b.limits.MaxValue && !outcome.Is(v.Payload): // a small limit must not stop votes
 		return fmt.Errorf("%w: %d bytes, and the limit is %d", ErrTooLarge, len(v.Payload), b.limits.MaxValue)
 	case b.stopped:
 		return ErrStopped

@@ -110,7 +110,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent
 	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
 		return sent, err
 	}
-	ticket, err := s.submit(came, v)
+	ticket, err := s.submit(came, ownIDs(r), v)
 	return enqueued{ticket, v.ID, claimOf(v)}, err
 }
 
@@ -191,7 +191,7 @@ func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Seal
 //
 // Only nodes put records into the log. All nodes check the signature of each record, and a client
 // could keep them busy with forged ones for hours.
-func (s *Server) submit(came time.Time, vs ...batch.Value) (Ticket, error) {
+func (s *Server) submit(came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
 	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" }); {
 	case record == 0:
 		return nil, problemf(http.StatusBadRequest, "the value is a record that only nodes write").
@@ -199,7 +199,10 @@ func (s *Server) submit(came time.Time, vs ...batch.Value) (Ticket, error) {
 	case record > 0:
 		vs = vs[:record]
 	}
-	alike := s.recent.countUnchanged(vs)
+	alike := len(vs)
+	if !ownIDs {
+		alike = s.recent.countUnchanged(vs)
+	}
 	if alike == 0 {
 		return nil, problemf(http.StatusConflict, "the id belongs to another value").withCode(api.CodeIDTaken).
 			withHint("take a new id for a new value")
@@ -210,6 +213,10 @@ func (s *Server) submit(came time.Time, vs ...batch.Value) (Ticket, error) {
 	}
 	return ticket, err
 }
+
+// ownIDs reports whether the client has made the ids for these values. Then another payload under one of them is
+// somebody else's, who must not be able to use the id up.
+func ownIDs(r *http.Request) bool { return r.Header.Get(api.OwnIDHeader) == "true" }
 
 // getValue returns the state of a value to a client that has its id but no receipt.
 func (s *Server) getValue(r *http.Request) (any, error) {

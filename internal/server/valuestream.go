@@ -90,6 +90,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	defer cancel(nil)
 	st := s.newValueStream(w.client, cancel, &w.body, w.SetReadDeadline)
 	st.list, st.body.came, st.codes = list, time.Now(), r.Header.Get(api.CodesHeader) == "true"
+	st.ownIDs = ownIDs(r)
 	st.limitRead(0)
 	setStreamHeaders(w, api.StreamType)
 	w.WriteHeader(http.StatusOK)
@@ -109,7 +110,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 // valueStream is a stream of submissions. read takes values from the client and gives them to the
 // node. collect waits for their results in order. write sends the answers.
 type valueStream struct {
-	submit   func(came time.Time, vs ...batch.Value) (Ticket, error) // see [Server.submit]
+	submit   func(came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) // see [Server.submit]
 	maxValue int
 	bodies   *incomingBodies // for values that are larger than the buffer
 	sealers  *sealers
@@ -117,6 +118,7 @@ type valueStream struct {
 
 	client string
 	codes  bool // the client can read answers with codes
+	ownIDs bool // see [ownIDs]
 	cancel context.CancelCauseFunc
 	body   *timedReader
 	in     *bufio.Reader // reads from body
@@ -373,7 +375,7 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 				return err
 			}
 		}
-		ticket, err := st.submit(st.body.came, vs[:due]...)
+		ticket, err := st.submit(st.body.came, st.ownIDs, vs[:due]...)
 		if errors.Is(err, node.ErrBusy) {
 			ticket, err = st.enqueueLater(ctx, vs[:due])
 		}
@@ -423,7 +425,7 @@ func (st *valueStream) tooLarge() *problem {
 // enqueueLater tries again until the node is not busy or ctx ends.
 func (st *valueStream) enqueueLater(ctx context.Context, vs []batch.Value) (ticket Ticket, err error) {
 	_ = st.retry(ctx, func() bool {
-		ticket, err = st.submit(st.body.came, vs...)
+		ticket, err = st.submit(st.body.came, st.ownIDs, vs...)
 		return !errors.Is(err, node.ErrBusy)
 	})
 	return ticket, err
