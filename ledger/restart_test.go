@@ -28,8 +28,10 @@ func (w *world) decide(now uint64, names ...batch.Name) {
 // under gives a new cluster these rules.
 func (w *world) under(rules bft.Rules) *world {
 	w.rules = rules
-	for _, id := range w.everyone() {
-		w.ledger(id).cfg.Rules = rules
+	for _, node := range w.Nodes {
+		if node != nil {
+			node.(*Machine).cfg.Rules = rules
+		}
 	}
 	return w
 }

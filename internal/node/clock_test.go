@@ -4,6 +4,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"abad/batch"
 )
 
 // The clocks of the nodes are years apart, and one jumps at every look. Blocks still come, their
@@ -19,10 +21,19 @@ func TestClocksJump(t *testing.T) {
 		c.confs[i].hooks.now = func() time.Time { return time.Now().Add(time.Duration(hours.Load()) * time.Hour) }
 	}
 	c.startAll()
+	for i := range 4 {
+		c.linked(i)
+	}
 	submitted := 0
 	for _, jump := range []int64{0, 5, -3, 24 * 365, -24 * 365 * 60, 0} {
 		hours.Store(jump)
-		c.submitAll(submitted, submitted+20, 0, 1, 2, 3)
+		each(20, 20, func(i int) {
+			n, v := c.nodes[i%4], value(submitted+i)
+			v.ID = n.NewID()
+			if _, err := n.Submit(within(t), v); err != nil {
+				t.Errorf("value %d: %v", submitted+i, err)
+			}
+		})
 		submitted += 20
 	}
 	c.sameLogs(submitted, 0, 1, 2, 3)
@@ -48,7 +59,9 @@ func TestClocksJump(t *testing.T) {
 		hours.Add(-100)
 		c.start(i)
 	}
-	if _, err := c.nodes[1].Submit(within(t), value(submitted)); err != nil {
+	after := value(submitted)
+	after.ID = batch.NewIDAfter(c.nodes[1].Height(), after.ID)
+	if _, err := c.nodes[1].Submit(within(t), after); err != nil {
 		t.Fatal(err)
 	}
 	c.sameLogs(submitted+1, 0, 1, 2, 3)

@@ -121,6 +121,7 @@ func TestFindWhileTheTimeIsAhead(t *testing.T) {
 	const height, jump, made, taken = 100, 41, 60, 95
 	v := batch.Value{ID: batch.NewID(bornAt(made), [16]byte{}), Payload: []byte("pay 100 to bob")}
 	c := newCluster(t, 3)
+	c.confs[0].Rules = 1 // later blocks say when a time has expired, see TestAllClocksWereAhead
 	f := c.forge(height, 10)
 	for i, b := range f.blocks {
 		if h := i + 1; h >= jump {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"testing"
 
 	"abad/internal/statetest"
@@ -44,6 +45,9 @@ func TestRestoredEqualsRanThrough(t *testing.T) {
 		w, d := newWorld(o, new(letters)), newDice(seed)
 		w.synced = func(n *node) {
 			if !n.correct() || n.m.CertifiedHeight() != n.disk.certified || !d.oneIn(16) {
+				return
+			}
+			if slices.ContainsFunc(n.open, n.disk.holds) { // early values are stored before the replica hears of them
 				return
 			}
 			twin := restoredTwin(n)
