@@ -64,6 +64,7 @@ var statusCodes = map[int]Code{
 	http.StatusUnsupportedMediaType:  CodeUnsupportedType,
 	http.StatusMisdirectedRequest:    CodeWrongHost,
 	http.StatusUnprocessableEntity:   CodeUnprocessable,
+	http.StatusTooEarly:              CodeIDEarly,
 	http.StatusTooManyRequests:       CodeBusy,
 	http.StatusNotImplemented:        CodeNotImplemented,
 	http.StatusBadGateway:            CodeBadGateway,

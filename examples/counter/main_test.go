@@ -43,7 +43,7 @@ func TestPageIsTrue(t *testing.T) {
 			t.Errorf("in no example:\n%s", b[1])
 		}
 	}
-	if len(blocks) != 4 {
+	if len(blocks) != 5 {
 		t.Errorf("%d blocks", len(blocks))
 	}
 }
