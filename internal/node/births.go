@@ -18,13 +18,13 @@ import (
 // it. Another node can still put it into the log, once the log is there.
 var ErrEarly = errors.New("the id is from the future, so this node has not put the value into the log")
 
-// NewID makes an id for a value. Under rules 2 it contains the log's height. Otherwise it contains the current time, or
+// NewID makes an id for a value. Under rules 2 it contains the log's height, if this node can know that. Otherwise it contains the current time, or
 // the time of the last block if that is later: a node with a slow clock would make values that the log takes for old ones.
 func (n *Node) NewID() batch.ValueID {
 	var random [16]byte
 	rand.Read(random[:]) // never fails
 	now, last := n.clock(), n.head.logTime.Load()
-	if n.config.Rules >= 2 && (last == 0 || now < last+ledger.MemorySpan || !n.cutOff()) {
+	if n.config.Rules >= 2 && (now < last+ledger.MemorySpan || !n.cutOff()) {
 		return batch.NewIDAfter(n.knownHeight(), random)
 	}
 	return batch.NewID(max(now, last), random)
@@ -42,11 +42,11 @@ func (n *Node) knownHeight() uint64 {
 func (n *Node) cutOff() bool {
 	links := 0
 	for id := range n.peers.others() {
-		if n.transport.RTT(id) > 0 {
+		if n.transport.RTT(id) > 0 && n.driver.catchUp.hasPosition(id) {
 			links++
 		}
 	}
-	return n.quorum.Faulty() > 0 && (links < n.quorum.Amplify() || n.driver.catchUp.credibleHeight() == 0)
+	return n.quorum.Faulty() > 0 && links < n.quorum.Amplify()
 }
 
 // seemsEarly reports whether a birth is in the future as far as this node knows. It may be behind, or its clock slow, so

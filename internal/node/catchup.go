@@ -55,6 +55,7 @@ type catchUp struct {
 
 	mu        sync.Mutex
 	positions []net.Position
+	reported  bft.IDSet     // the peers that have told theirs
 	wake      chan struct{} // capacity 1: some peer is ahead
 	linked    chan struct{} // capacity 1: a link is up again
 }
@@ -73,6 +74,7 @@ func (n *Node) newCatchUp(d *driver) *catchUp {
 func (c *catchUp) setPosition(from bft.ID, p net.Position) {
 	c.mu.Lock()
 	c.positions[from] = p
+	c.reported.Add(from)
 	c.mu.Unlock()
 	if mayHave(p) > c.certified() {
 		pace.Wake(c.wake)
@@ -88,6 +90,13 @@ func (c *catchUp) position(id bft.ID) net.Position {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.positions[id]
+}
+
+// hasPosition reports whether a peer has reported at all.
+func (c *catchUp) hasPosition(id bft.ID) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.reported.Has(id)
 }
 
 // certified is the last block that is proved here.

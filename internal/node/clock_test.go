@@ -22,7 +22,7 @@ func TestClocksJump(t *testing.T) {
 	}
 	c.startAll()
 	for i := range 4 {
-		c.linked(i)
+		eventually(t, "the peers have told their heights", func() bool { return !c.nodes[i].cutOff() })
 	}
 	submitted := 0
 	for _, jump := range []int64{0, 5, -3, 24 * 365, -24 * 365 * 60, 0} {
