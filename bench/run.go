@@ -28,6 +28,11 @@ func Run(ctx context.Context, c Config) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	ids, stopIDs, err := startIDs(ctx, c)
+	if err != nil {
+		return Result{}, err
+	}
+	defer stopIDs()
 	start := time.Now().Add(c.Warmup)
 	all := newRecord(start, seconds(c.Seconds))
 	var done atomic.Int64
@@ -49,7 +54,7 @@ func Run(ctx context.Context, c Config) (Result, error) {
 		read = startReaders(ctx, clients, newRecord(start, seconds(c.Seconds)))
 	}
 	for _, s := range sources {
-		s.key, s.readers = key, read
+		s.ids, s.key, s.readers = ids, key, read
 	}
 	cut := r.drive(ctx, loaders)
 	if c.Read {

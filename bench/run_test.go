@@ -11,6 +11,7 @@ import (
 	"net/netip"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -375,6 +376,40 @@ func TestIDsAreNew(t *testing.T) {
 	if len(ids) != 400 {
 		t.Errorf("%d ids for 400 values", len(ids))
 	}
+}
+
+// Under rules 2 ids have the height of the log, and follow it.
+func TestIDsHaveHeights(t *testing.T) {
+	log := apitest.New()
+	url, _ := apitest.Serve(t, server.Config{Node: renewed{log}})
+	ids, stop, err := startIDs(t.Context(), Config{Nodes: []Node{{URL: url}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stop()
+	log.Commit()
+	for height := uint64(0); height == 0; runtime.Gosched() {
+		height, _ = ids.next([16]byte{}).Height()
+	}
+	if _, err := Run(t.Context(), Config{Nodes: []Node{{URL: url}}, Size: 8, Rate: 100, Seconds: 0.1}); err != nil {
+		t.Fatal(err)
+	}
+	values, err := log.Values(2)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if height, _ := values[0].ID.Height(); height != 1 {
+		t.Errorf("the first id is %s", values[0].ID)
+	}
+}
+
+// renewed is a node with rules 2.
+type renewed struct{ *apitest.Log }
+
+func (r renewed) Status(ctx context.Context) (node.Status, error) {
+	s, err := r.Log.Status(ctx)
+	s.Rules, s.Behind = 2, 0
+	return s, err
 }
 
 // A node refuses some values. The run goes on, and says how many and why.

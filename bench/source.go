@@ -32,6 +32,7 @@ type source struct {
 	done    *atomic.Int64
 	payload []byte // each value is a piece of this
 	dice    *mathrand.ChaCha8
+	ids     *ids
 	key     *coin.PublicKey // nil: values are not sealed
 	readers *readers        // nil: nobody reads
 
@@ -77,7 +78,7 @@ func newSources(c *Config, all *record, done *atomic.Int64) []*source {
 func (s *source) draw(meant time.Time) sent {
 	var random [16]byte
 	s.dice.Read(random[:])
-	v := sent{id: batch.NewID(uint64(time.Now().UnixMilli()), random), at: int(s.dice.Uint64() % spare), meant: meant}
+	v := sent{id: s.ids.next(random), at: int(s.dice.Uint64() % spare), meant: meant}
 	if s.key != nil {
 		v.sealed = seal.New(s.key, v.id, s.value(v))
 	}
