@@ -158,6 +158,9 @@ func (k *PublicKey) VerifyAll(msgs, sigs [][]byte) error {
 
 // madeAll is made for many hashes and signatures at once.
 func (k *PublicKey) madeAll(hashes, points []*bls12381.PointG1) bool {
+	if len(points) == 1 { // no other error can cancel its own
+		return bls12381.EqualPairings(points[0], bls12381.PreparedBase(), hashes[0], k.lines)
+	}
 	coefficients := make([]*big.Int, len(points))
 	for i := range points {
 		var random [coefficientSize]byte

@@ -183,6 +183,18 @@ func (s *Store) Drop(epoch uint64) error {
 	return nil
 }
 
+// DropFor is [Store.SetMeta] and then [Store.Drop], usually with one sync. The record is that other reason.
+func (s *Store) DropFor(epoch uint64, record Meta) error {
+	w, err := setMetas([]Meta{record})
+	if err != nil {
+		return err
+	}
+	if err := s.write(append([]*write{w}, s.journal.remove(epoch, epoch)...)...); err != nil {
+		return fmt.Errorf("set meta %q, and drop the journal of epoch %d: %w", record.Name, epoch, err)
+	}
+	return nil
+}
+
 // advance increases kept, and reports whether it has changed.
 func (j *journal) advance(kept uint64) bool {
 	j.mu.Lock()

@@ -128,6 +128,26 @@ func TestInterruptedTrim(t *testing.T) {
 	}
 }
 
+func TestDropFor(t *testing.T) {
+	dir, writes := t.TempDir(), 0
+	s := open(t, dir, Options{BeforeWrite: func() error { writes++; return nil }})
+	if err := s.Append([]Record{{Epoch: 1, Data: []byte("x")}, {Epoch: 2, Data: []byte("y")}}); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.DropFor(2, Meta{}); err == nil {
+		t.Error("a record without a name replaces a journal")
+	}
+	writes = 0
+	if err := s.DropFor(1, Meta{"result", []byte("z")}); err != nil || writes != 1 {
+		t.Errorf("%d writes, %v", writes, err)
+	}
+	s.Close()
+	s = open(t, dir, Options{})
+	if data, err := s.Meta("result"); string(data) != "z" || !slices.Equal(s.Epochs(), []uint64{2}) {
+		t.Errorf("the record is %q, %v; epochs %v", data, err, s.Epochs())
+	}
+}
+
 func TestDropOneEpoch(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir, Options{})

@@ -68,17 +68,25 @@ func (s *Store) SetMetas(records []Meta) error {
 	if len(records) == 0 {
 		return nil
 	}
-	var w write
-	for _, r := range records {
-		if r.Name == "" || len(r.Name) > 255 || strings.Contains(r.Name, "\x00") {
-			return fmt.Errorf("set meta %q: a name has 1 to 255 bytes, none of them zero", r.Name)
-		}
-		w.set(namedKey(r.Name), r.Data)
+	w, err := setMetas(records)
+	if err != nil {
+		return err
 	}
-	if err := s.write(&w); err != nil {
+	if err := s.write(w); err != nil {
 		return fmt.Errorf("set meta %q: %w", records[0].Name, err)
 	}
 	return nil
+}
+
+func setMetas(records []Meta) (*write, error) {
+	w := new(write)
+	for _, r := range records {
+		if r.Name == "" || len(r.Name) > 255 || strings.Contains(r.Name, "\x00") {
+			return nil, fmt.Errorf("set meta %q: a name has 1 to 255 bytes, none of them zero", r.Name)
+		}
+		w.set(namedKey(r.Name), r.Data)
+	}
+	return w, nil
 }
 
 // Meta returns the record with this name. The error can be [ErrNotFound].

@@ -125,7 +125,7 @@ func (n *Node) readBlock(height uint64) (final []outcome.Outcome, err error) {
 	case a.inLog:
 		final = outcome.Config{
 			Cluster: n.config.Cluster,
-			Key:     func(era uint64) coin.Verifier { return n.keys.In(era) },
+			Key:     func(era uint64) coin.Verifier { return recordVerifier{n.keys.In(era), &n.driver.records.made} },
 			Final: func(t outcome.Topic) bool {
 				_, logged, broken := readOutcome(a.store, t)
 				err = errors.Join(err, broken)

@@ -142,7 +142,12 @@ func (d *decider) storeResult(r decision.Result) error {
 	if d.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
 		r.Number = d.last
 	}
-	return d.store.SetMeta(decidedMeta+r.Name, codec.Marshal(r))
+	record := store.Meta{Name: decidedMeta + r.Name, Data: codec.Marshal(r)}
+	if topic, open := d.journals[r.Name]; open {
+		delete(d.journals, r.Name)
+		return d.store.DropFor(topic, record)
+	}
+	return d.store.SetMeta(record.Name, record.Data)
 }
 
 // dropJournal deletes the journal of a decision.

@@ -159,6 +159,7 @@ func (n *Node) newDriver() (*driver, error) {
 	}
 
 	d.intake = newIntake(nodes, c.Limits.Backlog, n.store, n.batcher.load, d.tell)
+	d.intake.plain.other = d.records.examine
 	d.fetcher = newFetcher(nodes)
 	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
 	d.fetcher.height, d.fetcher.rtt = n.head.height.Load, n.transport.RTT

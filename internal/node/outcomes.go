@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"abad/batch"
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/agree"
@@ -21,7 +20,7 @@ import (
 )
 
 // Since rules 2 an outcome is final when the log has its record (see package outcome). Here records and certificates are
-// signed, and records are submitted. The agreer reads them.
+// signed. [Node.submitRecord] submits them, and the agreer reads them.
 
 // recordPause is how long to wait before peers are asked again for their shares, or a record is submitted again. It
 // doubles each time, up to [askPause].
@@ -74,67 +73,6 @@ func (c *certifier) combineRecord(in decision.Combine, submit func(outcome.Recor
 		submit(r)
 		return nil
 	})
-}
-
-// recordQueue has the records of votes that wait for [Node.submitRecords], at most one for each open decision.
-type recordQueue struct {
-	wake chan struct{}
-
-	mu      sync.Mutex
-	records []outcome.Record
-}
-
-func (q *recordQueue) add(r outcome.Record) {
-	q.mu.Lock()
-	q.records = append(q.records, r)
-	q.mu.Unlock()
-	pace.Wake(q.wake)
-}
-
-func (q *recordQueue) take() (records []outcome.Record) {
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	records, q.records = q.records, nil
-	return records
-}
-
-// submitRecords submits the records of votes until ctx ends.
-func (n *Node) submitRecords(ctx context.Context) {
-	var submitting sync.WaitGroup
-	defer submitting.Wait()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-n.driver.records.wake:
-		}
-		for _, r := range n.driver.records.take() {
-			submitting.Go(func() { n.submitRecord(ctx, r) })
-		}
-	}
-}
-
-// recordValue returns the value with which a record is submitted first. Its id is the same at all nodes, so the log usually
-// has the record once. The id has no birth, and needs none: a repeat does no harm.
-func recordValue(r outcome.Record) batch.Value {
-	v := batch.Value{Payload: r.Encode()}
-	digest := bft.Sum(v.Payload)
-	copy(v.ID[:], digest[:])
-	v.ID[6] = 4<<4 | v.ID[6]&0xf
-	return v
-}
-
-// submitRecord submits a record until the log has an outcome of its topic, or ctx ends.
-func (n *Node) submitRecord(ctx context.Context, r outcome.Record) {
-	v := recordValue(r)
-	backoff := pace.Backoff{Min: recordPause, Max: askPause}
-	for !n.logged(r.Outcome.Topic) && ctx.Err() == nil {
-		if n.submitAndRead(ctx, v) != nil {
-			_ = backoff.Wait(ctx)
-			continue
-		}
-		v.ID = n.NewID()
-	}
 }
 
 // recordAgreements puts the agreements that the book has nominated into the log.

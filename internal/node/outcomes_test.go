@@ -332,12 +332,13 @@ func BenchmarkVote(b *testing.B) {
 			c.setRules(rules)
 			c.startAll()
 			var votes, blocks []time.Duration
+			var made uint64
 			for k := 0; b.Loop(); k++ {
 				began := time.Now()
 				c.submitAll(k, k+1, 0)
 				blocks = append(blocks, time.Since(began))
 				c.quiet()
-				name := fmt.Sprint(k)
+				name, height := fmt.Sprint(k), c.nodes[0].Height()
 				began = time.Now()
 				var voting sync.WaitGroup
 				for i := range c.nodes {
@@ -349,7 +350,9 @@ func BenchmarkVote(b *testing.B) {
 				votes = append(votes, time.Since(began))
 				voting.Wait()
 				c.quiet()
+				made += c.nodes[0].Height() - height
 			}
+			b.ReportMetric(float64(made)/float64(len(votes)), "blocks/vote")
 			for unit, took := range map[string][]time.Duration{"ms/vote": votes, "ms/block": blocks} {
 				slices.Sort(took)
 				b.ReportMetric(milliseconds(took[len(took)/2]), unit)

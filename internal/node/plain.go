@@ -20,6 +20,8 @@ type plainBatches struct {
 	ring [plainRemembered]bft.Hash
 	next int
 	set  map[bft.Hash]struct{}
+
+	other func(data []byte) // hears of the batches that are not plain; may be nil
 }
 
 func newPlainBatches() *plainBatches { return &plainBatches{set: map[bft.Hash]struct{}{}} }
@@ -27,6 +29,9 @@ func newPlainBatches() *plainBatches { return &plainBatches{set: map[bft.Hash]st
 // examine examines a checked batch.
 func (p *plainBatches) examine(digest bft.Hash, data []byte) {
 	if logstore.HasAny(data, func(payload []byte) bool { return outcome.May(payload) || seal.Is(payload) }) {
+		if p.other != nil {
+			p.other(data)
+		}
 		return
 	}
 	p.mu.Lock()
