@@ -36,6 +36,9 @@ type Status struct {
 
 	Started time.Time `json:"started"`
 	Skew    float64   `json:"skew_s,omitempty"` // seconds by which the node's clock is ahead of the others; only if this is a minute or more
+	// IDTime is the time for new ids in Unix milliseconds, by the clocks in the log. It is there under rules 2 while the node
+	// is cut off, so that its height may have expired.
+	IDTime uint64 `json:"id_time,omitempty"`
 }
 
 // Epoch is an epoch in progress.

@@ -21,6 +21,8 @@ const (
 	reportAge = time.Second
 	// straggle is how long an id waits for further nodes if those that have answered are enough for a time.
 	straggle = time.Second
+	// linkWait is how long a submission waits for a node that is not cut off.
+	linkWait = 2 * time.Second
 	// heightSlack is by how many blocks nodes can differ that are not behind.
 	heightSlack = 32
 	// This machine's clock counts as right if it is less than that behind or ahead of the nodes'. Date has whole
@@ -45,10 +47,18 @@ func (c *Client) NewID() batch.ValueID {
 	return b.id(c.now())
 }
 
-// awaitBirth retries like a submission until a node has answered.
+// awaitBirth retries like a submission until a node has answered. Nodes that are cut off get a moment for their links:
+// after a restart the log can be far from where they have left it.
 func (c *Client) awaitBirth(ctx context.Context) (birth, error) {
+	linked := time.Now().Add(linkWait)
+	if end, ok := ctx.Deadline(); ok && time.Until(end) < 4*linkWait {
+		linked = time.Now().Add(time.Until(end) / 4)
+	}
 	for r := newRetry(c.attempts); ; c.reports.forgetFailures() {
 		b, err := c.birth(ctx)
+		if err == nil && b.cutOff && time.Now().Before(linked) && pace.Sleep(ctx, min(reportAge/5, time.Until(linked))) == nil {
+			continue
+		}
 		if !passing(err) {
 			return b, context.Cause(ctx) // a node that refuses its status refuses the value too, or takes it
 		}
@@ -67,6 +77,7 @@ type birth struct {
 	byHeight bool
 	height   uint64
 	offset   time.Duration // to add to this machine's clock
+	cutOff   bool          // no node that has answered knows where the log is
 }
 
 func (b birth) id(now time.Time) batch.ValueID {
@@ -148,6 +159,7 @@ func (c *Client) weighReports(since time.Time) (b birth, wait time.Duration, err
 	}
 	liars := c.nodes.liars()
 	b = vouched(heard, liars)
+	b.cutOff = len(heard) > 0 && !slices.ContainsFunc(heard, func(one birth) bool { return !one.cutOff })
 	switch enough := len(heard) >= len(r.nodes)-liars; {
 	case asked.IsZero(), len(heard) >= c.nodes.most() && agree(heard, b):
 	case enough && (len(heard) > 2*liars || len(heard) == 1 && heard[0].offset == 0): // more would only be better
@@ -239,8 +251,11 @@ func (c *Client) report(ctx context.Context, now func() time.Time) (report, erro
 	}
 	const most = 1 << 40 // far more than an id has room for, and far from an overflow
 	r := report{faulty: (s.Nodes - 1) / 3}
-	r.byHeight, r.height = s.Rules >= 2 && !cutOff(s), min(s.Height, most)+min(s.Behind, most)
-	if date, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
+	r.byHeight, r.height = s.Rules >= 2 && s.IDTime == 0, min(s.Height, most)+min(s.Behind, most)
+	r.cutOff = s.Rules >= 2 && cutOff(s)
+	if s.IDTime > 0 {
+		r.offset = time.UnixMilli(int64(min(s.IDTime, batch.FirstHeight))).Sub(now())
+	} else if date, err := http.ParseTime(resp.Header.Get("Date")); err == nil {
 		if offset := date.Sub(now()) - time.Duration(s.Skew*float64(time.Second)); offset > clockBehind || offset < -clockAhead {
 			r.offset = offset
 		}
@@ -259,12 +274,12 @@ func cutOff(s Status) bool {
 	return s.Faulty > 0 && links <= s.Faulty && links < len(s.Peers)
 }
 
-// forgetFailures makes the next id ask the nodes that have failed, and wait for them.
+// forgetFailures makes the next id ask the nodes that have failed or were cut off, and wait for them.
 func (r *reports) forgetFailures() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for i := range r.nodes {
-		if node := &r.nodes[i]; node.err != nil {
+		if node := &r.nodes[i]; node.err != nil || node.cutOff {
 			node.hung, node.came = false, time.Time{}
 		}
 	}

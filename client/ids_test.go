@@ -35,6 +35,37 @@ func birthOf(id batch.ValueID) string {
 	return fmt.Sprint("time ", int(math.Round(time.Until(time.UnixMilli(int64(id.Birth()))).Hours())))
 }
 
+// bubbleTime is when each synctest begins, in Unix milliseconds.
+const bubbleTime = 946_684_800_000
+
+// alone is the status of a node without links.
+func alone(height, idTime uint64) api.Status {
+	return api.Status{Rules: 2, Faulty: 1, Peers: make([]api.Peer, 3), Height: height, IDTime: idTime}
+}
+
+// A node has just been started, and learns after a second where the log is. Without links the value goes out all the same.
+func TestIDWaitsForLinks(t *testing.T) {
+	for after, want := range map[time.Duration]string{time.Second: "height 9000", time.Hour: "time 0"} {
+		synctest.Test(t, func(t *testing.T) {
+			c, _, d := shortcut(t, client.Config{})
+			linked, node := time.Now().Add(after), d.handler
+			d.handler = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				switch {
+				case r.URL.Path != "/v1/status":
+					node.ServeHTTP(w, r)
+				case time.Now().Before(linked):
+					reporting(alone(5, bubbleTime)).ServeHTTP(w, r)
+				default:
+					reporting(api.Status{Rules: 2, Height: 5, Behind: 8995}).ServeHTTP(w, r)
+				}
+			})
+			if r, err := c.Submit(t.Context(), []byte("x")); err != nil || birthOf(r.ID) != want {
+				t.Errorf("links after %s: %s: %v", after, birthOf(r.ID), err)
+			}
+		})
+	}
+}
+
 func TestBirthOfAnID(t *testing.T) {
 	const h = time.Hour
 	node := func(rules bft.Rules, height uint64, clock time.Duration) http.Handler {
@@ -50,7 +81,8 @@ func TestBirthOfAnID(t *testing.T) {
 	}{
 		"one node":                      {hosts{good}, 8 * h, "height 1000"},
 		"one that is behind":            {hosts{reporting(api.Status{Rules: 2, Height: 10, Behind: 990})}, 0, "height 1000"},
-		"one that is cut off":           {hosts{dated(0, reporting(api.Status{Rules: 2, Faulty: 1, Peers: make([]api.Peer, 3)}))}, 8 * h, "time 0"},
+		"one that is cut off":           {hosts{dated(-8*h, reporting(alone(5, bubbleTime)))}, 8 * h, "time 0"},
+		"and has no block":              {hosts{dated(-8*h, reporting(alone(0, 0)))}, 8 * h, "height 0"},
 		"a liar is high":                {hosts{high, late, late, late}, 8 * h, "height 1000"},
 		"a liar is low":                 {hosts{low, late, late, late}, -8 * h, "height 1000"},
 		"a liar is low, and one lags":   {hosts{low, node(2, 1, 0), good, dated(0, delayed(time.Second/2, good))}, 0, "height 1000"},

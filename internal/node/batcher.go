@@ -27,14 +27,16 @@ type batcher struct {
 	self   account       // in load
 	wake   chan struct{} // capacity 1: there may be a batch to pack
 
-	expiry atomic.Pointer[expiry]
+	expiry    atomic.Pointer[expiry]
+	lastBlock atomic.Pointer[time.Time] // when this process has got one
 
 	mu      sync.Mutex
 	open    *ownBatch   // takes new values; may be nil
 	full    []*ownBatch // to be packed, oldest first
 	packing []*ownBatch // packed but not launched yet
 	packed  map[bft.Hash]*ownBatch
-	queued  int64         // bytes in all of these
+	held    []heldBatch   // not counted in queued: a restart could leave no room for a day
+	queued  int64         // bytes in open, full, packing and packed
 	last    [2]batchSize  // of the last two packed batches
 	opens   time.Time     // see epochOpens
 	packBy  time.Time     // the open batch is packed then at the latest, unless an epoch is opened before
@@ -420,5 +422,9 @@ func (b *batcher) stop() {
 	for _, own := range b.packed {
 		own.fail(ErrStopped)
 	}
-	b.open, b.full, b.packed = nil, nil, map[bft.Hash]*ownBatch{}
+	for _, h := range b.held {
+		h.timer.Stop()
+		h.fail(ErrStopped)
+	}
+	b.open, b.full, b.held, b.packed = nil, nil, nil, map[bft.Hash]*ownBatch{}
 }

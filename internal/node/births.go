@@ -1,9 +1,9 @@
 package node
 
 import (
-	"crypto/rand"
 	"errors"
 	"fmt"
+	"math"
 	"time"
 
 	"abad/batch"
@@ -11,49 +11,12 @@ import (
 	"abad/ledger"
 )
 
-// The log takes a value only while the birth in its id is neither too old nor too early. Here the node makes ids that
-// fit, tries early values again, and says why it refuses the others.
+// The log takes a value only while the birth in its id is neither too old nor too early. Here the node tries early values
+// again, and says why it refuses the others.
 
 // ErrEarly: the time or the height in the id is after the block that would have taken the value. This node has dropped
 // it. Another node can still put it into the log, once the log is there.
 var ErrEarly = errors.New("the id is from the future, so this node has not put the value into the log")
-
-// NewID makes an id for a value. Under rules 2 it contains the log's height, if this node can know that. Otherwise it contains the current time, or
-// the time of the last block if that is later: a node with a slow clock would make values that the log takes for old ones.
-func (n *Node) NewID() batch.ValueID {
-	var random [16]byte
-	rand.Read(random[:]) // never fails
-	now, last := n.clock(), n.head.logTime.Load()
-	if n.config.Rules >= 2 && (now < last+ledger.MemorySpan || !n.cutOff()) {
-		return batch.NewIDAfter(n.knownHeight(), random)
-	}
-	return batch.NewID(max(now, last), random)
-}
-
-// clock returns this node's time in Unix milliseconds.
-func (n *Node) clock() uint64 { return uint64(max(0, n.config.hooks.now().UnixMilli())) }
-
-// knownHeight returns a height that the log has reached, even if this node has not.
-func (n *Node) knownHeight() uint64 {
-	return max(n.head.height.Load(), n.driver.catchUp.credibleHeight())
-}
-
-// cutOff reports whether the others may have gone on without this node knowing. Any height that it knows may have expired.
-func (n *Node) cutOff() bool {
-	links := 0
-	for id := range n.peers.others() {
-		if n.transport.RTT(id) > 0 && n.driver.catchUp.hasPosition(id) {
-			links++
-		}
-	}
-	return n.quorum.Faulty() > 0 && links < n.quorum.Amplify()
-}
-
-// seemsEarly reports whether a birth is in the future as far as this node knows. It may be behind, or its clock slow, so
-// only a block can tell.
-func (n *Node) seemsEarly(birth uint64) bool {
-	return n.config.Rules >= 2 && ledger.Early(birth, n.knownHeight(), n.clock())
-}
 
 // expiry says which values no block will take.
 type expiry struct {
@@ -97,12 +60,17 @@ func earlyError(birth uint64, block *ledger.Block, now time.Time) error {
 	if birth >= batch.FirstHeight {
 		return fmt.Errorf("%w: it has the height %d, and the log was at %d", ErrEarly, birth-batch.FirstHeight, block.Header.Epoch-1)
 	}
+	return fmt.Errorf("%w: %s", ErrEarly, aheadBy(birth, block, now))
+}
+
+// aheadBy says how far the time in an id is ahead of a block, and whose clock is the cause.
+func aheadBy(birth uint64, block *ledger.Block, now time.Time) string {
 	whose := "the clock that made the id is fast"
 	if millis(birth).Sub(now) <= ledger.MaxSkew*time.Millisecond {
 		whose = "this node's clock agrees with the id, so either both are fast or those of other nodes are slow"
 	}
-	return fmt.Errorf("%w: its time %s is %s ahead of the nodes' clocks: %s",
-		ErrEarly, formatMillis(birth), millis(birth).Sub(millis(block.Wall())).Round(time.Second), whose)
+	return fmt.Sprintf("its time %s is %s ahead of the nodes' clocks: %s",
+		formatMillis(birth), millis(birth).Sub(millis(block.Wall())).Round(time.Second), whose)
 }
 
 func millis(ms uint64) time.Time { return time.UnixMilli(int64(ms)) }
@@ -113,6 +81,8 @@ func formatMillis(ms uint64) string { return millis(ms).UTC().Format("2006-01-02
 // blocks are stored: a client may have been told that the value is on disk, and no restart would look at it again.
 func (d *driver) retryEarly(blocks []replica.Block) error {
 	for _, b := range blocks {
+		d.batcher.lastBlock.Store(new(time.Now()))
+		d.batcher.release(b.Block.Wall())
 		for early := b.Early; len(early) > 0; {
 			count := 1
 			for count < len(early) && early[count].Batch == early[0].Batch {
@@ -127,38 +97,69 @@ func (d *driver) retryEarly(blocks []replica.Block) error {
 	return nil
 }
 
+// maxHeld is how far ahead of the log a value from before a restart can be, and is still kept although this node's
+// clock does not agree with it. That may have been set right. A wrong time zone is less.
+const maxHeld = 24 * time.Hour
+
 // retryBatch does that for the early values of one batch. They keep their order.
 func (d *driver) retryBatch(block *ledger.Block, early []ledger.EarlyValue) (err error) {
 	own := d.batcher.launchedAs(early[0].Batch)
-	if own == nil { // from before a restart, so no client waits
+	if own == nil { // from before a restart, so no client waits, and any may have got a 202
 		own = &ownBatch{result: newBatchResult(), since: time.Now()}
 		if own.data, err = d.store.Batch(early[0].Batch); err != nil {
 			return err
 		}
+		most := max(block.Wall()+uint64(maxHeld.Milliseconds()), uint64(max(0, d.now().UnixMilli()))+ledger.MaxSkew)
+		for _, v := range early {
+			if born := ledger.TimeOf(v.Name.Birth()); born > 0 && born <= most {
+				own.result.promise(v.Index)
+			}
+		}
 	}
-	again := newOwnBatch(batchSize{})
+	again, held := newOwnBatch(batchSize{}), newOwnBatch(batchSize{})
 	if again.skippedBy = own.skippedBy; again.skippedBy == 0 {
 		again.skippedBy = block.Header.Epoch
 	}
+	first, names := uint64(math.MaxUint64), map[batch.Name]int{} // of held
+	own.result.mu.Lock()
 	for _, v := range early {
-		if !d.replica.Log().Retries(v, block, again.skippedBy) {
-			own.result.skip(v.Index, skippedValue{err: earlyError(v.Name.Birth(), block, d.now())})
+		born, next, promised := v.Name.Birth(), again, own.result.promised[v.Index]
+		if same, is := d.batcher.heldAs(v.Name); is { // a refusal would not be true
+			own.result.skip(v.Index, same)
 			continue
+		}
+		if !d.replica.Log().Retries(v, block, again.skippedBy) {
+			if !promised || ledger.TimeOf(born) == 0 {
+				own.result.skip(v.Index, skippedValue{err: earlyError(born, block, d.now())})
+				continue
+			}
+			next, first, names[v.Name] = held, min(first, born), len(held.submitted)
 		}
 		came := own.since
 		if own.submitted != nil {
 			came = own.submitted[v.Index]
 		}
-		own.result.skip(v.Index, skippedValue{again: again.result, index: len(again.submitted)})
-		again.add(batch.At(own.data, v.Index), came)
+		if promised {
+			next.result.promise(len(next.submitted))
+		}
+		own.result.skip(v.Index, skippedValue{again: next.result, index: len(next.submitted)})
+		next.add(batch.At(own.data, v.Index), came)
 	}
-	if len(again.submitted) == 0 {
-		return nil
+	own.result.mu.Unlock()
+	for _, b := range []*ownBatch{again, held} {
+		if len(b.submitted) > 0 {
+			data := b.builder.Bytes()
+			if err := d.store.PutBatch(batch.Digest(data), ownBatches, data); err != nil {
+				return err
+			}
+		}
 	}
-	data := again.builder.Bytes()
-	if err := d.store.PutBatch(batch.Digest(data), ownBatches, data); err != nil {
-		return err
+	if len(again.submitted) > 0 {
+		d.batcher.requeue(again)
 	}
-	d.batcher.requeue(again)
+	if len(held.submitted) > 0 {
+		d.log.Warn("values that this node has accepted wait for the time in their ids", "values", len(held.submitted), "why", aheadBy(first, block, d.now()))
+		d.batcher.hold(heldBatch{ownBatch: held, names: names, birth: first}, millis(first).Sub(millis(block.Wall())))
+	}
 	return nil
 }

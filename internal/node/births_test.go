@@ -2,6 +2,7 @@ package node
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -9,6 +10,7 @@ import (
 
 	"abad/batch"
 	"abad/internal/logstore"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
@@ -33,7 +35,12 @@ func TestIDsFromTheFuture(t *testing.T) {
 		}
 	}
 	// This node takes the id for timely, and tries again until the clocks of the others cannot be stale.
-	if _, err := c.nodes[3].Submit(ctx, fast); !errors.Is(err, ErrEarly) || !strings.Contains(err.Error(), "this node's clock agrees") {
+	eventually(t, "node 3 has its links", func() bool { return c.nodes[3].peersInTouch() == 3 })
+	ticket, err := c.nodes[3].Enqueue(time.Now(), fast)
+	if err == nil {
+		err = ticket.Stored(ctx)
+	}
+	if !errors.Is(err, ErrEarly) || !strings.Contains(err.Error(), "this node's clock agrees") {
 		t.Errorf("at a node with a fast clock: %v", err)
 	}
 	if h := c.nodes[3].Height(); h < ledger.DefaultEpochs {
@@ -62,6 +69,176 @@ func TestAnEarlyValueGetsItsReceipt(t *testing.T) {
 	}
 	if values, err := c.nodes[0].Values(r.Block); err != nil || values[r.Index].ID != v.ID {
 		t.Errorf("the value is not where its receipt says: %v", err)
+	}
+}
+
+// accept has a node say that a value is on its disk, as with a 202.
+func (c *cluster) accept(i int, v batch.Value) {
+	c.t.Helper()
+	ticket, err := c.nodes[i].Enqueue(time.Now(), v)
+	if err == nil {
+		err = ticket.Stored(within(c.t))
+	}
+	if err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+func (c *cluster) awaitValue(i int, v batch.Value) {
+	c.t.Helper()
+	eventually(c.t, "the log has the value", func() bool {
+		_, err := c.nodes[i].Find(within(c.t), v.ID)
+		return err == nil
+	})
+}
+
+// A node has accepted a value, and is restarted. Then the value is too early for its first block.
+func TestAnEarlyValueIsRetriedAfterARestart(t *testing.T) {
+	c := newCluster(t, 4)
+	c.start(0)
+	v := bornIn(0, "right")
+	c.accept(0, v)
+	c.kill(0)
+	c.start(0)
+	first := c.nodes[0]
+	for i := 1; i < 4; i++ {
+		c.confs[i].hooks.now = func() time.Time {
+			if first.Height() > 0 {
+				return time.Now()
+			}
+			return time.Now().Add(-time.Hour)
+		}
+		c.start(i)
+	}
+	c.awaitValue(0, v)
+	if r, _ := first.Find(within(t), v.ID); r.Block < 2 {
+		t.Errorf("the value is in block %d, so it was not early", r.Block)
+	}
+}
+
+// A node without links accepts a value whose clock is as fast as its own. It keeps the value until its time has come, and
+// makes no blocks in between: also after a restart, and with its clock set right.
+func TestAnAcceptedValueWaitsForItsTime(t *testing.T) {
+	tier.Slow(t)
+	for _, restart := range []bool{false, true} {
+		c := newCluster(t, 4)
+		var passed, fast atomic.Int64
+		for i := range c.confs {
+			c.confs[i].hooks.now = func() time.Time { return time.Now().Add(time.Duration(passed.Load())) }
+		}
+		fast.Store(int64(8 * time.Hour))
+		c.confs[0].hooks.now = func() time.Time { return time.Now().Add(time.Duration(passed.Load() + fast.Load())) }
+		held := func() bool {
+			b := c.nodes[0].batcher
+			b.mu.Lock()
+			defer b.mu.Unlock()
+			return len(b.held) == 1
+		}
+		c.start(0)
+		v := bornIn(8*time.Hour, "fast")
+		c.accept(0, v)
+		for i := 1; i < 4; i++ {
+			c.start(i)
+		}
+		eventually(t, "the value is held", held)
+		if restart {
+			c.kill(0)
+			fast.Store(0)
+			c.start(0)
+			eventually(t, "the value is held again", held)
+		}
+		again, err := c.nodes[0].Enqueue(time.Now(), v) // a refusal would make the client take a new id
+		if err != nil {
+			t.Fatal(err)
+		}
+		eventually(t, "the repetition has had its blocks", func() bool { return c.nodes[0].batcher.queuedBytes() == 0 })
+		passed.Store(int64(8*time.Hour + time.Minute))
+		for i := 0; held(); i++ {
+			if _, err := c.nodes[1].Submit(within(t), value(i)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		c.awaitValue(0, v)
+		if _, err := again.Wait(within(t), 0); err != nil {
+			t.Errorf("the repetition: %v", err)
+		}
+	}
+}
+
+// In a log that is idle, a held value brings its own block.
+func TestAHeldValueNeedsNoOther(t *testing.T) {
+	b := unstarted(t).batcher
+	own := newOwnBatch(batchSize{})
+	own.add(value(1), time.Now())
+	b.hold(heldBatch{ownBatch: own, birth: 1}, time.Millisecond)
+	if next, err := b.next(within(t)); err != nil || next != own {
+		t.Errorf("the batch does not come: %v", err)
+	}
+}
+
+// A block was faster than the client's question whether the value is on disk.
+func TestNoPromiseForARefusedValue(t *testing.T) {
+	c := newCluster(t, 4)
+	c.startAll()
+	ticket, err := c.nodes[0].batcher.enqueue(time.Now(), bornIn(time.Hour, "fast"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, refused := ticket.Wait(within(t), 0)
+	if err := ticket.Stored(within(t)); !errors.Is(refused, ErrEarly) || err != refused {
+		t.Errorf("after %v: %v", refused, err)
+	}
+}
+
+// The clock of a node without links does not get into its ids: not before the first block, and not after a restart.
+func TestIDsOfANodeThatIsCutOff(t *testing.T) {
+	for _, off := range []time.Duration{8 * time.Hour, -8 * time.Hour} {
+		c := newCluster(t, 4)
+		c.confs[0].hooks.now = func() time.Time { return time.Now().Add(off) }
+		c.meddle = func(n *Node) { n.started = n.started.Add(-firstLinks) }
+		for round := range 2 {
+			c.start(0)
+			v := batch.Value{ID: c.nodes[0].NewID(), Payload: []byte("alone")}
+			s, err := c.nodes[0].Status(within(t))
+			if _, isHeight := v.ID.Height(); err != nil || isHeight != (round == 0) || isHeight != (s.IDTime == 0) ||
+				!isHeight && time.Since(millis(v.ID.Birth())).Abs() > time.Hour {
+				t.Fatalf("a clock %s ahead, round %d: id %s, and %d in the status: %v", off, round, v.ID, s.IDTime, err)
+			}
+			ticket, err := c.nodes[0].Enqueue(time.Now(), v)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for i := 1; i < 4; i++ {
+				c.start(i)
+			}
+			r, err := ticket.Wait(within(t), 0)
+			if err != nil || c.nodes[0].WaitHeight(within(t), r.Block) != nil {
+				t.Fatalf("a clock %s ahead, round %d: %v", off, round, err)
+			}
+			for i := range 4 {
+				c.kill(i)
+			}
+		}
+	}
+}
+
+// The log has forgotten the height at which a node was stopped, and its time. The node's first id works.
+func TestFirstIDAfterARestart(t *testing.T) {
+	c := newCluster(t, 4)
+	for i := range c.confs {
+		c.confs[i].hooks.limits, c.confs[i].Epochs = ledger.Limits{Blocks: 12, Span: 1}, 4
+	}
+	c.startAll()
+	for i := range 30 {
+		if _, err := c.nodes[1].Submit(within(t), bornIn(0, fmt.Sprint(i))); err != nil {
+			t.Fatal(err)
+		}
+		c.kill(0)
+	}
+	c.meddle = func(n *Node) { n.started = n.started.Add(time.Hour) } // a slow machine must not use up the wait
+	c.start(0)
+	if _, err := c.nodes[0].Submit(within(t), batch.Value{ID: c.nodes[0].NewID(), Payload: []byte("back")}); err != nil {
+		t.Error(err)
 	}
 }
 

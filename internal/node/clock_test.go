@@ -71,6 +71,9 @@ func TestClocksJump(t *testing.T) {
 // The log accepts ids from a node whose clock is far behind.
 func TestNewIDOfASlowClock(t *testing.T) {
 	c := newCluster(t, 4)
+	for i := range c.confs {
+		c.confs[i].Rules = 1 // later ones have ids with a height
+	}
 	c.confs[0].hooks.now = func() time.Time { return time.Now().Add(-time.Hour) }
 	c.startAll()
 	if _, err := c.nodes[1].Submit(within(t), value(1)); err != nil {

@@ -92,8 +92,8 @@ func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
 	}
 }
 
-// Stored waits until the values are on this node's disk, or their result is known. If the first one seems to be from
-// the future, the disk promises nothing, so Stored waits for its block.
+// Stored waits until the values are on this node's disk, or their result is known. After that the node does not drop
+// the first one as early. If it seems to be from the future, Stored waits for its block instead.
 func (t *Ticket) Stored(ctx context.Context) error {
 	if t.doubtful {
 		_, err := t.Wait(ctx, 0)
@@ -104,12 +104,14 @@ func (t *Ticket) Stored(ctx context.Context) error {
 	}
 	select {
 	case <-t.result.stored:
-		return nil
 	case <-t.result.known:
-		return t.result.err
+		if t.result.err != nil {
+			return t.result.err
+		}
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
+	return t.result.promise(t.first)
 }
 
 // logPosition is where in the log a value is. Zero means nowhere.
@@ -129,7 +131,10 @@ type batchResult struct {
 	block, first uint64 // position of the first value that the block took
 	taken        ledger.Taken
 	ahead        bool
-	skipped      map[int]skippedValue // by index in the batch: the values that the block skipped
+
+	mu       sync.Mutex           // after known, skipped can be read without it
+	skipped  map[int]skippedValue // by index in the batch: the values that the block skipped
+	promised map[int]bool         // the values of which a client was told that they are on disk
 }
 
 func newBatchResult() *batchResult {
@@ -139,6 +144,23 @@ func newBatchResult() *batchResult {
 // markStored records that the batch is on disk.
 func (r *batchResult) markStored() { r.once.Do(func() { close(r.stored) }) }
 
+// promise makes the node keep a value however early it is, unless it has refused it already.
+func (r *batchResult) promise(index int) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if v, skipped := r.skipped[index]; skipped && v.again != nil {
+		return v.again.promise(v.index)
+	} else if skipped {
+		return v.err
+	}
+	if r.promised == nil {
+		r.promised = map[int]bool{}
+	}
+	r.promised[index] = true
+	return nil
+}
+
+// skip records a skipped value. The caller holds the lock.
 func (r *batchResult) skip(index int, v skippedValue) {
 	if r.skipped == nil {
 		r.skipped = map[int]skippedValue{}
@@ -206,6 +228,8 @@ func (r receipts) giveAhead(b *ledger.Block) {
 // log is nil if this node does not have the block yet; then the block has skipped none.
 func (r receipts) resolve(own *ownBatch, taken ledger.Taken, height, first uint64, log *ledger.Machine) {
 	result := own.result
+	result.mu.Lock()
+	defer result.mu.Unlock()
 	result.when, result.block, result.first, result.taken, result.ahead = time.Now(), height, first, taken, log == nil
 	for i, came := range own.submitted {
 		if !taken.Skipped(i) {

@@ -31,7 +31,7 @@ func (n *Node) status() Status {
 	s.Height, s.Hash, s.Certified = log.Height(), log.Hash(), d.head.certified.Load()
 	s.Waiting, s.Orphans, s.Queued = log.Waiting(), log.Orphans(), n.batcher.queuedBytes()
 	s.Values, s.Coins = counts.Values, counts.Coins
-	s.Skew = d.skew.value().Seconds()
+	s.Skew, s.IDTime = d.skew.value().Seconds(), n.idTime()
 	if muted := log.Muted(); muted > max(s.Height, n.config.Ended.Last().Height) {
 		s.Silent, s.Stuck, s.Converted = muted, d.replica.Stuck(), d.converted
 	}

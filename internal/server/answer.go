@@ -93,7 +93,7 @@ func explain(err error) *problem {
 	case errors.Is(err, node.ErrEarly):
 		return problemf(http.StatusTooEarly, "%s", err).
 			withHint("if another node has the value, it can still get into the log: send it again later under the same id; " +
-				"if you have sent it only here, take a new id, or leave the id out and the node makes one that needs no clock")
+				"if you have sent it only this once, take a new id, or leave the id out and the node makes one that needs no clock")
 	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
 		return stopping()
 	case errors.Is(err, logstore.ErrPruned):

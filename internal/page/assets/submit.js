@@ -11,13 +11,12 @@ const firstHeight = 0xfff * 2 ** 36; // batch.FirstHeight
 
 /**
  * newID makes a UUID of version 7 (RFC 9562) that says when it was made, so the log never takes its value twice.
- * That is the log's height, as in batch.NewIDAfter, or under rules 0 and 1 the node's time: never the browser's.
+ * That is the log's height, as in batch.NewIDAfter, or a time that the node names: never the browser's.
  * @returns {Promise<string>} 32 hexadecimal digits
  */
 async function newID() {
   const status = await get("/v1/status");
-  const cutOff = status.faulty > 0 && status.peers.filter((p) => p.up).length <= status.faulty; // its height may have expired
-  const born = status.rules >= 2 && !cutOff ? firstHeight + status.height + status.behind : Math.round(now() - (status.skew_s ?? 0) * 1000);
+  const born = status.rules >= 2 ? (status.id_time ?? firstHeight + status.height + status.behind) : Math.round(now() - (status.skew_s ?? 0) * 1000);
   const random = [...crypto.getRandomValues(new Uint8Array(9))].map((b) => b.toString(16).padStart(2, "0")).join("");
   return born.toString(16).padStart(12, "0") + "7" + random.slice(0, 3) + "8" + random.slice(3);
 }
