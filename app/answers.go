@@ -184,7 +184,7 @@ func (h *Host) followAnswer(w http.ResponseWriter, r *http.Request, args url.Val
 func (h *Host) getStatus(w http.ResponseWriter, r *http.Request) (err error) {
 	at := h.machine.written()
 	s := HostStatus{App: h.options.Name, Cluster: at.Cluster, Block: at.Last, RulesFrom: cmp.Or(at.RulesFrom, h.options.RulesFrom)}
-	s.Rules = h.machine.nextRules(at)
+	s.Rules, s.Height = h.machine.nextRules(at), max(s.Block, h.height.Load())
 	keys, rules := h.keys.get()
 	if s.LogRules = rules; len(keys) > 0 {
 		s.Key = keys[len(keys)-1].String()

@@ -89,7 +89,7 @@ func (h *Host) rouse(ctx context.Context) error {
 		height := h.machine.Height()
 		value := fmt.Appendf(nil, "abad/wake/v1\n%s\n%d after block %d", h.options.Name, due.Unix(), height)
 		submit, cancel := context.WithTimeout(ctx, time.Second)
-		if _, err := h.submit(submit, value, height); err != nil {
+		if _, err := h.submitAfter(submit, value, height); err != nil {
 			h.options.Log.Debug("no wake-up", "err", err)
 		}
 		select {

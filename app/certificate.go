@@ -150,7 +150,7 @@ func (h *Host) certifyOne(ctx context.Context, r Reveal) error {
 	if c.Era, err = h.signer(ctx, r, c.Signature); err != nil {
 		return err
 	}
-	receipt, err := h.submit(ctx, c.text(h.options.Name), height)
+	receipt, err := h.submitAfter(ctx, c.text(h.options.Name), height)
 	if err != nil {
 		return err
 	}

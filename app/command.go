@@ -148,7 +148,8 @@ var smallOrderY = []string{
 const idMark = "abad/1"
 
 // valueID returns the id under which hosts submit a value. It is the same at all hosts, so
-// a command that was sent to several is in the log once.
+// a command that was sent to several is in the log once. So it has no birth, on which hosts would differ. The number of a
+// command does that job.
 func valueID(value []byte) (id batch.ValueID) {
 	digest := sha256.Sum256(value)
 	copy(id[:], digest[:])

@@ -229,6 +229,7 @@ func (h *Host) watchNode(ctx context.Context) error {
 		up := err == nil
 		if up {
 			h.noteEra(ask, status)
+			h.height.Store(status.Height + status.Behind)
 			err = h.checkStatus(ask, status)
 		}
 		cancel()

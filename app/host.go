@@ -2,7 +2,6 @@ package app
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -60,6 +59,7 @@ type Host struct {
 	sending  *pace.Quota   // bytes of answers
 	thinking chan struct{} // has an element for each question or preview that the application works on
 	empty    atomic.Uint64 // the log has no values from [Machine.Next] up to this block, if that is later
+	height   atomic.Uint64 // of the log, when the node was last asked
 	asking   sync.Mutex    // held while somebody asks for that
 	compared compared
 	keys     eraKeys
@@ -76,7 +76,7 @@ func NewHost(a App, o Options) (*Host, error) {
 	}
 	o.Log = o.Log.With("app", o.Name)
 	o.Node.Records = true // without gaps, a block ends at its last value
-	o.Node.Blocks = true
+	o.Node.Blocks, o.Node.OwnIDs = true, true
 	node, err := client.New(o.Node)
 	if err != nil {
 		return nil, err
@@ -146,6 +146,7 @@ func (h *Host) begin(ctx context.Context) error {
 	}
 	h.node.Bind(status.Cluster)
 	h.noteEra(ctx, status)
+	h.height.Store(status.Height + status.Behind)
 	if h.options.Restore != "" && h.machine.Height() == 0 {
 		if err := h.restore(ctx, status.Ended); err != nil {
 			return err
@@ -188,12 +189,17 @@ func (h *Host) patiently(ctx context.Context, ask func() error) error {
 	}
 }
 
-// submit puts a value into the log, in a block after this one. Anybody who sees a command knows its id, and a host
-// that lies can give it to another value first. So the second attempt has an id that nobody knows.
-func (h *Host) submit(ctx context.Context, value []byte, after uint64) (client.Receipt, error) {
-	receipt, err := h.node.SubmitID(ctx, valueID(value), value)
-	if err == nil && receipt.Block <= after || hasStatus(err, http.StatusConflict) {
-		return h.node.SubmitID(ctx, valueID([]byte(rand.Text())), value)
+// submit puts a value into the log. All hosts give it the same id, which no other value can use up.
+func (h *Host) submit(ctx context.Context, value []byte) (client.Receipt, error) {
+	return h.node.SubmitID(ctx, valueID(value), value)
+}
+
+// submitAfter is submit for a wake-up or a certificate, which is of use only after this block. A host that lies can
+// have put it into the log before. Then submit has added nothing, and this host brings a value of its own.
+func (h *Host) submitAfter(ctx context.Context, value []byte, after uint64) (client.Receipt, error) {
+	receipt, err := h.submit(ctx, value)
+	if err == nil && receipt.Block <= after {
+		return h.node.Submit(ctx, value)
 	}
 	return receipt, err
 }

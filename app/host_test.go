@@ -537,3 +537,62 @@ func testStates(t *testing.T, node, host string) {
 	}
 	awaitStatus(t, host, `"certificate":"`)
 }
+
+// A host that is far behind gets a command that the log has long had. It reads on, and does not submit it.
+func TestAHostThatIsBehindSubmitsNothingTwice(t *testing.T) {
+	tier.Slow(t)
+	node := cluster(t, 1)[0]
+	first, _ := startHost(t, tally{}, Options{Node: client.Config{URL: node}})
+	s := NewSession(newKey(t), first)
+	command := &Unknown{Number: 1, Body: []byte(`{"Add":1}`)}
+	for i := range 2 * heightSlack {
+		if _, err := s.Redo(t.Context(), &Unknown{Number: uint64(i + 1), Body: command.Body}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	behind, _ := url.Parse(node)
+	read, proxy := make(chan struct{}), &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(behind) }}
+	proxy.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, 0)
+	between := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case "/v1/values":
+			t.Error("the host submits")
+		case "/v1/log/stream":
+			select {
+			case <-read:
+			case <-r.Context().Done():
+			}
+		}
+		proxy.ServeHTTP(w, r)
+	}))
+	t.Cleanup(between.Close)
+	late, _ := startHost(t, tally{}, Options{Node: client.Config{URL: between.URL}})
+	impatient, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
+	defer cancel()
+	if _, err := NewSession(s.key, late).Redo(impatient, command); !errors.As(err, new(*Unknown)) {
+		t.Errorf("before it has read a block: %v", err)
+	}
+	close(read)
+	if done, err := NewSession(s.key, late).Redo(t.Context(), command); err != nil || string(done.Result) != "1" {
+		t.Errorf("%+v %v", done, err)
+	}
+}
+
+// Somebody has submitted a wake-up before it was due. The host's own comes after that.
+func TestAWakeUpThatWasSubmittedEarly(t *testing.T) {
+	c, err := client.New(client.Config{URL: cluster(t, 1)[0]})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	h, value := &Host{node: c}, []byte("wake up")
+	early, err := h.submit(t.Context(), value)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, after := range []uint64{early.Block - 1, early.Block} {
+		if r, err := h.submitAfter(t.Context(), value, after); err != nil || r.Block <= after || after < early.Block && r.Block != early.Block {
+			t.Errorf("after block %d it is in %d: %v", after, r.Block, err)
+		}
+	}
+}

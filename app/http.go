@@ -34,6 +34,8 @@ type HostStatus struct {
 	Cluster string `json:"cluster"` // is part of what users sign
 	Block   uint64 `json:"block"`   // the last one that was applied
 	State   string `json:"state"`   // hash of the state after it
+	// Height is the log's, for the ids of sealed commands. Blocks without values count, and those that the host lacks.
+	Height uint64 `json:"height,omitempty"`
 	// Rules is [Command].Rules in the next block, and RulesFrom the first block with rules 1, if it is known.
 	Rules     int    `json:"rules"`
 	RulesFrom uint64 `json:"rules_from,omitempty"`

@@ -132,8 +132,13 @@ func TestOneOfTwoLies(t *testing.T) {
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
-		if done, err := s.Redo(ctx, command); err != nil || string(done.Result) != "1" {
-			t.Errorf("%+v %v", done, err)
+		done, err := s.Redo(ctx, command)
+		if err != nil || string(done.Result) != "1" {
+			t.Fatalf("%+v %v", done, err)
+		}
+		page, err := c.Page(ctx, client.Position{Block: done.Block, Index: done.Index}, 1)
+		if err != nil || page.Values[0].ID != valueID(page.Values[0].Value) {
+			t.Errorf("it has got a second id, so another host would put it into the log again: %+v %v", page, err)
 		}
 	})
 	t.Run("preview", func(t *testing.T) { // the liar passes it on as a command

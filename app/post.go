@@ -140,7 +140,15 @@ func (h *Host) carryOut(ctx context.Context, c Command, text []byte, after uint6
 			fmt.Sprintf("a user can have %d here, and all together %d", maxOfUser, maxWaiting)}
 	}
 	defer h.waiting.Release(c.From, 1)
-	receipt, err := h.submit(ctx, text, height)
+	if logged := h.height.Load(); logged > height+heightSlack { // the log may have had the command, and forgotten its id
+		if err := h.await(ctx, client.Receipt{Block: logged - heightSlack}, nil); err != nil {
+			return done, err
+		}
+		if done, err = h.machine.recall(c, max(after, height)); !errors.Is(err, ErrNotYet) {
+			return done, h.conflict(c, err)
+		}
+	}
+	receipt, err := h.submit(ctx, text)
 	if err := h.await(ctx, receipt, err); err != nil {
 		return done, err
 	}

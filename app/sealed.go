@@ -91,10 +91,10 @@ func (h *Host) carryOutSealed(ctx context.Context, payload []byte, from string, 
 // place puts a sealed value into the log, and returns its text when that block has been applied.
 func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]byte, error) {
 	receipt, err := h.node.SubmitID(ctx, id, payload)
-	if hasStatus(err, http.StatusGone) {
+	if hasStatus(err, http.StatusGone) && !errors.As(err, new(*client.Unsettled)) { // so the log does not have it
 		return nil, errOldID
 	} else if refused, ok := errors.AsType[*client.Error](err); ok && refused.Status == http.StatusTooEarly {
-		return nil, fate{problem: problem{refused.Status, refused.Message, sealWithoutTime}, code: api.CodeIDEarly, outcome: outcomeUnknown}
+		return nil, fate{problem: problem{refused.Status, refused.Message, sealWithHeight}, code: api.CodeIDEarly, outcome: outcomeUnknown}
 	}
 	if err := h.await(ctx, receipt, err); err != nil {
 		return nil, err
@@ -117,11 +117,11 @@ func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]b
 }
 
 const (
-	sealAgain       = "if f+1 hosts say so, seal the same command again, with the key in /status and a new id: it counts once"
-	sealWithoutTime = "seal the same command again with a UUID of version 4, which needs no clock: it counts once"
+	sealAgain      = "if f+1 hosts say so, seal the same command again, with the key in /status and a new id: it counts once"
+	sealWithHeight = "send the same again later, or seal the same command again with the height from /status in its id, which needs no clock: it counts once"
 )
 
-var errOldID = fate{problem: problem{http.StatusGone, "the id of the sealed value is too old", sealAgain}, code: api.CodeIDExpired, outcome: outcomeUnknown}
+var errOldID = fate{problem: problem{http.StatusGone, "the id of the sealed value is too old, and the log does not have it", sealAgain}, code: api.CodeIDExpired, outcome: outcomeUnknown}
 
 func shut(why api.Sealed) fate {
 	f := fate{problem: problem{http.StatusBadRequest, "the value stays shut: " + why.Reason(), ""}, outcome: outcomeRefused, sealed: why}

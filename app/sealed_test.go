@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/batch"
 	"abad/client"
 	"abad/coin"
 	"abad/internal/liar"
@@ -197,6 +198,8 @@ func TestSealedRequests(t *testing.T) {
 		{seal.New(key, id, command(2, "two")), "200", `"result":true`}, // another value, so nobody can use up an id
 		{sealed(key, command(1, "another")), "409", `"outcome":"refused"`},
 		{sealed(old, command(3, "three")), "410", `"outcome":"unknown","sealed":"expired"`},
+		{seal.New(key, batch.NewIDAfter(1<<20, [16]byte{}), command(3, "three")), "425", `"code":"id_early"`},
+		{seal.New(key, batch.NewID(uint64(time.Now().Add(8*time.Hour).UnixMilli()), [16]byte{}), command(3, "three")), "425", "the clock that made the id is fast"},
 		{sealed(someKey(t), command(4, "four")), "400", `"outcome":"refused","sealed":"foreign"`},
 		{sealed(key, []byte("no command")), "400", "not a command"},
 		{sealed(key, Sign(user, "another", "tally", 5, nil)), "403", "signature"},
@@ -461,4 +464,53 @@ func TestOneHostCannotMakeACommandSealedAgain(t *testing.T) {
 			t.Errorf("%d sealings: %v", len(values), err)
 		}
 	})
+}
+
+// The id of a sealed command has the log's height, which a liar cannot move.
+func TestHeightOfASealedCommand(t *testing.T) {
+	key := someKey(t)
+	synctest.Test(t, func(t *testing.T) {
+		var last atomic.Value
+		host := func(height uint64) http.HandlerFunc {
+			return func(w http.ResponseWriter, r *http.Request) {
+				if r.Method == http.MethodGet {
+					saying(200, fmt.Sprintf(`{"app":"tally","cluster":"%064d","key":%q,"rules":1,"log_rules":2,"height":%d}`, 1, key, height))(w, r)
+					return
+				}
+				body, _ := io.ReadAll(r.Body)
+				id, _ := seal.ID(body)
+				last.Store(id)
+				saying(200, `{"block":1,"result":1}`)(w, r)
+			}
+		}
+		hosts := direct{"a": host(1000), "b": host(1000), "c": host(1000), "low": host(0), "high": host(1 << 30), "frozen": frozen}
+		for _, list := range []string{"a", "a b frozen c", "low a b c", "high a b c", "low a frozen b", "high a frozen b"} {
+			_, err := hosts.session(t, strings.Fields(list)...).DoSealed(t.Context(), []byte("secret"))
+			if height, _ := last.Load().(batch.ValueID).Height(); err != nil || height != 1000 {
+				t.Errorf("%s: height %d: %v", list, height, err)
+			}
+		}
+	})
+}
+
+// A host asks for a new sealing only if its node knows that the log does not have the value.
+func TestAnExpiredIDThatMayBeInTheLog(t *testing.T) {
+	for lookUp, again := range map[int]bool{http.StatusNotFound: true, http.StatusServiceUnavailable: false} {
+		node := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r.Method == http.MethodPost {
+				saying(http.StatusGone, `{"error":"too old"}`)(w, r)
+			} else {
+				saying(lookUp, `{"error":"no such value, or no such blocks"}`)(w, r)
+			}
+		}))
+		c, err := client.New(client.Config{URL: node})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer c.Close()
+		_, err = (&Host{node: c}).place(t.Context(), client.NewID(), []byte("sealed"))
+		if f := fateOf(err); (f.status == http.StatusGone) != again || f.outcome != outcomeUnknown {
+			t.Errorf("after %d: %+v", lookUp, f)
+		}
+	}
 }

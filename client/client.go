@@ -58,6 +58,10 @@ type Config struct {
 	// Blocks makes [Client.Stream] ask for a summary of each block, see [Entry].Of. Older
 	// nodes send none.
 	Blocks bool
+	// OwnIDs says that no other value has a right to the ids given to [Client.SubmitID] and [Client.SubmitOrdered]. Set it if
+	// others can know them beforehand, like a hash of the payload: nobody can use them up then, except at nodes of release
+	// 34f4a9ca and before.
+	OwnIDs bool
 	// Token is the access token for the API; "": none. It is sent only over https, or
 	// within this machine.
 	Token string
@@ -79,6 +83,7 @@ type Client struct {
 	sealing  sealing
 	records  bool
 	blocks   bool
+	insists  bool         // see [Config].OwnIDs
 	submits  *http.Client // has its own connections, so that readers
 	reads    *http.Client // never wait for submissions
 	probes   *http.Client // has a new connection for each request
@@ -99,7 +104,7 @@ var dialer = net.Dialer{Timeout: dialTimeout}
 
 // New returns a client. It does not connect yet.
 func New(conf Config) (*Client, error) {
-	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks, sealing: sealing{trusted: conf.Key}, now: time.Now}
+	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks, insists: conf.OwnIDs, sealing: sealing{trusted: conf.Key}, now: time.Now}
 	conf.Token = text.Trim(conf.Token) // from a file, it may end with its line
 	for _, url := range append([]string{conf.URL}, conf.Others...) {
 		base, err := parseURL(text.Trim(url))

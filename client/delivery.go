@@ -47,7 +47,7 @@ type reply struct {
 
 // deliver returns an answer for each value. whole is not nil if they all have that error.
 func (c *Client) deliver(ctx context.Context, values []batch.Value, ownIDs bool) (answers []Answer, whole error) {
-	d := delivery{Client: c, parcels: make([]parcel, len(values)), ownIDs: ownIDs, began: time.Now()}
+	d := delivery{Client: c, parcels: make([]parcel, len(values)), ownIDs: ownIDs || c.insists, began: time.Now()}
 	d.alive = d.began
 	for i, v := range values {
 		d.parcels[i].Value = v
@@ -63,7 +63,7 @@ func (c *Client) deliver(ctx context.Context, values []batch.Value, ownIDs bool)
 		answers[i], alike = p.answer, alike && p.answer.Err != nil && errors.Is(p.err, d.last)
 	}
 	if alike {
-		whole = answers[0].Err
+		whole = answers[max(0, slices.IndexFunc(answers, func(a Answer) bool { return isUnsettled(a.Err) }))].Err
 	}
 	return answers, whole
 }
@@ -135,7 +135,7 @@ func (d *delivery) ask(ctx context.Context, node int, open []*parcel) (err error
 	for i, p := range open {
 		values[i] = p.Value
 	}
-	insist := d.ownIDs && len(d.each) > 1
+	insist := d.insists || d.ownIDs && len(d.each) > 1
 	answers, failed := d.each[node].submitAt(ctx, values, d.waitPerNode(ctx), insist)
 	d.last = failed
 	placed := -1 // the last value with a receipt
@@ -219,9 +219,12 @@ func (d *delivery) lookUp(ctx, looking context.Context, node int, p *parcel) {
 	}
 	p.heard[node].denies = errors.Is(err, errNotInLog)
 	if denials := p.count(func(r reply) bool { return r.denies }); denials > d.nodes.liars() && denials >= d.witnesses(ctx) {
-		p.refuse(p.err)
+		told, _ := errors.AsType[*Error](p.err)
+		p.refuse(&Error{Status: told.Status, Code: told.Code, Message: told.Message, Hint: neverInLog}) // the node's hint says to find that out
 	}
 }
+
+const neverInLog = "the log does not have the value, and will never take it under this id: submit it under a new one"
 
 // checkConflict ends a submission whose id the caller has used before. Only the node that took the other value
 // refuses this one, so the rest are asked what their logs have.

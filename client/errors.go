@@ -170,7 +170,13 @@ func refusal(req *http.Request, resp *http.Response, body []byte) *Error {
 
 // streamRefusal returns the error in an answer of a stream of values.
 func streamRefusal(a api.Answer) *Error {
-	return &Error{Status: int(a.Status), Code: a.Code, Message: short(a.Reason)}
+	return &Error{Status: int(a.Status), Code: a.Code, Message: short(a.Reason), Hint: streamHints[a.Status]}
+}
+
+// streamHints stand in for those of the node, which the answers of a stream do not have.
+var streamHints = map[uint16]string{
+	http.StatusGone:     "an earlier submission of it may be in the log: to find out, submit it alone under the same id",
+	http.StatusTooEarly: "an earlier submission of it can still get into the log: send it again later under the same id, or under a new one if you have sent it only this once",
 }
 
 func short(text string) string {

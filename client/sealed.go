@@ -178,7 +178,7 @@ var errOneProof = &Error{Status: http.StatusServiceUnavailable, Code: api.CodeUn
 // f+1 nodes: with the shares of a retired key, one could forge it.
 func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) (then *coin.PublicKey, err error) {
 	for r := newRetry(c.attempts); ; {
-		proved := map[string]int{}
+		proved, needed := map[string]int{}, 0
 		err := c.find(ctx, func(ctx context.Context, node *Client) error {
 			var document api.Proof
 			if err := node.get(ctx, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document); err != nil {
@@ -188,7 +188,8 @@ func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) 
 			if then, err = proof.KeyAt(key, document); err != nil || sameKey(then, key) {
 				return err
 			}
-			if proved[then.String()]++; proved[then.String()] < min(c.witnesses(ctx), len(c.each)) {
+			needed = c.witnesses(ctx)
+			if proved[then.String()]++; proved[then.String()] < needed {
 				return errOneProof
 			}
 			return nil
@@ -197,7 +198,7 @@ func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) 
 			return then, nil
 		}
 		pause, again := r.again(err)
-		if !again && !hasStatus(err, http.StatusNotFound) {
+		if needed > len(c.each) || !again && !hasStatus(err, http.StatusNotFound) {
 			return nil, err
 		}
 		if ended := sleepJittered(ctx, pause); ended != nil {

@@ -17,6 +17,8 @@ const maxReply = 128 << 10; // bytes: twice app.MaxResult
 const maxAnswer = (8 << 20) + 1024; // bytes: app.MaxAnswer, and what is around it
 const maxAhead = 64; // answers of a host that wait for others to give them too
 const minute = 60 * 1000 * 64; // in numbers of commands
+const firstHeight = 0xfff * 2 ** 36; // batch.FirstHeight
+const heightSlack = 32; // blocks by which hosts can differ that are not behind
 
 // A browser has six connections to a host, and lets further requests wait, for which the host would be blamed.
 // Commands leave one for a stream, and one for all else.
@@ -27,6 +29,13 @@ const isCount = (n) => Number.isSafeInteger(n) && n >= 0;
 
 // vouched returns the highest number that an honest host has reached, or undefined.
 const vouched = (numbers) => numbers.toSorted((a, b) => b - a)[faulty];
+
+/**
+ * heightOf returns the log's height in a host's status. Hosts of release 34f4a9ca name only their last block.
+ * @param {{body: {height?: number, block?: number}}} reply
+ * @returns {number}
+ */
+const heightOf = ({ body }) => [body.height, body.block, 0].find(isCount);
 
 // most returns the largest group of voices that say the same.
 const most = (voices, says) => [...Map.groupBy(voices, says).values()].reduce((a, b) => (b.length > a.length ? b : a), []);
@@ -279,12 +288,29 @@ export class Application extends EventTarget {
     }
   }
 
-  // #sealer returns what seals a command to the present key. Its id is a UUID of version 4, so no clock matters.
+  // #sealer returns what seals a command to the present key. No clock matters for its id.
   async #sealer() {
     const { said } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && { fact: "rules", detail: body.rules >= 1 && body.log_rules >= 1 });
     if (!said.detail) throw new Refused({ error: "sealed commands need rules 1 of the log and of the application" });
     const { sealValue } = await import("../page/seal.js");
-    return async (command) => sealValue(await this.key(), crypto.randomUUID().replaceAll("-", ""), command);
+    return async (command) => sealValue(await this.key(), await this.#newID(), command);
+  }
+
+  /**
+   * #newID makes a UUID of version 7 with the log's height, as batch.NewIDAfter does, so the log never takes its value
+   * twice. Under rules 1 of the log it is one of version 4.
+   * @returns {Promise<string>} 32 hexadecimal digits
+   */
+  async #newID() {
+    const random = crypto.randomUUID().replaceAll("-", "");
+    const { said, agreed } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && { fact: "rules", detail: body.log_rules >= 2 });
+    if (!said.detail) return random;
+    let heights = agreed.map(heightOf);
+    if (Math.max(...heights) - Math.min(...heights) > heightSlack) { // it takes 2f+1 to outvote a liar either way
+      const told = (await Promise.all(everybody.map((host) => this.#get(host, this.#path("status"), turn)))).filter(Boolean);
+      if (told.length >= enough) heights = told.map(heightOf);
+    }
+    return (firstHeight + vouched(heights)).toString(16) + "7" + random.slice(13);
   }
 
   // #begin finds out which cluster this is.

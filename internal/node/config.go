@@ -73,6 +73,12 @@ type hooks struct {
 // BeforeWrite sets what is called before each write to the disk, see [store.Options]. It is for tests.
 func (c *Config) BeforeWrite(call func() error) { c.hooks.disk.BeforeWrite = call }
 
+// SetClock replaces the node's clock. It is for tests.
+func (c *Config) SetClock(now func() time.Time) { c.hooks.now = now }
+
+// SetMemory sets what the log remembers, which must be the same at all nodes. It is for tests.
+func (c *Config) SetMemory(l ledger.Limits) { c.hooks.limits = l }
+
 // Limits of a node.
 type Limits struct {
 	// MaxValue is the largest payload of a value in bytes; 1 MiB.

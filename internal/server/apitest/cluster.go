@@ -26,6 +26,12 @@ type Cluster struct {
 // test's end. The configuration of each API may be changed before it starts.
 func StartCluster(t testing.TB, n int, change func(i int, conf *server.Config)) *Cluster {
 	t.Helper()
+	return StartClusterWith(t, n, func(*node.Config) {}, change)
+}
+
+// StartClusterWith is [StartCluster] that can also change the configuration of each node.
+func StartClusterWith(t testing.TB, n int, changeNode func(*node.Config), change func(i int, conf *server.Config)) *Cluster {
+	t.Helper()
 	q, err := bft.NewQuorum(n)
 	if err != nil {
 		t.Fatal(err)
@@ -49,10 +55,12 @@ func StartCluster(t testing.TB, n int, change func(i int, conf *server.Config)) 
 		if err != nil {
 			t.Fatal(err)
 		}
-		c.start(t, node.Config{
+		conf := node.Config{
 			Self: bft.ID(i), First: true, Cluster: bft.Sum([]byte(t.Name())), Roster: bft.Sum([]byte("roster")), Rules: bft.NewestRules,
 			NodeKey: keys[i], CoinKey: key, Peers: peers, Dir: t.TempDir(),
-		}, change)
+		}
+		changeNode(&conf)
+		c.start(t, conf, change)
 	}
 	return c
 }
