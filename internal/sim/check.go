@@ -80,6 +80,8 @@ type slotFacts struct {
 	proposed []bft.Hash // by the proposer, if it is correct
 	ready    bft.Hash   // the header for which a correct node sent READY
 	named    bft.Hash   // the header that a correct node last proposed or echoed; faulty nodes use it
+	clock    uint64     // in the header of a correct proposer
+	rejected bool       // a correct node has input 0
 	decided  aba.Set
 	tosses   []toss // of rounds 3, 7, ...
 

@@ -89,6 +89,9 @@ func (w *world) saidBroadcast(n *node, msg *ledger.Msg, sl *slotFacts) {
 		}
 		sl.proposed = append(sl.proposed[:0], h)
 		sl.named = h
+		if header, err := ledger.DecodeHeader(m.RBC.Payload); err == nil {
+			sl.clock = header.Time
+		}
 	case rbc.Echo:
 		sl.named = m.RBC.Hash
 	case rbc.Ready:
@@ -135,27 +138,29 @@ func (w *world) saidAgreement(n *node, msg *ledger.Msg, sl *slotFacts) {
 }
 
 // putIn reports whether a correct node has input v for a slot. Sending READY is an
-// input of 1. Only the node's own machine knows about an input of 0, until the epoch is
-// certified.
+// input of 1. Only the node's own machine knows about an input of 0.
 func (w *world) putIn(v bool, epoch uint64, slot bft.ID, sl *slotFacts) bool {
 	if v {
 		return !sl.ready.IsZero()
 	}
 	for _, n := range w.nodes {
-		if !n.correct() || w.eraOf(epoch).places[n.id] < 0 {
-			continue
-		}
-		if n.m == nil {
-			return true // possibly, before it crashed
-		}
-		if epoch <= n.m.Muted() {
-			return true // possibly, before it lost its disk
-		}
-		if slots := n.m.Slots(epoch); slots == nil && epoch <= n.m.Height() || slots != nil && slots[slot].Rejected {
-			return true
+		if !sl.rejected && n.correct() && n.m != nil && n.era() == w.eraOf(epoch) {
+			slots := n.m.Slots(epoch)
+			sl.rejected = slots != nil && slots[slot].Rejected
 		}
 	}
-	return false
+	return sl.rejected
+}
+
+// noteRejections records a node's inputs of 0 before its machine forgets them.
+func (w *world) noteRejections(n *node) {
+	for epoch := n.m.CertifiedHeight() + 1; n.correct() && epoch <= n.m.Height()+uint64(w.plan.window); epoch++ {
+		for id, s := range n.m.Slots(epoch) {
+			if s.Rejected {
+				w.facts.slot(epoch, bft.ID(id)).rejected = true
+			}
+		}
+	}
 }
 
 // toss is what correct nodes have sent in one random round.
@@ -268,16 +273,4 @@ func (w *world) readCoin(epoch uint64, slot bft.ID, round uint32, t *toss) {
 }
 
 // toss returns the coin with a name.
-func (e *era) toss(name []byte) bool {
-	shares := make([]coin.Share, 0, e.quorum.Amplify())
-	for id := range e.quorum.IDs() {
-		if len(shares) < cap(shares) {
-			shares = append(shares, coin.Share{From: id, Sig: e.signers[id].Sign(name)})
-		}
-	}
-	sig, err := e.signers[0].Combine(name, shares)
-	if err != nil {
-		panic("sim: internal error: " + err.Error())
-	}
-	return coin.Bit(sig)
-}
+func (e *era) toss(name []byte) bool { return coin.Bit(e.sign(name)) }

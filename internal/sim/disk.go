@@ -4,6 +4,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/decision"
+	"abad/internal/outcome"
 	"abad/internal/replica"
 	"abad/ledger"
 )
@@ -29,6 +30,10 @@ type disk struct {
 	past    replica.Past
 	results []decision.Result
 	votes   []decision.Entry // the journal of the one-shot decisions
+
+	outcomes []outcome.Outcome // from the log
+	book     []byte            // of agreements, in this era
+	read     uint64            // the last block whose outcomes these are
 }
 
 func (d *disk) height() uint64 { return uint64(len(d.blocks)) }

@@ -91,6 +91,9 @@ func (w *world) newEra(members []bft.ID) *era {
 	}
 	signers := cointest.Signers(q.All(), q.Amplify(), w.seed+uint64(w.keys-1)<<32)
 	e := &era{quorum: q, rules: rules, members: members, signers: coins(w.plan.coin, signers), verifier: signers[0].(coin.Verifier), name: bft.Hash{3, byte(w.keys >> 8), byte(w.keys)}}
+	if len(w.eras) > 0 && w.plan.changes.oneIn(4) {
+		e.keepKey(w.latest())
+	}
 	for id := range bft.ID(w.n) {
 		e.places = append(e.places, bft.ID(slices.Index(members, id)))
 	}
@@ -100,6 +103,27 @@ func (w *world) newEra(members []bft.ID) *era {
 		}
 	}
 	return e
+}
+
+// keepKey gives an era the key of the one before. Only the shares are new.
+func (e *era) keepKey(before *era) {
+	e.verifier = before.verifier
+	for i, s := range e.signers {
+		e.signers[i] = reshared{s, before}
+	}
+}
+
+// reshared is a share that combines to the signatures of an earlier era.
+type reshared struct {
+	coin.Signer
+	before *era
+}
+
+func (r reshared) Combine(msg []byte, shares []coin.Share) ([]byte, error) {
+	if _, err := r.Signer.Combine(msg, shares); err != nil {
+		return nil, err
+	}
+	return r.before.sign(msg), nil
 }
 
 // beginEra makes an era the latest one, and draws those that can follow.
@@ -333,6 +357,9 @@ func (w *world) follows(n *node, name bft.Hash) bool {
 
 // switchEra moves a disk to another era. What the node has said before does not bind it there.
 func (d *disk) switchEra(ended bft.Ended, p replica.Past) {
+	if len(ended) != len(d.ended) {
+		d.book = nil
+	}
 	d.ended, d.past, d.journal, d.votes = ended, p, nil, nil
 }
 

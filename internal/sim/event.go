@@ -29,10 +29,11 @@ const (
 	evHost                  // the host of a node reads on
 	evOver                  // a node goes over to the next era; ref is a peer that is there already, or -1
 	evUnseal                // the unsealer of a node goes on
+	evRead                  // a node reads the outcomes in its next block
 )
 
 func (k kind) String() string {
-	return [...]string{"message", "bytes", "position", "push", "pull", "wake", "sync", "pack", "certifier", "catch-up", "decision", "question", "answer", "host", "next era", "unseal"}[k]
+	return [...]string{"message", "bytes", "position", "push", "pull", "wake", "sync", "pack", "certifier", "catch-up", "decision", "question", "answer", "host", "next era", "unseal", "read"}[k]
 }
 
 // event is something that can happen next. If from equals to, it is a node's own event.

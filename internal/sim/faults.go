@@ -179,6 +179,7 @@ func (n *node) halt() {
 			n.disk.votes = append(n.disk.votes, out.Votes...)
 		}
 	}
+	n.w.noteRejections(n)
 	n.r, n.m, n.certs, n.open = nil, nil, nil, nil
 	n.life++
 	n.writing, n.waking, n.following, n.begun, n.decided, n.leaving = false, false, false, false, false, false

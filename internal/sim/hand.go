@@ -88,7 +88,7 @@ func NewHand(s Setup) *Hand {
 		p.faces = append(p.faces, id%2 == 0)
 	}
 	if s.Answers[0] != "" {
-		p.questions = 1
+		p.questions, p.rules = 1, 1 // so the outcome needs no block, and only the binary agreement is in play
 	}
 	w := worldOf(p, Options{Seed: s.Seed}, newDice(s.Seed), new(letters))
 	h := &Hand{

@@ -166,18 +166,7 @@ func relist(l *liar, _ bft.ID, msg *ledger.Msg) bool {
 func (l *liar) rewrite(height uint64) []certifiedBlock {
 	forged := *l.n.disk.blocks[height-1].Block
 	forged.Header.Time++
-	e, q := l.n.w.eraOf(height), l.n.w.eraOf(height).quorum
-	sign := func(msg []byte) []byte {
-		var shares []coin.Share
-		for id := range bft.ID(q.Amplify()) {
-			shares = append(shares, coin.Share{From: id, Sig: e.signers[id].Sign(msg)})
-		}
-		sig, err := e.signers[0].Combine(msg, shares)
-		if err != nil {
-			panic("sim: internal error: " + err.Error())
-		}
-		return sig
-	}
+	sign := l.n.w.eraOf(height).sign
 	cert := ledger.Certificate{Block: sign(coin.BlockMessage(forged.Hash())), Beacon: sign(coin.BeaconMessage(height))}
 	return []certifiedBlock{{&forged, cert, true}}
 }

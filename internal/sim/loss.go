@@ -43,7 +43,7 @@ func (d *disk) clone() *disk {
 	c.blocks, c.certs = slices.Clone(d.blocks), slices.Clone(d.certs)
 	c.journal, c.batches = slices.Clone(d.journal), slices.Clone(d.batches)
 	c.beacons, c.signed, c.openings = maps.Clone(d.beacons), maps.Clone(d.signed), maps.Clone(d.openings)
-	c.results, c.votes = slices.Clone(d.results), slices.Clone(d.votes)
+	c.results, c.votes, c.outcomes = slices.Clone(d.results), slices.Clone(d.votes), slices.Clone(d.outcomes)
 	return &c
 }
 
@@ -58,6 +58,9 @@ func (d *disk) tear(dice *dice) {
 		for d.certified > d.height() || d.certified > d.ended.Last().Height && d.certs[d.certified-1].IsZero() {
 			d.certified--
 		}
+	}
+	if d.read > d.height() {
+		d.outcomes, d.book, d.read = nil, nil, 0
 	}
 	d.journal = d.journal[:dice.below(len(d.journal)+1)]
 }

@@ -6,6 +6,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/decision"
+	"abad/internal/outcome"
 	"abad/internal/replica"
 	"abad/ledger"
 )
@@ -35,6 +36,7 @@ type node struct {
 
 	host      host
 	unsealer  unsealer
+	reader    reader
 	ahead     time.Duration // how far this node's time is ahead of the run's
 	wake      time.Time     // when the replica wants to be called again
 	waking    bool          // evWake is on its way
@@ -80,11 +82,15 @@ func (n *node) newReplica() {
 	for _, before := range n.w.eras[:len(n.disk.ended)] {
 		former, rules = append(former, before.quorum), append(rules, before.rules)
 	}
-	n.r = replica.New(replica.Config{Pack: n.pack, Config: ledger.Config{
+	n.r = replica.New(replica.Config{Pack: n.pack, Archive: n.storedResult, Config: ledger.Config{
 		Quorum: e.quorum, Quorums: former, Self: n.place(n.id), Cluster: n.w.cluster, Roster: n.w.roster, Rules: e.rules, FormerRules: rules,
 		Epochs: n.w.plan.window, Limits: n.w.plan.limits, Signer: n.signer(), Ended: n.disk.ended,
 	}})
 	n.m = n.r.Log()
+	if e.rules >= outcome.Rules {
+		n.decide(decision.UseLog{})
+	}
+	n.openReader()
 	trips := make([]replica.Trip, 0, len(e.members))
 	for _, id := range e.members {
 		trips = append(trips, n.w.plan.trips[id])
@@ -106,6 +112,10 @@ func (n *node) now() time.Time { return time.UnixMilli(start).Add(n.w.time + n.a
 // input gives the log an input. An error is a safety failure: somebody made the node
 // believe something that contradicts its log.
 func (n *node) input(in ledger.In) {
+	switch in.(type) {
+	case ledger.Certified, ledger.Adopt:
+		n.w.noteRejections(n)
+	}
 	n.w.inside = n
 	err := n.r.Input(n.now(), in)
 	n.w.inside = nil
@@ -203,6 +213,7 @@ func (n *node) carryOut() {
 	if len(out.Blocks) > 0 {
 		n.unsealSoon()
 	}
+	n.readSoon()
 	archived := n.archive()
 	if n.news = n.news || len(out.Blocks) > 0; archived || out.Announce || n.news && len(out.Messages)+len(out.Decisions) > 0 {
 		n.announce()

@@ -129,7 +129,7 @@ func draw(o Options, d *dice) *plan {
 	if p.changes = newDice(o.Seed ^ 0xe7a5); p.adversary == outage || drawsOutage(o, n) {
 		p.drawOutage(o, d)
 	} else if p.drawEras(o) > 1 {
-		p.questions = 0 // one-shot decisions end with the era
+		p.questions = pick(p.changes, 0, 1, 3, 6)
 		p.window = min(p.window, 4)
 		p.steps += p.eras * 2 * p.window * epochEvents(n)
 		p.behind = p.changes.below(4 * p.window)

@@ -6,19 +6,11 @@ import (
 	"slices"
 
 	"abad/aba"
-	"abad/acs"
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/decision"
-	"abad/ledger"
+	"abad/internal/outcome"
 )
-
-// question is a one-shot decision, as the checkers see it.
-type question struct {
-	name    string
-	votes   aba.Set // of correct nodes
-	decided aba.Set
-}
 
 // drawQuestions draws the names on which the nodes vote, if they do.
 func (w *world) drawQuestions() {
@@ -32,20 +24,30 @@ func (w *world) question(name string) int {
 	return slices.IndexFunc(w.questions, func(q question) bool { return q.name == name })
 }
 
-// vote lets a random node vote on a random question.
+// vote lets random nodes vote on a random question. Faulty ones may forge its outcome.
 func (w *world) vote() {
-	if len(w.questions) > 0 {
-		w.nodes[w.dice.below(w.n)].vote(w.dice.below(len(w.questions)))
+	if len(w.questions) == 0 {
+		return
+	}
+	number := w.dice.below(len(w.questions))
+	for range 1 + w.dice.below(2*w.n) {
+		n := w.nodes[w.dice.below(w.n)]
+		if n.vote(number); n.liar != nil && w.dice.oneIn(4) {
+			n.liar.forgeOutcome(w.questions[number].name)
+		}
+	}
+	if w.dice.oneIn(4) {
+		w.askResults()
 	}
 }
 
-// vote lets the node's operator vote. On the second question all vote yes, and on the third
-// all vote no.
+// vote lets the node's operator propose a value, and vote. Of three questions, all vote yes on the second, and no on the third.
 func (n *node) vote(number int) {
 	if n.r == nil || !n.begun {
 		return
 	}
-	n.voteFor(&n.w.questions[number], number == 1 || number == 0 && n.w.dice.flip())
+	n.propose(number)
+	n.voteFor(&n.w.questions[number], number%3 == 1 || number%3 == 0 && n.w.dice.flip())
 }
 
 func (n *node) voteFor(q *question, v bool) {
@@ -99,7 +101,7 @@ func (n *node) sendDecisions(list []bft.Envelope[decision.Msg]) {
 }
 
 // sendDecision sends a peer a message of a one-shot decision. A faulty node tells one half of the
-// nodes the opposite.
+// nodes the opposite, and gives them bad shares.
 func (n *node) sendDecision(to bft.ID, e bft.Envelope[decision.Msg]) {
 	if to == n.id || e.To != bft.Everyone && e.To != to || !n.peers[to].up {
 		return
@@ -111,6 +113,9 @@ func (n *node) sendDecision(to bft.ID, e bft.Envelope[decision.Msg]) {
 		if _, single := e.Msg.ABA.Values.Single(); single && n.liar.half[to] {
 			e.Msg.ABA.Values = aba.Both &^ e.Msg.ABA.Values
 		}
+		if len(e.Msg.Cert) > 0 && n.liar.half[to] {
+			e.Msg.Cert = n.signer().Sign(nil)
+		}
 	}
 	n.w.words = append(n.w.words, e.Msg)
 	n.w.send(event{kind: evDecision, from: uint8(n.id), to: uint8(to), ref: int32(len(n.w.words) - 1)})
@@ -119,7 +124,7 @@ func (n *node) sendDecision(to bft.ID, e bft.Envelope[decision.Msg]) {
 // hearDecision handles a peer's message about a one-shot decision.
 func (n *node) hearDecision(from bft.ID, msg decision.Msg) {
 	n.w.inside = n
-	n.r.HandleDecision(n.now(), from, msg)
+	n.r.HandleDecision(n.now(), n.place(from), msg)
 	n.w.inside = nil
 }
 
@@ -133,10 +138,35 @@ func (n *node) finishQuestions(results []decision.Result) {
 	}
 }
 
+// result returns the last result on a name that the node has stored with its certificate.
+func (d *disk) result(name string) (r decision.Result, known bool) {
+	for _, r := range slices.Backward(d.results) {
+		if r.Name == name {
+			return r, true
+		}
+	}
+	return r, false
+}
+
+// storedResult is the archive of the decisions. A result has no certificate if only the log has it.
+func (n *node) storedResult(name string) (decision.Result, bool) {
+	r, known := n.disk.result(name)
+	o, logged := n.disk.outcome(outcome.Topic{Kind: outcome.Vote, Name: name})
+	switch {
+	case logged && known:
+		return outcome.Prevailing(r, o.Result()), true
+	case logged:
+		return o.Result(), true
+	}
+	return r, known
+}
+
 // restoreQuestions brings back results and votes.
 func (n *node) restoreQuestions() {
-	for _, r := range n.disk.results {
-		n.decide(decision.Known{Result: r})
+	for _, stored := range n.disk.results {
+		if r, _ := n.storedResult(stored.Name); r.Closed() {
+			n.decide(decision.Known{Result: r})
+		}
 	}
 	for _, e := range n.disk.votes {
 		n.w.inside = n
@@ -147,99 +177,91 @@ func (n *node) restoreQuestions() {
 }
 
 // askResults lets nodes ask their peers for results that they lack, because the peers have
-// deleted the votes. It reports whether anybody has learned anything.
+// deleted the votes. It reports whether anybody has got any further.
 func (w *world) askResults() (learned bool) {
 	for _, n := range w.nodes {
-		if n.r == nil || !n.begun || !n.correct() || len(w.questions) == 0 {
+		if !n.begun || !n.correct() || len(w.questions) == 0 {
 			continue
 		}
-		for _, name := range n.r.Decisions().Unfinished() {
-			for _, peer := range w.nodes {
-				r, known := peer.result(name)
-				if !known || !n.peers[peer.id].up || w.eras[0].verifier.Verify(w.resultMessage(name, r.Value), r.Certificate) != nil {
-					continue
-				}
+		ask := n.askResult
+		if n.readsOutcomes() {
+			ask = n.gatherResult
+			if n.runErrands() {
+				n.step()
+				learned = true
+			}
+		}
+		for _, name := range n.wanted() {
+			if r, proved := ask(name); proved {
 				n.decide(decision.Known{Result: r})
 				n.step()
 				learned = true
-				break
 			}
 		}
 	}
 	return learned
 }
 
-// result answers a peer that asks for a result. A faulty node says the opposite.
-func (n *node) result(name string) (r decision.Result, known bool) {
-	i := slices.IndexFunc(n.disk.results, func(r decision.Result) bool { return r.Name == name })
-	if i < 0 || n.r == nil {
-		return r, false
-	}
-	r = n.disk.results[i]
-	return decision.Result{Name: name, Value: r.Value != (n.liar != nil), Certificate: r.Certificate}, true
-}
-
-// sayResult makes this node's share for a result.
-func (n *node) sayResult(d decision.Decided) {
-	n.decide(decision.Signed{Name: d.Name, Share: n.signer().Sign(n.w.resultMessage(d.Name, d.Value))})
-}
-
-func (w *world) resultMessage(name string, v bool) []byte {
-	return coin.DecidedMessage(w.cluster, bft.Ended(nil).Era(), name, v)
-}
-
-// proveResult combines the shares for a result.
-func (n *node) proveResult(c decision.Combine) {
-	signer, msg := n.signer(), n.w.resultMessage(c.Name, c.Value)
-	if cert, err := signer.Combine(msg, c.Shares); err == nil {
-		n.decide(decision.Certified{Result: decision.Result{Name: c.Name, Value: c.Value, Certificate: cert}})
-		return
-	}
-	bad := decision.BadShares{Name: c.Name}
-	for _, s := range c.Shares {
-		if signer.VerifyShare(s.From, msg, s.Sig) != nil {
-			bad.Peers = append(bad.Peers, s.From)
+// wanted returns the names to ask for. A node that has lost its disk may never hear of a name, or restart between the outcome
+// and its certificate. Then it asks because a client waits.
+func (n *node) wanted() []string {
+	names := n.r.Decisions().Unfinished()
+	for _, q := range n.w.questions {
+		st, heard := n.r.Decisions().Lookup(q.name)
+		if (!heard && n.m.Muted() > 0 || st.State == decision.Done && len(st.Certificate) == 0) && !slices.Contains(names, q.name) {
+			names = append(names, q.name)
 		}
 	}
-	n.decide(bad)
+	return names
 }
 
-// saidOfQuestion checks that a node does not contradict itself.
-func (w *world) saidOfQuestion(n *node, msg *decision.Msg) {
-	if len(msg.Cert) == 0 {
-		w.saidOnce(n, msg.Name, &ledger.Msg{ACS: acs.Msg{ABA: msg.ABA}})
+// askResult asks the peers for a result, under rules 0 and 1. A faulty one says the opposite.
+func (n *node) askResult(name string) (decision.Result, bool) {
+	for _, peer := range n.w.nodes {
+		stored, known := peer.disk.result(name)
+		r := decision.Result{Name: name, Value: stored.Value != (peer.liar != nil), Certificate: stored.Certificate, Era: n.disk.ended.Era()}
+		if known && n.peers[peer.id].up && n.era().verifier.Verify(n.w.resultMessage(r), r.Certificate) == nil {
+			return r, true
+		}
 	}
-	if w.tracer != nil {
-		r := Record{Do: doSays, Node: int(n.id)}
-		w.describeDecision(&r, msg)
-		w.tracer.write(r)
-	}
+	return decision.Result{}, false
 }
 
-// decided checks a result. All correct nodes have the same, and one of them has voted for it.
-func (w *world) decided(n *node, r decision.Result) {
-	if !n.correct() {
-		return
-	}
-	q := &w.questions[w.question(r.Name)]
-	if w.eras[0].verifier.Verify(w.resultMessage(r.Name, r.Value), r.Certificate) != nil {
-		w.fail(Safety, "certificates prove decisions", "node %d has a result of %q that its certificate does not prove", n.id, r.Name)
-	}
-	if q.decided |= aba.Of(r.Value); q.decided == aba.Both {
-		w.fail(Safety, "agreement on decisions", "%q is decided both ways, the second time by node %d", r.Name, n.id)
-	}
-	if !aba.Of(r.Value).Within(q.votes) {
-		w.fail(Safety, "validity of decisions", "%q is decided as %v, and no correct node has voted so", r.Name, r.Value)
-	}
+// sayResult makes this node's share of the record or the certificate of a result.
+func (n *node) sayResult(d decision.Decided) {
+	n.decide(decision.Signed{Name: d.Name, Share: n.signer().Sign(n.signedOf(d.Name, d.Value, d.Endorse)), Endorse: d.Endorse})
 }
 
-// answeredQuestions checks that every question is decided at every correct node.
-func (w *world) answeredQuestions() {
-	for _, q := range w.questions {
-		for _, n := range w.nodes {
-			if st, _ := n.r.Decisions().Lookup(q.name); n.correct() && st.State != decision.Done && !(n.m.Muted() > 0 && st.State == "") {
-				w.fail(Liveness, "every question is decided", "node %d has no result of %q", n.id, q.name)
+func (n *node) signedOf(name string, v, endorse bool) []byte {
+	r := decision.Result{Name: name, Value: v, Era: n.disk.ended.Era()}
+	if endorse {
+		return outcome.OfVote(r).Message(n.w.cluster, r.Era)
+	}
+	return n.w.resultMessage(r)
+}
+
+func (w *world) resultMessage(r decision.Result) []byte {
+	return coin.DecidedMessage(w.cluster, r.Era, r.Name, r.Value)
+}
+
+// proveResult combines the shares of a record or a certificate.
+func (n *node) proveResult(c decision.Combine) {
+	signer, msg := n.signer(), n.signedOf(c.Name, c.Value, c.Endorse)
+	sig, err := signer.Combine(msg, c.Shares)
+	r := decision.Result{Name: c.Name, Value: c.Value, Certificate: sig}
+	switch {
+	case err != nil:
+		bad := decision.BadShares{Name: c.Name, Endorse: c.Endorse}
+		for _, s := range c.Shares {
+			if signer.VerifyShare(s.From, msg, s.Sig) != nil {
+				bad.Peers = append(bad.Peers, s.From)
 			}
 		}
+		n.decide(bad)
+	case c.Endorse:
+		n.reader.records = append(n.reader.records, outcome.Record{Outcome: outcome.OfVote(r), Era: n.disk.ended.Era(), Signature: sig})
+		n.runErrands()
+	default:
+		n.decide(decision.Certified{Result: r})
 	}
 }

@@ -153,6 +153,7 @@ type Stats struct {
 	Away      int // times that a member has missed a whole era
 	Openings  int // of sealed values, that correct nodes have stored
 	Inherited int // those of them that only a peer could give, because the key had changed
+	Outcomes  int // that correct nodes have read in the log
 	Adopted   int // blocks that nodes took from peers, with a certificate
 	Coins     int // random rounds in which a correct node sent its share
 	Rounds    int // the highest round of any agreement
@@ -328,6 +329,7 @@ func (t *Total) add(r Result) {
 	t.Away += r.Away
 	t.Openings += r.Openings
 	t.Inherited += r.Inherited
+	t.Outcomes += r.Outcomes
 	t.Blames += r.Blames
 	t.Adopted += r.Adopted
 	t.Coins += r.Coins

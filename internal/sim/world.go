@@ -49,6 +49,10 @@ type world struct {
 	sealed  map[batch.Name]uint64 // the era to whose key a value is sealed
 	client  client
 
+	payloads   map[batch.Name][]byte // of records and proposals
+	carriers   map[string]batch.Name // the first value with each record
+	lastRecord []batch.Name          // the latest of these
+
 	step     int
 	time     time.Duration // since the start of the run
 	durable  bool          // journals are kept, because a node will crash
@@ -84,6 +88,7 @@ func worldOf(p *plan, o Options, d *dice, msgs *letters) *world {
 	w := &world{
 		plan: p, dice: d, seed: o.Seed, n: n, msgs: msgs, gens: make([]uint16, n*n), numbers: map[bft.Hash]int{},
 		cluster: bft.Hash{1}, roster: bft.Hash{2}, sealed: map[batch.Name]uint64{},
+		payloads: map[batch.Name][]byte{}, carriers: map[string]batch.Name{},
 		durable: len(p.disturb) > 0,
 	}
 	w.faults.queue = slices.Clone(p.disturb)
@@ -232,6 +237,8 @@ func (w *world) deliver(e event) {
 		n.goOver(e.ref)
 	case evUnseal:
 		n.unseal()
+	case evRead:
+		n.readBlock()
 	case evDecision:
 		n.hearDecision(from, w.words[e.ref])
 	case evQuestion:

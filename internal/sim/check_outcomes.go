@@ -1,0 +1,115 @@
+package sim
+
+import (
+	"abad/aba"
+	"abad/acs"
+	"abad/internal/decision"
+	"abad/internal/outcome"
+	"abad/ledger"
+)
+
+// question is a name on which the nodes vote, and under rules 2 also propose values, as the checkers see it.
+type question struct {
+	name    string
+	votes   aba.Set // of correct nodes
+	earlier aba.Set // the outcome under rules 0 and 1
+	decided aba.Set
+	agreed  *outcome.Outcome
+}
+
+// saidOfQuestion checks that a node does not contradict itself within an era.
+func (w *world) saidOfQuestion(n *node, msg *decision.Msg) {
+	if len(msg.Cert) == 0 {
+		w.saidOnce(n, msg.Name, &ledger.Msg{Epoch: n.disk.ended.Era(), ACS: acs.Msg{ABA: msg.ABA}})
+	}
+	if w.tracer != nil {
+		r := Record{Do: doSays, Node: int(n.id)}
+		w.describeDecision(&r, msg)
+		w.tracer.write(r)
+	}
+}
+
+// decided checks a result with a certificate.
+func (w *world) decided(n *node, r decision.Result) {
+	if !n.correct() {
+		return
+	}
+	e := w.eras[r.Era-1]
+	if e.verifier.Verify(w.resultMessage(r), r.Certificate) != nil {
+		w.fail(Safety, "certificates prove decisions", "node %d has a result of %q that its certificate does not prove", n.id, r.Name)
+	}
+	w.oneResult(n, r, e)
+}
+
+// oneResult checks that all correct nodes have the same result in all eras, and that one of them has voted for it.
+func (w *world) oneResult(n *node, r decision.Result, e *era) {
+	q, v := &w.questions[w.question(r.Name)], aba.Of(r.Value)
+	seen := &q.decided
+	if e.rules < outcome.Rules {
+		seen = &q.earlier
+	}
+	*seen |= v
+	if *seen == aba.Both || q.earlier|v == aba.Both && w.inherited(q, e) {
+		w.fail(Safety, "agreement on decisions", "%q is decided both ways, the second time by node %d", r.Name, n.id)
+	}
+	if !v.Within(q.votes) {
+		w.fail(Safety, "validity of decisions", "%q is decided as %v, and no correct node has voted so", r.Name, r.Value)
+	}
+}
+
+// holders returns how many correct members of an era have the outcome of a vote from before rules 2.
+func (w *world) holders(q *question, e *era) (count int) {
+	for _, id := range e.members {
+		if r, has := w.nodes[id].disk.result(q.name); has && w.nodes[id].correct() && w.eras[r.Era-1].rules < outcome.Rules {
+			count++
+		}
+	}
+	return count
+}
+
+// inherited reports whether an era has to keep an outcome of rules 0 or 1. The promise, in "What it guarantees" of
+// docs/security.md: the new rules "keep the outcomes that f+1 members have".
+func (w *world) inherited(q *question, e *era) bool { return w.holders(q, e) >= e.quorum.Amplify() }
+
+// readOutcome checks an outcome that a node has read in the log. A name has one, whatever members and keys follow.
+func (w *world) readOutcome(n *node, o outcome.Outcome, h ledger.BlockHeader) {
+	if !n.correct() {
+		return
+	}
+	w.stats.Outcomes++
+	w.remark("node %d reads an outcome of %q in block %d: %q", n.id, o.Topic.Name, h.Epoch, o.Value)
+	if o.Topic.Kind == outcome.Vote {
+		w.oneResult(n, o.Result(), w.eras[h.Era-1])
+		return
+	}
+	number := w.question(o.Topic.Name)
+	q := &w.questions[number]
+	if q.agreed != nil && !q.agreed.Equal(o) {
+		w.fail(Safety, "one agreement", "%q has the outcome %q of block %d, and at node %d %q of block %d", q.name, q.agreed.Value, q.agreed.At.Block, n.id, o.Value, o.At.Block)
+	}
+	q.agreed = &o
+	if value := string(o.Value); value != "usual" && (value != "other" || number%3 != 0) {
+		w.fail(Safety, "validity of agreements", "%q has the outcome %q, which the proposals of the correct nodes rule out", q.name, value)
+	}
+}
+
+// answeredQuestions checks that each correct member has every outcome, and the certificate of each vote.
+func (w *world) answeredQuestions() {
+	e := w.latest()
+	for _, q := range w.questions {
+		// Whoever has an outcome of rules 0 or 1 refuses to vote on its name again, so it may stay undecided. See inherited.
+		orphaned := e.rules >= outcome.Rules && q.decided == aba.None && w.holders(&q, e) > 0 && !w.inherited(&q, e)
+		for _, id := range e.members {
+			n := w.nodes[id]
+			if !n.correct() {
+				continue
+			}
+			if st, _ := n.r.Decisions().Lookup(q.name); !orphaned && (st.State != decision.Done || len(st.Certificate) == 0) {
+				w.fail(Liveness, "every question is decided", "node %d has no result of %q", n.id, q.name)
+			}
+			if e.rules >= outcome.Rules && !n.disk.hasOutcome(outcome.Topic{Kind: outcome.Agreement, Name: q.name}) {
+				w.fail(Liveness, "every agreement is reached", "node %d has no outcome of %q", n.id, q.name)
+			}
+		}
+	}
+}
