@@ -197,11 +197,11 @@ func (w *world) value(n *node) batch.Name {
 	if n.liar != nil && n.liar.clock != nil {
 		born = n.liar.clock(born)
 	}
-	if w.plan.rules >= 2 && w.dice.flip() {
+	if w.plan.anyClocks && n.rules() >= 2 && w.dice.flip() {
 		born = n.birth() + uint64(pick(w.dice, 0, 0, 0, 0, 1, 8)) // some heights are from the future
 		return w.newValue(born)
 	}
-	if w.plan.rules >= 2 {
+	if w.plan.anyClocks {
 		born += uint64(pick(w.dice, 0, 0, 0, 0, 0, 0, int(w.clock(n)-w.now()), pick(w.dice, -48*hour, 48*hour, 1<<42)))
 		born %= 1 << 48
 	} else if !w.plan.takesEarly() {
@@ -256,14 +256,13 @@ func (n *node) accepts(v batch.Name) bool {
 		n.tellExpired(v)
 		return false
 	}
-	return n.w.plan.rules >= 2 || n.w.plan.takesEarly() || v.Birth() <= n.w.clock(n)+ledger.MaxSkew
+	return n.w.plan.anyClocks || n.w.plan.takesEarly() || v.Birth() <= n.w.clock(n)+ledger.MaxSkew
 }
 
 // tellExpired tells a client that its value has expired. It may submit the same under another id now, so no
-// later block may have this one. The log cannot promise that if the id has no time, or while the node's clock is
-// hours ahead.
+// later block may have this one. Rules 0 and 1 cannot promise that once clocks were hours ahead.
 func (n *node) tellExpired(v batch.Name) {
-	if _, before := n.w.facts.refused[v]; !before && n.correct() && v.Birth() != 0 && !n.w.plan.ahead {
+	if at, before := n.w.facts.refused[v]; (!before || !n.w.facts.once(v, at)) && n.correct() && v.Birth() != 0 && (!n.w.plan.ahead || n.w.facts.underOldRules() < int(n.m.Height())) {
 		n.w.facts.refused[v] = n.m.Height()
 	}
 }

@@ -43,15 +43,17 @@ func (w *world) fail(class Class, property, format string, args ...any) {
 
 // facts is what the checkers remember of the correct nodes.
 type facts struct {
-	w      *world
-	epochs []*epochFacts         // by number
-	log    []logged              // each block, as the first correct node committed it
-	full   uint64                // the last block with headers of 2f+1 nodes
-	states map[[2]int]bft.Hash   // digest of the ledger's memory at each height, by era
-	values map[batch.Name]uint64 // the block that has it
-	taken  map[bft.Hash]uint64   // the block that has the batch
-	clock  uint64                // the latest time on the clock of a correct node so far
-	owed   map[batch.Name]bool   // whether a correct node took it from a client
+	w       *world
+	epochs  []*epochFacts         // by number
+	log     []logged              // each block, as the first correct node committed it
+	full    uint64                // the last block with headers of 2f+1 nodes
+	states  map[[2]int]bft.Hash   // digest of the ledger's memory at each height, by era
+	values  map[batch.Name]uint64 // the block that has it
+	taken   map[bft.Hash]uint64   // the block that has the batch
+	clock   uint64                // the latest time on the clock of a correct node so far
+	owed    map[batch.Name]bool   // whether a correct node took it from a client
+	expired map[batch.Name]bool   // rules 2 have skipped it as too old
+	dropped map[batch.Name]bool   // earlier rules have skipped it
 	// refused is the height at which a client was first told that a value has expired.
 	refused map[batch.Name]uint64
 	shares  map[string]tossed // the coin that a share is for
@@ -89,7 +91,7 @@ type slotFacts struct {
 }
 
 func (f *facts) init(w *world) {
-	*f = facts{w: w, states: map[[2]int]bft.Hash{}, values: map[batch.Name]uint64{}, taken: map[bft.Hash]uint64{}, owed: map[batch.Name]bool{}, refused: map[batch.Name]uint64{}, shares: map[string]tossed{}, words: map[word]bft.Hash{}, eras: eraFacts{spoken: map[uint64]uint64{}}}
+	*f = facts{w: w, states: map[[2]int]bft.Hash{}, values: map[batch.Name]uint64{}, taken: map[bft.Hash]uint64{}, owed: map[batch.Name]bool{}, expired: map[batch.Name]bool{}, dropped: map[batch.Name]bool{}, refused: map[batch.Name]uint64{}, shares: map[string]tossed{}, words: map[word]bft.Hash{}, eras: eraFacts{spoken: map[uint64]uint64{}}}
 }
 
 // slot returns the facts about a slot, and makes room for its epoch if necessary.
@@ -143,13 +145,14 @@ func (w *world) committed(n *node, c ledger.Committed, want uint64) {
 	}
 	w.validBlock(n, c)
 	block := logged{hash: hash, rules: w.eras[c.Block.Header.Era-1].rules, time: c.Block.Header.Time, wall: c.Block.Wall(), values: c.Values}
+	w.validValues(c, block)
 	for _, t := range c.Block.Batches {
 		block.batches = append(block.batches, t.Digest)
 	}
 	f.log = append(f.log, block)
 }
 
-// validBlock checks a new block. Its values were submitted, and each is in the log
+// validBlock checks a new block. Its batches were made, and each is in the log
 // once. It has so many slots that one of them is a correct node's. Now and then, most of
 // them are.
 func (w *world) validBlock(n *node, c ledger.Committed) {
@@ -163,7 +166,7 @@ func (w *world) validBlock(n *node, c ledger.Committed) {
 	} else if h.Epoch >= f.full+uint64(3*w.plan.window) {
 		w.fail(Safety, "enough slots", "no block from %d to %d has %d slots", f.full+1, h.Epoch, q.Deliver())
 	}
-	w.validTime(h)
+	w.validTime(c.Block)
 	w.validNext(h)
 	for _, t := range c.Block.Batches {
 		if before, twice := f.taken[t.Digest]; twice {
@@ -173,77 +176,6 @@ func (w *world) validBlock(n *node, c ledger.Committed) {
 		if _, exists := w.numbers[t.Digest]; !exists {
 			w.fail(Safety, "validity", "block %d has batch %s, which nobody made", h.Epoch, t.Digest.Short())
 		}
-	}
-	for _, v := range c.Values {
-		if before, twice := f.values[v]; twice && (f.once(v, before) || f.dated(v, before) && !f.rushed(v, before, c.Block.Wall()) || f.remembered(before, int(h.Epoch)-1)) {
-			w.fail(Safety, "integrity", "value %s is in blocks %d and %d", short(v), before, h.Epoch)
-		}
-		f.values[v] = h.Epoch
-		if at, refused := f.refused[v]; refused && at < h.Epoch && (f.once(v, at) || f.w.plan.rules < 2 && f.clocked(v, c.Block.Wall())) {
-			w.fail(Safety, "what has expired stays out", "block %d has value %s, which had expired at height %d", h.Epoch, short(v), at)
-		}
-		if i := binary.BigEndian.Uint64(v[8:]); i >= uint64(len(w.values)) || w.values[i] != v {
-			w.fail(Safety, "validity", "block %d has value %s, which nobody submitted", h.Epoch, short(v))
-		}
-	}
-}
-
-// once reports whether a value has a birth, and a block has rules 2. Then no clock and no limit excuses a repeat.
-func (f *facts) once(v batch.Name, block uint64) bool {
-	return hasBirth(v) && block > 0 && f.log[block-1].rules >= 2
-}
-
-// dated reports whether rules 0 and 1 promise that a value is in it once, however late a client submits it again.
-// Its id must have a time that can come from a clock. If the log cannot tell, that clock must have been right.
-func (f *facts) dated(v batch.Name, block uint64) bool {
-	return f.log[block-1].rules < 2 && f.clocked(v, f.log[block-1].wall) && (f.w.plan.takesEarly() || v.Birth() != 0 && f.owed[v])
-}
-
-// rushed reports whether clocks were set back since a block, when a value was still too new to be refused. While they
-// were ahead, all blocks seemed old, so only the limit of blocks kept it. A real log has not so many in a few seconds.
-func (f *facts) rushed(v batch.Name, block, now uint64) bool {
-	for h := uint64(len(f.log)); f.w.plan.ahead && h >= block; h-- {
-		before := f.log[h-1].wall
-		if now+ledger.MaxSkew < before && v.Birth()+ledger.MemorySpan > now+ledger.MaxSkew {
-			return true
-		}
-		now = before
-	}
-	return false
-}
-
-// clocked reports whether the time in an id can come from a clock. The newest rules take others for chance.
-func (f *facts) clocked(v batch.Name, now uint64) bool {
-	born := v.Birth()
-	return f.w.latest().rules < 1 || born < now+24*hour && (len(f.log) == 0 || born+ledger.MaxWait > f.log[0].time)
-}
-
-// remembered reports whether a log of this height still remembers the values of a
-// block.
-func (f *facts) remembered(block uint64, height int) bool {
-	limits := f.w.plan.limits
-	if height-int(block) <= f.w.plan.window {
-		return true
-	}
-	if limits.Blocks != 0 && height-int(block) >= limits.Blocks {
-		return false
-	}
-	values := 0
-	for h := int(block); h <= height; h++ {
-		values += len(f.log[h-1].values)
-	}
-	return limits.Values == 0 || values <= limits.Values
-}
-
-// validTime checks that the log's time moves forward, and that faulty clocks do not set
-// it.
-func (w *world) validTime(h ledger.BlockHeader) {
-	before := uint64(0)
-	if last := len(w.facts.log) - 1; last >= 0 {
-		before = w.facts.log[last].time
-	}
-	if highest := w.facts.clock; h.Time <= before || h.Time > max(highest, before+1) {
-		w.fail(Safety, "time", "block %d has time %d, after %d, and the highest correct clock says %d", h.Epoch, h.Time, before, highest)
 	}
 }
 
@@ -334,8 +266,7 @@ func (w *world) concluded() {
 		}
 	}
 	for number, b := range w.batches {
-		author := w.nodes[b.author]
-		if _, in := w.facts.taken[b.digest]; author.correct() && author.stays() && author.disk.holds(number) && !in {
+		if _, in := w.facts.taken[b.digest]; w.owes(number) && !in {
 			w.fail(Liveness, "every batch ends in a block", "batch %d of node %d is in none of %d", number, b.author, len(w.facts.log))
 		}
 	}
@@ -344,17 +275,22 @@ func (w *world) concluded() {
 			w.fail(Liveness, "every value ends in a block", "%d batches of values wait at node %d for an epoch that does not come", len(n.open), n.id)
 		}
 	}
-	for _, v := range w.values { // if clocks were ahead, what had expired for some time may not have expired now
-		if _, in := w.facts.values[v]; !in && w.facts.owed[v] && !w.expired(v) && !w.plan.ahead {
-			w.fail(Liveness, "every value ends in a block", "value %s is in none, and has not expired", short(v))
-		}
-	}
+	w.keptValues()
 	w.keptOpenings()
 	w.changed()
 	w.keptBatches()
 	w.keptReceipts()
 	w.keptHosts()
 	w.answeredQuestions()
+}
+
+// owes reports whether a batch has to get into the log. One of a member that has left has to if it has reached a
+// correct one that stays. Otherwise its node is "cut off for longer than the log remembers" (docs/security.md).
+func (w *world) owes(number int) bool {
+	author := w.nodes[w.batches[number].author]
+	return author.correct() && slices.ContainsFunc(w.nodes, func(n *node) bool {
+		return (n == author || !author.stays()) && n.correct() && n.stays() && n.disk.holds(number)
+	})
 }
 
 // expired reports whether a value has expired for the correct nodes, which are all at

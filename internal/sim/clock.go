@@ -133,7 +133,7 @@ func (p *plan) drawAnyClocks(d *dice) {
 		}
 		p.drifts = append(p.drifts, x)
 	}
-	p.fast = pick(d, 0, 2, 4, 16)
+	p.anyClocks, p.fast = true, pick(d, 0, 2, 4, 16)
 }
 
 // takesEarly reports whether rules 1 can cope with values that seem to be born after it takes them. It remembers
@@ -144,22 +144,22 @@ func (p *plan) takesEarly() bool { return p.rules >= 1 && p.limits.Values == 0 &
 // of the memory from the others. Rules 1 cannot keep repeats out then, so these are runs without any.
 func (p *plan) drawFastIDs(d *dice) {
 	repeats := p.retry > 0 || slices.ContainsFunc(p.liars, func(names []string) bool { return slices.Contains(names, thief) })
-	if p.rules == 1 && p.fitsBesideCarried(largestBatch) && !repeats {
+	if p.rules == 1 && !p.anyClocks && p.fitsBesideCarried(largestBatch) && !repeats {
 		p.fast = pick(d, 0, 2, 4, 16)
 	}
 }
 
 // fitsBesideCarried reports whether a batch of so many values fits into the half of the memory that carried names
 // leave. With the real limits every batch does.
-func (p *plan) fitsBesideCarried(values int) bool { return p.rules >= 2 || values <= p.limits.Values/2 }
+func (p *plan) fitsBesideCarried(values int) bool { return p.anyClocks || values <= p.limits.Values/2 }
 
 // largestBatch is how many values a batch has at most, unless it waits for an epoch.
 const largestBatch = 4
 
-// setClocks makes the clocks right that are ahead, and under rules 2 all.
+// setClocks makes the clocks right that are ahead, and all if they were drawn freely.
 func (w *world) setClocks() {
 	for i, x := range w.plan.drifts {
-		if x.by > 0 || w.plan.rules >= 2 {
+		if x.by > 0 || w.plan.anyClocks {
 			w.plan.drifts[i].until = min(x.until, w.step)
 		}
 	}
@@ -176,8 +176,24 @@ func (n *node) tellTime() {
 	}
 }
 
-// wrongClock draws the clock of a faulty node: it has stopped, is far ahead, or jumps.
-func wrongClock(d *dice) func(now uint64) uint64 {
+// stall lets some seconds pass in which the network delivers nothing, so that the headers under way get old.
+func (w *world) stall() {
+	if w.plan.anyClocks && !w.pool.timed && w.dice.oneIn(8*w.epochEvents()) {
+		w.time += 5 * ledger.MaxSkew * time.Millisecond
+	}
+}
+
+// wrongClock draws the clock of a faulty node: it follows the log, has stopped, is far ahead, or jumps.
+func (w *world) wrongClock() func(now uint64) uint64 {
+	d := w.dice
+	if w.plan.anyClocks && d.flip() { // just far enough behind the last block to say that its time was wrong
+		return func(now uint64) uint64 {
+			if log := w.facts.log; len(log) > 0 && log[len(log)-1].time > 2*ledger.MaxSkew {
+				return log[len(log)-1].time - ledger.MaxSkew - 1
+			}
+			return now
+		}
+	}
 	switch d.below(3) {
 	case 0:
 		return func(uint64) uint64 { return 1 }

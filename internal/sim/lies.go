@@ -50,7 +50,7 @@ var behaviours = []behaviour{
 
 func beginClock(l *liar) {
 	d := l.n.w.dice
-	l.clock = wrongClock(d)
+	l.clock = l.n.w.wrongClock()
 	l.shunned = bft.ID(d.below(l.n.w.n))
 }
 

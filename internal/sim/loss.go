@@ -112,7 +112,7 @@ func (w *world) forgive() {
 	clear(w.facts.owed)
 	for number, b := range w.batches {
 		author := w.nodes[b.author]
-		if _, logged := w.facts.taken[b.digest]; !author.correct() || !logged && !(author.stays() && author.disk.holds(number)) {
+		if _, logged := w.facts.taken[b.digest]; !author.correct() || !logged && !w.owes(number) {
 			continue
 		}
 		for _, v := range b.values {

@@ -37,6 +37,7 @@ func drawsOutage(o Options, nodes int) bool {
 func (p *plan) drawOutage(o Options, d *dice) {
 	p.steady(pick(d, 50*time.Millisecond, 100*time.Millisecond, 150*time.Millisecond))
 	p.window, p.rules, p.drifts, p.ahead, p.eras, p.losses = ledger.DefaultEpochs, bft.NewestRules, nil, false, 1, 0
+	p.anyClocks = true // of clients
 	p.trips = slices.Repeat([]replica.Trip{{Least: 2 * p.hop(), Usual: 2 * p.hop()}}, len(p.liars))
 	for id, names := range p.liars {
 		if names != nil && len(o.Byzantine) == 0 {

@@ -37,6 +37,7 @@ type plan struct {
 	changes   *dice     // for these; other runs stay as they are
 	rules     bft.Rules // of the first era
 	drifts    []drift
+	anyClocks bool // clocks and ids are as wrong as they like, which only rules 2 can cope with
 	ahead     bool // some of them let clocks be ahead
 	fast      int  // one in so many ids is from a fast clock, although the log has a limit of values; 0: none
 	newborn   bool // nodes ask their peers at first whether they are new
@@ -134,7 +135,11 @@ func draw(o Options, d *dice) *plan {
 		p.steps += p.eras * 2 * p.window * epochEvents(n)
 		p.behind = p.changes.below(4 * p.window)
 		p.drawJoiners(o)
-		p.lagging = p.changes.oneIn(3) // not more often: meanwhile all get the last block
+		p.lagging = p.changes.oneIn(3)       // not more often: meanwhile all get the last block
+		if p.rules < 2 && p.changes.flip() { // the next era has to cope with whatever the earlier rules leave behind
+			p.drifts, p.ahead = nil, false
+			p.drawAnyClocks(p.changes)
+		}
 	}
 	p.drawFastIDs(newDice(o.Seed ^ 0xfa57))
 	return p

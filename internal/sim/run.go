@@ -231,6 +231,7 @@ func (w *world) safety() {
 	for w.failure == nil && w.step < w.plan.steps {
 		w.disturb(false)
 		w.sched.turn()
+		w.stall()
 		if w.client.next <= w.step && w.client.tallest < uint64(w.plan.epochs) {
 			w.client.next = w.step + w.dice.below(2*w.epochEvents())
 			for range 1 + w.dice.below(w.plan.burst) {

@@ -1,0 +1,173 @@
+package sim
+
+import (
+	"encoding/binary"
+
+	"abad/batch"
+	"abad/ledger"
+)
+
+// Under rules 2 a value is in the log once, and a block leaves it out only for a reason that a client can be told.
+// Quotations are from "What it guarantees" in docs/security.md.
+
+// validValues checks the values of a new block.
+func (w *world) validValues(c ledger.Committed, block logged) {
+	f, height := &w.facts, c.Block.Header.Epoch
+	for _, v := range c.Values {
+		if before, twice := f.values[v]; twice && !f.mayRepeat(v, before, block) {
+			w.fail(Safety, "integrity", "value %s is in blocks %d and %d", short(v), before, height)
+		}
+		f.values[v] = height
+		if at, refused := f.refused[v]; refused && at < height && (f.once(v, at) || f.tame() && f.clocked(v, block.wall)) {
+			w.fail(Safety, "what has expired stays out", "block %d has value %s, which had expired at height %d", height, short(v), at)
+		}
+		if i := binary.BigEndian.Uint64(v[8:]); i >= uint64(len(w.values)) || w.values[i] != v {
+			w.fail(Safety, "validity", "block %d has value %s, which nobody submitted", height, short(v))
+		}
+	}
+	for _, t := range c.Block.Batches {
+		for i, v := range w.batches[w.numbers[t.Digest]].values {
+			if _, has := f.values[v]; t.Skipped(i) && !has {
+				w.leftOut(v, c.Block)
+			}
+		}
+	}
+}
+
+// mayRepeat reports whether the next block may take a value that an earlier one has.
+func (f *facts) mayRepeat(v batch.Name, before uint64, next logged) bool {
+	switch {
+	case f.once(v, before) || f.remembered(before, len(f.log)):
+		return false
+	case next.rules >= 2 && hasBirth(v) && f.keptOut(v, before):
+		return false
+	case f.log[before-1].rules >= 2:
+		return true // the only excuse under rules 2: an id without a birth "works while the log remembers it"
+	}
+	// "Under rules 0 and 1, wrong clocks or a faulty node can repeat a value."
+	return !f.dated(v, before) || f.rushed(v, before, next.wall)
+}
+
+// once reports whether a value has a birth, and a block has rules 2. Then no clock and no limit excuses a repeat.
+func (f *facts) once(v batch.Name, block uint64) bool {
+	return hasBirth(v) && block > 0 && f.log[block-1].rules >= 2
+}
+
+// keptOut reports whether rules 2 have to keep out a value from a block of earlier rules. They do so unless its id was
+// from the future for that block, and the earlier rules may have forgotten it.
+func (f *facts) keptOut(v batch.Name, block uint64) bool {
+	return v.Birth() <= f.log[block-1].time+ledger.MaxSkew || f.remembered(block, f.underOldRules())
+}
+
+// underOldRules returns how many blocks have rules 0 or 1.
+func (f *facts) underOldRules() int {
+	height := len(f.log)
+	for height > 0 && f.log[height-1].rules >= 2 {
+		height--
+	}
+	return height
+}
+
+// leftOut checks why the next block skips a value that the log lacks.
+func (w *world) leftOut(v batch.Name, next *ledger.Block) {
+	f, height := &w.facts, uint64(len(w.facts.log))
+	switch {
+	case w.eras[next.Header.Era-1].rules < 2:
+		f.dropped[v] = true
+	case ledger.TimeOf(v.Birth()) <= next.Horizon && f.overdue(v):
+		f.expired[v] = true
+	case ledger.Early(v.Birth(), height, next.Wall()): // its node tries again, or see refusedEarly
+	default:
+		w.fail(Liveness, "every value ends in a block", "block %d skips value %s, which is neither early nor older than the log's memory", height+1, short(v))
+	}
+}
+
+// overdue reports whether the log may have forgotten a value that was born no earlier than this one. Only then may it be
+// lost: "the exception is a node that is cut off for longer than the log remembers".
+func (f *facts) overdue(v batch.Name) bool {
+	forgotten := len(f.log)
+	for forgotten > 0 && f.remembered(uint64(forgotten), len(f.log)) {
+		forgotten--
+	}
+	if forgotten == 0 || !hasBirth(v) {
+		return false
+	}
+	if ledger.TimeOf(v.Birth()) == 0 {
+		return v.Birth()-batch.FirstHeight < uint64(forgotten)
+	}
+	if old := f.underOldRules(); old > 0 && v.Birth() <= f.log[old-1].time+ledger.MaxSkew {
+		return true // nobody knows what those rules have forgotten
+	}
+	for _, block := range f.log[:forgotten] {
+		for _, other := range block.values {
+			if ledger.TimeOf(other.Birth()) >= v.Birth() {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// remembered reports whether a log of this height still remembers the values of a
+// block.
+func (f *facts) remembered(block uint64, height int) bool {
+	limits := f.w.plan.limits
+	if height-int(block) <= f.w.plan.window {
+		return true
+	}
+	if limits.Blocks != 0 && height-int(block) >= limits.Blocks {
+		return false
+	}
+	values := 0
+	for h := int(block); h <= height; h++ {
+		values += len(f.log[h-1].values)
+	}
+	if f.log[block-1].rules == 1 && !f.tame() {
+		values *= 2 // these rules give up to half of the memory to ids from fast clocks
+	}
+	return limits.Values == 0 || values <= limits.Values
+}
+
+// keptValues checks that the log has every value that a correct node took from a client, or has left it out for a reason.
+func (w *world) keptValues() {
+	f := &w.facts
+	for _, v := range w.values {
+		if _, in := f.values[v]; in || !f.owed[v] || f.expired[v] {
+			continue
+		}
+		// Under rules 0 and 1, what had expired while clocks were wrong may not have expired now.
+		if !f.dropped[v] || !w.expired(v) && !w.plan.ahead && f.tame() {
+			w.fail(Liveness, "every value ends in a block", "value %s is in none, and has not expired", short(v))
+		}
+	}
+}
+
+// The rest is about rules 0 and 1, which are frozen.
+
+// tame reports whether a run keeps to the clocks and ids for which they promise anything about births.
+func (f *facts) tame() bool { return !f.w.plan.anyClocks }
+
+// dated reports whether rules 0 and 1 promise that a value is in it once, however late a client submits it again.
+// Its id must have a time that can come from a clock. If the log cannot tell, that clock must have been right.
+func (f *facts) dated(v batch.Name, block uint64) bool {
+	return f.tame() && f.clocked(v, f.log[block-1].wall) && (f.w.plan.takesEarly() || v.Birth() != 0 && f.owed[v])
+}
+
+// rushed reports whether clocks were set back since a block, when a value was still too new to be refused. While they
+// were ahead, all blocks seemed old, so only the limit of blocks kept it. A real log has not so many in a few seconds.
+func (f *facts) rushed(v batch.Name, block, now uint64) bool {
+	for h := uint64(len(f.log)); f.w.plan.ahead && h >= block; h-- {
+		before := f.log[h-1].wall
+		if now+ledger.MaxSkew < before && v.Birth()+ledger.MemorySpan > now+ledger.MaxSkew {
+			return true
+		}
+		now = before
+	}
+	return false
+}
+
+// clocked reports whether the time in an id can come from a clock. The newest rules take others for chance.
+func (f *facts) clocked(v batch.Name, now uint64) bool {
+	born := v.Birth()
+	return f.w.latest().rules < 1 || born < now+24*hour && (len(f.log) == 0 || born+ledger.MaxWait > f.log[0].time)
+}
