@@ -52,7 +52,7 @@ type facts struct {
 	taken   map[bft.Hash]uint64   // the block that has the batch
 	clock   uint64                // the latest time on the clock of a correct node so far
 	owed    map[batch.Name]bool   // whether a correct node took it from a client
-	expired map[batch.Name]bool   // rules 2 have skipped it as too old
+	expired map[batch.Name]uint64 // the block with rules 2 that has skipped it as too old
 	dropped map[batch.Name]bool   // earlier rules have skipped it
 	// refused is the height at which a client was first told that a value has expired.
 	refused map[batch.Name]uint64
@@ -91,7 +91,7 @@ type slotFacts struct {
 }
 
 func (f *facts) init(w *world) {
-	*f = facts{w: w, states: map[[2]int]bft.Hash{}, values: map[batch.Name]uint64{}, taken: map[bft.Hash]uint64{}, owed: map[batch.Name]bool{}, expired: map[batch.Name]bool{}, dropped: map[batch.Name]bool{}, refused: map[batch.Name]uint64{}, shares: map[string]tossed{}, words: map[word]bft.Hash{}, eras: eraFacts{spoken: map[uint64]uint64{}}}
+	*f = facts{w: w, states: map[[2]int]bft.Hash{}, values: map[batch.Name]uint64{}, taken: map[bft.Hash]uint64{}, owed: map[batch.Name]bool{}, expired: map[batch.Name]uint64{}, dropped: map[batch.Name]bool{}, refused: map[batch.Name]uint64{}, shares: map[string]tossed{}, words: map[word]bft.Hash{}, eras: eraFacts{spoken: map[uint64]uint64{}}}
 }
 
 // slot returns the facts about a slot, and makes room for its epoch if necessary.

@@ -15,6 +15,8 @@ type question struct {
 	earlier aba.Set // the outcome under rules 0 and 1
 	decided aba.Set
 	agreed  *outcome.Outcome
+
+	decidedIn, agreedIn uint64 // the blocks with the records
 }
 
 // saidOfQuestion checks that a node does not contradict itself within an era.
@@ -78,16 +80,17 @@ func (w *world) readOutcome(n *node, o outcome.Outcome, h ledger.BlockHeader) {
 	}
 	w.stats.Outcomes++
 	w.remark("node %d reads an outcome of %q in block %d: %q", n.id, o.Topic.Name, h.Epoch, o.Value)
+	number := w.question(o.Topic.Name)
+	q := &w.questions[number]
 	if o.Topic.Kind == outcome.Vote {
+		q.decidedIn = h.Epoch
 		w.oneResult(n, o.Result(), w.eras[h.Era-1])
 		return
 	}
-	number := w.question(o.Topic.Name)
-	q := &w.questions[number]
 	if q.agreed != nil && !q.agreed.Equal(o) {
 		w.fail(Safety, "one agreement", "%q has the outcome %q of block %d, and at node %d %q of block %d", q.name, q.agreed.Value, q.agreed.At.Block, n.id, o.Value, o.At.Block)
 	}
-	q.agreed = &o
+	q.agreed, q.agreedIn = &o, h.Epoch
 	if value := string(o.Value); value != "usual" && (value != "other" || number%3 != 0) {
 		w.fail(Safety, "validity of agreements", "%q has the outcome %q, which the proposals of the correct nodes rule out", q.name, value)
 	}

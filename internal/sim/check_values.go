@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"encoding/binary"
 
 	"abad/batch"
@@ -75,7 +76,7 @@ func (w *world) leftOut(v batch.Name, next *ledger.Block) {
 	case w.eras[next.Header.Era-1].rules < 2:
 		f.dropped[v] = true
 	case ledger.TimeOf(v.Birth()) <= next.Horizon && f.overdue(v):
-		f.expired[v] = true
+		f.expired[v] = cmp.Or(f.expired[v], height+1)
 	case ledger.Early(v.Birth(), height, next.Wall()): // its node tries again, or see refusedEarly
 	default:
 		w.fail(Liveness, "every value ends in a block", "block %d skips value %s, which is neither early nor older than the log's memory", height+1, short(v))
@@ -132,7 +133,7 @@ func (f *facts) remembered(block uint64, height int) bool {
 func (w *world) keptValues() {
 	f := &w.facts
 	for _, v := range w.values {
-		if _, in := f.values[v]; in || !f.owed[v] || f.expired[v] {
+		if _, in := f.values[v]; in || !f.owed[v] || f.expired[v] > 0 {
 			continue
 		}
 		// Under rules 0 and 1, what had expired while clocks were wrong may not have expired now.

@@ -32,7 +32,7 @@ type disk struct {
 	votes   []decision.Entry // the journal of the one-shot decisions
 
 	outcomes []outcome.Outcome // from the log
-	book     []byte            // of agreements, in this era
+	book     []byte            // of agreements
 	read     uint64            // the last block whose outcomes these are
 }
 

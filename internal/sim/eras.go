@@ -29,6 +29,7 @@ type era struct {
 	signers  []coin.Signer // by place
 	verifier coin.Verifier
 	name     bft.Hash // in the blocks of the era before
+	dealt    int      // the number of eras before the first one with these shares
 
 	next  []*era // those that can follow
 	after uint64 // the number of blocks after which the nodes want the next one
@@ -90,7 +91,7 @@ func (w *world) newEra(members []bft.ID) *era {
 		rules = w.plan.rules
 	}
 	signers := cointest.Signers(q.All(), q.Amplify(), w.seed+uint64(w.keys-1)<<32)
-	e := &era{quorum: q, rules: rules, members: members, signers: coins(w.plan.coin, signers), verifier: signers[0].(coin.Verifier), name: bft.Hash{3, byte(w.keys >> 8), byte(w.keys)}}
+	e := &era{dealt: len(w.eras), quorum: q, rules: rules, members: members, signers: coins(w.plan.coin, signers), verifier: signers[0].(coin.Verifier), name: bft.Hash{3, byte(w.keys >> 8), byte(w.keys)}}
 	if len(w.eras) > 0 && w.plan.changes.oneIn(4) {
 		e.keepKey(w.latest())
 	}
@@ -357,9 +358,6 @@ func (w *world) follows(n *node, name bft.Hash) bool {
 
 // switchEra moves a disk to another era. What the node has said before does not bind it there.
 func (d *disk) switchEra(ended bft.Ended, p replica.Past) {
-	if len(ended) != len(d.ended) {
-		d.book = nil
-	}
 	d.ended, d.past, d.journal, d.votes = ended, p, nil, nil
 }
 

@@ -16,7 +16,8 @@ func TestEras(t *testing.T) {
 		o.Eras = 2 + int(seed%4)
 		total.add(clean(t, &runner, o))
 	}
-	if total.Crashes == 0 || total.Lost == 0 || total.Adopted == 0 || total.Joined == 0 || total.Away == 0 || total.Inherited == 0 || total.Openings == total.Inherited {
+	if total.Crashes == 0 || total.Lost == 0 || total.Adopted == 0 || total.Joined == 0 || total.Away == 0 || total.Inherited == 0 || total.Openings == total.Inherited ||
+		total.Outcomes == 0 || total.GivenUp == 0 {
 		t.Errorf("the seeds are too tame: %+v", total.Stats)
 	}
 	t.Logf("%+v", total.Stats)

@@ -30,6 +30,9 @@ const tornWait = 3
 func (w *world) disturb(idle bool) bool {
 	f := &w.faults
 	due := func(x disturbance) bool {
+		if x.does == reopens {
+			return (idle || x.step <= w.step) && w.keeper() != nil && (!x.torn || w.keeper().disk.height() < uint64(len(w.facts.log)))
+		}
 		if x.at != endOpen {
 			return w.reached(x.at)
 		}
@@ -68,6 +71,8 @@ func (w *world) beginDisturbance(x disturbance) {
 	switch {
 	case x.does == stopsAll:
 		w.blackout(x.after)
+	case x.does == reopens:
+		w.reopen(x.after)
 	case !n.correct():
 	case x.does == saves:
 		n.saved = n.disk.clone()

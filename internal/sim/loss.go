@@ -93,7 +93,7 @@ func (n *node) lose() {
 		past.Met = n.disk.past.Met // the store notices, so the node is as silent as without a disk
 	} else {
 		n.disk = disk{numbers: w.numbers}
-		if strangers <= n.era().quorum.Faulty() && w.dice.flip() {
+		if strangers <= w.eras[len(ended)].quorum.Faulty() && w.dice.flip() {
 			past = replica.Past{New: true}
 		}
 	}

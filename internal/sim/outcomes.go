@@ -33,11 +33,11 @@ type errand struct {
 
 // openReader goes on from the stored book.
 func (n *node) openReader() {
-	c := agree.Config{Quorum: n.era().quorum, Domain: agree.Domain{Cluster: n.w.cluster}, Key: n.signer(), After: n.disk.ended.Last().Height}
+	c := agree.Config{Quorum: n.era().quorum, Domain: agree.Domain{Cluster: n.w.cluster}, Key: n.signer(), After: n.disk.ended[:n.era().dealt].Last().Height}
 	n.reader = reader{book: agree.New(c), proposals: map[string][]byte{}, batches: map[errand]int{}}
 	if n.disk.book != nil {
 		book, err := agree.Restore(c, n.disk.book)
-		if n.sound(err, "book"); err == nil {
+		if n.sound(err, "book"); err == nil && book.Height() > c.After { // otherwise it has ended with its shares
 			n.reader.book = book
 		}
 	}

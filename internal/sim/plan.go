@@ -64,7 +64,7 @@ type disturbance struct {
 	node  int
 	peer  int  // the other end of a link; equal to node in a crash
 	after int  // number of steps until it is over
-	torn  bool // a crash that waits until the node has a block that is not synced, or if it loses its disk, one that no other node has
+	torn  bool // a crash that waits until the node has a block that is not synced, or if it loses its disk, one that no other node has; a reopening that waits until it gives one up
 	away  bool // a crash that lasts although nothing else can happen, so that the node can miss whole eras
 	does  mishap
 	at    stage // if set, it happens only where an era ends
@@ -78,6 +78,7 @@ const (
 	loses                  // the node crashes and loses its disk
 	saves                  // the node makes a backup, and does not crash
 	stopsAll               // all nodes lose power at once
+	reopens                // and then the log is reopened
 )
 
 func (p *plan) faulty(id bft.ID) bool { return p.liars[id] != nil }
@@ -135,7 +136,11 @@ func draw(o Options, d *dice) *plan {
 		p.steps += p.eras * 2 * p.window * epochEvents(n)
 		p.behind = p.changes.below(4 * p.window)
 		p.drawJoiners(o)
-		p.lagging = p.changes.oneIn(3)       // not more often: meanwhile all get the last block
+		p.lagging = p.changes.oneIn(3) // not more often: meanwhile all get the last block
+		if p.changes.oneIn(3) {
+			p.retain = 0 // an empty disk needs the batches of all blocks
+			p.disturb = append(p.disturb, disturbance{step: p.changes.below(p.epochs * epochEvents(n)), after: 1 + p.changes.below(epochEvents(n)), torn: !p.changes.oneIn(4), does: reopens})
+		}
 		if p.rules < 2 && p.changes.flip() { // the next era has to cope with whatever the earlier rules leave behind
 			p.drifts, p.ahead = nil, false
 			p.drawAnyClocks(p.changes)

@@ -154,6 +154,7 @@ type Stats struct {
 	Openings  int // of sealed values, that correct nodes have stored
 	Inherited int // those of them that only a peer could give, because the key had changed
 	Outcomes  int // that correct nodes have read in the log
+	GivenUp   int // blocks that reopenings have dropped
 	Adopted   int // blocks that nodes took from peers, with a certificate
 	Coins     int // random rounds in which a correct node sent its share
 	Rounds    int // the highest round of any agreement
@@ -331,6 +332,7 @@ func (t *Total) add(r Result) {
 	t.Openings += r.Openings
 	t.Inherited += r.Inherited
 	t.Outcomes += r.Outcomes
+	t.GivenUp += r.GivenUp
 	t.Blames += r.Blames
 	t.Adopted += r.Adopted
 	t.Coins += r.Coins

@@ -6,8 +6,8 @@ import (
 	"abad/ledger"
 )
 
-// In runs with several eras, every second value is sealed to the newest key. It has expired if it lands in a later
-// era. Otherwise f+1 shares make its opening. The adversary has f, so it reads the value as soon as one correct
+// In runs with several eras, every second value is sealed to the newest key. It has expired if it lands in an era with
+// another key. Otherwise f+1 shares make its opening. The adversary has f, so it reads the value as soon as one correct
 // node has signed.
 //
 // Beside each node, an unsealer goes through the durable blocks in order. Its shares are in memory, so they are
@@ -29,7 +29,7 @@ func (w *world) sealValue(v batch.Name) {
 
 // opens reports whether a value is to be opened if a block of this era takes it. The oldest rules open none.
 func (w *world) opens(v batch.Name, era uint64) bool {
-	return w.sealed[v] == era && w.eras[era-1].rules >= 1
+	return w.sealedTo(v, era) && w.eras[era-1].rules >= 1
 }
 
 // unsealSoon lets the unsealer go on at some time, if it has work.
@@ -95,7 +95,11 @@ func (n *node) openValue(v batch.Name) bool {
 }
 
 // hasKey reports whether a value is sealed to the key of the node's era.
-func (n *node) hasKey(v batch.Name) bool { return n.w.sealed[v] == n.disk.ended.Era() }
+func (n *node) hasKey(v batch.Name) bool { return n.w.sealedTo(v, n.disk.ended.Era()) }
+
+func (w *world) sealedTo(v batch.Name, era uint64) bool {
+	return w.sealed[v] > 0 && w.eras[w.sealed[v]-1].verifier == w.eras[era-1].verifier
+}
 
 // share signs a value if the node can, and reports whether the share is new.
 func (n *node) share(v batch.Name) bool {

@@ -139,7 +139,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "unproved-result", Says: "a node believes the result of a one-shot decision without its certificate",
-		Patches: patch("internal/sim/questions.go", " || w.eras[0].verifier.Verify(w.resultMessage(name, r.Value), r.Certificate) != nil", ""),
+		Patches: patch("internal/sim/questions.go", " && n.era().verifier.Verify(n.w.resultMessage(r), r.Certificate) == nil", ""),
 	},
 	{
 		Name: "unasked-result", Says: "a node that was away does not ask for the results of one-shot decisions",

@@ -84,6 +84,10 @@ var ledgerBugs = []Bug{
 		Patches: patch(memoryFile, "		m.horizon = max(m.horizon, b.Horizon)\n", "		m.horizon = max(m.horizon, b.Horizon)\n		m.limitHorizon(b.Wall())\n"), Seeds: 20000,
 	},
 	{
+		Name: "horizon-too-far", Says: "under rules 2 times expire that are later than every forgotten value",
+		Patches: patch("ledger/births.go", "m.horizon = born\n", "m.horizon = born + m.limits.Skew\n"),
+	},
+	{
 		Name: "own-time", Says: "what has expired follows the time of the forgotten block, not of the one K later",
 		Patches: []Patch{
 			{memoryFile, "		*oldest = taken{}\n", "		own := oldest.wall\n		*oldest = taken{}\n"},
@@ -111,6 +115,14 @@ var ledgerBugs = []Bug{
 	{
 		Name: "never-full", Says: "every epoch has suspects, so the log can stay without a block that has 2f+1 headers",
 		Patches: patch("ledger/state.go", "s.partial < s.window || ", "true || "), Seeds: 20000,
+	},
+	{
+		Name: "slowest-clock", Says: "one slow clock holds back the time of a block",
+		Patches: patch("ledger/state.go", "clocks[min(len(clocks)/2, len(clocks)-q.Amplify())]", "clocks[0]"),
+	},
+	{
+		Name: "liar-says-lag", Says: "one slow clock is enough to say that the log's time is ahead",
+		Patches: patch("ledger/state.go", "latest := clocks[max(q.Deliver()-1, len(clocks)/2)]", "latest := clocks[0]"),
 	},
 	{
 		Name: "median-time", Says: "a block's time is the median of its clocks, even of two",

@@ -44,10 +44,10 @@ func patch(file, old, changed string) []Patch { return []Patch{{file, old, chang
 
 // Bugs returns all bugs. First come those that other implementations have had (the same
 // number in brackets: variants of one), then thresholds, ledger, driver, the end of an
-// era, and sealed values.
+// era, outcomes, and sealed values.
 func Bugs() []Bug {
 	var list []Bug
-	for _, part := range [][]Bug{agreementBugs, thresholdBugs, ledgerBugs, driverBugs, eraBugs, sealedBugs} {
+	for _, part := range [][]Bug{agreementBugs, thresholdBugs, ledgerBugs, driverBugs, eraBugs, outcomeBugs, sealedBugs} {
 		for _, b := range part {
 			if b.Seeds == 0 {
 				b.Seeds = usualSeeds
