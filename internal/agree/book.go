@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"abad/bft"
-	"abad/coin"
 	"abad/internal/codec"
 )
 
@@ -21,8 +20,8 @@ const (
 type Config struct {
 	Quorum bft.Quorum
 	Domain Domain
-	Key    coin.Signer // that of any node, because it verifies the shares of all
-	After  uint64      // the book begins after this block, because earlier proposals are signed with another key
+	Key    Verifier
+	After  uint64 // the book begins after this block, because earlier proposals are signed with another key
 }
 
 // Place is a position in the log.

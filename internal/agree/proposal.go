@@ -57,8 +57,13 @@ func (d Domain) Propose(key coin.Signer, node bft.ID, reached uint64, name strin
 	return p, nil
 }
 
-// Verify checks the signature. The key of any node will do.
-func (d Domain) Verify(key coin.Signer, p Proposal) error {
+// Verifier checks the shares of all nodes. It is a [coin.Group], or the key of any node.
+type Verifier interface {
+	VerifyShare(from bft.ID, msg, share []byte) error
+}
+
+// Verify checks the signature.
+func (d Domain) Verify(key Verifier, p Proposal) error {
 	if err := key.VerifyShare(p.Node, d.signed(p), p.Signature); err != nil {
 		return fmt.Errorf("%w: %w", ErrSignature, err)
 	}

@@ -41,6 +41,9 @@ type agreer struct {
 
 	former *agree.Book // of the first release; nil: there is none
 
+	unread   *oldBook      // from before rules 2; nil: there is none
+	finished chan struct{} // closed when [Node.finishBook] has read it
+
 	mu     sync.Mutex
 	height uint64 // the last block that was read. The book can begin later
 	book   *agree.Book
@@ -55,7 +58,7 @@ func (n *Node) newAgreer() (*agreer, error) {
 	if keys := len(n.config.Former); keys > 0 {
 		c.After = n.config.Ended[keys-1].Height // when the present key came
 	}
-	a := &agreer{config: c, store: n.store, book: agree.New(c), inLog: n.keys.Rules >= outcome.Rules}
+	a := &agreer{config: c, store: n.store, book: agree.New(c), inLog: n.keys.Rules >= outcome.Rules, finished: make(chan struct{})}
 	data, err := readRaw(n.store, formerMeta)
 	if data != nil && len(n.config.Former) == 0 {
 		a.former, err = agree.Restore(c, data)
@@ -76,13 +79,26 @@ func (n *Node) newAgreer() (*agreer, error) {
 		}
 	}
 	a.stored.Store(a.height)
-	return a, nil
+	if a.inLog {
+		a.unread, err = n.readOldBook()
+	} else {
+		err = n.keepBookKey(c.After)
+	}
+	if a.unread == nil {
+		close(a.finished)
+	}
+	return a, err
 }
 
 // readAgreements follows the log until ctx ends. If the log cannot be read, the node goes on
 // without agreements.
 func (n *Node) readAgreements(ctx context.Context) error {
 	a := n.agreer
+	if err := n.finishBook(ctx); errors.Is(err, ErrStopped) {
+		return nil // the driver says why
+	} else if err != nil {
+		return err
+	}
 	for height := a.height + 1; ; height++ {
 		lastChance := !a.inLog && n.head.over() // in the next era nobody can check these proposals
 		if n.WaitHeight(ctx, height) != nil || ctx.Err() != nil && !lastChance {
@@ -187,6 +203,11 @@ func (a *agreer) write(final []outcome.Outcome) error {
 // prunable returns the last block up to height that the book no longer needs. To get there it
 // stores the book. It ignores errors of the disk, because pruning will run into them too.
 func (a *agreer) prunable(height uint64) uint64 {
+	select {
+	case <-a.finished:
+	default:
+		return 0
+	}
 	if a.stored.Load() < height {
 		_ = a.save()
 	}
@@ -230,6 +251,9 @@ func (a *agreer) lookup(b *agree.Book, name string) (st agree.Agreement, known b
 // first proposal counts. Proposing the same value again has no effect. The errors are those of
 // package agree, [decision.ErrName] and those of [Node.Submit].
 func (n *Node) Propose(ctx context.Context, name string, value []byte) (agree.Agreement, error) {
+	if err := n.awaitOldBook(ctx); err != nil {
+		return agree.Agreement{}, err
+	}
 	name = n.agreementName(name)
 	for again := false; ; again = true {
 		p, counts, err := n.proposal(name, value)

@@ -19,7 +19,7 @@ import (
 // waits until f+1 others confirm that it is new. If the name may have been decided before rules 2,
 // the node repeats what it said then, and its status shows that vote. The errors are
 // [decision.ErrName], [decision.ErrVoted], [decision.ErrDecided], [decision.ErrPruned],
-// [decision.ErrTooMany], [decision.ErrSilent] and [ErrStopped].
+// [decision.ErrTooMany], [decision.ErrSilent], [ErrInDoubt] and [ErrStopped].
 func (n *Node) Vote(ctx context.Context, name string, value bool) error {
 	d := n.driver
 	err := d.waitStarted(ctx)
@@ -28,6 +28,9 @@ func (n *Node) Vote(ctx context.Context, name string, value bool) error {
 	}
 	name = n.decisionName(ctx, name)
 	earlier, value, err := n.askEarlierEras(ctx, name, value)
+	if err == nil && n.keys.Rules >= outcome.Rules {
+		err = n.settleDoubt(ctx, name)
+	}
 	if err != nil {
 		return err
 	}
@@ -135,11 +138,15 @@ func (n *Node) DecidedMessage(name string, value bool) []byte {
 // If any node has decided v, then at most f correct ones have not helped v. They are too few for 1-v,
 // unless faulty nodes join them, and nobody who has the outcome answers.
 //
-// Under rules 2 nobody is asked, because those who have such an outcome put it into the log (see [Node.handOver]).
+// Under rules 2 those who have such an outcome put it into the log (see [Node.handOver]), and faulty nodes cannot help
+// the other value to win (see [Node.settleDoubt]).
 
 const (
 	// backedMeta is the prefix of those values.
 	backedMeta = "backed/"
+	// votedMeta is the prefix of this node's votes where it has backed nothing. If all have voted alike, some node may
+	// have decided on that alone. They count under rules 2.
+	votedMeta = "voted/"
 	// awaitLinks is how long after its start a node waits for links to its peers, because one of
 	// them may have the outcome. Later, those without a link are down.
 	awaitLinks = 10 * time.Second
@@ -167,6 +174,8 @@ func (n *Node) askEarlierEras(ctx context.Context, name string, vote bool) (earl
 			r, err := d.decider.askResult(ctx, id, name)
 			return func() bool { earlier = &r; return true }, err
 		})
+	} else if _, err := readMeta(n.store, votedMeta+name, &vote); err != nil {
+		return nil, vote, err
 	}
 	if _, err := readMeta(n.store, backedMeta+name, &vote); err != nil {
 		return nil, vote, err
@@ -193,11 +202,15 @@ func (n *Node) keepBacked(ended bft.Ended) error {
 		if topic < firstTopic {
 			continue
 		}
-		name, v, err := n.readBacked(topic, ended.Era())
+		name, v, vote, err := n.readBacked(topic, ended.Era())
 		if err != nil { // the next era must begin all the same
 			n.config.Log.Warn("a vote of the last era is lost", "name", name, "err", err)
 		} else if v, some := v.Single(); some {
 			if err := n.store.SetMeta(backedMeta+name, codec.Marshal(v)); err != nil {
+				return err
+			}
+		} else if vote, some := vote.Single(); some {
+			if err := n.store.SetMeta(votedMeta+name, codec.Marshal(vote)); err != nil {
 				return err
 			}
 		}
@@ -206,8 +219,8 @@ func (n *Node) keepBacked(ended bft.Ended) error {
 }
 
 // readBacked reads the journal of an open decision of an earlier era, and returns the value that this node
-// has helped to win.
-func (n *Node) readBacked(topic, era uint64) (name string, v aba.Set, err error) {
+// has helped to win, and its vote.
+func (n *Node) readBacked(topic, era uint64) (name string, v, vote aba.Set, err error) {
 	quorum, sameKey := n.quorum, true
 	if era <= uint64(len(n.config.Former)) {
 		quorum, sameKey = n.config.Former[era-1].Quorum, false
@@ -217,7 +230,7 @@ func (n *Node) readBacked(topic, era uint64) (name string, v aba.Set, err error)
 	err = n.store.Journal(topic, func(data []byte) error {
 		e, err := decision.DecodeEntry(quorum, data)
 		if e.Vote != aba.None {
-			self = e.From
+			self, vote = e.From, e.Vote
 		}
 		if sameKey || e.Msg.Kind != aba.Share { // nobody can check a share without its key
 			entries = append(entries, e)
@@ -226,13 +239,13 @@ func (n *Node) readBacked(topic, era uint64) (name string, v aba.Set, err error)
 		return err
 	})
 	if err != nil {
-		return name, aba.None, err
+		return name, aba.None, vote, err
 	}
 	m := decision.New(decision.Config{Quorum: quorum, Self: self, Cluster: n.config.Cluster, Era: era, Signer: n.config.CoinKey})
 	for _, e := range entries {
 		step, err := m.Replay(e)
 		if err != nil {
-			return name, aba.None, err
+			return name, aba.None, vote, err
 		}
 		for todo := step.Send; len(todo) > 0; todo = todo[1:] {
 			if msg := todo[0].Msg; sameKey || msg.ABA.Kind != aba.Share {
@@ -240,7 +253,7 @@ func (n *Node) readBacked(topic, era uint64) (name string, v aba.Set, err error)
 			}
 		}
 	}
-	return name, m.Backed(name), nil
+	return name, m.Backed(name), vote, nil
 }
 
 // People type the names of decisions, agreements and topics, each with another keyboard. What look like one name to them

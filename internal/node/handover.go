@@ -7,16 +7,15 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/agree"
-	"abad/internal/codec"
 	"abad/internal/outcome"
 	"abad/internal/pace"
-	"abad/store"
 )
 
 // Outcomes from before rules 2 are only in the stores of the members. A node that has one takes no vote and no
 // proposal on that name, so f+1 such nodes leave too few for another outcome. The same f+1 put it into the log, where it
 // outlives them. A certificate by an old key would not do in their place: former members can make one for any name.
+//
+// Where fewer have stored an outcome, the others make up for it: see [Node.settleDoubt] and [Node.finishBook].
 
 const (
 	// earlierMeta is the prefix of the agreements from before rules 2.
@@ -43,55 +42,6 @@ func (n *Node) firstWithOutcomes() uint64 {
 	return era
 }
 
-// endBook deletes the book of agreements, which the store has from an era with other shares. If its outcomes have
-// lasted until rules 2 came, they stay.
-func (n *Node) endBook(era uint64) error {
-	for _, book := range []struct {
-		meta string
-		era  uint64
-	}{{agreedMeta, era}, {formerMeta, 1}} { // the outcomes of the first release prevail
-		data, err := readRaw(n.store, book.meta)
-		if data != nil && n.lastsUntilOutcomes(book.era) {
-			err = n.keepAgreements(data)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return n.store.DropMeta(agreedMeta)
-}
-
-// lastsUntilOutcomes reports whether an era has the shares of the last era before rules 2.
-func (n *Node) lastsUntilOutcomes(era uint64) bool {
-	first := n.firstWithOutcomes()
-	if n.config.Rules < outcome.Rules || era >= first {
-		return false
-	}
-	for ; era+1 < first; era++ {
-		if n.keys.In(era) != n.keys.In(era+1) || n.config.Former[era-1].Kept {
-			return false
-		}
-	}
-	return true
-}
-
-func (n *Node) keepAgreements(data []byte) error {
-	book, err := agree.Restore(agree.Config{}, data)
-	if err != nil {
-		return err
-	}
-	for some := range slices.Chunk(book.Kept(), outcome.MaxPerBlock) {
-		var records []store.Meta
-		for _, a := range some {
-			records = append(records, store.Meta{Name: earlierMeta + a.Name, Data: codec.Marshal(outcome.OfAgreement(a))})
-		}
-		if err := n.store.SetMetas(records); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // earlier returns an outcome that this node has stored, other than from the log.
 func (n *Node) earlier(t outcome.Topic) (o outcome.Outcome, has bool) {
 	if t.Kind == outcome.Agreement {
@@ -108,36 +58,67 @@ func (n *Node) handOver(ctx context.Context) error {
 	if !n.handing.Load() {
 		return nil
 	}
-	var list []outcome.Outcome
-	for prefix, kind := range map[string]outcome.Kind{decidedMeta: outcome.Vote, closedMeta: outcome.Vote, earlierMeta: outcome.Agreement} {
-		var names []string
-		err := n.store.Metas(prefix, func(meta string, _ []byte) error {
-			names = append(names, strings.TrimPrefix(meta, prefix))
-			return ctx.Err()
-		})
-		if err != nil {
-			return err
-		}
-		for _, name := range names {
-			if t := (outcome.Topic{Kind: kind, Name: name}); !n.logged(t) {
-				if o, has := n.earlier(t); has {
-					list = append(list, o)
-				}
-			}
-		}
+	if err := n.awaitOldBook(ctx); err != nil {
+		return err
+	}
+	list, doubts, err := n.unlogged(ctx)
+	if err != nil {
+		return err
 	}
 	if len(list) > 0 {
 		n.config.Log.Info("putting outcomes from before rules 2 into the log; a change of the members waits for that", "outcomes", len(list))
 	}
 	backoff := pace.Backoff{Min: recordPause, Max: askPause}
 	for {
+		weighed := true
+		doubts = slices.DeleteFunc(doubts, func(o outcome.Outcome) bool {
+			if n.logged(o.Topic) {
+				return true
+			}
+			v := n.weigh(ctx, o)
+			if weighed = weighed && v.answered; v.unopposed && !v.undecided {
+				list = append(list, o)
+			}
+			return v.unopposed || v.undecided
+		})
 		var answered bool
-		if list, answered = n.record(ctx, list); answered && n.handing.Swap(false) && len(list) > 0 {
+		list, answered = n.record(ctx, list)
+		left := slices.Concat(list, doubts)
+		if weighed && answered && n.handing.Swap(false) && len(left) > 0 {
 			backoff.Max = maxHandOverPause
-			n.config.Log.Warn("too few members have some outcomes from before rules 2, so the log lacks them: start all members", "outcomes", len(list), "first", list[0].Topic.Name)
+			n.config.Log.Warn("too few members have some outcomes from before rules 2, so the log lacks them: start all members", "outcomes", len(left), "first", left[0].Topic.Name)
 		}
-		if len(list) == 0 || backoff.Wait(ctx) != nil {
+		if len(left) == 0 || backoff.Wait(ctx) != nil {
 			return nil
 		}
 	}
+}
+
+// unlogged returns the outcomes from before rules 2 that the log lacks: those that this node has stored, and those of
+// which it is in doubt.
+func (n *Node) unlogged(ctx context.Context) (stored, doubts []outcome.Outcome, err error) {
+	for prefix, kind := range map[string]outcome.Kind{decidedMeta: outcome.Vote, closedMeta: outcome.Vote, backedMeta: outcome.Vote, earlierMeta: outcome.Agreement} {
+		var names []string
+		err := n.store.Metas(prefix, func(meta string, _ []byte) error {
+			names = append(names, strings.TrimPrefix(meta, prefix))
+			return ctx.Err()
+		})
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, name := range names {
+			if prefix == backedMeta {
+				if o, inDoubt, err := n.doubted(name); err != nil {
+					return nil, nil, err
+				} else if inDoubt {
+					doubts = append(doubts, o)
+				}
+			} else if t := (outcome.Topic{Kind: kind, Name: name}); !n.logged(t) {
+				if o, has := n.earlier(t); has {
+					stored = append(stored, o)
+				}
+			}
+		}
+	}
+	return stored, doubts, nil
 }

@@ -48,6 +48,7 @@ type Node struct {
 	links     linkViews
 	wants     atomic.Pointer[[]byte] // see [Node.Want]
 	handing   atomic.Bool            // see [Node.handOver]
+	unopposed sync.Map               // names of votes, see [Node.weigh]
 	started   time.Time
 	helped    pace.Throttle[bft.ID] // a node that keeps asking for its share of the key must not fill the log
 }
@@ -275,6 +276,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return n.attester.serve(body)
 	case wire.AskOutcome:
 		return n.serveOutcome(ctx, body)
+	case wire.AskClaim:
+		return n.serveClaim(ctx, string(body))
 	case wire.AskOpenings:
 		return n.serveOpenings(ctx, body)
 	}
@@ -300,7 +303,7 @@ func requestCost(kind byte) time.Duration {
 		return 4 * time.Millisecond
 	case wire.AskAttested:
 		return time.Millisecond
-	case wire.AskOpenings:
+	case wire.AskOpenings, wire.AskClaim:
 		return 200 * time.Microsecond
 	}
 	return 0

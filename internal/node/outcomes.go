@@ -211,6 +211,9 @@ func (n *Node) serveOutcome(ctx context.Context, body []byte) ([]byte, error) {
 	if !has && !r.Certificate {
 		own, has = n.earlier(t)
 	}
+	if !has && !r.Certificate && t.Kind == outcome.Vote {
+		own, has = n.endorsable(ctx, t.Name)
+	}
 	if !has && t.Kind == outcome.Agreement {
 		own, has = n.nominated(ctx, t.Name, r.Outcome.At.Block)
 	}

@@ -24,6 +24,7 @@ const (
 	AskDecided  byte = 4  // the name of a decision
 	AskLinks    byte = 5  // nothing
 	AskShares   byte = 6  // the height of a block to sign
+	AskClaim    byte = 12 // the name of a vote that was open when rules 2 came
 	AskKey      byte = 7  // nothing; the answer helps the asking member to its share of the key
 	AskAttested byte = 8  // topics
 	AskBeacon   byte = 9  // the height of a block of an earlier key

@@ -1,0 +1,175 @@
+package node
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	"abad/aba"
+	"abad/bft"
+	"abad/internal/decision"
+	"abad/internal/outcome"
+	"abad/store"
+)
+
+// change changes the store of a stopped node.
+func (c *cluster) change(i int, change func(*store.Store) error) {
+	c.t.Helper()
+	s, err := store.Open(c.confs[i].Dir, store.Options{Identity: c.confs[i].identity(c.confs[i].Self), Log: c.confs[i].Log})
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	if err := errors.Join(change(s), s.Close()); err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// giveVotes gives a stopped node the journal of an open decision: its own vote, and the same vote of these peers.
+func (c *cluster) giveVotes(i int, name string, vote bool, peers ...bft.ID) {
+	c.t.Helper()
+	records := []store.Record{{Epoch: firstTopic, Data: decision.Entry{Name: name, Vote: aba.Of(vote), From: bft.ID(i)}.Encode()}}
+	for _, from := range peers {
+		e := decision.Entry{Name: name, From: from, Msg: aba.Msg{Kind: aba.BVal, Values: aba.Of(vote), First: true}}
+		records = append(records, store.Record{Epoch: firstTopic, Data: e.Encode()})
+	}
+	c.change(i, func(s *store.Store) error { return s.Commit(nil, records) })
+}
+
+// underRules1 returns a stopped cluster that has run under rules 1. before is what it has done.
+func underRules1(t *testing.T, nodes int, before func(*cluster)) *cluster {
+	c := newCluster(t, nodes)
+	c.setRules(1)
+	c.startAll()
+	c.submitAll(0, 1, 0)
+	c.quiet()
+	if before != nil {
+		before(c)
+	}
+	c.killAll()
+	for i := range c.confs {
+		c.confs[i].hooks.awaitLinks = time.Nanosecond
+	}
+	return c
+}
+
+// enterRules2 moves a stopped cluster to rules 2, and starts these nodes.
+func (c *cluster) enterRules2(nodes ...int) {
+	c.t.Helper()
+	c.renew()
+	c.setRules(2)
+	for _, i := range nodes {
+		c.start(i)
+	}
+	for _, i := range nodes {
+		for _, peer := range nodes {
+			if peer != i {
+				if err := c.nodes[i].transport.AwaitLink(within(c.t), bft.ID(peer)); err != nil {
+					c.t.Fatal(err)
+				}
+			}
+		}
+	}
+}
+
+// Only node 0 has decided yes under rules 1, and is slow. Node 1 has backed it, node 2 has not heard of it, and the faulty
+// node 3 acts as if it had not. Nodes 1 to 3 would be enough for no.
+func TestAnOutcomeOfOneNodeHolds(t *testing.T) {
+	c := underRules1(t, 4, func(c *cluster) {
+		c.vote("x", true, 0, 1, 3)
+		c.outcome(within(t), "x", 0, 1, 2, 3)
+	})
+	for i := 1; i < 4; i++ {
+		c.forgetOutcome(i, "x", false)
+	}
+	c.giveVotes(1, "x", true, 0, 3)
+	c.enterRules2(1, 2, 3)
+	c.vote("x", false, 2, 3)
+	if err := c.nodes[1].Vote(within(t), "x", false); !errors.Is(err, ErrInDoubt) {
+		t.Errorf("the vote of node 1: %v", err)
+	}
+	c.start(0)
+	if !c.outcome(within(t), "x", 1, 2, 3).Value {
+		t.Error("the outcome was yes, and is no")
+	}
+}
+
+// All have voted yes, and only node 0 has heard the others. It has decided on that alone, and is slow.
+func TestAUnanimousVoteIsRepeated(t *testing.T) {
+	c := underRules1(t, 4, nil)
+	for i := 1; i < 4; i++ {
+		c.giveVotes(i, "x", true)
+	}
+	c.enterRules2(1, 2, 3)
+	c.vote("x", false, 1, 2, 3)
+	if !c.outcome(within(t), "x", 1, 2, 3).Value {
+		t.Error("the outcome may have been yes, and is no")
+	}
+}
+
+func TestDoubts(t *testing.T) {
+	inDoubt := func(c *cluster, nodes ...int) {
+		t.Helper()
+		for _, i := range nodes {
+			if err := c.nodes[i].Vote(within(t), "x", true); !errors.Is(err, ErrInDoubt) {
+				t.Errorf("the vote of node %d: %v", i, err)
+			}
+		}
+	}
+	t.Run("nobody else has backed it", func(t *testing.T) {
+		c := underRules1(t, 4, nil)
+		c.giveVotes(1, "x", true, 0, 3)
+		c.enterRules2(0, 1, 2, 3)
+		c.vote("x", true, 1, 2, 3)
+		c.outcome(within(t), "x", 0, 1, 2, 3)
+	})
+	t.Run("a slow node may have decided the other value", func(t *testing.T) {
+		c := underRules1(t, 4, nil)
+		c.giveVotes(1, "x", false, 2, 3)
+		c.giveVotes(2, "x", true, 0, 3)
+		c.giveVotes(3, "x", false, 1, 2) // the faulty one
+		c.enterRules2(1, 2, 3)
+		inDoubt(c, 1, 3, 2)
+	})
+	t.Run("fewer than n-f have voted", func(t *testing.T) {
+		c := underRules1(t, 5, nil)
+		c.giveVotes(0, "x", true, 1, 2)
+		c.giveVotes(1, "x", true, 0, 2)
+		c.giveVotes(2, "x", true, 0, 1)
+		c.enterRules2(0, 1, 2, 3, 4)
+		inDoubt(c, 0, 1, 2)
+		c.vote("x", false, 3)
+		c.vote("x", false, 0, 1)
+		if !c.outcome(within(t), "x", 0, 3, 4).Value {
+			t.Error("three have backed yes, and the outcome is no")
+		}
+	})
+}
+
+// Only node 0 has read the last proposals when rules 2 come, and is slow. Node 2 lacks even their blocks, and node 3 is new.
+func TestAnAgreementOfOneNodeHolds(t *testing.T) {
+	c := underRules1(t, 4, func(c *cluster) {
+		c.propose("x", "here", 0, 1)
+		c.quiet()
+		c.kill(2)
+		c.propose("x", "here", 3)
+		c.agreed("x", "here", 3, 0, 1)
+	})
+	c.change(1, func(s *store.Store) error { return s.DropMeta(agreedMeta) })
+	c.confs[3].Dir = t.TempDir()
+	c.enterRules2(1, 2, 3)
+	c.propose("x", "there", 2, 1, 3)
+	c.awaitLogged(outcome.Agreement, "x", 1, 2, 3)
+	c.agreed("x", "here", 3, 1, 2, 3)
+}
+
+// Under rules 1 the outcomes of agreements end with the key. Rules 2 do not bring them back.
+func TestAnEndedAgreementIsNotHandedOver(t *testing.T) {
+	c := underRules1(t, 4, func(c *cluster) {
+		c.propose("x", "here", 0, 1, 2)
+		c.agreed("x", "here", 3, 0, 1, 2, 3)
+	})
+	c.renew()
+	c.enterRules2(0, 1, 2, 3)
+	c.propose("x", "there", 0, 1, 2)
+	c.agreed("x", "there", 3, 0, 1, 2, 3)
+}
