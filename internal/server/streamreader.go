@@ -1,0 +1,220 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"math"
+	"net/http"
+	"os"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+)
+
+// listCost is how much memory a list of values needs, as a multiple of its body: 40 bytes for a
+// value of 20, and append may reserve twice as much.
+const listCost = 4
+
+// readList reads the whole body of an ordered stream. The caller must release the incomingBody.
+func (s *Server) readList(w *reply, r *http.Request) ([]batch.Value, *incomingBody, error) {
+	body, err := s.readBody(w, r, api.MaxOrdered, func() error {
+		return problemf(http.StatusRequestEntityTooLarge, "an ordered stream has at most %d bytes", api.MaxOrdered).
+			withHint("send the rest when these values are in the log")
+	})
+	if err != nil {
+		return nil, body.cost, err
+	}
+	if !body.cost.claim(r.Context(), listCost*int64(len(body.payload))) {
+		return nil, body.cost, s.bodies.full(manyBytes)
+	}
+	list := []batch.Value{}
+	for rest := body.payload; len(rest) > 0; {
+		v, size := api.NextValue(rest)
+		if size == 0 {
+			return nil, body.cost, problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value")
+		}
+		list, rest = append(list, v), rest[size:]
+	}
+	return list, body.cost, nil
+}
+
+// timedReader remembers when the last bytes of a body arrived, and how it ended.
+type timedReader struct {
+	r    io.Reader
+	came time.Time
+	err  error
+}
+
+func (t *timedReader) Read(p []byte) (int, error) {
+	n, err := t.r.Read(p)
+	t.came = time.Now() // shared by many values
+	if err != nil {
+		t.err = err
+	}
+	return n, err
+}
+
+// limitRead sets the deadline for the next read; 0: none. There must be none while the stream waits for the node:
+// with HTTP/2 a deadline that passes ends the body, even if nobody reads.
+func (st *valueStream) limitRead(d time.Duration) {
+	st.deadlines.Lock()
+	defer st.deadlines.Unlock()
+	switch {
+	case st.unread:
+	case d == 0:
+		_ = st.deadline(time.Time{})
+	default:
+		_ = st.deadline(time.Now().Add(d))
+	}
+}
+
+// stopReading aborts the current read and all later ones.
+func (st *valueStream) stopReading() {
+	st.deadlines.Lock()
+	defer st.deadlines.Unlock()
+	if !st.unread {
+		st.unread = true
+		_ = st.deadline(time.Now())
+	}
+}
+
+// read gives the client's values to the node until the body ends or is malformed.
+func (st *valueStream) read(ctx context.Context) {
+	defer close(st.flight)
+	var err error
+	if st.list != nil {
+		err = cmp.Or(st.enqueue(ctx, st.list...), io.EOF)
+	}
+	for err == nil {
+		err = st.readValues(ctx)
+	}
+	var p *problem
+	switch {
+	case err == io.EOF: // after a complete value, so the client is done
+		st.deadlines.Lock()
+		st.unread = true // from now on net/http notices a client that disconnects
+		st.deadlines.Unlock()
+	case errors.Is(context.Cause(ctx), errStopping):
+		st.flight <- promise{answer: endAnswer(stopping())}
+	case errors.As(err, &p):
+		st.flight <- promise{answer: endAnswer(p)}
+	default:
+		st.cancel(err)
+	}
+}
+
+// readValues waits for a value and submits it, together with others that have arrived. It returns a
+// *problem, or io.EOF between two values. With any other error the stream is dead.
+func (st *valueStream) readValues(ctx context.Context) error {
+	// A client may pause for any time between two values, because the stream has paid for its
+	// resources. It may not pause within a value.
+	if st.in.Buffered() == 0 {
+		if _, err := st.in.Peek(1); err == io.EOF {
+			return err
+		} else if err != nil {
+			return errors.Join(errGone, err)
+		}
+	}
+	length, id, err := st.awaitValue()
+	if err != nil {
+		return st.whyIncomplete(err)
+	}
+	if err := st.retry(ctx, func() bool { return st.flying.Load() < streamFlight }); err != nil {
+		return err
+	}
+	if length > streamBuffer-uint32(api.ValueHead) || int(length) > st.maxValue {
+		st.in.Discard(api.ValueHead)
+		return st.submitLarge(ctx, id, int64(length))
+	}
+	return st.submitBuffered(ctx)
+}
+
+// awaitValue waits until the buffer has the value that has begun. Of a large value it waits only for as much as
+// the buffer holds: nobody gets memory for an announcement.
+func (st *valueStream) awaitValue() (length uint32, id batch.ValueID, err error) {
+	buf, _ := st.in.Peek(st.in.Buffered())
+	if _, size := api.NextValue(buf); size == 0 {
+		st.limitRead(readTimeout)
+		defer st.limitRead(0)
+	}
+	head, err := st.in.Peek(api.ValueHead)
+	if err != nil {
+		return 0, id, err
+	}
+	length, id = api.ReadValueHead([api.ValueHead]byte(head))
+	_, err = st.in.Peek(int(min(streamBuffer, int64(length)+int64(api.ValueHead))))
+	return length, id, err
+}
+
+// submitBuffered gives the values in the buffer to the node, at least one.
+func (st *valueStream) submitBuffered(ctx context.Context) error {
+	most := min(streamPiece, streamFlight-int(st.flying.Load()))
+	buf, _ := st.in.Peek(st.in.Buffered())
+	st.values = st.values[:0]
+	took := 0
+	for len(st.values) < most {
+		v, size := api.NextValue(buf[took:])
+		if size == 0 || len(v.Payload) > st.maxValue {
+			break
+		}
+		st.values = append(st.values, v)
+		took += size
+	}
+	err := st.enqueue(ctx, st.values...)
+	st.in.Discard(took)
+	return err
+}
+
+// submitLarge reads a payload that does not fit into the buffer, or that is too large.
+func (st *valueStream) submitLarge(ctx context.Context, id batch.ValueID, length int64) error {
+	if length > int64(st.maxValue) {
+		st.limitRead(readTimeout)
+		defer st.limitRead(0)
+		if err := st.skip(length); err != nil {
+			return st.whyIncomplete(err)
+		}
+		st.launch(promise{answer: refusalAnswer(st.tooLarge())})
+		return nil
+	}
+	// Reserve the room for a large value at once. If streams held a part and waited for more, they
+	// could wait for each other.
+	room := reservation{of: st.bodies.quota, client: st.client}
+	if err := st.retry(ctx, func() bool { return room.acquire(length) || st.bodies.cutSlowest(nil) && room.acquire(length) }); err != nil {
+		return err
+	}
+	st.limitRead(readTimeout) // only now, because the client was not responsible for the wait
+	in := st.bodies.add(room, st.in, func() { st.limitRead(time.Nanosecond) })
+	defer in.release()
+	payload := make([]byte, length)
+	if _, err := io.ReadFull(in, payload); err != nil {
+		return st.whyIncomplete(err)
+	}
+	st.limitRead(0)
+	return st.enqueue(ctx, batch.Value{ID: id, Payload: payload})
+}
+
+// skip skips a payload that is too large.
+func (st *valueStream) skip(length int64) error {
+	for length > 0 {
+		n, err := st.in.Discard(int(min(length, math.MaxInt32)))
+		if err != nil {
+			return err
+		}
+		length -= int64(n)
+	}
+	return nil
+}
+
+// whyIncomplete returns why a value is incomplete.
+func (st *valueStream) whyIncomplete(err error) error {
+	switch {
+	case st.body.err == io.EOF:
+		return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value")
+	case errors.Is(st.body.err, os.ErrDeadlineExceeded):
+		return problemf(http.StatusRequestTimeout, "a value did not come within %s", readTimeout)
+	}
+	return errors.Join(errGone, err)
+}
