@@ -186,9 +186,6 @@ func (s *submitter) run(ctx context.Context, given iter.Seq2[[]byte, error]) err
 		for list, more = gather(ctx, items); len(list) > 0 && s.gone == nil; {
 			n := s.fitting(list)
 			outcomes := s.submit(ctx, list[:n])
-			if ctx.Err() != nil && n > 1 {
-				return hintf(context.Cause(ctx), "%d values were under way, and may be decided all the same", n)
-			}
 			for _, o := range outcomes {
 				s.printOutcome(o)
 			}
@@ -259,7 +256,9 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 		if o.err == nil && s.key != nil {
 			free <- struct{}{}
 			proved.Go(func() {
-				o.err = s.verify(waiting, o.receipt, list[i].value)
+				if err := s.verify(waiting, o.receipt, list[i].value); err != nil { // that is no refusal
+					o.err = &client.Unsettled{ID: o.receipt.ID, Err: fmt.Errorf("its receipt for block %d is not proved: %w", o.receipt.Block, err)}
+				}
 				<-free
 			})
 		}
@@ -331,7 +330,9 @@ func (s *submitter) printOutcome(o outcome) {
 		return
 	}
 	s.failed++
-	switch {
+	switch unsettled, is := errors.AsType[*client.Unsettled](err); {
+	case s.gone != nil && is: // without its id, it could only be submitted as another value
+		fmt.Fprintf(s.errs, "abad: error: value %d has the id %s, and may or may not be decided\n", s.count, unsettled.ID)
 	case s.gone != nil: // the same reason as before
 	case !s.many:
 		s.gone = err
