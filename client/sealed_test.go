@@ -418,3 +418,19 @@ func TestLargestSealedEntries(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// The client knows two nodes of seven, and both can be faulty.
+func TestTooFewNodesToSealAgain(t *testing.T) {
+	e := newEras(t, 7)
+	e.before = func(values int) {
+		if values == 0 {
+			e.renew()
+		}
+	}
+	node := http.NewServeMux()
+	node.Handle("/", e)
+	node.Handle("/v1/status", reporting(api.Status{Nodes: 7}))
+	if _, err := sealer(t, e.key(), node, node).SubmitSealed(t.Context(), []byte("a")); !isUnsettled(err) || e.texts() != "-" {
+		t.Errorf("the log is %q: %v", e.texts(), err)
+	}
+}

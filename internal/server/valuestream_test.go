@@ -489,3 +489,50 @@ func TestOrderedStreamIsRefused(t *testing.T) {
 		conn.Close()
 	})
 }
+
+// A block can find a value too early, and take an older one of the same batch. So that one waits for the first.
+func TestOrderOfEarlyValues(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := servePipes(t, nil)
+		defer p.end()
+		p.log.Hold()
+		var body []byte
+		for i, born := range []uint64{5, 5, 9, 7, 8, batch.FirstHeight, 3} {
+			body = api.AppendValue(body, batch.NewID(born, [16]byte{}), fmt.Append(nil, i))
+		}
+		conn := p.dial(head("POST", "/v1/values/stream?ordered=true", fmt.Sprint("Content-Length: ", len(body))) + string(body))
+		resp, err := http.ReadResponse(bufio.NewReader(conn), nil)
+		if err != nil || resp.StatusCode != 200 {
+			t.Fatal(resp, err)
+		}
+		for range 3 {
+			synctest.Wait()
+			p.log.Commit()
+		}
+		(&valueStream{t: t, in: bufio.NewReader(resp.Body)}).want("1.0", "1.1", "1.2", "2.0", "2.1", "3.0", "3.1")
+	})
+}
+
+// Somebody has seen an id, and was faster with another payload. That does not stop a client whose id it is.
+func TestOwnIDCannotBeUsedUp(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := servePipes(t, nil)
+		defer p.end()
+		post := func(path, body string, headers ...string) *http.Response {
+			conn := p.dial(head("POST", path, append(headers, fmt.Sprint("Content-Length: ", len(body)))...) + body)
+			resp, err := http.ReadResponse(bufio.NewReader(conn), nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			return resp
+		}
+		key, own := api.IDHeader+": "+valueID(1).String(), api.OwnIDHeader+": true"
+		first, second, insisting := post("/v1/values", "first", key), post("/v1/values", "second", key), post("/v1/values", "second", key, own)
+		if first.StatusCode != 200 || second.StatusCode != 409 || insisting.StatusCode != 200 {
+			t.Errorf("%s, %s, %s", first.Status, second.Status, insisting.Status)
+		}
+		third := string(api.AppendValue(nil, valueID(1), []byte("third")))
+		(&valueStream{t: t, in: bufio.NewReader(post("/v1/values/stream?ordered=true", third).Body)}).want("409")
+		(&valueStream{t: t, in: bufio.NewReader(post("/v1/values/stream?ordered=true", third, own).Body)}).want("3.0")
+	})
+}
