@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"time"
@@ -156,7 +157,17 @@ func TestAnAgreementOfOneNodeHolds(t *testing.T) {
 	})
 	c.change(1, func(s *store.Store) error { return s.DropMeta(agreedMeta) })
 	c.confs[3].Dir = t.TempDir()
-	c.enterRules2(1, 2, 3)
+	c.enterRules2(2)
+	gone, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := c.nodes[2].Propose(gone, "x", []byte("there")); err == nil || c.nodes[2].batcher.queuedBytes() > 0 {
+		t.Errorf("node 2 proposes before it has read the old blocks: %v", err)
+	}
+	if height := c.nodes[2].agreer.prunable(1); height > 0 {
+		t.Error("node 2 may prune before that")
+	}
+	c.start(1)
+	c.start(3)
 	c.propose("x", "there", 2, 1, 3)
 	c.awaitLogged(outcome.Agreement, "x", 1, 2, 3)
 	c.agreed("x", "here", 3, 1, 2, 3)

@@ -18,6 +18,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/outcome"
+	"abad/store"
 )
 
 // renew moves all nodes, which are stopped, into an era with a new key. It returns the old shares.
@@ -320,6 +321,78 @@ func TestAHiddenRecordIsSubmittedAgain(t *testing.T) {
 	c.vote("x", true, 0, 1, 2)
 	if !c.outcome(within(t), "x", 0, 1, 2).Value {
 		t.Error("the forged record counts")
+	}
+}
+
+// signs reports whether a node gives a peer its share.
+func (c *cluster) signs(i int, o outcome.Outcome, certificate bool) bool {
+	share, _ := c.nodes[i].serveOutcome(within(c.t), codec.Marshal(outcomeRequest{o, certificate}))
+	return share != nil
+}
+
+// With the share of one correct node, f faulty ones have a record or a certificate.
+func TestWhatANodeSigns(t *testing.T) {
+	vote := func(name string, v bool) outcome.Outcome {
+		return outcome.OfVote(decision.Result{Name: name, Value: v})
+	}
+	c := underRules1(t, 4, func(c *cluster) {
+		c.vote("x", true, 0, 1, 2)
+		c.outcome(within(t), "x", 0, 1, 2)
+		if c.signs(0, vote("x", true), false) {
+			t.Error("an endorsement under rules 1")
+		}
+	})
+	c.change(0, func(s *store.Store) error {
+		return s.SetMeta(decidedMeta+"alone", codec.Marshal(decision.Result{Name: "alone", Certificate: []byte{1}, Era: 1}))
+	})
+	c.enterRules2(0, 1, 2, 3)
+	c.awaitLogged(outcome.Vote, "x", 0)
+	c.propose("y", "\x01", 0, 1, 2)
+	agreed, err := c.nodes[0].WaitAgreement(within(t), "y")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for what, ask := range map[string]struct {
+		outcome          outcome.Outcome
+		endorse, certify bool
+	}{
+		"what the log has":       {vote("x", true), true, true},
+		"the other value":        {vote("x", false), false, false},
+		"a new name":             {vote("new", true), false, false},
+		"what only its disk has": {vote("alone", false), true, false},
+		"an agreement":           {outcome.OfAgreement(agreed), true, false},
+	} {
+		if endorses, certifies := c.signs(0, ask.outcome, false), c.signs(0, ask.outcome, true); endorses != ask.endorse || certifies != ask.certify {
+			t.Errorf("%s: it endorses: %v, it certifies: %v", what, endorses, certifies)
+		}
+	}
+
+	c.kill(0)
+	c.submitAll(1, 2, 1)
+	c.killAll()
+	c.renew()
+	c.start(0)
+	if c.signs(0, vote("x", true), true) {
+		t.Error("without the last block of the old key, it vouches for its blocks with the new one")
+	}
+}
+
+// A bad share does not keep the good ones from making a certificate, whichever comes first.
+func TestABadShareOfAnOutcome(t *testing.T) {
+	c := newCluster(t, 4)
+	c.meddle = func(n *Node) {
+		if n.config.Self == 1 || n.config.Self == 2 {
+			n.config.CoinKey = c.confs[0].CoinKey // only for what peers ask
+		}
+	}
+	c.startAll()
+	c.vote("x", true, 0, 1, 2, 3)
+	c.outcome(within(t), "x", 0, 3)
+	c.awaitLogged(outcome.Vote, "x", 1, 2)
+	for range 10 {
+		if _, err := c.nodes[0].gatherResult(within(t), "x"); err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 

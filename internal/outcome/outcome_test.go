@@ -87,6 +87,14 @@ func TestTheFirstValidRecordCounts(t *testing.T) {
 	}
 }
 
+// A kept key signs in several eras, and a dealt one may in several clusters.
+func TestASignatureIsOfOneEraAndCluster(t *testing.T) {
+	o := vote("x", true)
+	if msg := o.Message(cluster, 2); bytes.Equal(msg, o.Message(cluster, 1)) || bytes.Equal(msg, o.Message(bft.Hash{}, 2)) {
+		t.Errorf("%x is signed elsewhere too", msg)
+	}
+}
+
 // However many agreements follow, a name has one outcome. Names that are final take no room in the book.
 func TestAnAgreementIsFinalForGood(t *testing.T) {
 	r := newReader(t)
@@ -110,10 +118,16 @@ func TestFlood(t *testing.T) {
 	r, forged := newReader(t), record(vote("x", false), 2, 1)
 	batches := append(slices.Repeat([][][]byte{{forged, forged}}, 40), [][]byte{record(vote("x", true), 2, 2)})
 	for len(r.final) == 0 {
-		if r.block(batches...); r.verified > minBatches || r.book.Height() > 100 {
+		if r.block(batches...); r.verified > 2*minBatches || r.book.Height() > 100 {
 			t.Fatalf("block %d costs %d verifications", r.book.Height(), r.verified)
 		}
 		r.verified = 0
+	}
+	for k := range 20 { // whatever the hash is
+		batches[minBatches-1] = [][]byte{record(vote(fmt.Sprint("early ", k), true), 2, 2)}
+		if final := r.block(batches...); len(final) != 1 {
+			t.Fatalf("block %d: one of its first batches makes %v final", r.book.Height(), final)
+		}
 	}
 	var many [][]byte
 	for k := range MaxPerBlock + 1 {

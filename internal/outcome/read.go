@@ -10,8 +10,8 @@ import (
 	"abad/ledger"
 )
 
-// Of one block, this many batches with records or proposals are read: batchesPerSlot for each of its slots, and at
-// least minBatches. A correct node makes about one batch for each block.
+// Of one block, this many batches with records or proposals are read from its beginning, and as many of the rest:
+// batchesPerSlot for each of its slots, and at least minBatches. A correct node makes about one batch for each block.
 const (
 	batchesPerSlot = 2
 	minBatches     = 8
@@ -59,7 +59,9 @@ func (c Config) Read(book *agree.Book, h ledger.BlockHeader, payloads []agree.Pa
 	return final
 }
 
-// sample returns the payloads that are read. If there are too many batches, each has the same chance.
+// sample returns the payloads that are read. The first batches always are: a block takes those of its slots in turn, so
+// they include the first ones of each correct node. The others have the same chance, unless a faulty node that has seen
+// all other headers chooses the block's hash.
 func sample(h ledger.BlockHeader, payloads []agree.Payload) (read []agree.Payload) {
 	var batches []int
 	for _, p := range payloads {
@@ -67,13 +69,14 @@ func sample(h ledger.BlockHeader, payloads []agree.Payload) (read []agree.Payloa
 	}
 	batches = slices.Compact(batches)
 	most := max(minBatches, batchesPerSlot*len(h.Accepted))
-	if len(batches) <= most {
+	rest := len(batches) - most
+	if rest <= most {
 		return payloads
 	}
 	hash := h.Hash()
-	shift := int(binary.BigEndian.Uint64(hash[:]) % uint64(len(batches)))
+	shift := int(binary.BigEndian.Uint64(hash[:]) % uint64(rest))
 	for _, p := range payloads {
-		if i, _ := slices.BinarySearch(batches, p.Batch); (i+shift)%len(batches) < most {
+		if i, _ := slices.BinarySearch(batches, p.Batch); i < most || (i+shift)%rest < most {
 			read = append(read, p)
 		}
 	}
