@@ -429,7 +429,7 @@ func TestTooFewNodesToSealAgain(t *testing.T) {
 	}
 	node := http.NewServeMux()
 	node.Handle("/", e)
-	node.Handle("/v1/status", reporting(api.Status{Nodes: 7}))
+	node.Handle("/v1/status", reporting(api.Status{Nodes: 7, Rules: 1}))
 	if _, err := sealer(t, e.key(), node, node).SubmitSealed(t.Context(), []byte("a")); !isUnsettled(err) || e.texts() != "-" {
 		t.Errorf("the log is %q: %v", e.texts(), err)
 	}
