@@ -11,7 +11,7 @@
 //   - crash a node at any event, with or without the data that it had not synced, and
 //     restart it, or cut the power of all nodes at once;
 //   - destroy the disk of a node or its newest records, or put a backup in its place;
-//   - set clocks hours ahead for a while, or up to f of them minutes back;
+//   - set clocks ahead or back for a while, under rules 2 any of them and by days;
 //   - lose a PUSH, because nothing depends on its arrival;
 //   - speak for at most f faulty nodes, and know everything that any node knows.
 //
@@ -24,7 +24,7 @@
 // order is random but fair. Then the events must run out, and all correct nodes must have
 // the same certified log with every value in it, at the place that its receipt names. The
 // applications beside them must have the randomness of each block. In some runs the nodes also
-// take one-shot decisions. In others the members and the key change, and values are sealed.
+// vote and agree on names. In some the members and the key change, values are sealed, and the log is reopened.
 //
 // Checkers (check*.go) look at every step. A failure has the name of its property, its
 // class ([Safety] or [Liveness]) and its seed, which reproduces it.

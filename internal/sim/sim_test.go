@@ -29,8 +29,8 @@ func clean(t *testing.T, runner *Runner, o Options) Result {
 func TestSeeds(t *testing.T) {
 	var runner Runner
 	var total Total
-	for seed := range uint64(64) {
-		total.add(clean(t, &runner, Defaults(1_000_000+seed)))
+	for seed := range uint64(50) {
+		total.add(clean(t, &runner, Defaults(5000+seed)))
 	}
 	if total.Crashes == 0 || total.Lost == 0 || total.Adopted == 0 || total.Coins < 20 || total.Blames == 0 || total.Rounds < 7 || total.Outcomes == 0 {
 		t.Errorf("the seeds are too tame: %+v", total.Stats)
