@@ -355,3 +355,69 @@ func TestPrunedAtOneNode(t *testing.T) {
 		}
 	}
 }
+
+// Two faulty nodes of seven claim that another value has the id. So does everybody's log, if the id is the client's own.
+func TestNobodyUsesUpAnID(t *testing.T) {
+	// squatted has another value under every id. It takes one that the client calls its own only if it is correct.
+	squatted := func(correct http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			switch {
+			case r.Method == http.MethodPost && correct != nil && r.Header.Get(api.OwnIDHeader) == "true":
+				correct.ServeHTTP(w, r)
+			case r.Method == http.MethodPost:
+				w.WriteHeader(http.StatusConflict)
+			case r.URL.Path == "/v1/log":
+				json.NewEncoder(w).Encode(api.Page{Values: []api.Entry{{Block: 1, Value: []byte("other")}}, Next: api.Position{Block: 2}, Height: 1})
+			default:
+				json.NewEncoder(w).Encode(api.Value{State: api.Decided, Block: 1})
+			}
+		})
+	}
+	s, liar := must(server.New(server.Config{Node: apitest.New()})), squatted(nil)
+	if _, err := sealer(t, nil, liar, liar, s, s, s, s, s).SubmitID(t.Context(), client.NewID(), []byte("x")); err != nil {
+		t.Errorf("the caller's id: %v", err)
+	}
+	if _, err := sealer(t, nil, liar, squatted(s), squatted(s), squatted(s)).Submit(t.Context(), []byte("x")); err != nil {
+		t.Errorf("the client's own id: %v", err)
+	}
+}
+
+// One node refuses, and the others are away for a moment. The next value goes to the one that has taken the first.
+func TestOneRefusalIsNotTheEnd(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s, back, refused := must(server.New(server.Config{Node: apitest.New()})), time.Now().Add(time.Second), 0
+		away := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if time.Now().Before(back) {
+				w.WriteHeader(http.StatusServiceUnavailable)
+				return
+			}
+			s.ServeHTTP(w, r)
+		})
+		liar := refusing(http.StatusGone, func(batch.Value) { refused++ }, s)
+		for range 2 {
+			c := sealer(t, nil, liar, away, away, away)
+			for range 3 {
+				if _, err := c.SubmitID(t.Context(), client.NewID(), []byte("x")); err != nil {
+					t.Fatal(err)
+				}
+			}
+		}
+		if refused != 2 {
+			t.Errorf("two clients have asked the liar %d times", refused)
+		}
+	})
+}
+
+// An error for all values says that they may be in the log, also if the first one cannot.
+func TestOneErrorForAllValues(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		statuses := []int{503, 401}
+		c := answering(t, func(w http.ResponseWriter, _ *http.Request) {
+			w.WriteHeader(statuses[0])
+			statuses = statuses[1:]
+		})
+		if _, err := c.SubmitOrdered(t.Context(), []batch.Value{{ID: client.NewID()}, {ID: client.NewID(), Payload: []byte("x")}}); !isUnsettled(err) {
+			t.Error(err)
+		}
+	})
+}
