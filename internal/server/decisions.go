@@ -79,6 +79,9 @@ func refusedDecision(name string, err error) error {
 			withHint("a node may have voted in %d that are not decided; their list shows what they wait for", decision.MaxVotes)
 		p.retry = true
 		return p
+	case errors.Is(err, node.ErrInDoubt):
+		return problemf(http.StatusServiceUnavailable, "%q may have been decided before rules 2, and too few members say how", short(name)).withCode(api.CodeUnsure).
+			withHint("start all members and vote again, or take another name")
 	case errors.Is(err, decision.ErrSilent):
 		return problemf(http.StatusServiceUnavailable, "the node has lost its store and may have voted on %q before", short(name)).withCode(api.CodeUnsure).
 			withHint("the others decide without it; it follows what they decide, and never votes again")
