@@ -267,7 +267,7 @@ func TestModules(t *testing.T) {
 			const { result } = await sum.send({ add: 1 }, me, { sealed: true });
 			const refused = await sum.send({ add: 10 }, me, { sealed: true }).catch((e) => e instanceof Refused && e.message);
 			const shut = sent.every((b) => /^abad.sealed/.test(new TextDecoder().decode(b))), ids = new Set(sent.map((b) => hex(b.subarray(22, 38))));
-			return [result.sum, refused, shut, 2 * ids.size <= sent.length]`, fmt.Sprintf("%d,add 1 to 9,true,true", added))
+			return [result.sum, refused, shut, 2 * ids.size <= sent.length, [...ids].every((id) => /^fff0{5}.{4}7/.test(id))]`, fmt.Sprintf("%d,add 1 to 9,true,true,true", added))
 	})
 
 	t.Run("sealed too late", func(t *testing.T) {
@@ -287,7 +287,7 @@ func TestModules(t *testing.T) {
 				if (!options.body || ids.push(hex(options.body.subarray(22, 38))) > 12) return real(url, options);
 				return new Response('{"error":"shut","outcome":"unknown"}', { status: url.startsWith(site.hosts[0]) ? 410 : 503 });
 			};
-			return [(await sum.send({ add: 1 }, me, { sealed: true })).result.sum, new Set(ids).size, ids[0][12]]`, fmt.Sprint(added, ",1,4"))
+			return [(await sum.send({ add: 1 }, me, { sealed: true })).result.sum, new Set(ids).size, ids[0][12]]`, fmt.Sprint(added, ",1,7"))
 	})
 
 	for name, c := range map[string]struct{ rules, want string }{
