@@ -133,7 +133,8 @@ type club struct {
 	t  *testing.T
 	id string
 
-	wakes int // that have come
+	wakes   int // that have come
+	reveals int // likewise
 }
 
 // newClub takes the players of the first hand in their order, like "ann bob:300 cid": the last has the button, and bob has 300 chips.
@@ -145,7 +146,7 @@ func newClub(t *testing.T, players string) *club {
 func newClubUnder(t *testing.T, rules int64, players string) *club {
 	t.Helper()
 	c := &club{scene: newScene(), t: t}
-	c.rules, c.Run = rules, apptest.New(t, staked{wakes: &c.wakes, key: &c.key})
+	c.rules, c.Run = rules, apptest.New(t, staked{wakes: &c.wakes, reveals: &c.reveals, key: &c.key})
 	c.envelope = c.Envelope
 	list := strings.Fields(players)
 	for i := range list { // the button begins at the second seat
@@ -166,11 +167,15 @@ func newClubUnder(t *testing.T, rules int64, players string) *club {
 // staked is poker in which a player can say how many chips he has, in place of playing until it is so.
 type staked struct {
 	Poker
-	wakes *int
-	key   **coin.PublicKey // as of the last command
+	reveals *int
+	wakes   *int
+	key     **coin.PublicKey // as of the last command
 }
 
 func (s staked) Apply(tx *app.Tx, c app.Command) (any, error) {
+	if c.Certificate != nil {
+		*s.reveals++
+	}
 	*s.key, _ = tx.Lock("", nil)
 	if c.From == "" && c.Certificate == nil {
 		*s.wakes++

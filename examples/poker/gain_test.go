@@ -36,6 +36,9 @@ func TestNobodySeesACardBeforeAllHaveDealt(t *testing.T) {
 	c := newClub(t, "ann bob")
 	c.playToTurn(dealing, "bob")
 	c.wait(0)
+	if c.reveals > 0 {
+		t.Error("the nodes have signed a statement, which may open ann's deal")
+	}
 	ann, d := c.hand.Players[0], c.scene.deck()
 	for name, public := range map[string]deck.Shares{"deal": {Positions: own(1), Data: ann.Deal}, "rest": {Positions: c.hand.board(), Data: ann.Rest}} {
 		if at := public.Positions[0]; public.Data != nil && d.Open(at, []deck.Shares{public, c.shares(1, []int{at})}) >= 0 {

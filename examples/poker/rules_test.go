@@ -28,7 +28,7 @@ func TestOldHandsReplayAsTheyWere(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	run, steps := apptest.New(t, staked{wakes: new(int), key: new(*coin.PublicKey)}), 0
+	run, steps := apptest.New(t, staked{wakes: new(int), reveals: new(int), key: new(*coin.PublicKey)}), 0
 	for d := json.NewDecoder(lines); d.More(); steps++ {
 		var step recorded
 		if err := d.Decode(&step); err != nil {
