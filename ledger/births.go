@@ -50,13 +50,16 @@ func (m *memory) expiredHeights() Births {
 	return Births{batch.FirstHeight - 1, batch.FirstHeight + m.epochs[0].epoch - 2}
 }
 
-// expire makes the values of a forgotten epoch expire. Earlier rules took values from any future, and those must
-// not move the horizon. They are carried on until their time has come. There are no more than the memory had then.
+// expire makes the values of a forgotten epoch expire. Those from the future would move the horizon there, so they are
+// carried on until their time has come. Earlier rules took any, but no more than the memory had. These rules take them only
+// while clocks are ahead, and carry up to half as many.
 func (m *memory) expire(forgotten taken) {
 	for i, name := range forgotten.values {
 		switch born, inherited := name.Birth(), forgotten.rules < 2 || i >= forgotten.own; {
 		case !isTime(born) && !isHeight(born), m.expired(name):
 		case inherited && born+m.limits.Span > m.wall:
+			m.carryOn(name)
+		case isTime(born) && born > m.wall+m.limits.Skew && (m.carried < m.limits.Values/2 || m.has(name)): // a restart has it already
 			m.carryOn(name)
 		default:
 			m.horizon = born

@@ -174,7 +174,7 @@ func TestEarlyValuesComeLater(t *testing.T) {
 	}
 }
 
-// Clocks that were ahead keep no right id out afterwards, unless the log has taken an id from that future.
+// Clocks that were ahead keep no right id out afterwards.
 func TestClocksAheadLeaveTheHorizon(t *testing.T) {
 	w := newWindow(t, 4, 1, tight, 2)
 	now := uint64(someDay)
@@ -188,6 +188,28 @@ func TestClocksAheadLeaveTheHorizon(t *testing.T) {
 	}
 	if got := len(w.check()); got != 120 || w.ledger(0).Horizon() < someDay+40_000 {
 		t.Errorf("the log has %d of 120 values, and refuses times up to %d", got, w.ledger(0).Horizon())
+	}
+}
+
+// Nor do ids from that future, if the log still remembers them when the clocks are right again. Too many move the horizon.
+func TestIDsFromFastClocksLeaveTheHorizon(t *testing.T) {
+	for fast, wantAhead := range map[uint64]bool{20: false, 21: true} {
+		w := newWindow(t, 4, 1, Limits{Blocks: 6, Values: 40, Span: 1}, 2)
+		var ahead []batch.Name
+		for i := range fast {
+			ahead = append(ahead, born(someDay+8*anHour, i))
+		}
+		w.decide(someDay+8*anHour, ahead...)
+		for i := range uint64(30) {
+			now := someDay + 1000*i
+			w.decide(now, born(now, 100+i), ahead[0])
+			if ran := w.ledger(0); w.restored(w.blocks[0], ran.RestoreFrom(ran.Height())).StateDigest() != ran.StateDigest() {
+				t.Fatalf("%d ids: a restart after block %d differs", fast, ran.Height())
+			}
+		}
+		if got := uint64(len(w.check())); (w.ledger(0).Horizon() > someDay+anHour) != wantAhead || !wantAhead && got != fast+30 {
+			t.Errorf("%d ids: the log has %d values, and refuses times up to %d", fast, got, w.ledger(0).Horizon())
+		}
 	}
 }
 

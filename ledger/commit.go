@@ -50,19 +50,25 @@ func (m *Machine) commit(s *Step) bool {
 }
 
 // order returns the batches of a block: those that the accepted headers list, without
-// those that the log has already. It starts with a slot that nobody could choose.
+// those that the log has already. It starts with a slot that nobody could choose. Since rules 2 the slots
+// take turns, so a faulty one cannot push the others' first batches to where nobody reads records of outcomes.
 func (m *Machine) order(ep *epoch, accepted []bft.ID) []bft.Hash {
 	first, _ := slices.BinarySearch(accepted, m.firstSlot(m.cfg.Quorum))
 	var digests []bft.Hash
-	listed := map[bft.Hash]bool{}
+	turns := map[bft.Hash]int{} // its first place in a header
 	for i := range accepted {
 		id := accepted[(first+i)%len(accepted)]
-		for _, d := range ep.slots[id].header.Batches {
-			if !m.memory.skips(d) && !listed[d] {
-				listed[d] = true
+		for turn, d := range ep.slots[id].header.Batches {
+			if before, listed := turns[d]; listed {
+				turns[d] = min(before, turn)
+			} else if !m.memory.skips(d) {
+				turns[d] = turn
 				digests = append(digests, d)
 			}
 		}
+	}
+	if m.cfg.Rules >= 2 {
+		slices.SortStableFunc(digests, func(a, b bft.Hash) int { return turns[a] - turns[b] })
 	}
 	return digests
 }

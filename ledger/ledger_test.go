@@ -337,6 +337,22 @@ func TestBlockLimits(t *testing.T) {
 	}
 }
 
+// A faulty slot lists many batches, and then those of the others. Since rules 2 it cannot push these back.
+func TestSlotsTakeTurns(t *testing.T) {
+	w := newWorld(t, 4, 1)
+	for rules, want := range map[bft.Rules][]bft.Hash{1: {{1}, {2}, {3}, {4}, {5}, {6}}, 2: {{1}, {4}, {6}, {2}, {5}, {3}}} {
+		w.rules = rules
+		m := New(w.config(0)) // slot 0 is the first
+		ep := m.epoch(1)
+		for id, batches := range [][]bft.Hash{{{1}, {2}, {3}, {4}}, {{4}, {5}}, {{6}}} {
+			ep.slots[id].header.Batches = batches
+		}
+		if got := m.order(ep, []bft.ID{0, 1, 2}); !slices.Equal(got, want) {
+			t.Errorf("rules %d: %v", rules, got)
+		}
+	}
+}
+
 // An orphan is another node's batch that [OrphanAge] blocks have left out. It counts
 // from exactly that block on, and this node's own batches never count.
 func TestOrphansAreCounted(t *testing.T) {
