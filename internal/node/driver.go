@@ -360,10 +360,14 @@ type head struct {
 	claimed   atomic.Uint64   // the same for peers, see [replica.Replica.Claimed]
 	certified atomic.Uint64   // the last block with a stored certificate, which also proves all earlier blocks
 	end       atomic.Uint64   // the last block of the era; 0: the log does not say yet
+	next, own atomic.Value    // the era that follows by the log, and the last one that [Node.Succeed] has named
 	logTime   atomic.Uint64   // of the last block
 	changed   pace.Broadcast  // signals new durable blocks, certificates and results of decisions
 	ended     <-chan struct{} // closed when the driver has ended, and the head moves no more
 }
+
+// leaving reports whether the era ends, and this node has no part in the next one so far.
+func (h *head) leaving() bool { return h.end.Load() > 0 && h.next.Load() != h.own.Load() }
 
 // over reports whether the era has ended: its last block has a certificate.
 func (h *head) over() bool {

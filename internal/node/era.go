@@ -24,6 +24,7 @@ type Over struct {
 
 // Succeed tells the node that the next era can begin, see [ledger.Succeed].
 func (n *Node) Succeed(ctx context.Context, next bft.Hash) error {
+	n.head.own.Store(next)
 	return n.driver.tell(ctx, ledger.Succeed{Next: next})
 }
 

@@ -24,7 +24,7 @@ type Receipt = logstore.Receipt
 func (n *Node) Enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 	t, err := n.batcher.enqueue(came, vs...)
 	if err == nil {
-		t.doubtful = n.seemsEarly(vs[0].ID.Birth())
+		t.doubtful = n.seemsEarly(vs[0].ID.Birth()) || n.head.leaving()
 	}
 	return t, err
 }
@@ -64,7 +64,7 @@ type Ticket struct {
 	result    *batchResult
 	first     int // index in the batch
 	count     int
-	doubtful  bool // the first value seems to be from the future
+	doubtful  bool // the first value seems to be from the future, or the node may leave before a block takes it
 }
 
 // Len is the number of values, at least one.
@@ -93,7 +93,7 @@ func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
 }
 
 // Stored waits until the values are on this node's disk, or their result is known. After that the node does not drop
-// the first one as early. If it seems to be from the future, Stored waits for its block instead.
+// the first one as early. If it seems to be from the future, or the node leaves the cluster, Stored waits for its block instead.
 func (t *Ticket) Stored(ctx context.Context) error {
 	if t.doubtful {
 		_, err := t.Wait(ctx, 0)

@@ -135,3 +135,30 @@ func TestReceiptsOfRepeats(t *testing.T) {
 		t.Errorf("a value that the log does not know: %v", err)
 	}
 }
+
+// A member that leaves cannot promise a value that no block has taken. One that stays takes it along.
+func TestALeaverPromisesNothing(t *testing.T) {
+	c := newCluster(t, 4)
+	c.startAll()
+	for _, n := range c.nodes[:3] {
+		if err := n.Succeed(within(t), bft.Hash{1}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for id, n := range c.nodes {
+		eventually(t, "the end of the era", n.head.over)
+		ticket, err := n.Enqueue(time.Now(), batch.Value{ID: n.NewID(), Payload: []byte("late")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		ctx := within(t)
+		if id == 3 { // no block follows, so it waits until its client gives up
+			var giveUp context.CancelFunc
+			ctx, giveUp = context.WithTimeout(ctx, 200*time.Millisecond)
+			defer giveUp()
+		}
+		if err = ticket.Stored(ctx); (err == nil) != (id < 3) {
+			t.Errorf("node %d: %v", id, err)
+		}
+	}
+}

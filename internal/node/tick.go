@@ -176,7 +176,10 @@ func (d *driver) announce(blocks []replica.Block) {
 // publish tells the other goroutines what follows from the log up to its last block. They learn it only
 // here, so after a restart they know the same.
 func (d *driver) publish(last *ledger.Block) {
-	end, _ := d.replica.Log().End()
+	end, next := d.replica.Log().End()
+	if end > 0 {
+		d.head.next.Store(next)
+	}
 	if d.head.end.Swap(end) == 0 && end > 0 {
 		d.log.Info("the log says when the era ends", "block", end)
 	}
