@@ -1,8 +1,11 @@
 package sim
 
 import (
+	"slices"
+
 	"abad/aba"
 	"abad/acs"
+	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/outcome"
 	"abad/ledger"
@@ -70,8 +73,33 @@ func (w *world) holders(q *question, e *era) (count int) {
 }
 
 // inherited reports whether an era has to keep an outcome of rules 0 or 1. The promise, in "What it guarantees" of
-// docs/security.md: the new rules "keep the outcomes that f+1 members have".
-func (w *world) inherited(q *question, e *era) bool { return w.holders(q, e) >= e.quorum.Amplify() }
+// docs/security.md: "if at most f members are faulty, have lost their stores or are replaced before the log has it".
+func (w *world) inherited(q *question, e *era) bool {
+	first, failed, joined, left := w.eras[0], 0, 0, 0
+	for _, n := range w.nodes {
+		switch was, is := first.places[n.id] >= 0, e.places[n.id] >= 0; {
+		case is && !was:
+			joined++
+		case was && !is:
+			left++
+		case is && (!n.correct() || n.emptied):
+			failed++
+		}
+	}
+	return failed+max(joined, left) <= min(first.quorum.Faulty(), e.quorum.Faulty()) || w.holders(q, e) >= e.quorum.Amplify()
+}
+
+// disputed reports whether a correct member refuses to vote, because the name may have been decided under rules 0 or 1. Then it
+// can stay undecided until more members answer: see "Rules of the log" in docs/protocol.md.
+func (w *world) disputed(q *question, e *era) bool {
+	if e.rules < outcome.Rules || q.decided != aba.None || w.holders(q, e) >= e.quorum.Amplify() {
+		return false
+	}
+	return w.holders(q, e) > 0 || slices.ContainsFunc(e.members, func(id bft.ID) bool {
+		_, may := w.nodes[id].mayVote(q.name, true)
+		return w.nodes[id].correct() && !may
+	})
+}
 
 // readOutcome checks an outcome that a node has read in the log. A name has one, whatever members and keys follow.
 func (w *world) readOutcome(n *node, o outcome.Outcome, h ledger.BlockHeader) {
@@ -100,14 +128,13 @@ func (w *world) readOutcome(n *node, o outcome.Outcome, h ledger.BlockHeader) {
 func (w *world) answeredQuestions() {
 	e := w.latest()
 	for _, q := range w.questions {
-		// Whoever has an outcome of rules 0 or 1 refuses to vote on its name again, so it may stay undecided. See inherited.
-		orphaned := e.rules >= outcome.Rules && q.decided == aba.None && w.holders(&q, e) > 0 && !w.inherited(&q, e)
+		disputed := w.disputed(&q, e)
 		for _, id := range e.members {
 			n := w.nodes[id]
 			if !n.correct() {
 				continue
 			}
-			if st, _ := n.r.Decisions().Lookup(q.name); !orphaned && (st.State != decision.Done || len(st.Certificate) == 0) {
+			if st, _ := n.r.Decisions().Lookup(q.name); !disputed && (st.State != decision.Done || len(st.Certificate) == 0) {
 				w.fail(Liveness, "every question is decided", "node %d has no result of %q", n.id, q.name)
 			}
 			if e.rules >= outcome.Rules && !n.disk.hasOutcome(outcome.Topic{Kind: outcome.Agreement, Name: q.name}) {

@@ -31,6 +31,7 @@ type disk struct {
 	results []decision.Result
 	votes   []decision.Entry // the journal of the one-shot decisions
 
+	stances  map[string]stance // never changed, once stored
 	outcomes []outcome.Outcome // from the log
 	book     []byte            // of agreements
 	read     uint64            // the last block whose outcomes these are

@@ -284,6 +284,7 @@ func (n *node) goOver(peer int32) {
 		w.stats.Away++
 	}
 	n.disk.keepForOthers()
+	n.keepStances()
 	past := replica.Past{New: w.eras[len(ended)].quorum.All() > 1 && n.correct()}
 	if n.outside() && w.plan.retain > 0 {
 		past = replica.Past{Silent: replica.Forgotten}

@@ -101,7 +101,7 @@ func (n *node) lose() {
 		past.Met = bft.IDSet{}
 		n.disk.switchEra(ended, past)
 	}
-	n.disk.past = past
+	n.disk.past, n.emptied = past, true
 	w.remark("node %d has lost its disk, and has %d old blocks", n.id, n.disk.height())
 	w.forgive()
 }

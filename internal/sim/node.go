@@ -49,6 +49,7 @@ type node struct {
 	keys      []bft.Hash    // the eras of whose keys it has a share
 	decided   bool          // its operator has thought about the next era
 	leaving   bool          // evOver is on its way
+	emptied   bool          // it has lost a disk
 	left      bool          // it has ended for good, because it is no longer a member
 	told      uint64        // the time that the ledger was last given
 	compared  int           // the height at which the ledger's memory was last compared

@@ -139,6 +139,9 @@ func (n *node) runErrands() (some bool) {
 		n.gatherRecord(outcome.OfVote(r))
 	}
 	for _, q := range w.questions {
+		if o, is := n.unopposed(q.name); is {
+			n.gatherRecord(o)
+		}
 		p, err := agree.Domain{Cluster: w.cluster}.Propose(n.signer(), n.place(n.id), book.Reached(), q.name, n.reader.proposals[q.name])
 		if counts, refused := book.May(p); err == nil && refused == nil && !counts {
 			n.submitErrand(errand{outcome.Topic{Kind: outcome.Agreement, Name: q.name}, true}, p.Encode())
@@ -164,8 +167,11 @@ func (n *node) endorses(o outcome.Outcome) bool {
 		return logged.Equal(o)
 	}
 	if o.Topic.Kind == outcome.Vote {
-		r, has := n.disk.result(o.Topic.Name)
-		return has && outcome.OfVote(r).Equal(o)
+		if r, has := n.disk.result(o.Topic.Name); has {
+			return outcome.OfVote(r).Equal(o)
+		}
+		own, is := n.unopposed(o.Topic.Name)
+		return is && own.Equal(o)
 	}
 	a, _ := n.reader.book.Lookup(o.Topic.Name)
 	return a.Agreed && outcome.OfAgreement(a).Equal(o)

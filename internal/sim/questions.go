@@ -47,7 +47,12 @@ func (n *node) vote(number int) {
 		return
 	}
 	n.propose(number)
-	n.voteFor(&n.w.questions[number], number%3 == 1 || number%3 == 0 && n.w.dice.flip())
+	q := &n.w.questions[number]
+	if v, may := n.mayVote(q.name, number%3 == 1 || number%3 == 0 && n.w.dice.flip()); may || !n.correct() {
+		n.voteFor(q, v)
+	} else {
+		n.step()
+	}
 }
 
 func (n *node) voteFor(q *question, v bool) {
@@ -76,6 +81,18 @@ func (n *node) voteOnAll() {
 	for number := range n.w.questions {
 		n.vote(number)
 	}
+}
+
+// voteAgain repeats the votes that the node has refused while it was in doubt, and reports whether it casts any.
+func (n *node) voteAgain() (some bool) {
+	for number, q := range n.w.questions {
+		if st, _ := n.r.Decisions().Lookup(q.name); st.Vote == aba.None && n.disk.stances[q.name].backed != aba.None {
+			n.vote(number)
+			st, _ = n.r.Decisions().Lookup(q.name)
+			some = some || st.Vote != aba.None
+		}
+	}
+	return some
 }
 
 // decide gives the one-shot decisions an input that cannot be wrong.
@@ -186,7 +203,7 @@ func (w *world) askResults() (learned bool) {
 		ask := n.askResult
 		if n.readsOutcomes() {
 			ask = n.gatherResult
-			if n.runErrands() {
+			if n.runErrands() || w.ballot && n.voteAgain() {
 				n.step()
 				learned = true
 			}

@@ -47,7 +47,7 @@ func (w *world) reopen(longest int) {
 	for _, id := range e.members {
 		n := w.nodes[id]
 		if n.disk.height() > last || n != keeper && w.dice.oneIn(4) {
-			n.disk = disk{numbers: w.numbers}
+			n.disk, n.emptied = disk{numbers: w.numbers}, true
 		}
 		n.saved = nil
 		n.host.skip(ended, true)
