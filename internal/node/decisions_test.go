@@ -119,11 +119,8 @@ func (c *cluster) outcome(ctx context.Context, name string, nodes ...int) decisi
 		if err != nil {
 			c.t.Fatalf("node %d, %q: %v, %+v", i, name, err, st)
 		}
-		key, err := coin.ParsePublicKey(n.PublicKey())
-		if err != nil {
-			c.t.Fatal(err)
-		}
-		if err := key.Verify(n.DecidedMessage(name, st.Value), st.Certificate); err != nil {
+		// A node keeps the certificate that it has made in an earlier era.
+		if err := n.keys.In(st.Era).Verify(coin.DecidedMessage(n.Cluster(), st.Era, name, st.Value), st.Certificate); err != nil {
 			c.t.Errorf("node %d, %q: %v", i, name, err)
 		}
 		if k == 0 {

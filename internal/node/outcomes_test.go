@@ -149,6 +149,7 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 			c.startAll()
 			c.nodes[0].Want([]byte("another change"))
 			eventually(t, "the handover", func() bool { return c.nodes[0].wanted() != nil })
+			c.outcome(within(t), "attack", 1) // node 3 may have a certificate of this era too, or not
 			c.quiet()
 			c.killAll()
 
