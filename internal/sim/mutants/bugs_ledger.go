@@ -57,7 +57,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "restart-forgets-more", Says: "a restart counts carried names against the limit of values too early",
-		Patches: patch(memoryFile, "limit := m.limits.Values + m.again", "limit := m.limits.Values"),
+		Patches: patch(memoryFile, "limit := m.limits.Values + m.again", "limit := m.limits.Values"), Seeds: 5000,
 	},
 	{
 		Name: "uncovered-ignored", Says: "an epoch is opened only for a node's own batches",
