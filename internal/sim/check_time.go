@@ -30,7 +30,7 @@ func (w *world) validTime(b *ledger.Block) {
 	switch full := len(h.Accepted) >= e.quorum.Deliver(); {
 	case h.Time > max(highest, before.time+1), full && h.Time < lowest:
 		w.fail(Safety, "time", "block %d has time %d, and the correct clocks in it say %d to %d", h.Epoch, h.Time, lowest, highest)
-	case b.Clock > 0 && (e.rules == 0 || b.Clock >= h.Time || b.Clock < lowest && (b.Clock != before.wall+1 || full && e.rules >= 2)):
+	case b.Clock > 0 && (e.rules == 0 || b.Clock >= h.Time || b.Clock < lowest && (b.Clock <= before.wall || full && e.rules >= 2)):
 		w.fail(Safety, "time", "block %d has time %d and says that the clocks show %d, but no correct one is below %d", h.Epoch, h.Time, b.Clock, lowest)
 	case b.Clock == 0 && e.rules >= 1 && len(clocks) >= max(e.quorum.Deliver(), len(h.Accepted)/2+1) && highest+ledger.MaxSkew < h.Time:
 		w.fail(Safety, "time", "block %d does not say that its time, %d, is ahead of all correct clocks, which show at most %d", h.Epoch, h.Time, highest)

@@ -25,7 +25,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "batches-twice", Says: "nobody skips the batches that the log has",
-		Patches: patch(commitFile, "!m.memory.skips(d) && !listed[d] {", "!listed[d] {"),
+		Patches: patch(commitFile, "!m.memory.skips(d)", "true"),
 	},
 	{
 		Name: "bench-local", Says: "a node benches those that it cannot reach itself",
