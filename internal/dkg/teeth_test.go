@@ -26,7 +26,7 @@ func TestPlantedBugsAreFound(t *testing.T) {
 		plant("echo-without-row", settleFile, "err != nil || !d.commitments.Fits(m.cfg.Self, row)", "err != nil"),
 		plant("row-of-another-dealing", dkgFile, "accepted: d.accepted, vouched: true}", "accepted: d.accepted, vouched: true, row: d.row, checked: true}"),
 		plant("late-val-counts", dkgFile, "if !m.dealers[out.Slot].delivered {", "{"),
-		plant("points-unchecked", "coin/sharing.go", "!public.Check(p)", "!public.Check(p) && false"),
+		plant("points-unchecked", "coin/sharing.go", "public, bft.ID(from))) {", "public, bft.ID(from))) && false {"),
 		plant("no-recovery", settleFile, "here >= m.cfg.Quorum.Amplify()", "here >= m.cfg.Quorum.All()"),
 		plant("leaves-too-early", settleFile, ">= m.cfg.Quorum.Deliver(); m.ended", ">= 1; m.ended"),
 		plant("new-seed-after-a-crash", dkgFile, "m.cfg.Seed...)", "fmt.Sprintf(\"%p\", m)...)"),
@@ -39,6 +39,11 @@ func TestPlantedBugsAreFound(t *testing.T) {
 	root, err := mutants.Root(t.Context())
 	if err != nil {
 		t.Fatal(err)
+	}
+	for _, bug := range bugs { // a patch that no longer fits must not wait for its turn
+		if _, err := bug.Overlay(root, t.TempDir()); err != nil {
+			t.Error(err)
+		}
 	}
 	for _, bug := range tier.Share(t, bugs, 6) {
 		t.Run(bug.Name, func(t *testing.T) {
