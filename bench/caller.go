@@ -26,8 +26,12 @@ import (
 // If the node does not answer, the caller moves to another.
 type caller struct {
 	*source
-	lines []line // to all nodes, in the order in which the caller tries them
-	node  int    // index of the current node in lines
+	lines []line // to all nodes
+
+	// The current visit. line is nil between two.
+	line     line
+	visiting context.Context
+	leave    func()
 }
 
 // line carries requests to one node.
@@ -54,7 +58,7 @@ func newCallers(c Config, clients []*client.Client, sources []*source) (callers 
 	}
 	for i, s := range sources {
 		w := &caller{source: s}
-		for _, d := range itinerary(doors, i) {
+		for _, d := range doors {
 			w.lines = append(w.lines, d.line(i/len(doors)))
 		}
 		callers = append(callers, w)
@@ -70,7 +74,7 @@ func newCallers(c Config, clients []*client.Client, sources []*source) (callers 
 
 // run sends values until the end of the measurement, and waits for the last answer until ctx ends.
 func (w *caller) run(ctx context.Context) error {
-	defer func() { w.lines[w.node].close() }()
+	defer w.hangUp()
 	for {
 		meant, ok := time.Now(), true
 		if w.sched != nil {
@@ -100,7 +104,12 @@ func (w *caller) run(ctx context.Context) error {
 // submit sends a value until it has an answer. It gives up when ctx ends, or when no node is left after the measurement.
 func (w *caller) submit(ctx context.Context, v sent) (client.Answer, error) {
 	for failed := 0; ; {
-		a, err := w.ask(ctx, v)
+		if w.line == nil {
+			var node int
+			node, w.visiting, w.leave = w.visit(ctx)
+			w.line = w.lines[node]
+		}
+		a, err := w.ask(w.visiting, v)
 		switch {
 		case err == nil || unwelcome(err) || ctx.Err() != nil:
 			return a, err
@@ -108,19 +117,27 @@ func (w *caller) submit(ctx context.Context, v sent) (client.Answer, error) {
 			w.lost = err
 			return a, err
 		}
-		w.lines[w.node].close()
-		w.node = (w.node + 1) % len(w.lines)
-		w.moves++
-		failed++
-		if err := pace.Sleep(ctx, movePause); err != nil {
+		w.hangUp()
+		if !rerouted(w.visiting) {
+			failed++
+		}
+		if err := w.moveOn(ctx, w.visiting); err != nil {
 			return a, err
 		}
 	}
 }
 
+func (w *caller) hangUp() {
+	if w.line != nil {
+		w.line.close()
+		w.leave()
+		w.line = nil
+	}
+}
+
 // ask sends one request. An error means that the value has to be sent again, or that the caller is not let in.
 func (w *caller) ask(ctx context.Context, v sent) (client.Answer, error) {
-	status, body, err := w.lines[w.node].post(ctx, v.id, w.value(v))
+	status, body, err := w.line.post(ctx, v.id, w.value(v))
 	a := client.Answer{ID: v.id, Came: time.Now()}
 	switch {
 	case err != nil:

@@ -39,9 +39,14 @@ type Config struct {
 	// Read reads the log at each node, for [Result].Read. It needs a Rate or Alone, and goes with no Faults.
 	Read bool
 	// Patience is how long a connection waits for an answer before it moves its values
-	// to another node. 0: 3 s if there are Faults, otherwise 30 s.
+	// to another node. 0: 3 s if there are faults, otherwise 30 s.
 	Patience time.Duration
 	Faults   []Fault
+	// Moving needs SetAway. Clients know where it is, and send their values to the other nodes.
+	Moving MovingFault
+	// SetAway begins or ends the moving fault at a node, and returns when that is done. It is called from several
+	// goroutines. A fault that was begun is ended, even if ctx has ended.
+	SetAway func(ctx context.Context, node int, away bool) error
 	// Client has the token and the trusted certificates for the nodes.
 	Client client.Config
 	Delay  time.Duration // simulated delay of the network, one way; the result has latencies in units of it
@@ -159,7 +164,7 @@ func (c Config) Validate() (Config, error) {
 		return c, errors.New("only clients of requests share connections of HTTP/2")
 	case c.Alone && c.Rate > 0:
 		return c, errors.New("values that are alone have no rate")
-	case c.Read && (c.Rate == 0 && !c.Alone || len(c.Faults) > 0):
+	case c.Read && (c.Rate == 0 && !c.Alone || len(c.Faults) > 0 || c.Moving.set()):
 		return c, errors.New("readers keep up only with a rate, and only with nodes that run")
 	case c.valueSize() > batch.MaxPayload:
 		return c, fmt.Errorf("texts of %d bytes have %d once padded and sealed: %d are possible", c.Size, c.valueSize(), batch.MaxPayload)
@@ -168,6 +173,9 @@ func (c Config) Validate() (Config, error) {
 		if err := f.check(c); err != nil {
 			return c, err
 		}
+	}
+	if err := c.Moving.check(c); err != nil {
+		return c, err
 	}
 	if c.Clients == 0 {
 		c.Clients = 2 * len(c.Nodes)
@@ -183,7 +191,7 @@ func (c Config) Validate() (Config, error) {
 	}
 	if c.Patience == 0 {
 		c.Patience = defaultPatience
-		if len(c.Faults) > 0 {
+		if len(c.Faults) > 0 || c.Moving.set() {
 			c.Patience = faultPatience
 		}
 	}

@@ -28,10 +28,12 @@ type record struct {
 	// values that were planned for that time, and missing those of them without an
 	// answer.
 	values, meant, missing, refused int
+	last                            time.Time     // of the last answer, and not before start
+	pause                           time.Duration // the longest between two answers
 }
 
 func newRecord(start time.Time, length time.Duration) *record {
-	r := &record{start: start, end: start.Add(length), slot: slotLength(length), latency: histogram(digits)}
+	r := &record{start: start, last: start, end: start.Add(length), slot: slotLength(length), latency: histogram(digits)}
 	r.slots = make([]*hdrhistogram.Histogram, int(length/r.slot)+1)
 	return r
 }
@@ -49,6 +51,10 @@ func slotLength(length time.Duration) time.Duration {
 func (r *record) answered(meant, now time.Time) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	r.pauseUntil(now)
+	if now.After(r.last) {
+		r.last = now
+	}
 	if !now.Before(r.start) && now.Before(r.end) {
 		r.values++
 		i := int(now.Sub(r.start) / r.slot)
@@ -71,7 +77,16 @@ func (r *record) unanswered(meant, now time.Time) {
 	if r.within(meant) {
 		r.meant++
 		r.missing++
+		r.pauseUntil(now)
 		r.latency.RecordValue(micros(now.Sub(meant)))
+	}
+}
+
+// pauseUntil records that no answer has come since the last one. A pause that begins during the measurement counts
+// in full.
+func (r *record) pauseUntil(now time.Time) {
+	if r.last.Before(r.end) {
+		r.pause = max(r.pause, now.Sub(r.last))
 	}
 }
 

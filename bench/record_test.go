@@ -93,6 +93,31 @@ func TestRecordWindow(t *testing.T) {
 	}
 }
 
+func TestLongestPause(t *testing.T) {
+	at := func(ms int) time.Time { return epoch.Add(time.Duration(ms) * time.Millisecond) }
+	for name, c := range map[string]struct {
+		answers    []int
+		unanswered int // when the bench gave up; 0: it did not
+		want       float64
+	}{
+		"between two":       {answers: []int{100, 200, 700, 900}, want: 500},
+		"out of order":      {answers: []int{300, 600, 100, 700, 900}, want: 300},
+		"not of the warmup": {answers: []int{-5000, 400, 700, 900}, want: 400},
+		"until the end":     {answers: []int{100, 200}, want: 800},
+		"beyond the end":    {answers: []int{400, 800, 2000, 9000}, want: 1200},
+		"for ever":          {answers: []int{100}, unanswered: 11000, want: 10900},
+	} {
+		r := newRecord(epoch, time.Second)
+		for _, ms := range c.answers {
+			r.answered(at(0), at(ms))
+		}
+		if c.unanswered > 0 {
+			r.unanswered(at(500), at(c.unanswered))
+		}
+		near(t, name, Config{Seconds: 1}.result(r, total{}, 0).Pause, c.want)
+	}
+}
+
 func TestAfterFault(t *testing.T) {
 	r := Result{Size: 1000, Faults: []Fault{{"kill", 3, 4}}}
 	for i := range 10 {

@@ -18,23 +18,24 @@ import (
 
 // Result has the measurements of a run. A megabyte is 10^6 bytes.
 type Result struct {
-	Name     string    `json:"name,omitempty"`
-	Time     time.Time `json:"time"`
-	Nodes    int       `json:"nodes"`
-	Size     int       `json:"size"`               // size of a value in bytes
-	Rate     float64   `json:"rate,omitempty"`     // planned values per second; 0: as many as possible
-	Seconds  float64   `json:"seconds"`            // length of the measurement
-	Clients  int       `json:"clients"`            // number of clients
-	Requests bool      `json:"requests,omitempty"` // one value a request
-	Sealed   bool      `json:"sealed,omitempty"`
-	HTTP2    int       `json:"http2_connections,omitempty"` // to each node; 0: each client has a connection of HTTP/1.1
-	Delay    float64   `json:"delay_ms,omitempty"`          // simulated delay, one way
-	Network  string    `json:"network,omitempty"`           // description for people
-	Faults   []Fault   `json:"faults,omitempty"`
-	Moves    int       `json:"moves,omitempty"`   // how often a connection moved to another node
-	Missing  int       `json:"unanswered"`        // values without an answer at the end
-	Refused  int       `json:"refused,omitempty"` // values that the nodes refused
-	Refusal  string    `json:"refusal,omitempty"` // why they refused one of them
+	Name     string      `json:"name,omitempty"`
+	Time     time.Time   `json:"time"`
+	Nodes    int         `json:"nodes"`
+	Size     int         `json:"size"`               // size of a value in bytes
+	Rate     float64     `json:"rate,omitempty"`     // planned values per second; 0: as many as possible
+	Seconds  float64     `json:"seconds"`            // length of the measurement
+	Clients  int         `json:"clients"`            // number of clients
+	Requests bool        `json:"requests,omitempty"` // one value a request
+	Sealed   bool        `json:"sealed,omitempty"`
+	HTTP2    int         `json:"http2_connections,omitempty"` // to each node; 0: each client has a connection of HTTP/1.1
+	Delay    float64     `json:"delay_ms,omitempty"`          // simulated delay, one way
+	Network  string      `json:"network,omitempty"`           // description for people
+	Faults   []Fault     `json:"faults,omitempty"`
+	Moving   MovingFault `json:"moving_fault,omitzero"`
+	Moves    int         `json:"moves,omitempty"`   // how often a connection moved to another node
+	Missing  int         `json:"unanswered"`        // values without an answer at the end
+	Refused  int         `json:"refused,omitempty"` // values that the nodes refused
+	Refusal  string      `json:"refusal,omitempty"` // why they refused one of them
 
 	Values  float64 `json:"values_per_s"`
 	Payload float64 `json:"payload_mb_per_s"`
@@ -53,6 +54,8 @@ type Result struct {
 	P99  float64 `json:"p99_ms"`
 	Max  float64 `json:"max_ms"`
 	P50D float64 `json:"p50_delays,omitempty"` // p50 divided by the delay
+	// Pause is the longest time in which no client got a receipt. It is at least the time between two values.
+	Pause float64 `json:"longest_pause_ms"`
 
 	Read *Reading `json:"read,omitempty"` // nil without [Config].Read
 
@@ -101,7 +104,7 @@ func (c Config) result(all *record, t total, moves int) Result {
 	r := Result{
 		Time: time.Now().UTC(), Nodes: len(c.Nodes), Size: c.Size, Rate: c.Rate, Seconds: c.Seconds, Clients: c.Clients,
 		Requests: c.Requests, HTTP2: c.HTTP2, Sealed: c.Sealed,
-		Delay: float64(c.Delay) / 1e6, Faults: c.Faults, Moves: moves, Missing: all.missing, Refused: all.refused,
+		Delay: float64(c.Delay) / 1e6, Faults: c.Faults, Moving: c.Moving, Moves: moves, Missing: all.missing, Refused: all.refused,
 		Values: values / c.Seconds, Payload: payload / c.Seconds / 1e6,
 		Coins: t.coins, RSS: t.rssMost / 1e6, RSSMean: t.rssMean / 1e6, Rounds: quotient(float64(t.rounds), float64(t.slots)),
 		Fsyncs: t.transactionsPerSecond, CPU: t.cpuPerSec / 1e9, Timeline: all.timeline(),
@@ -109,6 +112,8 @@ func (c Config) result(all *record, t total, moves int) Result {
 	if all.latency.TotalCount() > 0 {
 		r.P50, r.P90, r.P99 = quantile(all.latency, 50), quantile(all.latency, 90), quantile(all.latency, 99)
 		r.Max = float64(all.latency.Max()) / 1000
+		all.pauseUntil(all.end)
+		r.Pause = float64(all.pause.Microseconds()) / 1000
 	}
 	r.P50D = quotient(r.P50, r.Delay)
 	links := float64(t.nodes * (t.nodes - 1))
@@ -180,12 +185,18 @@ func (r Result) Print(out io.Writer) error {
 	if r.Network != "" {
 		row("network", "%s", r.Network)
 	}
+	if r.Moving.set() {
+		row("fault", "%s", r.Moving)
+	}
 	row("values/s", "%.0f", r.Values)
 	row("payload", "%.2f MB/s%s", r.Payload, ratio(r.Ratio, r.Ceiling))
 	if len(r.Faults) > 0 && r.Faults[0].At > 0 {
 		row("after the fault", "%.2f MB/s, %.2f of before%s", r.After, r.AfterRatio, ratio(r.AfterWire, r.AfterCeiling))
 	}
 	row("latency p50 / p90 / p99 / max", "%.1f / %.1f / %.1f / %.1f ms", r.P50, r.P90, r.P99, r.Max)
+	if r.Pause > 0 {
+		row("longest pause between receipts", "%.1f ms", r.Pause)
+	}
 	if r.P50D > 0 {
 		row("p50 in one-way delays", "%.2f of %g ms", r.P50D, r.Delay)
 	}

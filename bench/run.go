@@ -36,7 +36,8 @@ func Run(ctx context.Context, c Config) (Result, error) {
 	start := time.Now().Add(c.Warmup)
 	all := newRecord(start, seconds(c.Seconds))
 	var done atomic.Int64
-	sources := newSources(&c, all, &done)
+	mover := newMover(&c)
+	sources := newSources(&c, all, &done, mover)
 	var loaders []loader
 	if c.Requests {
 		callers, release, err := newCallers(c, clients, sources)
@@ -48,7 +49,7 @@ func Run(ctx context.Context, c Config) (Result, error) {
 	} else {
 		loaders = newWorkers(clients, sources)
 	}
-	r := &running{conf: c, start: start, stop: all.end, done: &done, sampler: newSampler(clients)}
+	r := &running{conf: c, start: start, stop: all.end, done: &done, sampler: newSampler(clients), mover: mover}
 	var read *readers
 	if c.Read {
 		read = startReaders(ctx, clients, newRecord(start, seconds(c.Seconds)))
@@ -61,7 +62,9 @@ func Run(ctx context.Context, c Config) (Result, error) {
 		cut = cmp.Or(cut, read.finish(ctx))
 	}
 	if cut != nil {
-		all.end = time.Now()
+		if now := time.Now(); now.Before(all.end) {
+			all.end = now
+		}
 		if c.Seconds = all.end.Sub(start).Seconds(); ctx.Err() == nil || c.Seconds <= 0 {
 			return Result{}, cut
 		}
@@ -98,13 +101,16 @@ type running struct {
 	start, stop time.Time
 	done        *atomic.Int64
 	sampler     *sampler
+	mover       *mover // nil: no fault moves
 
 	before, after processors // at the start and the end of the measurement; zero if the system does not say
 }
 
 // drive runs the workers, the faults and the sampler concurrently.
 func (r *running) drive(ctx context.Context, workers []loader) error {
-	ctx, cancel := context.WithCancel(ctx)
+	whole, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	ctx, cancel := context.WithCancel(whole)
 	defer cancel()
 	patient, giveUp := context.WithDeadline(ctx, r.stop.Add(drainTime))
 	defer giveUp()
@@ -116,16 +122,19 @@ func (r *running) drive(ctx context.Context, workers []loader) error {
 	for i, f := range r.conf.Faults {
 		beside.Go(func() { errs[len(workers)+i] = f.strike(ctx, r.start, r.conf.Nodes[f.Node]) })
 	}
+	if r.mover != nil {
+		beside.Go(func() {
+			if err := r.mover.run(whole, r.start, ctx.Done()); err != nil {
+				fail(err)
+			}
+		})
+	}
 	beside.Go(func() { r.showProgress(ctx) })
 	beside.Go(func() { r.sample(ctx) })
 	loading.Wait()
-	cancelled := ctx.Err() != nil
 	cancel()
 	beside.Wait()
-	if cancelled {
-		return context.Cause(ctx)
-	}
-	return cmp.Or(errs...)
+	return cmp.Or(context.Cause(whole), cmp.Or(errs...))
 }
 
 // sample reads the counters of the nodes during the measurement.

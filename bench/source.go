@@ -36,7 +36,7 @@ type source struct {
 	key     *coin.PublicKey // nil: values are not sealed
 	readers *readers        // nil: nobody reads
 
-	moves   int   // how often the client moved to another node
+	route
 	refused error // why the first of the refused values was refused
 	lost    error // error of the last connection, unless ctx has ended
 }
@@ -59,7 +59,11 @@ const (
 var errImpatient = errors.New("the node does not answer")
 
 // newSources returns a source for each client. They share the record.
-func newSources(c *Config, all *record, done *atomic.Int64) []*source {
+func newSources(c *Config, all *record, done *atomic.Int64, mover *mover) []*source {
+	nodes := make([]int, len(c.Nodes))
+	for i := range nodes {
+		nodes[i] = i
+	}
 	payload := make([]byte, c.Size+spare)
 	rand.Read(payload) // never fails
 	sources := make([]*source, c.Clients)
@@ -67,6 +71,7 @@ func newSources(c *Config, all *record, done *atomic.Int64) []*source {
 		var seed [32]byte
 		rand.Read(seed[:]) // ids must be unique over all runs
 		sources[i] = &source{conf: c, record: all, stop: all.end, done: done, payload: payload, dice: mathrand.NewChaCha8(seed)}
+		sources[i].route = route{mover: mover, order: itinerary(nodes, i)}
 		if c.Rate > 0 {
 			sources[i].sched = &schedule{start: all.start.Add(-c.Warmup), rate: c.Rate, clients: c.Clients, client: i}
 		}

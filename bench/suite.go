@@ -28,6 +28,7 @@ type Scenario struct {
 	Ceiling  bool // also measure the ceiling, before and after the run
 	Retain   int  // number of blocks whose payload the nodes keep; 0: all
 	Faults   []Fault
+	Moving   MovingFault
 	Network  netem.Network
 	Delay    time.Duration // the delay of Network, if all links have the same
 	// Figure returns the result for the table.

@@ -14,8 +14,7 @@ import (
 // not answer, the worker moves to another.
 type worker struct {
 	*source
-	clients []*client.Client // clients of all nodes, in the order in which the worker tries them
-	node    int              // index of the current node in clients
+	clients []*client.Client // of all nodes
 
 	mu     sync.Mutex
 	room   sync.Cond
@@ -26,8 +25,8 @@ type worker struct {
 
 // newWorkers makes a worker of each source.
 func newWorkers(clients []*client.Client, sources []*source) (workers []loader) {
-	for i, s := range sources {
-		w := &worker{source: s, clients: itinerary(clients, i)}
+	for _, s := range sources {
+		w := &worker{source: s, clients: clients}
 		w.room.L = &w.mu
 		workers = append(workers, w)
 	}
@@ -38,7 +37,9 @@ func newWorkers(clients []*client.Client, sources []*source) (workers []loader) 
 // until ctx ends.
 func (w *worker) run(ctx context.Context) error {
 	for {
-		err := w.usePipeline(ctx)
+		node, visit, leave := w.visit(ctx)
+		err := w.usePipeline(visit, w.clients[node])
+		leave()
 		over := w.front == len(w.flight) && !time.Now().Before(w.stop) // nothing is in flight, and nothing will be
 		switch {
 		case unwelcome(err):
@@ -54,17 +55,13 @@ func (w *worker) run(ctx context.Context) error {
 			w.recordMissed(now)
 			return nil
 		}
-		w.node = (w.node + 1) % len(w.clients)
-		w.moves++
-		if pace.Sleep(ctx, movePause) != nil {
-			continue // the loop then ends, because ctx has ended
-		}
+		_ = w.moveOn(ctx, visit) // the loop ends with ctx
 	}
 }
 
 // usePipeline uses one pipeline until it ends. It returns nil if all values were sent
 // and answered.
-func (w *worker) usePipeline(ctx context.Context) error {
+func (w *worker) usePipeline(ctx context.Context, node *client.Client) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	w.mu.Lock()
@@ -74,7 +71,7 @@ func (w *worker) usePipeline(ctx context.Context) error {
 	defer helpers.Wait()
 	defer cancel(nil)
 	helpers.Go(func() { w.watch(ctx, cancel) })
-	p, err := w.clients[w.node].Pipeline(ctx)
+	p, err := node.Pipeline(ctx)
 	if err != nil {
 		return err
 	}

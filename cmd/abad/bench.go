@@ -32,10 +32,14 @@ func benchCommand() *cli.Command {
 			"the moment at which a value was due to be sent. Several rates make several runs. --ceiling\n" +
 			"compares the throughput with what bare QUIC moves between the same processes. Values are\n" +
 			"streamed, unless --requests has many clients send one value a request.\n\n" +
+			"--moving takes one node after the other away for a period: freeze suspends its process, cut drops\n" +
+			"its packets, slow delays them by 300 ms, and restart kills it and starts it again. Clients avoid\n" +
+			"the nodes that are away.\n\n" +
 			"--sealed runs each load twice, plain and sealed, with a reader at each node, and prints both side\n" +
 			"by side. Its rate is 50 unless you give one. A node takes 200 sealed values a second from a client.\n\n" +
 			"Examples:\n   abad bench --ceiling\n   abad bench --rate 1000 --rate 5000 --seconds 20 --out bench.json\n" +
 			"   abad bench --nodes 7 --kill 6@10s --stop 5@10s --seconds 30\n   abad bench --rate 500 --delay 50ms --jitter 5ms --loss 0.1%\n" +
+			"   abad bench --rate 200 --moving freeze\n   abad bench --rate 200 --nodes 7 --moving cut --period 2s --faulty 2\n" +
 			"   abad bench --requests --clients 3000\n   abad bench --nodes 10 --rate 500 --matrix regions\n   abad bench --sealed --rate 20 --rate 100",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes"},
@@ -54,6 +58,9 @@ func benchCommand() *cli.Command {
 			&cli.BoolFlag{Name: "ceiling", Usage: "also measure bare QUIC, before and after"},
 			&cli.StringSliceFlag{Name: "kill", Usage: "kill node N after time T: `N@T`, like 3@10s"},
 			&cli.StringSliceFlag{Name: "stop", Usage: "pause node N after time T: `N@T`"},
+			&cli.StringFlag{Name: "moving", Usage: "a fault of this `KIND` goes from node to node: freeze, cut, slow or restart"},
+			&cli.DurationFlag{Name: "period", Value: time.Second, Usage: "with --moving: how long each node is away"},
+			&cli.IntFlag{Name: "faulty", Value: 1, Usage: "with --moving: `N` nodes are away at a time, at most f"},
 			&cli.DurationFlag{Name: "delay", Usage: "one-way delay of each link"},
 			&cli.DurationFlag{Name: "jitter", Usage: "how much the delay varies"},
 			&cli.StringFlag{Name: "loss", Usage: "share of packets that are lost, like 0.1%"},
@@ -83,6 +90,12 @@ func runBench(c *cli.Context) error {
 	}
 	if c.Bool("sealed") && slices.ContainsFunc([]string{"suite", "idle", "ceiling", "kill", "stop"}, c.IsSet) {
 		return usagef("--sealed does not go with --suite, --idle, --ceiling, --kill or --stop: it compares two runs on one cluster")
+	}
+	if c.IsSet("moving") && (c.IsSet("suite") || c.IsSet("cluster") || c.Bool("idle") || c.Bool("sealed")) {
+		return usagef("--moving does not go with --suite, --cluster, --idle or --sealed")
+	}
+	if !c.IsSet("moving") && (c.IsSet("period") || c.IsSet("faulty")) {
+		return usagef("--period and --faulty need --moving")
 	}
 	if c.IsSet("suite") {
 		return runSuite(c)
@@ -121,6 +134,9 @@ func runBench(c *cli.Context) error {
 func measure(c *cli.Context, b lab.Bench) ([]bench.Result, error) {
 	if err := b.Check(); err != nil {
 		return nil, usageError{err}
+	}
+	if err := b.CheckQuorum(); err != nil && len(b.Scenario.Faults) > 0 {
+		fmt.Fprintf(c.App.ErrWriter, "abad: warning: %v\n", err)
 	}
 	b.Profiles, b.Errs, b.Progress = c.String("profile"), c.App.ErrWriter, progress(c.App.ErrWriter)
 	results, err := b.Run(c.Context)
@@ -186,6 +202,12 @@ func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 			}
 			s.Faults = append(s.Faults, f)
 		}
+	}
+	if c.IsSet("moving") {
+		if c.String("moving") == "" {
+			return s, usagef("--moving needs a kind of fault, like freeze")
+		}
+		s.Moving = bench.MovingFault{Kind: c.String("moving"), Period: c.Duration("period").Seconds(), Nodes: c.Int("faulty")}
 	}
 	if c.IsSet("cluster") && (s.Ceiling || len(s.Faults) > 0 || c.IsSet("delay") || c.IsSet("jitter") || c.IsSet("loss") || c.IsSet("bandwidth") || c.IsSet("matrix")) {
 		return s, usagef("--cluster: faults, networks and the ceiling need a cluster of our own")

@@ -56,6 +56,49 @@ func TestBench(t *testing.T) {
 	}
 }
 
+// Each kind of moving fault reaches real nodes, and all values get an answer.
+func TestBenchOfMovingFaults(t *testing.T) {
+	tier.Slow(t)
+	for _, kind := range []string{"freeze", "cut", "slow", "restart"} {
+		t.Run(kind, func(t *testing.T) {
+			out := filepath.Join(t.TempDir(), "bench.json")
+			text := abad(t, "bench", "--rate", "50", "--seconds", "1", "--warmup", "0s", "--moving", kind, "--period", "400ms", "--out", out)
+			for _, want := range []string{kind + " of 1 node, moving every 400ms", "longest pause between receipts"} {
+				if !strings.Contains(text, want) {
+					t.Errorf("%q is not in %s", want, text)
+				}
+			}
+			data, err := os.ReadFile(out)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var got struct {
+				Fault             struct{ Kind string } `json:"moving_fault"`
+				Pause             float64               `json:"longest_pause_ms"`
+				Unanswered, Moves int
+			}
+			if err := json.Unmarshal(data, &got); err != nil || got.Fault.Kind != kind || got.Pause <= 0 || got.Moves == 0 || got.Unanswered > 0 {
+				t.Errorf("%+v, %v", got, err)
+			}
+		})
+	}
+}
+
+// A bench that would stop more than f nodes says so. It refuses a moving fault, and runs the others.
+func TestBenchOfTooManyFaults(t *testing.T) {
+	tier.Slow(t)
+	for args, want := range map[string]string{
+		"--moving freeze --faulty 2":                            "abad: error: the faults take 2 of 4 nodes at a time, more than f = 1",
+		"--moving cut --nodes 7 --faulty 2 --kill 1@1":          "abad: error: the faults take 3 of 7 nodes at a time, more than f = 2",
+		"--nodes 1 --stop 0@0 --idle --warmup 0s --seconds 0.1": "abad: warning: the faults take 1 of 1 nodes at a time, more than f = 0",
+	} {
+		text, err := program(t, strings.Fields("bench "+args)...).CombinedOutput()
+		if !strings.Contains(string(text), want) || (err == nil) != strings.Contains(want, "warning") {
+			t.Errorf("%s: %v: %s", args, err, text)
+		}
+	}
+}
+
 // abad bench works on a running cluster, and with one value at a time. It can write
 // profiles of its own nodes.
 func TestBenchOfARunningCluster(t *testing.T) {
@@ -100,6 +143,9 @@ func TestBenchUsage(t *testing.T) {
 		{"--requests", "--alone"}, {"--requests", "--idle"}, {"--requests", "--depth", "2"}, {"--requests", "--clients", "16385"},
 		{"--http2", "1"}, {"--requests", "--http2", "0"}, {"--requests", "--http2", "251"},
 		{"--sealed", "--idle"}, {"--sealed", "--kill", "3@1"}, {"--sealed", "--suite", "short"}, {"--sealed", "--rate", "0"}, {"--sealed", "--size", "4194304"},
+		{"--moving", "melt"}, {"--moving", ""}, {"--period", "1s"}, {"--faulty", "1"}, {"--moving", "cut", "--period", "0s"}, {"--moving", "cut", "--period", "10s"},
+		{"--moving", "cut", "--faulty", "0"}, {"--moving", "cut", "--faulty", "2"}, {"--moving", "cut", "--stop", "1@1"}, {"--moving", "cut", "--nodes", "3"},
+		{"--moving", "cut", "--idle"}, {"--moving", "cut", "--sealed"}, {"--moving", "cut", "--cluster", "x"}, {"--moving", "cut", "--suite", "short"},
 		{"attack", "--rate", "-1"}, {"attack", "--seconds", "0"}, {"attack", "--only", "nothing like this"}, {"attack", "extra"},
 	} {
 		cmd := program(t, append([]string{"bench"}, args...)...)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -45,11 +46,7 @@ type Bench struct {
 
 // Check returns an error if the run is impossible with any of the rates. It starts nothing.
 func (b Bench) Check() error {
-	conf := b.config(b.given())
-	if b.URLs == nil {
-		conf.Nodes = slices.Repeat([]bench.Node{{Process: &process{}}}, b.Scenario.Nodes)
-	}
-	for _, conf := range b.runs(conf) {
+	for _, conf := range b.runs(b.planned()) {
 		if _, err := conf.Validate(); err != nil {
 			return err
 		}
@@ -57,10 +54,23 @@ func (b Bench) Check() error {
 	return nil
 }
 
+// CheckQuorum returns an error if the faults take more than f nodes at a time.
+func (b Bench) CheckQuorum() error { return b.planned().CheckQuorum() }
+
+// planned returns a configuration that can be checked before any node runs.
+func (b Bench) planned() bench.Config {
+	if b.URLs != nil {
+		return b.config(b.given())
+	}
+	conf := b.config(slices.Repeat([]bench.Node{{Process: &process{}}}, b.Scenario.Nodes))
+	conf.SetAway = func(context.Context, int, bool) error { return errors.ErrUnsupported }
+	return conf
+}
+
 // Run measures. With an error, it returns the results so far.
 func (b Bench) Run(ctx context.Context) (results []bench.Result, err error) {
 	if b.URLs != nil {
-		return b.measure(ctx, b.given())
+		return b.measure(ctx, b.config(b.given()))
 	}
 	err = withFleet(ctx, "bench", b.Scenario.Nodes, Dealt, b.Errs, func(ctx context.Context, f *fleet) (err error) {
 		results, err = b.runOn(ctx, f)
@@ -71,7 +81,11 @@ func (b Bench) Run(ctx context.Context) (results []bench.Result, err error) {
 
 func (b Bench) runOn(ctx context.Context, f *fleet) ([]bench.Result, error) {
 	s := b.Scenario
-	flags, err := networkFlags(f.dir, s.Network)
+	network, err := f.networkFor(s)
+	if err != nil {
+		return nil, err
+	}
+	flags, err := networkFlags(f.dir, network)
 	if err != nil {
 		return nil, err
 	}
@@ -96,7 +110,11 @@ func (b Bench) runOn(ctx context.Context, f *fleet) ([]bench.Result, error) {
 	if err := f.connect(ctx, ""); err != nil {
 		return nil, err
 	}
-	results, err := b.measure(ctx, f.targets())
+	conf := b.config(f.targets())
+	conf.SetAway = func(ctx context.Context, node int, away bool) error {
+		return f.setAway(ctx, s.Moving.Kind, node, away, ofNodes)
+	}
+	results, err := b.measure(ctx, conf)
 	err = cmp.Or(context.Cause(ctx), err) // a node has ended
 	if err == nil && s.Ceiling {
 		f.stop() // the bare processes need its ports
@@ -167,7 +185,7 @@ func (b Bench) config(nodes []bench.Node) bench.Config {
 	s := b.Scenario
 	return bench.Config{
 		Nodes: nodes, Client: b.Access, Size: s.Size, Seconds: s.Seconds, Warmup: s.Warmup, Clients: s.Clients, Depth: b.Depth,
-		Alone: s.Alone, Requests: s.Requests, HTTP2: s.HTTP2, Faults: s.Faults, Delay: s.Delay, Read: s.Sealed,
+		Alone: s.Alone, Requests: s.Requests, HTTP2: s.HTTP2, Faults: s.Faults, Moving: s.Moving, Delay: s.Delay, Read: s.Sealed,
 	}
 }
 
@@ -186,16 +204,16 @@ func (b Bench) runs(conf bench.Config) (runs []bench.Config) {
 
 // measure runs the scenario once for each rate, and shows the progress. With an error, it returns the
 // results so far.
-func (b Bench) measure(ctx context.Context, nodes []bench.Node) ([]bench.Result, error) {
+func (b Bench) measure(ctx context.Context, conf bench.Config) ([]bench.Result, error) {
 	s := b.Scenario
 	var results []bench.Result
-	for _, conf := range b.runs(b.config(nodes)) {
+	for _, conf := range b.runs(conf) {
 		if s.Idle {
 			conf.Rate = 0
 		}
 		var profiling sync.WaitGroup
 		if b.Profiles != "" && b.URLs == nil {
-			for i, n := range nodes {
+			for i, n := range conf.Nodes {
 				profiling.Go(func() { b.profile(ctx, i, n.URL) })
 			}
 		}

@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/netip"
+	"os"
+	"slices"
 	"sync"
 	"time"
 )
@@ -132,17 +134,26 @@ type line struct {
 type lines struct {
 	places map[netip.AddrPort]int
 	to     []*line
+
+	self   int
+	states *os.File // nil: all links are up
+	slow   []*line  // in place of to
+	cut    *line
 }
 
 func newLines(n Network, self int, places map[netip.AddrPort]int) *lines {
-	all := &lines{places: places}
-	for to := range len(places) {
-		all.to = append(all.to, &line{
-			delay:  n.delay(self, to),
+	newLine := func(to int, extra time.Duration) *line {
+		return &line{
+			delay:  n.delay(self, to) + extra,
 			jitter: time.Duration(n.Jitter * float64(time.Millisecond)),
 			loss:   n.Loss, bandwidth: n.Bandwidth * 1e6,
 			dice: rand.New(rand.NewPCG(n.Seed, uint64(self)<<32|uint64(to))),
-		})
+		}
+	}
+	all := &lines{places: places, self: self, cut: newLine(self, 0)}
+	all.cut.loss = 1
+	for to := range len(places) {
+		all.to, all.slow = append(all.to, newLine(to, 0)), append(all.slow, newLine(to, SlowDelay))
 	}
 	return all
 }
@@ -157,6 +168,12 @@ func (l *lines) find(addr net.Addr) *line {
 	if !ok {
 		return nil
 	}
+	switch l.state(i) {
+	case Slow:
+		return l.slow[i]
+	case Cut:
+		return l.cut
+	}
 	if line := l.to[i]; line.delay > 0 || line.jitter > 0 || line.loss > 0 || line.bandwidth > 0 {
 		return line
 	}
@@ -165,7 +182,7 @@ func (l *lines) find(addr net.Addr) *line {
 
 // close drops what is on its way and waits until nothing runs any more.
 func (l *lines) close() {
-	for _, line := range l.to {
+	for _, line := range slices.Concat(l.to, l.slow) {
 		line.close()
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"net"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -72,6 +74,36 @@ func TestDelayOfEachLink(t *testing.T) {
 		write(t, c, "e", 2)
 		time.Sleep(time.Second)
 		want := []string{"d to 77 at 10ms", "c to 3 at 10.5ms", "a to 2 at 50ms", "b to 2 at 60ms", "e to 2 at 1.06s"}
+		if got := s.sent(); !slices.Equal(got, want) {
+			t.Fatalf("%q, want %q", got, want)
+		}
+	})
+}
+
+// A node's state holds for what it sends and for what is sent to it, from the next packet on.
+func TestStates(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "links")
+	if _, err := (Network{States: file}).Wrap(0, []string{"127.0.0.1:1"}); err == nil {
+		t.Error("a file that is not there")
+	}
+	if err := os.WriteFile(file, nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		s, c := conn(t, Network{States: file})
+		defer c.Close()
+		for i, change := range []struct {
+			node  int
+			state State
+		}{{1, Cut}, {1, Slow}, {0, Cut}, {0, Up}, {1, Up}} {
+			if err := SetState(file, change.node, change.state); err != nil {
+				t.Fatal(err)
+			}
+			write(t, c, fmt.Sprint(i), 2)
+			write(t, c, fmt.Sprint(i), 3)
+		}
+		time.Sleep(time.Second)
+		want := []string{"0 to 3 at 0s", "1 to 3 at 0s", "3 to 3 at 0s", "4 to 2 at 0s", "4 to 3 at 0s", "1 to 2 at 300ms", "3 to 2 at 300ms"}
 		if got := s.sent(); !slices.Equal(got, want) {
 			t.Fatalf("%q, want %q", got, want)
 		}

@@ -21,6 +21,7 @@ import (
 	"math"
 	"net"
 	"net/netip"
+	"os"
 	"strconv"
 	"strings"
 	"time"
@@ -43,6 +44,8 @@ type Network struct {
 	Bandwidth float64 `json:"mb_per_s,omitempty"`
 	// Seed determines jitter and losses.
 	Seed uint64 `json:"seed,omitempty"`
+	// States names a file with a [State] for each node, which [SetState] changes while the nodes run.
+	States string `json:"states,omitempty"`
 }
 
 // Limits of a network. 256 nodes with delays of an hour need 2 MB as JSON.
@@ -79,7 +82,7 @@ func (n Network) Idle() bool {
 			}
 		}
 	}
-	return n.Jitter == 0 && n.Loss == 0 && n.Bandwidth == 0
+	return n.Jitter == 0 && n.Loss == 0 && n.Bandwidth == 0 && n.States == ""
 }
 
 // String describes the network in words. It returns "" if the network changes nothing.
@@ -184,7 +187,18 @@ func (n Network) Wrap(self int, addrs []string) (func(net.PacketConn) net.Packet
 		}
 		places[at] = i
 	}
-	return func(c net.PacketConn) net.PacketConn { return wrap(c, newLines(n, self, places)) }, nil
+	var states *os.File // all sockets of the node share it, so it stays open
+	if n.States != "" {
+		var err error
+		if states, err = os.Open(n.States); err != nil {
+			return nil, fmt.Errorf("states of the links: %w", err)
+		}
+	}
+	return func(c net.PacketConn) net.PacketConn {
+		l := newLines(n, self, places)
+		l.states = states
+		return wrap(c, l)
+	}, nil
 }
 
 // normalize normalizes an address, because sockets show IPv4 in two forms.
