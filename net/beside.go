@@ -85,9 +85,7 @@ func (t *Transport) runBeside(ctx context.Context) error {
 	}()
 	t.addr = host.addr
 	close(t.listening)
-	for _, p := range t.peers[:t.conf.Self] {
-		g.running.Go(func() { t.dialForEver(ctx, h.socket, p) })
-	}
+	t.keepLinks(ctx, h.socket, &g.running)
 	<-ctx.Done()
 	return nil
 }

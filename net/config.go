@@ -108,8 +108,8 @@ type Timing struct {
 	Silence time.Duration
 	// Handshake is how long a peer can be silent during a handshake. Its HELLO can take five
 	// times as long. A dial to a peer that is down takes this long. A new dial then
-	// sends its first packets in quick succession again. For two minutes after a link has
-	// ended, dials are as short as its Silence. 0: 3 s.
+	// sends its first packets in quick succession again. A ping of the peer ends it sooner.
+	// 0: 3 s.
 	Handshake time.Duration
 	// Answer is how long a peer can take to answer a request. Each 64 KiB of the answer
 	// that arrive add a second. 0: 5 s.

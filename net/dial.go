@@ -30,29 +30,21 @@ const (
 	dialTurn = time.Second
 )
 
-// eagerFor is how long after the end of a link dials are given up as soon as the link would have counted as
-// silent. QUIC repeats the first packets of a dial after 0.2, 0.6 and 1.4 s, so short dials find out sooner
-// that a partition has healed. They cost twice as much, and would all fail if the path had become much slower.
-const eagerFor = 2 * time.Minute
-
-// dialTiming returns the times for the next dial to a peer.
-func (p *peer) dialTiming(t Timing, now time.Time) Timing {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if !p.lost.IsZero() && now.Sub(p.lost) < eagerFor {
-		t.Handshake = min(t.Handshake, p.patience)
+// waitToDial waits until this node may dial a peer. The caller must call ended when the dial has an answer. A peer that has
+// pinged does not wait behind those that are probably down.
+func (t *Transport) waitToDial(ctx context.Context, p *peer, pinged bool) (ended func(), err error) {
+	turns, ping := t.dials, p.pings.got
+	if pinged {
+		turns, ping = t.redials, nil
 	}
-	return t
-}
-
-// waitToDial waits until this node may dial. The caller must call ended when the dial has an answer.
-func (t *Transport) waitToDial(ctx context.Context) (ended func(), err error) {
 	select {
-	case t.dials <- struct{}{}:
+	case turns <- struct{}{}:
+	case <-ping:
+		return t.waitToDial(ctx, p, true)
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
-	ended = sync.OnceFunc(func() { <-t.dials })
+	ended = sync.OnceFunc(func() { <-turns })
 	time.AfterFunc(dialTurn, ended)
 	return ended, nil
 }
@@ -62,32 +54,71 @@ func jitter(pause time.Duration, chance float64) time.Duration {
 	return pause - time.Duration(chance*float64(pause)/2)
 }
 
-// dialForEver keeps up a link to a lower node until ctx ends.
+// dialForEver keeps up a link to a lower node until ctx ends. A ping of the peer starts a new dial, once the last one
+// has had its turn: the time in which it should have got an answer. The turn doubles while that does not help.
 func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer) {
 	b := pace.Backoff{Min: t.conf.Timing.BackoffMin, Max: t.conf.Timing.BackoffMax}
+	turn, pinged := b.Min, false
 	for attempt := 0; ; attempt++ {
-		began := time.Now()
-		err := t.dial(ctx, tr, p, attempt)
+		began, links := time.Now(), p.count.links.Load()
+		patience := turn
+		if links == 0 {
+			patience = max(turn, t.conf.Timing.Silence) // nothing says how far away the peer is
+		}
+		err := t.dial(ctx, tr, p, attempt, pinged, patience)
 		if ctx.Err() != nil {
 			return
 		}
-		t.log.linkLost(p, err, time.Now())
+		if !errors.Is(err, errPinged) {
+			t.log.linkLost(p, err, time.Now())
+		}
 		if time.Since(began) >= b.Max {
 			b.Reset() // there was a link, or no answer, so the peer does not refuse us
 		}
 		wait := jitter(b.Next(), rand.Float64())
-		if remoteCode(err, codeReplaced) {
+		switch {
+		case remoteCode(err, codeReplaced):
 			wait = rivalPauses * b.Max // another process dials with this node's key: do not fight
+			began = time.Now().Add(wait)
+		case p.count.links.Load() > links:
+			turn = 2 * time.Duration(p.ackTime.Load())
+		case pinged:
+			turn = min(2*turn, t.conf.Timing.Handshake)
 		}
-		if pace.Sleep(ctx, wait) != nil {
-			return
-		}
+		pause, end := context.WithTimeout(ctx, wait)
+		pinged = errors.Is(err, errPinged) || p.awaitPing(pause, time.Until(began.Add(turn)))
+		end()
 	}
 }
 
+var errPinged = errors.New("the peer has sent a ping")
+
+// connect makes the handshake. If that takes longer than patience although the peer pings, its packets were
+// probably lost, and the error is errPinged.
+func (t *Transport) connect(ctx context.Context, tr *quic.Transport, p *peer, addr net.Addr, patience time.Duration) (*quic.Conn, error) {
+	select {
+	case <-p.pings.got: // an earlier one
+	default:
+	}
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	watching.Go(func() {
+		if p.awaitPing(ctx, patience) {
+			cancel(errPinged)
+		}
+	})
+	conn, err := tr.Dial(ctx, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing))
+	if err != nil && errors.Is(context.Cause(ctx), errPinged) {
+		err = errPinged
+	}
+	return conn, err
+}
+
 // dial makes one connection and serves it until it ends.
-func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attempt int) error {
-	ended, err := t.waitToDial(ctx)
+func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attempt int, pinged bool, patience time.Duration) error {
+	ended, err := t.waitToDial(ctx, p, pinged)
 	if err != nil {
 		return err
 	}
@@ -96,7 +127,7 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 	if err != nil {
 		return err
 	}
-	conn, err := tr.Dial(ctx, addr, t.who.dialing(p.id), quicConfig(p.dialTiming(t.conf.Timing, time.Now())))
+	conn, err := t.connect(ctx, tr, p, addr, patience)
 	if err != nil {
 		if cause := causeOf(err); cause != CauseHandshake {
 			t.refusals.count(cause) // somebody answered, but not the right peer

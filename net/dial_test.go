@@ -21,7 +21,7 @@ func TestDialsTakeTurns(t *testing.T) {
 		began := time.Now()
 		var answered func()
 		for range maxDials {
-			ended, err := tr.waitToDial(t.Context())
+			ended, err := tr.waitToDial(t.Context(), new(peer), false)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -29,7 +29,7 @@ func TestDialsTakeTurns(t *testing.T) {
 		}
 		answered()
 		for i, want := range []time.Duration{0, dialTurn} {
-			if _, err := tr.waitToDial(t.Context()); err != nil {
+			if _, err := tr.waitToDial(t.Context(), new(peer), false); err != nil {
 				t.Fatal(err)
 			}
 			if took := time.Since(began); took != want {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"slices"
 	"sync"
 
 	"github.com/quic-go/quic-go"
@@ -202,6 +203,14 @@ func (a *addresses) remember(id bft.ID, source int, addr net.Addr) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.peers[id][source] = addrPort(addr)
+}
+
+// of returns the known addresses of a peer.
+func (a *addresses) of(id bft.ID) []netip.AddrPort {
+	a.mu.Lock()
+	known := a.peers[id]
+	a.mu.Unlock()
+	return slices.DeleteFunc(slices.Compact(known[:]), func(at netip.AddrPort) bool { return !at.IsValid() })
 }
 
 // peerAt returns the peer with an address.

@@ -89,15 +89,3 @@ func TestCostOfADeadPeer(t *testing.T) {
 		}
 	})
 }
-
-// If a path has become too slow for short dials, a link comes later all the same.
-func TestDialsGetPatient(t *testing.T) {
-	p := &peer{lost: time.Now(), patience: time.Second}
-	usual := Timing{Handshake: 3 * time.Second}
-	if early, late := p.dialTiming(usual, p.lost.Add(eagerFor-1)), p.dialTiming(usual, p.lost.Add(eagerFor)); early.Handshake != time.Second || late != usual {
-		t.Errorf("dials take %v, and later %v", early.Handshake, late.Handshake)
-	}
-	if first := new(peer).dialTiming(usual, time.Now()); first != usual {
-		t.Errorf("the first dial takes %v", first.Handshake)
-	}
-}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quic-go/quic-go"
@@ -17,21 +18,22 @@ import (
 
 // peer is another node in the roster.
 type peer struct {
-	id     bft.ID
-	count  counters
-	budget budget // for its requests, on all links
-	pushes budget // for its pushes; the limit is some 300 per second, which only tiny pushes reach
+	id      bft.ID
+	count   counters
+	budget  budget // for its requests, on all links
+	pings   pings
+	ackTime atomic.Int64 // of the last link
+	pushes  budget       // for its pushes; the limit is some 300 per second, which only tiny pushes reach
 
-	mu       sync.Mutex
-	link     *link // the current one; nil if the peer is down
-	linked   pace.Broadcast
-	waiting  *quic.Conn    // the newest connection, until it has a link
-	asking   *quic.Conn    // for the roster
-	lastErr  string        // the reason for the last failure
-	wire     Wire          // sum over all links, see sumWire
-	lost     time.Time     // end of the last link
-	patience time.Duration // of that link, see link.patience
-	rules    bft.Rules     // see PeerStats
+	mu      sync.Mutex
+	link    *link // the current one; nil if the peer is down
+	linked  pace.Broadcast
+	waiting *quic.Conn // the newest connection, until it has a link
+	asking  *quic.Conn // for the roster
+	lastErr string     // the reason for the last failure
+	wire    Wire       // sum over all links, see sumWire
+	lost    time.Time  // end of the last link
+	rules   bft.Rules  // see PeerStats
 
 	widest     int           // the largest packet size of all links
 	widenAfter time.Duration // see widenMin
@@ -42,11 +44,12 @@ type peer struct {
 
 // link is one connection, from its HELLO until its end.
 type link struct {
-	conf   *Config
-	inbox  *Inbox
-	outbox *outbox
-	log    *linkLog
-	lossy  *lossy
+	conf    *Config
+	inbox   *Inbox
+	outbox  *outbox
+	log     *linkLog
+	lossy   *lossy
+	changed *pace.Broadcast
 
 	peer   *peer
 	conn   *quic.Conn
@@ -61,6 +64,14 @@ type link struct {
 	since  time.Time
 	pause  *pause
 
+	quiet atomic.Bool
+	trip  atomic.Int64 // see usualTrip; 0: not measured yet
+	// These have capacity 1.
+	wrote   chan struct{} // this node has sent something that the peer must acknowledge
+	stirred chan struct{} // a quiet peer has sent a frame
+	pinged  chan struct{} // the peer has sent a ping
+	poke    chan struct{} // a frame is to be sent, even an empty one
+
 	summed Wire // the part that is already in the peer's sum; protected by the peer's lock
 
 	failing sync.Once
@@ -71,7 +82,7 @@ type link struct {
 
 func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 	return &link{
-		conf: &t.conf, inbox: t.inbox, outbox: t.outbox, log: t.log, lossy: &t.lossy,
+		conf: &t.conf, inbox: t.inbox, outbox: t.outbox, log: t.log, lossy: &t.lossy, changed: &t.changed,
 		peer: p, conn: conn, ctrl: ctrl,
 		in:     newReader(ctrl),
 		own:    t.newHello(),
@@ -82,6 +93,8 @@ func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 		since:  time.Now(),
 		pause:  newPause(time.Now(), t.conf.Timing.Silence),
 		done:   make(chan struct{}),
+
+		wrote: make(chan struct{}, 1), stirred: make(chan struct{}, 1), pinged: make(chan struct{}, 1), poke: make(chan struct{}, 1),
 	}
 }
 
@@ -163,11 +176,14 @@ func (l *link) run(ctx context.Context) error {
 		older.fail(errReplaced)
 		<-older.done
 	}
+	l.changed.Signal()
+	defer l.changed.Signal()
 	err := l.attach()
 	if err == nil {
 		l.work.Go(func() { l.fail(l.readFrames()) })
 		l.work.Go(func() { l.fail(l.writeFrames()) })
 		l.work.Go(func() { l.fail(l.watchSilence()) })
+		l.work.Go(func() { l.fail(l.watchAnswers()) })
 		l.work.Go(func() { l.fail(l.acceptPushes()) })
 		l.work.Go(func() { l.fail(l.acceptRequests()) })
 		for range pushHandlers {
@@ -198,7 +214,8 @@ func (l *link) detach() {
 	l.peer.mu.Lock()
 	l.peer.sumWire(l)
 	if l.peer.link == l {
-		l.peer.link, l.peer.lost, l.peer.patience = nil, time.Now(), l.patience(l.conn.ConnectionStats())
+		l.peer.link, l.peer.lost = nil, time.Now()
+		l.peer.ackTime.Store(int64(l.ackTime()))
 	}
 	l.peer.mu.Unlock()
 	// Push holds the lock when it adds something, so no more pushes can follow.
@@ -249,6 +266,7 @@ func (l *link) readFrames() error {
 		}
 		l.peer.count.control.countIn(lengthSize+len(body), len(msgs))
 		l.outbox.setPeerPosition(l.peer.id, at)
+		l.heard()
 		// A large frame is delivered in parts, so that other peers get their turn in
 		// between.
 		left := footprint(body, msgs)
@@ -294,6 +312,7 @@ func (l *link) writeFrames() error {
 			select {
 			case <-wake:
 				continue
+			case <-l.poke:
 			case <-time.After(l.conf.Timing.KeepAlive):
 				if now := l.conn.ConnectionStats().PacketsReceived; now != received {
 					received = now
@@ -302,6 +321,9 @@ func (l *link) writeFrames() error {
 			case <-ctx.Done():
 				return ctx.Err()
 			}
+		}
+		if some {
+			pace.Wake(l.wrote)
 		}
 		buf = appendFrame(buf[:0], encodeFrame(at, taken))
 		l.peer.count.control.countOut(len(buf), len(taken))

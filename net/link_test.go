@@ -7,6 +7,7 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -206,7 +207,8 @@ type muteConn struct {
 	net.PacketConn
 	mu      sync.Mutex
 	mute    bool
-	shaking bool // a handshake ends the silence
+	shaking bool        // a handshake ends the silence
+	noPings atomic.Bool // as with release 34f4a9ca
 }
 
 func (m *muteConn) set(mute bool) {
@@ -228,7 +230,7 @@ func (m *muteConn) WriteTo(p []byte, to net.Addr) (int, error) {
 	if m.shaking && p[0]&0x80 != 0 { // a long header (RFC 9000, section 17.2)
 		m.mute = false
 	}
-	if m.mute {
+	if m.mute || m.noPings.Load() && p[0] <= kindPong {
 		return len(p), nil
 	}
 	return m.PacketConn.WriteTo(p, to)
@@ -400,12 +402,13 @@ func startInBubble(t *testing.T, network netem.Network) (c *testCluster, mute [2
 
 // If a peer is up but silent, the driver is told long before the connection would end.
 // The link is replaced, whichever of the two nodes has something to send, because the
-// old connection may take long to notice that the network is up again.
+// old connection may take long to notice that the network is up again. That needs no pings.
 func TestSilence(t *testing.T) {
 	for talks := range bft.ID(2) {
 		t.Run(fmt.Sprintf("node %d talks", talks), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c, mute := startInBubble(t, netem.Uniform(2, time.Millisecond))
+				mute[talks].noPings.Store(true)
 				mute[1-talks].untilHandshake()
 				node := c.nodes[talks]
 				node.Send(Outgoing{Epoch: 1, To: 1 - talks, Msg: []byte("hello")})

@@ -103,9 +103,11 @@ func (l *link) lookAtPath(p *path, now time.Time, s quic.ConnectionStats, silent
 	return nil
 }
 
+// ackDelay is how long QUIC may hold back an acknowledgement.
+const ackDelay = 25 * time.Millisecond
+
 // timeout returns after how long QUIC first repeats a packet (RFC 9002, section 6.2.1).
 func timeout(s quic.ConnectionStats) time.Duration {
-	const ackDelay = 25 * time.Millisecond
 	return s.SmoothedRTT + 4*s.MeanDeviation + ackDelay
 }
 

@@ -86,6 +86,7 @@ func (l *link) request(ctx context.Context, kind byte, body []byte, limit int, g
 		return nil, err
 	}
 	l.peer.count.request.countOut(requestHead+len(body), 1)
+	pace.Wake(l.wrote)
 	status, answer, err := readBlock(stream, limit, gotOn)
 	if err != nil {
 		return nil, err

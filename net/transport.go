@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -14,18 +13,21 @@ import (
 	"github.com/quic-go/quic-go"
 
 	"abad/bft"
+	"abad/internal/pace"
 )
 
 // Transport manages all links of this node. It is safe for concurrent use, before,
 // during and after [Transport.Run].
 type Transport struct {
-	conf   Config
-	who    *identity
-	outbox *outbox
-	inbox  *Inbox
-	peers  []*peer // in roster order; the entry of this node has no link
-	log    *linkLog
-	dials  chan struct{} // has an element for each dial that waits for an answer
+	conf    Config
+	quorum  bft.Quorum
+	who     *identity
+	outbox  *outbox
+	inbox   *Inbox
+	peers   []*peer // in roster order; the entry of this node has no link
+	log     *linkLog
+	dials   chan struct{} // has an element for each dial that waits for an answer
+	redials chan struct{} // the same for peers that have pinged
 
 	started   atomic.Bool
 	listening chan struct{} // closed when addr is set
@@ -34,6 +36,7 @@ type Transport struct {
 	addresses addresses
 	hosted    hosted
 	lossy     lossy
+	changed   pace.Broadcast // see LinksChanged
 }
 
 // New returns a transport after checking the configuration. It starts nothing.
@@ -47,21 +50,24 @@ func New(conf Config) (*Transport, error) {
 		return nil, err
 	}
 	n := len(conf.Peers)
+	quorum, _ := bft.NewQuorum(n) // validate has checked it
 	t := &Transport{
 		conf:      conf,
+		quorum:    quorum,
 		who:       who,
 		outbox:    newOutbox(conf.Self, n, conf.Window),
 		inbox:     newInbox(n, conf.Limits.InboxFrames, conf.Limits.InboxBytes),
 		peers:     make([]*peer, n),
 		log:       newLinkLog(conf.Log),
 		dials:     make(chan struct{}, maxDials),
+		redials:   make(chan struct{}, maxDials),
 		listening: make(chan struct{}),
 		addresses: addresses{peers: make([][2]netip.AddrPort, n)},
 		hosted:    hosted{guests: map[string]*guest{}},
 	}
 	t.lossy.addrs = map[netip.AddrPort]bool{}
 	for i := range t.peers {
-		t.peers[i] = &peer{id: bft.ID(i)}
+		t.peers[i] = &peer{id: bft.ID(i), pings: pings{got: make(chan struct{}, 1)}}
 	}
 	return t, nil
 }
@@ -160,11 +166,8 @@ func (t *Transport) serve(ctx context.Context, socket net.PacketConn) error {
 	t.log.Info("listening", "addr", t.addr.String(), "node", int(t.conf.Self))
 
 	var running sync.WaitGroup
-	// The next lower node comes first. If all nodes began with node 0, it would have to answer all
-	// of them at once.
-	for _, p := range slices.Backward(t.peers[:t.conf.Self]) {
-		running.Go(func() { t.dialForEver(ctx, tr, p) })
-	}
+	running.Go(func() { t.readPings(ctx, tr) })
+	t.keepLinks(ctx, tr, &running)
 	err = t.accept(ctx, ln, door, &running)
 	cancel()
 	running.Wait()

@@ -60,14 +60,15 @@ type Config struct {
 
 // hooks are for tests of faults. The zero value is for a real node.
 type hooks struct {
-	disk          store.Options    // the node sets Identity and Log
-	timing        net.Timing       // of the links
-	now           func() time.Time // the clock; nil: time.Now
-	askAheadAfter time.Duration    // 0: the constant askAheadAfter
-	grace         time.Duration    // of the store, see [store.Options]
-	limits        ledger.Limits    // of what the log remembers; the same at all nodes
-	decisions     int              // results in memory; 0: [decision.MaxKept]
-	awaitLinks    time.Duration    // 0: the constant awaitLinks
+	disk          store.Options            // the node sets Identity and Log
+	socket        func() stdnet.PacketConn // opens one in place of Listen
+	timing        net.Timing               // of the links
+	now           func() time.Time         // the clock; nil: time.Now
+	askAheadAfter time.Duration            // 0: the constant askAheadAfter
+	grace         time.Duration            // of the store, see [store.Options]
+	limits        ledger.Limits            // of what the log remembers; the same at all nodes
+	decisions     int                      // results in memory; 0: [decision.MaxKept]
+	awaitLinks    time.Duration            // 0: the constant awaitLinks
 }
 
 // BeforeWrite sets what is called before each write to the disk, see [store.Options]. It is for tests.

@@ -95,10 +95,14 @@ func (n *Node) build() (err error) {
 		Rules: c.Rules, FormerRules: n.keys.FormerRules(),
 		Epochs: c.Epochs, Limits: c.hooks.limits, Signer: coin.Signer(c.CoinKey),
 	}
+	var socket stdnet.PacketConn
+	if c.hooks.socket != nil {
+		socket = c.hooks.socket()
+	}
 	n.transport, err = net.New(net.Config{
 		Self: c.Self, Key: c.NodeKey, Peers: c.Peers, Cluster: c.Cluster, Ended: c.Ended, Rules: c.Rules,
 		Roster: c.Introduction,
-		Window: uint64(c.Epochs), Listen: c.Listen, Wrap: c.Wrap, Log: c.Log, Timing: c.hooks.timing,
+		Window: uint64(c.Epochs), Listen: c.Listen, Conn: socket, Wrap: c.Wrap, Log: c.Log, Timing: c.hooks.timing,
 		OnPush: func(ctx context.Context, from bft.ID, head []byte, size int64, body io.Reader) error {
 			return n.driver.intake.push(ctx, from, head, size, body)
 		},

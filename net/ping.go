@@ -1,0 +1,184 @@
+package net
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"crypto/subtle"
+	"encoding/binary"
+	"net"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/quic-go/quic-go"
+
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/pace"
+)
+
+// QUIC and the dialer wait longer and longer for a peer that does not answer, and only one node of a pair can dial. So
+// a node pings such peers outside of QUIC, on the same socket. A ping or its answer shows that the way is open again, and
+// the link is revived or dialled at once. Programs that know no pings drop them, and their links come back later.
+//
+//	kind (u8) | sender (u16) | token (64) | name of the links
+//
+// The token is the sender's signature on its place and the receiver's. It is always the same, so whoever is on the path can
+// repeat it. That causes only an answer of the same size, an empty frame, or an earlier dial.
+const (
+	kindPing = 1
+	kindPong = 2
+	pingHead = 1 + 2 + ed25519.SignatureSize
+
+	// pingPause is the longest pause between two pings, for each peer that does not answer.
+	pingPause = 50 * time.Millisecond
+	// After eagerFor without a change, the pauses get lazyPings times as long.
+	eagerFor  = 2 * time.Minute
+	lazyPings = 10
+)
+
+// pings is what a node knows for the pings of one peer.
+type pings struct {
+	got chan struct{} // capacity 1: one has arrived since the last dial began
+
+	mu         sync.Mutex
+	own, their []byte // tokens; nil until they are needed or known
+}
+
+func (t *Transport) pingMessage(from, to bft.ID) []byte {
+	c := &t.conf
+	return codec.Marshal([]any{"abad ping", c.Cluster[:], c.Ended.Era(), c.Name, int(from), []byte(c.Peers[to].Key)})
+}
+
+// ping sends a ping or its answer.
+func (t *Transport) ping(tr *quic.Transport, kind byte, p *peer, to net.Addr) {
+	p.pings.mu.Lock()
+	if p.pings.own == nil {
+		p.pings.own = ed25519.Sign(t.conf.Key, t.pingMessage(t.conf.Self, p.id))
+	}
+	packet := append(binary.BigEndian.AppendUint16([]byte{kind}, uint16(t.conf.Self)), p.pings.own...)
+	p.pings.mu.Unlock()
+	_, _ = tr.WriteTo(append(packet, t.conf.Name...), to) // the next one follows soon
+}
+
+// pingForEver pings the peers that do not answer. When one more stops answering, this node may need the others
+// for a quorum. So the pauses begin anew, with a round trip.
+func (t *Transport) pingForEver(ctx context.Context, tr *quic.Transport) {
+	var pause pace.Backoff
+	var before bft.IDSet
+	var since time.Time
+	var due <-chan time.Time
+	for now := true; ; {
+		changed := t.LinksChanged()
+		var missing bft.IDSet
+		for _, p := range t.peers {
+			if p.id != t.conf.Self && !t.Answers(p.id) {
+				missing.Add(p.id)
+			}
+		}
+		if missing.Union(before) != before {
+			pause.Reset()
+			now, since = true, time.Now()
+		}
+		if before = missing; missing.Len() == 0 {
+			due = nil
+		} else if now {
+			for id := range missing.All() {
+				for _, addr := range t.addresses.of(id) {
+					t.ping(tr, kindPing, t.peers[id], net.UDPAddrFromAddrPort(addr))
+				}
+			}
+			pause.Min, pause.Max = t.Trip(), time.Duration(missing.Len())*pingPause
+			if time.Since(since) >= eagerFor {
+				pause.Max *= lazyPings
+			}
+			due = time.After(pause.Next())
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-changed:
+			now = false
+		case <-due:
+			now = true
+		}
+	}
+}
+
+// greetHigher tells a node that dials this one that it can do so now.
+func (t *Transport) greetHigher(ctx context.Context, tr *quic.Transport, p *peer) {
+	if addr, err := t.locate(ctx, p, 0); err == nil { // it need not have an address
+		t.ping(tr, kindPing, p, addr)
+	}
+}
+
+// readPings serves the pings of this transport and its guests.
+func (t *Transport) readPings(ctx context.Context, tr *quic.Transport) {
+	packet := make([]byte, smallPacket)
+	for {
+		n, from, err := tr.ReadNonQUICPacket(ctx, packet)
+		if err != nil {
+			return
+		}
+		if n < pingHead {
+			continue
+		}
+		if name := string(packet[pingHead:n]); name == t.conf.Name {
+			t.pinged(tr, packet[:pingHead], from)
+		} else if g := t.hosted.lookUp(name); g != nil {
+			g.transport.pinged(tr, packet[:pingHead], from)
+		}
+	}
+}
+
+func (t *Transport) pinged(tr *quic.Transport, packet []byte, from net.Addr) {
+	kind, id, token := packet[0], bft.ID(binary.BigEndian.Uint16(packet[1:])), packet[3:]
+	if kind != kindPing && kind != kindPong || !t.quorum.Valid(id) || id == t.conf.Self || !t.isToken(t.peers[id], token) {
+		return
+	}
+	p := t.peers[id]
+	if kind == kindPing {
+		t.ping(tr, kindPong, p, from)
+	}
+	pace.Wake(p.pings.got)
+	if l := p.current(); l != nil && (kind == kindPing || l.quiet.Load()) {
+		pace.Wake(l.pinged)
+	}
+}
+
+// awaitPing waits for at least some time, and then until a ping has come. It returns false if ctx ends first.
+func (p *peer) awaitPing(ctx context.Context, least time.Duration) bool {
+	if pace.Sleep(ctx, least) != nil {
+		return false
+	}
+	select {
+	case <-p.pings.got:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// isToken checks a peer's token. Once it is known, that costs nothing.
+func (t *Transport) isToken(p *peer, token []byte) bool {
+	p.pings.mu.Lock()
+	defer p.pings.mu.Unlock()
+	if p.pings.their == nil && ed25519.Verify(t.conf.Peers[p.id].Key, t.pingMessage(p.id, t.conf.Self), token) {
+		p.pings.their = bytes.Clone(token)
+	}
+	return subtle.ConstantTimeCompare(p.pings.their, token) == 1
+}
+
+// keepLinks dials and pings the peers until ctx ends.
+func (t *Transport) keepLinks(ctx context.Context, tr *quic.Transport, running *sync.WaitGroup) {
+	// The next lower node comes first. If all nodes began with node 0, it would have to answer all
+	// of them at once.
+	for _, p := range slices.Backward(t.peers[:t.conf.Self]) {
+		running.Go(func() { t.dialForEver(ctx, tr, p) })
+	}
+	for _, p := range t.peers[t.conf.Self+1:] {
+		running.Go(func() { t.greetHigher(ctx, tr, p) })
+	}
+	running.Go(func() { t.pingForEver(ctx, tr) })
+}
