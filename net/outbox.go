@@ -50,8 +50,14 @@ type Size struct {
 // recipient is the state of one peer.
 type recipient struct {
 	at   Position      // the peer's position, as it told us
-	told uint64        // our committed epoch, as we told the peer
+	told Position      // ours, as we told the peer
 	wake chan struct{} // capacity 1; has a token if there may be something to take
+}
+
+// lacks reports whether a position needs a frame of its own. A new certificate does only if the peer lacks its block: the
+// messages of that block are gone now.
+func (r *recipient) lacks(own Position) bool {
+	return r.told.Committed != own.Committed || r.told.Certified != own.Certified && r.at.Committed < own.Certified
 }
 
 func newOutbox(self bft.ID, n int, window uint64) *outbox {
@@ -77,8 +83,12 @@ func (o *outbox) add(at *Position, out []Outgoing) {
 	}
 	o.mu.Lock()
 	if at != nil {
-		all = all || at.Committed != o.own.Committed
 		o.own = *at
+		for id := range o.peers {
+			if o.peers[id].lacks(o.own) {
+				wake.Add(bft.ID(id))
+			}
+		}
 	}
 	for i := range out {
 		o.put(&out[i])
@@ -153,7 +163,7 @@ func (o *outbox) position() Position {
 func (o *outbox) connect(peer bft.ID, at, told Position) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.peers[peer].at, o.peers[peer].told = at, told.Committed
+	o.peers[peer].at, o.peers[peer].told = at, told
 	for _, s := range o.topics {
 		s.next[peer] = 0
 	}
@@ -187,10 +197,10 @@ func (o *outbox) nextFrame(peer bft.ID, msgs [][]byte) ([][]byte, Position, bool
 	load := cargo{msgs: msgs}
 	o.fill(&load, peer)
 	r := &o.peers[peer]
-	if len(load.msgs) == 0 && r.told == o.own.Committed {
+	if len(load.msgs) == 0 && !r.lacks(o.own) {
 		return msgs, o.own, false
 	}
-	r.told = o.own.Committed
+	r.told = o.own
 	return load.msgs, o.own, true
 }
 

@@ -88,7 +88,7 @@ func New(conf Config) (*Follower, error) {
 	}
 	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}}
 	f.source = source{conf: &f.conf, view: &f.view, patience: shortestPatience, moved: true} // the key may be a retired one
-	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Hedge: conf.hedge})
+	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: func() time.Duration { return conf.hedge }})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: s, Keys: conf.Keys, Links: conf.Links,
 		Height: s.Height, Certified: f.certified, Wait: f.waitFor, Certify: f.certify,

@@ -7,7 +7,7 @@
 // The last block has a certificate, or is the known end of an era. That proves the others, and they have the
 // digests of their batches. A certificate by an earlier key is not enough, see [Copier.Confirm].
 //
-// [Copier.Next] chooses whom to ask, and returns only what is proved. The caller gets the batches and
+// [Copier.Next] and [Copier.Await] choose whom to ask, and return only what is proved. The caller gets the batches and
 // stores all of it, because a node does that through its replica, and a follower by itself. Then it
 // tells [Copier.Judge] whether the peer has kept its word.
 //
@@ -51,6 +51,8 @@ type Request struct {
 	From   uint64        // the first block
 	Values uint64        // the first block whose batches are wanted; [NoValues]: none are
 	Wait   time.Duration // how long the peer waits for block From, if it does not have it yet
+	// Progress is for the source to call while an offer arrives. It can be nil.
+	Progress func()
 }
 
 // NoValues asks for blocks without their batches.
@@ -62,8 +64,9 @@ type Config struct {
 	Keys   logstore.Keys
 	Source Source
 	Peers  int // how many there are; they count from 0
-	// Hedge is how long a peer has for its offer before the next one is asked too. 0: one after the other.
-	Hedge time.Duration
+	// Turn returns how long a peer may send nothing of its offer before the next one is asked too. It is also the
+	// first pause of a peer that has failed.
+	Turn func() time.Duration
 }
 
 // Copier gets proved blocks from peers. It is safe for concurrent use.
@@ -109,7 +112,7 @@ type answer struct {
 	keep func() bool // lets the stream go on when the other answers end
 }
 
-// Next asks the candidates, the best first, and returns the first offer that is proved. The caller must close it.
+// Next asks each candidate once, the best first, and returns the first offer that is proved. The caller must close it.
 // It has no blocks if a peer has waited in vain, see [Request].Wait. Next returns nil if no peer has helped.
 // If all of them are left alone at present, it first waits until that ends for one.
 func (c *Copier) Next(ctx context.Context, candidates []bft.ID, r Request) *Range {
@@ -118,66 +121,73 @@ func (c *Copier) Next(ctx context.Context, candidates []bft.ID, r Request) *Rang
 		_ = pace.Sleep(ctx, time.Until(later)) // the caller looks at ctx
 		return nil
 	}
-	var asking sync.WaitGroup
-	defer asking.Wait()
-	others, end := context.WithCancel(ctx)
-	defer end()
-	answers := make(chan answer)
-	another := time.NewTimer(0)
-	defer another.Stop()
-	var tried, asked []bft.ID // asked: those that have not answered yet
-	for len(tried) < len(candidates) || len(asked) > 0 {
-		var more <-chan time.Time
-		if len(tried) < len(candidates) && len(asked) < maxAsked {
-			more = another.C
+	var tried []bft.ID
+	return c.first(ctx, r, nil, func([]bft.ID, int) (bft.ID, bool) {
+		peer, ok := c.Peers.Pick(candidates, tried)
+		if ok {
+			tried = append(tried, peer)
+		} else if len(tried) > 0 {
+			c.extendChainTime()
 		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-more:
-			peer, _ := c.Peers.Pick(candidates, tried)
-			tried, asked = append(tried, peer), append(asked, peer)
-			asking.Go(func() {
-				a := c.ask(ctx, others, peer, r)
-				select {
-				case answers <- a:
-				case <-others.Done():
-					a.Close()
-				}
-			})
-			if c.conf.Hedge > 0 {
-				another.Reset(c.conf.Hedge)
-			}
-		case a := <-answers:
-			asked = slices.DeleteFunc(asked, func(peer bft.ID) bool { return peer == a.Peer })
-			switch {
-			case ctx.Err() != nil:
-			case a.err != nil:
-				c.Judge(a.Peer, a.err)
-			case len(a.Blocks) == 0 && r.Wait == 0: // it has no certificate yet, and the next peer may
-			case len(a.Blocks) == 0:
-				c.Peers.demote(a.Peer) // it may be hiding blocks
-				return a.Range
-			case a.first > r.Values && a.Blocks[len(a.Blocks)-1].Height() >= r.Values:
-				c.Peers.setFirst(a.Peer, a.first) // another peer may have the values still
-			default:
-				c.Peers.setFirst(a.Peer, 0)
-				c.Peers.demote(asked...)
-				a.keep()
-				return a.Range
-			}
-			a.Close()
-			another.Reset(0)
+		return peer, ok
+	})
+}
+
+// Await is like Next, but goes on asking until it has an offer or ctx ends. The candidates may change: changed returns a
+// channel that is closed then.
+func (c *Copier) Await(ctx context.Context, candidates func() []bft.ID, changed func() <-chan struct{}, r Request) *Range {
+	return c.first(ctx, r, changed, func(except []bft.ID, _ int) (bft.ID, bool) {
+		ready, _ := c.Peers.ready(candidates(), time.Now())
+		peer, ok := c.Peers.Pick(ready, except)
+		if !ok {
+			c.extendChainTime()
+		}
+		return peer, ok
+	})
+}
+
+// first returns the first good offer of the peers that pick returns.
+func (c *Copier) first(ctx context.Context, r Request, changed func() <-chan struct{}, pick func([]bft.ID, int) (bft.ID, bool)) *Range {
+	var asked []bft.ID // those that have not answered
+	hedge := pace.Hedge[bft.ID, answer]{
+		Pick: pick, Changed: changed, AtOnce: maxAsked,
+		Turn: func(peer bft.ID, _ int) (turn, longest time.Duration) {
+			asked, turn = append(asked, peer), c.conf.Turn()
+			return turn, turn + 2*c.Peers.leastCost(peer)
+		},
+		Ask: func(asking context.Context, peer bft.ID, progress func()) answer {
+			r := r
+			r.Progress = progress
+			return c.ask(ctx, asking, peer, r)
+		},
+	}
+	for a := range hedge.Answers(ctx) {
+		asked = slices.DeleteFunc(asked, func(peer bft.ID) bool { return peer == a.Peer })
+		switch {
+		case a.err != nil:
+			c.Judge(a.Peer, a.err)
+		case len(a.Blocks) == 0 && r.Wait == 0: // it has no certificate yet, and the next peer may
+		case len(a.Blocks) == 0:
+			c.Peers.demote(a.Peer) // it may be hiding blocks
+			a.keep()
+			return a.Range
+		case a.first > r.Values && a.Blocks[len(a.Blocks)-1].Height() >= r.Values:
+			c.Peers.setFirst(a.Peer, a.first) // another peer may have the values still
+		default:
+			c.Peers.setFirst(a.Peer, 0)
+			c.Peers.demote(asked...)
+			a.keep()
+			return a.Range
 		}
 	}
-	c.extendChainTime()
 	return nil
 }
 
-// ask asks one peer, which [Peers.Pick] has returned. The answer ends when others does, unless it is kept.
-func (c *Copier) ask(ctx, others context.Context, peer bft.ID, r Request) answer {
+// ask asks one peer, which [Peers.Pick] has returned. The answer is closed when asking ends, unless it is kept.
+func (c *Copier) ask(ctx, asking context.Context, peer bft.ID, r Request) answer {
 	ctx, end := context.WithCancel(ctx)
-	a := answer{Range: &Range{Peer: peer, end: end}, keep: context.AfterFunc(others, end)}
+	a := answer{Range: &Range{Peer: peer, end: end}}
+	defer context.AfterFunc(asking, end)()
 	began := time.Now()
 	o, err := c.conf.Source.Offer(ctx, peer, r)
 	a.Last, a.first, a.Stream = o.Last, o.First, o.Stream
@@ -200,7 +210,11 @@ func (c *Copier) ask(ctx, others context.Context, peer bft.ID, r Request) answer
 	if r.Wait > 0 {
 		took = 0 // it is the time until the log had the next block, and says nothing about the peer
 	}
+	if asking.Err() != nil {
+		err = nil // another peer was faster
+	}
 	c.Peers.Done(peer, took, err)
+	a.keep = context.AfterFunc(asking, a.Close)
 	return a
 }
 
@@ -210,7 +224,7 @@ func (c *Copier) Judge(peer bft.ID, err error) {
 		c.Peers.trust(peer)
 		return
 	}
-	c.Peers.blame(peer, c.conf.Source.Failed(peer, err))
+	c.Peers.blame(peer, c.conf.Turn(), c.conf.Source.Failed(peer, err))
 }
 
 // progressPause is the least time between log lines about a catch-up.

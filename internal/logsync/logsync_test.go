@@ -2,6 +2,7 @@ package logsync
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,8 +63,9 @@ func forge(t *testing.T, blocks int, story byte) *forged {
 	return l
 }
 
-func (l *forged) copier(s *source, hedge time.Duration) *Copier {
-	return New(Config{Rules: l.rules, Keys: l.keys, Source: s, Peers: len(s.peers), Hedge: hedge})
+func (l *forged) copier(s *source, turn time.Duration) *Copier {
+	turn = cmp.Or(turn, time.Hour)
+	return New(Config{Rules: l.rules, Keys: l.keys, Source: s, Peers: len(s.peers), Turn: func() time.Duration { return turn }})
 }
 
 // peer answers requests.
@@ -185,9 +187,15 @@ func TestSilentPeers(t *testing.T) {
 			t.Errorf("blamed for being slower: %v", s.failed)
 		}
 
-		late := after(time.Minute, l.honest)
-		s = newSource(late, silent, silent, silent, l.honest)
-		s.expect(t, l.copier(s, hedge), r, time.Minute, 0, 1, 2, 3)
+		var first context.Context
+		s = newSource(func(ctx context.Context, r Request) (Offer, error) { first = ctx; return silent(ctx, r) }, silent, silent, silent, nil)
+		s.peers[4] = after(1, func(ctx context.Context, r Request) (Offer, error) {
+			if first.Err() == nil {
+				t.Error("the oldest request goes on")
+			}
+			return l.honest(ctx, r)
+		})
+		s.expect(t, l.copier(s, hedge), r, maxAsked*hedge+1, 0, 1, 2, 3, 4)
 	})
 }
 
@@ -210,7 +218,7 @@ func TestOnlyTheBestAnswerGoesOn(t *testing.T) {
 	})
 }
 
-// Without a hedge a slow peer gets its time, and afterwards a faster one is asked.
+// Within its turn a slow peer gets its time, and afterwards a faster one is asked.
 func TestSlowPeer(t *testing.T) {
 	l := forge(t, 6, 0)
 	synctest.Test(t, func(t *testing.T) {
@@ -242,8 +250,9 @@ func TestPauses(t *testing.T) {
 	l := forge(t, 6, 0)
 	synctest.Test(t, func(t *testing.T) {
 		s := newSource(l.liar)
+		const firstPause = time.Second
 		s.pause = 3 * firstPause
-		c := l.copier(s, 0)
+		c := l.copier(s, firstPause)
 		for range 2 {
 			for _, pause := range []time.Duration{firstPause, 2 * firstPause, s.pause, s.pause} {
 				s.expect(t, c, Request{From: 1}, 0, 0)

@@ -16,8 +16,6 @@ const (
 	// failureCost is the least cost of a peer after a failed request. Others are asked first for a
 	// while, and this one again when they are slow too.
 	failureCost = time.Second
-	// firstPause is how long a peer is left alone after its first failure, see [Source].Failed.
-	firstPause = time.Second
 )
 
 // Peers chooses which peer to ask: of those that have behaved best, the one with the least expected waiting time,
@@ -36,6 +34,7 @@ type standing struct {
 	first    uint64        // the first block whose values it has, if it has pruned those that come next; else 0
 	demoted  time.Time     // when it last had no new block, or another peer was faster
 	cost     time.Duration // smoothed time of a request
+	answered bool          // cost is more than a guess
 	inFlight int
 }
 
@@ -47,7 +46,7 @@ func (s *standing) compare(other *standing) int {
 
 // NewPeers returns n peers of which nothing is known.
 func NewPeers(n int) *Peers {
-	return &Peers{list: slices.Repeat([]standing{{cost: firstGuess, backoff: pace.Backoff{Min: firstPause}}}, n)}
+	return &Peers{list: slices.Repeat([]standing{{cost: firstGuess}}, n)}
 }
 
 // Pick returns the best candidate that was not tried yet, and counts a request to it until [Peers.Done].
@@ -71,10 +70,24 @@ func (p *Peers) Done(id bft.ID, took time.Duration, err error) {
 	defer p.mu.Unlock()
 	s := &p.list[id]
 	s.inFlight--
+	s.answered = true
 	s.cost += (took - s.cost) / 4
 	if err != nil {
 		s.cost = max(s.cost, failureCost)
 	}
+}
+
+// leastCost returns how long the quickest peer but one usually takes.
+func (p *Peers) leastCost(but bft.ID) time.Duration {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	least := time.Duration(0)
+	for id, s := range p.list {
+		if bft.ID(id) != but && s.answered {
+			least = min(cmp.Or(least, s.cost), s.cost)
+		}
+	}
+	return least
 }
 
 // Suspect reports whether a peer has failed recently, or is as slow as that would make it.
@@ -112,11 +125,11 @@ func (p *Peers) ready(candidates []bft.ID, now time.Time) (ready []bft.ID, later
 }
 
 // blame puts a peer behind the others, and leaves it alone, each time for longer.
-func (p *Peers) blame(id bft.ID, longestPause time.Duration) {
+func (p *Peers) blame(id bft.ID, firstPause, longestPause time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	s := &p.list[id]
-	s.cost, s.backoff.Max = max(s.cost, failureCost), longestPause
+	s.cost, s.backoff.Min, s.backoff.Max = max(s.cost, failureCost), firstPause, longestPause
 	s.pause = s.backoff.Next()
 	s.until = time.Now().Add(s.pause)
 }

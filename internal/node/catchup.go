@@ -25,13 +25,11 @@ import (
 )
 
 const (
-	// catchUpAfter is how long a node that is slightly behind waits for votes before it requests
-	// blocks.
-	catchUpAfter = 200 * time.Millisecond
-	// certificateAfter is the same for certificates, which come less often than blocks.
-	certificateAfter = time.Second
-	// maxCatchUpPause is how long the pause between attempts gets while peers have nothing to offer.
-	maxCatchUpPause = 32 * catchUpAfter
+	// guessAfter is how long the node is without a new certificate before it asks peers that have not announced one.
+	// They announce a certificate only to a peer that lacks its block, and those of release 34f4a9ca do not even that.
+	guessAfter = time.Second
+	// longestPause is how long a peer is left alone whose blocks keep being useless.
+	longestPause = 8 * time.Second
 )
 
 // catchUp fetches certified blocks if peers have already deleted the votes that this node would
@@ -45,155 +43,78 @@ type catchUp struct {
 	tell    func(context.Context, ledger.In) error
 	log     *slog.Logger
 
-	copier     *logsync.Copier
-	batchPeers *logsync.Peers // chooses whom to ask for batches
-	windows    []*pullWindow  // by peer
-	progress   logsync.Progress
-	skips      logstore.SkipCheck
-	witnesses  bft.IDSet // peers whose blocks have values that are gone
-	told       sync.Once // that they are
-
-	mu        sync.Mutex
-	positions []net.Position
-	reported  bft.IDSet     // the peers that have told theirs
-	wake      chan struct{} // capacity 1: some peer is ahead
-	linked    chan struct{} // capacity 1: a link is up again
+	positions *positions
+	copier    *logsync.Copier
+	windows   *pullWindows
+	progress  logsync.Progress
+	skips     logstore.SkipCheck
+	witnesses bft.IDSet // peers whose blocks have values that are gone
+	told      sync.Once // that they are
 }
 
 func (n *Node) newCatchUp(d *driver) *catchUp {
-	nodes, source := n.quorum.All(), linkSource{n.peers, d.certifier, n.config.Log}
+	nodes, known := n.quorum.All(), newPositions(n.peers)
+	source := linkSource{n.peers, known, d.certifier, n.config.Log}
 	return &catchUp{
 		peers: n.peers, epochs: n.config.Epochs, store: n.store, head: n.head, fetcher: d.fetcher, tell: d.tell, log: n.config.Log,
-		copier:     logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: source, Peers: nodes}),
-		batchPeers: logsync.NewPeers(nodes), windows: newPullWindows(nodes), skips: logstore.SkipCheck{Store: n.store},
-		positions: make([]net.Position, nodes), wake: make(chan struct{}, 1), linked: make(chan struct{}, 1),
+		positions: known, windows: newPullWindows(nodes, &known.changed), skips: logstore.SkipCheck{Store: n.store},
+		copier: logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: source, Peers: nodes, Turn: d.fetcher.turn}),
 	}
-}
-
-// setPosition records what a peer reports about its log.
-func (c *catchUp) setPosition(from bft.ID, p net.Position) {
-	c.mu.Lock()
-	c.positions[from] = p
-	c.reported.Add(from)
-	c.mu.Unlock()
-	if mayHave(p) > c.certified() {
-		pace.Wake(c.wake)
-	}
-}
-
-// mayHave is the highest block that a peer may have with a certificate by now. In an idle cluster
-// nobody announces the last certificates, so the last committed block counts.
-func mayHave(p net.Position) uint64 { return max(p.Committed, p.Certified) }
-
-// position returns what a peer last reported.
-func (c *catchUp) position(id bft.ID) net.Position {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.positions[id]
-}
-
-// hasPosition reports whether a peer has reported at all.
-func (c *catchUp) hasPosition(id bft.ID) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.reported.Has(id)
 }
 
 // certified is the last block that is proved here.
 func (c *catchUp) certified() uint64 { return c.head.certified.Load() }
 
-// credibleHeight is a height that some correct node has certified: the (f+1)th highest claim.
-func (c *catchUp) credibleHeight() uint64 {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	claims := make([]uint64, 0, len(c.positions))
-	for _, p := range c.positions {
-		claims = append(claims, p.Certified)
-	}
-	slices.Sort(claims)
-	return claims[len(claims)-c.peers.quorum.Amplify()]
-}
-
-// peersWith returns the peers that may have block h with its certificate.
-func (c *catchUp) peersWith(h uint64) (peers []bft.ID) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	for id, p := range c.positions {
-		if mayHave(p) >= h && bft.ID(id) != c.peers.self {
-			peers = append(peers, bft.ID(id))
-		}
-	}
-	return peers
-}
-
 func (c *catchUp) run(ctx context.Context) {
-	timer := time.NewTimer(time.Hour)
-	defer timer.Stop()
-	var blocks, certificates stallTimer
-	backoff := pace.Backoff{Min: 2 * catchUpAfter, Max: maxCatchUpPause}
-	for {
-		if len(c.peersWith(c.certified()+1)) == 0 {
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	watching.Go(func() { c.watchPeers(ctx) })
+	for ctx.Err() == nil {
+		changed := c.positions.changed.Next()
+		height, certified := c.store.Height(), c.certified()
+		if len(c.positions.proving(certified+1)) == 0 {
 			select {
 			case <-ctx.Done():
-				return
-			case <-c.wake:
-				blocks, certificates = stallTimer{}, stallTimer{} // there was nothing to wait for until now
-				continue
+			case <-changed:
 			}
+			continue
 		}
-		// Blocks may arrive without certificates, if peers have deleted their shares. Then this
-		// node could never delete its journal.
-		now := time.Now()
-		stuck := blocks.stalledFor(c.store.Height(), now) >= catchUpAfter && c.missesBlock() ||
-			certificates.stalledFor(c.certified(), now) >= certificateAfter && c.certified() < c.store.Height()
-		if !stuck {
-			backoff.Reset()
+		// The votes or shares may be on their way. The fetcher looks for the batches of a decided block,
+		// and a second request would make a slow link slower.
+		if !c.farBehind() && (pace.Sleep(ctx, c.fetcher.turn()) != nil || !c.standsAt(height, certified)) {
+			continue
 		}
-		pause := catchUpAfter
-		if stuck || c.farBehind() {
-			if c.fetch(ctx) {
-				backoff.Reset()
-				continue
-			}
-			pause = backoff.Next()
-		}
-		timer.Reset(max(pause, c.fetcher.grace()))
+		c.fetch(ctx)
+	}
+}
+
+// standsAt reports whether the log is still here, and does not just wait for batches.
+func (c *catchUp) standsAt(height, certified uint64) bool {
+	return c.store.Height() == height && c.certified() == certified && !c.fetcher.blockWaits(height+1)
+}
+
+// watchPeers notices what makes other peers worth asking, apart from their frames.
+func (c *catchUp) watchPeers(ctx context.Context) {
+	look := time.NewTicker(guessAfter)
+	defer look.Stop()
+	for certified := c.certified(); ; {
+		links := c.peers.transport.LinksChanged()
+		c.positions.changed.Signal()
 		select {
 		case <-ctx.Done():
 			return
-		case <-c.linked:
-			backoff.Reset() // this peer may have what the others lack
-		case <-timer.C:
+		case <-links:
+		case <-look.C:
+			c.positions.guess(certified == c.certified())
+			certified = c.certified()
 		}
 	}
-}
-
-// stallTimer watches a number that should grow.
-type stallTimer struct {
-	value uint64
-	since time.Time
-}
-
-// stalledFor returns for how long the number has not changed.
-func (t *stallTimer) stalledFor(value uint64, now time.Time) time.Duration {
-	if t.since.IsZero() || value != t.value {
-		t.value, t.since = value, now
-	}
-	return now.Sub(t.since)
-}
-
-// missesBlock reports whether a peer has the next block and this node is not just waiting for
-// batches of it. The fetcher looks for those already, and a second request would make a slow link
-// slower.
-func (c *catchUp) missesBlock() bool {
-	next := c.store.Height() + 1
-	return len(c.peersWith(next)) > 0 && !c.fetcher.blockWaits(next)
 }
 
 // farBehind reports whether a correct node has certified blocks whose votes are gone. The claim of
 // a single peer does not count here. That peer is asked if blocks stop coming.
 func (c *catchUp) farBehind() bool {
-	return c.credibleHeight() > c.store.Height()+uint64(c.epochs)
+	return c.positions.credible().Certified > c.store.Height()+uint64(c.epochs)
 }
 
 const (
@@ -227,9 +148,8 @@ func (b *fetchedBlock) weight() int {
 	return n
 }
 
-// fetch fetches blocks until no peer has more, or none sends any. It reports whether the log has
-// grown.
-func (c *catchUp) fetch(ctx context.Context) bool {
+// fetch fetches blocks until no peer has more, or some of them are useless.
+func (c *catchUp) fetch(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
 	var asking sync.WaitGroup
 	defer asking.Wait()
@@ -247,14 +167,14 @@ func (c *catchUp) fetch(ctx context.Context) bool {
 			c.blame(s.Peer, err)
 			break
 		}
-		c.progress.Advance(c.log, c.certified(), c.credibleHeight())
+		c.copier.Judge(s.Peer, nil)
+		c.progress.Advance(c.log, c.certified(), c.positions.credible().Certified)
 	}
 	if err == nil {
 		// An error means that the node is stopping.
 		_ = c.head.waitFor(ctx, func() bool { return c.certified() >= applied })
 	}
-	c.progress.Finish(c.log, c.certified(), c.credibleHeight())
-	return c.certified() > begin
+	c.progress.Finish(c.log, c.certified(), c.positions.credible().Certified)
 }
 
 // blame records that blocks of a peer did not help. A liar can name batches that do not exist, and answer faster
@@ -274,8 +194,8 @@ func (c *catchUp) blame(from bft.ID, err error) {
 // askRanges requests one range after the other. It stops after a range whose blocks are all here: from
 // there on, votes bring the blocks, and their certificates soon follow.
 func (c *catchUp) askRanges(ctx context.Context, from uint64, next chan<- *logsync.Range) {
-	for {
-		s := c.askRange(ctx, from, from > c.store.Height())
+	for len(c.positions.proving(from)) > 0 {
+		s := c.askRange(ctx, from, len(c.positions.having(c.store.Height()+1)) > 0)
 		if s == nil {
 			return
 		}
@@ -291,14 +211,22 @@ func (c *catchUp) askRanges(ctx context.Context, from uint64, next chan<- *logsy
 	}
 }
 
-// askRange asks the peers that may have them for blocks from a height on. whole asks for their small batches too.
-// It returns nil if nobody sends any.
+// askRange asks the peers that can prove them for blocks from a height on. whole asks for their small batches too.
+// It returns nil if the first block gets its proof in another way, or ctx ends.
 func (c *catchUp) askRange(ctx context.Context, from uint64, whole bool) *logsync.Range {
 	r := logsync.Request{From: from, Values: logsync.NoValues}
 	if whole {
 		r.Values = from
 	}
-	s := c.copier.Next(ctx, c.peersWith(from), r)
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	watching.Go(func() {
+		_ = c.head.waitFor(ctx, func() bool { return c.certified() >= from })
+		cancel()
+	})
+	s := c.copier.Await(ctx, func() []bft.ID { return c.positions.proving(from) }, c.positions.changed.Next, r)
 	if s != nil {
 		s.Close() // it has no stream
 	}
@@ -400,43 +328,60 @@ func (c *catchUp) storeBatch(ctx context.Context, height uint64, from bft.ID, d 
 func (c *catchUp) waitForArrival(ctx context.Context, d bft.Hash) ([]byte, error) {
 	in := c.fetcher.intake
 	for began := time.Now(); ; {
-		comes := time.Since(began) < c.fetcher.timeout() && in.isArriving(d, c.fetcher.progressTimeout) || in.isPending(d)
+		comes := time.Since(began) < c.fetcher.timeout() && in.isArriving(d, c.fetcher.urgentProgressTimeout) || in.isPending(d)
 		data, err := logstore.ReadBatch(c.store, d)
 		if !errors.Is(err, store.ErrNotFound) || !comes {
 			return data, err
 		}
-		if err := pace.Sleep(ctx, pushGrace); err != nil {
+		if err := pace.Sleep(ctx, c.fetcher.grace()); err != nil {
 			return nil, err
 		}
 	}
 }
 
-// pull asks one peer after the other for a batch, of those that have its block.
+// pull gets a batch from the peers that have its block. Each has a window of requests, so the quicker ones get more. What
+// one of them is late with, another is asked for as soon as it has nothing else to send.
 func (c *catchUp) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, error) {
-	err := fmt.Errorf("batch %s: %w", d.Short(), net.ErrDown)
-	var tried []bft.ID
-	var without bft.IDSet
-	for {
-		id, ok := c.batchPeers.Pick(c.peersWith(height), tried)
-		if !ok {
-			if without.Len() >= c.peers.quorum.Amplify() {
-				err = errors.Join(errGone, err)
-			}
-			return nil, err
-		}
-		tried = append(tried, id)
-		began := time.Now()
-		var data []byte
-		data, err = c.pullFrom(ctx, id, d)
-		c.batchPeers.Done(id, time.Since(began), err)
-		if no, ok := errors.AsType[*net.AnswerError](err); ok && codeOrReleasedText(no) == net.CodeNotFound {
-			without.Add(id)
-		}
-		if err == nil || ctx.Err() != nil {
-			return data, err
-		}
+	type answer struct {
+		peer bft.ID
+		data []byte
+		err  error
 	}
+	hedge := pace.Hedge[pullSlot, answer]{
+		Changed: c.positions.changed.Next,
+		Pick: func(except []pullSlot, pending int) (pullSlot, bool) {
+			return c.windows.acquire(c.positions.having(height), except, pending > 0)
+		},
+		Turn: func(_ pullSlot, pending int) (turn, longest time.Duration) {
+			turn = c.fetcher.turn() << min(pending, maxHedge)
+			return turn, slowTurns * turn
+		},
+		Ask: func(ctx context.Context, slot pullSlot, progress func()) answer {
+			data, err := c.pullFrom(ctx, slot, d, progress)
+			return answer{slot.peer, data, err}
+		},
+	}
+	var failed, without bft.IDSet
+	for a := range hedge.Answers(ctx) {
+		if a.err == nil {
+			return a.data, nil
+		}
+		if no, ok := errors.AsType[*net.AnswerError](a.err); ok && codeOrReleasedText(no) == net.CodeNotFound {
+			without.Add(a.peer)
+		}
+		if failed.Add(a.peer); slices.ContainsFunc(c.positions.having(height), func(id bft.ID) bool { return !failed.Has(id) }) {
+			continue
+		}
+		if without.Len() >= c.peers.quorum.Amplify() {
+			return nil, errors.Join(errGone, a.err)
+		}
+		return nil, a.err
+	}
+	return nil, context.Cause(ctx)
 }
+
+// slowTurns is for how many turns a catch-up leaves a batch to a peer that keeps sending it.
+const slowTurns = 32
 
 // codeOrReleasedText returns the code of a refusal. Peers of release 34f4a9ca and earlier send none, so their text
 // stands in for it. Nothing else reads a peer's texts.
@@ -447,15 +392,11 @@ func codeOrReleasedText(no *net.AnswerError) net.Code {
 	return no.Code
 }
 
-// pullFrom requests a batch from one peer, when its window has room.
-func (c *catchUp) pullFrom(ctx context.Context, id bft.ID, d bft.Hash) ([]byte, error) {
-	w := c.windows[id]
-	if err := w.acquire(ctx); err != nil {
-		return nil, err
-	}
+// pullFrom requests a batch from one peer, and releases the slot.
+func (c *catchUp) pullFrom(ctx context.Context, slot pullSlot, d bft.Hash, progress func()) ([]byte, error) {
 	began := time.Now()
-	data, err := c.fetcher.puller.pull(ctx, id, d, nil)
-	w.release(began, 2*c.fetcher.rtt(id), err)
+	data, err := c.fetcher.puller.pull(ctx, slot.peer, d, progress)
+	c.windows.release(slot, began, 2*c.peers.transport.RTT(slot.peer), err)
 	if err == nil {
 		err = logsync.CheckDigest(data, d)
 	}
@@ -465,17 +406,25 @@ func (c *catchUp) pullFrom(ctx context.Context, id bft.ID, d bft.Hash) ([]byte, 
 // linkSource is the [logsync.Source] of a node.
 type linkSource struct {
 	peers     peers
+	positions *positions
 	certifier *certifier
 	log       *slog.Logger
 }
 
 func (s linkSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (logsync.Offer, error) {
+	claimed := s.positions.of(peer).Certified >= r.From
 	body := codec.Marshal(wire.BlockRequest{From: r.From, Whole: r.Values != logsync.NoValues})
-	answer, err := s.peers.transport.Request(ctx, peer, wire.AskBlocks, body, logsync.MaxOfferBytes, nil)
+	answer, err := s.peers.transport.Request(ctx, peer, wire.AskBlocks, body, logsync.MaxOfferBytes, r.Progress)
 	if err != nil {
 		return logsync.Offer{}, err
 	}
-	return logsync.DecodeMessage(answer)
+	o, err := logsync.DecodeMessage(answer)
+	if err == nil && len(o.Blocks) == 0 {
+		if s.positions.guessedWrong(peer); claimed {
+			err = fmt.Errorf("it says that it can prove block %d, and does not offer it", r.From)
+		}
+	}
+	return o, err
 }
 
 // Signed asks f+1 members to sign a block.
@@ -484,78 +433,8 @@ func (s linkSource) Signed(ctx context.Context, height uint64, hash bft.Hash) er
 	return err
 }
 
-// Failed leaves no peer alone: it may be the only one with a block, and this node may be needed for a quorum.
+// Failed leaves a peer alone for a turn at first, and twice as long each time.
 func (s linkSource) Failed(peer bft.ID, err error) time.Duration {
-	if !errors.Is(err, net.ErrDown) {
-		s.log.Debug("catch-up", "peer", peer, "err", err)
-	}
-	return 0
-}
-
-const (
-	// startPulls is how many batches a catch-up requests from one peer at once before it knows the
-	// link, and maxPulls is the most that it ever requests.
-	startPulls = 4
-	maxPulls   = 48
-	// If answers take less than quickAnswer, more are requested at once. If they take longer than
-	// slowAnswer, fewer are: answers share the link, so more of them make each one slower.
-	quickAnswer = time.Second
-	slowAnswer  = 2 * time.Second
-)
-
-// pullWindow limits how many batches are requested from one peer at once. It grows by one while
-// answers are quick, and halves when they are slow, like the window of TCP. QUIC's own window
-// cannot do this: it shares a link fairly among all answers, so that on a slow link none of them arrives in time.
-type pullWindow struct {
-	mu          sync.Mutex
-	size        int
-	least, most int // of size; a benchmark fixes it
-	inFlight    int
-	shrunk      time.Time     // older requests say nothing about the size since then
-	freed       chan struct{} // closed and replaced when there is room again
-}
-
-func newPullWindows(n int) []*pullWindow {
-	list := make([]*pullWindow, n)
-	for i := range list {
-		list[i] = &pullWindow{size: startPulls, least: 1, most: maxPulls, freed: make(chan struct{})}
-	}
-	return list
-}
-
-// acquire waits until there is room for a request.
-func (w *pullWindow) acquire(ctx context.Context) error {
-	for {
-		w.mu.Lock()
-		if w.inFlight < w.size {
-			w.inFlight++
-			w.mu.Unlock()
-			return nil
-		}
-		freed := w.freed
-		w.mu.Unlock()
-		select {
-		case <-freed:
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		}
-	}
-}
-
-// release ends a request that started at began, and adapts the size. The round-trip time does not
-// count, because it says nothing about the link's capacity.
-func (w *pullWindow) release(began time.Time, trip time.Duration, err error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	took := time.Since(began) - trip
-	switch full := w.inFlight >= w.size; {
-	case err != nil && !errors.Is(err, net.ErrSlow): // not about the link's capacity
-	case err == nil && took < quickAnswer && full:
-		w.size = min(w.size+1, w.most)
-	case (err != nil || took > slowAnswer) && began.After(w.shrunk):
-		w.size, w.shrunk = max(w.size/2, w.least), time.Now()
-	}
-	w.inFlight--
-	close(w.freed)
-	w.freed = make(chan struct{})
+	s.log.Debug("catch-up", "peer", peer, "err", err)
+	return longestPause
 }

@@ -61,9 +61,10 @@ func BenchmarkPullWindow(b *testing.B) {
 				c := newCluster(b, 3)
 				c.emulate(link.network)
 				c.meddle = func(n *Node) {
-					for _, w := range n.driver.catchUp.windows {
+					ws := n.driver.catchUp.windows
+					for i := range ws.list {
 						if fixed > 0 {
-							w.size, w.least, w.most = fixed, fixed, fixed
+							ws.list[i].size, ws.least, ws.most = fixed, fixed, fixed
 						}
 					}
 				}

@@ -202,7 +202,7 @@ func TestFarBehind(t *testing.T) {
 		"not far":    {[]uint64{epochs, epochs, 1 << 40}, false},
 	} {
 		for i, height := range c.certified {
-			f.positions[i+1].Certified = height
+			f.positions.set(bft.ID(i+1), net.Position{Certified: height})
 		}
 		if got := f.farBehind(); got != c.want {
 			t.Errorf("%s: %v", name, got)
@@ -240,7 +240,7 @@ func TestAnotherPast(t *testing.T) {
 			} else if confirm() == nil {
 				t.Errorf("node %d believes in %s", i, name)
 			}
-			alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{linkSource{peers: n.peers}}, Peers: 4})
+			alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{linkSource{peers: n.peers, positions: n.driver.catchUp.positions}}, Peers: 4})
 			if err := alone.Confirm(within(t), 0, block); (err == nil) != (f == past) {
 				t.Errorf("nobody signs, and for node %d %s ends with %v", i, name, err)
 			}
@@ -341,8 +341,9 @@ func TestCatchUpChecksBatches(t *testing.T) {
 	}
 	defer n.store.Close()
 	f := n.driver.catchUp
+	f.positions.answers = func(bft.ID) bool { return true }
 	for id := range bft.ID(3) {
-		f.positions[id] = net.Position{Committed: 1, Certified: 1}
+		f.positions.set(id, net.Position{Committed: 1, Certified: 1})
 	}
 	good, bad := []byte("the batch"), []byte("another")
 	d := batch.Digest(good)
@@ -364,8 +365,9 @@ func TestCatchUpChecksBatches(t *testing.T) {
 func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 	n := unstarted(t)
 	f := n.driver.catchUp
+	f.positions.answers = func(bft.ID) bool { return true }
 	for id := range bft.ID(4) {
-		f.positions[id] = net.Position{Committed: 1, Certified: 1}
+		f.positions.set(id, net.Position{Committed: 1, Certified: 1})
 	}
 	builder := batch.NewBuilder([16]byte{1})
 	v := value(1)
@@ -383,7 +385,7 @@ func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 		read := make(chan error)
 		go func() { read <- n.driver.intake.push(t.Context(), 2, d[:], int64(len(data)), in) }()
 		out.Write(data[:1])
-		time.AfterFunc(2*pushGrace, func() { out.Write(data[1:]) })
+		time.AfterFunc(f.fetcher.turn()/2, func() { out.Write(data[1:]) })
 		hold, err := f.storeBatch(t.Context(), 1, 0, d, nil)
 		if err != nil || hold.Digest != d || len(hold.Values) != 1 {
 			t.Errorf("%+v, %v", hold, err)
@@ -402,116 +404,12 @@ func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 func TestCatchUpLeavesBatchesToTheFetcher(t *testing.T) {
 	n := unstarted(t)
 	f := n.driver.catchUp
-	if f.missesBlock() {
-		t.Error("nobody has block 1")
-	}
-	f.positions[1].Committed = 1
 	f.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1})
-	if !f.missesBlock() {
+	if !f.standsAt(0, 0) {
 		t.Error("no block needs what a header lists")
 	}
 	f.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1, Decided: true})
-	if f.missesBlock() {
+	if f.standsAt(0, 0) {
 		t.Error("block 1 is decided here")
 	}
-}
-
-// The window adapts to the link: many requests at once on a fast link, one after the other on a
-// slow link. All batches arrive.
-func TestWindowFindsWhatALinkCarries(t *testing.T) {
-	const batches = 400
-	for name, c := range map[string]struct {
-		trip        time.Duration
-		each        time.Duration // time that the link needs for one batch
-		least, most int           // requests at once at the end
-	}{
-		"fast":          {trip: time.Millisecond, each: 10 * time.Millisecond, least: maxPulls, most: maxPulls},
-		"fast and far":  {trip: 600 * time.Millisecond, each: 10 * time.Millisecond, least: maxPulls, most: maxPulls},
-		"slow":          {trip: time.Millisecond, each: 500 * time.Millisecond, least: 1, most: 5},
-		"slow and far":  {trip: 600 * time.Millisecond, each: 500 * time.Millisecond, least: 1, most: 5},
-		"hardly at all": {trip: time.Millisecond, each: 3 * time.Second, least: 1, most: 2},
-	} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				w := newPullWindows(1)[0]
-				var mu sync.Mutex
-				flying, late := 0, 0
-				var free time.Time // when the link has finished earlier answers
-				var asking sync.WaitGroup
-				for range batches {
-					asking.Go(func() {
-						if err := w.acquire(t.Context()); err != nil {
-							t.Error(err)
-							return
-						}
-						began := time.Now()
-						mu.Lock()
-						flying++
-						if free.Before(began) {
-							free = began
-						}
-						free = free.Add(c.each)
-						until := free.Add(c.trip)
-						if flying > 20 && c.each > 100*time.Millisecond {
-							late++
-						}
-						mu.Unlock()
-						time.Sleep(time.Until(until))
-						mu.Lock()
-						flying--
-						mu.Unlock()
-						w.release(began, c.trip, nil)
-					})
-				}
-				asking.Wait()
-				if late > 0 {
-					t.Errorf("%d batches were asked for beside twenty others on a slow link", late)
-				}
-				w.mu.Lock()
-				defer w.mu.Unlock()
-				if w.inFlight != 0 || w.size < c.least || w.size > c.most {
-					t.Errorf("%d at once, %d under way; want %d to %d", w.size, w.inFlight, c.least, c.most)
-				}
-			})
-		})
-	}
-}
-
-// Timeouts shrink the window, but only once for requests that were sent together. Other errors say
-// nothing about the link.
-func TestWindowAfterFailures(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newPullWindows(1)[0]
-		w.size = 16
-		fail := func(err error) {
-			began := time.Now()
-			time.Sleep(time.Second)
-			for range 16 {
-				w.inFlight++
-				w.release(began, 0, err)
-			}
-		}
-		fail(errors.New("no such batch"))
-		if w.size != 16 {
-			t.Errorf("size %d after peers that have no such batch", w.size)
-		}
-		fail(net.ErrSlow)
-		if w.size != 8 {
-			t.Errorf("size %d after one time of slow answers", w.size)
-		}
-		for range 10 {
-			fail(net.ErrSlow)
-		}
-		if w.size != 1 {
-			t.Errorf("size %d when nothing comes", w.size)
-		}
-		if err := w.acquire(t.Context()); err != nil {
-			t.Fatal(err)
-		}
-		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-		defer cancel()
-		if err := w.acquire(ctx); !errors.Is(err, context.DeadlineExceeded) {
-			t.Errorf("a second one enters: %v", err)
-		}
-	})
 }

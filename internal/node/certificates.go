@@ -249,7 +249,7 @@ func (n *Node) lastUnneeded() uint64 {
 func (n *Node) lastCertifiedByAll() uint64 {
 	least := n.Height()
 	for id := range n.peers.others() {
-		least = min(least, n.driver.catchUp.position(id).Certified)
+		least = min(least, n.driver.catchUp.positions.of(id).Certified)
 	}
 	return least
 }

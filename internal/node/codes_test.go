@@ -39,7 +39,8 @@ func TestWhichRefusalsSayThatABatchIsGone(t *testing.T) {
 	defer n.store.Close()
 	c := n.driver.catchUp
 	for id := range bft.ID(3) {
-		c.positions[id] = net.Position{Committed: 1, Certified: 1}
+		c.positions.set(id, net.Position{Committed: 1, Certified: 1})
+		c.positions.answers = func(bft.ID) bool { return true }
 	}
 	for no, gone := range map[net.AnswerError]bool{
 		{Code: net.CodeNotFound, Text: "other words"}:             true,

@@ -18,18 +18,17 @@ import (
 func (d *driver) handleEvent(e net.Event) {
 	switch e.Kind {
 	case net.LinkUp, net.PeerHeard:
-		d.linkChanged(e.From, true)
+		d.input(ledger.Link{Peer: e.From, Up: true})
 	case net.LinkDown, net.PeerSilent:
-		d.linkChanged(e.From, false)
+		d.input(ledger.Link{Peer: e.From})
 	}
 	if e.Kind == net.LinkUp {
 		for _, digest := range d.batcher.resetGiven(e.From) {
 			d.tracker.offerTo(e.From, digest)
 		}
-		pace.Wake(d.catchUp.linked)
 	}
 	if e.Kind == net.LinkUp || e.Kind == net.Frame {
-		d.catchUp.setPosition(e.From, e.Position)
+		d.catchUp.positions.set(e.From, e.Position)
 		d.replica.Heard(e.From, e.Position.Committed)
 	}
 	idle, faults := 0, d.faults.count(e.From)
@@ -48,11 +47,6 @@ func (d *driver) handleEvent(e net.Event) {
 	if wait := chargeRedundant(&d.redundant[e.From], idle, time.Now()); wait > 0 {
 		d.transport.Hold(e.From, wait)
 	}
-}
-
-func (d *driver) linkChanged(peer bft.ID, up bool) {
-	d.input(ledger.Link{Peer: peer, Up: up})
-	d.fetcher.setLate(peer, !up)
 }
 
 var errKind = errors.New("message of an unknown kind")

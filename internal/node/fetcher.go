@@ -17,11 +17,11 @@ import (
 	"abad/net"
 )
 
+// All waits of the fetcher only save bytes. They are multiples of its grace, which follows the time of an epoch.
 const (
-	// pushGrace is how long the fetcher waits for the push of a listed batch before it pulls it,
-	// because the small header overtakes the batch. If epochs take long, so do pushes. So the grace
-	// is a quarter (pushGraceShare) of the usual time of an epoch if that is more, up to
-	// maxPushGrace.
+	// The grace is how long the fetcher waits for the push of a listed batch before it pulls it,
+	// because the small header overtakes the batch. It is the usual time of an epoch, or of a round trip, up to pushGrace. If
+	// epochs take long, so do pushes. So it is a quarter (pushGraceShare) of their time if that is more, up to maxPushGrace.
 	pushGrace      = 50 * time.Millisecond
 	pushGraceShare = 4
 	maxPushGrace   = 4 * time.Second
@@ -29,23 +29,22 @@ const (
 	// it could push to all nodes but one, and make every epoch wait for that one.
 	noGraceFor = 10 * time.Second
 	// pushTimeout is how long a proposer has to deliver a batch by push, if it has begun the push
-	// and makes progress. It may be pushing several batches at once.
+	// and makes progress. It may be pushing several batches at once. No block needs the batch yet.
 	pushTimeout = time.Minute
-	// answerTimeout is the same for other peers, and for batches that a block needs. It is also how
+	// answerGraces is the same for other peers, and for batches that a block needs. It is also how
 	// long a batch may wait while its author pushes others. Then it is requested, because it may be
 	// lost. That does not deliver it twice (see [batchTracker.offer]).
-	answerTimeout = 500 * time.Millisecond
-	// answerTimeoutHeaders makes the answerTimeout longer when processors are busy: it is at least
+	answerGraces = 10
+	// answerTimeoutHeaders makes that time longer when processors are busy: it is at least
 	// this many times as long as the headers of n-f nodes take, up to maxPushGrace.
 	answerTimeoutHeaders = 16
-	// pullHedge is how long a peer has to answer, at least, before the next one is asked too. A
-	// node that has just died is the first to be asked for everything that it listed, and a block
-	// waits for that. Distant peers get two round trips. The time doubles with each peer that has
-	// not answered, up to maxHedge times: if all are slow, more requests make them slower.
-	pullHedge = 250 * time.Millisecond
-	maxHedge  = 4
-	// pullPause is the pause after all peers were asked without success.
+	// hedgeGraces is how long a peer has to answer before the next one is asked too, unless a block waits for the batch.
+	hedgeGraces = 5
+	// pullPause is the longest pause after all peers were asked without success. The first one is a turn.
 	pullPause = 250 * time.Millisecond
+	// A turn doubles with each peer that has not answered, up to maxHedge times: if all are slow, more
+	// requests make them slower.
+	maxHedge = 4
 	// pullsPerProposer is how many batches of one proposer are fetched at once.
 	pullsPerProposer = 8
 	// optionalPulls is how many of these may be for batches that no block needs. A proposer that
@@ -65,10 +64,13 @@ type fetcher struct {
 	height func() uint64
 	log    *slog.Logger
 
-	// rtt returns the round-trip time to a peer.
-	rtt func(peer bft.ID) time.Duration
+	links interface { // see [net.Transport]
+		Trip() time.Duration
+		MinRTT(bft.ID) time.Duration
+		Answers(bft.ID) bool
+	}
 
-	epochGrace     atomic.Int64 // nanoseconds, see pushGrace
+	epoch          atomic.Int64 // its usual time in nanoseconds
 	headersTimeout atomic.Int64 // nanoseconds, see answerTimeoutHeaders
 
 	// ask requests a batch from a peer and takes it in. Tests replace it.
@@ -96,7 +98,7 @@ func (f *fetcher) blockWaits(height uint64) bool {
 	return f.decided >= height
 }
 
-// setLate records whether a peer is silent or takes too long to answer.
+// setLate records whether a peer takes too long to answer.
 func (f *fetcher) setLate(peer bft.ID, late bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -135,11 +137,11 @@ func (f *fetcher) fetch(ctx context.Context, w want) {
 	switch {
 	case f.needsNoPull(ctx, w):
 	case f.isArriving(w):
-		f.requeue(w, pushGrace)
+		f.requeue(w, f.shortGrace())
 	case !f.pull(ctx, w):
-		f.pauseProposer(w.Proposer)
+		pause := f.pauseProposer(w.Proposer)
 		if w.Epoch > f.height() {
-			f.requeue(w, pullPause)
+			f.requeue(w, pause)
 		}
 	default:
 		f.endGrace(w)
@@ -166,7 +168,7 @@ func (f *fetcher) isArriving(w want) bool {
 // the store. The same goes for a batch that a catch-up has already fetched.
 //
 // If only a header lists the batch, it is requested even when the epoch is over, but only once. Its
-// author will list it again, and with epochs shorter than pushGrace nobody would ever request a
+// author will list it again, and with epochs shorter than the grace nobody would ever request a
 // batch whose push a crash has prevented.
 func (f *fetcher) needsNoPull(ctx context.Context, w want) bool {
 	if w.Decided && w.Epoch <= f.height() || !w.Decided && f.intake.isPending(w.Digest) {
@@ -182,88 +184,83 @@ func (f *fetcher) needsNoPull(ctx context.Context, w want) bool {
 // pull asks the proposer first, then the others, late peers last. While an answer makes progress,
 // nobody else is asked, because that would slow it down. pull reports success.
 func (f *fetcher) pull(ctx context.Context, w want) bool {
-	var asking sync.WaitGroup
-	defer asking.Wait()
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	hedge := time.NewTimer(time.Hour)
-	defer hedge.Stop()
-	answers := make(chan error, len(f.queues))
-	progress := make(chan struct{}, 1)
-	waiting := 0
-	var last bft.ID // the last peer that was asked
-	for peers := f.pullOrder(w); len(peers) > 0 || waiting > 0; {
-		timeout := pullHedge
-		if len(peers) > 0 {
-			peer := peers[0]
-			last = peer
-			peers = peers[1:]
-			timeout = f.progressTimeout(peer) << min(waiting, maxHedge)
-			waiting++
-			until := time.Now().Add(f.timeout())
-			if peer == w.Proposer && !w.Decided {
-				timeout, until = f.timeout(), time.Now().Add(pushTimeout) // it may be sending other batches
+	var asked []bft.ID
+	var failed bft.IDSet
+	hedge := pace.Hedge[bft.ID, pullResult]{
+		Pick: func(except []bft.ID, pending int) (bft.ID, bool) {
+			if pending > 0 && !failed.Has(asked[len(asked)-1]) {
+				f.setLate(asked[len(asked)-1], true)
 			}
-			asking.Go(func() {
-				err := f.ask(ctx, peer, w, func() {
-					if time.Now().Before(until) {
-						pace.Wake(progress)
-					}
-				})
-				if err != nil && ctx.Err() == nil && !errors.Is(err, net.ErrDown) {
-					f.log.Debug("pull", "peer", peer, "batch", w.Digest.Short(), "err", err)
-				}
-				if err == nil {
-					f.setLate(peer, false)
-				}
-				answers <- err
-			})
-		}
-		hedge.Reset(timeout)
-	waits:
-		for {
-			select {
-			case err := <-answers:
-				if err == nil || errors.Is(err, errSealed) { // the others have the same batch
-					return err == nil
-				}
-				waiting--
-				break waits
-			case <-progress:
-				hedge.Reset(timeout)
-			case <-hedge.C:
-				f.setLate(last, true)
-				break waits
-			case <-ctx.Done():
-				return false
+			peers := slices.DeleteFunc(f.pullOrder(w), func(id bft.ID) bool { return slices.Contains(except, id) })
+			if len(peers) == 0 {
+				return 0, false
 			}
+			asked = append(asked, peers[0])
+			return peers[0], true
+		},
+		Turn: func(peer bft.ID, pending int) (turn, longest time.Duration) {
+			switch {
+			case w.Decided:
+				return f.turn() << min(pending, maxHedge), f.timeout()
+			case peer == w.Proposer && f.links.Answers(peer):
+				return f.timeout(), pushTimeout // it may be sending other batches
+			}
+			return f.progressTimeout(peer) << min(pending, maxHedge), f.timeout()
+		},
+		Ask: func(ctx context.Context, peer bft.ID, progress func()) pullResult {
+			return pullResult{peer, f.ask(ctx, peer, w, progress)}
+		},
+	}
+	for a := range hedge.Answers(ctx) {
+		switch {
+		case a.err == nil:
+			f.setLate(a.peer, false)
+			return true
+		case errors.Is(a.err, errSealed): // the others have the same batch
+			return false
+		case !errors.Is(a.err, net.ErrDown):
+			f.log.Debug("pull", "peer", a.peer, "batch", w.Digest.Short(), "err", a.err)
 		}
+		failed.Add(a.peer)
 	}
 	return false
+}
+
+type pullResult struct {
+	peer bft.ID
+	err  error
 }
 
 // adaptTimeouts sets the timeouts from how long an epoch and the headers of n-f nodes usually take. Open
 // epochs do not count, because they may be waiting for the fetcher.
 func (f *fetcher) adaptTimeouts(epoch, headers time.Duration) {
-	f.epochGrace.Store(int64(min(epoch/pushGraceShare, maxPushGrace)))
+	f.epoch.Store(int64(epoch))
 	f.headersTimeout.Store(int64(min(headers*answerTimeoutHeaders, maxPushGrace)))
 }
 
-func (f *fetcher) grace() time.Duration { return max(pushGrace, time.Duration(f.epochGrace.Load())) }
+// shortGrace is the grace without the share of long epochs.
+func (f *fetcher) shortGrace() time.Duration {
+	return min(max(time.Duration(f.epoch.Load()), f.links.Trip()), pushGrace)
+}
 
-// progressTimeout is how long a peer may make no progress with a transfer.
+func (f *fetcher) grace() time.Duration {
+	return max(f.shortGrace(), min(time.Duration(f.epoch.Load())/pushGraceShare, maxPushGrace))
+}
+
+// turn is how long a peer may send nothing while the log waits for its answer. No single peer can make it longer.
+func (f *fetcher) turn() time.Duration { return max(f.grace(), f.links.Trip()*3/2) }
+
+// progressTimeout is how long a peer may make no progress with a transfer that no block needs yet.
 func (f *fetcher) progressTimeout(peer bft.ID) time.Duration {
-	return max(pullHedge, f.urgentProgressTimeout(peer))
+	return max(hedgeGraces*f.shortGrace(), f.turn(), 2*f.links.MinRTT(peer))
 }
 
 // urgentProgressTimeout is the same if a block waits for the batch.
-func (f *fetcher) urgentProgressTimeout(peer bft.ID) time.Duration {
-	return max(f.grace(), 2*f.rtt(peer))
-}
+func (f *fetcher) urgentProgressTimeout(bft.ID) time.Duration { return f.turn() }
 
-// timeout is answerTimeout, or more if everything is slow.
+// timeout is how long a transfer may take before it is begun again.
 func (f *fetcher) timeout() time.Duration {
-	return max(answerTimeout, f.grace(), time.Duration(f.headersTimeout.Load()))
+	return max(answerGraces*f.shortGrace(), f.grace(), time.Duration(f.headersTimeout.Load()))
 }
 
 // pullOrder returns the peers in the order in which to ask them for a batch.
@@ -275,7 +272,7 @@ func (f *fetcher) pullOrder(w want) []bft.ID {
 	for i := range n {
 		switch id := bft.ID((int(w.Proposer) + i) % n); {
 		case id == f.self:
-		case f.late.Has(id):
+		case f.late.Has(id) || !f.links.Answers(id):
 			late = append(late, id)
 		default:
 			there = append(there, id)
@@ -301,9 +298,10 @@ func (f *fetcher) askPeer(ctx context.Context, peer bft.ID, w want, gotOn func()
 type wantQueue struct {
 	list        []want // those that blocks need come first
 	wake        chan struct{}
-	pausedUntil time.Time // until then only batches that blocks need are fetched
-	lastAsked   time.Time // when it last had to be asked for a batch that it should have pushed
-	optional    int       // fetches under way that no block needs
+	pause       time.Duration // the last one
+	pausedUntil time.Time     // until then only batches that blocks need are fetched
+	lastAsked   time.Time     // when it last had to be asked for a batch that it should have pushed
+	optional    int           // fetches under way that no block needs
 }
 
 func (q *wantQueue) add(w want) {
@@ -343,11 +341,18 @@ func (f *fetcher) want(w ledger.Want) {
 
 // pauseProposer delays a proposer's batches, except those that blocks need. It has listed more than
 // a correct node can, or something that nobody has. Searching for that costs all nodes more than it
-// costs the proposer.
-func (f *fetcher) pauseProposer(proposer bft.ID) {
+// costs the proposer. It returns the pause, which doubles while that keeps happening.
+func (f *fetcher) pauseProposer(proposer bft.ID) time.Duration {
+	turn := f.turn()
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.queues[proposer].pausedUntil = time.Now().Add(pullPause)
+	q := &f.queues[proposer]
+	if time.Since(q.pausedUntil) > hedgeGraces*pullPause {
+		q.pause = 0
+	}
+	q.pause = min(max(2*q.pause, turn), pullPause)
+	q.pausedUntil = time.Now().Add(q.pause)
+	return q.pause
 }
 
 // endGrace records that a proposer had to be asked for a batch before a block needed it.

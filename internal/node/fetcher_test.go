@@ -22,16 +22,18 @@ import (
 // pullable is the fetcher of node 0 of four, with simulated answers of peers.
 type pullable struct {
 	*fetcher
-	far  time.Duration // round-trip time to every peer
-	slow time.Duration // time between two steps of an answer; 0: it makes no progress before its end
-	mu   sync.Mutex
-	list []bft.ID
+	far   time.Duration // round-trip time to every peer
+	slow  time.Duration // time between two steps of an answer; 0: it makes no progress before its end
+	quiet []bft.ID
+	mu    sync.Mutex
+	list  []bft.ID
 }
 
 func askedFetcher(answer func(ctx context.Context, peer bft.ID) error) *pullable {
 	a := &pullable{fetcher: newFetcher(4)}
 	a.log = slog.New(slog.DiscardHandler)
-	a.rtt = func(bft.ID) time.Duration { return a.far }
+	a.links = a
+	a.adaptTimeouts(pushGrace, 0)
 	a.ask = func(ctx context.Context, peer bft.ID, _ want, gotOn func()) error {
 		a.mu.Lock()
 		a.list = append(a.list, peer)
@@ -54,6 +56,16 @@ func askedFetcher(answer func(ctx context.Context, peer bft.ID) error) *pullable
 	}
 	return a
 }
+
+func (a *pullable) Trip() time.Duration         { return max(a.far, time.Millisecond) }
+func (a *pullable) MinRTT(bft.ID) time.Duration { return a.far }
+func (a *pullable) Answers(id bft.ID) bool      { return !slices.Contains(a.quiet, id) }
+
+// The waits where an epoch takes pushGrace.
+const (
+	pullHedge     = hedgeGraces * pushGrace
+	answerTimeout = answerGraces * pushGrace
+)
 
 var errAsked = errors.New("no such batch")
 
@@ -80,7 +92,7 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 				}
 				return nil
 			},
-			asked: []bft.ID{2, 3}, took: pullHedge,
+			asked: []bft.ID{2, 3}, took: pushGrace,
 		},
 		"the proposer is silent": {
 			answer: func(ctx context.Context, peer bft.ID) error {
@@ -96,10 +108,10 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 				if peer != 2 {
 					return errAsked
 				}
-				time.Sleep(4 * pullHedge)
+				time.Sleep(3*pushGrace - 1)
 				return nil
 			},
-			asked: []bft.ID{2, 3, 1}, took: 4 * pullHedge,
+			asked: []bft.ID{2, 3, 1}, took: 3*pushGrace - 1,
 		},
 		"the proposer is slow, and is far away": { // nobody else is asked for a batch that is arriving
 			answer: func(_ context.Context, peer bft.ID) error { time.Sleep(4 * pullHedge); return nil },
@@ -107,8 +119,8 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 			asked:  []bft.ID{2}, took: 4 * pullHedge,
 		},
 		"all are slow": { // so not all of them are asked
-			answer: func(_ context.Context, peer bft.ID) error { time.Sleep(pullHedge * 5 / 2); return nil },
-			asked:  []bft.ID{2, 3}, took: pullHedge * 7 / 2, // the second answer arrives too
+			answer: func(_ context.Context, peer bft.ID) error { time.Sleep(pushGrace * 5 / 2); return nil },
+			asked:  []bft.ID{2, 3}, took: pushGrace * 7 / 2, // the second answer arrives too
 		},
 		"the proposer's answer gets on": { // so nobody else is asked
 			answer: func(context.Context, bft.ID) error { time.Sleep(8 * time.Second); return nil },
@@ -122,8 +134,8 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 				}
 				return nil
 			},
-			slow:  pullHedge / 2,
-			asked: []bft.ID{2, 3}, took: answerTimeout - pullHedge/2 + pullHedge,
+			slow:  pushGrace / 2,
+			asked: []bft.ID{2, 3}, took: answerTimeout - pushGrace/2 + pushGrace,
 		},
 		"nobody has it": {
 			answer: func(context.Context, bft.ID) error { return errAsked },
@@ -137,10 +149,7 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				f := askedFetcher(c.answer)
-				f.far, f.slow = c.far, c.slow
-				for _, id := range c.silent {
-					f.setLate(id, true)
-				}
+				f.far, f.slow, f.quiet = c.far, c.slow, c.silent
 				began := time.Now()
 				ok := f.pull(t.Context(), want{Want: ledger.Want{Proposer: 2, Decided: !c.listed}})
 				if ok == c.failed || time.Since(began) != c.took || !slices.Equal(f.list, c.asked) {
@@ -221,7 +230,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 		"needed, slow":        {needed: true, pushes: slowly(pushGrace / 2), asked: answerTimeout},
 		"needed, for ever":    {needed: true, begins: true, asked: answerTimeout},
 		"needed, of others":   {needed: true, other: true, pushes: slowly(pushGrace / 2)},
-		"needed, of far away": {needed: true, far: pullHedge, pushes: func(w io.Writer) { w.Write(make([]byte, size/2)) }, asked: 2 * pullHedge},
+		"needed, of far away": {needed: true, far: pullHedge, pushes: func(w io.Writer) { w.Write(make([]byte, size/2)) }, asked: pullHedge * 3 / 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -233,7 +242,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 					cancel()
 					return nil
 				})
-				f.adaptTimeouts(c.took, 0)
+				f.adaptTimeouts(max(c.took, pushGrace), 0)
 				f.far, f.height = c.far, func() uint64 { return 0 }
 				f.intake = newIntake(4, 1, disk, newSealedLoad(true), nil)
 				in, out := io.Pipe()
@@ -409,7 +418,7 @@ func TestAProposerThatDoesNotAnswer(t *testing.T) {
 			work.Go(func() { f.run(ctx, 2) })
 		}
 		time.Sleep(2 * pushGrace)
-		for i, most := range []time.Duration{f.progressTimeout(2), 0} {
+		for i, most := range []time.Duration{f.turn(), 0} {
 			began := time.Now()
 			f.want(ledger.Want{Proposer: 2, Digest: bft.Hash{byte(i), 2}, Epoch: 1, Decided: true})
 			select {

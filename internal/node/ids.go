@@ -61,7 +61,7 @@ func (n *Node) sinceBlock() time.Duration {
 
 // knownHeight returns a height that the log has reached, even if this node has not.
 func (n *Node) knownHeight() uint64 {
-	return max(n.head.height.Load(), n.driver.catchUp.credibleHeight())
+	return max(n.head.height.Load(), n.driver.catchUp.positions.credible().Committed)
 }
 
 // cutOff reports whether the others may have gone on without this node knowing. Any height that it knows may have expired.
@@ -70,7 +70,7 @@ func (n *Node) cutOff() bool { return n.quorum.Faulty() > 0 && n.peersInTouch() 
 // peersInTouch returns how many peers have a link, and have told their heights.
 func (n *Node) peersInTouch() (count int) {
 	for id := range n.peers.others() {
-		if n.transport.RTT(id) > 0 && n.driver.catchUp.hasPosition(id) {
+		if n.transport.RTT(id) > 0 && n.driver.catchUp.positions.has(id) {
 			count++
 		}
 	}

@@ -167,7 +167,7 @@ func (n *Node) newDriver() (*driver, error) {
 	d.intake.plain.other = d.records.examine
 	d.fetcher = newFetcher(nodes)
 	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
-	d.fetcher.height, d.fetcher.rtt = n.head.height.Load, n.transport.RTT
+	d.fetcher.height, d.fetcher.links = n.head.height.Load, n.transport
 	d.catchUp = n.newCatchUp(d)
 	d.tracker = &batchTracker{
 		peers: n.peers, store: n.store, batcher: n.batcher, receipts: d.receipts, catchUp: d.catchUp,

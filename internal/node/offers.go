@@ -108,7 +108,7 @@ type batchTracker struct {
 // correct nodes already have cannot contain own batches.
 func (t *batchTracker) launching() {
 	if _, some := t.batcher.oldestInFlight(); !some {
-		t.advance(t.catchUp.credibleHeight() + 1)
+		t.advance(t.catchUp.positions.credible().Certified + 1)
 	}
 }
 
@@ -153,6 +153,9 @@ func (t *batchTracker) run(ctx context.Context) {
 
 // askAhead gives receipts for the next blocks that a peer can prove, and returns their number.
 func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
+	if len(t.catchUp.positions.proving(from)) == 0 {
+		return 0
+	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	s := t.catchUp.askRange(ctx, from, false)

@@ -326,7 +326,7 @@ func TestOpeningsOutliveTheKey(t *testing.T) {
 	last := c.nodes[0].Height()
 	for _, n := range c.nodes[2:] {
 		for _, open := range []bft.ID{0, 1} {
-			eventually(t, "the claims", func() bool { return n.driver.catchUp.position(open).Committed == last })
+			eventually(t, "the claims", func() bool { return n.driver.catchUp.positions.of(open).Committed == last })
 		}
 		var claimed uint64
 		if err := n.driver.do(within(t), func() { claimed = n.driver.position().Committed }); err != nil || claimed >= last || n.head.over() {

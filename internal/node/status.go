@@ -35,7 +35,7 @@ func (n *Node) status() Status {
 	if muted := log.Muted(); muted > max(s.Height, n.config.Ended.Last().Height) {
 		s.Silent, s.Stuck, s.Converted = muted, d.replica.Stuck(), d.converted
 	}
-	if claimed := max(d.catchUp.credibleHeight(), n.config.Ended.Last().Height); claimed > s.Height {
+	if claimed := max(d.catchUp.positions.credible().Certified, n.config.Ended.Last().Height); claimed > s.Height {
 		s.Behind = claimed - s.Height
 		s.Left = d.catchUp.progress.Left(s.Height, claimed)
 	}
@@ -49,7 +49,7 @@ func (n *Node) status() Status {
 		if id == n.config.Self {
 			continue
 		}
-		p, position := stats.Peers[id], d.catchUp.position(id)
+		p, position := stats.Peers[id], d.catchUp.positions.of(id)
 		if p.Up {
 			up++
 		}

@@ -9,81 +9,130 @@ import (
 )
 
 // Hedge gets something that any of several peers can give, without waiting for a particular one (Dean and
-// Barroso, The Tail at Scale, 2013). The next attempt begins when one has ended, or when the last one has had its turn.
-type Hedge[A any] struct {
-	Attempts int
-	// AtOnce limits the attempts under way: the oldest one is cancelled for another. 0: no limit.
+// Barroso, The Tail at Scale, 2013). It asks the next peer when one has answered, or when the last one has had its turn.
+// While it waits for some, those that have answered are asked again, after pauses that double.
+type Hedge[P comparable, A any] struct {
+	// Pick returns the best peer to ask now, but none of except. pending is the number of requests under way.
+	Pick func(except []P, pending int) (P, bool)
+	// Changed returns a channel that is closed when Pick may have another result. If it is nil, the answers end
+	// when no request is under way and Pick has nobody.
+	Changed func() <-chan struct{}
+	// Turn returns how long the next request waits for this one. Progress of any request starts the turn again, but only
+	// for longest, so that a peer cannot keep its turn by sending slowly.
+	Turn func(peer P, pending int) (turn, longest time.Duration)
+	// Ask must return when ctx ends. It may report progress.
+	Ask func(ctx context.Context, peer P, progress func()) A
+	// AtOnce limits the requests under way: the oldest one is cancelled for another, and later turns are longer. 0: no limit.
 	AtOnce int
-	// Begin is called for each attempt, on the goroutine that reads the answers. pending is the number of
-	// attempts that are still under way.
-	Begin func(pending int) Attempt[A]
 }
 
-// Attempt is one request of a [Hedge].
-type Attempt[A any] struct {
-	// Ask must return when ctx ends. It may report progress, from any goroutine.
-	Ask func(ctx context.Context, progress func()) A
-	// Turn is how long the next attempt waits. Progress of any attempt starts the turn again.
-	Turn time.Duration
-	// Longest is how long progress counts, so that a peer cannot keep its turn by sending slowly.
-	Longest time.Duration
+// longestRound limits the pause before peers are asked again, unless a turn is longer.
+const longestRound = time.Second
+
+// hedging is the state of [Hedge.Answers].
+type hedging[P comparable, A any] struct {
+	Hedge[P, A]
+	asking   sync.WaitGroup
+	ended    chan *request[P, A]
+	progress chan struct{}
+
+	pending   []*request[P, A]
+	tried     []P // in this round, and those that are pending
+	cancelled bool
+	patience  int // how often the turns have doubled
+	turn      time.Duration
+	until     time.Time // progress counts until then
 }
 
-// Answers returns the answers as they come, until there are no more or ctx ends. Those of cancelled attempts are left
-// out. When the loop ends, the remaining attempts are cancelled and waited for.
-func (h Hedge[A]) Answers(ctx context.Context) iter.Seq[A] {
-	type attempt struct {
-		cancel context.CancelFunc
-		answer A
-	}
+type request[P comparable, A any] struct {
+	peer   P
+	cancel context.CancelFunc
+	answer A
+}
+
+// Answers returns the answers as they come, without those of cancelled requests, until ctx ends. When the loop ends,
+// the remaining requests are cancelled and waited for.
+func (h Hedge[P, A]) Answers(ctx context.Context) iter.Seq[A] {
 	return func(yield func(A) bool) {
-		var asking sync.WaitGroup
-		defer asking.Wait()
+		s := &hedging[P, A]{Hedge: h, ended: make(chan *request[P, A]), progress: make(chan struct{}, 1)}
+		defer s.asking.Wait()
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		ended, progress := make(chan *attempt, h.Attempts), make(chan struct{}, 1)
-		var pending []*attempt
-		for left := h.Attempts; left > 0 || len(pending) > 0; {
-			var turn time.Duration
-			var until time.Time
-			if left > 0 {
-				if left--; h.AtOnce > 0 && len(pending) == h.AtOnce {
-					pending[0].cancel()
-					pending = pending[1:]
+		var pause Backoff
+		var turnEnds, roundEnds <-chan time.Time
+		for ctx.Err() == nil {
+			var changed <-chan struct{}
+			if turnEnds == nil {
+				if h.Changed != nil {
+					changed = h.Changed()
 				}
-				next := h.Begin(len(pending))
-				turn, until = next.Turn, time.Now().Add(next.Longest)
-				own, cancel := context.WithCancel(ctx)
-				a := &attempt{cancel: cancel}
-				pending = append(pending, a)
-				asking.Go(func() {
-					a.answer = next.Ask(own, func() { Wake(progress) })
-					ended <- a
-				})
-			}
-			var over <-chan time.Time
-			if left > 0 {
-				over = time.After(turn)
-			}
-			for waits := true; waits; {
-				select {
-				case <-ctx.Done():
+				if s.askNext(ctx) {
+					turnEnds, changed = time.After(s.turn), nil
+				} else if h.Changed == nil && len(s.pending) == 0 {
 					return
-				case <-progress:
-					if left > 0 && time.Now().Before(until) {
-						over = time.After(turn)
+				} else if roundEnds == nil {
+					pause.Min, pause.Max = max(s.turn, time.Millisecond), max(s.turn, longestRound)
+					roundEnds = time.After(pause.Next())
+				}
+			}
+			select {
+			case <-ctx.Done():
+			case <-changed:
+			case <-turnEnds:
+				turnEnds = nil
+			case <-roundEnds:
+				roundEnds = nil
+				s.nextRound()
+			case <-s.progress:
+				if turnEnds != nil && time.Now().Before(s.until) {
+					turnEnds = time.After(s.turn)
+				}
+			case r := <-s.ended:
+				if i := slices.Index(s.pending, r); i >= 0 {
+					s.pending, turnEnds = slices.Delete(s.pending, i, i+1), nil
+					if ctx.Err() != nil || !yield(r.answer) {
+						return
 					}
-				case <-over:
-					waits = false
-				case a := <-ended:
-					if i := slices.Index(pending, a); i >= 0 {
-						pending, waits = slices.Delete(pending, i, i+1), false
-						if ctx.Err() != nil || !yield(a.answer) {
-							return
-						}
-					}
+					r.cancel()
 				}
 			}
 		}
+	}
+}
+
+// askNext starts a request, if there is a peer to ask.
+func (s *hedging[P, A]) askNext(ctx context.Context) bool {
+	peer, ok := s.Pick(s.tried, len(s.pending))
+	if !ok {
+		return false
+	}
+	turn, longest := s.Turn(peer, len(s.pending))
+	s.turn, s.until = turn<<s.patience, time.Now().Add(longest<<s.patience)
+	if s.AtOnce > 0 && len(s.pending) == s.AtOnce {
+		s.pending[0].cancel()
+		s.pending, s.cancelled = s.pending[1:], true
+	}
+	own, cancel := context.WithCancel(ctx)
+	r := &request[P, A]{peer: peer, cancel: cancel}
+	s.pending, s.tried = append(s.pending, r), append(s.tried, peer)
+	s.asking.Go(func() {
+		r.answer = s.Ask(own, peer, func() { Wake(s.progress) })
+		select {
+		case s.ended <- r:
+		case <-ctx.Done():
+		}
+	})
+	return true
+}
+
+// nextRound lets the peers be asked again that have answered or were cancelled.
+func (s *hedging[P, A]) nextRound() {
+	const mostPatience = 16
+	s.tried = s.tried[:0]
+	for _, r := range s.pending {
+		s.tried = append(s.tried, r.peer)
+	}
+	if s.cancelled {
+		s.patience, s.cancelled = min(s.patience+1, mostPatience), false
 	}
 }

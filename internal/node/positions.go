@@ -1,0 +1,104 @@
+package node
+
+import (
+	"slices"
+	"sync"
+
+	"abad/bft"
+	"abad/internal/pace"
+	"abad/net"
+)
+
+// positions has what the peers report about their logs.
+type positions struct {
+	peers   peers
+	answers func(bft.ID) bool // see [net.Transport.Answers]
+	changed pace.Broadcast    // signals that other peers may be worth asking
+
+	mu       sync.Mutex
+	list     []net.Position
+	reported bft.IDSet // the peers that have told theirs
+	guessed  bft.IDSet // those that may have a certificate of their last block, see guessAfter
+}
+
+func newPositions(p peers) *positions {
+	return &positions{peers: p, answers: p.transport.Answers, list: make([]net.Position, p.quorum.All())}
+}
+
+func (p *positions) set(id bft.ID, at net.Position) {
+	p.mu.Lock()
+	certified := at.Certified != p.list[id].Certified
+	p.list[id] = at
+	p.reported.Add(id)
+	p.mu.Unlock()
+	if certified {
+		p.changed.Signal()
+	}
+}
+
+// of returns what a peer last reported.
+func (p *positions) of(id bft.ID) net.Position {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.list[id]
+}
+
+// has reports whether a peer has reported at all.
+func (p *positions) has(id bft.ID) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.reported.Has(id)
+}
+
+// credible returns heights that some correct node has reached: the (f+1)th highest claims.
+func (p *positions) credible() net.Position {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	committed, certified := make([]uint64, len(p.list)), make([]uint64, len(p.list))
+	for i, at := range p.list {
+		committed[i], certified[i] = max(at.Committed, at.Certified), at.Certified
+	}
+	slices.Sort(committed)
+	slices.Sort(certified)
+	i := len(p.list) - p.peers.quorum.Amplify()
+	return net.Position{Committed: committed[i], Certified: certified[i]}
+}
+
+// guess sets whether peers count as having a certificate of their last block.
+func (p *positions) guess(yes bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.guessed = (bft.IDSet{}); yes {
+		p.guessed = p.reported
+	}
+}
+
+// guessedWrong records that a peer has no certificate beyond what it has reported.
+func (p *positions) guessedWrong(id bft.ID) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.guessed.Remove(id)
+}
+
+// proving returns the peers that answer, and can prove block h.
+func (p *positions) proving(h uint64) []bft.ID {
+	return p.answering(func(id bft.ID, at net.Position) bool {
+		return at.Certified >= h || at.Committed >= h && p.guessed.Has(id)
+	})
+}
+
+// having returns the peers that answer, and have block h.
+func (p *positions) having(h uint64) []bft.ID {
+	return p.answering(func(_ bft.ID, at net.Position) bool { return max(at.Committed, at.Certified) >= h })
+}
+
+func (p *positions) answering(fits func(bft.ID, net.Position) bool) (ids []bft.ID) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for id := range p.peers.others() {
+		if fits(id, p.list[id]) && p.answers(id) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
