@@ -367,6 +367,8 @@ func benchAttackCommand() *cli.Command {
 			"keys and is hostile. Values come at a steady rate through the three, before the deed and during it.\n" +
 			"Then it looks whether the logs keep to all receipts, and fails if a value was lost or is there\n" +
 			"twice. The attackers work on the same machine, so that the ratio has their own work in it.\n\n" +
+			"The last columns show the cost before and during the deed: a node's processor time, the most bytes\n" +
+			"that a node sent to the member, and the most requests between a node and the member.\n\n" +
 			"Examples:\n   abad bench attack\n   abad bench attack --only votes --seconds 10",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "only", Usage: "only deeds with `TEXT` in their name"},
@@ -385,8 +387,9 @@ func runAttack(c *cli.Context) error {
 	if _, err := conf.Validate(); err != nil {
 		return usageError{err}
 	}
-	const row = "%-40s %9s %9s %6s %11v %5v %6v\n"
-	bad, heading := 0, fmt.Sprintf(row, "deed", "before", "during", "ratio", "unanswered", "lost", "twice")
+	const row = "%-42s %9s %9s %6s %11v %5v %6v %11s %15s %11s\n"
+	bad, heading := 0, fmt.Sprintf(row, "deed", "before", "during", "ratio", "unanswered", "lost", "twice", "CPU, %", "kB/s", "requests/s")
+	change := func(before, during float64) string { return fmt.Sprintf("%.0f to %.0f", before, during) }
 	for _, deed := range attack.Deeds() {
 		if !strings.Contains(deed.Name, c.String("only")) {
 			continue
@@ -395,8 +398,10 @@ func runAttack(c *cli.Context) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", deed.Name, err)
 		}
-		fmt.Fprintf(c.App.Writer, heading+row, deed.Name, milliseconds(r.Before.P50), milliseconds(r.During.P50),
-			fmt.Sprintf("%.1f", r.During.P50/r.Before.P50), r.Before.Missing+r.During.Missing, r.Lost, r.Twice)
+		fmt.Fprint(c.App.Writer, heading)
+		fmt.Fprintf(c.App.Writer, row, deed.Name, milliseconds(r.Before.P50), milliseconds(r.During.P50),
+			fmt.Sprintf("%.1f", r.During.P50/r.Before.P50), r.Before.Missing+r.During.Missing, r.Lost, r.Twice,
+			change(100*r.Before.CPU, 100*r.During.CPU), change(r.Before.Bytes/1000, r.During.Bytes/1000), change(r.Before.Requests, r.During.Requests))
 		bad, heading = bad+r.Lost+r.Twice, ""
 	}
 	switch {

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -96,6 +97,15 @@ func TestBenchOfTooManyFaults(t *testing.T) {
 		if !strings.Contains(string(text), want) || (err == nil) != strings.Contains(want, "warning") {
 			t.Errorf("%s: %v: %s", args, err, text)
 		}
+	}
+}
+
+// The report of an attack has its cost in processor time, bytes and requests.
+func TestBenchAttack(t *testing.T) {
+	tier.Slow(t)
+	text := abad(t, "bench", "attack", "--only", "behind", "--seconds", "0.2")
+	if !regexp.MustCompile(`^deed .* CPU, % +kB/s +requests/s\nmember: claims to be behind .* 0 +0( +\d+ to \d+){3}\n$`).MatchString(text) {
+		t.Error(text)
 	}
 }
 

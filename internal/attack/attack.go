@@ -62,6 +62,8 @@ func Deeds() []Deed {
 		{Name: "member: headers of what is not there", do: ghosts},
 		{Name: "member: the ids of others' values", do: ids},
 		{Name: "member: another story for everybody", do: stories},
+		{Name: "member: claims to be behind", do: behind},
+		{Name: "member: claims to be ahead", do: ahead},
 	}
 }
 

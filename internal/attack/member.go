@@ -30,6 +30,9 @@ type Member struct {
 	key       *coin.PublicKey // of the cluster
 	height    atomic.Uint64   // the last block that a peer speaks of
 
+	posing atomic.Bool                                                            // it does not report its true position
+	answer atomic.Pointer[func(ctx context.Context, from bft.ID) ([]byte, error)] // nil: requests get none
+
 	lying atomic.Bool
 	epoch uint64 // the last one that it has proposed for; of Run's goroutine
 
@@ -50,17 +53,20 @@ func NewMember(dir string) (*Member, error) {
 	if err != nil {
 		return nil, err
 	}
+	m := &Member{quorum: quorum, self: h.Self, key: h.Roster.Group.PublicKey()}
 	conf := h.Links()
 	conf.OnPush = func(context.Context, bft.ID, []byte, int64, io.Reader) error { return errMute }
-	conf.OnRequest = func(ctx context.Context, _ bft.ID, _ byte, _ []byte) ([]byte, error) {
+	conf.OnRequest = func(ctx context.Context, from bft.ID, _ byte, _ []byte) ([]byte, error) {
+		if answer := m.answer.Load(); answer != nil {
+			return (*answer)(ctx, from)
+		}
 		<-ctx.Done() // whoever asks may wait
 		return nil, errMute
 	}
-	transport, err := net.New(conf)
-	if err != nil {
+	if m.transport, err = net.New(conf); err != nil {
 		return nil, err
 	}
-	return &Member{transport: transport, quorum: quorum, self: h.Self, key: h.Roster.Group.PublicKey()}, nil
+	return m, nil
 }
 
 var errMute = errors.New("not from me")
@@ -88,7 +94,9 @@ func (m *Member) Run(ctx context.Context) error {
 			}
 			if height := event.Position.Committed; height > m.height.Load() {
 				m.height.Store(height)
-				m.transport.SetPosition(net.Position{Committed: height, Certified: event.Position.Certified})
+				if !m.posing.Load() {
+					m.transport.SetPosition(net.Position{Committed: height, Certified: event.Position.Certified})
+				}
 				m.transport.Release(event.Position.Certified)
 			}
 			for _, said := range event.Msgs {

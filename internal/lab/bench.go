@@ -317,8 +317,30 @@ func fetchTo(ctx context.Context, file, url string) error {
 
 // Attacked is what came of a deed.
 type Attacked struct {
-	Before, During bench.Result
+	Before, During Phase
 	Lost, Twice    int // the most values that a node's log shows
+}
+
+// Phase is a run beside the hostile member. The rates are per second, and each is that of the node
+// that has spent most on the member. See [attack.Usage].
+type Phase struct {
+	bench.Result
+	Bytes    float64
+	Unasked  float64 // Bytes without requests and answers
+	Requests float64
+}
+
+func runPhase(ctx context.Context, conf bench.Config, member *attack.Member) (p Phase, err error) {
+	began, before := time.Now(), member.Usage()
+	p.Result, err = bench.Run(ctx, conf)
+	after, seconds := member.Usage(), time.Since(began).Seconds()
+	for i := range after {
+		bytes := float64(after[i].Bytes - before[i].Bytes)
+		p.Bytes = max(p.Bytes, bytes/seconds)
+		p.Unasked = max(p.Unasked, (bytes-float64(after[i].Answers-before[i].Answers))/seconds)
+		p.Requests = max(p.Requests, float64(after[i].Requests-before[i].Requests)/seconds)
+	}
+	return p, err
 }
 
 // Attack measures one deed on a new cluster of three processes and a hostile member. conf has the load of
@@ -350,7 +372,7 @@ func (a *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf
 	}
 	var receipts attack.Receipts
 	conf.Nodes, conf.Client.Token, conf.Answer = f.targets(), tokens["others"], receipts.Add
-	if a.Before, err = bench.Run(ctx, conf); err != nil {
+	if a.Before, err = runPhase(ctx, conf, member); err != nil {
 		return err
 	}
 	doing, done := context.WithCancel(ctx)
@@ -367,7 +389,7 @@ func (a *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf
 	case <-begun.Done():
 		return context.Cause(begun)
 	}
-	if a.During, err = bench.Run(ctx, conf); err != nil {
+	if a.During, err = runPhase(ctx, conf, member); err != nil {
 		return err
 	}
 	done()
