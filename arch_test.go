@@ -53,6 +53,7 @@ var house = []room{
 
 	// Disks and links.
 	{"store", "codec pace system badgerdir release bft batch"},
+	{"retry", "pace bft"},
 	{"net", "codec pace bft"},
 	{"wire", "bft decision net"},
 
@@ -65,17 +66,17 @@ var house = []room{
 
 	// The daemon.
 	{"home", "text codec system release access bft batch coin ledger net api proof"},
-	{"keygen", "codec bft coin dkg store net wire"},
+	{"keygen", "codec pace retry bft coin dkg store net wire"},
 	{"health", "bft api"},
 	{"logstore", "codec bft batch coin seal ledger store api proof"},
-	{"unseal", "pace bft batch coin seal store api logstore"},
+	{"unseal", "pace retry bft batch coin seal store api logstore"},
 	{"logsync", "codec pace bft batch ledger store logstore"},
 	{"follow", "codec pace bft batch ledger store api proof client health logstore unseal logsync"},
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
-	{"node", "text codec pace bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest replica store net wire api proof health logstore unseal logsync"},
+	{"node", "text codec pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest replica store net wire api proof health logstore unseal logsync"},
 	{"metrics", "store net node"},
 	{"server", "pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof logstore unseal transparency node"},
-	{"member", "text pace access page bft coin ledger dkg store net api proof client home keygen logstore follow transparency node metrics server"},
+	{"member", "text pace retry access page bft coin ledger dkg store net api proof client home keygen logstore follow transparency node metrics server"},
 	{".", "freeport bft batch seal decision agree outcome api client home logstore node member"},
 
 	// What looks at a cluster.
