@@ -11,7 +11,8 @@
 //
 // Nodes send nothing by themselves. A node asks its peers when somebody waits for a
 // topic. A request is a list of topics, and the answer has a [Statement] for each, which
-// is empty if the peer has said nothing:
+// is empty if the peer has said nothing. A second kind of request is held by the peer
+// until it has something to say:
 //
 //	request  CBOR [topic, ...]
 //	answer   CBOR [{0: value, 1: share}, ...]

@@ -3,22 +3,17 @@ package follow
 import (
 	"context"
 	"encoding/hex"
-	"time"
 
 	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/unseal"
 )
 
-// openingHedge is how long a peer has for openings before the next one is asked too. It has them before the certificate
-// that brings their block here, unless it is behind.
-const openingHedge = 250 * time.Millisecond
-
 // unsealing ties the unsealer to the follower's peers.
 func (f *Follower) unsealing() unseal.Config {
 	return unseal.Config{
 		Reader: f.Reader, Store: f.store, Keys: f.conf.Keys, Log: f.conf.Log,
-		Peers: f.peers, Ask: f.askOpenings, Hedge: openingHedge,
+		Peers: f.peers, Ask: f.askOpenings,
 		Witnesses: max(len(f.peers), f.conf.Quorum.Amplify()), // members say so only when all have
 		Plain:     func(bft.Hash) bool { return false },
 		Lied: func(peer bft.ID, why error) {

@@ -299,7 +299,7 @@ func (n *Node) proposal(name string, value []byte) (p agree.Proposal, counts boo
 func (n *Node) submitAndRead(ctx context.Context, v batch.Value) error {
 	receipt, err := n.Submit(ctx, v)
 	if errors.Is(err, ErrExpired) {
-		return pace.Sleep(ctx, recordPause)
+		return pace.Sleep(ctx, n.peers.trips(2))
 	}
 	if err != nil {
 		return err

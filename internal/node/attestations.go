@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"abad/internal/attest"
 	"abad/internal/codec"
@@ -72,10 +73,14 @@ func (n *Node) attestation(ctx context.Context, name string, wait bool) (Attesta
 	}
 	defer a.await(name)()
 	a.refresh(name)
-	for {
-		changed := a.changed.Next()
+	var patience <-chan time.Time
+	if !wait {
+		patience = time.After(n.peers.patience())
+	}
+	for late := false; ; {
+		changed, links := a.changed.Next(), n.transport.LinksChanged()
 		st, asked, err := a.lookup(name)
-		switch {
+		switch asked = asked || late; {
 		case err != nil || st.Certificate != nil:
 			return st, err
 		case asked && !wait && st.Said == nil && st.Others == nil:
@@ -85,6 +90,9 @@ func (n *Node) attestation(ctx context.Context, name string, wait bool) (Attesta
 		}
 		select {
 		case <-changed:
+		case <-links:
+		case <-patience:
+			late = true
 		case <-n.driver.stopped:
 			return st, ErrStopped
 		case <-ctx.Done():

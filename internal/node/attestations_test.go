@@ -148,7 +148,6 @@ func TestAttestationWithSilentPeer(t *testing.T) {
 	go func() { done <- silent.Run(ctx) }()
 	t.Cleanup(func() { stop(); <-done })
 
-	c.meddle = func(n *Node) { n.attester.patience = time.Hour }
 	for i := range 2 {
 		c.confs[i].hooks.timing = patient
 		c.start(i)
@@ -264,10 +263,11 @@ func TestNewTopicsAreAskedFirst(t *testing.T) {
 		a.await(fmt.Sprint(i))
 	}
 	for range 2 {
-		a.ask(t.Context(), 1, a.unansweredTopics(1))
+		names, _ := a.unansweredTopics(1)
+		a.markAsked(1, names)
 	}
 	a.await("new")
-	if open := a.unansweredTopics(1); len(open) != attest.MaxTopics || open[0] != "new" {
+	if open, _ := a.unansweredTopics(1); len(open) != attest.MaxTopics || open[0] != "new" {
 		t.Errorf("%d topics, the first is %q", len(open), open[0])
 	}
 }

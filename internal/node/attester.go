@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"sync"
 	"time"
 
@@ -10,14 +11,15 @@ import (
 	"abad/coin"
 	"abad/internal/attest"
 	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/internal/wire"
 )
 
-// Peers are asked again after a pause that doubles from the first to the last of these, as long as
-// somebody waits. Clients cannot have them asked more often.
+// A peer gets one request in attestCost, and attestBurst at once, however many clients ask. More would use up what it
+// allows for all requests of this node.
 const (
-	firstAttestPause = 50 * time.Millisecond
-	lastAttestPause  = time.Second
+	attestCost  = 50 * time.Millisecond
+	attestBurst = 20
 )
 
 // attester asks peers for what they say on the topics that somebody waits for, and makes
@@ -30,20 +32,21 @@ type attester struct {
 	faults    *faults
 	log       *slog.Logger
 	topics    *topics
-	wake      []chan struct{} // by peer
-	patience  time.Duration   // how long a peer has to answer; tests raise it
+	sure      func(context.Context) error // waits until it is not unsure
+	wake      []chan struct{}             // by peer: there is a new topic
 	changed   pace.Broadcast
 
 	hearing sync.Mutex // held while a statement is taken in, so that a tally sees one after the other
 
 	mu      sync.Mutex
 	awaited map[string]*awaitedTopic
+	held    map[chan string][]string // the topics of each request of a peer that waits for a statement
 }
 
 // awaitedTopic is a topic that somebody waits for.
 type awaitedTopic struct {
 	clients int
-	asked   bft.IDSet // the peers that were asked, and have answered or failed to
+	asked   bft.IDSet // the peers that have answered
 	tally   attest.Tally
 }
 
@@ -51,9 +54,10 @@ func (n *Node) newAttester() (*attester, error) {
 	t, err := newTopics(n.store)
 	a := &attester{
 		peers: n.peers, certifier: n.driver.certifier, keys: len(n.config.Former), faults: n.driver.faults, log: n.config.Log,
-		topics: t, patience: sharesTimeout, awaited: map[string]*awaitedTopic{},
+		topics: t, awaited: map[string]*awaitedTopic{}, held: map[chan string][]string{},
 		unsure: func() bool { return n.onRetiredKeyAlone(n.store.Height()) },
 	}
+	a.sure = func(ctx context.Context) error { return n.head.waitFor(ctx, func() bool { return !a.unsure() }) }
 	for range n.quorum.IDs() {
 		a.wake = append(a.wake, make(chan struct{}, 1))
 	}
@@ -68,71 +72,96 @@ func (a *attester) run(ctx context.Context) {
 	asking.Wait()
 }
 
+// keepAsking asks a peer as long as there are topics on which it has said nothing. It begins anew with each new topic.
 func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
-	backoff := pace.Backoff{Min: firstAttestPause, Max: lastAttestPause}
-	for {
-		var again <-chan time.Time
-		if open := a.unansweredTopics(id); len(open) > 0 {
-			a.ask(ctx, id, open)
-			again = time.After(backoff.Next())
-		}
-		if pace.Sleep(ctx, firstAttestPause) != nil {
-			return
-		}
+	var used pace.Bucket
+	for ctx.Err() == nil {
+		same, renew := context.WithCancel(ctx)
+		var asking sync.WaitGroup
+		asking.Go(func() {
+			holds := true // release 34f4a9c does not
+			retry.Ask(same, a.peers.transport, id, func() retry.Result {
+				if pace.Sleep(same, used.Delay(attestBurst*attestCost, time.Now())) != nil {
+					return retry.Done
+				}
+				names, fresh := a.unansweredTopics(id)
+				if len(names) == 0 {
+					return retry.Done
+				}
+				if a.peers.transport.Answers(id) {
+					used.Add(attestCost, time.Now())
+				}
+				var news bool
+				var err error
+				if fresh || !holds {
+					news, err = a.ask(ctx, id, wire.AskAttested, names) // new topics must not keep all answers from arriving
+				} else if news, err = a.ask(same, id, wire.AwaitAttested, names); refused(err) {
+					holds = false
+				}
+				if news {
+					return retry.Progress
+				}
+				return retry.InVain
+			})
+		})
 		select {
 		case <-a.wake[id]:
-			backoff.Reset()
-		case <-again:
 		case <-ctx.Done():
-			return
 		}
+		renew()
+		asking.Wait()
 	}
 }
 
-// refresh has all peers asked soon, and takes in what this node itself has said on a topic.
+// refresh takes in what this node itself has said on a topic, and tells the peers that wait for it.
 func (a *attester) refresh(name string) {
-	if said, err := a.ownStatement(name); err == nil {
-		a.addStatement(a.peers.self, name, said)
+	said, err := a.ownStatement(name)
+	if err != nil || said.Empty() {
+		return
 	}
-	for _, wake := range a.wake {
-		pace.Wake(wake)
-	}
-}
-
-// ask asks a peer once.
-func (a *attester) ask(ctx context.Context, id bft.ID, names []string) {
-	ctx, cancel := context.WithTimeout(ctx, a.patience)
-	defer cancel()
-	said, _ := a.askPeer(ctx, id, names)
-	for i, s := range said {
-		a.addStatement(id, names[i], s)
-	}
-	complete := false
 	a.mu.Lock()
-	for _, name := range names {
-		if t := a.awaited[name]; t != nil && t.asked.Add(id) {
-			complete = complete || a.askedAll(t)
+	for request, names := range a.held {
+		if slices.Contains(names, name) {
+			request <- name
+			delete(a.held, request)
 		}
 	}
 	a.mu.Unlock()
-	if complete {
-		a.changed.Signal()
-	}
+	a.addStatement(a.peers.self, name, said)
 }
 
-// askedAll reports whether all peers were asked about a topic.
-func (a *attester) askedAll(t *awaitedTopic) bool { return t.asked.Len() >= a.peers.quorum.All()-1 }
+// ask asks a peer once, and reports whether it has said anything new, if only that it has no statement.
+func (a *attester) ask(ctx context.Context, id bft.ID, kind byte, names []string) (news bool, err error) {
+	data, err := a.peers.transport.Request(ctx, id, kind, attest.EncodeRequest(names), attest.MaxAnswer, nil)
+	if err != nil && !refused(err) {
+		return false, err
+	}
+	var said []attest.Statement
+	if err == nil {
+		if said, err = attest.DecodeAnswer(data, len(names)); err != nil {
+			a.faults.record(bft.Fault{Peer: id, Why: err})
+		}
+	}
+	for i, s := range said {
+		a.addStatement(id, names[i], s)
+		news = news || !s.Empty()
+	}
+	return a.markAsked(id, names) || news, err
+}
 
-func (a *attester) askPeer(ctx context.Context, id bft.ID, names []string) ([]attest.Statement, error) {
-	data, err := a.peers.transport.Request(ctx, id, wire.AskAttested, attest.EncodeRequest(names), attest.MaxAnswer, nil)
-	if err != nil {
-		return nil, err
+// markAsked records that a peer has answered on some topics, and reports whether that is the first time for one.
+func (a *attester) markAsked(id bft.ID, names []string) (first bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, name := range names {
+		if t := a.awaited[name]; t != nil && t.asked.Add(id) {
+			first = true
+		}
 	}
-	said, err := attest.DecodeAnswer(data, len(names))
-	if err != nil {
-		a.faults.record(bft.Fault{Peer: id, Why: err})
+	if first {
+		a.changed.Signal()
 	}
-	return said, err
+	return first
 }
 
 // addStatement takes in what a node says. If f+1 nodes now say the same, it makes their certificate.
@@ -188,20 +217,55 @@ func (a *attester) ownStatement(name string) (attest.Statement, error) {
 	return t.Said, err
 }
 
-// serve tells a peer what this node has said. The shares are in the store, because to sign takes a
-// millisecond.
+// serve tells a peer what this node has said.
 func (a *attester) serve(request []byte) ([]byte, error) {
 	names, err := attest.DecodeRequest(request)
 	if err != nil {
 		return nil, err
 	}
-	said := make([]attest.Statement, len(names))
+	said, err := a.ownStatements(names)
+	return attest.EncodeAnswer(said), err
+}
+
+// hold is serve, but waits until this node has said something on one of the topics.
+func (a *attester) hold(ctx context.Context, request []byte) ([]byte, error) {
+	names, err := attest.DecodeRequest(request)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, retry.Hold)
+	defer cancel()
+	_ = a.sure(ctx)
+	news := make(chan string, 1)
+	a.mu.Lock()
+	a.held[news] = names
+	a.mu.Unlock()
+	defer func() {
+		a.mu.Lock()
+		defer a.mu.Unlock()
+		delete(a.held, news)
+	}()
+	said, err := a.ownStatements(names)
+	if err == nil && !slices.ContainsFunc(said, func(s attest.Statement) bool { return !s.Empty() }) {
+		select {
+		case name := <-news:
+			said[slices.Index(names, name)], err = a.ownStatement(name)
+		case <-ctx.Done():
+		}
+	}
+	return attest.EncodeAnswer(said), err
+}
+
+// ownStatements returns what this node has said on some topics. The shares are in the store, because to sign takes a
+// millisecond.
+func (a *attester) ownStatements(names []string) (said []attest.Statement, err error) {
+	said = make([]attest.Statement, len(names))
 	for i, name := range names {
 		if said[i], err = a.ownStatement(name); err != nil {
 			return nil, err
 		}
 	}
-	return attest.EncodeAnswer(said), nil
+	return said, nil
 }
 
 // await records that somebody waits for a topic, until done is called.
@@ -210,6 +274,9 @@ func (a *attester) await(name string) (done func()) {
 	defer a.mu.Unlock()
 	if a.awaited[name] == nil {
 		a.awaited[name] = &awaitedTopic{}
+		for _, wake := range a.wake {
+			pace.Wake(wake)
+		}
 	}
 	a.awaited[name].clients++
 	return func() {
@@ -223,7 +290,7 @@ func (a *attester) await(name string) (done func()) {
 
 // unansweredTopics returns awaited topics on which a peer has said nothing yet, as many as fit a request. New
 // ones come first, so clients cannot delay each other by waiting for many.
-func (a *attester) unansweredTopics(id bft.ID) []string {
+func (a *attester) unansweredTopics(id bft.ID) (names []string, someNew bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	var fresh, asked []string
@@ -236,11 +303,11 @@ func (a *attester) unansweredTopics(id bft.ID) []string {
 			fresh = append(fresh, name)
 		}
 	}
-	names := append(fresh, asked...)
-	return names[:min(len(names), attest.MaxTopics)]
+	names = append(fresh, asked...)
+	return names[:min(len(names), attest.MaxTopics)], len(fresh) > 0
 }
 
-// lookup returns what is known about a topic, and whether all peers have been asked once.
+// lookup returns what is known about a topic, and whether all peers that can have answered once.
 func (a *attester) lookup(name string) (st Attestation, asked bool, err error) {
 	t, err := a.topics.get(name)
 	st = Attestation{Topic: name, Said: t.Said.Value, Value: t.Value, Certificate: t.Certificate}
@@ -258,5 +325,5 @@ func (a *attester) lookup(name string) (st Attestation, asked bool, err error) {
 			st.Others = append(st.Others, s)
 		}
 	}
-	return st, a.askedAll(awaited), nil
+	return st, a.peers.heardAll(awaited.asked), nil
 }

@@ -16,7 +16,6 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/wire"
 	"abad/ledger"
-	"abad/net"
 	"abad/store"
 )
 
@@ -118,7 +117,7 @@ func (n *Node) formerBeacon(ctx context.Context, height uint64) (c ledger.Certif
 		err = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 			var a beaconAnswer
 			answer, err := n.transport.Request(ctx, id, wire.AskBeacon, codec.Marshal(height), maxBeaconAnswer, nil)
-			if no := (*net.AnswerError)(nil); errors.As(err, &no) {
+			if refused(err) {
 				err = nil // it has nothing
 			} else if err == nil {
 				err = codec.Unmarshal(answer, &a)

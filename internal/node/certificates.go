@@ -13,6 +13,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -100,9 +101,6 @@ func (w *certificateWriter) write() error {
 	return nil
 }
 
-// sharesTimeout is how long peers have to send their shares.
-const sharesTimeout = time.Second
-
 // gatherCertificate makes a certificate for a block of the store.
 func (n *Node) gatherCertificate(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
 	block, err := logstore.ReadBlock(n.store, height)
@@ -125,7 +123,7 @@ func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
 	if err := codec.Unmarshal(body, &height); err != nil {
 		return nil, fmt.Errorf("request for shares: %w", err)
 	}
-	ctx, cancel := context.WithTimeout(ctx, sharesTimeout)
+	ctx, cancel := context.WithTimeout(ctx, retry.Hold)
 	defer cancel()
 	if err := n.head.waitFor(ctx, func() bool { return n.store.Height() >= height }); err != nil {
 		return nil, err

@@ -18,8 +18,8 @@ import (
 	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/replica"
+	"abad/internal/retry"
 	"abad/internal/wire"
-	"abad/net"
 	"abad/store"
 )
 
@@ -30,12 +30,15 @@ const (
 	decidedMeta = "decided/"
 	// closedMeta is the prefix of names whose results were pruned.
 	closedMeta = "closed/"
-	// askPause is how often a peer is asked for results of decisions that may be finished
-	// elsewhere.
-	askPause = time.Second
+	// unaskedTrips is for how many round trips a node waits for the shares of a certificate before it asks. Usually
+	// they come unasked.
+	unaskedTrips = 4
+	// resultCost limits how often a peer is asked for results. Many decisions can stay open for ever, and must not use up
+	// what it allows for all requests of this node.
+	resultCost = 15 * time.Millisecond
 )
 
-// decider stores decisions for the driver. Everything but askPeers runs on the driver's goroutine.
+// decider stores decisions for the driver. Everything but the asking of peers runs on the driver's goroutine.
 type decider struct {
 	peers   peers
 	replica *replica.Replica
@@ -55,6 +58,7 @@ type decider struct {
 	mu      sync.Mutex     // guards the fields below
 	pending []string       // names without a result here
 	awaited map[string]int // names that clients wait for, and how many clients
+	more    pace.Broadcast // signals that other names are wanted
 }
 
 // input gives the decisions an input. An error is the caller's mistake.
@@ -261,43 +265,70 @@ func (d *decider) restore() error {
 	return nil
 }
 
-// updatePending tells askPeers what to ask for.
+// updatePending tells [Node.askForResults] what to ask for.
 func (d *decider) updatePending() {
 	names := d.replica.Decisions().Unfinished()
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.pending = names
+	if !slices.Equal(d.pending, names) {
+		d.pending = names
+		d.more.Signal()
+	}
 }
 
-// askPeers asks one peer after the other for the results of open decisions. Peers that have a
-// certificate have deleted the votes, so votes may never come. It calls known with each result.
-func (d *decider) askPeers(ctx context.Context, known func(decision.Result) error) {
-	tick := time.NewTicker(askPause)
-	defer tick.Stop()
-	for peer := 0; ; peer++ {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
+// awaitWanted waits until names are wanted, and their shares have had the time to come unasked.
+func (d *decider) awaitWanted(ctx context.Context, wanted func() []string) ([]string, error) {
+	for {
+		more := d.more.Next()
+		if names := wanted(); len(names) > 0 {
+			if err := pace.Sleep(ctx, d.peers.trips(unaskedTrips)); err != nil {
+				return nil, err
+			}
+			still := wanted()
+			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !slices.Contains(still, name) }), nil
 		}
-		names := d.wanted()
-		id := bft.ID(peer % d.peers.quorum.All())
-		for _, name := range names {
-			if id == d.peers.self || ctx.Err() != nil {
-				break
-			}
-			r, err := d.askResult(ctx, id, name)
-			if err == nil {
-				err = known(r)
-			}
-			if err != nil {
-				d.log.Debug("outcome of a decision", "peer", id, "name", name, "err", err)
-			}
-			if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, net.ErrDown) {
-				break // the next peer's turn: this one may not want to answer
-			}
+		select {
+		case <-more:
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
 		}
 	}
+}
+
+// keepAsking asks a peer for the results of open decisions, under rules 0 or 1. Peers that have a certificate have
+// deleted the votes, so votes may never come. It calls known with each result.
+func (d *decider) keepAsking(ctx context.Context, id bft.ID, known func(decision.Result)) {
+	for {
+		if _, err := d.awaitWanted(ctx, d.wanted); err != nil {
+			return
+		}
+		retry.Ask(ctx, d.peers.transport, id, func() retry.Result {
+			names := d.wanted()
+			if len(names) == 0 {
+				return retry.Done
+			}
+			for _, name := range names {
+				r, err := d.askResult(ctx, id, name)
+				if err == nil {
+					known(r)
+					continue
+				}
+				d.log.Debug("outcome of a decision", "peer", id, "name", name, "err", err)
+				if ctx.Err() != nil || !d.peers.transport.Answers(id) {
+					break
+				}
+			}
+			_ = pace.Sleep(ctx, time.Duration(len(names)-1)*resultCost)
+			return retry.InVain
+		})
+	}
+}
+
+// unfinished returns the names without a result here.
+func (d *decider) unfinished() []string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.pending
 }
 
 // wanted returns the names to ask for. It includes names that clients wait for, because this node
@@ -319,6 +350,7 @@ func (d *decider) await(name string) (done func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.awaited[name]++
+	d.more.Signal()
 	return func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
@@ -334,18 +366,34 @@ func (n *Node) askForResults(ctx context.Context) {
 	if d.waitStarted(ctx) != nil {
 		return
 	}
-	known := func(r decision.Result) error {
-		return d.do(ctx, func() { _ = d.decider.input(decision.Known{Result: r}) })
+	known := func(r decision.Result) {
+		_ = d.do(ctx, func() { _ = d.decider.input(decision.Known{Result: r}) }) // an error means that the node is stopping
 	}
+	var asking sync.WaitGroup
+	defer asking.Wait()
 	if n.keys.Rules < outcome.Rules {
-		d.decider.askPeers(ctx, known)
+		for id := range n.peers.others() {
+			asking.Go(func() { d.decider.keepAsking(ctx, id, known) })
+		}
 		return
 	}
-	for pace.Sleep(ctx, askPause) == nil {
-		for _, name := range d.decider.wanted() {
-			if r, err := n.gatherResult(ctx, name); err == nil && known(r) != nil {
-				return
+	if n.head.waitFor(ctx, n.sureOfEarlierEras) != nil {
+		return
+	}
+	for {
+		names, err := d.decider.awaitWanted(ctx, d.decider.unfinished)
+		if err != nil {
+			return
+		}
+		for some := range slices.Chunk(names, recordsAtOnce) {
+			for _, name := range some {
+				asking.Go(func() {
+					if r, err := n.gatherResult(ctx, name); err == nil {
+						known(r)
+					}
+				})
 			}
+			asking.Wait()
 		}
 	}
 }

@@ -183,9 +183,15 @@ func (n *Node) askEarlierEras(ctx context.Context, name string, vote bool) (earl
 	return earlier, vote, context.Cause(ctx)
 }
 
-// awaitLinks waits for links to all peers, if the node has just started.
+// linksDue is when peers without a link count as down.
+func (n *Node) linksDue() time.Time {
+	return n.started.Add(cmp.Or(n.config.hooks.awaitLinks, awaitLinks))
+}
+
+// awaitLinks waits for links to all peers, if the node has just started. Under rules 0 and 1 a single one may be all
+// that stands between faulty nodes and a second outcome.
 func (n *Node) awaitLinks(ctx context.Context) {
-	ctx, cancel := context.WithDeadline(ctx, n.started.Add(cmp.Or(n.config.hooks.awaitLinks, awaitLinks)))
+	ctx, cancel := context.WithDeadline(ctx, n.linksDue())
 	defer cancel()
 	for id := range n.peers.others() {
 		_ = n.transport.AwaitLink(ctx, id)

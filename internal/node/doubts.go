@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"abad/aba"
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/outcome"
+	"abad/internal/pace"
 	"abad/internal/wire"
 )
 
@@ -134,13 +136,15 @@ func (n *Node) settleDoubt(ctx context.Context, name string) error {
 	if !inDoubt {
 		return err
 	}
-	n.awaitLinks(ctx)
 	v := n.weigh(ctx, o)
+	for !v.answered && time.Now().Before(n.linksDue()) && pace.Sleep(ctx, n.peers.trips(2)) == nil {
+		v = n.weigh(ctx, o)
+	}
 	if v.undecided {
 		return nil
 	}
 	if v.unopposed {
-		n.record(ctx, []outcome.Outcome{o})
+		n.record(ctx, []outcome.Outcome{o}, false)
 	}
 	if !n.logged(o.Topic) {
 		return fmt.Errorf("%w: %q", ErrInDoubt, name)

@@ -23,6 +23,7 @@ func (d *driver) handleEvent(e net.Event) {
 		d.input(ledger.Link{Peer: e.From})
 	}
 	if e.Kind == net.LinkUp {
+		defer d.head.changed.Signal() // see [Node.awaitTouch]
 		for _, digest := range d.batcher.resetGiven(e.From) {
 			d.tracker.offerTo(e.From, digest)
 		}

@@ -8,7 +8,6 @@ import (
 
 	"abad/bft"
 	"abad/internal/outcome"
-	"abad/internal/pace"
 )
 
 // Outcomes from before rules 2 are only in the stores of the members. A node that has one takes no vote and no
@@ -68,9 +67,9 @@ func (n *Node) handOver(ctx context.Context) error {
 	if len(list) > 0 {
 		n.config.Log.Info("putting outcomes from before rules 2 into the log; a change of the members waits for that", "outcomes", len(list))
 	}
-	backoff := pace.Backoff{Min: recordPause, Max: askPause}
+	backoff := n.recordPauses()
 	for {
-		weighed := true
+		weighed, changed := true, n.transport.LinksChanged()
 		doubts = slices.DeleteFunc(doubts, func(o outcome.Outcome) bool {
 			if n.logged(o.Topic) {
 				return true
@@ -82,13 +81,22 @@ func (n *Node) handOver(ctx context.Context) error {
 			return v.unopposed || v.undecided
 		})
 		var answered bool
-		list, answered = n.record(ctx, list)
+		list, answered = n.record(ctx, list, false)
 		left := slices.Concat(list, doubts)
 		if weighed && answered && n.handing.Swap(false) && len(left) > 0 {
 			backoff.Max = maxHandOverPause
 			n.config.Log.Warn("too few members have some outcomes from before rules 2, so the log lacks them: start all members", "outcomes", len(left), "first", left[0].Topic.Name)
 		}
-		if len(left) == 0 || backoff.Wait(ctx) != nil {
+		if len(left) == 0 {
+			return nil
+		}
+		if !n.handing.Load() {
+			changed = nil
+		}
+		select {
+		case <-changed:
+		case <-time.After(backoff.Next()):
+		case <-ctx.Done():
 			return nil
 		}
 	}

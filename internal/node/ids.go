@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"crypto/rand"
 	"time"
 
@@ -20,13 +21,20 @@ func (n *Node) NewID() batch.ValueID {
 	if n.config.Rules < 2 {
 		return batch.NewID(max(n.clock(), n.head.logTime.Load()), random)
 	}
-	for time.Since(n.started) < firstLinks && n.cutOff() { // the log may be far from where the store has it
-		time.Sleep(5 * time.Millisecond)
-	}
+	n.awaitTouch()
 	if born := n.idTime(); born > 0 {
 		return batch.NewID(born, random)
 	}
 	return batch.NewIDAfter(n.knownHeight(), random)
+}
+
+// awaitTouch waits while a node that has just started is cut off: the log may be far from where the store has it.
+func (n *Node) awaitTouch() {
+	if time.Since(n.started) < firstLinks {
+		ctx, cancel := context.WithDeadline(context.Background(), n.started.Add(firstLinks))
+		defer cancel()
+		_ = n.head.waitFor(ctx, func() bool { return !n.cutOff() })
+	}
 }
 
 // idTime returns the time for new ids under rules 2, or 0 if they get a height. A node that is cut off takes the log's

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"sync"
 	"time"
 
 	"abad/api"
@@ -18,9 +17,6 @@ const (
 	// linksTTL is how old the answer of [Node.Links] can be. Round-trip times are averages over
 	// longer periods, and it takes seconds to notice a lost link.
 	linksTTL = time.Second
-	// linksTimeout is how long peers have to answer. A peer that takes longer on a working link is
-	// stuck, and the result says so.
-	linksTimeout = time.Second
 	// maxReport is the maximum size of a peer's answer: 255 links of at most 16 bytes each, and a change of
 	// the members. That has a line for each of at most 108 new ones.
 	maxReport = 8<<10 + 64<<10
@@ -106,28 +102,26 @@ type linkViews struct {
 	list    []linkView
 }
 
-// errNoLink: the peer cannot be asked.
-var errNoLink = errors.New("no link to this node")
+// Why a peer's view is missing.
+var (
+	errNoLink   = errors.New("no link to this node")
+	errNoAnswer = errors.New("no answer")
+)
 
 func (n *Node) askForLinks(ctx context.Context) ([]linkView, error) {
-	asking, cancel := context.WithTimeout(ctx, linksTimeout)
-	defer cancel()
 	views := make([]linkView, n.quorum.All())
 	own := n.ownLinks()
-	var questions sync.WaitGroup
 	for id := range n.quorum.IDs() {
-		v := &views[id]
-		v.Node = id
-		switch {
-		case id == n.config.Self:
-			v.Links, v.Wants = own, n.wanted()
-		case !own[id].Up:
-			v.Err = errNoLink
-		default:
-			questions.Go(func() { v.Links, v.Wants, v.Err = n.linksOf(asking, id) })
-		}
+		views[id] = linkView{Node: id, Err: errNoAnswer}
 	}
-	questions.Wait()
+	views[n.config.Self] = linkView{Node: n.config.Self, Links: own, Wants: n.wanted()}
+	_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		v := linkView{Node: id, Err: errNoLink}
+		if own[id].Up {
+			v.Links, v.Wants, v.Err = n.linksOf(ctx, id)
+		}
+		return func() bool { views[id] = v; return false }, ctx.Err()
+	})
 	return views, context.Cause(ctx)
 }
 
@@ -141,9 +135,6 @@ func (n *Node) ownLinks() []Link {
 
 func (n *Node) linksOf(ctx context.Context, id bft.ID) (links []Link, wants []byte, err error) {
 	answer, err := n.transport.Request(ctx, id, wire.AskLinks, nil, maxReport, nil)
-	if errors.Is(err, context.DeadlineExceeded) {
-		return nil, nil, fmt.Errorf("no answer within %s", linksTimeout)
-	}
 	if err != nil {
 		return nil, nil, err
 	}

@@ -278,6 +278,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return nil, errors.New("this node has only its own share of the key, and cannot help others to theirs")
 	case wire.AskAttested:
 		return n.attester.serve(body)
+	case wire.AwaitAttested:
+		return n.attester.hold(ctx, body)
 	case wire.AskOutcome:
 		return n.serveOutcome(ctx, body)
 	case wire.AskClaim:
@@ -305,7 +307,7 @@ func requestCost(kind byte) time.Duration {
 		return 1500 * time.Microsecond
 	case wire.AskBlocks:
 		return 4 * time.Millisecond
-	case wire.AskAttested:
+	case wire.AskAttested, wire.AwaitAttested:
 		return time.Millisecond
 	case wire.AskOpenings, wire.AskClaim:
 		return 200 * time.Microsecond

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"sync"
-	"time"
 
 	"abad/bft"
 	"abad/coin"
@@ -15,6 +14,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/outcome"
 	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/internal/wire"
 	"abad/store"
 )
@@ -22,9 +22,10 @@ import (
 // Since rules 2 an outcome is final when the log has its record (see package outcome). Here records and certificates are
 // signed. [Node.submitRecord] submits them, and the agreer reads them.
 
-// recordPause is how long to wait before peers are asked again for their shares, or a record is submitted again. It
-// doubles each time, up to [askPause].
-const recordPause = 10 * time.Millisecond
+// recordPauses returns the pauses between attempts to get a record into the log.
+func (n *Node) recordPauses() pace.Backoff {
+	return pace.Backoff{Min: n.peers.trips(2), Max: retry.Hold}
+}
 
 // outcomeMeta is where the store has an outcome from the log. It is never deleted.
 func outcomeMeta(t outcome.Topic) string { return fmt.Sprintf("outcome/%d/%s", t.Kind, t.Name) }
@@ -78,7 +79,7 @@ func (c *certifier) combineRecord(in decision.Combine, submit func(outcome.Recor
 // recordAgreements puts the agreements that the book has nominated into the log.
 func (n *Node) recordAgreements(ctx context.Context) {
 	a := n.agreer
-	backoff := pace.Backoff{Min: recordPause, Max: askPause}
+	backoff := n.recordPauses()
 	for a.inLog {
 		var nominated []agree.Agreement
 		if a.wait(ctx, nil, func(b *agree.Book) bool { nominated = b.Kept(); return len(nominated) > 0 }) != nil {
@@ -88,8 +89,8 @@ func (n *Node) recordAgreements(ctx context.Context) {
 		for _, st := range nominated {
 			list = append(list, outcome.OfAgreement(st))
 		}
-		if left, _ := n.record(ctx, list); len(left) == 0 {
-			backoff.Reset()
+		if left, _ := n.record(ctx, list, true); len(left) == 0 {
+			backoff = n.recordPauses()
 		} else if backoff.Wait(ctx) != nil {
 			return
 		}
@@ -100,8 +101,8 @@ func (n *Node) recordAgreements(ctx context.Context) {
 const recordsAtOnce = 8
 
 // record asks the peers to endorse outcomes, and puts them into the log. It returns those that are not there in the
-// end, and whether n-f members have answered for each of them.
-func (n *Node) record(ctx context.Context, list []outcome.Outcome) (left []outcome.Outcome, answered bool) {
+// end, and whether n-f members have answered for each of them. See [Node.gatherSignature] for expected.
+func (n *Node) record(ctx context.Context, list []outcome.Outcome, expected bool) (left []outcome.Outcome, answered bool) {
 	answered = true
 	for some := range slices.Chunk(list, recordsAtOnce) {
 		var asking sync.WaitGroup
@@ -112,7 +113,7 @@ func (n *Node) record(ctx context.Context, list []outcome.Outcome) (left []outco
 			}
 			asking.Go(func() {
 				r := outcome.Record{Outcome: o, Era: n.config.Ended.Era()}
-				if r.Signature, answers[i] = n.gatherSignature(ctx, outcomeRequest{Outcome: o}); r.Signature != nil {
+				if r.Signature, answers[i] = n.gatherSignature(ctx, outcomeRequest{Outcome: o}, expected); r.Signature != nil {
 					n.submitRecord(ctx, r)
 				}
 			})
@@ -135,7 +136,7 @@ func (n *Node) gatherResult(ctx context.Context, name string) (decision.Result, 
 		return r, errors.Join(decision.ErrUnknown, err)
 	}
 	r.Era = n.config.Ended.Era()
-	if r.Certificate, _ = n.gatherSignature(ctx, outcomeRequest{Outcome: o, Certificate: true}); r.Certificate == nil {
+	if r.Certificate, _ = n.gatherSignature(ctx, outcomeRequest{Outcome: o, Certificate: true}, true); r.Certificate == nil {
 		return r, fmt.Errorf("too few members sign the certificate of %q", name)
 	}
 	return r, nil
@@ -160,8 +161,9 @@ func (n *Node) requestedMessage(r outcomeRequest) []byte {
 func (n *Node) sureOfEarlierEras() bool { return n.Height() >= n.config.Ended.Last().Height }
 
 // gatherSignature signs, asks all peers for their shares, and combines the first f+1 that are good. If there are fewer,
-// it returns nil, and how many members have answered.
-func (n *Node) gatherSignature(ctx context.Context, r outcomeRequest) (signature []byte, answers int) {
+// it returns nil, and how many members have answered. If every correct peer is expected to have the outcome sooner or later,
+// those that lack it are asked again, until it is the turn of other outcomes.
+func (n *Node) gatherSignature(ctx context.Context, r outcomeRequest, expected bool) (signature []byte, answers int) {
 	if !n.sureOfEarlierEras() {
 		return nil, 0
 	}
@@ -181,12 +183,22 @@ func (n *Node) gatherSignature(ctx context.Context, r outcomeRequest) (signature
 		shares = slices.DeleteFunc(shares, func(s coin.Share) bool { return slices.Contains(bad, s.From) })
 		return sigs != nil
 	}
-	if !add(n.config.Self, n.config.CoinKey.Sign(msg)) {
-		_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-			share, err := n.transport.Request(ctx, id, wire.AskOutcome, body, coin.SignatureSize, nil)
-			return func() bool { return add(id, share) }, err
-		})
+	if add(n.config.Self, n.config.CoinKey.Sign(msg)) {
+		return signature, answers
 	}
+	patience := n.peers.patience()
+	if expected {
+		patience += askTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	_ = n.peers.askUntil(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		share, err := n.transport.Request(ctx, id, wire.AskOutcome, body, coin.SignatureSize, nil)
+		if expected && len(share) == 0 {
+			err = errNotYet
+		}
+		return func() bool { return add(id, share) }, err
+	})
 	return signature, answers
 }
 
@@ -207,6 +219,11 @@ func (n *Node) serveOutcome(ctx context.Context, body []byte) ([]byte, error) {
 	if !n.sureOfEarlierEras() {
 		return nil, errors.New("this node lacks blocks of earlier eras")
 	}
+	ctx, cancel := context.WithTimeout(ctx, retry.Hold)
+	defer cancel()
+	if r.Certificate { // the peer has read it in the log
+		_ = n.agreer.wait(ctx, nil, func(*agree.Book) bool { return n.logged(t) })
+	}
 	own, has, err := readOutcome(n.store, t)
 	if !has && !r.Certificate {
 		own, has = n.earlier(t)
@@ -215,7 +232,9 @@ func (n *Node) serveOutcome(ctx context.Context, body []byte) ([]byte, error) {
 		own, has = n.endorsable(ctx, t.Name)
 	}
 	if !has && t.Kind == outcome.Agreement {
-		own, has = n.nominated(ctx, t.Name, r.Outcome.At.Block)
+		if own, has = n.nominated(ctx, t.Name, r.Outcome.At.Block); !has {
+			own, has, err = readOutcome(n.store, t) // meanwhile it may have read the record too
+		}
 	}
 	if err != nil || !has || !own.Equal(r.Outcome) {
 		return nil, err
@@ -223,10 +242,8 @@ func (n *Node) serveOutcome(ctx context.Context, body []byte) ([]byte, error) {
 	return n.config.CoinKey.Sign(n.requestedMessage(r)), nil
 }
 
-// nominated returns what the proposals on a name have reached. It waits a little for the block with the last of them.
+// nominated returns what the proposals on a name have reached. It waits for the block with the last of them.
 func (n *Node) nominated(ctx context.Context, name string, block uint64) (o outcome.Outcome, reached bool) {
-	ctx, cancel := context.WithTimeout(ctx, sharesTimeout/2)
-	defer cancel()
 	_ = n.agreer.wait(ctx, nil, func(b *agree.Book) bool {
 		st, _ := b.Lookup(name)
 		o, reached = outcome.OfAgreement(st), st.Agreed

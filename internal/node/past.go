@@ -13,6 +13,7 @@ import (
 	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/internal/replica"
+	"abad/internal/retry"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
@@ -26,11 +27,11 @@ const (
 	pastMeta = "past"
 	// metMeta is the name of [replica.Past].Met in the store.
 	metMeta = "met"
-	// askPastPause is how long to wait before a peer is asked again. It doubles each time, up to
-	// maxAskPastPause. Where many nodes start at once, the questions would otherwise keep the
-	// processors from making links.
-	askPastPause    = 200 * time.Millisecond
-	maxAskPastPause = 16 * askPastPause
+	// pastPausePerNode makes the least pause before a peer is asked again. Where many nodes start at once, the
+	// questions would otherwise keep the processors from making links.
+	pastPausePerNode = 3 * time.Millisecond
+	// maxPastPause is the longest one.
+	maxPastPause = 3 * time.Second
 )
 
 // past is the stored form of [replica.Past], without Met.
@@ -140,19 +141,25 @@ func (n *Node) askPeersForPast(ctx context.Context) error {
 
 // askPast asks a peer as soon as there is a link to it, and then less and less often.
 func (n *Node) askPast(ctx context.Context, id bft.ID) {
-	backoff := pace.Backoff{Min: askPastPause, Max: maxAskPastPause}
-	for n.transport.AwaitLink(ctx, id) == nil {
+	pauses := pace.Backoff{Min: time.Duration(n.quorum.All()) * pastPausePerNode, Max: maxPastPause}
+	retry.AskEvery(ctx, n.transport, id, pauses, func() retry.Result {
 		asks, silent := false, uint64(0)
 		if n.driver.do(ctx, func() { asks, silent = n.driver.replica.Asks(), n.driver.replica.Past().Silent }) != nil || !asks {
-			return
+			return retry.Done
 		}
-		if a, err := n.askTip(ctx, id, silent); err == nil && n.driver.do(ctx, func() { n.driver.answered(id, a) }) != nil {
-			return
+		a, err := n.askTip(ctx, id, silent)
+		if err != nil {
+			return retry.InVain
 		}
-		if backoff.Wait(ctx) != nil {
-			return
+		told := silent
+		if n.driver.do(ctx, func() { n.driver.answered(id, a); silent = n.driver.replica.Past().Silent }) != nil {
+			return retry.Done
 		}
-	}
+		if silent != told { // the peer has to hear up to where the log must grow
+			return retry.Progress
+		}
+		return retry.InVain
+	})
 }
 
 // answered gives the replica an answer. A node that is new takes part from the time when it
@@ -180,8 +187,6 @@ func (d *driver) warnStuck() {
 
 // askTip asks a peer how far it is, and checks its proof.
 func (n *Node) askTip(ctx context.Context, id bft.ID, silent uint64) (a replica.Answer, err error) {
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
 	answer, err := n.transport.Request(ctx, id, wire.AskTip, codec.Marshal(tipRequest{silent}), logsync.OfferBytes, nil)
 	if err != nil {
 		return a, err

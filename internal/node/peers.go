@@ -18,6 +18,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/ledger"
 	"abad/net"
 	"abad/rbc"
@@ -44,38 +45,87 @@ func (p peers) others() iter.Seq[bft.ID] {
 	}
 }
 
-// askAll asks all peers at once. What ask returns uses the answer: one at a time, on this
-// goroutine, until one reports that no more are needed. askAll returns after [sharesTimeout] at the
-// latest, or three round trips where these are long, with the errors of the peers that did not answer.
-func (p peers) askAll(ctx context.Context, ask func(context.Context, bft.ID) (use func() (enough bool), err error)) (failed error) {
+// trips returns the time of so many round trips.
+func (p peers) trips(count int) time.Duration { return retry.Trips(p.transport, count) }
+
+// question asks one peer. The function that it returns uses the answer.
+type question func(context.Context, bft.ID) (use func() (enough bool), err error)
+
+// errNotYet is the error of a [question] whose answer the peer will have later.
+var errNotYet = errors.New("the peer is not that far")
+
+// askUntil asks all peers at once, and each again until it answers or refuses (see [retry.Ask]). Answers are used one at
+// a time, on this goroutine. It returns when one is enough, when [peers.heardAll], or when ctx ends, with the last
+// errors of the peers that did not answer.
+func (p peers) askUntil(ctx context.Context, ask question) error {
 	var asking sync.WaitGroup
 	defer asking.Wait()
-	patience := sharesTimeout
-	for id := range p.quorum.IDs() {
-		patience = max(patience, min(3*p.transport.RTT(id), askTimeout))
-	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	type answer struct {
-		use func() bool
-		err error
+		from bft.ID
+		use  func() bool
 	}
-	answers := make(chan answer, p.quorum.All())
+	answers, failed := make(chan answer, p.quorum.All()), make([]error, p.quorum.All())
 	for id := range p.others() {
 		asking.Go(func() {
-			use, err := ask(ctx, id)
-			answers <- answer{use, err}
+			retry.Ask(ctx, p.transport, id, func() retry.Result {
+				use, err := ask(ctx, id)
+				if failed[id] = err; refused(err) {
+					use = func() bool { return false }
+				} else if err != nil {
+					return retry.InVain
+				}
+				answers <- answer{id, use}
+				return retry.Done
+			})
 		})
 	}
-	for range p.quorum.All() - 1 {
-		a := <-answers
-		if a.err != nil {
-			failed = errors.Join(failed, a.err)
-		} else if a.use() {
+	var heard bft.IDSet
+	for ctx.Err() == nil {
+		changed := p.transport.LinksChanged()
+		if len(answers) == 0 && p.heardAll(heard) {
 			break
 		}
+		select {
+		case a := <-answers:
+			if heard.Add(a.from); a.use() {
+				cancel()
+			}
+		case <-changed:
+		case <-ctx.Done():
+		}
 	}
-	return failed
+	cancel()
+	asking.Wait()
+	return errors.Join(failed...)
+}
+
+// askAll is [peers.askUntil] for a caller that can do without enough answers. It gives up after [peers.patience].
+func (p peers) askAll(ctx context.Context, ask question) error {
+	ctx, cancel := context.WithTimeout(ctx, p.patience())
+	defer cancel()
+	return p.askUntil(ctx, ask)
+}
+
+// patience is how long a client waits until it hears that peers do not answer.
+func (p peers) patience() time.Duration { return retry.Hold + p.trips(4) }
+
+// heardAll reports whether it is useless to wait for more peers than these: with this node they are n-f, and the
+// links of the others are down or quiet.
+func (p peers) heardAll(heard bft.IDSet) bool {
+	for id := range p.others() {
+		if !heard.Has(id) && p.transport.Answers(id) {
+			return false
+		}
+	}
+	return heard.Len()+1 >= p.quorum.Wait()
+}
+
+// refused reports whether an error is a peer's answer.
+func refused(err error) bool {
+	_, is := errors.AsType[*net.AnswerError](err)
+	return is
 }
 
 // faultLogPause is the least time between two log lines about a peer's faults. A faulty peer must

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"sync"
-	"time"
 
 	"abad/batch"
 	"abad/bft"
@@ -15,8 +14,9 @@ import (
 	"abad/internal/pace"
 )
 
-// peerPause is how long a record is held back if a peer has submitted it. It would miss that block, and cause another.
-const peerPause = 20 * time.Millisecond
+// underWayTrips is for how many round trips a record is held back if a peer has submitted it. It would miss that block,
+// and cause another.
+const underWayTrips = 4
 
 // recordQueue has the records of votes that wait for [Node.submitRecords], at most one for each open decision.
 type recordQueue struct {
@@ -112,11 +112,11 @@ func (n *Node) submitRecord(ctx context.Context, r outcome.Record) {
 	defer n.driver.records.made.Delete(made)
 	v := recordValue(r)
 	if n.driver.records.underWay(v.Payload) {
-		soon, cancel := context.WithTimeout(ctx, peerPause)
+		soon, cancel := context.WithTimeout(ctx, n.peers.trips(underWayTrips))
 		_ = n.agreer.wait(soon, nil, func(*agree.Book) bool { return n.logged(r.Outcome.Topic) })
 		cancel()
 	}
-	backoff := pace.Backoff{Min: recordPause, Max: askPause}
+	backoff := n.recordPauses()
 	for !n.logged(r.Outcome.Topic) && ctx.Err() == nil {
 		if n.submitAndRead(ctx, v) != nil {
 			_ = backoff.Wait(ctx)

@@ -18,7 +18,7 @@ func (n *Node) unsealing() unseal.Config {
 	d := n.driver
 	return unseal.Config{
 		Reader: n.Reader, Store: n.store, Keys: n.keys, Key: n.config.CoinKey, Log: n.config.Log,
-		Peers: slices.Collect(n.peers.others()), Witnesses: n.quorum.All() - 1, Ask: n.peers.askOpenings, Plain: d.intake.plain.has,
+		Peers: slices.Collect(n.peers.others()), Witnesses: n.quorum.All() - 1, Ask: n.peers.askOpenings, Links: n.transport, Plain: d.intake.plain.has,
 		Lied: func(peer bft.ID, why error) { d.faults.record(bft.Fault{Peer: peer, Why: why}) },
 		Passed: func(ctx context.Context, height uint64, opened int) {
 			d.intake.sealed.unsealed(height, opened)
@@ -33,8 +33,6 @@ func (n *Node) unsealing() unseal.Config {
 }
 
 func (p peers) askOpenings(ctx context.Context, peer bft.ID, names []logstore.OpeningName) (answers []unseal.Answer, err error) {
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
 	data, err := p.transport.Request(ctx, peer, wire.AskOpenings, codec.Marshal(names), unseal.MaxAnswer, nil)
 	if err == nil {
 		err = codec.Unmarshal(data, &answers)

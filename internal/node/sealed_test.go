@@ -95,7 +95,7 @@ func (c *cluster) givesNothing(asker int, name logstore.OpeningName, nodes ...in
 				return c.nodes[asker].peers.askOpenings(ctx, bft.ID(i), []logstore.OpeningName{name})
 			}
 			answers, err := ask()
-			for err != nil && pace.Sleep(ctx, askPastPause) == nil { // until there is a link
+			for err != nil && pace.Sleep(ctx, c.nodes[asker].peers.trips(2)) == nil { // until there is a link
 				answers, err = ask()
 			}
 			if err != nil || slices.ContainsFunc(answers, func(a unseal.Answer) bool { return a.Share != nil || a.Opening != nil }) {

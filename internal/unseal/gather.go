@@ -7,21 +7,22 @@ import (
 	"sync"
 	"time"
 
+	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/seal"
 )
 
 const (
-	// A peer that had nothing new is asked again after a pause that doubles from the first to the last of these.
-	firstAskPause = 10 * time.Millisecond
-	lastAskPause  = time.Second
+	// turnTrips is how many times as long as a good answer takes a peer has, until the next one is asked too.
+	turnTrips = 4
 	// distrustFor is how long a peer is not asked after a wrong signature. Each one costs as much as a whole run.
 	distrustFor = 10 * time.Second
 	// longRun is after how long the operator hears that a run is stuck.
 	longRun = 30 * time.Second
 	// Patience is how long a peer waits for its first answer. Usually it has the block within moments.
-	Patience = time.Second
+	Patience = retry.Hold
 )
 
 // Answer is what a peer has for one name: one of these, or nothing.
@@ -58,10 +59,14 @@ func (u *Unsealer) gather(ctx context.Context, run []due) []logstore.Opening {
 	defer stuck.Stop()
 	ctx, done := context.WithCancel(ctx)
 	defer done()
-	g := gathering{Unsealer: u, run: run, tally: t, first: u.best, began: time.Now(), done: done}
+	g := gathering{Unsealer: u, run: run, tally: t, first: u.best, began: time.Now(), done: done, links: u.conf.Links}
+	if g.links == nil {
+		g.links = unknownLinks(u.took)
+		g.hedge = retry.Trips(g.links, turnTrips)
+	}
 	var asking sync.WaitGroup
 	for i := range u.conf.Peers {
-		asking.Go(func() { g.keepAsking(ctx, (g.first+i)%len(u.conf.Peers), time.Duration(i)*u.conf.Hedge) })
+		asking.Go(func() { g.keepAsking(ctx, (g.first+i)%len(u.conf.Peers), time.Duration(i)*g.hedge) })
 	}
 	asking.Wait()
 	if slices.ContainsFunc(t.openings, func(o logstore.Opening) bool { return o.Lost }) {
@@ -96,35 +101,47 @@ type gathering struct {
 	first int // in Peers
 	began time.Time
 	done  func()
+	links retry.Links
+	hedge time.Duration // how long a peer has until the next one is asked too
 
-	turn  sync.Mutex // guards the tally, best and distrust
+	turn  sync.Mutex // guards the tally, best, took and distrust
 	tally *tally
 }
 
-// keepAsking asks a peer until it has said all that it can, or ctx ends.
-func (g *gathering) keepAsking(ctx context.Context, place int, pause time.Duration) {
-	peer, backoff := g.conf.Peers[place], pace.Backoff{Min: firstAskPause, Max: lastAskPause}
-	for pace.Sleep(ctx, pause) == nil && ctx.Err() == nil {
+// unknownLinks is how long an answer takes, where nothing else is known.
+type unknownLinks time.Duration
+
+func (l unknownLinks) Trip() time.Duration         { return time.Duration(l) }
+func (unknownLinks) Answers(bft.ID) bool           { return true }
+func (unknownLinks) LinksChanged() <-chan struct{} { return nil }
+
+// keepAsking asks a peer, after a delay, until ctx ends.
+func (g *gathering) keepAsking(ctx context.Context, place int, delay time.Duration) {
+	if pace.Sleep(ctx, delay) != nil {
+		return
+	}
+	peer := g.conf.Peers[place]
+	retry.Ask(ctx, g.links, peer, func() retry.Result {
 		g.turn.Lock()
-		asked, distrusted := g.tally.lacks(peer), time.Until(g.distrust[peer])
+		asked, distrusted := g.tally.lacks(peer), time.Now().Before(g.distrust[peer])
 		g.turn.Unlock()
-		if len(asked) == 0 || distrusted > 0 { // its shares may still turn out to be wrong
-			pause = max(distrusted, lastAskPause)
-			continue
+		if len(asked) == 0 || distrusted { // its shares may still turn out to be wrong
+			return retry.InVain
 		}
 		names := make([]logstore.OpeningName, len(asked))
 		for i, at := range asked {
 			names[i] = g.run[at].name
 		}
-		answers, err := g.conf.Ask(ctx, peer, names)
-		if pause = 0; err != nil || !g.hear(place, asked, answers) {
-			pause = backoff.Next()
+		began := time.Now()
+		if answers, err := g.conf.Ask(ctx, peer, names); err != nil || !g.hear(place, asked, answers, time.Since(began)) {
+			return retry.InVain
 		}
-	}
+		return retry.Progress
+	})
 }
 
 // hear takes answers in, and reports whether they have helped.
-func (g *gathering) hear(place int, asked []int, answers []Answer) bool {
+func (g *gathering) hear(place int, asked []int, answers []Answer, took time.Duration) bool {
 	g.turn.Lock()
 	defer g.turn.Unlock()
 	if g.tally.done() {
@@ -137,7 +154,12 @@ func (g *gathering) hear(place int, asked []int, answers []Answer) bool {
 		g.conf.Lied(fault.Peer, fault.Why)
 	}
 	if g.tally.done() {
-		if g.best = place; place == g.first && time.Since(g.began) > g.conf.Hedge/2 { // it may be slow on purpose
+		// The first peer may be slow on purpose. It can make turns longer only by being faster than the next one.
+		elapsed := time.Since(g.began)
+		if elapsed > g.hedge || took < g.took {
+			g.took = min(took, g.hedge)
+		}
+		if g.best = place; place == g.first && elapsed > g.hedge/2 {
 			g.best = (place + 1) % len(g.conf.Peers)
 		}
 		g.done()

@@ -28,6 +28,7 @@ import (
 	"abad/coin"
 	"abad/internal/logstore"
 	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/seal"
 	"abad/store"
 )
@@ -57,8 +58,8 @@ type Config struct {
 	Witnesses int
 	// Ask asks a peer for up to [MaxRun] openings. It need not check the answers, and there may be fewer.
 	Ask func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]Answer, error)
-	// Hedge is how long a peer has until the next one is asked too. 0: all are asked at once.
-	Hedge time.Duration
+	// Links leads to the peers. Nil: nothing is known of them, so they are asked in turns, which the answers measure.
+	Links retry.Links
 	// Lied hears of a peer whose signatures are wrong.
 	Lied func(peer bft.ID, why error)
 
@@ -77,6 +78,7 @@ type Unsealer struct {
 	// Only Run uses these.
 	marked   uint64
 	best     int                  // in Peers: whom to ask first
+	took     time.Duration        // how long a good answer takes
 	distrust map[bft.ID]time.Time // until when
 
 	mu      sync.Mutex

@@ -18,18 +18,19 @@ const (
 
 // Kinds of requests, with what the body has.
 const (
-	AskBatch    byte = 1  // its digest
-	AskBlocks   byte = 2  // a [BlockRequest]
-	AskTip      byte = 3  // how long the asking node is silent
-	AskDecided  byte = 4  // the name of a decision
-	AskLinks    byte = 5  // nothing
-	AskShares   byte = 6  // the height of a block to sign
-	AskClaim    byte = 12 // the name of a vote that was open when rules 2 came
-	AskKey      byte = 7  // nothing; the answer helps the asking member to its share of the key
-	AskAttested byte = 8  // topics
-	AskBeacon   byte = 9  // the height of a block of an earlier key
-	AskOpenings byte = 10 // the names of openings of sealed values
-	AskOutcome  byte = 11 // the outcome of a vote or an agreement to sign
+	AskBatch      byte = 1  // its digest
+	AskBlocks     byte = 2  // a [BlockRequest]
+	AskTip        byte = 3  // how long the asking node is silent
+	AskDecided    byte = 4  // the name of a decision
+	AskLinks      byte = 5  // nothing
+	AskShares     byte = 6  // the height of a block to sign
+	AskClaim      byte = 12 // the name of a vote that was open when rules 2 came
+	AskKey        byte = 7  // nothing; the answer helps the asking member to its share of the key
+	AskAttested   byte = 8  // topics
+	AskBeacon     byte = 9  // the height of a block of an earlier key
+	AskOpenings   byte = 10 // the names of openings of sealed values
+	AskOutcome    byte = 11 // the outcome of a vote or an agreement to sign
+	AwaitAttested byte = 13 // topics, as for AskAttested; the peer answers when it has said something on one of them
 )
 
 // BlockRequest asks for certified blocks from a height on.
