@@ -25,15 +25,17 @@ const (
 	prunedPatience = time.Minute
 	// prunedPause is how often the peers are asked meanwhile.
 	prunedPause = time.Second
-	// nextPause is how often to look for the next era, and nextPatience how long the nodes may take to
-	// begin it until an operator has to know.
-	nextPause    = 500 * time.Millisecond
-	nextPatience = 10 * time.Second
+	// The pause between two looks for the next era doubles from firstNextPause to lastNextPause. nextPatience is how long
+	// the nodes may take to begin it until an operator has to know.
+	firstNextPause = 10 * time.Millisecond
+	lastNextPause  = 500 * time.Millisecond
+	nextPatience   = 10 * time.Second
 )
 
 // mirror gets blocks until ctx ends. An error is about this machine, or about more than f nodes.
 func (f *Follower) mirror(ctx context.Context) error {
 	var ended time.Time // when the copy had its whole era; zero: it has not
+	pause := pace.Backoff{Min: firstNextPause, Max: lastNextPause}
 	for ctx.Err() == nil {
 		over, err := f.eraOver()
 		if err == nil && (over || f.source.moved) && f.conf.Next != nil {
@@ -50,7 +52,7 @@ func (f *Follower) mirror(ctx context.Context) error {
 				f.conf.Log.Error("the copy ends here: "+nextEra, "height", f.store.Height())
 				ended = time.Now().Add(time.Hour)
 			}
-			_ = pace.Sleep(ctx, nextPause)
+			_ = pause.Wait(ctx)
 			continue
 		}
 		if err := f.copyNext(ctx); err != nil {

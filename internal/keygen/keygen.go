@@ -26,6 +26,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/dkg"
+	"abad/internal/retry"
 	"abad/internal/wire"
 	"abad/net"
 	"abad/store"
@@ -35,9 +36,11 @@ const (
 	// DefaultPatience is how long to wait for the last members, once the others have dealt. Nobody
 	// votes against a member before that.
 	DefaultPatience = 10 * time.Minute
-	// linger is how long a member stays for the others after the end. If it left at once, some of
+	// lingerTrips is for how many round trips a member stays for the others after the end. If it left at once, some of
 	// them would have to ask for what is still on its way.
-	linger = time.Second
+	lingerTrips = 4
+	// reportPause is how often the operator hears why links are missing.
+	reportPause = time.Second
 	// holdFor limits how much of a processor a member can take with messages that are no news: it then
 	// waits so many times as long as they took, up to maxHold. News are limited anyway.
 	holdFor = 20
@@ -62,6 +65,9 @@ type Config struct {
 	// a new key beside it.
 	Name   string
 	Beside *net.Transport
+	// Away reports that a member is known to be down. If all that have not dealt are, nobody has patience with them.
+	// Nil: that is not known.
+	Away func(bft.ID) bool
 	// Ready gets the result, if it is not nil. From then on Run only helps the others, until ctx ends.
 	// Without Enough it gets the result as soon as this node has its share. Otherwise so many members
 	// must have theirs that they need no other ones, and Enough must say that these will do.
@@ -99,6 +105,7 @@ type participant struct {
 	key       *dkg.Key
 	patience  <-chan time.Time // runs when only the last members are missing
 	waits     bool             // the log says so
+	ended     bool             // the others can do without this member
 	leave     <-chan time.Time // runs after the end
 	members   []Member
 	given     bool      // to Ready
@@ -202,7 +209,6 @@ func (p *participant) result() (coin.Group, coin.Secret, error) {
 
 // handOver calls Ready when it is time.
 func (p *participant) handOver() error {
-	p.leave = nil
 	if p.given || p.key == nil || p.conf.Enough != nil && !(p.machine.Done() && p.conf.Enough(p.members)) {
 		return nil
 	}
@@ -228,9 +234,15 @@ func (p *participant) run(ctx context.Context) error {
 			parts.Go(func() { ask(ctx, p.transport, id, answers) })
 		}
 	}
-	look := time.NewTicker(askPause)
+	look := time.NewTicker(reportPause)
 	defer look.Stop()
 	for {
+		links := p.transport.LinksChanged()
+		if p.patience != nil && p.restAreAway() {
+			if _, err := p.hear(call{TimedOut: true}); err != nil {
+				return err
+			}
+		}
 		if err := p.flush(); err != nil {
 			return err
 		}
@@ -241,6 +253,8 @@ func (p *participant) run(ctx context.Context) error {
 			}
 		} else if p.machine.Done() && p.everybody() {
 			return nil
+		} else if p.ended && p.leave == nil {
+			p.leave = time.After(retry.Trips(p.transport, lingerTrips))
 		}
 		var err error
 		select {
@@ -260,7 +274,8 @@ func (p *participant) run(ctx context.Context) error {
 			}
 		case <-p.transport.Inbox().Ready():
 			err = p.drain()
-		case <-look.C: // links have come or gone
+		case <-links:
+		case <-look.C:
 			if p.patience != nil && p.key == nil && !p.waits {
 				p.waits = true
 				p.conf.Log.Info("enough members are here, and wait for the others", "patience", p.conf.Patience)
@@ -349,7 +364,7 @@ func (p *participant) absorb(step dkg.Step) {
 		case dkg.Key:
 			p.key = &out
 		case dkg.End:
-			p.leave = time.After(linger)
+			p.ended = true
 		}
 	}
 }
@@ -362,6 +377,19 @@ func (p *participant) flush() error {
 	p.transport.Send(p.out...)
 	p.out = nil
 	return nil
+}
+
+// restAreAway reports whether all members that have not dealt are down, and there are some.
+func (p *participant) restAreAway() (some bool) {
+	for i, m := range p.machine.Members() {
+		if id := bft.ID(i); !m.Dealt {
+			if p.conf.Away == nil || id == p.conf.Self || p.transport.Answers(id) || !p.conf.Away(id) {
+				return false
+			}
+			some = true
+		}
+	}
+	return some
 }
 
 // everybody reports whether all members have their rows of the key.

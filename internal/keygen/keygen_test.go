@@ -214,3 +214,12 @@ func TestLostJournal(t *testing.T) {
 		t.Error("the member has lost nothing")
 	}
 }
+
+// Nobody has patience with a member that is known to be down.
+func TestMemberThatIsAway(t *testing.T) {
+	list := members(t, 4)
+	for i := range list {
+		list[i].Patience, list[i].Away = 1000*time.Hour, func(id bft.ID) bool { return id == 3 }
+	}
+	check(t, found(t, list, 1))
+}

@@ -5,21 +5,18 @@ import (
 	"errors"
 	"fmt"
 	"sync"
-	"time"
 
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/dkg"
+	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/internal/wire"
 	"abad/net"
 )
 
-const (
-	// askPause is the time between two questions to a member.
-	askPause = time.Second
-	// maxAnswer is the limit for an answer: the commitments of as many members as possible.
-	maxAnswer = 128 << 10
-)
+// maxAnswer is the limit for an answer: the commitments of as many members as possible.
+const maxAnswer = 128 << 10
 
 // answer is what a member says when it is asked for a row of the key.
 type answer struct {
@@ -30,22 +27,21 @@ type answer struct {
 
 // ask asks a member until it answers that it runs its node, and what it knows of this node's row.
 func ask(ctx context.Context, transport *net.Transport, id bft.ID, answers chan<- answer) {
-	again := time.NewTicker(askPause)
-	defer again.Stop()
-	for a := (answer{err: net.ErrDown}); a.err != nil; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-again.C:
-		}
+	// A member that refuses makes a new link when it begins to run its node, so there is no hurry on this one.
+	retry.AskEvery(ctx, transport, id, pace.Backoff{Min: retry.Hold / 4, Max: retry.Hold}, func() retry.Result {
 		msg, err := transport.Request(ctx, id, wire.AskKey, nil, maxAnswer, nil)
-		a = answer{id, msg, err}
-		select {
-		case answers <- a:
-		case <-ctx.Done():
-			return
+		if errors.Is(err, net.ErrDown) {
+			return retry.InVain
 		}
-	}
+		select {
+		case answers <- answer{id, msg, err}:
+		case <-ctx.Done():
+		}
+		if err != nil {
+			return retry.InVain
+		}
+		return retry.Done
+	})
 }
 
 // ErrRefused says that so many nodes refuse to help that the others are too few.

@@ -17,6 +17,7 @@ import (
 	"abad/internal/keygen"
 	"abad/internal/node"
 	"abad/internal/pace"
+	"abad/internal/retry"
 	"abad/net"
 	"abad/proof"
 )
@@ -24,12 +25,14 @@ import (
 const (
 	// changePause is how often a node looks whether its operator wants other members.
 	changePause = time.Second
-	// changePatience is how long the new members wait for those whose operators want no change, or are
-	// away. These get their share later.
+	// changePatience is how long the new members wait for those that run, but whose operators want no change. These get
+	// their share later.
 	changePatience = 10 * time.Second
-	// overPause is how long a node stays after the end of an era if it can enter the next one alone. Its last
-	// signatures may still be on their way, and without them the others would have to ask.
-	overPause = 200 * time.Millisecond
+	// overTrips is for how many round trips a node stays after the end of an era if it can enter the next one alone. Its
+	// last signatures may still be on their way, and without them the others would have to ask.
+	overTrips = 4
+	// maxMakePause is the longest pause after an error in the making of a key.
+	maxMakePause = 48 * time.Second
 )
 
 // Want records that the operator of a home wants a change, if the cluster can make it. It returns the change that
@@ -92,7 +95,7 @@ func (n *Node) awaitEnd(ctx context.Context) (news, error) {
 		return news{}, err
 	}
 	n.log.Info("the era has ended", "era", n.Home.Roster.Ended.Era(), "block", end.Last.Height)
-	if pace.Sleep(ctx, overPause) != nil {
+	if pace.Sleep(ctx, retry.Trips(n.Node.Transport(), overTrips)) != nil {
 		return news{}, nil
 	}
 	return news{event: eraEnded, end: end}, nil
@@ -140,7 +143,7 @@ func (n *Node) prepare(ctx context.Context) {
 // keepMaking calls makeNext again after an error, for instance while a disk is full.
 func (n *Node) keepMaking(ctx context.Context, c home.Change) {
 	said := ""
-	for pause := (pace.Backoff{Min: changePause, Max: maxLookPause}); ; {
+	for pause := (pace.Backoff{Min: changePause, Max: maxMakePause}); ; {
 		err := n.makeNext(ctx, c)
 		if err == nil || ctx.Err() != nil {
 			return
@@ -176,6 +179,11 @@ func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 		return err
 	}
 	conf.Name, conf.Beside, conf.Patience = linksName(c.ID()), n.Node.Transport(), changePatience
+	conf.Away = func(id bft.ID) bool {
+		old, stays := roster.Index(c.Members[id].Key)
+		unlinked := n.unlinked()
+		return stays && unlinked.Has(old) && unlinked.Len() <= n.quorum.Faulty() // otherwise this node is the one that is away
+	}
 	conf.BeforeWrite(n.options.torn)
 	log := conf.Changed
 	var group coin.Group // of the next era, once Enough members have their shares

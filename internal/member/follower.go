@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/api"
+	"abad/bft"
 	"abad/client"
 	"abad/internal/follow"
 	"abad/internal/home"
@@ -201,28 +202,40 @@ func resolve(path string) string {
 	return path
 }
 
-// askNodes asks nodes for later eras, and returns the one that follows from a roster and that a [poll] believes.
+// askNodes asks nodes for later eras, and returns the one that follows from a roster and that a [poll] believes. Nodes
+// that know none are asked again while it waits for others.
 func askNodes(ctx context.Context, r home.Roster, peers []follow.Peer) *home.Introduction {
+	var asking sync.WaitGroup
+	defer asking.Wait()
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	answers := make([]home.Introduction, len(peers))
-	var asking sync.WaitGroup
+	replied := make(chan reply)
 	for i, p := range peers {
-		asking.Go(func() {
-			document, err := p.API.Eras(ctx)
-			if err != nil {
-				return
+		again := lookout{atOnce: true, pause: soon(), look: func(ctx context.Context) news {
+			said := reply{from: bft.ID(i)}
+			if document, err := p.API.Eras(ctx); err == nil {
+				if next, err := home.ReadEras(document); err == nil && follows(next, r) {
+					said.era = &next
+				}
 			}
-			if next, err := home.ReadEras(document); err == nil && follows(next, r) {
-				answers[i] = next
+			select {
+			case replied <- said:
+			case <-ctx.Done():
 			}
-		})
+			return later(said.era)
+		}}
+		asking.Go(func() { _, _ = again.run(ctx) })
 	}
-	asking.Wait()
-	said := poll{quorum: r.Quorum()}
-	for _, a := range answers {
-		if len(a.Links) > 0 {
-			said.add(a, true)
+	said, heard := poll{quorum: r.Quorum()}, map[bft.ID]bool{}
+	// The last f peers are too few to contradict what f+1 say.
+	for missing := len(peers); missing > 0 && (missing > said.quorum.Faulty() || said.confirmed() == nil); missing = len(peers) - len(heard) {
+		select {
+		case a := <-replied:
+			if heard[a.from] = true; a.era != nil {
+				said.add(*a.era, true)
+			}
+		case <-ctx.Done():
+			return said.believed()
 		}
 	}
 	return said.believed()

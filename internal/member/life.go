@@ -17,6 +17,7 @@ import (
 	"abad/coin"
 	"abad/internal/home"
 	"abad/internal/node"
+	"abad/internal/pace"
 	"abad/internal/text"
 )
 
@@ -115,6 +116,7 @@ type life struct {
 	list   *home.Founding // founding, joining, joined: with whom it makes a key
 	node   *Node          // running, over
 	beside *task          // outlasts a state: the node from running on, the making of the key from joining on
+	linked pace.Broadcast // joining, joined: the links for the making of the key have changed
 }
 
 // news is an event, with what the next state needs to know.
@@ -256,7 +258,7 @@ func (l *life) help(ctx context.Context, end *node.Over) (news, error) {
 		return own, nil
 	}
 	l.node.log.Info("this node does not go on alone, and stays until the others have gone")
-	return l.await(ctx, l.node.afterEnd(end).run)
+	return l.await(ctx, l.node.afterEnd(end, l.node.Node.Transport().LinksChanged).run)
 }
 
 // enter moves the home to a later era. If the process ends before that, the member stays in the old one, and its next

@@ -2,10 +2,7 @@ package member
 
 import (
 	"context"
-	"crypto/ed25519"
-	"errors"
 	"slices"
-	"sync"
 	"time"
 
 	"abad/bft"
@@ -13,18 +10,22 @@ import (
 	"abad/internal/node"
 	"abad/internal/pace"
 	"abad/ledger"
-	"abad/net"
 )
 
 const (
-	// lookPause is how soon a member that waits for its peers asks whether they are in a later era. For a node that
-	// runs without some of them, it doubles up to maxLookPause.
-	lookPause    = 3 * time.Second
-	maxLookPause = 48 * time.Second
-	// enterPause is that pause when the next era is about to begin.
-	enterPause = 200 * time.Millisecond
-	// askTimeout is how long the last f peers have for their answers.
+	// lookPause is how often a member without a node asks whether its peers are in a later era, if that is unlikely.
+	lookPause = 3 * time.Second
+	// Where it is likely, the pause doubles from firstLookPause to lastLookPause. It begins anew when a link comes or
+	// goes, as links do at the end of an era.
+	firstLookPause = 10 * time.Millisecond
+	lastLookPause  = time.Second
+	// linkCost is the processor time for a new link. While all nodes of a large cluster make theirs, questions
+	// would only delay them.
+	linkCost = time.Millisecond
+	// askTimeout is how long the last f peers have to contradict a proof that fewer than f+1 peers give.
 	askTimeout = 2 * time.Second
+	// maxLook is how long the others have.
+	maxLook = 48 * time.Second
 )
 
 // lookout is how a member that was offline during a change catches up: members of different eras have no links, so
@@ -32,25 +33,45 @@ const (
 // share of the key from f+1 others unless it has made one ([life.recover]), and runs again. If they have gone on
 // without it, it leaves.
 type lookout struct {
-	atOnce bool // the first look has no pause before it
-	pause  pace.Backoff
-	look   func(context.Context) news // no event: not yet
+	atOnce  bool // the first look has no pause before it
+	pause   pace.Backoff
+	changed func() <-chan struct{}     // signals that links have come or gone; can be nil
+	look    func(context.Context) news // no event: not yet
 }
 
-// run is a [job].
+// run is a [job]. A pause counts from the start of the look before it.
 func (o *lookout) run(ctx context.Context) (news, error) {
-	for now := o.atOnce; now || o.pause.Wait(ctx) == nil; now = false {
-		if said := o.look(ctx); said.event != "" {
-			return said, nil
+	for now := o.atOnce; ; now = true {
+		var changed <-chan struct{}
+		if o.changed != nil {
+			changed = o.changed()
+		}
+		began := time.Now()
+		if now {
+			if said := o.look(ctx); said.event != "" {
+				return said, nil
+			}
+		}
+		select {
+		case <-time.After(o.pause.Next() - time.Since(began)):
+		case <-changed:
+			o.pause.Reset()
+			_ = o.pause.Wait(ctx) // a peer can make and break links all the time
+		case <-ctx.Done():
+		}
+		if ctx.Err() != nil {
+			return news{}, nil
 		}
 	}
-	return news{}, nil
 }
 
 // every returns a lookout with a fixed pause.
 func every(pause time.Duration, ask func(context.Context) *home.Introduction) *lookout {
 	return &lookout{pause: pace.Backoff{Min: pause, Max: pause}, look: func(ctx context.Context) news { return later(ask(ctx)) }}
 }
+
+// soon returns the pauses of a lookout that expects a later era.
+func soon() pace.Backoff { return pace.Backoff{Min: firstLookPause, Max: lastLookPause} }
 
 // later returns the news of a later era, or none for nil.
 func later(era *home.Introduction) news {
@@ -76,29 +97,52 @@ func (r replies) dismissal(q bft.Quorum, end *node.Over) news {
 	return news{event: dismissed, end: end}
 }
 
-// whileRunning is the lookout of a running node. It asks only the peers to which it has no link.
-func (n *Node) whileRunning() *lookout {
-	o := &lookout{pause: pace.Backoff{Min: lookPause, Max: maxLookPause}}
-	told, before := false, n.quorum.All()-1
-	o.look = func(ctx context.Context) news {
-		var down bft.IDSet
-		for i, p := range n.Node.Transport().Stats().Peers {
-			if !p.Up && bft.ID(i) != n.Home.Self {
-				down.Add(bft.ID(i))
-			}
+// unlinked returns the peers to which the node has no link.
+func (n *Node) unlinked() (down bft.IDSet) {
+	for i, p := range n.Node.Transport().Stats().Peers {
+		if !p.Up && bft.ID(i) != n.Home.Self {
+			down.Add(bft.ID(i))
 		}
+	}
+	return down
+}
+
+// missing returns the peers that may be in a later era: those without a link, and if too few are left to go on, also
+// those whose links are quiet.
+func (n *Node) missing() (quiet bft.IDSet) {
+	for id := range n.quorum.IDs() {
+		if id != n.Home.Self && !n.Node.Transport().Answers(id) {
+			quiet.Add(id)
+		}
+	}
+	if quiet.Len() > n.quorum.Faulty() {
+		return quiet
+	}
+	return n.unlinked()
+}
+
+// whileRunning is the lookout of a running node. It asks only the peers that are missing.
+func (n *Node) whileRunning() *lookout {
+	all := n.quorum.All()
+	least := min(max(firstLookPause, time.Duration(all*all)*linkCost), lookPause)
+	o := &lookout{pause: pace.Backoff{Min: least, Max: max(least, lastLookPause)}, changed: n.Node.Transport().LinksChanged}
+	told, before, began := false, all-1, time.Now()
+	o.look = func(ctx context.Context) news {
+		down := n.missing()
 		fewer := down.Len() < before // links are being made, and need no help
-		if before = down.Len(); before == 0 || fewer {
+		if before = down.Len(); before == 0 {
+			return news{}
+		} else if fewer {
 			o.pause.Reset()
 			return news{}
 		}
-		said := askAfter(ctx, n.Home, down, bft.IDSet{})
+		said := askAfter(ctx, n.Home, inquiry{peers: n.missing, changed: o.changed, again: o.pause}, bft.IDSet{})
 		if said.era != nil && n.fits(said.era.Roster) {
 			n.log.Info("the cluster has gone on without this node", "era", said.era.Roster.Ended.Era())
 			return later(said.era)
 		}
 		out := said.dismissal(n.quorum, nil)
-		if out.event == "" && said.strangers.Len() >= n.quorum.Amplify() && !told {
+		if out.event == "" && said.strangers.Len() >= n.quorum.Amplify() && !told && time.Since(began) > lookPause { // at first they may be behind
 			told = true
 			n.log.Error("the others do not know this node: it is no longer a member, or its key has changed and they have the old one", "nodes", said.strangers.Len())
 		}
@@ -109,9 +153,9 @@ func (n *Node) whileRunning() *lookout {
 
 // afterEnd is the lookout of a node whose era is over. Peers of release 112e69c do not say which era they are in. But
 // now a stranger that has spoken in this era must be in a later one.
-func (n *Node) afterEnd(end *node.Over) *lookout {
-	return &lookout{atOnce: true, pause: pace.Backoff{Min: enterPause, Max: lookPause}, look: func(ctx context.Context) news {
-		said := askAfter(ctx, n.Home, others(n.quorum.All(), n.Home.Self), end.Met)
+func (n *Node) afterEnd(end *node.Over, changed func() <-chan struct{}) *lookout {
+	return &lookout{atOnce: true, pause: soon(), changed: changed, look: func(ctx context.Context) news {
+		said := askAfter(ctx, n.Home, inquiry{changed: changed, again: soon()}, end.Met)
 		if said.era != nil && n.fits(said.era.Roster) {
 			return later(said.era)
 		}
@@ -140,96 +184,6 @@ func others(members int, self bft.ID) (list bft.IDSet) {
 	}
 	list.Remove(self)
 	return list
-}
-
-// askAfter asks peers for an era after that of a home, see [askRosters]. Strangers among the leaving count as
-// gone, whatever era they show.
-func askAfter(ctx context.Context, h *home.Home, peers, leaving bft.IDSet) replies {
-	own := h.Roster
-	askAs := func(key ed25519.PrivateKey, peers bft.IDSet) replies {
-		conf := net.Config{Self: h.Self, Key: key, Peers: h.Links().Peers, Cluster: own.Cluster, Ended: own.Ended, Listen: h.Config.Listen}
-		conf.Peers[h.Self].Key = key.Public().(ed25519.PublicKey)
-		return askRosters(ctx, conf, peers, func(i home.Introduction) (later, proved bool) {
-			r := i.Roster
-			later = r.Cluster == own.Cluster && len(r.Ended) > len(own.Ended) && r.Ended.Extends(own.Ended)
-			return later, later && follows(i, own)
-		})
-	}
-	said := askAs(h.NodeKey, peers)
-	if said.era != nil || said.strangers.Len() == 0 {
-		return said
-	}
-	switch key, err := home.NextKey(h.Dir); { // they may know that one by now
-	case err != nil:
-		return replies{strangers: said.strangers}
-	case key != nil:
-		said = askAs(key, said.strangers)
-	}
-	for id := range said.strangers.All() {
-		if leaving.Has(id) {
-			said.gone.Add(id)
-		}
-	}
-	return said
-}
-
-// askListed asks those with whom a home makes a key for the roster of their cluster. The home has none from which
-// a proof could lead, so it takes f+1 of them.
-func askListed(ctx context.Context, f *home.Founding, right func(home.Roster) bool) *home.Introduction {
-	conf := net.Config{Self: f.Self, Key: f.NodeKey, Peers: peersOf(f.Members), Cluster: f.Cluster, Listen: f.Config.Listen}
-	return askRosters(ctx, conf, others(len(f.Members), f.Self), func(i home.Introduction) (later, proved bool) { return right(i.Roster), false }).era
-}
-
-// askRosters asks these peers once for their roster, and returns the one that a [poll] believes. It also returns those
-// that do not know this node.
-func askRosters(ctx context.Context, conf net.Config, peers bft.IDSet, check func(home.Introduction) (later, proved bool)) (said replies) {
-	q, err := bft.NewQuorum(len(conf.Peers))
-	if err != nil {
-		return said
-	}
-	ctx, cancel := context.WithTimeout(ctx, maxLookPause)
-	defer cancel()
-	var mu sync.Mutex
-	var asking sync.WaitGroup
-	answers := poll{quorum: q}
-	// On a slow network, wait longer, but not for f peers that may be down, and not with an answer in hand.
-	late, missing := false, peers.Len()
-	giveUp := func() {
-		if answers.confirmed() != nil || late && (missing <= q.Faulty() || answers.believed() != nil) {
-			cancel()
-		}
-	}
-	defer time.AfterFunc(askTimeout, func() { mu.Lock(); defer mu.Unlock(); late = true; giveUp() }).Stop()
-	for id := range peers.All() {
-		asking.Go(func() {
-			data, err := net.AskRoster(ctx, conf, id)
-			mu.Lock()
-			defer mu.Unlock()
-			missing--
-			defer giveUp()
-			if errors.Is(err, net.ErrStranger) {
-				said.strangers.Add(id)
-			}
-			if errors.Is(err, net.ErrGoneOn) {
-				said.gone.Add(id)
-			}
-			if err != nil {
-				return
-			}
-			i, err := home.ParseIntroduction(data)
-			if err != nil {
-				return
-			}
-			if later, proved := check(i); later && (proved || sound(i)) {
-				answers.add(i, proved)
-			}
-		})
-	}
-	asking.Wait()
-	mu.Lock()
-	defer mu.Unlock()
-	said.era = answers.believed()
-	return said
 }
 
 // sound reports whether all links of an introduction fit its roster. Each must have the last block of its era.

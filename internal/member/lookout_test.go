@@ -153,13 +153,13 @@ func TestPeersThatAreBehindDoNotEndANode(t *testing.T) {
 	n := withPeers(t, stranger, stranger, stranger)
 	over := new(node.Over)
 	over.Met.Add(0)
-	if said := n.afterEnd(over).look(t.Context()); said.event != "" {
+	if said := n.afterEnd(over, nil).look(t.Context()); said.event != "" {
 		t.Errorf("only one of them has been in this era, and the node ends: %v", said.event)
 	}
 	over.Met.Add(1)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	if said, err := n.afterEnd(over).run(ctx); said.event != dismissed {
+	if said, err := n.afterEnd(over, nil).run(ctx); said.event != dismissed {
 		t.Errorf("%q, %v", said.event, err)
 	}
 }
@@ -171,7 +171,7 @@ func TestGivenUpKeyDoesNotEndANode(t *testing.T) {
 		t.Fatal(err)
 	}
 	over := &node.Over{Met: others(4, 3)}
-	if said := n.afterEnd(over).look(t.Context()); said.event != "" {
+	if said := n.afterEnd(over, nil).look(t.Context()); said.event != "" {
 		t.Errorf("only one of them does not know the node, and the node ends: %v", said.event)
 	}
 }

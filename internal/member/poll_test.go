@@ -74,7 +74,7 @@ func TestRetiredKeyLeadsToNoOtherEra(t *testing.T) {
 			}
 			check("follower", askNodes(t.Context(), first.Roster, nodes))
 			runPeers(t, dirs, first.holders[3], stances...)
-			check("member", askAfter(t.Context(), first.holders[3], others(4, 3), bft.IDSet{}).era)
+			check("member", askAfter(t.Context(), first.holders[3], inquiry{}, bft.IDSet{}).era)
 		})
 	}
 }

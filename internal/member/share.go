@@ -41,7 +41,7 @@ func (l *life) found(ctx context.Context) (news, error) {
 		return news{event: gotShare, key: &key{group, share, conf.Key}}, err
 	}
 	tooLate := every(lookPause, func(ctx context.Context) *home.Introduction { // then the others no longer answer founders
-		return askListed(ctx, f, func(r home.Roster) bool { return r.Cluster == f.Cluster && r.Ended.Era() > 1 })
+		return askListed(ctx, f, inquiry{}, func(r home.Roster) bool { return r.Cluster == f.Cluster && r.Ended.Era() > 1 })
 	})
 	said, err := l.await(ctx, makeKey, tooLate.run)
 	if err != nil {
@@ -69,6 +69,18 @@ func (l *life) join(ctx context.Context) (news, error) {
 	}
 	made := make(chan *key, 1)
 	conf.Patience, conf.Name = changePatience, linksName(l.list.Cluster)
+	update, up := conf.Changed, 0
+	conf.Changed = func(members []keygen.Member) {
+		update(members)
+		before := up
+		up = 0
+		for _, m := range members {
+			up += one(m.Up)
+		}
+		if up != before {
+			l.linked.Signal()
+		}
+	}
 	conf.Ready = func(group coin.Group, share coin.Secret) {
 		p.log.Info("this node has its share, and waits for the next era", "key", group.PublicKey().String())
 		made <- &key{group, share, conf.Key}
@@ -88,21 +100,25 @@ func (l *life) join(ctx context.Context) (news, error) {
 		}
 	}
 	// The era may have begun already, if this home is a copy from before.
-	return l.await(ctx, awaitShare, every(lookPause, l.askJoined).run)
+	begun := every(lookPause, func(ctx context.Context) *home.Introduction { return l.askJoined(ctx, inquiry{}) })
+	return l.await(ctx, awaitShare, begun.run)
 }
 
 // awaitEra waits until the others have entered an era with this member. There may have been other changes since
 // the one for which it has made a key.
 func (l *life) awaitEra(ctx context.Context, made *key) (news, error) {
-	said, err := l.await(ctx, every(enterPause, l.askJoined).run)
+	o := &lookout{pause: soon(), changed: l.linked.Next, look: func(ctx context.Context) news {
+		return later(l.askJoined(ctx, inquiry{again: soon(), changed: l.linked.Next}))
+	}}
+	said, err := l.await(ctx, o.run)
 	said.key = made
 	return said, err
 }
 
 // askJoined asks for an era in which this member is one.
-func (l *life) askJoined(ctx context.Context) *home.Introduction {
+func (l *life) askJoined(ctx context.Context, q inquiry) *home.Introduction {
 	own := l.list.NodeKey.Public().(ed25519.PublicKey)
-	return askListed(ctx, l.list, func(r home.Roster) bool { _, in := r.Index(own); return in })
+	return askListed(ctx, l.list, q, func(r home.Roster) bool { _, in := r.Index(own); return in })
 }
 
 // recover gets the share of this era's key from f+1 others. They do not answer if they are in a later era. If it
@@ -140,8 +156,8 @@ func (l *life) recover(ctx context.Context) (news, error) {
 		}
 		return news{}, err
 	}
-	goneOn := &lookout{pause: pace.Backoff{Min: lookPause, Max: lookPause}, look: func(ctx context.Context) news {
-		said := askAfter(ctx, h, others(len(h.Roster.Nodes), h.Self), bft.IDSet{})
+	goneOn := &lookout{pause: pace.Backoff{Min: 10 * firstLookPause, Max: lookPause}, look: func(ctx context.Context) news {
+		said := askAfter(ctx, h, inquiry{}, bft.IDSet{})
 		if said.era != nil {
 			return later(said.era)
 		}
