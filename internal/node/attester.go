@@ -94,7 +94,7 @@ func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
 				var news bool
 				var err error
 				if fresh || !holds {
-					news, err = a.ask(ctx, id, wire.AskAttested, names) // new topics must not keep all answers from arriving
+					news, _ = a.ask(ctx, id, wire.AskAttested, names) // new topics must not keep all answers from arriving
 				} else if news, err = a.ask(same, id, wire.AwaitAttested, names); refused(err) {
 					holds = false
 				}
