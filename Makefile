@@ -38,7 +38,7 @@ HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed|
 # What is tested in a browser.
 BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck
 
-.PHONY: advisories attack audit bench bench-full benchmarks browser build check demo deploy hunt lint module race release screenshots site test test-slow
+.PHONY: advisories attack audit bench bench-full benchmarks browser build check compare demo deploy hunt lint module race release screenshots site test test-slow
 
 ## test: the quick tests of every package, the README and the quickstart. It installs nothing.
 test:
@@ -65,6 +65,8 @@ lint:
 	staticcheck=$$($(GO) tool -n staticcheck) && GOOS=js GOARCH=wasm "$$staticcheck" ./internal/sim/play/site
 	$(GO) -C tools/tlog vet ./...
 	cd tools/tlog && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
+	$(GO) -C tools/compare vet ./...
+	cd tools/compare && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
 	tools/eslint/run
 
 ## advisories: fails if the code can reach a vulnerability of the pinned database
@@ -98,6 +100,13 @@ bench: build
 
 bench-full: build
 	bin/abad bench --suite full --results bench/results --doc docs/performance.md
+
+## compare: abad beside etcd and CometBFT, for docs/performance.md, about ten minutes of measuring. With
+## COMPARE=OPTIONS it only prints; COMPARE=-help lists them.
+COMPARE ?= -doc docs/performance.md -picture docs/img/freeze.svg
+compare: build
+	$(GO) -C tools/compare build -o ../../bin/compare .
+	bin/compare $(COMPARE)
 
 ## attack: what hostile clients and one hostile member cost the others, deed by deed
 attack: build

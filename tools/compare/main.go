@@ -1,0 +1,159 @@
+// Command compare loads abad, etcd and CometBFT with one client, under the same faults, by turns.
+// Run it in the root of the repository, as make compare does. docs/performance.md describes the method.
+//
+// The directories etcd and cometbft are modules that only pin a program, each with the dependencies of its release.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// plan is what the command line asks for.
+type plan struct {
+	systems      []*system
+	rows         []row
+	rounds       int
+	doc, picture string
+}
+
+func main() {
+	p, err := parse(os.Args[1:], os.Stderr)
+	if errors.Is(err, flag.ErrHelp) {
+		return
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "compare: error:", err)
+		os.Exit(2)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	defer stop()
+	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // a reader that goes away must not leave stores behind
+	if err := p.run(ctx, os.Stdout, os.Stderr); err != nil {
+		if ctx.Err() != nil {
+			err = errors.New("interrupted; nothing was written")
+		}
+		fmt.Fprintln(os.Stderr, "compare: error:", err)
+		os.Exit(1)
+	}
+}
+
+func parse(args []string, help io.Writer) (*plan, error) {
+	var p plan
+	var programs, changes []string
+	f := flag.NewFlagSet("compare", flag.ContinueOnError)
+	systems := f.String("systems", "abad,etcd,cometbft", "the `systems` to run")
+	rows := f.String("rows", "10,200,1000,clients,kill,freeze", "the `rows` to measure; a number is values/s without a fault")
+	seconds := f.Int("seconds", 8, "length of each run, after a second of warm-up")
+	period := f.Duration("period", time.Second, "how long a node stays frozen")
+	patience := f.Duration("patience", 100*time.Millisecond, "under a fault, how long the client waits before it also asks another node")
+	f.IntVar(&p.rounds, "rounds", 3, "runs of each system in each row; the table has their medians")
+	f.StringVar(&p.doc, "doc", "", "write the table between the marks in this Markdown `file`")
+	f.StringVar(&p.picture, "picture", "", "draw latency under the moving freeze into this SVG `file`")
+	f.Func("abad", "`path` of abad (default bin/abad); repeat it to compare builds", func(s string) error { programs = append(programs, s); return nil })
+	f.Func("set", "change a `setting`, like etcd.election-timeout=1000 or cometbft.consensus.timeout_propose=3s; may be repeated",
+		func(s string) error { changes = append(changes, s); return nil })
+	f.SetOutput(io.Discard)
+	if err := f.Parse(args); err != nil {
+		if errors.Is(err, flag.ErrHelp) {
+			fmt.Fprint(help, "compare loads abad, etcd and CometBFT with one client, under the same faults, by turns.\n\n"+
+				"Example:\n  bin/compare -systems abad -abad old/abad -abad bin/abad -rows 200,freeze\n\nOptions:\n")
+			f.SetOutput(help)
+			f.PrintDefaults()
+		}
+		return nil, err
+	}
+	switch {
+	case f.NArg() > 0:
+		return nil, fmt.Errorf("unexpected argument %q", f.Arg(0))
+	case p.rounds < 1:
+		return nil, errors.New("-rounds must be at least 1")
+	case *seconds < 1 || *seconds > maxSeconds:
+		return nil, fmt.Errorf("-seconds must be from 1 to %d", maxSeconds)
+	case *period < time.Millisecond || *patience < time.Millisecond:
+		return nil, errors.New("-period and -patience must be at least 1ms")
+	}
+	for name := range strings.SplitSeq(*rows, ",") {
+		r, err := newRow(name, time.Duration(*seconds)*time.Second, *period, *patience)
+		if err != nil {
+			return nil, err
+		}
+		p.rows = append(p.rows, r)
+	}
+	if p.picture != "" && p.freezeRow() < 0 {
+		return nil, errors.New("-picture needs freeze in -rows")
+	}
+	var err error
+	p.systems, err = newSystems(strings.Split(*systems, ","), programs, changes)
+	return &p, err
+}
+
+func (p *plan) freezeRow() int {
+	return slices.IndexFunc(p.rows, func(r row) bool { return r.fault == freeze })
+}
+
+func (p *plan) run(ctx context.Context, out, progress io.Writer) error {
+	if p.doc != "" { // before the minutes of measuring
+		if _, _, err := readDoc(p.doc); err != nil {
+			return err
+		}
+	}
+	for _, s := range p.systems {
+		if err := s.prepare(ctx, progress); err != nil {
+			return fmt.Errorf("%s: %w", s.name, err)
+		}
+	}
+	before := readUsage()
+	all, err := p.measure(ctx, progress)
+	if err != nil {
+		return err
+	}
+	text := p.table(all, crowded(before, readUsage()))
+	fmt.Fprint(out, text)
+	if p.doc != "" {
+		if err := writeDoc(p.doc, text); err != nil {
+			return err
+		}
+	}
+	if p.picture != "" {
+		return os.WriteFile(p.picture, p.draw(all), 0o644)
+	}
+	return nil
+}
+
+// cell names the rounds of one system in one row, by their indexes in the plan.
+type cell struct{ row, system int }
+
+func (p *plan) measure(ctx context.Context, progress io.Writer) (map[cell][]result, error) {
+	all := map[cell][]result{}
+	done, total, began := 0, p.rounds*len(p.rows)*len(p.systems), time.Now()
+	for round := range p.rounds {
+		for i, r := range p.rows {
+			for turn := range p.systems {
+				j := (round + turn) % len(p.systems) // no system is always the first
+				s := p.systems[j]
+				fmt.Fprintf(progress, "[%d/%d] %s, %s: ", done+1, total, s.name, r.title)
+				before := readUsage()
+				got, err := r.measure(ctx, s)
+				if err != nil {
+					fmt.Fprintln(progress, "stopped")
+					return nil, fmt.Errorf("%s, %s: %w", s.name, r.title, err)
+				}
+				all[cell{i, j}] = append(all[cell{i, j}], got)
+				done++
+				left := time.Since(began) / time.Duration(done) * time.Duration(total-done)
+				fmt.Fprintf(progress, "%s%s (%s left)\n", got, crowded(before, readUsage()), left.Round(time.Second))
+			}
+		}
+	}
+	return all, nil
+}
