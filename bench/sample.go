@@ -57,11 +57,19 @@ func (s *sampler) askAll(ctx context.Context) {
 }
 
 func extend(spans []span, now client.Stats) []span {
-	if n := len(spans); n > 0 && now.Wire.Out >= spans[n-1].last.Wire.Out {
+	if n := len(spans); n > 0 && !restarted(spans[n-1].last, now) {
 		spans[n-1].last = now
 		return spans
 	}
 	return append(spans, span{now, now})
+}
+
+// restarted reports whether any counter has gone back. If a node restarts often, some are already past their last sample.
+func restarted(a, b client.Stats) bool {
+	return b.Wire.Out < a.Wire.Out || b.Wire.BytesOut < a.Wire.BytesOut || b.Request.BytesOut < a.Request.BytesOut ||
+		b.Control.Out < a.Control.Out || b.Control.BytesOut < a.Control.BytesOut || b.MessagesOut < a.MessagesOut ||
+		b.Transactions < a.Transactions || b.Coins < a.Coins || b.Slots < a.Slots || b.Rounds < a.Rounds ||
+		b.CPU < a.CPU || b.Allocations < a.Allocations || b.Allocated < a.Allocated
 }
 
 // run asks again and again until ctx ends.

@@ -20,6 +20,11 @@ func TestCountersBeginAgain(t *testing.T) {
 	if got.messages != 500 || got.blocks != 10 || got.seconds != 2 || got.cpu != 2 || got.nodes != 1 {
 		t.Errorf("got %+v", got)
 	}
+	soon := client.Stats{Time: begin.Add(4 * time.Second), Height: 20, MessagesOut: 7, CPU: 9}
+	soon.Wire.Out = 400 // more than before this restart
+	if s.spans[0] = extend(s.spans[0], soon); s.total().messages != 500 {
+		t.Errorf("after a short life: %+v", s.total())
+	}
 }
 
 // The bench says what other programs have used, without the nodes and itself.
