@@ -141,6 +141,9 @@ func (m *Machine) absorb(s *Step, ep *epoch, out acs.Out) {
 		sl.list(header)
 		sl.delivered = true
 		m.listedBy(s, out.Slot, header)
+		if out.Slot != m.cfg.Self && sl.hash.IsZero() && ep.number > m.height+1 {
+			m.wantAhead(s, ep, out.Slot, header)
+		}
 	case acs.Complete:
 		ep.complete = true
 	}
@@ -169,6 +172,16 @@ func (m *Machine) seen(s *Step, ep *epoch, out acs.Seen) {
 		}
 	}
 	m.vouch(s, ep, out.Slot)
+}
+
+// wantAhead asks for the batches of a header that has not come from its proposer. Otherwise a node that is behind
+// would learn only block by block what it lacks, and need a round trip for each.
+func (m *Machine) wantAhead(s *Step, ep *epoch, proposer bft.ID, h Header) {
+	for _, d := range h.Batches {
+		if !m.here(d) {
+			s.Emit(Want{Epoch: ep.number, Digest: d, Proposer: proposer})
+		}
+	}
 }
 
 // vouch makes the call Held once no batch is missing. In a replay, the call comes from

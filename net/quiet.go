@@ -38,7 +38,7 @@ func (t *Transport) Trip() time.Duration {
 	return max(minTrip, trips[min(t.quorum.Wait(), len(trips))-1])
 }
 
-// usualTrip is the median of the latest round trips. QUIC's own estimate is an average, which a
+// usualTrip is the least of the latest round trips. QUIC's own estimate is an average, which a
 // frozen peer spoils for dozens of round trips.
 func (l *link) usualTrip() time.Duration {
 	if trip := l.trip.Load(); trip > 0 {
@@ -50,56 +50,64 @@ func (l *link) usualTrip() time.Duration {
 // ackTime is how long it may take until a packet is acknowledged.
 func (l *link) ackTime() time.Duration { return l.usualTrip()*5/4 + ackDelay }
 
-// idleLooks is for how many looks after its last frame or request a link is watched. By then QUIC has repeated
+// watchTimes is for how many times ackTime a link is watched after its last frame or request. By then QUIC has repeated
 // an unacknowledged packet twice.
-const idleLooks = 4
+const watchTimes = 4
 
 // watchAnswers keeps l.quiet and l.trip up to date. An idle link costs nothing: watchSilence notices if that dies.
 func (l *link) watchAnswers() error {
 	ctx := l.conn.Context()
 	var w watched
-	var trips [5]time.Duration
-	for i := range trips {
-		trips[i] = l.usualTrip()
-	}
-	for looks, samples := 0, 0; ; looks-- {
+	var until time.Time
+	trips := slices.Repeat([]time.Duration{l.usualTrip()}, 8)
+	for {
 		var look <-chan time.Time
-		wrote := l.wrote
-		if l.quiet.Load() { // a ping says when it is worth looking sooner
-			look, wrote = time.After(l.conf.Timing.Silence/2), nil
-		} else if looks > 0 {
-			look, wrote = time.After(l.ackTime()), nil
+		var idle chan struct{}
+		switch {
+		case l.quiet.Load(): // a frame or a ping says when it is worth looking sooner
+			look = time.After(l.conf.Timing.Silence / 2)
+		case time.Now().Before(until):
+			look = time.After(max(l.ackTime()/3, ackDelay))
+		default:
+			idle = l.wrote
 		}
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		case <-look:
 		case <-l.stirred:
+		case <-idle:
+			until = time.Now().Add(watchTimes * l.ackTime())
 		case <-l.pinged:
 			if err := l.revive(ctx, w.received); err != nil {
 				return err
 			}
-			looks = idleLooks + 1
-		case <-wrote:
-			looks = idleLooks + 1
-			continue
+			until = time.Now().Add(watchTimes * l.ackTime())
 		}
+		now, s := time.Now(), l.conn.ConnectionStats()
 		select {
 		case <-l.wrote:
-			looks = idleLooks + 1
+			until = now.Add(watchTimes * l.ackTime())
+			w.expect(now)
 		default:
 		}
-		s := l.conn.ConnectionStats()
 		if s.PacketsReceived != w.received {
-			trips[samples%len(trips)] = s.LatestRTT
-			samples++
-			l.trip.Store(int64(slices.Sorted(slices.Values(trips[:]))[len(trips)/2]))
+			trips = append(trips[1:], s.LatestRTT)
+			l.trip.Store(int64(slices.Min(trips)))
 		}
-		if kind := w.observe(time.Now(), 0, s.PacketsReceived, s.PacketsSent); kind != 0 {
+		if kind := w.observe(now, l.ackTime(), s.PacketsReceived, s.PacketsSent); kind != 0 {
 			l.quiet.Store(kind == PeerSilent)
 			l.changed.Signal()
 		}
 	}
+}
+
+// expect records that a packet since the last look needs an answer, which observe would learn only from its repetition.
+func (w *watched) expect(now time.Time) {
+	if w.repeats == 0 {
+		w.since = now
+	}
+	w.repeats = max(w.repeats, 2)
 }
 
 // heard is called for each frame of the peer, which ends its quiet at once.

@@ -133,16 +133,18 @@ func (c *Copier) Next(ctx context.Context, candidates []bft.ID, r Request) *Rang
 	})
 }
 
-// Await is like Next, but goes on asking until it has an offer or ctx ends. The candidates may change: changed returns a
-// channel that is closed then.
-func (c *Copier) Await(ctx context.Context, candidates func() []bft.ID, changed func() <-chan struct{}, r Request) *Range {
+// Await is like Next, but goes on asking until it has an offer or ctx ends. The candidates come in groups, the
+// preferred one first. They may change: changed returns a channel that is closed then.
+func (c *Copier) Await(ctx context.Context, candidates func() [][]bft.ID, changed func() <-chan struct{}, r Request) *Range {
 	return c.first(ctx, r, changed, func(except []bft.ID, _ int) (bft.ID, bool) {
-		ready, _ := c.Peers.ready(candidates(), time.Now())
-		peer, ok := c.Peers.Pick(ready, except)
-		if !ok {
-			c.extendChainTime()
+		for _, group := range candidates() {
+			ready, _ := c.Peers.ready(group, time.Now())
+			if peer, ok := c.Peers.Pick(ready, except); ok {
+				return peer, true
+			}
 		}
-		return peer, ok
+		c.extendChainTime()
+		return 0, false
 	})
 }
 

@@ -58,6 +58,7 @@ type ownBatch struct {
 
 	reofferAfter time.Duration // see overdue
 	given        bft.IDSet     // peers that got the batch over their current links
+	leftOut      bool          // see onlyFramed
 }
 
 type batchSize struct{ bytes, values int }
@@ -366,6 +367,18 @@ func (b *batcher) markGiven(d bft.Hash, id bft.ID) bool {
 	defer b.mu.Unlock()
 	own, some := b.packed[d]
 	return !some || own.given.Add(id)
+}
+
+// onlyFramed returns the batches that were only sent in frames, and each of them once.
+func (b *batcher) onlyFramed() (list []bft.Hash) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for d, own := range b.packed {
+		if len(own.data) <= maxSmall && own.given.Len() == 0 && !own.leftOut {
+			list, own.leftOut = append(list, d), true
+		}
+	}
+	return list
 }
 
 // resetGiven returns the batches in flight, oldest first. Nobody knows which of them this peer got,

@@ -44,6 +44,8 @@ type catchUp struct {
 	log     *slog.Logger
 
 	positions *positions
+	seen      uint64        // by the driver, see [positions.changedSince]
+	missed    chan struct{} // capacity 1: see missesVotes
 	copier    *logsync.Copier
 	windows   *pullWindows
 	progress  logsync.Progress
@@ -57,7 +59,7 @@ func (n *Node) newCatchUp(d *driver) *catchUp {
 	source := linkSource{n.peers, known, d.certifier, n.config.Log}
 	return &catchUp{
 		peers: n.peers, epochs: n.config.Epochs, store: n.store, head: n.head, fetcher: d.fetcher, tell: d.tell, log: n.config.Log,
-		positions: known, windows: newPullWindows(nodes, &known.changed), skips: logstore.SkipCheck{Store: n.store},
+		missed: make(chan struct{}, 1), positions: known, windows: newPullWindows(nodes, &known.changed), skips: logstore.SkipCheck{Store: n.store},
 		copier: logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: source, Peers: nodes, Turn: d.fetcher.turn}),
 	}
 }
@@ -79,13 +81,32 @@ func (c *catchUp) run(ctx context.Context) {
 			}
 			continue
 		}
-		// The votes or shares may be on their way. The fetcher looks for the batches of a decided block,
-		// and a second request would make a slow link slower.
-		if !c.farBehind() && (pace.Sleep(ctx, c.fetcher.turn()) != nil || !c.standsAt(height, certified)) {
-			continue
+		select {
+		case <-ctx.Done():
+		case <-c.missed:
+			if c.missesVotes() {
+				c.fetch(ctx)
+			}
+		case <-time.After(c.fetcher.turn()): // the votes or shares may be on their way
+			if c.standsAt(height, certified) || c.missesVotes() {
+				c.fetch(ctx)
+			}
 		}
-		c.fetch(ctx)
 	}
+}
+
+// ticked is called when the driver has made all it can of the frames so far.
+func (c *catchUp) ticked() {
+	if c.positions.changedSince(&c.seen) && c.missesVotes() {
+		pace.Wake(c.missed)
+	}
+}
+
+// missesVotes reports whether a correct node has deleted the votes for the next block. If that is decided here, the
+// fetcher looks for its batches, and a second request would make a slow link slower.
+func (c *catchUp) missesVotes() bool {
+	next := c.store.Height() + 1
+	return c.positions.credible().Certified >= next && !c.fetcher.blockWaits(next) || c.farBehind()
 }
 
 // standsAt reports whether the log is still here, and does not just wait for batches.
@@ -212,7 +233,7 @@ func (c *catchUp) askRanges(ctx context.Context, from uint64, next chan<- *logsy
 }
 
 // askRange asks the peers that can prove them for blocks from a height on. whole asks for their small batches too.
-// It returns nil if the first block gets its proof in another way, or ctx ends.
+// It returns nil if the node catches up in another way, or ctx ends.
 func (c *catchUp) askRange(ctx context.Context, from uint64, whole bool) *logsync.Range {
 	r := logsync.Request{From: from, Values: logsync.NoValues}
 	if whole {
@@ -223,10 +244,13 @@ func (c *catchUp) askRange(ctx context.Context, from uint64, whole bool) *logsyn
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	watching.Go(func() {
-		_ = c.head.waitFor(ctx, func() bool { return c.certified() >= from })
+		_ = c.head.waitFor(ctx, func() bool { return c.certified() >= max(from, c.positions.credible().Certified) })
 		cancel()
 	})
-	s := c.copier.Await(ctx, func() []bft.ID { return c.positions.proving(from) }, c.positions.changed.Next, r)
+	candidates := func() [][]bft.ID { // a peer that is not up to date is behind too, or has just stopped
+		return [][]bft.ID{c.positions.proving(max(from, c.positions.credible().Certified)), c.positions.proving(from)}
+	}
+	s := c.copier.Await(ctx, candidates, c.positions.changed.Next, r)
 	if s != nil {
 		s.Close() // it has no stream
 	}
@@ -328,7 +352,10 @@ func (c *catchUp) storeBatch(ctx context.Context, height uint64, from bft.ID, d 
 func (c *catchUp) waitForArrival(ctx context.Context, d bft.Hash) ([]byte, error) {
 	in := c.fetcher.intake
 	for began := time.Now(); ; {
-		comes := time.Since(began) < c.fetcher.timeout() && in.isArriving(d, c.fetcher.urgentProgressTimeout) || in.isPending(d)
+		comes := time.Since(began) < c.fetcher.timeout() && in.isArriving(d, c.fetcher.urgentProgressTimeout)
+		if err := in.awaitStored(d); err != nil {
+			return nil, err
+		}
 		data, err := logstore.ReadBatch(c.store, d)
 		if !errors.Is(err, store.ErrNotFound) || !comes {
 			return data, err

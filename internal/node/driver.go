@@ -104,9 +104,13 @@ func (d *driver) run(ctx context.Context) error {
 	}
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
+	links := d.lookAtLinks()
 	for {
 		timer.Reset(d.untilWake())
 		select {
+		case <-links:
+			d.tellTime()
+			links = d.lookAtLinks()
 		case <-ctx.Done():
 			return nil
 		case look := <-d.calls:

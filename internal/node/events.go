@@ -16,12 +16,6 @@ import (
 
 // handleEvent handles one event of a peer.
 func (d *driver) handleEvent(e net.Event) {
-	switch e.Kind {
-	case net.LinkUp, net.PeerHeard:
-		d.input(ledger.Link{Peer: e.From, Up: true})
-	case net.LinkDown, net.PeerSilent:
-		d.input(ledger.Link{Peer: e.From})
-	}
 	if e.Kind == net.LinkUp {
 		defer d.head.changed.Signal() // see [Node.awaitTouch]
 		for _, digest := range d.batcher.resetGiven(e.From) {
@@ -48,6 +42,15 @@ func (d *driver) handleEvent(e net.Event) {
 	if wait := chargeRedundant(&d.redundant[e.From], idle, time.Now()); wait > 0 {
 		d.transport.Hold(e.From, wait)
 	}
+}
+
+// lookAtLinks tells the ledger which peers answer. It returns a channel that is closed when that changes.
+func (d *driver) lookAtLinks() <-chan struct{} {
+	changed := d.transport.LinksChanged()
+	for id := range d.quorum.IDs() {
+		d.input(ledger.Link{Peer: id, Up: d.transport.Answers(id)})
+	}
+	return changed
 }
 
 var errKind = errors.New("message of an unknown kind")

@@ -45,11 +45,12 @@ const (
 	// A turn doubles with each peer that has not answered, up to maxHedge times: if all are slow, more
 	// requests make them slower.
 	maxHedge = 4
-	// pullsPerProposer is how many batches of one proposer are fetched at once.
-	pullsPerProposer = 8
+	// pullsPerProposer is how many batches of one proposer are fetched at once. A node that was away lacks one
+	// for each open epoch.
+	pullsPerProposer = 24
 	// optionalPulls is how many of these may be for batches that no block needs. A proposer that
 	// does not answer can block only these.
-	optionalPulls = pullsPerProposer / 2
+	optionalPulls = pullsPerProposer - 4
 	// maxWants is how many batches one proposer can make this node look for. The headers of its
 	// open epochs cannot list more.
 	maxWants = ledger.MaxListed * ledger.DefaultEpochs

@@ -146,7 +146,7 @@ func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []ba
 	}
 	in.plain.examine(digest, data)
 	stored := in.store.QueueBatch(digest, from.id, data)
-	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: sealed})
+	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: sealed, stored: stored})
 	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed}}, stored}, nil
 }
 
@@ -179,12 +179,15 @@ func (in *intake) hasBegun(a arrival) bool {
 }
 
 // progressed records that a peer has sent more of a batch, by push or as an answer. Pushes wait while a peer
-// answers. If these answers did not count as progress, each would make this node request what the pushes bring.
+// answers. If these answers did not count as progress, each would make this node request what the pushes bring. But nothing
+// waits behind a batch of a single step.
 func (in *intake) progressed(a arrival) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
-	now := time.Now()
-	in.arriving[a], in.lastPart[a.from] = now, now
+	if !in.arriving[a].IsZero() {
+		in.lastPart[a.from] = time.Now()
+	}
+	in.arriving[a] = time.Now()
 }
 
 func (in *intake) arrived(a arrival) {
@@ -235,6 +238,17 @@ func (in *intake) isPending(d bft.Hash) bool {
 	return pending
 }
 
+// awaitStored writes a pending batch now. A small one would wait for the driver's next sync.
+func (in *intake) awaitStored(d bft.Hash) error {
+	in.mu.Lock()
+	stored := in.pending[d].stored
+	in.mu.Unlock()
+	if stored == nil {
+		return nil
+	}
+	return stored()
+}
+
 const (
 	// unlistedRate is how many bytes per second a peer may push without listing them in its own
 	// headers. A correct peer lists all its batches, unless it dies.
@@ -260,8 +274,9 @@ type account struct {
 type pendingBatch struct {
 	account
 	size   int64
-	sealed int  // values
-	listed bool // by its author
+	sealed int          // values
+	listed bool         // by its author
+	stored func() error // waits until it is on disk; nil: it is
 }
 
 // charge adds a pending batch to its account. Small batches count as [maxSmall] bytes,

@@ -3,6 +3,7 @@ package node
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"abad/bft"
 	"abad/internal/pace"
@@ -14,6 +15,7 @@ type positions struct {
 	peers   peers
 	answers func(bft.ID) bool // see [net.Transport.Answers]
 	changed pace.Broadcast    // signals that other peers may be worth asking
+	changes atomic.Uint64
 
 	mu       sync.Mutex
 	list     []net.Position
@@ -32,8 +34,16 @@ func (p *positions) set(id bft.ID, at net.Position) {
 	p.reported.Add(id)
 	p.mu.Unlock()
 	if certified {
+		p.changes.Add(1)
 		p.changed.Signal()
 	}
+}
+
+// changedSince reports whether a peer has reported another certificate since the last call with this counter.
+func (p *positions) changedSince(seen *uint64) bool {
+	before := *seen
+	*seen = p.changes.Load()
+	return *seen != before
 }
 
 // of returns what a peer last reported.

@@ -38,7 +38,9 @@ func (d *driver) finishTick() error {
 		d.announce(r.Blocks)
 		d.send(r)
 		d.receipts.give(r.Blocks, d.replica.Log())
+		d.offerLeftOut(r.Blocks)
 	}
+	d.catchUp.ticked()
 	if r.Announce {
 		d.transport.SetPosition(d.position())
 	}
@@ -138,6 +140,16 @@ func (d *driver) send(r replica.Ready) {
 	}
 	if len(out) > 0 {
 		d.transport.SendAt(d.position(), out...)
+	}
+}
+
+// offerLeftOut pushes this node's small batches if a block has left out its header. Their frames go only to peers
+// that still need the epoch, so if this node was behind, nobody has them.
+func (d *driver) offerLeftOut(blocks []replica.Block) {
+	if slices.ContainsFunc(blocks, func(b replica.Block) bool { return !slices.Contains(b.Block.Header.Accepted, d.self) }) {
+		for _, digest := range d.batcher.onlyFramed() {
+			d.tracker.offer(digest)
+		}
 	}
 }
 

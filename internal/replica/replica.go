@@ -293,7 +293,7 @@ func (r *Replica) output(now time.Time, out ledger.Out) {
 	case ledger.StartTimeout:
 		age := r.OpenFor(out.Epoch, now)
 		if age > 0 && out.Epoch > r.alone {
-			r.pacer.took.add(now, age)
+			r.pacer.took.add(now, max(age, r.trip)) // it is less if this node is behind, and has all votes already
 			r.pacer.first, r.pacer.trip = 0, r.trip
 		}
 		r.startTimeout(now, out.Epoch, max(age, r.pacer.took.value))
