@@ -313,6 +313,14 @@ func (b *budget) charge(now time.Time, cost time.Duration) (wait time.Duration) 
 	return wait
 }
 
+// Charge adds processor time to what a peer's requests have cost, if one took more than [Config].RequestCost.
+func (t *Transport) Charge(peer bft.ID, cost time.Duration) {
+	b := &t.peers[peer].budget
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.bucket.Add(cost*requestParts, time.Now())
+}
+
 // chargeAnswer adds the cost of the answer to a request that was charged at this time.
 func (b *budget) chargeAnswer(arrived time.Time, bytes int) {
 	b.mu.Lock()

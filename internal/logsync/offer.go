@@ -22,6 +22,8 @@ const (
 	// maxOfferBlocks is the same in blocks. No correct node has more blocks in a row without a
 	// certificate, and a bad certificate costs a millisecond to check.
 	maxOfferBlocks = OfferBlocks + ledger.MaxUncertified
+	// NodeBlocks is OfferBlocks between nodes. Each offer takes a round trip, and the cluster may be waiting.
+	NodeBlocks = 4 * OfferBlocks
 	// SmallBatch is the size up to which a node sends batches along with their block. A request for
 	// each would cost more.
 	SmallBatch = 32 << 10
@@ -72,10 +74,10 @@ type message struct {
 	Batches [][]byte   `cbor:"1,keyasint,omitempty"`
 }
 
-// Message returns an offer for a node: the blocks from a height on, and if whole is set, their small batches.
-func (l Log) Message(from uint64, whole bool) ([]byte, error) {
-	m, err := l.read(from, whole)
-	return codec.Marshal(m), err
+// Message returns an offer for a node: the blocks from a height on, and the small batches of those from height values on.
+func (l Log) Message(from, values uint64) (data []byte, blocks int, err error) {
+	m, err := l.read(from, values, NodeBlocks)
+	return codec.Marshal(m), len(m.Blocks), err
 }
 
 // DecodeMessage decodes what [Log.Message] has returned at a peer.
@@ -87,16 +89,20 @@ func DecodeMessage(data []byte) (Offer, error) {
 	return Offer{Blocks: m.Blocks, Batches: m.Batches}, nil
 }
 
-func (l Log) read(from uint64, whole bool) (m message, err error) {
+func (l Log) read(from, values uint64, blocks int) (m message, err error) {
+	var upToProof message
 	size, proved := 0, true
-	for h := max(from, 1); h <= l.Certified && len(m.Blocks) < maxOfferBlocks && (!proved || len(m.Blocks) < OfferBlocks && size < OfferBytes); h++ {
+	for h := max(from, 1); h <= l.Certified && (!proved || len(m.Blocks) < blocks && size < OfferBytes); h++ {
+		if len(m.Blocks) == maxOfferBlocks {
+			return upToProof, nil
+		}
 		b, err := ReadRaw(l.Store, h)
 		if err != nil {
 			return m, err
 		}
 		m.Blocks = append(m.Blocks, b)
 		size += len(b.Block)
-		if whole {
+		if h >= values {
 			sent := len(m.Batches)
 			if m.Batches, err = l.addSmallBatches(m.Batches, b.Block, max(OfferBytes-size, 0)); err != nil {
 				return m, err
@@ -106,7 +112,9 @@ func (l Log) read(from uint64, whole bool) (m message, err error) {
 			}
 		}
 		_, last := l.Ended.At(h)
-		proved = last || !b.Certificate.IsZero()
+		if proved = last || !b.Certificate.IsZero(); proved {
+			upToProof = m
+		}
 	}
 	return m, nil
 }

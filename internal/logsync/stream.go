@@ -34,7 +34,7 @@ func (l Log) Send(w io.Writer, from, values uint64) error {
 	if err != nil {
 		return err
 	}
-	m, err := l.read(from, false)
+	m, err := l.read(from, NoValues, OfferBlocks)
 	if err != nil {
 		return err
 	}

@@ -30,7 +30,7 @@ import (
 // it takes part.
 func TestCatchUpFromNothing(t *testing.T) {
 	tier.Slow(t)
-	for _, shape := range []struct{ blocks, size int }{{3*logsync.OfferBlocks + 7, 100}, {20, 2 * logsync.SmallBatch}, {3, 2 * usualSize}} {
+	for _, shape := range []struct{ blocks, size int }{{2*logsync.NodeBlocks + 7, 100}, {20, 2 * logsync.SmallBatch}, {3, 2 * usualSize}} {
 		c := newCluster(t, 3)
 		f := c.forge(shape.blocks, shape.size)
 		for i := range 2 {
@@ -130,7 +130,7 @@ func TestCatchUpEnds(t *testing.T) {
 // An answer ends with a certificate, even if that makes it longer than usual.
 func TestServedBlocksAreProved(t *testing.T) {
 	c := newCluster(t, 3)
-	f := c.forge(logsync.OfferBlocks+proofEvery+1, 10)
+	f := c.forge(logsync.NodeBlocks+proofEvery+1, 10)
 	c.give(0, f)
 	s, err := store.Open(c.confs[0].Dir, store.Options{})
 	if err != nil {
@@ -138,9 +138,9 @@ func TestServedBlocksAreProved(t *testing.T) {
 	}
 	defer s.Close()
 	last := uint64(len(f.blocks))
-	proved := uint64(logsync.OfferBlocks + proofEvery - logsync.OfferBlocks%proofEvery)
+	proved := uint64(logsync.NodeBlocks + proofEvery - logsync.NodeBlocks%proofEvery)
 	for _, c := range []struct{ from, certified, end uint64 }{{1, last, proved}, {3, last, proved}, {last, last, last}, {4, proofEvery, proofEvery}} {
-		answer, err := serve(s, nil, c.certified, wire.AskBlocks, codec.Marshal(wire.BlockRequest{From: c.from}))
+		answer, _, err := serveBlocks(logsync.Log{Store: s, Certified: c.certified}, 0, codec.Marshal(wire.BlockRequest{From: c.from}))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -151,7 +151,7 @@ func TestServedBlocksAreProved(t *testing.T) {
 	}
 }
 
-// A node returns blocks even if their payload is pruned. Large batches are not included.
+// A node returns blocks even if their payload is pruned. Large batches are not included, nor those of blocks that the peer has.
 func TestServeBlocks(t *testing.T) {
 	c := newCluster(t, 3)
 	for _, size := range []int{100, 2 * logsync.SmallBatch} {
@@ -166,7 +166,7 @@ func TestServeBlocks(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, whole := range []bool{true, false} {
-			answer, err := serve(s, nil, 5, wire.AskBlocks, codec.Marshal(wire.BlockRequest{From: 1, Whole: whole}))
+			answer, _, err := serveBlocks(logsync.Log{Store: s, Certified: 5}, 1, codec.Marshal(wire.BlockRequest{From: 1, Whole: whole}))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -176,7 +176,7 @@ func TestServeBlocks(t *testing.T) {
 			}
 			want := 0
 			if whole && size < logsync.SmallBatch {
-				want = 4
+				want = 3
 			}
 			if len(a.Batches) != want {
 				t.Errorf("5 blocks come with %d batches of about %d bytes, want %d", len(a.Batches), size, want)

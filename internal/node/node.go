@@ -262,6 +262,11 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		if d.UnmarshalBinary(body) == nil {
 			n.batcher.markGiven(d, from)
 		}
+	case wire.AskBlocks:
+		log := logsync.Log{Store: n.store, Ended: n.config.Ended, Certified: n.head.certified.Load()}
+		answer, blocks, err := serveBlocks(log, n.driver.catchUp.positions.of(from).Committed, body)
+		n.transport.Charge(from, time.Duration(blocks/logsync.OfferBlocks)*requestCost(kind))
+		return answer, err
 	case wire.AskTip:
 		return n.serveTip(ctx, from, body)
 	case wire.AskShares:
@@ -287,7 +292,7 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 	case wire.AskOpenings:
 		return n.serveOpenings(ctx, body)
 	}
-	return serve(n.store, n.config.Ended, n.head.certified.Load(), kind, body)
+	return serve(n.store, kind, body)
 }
 
 // refusalCode returns the code for an error of [Node.answer].
@@ -315,8 +320,21 @@ func requestCost(kind byte) time.Duration {
 	return 0
 }
 
-// serve answers requests of peers. They get blocks only up to the height certified.
-func serve(s *store.Store, ended bft.Ended, certified uint64, kind byte, body []byte) ([]byte, error) {
+// serveBlocks answers a peer that has the blocks up to a height, and so needs none of their batches.
+func serveBlocks(log logsync.Log, has uint64, body []byte) (answer []byte, blocks int, err error) {
+	var r wire.BlockRequest
+	if err := codec.Unmarshal(body, &r); err != nil {
+		return nil, 0, fmt.Errorf("request for blocks: %w", err)
+	}
+	values := uint64(logsync.NoValues)
+	if r.Whole {
+		values = min(has, values-1) + 1
+	}
+	return log.Message(r.From, values)
+}
+
+// serve answers the requests that need only the store.
+func serve(s *store.Store, kind byte, body []byte) ([]byte, error) {
 	switch kind {
 	case wire.AskBatch:
 		var d bft.Hash
@@ -324,12 +342,6 @@ func serve(s *store.Store, ended bft.Ended, certified uint64, kind byte, body []
 			return nil, err
 		}
 		return s.Batch(d)
-	case wire.AskBlocks:
-		var r wire.BlockRequest
-		if err := codec.Unmarshal(body, &r); err != nil {
-			return nil, fmt.Errorf("request for blocks: %w", err)
-		}
-		return logsync.Log{Store: s, Ended: ended, Certified: certified}.Message(r.From, r.Whole)
 	case wire.AskDecided:
 		return serveDecided(s, string(body))
 	}

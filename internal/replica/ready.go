@@ -239,6 +239,17 @@ type tail struct {
 	end Sign      // the last block of the era, while it cannot be signed yet; zero: it is not here, or signed
 }
 
+// signRecent signs for a peer that is too far behind to vote. It gets blocks only with a certificate, and the last milestone
+// may be more than K blocks back. The blocks are half that far apart, so one of two is the same at nodes of similar heights.
+func (r *Replica) signRecent() {
+	for _, s := range r.recent {
+		if s.Epoch > r.log.CertifiedHeight() {
+			r.sign(s)
+		}
+	}
+	r.recent = [2]Sign{}
+}
+
 // having returns how many peers say that they have a block.
 func (r *Replica) having(epoch uint64) (count int) {
 	for id, p := range r.peers {

@@ -93,6 +93,7 @@ type Replica struct {
 	together   together
 	stragglers stragglers
 	tail       tail
+	recent     [2]Sign // see signRecent
 }
 
 // peer is what this node knows of another node.
@@ -172,6 +173,9 @@ func (r *Replica) Worked(took time.Duration) {
 func (r *Replica) Heard(from bft.ID, height uint64) {
 	r.peers[from].height = height
 	r.signEnd()
+	if r.log.Height()-min(height, r.log.Height()) >= r.window {
+		r.signRecent()
+	}
 }
 
 // Input gives an input to the log. An error means that a certified block contradicts
@@ -329,6 +333,8 @@ func (r *Replica) committed(now time.Time, c ledger.Committed) {
 	// this one: a beacon would have two values.
 	if r.tail.add(now, c, epoch <= max(r.log.CertifiedHeight(), r.begin), 2*r.busy()) {
 		r.sign(Sign{epoch, c.Block.Hash()})
+	} else if epoch > r.begin && epoch%max(r.window/2, 1) == 0 {
+		r.recent = [2]Sign{r.recent[1], {epoch, c.Block.Hash()}}
 	}
 }
 
