@@ -313,6 +313,7 @@ func (l *link) writeFrames() error {
 			case <-wake:
 				continue
 			case <-l.poke:
+				some = true
 			case <-time.After(l.conf.Timing.KeepAlive):
 				if now := l.conn.ConnectionStats().PacketsReceived; now != received {
 					received = now

@@ -55,18 +55,21 @@ func (l *link) ackTime() time.Duration { return l.usualTrip()*5/4 + ackDelay }
 const watchTimes = 4
 
 // watchAnswers keeps l.quiet and l.trip up to date. An idle link costs nothing: watchSilence notices if that dies.
+//
+// A ping of the peer is answered with a frame too, which makes a peer that has restarted end the link. If a quiet peer
+// stays quiet even so, QUIC is waiting out a long pause with a full window (RFC 9002, section 6.2.1). A new link is quicker.
 func (l *link) watchAnswers() error {
 	ctx := l.conn.Context()
 	var w watched
-	var until time.Time
+	var until, pinged time.Time // pinged: when the first ping came during this quiet
 	trips := slices.Repeat([]time.Duration{l.usualTrip()}, 8)
 	for {
 		var look <-chan time.Time
 		var idle chan struct{}
 		switch {
-		case l.quiet.Load(): // a frame or a ping says when it is worth looking sooner
+		case l.quiet.Load() && pinged.IsZero(): // a frame or a ping says when it is worth looking sooner
 			look = time.After(l.conf.Timing.Silence / 2)
-		case time.Now().Before(until):
+		case l.quiet.Load() || time.Now().Before(until):
 			look = time.After(max(l.ackTime()/3, ackDelay))
 		default:
 			idle = l.wrote
@@ -79,10 +82,9 @@ func (l *link) watchAnswers() error {
 		case <-idle:
 			until = time.Now().Add(watchTimes * l.ackTime())
 		case <-l.pinged:
-			if err := l.revive(ctx, w.received); err != nil {
-				return err
+			if pace.Wake(l.poke); l.quiet.Load() && pinged.IsZero() {
+				pinged = time.Now()
 			}
-			until = time.Now().Add(watchTimes * l.ackTime())
 		}
 		now, s := time.Now(), l.conn.ConnectionStats()
 		select {
@@ -92,12 +94,15 @@ func (l *link) watchAnswers() error {
 		default:
 		}
 		if s.PacketsReceived != w.received {
-			trips = append(trips[1:], s.LatestRTT)
+			trips, pinged = append(trips[1:], s.LatestRTT), time.Time{}
 			l.trip.Store(int64(slices.Min(trips)))
 		}
 		if kind := w.observe(now, l.ackTime(), s.PacketsReceived, s.PacketsSent); kind != 0 {
 			l.quiet.Store(kind == PeerSilent)
 			l.changed.Signal()
+		}
+		if !pinged.IsZero() && now.Sub(pinged) >= l.ackTime() {
+			return errStale
 		}
 	}
 }
@@ -115,24 +120,4 @@ func (l *link) heard() {
 	if l.quiet.Load() {
 		pace.Wake(l.stirred)
 	}
-}
-
-// revive sends a frame, because a ping of the peer has got through. A peer that has restarted then ends the link. If
-// a quiet one stays quiet, QUIC is waiting out a long pause with a full window (RFC 9002, section 6.2.1), and a new link is quicker.
-func (l *link) revive(ctx context.Context, received uint64) error {
-	now := l.conn.ConnectionStats().PacketsReceived
-	if l.quiet.Load() && now != received {
-		return nil
-	}
-	pace.Wake(l.poke)
-	select {
-	case <-time.After(l.ackTime()):
-	case <-l.stirred:
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
-	if l.quiet.Load() && l.conn.ConnectionStats().PacketsReceived == now {
-		return errStale
-	}
-	return nil
 }

@@ -51,6 +51,7 @@ type Request struct {
 	From   uint64        // the first block
 	Values uint64        // the first block whose batches are wanted; [NoValues]: none are
 	Wait   time.Duration // how long the peer waits for block From, if it does not have it yet
+	AtOnce int           // how many peers are asked without waiting for a turn, as far as memory allows; 0: one
 	// Progress is for the source to call while an offer arrives. It can be nil.
 	Progress func()
 }
@@ -153,8 +154,11 @@ func (c *Copier) first(ctx context.Context, r Request, changed func() <-chan str
 	var asked []bft.ID // those that have not answered
 	hedge := pace.Hedge[bft.ID, answer]{
 		Pick: pick, Changed: changed, AtOnce: maxAsked,
-		Turn: func(peer bft.ID, _ int) (turn, longest time.Duration) {
-			asked, turn = append(asked, peer), c.conf.Turn()
+		Turn: func(peer bft.ID, pending int) (turn, longest time.Duration) {
+			if asked = append(asked, peer); pending+1 < min(r.AtOnce, maxAsked) {
+				return 0, 0
+			}
+			turn = c.conf.Turn()
 			return turn, turn + 2*c.Peers.leastCost(peer)
 		},
 		Ask: func(asking context.Context, peer bft.ID, progress func()) answer {

@@ -215,8 +215,13 @@ func (c *catchUp) blame(from bft.ID, err error) {
 // askRanges requests one range after the other. It stops after a range whose blocks are all here: from
 // there on, votes bring the blocks, and their certificates soon follow.
 func (c *catchUp) askRanges(ctx context.Context, from uint64, next chan<- *logsync.Range) {
-	for len(c.positions.proving(from)) > 0 {
-		s := c.askRange(ctx, from, len(c.positions.having(c.store.Height()+1)) > 0)
+	// A node that has just come back does not know yet who has gone instead. One of f+1 has not.
+	for atOnce := c.peers.quorum.Amplify(); len(c.positions.proving(from)) > 0; atOnce = 1 {
+		r := logsync.Request{From: from, Values: logsync.NoValues, AtOnce: atOnce}
+		if len(c.positions.having(c.store.Height()+1)) > 0 {
+			r.Values = from
+		}
+		s := c.askRange(ctx, r)
 		if s == nil {
 			return
 		}
@@ -232,23 +237,19 @@ func (c *catchUp) askRanges(ctx context.Context, from uint64, next chan<- *logsy
 	}
 }
 
-// askRange asks the peers that can prove them for blocks from a height on. whole asks for their small batches too.
+// askRange asks the peers that can prove them for blocks.
 // It returns nil if the node catches up in another way, or ctx ends.
-func (c *catchUp) askRange(ctx context.Context, from uint64, whole bool) *logsync.Range {
-	r := logsync.Request{From: from, Values: logsync.NoValues}
-	if whole {
-		r.Values = from
-	}
+func (c *catchUp) askRange(ctx context.Context, r logsync.Request) *logsync.Range {
 	var watching sync.WaitGroup
 	defer watching.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	watching.Go(func() {
-		_ = c.head.waitFor(ctx, func() bool { return c.certified() >= max(from, c.positions.credible().Certified) })
+		_ = c.head.waitFor(ctx, func() bool { return c.certified() >= max(r.From, c.positions.credible().Certified) })
 		cancel()
 	})
 	candidates := func() [][]bft.ID { // a peer that is not up to date is behind too, or has just stopped
-		return [][]bft.ID{c.positions.proving(max(from, c.positions.credible().Certified)), c.positions.proving(from)}
+		return [][]bft.ID{c.positions.proving(max(r.From, c.positions.credible().Certified)), c.positions.proving(r.From)}
 	}
 	s := c.copier.Await(ctx, candidates, c.positions.changed.Next, r)
 	if s != nil {

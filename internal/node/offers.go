@@ -158,7 +158,7 @@ func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
 	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	s := t.catchUp.askRange(ctx, from, false)
+	s := t.catchUp.askRange(ctx, logsync.Request{From: from, Values: logsync.NoValues})
 	if s == nil {
 		return 0
 	}
