@@ -61,7 +61,8 @@ type Follower struct {
 	unsealer *unseal.Unsealer
 
 	// Only mirror uses these.
-	peers    []bft.ID // their places in conf
+	peers    []bft.ID      // their places in conf
+	usual    time.Duration // how long an offer takes, with the wait for its block
 	progress logsync.Progress
 	skips    logstore.SkipCheck
 	pruned   time.Time // since when values are missing that peers have pruned; zero: none are
@@ -88,7 +89,7 @@ func New(conf Config) (*Follower, error) {
 	}
 	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}}
 	f.source = source{conf: &f.conf, view: &f.view, patience: shortestPatience, moved: true} // the key may be a retired one
-	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: func() time.Duration { return conf.hedge }})
+	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: f.turn})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: s, Keys: conf.Keys, Links: conf.Links,
 		Height: s.Height, Certified: f.certified, Wait: f.waitFor, Certify: f.certify,

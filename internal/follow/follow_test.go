@@ -498,3 +498,20 @@ func TestFirstFaultIsNews(t *testing.T) {
 		}
 	}
 }
+
+// The first peer is frozen. The next one is asked long before the limit of a turn.
+func TestFrozenPeerHasAShortTurn(t *testing.T) {
+	c := apitest.StartCluster(t, 4, nil)
+	r, err := connect(t, c.URLs[0]).Submit(t.Context(), []byte("value"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	conf := config(t, c, liar(t, c.URLs[3], silent), c.URLs[1])
+	conf.hedge, conf.wait = time.Hour, time.Hour
+	f, _, _ := run(t, conf)
+	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+	defer cancel()
+	if err := f.WaitHeight(ctx, r.Block); err != nil {
+		t.Error(err)
+	}
+}

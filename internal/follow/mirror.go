@@ -18,8 +18,11 @@ import (
 const (
 	// waitForBlock is how long a peer waits for the next block before it says that there is none.
 	waitForBlock = 10 * time.Second
-	// hedge is how long one peer has for its offer before another one is asked too.
-	hedge = time.Second
+	// A peer has turnOffers times as long for its offer as offers usually take, before another one is asked too. hedge
+	// limits that, because on an idle log they take any time.
+	turnOffers   = 3
+	shortestTurn = 20 * time.Millisecond
+	hedge        = time.Second
 	// prunedPatience is how long to wait for peers that do not answer, if the others have pruned the
 	// values that come next.
 	prunedPatience = time.Minute
@@ -69,6 +72,7 @@ func (f *Follower) copyNext(ctx context.Context) error {
 		return err
 	}
 	values := max(pruned, f.store.Height()) + 1
+	began := time.Now()
 	r := f.copier.Next(ctx, f.peers, logsync.Request{From: f.certified() + 1, Values: values, Wait: f.conf.wait})
 	if r == nil {
 		if ctx.Err() != nil {
@@ -76,6 +80,7 @@ func (f *Follower) copyNext(ctx context.Context) error {
 		}
 		return f.skipPruned(ctx, values)
 	}
+	f.usual += (min(time.Since(began), f.conf.hedge) - f.usual) / 4
 	var lie error
 	if len(r.Blocks) > 0 {
 		lie, err = f.write(r.Blocks, r.Stream, values)
@@ -99,6 +104,11 @@ func (f *Follower) copyNext(ctx context.Context) error {
 	f.progress.Advance(f.conf.Log, f.certified(), r.Last)
 	f.progress.Finish(f.conf.Log, f.certified(), r.Last)
 	return nil
+}
+
+// turn is [logsync.Config].Turn.
+func (f *Follower) turn() time.Duration {
+	return min(max(turnOffers*f.usual, shortestTurn), f.conf.hedge)
 }
 
 // skipPruned gives up values that no peer has any more. Those that do not answer get some time, and a peer
