@@ -19,6 +19,7 @@ package logsync
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"math"
 	"slices"
@@ -52,6 +53,7 @@ type Request struct {
 	Values uint64        // the first block whose batches are wanted; [NoValues]: none are
 	Wait   time.Duration // how long the peer waits for block From, if it does not have it yet
 	AtOnce int           // how many peers are asked without waiting for a turn, as far as memory allows; 0: one
+	Work   time.Duration // how long a peer may need to read the blocks, beyond its turn
 	// Progress is for the source to call while an offer arrives. It can be nil.
 	Progress func()
 }
@@ -158,7 +160,7 @@ func (c *Copier) first(ctx context.Context, r Request, changed func() <-chan str
 			if asked = append(asked, peer); pending+1 < min(r.AtOnce, maxAsked) {
 				return 0, 0
 			}
-			turn = c.conf.Turn()
+			turn = c.conf.Turn() + r.Work
 			return turn, turn + 2*c.Peers.leastCost(peer)
 		},
 		Ask: func(asking context.Context, peer bft.ID, progress func()) answer {
@@ -201,17 +203,17 @@ func (c *Copier) ask(ctx, asking context.Context, peer bft.ID, r Request) answer
 	case err != nil:
 	case len(o.Blocks) > 0:
 		if a.Blocks, err = Verify(c.conf.Rules, c.conf.Keys, r.From, o.Blocks); err == nil {
+			a.Batches, err = byDigest(a.Blocks, o.Batches)
+		}
+		if err != nil {
+			err = Lie{err}
+		} else {
 			err = c.Confirm(ctx, peer, a.Blocks[len(a.Blocks)-1])
 		}
 	case time.Since(began) < r.Wait/2:
 		err = errors.New("it does not wait for the next block")
 	}
-	if a.err = err; err == nil {
-		a.Batches = make(map[bft.Hash][]byte, len(o.Batches))
-		for _, data := range o.Batches {
-			a.Batches[batch.Digest(data)] = data
-		}
-	}
+	a.err = err
 	took := time.Since(began)
 	if r.Wait > 0 {
 		took = 0 // it is the time until the log had the next block, and says nothing about the peer
@@ -224,13 +226,45 @@ func (c *Copier) ask(ctx, asking context.Context, peer bft.ID, r Request) answer
 	return a
 }
 
+// byDigest indexes the batches that came with some blocks. It stops at the first one that they do not have.
+func byDigest(blocks []Block, list [][]byte) (map[bft.Hash][]byte, error) {
+	taken := map[bft.Hash]int{}
+	for _, b := range blocks {
+		for _, t := range b.Batches {
+			taken[t.Digest]++
+		}
+	}
+	batches := make(map[bft.Hash][]byte, len(list))
+	for _, data := range list {
+		d := batch.Digest(data)
+		if taken[d]--; taken[d] < 0 {
+			return nil, fmt.Errorf("batch %s is in none of the blocks", d.Short())
+		}
+		batches[d] = data
+	}
+	return batches, nil
+}
+
+// Lie is an error that no correct peer causes. So nothing is lost if that peer is left alone for long.
+type Lie struct{ Err error }
+
+func (l Lie) Error() string { return l.Err.Error() }
+func (l Lie) Unwrap() error { return l.Err }
+
+// liePause is how long a peer is left alone after its first [Lie].
+const liePause = time.Second
+
 // Judge records what came of a peer's blocks: nil, or what was wrong with them or their batches.
 func (c *Copier) Judge(peer bft.ID, err error) {
 	if err == nil {
 		c.Peers.trust(peer)
 		return
 	}
-	c.Peers.blame(peer, c.conf.Turn(), c.conf.Source.Failed(peer, err))
+	pause := c.conf.Turn()
+	if _, lie := errors.AsType[Lie](err); lie {
+		pause = max(pause, liePause)
+	}
+	c.Peers.blame(peer, pause, c.conf.Source.Failed(peer, err))
 }
 
 // progressPause is the least time between log lines about a catch-up.

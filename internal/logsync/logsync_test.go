@@ -73,8 +73,8 @@ type peer func(context.Context, Request) (Offer, error)
 
 // honest offers four blocks at a time.
 func (l *forged) honest(_ context.Context, r Request) (Offer, error) {
-	rest := l.raw[min(int(r.From)-1, len(l.raw)):]
-	return Offer{Blocks: rest[:min(4, len(rest))], Batches: l.batches}, nil
+	from, to := min(int(r.From)-1, len(l.raw)), min(int(r.From)+3, len(l.raw))
+	return Offer{Blocks: l.raw[from:to], Batches: l.batches[from:to]}, nil
 }
 
 // liar offers blocks with the certificate of another one.
@@ -196,6 +196,53 @@ func TestSilentPeers(t *testing.T) {
 			return l.honest(ctx, r)
 		})
 		s.expect(t, l.copier(s, hedge), r, maxAsked*hedge+1, 0, 1, 2, 3, 4)
+	})
+}
+
+// Await waits for no peer: it asks new candidates at once, and again those that have failed. A liar has longer pauses.
+func TestAwait(t *testing.T) {
+	l := forge(t, 6, 0)
+	synctest.Test(t, func(t *testing.T) {
+		const turn = time.Millisecond
+		began, failures := time.Now(), 2
+		s := newSource(silent, l.liar, func(ctx context.Context, r Request) (Offer, error) {
+			if failures--; failures >= 0 {
+				return Offer{}, errors.New("the link has ended")
+			}
+			return l.honest(ctx, r)
+		})
+		s.pause = time.Hour
+		changed := make(chan struct{})
+		time.AfterFunc(100*turn, func() { close(changed) })
+		waits := func() bool { return time.Since(began) < 100*turn }
+		r := l.copier(s, turn).Await(t.Context(), func() [][]bft.ID {
+			if waits() {
+				return [][]bft.ID{{0}, {1}}
+			}
+			return [][]bft.ID{{0}, {1, 2}}
+		}, func() <-chan struct{} {
+			if waits() {
+				return changed
+			}
+			return nil
+		}, Request{From: 1})
+		r.Close()
+		if took := time.Since(began); took > 110*turn || !slices.Equal(s.asked, []bft.ID{0, 1, 2, 2, 2}) {
+			t.Errorf("it asks %v in %v", s.asked, took)
+		}
+	})
+}
+
+// Of several peers that are asked at once, a silent one costs nothing.
+func TestAtOnce(t *testing.T) {
+	l := forge(t, 6, 0)
+	synctest.Test(t, func(t *testing.T) {
+		s := newSource(silent, after(time.Millisecond, l.honest), l.honest)
+		began := time.Now()
+		r := l.copier(s, time.Second).Next(t.Context(), s.all(), Request{From: 1, AtOnce: 2})
+		if r.Close(); r.Peer != 1 || time.Since(began) != time.Millisecond || len(s.asked) != 2 {
+			t.Errorf("it asks %v in %v", s.asked, time.Since(began))
+		}
 	})
 }
 
@@ -405,6 +452,11 @@ func TestAnswersWithBlocks(t *testing.T) {
 	} {
 		if err := check(1, answer); err == nil || errors.Is(err, errNoBlocks) {
 			t.Errorf("%s: %v", what, err)
+		}
+	}
+	for what, batches := range map[string][][]byte{"of another block": l.batches[:2], "twice": {l.batches[0], l.batches[0]}} {
+		if _, err := offered(1, codec.Marshal(message{Blocks: good[:1], Batches: batches})); err == nil {
+			t.Errorf("a batch %s", what)
 		}
 	}
 	if _, err := offered(1, []byte("x")); err == nil {

@@ -84,7 +84,7 @@ func (l Log) Message(from, values uint64) (data []byte, blocks int, err error) {
 func DecodeMessage(data []byte) (Offer, error) {
 	var m message
 	if err := codec.Unmarshal(data, &m); err != nil {
-		return Offer{}, fmt.Errorf("answer with blocks: %w", err)
+		return Offer{}, Lie{fmt.Errorf("answer with blocks: %w", err)}
 	}
 	return Offer{Blocks: m.Blocks, Batches: m.Batches}, nil
 }

@@ -221,6 +221,8 @@ func (c *catchUp) askRanges(ctx context.Context, from uint64, next chan<- *logsy
 		if len(c.positions.having(c.store.Height()+1)) > 0 {
 			r.Values = from
 		}
+		blocks := min(max(c.positions.credible().Certified, from)-from, logsync.NodeBlocks)
+		r.Work = 2 * requestCost(wire.AskBlocks) * time.Duration(blocks) / logsync.OfferBlocks
 		s := c.askRange(ctx, r)
 		if s == nil {
 			return
@@ -449,7 +451,7 @@ func (s linkSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (
 	o, err := logsync.DecodeMessage(answer)
 	if err == nil && len(o.Blocks) == 0 {
 		if s.positions.guessedWrong(peer); claimed {
-			err = fmt.Errorf("it says that it can prove block %d, and does not offer it", r.From)
+			err = logsync.Lie{Err: fmt.Errorf("it says that it can prove block %d, and does not offer it", r.From)}
 		}
 	}
 	return o, err

@@ -78,6 +78,10 @@ func (h Hedge[P, A]) Answers(ctx context.Context) iter.Seq[A] {
 			select {
 			case <-ctx.Done():
 			case <-changed:
+				if s.askNext(ctx) { // somebody new, who does not inherit the long pauses of the others
+					turnEnds, roundEnds = time.After(s.turn), nil
+					pause.Reset()
+				}
 			case <-turnEnds:
 				turnEnds = nil
 			case <-roundEnds:

@@ -1,0 +1,125 @@
+package node
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"abad/batch"
+	"abad/internal/tier"
+)
+
+// restarted is an absence that the network has no part in.
+const restarted absence = "restarted"
+
+// moving describes a run in which f nodes are always away, and others each period.
+type moving struct {
+	nodes  int
+	how    absence
+	delay  time.Duration // one way
+	period int           // in delays
+	values int           // in each period
+	size   int           // of a value
+}
+
+func (m moving) String() string {
+	return fmt.Sprintf("%d nodes %s for %d delays of %v with %d bytes", m.nodes, m.how, m.period, m.delay, m.size)
+}
+
+// pauses submits a value right after each move, at every node that is there. It returns for each move after how many delays the
+// last of these has its receipt. Each node is away once, so every quorum needs a node that has just come back.
+func (m moving) pauses(t *testing.T) (pauses []float64) {
+	synctest.Test(t, func(t *testing.T) {
+		c, network := newSimCluster(t, m.nodes, m.delay)
+		c.startAll()
+		value := func(n *Node) batch.Value { return batch.Value{ID: n.NewID(), Payload: make([]byte, m.size)} }
+		submit := func(nodes []*Node) float64 {
+			began := time.Now()
+			var all sync.WaitGroup
+			for _, n := range nodes {
+				all.Go(func() {
+					if _, err := n.Submit(within(t), value(n)); err != nil {
+						t.Error(err)
+					}
+				})
+			}
+			all.Wait()
+			return float64(time.Since(began)) / float64(m.delay)
+		}
+		submit(c.nodes)
+		f := c.nodes[0].quorum.Faulty()
+		var away []int
+		for first := 0; first <= m.nodes; first += f {
+			for _, i := range away {
+				if network.set(i, present); m.how == restarted {
+					c.start(i)
+				}
+			}
+			away = nil
+			var there []*Node
+			for i, n := range c.nodes {
+				switch {
+				case (i+m.nodes-first)%m.nodes >= f:
+					there = append(there, n)
+					continue
+				case m.how == restarted:
+					network.set(i, cutOff) // it says no goodbye
+					c.kill(i)
+				default:
+					network.set(i, m.how)
+				}
+				away = append(away, i)
+			}
+			var load sync.WaitGroup
+			load.Go(func() {
+				for i := range m.values {
+					n := there[i%len(there)]
+					if _, err := n.Enqueue(time.Now(), value(n)); err != nil {
+						t.Error(err)
+					}
+					time.Sleep(time.Duration(m.period) * m.delay / time.Duration(m.values))
+				}
+			})
+			pauses = append(pauses, submit(there))
+			load.Wait()
+		}
+	})
+	return pauses
+}
+
+// mostDelays is how long a move may hold up a value; docs/protocol.md states it. An ordinary value takes 4.
+const mostDelays = 50
+
+func (m moving) check(t *testing.T) {
+	t.Run(m.String(), func(t *testing.T) {
+		pauses := m.pauses(t)
+		if t.Logf("pauses of %.0f delays", pauses); slices.Max(pauses) > mostDelays {
+			t.Errorf("want %d at most", mostDelays)
+		}
+	})
+}
+
+// The delay is short, so that a wait for a constant counts as many of them. The node that comes back is more than K blocks behind.
+func TestMovingFreeze(t *testing.T) {
+	moving{nodes: 4, how: frozen, delay: 2 * time.Millisecond, period: 200, values: 40, size: 250}.check(t)
+}
+
+func TestMovingFaults(t *testing.T) {
+	tier.Slow(t)
+	for _, how := range []absence{frozen, cutOff, restarted} {
+		for _, m := range []moving{
+			{nodes: 4, delay: 2 * time.Millisecond, period: 300, values: 60, size: 250},
+			{nodes: 4, delay: 2 * time.Millisecond, period: 20, values: 5, size: 250},     // back before anybody has noticed
+			{nodes: 4, delay: 5 * time.Millisecond, period: 4000, values: 40, size: 250},  // its links have ended
+			{nodes: 4, delay: 5 * time.Millisecond, period: 100, values: 4, size: 40_000}, // batches are pushed and pulled
+			{nodes: 4, delay: 200 * time.Millisecond, period: 60, values: 40, size: 250},
+			{nodes: 7, delay: 50 * time.Millisecond, period: 40, values: 40, size: 250},
+		} {
+			m.how = how
+			m.check(t)
+		}
+	}
+}
