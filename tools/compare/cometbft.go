@@ -27,12 +27,6 @@ func newCometBFT() *system {
 			"consensus.create_empty_blocks":        "false",
 			"consensus.timeout_commit":             "0s",
 			"consensus.skip_timeout_commit":        "true",
-			"consensus.timeout_propose":            "100ms",
-			"consensus.timeout_propose_delta":      "50ms",
-			"consensus.timeout_prevote":            "10ms",
-			"consensus.timeout_prevote_delta":      "10ms",
-			"consensus.timeout_precommit":          "10ms",
-			"consensus.timeout_precommit_delta":    "10ms",
 			"consensus.peer_gossip_sleep_duration": "5ms",
 			"p2p.flush_throttle_timeout":           "1ms",
 			"p2p.max_packet_msg_payload_size":      "65536",
@@ -44,6 +38,15 @@ func newCometBFT() *system {
 			"rpc.max_open_connections":             "0",
 			"storage.discard_abci_responses":       "true",
 			"tx_index.indexer":                     "null",
+		},
+		timeouts: map[string]string{
+			"consensus.timeout_propose":                 "30ms",
+			"consensus.timeout_propose_delta":           "50ms",
+			"consensus.timeout_prevote":                 "10ms",
+			"consensus.timeout_prevote_delta":           "10ms",
+			"consensus.timeout_precommit":               "1ms",
+			"consensus.timeout_precommit_delta":         "10ms",
+			"consensus.peer_query_maj23_sleep_duration": "100ms",
 		},
 	}
 }

@@ -16,11 +16,8 @@ func newEtcd() *system {
 	return &system{
 		name: "etcd", nodes: 3, start: startEtcd,
 		pinned: "etcd", module: "go.etcd.io/etcd/server/v3", program: "go.etcd.io/etcd/server/v3",
-		settings: map[string]string{
-			"heartbeat-interval": "10",
-			"election-timeout":   "50",
-			"log-level":          "error",
-		},
+		settings: map[string]string{"log-level": "error"},
+		timeouts: map[string]string{"heartbeat-interval": "5", "election-timeout": "25"},
 	}
 }
 

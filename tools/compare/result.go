@@ -39,7 +39,7 @@ func summarize(samples []sample, length time.Duration) (r result) {
 		if s.answered && s.done >= 0 && s.done < length {
 			r.rate++
 		}
-		if s.due >= 0 || !s.answered { // a client of the closed loop may be stuck since the warm-up
+		if s.done >= 0 { // also what has waited since the warm-up
 			r.samples, latencies = append(r.samples, s), append(latencies, s.latency())
 			if s.answered {
 				r.answered++

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"maps"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -17,6 +18,9 @@ type system struct {
 	version  string
 	nodes    int // as many as survive one fault
 	settings map[string]string
+
+	// timeouts are further settings, for the rows with a fault. Elsewhere they would fire only because a node is busy.
+	timeouts map[string]string
 
 	// pinned is the directory of the module that pins the program, module the path that it requires.
 	pinned, module string
@@ -66,8 +70,20 @@ func newSystems(names, programs, changes []string) ([]*system, error) {
 			return nil, fmt.Errorf("-set %q: want etcd.KEY=VALUE or cometbft.KEY=VALUE, for a system in -systems", change)
 		}
 		all[i].settings[key] = value
+		delete(all[i].timeouts, key)
 	}
 	return all, nil
+}
+
+// tuned returns the system with the settings for a fault.
+func (s *system) tuned(f fault) *system {
+	if f == none || len(s.timeouts) == 0 {
+		return s
+	}
+	t := *s
+	t.settings = maps.Clone(s.settings)
+	maps.Copy(t.settings, s.timeouts)
+	return &t
 }
 
 func (s *system) isPeer() bool { return s.pinned != "" }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"math"
@@ -87,16 +88,20 @@ func (p *plan) table(all map[cell][]result, caveat string) string {
 	}
 	b.WriteString("\n")
 	for _, s := range p.systems {
-		var settings []string
-		for _, key := range slices.Sorted(maps.Keys(s.settings)) {
-			settings = append(settings, "`"+key+"="+s.settings[key]+"`")
+		fmt.Fprintf(&b, "- %s, %d nodes: %s.\n", strings.TrimSpace(s.name+" "+s.version), s.nodes, cmp.Or(list(s.settings), "its defaults"))
+		if len(s.timeouts) > 0 {
+			fmt.Fprintf(&b, "  In the rows with a fault also %s.\n", list(s.timeouts))
 		}
-		if len(settings) == 0 {
-			settings = []string{"its defaults"}
-		}
-		fmt.Fprintf(&b, "- %s, %d nodes: %s.\n", strings.TrimSpace(s.name+" "+s.version), s.nodes, strings.Join(settings, ", "))
 	}
 	return b.String()
+}
+
+func list(settings map[string]string) string {
+	var all []string
+	for _, key := range slices.Sorted(maps.Keys(settings)) {
+		all = append(all, "`"+key+"="+settings[key]+"`")
+	}
+	return strings.Join(all, ", ")
 }
 
 func number(x float64) string {
