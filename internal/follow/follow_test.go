@@ -507,7 +507,7 @@ func TestFrozenPeerHasAShortTurn(t *testing.T) {
 		t.Fatal(err)
 	}
 	conf := config(t, c, liar(t, c.URLs[3], silent), c.URLs[1])
-	conf.hedge, conf.wait = time.Hour, time.Hour
+	conf.hedge = time.Hour
 	f, _, _ := run(t, conf)
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
 	defer cancel()
