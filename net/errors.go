@@ -63,7 +63,7 @@ var (
 	errReplaced = errors.New("replaced by a newer connection of the same peer")
 	errProbe    = errors.New("a probe")
 	errSilent   = errors.New("the peer does not answer")
-	errStale    = errors.New("the peer answers pings, but not on this connection")
+	errStale    = errors.New("the way to the peer was cut, and is open again")
 	errEnded    = errors.New("control stream ended")
 )
 

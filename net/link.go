@@ -64,12 +64,12 @@ type link struct {
 	since  time.Time
 	pause  *pause
 
-	quiet atomic.Bool
-	trip  atomic.Int64 // see usualTrip; 0: not measured yet
+	quiet     atomic.Bool
+	trip      atomic.Int64  // see usualTrip; 0: not measured yet
+	firstPing atomic.Uint32 // the number of the first ping since the last pong; 0: there was none
 	// These have capacity 1.
 	wrote   chan struct{} // this node has sent something that the peer must acknowledge
-	stirred chan struct{} // a quiet peer has sent a frame
-	pinged  chan struct{} // the peer has sent a ping
+	stirred chan struct{} // see heard
 	poke    chan struct{} // a frame is to be sent, even an empty one
 
 	summed Wire // the part that is already in the peer's sum; protected by the peer's lock
@@ -94,7 +94,7 @@ func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 		pause:  newPause(time.Now(), t.conf.Timing.Silence),
 		done:   make(chan struct{}),
 
-		wrote: make(chan struct{}, 1), stirred: make(chan struct{}, 1), pinged: make(chan struct{}, 1), poke: make(chan struct{}, 1),
+		wrote: make(chan struct{}, 1), stirred: make(chan struct{}, 1), poke: make(chan struct{}, 1),
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/quic-go/quic-go"
@@ -20,16 +21,20 @@ import (
 
 // QUIC and the dialer wait longer and longer for a peer that does not answer, and only one node of a pair can dial. So
 // a node pings such peers outside of QUIC, on the same socket. A ping or its answer shows that the way is open again, and
-// the link is revived or dialled at once. Programs that know no pings drop them, and their links come back later.
+// the link is dialled at once. Programs that know no pings drop them, and their links come back later.
 //
-//	kind (u8) | sender (u16) | token (64) | name of the links
+//	kind (u8) | sender (u16) | number (u32) | token (64) | name of the links
+//
+// A pong has the number of its ping. A peer that was frozen or slow answers the first ping, and has QUIC's packets too. If the
+// first ping was lost, the way was cut. Then QUIC waits with a full window for about as long again
+// (RFC 9002, section 6.2.1), so the link is replaced.
 //
 // The token is the sender's signature on its place and the receiver's. It is always the same, so whoever is on the path can
-// repeat it. That causes only an answer of the same size, an empty frame, or an earlier dial.
+// repeat it. That causes a pong of the same size, or at worst a new link.
 const (
 	kindPing = 1
 	kindPong = 2
-	pingHead = 1 + 2 + ed25519.SignatureSize
+	pingHead = 1 + 2 + 4 + ed25519.SignatureSize
 
 	// pingPause is the longest pause between two pings, for each peer that does not answer.
 	pingPause = 50 * time.Millisecond
@@ -40,7 +45,8 @@ const (
 
 // pings is what a node knows for the pings of one peer.
 type pings struct {
-	got chan struct{} // capacity 1: one has arrived since the last dial began
+	count atomic.Uint32 // of this node's
+	got   chan struct{} // capacity 1: one has arrived since the last dial began
 
 	mu         sync.Mutex
 	own, their []byte // tokens; nil until they are needed or known
@@ -51,14 +57,21 @@ func (t *Transport) pingMessage(from, to bft.ID) []byte {
 	return codec.Marshal([]any{"abad ping", c.Cluster[:], c.Ended.Era(), c.Name, int(from), []byte(c.Peers[to].Key)})
 }
 
-// ping sends a ping or its answer.
-func (t *Transport) ping(tr *quic.Transport, kind byte, p *peer, to net.Addr) {
-	p.pings.mu.Lock()
-	if p.pings.own == nil {
-		p.pings.own = ed25519.Sign(t.conf.Key, t.pingMessage(t.conf.Self, p.id))
+// ping pings a peer wherever it may be.
+func (t *Transport) ping(tr *quic.Transport, p *peer) {
+	number := p.pings.count.Add(1)
+	if l := p.current(); l != nil && l.quiet.Load() {
+		l.firstPing.CompareAndSwap(0, number)
 	}
-	packet := append(binary.BigEndian.AppendUint16([]byte{kind}, uint16(t.conf.Self)), p.pings.own...)
-	p.pings.mu.Unlock()
+	for _, addr := range t.addresses.of(p.id) {
+		t.send(tr, kindPing, number, p, net.UDPAddrFromAddrPort(addr))
+	}
+}
+
+// send sends a ping or a pong.
+func (t *Transport) send(tr *quic.Transport, kind byte, number uint32, p *peer, to net.Addr) {
+	packet := binary.BigEndian.AppendUint16([]byte{kind}, uint16(t.conf.Self))
+	packet = append(binary.BigEndian.AppendUint32(packet, number), t.token(p)...)
 	_, _ = tr.WriteTo(append(packet, t.conf.Name...), to) // the next one follows soon
 }
 
@@ -75,6 +88,8 @@ func (t *Transport) pingForEver(ctx context.Context, tr *quic.Transport) {
 		for _, p := range t.peers {
 			if p.id != t.conf.Self && !t.Answers(p.id) {
 				missing.Add(p.id)
+			} else if l := p.current(); l != nil && before.Has(p.id) && l.firstPing.Load() > 0 {
+				t.ping(tr, p) // its packets get through again, but ours may wait
 			}
 		}
 		if missing.Union(before) != before {
@@ -85,9 +100,7 @@ func (t *Transport) pingForEver(ctx context.Context, tr *quic.Transport) {
 			due = nil
 		} else if now {
 			for id := range missing.All() {
-				for _, addr := range t.addresses.of(id) {
-					t.ping(tr, kindPing, t.peers[id], net.UDPAddrFromAddrPort(addr))
-				}
+				t.ping(tr, t.peers[id])
 			}
 			pause.Min, pause.Max = t.Trip(), time.Duration(missing.Len())*pingPause
 			if time.Since(since) >= eagerFor {
@@ -109,7 +122,7 @@ func (t *Transport) pingForEver(ctx context.Context, tr *quic.Transport) {
 // greetHigher tells a node that dials this one that it can do so now.
 func (t *Transport) greetHigher(ctx context.Context, tr *quic.Transport, p *peer) {
 	if addr, err := t.locate(ctx, p, 0); err == nil { // it need not have an address
-		t.ping(tr, kindPing, p, addr)
+		t.send(tr, kindPing, 0, p, addr)
 	}
 }
 
@@ -133,18 +146,28 @@ func (t *Transport) readPings(ctx context.Context, tr *quic.Transport) {
 }
 
 func (t *Transport) pinged(tr *quic.Transport, packet []byte, from net.Addr) {
-	kind, id, token := packet[0], bft.ID(binary.BigEndian.Uint16(packet[1:])), packet[3:]
-	if kind != kindPing && kind != kindPong || !t.quorum.Valid(id) || id == t.conf.Self || !t.isToken(t.peers[id], token) {
+	kind, id, number := packet[0], bft.ID(binary.BigEndian.Uint16(packet[1:])), binary.BigEndian.Uint32(packet[3:])
+	if kind != kindPing && kind != kindPong || !t.quorum.Valid(id) || id == t.conf.Self || !t.isToken(t.peers[id], packet[7:]) {
 		return
 	}
 	p := t.peers[id]
 	if kind == kindPing {
-		t.ping(tr, kindPong, p, from)
+		t.send(tr, kindPong, number, p, from)
 	}
 	pace.Wake(p.pings.got)
-	if l := p.current(); l != nil && (kind == kindPing || l.quiet.Load()) {
-		pace.Wake(l.pinged)
+	l := p.current()
+	if l == nil {
+		return
 	}
+	switch first := l.firstPing.Load(); {
+	case kind == kindPing:
+		pace.Wake(l.poke) // if the peer has restarted, it answers a frame by ending the link
+	case first > 0 && number > first:
+		l.fail(errStale)
+	case number == first:
+		l.firstPing.Store(0)
+	}
+	l.heard()
 }
 
 // awaitPing waits for at least some time, and then until a ping has come. It returns false if ctx ends first.
@@ -158,6 +181,16 @@ func (p *peer) awaitPing(ctx context.Context, least time.Duration) bool {
 	case <-ctx.Done():
 		return false
 	}
+}
+
+// token returns this node's token for a peer.
+func (t *Transport) token(p *peer) []byte {
+	p.pings.mu.Lock()
+	defer p.pings.mu.Unlock()
+	if p.pings.own == nil {
+		p.pings.own = ed25519.Sign(t.conf.Key, t.pingMessage(t.conf.Self, p.id))
+	}
+	return p.pings.own
 }
 
 // isToken checks a peer's token. Once it is known, that costs nothing.

@@ -55,21 +55,18 @@ func (l *link) ackTime() time.Duration { return l.usualTrip()*5/4 + ackDelay }
 const watchTimes = 4
 
 // watchAnswers keeps l.quiet and l.trip up to date. An idle link costs nothing: watchSilence notices if that dies.
-//
-// A ping of the peer is answered with a frame too, which makes a peer that has restarted end the link. If a quiet peer
-// stays quiet even so, QUIC is waiting out a long pause with a full window (RFC 9002, section 6.2.1). A new link is quicker.
 func (l *link) watchAnswers() error {
 	ctx := l.conn.Context()
 	var w watched
-	var until, pinged time.Time // pinged: when the first ping came during this quiet
+	var until time.Time
 	trips := slices.Repeat([]time.Duration{l.usualTrip()}, 8)
 	for {
 		var look <-chan time.Time
 		var idle chan struct{}
 		switch {
-		case l.quiet.Load() && pinged.IsZero(): // a frame or a ping says when it is worth looking sooner
+		case l.quiet.Load(): // a frame or a ping says when it is worth looking sooner
 			look = time.After(l.conf.Timing.Silence / 2)
-		case l.quiet.Load() || time.Now().Before(until):
+		case time.Now().Before(until):
 			look = time.After(max(l.ackTime()/3, ackDelay))
 		default:
 			idle = l.wrote
@@ -81,10 +78,6 @@ func (l *link) watchAnswers() error {
 		case <-l.stirred:
 		case <-idle:
 			until = time.Now().Add(watchTimes * l.ackTime())
-		case <-l.pinged:
-			if pace.Wake(l.poke); l.quiet.Load() && pinged.IsZero() {
-				pinged = time.Now()
-			}
 		}
 		now, s := time.Now(), l.conn.ConnectionStats()
 		select {
@@ -94,15 +87,12 @@ func (l *link) watchAnswers() error {
 		default:
 		}
 		if s.PacketsReceived != w.received {
-			trips, pinged = append(trips[1:], s.LatestRTT), time.Time{}
+			trips = append(trips[1:], s.LatestRTT)
 			l.trip.Store(int64(slices.Min(trips)))
 		}
 		if kind := w.observe(now, l.ackTime(), s.PacketsReceived, s.PacketsSent); kind != 0 {
 			l.quiet.Store(kind == PeerSilent)
 			l.changed.Signal()
-		}
-		if !pinged.IsZero() && now.Sub(pinged) >= l.ackTime() {
-			return errStale
 		}
 	}
 }
@@ -115,7 +105,7 @@ func (w *watched) expect(now time.Time) {
 	w.repeats = max(w.repeats, 2)
 }
 
-// heard is called for each frame of the peer, which ends its quiet at once.
+// heard is called for each frame or ping of the peer, which may end its quiet.
 func (l *link) heard() {
 	if l.quiet.Load() {
 		pace.Wake(l.stirred)

@@ -113,7 +113,7 @@ func TestMovingFaults(t *testing.T) {
 		for _, m := range []moving{
 			{nodes: 4, delay: 2 * time.Millisecond, period: 300, values: 60, size: 250},
 			{nodes: 4, delay: 2 * time.Millisecond, period: 20, values: 5, size: 250},     // back before anybody has noticed
-			{nodes: 4, delay: 5 * time.Millisecond, period: 4000, values: 40, size: 250},  // its links have ended
+			{nodes: 4, delay: 10 * time.Millisecond, period: 800, values: 40, size: 250},  // its links have ended
 			{nodes: 4, delay: 5 * time.Millisecond, period: 100, values: 4, size: 40_000}, // batches are pushed and pulled
 			{nodes: 4, delay: 200 * time.Millisecond, period: 60, values: 40, size: 250},
 			{nodes: 7, delay: 50 * time.Millisecond, period: 40, values: 40, size: 250},

@@ -1,0 +1,163 @@
+package net
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"net"
+	"net/netip"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"abad/bft"
+	"abad/internal/netem"
+)
+
+// holding keeps a node's packets back, as if it were frozen.
+type holding struct {
+	net.PacketConn
+	mu   sync.Mutex
+	on   bool
+	held []func()
+}
+
+func (h *holding) WriteTo(p []byte, to net.Addr) (int, error) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if p = bytes.Clone(p); h.on {
+		h.held = append(h.held, func() { h.PacketConn.WriteTo(p, to) })
+		return len(p), nil
+	}
+	return h.PacketConn.WriteTo(p, to)
+}
+
+func (h *holding) set(on bool) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, send := range h.held {
+		send()
+	}
+	h.on, h.held = on, nil
+}
+
+// awaitAnswers returns how long it takes until a peer answers, or does not.
+func (n *testNode) awaitAnswers(peer bft.ID, want bool) time.Duration {
+	began := time.Now()
+	for changed := n.LinksChanged(); n.Answers(peer) != want; changed = n.LinksChanged() {
+		<-changed
+	}
+	return time.Since(began)
+}
+
+// A frozen peer is known as such within round trips. When it is back, its link goes on, and Trip is what it was.
+func TestQuietPeer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const delay = 50 * time.Millisecond
+		c, routes := startOnRoutes(t, netem.Uniform(2, delay), wide, nil)
+		time.Sleep(searchTakes)
+		synctest.Wait()
+		frozen := &holding{PacketConn: routes[1].PacketConn, on: true}
+		routes[1].PacketConn = frozen
+		node := c.nodes[0]
+		for range 10 {
+			node.Send(Outgoing{Epoch: 1, To: 1, Msg: []byte("vote")})
+			time.Sleep(delay / 5)
+		}
+		if took := 2*delay + node.awaitAnswers(1, false); took > 6*delay {
+			t.Errorf("it is quiet after %v", took)
+		}
+		time.Sleep(time.Second)
+		frozen.set(false)
+		if took := node.awaitAnswers(1, true); took > delay {
+			t.Errorf("it answers after %v", took)
+		}
+		if trip := node.Trip(); trip < 2*delay || trip > 3*delay {
+			t.Errorf("a round trip takes %v", trip)
+		}
+		if time.Sleep(time.Second); node.Stats().Peers[1].Links != 1 {
+			t.Errorf("%+v", node.Stats().Peers[1])
+		}
+	})
+}
+
+// After a cut, a node whose window is full is heard within round trips, even if the other one gets through by itself.
+func TestCutWithAFullWindow(t *testing.T) {
+	const delay = 10 * time.Millisecond
+	for full := range bft.ID(2) {
+		for _, cutFor := range []time.Duration{300 * time.Millisecond, 900 * time.Millisecond, 10 * time.Second} {
+			t.Run(fmt.Sprint(full, "/", cutFor), func(t *testing.T) {
+				synctest.Test(t, func(t *testing.T) {
+					c, routes := startOnRoutes(t, netem.Uniform(2, delay), wide, nil)
+					time.Sleep(searchTakes)
+					routes[0].limit.Store(cut)
+					routes[1].limit.Store(cut)
+					every(t, delay, func() { c.nodes[1-full].Send(Outgoing{Epoch: 1, To: full, Msg: []byte("vote")}) })
+					c.nodes[full].Push(1-full, nil, func() ([]byte, error) { return make([]byte, 200_000), nil })
+					time.Sleep(cutFor)
+					routes[0].limit.Store(wide)
+					routes[1].limit.Store(wide)
+					if took := c.deliver(full, 100); took > pingPause+16*delay {
+						t.Errorf("it takes %v", took)
+					}
+				})
+			})
+		}
+	}
+}
+
+// A node that cannot dial has its links a few round trips after its start, whenever that is.
+func TestRestartedNodeIsDialled(t *testing.T) {
+	const delay = 10 * time.Millisecond
+	for _, away := range []time.Duration{0, 700 * time.Millisecond, 4 * time.Second, 3 * eagerFor} {
+		synctest.Test(t, func(t *testing.T) {
+			c, routes := startOnRoutes(t, netem.Uniform(2, delay), wide, nil)
+			time.Sleep(searchTakes)
+			routes[0].limit.Store(cut) // it says no goodbye
+			conf := c.nodes[0].conf
+			c.nodes[0].stop()
+			time.Sleep(away)
+			slow, err := netem.Uniform(2, delay).Wrap(0, []string{c.peers[0].Addr, c.peers[1].Addr})
+			if err != nil {
+				t.Fatal(err)
+			}
+			conf.Conn, conf.Wrap = c.socket(c.peers[0].Addr), slow
+			if took := c.startWith(0, conf).awaitAnswers(1, true); took > 16*delay {
+				t.Errorf("after %v it takes %v", away, took)
+			}
+		})
+	}
+}
+
+// Only a peer's own token for this node gets an answer, and that is no larger than the ping.
+func TestForgedPings(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, _ := startOnRoutes(t, netem.Uniform(3, time.Millisecond), wide, nil)
+		stranger := c.socket("127.0.0.1:9")
+		defer stranger.Close()
+		ping := func(kind byte, from uint16, token []byte, name string) []byte {
+			return append(append(append(binary.BigEndian.AppendUint16([]byte{kind}, from), 0, 0, 0, 1), token...), name...)
+		}
+		token := func(from, to bft.ID) []byte { return c.nodes[from].token(c.nodes[from].peers[to]) }
+		good := ping(kindPing, 1, token(1, 0), defaultName)
+		for what, packet := range map[string][]byte{
+			"good":             good,
+			"for another node": ping(kindPing, 1, token(1, 2), defaultName),
+			"of another node":  ping(kindPing, 2, token(1, 0), defaultName),
+			"of nobody":        ping(kindPing, 60_000, token(1, 0), defaultName),
+			"of itself":        ping(kindPing, 0, token(0, 1), defaultName),
+			"for other links":  ping(kindPing, 1, token(1, 0), "other"),
+			"of no kind":       ping(3, 1, token(1, 0), defaultName),
+			"short":            good[:pingHead-1],
+		} {
+			if _, err := stranger.WriteTo(packet, net.UDPAddrFromAddrPort(netip.MustParseAddrPort(c.peers[0].Addr))); err != nil {
+				t.Fatal(err)
+			}
+			stranger.SetReadDeadline(time.Now().Add(time.Second))
+			if n, _, err := stranger.ReadFrom(make([]byte, wide)); (err == nil) != (what == "good") || n > len(packet) {
+				t.Errorf("%s: %d bytes, %v", what, n, err)
+			}
+		}
+	})
+}
