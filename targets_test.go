@@ -111,6 +111,9 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 				continue
 			}
 			checks++
+			if s.dir == "./tools/compare" && !slow && strings.HasPrefix(f.Name.Name, "Test") {
+				continue // a module of its own, which .ci/compare tests
+			}
 			if !s.builtInCI(t, "browser") {
 				t.Errorf("%s: no target compiles %s", s, f.Name)
 			}
@@ -128,9 +131,10 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 		t.Errorf("only %d checks were found", checks)
 	}
 	for file, lines := range map[string][]string{
-		".ci/run":  {"step make test", "step make test-slow", "step make benchmarks", "step make race", "step .ci/hunt"},
-		".ci/hunt": {"scripts/fuzz"},
-		"Makefile": {"$(TESTFLAGS) ./...", "scripts/tests slow", "scripts/tests benchmark"},
+		".ci/run":     {"step make test", "step make test-slow", "step make benchmarks", "step make race", "step .ci/hunt", "step .ci/compare"},
+		".ci/compare": {"-C tools/compare test"},
+		".ci/hunt":    {"scripts/fuzz"},
+		"Makefile":    {"$(TESTFLAGS) ./...", "scripts/tests slow", "scripts/tests benchmark"},
 	} {
 		for _, line := range lines {
 			if !regexp.MustCompile(`(?m)^[^#]*` + regexp.QuoteMeta(line) + `( |$)`).MatchString(readFile(t, file)) {
