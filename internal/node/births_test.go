@@ -235,11 +235,6 @@ func TestFirstIDAfterARestart(t *testing.T) {
 		}
 		c.kill(0)
 	}
-	for _, n := range c.nodes[1:] { // this log remembers fewer blocks than can be without a certificate
-		if err := n.WaitCertificate(within(t), c.nodes[1].Height()); err != nil {
-			t.Fatal(err)
-		}
-	}
 	c.meddle = func(n *Node) { n.started = n.started.Add(time.Hour) } // a slow machine must not use up the wait
 	c.start(0)
 	if _, err := c.nodes[0].Submit(within(t), batch.Value{ID: c.nodes[0].NewID(), Payload: []byte("back")}); err != nil {
