@@ -62,7 +62,9 @@ type Follower struct {
 
 	// Only mirror uses these.
 	peers    []bft.ID      // their places in conf
-	usual    time.Duration // how long an offer takes, with the wait for its block
+	usual    time.Duration // how long an offer takes
+	last     uint64        // the last block, as the peer with the last offer has said
+	stalls   int           // how many more peers have stalled than not, lately
 	progress logsync.Progress
 	skips    logstore.SkipCheck
 	pruned   time.Time // since when values are missing that peers have pruned; zero: none are

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -229,7 +230,9 @@ func liar(t *testing.T, url string, tell lie) string {
 
 func changed(at func(body []byte) int) lie {
 	return func(w http.ResponseWriter, _ *http.Request, body []byte) {
-		body[at(body)] ^= 1
+		if i := at(body); i < len(body) { // an offer may have no values
+			body[i] ^= 1
+		}
 		w.Write(body)
 	}
 }
@@ -513,5 +516,36 @@ func TestFrozenPeerHasAShortTurn(t *testing.T) {
 	defer cancel()
 	if err := f.WaitHeight(ctx, r.Block); err != nil {
 		t.Error(err)
+	}
+}
+
+// A peer freezes between its blocks and their batches. The follower goes to the next one before that one counts as too slow.
+func TestPeerFreezesInAnOffer(t *testing.T) {
+	c := apitest.StartCluster(t, 1, nil)
+	height := submit(t, c, "value")
+	if err := c.Nodes[0].WaitCertificate(t.Context(), height); err != nil {
+		t.Fatal(err)
+	}
+	left := make(chan struct{})
+	leave := sync.OnceFunc(func() { close(left) })
+	frozen := liar(t, c.URLs[0], func(w http.ResponseWriter, r *http.Request, body []byte) {
+		head := 4 + int(body[2])<<8 + int(body[3])
+		w.Write(body[:head])
+		if w.(http.Flusher).Flush(); head < len(body) {
+			<-r.Context().Done()
+			leave()
+		}
+	})
+	next := liar(t, c.URLs[0], func(w http.ResponseWriter, r *http.Request, body []byte) {
+		select {
+		case <-left:
+			w.Write(body)
+		case <-r.Context().Done():
+		}
+	})
+	f, api, _ := run(t, config(t, c, frozen, next))
+	same(t, c, f, api, height)
+	if st, err := api.Status(t.Context()); err != nil || st.Peers[0].Error != "" {
+		t.Errorf("%+v, %v", st.Peers, err)
 	}
 }

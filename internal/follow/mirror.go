@@ -18,8 +18,9 @@ import (
 const (
 	// waitForBlock is how long a peer waits for the next block before it says that there is none.
 	waitForBlock = 10 * time.Second
-	// A peer has turnOffers times as long for its offer as offers usually take, before another one is asked too. hedge
-	// limits that, because on an idle log they take any time.
+	// A peer has turnOffers times as long for its offer as offers usually take, before another one is asked too, but
+	// at most hedge. It may be silent for stallTurns turns while it sends the batches.
+	stallTurns   = 4
 	turnOffers   = 3
 	shortestTurn = 20 * time.Millisecond
 	hedge        = time.Second
@@ -72,17 +73,16 @@ func (f *Follower) copyNext(ctx context.Context) error {
 		return err
 	}
 	values := max(pruned, f.store.Height()) + 1
-	began := time.Now()
-	r := f.copier.Next(ctx, f.peers, logsync.Request{From: f.certified() + 1, Values: values, Wait: f.conf.wait})
+	r := f.nextRange(ctx, values)
 	if r == nil {
 		if ctx.Err() != nil {
 			return nil
 		}
 		return f.skipPruned(ctx, values)
 	}
-	f.usual += (min(time.Since(began), f.conf.hedge) - f.usual) / 4
 	var lie error
 	if len(r.Blocks) > 0 {
+		r.Stream.Silence = stallTurns * f.turn() << f.stalls
 		lie, err = f.write(r.Blocks, r.Stream, values)
 	}
 	if r.Close(); err != nil || lie != nil && ctx.Err() != nil {
@@ -92,9 +92,13 @@ func (f *Follower) copyNext(ctx context.Context) error {
 	if errors.Is(lie, logsync.ErrSlow) {
 		f.source.patience = min(2*f.source.patience, longestPatience)
 	}
+	if errors.Is(lie, logsync.ErrStalled) {
+		f.stalls = min(f.stalls+1, maxStalls)
+	}
 	if lie != nil {
 		return nil
 	}
+	f.stalls = max(f.stalls-1, 0)
 	if f.view.good(r.Peer, r.Last) {
 		f.conf.Log.Info("a node gives us the log again", "peer", f.conf.Peers[r.Peer].Name)
 	}
@@ -104,6 +108,29 @@ func (f *Follower) copyNext(ctx context.Context) error {
 	f.progress.Advance(f.conf.Log, f.certified(), r.Last)
 	f.progress.Finish(f.conf.Log, f.certified(), r.Last)
 	return nil
+}
+
+// maxStalls is how often the time that a peer may be silent can double. By then its patience is the shorter limit.
+const maxStalls = 12
+
+// nextRange returns the next blocks with their batches, or none if there was no new block for a while. To wait at one peer
+// would be to wait for that peer. So it waits at f+1, for blocks alone, and then asks one for the batches too.
+func (f *Follower) nextRange(ctx context.Context, values uint64) *logsync.Range {
+	from := f.certified() + 1
+	if f.last < from {
+		r := f.copier.Next(ctx, f.peers, logsync.Request{From: from, Values: logsync.NoValues, Wait: f.conf.wait, AtOnce: f.conf.Quorum.Amplify()})
+		if r == nil || len(r.Blocks) == 0 {
+			return r
+		}
+		r.Close()
+	}
+	began := time.Now()
+	r := f.copier.Next(ctx, f.peers, logsync.Request{From: from, Values: values})
+	if f.last = 0; r != nil {
+		f.last = r.Last
+		f.usual += (min(time.Since(began), f.conf.hedge) - f.usual) / 4
+	}
+	return r
 }
 
 // turn is [logsync.Config].Turn.

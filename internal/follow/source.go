@@ -50,6 +50,9 @@ func (s *source) Signed(ctx context.Context, height uint64, hash bft.Hash) error
 // Failed decides how long a peer is distrusted: briefly if it cannot be reached or refuses, and much longer if what it
 // has sent is wrong. Never for good, because it may be repaired.
 func (s *source) Failed(peer bft.ID, err error) time.Duration {
+	if errors.Is(err, logsync.ErrStalled) {
+		return unreachablePause // a busy machine is no news
+	}
 	if errors.Is(err, ledger.ErrEra) {
 		s.moved = true
 		err = fmt.Errorf("%w; the cluster has other members, another key or a reopened log now: start again with the present cluster.toml", err)

@@ -65,8 +65,14 @@ func (l Log) Send(w io.Writer, from, values uint64) error {
 // ErrSlow says that a peer did not send the next part in time.
 var ErrSlow = errors.New("it is too slow")
 
+// ErrStalled says that a peer has sent nothing for [Stream].Silence.
+var ErrStalled = errors.New("it has stopped sending")
+
 // Stream reads what [Log.Send] writes at a peer.
 type Stream struct {
+	// Silence is how long the peer may send nothing at all while a batch is read. 0: as long as it has for the batch.
+	Silence time.Duration
+
 	body     io.ReadCloser
 	patience time.Duration // for each frame
 	slow     *time.Timer   // ends the stream
@@ -127,7 +133,7 @@ func readHead(r io.Reader, era, from uint64) (Offer, error) {
 // values that the block took from it. An error is the peer's fault.
 func (s *Stream) Batch(want ledger.Taken) (data []byte, names []batch.Name, err error) {
 	s.slow.Reset(s.patience)
-	data, err = readFrame(s.body, batch.MaxSize)
+	data, err = readFrame(unlessStalled{s}, batch.MaxSize)
 	s.slow.Stop() // the caller's disk may take its time
 	if err != nil {
 		return nil, nil, cmp.Or(s.cause(), err)
@@ -140,6 +146,16 @@ func (s *Stream) Batch(want ledger.Taken) (data []byte, names []batch.Name, err 
 	}
 	names, err = logstore.TakenNames(data, want)
 	return data, names, err
+}
+
+// unlessStalled reads a stream, and ends it if the peer is silent.
+type unlessStalled struct{ *Stream }
+
+func (s unlessStalled) Read(p []byte) (int, error) {
+	if s.Silence > 0 {
+		defer time.AfterFunc(s.Silence, func() { s.end(ErrStalled) }).Stop()
+	}
+	return s.body.Read(p)
 }
 
 // CheckDigest checks that a batch from a peer is the one that was asked for.
