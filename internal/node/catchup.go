@@ -28,6 +28,8 @@ const (
 	// guessAfter is how long the node is without a new certificate before it asks peers that have not announced one.
 	// They announce a certificate only to a peer that lacks its block, and those of release 34f4a9ca do not even that.
 	guessAfter = time.Second
+	// certificateTurns is how long it waits if it lacks only a certificate, which it is probably computing.
+	certificateTurns = 8
 	// longestPause is how long a peer is left alone whose blocks keep being useless.
 	longestPause = 8 * time.Second
 )
@@ -71,7 +73,7 @@ func (c *catchUp) run(ctx context.Context) {
 	var watching sync.WaitGroup
 	defer watching.Wait()
 	watching.Go(func() { c.watchPeers(ctx) })
-	for ctx.Err() == nil {
+	for turns := 0; ctx.Err() == nil; { // for which the log has stood still
 		changed := c.positions.changed.Next()
 		height, certified := c.store.Height(), c.certified()
 		if len(c.positions.proving(certified+1)) == 0 {
@@ -79,6 +81,7 @@ func (c *catchUp) run(ctx context.Context) {
 			case <-ctx.Done():
 			case <-changed:
 			}
+			turns = 0
 			continue
 		}
 		select {
@@ -88,7 +91,10 @@ func (c *catchUp) run(ctx context.Context) {
 				c.fetch(ctx)
 			}
 		case <-time.After(c.fetcher.turn()): // the votes or shares may be on their way
-			if c.standsAt(height, certified) || c.missesVotes() {
+			if turns++; !c.standsAt(height, certified) {
+				turns = 0
+			}
+			if turns >= certificateTurns || turns > 0 && len(c.positions.proving(height+1)) > 0 || c.missesVotes() {
 				c.fetch(ctx)
 			}
 		}

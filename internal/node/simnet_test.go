@@ -36,7 +36,6 @@ type simHost struct {
 	away   absence
 	socket *simSocket
 	held   []simPacket // to it and from it, while it is frozen
-	bytes  int         // that it has sent
 }
 
 type simPacket struct {
@@ -74,13 +73,6 @@ func (s *simnet) set(node int, away absence) {
 	}
 }
 
-// sent returns how many bytes a node has sent.
-func (s *simnet) sent(node int) int {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.nodes[node].bytes
-}
-
 // forward moves a packet on: from its sender to the line, or from the line into the socket.
 func (s *simnet) forward(p simPacket) {
 	at := p.to
@@ -115,7 +107,6 @@ func (c *simSocket) WriteTo(data []byte, to stdnet.Addr) (int, error) {
 	defer c.net.mu.Unlock()
 	at := to.(*stdnet.UDPAddr).AddrPort()
 	if h := c.net.hosts[netip.AddrPortFrom(at.Addr().Unmap(), at.Port())]; h != nil {
-		c.host.bytes += len(data)
 		c.net.forward(simPacket{from: c.host, to: h, data: bytes.Clone(data)})
 	}
 	return len(data), nil
