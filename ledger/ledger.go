@@ -301,6 +301,14 @@ func (m *Machine) Height() uint64 { return m.height }
 // Hash returns the hash of the last block; zero if there is none.
 func (m *Machine) Hash() bft.Hash { return m.hash }
 
+// UncertifiedHash returns the hash of a block that no certificate proves yet; zero for any other height.
+func (m *Machine) UncertifiedHash(epoch uint64) bft.Hash {
+	if ep := m.known(epoch); ep != nil {
+		return ep.cert.hash
+	}
+	return bft.Hash{}
+}
+
 // CertifiedHeight returns the number of the last block with a certificate, which also
 // proves all earlier ones.
 func (m *Machine) CertifiedHeight() uint64 { return m.certified }

@@ -189,7 +189,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 		}
 	}
 	forEver := func(w io.Writer) {
-		for err := error(nil); err == nil; _, err = w.Write(make([]byte, pushStep)) {
+		for _, err := w.Write(make([]byte, pushStep)); err == nil; _, err = w.Write(make([]byte, pushStep)) {
 			time.Sleep(pullHedge / 2)
 		}
 	}
@@ -204,7 +204,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 		asked  time.Duration // time until the batch is requested
 	}{
 		"none":                          {asked: pushGrace},
-		"of one byte":                   {pushes: func(w io.Writer) { w.Write(make([]byte, 1)) }, asked: answerTimeout},
+		"of one byte":                   {pushes: func(w io.Writer) { w.Write(make([]byte, 1)) }, asked: pullHedge},
 		"of a half":                     {pushes: func(w io.Writer) { w.Write(make([]byte, size/2)) }, asked: answerTimeout},
 		"from far away":                 {far: pullHedge, pushes: func(w io.Writer) { w.Write(make([]byte, size/2)) }, asked: 2 * pullHedge},
 		"slow":                          {pushes: slowly(pullHedge / 2), asked: (steps-2)*pullHedge/2 + answerTimeout},
@@ -215,7 +215,7 @@ func TestPullOfHalfAPush(t *testing.T) {
 				w.Write(make([]byte, 1))
 				time.Sleep(pullHedge / 2)
 			}
-		}, asked: answerTimeout},
+		}, asked: pullHedge},
 		"for ever":            {pushes: forEver, asked: pushTimeout},
 		"again and again":     {begins: true, asked: answerTimeout},
 		"of others":           {other: true, pushes: slowly(pullHedge / 2), asked: answerTimeout},
@@ -289,12 +289,18 @@ func TestPullOfHalfAPush(t *testing.T) {
 // While a peer answers, its pushes wait. So the answer shows that it sends, or each request would cause another.
 // And when a batch has come one way, its sender can stop on the other.
 func TestEachBatchComesOnce(t *testing.T) {
-	f := newFetcher(4)
+	f, steps := newFetcher(4), 1
 	f.intake = newIntake(4, 1<<20, openStore(t), newSealedLoad(true), nil)
 	f.puller = &puller{request: func(_ context.Context, _ bft.ID, _ byte, _ []byte, _ int, gotOn func()) ([]byte, error) {
-		gotOn()
+		for range steps {
+			gotOn()
+		}
 		return nil, net.ErrDown
 	}}
+	if _ = f.askPeer(t.Context(), 2, want{}, func() {}); f.intake.isSending(2, time.Hour) {
+		t.Error("pushes seem to wait behind an answer of a single step")
+	}
+	steps = 2
 	if _ = f.askPeer(t.Context(), 2, want{}, func() {}); !f.intake.isSending(2, time.Hour) || f.intake.isSending(1, time.Hour) {
 		t.Error("node 2 answers, and seems to send nothing")
 	}
@@ -453,6 +459,7 @@ func TestAProposerThatDoesNotPush(t *testing.T) {
 			time.Sleep(c.after)
 			if c.pushes {
 				f.intake.progressed(arrival{bft.Hash{1, 1}, 2})
+				f.intake.progressed(arrival{bft.Hash{1, 1}, 2}) // the batch has more than one step
 			}
 			began := time.Now()
 			f.want(ledger.Want{Proposer: 2, Digest: bft.Hash{byte(i), 3}, Epoch: 1})

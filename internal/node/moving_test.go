@@ -90,7 +90,7 @@ func (m moving) pauses(t *testing.T) (pauses []float64) {
 	return pauses
 }
 
-// mostDelays is how long a move may hold up a value; docs/protocol.md states it. An ordinary value takes 4.
+// mostDelays is how long a move may hold up a value. An ordinary value takes 4.
 const mostDelays = 50
 
 func (m moving) check(t *testing.T) {

@@ -237,17 +237,21 @@ type tail struct {
 	Sign
 	at  time.Time // when to sign it; zero: there is none
 	end Sign      // the last block of the era, while it cannot be signed yet; zero: it is not here, or signed
+
+	recent uint64 // the last block that signRecent has signed
 }
 
 // signRecent signs for a peer that is too far behind to vote. It gets blocks only with a certificate, and the last milestone
 // may be more than K blocks back. The blocks are half that far apart, so one of two is the same at nodes of similar heights.
 func (r *Replica) signRecent() {
-	for _, s := range r.recent {
-		if s.Epoch > r.log.CertifiedHeight() {
-			r.sign(s)
+	step := max(r.window/2, 1)
+	last := r.log.Height() / step * step
+	for _, epoch := range []uint64{last - step, last} {
+		if hash := r.log.UncertifiedHash(epoch); epoch > max(r.tail.recent, r.begin) && !hash.IsZero() {
+			r.sign(Sign{epoch, hash})
 		}
 	}
-	r.recent = [2]Sign{}
+	r.tail.recent = last
 }
 
 // having returns how many peers say that they have a block.
@@ -262,9 +266,9 @@ func (r *Replica) having(epoch uint64) (count int) {
 
 // add records a new block, and reports whether to sign it now.
 func (t *tail) add(now time.Time, c ledger.Committed, certified bool, slow time.Duration) (sign bool) {
-	*t = tail{}
+	*t = tail{recent: t.recent}
 	if !certified && !c.Milestone {
-		*t = tail{Sign: Sign{c.Block.Header.Epoch, c.Block.Hash()}, at: now.Add(max(signPause, slow))}
+		t.Sign, t.at = Sign{c.Block.Header.Epoch, c.Block.Hash()}, now.Add(max(signPause, slow))
 	}
 	return !certified && c.Milestone
 }
@@ -275,6 +279,6 @@ func (t *tail) over(now time.Time) (Sign, bool) {
 		return Sign{}, false
 	}
 	last := t.Sign
-	*t = tail{}
+	*t = tail{recent: t.recent}
 	return last, true
 }

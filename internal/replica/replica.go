@@ -93,7 +93,6 @@ type Replica struct {
 	together   together
 	stragglers stragglers
 	tail       tail
-	recent     [2]Sign // see signRecent
 }
 
 // peer is what this node knows of another node.
@@ -333,8 +332,6 @@ func (r *Replica) committed(now time.Time, c ledger.Committed) {
 	// this one: a beacon would have two values.
 	if r.tail.add(now, c, epoch <= max(r.log.CertifiedHeight(), r.begin), 2*r.busy()) {
 		r.sign(Sign{epoch, c.Block.Hash()})
-	} else if epoch > r.begin && epoch%max(r.window/2, 1) == 0 {
-		r.recent = [2]Sign{r.recent[1], {epoch, c.Block.Hash()}}
 	}
 }
 
