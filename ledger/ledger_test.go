@@ -96,6 +96,22 @@ func TestMissingBatchIsFetched(t *testing.T) {
 	}
 }
 
+// A node that is behind fetches the batches of later epochs before it gets there, even if their proposer says nothing to it.
+func TestBatchesAreFetchedAhead(t *testing.T) {
+	w := newWorld(t, 4, 1)
+	w.Wait = func(p packet) bool {
+		return p.To == 3 && (p.Msg.Epoch == 1 || p.From == 1 && p.Msg.ACS.RBC.Kind == rbc.Val)
+	}
+	w.push(w.batch(0, 1), 0, 1, 2)
+	w.Run()
+	later := w.batch(1, 2)
+	w.push(later, 1, 0, 2)
+	w.Run()
+	if height := w.ledger(3).Height(); height != 0 || !w.held[3][later] {
+		t.Errorf("at block %d it has the batch of block 2: %t", height, w.held[3][later])
+	}
+}
+
 // All nodes skip the same values and batches that are in the log already.
 func TestNothingTwice(t *testing.T) {
 	w := newWorld(t, 4, 1)

@@ -17,6 +17,10 @@
 //	          request:  kind (u8) | length (u32) | body
 //	          answer:   0 | length (u32) | answer      or  code (u8, from 1) | length (u32) | error text
 //
+// Beside QUIC, a node sends signed pings to peers that have no link or do not acknowledge
+// packets (see [Transport.Answers]). So a link is back within a few round trips, however
+// long the outage was. ping.go has the format.
+//
 // The transport answers one request by itself: that of kind 255 with 2,904 bytes, which shows
 // that large packets still get through (see smallPacket).
 //

@@ -161,6 +161,24 @@ func TestOutboxTellsPosition(t *testing.T) {
 	}
 }
 
+// A new certificate gets a frame of its own only for a peer that lacks the block, and has to fetch it now.
+func TestOutboxTellsCertificate(t *testing.T) {
+	o := newOutbox(0, 3, 4)
+	own := Position{Committed: 5, Certified: 3}
+	o.add(&own, nil)
+	for id, at := range map[bft.ID]Position{1: {Committed: 4}, 2: {Committed: 5}} {
+		o.connect(id, at, own)
+		<-o.peers[id].wake
+	}
+	o.add(&Position{Committed: 5, Certified: 5}, nil)
+	for id, want := range map[bft.ID]bool{1: true, 2: false} {
+		woken := len(o.peers[id].wake) > 0
+		if _, _, some := o.nextFrame(id, nil); some != want || woken != want {
+			t.Errorf("to %d: a frame: %t, its writer is woken: %t", id, some, woken)
+		}
+	}
+}
+
 func TestOutboxSplits(t *testing.T) {
 	o := newOutbox(0, 2, 4)
 	big := string(make([]byte, frameTarget/2))

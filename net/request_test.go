@@ -188,6 +188,21 @@ func TestBudget(t *testing.T) {
 	}
 }
 
+// What an answer has cost beyond its estimate delays the next request of that peer.
+func TestCharge(t *testing.T) {
+	c := startCluster(t, 2, func(conf *Config) {
+		conf.OnRequest = func(context.Context, bft.ID, byte, []byte) ([]byte, error) { return nil, nil }
+	})
+	c.nodes[1].linksUp(t, 1)
+	c.nodes[0].Charge(1, time.Hour)
+	ctx, cancel := context.WithCancel(t.Context())
+	var asking sync.WaitGroup
+	asking.Go(func() { _, _ = c.nodes[1].Request(ctx, 0, 0, nil, 0, nil) })
+	eventually(t, "it waits", func() bool { return c.nodes[0].Stats().Peers[1].Request.Delayed == 1 })
+	cancel()
+	asking.Wait()
+}
+
 // A peer that exceeds its budget has to wait, even if it cancels each request at once.
 func TestRequestsOverTheBudget(t *testing.T) {
 	c := startCluster(t, 2, func(conf *Config) {

@@ -20,6 +20,7 @@
 //	intake             intake.go        receives the batches of others, within each author's limits
 //	fetcher            fetcher.go       pulls listed batches that did not come
 //	catchUp            catchup.go       fetches blocks whose votes are gone, with package logsync
+//	positions          positions.go     knows how far the peers are, and which of them answer
 //	certifier          certifier.go     signs, and combines shares
 //	certificateWriter  certificates.go  stores certificates, and prunes behind them
 //	decider            decider.go       stores one-shot decisions

@@ -62,8 +62,11 @@ func TestLastBlockOfAnEra(t *testing.T) {
 				r.Heard(s.from, s.height)
 			}
 			var want []Sign
-			if s.signs {
+			switch {
+			case s.signs:
 				want = []Sign{{2, r.Log().Hash()}}
+			case s.from != 0 && s.height < 2: // a peer that is K blocks behind gets the one before
+				want = []Sign{{1, r.Log().UncertifiedHash(1)}}
 			}
 			if out := r.Ready(start); !slices.Equal(out.Sign, want) {
 				t.Errorf("%s: step %d: signs %v", name, i, out.Sign)
