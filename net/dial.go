@@ -61,11 +61,7 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 	turn, pinged := b.Min, false
 	for attempt := 0; ; attempt++ {
 		began, links := time.Now(), p.count.links.Load()
-		patience := turn
-		if links == 0 {
-			patience = max(turn, t.conf.Timing.Silence) // nothing says how far away the peer is
-		}
-		err := t.dial(ctx, tr, p, attempt, pinged, patience)
+		err := t.dial(ctx, tr, p, attempt, pinged, turn)
 		if ctx.Err() != nil {
 			return
 		}
@@ -83,41 +79,36 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 		case p.count.links.Load() > links:
 			turn = 2 * time.Duration(p.ackTime.Load())
 		case pinged:
-			turn = min(2*turn, t.conf.Timing.Handshake)
+			turn = min(2*turn, helloParts*t.conf.Timing.Handshake)
 		}
 		pause, end := context.WithTimeout(ctx, wait)
-		pinged = errors.Is(err, errPinged) || p.awaitPing(pause, time.Until(began.Add(turn)))
+		pinged = errors.Is(err, errPinged) || await(pause, p.pings.got, time.Until(began.Add(turn)))
 		end()
 	}
 }
 
-var errPinged = errors.New("the peer has sent a ping")
+var errPinged = errors.New("the peer is back, and has probably lost the handshake")
 
-// connect makes the handshake. If that takes longer than patience although the peer pings, its packets were
-// probably lost, and the error is errPinged.
-func (t *Transport) connect(ctx context.Context, tr *quic.Transport, p *peer, addr net.Addr, patience time.Duration) (*quic.Conn, error) {
-	select {
-	case <-p.pings.got: // an earlier one
-	default:
-	}
+// watchDial returns a context for a handshake and its HELLO. It ends with errPinged if the turn is over, and pings show
+// that the peer was away meanwhile. A peer that is only slow loses none.
+func (t *Transport) watchDial(ctx context.Context, tr *quic.Transport, p *peer, turn time.Duration) (_ context.Context, stop func()) {
+	p.pings.forget()
+	t.ping(tr, p) // it shares the fate of the first packet
 	var watching sync.WaitGroup
-	defer watching.Wait()
 	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
 	watching.Go(func() {
-		if p.awaitPing(ctx, patience) {
+		if await(ctx, p.pings.gap, turn) {
 			cancel(errPinged)
 		}
 	})
-	conn, err := tr.Dial(ctx, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing))
-	if err != nil && errors.Is(context.Cause(ctx), errPinged) {
-		err = errPinged
+	return ctx, func() {
+		cancel(nil)
+		watching.Wait()
 	}
-	return conn, err
 }
 
 // dial makes one connection and serves it until it ends.
-func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attempt int, pinged bool, patience time.Duration) error {
+func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attempt int, pinged bool, turn time.Duration) error {
 	ended, err := t.waitToDial(ctx, p, pinged)
 	if err != nil {
 		return err
@@ -127,8 +118,12 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 	if err != nil {
 		return err
 	}
-	conn, err := t.connect(ctx, tr, p, addr, patience)
-	if err != nil {
+	trying, stop := t.watchDial(ctx, tr, p, turn)
+	defer stop()
+	conn, err := tr.Dial(trying, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing))
+	if errors.Is(err, errPinged) {
+		return err
+	} else if err != nil {
 		if cause := causeOf(err); cause != CauseHandshake {
 			t.refusals.count(cause) // somebody answered, but not the right peer
 		}
@@ -136,9 +131,13 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 	}
 	p.setUnlinked(&p.waiting, conn)
 	defer p.clearUnlinked(&p.waiting, conn)
-	link, err := t.greet(ctx, conn, p, (*quic.Conn).OpenStreamSync)
+	link, err := t.greet(trying, conn, p, (*quic.Conn).OpenStreamSync)
+	stop()
 	ended()
-	if err != nil {
+	if errors.Is(context.Cause(trying), errPinged) {
+		closeWith(conn, errShutdown)
+		return errPinged
+	} else if err != nil {
 		return t.turnAway(conn, err)
 	}
 	return link.run(ctx)

@@ -46,10 +46,36 @@ const (
 // pings is what a node knows for the pings of one peer.
 type pings struct {
 	count atomic.Uint32 // of this node's
-	got   chan struct{} // capacity 1: one has arrived since the last dial began
+	next  atomic.Uint32 // the number of the next pong, if none is lost
+	// These have capacity 1, and are about the time since the last dial began.
+	got chan struct{} // a ping or a pong has arrived
+	gap chan struct{} // it shows that the peer has missed packets
 
 	mu         sync.Mutex
 	own, their []byte // tokens; nil until they are needed or known
+}
+
+// forget is called when a dial begins.
+func (p *pings) forget() {
+	p.next.Store(p.count.Load() + 1)
+	for _, signal := range []chan struct{}{p.got, p.gap} {
+		select {
+		case <-signal:
+		default:
+		}
+	}
+}
+
+// note records a ping or a pong of the peer. Ping 0 says that it has just started.
+func (p *pings) note(kind byte, number uint32) {
+	next := p.next.Load()
+	if kind == kindPong && number >= next {
+		p.next.CompareAndSwap(next, number+1)
+	}
+	if kind == kindPong && number > next || kind == kindPing && number == 0 {
+		pace.Wake(p.gap)
+	}
+	pace.Wake(p.got)
 }
 
 func (t *Transport) pingMessage(from, to bft.ID) []byte {
@@ -154,7 +180,7 @@ func (t *Transport) pinged(tr *quic.Transport, packet []byte, from net.Addr) {
 	if kind == kindPing {
 		t.send(tr, kindPong, number, p, from)
 	}
-	pace.Wake(p.pings.got)
+	p.pings.note(kind, number)
 	l := p.current()
 	if l == nil {
 		return
@@ -170,13 +196,13 @@ func (t *Transport) pinged(tr *quic.Transport, packet []byte, from net.Addr) {
 	l.heard()
 }
 
-// awaitPing waits for at least some time, and then until a ping has come. It returns false if ctx ends first.
-func (p *peer) awaitPing(ctx context.Context, least time.Duration) bool {
+// await waits for at least some time, and then for a signal. It returns false if ctx ends first.
+func await(ctx context.Context, signal <-chan struct{}, least time.Duration) bool {
 	if pace.Sleep(ctx, least) != nil {
 		return false
 	}
 	select {
-	case <-p.pings.got:
+	case <-signal:
 		return true
 	case <-ctx.Done():
 		return false

@@ -67,7 +67,7 @@ func New(conf Config) (*Transport, error) {
 	}
 	t.lossy.addrs = map[netip.AddrPort]bool{}
 	for i := range t.peers {
-		t.peers[i] = &peer{id: bft.ID(i), pings: pings{got: make(chan struct{}, 1)}}
+		t.peers[i] = &peer{id: bft.ID(i), pings: pings{got: make(chan struct{}, 1), gap: make(chan struct{}, 1)}}
 	}
 	return t, nil
 }

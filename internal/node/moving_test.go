@@ -23,10 +23,11 @@ type moving struct {
 	period int           // in delays
 	values int           // in each period
 	size   int           // of a value
+	lag    int           // delays from the return of some nodes until the next ones go
 }
 
 func (m moving) String() string {
-	return fmt.Sprintf("%d nodes %s for %d delays of %v with %d bytes", m.nodes, m.how, m.period, m.delay, m.size)
+	return fmt.Sprintf("%d nodes %s for %d delays of %v with %d bytes and lag %d", m.nodes, m.how, m.period, m.delay, m.size, m.lag)
 }
 
 // pauses submits a value right after each move, at every node that is there. It returns for each move after how many delays the
@@ -52,17 +53,18 @@ func (m moving) pauses(t *testing.T) (pauses []float64) {
 		submit(c.nodes)
 		f := c.nodes[0].quorum.Faulty()
 		var away []int
-		for first := 0; first <= m.nodes; first += f {
+		for first := 0; first <= m.nodes+f; first += f {
 			for _, i := range away {
 				if network.set(i, present); m.how == restarted {
 					c.start(i)
 				}
 			}
+			time.Sleep(time.Duration(m.lag) * m.delay * 11 / 10) // not at the moment at which a packet arrives
 			away = nil
 			var there []*Node
 			for i, n := range c.nodes {
 				switch {
-				case (i+m.nodes-first)%m.nodes >= f:
+				case (i+2*m.nodes-first)%m.nodes >= f:
 					there = append(there, n)
 					continue
 				case m.how == restarted:
@@ -120,6 +122,16 @@ func TestMovingFaults(t *testing.T) {
 		} {
 			m.how = how
 			m.check(t)
+		}
+	}
+}
+
+// The next node goes while it makes a link to the one that has just come back, at each step of the handshake.
+func TestMovingDuringHandshakes(t *testing.T) {
+	tier.Slow(t)
+	for _, how := range []absence{cutOff, restarted} {
+		for lag := 1; lag <= 6; lag++ {
+			moving{nodes: 4, how: how, delay: 2 * time.Millisecond, period: 150, values: 5, size: 250, lag: lag}.check(t)
 		}
 	}
 }
