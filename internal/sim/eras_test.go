@@ -11,13 +11,17 @@ func TestEras(t *testing.T) {
 	tier.Slow(t)
 	var runner Runner
 	var total Total
-	for seed := range uint64(30) {
+	tame := func() bool {
+		return total.Crashes == 0 || total.Lost == 0 || total.Adopted == 0 || total.Joined == 0 || total.Away == 0 || total.Inherited == 0 ||
+			total.Openings == total.Inherited || total.Outcomes == 0 || total.GivenUp == 0
+	}
+	// Some of these happen in one run of ten, and every change of the replica changes which runs those are.
+	for seed := uint64(0); seed < 30 || seed < 150 && tame(); seed++ {
 		o := Defaults(3_000_000 + seed)
 		o.Eras = 2 + int(seed%4)
 		total.add(clean(t, &runner, o))
 	}
-	if total.Crashes == 0 || total.Lost == 0 || total.Adopted == 0 || total.Joined == 0 || total.Away == 0 || total.Inherited == 0 || total.Openings == total.Inherited ||
-		total.Outcomes == 0 || total.GivenUp == 0 {
+	if tame() {
 		t.Errorf("the seeds are too tame: %+v", total.Stats)
 	}
 	t.Logf("%+v", total.Stats)
