@@ -51,6 +51,8 @@ const (
 	// optionalPulls is how many of these may be for batches that no block needs. A proposer that
 	// does not answer can block only these.
 	optionalPulls = pullsPerProposer - 4
+	// optionalLargePulls is the same while it sends large batches. More would only wait for each other.
+	optionalLargePulls = 4
 	// maxWants is how many batches one proposer can make this node look for. The headers of its
 	// open epochs cannot list more.
 	maxWants = ledger.MaxListed * ledger.DefaultEpochs
@@ -164,6 +166,10 @@ func (f *fetcher) isArriving(w want) bool {
 	return waited < pushTimeout && sends && f.intake.hasBegun(arrival{w.Digest, w.Proposer})
 }
 
+// sendsLarge reports whether a peer has lately sent large batches. Then an answer may wait behind one of them, and a
+// needless request costs much.
+func (f *fetcher) sendsLarge(peer bft.ID) bool { return f.intake.isSending(peer, f.timeout()) }
+
 // needsNoPull reports whether a batch needs no pull. If the batch is in an old block that the ledger
 // has forgotten, this node does not vouch for it again. But if a block needs it, it is taken from
 // the store. The same goes for a batch that a catch-up has already fetched.
@@ -201,9 +207,9 @@ func (f *fetcher) pull(ctx context.Context, w want) bool {
 		},
 		Turn: func(peer bft.ID, pending int) (turn, longest time.Duration) {
 			switch {
-			case w.Decided:
+			case w.Decided && !f.sendsLarge(peer):
 				return f.turn() << min(pending, maxHedge), f.timeout()
-			case peer == w.Proposer && f.links.Answers(peer):
+			case !w.Decided && peer == w.Proposer && f.links.Answers(peer):
 				return f.timeout(), pushTimeout // it may be sending other batches
 			}
 			return f.progressTimeout(peer) << min(pending, maxHedge), f.timeout()
@@ -251,7 +257,7 @@ func (f *fetcher) grace() time.Duration {
 // turn is how long a peer may send nothing while the log waits for its answer. No single peer can make it longer.
 func (f *fetcher) turn() time.Duration { return max(f.grace(), f.links.Trip()*3/2) }
 
-// progressTimeout is how long a peer may make no progress with a transfer that no block needs yet.
+// progressTimeout is how long a peer may make no progress with a transfer that no block needs yet, or that is probably large.
 func (f *fetcher) progressTimeout(peer bft.ID) time.Duration {
 	return max(hedgeGraces*f.shortGrace(), f.turn(), 2*f.links.MinRTT(peer))
 }
@@ -376,6 +382,10 @@ func (f *fetcher) requeue(w want, pause time.Duration) {
 
 // take returns the first batch that is due, or how long to wait until there may be one.
 func (f *fetcher) take(proposer bft.ID) (w want, wait time.Duration, ok bool) {
+	most := optionalPulls
+	if f.sendsLarge(proposer) {
+		most = optionalLargePulls
+	}
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	q, now := &f.queues[proposer], time.Now()
@@ -385,7 +395,7 @@ func (f *fetcher) take(proposer bft.ID) (w want, wait time.Duration, ok bool) {
 		case w.Decided:
 		case now.Before(q.pausedUntil):
 			return want{}, min(wait, q.pausedUntil.Sub(now)), false
-		case q.optional == optionalPulls:
+		case q.optional >= most:
 			return want{}, wait, false // done will wake us
 		}
 		left := w.due.Sub(now)

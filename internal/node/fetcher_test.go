@@ -32,7 +32,7 @@ type pullable struct {
 func askedFetcher(answer func(ctx context.Context, peer bft.ID) error) *pullable {
 	a := &pullable{fetcher: newFetcher(4)}
 	a.log = slog.New(slog.DiscardHandler)
-	a.links = a
+	a.links, a.intake = a, newIntake(4, 1<<20, nil, newSealedLoad(true), nil)
 	a.adaptTimeouts(pushGrace, 0)
 	a.ask = func(ctx context.Context, peer bft.ID, _ want, gotOn func()) error {
 		a.mu.Lock()
@@ -76,6 +76,7 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 		silent []bft.ID
 		far    time.Duration
 		slow   time.Duration
+		large  bool // the proposer has just sent a large batch
 		listed bool // only a header lists the batch, no block needs it
 		asked  []bft.ID
 		took   time.Duration
@@ -112,6 +113,21 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 				return nil
 			},
 			asked: []bft.ID{2, 3, 1}, took: 3*pushGrace - 1,
+		},
+		"the proposer is slow, and sends large batches": { // the answer waits behind them
+			answer: func(context.Context, bft.ID) error { time.Sleep(pullHedge - 1); return nil },
+			large:  true,
+			asked:  []bft.ID{2}, took: pullHedge - 1,
+		},
+		"the proposer has died in a large batch": {
+			answer: func(ctx context.Context, peer bft.ID) error {
+				if peer == 2 {
+					return mute(ctx)
+				}
+				return nil
+			},
+			large: true,
+			asked: []bft.ID{2, 3}, took: pullHedge,
 		},
 		"the proposer is slow, and is far away": { // nobody else is asked for a batch that is arriving
 			answer: func(_ context.Context, peer bft.ID) error { time.Sleep(4 * pullHedge); return nil },
@@ -150,12 +166,38 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				f := askedFetcher(c.answer)
 				f.far, f.slow, f.quiet = c.far, c.slow, c.silent
+				if c.large {
+					f.intake.lastPart[2] = time.Now()
+				}
 				began := time.Now()
 				ok := f.pull(t.Context(), want{Want: ledger.Want{Proposer: 2, Decided: !c.listed}})
 				if ok == c.failed || time.Since(began) != c.took || !slices.Equal(f.list, c.asked) {
 					t.Errorf("%v after %v, asked %v", ok, time.Since(began), f.list)
 				}
 			})
+		})
+	}
+}
+
+// A node that was away requests the small batches of all open epochs at once, but only a few large ones.
+func TestPullsAtOnce(t *testing.T) {
+	for large, most := range map[bool]int{false: optionalPulls, true: optionalLargePulls} {
+		synctest.Test(t, func(t *testing.T) {
+			f := askedFetcher(nil)
+			for i := range pullsPerProposer {
+				f.want(ledger.Want{Proposer: 2, Digest: bft.Hash{byte(i)}, Epoch: 1})
+			}
+			time.Sleep(pushGrace)
+			if large {
+				f.intake.lastPart[2] = time.Now()
+			}
+			taken := 0
+			for _, _, ok := f.take(2); ok; _, _, ok = f.take(2) {
+				taken++
+			}
+			if taken != most {
+				t.Errorf("large batches: %v; %d pulls at once, want %d", large, taken, most)
+			}
 		})
 	}
 }
