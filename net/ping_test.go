@@ -161,3 +161,27 @@ func TestForgedPings(t *testing.T) {
 		}
 	})
 }
+
+// A dial is given up only if the peer has missed packets. One that is slow answers every ping.
+func TestPingsShowAGap(t *testing.T) {
+	for name, c := range map[string]struct {
+		kind    byte
+		numbers []uint32
+		gap     bool
+	}{
+		"all pongs, and a late one from before the dial": {kindPong, []uint32{3, 6, 7, 8}, false},
+		"a pong is missing":    {kindPong, []uint32{6, 8}, true},
+		"the peer pings":       {kindPing, []uint32{40}, false},
+		"the peer has started": {kindPing, []uint32{0}, true},
+	} {
+		p := pings{got: make(chan struct{}, 1), gap: make(chan struct{}, 1)}
+		p.count.Store(5)
+		p.forget()
+		for _, number := range c.numbers {
+			p.note(c.kind, number)
+		}
+		if gap := len(p.gap) > 0; gap != c.gap {
+			t.Errorf("%s: a gap is %v", name, gap)
+		}
+	}
+}

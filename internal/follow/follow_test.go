@@ -549,3 +549,30 @@ func TestPeerFreezesInAnOffer(t *testing.T) {
 		t.Errorf("%+v, %v", st.Peers, err)
 	}
 }
+
+// A follower that has all blocks waits for the next one at f+1 nodes at once, since any one may be frozen.
+func TestWaitsAtSeveralNodes(t *testing.T) {
+	c := apitest.StartCluster(t, 4, nil)
+	asked := make(chan int, 100)
+	var urls []string
+	for i := range c.URLs {
+		s := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			if r.URL.Query().Has("wait") {
+				asked <- i
+			}
+			<-r.Context().Done()
+		}))
+		t.Cleanup(func() { s.CloseClientConnections(); s.Close() })
+		urls = append(urls, s.URL)
+	}
+	conf := config(t, c, urls...)
+	run(t, conf)
+	for waiting := map[int]bool{}; len(waiting) < conf.Quorum.Amplify(); {
+		select {
+		case i := <-asked:
+			waiting[i] = true
+		case <-time.After(conf.wait / 2):
+			t.Fatalf("it waits at %d nodes", len(waiting))
+		}
+	}
+}

@@ -166,8 +166,7 @@ func (f *fetcher) isArriving(w want) bool {
 	return waited < pushTimeout && sends && f.intake.hasBegun(arrival{w.Digest, w.Proposer})
 }
 
-// sendsLarge reports whether a peer has lately sent large batches. Then an answer may wait behind one of them, and a
-// needless request costs much.
+// sendsLarge reports whether a peer has lately sent large batches.
 func (f *fetcher) sendsLarge(peer bft.ID) bool { return f.intake.isSending(peer, f.timeout()) }
 
 // needsNoPull reports whether a batch needs no pull. If the batch is in an old block that the ledger
@@ -207,9 +206,9 @@ func (f *fetcher) pull(ctx context.Context, w want) bool {
 		},
 		Turn: func(peer bft.ID, pending int) (turn, longest time.Duration) {
 			switch {
-			case w.Decided && !f.sendsLarge(peer):
-				return f.turn() << min(pending, maxHedge), f.timeout()
-			case !w.Decided && peer == w.Proposer && f.links.Answers(peer):
+			case w.Decided:
+				return f.turnOf(peer) << min(pending, maxHedge), f.timeout()
+			case peer == w.Proposer && f.links.Answers(peer):
 				return f.timeout(), pushTimeout // it may be sending other batches
 			}
 			return f.progressTimeout(peer) << min(pending, maxHedge), f.timeout()
@@ -257,7 +256,15 @@ func (f *fetcher) grace() time.Duration {
 // turn is how long a peer may send nothing while the log waits for its answer. No single peer can make it longer.
 func (f *fetcher) turn() time.Duration { return max(f.grace(), f.links.Trip()*3/2) }
 
-// progressTimeout is how long a peer may make no progress with a transfer that no block needs yet, or that is probably large.
+// turnOf is up to an epoch for a peer that sends large batches. Its answer may wait behind them, and a needless request costs much.
+func (f *fetcher) turnOf(peer bft.ID) time.Duration {
+	if !f.sendsLarge(peer) {
+		return f.turn()
+	}
+	return max(f.turn(), min(time.Duration(f.epoch.Load()), f.progressTimeout(peer)))
+}
+
+// progressTimeout is how long a peer may make no progress with a transfer that no block needs yet.
 func (f *fetcher) progressTimeout(peer bft.ID) time.Duration {
 	return max(hedgeGraces*f.shortGrace(), f.turn(), 2*f.links.MinRTT(peer))
 }

@@ -76,8 +76,8 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 		silent []bft.ID
 		far    time.Duration
 		slow   time.Duration
-		large  bool // the proposer has just sent a large batch
-		listed bool // only a header lists the batch, no block needs it
+		large  time.Duration // if not 0, the proposer has just sent a large batch, and epochs take so long
+		listed bool          // only a header lists the batch, no block needs it
 		asked  []bft.ID
 		took   time.Duration
 		failed bool
@@ -116,7 +116,7 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 		},
 		"the proposer is slow, and sends large batches": { // the answer waits behind them
 			answer: func(context.Context, bft.ID) error { time.Sleep(pullHedge - 1); return nil },
-			large:  true,
+			large:  2 * pullHedge,
 			asked:  []bft.ID{2}, took: pullHedge - 1,
 		},
 		"the proposer has died in a large batch": {
@@ -126,8 +126,8 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 				}
 				return nil
 			},
-			large: true,
-			asked: []bft.ID{2, 3}, took: pullHedge,
+			large: 2 * pushGrace,
+			asked: []bft.ID{2, 3}, took: 2 * pushGrace,
 		},
 		"the proposer is slow, and is far away": { // nobody else is asked for a batch that is arriving
 			answer: func(_ context.Context, peer bft.ID) error { time.Sleep(4 * pullHedge); return nil },
@@ -166,7 +166,8 @@ func TestPullAsksTheNextPeer(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				f := askedFetcher(c.answer)
 				f.far, f.slow, f.quiet = c.far, c.slow, c.silent
-				if c.large {
+				if c.large > 0 {
+					f.adaptTimeouts(c.large, 0)
 					f.intake.lastPart[2] = time.Now()
 				}
 				began := time.Now()

@@ -9,6 +9,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/logstore"
+	"abad/internal/replica"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
@@ -174,5 +175,17 @@ func TestTheTrackerIsWokenForABatch(t *testing.T) {
 	}
 	if launchOne(t, n, value(0)); !woken() {
 		t.Error("it sleeps although there is a batch")
+	}
+}
+
+// Small batches travel with a header. If a block leaves that out, they are pushed.
+func TestBatchesOfALeftOutHeaderArePushed(t *testing.T) {
+	n := unstarted(t)
+	own, _ := launchOne(t, n, value(1))
+	for _, accepted := range [][]bft.ID{{0, 1, 2}, {1, 2, 3}} {
+		n.driver.offerLeftOut([]replica.Block{{Committed: ledger.Committed{Block: &ledger.Block{Header: ledger.BlockHeader{Accepted: accepted}}}}})
+		if own.leftOut == slices.Contains(accepted, 0) {
+			t.Errorf("a block has the headers of %v, and the batch is pushed: %v", accepted, own.leftOut)
+		}
 	}
 }
