@@ -566,7 +566,15 @@ func TestWaitsAtSeveralNodes(t *testing.T) {
 		urls = append(urls, s.URL)
 	}
 	conf := config(t, c, urls...)
-	run(t, conf)
+	conf.hedge = time.Hour
+	f, err := New(conf)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.usual = time.Hour // no turn ends
+	var running sync.WaitGroup
+	t.Cleanup(running.Wait)
+	running.Go(func() { f.Run(t.Context()) })
 	for waiting := map[int]bool{}; len(waiting) < conf.Quorum.Amplify(); {
 		select {
 		case i := <-asked:
