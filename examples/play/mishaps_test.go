@@ -150,6 +150,7 @@ func tooMany(t *testing.T, hosts []string) {
 	do(t, hosts[1:], 2, "start")
 	p.Until("it has waited", text(".machine:nth-child(2) .big", "3"))
 
+	p.Until("host 3 has it too, and will not add it twice", text(".machine:nth-child(4) .big", "3"))
 	do(t, hosts[1:], 3, "err")
 	p.Until("the lesson", text("#outlook", "Its node is honest"))
 	do(t, hosts[1:], 0, "start")
