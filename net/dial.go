@@ -89,7 +89,11 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 
 var errPinged = errors.New("the peer is back, and has probably lost the handshake")
 
-// watchDial returns a context for a handshake and its HELLO. It ends with errPinged if the turn is over, and pings show
+// helloTurn is the turn of a HELLO, in times of its handshake. A lossy way loses pings too, and QUIC must have time to repeat
+// packets: the peer may have taken the link already.
+const helloTurn = 16
+
+// watchDial returns a context for a handshake or a HELLO. It ends with errPinged if the turn is over, and pings show
 // that the peer was away meanwhile. A peer that is only slow loses none.
 func (t *Transport) watchDial(ctx context.Context, tr *quic.Transport, p *peer, turn time.Duration) (_ context.Context, stop func()) {
 	p.pings.forget()
@@ -118,9 +122,10 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 	if err != nil {
 		return err
 	}
+	began := time.Now()
 	trying, stop := t.watchDial(ctx, tr, p, turn)
-	defer stop()
 	conn, err := tr.Dial(trying, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing))
+	stop()
 	if errors.Is(err, errPinged) {
 		return err
 	} else if err != nil {
@@ -131,6 +136,7 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 	}
 	p.setUnlinked(&p.waiting, conn)
 	defer p.clearUnlinked(&p.waiting, conn)
+	trying, stop = t.watchDial(ctx, tr, p, max(turn, helloTurn*time.Since(began)))
 	link, err := t.greet(trying, conn, p, (*quic.Conn).OpenStreamSync)
 	stop()
 	ended()
