@@ -89,8 +89,8 @@ func (t *Transport) dialForEver(ctx context.Context, tr *quic.Transport, p *peer
 
 var errPinged = errors.New("the peer is back, and has probably lost the handshake")
 
-// helloTurn is the turn of a HELLO, in times of its handshake. A lossy way loses pings too, and QUIC must have time to repeat
-// packets: the peer may have taken the link already.
+// helloTurn is the turn of a HELLO, as a multiple of the handshake's duration. A lossy path drops pings too, and QUIC needs time to
+// retransmit: the peer may have taken the link already.
 const helloTurn = 16
 
 // watchDial returns a context for a handshake or a HELLO. It ends with errPinged if the turn is over, and pings show
