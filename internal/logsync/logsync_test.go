@@ -187,10 +187,10 @@ func TestSilentPeers(t *testing.T) {
 			t.Errorf("blamed for being slower: %v", s.failed)
 		}
 
-		var first context.Context
-		s = newSource(func(ctx context.Context, r Request) (Offer, error) { first = ctx; return silent(ctx, r) }, silent, silent, silent, nil)
+		first := make(chan context.Context, 1)
+		s = newSource(func(ctx context.Context, r Request) (Offer, error) { first <- ctx; return silent(ctx, r) }, silent, silent, silent, nil)
 		s.peers[4] = after(1, func(ctx context.Context, r Request) (Offer, error) {
-			if first.Err() == nil {
+			if (<-first).Err() == nil {
 				t.Error("the oldest request goes on")
 			}
 			return l.honest(ctx, r)
