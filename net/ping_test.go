@@ -130,6 +130,25 @@ func TestRestartedNodeIsDialled(t *testing.T) {
 	}
 }
 
+// Packets that are lost just after a handshake are retransmitted. The dial goes on, because the peer may have the link already.
+func TestLossDuringHello(t *testing.T) {
+	const delay = 150 * time.Millisecond
+	synctest.Test(t, func(t *testing.T) {
+		c, routes := startOnRoutes(t, netem.Uniform(2, delay), wide, nil)
+		conf := c.nodes[1].conf
+		c.nodes[1].stop()
+		time.Sleep(time.Second)
+		conf.Conn = c.socket(c.peers[1].Addr)
+		// The handshake takes two delays, and the HELLO arrives after the third. Its answer is lost.
+		time.AfterFunc(5*delay/2, func() { routes[0].limit.Store(cut) })
+		time.AfterFunc(7*delay/2, func() { routes[0].limit.Store(wide) })
+		c.startWith(1, conf).awaitAnswers(0, true)
+		if time.Sleep(time.Minute); c.nodes[0].Stats().Peers[1].Links != 2 {
+			t.Errorf("want one link for each start: %+v", c.nodes[0].Stats().Peers[1])
+		}
+	})
+}
+
 // Only a peer's own token for this node gets an answer, and that is no larger than the ping.
 func TestForgedPings(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
