@@ -58,10 +58,14 @@ func (o Options) member(patience time.Duration) member.Options {
 // [Found] and then [Open] again, or let [Run] do all that.
 var ErrNextEra = member.ErrNextEra
 
+// ErrReopen is the error of [Node.Run] when a full disk has room again, or a damaged store can be repaired. Call [Open]
+// again, or let [Run] do that. Only Run replaces a store that Open refuses as damaged.
+var ErrReopen = member.ErrReopen
+
 // ErrLeft is the error of [Node.Run] when this node is no longer a member of the cluster.
 var ErrLeft = member.ErrLeft
 
-// Run runs the node of a home until ctx ends: [Found], [Open] and [Node.Run], and again in each era. It calls
+// Run runs the node of a home until ctx ends: [Found], [Open] and [Node.Run], and again in each era and after [ErrReopen]. It calls
 // opened with each new Node, which must not block; ctx ends with that node. patience is for Found.
 //
 // The socket of the API stays open between two eras, so clients wait for a moment and are not refused.
@@ -104,7 +108,7 @@ func Open(dir string, o Options) (*Node, error) {
 }
 
 // Run runs the node until ctx ends, and then returns nil. An error means a problem of
-// this node, [ErrNextEra] or [ErrLeft]. Peers and clients cannot cause one.
+// this node, [ErrNextEra], [ErrReopen] or [ErrLeft]. Peers and clients cannot cause one.
 func (n *Node) Run(ctx context.Context) error { return n.member.Run(ctx) }
 
 // URL returns the address of the node's API, or "" with [Options].NoAPI. Package app runs

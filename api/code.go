@@ -30,6 +30,7 @@ const (
 	CodeNotImplemented   Code = "not_implemented"
 	CodeBadGateway       Code = "bad_gateway"
 	CodeUnavailable      Code = "unavailable"
+	CodeDiskFull         Code = "disk_full"
 )
 
 // Codes that tell causes with the same status apart. docs/api.md explains them.
@@ -49,6 +50,8 @@ const (
 	CodeNotReady         Code = "not_ready"
 	CodeStopping         Code = "stopping"
 	CodeUnsure           Code = "unsure"
+	CodeCorrupt          Code = "corrupt"
+	CodeTwoLogs          Code = "two_logs"
 )
 
 var statusCodes = map[int]Code{
@@ -69,6 +72,7 @@ var statusCodes = map[int]Code{
 	http.StatusNotImplemented:        CodeNotImplemented,
 	http.StatusBadGateway:            CodeBadGateway,
 	http.StatusServiceUnavailable:    CodeUnavailable,
+	http.StatusInsufficientStorage:   CodeDiskFull,
 }
 
 // CodeOf returns the code of an error with this HTTP status that has no code of its own. It is never empty.

@@ -39,6 +39,28 @@ type Status struct {
 	// IDTime is the time for new ids in Unix milliseconds, by the clocks in the log. It is there under rules 2 while the node
 	// is cut off, so that its height may have expired.
 	IDTime uint64 `json:"id_time,omitempty"`
+	// Halted says why a node that runs does not vote, or a follower does not copy; "" if it does.
+	Halted    Halt       `json:"halted,omitempty"`
+	Integrity *Integrity `json:"integrity,omitempty"` // nil from releases that do not check their store
+}
+
+// Halt is a reason why a node does not vote.
+type Halt string
+
+// The reasons. Later releases may add some.
+const (
+	HaltDiskFull Halt = "disk_full" // it goes on when there is room
+	HaltCorrupt  Halt = "corrupt"   // it goes on when peers have repaired the records that it needs
+	HaltTwoLogs  Halt = "two_logs"  // its blocks differ from the certified ones
+)
+
+// Integrity says what checks of the store have found.
+type Integrity struct {
+	Corrupt   int       `json:"corrupt"`           // records that wait for a good copy
+	Blocks    []uint64  `json:"blocks,omitempty"`  // the first 100 blocks that these belong to
+	Repaired  uint64    `json:"repaired"`          // records and files, since the store was made
+	ScrubLeft uint64    `json:"scrub_left"`        // blocks that the present scrub has not read yet; 0: none is under way
+	Scrubbed  time.Time `json:"scrubbed,omitzero"` // when the last scrub ended
 }
 
 // Epoch is an epoch in progress.
@@ -69,7 +91,7 @@ type Ready struct {
 
 // ReadyCheck is one condition for a node to be ready.
 type ReadyCheck struct {
-	Name string `json:"name"` // "driver", "memory", "peers" or "caught_up"
+	Name string `json:"name"` // "driver", "store", "memory", "peers" or "caught_up"
 	OK   bool   `json:"ok"`
 	Text string `json:"text"` // details for people
 }

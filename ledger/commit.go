@@ -158,12 +158,15 @@ func (m *Machine) adopt(s *Step, in Adopt) error {
 	h := in.Block.Header
 	if h.Epoch <= m.height {
 		if ep := m.known(h.Epoch); ep != nil && ep.cert.hash != h.Hash() {
-			return fmt.Errorf("%w: block %d is certified as %s, and is %s here", ErrInput, h.Epoch, h.Hash(), ep.cert.hash)
+			return fmt.Errorf("%w: block %d is certified as %s, and is %s here", ErrDiverged, h.Epoch, h.Hash(), ep.cert.hash)
 		}
 		return m.adopted(s, in)
 	}
-	if h.Epoch != m.height+1 || h.Previous != m.hash {
+	if h.Epoch != m.height+1 {
 		return fmt.Errorf("%w: block %d does not follow block %d", ErrInput, h.Epoch, m.height)
+	}
+	if h.Previous != m.hash {
+		return fmt.Errorf("%w: block %d is certified as %s, and is %s here", ErrDiverged, m.height, h.Previous, m.hash)
 	}
 	for _, b := range in.Batches {
 		m.hold(s, b)

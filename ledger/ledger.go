@@ -167,6 +167,9 @@ func (Certified) out()    {}
 // ErrInput marks an input that does not fit the state of the ledger.
 var ErrInput = errors.New("ledger: input does not fit")
 
+// ErrDiverged is the [ErrInput] for a certified block that contradicts this node's log.
+var ErrDiverged = fmt.Errorf("%w its log", ErrInput)
+
 // Step is a step of this protocol.
 type Step = bft.Step[Msg, Out]
 

@@ -38,13 +38,16 @@ func (s *Store) Backup(w io.Writer) error {
 		return err
 	}
 	err := s.scan(nil, nil, func(key []byte, r record) error {
-		if key[0] == ownKey {
+		if len(key) == 0 || key[0] == ownKey {
 			return nil
 		}
 		return s.asInBackup(key, r, func(key, value []byte) error {
 			return errors.Join(putBytes(out, key), putBytes(out, value))
 		})
 	})
+	if err == nil && s.checked { // the scan does not notice what is hidden
+		err = s.Verify(noRest)
+	}
 	if err == nil {
 		err = s.failure.get()
 	}
@@ -61,8 +64,11 @@ func (s *Store) Backup(w io.Writer) error {
 }
 
 // asInBackup calls fn with a record as a backup has it, which does not depend on what is in
-// files. A batch must be what its name says.
+// files. A batch must be what its name says. fn can be nil.
 func (s *Store) asInBackup(key []byte, r record, fn func(key, value []byte) error) error {
+	if fn == nil {
+		fn = func(_, _ []byte) error { return nil }
+	}
 	if inFiles(key[0]) {
 		data, err := s.readFile(key, r)
 		if err != nil {
@@ -76,7 +82,7 @@ func (s *Store) asInBackup(key []byte, r record, fn func(key, value []byte) erro
 	}
 	return r.value(func(value []byte) error {
 		if key[0] == batchKey && batch.Digest(value) != bft.Hash(key[1:]) {
-			return s.failure.setUnreadable(damaged("*.vlog", "batch %s has other bytes than were stored", bft.Hash(key[1:]).Short()))
+			return s.badRecord(key, errDigest)
 		}
 		return fn(key, value)
 	})
@@ -109,6 +115,12 @@ func Restore(dir string, o Options, backup io.ReadSeeker, amend ...func(*Store) 
 	return o.create(dir, append([]func(*Store) error{
 		func(s *Store) error { return s.fill(backup) },
 		func(s *Store) error { return s.compare(backup) },
+		func(s *Store) error {
+			if err := s.loadHeights(); err != nil || !s.checked {
+				return err
+			}
+			return s.endNames(s.Height())
+		},
 	}, amend...)...)
 }
 
@@ -175,7 +187,7 @@ func (s *Store) fill(backup io.ReadSeeker) error {
 		default:
 			w.set(bytes.Clone(key), bytes.Clone(value))
 		}
-		if len(w.entries) >= maxEntries/2 || w.inline >= maxInline/2 || w.size().bytes() >= maxGroupPayload {
+		if w.halfFull() {
 			return flush()
 		}
 		return nil

@@ -185,7 +185,7 @@ func TestRestoreRefusesWhatOpenWould(t *testing.T) {
 	}
 }
 
-// A value that badger cannot read is an error wherever it is read. It names the file.
+// A value that badger cannot read is an error wherever it is read. The store fails only if no peer can have it.
 func TestAWrongByteIsNeverAnEmptyValue(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir, Options{})
@@ -224,7 +224,8 @@ func TestAWrongByteIsNeverAnEmptyValue(t *testing.T) {
 			}
 		}
 		file.Close()
-		if err := read(s); !errors.Is(err, ErrDamaged) || !errors.Is(err, ErrFailed) || !strings.Contains(err.Error(), "000001.vlog") {
+		own := name == "meta" || name == "metas" || name == "journal"
+		if err := read(s); !errors.Is(err, ErrDamaged) || errors.Is(err, ErrFailed) != own || errors.Is(err, ErrCorrupt) == own || (s.Err() != nil) != own {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -158,7 +158,7 @@ func (h *held) forget(gone []*pending) {
 }
 
 // Batch returns the bytes of a batch. The caller may change them. The error can be
-// [ErrNotFound].
+// [ErrNotFound] or [ErrCorrupt].
 func (s *Store) Batch(digest bft.Hash) (data []byte, err error) {
 	err = s.lookBatch(digest, func(shown []byte, own bool) {
 		if data = shown; !own {
@@ -177,6 +177,7 @@ func (s *Store) LookBatch(digest bft.Hash, look func(data []byte)) error {
 // lookBatch calls look with the bytes of a batch, and says whether they belong to the caller
 // alone.
 func (s *Store) lookBatch(digest bft.Hash, lookBatch func(data []byte, own bool)) error {
+	pending := s.IsPending(digest)
 	err := s.findBatch(digest, func(r record, inFile bool) error {
 		if !inFile {
 			return r.value(func(data []byte) error { lookBatch(data, false); return nil })
@@ -187,6 +188,9 @@ func (s *Store) lookBatch(digest bft.Hash, lookBatch func(data []byte, own bool)
 		}
 		return err
 	})
+	if pending && errors.Is(err, ErrNotFound) && s.IsPending(digest) {
+		err = s.Corrupt(Corruption{Kind: KindBatch, Digest: digest}, errMissing)
+	}
 	if err != nil {
 		return fmt.Errorf("batch %s: %w", digest.Short(), err)
 	}
@@ -284,7 +288,7 @@ func (s *Store) DropBatch(digest bft.Hash) error {
 
 // WasTaken reports whether a block had taken a batch that was dropped.
 func (s *Store) WasTaken(digest bft.Hash) (bool, error) {
-	_, err := s.get(takenOf(digest))
+	err := s.find(takenOf(digest), func(record) error { return nil })
 	if errors.Is(err, ErrNotFound) {
 		return false, nil
 	}

@@ -1,15 +1,11 @@
 package store
 
 import (
-	"bytes"
+	"errors"
 	"fmt"
 
 	"abad/bft"
 )
-
-// namesPart is the maximum size of one record with names of values. It is less than
-// MaxRecord, and only after a burst does a block have more.
-const namesPart = 4 << 20
 
 // MaxTaken is the maximum number of pending batches that a block can take. The removal
 // of their marks must fit into the block's transaction (maxEntries).
@@ -65,11 +61,7 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 func (s *Store) blockWrite(b Block) (*write, error) {
 	w := new(write)
 	w.set(numberKey(blockKey, b.Height), b.Record)
-	for names, part := b.Names, uint64(0); len(names) > 0; part++ {
-		n := min(len(names), namesPart)
-		w.names(b.Height, part, names[:n])
-		names = names[n:]
-	}
+	w.allNames(b.Height, b.Names)
 	for _, d := range b.Gone {
 		w.set(takenOf(d), nil)
 	}
@@ -90,69 +82,17 @@ func (s *Store) blockWrite(b Block) (*write, error) {
 // Height returns the height of the last block; 0 if there is none.
 func (s *Store) Height() uint64 { return s.height.Load() }
 
-// Block returns the record of a block. The error can be [ErrNotFound].
+// Block returns the record of a block. The error can be [ErrNotFound] or [ErrCorrupt].
 func (s *Store) Block(height uint64) ([]byte, error) {
+	stored := height > 0 && height <= s.Height()
 	data, err := s.get(numberKey(blockKey, height))
+	if stored && errors.Is(err, ErrNotFound) {
+		err = s.Corrupt(Corruption{Kind: KindBlock, Height: height}, errMissing)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("block %d: %w", height, err)
 	}
 	return data, nil
-}
-
-// BlockNames returns the names of a block's values as they were stored. The error can
-// be [ErrNotFound].
-func (s *Store) BlockNames(height uint64) (names []byte, err error) {
-	if height == 0 || height > s.Height() {
-		return nil, fmt.Errorf("names of block %d: %w", height, ErrNotFound)
-	}
-	prefix := numberKey(namesPlaceKey, height) // if there are such records, they are the first parts
-	err = s.scan(prefix, prefix, func(key []byte, r record) error {
-		data, err := s.readFile(key, r)
-		names = append(names, data...)
-		return err
-	})
-	if err == nil {
-		prefix = numberKey(namesKey, height)
-		err = s.scan(prefix, prefix, func(_ []byte, r record) error {
-			return r.value(func(data []byte) error {
-				names = append(names, data...)
-				return nil
-			})
-		})
-	}
-	if err != nil {
-		return nil, fmt.Errorf("names of block %d: %w", height, err)
-	}
-	return names, nil
-}
-
-// DropNames deletes the names of the values of the blocks from height from to height
-// last. It does so in steps. next is where the next call must continue; it is last+1 at
-// the end. Afterwards [Store.BlockNames] returns no names for these blocks.
-func (s *Store) DropNames(from, last uint64) (next uint64, err error) {
-	const atOnce = 256 // number of blocks
-	var w write
-	next = last + 1 // for the case that there are none
-	for _, family := range []byte{namesPlaceKey, namesKey} {
-		err := s.scan([]byte{family}, numberKey(family, from), func(key []byte, _ record) error {
-			height := number(key, 0)
-			if height > last || height >= from+atOnce {
-				next = min(next, height)
-				return errStop
-			}
-			w.remove(bytes.Clone(key))
-			return nil
-		})
-		if err != nil {
-			return from, fmt.Errorf("drop names from block %d on: %w", from, err)
-		}
-	}
-	if len(w.entries) > 0 {
-		if err := s.write(&w); err != nil {
-			return from, fmt.Errorf("drop names from block %d on: %w", from, err)
-		}
-	}
-	return next, nil
 }
 
 // Certificate is the certificate of a block, for [Store.PutCertificates].
@@ -188,9 +128,13 @@ func (s *Store) PutCertificates(certs []Certificate) error {
 	return nil
 }
 
-// Certificate returns the certificate of a block. The error can be [ErrNotFound].
+// Certificate returns the certificate of a block. The error can be [ErrNotFound] or [ErrCorrupt].
 func (s *Store) Certificate(height uint64) ([]byte, error) {
+	stored := height > 0 && height == s.Certified()
 	data, err := s.get(numberKey(certificateKey, height))
+	if stored && errors.Is(err, ErrNotFound) {
+		err = s.Corrupt(Corruption{Kind: KindCertificate, Height: height}, errMissing)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("certificate %d: %w", height, err)
 	}
@@ -200,16 +144,17 @@ func (s *Store) Certificate(height uint64) ([]byte, error) {
 // Certified returns the highest height with a certificate; 0 if there is none.
 func (s *Store) Certified() uint64 { return s.certified.Load() }
 
-func (s *Store) loadHeights() error {
-	height, _, err := s.last(blockKey)
-	if err != nil {
-		return err
+func (s *Store) loadHeights() (err error) {
+	last := s.census.summary
+	for _, e := range s.recent.from(nil, nil, func() {}) {
+		last.add(e)
 	}
-	certified, _, err := s.last(certificateKey)
-	if err != nil {
-		return err
+	if !s.checked {
+		if last, err = s.withHeights(last); err != nil {
+			return err
+		}
 	}
-	s.height.Store(height)
-	s.certified.Store(certified)
-	return nil
+	s.height.Store(last.Height)
+	s.certified.Store(last.Certified)
+	return s.loadNameless()
 }

@@ -320,7 +320,7 @@ func TestKilledBetweenTwoLogs(t *testing.T) {
 		t.Fatalf("something is in the log: %v, %v", some, err)
 	}
 	for range 2 {
-		if _, err := inspect(killed); err != nil { // the first step of Open
+		if _, err := inspect(killed, Options{}); err != nil { // the first step of Open
 			t.Fatal(err)
 		}
 		if err := os.Remove(newest()); err != nil { // what badger does next

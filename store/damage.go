@@ -38,7 +38,7 @@ func damaged(file, format string, args ...any) error {
 
 // inspect reads the mark, and looks for damage that badger would ignore. It also starts
 // a new store, and finds out whether the system would refuse badger any files.
-func inspect(dir string) (m mark, err error) {
+func inspect(dir string, o Options) (m mark, err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return m, err
 	}
@@ -47,6 +47,9 @@ func inspect(dir string) (m mark, err error) {
 		return m, err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
+	if err := checkFreeSpace(dir, o.leastFree(), size{}); err != nil {
+		return m, err
+	}
 	making, err := beginMaking(dir)
 	if err != nil {
 		return m, err
@@ -57,7 +60,7 @@ func inspect(dir string) (m mark, err error) {
 	if m, err = readMark(dir); err != nil {
 		return m, err
 	}
-	if err := inspectEmptyLogs(dir); err != nil {
+	if err := inspectEmptyLogs(dir, o.Salvage); err != nil {
 		return m, err
 	}
 	if err := badgerdir.DropEmptyLogs(dir); err != nil {
@@ -67,7 +70,7 @@ func inspect(dir string) (m mark, err error) {
 	if err != nil {
 		return m, err
 	}
-	used, err := inspectFiles(dir, m, had)
+	used, err := inspectFiles(dir, &m, had, o.Salvage)
 	if err == nil {
 		err = forgetEnd(dir) // badger changes the files from now on
 	}
@@ -88,7 +91,7 @@ func inspect(dir string) (m mark, err error) {
 // inspectEmptyLogs checks that the tables have the transactions of each write-ahead log that has
 // become empty: only then does badger delete one. Any other empty log counts as missing, and
 // later checks find out whether that is a loss.
-func inspectEmptyLogs(dir string) error {
+func inspectEmptyLogs(dir string, salvage bool) error {
 	empty, err := badgerdir.EmptyLogs(dir)
 	if err != nil {
 		return err
@@ -104,7 +107,7 @@ func inspectEmptyLogs(dir string) error {
 		if next == 0 {
 			continue
 		}
-		last, err := inspectTables(dir)
+		last, err := inspectTables(dir, salvage)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -141,7 +144,7 @@ func transactionAfter(log string) (first uint64, err error) {
 }
 
 // inspectFiles returns the newest write-ahead log that is not empty.
-func inspectFiles(dir string, m mark, had end) (used uint64, err error) {
+func inspectFiles(dir string, m *mark, had end, salvage bool) (used uint64, err error) {
 	logs, err := filepath.Glob(filepath.Join(dir, "*.mem"))
 	if err != nil {
 		return 0, err
@@ -166,7 +169,14 @@ func inspectFiles(dir string, m mark, had end) (used uint64, err error) {
 	if newest < m.Log {
 		return 0, damaged("the newest *.mem", "it is missing")
 	}
-	if err := inspectValues(dir, had.Values); err != nil {
+	err = inspectValues(dir, had.Values)
+	if m.salvaged = salvage && errors.Is(err, ErrDamaged); m.salvaged {
+		err = salvageValues(dir, had.Values.File)
+	}
+	if err == nil && salvage {
+		err = salvageValueHeads(dir)
+	}
+	if err != nil {
 		return 0, err
 	}
 	err = inspectManifest(filepath.Join(dir, badger.ManifestFilename), had.Manifest)
@@ -179,7 +189,7 @@ func inspectFiles(dir string, m mark, had end) (used uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	_, err = inspectTables(dir)
+	_, err = inspectTables(dir, salvage)
 	return used, err
 }
 
@@ -312,7 +322,7 @@ func entryAt(data []byte) (size int, fin bool, ts uint64) {
 // and begin to merge the others without it. If the end of a table is damaged, it panics, in a goroutine
 // of its own. Tables that are not in the manifest were left by a crash, and badger removes them.
 // It returns the last transaction in the tables.
-func inspectTables(dir string) (last uint64, err error) {
+func inspectTables(dir string, salvage bool) (last uint64, err error) {
 	f, err := os.Open(filepath.Join(dir, badger.ManifestFilename))
 	if err != nil {
 		return 0, err
@@ -327,7 +337,15 @@ func inspectTables(dir string) (last uint64, err error) {
 	tables.SetLimit(3) // like badger, to keep the disk busy
 	for number := range manifest.Tables {
 		tables.Go(func() error {
-			version, err := inspectTable(table.NewFilename(number, dir))
+			path := table.NewFilename(number, dir)
+			version, err := inspectTable(path, mapTable)
+			if salvage && errors.Is(err, ErrDamaged) {
+				if failed := salvageTable(path); failed == nil {
+					version, err = inspectTable(path, mapTable)
+				} else if !errors.Is(failed, ErrDamaged) && !errors.Is(failed, fs.ErrNotExist) {
+					err = failed
+				}
+			}
 			mu.Lock()
 			defer mu.Unlock()
 			last = max(last, version)
@@ -338,7 +356,15 @@ func inspectTables(dir string) (last uint64, err error) {
 	return last, err
 }
 
-func inspectTable(path string) (last uint64, err error) {
+// tableReader makes the contents of a table available until release.
+type tableReader func(*os.File) (contents *z.MmapFile, release func() error, err error)
+
+func mapTable(f *os.File) (*z.MmapFile, func() error, error) {
+	m, err := z.OpenMmapFileUsing(f, 0, false)
+	return m, func() error { return z.Munmap(m.Data) }, err
+}
+
+func inspectTable(path string, read tableReader) (last uint64, err error) {
 	name := filepath.Base(path)
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -355,7 +381,7 @@ func inspectTable(path string) (last uint64, err error) {
 	if info.Size() == 0 {
 		return 0, damaged(name, "it is empty")
 	}
-	m, err := z.OpenMmapFileUsing(f, 0, false)
+	m, release, err := read(f)
 	if err != nil {
 		return 0, err
 	}
@@ -363,7 +389,7 @@ func inspectTable(path string) (last uint64, err error) {
 		if recover() != nil {
 			err = damaged(name, "it does not end like a table")
 		}
-		err = errors.Join(err, z.Munmap(m.Data))
+		err = errors.Join(err, release())
 	}()
 	t, err := table.OpenTable(m, table.Options{ChkMode: options.NoVerification})
 	if err == nil {

@@ -99,7 +99,7 @@ func after(t *testing.T, dir, what string, all map[string]string) string {
 	defer s.Close()
 	got, err := everything(s)
 	switch {
-	case errors.Is(err, ErrFailed):
+	case errors.Is(err, ErrFailed), errors.Is(err, ErrCorrupt):
 		return "found when read"
 	case err != nil:
 		t.Errorf("%s: %v", what, err)

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"syscall"
 	"unsafe"
@@ -78,8 +79,10 @@ func (s *Store) loadFiles() error {
 	for _, family := range []byte{placeKey, namesPlaceKey} {
 		err := s.scan([]byte{family}, []byte{family}, func(key []byte, r record) error {
 			p, _, err := r.place(key)
-			places = append(places, p)
-			return err
+			if err == nil {
+				places = append(places, p)
+			}
+			return unlessCorrupt(err)
 		})
 		if err != nil {
 			return err
@@ -91,7 +94,10 @@ func (s *Store) loadFiles() error {
 		if n < 0 {
 			n = len(places)
 		}
-		if err := f.load(places[:n:n]); err != nil {
+		if err := f.load(places[:n:n]); s.options.Salvage && errors.Is(err, ErrDamaged) {
+			s.salvaged = true
+			s.options.Log.Warn("store: batches are missing", "err", err)
+		} else if err != nil {
 			return err
 		}
 		places = places[n:]
@@ -103,6 +109,7 @@ func (s *Store) loadFiles() error {
 // no record, and may be dropped batches whose space was not freed before a crash.
 func (f *files) load(places []place) error {
 	number := places[0].file
+	f.live[number], f.last = len(places), number
 	info, err := os.Stat(f.path(number))
 	if errors.Is(err, fs.ErrNotExist) {
 		return damaged(f.name(number), "it is missing")
@@ -110,7 +117,6 @@ func (f *files) load(places []place) error {
 	if err != nil {
 		return err
 	}
-	f.live[number] = len(places)
 	end := int64(0) // of the batches
 	for _, p := range append(places, place{file: number, at: info.Size()}) {
 		// In files from earlier versions, batches do not begin at page boundaries.
@@ -249,6 +255,8 @@ func (f *files) get(p place, digest bft.Hash) ([]byte, error) {
 	defer in.Close()
 	data := make([]byte, p.size)
 	switch _, err := in.ReadAt(data, p.at); {
+	case errors.Is(err, syscall.EIO):
+		return nil, damaged(f.name(p.file), "%v", err)
 	case errors.Is(err, io.EOF):
 		return nil, damaged(f.name(p.file), "it ends in the middle of a batch")
 	case err != nil:
@@ -259,14 +267,16 @@ func (f *files) get(p place, digest bft.Hash) ([]byte, error) {
 	return data, nil
 }
 
-// readFile returns the data for this key and record. If it cannot be read, the store
-// fails, because it has lost data.
+// readFile returns the data for this key and record. If the system refuses, the store fails.
 func (s *Store) readFile(key []byte, r record) ([]byte, error) {
 	p, digest, err := r.place(key)
 	if err != nil {
 		return nil, err
 	}
 	data, err := s.files.get(p, digest)
+	if errors.Is(err, ErrDamaged) {
+		return nil, s.badRecord(key, errors.New(strings.TrimPrefix(err.Error(), ErrDamaged.Error()+": ")))
+	}
 	if err != nil {
 		return nil, s.failure.setUnreadable(err)
 	}
@@ -325,8 +335,10 @@ func (s *Store) freedPlaces(entries []entry) (freedPlaces []place, err error) {
 		if !known {
 			err := s.lookUp([][]byte{e.key}, func(_ []byte, r record) error {
 				p, _, err := r.place(e.key)
-				old = &p
-				return err
+				if err == nil { // otherwise the next start frees the place
+					old = &p
+				}
+				return unlessCorrupt(err)
 			})
 			if err != nil && !errors.Is(err, ErrNotFound) {
 				return nil, err
@@ -425,7 +437,7 @@ func (s *Store) reap() error {
 		return nil
 	}
 	for i, p := range gone {
-		if err := f.free(p); err != nil {
+		if err := f.free(p); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			f.giveBack(gone[i:])
 			return err
 		}

@@ -116,3 +116,11 @@ func punch(path string, at, size int64) error {
 	}
 	return err
 }
+
+// dropFromCache asks the system to forget the pages of a file that are neither changed nor mapped (posix_fadvise(2)).
+func dropFromCache(path string) {
+	if f, err := os.Open(path); err == nil {
+		_ = unix.Fadvise(int(f.Fd()), 0, 0, unix.FADV_DONTNEED) // it is only advice
+		f.Close()
+	}
+}

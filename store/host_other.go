@@ -25,3 +25,5 @@ func allocated(info fs.FileInfo) int64 { return info.Size() }
 func pageOut(string) error { return nil }
 
 func punch(string, int64, int64) error { return nil } // the space is free when the file is deleted
+
+func dropFromCache(string) {}

@@ -28,10 +28,11 @@ const (
 
 // mark is the state of the store when it was last opened.
 type mark struct {
-	making  bool // the store was never finished, see [beginMaking]
-	exists  bool
-	Version uint64 // the last transaction that was on disk
-	Log     uint64 // the newest write-ahead log, which must exist; 0: the store was closed
+	making   bool // the store was never finished, see [beginMaking]
+	salvaged bool // see [Store.Salvaged]
+	exists   bool
+	Version  uint64 // the last transaction that was on disk
+	Log      uint64 // the newest write-ahead log, which must exist; 0: the store was closed
 }
 
 func readMark(dir string) (m mark, err error) {
@@ -232,7 +233,7 @@ func loggedValues(path string) (had extent, err error) {
 			break
 		}
 		head, meta, key, value := entryHead(data[at:])
-		if meta&metaPlace != 0 && value == 12 {
+		if meta&metaPlace != 0 && value == placeLen {
 			place := data[at+head+int(key):]
 			number := func(i int) uint32 { return binary.NativeEndian.Uint32(place[4*i:]) }
 			had = had.max(extent{File: uint64(number(0)), End: int64(number(1)) + int64(number(2))})

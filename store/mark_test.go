@@ -149,7 +149,7 @@ func TestATornEndAndAnInterruptedStart(t *testing.T) {
 	if _, err := log.WriteAt([]byte("a part of an entry"), logHead); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := inspect(torn); err != nil { // what a start does before badger opens
+	if _, err := inspect(torn, Options{}); err != nil { // what a start does before badger opens
 		t.Fatal(err)
 	}
 	if _, err := open(t, torn, Options{}).Batch(d); err != nil {

@@ -25,9 +25,12 @@ type Options struct {
 	// Default: nil, they refuse it.
 	Convert func(from, to *Store) error
 	// MinFree is the number of bytes that must stay free in the file system. If there
-	// is less, the store fails. Badger needs some space for memtables, compactions and
+	// is less, large writes make the store fail; small ones can use three quarters of it. Badger needs some space for memtables, compactions and
 	// half a value log file. Default: 256 MiB.
 	MinFree uint64
+	// Salvage makes [Open] keep what it can read of damaged tables, value logs and batch files, and not refuse the store. It still
+	// refuses one that has lost journal or meta records. The caller has to repair the others, see [ErrCorrupt]. Default: false.
+	Salvage bool
 	// Log gets badger's warnings and errors. Default: slog.Default().
 	Log *slog.Logger
 	// Patience is how long [Store.Close] and [Store.Guard] wait once the store has failed.
@@ -92,7 +95,7 @@ func badgerOptions(dir string, log badger.Logger) badger.Options {
 	o.ValueThreshold = valueThreshold
 	o.ValueLogFileSize = valueLogFile
 	o.VerifyValueChecksum = true // a wrong byte from the disk is an error, never a batch; 0.1 ns/B
-	// Tables are checked completely before badger opens them, see inspectTables. If it finds
+	// Tables are checked before badger opens them, and records when they are read. If it finds
 	// an error itself, it treats the table or the key as missing.
 	o.ChecksumVerificationMode = options.NoVerification
 	o.MemTableSize = memTable
@@ -117,6 +120,9 @@ type badgerLog struct {
 }
 
 func (l badgerLog) Errorf(format string, args ...any) {
+	if unreadable.MatchString(format) {
+		return // the reader gets no value, and says so
+	}
 	text := oneLine(format, args)
 	l.log.Error("store: badger reports an error", "err", text)
 	l.failed(badgerError(text))
@@ -136,16 +142,11 @@ func oneLine(format string, args []any) string {
 	return text
 }
 
-// unreadable finds the number of the file in badger's message about a value that it cannot
-// read.
-var unreadable = regexp.MustCompile(`^Unable to read: .*(?:Fid:|file with ID: )(\d+)`)
+// unreadable matches badger's messages about a value that it cannot read.
+var unreadable = regexp.MustCompile(`^(Unable to read: |Key: |Invalid read: )`)
 
 // badgerError returns the error for a message of badger.
 func badgerError(text string) error {
-	if file := unreadable.FindStringSubmatch(text); file != nil {
-		_, why, _ := strings.Cut(text, "Error: ")
-		return damaged(fmt.Sprintf("%06s.vlog", file[1]), "%s", why)
-	}
 	err := errors.New("badger: " + text)
 	if refused := systemError(err); refused != nil {
 		return refused

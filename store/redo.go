@@ -289,6 +289,24 @@ type recent struct {
 // layer has entries by the first byte of their key, and then by key.
 type layer map[byte]map[string]entry
 
+// then returns the last entry for each key, of a layer and later entries.
+func (l layer) then(later []entry) (all []entry) {
+	seen := make(map[string]bool, len(later))
+	for _, e := range slices.Backward(later) {
+		if !seen[string(e.key)] {
+			seen[string(e.key)], all = true, append(all, e)
+		}
+	}
+	for _, family := range l {
+		for key, e := range family {
+			if !seen[key] {
+				all = append(all, e)
+			}
+		}
+	}
+	return all
+}
+
 // size is the size of entries in a transaction.
 type size struct {
 	count   int

@@ -221,6 +221,9 @@ func TestCrashDuringFold(t *testing.T) {
 func TestBadgerIsBehind(t *testing.T) {
 	s := open(t, t.TempDir(), Options{unsynced: true})
 	for _, writes := range []int{1, redoSize / pageSize, 3 * redoSize / pageSize} {
+		if err := s.SetMeta("x", nil); err != nil {
+			t.Fatal(err)
+		}
 		before := crash(t, s.dir)
 		fold(t, s) // so that not everything is in the log
 		for range writes {

@@ -1,7 +1,6 @@
 package store
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -10,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
@@ -34,6 +34,11 @@ type Store struct {
 	failure failure
 	dirInfo fs.FileInfo // the directory, once the mark is in it
 
+	checked     bool // all records have checksums, and there is a census; only Open changes it
+	salvaged    bool
+	census      census
+	corruptions corruptions
+
 	files   *files
 	redo    *redo
 	recent  recent
@@ -51,6 +56,7 @@ type Store struct {
 	blocks    sync.Mutex // held while blocks are stored
 	height    atomic.Uint64
 	certified atomic.Uint64
+	nameless  atomic.Uint64 // up to this block, names may have been dropped
 }
 
 // Open opens the store in dir, and creates it if it does not exist. If the system
@@ -84,6 +90,7 @@ func Open(dir string, o Options) (*Store, error) {
 func openStore(dir string, o Options) (s *Store, making bool, err error) {
 	s = &Store{dir: dir, options: o.withDefaults(), upkeep: make(chan struct{}, 1), pause: func() { time.Sleep(time.Millisecond) }}
 	s.failure.broken = make(chan struct{})
+	s.corruptions.known, s.corruptions.found = map[Corruption]finding{}, make(chan struct{}, 1)
 	s.queue.ended.L = &s.queue.mu
 	tuned := badgerOptions(dir, badgerLog{s.options.Log, s.failure.set})
 	tuned.SyncWrites = !s.options.unsynced
@@ -92,7 +99,7 @@ func openStore(dir string, o Options) (s *Store, making bool, err error) {
 	}
 	before, err := mark{}, checkFormat(dir)
 	if err == nil {
-		before, err = inspect(dir)
+		before, err = inspect(dir, s.options)
 	}
 	if err != nil {
 		return nil, false, fmt.Errorf("open store %q: %w", dir, err)
@@ -106,7 +113,7 @@ func openStore(dir string, o Options) (s *Store, making bool, err error) {
 		}
 		return nil, false, fmt.Errorf("open store %q: %w", dir, openError(err))
 	}
-	s.db = db
+	s.db, s.salvaged = db, before.salvaged
 	s.durable.Store(db.MaxVersion())
 	if err := s.load(before); err != nil {
 		return nil, false, errors.Join(fmt.Errorf("open store %q: %w", dir, err), s.shut(before.Version))
@@ -133,7 +140,7 @@ func (s *Store) load(before mark) error {
 	if err := s.markOpen(before); err != nil {
 		return err
 	}
-	for _, step := range []func() error{s.loadRedo, s.loadFiles, s.bind, s.loadPending, s.loadJournal, s.loadHeights} {
+	for _, step := range []func() error{s.loadRedo, s.loadFiles, s.bind, s.upgrade, s.loadPending, s.loadJournal, s.loadHeights, s.endSalvage} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -145,8 +152,7 @@ func (s *Store) load(before mark) error {
 // loadRedo opens the redo log, and creates it for a new store.
 func (s *Store) loadRedo() error {
 	s.recent.latest = layer{}
-	var folded uint64
-	data, err := s.get(foldedKey)
+	folded, err := s.loadFolded()
 	without := errors.Is(err, ErrNotFound)
 	switch {
 	case without:
@@ -159,10 +165,13 @@ func (s *Store) loadRedo() error {
 		}
 	case err != nil:
 		return err
-	case len(data) != 8:
-		return fmt.Errorf("the number of the last write has %d bytes", len(data))
-	default:
-		folded = binary.BigEndian.Uint64(data)
+	case s.checked:
+		if err := s.loadCensus(); err != nil {
+			return err
+		}
+	}
+	if err := s.checkSalvaged(); err != nil {
+		return err
 	}
 	redo, records, err := openRedo(s.dir, folded, !s.options.unsynced)
 	if err != nil {
@@ -191,6 +200,14 @@ func (s *Store) loadRedo() error {
 		return s.fold(nil, size{}) // from now on the log must exist
 	}
 	return nil
+}
+
+// upgrade adds checksums if the store is new, or an earlier release has written to it.
+func (s *Store) upgrade() error {
+	if s.checked || s.options.format != format {
+		return nil
+	}
+	return s.addChecksums()
 }
 
 // formatFile is in the directory of a store with a later format. That release writes it before anything else there,
@@ -320,6 +337,9 @@ func (s *Store) shut(version uint64) error {
 	if err := s.checkInPlace(); err != nil {
 		return err // badger would write into what is there now, which can be another store
 	}
+	if err := checkFreeSpace(s.dir, s.options.leastFree(), size{}); errors.Is(err, syscall.ENOSPC) {
+		return err // badger would write tables through memory maps, and kill the process
+	}
 	if err := (mark{Version: version}).write(s.dir); err != nil {
 		// Badger must keep its logs in this case. Without the mark, missing logs would
 		// look like damage. So the database stays open, and the directory is as after a
@@ -386,7 +406,7 @@ var (
 	// error. After the cause is fixed, the store must be opened again.
 	ErrFailed = errors.New("the store has failed")
 	// ErrDamaged says that files of the store are missing or changed, so the store may
-	// have forgotten something. Nothing was written.
+	// have forgotten something. Nothing was written. See also [ErrCorrupt].
 	ErrDamaged = errors.New("the store is damaged")
 	// ErrClosed says that the store was closed.
 	ErrClosed = errors.New("the store is closed")

@@ -80,11 +80,13 @@ func TestBadgersTextForAnUnreadableValue(t *testing.T) {
 		b.session(b.options(), func(txn *badger.Txn) error {
 			item, err := txn.Get([]byte("a"))
 			if err == nil {
-				_, _ = item.ValueCopy(nil) // the log has the error
+				if value, err := item.ValueCopy(nil); len(value) > 0 || err != nil {
+					t.Errorf("%s: %d bytes, %v", name, len(value), err)
+				}
 			}
 			return err
 		})
-		if !errors.Is(b.failed, ErrDamaged) || !strings.Contains(b.failed.Error(), "000001.vlog") {
+		if b.failed != nil { // the record is corrupt, and the store goes on
 			t.Errorf("%s: %v", name, b.failed)
 		}
 	}

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"sync"
 
@@ -96,45 +97,10 @@ func (s *Store) outlastReaders() bool {
 	return true
 }
 
-// record is the value of a key, in memory or in badger.
-type record struct {
-	failure *failure // of the store, in case the value cannot be read
-	data    []byte
-	item    *badger.Item // nil: the value is data
-}
+// snapshot returns a transaction that reads what is durable in badger.
+func (s *Store) snapshot() *badger.Txn { return s.db.NewTransactionAt(s.durable.Load(), false) }
 
-var errUnread = errors.New("a value cannot be read")
-
-// value calls fn with the value, which is valid during the call. If badger cannot read a
-// value, it only logs that, and gives an empty one.
-func (r record) value(fn func([]byte) error) error {
-	if r.item == nil {
-		return fn(r.data)
-	}
-	called := false
-	err := r.item.Value(func(data []byte) error {
-		if len(data) == 0 && r.item.ValueSize() != 0 {
-			return errUnread
-		}
-		called = true
-		return fn(data)
-	})
-	if err != nil && !called {
-		return r.failure.setUnreadable(err)
-	}
-	return err
-}
-
-// size returns the size of the value. In badger it can be a few bytes off.
-func (r record) size() int {
-	if r.item == nil {
-		return len(r.data)
-	}
-	return int(r.item.ValueSize())
-}
-
-// find calls fn with the value of a key, or returns [ErrNotFound]. An error of the
-// database makes the store fail, because data that it cannot read is lost.
+// find calls fn with the value of a key, or returns [ErrNotFound].
 func (s *Store) find(key []byte, fn func(record) error) error {
 	return s.findOne([][]byte{key}, func(_ []byte, r record) error { return fn(r) })
 }
@@ -151,7 +117,7 @@ func (s *Store) findOne(keys [][]byte, fn func(key []byte, r record) error) erro
 }
 
 // lookUp is findOne for a caller that is already counted in calls.
-func (s *Store) lookUp(keys [][]byte, fn func(key []byte, r record) error) error {
+func (s *Store) lookUp(keys [][]byte, fn func(key []byte, r record) error) (err error) {
 	// Look at recent first. A fold makes data visible in badger before it removes the
 	// data here.
 	older := make([][]byte, 0, 2)
@@ -166,18 +132,44 @@ func (s *Store) lookUp(keys [][]byte, fn func(key []byte, r record) error) error
 	if len(older) == 0 {
 		return ErrNotFound
 	}
-	txn := s.db.NewTransactionAt(s.durable.Load(), false)
+	if older[0][0] == metaKey && s.checked {
+		return s.lookUpMeta(older[0], fn)
+	}
+	defer s.blameTables(&err)
+	txn := s.snapshot()
 	defer txn.Discard()
 	for _, key := range older {
 		item, err := txn.Get(key)
 		if err == nil {
-			return fn(key, record{failure: &s.failure, item: item})
+			return fn(key, record{store: s, item: item})
 		}
 		if !errors.Is(err, badger.ErrKeyNotFound) {
 			return s.failure.setUnreadable(err)
 		}
 	}
 	return ErrNotFound
+}
+
+// lookUpMeta finds a meta record in badger, and checks it against the census. fn may be called before an error.
+func (s *Store) lookUpMeta(key []byte, fn func(key []byte, r record) error) error {
+	result := ErrNotFound
+	_, err := s.visitRun(key, func(item *badger.Item) error {
+		if bytes.Equal(item.Key(), key) {
+			result = fn(key, record{store: s, item: item})
+		}
+		return nil
+	})
+	return cmp.Or(err, result)
+}
+
+// visitRun is [Store.walkSpan] for the run with a key. It returns where the next run begins, or nil.
+func (s *Store) visitRun(key []byte, visit func(*badger.Item) error) (next []byte, err error) {
+	defer s.blameTables(&err)
+	s.recent.mu.RLock()
+	txn, run := s.snapshot(), s.census.spanOf(key, false)
+	s.recent.mu.RUnlock()
+	defer txn.Discard()
+	return run.end, s.walkSpan(txn, run, visit)
 }
 
 // get returns a copy of a value, or [ErrNotFound].
@@ -188,65 +180,90 @@ func (s *Store) get(key []byte) (data []byte, err error) {
 			return nil
 		})
 	})
-	return data, err
+	if err != nil {
+		return nil, err
+	}
+	return data, nil
 }
 
 // scan calls fn for the keys that begin with prefix, in order, beginning with start. It
 // sees a consistent snapshot. If fn returns an error, scan stops and returns it, except
 // for errStop. Key and record are valid during the call.
-func (s *Store) scan(prefix, start []byte, fn func(key []byte, r record) error) error {
+func (s *Store) scan(prefix, start []byte, fn func(key []byte, r record) error) (err error) {
 	in, err := s.calls.acquire(reads)
 	if err != nil {
 		return err
 	}
 	defer s.calls.release(in)
+	defer s.blameTables(&err)
 	var txn *badger.Txn
-	recent := s.recent.from(prefix, start, func() { txn = s.db.NewTransactionAt(s.durable.Load(), false) })
-	defer txn.Discard()
-	o := badger.DefaultIteratorOptions
-	o.PrefetchValues = false // values are read in place
-	o.Prefix = prefix
-	it := txn.NewIterator(o)
-	defer it.Close()
-	err = merge(it, start, recent, func(key []byte, r record) error {
-		r.failure = &s.failure
-		return fn(key, r)
+	var metas span
+	m := merger{fn: fn}
+	m.recent = s.recent.from(prefix, start, func() {
+		if txn = s.snapshot(); s.checked && len(prefix) > 0 && prefix[0] == metaKey {
+			metas = s.census.spanOf(prefix, true)
+		}
 	})
+	defer txn.Discard()
+	visit := func(item *badger.Item) error {
+		if key := item.Key(); !bytes.HasPrefix(key, prefix) || bytes.Compare(key, start) < 0 {
+			return nil
+		}
+		return m.next(record{store: s, item: item})
+	}
+	if metas.from != nil {
+		err = s.walkSpan(txn, metas, visit)
+	} else {
+		err = walk(txn, prefix, start, visit)
+	}
+	if err == nil {
+		err = m.next(record{})
+	}
 	if errors.Is(err, errStop) {
 		return nil
 	}
 	return err
 }
 
-// merge calls fn for the keys in badger and the recent ones, in order. If a key is in
-// both, the recent one counts.
-func merge(it *badger.Iterator, start []byte, recent []entry, fn func(key []byte, r record) error) error {
-	it.Seek(start)
-	for it.Valid() || len(recent) > 0 {
-		order := -1
-		switch {
-		case len(recent) == 0:
-			order = 1
-		case it.Valid():
-			order = bytes.Compare(recent[0].key, it.Item().Key())
-		}
-		var err error
-		if order > 0 {
-			err = fn(it.Item().Key(), record{item: it.Item()})
-		} else if e := recent[0]; !e.remove {
-			err = fn(e.key, record{data: e.value})
-		}
-		if err != nil {
+// walk calls visit for the records in badger whose keys begin with prefix, from start on.
+func walk(txn *badger.Txn, prefix, start []byte, visit func(*badger.Item) error) error {
+	o := badger.DefaultIteratorOptions
+	o.PrefetchValues = false // values are read in place
+	o.Prefix = prefix
+	it := txn.NewIterator(o)
+	defer it.Close()
+	for it.Seek(start); it.Valid(); it.Next() {
+		if err := visit(it.Item()); err != nil {
 			return err
-		}
-		if order >= 0 {
-			it.Next()
-		}
-		if order <= 0 {
-			recent = recent[1:]
 		}
 	}
 	return nil
+}
+
+// merger calls fn for the keys in badger and the recent ones, in order. If a key is in
+// both, the recent one counts.
+type merger struct {
+	recent []entry
+	fn     func(key []byte, r record) error
+}
+
+// next takes the next record of badger, or the zero record after the last one.
+func (m *merger) next(r record) error {
+	for len(m.recent) > 0 && (r.item == nil || bytes.Compare(m.recent[0].key, r.item.Key()) <= 0) {
+		e := m.recent[0]
+		if m.recent = m.recent[1:]; !e.remove {
+			if err := m.fn(e.key, record{data: e.value}); err != nil {
+				return err
+			}
+		}
+		if r.item != nil && bytes.Equal(e.key, r.item.Key()) {
+			return nil
+		}
+	}
+	if r.item == nil {
+		return nil
+	}
+	return m.fn(r.item.Key(), r)
 }
 
 var errStop = errors.New("stop")
@@ -260,7 +277,7 @@ func (s *Store) last(family byte) (n uint64, found bool, err error) {
 	}
 	defer s.calls.release(in)
 	var txn *badger.Txn
-	recent := s.recent.from([]byte{family}, nil, func() { txn = s.db.NewTransactionAt(s.durable.Load(), false) })
+	recent := s.recent.from([]byte{family}, nil, func() { txn = s.snapshot() })
 	defer txn.Discard()
 	if len(recent) > 0 {
 		return number(recent[len(recent)-1].key, 0), true, nil

@@ -5,14 +5,12 @@ import (
 	"fmt"
 	"slices"
 	"sync"
-	"syscall"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/system"
 )
 
 // write is one atomic and durable change.
@@ -55,6 +53,20 @@ func (w *write) batch(digest bft.Hash, data []byte) {
 		return
 	}
 	w.file(placeOf(digest), data, make([]byte, placeSize))
+}
+
+// allNames sets the names of a block's values. The last part is not full, so a missing one is noticed.
+func (w *write) allNames(height uint64, names []byte) {
+	for part := range uint64(len(names)/namesPart + 1) {
+		n := min(len(names), namesPart)
+		w.names(height, part, names[:n])
+		names = names[n:]
+	}
+}
+
+// halfFull reports whether it is time to write what was collected.
+func (w *write) halfFull() bool {
+	return len(w.entries) >= maxEntries/2 || w.inline >= maxInline/2 || w.size().bytes() >= maxGroupPayload
 }
 
 // names sets the names of values. If they are many, they go to a file.
@@ -226,19 +238,6 @@ func (s *Store) commit(group []*write) error {
 	return s.failure.get()
 }
 
-// checkFreeSpace checks the free disk space. The redo log has its space reserved.
-func (s *Store) checkFreeSpace(all size) error {
-	need := s.options.MinFree + uint64(all.inline+all.payload+all.files)
-	free, err := system.FreeSpace(s.dir)
-	if err != nil {
-		return fmt.Errorf("ask for the free space: %w", err)
-	}
-	if free < need {
-		return fmt.Errorf("%w: %d MiB are free, and %d MiB must stay so", syscall.ENOSPC, free>>20, s.options.MinFree>>20)
-	}
-	return nil
-}
-
 // putAll writes large data to files, and then the entries.
 func (s *Store) putAll(files []inFile, entries []entry, all size) error {
 	if s.options.BeforeWrite != nil {
@@ -247,7 +246,7 @@ func (s *Store) putAll(files []inFile, entries []entry, all size) error {
 		}
 	}
 	if len(files) > 0 {
-		if err := s.checkFreeSpace(size{files: all.files}); err != nil {
+		if err := checkFreeSpace(s.dir, s.options.MinFree, size{files: all.files}); err != nil {
 			return err
 		}
 		if err := s.files.put(files); err != nil {
@@ -347,31 +346,32 @@ func (s *Store) fold(entries []entry, all size) error {
 // transact writes the older layer and these entries in one badger transaction.
 // Afterwards badger has all writes up to number.
 func (s *Store) transact(older layer, entries []entry, all size, number uint64) error {
-	if err := s.checkFreeSpace(all); err != nil {
+	keep := s.options.MinFree
+	if len(entries) == 0 {
+		keep = s.options.reserve()
+	}
+	if err := checkFreeSpace(s.dir, keep, all); err != nil {
 		return err
 	}
-	now := s.durable.Load()
-	txn := s.db.NewTransactionAt(now, true)
-	defer txn.Discard()
-	for _, family := range older {
-		for _, e := range family {
-			if err := applyEntry(txn, e); err != nil {
-				return err
-			}
+	version := s.durable.Load() + 1
+	entries = older.then(entries)
+	var census recount
+	if s.checked {
+		var err error
+		if census, err = s.recount(entries, version); err != nil {
+			return err
 		}
+		entries = append(entries, census.entry())
 	}
+	entries = append(entries, entry{key: foldedKey, value: binary.BigEndian.AppendUint64(nil, number)}, entry{key: endKey, value: make([]byte, valueThreshold)})
+	txn := s.db.NewTransactionAt(version-1, true)
+	defer txn.Discard()
 	for _, e := range entries {
-		if err := applyEntry(txn, e); err != nil {
+		if err := s.applyEntry(txn, e, version); err != nil {
 			return err
 		}
 	}
-	if err := txn.Set(foldedKey, binary.BigEndian.AppendUint64(nil, number)); err != nil {
-		return err
-	}
-	if err := txn.Set(endKey, make([]byte, valueThreshold)); err != nil {
-		return err
-	}
-	if err := txn.CommitAt(now+1, nil); err != nil {
+	if err := txn.CommitAt(version, nil); err != nil {
 		return err
 	}
 	s.wrote(all.payload)
@@ -380,13 +380,19 @@ func (s *Store) transact(older layer, entries []entry, all size, number uint64) 
 	if err := s.failure.get(); err != nil {
 		return err
 	}
-	s.recent.forget(func() { s.durable.Store(now + 1) })
-	return nil
+	s.recent.forget(func() {
+		s.durable.Store(version)
+		s.census.apply(census)
+	})
+	return s.splitRuns(census)
 }
 
-func applyEntry(txn *badger.Txn, e entry) error {
-	if e.remove {
+func (s *Store) applyEntry(txn *badger.Txn, e entry, version uint64) error {
+	switch {
+	case e.remove:
 		return txn.Delete(e.key)
+	case !s.checked && e.key[0] == ownKey: // see loadFolded
+		return txn.Set(e.key, e.value)
 	}
-	return txn.Set(e.key, e.value)
+	return txn.SetEntry(&badger.Entry{Key: e.key, Value: e.value, ExpiresAt: checksum(e.key, e.value, version)})
 }

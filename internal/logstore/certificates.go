@@ -48,8 +48,8 @@ func ReadFormerBeacon(s *store.Store, keys Keys, height uint64) ([]byte, error) 
 	if height == 0 || height > s.Height() || keys.Of(height) == keys.Present {
 		return nil, fmt.Errorf("block %d is not from before the present key", height)
 	}
-	if c, _ := ReadCertificate(s, height); len(c.Beacon) > 0 {
-		return c.Beacon, nil
+	if c, err := ReadCertificate(s, height); len(c.Beacon) > 0 || errors.Is(err, store.ErrCorrupt) {
+		return c.Beacon, err
 	}
 	beacon, err := s.Meta(beaconName(height))
 	if errors.Is(err, store.ErrNotFound) {

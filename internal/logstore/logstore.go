@@ -33,11 +33,11 @@ func ReadBlock(s *store.Store, height uint64) (*ledger.Block, error) {
 		return nil, fmt.Errorf("block %d: %w", height, err)
 	}
 	block, err := ledger.DecodeBlock(record)
-	if err != nil {
-		return nil, fmt.Errorf("block %d: %w", height, err)
+	if err == nil && block.Header.Epoch != height {
+		err = fmt.Errorf("the store gives block %d", block.Header.Epoch)
 	}
-	if block.Header.Epoch != height {
-		return nil, fmt.Errorf("block %d: the store gives block %d", height, block.Header.Epoch)
+	if err != nil {
+		return nil, s.Corrupt(store.Corruption{Kind: store.KindBlock, Height: height}, err)
 	}
 	return block, nil
 }
@@ -59,9 +59,60 @@ func HashAt(s *store.Store, height uint64) (h bft.Hash, err error) {
 func ReadBatch(s *store.Store, d bft.Hash) ([]byte, error) {
 	data, err := s.Batch(d)
 	if err == nil && batch.Digest(data) != d {
-		err = fmt.Errorf("batch %s: the store gives bytes with another digest", d.Short())
+		return nil, s.Corrupt(store.Corruption{Kind: store.KindBatch, Digest: d}, errors.New("the store gives bytes with another digest"))
 	}
 	return data, err
+}
+
+// ReadTaken reads a batch of a stored block. The error is a [store.ErrNotFound] only if it was pruned.
+func ReadTaken(s *store.Store, height uint64, d bft.Hash) ([]byte, error) {
+	data, err := ReadBatch(s, d)
+	return data, ofBlock(s, height, d, err)
+}
+
+// LookTaken is [ReadTaken] with [store.Store.LookBatch].
+func LookTaken(s *store.Store, height uint64, d bft.Hash, look func([]byte)) error {
+	return ofBlock(s, height, d, s.LookBatch(d, look))
+}
+
+// ofBlock returns the error for a batch of a stored block that cannot be read. Unless it was pruned, missing means corrupt.
+func ofBlock(s *store.Store, height uint64, d bft.Hash, err error) error {
+	c := store.Corruption{Kind: store.KindBatch, Height: height, Digest: d}
+	if errors.Is(err, store.ErrCorrupt) {
+		_ = s.Corrupt(c, err) // so that the status names the block
+		return fmt.Errorf("block %d: %w", height, err)
+	}
+	if !errors.Is(err, store.ErrNotFound) {
+		return err
+	}
+	pruned, broken := Pruned(s)
+	dropped, broken2 := s.WasTaken(d) // with an earlier block
+	if broken := errors.Join(broken, broken2); broken != nil {
+		return broken
+	}
+	if height <= pruned || dropped {
+		return err
+	}
+	return s.Corrupt(c, errors.New("it is missing"))
+}
+
+// ReadNames reads the names of a block's values, and after them those that it carries on. Pruned blocks may have none.
+func ReadNames(s *store.Store, block ledger.BlockHeader) ([]batch.Name, error) {
+	raw, err := s.BlockNames(block.Epoch)
+	if err != nil {
+		return nil, err
+	}
+	names, err := SplitNames(raw)
+	if err == nil && uint64(len(names)) < block.Values {
+		if pruned, broken := Pruned(s); broken != nil || block.Epoch <= pruned {
+			return names, broken
+		}
+		err = fmt.Errorf("there are %d for %d values", len(names), block.Values)
+	}
+	if err != nil {
+		return nil, s.Corrupt(store.Corruption{Kind: store.KindNames, Height: block.Epoch}, err)
+	}
+	return names, nil
 }
 
 // ReadCertificate reads the certificate of a block. If it has none of its own, the error is a [store.ErrNotFound].
@@ -72,7 +123,7 @@ func ReadCertificate(s *store.Store, height uint64) (ledger.Certificate, error) 
 		return c, fmt.Errorf("certificate of block %d: %w", height, err)
 	}
 	if err := codec.Unmarshal(data, &c); err != nil {
-		return c, fmt.Errorf("certificate of block %d: %w", height, err)
+		return c, s.Corrupt(store.Corruption{Kind: store.KindCertificate, Height: height}, err)
 	}
 	return c, nil
 }
@@ -85,9 +136,9 @@ func readValues(s *store.Store, height uint64) ([]batch.Value, error) {
 	}
 	values := make([]batch.Value, 0, block.Header.Values)
 	for _, t := range block.Batches {
-		data, err := ReadBatch(s, t.Digest)
+		data, err := ReadTaken(s, height, t.Digest)
 		if err != nil {
-			return nil, fmt.Errorf("block %d: %w", height, err)
+			return nil, err
 		}
 		for i, v := range batch.Values(data) {
 			if !t.Skipped(i) {
@@ -231,7 +282,7 @@ func (c *SkipCheck) Check(b *ledger.Block) error {
 func (c *SkipCheck) add(b *ledger.Block) error {
 	ids := make([][]batch.ValueID, len(b.Batches))
 	for i, t := range b.Batches {
-		data, err := ReadBatch(c.Store, t.Digest)
+		data, err := ReadTaken(c.Store, b.Header.Epoch, t.Digest)
 		if err != nil {
 			return err
 		}

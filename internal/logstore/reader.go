@@ -100,13 +100,13 @@ func (r *Reader) Scan(height uint64, plain func(bft.Hash) bool, wanted func(payl
 			continue
 		}
 		some := false
-		if err := r.conf.Store.LookBatch(t.Digest, func(data []byte) { some = HasAny(data, wanted) }); err != nil {
+		if err := LookTaken(r.conf.Store, height, t.Digest, func(data []byte) { some = HasAny(data, wanted) }); err != nil {
 			return r.Missing(height, err)
 		}
 		if !some {
 			continue
 		}
-		data, err := ReadBatch(r.conf.Store, t.Digest)
+		data, err := ReadTaken(r.conf.Store, height, t.Digest)
 		if err != nil {
 			return r.Missing(height, err)
 		}
@@ -180,7 +180,7 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 			left -= kept
 			continue
 		}
-		data, err := r.conf.Store.Batch(t.Digest)
+		data, err := ReadTaken(r.conf.Store, height, t.Digest)
 		if err != nil {
 			return batch.Value{}, nil, r.Missing(height, err)
 		}

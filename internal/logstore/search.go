@@ -214,7 +214,7 @@ func (r *Reader) lookIn(f *finding, height uint64) (index uint64, found bool, er
 		if names != nil && !slices.ContainsFunc(names[first:index], twin) {
 			continue
 		}
-		err := r.conf.Store.LookBatch(t.Digest, func(data []byte) {
+		err := LookTaken(r.conf.Store, height, t.Digest, func(data []byte) {
 			f.left -= len(data)
 			at := first
 			for i, v := range batch.Values(data) {
@@ -229,6 +229,9 @@ func (r *Reader) lookIn(f *finding, height uint64) (index uint64, found bool, er
 		})
 		if found {
 			return index, true, nil
+		}
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return 0, false, err
 		}
 		lost = errors.Join(lost, err)
 	}

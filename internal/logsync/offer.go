@@ -127,12 +127,15 @@ func (l Log) addSmallBatches(list [][]byte, record []byte, room int) ([][]byte, 
 	}
 	for _, t := range block.Batches {
 		size, err := l.Store.BatchSize(t.Digest)
-		if errors.Is(err, store.ErrNotFound) || size > SmallBatch || size > room || len(list) == maxSmallBatches {
+		if errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrCorrupt) || size > SmallBatch || size > room || len(list) == maxSmallBatches {
 			continue // pruned, or to be requested separately
 		}
 		var data []byte
 		if err == nil {
-			data, err = l.Store.Batch(t.Digest)
+			data, err = logstore.ReadTaken(l.Store, block.Header.Epoch, t.Digest)
+		}
+		if errors.Is(err, store.ErrCorrupt) {
+			continue // another peer has it
 		}
 		if err != nil {
 			return list, err

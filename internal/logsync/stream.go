@@ -50,7 +50,7 @@ func (l Log) Send(w io.Writer, from, values uint64) error {
 			continue
 		}
 		for _, t := range block.Batches {
-			data, err := logstore.ReadBatch(l.Store, t.Digest)
+			data, err := logstore.ReadTaken(l.Store, block.Header.Epoch, t.Digest)
 			if err != nil && !errors.Is(err, store.ErrNotFound) {
 				return err
 			}

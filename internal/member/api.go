@@ -153,8 +153,12 @@ func (p *progress) serve(address string, o Options) (stop func(), err error) {
 		if text := p.now.Load(); text != nil {
 			answer.Error = *text
 		}
+		status := http.StatusServiceUnavailable
+		if p.full {
+			status, answer.Code = http.StatusInsufficientStorage, api.CodeDiskFull
+		}
 		w.Header().Set("Content-Type", "application/json")
-		w.WriteHeader(http.StatusServiceUnavailable)
+		w.WriteHeader(status)
 		_ = json.NewEncoder(w).Encode(answer) // an error means that the client has gone
 	})
 	serving, cancel := context.WithCancel(context.Background())

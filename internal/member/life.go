@@ -19,6 +19,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/pace"
 	"abad/internal/text"
+	"abad/store"
 )
 
 // Options has what is not in a home. The first five are those of abad.Options.
@@ -58,6 +59,7 @@ func (o Options) logger(conf home.Config) (*slog.Logger, *slog.LevelVar) {
 var (
 	ErrNextEra = errors.New("the cluster is in its next era: the node has to be opened again")
 	ErrLeft    = home.ErrLeft
+	ErrReopen  = node.ErrReopen
 )
 
 // Run lives the life of the member in dir until ctx ends, and then returns nil. It calls opened with the node of
@@ -65,12 +67,15 @@ var (
 func Run(ctx context.Context, dir string, o Options, opened func(context.Context, *Node)) error {
 	o.socket = new(socket)
 	defer o.socket.close()
-	l := &life{dir: dir, options: o, opened: opened}
-	s, err := l.load()
-	if err == nil {
-		err = l.run(ctx, s, func(_, _ state) bool { return false })
-	}
-	return unlessStopped(ctx, err)
+	settings := func() (home.Config, error) { return home.ReadConfig(dir) }
+	return reopening(ctx, o, settings, func() error {
+		l := &life{dir: dir, options: o, opened: opened}
+		s, err := l.load()
+		if err == nil {
+			err = l.run(ctx, s, func(_, _ state) bool { return false })
+		}
+		return unlessStopped(ctx, err)
+	})
 }
 
 // Ready lives until the node of the member in dir can be opened.
@@ -121,10 +126,11 @@ type life struct {
 
 // news is an event, with what the next state needs to know.
 type news struct {
-	event event
-	end   *node.Over        // eraEnded, dismissed; nil: it has not seen the end
-	era   home.Introduction // laterEra
-	key   *key              // gotShare, laterEra; nil: none is at hand
+	event  event
+	end    *node.Over        // eraEnded, dismissed; nil: it has not seen the end
+	era    home.Introduction // laterEra
+	key    *key              // gotShare, laterEra; nil: none is at hand
+	damage error             // storeRefused
 }
 
 // key is what a member has of a threshold key.
@@ -207,6 +213,8 @@ func (l *life) work(ctx context.Context, s state, before news) (news, error) {
 		return l.recover(ctx)
 	case running:
 		return l.runNode(ctx)
+	case damaged:
+		return l.replaceStore(ctx, before.damage)
 	case over:
 		return l.help(ctx, before.end)
 	case entering:
@@ -240,7 +248,9 @@ func (l *life) leave(end *node.Over) error {
 // runNode runs the node. If it has no links to its peers, they may be in a later era.
 func (l *life) runNode(ctx context.Context) (_ news, err error) {
 	if l.node == nil {
-		if l.node, err = Open(l.dir, l.options); err != nil {
+		if l.node, err = Open(l.dir, l.options); errors.Is(err, store.ErrDamaged) {
+			return news{event: storeRefused, damage: err}, nil
+		} else if err != nil {
 			return news{}, err
 		}
 	}

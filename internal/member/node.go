@@ -85,7 +85,7 @@ func (n *Node) open(served server.Config) (err error) {
 	}
 	meters.Watch(n.Node)
 	served.Node, served.Metrics, served.Page = server.Of(n.Node), meters.Registry, page.Handlers()
-	served.Members, served.Eras = n.members, h.Eras
+	served.Members, served.Eras, served.Halted = n.members, h.Eras, n.Node.Halted
 	n.api, err = server.New(served)
 	return err
 }
@@ -181,6 +181,7 @@ func (n *Node) announce(ctx context.Context) {
 			n.log.Info("ready", "node", status.Node, "nodes", status.Nodes, "height", status.Height,
 				"peers", n.Node.Addr().String(), "api", n.URL)
 			again.Reset(readyWatch)
+			dropSetAside(n.log, n.Home.Data())
 		case notYetReady:
 			n.log.Info("not ready yet", "why", unready(status))
 		case noLongerReady:

@@ -156,14 +156,7 @@ func (l *life) recover(ctx context.Context) (news, error) {
 		}
 		return news{}, err
 	}
-	goneOn := &lookout{pause: pace.Backoff{Min: 10 * firstLookPause, Max: lookPause}, look: func(ctx context.Context) news {
-		said := askAfter(ctx, h, inquiry{}, bft.IDSet{})
-		if said.era != nil {
-			return later(said.era)
-		}
-		return said.dismissal(h.Roster.Quorum(), nil)
-	}}
-	return l.await(ctx, askShare, tellClients, goneOn.run)
+	return l.await(ctx, askShare, tellClients, lookWithoutNode(h).run)
 }
 
 // keygen prepares the making of a key by a member that has no node.
@@ -205,6 +198,7 @@ func peersOf(cards []home.Card) (peers []net.Peer) {
 type progress struct {
 	what    string // is going on
 	hint    string // what to do if it does not go on; "": nothing
+	full    bool   // the disk is
 	members []home.Card
 	log     *slog.Logger
 	met     bft.IDSet // members that have been here

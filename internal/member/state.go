@@ -7,6 +7,8 @@
 //	one that goes   running -> over -> left, or running -> left if the others are faster
 //	one that was offline, or did not help to make the key
 //	                running -> entering -> shareless -> running
+//	one whose store is damaged
+//	                running -> damaged -> running
 //
 // [transitions] is the whole table, and [life.run] the one loop around it. A member that was away has
 // missed the end of its era, and maybe of several. So in every state that waits for others, a [lookout]
@@ -45,6 +47,8 @@ const (
 	shareless state = "shareless"
 	// running has a node that votes. It prepares the next era if its operator wants one.
 	running state = "running"
+	// damaged has a store that cannot be opened, and waits until the others can replace it.
+	damaged state = "damaged"
 	// over has the last block of its era, and helps the others until it can go on or is out.
 	over state = "over"
 	// entering knows a later era, stops what runs, and moves its home there.
@@ -60,6 +64,8 @@ const (
 	listed           event = "abad found has listed the founders"
 	invited          event = "abad join has listed the next members"
 	gotShare         event = "it has its share"
+	storeRefused     event = "its store is damaged"
+	replaced         event = "it has set its store aside"
 	eraEnded         event = "the last block of the era has its certificate"
 	laterEra         event = "there is a later era"
 	dismissed        event = "f+1 members have gone on without it"
@@ -74,7 +80,8 @@ var transitions = map[state]map[event]state{
 	joining:   {gotShare: joined, laterEra: entering},
 	joined:    {laterEra: entering},
 	shareless: {gotShare: running, laterEra: entering, dismissed: left},
-	running:   {eraEnded: over, laterEra: entering, dismissed: left},
+	running:   {eraEnded: over, laterEra: entering, dismissed: left, storeRefused: damaged},
+	damaged:   {replaced: running, laterEra: entering, dismissed: left},
 	over:      {laterEra: entering, dismissed: left},
 	entering:  {entered: running, enteredShareless: shareless},
 	left:      {},

@@ -117,6 +117,7 @@ func (s scrape) status(st node.Status) {
 	s.put(openEpochs, float64(len(st.Open)))
 	s.put(batchesHeld, float64(st.Waiting))
 	s.put(orphans, float64(st.Orphans))
+	s.integrity(st)
 }
 
 // Metrics of the store.

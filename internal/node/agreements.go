@@ -107,6 +107,9 @@ func (n *Node) readAgreements(ctx context.Context) error {
 		began := time.Now()
 		final, err := n.readBlock(height)
 		a.changed.Signal()
+		if errors.Is(err, store.ErrCorrupt) {
+			return err
+		}
 		if err != nil {
 			n.config.Log.Error("agreements and votes cannot be told any more", "height", height, "err", err)
 			return nil
@@ -133,6 +136,9 @@ func (n *Node) readBlock(height uint64) (final []outcome.Outcome, err error) {
 	block := &ledger.Block{Header: ledger.BlockHeader{Epoch: height}}
 	if err == nil && len(found) > 0 {
 		block, err = n.Block(height)
+	}
+	if errors.Is(err, store.ErrCorrupt) {
+		return nil, err // it is read again after the repair
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()

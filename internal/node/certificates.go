@@ -61,7 +61,7 @@ func (w *certificateWriter) run(ctx context.Context) error {
 				err = w.pruner.prune(certified)
 			}
 		}
-		if err != nil {
+		if err != nil && !errors.Is(err, store.ErrCorrupt) { // pruning goes on after the repair
 			return err
 		}
 	}

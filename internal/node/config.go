@@ -49,6 +49,9 @@ type Config struct {
 	Retain      uint64
 	PruneAnyway bool
 
+	// Scrub is how often the whole store is checked; 0: [repair.DefaultPeriod].
+	Scrub time.Duration
+
 	Limits    Limits
 	Observers Observers
 	Log       *slog.Logger

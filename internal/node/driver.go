@@ -340,13 +340,9 @@ func (d *driver) restoreBlocks() error {
 		if err != nil {
 			return err
 		}
-		raw, err := d.store.BlockNames(h)
+		names, err := logstore.ReadNames(d.store, block.Header)
 		if err != nil {
-			return fmt.Errorf("names of block %d: %w", h, err)
-		}
-		names, err := logstore.SplitNames(raw)
-		if err != nil {
-			return fmt.Errorf("names of block %d: %w", h, err)
+			return err
 		}
 		if err := d.replica.Restore(block, names, h <= certified); err != nil {
 			return err
@@ -360,14 +356,14 @@ func (d *driver) restoreBlocks() error {
 
 // head is how far the log is, for all goroutines. The driver and the writer of certificates move it.
 type head struct {
-	height    atomic.Uint64   // the last block that is durable
-	claimed   atomic.Uint64   // the same for peers, see [replica.Replica.Claimed]
-	certified atomic.Uint64   // the last block with a stored certificate, which also proves all earlier blocks
-	end       atomic.Uint64   // the last block of the era; 0: the log does not say yet
-	next, own atomic.Value    // the era that follows by the log, and the last one that [Node.Succeed] has named
-	logTime   atomic.Uint64   // of the last block
-	changed   pace.Broadcast  // signals new durable blocks, certificates and results of decisions
-	ended     <-chan struct{} // closed when the driver has ended, and the head moves no more
+	height    atomic.Uint64  // the last block that is durable
+	claimed   atomic.Uint64  // the same for peers, see [replica.Replica.Claimed]
+	certified atomic.Uint64  // the last block with a stored certificate, which also proves all earlier blocks
+	end       atomic.Uint64  // the last block of the era; 0: the log does not say yet
+	next, own atomic.Value   // the era that follows by the log, and the last one that [Node.Succeed] has named
+	logTime   atomic.Uint64  // of the last block
+	changed   pace.Broadcast // signals new durable blocks, certificates and results of decisions
+	ended     chan struct{}  // closed when the node stops
 }
 
 // leaving reports whether the era ends, and this node has no part in the next one so far.
@@ -384,7 +380,7 @@ func (h *head) position() net.Position {
 	return net.Position{Committed: h.claimed.Load(), Certified: h.certified.Load()}
 }
 
-// waitFor waits until a condition on the store holds, or the driver has ended.
+// waitFor waits until a condition on the store holds, or the node stops.
 func (h *head) waitFor(ctx context.Context, holds func() bool) error {
 	for {
 		changed := h.changed.Next()

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/logstore"
+	"abad/internal/repair"
+	"abad/ledger"
 	"abad/store"
 )
 
@@ -29,11 +31,11 @@ type Report struct {
 	Problems    []string `json:"problems"`
 }
 
-// maxProblems is when to stop: such a store is lost anyway.
-const maxProblems = 20
+// maxProblems is when to stop.
+const maxProblems = 1000
 
-// Inspect checks the whole store of a node that is not running: the chain of blocks, the
-// certificates, and the digests of all batches. keys are those of the cluster. Inspect calls
+// Inspect checks the whole store of a node that is not running, as a scrub
+// does. keys are those of the cluster. Inspect calls
 // progress after each block. When ctx ends, it closes the store and returns the cause.
 func Inspect(ctx context.Context, dir string, keys logstore.Keys, progress func(done, of uint64)) (Report, error) {
 	s, err := store.Open(dir, withConversion(store.Options{}))
@@ -44,11 +46,6 @@ func Inspect(ctx context.Context, dir string, keys logstore.Keys, progress func(
 	return r, errors.Join(err, s.Close())
 }
 
-// discardUntil is a writer without a file, until ctx ends.
-type discardUntil struct{ context.Context }
-
-func (n discardUntil) Write(p []byte) (int, error) { return len(p), n.Err() }
-
 func inspect(ctx context.Context, s *store.Store, keys logstore.Keys, progress func(done, of uint64)) (r Report, err error) {
 	r.Height, r.Certified = s.Height(), s.Certified()
 	r.Uncertified = r.Height - r.Certified
@@ -58,8 +55,7 @@ func inspect(ctx context.Context, s *store.Store, keys logstore.Keys, progress f
 	if r.Size, err = s.Size(); err != nil {
 		return r, err
 	}
-	// A backup also reads the records that the checks below do not cover.
-	if err := s.Backup(discardUntil{ctx}); ctx.Err() != nil {
+	if err := s.Verify(ctx.Err); ctx.Err() != nil {
 		return r, context.Cause(ctx)
 	} else if err != nil {
 		r.problem("%v", err)
@@ -79,15 +75,26 @@ func inspect(ctx context.Context, s *store.Store, keys logstore.Keys, progress f
 	for p := range s.Pending() {
 		r.Pending++
 		r.PendingSize += int64(p.Size)
-		r.checkBatch(s, p.Digest, "pending")
+		if _, err := logstore.ReadBatch(s, p.Digest); err != nil {
+			r.problem("pending: %v", err)
+		}
 	}
-	for h := uint64(1); h <= r.Height && len(r.Problems) < maxProblems; h++ {
+	var block *ledger.Block
+	for h := r.Height; h > 0 && len(r.Problems) < maxProblems; h-- {
 		if ctx.Err() != nil {
 			return r, context.Cause(ctx)
 		}
-		r.checkBlock(s, keys, h)
+		var defects []error
+		if block, defects = repair.Check(s, keys, h, block); block != nil {
+			if r.Values += block.Header.Values; h == r.Height {
+				r.Hash = block.Hash()
+			}
+		}
+		for _, err := range defects {
+			r.Problems = append(r.Problems, strings.Split(err.Error(), "\n")...)
+		}
 		if progress != nil {
-			progress(h, r.Height)
+			progress(r.Height-h+1, r.Height)
 		}
 	}
 	return r, nil
@@ -95,48 +102,6 @@ func inspect(ctx context.Context, s *store.Store, keys logstore.Keys, progress f
 
 func (r *Report) problem(format string, args ...any) {
 	r.Problems = append(r.Problems, fmt.Sprintf(format, args...))
-}
-
-func (r *Report) checkBlock(s *store.Store, keys logstore.Keys, h uint64) {
-	block, err := logstore.ReadBlock(s, h)
-	if err != nil {
-		r.problem("%v", err)
-		r.Hash = bft.Hash{}
-		return
-	}
-	if block.Header.Epoch != h || !r.Hash.IsZero() && block.Header.Previous != r.Hash {
-		r.problem("block %d does not follow block %d", h, h-1)
-	}
-	r.Hash = block.Hash()
-	r.Values += block.Header.Values
-	cert, err := logstore.ReadCertificate(s, h)
-	switch {
-	case errors.Is(err, store.ErrNotFound): // a later certificate proves it, or will
-	case err != nil:
-		r.problem("%v", err)
-	default:
-		if err := keys.In(block.Header.Era).VerifyAll(keys.Messages(h, r.Hash), [][]byte{cert.Block, cert.Beacon}); err != nil {
-			r.problem("certificate of block %d: %v", h, err)
-		}
-	}
-	if h > r.Pruned {
-		for _, t := range block.Batches {
-			r.checkBatch(s, t.Digest, fmt.Sprintf("block %d", h))
-		}
-	}
-}
-
-func (r *Report) checkBatch(s *store.Store, d bft.Hash, of string) {
-	data, err := s.Batch(d)
-	if err == nil && batch.Digest(data) != d {
-		err = errors.New("its bytes have another digest")
-	}
-	if err == nil {
-		_, err = batch.Check(data)
-	}
-	if err != nil {
-		r.problem("%s: batch %s: %v", of, d.Short(), err)
-	}
 }
 
 // Restore creates a store in dir from a backup. The backup does not contain what the node has said

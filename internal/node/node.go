@@ -21,6 +21,7 @@ import (
 	"abad/internal/logsync"
 	"abad/internal/outcome"
 	"abad/internal/pace"
+	"abad/internal/repair"
 	"abad/internal/replica"
 	"abad/internal/unseal"
 	"abad/internal/wire"
@@ -45,6 +46,9 @@ type Node struct {
 	agreer    *agreer
 	attester  *attester
 	unsealer  *unseal.Unsealer
+	repairer  *repair.Repairer
+	restored  atomic.Bool           // the driver has all that the store has
+	halted    atomic.Pointer[error] // see [Node.Halted]
 	links     linkViews
 	wants     atomic.Pointer[[]byte] // see [Node.Want]
 	handing   atomic.Bool            // see [Node.handOver]
@@ -73,6 +77,7 @@ func New(conf Config) (*Node, error) {
 	conf.Observers = conf.Observers.withDefaults()
 	options := conf.storeOptions(conf.hooks.disk)
 	options.Log, options.Synced, options.Patience = conf.Log, conf.Observers.Sync, conf.hooks.grace
+	options.Salvage = true
 	s, err := store.Open(conf.Dir, withConversion(options))
 	if err != nil {
 		return nil, err
@@ -104,6 +109,9 @@ func (n *Node) build() (err error) {
 		Roster: c.Introduction,
 		Window: uint64(c.Epochs), Listen: c.Listen, Conn: socket, Wrap: c.Wrap, Log: c.Log, Timing: c.hooks.timing,
 		OnPush: func(ctx context.Context, from bft.ID, head []byte, size int64, body io.Reader) error {
+			if why := n.Halted(); why != nil {
+				return why
+			}
 			return n.driver.intake.push(ctx, from, head, size, body)
 		},
 		OnPushBegins: func(from bft.ID, head []byte) func() { return n.driver.intake.pushBegins(from, head) },
@@ -128,11 +136,34 @@ func (n *Node) build() (err error) {
 	if n.unsealer, err = unseal.New(n.unsealing()); err != nil {
 		return err
 	}
-	if err = n.recallPast(); err != nil {
+	if n.repairer, err = n.newRepairer(); err != nil {
 		return err
 	}
-	if n.agreer, err = n.newAgreer(); err == nil { // the book may have begun anew with this era
-		err = n.driver.restore()
+	if err = n.restore(); n.haltFor(err) {
+		if errors.Is(err, store.ErrCorrupt) {
+			n.readForStart()
+		}
+		return nil
+	}
+	return err
+}
+
+// restore brings the node to where its store is. Whatever fails, readers get what is known to be in the log.
+func (n *Node) restore() error {
+	n.agreer = &agreer{store: n.store, lost: ErrStopped}
+	if err := cmp.Or(n.checkOneLog(), n.recallPast()); err != nil {
+		return err
+	}
+	n.head.height.Store(n.store.Height())
+	n.head.certified.Store(n.store.Certified())
+	agreer, err := n.newAgreer() // the book may have begun anew with this era
+	if err != nil {
+		return err
+	}
+	n.agreer = agreer
+	if err = n.driver.restore(); err == nil {
+		n.restored.Store(true)
+		err = n.checkRoom()
 	}
 	if err == nil && !n.driver.replica.Past().New {
 		err = n.driver.resume()
@@ -152,7 +183,7 @@ func (n *Node) newDriver() (*driver, error) {
 		faults: newFaults(nodes, c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
 		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes),
 	}
-	n.head.ended = d.ended
+	n.head.ended = make(chan struct{})
 	d.decider = &decider{
 		peers: n.peers, store: n.store, keys: n.keys, faults: d.faults, changed: &n.head.changed, fail: func(err error) { d.failed = err }, log: c.Log,
 		cluster: c.Cluster, keep: cmp.Or(c.hooks.decisions, decision.MaxKept), journals: map[string]uint64{}, next: firstTopic, awaited: map[string]int{},
@@ -186,12 +217,48 @@ func (n *Node) newDriver() (*driver, error) {
 // Run takes part in the cluster until ctx ends or something fails. Then it closes the store. A disk
 // that hangs cannot keep it from returning.
 func (n *Node) Run(ctx context.Context) error {
-	stopped := sync.OnceFunc(func() { close(n.driver.stopped) })
-	defer stopped()
-	return n.store.Guard(func() error { return errors.Join(n.run(ctx, stopped), n.store.Close()) })
+	ctx, cancel := context.WithCancelCause(ctx)
+	var serving sync.WaitGroup // also while the node is halted
+	serving.Go(func() {
+		if err := n.transport.Run(ctx); err != nil {
+			cancel(fmt.Errorf("network: %w", err))
+		}
+	})
+	serving.Go(func() { _ = n.store.Run(ctx) }) // see watchDisk
+	serving.Go(func() { n.repairer.Run(ctx) })
+	err := n.run(ctx)
+	cancel(nil)
+	close(n.head.ended)
+	closed := n.store.Guard(func() error { serving.Wait(); return n.store.Close() })
+	switch {
+	case closed != nil && errors.Is(err, closed):
+		return err
+	case closed == nil && (errors.Is(err, store.ErrDamaged) || errors.Is(err, ErrForgotten)) && !errors.Is(err, ErrReopen):
+		return fmt.Errorf("%w: %w", ErrReopen, err) // which salvages the store, or refuses it
+	}
+	return errors.Join(err, closed)
 }
 
-func (n *Node) run(ctx context.Context, stopped func()) error {
+// run votes, and then sits out a halt.
+func (n *Node) run(ctx context.Context) (err error) {
+	if n.Halted() == nil {
+		err = n.store.Guard(func() error { return n.vote(ctx) })
+	} else {
+		n.batcher.stop()
+		close(n.driver.ended)
+	}
+	close(n.driver.stopped)
+	if n.Halted() != nil && ctx.Err() == nil {
+		err = n.sitOut(ctx)
+	}
+	if cause := context.Cause(ctx); err == nil && !errors.Is(cause, context.Canceled) {
+		return cause
+	}
+	return err
+}
+
+// vote runs the parts that take part in the cluster, until ctx ends or one fails.
+func (n *Node) vote(ctx context.Context) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	var parts sync.WaitGroup
@@ -205,9 +272,12 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	quiet := func(run func(context.Context)) func(context.Context) error {
 		return func(ctx context.Context) error { run(ctx); return nil }
 	}
-	part("network", n.transport.Run)
+	// A part that reads the log waits for repairs, and the others go on.
+	patient := func(run func(context.Context) error) func(context.Context) error {
+		return func(ctx context.Context) error { return n.repairer.Retry(ctx, run) }
+	}
 	part("driver", n.driver.run)
-	part("store", n.store.Run)
+	part("store", n.watchDisk)
 	part("batcher", n.driver.launchPacked)
 	part("certificates", n.driver.certificates.run)
 	part("certifier", quiet(n.driver.certifier.run))
@@ -215,9 +285,9 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("decider", quiet(n.askForResults))
 	part("records", quiet(n.submitRecords))
 	part("nominations", quiet(n.recordAgreements))
-	part("handover", n.handOver)
-	part("agreements", n.readAgreements)
-	part("unsealer", n.unsealer.Run)
+	part("handover", patient(n.handOver))
+	part("agreements", patient(n.readAgreements))
+	part("unsealer", patient(n.unsealer.Run))
 	part("attester", quiet(n.attester.run))
 	part("catch-up", quiet(n.driver.catchUp.run))
 	part("tracker", quiet(n.driver.tracker.run))
@@ -227,13 +297,13 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 		}
 	}
 	<-ctx.Done()
-	n.batcher.stop()
 	err := context.Cause(ctx)
 	if errors.Is(err, context.Canceled) {
 		err = nil
 	}
+	n.haltFor(err) // first, so that clients hear why
+	n.batcher.stop()
 	parts.Wait()
-	stopped()
 	return err
 }
 
@@ -254,7 +324,14 @@ func (n *Node) Backup(w io.Writer) error { return n.store.Backup(w) }
 
 // answer answers a peer's request.
 func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
+	if why := n.Halted(); errors.Is(why, ErrTwoLogs) && kind != wire.AskLinks {
+		return nil, why
+	}
 	switch kind {
+	case wire.AskNames:
+		return n.serveNames(from, body)
+	case wire.AskHoldings:
+		return n.serveHoldings(ctx)
 	case wire.AskLinks:
 		return codec.Marshal(report{n.ownLinks(), n.wanted()}), nil
 	case wire.AskBatch:
@@ -314,7 +391,7 @@ func requestCost(kind byte) time.Duration {
 		return 4 * time.Millisecond
 	case wire.AskAttested, wire.AwaitAttested:
 		return time.Millisecond
-	case wire.AskOpenings, wire.AskClaim:
+	case wire.AskOpenings, wire.AskClaim, wire.AskBlock, wire.AskNames, wire.AskHoldings:
 		return 200 * time.Microsecond
 	}
 	return 0
@@ -342,6 +419,8 @@ func serve(s *store.Store, kind byte, body []byte) ([]byte, error) {
 			return nil, err
 		}
 		return s.Batch(d)
+	case wire.AskBlock:
+		return serveBlock(s, body)
 	case wire.AskDecided:
 		return serveDecided(s, string(body))
 	}

@@ -3,6 +3,7 @@ package node
 import (
 	"bytes"
 	"context"
+	"errors"
 	"slices"
 
 	"abad/coin"
@@ -128,6 +129,9 @@ func (n *Node) finishBook(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
+		if errors.Is(err, store.ErrCorrupt) {
+			return err
+		}
 		if err != nil {
 			n.config.Log.Error("agreements from before rules 2 cannot be read from here on", "height", height, "err", err)
 			break
@@ -140,6 +144,7 @@ func (n *Node) finishBook(ctx context.Context) error {
 	if err := n.store.DropMeta(oldBookMeta); err != nil {
 		return err
 	}
+	a.unread = nil
 	close(a.finished)
 	a.changed.Signal()
 	return nil

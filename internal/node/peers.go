@@ -18,6 +18,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/pace"
+	"abad/internal/repair"
 	"abad/internal/retry"
 	"abad/ledger"
 	"abad/net"
@@ -203,7 +204,7 @@ var faultKinds = []struct {
 }{
 	{FaultConflict, []error{rbc.ErrConflict, aba.ErrConflict, coin.ErrConflict, ledger.ErrConflict, decision.ErrConflict}},
 	{FaultBadShare, []error{coin.ErrBadShare, coin.ErrBadShares, ledger.ErrBadShare, decision.ErrBadShare}},
-	{FaultForged, []error{rbc.ErrImpostor, rbc.ErrWrongPayload}},
+	{FaultForged, []error{rbc.ErrImpostor, rbc.ErrWrongPayload, repair.ErrWrongCopy}},
 	{FaultAhead, []error{ledger.ErrAhead}},
 	{FaultMalformed, []error{
 		rbc.ErrMalformed, aba.ErrMalformed, acs.ErrMalformed, ledger.ErrMalformed, decision.ErrMalformed, attest.ErrMalformed,

@@ -16,21 +16,22 @@ type Status = health.Status
 
 // Status returns the state of the node.
 func (n *Node) Status(ctx context.Context) (s Status, err error) {
-	if err := n.driver.do(ctx, func() { s = n.status() }); err != nil {
+	err = n.driver.do(ctx, func() { s = n.status() })
+	if why := n.Halted(); why != nil && ctx.Err() == nil {
+		s = n.haltedStatus(why)
+	} else if err != nil {
 		return s, err
 	}
 	s.First = n.First() // reads the store, for which the driver should not wait
+	s.Integrity = n.repairer.Status()
 	return s, nil
 }
 
 // status runs on the driver's goroutine.
 func (n *Node) status() Status {
-	d, log, counts := n.driver, n.driver.replica.Log(), n.driver.history.counted()
-	s := health.New(n.quorum, n.config.Cluster, n.config.Ended, n.config.Rules)
-	s.Node, s.Started, s.MaxValue = n.config.Self, n.started, n.config.Limits.MaxValue
+	d, log, s := n.driver, n.driver.replica.Log(), n.baseStatus()
 	s.Height, s.Hash, s.Certified = log.Height(), log.Hash(), d.head.certified.Load()
 	s.Waiting, s.Orphans, s.Queued = log.Waiting(), log.Orphans(), n.batcher.queuedBytes()
-	s.Values, s.Coins = counts.Values, counts.Coins
 	s.Skew, s.IDTime = d.skew.value().Seconds(), n.idTime()
 	if muted := log.Muted(); muted > max(s.Height, n.config.Ended.Last().Height) {
 		s.Silent, s.Stuck, s.Converted = muted, d.replica.Stuck(), d.converted
@@ -43,23 +44,31 @@ func (n *Node) status() Status {
 		s.Open = append(s.Open, api.Epoch{Epoch: e, Decided: countDecided(log.Slots(e))})
 	}
 	up := 1
-	stats := n.transport.Stats()
-	s.Since = make([]time.Time, n.quorum.All())
-	for id := range n.quorum.IDs() {
-		if id == n.config.Self {
-			continue
-		}
-		p, position := stats.Peers[id], d.catchUp.positions.of(id)
+	for _, p := range s.Peers {
 		if p.Up {
 			up++
 		}
+	}
+	s.SetChecks(n.checks(s.Status, up, d.hasStarted(), d.head.over())...)
+	return s
+}
+
+// baseStatus returns the part of the status that does not need the driver.
+func (n *Node) baseStatus() Status {
+	d, counts := n.driver, n.driver.history.counted()
+	s := health.New(n.quorum, n.config.Cluster, n.config.Ended, n.config.Rules)
+	s.Node, s.Started, s.MaxValue = n.config.Self, n.started, n.config.Limits.MaxValue
+	s.Values, s.Coins = counts.Values, counts.Coins
+	stats := n.transport.Stats()
+	s.Since = make([]time.Time, n.quorum.All())
+	for id := range n.peers.others() {
+		p, position := stats.Peers[id], d.catchUp.positions.of(id)
 		s.Since[id] = p.Since
 		s.Peers = append(s.Peers, api.Peer{
 			Node: id, Addr: n.config.Peers[id].Addr, Up: p.Up, RTT: milliseconds(p.RTT), Error: p.LastError,
 			Height: position.Committed, Certified: position.Certified, Faults: d.faults.count(id),
 		})
 	}
-	s.SetChecks(n.checks(s.Status, up, d.hasStarted(), d.head.over())...)
 	return s
 }
 

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -73,9 +74,22 @@ func stopping() *problem {
 const whenNewID = "take a new id only if f+1 nodes refuse this one (410) and then say that it is not in the log (404)"
 
 // explain returns the answer for an error of the node, or nil if the error is not for clients.
-func explain(err error) *problem {
+func (s *Server) explain(err error) *problem {
+	if errors.Is(err, node.ErrStopped) {
+		err = cmp.Or(s.halted(), err)
+	}
 	var known *problem
 	switch {
+	case errors.Is(err, node.ErrDiskFull), node.OutOfSpace(err):
+		return problemf(http.StatusInsufficientStorage, "the disk of this node is full").
+			withHint("a value that was sent may be decided all the same: send it to another node under the same id, or here once there is room")
+	case errors.Is(err, node.ErrTwoLogs):
+		return problemf(http.StatusServiceUnavailable, "%s", node.ErrTwoLogs).withCode(api.CodeTwoLogs).withHint("ask another node")
+	case errors.Is(err, store.ErrDamaged):
+		p := problemf(http.StatusServiceUnavailable, "%s", damageText(err)).withCode(api.CodeCorrupt).
+			withHint("the node gets a good copy from its peers: try again in a moment, or ask another node")
+		p.retry = true
+		return p
 	case errors.Is(err, logstore.ErrUnsure):
 		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
 			withHint("send the value again under its id to a node that keeps all blocks; %s", whenNewID)
@@ -108,6 +122,21 @@ func explain(err error) *problem {
 	return nil
 }
 
+// damageText names a corrupt record, and no file.
+func damageText(err error) string {
+	if c, is := store.CorruptionOf(err); is {
+		return fmt.Sprintf("this node's copy of %s is corrupt", c)
+	}
+	return "the store of this node is damaged"
+}
+
+func (s *Server) halted() error {
+	if s.conf.Halted == nil {
+		return nil
+	}
+	return s.conf.Halted()
+}
+
 // cannotRead explains why a reader cannot begin, and where the log of this node begins.
 func (s *Server) cannotRead(err error) error {
 	if !errors.Is(err, logstore.ErrPruned) {
@@ -120,7 +149,7 @@ func (s *Server) cannotRead(err error) error {
 
 // fail answers a request with an error. If the client has gone, it does nothing.
 func (s *Server) fail(w *reply, r *http.Request, err error) {
-	p := explain(err)
+	p := s.explain(err)
 	switch {
 	case p != nil:
 	case errors.Is(context.Cause(r.Context()), errStopping):

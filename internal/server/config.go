@@ -31,6 +31,8 @@ type Config struct {
 	// do not exist.
 	Members func(context.Context) (api.Members, error)
 	Eras    func() (api.Eras, error)
+	// Halted says why the node does not vote, see [node.Node.Halted]. Nil: it always does.
+	Halted func() error
 	// Page has the files for browsers by path; "/" is the page itself. Nil: no page.
 	Page map[string]http.Handler
 	// Listen is the TCP address; "" means 127.0.0.1:7500. Port 0 means any free port. To learn

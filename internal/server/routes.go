@@ -2,6 +2,7 @@ package server
 
 import (
 	_ "embed"
+	"errors"
 	"maps"
 	"net/http"
 	"slices"
@@ -12,6 +13,7 @@ import (
 
 	"abad/api"
 	"abad/internal/access"
+	"abad/internal/node"
 )
 
 // handle answers a request, or returns an error to answer it with.
@@ -185,6 +187,9 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 		if err == nil && targets[i].role != access.Nobody { // who needs no token does not learn the cluster
 			err = s.checkCluster(r)
 		}
+		if why := s.halted(); err == nil && errors.Is(why, node.ErrTwoLogs) && !aboutTheNode(path) {
+			err = why
+		}
 		if err == nil {
 			err = targets[i].handle(w, r)
 		}
@@ -192,6 +197,14 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 			s.fail(w, r, err)
 		}
 	}
+}
+
+// aboutTheNode reports whether a path says nothing of what is in the log.
+func aboutTheNode(path string) bool {
+	return strings.HasPrefix(path, "/debug/") || slices.Contains([]string{
+		"/", "/healthz", "/readyz", "/metrics", "/v1/status", "/v1/stats", "/v1/links", "/v1/members", "/v1/activity", "/v1/session", "/v1/openapi.json",
+		"/v1/log/level", "/v1/backup",
+	}, path)
 }
 
 // ownLimit paths have their own limits. All others share one.

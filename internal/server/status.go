@@ -43,7 +43,7 @@ func (s *Server) getReady(w *reply, r *http.Request) error {
 		err = r.Context().Err()
 	}
 	if err != nil {
-		p := explain(err)
+		p := s.explain(err)
 		if p == nil {
 			return err // for instance because the client has gone
 		}

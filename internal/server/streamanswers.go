@@ -94,7 +94,7 @@ func (st *valueStream) failed(ctx context.Context, err error) api.Answer {
 
 // explain never returns nil. It logs errors that are not for clients.
 func (st *valueStream) explain(err error) *problem {
-	if why := explain(err); why != nil {
+	if why := st.known(err); why != nil {
 		return why
 	}
 	st.log.Error("api stream failed", "err", err)

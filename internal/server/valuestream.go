@@ -107,6 +107,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 // node. collect waits for their results in order. write sends the answers.
 type valueStream struct {
 	submit   func(came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) // see [Server.submit]
+	known    func(error) *problem                                                 // see [Server.explain]
 	maxValue int
 	bodies   *incomingBodies // for values that are larger than the buffer
 	sealers  *sealers
@@ -138,7 +139,7 @@ type valueStream struct {
 
 func (s *Server) newValueStream(client string, cancel context.CancelCauseFunc, body io.Reader, deadline func(time.Time) error) *valueStream {
 	st := &valueStream{
-		submit: s.submit, maxValue: s.conf.Node.Limits().MaxValue, bodies: s.bodies, sealers: &s.sealers, log: s.log,
+		submit: s.submit, known: s.explain, maxValue: s.conf.Node.Limits().MaxValue, bodies: s.bodies, sealers: &s.sealers, log: s.log,
 		client: client, cancel: cancel, body: &timedReader{r: body}, deadline: deadline,
 		flight: make(chan promise, streamFlight), answered: make(chan struct{}, 1), ready: make(chan struct{}, 1),
 	}

@@ -31,6 +31,9 @@ const (
 	AskOpenings   byte = 10 // the names of openings of sealed values
 	AskOutcome    byte = 11 // the outcome of a vote or an agreement to sign
 	AwaitAttested byte = 13 // topics, as for AskAttested; the peer answers when it has said something on one of them
+	AskBlock      byte = 14 // its height; for a repair
+	AskNames      byte = 15 // the height of a block whose names of values need a repair
+	AskHoldings   byte = 16 // nothing; the asking node has a damaged store
 )
 
 // BlockRequest asks for certified blocks from a height on.

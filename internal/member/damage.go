@@ -1,0 +1,129 @@
+package member
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"abad/bft"
+	"abad/internal/home"
+	"abad/internal/node"
+	"abad/internal/pace"
+	"abad/store"
+)
+
+// What a member does about a disk that is damaged or full, where its node cannot.
+
+const (
+	// The pause before a node is opened again doubles, while it keeps ending within longestReopenPause.
+	firstReopenPause   = 10 * time.Millisecond
+	longestReopenPause = 5 * time.Second
+)
+
+// reopening calls run again and again while it ends for a cause that a new start overcomes. api is told of a full disk meanwhile.
+func reopening(ctx context.Context, o Options, settings func() (home.Config, error), run func() error) error {
+	pauses, told := pace.Backoff{Min: firstReopenPause, Max: longestReopenPause}, false
+	for {
+		began := time.Now()
+		why := run()
+		again, full := errors.Is(why, node.ErrReopen), node.OutOfSpace(why)
+		conf, err := settings()
+		if !again && !full || ctx.Err() != nil || err != nil {
+			return why
+		}
+		if time.Since(began) > longestReopenPause {
+			pauses.Reset()
+		}
+		log, _ := o.logger(conf)
+		stop := func() {}
+		if again {
+			log.Warn("starting again", "why", why)
+		} else {
+			if !told {
+				log.Error("the disk is too full to open the store; waiting for room", "err", why)
+			}
+			p := &progress{what: "the disk of this node is full", hint: "it goes on by itself when there is room", full: true}
+			if stop, err = p.serve(conf.API, o); err != nil {
+				return err
+			}
+		}
+		told = !again
+		err = pauses.Wait(ctx)
+		if stop(); err != nil {
+			return nil
+		}
+	}
+}
+
+// replaceStore sets a damaged store aside once the others can give the node everything.
+func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
+	h, err := home.LoadWithoutShare(l.dir)
+	if err != nil {
+		return news{}, err
+	}
+	log, _ := l.options.logger(h.Config)
+	p := damageProgress(log, damage)
+	stop, err := p.serve(h.Config.API, l.options)
+	if err != nil {
+		return news{}, err
+	}
+	defer stop()
+	links := h.Links()
+	links.Wrap = l.options.Wrap
+	replace := func(ctx context.Context) (news, error) {
+		if err := node.AwaitReplacement(ctx, links, p.waitsForPeers()); err != nil {
+			return news{}, err
+		}
+		return news{event: replaced}, setAside(log, h.Data())
+	}
+	return l.await(ctx, replace, lookWithoutNode(h).run)
+}
+
+// lookWithoutNode looks whether the others have gone on to a later era.
+func lookWithoutNode(h *home.Home) *lookout {
+	return &lookout{pause: pace.Backoff{Min: 10 * firstLookPause, Max: lookPause}, look: func(ctx context.Context) news {
+		said := askAfter(ctx, h, inquiry{}, bft.IDSet{})
+		if said.era != nil {
+			return later(said.era)
+		}
+		return said.dismissal(h.Roster.Quorum(), nil)
+	}}
+}
+
+func damageProgress(log *slog.Logger, damage error) *progress {
+	log.Error("the store is damaged, and is replaced when the others can give this node the whole log: check the disk", "err", damage)
+	return &progress{log: log, what: "the store of this node is damaged", hint: "the node replaces it by itself when the others can give it the whole log; otherwise see the runbook"}
+}
+
+// waitsForPeers returns a function that tells clients why a damaged store stays, and the log too if that lasts.
+func (p *progress) waitsForPeers() func(why string) {
+	var lines pace.Throttle[string]
+	lines.Period = time.Hour
+	began := time.Now()
+	return func(why string) {
+		text := p.what + ", and cannot be replaced yet: " + why
+		if p.now.Store(&text); time.Since(began) > longUnready {
+			if due, _ := lines.Allow(why, time.Now()); due {
+				p.log.Error("the damaged store cannot be replaced yet", "why", why)
+			}
+		}
+	}
+}
+
+func setAside(log *slog.Logger, dir string) error {
+	aside, err := store.SetAside(dir)
+	if err == nil && aside == "" {
+		log.Warn("beginning with an empty store; the damaged one is deleted, because the disk has no room for both")
+	} else if err == nil {
+		log.Warn("beginning with an empty store; the damaged one is kept until the node is ready", "dir", aside)
+	}
+	return err
+}
+
+// dropSetAside is called when the new store is complete.
+func dropSetAside(log *slog.Logger, dir string) {
+	if err := store.DropSetAside(dir); err != nil {
+		log.Warn("a damaged store cannot be deleted", "err", err)
+	}
+}

@@ -1,0 +1,38 @@
+package metrics
+
+import (
+	"context"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"abad/api"
+	"abad/internal/health"
+)
+
+// Metrics of checks and repairs of the store. Followers have them too.
+var (
+	corrupt   = gauge("store_corrupt_records", "Records that are known to be corrupt, and wait for a good copy.")
+	repaired  = counter("store_repairs_total", "Records and files that were repaired since the store was made.")
+	scrubLeft = gauge("store_scrub_left_blocks", "Blocks that the present scrub has not read yet; 0 if none is under way.")
+	scrubbed  = gauge("store_scrubbed_timestamp_seconds", "When the last scrub ended, in Unix seconds; 0 if none has.")
+	halted    = gauge("halted", "Whether the node does not vote, or the follower does not copy, by cause.", "cause")
+)
+
+func (s scrape) integrity(st health.Status) {
+	s.put(corrupt, float64(st.Integrity.Corrupt))
+	s.putCount(repaired, st.Integrity.Repaired)
+	s.putCount(scrubLeft, st.Integrity.ScrubLeft)
+	s.put(scrubbed, unixSeconds(st.Integrity.Scrubbed))
+	for _, cause := range []api.Halt{api.HaltDiskFull, api.HaltCorrupt, api.HaltTwoLogs} {
+		s.put(halted, truth(st.Halted == cause), string(cause))
+	}
+}
+
+// WatchFollower adds the metrics of a follower's store.
+func (m *Metrics) WatchFollower(status func(context.Context) (health.Status, error)) {
+	m.Registry.MustRegister(prometheus.CollectorFunc(func(out chan<- prometheus.Metric) {
+		if st, err := status(context.Background()); err == nil {
+			scrape{out}.integrity(st)
+		}
+	}))
+}

@@ -1,0 +1,183 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"syscall"
+	"time"
+
+	"abad/api"
+	"abad/internal/codec"
+	"abad/internal/logstore"
+	"abad/ledger"
+	"abad/net"
+	"abad/store"
+)
+
+// A node that cannot vote for now is halted. It stays up, says why, and serves readers and peers from its store. Its replica
+// may be ahead of the disk, so it does not go on from there: when the cause is gone, the node is opened again, as after a crash.
+
+// ErrReopen says that the node has stopped for a cause that a new start overcomes.
+var ErrReopen = errors.New("the node has to be opened again")
+
+// Causes of a halt, see [Node.Halted].
+var (
+	ErrDiskFull = errors.New("the disk is full")
+	// ErrTwoLogs is also why the node serves no readers.
+	ErrTwoLogs = errors.New("two logs: this node's blocks differ from those that the cluster has certified")
+)
+
+// twoLogsMeta has the evidence for [ErrTwoLogs], as text.
+const twoLogsMeta = "two-logs"
+
+// roomPause is how often the free space is measured.
+const roomPause = 500 * time.Millisecond
+
+// Halted returns why the node does not vote although it runs, or nil: [ErrDiskFull], [ErrTwoLogs] or [store.ErrCorrupt].
+func (n *Node) Halted() error {
+	if why := n.halted.Load(); why != nil {
+		return *why
+	}
+	return nil
+}
+
+// OutOfSpace reports whether an error says that there is no room on a disk.
+func OutOfSpace(err error) bool {
+	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)
+}
+
+// haltFor halts the node if an error is a cause for that, and reports whether it was.
+func (n *Node) haltFor(err error) bool {
+	switch {
+	case errors.Is(err, ErrTwoLogs):
+	case errors.Is(err, ledger.ErrDiverged):
+		_ = n.store.SetMeta(twoLogsMeta, codec.Marshal(err.Error())) // otherwise the next start finds out again
+		err = fmt.Errorf("%w: %v", ErrTwoLogs, err)
+	case OutOfSpace(err):
+		err = fmt.Errorf("%w: %w", ErrDiskFull, err)
+	case !errors.Is(err, store.ErrCorrupt):
+		return false
+	}
+	n.halted.Store(&err)
+	return true
+}
+
+// checkOneLog returns [ErrTwoLogs] if the node has found that before.
+func (n *Node) checkOneLog() error {
+	var evidence string
+	known, err := readMeta(n.store, twoLogsMeta, &evidence)
+	if known {
+		return fmt.Errorf("%w: %s", ErrTwoLogs, evidence)
+	}
+	return err
+}
+
+// checkRoom returns an error if the disk is too full to vote.
+func (n *Node) checkRoom() error {
+	room, err := n.store.Room()
+	if err == nil && room < store.RoomEnough {
+		return syscall.ENOSPC
+	}
+	return nil // the store notices if its directory is gone
+}
+
+// watchDisk returns when the disk is full, or the store has failed.
+func (n *Node) watchDisk(ctx context.Context) error {
+	look := time.NewTicker(roomPause)
+	defer look.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-n.store.Failed():
+			return n.store.Err()
+		case <-look.C:
+			if err := n.checkRoom(); err != nil {
+				return err
+			}
+		}
+	}
+}
+
+// sitOut waits until the cause of the halt is gone, and returns it with [ErrReopen]. It returns nil if ctx ends before.
+func (n *Node) sitOut(ctx context.Context) error {
+	why := n.Halted()
+	n.config.Log.Error("this node does not vote: "+haltText(why), "err", why)
+	look := time.NewTicker(roomPause)
+	defer look.Stop()
+	for ctx.Err() == nil {
+		changed := n.repairer.Changed()
+		if err := n.store.Err(); err != nil && !OutOfSpace(err) {
+			return err
+		}
+		if n.canGoOn(why) {
+			return fmt.Errorf("%w: %w", ErrReopen, why)
+		}
+		select {
+		case <-ctx.Done():
+		case <-changed:
+		case <-n.transport.Inbox().Ready():
+			n.dropEvents()
+		case <-look.C:
+			if certified := n.head.certified.Load(); errors.Is(why, ErrDiskFull) && certified > 0 {
+				_ = n.driver.certificates.pruner.prune(certified) // if the store fails, the next turn sees it
+			}
+		}
+	}
+	return nil
+}
+
+func (n *Node) canGoOn(why error) bool {
+	room, _ := n.store.Room()
+	switch {
+	case errors.Is(why, ErrTwoLogs):
+		return false
+	case n.store.Err() != nil: // it cannot even prune
+		return room > store.RoomNone
+	case errors.Is(why, ErrDiskFull):
+		return room == store.RoomAmple
+	}
+	return !slices.ContainsFunc(n.store.Corruptions(), n.neededToStart)
+}
+
+// dropEvents reads what peers say, for their positions alone. They say it again on the next link.
+func (n *Node) dropEvents() {
+	for range tickEvents {
+		e, some := n.transport.Inbox().Take()
+		if !some {
+			return
+		}
+		if e.Kind == net.LinkUp || e.Kind == net.Frame {
+			n.driver.catchUp.positions.set(e.From, e.Position)
+		}
+	}
+}
+
+// haltText says what a halt means, and what ends it.
+func haltText(why error) string {
+	switch {
+	case errors.Is(why, ErrDiskFull):
+		return "the disk is full. The node serves readers, and goes on by itself when there is room"
+	case errors.Is(why, ErrTwoLogs):
+		return "two logs: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook"
+	}
+	return "records that it needs are corrupt. It goes on by itself when peers have given it good copies"
+}
+
+// haltedStatus is the status without the driver.
+func (n *Node) haltedStatus(why error) Status {
+	s := n.baseStatus()
+	s.Height, s.Certified = n.head.height.Load(), n.head.certified.Load()
+	s.Hash, _ = logstore.HashAt(n.store, s.Height) // the status names it if it is corrupt
+	s.Behind = max(n.driver.catchUp.positions.credible().Certified, s.Height) - s.Height
+	switch s.Halted = api.HaltCorrupt; {
+	case errors.Is(why, ErrDiskFull):
+		s.Halted = api.HaltDiskFull
+	case errors.Is(why, ErrTwoLogs):
+		s.Halted = api.HaltTwoLogs
+	}
+	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltText(why)})
+	return s
+}

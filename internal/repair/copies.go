@@ -1,0 +1,262 @@
+package repair
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/logstore"
+	"abad/internal/logsync"
+	"abad/internal/pace"
+	"abad/ledger"
+	"abad/store"
+)
+
+// repair makes one record whole. It writes nothing if that is sound by now, or not needed.
+func (r *Repairer) repair(ctx context.Context, c store.Corruption) (written bool, err error) {
+	s := r.conf.Store
+	var data []byte // nil: there is nothing to write
+	switch {
+	case c.Kind == store.KindBatch:
+		data, err = r.batch(ctx, c)
+	case c.Height == 0 || c.Height > s.Height(): // the damage is in its key
+	case c.Kind == store.KindBlock:
+		data, err = r.block(ctx, c.Height)
+	case c.Kind == store.KindCertificate:
+		data, err = r.certificate(ctx, c.Height)
+	default:
+		data, err = r.names(ctx, c.Height)
+	}
+	switch {
+	case err != nil:
+		return false, err
+	case data == nil:
+		return false, s.Resolve(c)
+	}
+	return true, s.Repair(c, data)
+}
+
+const (
+	// turn is how long a peer has before the next one is asked too, and roundTimeout how long all have.
+	turn         = 250 * time.Millisecond
+	roundTimeout = time.Minute
+)
+
+var (
+	// ErrWrongCopy is what [Source].Lied hears.
+	ErrWrongCopy = errors.New("wrong copy of a record")
+	errNoCopy    = errors.New("no peer has given a good copy")
+)
+
+// answer is what came of asking a peer.
+type answer[T any] struct {
+	peer bft.ID
+	got  T
+	err  error
+}
+
+// askEach asks one peer after the other, until take accepts an answer. If there is none, it returns those that had errors.
+func askEach[T any](ctx context.Context, r *Repairer, ask func(context.Context, bft.ID) (T, error), take func(bft.ID, T) bool) (failed []error, err error) {
+	ctx, cancel := context.WithTimeout(ctx, roundTimeout)
+	defer cancel()
+	peers, first, asked := r.conf.Peers, int(r.turn.Add(1)%(1<<30)), 0
+	hedge := pace.Hedge[bft.ID, answer[T]]{
+		Pick: func([]bft.ID, int) (bft.ID, bool) {
+			if asked == len(peers) {
+				return 0, false
+			}
+			asked++
+			return peers[(first+asked)%len(peers)], true
+		},
+		Turn: func(bft.ID, int) (_, longest time.Duration) { return turn, turn },
+		Ask: func(ctx context.Context, peer bft.ID, _ func()) answer[T] {
+			got, err := ask(ctx, peer)
+			return answer[T]{peer, got, err}
+		},
+	}
+	heard := 0
+	for a := range hedge.Answers(ctx) {
+		if a.err != nil {
+			failed = append(failed, fmt.Errorf("peer %d: %w", a.peer, a.err))
+		} else if take(a.peer, a.got) {
+			return nil, nil
+		}
+		if heard++; heard == len(peers)-r.conf.Quorum.Faulty() { // the others may never answer, and the next round is soon
+			defer time.AfterFunc(longestPause, cancel).Stop()
+		}
+	}
+	return failed, errors.Join(errNoCopy, errors.Join(failed...))
+}
+
+func (r *Repairer) blame(peer bft.ID, c store.Corruption) {
+	r.conf.Source.Lied(peer, fmt.Errorf("%w: %s", ErrWrongCopy, c))
+}
+
+func (r *Repairer) batch(ctx context.Context, c store.Corruption) (data []byte, err error) {
+	s := r.conf.Store
+	if _, err := logstore.ReadBatch(s, c.Digest); err == nil {
+		return nil, nil
+	}
+	if pruned, err := s.WasTaken(c.Digest); pruned || err != nil {
+		return nil, err
+	}
+	if pruned, err := logstore.Pruned(s); c.Height > 0 && c.Height <= pruned || err != nil {
+		return nil, err
+	}
+	if c.Height == 0 && r.conf.Voter == nil { // peers are asked by height, and the scrub will find that
+		return nil, nil
+	}
+	failed, err := askEach(ctx, r,
+		func(ctx context.Context, peer bft.ID) ([]byte, error) { return r.conf.Source.Batch(ctx, peer, c) },
+		func(peer bft.ID, got []byte) bool {
+			if data = got; batch.Digest(got) != c.Digest {
+				r.blame(peer, c)
+				return false
+			}
+			return true
+		})
+	without := len(slices.DeleteFunc(failed, func(err error) bool { return !errors.Is(err, store.ErrNotFound) }))
+	if err == nil || c.Height > 0 || without < r.conf.Quorum.Wait()-1 {
+		return data, err
+	}
+	// So few have it that no block does, and the damage may be in its key. If a block takes it after all, it is fetched then.
+	if !s.IsPending(c.Digest) {
+		return nil, nil
+	}
+	if r.conf.Voter.Started() {
+		return nil, err
+	}
+	r.conf.Log.Error("a batch that is in no block is corrupt, and the others do not have it: its values are lost", "batch", c.Digest.Short())
+	return nil, s.DropBatch(c.Digest)
+}
+
+func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err error) {
+	s, keys := r.conf.Store, r.conf.Keys
+	var want bft.Hash
+	if end, known := keys.Ended.At(height); known {
+		want = end.Hash
+	} else if next, err := logstore.ReadBlock(s, height+1); err == nil {
+		want = next.Header.Previous
+	}
+	if have, err := logstore.HashAt(s, height); err == nil && have == want {
+		return nil, nil
+	}
+	own, _ := logstore.ReadCertificate(s, height)
+	proves := func(c ledger.Certificate, hash bft.Hash) bool { // an earlier key may be in other hands by now
+		return keys.Of(height) == keys.Present && verify(keys, height, hash, c) == nil
+	}
+	var hash bft.Hash
+	said := map[bft.Hash][]bft.ID{}
+	_, err = askEach(ctx, r,
+		func(ctx context.Context, peer bft.ID) (logsync.RawBlock, error) {
+			return r.conf.Source.Block(ctx, peer, height)
+		},
+		func(peer bft.ID, got logsync.RawBlock) bool {
+			block, err := ledger.DecodeBlock(got.Block)
+			if err != nil || block.Header.Epoch != height {
+				r.blame(peer, store.Corruption{Kind: store.KindBlock, Height: height})
+				return false
+			}
+			record, hash = got.Block, block.Hash()
+			if said[hash] = append(said[hash], peer); !want.IsZero() {
+				return hash == want
+			}
+			return len(said[hash]) >= r.conf.Quorum.Amplify() || proves(own, hash) || proves(got.Certificate, hash)
+		})
+	if err == nil {
+		r.blameOthers(said, hash, store.Corruption{Kind: store.KindBlock, Height: height})
+	}
+	return record, err
+}
+
+// blameOthers blames those who have said something else than what was right. Until that is found, the fault may be here.
+func (r *Repairer) blameOthers(said map[bft.Hash][]bft.ID, right bft.Hash, c store.Corruption) {
+	for hash, peers := range said {
+		for _, peer := range peers {
+			if hash != right {
+				r.blame(peer, c)
+			}
+		}
+	}
+}
+
+func (r *Repairer) certificate(ctx context.Context, height uint64) ([]byte, error) {
+	s, keys := r.conf.Store, r.conf.Keys
+	hash, err := logstore.HashAt(s, height)
+	if err != nil {
+		return nil, err
+	}
+	c, err := logstore.ReadCertificate(s, height)
+	if err == nil && verify(keys, height, hash, c) == nil {
+		return nil, nil
+	}
+	_, err = askEach(ctx, r,
+		func(ctx context.Context, peer bft.ID) (logsync.RawBlock, error) {
+			return r.conf.Source.Block(ctx, peer, height)
+		},
+		func(peer bft.ID, got logsync.RawBlock) bool {
+			if c = got.Certificate; c.IsZero() {
+				return false
+			}
+			if verify(keys, height, hash, c) == nil {
+				return true
+			}
+			if block, err := ledger.DecodeBlock(got.Block); err != nil || block.Hash() == hash {
+				r.blame(peer, store.Corruption{Kind: store.KindCertificate, Height: height})
+			}
+			return false
+		})
+	if err != nil && keys.Of(height) == keys.Present {
+		c, err = r.conf.Certify(ctx, height)
+	}
+	return c.Encode(), err
+}
+
+func (r *Repairer) names(ctx context.Context, height uint64) ([]byte, error) {
+	s, voter := r.conf.Store, r.conf.Voter
+	block, err := logstore.ReadBlock(s, height)
+	if err != nil {
+		return nil, err
+	}
+	names, err := takenNames(s, block)
+	pruned := errors.Is(err, store.ErrNotFound)
+	switch {
+	case pruned && (voter == nil || height < voter.FirstRemembered()):
+		return []byte{}, nil
+	case voter == nil, err == nil && s.NamesWere(height, names):
+		return names, err
+	}
+	var digest bft.Hash
+	said := map[bft.Hash][]bft.ID{}
+	_, failed := askEach(ctx, r,
+		func(ctx context.Context, peer bft.ID) ([]byte, error) { return voter.Names(ctx, peer, height, false) },
+		func(peer bft.ID, got []byte) bool {
+			if digest.UnmarshalBinary(got) != nil {
+				r.blame(peer, store.Corruption{Kind: store.KindNames, Height: height})
+				return false
+			}
+			said[digest] = append(said[digest], peer)
+			return len(said[digest]) >= r.conf.Quorum.Amplify()
+		})
+	if failed != nil {
+		return nil, failed
+	}
+	r.blameOthers(said, digest, store.Corruption{Kind: store.KindNames, Height: height})
+	if err == nil && batch.Digest(names) == digest {
+		return names, nil
+	}
+	_, err = askEach(ctx, r,
+		func(ctx context.Context, peer bft.ID) ([]byte, error) { return voter.Names(ctx, peer, height, true) },
+		func(peer bft.ID, got []byte) bool {
+			if names = append([]byte{}, got...); batch.Digest(got) != digest {
+				r.blame(peer, store.Corruption{Kind: store.KindNames, Height: height})
+				return false
+			}
+			return true
+		})
+	return names, err
+}

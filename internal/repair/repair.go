@@ -1,0 +1,215 @@
+// Package repair keeps the log in a store whole. It replaces corrupt blocks, certificates, batches and names by the copies of
+// peers, and scrubs the store for those that nobody reads. Nodes and followers both have a [Repairer].
+//
+// No peer is trusted. What replaces a record is checked against what the store still has:
+//
+//	batch        its digest
+//	block        the hash in the next block; for the last one its certificate, or the word of f+1 peers
+//	certificate  the cluster's key
+//	names        they follow from the batches; those that the log has carried on take the word of f+1 peers
+//
+// Only this machine's own reads begin a repair, so peers cannot cause one.
+package repair
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"abad/api"
+	"abad/bft"
+	"abad/internal/logstore"
+	"abad/internal/logsync"
+	"abad/internal/pace"
+	"abad/ledger"
+	"abad/store"
+)
+
+// Source is the way to the peers. It need not check what they say.
+type Source interface {
+	// Block returns a block, with the certificate that the peer has of it.
+	Block(ctx context.Context, peer bft.ID, height uint64) (logsync.RawBlock, error)
+	// Batch returns a batch. The error is a [store.ErrNotFound] if the peer says that it has none.
+	Batch(ctx context.Context, peer bft.ID, of store.Corruption) ([]byte, error)
+	// Lied hears of a peer whose copy was wrong.
+	Lied(peer bft.ID, why error)
+}
+
+// Voter has what only a node needs, because it votes by the names of values. A follower stores no carried ones.
+type Voter interface {
+	// Names returns the stored names of a block's values, or only their digest.
+	Names(ctx context.Context, peer bft.ID, height uint64, whole bool) ([]byte, error)
+	// FirstRemembered returns the first block whose names the next start needs.
+	FirstRemembered() uint64
+	// Started reports whether the node has taken its pending batches in.
+	Started() bool
+}
+
+// Config describes a log and its peers.
+type Config struct {
+	Store  *store.Store
+	Keys   logstore.Keys
+	Quorum bft.Quorum
+	Peers  []bft.ID
+	Source Source
+	Voter  Voter // nil for a follower
+	// Certify has the cluster sign a block again, see [logstore.ReaderConfig].
+	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
+	Period  time.Duration // of the scrub; 0: [DefaultPeriod]
+	Log     *slog.Logger
+}
+
+const (
+	// A record that cannot be had is tried again after pauses that double. The first ones are for links that are just being made.
+	firstPause, longestPause = 20 * time.Millisecond, 10 * time.Second
+	// lostAfter is how long that goes on before the log says so.
+	lostAfter = 10 * time.Second
+	// atOnce is how many records are fetched at once.
+	atOnce = 8
+	// maxListed is how many blocks a status names.
+	maxListed = 100
+)
+
+// Repairer repairs and scrubs one store. It is safe for concurrent use.
+type Repairer struct {
+	conf     Config
+	attempts map[store.Corruption]*attempt // only repairAll uses them
+	turn     atomic.Uint64                 // spreads the requests over the peers
+	changed  pace.Broadcast                // something was repaired
+	alarm    chan struct{}                 // capacity 1: damage was found, so the scrub has to hurry
+
+	mu    sync.Mutex
+	state state
+}
+
+// attempt is the repair of a record that has not succeeded yet.
+type attempt struct {
+	since, next time.Time
+	pauses      pace.Backoff
+	told        bool
+}
+
+// New returns a repairer that goes on where the store says.
+func New(conf Config) (*Repairer, error) {
+	if conf.Period == 0 {
+		conf.Period = DefaultPeriod
+	}
+	r := &Repairer{conf: conf, alarm: make(chan struct{}, 1)}
+	err := r.load()
+	if conf.Store.Salvaged() {
+		r.state.Repaired++
+		pace.Wake(r.alarm)
+	}
+	return r, err
+}
+
+// Run repairs and scrubs until ctx ends. If the store fails meanwhile, that is for its owner to notice.
+func (r *Repairer) Run(ctx context.Context) {
+	var scrubbing sync.WaitGroup
+	defer scrubbing.Wait()
+	scrubbing.Go(func() { r.scrub(ctx) })
+	for {
+		var again <-chan time.Time
+		if next := r.repairAll(ctx); !next.IsZero() {
+			again = time.After(time.Until(next))
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-r.conf.Store.CorruptionFound():
+			pace.Wake(r.alarm)
+		case <-again:
+		}
+	}
+}
+
+// repairAll tries the records that are due, and returns when the next one is; zero: none is left.
+func (r *Repairer) repairAll(ctx context.Context) (next time.Time) {
+	var work errgroup.Group
+	work.SetLimit(atOnce)
+	attempts := map[store.Corruption]*attempt{}
+	for _, c := range r.conf.Store.Corruptions() {
+		a := r.attempts[c]
+		if a == nil {
+			a = &attempt{since: time.Now(), pauses: pace.Backoff{Min: firstPause, Max: longestPause}}
+		}
+		switch attempts[c] = a; {
+		case a.next.After(time.Now()) || ctx.Err() != nil:
+		case c.Kind == store.KindBlock: // it proves the one before it, which comes next
+			r.try(ctx, c, a)
+		default:
+			work.Go(func() error { r.try(ctx, c, a); return nil })
+		}
+	}
+	_ = work.Wait()
+	r.attempts = attempts
+	for _, c := range r.conf.Store.Corruptions() {
+		if a := attempts[c]; a == nil || a.next.IsZero() {
+			return time.Now().Add(firstPause)
+		} else if next.IsZero() || a.next.Before(next) {
+			next = a.next
+		}
+	}
+	return next
+}
+
+var errNoRoom = errors.New("the disk is full")
+
+func (r *Repairer) try(ctx context.Context, c store.Corruption, a *attempt) {
+	written, err := false, errNoRoom
+	if room, _ := r.conf.Store.Room(); room > store.RoomLow {
+		written, err = r.repair(ctx, c)
+	}
+	if a.next = time.Now().Add(a.pauses.Next()); err == nil {
+		if written {
+			r.conf.Log.Warn("repaired a corrupt record: check the disk", "record", c.String())
+			r.update(func(s *state) { s.Repaired++ })
+		}
+		r.changed.Signal()
+	} else if !a.told && time.Since(a.since) >= lostAfter && ctx.Err() == nil {
+		a.told = true
+		r.conf.Log.Error("a record is corrupt, and no good copy was found so far", "record", c.String(), "err", err)
+	}
+}
+
+// Changed returns a channel that is closed when the next corruption is resolved.
+func (r *Repairer) Changed() <-chan struct{} { return r.changed.Next() }
+
+// Retry calls run, and again whenever it has ended for a corrupt record and that is repaired. It returns nil if ctx ends meanwhile.
+func (r *Repairer) Retry(ctx context.Context, run func(context.Context) error) error {
+	for pauses := (pace.Backoff{Min: firstPause, Max: longestPause}); ; {
+		changed := r.changed.Next()
+		if err := run(ctx); !errors.Is(err, store.ErrCorrupt) {
+			return err
+		}
+		select {
+		case <-changed:
+		case <-time.After(pauses.Next()):
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// Status says what was found and repaired.
+func (r *Repairer) Status() *api.Integrity {
+	list := r.conf.Store.Corruptions()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s := &api.Integrity{Corrupt: len(list), Repaired: r.state.Repaired, ScrubLeft: r.state.Left}
+	if r.state.Ended > 0 {
+		s.Scrubbed = time.UnixMilli(r.state.Ended).UTC()
+	}
+	for _, c := range slices.Backward(list) {
+		if c.Height > 0 && len(s.Blocks) < maxListed && !slices.Contains(s.Blocks, c.Height) {
+			s.Blocks = append(s.Blocks, c.Height)
+		}
+	}
+	return s
+}

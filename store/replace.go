@@ -1,0 +1,67 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/dgraph-io/badger/v4"
+
+	"abad/internal/system"
+)
+
+// replacedPrefix begins the name of a directory with a store that was set aside. It is within the store's, which may be a mount point.
+const replacedPrefix = "replaced-"
+
+// SetAside moves the files of a damaged store into a directory of their own, so that the next [Open] makes an empty store. It
+// returns that directory, or "" if it has deleted them, because the disk has no room for both stores.
+func SetAside(dir string) (aside string, err error) {
+	unlock, err := tryLock(dir)
+	if err != nil {
+		return "", err
+	}
+	defer func() { err = errors.Join(err, unlock()) }()
+	full := errors.Is(roomFor(dir, Options{}.withDefaults().MinFree), syscall.ENOSPC)
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return "", err
+	}
+	if aside, err = os.MkdirTemp(dir, replacedPrefix); err != nil {
+		return "", err
+	}
+	// The manifest goes first and the mark last. So what a crash leaves is damaged, and not an older store.
+	names := []string{badger.ManifestFilename}
+	for _, e := range entries {
+		if name := e.Name(); name != markFile && (ownsFile(name) || filepath.Ext(name) == damagedSuffix) {
+			names = append(names, name)
+		}
+	}
+	for _, name := range slices.Concat(names, []string{markFile}) {
+		if err := os.Rename(filepath.Join(dir, name), filepath.Join(aside, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return "", fmt.Errorf("set the store aside: %w", err)
+		}
+		if err := system.SyncDir(dir); err != nil {
+			return "", err
+		}
+	}
+	if full {
+		return "", DropSetAside(dir)
+	}
+	return aside, nil
+}
+
+// DropSetAside deletes what [SetAside] has kept.
+func DropSetAside(dir string) error {
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		if e.IsDir() && strings.HasPrefix(e.Name(), replacedPrefix) {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
+		}
+	}
+	return err
+}

@@ -1,0 +1,54 @@
+package store
+
+import (
+	"fmt"
+	"syscall"
+
+	"abad/internal/system"
+)
+
+// reserve is the part of MinFree that no write may use.
+func (o Options) reserve() uint64 { return o.MinFree / 4 }
+
+// leastFree is what badger needs to open or close: it writes tables then.
+func (o Options) leastFree() uint64 { return min(o.reserve(), 8*memTable) }
+
+// checkFreeSpace returns a [syscall.ENOSPC] if a write would leave less than keep bytes. The redo log has its space reserved.
+func checkFreeSpace(dir string, keep uint64, all size) error {
+	free, err := system.FreeSpace(dir)
+	if err != nil {
+		return fmt.Errorf("ask for the free space: %w", err)
+	}
+	if free < keep+uint64(all.inline+all.payload+all.files) {
+		return fmt.Errorf("%w: %d MiB are free, and %d MiB must stay so", syscall.ENOSPC, free>>20, keep>>20)
+	}
+	return nil
+}
+
+// Room is how much of the disk is left for a store.
+type Room int
+
+// The levels, the worst first.
+const (
+	RoomNone   Room = iota // the store can be read, but not written, closed or opened
+	RoomLow                // less than [Options].MinFree: it takes only small writes, such as deletions
+	RoomEnough             // little more than that
+	RoomAmple              // a quarter more, or above
+)
+
+// Room measures the free space. It works on a store that has failed, too.
+func (s *Store) Room() (Room, error) {
+	free, err := system.FreeSpace(s.dir)
+	o := s.options
+	switch {
+	case err != nil:
+		return RoomNone, fmt.Errorf("ask for the free space: %w", err)
+	case free < o.reserve()+o.reserve()/2: // with a margin, so that Open does not refuse a moment later
+		return RoomNone, nil
+	case free < o.MinFree:
+		return RoomLow, nil
+	case free < o.MinFree+o.reserve():
+		return RoomEnough, nil
+	}
+	return RoomAmple, nil
+}
