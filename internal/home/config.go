@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"abad/batch"
 )
@@ -38,9 +39,16 @@ type Store struct {
 	// Retain is the number of blocks that keep their values. Default: 0, which means
 	// all.
 	Retain uint64
+	// RetainAge is how long blocks keep their values, and RetainBytes how large these
+	// may be together. The last [MinRetain] blocks always do. Default: 0, no limit.
+	RetainAge   Duration `toml:"retain_age"`
+	RetainBytes Size     `toml:"retain_bytes"`
 	// PruneAnyway deletes the values of older blocks even if some node of the cluster
 	// may still need them. Default: false.
 	PruneAnyway bool `toml:"prune_anyway"`
+	// Scrub is how often the whole store is read and checked. Default: 0, which means
+	// seven days.
+	Scrub Duration
 }
 
 // Log configures the log of a node.
@@ -60,12 +68,20 @@ type Limits struct {
 	// Backlog is the maximum size of the batches from one node that are in no block
 	// yet, in bytes. Default: 64 MiB.
 	Backlog int64
+	// MemberBytes is how much each member may add to this node's disk at once, and
+	// again each day. Default: a share of the free space.
+	MemberBytes Size `toml:"member_bytes"`
+	// TokenBytes is the same for each token. Default: half of this member's budget.
+	TokenBytes Size `toml:"token_bytes"`
 }
 
 const (
 	defaultAPI = "127.0.0.1:7500"
 	minBacklog = 4 * batch.MaxSize // with less, a correct author could get stuck
 	maxBacklog = 1 << 40
+	// Less than these is a mistake: a missing unit, or minutes that were meant as months.
+	minSize      = 1e6
+	minRetainAge = Duration(time.Hour)
 )
 
 // OwnURL returns the URL of the node's API on the same machine.
@@ -122,6 +138,17 @@ func ParseConfig(file string, data []byte) (Config, error) {
 			d.between(limit.key, 0, limit.value, limit.least, limit.most)
 		}
 	}
+	for _, limit := range []struct {
+		key  string
+		size Size
+	}{{"limits.member_bytes", c.Limits.MemberBytes}, {"limits.token_bytes", c.Limits.TokenBytes}, {"store.retain_bytes", c.Store.RetainBytes}} {
+		if limit.size != 0 && limit.size < minSize {
+			d.wrong(limit.key, 0, `%d bytes are less than "1MB"`, limit.size)
+		}
+	}
+	if age := c.Store.RetainAge; age != 0 && age < minRetainAge {
+		d.wrong("store.retain_age", 0, `%v is less than "1h"; for months, write days: "180d"`, time.Duration(age))
+	}
 	if retain := int64(c.Store.Retain); retain < 0 {
 		d.wrong("store.retain", 0, "%d is negative", retain)
 	} else if retain > 0 {
@@ -169,15 +196,33 @@ api = %[3]q
 # are asked to slow down before that. Default: 67108864 (64 MiB).
 # backlog = 67108864
 
+# How much each member may add to this node's disk at once, and again each day, like
+# "50GB". Default: 0, which means the free space divided by twice the number of members.
+# member_bytes = 0
+
+# The same for each token of this node. Default: 0, which means half of what this
+# member may add.
+# token_bytes = 0
+
 [store]
 # How many blocks keep their values, at least 512. Of older blocks, only headers and
 # certificates remain. Values that some node of the cluster does not have yet are kept
 # for longer. Default: 0, which means all.
 # retain = 0
 
+# How long blocks keep their values, like "30d", and how large these may be together,
+# like "50GB". The strictest of the three limits counts, and the last 512 blocks always
+# keep their values. Default: 0, which means no limit.
+# retain_age = 0
+# retain_bytes = 0
+
 # Delete the values of older blocks even if some node does not have them yet. Then a
 # node that was down for a long time cannot catch up from this one. Default: false.
 # prune_anyway = false
+
+# How often the whole store is read and checked, like "7d" or "36h".
+# Default: "7d".
+# scrub = "7d"
 
 [access]
 # Files with a certificate (PEM, with its chain) and its key, from "abad access" or from
@@ -385,6 +430,13 @@ const followerText = `# How this follower serves the log. It reads this file whe
 
 # Where clients reach it (HTTP). Other machines can do so only with TLS and tokens.
 api = %q
+
+[store]
+# Which blocks keep their values: how many, how old (like "30d"), and how large together (like "50GB").
+# The strictest limit counts, and the last 512 blocks always keep theirs. Default: 0, no limit.
+# retain = 0
+# retain_age = 0
+# retain_bytes = 0
 
 [access]
 # certificate = "api.crt"
