@@ -36,6 +36,10 @@ type Config struct {
 	Dir  string       // of the store
 	Log  *slog.Logger // required
 
+	// Retain says which blocks keep their values; zero means all. Those after Unneeded do too, unless it is nil.
+	Retain   logstore.Retention
+	Unneeded func() uint64
+
 	// These are for tests. 0: the constant of the same name.
 	wait, hedge, prunedPatience, certifyTimeout time.Duration
 	disk                                        store.Options
@@ -67,6 +71,7 @@ type Follower struct {
 	stalls   int           // how many more peers have stalled than not, lately
 	progress logsync.Progress
 	skips    logstore.SkipCheck
+	pruner   *logstore.Pruner
 	pruned   time.Time // since when values are missing that peers have pruned; zero: none are
 }
 
@@ -106,6 +111,9 @@ func New(conf Config) (*Follower, error) {
 	}
 	if err == nil {
 		f.unsealer, err = unseal.New(f.unsealing())
+	}
+	if err == nil {
+		f.pruner, err = f.newPruner()
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())

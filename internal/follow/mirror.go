@@ -59,6 +59,9 @@ func (f *Follower) mirror(ctx context.Context) error {
 			_ = pause.Wait(ctx)
 			continue
 		}
+		if err := f.prune(ctx); err != nil {
+			return err
+		}
 		if err := f.copyNext(ctx); err != nil {
 			return err
 		}

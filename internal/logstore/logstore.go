@@ -147,15 +147,18 @@ func Digests(b *ledger.Block) []bft.Hash {
 const prunedMeta = "pruned"
 
 // Pruned returns the last block whose values are not in the store; 0: all are there.
-func Pruned(s *store.Store) (uint64, error) {
-	data, err := s.Meta(prunedMeta)
+func Pruned(s *store.Store) (uint64, error) { return readHeight(s, prunedMeta) }
+
+// readHeight reads a meta record that has a height; 0 if there is none.
+func readHeight(s *store.Store, meta string) (uint64, error) {
+	data, err := s.Meta(meta)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return 0, nil
 	case err != nil:
 		return 0, err
 	case len(data) != 8:
-		return 0, fmt.Errorf("meta %q has %d bytes", prunedMeta, len(data))
+		return 0, fmt.Errorf("meta %q has %d bytes", meta, len(data))
 	}
 	return binary.BigEndian.Uint64(data), nil
 }

@@ -99,7 +99,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 	keys := Keys(r)
 	conf := follow.Config{
 		Keys: keys, Rules: ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Quorums: keys.Quorums(), Roster: r.Hash(), Rules: r.Rules, FormerRules: keys.FormerRules()}, Quorum: r.Quorum(),
-		Peers: peers, Links: known.Links, Dir: h.Data(), Log: log,
+		Peers: peers, Links: known.Links, Dir: h.Data(), Log: log, Retain: retention(settings.Store),
 	}
 	conf.Next = func(ctx context.Context) error {
 		next := askNodes(ctx, r, peers)
@@ -123,7 +123,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 			return err
 		}
 		defer tlog.Close()
-		served.Tlog = tlog
+		served.Tlog, conf.Unneeded = tlog, tlog.Height
 		served.Metrics.MustRegister(tlog.Metrics()...)
 	}
 	if err := openAPI(&served, settings, o.socket); err != nil {

@@ -105,7 +105,7 @@ func nodeConfig(h *home.Home) node.Config {
 		Listen:  h.Config.Listen,
 		Dir:     h.Data(),
 		First:   h.First,
-		Retain:  h.Config.Store.Retain, PruneAnyway: h.Config.Store.PruneAnyway,
+		Retain:  retention(h.Config.Store), PruneAnyway: h.Config.Store.PruneAnyway,
 		Limits: node.Limits{
 			MaxValue:    h.Config.Limits.MaxValue,
 			BatchTarget: h.Config.Limits.BatchTarget,
@@ -117,6 +117,11 @@ func nodeConfig(h *home.Home) node.Config {
 	}
 	conf.Former = Keys(h.Roster).Former
 	return conf
+}
+
+// retention returns which blocks of a node or a follower keep their values.
+func retention(s home.Store) logstore.Retention {
+	return logstore.Retention{Blocks: s.Retain, Age: time.Duration(s.RetainAge), Bytes: int64(s.RetainBytes), Least: home.MinRetain}
 }
 
 // Keys returns the keys that a cluster has had.

@@ -44,9 +44,9 @@ type Config struct {
 	// lost.
 	First bool
 
-	// Retain is how many blocks keep their payload; 0 means all. Payload that a peer may still need
+	// Retain says which blocks keep their payload; zero means all. Payload that a peer may still need
 	// stays longer, unless PruneAnyway is set.
-	Retain      uint64
+	Retain      logstore.Retention
 	PruneAnyway bool
 
 	Limits    Limits

@@ -129,24 +129,6 @@ func TestConvertALie(t *testing.T) {
 	}
 }
 
-// A node that fetches blocks of the first release keeps those that the next ones may have skipped values of.
-func TestPruneOldBlocks(t *testing.T) {
-	c := newCluster(t, 1)
-	c.give(0, c.forge(40, 10))
-	n, err := New(c.confs[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer n.store.Close()
-	p := pruner{retain: 5, store: n.store, restoreFrom: n.driver.replica.Log().RestoreFrom, needed: func() uint64 { return 40 }}
-	for _, step := range []struct{ old, pruned uint64 }{{100, 0}, {39, 34}} {
-		p.old = step.old
-		if err := p.prune(39); err != nil || p.pruned != step.pruned {
-			t.Errorf("pruned up to block %d, want %d: %v", p.pruned, step.pruned, err)
-		}
-	}
-}
-
 // A single peer cannot make the operator believe that values are lost.
 func TestLostValuesNeedWitnesses(t *testing.T) {
 	n := unstarted(t)

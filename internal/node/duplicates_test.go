@@ -160,7 +160,7 @@ func (c *cluster) expired(i int, v batch.Value) (is bool) {
 // do not cover yet.
 func TestPruneAnywayKeepsAgreements(t *testing.T) {
 	c := newCluster(t, 1)
-	c.confs[0].Retain, c.confs[0].PruneAnyway = 3, true
+	c.confs[0].Retain.Blocks, c.confs[0].PruneAnyway = 3, true
 	c.startAll()
 	n := c.nodes[0]
 	for next := 0; ; next++ {

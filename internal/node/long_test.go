@@ -75,7 +75,7 @@ func (o *old) check(what string, nodes ...int) {
 			o.t.Errorf("%s: node %d says of a value that is too old: %v", what, i, err)
 		}
 		o.proves(what, i, r.Block, r.Index, v)
-		if o.confs[i].Retain == 0 {
+		if o.confs[i].Retain.Blocks == 0 {
 			o.proves(what, i, 1, 0, o.first)
 		}
 	}
@@ -155,7 +155,7 @@ func TestPastEveryWindow(t *testing.T) {
 		conf.hooks.now = o.now
 		conf.hooks.limits = ledger.Limits{Blocks: 12, Values: 60, Span: ledger.MaxSkew + 1000, Uncertified: 8}
 		if i == 1 || i == 2 {
-			conf.Retain, conf.PruneAnyway = 10, true
+			conf.Retain.Blocks, conf.PruneAnyway = 10, true
 		}
 	}
 	for i := range 3 {

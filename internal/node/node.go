@@ -174,12 +174,8 @@ func (n *Node) newDriver() (*driver, error) {
 		wake: make(chan struct{}, 1), behindFor: cmp.Or(c.hooks.askAheadAfter, askAheadAfter),
 	}
 
-	pruned, err := logstore.Pruned(n.store)
-	p := pruner{retain: c.Retain, pruned: pruned, store: n.store, restoreFrom: d.replica.Log().RestoreFrom, needed: n.lastUnneeded}
-	if len(c.Ended) > 0 {
-		p.old = c.Ended[0].Height
-	}
-	d.certificates = &certificateWriter{store: n.store, transport: n.transport, head: n.head, pruner: p, wake: make(chan struct{}, 1)}
+	p, err := n.newPruner(d)
+	d.certificates = &certificateWriter{store: n.store, transport: n.transport, head: n.head, pruner: p, prunes: !c.Retain.All(), wake: make(chan struct{}, 1)}
 	return d, err
 }
 

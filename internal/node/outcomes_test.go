@@ -262,7 +262,7 @@ func TestNoOutcomeWithoutTheLog(t *testing.T) {
 // A node without its store gets the outcomes from the log. A new member of a pruned log gets them with a backup.
 func TestOutcomesAfterALostStore(t *testing.T) {
 	c := newCluster(t, 4)
-	c.confs[0].Retain, c.confs[0].PruneAnyway = 1, true
+	c.confs[0].Retain.Blocks, c.confs[0].PruneAnyway = 1, true
 	c.startAll()
 	c.vote("x", true, 0, 1, 2)
 	c.propose("x", "here", 0, 1, 2)

@@ -63,7 +63,7 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	})
 	c.give(0, f)
 	conf := c.confs[0]
-	conf.Retain, conf.PruneAnyway, conf.Epochs = 40, true, 1
+	conf.Retain.Blocks, conf.PruneAnyway, conf.Epochs = 40, true, 1
 	conf.hooks.limits = ledger.Limits{Blocks: 1, Span: 1, Uncertified: 1}
 	n, err := New(conf)
 	if err != nil {
@@ -105,7 +105,7 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	if stop(); <-unsealing != nil {
 		t.Fatal("the unsealer has failed")
 	}
-	if err := n.driver.certificates.pruner.prune(height); err != nil {
+	if _, err := n.driver.certificates.pruner.Prune(height); err != nil {
 		t.Fatal(err)
 	}
 	is("pruned", t.Context(), madeAt(50, 0), 0, logstore.ErrUnsure)

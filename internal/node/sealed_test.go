@@ -280,7 +280,7 @@ func deaf(until <-chan struct{}) func(*Node) {
 func TestRestartBeforeTheOpening(t *testing.T) {
 	c := newCluster(t, 4)
 	for i := range c.confs {
-		c.confs[i].Retain, c.confs[i].PruneAnyway = 1, true
+		c.confs[i].Retain.Blocks, c.confs[i].PruneAnyway = 1, true
 	}
 	c.meddle = deaf(nil)
 	c.startAll()
@@ -296,7 +296,7 @@ func TestRestartBeforeTheOpening(t *testing.T) {
 	}
 	c.killAll()
 	for i := range c.confs {
-		c.confs[i].Retain = 0
+		c.confs[i].Retain.Blocks = 0
 	}
 	c.meddle = nil
 	c.startAll()

@@ -14,7 +14,6 @@ import (
 	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/tier"
-	"abad/ledger"
 	"abad/store"
 )
 
@@ -24,7 +23,7 @@ func TestPrune(t *testing.T) {
 	tier.Slow(t)
 	c := newCluster(t, 4)
 	for i := range 3 {
-		c.confs[i].Retain = 3
+		c.confs[i].Retain.Blocks = 3
 	}
 	c.confs[1].PruneAnyway = true
 	for i := range 3 {
@@ -70,7 +69,7 @@ func TestPrune(t *testing.T) {
 func TestNewNodeWhereValuesArePruned(t *testing.T) {
 	c := newCluster(t, 4)
 	for i := range 3 {
-		c.confs[i].Retain, c.confs[i].PruneAnyway = 3, true
+		c.confs[i].Retain.Blocks, c.confs[i].PruneAnyway = 3, true
 		c.start(i)
 	}
 	for i := range 10 {
@@ -292,43 +291,5 @@ func TestPruningGoesOnAfterACrash(t *testing.T) {
 			has, err := c.nodes[0].store.HasBatch(d)
 			return !has && err == nil
 		})
-	}
-}
-
-// Pruning also deletes the names of values, except those that a restart needs.
-func TestPruneForgetsNames(t *testing.T) {
-	four, err := bft.NewQuorum(4)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := store.Open(t.TempDir(), store.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer s.Close()
-	until := func(height uint64) {
-		t.Helper()
-		for h := s.Height() + 1; h <= height; h++ {
-			if err := s.Commit([]store.Block{{Height: h, Record: []byte("record"), Names: make([]byte, 16)}}, nil); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	log := ledger.New(ledger.Config{Quorum: four, Epochs: 8, Limits: ledger.Limits{Blocks: 10, Span: 1, Uncertified: 10}})
-	least := uint64(1000) - log.RestoreFrom(1000) // blocks before the last that a restart reads
-	p := pruner{pruned: 7, store: s, restoreFrom: log.RestoreFrom}
-	for _, c := range []struct{ needed, first uint64 }{{1, 1}, {4, 4}, {6, 6}, {9, 8}} { // the last case: block 8 is not pruned
-		until(c.needed + least)
-		if got := log.RestoreFrom(s.Height()); got != c.needed {
-			t.Fatalf("block %d is needed, want %d", got, c.needed)
-		}
-		if err := p.dropNames(); err != nil {
-			t.Fatal(err)
-		}
-		for h := uint64(1); h <= 9; h++ {
-			if names, err := s.BlockNames(h); err != nil || (len(names) > 0) != (h >= c.first) {
-				t.Errorf("%d is needed, and block %d has %d bytes of names, %v", c.needed, h, len(names), err)
-			}
-		}
 	}
 }

@@ -307,3 +307,23 @@ func TestPruned(t *testing.T) {
 		})
 	})
 }
+
+// A follower may prune up to Height. So a restart must not need these blocks.
+func TestSignedBlocksAreNotNeeded(t *testing.T) {
+	simulate(t, 4, func(w *world) {
+		m := w.members[0]
+		w.history()
+		signed := m.log.Height()
+		if signed != m.copy.Height() {
+			w.Errorf("%d of %d blocks are signed", signed, m.copy.Height())
+		}
+		w.check(w.stop(m))
+		m.copy.pruned = signed
+		w.start(m)
+		w.decide(1)
+		w.expect(20*time.Second, all, w.members...)
+		if m.logged("copying tiles") > 0 {
+			w.Error("it needs the tiles of others")
+		}
+	})
+}

@@ -194,6 +194,10 @@ func (l *Log) Close() error {
 // Origin returns the name of the log.
 func (l *Log) Origin() string { return l.cosigner.self.origin() }
 
+// Height returns the last block of the last tree that this process has signed. The values up to there are not read again,
+// not even after a crash.
+func (l *Log) Height() uint64 { return cmp.Or(l.cosigner.head.get(), new(head)).height }
+
 // File returns [CheckpointFile] or [PolicyFile]. Before the first checkpoint, the error is a [fs.ErrNotExist].
 func (l *Log) File(name string) ([]byte, error) { return os.ReadFile(l.dir.File(name)) }
 

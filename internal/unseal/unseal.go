@@ -174,7 +174,7 @@ func (u *Unsealer) find(height uint64) (found []due, err error) {
 		}
 		return err
 	})
-	if errors.Is(err, logstore.ErrPruned) { // a node prunes only what is unsealed, and a follower never had it
+	if errors.Is(err, logstore.ErrPruned) { // only what is unsealed is pruned, or a follower never had it
 		return nil, nil
 	}
 	return found, err

@@ -1,0 +1,250 @@
+package logstore
+
+import (
+	"encoding/binary"
+	"errors"
+	"log/slog"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"abad/ledger"
+	"abad/store"
+)
+
+// Retention says which blocks keep their values. A block loses them as soon as one limit says so. Zero is no limit.
+type Retention struct {
+	Blocks uint64
+	Age    time.Duration
+	Bytes  int64  // of batches
+	Least  uint64 // so many blocks keep their values, whatever Age and Bytes say
+}
+
+// All reports whether all blocks keep their values.
+func (r Retention) All() bool { return r.Blocks == 0 && r.Age == 0 && r.Bytes == 0 }
+
+const (
+	// pruneStep is how many blocks are pruned at once, and countStep how many are measured, so that a large backlog
+	// does not hold up the caller.
+	pruneStep = 256
+	countStep = 1024
+	// dropsAtOnce is how many batches can share a sync when they are deleted.
+	dropsAtOnce = 64
+	// heldBackFor is how long too many bytes have to stay until the log says so. It does so again after heldBackPause.
+	heldBackFor   = time.Minute
+	heldBackPause = time.Hour
+	// droppedMeta stores how far a pruner has come in a store with gaps.
+	droppedMeta = "dropped"
+)
+
+// PrunerConfig describes a pruner.
+type PrunerConfig struct {
+	Store  *store.Store
+	Retain Retention
+	Log    *slog.Logger
+	// Unneeded returns the last block whose values nobody needs any more.
+	Unneeded func() uint64
+	// RestoreFrom is [ledger.Machine.RestoreFrom]: names of values stay from there on. Nil: they go with the values.
+	RestoreFrom func(height uint64) uint64
+	// Old is the last block that can be of the first release, see [SkipCheck].
+	Old uint64
+	// Gaps says that the store may have values from before [Pruned], because later ones were skipped. That must not
+	// happen during [Pruner.Prune].
+	Gaps bool
+	// Freed hears how many bytes of batches were deleted. It can be nil.
+	Freed func(bytes int64)
+	// Now is the clock. Nil: [time.Now].
+	Now func() time.Time
+}
+
+// Pruner deletes the values of old blocks. Headers and certificates stay. It is safe for concurrent use.
+type Pruner struct {
+	conf PrunerConfig
+
+	mu       sync.Mutex
+	checked  bool      // set once the batches that a crash may have left are gone
+	pruned   uint64    // the batches are deleted up to this block
+	nameless uint64    // and the names of values up to this one
+	counted  uint64    // the batches after pruned are measured up to this one
+	bytes    int64     // of those
+	warnAt   time.Time // see warnHeldBack; zero: nothing is held back
+}
+
+// NewPruner continues where the store says.
+func NewPruner(conf PrunerConfig) (*Pruner, error) {
+	if conf.Now == nil {
+		conf.Now = time.Now
+	}
+	meta := prunedMeta
+	if conf.Gaps {
+		meta = droppedMeta
+	}
+	pruned, err := readHeight(conf.Store, meta)
+	return &Pruner{conf: conf, pruned: pruned, counted: pruned}, err
+}
+
+// Prune deletes the values of some old blocks, and reports whether another call may delete more at once. certified is the
+// last block with a certificate. It first stores how far it will get, so that after a crash no half-deleted block
+// counts as complete. The next start deletes the rest.
+func (p *Pruner) Prune(certified uint64) (more bool, err error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.checked {
+		if _, err := p.dropBatches(p.pruned-min(p.pruned, pruneStep), p.pruned); err != nil {
+			return false, err
+		}
+		p.checked = true
+	}
+	if err := p.count(certified); err != nil {
+		return false, err
+	}
+	more = p.conf.Retain.Bytes > 0 && p.counted < certified
+	until, err := p.lastDue(certified)
+	if err != nil || until <= p.pruned {
+		return more, err
+	}
+	if until = min(until, p.conf.Unneeded()); until <= p.pruned {
+		p.warnHeldBack()
+		return more, nil
+	}
+	if err := p.mark(until); err != nil {
+		return false, err
+	}
+	freed, err := p.dropBatches(p.pruned, until)
+	if err != nil {
+		return false, err
+	}
+	if p.conf.Freed != nil {
+		p.conf.Freed(freed)
+	}
+	if p.bytes -= freed; until >= p.counted {
+		p.counted, p.bytes = until, 0
+	}
+	more = more || until == p.pruned+pruneStep
+	p.pruned, p.warnAt = until, time.Time{}
+	return more, p.dropNames()
+}
+
+// count measures more blocks. After a start the sum is too low for a while, so nothing is deleted too early.
+func (p *Pruner) count(certified uint64) error {
+	for last := min(certified, p.counted+countStep); p.conf.Retain.Bytes > 0 && p.counted < last; p.counted++ {
+		_, size, err := p.measure(p.counted + 1)
+		if err != nil {
+			return err
+		}
+		p.bytes += size
+	}
+	return nil
+}
+
+// measure reads a block, and adds up the sizes of its batches that are here.
+func (p *Pruner) measure(height uint64) (block *ledger.Block, bytes int64, err error) {
+	if block, err = ReadBlock(p.conf.Store, height); err != nil {
+		return nil, 0, err
+	}
+	for _, t := range block.Batches {
+		size, err := p.conf.Store.BatchSize(t.Digest)
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return nil, 0, err
+		}
+		bytes += int64(size)
+	}
+	return block, bytes, nil
+}
+
+// lastDue returns the last block of this step that the retention gives up.
+func (p *Pruner) lastDue(certified uint64) (until uint64, err error) {
+	r, last := p.conf.Retain, p.pruned+pruneStep
+	before := func(blocks uint64) uint64 { return certified - min(certified, blocks) }
+	if certified < p.conf.Old {
+		last = min(last, before(ledger.RepeatBlocks)) // the next ones may have skipped their values
+	}
+	if r.Blocks > 0 {
+		until = min(last, before(r.Blocks))
+	}
+	if last = min(last, before(r.Least)); last <= max(until, p.pruned) || r.Age == 0 && r.Bytes == 0 {
+		return until, nil
+	}
+	newest, err := ReadBlock(p.conf.Store, certified)
+	if err != nil {
+		return 0, err
+	}
+	// Both clocks have to agree, so that a wrong one deletes nothing.
+	oldest := min(p.conf.Now().UnixMilli(), int64(newest.Wall())) - r.Age.Milliseconds()
+	for h, left := p.pruned+1, p.bytes; h <= last; h++ {
+		block, size, err := p.measure(h)
+		if err != nil {
+			return 0, err
+		}
+		aged, surplus := r.Age > 0 && int64(block.Wall()) < oldest, r.Bytes > 0 && left > r.Bytes
+		if h > until && !aged && !surplus {
+			break
+		}
+		until, left = max(until, h), left-size
+	}
+	return until, nil
+}
+
+// warnHeldBack tells the operator if the limit on bytes cannot be kept for long.
+func (p *Pruner) warnHeldBack() {
+	switch now, limit := p.conf.Now(), p.conf.Retain.Bytes; {
+	case limit == 0 || p.bytes <= limit:
+	case p.warnAt.IsZero():
+		p.warnAt = now.Add(heldBackFor)
+	case now.After(p.warnAt):
+		p.warnAt = now.Add(heldBackPause)
+		p.conf.Log.Warn("more than retain_bytes stay, because a node that is away, sealed values or tiles still need them", "bytes", p.bytes, "block", p.pruned+1)
+	}
+}
+
+// mark records that the values up to a block are gone.
+func (p *Pruner) mark(until uint64) error {
+	if !p.conf.Gaps {
+		return SetPruned(p.conf.Store, until)
+	}
+	skipped, err := Pruned(p.conf.Store)
+	if err != nil {
+		return err
+	}
+	return p.conf.Store.SetMetas([]store.Meta{
+		{Name: prunedMeta, Data: binary.BigEndian.AppendUint64(nil, max(until, skipped))},
+		{Name: droppedMeta, Data: binary.BigEndian.AppendUint64(nil, until)},
+	})
+}
+
+// dropBatches deletes the batches of blocks after+1 to until, and returns their size.
+func (p *Pruner) dropBatches(after, until uint64) (freed int64, err error) {
+	var drops errgroup.Group
+	drops.SetLimit(dropsAtOnce)
+	for h := after + 1; h <= until; h++ {
+		block, size, err := p.measure(h)
+		if err != nil {
+			return 0, errors.Join(err, drops.Wait())
+		}
+		freed += size
+		for _, t := range block.Batches {
+			drops.Go(func() error {
+				if err := p.conf.Store.DropBatch(t.Digest); !errors.Is(err, store.ErrNotFound) {
+					return err
+				}
+				return nil
+			})
+		}
+	}
+	return freed, drops.Wait()
+}
+
+// dropNames deletes names of values that the ledger will not need again.
+func (p *Pruner) dropNames() error {
+	last := p.pruned
+	if p.conf.RestoreFrom != nil {
+		last = min(last, p.conf.RestoreFrom(p.conf.Store.Height())-1)
+	}
+	if last <= p.nameless {
+		return nil
+	}
+	next, err := p.conf.Store.DropNames(p.nameless+1, last)
+	p.nameless = next - 1
+	return err
+}
