@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -17,6 +18,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/pace"
+	"abad/internal/repair"
 	"abad/internal/unseal"
 	"abad/ledger"
 	"abad/proof"
@@ -39,6 +41,9 @@ type Config struct {
 	// Retain says which blocks keep their values; zero means all. Those after Unneeded do too, unless it is nil.
 	Retain   logstore.Retention
 	Unneeded func() uint64
+
+	// Scrub is how often the whole store is checked; 0: [repair.DefaultPeriod].
+	Scrub time.Duration
 
 	// These are for tests. 0: the constant of the same name.
 	wait, hedge, prunedPatience, certifyTimeout time.Duration
@@ -63,6 +68,8 @@ type Follower struct {
 	source   source
 	copier   *logsync.Copier
 	unsealer *unseal.Unsealer
+	repairer *repair.Repairer
+	full     atomic.Bool // the disk is
 
 	// Only mirror uses these.
 	peers    []bft.ID      // their places in conf
@@ -90,6 +97,7 @@ func New(conf Config) (*Follower, error) {
 	}
 	conf.Keys.Ended = conf.Rules.Ended
 	conf.disk.Log, conf.disk.Identity = conf.Log, codec.Marshal([]any{"follower", conf.Rules.Cluster[:]})
+	conf.disk.Salvage = true
 	s, err := store.Open(conf.Dir, conf.disk)
 	if err != nil {
 		return nil, err
@@ -105,9 +113,11 @@ func New(conf Config) (*Follower, error) {
 		f.peers = append(f.peers, bft.ID(i))
 		f.view.peers = append(f.view.peers, api.Peer{Node: bft.ID(i), Addr: p.Name, Up: true})
 	}
-	err = logstore.CheckLog(s, conf.Rules)
-	if errors.Is(err, ledger.ErrEra) {
-		err = fmt.Errorf("%w: the log was reopened, and this copy has blocks that it dropped; begin with another directory", err)
+	if err = f.checkLog(); errors.Is(err, store.ErrCorrupt) {
+		err = nil // mirror checks again after the repair
+	}
+	if err == nil {
+		f.repairer, err = f.newRepairer()
 	}
 	if err == nil {
 		f.unsealer, err = unseal.New(f.unsealing())
@@ -121,12 +131,22 @@ func New(conf Config) (*Follower, error) {
 	return f, nil
 }
 
+// checkLog checks that all blocks of the copy are in the log.
+func (f *Follower) checkLog() error {
+	err := logstore.CheckLog(f.store, f.conf.Rules)
+	if errors.Is(err, ledger.ErrEra) {
+		err = fmt.Errorf("%w: the log was reopened, and this copy has blocks that it dropped; begin with another directory", err)
+	}
+	return err
+}
+
 // Run follows the log until ctx ends, and then returns nil. An error is about this machine, or
 // [ErrTwoLogs].
 func (f *Follower) Run(ctx context.Context) error {
 	parts, ctx := errgroup.WithContext(ctx)
-	parts.Go(func() error { return f.mirror(ctx) })
-	parts.Go(func() error { return f.unsealer.Run(ctx) })
+	parts.Go(func() error { return f.Retry(ctx, f.mirror) })
+	parts.Go(func() error { return f.Retry(ctx, f.unsealer.Run) })
+	parts.Go(func() error { f.repairer.Run(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })
 	return f.store.Guard(func() error { return errors.Join(parts.Wait(), f.store.Close()) })
 }

@@ -40,7 +40,13 @@ const (
 func (f *Follower) mirror(ctx context.Context) error {
 	var ended time.Time // when the copy had its whole era; zero: it has not
 	pause := pace.Backoff{Min: firstNextPause, Max: lastNextPause}
+	if err := f.checkLog(); err != nil {
+		return err
+	}
 	for ctx.Err() == nil {
+		if err := f.awaitRoom(ctx); err != nil {
+			return err
+		}
 		over, err := f.eraOver()
 		if err == nil && (over || f.source.moved) && f.conf.Next != nil {
 			err = f.conf.Next(ctx)

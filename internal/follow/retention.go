@@ -2,9 +2,11 @@ package follow
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"abad/internal/logstore"
+	"abad/store"
 )
 
 // newPruner makes the pruner of a follower. Values stay until the unsealer has been through them, and others who read
@@ -26,7 +28,9 @@ func (f *Follower) newPruner() (*logstore.Pruner, error) {
 // [Follower.skipPruned].
 func (f *Follower) prune(ctx context.Context) (err error) {
 	for more := true; more && ctx.Err() == nil; {
-		if more, err = f.pruner.Prune(f.certified()); err != nil {
+		if more, err = f.pruner.Prune(f.certified()); errors.Is(err, store.ErrCorrupt) {
+			return nil // it goes on after the repair
+		} else if err != nil {
 			return fmt.Errorf("prune: %w", err)
 		}
 	}

@@ -2,6 +2,7 @@ package follow
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"abad/bft"
 	"abad/internal/health"
 	"abad/internal/logstore"
+	"abad/store"
 )
 
 // silentAfter is how long no peer needs to answer until the follower is not ready.
@@ -72,13 +74,14 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s = health.New(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
 	s.Node, s.Started = -1, f.view.started
 	s.First, s.Height, s.Certified = f.First(), f.Height(), f.certified()
-	if s.Hash, err = logstore.HashAt(f.store, s.Height); err != nil {
+	over := false
+	if s.Hash, err = logstore.HashAt(f.store, s.Height); err == nil {
+		over, err = f.eraOver()
+	}
+	if err != nil && !errors.Is(err, store.ErrCorrupt) {
 		return s, err
 	}
-	over, err := f.eraOver()
-	if err != nil {
-		return s, err
-	}
+	s.Integrity = f.repairer.Status()
 	f.view.mu.Lock()
 	defer f.view.mu.Unlock()
 	s.Peers = slices.Clone(f.view.peers)
@@ -86,6 +89,9 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	checks := []api.ReadyCheck{
 		{Name: "peers", OK: time.Since(f.view.heard) < silentAfter, Text: fmt.Sprintf("a node has to answer within %v", silentAfter)},
 		{Name: "caught_up", OK: s.Behind == 0, Text: fmt.Sprintf("the follower is %d blocks behind", s.Behind)},
+	}
+	if f.full.Load() {
+		s.Halted, checks = api.HaltDiskFull, append(checks, api.ReadyCheck{Name: "store", Text: fullText})
 	}
 	if over {
 		checks = append(checks, api.ReadyCheck{Name: "members", Text: nextEra})

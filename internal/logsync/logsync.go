@@ -104,7 +104,7 @@ type Range struct {
 func (r *Range) Close() {
 	r.end()
 	if r.Stream != nil {
-		r.Stream.close()
+		r.Stream.Close()
 	}
 }
 

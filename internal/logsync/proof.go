@@ -138,7 +138,7 @@ func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (chain, err
 	for height := b.Height() + 1; ; {
 		o, err := c.conf.Source.Offer(ctx, peer, Request{From: height, Values: NoValues})
 		if o.Stream != nil {
-			o.Stream.close()
+			o.Stream.Close()
 		}
 		if err != nil {
 			return chain{}, err

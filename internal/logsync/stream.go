@@ -93,7 +93,7 @@ func Receive(ctx context.Context, r Request, era uint64, patience time.Duration,
 	}
 	if err != nil {
 		err = cmp.Or(s.cause(), err)
-		s.close()
+		s.Close()
 		return Offer{}, err
 	}
 	o.Stream = s
@@ -132,20 +132,28 @@ func readHead(r io.Reader, era, from uint64) (Offer, error) {
 // Batch reads the next batch, and checks that it is the one that a block took. It also returns the names of the
 // values that the block took from it. An error is the peer's fault.
 func (s *Stream) Batch(want ledger.Taken) (data []byte, names []batch.Name, err error) {
-	s.slow.Reset(s.patience)
-	data, err = readFrame(unlessStalled{s}, batch.MaxSize)
-	s.slow.Stop() // the caller's disk may take its time
-	if err != nil {
-		return nil, nil, cmp.Or(s.cause(), err)
-	}
-	if len(data) == 0 {
-		return nil, nil, errors.New("it does not have the values that it has offered")
+	if data, err = s.Unchecked(); err != nil {
+		return nil, nil, err
 	}
 	if err := CheckDigest(data, want.Digest); err != nil {
 		return nil, nil, err
 	}
 	names, err = logstore.TakenNames(data, want)
 	return data, names, err
+}
+
+// Unchecked reads the next batch, whatever it is.
+func (s *Stream) Unchecked() ([]byte, error) {
+	s.slow.Reset(s.patience)
+	data, err := readFrame(unlessStalled{s}, batch.MaxSize)
+	s.slow.Stop() // the caller's disk may take its time
+	if err != nil {
+		return nil, cmp.Or(s.cause(), err)
+	}
+	if len(data) == 0 {
+		return nil, errors.New("it does not have the values that it has offered")
+	}
+	return data, nil
 }
 
 // unlessStalled reads a stream, and ends it if the peer is silent.
@@ -166,7 +174,8 @@ func CheckDigest(data []byte, want bft.Hash) error {
 	return nil
 }
 
-func (s *Stream) close() {
+// Close ends the stream.
+func (s *Stream) Close() {
 	s.end(nil)
 	if s.body != nil {
 		s.body.Close()

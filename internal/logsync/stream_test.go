@@ -104,7 +104,7 @@ func TestStream(t *testing.T) {
 			if err != nil || len(o.Blocks) != 3 || o.First != 1 || o.Last != 3 {
 				t.Fatalf("%s: %+v, %v", name, o, err)
 			}
-			defer o.Stream.close()
+			defer o.Stream.Close()
 			time.Sleep(time.Hour)
 			if data, names, err := o.Stream.Batch(l.blocks[1].Batches[0]); err != nil || !bytes.Equal(data, l.batches[1]) || len(names) != 1 {
 				t.Fatalf("%s: %d names, %v", name, len(names), err)

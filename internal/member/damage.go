@@ -3,10 +3,14 @@ package member
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/bft"
+	"abad/internal/follow"
 	"abad/internal/home"
 	"abad/internal/node"
 	"abad/internal/pace"
@@ -78,6 +82,53 @@ func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
 		return news{event: replaced}, setAside(log, h.Data())
 	}
 	return l.await(ctx, replace, lookWithoutNode(h).run)
+}
+
+// replaceCopy is [life.replaceStore] for a follower. It waits until f+1 of its peers, or all, have the whole log.
+func replaceCopy(ctx context.Context, h *home.Home, q bft.Quorum, peers []follow.Peer, o Options, damage error) error {
+	log, _ := o.logger(h.Config)
+	p := damageProgress(log, damage)
+	stop, err := p.serve(h.Config.API, o)
+	if err != nil {
+		return err
+	}
+	defer stop()
+	waits, needed := p.waitsForPeers(), min(q.Amplify(), len(peers))
+	for pauses := soon(); pauses.Wait(ctx) == nil; {
+		whole := countWhole(ctx, peers)
+		if whole >= needed {
+			return setAside(log, h.Data())
+		}
+		waits(fmt.Sprintf("%d nodes have all values of the log, and %d must", whole, needed))
+	}
+	return context.Cause(ctx)
+}
+
+// countWhole returns how many peers say that they have all values.
+func countWhole(ctx context.Context, peers []follow.Peer) int {
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	var asking sync.WaitGroup
+	var whole atomic.Int64
+	for _, p := range peers {
+		asking.Go(func() {
+			if s, err := p.API.Status(ctx); err == nil && s.Ready && s.First <= 1 && (s.Integrity == nil || s.Integrity.Corrupt == 0) {
+				whole.Add(1)
+			}
+		})
+	}
+	asking.Wait()
+	return int(whole.Load())
+}
+
+// dropWhenCopied deletes the damaged store of a follower once the new one has caught up.
+func dropWhenCopied(ctx context.Context, log *slog.Logger, f *follow.Follower, dir string) {
+	for pace.Sleep(ctx, readyWatch) == nil {
+		if s, err := f.Status(ctx); err == nil && s.Ready {
+			dropSetAside(log, dir)
+			return
+		}
+	}
 }
 
 // lookWithoutNode looks whether the others have gone on to a later era.

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -72,15 +73,23 @@ func Follow(ctx context.Context, c FollowerConfig, o Options) error {
 	}
 	o.socket = new(socket)
 	defer o.socket.close()
-	for {
-		known, err := latest(h)
-		if err != nil {
-			return err
+	return reopening(ctx, o, func() (home.Config, error) { return settings, nil }, func() error {
+		for {
+			known, err := latest(h)
+			if err != nil {
+				return err
+			}
+			switch err := followEra(ctx, h, known, peers, published, o); {
+			case errors.Is(err, errMoved):
+			case errors.Is(err, store.ErrDamaged) && !errors.Is(err, ErrReopen):
+				if err := replaceCopy(ctx, h, known.Roster.Quorum(), peers, o, err); err != nil {
+					return unlessStopped(ctx, err)
+				}
+			default:
+				return err
+			}
 		}
-		if err := followEra(ctx, h, known, peers, published, o); !errors.Is(err, errMoved) {
-			return err
-		}
-	}
+	})
 }
 
 // latest returns the latest era that a follower knows: its operator's, or a later one that follows from it.
@@ -99,7 +108,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 	keys := Keys(r)
 	conf := follow.Config{
 		Keys: keys, Rules: ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Quorums: keys.Quorums(), Roster: r.Hash(), Rules: r.Rules, FormerRules: keys.FormerRules()}, Quorum: r.Quorum(),
-		Peers: peers, Links: known.Links, Dir: h.Data(), Log: log, Retain: retention(settings.Store),
+		Peers: peers, Links: known.Links, Dir: h.Data(), Log: log, Scrub: time.Duration(settings.Store.Scrub), Retain: retention(settings.Store),
 	}
 	conf.Next = func(ctx context.Context) error {
 		next := askNodes(ctx, r, peers)
@@ -112,8 +121,9 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 		}
 		return errMoved
 	}
+	meters := metrics.New(o.Version, o.Revision)
 	served := server.Config{
-		Metrics: metrics.New(o.Version, o.Revision).Registry, Level: level, Profiles: o.Profiles, Log: log,
+		Metrics: meters.Registry, Level: level, Profiles: o.Profiles, Log: log,
 		Eras: func() (api.Eras, error) { return known.Document(), nil },
 	}
 	if published != nil {
@@ -135,6 +145,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 		return err
 	}
 	served.Follower = f
+	meters.WatchFollower(f.Status)
 	api, err := server.New(served)
 	if err != nil {
 		closed, end := context.WithCancel(ctx)
@@ -148,13 +159,17 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 	if served.Tlog != nil {
 		log.Info("publishing all values as a transparency log, which needs no token", "origin", served.Tlog.Origin(), "dir", published.Tiles, "url", address(served)+"/tlog/")
 		parts.Go(func() error {
-			if err := served.Tlog.Run(ctx, f); !errors.Is(err, store.ErrClosed) { // then the follower has the reason
+			if err := f.Retry(ctx, func(ctx context.Context) error { return served.Tlog.Run(ctx, f) }); !errors.Is(err, store.ErrClosed) { // then the follower has the reason
 				return err
 			}
 			return nil
 		})
 	}
-	return parts.Wait()
+	parts.Go(func() error { dropWhenCopied(ctx, log, f, h.Data()); return nil })
+	if err = parts.Wait(); errors.Is(err, store.ErrDamaged) {
+		return fmt.Errorf("%w: %w", ErrReopen, err) // which salvages the store, or refuses it
+	}
+	return err
 }
 
 // tlogConfig reads keys and policy of the transparency log. It returns nil if there is none.

@@ -105,6 +105,7 @@ func nodeConfig(h *home.Home) node.Config {
 		Listen:  h.Config.Listen,
 		Dir:     h.Data(),
 		First:   h.First,
+		Scrub:   time.Duration(h.Config.Store.Scrub),
 		Retain:  retention(h.Config.Store), PruneAnyway: h.Config.Store.PruneAnyway,
 		Limits: node.Limits{
 			MaxValue:    h.Config.Limits.MaxValue,

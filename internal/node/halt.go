@@ -122,7 +122,7 @@ func (n *Node) sitOut(ctx context.Context) error {
 			n.dropEvents()
 		case <-look.C:
 			if certified := n.head.certified.Load(); errors.Is(why, ErrDiskFull) && certified > 0 {
-				_ = n.driver.certificates.pruner.prune(certified) // if the store fails, the next turn sees it
+				_, _ = n.driver.certificates.pruner.Prune(certified) // if the store fails, the next turn sees it
 			}
 		}
 	}
