@@ -82,7 +82,7 @@ func (o Options) convert(dir string) error {
 // copyOld makes a new store in dir from the old one in another directory.
 func (o Options) copyOld(dir, old string, amend ...func(*Store) error) error {
 	reads := o
-	reads.format = oldFormat
+	reads.format, reads.Salvage = oldFormat, false
 	from, _, err := openStore(old, reads)
 	if err != nil {
 		return err

@@ -57,6 +57,11 @@ func inspect(dir string, o Options) (m mark, err error) {
 	if err := usable(dir); err != nil || making {
 		return mark{making: making}, err
 	}
+	if o.Salvage {
+		if err := salvageSmallFiles(dir); err != nil {
+			return m, err
+		}
+	}
 	if m, err = readMark(dir); err != nil {
 		return m, err
 	}
@@ -172,9 +177,6 @@ func inspectFiles(dir string, m *mark, had end, salvage bool) (used uint64, err 
 	err = inspectValues(dir, had.Values)
 	if m.salvaged = salvage && errors.Is(err, ErrDamaged); m.salvaged {
 		err = salvageValues(dir, had.Values.File)
-	}
-	if err == nil && salvage {
-		err = salvageValueHeads(dir)
 	}
 	if err != nil {
 		return 0, err
@@ -323,14 +325,9 @@ func entryAt(data []byte) (size int, fin bool, ts uint64) {
 // of its own. Tables that are not in the manifest were left by a crash, and badger removes them.
 // It returns the last transaction in the tables.
 func inspectTables(dir string, salvage bool) (last uint64, err error) {
-	f, err := os.Open(filepath.Join(dir, badger.ManifestFilename))
+	manifest, err := readManifest(dir)
 	if err != nil {
 		return 0, err
-	}
-	defer f.Close()
-	manifest, _, err := badger.ReplayManifestFile(f, 0, badgerOptions(dir, nil))
-	if err != nil {
-		return 0, damaged(badger.ManifestFilename, "%v", err)
 	}
 	var mu sync.Mutex
 	var tables errgroup.Group
@@ -354,6 +351,18 @@ func inspectTables(dir string, salvage bool) (last uint64, err error) {
 	}
 	err = tables.Wait()
 	return last, err
+}
+
+func readManifest(dir string) (manifest badger.Manifest, err error) {
+	f, err := os.Open(filepath.Join(dir, badger.ManifestFilename))
+	if err != nil {
+		return manifest, err
+	}
+	defer f.Close()
+	if manifest, _, err = badger.ReplayManifestFile(f, 0, badgerOptions(dir, nil)); err != nil {
+		return manifest, damaged(badger.ManifestFilename, "%v", err)
+	}
+	return manifest, nil
 }
 
 // tableReader makes the contents of a table available until release.

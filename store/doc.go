@@ -36,15 +36,22 @@
 // Badger writes through memory maps, where a full disk kills the process instead of
 // returning an error. So the store fails while there is still free space.
 //
+// # Damage
+//
+// Each record has a checksum (checksum.go). A block, a certificate, a batch or a list of names that is damaged or missing is an
+// [ErrCorrupt], and the store goes on until [Store.Repair] brings a good copy. Journal and meta records exist nowhere else. A
+// census notices if one of them is missing (census.go), and the store fails with [ErrDamaged].
+//
 // Badger repairs some damage by deleting data, and only logs some failures. The store
-// promises more. After "refused", nothing was deleted, and a copy of the file can be put back:
+// promises more. After "refused", nothing was deleted, and a copy of the file can be put back. [Options].Salvage
+// keeps what it can of damaged tables and value logs instead (salvage.go).
 //
 //	what badger does                            what the store does                 where
 //	cuts a log at the first entry it can't read refused, unless a crash explains it damage.go, mark.go
 //	cuts the manifest, and deletes its tables   refused, unless a crash explains it damage.go
-//	goes on without a table, or panics          refused                             damage.go
+//	goes on without a table, or panics          refused                             damage.go, verify.go
 //	makes a missing file anew                   refused                             mark.go
-//	logs that a value can't be read, gives none fails, names the file               view.go, options.go
+//	logs that a value can't be read, gives none a checksum does not match           checksum.go
 //	logs that it can't sync, returns nil        fails, acknowledges nothing         write.go, options.go
 //	tries for ever to make a file               fails, gives up after Patience      store.go, options.go
 //	deletes a file that somebody reads          keeps it until then                 upkeep.go

@@ -57,6 +57,7 @@ var halves = [2]struct{ begin, end int64 }{{pageSize, redoMiddle}, {redoMiddle, 
 // redo is the open log.
 type redo struct {
 	file    *os.File // every write is synced
+	head    []byte   // its first page
 	mac     *blake3.Hasher
 	at      int64  // offset of the next record
 	half    int    // index of the current half
@@ -162,7 +163,19 @@ func headed(data []byte) (*redo, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &redo{mac: mac, at: pageSize}, nil
+	r := &redo{head: wholePages(pageSize), mac: mac, at: pageSize}
+	copy(r.head, data)
+	return r, nil
+}
+
+// mendHead writes the first page again if it has changed. Any goroutine may call it.
+func (r *redo) mendHead() error {
+	page := wholePages(pageSize)
+	if _, err := r.file.ReadAt(page, 0); err == nil && bytes.Equal(page, r.head) {
+		return nil
+	}
+	_, err := r.file.WriteAt(r.head, 0)
+	return err
 }
 
 // read decodes the record at the beginning of data. If the record is incomplete, the

@@ -50,18 +50,28 @@ func SetAside(dir string) (aside string, err error) {
 		}
 	}
 	if full {
-		return "", DropSetAside(dir)
+		return "", errors.Join(os.RemoveAll(aside), os.Mkdir(aside, 0o700))
 	}
 	return aside, nil
 }
 
-// DropSetAside deletes what [SetAside] has kept.
-func DropSetAside(dir string) error {
-	entries, err := os.ReadDir(dir)
+func setAside(dir string) (paths []string) {
+	entries, _ := os.ReadDir(dir) // Open says what is wrong
 	for _, e := range entries {
 		if e.IsDir() && strings.HasPrefix(e.Name(), replacedPrefix) {
-			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
+			paths = append(paths, filepath.Join(dir, e.Name()))
 		}
+	}
+	return paths
+}
+
+// Replacing reports whether [SetAside] was called, and [DropSetAside] not yet.
+func Replacing(dir string) bool { return len(setAside(dir)) > 0 }
+
+// DropSetAside deletes what [SetAside] has kept.
+func DropSetAside(dir string) (err error) {
+	for _, path := range setAside(dir) {
+		err = errors.Join(err, os.RemoveAll(path))
 	}
 	return err
 }

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/fb"
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/badger/v4/y"
@@ -39,12 +40,6 @@ func salvageTable(path string) error {
 	if len(entries) == 0 {
 		return damaged(filepath.Base(path), "nothing in it can be read")
 	}
-	o := badgerOptions("", nil)
-	builder := table.NewTableBuilder(table.Options{TableSize: uint64(len(data)), BlockSize: o.BlockSize, BloomFalsePositive: o.BloomFalsePositive})
-	defer builder.Close()
-	for _, e := range entries {
-		builder.Add(e.key, e.value, 0)
-	}
 	dir := filepath.Dir(path)
 	if err := system.WriteAtomically(path+damagedSuffix, dir, data, 0o600); err != nil {
 		return err
@@ -52,7 +47,17 @@ func salvageTable(path string) error {
 	if err := system.SyncDir(dir); err != nil {
 		return err
 	}
-	return errors.Join(system.WriteAtomically(path, dir, builder.Finish(), 0o600), system.SyncDir(dir))
+	return errors.Join(system.WriteAtomically(path, dir, buildTable(entries, len(data)), 0o600), system.SyncDir(dir))
+}
+
+func buildTable(entries []tableEntry, size int) []byte {
+	o := badgerOptions("", nil)
+	builder := table.NewTableBuilder(table.Options{TableSize: uint64(size), BlockSize: o.BlockSize, BloomFalsePositive: o.BloomFalsePositive})
+	defer builder.Close()
+	for _, e := range entries {
+		builder.Add(e.key, e.value, 0)
+	}
+	return builder.Finish()
 }
 
 // tolerate calls a function that reads damaged bytes, and so may panic.
@@ -143,8 +148,22 @@ func salvageValues(dir string, number uint64) error {
 	return errors.Join(system.WriteAtomically(filepath.Join(dir, valuesName(number+1)), dir, make([]byte, logHead), 0o600), system.SyncDir(dir))
 }
 
-// salvageValueHeads clears the first field of each value log: the number of a key for encryption, which is not used.
-func salvageValueHeads(dir string) error {
+// salvageSmallFiles deletes or clears what is damaged, if the store can do without it: the mark, which is only a check, and what badger
+// has for encryption, which is not used. That is a file, and the first field of each value log.
+func salvageSmallFiles(dir string) error {
+	if _, err := readMark(dir); errors.Is(err, ErrDamaged) {
+		if err := os.Remove(filepath.Join(dir, markFile)); err != nil {
+			return err
+		}
+	}
+	registry, err := badger.OpenKeyRegistry(badger.KeyRegistryOptions{Dir: dir, ReadOnly: true})
+	if err == nil {
+		_ = registry.Close() // it has no open file
+	} else if systemError(err) == nil {
+		if err := os.Remove(filepath.Join(dir, badger.KeyRegistryFileName)); err != nil {
+			return err
+		}
+	}
 	logs, err := filepath.Glob(filepath.Join(dir, "*.vlog"))
 	for _, path := range logs {
 		f, err := os.OpenFile(path, os.O_RDWR, 0)

@@ -315,7 +315,7 @@ func (s *Store) close() error {
 	if !s.calls.close() {
 		return nil
 	}
-	err := s.awaitFold()
+	err := errors.Join(s.awaitFold(), s.redo.mendHead())
 	if err == nil && s.failure.get() == nil && s.recent.count > 0 {
 		err = s.fold(nil, size{})
 	}

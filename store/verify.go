@@ -12,7 +12,7 @@ import (
 	"github.com/dgraph-io/ristretto/v2/z"
 )
 
-// Verify checks badger's tables, and the records that only this node has. Damage makes the store fail with [ErrDamaged]. Verify
+// Verify checks badger's tables and their list, and the records that only this node has. Damage makes the store fail with [ErrDamaged]. Verify
 // also drops the files from the system's cache, so that the next reads come from the disk. It calls rest after each step,
 // and ends if that returns an error.
 func (s *Store) Verify(rest func() error) error {
@@ -21,7 +21,10 @@ func (s *Store) Verify(rest func() error) error {
 		return err
 	}
 	tables := s.db.Tables()
-	s.calls.release(in)
+	err = errors.Join(s.redo.mendHead(), s.verifyManifest())
+	if s.calls.release(in); err != nil {
+		return err
+	}
 	_ = filepath.WalkDir(s.dir, func(path string, _ fs.DirEntry, _ error) error { dropFromCache(path); return nil })
 	for _, t := range tables {
 		if err := errors.Join(s.verifyTable(t.ID), rest()); err != nil {
@@ -44,6 +47,18 @@ func (s *Store) Verify(rest func() error) error {
 		}
 	}
 	return nil
+}
+
+// verifyManifest finds damage that would keep the store from being opened again. Badger may be adding to the file.
+func (s *Store) verifyManifest() error {
+	err := inspectManifest(filepath.Join(s.dir, badger.ManifestFilename), 0)
+	if err == nil {
+		_, err = readManifest(s.dir)
+	}
+	if errors.Is(err, ErrDamaged) {
+		return s.failure.setUnreadable(err)
+	}
+	return err
 }
 
 // verifyRun checks the run of meta records with this key, and returns where the next one begins, or nil.

@@ -198,8 +198,8 @@ func inspectCommand() *cli.Command {
 		Name:      "inspect",
 		Usage:     "check the store of a stopped node",
 		UsageText: "abad inspect --home DIR/node0 [--json]",
-		Description: "It reads and checks every block, certificate and batch. The exit code is 1 if something is\n" +
-			"wrong.\n\n" +
+		Description: "It reads and checks every record, as the scrub of a running node does, and repairs nothing.\n" +
+			"The exit code is 1 if something is wrong.\n\n" +
 			"Example:\n   abad inspect --home cluster/node0",
 		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object"}},
 		Action: inspect,
@@ -234,7 +234,7 @@ func inspect(c *cli.Context) error {
 		err = printReport(c, r)
 	}
 	if err == nil && len(r.Problems) > 0 {
-		err = hintf(fmt.Errorf("%d problems", len(r.Problems)), "move data away, and abad restore a backup or let the node fetch everything anew: it keeps silent until that is safe")
+		err = hintf(fmt.Errorf("%d problems", len(r.Problems)), "start the node: it gets good copies from the others. If none has one, see AbadStoreCorrupt in docs/runbook.md")
 	}
 	return err
 }

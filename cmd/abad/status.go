@@ -142,6 +142,15 @@ func printStatus(out io.Writer, s api.Status) error {
 	case s.Silent > 0:
 		fmt.Fprintf(w, "silent\tup to epoch %d, because its memory was lost; the others make these blocks by themselves\n", s.Silent)
 	}
+	if s.Halted != "" {
+		fmt.Fprintf(w, "halted\t%s\n", text.Printable(strings.Join(s.Unready, "; ")))
+	}
+	if i := s.Integrity; i != nil && i.Corrupt > 0 {
+		fmt.Fprintf(w, "corrupt\t%d records wait for a good copy, of blocks %v\n", i.Corrupt, i.Blocks)
+	}
+	if i := s.Integrity; i != nil && i.Repaired > 0 {
+		fmt.Fprintf(w, "repaired\t%d records or files: check the disk\n", i.Repaired)
+	}
 	if s.Skew != 0 {
 		off := time.Duration(s.Skew * float64(time.Second)).Round(time.Second)
 		which := "ahead of"

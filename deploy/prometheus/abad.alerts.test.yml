@@ -828,8 +828,66 @@ tests:
               instance: "a:1"
             exp_annotations:
               summary: "the disk of a:1 is nearly full"
-              description: "384MiB are free. At 256 MiB the node stops."
+              description: "384MiB are free. At 256 MiB the node stops voting."
               runbook_url: docs/runbook.md#abaddiskfull
+  - interval: 1m
+    input_series:
+      - series: 'abad_halted{job="abad",instance="a:1",cause="disk_full"}'
+        values: '0x5 1x20'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: AbadHalted
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: AbadHalted
+        exp_alerts:
+          - exp_labels:
+              severity: "critical"
+              job: "abad"
+              instance: "a:1"
+              cause: "disk_full"
+            exp_annotations:
+              summary: "a:1 does not vote: disk_full"
+              description: "It runs, and its status says what it waits for."
+              runbook_url: docs/runbook.md#abadhalted
+  - interval: 1m
+    input_series:
+      - series: 'abad_store_corrupt_records{job="abad",instance="a:1"}'
+        values: '0 3 0x4 2x20'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: AbadStoreCorrupt
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: AbadStoreCorrupt
+        exp_alerts:
+          - exp_labels:
+              severity: "critical"
+              job: "abad"
+              instance: "a:1"
+            exp_annotations:
+              summary: "a:1 has corrupt records, and finds no good copy"
+              description: "2 records cannot be read. Its status names the blocks."
+              runbook_url: docs/runbook.md#abadstorecorrupt
+  - interval: 1m
+    input_series:
+      - series: 'abad_store_repairs_total{job="abad",instance="a:1"}'
+        values: '4x5 5x20'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: AbadStoreRepaired
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: AbadStoreRepaired
+        exp_alerts:
+          - exp_labels:
+              severity: "warning"
+              job: "abad"
+              instance: "a:1"
+            exp_annotations:
+              summary: "the disk of a:1 has damaged its store"
+              description: "The node has repaired that. The disk may be failing."
+              runbook_url: docs/runbook.md#abadstorerepaired
   # 0 is what a system says that does not know.
   - interval: 1m
     input_series:

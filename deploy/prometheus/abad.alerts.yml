@@ -268,7 +268,7 @@ groups:
           severity: critical
         annotations:
           summary: "the disk of {{ $labels.instance }} is nearly full"
-          description: "{{ $value | humanize1024 }}B are free. At 256 MiB the node stops."
+          description: "{{ $value | humanize1024 }}B are free. At 256 MiB the node stops voting."
           runbook_url: docs/runbook.md#abaddiskfull
       # The first hours of a node say nothing about its days.
       - alert: AbadDiskFills
@@ -283,6 +283,32 @@ groups:
           summary: "the disk of {{ $labels.instance }} will be full within four days"
           description: "{{ $value | humanize1024 }}B are free."
           runbook_url: docs/runbook.md#abaddiskfills
+      - alert: AbadHalted
+        expr: abad_halted > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} does not vote: {{ $labels.cause }}"
+          description: "It runs, and its status says what it waits for."
+          runbook_url: docs/runbook.md#abadhalted
+      - alert: AbadStoreCorrupt
+        expr: abad_store_corrupt_records > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has corrupt records, and finds no good copy"
+          description: "{{ $value }} records cannot be read. Its status names the blocks."
+          runbook_url: docs/runbook.md#abadstorecorrupt
+      - alert: AbadStoreRepaired
+        expr: increase(abad_store_repairs_total[6h]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "the disk of {{ $labels.instance }} has damaged its store"
+          description: "The node has repaired that. The disk may be failing."
+          runbook_url: docs/runbook.md#abadstorerepaired
       - alert: AbadDiskSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(abad_journal_sync_seconds_bucket[5m]))) > 0.1
         for: 10m

@@ -156,7 +156,7 @@ func (e *examination) access() {
 // store reads the whole store if no process uses it.
 func (e *examination) store() {
 	if e.running || e.locked {
-		e.ok("store", "the node uses it, and stops if it finds damage; abad inspect reads all of it while the node is stopped")
+		e.ok("store", "the node uses it, scrubs it and repairs what it finds; abad inspect reads all of it while the node is stopped")
 		return
 	}
 	found, do, err := e.Store(e.home)

@@ -87,7 +87,7 @@ func (e *examination) disk() {
 	case err != nil:
 		e.warn("disk", "", "the free space is unknown: %v", err)
 	case free < leastFree:
-		e.fail("disk", "make room, or set retain in config.toml", "%d MiB are free: the node stops below %d", free>>20, leastFree>>20)
+		e.fail("disk", "make room, or set retain in config.toml", "%d MiB are free: the node does not vote below %d", free>>20, leastFree>>20)
 	case free < littleFree:
 		e.warn("disk", "make room, or set retain in config.toml", "%d MiB are free", free>>20)
 	case free < math.MaxUint64:

@@ -55,6 +55,8 @@ func (e *examination) state() {
 	switch {
 	case st.Ready:
 		e.ok("node", "it runs and is ready: height %d, since %s", st.Height, st.Started.UTC().Format(time.RFC3339))
+	case st.Halted != "":
+		e.fail("node", "see AbadHalted in docs/runbook.md", "it is not ready: %s", why)
 	case st.Stuck:
 		e.fail("node", "run abad reopen", "it is not ready: %s", why)
 	case st.Silent > 0 || st.Behind > 0:

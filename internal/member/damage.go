@@ -121,16 +121,6 @@ func countWhole(ctx context.Context, peers []follow.Peer) int {
 	return int(whole.Load())
 }
 
-// dropWhenCopied deletes the damaged store of a follower once the new one has caught up.
-func dropWhenCopied(ctx context.Context, log *slog.Logger, f *follow.Follower, dir string) {
-	for pace.Sleep(ctx, readyWatch) == nil {
-		if s, err := f.Status(ctx); err == nil && s.Ready {
-			dropSetAside(log, dir)
-			return
-		}
-	}
-}
-
 // lookWithoutNode looks whether the others have gone on to a later era.
 func lookWithoutNode(h *home.Home) *lookout {
 	return &lookout{pause: pace.Backoff{Min: 10 * firstLookPause, Max: lookPause}, look: func(ctx context.Context) news {
@@ -172,9 +162,28 @@ func setAside(log *slog.Logger, dir string) error {
 	return err
 }
 
-// dropSetAside is called when the new store is complete.
-func dropSetAside(log *slog.Logger, dir string) {
-	if err := store.DropSetAside(dir); err != nil {
-		log.Warn("a damaged store cannot be deleted", "err", err)
+// replacement is a store that may be taking the place of a damaged one.
+type replacement struct {
+	dir string
+	is  atomic.Bool
+}
+
+func newReplacement(dir string) *replacement {
+	r := &replacement{dir: dir}
+	r.is.Store(store.Replacing(dir))
+	return r
+}
+
+// finish deletes the damaged store once the new one has caught up.
+func (r *replacement) finish(ctx context.Context, log *slog.Logger, status func(context.Context) (node.Status, error)) {
+	for r.is.Load() && pace.Sleep(ctx, readyPoll) == nil {
+		if s, err := status(ctx); err != nil || !s.Ready {
+			continue
+		}
+		r.is.Store(false)
+		log.Info("the store is replaced")
+		if err := store.DropSetAside(r.dir); err != nil {
+			log.Warn("the damaged store cannot be deleted", "err", err)
+		}
 	}
 }

@@ -144,7 +144,8 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 		served.Listener.Close()
 		return err
 	}
-	served.Follower = f
+	replacing := newReplacement(h.Data())
+	served.Follower, served.Replacing = f, replacing.is.Load
 	meters.WatchFollower(f.Status)
 	api, err := server.New(served)
 	if err != nil {
@@ -165,7 +166,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 			return nil
 		})
 	}
-	parts.Go(func() error { dropWhenCopied(ctx, log, f, h.Data()); return nil })
+	parts.Go(func() error { replacing.finish(ctx, log, f.Status); return nil })
 	if err = parts.Wait(); errors.Is(err, store.ErrDamaged) {
 		return fmt.Errorf("%w: %w", ErrReopen, err) // which salvages the store, or refuses it
 	}

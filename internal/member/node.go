@@ -25,12 +25,13 @@ type Node struct {
 	Home *home.Home
 	URL  string // of the API; "" without one
 
-	api     *server.Server // nil without an API
-	quorum  bft.Quorum
-	options Options
-	log     *slog.Logger
-	level   *slog.LevelVar
-	wants   atomic.Pointer[wanted] // nil: the operator wants no change
+	api       *server.Server // nil without an API
+	quorum    bft.Quorum
+	replacing *replacement
+	options   Options
+	log       *slog.Logger
+	level     *slog.LevelVar
+	wants     atomic.Pointer[wanted] // nil: the operator wants no change
 }
 
 // Open reads the home of a node, and opens its store and the socket of its API. [Node.Run] closes both.
@@ -63,7 +64,7 @@ func Open(dir string, o Options) (*Node, error) {
 }
 
 func newNode(h *home.Home, o Options) *Node {
-	n := &Node{Home: h, quorum: h.Roster.Quorum(), options: o}
+	n := &Node{Home: h, quorum: h.Roster.Quorum(), options: o, replacing: newReplacement(h.Data())}
 	n.log, n.level = o.logger(h.Config)
 	return n
 }
@@ -85,7 +86,8 @@ func (n *Node) open(served server.Config) (err error) {
 	}
 	meters.Watch(n.Node)
 	served.Node, served.Metrics, served.Page = server.Of(n.Node), meters.Registry, page.Handlers()
-	served.Members, served.Eras, served.Halted = n.members, h.Eras, n.Node.Halted
+	served.Members, served.Eras = n.members, h.Eras
+	served.Halted, served.Replacing = n.Node.Halted, n.replacing.is.Load
 	n.api, err = server.New(served)
 	return err
 }
@@ -143,6 +145,7 @@ func (n *Node) runParts(ctx context.Context) error {
 		parts.Go(func() error { return n.api.Run(ctx) })
 	}
 	parts.Go(func() error { n.announce(ctx); return nil })
+	parts.Go(func() error { n.replacing.finish(ctx, n.log, n.Node.Status); return nil })
 	return parts.Wait()
 }
 
@@ -187,7 +190,6 @@ func (n *Node) announce(ctx context.Context) {
 			n.log.Info("ready", "node", status.Node, "nodes", status.Nodes, "height", status.Height,
 				"peers", n.Node.Addr().String(), "api", n.URL)
 			again.Reset(readyWatch)
-			dropSetAside(n.log, n.Home.Data())
 		case notYetReady:
 			n.log.Info("not ready yet", "why", unready(status))
 		case noLongerReady:

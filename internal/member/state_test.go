@@ -28,6 +28,9 @@ func TestLives(t *testing.T) {
 		"and misses another change": {shareless, []step{{laterEra, entering}, {enteredShareless, shareless}}},
 		"a member that is removed":  {running, []step{{eraEnded, over}, {dismissed, left}}},
 		"and has missed the end":    {running, []step{{dismissed, left}}},
+		"one with a damaged store":  {running, []step{{storeRefused, damaged}, {replaced, running}}},
+		"during a change":           {damaged, []step{{laterEra, entering}}},
+		"that removes it":           {damaged, []step{{dismissed, left}}},
 		"or has no share":           {shareless, []step{{dismissed, left}}},
 	} {
 		s := c.from
@@ -52,7 +55,7 @@ func TestEveryWaitEndsWithALaterEra(t *testing.T) {
 		if s != carded && s != entering && s != left && row[laterEra] != entering {
 			t.Errorf("a member that is %s does not follow the others", s)
 		}
-		if (s == running || s == over || s == shareless) && row[dismissed] != left {
+		if (s == running || s == over || s == shareless || s == damaged) && row[dismissed] != left {
 			t.Errorf("a member that is %s does not notice that it is out", s)
 		}
 	}

@@ -18,13 +18,13 @@ var (
 	halted    = gauge("halted", "Whether the node does not vote, or the follower does not copy, by cause.", "cause")
 )
 
-func (s scrape) integrity(st health.Status) {
-	s.put(corrupt, float64(st.Integrity.Corrupt))
-	s.putCount(repaired, st.Integrity.Repaired)
-	s.putCount(scrubLeft, st.Integrity.ScrubLeft)
-	s.put(scrubbed, unixSeconds(st.Integrity.Scrubbed))
+func (s scrape) integrity(st *api.Integrity, halt api.Halt) {
+	s.put(corrupt, float64(st.Corrupt))
+	s.putCount(repaired, st.Repaired)
+	s.putCount(scrubLeft, st.ScrubLeft)
+	s.put(scrubbed, unixSeconds(st.Scrubbed))
 	for _, cause := range []api.Halt{api.HaltDiskFull, api.HaltCorrupt, api.HaltTwoLogs} {
-		s.put(halted, truth(st.Halted == cause), string(cause))
+		s.put(halted, truth(halt == cause), string(cause))
 	}
 }
 
@@ -32,7 +32,7 @@ func (s scrape) integrity(st health.Status) {
 func (m *Metrics) WatchFollower(status func(context.Context) (health.Status, error)) {
 	m.Registry.MustRegister(prometheus.CollectorFunc(func(out chan<- prometheus.Metric) {
 		if st, err := status(context.Background()); err == nil {
-			scrape{out}.integrity(st)
+			scrape{out}.integrity(st.Integrity, st.Halted)
 		}
 	}))
 }

@@ -142,6 +142,7 @@ func (c *collector) Collect(out chan<- prometheus.Metric) {
 	}
 	s.links(figures.Net)
 	s.disk(figures.Disk)
+	s.integrity(figures.Integrity, figures.Halted)
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	status, err := c.node.Status(ctx)

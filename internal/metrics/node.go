@@ -117,14 +117,13 @@ func (s scrape) status(st node.Status) {
 	s.put(openEpochs, float64(len(st.Open)))
 	s.put(batchesHeld, float64(st.Waiting))
 	s.put(orphans, float64(st.Orphans))
-	s.integrity(st)
 }
 
 // Metrics of the store.
 var (
 	storeSize = gauge("store_size_bytes", "What the store takes on the disk: tree has the journal, blocks and certificates, values the batches.", "part")
 	storeFree = gauge("store_free_bytes", "What the store's file system has left; 0 where the system does not say.")
-	storeMin  = gauge("store_min_free_bytes", "With less than that left, the node stops.")
+	storeMin  = gauge("store_min_free_bytes", "With less than that left, the node takes no values and does not vote.")
 )
 
 func (s scrape) disk(u store.Usage) {

@@ -15,7 +15,7 @@ import (
 	"abad/store"
 )
 
-// A node with a full disk stops with one clear error and loses nothing. The others go on. Once
+// A node with a full disk asks to be opened again, and loses nothing. The others go on. Once
 // there is room, it can start again.
 func TestFullDisk(t *testing.T) {
 	c := newCluster(t, 4)
@@ -61,7 +61,7 @@ func TestFullDisk(t *testing.T) {
 		acknowledged[i] = r
 	}
 	err = <-ended
-	if !errors.Is(err, syscall.ENOSPC) || !errors.Is(err, store.ErrFailed) {
+	if !errors.Is(err, syscall.ENOSPC) || !errors.Is(err, store.ErrFailed) || !errors.Is(err, ErrReopen) {
 		t.Errorf("it ended with %v", err)
 	}
 	if len(acknowledged) == 0 {
@@ -130,7 +130,7 @@ func TestAlmostFullDisk(t *testing.T) {
 	}
 }
 
-// A damaged store is refused. When it is removed, the node follows the rules for a lost store,
+// A store that cannot be salvaged is refused. When it is removed, the node follows the rules for a lost store,
 // fetches the log and takes part again.
 func TestDamagedStore(t *testing.T) {
 	c := newCluster(t, 4)
@@ -139,16 +139,13 @@ func TestDamagedStore(t *testing.T) {
 	c.sameLogs(50, 0, 1, 2, 3)
 	c.kill(3)
 	c.confs[3].First = false
-	tables, err := filepath.Glob(filepath.Join(c.confs[3].Dir, "*.sst"))
-	if err != nil || len(tables) == 0 {
-		t.Fatalf("no table: %v", err)
-	}
-	data, err := os.ReadFile(tables[0])
+	manifest := filepath.Join(c.confs[3].Dir, "MANIFEST")
+	data, err := os.ReadFile(manifest)
 	if err != nil {
 		t.Fatal(err)
 	}
-	data[len(data)/3] ^= 1
-	if err := os.WriteFile(tables[0], data, 0o600); err != nil {
+	data[len(data)-1] ^= 1
+	if err := os.WriteFile(manifest, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := New(c.confs[3]); !errors.Is(err, store.ErrDamaged) {

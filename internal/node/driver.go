@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"sync/atomic"
@@ -183,7 +184,7 @@ func (d *driver) input(in ledger.In) {
 		}
 		return
 	}
-	if err := d.replica.Input(time.Now(), in); err != nil {
+	if err := d.replica.Input(time.Now(), in); err != nil && d.failed == nil { // later ones follow from the first
 		d.failed = fmt.Errorf("%T: %w", in, err)
 	}
 }
@@ -345,6 +346,11 @@ func (d *driver) restoreBlocks() error {
 			return err
 		}
 		if err := d.replica.Restore(block, names, h <= certified); err != nil {
+			if last.Header.Epoch > 0 && last.Hash() != block.Header.Previous { // either can be the wrong one
+				err = errors.Join(
+					d.store.Corrupt(store.Corruption{Kind: store.KindBlock, Height: h}, err),
+					d.store.Corrupt(store.Corruption{Kind: store.KindBlock, Height: h - 1}, err))
+			}
 			return err
 		}
 		d.history.restored(block)

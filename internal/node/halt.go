@@ -104,7 +104,7 @@ func (n *Node) watchDisk(ctx context.Context) error {
 // sitOut waits until the cause of the halt is gone, and returns it with [ErrReopen]. It returns nil if ctx ends before.
 func (n *Node) sitOut(ctx context.Context) error {
 	why := n.Halted()
-	n.config.Log.Error("this node does not vote: "+haltText(why), "err", why)
+	n.config.Log.Error("this node does not vote: "+haltTexts[haltOf(why)], "err", why)
 	look := time.NewTicker(roomPause)
 	defer look.Stop()
 	for ctx.Err() == nil {
@@ -155,15 +155,24 @@ func (n *Node) dropEvents() {
 	}
 }
 
-// haltText says what a halt means, and what ends it.
-func haltText(why error) string {
+// haltOf names what [Node.Halted] returns.
+func haltOf(why error) api.Halt {
 	switch {
+	case why == nil:
+		return ""
 	case errors.Is(why, ErrDiskFull):
-		return "the disk is full. The node serves readers, and goes on by itself when there is room"
+		return api.HaltDiskFull
 	case errors.Is(why, ErrTwoLogs):
-		return "two logs: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook"
+		return api.HaltTwoLogs
 	}
-	return "records that it needs are corrupt. It goes on by itself when peers have given it good copies"
+	return api.HaltCorrupt
+}
+
+// haltTexts say what a halt means, and what ends it.
+var haltTexts = map[api.Halt]string{
+	api.HaltDiskFull: "the disk is full. The node serves readers, and goes on by itself when there is room",
+	api.HaltTwoLogs:  "two logs: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook",
+	api.HaltCorrupt:  "records that it needs are corrupt. It goes on by itself when peers have given it good copies",
 }
 
 // haltedStatus is the status without the driver.
@@ -172,12 +181,7 @@ func (n *Node) haltedStatus(why error) Status {
 	s.Height, s.Certified = n.head.height.Load(), n.head.certified.Load()
 	s.Hash, _ = logstore.HashAt(n.store, s.Height) // the status names it if it is corrupt
 	s.Behind = max(n.driver.catchUp.positions.credible().Certified, s.Height) - s.Height
-	switch s.Halted = api.HaltCorrupt; {
-	case errors.Is(why, ErrDiskFull):
-		s.Halted = api.HaltDiskFull
-	case errors.Is(why, ErrTwoLogs):
-		s.Halted = api.HaltTwoLogs
-	}
-	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltText(why)})
+	s.Halted = haltOf(why)
+	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltTexts[s.Halted]})
 	return s
 }

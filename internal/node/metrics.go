@@ -94,10 +94,12 @@ type Metrics struct {
 	HeldLimit int64   // at this many bytes the node stops reading from a peer
 	Inputs    int     // waiting for the driver, apart from those in Net
 
-	Faults   []map[FaultKind]uint64 // per peer, with all kinds
-	Net      net.Stats
-	Disk     store.Usage
-	MaxQueue int64 // submissions are refused above this many bytes of own values
+	Faults    []map[FaultKind]uint64 // per peer, with all kinds
+	Net       net.Stats
+	Disk      store.Usage
+	Integrity *api.Integrity
+	Halted    api.Halt
+	MaxQueue  int64 // submissions are refused above this many bytes of own values
 }
 
 // Own describes the values of this node's clients that are in no block.
@@ -120,6 +122,7 @@ func (n *Node) Metrics() (Metrics, error) {
 		Held: d.intake.held(), HeldLimit: n.config.Limits.Backlog, Inputs: len(d.inputs) + len(d.decisionInputs),
 		Faults: d.faults.kinds(), Net: n.transport.Stats(), MaxQueue: n.batcher.limit(),
 	}
+	f.Integrity, f.Halted = n.repairer.Status(), haltOf(n.Halted())
 	var err error
 	f.Disk, err = n.store.Usage()
 	return f, err

@@ -137,6 +137,17 @@ func (s *Server) halted() error {
 	return s.conf.Halted()
 }
 
+// unreadable returns why the log here must not be read, or nil.
+func (s *Server) unreadable() error {
+	if why := s.halted(); errors.Is(why, node.ErrTwoLogs) {
+		return why
+	}
+	if s.conf.Replacing != nil && s.conf.Replacing() {
+		return store.ErrDamaged
+	}
+	return nil
+}
+
 // cannotRead explains why a reader cannot begin, and where the log of this node begins.
 func (s *Server) cannotRead(err error) error {
 	if !errors.Is(err, logstore.ErrPruned) {

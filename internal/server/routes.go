@@ -2,7 +2,6 @@ package server
 
 import (
 	_ "embed"
-	"errors"
 	"maps"
 	"net/http"
 	"slices"
@@ -13,7 +12,6 @@ import (
 
 	"abad/api"
 	"abad/internal/access"
-	"abad/internal/node"
 )
 
 // handle answers a request, or returns an error to answer it with.
@@ -175,6 +173,7 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 		targets = append(targets, target{needed(path, http.MethodGet), s.counted(path, h)})
 		allowed = append(allowed, http.MethodHead)
 	}
+	readsLog := !aboutTheNode(path)
 	return func(w *reply, r *http.Request) {
 		i := slices.Index(allowed, r.Method)
 		if i < 0 {
@@ -187,8 +186,8 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 		if err == nil && targets[i].role != access.Nobody { // who needs no token does not learn the cluster
 			err = s.checkCluster(r)
 		}
-		if why := s.halted(); err == nil && errors.Is(why, node.ErrTwoLogs) && !aboutTheNode(path) {
-			err = why
+		if err == nil && r.Method != http.MethodPost && readsLog {
+			err = s.unreadable()
 		}
 		if err == nil {
 			err = targets[i].handle(w, r)
@@ -203,7 +202,7 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 func aboutTheNode(path string) bool {
 	return strings.HasPrefix(path, "/debug/") || slices.Contains([]string{
 		"/", "/healthz", "/readyz", "/metrics", "/v1/status", "/v1/stats", "/v1/links", "/v1/members", "/v1/activity", "/v1/session", "/v1/openapi.json",
-		"/v1/log/level", "/v1/backup",
+		"/v1/log/level", "/v1/backup", "/v1/eras", "/v1/epochs",
 	}, path)
 }
 

@@ -263,6 +263,9 @@ func (s *Survey) unwell(st api.Status) (list []Problem) {
 			list[0].Nodes = append(list[0].Nodes, s.away(st)...)
 		}
 	}
+	if i := st.Integrity; i != nil && i.Corrupt > 0 {
+		say("has %d corrupt records, and no good copy so far: blocks %v", i.Corrupt, i.Blocks[:min(len(i.Blocks), 10)])
+	}
 	if st.Height > st.Certified+MaxUncertified {
 		say("has %d blocks without a certificate", st.Height-st.Certified)
 	}

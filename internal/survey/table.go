@@ -61,6 +61,8 @@ func State(s api.Status) string {
 	switch {
 	case s.Ready:
 		return "ready"
+	case s.Halted != "":
+		return "halted"
 	case s.Silent > 0:
 		return "silent"
 	case s.Behind > 0:

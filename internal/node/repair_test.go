@@ -1,0 +1,241 @@
+package node
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"abad/api"
+	"abad/internal/logstore"
+	"abad/internal/tier"
+	"abad/store"
+)
+
+// certifiedCluster returns a running cluster with some blocks that have a value and a certificate each.
+func certifiedCluster(t *testing.T) (c *cluster, heights []uint64) {
+	c = newCluster(t, 4)
+	c.startAll()
+	for i := range 5 {
+		r, err := c.nodes[0].Submit(within(t), value(i))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, n := range c.nodes {
+			if err = n.WaitCertificate(within(t), r.Block); err == nil {
+				_, err = n.Certificate(within(t), r.Block)
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		heights = append(heights, r.Block)
+	}
+	for i := range c.confs {
+		c.confs[i].First = false
+	}
+	return c, heights
+}
+
+// record returns a record of a block, and a wrong one that looks right.
+func record(t *testing.T, s *store.Store, kind store.Kind, height uint64) (c store.Corruption, right, wrong []byte) {
+	t.Helper()
+	block, err := logstore.ReadBlock(s, height)
+	if err != nil {
+		t.Fatal(err)
+	}
+	switch c = (store.Corruption{Kind: kind, Height: height}); kind {
+	case store.KindBlock:
+		right = block.Encode()
+		block.Header.Time++
+		return c, right, block.Encode()
+	case store.KindBatch:
+		c.Digest = block.Batches[0].Digest
+		right, err = s.Batch(c.Digest)
+	case store.KindNames:
+		right, err = s.BlockNames(height)
+	case store.KindCertificate:
+		right, err = s.Certificate(height)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	wrong = slices.Clone(right)
+	wrong[len(wrong)-1] ^= 1
+	return c, right, wrong
+}
+
+// plant gives a record a wrong byte under a good checksum, as a compaction did in releases without checksums.
+func plant(t *testing.T, s *store.Store, kind store.Kind, height uint64) (c store.Corruption, right []byte) {
+	t.Helper()
+	c, right, wrong := record(t, s, kind, height)
+	if err := s.Repair(c, wrong); err != nil {
+		t.Fatal(err)
+	}
+	return c, right
+}
+
+// startWhenRepaired starts nodes that may be halted at first, and reports how many were.
+func (c *cluster) startWhenRepaired(nodes ...int) (halted int) {
+	c.t.Helper()
+	ended := make(chan int, len(nodes))
+	for _, i := range nodes {
+		n, err := New(c.confs[i])
+		if err != nil {
+			c.t.Fatal(err)
+		}
+		if n.Halted() != nil {
+			halted++
+		}
+		ctx, cancel := context.WithCancel(within(c.t))
+		go func() {
+			if n.Halted() == nil {
+				cancel()
+			}
+			defer cancel()
+			if err := n.Run(ctx); errors.Is(err, ErrReopen) != (n.Halted() != nil) {
+				c.t.Errorf("node %d: %v", i, err)
+			}
+			ended <- i
+		}()
+	}
+	for range nodes {
+		c.start(<-ended)
+	}
+	return halted
+}
+
+var kinds = []store.Kind{store.KindBlock, store.KindBatch, store.KindCertificate, store.KindNames}
+
+// The scrub finds what no checksum shows, and so does Inspect. Three of four nodes have the same record wrong, and names two.
+func TestOneGoodCopyIsEnough(t *testing.T) {
+	tier.Slow(t)
+	c, heights := certifiedCluster(t)
+	right := map[store.Kind][]byte{}
+	for i, n := range c.nodes {
+		for k, kind := range kinds[1:] {
+			if i == k || kind == store.KindNames && i == 0 {
+				continue
+			}
+			_, right[kind] = plant(t, n.store, kind, heights[k])
+		}
+		if i != 3 {
+			_, right[store.KindBlock] = plant(t, n.store, store.KindBlock, heights[3])
+		}
+		c.kill(i)
+		c.confs[i].Scrub = 100 * time.Millisecond
+	}
+	r, err := Inspect(within(t), c.confs[1].Dir, c.nodes[1].keys, nil)
+	found := strings.Join(r.Problems, "\n")
+	for _, want := range []string{fmt.Sprint("corrupt block ", heights[3]), "corrupt batch", fmt.Sprint("corrupt names of block ", heights[2])} {
+		if err != nil || !strings.Contains(found, want) {
+			t.Errorf("%v, and no %q in\n%s", err, want, found)
+		}
+	}
+	if halted := c.startWhenRepaired(0, 1, 2, 3); halted != 3 {
+		t.Errorf("%d nodes were halted", halted)
+	}
+	since := time.Now()
+	for i, n := range c.nodes {
+		for range 2 { // the first scrub may have begun before
+			eventually(t, "a whole store", func() bool { s := n.repairer.Status(); return s.Scrubbed.After(since) && s.Corrupt == 0 })
+			since = time.Now()
+		}
+		for k, kind := range slices.Concat(kinds[1:], kinds[:1]) {
+			if _, got, _ := record(t, n.store, kind, heights[k]); !bytes.Equal(got, right[kind]) {
+				t.Errorf("node %d has a wrong %s", i, kind)
+			}
+		}
+	}
+	c.sameLogs(5, 0, 1, 2, 3)
+}
+
+// A peer with a wrong copy is blamed, and the record stays corrupt until others answer.
+func TestWrongCopies(t *testing.T) {
+	tier.Slow(t)
+	for _, kind := range kinds {
+		t.Run(string(kind), func(t *testing.T) {
+			c, heights := certifiedCluster(t)
+			c.kill(2)
+			c.kill(3)
+			plant(t, c.nodes[1].store, kind, heights[1])
+			n := c.nodes[0]
+			what, right := plant(t, n.store, kind, heights[1])
+			asked := func() uint64 { return n.transport.Stats().Peers[1].Request.Out }
+			before := asked()
+			_ = n.store.Corrupt(what, errors.New("a test says so"))
+			if kind != store.KindCertificate { // two nodes can sign again
+				eventually(t, "several requests", func() bool { return asked() > before+3 })
+				if s := n.repairer.Status(); s.Corrupt != 1 || s.Repaired != 0 || !slices.Equal(s.Blocks, heights[1:2]) {
+					t.Errorf("with the wrong copy: %+v", s)
+				}
+			} else {
+				eventually(t, "a new certificate", func() bool { return n.repairer.Status().Repaired > 0 })
+			}
+			c.start(2)
+			c.start(3)
+			eventually(t, "the repair", func() bool { return n.repairer.Status().Repaired > 0 })
+			if _, got, _ := record(t, n.store, kind, heights[1]); !bytes.Equal(got, right) {
+				t.Error("the record is wrong")
+			}
+			faults := n.driver.faults.kinds()
+			if faults[1][FaultForged] == 0 && kind != store.KindNames || n.driver.faults.count(2)+n.driver.faults.count(3) > 0 {
+				t.Errorf("blamed: %v", faults)
+			}
+		})
+	}
+}
+
+// A node whose blocks are not the certified ones stays up and says so, also after a restart.
+func TestTwoLogs(t *testing.T) {
+	tier.Slow(t)
+	c := newCluster(t, 4)
+	other := c.confs[0].Dir
+	for round := range 2 { // the same members make two logs
+		for i := range c.confs {
+			if round > 0 {
+				c.confs[i].Dir = t.TempDir()
+			}
+			c.start(i)
+		}
+		for i := range 1 + 3*round {
+			c.submitAll(10*round+i, 10*round+i+1, 0)
+		}
+		c.sameLogs(1+3*round, 0, 1, 2, 3)
+		if round == 0 {
+			for i := range c.confs {
+				c.kill(i)
+			}
+		}
+	}
+	c.kill(0)
+	if err := os.RemoveAll(c.confs[0].Dir); err != nil {
+		t.Fatal(err)
+	}
+	c.confs[0].Dir, c.confs[0].First = other, false
+	s, err := store.Open(other, store.Options{})
+	if err == nil {
+		err = errors.Join(markForgotten(s), s.Close())
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for range 2 {
+		c.start(0)
+		eventually(t, "two logs", func() bool {
+			s, err := c.nodes[0].Status(within(t))
+			return err == nil && s.Halted == api.HaltTwoLogs && !s.Ready
+		})
+		if _, err := c.nodes[0].Submit(within(t), value(100)); !errors.Is(err, ErrStopped) {
+			t.Errorf("a value: %v", err)
+		}
+		for i := range c.confs {
+			c.kill(i)
+		}
+	}
+}

@@ -1,0 +1,357 @@
+package soak
+
+import (
+	"bytes"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	mathrand "math/rand/v2"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"abad/api"
+	"abad/client"
+	"abad/internal/home"
+	"abad/internal/tier"
+	"abad/net/nettest"
+)
+
+// victim is a daemon whose disk rots, with the right answers to some requests.
+type victim struct {
+	*cluster // of which it is daemon 0
+	nodes    *cluster
+	right    map[string]string // by path
+}
+
+// scrubOften makes a daemon scrub its store every second.
+func scrubOften(t *testing.T, dir string) {
+	t.Helper()
+	path := filepath.Join(dir, home.ConfigFile)
+	data, err := os.ReadFile(path)
+	if !bytes.Contains(data, []byte("[store]\n")) {
+		data = append(data, "[store]\n"...)
+	}
+	if err := errors.Join(err, os.WriteFile(path, bytes.Replace(data, []byte("[store]\n"), []byte("[store]\nscrub = \"1s\"\n"), 1), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func noise(size int) string {
+	data := make([]byte, size)
+	rand.Read(data)
+	return string(data)
+}
+
+// newVictim starts a cluster with values for each kind of file. The victim is node 0, or a follower.
+func newVictim(t *testing.T, follower bool) *victim {
+	c := newCluster(t, 4)
+	v := &victim{cluster: c, nodes: c, right: map[string]string{}}
+	if follower {
+		port := nettest.FreePorts(t, 1)
+		v.cluster = clusterIn(t, t.TempDir(), 1, port)
+		d := v.cluster.nodes[0]
+		if _, err := home.NewFollower(d.home, port); err != nil {
+			t.Fatal(err)
+		}
+		d.host = []string{program, "follow", "--home", d.home, "--key", filepath.Join(c.nodes[0].home, home.ClusterFile), "--api", c.nodes[1].url + "," + c.nodes[2].url}
+	}
+	scrubOften(t, v.daemon().home)
+	c.startAll()
+	if c.ready(c.all()...); follower {
+		v.start(0)
+	}
+	var paths []string
+	for i, size := range []int{20, 3000, 100_000, 20, 3000, 100_000, 20, 20} {
+		r := c.submit(i%4, noise(size))
+		paths = append(paths, fmt.Sprint("/v1/blocks/", r.Block, "?certificate=false"), fmt.Sprint("/v1/blocks/", r.Block, "/certificate"), "/v1/values/"+r.ID.String(), "/v1/values/"+r.ID.String()+"/proof")
+	}
+	c.poll("certificates", func() error {
+		if s := c.status(1); s.Certified < s.Height || v.status(0).Certified < s.Height {
+			return errors.New("there are none yet")
+		}
+		return nil
+	})
+	for _, path := range paths {
+		v.poll(path, func() error {
+			status, body := get(v.daemon().url + path)
+			if v.right[path] = body; status != http.StatusOK {
+				return fmt.Errorf("%d %s", status, body)
+			}
+			return nil
+		})
+	}
+	v.stop(0) // so that it has a table
+	v.start(0)
+	v.whole("at first")
+	return v
+}
+
+func (v *victim) daemon() *daemon { return v.cluster.nodes[0] }
+
+// get returns status 0 if there is no whole answer.
+func get(url string) (status int, body string) {
+	resp, err := (&http.Client{Timeout: patience}).Get(url)
+	if err != nil {
+		return 0, err.Error()
+	}
+	defer resp.Body.Close()
+	data, err := io.ReadAll(resp.Body)
+	if err != nil {
+		return 0, err.Error()
+	}
+	return resp.StatusCode, string(data)
+}
+
+// supervise starts the victim again if it has ended, as a service manager does.
+func (v *victim) supervise() {
+	select {
+	case err := <-v.daemon().ended:
+		v.t.Logf("the daemon has ended: %v", err)
+		v.start(0)
+	default:
+	}
+}
+
+// whole waits until the victim is ready, has scrubbed its store from now on, and gives all answers. None may be wrong meanwhile.
+func (v *victim) whole(what string) {
+	v.t.Helper()
+	scrubs, last := 0, time.Now()
+	v.poll("a whole store, "+what, func() (missing error) {
+		v.supervise()
+		var s api.Status
+		if status, body := get(v.daemon().url + "/v1/status"); status != http.StatusOK || json.Unmarshal([]byte(body), &s) != nil {
+			missing = errors.New(body)
+		} else if s.Integrity.Scrubbed.After(last) {
+			scrubs, last = scrubs+1, s.Integrity.Scrubbed
+		}
+		for path, right := range v.right {
+			switch status, body := get(v.daemon().url + path); {
+			case status == 0 || status >= http.StatusInternalServerError:
+				missing = fmt.Errorf("%s: %d %s", path, status, body)
+			case body != right:
+				v.t.Fatalf("%s: %s gives %d %.300s\nin place of %.300s", what, path, status, body, right)
+			}
+		}
+		if missing == nil && (!s.Ready || s.Integrity.Corrupt > 0 || scrubs < 2) { // the first one may have begun before
+			missing = fmt.Errorf("%d scrubs, %v, %+v", scrubs, s.Unready, s.Integrity)
+		}
+		if missing != nil {
+			<-time.After(100 * time.Millisecond) // these are many requests
+		}
+		return missing
+	})
+}
+
+// filesByKind returns the files of a store that have something in them, and how many bytes of each are in use.
+func filesByKind(t *testing.T, dir string) map[string]map[string]int {
+	kinds := map[string]map[string]int{}
+	_ = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+		f, broken := os.Open(path)
+		if err != nil || broken != nil {
+			return nil // it has just been deleted
+		}
+		defer f.Close()
+		data, _ := io.ReadAll(io.LimitReader(f, 8<<20))
+		kind := e.Name()
+		if ext := filepath.Ext(kind); ext != "" {
+			kind = "*" + ext
+		} else if filepath.Dir(path) != dir {
+			kind = "batches"
+		}
+		if used := len(bytes.TrimRight(data, "\x00")); used > 0 {
+			if kinds[kind] == nil {
+				kinds[kind] = map[string]int{}
+			}
+			kinds[kind][path] = used
+		}
+		return nil
+	})
+	return kinds
+}
+
+func changeByte(path string, at int64, by byte) error {
+	f, err := os.OpenFile(path, os.O_RDWR, 0)
+	if err != nil {
+		return err
+	}
+	b := []byte{0}
+	if _, err = f.ReadAt(b, at); err == nil {
+		_, err = f.WriteAt([]byte{b[0] ^ by}, at)
+	}
+	return errors.Join(err, f.Close())
+}
+
+// kindsOfFiles has those with records more often.
+var kindsOfFiles = []string{
+	"*.sst", "*.vlog", "batches", "REDO", "*.sst", "MANIFEST", "*.mem", "*.sst", "OPENED", "*.vlog", "KEYREGISTRY", "*.sst", "CLOSED", "batches", "DISCARD", "*.sst", "LOCK",
+}
+
+// rot changes one byte in a file of some kind, or in a table if there is no such file now.
+func (v *victim) rot(r *mathrand.Rand, kind string) (what string) {
+	for {
+		kinds := filesByKind(v.t, filepath.Join(v.daemon().home, home.DataDir))
+		if kinds[kind] == nil {
+			kind = "*.sst"
+		}
+		if kinds[kind] == nil {
+			kind = "REDO" // a new store
+		}
+		paths := slices.Sorted(maps.Keys(kinds[kind]))
+		path := paths[r.IntN(len(paths))]
+		at, by := r.IntN(kinds[kind][path]), byte(1+r.IntN(255))
+		if changeByte(path, int64(at), by) == nil { // otherwise a compaction was faster
+			return fmt.Sprintf("byte %d of %s", at, filepath.Base(path))
+		}
+	}
+}
+
+// One byte changes in some file of a node or follower that runs, was stopped or was killed. No answer is ever wrong, and
+// the store becomes whole without a person.
+func TestAChangedByte(t *testing.T) {
+	tier.Slow(t)
+	const perCluster = 9 // each lost store costs blocks, of which peers make only so many in an hour
+	clusters := uint64(4)
+	if tier.Hunt(t) > 0 {
+		clusters = 1000/perCluster + 1
+	}
+	first := seed(t)
+	for seed := first; seed < first+clusters; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			r, v := mathrand.New(mathrand.NewPCG(seed, 0)), newVictim(t, seed%4 == 0)
+			for round := range uint64(perCluster) {
+				v.nodes.submit(1, noise([]int{20, 3000, 100_000}[r.IntN(3)]))
+				state := []string{"running", "stopped", "killed"}[round%3]
+				switch state {
+				case "stopped":
+					v.stop(0)
+				case "killed":
+					v.kill(0)
+				}
+				what := v.rot(r, kindsOfFiles[(seed%1000*perCluster+round)%uint64(len(kindsOfFiles))]) + ", " + state
+				if t.Log(what); state != "running" {
+					v.start(0)
+				}
+				v.whole(what)
+			}
+			v.nodes.submit(0, "at last")
+			v.nodes.oneLog()
+			v.nodes.noFaults()
+			if v.stop(0); v.cluster == v.nodes {
+				command(t, "inspect", "--home", v.daemon().home)
+			}
+		})
+	}
+}
+
+// spoil changes the last byte of a text wherever a stopped node has it.
+func (c *cluster) spoil(i int, text string) {
+	c.t.Helper()
+	found := false
+	for _, files := range filesByKind(c.t, filepath.Join(c.nodes[i].home, home.DataDir)) {
+		for path := range files {
+			data, _ := os.ReadFile(path)
+			if at := bytes.Index(data, []byte(text)); at >= 0 && filepath.Base(path) != "REDO" {
+				found = changeByte(path, int64(at+len(text)-1), 1) == nil
+			}
+		}
+	}
+	if !found {
+		c.t.Fatalf("node %d does not have %q", i, text)
+	}
+}
+
+// If no node has a good copy, each names the block and serves all others. One copy from a backup heals them all.
+func TestNoGoodCopy(t *testing.T) {
+	tier.Slow(t)
+	c := newCluster(t, 4)
+	c.startAll()
+	c.ready(c.all()...)
+	before, lost, after := c.submit(0, "before"), c.submit(1, "the lost one"+noise(100_000)), c.submit(2, "after")
+	c.oneLog()
+	backup := filepath.Join(t.TempDir(), "backup")
+	command(t, "backup", "--api", c.nodes[3].url, backup)
+	for i := range c.nodes {
+		c.stop(i)
+		c.spoil(i, "the lost one")
+	}
+	if out, err := exec.Command(program, "inspect", "--home", c.nodes[0].home).CombinedOutput(); err == nil || !bytes.Contains(out, fmt.Appendf(nil, "block %d", lost.Block)) {
+		t.Errorf("inspect: %v\n%s", err, out)
+	}
+	c.startAll()
+	c.ready(c.all()...)
+	for i, d := range c.nodes {
+		for _, r := range []client.Receipt{before, lost, after, c.submit(i, "new")} {
+			status, body := get(fmt.Sprint(d.url, "/v1/log?limit=1&from=", r.Block))
+			if r.Block == lost.Block != (status == http.StatusServiceUnavailable && strings.Contains(body, `"corrupt"`)) || r.Block != lost.Block && status != http.StatusOK {
+				t.Errorf("node %d, block %d: %d %.200s", i, r.Block, status, body)
+			}
+		}
+		if s := c.status(i).Integrity; s.Corrupt != 1 || !slices.Equal(s.Blocks, []uint64{lost.Block}) {
+			t.Errorf("node %d: %+v", i, s)
+		}
+	}
+	c.stop(3)
+	if err := os.RemoveAll(filepath.Join(c.nodes[3].home, home.DataDir)); err != nil {
+		t.Fatal(err)
+	}
+	command(t, "restore", "--home", c.nodes[3].home, backup)
+	c.start(3)
+	for i := range 3 {
+		c.poll("a repair", func() error {
+			if s := c.status(i).Integrity; s.Corrupt > 0 || s.Repaired != 1 {
+				return fmt.Errorf("node %d: %+v", i, s)
+			}
+			return nil
+		})
+	}
+	c.oneLog()
+	c.noFaults()
+}
+
+// A damaged store stays as it is while one more lost store would be too many.
+func TestADamagedStoreWaitsForTheOthers(t *testing.T) {
+	tier.Slow(t)
+	c := newCluster(t, 4)
+	c.startAll()
+	c.ready(c.all()...)
+	r := c.submit(0, "kept")
+	c.stop(0)
+	c.stop(3)
+	data := filepath.Join(c.nodes[0].home, home.DataDir)
+	if err := changeByte(filepath.Join(data, "REDO"), 20, 1); err != nil {
+		t.Fatal(err)
+	}
+	files := filesByKind(t, data)["*.sst"]
+	c.start(0)
+	c.said(0, "2 other nodes take part, and 3 must")
+	if status, body := get(c.nodes[0].url + "/v1/values/" + r.ID.String()); status != http.StatusServiceUnavailable || !strings.Contains(body, "damaged") {
+		t.Errorf("%d %s", status, body)
+	}
+	for path := range files {
+		if _, err := os.Stat(path); err != nil {
+			t.Error(err)
+		}
+	}
+	c.start(3)
+	c.said(0, "the store is replaced")
+	c.submit(0, "again")
+	c.oneLog()
+	c.noFaults()
+	c.poll("the end of the damaged store", func() error {
+		if left, _ := filepath.Glob(filepath.Join(data, "replaced-*")); len(left) > 0 {
+			return fmt.Errorf("%v is there", left)
+		}
+		return nil
+	})
+}
