@@ -126,7 +126,7 @@ func crowded(what string, most int) error {
 }
 
 func questionError(err error) error {
-	if errors.Is(err, ErrClosed) {
+	if errors.Is(err, ErrClosed) || errors.Is(err, ErrDamaged) {
 		return err
 	}
 	return fate{problem: problem{http.StatusUnprocessableEntity, err.Error(), ""}, code: codeOf(err)}
@@ -198,7 +198,11 @@ func (h *Host) getStatus(w http.ResponseWriter, r *http.Request) (err error) {
 		}
 	}
 	s.Attested, s.Differs = h.compared.get()
-	if hash, ok := h.machine.Hash(s.Block); ok {
+	hash, ok, err := h.machine.hash(s.Block)
+	if errors.Is(err, ErrDamaged) {
+		return err
+	}
+	if ok {
 		s.State = hash.String()
 	}
 	reply(w, http.StatusOK, s)
@@ -212,7 +216,10 @@ func (h *Host) getBlock(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return problem{http.StatusBadRequest, fmt.Sprintf("%.40q is no height", r.PathValue("height")), ""}
 	}
-	hash, ok := h.machine.Hash(height)
+	hash, ok, err := h.machine.hash(height)
+	if err != nil {
+		return err
+	}
 	if !ok {
 		return problem{http.StatusNotFound, fmt.Sprintf("the state after block %d is not known", height),
 			fmt.Sprintf("only blocks with values count, and only the last %d", keptHashes)}

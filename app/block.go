@@ -10,8 +10,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/dgraph-io/badger/v4"
-
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/probe"
@@ -179,44 +177,39 @@ func (m *Machine) endBlock(era uint64) error {
 	height := m.at.Block
 	attested := height/attestEvery > m.at.Last/attestEvery
 	m.at.Block, m.at.Woken, m.at.Last, m.at.Era = height+1, 0, height, era
-	return m.write(func(txn *badger.Txn) error {
+	return m.write(func() (string, []byte) {
 		m.at.Whole = m.at.Version
 		hash := m.sum.hash()
 		if attested {
 			m.at.Points = [2]point{{height, m.at.Version, era}, m.at.Points[0]}
 			m.unsaid.add(append(sizeStatements(m.at.Points[0], m.size), statement{stateTopic(era, height), []byte(hash.String())}))
 		}
-		return txn.Set([]byte(numbered(ofHashes, height%keptHashes)), codec.Marshal(stateHash{height, hash}))
+		return numbered(ofHashes, height%keptHashes), codec.Marshal(stateHash{height, hash})
 	})
 }
 
-// write writes everything so far, and what more adds.
-func (m *Machine) write(more func(*badger.Txn) error) error {
+// write writes everything so far, and the record that more returns. That sees the new version, sum and size.
+func (m *Machine) write(more func() (key string, value []byte)) error {
 	m.at.Version++
-	txn := m.db.NewTransactionAt(m.at.Version, true)
-	defer txn.Discard()
+	u := m.db.atomically(m.at.Version)
+	defer u.cancel()
+	set := func(key string, value []byte) {
+		if err := m.put(u, key, value); err != nil {
+			m.state.fail(err)
+		}
+	}
 	err := m.state.attempt(func() {
 		for _, key := range m.state.keys {
-			if err := m.put(txn, key, m.state.recent[key]); err != nil {
-				m.state.fail(err)
-			}
+			set(key, m.state.recent[key])
 		}
+		if more != nil {
+			set(more())
+		}
+		m.unsaid.write(set, &m.at)
+		set(sizeKey, codec.Marshal(storedSize{m.at.Version, m.size}))
 	})
-	if err == nil && more != nil {
-		err = more(txn)
-	}
-	if err == nil {
-		err = m.unsaid.write(txn, &m.at)
-	}
-	m.at.Sum = m.sum.bytes()
-	if err == nil {
-		err = txn.Set([]byte(progressKey), codec.Marshal(m.at))
-	}
-	if err == nil {
-		err = txn.Set([]byte(sizeKey), codec.Marshal(storedSize{m.at.Version, m.size}))
-	}
-	if err == nil {
-		err = txn.CommitAt(m.at.Version, nil)
+	if m.at.Sum = m.sum.bytes(); err == nil {
+		err = u.finish(m.at)
 	}
 	if err != nil {
 		return fmt.Errorf("the state cannot be written: %w", err)
@@ -225,8 +218,8 @@ func (m *Machine) write(more func(*badger.Txn) error) error {
 	return nil
 }
 
-// put writes a changed entry, and changes sum and size with it.
-func (m *Machine) put(txn *badger.Txn, key string, value []byte) error {
+// put writes a changed entry, and changes sum and size with it. A write has each key only once.
+func (m *Machine) put(u *update, key string, value []byte) error {
 	before := m.state.stored(key)
 	if same(before, value) {
 		return nil
@@ -235,12 +228,9 @@ func (m *Machine) put(txn *badger.Txn, key string, value []byte) error {
 		m.sum.remove(key, before)
 		m.size -= entrySize(key, before)
 	}
-	if value == nil {
-		return txn.Delete([]byte(key))
-	}
-	if hashed(key) {
+	if value != nil && hashed(key) {
 		m.sum.add(key, value)
 		m.size += entrySize(key, value)
 	}
-	return txn.Set([]byte(key), value)
+	return u.set(key, before, value)
 }

@@ -51,10 +51,8 @@ type storedSize struct {
 // entrySize also counts what an entry costs beyond its bytes, so that a size limits their number too.
 func entrySize(key string, value []byte) uint64 { return uint64(writeCost(key, value)) }
 
-// readSize returns the size of the state at a version.
-func readSize(db *badger.DB, version uint64) (size uint64, err error) {
-	s := newState(db.NewTransactionAt(version, false))
-	defer s.txn.Discard()
+// readSize returns the size of a state, which is that at this version.
+func readSize(s *state, version uint64) (size uint64, err error) {
 	err = s.attempt(func() {
 		var stored storedSize
 		if codec.Unmarshal(s.stored(sizeKey), &stored) == nil && stored.Version == version {
@@ -108,7 +106,20 @@ var commitAfter = MaxWrites
 // before anything else there, and it is read before badger changes any file.
 const formatFile = "format"
 
-func openDatabase(dir string, log *slog.Logger, failed func(error)) (*badger.DB, error) {
+// checksumsDir is in the directory of a state while that is open.
+const checksumsDir = "checksums"
+
+// database has the records of a state, and their checksums: see records.go. One goroutine writes.
+type database struct {
+	dir                string
+	records, checksums *badger.DB // checksums is nil if the records are in memory
+	fail               func(error)
+
+	total uint64   // of the checksums of the last version, but for that of the progress
+	lost  []uint64 // versions of points that cannot be read
+}
+
+func openDatabase(dir string, log *slog.Logger, fail func(error)) (d *database, err error) {
 	if dir != "" {
 		text, err := os.ReadFile(filepath.Join(dir, formatFile))
 		if err == nil {
@@ -117,12 +128,64 @@ func openDatabase(dir string, log *slog.Logger, failed func(error)) (*badger.DB,
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
-		if err := dropEmptyLogs(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return nil, fmt.Errorf("state in %q: %w", dir, err)
-		}
 	}
+	d = &database{dir: dir, fail: fail}
+	if err := d.open(badgerLog{log, fail}); err != nil {
+		return nil, errors.Join(fmt.Errorf("state in %q: %w", dir, err), d.close())
+	}
+	return d, nil
+}
+
+func (d *database) open(log badgerLog) (err error) {
+	if d.dir == "" {
+		d.records, err = openBadger("", log)
+		return err
+	}
+	if err := prepare(d.dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	if d.records, err = openBadger(d.dir, log); err != nil {
+		return err
+	}
+	dir := filepath.Join(d.dir, checksumsDir)
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	if d.checksums, err = openBadger(dir, log); err != nil {
+		return err
+	}
+	return d.audit()
+}
+
+func (d *database) close() (err error) {
+	if d.checksums != nil && !d.checksums.IsClosed() { // only while the records hold the lock of the directory
+		err = errors.Join(d.checksums.Close(), os.RemoveAll(filepath.Join(d.dir, checksumsDir)))
+	}
+	if d.records != nil {
+		err = errors.Join(err, d.records.Close())
+	}
+	return err
+}
+
+// dropBefore lets badger drop what no version from this one on has.
+func (d *database) dropBefore(version uint64) {
+	d.records.SetDiscardTs(version)
+	if d.checksums != nil {
+		d.checksums.SetDiscardTs(version)
+	}
+}
+
+func (d *database) dropAll() error {
+	d.total, d.lost = 0, nil
+	if d.checksums == nil {
+		return d.records.DropAll()
+	}
+	return errors.Join(d.records.DropAll(), d.checksums.DropAll())
+}
+
+func openBadger(dir string, log badgerLog) (*badger.DB, error) {
 	o := badger.DefaultOptions(dir).WithInMemory(dir == "")
-	o.Logger = badgerLog{log, failed}
+	o.Logger = log
 	o.SyncWrites = false // what a power cut takes back is in the log
 	o.ChecksumVerificationMode = options.OnTableRead
 	o.MemTableSize = memTable
@@ -135,31 +198,39 @@ func openDatabase(dir string, log *slog.Logger, failed func(error)) (*badger.DB,
 	o.DetectConflicts = false // there is one writer
 	o.MetricsEnabled = false
 	db, err := badger.OpenManaged(o)
-	if err != nil {
-		return nil, fmt.Errorf("state in %q: %w", dir, err)
+	switch {
+	case err == nil:
+		return db, nil
+	case aboutKeys(err):
+		return nil, fmt.Errorf("%w: %s, or the start of a log: %.200q", ErrDamaged, badger.KeyRegistryFileName, err)
 	}
-	return db, nil
+	return nil, err
 }
 
-// dropEmptyLogs removes what would keep badger from opening after a crash.
-func dropEmptyLogs(dir string) error {
+// aboutKeys reports whether badger wants keys to decrypt a state, which is never encrypted. It wraps errors as text.
+func aboutKeys(err error) bool {
+	return strings.Contains(err.Error(), badger.ErrEncryptionKeyMismatch.Error()) || strings.Contains(err.Error(), badger.ErrInvalidDataKeyID.Error())
+}
+
+// prepare removes what would keep badger from opening after a crash, and checks its files.
+func prepare(dir string) error {
 	unlock, err := badgerdir.Lock(dir)
 	if err != nil {
 		return err
 	}
-	return errors.Join(badgerdir.DropEmptyLogs(dir), unlock())
+	return errors.Join(badgerdir.DropEmptyLogs(dir), checkFiles(dir), unlock())
 }
 
 // readProgress reads the progress at a version. It is zero in a new database.
-func readProgress(db *badger.DB, version uint64) (p progress, err error) {
-	txn := db.NewTransactionAt(version, false)
-	defer txn.Discard()
-	item, err := txn.Get([]byte(progressKey))
-	if errors.Is(err, badger.ErrKeyNotFound) {
+func readProgress(db *database, version uint64) (p progress, err error) {
+	v := db.at(version)
+	defer v.Discard()
+	data, err := v.get(progressKey)
+	if err == nil && data == nil {
 		return progress{Block: 1, Sum: make([]byte, sumSize)}, nil
 	}
 	if err == nil {
-		err = item.Value(func(data []byte) error { return codec.Unmarshal(data, &p) })
+		err = codec.Unmarshal(data, &p)
 	}
 	if err == nil && len(p.Sum) != sumSize {
 		err = fmt.Errorf("the sum has %d bytes", len(p.Sum))
@@ -218,20 +289,15 @@ type storedStatement struct {
 }
 
 // write writes the new statements, and deletes some that were said.
-func (u *unsaid) write(txn *badger.Txn, p *progress) error {
-	for _, s := range u.list {
-		if err := txn.Set([]byte(numbered(ofStatements, p.Stated)), codec.Marshal(storedStatement{s.topic, s.value})); err != nil {
-			return err
-		}
-		p.Stated++
-	}
+func (u *unsaid) write(set func(key string, value []byte), p *progress) {
 	for range min(u.said.Load()-p.Said, 2*MaxSays) {
-		if err := txn.Delete([]byte(numbered(ofStatements, p.Said))); err != nil {
-			return err
-		}
+		set(numbered(ofStatements, p.Said), nil)
 		p.Said++
 	}
-	return nil
+	for _, s := range u.list {
+		set(numbered(ofStatements, p.Stated), codec.Marshal(storedStatement{s.topic, s.value}))
+		p.Stated++
+	}
 }
 
 // statements returns what the node has not taken yet, or the beginning of it.

@@ -207,13 +207,13 @@ var freeSpace = system.FreeSpace
 var ErrFull = errors.New("the disk is nearly full; nothing is lost: start the host when there is room")
 
 // checkFreeSpace looks whether there is room for so many bytes, and minFree besides.
-func (h *Host) checkFreeSpace(more uint64) error {
-	if h.options.Dir == "" {
+func checkFreeSpace(dir string, more uint64) error {
+	if dir == "" {
 		return nil
 	}
-	free, err := freeSpace(h.options.Dir)
+	free, err := freeSpace(dir)
 	if err == nil && (free < minFree || free-minFree < more) {
-		err = fmt.Errorf("%w: %s has %d MiB, and needs %d", ErrFull, h.options.Dir, free>>20, minFree>>20+more>>20)
+		err = fmt.Errorf("%w: %s has %d MiB, and needs %d", ErrFull, dir, free>>20, minFree>>20+more>>20)
 	}
 	return err
 }
@@ -221,7 +221,7 @@ func (h *Host) checkFreeSpace(more uint64) error {
 // watchNode watches the node and the disk.
 func (h *Host) watchNode(ctx context.Context) error {
 	for {
-		if err := h.checkFreeSpace(0); err != nil {
+		if err := checkFreeSpace(h.options.Dir, 0); err != nil {
 			return err
 		}
 		ask, cancel := context.WithTimeout(ctx, lookWait)

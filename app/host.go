@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"path/filepath"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -22,7 +23,7 @@ import (
 type Options struct {
 	// Name is the application's name: 1 to 32 lower-case letters, digits and dashes.
 	Name string
-	// Dir is the directory of the state. If it is lost, the host reads the log again.
+	// Dir is the directory of the state. If it is lost or damaged, the host reads the log again.
 	Dir string
 	// Node is the API of the node beside the host. The host believes it, so it must be
 	// yours. The token needs the role app.
@@ -81,7 +82,14 @@ func NewHost(a App, o Options) (*Host, error) {
 	if err != nil {
 		return nil, err
 	}
-	m, err := Open(a, Config{Name: o.Name, Dir: o.Dir, RulesFrom: o.RulesFrom, Log: o.Log})
+	conf := Config{Name: o.Name, Dir: o.Dir, RulesFrom: o.RulesFrom, Log: o.Log}
+	m, err := Open(a, conf)
+	if errors.Is(err, ErrDamaged) {
+		o.Log.Error("the host begins again", "because", err, "kept_in", filepath.Join(o.Dir, damagedDir))
+		if err = setAside(o.Dir); err == nil {
+			m, err = Open(a, conf)
+		}
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -112,7 +120,7 @@ func (h *Host) watchDatabase(ctx context.Context) error {
 }
 
 func (h *Host) run(ctx context.Context) error {
-	err := h.checkFreeSpace(0)
+	err := checkFreeSpace(h.options.Dir, 0)
 	if err == nil {
 		err = h.begin(ctx)
 	}

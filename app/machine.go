@@ -8,12 +8,11 @@ import (
 	"fmt"
 	"log/slog"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/dgraph-io/badger/v4"
 
 	"abad/api"
 	"abad/bft"
@@ -41,7 +40,7 @@ type Config struct {
 type Machine struct {
 	app    App
 	config Config
-	db     *badger.DB
+	db     *database
 	broken context.Context // ends when the database fails; the cause is the reason
 
 	at     progress // with what is not written yet
@@ -71,7 +70,7 @@ type Machine struct {
 }
 
 // Open opens the state of an application, or begins a new one. The caller must call
-// Close.
+// Close. It reads the whole state, and returns [ErrDamaged] if that is not what was written.
 func Open(a App, c Config) (*Machine, error) {
 	if err := checkName(c.Name); err != nil {
 		return nil, err
@@ -87,7 +86,7 @@ func Open(a App, c Config) (*Machine, error) {
 	m := &Machine{app: a, config: c, db: db, broken: broken, readers: map[*state]uint64{}}
 	m.complaints.Period = time.Minute
 	err = m.reload()
-	if err == nil && m.at.Version == 0 && db.MaxVersion() > 0 { // a crash has left a part of a snapshot
+	if err == nil && m.at.Version == 0 && db.records.MaxVersion() > 0 { // a crash has left a part of a snapshot
 		err = errors.Join(m.empty(), m.reload())
 	}
 	if err == nil {
@@ -97,7 +96,7 @@ func Open(a App, c Config) (*Machine, error) {
 		if m.state != nil {
 			m.state.txn.Discard()
 		}
-		return nil, errors.Join(fmt.Errorf("state in %q: %w", c.Dir, err), db.Close())
+		return nil, errors.Join(fmt.Errorf("state in %q: %w", c.Dir, err), db.close())
 	}
 	return m, nil
 }
@@ -119,6 +118,11 @@ func (m *Machine) reload() error {
 		return fmt.Errorf("it belongs to application %q, not to %q", p.App, m.config.Name)
 	}
 	p.App, p.Cluster = m.config.Name, cmp.Or(p.Cluster, m.at.Cluster)
+	for i, at := range p.Points {
+		if slices.Contains(m.db.lost, at.Version) {
+			p.Points[i] = point{}
+		}
+	}
 	m.at = p
 	m.sum.load(p.Sum)
 	m.unsaid.said.Store(max(m.unsaid.said.Load(), p.Said))
@@ -127,11 +131,11 @@ func (m *Machine) reload() error {
 		horizon = p.Block
 	}
 	m.displaced.reset(horizon)
-	if m.size, err = readSize(m.db, p.Version); err != nil {
+	written := newState(m.db.at(p.Version))
+	defer written.txn.Discard()
+	if m.size, err = readSize(written, p.Version); err != nil {
 		return err
 	}
-	written := newState(m.db.NewTransactionAt(p.Version, false))
-	defer written.txn.Discard()
 	err = m.agenda.load(written)
 	m.renew()
 	return err
@@ -157,7 +161,7 @@ func (m *Machine) renew() {
 	if m.state != nil {
 		m.state.txn.Discard()
 	}
-	m.state = newState(m.db.NewTransactionAt(m.at.Version, false))
+	m.state = newState(m.db.at(m.at.Version))
 	m.unsaid.list = nil
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -169,7 +173,7 @@ func (m *Machine) renew() {
 	for _, version := range m.readers {
 		oldest = min(oldest, version)
 	}
-	m.db.SetDiscardTs(oldest)
+	m.db.dropBefore(oldest)
 }
 
 // ErrClosed means that the machine is closed.
@@ -210,7 +214,7 @@ func (m *Machine) close() error {
 	m.mu.Unlock()
 	m.using.Wait()
 	m.state.txn.Discard()
-	return m.db.Close()
+	return m.db.close()
 }
 
 // Next returns the height of the block that [Machine.Apply] needs next.
@@ -227,14 +231,19 @@ func (m *Machine) written() progress {
 
 // read calls fn with the state after the last block.
 func (m *Machine) read(fn func(*state, progress)) error {
+	return m.readAt(func(at progress) uint64 { return at.Whole }, fn)
+}
+
+// readAt calls fn with one of the versions that the progress names, and keeps that meanwhile.
+func (m *Machine) readAt(version func(progress) uint64, fn func(*state, progress)) error {
 	if err := m.use(); err != nil {
 		return err
 	}
 	defer m.using.Done()
 	m.mu.Lock()
 	at := m.done
-	s := newState(m.db.NewTransactionAt(at.Whole, false))
-	m.readers[s] = at.Whole
+	s := newState(m.db.at(version(at)))
+	m.readers[s] = version(at)
 	m.mu.Unlock()
 	defer func() {
 		s.txn.Discard()
@@ -269,10 +278,13 @@ func (m *Machine) Ask(path string, args url.Values) (answer json.RawMessage, hei
 			watcher.Asked(path, v.unfinished)
 		}
 	})
+	if failed != nil {
+		return nil, height, failed
+	}
 	if len(answer) > MaxAnswer {
 		return nil, height, fmt.Errorf("an answer has at most %d MiB, and this one has %d bytes; ask for less", MaxAnswer>>20, len(answer))
 	}
-	return answer, height, errors.Join(failed, err)
+	return answer, height, err
 }
 
 // Preview returns what a command would do now, and forgets it. The error is the
@@ -305,13 +317,18 @@ type stateHash struct {
 
 // Hash returns the hash of the state after a block. Two hosts whose hashes differ have
 // an application that is not deterministic, or one of them lies. ok is false if the
-// block had no values, or is too old.
+// block had no values, or is too old, and if the state cannot be read.
 func (m *Machine) Hash(height uint64) (hash bft.Hash, ok bool) {
-	m.read(func(s *state, _ progress) {
+	hash, ok, _ = m.hash(height)
+	return hash, ok
+}
+
+func (m *Machine) hash(height uint64) (hash bft.Hash, ok bool, err error) {
+	err = m.read(func(s *state, _ progress) {
 		var h stateHash
 		data := s.stored(numbered(ofHashes, height%keptHashes))
 		ok = data != nil && codec.Unmarshal(data, &h) == nil && h.Height == height
 		hash = h.Hash
 	})
-	return hash, ok
+	return hash, ok, err
 }

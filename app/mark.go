@@ -4,11 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math"
 	"net/http"
 	"time"
-
-	"github.com/dgraph-io/badger/v4"
 
 	"abad/api"
 	"abad/bft"
@@ -32,30 +29,27 @@ const markKey = "l"
 // setMark is for the goroutine that calls Apply.
 func (m *Machine) setMark(to mark) error {
 	whole := m.at.Whole == m.at.Version
-	return m.write(func(txn *badger.Txn) error {
+	return m.write(func() (string, []byte) {
 		if whole { // it still is
 			m.at.Whole = m.at.Version
 		}
-		return txn.Set([]byte(markKey), codec.Marshal(to))
+		return markKey, codec.Marshal(to)
 	})
 }
 
 // mark returns the mark. It has no hash if the last block came from a snapshot, or was applied by release 112e69c.
 func (m *Machine) mark() (stored mark, err error) {
-	if err := m.use(); err != nil {
-		return stored, err
-	}
-	defer m.using.Done()
-	at := m.written()
-	txn := m.db.NewTransactionAt(math.MaxUint64, false)
-	defer txn.Discard()
-	item, err := txn.Get([]byte(markKey))
-	if err == nil {
-		err = item.Value(func(data []byte) error { return codec.Unmarshal(data, &stored) })
-	}
-	if errors.Is(err, badger.ErrKeyNotFound) || err == nil && stored.Height < at.Last {
-		return mark{Height: at.Last, Era: at.Era}, nil
-	}
+	err = m.readAt(func(at progress) uint64 { return at.Version }, func(s *state, at progress) {
+		data := s.stored(markKey)
+		if data != nil {
+			if err := codec.Unmarshal(data, &stored); err != nil {
+				s.fail(err)
+			}
+		}
+		if data == nil || stored.Height < at.Last {
+			stored = mark{Height: at.Last, Era: at.Era}
+		}
+	})
 	return stored, err
 }
 

@@ -82,7 +82,7 @@ func (h *Host) restoreFrom(ctx context.Context, from string, ended bft.Ended) er
 		}
 		return nil
 	}
-	if err := errors.Join(attested(head.Block, head.Hash), h.checkFreeSpace(size)); err != nil {
+	if err := errors.Join(attested(head.Block, head.Hash), checkFreeSpace(h.options.Dir, size)); err != nil {
 		return err
 	}
 	var looked uint64
@@ -98,7 +98,7 @@ func (h *Host) restoreFrom(ctx context.Context, from string, ended bft.Ended) er
 			told = time.Now()
 			h.options.Log.Info("restoring", "from", from, "MiB", got>>20, "of", size>>20)
 		}
-		return h.checkFreeSpace(0)
+		return checkFreeSpace(h.options.Dir, 0)
 	})
 }
 

@@ -120,8 +120,8 @@ func TestSizeIsCountedAgain(t *testing.T) {
 	m := open(t, tally{}, conf)
 	history(t, m, 1, 70)
 	want := m.size
-	txn := m.db.NewTransactionAt(m.at.Version, true)
-	if err := errors.Join(txn.Set([]byte(sizeKey), codec.Marshal(storedSize{1, 7})), txn.CommitAt(m.at.Version, nil), m.Close()); err != nil {
+	u := m.db.atomically(m.at.Version)
+	if err := errors.Join(u.set(sizeKey, m.state.stored(sizeKey), codec.Marshal(storedSize{1, 7})), u.finish(m.at), m.Close()); err != nil {
 		t.Fatal(err)
 	}
 	if m = open(t, tally{}, conf); m.size != want || want == 0 {

@@ -128,7 +128,7 @@ func (w *twin) say() []statement {
 
 // contents returns the entries of the database at a version whose keys begin with one of these letters.
 func (w *twin) contents(version uint64, letters string) map[string]string {
-	s, entries := newState(w.db.NewTransactionAt(version, false)), map[string]string{}
+	s, entries := newState(w.db.at(version)), map[string]string{}
 	defer s.txn.Discard()
 	w.check(s.attempt(func() {
 		for key, value := range s.scan("", "\x00") {

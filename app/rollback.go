@@ -1,13 +1,6 @@
 package app
 
-import (
-	"bytes"
-	"errors"
-
-	"github.com/dgraph-io/badger/v4"
-
-	"abad/internal/codec"
-)
+import "errors"
 
 // rollBack returns to the last attested state that the log still leads to, and reports whether there
 // is one. A crash changes nothing: progress is written last, and says which version counts.
@@ -27,52 +20,53 @@ func (m *Machine) rollBackTo(to point) error {
 	if err != nil {
 		return err
 	}
-	then, now := m.db.NewTransactionAt(to.Version, false), m.db.NewTransactionAt(m.at.Version, false)
+	then, now := m.db.at(to.Version), m.db.at(m.at.Version)
 	defer then.Discard()
 	defer now.Discard()
 	version := m.at.Version + 1
-	out := m.db.NewWriteBatchAt(version)
-	defer out.Cancel()
-	for _, txn := range []*badger.Txn{now, then} { // some keys are only in one
-		if err := restoreKeys(out, txn, newState(then), newState(now)); err != nil {
-			return err
+	out := m.db.inBulk(version)
+	defer out.cancel()
+	err = compareKeys(now, then, func(key string, value, old []byte) error {
+		if same(value, old) {
+			return nil
 		}
+		return out.set(key, value, old)
+	})
+	if err == nil {
+		err = compareKeys(then, now, func(key string, old, value []byte) error {
+			if value != nil {
+				return nil
+			}
+			return out.set(key, nil, old)
+		})
 	}
-	if err := out.Flush(); err != nil {
+	if err == nil {
+		err = out.commit()
+	}
+	if err != nil {
 		return err
 	}
 	p.Version, p.Whole, p.Points = version, version, [2]point{{to.Block, version, to.Era}}
-	txn := m.db.NewTransactionAt(version, true)
-	defer txn.Discard()
-	if err := txn.Set([]byte(progressKey), codec.Marshal(p)); err != nil {
-		return err
-	}
-	return txn.CommitAt(version, nil)
+	last := m.db.atomically(version)
+	defer last.cancel()
+	return last.finish(p)
 }
 
-// restoreKeys writes what has changed since then, of the keys in txn.
-func restoreKeys(out *badger.WriteBatch, txn *badger.Txn, then, now *state) error {
-	o := badger.DefaultIteratorOptions
-	o.PrefetchValues = false
-	it := txn.NewIterator(o)
-	defer it.Close()
-	for it.Rewind(); it.Valid(); it.Next() {
-		key := it.Item().KeyCopy(nil)
-		var old, value []byte
-		err := errors.Join(
-			then.attempt(func() { old = then.stored(string(key)) }),
-			now.attempt(func() { value = now.stored(string(key)) }))
-		switch {
-		case err != nil:
-		case string(key) == progressKey:
-		case old == nil:
-			err = out.Delete(key)
-		case value == nil || !bytes.Equal(old, value):
-			err = out.Set(key, old)
+// compareKeys calls fn for each record of a but the progress, with what b has under its key.
+func compareKeys(a, b *version, fn func(key string, inA, inB []byte) error) error {
+	records := a.cursor("", "")
+	defer records.close()
+	for {
+		key, inA, err := records.next()
+		if err != nil || key == "" {
+			return err
+		}
+		inB, err := b.get(key)
+		if err == nil && key != progressKey {
+			err = fn(key, inA, inB)
 		}
 		if err != nil {
 			return err
 		}
 	}
-	return nil
 }

@@ -2,14 +2,13 @@ package app
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"strconv"
-
-	"github.com/dgraph-io/badger/v4"
 
 	"abad/bft"
 	"abad/internal/codec"
@@ -51,16 +50,19 @@ func (m *Machine) Snapshot(w io.Writer) error {
 	if at.Block == 0 {
 		return ErrNoSnapshot
 	}
-	// An iterator keeps its version, also when the machine drops it.
-	txn := m.db.NewTransactionAt(at.Version, false)
-	defer txn.Discard()
-	o := badger.DefaultIteratorOptions
-	o.PrefetchValues = false
-	it := txn.NewIterator(o)
-	defer it.Close()
-	hash, ok := m.Hash(at.Block)
-	if !ok || m.written().Points[0] != at {
+	v := m.db.at(at.Version)
+	defer v.Discard()
+	records := v.cursor("", "")
+	defer records.close()
+	hash, ok, err := m.hash(at.Block)
+	if err != nil {
+		return err
+	}
+	if m.written().Points[0] != at {
 		return m.Snapshot(w) // the machine was faster
+	}
+	if !ok {
+		return ErrNoSnapshot
 	}
 	head, err := json.Marshal(snapshotHead{m.config.Name, m.cluster(), at.Era, at.Block, hash})
 	if err != nil {
@@ -73,18 +75,20 @@ func (m *Machine) Snapshot(w io.Writer) error {
 		out.WriteString(snapshotFormat)
 	}
 	out.Write(append(head, '\n'))
-	for it.Rewind(); it.Valid(); it.Next() {
-		if !hashed(string(it.Item().Key()[:1])) {
+	for {
+		key, value, err := records.next()
+		if err != nil {
+			return err
+		}
+		if key == "" {
+			break
+		}
+		if !hashed(key) {
 			continue
 		}
-		err := it.Item().Value(func(value []byte) error {
-			key := it.Item().Key()
-			out.Write(append(binary.AppendUvarint(nil, uint64(len(key))), key...))
-			out.Write(binary.AppendUvarint(nil, uint64(len(value))))
-			_, err := out.Write(value)
-			return err
-		})
-		if err != nil {
+		out.Write(append(binary.AppendUvarint(nil, uint64(len(key))), key...))
+		out.Write(binary.AppendUvarint(nil, uint64(len(value))))
+		if _, err := out.Write(value); err != nil {
 			return err
 		}
 	}
@@ -94,17 +98,12 @@ func (m *Machine) Snapshot(w io.Writer) error {
 
 // snapshotSize returns the point of the snapshot, and its size as entrySize counts.
 func (m *Machine) snapshotSize() (at point, size uint64, err error) {
-	if err := m.use(); err != nil {
-		return at, 0, err
-	}
-	defer m.using.Done()
-	if at = m.written().Points[0]; at.Block > 0 {
-		size, err = readSize(m.db, at.Version)
-	}
-	if err == nil && m.written().Points[0] != at { // its version can be gone, and the next one has said its size
-		at = point{}
-	}
-	return at, size, err
+	failed := m.readAt(func(p progress) uint64 { return p.Points[0].Version }, func(s *state, p progress) {
+		if at = p.Points[0]; at.Block > 0 {
+			size, err = readSize(s, at.Version)
+		}
+	})
+	return at, size, cmp.Or(failed, err)
 }
 
 // ErrSnapshot means that a snapshot is damaged, or of something else.
@@ -146,9 +145,12 @@ func (m *Machine) readHead(in *bufio.Reader) (head snapshotHead, err error) {
 	return head, nil
 }
 
+// loadedVersion has the entries of a snapshot. The next one makes them count.
+const loadedVersion = 1
+
 // load replaces the state by what follows the head of a snapshot. Before each entry, admit gets the size with it.
 func (m *Machine) load(in *bufio.Reader, head snapshotHead, attested func(uint64, bft.Hash) error, admit func(size uint64) error) error {
-	p := progress{App: head.App, Cluster: head.Cluster, Version: 1, Block: head.Block + 1, Last: head.Block, Era: head.Era}
+	p := progress{App: head.App, Cluster: head.Cluster, Version: loadedVersion, Block: head.Block + 1, Last: head.Block, Era: head.Era}
 	err := m.loadEntries(in, &p, admit)
 	if err == nil {
 		err = attested(p.Last, m.sum.hash())
@@ -161,10 +163,10 @@ func (m *Machine) load(in *bufio.Reader, head snapshotHead, attested func(uint64
 	}
 	m.at = p
 	m.unsaid.said.Store(0)
-	err = m.write(func(txn *badger.Txn) error {
+	err = m.write(func() (string, []byte) {
 		m.at.Whole = m.at.Version
 		m.at.Points[0] = point{p.Last, m.at.Version, p.Era}
-		return txn.Set([]byte(numbered(ofHashes, p.Last%keptHashes)), codec.Marshal(stateHash{p.Last, m.sum.hash()}))
+		return numbered(ofHashes, p.Last%keptHashes), codec.Marshal(stateHash{p.Last, m.sum.hash()})
 	})
 	return errors.Join(err, m.reload())
 }
@@ -179,7 +181,7 @@ func (m *Machine) empty() error {
 		m.state.txn.Discard()
 	}
 	m.state = nil
-	return m.db.DropAll()
+	return m.db.dropAll()
 }
 
 func (m *Machine) loadEntries(in *bufio.Reader, p *progress, admit func(size uint64) error) error {
@@ -187,16 +189,16 @@ func (m *Machine) loadEntries(in *bufio.Reader, p *progress, admit func(size uin
 		return err
 	}
 	m.sum, m.size = sum{}, 0
-	m.state = newState(m.db.NewTransactionAt(0, false))
-	out := m.db.NewWriteBatchAt(1)
-	defer out.Cancel()
+	m.state = newState(m.db.at(0))
+	out := m.db.inBulk(loadedVersion)
+	defer out.cancel()
 	for last := ""; ; {
 		key, err := readPart(in, 1+MaxKey)
 		if err != nil {
 			return err
 		}
 		if len(key) == 0 {
-			return out.Flush()
+			return out.commit()
 		}
 		value, err := readPart(in, MaxWrites)
 		if err != nil {
@@ -213,7 +215,7 @@ func (m *Machine) loadEntries(in *bufio.Reader, p *progress, admit func(size uin
 		if err := admit(m.size); err != nil {
 			return err
 		}
-		if err := out.Set(key, value); err != nil {
+		if err := out.set(last, nil, value); err != nil {
 			return err
 		}
 	}

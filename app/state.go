@@ -3,12 +3,10 @@ package app
 import (
 	"bytes"
 	"encoding/binary"
-	"errors"
 	"iter"
 	"slices"
 	"strings"
 
-	"github.com/dgraph-io/badger/v4"
 	"github.com/zeebo/blake3"
 
 	"abad/bft"
@@ -16,7 +14,7 @@ import (
 
 // state is a version of the database with changes on top that are not in it yet.
 type state struct {
-	txn    *badger.Txn
+	txn    *version
 	recent map[string][]byte // nil: deleted
 	keys   []string          // those of recent, sorted
 	undo   []change          // what the current command has changed in recent
@@ -31,7 +29,7 @@ type change struct {
 	had   bool
 }
 
-func newState(txn *badger.Txn) *state { return &state{txn: txn, recent: map[string][]byte{}} }
+func newState(txn *version) *state { return &state{txn: txn, recent: map[string][]byte{}} }
 
 // entryCost is what a small entry costs badger beyond its bytes.
 const entryCost = 128
@@ -47,18 +45,7 @@ func (s *state) get(key string) []byte {
 
 // stored returns what the database has.
 func (s *state) stored(key string) []byte {
-	item, err := s.txn.Get([]byte(key))
-	if errors.Is(err, badger.ErrKeyNotFound) {
-		return nil
-	}
-	return s.read(item, err)
-}
-
-func (s *state) read(item *badger.Item, err error) []byte {
-	var value []byte
-	if err == nil {
-		value, err = item.ValueCopy([]byte{}) // an empty value is not nil
-	}
+	value, err := s.txn.get(key)
 	if err != nil {
 		s.fail(err)
 	}
@@ -161,20 +148,19 @@ const firstPage, lastPage = 4, 1024
 
 // page returns stored entries, and the key after them, or "".
 func (s *state) page(prefix, from string, most int) (list []change, next string) {
-	o := badger.DefaultIteratorOptions
-	o.PrefetchValues, o.Prefix = false, []byte(prefix)
-	it := s.txn.NewIterator(o)
-	defer it.Close()
-	size := 0
-	for it.Seek([]byte(from)); it.Valid(); it.Next() {
-		key := string(it.Item().Key())
-		if len(list) == most || size >= MaxWrites {
+	c := s.txn.cursor(prefix, from)
+	defer c.close()
+	for size := 0; ; {
+		key, value, err := c.next()
+		if err != nil {
+			s.fail(err)
+		}
+		if key == "" || len(list) == most || size >= MaxWrites {
 			return list, key
 		}
-		list = append(list, change{key: key, value: s.read(it.Item(), nil)})
-		size += len(list[len(list)-1].value)
+		list = append(list, change{key: key, value: value})
+		size += len(value)
 	}
-	return list, ""
 }
 
 // changed returns the part of recent that scan goes over.

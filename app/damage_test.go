@@ -1,0 +1,344 @@
+package app
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"log/slog"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/dgraph-io/badger/v4"
+
+	"abad/api"
+	"abad/bft"
+	"abad/client"
+	"abad/internal/tier"
+)
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// crowdedLog has records of most kinds, in several versions, and two points. The tests store all but its last block.
+var crowdedLog = func() (log []Block) {
+	for _, height := range []uint64{1, 64, 65, 128, 129, 130} {
+		b := Block{Height: height, Time: time.Unix(int64(height), 0), Values: 60, mark: mark{Height: height, Hash: bft.Hash{byte(height)}}}
+		for i := range b.Values {
+			body := []string{`{"Add":1}`, `{"Add":2}`, `{"Add":-1}`, `{"Add":4,"Later":true}`}[(height+i)%4]
+			b.Commands = append(b.Commands, Command{From: fmt.Sprint("user", i), Number: height, Body: []byte(body), At: api.Position{Block: height, Index: i}})
+		}
+		log = append(log, b)
+	}
+	return log
+}()
+
+const storedBlocks = 5
+
+func applyAll(t *testing.T, m *Machine, log []Block) error {
+	for _, b := range log {
+		if err := m.Apply(t.Context(), b); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// told returns all that a machine tells, before and after the last block. What it refuses as damaged is left out.
+func told(t *testing.T, m *Machine) map[string]string {
+	t.Helper()
+	all := map[string]string{}
+	for _, when := range []string{"before", "after"} {
+		note := func(what string, err error, answer ...any) {
+			if !errors.Is(err, ErrDamaged) {
+				all[when+" "+what] = fmt.Sprint(answer, err)
+			}
+		}
+		answer, _, err := m.Ask("all", nil)
+		note("answer", err, string(answer))
+		for _, b := range crowdedLog {
+			hash, ok, err := m.hash(b.Height)
+			note(fmt.Sprint("hash ", b.Height), err, hash, ok)
+			for _, c := range b.Commands {
+				done, err := m.Outcome(c)
+				note("outcome "+c.At.String(), err, done)
+			}
+		}
+		var snapshot bytes.Buffer
+		if err = m.Snapshot(&snapshot); len(m.db.lost) == 0 {
+			note("snapshot", err, bft.Sum(snapshot.Bytes()))
+		}
+		list, err := m.statements()
+		note("statements", err, list)
+		last, err := m.mark()
+		note("mark", err, last)
+		if err := applyAll(t, m, crowdedLog); errors.Is(err, ErrDamaged) {
+			break
+		} else {
+			check(t, err)
+		}
+	}
+	return all
+}
+
+// specimen is a state with two tables and a write-ahead log, as a crash leaves it, and what its machine tells.
+type specimen struct {
+	files map[string][]byte // without the zeros at the end of logs
+	sizes map[string]int64
+	truth map[string]string
+}
+
+func newSpecimen(t *testing.T) *specimen {
+	s, dir := &specimen{files: map[string][]byte{}, sizes: map[string]int64{}}, t.TempDir()
+	for _, blocks := range []int{2, 4} {
+		m := open(t, tally{}, Config{Dir: dir})
+		check(t, errors.Join(applyAll(t, m, crowdedLog[:blocks]), m.Close()))
+	}
+	m := open(t, tally{}, Config{Dir: dir})
+	check(t, applyAll(t, m, crowdedLog[:storedBlocks]))
+	for _, e := range must(os.ReadDir(dir)) {
+		if !e.IsDir() {
+			data := must(os.ReadFile(filepath.Join(dir, e.Name())))
+			s.files[e.Name()], s.sizes[e.Name()] = data[:min(len(data), len(bytes.TrimRight(data, "\x00"))+16)], int64(len(data))
+		}
+	}
+	s.truth = told(t, m)
+	return s
+}
+
+func (s *specimen) copy(t *testing.T) (dir string) {
+	dir = t.TempDir()
+	for name, data := range s.files {
+		path := filepath.Join(dir, name)
+		check(t, errors.Join(os.WriteFile(path, data, 0o600), os.Truncate(path, s.sizes[name])))
+	}
+	return dir
+}
+
+// honest checks that a machine tells nothing wrong, and reports whether it tells all.
+func (s *specimen) honest(t *testing.T, m *Machine) (whole bool) {
+	t.Helper()
+	got := told(t, m)
+	for what, answer := range got {
+		if answer != s.truth[what] {
+			t.Fatalf("%s: %.200s, want %.200s", what, answer, s.truth[what])
+		}
+	}
+	return len(got) == len(s.truth) || len(m.db.lost) > 0 && len(got) == len(s.truth)-2
+}
+
+// heals checks that a host is whole when it has started and read the log.
+func (s *specimen) heals(t *testing.T, dir string) {
+	t.Helper()
+	h := hostIn(t, dir)
+	check(t, applyAll(t, h.machine, crowdedLog[:storedBlocks]))
+	if !s.honest(t, h.machine) {
+		t.Error("it is still damaged")
+	}
+}
+
+func hostIn(t *testing.T, dir string) *Host {
+	t.Helper()
+	h, err := NewHost(tally{}, Options{Name: "tally", Dir: dir, Node: client.Config{URL: "http://127.0.0.1:1"}, Log: slog.New(slog.DiscardHandler)})
+	check(t, err)
+	t.Cleanup(func() { h.node.Close(); h.machine.Close() })
+	return h
+}
+
+func flip(t *testing.T, path string, at int, bits byte) {
+	f := must(os.OpenFile(path, os.O_RDWR, 0))
+	b := []byte{0}
+	must(f.ReadAt(b, int64(at)))
+	must(f.WriteAt([]byte{b[0] ^ bits}, int64(at)))
+	check(t, f.Close())
+}
+
+// One byte changes in any file, while the host is stopped, or in a table while it runs.
+func TestAChangedByte(t *testing.T) {
+	tier.Slow(t)
+	s := newSpecimen(t)
+	var names, tables []string
+	for name := range s.files {
+		if names = append(names, name); filepath.Ext(name) == ".sst" {
+			tables = append(tables, name)
+		}
+	}
+	slices.Sort(names)
+	slices.Sort(tables)
+	first, until := tier.Seed(t, 1), time.Now().Add(tier.Hunt(t))
+	for seed := first; (seed < first+48 || time.Now().Before(until)) && !t.Failed(); seed++ {
+		r, running, among := rand.New(rand.NewPCG(seed, 1)), seed%2 == 0, names
+		if running {
+			among = tables
+		}
+		name := among[seed/2%uint64(len(among))]
+		size := len(s.files[name])
+		at := r.IntN(size)
+		switch few := r.IntN(min(size, 64<<r.IntN(5))); r.IntN(4) { // heads and indexes are at the ends
+		case 0:
+			at = few
+		case 1:
+			at = size - 1 - few
+		}
+		t.Run(fmt.Sprintf("seed %d, byte %d of %s, running %t", seed, at, name, running), func(t *testing.T) {
+			dir := s.copy(t)
+			var m *Machine
+			if running {
+				m = open(t, tally{}, Config{Dir: dir})
+			}
+			flip(t, filepath.Join(dir, name), at, 1<<r.IntN(8))
+			if running {
+				s.honest(t, m)
+				check(t, m.Close())
+			}
+			s.heals(t, dir)
+		})
+	}
+}
+
+// A merge gives a changed byte a good checksum. What is left is a record that is wrong, gone, older or new.
+func TestDamageThatBadgerDoesNotSee(t *testing.T) {
+	s := newSpecimen(t)
+	count := ofApp + "count/user1"
+	for name, change := range map[string]func(*badger.Txn, *Machine) error{
+		"a wrong value": func(txn *badger.Txn, m *Machine) error { return txn.Set([]byte(count), []byte("77")) },
+		"a lost key":    func(txn *badger.Txn, m *Machine) error { return txn.Delete([]byte(count)) },
+		"a new key":     func(txn *badger.Txn, m *Machine) error { return txn.Set([]byte(count+"x"), []byte("1")) },
+		"an older value": func(txn *badger.Txn, m *Machine) error {
+			then := m.db.at(m.at.Points[1].Version)
+			defer then.Discard()
+			return txn.Set([]byte(markKey), must(then.get(markKey)))
+		},
+		"a lost statement": func(txn *badger.Txn, m *Machine) error { return txn.Delete([]byte(numbered(ofStatements, 0))) },
+		"a lost progress":  func(txn *badger.Txn, m *Machine) error { return txn.Delete([]byte(progressKey)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := s.copy(t)
+			m := open(t, tally{}, Config{Dir: dir})
+			if m.state.stored(count) == nil {
+				t.Fatal("there is no such record")
+			}
+			txn := m.db.records.NewTransactionAt(m.at.Version, true)
+			check(t, errors.Join(change(txn, m), txn.CommitAt(m.at.Version, nil)))
+			if name != "a lost progress" && name != "an older value" && s.honest(t, m) { // the next block would replace these
+				t.Error("the running machine notices nothing")
+			}
+			check(t, m.Close())
+			if m, err := Open(tally{}, m.config); !errors.Is(err, ErrDamaged) {
+				if t.Error("opened: ", err); err == nil {
+					m.Close()
+				}
+			}
+			s.heals(t, dir)
+			if len(must(filepath.Glob(filepath.Join(dir, damagedDir, "*.sst")))) == 0 {
+				t.Error("the damaged state is not kept")
+			}
+		})
+	}
+}
+
+// lose takes a record from one of the databases.
+func lose(t *testing.T, db *badger.DB, version uint64, key string) {
+	txn := db.NewTransactionAt(version, true)
+	check(t, errors.Join(txn.Delete([]byte(key)), txn.CommitAt(version, nil)))
+}
+
+// Damage to the checksums, or to a version that only snapshots need, does not cost the state.
+func TestDamageThatCostsNothing(t *testing.T) {
+	s := newSpecimen(t)
+	dir := s.copy(t)
+	m := open(t, tally{}, Config{Dir: dir})
+	lose(t, m.db.checksums, m.at.Version, markKey)
+	if _, err := m.mark(); !errors.Is(err, ErrDamaged) {
+		t.Error(err)
+	}
+	lose(t, m.db.records, m.at.Points[0].Version, markKey)
+	check(t, m.Close())
+	m = open(t, tally{}, Config{Dir: dir})
+	if err := m.Snapshot(new(bytes.Buffer)); m.Height() != 129 || !errors.Is(err, ErrNoSnapshot) || !s.honest(t, m) {
+		t.Errorf("block %d, snapshot: %v", m.Height(), err)
+	}
+}
+
+// A release writes no total. Then the hash of the state tells.
+func TestDamageToTheStateOfARelease(t *testing.T) {
+	s := newSpecimen(t)
+	for _, damaged := range []bool{false, true} {
+		m := open(t, tally{}, Config{Dir: s.copy(t)})
+		txn := m.db.records.NewTransactionAt(m.at.Version, true)
+		check(t, errors.Join(txn.Set([]byte(progressKey), m.state.stored(progressKey)), txn.CommitAt(m.at.Version, nil)))
+		if damaged {
+			lose(t, m.db.records, m.at.Version, ofApp+"count/user1")
+		}
+		check(t, m.Close())
+		m = hostIn(t, m.config.Dir).machine
+		if damaged != (m.Height() == 0) {
+			t.Fatalf("damaged: %t; it is at block %d", damaged, m.Height())
+		}
+		check(t, errors.Join(applyAll(t, m, crowdedLog), m.Close()))
+		if m = open(t, tally{}, m.config); m.Height() != 130 {
+			t.Errorf("it is at block %d", m.Height())
+		}
+	}
+}
+
+// A panic of badger in a command is no refusal.
+func TestAPanicOfTheDatabase(t *testing.T) {
+	dir := t.TempDir()
+	m := open(t, tally{}, Config{Dir: dir})
+	c := applyOne(t, m, 1, "alice", `{"Add":1}`)
+	check(t, m.Close())
+	m = open(t, tally{}, m.config)
+	path := must(filepath.Glob(filepath.Join(dir, "*.sst")))[0]
+	// The first record begins with the length of what it shares with the one before, and that of the rest of its key.
+	if data := must(os.ReadFile(path)); binary.LittleEndian.Uint16(data) != 0 {
+		t.Fatalf("a table begins with % x", data[:4])
+	}
+	flip(t, path, 3, 0x80)
+	if _, err := m.Preview(c); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "a table cannot be read") {
+		t.Error(err)
+	}
+	if _, _, err := m.Ask("all", nil); !errors.Is(err, ErrDamaged) {
+		t.Error(err)
+	}
+}
+
+// Users are sent to another host, and this one ends. After its next start it reads the log again.
+func TestAHostThatFindsDamage(t *testing.T) {
+	n := newStandIn(t, "cluster", "abc")
+	seat := newSeat(t, n, false)
+	h, end, _ := seat.start(t)
+	reaches(t, h, 3)
+	rests(t, n)
+	lose(t, h.machine.db.records, h.machine.written().Version, numbered(ofHashes, 2))
+	answer := httptest.NewRecorder()
+	if h.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/blocks/2", nil)); answer.Code != http.StatusServiceUnavailable {
+		t.Errorf("%d %s", answer.Code, answer.Body)
+	}
+	if err := end(); !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), seat.dir) {
+		t.Error(err)
+	}
+	h, _, _ = seat.start(t)
+	reaches(t, h, 3)
+	if _, ok := h.machine.Hash(2); !ok {
+		t.Error("the hash is still lost")
+	}
+}
