@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"net/http"
 	"strconv"
@@ -84,19 +83,23 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 		return s.readers.full(manyReaders)
 	}
 	defer reserved.release()
-	content, file, err := s.conf.Tlog.Tile(t)
-	if err != nil && !errors.Is(err, transparency.ErrDamaged) {
+	content, err := s.conf.Tlog.Tile(t)
+	switch {
+	case errors.Is(err, transparency.ErrNoTile):
 		return problemf(http.StatusNotFound, "the tree has no %s", tiles.Path(t))
-	}
-	if err != nil {
+	case errors.Is(err, transparency.ErrStarting):
+		p := problemf(http.StatusServiceUnavailable, "%s", err)
+		p.retry = true
+		return p
+	case err != nil:
 		return s.tlogError(err)
 	}
-	defer file.Close()
+	defer content.Close()
 	setHeaders(w, "application/octet-stream")
 	w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
 	w.Header().Set("Content-Length", strconv.FormatInt(content.Size(), 10))
-	if r.Method != http.MethodHead {
-		_, _ = io.Copy(deadlineWriter{w}, content) // the client notices that it is too short
+	if r.Method != http.MethodHead && content.Send(deadlineWriter{w}) != nil {
+		panic(http.ErrAbortHandler) // compressed, it has no length by which the client would notice
 	}
 	return nil
 }

@@ -157,12 +157,12 @@ func (d *Dir) complete(size int64) error {
 	return nil
 }
 
-// ErrDiffers says that a directory has another tile than the one to be written. That is never replaced: readers keep
-// it for ever, and it may be the last trace of another log.
+// ErrDiffers says that a directory has another tile than the one to be written, and that no known root says which is
+// right. That is never replaced: readers keep it for ever, and it may be the last trace of another log.
 var ErrDiffers = errors.New("is damaged, or of another log")
 
-// put writes a tile, unless it is there.
-func (d *Dir) put(t tlog.Tile, data []byte) error {
+// put writes a tile, unless it is there. The directory is known to have had our tree of the size flushed.
+func (d *Dir) put(t tlog.Tile, data []byte, flushed int64) error {
 	f, found, err := d.openWidest(t)
 	if errors.Is(err, fs.ErrNotExist) {
 		return d.write(d.File(Path(t)), data)
@@ -175,12 +175,38 @@ func (d *Dir) put(t tlog.Tile, data []byte) error {
 		return err
 	}
 	if found.W >= t.W && !bytes.HasPrefix(old, data) || found.W <= t.W && !bytes.HasPrefix(data, old) {
-		return fmt.Errorf("%s %w", f.Name(), ErrDiffers)
+		if !InTree(found, flushed) {
+			return fmt.Errorf("%s %w", f.Name(), ErrDiffers)
+		}
+		_, err := d.restore(t, data)
+		return err
 	}
 	if found.W >= t.W {
 		return nil
 	}
 	return d.write(d.File(Path(t)), data)
+}
+
+// restore makes a tile and its narrower forms right, and returns the files that it has written. They need not be
+// durable: the damage would be found again.
+func (d *Dir) restore(t tlog.Tile, data []byte) (written []string, err error) {
+	_, widths := d.partials(t)
+	for _, w := range append(slices.DeleteFunc(widths, func(w int) bool { return w >= t.W }), t.W) {
+		form := t
+		form.W = w
+		start, err := Cut(form, bytes.NewReader(data), int64(len(data)))
+		if err != nil {
+			return written, err
+		}
+		if old, _ := d.Read(form); bytes.Equal(old, data[:start.Size()]) {
+			continue
+		}
+		if err := d.write(d.File(Path(form)), data[:start.Size()]); err != nil {
+			return written, err
+		}
+		written = append(written, d.File(Path(form)))
+	}
+	return written, nil
 }
 
 // sweep removes the partial forms of a full tile, except pinned ones. The caller holds mu.
@@ -205,8 +231,9 @@ func (d *Dir) sweep(t tlog.Tile) error {
 }
 
 // Pin makes sure that a tree has files for its partial tiles, before its checkpoint is published. They stay until
-// two more trees are pinned, so that readers who have just fetched the checkpoint find them.
-func (d *Dir) Pin(size int64) error {
+// two more trees are pinned, so that readers who have just fetched the checkpoint find them. Those that
+// have no file yet come from source.
+func (d *Dir) Pin(size int64, source Source) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if size == d.pinned[0] {
@@ -217,7 +244,7 @@ func (d *Dir) Pin(size int64) error {
 		if _, err := os.Stat(d.File(Path(t))); err == nil {
 			continue
 		}
-		data, err := d.Read(t)
+		data, err := source(t)
 		if err == nil {
 			err = d.write(d.File(Path(t)), data)
 		}

@@ -107,6 +107,8 @@ type Reader struct {
 	tree   tlog.Tree
 	source Source
 	good   map[tlog.Tile][]byte
+	mender *Mender     // nil: what is wrong stays so
+	needed []tlog.Tile // by the last read
 }
 
 // NewReader returns a reader.
@@ -116,7 +118,12 @@ func NewReader(tree tlog.Tree, source Source) *Reader {
 
 // ReadHashes makes it a [tlog.HashReader].
 func (r *Reader) ReadHashes(indexes []int64) ([]tlog.Hash, error) {
-	return tlog.TileHashReader(r.tree, cached{r}).ReadHashes(indexes)
+	r.needed = nil
+	hashes, err := tlog.TileHashReader(r.tree, cached{r}).ReadHashes(indexes)
+	if err != nil && r.mender != nil && r.needed != nil {
+		return r.mender.mendHashes(r.tree, indexes, r.needed)
+	}
+	return hashes, err
 }
 
 // Root returns the root of the tree's first leaves.
@@ -165,7 +172,7 @@ const maxCached = 64
 func (cached) Height() int { return height }
 
 func (c cached) ReadTiles(list []tlog.Tile) (data [][]byte, err error) {
-	data = make([][]byte, len(list))
+	c.needed, data = list, make([][]byte, len(list))
 	for i, t := range list {
 		if data[i] = c.good[t]; data[i] == nil {
 			if data[i], err = c.source(t); err != nil {

@@ -129,17 +129,17 @@ func TestPartialTiles(t *testing.T) {
 		}
 	}
 	tree := grow(t, d, grow(t, d, tlog.Tree{}, 3), 7)
-	check(t, d.Pin(5))
+	check(t, d.Pin(5, d.Read))
 	want("0/000.p/3 0/000.p/5 0/000.p/7 entries/000.p/3 entries/000.p/5 entries/000.p/7")
 	tree = grow(t, d, tree, 258)
-	check(t, d.Pin(258))
-	check(t, d.Pin(258))
+	check(t, d.Pin(258, d.Read))
+	check(t, d.Pin(258, d.Read))
 	want("0/000 0/000.p/5 0/001.p/2 1/000.p/1 entries/000 entries/000.p/5 entries/001.p/2")
 	if got := must(os.ReadFile(d.File("tile/entries/000.p/5"))); !bytes.HasSuffix(got, []byte("\x00\x07value 4")) {
 		t.Errorf("%q", got)
 	}
 	grow(t, d, tree, 259)
-	check(t, d.Pin(259))
+	check(t, d.Pin(259, d.Read))
 	want("0/000 0/001.p/2 0/001.p/3 1/000.p/1 entries/000 entries/001.p/2 entries/001.p/3")
 }
 

@@ -15,10 +15,11 @@ const writers = 4
 // Writer appends leaves to the tree in a directory. It keeps only the right edge in memory. After an error it is of no
 // more use, and the caller must still call [Writer.Wait].
 type Writer struct {
-	dir    *Dir
-	size   int64
-	bundle []byte
-	levels [64 / height][]byte // the partial tile of each
+	dir     *Dir
+	size    int64
+	flushed int64 // the size that the directory is known to have had
+	bundle  []byte
+	levels  [64 / height][]byte // the partial tile of each
 
 	writing *errgroup.Group
 	failed  context.Context // ends with the first error of writing
@@ -31,7 +32,7 @@ func (d *Dir) Resume(tree tlog.Tree) (*Writer, error) {
 	if err := d.complete(tree.N); err != nil {
 		return nil, err
 	}
-	w := &Writer{dir: d, size: tree.N}
+	w := &Writer{dir: d, size: tree.N, flushed: tree.N}
 	w.writing, w.failed = newGroup()
 	for _, t := range edge(tree.N) {
 		data, err := d.Read(t)
@@ -119,10 +120,10 @@ func rootOf(hashes []byte) tlog.Hash {
 
 // finish writes a full tile in the background.
 func (w *Writer) finish(level int, n int64, data []byte) {
-	t, d := tlog.Tile{H: height, L: level, N: n, W: Width}, w.dir
+	t, d, flushed := tlog.Tile{H: height, L: level, N: n, W: Width}, w.dir, w.flushed
 	w.dirty = holders(w.dirty, t)
 	w.writing.Go(func() error {
-		if err := d.put(t, data); err != nil {
+		if err := d.put(t, data, flushed); err != nil {
 			return err
 		}
 		d.mu.Lock()
@@ -146,11 +147,12 @@ func (w *Writer) Flush() error {
 			data = w.levels[t.L]
 		}
 		w.dirty = holders(w.dirty, t)
-		w.writing.Go(func() error { return w.dir.put(t, data) })
+		w.writing.Go(func() error { return w.dir.put(t, data, w.flushed) })
 	}
 	if err := w.Wait(); err != nil {
 		return err
 	}
+	w.flushed = w.size
 	defer clear(w.dirty)
 	return w.dir.sync(w.dirty)
 }

@@ -85,6 +85,7 @@ func (b *builder) run(ctx context.Context) (err error) {
 
 // resume goes on from the last tree that was signed. If something is missing for that, it begins with block 1.
 func (b *builder) resume(ctx context.Context) (err error) {
+	b.height, b.block, b.values, b.turns = 0, bft.Hash{}, 0, 0 // an earlier run may have failed
 	last := b.state.last
 	if last == nil {
 		b.least = b.blocks.Height() // this key may have signed as much
@@ -102,6 +103,7 @@ func (b *builder) resume(ctx context.Context) (err error) {
 			b.height, b.block, b.values = last.height, last.block, last.N
 			return b.state.goOnAfter(b.height)
 		}
+		b.earlier = append(slices.Clip(b.earlier), last.Tree)
 		b.conf.Log.Warn("the tree is computed again", "because", err)
 	}
 	if b.tree, err = b.dir.Resume(tlog.Tree{}); err != nil {
@@ -123,7 +125,7 @@ func (b *builder) reopen(last *mark) (*tiles.Writer, error) {
 	if size, err := b.state.sizeAfter(last.height); err != nil || size != last.N {
 		return nil, fmt.Errorf("%s does not fit what was signed", b.state.sizes.Name())
 	}
-	return b.dir.Resume(last.Tree)
+	return b.cosigner.tiles.Resume(last.Tree)
 }
 
 // add adds the next block.
@@ -172,7 +174,7 @@ func (b *builder) sign() error {
 	}
 	tree := b.tree.Tree()
 	for _, earlier := range b.earlier {
-		root, err := tiles.NewReader(tree, b.dir.Read).Root(earlier.N)
+		root, err := b.cosigner.tiles.Reader(tree).Root(earlier.N)
 		if err != nil {
 			return damaged(b.dir, err)
 		}

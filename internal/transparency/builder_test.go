@@ -67,7 +67,7 @@ func TestLosses(t *testing.T) {
 				w.decide(1)
 				w.expect(20*time.Second, all, w.members...)
 				w.proves(m)
-				if resumes := lost == "" || lost == "copy" || lost == "www/checkpoint"; resumes != (m.copy.read == 1) {
+				if resumes := lost == "" || lost == "copy" || lost == "www/checkpoint" || lost == "www/tile/1"; resumes != (m.copy.read == 1) {
 					w.Errorf("%d blocks were read", m.copy.read)
 				}
 			})
@@ -127,27 +127,6 @@ func TestDiskFails(t *testing.T) {
 	}
 }
 
-// A follower gives no wrong proof, and does not call a tile unknown that it has lost.
-func TestDamageWhileRunning(t *testing.T) {
-	simulate(t, 4, func(w *world) {
-		m := w.members[0]
-		w.history()
-		w.lose(m, "www/tile/0/000")
-		if proof, err := m.prove(w.Context(), 1, 0); !errors.Is(err, ErrDamaged) {
-			w.Errorf("%s, %v", proof, err)
-		}
-		for path, want := range map[string]bool{"0/000": true, "0/000.p/7": true, "0/002": false, "0/002.p/89": false, "1/000.p/3": false, "9/000.p/1": false} {
-			if _, _, err := m.log.Tile(must(tiles.ParsePath("tile/" + path))); err == nil || errors.Is(err, ErrDamaged) != want {
-				w.Errorf("%s: %v", path, err)
-			}
-		}
-		must(m.log.state.sizes.WriteAt(make([]byte, 2*sizeBytes), 0))
-		if proof, err := m.prove(w.Context(), 3, 199); err == nil || !strings.Contains(err.Error(), "is wrong about block 3") {
-			w.Errorf("%s, %v", proof, err)
-		}
-	})
-}
-
 func TestFilesOfTheState(t *testing.T) {
 	simulate(t, 4, func(w *world) {
 		m := w.members[0]
@@ -157,10 +136,6 @@ func TestFilesOfTheState(t *testing.T) {
 		good := must(os.ReadFile(path))
 		w.check(os.WriteFile(path, append([]byte("format 99\n"), good...), 0o600))
 		if _, err := Open(m.conf); !errors.As(err, new(*release.NewerError)) {
-			w.Error(err)
-		}
-		w.check(os.WriteFile(path, good[:len(good)-9], 0o600))
-		if _, err := Open(m.conf); err == nil || !strings.Contains(err.Error(), "is damaged: remove it") {
 			w.Error(err)
 		}
 	})

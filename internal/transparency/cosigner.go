@@ -24,7 +24,7 @@ import (
 // request fail by asking first.
 type cosigner struct {
 	self     identity
-	dir      *tiles.Dir
+	tiles    *tiles.Mender
 	evidence *evidence
 
 	head    newest[head]
@@ -69,7 +69,7 @@ func refusef(status int, format string, args ...any) *Refusal {
 func (c *cosigner) advance(tree tlog.Tree, height uint64) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	ours := tiles.NewReader(tree, c.dir.Read)
+	ours := c.tiles.Reader(tree)
 	slices.SortStableFunc(c.waiting, func(a, b *claim) int { return cmp.Compare(a.N, b.N) })
 	for len(c.waiting) > 0 && c.waiting[0].N <= tree.N {
 		if err := c.judge(c.waiting[0], ours); err != nil {
@@ -95,7 +95,7 @@ func (c *cosigner) advance(tree tlog.Tree, height uint64) error {
 func (c *cosigner) judge(claim *claim, ours *tiles.Reader) (err error) {
 	var v verdict
 	if v.root, err = ours.Root(claim.N); err != nil {
-		return damaged(c.dir, err)
+		return damaged(c.tiles.Dir, err)
 	}
 	if v.root == claim.Hash {
 		v.signature = c.self.cosigner.Sign(claim.Checkpoint)
@@ -157,13 +157,13 @@ func (c *cosigner) suspect(claim *claim) error {
 	if early {
 		return nil
 	}
-	return c.examine(claim, tiles.NewReader(last.Tree, c.dir.Read))
+	return c.examine(claim, c.tiles.Reader(last.Tree))
 }
 
 func (c *cosigner) examine(claim *claim, ours *tiles.Reader) error {
 	root, err := ours.Root(claim.N)
 	if err != nil {
-		return damaged(c.dir, err)
+		return damaged(c.tiles.Dir, err)
 	}
 	c.evidence.compare(claim, root)
 	return nil
@@ -180,13 +180,13 @@ func (c *cosigner) admit(r c2sp.Request, claim *claim) error {
 	case r.Old > claim.N:
 		return refusef(http.StatusBadRequest, "the old size %d is above the new one, %d", r.Old, claim.N)
 	case last == nil:
-		return refusef(http.StatusServiceUnavailable, "this follower is still computing its tree")
+		return &Refusal{Status: http.StatusServiceUnavailable, Err: ErrStarting}
 	case r.Old != last.N:
 		return &Refusal{Status: http.StatusConflict, Size: last.N, Err: fmt.Errorf("the last tree that was cosigned has %d values", last.N)}
 	case !consistent(r.Hashes, last.Tree, claim.Tree):
 		return refusef(http.StatusUnprocessableEntity, "the proof does not lead from the root of %d values here to that of the checkpoint", last.N)
 	case claim.N == last.N:
-		return c.judge(claim, tiles.NewReader(last.Tree, c.dir.Read))
+		return c.judge(claim, c.tiles.Reader(last.Tree))
 	}
 	c.waiting = append(c.waiting, claim)
 	return nil

@@ -9,16 +9,15 @@
 package transparency
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/x509"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"log/slog"
-	"os"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -71,11 +70,13 @@ type Config struct {
 	Log                 *slog.Logger   // required
 }
 
-// Log is a transparency log. It is safe for concurrent use. Create one with [Open], run it once, and close it.
+// Log is a transparency log. It is safe for concurrent use. Create one with [Open], run it, and close it.
 type Log struct {
 	conf      Config
 	dir       *tiles.Dir
 	state     *state
+	original  *original
+	tiles     *tiles.Mender
 	earlier   []tlog.Tree // what was signed or published before, and must be the start of all that follows
 	others    *others
 	builder   *builder
@@ -98,7 +99,7 @@ func Open(conf Config) (_ *Log, err error) {
 			err = errors.Join(err, l.Close())
 		}
 	}()
-	if l.state, err = openState(conf.State, self.origin()); err != nil {
+	if l.state, err = openState(conf.State, self.origin(), conf.Log); err != nil {
 		return nil, err
 	}
 	if l.state.last != nil {
@@ -115,8 +116,10 @@ func Open(conf Config) (_ *Log, err error) {
 		conf.Log.Warn("a checkpoint does not show that a correct member has this log: the policy's group "+Members+" needs too few cosignatures",
 			"needs", members.Needed, "should_need", conf.Quorum.Amplify())
 	}
+	l.original = &original{state: l.state, log: conf.Log}
+	l.tiles = &tiles.Mender{Dir: l.dir, Leaves: l.original.leaves, Mended: l.original.mended}
 	l.others = newOthers(self, conf.RootCAs)
-	l.cosigner = &cosigner{self: self, dir: l.dir, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
+	l.cosigner = &cosigner{self: self, tiles: l.tiles, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
 	l.publisher = newPublisher(conf.Log, l.cosigner, l.others, found)
 	l.builder = &builder{conf: conf, dir: l.dir, state: l.state, earlier: l.earlier, others: l.others, cosigner: l.cosigner, pause: l.publisher.pause}
 	if found == nil { // readers may have seen any of these
@@ -138,6 +141,11 @@ func (l *Log) readCheckpoint(self identity) (*c2sp.Signed, error) {
 		return nil, err
 	}
 	c, err := c2sp.Unsigned(data)
+	ours := bytes.HasPrefix(data, []byte(self.origin()+"\n")) || bytes.Contains(data, []byte("\n— "+self.origin()+" "))
+	if ours && (err != nil || c.Origin != self.origin()) {
+		l.conf.Log.Warn("the checkpoint is damaged, and will be replaced", "file", path)
+		return nil, nil
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w: remove it, or choose another directory", path, err)
 	}
@@ -171,9 +179,10 @@ func (l *Log) writePolicy(policy *c2sp.Policy) error {
 }
 
 // Run publishes the blocks until ctx ends, and then returns nil. An error is about this machine, [ErrDamaged],
-// [ErrOtherLog] or [ErrPruned].
+// [ErrOtherLog] or [ErrPruned], or wraps one of blocks. After it, Run can be called again.
 func (l *Log) Run(ctx context.Context, blocks Blocks) error {
 	l.builder.blocks = blocks
+	l.original.blocks.set(&blocks)
 	parts, running := errgroup.WithContext(ctx)
 	parts.Go(func() error { return l.builder.run(running) })
 	parts.Go(func() error { return l.publisher.run(running) })
@@ -194,17 +203,47 @@ func (l *Log) Close() error {
 // Origin returns the name of the log.
 func (l *Log) Origin() string { return l.cosigner.self.origin() }
 
-// File returns [CheckpointFile] or [PolicyFile]. Before the first checkpoint, the error is a [fs.ErrNotExist].
-func (l *Log) File(name string) ([]byte, error) { return os.ReadFile(l.dir.File(name)) }
-
-// Tile is [tiles.Dir.Open]. If the tree should have the tile, an error is an [ErrDamaged].
-func (l *Log) Tile(t tlog.Tile) (*io.SectionReader, io.Closer, error) {
-	signed := l.cosigner.head.get()
-	content, file, err := l.dir.Open(t)
-	if err != nil && signed != nil && tiles.InTree(t, signed.N) {
-		err = damaged(l.dir, err)
+// File returns [CheckpointFile] or [PolicyFile], from memory. While there is no checkpoint that the policy accepts, the
+// error is a [fs.ErrNotExist].
+func (l *Log) File(name string) ([]byte, error) {
+	if name == PolicyFile {
+		return []byte(l.cosigner.self.policy.String()), nil
 	}
-	return content, file, err
+	if s := cmp.Or(l.publisher.published.get(), l.publisher.found); s != nil && name == CheckpointFile {
+		return s.Bytes(), nil
+	}
+	return nil, fs.ErrNotExist
+}
+
+// Errors of [Log.Tile].
+var (
+	ErrNoTile   = errors.New("the tree has no such tile")
+	ErrStarting = errors.New("this follower is still computing its tree")
+)
+
+// Tile returns a tile of the largest tree that was signed, checked against its root. An error is [ErrNoTile],
+// [ErrStarting] or an [ErrDamaged].
+func (l *Log) Tile(t tlog.Tile) (*tiles.Content, error) {
+	signed := l.cosigner.head.get()
+	if signed == nil {
+		for _, tree := range l.earlier {
+			if !tiles.InTree(t, tree.N) {
+				continue
+			}
+			if content, err := l.tiles.Open(tree, t); err == nil {
+				return content, nil
+			}
+		}
+		return nil, ErrStarting
+	}
+	if !tiles.InTree(t, signed.N) {
+		return nil, ErrNoTile
+	}
+	content, err := l.tiles.Open(signed.Tree, t)
+	if err != nil {
+		return nil, damaged(l.dir, err)
+	}
+	return content, nil
 }
 
 // Cosign answers add-checkpoint of tlog-witness. What is wrong with a request is a [*Refusal].
@@ -217,29 +256,20 @@ func (l *Log) Prove(ctx context.Context, block ledger.BlockHeader, index uint64)
 	if _, err := l.cosigner.head.wait(ctx, func(h *head) bool { return h.height >= block.Epoch }); err != nil {
 		return nil, err
 	}
-	before, err := l.state.sizeAfter(block.Epoch - 1)
-	after, later := l.state.sizeAfter(block.Epoch)
-	if err != nil || later != nil || before < 0 || after-before != int64(block.Values) {
-		return nil, fmt.Errorf("%w: %s is wrong about block %d: stop the follower, and remove that file", ErrDamaged, l.state.sizes.Name(), block.Epoch)
+	before, err := l.original.sizeBefore(block)
+	if err != nil {
+		return nil, err
 	}
 	p := c2sp.Proof{Index: before + int64(index)}
 	s, err := l.publisher.published.wait(ctx, func(s *c2sp.Signed) bool { return s.N > p.Index })
 	if err != nil {
 		return nil, err
 	}
-	if p.Hashes, err = tlog.ProveRecord(s.N, p.Index, tiles.NewReader(s.Tree, l.dir.Read)); err != nil {
+	if p.Hashes, err = tlog.ProveRecord(s.N, p.Index, l.tiles.Reader(s.Tree)); err != nil {
 		return nil, damaged(l.dir, err)
 	}
 	p.Note = s.Bytes()
 	return p.Bytes(), nil
-}
-
-// ErrDamaged says that files of this follower are wrong, which it can compute again.
-var ErrDamaged = errors.New("the transparency log of this follower is damaged")
-
-// damaged explains why our own tiles cannot be read.
-func damaged(dir *tiles.Dir, err error) error {
-	return fmt.Errorf("%w: %w: stop the follower, and move %s away", ErrDamaged, err, dir.File("tile"))
 }
 
 // Metrics returns what to register.

@@ -15,7 +15,6 @@ import (
 
 	"abad/internal/c2sp"
 	"abad/internal/pace"
-	"abad/internal/tiles"
 )
 
 // publisher collects cosignatures, and writes checkpoints. It writes none that the policy refuses, and none that is smaller
@@ -129,7 +128,7 @@ func (p *publisher) round(ctx context.Context, s *c2sp.Signed) {
 
 // ask sends one reply, with a cosignature or without.
 func (p *publisher) ask(ctx context.Context, w *witness, s c2sp.Signed, replies chan<- []note.Signature) error {
-	signature, err := p.others.cosignature(ctx, w.Party, &w.size, s, tiles.NewReader(s.Tree, p.cosigner.dir.Read))
+	signature, err := p.others.cosignature(ctx, w.Party, &w.size, s, p.cosigner.tiles.Reader(s.Tree))
 	if ctx.Err() == nil {
 		p.record(w, err)
 	}
@@ -157,9 +156,9 @@ func (p *publisher) adopt(ctx context.Context, s c2sp.Signed) error {
 	if err != nil {
 		return err
 	}
-	root, err := tiles.NewReader(own.Tree, p.cosigner.dir.Read).Root(s.N)
+	root, err := p.cosigner.tiles.Reader(own.Tree).Root(s.N)
 	if err != nil {
-		return damaged(p.cosigner.dir, err)
+		return damaged(p.cosigner.tiles.Dir, err)
 	}
 	_, by, err := p.self.policy.OpenLog(s.Bytes())
 	if err != nil {
@@ -198,10 +197,10 @@ func (p *publisher) write(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if err := p.cosigner.dir.Pin(s.N); err != nil {
+		if err := p.cosigner.tiles.Dir.Pin(s.N, p.cosigner.tiles.Source(p.cosigner.head.get().Tree)); err != nil {
 			return err
 		}
-		if err := p.cosigner.dir.Replace(CheckpointFile, s.Bytes()); err != nil {
+		if err := p.cosigner.tiles.Dir.Replace(CheckpointFile, s.Bytes()); err != nil {
 			return err
 		}
 		cosigners := p.self.policy.Cosigners(*s)

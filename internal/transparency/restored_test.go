@@ -117,7 +117,7 @@ func (w *world) diffTrees(a, b *member) string {
 		// Each has its own files, connections, log lines and metrics.
 		"transparency.Config.Tiles", "transparency.Config.State", "transparency.Config.Log", "tiles.Dir.path",
 		"transparency.state.dir", "transparency.state.sizes", "transparency.state.added", "transparency.builder.blocks",
-		"transparency.others.client", "transparency.cosigner.evidence", "transparency.publisher.log", "transparency.publisher.cosigned",
+		"transparency.Log.original", "tiles.Mender.Leaves", "tiles.Mender.Mended", "transparency.others.client", "transparency.cosigner.evidence", "transparency.publisher.log", "transparency.publisher.cosigned",
 		"transparency.builder.reports", "transparency.publisher.reports", "transparency.witness.failed",
 		"transparency.publisher.work", "tiles.Writer.writing", "tiles.Writer.failed", "transparency.newest.changed",
 		// What it found at its start is a lower bound, which the tree has passed.

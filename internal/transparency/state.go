@@ -5,22 +5,26 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"io/fs"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
+	"unicode"
 
 	"abad/bft"
 	"abad/internal/c2sp"
 	"abad/internal/release"
 	"abad/internal/system"
 	"abad/internal/text"
+	"abad/ledger"
 )
 
 const (
 	// signedFile has the largest tree that the follower may have signed, as a checkpoint with one more line:
-	// block HEIGHT HASH, the last block in it.
+	// block HEIGHT HASH, the last block in it. See [mark.spelling] for its checksum.
 	signedFile = "signed"
 	// sizesFile has the size of the tree after each block from 1 on, in 8 bytes. It gives a value's index.
 	sizesFile = "sizes"
@@ -28,10 +32,10 @@ const (
 )
 
 // state is what a follower keeps beside the tiles. It can compute all of it again from its copy of the log. Only the
-// builder changes it.
+// builder adds to it.
 type state struct {
 	dir   string
-	last  *mark // from before this start; nil: none
+	last  *mark // nil: none
 	sizes *os.File
 	added *bufio.Writer
 }
@@ -43,7 +47,7 @@ type mark struct {
 	block  bft.Hash
 }
 
-func openState(dir, origin string) (s *state, err error) {
+func openState(dir, origin string, log *slog.Logger) (s *state, err error) {
 	s = &state{dir: dir}
 	path := filepath.Join(dir, signedFile)
 	data, err := text.Read(path, c2sp.MaxNote)
@@ -55,10 +59,9 @@ func openState(dir, origin string) (s *state, err error) {
 	case err != nil:
 		return nil, err
 	default:
-		if s.last, err = parseMark(string(data)); err != nil {
-			return nil, fmt.Errorf("%s is damaged: remove it, and the follower computes it again: %w", path, err)
-		}
-		if s.last.Origin != origin {
+		if last, err := parseMark(string(data)); err != nil {
+			log.Warn("a file of the transparency log is damaged, and is computed again", "file", path, "err", err)
+		} else if s.last = last; last.Origin != origin {
 			return nil, fmt.Errorf("this follower has signed the log %q, and not %q: if that name is of no more use, remove %s", s.last.Origin, origin, path)
 		}
 	}
@@ -71,9 +74,27 @@ func openState(dir, origin string) (s *state, err error) {
 	return s, nil
 }
 
-func (m mark) String() string {
-	m.Extension = fmt.Sprintf("block %d %s\n", m.height, m.block)
+func (m mark) String() string { return m.with(m.spelling()) }
+
+func (m mark) with(block string) string {
+	m.Extension = fmt.Sprintf("block %d %s\n", m.height, block)
 	return m.Checkpoint.String()
+}
+
+// spelling returns the hash of the block, with a checksum of the whole mark in the case of its letters. So release 34f4a9c,
+// which writes lower case and reads both, can still read the file. Without a checksum, damage would look like another log.
+func (m mark) spelling() string {
+	digits := []rune(m.block.String())
+	sum := crc32.Checksum([]byte(m.with(string(digits))), crc32.MakeTable(crc32.Castagnoli))
+	for i, digit := range digits {
+		if unicode.IsLetter(digit) {
+			if sum&1 == 1 {
+				digits[i] = unicode.ToUpper(digit)
+			}
+			sum >>= 1
+		}
+	}
+	return string(digits)
 }
 
 func parseMark(data string) (*mark, error) {
@@ -88,7 +109,13 @@ func parseMark(data string) (*mark, error) {
 	c.Extension = ""
 	height, err := c2sp.ParseSize(words[1])
 	m := &mark{Checkpoint: c, height: uint64(height)}
-	return m, errors.Join(err, m.block.UnmarshalText([]byte(words[2])))
+	if err := errors.Join(err, m.block.UnmarshalText([]byte(words[2]))); err != nil {
+		return nil, err
+	}
+	if words[2] != m.spelling() && words[2] != m.block.String() {
+		return nil, errors.New("its checksum is wrong")
+	}
+	return m, nil
 }
 
 // sizeAfter returns the size of the tree after a block that is saved.
@@ -101,6 +128,22 @@ func (s *state) sizeAfter(height uint64) (int64, error) {
 		return 0, fmt.Errorf("%s lacks block %d: %w", s.sizes.Name(), height, err)
 	}
 	return int64(binary.BigEndian.Uint64(size[:])), nil
+}
+
+// sizeBefore returns the size of the tree before a block that is saved, and whether that fits the size after it.
+func (s *state) sizeBefore(block ledger.BlockHeader) (before int64, fits bool) {
+	before, err := s.sizeAfter(block.Epoch - 1)
+	after, later := s.sizeAfter(block.Epoch)
+	return before, err == nil && later == nil && before >= 0 && after-before == int64(block.Values)
+}
+
+// correct writes the size after a block that is saved, unless it is right.
+func (s *state) correct(height uint64, size int64) error {
+	if stored, err := s.sizeAfter(height); err == nil && stored == size {
+		return nil
+	}
+	_, err := s.sizes.WriteAt(binary.BigEndian.AppendUint64(nil, uint64(size)), int64(height-1)*sizeBytes)
+	return err
 }
 
 // goOnAfter forgets the sizes of later blocks.
@@ -124,6 +167,7 @@ func (s *state) save(m mark) error {
 	if err := system.WriteAtomically(filepath.Join(s.dir, signedFile), s.dir, []byte(m.String()), 0o600); err != nil {
 		return err
 	}
+	s.last = &m
 	return system.SyncDir(s.dir)
 }
 
