@@ -35,6 +35,7 @@ type outbox struct {
 	mu       sync.Mutex
 	own      Position // the position of this node
 	released uint64
+	withheld bool
 	topics   []*shelf // in the order of their first messages
 	epochs   []*shelf // ascending
 	size     Size
@@ -152,6 +153,15 @@ func (o *outbox) drop(s *shelf) {
 	o.size.Bytes -= s.bytes
 }
 
+func (o *outbox) withhold(yes bool) {
+	o.mu.Lock()
+	o.withheld = yes
+	o.mu.Unlock()
+	for id := range o.peers {
+		o.wake(bft.ID(id))
+	}
+}
+
 func (o *outbox) position() Position {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -195,7 +205,9 @@ func (o *outbox) nextFrame(peer bft.ID, msgs [][]byte) ([][]byte, Position, bool
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	load := cargo{msgs: msgs}
-	o.fill(&load, peer)
+	if !o.withheld {
+		o.fill(&load, peer)
+	}
 	r := &o.peers[peer]
 	if len(load.msgs) == 0 && !r.lacks(o.own) {
 		return msgs, o.own, false

@@ -91,6 +91,24 @@ func TestOutboxCertified(t *testing.T) {
 	expect(t, o, 1, "outside", "1", "2", "3", "4")
 }
 
+func TestOutboxWithholds(t *testing.T) {
+	o := newOutbox(0, 2, 4)
+	o.withhold(true)
+	send(o, 0, bft.Everyone, "topic")
+	send(o, 1, bft.Everyone, "released")
+	send(o, 2, bft.Everyone, "vote")
+	o.add(&Position{Committed: 1}, nil)
+	if got, frames := drain(o, 1); len(got) > 0 || frames != 1 {
+		t.Errorf("%q in %d frames, want only the position", got, frames)
+	}
+	o.release(1)
+	<-o.peers[1].wake
+	if o.withhold(false); len(o.peers[1].wake) == 0 {
+		t.Error("the writer sleeps on")
+	}
+	expect(t, o, 1, "topic", "vote")
+}
+
 func TestOutboxRelease(t *testing.T) {
 	o := newOutbox(0, 2, 4)
 	send(o, 1, 1, "1")

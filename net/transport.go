@@ -77,6 +77,10 @@ func New(conf Config) (*Transport, error) {
 // is not a peer, or has more than [MaxMessage] bytes.
 func (t *Transport) Send(out ...Outgoing) { t.outbox.add(nil, out) }
 
+// Withhold sets whether messages stay in the outbox, where they can still be released. Positions, pushes and
+// requests are sent all the same.
+func (t *Transport) Withhold(yes bool) { t.outbox.withhold(yes) }
+
 // Release drops the messages of all epochs up to certified, and also later messages for
 // these epochs.
 func (t *Transport) Release(certified uint64) { t.outbox.release(certified) }
