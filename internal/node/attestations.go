@@ -45,6 +45,7 @@ func (n *Node) Attest(name string, value []byte) error {
 		return nil
 	})
 	if err == nil {
+		n.witnesses.spoke.Signal()
 		n.attester.refresh(name)
 	}
 	return err

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"log/slog"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -28,7 +29,7 @@ type attester struct {
 	peers     peers
 	certifier *certifier
 	keys      int         // how many the cluster had before the present one
-	unsure    func() bool // the log may be forged, and so may what a program has concluded from it
+	unsure    func() bool // the store may be old; or the log may be forged, and so may what a program has concluded from it
 	faults    *faults
 	log       *slog.Logger
 	topics    *topics
@@ -55,7 +56,7 @@ func (n *Node) newAttester() (*attester, error) {
 	a := &attester{
 		peers: n.peers, certifier: n.driver.certifier, keys: len(n.config.Former), faults: n.driver.faults, log: n.config.Log,
 		topics: t, awaited: map[string]*awaitedTopic{}, held: map[chan string][]string{},
-		unsure: func() bool { return n.onRetiredKeyAlone(n.store.Height()) },
+		unsure: func() bool { return !n.witnesses.mayAttest() || n.onRetiredKeyAlone(n.store.Height()) },
 	}
 	a.sure = func(ctx context.Context) error { return n.head.waitFor(ctx, func() bool { return !a.unsure() }) }
 	for range n.quorum.IDs() {
@@ -130,6 +131,16 @@ func (a *attester) refresh(name string) {
 	a.addStatement(a.peers.self, name, said)
 }
 
+// refreshAwaited is refresh for all topics that somebody waits for.
+func (a *attester) refreshAwaited() {
+	a.mu.Lock()
+	names := slices.Collect(maps.Keys(a.awaited))
+	a.mu.Unlock()
+	for _, name := range names {
+		a.refresh(name)
+	}
+}
+
 // ask asks a peer once, and reports whether it has said anything new, if only that it has no statement.
 func (a *attester) ask(ctx context.Context, id bft.ID, kind byte, names []string) (news bool, err error) {
 	data, err := a.peers.transport.Request(ctx, id, kind, attest.EncodeRequest(names), attest.MaxAnswer, nil)
@@ -201,7 +212,7 @@ func (a *attester) addStatement(from bft.ID, name string, s attest.Statement) {
 }
 
 // ownStatement returns what this node has said on a topic. If the cluster has a new key, it signs that again.
-// While the node is unsure of its log, it says nothing yet.
+// While the node is unsure of its store or its log, it says nothing yet.
 func (a *attester) ownStatement(name string) (attest.Statement, error) {
 	if a.unsure() {
 		return attest.Statement{}, nil

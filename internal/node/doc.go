@@ -27,6 +27,8 @@
 //	agreer             agreements.go    reads proposals and outcomes from the log
 //	recordQueue        outcomes.go      puts outcomes into the log
 //	attester           attester.go      asks peers what they say on a topic
+//	witnesses          witnesses.go     leaves stamps (stamps.go) with the peers, to notice a store that went back
+//	stampKeeper        keeper.go        keeps the stamps of the peers
 //	sealedLoad         sealedload.go    limits the sealed values of each author; package unseal opens them (sealed.go)
 //
 // past.go has what a node does if it is new or has lost its store, and era.go the end of an era and the

@@ -47,6 +47,7 @@ type driver struct {
 	catchUp      *catchUp
 	certificates *certificateWriter
 	decider      *decider
+	witnesses    *witnesses
 	records      *recordQueue
 	faults       *faults
 	history      history

@@ -18,6 +18,7 @@ import (
 func (d *driver) handleEvent(e net.Event) {
 	if e.Kind == net.LinkUp {
 		defer d.head.changed.Signal() // see [Node.awaitTouch]
+		pace.Wake(d.witnesses.linked[e.From])
 		for _, digest := range d.batcher.resetGiven(e.From) {
 			d.tracker.offerTo(e.From, digest)
 		}

@@ -44,6 +44,7 @@ type Node struct {
 	batcher   *batcher
 	agreer    *agreer
 	attester  *attester
+	witnesses *witnesses
 	unsealer  *unseal.Unsealer
 	links     linkViews
 	wants     atomic.Pointer[[]byte] // see [Node.Want]
@@ -119,6 +120,9 @@ func (n *Node) build() (err error) {
 		Store: n.store, Keys: n.keys, Links: c.Links,
 		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
 	})
+	if n.witnesses, err = n.newWitnesses(); err != nil {
+		return err
+	}
 	if n.driver, err = n.newDriver(); err != nil {
 		return err
 	}
@@ -145,7 +149,7 @@ func (n *Node) newDriver() (*driver, error) {
 	c, nodes := n.config, n.quorum.All()
 	d := &driver{
 		self: c.Self, quorum: n.quorum, store: n.store, head: n.head, transport: n.transport, log: c.Log, now: c.hooks.now,
-		batcher: n.batcher, receipts: receipts{n.batcher, c.Observers.Commit},
+		witnesses: n.witnesses, batcher: n.batcher, receipts: receipts{n.batcher, c.Observers.Commit},
 		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()),
 		records: &recordQueue{wake: make(chan struct{}, 1)},
 		started: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
@@ -212,6 +216,8 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("certificates", n.driver.certificates.run)
 	part("certifier", quiet(n.driver.certifier.run))
 	part("memory", n.askPeersForPast)
+	part("witnesses", quiet(n.consultWitnesses))
+	part("stamps", n.witnesses.keeper.run)
 	part("decider", quiet(n.askForResults))
 	part("records", quiet(n.submitRecords))
 	part("nominations", quiet(n.recordAgreements))
@@ -269,6 +275,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return answer, err
 	case wire.AskTip:
 		return n.serveTip(ctx, from, body)
+	case wire.SwapStamp:
+		return n.witnesses.keeper.swap(from, body)
 	case wire.AskShares:
 		return n.serveShares(ctx, body)
 	case wire.AskBeacon:

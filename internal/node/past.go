@@ -62,12 +62,13 @@ func (n *Node) recallPast() error {
 		return fmt.Errorf("the store comes from a backup without the values of blocks up to %d, which the others remember: move %s away, and the node fetches them", converted, n.config.Dir)
 	}
 	n.driver.replica.Recall(time.Now(), replica.Past{New: p.New, Silent: p.Silent, Met: met})
+	n.witnesses.begin(n.driver.replica.Past())
 	return err
 }
 
-// ErrForgotten says that the log has headers of this node that its store does not know. So the
-// node has run before, with another store, and its peers did not say so. After a restart it is
-// silent at first.
+// ErrForgotten says that the log has headers of this node, or a peer has a stamp of it, that its
+// store does not know. So the node has run with another store, or with a later state of this one.
+// After a restart it is silent at first.
 var ErrForgotten = errors.New("the store is not the one that this node has run with: start it again, and it will be silent until it cannot contradict itself")
 
 // markForgotten records that the store does not know what the node has said.

@@ -408,6 +408,7 @@ func TestNotItsFirstStart(t *testing.T) {
 		if err := n.store.DropMeta(metMeta); err != nil {
 			t.Fatal(err)
 		}
+		show(n, 3, nil)
 	}
 	c.confs[3].Dir = t.TempDir()
 	n, err := New(c.confs[3])

@@ -77,6 +77,9 @@ func countDecided(slots []acs.Slot) (count int) {
 // whether the node takes part, and over whether its era has ended.
 func (n *Node) checks(s api.Status, up int, begun, over bool) []api.ReadyCheck {
 	memory := api.ReadyCheck{Name: "memory", OK: s.Silent == 0, Text: "the node knows what it has said"}
+	if up >= n.quorum.Wait() && !n.witnesses.cleared.Load() {
+		memory.OK, memory.Text = false, "the node asks the others whether its store is an old copy, before it says anything"
+	}
 	if !begun {
 		memory.OK, memory.Text = false, fmt.Sprintf("the node is new: %d of the others must confirm that before it says anything", n.quorum.Amplify())
 	}

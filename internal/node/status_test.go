@@ -14,11 +14,12 @@ func TestReadiness(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := &Node{quorum: q, config: Config{Epochs: 4}}
+	n := &Node{quorum: q, config: Config{Epochs: 4}, witnesses: new(witnesses)}
 	for _, c := range []struct {
 		up             int
 		behind, silent uint64
 		new, over      bool
+		asking         bool
 		missing        []string
 	}{
 		{up: 7},
@@ -28,9 +29,12 @@ func TestReadiness(t *testing.T) {
 		{up: 7, over: true, missing: []string{"caught_up"}},
 		{up: 7, silent: 1, missing: []string{"memory"}},
 		{up: 7, new: true, missing: []string{"memory"}},
+		{up: 5, asking: true, missing: []string{"memory"}},
+		{up: 4, asking: true, missing: []string{"peers"}},
 		{up: 1, behind: 100, silent: 1, missing: []string{"memory", "peers", "caught_up"}},
 	} {
 		var s Status
+		n.witnesses.cleared.Store(!c.asking)
 		s.SetChecks(n.checks(api.Status{Nodes: 7, Behind: c.behind, Silent: c.silent}, c.up, !c.new, c.over)...)
 		var missing []string
 		for _, k := range s.Checks {

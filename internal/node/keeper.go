@@ -1,0 +1,90 @@
+package node
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/pace"
+	"abad/store"
+)
+
+const (
+	// keptMeta is the name of the peers' stamps in the store.
+	keptMeta = "stamps"
+	// maxStamp limits a peer's stamp, in bytes. That of this release has 56.
+	maxStamp = 128
+	// keepPause is the least time between two writes of the stamps, however many arrive.
+	keepPause = time.Second
+)
+
+// keptStamp answers [wire.SwapStamp].
+type keptStamp struct {
+	Stamp []byte `cbor:"0,keyasint,omitempty"` // the last one of the asking node
+	// Vouches says that the peer has been running ever since it got the stamp. So it has missed no later one, unless it
+	// was cut off.
+	Vouches bool `cbor:"1,keyasint,omitempty"`
+}
+
+// stampKeeper keeps the last stamp of each peer. It needs no driver.
+type stampKeeper struct {
+	store *store.Store
+	wake  chan struct{} // a stamp is not stored yet
+
+	mu     sync.Mutex
+	stamps [][]byte  // by peer; after a change of members they may be at wrong places, where they mean nothing
+	fresh  bft.IDSet // whose stamps have come in this run
+}
+
+func newStampKeeper(s *store.Store, nodes int) (*stampKeeper, error) {
+	k := &stampKeeper{store: s, wake: make(chan struct{}, 1), stamps: make([][]byte, nodes)}
+	var stored [][]byte
+	_, err := readMeta(s, keptMeta, &stored)
+	copy(k.stamps, stored)
+	return k, err
+}
+
+// swap returns a peer's last stamp, and keeps the next one in its place unless that is empty.
+func (k *stampKeeper) swap(from bft.ID, next []byte) ([]byte, error) {
+	if len(next) > maxStamp {
+		return nil, fmt.Errorf("a stamp of %d bytes, at most %d", len(next), maxStamp)
+	}
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	last := keptStamp{Stamp: k.stamps[from], Vouches: k.fresh.Has(from)}
+	if len(next) > 0 {
+		k.stamps[from] = bytes.Clone(next)
+		k.fresh.Add(from)
+		pace.Wake(k.wake)
+	}
+	return codec.Marshal(last), nil
+}
+
+// run stores the stamps, for the case that both nodes restart.
+func (k *stampKeeper) run(ctx context.Context) error {
+	for ctx.Err() == nil {
+		select {
+		case <-k.wake:
+			if err := k.write(); err != nil {
+				return err
+			}
+			_ = pace.Sleep(ctx, keepPause)
+		case <-ctx.Done():
+		}
+	}
+	if len(k.wake) > 0 {
+		return k.write()
+	}
+	return nil
+}
+
+func (k *stampKeeper) write() error {
+	k.mu.Lock()
+	data := codec.Marshal(k.stamps)
+	k.mu.Unlock()
+	return k.store.SetMeta(keptMeta, data)
+}
