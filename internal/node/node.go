@@ -45,6 +45,7 @@ type Node struct {
 	batcher   *batcher
 	agreer    *agreer
 	attester  *attester
+	witnesses *witnesses
 	unsealer  *unseal.Unsealer
 	repairer  *repair.Repairer
 	restored  atomic.Bool           // the driver has all that the store has
@@ -127,6 +128,9 @@ func (n *Node) build() (err error) {
 		Store: n.store, Keys: n.keys, Links: c.Links,
 		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
 	})
+	if n.witnesses, err = n.newWitnesses(); err != nil {
+		return err
+	}
 	if n.driver, err = n.newDriver(); err != nil {
 		return err
 	}
@@ -176,7 +180,7 @@ func (n *Node) newDriver() (*driver, error) {
 	c, nodes := n.config, n.quorum.All()
 	d := &driver{
 		self: c.Self, quorum: n.quorum, store: n.store, head: n.head, transport: n.transport, log: c.Log, now: c.hooks.now,
-		batcher: n.batcher, receipts: receipts{n.batcher, c.Observers.Commit},
+		witnesses: n.witnesses, batcher: n.batcher, receipts: receipts{n.batcher, c.Observers.Commit},
 		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()),
 		records: &recordQueue{wake: make(chan struct{}, 1)},
 		started: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
@@ -278,6 +282,8 @@ func (n *Node) vote(ctx context.Context) error {
 	part("certificates", n.driver.certificates.run)
 	part("certifier", quiet(n.driver.certifier.run))
 	part("memory", n.askPeersForPast)
+	part("witnesses", quiet(n.consultWitnesses))
+	part("stamps", n.witnesses.keeper.run)
 	part("decider", quiet(n.askForResults))
 	part("records", quiet(n.submitRecords))
 	part("nominations", quiet(n.recordAgreements))
@@ -342,6 +348,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return answer, err
 	case wire.AskTip:
 		return n.serveTip(ctx, from, body)
+	case wire.SwapStamp:
+		return n.witnesses.keeper.swap(from, body)
 	case wire.AskShares:
 		return n.serveShares(ctx, body)
 	case wire.AskBeacon:

@@ -34,6 +34,7 @@ const (
 	AskBlock      byte = 14 // its height; for a repair
 	AskNames      byte = 15 // the height of a block whose names of values need a repair
 	AskHoldings   byte = 16 // nothing; the asking node has a damaged store
+	SwapStamp     byte = 22 // a stamp of the asking node's store, or nothing; the answer has the one before
 )
 
 // BlockRequest asks for certified blocks from a height on.
