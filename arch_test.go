@@ -73,7 +73,7 @@ var house = []room{
 	{"logsync", "codec pace bft batch ledger store logstore"},
 	{"follow", "codec pace bft batch ledger store api proof client health logstore unseal logsync"},
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
-	{"node", "text codec pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest replica store net wire api proof health logstore unseal logsync"},
+	{"node", "text codec system pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest replica store net wire api proof health logstore unseal logsync"},
 	{"metrics", "store net node"},
 	{"server", "pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof logstore unseal transparency node"},
 	{"member", "text pace retry access page bft coin ledger dkg store net api proof client home keygen logstore follow transparency node metrics server"},

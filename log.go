@@ -24,8 +24,8 @@ var (
 	// ErrTooLarge means that the value exceeds the limit in config.toml, which is 1 MiB
 	// by default.
 	ErrTooLarge = node.ErrTooLarge
-	// ErrBusy means that too many values are waiting at this node. Try again in a
-	// second.
+	// ErrBusy means that too many values are waiting at this node, or that it has used
+	// up its budget of bytes. Try again in a second.
 	ErrBusy = node.ErrBusy
 	// ErrExpired means that the id is too old for the log to recognize a repetition.
 	// The value is in the log only if an earlier submission succeeded.

@@ -49,6 +49,7 @@ const (
 	CodeNotReady         Code = "not_ready"
 	CodeStopping         Code = "stopping"
 	CodeUnsure           Code = "unsure"
+	CodeOverBudget       Code = "over_budget"
 )
 
 var statusCodes = map[int]Code{

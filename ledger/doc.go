@@ -35,7 +35,8 @@
 // of this node still may bring them in. It also lists orphans: batches of other nodes
 // that [OrphanAge] blocks have left out. So a batch survives a slow author. If the author is
 // linked, only a few epochs list its orphans ([AbsentAge], [PresentAge]). Orphans with sealed values
-// come a few at a time ([MaxSealedOrphans]).
+// come a few at a time ([MaxSealedOrphans]). A batch that the driver has shelved is no orphan, and
+// opens no epoch ([Hold]).
 //
 // # What a block contains
 //

@@ -48,7 +48,7 @@ type Config struct {
 }
 
 // In is an input of the driver: [Clock], [Hold], [Link], [TimedOut], [MayOpen],
-// [Signed], [BadShares], [Certified], [Adopt], [Succeed], [Mute], [Grow] or [Resume].
+// [Signed], [BadShares], [Certified], [Adopt], [Succeed], [Mute], [Grow], [Unshelve] or [Resume].
 type In interface{ in() }
 
 // Clock sets the time, in Unix milliseconds. It is used only in headers.
@@ -62,7 +62,13 @@ type Hold struct {
 	Author bft.ID
 	Values []batch.Name
 	Sealed int // how many of them are sealed, see [MaxSealedOrphans]
+	// Shelved says that this node only vouches for the batch. It neither opens an epoch for
+	// it nor lists it as an orphan, because its author has sent more than it may.
+	Shelved bool
 }
+
+// Unshelve makes the shelved batches of an author ordinary ones.
+type Unshelve struct{ Author bft.ID }
 
 // Link says whether a peer seems to be reachable.
 type Link struct {
@@ -106,6 +112,7 @@ func (Certified) in() {}
 func (Adopt) in()     {}
 func (Mute) in()      {}
 func (Grow) in()      {}
+func (Unshelve) in()  {}
 func (Resume) in()    {}
 
 // Out is an output for the driver: [Journal], [Opened], [StartTimeout], [Want], [Listed],
@@ -224,6 +231,8 @@ func (m *Machine) Input(in In) (Step, error) {
 		return s, nil
 	case Hold:
 		m.hold(&s, in)
+	case Unshelve:
+		m.pool.unshelve(in.Author)
 	case Link:
 		m.link(in)
 	case TimedOut:

@@ -85,3 +85,26 @@ func TestSealedOrphansComeAFewAtATime(t *testing.T) {
 		t.Errorf("beside the first header, the second lists %v", second.Batches)
 	}
 }
+
+// A node vouches for a shelved batch, and does no more for it until it is unshelved.
+func TestShelvedBatches(t *testing.T) {
+	q, err := bft.NewQuorum(4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	m := New(Config{Quorum: q})
+	m.hold(new(Step), Hold{Digest: bft.Hash{1}, Author: 3, Shelved: true})
+	m.height = OrphanAge
+	for _, c := range []struct {
+		author bft.ID
+		listed int
+	}{{2, 0}, {3, 1}} {
+		if _, err := m.Input(Unshelve{Author: c.author}); err != nil {
+			t.Fatal(err)
+		}
+		next := m.height + 1
+		if listed, opens := len(m.propose(next).Batches), m.uncovered(next); !m.here(bft.Hash{1}) || listed != c.listed || opens != (c.listed > 0) {
+			t.Errorf("after node %d is unshelved, %d batches are listed, and an epoch opens: %v", c.author, listed, opens)
+		}
+	}
+}

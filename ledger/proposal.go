@@ -69,8 +69,8 @@ func (m *Machine) propose(epoch uint64) Header {
 	return h
 }
 
-// orphaned reports whether blocks keep leaving out a batch.
-func (m *Machine) orphaned(b *held) bool { return m.height >= b.since+OrphanAge }
+// orphaned reports whether blocks keep leaving out a batch that this node may list.
+func (m *Machine) orphaned(b *held) bool { return !b.shelved && m.height >= b.since+OrphanAge }
 
 // adopts reports whether the header of an epoch lists orphans of this author. Peers may lack
 // these batches, and echo the header only when they have fetched them. So an author that pushes
@@ -145,7 +145,7 @@ func (m *Machine) uncovered(next uint64) bool {
 		}
 	}
 	return slices.ContainsFunc(m.pool.waiting, func(b *held) bool {
-		return !awaited.Has(b.author) && !slices.ContainsFunc(seen, func(sl *slot) bool { return sl.lists(b.digest) })
+		return !b.shelved && !awaited.Has(b.author) && !slices.ContainsFunc(seen, func(sl *slot) bool { return sl.lists(b.digest) })
 	})
 }
 
@@ -175,6 +175,8 @@ type held struct {
 	values []batch.Name
 	sealed int
 	since  uint64 // the height when it arrived
+
+	shelved bool // see [Hold]
 }
 
 // ref is a slot that waits for a batch.
@@ -188,6 +190,14 @@ func newPool() pool {
 }
 
 func (p *pool) await(d bft.Hash, r ref) { p.awaited[d] = append(p.awaited[d], r) }
+
+func (p *pool) unshelve(author bft.ID) {
+	for _, b := range p.waiting {
+		if b.shelved && b.author == author {
+			b.shelved, p.changed = false, true
+		}
+	}
+}
 
 // giveUp removes the slots of a finished epoch from awaited. A batch that does not
 // exist would stay there for ever.
@@ -230,11 +240,11 @@ func (m *Machine) listedBy(s *Step, author bft.ID, h Header) {
 func (m *Machine) hold(s *Step, in Hold) {
 	if m.here(in.Digest) {
 		if h := m.pool.held[in.Digest]; h != nil && in.Author == m.cfg.Self {
-			h.own = true // a peer has sent it back faster
+			h.own, h.shelved = true, false // a peer has sent it back faster
 		}
 		return
 	}
-	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height}
+	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height, shelved: in.Shelved}
 	m.pool.held[in.Digest] = h
 	m.pool.waiting = append(m.pool.waiting, h)
 	m.pool.changed = true

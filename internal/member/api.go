@@ -27,6 +27,7 @@ import (
 // openAPI opens the socket of the API and sets its access rules.
 func openAPI(conf *server.Config, settings home.Config, s *socket) (err error) {
 	conf.Listen, conf.Origins = settings.API, settings.Access.Origins
+	conf.Limits.TokenBytes = int64(settings.Limits.TokenBytes)
 	if conf.Policy, err = policy(settings.Access.Tokens, conf.Log); err != nil {
 		return err
 	}

@@ -110,6 +110,7 @@ func nodeConfig(h *home.Home) node.Config {
 			MaxValue:    h.Config.Limits.MaxValue,
 			BatchTarget: h.Config.Limits.BatchTarget,
 			Backlog:     h.Config.Limits.Backlog,
+			MemberBytes: int64(h.Config.Limits.MemberBytes),
 		},
 	}
 	if known, err := h.Introduction(); err == nil { // otherwise only those who are away miss it

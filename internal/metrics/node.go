@@ -75,6 +75,7 @@ func (s scrape) node(f node.Metrics) {
 		}
 	}
 	s.put(heldLimit, float64(f.HeldLimit))
+	s.budgets(f.Budget, f.Accounts)
 }
 
 // Metrics that only the driver knows.

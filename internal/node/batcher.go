@@ -12,6 +12,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/agree"
 	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/ledger"
@@ -24,6 +25,7 @@ import (
 type batcher struct {
 	limits Limits
 	load   *sealedLoad
+	budget *budget
 	self   account       // in load
 	wake   chan struct{} // capacity 1: there may be a batch to pack
 
@@ -77,7 +79,7 @@ func (b *ownBatch) fail(err error) {
 }
 
 func newBatcher(l Limits, load *sealedLoad, self bft.ID) *batcher {
-	b := &batcher{limits: l, load: load, self: account{id: self}, wake: make(chan struct{}, 1), packed: map[bft.Hash]*ownBatch{}, submissions: map[Outcome]uint64{}}
+	b := &batcher{limits: l, load: load, budget: new(budget), self: account{id: self}, wake: make(chan struct{}, 1), packed: map[bft.Hash]*ownBatch{}, submissions: map[Outcome]uint64{}}
 	for o := range outcomes {
 		b.submissions[o] = 0
 	}
@@ -112,6 +114,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 	if b.open == nil {
 		b.open = newOwnBatch(b.expectedSize())
 		b.queued += int64(b.open.builder.Size())
+		b.budget.spend(int64(b.open.builder.Size()) + batchOverhead)
 		pace.Wake(b.wake) // further values change nothing for next
 	}
 	t := &Ticket{wake: b.wake, submitted: came, result: b.open.result, first: len(b.open.submitted)}
@@ -121,6 +124,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		}
 		b.open.add(v, came)
 		b.queued += sizeInBatch(v)
+		b.budget.spend(sizeInBatch(v))
 		if seal.Is(v.Payload) {
 			b.load.add(b.self, 1)
 		}
@@ -157,6 +161,8 @@ func (b *batcher) check(v batch.Value) error {
 		return ErrStopped
 	case b.expiry.Load().has(v.ID.Birth()):
 		return b.expiry.Load().explain(v.ID.Birth())
+	case !b.budget.allowsOwn() && !outcome.Is(v.Payload) && !agree.Is(v.Payload): // clients must not stop votes
+		return ErrBudget
 	case b.queued+sizeInBatch(v) > b.limit(), seal.Is(v.Payload) && b.load.of(b.self) >= ownSealed:
 		return ErrBusy
 	}

@@ -69,6 +69,8 @@ type hooks struct {
 	limits        ledger.Limits            // of what the log remembers; the same at all nodes
 	decisions     int                      // results in memory; 0: [decision.MaxKept]
 	awaitLinks    time.Duration            // 0: the constant awaitLinks
+
+	freeSpace func(dir string) (uint64, error) // nil: what the system says
 }
 
 // BeforeWrite sets what is called before each write to the disk, see [store.Options]. It is for tests.
@@ -89,6 +91,9 @@ type Limits struct {
 	// Backlog is how many bytes of one author's batches a node holds that are in no block yet; 64
 	// MiB. Clients of the author get [ErrBusy] before that.
 	Backlog int64
+	// MemberBytes is how many bytes each member may add at once, and again each day; a share of
+	// the free space.
+	MemberBytes int64
 }
 
 const defaultBatch = 1 << 20

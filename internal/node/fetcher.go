@@ -139,6 +139,8 @@ func (f *fetcher) run(ctx context.Context, proposer bft.ID) {
 func (f *fetcher) fetch(ctx context.Context, w want) {
 	switch {
 	case f.needsNoPull(ctx, w):
+	case !w.Decided && !f.intake.budget.admits(account{w.Proposer, true}):
+		f.retryLater(w)
 	case f.isArriving(w):
 		f.requeue(w, f.shortGrace())
 	case !f.pull(ctx, w):
@@ -148,6 +150,14 @@ func (f *fetcher) fetch(ctx context.Context, w want) {
 		}
 	default:
 		f.endGrace(w)
+	}
+}
+
+// retryLater pauses a proposer that is over its budget. Batches of past epochs are dropped without a pause, so that they
+// do not fill its queue.
+func (f *fetcher) retryLater(w want) {
+	if w.Epoch > f.height() {
+		f.requeue(w, f.pauseProposer(w.Proposer))
 	}
 }
 
@@ -222,7 +232,7 @@ func (f *fetcher) pull(ctx context.Context, w want) bool {
 		case a.err == nil:
 			f.setLate(a.peer, false)
 			return true
-		case errors.Is(a.err, errSealed): // the others have the same batch
+		case errors.Is(a.err, errSealed), errors.Is(a.err, errOverdrawn): // the others have the same batch
 			return false
 		case !errors.Is(a.err, net.ErrDown):
 			f.log.Debug("pull", "peer", a.peer, "batch", w.Digest.Short(), "err", a.err)

@@ -30,6 +30,7 @@ type intake struct {
 	limit  int64
 	plain  *plainBatches
 	sealed *sealedLoad
+	budget *budget
 
 	admitting sync.Mutex // held from the look at the room for sealed values until they are charged
 
@@ -55,7 +56,7 @@ const pushStep = 16 << 10
 
 func newIntake(nodes int, limit int64, s *store.Store, sealed *sealedLoad, tell func(context.Context, ledger.In) error) *intake {
 	return &intake{
-		store: s, tell: tell, limit: limit, plain: newPlainBatches(), sealed: sealed,
+		store: s, tell: tell, limit: limit, plain: newPlainBatches(), sealed: sealed, budget: new(budget),
 		arriving: map[arrival]time.Time{}, lastPart: make([]time.Time, nodes), pending: map[bft.Hash]pendingBatch{},
 		backlog: make([]int64, nodes), unlisted: make([]pace.Bucket, nodes), pulled: make([]int64, nodes), freed: make(chan struct{}),
 	}
@@ -76,6 +77,9 @@ func (in *intake) push(ctx context.Context, from bft.ID, head []byte, size int64
 	defer in.endPush(from, size)
 	if in.has(digest) {
 		return errHave
+	}
+	if !in.budget.admits(account{id: from}) {
+		return errOverdrawn
 	}
 	data := make([]byte, size)
 	coming := arrival{digest, from}
@@ -133,8 +137,8 @@ func (in *intake) deliver(ctx context.Context, from account, digest bft.Hash, da
 	return in.tell(context.WithoutCancel(ctx), hold)
 }
 
-// enqueue starts to store a checked batch. It returns what the driver must be told, or [errSealed]. Then the batch is
-// pulled when a header lists it.
+// enqueue starts to store a checked batch. It returns what the driver must be told, [errSealed] or [errOverdrawn]. Then
+// the batch is pulled when a header lists it.
 func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []batch.Name, needed bool) (queuedBatch, error) {
 	sealed := countSealed(data)
 	if sealed > 0 && !needed {
@@ -144,10 +148,14 @@ func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []ba
 			return queuedBatch{}, fmt.Errorf("batch %s: %w", digest.Short(), errSealed)
 		}
 	}
+	lent, err := in.budget.take(from, len(data), needed)
+	if err != nil {
+		return queuedBatch{}, fmt.Errorf("batch %s: %w", digest.Short(), err)
+	}
 	in.plain.examine(digest, data)
 	stored := in.store.QueueBatch(digest, from.id, data)
 	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: sealed, stored: stored})
-	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed}}, stored}, nil
+	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed, Shelved: lent}}, stored}, nil
 }
 
 // queuedBatch is a batch on its way to disk. Messages that depend on it wait until it is stored.

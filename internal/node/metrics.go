@@ -94,6 +94,9 @@ type Metrics struct {
 	HeldLimit int64   // at this many bytes the node stops reading from a peer
 	Inputs    int     // waiting for the driver, apart from those in Net
 
+	Budget   Budget
+	Accounts Accounts
+
 	Faults   []map[FaultKind]uint64 // per peer, with all kinds
 	Net      net.Stats
 	Disk     store.Usage
@@ -118,6 +121,7 @@ func (n *Node) Metrics() (Metrics, error) {
 		Unsealed: n.unsealer.Height(), Openings: n.unsealer.Opened(),
 		Counts: d.history.counted(), Own: n.batcher.backlogStats(),
 		Held: d.intake.held(), HeldLimit: n.config.Limits.Backlog, Inputs: len(d.inputs) + len(d.decisionInputs),
+		Budget: n.Budget(), Accounts: n.budget.describe(),
 		Faults: d.faults.kinds(), Net: n.transport.Stats(), MaxQueue: n.batcher.limit(),
 	}
 	var err error

@@ -42,6 +42,8 @@ type Node struct {
 	peers     peers
 	driver    *driver
 	batcher   *batcher
+	budget    *budget
+	treasurer *treasurer
 	agreer    *agreer
 	attester  *attester
 	unsealer  *unseal.Unsealer
@@ -115,11 +117,15 @@ func (n *Node) build() (err error) {
 		return err
 	}
 	n.head, n.peers, n.batcher = new(head), peers{c.Self, n.quorum, n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
+	n.budget = newBudget(c.Self, n.quorum)
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Keys: n.keys, Links: c.Links,
 		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
 	})
 	if n.driver, err = n.newDriver(); err != nil {
+		return err
+	}
+	if n.treasurer, err = n.newTreasurer(); err != nil {
 		return err
 	}
 	if n.attester, err = n.newAttester(); err != nil {
@@ -164,6 +170,7 @@ func (n *Node) newDriver() (*driver, error) {
 	}
 
 	d.intake = newIntake(nodes, c.Limits.Backlog, n.store, n.batcher.load, d.tell)
+	d.intake.budget, n.batcher.budget = n.budget, n.budget
 	d.intake.plain.other = d.records.examine
 	d.fetcher = newFetcher(nodes)
 	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
@@ -216,6 +223,7 @@ func (n *Node) run(ctx context.Context, stopped func()) error {
 	part("unsealer", n.unsealer.Run)
 	part("attester", quiet(n.attester.run))
 	part("catch-up", quiet(n.driver.catchUp.run))
+	part("budget", quiet(n.treasurer.run))
 	part("tracker", quiet(n.driver.tracker.run))
 	for id := range n.quorum.IDs() {
 		for range pullsPerProposer {
@@ -253,6 +261,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 	switch kind {
 	case wire.AskLinks:
 		return codec.Marshal(report{n.ownLinks(), n.wanted()}), nil
+	case wire.AskBudget:
+		return serveGrant(n.budget, from), nil
 	case wire.AskBatch:
 		var d bft.Hash
 		if d.UnmarshalBinary(body) == nil {

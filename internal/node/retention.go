@@ -8,7 +8,7 @@ func (n *Node) newPruner(d *driver) (*logstore.Pruner, error) {
 	c := n.config
 	conf := logstore.PrunerConfig{
 		Store: n.store, Retain: c.Retain, Log: c.Log, Now: c.hooks.now,
-		Unneeded: n.lastUnneeded, RestoreFrom: d.replica.Log().RestoreFrom,
+		Unneeded: n.lastUnneeded, RestoreFrom: d.replica.Log().RestoreFrom, Freed: n.budget.refund,
 	}
 	if len(c.Ended) > 0 {
 		conf.Old = c.Ended[0].Height

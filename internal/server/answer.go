@@ -85,6 +85,8 @@ func explain(err error) *problem {
 		return problemf(http.StatusUnprocessableEntity, "the value is empty").withHint("a value has at least one byte")
 	case errors.Is(err, node.ErrTooLarge):
 		return problemf(http.StatusRequestEntityTooLarge, "the value is too large")
+	case errors.Is(err, node.ErrBudget), errors.Is(err, errTokenBudget):
+		return overBudget(err)
 	case errors.Is(err, node.ErrBusy):
 		return busy("too many values are waiting on this node")
 	case errors.Is(err, node.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value

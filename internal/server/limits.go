@@ -34,6 +34,9 @@ type Limits struct {
 	// Requests is the number of all other requests, which are short; 0: 256, and at most a 40th of
 	// the connections. Some of them wait for the node's driver.
 	Requests int
+	// TokenBytes is how many bytes a token may add to the log at once, and again each day; 0: half
+	// of what the member may.
+	TokenBytes int64
 }
 
 // withDefaults fills in the defaults. All limits on requests together are lower than the limit on

@@ -121,7 +121,7 @@ func newRefusals(log *slog.Logger) refusals {
 	return refusals{
 		counts: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "abad_api_refused_total",
-			Help: "What the API itself refused, by reason (waiting, watching, bodies, readers, requests, profiles, connections: a limit; token, origin, host, proxy: who asked) and client (a token, this machine or elsewhere).",
+			Help: "What the API itself refused, by reason (waiting, watching, bodies, readers, requests, profiles, connections, budget: a limit; token, origin, host, proxy: who asked) and client (a token, this machine or elsewhere).",
 		}, []string{"limit", "client"}),
 		log: log, lines: &pace.Throttle[string]{Period: refusalLogPause},
 	}

@@ -71,6 +71,7 @@ type Node interface {
 	// [node.ErrEmpty], [node.ErrTooLarge], [node.ErrExpired], [node.ErrBusy] or [node.ErrStopped].
 	Enqueue(came time.Time, vs ...batch.Value) (Ticket, error)
 	Limits() node.Limits
+	Budget() node.Budget
 
 	// These are the node's own votes on one-shot decisions, see [node.Node]. The errors are those of
 	// package decision.

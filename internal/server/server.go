@@ -63,6 +63,7 @@ type Server struct {
 	sessions sessions
 	recent   *recent
 	sealers  sealers
+	budgets  tokenBudgets
 	probes   singleflight.Group // shared by simultaneous probes
 
 	requests requests
@@ -86,6 +87,7 @@ func New(conf Config) (*Server, error) {
 		source:  source,
 		recent:  newRecent(recentValues),
 		sealers: sealers{buckets: map[string]pace.Bucket{}},
+		budgets: tokenBudgets{size: conf.Limits.TokenBytes},
 		conf:    conf,
 		log:     conf.Log,
 		origins: http.NewCrossOriginProtection(),

@@ -110,7 +110,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent
 	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
 		return sent, err
 	}
-	ticket, err := s.submit(came, ownIDs(r), v)
+	ticket, err := s.submit(w.client, came, ownIDs(r), v)
 	return enqueued{ticket, v.ID, claimOf(v)}, err
 }
 
@@ -191,7 +191,7 @@ func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Seal
 //
 // Only nodes put records into the log. All nodes check the signature of each record, and a client
 // could keep them busy with forged ones for hours.
-func (s *Server) submit(came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
+func (s *Server) submit(client string, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
 	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" }); {
 	case record == 0:
 		return nil, problemf(http.StatusBadRequest, "the value is a record that only nodes write").
@@ -207,7 +207,7 @@ func (s *Server) submit(came time.Time, ownIDs bool, vs ...batch.Value) (Ticket,
 		return nil, problemf(http.StatusConflict, "the id belongs to another value").withCode(api.CodeIDTaken).
 			withHint("take a new id for a new value")
 	}
-	ticket, err := s.conf.Node.Enqueue(came, vs[:alike]...)
+	ticket, err := s.budgets.enqueue(s.conf.Node, client, came, vs[:alike])
 	if err == nil {
 		s.recent.add(ticket, vs[:ticket.Len()])
 	}

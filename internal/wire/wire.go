@@ -31,6 +31,7 @@ const (
 	AskOpenings   byte = 10 // the names of openings of sealed values
 	AskOutcome    byte = 11 // the outcome of a vote or an agreement to sign
 	AwaitAttested byte = 13 // topics, as for AskAttested; the peer answers when it has said something on one of them
+	AskBudget     byte = 20 // nothing; the answer says how many bytes the asking member may add
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -42,6 +42,7 @@ type Log struct {
 	notReady bool
 	silent   uint64
 	maxValue int
+	budget   node.Budget
 	pruned   uint64 // blocks up to here have no values
 	asked    int
 	later    uint64 // milliseconds that the time of blocks has jumped
@@ -54,7 +55,7 @@ func New() *Log { return NewIn(bft.Sum([]byte("apitest"))) }
 func NewIn(cluster bft.Hash) *Log {
 	return &Log{
 		cluster: cluster,
-		changed: make(chan struct{}), maxValue: batch.MaxValue,
+		changed: make(chan struct{}), maxValue: batch.MaxValue, budget: node.Budget{Size: 1 << 50},
 		certs: map[uint64]ledger.Certificate{}, placed: map[batch.Name]node.Receipt{},
 	}
 }
@@ -326,3 +327,9 @@ func (l *Log) Status(context.Context) (node.Status, error) {
 
 // Limits are the limits.
 func (l *Log) Limits() node.Limits { defer l.lock()(); return node.Limits{MaxValue: l.maxValue} }
+
+// Budget returns what SetBudget has set. The log itself does not keep to it.
+func (l *Log) Budget() node.Budget { defer l.lock()(); return l.budget }
+
+// SetBudget sets what the log says of its budget.
+func (l *Log) SetBudget(b node.Budget) { defer l.lock()(); l.budget = b }

@@ -1,0 +1,181 @@
+package node
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/pace"
+	"abad/internal/retry"
+	"abad/internal/system"
+	"abad/internal/wire"
+	"abad/ledger"
+)
+
+const (
+	// budgetTick is how often the budget is brought up to date.
+	budgetTick = 250 * time.Millisecond
+	// Peers are asked what is left after grantPause while clients submit values, and otherwise after idleGrantPause.
+	grantPause     = time.Second
+	idleGrantPause = 10 * time.Minute
+	// maxGrant is enough for the two numbers of an answer.
+	maxGrant = 32
+	// A turn of a stall takes stallTrips round trips, and minStallTurn at least. Headers that are on their way take less.
+	stallTrips   = 8
+	minStallTurn = time.Second
+	// refusalLogPause is the least time between two log lines about a peer that is over its budget.
+	refusalLogPause = 10 * time.Minute
+)
+
+// treasurer keeps the [budget] up to date: with the disk, the log, and what peers say.
+type treasurer struct {
+	budget  *budget
+	peers   peers
+	driver  *driver
+	conf    Config
+	reserve uint64 // of the disk, see [store.Options].MinFree
+
+	waitsFor uint64 // the epoch that lacks headers; 0: none
+	since    time.Time
+	refused  []uint64 // by peer, as of the last look
+	lines    pace.Throttle[bft.ID]
+}
+
+// newTreasurer also measures the disk for the first time.
+func (n *Node) newTreasurer() (*treasurer, error) {
+	usage, err := n.store.Usage()
+	if err != nil {
+		return nil, err
+	}
+	t := &treasurer{budget: n.budget, peers: n.peers, driver: n.driver, conf: n.config, reserve: usage.MinFree, refused: make([]uint64, n.quorum.All())}
+	t.lines.Period = refusalLogPause
+	return t, t.refill()
+}
+
+func (t *treasurer) run(ctx context.Context) {
+	var asking sync.WaitGroup
+	defer asking.Wait()
+	for id := range t.peers.others() {
+		asking.Go(func() { t.followGrants(ctx, id) })
+	}
+	for pace.Sleep(ctx, budgetTick) == nil {
+		_ = t.refill() // the last size stays, and the store notices what is wrong with the disk
+		t.watchOverdrafts(ctx)
+		t.logRefusals()
+	}
+}
+
+// refill sets the size of the budget. By default each of the 2n accounts gets the same part of the room that is left.
+// That shrinks as they are used, so all together take about half of it.
+func (t *treasurer) refill() error {
+	size := t.conf.Limits.MemberBytes
+	if size == 0 {
+		measure := t.conf.hooks.freeSpace
+		if measure == nil {
+			measure = system.FreeSpace
+		}
+		free, err := measure(t.conf.Dir)
+		if err != nil {
+			return err
+		}
+		size = int64((free - min(free, t.reserve)) / uint64(2*t.peers.quorum.All()))
+	}
+	t.budget.refill(size, time.Now())
+	return nil
+}
+
+// watchOverdrafts notices when the log waits for a proposer that is over its budget, and when one has paid.
+func (t *treasurer) watchOverdrafts(ctx context.Context) {
+	overdrawn, repaid := t.budget.overdrafts()
+	for id := range repaid.All() {
+		if t.driver.intake.held()[id] == 0 {
+			t.budget.settled(id)
+		} else {
+			_ = t.driver.tell(ctx, ledger.Unshelve{Author: id}) // again each time: a batch may be on its way to the driver
+		}
+	}
+	var epoch uint64
+	if overdrawn.Len() > 0 {
+		_ = t.driver.do(ctx, func() { epoch = lacksHeaders(t.driver.replica.Log(), t.peers.quorum) })
+	}
+	if epoch == 0 || epoch != t.waitsFor {
+		t.waitsFor, t.since = epoch, time.Now()
+	}
+	t.budget.setStalled(int(time.Since(t.since) / max(t.peers.trips(stallTrips), minStallTurn)))
+}
+
+// lacksHeaders returns the epoch of the next block if enough nodes have proposed in it, but too few of these headers
+// have got their votes. Otherwise it returns 0. Faulty nodes alone cannot open such an epoch.
+func lacksHeaders(log *ledger.Machine, q bft.Quorum) uint64 {
+	next, seen, delivered := log.Height()+1, 0, 0
+	for _, slot := range log.Slots(next) {
+		if slot.Seen || slot.Delivered {
+			seen++
+		}
+		if slot.Delivered {
+			delivered++
+		}
+	}
+	if seen < q.Wait() || delivered >= q.Wait() {
+		return 0
+	}
+	return next
+}
+
+func (t *treasurer) logRefusals() {
+	all := t.budget.describe()
+	for id, a := range all.Members {
+		if a.Refused == t.refused[id] {
+			continue
+		}
+		t.refused[id] = a.Refused
+		if due, _ := t.lines.Allow(bft.ID(id), time.Now()); due {
+			t.conf.Log.Warn("a peer is over its budget of bytes, and its batches have to wait", "peer", id, "budget", all.Size, "sent", a.Sent, "pulled", a.Pulled)
+		}
+	}
+}
+
+// grantAnswer answers [wire.AskBudget].
+type grantAnswer struct {
+	Size uint64 `cbor:"0,keyasint"`
+	Left uint64 `cbor:"1,keyasint"`
+}
+
+func serveGrant(b *budget, to bft.ID) []byte {
+	offer := b.offer(to)
+	return codec.Marshal(grantAnswer{uint64(offer.Size), uint64(offer.Left)})
+}
+
+// followGrants keeps asking a peer what this node may add.
+func (t *treasurer) followGrants(ctx context.Context, peer bft.ID) {
+	for ctx.Err() == nil {
+		demand := t.budget.demand.Next()
+		retry.Ask(ctx, t.peers.transport, peer, func() retry.Result {
+			counted := t.budget.spentSoFar() - t.driver.batcher.queuedBytes() // the peer may not have the rest yet
+			answer, err := t.peers.transport.Request(ctx, peer, wire.AskBudget, nil, maxGrant, nil)
+			if err != nil && !refused(err) {
+				return retry.InVain
+			}
+			t.budget.setGrant(peer, decodeGrant(answer, counted))
+			return retry.Done
+		})
+		_ = pace.Sleep(ctx, grantPause)
+		select {
+		case <-demand:
+		case <-time.After(idleGrantPause):
+		case <-ctx.Done():
+		}
+	}
+}
+
+// decodeGrant reads the answer of a peer that has counted so many bytes of this node. Those of release 34f4a9ca give
+// none, and have no limit.
+func decodeGrant(answer []byte, counted int64) grant {
+	var a grantAnswer
+	if codec.Unmarshal(answer, &a) != nil {
+		return noLimit
+	}
+	return grant{size: int64(min(max(a.Size, 1), unlimited)), until: counted + int64(min(a.Left, unlimited))}
+}

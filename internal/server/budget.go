@@ -1,0 +1,77 @@
+package server
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/internal/node"
+	"abad/internal/pace"
+)
+
+// tokenPart is the part of the member's budget that a token has by default. So one that runs wild leaves room for the
+// node's other clients.
+const tokenPart = 2
+
+// errTokenBudget is a [node.ErrBusy], so that a stream waits.
+var errTokenBudget = fmt.Errorf("%w: the token has used up its budget of bytes", node.ErrBusy)
+
+// overBudget explains that a budget is used up.
+func overBudget(err error) *problem {
+	p := busy("this member has used up its budget of bytes").withCode(api.CodeOverBudget).
+		withHint("it comes back within a day, and when nodes prune or get more room; other members have budgets of their own")
+	if errors.Is(err, errTokenBudget) {
+		p.text = "this token has used up its budget of bytes"
+		p.withHint("it comes back within a day, and when the node prunes; token_bytes in its config.toml sets it").because("budget")
+	}
+	return p
+}
+
+// tokenBudgets limits the bytes that each token adds to the log. Clients without one share the member's budget.
+type tokenBudgets struct {
+	size int64 // 0: see tokenPart
+
+	mu       sync.Mutex
+	accounts pace.Budget[string]
+	refunded int64 // see [node.Budget]
+}
+
+// enqueue gives the node as many values as the client's budget allows. Like the node's, it may end in the last of them.
+func (t *tokenBudgets) enqueue(to Node, client string, came time.Time, vs []batch.Value) (Ticket, error) {
+	if !strings.HasPrefix(client, tokenClient) {
+		return to.Enqueue(came, vs...)
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	member := to.Budget()
+	size := cmp.Or(t.size, max(member.Size/tokenPart, 1))
+	t.accounts.Refill(size, time.Now())
+	if member.Refunded > t.refunded {
+		t.accounts.Refund(member.Refunded - t.refunded)
+		t.refunded = member.Refunded
+	}
+	allowed := 0
+	for left := size - t.accounts.Used(client); left > 0 && allowed < len(vs); allowed++ {
+		left -= sizeInLog(vs[allowed])
+	}
+	if allowed == 0 {
+		return nil, errTokenBudget
+	}
+	ticket, err := to.Enqueue(came, vs[:allowed]...)
+	if err == nil {
+		t.accounts.Add(client, sizeInLog(vs[:ticket.Len()]...))
+	}
+	return ticket, err
+}
+
+func sizeInLog(vs ...batch.Value) (bytes int64) {
+	for _, v := range vs {
+		bytes += int64(len(v.Payload) + batch.Overhead)
+	}
+	return bytes
+}
