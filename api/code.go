@@ -52,6 +52,7 @@ const (
 	CodeUnsure           Code = "unsure"
 	CodeCorrupt          Code = "corrupt"
 	CodeTwoLogs          Code = "two_logs"
+	CodeOverBudget       Code = "over_budget"
 )
 
 var statusCodes = map[int]Code{

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -335,10 +336,10 @@ func inspectTables(dir string, salvage bool) (last uint64, err error) {
 	for number := range manifest.Tables {
 		tables.Go(func() error {
 			path := table.NewFilename(number, dir)
-			version, err := inspectTable(path, mapTable)
+			version, err := inspectTable(path, false)
 			if salvage && errors.Is(err, ErrDamaged) {
 				if failed := salvageTable(path); failed == nil {
-					version, err = inspectTable(path, mapTable)
+					version, err = inspectTable(path, false)
 				} else if !errors.Is(failed, ErrDamaged) && !errors.Is(failed, fs.ErrNotExist) {
 					err = failed
 				}
@@ -365,15 +366,8 @@ func readManifest(dir string) (manifest badger.Manifest, err error) {
 	return manifest, nil
 }
 
-// tableReader makes the contents of a table available until release.
-type tableReader func(*os.File) (contents *z.MmapFile, release func() error, err error)
-
-func mapTable(f *os.File) (*z.MmapFile, func() error, error) {
-	m, err := z.OpenMmapFileUsing(f, 0, false)
-	return m, func() error { return z.Munmap(m.Data) }, err
-}
-
-func inspectTable(path string, read tableReader) (last uint64, err error) {
+// inspectTable checks a table. One that is in use is read into memory, because a compaction may truncate the file.
+func inspectTable(path string, inUse bool) (last uint64, err error) {
 	name := filepath.Base(path)
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -390,17 +384,26 @@ func inspectTable(path string, read tableReader) (last uint64, err error) {
 	if info.Size() == 0 {
 		return 0, damaged(name, "it is empty")
 	}
-	m, release, err := read(f)
-	if err != nil {
-		return 0, err
-	}
 	defer func() {
 		if recover() != nil {
 			err = damaged(name, "it does not end like a table")
 		}
-		err = errors.Join(err, release())
 	}()
-	t, err := table.OpenTable(m, table.Options{ChkMode: options.NoVerification})
+	var t *table.Table
+	if inUse {
+		data := make([]byte, info.Size())
+		if _, err := io.ReadFull(f, data); err != nil {
+			return 0, err
+		}
+		t, err = table.OpenInMemoryTable(data, 0, &table.Options{ChkMode: options.NoVerification})
+	} else {
+		m, failed := z.OpenMmapFileUsing(f, 0, false)
+		if failed != nil {
+			return 0, failed
+		}
+		defer func() { err = errors.Join(err, z.Munmap(m.Data)) }()
+		t, err = table.OpenTable(m, table.Options{ChkMode: options.NoVerification})
+	}
 	if err == nil {
 		err = t.VerifyChecksum()
 	}

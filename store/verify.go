@@ -3,13 +3,11 @@ package store
 import (
 	"errors"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"slices"
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/table"
-	"github.com/dgraph-io/ristretto/v2/z"
 )
 
 // Verify checks badger's tables and their list, and the records that only this node has. Damage makes the store fail with [ErrDamaged]. Verify
@@ -80,11 +78,7 @@ func (s *Store) verifyTable(id uint64) error {
 		return err
 	}
 	defer s.calls.release(in)
-	// Not through a memory map: a compaction may truncate the file.
-	_, err = inspectTable(table.NewFilename(id, s.dir), func(f *os.File) (*z.MmapFile, func() error, error) {
-		data, err := os.ReadFile(f.Name())
-		return &z.MmapFile{Data: data, Fd: f}, noRest, err
-	})
+	_, err = inspectTable(table.NewFilename(id, s.dir), true)
 	if err == nil || !slices.ContainsFunc(s.db.Tables(), func(t badger.TableInfo) bool { return t.ID == id }) {
 		return nil
 	}

@@ -43,6 +43,8 @@ type Node struct {
 	peers     peers
 	driver    *driver
 	batcher   *batcher
+	budget    *budget
+	treasurer *treasurer
 	agreer    *agreer
 	attester  *attester
 	witnesses *witnesses
@@ -124,6 +126,7 @@ func (n *Node) build() (err error) {
 		return err
 	}
 	n.head, n.peers, n.batcher = new(head), peers{c.Self, n.quorum, n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
+	n.budget = newBudget(c.Self, n.quorum)
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Keys: n.keys, Links: c.Links,
 		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
@@ -132,6 +135,9 @@ func (n *Node) build() (err error) {
 		return err
 	}
 	if n.driver, err = n.newDriver(); err != nil {
+		return err
+	}
+	if n.treasurer, err = n.newTreasurer(); err != nil {
 		return err
 	}
 	if n.attester, err = n.newAttester(); err != nil {
@@ -199,6 +205,7 @@ func (n *Node) newDriver() (*driver, error) {
 	}
 
 	d.intake = newIntake(nodes, c.Limits.Backlog, n.store, n.batcher.load, d.tell)
+	d.intake.budget, n.batcher.budget = n.budget, n.budget
 	d.intake.plain.other = d.records.examine
 	d.fetcher = newFetcher(nodes)
 	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
@@ -292,6 +299,7 @@ func (n *Node) vote(ctx context.Context) error {
 	part("unsealer", patient(n.unsealer.Run))
 	part("attester", quiet(n.attester.run))
 	part("catch-up", quiet(n.driver.catchUp.run))
+	part("budget", quiet(n.treasurer.run))
 	part("tracker", quiet(n.driver.tracker.run))
 	for id := range n.quorum.IDs() {
 		for range pullsPerProposer {
@@ -336,6 +344,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return n.serveHoldings(ctx)
 	case wire.AskLinks:
 		return codec.Marshal(report{n.ownLinks(), n.wanted()}), nil
+	case wire.AskBudget:
+		return serveGrant(n.budget, from), nil
 	case wire.AskBatch:
 		var d bft.Hash
 		if d.UnmarshalBinary(body) == nil {

@@ -60,17 +60,20 @@ func (c *cluster) packetsOf(size string) {
 }
 
 // inOwnNetwork runs the test again as root of a new network namespace.
-func inOwnNetwork(t *testing.T) {
+func inOwnNetwork(t *testing.T) { inOwn(t, syscall.CLONE_NEWNET, "a network") }
+
+// inOwn runs the test again as root of a new namespace.
+func inOwn(t *testing.T, namespace uintptr, what string) {
 	cmd := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v")
 	cmd.Env = append(os.Environ(), programEnv+"="+program)
 	cmd.SysProcAttr = childAttributes()
-	cmd.SysProcAttr.Cloneflags = syscall.CLONE_NEWUSER | syscall.CLONE_NEWNET
+	cmd.SysProcAttr.Cloneflags = syscall.CLONE_NEWUSER | namespace
 	cmd.SysProcAttr.UidMappings = []syscall.SysProcIDMap{{HostID: os.Getuid(), Size: 1}}
 	cmd.SysProcAttr.GidMappings = []syscall.SysProcIDMap{{HostID: os.Getgid(), Size: 1}}
 	out, err := cmd.CombinedOutput()
 	var failed *exec.ExitError
 	if err != nil && !errors.As(err, &failed) {
-		tier.Lacks(t, fmt.Sprintf("a network of its own (%v)", err))
+		tier.Lacks(t, fmt.Sprintf("%s of its own (%v)", what, err))
 	}
 	if err != nil {
 		t.Errorf("%v\n%s", err, out)
