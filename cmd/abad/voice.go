@@ -107,7 +107,7 @@ func wayOut(err error) string {
 	case errors.Is(err, store.ErrIdentity):
 		return "the data directory came from another home: put this node's own one back"
 	case errors.Is(err, store.ErrDamaged):
-		return "abad start repairs it from the other nodes, or replaces it. If they no longer have all values, move data away and abad restore a backup"
+		return "in a cluster of four or more, abad start repairs or replaces it by itself. Otherwise move data away, and abad restore a backup"
 	case errors.Is(err, syscall.EROFS):
 		return "mount the file system for writing; if the kernel made it read-only, dmesg says why. Nothing has to be deleted"
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):

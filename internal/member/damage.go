@@ -66,6 +66,9 @@ func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
 	if err != nil {
 		return news{}, err
 	}
+	if h.Roster.Quorum().Faulty() == 0 { // the others cannot go on while it is silent
+		return news{}, damage
+	}
 	log, _ := l.options.logger(h.Config)
 	p := damageProgress(log, damage)
 	stop, err := p.serve(h.Config.API, l.options)

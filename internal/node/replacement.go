@@ -54,8 +54,6 @@ func AwaitReplacement(ctx context.Context, links net.Config, waits func(why stri
 	for pauses := (pace.Backoff{Min: 10 * pastPausePerNode, Max: maxPastPause}); pauses.Wait(ctx) == nil; {
 		voting, whole := askHoldings(ctx, peers{links.Self, quorum, transport})
 		switch {
-		case quorum.Faulty() == 0:
-			waits("with fewer than four nodes the others cannot go on without it")
 		case voting < quorum.Wait():
 			waits(fmt.Sprintf("%d other nodes take part, and %d must", voting, quorum.Wait()))
 		case whole < quorum.Amplify():
