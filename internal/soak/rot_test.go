@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -252,6 +253,88 @@ func TestAChangedByte(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Many bytes change at all nodes, and they repair each other. A hunt has a log of 1 GiB, and changes bytes in all files.
+func TestManyChangedBytes(t *testing.T) {
+	tier.Slow(t)
+	const size = 256 << 10
+	values, changes, kinds := 64, 10, []string{"batches"}
+	if tier.Hunt(t) > 0 {
+		values, changes, kinds = 4096, 100, slices.Compact(slices.Sorted(slices.Values(kindsOfFiles)))
+	}
+	c, r := newCluster(t, 4), mathrand.New(mathrand.NewPCG(seed(t), 0))
+	c.startAll()
+	c.ready(c.all()...)
+	mark := func(node int) byte { return 0xa0 + byte(node) } // a node's own values stay good there, so one copy is left
+	var submitting sync.WaitGroup
+	for i := range c.nodes {
+		submitting.Go(func() {
+			for range values / len(c.nodes) {
+				if _, err := c.nodes[i].client.Submit(within(t), bytes.Repeat([]byte{mark(i)}, size)); err != nil {
+					t.Error(err)
+					return
+				}
+			}
+		})
+	}
+	submitting.Wait()
+	for i, d := range c.nodes {
+		c.stop(i)
+		scrubOften(t, d.home)
+		files, total := map[string]int64{}, int64(0)
+		for kind, paths := range filesByKind(t, filepath.Join(d.home, home.DataDir)) {
+			for path := range paths {
+				if info, err := os.Stat(path); err == nil && slices.Contains(kinds, kind) {
+					files[path], total = info.Size(), total+info.Size()
+				}
+			}
+		}
+		for changed := 0; changed < changes; {
+			at := r.Int64N(total)
+			for _, path := range slices.Sorted(maps.Keys(files)) {
+				if at >= 0 && at < files[path] && byteAt(path, at) != mark(i) && changeByte(path, at, 1) == nil {
+					changed++
+				}
+				at -= files[path]
+			}
+		}
+	}
+	began, repaired := time.Now(), uint64(0)
+	c.startAll()
+	for i := range c.nodes {
+		for left := ^uint64(0); left > 0; { // patience is for each step
+			c.poll("a scrub that gets on", func() error {
+				s := c.status(i).Integrity
+				if s.Scrubbed.After(began) && s.Corrupt == 0 {
+					left, repaired = 0, repaired+s.Repaired
+				} else if s.ScrubLeft == 0 || s.ScrubLeft >= left {
+					return fmt.Errorf("node %d: %+v", i, s)
+				} else {
+					left = s.ScrubLeft
+				}
+				return nil
+			})
+		}
+	}
+	if t.Logf("%d MiB, %d repairs in %v", values*size>>20, repaired, time.Since(began).Round(time.Second/10)); repaired == 0 {
+		t.Error("nothing was repaired")
+	}
+	c.submit(0, "at last")
+	c.noFaults()
+	for i, d := range c.nodes {
+		c.stop(i)
+		command(t, "inspect", "--home", d.home)
+	}
+}
+
+func byteAt(path string, at int64) byte {
+	b := []byte{0}
+	if f, err := os.Open(path); err == nil {
+		f.ReadAt(b, at)
+		f.Close()
+	}
+	return b[0]
 }
 
 // spoil changes the last byte of a text wherever a stopped node has it.
