@@ -145,7 +145,7 @@ func (m *Machine) uncovered(next uint64) bool {
 		}
 	}
 	return slices.ContainsFunc(m.pool.waiting, func(b *held) bool {
-		return !b.shelved && !awaited.Has(b.author) && !slices.ContainsFunc(seen, func(sl *slot) bool { return sl.lists(b.digest) })
+		return !awaited.Has(b.author) && !b.shelved && !slices.ContainsFunc(seen, func(sl *slot) bool { return sl.lists(b.digest) })
 	})
 }
 

@@ -10,12 +10,13 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
 const (
 	smallBudget = 1 << 20
-	bulkSize  = 100 << 10
+	bulkSize    = 100 << 10
 )
 
 // withBudgets plays a scene in which the first nodes have these budgets, and the others what their disks allow.
@@ -79,6 +80,7 @@ func TestClientsKeepToTheBudgetAtPeers(t *testing.T) {
 
 // f nodes that grant nothing hold nobody up. They still get the blocks, also after a time away.
 func TestOneNodeCannotTakeABudgetAway(t *testing.T) {
+	tier.Slow(t)
 	withBudgets(t, nil, []int64{1}, func(s scene) {
 		const count = 30 // more than the slack of both accounts
 		follows := func() {
@@ -100,6 +102,7 @@ func TestOneNodeCannotTakeABudgetAway(t *testing.T) {
 
 // A member that ignores its budget gets no further than its two accounts, however long it tries.
 func TestAMemberThatIgnoresItsBudget(t *testing.T) {
+	tier.Slow(t)
 	reckless := func(n *Node) {
 		if n.config.Self == 3 {
 			n.batcher.budget = new(budget)

@@ -33,9 +33,13 @@ const (
 type treasurer struct {
 	budget  *budget
 	peers   peers
-	driver  *driver
+	batcher *batcher
+	intake  *intake
 	conf    Config
 	reserve uint64 // of the disk, see [store.Options].MinFree
+
+	tell    func(context.Context, ledger.In) error
+	stalled func(context.Context) uint64 // see [lacksHeaders]
 
 	waitsFor uint64 // the epoch that lacks headers; 0: none
 	since    time.Time
@@ -49,7 +53,15 @@ func (n *Node) newTreasurer() (*treasurer, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &treasurer{budget: n.budget, peers: n.peers, driver: n.driver, conf: n.config, reserve: usage.MinFree, refused: make([]uint64, n.quorum.All())}
+	d := n.driver
+	t := &treasurer{
+		budget: n.budget, peers: n.peers, batcher: n.batcher, intake: d.intake, conf: n.config, reserve: usage.MinFree,
+		tell: d.tell, refused: make([]uint64, n.quorum.All()),
+	}
+	t.stalled = func(ctx context.Context) (epoch uint64) {
+		_ = d.do(ctx, func() { epoch = lacksHeaders(d.replica.Log(), n.quorum) }) // an error means that the node is stopping
+		return epoch
+	}
 	t.lines.Period = refusalLogPause
 	return t, t.refill()
 }
@@ -90,15 +102,15 @@ func (t *treasurer) refill() error {
 func (t *treasurer) watchOverdrafts(ctx context.Context) {
 	overdrawn, repaid := t.budget.overdrafts()
 	for id := range repaid.All() {
-		if t.driver.intake.held()[id] == 0 {
+		if t.intake.held()[id] == 0 {
 			t.budget.settled(id)
 		} else {
-			_ = t.driver.tell(ctx, ledger.Unshelve{Author: id}) // again each time: a batch may be on its way to the driver
+			_ = t.tell(ctx, ledger.Unshelve{Author: id}) // again each time: a batch may be on its way to the driver
 		}
 	}
 	var epoch uint64
 	if overdrawn.Len() > 0 {
-		_ = t.driver.do(ctx, func() { epoch = lacksHeaders(t.driver.replica.Log(), t.peers.quorum) })
+		epoch = t.stalled(ctx)
 	}
 	if epoch == 0 || epoch != t.waitsFor {
 		t.waitsFor, t.since = epoch, time.Now()
@@ -153,7 +165,7 @@ func (t *treasurer) followGrants(ctx context.Context, peer bft.ID) {
 	for ctx.Err() == nil {
 		demand := t.budget.demand.Next()
 		retry.Ask(ctx, t.peers.transport, peer, func() retry.Result {
-			counted := t.budget.spentSoFar() - t.driver.batcher.queuedBytes() // the peer may not have the rest yet
+			counted := t.budget.spentSoFar() - t.batcher.queuedBytes() // the peer may not have the rest yet
 			answer, err := t.peers.transport.Request(ctx, peer, wire.AskBudget, nil, maxGrant, nil)
 			if err != nil && !refused(err) {
 				return retry.InVain
