@@ -231,13 +231,18 @@ func TestWitnessThatCrashes(t *testing.T) {
 	tier.Slow(t)
 	withStamps(t, func(s scene) {
 		old := s.snapshot(0)
-		s.submit(0, nil)
+		s.says("x", "v", 0) // the log would give a header away
 		s.rest()
 		crashed := s.snapshot(1)
 		s.killAll()
 		s.confs[1].Dir = crashed
 		s.start(1)
+		proof := show(s.nodes[1], 0, nil)
+		show(s.nodes[1], 0, proof)
 		s.putBack(old)()
+		if !bytes.Equal(show(s.nodes[1], 0, nil), proof) {
+			s.t.Error("the question has replaced the proof, though the answer could have been lost")
+		}
 	})
 }
 
@@ -330,7 +335,7 @@ func TestStoreThatGoesBackTwice(t *testing.T) {
 		s.start(0)
 		s.takesPart()
 		old := s.snapshot(0)
-		s.submit(0, nil)
+		s.says("x", "v", 0) // the log would give a header away
 		s.rest()
 		s.putBack(old)()
 	})
@@ -371,6 +376,14 @@ func TestNoPeerHoldsUpARestart(t *testing.T) {
 		"frozen":   func(s scene) { s.set(frozen, 3) },
 		"mute":     answers(func(ctx context.Context) ([]byte, error) { <-ctx.Done(); return nil, ctx.Err() }),
 		"nonsense": answers(func(context.Context) ([]byte, error) { return []byte("nonsense"), nil }),
+		"frozen after the others have restarted": func(s scene) {
+			for i := 1; i < 3; i++ {
+				s.kill(i)
+				s.start(i)
+				s.rest()
+			}
+			s.set(frozen, 3)
+		},
 		"forged": func(s scene) {
 			s.kill(0)
 			forged := show(s.nodes[3], 0, nil)
