@@ -151,10 +151,14 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 			eventually(t, "the handover", func() bool { return c.nodes[0].wanted() != nil })
 			c.outcome(within(t), "attack", 1) // node 3 may have a certificate of this era too, or not
 			c.quiet()
+			c.kill(0) // a repeated record may still make a block, which node 0 must not have alone
+			if err := c.nodes[1].WaitHeight(within(t), c.nodes[0].Height()); err != nil {
+				t.Fatal(err)
+			}
 			c.killAll()
 
-			c.renew()
 			c.confs[2].Dir = t.TempDir()
+			c.renew()
 			for i := 1; i < 4; i++ {
 				c.start(i)
 			}
