@@ -139,7 +139,7 @@ func BenchmarkRestart(b *testing.B) {
 		c.kill(2)
 		b.StartTimer()
 		c.start(2)
-		if _, err := c.nodes[2].Submit(context.Background(), value(1_000_000+i)); err != nil {
+		if _, err := c.nodes[2].Submit(context.Background(), batch.Value{ID: c.nodes[2].NewID(), Payload: value(i).Payload}); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -189,7 +189,7 @@ func jsonMembers(structs map[string]*ast.StructType, s *ast.StructType) map[stri
 		}
 		name, option, _ := strings.Cut(reflect.StructTag(strings.Trim(field.Tag.Value, "`")).Get("json"), ",")
 		if name != "-" {
-			members[name] = option != "omitempty"
+			members[name] = option != "omitempty" && option != "omitzero"
 		}
 	}
 	return members

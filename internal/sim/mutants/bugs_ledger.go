@@ -61,7 +61,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "uncovered-ignored", Says: "an epoch is opened only for a node's own batches",
-		Patches: patch(proposalFile, "		return !awaited.Has(b.author) &&", "		return b.author == m.cfg.Self && !awaited.Has(b.author) &&"), Seeds: 20000,
+		Patches: patch(proposalFile, "!awaited.Has(b.author) &&", "b.author == m.cfg.Self && !awaited.Has(b.author) &&"), Seeds: 20000,
 	},
 	{
 		Name: "vouched-and-gone", Says: "a block takes a batch again that the log remembered when nodes vouched for it",
