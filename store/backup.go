@@ -119,7 +119,7 @@ func Restore(dir string, o Options, backup io.ReadSeeker, amend ...func(*Store) 
 			if err := s.loadHeights(); err != nil || !s.checked {
 				return err
 			}
-			return s.endNames(s.Height())
+			return s.endNames(1, s.Height())
 		},
 	}, amend...)...)
 }

@@ -130,9 +130,10 @@ func (s *Store) addChecksums() error {
 			s.options.Log.Info("adding checksums", "records", done, "of_at_most", s.countRecords())
 		}
 	}
-	if err := s.endNames(height); err != nil {
+	if err := s.endNames(1, height); err != nil {
 		return err
 	}
+	s.replayedFrom = height + 1
 	return s.beginCensus()
 }
 

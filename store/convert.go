@@ -48,7 +48,7 @@ func followLink(dir string) string {
 
 // halfway reports whether a crash has interrupted step 2.
 func halfway(dir string) (bool, error) {
-	if there, err := exists(dir); there || err != nil {
+	if there, err := exists(dir); there || err != nil || Replacing(dir) {
 		return false, err
 	}
 	return exists(oldStoreDir(dir))

@@ -212,6 +212,19 @@ func TestRecordsOfAnEarlierRelease(t *testing.T) {
 	}
 }
 
+// An earlier release that is killed soon has written only to the redo log, and no names for an empty block.
+func TestRedoLogOfAnEarlierRelease(t *testing.T) {
+	dir, _ := stocked(t)
+	s := open(t, dir, Options{})
+	var w write
+	if w.set(numberKey(blockKey, 25), []byte("empty")); s.write(&w) != nil {
+		t.Fatal(s.Err())
+	}
+	if names, err := open(t, crash(t, dir), Options{}).BlockNames(25); len(names) > 0 || err != nil {
+		t.Errorf("%d bytes, %v", len(names), err)
+	}
+}
+
 // A compaction gives damage a good checksum. Then only the census tells that an own record is gone, or is an older one.
 func TestTheCensusMissesARecord(t *testing.T) {
 	for _, key := range [][]byte{namedKey("name-0"), namedKey("name-1"), namedKey("name-2"), pairKey(journalKey, 25, 0), numberKey(pendingKey, 24), summaryKey, foldedKey} {
@@ -271,6 +284,9 @@ func TestSetAside(t *testing.T) {
 	dir, all := stocked(t)
 	aside, err := SetAside(dir)
 	if err != nil || !Replacing(dir) {
+		t.Fatal(err)
+	}
+	if err := os.Symlink(aside, oldStoreDir(dir)); err != nil { // what a conversion has left is not converted again
 		t.Fatal(err)
 	}
 	if s := open(t, dir, Options{}); s.Height() != 0 {

@@ -54,6 +54,7 @@
 //	logs that a value can't be read, gives none a checksum does not match           checksum.go
 //	logs that it can't sync, returns nil        fails, acknowledges nothing         write.go, options.go
 //	tries for ever to make a file               fails, gives up after Patience      store.go, options.go
+//	collects a damaged file up to the damage    overwrites the damage first         garbage.go
 //	deletes a file that somebody reads          keeps it until then                 upkeep.go
 //
 // TestAFlippedByte and TestADeletedFile try every kind of file. Of a store that was not closed,

@@ -24,7 +24,7 @@ const unfinishedFile = "UNFINISHED"
 // ownNames are the names of the store's files in its directory, except for the numbered
 // ones.
 var ownNames = []string{
-	badger.ManifestFilename, "MANIFEST-REWRITE", badger.KeyRegistryFileName, badger.KeyRegistryRewriteFileName, "DISCARD", lockFile,
+	badger.ManifestFilename, "MANIFEST-REWRITE", badger.KeyRegistryFileName, badger.KeyRegistryRewriteFileName, discardFile, lockFile,
 	markFile, endFile, redoFile, redoFile + ".new", filesDir,
 }
 

@@ -109,25 +109,25 @@ func (s *Store) loadNameless() error {
 	return nil
 }
 
-// endNames gives each block up to a height a last part of names that is not full. Earlier releases left out empty ones. It
+// endNames gives each block from a height on a last part of names that is not full. Earlier releases left out empty ones. It
 // begins with the first block that has any.
-func (s *Store) endNames(height uint64) error {
+func (s *Store) endNames(from, to uint64) error {
 	var w write
-	nameless := uint64(0)
-	for h := uint64(1); h <= height; h++ {
+	nameless := s.nameless.Load()
+	for h := from; h <= to; h++ {
 		part, err := s.firstMissingPart(h)
 		switch {
 		case err != nil:
 			return err
-		case part == 0 && nameless == h-1:
-			nameless = h
+		case part == 0 && h <= nameless+1:
+			nameless = max(nameless, h)
 		case part >= 0:
 			w.names(h, uint64(part), nil)
 		}
-		if h == height {
+		if h == to && nameless != s.nameless.Load() {
 			s.setNameless(&w, nameless)
 		}
-		if h == height || w.halfFull() {
+		if h == to && len(w.entries) > 0 || w.halfFull() {
 			if err := s.write(&w); err != nil {
 				return err
 			}

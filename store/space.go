@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"fmt"
 	"syscall"
 
@@ -23,6 +24,11 @@ func checkFreeSpace(dir string, keep uint64, all size) error {
 		return fmt.Errorf("%w: %d MiB are free, and %d MiB must stay so", syscall.ENOSPC, free>>20, keep>>20)
 	}
 	return nil
+}
+
+// checkRoomFor checks the free space for a large write. That fails only below MinFree, so [Store.Room] shows why.
+func (s *Store) checkRoomFor(all size) error {
+	return cmp.Or(checkFreeSpace(s.dir, s.options.MinFree, size{}), checkFreeSpace(s.dir, s.options.reserve(), all))
 }
 
 // Room is how much of the disk is left for a store.

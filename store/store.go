@@ -34,10 +34,11 @@ type Store struct {
 	failure failure
 	dirInfo fs.FileInfo // the directory, once the mark is in it
 
-	checked     bool // all records have checksums, and there is a census; only Open changes it
-	salvaged    bool
-	census      census
-	corruptions corruptions
+	checked      bool   // all records have checksums, and there is a census; only Open changes it
+	replayedFrom uint64 // blocks from here on were only in the redo log at Open
+	salvaged     bool
+	census       census
+	corruptions  corruptions
 
 	files   *files
 	redo    *redo
@@ -140,7 +141,7 @@ func (s *Store) load(before mark) error {
 	if err := s.markOpen(before); err != nil {
 		return err
 	}
-	for _, step := range []func() error{s.loadRedo, s.loadFiles, s.bind, s.upgrade, s.loadPending, s.loadJournal, s.loadHeights, s.endSalvage} {
+	for _, step := range []func() error{s.loadRedo, s.loadFiles, s.bind, s.upgrade, s.loadPending, s.loadJournal, s.loadHeights, s.endReplayed, s.endSalvage} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -177,7 +178,7 @@ func (s *Store) loadRedo() error {
 	if err != nil {
 		return err
 	}
-	s.redo = redo
+	s.redo, s.replayedFrom = redo, s.census.Height+1
 	s.writes.Store(folded)
 	if without && len(records) > 0 {
 		return damaged("badger's files", "they know of no write, and %s of %d", redoFile, records[len(records)-1].number)
@@ -208,6 +209,14 @@ func (s *Store) upgrade() error {
 		return nil
 	}
 	return s.addChecksums()
+}
+
+// endReplayed completes the names in the redo log, where an earlier release may have left its only writes.
+func (s *Store) endReplayed() error {
+	if !s.checked {
+		return nil
+	}
+	return s.endNames(s.replayedFrom, s.Height())
 }
 
 // formatFile is in the directory of a store with a later format. That release writes it before anything else there,

@@ -89,13 +89,16 @@ func (s *Store) collectGarbage() bool {
 		return false // the store is being closed
 	}
 	defer s.calls.release(in)
-	s.values.hold(s.db)
-	defer s.values.release(s)
-	err = s.db.RunValueLogGC(garbageRatio)
+	ready, err := s.prepareCollection()
+	if ready {
+		s.values.hold(s.db)
+		defer s.values.release(s)
+		err = s.db.RunValueLogGC(garbageRatio)
+	}
 	if err != nil && !errors.Is(err, badger.ErrNoRewrite) && !errors.Is(err, badger.ErrRejected) {
 		s.options.Log.Warn("store: garbage stays", "err", err)
 	}
-	return err == nil
+	return ready && err == nil
 }
 
 // values keeps badger from deleting value log files that it has rewritten. A reader may

@@ -56,7 +56,11 @@ func byHand(o *badger.Options) {
 // withGarbage returns a store that has dropped 7 of 8 batches, and knows how much garbage that is.
 func withGarbage(t *testing.T, size int) (s *Store, kept, dropped []bft.Hash) {
 	t.Helper()
-	s = open(t, t.TempDir(), Options{tune: byHand})
+	return addGarbage(t, open(t, t.TempDir(), Options{tune: byHand}), size)
+}
+
+func addGarbage(t *testing.T, s *Store, size int) (_ *Store, kept, dropped []bft.Hash) {
+	t.Helper()
 	for n := range 128 {
 		d := putBatch(t, s, n, size)
 		if n%8 == 0 {

@@ -246,7 +246,7 @@ func (s *Store) putAll(files []inFile, entries []entry, all size) error {
 		}
 	}
 	if len(files) > 0 {
-		if err := checkFreeSpace(s.dir, s.options.MinFree, size{files: all.files}); err != nil {
+		if err := s.checkRoomFor(all); err != nil {
 			return err
 		}
 		if err := s.files.put(files); err != nil {
@@ -346,18 +346,17 @@ func (s *Store) fold(entries []entry, all size) error {
 // transact writes the older layer and these entries in one badger transaction.
 // Afterwards badger has all writes up to number.
 func (s *Store) transact(older layer, entries []entry, all size, number uint64) error {
-	keep := s.options.MinFree
-	if len(entries) == 0 {
-		keep = s.options.reserve()
+	err := checkFreeSpace(s.dir, s.options.reserve(), all)
+	if len(entries) > 0 {
+		err = s.checkRoomFor(all)
 	}
-	if err := checkFreeSpace(s.dir, keep, all); err != nil {
+	if err != nil {
 		return err
 	}
 	version := s.durable.Load() + 1
 	entries = older.then(entries)
 	var census recount
 	if s.checked {
-		var err error
 		if census, err = s.recount(entries, version); err != nil {
 			return err
 		}

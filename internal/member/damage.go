@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -98,7 +99,7 @@ func replaceCopy(ctx context.Context, h *home.Home, q bft.Quorum, peers []follow
 	defer stop()
 	waits, needed := p.waitsForPeers(), min(q.Amplify(), len(peers))
 	for pauses := soon(); pauses.Wait(ctx) == nil; {
-		whole := countWhole(ctx, peers)
+		whole := len(wholeHeights(ctx, peers))
 		if whole >= needed {
 			return setAside(log, h.Data())
 		}
@@ -107,21 +108,24 @@ func replaceCopy(ctx context.Context, h *home.Home, q bft.Quorum, peers []follow
 	return context.Cause(ctx)
 }
 
-// countWhole returns how many peers say that they have all values.
-func countWhole(ctx context.Context, peers []follow.Peer) int {
+// wholeHeights returns the heights of the peers that say that they have all values, in ascending order.
+func wholeHeights(ctx context.Context, peers []follow.Peer) (heights []uint64) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
 	var asking sync.WaitGroup
-	var whole atomic.Int64
+	var mu sync.Mutex
 	for _, p := range peers {
 		asking.Go(func() {
 			if s, err := p.API.Status(ctx); err == nil && s.Ready && s.First <= 1 && (s.Integrity == nil || s.Integrity.Corrupt == 0) {
-				whole.Add(1)
+				mu.Lock()
+				defer mu.Unlock()
+				heights = append(heights, s.Certified)
 			}
 		})
 	}
 	asking.Wait()
-	return int(whole.Load())
+	slices.Sort(heights)
+	return heights
 }
 
 // lookWithoutNode looks whether the others have gone on to a later era.
@@ -187,6 +191,16 @@ func (r *replacement) finish(ctx context.Context, log *slog.Logger, status func(
 		log.Info("the store is replaced")
 		if err := store.DropSetAside(r.dir); err != nil {
 			log.Warn("the damaged store cannot be deleted", "err", err)
+		}
+	}
+}
+
+// finishCopy is finish for a follower. That is ready on the word of one peer, so it must also be as far as f+1 are, or all.
+func (r *replacement) finishCopy(ctx context.Context, log *slog.Logger, f *follow.Follower, q bft.Quorum, peers []follow.Peer) {
+	needed := min(q.Amplify(), len(peers))
+	for pauses := soon(); r.is.Load() && pauses.Wait(ctx) == nil; {
+		if heights := wholeHeights(ctx, peers); len(heights) >= needed && f.WaitHeight(ctx, heights[len(heights)-needed]) == nil {
+			r.finish(ctx, log, f.Status)
 		}
 	}
 }

@@ -145,7 +145,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 		return err
 	}
 	replacing := newReplacement(h.Data())
-	served.Follower, served.Replacing = f, replacing.is.Load
+	served.Follower, served.Incomplete = f, replacing.is.Load
 	meters.WatchFollower(f.Status)
 	api, err := server.New(served)
 	if err != nil {
@@ -166,7 +166,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 			return nil
 		})
 	}
-	parts.Go(func() error { replacing.finish(ctx, log, f.Status); return nil })
+	parts.Go(func() error { replacing.finishCopy(ctx, log, f, r.Quorum(), peers); return nil })
 	if err = parts.Wait(); errors.Is(err, store.ErrDamaged) {
 		return fmt.Errorf("%w: %w", ErrReopen, err) // which salvages the store, or refuses it
 	}

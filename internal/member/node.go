@@ -78,8 +78,10 @@ func (n *Node) open(served server.Config) (err error) {
 	if n.Node, err = node.New(conf); err != nil {
 		return err
 	}
-	if err := h.MarkStarted(); err != nil {
-		return err
+	if n.Node.Entered() {
+		if err := h.MarkStarted(); err != nil {
+			return err
+		}
 	}
 	if o.NoAPI {
 		return nil
@@ -87,7 +89,7 @@ func (n *Node) open(served server.Config) (err error) {
 	meters.Watch(n.Node)
 	served.Node, served.Metrics, served.Page = server.Of(n.Node), meters.Registry, page.Handlers()
 	served.Members, served.Eras = n.members, h.Eras
-	served.Halted, served.Replacing = n.Node.Halted, n.replacing.is.Load
+	served.Halted, served.Incomplete = n.Node.Halted, func() bool { return n.replacing.is.Load() || !n.Node.Entered() }
 	n.api, err = server.New(served)
 	return err
 }

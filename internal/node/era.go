@@ -45,15 +45,18 @@ func (n *Node) AwaitEnd(ctx context.Context) (*Over, error) {
 		return nil, nil
 	}
 	over.Last.Height = n.head.end.Load()
-	block, err := logstore.ReadBlock(n.store, over.Last.Height)
-	if err != nil {
+	err := n.repairer.Retry(ctx, func(context.Context) error {
+		block, err := logstore.ReadBlock(n.store, over.Last.Height)
+		if err != nil {
+			return err
+		}
+		c, err := logstore.ReadCertificate(n.store, over.Last.Height)
+		over.Last.Hash, over.Header, over.Certificate = block.Hash(), block.Header, c.Block
+		return err
+	})
+	if err != nil || over.Certificate == nil {
 		return nil, err
 	}
-	c, err := logstore.ReadCertificate(n.store, over.Last.Height)
-	if err != nil {
-		return nil, err
-	}
-	over.Last.Hash, over.Header, over.Certificate = block.Hash(), block.Header, c.Block
 	return over, nil
 }
 

@@ -43,6 +43,9 @@ func (n *Node) Halted() error {
 	return nil
 }
 
+// Entered reports whether the store is known to fit the era. If not, the node is halted, and has no log for readers.
+func (n *Node) Entered() bool { return n.entered }
+
 // OutOfSpace reports whether an error says that there is no room on a disk.
 func OutOfSpace(err error) bool {
 	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT)

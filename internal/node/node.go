@@ -50,6 +50,7 @@ type Node struct {
 	witnesses *witnesses
 	unsealer  *unseal.Unsealer
 	repairer  *repair.Repairer
+	entered   bool                  // see [Node.Entered]
 	restored  atomic.Bool           // the driver has all that the store has
 	halted    atomic.Pointer[error] // see [Node.Halted]
 	links     linkViews
@@ -164,6 +165,7 @@ func (n *Node) restore() error {
 	if err := cmp.Or(n.checkOneLog(), n.recallPast()); err != nil {
 		return err
 	}
+	n.entered = true
 	n.head.height.Store(n.store.Height())
 	n.head.certified.Store(n.store.Certified())
 	agreer, err := n.newAgreer() // the book may have begun anew with this era

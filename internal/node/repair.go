@@ -50,10 +50,15 @@ func (c copies) Lied(peer bft.ID, why error) { c.faults.record(bft.Fault{Peer: p
 
 func (c copies) Batch(ctx context.Context, peer bft.ID, of store.Corruption) ([]byte, error) {
 	data, err := c.puller.pull(ctx, peer, of.Digest, nil)
+	return data, asNotFound(err)
+}
+
+// asNotFound turns the refusal of a peer that lacks a record into a [store.ErrNotFound].
+func asNotFound(err error) error {
 	if no, is := errors.AsType[*net.AnswerError](err); is && codeOrReleasedText(no) == net.CodeNotFound {
-		err = store.ErrNotFound
+		return store.ErrNotFound
 	}
-	return data, err
+	return err
 }
 
 func (c copies) Block(ctx context.Context, peer bft.ID, height uint64) (b logsync.RawBlock, err error) {
@@ -86,7 +91,8 @@ func (c copies) Names(ctx context.Context, peer bft.ID, height uint64, whole boo
 	if whole {
 		limit = maxNames
 	}
-	return c.transport.Request(ctx, peer, wire.AskNames, codec.Marshal(namesRequest{height, whole}), limit, nil)
+	names, err := c.transport.Request(ctx, peer, wire.AskNames, codec.Marshal(namesRequest{height, whole}), limit, nil)
+	return names, asNotFound(err)
 }
 
 // serveBlock gives a peer one block, whatever has become of its neighbours and of its certificate.

@@ -92,6 +92,12 @@ func askEach[T any](ctx context.Context, r *Repairer, ask func(context.Context, 
 	return failed, errors.Join(errNoCopy, errors.Join(failed...))
 }
 
+// mostLack reports whether all peers but f say that they do not have a record.
+func (r *Repairer) mostLack(failed []error) bool {
+	without := slices.DeleteFunc(failed, func(err error) bool { return !errors.Is(err, store.ErrNotFound) })
+	return len(without) >= min(r.conf.Quorum.Wait()-1, len(r.conf.Peers))
+}
+
 func (r *Repairer) blame(peer bft.ID, c store.Corruption) {
 	r.conf.Source.Lied(peer, fmt.Errorf("%w: %s", ErrWrongCopy, c))
 }
@@ -119,8 +125,7 @@ func (r *Repairer) batch(ctx context.Context, c store.Corruption) (data []byte, 
 			}
 			return true
 		})
-	without := len(slices.DeleteFunc(failed, func(err error) bool { return !errors.Is(err, store.ErrNotFound) }))
-	if err == nil || c.Height > 0 || without < r.conf.Quorum.Wait()-1 {
+	if err == nil || c.Height > 0 || !r.mostLack(failed) {
 		return data, err
 	}
 	// So few have it that no block does, and the damage may be in its key. If a block takes it after all, it is fetched then.
@@ -194,15 +199,16 @@ func (r *Repairer) certificate(ctx context.Context, height uint64) ([]byte, erro
 	if err == nil && verify(keys, height, hash, c) == nil {
 		return nil, nil
 	}
-	_, err = askEach(ctx, r,
+	failed, err := askEach(ctx, r,
 		func(ctx context.Context, peer bft.ID) (logsync.RawBlock, error) {
-			return r.conf.Source.Block(ctx, peer, height)
+			got, err := r.conf.Source.Block(ctx, peer, height)
+			if err == nil && got.Certificate.IsZero() {
+				err = store.ErrNotFound
+			}
+			return got, err
 		},
 		func(peer bft.ID, got logsync.RawBlock) bool {
-			if c = got.Certificate; c.IsZero() {
-				return false
-			}
-			if verify(keys, height, hash, c) == nil {
+			if c = got.Certificate; verify(keys, height, hash, c) == nil {
 				return true
 			}
 			if block, err := ledger.DecodeBlock(got.Block); err != nil || block.Hash() == hash {
@@ -210,8 +216,12 @@ func (r *Repairer) certificate(ctx context.Context, height uint64) ([]byte, erro
 			}
 			return false
 		})
-	if err != nil && keys.Of(height) == keys.Present {
+	switch {
+	case err == nil:
+	case keys.Of(height) == keys.Present:
 		c, err = r.conf.Certify(ctx, height)
+	case height < s.Certified() && r.mostLack(failed): // nobody can sign with that key, and a later certificate proves the block
+		return nil, nil
 	}
 	return c.Encode(), err
 }
@@ -232,7 +242,7 @@ func (r *Repairer) names(ctx context.Context, height uint64) ([]byte, error) {
 	}
 	var digest bft.Hash
 	said := map[bft.Hash][]bft.ID{}
-	_, failed := askEach(ctx, r,
+	failed, unagreed := askEach(ctx, r,
 		func(ctx context.Context, peer bft.ID) ([]byte, error) { return voter.Names(ctx, peer, height, false) },
 		func(peer bft.ID, got []byte) bool {
 			if digest.UnmarshalBinary(got) != nil {
@@ -242,8 +252,11 @@ func (r *Repairer) names(ctx context.Context, height uint64) ([]byte, error) {
 			said[digest] = append(said[digest], peer)
 			return len(said[digest]) >= r.conf.Quorum.Amplify()
 		})
-	if failed != nil {
-		return nil, failed
+	if unagreed != nil && (err != nil || height >= voter.FirstRemembered() || !r.mostLack(failed)) {
+		return nil, unagreed
+	}
+	if unagreed != nil { // the others have pruned them, and no vote depends on what the block carried
+		return names, nil
 	}
 	r.blameOthers(said, digest, store.Corruption{Kind: store.KindNames, Height: height})
 	if err == nil && batch.Digest(names) == digest {

@@ -144,7 +144,7 @@ func (s *Server) unreadable() error {
 	if why := s.halted(); errors.Is(why, node.ErrTwoLogs) {
 		return why
 	}
-	if s.conf.Replacing != nil && s.conf.Replacing() {
+	if s.conf.Incomplete != nil && s.conf.Incomplete() {
 		return store.ErrDamaged
 	}
 	return nil

@@ -33,9 +33,9 @@ type Config struct {
 	Eras    func() (api.Eras, error)
 	// Halted says why the node does not vote, see [node.Node.Halted]. Nil: it always does.
 	Halted func() error
-	// Replacing reports whether the store is an empty one in place of a damaged one, and has not caught up. Readers would take
-	// what it lacks for absent, so they get an error. Nil: it is not.
-	Replacing func() bool
+	// Incomplete reports whether damage has left the node with less of the log than it had. Readers would take
+	// what it lacks for absent, so they get an error. Nil: it has not.
+	Incomplete func() bool
 	// Page has the files for browsers by path; "/" is the page itself. Nil: no page.
 	Page map[string]http.Handler
 	// Listen is the TCP address; "" means 127.0.0.1:7500. Port 0 means any free port. To learn
