@@ -56,7 +56,10 @@ func NewMember(dir string) (*Member, error) {
 	m := &Member{quorum: quorum, self: h.Self, key: h.Roster.Group.PublicKey()}
 	conf := h.Links()
 	conf.OnPush = func(context.Context, bft.ID, []byte, int64, io.Reader) error { return errMute }
-	conf.OnRequest = func(ctx context.Context, from bft.ID, _ byte, _ []byte) ([]byte, error) {
+	conf.OnRequest = func(ctx context.Context, from bft.ID, kind byte, _ []byte) ([]byte, error) {
+		if kind == wire.SwapStamp && quorum.Faulty() == 0 { // the others would wait for it before they say anything
+			return nil, errMute
+		}
 		if answer := m.answer.Load(); answer != nil {
 			return (*answer)(ctx, from)
 		}
