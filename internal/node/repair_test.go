@@ -220,7 +220,7 @@ func TestTwoLogs(t *testing.T) {
 	c.confs[0].Dir, c.confs[0].First = other, false
 	s, err := store.Open(other, store.Options{})
 	if err == nil {
-		err = errors.Join(markForgotten(s), s.Close())
+		err = errors.Join(markForgotten(s), s.DropMeta(keptMeta), s.Close()) // with these the others would notice their own loss
 	}
 	if err != nil {
 		t.Fatal(err)
