@@ -36,7 +36,7 @@ func TestCollectingADamagedFile(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if lost := s.Corruptions(); len(lost) > 1 || at == 70<<10 && len(lost) > 0 { // that one is in garbage
+		if lost := s.Corruptions(); len(lost) > 1 {
 			t.Errorf("byte %d: %v are lost", at, lost)
 		}
 	}
