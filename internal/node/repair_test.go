@@ -170,7 +170,7 @@ func TestWrongCopies(t *testing.T) {
 			before := asked()
 			_ = n.store.Corrupt(what, errors.New("a test says so"))
 			if kind != store.KindCertificate { // two nodes can sign again
-				eventually(t, "several requests", func() bool { return asked() > before+3 })
+				eventually(t, "several requests", func() bool { return asked() > before+5 })
 				if s := n.repairer.Status(); s.Corrupt != 1 || s.Repaired != 0 || !slices.Equal(s.Blocks, heights[1:2]) {
 					t.Errorf("with the wrong copy: %+v", s)
 				}

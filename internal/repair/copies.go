@@ -156,6 +156,9 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 	}
 	var hash bft.Hash
 	said := map[bft.Hash][]bft.ID{}
+	if r.offered[height] == nil {
+		r.offered[height] = map[bft.ID]bft.Hash{}
+	}
 	_, err = askEach(ctx, r,
 		func(ctx context.Context, peer bft.ID) (logsync.RawBlock, error) {
 			return r.conf.Source.Block(ctx, peer, height)
@@ -167,18 +170,25 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 				return false
 			}
 			record, hash = got.Block, block.Hash()
+			r.offered[height][peer] = hash
 			if said[hash] = append(said[hash], peer); !want.IsZero() {
 				return hash == want
 			}
 			return len(said[hash]) >= r.conf.Quorum.Amplify() || proves(own, hash) || proves(got.Certificate, hash)
 		})
-	if err == nil {
-		r.blameOthers(said, hash, store.Corruption{Kind: store.KindBlock, Height: height})
+	if err != nil {
+		return nil, err
 	}
-	return record, err
+	for peer, offered := range r.offered[height] { // until the right block is found, the fault may be here
+		if offered != hash {
+			r.blame(peer, store.Corruption{Kind: store.KindBlock, Height: height})
+		}
+	}
+	delete(r.offered, height)
+	return record, nil
 }
 
-// blameOthers blames those who have said something else than what was right. Until that is found, the fault may be here.
+// blameOthers blames those who have said something else than what was right.
 func (r *Repairer) blameOthers(said map[bft.Hash][]bft.ID, right bft.Hash, c store.Corruption) {
 	for hash, peers := range said {
 		for _, peer := range peers {

@@ -79,10 +79,11 @@ const (
 // Repairer repairs and scrubs one store. It is safe for concurrent use.
 type Repairer struct {
 	conf     Config
-	attempts map[store.Corruption]*attempt // only repairAll uses them
-	turn     atomic.Uint64                 // spreads the requests over the peers
-	changed  pace.Broadcast                // something was repaired
-	alarm    chan struct{}                 // capacity 1: damage was found, so the scrub has to hurry
+	attempts map[store.Corruption]*attempt  // only repairAll uses them
+	offered  map[uint64]map[bft.ID]bft.Hash // by height: the blocks that peers have given in all rounds so far; only repairAll uses them
+	turn     atomic.Uint64                  // spreads the requests over the peers
+	changed  pace.Broadcast                 // something was repaired
+	alarm    chan struct{}                  // capacity 1: damage was found, so the scrub has to hurry
 
 	mu    sync.Mutex
 	state state
@@ -100,7 +101,7 @@ func New(conf Config) (*Repairer, error) {
 	if conf.Period == 0 {
 		conf.Period = DefaultPeriod
 	}
-	r := &Repairer{conf: conf, alarm: make(chan struct{}, 1)}
+	r := &Repairer{conf: conf, offered: map[uint64]map[bft.ID]bft.Hash{}, alarm: make(chan struct{}, 1)}
 	err := r.load()
 	if conf.Store.Salvaged() {
 		r.state.Repaired++
