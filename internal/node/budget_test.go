@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"abad/batch"
@@ -21,7 +20,7 @@ const (
 
 // withBudgets plays a scene in which the first nodes have these budgets, and the others what their disks allow.
 func withBudgets(t *testing.T, meddle func(*Node), budgets []int64, play func(scene)) {
-	synctest.Test(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		const delay = 3 * time.Millisecond
 		c, network := newSimCluster(t, 4, delay)
 		for i, size := range budgets {
@@ -227,7 +226,7 @@ func TestBudgetFollowsTheDisk(t *testing.T) {
 // A node keeps to its own budget too, unless pruning gives it back.
 func TestPruningGivesTheBudgetBack(t *testing.T) {
 	for retain, want := range map[uint64]int{0: smallBudget/bulkSize + 1, 1: 30} {
-		synctest.Test(t, func(t *testing.T) {
+		inBubble(t, func(t *testing.T) {
 			c, _ := newSimCluster(t, 1, time.Millisecond)
 			c.confs[0].Limits.MemberBytes, c.confs[0].Retain.Blocks = smallBudget, retain
 			c.startAll()

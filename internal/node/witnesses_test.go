@@ -25,7 +25,7 @@ import (
 
 // withStamps plays a scene in which every node has spoken. Node 0 is the one whose store goes back.
 func withStamps(t *testing.T, play func(scene)) {
-	synctest.Test(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		const delay = 5 * time.Millisecond
 		c, network := newSimCluster(t, 4, delay)
 		s := scene{c, network, delay}
@@ -270,7 +270,7 @@ func TestWitnessThatComesBack(t *testing.T) {
 // A home from before the first start is noticed although only one peer has heard the node.
 func TestNewStoreWithOneWitness(t *testing.T) {
 	tier.Slow(t)
-	synctest.Test(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		c, network := newSimCluster(t, 4, time.Millisecond)
 		s := scene{c, network, time.Millisecond}
 		s.startAll()
