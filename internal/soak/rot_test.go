@@ -221,10 +221,7 @@ func (v *victim) rot(r *mathrand.Rand, kind string) (what string) {
 func TestAChangedByte(t *testing.T) {
 	tier.Slow(t)
 	const perCluster = 9 // each lost store costs blocks, of which peers make only so many in an hour
-	clusters := uint64(4)
-	if tier.Hunt(t) > 0 {
-		clusters = 1000/perCluster + 1
-	}
+	clusters := uint64(max(4, tier.Hunt(t)/(5*time.Second)))
 	first := seed(t)
 	for seed := first; seed < first+clusters; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -255,12 +252,13 @@ func TestAChangedByte(t *testing.T) {
 	}
 }
 
-// Many bytes change at all nodes, and they repair each other. A hunt has a log of 1 GiB, and changes bytes in all files.
+// Many bytes change at all nodes, and they repair each other. A hunt of five minutes or more has a log of 1 GiB,
+// and changes bytes in all files.
 func TestManyChangedBytes(t *testing.T) {
 	tier.Slow(t)
 	const size = 256 << 10
 	values, changes, kinds := 64, 10, []string{"batches"}
-	if tier.Hunt(t) > 0 {
+	if tier.Hunt(t) >= 5*time.Minute {
 		values, changes, kinds = 4096, 100, slices.Compact(slices.Sorted(slices.Values(kindsOfFiles)))
 	}
 	c, r := newCluster(t, 4), mathrand.New(mathrand.NewPCG(seed(t), 0))
