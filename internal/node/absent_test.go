@@ -7,7 +7,6 @@ import (
 	"slices"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"abad/batch"
@@ -33,7 +32,7 @@ type scene struct {
 func inDelays(t *testing.T, name string, play func(*testing.T, scene)) {
 	for _, delay := range []time.Duration{3 * time.Millisecond, 80 * time.Millisecond} {
 		t.Run(fmt.Sprint(name, "/", delay), func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
+			inBubble(t, func(t *testing.T) {
 				c, network := newSimCluster(t, 4, delay)
 				c.startAll()
 				s := scene{c, network, delay}
@@ -215,7 +214,7 @@ func TestRequestForAnOutcomeIsHeld(t *testing.T) {
 // A peer of release 34f4a9c refuses to hold a request for statements. It is asked again and again, but not too often,
 // however many clients come.
 func TestPeerThatHoldsNoRequests(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		c, _ := newSimCluster(t, 4, time.Millisecond)
 		c.start(0)
 		said, err := attest.Say(c.confs[1].CoinKey, "x", []byte("v"))

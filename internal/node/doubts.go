@@ -80,7 +80,7 @@ func (n *Node) weigh(ctx context.Context, o outcome.Outcome) (v verdict) {
 		return v.undecided || v.unopposed && answers-notFor >= n.quorum.Amplify() // no more answers can change it
 	}
 	settle()
-	_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+	_ = n.peers.patient().askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 		var c claim
 		answer, err := n.transport.Request(ctx, id, wire.AskClaim, []byte(name), 16, nil)
 		if err == nil {

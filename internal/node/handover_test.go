@@ -10,6 +10,8 @@ import (
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/outcome"
+	"abad/internal/retry"
+	"abad/internal/tier"
 	"abad/store"
 )
 
@@ -38,7 +40,10 @@ func (c *cluster) giveVotes(i int, name string, vote bool, peers ...bft.ID) {
 
 // underRules1 returns a stopped cluster that has run under rules 1. before is what it has done.
 func underRules1(t *testing.T, nodes int, before func(*cluster)) *cluster {
-	c := newCluster(t, nodes)
+	return newCluster(t, nodes).runUnderRules1(before)
+}
+
+func (c *cluster) runUnderRules1(before func(*cluster)) *cluster {
 	c.setRules(1)
 	c.startAll()
 	c.submitAll(0, 1, 0)
@@ -143,6 +148,23 @@ func TestDoubts(t *testing.T) {
 		if !c.outcome(within(t), "x", 0, 3, 4).Value {
 			t.Error("three have backed yes, and the outcome is no")
 		}
+	})
+}
+
+// The vote that ends a doubt is that of a peer whose link is quiet for a moment.
+func TestADoubtWaitsForAQuietPeer(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c, network := newSimCluster(t, 5, time.Millisecond)
+		c.runUnderRules1(nil)
+		c.giveVotes(0, "x", true, 1, 2)
+		c.giveVotes(1, "x", true, 0, 2)
+		c.giveVotes(2, "x", true, 0, 1)
+		c.enterRules2(0, 1, 2, 3, 4)
+		c.vote("x", false, 3)
+		network.set(3, frozen)
+		defer time.AfterFunc(retry.Hold/2, func() { network.set(3, present) }).Stop()
+		c.vote("x", false, 0)
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"abad/batch"
@@ -33,7 +32,7 @@ func (m moving) String() string {
 // pauses submits a value right after each move, at every node that is there. It returns for each move after how many delays the
 // last of these has its receipt. Each node is away once, so every quorum needs a node that has just come back.
 func (m moving) pauses(t *testing.T) (pauses []float64) {
-	synctest.Test(t, func(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
 		c, network := newSimCluster(t, m.nodes, m.delay)
 		c.startAll()
 		value := func(n *Node) batch.Value { return batch.Value{ID: n.NewID(), Payload: make([]byte, m.size)} }

@@ -126,7 +126,7 @@ func (n *Node) build() (err error) {
 	if err != nil {
 		return err
 	}
-	n.head, n.peers, n.batcher = new(head), peers{c.Self, n.quorum, n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
+	n.head, n.peers, n.batcher = new(head), peers{self: c.Self, quorum: n.quorum, transport: n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
 	n.budget = newBudget(c.Self, n.quorum)
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Keys: n.keys, Links: c.Links,

@@ -192,7 +192,7 @@ func (n *Node) gatherSignature(ctx context.Context, r outcomeRequest, expected b
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	_ = n.peers.askUntil(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+	_ = n.peers.patient().askUntil(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 		share, err := n.transport.Request(ctx, id, wire.AskOutcome, body, coin.SignatureSize, nil)
 		if expected && len(share) == 0 {
 			err = errNotYet

@@ -33,6 +33,14 @@ type peers struct {
 	self      bft.ID
 	quorum    bft.Quorum
 	transport *net.Transport
+	waitQuiet bool // see [peers.patient]
+}
+
+// patient returns peers that also wait for quiet links. A busy peer can be quiet, and that must not cause a refusal which
+// clients do not retry.
+func (p peers) patient() peers {
+	p.waitQuiet = true
+	return p
 }
 
 // others returns all members but this one.
@@ -116,7 +124,7 @@ func (p peers) patience() time.Duration { return retry.Hold + p.trips(4) }
 // links of the others are down or quiet.
 func (p peers) heardAll(heard bft.IDSet) bool {
 	for id := range p.others() {
-		if !heard.Has(id) && p.transport.Answers(id) {
+		if !heard.Has(id) && (p.transport.Answers(id) || p.waitQuiet && p.transport.RTT(id) > 0) {
 			return false
 		}
 	}

@@ -52,7 +52,7 @@ func AwaitReplacement(ctx context.Context, links net.Config, waits func(why stri
 	defer cancel(nil)
 	running.Go(func() { cancel(transport.Run(ctx)) })
 	for pauses := (pace.Backoff{Min: 10 * pastPausePerNode, Max: maxPastPause}); pauses.Wait(ctx) == nil; {
-		voting, whole := askHoldings(ctx, peers{links.Self, quorum, transport})
+		voting, whole := askHoldings(ctx, peers{self: links.Self, quorum: quorum, transport: transport})
 		switch {
 		case voting < quorum.Wait():
 			waits(fmt.Sprintf("%d other nodes take part, and %d must", voting, quorum.Wait()))
