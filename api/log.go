@@ -111,7 +111,9 @@ type Proof struct {
 	ID    batch.ValueID `json:"id"`
 	Value []byte        `json:"value"` // base64
 	Key   string        `json:"key"`   // public key of the cluster, according to this node; compare it with the one you know
-	Proof []byte        `json:"proof"` // base64; see package proof for the format
+	Proof []byte        `json:"proof"` // base64; docs/proofs.md has the format
+	// IndexProof proves Index, in base64. Older releases send none, and some blocks of the first release have none.
+	IndexProof []byte `json:"index_proof,omitempty"`
 }
 
 // Beacon is public randomness, in the format of drand's HTTP API for unchained schemes.

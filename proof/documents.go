@@ -6,27 +6,64 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/bft"
 	"abad/coin"
 	"abad/internal/attest"
-	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/text"
-	"abad/ledger"
 )
 
-// CheckValue checks a proof from the API: the value is in the log of the cluster with
-// this key, in the given block. The index in the block is not proved. The error is an
-// [ErrInvalid].
+// CheckValue checks a proof from the API: the value is in the log of the cluster with this key, in the given block. It
+// is at the given index if the document has an IndexProof, which older releases do not send. The error is an [ErrInvalid].
 func CheckValue(key *coin.PublicKey, document api.Proof) error {
+	_, err := KeyAt(key, document)
+	return err
+}
+
+// KeyAt is [CheckValue], and returns the key that the cluster had in the value's block. If the given key is of a later
+// era, it is returned itself: links lead only forward.
+func KeyAt(key *coin.PublicKey, document api.Proof) (*coin.PublicKey, error) {
 	p, err := Decode(document.Proof)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if p.Header.Epoch != document.Block {
-		return fmt.Errorf("%w: it is of block %d, not %d", ErrInvalid, p.Header.Epoch, document.Block)
+		return nil, StepBlock.failf("it is of block %d, not %d", p.Header.Epoch, document.Block)
 	}
-	return p.Verify(key, batch.Value{ID: document.ID, Payload: document.Value})
+	if err := p.verifyValue(batch.Value{ID: document.ID, Payload: document.Value}); err != nil {
+		return nil, err
+	}
+	if err := p.verifyIndex(document.Index, document.IndexProof); err != nil {
+		return nil, err
+	}
+	c, err := p.verifyBlock(key, document.Key)
+	if err != nil {
+		return nil, err
+	}
+	return c.keyIn(p.Header.Era), nil
+}
+
+// checkSigner checks a signature, and that the document names no other key. named is "" if it names none.
+func checkSigner(key *coin.PublicKey, named string, signs func(*coin.PublicKey) error) error {
+	if signedByOther(key, named, signs) {
+		return StepKey.failf("%w", ErrOtherSigner)
+	}
+	if named != "" && named != key.String() {
+		return StepKey.failf("it names another key")
+	}
+	if err := signs(key); err != nil {
+		return StepCertificate.failf("%w", err)
+	}
+	return nil
+}
+
+// signedByOther tells a true document of another key from a forgery, for the error alone.
+func signedByOther(key *coin.PublicKey, named string, signs func(*coin.PublicKey) error) bool {
+	if named == key.String() {
+		return false
+	}
+	data, _ := hex.DecodeString(named)
+	other, err := coin.ParsePublicKey(data)
+	return err == nil && other.String() != key.String() && signs(other) == nil
 }
 
 // CheckDecision checks a decision from the API: the cluster with this key has decided
@@ -34,19 +71,22 @@ func CheckValue(key *coin.PublicKey, document api.Proof) error {
 // [ErrInvalid].
 func CheckDecision(key *coin.PublicKey, document api.Decision) error {
 	if document.Value == nil || document.Proof == nil {
-		return fmt.Errorf("%w: decision %q has no certificate", ErrInvalid, document.Name)
+		return StepEncoding.failf("decision %q has no certificate", document.Name)
 	}
 	certificate, err := hex.DecodeString(document.Proof.Certificate)
-	if err == nil {
-		err = inEitherSpelling(document.Name, func(name string) error {
+	if err != nil {
+		return StepEncoding.failf("decision %q: %w", document.Name, err)
+	}
+	return checkSigner(key, document.Proof.Key, func(key *coin.PublicKey) error {
+		err := inEitherSpelling(document.Name, func(name string) error {
 			result := decision.Result{Name: name, Value: *document.Value, Certificate: certificate}
 			return decision.Verify(key, document.Proof.Cluster, document.Proof.Era, result)
 		})
-	}
-	if err != nil {
-		return fmt.Errorf("%w: decision %q: %w", ErrInvalid, document.Name, err)
-	}
-	return nil
+		if err != nil {
+			return fmt.Errorf("decision %q: %w", document.Name, err)
+		}
+		return nil
+	})
 }
 
 // CheckAttestation checks an attestation from the API: f+1 nodes of the cluster with this
@@ -54,13 +94,30 @@ func CheckDecision(key *coin.PublicKey, document api.Decision) error {
 // The error is an [ErrInvalid].
 func CheckAttestation(key *coin.PublicKey, document api.Attestation) error {
 	certificate, err := hex.DecodeString(document.Certificate)
-	if err == nil {
-		err = inEitherSpelling(document.Topic, func(topic string) error {
-			return attest.Verify(key, topic, document.Value, certificate)
-		})
-	}
 	if err != nil {
-		return fmt.Errorf("%w: topic %q: %w", ErrInvalid, document.Topic, err)
+		return StepEncoding.failf("topic %q: %w", document.Topic, err)
+	}
+	err = inEitherSpelling(document.Topic, func(topic string) error {
+		return attest.Verify(key, topic, document.Value, certificate)
+	})
+	if err != nil {
+		return StepCertificate.failf("topic %q: %w", document.Topic, err)
+	}
+	return nil
+}
+
+// CheckBeacon checks a beacon from the API. The key must be the one that the cluster had in that round. The error is an
+// [ErrInvalid].
+func CheckBeacon(key *coin.PublicKey, document api.Beacon) error {
+	signature, err := hex.DecodeString(document.Signature)
+	if err != nil {
+		return StepEncoding.failf("the beacon of round %d: %w", document.Round, err)
+	}
+	if coin.Randomness(signature).String() != document.Randomness {
+		return StepValue.failf("the randomness of round %d is not that of its signature", document.Round)
+	}
+	if err := key.Verify(coin.BeaconMessage(document.Round), signature); err != nil {
+		return StepCertificate.failf("the beacon of round %d: %w", document.Round, err)
 	}
 	return nil
 }
@@ -73,66 +130,4 @@ func inEitherSpelling(name string, check func(name string) error) error {
 		return nil
 	}
 	return err
-}
-
-// Link leads from the key of an era to that of the next one: the last block of the era names its
-// successor, and has a certificate by the old key.
-type Link struct {
-	Header      ledger.BlockHeader `cbor:"0,keyasint"`
-	Certificate []byte             `cbor:"1,keyasint"`
-	Key         []byte             `cbor:"2,keyasint"` // of the next era
-	Members     bft.Hash           `cbor:"3,keyasint"` // of the next era, see [ledger.NextEra]
-}
-
-// Follow checks a link, and returns the key of the next era. The error is an [ErrInvalid].
-func (l Link) Follow(key *coin.PublicKey) (*coin.PublicKey, error) {
-	if err := key.Verify(coin.BlockMessage(l.Header.Hash()), l.Certificate); err != nil {
-		return nil, fmt.Errorf("%w: the end of era %d: %w", ErrInvalid, l.Header.Era, err)
-	}
-	// The block that announces the end names the next era too, and anybody can get a certificate of it.
-	if !l.Header.Last || l.Header.Next != ledger.NextEra(l.Key, l.Members) {
-		return nil, fmt.Errorf("%w: block %d does not lead to this key", ErrInvalid, l.Header.Epoch)
-	}
-	next, err := coin.ParsePublicKey(l.Key)
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrInvalid, err)
-	}
-	return next, nil
-}
-
-// CheckKey returns the present key of the cluster that had the old key, according to a document from the
-// API. If the old key does not lead to it, the error is an [ErrInvalid]. Whoever has f+1 shares of a retired key can
-// forge the links from there, so compare the result with that of f+1 nodes.
-func CheckKey(old *coin.PublicKey, document api.Eras) (*coin.PublicKey, error) {
-	_, key, err := CheckKeys(old, document)
-	return key, err
-}
-
-// CheckKeys is [CheckKey], and also returns the keys that were retired on the way, from the old one on.
-func CheckKeys(old *coin.PublicKey, document api.Eras) (retired []*coin.PublicKey, present *coin.PublicKey, err error) {
-	var links []Link
-	if err := codec.Unmarshal(document.Links, &links); err != nil {
-		return nil, nil, fmt.Errorf("%w: %w", ErrInvalid, err)
-	}
-	present = old
-	for _, l := range links {
-		if next, err := l.Follow(present); err == nil && next.String() != present.String() { // a change can keep the key
-			retired, present = append(retired, present), next
-		}
-	}
-	if present.String() != document.Key {
-		return nil, nil, fmt.Errorf("%w: this key does not lead to that of era %d", ErrInvalid, document.Era)
-	}
-	return retired, present, nil
-}
-
-// latest returns the last key to which the links lead, if one of them begins with this key. If none
-// does, it returns the key itself: it may be the latest.
-func latest(key *coin.PublicKey, links []Link) *coin.PublicKey {
-	for _, l := range links {
-		if next, err := l.Follow(key); err == nil {
-			key = next
-		}
-	}
-	return key
 }

@@ -1,41 +1,26 @@
-// Package proof checks what nodes say, with nothing but the cluster's 96-byte public
-// key: that a value is in the log ([CheckValue]), that a decision was made
-// ([CheckDecision]), or that f+1 nodes say the same ([CheckAttestation]).
+// Package proof checks what nodes say, with nothing but the cluster's 96-byte public key: that a value is in the log
+// ([CheckValue]), that a decision was made ([CheckDecision]), that f+1 nodes say the same ([CheckAttestation]), or that
+// a beacon is the cluster's ([CheckBeacon]). docs/proofs.md specifies the formats and the checks.
 //
 // The proof of a value is a chain from the value to the key:
 //
-//	the value is record i of a batch   three slices of the batch, see below
+//	the value is record i of a batch   three Bao slices of the batch, whose name is its BLAKE3 digest
 //	the batch is in a block            a Merkle path (RFC 6962) to the root in the block's header
 //	the block took the value           the root also covers which records of a batch were skipped
+//	it has this index there            a slice with the number of records of each batch in the block
 //	the block is the cluster's         a threshold signature on the header's hash, by f+1 nodes
-//
-// It proves that a block took record i of a batch into the log, and that this record
-// has this id and this payload. The record's place is proved through the batch's table
-// of ends. Otherwise somebody could hide a fake record inside the payload of a value.
-// The table can be trusted, because correct nodes check the form of a batch before they
-// vouch for it. A value can be in several batches. The log takes the first one, and
-// none that has expired.
-//
-// BLAKE3 is a tree hash, and the name of a batch is the root. A Bao slice is a range of
-// the bytes with the hashes that lead to the root (Bao specification, "Slices"). A
-// proof has three of them: the last four bytes, which hold the number of records and
-// also prove the length; the record's entry in the table; and the record.
 package proof
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
-
-	"lukechampine.com/blake3/bao"
 
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
-	"abad/internal/release"
 	"abad/ledger"
 )
 
@@ -55,13 +40,6 @@ type Proof struct {
 	Skip        []byte             `cbor:"11,keyasint,omitempty"` // which records of the batch the block did not take, see [ledger.Taken]
 	Links       []Link             `cbor:"12,keyasint,omitempty"` // from each earlier key of the cluster to the next one
 }
-
-// ErrInvalid marks a proof that does not hold.
-var ErrInvalid = errors.New("the proof does not hold")
-
-// group is Bao's chunk group size: 0 means single chunks of 1 KiB, which give the
-// shortest slices.
-const group = 0
 
 // New proves that a value is in a block: the value at index record of the batch data.
 // The block must have taken it.
@@ -85,119 +63,88 @@ func New(block *ledger.Block, certificate []byte, data []byte, record int) (Proo
 	if block.Unproved() { // then the path is that of the digest
 		p.Skip = nil
 	}
-	outboard, _ := bao.EncodeBuf(data, group, true)
-	slice := func(begin, end int) []byte {
-		var buf bytes.Buffer
-		// With a separate outboard tree, bao reads the data from the first chunk of the
-		// range on.
-		chunks := bytes.NewReader(data[begin/1024*1024:])
-		err := bao.ExtractSlice(&buf, chunks, bytes.NewReader(outboard), group, uint64(begin), uint64(end-begin))
-		if err != nil {
-			panic("proof: internal error: " + err.Error()) // readers and writers in memory
-		}
-		return buf.Bytes()
-	}
 	table := batch.Table(len(data), batch.Count(data), record)
-	p.Count = slice(len(data)-4, len(data))
-	p.Ends = slice(table.Begin, table.End)
-	p.Bytes = slice(begin, end)
+	p.Count, p.Ends, p.Bytes = cutCount(data), cut(data, table.Begin, table.End), cut(data, begin, end)
 	return p, nil
 }
 
 // Verify checks that a value is in the log of the cluster with this key, in the block
 // that p.Header describes. An earlier key of the cluster is good too.
 func (p *Proof) Verify(key *coin.PublicKey, v batch.Value) error {
-	hash := p.Header.Hash()
-	if err := latest(key, p.Links).Verify(coin.BlockMessage(hash), p.Certificate); err != nil {
-		return fmt.Errorf("%w: block %d is not certified by this key: %w", ErrInvalid, p.Header.Epoch, err)
+	if err := p.verifyValue(v); err != nil {
+		return err
 	}
+	_, err := p.verifyBlock(key, "")
+	return err
+}
+
+// verifyBlock checks the certificate. named is the key that the document names, or "".
+func (p *Proof) verifyBlock(trusted *coin.PublicKey, named string) (chain, error) {
+	signs := func(key *coin.PublicKey) error {
+		if err := key.Verify(coin.BlockMessage(p.Header.Hash()), p.Certificate); err != nil {
+			return fmt.Errorf("block %d is not certified by this key: %w", p.Header.Epoch, err)
+		}
+		return nil
+	}
+	c, err := follow(trusted, p.Links)
+	if len(c.keys) == 1 && errors.Is(err, coin.ErrBadSignature) && signedByOther(trusted, named, signs) {
+		err = StepKey.failf("%w", ErrOtherSigner)
+	}
+	if err != nil {
+		return c, err
+	}
+	return c, checkSigner(c.last(), named, signs)
+}
+
+// verifyValue checks that the header's block took the value.
+func (p *Proof) verifyValue(v batch.Value) error {
 	taken := ledger.Taken{Digest: p.Batch, Skip: p.Skip}
 	if !ledger.VerifyPath(p.Header.Root, taken.Leaf(), int(p.Place), int(p.Batches), p.Path) {
-		return fmt.Errorf("%w: the batch is not in block %d", ErrInvalid, p.Header.Epoch)
+		return StepBatch.failf("the batch is not in block %d", p.Header.Epoch)
 	}
-	if taken.Skipped(int(p.Record)) {
-		return fmt.Errorf("%w: block %d did not take the value", ErrInvalid, p.Header.Epoch)
+	if p.Record < batch.MaxSize && taken.Skipped(int(p.Record)) {
+		return StepTaken.failf("block %d did not take the value", p.Header.Epoch)
 	}
 	record, err := p.record()
 	if err != nil {
-		return err
+		return StepRecord.failf("%w", err)
 	}
 	if id := v.ID[:]; !bytes.HasPrefix(record, id) || !bytes.Equal(record[len(id):], v.Payload) {
-		return fmt.Errorf("%w: the record is another value", ErrInvalid)
+		return StepValue.failf("the record is another value")
 	}
 	return nil
 }
 
-// record checks the slices and returns the bytes of the record: id and payload.
+// record checks the slices and returns the bytes of the record: id and payload. Its place comes from the batch's table
+// of ends, or somebody could hide a fake record inside a payload. Correct nodes check that table before they vouch for a batch.
 func (p *Proof) record() ([]byte, error) {
-	size, err := sliceSize(p.Count, p.Ends, p.Bytes)
+	size, count, err := openCount(p.Count, p.Batch)
 	if err != nil {
 		return nil, err
 	}
-	tail, err := p.open(p.Count, size-4, size)
-	if err != nil {
-		return nil, err
+	if p.Record >= uint32(count) {
+		return nil, fmt.Errorf("record %d of %d", p.Record, count)
 	}
-	count := int64(binary.BigEndian.Uint32(tail))
-	if int64(p.Record) >= count || int64(batch.MinSize(int(count))) > size {
-		return nil, fmt.Errorf("%w: record %d of %d", ErrInvalid, p.Record, count)
-	}
-	table := batch.Table(int(size), int(count), int(p.Record))
-	ends, err := p.open(p.Ends, int64(table.Begin), int64(table.End))
+	table := batch.Table(size, count, int(p.Record))
+	ends, err := open(p.Ends, p.Batch, size, table.Begin, table.End)
 	if err != nil {
 		return nil, err
 	}
 	begin, end := table.Read(ends)
-	if begin != int(p.Begin) || end <= begin+len(batch.ValueID{}) || int64(end) > size {
-		return nil, fmt.Errorf("%w: the record is from byte %d to %d", ErrInvalid, begin, end)
+	if begin != int(p.Begin) || end <= begin+len(batch.ValueID{}) || end > size {
+		return nil, fmt.Errorf("the record is from byte %d to %d", begin, end)
 	}
-	return p.open(p.Bytes, int64(begin), int64(end))
-}
-
-// open verifies a slice and returns the bytes of its range.
-func (p *Proof) open(slice []byte, begin, end int64) ([]byte, error) {
-	got, ok := bao.VerifySlice(slice, group, uint64(begin), uint64(end-begin), p.Batch)
-	if !ok || int64(len(got)) != end-begin {
-		return nil, fmt.Errorf("%w: bytes %d to %d are not the batch's", ErrInvalid, begin, end)
-	}
-	return got, nil
-}
-
-// sliceSize returns the length of the batch. Each slice begins with it, and they must
-// agree. The slice of the last bytes proves it.
-func sliceSize(slices ...[]byte) (int64, error) {
-	size := int64(-1)
-	for _, s := range slices {
-		if len(s) < 8 {
-			return 0, fmt.Errorf("%w: a slice is cut off", ErrInvalid)
-		}
-		n := binary.LittleEndian.Uint64(s)
-		if n < uint64(batch.MinSize(1)) || n > batch.MaxSize || size >= 0 && int64(n) != size {
-			return 0, fmt.Errorf("%w: a batch of %d bytes", ErrInvalid, n)
-		}
-		size = int64(n)
-	}
-	return size, nil
+	return open(p.Bytes, p.Batch, size, begin, end)
 }
 
 // Encode returns the bytes of the proof.
 func (p *Proof) Encode() []byte { return codec.Marshal(p) }
 
-// maxProof bounds what Decode reads. It leaves room for the largest value and its
-// hashes.
-const maxProof = 2 * batch.MaxSize
-
 // Decode reads a proof. Only Verify says whether it holds.
 func Decode(data []byte) (*Proof, error) {
-	if len(data) > maxProof {
-		return nil, fmt.Errorf("%w: %d bytes", ErrInvalid, len(data))
-	}
-	if err := release.CBOR("the proof", data); err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrInvalid, err)
-	}
 	p := new(Proof)
-	if err := codec.Unmarshal(data, p); err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrInvalid, err)
+	if err := decode("the proof", data, p); err != nil {
+		return nil, StepEncoding.failf("%w", err)
 	}
 	return p, nil
 }

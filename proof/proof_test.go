@@ -34,21 +34,28 @@ func newWorld(t testing.TB, batches ...[]byte) world {
 // batches, the log's time is ahead of the clocks.
 func newSkipping(t testing.TB, skip []byte, batches ...[]byte) world {
 	t.Helper()
+	return newCertified(t, func(b *ledger.Block) {
+		if len(batches) > 5 {
+			b.Clock, b.Horizon = 5, 3
+		}
+		b.Batches[0].Skip = skip
+		b.Header.Values -= uint64(int(b.Batches[0].Total) - b.Batches[0].Kept())
+	}, batches...)
+}
+
+// newCertified is newWorld with a block that is changed before it gets its root.
+func newCertified(t testing.TB, change func(*ledger.Block), batches ...[]byte) world {
+	t.Helper()
 	group, secrets, err := coin.Deal(4, 2, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
 	w := world{key: group.PublicKey(), batches: batches, block: &ledger.Block{Header: ledger.BlockHeader{Version: 1, Epoch: 7}}}
-	if len(batches) > 5 {
-		w.block.Clock = 5
+	for _, data := range batches {
+		w.block.Batches = append(w.block.Batches, ledger.Taken{Digest: batch.Digest(data), Total: uint32(batch.Count(data))})
+		w.block.Header.Values += uint64(batch.Count(data))
 	}
-	for i, data := range batches {
-		taken := ledger.Taken{Digest: batch.Digest(data), Total: uint32(batch.Count(data))}
-		if i == 0 {
-			taken.Skip = skip
-		}
-		w.block.Batches = append(w.block.Batches, taken)
-	}
+	change(w.block)
 	w.block.Header.Root = ledger.MerkleRoot(w.block.Leaves())
 	msg := coin.BlockMessage(w.block.Hash())
 	var shares []coin.Share

@@ -1,0 +1,50 @@
+package proof
+
+import (
+	"errors"
+	"fmt"
+)
+
+// ErrInvalid marks a proof that does not hold. [StepOf] says where it fails.
+var ErrInvalid = errors.New("the proof does not hold")
+
+// ErrOtherSigner marks an [ErrInvalid] of a document that is signed by the key that it names, if the trusted key does
+// not lead to that one.
+var ErrOtherSigner = errors.New("it is signed by another key: that of another cluster, or an earlier key of this one")
+
+// Step is a step of a check, as docs/proofs.md names it.
+type Step string
+
+// The steps, in their order. Those that need a pairing come last.
+const (
+	StepEncoding    Step = "encoding"
+	StepBlock       Step = "block"
+	StepBatch       Step = "batch"
+	StepTaken       Step = "taken"
+	StepRecord      Step = "record"
+	StepValue       Step = "value"
+	StepIndex       Step = "index"
+	StepKey         Step = "key"
+	StepCertificate Step = "certificate"
+	StepOpening     Step = "opening"
+)
+
+// StepOf returns the step at which a check has failed, or "" if the error is no [ErrInvalid].
+func StepOf(err error) Step {
+	if f, ok := errors.AsType[*failure](err); ok {
+		return f.step
+	}
+	return ""
+}
+
+type failure struct {
+	step Step
+	why  error
+}
+
+func (f *failure) Error() string   { return fmt.Sprintf("%v: %v (step: %s)", ErrInvalid, f.why, f.step) }
+func (f *failure) Unwrap() []error { return []error{ErrInvalid, f.why} }
+
+func (s Step) failf(format string, args ...any) error {
+	return &failure{s, fmt.Errorf(format, args...)}
+}
