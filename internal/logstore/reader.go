@@ -198,3 +198,16 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	}
 	return batch.Value{}, nil, fmt.Errorf("%w: block %d has %d values", ErrNotFound, height, block.Header.Values)
 }
+
+// ProveIndex returns the proof of the indexes in a block, see [proof.NewIndex]. The errors are those of [Reader.Values].
+func (r *Reader) ProveIndex(height uint64) ([]byte, error) {
+	block, err := r.Block(height)
+	if err != nil {
+		return nil, err
+	}
+	indexProof, err := proof.NewIndex(block, func(d bft.Hash, look func([]byte)) error { return LookTaken(r.conf.Store, height, d, look) })
+	if errors.Is(err, store.ErrNotFound) && height >= r.First() { // an earlier block had the same batch, and is pruned
+		return nil, nil
+	}
+	return indexProof, r.Missing(height, err)
+}

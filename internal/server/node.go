@@ -49,6 +49,8 @@ type Source interface {
 	// those of Certificate.
 	Find(ctx context.Context, id batch.ValueID) (node.Receipt, error)
 	Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error)
+	// ProveIndex returns the proof of the indexes in a block, or nil if it has none.
+	ProveIndex(height uint64) ([]byte, error)
 	// WaitCertificate waits until a certificate proves the blocks up to height.
 	WaitCertificate(ctx context.Context, height uint64) error
 	// Cluster is the id of the cluster.

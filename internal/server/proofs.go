@@ -11,50 +11,81 @@ import (
 	"abad/internal/logstore"
 )
 
-// getProof waits for the certificate of the value's block, because clients often ask right after
-// they have submitted a value.
-func (s *Server) getProof(r *http.Request) (any, error) {
+func (s *Server) getProof(w *reply, r *http.Request) error {
 	id, err := pathID(r)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNoStatus)
-	defer cancel()
-	place, err := s.source.Find(ctx, id)
+	place, err := inTime(r.Context(), func(ctx context.Context) (logstore.Receipt, error) { return s.source.Find(ctx, id) })
 	if errors.Is(err, logstore.ErrNotFound) {
-		return nil, notInLog(id)
+		return notInLog(id)
 	}
 	if err != nil {
-		return nil, err
+		return err
 	}
-	err = s.source.WaitCertificate(ctx, place.Block)
-	if err != nil && context.Cause(ctx) == errNoStatus {
-		p := problemf(http.StatusServiceUnavailable, "value %s is in block %d, which has no certificate yet", id, place.Block).withCode(api.CodeUncertified).
-			withHint("it follows the block within moments, if enough nodes are up; ask again")
-		p.retry = true
-		return nil, p
-	}
-	if err != nil {
-		return nil, err
-	}
-	v, p, err := s.source.Prove(r.Context(), place.Block, place.Index)
-	if err != nil {
-		return nil, err
-	}
-	return api.Proof{
-		Block: place.Block, Index: place.Index, ID: id, Value: v.Payload,
-		Key: hex.EncodeToString(s.source.PublicKey()), Proof: p.Encode(),
-	}, nil
+	return s.answerProof(w, r, api.Position{Block: place.Block, Index: place.Index})
 }
 
-// getCheck makes the proof of a value and checks it here, for clients that cannot compute pairings,
-// such as web pages. That shows that the block is certified and the stored bytes are the certified
+func (s *Server) getProofAt(w *reply, r *http.Request) error {
+	pos, err := s.pathPosition(r)
+	if err != nil {
+		return err
+	}
+	return s.answerProof(w, r, pos)
+}
+
+// answerProof waits for the certificate of the value's block, because clients often ask right after
+// they have submitted a value.
+func (s *Server) answerProof(w *reply, r *http.Request, pos api.Position) error {
+	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNoStatus)
+	defer cancel()
+	err := s.source.WaitCertificate(ctx, pos.Block)
+	if err != nil && context.Cause(ctx) == errNoStatus {
+		p := problemf(http.StatusServiceUnavailable, "the value is in block %d, which has no certificate yet", pos.Block).withCode(api.CodeUncertified).
+			withHint("it follows the block within moments, if enough nodes are up; ask again")
+		p.retry = true
+		return p
+	}
+	if err != nil {
+		return err
+	}
+	reserved := s.readers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.readers.full(manyReaders)
+	}
+	defer reserved.release()
+	v, p, err := s.source.Prove(r.Context(), pos.Block, pos.Index)
+	if err != nil {
+		return s.cannotRead(err)
+	}
+	indexProof, err := s.proveIndex(r.Context(), pos.Block)
+	if err != nil {
+		return s.cannotRead(err)
+	}
+	answer(w, http.StatusOK, api.Proof{
+		Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload,
+		Key: hex.EncodeToString(s.source.PublicKey()), Proof: p.Encode(), IndexProof: indexProof,
+	})
+	return nil
+}
+
+// proveIndex reads the whole block, and so takes turns with the other readers.
+func (s *Server) proveIndex(ctx context.Context, height uint64) ([]byte, error) {
+	end, err := s.reader.awaitTurn(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer end(0)
+	return s.source.ProveIndex(height)
+}
+
+// getCheck makes the proof of a value and checks it here, for clients that cannot compute pairings.
+// That shows that the block is certified and the stored bytes are the certified
 // ones. Clients that do not trust the node can get the proof and check it themselves.
 func (s *Server) getCheck(w *reply, r *http.Request) error {
-	pos, err := api.ParsePosition(r.PathValue("position"))
+	pos, err := s.pathPosition(r)
 	if err != nil {
-		return problemf(http.StatusBadRequest, "%q is not a position", short(r.PathValue("position"))).
-			withHint("write a height and an index, like 12.3")
+		return err
 	}
 	reserved := s.readers.reserve(w)
 	if !reserved.acquire(1) {
@@ -63,7 +94,7 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 	defer reserved.release()
 	v, p, err := s.source.Prove(r.Context(), pos.Block, pos.Index)
 	if errors.Is(err, logstore.ErrNotFound) {
-		return s.noProof(pos)
+		return uncertified(pos.Block)
 	}
 	if err != nil {
 		return err
@@ -86,20 +117,4 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 	}
 	answer(w, http.StatusOK, document)
 	return nil
-}
-
-// noProof explains why there is no proof.
-func (s *Server) noProof(pos api.Position) error {
-	b, err := s.source.Block(pos.Block)
-	if errors.Is(err, logstore.ErrNotFound) {
-		return problemf(http.StatusNotFound, "there is no block %d", pos.Block).
-			withHint("blocks go from 1 to %d now", s.source.Height())
-	}
-	if err != nil {
-		return err
-	}
-	if pos.Index >= b.Header.Values {
-		return problemf(http.StatusNotFound, "block %d has %d values, counted from 0", pos.Block, b.Header.Values)
-	}
-	return uncertified(pos.Block)
 }

@@ -48,13 +48,15 @@ func document(get func(*http.Request) (any, error)) handle {
 func (s *Server) table() map[string]methods {
 	table := map[string]methods{
 		"/v1/values/{id}":                 {http.MethodGet: document(s.getValue)},
-		"/v1/values/{id}/proof":           {http.MethodGet: document(s.getProof)},
+		"/v1/values/{id}/proof":           {http.MethodGet: bare(s.getProof)},
 		"/v1/blocks":                      {http.MethodGet: s.getBlocks},
 		"/v1/blocks/{height}":             {http.MethodGet: s.getBlock},
 		"/v1/blocks/{height}/certificate": {http.MethodGet: document(s.getCertificate)},
 		"/v1/openings":                    {http.MethodGet: s.getOpenings},
 		"/v1/log":                         {http.MethodGet: s.getLog},
 		"/v1/log/stream":                  {http.MethodGet: s.getStream},
+		"/v1/log/{position}":              {http.MethodGet: bare(s.getEntry)},
+		"/v1/log/{position}/proof":        {http.MethodGet: bare(s.getProofAt)},
 		"/v1/log/{position}/check":        {http.MethodGet: bare(s.getCheck)},
 		"/v1/status":                      {http.MethodGet: document(s.getStatus)},
 		"/v1/session":                     {http.MethodPost: bare(s.postSession), http.MethodDelete: bare(s.deleteSession)},

@@ -1,0 +1,68 @@
+package server
+
+import (
+	"errors"
+	"net/http"
+	"time"
+
+	"abad/api"
+	"abad/internal/logstore"
+)
+
+// pathPosition returns the position in a path, if the log has a value there.
+func (s *Server) pathPosition(r *http.Request) (api.Position, error) {
+	pos, err := api.ParsePosition(r.PathValue("position"))
+	if err != nil {
+		return pos, problemf(http.StatusBadRequest, "%q is not a position", short(r.PathValue("position"))).
+			withHint("write a height and an index, like 12.3")
+	}
+	if height := s.source.Height(); pos.Block == 0 || pos.Block > height {
+		return pos, problemf(http.StatusNotFound, "there is no block %d", pos.Block).withHint("blocks go from 1 to %d now", height)
+	}
+	b, err := s.source.Block(pos.Block)
+	if err == nil && pos.Index >= b.Header.Values {
+		err = problemf(http.StatusNotFound, "block %d has %d values, counted from 0", pos.Block, b.Header.Values)
+	}
+	return pos, err
+}
+
+// getEntry answers with the value at a position, as a page has it.
+func (s *Server) getEntry(w *reply, r *http.Request) error {
+	if first := r.PathValue("position")[0]; first < '0' || first > '9' { // such as /v1/log/level, where that is not served
+		return nothingAt(r.URL.Path)
+	}
+	pos, err := s.pathPosition(r)
+	if err != nil {
+		return err
+	}
+	reserved := s.readers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.readers.full(manyReaders)
+	}
+	defer reserved.release()
+	var entry []byte
+	read := func(with extras) error {
+		_, err := s.reader.walk(r.Context(), pos, with, func(e api.Entry) bool {
+			if e.Block == pos.Block && e.Index == pos.Index {
+				entry = e.Append(nil)
+			}
+			return false
+		})
+		return err
+	}
+	err = read(extras{records: true})
+	if pending, waits := errors.AsType[pendingError](err); waits {
+		if err = s.awaitOpening(r.Context(), pending.name, time.Now().Add(pageWait)); err == nil {
+			err = read(extras{records: true, pending: true})
+		}
+	}
+	if err == nil && entry == nil {
+		err = logstore.ErrNotFound
+	}
+	if err != nil {
+		return s.cannotRead(err)
+	}
+	w.Header().Set(api.ClusterHeader, s.source.Cluster().String())
+	answerWith(w, http.StatusOK, entry)
+	return nil
+}
