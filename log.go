@@ -82,7 +82,7 @@ func (n *Node) Submit(ctx context.Context, payload []byte) (Receipt, error) {
 // even if it is submitted several times or at several nodes.
 func (n *Node) SubmitID(ctx context.Context, id batch.ValueID, payload []byte) (Receipt, error) {
 	v := batch.Value{ID: id, Payload: payload}
-	r, err := n.node.Submit(ctx, v)
+	r, err := n.node.SubmitOnce(ctx, v)
 	if err != nil {
 		return Receipt{}, err
 	}

@@ -33,6 +33,7 @@ type Status struct {
 	Coins     uint64    `json:"coins"`               // number of common coins used since the process started
 	MaxValue  int       `json:"max_value"`           // limit for a payload at this node, in bytes
 	First     uint64    `json:"first"`               // first block whose values are still here; earlier ones were pruned
+	Unindexed uint64    `json:"unindexed,omitempty"` // number of blocks that the index of ids still lacks, while it is being built
 
 	Started time.Time `json:"started"`
 	Skew    float64   `json:"skew_s,omitempty"` // seconds by which the node's clock is ahead of the others; only if this is a minute or more

@@ -62,6 +62,8 @@ type Value struct {
 	State string        `json:"state"` // [Undecided] or [Decided]
 	Block uint64        `json:"block"` // 0 while the value is pending
 	Index uint64        `json:"index"`
+	// Others says that later values have the same id, because of a race or a faulty node. This is the first one.
+	Others bool `json:"others,omitempty"`
 }
 
 // RecordAgreement is the type of an entry that is a node's proposal in an agreement.

@@ -124,6 +124,9 @@ func printStatus(out io.Writer, s api.Status) error {
 	if s.First > 1 {
 		fmt.Fprintf(w, "pruned\tup to %d\n", s.First-1)
 	}
+	if s.Unindexed > 0 {
+		fmt.Fprintf(w, "index\tbeing built, %d blocks left\n", s.Unindexed)
+	}
 	fmt.Fprintf(w, "hash\t%v\n", s.Hash)
 	fmt.Fprintf(w, "certified\t%d\n", s.Certified)
 	if s.NewRules > 0 {

@@ -106,7 +106,7 @@ func New(conf Config) (*Follower, error) {
 	f.source = source{conf: &f.conf, view: &f.view, patience: shortestPatience, moved: true} // the key may be a retired one
 	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: f.turn})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
-		Store: s, Keys: conf.Keys, Links: conf.Links,
+		Store: s, Dir: conf.Dir, Log: conf.Log, Keys: conf.Keys, Links: conf.Links,
 		Height: s.Height, Certified: f.certified, Wait: f.waitFor, Certify: f.certify,
 	})
 	for i, p := range conf.Peers {
@@ -147,6 +147,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { return f.Retry(ctx, f.mirror) })
 	parts.Go(func() error { return f.Retry(ctx, f.unsealer.Run) })
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
+	parts.Go(func() error { f.Index(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })
 	return f.store.Guard(func() error { return errors.Join(parts.Wait(), f.store.Close()) })
 }

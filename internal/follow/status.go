@@ -73,7 +73,7 @@ func (f *Follower) Cluster() bft.Hash { return f.conf.Rules.Cluster }
 func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s = health.New(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
 	s.Node, s.Started = -1, f.view.started
-	s.First, s.Height, s.Certified = f.First(), f.Height(), f.certified()
+	s.First, s.Height, s.Certified, s.Unindexed = f.First(), f.Height(), f.certified(), f.Unindexed()
 	over := false
 	if s.Hash, err = logstore.HashAt(f.store, s.Height); err == nil {
 		over, err = f.eraOver()

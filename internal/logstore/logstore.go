@@ -20,8 +20,8 @@ var (
 	ErrNotFound = errors.New("no such block")
 	// ErrPruned: the payload of the block was deleted. Its header and certificate are still here.
 	ErrPruned = errors.New("the block's values were pruned")
-	// ErrUnsure: the value may be in blocks that cannot be searched here.
-	ErrUnsure = errors.New("this node cannot tell whether the log has")
+	// ErrUnsure: the value may be in blocks that are not indexed here.
+	ErrUnsure = errors.New("this node cannot tell whether the log has the value")
 	// ErrUncertified: too few nodes answer to make a certificate for this block.
 	ErrUncertified = errors.New("too few nodes answer for a certificate of the block's own")
 )

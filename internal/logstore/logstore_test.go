@@ -91,16 +91,3 @@ func TestRounds(t *testing.T) {
 		}
 	}
 }
-
-// The log takes no value so late that a search for it would end before.
-func TestFindGoesAsFarAsTheLog(t *testing.T) {
-	q, err := bft.NewQuorum(4)
-	if err != nil {
-		t.Fatal(err)
-	}
-	m := ledger.New(ledger.Config{Quorum: q, Epochs: 64})
-	const height = 1 << 20
-	if far := height - m.RestoreFrom(height); far >= findBlocks {
-		t.Errorf("the log goes by the last %d blocks, a search covers %d", far, findBlocks)
-	}
-}

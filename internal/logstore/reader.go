@@ -4,9 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
+	"path/filepath"
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/idindex"
 	"abad/ledger"
 	"abad/proof"
 	"abad/store"
@@ -15,18 +18,18 @@ import (
 // Reader reads the log in a store, and proves what is there. Nodes have one, and so do followers
 // (package follow).
 type Reader struct {
-	conf      ReaderConfig
-	onDemand  onDemandCertifier
-	former    onDemandCertifier // for the beacons of earlier keys
-	searching chan struct{}     // capacity 1: held while somebody searches the log for a value
-
-	// Search limits [Reader.Find]; tests lower it.
-	Search SearchLimits
+	conf     ReaderConfig
+	onDemand onDemandCertifier
+	former   onDemandCertifier // for the beacons of earlier keys
+	ids      *idindex.Index
+	last     lastRead
 }
 
 // ReaderConfig describes a log. All fields are required, except for FormerBeacon.
 type ReaderConfig struct {
 	Store *store.Store
+	Dir   string // of the store
+	Log   *slog.Logger
 	Keys  Keys         // of the cluster
 	Links []proof.Link // from earlier keys to the present one; proofs bring them along
 	// Height returns the last block for readers, and Certified the last one that has a certificate.
@@ -40,13 +43,18 @@ type ReaderConfig struct {
 	FormerBeacon func(ctx context.Context, height uint64) (ledger.Certificate, error)
 }
 
-// NewReader returns a reader.
+// indexDir has the index of ids, within the directory of the store.
+const indexDir = "ids"
+
+// NewReader returns a reader. It finds values by their ids while [Reader.Index] runs.
 func NewReader(conf ReaderConfig) *Reader {
-	return &Reader{
-		conf: conf, searching: make(chan struct{}, 1), Search: SearchLimits{findBlocks, findBefore, findBytes},
+	r := &Reader{
+		conf: conf, last: lastRead{turn: make(chan struct{}, 1)},
 		onDemand: onDemandCertifier{store: conf.Store, gather: conf.Certify, certified: conf.Certified, turn: make(chan struct{}, 1), early: map[uint64]ledger.Certificate{}},
 		former:   onDemandCertifier{gather: conf.FormerBeacon, turn: make(chan struct{}, 1)},
 	}
+	r.ids = idindex.New(filepath.Join(conf.Dir, indexDir), indexed{r}, conf.Log)
+	return r
 }
 
 // Height is the height of the last durable block.
@@ -174,29 +182,17 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	if err != nil {
 		return batch.Value{}, nil, err
 	}
-	left := index
-	for _, t := range block.Batches {
-		if kept := uint64(t.Kept()); left >= kept {
-			left -= kept
-			continue
-		}
-		data, err := ReadTaken(r.conf.Store, height, t.Digest)
-		if err != nil {
-			return batch.Value{}, nil, r.Missing(height, err)
-		}
-		for i := range int(t.Total) {
-			if t.Skipped(i) {
-				continue
-			}
-			if left == 0 {
-				p, err := proof.New(block, cert.Block, data, i)
-				p.Links = r.conf.Links
-				return batch.At(data, i), &p, err
-			}
-			left--
-		}
+	digest, record, ok := recordAt(block, index)
+	if !ok {
+		return batch.Value{}, nil, fmt.Errorf("%w: block %d has %d values", ErrNotFound, height, block.Header.Values)
 	}
-	return batch.Value{}, nil, fmt.Errorf("%w: block %d has %d values", ErrNotFound, height, block.Header.Values)
+	data, err := ReadTaken(r.conf.Store, height, digest)
+	if err != nil {
+		return batch.Value{}, nil, r.Missing(height, err)
+	}
+	p, err := proof.New(block, cert.Block, data, record)
+	p.Links = r.conf.Links
+	return batch.At(data, record), &p, err
 }
 
 // ProveIndex returns the proof of the indexes in a block, see [proof.NewIndex]. The errors are those of [Reader.Values].

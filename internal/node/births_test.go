@@ -273,8 +273,10 @@ func TestAllClocksWereAhead(t *testing.T) {
 			t.Errorf("a forgotten value with a %s: %v", v.Payload, err)
 		}
 	}
-	n.Search = logstore.SearchLimits{Blocks: 40, Before: 1, Bytes: 1 << 20}
-	for i := 2; i < len(values); i++ {
+	for i, v := range values {
+		if r, err := n.SubmitOnce(ctx, v); err != nil || r.Block != receipts[i].Block {
+			t.Errorf("value %d of block %d gets a receipt for %d: %v", i, receipts[i].Block, r.Block, err)
+		}
 		if r, err := n.Find(ctx, values[i].ID); err != nil || r.Block != receipts[i].Block {
 			t.Errorf("value %d of block %d is found in %d: %v", i, receipts[i].Block, r.Block, err)
 		}

@@ -129,7 +129,7 @@ func (n *Node) build() (err error) {
 	n.head, n.peers, n.batcher = new(head), peers{self: c.Self, quorum: n.quorum, transport: n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
 	n.budget = newBudget(c.Self, n.quorum)
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
-		Store: n.store, Keys: n.keys, Links: c.Links,
+		Store: n.store, Dir: c.Dir, Log: c.Log, Keys: n.keys, Links: c.Links,
 		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
 	})
 	if n.witnesses, err = n.newWitnesses(); err != nil {
@@ -235,6 +235,7 @@ func (n *Node) Run(ctx context.Context) error {
 	})
 	serving.Go(func() { _ = n.store.Run(ctx) }) // see watchDisk
 	serving.Go(func() { n.repairer.Run(ctx) })
+	serving.Go(func() { n.Index(ctx) })
 	err := n.run(ctx)
 	cancel(nil)
 	close(n.head.ended)

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"sync"
 	"testing"
 
 	"abad/batch"
@@ -69,33 +70,20 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer n.store.Close()
+	defer indexing(t, n)()
 
-	ended, cancel := context.WithCancel(t.Context())
-	cancel()
-	is := func(what string, ctx context.Context, id batch.ValueID, block uint64, want error) {
+	is := func(what string, id batch.ValueID, block uint64, want error) {
 		t.Helper()
-		if at, err := n.Find(ctx, id); at.Block != block || !errors.Is(err, want) || want != logstore.ErrNotFound && errors.Is(err, logstore.ErrNotFound) {
+		if at, err := n.Find(t.Context(), id); at.Block != block || !errors.Is(err, want) || want != logstore.ErrNotFound && errors.Is(err, logstore.ErrNotFound) {
 			t.Errorf("%s: block %d, %v; want block %d, %v", what, at.Block, err, block, want)
 		}
 	}
-	is("taken at once", t.Context(), madeAt(50, 0), 50, nil)
-	is("taken long after its birth", t.Context(), ids[late], late, nil)
-	is("without a time", t.Context(), key, keyed, nil)
-	is("from a clock that is ahead of the log", t.Context(), ids[ahead], ahead, nil)
-	is("not there", t.Context(), madeAt(50, 9), 0, logstore.ErrNotFound)
-	is("not there, with a time before the log", t.Context(), madeAt(-500, 9), 0, logstore.ErrNotFound)
-	is("out of time", ended, madeAt(50, 0), 0, logstore.ErrUnsure)
-
-	usual := n.Search
-	n.Search.Blocks = 65 // now the log is longer than a search without a time
-	is("taken long after its birth", t.Context(), ids[late], late, nil)
-	is("without a time, too old", t.Context(), key, 0, logstore.ErrUnsure)
-	is("a time beyond the log, too old", t.Context(), ids[ahead], 0, logstore.ErrUnsure)
-	is("a random time", t.Context(), madeAt(-500, 9), 0, logstore.ErrUnsure)
-	n.Search.Blocks, n.Search.Bytes = usual.Blocks, 1000
-	is("too much to read", t.Context(), key, 0, logstore.ErrUnsure)
-	n.Search.Bytes = usual.Bytes
+	is("taken at once", madeAt(50, 0), 50, nil)
+	is("taken long after its birth", ids[late], late, nil)
+	is("without a time", key, keyed, nil)
+	is("from a clock that is ahead of the log", ids[ahead], ahead, nil)
+	is("not there", madeAt(50, 9), 0, logstore.ErrNotFound)
+	is("not there, with a time before the log", madeAt(-500, 9), 0, logstore.ErrNotFound)
 
 	n.agreer.stored.Store(height)
 	running, stop := context.WithCancel(t.Context())
@@ -108,15 +96,22 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	if _, err := n.driver.certificates.pruner.Prune(height); err != nil {
 		t.Fatal(err)
 	}
-	is("pruned", t.Context(), madeAt(50, 0), 0, logstore.ErrUnsure)
-	is("perhaps pruned", t.Context(), madeAt(50, 9), 0, logstore.ErrUnsure)
-	is("without a time, pruned", t.Context(), key, 0, logstore.ErrUnsure)
-	is("after what was pruned", t.Context(), madeAt(80, 0), 80, nil)
-	is("not there, after what was pruned", t.Context(), madeAt(80, 9), 0, logstore.ErrNotFound)
+	is("pruned", madeAt(50, 0), 0, logstore.ErrPruned)
+	is("perhaps pruned", madeAt(50, 9), 0, logstore.ErrPruned)
+	is("without a time, pruned", key, 0, logstore.ErrPruned)
+	is("after what was pruned", madeAt(80, 0), 80, nil)
+	is("not there, after what was pruned", madeAt(80, 9), 0, logstore.ErrNotFound)
 }
 
-// While the log's time is ahead of the clocks, a block has the time of a birth long before that. So the search for a new
-// value begins too early, and must not say that the value is nowhere.
+// indexing runs the index of a node that does not run. stop also closes its store.
+func indexing(t *testing.T, n *Node) (stop func()) {
+	ctx, cancel := context.WithCancel(t.Context())
+	var running sync.WaitGroup
+	running.Go(func() { n.Index(ctx) })
+	return func() { cancel(); running.Wait(); n.store.Close() }
+}
+
+// While the log's time is ahead of the clocks, a block has the time of a birth long before that.
 func TestFindWhileTheTimeIsAhead(t *testing.T) {
 	const height, jump, made, taken = 100, 41, 60, 95
 	v := batch.Value{ID: batch.NewID(bornAt(made), [16]byte{}), Payload: []byte("pay 100 to bob")}
@@ -139,13 +134,9 @@ func TestFindWhileTheTimeIsAhead(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer n.store.Close()
+	defer indexing(t, n)()
 	if at, err := n.Find(t.Context(), v.ID); err != nil || at.Block != taken {
 		t.Errorf("block %d, %v", at.Block, err)
-	}
-	n.Search.Blocks = 40
-	if _, err := n.Find(t.Context(), v.ID); !errors.Is(err, logstore.ErrUnsure) {
-		t.Errorf("a search that ends too early says: %v", err)
 	}
 }
 
@@ -169,8 +160,7 @@ func TestFindAValueFromAFastClock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer n.store.Close()
-	n.Search.Blocks, n.Search.Before = 25, 5
+	defer indexing(t, n)()
 	if at, err := n.Find(t.Context(), fast.ID); at.Block != taken || err != nil {
 		t.Errorf("block %d, %v; want block %d", at.Block, err, taken)
 	}

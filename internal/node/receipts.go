@@ -64,7 +64,7 @@ type Ticket struct {
 	result    *batchResult
 	first     int // index in the batch
 	count     int
-	doubtful  bool // the first value seems to be from the future, or the node may leave before a block takes it
+	doubtful  bool // only a block counts as stored: the first value seems to be from the future, or the node may leave before
 }
 
 // Len is the number of values, at least one.

@@ -22,7 +22,7 @@ func (n *Node) Status(ctx context.Context) (s Status, err error) {
 	} else if err != nil {
 		return s, err
 	}
-	s.First = n.First() // reads the store, for which the driver should not wait
+	s.First, s.Unindexed = n.First(), n.Unindexed() // reads the store, for which the driver should not wait
 	s.Integrity = n.repairer.Status()
 	return s, nil
 }

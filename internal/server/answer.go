@@ -91,8 +91,12 @@ func (s *Server) explain(err error) *problem {
 		p.retry = true
 		return p
 	case errors.Is(err, logstore.ErrUnsure):
-		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
-			withHint("send the value again under its id to a node that keeps all blocks; %s", whenNewID)
+		p := problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
+			withHint("try again later under the same id, or ask another node; abad status shows the progress")
+		p.retry = true
+		return p
+	case errors.Is(err, node.ErrIDTaken):
+		return problemf(http.StatusConflict, "%s", err).withCode(api.CodeIDTaken).withHint("take a new id for a new value")
 	case errors.As(err, &known):
 		return known
 	case errors.Is(err, node.ErrEmpty):

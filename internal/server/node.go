@@ -44,7 +44,7 @@ type Source interface {
 	Opening(name logstore.OpeningName) (logstore.Opening, error)
 	WaitOpening(ctx context.Context, name logstore.OpeningName) error
 
-	// Find returns where a value is in the log, [logstore.ErrNotFound] or [logstore.ErrUnsure]. Prove returns
+	// Find returns where a value is in the log, see [logstore.Reader.Find]. Prove returns
 	// the value at a position with its proof. While no certificate proves the block, the errors are
 	// those of Certificate.
 	Find(ctx context.Context, id batch.ValueID) (node.Receipt, error)
@@ -68,6 +68,8 @@ type Node interface {
 	Source
 	// NewID makes an id for a value.
 	NewID() batch.ValueID
+	// Recall returns how many values are to be enqueued, see [node.Node.Recall].
+	Recall(ctx context.Context, own bool, vs ...batch.Value) (unused int, known Ticket, err error)
 	// Enqueue submits values, at least one, that came at this time. It copies the payloads. The
 	// ticket is for the first ones; its Len says how many. An error is about the first value:
 	// [node.ErrEmpty], [node.ErrTooLarge], [node.ErrExpired], [node.ErrBusy] or [node.ErrStopped].
@@ -120,7 +122,7 @@ type Ticket interface {
 // Of converts a node for the API.
 func Of(n *node.Node) Node { return nodeAdapter{n} }
 
-// nodeAdapter adapts the result type of Enqueue, because Go needs exactly the same type.
+// nodeAdapter adapts the result types with a ticket, because Go needs exactly the same type.
 type nodeAdapter struct{ *node.Node }
 
 func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (Ticket, error) {
@@ -129,6 +131,14 @@ func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (Ticket, error) 
 		return nil, err // a nil *node.Ticket would make a non-nil interface
 	}
 	return t, nil
+}
+
+func (a nodeAdapter) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, Ticket, error) {
+	unused, known, err := a.Node.Recall(ctx, own, vs...)
+	if known == nil {
+		return unused, nil, err
+	}
+	return unused, known, err
 }
 
 // statusTimeout is how long the node's driver has to answer. It does so between two messages, so a

@@ -16,10 +16,7 @@ func (s *Server) getProof(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	place, err := inTime(r.Context(), func(ctx context.Context) (logstore.Receipt, error) { return s.source.Find(ctx, id) })
-	if errors.Is(err, logstore.ErrNotFound) {
-		return notInLog(id)
-	}
+	place, err := s.find(r.Context(), id)
 	if err != nil {
 		return err
 	}

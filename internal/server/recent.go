@@ -8,7 +8,7 @@ import (
 	"abad/seal"
 )
 
-// recentValues is how many submissions are remembered, to tell waiting values from unknown ones.
+// recentValues is how many submissions are remembered, for the values that are in no block here yet.
 const recentValues = 1 << 16
 
 // recent remembers the last submissions in a ring. They are numbered from 1, and those whose ids have the

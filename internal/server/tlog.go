@@ -184,7 +184,7 @@ func (s *Server) findSoon(ctx context.Context, id batch.ValueID) (logstore.Recei
 	for {
 		height := s.source.Height()
 		place, err := s.source.Find(ctx, id)
-		if !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUnsure) {
+		if !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUnsure) && !errors.Is(err, logstore.ErrPruned) {
 			return place, err
 		}
 		if pace.Sleep(soon, findPause) != nil || s.source.WaitHeight(soon, height+1) != nil {
@@ -198,13 +198,13 @@ func (s *Server) notFoundSoon(ctx context.Context, id batch.ValueID, err error) 
 	if errors.Is(context.Cause(ctx), errStopping) { // as at the end of an era
 		return stopping()
 	}
-	if errors.Is(err, logstore.ErrUnsure) {
-		return err
+	if !errors.Is(err, logstore.ErrNotFound) {
+		return s.cannotRead(err)
 	}
 	if status, err := s.source.Status(ctx); err != nil || !status.Ready {
 		p := problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withCode(api.CodeUnsure).withHint("abad status says why; ask again")
 		p.retry = true
 		return p
 	}
-	return notInLog(id)
+	return notInLog(ctx, id, s.source.Height())
 }

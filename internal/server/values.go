@@ -90,6 +90,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent
 	if err != nil {
 		return sent, err
 	}
+	own := ownIDs(r) || name == nil && body.id == nil
 	switch {
 	case name == nil && body.id == nil:
 		id, sealed := seal.ID(body.payload) // it counts under no other
@@ -110,7 +111,7 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent
 	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
 		return sent, err
 	}
-	ticket, err := s.submit(w.client, came, ownIDs(r), v)
+	ticket, err := s.submit(r.Context(), w.client, came, own, v)
 	return enqueued{ticket, v.ID, claimOf(v)}, err
 }
 
@@ -185,13 +186,13 @@ func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Seal
 	return append(buf, '}')
 }
 
-// submit submits values to the node: the first one, and as many of the others as go with it. For the
-// log, the same id with another payload is another value. A client that sends this has probably
-// made a mistake, so it gets an error here.
+// submit submits values to the node: the first one, and as many of the others as go with it. One that the log has gets
+// its first receipt. For the log, the same id with another payload is another value. A client that sends this has
+// probably made a mistake, so it gets an error here.
 //
 // Only nodes put records into the log. All nodes check the signature of each record, and a client
 // could keep them busy with forged ones for hours.
-func (s *Server) submit(client string, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
+func (s *Server) submit(ctx context.Context, client string, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
 	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" }); {
 	case record == 0:
 		return nil, problemf(http.StatusBadRequest, "the value is a record that only nodes write").
@@ -199,13 +200,15 @@ func (s *Server) submit(client string, came time.Time, ownIDs bool, vs ...batch.
 	case record > 0:
 		vs = vs[:record]
 	}
-	alike := len(vs)
+	alike, known, err := s.conf.Node.Recall(ctx, ownIDs, vs...)
+	if alike == 0 {
+		return known, err
+	}
 	if !ownIDs {
-		alike = s.recent.countUnchanged(vs)
+		alike = s.recent.countUnchanged(vs[:alike])
 	}
 	if alike == 0 {
-		return nil, problemf(http.StatusConflict, "the id belongs to another value").withCode(api.CodeIDTaken).
-			withHint("take a new id for a new value")
+		return nil, node.ErrIDTaken
 	}
 	ticket, err := s.budgets.enqueue(s.conf.Node, client, came, vs[:alike])
 	if err == nil {
@@ -224,26 +227,36 @@ func (s *Server) getValue(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	place, err := s.find(r.Context(), id)
+	if err == nil {
+		return api.Value{ID: id, State: api.Decided, Block: place.Block, Index: place.Index, Others: place.Others}, nil
+	}
 	if h, ok := s.recent.find(id); ok {
 		now, cancel := context.WithCancel(r.Context())
 		cancel() // so that Wait does not wait
-		receipt, err := h.ticket.Wait(now, h.at)
-		switch {
-		case err == nil:
+		switch receipt, err := h.ticket.Wait(now, h.at); {
+		case err == nil: // ahead of this node's log, or pruned
 			return api.Value{ID: id, State: api.Decided, Block: receipt.Block, Index: receipt.Index}, nil
 		case errors.Is(err, context.Canceled):
 			return api.Value{ID: id, State: api.Undecided}, nil
 		}
 		// The node has refused it in the end.
 	}
-	place, err := inTime(r.Context(), func(ctx context.Context) (node.Receipt, error) { return s.source.Find(ctx, id) })
-	if errors.Is(err, logstore.ErrNotFound) {
-		return nil, notInLog(id)
+	return nil, err
+}
+
+// find returns the first value with an id, or the answer for a client.
+func (s *Server) find(ctx context.Context, id batch.ValueID) (logstore.Receipt, error) {
+	height := s.source.Height()
+	place, err := inTime(ctx, func(ctx context.Context) (logstore.Receipt, error) { return s.source.Find(ctx, id) })
+	switch {
+	case errors.Is(err, logstore.ErrNotFound):
+		return place, notInLog(ctx, id, height)
+	case errors.Is(err, logstore.ErrPruned):
+		return place, problemf(http.StatusGone, "value %s may have been pruned on this node; the first block that is here is %d", id, s.source.First()).withCode(api.CodePruned).
+			withHint("ask a node or follower that keeps all blocks")
 	}
-	if err != nil {
-		return nil, err
-	}
-	return api.Value{ID: id, State: api.Decided, Block: place.Block, Index: place.Index}, nil
+	return place, err
 }
 
 func pathID(r *http.Request) (id batch.ValueID, err error) {
@@ -254,7 +267,7 @@ func pathID(r *http.Request) (id batch.ValueID, err error) {
 }
 
 // notInLog does not say that the value will never be there: that takes a 410 too.
-func notInLog(id batch.ValueID) error {
-	return problemf(http.StatusNotFound, "value %s is not in the log", id).
+func notInLog(_ context.Context, id batch.ValueID, height uint64) error {
+	return problemf(http.StatusNotFound, "value %s is in no block up to %d", id, height).
 		withHint("it can still get in: send it again under its id; %s", whenNewID)
 }

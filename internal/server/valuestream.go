@@ -106,8 +106,8 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 // valueStream is a stream of submissions. read takes values from the client and gives them to the
 // node. collect waits for their results in order. write sends the answers.
 type valueStream struct {
-	submit   func(client string, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) // see [Server.submit]
-	known    func(error) *problem                                                                // see [Server.explain]
+	submit   func(ctx context.Context, client string, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) // see [Server.submit]
+	known    func(error) *problem                                                                                     // see [Server.explain]
 	maxValue int
 	bodies   *incomingBodies // for values that are larger than the buffer
 	sealers  *sealers
@@ -178,7 +178,7 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 				return err
 			}
 		}
-		ticket, err := st.submit(st.client, st.body.came, st.ownIDs, vs[:due]...)
+		ticket, err := st.submit(ctx, st.client, st.body.came, st.ownIDs, vs[:due]...)
 		if errors.Is(err, node.ErrBusy) {
 			ticket, err = st.enqueueLater(ctx, vs[:due])
 		}
@@ -228,7 +228,7 @@ func (st *valueStream) tooLarge() *problem {
 // enqueueLater tries again until the node is not busy or ctx ends.
 func (st *valueStream) enqueueLater(ctx context.Context, vs []batch.Value) (ticket Ticket, err error) {
 	_ = st.retry(ctx, func() bool {
-		ticket, err = st.submit(st.client, st.body.came, st.ownIDs, vs...)
+		ticket, err = st.submit(ctx, st.client, st.body.came, st.ownIDs, vs...)
 		return !errors.Is(err, node.ErrBusy)
 	})
 	return ticket, err

@@ -1,0 +1,209 @@
+package idindex
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"abad/internal/pace"
+)
+
+// build fills the gaps, and merges, verifies and deletes runs. The tail does not wait for any of it.
+func (x *Index) build(ctx context.Context) {
+	pauses := pace.Backoff{Min: 10 * time.Millisecond, Max: 10 * time.Second}
+	lines := pace.Throttle[struct{}]{Period: 10 * time.Minute}
+	for ctx.Err() == nil {
+		var again <-chan time.Time
+		if err := errors.Join(x.verify(ctx), x.fillGaps(ctx), x.tidy(ctx)); err == nil {
+			pauses.Reset()
+		} else if ctx.Err() == nil {
+			again = time.After(pauses.Next())
+			if due, _ := lines.Allow(struct{}{}, time.Now()); due {
+				x.logger.Warn("the index of ids cannot be completed yet", "err", err)
+			}
+		}
+		select {
+		case <-x.work:
+		case <-again:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// snapshot returns the runs. Only the builder takes any away.
+func (x *Index) snapshot() []*run {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	return slices.Clone(x.runs)
+}
+
+// swap replaces runs and deletes their files.
+func (x *Index) swap(old []*run, with *run) {
+	x.update(func() {
+		x.runs = slices.DeleteFunc(x.runs, func(r *run) bool { return slices.Contains(old, r) })
+		x.insert(with)
+	})
+	for _, r := range old {
+		r.remove()
+	}
+}
+
+// verify reads the runs of earlier processes that get a filter.
+func (x *Index) verify(ctx context.Context) error {
+	for _, r := range slices.Backward(x.snapshot()) {
+		if r.verified || r.entries > maxFiltered {
+			continue
+		}
+		f, c := newFilter(r.entries), newCursor(r)
+		for c.advance() {
+			f.add(c.head.hash)
+		}
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if c.err != nil {
+			x.damaged(r, c.err)
+		} else {
+			x.update(func() { r.filter, r.verified = f, true })
+		}
+	}
+	return nil
+}
+
+// prune deletes the runs that are damaged, or whose values are pruned.
+func (x *Index) prune() {
+	first := x.log.First()
+	x.update(func() { x.first = first })
+	x.swap(slices.DeleteFunc(x.snapshot(), func(r *run) bool { return r.last >= first && !r.damaged.Load() }), nil)
+}
+
+// fillGaps indexes the blocks that no run has. It passes over those that cannot be read, and returns the last error.
+func (x *Index) fillGaps(ctx context.Context) (unread error) {
+	x.prune()
+	x.mu.RLock()
+	gaps := slices.Collect(x.gaps)
+	x.mu.RUnlock()
+	var entries []entry
+	h, t := &hasher{cipher: x.cipher}, newTable(1)
+	for _, gap := range gaps {
+		t.reset(gap.first)
+		for height := gap.first; height <= gap.last && ctx.Err() == nil; height++ {
+			var bytes int
+			var err error
+			if entries, bytes, err = x.read(h, height, entries[:0]); err != nil {
+				unread = err
+			} else if t.add(entries, bytes); !t.full(x.limits) && height < gap.last {
+				continue
+			}
+			r, err := x.writeTable(t)
+			if err != nil {
+				return err
+			}
+			x.swap(nil, r)
+			t.reset(height + 1)
+			if height < gap.last {
+				_ = x.tidy(ctx) // the caller does it again
+			}
+		}
+	}
+	return unread
+}
+
+// writeTable returns nil if the table has no blocks.
+func (x *Index) writeTable(t *table) (*run, error) {
+	if t.last < t.first {
+		return nil, nil
+	}
+	return x.writeRun(t.span, len(t.entries), t.sorted)
+}
+
+func (x *Index) writeRun(s span, most int, entries func(yield func(entry) bool)) (*run, error) {
+	block, err := x.log.Hash(s.last)
+	if err != nil {
+		return nil, err
+	}
+	r := &run{span: s, key: x.key}
+	if err := r.write(x.dir, block, most, entries); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// tidy merges runs until there are few.
+func (x *Index) tidy(ctx context.Context) error {
+	for {
+		x.prune()
+		some := mergeable(x.snapshot(), x.first, x.limits.values/32)
+		if some == nil {
+			return nil
+		}
+		if err := x.merge(ctx, some); err != nil {
+			return err
+		}
+	}
+}
+
+// mergeable returns the next runs to merge, or nil: a run and the adjoining later ones, if these have three times its
+// entries. So each entry is written again whenever the log has grown fourfold. Runs count as least entries at least. A run
+// is also written again when half of its blocks are pruned.
+func mergeable(runs []*run, first uint64, least int) (some []*run) {
+	end, later := len(runs), 0
+	for i, r := range slices.Backward(runs) {
+		if i+1 < len(runs) && r.last+1 != runs[i+1].first {
+			end, later = i+1, 0
+		}
+		size := max(r.entries, least, 1)
+		if 3*size <= later {
+			some = runs[i:end]
+		} else if some == nil && first > r.first+(r.last-r.first)/2 {
+			some = runs[i : i+1]
+		}
+		later += size
+	}
+	return some
+}
+
+// merge replaces adjoining runs by one, without what is pruned.
+func (x *Index) merge(ctx context.Context, runs []*run) error {
+	var all, open []*cursor
+	most, s := 0, span{max(runs[0].first, x.first), runs[len(runs)-1].last}
+	for _, r := range runs {
+		c := newCursor(r)
+		if all, most = append(all, c), most+r.entries; c.advance() {
+			open = append(open, c)
+		}
+	}
+	merged, err := x.writeRun(s, most, func(yield func(entry) bool) {
+		for n := 0; len(open) > 0 && (n%(1<<16) > 0 || ctx.Err() == nil); n++ {
+			least := 0 // of equal hashes, that of the earliest run comes first
+			for i, c := range open {
+				if c.head.hash < open[least].head.hash {
+					least = i
+				}
+			}
+			if e := open[least].head; e.at>>indexBits >= s.first && !yield(e) {
+				return
+			}
+			if !open[least].advance() {
+				open = slices.Delete(open, least, least+1)
+			}
+		}
+	})
+	if err != nil {
+		return err
+	}
+	err = ctx.Err()
+	for _, c := range all {
+		if c.err != nil {
+			x.damaged(c.run, c.err)
+			err = c.err
+		}
+	}
+	if err != nil {
+		merged.remove()
+		return err
+	}
+	x.swap(runs, merged)
+	return nil
+}

@@ -1,0 +1,262 @@
+// Package idindex finds values by their ids. It is derived from the blocks, so whatever is missing or damaged is built again.
+//
+// The newest blocks are in a table in memory. A full table becomes a run: a file with the sorted entries of a range of
+// blocks, which never changes. Runs of neighbouring ranges are merged, so there are only logarithmically many. An
+// entry has a short keyed hash of the id, so the index names candidates, and the caller compares their ids.
+package idindex
+
+import (
+	"context"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/rand"
+	"encoding/binary"
+	"log/slog"
+	"slices"
+	"sync"
+
+	"abad/api"
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/pace"
+)
+
+// Log is what is indexed.
+type Log interface {
+	// Height is the last block, and First the first one that has its values.
+	Height() uint64
+	First() uint64
+	WaitHeight(ctx context.Context, height uint64) error
+	Hash(height uint64) (bft.Hash, error)
+	// IDs visits the values of a block that are not pruned. It returns how many bytes it has read.
+	IDs(height uint64, visit func(index uint64, id batch.ValueID)) (bytes int, err error)
+}
+
+// MaxCandidates is how many positions a lookup names at most. Only a faulty node or client puts more values under one id.
+const MaxCandidates = 16
+
+// Index is the index of a log. It is safe for concurrent use.
+type Index struct {
+	dir     string
+	log     Log
+	logger  *slog.Logger
+	limits  limits
+	work    chan struct{} // capacity 1: wakes the builder
+	changed pace.Broadcast
+	ended   chan struct{}
+
+	// These are set before tail is.
+	key    [16]byte // clients choose the ids, and must not be able to choose their hashes
+	cipher cipher.Block
+
+	mu    sync.RWMutex
+	runs  []*run // ascending and disjoint, and before tail
+	tail  *table // nil unless the index runs
+	first uint64 // what [Log.First] was lately
+}
+
+// limits say when a table is full. They bound its memory, and what is read again after a crash.
+type limits struct{ values, bytes, blocks int }
+
+// New returns the index in a directory. It knows nothing until [Index.Run] is called.
+func New(dir string, log Log, logger *slog.Logger) *Index {
+	return &Index{
+		dir: dir, log: log, logger: logger, limits: limits{values: 1 << 17, bytes: 64 << 20, blocks: 4096},
+		work: make(chan struct{}, 1), ended: make(chan struct{}),
+	}
+}
+
+// Run keeps the index up to date until ctx ends. Call it once.
+func (x *Index) Run(ctx context.Context) {
+	defer close(x.ended)
+	x.open()
+	var building sync.WaitGroup
+	building.Go(func() { x.build(ctx) })
+	x.follow(ctx)
+	building.Wait()
+	x.flush(0)
+	x.update(func() {
+		for _, r := range x.runs {
+			r.close()
+		}
+		x.runs, x.tail = nil, nil
+	})
+}
+
+// open takes the runs that belong to this log, and begins a table after its last block.
+func (x *Index) open() {
+	runs := openRuns(x.dir, x.log)
+	if rand.Read(x.key[:]); len(runs) > 0 {
+		x.key = runs[0].key
+	}
+	x.cipher, _ = aes.NewCipher(x.key[:]) // the size is right
+	next, first := x.log.Height()+1, x.log.First()
+	if len(runs) > 0 {
+		next = max(next, runs[len(runs)-1].last+1)
+	}
+	x.update(func() { x.runs, x.tail, x.first = runs, newTable(next), first })
+}
+
+func (x *Index) update(change func()) {
+	x.mu.Lock()
+	change()
+	x.mu.Unlock()
+	x.changed.Signal()
+}
+
+// hasher hashes ids. AES is a keyed hash for 16 bytes, and the fastest that is the same after a restart.
+type hasher struct {
+	cipher cipher.Block
+	block  [16]byte
+}
+
+func (h *hasher) hash(id batch.ValueID) uint64 {
+	h.block = id
+	h.cipher.Encrypt(h.block[:], h.block[:])
+	return binary.LittleEndian.Uint64(h.block[:]) >> (64 - hashBits)
+}
+
+// Lookup returns the first of the values whose id may be in the log, and the earliest positions that may have it. If
+// there is none, i is len(vs). whole says that the blocks from first to last were searched; others may have been.
+func (x *Index) Lookup(first, last uint64, vs ...batch.Value) (i int, candidates []api.Position, whole bool) {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	if x.tail == nil {
+		return len(vs), nil, false
+	}
+	h := hasher{cipher: x.cipher}
+	var found []entry
+	for ; i < len(vs); i++ {
+		hash := h.hash(vs[i].ID)
+		for _, r := range x.runs {
+			var err error
+			if found, err = r.find(hash, max(first, x.first), found); err != nil {
+				x.damaged(r, err)
+			}
+		}
+		if found = x.tail.find(hash, found); len(found) > 0 {
+			break
+		}
+	}
+	for _, e := range found[:min(len(found), MaxCandidates)] {
+		candidates = append(candidates, e.position())
+	}
+	return i, candidates, x.missing(span{first, last}) == 0
+}
+
+// damaged leaves a run to the builder.
+func (x *Index) damaged(r *run, why error) {
+	if !r.damaged.Swap(true) {
+		x.logger.Warn("a part of the index of ids is damaged, and is built again", "err", why)
+		pace.Wake(x.work)
+	}
+}
+
+// Missing returns how many of the blocks from first to last have values that are not indexed.
+func (x *Index) Missing(first, last uint64) uint64 {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	return x.missing(span{first, last})
+}
+
+func (x *Index) missing(s span) (blocks uint64) {
+	if s.first = max(s.first, x.first, 1); x.tail == nil {
+		return s.len()
+	}
+	for gap := range x.gaps {
+		blocks += gap.within(s).len()
+	}
+	for _, r := range x.runs {
+		if r.damaged.Load() {
+			blocks += r.within(s).len()
+		}
+	}
+	return blocks + span{x.tail.last + 1, s.last}.within(s).len()
+}
+
+// LastGap returns the last block that has to be indexed although later ones are; 0 if there is none.
+func (x *Index) LastGap() (height uint64) {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	if x.tail != nil {
+		for gap := range x.gaps {
+			height = gap.last
+		}
+	}
+	return height
+}
+
+// gaps yields the blocks before the tail that have values and no run. The caller holds the lock.
+func (x *Index) gaps(yield func(span) bool) {
+	next := x.first
+	for _, r := range x.runs {
+		if next < r.first && !yield(span{next, r.first - 1}) {
+			return
+		}
+		next = max(next, r.last+1)
+	}
+	if next < x.tail.first {
+		yield(span{next, x.tail.first - 1})
+	}
+}
+
+// Await waits until the blocks from first to last are indexed, ctx ends, or [Index.Run] has returned.
+func (x *Index) Await(ctx context.Context, first, last uint64) {
+	for {
+		changed := x.changed.Next()
+		if x.Missing(first, last) == 0 {
+			return
+		}
+		select {
+		case <-changed:
+		case <-x.ended:
+			return
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// follow puts new blocks into the tail. One that cannot be read becomes a gap.
+func (x *Index) follow(ctx context.Context) {
+	var entries []entry
+	h := &hasher{cipher: x.cipher}
+	for ctx.Err() == nil && x.log.WaitHeight(ctx, x.tail.last+1) == nil {
+		var bytes int
+		var err error
+		if entries, bytes, err = x.read(h, x.tail.last+1, entries[:0]); err != nil {
+			x.flush(1)
+			continue
+		}
+		if x.update(func() { x.tail.add(entries, bytes) }); x.tail.full(x.limits) {
+			x.flush(0)
+		}
+	}
+}
+
+// read appends the entries of a block.
+func (x *Index) read(h *hasher, height uint64, entries []entry) (_ []entry, bytes int, err error) {
+	bytes, err = x.log.IDs(height, func(index uint64, id batch.ValueID) {
+		entries = append(entries, entry{h.hash(id), height<<indexBits | index})
+	})
+	return entries, bytes, err
+}
+
+// flush makes a run of the tail, and begins the next one after so many blocks. If the run cannot be written, its blocks
+// are a gap, and the builder says why.
+func (x *Index) flush(skip uint64) {
+	r, _ := x.writeTable(x.tail)
+	x.update(func() {
+		x.insert(r)
+		x.tail.reset(x.tail.last + 1 + skip)
+	})
+	pace.Wake(x.work)
+}
+
+// insert adds a run, unless it is nil. The caller holds the lock.
+func (x *Index) insert(r *run) {
+	if r != nil {
+		at, _ := slices.BinarySearchFunc(x.runs, r, compareRuns)
+		x.runs = slices.Insert(x.runs, at, r)
+	}
+}

@@ -1,0 +1,102 @@
+package idindex
+
+import (
+	"cmp"
+	"slices"
+
+	"abad/api"
+)
+
+// On disk an entry has 12 bytes. With 20 million values, one lookup in 50,000 meets the hash of another id.
+const (
+	hashBits  = 40
+	indexBits = 20 // see [ledger.MaxValues]; that leaves 36 for the height, as in ids
+	entrySize = 12
+)
+
+// entry says that a value with this hash of its id is at a position.
+type entry struct{ hash, at uint64 }
+
+func (e entry) position() api.Position {
+	return api.Position{Block: e.at >> indexBits, Index: e.at & (1<<indexBits - 1)}
+}
+
+func compareEntries(a, b entry) int {
+	return cmp.Or(cmp.Compare(a.hash, b.hash), cmp.Compare(a.at, b.at))
+}
+
+// span is the blocks from first to last. It is empty if last is less.
+type span struct{ first, last uint64 }
+
+func (s span) len() uint64 { return max(s.last+1, s.first) - s.first }
+
+func (s span) within(o span) span { return span{max(s.first, o.first), min(s.last, o.last)} }
+
+// bucketBits are the top bits of a hash, which choose its bucket. So the buckets are in order, and sorting costs little.
+const bucketBits = 17
+
+// table is a hash table with the entries of consecutive blocks.
+type table struct {
+	span
+	bytes   int // of their batches
+	entries []entry
+	older   []uint32 // for each entry, the next one in its bucket; numbered from 1
+	buckets []uint32 // the newest entry of each
+}
+
+func newTable(first uint64) *table { return &table{span: span{first, first - 1}} }
+
+func (t *table) reset(first uint64) {
+	t.span, t.bytes, t.entries, t.older = span{first, first - 1}, 0, t.entries[:0], t.older[:0]
+	clear(t.buckets)
+}
+
+// add adds the next block.
+func (t *table) add(entries []entry, bytes int) {
+	if t.buckets == nil {
+		t.buckets = make([]uint32, 1<<bucketBits)
+	}
+	for _, e := range entries {
+		bucket := &t.buckets[e.hash>>(hashBits-bucketBits)]
+		t.entries, t.older = append(t.entries, e), append(t.older, *bucket)
+		*bucket = uint32(len(t.entries))
+	}
+	t.last, t.bytes = t.last+1, t.bytes+bytes
+}
+
+func (t *table) full(l limits) bool {
+	return len(t.entries) >= l.values || t.bytes >= l.bytes || t.len() >= uint64(l.blocks)
+}
+
+// find appends the entries with a hash, in order.
+func (t *table) find(hash uint64, found []entry) []entry {
+	if t.buckets == nil {
+		return found
+	}
+	before := len(found)
+	for i := t.buckets[hash>>(hashBits-bucketBits)]; i > 0; i = t.older[i-1] {
+		if e := t.entries[i-1]; e.hash == hash {
+			found = append(found, e)
+		}
+	}
+	slices.Reverse(found[before:])
+	return found
+}
+
+// sorted yields all entries in order.
+func (t *table) sorted(yield func(entry) bool) {
+	var bucket []entry
+	for _, i := range t.buckets {
+		for bucket = bucket[:0]; i > 0; i = t.older[i-1] {
+			bucket = append(bucket, t.entries[i-1])
+		}
+		if len(bucket) > 1 {
+			slices.SortFunc(bucket, compareEntries)
+		}
+		for _, e := range bucket {
+			if !yield(e) {
+				return
+			}
+		}
+	}
+}

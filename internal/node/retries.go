@@ -1,0 +1,93 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"abad/batch"
+	"abad/internal/logstore"
+	"abad/ledger"
+	"abad/seal"
+)
+
+// ErrIDTaken refuses a value because the log has another one under its id.
+var ErrIDTaken = errors.New("the id belongs to another value")
+
+// Recall looks values up before they are enqueued, because the log itself remembers only the latest ones. It returns how
+// many, from the first on, are to be enqueued. If that is none, the ticket has the receipt of the first one. own says that
+// the client has made the ids for these values, so that nobody else can use them up. The errors are [ErrIDTaken] and
+// those of [logstore.Reader.Recall].
+func (n *Node) Recall(ctx context.Context, own bool, vs ...batch.Value) (unused int, _ *Ticket, err error) {
+	if own { // the log tells a repeat of these itself
+		if unused = slices.IndexFunc(vs, func(v batch.Value) bool { return !n.isLive(v.ID) }); unused < 0 {
+			return len(vs), nil, nil
+		} else if unused > 0 {
+			return unused, nil, nil
+		}
+	}
+	unused, got, err := n.Reader.Recall(ctx, n.heightToRecall(vs), vs...)
+	switch {
+	case unused > 0 || err != nil:
+		return unused, nil, err
+	case got.Block > 0:
+		return 0, knownTicket(got.Receipt), nil
+	}
+	if id, sealed := seal.ID(vs[0].Payload); own || sealed && id == vs[0].ID { // a sealed value cannot take another id
+		return 1, nil, nil
+	}
+	return 0, nil, ErrIDTaken
+}
+
+// isLive reports whether an id has a birth that has not expired.
+func (n *Node) isLive(id batch.ValueID) bool {
+	return hasBirth(id) && !n.batcher.expiry.Load().has(id.Birth())
+}
+
+func hasBirth(id batch.ValueID) bool {
+	return ledger.TimeOf(id.Birth()) > 0 || id.Birth() >= batch.FirstHeight
+}
+
+// heightToRecall returns up to which block values have to be looked up. An id without a birth has to wait while this
+// node is far behind: the log may have taken the value since, and have forgotten it.
+func (n *Node) heightToRecall(vs []batch.Value) uint64 {
+	height := n.Height()
+	if slices.ContainsFunc(vs, func(v batch.Value) bool { return !hasBirth(v.ID) }) {
+		if known := n.knownHeight(); known > height+2*uint64(n.config.Epochs) {
+			return known
+		}
+	}
+	return height
+}
+
+// knownTicket returns the ticket of a value that is in the log.
+func knownTicket(r Receipt) *Ticket {
+	result := newBatchResult()
+	result.block, result.first = r.Block, r.Index
+	close(result.known)
+	return &Ticket{result: result, count: 1, doubtful: true}
+}
+
+// SubmitOnce is [Node.Submit] for a client's own id, which may be in the log since long ago. It waits for the index of ids.
+func (n *Node) SubmitOnce(ctx context.Context, v batch.Value) (Receipt, error) {
+	for {
+		_, known, err := n.Recall(ctx, true, v)
+		_, indexing := errors.AsType[*logstore.IndexingError](err)
+		switch {
+		case known != nil:
+			return known.Wait(ctx, 0)
+		case err == nil:
+			return n.Submit(ctx, v)
+		case !indexing:
+			return Receipt{}, err
+		}
+		select {
+		case <-ctx.Done():
+			return Receipt{}, context.Cause(ctx)
+		case <-n.head.ended:
+			return Receipt{}, ErrStopped
+		case <-time.After(n.peers.trips(1)): // Recall has waited, unless the node is stopping
+		}
+	}
+}
