@@ -310,7 +310,7 @@ func TestABlockThatCannotBeRead(t *testing.T) {
 			t.Errorf("%v, whole: %v, %d blocks are missing", got, whole, r.Missing(1, 41))
 		}
 		r.log.with(func() { clear(r.log.unread) })
-		r.Await(t.Context(), 1, 41)
+		r.Await(r.t.Context(), 1, 41)
 		r.findsAll("after the repair")
 	})
 }
@@ -323,7 +323,7 @@ func TestADiskThatTakesNoRun(t *testing.T) {
 			t.Errorf("whole: %v, with %d entries in memory", whole, len(r.tail.entries))
 		}
 		os.Remove(r.dir)
-		r.Await(t.Context(), 1, 40)
+		r.Await(r.t.Context(), 1, 40)
 		r.findsAll("once it does")
 	})
 }
