@@ -79,6 +79,7 @@ type Replica struct {
 	given     synced       // the lists in the last Ready, for reuse
 
 	opened   map[uint64]time.Time // when this node opened the epochs that are not committed
+	spoken   map[uint64]bft.IDSet // by epoch that is not committed: the slots on which it has sent a message, see [Frontier]
 	last     uint64               // the last epoch that this node opened
 	alone    uint64               // the last epoch opened without enough peers; how long it takes means nothing
 	furthest uint64               // the last epoch in any message from a peer
@@ -120,7 +121,7 @@ func New(c Config) *Replica {
 		log:       ledger.New(c.Config),
 		decisions: decision.New(decision.Config{Quorum: c.Quorum, Self: c.Self, Cluster: c.Cluster, Era: c.Ended.Era(), Signer: c.Signer, Archive: c.Archive, Keep: c.KeepDecisions}),
 		answers:   answers{silent: make([]uint64, c.Quorum.All())}, grown: make([]grown, c.Quorum.All()),
-		peers: make([]peer, c.Quorum.All()), opened: map[uint64]time.Time{},
+		peers: make([]peer, c.Quorum.All()), opened: map[uint64]time.Time{}, spoken: map[uint64]bft.IDSet{},
 		phase: phase{peers: make([]opening, c.Quorum.All())},
 	}
 }
@@ -260,6 +261,9 @@ func (r *Replica) hearSelf(now time.Time) bool {
 func (r *Replica) distribute(now time.Time, step ledger.Step) {
 	r.ready.Faults = append(r.ready.Faults, step.Faults...)
 	for _, e := range step.Send {
+		if e.Msg.Cert.IsZero() {
+			r.spoke(e.Msg.Epoch, e.Msg.ACS.Slot)
+		}
 		if e.To == bft.Everyone || e.To == r.self {
 			r.toSelf = append(r.toSelf, e.Msg)
 		}
@@ -319,6 +323,7 @@ func (r *Replica) committed(now time.Time, c ledger.Committed) {
 	epoch := c.Block.Header.Epoch
 	b := Block{Committed: c, Took: r.OpenFor(epoch, now), Began: r.opened[epoch], Slots: r.log.Slots(epoch), After: len(r.synced.journal)}
 	delete(r.opened, epoch)
+	delete(r.spoken, epoch)
 	r.timeouts.done(epoch)
 	r.pacer.committed(now)
 	r.endRest(now, epoch)
