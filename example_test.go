@@ -42,7 +42,10 @@ func Example() {
 	}
 
 	// All nodes have the values that were submitted to one.
-	receipt, err := nodes[0].Submit(ctx, []byte("attack at dawn"))
+	if _, err := nodes[0].Submit(ctx, []byte("attack at dawn")); err != nil {
+		log.Fatal(err)
+	}
+	height, err := nodes[3].Fresh(ctx)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -53,7 +56,7 @@ func Example() {
 		for _, v := range block.Values {
 			fmt.Printf("%s\n", v.Content())
 		}
-		if block.Height == receipt.Block {
+		if block.Height == height {
 			break
 		}
 	}

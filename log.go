@@ -11,6 +11,7 @@ import (
 	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/decision"
+	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/outcome"
@@ -95,6 +96,14 @@ func (n *Node) NewID() batch.ValueID { return n.node.NewID() }
 
 // Height returns the height of the last block, or 0 if there is none.
 func (n *Node) Height() uint64 { return n.node.Height() }
+
+// ErrNotFresh is the error of [Node.Fresh] if the node cannot confirm that its log is up to date.
+var ErrNotFresh = fresh.ErrUnconfirmed
+
+// Fresh waits until this node has every block that any correct node had at the time of the call, and returns
+// its height. To read the blocks up to there is a linearizable read. It takes a round trip to n-f nodes, and makes no block.
+// The error is [ErrStopped] or [ErrNotFresh]; if ctx has ended, it is its cause too.
+func (n *Node) Fresh(ctx context.Context) (height uint64, err error) { return n.node.Fresh(ctx) }
 
 // Blocks iterates over the blocks from a height on, and waits for new ones, and for
 // their sealed values to open. It ends with an error: that of ctx, [ErrStopped] or [ErrPruned].

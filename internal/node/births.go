@@ -29,14 +29,14 @@ func expiryOf(log *ledger.Machine) *expiry {
 	return &expiry{log.ExpiredBirths(), heights, heights != ledger.Births{}}
 }
 
-// fresh is the age up to which earlier rules refuse no value at once. Only a block can show that the log's time was
+// youngAge is the age up to which earlier rules refuse no value at once. Only a block can show that the log's time was
 // ahead, and so that new values have not expired.
-const fresh = (ledger.MemorySpan - ledger.MaxSkew) * time.Millisecond
+const youngAge = (ledger.MemorySpan - ledger.MaxSkew) * time.Millisecond
 
 // has reports whether a value is refused at once, because the log may have forgotten it and so could take it twice.
 // If a value expires while it waits, [receipts.resolve] says so.
 func (e *expiry) has(birth uint64) bool {
-	return e != nil && (e.heights.Has(birth) || e.times.Has(birth) && (e.final || time.Since(millis(birth)).Abs() > fresh))
+	return e != nil && (e.heights.Has(birth) || e.times.Has(birth) && (e.final || time.Since(millis(birth)).Abs() > youngAge))
 }
 
 // explain returns the error for a value that no block takes any more.
@@ -47,7 +47,7 @@ func (e *expiry) explain(birth uint64) error {
 			ErrExpired, birth-batch.FirstHeight, e.heights.UpTo-batch.FirstHeight+1)
 	case !e.times.Has(birth):
 		return fmt.Errorf("%w: the log has forgotten where it is", ErrExpired)
-	case time.Since(millis(e.times.UpTo)) < -fresh:
+	case time.Since(millis(e.times.UpTo)) < -youngAge:
 		return fmt.Errorf("%w: it was born at %s, and the log refuses times up to %s: the clocks of the nodes were ahead, unless this node's is slow. "+
 			"Ids with a height are not affected", ErrExpired, formatMillis(birth), formatMillis(e.times.UpTo))
 	}

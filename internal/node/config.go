@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"crypto/ed25519"
 	"errors"
 	"fmt"
@@ -74,6 +75,9 @@ type hooks struct {
 	awaitLinks    time.Duration            // 0: the constant awaitLinks
 
 	freeSpace func(dir string) (uint64, error) // nil: what the system says
+
+	// answer answers a peer's request in place of the node. honest does it for the node.
+	answer func(ctx context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error)
 }
 
 // BeforeWrite sets what is called before each write to the disk, see [store.Options]. It is for tests.

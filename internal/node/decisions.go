@@ -56,11 +56,12 @@ func (n *Node) Decision(ctx context.Context, name string) (decision.Status, erro
 	m := n.driver.replica.Decisions()
 	name = n.decisionName(ctx, name)
 	err := n.driver.do(ctx, func() {
-		st, known = m.Lookup(name)
-		pruned = m.Pruned(name)
-		if st.State == decision.Done && len(st.Certificate) == 0 { // it may have been one of too many at once
+		// The news of its outcome may still be on its way from the agreer, or have been one of too many at once.
+		if st, known = m.Lookup(name); known && len(st.Certificate) == 0 {
 			n.driver.inputDecision(decision.Logged{Name: name})
+			st, known = m.Lookup(name)
 		}
+		pruned = m.Pruned(name)
 	})
 	if err != nil {
 		return st, err

@@ -31,7 +31,7 @@
 //	stampKeeper        keeper.go        keeps the stamps of the peers
 //	sealedLoad         sealedload.go    limits the sealed values of each author; package unseal opens them (sealed.go)
 //
-// past.go has what a node does if it is new or has lost its store, and era.go the end of an era and the
+// fresh.go has linearizable reads. past.go has what a node does if it is new or has lost its store, and era.go the end of an era and the
 // beginning of the next. halt.go has a node that runs and cannot vote, and replacement.go one whose store is damaged. Package
 // logstore reads and proves the stored log, and package repair keeps it whole (repair.go).
 package node

@@ -17,6 +17,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/dkg"
+	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/outcome"
@@ -50,9 +51,10 @@ type Node struct {
 	witnesses *witnesses
 	unsealer  *unseal.Unsealer
 	repairer  *repair.Repairer
-	entered   bool                  // see [Node.Entered]
-	restored  atomic.Bool           // the driver has all that the store has
-	halted    atomic.Pointer[error] // see [Node.Halted]
+	frontiers *fresh.Poll[replica.Frontier] // see [Node.Fresh]
+	entered   bool                          // see [Node.Entered]
+	restored  atomic.Bool                   // the driver has all that the store has
+	halted    atomic.Pointer[error]         // see [Node.Halted]
 	links     linkViews
 	wants     atomic.Pointer[[]byte] // see [Node.Want]
 	handing   atomic.Bool            // see [Node.handOver]
@@ -108,6 +110,12 @@ func (n *Node) build() (err error) {
 	if c.hooks.socket != nil {
 		socket = c.hooks.socket()
 	}
+	answer := n.answer
+	if c.hooks.answer != nil {
+		answer = func(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
+			return c.hooks.answer(ctx, kind, func() ([]byte, error) { return n.answer(ctx, from, kind, body) })
+		}
+	}
 	n.transport, err = net.New(net.Config{
 		Self: c.Self, Key: c.NodeKey, Peers: c.Peers, Cluster: c.Cluster, Ended: c.Ended, Rules: c.Rules,
 		Roster: c.Introduction,
@@ -119,7 +127,7 @@ func (n *Node) build() (err error) {
 			return n.driver.intake.push(ctx, from, head, size, body)
 		},
 		OnPushBegins: func(from bft.ID, head []byte) func() { return n.driver.intake.pushBegins(from, head) },
-		OnRequest:    n.answer,
+		OnRequest:    answer,
 		RefusalCode:  refusalCode,
 		RequestCost:  requestCost,
 	})
@@ -127,7 +135,7 @@ func (n *Node) build() (err error) {
 		return err
 	}
 	n.head, n.peers, n.batcher = new(head), peers{self: c.Self, quorum: n.quorum, transport: n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
-	n.budget = newBudget(c.Self, n.quorum)
+	n.budget, n.frontiers = newBudget(c.Self, n.quorum), fresh.NewPoll[replica.Frontier](n.quorum.All())
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Keys: n.keys, Links: c.Links,
 		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
@@ -257,6 +265,7 @@ func (n *Node) run(ctx context.Context) (err error) {
 		close(n.driver.ended)
 	}
 	close(n.driver.stopped)
+	n.head.changed.Signal() // for fresh reads
 	if n.Halted() != nil && ctx.Err() == nil {
 		err = n.sitOut(ctx)
 	}
@@ -302,6 +311,7 @@ func (n *Node) vote(ctx context.Context) error {
 	part("attester", quiet(n.attester.run))
 	part("catch-up", quiet(n.driver.catchUp.run))
 	part("budget", quiet(n.treasurer.run))
+	part("fresh reads", quiet(n.askForFrontiers))
 	part("tracker", quiet(n.driver.tracker.run))
 	for id := range n.quorum.IDs() {
 		for range pullsPerProposer {
@@ -360,6 +370,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return answer, err
 	case wire.AskTip:
 		return n.serveTip(ctx, from, body)
+	case wire.AskFrontier:
+		return n.serveFrontier(ctx)
 	case wire.SwapStamp:
 		return n.witnesses.keeper.swap(from, body)
 	case wire.AskShares:

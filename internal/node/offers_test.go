@@ -2,12 +2,14 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"slices"
 	"testing"
 	"time"
 
 	"abad/bft"
+	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/replica"
 	"abad/internal/wire"
@@ -107,6 +109,11 @@ func TestReceiptsOfANodeThatIsBehind(t *testing.T) {
 	}
 	if _, err := c.nodes[3].Block(1); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("node 3 has got block 1: %v", err)
+	}
+	soon, cancel := context.WithTimeout(ctx, 200*time.Millisecond)
+	defer cancel()
+	if height, err := c.nodes[3].Fresh(soon); !errors.Is(err, fresh.ErrUnconfirmed) {
+		t.Errorf("a fresh read lacks what the node has acknowledged: height %d, %v", height, err)
 	}
 }
 

@@ -19,6 +19,7 @@ type simnet struct {
 	delay time.Duration // one way
 	hosts map[netip.AddrPort]*simHost
 	nodes []*simHost
+	cut   func(from, to int) bool // whether packets between these nodes are lost; nil: none are
 }
 
 // absence is a way of being away.
@@ -32,6 +33,7 @@ const (
 
 // simHost is the place of a node. The lock of the network protects it.
 type simHost struct {
+	node   int
 	addr   netip.AddrPort
 	away   absence
 	socket *simSocket
@@ -49,7 +51,7 @@ func newSimCluster(t testing.TB, n int, delay time.Duration) (*cluster, *simnet)
 	c := newCluster(t, n)
 	s := &simnet{delay: delay, hosts: map[netip.AddrPort]*simHost{}}
 	for i := range c.confs {
-		h := &simHost{addr: netip.MustParseAddrPort(c.confs[i].Peers[i].Addr)}
+		h := &simHost{node: i, addr: netip.MustParseAddrPort(c.confs[i].Peers[i].Addr)}
 		s.hosts[h.addr], s.nodes = h, append(s.nodes, h)
 		c.confs[i].hooks.socket = func() stdnet.PacketConn {
 			s.mu.Lock()
@@ -73,6 +75,13 @@ func (s *simnet) set(node int, away absence) {
 	}
 }
 
+// partition sets which packets are lost from now on.
+func (s *simnet) partition(cut func(from, to int) bool) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.cut = cut
+}
+
 // forward moves a packet on: from its sender to the line, or from the line into the socket.
 func (s *simnet) forward(p simPacket) {
 	at := p.to
@@ -82,7 +91,7 @@ func (s *simnet) forward(p simPacket) {
 	switch {
 	case at.away == frozen:
 		at.held = append(at.held, p)
-	case at.away == cutOff || p.to.socket == nil:
+	case at.away == cutOff || p.to.socket == nil || s.cut != nil && s.cut(p.from.node, p.to.node):
 	case p.due.IsZero():
 		p.due = time.Now().Add(s.delay)
 		fallthrough

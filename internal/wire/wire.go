@@ -36,6 +36,7 @@ const (
 	AskHoldings   byte = 16 // nothing; the asking node has a damaged store
 	SwapStamp     byte = 17 // a stamp of the asking node's store, or nothing; the answer has the one before
 	AskBudget     byte = 18 // nothing; the answer says how many bytes the asking member may add
+	AskFrontier   byte = 19 // nothing; the answer is for fresh reads, and empty while the peer is not sure of its past
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -1,0 +1,153 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+
+	"abad/bft"
+	"abad/internal/agree"
+	"abad/internal/codec"
+	"abad/internal/fresh"
+	"abad/internal/outcome"
+	"abad/internal/replica"
+	"abad/internal/retry"
+	"abad/internal/wire"
+)
+
+// A fresh read asks all members, this one too, for their frontiers, and waits until these prove that the log here lacks
+// no block. [replica.NoneAfter] has the rule.
+
+// maxFrontier is the size of a [replica.Frontier] at most, in bytes: 64 open epochs, with 37 bytes for the slots of each.
+const maxFrontier = 64*37 + 16
+
+// frontiers are the replies of the members to a read, in roster order.
+type frontiers = []fresh.Reply[replica.Frontier]
+
+// Fresh waits until this node has every block that any correct node had at the time of the call, and returns its height.
+// So what is read afterwards is linearizable. It takes a round trip to n-f nodes, and makes no block.
+//
+// The error is [ErrStopped], or a [fresh.ErrUnconfirmed] that says why. If ctx has ended, it is its cause too.
+func (n *Node) Fresh(ctx context.Context) (height uint64, err error) {
+	var heard frontiers
+	ended := n.frontiers.Read(ctx, &n.head.changed, func(replies frontiers) bool {
+		height, heard = n.Height(), replies
+		err = n.cannotConfirm(height, replies)
+		return err != nil || replica.NoneAfter(n.quorum, height, answered(replies))
+	})
+	switch count := len(answered(heard)); {
+	case err != nil:
+		return 0, err
+	case ended == nil:
+		return height, nil
+	case count < n.quorum.Wait():
+		return 0, fmt.Errorf("%w: %d of %d nodes have answered, and it takes %d: %w", fresh.ErrUnconfirmed, count, n.quorum.All(), n.quorum.Wait(), ended)
+	}
+	return 0, fmt.Errorf("%w: this node has block %d, and there may be later ones: %w", fresh.ErrUnconfirmed, height, ended)
+}
+
+func answered(replies frontiers) (list []replica.Frontier) {
+	for _, r := range replies {
+		if r.Answer != nil {
+			list = append(list, *r.Answer)
+		}
+	}
+	return list
+}
+
+// cannotConfirm returns why it is useless to wait, or nil.
+func (n *Node) cannotConfirm(height uint64, replies frontiers) error {
+	if why := n.Halted(); why != nil {
+		return fmt.Errorf("%w: this node is halted (%s)", fresh.ErrUnconfirmed, haltOf(why))
+	}
+	select {
+	case <-n.driver.stopped:
+		return ErrStopped
+	default:
+	}
+	// The members of this era know nothing of the blocks of the next one.
+	if end := n.head.end.Load(); end > 0 && height >= end {
+		return fmt.Errorf("%w: the era has ended with block %d, and this node is not in the next one", fresh.ErrUnconfirmed, end)
+	}
+	var refusers []int
+	for id, r := range replies {
+		if refused(r.Err) {
+			refusers = append(refusers, id)
+		}
+	}
+	if n.quorum.All()-len(refusers) < n.quorum.Wait() {
+		return fmt.Errorf("%w: nodes %v refuse to say how far they are: they are halted, or their release has no fresh reads", fresh.ErrUnconfirmed, refusers)
+	}
+	return nil
+}
+
+// askForFrontiers asks the members whenever reads wait for them.
+func (n *Node) askForFrontiers(ctx context.Context) {
+	var asking sync.WaitGroup
+	for id := range n.quorum.IDs() {
+		asking.Go(func() {
+			for n.frontiers.Await(ctx, int(id)) {
+				retry.Ask(ctx, n.transport, id, func() retry.Result {
+					if n.frontiers.Ask(int(id), func() (replica.Frontier, error) { return n.askFrontier(ctx, id) }) != nil {
+						return retry.InVain
+					}
+					return retry.Done
+				})
+			}
+		})
+	}
+	asking.Wait()
+}
+
+func (n *Node) askFrontier(ctx context.Context, id bft.ID) (f replica.Frontier, err error) {
+	if id == n.config.Self {
+		return n.frontier(ctx)
+	}
+	answer, err := n.transport.Request(ctx, id, wire.AskFrontier, nil, maxFrontier, nil)
+	if err != nil {
+		return f, err
+	}
+	return decodeFrontier(answer)
+}
+
+func decodeFrontier(answer []byte) (f replica.Frontier, err error) {
+	if len(answer) == 0 {
+		return f, errNotYet
+	}
+	err = codec.Unmarshal(answer, &f)
+	return f, err
+}
+
+// frontier returns this node's, or [errNotYet] while it may have said more than it knows: its home or its store may be an
+// old copy, or it has lost the store and does not know yet how long it is silent.
+func (n *Node) frontier(ctx context.Context) (f replica.Frontier, err error) {
+	sure := false
+	err = n.driver.do(ctx, func() {
+		f = n.driver.replica.Frontier()
+		sure = n.witnesses.cleared.Load() && f.Settled != replica.Forgotten
+	})
+	if err == nil && !sure {
+		err = errNotYet
+	}
+	return f, err
+}
+
+// serveFrontier answers [wire.AskFrontier].
+func (n *Node) serveFrontier(ctx context.Context) ([]byte, error) {
+	f, err := n.frontier(ctx)
+	if errors.Is(err, errNotYet) {
+		return nil, nil
+	}
+	return codec.Marshal(f), err
+}
+
+// WaitOutcomes waits until decisions and agreements show all that the log has up to a height. Before rules 2 the log does
+// not have their outcomes, and the error is a [fresh.ErrUnconfirmed].
+func (n *Node) WaitOutcomes(ctx context.Context, height uint64) error {
+	if n.keys.Rules < outcome.Rules {
+		return fmt.Errorf("%w: under rules %d it does not have the outcomes of decisions and agreements; abad member renew brings rules %d",
+			fresh.ErrUnconfirmed, n.keys.Rules, outcome.Rules)
+	}
+	return n.agreer.wait(ctx, n.driver.stopped, func(*agree.Book) bool { return n.agreer.height >= height })
+}
