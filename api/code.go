@@ -52,6 +52,7 @@ const (
 	CodeUnsure           Code = "unsure"
 	CodeCorrupt          Code = "corrupt"
 	CodeTwoLogs          Code = "two_logs"
+	CodeNotFresh         Code = "not_fresh"
 	CodeOverBudget       Code = "over_budget"
 )
 

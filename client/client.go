@@ -62,6 +62,10 @@ type Config struct {
 	// others can know them beforehand, like a hash of the payload: nobody can use them up then, except at nodes of release
 	// 34f4a9ca and before.
 	OwnIDs bool
+	// Fresh makes reads linearizable: they miss nothing that was acknowledged or read before they began, at any node. A read
+	// that cannot be confirmed fails, see [Client.Fresh]. With several nodes, Page, Log, Block, Header, Certificate, Decision and
+	// Agreement ask all, and return what f+1 agree on. Check and proofs are fresh too, but one node's word. Status and streams are not.
+	Fresh bool
 	// Token is the access token for the API; "": none. It is sent only over https, or
 	// within this machine.
 	Token string
@@ -83,6 +87,7 @@ type Client struct {
 	sealing  sealing
 	records  bool
 	blocks   bool
+	fresh    bool
 	insists  bool         // see [Config].OwnIDs
 	submits  *http.Client // has its own connections, so that readers
 	reads    *http.Client // never wait for submissions
@@ -104,7 +109,7 @@ var dialer = net.Dialer{Timeout: dialTimeout}
 
 // New returns a client. It does not connect yet.
 func New(conf Config) (*Client, error) {
-	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks, insists: conf.OwnIDs, sealing: sealing{trusted: conf.Key}, now: time.Now}
+	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks, fresh: conf.Fresh, insists: conf.OwnIDs, sealing: sealing{trusted: conf.Key}, now: time.Now}
 	conf.Token = text.Trim(conf.Token) // from a file, it may end with its line
 	for _, url := range append([]string{conf.URL}, conf.Others...) {
 		base, err := parseURL(text.Trim(url))

@@ -47,6 +47,9 @@ func (c *Client) Vote(ctx context.Context, name string, vote bool) (Decision, er
 // Decision returns the state of a decision. If the node does not know the name, the
 // error is an [*Error] with status 404.
 func (c *Client) Decision(ctx context.Context, name string) (Decision, error) {
+	if c.fresh {
+		return c.freshDecision(ctx, name)
+	}
 	var d Decision
 	err := c.get(ctx, decisionPath(name), decisionBounds, &d)
 	return d, c.checkName(name, d.Name, err)
@@ -134,6 +137,10 @@ func (c *Client) Propose(ctx context.Context, name string, value []byte) (Agreem
 // Agreement returns the state of an agreement. If nobody has proposed yet, the error is
 // an [*Error] with status 404.
 func (c *Client) Agreement(ctx context.Context, name string) (Agreement, error) {
+	if c.fresh {
+		a, err := getFresh[Agreement](ctx, c, agreementPath(name), agreementBounds)
+		return a, c.checkName(name, a.Name, err)
+	}
 	var a Agreement
 	err := c.get(ctx, agreementPath(name), agreementBounds, &a)
 	return a, c.checkName(name, a.Name, err)

@@ -45,6 +45,11 @@
 // [*Unsettled]. A client with one node trusts it. A receipt is the word of one node: [Client.Proof]
 // gets the evidence.
 //
+// # Fresh reads
+//
+// A read returns the log as far as one node has it. With Config.Fresh it misses nothing that was acknowledged before it
+// began, or it fails. [Client.Fresh] returns the height of the log in that way.
+//
 // # Another cluster at the same address
 //
 // A program that runs for long should call [Client.Bind] with the cluster of its first [Client.Status]. Otherwise

@@ -29,11 +29,7 @@ func (c *Client) Page(ctx context.Context, from Position, limit int) (Page, erro
 	if limit > 0 {
 		path += fmt.Sprint("&limit=", min(limit, maxPage))
 	}
-	var p Page
-	err := c.getAny(ctx, path+withRecords, pageBounds, &p)
-	if olderNode(err) && !c.records {
-		err = c.getAny(ctx, path, pageBounds, &p)
-	}
+	p, err := c.page(ctx, from, path)
 	if err != nil {
 		return Page{}, err
 	}
@@ -50,6 +46,17 @@ func (c *Client) Page(ctx context.Context, from Position, limit int) (Page, erro
 		p.Values = slices.DeleteFunc(p.Values, func(e Entry) bool { return e.Type != "" })
 	}
 	return p, nil
+}
+
+func (c *Client) page(ctx context.Context, from Position, path string) (Page, error) {
+	if c.fresh && len(c.each) > 1 {
+		return c.freshPage(ctx, from, path+withRecords)
+	}
+	p, err := getFresh[Page](ctx, c, path+withRecords, pageBounds)
+	if olderNode(err) && !c.records {
+		return getFresh[Page](ctx, c, path, pageBounds)
+	}
+	return p, err
 }
 
 // Log iterates over all values from a position to the end of the log. After an error it
@@ -114,8 +121,7 @@ func (c *Client) Header(ctx context.Context, height uint64) (Block, error) {
 }
 
 func (c *Client) block(ctx context.Context, height uint64, query string) (Block, error) {
-	var b Block
-	err := c.getAny(ctx, fmt.Sprint("/v1/blocks/", height, query), blockBounds, &b)
+	b, err := getFresh[Block](ctx, c, fmt.Sprint("/v1/blocks/", height, query), blockBounds)
 	if err == nil && b.Height != height {
 		err = c.protocol("block %d instead of block %d", b.Height, height)
 	}
@@ -125,8 +131,7 @@ func (c *Client) block(ctx context.Context, height uint64, query string) (Block,
 // Certificate returns the certificate of a block. If the block is so new that it has none
 // yet, the error is an [*Error] with status 404.
 func (c *Client) Certificate(ctx context.Context, height uint64) (api.Certified, error) {
-	var b api.Certified
-	err := c.getAny(ctx, fmt.Sprint("/v1/blocks/", height, "/certificate"), proofBounds, &b)
+	b, err := getFresh[api.Certified](ctx, c, fmt.Sprint("/v1/blocks/", height, "/certificate"), proofBounds)
 	if err == nil && b.Height != height {
 		err = c.protocol("the certificate of block %d instead of block %d", b.Height, height)
 	}

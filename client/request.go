@@ -144,7 +144,7 @@ func (c *Client) find(ctx context.Context, ask func(context.Context, *Client) er
 
 // findAny gets a document about a value from the first node that has one, see [Client.find].
 func (c *Client) findAny(ctx context.Context, path string, most bounds, document any) error {
-	return c.find(ctx, func(ctx context.Context, node *Client) error { return node.get(ctx, path, most, document) })
+	return c.find(ctx, func(ctx context.Context, node *Client) error { return node.get(ctx, c.freshly(path), most, document) })
 }
 
 // get gets a document from the first node.

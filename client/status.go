@@ -57,7 +57,7 @@ func (c *Client) Links(ctx context.Context) (Links, error) {
 // the node. For a check without trust, see [Client.Proof].
 func (c *Client) Check(ctx context.Context, pos Position) (Check, error) {
 	var check Check
-	err := c.get(ctx, "/v1/log/"+pos.String()+"/check", pageBounds, &check)
+	err := c.get(ctx, c.freshly("/v1/log/"+pos.String()+"/check"), pageBounds, &check)
 	if err == nil && check.Position() != pos {
 		err = c.protocol("the check of value %s instead of value %s", check.Position(), pos)
 	}

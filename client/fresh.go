@@ -1,0 +1,251 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math"
+	"net/http"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"abad/api"
+	"abad/internal/pace"
+)
+
+// freshTries is how often a node is asked in one fresh read at most. Correct nodes differ only for a moment, as while one
+// of them lacks a certificate or an opening. The pauses between so many tries add up to 1.5 s.
+const freshTries = 6
+
+// Fresh returns the height of the log at some moment during the call: every value that was acknowledged before, or that
+// anybody has read, is in a block up to it. It makes no block. With several nodes it takes the word of f+1, so f faulty
+// ones can make it neither too low nor too high. A client with one node trusts it.
+//
+// If the nodes cannot confirm a height, the error is an [*Error] with the code [api.CodeNotFresh]. Nodes of release 34f4a9ca
+// and before refuse with [api.CodeUnknownParameter]. See also [Config].Fresh.
+func (c *Client) Fresh(ctx context.Context) (height uint64, err error) {
+	ask := func(ctx context.Context, node *Client) (uint64, error) {
+		var s Status
+		if err := node.get(ctx, "/v1/status?fresh=true", statusBounds, &s); err != nil {
+			return 0, err
+		}
+		return s.Height, c.whole().bound.Load().check(s.Cluster)
+	}
+	if len(c.each) < 2 {
+		return ask(ctx, c)
+	}
+	// A correct node's answer is no lower than the log was, and no higher than it is. So a height is right if f+1 nodes
+	// have said at most that, and f+1 at least that.
+	var lowest, highest []uint64
+	places := map[*Client]int{}
+	err = canvass(ctx, c, ask, func(node *Client, said uint64, needed int) bool {
+		if i, again := places[node]; again {
+			highest[i] = said
+		} else {
+			places[node], lowest, highest = len(lowest), append(lowest, said), append(highest, said)
+		}
+		if len(lowest) < needed {
+			return false
+		}
+		height = slices.Sorted(slices.Values(lowest))[needed-1]
+		return height <= slices.Sorted(slices.Values(highest))[len(highest)-needed]
+	})
+	if err != nil {
+		return 0, err
+	}
+	return height, nil
+}
+
+// canvass asks all nodes at once, and passes each answer to enough, with the number of nodes among which one is correct. While
+// that many have answered and it is not enough, they are asked again. A node that fails is not.
+func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *Client) (T, error), enough func(node *Client, answer T, needed int) bool) error {
+	needed := c.witnesses(ctx)
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	if needed > len(c.each) {
+		return notFresh("it takes %d nodes to confirm a read, and the client knows %d", needed, len(c.each))
+	}
+	var asking sync.WaitGroup
+	defer asking.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	type reply struct {
+		node   *Client
+		try    int
+		answer T
+		err    error
+	}
+	replies, open := make(chan reply, len(c.each)), 0
+	start := func(node *Client, try int) {
+		open++
+		asking.Go(func() {
+			if try > 0 {
+				_ = pace.Sleep(ctx, minPause<<(try-1)) // ask returns the error
+			}
+			answer, err := ask(ctx, node)
+			replies <- reply{node, try, answer, err}
+		})
+	}
+	for _, node := range c.each {
+		start(node, 0)
+	}
+	var idle []reply
+	var failures []error
+	for answered := 0; open > 0; open-- {
+		r := <-replies
+		switch {
+		case ctx.Err() != nil:
+			return context.Cause(ctx)
+		case r.err != nil:
+			if failures = append(failures, r.err); len(c.each)-len(failures) < needed {
+				return commonest(failures)
+			}
+			continue
+		case enough(r.node, r.answer, needed):
+			return nil
+		case r.try == 0:
+			answered++
+		}
+		if idle = append(idle, r); answered >= needed {
+			for _, r := range idle {
+				if r.try+1 < freshTries {
+					start(r.node, r.try+1)
+				}
+			}
+			idle = nil
+		}
+	}
+	return notFresh("it takes %d nodes that say the same to confirm a read, and those that answer differ", needed)
+}
+
+// commonest returns an error with the status that most nodes have given.
+func commonest(failures []error) error {
+	counts := map[int]int{}
+	for _, err := range failures {
+		counts[statusOf(err)]++
+	}
+	return slices.MaxFunc(failures, func(a, b error) int { return cmp.Compare(counts[statusOf(a)], counts[statusOf(b)]) })
+}
+
+func notFresh(format string, args ...any) error {
+	return &Error{
+		Status: http.StatusServiceUnavailable, Code: api.CodeNotFresh, Message: fmt.Sprintf(format, args...),
+		Hint: "ask again, or name more nodes of the cluster",
+	}
+}
+
+// confirm returns a document on which f+1 nodes agree, or the 404 on which they do. One of them is correct, so if
+// ask makes fresh reads, the result is that of a fresh read.
+func confirm[T any](ctx context.Context, c *Client, ask func(context.Context, *Client) (T, error)) (T, error) {
+	if len(c.each) < 2 {
+		return ask(ctx, c)
+	}
+	type word struct {
+		document T
+		denial   error
+		code     api.Code // of the denial
+	}
+	var last word
+	words := map[*Client]word{}
+	err := canvass(ctx, c, func(ctx context.Context, node *Client) (word, error) {
+		document, err := ask(ctx, node)
+		if refused, is := errors.AsType[*Error](err); is && refused.Status == http.StatusNotFound && !olderNode(err) {
+			return word{denial: err, code: cmp.Or(refused.Code, api.CodeNotFound)}, nil
+		}
+		return word{document: document}, err
+	}, func(node *Client, said word, needed int) bool {
+		words[node], last = said, said
+		for _, w := range words {
+			if w.code == said.code && reflect.DeepEqual(w.document, said.document) {
+				needed--
+			}
+		}
+		return needed <= 0
+	})
+	if err != nil {
+		return *new(T), err
+	}
+	return last.document, last.denial
+}
+
+// freshly returns a path with the parameter for a fresh read, if the client makes those.
+func (c *Client) freshly(path string) string {
+	switch {
+	case !c.whole().fresh:
+		return path
+	case strings.Contains(path, "?"):
+		return path + "&fresh=true"
+	}
+	return path + "?fresh=true"
+}
+
+// getFresh gets a document that is the same at all correct nodes that are up to date. With [Config].Fresh it is confirmed, and otherwise the word of
+// the first node that answers.
+func getFresh[T any](ctx context.Context, c *Client, path string, most bounds) (document T, err error) {
+	if !c.whole().fresh {
+		err = c.getAny(ctx, path, most, &document)
+		return document, err
+	}
+	return confirm(ctx, c, func(ctx context.Context, node *Client) (document T, err error) {
+		err = node.get(ctx, c.freshly(path), most, &document)
+		return document, err
+	})
+}
+
+// freshPage returns a page on which f+1 nodes agree. On a busy log each has another end, so all are cut at a height that
+// the log had before they were asked.
+func (c *Client) freshPage(ctx context.Context, from Position, path string) (Page, error) {
+	height, err := c.Fresh(ctx)
+	if err != nil {
+		return Page{}, err
+	}
+	end := Position{Block: min(height, math.MaxUint64-1) + 1}
+	if end.Before(from) {
+		end = from
+	}
+	return confirm(ctx, c, func(ctx context.Context, node *Client) (Page, error) {
+		var p Page
+		err := node.get(ctx, c.freshly(path), pageBounds, &p)
+		p.Values, p.Height = slices.DeleteFunc(p.Values, func(e Entry) bool { return e.Block > height }), height
+		if end.Before(p.Next) {
+			p.Next = end
+		}
+		return p, err
+	})
+}
+
+// freshDecision returns the first node's view of a decision if f+1 nodes confirm its outcome, and otherwise only theirs.
+func (c *Client) freshDecision(ctx context.Context, name string) (Decision, error) {
+	ask := func(ctx context.Context, node *Client) (d Decision, err error) {
+		err = node.get(ctx, c.freshly(decisionPath(name)), decisionBounds, &d)
+		return d, node.checkName(name, d.Name, err)
+	}
+	if len(c.each) < 2 {
+		return ask(ctx, c)
+	}
+	outcome, err := confirm(ctx, c, func(ctx context.Context, node *Client) (Decision, error) {
+		d, err := ask(ctx, node)
+		switch {
+		case hasStatus(err, http.StatusNotFound) && !olderNode(err), err == nil && d.Value == nil: // votes reach nodes at different times
+			return Decision{}, nil
+		case err != nil:
+			return d, err
+		}
+		return Decision{Name: d.Name, State: d.State, Needed: d.Needed, Value: d.Value}, nil
+	})
+	if err != nil {
+		return Decision{}, err
+	}
+	own, err := ask(ctx, c.each[0])
+	switch {
+	case outcome.Value != nil && (err != nil || own.State != outcome.State || !reflect.DeepEqual(own.Value, outcome.Value)):
+		return outcome, nil
+	case outcome.Value == nil && err == nil && (own.Value != nil || own.State == "decided"): // just now, or it is a lie
+		own.State, own.Value, own.Proof = "deciding", nil, nil
+	}
+	return own, err
+}
