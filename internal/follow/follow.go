@@ -15,6 +15,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/codec"
+	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/pace"
@@ -69,7 +70,9 @@ type Follower struct {
 	copier   *logsync.Copier
 	unsealer *unseal.Unsealer
 	repairer *repair.Repairer
-	full     atomic.Bool // the disk is
+	voters   []*client.Client    // the peers that a fresh read asks
+	heights  *fresh.Poll[uint64] // of these
+	full     atomic.Bool         // the disk is
 
 	// Only mirror uses these.
 	peers    []bft.ID      // their places in conf
@@ -102,7 +105,8 @@ func New(conf Config) (*Follower, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}}
+	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}, voters: distinct(conf.Peers)}
+	f.heights = fresh.NewPoll[uint64](len(f.voters))
 	f.source = source{conf: &f.conf, view: &f.view, patience: shortestPatience, moved: true} // the key may be a retired one
 	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: f.turn})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
@@ -148,6 +152,9 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { return f.Retry(ctx, f.unsealer.Run) })
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })
+	for peer := range f.voters {
+		parts.Go(func() error { f.askForHeights(ctx, peer); return nil })
+	}
 	return f.store.Guard(func() error { return errors.Join(parts.Wait(), f.store.Close()) })
 }
 

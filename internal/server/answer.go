@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/store"
@@ -93,6 +94,11 @@ func (s *Server) explain(err error) *problem {
 	case errors.Is(err, logstore.ErrUnsure):
 		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
 			withHint("send the value again under its id to a node that keeps all blocks; %s", whenNewID)
+	case errors.Is(err, fresh.ErrUnconfirmed):
+		p := problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withCode(api.CodeNotFresh).
+			withHint("ask again or at another node; a read that need not be fresh gets the log as far as it is here")
+		p.retry = true
+		return p
 	case errors.As(err, &known):
 		return known
 	case errors.Is(err, node.ErrEmpty):

@@ -29,6 +29,8 @@
 //	GET  /healthz               200 while the process is alive
 //	GET  /readyz                200 while the node can decide, else 503, with every condition
 //
+// Reads of the log take ?fresh=true, which holds them until this node is up to date. fresh.go lists their paths.
+//
 // # Submitting
 //
 // The body is the payload, whatever its type. With Content-Type application/json it is

@@ -4,6 +4,8 @@ import (
 	"context"
 	"io"
 	"maps"
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"time"
 
@@ -85,4 +87,19 @@ func (s *Server) ServeValues(ctx context.Context, body io.Reader) (answers []byt
 		return nil
 	})
 	return answers, err
+}
+
+// FreshPaths returns how many paths take ?fresh=true.
+func FreshPaths() int { return len(freshPaths) }
+
+// FreshAt returns what a handler learns of the freshness of a request.
+func (s *Server) FreshAt(r *http.Request) (height uint64, is bool) {
+	s.router = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		s.dispatch(r.Pattern, methods{http.MethodGet: func(_ *reply, r *http.Request) error {
+			height, is = freshAt(r)
+			return nil
+		}})(w.(*reply), r)
+	})
+	s.ServeHTTP(httptest.NewRecorder(), r)
+	return height, is
 }

@@ -21,8 +21,8 @@ type Limits struct {
 	// fifths of the connections. Each needs about 30 KiB for the buffers of its connection and a
 	// goroutine.
 	Waiting int
-	// Watching is the number of requests that wait for decisions, agreements and attestations; 0: 409, and at
-	// most a 25th of the connections.
+	// Watching is the number of requests that wait for decisions, agreements, attestations and fresh reads; 0: 409,
+	// and at most a 25th of the connections.
 	Watching int
 	// Bodies is how many bytes of request bodies are in memory; 0: 32 MiB, and at most a 32nd of
 	// the memory, but always enough for the largest submission. A body counts from its first byte

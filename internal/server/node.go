@@ -25,6 +25,9 @@ type Source interface {
 	First() uint64
 	// WaitHeight waits until Height is at least height.
 	WaitHeight(ctx context.Context, height uint64) error
+	// Fresh waits until the source has every block that any correct node had at the time of the call, and returns
+	// Height. It waits as long as ctx allows. The errors are [fresh.ErrUnconfirmed] and [node.ErrStopped].
+	Fresh(ctx context.Context) (uint64, error)
 	// Block, Values and Certificate return [logstore.ErrNotFound] for what is not here. Values returns
 	// the values of a block in order; callers must not change them. Certificate may ask other
 	// nodes, and can return [logstore.ErrUncertified].
@@ -85,6 +88,9 @@ type Node interface {
 	Propose(ctx context.Context, name string, value []byte) (agree.Agreement, error)
 	Agreement(name string) (agree.Agreement, error)
 	WaitAgreement(ctx context.Context, name string) (agree.Agreement, error)
+
+	// WaitOutcomes waits until decisions and agreements show all that the log has up to a height.
+	WaitOutcomes(ctx context.Context, height uint64) error
 
 	// These are what the node itself says on topics, and what f+1 nodes do. The errors are those of
 	// package attest.

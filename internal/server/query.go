@@ -21,6 +21,9 @@ func query(r *http.Request, names ...string) (url.Values, error) {
 	if err != nil {
 		return nil, problemf(http.StatusBadRequest, "the query %q is malformed", short(r.URL.RawQuery))
 	}
+	if len(values) > 0 && takesFresh(r) { // see [Server.freshen]
+		names = append(slices.Clip(names), "fresh")
+	}
 	for name, given := range values {
 		if !slices.Contains(names, name) {
 			return nil, problemf(http.StatusBadRequest, "there is no parameter %q here", short(name)).withCode(api.CodeUnknownParameter).
@@ -113,6 +116,8 @@ func parseWait(q url.Values) (time.Duration, error) {
 	return d, nil
 }
 
+const manyWatch = "too many requests are waiting on this node"
+
 // waitAtMost waits with f until a client has what it asked for, but not longer than it wants to wait.
 func (s *Server) waitAtMost(w *reply, r *http.Request, wait time.Duration, f func(context.Context) error) error {
 	if wait == 0 {
@@ -120,7 +125,7 @@ func (s *Server) waitAtMost(w *reply, r *http.Request, wait time.Duration, f fun
 	}
 	reserved := s.watchers.reserve(w)
 	if !reserved.acquire(1) {
-		return s.watchers.full("too many requests are waiting on this node")
+		return s.watchers.full(manyWatch)
 	}
 	defer reserved.release()
 	ctx, cancel := context.WithTimeout(r.Context(), wait)

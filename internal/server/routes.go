@@ -190,6 +190,9 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 			err = s.unreadable()
 		}
 		if err == nil {
+			r, err = s.freshen(w, r)
+		}
+		if err == nil {
 			err = targets[i].handle(w, r)
 		}
 		if err != nil {

@@ -244,6 +244,9 @@ func (l *Log) wait(ctx context.Context, is func() bool) error {
 // Height is the last block's.
 func (l *Log) Height() uint64 { defer l.lock()(); return uint64(len(l.blocks)) }
 
+// Fresh returns the height: there is nobody else to ask.
+func (l *Log) Fresh(context.Context) (uint64, error) { return l.Height(), nil }
+
 // Prune makes the values of blocks up to a height go.
 func (l *Log) Prune(height uint64) { defer l.lock()(); l.pruned = height }
 
