@@ -40,6 +40,11 @@ func caFlag() cli.Flag {
 	return &cli.StringFlag{Name: "ca", TakesFile: true, EnvVars: []string{"ABAD_CA"}, Usage: "`FILE` with certificates to trust for https, besides the system's"}
 }
 
+// freshFlag makes the reads of a command's client linearizable, see [accessFlags].
+func freshFlag() cli.Flag {
+	return &cli.BoolFlag{Name: "fresh", Usage: "miss nothing that any node has acknowledged, or fail; with several nodes in --api, f+1 must agree"}
+}
+
 // addAccessFlags adds the flags for access to all commands that use an API.
 func addAccessFlags(commands []*cli.Command) {
 	for _, c := range commands {
@@ -79,9 +84,9 @@ func clientAt(c *cli.Context, url string, key *coin.PublicKey) (*client.Client, 
 	return client.New(conf)
 }
 
-// accessFlags reads --token and --ca.
+// accessFlags reads --token and --ca, and --records and --fresh if the command has them.
 func accessFlags(c *cli.Context) (client.Config, error) {
-	conf := client.Config{Token: c.String("token"), Records: c.Bool("records")}
+	conf := client.Config{Token: c.String("token"), Records: c.Bool("records"), Fresh: c.Bool("fresh")}
 	if name := c.String("ca"); name != "" {
 		pool, err := access.Trusted(name)
 		if err != nil {

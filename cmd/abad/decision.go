@@ -64,6 +64,7 @@ func decisionCommand() *cli.Command {
 			"Examples:\n   abad decision \"attack at dawn\"\n   abad decision --wait --timeout 1h --json \"attack at dawn\"\n   abad decision --prune \"attack at dawn\"",
 		Flags: append([]cli.Flag{
 			apiFlag(),
+			freshFlag(),
 			&cli.BoolFlag{Name: "prune", Usage: "make the node forget a certified decision; do not use its name again"},
 		}, waitFlags()...),
 		Action: func(c *cli.Context) error {
@@ -119,6 +120,9 @@ var (
 // show prints what became of the name in the first argument. With --wait, it waits for
 // the outcome. If there is a function to take part, it calls that first.
 func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Context, string) (T, error)) error {
+	if c.Bool("fresh") && (takePart != nil || c.Bool("wait")) {
+		return usagef("--fresh shows the present state, so it takes neither a value nor --wait")
+	}
 	node, err := newClient(c)
 	if err != nil {
 		return err
@@ -263,7 +267,7 @@ func agreeCommand() *cli.Command {
 			"correct nodes propose the same value, it wins. If they do not, a faulty node's value may win. A VALUE of - is\n" +
 			"read from standard input.\n\n" +
 			"Examples:\n   abad agree capital byzantium\n   abad agree --wait --api http://127.0.0.1:7501 capital athens\n   abad agree --json capital",
-		Flags:  append([]cli.Flag{apiFlag()}, waitFlags()...),
+		Flags:  append([]cli.Flag{apiFlag(), freshFlag()}, waitFlags()...),
 		Action: propose,
 	}
 }

@@ -27,13 +27,14 @@ func logCommand() *cli.Command {
 			"have the same log.\n\n" +
 			"Of a sealed value it shows the text, always in quotes and with the word sealed behind them. If\n" +
 			"there is no text, the reason follows. With --json, these are the fields sealed and text.\n\n" +
-			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --follow --last 10",
+			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n   abad log --follow --last 10",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX"},
 			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "with the oldest"},
 			&cli.IntFlag{Name: "limit", Usage: "print at most so many values", DefaultText: "all"},
 			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until ctrl-C or the limit"},
+			freshFlag(),
 			&cli.BoolFlag{Name: "records", Usage: "also show the proposals and outcomes of abad agree and abad vote"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value, with the value in base64"},
 		},
@@ -57,6 +58,9 @@ func printLog(c *cli.Context) error {
 	limit, last := c.Int("limit"), c.Int("last")
 	if last > 0 && (c.IsSet("from") || limit > 0 && !c.Bool("follow")) {
 		return usagef("--last says where to start and how many values to print, so it takes neither --from nor --limit")
+	}
+	if c.Bool("fresh") && c.Bool("follow") {
+		return usagef("--follow waits for all values that come, so it takes no --fresh")
 	}
 	node, err := newClient(c)
 	if err != nil {
@@ -121,6 +125,10 @@ func content(e api.Entry) string {
 // tell: it reads backwards, each time twice as many blocks.
 func findNewest(c *cli.Context, node *client.Client, n int) (api.Position, int, error) {
 	status, err := node.Status(c.Context)
+	if err == nil && c.Bool("fresh") {
+		status.Behind = 0
+		status.Height, err = node.Fresh(c.Context)
+	}
 	if err != nil {
 		return api.Position{}, 0, err
 	}
