@@ -13,6 +13,7 @@ import (
 
 	"abad/batch"
 	"abad/client"
+	"abad/internal/pace"
 	"abad/internal/tier"
 )
 
@@ -24,6 +25,7 @@ type history struct {
 	mu      sync.Mutex
 	submits []*submitted
 	reads   []read
+	fresh   []read
 }
 
 // submitted is a value and its result.
@@ -100,6 +102,25 @@ func (h *history) readLog(ctx context.Context, c *cluster, node int, upTo uint64
 	return r
 }
 
+// readFresh makes fresh reads at one node until ctx ends. One page has to have the whole log: each is a read of its own.
+func (h *history) readFresh(ctx context.Context, c *cluster, node int) {
+	api, err := client.New(client.Config{URL: c.nodes[node].client.URL(), Fresh: true})
+	if err != nil {
+		h.t.Error(err)
+		return
+	}
+	defer api.Close()
+	for pace.Sleep(ctx, 20*time.Millisecond) == nil {
+		r := read{node: node, call: h.now()}
+		if page, err := api.Page(ctx, client.Position{}, math.MaxInt); err == nil && page.End() {
+			r.back, r.entries = h.now(), page.Values
+			h.mu.Lock()
+			h.fresh = append(h.fresh, r)
+			h.mu.Unlock()
+		}
+	}
+}
+
 // client submits and reads at one node until ctx ends.
 func (h *history) client(ctx context.Context, c *cluster, node, number int) {
 	r := rand.New(rand.NewPCG(uint64(node), uint64(number)))
@@ -169,6 +190,10 @@ func (h *history) operations(log []client.Entry) (list []porcupine.Operation) {
 		h.beginning(r, log)
 		list = append(list, op(local, r.node, r.call, r.back, len(r.entries)))
 	}
+	for _, r := range h.fresh {
+		h.beginning(r, log)
+		list = append(list, op(fresh, r.node, r.call, r.back, len(r.entries)))
+	}
 	return list
 }
 
@@ -233,6 +258,7 @@ func TestHistory(t *testing.T) {
 	defer cancel()
 	var clients sync.WaitGroup
 	for node := range 4 {
+		clients.Go(func() { h.readFresh(ctx, c, node) })
 		for number := range 2 {
 			clients.Go(func() { h.client(ctx, c, node, number) })
 		}
@@ -251,8 +277,8 @@ func TestHistory(t *testing.T) {
 		t.Fatalf("%d operations are not a history of one log: %v", len(list), got)
 	}
 	h.control(list)
-	t.Logf("%d kills, %d links cut or mended; %d submissions, %d reads, %d values in the log",
-		kills, cuts, len(h.submits), len(h.reads), len(log))
+	t.Logf("%d kills, %d links cut or mended; %d submissions, %d reads, %d fresh reads, %d values in the log",
+		kills, cuts, len(h.submits), len(h.reads), len(h.fresh), len(log))
 }
 
 // control falsifies the history. It swaps two acknowledged values, one of which was submitted after

@@ -17,6 +17,8 @@ import (
 //   - barrier read: submit a value, and read the log up to it at the node that has answered. This
 //     is an append that returns everything before it. So it is linearizable too, and misses nothing
 //     that was acknowledged before it began.
+//   - fresh read: read the log at any node with ?fresh=true. It returns the whole log of one moment
+//     between request and answer.
 //   - local read: read the log at any node. It returns a prefix of the one log, but may miss values
 //     that other nodes have acknowledged. At one node the prefix never gets shorter, even after a
 //     crash (monotonic reads), and it contains everything that this node has acknowledged (read
@@ -28,6 +30,7 @@ const (
 	appended kind = iota
 	confirmed
 	local
+	fresh
 )
 
 // input is an operation. The output of an append is the number of values before it. The output of a
@@ -51,7 +54,7 @@ var logModel = porcupine.Model{
 			s.n++
 			return o == s.n-1, s
 		}
-		if o > s.n || i.kind == local && o < s.seen[i.node] {
+		if o > s.n || i.kind == local && o < s.seen[i.node] || i.kind == fresh && o < s.n {
 			return false, s
 		}
 		s.seen[i.node] = max(s.seen[i.node], o)
@@ -80,6 +83,7 @@ func TestModel(t *testing.T) {
 		op(local, 2, 10, 11, 2), // the node does not have the block yet
 		op(local, 3, 10, 11, 0), // old, but allowed
 		op(local, 3, 13, 14, 4),
+		op(fresh, 1, 15, 16, 4),
 	)
 	if !porcupine.CheckOperations(logModel, history) {
 		t.Error("a good history is rejected")
@@ -89,6 +93,7 @@ func TestModel(t *testing.T) {
 		"two values at one place":                          func(h []porcupine.Operation) { h[2].Output = 0 },
 		"a place left out":                                 func(h []porcupine.Operation) { h[7].Output = 7 },
 		"a read that lacks what its node acknowledged":     func(h []porcupine.Operation) { h[4].Output = 0 },
+		"a fresh read that lacks what another has shown":   func(h []porcupine.Operation) { h[12].Output = 3 },
 		"a read that goes back":                            func(h []porcupine.Operation) { h[10].Output, h[11].Output = 2, 1 },
 		"a read of what was not submitted yet":             func(h []porcupine.Operation) { h[4].Output = 3 },
 	} {
