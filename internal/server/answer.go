@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/store"
@@ -97,6 +98,11 @@ func (s *Server) explain(err error) *problem {
 		return p
 	case errors.Is(err, node.ErrIDTaken):
 		return problemf(http.StatusConflict, "%s", err).withCode(api.CodeIDTaken).withHint("take a new id for a new value")
+	case errors.Is(err, fresh.ErrUnconfirmed):
+		p := problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withCode(api.CodeNotFresh).
+			withHint("ask again or at another node; a read that need not be fresh gets the log as far as it is here")
+		p.retry = true
+		return p
 	case errors.As(err, &known):
 		return known
 	case errors.Is(err, node.ErrEmpty):
