@@ -75,6 +75,8 @@ type Block struct {
 	Root     bft.Hash `json:"root"`     // Merkle root of the batches
 	Values   uint64   `json:"values"`   // number of values that the block adds to the log
 	Roster   bft.Hash `json:"roster"`
+	Next     bft.Hash `json:"next,omitzero"`  // names the next era, in the block that fixes the end of this one and in its last
+	Last     bool     `json:"last,omitempty"` // the era ends with this block
 
 	Batches     []Batch      `json:"batches"`
 	Certificate *Certificate `json:"certificate,omitempty"` // follows soon after the block

@@ -166,6 +166,8 @@ type Error struct {
 	Error string `json:"error"`          // for people
 	Code  Code   `json:"code,omitempty"` // for programs; release 34f4a9ca and earlier ones send none
 	Hint  string `json:"hint,omitempty"` // what to do about it
+	// Height is the last block that was searched for a value that was not found.
+	Height *uint64 `json:"height,omitempty"`
 
 	RequestID string `json:"request_id,omitempty"` // also in the node's log
 }

@@ -71,8 +71,9 @@ type Config struct {
 	Token string
 	// RootCAs are the trusted certificates for https. nil: those of the system.
 	RootCAs *x509.CertPool
-	// Key is the cluster's public key for sealed values, from somebody you trust. It can be of an earlier era, unless
-	// f+1 shares of that one are in wrong hands. nil: the nodes' word, see [Client.SealingKey].
+	// Key is the cluster's public key, from somebody you trust. Values are sealed to it, and Proof, ProofAt, Get, GetAt,
+	// CertifiedBlock and Beacon check with it what they return. It can be of an earlier era, unless f+1 shares of that one are
+	// in wrong hands. nil: the nodes' word, see [Client.SealingKey].
 	Key *coin.PublicKey
 }
 

@@ -49,7 +49,7 @@ func (c *Client) SealingKey(ctx context.Context) (*coin.PublicKey, error) {
 	key, stale := c.sealing.known()
 	switch {
 	case key == nil:
-		first, err := c.settleKey(ctx, c.sealing.trusted)
+		first, err := c.settleKey(ctx, c.sealing.trusted, sealingRules)
 		if err != nil {
 			return nil, err
 		}
@@ -63,6 +63,14 @@ func (c *Client) SealingKey(ctx context.Context) (*coin.PublicKey, error) {
 		return c.sealing.replace(key, later), nil
 	}
 	return key, nil
+}
+
+// sealingRules are the first that open sealed values.
+const sealingRules = 1
+
+// Key asks for the cluster's present key, under any rules. It is as trustworthy as that of [Client.SealingKey].
+func (c *Client) Key(ctx context.Context) (*coin.PublicKey, error) {
+	return c.settleKey(ctx, c.sealing.trusted, 0)
 }
 
 // known returns the key. It tells only one caller that it is stale, so the others do not wait.
@@ -99,12 +107,12 @@ func sameKey(a, b *coin.PublicKey) bool { return a.String() == b.String() }
 func (c *Client) laterKey(ctx context.Context, key *coin.PublicKey) (*coin.PublicKey, error) {
 	brief, cancel := context.WithTimeout(ctx, turnWait)
 	defer cancel()
-	later, heard, err := c.pollKey(brief, key)
+	later, heard, err := c.pollKey(brief, key, sealingRules)
 	switch {
 	case err == nil:
 		return later, nil
 	case slices.ContainsFunc(heard, func(v voice) bool { return v.err == nil && !sameKey(v.key, key) }):
-		return c.settleKey(ctx, key)
+		return c.settleKey(ctx, key, sealingRules)
 	}
 	return key, nil
 }
@@ -124,9 +132,9 @@ func backedKey(heard []voice, needed int) (key *coin.PublicKey) {
 }
 
 // settleKey asks the nodes until they have settled the key, or cannot. If from is not nil, it has to lead to that key.
-func (c *Client) settleKey(ctx context.Context, from *coin.PublicKey) (*coin.PublicKey, error) {
+func (c *Client) settleKey(ctx context.Context, from *coin.PublicKey, rules bft.Rules) (*coin.PublicKey, error) {
 	for r, polls := newRetry(c.attempts), 1; ; polls++ {
-		key, _, err := c.pollKey(ctx, from)
+		key, _, err := c.pollKey(ctx, from, rules)
 		if err == nil {
 			return key, nil
 		}
@@ -152,11 +160,11 @@ var errChanging = fmt.Errorf("%w: the nodes are in different eras", ErrNoKey)
 const secondWait = time.Second
 
 // pollKey asks each node once. It returns as soon as it has a key, so a node that hangs delays nothing.
-func (c *Client) pollKey(ctx context.Context, from *coin.PublicKey) (*coin.PublicKey, []voice, error) {
+func (c *Client) pollKey(ctx context.Context, from *coin.PublicKey, rules bft.Rules) (*coin.PublicKey, []voice, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	urls := c.nodes.distinct()
-	voices := c.askAll(ctx, urls, from)
+	voices := c.askAll(ctx, urls, from, rules)
 	// Faulty nodes can say any f. But they are hardly most of those that the user has named.
 	most, some, refusals := quorumOf(urls).Wait(), quorumOf(urls).Amplify(), 0
 	var heard []voice
@@ -243,23 +251,24 @@ func (v voice) among(heard []voice) (count int) {
 }
 
 // askAll asks nodes for the key at the same time. There is one voice for each, at the latest when ctx ends.
-func (c *Client) askAll(ctx context.Context, urls []string, from *coin.PublicKey) <-chan voice {
+func (c *Client) askAll(ctx context.Context, urls []string, from *coin.PublicKey, rules bft.Rules) <-chan voice {
 	voices := make(chan voice, len(urls))
 	for _, url := range urls {
-		go func() { voices <- c.askKey(ctx, url, from) }()
+		go func() { voices <- c.askKey(ctx, url, from, rules) }()
 	}
 	return voices
 }
 
-// askKey asks one node. If from is not nil, the node has to show that it leads to its key.
-func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey) (v voice) {
+// askKey asks one node. If from is not nil, the node has to show that it leads to its key. Its log must have
+// these rules at least.
+func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey, rules bft.Rules) (v voice) {
 	node := &Client{nodes: nodes{urls: []string{url}}, reads: c.reads} // so that errors name this one
 	node.bound.Store(c.bound.Load())
 	status, err := node.Status(ctx)
 	if err != nil {
 		return voice{err: err}
 	}
-	if status.Rules < 1 { // so are all nodes of releases that know no sealed values
+	if status.Rules < rules { // so are all nodes of releases that know no sealed values
 		return voice{era: status.Era, err: ErrOldRules}
 	}
 	eras, err := node.Eras(ctx)

@@ -15,18 +15,57 @@ import (
 // only a few commas.
 var proofBounds = bounds{40 << 20, 64}
 
-// Proof returns the node's proof for a value in the log. It does not check the proof, see
-// proof.CheckValue. If the value is not in the log, the error is an [*Error] with status
-// 404, which takes f+1 nodes if the client has several. Status 503 means that the node cannot tell, or not yet: that is no reason to submit
-// the value under a new id.
+// Proof returns the proof of the first value with an id. With [Config].Key it is checked, and a node with a bad one is
+// passed over; otherwise see proof.CheckValue. If the value is in no block, the error is an [*Error] with status 404, which
+// takes f+1 nodes if the client has several. Status 503 means that the node cannot tell yet, and 410 that it may have pruned the
+// value: neither is a reason to submit it under a new id.
 func (c *Client) Proof(ctx context.Context, id batch.ValueID) (api.Proof, error) {
-	var p api.Proof
-	err := c.findAny(ctx, fmt.Sprintf("/v1/values/%s/proof", id), proofBounds, &p)
+	return findDocument(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofOf(ctx, id) })
+}
+
+// ProofAt is [Client.Proof] for the value at a position. Nodes of release 34f4a9ca and before refuse it. If the proof has
+// no IndexProof, only the block is proved.
+func (c *Client) ProofAt(ctx context.Context, pos Position) (api.Proof, error) {
+	return findDocument(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofAt(ctx, pos) })
+}
+
+// findDocument is [Client.find] with a result.
+func findDocument[T any](ctx context.Context, c *Client, ask func(context.Context, *Client) (T, error)) (document T, err error) {
+	err = c.find(ctx, func(ctx context.Context, node *Client) error {
+		got, err := ask(ctx, node)
+		if err == nil {
+			document = got
+		}
+		return err
+	})
+	return document, err
+}
+
+func (c *Client) proofOf(ctx context.Context, id batch.ValueID) (api.Proof, error) {
+	p, err := c.getProof(ctx, fmt.Sprintf("/v1/values/%s/proof", id))
 	if err == nil && p.ID != id {
 		err = c.protocol("the proof of value %s instead of value %s", p.ID, id)
 	}
 	return p, err
 }
+
+func (c *Client) proofAt(ctx context.Context, pos Position) (api.Proof, error) {
+	p, err := c.getProof(ctx, fmt.Sprintf("/v1/log/%s/proof", pos))
+	if got := (Position{Block: p.Block, Index: p.Index}); err == nil && got != pos {
+		err = c.protocol("the proof of value %s instead of value %s", got, pos)
+	}
+	return p, err
+}
+
+func (c *Client) getProof(ctx context.Context, path string) (p api.Proof, err error) {
+	if err = c.get(ctx, c.freshly(path), proofBounds, &p); err == nil && c.trusted() != nil {
+		err = proof.CheckValue(c.trusted(), p)
+	}
+	return p, err
+}
+
+// trusted returns [Config].Key.
+func (c *Client) trusted() *coin.PublicKey { return c.whole().sealing.trusted }
 
 // TlogProof gets the proof that a value is in the transparency log, as the text of c2sp.org/tlog-proof. Only followers with
 // tiles have one. They wait some seconds for the value and a checkpoint. It does not check the proof.

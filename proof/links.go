@@ -92,13 +92,9 @@ func CheckKey(old *coin.PublicKey, document api.Eras) (*coin.PublicKey, error) {
 
 // CheckKeys is [CheckKey], and also returns the keys that were retired on the way, from the old one on.
 func CheckKeys(old *coin.PublicKey, document api.Eras) (retired []*coin.PublicKey, present *coin.PublicKey, err error) {
-	var links []Link
-	if err := decode("the list of links", document.Links, &links); err != nil {
-		return nil, nil, StepEncoding.failf("%w", err)
-	}
-	c, err := follow(old, links)
-	if err != nil || c.last().String() != document.Key {
-		return nil, nil, StepKey.failf("this key does not lead to that of era %d", document.Era)
+	c, err := followEras(old, document)
+	if err != nil {
+		return nil, nil, err
 	}
 	for i, next := range c.keys[1:] {
 		if next.String() != c.keys[i].String() { // a change can keep the key
@@ -106,4 +102,16 @@ func CheckKeys(old *coin.PublicKey, document api.Eras) (retired []*coin.PublicKe
 		}
 	}
 	return retired, c.last(), nil
+}
+
+func followEras(old *coin.PublicKey, document api.Eras) (chain, error) {
+	var links []Link
+	if err := decode("the list of links", document.Links, &links); err != nil {
+		return chain{}, StepEncoding.failf("%w", err)
+	}
+	c, err := follow(old, links)
+	if err != nil || c.last().String() != document.Key {
+		return c, StepKey.failf("this key does not lead to that of era %d", document.Era)
+	}
+	return c, nil
 }

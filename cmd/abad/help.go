@@ -22,7 +22,8 @@ type group struct {
 func groups() []group {
 	return []group{
 		{"Try it out", []*cli.Command{demoCommand(), localCommand(), playCommand(), generalsCommand()}},
-		{"Use the log", []*cli.Command{submitCommand(), logCommand(), proofCommand(), verifyCommand()}},
+		{"Use the log", []*cli.Command{submitCommand(), logCommand(), getCommand(), blockCommand(), beaconCommand()}},
+		{"Prove", []*cli.Command{keyCommand(), proofCommand(), verifyCommand()}},
 		{"Decide together", []*cli.Command{voteCommand(), decisionCommand(), decisionsCommand(), agreeCommand(), attestCommand()}},
 		{"Set up a cluster", []*cli.Command{initCommand(), cardCommand(), foundCommand(), joinCommand(), memberCommand(), accessCommand(), adoptCommand()}},
 		{"Run a node", []*cli.Command{startCommand(), followCommand(), tlogCommand(), tokenCommand(), logLevelCommand()}},

@@ -150,7 +150,8 @@ func TestHostileTexts(t *testing.T) {
 	unheard := []string{"demo", "play", "generals", "completion", "version", "help"} // they read nothing
 	for _, line := range []string{
 		"submit x", "submit --json x y", "submit --sealed x", "submit --sealed --key KEY x y",
-		"log", "log --json", "log --follow --limit 1", "proof ID", "proof --format tlog ID", "log-level", "log-level debug",
+		"log", "log --json", "log --follow --limit 1", "get --json ID", "get --json 1.0", "block", "block --json 1", "beacon", "key",
+		"proof ID", "proof --format tlog ID", "log-level", "log-level debug",
 		"vote x yes", "decision x", "decision --json x", "decisions", "decisions --json", "agree x y", "agree --json x", "attest x y", "attest --json x",
 		"status", "status --json", "status --cluster URL", "status --cluster URL --json", "top --cluster URL", "member",
 		"doctor --home HOME", "doctor --home HOME --json", "health --home HOME", "health --home HOME --ready", "reopen --cluster URL",

@@ -140,27 +140,3 @@ func (s *submitter) verifyText(ctx context.Context, claim api.Proof, sent []byte
 	}
 	return err
 }
-
-// verifySealed is verifyValue for a sealed value. If the proof does not show the text, it prints the value as it is.
-func verifySealed(c *cli.Context, key *coin.PublicKey, document openedProof) error {
-	shown, err := []byte(nil), proof.CheckValue(key, document.Proof)
-	if err != nil {
-		return err
-	}
-	if err = errors.New("the proof has no opening"); document.Opening != "" {
-		shown, err = document.checkText(key)
-	}
-	switch {
-	case errors.Is(err, proof.ErrInvalid):
-		return err
-	case err != nil && c.NArg() == 1:
-		return hintf(fmt.Errorf("the value is sealed, and its text cannot be checked: %w", err), "that takes what abad proof prints, and the key that the cluster had then, or an older one")
-	case err != nil:
-		fmt.Fprintf(c.App.ErrWriter, "abad: the value is sealed, and this is not its text: %v\n", err)
-		return sayProved(c, document.Proof, document.Value)
-	case c.NArg() == 1 && c.Args().First() != string(shown):
-		return errOtherText
-	}
-	fmt.Fprintln(c.App.ErrWriter, "abad: the value was sealed, and the cluster has opened it to this text")
-	return sayProved(c, document.Proof, shown)
-}

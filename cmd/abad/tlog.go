@@ -2,6 +2,7 @@ package main
 
 import (
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -241,5 +242,8 @@ func verifyTlog(c *cli.Context) error {
 		by = strings.Join(names, ", ")
 	}
 	fmt.Fprintf(c.App.ErrWriter, "%s has index %d among %d in the log %s, cosigned by %s\n", what, p.Index, s.N, s.Origin, text.Printable(by))
+	if c.Bool("json") {
+		return json.NewEncoder(c.App.Writer).Encode(map[string]any{"index": p.Index, "size": s.N, "origin": s.Origin, "cosigners": policy.Cosigners(s)})
+	}
 	return nil
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"abad/batch"
-	"abad/internal/logstore"
 	"abad/internal/tier"
 	"abad/ledger"
 )

@@ -23,8 +23,9 @@ type problem struct {
 	code   api.Code
 	text   string
 	hint   string
-	retry  bool   // the client should try again in a second
-	reason string // for [refusals]; "" if the request itself is wrong
+	retry  bool    // the client should try again in a second
+	reason string  // for [refusals]; "" if the request itself is wrong
+	height *uint64 // see [api.Error]
 }
 
 func (p *problem) Error() string { return p.text }
@@ -41,7 +42,7 @@ func (p *problem) withCode(code api.Code) *problem {
 
 // document returns the body of the answer.
 func (p *problem) document(w *reply) *api.Error {
-	return &api.Error{Error: p.text, Code: p.code, Hint: p.hint, RequestID: w.id}
+	return &api.Error{Error: p.text, Code: p.code, Hint: p.hint, Height: p.height, RequestID: w.id}
 }
 
 func (p *problem) withHint(format string, args ...any) *problem {

@@ -61,6 +61,7 @@ func blockDocument(b *ledger.Block) api.Block {
 	document := api.Block{
 		Height: h.Epoch, Hash: b.Hash(), Version: h.Version, Cluster: h.Cluster, Era: h.Era,
 		Previous: h.Previous, Time: h.Time, Accepted: h.Accepted, Root: h.Root, Values: h.Values, Roster: h.Roster,
+		Next: h.Next, Last: h.Last,
 		Batches: make([]api.Batch, len(b.Batches)),
 	}
 	for i, t := range b.Batches {

@@ -22,6 +22,8 @@ type catchUp func(s *Server, ctx context.Context, height uint64) error
 // freshPaths are those whose GET takes ?fresh=true, with what they read beside the blocks, or nil.
 var freshPaths = map[string]catchUp{
 	"/v1/log":                         nil,
+	"/v1/log/{position}":              nil,
+	"/v1/log/{position}/proof":        nil,
 	"/v1/log/{position}/check":        nil,
 	"/v1/blocks/{height}":             nil,
 	"/v1/blocks/{height}/certificate": nil,

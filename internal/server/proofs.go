@@ -16,7 +16,7 @@ func (s *Server) getProof(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	place, err := s.find(r.Context(), id)
+	place, err := s.find(r, id)
 	if err != nil {
 		return err
 	}

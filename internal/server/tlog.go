@@ -159,7 +159,7 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 	defer reserved.release()
 	ctx, cancel := context.WithTimeoutCause(r.Context(), checkpointPatience, errNoStatus)
 	defer cancel()
-	place, err := s.findSoon(ctx, id)
+	place, err := s.findSoon(r.WithContext(ctx), id)
 	if err != nil {
 		return err
 	}
@@ -178,7 +178,8 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 }
 
 // findSoon finds a value that is in the log, or comes within [findPatience].
-func (s *Server) findSoon(ctx context.Context, id batch.ValueID) (logstore.Receipt, error) {
+func (s *Server) findSoon(r *http.Request, id batch.ValueID) (logstore.Receipt, error) {
+	ctx := r.Context()
 	soon, cancel := context.WithTimeout(ctx, findPatience)
 	defer cancel()
 	for {
@@ -188,13 +189,14 @@ func (s *Server) findSoon(ctx context.Context, id batch.ValueID) (logstore.Recei
 			return place, err
 		}
 		if pace.Sleep(soon, findPause) != nil || s.source.WaitHeight(soon, height+1) != nil {
-			return place, s.notFoundSoon(ctx, id, err)
+			return place, s.notFoundSoon(r, id, height, err)
 		}
 	}
 }
 
 // notFoundSoon says that a value is not in the log only if the follower can know that.
-func (s *Server) notFoundSoon(ctx context.Context, id batch.ValueID, err error) error {
+func (s *Server) notFoundSoon(r *http.Request, id batch.ValueID, height uint64, err error) error {
+	ctx := r.Context()
 	if errors.Is(context.Cause(ctx), errStopping) { // as at the end of an era
 		return stopping()
 	}
@@ -206,5 +208,5 @@ func (s *Server) notFoundSoon(ctx context.Context, id batch.ValueID, err error) 
 		p.retry = true
 		return p
 	}
-	return notInLog(ctx, id, s.source.Height())
+	return notInLog(r, id, height)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/hex"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -227,7 +228,7 @@ func (s *Server) getValue(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	place, err := s.find(r.Context(), id)
+	place, err := s.find(r, id)
 	if err == nil {
 		return api.Value{ID: id, State: api.Decided, Block: place.Block, Index: place.Index, Others: place.Others}, nil
 	}
@@ -246,12 +247,12 @@ func (s *Server) getValue(r *http.Request) (any, error) {
 }
 
 // find returns the first value with an id, or the answer for a client.
-func (s *Server) find(ctx context.Context, id batch.ValueID) (logstore.Receipt, error) {
+func (s *Server) find(r *http.Request, id batch.ValueID) (logstore.Receipt, error) {
 	height := s.source.Height()
-	place, err := inTime(ctx, func(ctx context.Context) (logstore.Receipt, error) { return s.source.Find(ctx, id) })
+	place, err := inTime(r.Context(), func(ctx context.Context) (logstore.Receipt, error) { return s.source.Find(ctx, id) })
 	switch {
 	case errors.Is(err, logstore.ErrNotFound):
-		return place, notInLog(ctx, id, height)
+		return place, notInLog(r, id, height)
 	case errors.Is(err, logstore.ErrPruned):
 		return place, problemf(http.StatusGone, "value %s may have been pruned on this node; the first block that is here is %d", id, s.source.First()).withCode(api.CodePruned).
 			withHint("ask a node or follower that keeps all blocks")
@@ -266,8 +267,13 @@ func pathID(r *http.Request) (id batch.ValueID, err error) {
 	return id, nil
 }
 
-// notInLog does not say that the value will never be there: that takes a 410 too.
-func notInLog(_ context.Context, id batch.ValueID, height uint64) error {
-	return problemf(http.StatusNotFound, "value %s is in no block up to %d", id, height).
-		withHint("it can still get in: send it again under its id; %s", whenNewID)
+// notInLog says that no block up to a height has a value. That it will never be there takes a 410 too.
+func notInLog(r *http.Request, id batch.ValueID, height uint64) error {
+	p := problemf(http.StatusNotFound, "value %s is not in the log", id).withHint("it can still get in: send it again under its id; %s", whenNewID)
+	if _, fresh := freshAt(r); !fresh {
+		p.text = fmt.Sprintf("value %s is in no block up to %d", id, height)
+		p.hint = "other nodes may have later blocks, which a fresh read includes; " + p.hint
+	}
+	p.height = &height
+	return p
 }

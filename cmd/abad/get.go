@@ -1,0 +1,163 @@
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+	"text/tabwriter"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"abad/api"
+	"abad/client"
+	"abad/internal/text"
+)
+
+func getCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "get",
+		Usage:     "print one value",
+		UsageText: "abad get [OPTIONS] ID\nabad get [OPTIONS] BLOCK.INDEX",
+		Description: "It prints the bytes of the value and nothing else, or the text of a sealed one. With --key, they are\n" +
+			"proved first.\n\n" +
+			"Examples:\n   abad get contract-1 > contract.pdf\n   abad get --key cluster.toml --json 12.3",
+		Flags: []cli.Flag{
+			apiFlag(), keyFlag(), freshFlag(),
+			&cli.BoolFlag{Name: "id", Usage: "the argument is an id, although it looks like a position"},
+			&cli.BoolFlag{Name: "json", Usage: "print the value as abad log --json does"},
+		},
+		Action: printValue,
+	}
+}
+
+func printValue(c *cli.Context) error {
+	name, err := parseValueArg(c)
+	if err != nil {
+		return err
+	}
+	return withCheckingClient(c, func(node *client.Client) (err error) {
+		var e api.Entry
+		if name.at != nil && !c.Bool("id") {
+			e, err = node.GetAt(c.Context, *name.at)
+		} else if e, err = node.Get(c.Context, name.id); e.Block > 0 {
+			warnOfOthers(c, node, name.id)
+		}
+		if errors.Is(err, client.ErrIndexUnproved) && e.Block > 0 {
+			fmt.Fprintln(c.App.ErrWriter, "abad:", indexUnproved)
+		} else if err != nil {
+			return name.explain(err)
+		}
+		switch {
+		case c.Bool("json"):
+			return writeEntry(c.App.Writer, e)
+		case e.Sealed == api.SealedOpen:
+			e.Value = e.Text
+		case e.Sealed != "":
+			return hintf(fmt.Errorf("the value is sealed and has no text: %s", text.Printable(e.Sealed.Reason())), "--json shows its bytes")
+		}
+		_, err = verbatim(c.App.Writer).Write(e.Value)
+		return err
+	})
+}
+
+// numberArgument returns the only argument, which counts from 1; 0 if there is none.
+func numberArgument(c *cli.Context, name string) (uint64, error) {
+	if err := atMost(c, 1); err != nil || c.NArg() == 0 {
+		return 0, err
+	}
+	number, err := strconv.ParseUint(text.Trim(c.Args().First()), 10, 64)
+	if err != nil || number == 0 {
+		return 0, usagef("%s: %q is not a number from 1 on", name, c.Args().First())
+	}
+	return number, nil
+}
+
+func blockCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "block",
+		Usage:     "print the header of a block",
+		UsageText: "abad block [OPTIONS] [HEIGHT]",
+		Description: "Without HEIGHT it is the latest block that has a certificate. With --key, the certificate is checked,\n" +
+			"which proves all that is printed. abad log --from HEIGHT prints the values.\n\n" +
+			"Examples:\n   abad block\n   abad block --key cluster.toml --json 12",
+		Flags:  []cli.Flag{apiFlag(), keyFlag(), freshFlag(), jsonFlag()},
+		Action: printBlock,
+	}
+}
+
+func printBlock(c *cli.Context) error {
+	height, err := numberArgument(c, "HEIGHT")
+	if err != nil {
+		return err
+	}
+	return withCheckingClient(c, func(node *client.Client) (err error) {
+		if height == 0 {
+			if height, err = latestHeight(c, node); err != nil {
+				return err
+			}
+		}
+		b, err := node.CertifiedBlock(c.Context, height)
+		if err != nil {
+			return err
+		}
+		if c.Bool("json") {
+			return json.NewEncoder(c.App.Writer).Encode(struct {
+				api.Block
+				Batches     any    `json:"batches,omitempty"` // hides that of the block
+				Certificate string `json:"certificate"`
+			}{Block: b, Certificate: b.Certificate.Block})
+		}
+		w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)
+		fmt.Fprintf(w, "height\t%d\nhash\t%v\nprevious\t%v\n", b.Height, b.Hash, b.Previous)
+		fmt.Fprintf(w, "time\t%s\n", time.UnixMilli(int64(b.Time)).UTC().Format("2006-01-02T15:04:05.000Z"))
+		fmt.Fprintf(w, "cluster\t%s, era %d\nvalues\t%d\nproposers\t%v\n", b.Cluster.Short(), b.Era, b.Values, b.Accepted)
+		fmt.Fprintf(w, "root\t%v\ncertificate\t%s\n", b.Root, text.Printable(b.Certificate.Block))
+		return w.Flush()
+	})
+}
+
+func latestHeight(c *cli.Context, node *client.Client) (height uint64, err error) {
+	if c.Bool("fresh") {
+		height, err = node.Fresh(c.Context)
+	} else {
+		var s api.Status
+		s, err = node.Status(c.Context)
+		height = s.Certified
+	}
+	if err == nil && height == 0 {
+		err = hintf(errors.New("there is no block yet"), "abad submit makes one")
+	}
+	return height, err
+}
+
+func beaconCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "beacon",
+		Usage:     "print public randomness",
+		UsageText: "abad beacon [OPTIONS] [ROUND]",
+		Description: "Each block brings 32 random bytes that nobody could know before, or choose. It prints the round and\n" +
+			"these bytes, of the latest round by default. With --key, their signature is checked: that takes the key\n" +
+			"of that round, or an older one.\n\n" +
+			"Examples:\n   abad beacon\n   abad beacon --key cluster.toml --json 12",
+		Flags: []cli.Flag{apiFlag(), keyFlag(), freshFlag(), jsonFlag()},
+		Action: func(c *cli.Context) error {
+			round, err := numberArgument(c, "ROUND")
+			if err != nil {
+				return err
+			}
+			return withCheckingClient(c, func(node *client.Client) error {
+				b, err := node.Beacon(c.Context, round)
+				if err != nil {
+					return err
+				}
+				if c.Bool("json") {
+					return json.NewEncoder(c.App.Writer).Encode(b)
+				}
+				_, err = fmt.Fprintln(c.App.Writer, b.Round, text.Printable(b.Randomness))
+				return err
+			})
+		},
+	}
+}

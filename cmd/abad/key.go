@@ -1,0 +1,134 @@
+package main
+
+import (
+	"bytes"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"abad/client"
+	"abad/coin"
+	"abad/internal/home"
+	"abad/internal/text"
+	"abad/proof"
+)
+
+// maxKeyFile is as much of a roster as a node reads.
+const maxKeyFile = 4 << 20
+
+func keyCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "key",
+		Usage:     "print the cluster's public key",
+		UsageText: "abad key [--api URL] [--key KEY] [--json]",
+		Description: "The key verifies proofs, blocks and beacons. It changes with the members. With --key, the present key\n" +
+			"must follow from that one. Without it, the key is the word of the nodes in --api: name all of them.\n\n" +
+			"Examples:\n   abad key\n   abad key --key old/cluster.toml > key",
+		Flags: []cli.Flag{apiFlag(), keyFlag(), jsonFlag()},
+		Action: func(c *cli.Context) error {
+			if err := atMost(c, 0); err != nil {
+				return err
+			}
+			return withCheckingClient(c, func(node *client.Client) error {
+				key, err := node.Key(c.Context)
+				if err != nil {
+					return err
+				}
+				if c.Bool("json") {
+					return json.NewEncoder(c.App.Writer).Encode(map[string]string{"key": key.String()})
+				}
+				_, err = fmt.Fprintln(c.App.Writer, key)
+				return err
+			})
+		},
+	}
+}
+
+func jsonFlag() cli.Flag { return &cli.BoolFlag{Name: "json", Usage: "print JSON"} }
+
+// withCheckingClient calls use with a client that checks what it can with --key, if that is given.
+func withCheckingClient(c *cli.Context, use func(*client.Client) error) (err error) {
+	var key *coin.PublicKey
+	if c.String("key") != "" {
+		if key, err = publicKey(c.String("key")); err != nil {
+			return err
+		}
+	}
+	node, err := newSealingClient(c, key)
+	if err != nil {
+		return err
+	}
+	defer node.Close()
+	return apiError(c.String("api"), use(node))
+}
+
+func keyFlag() cli.Flag {
+	return &cli.StringFlag{Name: "key", EnvVars: []string{"ABAD_KEY"}, Usage: "the cluster's public `KEY` in hexadecimal, or its cluster.toml"}
+}
+
+// publicKey parses --key: digits, or a file with them or with a roster.
+func publicKey(key string) (*coin.PublicKey, error) {
+	t, err := readTrust(key)
+	return t.key, err
+}
+
+// trust is what --key says.
+type trust struct {
+	key    *coin.PublicKey
+	roster *home.Roster // nil if it has only the key
+}
+
+func readTrust(key string) (trust, error) {
+	if _, err := os.Stat(key); err == nil || key == text.Dash || strings.HasSuffix(key, ".toml") {
+		content, err := text.Read(key, maxKeyFile)
+		if err != nil {
+			return trust{}, err
+		}
+		if bytes.ContainsRune(content, '=') || strings.HasSuffix(key, ".toml") {
+			roster, err := home.ParseRoster(text.FileName(key), content)
+			if err != nil {
+				return trust{}, err
+			}
+			return trust{roster.Group.PublicKey(), &roster}, nil
+		}
+		key = string(content)
+	}
+	data, err := hex.DecodeString(text.Trim(key))
+	if err == nil {
+		var key *coin.PublicKey
+		if key, err = coin.ParsePublicKey(data); err == nil {
+			return trust{key: key}, nil
+		}
+	}
+	return trust{}, hintf(usagef("--key: %v", err), "a key has 192 hexadecimal digits; cluster.toml of any node has it too")
+}
+
+// check runs a check with the key. If it fails, the error says whether the document is of an earlier key or another cluster.
+func (t trust) check(check func(*coin.PublicKey) error) error {
+	err := check(t.key)
+	if step := proof.StepOf(err); step != proof.StepKey && step != proof.StepCertificate {
+		return err
+	}
+	if t.roster != nil {
+		for i, former := range slices.Backward(t.roster.Former) {
+			if former.Key.String() != t.key.String() && check(former.Key) == nil {
+				return hintf(fmt.Errorf("it is signed by the key of era %d, and the cluster has changed its key since", i+1),
+					"former members may still be able to sign with that key, so get the proof again from a node. If you have kept it safe since then, give --key %s", former.Key)
+			}
+		}
+	}
+	switch {
+	case !errors.Is(err, proof.ErrOtherSigner):
+		return err
+	case t.roster != nil:
+		return hintf(fmt.Errorf("%w: it is signed by a key that this cluster.toml does not list, and so is of another cluster or newer than the file (step: %s)", proof.ErrInvalid, proof.StepKey),
+			"give --key the present cluster.toml of its cluster")
+	}
+	return hintf(err, "with a cluster.toml as --key, abad verify can tell which; a node makes a proof under the present key at any time")
+}

@@ -1,0 +1,213 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/urfave/cli/v2"
+
+	"abad/api"
+	"abad/batch"
+	"abad/coin"
+	"abad/internal/c2sp"
+	"abad/internal/text"
+	"abad/proof"
+	"abad/seal"
+)
+
+// maxProofFile has room for the largest value, its proof, and that of the index in the largest block.
+const maxProofFile = 64 << 20
+
+const indexUnproved = "its index in the block is not proved: the proof is of an older release, or the block of the first one"
+
+func verifyCommand() *cli.Command {
+	return &cli.Command{
+		Name:      "verify",
+		Usage:     "check a proof, offline",
+		UsageText: "abad verify --key KEY --proof FILE [VALUE | --file FILE]\nabad verify --policy FILE --proof FILE VALUE",
+		Description: "KEY is the cluster's public key (192 hexadecimal digits) or its cluster.toml. Get it from\n" +
+			"somebody you trust, not from the node that gave you the proof. If you pass VALUE, it must be the\n" +
+			"proved value. If not, the proved value is printed. For a sealed value that is its text, if the\n" +
+			"proof has the opening and KEY is not younger than the value.\n\n" +
+			"FILE can also be a decision from abad decision --json, whose VALUE is yes or no, or what abad\n" +
+			"attest --json prints.\n\n" +
+			"A proof of a transparency log needs VALUE or --file, and the log's policy in place of KEY.\n\n" +
+			"Examples:\n   abad verify --key cluster.toml --proof proof.json hello\n" +
+			"   abad verify --key cluster.toml --proof proof.json --file contract.pdf\n" +
+			"   abad verify --policy policy --proof app.tlog-proof --file app.tar.gz\n" +
+			"   abad decision launch --json | abad verify --key cluster.toml --proof - yes",
+		Flags: []cli.Flag{
+			keyFlag(),
+			&cli.StringFlag{Name: "proof", Usage: "`FILE` with the proof, or - for standard input"},
+			&cli.StringFlag{Name: "policy", TakesFile: true, Usage: "`FILE` with the policy of a transparency log, from somebody you trust"},
+			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "the value is the contents of `FILE`, or of standard input for -"},
+			&cli.BoolFlag{Name: "json", Usage: "print what is proved as JSON"},
+		},
+		Action: verify,
+	}
+}
+
+func verify(c *cli.Context) error {
+	if err := atMost(c, 1); err != nil {
+		return err
+	}
+	name := c.String("proof")
+	switch {
+	case c.String("policy") != "" && name != "":
+		return verifyTlog(c)
+	case c.String("key") == "" && c.String("policy") == "":
+		return hintf(usagef("--key is missing"), "it is the cluster's public key, or its cluster.toml from somebody you trust. A .tlog-proof needs --policy instead")
+	case name == "":
+		return hintf(usagef("--proof is missing"), "abad proof ID >proof.json gets the proof of a value")
+	case c.IsSet("file") && c.NArg() == 1:
+		return usagef("give either VALUE or --file")
+	case name == text.Dash && c.String("file") == text.Dash:
+		return usagef("--proof and --file cannot both be standard input")
+	}
+	v := verifier{Context: c, given: c.IsSet("file") || c.NArg() == 1, value: []byte(c.Args().First())}
+	var err error
+	if v.trust, err = readTrust(c.String("key")); err != nil {
+		return err
+	}
+	data, err := text.Read(name, maxProofFile)
+	if err != nil {
+		return err
+	}
+	if c.IsSet("file") {
+		if v.value, err = readValue(c.String("file")); err != nil {
+			return err
+		}
+	}
+	if c2sp.IsProof(data) {
+		return hintf(usagef("%s is the proof of a transparency log, and needs --policy", text.FileName(name)), "followers have the file policy beside their tiles. Get it from somebody you trust")
+	}
+	var decided api.Decision
+	if err := json.Unmarshal(data, &decided); err == nil && decided.Proof != nil {
+		return v.decision(decided)
+	}
+	var attested api.Attestation
+	if err := json.Unmarshal(data, &attested); err == nil && attested.Certificate != "" {
+		return v.attestation(attested)
+	}
+	var claim openedProof
+	if err := json.Unmarshal(data, &claim); err != nil || len(claim.Proof.Proof) == 0 {
+		return hintf(errors.Join(fmt.Errorf("%s is not a proof", text.FileName(name)), err), "abad proof ID prints one, and so do abad decision NAME --json and abad attest TOPIC --json")
+	}
+	if seal.Is(claim.Value) && !bytes.Equal(v.value, claim.Value) {
+		return v.sealed(claim)
+	}
+	return v.plain(claim.Proof)
+}
+
+// verifier checks a document, and says what it proves.
+type verifier struct {
+	*cli.Context
+	trust trust
+	given bool // the user has named the value
+	value []byte
+}
+
+// say prints what is proved: as JSON, or else the value unless the user has given it.
+func (v verifier) say(proved any, value []byte) (err error) {
+	if v.Bool("json") {
+		return json.NewEncoder(v.App.Writer).Encode(proved)
+	}
+	if !v.given {
+		_, err = verbatim(v.App.Writer).Write(value)
+	}
+	return err
+}
+
+func (v verifier) checkValue(claim api.Proof) error {
+	return v.trust.check(func(key *coin.PublicKey) error { return proof.CheckValue(key, claim) })
+}
+
+func (v verifier) plain(claim api.Proof) error {
+	if v.given {
+		claim.Value = v.value
+	}
+	if err := v.checkValue(claim); err != nil {
+		return err
+	}
+	return v.sayValue(claim, nil)
+}
+
+// sealed prints the value as it is if the proof does not show its text.
+func (v verifier) sealed(document openedProof) error {
+	shown, err := []byte(nil), v.checkValue(document.Proof)
+	if err != nil {
+		return err
+	}
+	if err = errors.New("the proof has no opening"); document.Opening != "" {
+		shown, err = document.checkText(v.trust.key)
+	}
+	switch {
+	case errors.Is(err, proof.ErrInvalid):
+		return err
+	case err != nil && v.given:
+		return hintf(fmt.Errorf("the value is sealed, and its text cannot be checked: %w", err), "that takes what abad proof prints, and the key that the cluster had then, or an older one")
+	case err != nil:
+		fmt.Fprintf(v.App.ErrWriter, "abad: the value is sealed, and this is not its text: %v\n", err)
+		return v.sayValue(document.Proof, nil)
+	case v.given && !bytes.Equal(v.value, shown):
+		return errOtherText
+	}
+	fmt.Fprintln(v.App.ErrWriter, "abad: the value was sealed, and the cluster has opened it to this text")
+	return v.sayValue(document.Proof, &shown)
+}
+
+// sayValue says that the proof of a value holds. opened is the text of a sealed one, or nil.
+func (v verifier) sayValue(claim api.Proof, opened *[]byte) error {
+	p, err := proof.Decode(claim.Proof)
+	if err != nil {
+		return err
+	}
+	proved := struct {
+		Block uint64        `json:"block"`
+		Index *uint64       `json:"index,omitempty"`
+		Time  uint64        `json:"time"`
+		ID    batch.ValueID `json:"id"`
+		Value []byte        `json:"value"`
+		Text  *[]byte       `json:"text,omitempty"`
+	}{claim.Block, nil, p.Header.Time, claim.ID, claim.Value, opened}
+	fmt.Fprintf(v.App.ErrWriter, "value %s is in block %d of the cluster with this key\n", claim.ID, claim.Block)
+	if len(claim.IndexProof) > 0 {
+		proved.Index = &claim.Index
+		fmt.Fprintf(v.App.ErrWriter, "its position is %d.%d\n", claim.Block, claim.Index)
+	} else {
+		fmt.Fprintln(v.App.ErrWriter, indexUnproved)
+	}
+	if opened != nil {
+		return v.say(proved, *opened)
+	}
+	return v.say(proved, claim.Value)
+}
+
+// decision takes yes or no as the value.
+func (v verifier) decision(d api.Decision) error {
+	if err := v.trust.check(func(key *coin.PublicKey) error { return proof.CheckDecision(key, d) }); err != nil {
+		return err
+	}
+	word := "no"
+	if *d.Value {
+		word = "yes"
+	}
+	if v.given && text.Trim(string(v.value)) != word {
+		return fmt.Errorf("the proof is of %s", word)
+	}
+	fmt.Fprintf(v.App.ErrWriter, "%q is decided by the cluster with this key\n", d.Name)
+	return v.say(map[string]any{"name": d.Name, "value": *d.Value}, []byte(word+"\n"))
+}
+
+func (v verifier) attestation(a api.Attestation) error {
+	if v.given {
+		a.Value = v.value
+	}
+	if err := v.trust.check(func(key *coin.PublicKey) error { return proof.CheckAttestation(key, a) }); err != nil {
+		return err
+	}
+	fmt.Fprintf(v.App.ErrWriter, "%q is attested by the cluster with this key\n", a.Topic)
+	return v.say(map[string]any{"topic": a.Topic, "value": a.Value}, append(a.Value, '\n'))
+}
