@@ -69,7 +69,7 @@ var house = []room{
 	{"keygen", "codec pace retry bft coin dkg store net wire"},
 	{"health", "bft api"},
 	{"fresh", "pace"},
-	{"idindex", "pace bft batch api"},
+	{"idindex", "pace system bft batch api"},
 	{"logstore", "codec bft batch coin seal ledger store api proof idindex"},
 	{"unseal", "pace retry bft batch coin seal store api logstore"},
 	{"logsync", "codec pace bft batch ledger store logstore"},

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"abad/internal/pace"
+	"abad/internal/system"
 )
 
 // build fills the gaps, and merges, verifies and deletes runs. The tail does not wait for any of it.
@@ -20,7 +21,7 @@ func (x *Index) build(ctx context.Context) {
 		} else if ctx.Err() == nil {
 			again = time.After(pauses.Next())
 			if due, _ := lines.Allow(struct{}{}, time.Now()); due {
-				x.logger.Warn("the index of ids cannot be completed yet", "err", err)
+				x.logger.Warn("the index of ids waits", "err", err)
 			}
 		}
 		select {
@@ -164,6 +165,9 @@ func mergeable(runs []*run, first uint64, least int) (some []*run) {
 	return some
 }
 
+// spareRoom is what a merge leaves free, so that it does not halt the node.
+const spareRoom = 256 << 20
+
 // merge replaces adjoining runs by one, without what is pruned.
 func (x *Index) merge(ctx context.Context, runs []*run) error {
 	var all, open []*cursor
@@ -173,6 +177,9 @@ func (x *Index) merge(ctx context.Context, runs []*run) error {
 		if all, most = append(all, c), most+r.entries; c.advance() {
 			open = append(open, c)
 		}
+	}
+	if free, err := system.FreeSpace(x.dir); err == nil && free < uint64(most)*entrySize+spareRoom {
+		return errors.New("the disk has no room to merge its files")
 	}
 	merged, err := x.writeRun(s, most, func(yield func(entry) bool) {
 		for n := 0; len(open) > 0 && (n%(1<<16) > 0 || ctx.Err() == nil); n++ {

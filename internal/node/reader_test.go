@@ -104,7 +104,7 @@ func TestFindHasThreeAnswers(t *testing.T) {
 }
 
 // indexing runs the index of a node that does not run. stop also closes its store.
-func indexing(t *testing.T, n *Node) (stop func()) {
+func indexing(t testing.TB, n *Node) (stop func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	var running sync.WaitGroup
 	running.Go(func() { n.Index(ctx) })

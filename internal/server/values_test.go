@@ -317,7 +317,7 @@ func TestValueByID(t *testing.T) {
 	log := s.log
 	log.Hold()
 	path := "/v1/values/" + valueID(1).String()
-	s.want(s.call("GET", path, ""), 404, "is not in the log")
+	s.want(s.call("GET", path, ""), 404, "is in no block up to")
 	ask := func(path string) api.Value {
 		t.Helper()
 		w := s.call("GET", path, "")

@@ -157,6 +157,11 @@ func (l *Log) NewID() batch.ValueID {
 	return batch.NewID(uint64(time.Now().UnixMilli()), random)
 }
 
+// Recall knows no id: this log has no index.
+func (l *Log) Recall(_ context.Context, _ bool, vs ...batch.Value) (int, server.Ticket, error) {
+	return len(vs), nil, nil
+}
+
 // Enqueue takes values in, as many as a node would.
 func (l *Log) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
 	defer l.lock()()

@@ -1,0 +1,285 @@
+package node
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"runtime"
+	"testing"
+	"time"
+
+	"abad/batch"
+	"abad/internal/logstore"
+	"abad/internal/tier"
+	"abad/ledger"
+	"abad/store"
+)
+
+func keyed(key, payload string) batch.Value {
+	id, _ := batch.ParseID(key)
+	return batch.Value{ID: id, Payload: []byte(payload)}
+}
+
+// forgetful plays a scene with a log that remembers only a few blocks.
+func forgetful(t *testing.T, play func(scene)) {
+	inBubble(t, func(t *testing.T) {
+		c, network := newSimCluster(t, 4, time.Millisecond)
+		for i := range c.confs {
+			c.confs[i].hooks.limits, c.confs[i].Epochs = ledger.Limits{Blocks: 12, Span: 1}, 4
+		}
+		c.startAll()
+		play(scene{c, network, time.Millisecond})
+	})
+}
+
+// put submits a value as a client does, and returns its position.
+func (s scene) put(node int, v batch.Value) Receipt {
+	s.t.Helper()
+	r, err := s.nodes[node].SubmitOnce(within(s.t), v)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return Receipt{Block: r.Block, Index: r.Index}
+}
+
+// forget makes more blocks than the log remembers.
+func (s scene) forget() {
+	for range 40 {
+		s.put(0, batch.Value{ID: s.nodes[0].NewID(), Payload: []byte("later")})
+	}
+}
+
+func TestALateRetryGetsTheFirstReceipt(t *testing.T) {
+	tier.Slow(t)
+	forgetful(t, func(s scene) {
+		values := []batch.Value{keyed("order-17", "pay 10"), {ID: s.nodes[0].NewID(), Payload: []byte("pay 10")}, bornIn(0, "pay 10")}
+		var first []Receipt
+		for _, v := range values {
+			first = append(first, s.put(0, v))
+		}
+		s.forget()
+		s.kill(2)
+		s.kill(3)
+		if err := os.RemoveAll(filepath.Join(s.confs[3].Dir, "ids")); err != nil {
+			s.t.Fatal(err)
+		}
+		s.start(2)
+		s.start(3)
+		for node, n := range s.nodes {
+			for i, v := range values {
+				if got := s.put(node, v); got != first[i] {
+					s.t.Errorf("node %d, value %d: %+v, and at first %+v", node, i, got, first[i])
+				}
+				v.Payload = []byte("pay 99")
+				if _, _, err := n.Recall(within(s.t), false, v); !errors.Is(err, ErrIDTaken) {
+					s.t.Errorf("node %d, other content under id %d: %v", node, i, err)
+				}
+			}
+		}
+	})
+}
+
+func TestTwoValuesUnderOneID(t *testing.T) {
+	tier.Slow(t)
+	forgetful(t, func(s scene) {
+		one, two := keyed("order-17", "pay 10"), keyed("order-17", "pay 99")
+		first, second := s.put(0, one), s.put(1, two) // nobody can use up an own id
+		s.forget()
+		first.Others = true
+		for node, n := range s.nodes {
+			if got, err := n.Find(within(s.t), one.ID); err != nil || got != first {
+				s.t.Errorf("node %d finds %+v, %v; want %+v", node, got, err, first)
+			}
+			if got := s.put(node, two); got != second {
+				s.t.Errorf("node %d: the second value is at %+v, and was at %+v", node, got, second)
+			}
+		}
+	})
+}
+
+// The node knows that it is behind, and does not have the block with the value yet.
+func TestARetryAtANodeThatIsFarBehind(t *testing.T) {
+	tier.Slow(t)
+	forgetful(t, func(s scene) {
+		s.kill(3)
+		v := keyed("order-17", "pay 10")
+		s.forget()
+		first := s.put(0, v)
+		s.forget()
+		s.start(3)
+		n := s.nodes[3]
+		if err := n.head.waitFor(within(s.t), func() bool { return n.knownHeight() > first.Block }); err != nil || n.Height() >= first.Block {
+			s.t.Fatalf("it has block %d when it hears that it is behind: %v", n.Height(), err)
+		}
+		if got := s.put(3, v); got != first {
+			s.t.Errorf("%+v, and at first %+v", got, first)
+		}
+	})
+}
+
+// Block 5 cannot be read, so the index stays incomplete.
+func TestWhileTheIndexIsBuilt(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 3)
+		f := c.forge(20, 10)
+		c.onceASecond(f, func(h int) batch.Value { return keyed(fmt.Sprint(h), "pay") })
+		c.give(0, f)
+		n, err := New(c.confs[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		damaged := store.Corruption{Kind: store.KindBlock, Height: 5}
+		if err := n.store.Repair(damaged, []byte("no block")); err != nil {
+			t.Fatal(err)
+		}
+		defer indexing(t, n)()
+		ctx := t.Context()
+		if r, err := n.Find(ctx, keyed("9", "").ID); err != nil || r.Block != 9 || n.Unindexed() != 1 {
+			t.Errorf("an indexed value: %+v, %v; %d blocks are missing", r, err, n.Unindexed())
+		}
+		_, notFound := n.Find(ctx, keyed("5", "").ID)
+		_, _, notTaken := n.Recall(ctx, true, keyed("5", "pay"))
+		for _, err := range []error{notFound, notTaken} {
+			if e, is := errors.AsType[*logstore.IndexingError](err); !is || *e != (logstore.IndexingError{Missing: 1, Height: 20}) {
+				t.Errorf("a value of that block: %v", err)
+			}
+		}
+		for _, id := range []batch.ValueID{batch.NewIDAfter(5, [16]byte{}), batch.NewID(bornAt(10), [16]byte{})} {
+			if unused, _, err := n.Recall(ctx, false, batch.Value{ID: id}); unused != 1 {
+				t.Errorf("an id that is younger than that block: %v", err)
+			}
+		}
+		for _, id := range []batch.ValueID{batch.NewIDAfter(4, [16]byte{}), batch.NewID(bornAt(5), [16]byte{})} {
+			if _, err := n.Find(ctx, id); !errors.Is(err, logstore.ErrUnsure) {
+				t.Errorf("an id that is older: %v", err)
+			}
+		}
+		if err := n.store.Repair(damaged, f.blocks[4].Encode()); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(time.Minute)
+		if r, err := n.Find(ctx, keyed("5", "").ID); err != nil || r.Block != 5 || n.Unindexed() != 0 {
+			t.Errorf("after the repair: %+v, %v", r, err)
+		}
+	})
+}
+
+// One in 262,144 random ids seems to have a height, and earlier rules took it in any block.
+func TestFindARandomIDThatLooksLikeAHeight(t *testing.T) {
+	c := newCluster(t, 3)
+	c.confs[0].Rules = 1
+	f := c.forge(20, 10)
+	c.onceASecond(f, func(h int) batch.Value {
+		return batch.Value{ID: batch.NewIDAfter(uint64(h*h), [16]byte{}), Payload: []byte("pay")}
+	})
+	c.give(0, f)
+	n, err := New(c.confs[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer indexing(t, n)()
+	for _, h := range []uint64{3, 15} {
+		if r, err := n.Find(t.Context(), batch.NewIDAfter(h*h, [16]byte{})); err != nil || r.Block != h {
+			t.Errorf("the value of block %d: %+v, %v", h, r, err)
+		}
+	}
+}
+
+// BenchmarkFind has values of 32 bytes under random ids, in blocks of four batches. A hunt adds a log of 20 million.
+func BenchmarkFind(b *testing.B) {
+	sizes := []int{2_000_000}
+	if tier.Hunt(b) > 0 {
+		sizes = append(sizes, 20_000_000)
+	}
+	const perBatch, perBlock = 2500, 4 * 2500
+	idOf := func(number int) (id batch.ValueID) {
+		dice := rand.NewPCG(uint64(number), 0)
+		binary.BigEndian.PutUint64(id[:], dice.Uint64())
+		binary.BigEndian.PutUint64(id[8:], dice.Uint64())
+		id[6] = 4<<4 | id[6]&0xf
+		return id
+	}
+	for _, size := range sizes {
+		c := newCluster(b, 3)
+		f := c.forge(size/perBlock, 1)
+		c.change(0, func(s *store.Store) (err error) {
+			names := make([][]batch.Name, len(f.blocks))
+			for h, block := range f.blocks {
+				block.Batches, block.Header.Values = nil, perBlock
+				for first := h * perBlock; first < (h+1)*perBlock; first += perBatch {
+					builder := batch.NewBuilder([16]byte{})
+					for i := range perBatch {
+						v := batch.Value{ID: idOf(first + i), Payload: make([]byte, 32)}
+						builder.Add(v)
+						names[h] = append(names[h], v.Name())
+					}
+					data := builder.Bytes()
+					block.Batches = append(block.Batches, ledger.Taken{Digest: batch.Digest(data), Total: perBatch})
+					err = errors.Join(err, s.PutBatch(batch.Digest(data), 0, data))
+				}
+				block.Header.Root = ledger.MerkleRoot(block.Leaves())
+			}
+			c.chain(f)
+			for h, block := range f.blocks {
+				err = errors.Join(err,
+					s.Commit([]store.Block{{Height: uint64(h) + 1, Record: block.Encode(), Names: logstore.JoinNames(names[h]), Taken: logstore.Digests(block)}}, nil),
+					s.PutCertificate(uint64(h)+1, f.certs[h].Encode()))
+			}
+			return errors.Join(err, past{}.write(s))
+		})
+		n, err := New(c.confs[0])
+		if err != nil {
+			b.Fatal(err)
+		}
+		heap, began := heapInUse(), time.Now()
+		stop := indexing(b, n)
+		for err = logstore.ErrUnsure; errors.Is(err, logstore.ErrUnsure); {
+			_, err = n.Find(b.Context(), batch.ValueID{})
+		}
+		rate, heap := float64(size)/time.Since(began).Seconds(), heapInUse()-heap
+		find := func(b *testing.B, then func(context.Context, Receipt) error) {
+			dice, slowest := rand.New(rand.NewPCG(1, 0)), time.Duration(0)
+			for b.Loop() {
+				number, began := dice.IntN(size), time.Now()
+				r, err := n.Find(b.Context(), idOf(number))
+				if err = errors.Join(err, then(b.Context(), r)); err != nil || r != (Receipt{Block: uint64(number/perBlock + 1), Index: uint64(number % perBlock)}) {
+					b.Fatalf("value %d: %+v, %v", number, r, err)
+				}
+				slowest = max(slowest, time.Since(began))
+			}
+			b.ReportMetric(slowest.Seconds()*1000, "slowest-ms")
+		}
+		b.Run(fmt.Sprint("prove/", size), func(b *testing.B) {
+			find(b, func(ctx context.Context, r Receipt) error {
+				_, _, err := n.Prove(ctx, r.Block, r.Index)
+				_, err2 := n.ProveIndex(r.Block)
+				return errors.Join(err, err2)
+			})
+		})
+		b.Run(fmt.Sprint("find/", size), func(b *testing.B) {
+			find(b, func(context.Context, Receipt) error { return nil })
+			files, _ := filepath.Glob(filepath.Join(c.confs[0].Dir, "ids", "*"))
+			bytes := int64(0)
+			for _, path := range files {
+				if info, err := os.Stat(path); err == nil {
+					bytes += info.Size()
+				}
+			}
+			b.ReportMetric(float64(bytes)/float64(size), "disk-B/value")
+			b.ReportMetric(float64(heap)/1e6, "heap-MB")
+			b.ReportMetric(rate, "indexed/s")
+		})
+		stop()
+	}
+}
+
+func heapInUse() int64 {
+	var m runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&m)
+	return int64(m.HeapAlloc)
+}

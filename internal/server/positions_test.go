@@ -1,0 +1,67 @@
+package server_test
+
+import (
+	"testing"
+
+	"abad/api"
+	"abad/coin"
+	"abad/internal/server"
+	"abad/proof"
+)
+
+func TestByPosition(t *testing.T) {
+	n := single(t)
+	s := serve(t, func(c *server.Config) { c.Node = server.Of(n) })
+	receipt := decode[api.Receipt](t, s.call("POST", "/v1/values", "signed", "Idempotency-Key", "deed").Body.Bytes())
+	w := s.call("GET", "/v1/log/1.0", "")
+	if e := decode[api.Entry](t, w.Body.Bytes()); w.Code != 200 || e.ID != receipt.ID || string(e.Value) != "signed" {
+		t.Errorf("%d %s", w.Code, w.Body)
+	}
+	w = s.call("GET", "/v1/log/1.0/proof?fresh=true", "")
+	key, err := coin.ParsePublicKey(n.PublicKey())
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := decode[api.Proof](t, w.Body.Bytes())
+	if err := proof.CheckValue(key, p); err != nil || len(p.IndexProof) == 0 || s.call("GET", "/v1/values/deed/proof", "").Body.String() != w.Body.String() {
+		t.Errorf("%v: %s", err, w.Body)
+	}
+	for _, suffix := range []string{"", "/proof"} {
+		s.want(s.call("GET", "/v1/log/1.1"+suffix, ""), 404, "has 1 values")
+		s.want(s.call("GET", "/v1/log/0.0"+suffix, ""), 404, "no block 0")
+		s.want(s.call("GET", "/v1/log/9.0"+suffix, ""), 404, "no block 9")
+		s.want(s.call("GET", "/v1/log/1.x"+suffix, ""), 400, "not a position")
+
+		s.want(s.call("GET", "/v1/values/other"+suffix+"?fresh=true", ""), 404, "is not in the log")
+		w := s.call("GET", "/v1/values/other"+suffix, "")
+		if s.want(w, 404, "is in no block up to 1"); *decode[api.Error](t, w.Body.Bytes()).Height != 1 {
+			t.Error(w.Body)
+		}
+	}
+}
+
+// The second server has seen no submission, as after a restart or at another node.
+func TestNoAnswerRestsOnTheServersMemory(t *testing.T) {
+	n := single(t)
+	post := func(value string, headers ...string) (int, api.Receipt) {
+		w := serve(t, func(c *server.Config) { c.Node = server.Of(n) }).call("POST", "/v1/values", value, append(headers, "Idempotency-Key", "order-17")...)
+		if w.Code != 200 {
+			return w.Code, api.Receipt{}
+		}
+		return w.Code, decode[api.Receipt](t, w.Body.Bytes())
+	}
+	_, first := post("pay 10")
+	if status, again := post("pay 10"); status != 200 || again.Block != first.Block || n.Height() != first.Block {
+		t.Errorf("a retry: %d %+v, at height %d", status, again, n.Height())
+	}
+	if status, _ := post("pay 99"); status != 409 {
+		t.Errorf("other content: %d", status)
+	}
+	if status, _ := post("pay 99", api.OwnIDHeader, "true"); status != 200 {
+		t.Errorf("other content under an own id: %d", status)
+	}
+	w := serve(t, func(c *server.Config) { c.Node = server.Of(n) }).call("GET", "/v1/values/order-17", "")
+	if v := decode[api.Value](t, w.Body.Bytes()); v.Block != first.Block || !v.Others {
+		t.Error(w.Body)
+	}
+}
