@@ -122,7 +122,7 @@ func (x *Index) Lookup(first, last uint64, vs ...batch.Value) (i int, candidates
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if x.tail == nil {
-		return len(vs), nil, false
+		return len(vs), nil, x.missing(span{first, last}) == 0
 	}
 	h := hasher{cipher: x.cipher}
 	var found []entry

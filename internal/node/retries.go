@@ -4,10 +4,10 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"abad/batch"
 	"abad/internal/logstore"
+	"abad/internal/pace"
 	"abad/ledger"
 	"abad/seal"
 )
@@ -20,15 +20,18 @@ var ErrIDTaken = errors.New("the id belongs to another value")
 // the client has made the ids for these values, so that nobody else can use them up. The errors are [ErrIDTaken] and
 // those of [logstore.Reader.Recall].
 func (n *Node) Recall(ctx context.Context, own bool, vs ...batch.Value) (unused int, _ *Ticket, err error) {
-	if own { // the log tells a repeat of these itself
-		if unused = slices.IndexFunc(vs, func(v batch.Value) bool { return !n.isLive(v.ID) }); unused < 0 {
-			return len(vs), nil, nil
-		} else if unused > 0 {
-			return unused, nil, nil
-		}
+	if len(vs[0].Payload) == 0 {
+		return 1, nil, nil // Enqueue refuses it
 	}
 	unused, got, err := n.Reader.Recall(ctx, n.heightToRecall(vs), vs...)
-	switch {
+	switch unsure := errors.Is(err, logstore.ErrUnsure); {
+	case unsure && n.hasEnded():
+		return 0, nil, ErrStopped
+	case unsure && own && n.isLive(vs[0].ID): // the log itself tells a repeat
+		if unused = slices.IndexFunc(vs, func(v batch.Value) bool { return !n.isLive(v.ID) }); unused < 0 {
+			unused = len(vs)
+		}
+		return unused, nil, nil
 	case unused > 0 || err != nil:
 		return unused, nil, err
 	case got.Block > 0:
@@ -38,6 +41,15 @@ func (n *Node) Recall(ctx context.Context, own bool, vs ...batch.Value) (unused 
 		return 1, nil, nil
 	}
 	return 0, nil, ErrIDTaken
+}
+
+func (n *Node) hasEnded() bool {
+	select {
+	case <-n.head.ended:
+		return true
+	default:
+		return false
+	}
 }
 
 // isLive reports whether an id has a birth that has not expired.
@@ -72,22 +84,16 @@ func knownTicket(r Receipt) *Ticket {
 // SubmitOnce is [Node.Submit] for a client's own id, which may be in the log since long ago. It waits for the index of ids.
 func (n *Node) SubmitOnce(ctx context.Context, v batch.Value) (Receipt, error) {
 	for {
-		_, known, err := n.Recall(ctx, true, v)
-		_, indexing := errors.AsType[*logstore.IndexingError](err)
-		switch {
+		switch _, known, err := n.Recall(ctx, true, v); {
 		case known != nil:
 			return known.Wait(ctx, 0)
 		case err == nil:
 			return n.Submit(ctx, v)
-		case !indexing:
+		case !errors.Is(err, logstore.ErrUnsure):
 			return Receipt{}, err
 		}
-		select {
-		case <-ctx.Done():
-			return Receipt{}, context.Cause(ctx)
-		case <-n.head.ended:
-			return Receipt{}, ErrStopped
-		case <-time.After(n.peers.trips(1)): // Recall has waited, unless the node is stopping
+		if err := pace.Sleep(ctx, n.peers.trips(1)); err != nil {
+			return Receipt{}, err
 		}
 	}
 }

@@ -121,19 +121,22 @@ func TestARetryAtANodeThatIsFarBehind(t *testing.T) {
 	})
 }
 
-// Block 5 cannot be read, so the index stays incomplete.
+// A batch of block 5 is missing, so the index stays incomplete.
 func TestWhileTheIndexIsBuilt(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 3)
 		f := c.forge(20, 10)
 		c.onceASecond(f, func(h int) batch.Value { return keyed(fmt.Sprint(h), "pay") })
+		lost, fifth := batch.NewBuilder([16]byte{}), f.blocks[4]
+		lost.Add(keyed("lost", "pay"))
+		damaged := store.Corruption{Kind: store.KindBatch, Height: 5, Digest: batch.Digest(lost.Bytes())}
+		fifth.Batches, fifth.Header.Values = append(fifth.Batches, ledger.Taken{Digest: damaged.Digest, Total: 1}), 2
+		fifth.Header.Root = ledger.MerkleRoot(fifth.Leaves())
+		f.names[4] = append(f.names[4], logstore.JoinNames([]batch.Name{keyed("lost", "pay").Name()})...)
+		c.chain(f)
 		c.give(0, f)
 		n, err := New(c.confs[0])
 		if err != nil {
-			t.Fatal(err)
-		}
-		damaged := store.Corruption{Kind: store.KindBlock, Height: 5}
-		if err := n.store.Repair(damaged, []byte("no block")); err != nil {
 			t.Fatal(err)
 		}
 		defer indexing(t, n)()
@@ -141,8 +144,8 @@ func TestWhileTheIndexIsBuilt(t *testing.T) {
 		if r, err := n.Find(ctx, keyed("9", "").ID); err != nil || r.Block != 9 || n.Unindexed() != 1 {
 			t.Errorf("an indexed value: %+v, %v; %d blocks are missing", r, err, n.Unindexed())
 		}
-		_, notFound := n.Find(ctx, keyed("5", "").ID)
-		_, _, notTaken := n.Recall(ctx, true, keyed("5", "pay"))
+		_, notFound := n.Find(ctx, keyed("lost", "").ID)
+		_, _, notTaken := n.Recall(ctx, true, keyed("lost", "pay"))
 		for _, err := range []error{notFound, notTaken} {
 			if e, is := errors.AsType[*logstore.IndexingError](err); !is || *e != (logstore.IndexingError{Missing: 1, Height: 20}) {
 				t.Errorf("a value of that block: %v", err)
@@ -158,11 +161,11 @@ func TestWhileTheIndexIsBuilt(t *testing.T) {
 				t.Errorf("an id that is older: %v", err)
 			}
 		}
-		if err := n.store.Repair(damaged, f.blocks[4].Encode()); err != nil {
+		if err := n.store.Repair(damaged, lost.Bytes()); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)
-		if r, err := n.Find(ctx, keyed("5", "").ID); err != nil || r.Block != 5 || n.Unindexed() != 0 {
+		if r, err := n.Find(ctx, keyed("lost", "").ID); err != nil || r.Block != 5 || n.Unindexed() != 0 {
 			t.Errorf("after the repair: %+v, %v", r, err)
 		}
 	})

@@ -142,6 +142,8 @@ func TestDescriptionIsTrue(t *testing.T) {
 	l.ask("GET", "/v1/log?from=1&limit=10", "", 200)
 	l.ask("GET", "/v1/log?from=x", "", 400)
 	l.ask("GET", "/v1/log/"+(api.Position{Block: proof.Block, Index: proof.Index}).String()+"/check", "", 200)
+	l.ask("GET", fmt.Sprintf("/v1/log/%d.%d", proof.Block, proof.Index), "", 200)
+	l.ask("GET", fmt.Sprintf("/v1/log/%d.%d/proof", proof.Block, proof.Index), "", 200)
 	l.ask("POST", "/v1/decisions/attack?wait=30s", `{"vote":true}`, 200)
 	l.ask("POST", "/v1/decisions/attack", `{"vote":false}`, 409)
 	l.ask("GET", "/v1/decisions/attack", "", 200)
