@@ -121,6 +121,22 @@ func TestFreshReadsBesideALiar(t *testing.T) {
 	})
 }
 
+// A liar that denies a block after a correct node does not choose the reason.
+func TestFreshDenialsMustAgree(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		log := logOf(t)
+		liar := func(w http.ResponseWriter, r *http.Request) {
+			time.Sleep(time.Millisecond)
+			replying(404, api.Error{Error: "no", Code: api.CodeUncertified})(w, r)
+		}
+		c := freshOf(t, serving(t, log, 0), liar, upToDate(t, log), upToDate(t, log))
+		if _, err := c.Block(t.Context(), 1); codeOf(err) != api.CodeNotFound {
+			t.Error(err)
+		}
+		time.Sleep(time.Second)
+	})
+}
+
 // No two answers have the same end.
 func TestFreshReadOfABusyLog(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
