@@ -20,7 +20,7 @@ TESTFLAGS = -count=1 -vet=off -timeout 1h -p $(shell echo $$((1 + $$(getconf _NP
 
 # What has goroutines. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
-CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node ./internal/pace ./internal/repair ./internal/retry ./internal/server ./internal/survey ./internal/tiles ./internal/top ./internal/transparency ./internal/unseal ./net ./store
+CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/fresh ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node ./internal/pace ./internal/repair ./internal/retry ./internal/server ./internal/survey ./internal/tiles ./internal/top ./internal/transparency ./internal/unseal ./net ./store
 
 # The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
 RACE = -race -exec 'env CGO_ENABLED=$(shell $(GO) env CGO_ENABLED)'
