@@ -252,10 +252,11 @@ func TestAllClocksWereAhead(t *testing.T) {
 		c.confs[i].hooks.now = func() time.Time { return time.Now().Add(time.Duration(off.Load())) }
 	}
 	c.startAll()
-	ctx, n := within(t), c.nodes[0]
+	n := c.nodes[0]
 	var values []batch.Value
 	var receipts []Receipt
 	for i := range 45 {
+		ctx := within(t) // patience is for each step
 		off.Store(int64(i/15%2) * int64(8*time.Hour))
 		for _, v := range []batch.Value{{ID: n.NewID(), Payload: []byte("height")}, bornIn(0, "time")} {
 			r, err := n.Submit(ctx, v)
@@ -268,6 +269,7 @@ func TestAllClocksWereAhead(t *testing.T) {
 			values, receipts = append(values, v), append(receipts, r)
 		}
 	}
+	ctx := within(t)
 	for _, v := range values[:60] {
 		if _, err := n.Submit(ctx, v); !errors.Is(err, ErrExpired) {
 			t.Errorf("a forgotten value with a %s: %v", v.Payload, err)

@@ -9,7 +9,7 @@ const (
 var ledgerBugs = []Bug{
 	{
 		Name: "map-order", Says: "[11] a block's batches in the order of a Go map",
-		Patches: patch(commitFile, "	return digests\n}\n\n// allHere", "	digests = nil\n	for d := range listed {\n		digests = append(digests, d)\n	}\n	return digests\n}\n\n// allHere"),
+		Patches: patch(commitFile, "	return digests\n}\n\n// allHere", "	digests = nil\n	for d := range turns {\n		digests = append(digests, d)\n	}\n	return digests\n}\n\n// allHere"),
 	},
 	{
 		Name: "window-open", Says: "K is ignored: a node opens epochs without end",
