@@ -38,7 +38,7 @@ HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed|
 # What is tested in a browser.
 BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck
 
-.PHONY: advisories attack audit bench bench-full benchmarks browser build check compare demo deploy hunt lint module race release screenshots site test test-slow
+.PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy hunt lint module race release screenshots site test test-slow
 
 ## test: the quick tests of every package, the README and the quickstart. It installs nothing.
 test:
@@ -55,7 +55,7 @@ benchmarks:
 ## check: what every change has to pass before anything slower is tried
 check: lint test
 
-## lint: gofmt, go vet, staticcheck, eslint
+## lint: gofmt, go vet, staticcheck, eslint, and tsc; and whether the bundle of js is up to date
 lint:
 	@unformatted=$$(gofmt -l .); if [ -n "$$unformatted" ]; then \
 		echo "gofmt -w these:"; echo "$$unformatted"; exit 1; fi
@@ -68,6 +68,11 @@ lint:
 	$(GO) -C tools/compare vet ./...
 	cd tools/compare && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
 	tools/eslint/run
+	scripts/bundle --check
+
+## bundle: js/abad-proof.js and the page's copy of it, from js/src (needs npm)
+bundle:
+	scripts/bundle
 
 ## advisories: fails if the code can reach a vulnerability of the pinned database
 advisories:

@@ -1,0 +1,53 @@
+// Documents that are one signature: docs/proofs.md, "A decision", "An attestation" and "A beacon".
+
+import { trustedKey } from "./bls.js";
+import { hash, join, toHex, uint64 } from "./bytes.js";
+import { need } from "./error.js";
+import { unreached } from "./keys.js";
+import { Members } from "./members.js";
+
+/** @typedef {{topic: string, value: import("./bytes.js").Part}} Statement */
+
+/** @param {Statement} statement */
+export const attestedMessage = ({ topic, value }) => join("abad/attested/v1", hash(topic), hash(value));
+
+/**
+ * @param {string} key the trusted one, in hexadecimal
+ * @param {unknown} document
+ * @returns {{name: string, value: boolean}}
+ * @throws {import("./error.js").ProofError}
+ */
+export function verifyDecision(key, document) {
+  const trusted = trustedKey(key), members = new Members(document), name = members.string("name"), value = members.boolean("value");
+  const proof = members.object("proof"), named = proof.string("key"), certificate = proof.hex("certificate");
+  const message = join("abad/decided/v1", proof.hex("cluster", 32), uint64(proof.integer("era")), hash(name), Uint8Array.of(Number(value)));
+  if (named !== "" && named !== trusted.hex) throw unreached("the decision names another key", trusted, { named, message, certificate });
+  need(trusted.signed(message, certificate), "certificate", "the decision is not signed by this key");
+  return { name, value };
+}
+
+/**
+ * @param {string} key the trusted one, in hexadecimal
+ * @param {unknown} document
+ * @returns {{topic: string, value: Uint8Array}}
+ * @throws {import("./error.js").ProofError}
+ */
+export function verifyAttestation(key, document) {
+  const trusted = trustedKey(key), members = new Members(document), statement = { topic: members.string("topic"), value: members.base64("value") };
+  need(trusted.signed(attestedMessage(statement), members.hex("certificate")), "certificate", "the attestation is not signed by this key");
+  return statement;
+}
+
+/**
+ * @param {string} key that the cluster had in this round, in hexadecimal
+ * @param {unknown} document
+ * @returns {{round: number, randomness: Uint8Array}}
+ * @throws {import("./error.js").ProofError}
+ */
+export function verifyBeacon(key, document) {
+  const trusted = trustedKey(key), members = new Members(document), round = members.integer("round"), signature = members.hex("signature");
+  const randomness = hash(signature);
+  need(members.string("randomness") === toHex(randomness), "value", "the randomness is not the hash of the signature");
+  need(trusted.signed(hash(uint64(round)), signature), "certificate", "the round is not signed by this key");
+  return { round, randomness };
+}
