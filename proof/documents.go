@@ -3,6 +3,7 @@ package proof
 import (
 	"encoding/hex"
 	"fmt"
+	"slices"
 
 	"abad/api"
 	"abad/batch"
@@ -22,6 +23,9 @@ func CheckValue(key *coin.PublicKey, document api.Proof) error {
 // KeyAt is [CheckValue], and returns the key that the cluster had in the value's block. If the given key is of a later
 // era, it is returned itself: links lead only forward.
 func KeyAt(key *coin.PublicKey, document api.Proof) (*coin.PublicKey, error) {
+	if err := exact(document.Block, document.Index); err != nil {
+		return nil, err
+	}
 	p, err := Decode(document.Proof)
 	if err != nil {
 		return nil, err
@@ -40,6 +44,17 @@ func KeyAt(key *coin.PublicKey, document api.Proof) (*coin.PublicKey, error) {
 		return nil, err
 	}
 	return c.keyIn(p.Header.Era), nil
+}
+
+// maxExact is the largest integer that all readers of JSON agree on (RFC 7493, section 2.2).
+const maxExact = 1<<53 - 1
+
+// exact refuses integers that other checkers would round.
+func exact(members ...uint64) error {
+	if n := slices.Max(members); n > maxExact {
+		return StepEncoding.failf("the number %d is too large", n)
+	}
+	return nil
 }
 
 // checkSigner checks a signature, and that the document names no other key. named is "" if it names none.
@@ -72,6 +87,9 @@ func signedByOther(key *coin.PublicKey, named string, signs func(*coin.PublicKey
 func CheckDecision(key *coin.PublicKey, document api.Decision) error {
 	if document.Value == nil || document.Proof == nil {
 		return StepEncoding.failf("decision %q has no certificate", document.Name)
+	}
+	if err := exact(document.Proof.Era); err != nil {
+		return err
 	}
 	certificate, err := hex.DecodeString(document.Proof.Certificate)
 	if err != nil {
@@ -109,6 +127,9 @@ func CheckAttestation(key *coin.PublicKey, document api.Attestation) error {
 // CheckBeacon checks a beacon from the API. The key must be the one that the cluster had in that round. The error is an
 // [ErrInvalid].
 func CheckBeacon(key *coin.PublicKey, document api.Beacon) error {
+	if err := exact(document.Round); err != nil {
+		return err
+	}
 	signature, err := hex.DecodeString(document.Signature)
 	if err != nil {
 		return StepEncoding.failf("the beacon of round %d: %w", document.Round, err)

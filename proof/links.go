@@ -48,13 +48,16 @@ type chain struct {
 	links []Link
 }
 
-// follow begins after the last link that leads to the trusted key. So only a holder of the keys can make it check
-// more than one signature in vain.
+// follow begins after the last link that leads to the trusted key, and takes no link twice: one that keeps the key
+// would follow from itself. So only a holder of the keys can make it check more signatures than there were eras.
 func follow(trusted *coin.PublicKey, links []Link) (chain, error) {
 	c, encoded := chain{[]*coin.PublicKey{trusted}, links}, trusted.Bytes()
 	for i, l := range links {
 		if err := l.checkNext(); err != nil {
 			return c, err
+		}
+		if i > 0 && l.Header.Era <= links[i-1].Header.Era {
+			return c, StepKey.failf("the end of era %d comes after that of era %d", l.Header.Era, links[i-1].Header.Era)
 		}
 		if bytes.Equal(l.Key, encoded) {
 			c.links = links[i+1:]
