@@ -16,15 +16,19 @@ import (
 	"abad/seal"
 )
 
+// sealedBy returns a sealed value without its signature.
+func sealedBy(sender [32]byte, id seal.KeyID, opens *coin.PublicKey) []byte {
+	capsule, key := opens.Encapsulate(coin.OpeningMessage(sender))
+	head := slices.Concat([]byte("abad/sealed/v1"), id[:], make([]byte, 16), sender[:], capsule)
+	block, _ := aes.NewCipher(key[:])
+	gcm, _ := cipher.NewGCM(block)
+	return gcm.Seal(slices.Clone(head), make([]byte, gcm.NonceSize()), append([]byte("bid\x80"), make([]byte, 60)...), head)
+}
+
 // twoFaced returns a value that names one key, and that a signature by another one opens.
 func twoFaced(named, opens *coin.PublicKey) []byte {
 	sender, secret, _ := ed25519.GenerateKey(nil)
-	capsule, key := opens.Encapsulate(coin.OpeningMessage([32]byte(sender)))
-	id := seal.IDOf(named)
-	head := slices.Concat([]byte("abad/sealed/v1"), id[:], make([]byte, 16), sender, capsule)
-	block, _ := aes.NewCipher(key[:])
-	gcm, _ := cipher.NewGCM(block)
-	data := gcm.Seal(slices.Clone(head), make([]byte, gcm.NonceSize()), append([]byte("bid\x80"), make([]byte, 60)...), head)
+	data := sealedBy([32]byte(sender), seal.IDOf(named), opens)
 	return append(data, ed25519.Sign(secret, data)...)
 }
 
