@@ -197,8 +197,8 @@ func TestSubmit(t *testing.T) {
 	p.Click("#receipts button")
 	p.Until("the value in its block", `document.querySelector("#found .chosen .content")?.textContent.startsWith("<img src")`)
 	p.Until("the proof holds", `document.querySelector("#found .chosen .proof")?.textContent.includes("the proof holds")`)
-	if got := p.Eval(`document.querySelector("#found .proof").textContent`); !strings.Contains(got, "not the browser") || !strings.Contains(got, "abad verify") {
-		t.Errorf("the page does not say who checked: %s", got)
+	if got := p.Eval(`document.querySelector("#found .proof").textContent`); !strings.Contains(got, "only this node’s word") || !strings.Contains(got, "abad verify") {
+		t.Errorf("the page does not say whom it trusts: %s", got)
 	}
 	if p.Eval(`document.querySelectorAll("main img").length`) != "0" {
 		t.Error("the value became markup")

@@ -1,7 +1,7 @@
 // Package page is the page that a node shows at "/": what it does, live, in one
-// document without a build step and with nothing fetched from elsewhere. It is
-// plain HTML, CSS and JavaScript modules in assets, which use the HTTP API and no
-// other way in.
+// document with nothing fetched from elsewhere. It is plain HTML, CSS and JavaScript
+// modules in assets, which use the HTTP API and no other way in. Only abad-proof.js,
+// which checks proofs and seals, is generated: make bundle makes it from js/src.
 //
 // A page in a browser runs with the rights of whoever looks at it, and much of what
 // it shows was written by others: values, names of decisions, errors of peers. So

@@ -65,6 +65,12 @@ func TestFilesFitTogether(t *testing.T) {
 	elsewhere := regexp.MustCompile(`(?:https?:)?//[a-z0-9.-]+\.[a-z]{2,}`)
 	for where := range handlers {
 		text := get(t, handlers, where).Body.String()
+		if where == "/page/abad-proof.js" {
+			var notices string
+			if notices, text, _ = strings.Cut(text, "*/"); strings.Count(notices, "Permission is hereby granted") != 3 {
+				t.Errorf("%s lacks the licence of a library", where)
+			}
+		}
 		for _, url := range elsewhere.FindAllString(text, -1) {
 			if url != "http://www.w3.org" { // the name of SVG, never fetched
 				t.Errorf("%s names %s", where, url)

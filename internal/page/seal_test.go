@@ -16,7 +16,6 @@ import (
 
 	"abad/batch"
 	"abad/coin"
-	"abad/coin/bls12381"
 	"abad/internal/browser"
 	"abad/internal/page"
 	"abad/seal"
@@ -50,7 +49,7 @@ func newSealing(t *testing.T, before string) sealing {
 	}
 	p := sealing{browser.Open(t, server.URL), group.PublicKey(), key.Sign}
 	p.Eval(before)
-	p.Await(`Object.assign(window, await import("/page/seal.js"), await import("/page/bls.js"), await import("/page/bls-hash.js")), 1`)
+	p.Await(`Object.assign(window, await import("/page/abad-proof.js"), await import("/page/seal.js")), 1`)
 	return p
 }
 
@@ -170,7 +169,7 @@ func TestTheBrowserRefusesBadKeys(t *testing.T) {
 	t.Parallel()
 	p := newSealing(t, "1")
 	good := p.key.String()
-	prime, _ := new(big.Int).SetString(p.Await(`(await import("/page/bls-field.js")).p`), 10)
+	prime, _ := new(big.Int).SetString(p.Await(`bls12_381.fields.Fp.ORDER`), 10)
 	beyond := new(big.Int).Add(new(big.Int).SetBytes(p.key.Bytes()), prime) // the same point, but for the remainder
 	keys := []string{
 		"", good[2:], good + "00", good + "0", "zz" + good[2:], "c0" + strings.Repeat("0", 190), beyond.Text(16),
@@ -187,18 +186,6 @@ func TestTheBrowserRefusesBadKeys(t *testing.T) {
 		}
 		if _, got := p.run("sealTo", key, closed, "ann", "7"); got != "this is not the key of a cluster" {
 			t.Errorf("key %q: %q", key, got)
-		}
-	}
-}
-
-func TestTheBrowserHashesAsGoDoes(t *testing.T) {
-	t.Parallel()
-	p := newSealing(t, "1")
-	for size := 0; size < 200; size += 13 {
-		msg := bytes.Repeat([]byte{byte(size)}, size)
-		want, _ := bls12381.HashG1(msg, []byte("tag")).MarshalBinary()
-		if got, failure := p.run(`(async (m) => g1.encode(g1.decode(g1.encode(await hashToG1(m, "tag")))))`, msg); !bytes.Equal(got, want) {
-			t.Errorf("%d bytes: %x %s", size, got, failure)
 		}
 	}
 }
@@ -229,9 +216,9 @@ func TestSealingTime(t *testing.T) {
 func TestTheBrowserBlindsItsSecret(t *testing.T) {
 	t.Parallel()
 	p := newSealing(t, "1")
-	p.Eval(`window.factors = new Map([g1, g2].map((g) => [g, []])), [g1, g2].forEach((g) => {
-		const real = g.multiplyPublic;
-		g.multiplyPublic = (point, factor) => (factor < order && factor > seed + 1n && factors.get(g).push(factor), real.call(g, point, factor));
+	p.Eval(`window.order = bls12_381.fields.Fr.ORDER, window.factors = new Map([bls12_381.G1, bls12_381.G2].map((g) => [g, []])), factors.forEach((list, g) => {
+		const real = g.Point.prototype.multiply;
+		g.Point.prototype.multiply = function (factor) { return list.push(factor), real.call(this, factor); };
 	})`)
 	if _, failure := p.run("sealTo", p.key, closed, "ann", "7"); failure != "" {
 		t.Fatal(failure)

@@ -82,7 +82,7 @@ func TestSeal(t *testing.T) {
 	}
 	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
-		case "/page/seal.js":
+		case "/page/seal.js", "/page/abad-proof.js":
 			scripts.Add(1)
 		case "/v1/eras":
 			if keys.Add(1) == 1 {
@@ -135,7 +135,7 @@ func TestSeal(t *testing.T) {
 	p.Until("why it is shut", `document.querySelector("#found .chosen")?.textContent.includes("shut it is sealed to a key")`)
 	p.Click("#receipts button")
 	p.Until("the text", fmt.Sprintf(`document.querySelector("#found .chosen .content")?.textContent === %q`, bid))
-	p.Until("what the proof is of", `document.querySelector("#found .chosen .proof").textContent.includes("of the sealed bytes")`)
+	p.Until("what the proof is of", `document.querySelector("#found .chosen .proof").textContent.includes("opens them to this text")`)
 	for width, scheme := range map[int64]string{1280: "light", 360: "dark"} {
 		p.Size(width, 1500)
 		p.Scheme(scheme)

@@ -3,6 +3,7 @@
 import { get } from "./api.js";
 import { byID, el } from "./dom.js";
 import { bytes, clock, count, fromBase64, hex, nodes, plural, readable, short } from "./format.js";
+import { check, recheck } from "./proof.js";
 import { contentOf, isShut, mark, reason } from "./sealed.js";
 
 const page = 20; // values shown at a time
@@ -12,6 +13,7 @@ export function start() {
     event.preventDefault();
     show(byID("find-what").value);
   });
+  byID("key").addEventListener("input", recheck);
 }
 
 // show finds what was asked for: "12", "12.3" or 32 hexadecimal digits.
@@ -100,27 +102,4 @@ function content(data) {
   const words = readable(data);
   if (words === null) return el("code", { class: "content" }, hex(data, shownBytes));
   return el("span", { class: "content" }, words.length > shownText ? words.slice(0, shownText) + "…" : words);
-}
-
-// check has the node make the proof and check it, and says what that is worth.
-async function check(value, said) {
-  const place = `${value.block}.${value.index}`;
-  said.replaceChildren(el("p", {}, "checking …"));
-  try {
-    const c = await get(`/v1/log/${place}/check`);
-    if (!c.valid || c.id !== value.id || c.value !== value.value) {
-      return said.replaceChildren(el("p", {}, el("b", { class: "bad" }, "✕ the proof does not hold: "), c.valid ? "it is of another value" : c.error));
-    }
-    said.replaceChildren(
-      el("p", {}, el("b", { class: "good" }, "✓ the proof holds"), ` (${bytes(c.bytes)})`),
-      el("ol", {},
-        el("li", {}, `the value is record ${c.record} of the batch with the BLAKE3 digest `, el("code", {}, short(c.batch))),
-        el("li", {}, `the batch is under the Merkle root of block ${count(c.block)}, by ${plural(c.path, "hash", "hashes")} beside the path`),
-        el("li", {}, "the block’s header ", el("code", {}, short(c.hash)), " is signed by f+1 nodes with the cluster’s key ", el("code", {}, short(c.key)))),
-      value.sealed === "open" ? el("p", {}, "The proof is of the sealed bytes. This node has opened them with the cluster’s signature ", el("code", {}, short(value.opening)), ".") : "",
-      el("p", { class: "quiet" }, "This node made the proof and checked it, not the browser: it shows that what is on this node’s disk is what the cluster has certified. " +
-        "If you do not trust this node, check elsewhere: ", el("code", {}, "abad proof " + value.id), " writes the proof, ", el("code", {}, "abad verify"), " reads it."));
-  } catch (error) {
-    said.replaceChildren(el("p", {}, el("b", { class: "bad" }, "✕ not checked: "), error.message + (error.hint ? "; " + error.hint : "")));
-  }
 }

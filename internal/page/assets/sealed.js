@@ -1,4 +1,4 @@
-// What the page says of a sealed value in the log. The node opens it; seal.js is only for sealing.
+// What the page says of a sealed value in the log. The node opens it, and proof.js checks the text.
 
 import { el } from "./dom.js";
 import { fromBase64 } from "./format.js";
