@@ -146,7 +146,8 @@ func TestBrowserBlindsItsSecrets(t *testing.T) {
 	tab := newParty().page(t, nil)
 	tab.Await(`window.spied = async (work) => {
 		const { toString } = BigInt.prototype, { getRandomValues } = crypto, factors = [], drawn = [];
-		BigInt.prototype.toString = function (base) { return factors.push(this.valueOf()), toString.call(this, base) };
+		const encodes = () => new Error().stack.includes("abad-proof.js"); // the library writes points by their digits
+		BigInt.prototype.toString = function (base) { return encodes() || factors.push(this.valueOf()), toString.call(this, base) };
 		crypto.getRandomValues = (bytes) => (drawn.push(numberOf(getRandomValues.call(crypto, bytes)) % order), bytes);
 		await work();
 		[BigInt.prototype.toString, crypto.getRandomValues] = [toString, getRandomValues];
