@@ -23,8 +23,8 @@ func (c *Client) Proof(ctx context.Context, id batch.ValueID) (api.Proof, error)
 	return findDocument(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofOf(ctx, id) })
 }
 
-// ProofAt is [Client.Proof] for the value at a position. Nodes of release 34f4a9ca and before refuse it. If the proof has
-// no IndexProof, only the block is proved.
+// ProofAt is [Client.Proof] for the value at a position. Nodes of release 34f4a9ca and before refuse it. With [Config].Key, a proof
+// without an IndexProof gives [ErrIndexUnproved].
 func (c *Client) ProofAt(ctx context.Context, pos Position) (api.Proof, error) {
 	return findDocument(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofAt(ctx, pos) })
 }
@@ -53,6 +53,9 @@ func (c *Client) proofAt(ctx context.Context, pos Position) (api.Proof, error) {
 	p, err := c.getProof(ctx, fmt.Sprintf("/v1/log/%s/proof", pos))
 	if got := (Position{Block: p.Block, Index: p.Index}); err == nil && got != pos {
 		err = c.protocol("the proof of value %s instead of value %s", got, pos)
+	}
+	if err == nil && c.trusted() != nil && len(p.IndexProof) == 0 { // it may be of any value in the block
+		err = ErrIndexUnproved
 	}
 	return p, err
 }

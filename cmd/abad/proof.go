@@ -97,6 +97,9 @@ func printProof(c *cli.Context) error {
 		if err != nil {
 			return name.explain(err)
 		}
+		if c.String("key") != "" && len(p.IndexProof) == 0 {
+			fmt.Fprintln(c.App.ErrWriter, "abad:", indexUnproved)
+		}
 		opening, err := openingOf(c.Context, node, p)
 		if err != nil {
 			fmt.Fprintf(c.App.ErrWriter, "abad: the proof does not show the text of this sealed value: %s\n", text.OneLine(err.Error()))

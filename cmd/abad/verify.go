@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
+	"unicode"
 
 	"github.com/urfave/cli/v2"
 
@@ -83,6 +85,9 @@ func verify(c *cli.Context) error {
 	if c2sp.IsProof(data) {
 		return hintf(usagef("%s is the proof of a transparency log, and needs --policy", text.FileName(name)), "followers have the file policy beside their tiles. Get it from somebody you trust")
 	}
+	if err := checkMembers(data); err != nil {
+		return err
+	}
 	var decided api.Decision
 	if err := json.Unmarshal(data, &decided); err == nil && decided.Proof != nil {
 		return v.decision(decided)
@@ -100,6 +105,31 @@ func verify(c *cli.Context) error {
 	}
 	return v.plain(claim.Proof)
 }
+
+// checkMembers refuses a document that other programs may read differently: Go takes the last of several members
+// with one name, in any case.
+func checkMembers(data []byte) error {
+	d, seen := json.NewDecoder(bytes.NewReader(data)), map[string]bool{}
+	if first, _ := d.Token(); first != json.Delim('{') {
+		return nil // the caller says that it is no proof
+	}
+	for d.More() {
+		token, _ := d.Token()
+		name, _ := token.(string)
+		if d.Decode(new(json.RawMessage)) != nil {
+			return nil
+		}
+		odd := strings.ContainsFunc(name, func(r rune) bool { return r > unicode.MaxASCII || unicode.IsUpper(r) })
+		if odd || seen[name] || len(seen) == maxMembers {
+			return fmt.Errorf("%w: the member %.40q is there twice, is not in lower case, or is one too many (step: %s)", proof.ErrInvalid, name, proof.StepEncoding)
+		}
+		seen[name] = true
+	}
+	return nil
+}
+
+// maxMembers is several times what a document has.
+const maxMembers = 64
 
 // verifier checks a document, and says what it proves.
 type verifier struct {

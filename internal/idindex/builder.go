@@ -16,7 +16,7 @@ func (x *Index) build(ctx context.Context) {
 	lines := pace.Throttle[struct{}]{Period: 10 * time.Minute}
 	for ctx.Err() == nil {
 		var again <-chan time.Time
-		if err := errors.Join(x.verify(ctx), x.fillGaps(ctx), x.tidy(ctx)); err == nil {
+		if err := errors.Join(x.fillGaps(ctx), x.verify(ctx), x.tidy(ctx)); err == nil {
 			pauses.Reset()
 		} else if ctx.Err() == nil {
 			again = time.After(pauses.Next())
@@ -116,10 +116,10 @@ func (x *Index) writeTable(t *table) (*run, error) {
 	if t.last < t.first {
 		return nil, nil
 	}
-	return x.writeRun(t.span, len(t.entries), t.sorted)
+	return x.writeRun(t.span, len(t.entries), func(yield func(entry) bool) error { t.sorted(yield); return nil })
 }
 
-func (x *Index) writeRun(s span, most int, entries func(yield func(entry) bool)) (*run, error) {
+func (x *Index) writeRun(s span, most int, entries source) (*run, error) {
 	block, err := x.log.Hash(s.last)
 	if err != nil {
 		return nil, err
@@ -181,7 +181,7 @@ func (x *Index) merge(ctx context.Context, runs []*run) error {
 	if free, err := system.FreeSpace(x.dir); err == nil && free < uint64(most)*entrySize+spareRoom {
 		return errors.New("the disk has no room to merge its files")
 	}
-	merged, err := x.writeRun(s, most, func(yield func(entry) bool) {
+	merged, err := x.writeRun(s, most, func(yield func(entry) bool) error {
 		for n := 0; len(open) > 0 && (n%(1<<16) > 0 || ctx.Err() == nil); n++ {
 			least := 0 // of equal hashes, that of the earliest run comes first
 			for i, c := range open {
@@ -190,25 +190,21 @@ func (x *Index) merge(ctx context.Context, runs []*run) error {
 				}
 			}
 			if e := open[least].head; e.at>>indexBits >= s.first && !yield(e) {
-				return
+				return nil
 			}
 			if !open[least].advance() {
 				open = slices.Delete(open, least, least+1)
 			}
 		}
+		for _, c := range all {
+			if c.err != nil {
+				x.damaged(c.run, c.err)
+				return c.err
+			}
+		}
+		return ctx.Err()
 	})
 	if err != nil {
-		return err
-	}
-	err = ctx.Err()
-	for _, c := range all {
-		if c.err != nil {
-			x.damaged(c.run, c.err)
-			err = c.err
-		}
-	}
-	if err != nil {
-		merged.remove()
 		return err
 	}
 	x.swap(runs, merged)

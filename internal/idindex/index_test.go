@@ -368,7 +368,7 @@ func TestTheLastPosition(t *testing.T) {
 	want := api.Position{Block: 1<<36 - 1, Index: ledger.MaxValues - 1}
 	e := entry{1<<hashBits - 1, want.Block<<indexBits | want.Index}
 	r := &run{span: span{1, want.Block}}
-	if err := r.write(t.TempDir(), bft.Hash{}, maxFiltered+1, slices.Values([]entry{e})); err != nil {
+	if err := r.write(t.TempDir(), bft.Hash{}, maxFiltered+1, func(yield func(entry) bool) error { yield(e); return nil }); err != nil {
 		t.Fatal(err)
 	}
 	defer r.close()

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
-	"iter"
 	"os"
 	"path/filepath"
 	"slices"
@@ -88,8 +87,9 @@ func (r *run) remove() {
 	_ = os.Remove(r.file.Name())
 }
 
-// write fills a new file with at most so many entries. block is the hash of the last block.
-func (r *run) write(dir string, block bft.Hash, most int, entries iter.Seq[entry]) (err error) {
+// write fills a new file with at most so many entries. block is the hash of the last block. If entries fails, the file
+// gets no footer, so that no crash leaves a run that seems whole.
+func (r *run) write(dir string, block bft.Hash, most int, entries source) (err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
@@ -102,25 +102,30 @@ func (r *run) write(dir string, block bft.Hash, most int, entries iter.Seq[entry
 		_, err = w.Write(binary.BigEndian.AppendUint32(page, r.checksum(r.pages()-1, page)))
 		page = page[:0]
 	}
-	for e := range entries {
+	failed := entries(func(e entry) bool {
 		r.filter.add(e.hash)
 		page = binary.BigEndian.AppendUint64(page, e.hash<<(64-hashBits)|e.at>>32)
 		page = binary.BigEndian.AppendUint32(page, uint32(e.at))
 		if r.entries++; len(page) == pageEntries*entrySize {
-			if endPage(); err != nil {
-				break
-			}
+			endPage()
 		}
+		return err == nil
+	})
+	if err = failed; err == nil {
+		if len(page) > 0 {
+			endPage()
+		}
+		_, _ = w.Write(footer{[len(magic)]byte([]byte(magic)), r.key, r.first, r.last, block, uint64(r.entries), 0}.encode())
+		err = w.Flush() // it has the errors of all writes
 	}
-	if len(page) > 0 {
-		endPage()
-	}
-	_, _ = w.Write(footer{[len(magic)]byte([]byte(magic)), r.key, r.first, r.last, block, uint64(r.entries), 0}.encode())
-	if err = w.Flush(); err != nil { // it has all errors
+	if err != nil {
 		r.remove()
 	}
 	return err
 }
+
+// source yields entries in order, and returns an error if they were not all.
+type source func(yield func(entry) bool) error
 
 // openRuns returns sound runs of this log that have one key and do not overlap, in order. It deletes all other files.
 func openRuns(dir string, log Log) (runs []*run) {
