@@ -111,7 +111,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 		Peers: peers, Links: known.Links, Dir: h.Data(), Log: log, Scrub: time.Duration(settings.Store.Scrub), Retain: retention(settings.Store),
 	}
 	conf.Next = func(ctx context.Context) error {
-		next := askNodes(ctx, r, peers)
+		next := askNodes(ctx, r, peers, askTimeout)
 		if next == nil {
 			return nil
 		}
@@ -220,10 +220,10 @@ func resolve(path string) string {
 
 // askNodes asks nodes for later eras, and returns the one that follows from a roster and that a [poll] believes. Nodes
 // that know none are asked again while it waits for others.
-func askNodes(ctx context.Context, r home.Roster, peers []follow.Peer) *home.Introduction {
+func askNodes(ctx context.Context, r home.Roster, peers []follow.Peer, patience time.Duration) *home.Introduction {
 	var asking sync.WaitGroup
 	defer asking.Wait()
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	replied := make(chan reply)
 	for i, p := range peers {

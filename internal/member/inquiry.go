@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -27,6 +28,8 @@ type inquiry struct {
 	// pauses (zero: never), which begin anew when links have changed (can be nil).
 	again   pace.Backoff
 	changed func() <-chan struct{}
+
+	patience time.Duration // 0: askTimeout
 }
 
 // askAfter asks peers for an era after that of a home. Strangers among the leaving count as gone, whatever era
@@ -108,7 +111,7 @@ func (q inquiry) run(ctx context.Context) (said replies) {
 		}
 		for id := range peers.All() {
 			if asked.Add(id) {
-				late, overdue = false, time.After(askTimeout)
+				late, overdue = false, time.After(cmp.Or(q.patience, askTimeout))
 				asking.Go(func() { q.keepAsking(ctx, id, replied) })
 			}
 		}

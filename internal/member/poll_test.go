@@ -72,9 +72,10 @@ func TestRetiredKeyLeadsToNoOtherEra(t *testing.T) {
 				defer api.Close()
 				nodes = append(nodes, follow.Peer{API: api})
 			}
-			check("follower", askNodes(t.Context(), first.Roster, nodes))
+			// All peers answer, however busy the machine is. TestInquiry has those that do not.
+			check("follower", askNodes(t.Context(), first.Roster, nodes, maxLook))
 			runPeers(t, dirs, first.holders[3], stances...)
-			check("member", askAfter(t.Context(), first.holders[3], inquiry{}, bft.IDSet{}).era)
+			check("member", askAfter(t.Context(), first.holders[3], inquiry{patience: maxLook}, bft.IDSet{}).era)
 		})
 	}
 }
