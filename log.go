@@ -80,7 +80,8 @@ func (n *Node) Submit(ctx context.Context, payload []byte) (Receipt, error) {
 }
 
 // SubmitID is like Submit for a value with an id. The value is in the log only once,
-// even if it is submitted several times or at several nodes.
+// even if it is submitted several times or at several nodes. The id counts as the caller's own: another payload
+// under it is another value, so nobody can use it up.
 func (n *Node) SubmitID(ctx context.Context, id batch.ValueID, payload []byte) (Receipt, error) {
 	v := batch.Value{ID: id, Payload: payload}
 	r, err := n.node.SubmitOnce(ctx, v)

@@ -36,6 +36,8 @@ type Config struct {
 	HTTP2 int
 	// Sealed seals each value, which takes the client's time too.
 	Sealed bool
+	// RandomIDs makes UUIDs of version 4. They have no birth, so nodes look each one up in their whole log.
+	RandomIDs bool
 	// Read reads the log at each node, for [Result].Read. It needs a Rate or Alone, and goes with no Faults.
 	Read bool
 	// Patience is how long a connection waits for an answer before it moves its values

@@ -16,7 +16,8 @@ const birthAge = 200 * time.Millisecond
 
 // ids makes ids like [client.Client.NewID], but never waits for a node: that would count as latency.
 type ids struct {
-	last atomic.Pointer[birth]
+	last   atomic.Pointer[birth]
+	random bool // see [Config]
 }
 
 // birth is what the client has put into an id.
@@ -45,7 +46,7 @@ func startIDs(ctx context.Context, c Config) (_ *ids, stop func(), err error) {
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	context.AfterFunc(ctx, nodes.Close) // ends the wait of NewID
-	s := new(ids)
+	s := &ids{random: c.RandomIDs}
 	s.last.Store(birthOf(nodes.NewID()))
 	var asking sync.WaitGroup
 	asking.Go(func() {
@@ -57,6 +58,10 @@ func startIDs(ctx context.Context, c Config) (_ *ids, stop func(), err error) {
 }
 
 func (s *ids) next(random [16]byte) batch.ValueID {
+	if s.random {
+		random[6], random[8] = 0x40|random[6]&0x0f, 0x80|random[8]&0x3f
+		return random
+	}
 	b := s.last.Load()
 	if b.height > 0 {
 		return batch.NewID(b.height, random)

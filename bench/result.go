@@ -18,24 +18,26 @@ import (
 
 // Result has the measurements of a run. A megabyte is 10^6 bytes.
 type Result struct {
-	Name     string      `json:"name,omitempty"`
-	Time     time.Time   `json:"time"`
-	Nodes    int         `json:"nodes"`
-	Size     int         `json:"size"`               // size of a value in bytes
-	Rate     float64     `json:"rate,omitempty"`     // planned values per second; 0: as many as possible
-	Seconds  float64     `json:"seconds"`            // length of the measurement
-	Clients  int         `json:"clients"`            // number of clients
-	Requests bool        `json:"requests,omitempty"` // one value a request
-	Sealed   bool        `json:"sealed,omitempty"`
-	HTTP2    int         `json:"http2_connections,omitempty"` // to each node; 0: each client has a connection of HTTP/1.1
-	Delay    float64     `json:"delay_ms,omitempty"`          // simulated delay, one way
-	Network  string      `json:"network,omitempty"`           // description for people
-	Faults   []Fault     `json:"faults,omitempty"`
-	Moving   MovingFault `json:"moving_fault,omitzero"`
-	Moves    int         `json:"moves,omitempty"`   // how often a connection moved to another node
-	Missing  int         `json:"unanswered"`        // values without an answer at the end
-	Refused  int         `json:"refused,omitempty"` // values that the nodes refused
-	Refusal  string      `json:"refusal,omitempty"` // why they refused one of them
+	Name     string    `json:"name,omitempty"`
+	Time     time.Time `json:"time"`
+	Nodes    int       `json:"nodes"`
+	Size     int       `json:"size"`               // size of a value in bytes
+	Rate     float64   `json:"rate,omitempty"`     // planned values per second; 0: as many as possible
+	Seconds  float64   `json:"seconds"`            // length of the measurement
+	Clients  int       `json:"clients"`            // number of clients
+	Requests bool      `json:"requests,omitempty"` // one value a request
+	Sealed   bool      `json:"sealed,omitempty"`
+
+	RandomIDs bool        `json:"random_ids,omitempty"`
+	HTTP2     int         `json:"http2_connections,omitempty"` // to each node; 0: each client has a connection of HTTP/1.1
+	Delay     float64     `json:"delay_ms,omitempty"`          // simulated delay, one way
+	Network   string      `json:"network,omitempty"`           // description for people
+	Faults    []Fault     `json:"faults,omitempty"`
+	Moving    MovingFault `json:"moving_fault,omitzero"`
+	Moves     int         `json:"moves,omitempty"`   // how often a connection moved to another node
+	Missing   int         `json:"unanswered"`        // values without an answer at the end
+	Refused   int         `json:"refused,omitempty"` // values that the nodes refused
+	Refusal   string      `json:"refusal,omitempty"` // why they refused one of them
 
 	Values  float64 `json:"values_per_s"`
 	Payload float64 `json:"payload_mb_per_s"`
@@ -103,7 +105,7 @@ func (c Config) result(all *record, t total, moves int) Result {
 	payload := values * float64(c.Size)
 	r := Result{
 		Time: time.Now().UTC(), Nodes: len(c.Nodes), Size: c.Size, Rate: c.Rate, Seconds: c.Seconds, Clients: c.Clients,
-		Requests: c.Requests, HTTP2: c.HTTP2, Sealed: c.Sealed,
+		Requests: c.Requests, HTTP2: c.HTTP2, Sealed: c.Sealed, RandomIDs: c.RandomIDs,
 		Delay: float64(c.Delay) / 1e6, Faults: c.Faults, Moving: c.Moving, Moves: moves, Missing: all.missing, Refused: all.refused,
 		Values: values / c.Seconds, Payload: payload / c.Seconds / 1e6,
 		Coins: t.coins, RSS: t.rssMost / 1e6, RSSMean: t.rssMean / 1e6, Rounds: quotient(float64(t.rounds), float64(t.slots)),

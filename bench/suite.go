@@ -23,14 +23,16 @@ type Scenario struct {
 	Requests bool // one value a request
 	HTTP2    int  // see [Config]
 	Sealed   bool // each run comes twice: with plain values, and with sealed ones
-	Alone    bool // one value at a time
-	Idle     bool // no values at all
-	Ceiling  bool // also measure the ceiling, before and after the run
-	Retain   int  // number of blocks whose payload the nodes keep; 0: all
-	Faults   []Fault
-	Moving   MovingFault
-	Network  netem.Network
-	Delay    time.Duration // the delay of Network, if all links have the same
+
+	RandomIDs bool // see [Config]
+	Alone     bool // one value at a time
+	Idle      bool // no values at all
+	Ceiling   bool // also measure the ceiling, before and after the run
+	Retain    int  // number of blocks whose payload the nodes keep; 0: all
+	Faults    []Fault
+	Moving    MovingFault
+	Network   netem.Network
+	Delay     time.Duration // the delay of Network, if all links have the same
 	// Figure returns the result for the table.
 	Figure func(Result) string
 }

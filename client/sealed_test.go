@@ -106,7 +106,7 @@ func (e *eras) prove(at int) api.Proof {
 	b := batch.NewBuilder([16]byte{})
 	b.Add(e.log[at].Value)
 	data := b.Bytes()
-	block := &ledger.Block{Header: ledger.BlockHeader{Era: e.log[at].era, Epoch: uint64(at + 1)}, Batches: []ledger.Taken{{Digest: batch.Digest(data), Total: 1}}}
+	block := &ledger.Block{Header: ledger.BlockHeader{Era: e.log[at].era, Epoch: uint64(at + 1), Values: 1}, Batches: []ledger.Taken{{Digest: batch.Digest(data), Total: 1}}}
 	block.Header.Root = ledger.MerkleRoot(block.Leaves())
 	p := must(proof.New(block, e.sign(coin.BlockMessage(block.Hash())), data, 0))
 	p.Links = e.links

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/hex"
 	"fmt"
+	"net/http"
 
 	"abad/api"
 	"abad/batch"
@@ -69,9 +70,14 @@ func (c *Client) GetAt(ctx context.Context, pos Position) (Entry, error) {
 func (c *Client) entryAt(ctx context.Context, pos Position) (e Entry, err error) {
 	err = c.get(ctx, c.freshly("/v1/log/"+pos.String()), pageBounds, &e)
 	if olderNode(err) {
-		if page, failed := c.Page(ctx, pos, 1); failed == nil && len(page.Values) > 0 && page.Values[0].Position() == pos {
-			return page.Values[0], nil
+		page, err := c.Page(ctx, pos, 1)
+		if err == nil && (len(page.Values) == 0 || page.Values[0].Position() != pos) {
+			err = &Error{Status: http.StatusNotFound, Code: api.CodeNotFound, Message: fmt.Sprintf("this node shows no value at %s", pos)}
 		}
+		if err != nil {
+			return e, err
+		}
+		return page.Values[0], nil
 	}
 	if err == nil && e.Position() != pos {
 		err = c.protocol("value %s instead of value %s", e.Position(), pos)

@@ -53,6 +53,7 @@ func benchCommand() *cli.Command {
 			&cli.IntFlag{Name: "http2", Usage: "with --requests: the clients share `N` connections of HTTP/2 to each node", DefaultText: "HTTP/1.1"},
 			&cli.IntFlag{Name: "depth", Usage: "values in flight on each connection, without --rate", DefaultText: "65536 on all together, at most 16 MiB"},
 			&cli.BoolFlag{Name: "alone", Usage: "submit one value at a time"},
+			&cli.BoolFlag{Name: "random-ids", Usage: "submit under random UUIDs, which nodes look up in their whole log"},
 			&cli.BoolFlag{Name: "sealed", Usage: "compare the load with the same of sealed values"},
 			&cli.BoolFlag{Name: "idle", Usage: "submit nothing"},
 			&cli.BoolFlag{Name: "ceiling", Usage: "also measure bare QUIC, before and after"},
@@ -183,7 +184,7 @@ func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 	s := bench.Scenario{
 		Name: "bench", Nodes: c.Int("nodes"), Size: c.Int("size"), Seconds: c.Float64("seconds"), Warmup: c.Duration("warmup"),
 		Clients: c.Int("clients"), Alone: c.Bool("alone"), Idle: c.Bool("idle"), Ceiling: c.Bool("ceiling"),
-		Requests: c.Bool("requests"), HTTP2: c.Int("http2"), Sealed: c.Bool("sealed"),
+		Requests: c.Bool("requests"), HTTP2: c.Int("http2"), Sealed: c.Bool("sealed"), RandomIDs: c.Bool("random-ids"),
 	}
 	if s.Requests && (s.Idle || s.Alone || c.IsSet("depth")) {
 		return s, usagef("--requests does not go with --idle, --alone or --depth: each client has one value in flight")

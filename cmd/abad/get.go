@@ -13,6 +13,7 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/internal/text"
+	"abad/proof"
 )
 
 func getCommand() *cli.Command {
@@ -37,12 +38,15 @@ func printValue(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	return withCheckingClient(c, func(node *client.Client) (err error) {
+	return withTrust(c, func(node *client.Client, t trust) (err error) {
 		var e api.Entry
 		if name.at != nil && !c.Bool("id") {
 			e, err = node.GetAt(c.Context, *name.at)
 		} else if e, err = node.Get(c.Context, name.id); e.Block > 0 {
 			warnOfOthers(c, node, name.id)
+		}
+		if errors.Is(err, proof.ErrOtherKey) {
+			e, err = sealedToAnEarlierKey(c, node, t, name)
 		}
 		if errors.Is(err, client.ErrIndexUnproved) && e.Block > 0 {
 			fmt.Fprintln(c.App.ErrWriter, "abad:", indexUnproved)
@@ -60,6 +64,30 @@ func printValue(c *cli.Context) error {
 		_, err = verbatim(c.App.Writer).Write(e.Value)
 		return err
 	})
+}
+
+// sealedToAnEarlierKey gets a value whose text the client cannot check with the present key alone.
+func sealedToAnEarlierKey(c *cli.Context, node *client.Client, t trust, name valueArg) (e api.Entry, err error) {
+	var p openedProof
+	if name.at != nil && !c.Bool("id") {
+		p.Proof, err = node.ProofAt(c.Context, *name.at)
+	} else {
+		p.Proof, err = node.Proof(c.Context, name.id)
+	}
+	if err == nil {
+		p.Opening, err = openingOf(c.Context, node, p.Proof)
+	}
+	if err != nil {
+		return e, err
+	}
+	shown, err := t.text(p)
+	if err != nil {
+		return e, hintf(fmt.Errorf("the text of this sealed value cannot be checked: %w", err), "give --key a cluster.toml, or the key that the cluster had then")
+	}
+	if len(p.IndexProof) == 0 {
+		err = client.ErrIndexUnproved
+	}
+	return api.Entry{Block: p.Block, Index: p.Index, ID: p.ID, Value: p.Value, Sealed: api.SealedOpen, Text: shown, Opening: p.Opening}, err
 }
 
 // numberArgument returns the only argument, which counts from 1; 0 if there is none.

@@ -53,23 +53,30 @@ func keyCommand() *cli.Command {
 func jsonFlag() cli.Flag { return &cli.BoolFlag{Name: "json", Usage: "print JSON"} }
 
 // withCheckingClient calls use with a client that checks what it can with --key, if that is given.
-func withCheckingClient(c *cli.Context, use func(*client.Client) error) (err error) {
-	var key *coin.PublicKey
+func withCheckingClient(c *cli.Context, use func(*client.Client) error) error {
+	return withTrust(c, func(node *client.Client, _ trust) error { return use(node) })
+}
+
+// withTrust also passes what --key says, which may come from standard input, and so cannot be read again.
+func withTrust(c *cli.Context, use func(*client.Client, trust) error) (err error) {
+	var t trust
 	if c.String("key") != "" {
-		if key, err = publicKey(c.String("key")); err != nil {
+		if t, err = readTrust(c.String("key")); err != nil {
 			return err
 		}
 	}
-	node, err := newSealingClient(c, key)
+	node, err := newSealingClient(c, t.key)
 	if err != nil {
 		return err
 	}
 	defer node.Close()
-	return apiError(c.String("api"), use(node))
+	return apiError(c.String("api"), use(node, t))
 }
 
+const keyVariable = "ABAD_KEY"
+
 func keyFlag() cli.Flag {
-	return &cli.StringFlag{Name: "key", EnvVars: []string{"ABAD_KEY"}, Usage: "the cluster's public `KEY` in hexadecimal, or its cluster.toml"}
+	return &cli.StringFlag{Name: "key", EnvVars: []string{keyVariable}, Usage: "the cluster's public `KEY` in hexadecimal, or its cluster.toml"}
 }
 
 // publicKey parses --key: digits, or a file with them or with a roster.
@@ -107,6 +114,20 @@ func readTrust(key string) (trust, error) {
 		}
 	}
 	return trust{}, hintf(usagef("--key: %v", err), "a key has 192 hexadecimal digits; cluster.toml of any node has it too")
+}
+
+// text returns the text of a sealed value whose proof holds. The roster's earlier keys count too: a value has only one
+// opening, so former members cannot make another.
+func (t trust) text(document openedProof) ([]byte, error) {
+	shown, err := document.checkText(t.key)
+	if t.roster != nil && errors.Is(err, proof.ErrOtherKey) {
+		for _, former := range t.roster.Former {
+			if shown, wrong := document.checkText(former.Key); wrong == nil || proof.StepOf(wrong) == proof.StepOpening {
+				return shown, wrong
+			}
+		}
+	}
+	return shown, err
 }
 
 // check runs a check with the key. If it fails, the error says whether the document is of an earlier key or another cluster.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"os"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -27,7 +28,7 @@ func proofCommand() *cli.Command {
 			"If a value has an id like 12.3, that value is meant, unless you say --at.\n\n" +
 			"A follower with --tiles also has proofs in the format tlog, c2sp.org/tlog-proof, which programs\n" +
 			"for transparency logs check. Such a proof does not contain the value.\n\n" +
-			"Examples:\n   abad proof 1f0e...9c > proof.json\n   abad proof --key cluster.toml 12.3\n   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof",
+			"Examples:\n   abad proof 1f0e...9c > proof.json\n   abad proof --key cluster.toml --at 12.3\n   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof",
 		Flags: []cli.Flag{
 			apiFlag(), keyFlag(), freshFlag(),
 			&cli.BoolFlag{Name: "at", Usage: "the argument is a position, and no id"},
@@ -89,15 +90,17 @@ func printProof(c *cli.Context) error {
 		return usagef("--at: %q is not a position like 12.3", name.given)
 	case format == "tlog" && (c.Bool("at") || c.Bool("json")):
 		return usagef("--format tlog takes neither --at nor --json")
+	case format == "tlog" && c.String("key") != os.Getenv(keyVariable):
+		return hintf(usagef("--key cannot check a proof in the format tlog"), "abad verify --policy does")
 	case format == "tlog":
 		return withCheckingClient(c, func(node *client.Client) error { return name.explain(printTlogProof(c, node, name.id)) })
 	}
-	return withCheckingClient(c, func(node *client.Client) error {
+	return withTrust(c, func(node *client.Client, t trust) error {
 		p, err := proofOf(c, node, name)
 		if err != nil {
 			return name.explain(err)
 		}
-		if c.String("key") != "" && len(p.IndexProof) == 0 {
+		if t.key != nil && len(p.IndexProof) == 0 {
 			fmt.Fprintln(c.App.ErrWriter, "abad:", indexUnproved)
 		}
 		opening, err := openingOf(c.Context, node, p)
@@ -105,13 +108,11 @@ func printProof(c *cli.Context) error {
 			fmt.Fprintf(c.App.ErrWriter, "abad: the proof does not show the text of this sealed value: %s\n", text.OneLine(err.Error()))
 		}
 		document := openedProof{p, opening}
-		if c.String("key") != "" && opening != "" {
-			key, err := publicKey(c.String("key"))
-			if err == nil {
-				_, err = document.checkText(key)
-			}
-			if errors.Is(err, proof.ErrInvalid) {
+		if t.key != nil && opening != "" {
+			if _, err := t.text(document); errors.Is(err, proof.ErrInvalid) {
 				return err
+			} else if err != nil {
+				fmt.Fprintf(c.App.ErrWriter, "abad: the opening is not checked: %v\n", err)
 			}
 		}
 		return json.NewEncoder(c.App.Writer).Encode(document)

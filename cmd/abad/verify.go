@@ -32,7 +32,7 @@ func verifyCommand() *cli.Command {
 		Description: "KEY is the cluster's public key (192 hexadecimal digits) or its cluster.toml. Get it from\n" +
 			"somebody you trust, not from the node that gave you the proof. If you pass VALUE, it must be the\n" +
 			"proved value. If not, the proved value is printed. For a sealed value that is its text, if the\n" +
-			"proof has the opening and KEY is not younger than the value.\n\n" +
+			"proof has the opening, and KEY is a cluster.toml or not younger than the value.\n\n" +
 			"FILE can also be a decision from abad decision --json, whose VALUE is yes or no, or what abad\n" +
 			"attest --json prints.\n\n" +
 			"A proof of a transparency log needs VALUE or --file, and the log's policy in place of KEY.\n\n" +
@@ -171,13 +171,13 @@ func (v verifier) sealed(document openedProof) error {
 		return err
 	}
 	if err = errors.New("the proof has no opening"); document.Opening != "" {
-		shown, err = document.checkText(v.trust.key)
+		shown, err = v.trust.text(document)
 	}
 	switch {
 	case errors.Is(err, proof.ErrInvalid):
 		return err
 	case err != nil && v.given:
-		return hintf(fmt.Errorf("the value is sealed, and its text cannot be checked: %w", err), "that takes what abad proof prints, and the key that the cluster had then, or an older one")
+		return hintf(fmt.Errorf("the value is sealed, and its text cannot be checked: %w", err), "that takes what abad proof prints, and a cluster.toml, or the key that the cluster had then")
 	case err != nil:
 		fmt.Fprintf(v.App.ErrWriter, "abad: the value is sealed, and this is not its text: %v\n", err)
 		return v.sayValue(document.Proof, nil)

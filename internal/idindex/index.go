@@ -32,7 +32,7 @@ type Log interface {
 	IDs(height uint64, visit func(index uint64, id batch.ValueID)) (bytes int, err error)
 }
 
-// MaxCandidates is how many positions a lookup names at most. Only a faulty node or client puts more values under one id.
+// MaxCandidates is how many positions one lookup names at most. Only a faulty node or client puts more values under one id.
 const MaxCandidates = 16
 
 // Index is the index of a log. It is safe for concurrent use.
@@ -116,32 +116,41 @@ func (h *hasher) hash(id batch.ValueID) uint64 {
 	return binary.LittleEndian.Uint64(h.block[:]) >> (64 - hashBits)
 }
 
-// Lookup returns the first of the values whose id may be in the log, and the earliest positions that may have it. If
-// there is none, i is len(vs). whole says that the blocks from first to last were searched; others may have been.
-func (x *Index) Lookup(first, last uint64, vs ...batch.Value) (i int, candidates []api.Position, whole bool) {
+// Lookup returns the first of the values whose id may be in the log at or after a position, and the earliest positions
+// that may have it. If there is none, i is len(vs). gap is the first block from there on that was not searched.
+func (x *Index) Lookup(from api.Position, vs ...batch.Value) (i int, candidates []api.Position, gap uint64) {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
+	if first := max(x.first, 1); from.Block < first {
+		from = api.Position{Block: first}
+	}
 	if x.tail == nil {
-		return len(vs), nil, x.missing(span{first, last}) == 0
+		return len(vs), nil, from.Block
 	}
 	h := hasher{cipher: x.cipher}
 	var found []entry
 	for ; i < len(vs); i++ {
-		hash := h.hash(vs[i].ID)
+		want := entry{h.hash(vs[i].ID), from.Block<<indexBits + from.Index}
 		for _, r := range x.runs {
 			var err error
-			if found, err = r.find(hash, max(first, x.first), found); err != nil {
+			if found, err = r.find(want, found); err != nil {
 				x.damaged(r, err)
 			}
 		}
-		if found = x.tail.find(hash, found); len(found) > 0 {
+		if found = x.tail.find(want, found); len(found) > 0 {
 			break
 		}
 	}
 	for _, e := range found[:min(len(found), MaxCandidates)] {
 		candidates = append(candidates, e.position())
 	}
-	return i, candidates, x.missing(span{first, last}) == 0
+	gap = max(x.tail.last+1, from.Block)
+	for s := range x.unsearched {
+		if s.last >= from.Block {
+			gap = min(gap, max(s.first, from.Block))
+		}
+	}
+	return i, candidates, gap
 }
 
 // damaged leaves a run to the builder.
@@ -163,13 +172,8 @@ func (x *Index) missing(s span) (blocks uint64) {
 	if s.first = max(s.first, x.first, 1); x.tail == nil {
 		return s.len()
 	}
-	for gap := range x.gaps {
+	for gap := range x.unsearched {
 		blocks += gap.within(s).len()
-	}
-	for _, r := range x.runs {
-		if r.damaged.Load() {
-			blocks += r.within(s).len()
-		}
 	}
 	return blocks + span{x.tail.last + 1, s.last}.within(s).len()
 }
@@ -198,6 +202,16 @@ func (x *Index) gaps(yield func(span) bool) {
 	if next < x.tail.first {
 		yield(span{next, x.tail.first - 1})
 	}
+}
+
+// unsearched yields the gaps and the damaged runs. The caller holds the lock.
+func (x *Index) unsearched(yield func(span) bool) {
+	for _, r := range x.runs {
+		if r.damaged.Load() && !yield(r.span) {
+			return
+		}
+	}
+	x.gaps(yield)
 }
 
 // Await waits until the blocks from first to last are indexed, ctx ends, or [Index.Run] has returned.

@@ -137,7 +137,9 @@ func (r *rig) grow(blocks int) {
 }
 
 func (r *rig) find(id batch.ValueID) (candidates []api.Position, whole bool) {
-	_, candidates, whole = r.Lookup(1, r.log.Height(), batch.Value{ID: id})
+	height := r.log.Height()
+	_, candidates, gap := r.Lookup(api.Position{}, batch.Value{ID: id})
+	whole = gap > height
 	return candidates, whole
 }
 
@@ -372,7 +374,7 @@ func TestTheLastPosition(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer r.close()
-	if got, err := r.find(e.hash, 1, nil); err != nil || len(got) != 1 || got[0].position() != want || r.filter != nil {
+	if got, err := r.find(entry{hash: e.hash}, nil); err != nil || len(got) != 1 || got[0].position() != want || r.filter != nil {
 		t.Errorf("%v, %v, and a filter of %d words", got, err, len(r.filter))
 	}
 }

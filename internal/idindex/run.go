@@ -210,18 +210,17 @@ func (r *run) readPages(buf []byte, number int) (page, error) {
 
 var pageBuffers = sync.Pool{New: func() any { return new([pageSize]byte) }}
 
-// find appends the first entries with a hash, from a block on, up to [MaxCandidates] in all.
-func (r *run) find(hash, block uint64, found []entry) ([]entry, error) {
-	if r.last < block || r.filter.excludes(hash) || r.entries == 0 || len(found) >= MaxCandidates || r.damaged.Load() {
+// find appends the first entries with the hash of want, from its position on, up to [MaxCandidates] in all.
+func (r *run) find(want entry, found []entry) ([]entry, error) {
+	if r.last < want.at>>indexBits || r.filter.excludes(want.hash) || r.entries == 0 || len(found) >= MaxCandidates || r.damaged.Load() {
 		return found, nil
 	}
 	buf := pageBuffers.Get().(*[pageSize]byte)
 	defer pageBuffers.Put(buf)
-	want := entry{hash, block << indexBits}
 	number, p, err := r.seek(want, buf[:])
 	for ; err == nil && p != nil; p, err = r.readPages(buf[:], number) {
 		for i := sort.Search(p.len(), func(i int) bool { return compareEntries(p.at(i), want) >= 0 }); i < p.len(); i++ {
-			if p.at(i).hash != hash || len(found) == MaxCandidates {
+			if p.at(i).hash != want.hash || len(found) == MaxCandidates {
 				return found, nil
 			}
 			found = append(found, p.at(i))

@@ -68,14 +68,14 @@ func (t *table) full(l limits) bool {
 	return len(t.entries) >= l.values || t.bytes >= l.bytes || t.len() >= uint64(l.blocks)
 }
 
-// find appends the entries with a hash, in order.
-func (t *table) find(hash uint64, found []entry) []entry {
+// find appends the entries with the hash of want, from its position on, in order.
+func (t *table) find(want entry, found []entry) []entry {
 	if t.buckets == nil {
 		return found
 	}
 	before := len(found)
-	for i := t.buckets[hash>>(hashBits-bucketBits)]; i > 0; i = t.older[i-1] {
-		if e := t.entries[i-1]; e.hash == hash {
+	for i := t.buckets[want.hash>>(hashBits-bucketBits)]; i > 0; i = t.older[i-1] {
+		if e := t.entries[i-1]; e.hash == want.hash && e.at >= want.at {
 			found = append(found, e)
 		}
 	}

@@ -2,17 +2,17 @@ package logstore
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"abad/api"
 	"abad/batch"
-	"abad/bft"
 	"abad/ledger"
-	"abad/store"
 )
 
 // Receipt says where in the log a value is.
@@ -43,27 +43,47 @@ func (r *Reader) Index(ctx context.Context) { r.ids.Run(ctx) }
 func (r *Reader) Unindexed() uint64 { return r.ids.Missing(1, r.ids.LastGap()) }
 
 // Find returns the first value with an id. [ErrNotFound] means that no block up to the height before the call has it,
-// and [ErrPruned] that only a pruned one can. Without a whole index, that is an [*IndexingError].
-func (r *Reader) Find(ctx context.Context, id batch.ValueID) (first Receipt, err error) {
-	// Earlier rules took ids with any time.
-	v, timely := batch.Value{ID: id}, r.conf.Keys.rulesAt(1) >= 2
-	_, candidates, unsure := r.lookUp(ctx, r.earliest(timely, r.ids.LastGap(), v), r.Height(), v)
-	err = r.visit(ctx, candidates, func(at api.Position, v batch.Value) bool {
-		if v.ID == id && first.Block == 0 {
-			first = Receipt{Block: at.Block, Index: at.Index}
-		} else if v.ID == id {
-			first.Others = true
+// and [ErrPruned] that only a pruned one can. If the index lacks blocks that matter, the error is an [*IndexingError].
+func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
+	height, gap := r.Height(), r.ids.LastGap()
+	r.awaitIndex(ctx, gap+1, height)
+	first, err := r.find(ctx, id, height)
+	if _, lacks := errors.AsType[*IndexingError](err); lacks && gap > 0 {
+		r.awaitIndex(ctx, r.earliest(gap, batch.Value{ID: id}), height)
+		return r.find(ctx, id, height)
+	}
+	return first, err
+}
+
+func (r *Reader) find(ctx context.Context, id batch.ValueID, height uint64) (first Receipt, _ error) {
+	v := batch.Value{ID: id}
+	from := r.earliest(r.ids.LastGap(), v)
+	// Rules 0 and 1 took ids before their time. So a miss needs all blocks, and a hit stands unless two such values have the id.
+	whole := from == 1 || r.conf.Keys.rulesAt(1) >= 2 || r.hasHeight(id)
+	searched, unread := r.visit(ctx, id, from, func(at api.Position, _ []byte) bool {
+		if first.Others = first.Block > 0; !first.Others {
+			first.Block, first.Index = at.Block, at.Index
 		}
 		return !first.Others
 	})
 	switch {
-	case first.Block > 0:
+	case first.Block > 0 && first.Block <= searched:
 		return first, nil
-	case err != nil || unsure != nil:
-		return first, errors.Join(err, unsure)
+	case unread != nil:
+		return Receipt{}, unread
+	case first.Block > 0 || searched < height || !whole:
+		return Receipt{}, r.indexing(height)
 	}
-	if pruned, err := Pruned(r.conf.Store); err != nil || r.earliest(timely, pruned, v) <= pruned {
-		return first, errors.Join(err, fmt.Errorf("%w, and no later one has value %s", ErrPruned, id))
+	pruned, err := Pruned(r.conf.Store)
+	maybe := pruned > 0 && r.earliest(pruned, v) <= pruned
+	if err == nil && pruned > 0 && !maybe {
+		maybe, err = r.carriedOn(ctx, id, pruned)
+	}
+	switch {
+	case err != nil:
+		return first, err
+	case maybe:
+		return first, fmt.Errorf("%w, and no later one has value %s", ErrPruned, id)
 	}
 	return first, fmt.Errorf("%w: value %s", ErrNotFound, id)
 }
@@ -78,54 +98,62 @@ type Recalled struct {
 // first on, have ids that no kept block has. If that is none, it says what the log has under the first id.
 func (r *Reader) Recall(ctx context.Context, height uint64, vs ...batch.Value) (unused int, got Recalled, err error) {
 	// If earlier rules took an id before its time, the log itself has remembered it until then.
-	unused, candidates, unsure := r.lookUp(ctx, r.earliest(true, r.ids.LastGap(), vs...), height, vs...)
-	if unused > 0 && unsure == nil {
+	from := r.earliest(r.ids.LastGap(), vs...)
+	r.awaitIndex(ctx, from, height)
+	unused, _, gap := r.ids.Lookup(api.Position{Block: from}, vs...)
+	if unused > 0 && gap > height {
 		return unused, got, nil
 	}
-	if unused > 0 {
-		return 0, got, unsure
-	}
-	err = r.visit(ctx, candidates, func(at api.Position, v batch.Value) bool {
-		if v.ID == vs[0].ID && bytes.Equal(v.Payload, vs[0].Payload) {
+	searched, unread := r.visit(ctx, vs[0].ID, from, func(at api.Position, payload []byte) bool {
+		if got.Taken = !bytes.Equal(payload, vs[0].Payload); !got.Taken {
 			got.Block, got.Index = at.Block, at.Index
-		} else if v.ID == vs[0].ID {
-			got.Taken = true
 		}
-		return got.Block == 0
+		return got.Taken
 	})
 	switch {
 	case got.Block > 0:
 		return 0, got, nil
-	case err != nil || unsure != nil:
-		return 0, Recalled{}, errors.Join(err, unsure)
+	case unread != nil:
+		return 0, Recalled{}, unread
+	case searched < height:
+		return 0, Recalled{}, r.indexing(height)
 	case got.Taken:
 		return 0, got, nil
 	}
 	return 1, got, nil
 }
 
-// lookUp is [idindex.Index.Lookup] that waits for the index. The candidates also count if it is not whole.
-func (r *Reader) lookUp(ctx context.Context, first, last uint64, vs ...batch.Value) (i int, candidates []api.Position, unsure error) {
+func (r *Reader) awaitIndex(ctx context.Context, first, last uint64) {
 	if r.ids.Missing(first, last) > 0 {
 		ctx, cancel := context.WithTimeout(ctx, indexPatience)
 		defer cancel()
 		r.ids.Await(ctx, first, last)
 	}
-	i, candidates, whole := r.ids.Lookup(first, last, vs...)
-	if !whole {
-		unsure = &IndexingError{Missing: r.ids.Missing(1, last), Height: last}
-	}
-	return i, candidates, unsure
 }
 
-// earliest returns a block before which none has any of these ids, by their births. So new ids need no old blocks. If
-// times count, it tries whether they are all after a given block.
-func (r *Reader) earliest(timely bool, try uint64, vs ...batch.Value) uint64 {
+// indexing returns why the blocks up to a height cannot be searched.
+func (r *Reader) indexing(height uint64) error {
+	if here := r.Height(); here < height {
+		return fmt.Errorf("%w: this node has %d of %d blocks, and the id may be in the others", ErrUnsure, here, height)
+	}
+	return &IndexingError{Missing: r.ids.Missing(1, height), Height: height}
+}
+
+// hasHeight reports whether an id has a height that counts. Earlier rules took any, and so a random id may seem to have one.
+func (r *Reader) hasHeight(id batch.ValueID) bool {
+	height, has := id.Height()
+	return has && height <= r.Height()+ledger.MemoryBlocks && r.conf.Keys.rulesAt(height+1) >= 2
+}
+
+// earliest returns a block before which none has any of these ids, by their births. So new ids need no old blocks. For
+// times it tries whether they are all after a given block.
+func (r *Reader) earliest(try uint64, vs ...batch.Value) uint64 {
 	block, born := uint64(math.MaxUint64), uint64(math.MaxUint64)
 	for _, v := range vs {
-		if height, has := v.ID.Height(); has && height <= r.Height() && r.conf.Keys.rulesAt(height+1) >= 2 { // earlier rules took any
+		if r.hasHeight(v.ID) {
+			height, _ := v.ID.Height()
 			block = min(block, height+1)
-		} else if born = min(born, ledger.TimeOf(v.ID.Birth())); born == 0 || !timely || try == 0 {
+		} else if born = min(born, ledger.TimeOf(v.ID.Birth())); born == 0 || try == 0 {
 			return 1
 		}
 	}
@@ -138,107 +166,36 @@ func (r *Reader) earliest(timely bool, try uint64, vs ...batch.Value) uint64 {
 	return min(block, try+1)
 }
 
-// lastRead is the batch in which a value was last looked up. Retries often come in the order of the log.
-type lastRead struct {
-	turn   chan struct{} // capacity 1: a short request can cost a large batch, so there is one at a time
-	block  *ledger.Block
-	digest bft.Hash
-	data   []byte
-}
-
-// visit shows the values at some positions until show returns false. It passes over those that are pruned, and returns
-// the errors for others that cannot be read. The payloads are valid during the call.
-func (r *Reader) visit(ctx context.Context, positions []api.Position, show func(api.Position, batch.Value) bool) (unread error) {
-	if len(positions) == 0 {
-		return nil
+// carriedOn reports whether rules 0 or 1 may have taken an id into a pruned block, before its time. Then the log has carried
+// its name on, and so into the first blocks that are kept. A young id is not looked for: the log still tells a repeat.
+func (r *Reader) carriedOn(ctx context.Context, id batch.ValueID, pruned uint64) (bool, error) {
+	born, height := ledger.TimeOf(id.Birth()), r.Height()
+	if born == 0 || r.conf.Keys.rulesAt(1) >= 2 {
+		return false, nil
 	}
-	select {
-	case r.last.turn <- struct{}{}:
-		defer func() { <-r.last.turn }()
-	case <-ctx.Done():
-		return context.Cause(ctx)
+	if last, err := ReadBlock(r.conf.Store, height); err != nil || born+ledger.MemorySpan > last.Header.Time+ledger.MaxSkew {
+		return false, err
 	}
-	for _, at := range positions {
-		if at.Block > r.Height() {
-			break
-		}
-		v, err := r.last.valueAt(r.conf.Store, at)
-		if err == nil && !show(at, v) {
-			break
-		}
-		if !errors.Is(err, store.ErrNotFound) {
-			unread = errors.Join(unread, err)
-		}
-	}
-	return unread
-}
-
-func (l *lastRead) valueAt(s *store.Store, at api.Position) (v batch.Value, err error) {
-	if l.block == nil || l.block.Header.Epoch != at.Block {
-		if l.block, err = ReadBlock(s, at.Block); err != nil {
-			return v, err
-		}
-	}
-	digest, record, ok := recordAt(l.block, at.Index)
-	if !ok {
-		return v, fmt.Errorf("the index of ids names %s, and the block has %d values", at, l.block.Header.Values)
-	}
-	if l.digest != digest {
-		data, err := ReadTaken(s, at.Block, digest)
-		if err != nil {
-			return v, err
-		}
-		l.digest, l.data = digest, data
-	}
-	return batch.At(l.data, record), nil
-}
-
-// recordAt returns the batch and the record of a block's value.
-func recordAt(b *ledger.Block, index uint64) (digest bft.Hash, record int, ok bool) {
-	for _, t := range b.Batches {
-		if kept := uint64(t.Kept()); index >= kept {
-			index -= kept
-			continue
-		}
-		record = int(index)
-		for i := 0; i <= record && len(t.Skip) > 0; i++ {
-			if t.Skipped(i) {
-				record++
-			}
-		}
-		return t.Digest, record, true
-	}
-	return digest, 0, false
-}
-
-// indexed is the log as the index of ids reads it.
-type indexed struct{ *Reader }
-
-func (l indexed) Hash(height uint64) (bft.Hash, error) { return HashAt(l.conf.Store, height) }
-
-func (l indexed) IDs(height uint64, visit func(index uint64, id batch.ValueID)) (bytes int, err error) {
-	block, err := ReadBlock(l.conf.Store, height)
+	end, err := r.last.await(ctx)
 	if err != nil {
-		return 0, err
+		return false, err
 	}
-	next := uint64(0)
-	for _, t := range block.Batches {
-		index := next
-		if next += uint64(t.Kept()); next == index {
-			continue
+	defer end()
+	twin := func(name batch.Name) bool { return name.Birth() == id.Birth() }
+	for h, seen := pruned+1, 0; h <= min(height, pruned+2*ledger.MemoryBlocks) && seen < 2*ledger.MemoryValues; h++ {
+		block, err := ReadBlock(r.conf.Store, h)
+		if err != nil || ctx.Err() != nil {
+			return false, cmp.Or(err, context.Cause(ctx))
 		}
-		err := LookTaken(l.conf.Store, height, t.Digest, func(data []byte) {
-			bytes += len(data)
-			for i, v := range batch.Values(data) {
-				if !t.Skipped(i) {
-					visit(index, v.ID)
-					index++
-				}
-			}
-		})
-		if err != nil && !errors.Is(err, store.ErrNotFound) {
-			return bytes, err
+		raw, err := r.conf.Store.BlockNames(h)
+		if err != nil {
+			return false, err
 		}
+		names, err := SplitNames(raw)
+		if err != nil || slices.ContainsFunc(names[min(len(names), int(block.Header.Values)):], twin) {
+			return true, err
+		}
+		seen += len(names)
 	}
-	return bytes, nil
+	return false, nil
 }

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"path/filepath"
+	"sync/atomic"
 
 	"abad/batch"
 	"abad/bft"
@@ -23,6 +25,12 @@ type Reader struct {
 	former   onDemandCertifier // for the beacons of earlier keys
 	ids      *idindex.Index
 	last     lastRead
+	proved   atomic.Pointer[provedIndex] // the last one, since readers prove a block's values one after another
+}
+
+type provedIndex struct {
+	height uint64
+	proof  []byte
 }
 
 // ReaderConfig describes a log. All fields are required, except for FormerBeacon.
@@ -45,6 +53,9 @@ type ReaderConfig struct {
 
 // indexDir has the index of ids, within the directory of the store.
 const indexDir = "ids"
+
+// DropIndex deletes the index of ids in the directory of a new store, which may have values that the former one had not.
+func DropIndex(dir string) error { return os.RemoveAll(filepath.Join(dir, indexDir)) }
 
 // NewReader returns a reader. It finds values by their ids while [Reader.Index] runs.
 func NewReader(conf ReaderConfig) *Reader {
@@ -197,6 +208,9 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 
 // ProveIndex returns the proof of the indexes in a block, see [proof.NewIndex]. The errors are those of [Reader.Values].
 func (r *Reader) ProveIndex(height uint64) ([]byte, error) {
+	if last := r.proved.Load(); last != nil && last.height == height {
+		return last.proof, nil
+	}
 	block, err := r.Block(height)
 	if err != nil {
 		return nil, err
@@ -204,6 +218,9 @@ func (r *Reader) ProveIndex(height uint64) ([]byte, error) {
 	indexProof, err := proof.NewIndex(block, func(d bft.Hash, look func([]byte)) error { return LookTaken(r.conf.Store, height, d, look) })
 	if errors.Is(err, store.ErrNotFound) && height >= r.First() { // an earlier block had the same batch, and is pruned
 		return nil, nil
+	}
+	if err == nil {
+		r.proved.Store(&provedIndex{height, indexProof})
 	}
 	return indexProof, r.Missing(height, err)
 }

@@ -13,6 +13,7 @@ import (
 	"abad/bft"
 	"abad/internal/follow"
 	"abad/internal/home"
+	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/pace"
 	"abad/store"
@@ -160,6 +161,9 @@ func (p *progress) waitsForPeers() func(why string) {
 }
 
 func setAside(log *slog.Logger, dir string) error {
+	if err := logstore.DropIndex(dir); err != nil {
+		return err
+	}
 	aside, err := store.SetAside(dir)
 	if err == nil && aside == "" {
 		log.Warn("beginning with an empty store; the damaged one is deleted, because the disk has no room for both")

@@ -117,5 +117,5 @@ func (c Config) Restore(backup io.ReadSeeker) error {
 }
 
 func restoreStore(dir string, o store.Options, backup io.ReadSeeker) error {
-	return store.Restore(dir, withConversion(o), backup, markForgotten)
+	return store.Restore(dir, withConversion(o), backup, markForgotten, func(*store.Store) error { return logstore.DropIndex(dir) })
 }

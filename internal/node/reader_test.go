@@ -63,10 +63,7 @@ func TestFindHasThreeAnswers(t *testing.T) {
 		return batch.Value{ID: id, Payload: []byte("pay 100 to bob")}
 	})
 	c.give(0, f)
-	conf := c.confs[0]
-	conf.Retain.Blocks, conf.PruneAnyway, conf.Epochs = 40, true, 1
-	conf.hooks.limits = ledger.Limits{Blocks: 1, Span: 1, Uncertified: 1}
-	n, err := New(conf)
+	n, err := New(pruning(c.confs[0]))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,6 +82,24 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	is("not there", madeAt(50, 9), 0, logstore.ErrNotFound)
 	is("not there, with a time before the log", madeAt(-500, 9), 0, logstore.ErrNotFound)
 
+	prune(t, n)
+	is("pruned", madeAt(50, 0), 0, logstore.ErrPruned)
+	is("perhaps pruned", madeAt(50, 9), 0, logstore.ErrPruned)
+	is("without a time, pruned", key, 0, logstore.ErrPruned)
+	is("after what was pruned", madeAt(80, 0), 80, nil)
+	is("not there, after what was pruned", madeAt(80, 9), 0, logstore.ErrNotFound)
+}
+
+// pruning keeps 40 blocks.
+func pruning(conf Config) Config {
+	conf.Retain.Blocks, conf.PruneAnyway, conf.Epochs = 40, true, 1
+	conf.hooks.limits = ledger.Limits{Blocks: 1, Span: 1, Uncertified: 1}
+	return conf
+}
+
+// prune prunes the log of a node that does not run.
+func prune(t *testing.T, n *Node) {
+	height := n.Height()
 	n.agreer.stored.Store(height)
 	running, stop := context.WithCancel(t.Context())
 	unsealing := make(chan error)
@@ -96,11 +111,6 @@ func TestFindHasThreeAnswers(t *testing.T) {
 	if _, err := n.driver.certificates.pruner.Prune(height); err != nil {
 		t.Fatal(err)
 	}
-	is("pruned", madeAt(50, 0), 0, logstore.ErrPruned)
-	is("perhaps pruned", madeAt(50, 9), 0, logstore.ErrPruned)
-	is("without a time, pruned", key, 0, logstore.ErrPruned)
-	is("after what was pruned", madeAt(80, 0), 80, nil)
-	is("not there, after what was pruned", madeAt(80, 9), 0, logstore.ErrNotFound)
 }
 
 // indexing runs the index of a node that does not run. stop also closes its store.

@@ -62,15 +62,15 @@ func hasBirth(id batch.ValueID) bool {
 }
 
 // heightToRecall returns up to which block values have to be looked up. An id without a birth has to wait while this
-// node is far behind: the log may have taken the value since, and have forgotten it.
+// node is far behind, or has just started and cannot tell: the log may have taken the value since, and have forgotten it.
 func (n *Node) heightToRecall(vs []batch.Value) uint64 {
-	height := n.Height()
 	if slices.ContainsFunc(vs, func(v batch.Value) bool { return !hasBirth(v.ID) }) {
-		if known := n.knownHeight(); known > height+2*uint64(n.config.Epochs) {
+		n.awaitTouch()
+		if known := n.knownHeight(); known > n.Height()+2*uint64(n.config.Epochs) {
 			return known
 		}
 	}
-	return height
+	return n.Height()
 }
 
 // knownTicket returns the ticket of a value that is in the log.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/idindex"
 	"abad/internal/logstore"
 	"abad/internal/tier"
 	"abad/ledger"
@@ -101,7 +102,7 @@ func TestTwoValuesUnderOneID(t *testing.T) {
 	})
 }
 
-// The node knows that it is behind, and does not have the block with the value yet.
+// The retry is there before the links are.
 func TestARetryAtANodeThatIsFarBehind(t *testing.T) {
 	tier.Slow(t)
 	forgetful(t, func(s scene) {
@@ -111,10 +112,6 @@ func TestARetryAtANodeThatIsFarBehind(t *testing.T) {
 		first := s.put(0, v)
 		s.forget()
 		s.start(3)
-		n := s.nodes[3]
-		if err := n.head.waitFor(within(s.t), func() bool { return n.knownHeight() > first.Block }); err != nil || n.Height() >= first.Block {
-			s.t.Fatalf("it has block %d when it hears that it is behind: %v", n.Height(), err)
-		}
 		if got := s.put(3, v); got != first {
 			s.t.Errorf("%+v, and at first %+v", got, first)
 		}
@@ -141,17 +138,22 @@ func TestWhileTheIndexIsBuilt(t *testing.T) {
 		}
 		defer indexing(t, n)()
 		ctx := t.Context()
-		if r, err := n.Find(ctx, keyed("9", "").ID); err != nil || r.Block != 9 || n.Unindexed() != 1 {
+		if r, err := n.Find(ctx, keyed("3", "").ID); err != nil || r.Block != 3 || n.Unindexed() != 1 {
 			t.Errorf("an indexed value: %+v, %v; %d blocks are missing", r, err, n.Unindexed())
 		}
+		began := time.Now()
+		if r, err := n.Find(ctx, keyed("4", "").ID); err != nil || r.Block != 4 || time.Since(began) > 0 {
+			t.Errorf("another one: %+v, %v, after %s", r, err, time.Since(began))
+		}
+		_, notFirst := n.Find(ctx, keyed("9", "").ID) // block 5 may have an earlier value under this id
 		_, notFound := n.Find(ctx, keyed("lost", "").ID)
 		_, _, notTaken := n.Recall(ctx, true, keyed("lost", "pay"))
-		for _, err := range []error{notFound, notTaken} {
+		for _, err := range []error{notFirst, notFound, notTaken} {
 			if e, is := errors.AsType[*logstore.IndexingError](err); !is || *e != (logstore.IndexingError{Missing: 1, Height: 20}) {
 				t.Errorf("a value of that block: %v", err)
 			}
 		}
-		for _, id := range []batch.ValueID{batch.NewIDAfter(5, [16]byte{}), batch.NewID(bornAt(10), [16]byte{})} {
+		for _, id := range []batch.ValueID{batch.NewIDAfter(5, [16]byte{}), batch.NewIDAfter(21, [16]byte{}), batch.NewID(bornAt(10), [16]byte{})} {
 			if unused, _, err := n.Recall(ctx, false, batch.Value{ID: id}); unused != 1 {
 				t.Errorf("an id that is younger than that block: %v", err)
 			}
@@ -169,6 +171,61 @@ func TestWhileTheIndexIsBuilt(t *testing.T) {
 			t.Errorf("after the repair: %+v, %v", r, err)
 		}
 	})
+}
+
+// Anybody who may submit can put many values under an id that he foresees.
+func TestManyValuesUnderOneID(t *testing.T) {
+	const height = 3*idindex.MaxCandidates + 1
+	c := newCluster(t, 3)
+	f := c.forge(height, 10)
+	c.onceASecond(f, func(h int) batch.Value { return keyed("order-17", fmt.Sprint(h)) })
+	c.give(0, f)
+	n, err := New(c.confs[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer indexing(t, n)()
+	for h := uint64(1); h <= height+1; h++ {
+		_, got, err := n.Reader.Recall(t.Context(), height, keyed("order-17", fmt.Sprint(h)))
+		if err != nil || h <= height && got.Block != h || got.Taken != (h > height) {
+			t.Errorf("value %d: %+v, %v", h, got, err)
+		}
+	}
+}
+
+// Rules 1 took ids before their time. Still a node that prunes must be able to say that a new one is in no block.
+func TestFindInAPrunedLogOfEarlierRules(t *testing.T) {
+	const height, taken, made = 100, 5, 80
+	fast := batch.Value{ID: batch.NewID(bornAt(made), [16]byte{15: 1}), Payload: []byte("pay")}
+	c := newCluster(t, 3)
+	c.confs[0].Rules = 1
+	f := c.forge(height, 10)
+	c.onceASecond(f, func(h int) batch.Value {
+		if h == taken {
+			return fast
+		}
+		return batch.Value{ID: batch.NewID(bornAt(h), [16]byte{15: 2}), Payload: []byte("pay")}
+	})
+	for _, h := range []int{25, 45, 65} {
+		f.names[h-1] = append(f.names[h-1], logstore.JoinNames([]batch.Name{fast.Name()})...)
+	}
+	c.give(0, f)
+	n, err := New(pruning(c.confs[0]))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer indexing(t, n)()
+	prune(t, n)
+	for id, want := range map[batch.ValueID]error{
+		fast.ID:                                 logstore.ErrPruned,
+		batch.NewID(bornAt(50), [16]byte{}):     logstore.ErrPruned,
+		batch.NewID(bornAt(made+1), [16]byte{}): logstore.ErrNotFound,
+		batch.NewID(bornAt(height), [16]byte{}): logstore.ErrNotFound,
+	} {
+		if _, err := n.Find(t.Context(), id); !errors.Is(err, want) {
+			t.Errorf("born at block %d: %v, want %v", (id.Birth()-bornAt(0))/1000, err, want)
+		}
+	}
 }
 
 // One in 262,144 random ids seems to have a height, and earlier rules took it in any block.

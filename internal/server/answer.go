@@ -26,6 +26,7 @@ type problem struct {
 	retry  bool    // the client should try again in a second
 	reason string  // for [refusals]; "" if the request itself is wrong
 	height *uint64 // see [api.Error]
+	first  uint64  // the same
 }
 
 func (p *problem) Error() string { return p.text }
@@ -42,7 +43,7 @@ func (p *problem) withCode(code api.Code) *problem {
 
 // document returns the body of the answer.
 func (p *problem) document(w *reply) *api.Error {
-	return &api.Error{Error: p.text, Code: p.code, Hint: p.hint, Height: p.height, RequestID: w.id}
+	return &api.Error{Error: p.text, Code: p.code, Hint: p.hint, Height: p.height, First: p.first, RequestID: w.id}
 }
 
 func (p *problem) withHint(format string, args ...any) *problem {
@@ -124,8 +125,7 @@ func (s *Server) explain(err error) *problem {
 	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
 		return stopping()
 	case errors.Is(err, logstore.ErrPruned):
-		return problemf(http.StatusGone, "the values of this block were pruned on this node").withCode(api.CodePruned).
-			withHint("ask a node that keeps more blocks")
+		return s.pruned("the values of this block were").withHint("ask a node that keeps more blocks")
 	case errors.Is(err, logstore.ErrUncertified):
 		return problemf(http.StatusServiceUnavailable, "too few nodes answer for a certificate of this block's own").withCode(api.CodeUncertified).
 			withHint("it takes the shares of f+1 nodes; a later block's certificate proves this one too")
@@ -166,9 +166,16 @@ func (s *Server) cannotRead(err error) error {
 	if !errors.Is(err, logstore.ErrPruned) {
 		return err
 	}
+	p := s.pruned("the values of this block were")
+	return p.withHint("go on from there, ?from=%d, or ask a node that keeps more blocks", p.first)
+}
+
+// pruned begins with what was pruned, and its verb.
+func (s *Server) pruned(what string) *problem {
 	first := s.source.First()
-	return problemf(http.StatusGone, "the values of this block were pruned on this node; the first block that is here is %d", first).withCode(api.CodePruned).
-		withHint("go on from there, ?from=%d, or ask a node that keeps more blocks", first)
+	p := problemf(http.StatusGone, "%s pruned on this node; the first block that is here is %d", what, first).withCode(api.CodePruned)
+	p.first = first
+	return p
 }
 
 // fail answers a request with an error. If the client has gone, it does nothing.

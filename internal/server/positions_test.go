@@ -1,11 +1,21 @@
 package server_test
 
 import (
+	"bufio"
+	"bytes"
+	"context"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"sync"
 	"testing"
+	"time"
 
 	"abad/api"
+	"abad/batch"
 	"abad/coin"
 	"abad/internal/server"
+	"abad/internal/server/apitest"
 	"abad/proof"
 )
 
@@ -63,5 +73,68 @@ func TestNoAnswerRestsOnTheServersMemory(t *testing.T) {
 	w := serve(t, func(c *server.Config) { c.Node = server.Of(n) }).call("GET", "/v1/values/order-17", "")
 	if v := decode[api.Value](t, w.Body.Bytes()); v.Block != first.Block || !v.Others {
 		t.Error(w.Body)
+	}
+}
+
+func TestOneIDTwiceInAList(t *testing.T) {
+	s, err := server.New(server.Config{Node: apitest.New()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var list []byte
+	for _, payload := range []string{"pay 10", "pay 99", "pay 10"} {
+		list = api.AppendValue(list, valueID(1), []byte(payload))
+	}
+	web := httptest.NewServer(s)
+	defer web.Close()
+	resp, err := http.Post(web.URL+"/v1/values/stream?ordered=true", api.StreamType, bytes.NewReader(list))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer resp.Body.Close()
+	(&valueStream{t: t, in: bufio.NewReader(resp.Body)}).want("1.0", "409", "1.0")
+}
+
+// lateEnqueuer enqueues nothing until all submissions are looked up.
+type lateEnqueuer struct {
+	*apitest.Log
+	recalled *sync.WaitGroup
+}
+
+func (g lateEnqueuer) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, server.Ticket, error) {
+	defer g.recalled.Done()
+	return g.Log.Recall(ctx, own, vs...)
+}
+
+func (g lateEnqueuer) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) {
+	g.recalled.Wait()
+	return g.Log.Enqueue(came, vs...)
+}
+
+func TestOneIDInSimultaneousRequests(t *testing.T) {
+	const requests = 8
+	node := lateEnqueuer{apitest.New(), new(sync.WaitGroup)}
+	node.recalled.Add(requests)
+	s := serve(t, func(c *server.Config) { c.Node = node })
+	var all sync.WaitGroup
+	for i := range requests {
+		all.Go(func() { s.call("POST", "/v1/values", fmt.Sprint("pay ", i), "Idempotency-Key", "order-17") })
+	}
+	if all.Wait(); node.Height() != 1 {
+		t.Errorf("%d values have one id", node.Height())
+	}
+}
+
+func TestGoneNamesTheFirstBlock(t *testing.T) {
+	log := apitest.New()
+	s := serve(t, func(c *server.Config) { c.Node = log })
+	for range 3 {
+		s.call("POST", "/v1/values", "v")
+	}
+	log.Prune(2)
+	for _, path := range []string{"/v1/log/1.0", "/v1/log?from=2"} {
+		if w := s.call("GET", path, ""); w.Code != 410 || decode[api.Error](t, w.Body.Bytes()).First != 3 {
+			t.Errorf("%s: %d %s", path, w.Code, w.Body)
+		}
 	}
 }

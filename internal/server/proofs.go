@@ -94,7 +94,7 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 		return uncertified(pos.Block)
 	}
 	if err != nil {
-		return err
+		return s.cannotRead(err)
 	}
 	key, err := coin.ParsePublicKey(s.source.PublicKey())
 	if err != nil {

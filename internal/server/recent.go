@@ -1,6 +1,7 @@
 package server
 
 import (
+	"bytes"
 	"hash/maphash"
 	"sync"
 
@@ -48,6 +49,21 @@ func (r *recent) countUnchanged(vs []batch.Value) int {
 				return i
 			}
 		}
+	}
+	return len(vs)
+}
+
+// countUnambiguous returns how many values, from the first on, do not have the id of an earlier one with another payload.
+func countUnambiguous(vs []batch.Value) int {
+	if len(vs) == 1 {
+		return 1
+	}
+	seen := make(map[batch.ValueID]int, min(len(vs), streamPiece))
+	for i, v := range vs {
+		if before, is := seen[v.ID]; is && !bytes.Equal(vs[before].Payload, v.Payload) {
+			return i
+		}
+		seen[v.ID] = i
 	}
 	return len(vs)
 }

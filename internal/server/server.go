@@ -62,6 +62,7 @@ type Server struct {
 
 	sessions sessions
 	recent   *recent
+	claiming sync.Mutex // from the look into recent until the ids are in it
 	sealers  sealers
 	budgets  tokenBudgets
 	probes   singleflight.Group // shared by simultaneous probes

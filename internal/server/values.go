@@ -201,11 +201,16 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 	case record > 0:
 		vs = vs[:record]
 	}
+	if !ownIDs {
+		vs = vs[:countUnambiguous(vs)]
+	}
 	alike, known, err := s.conf.Node.Recall(ctx, ownIDs, vs...)
 	if alike == 0 {
 		return known, err
 	}
 	if !ownIDs {
+		s.claiming.Lock()
+		defer s.claiming.Unlock()
 		alike = s.recent.countUnchanged(vs[:alike])
 	}
 	if alike == 0 {
@@ -254,8 +259,7 @@ func (s *Server) find(r *http.Request, id batch.ValueID) (logstore.Receipt, erro
 	case errors.Is(err, logstore.ErrNotFound):
 		return place, notInLog(r, id, height)
 	case errors.Is(err, logstore.ErrPruned):
-		return place, problemf(http.StatusGone, "value %s may have been pruned on this node; the first block that is here is %d", id, s.source.First()).withCode(api.CodePruned).
-			withHint("ask a node or follower that keeps all blocks")
+		return place, s.pruned(fmt.Sprintf("value %s may have been", id)).withHint("ask a node or follower that keeps all blocks")
 	}
 	return place, err
 }

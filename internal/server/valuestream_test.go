@@ -498,7 +498,7 @@ func TestOrderOfEarlyValues(t *testing.T) {
 		p.log.Hold()
 		var body []byte
 		for i, born := range []uint64{5, 5, 9, 7, 8, batch.FirstHeight, 3} {
-			body = api.AppendValue(body, batch.NewID(born, [16]byte{}), fmt.Append(nil, i))
+			body = api.AppendValue(body, batch.NewID(born, [16]byte{15: byte(i)}), fmt.Append(nil, i))
 		}
 		conn := p.dial(head("POST", "/v1/values/stream?ordered=true", fmt.Sprint("Content-Length: ", len(body))) + string(body))
 		resp, err := http.ReadResponse(bufio.NewReader(conn), nil)

@@ -349,6 +349,7 @@ func (s *stored) nodes() {
 	for i := range 3 {
 		s.says(i, "log", "log", "--records")
 	}
+	s.provesAll()
 	s.says(0, "decisions.json", "decisions", "--json")
 	s.says(0, "agreement.json", "agree", "--json", fmt.Sprint("capital of era ", s.eras))
 	s.says(0, fmt.Sprintf("attestation%d.json", s.eras), "attest", "--json", fmt.Sprint("release/", s.eras))
@@ -358,6 +359,26 @@ func (s *stored) nodes() {
 		s.must(json.Unmarshal(s.read(file), &was))
 		now := command(s.t, "proof", "--api", s.url(2), was.ID.String()) // it was killed
 		s.verifiesSealed(era, s.save(now))
+	}
+}
+
+// provesAll finds every value by its id, in an index that the release did not have, and proves its position.
+func (s *stored) provesAll() {
+	s.t.Helper()
+	c, err := client.New(client.Config{URL: s.url(0), Key: s.key(1)})
+	s.must(err)
+	defer c.Close()
+	page, err := c.Page(within(s.t), client.Position{Block: 1}, 1000)
+	if s.must(err); len(page.Values) == 0 {
+		s.t.Error("the log is empty")
+	}
+	for _, want := range page.Values {
+		if got, err := c.Get(within(s.t), want.ID); err != nil || got.Position() != want.Position() || !bytes.Equal(got.Value, want.Value) {
+			s.t.Errorf("value %s is found at %s: %v", want.Position(), got.Position(), err)
+		}
+	}
+	if left := s.m.status(0).Unindexed; left > 0 {
+		s.t.Errorf("%d blocks are not indexed", left)
 	}
 }
 

@@ -1,0 +1,110 @@
+package client_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"crypto/rand"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"reflect"
+	"regexp"
+	"strings"
+	"testing"
+
+	"abad/api"
+	"abad/batch"
+	"abad/bft"
+	"abad/client"
+	"abad/coin"
+	"abad/internal/node"
+	"abad/internal/server"
+	"abad/net"
+	"abad/net/nettest"
+	"abad/proof"
+)
+
+// The first node changes one thing in what a real node answers. Alone it gets an error, and otherwise it is passed over.
+func TestCheckedReadsBesideALiar(t *testing.T) {
+	honest, key := realNode(t)
+	web := httptest.NewServer(honest)
+	defer web.Close()
+	c := sealer(t, key, honest)
+	ctx := t.Context()
+	values := []batch.Value{{ID: c.NewID(), Payload: []byte("pay 10")}, {ID: c.NewID(), Payload: []byte("pay 99")}}
+	for _, a := range must(connect(t, client.Config{URL: web.URL}).SubmitOrdered(ctx, values)) {
+		if a.Err != nil || a.Receipt.Block != 1 {
+			t.Fatalf("%+v", a)
+		}
+	}
+	bid := must(c.SubmitSealed(ctx, []byte("I bid 120")))
+	must(c.Proof(ctx, bid.ID)) // all is certified
+
+	get := func(c *client.Client) (any, error) { return c.Get(ctx, values[0].ID) }
+	getAt := func(c *client.Client) (any, error) { return c.GetAt(ctx, client.Position{Block: 1}) }
+	proofAt := func(c *client.Client) (any, error) { return c.ProofAt(ctx, client.Position{Block: 1}) }
+	for name, lie := range map[string]struct {
+		read    func(*client.Client) (any, error)
+		instead string   // the path that it answers, if the proof of 1.0 is asked for
+		changes []string // patterns, each with its replacement
+	}{
+		"other bytes":        {get, "", []string{`"value":"[^"]*"`, `"value":"cGF5IDk5"`}},
+		"another index":      {get, "", []string{`"index":0`, `"index":1`}},
+		"another value":      {getAt, "/v1/log/1.1/proof", nil},
+		"moved":              {getAt, "/v1/log/1.1/proof", []string{`"index":1`, `"index":0`}},
+		"moved and unproved": {proofAt, "/v1/log/1.1/proof", []string{`"index":1`, `"index":0`, `,"index_proof":"[^"]*"`, ``}},
+		"another text": {
+			func(c *client.Client) (any, error) { return c.Get(ctx, bid.ID) }, "", []string{`"text":"[^"]*"`, `"text":"SSBiaWQgMQ=="`},
+		},
+		"another time": {
+			func(c *client.Client) (any, error) { return c.CertifiedBlock(ctx, 1) }, "", []string{`"time":1`, `"time":2`},
+		},
+		"other randomness": {
+			func(c *client.Client) (any, error) { return c.Beacon(ctx, 1) }, "", []string{`"randomness":"[^"]*"`, `"randomness":"` + strings.Repeat("7", 64) + `"`},
+		},
+	} {
+		liar := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if r = r.Clone(context.Background()); lie.instead != "" && r.URL.Path == "/v1/log/1.0/proof" {
+				r.URL.Path = lie.instead
+			}
+			truth := httptest.NewRecorder()
+			honest.ServeHTTP(truth, r)
+			body := bytes.Clone(truth.Body.Bytes())
+			for i := 0; i < len(lie.changes); i += 2 {
+				body = regexp.MustCompile(lie.changes[i]).ReplaceAll(body, []byte(lie.changes[i+1]))
+			}
+			w.WriteHeader(truth.Code)
+			w.Write(body)
+		})
+		if got, err := lie.read(sealer(t, key, liar)); !errors.Is(err, proof.ErrInvalid) && !errors.Is(err, client.ErrProtocol) {
+			t.Errorf("%s, alone: %+v, %v", name, got, err)
+		}
+		want := must(lie.read(c))
+		if got, err := lie.read(sealer(t, key, liar, honest, honest, honest)); err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: %+v, %v; want %+v", name, got, err, want)
+		}
+	}
+}
+
+// realNode returns the API of a node that is a cluster of its own, and its key.
+func realNode(t *testing.T) (http.Handler, *coin.PublicKey) {
+	group, secrets, err := coin.Deal(1, 1, rand.Reader)
+	public, private, err2 := ed25519.GenerateKey(rand.Reader)
+	if err := errors.Join(err, err2); err != nil {
+		t.Fatal(err)
+	}
+	n := must(node.New(node.Config{
+		First: true, Rules: bft.NewestRules, Cluster: bft.Sum([]byte(t.Name())), NodeKey: private, CoinKey: must(coin.NewKey(group, secrets[0])),
+		Peers: []net.Peer{{Key: public, Addr: nettest.FreeAddrs(t, 1)[0]}}, Dir: t.TempDir(),
+	}))
+	done := make(chan error, 1)
+	go func() { done <- n.Run(t.Context()) }()
+	t.Cleanup(func() {
+		if err := <-done; err != nil {
+			t.Error(err)
+		}
+	})
+	eras := func() (api.Eras, error) { return api.Eras{Key: group.PublicKey().String()}, nil }
+	return must(server.New(server.Config{Node: server.Of(n), Eras: eras})), group.PublicKey()
+}
