@@ -18,6 +18,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
+	"abad/internal/codec"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/net"
@@ -105,6 +106,6 @@ func realNode(t *testing.T) (http.Handler, *coin.PublicKey) {
 			t.Error(err)
 		}
 	})
-	eras := func() (api.Eras, error) { return api.Eras{Key: group.PublicKey().String()}, nil }
+	eras := func() (api.Eras, error) { return api.Eras{Key: group.PublicKey().String(), Links: codec.Marshal([]proof.Link{})}, nil }
 	return must(server.New(server.Config{Node: server.Of(n), Eras: eras})), group.PublicKey()
 }
