@@ -35,6 +35,8 @@ func (s span) within(o span) span { return span{max(s.first, o.first), min(s.las
 // bucketBits are the top bits of a hash, which choose its bucket. So the buckets are in order, and sorting costs little.
 const bucketBits = 17
 
+func bucketOf(hash uint64) uint64 { return hash >> (hashBits - bucketBits) }
+
 // table is a hash table with the entries of consecutive blocks.
 type table struct {
 	span
@@ -57,7 +59,7 @@ func (t *table) add(entries []entry, bytes int) {
 		t.buckets = make([]uint32, 1<<bucketBits)
 	}
 	for _, e := range entries {
-		bucket := &t.buckets[e.hash>>(hashBits-bucketBits)]
+		bucket := &t.buckets[bucketOf(e.hash)]
 		t.entries, t.older = append(t.entries, e), append(t.older, *bucket)
 		*bucket = uint32(len(t.entries))
 	}
@@ -74,7 +76,7 @@ func (t *table) find(want entry, found []entry) []entry {
 		return found
 	}
 	before := len(found)
-	for i := t.buckets[want.hash>>(hashBits-bucketBits)]; i > 0; i = t.older[i-1] {
+	for i := t.buckets[bucketOf(want.hash)]; i > 0; i = t.older[i-1] {
 		if e := t.entries[i-1]; e.hash == want.hash && e.at >= want.at {
 			found = append(found, e)
 		}
@@ -83,20 +85,28 @@ func (t *table) find(want entry, found []entry) []entry {
 	return found
 }
 
-// sorted yields all entries in order.
+// sorted yields all entries in order. It counts them into their buckets, which is faster than to follow the chains.
 func (t *table) sorted(yield func(entry) bool) {
-	var bucket []entry
-	for _, i := range t.buckets {
-		for bucket = bucket[:0]; i > 0; i = t.older[i-1] {
-			bucket = append(bucket, t.entries[i-1])
-		}
-		if len(bucket) > 1 {
-			slices.SortFunc(bucket, compareEntries)
-		}
-		for _, e := range bucket {
-			if !yield(e) {
-				return
+	ends, all := make([]uint32, 1<<bucketBits+1), make([]entry, len(t.entries))
+	for _, e := range t.entries {
+		ends[bucketOf(e.hash)+1]++
+	}
+	for i := 1; i < len(ends); i++ {
+		ends[i] += ends[i-1]
+	}
+	for _, e := range t.entries {
+		end := &ends[bucketOf(e.hash)]
+		all[*end] = e
+		*end++
+	}
+	for i := 1; i < len(all); i++ {
+		if all[i].hash < all[i-1].hash {
+			bucket, from := bucketOf(all[i].hash), uint32(0)
+			if bucket > 0 {
+				from = ends[bucket-1]
 			}
+			slices.SortFunc(all[from:ends[bucket]], compareEntries)
 		}
 	}
+	slices.Values(all)(yield)
 }

@@ -127,13 +127,23 @@ func (l indexed) IDs(height uint64, visit func(index uint64, id batch.ValueID)) 
 		if next += uint64(t.Kept()); next == index {
 			continue
 		}
+		show := func(record int, id batch.ValueID) {
+			if !t.Skipped(record) {
+				visit(index, id)
+				index++
+			}
+		}
+		if b, known := l.arrived.take(t.Digest); known {
+			bytes += b.size
+			for i, id := range b.ids {
+				show(i, id)
+			}
+			continue
+		}
 		err := LookTaken(l.conf.Store, height, t.Digest, func(data []byte) {
 			bytes += len(data)
 			for i, v := range batch.Values(data) {
-				if !t.Skipped(i) {
-					visit(index, v.ID)
-					index++
-				}
+				show(i, v.ID)
 			}
 		})
 		if err != nil && !errors.Is(err, store.ErrNotFound) {

@@ -25,10 +25,13 @@ var errHave = errors.New("have it")
 // author has too much that is in no block or in none of its headers, the node stops reading from
 // it, and flow control makes the author wait.
 type intake struct {
-	store  *store.Store
-	tell   func(context.Context, ledger.In) error
-	limit  int64
-	plain  *plainBatches
+	store *store.Store
+	tell  func(context.Context, ledger.In) error
+	limit int64
+	plain *plainBatches
+
+	index func(digest bft.Hash, data []byte, values int) // see [logstore.Reader.Arrived]
+
 	sealed *sealedLoad
 	budget *budget
 
@@ -57,6 +60,7 @@ const pushStep = 16 << 10
 func newIntake(nodes int, limit int64, s *store.Store, sealed *sealedLoad, tell func(context.Context, ledger.In) error) *intake {
 	return &intake{
 		store: s, tell: tell, limit: limit, plain: newPlainBatches(), sealed: sealed, budget: new(budget),
+		index:    func(bft.Hash, []byte, int) {},
 		arriving: map[arrival]time.Time{}, lastPart: make([]time.Time, nodes), pending: map[bft.Hash]pendingBatch{},
 		backlog: make([]int64, nodes), unlisted: make([]pace.Bucket, nodes), pulled: make([]int64, nodes), freed: make(chan struct{}),
 	}
@@ -153,6 +157,7 @@ func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []ba
 		return queuedBatch{}, fmt.Errorf("batch %s: %w", digest.Short(), err)
 	}
 	in.plain.examine(digest, data)
+	in.index(digest, data, len(names))
 	stored := in.store.QueueBatch(digest, from.id, data)
 	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: sealed, stored: stored})
 	return queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed, Shelved: lent}}, stored}, nil

@@ -216,7 +216,7 @@ func (n *Node) newDriver() (*driver, error) {
 
 	d.intake = newIntake(nodes, c.Limits.Backlog, n.store, n.batcher.load, d.tell)
 	d.intake.budget, n.batcher.budget = n.budget, n.budget
-	d.intake.plain.other = d.records.examine
+	d.intake.plain.other, d.intake.index = d.records.examine, n.Arrived
 	d.fetcher = newFetcher(nodes)
 	d.fetcher.self, d.fetcher.puller, d.fetcher.intake, d.fetcher.log = c.Self, newPuller(nodes, n.transport), d.intake, c.Log
 	d.fetcher.height, d.fetcher.links = n.head.height.Load, n.transport

@@ -49,6 +49,7 @@ func (d *driver) launch(b *ownBatch) (queuedBatch, error) {
 		return queuedBatch{}, err
 	}
 	d.intake.plain.examine(digest, b.data)
+	d.intake.index(digest, b.data, len(names))
 	queued := d.store.QueueBatch(digest, ownBatches, b.data)
 	stored := func() error {
 		err := queued()

@@ -3,6 +3,7 @@ package server
 import (
 	"bytes"
 	"hash/maphash"
+	"math/bits"
 	"sync"
 
 	"abad/batch"
@@ -54,16 +55,18 @@ func (r *recent) countUnchanged(vs []batch.Value) int {
 }
 
 // countUnambiguous returns how many values, from the first on, do not have the id of an earlier one with another payload.
-func countUnambiguous(vs []batch.Value) int {
-	if len(vs) == 1 {
-		return 1
-	}
-	seen := make(map[batch.ValueID]int, min(len(vs), streamPiece))
+func (r *recent) countUnambiguous(vs []batch.Value) int {
+	seen := make([]int32, 2<<bits.Len(uint(len(vs)))) // a hash table of numbers from 1: a map costs 1 % of the throughput
+	mask := uint64(len(seen) - 1)
 	for i, v := range vs {
-		if before, is := seen[v.ID]; is && !bytes.Equal(vs[before].Payload, v.Payload) {
+		at := maphash.Comparable(r.seed, v.ID) & mask
+		for seen[at] > 0 && vs[seen[at]-1].ID != v.ID {
+			at = (at + 1) & mask
+		}
+		if seen[at] > 0 && !bytes.Equal(vs[seen[at]-1].Payload, v.Payload) {
 			return i
 		}
-		seen[v.ID] = i
+		seen[at] = int32(i + 1)
 	}
 	return len(vs)
 }

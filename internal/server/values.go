@@ -202,7 +202,7 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 		vs = vs[:record]
 	}
 	if !ownIDs {
-		vs = vs[:countUnambiguous(vs)]
+		vs = vs[:s.recent.countUnambiguous(vs)]
 	}
 	alike, known, err := s.conf.Node.Recall(ctx, ownIDs, vs...)
 	if alike == 0 {
