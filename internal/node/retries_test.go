@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"strings"
 	"testing"
 	"time"
 
@@ -97,6 +98,29 @@ func TestTwoValuesUnderOneID(t *testing.T) {
 			}
 			if got := s.put(node, two); got != second {
 				s.t.Errorf("node %d: the second value is at %+v, and was at %+v", node, got, second)
+			}
+		}
+	})
+}
+
+// The index gets the ids of a large batch when that arrives. Its block skips a repeated value.
+func TestFindInALargeBatch(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c.startAll()
+		large := strings.Repeat("x", 20<<10)
+		values := []batch.Value{keyed("a", large), keyed("a", large), keyed("b", large)}
+		ticket, err := c.nodes[0].Enqueue(time.Now(), values...)
+		if err != nil || ticket.Len() != len(values) {
+			t.Fatal(ticket, err)
+		}
+		for i, index := range []uint64{0, 0, 1} {
+			r, err := ticket.Wait(within(t), i)
+			for node, n := range c.nodes {
+				err = errors.Join(err, n.WaitHeight(within(t), r.Block))
+				if got, failed := n.Find(within(t), values[i].ID); err != nil || failed != nil || got != (Receipt{Block: r.Block, Index: index}) {
+					t.Errorf("node %d finds value %d at %+v: %v, %v", node, i, got, err, failed)
+				}
 			}
 		}
 	})
