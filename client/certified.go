@@ -36,11 +36,21 @@ func (c *Client) CertifiedBlock(ctx context.Context, height uint64) (Block, erro
 // Beacon returns the public randomness of a round, or the latest for round 0. It is signed by the key that the cluster had
 // then. With [Config].Key it is checked, which takes that key or an older one.
 func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
+	var least uint64 // or one node could choose among all old beacons
+	if round == 0 && c.whole().fresh {
+		var err error
+		if least, err = c.Fresh(ctx); err != nil {
+			return api.Beacon{}, err
+		}
+	}
 	return findDocument(ctx, c, func(ctx context.Context, node *Client) (b api.Beacon, err error) {
 		if round == 0 {
 			err = node.get(ctx, node.freshly("/v1/beacon/latest"), statusBounds, &b)
 		} else {
 			b, err = node.beaconOf(ctx, round)
+		}
+		if err == nil && proof.HeightOf(b.Round) < least {
+			err = node.protocol("the beacon of block %d as the latest, and the log has %d", proof.HeightOf(b.Round), least)
 		}
 		if err != nil || c.trusted() == nil {
 			return b, err

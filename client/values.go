@@ -31,39 +31,46 @@ func (c *Client) stateOf(ctx context.Context, id batch.ValueID) (v api.Value, er
 }
 
 // Get returns the first value with an id. With [Config].Key, its position, its bytes and the text of a sealed one are
-// proved; that it is the first one cannot be. The errors are those of [Client.Proof], and [ErrIndexUnproved] beside an
+// proved; that it is the first one, or has no text, cannot be. The errors are those of [Client.Proof], and [ErrIndexUnproved] beside an
 // entry of which all else is proved.
 func (c *Client) Get(ctx context.Context, id batch.ValueID) (Entry, error) {
-	var unproved Entry
-	e, err := findDocument(ctx, c, func(ctx context.Context, node *Client) (Entry, error) {
-		p, err := node.proofOf(ctx, id) // it has the value, and all releases serve it
-		if err != nil {
-			return Entry{}, err
-		}
-		e, err := node.entryOf(ctx, p)
-		if err == ErrIndexUnproved {
-			unproved = e
-		}
-		return e, err
-	})
-	if err != nil && unproved.Block > 0 {
-		return unproved, ErrIndexUnproved
-	}
-	return e, err
+	// The proof has the value, and all releases serve it.
+	return c.provedEntry(ctx, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofOf(ctx, id) })
 }
 
 // GetAt returns the value at a position. With [Config].Key it is proved, as in [Client.Get].
 func (c *Client) GetAt(ctx context.Context, pos Position) (Entry, error) {
-	return findDocument(ctx, c, func(ctx context.Context, node *Client) (Entry, error) {
-		if c.trusted() == nil {
-			return node.entryAt(ctx, pos)
-		}
-		p, err := node.proofAt(ctx, pos)
+	if c.trusted() == nil {
+		return findDocument(ctx, c, func(ctx context.Context, node *Client) (Entry, error) { return node.entryAt(ctx, pos) })
+	}
+	return c.provedEntry(ctx, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofAt(ctx, pos) })
+}
+
+// errNoText makes the client ask the other nodes, since no proof shows that a sealed value has no text.
+var errNoText = fmt.Errorf("%w for the text", proof.ErrInvalid)
+
+// provedEntry returns an entry of which less is proved only if no node has a better one.
+func (c *Client) provedEntry(ctx context.Context, prove func(context.Context, *Client) (api.Proof, error)) (Entry, error) {
+	var best Entry
+	var lacks error
+	e, err := findDocument(ctx, c, func(ctx context.Context, node *Client) (Entry, error) {
+		p, err := prove(ctx, node)
 		if err != nil {
 			return Entry{}, err
 		}
-		return node.entryOf(ctx, p)
+		e, err := node.entryOf(ctx, p)
+		if (err == ErrIndexUnproved || err == errNoText) && best.Sealed != api.SealedOpen {
+			best, lacks = e, err
+		}
+		return e, err
 	})
+	switch {
+	case err == nil || lacks == nil:
+		return e, err
+	case lacks == errNoText:
+		return best, nil
+	}
+	return best, lacks
 }
 
 // entryAt reads a page, which all releases serve, if the node knows no positions.
@@ -96,10 +103,16 @@ func (c *Client) entryOf(ctx context.Context, p api.Proof) (Entry, error) {
 		if err != nil {
 			return Entry{}, err
 		}
-		e.Sealed, e.Text, e.Opening = shown.Sealed, shown.Text, shown.Opening
+		if e.Sealed = shown.Sealed; e.Sealed == api.SealedOpen {
+			e.Text, e.Opening = shown.Text, shown.Opening
+		}
 	}
-	if c.trusted() != nil && len(p.IndexProof) == 0 {
+	switch {
+	case c.trusted() == nil:
+	case len(p.IndexProof) == 0:
 		return e, ErrIndexUnproved
+	case seal.Is(p.Value) && e.Sealed != api.SealedOpen:
+		return e, errNoText
 	}
 	return e, nil
 }
@@ -109,7 +122,7 @@ func (c *Client) checkText(p api.Proof, shown Entry) error {
 	if shown.ID != p.ID {
 		return c.protocol("value %s at %s, where its proof has value %s", shown.ID, shown.Position(), p.ID)
 	}
-	if c.trusted() == nil || shown.Sealed != api.SealedOpen && len(shown.Text) == 0 {
+	if c.trusted() == nil || shown.Sealed != api.SealedOpen {
 		return nil
 	}
 	opening, _ := hex.DecodeString(shown.Opening) // what is left of a bad one does not hold

@@ -1,7 +1,6 @@
 package client_test
 
 import (
-	"bytes"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -47,8 +46,8 @@ func TestCheckedReadsBesideALiar(t *testing.T) {
 	proofAt := func(c *client.Client) (any, error) { return c.ProofAt(ctx, client.Position{Block: 1}) }
 	for name, lie := range map[string]struct {
 		read    func(*client.Client) (any, error)
-		instead string   // the path that it answers, if the proof of 1.0 is asked for
-		changes []string // patterns, each with its replacement
+		instead string // the path that it answers, if the proof of 1.0 is asked for
+		changes []string
 	}{
 		"other bytes":        {get, "", []string{`"value":"[^"]*"`, `"value":"cGF5IDk5"`}},
 		"another index":      {get, "", []string{`"index":0`, `"index":1`}},
@@ -65,19 +64,7 @@ func TestCheckedReadsBesideALiar(t *testing.T) {
 			func(c *client.Client) (any, error) { return c.Beacon(ctx, 1) }, "", []string{`"randomness":"[^"]*"`, `"randomness":"` + strings.Repeat("7", 64) + `"`},
 		},
 	} {
-		liar := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if r = r.Clone(context.Background()); lie.instead != "" && r.URL.Path == "/v1/log/1.0/proof" {
-				r.URL.Path = lie.instead
-			}
-			truth := httptest.NewRecorder()
-			honest.ServeHTTP(truth, r)
-			body := bytes.Clone(truth.Body.Bytes())
-			for i := 0; i < len(lie.changes); i += 2 {
-				body = regexp.MustCompile(lie.changes[i]).ReplaceAll(body, []byte(lie.changes[i+1]))
-			}
-			w.WriteHeader(truth.Code)
-			w.Write(body)
-		})
+		liar := altering(honest, "/v1/log/1.0/proof", lie.instead, lie.changes...)
 		if got, err := lie.read(sealer(t, key, liar)); !errors.Is(err, proof.ErrInvalid) && !errors.Is(err, client.ErrProtocol) {
 			t.Errorf("%s, alone: %+v, %v", name, got, err)
 		}
@@ -85,6 +72,35 @@ func TestCheckedReadsBesideALiar(t *testing.T) {
 		if got, err := lie.read(sealer(t, key, liar, honest, honest, honest)); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: %+v, %v; want %+v", name, got, err, want)
 		}
+	}
+
+	silent := altering(honest, "", "", `"sealed":"open"`, `"sealed":"expired"`)
+	if e, err := sealer(t, key, silent, honest).Get(ctx, bid.ID); err != nil || string(e.Text) != "I bid 120" {
+		t.Errorf("beside a node that denies the text: %+v, %v", e, err)
+	}
+	if e, err := sealer(t, key, silent).Get(ctx, bid.ID); err != nil || e.Text != nil || e.Opening != "" {
+		t.Errorf("at that node alone: %+v, %v", e, err)
+	}
+	stale := altering(honest, "/v1/beacon/latest", "/v1/beacon/1")
+	if b, err := freshOf(t, stale, honest.ServeHTTP).Beacon(ctx, 0); err != nil || b.Round != bid.Block {
+		t.Errorf("beside a node that gives an old beacon as the latest: %+v, %v", b, err)
+	}
+}
+
+// altering answers a path like another one, unless that is "". changes has patterns, each with its replacement.
+func altering(honest http.Handler, path, instead string, changes ...string) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
+		if r = r.Clone(context.Background()); instead != "" && r.URL.Path == path {
+			r.URL.Path, r.URL.RawQuery = instead, ""
+		}
+		truth := httptest.NewRecorder()
+		honest.ServeHTTP(truth, r)
+		body := truth.Body.Bytes()
+		for i := 0; i < len(changes); i += 2 {
+			body = regexp.MustCompile(changes[i]).ReplaceAll(body, []byte(changes[i+1]))
+		}
+		w.WriteHeader(truth.Code)
+		w.Write(body)
 	}
 }
 
@@ -106,6 +122,8 @@ func realNode(t *testing.T) (http.Handler, *coin.PublicKey) {
 			t.Error(err)
 		}
 	})
-	eras := func() (api.Eras, error) { return api.Eras{Key: group.PublicKey().String(), Links: codec.Marshal([]proof.Link{})}, nil }
+	eras := func() (api.Eras, error) {
+		return api.Eras{Key: group.PublicKey().String(), Links: codec.Marshal([]proof.Link{})}, nil
+	}
 	return must(server.New(server.Config{Node: server.Of(n), Eras: eras})), group.PublicKey()
 }

@@ -14,6 +14,7 @@ import (
 	"abad/client"
 	"abad/internal/text"
 	"abad/proof"
+	"abad/seal"
 )
 
 func getCommand() *cli.Command {
@@ -52,6 +53,9 @@ func printValue(c *cli.Context) error {
 			fmt.Fprintln(c.App.ErrWriter, "abad:", indexUnproved)
 		} else if err != nil {
 			return name.explain(err)
+		}
+		if t.key != nil && seal.Is(e.Value) && e.Sealed != api.SealedOpen {
+			fmt.Fprintln(c.App.ErrWriter, "abad: no node shows a text of this sealed value; that it has none is not proved")
 		}
 		switch {
 		case c.Bool("json"):

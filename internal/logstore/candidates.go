@@ -20,16 +20,19 @@ import (
 
 // lastRead is the batch in which a value was last looked up. Retries often come in the order of the log.
 type lastRead struct {
-	turn   chan struct{} // capacity 1: a short request can cost a large batch, so there is one at a time
+	turn   // a short request can cost a large batch, so there is one at a time
 	block  *ledger.Block
 	digest bft.Hash
 	data   []byte
 }
 
-func (l *lastRead) await(ctx context.Context) (end func(), err error) {
+// turn is a lock whose wait can end. Its capacity is 1.
+type turn chan struct{}
+
+func (t turn) await(ctx context.Context) (end func(), err error) {
 	select {
-	case l.turn <- struct{}{}:
-		return func() { <-l.turn }, nil
+	case t <- struct{}{}:
+		return func() { <-t }, nil
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}

@@ -2,12 +2,10 @@ package logstore
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"time"
 
 	"abad/api"
@@ -111,11 +109,11 @@ func (r *Reader) Recall(ctx context.Context, height uint64, vs ...batch.Value) (
 		return got.Taken
 	})
 	switch {
-	case got.Block > 0:
+	case got.Block > 0 && got.Block <= searched:
 		return 0, got, nil
 	case unread != nil:
 		return 0, Recalled{}, unread
-	case searched < height:
+	case got.Block > 0 || searched < height:
 		return 0, Recalled{}, r.indexing(height)
 	case got.Taken:
 		return 0, got, nil
@@ -164,38 +162,4 @@ func (r *Reader) earliest(try uint64, vs ...batch.Value) uint64 {
 		return 1
 	}
 	return min(block, try+1)
-}
-
-// carriedOn reports whether rules 0 or 1 may have taken an id into a pruned block, before its time. Then the log has carried
-// its name on, and so into the first blocks that are kept. A young id is not looked for: the log still tells a repeat.
-func (r *Reader) carriedOn(ctx context.Context, id batch.ValueID, pruned uint64) (bool, error) {
-	born, height := ledger.TimeOf(id.Birth()), r.Height()
-	if born == 0 || r.conf.Keys.rulesAt(1) >= 2 {
-		return false, nil
-	}
-	if last, err := ReadBlock(r.conf.Store, height); err != nil || born+ledger.MemorySpan > last.Header.Time+ledger.MaxSkew {
-		return false, err
-	}
-	end, err := r.last.await(ctx)
-	if err != nil {
-		return false, err
-	}
-	defer end()
-	twin := func(name batch.Name) bool { return name.Birth() == id.Birth() }
-	for h, seen := pruned+1, 0; h <= min(height, pruned+2*ledger.MemoryBlocks) && seen < 2*ledger.MemoryValues; h++ {
-		block, err := ReadBlock(r.conf.Store, h)
-		if err != nil || ctx.Err() != nil {
-			return false, cmp.Or(err, context.Cause(ctx))
-		}
-		raw, err := r.conf.Store.BlockNames(h)
-		if err != nil {
-			return false, err
-		}
-		names, err := SplitNames(raw)
-		if err != nil || slices.ContainsFunc(names[min(len(names), int(block.Header.Values)):], twin) {
-			return true, err
-		}
-		seen += len(names)
-	}
-	return false, nil
 }

@@ -25,6 +25,7 @@ type Reader struct {
 	former   onDemandCertifier // for the beacons of earlier keys
 	ids      *idindex.Index
 	arrived  arrived
+	carried  carried
 	last     lastRead
 	proved   atomic.Pointer[provedIndex] // the last one, since readers prove a block's values one after another
 }
@@ -61,7 +62,7 @@ func DropIndex(dir string) error { return os.RemoveAll(filepath.Join(dir, indexD
 // NewReader returns a reader. It finds values by their ids while [Reader.Index] runs.
 func NewReader(conf ReaderConfig) *Reader {
 	r := &Reader{
-		conf: conf, arrived: arrived{ids: map[bft.Hash]batchIDs{}}, last: lastRead{turn: make(chan struct{}, 1)},
+		conf: conf, arrived: arrived{ids: map[bft.Hash]batchIDs{}}, last: lastRead{turn: make(turn, 1)}, carried: carried{turn: make(turn, 1)},
 		onDemand: onDemandCertifier{store: conf.Store, gather: conf.Certify, certified: conf.Certified, turn: make(chan struct{}, 1), early: map[uint64]ledger.Certificate{}},
 		former:   onDemandCertifier{gather: conf.FormerBeacon, turn: make(chan struct{}, 1)},
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"abad/batch"
 	"abad/internal/logstore"
@@ -54,17 +55,22 @@ func (n *Node) hasEnded() bool {
 
 // isLive reports whether an id has a birth that has not expired.
 func (n *Node) isLive(id batch.ValueID) bool {
-	return hasBirth(id) && !n.batcher.expiry.Load().has(id.Birth())
+	return n.hasBirth(id) && !n.batcher.expiry.Load().has(id.Birth())
 }
 
-func hasBirth(id batch.ValueID) bool {
-	return ledger.TimeOf(id.Birth()) > 0 || id.Birth() >= batch.FirstHeight
+// hasBirth reports whether the log refuses an id once it has forgotten it. Rules 0 and 1 do so only for times of its own life.
+func (n *Node) hasBirth(id batch.ValueID) bool {
+	born := ledger.TimeOf(id.Birth())
+	if n.config.Rules < 2 {
+		return born > 0 && n.config.hooks.now().Sub(millis(born)).Abs() < time.Minute
+	}
+	return born > 0 || id.Birth() >= batch.FirstHeight
 }
 
 // heightToRecall returns up to which block values have to be looked up. An id without a birth has to wait while this
 // node is far behind, or has just started and cannot tell: the log may have taken the value since, and have forgotten it.
 func (n *Node) heightToRecall(vs []batch.Value) uint64 {
-	if slices.ContainsFunc(vs, func(v batch.Value) bool { return !hasBirth(v.ID) }) {
+	if slices.ContainsFunc(vs, func(v batch.Value) bool { return !n.hasBirth(v.ID) }) {
 		n.awaitTouch()
 		if known := n.knownHeight(); known > n.Height()+2*uint64(n.config.Epochs) {
 			return known

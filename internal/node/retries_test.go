@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/internal/idindex"
 	"abad/internal/logstore"
 	"abad/internal/tier"
@@ -27,10 +28,11 @@ func keyed(key, payload string) batch.Value {
 }
 
 // forgetful plays a scene with a log that remembers only a few blocks.
-func forgetful(t *testing.T, play func(scene)) {
+func forgetful(t *testing.T, rules bft.Rules, play func(scene)) {
 	inBubble(t, func(t *testing.T) {
 		c, network := newSimCluster(t, 4, time.Millisecond)
 		for i := range c.confs {
+			c.confs[i].Rules = rules
 			c.confs[i].hooks.limits, c.confs[i].Epochs = ledger.Limits{Blocks: 12, Span: 1}, 4
 		}
 		c.startAll()
@@ -51,13 +53,13 @@ func (s scene) put(node int, v batch.Value) Receipt {
 // forget makes more blocks than the log remembers.
 func (s scene) forget() {
 	for range 40 {
-		s.put(0, batch.Value{ID: s.nodes[0].NewID(), Payload: []byte("later")})
+		s.put(0, keyed(fmt.Sprint("after ", s.nodes[0].Height()), "later"))
 	}
 }
 
 func TestALateRetryGetsTheFirstReceipt(t *testing.T) {
 	tier.Slow(t)
-	forgetful(t, func(s scene) {
+	forgetful(t, 2, func(s scene) {
 		values := []batch.Value{keyed("order-17", "pay 10"), {ID: s.nodes[0].NewID(), Payload: []byte("pay 10")}, bornIn(0, "pay 10")}
 		var first []Receipt
 		for _, v := range values {
@@ -87,7 +89,7 @@ func TestALateRetryGetsTheFirstReceipt(t *testing.T) {
 
 func TestTwoValuesUnderOneID(t *testing.T) {
 	tier.Slow(t)
-	forgetful(t, func(s scene) {
+	forgetful(t, 2, func(s scene) {
 		one, two := keyed("order-17", "pay 10"), keyed("order-17", "pay 99")
 		first, second := s.put(0, one), s.put(1, two) // nobody can use up an own id
 		s.forget()
@@ -129,17 +131,19 @@ func TestFindInALargeBatch(t *testing.T) {
 // The retry is there before the links are.
 func TestARetryAtANodeThatIsFarBehind(t *testing.T) {
 	tier.Slow(t)
-	forgetful(t, func(s scene) {
-		s.kill(3)
-		v := keyed("order-17", "pay 10")
-		s.forget()
-		first := s.put(0, v)
-		s.forget()
-		s.start(3)
-		if got := s.put(3, v); got != first {
-			s.t.Errorf("%+v, and at first %+v", got, first)
-		}
-	})
+	older := batch.Value{ID: batch.NewID(1000, [16]byte{}), Payload: []byte("pay 10")} // than the log
+	for rules, v := range map[bft.Rules]batch.Value{1: older, 2: keyed("order-17", "pay 10")} {
+		forgetful(t, rules, func(s scene) {
+			s.kill(3)
+			s.forget()
+			first := s.put(0, v)
+			s.forget()
+			s.start(3)
+			if got := s.put(3, v); got != first {
+				s.t.Errorf("rules %d: %+v, and at first %+v", rules, got, first)
+			}
+		})
+	}
 }
 
 // A batch of block 5 is missing, so the index stays incomplete.
@@ -171,8 +175,9 @@ func TestWhileTheIndexIsBuilt(t *testing.T) {
 		}
 		_, notFirst := n.Find(ctx, keyed("9", "").ID) // block 5 may have an earlier value under this id
 		_, notFound := n.Find(ctx, keyed("lost", "").ID)
+		_, _, notFirstReceipt := n.Recall(ctx, true, keyed("9", "pay"))
 		_, _, notTaken := n.Recall(ctx, true, keyed("lost", "pay"))
-		for _, err := range []error{notFirst, notFound, notTaken} {
+		for _, err := range []error{notFirst, notFirstReceipt, notFound, notTaken} {
 			if e, is := errors.AsType[*logstore.IndexingError](err); !is || *e != (logstore.IndexingError{Missing: 1, Height: 20}) {
 				t.Errorf("a value of that block: %v", err)
 			}

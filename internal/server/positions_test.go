@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
+	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/proof"
@@ -113,15 +115,15 @@ func (g lateEnqueuer) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket,
 
 func TestOneIDInSimultaneousRequests(t *testing.T) {
 	const requests = 8
-	node := lateEnqueuer{apitest.New(), new(sync.WaitGroup)}
-	node.recalled.Add(requests)
-	s := serve(t, func(c *server.Config) { c.Node = node })
+	log := lateEnqueuer{apitest.New(), new(sync.WaitGroup)}
+	log.recalled.Add(requests)
+	s := serve(t, func(c *server.Config) { c.Node = log })
 	var all sync.WaitGroup
 	for i := range requests {
 		all.Go(func() { s.call("POST", "/v1/values", fmt.Sprint("pay ", i), "Idempotency-Key", "order-17") })
 	}
-	if all.Wait(); node.Height() != 1 {
-		t.Errorf("%d values have one id", node.Height())
+	if all.Wait(); log.Height() != 1 {
+		t.Errorf("%d values have one id", log.Height())
 	}
 }
 
@@ -136,5 +138,39 @@ func TestGoneNamesTheFirstBlock(t *testing.T) {
 		if w := s.call("GET", path, ""); w.Code != 410 || decode[api.Error](t, w.Body.Bytes()).First != 3 {
 			t.Errorf("%s: %d %s", path, w.Code, w.Body)
 		}
+	}
+}
+
+// knowing has every value in its log, and counts those that it is shown.
+type knowing struct {
+	*apitest.Log
+	shown *int
+}
+
+func (k knowing) Recall(_ context.Context, _ bool, vs ...batch.Value) (int, server.Ticket, error) {
+	*k.shown += len(vs)
+	return 0, nil, node.ErrIDTaken
+}
+
+func TestTheWorkForAKnownListIsLinear(t *testing.T) {
+	const values = 4000
+	log := knowing{apitest.New(), new(int)}
+	s, err := server.New(server.Config{Node: log})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var list []byte
+	for i := range values {
+		list = api.AppendValue(list, batch.ValueID{byte(i), byte(i >> 8)}, []byte("v"))
+	}
+	web := httptest.NewServer(s)
+	resp, err := http.Post(web.URL+"/v1/values/stream?ordered=true", api.StreamType, bytes.NewReader(list))
+	if err != nil {
+		t.Fatal(err)
+	}
+	(&valueStream{t: t, in: bufio.NewReader(resp.Body)}).want(slices.Repeat([]string{"409"}, values)...)
+	resp.Body.Close()
+	if web.Close(); *log.shown > 300*values {
+		t.Errorf("%d lookups for %d values", *log.shown, values)
 	}
 }

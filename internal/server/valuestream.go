@@ -171,16 +171,16 @@ var errGone = errors.New("the client has gone")
 
 // enqueue gives values to the node as soon as it has room.
 func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
-	for due := 0; len(vs) > 0; {
+	for due, most := 0, len(vs); len(vs) > 0; {
 		if due == 0 {
 			var err error
 			if due, err = st.sealers.await(ctx, st.client, st.together(vs)...); err != nil {
 				return err
 			}
 		}
-		ticket, err := st.submit(ctx, st.client, st.body.came, st.ownIDs, vs[:due]...)
+		ticket, err := st.submit(ctx, st.client, st.body.came, st.ownIDs, vs[:min(due, most)]...)
 		if errors.Is(err, node.ErrBusy) {
-			ticket, err = st.enqueueLater(ctx, vs[:due])
+			ticket, err = st.enqueueLater(ctx, vs[:min(due, most)])
 		}
 		if errors.Is(err, node.ErrBusy) { // to the end
 			return context.Cause(ctx)
@@ -197,7 +197,8 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 			p = promise{answer: refusalAnswer(why)}
 		}
 		st.launch(p)
-		vs, due = vs[p.len():], due-p.len()
+		// A value that is known or refused is answered alone, and must not cost a look at all the others.
+		vs, due, most = vs[p.len():], due-p.len(), streamPiece*p.len()
 		// The values must stay in order, but a later batch could get into an earlier block. So
 		// wait.
 		for i := 0; st.list != nil && len(vs) > 0 && i < p.len(); i++ {
