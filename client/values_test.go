@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
+	"encoding/json"
 	"errors"
 	"net/http"
 	"net/http/httptest"
@@ -81,7 +82,7 @@ func TestCheckedReadsBesideALiar(t *testing.T) {
 	if e, err := sealer(t, key, silent).Get(ctx, bid.ID); err != nil || e.Text != nil || e.Opening != "" {
 		t.Errorf("at that node alone: %+v, %v", e, err)
 	}
-	stale := altering(honest, "/v1/beacon/latest", "/v1/beacon/1")
+	stale := altering(honest, "", "", `{"round":.*}`, string(must(json.Marshal(must(c.Beacon(ctx, 1))))))
 	if b, err := freshOf(t, stale, honest.ServeHTTP).Beacon(ctx, 0); err != nil || b.Round != bid.Block {
 		t.Errorf("beside a node that gives an old beacon as the latest: %+v, %v", b, err)
 	}
