@@ -85,7 +85,7 @@ func (t *table) find(want entry, found []entry) []entry {
 	return found
 }
 
-// sorted yields all entries in order. It counts them into their buckets, which is faster than to follow the chains.
+// sorted yields all entries in order. A counting sort by bucket is faster than following the chains.
 func (t *table) sorted(yield func(entry) bool) {
 	ends, all := make([]uint32, 1<<bucketBits+1), make([]entry, len(t.entries))
 	for _, e := range t.entries {

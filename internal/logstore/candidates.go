@@ -16,7 +16,7 @@ import (
 	"abad/store"
 )
 
-// Here blocks are read for the index of ids, and for the positions that it names.
+// This file reads blocks for the index of ids, and the values at the positions that it names.
 
 // lastRead is the batch in which a value was last looked up. Retries often come in the order of the log.
 type lastRead struct {
@@ -26,7 +26,7 @@ type lastRead struct {
 	data   []byte
 }
 
-// turn is a lock whose wait can end. Its capacity is 1.
+// turn is a mutex that a context can stop waiting for. Its capacity is 1.
 type turn chan struct{}
 
 func (t turn) await(ctx context.Context) (end func(), err error) {

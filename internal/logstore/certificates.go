@@ -73,7 +73,7 @@ type onDemandCertifier struct {
 	gather func(ctx context.Context, height uint64) (ledger.Certificate, error)
 	// certified returns the last block whose certificate is stored
 	certified func() uint64
-	turn      chan struct{}                 // capacity 1: one at a time, because each certificate costs f+1 nodes a millisecond
+	turn      turn                          // one at a time, because each certificate costs f+1 nodes a millisecond
 	pause     time.Time                     // the end of the pause after too few nodes have answered; guarded by turn
 	early     map[uint64]ledger.Certificate // made for blocks that were not proved yet; guarded by turn
 }
@@ -82,12 +82,11 @@ type onDemandCertifier struct {
 const earlyBlocks = 64
 
 func (o *onDemandCertifier) certify(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	select {
-	case o.turn <- struct{}{}:
-		defer func() { <-o.turn }()
-	case <-ctx.Done():
-		return ledger.Certificate{}, context.Cause(ctx)
+	end, err := o.turn.await(ctx)
+	if err != nil {
+		return ledger.Certificate{}, err
 	}
+	defer end()
 	c, err := ReadCertificate(o.store, height)
 	if !errors.Is(err, store.ErrNotFound) {
 		return c, err // the previous caller wanted the same
@@ -109,12 +108,11 @@ func (o *onDemandCertifier) certify(ctx context.Context, height uint64) (ledger.
 // certifyOld makes a certificate by the present key for a block of an earlier one. It is not stored,
 // because peers expect one by the old key there.
 func (o *onDemandCertifier) certifyOld(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	select {
-	case o.turn <- struct{}{}:
-		defer func() { <-o.turn }()
-	case <-ctx.Done():
-		return ledger.Certificate{}, context.Cause(ctx)
+	end, err := o.turn.await(ctx)
+	if err != nil {
+		return ledger.Certificate{}, err
 	}
+	defer end()
 	return o.gatherUnlessPaused(ctx, height)
 }
 

@@ -56,7 +56,7 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 func (r *Reader) find(ctx context.Context, id batch.ValueID, height uint64) (first Receipt, _ error) {
 	v := batch.Value{ID: id}
 	from := r.earliest(r.ids.LastGap(), v)
-	// Rules 0 and 1 took ids before their time. So a miss needs all blocks, and a hit stands unless two such values have the id.
+	// Rules 0 and 1 took ids before their time. So a miss needs all blocks. A hit does not wait for older ones.
 	whole := from == 1 || r.conf.Keys.rulesAt(1) >= 2 || r.hasHeight(id)
 	searched, unread := r.visit(ctx, id, from, func(at api.Position, _ []byte) bool {
 		if first.Others = first.Block > 0; !first.Others {

@@ -63,8 +63,8 @@ func DropIndex(dir string) error { return os.RemoveAll(filepath.Join(dir, indexD
 func NewReader(conf ReaderConfig) *Reader {
 	r := &Reader{
 		conf: conf, arrived: arrived{ids: map[bft.Hash]batchIDs{}}, last: lastRead{turn: make(turn, 1)}, carried: carried{turn: make(turn, 1)},
-		onDemand: onDemandCertifier{store: conf.Store, gather: conf.Certify, certified: conf.Certified, turn: make(chan struct{}, 1), early: map[uint64]ledger.Certificate{}},
-		former:   onDemandCertifier{gather: conf.FormerBeacon, turn: make(chan struct{}, 1)},
+		onDemand: onDemandCertifier{store: conf.Store, gather: conf.Certify, certified: conf.Certified, turn: make(turn, 1), early: map[uint64]ledger.Certificate{}},
+		former:   onDemandCertifier{gather: conf.FormerBeacon, turn: make(turn, 1)},
 	}
 	r.ids = idindex.New(filepath.Join(conf.Dir, indexDir), indexed{r}, conf.Log)
 	return r

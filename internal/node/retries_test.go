@@ -146,24 +146,42 @@ func TestARetryAtANodeThatIsFarBehind(t *testing.T) {
 	}
 }
 
-// A batch of block 5 is missing, so the index stays incomplete.
+// withAGap returns a node that lacks a batch of block 5, so that its index stays incomplete until the repair.
+func withAGap(t *testing.T, rules bft.Rules) (_ *Node, repair func() error) {
+	c := newCluster(t, 3)
+	c.confs[0].Rules = rules
+	f := c.forge(20, 10)
+	c.onceASecond(f, func(h int) batch.Value { return keyed(fmt.Sprint(h), "pay") })
+	lost, fifth := batch.NewBuilder([16]byte{}), f.blocks[4]
+	lost.Add(keyed("lost", "pay"))
+	damaged := store.Corruption{Kind: store.KindBatch, Height: 5, Digest: batch.Digest(lost.Bytes())}
+	fifth.Batches, fifth.Header.Values = append(fifth.Batches, ledger.Taken{Digest: damaged.Digest, Total: 1}), 2
+	fifth.Header.Root = ledger.MerkleRoot(fifth.Leaves())
+	f.names[4] = append(f.names[4], logstore.JoinNames([]batch.Name{keyed("lost", "pay").Name()})...)
+	c.chain(f)
+	c.give(0, f)
+	n, err := New(c.confs[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return n, func() error { return n.store.Repair(damaged, lost.Bytes()) }
+}
+
+// Rules 1 took ids before their time, so the missing block may have any.
+func TestWhileTheIndexOfEarlierRulesIsBuilt(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		n, _ := withAGap(t, 1)
+		defer indexing(t, n)()
+		time.Sleep(time.Minute) // all other blocks are indexed
+		if _, err := n.Find(t.Context(), batch.NewID(bornAt(10), [16]byte{})); !errors.Is(err, logstore.ErrUnsure) {
+			t.Errorf("an id that is younger than the missing block: %v", err)
+		}
+	})
+}
+
 func TestWhileTheIndexIsBuilt(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c := newCluster(t, 3)
-		f := c.forge(20, 10)
-		c.onceASecond(f, func(h int) batch.Value { return keyed(fmt.Sprint(h), "pay") })
-		lost, fifth := batch.NewBuilder([16]byte{}), f.blocks[4]
-		lost.Add(keyed("lost", "pay"))
-		damaged := store.Corruption{Kind: store.KindBatch, Height: 5, Digest: batch.Digest(lost.Bytes())}
-		fifth.Batches, fifth.Header.Values = append(fifth.Batches, ledger.Taken{Digest: damaged.Digest, Total: 1}), 2
-		fifth.Header.Root = ledger.MerkleRoot(fifth.Leaves())
-		f.names[4] = append(f.names[4], logstore.JoinNames([]batch.Name{keyed("lost", "pay").Name()})...)
-		c.chain(f)
-		c.give(0, f)
-		n, err := New(c.confs[0])
-		if err != nil {
-			t.Fatal(err)
-		}
+		n, repair := withAGap(t, 2)
 		defer indexing(t, n)()
 		ctx := t.Context()
 		if r, err := n.Find(ctx, keyed("3", "").ID); err != nil || r.Block != 3 || n.Unindexed() != 1 {
@@ -192,7 +210,7 @@ func TestWhileTheIndexIsBuilt(t *testing.T) {
 				t.Errorf("an id that is older: %v", err)
 			}
 		}
-		if err := n.store.Repair(damaged, lost.Bytes()); err != nil {
+		if err := repair(); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)
