@@ -23,6 +23,7 @@ import (
 	"io"
 	"log/slog"
 	"net"
+	"os"
 	"time"
 
 	"abad/client"
@@ -132,6 +133,8 @@ type FollowConfig struct {
 	// Nodes are the nodes to ask, each by itself: Others is ignored. They need no trust, and can be other
 	// followers.
 	Nodes []client.Config
+	// Reload makes the follower do what [Node.Reload] does, each time it delivers a signal. It can be nil.
+	Reload <-chan os.Signal
 
 	// Tiles is a directory in which the follower publishes all values as a transparency log, see
 	// docs/transparency.md. It serves them too, without a token. "": it does neither.

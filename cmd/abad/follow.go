@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
 	"sync"
 
@@ -26,19 +27,21 @@ func followCommand() *cli.Command {
 		UsageText: "abad follow --home DIR --key cluster.toml [OPTIONS]",
 		Description: "A follower is no member of the cluster. It checks everything with the cluster's key, so it needs\n" +
 			"to trust none of the nodes. If one lies or is silent, it asks another. abad log, abad proof and\n" +
-			"other clients can read from it as from a node. After a restart it goes on where it was.\n\n" +
+			"other clients can read from it as from a node. After a restart it goes on where it was.\n" +
+			"Its log and its signals are those of abad start.\n\n" +
 			"With --tiles it publishes all values as a transparency log: as files for any web server, and\n" +
 			"itself below /tlog/, where it asks nobody for a token. abad help tlog says how members cosign it.\n\n" +
 			"Examples:\n   abad follow --home mirror --key cluster.toml --api https://a.example:7500\n" +
 			"   abad follow --home m --key cluster.toml --tiles www --origin a.example/log",
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "home", TakesFile: true, Usage: "`DIR` of the follower; it is made if there is none"},
+			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "`DIR` of the follower; it is made if there is none"},
 			&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "`FILE` cluster.toml of the cluster, from somebody you trust"},
 			&cli.StringFlag{Name: "api", EnvVars: []string{"ABAD_API"}, Usage: "`URL`s of nodes with commas, or of other followers", DefaultText: "those in cluster.toml"},
 			&cli.IntFlag{Name: "port", Value: defaultFollowerPort, Usage: "TCP port of a new follower for clients on this machine; config.toml in DIR can change it"},
-			&cli.StringFlag{Name: "tiles", TakesFile: true, Usage: "`DIR` for the files of a transparency log"},
-			&cli.StringFlag{Name: "origin", Usage: "`NAME` of the transparency log, like logs.example/minutes", DefaultText: "that in the policy"},
-			&cli.StringFlag{Name: "policy", TakesFile: true, Usage: "`FILE` from abad tlog policy, which says who cosigns", DefaultText: "nobody else"},
+			&cli.StringFlag{Name: "tiles", TakesFile: true, EnvVars: []string{"ABAD_TILES"}, Usage: "`DIR` for the files of a transparency log"},
+			&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the transparency log, like logs.example/minutes", DefaultText: "that in the policy"},
+			&cli.StringFlag{Name: "policy", TakesFile: true, EnvVars: []string{"ABAD_POLICY"}, Usage: "`FILE` from abad tlog policy, which says who cosigns", DefaultText: "nobody else"},
+			pprofFlag(),
 		},
 		Action: follow,
 	}
@@ -48,16 +51,16 @@ func follow(c *cli.Context) error {
 	if err := atMost(c, 0); err != nil {
 		return err
 	}
-	conf := node.FollowConfig{Dir: c.String("home"), Port: c.Int("port"), Roster: c.String("key")}
+	conf := node.FollowConfig{Dir: c.String("home"), Port: c.Int("port"), Roster: c.String("key"), Reload: hangups()}
 	conf.Tiles, conf.Origin, conf.Policy = c.String("tiles"), text.Trim(c.String("origin")), c.String("policy")
 	switch {
 	case conf.Dir == "":
-		return hintf(usagef("--home is missing"), "it is a new directory for the copy")
+		return hintf(usagef("--home is missing"), "it is a new directory for the copy; ABAD_HOME can name one too")
 	case conf.Roster == "":
 		return hintf(usagef("--key is missing"), "it is the cluster.toml of the cluster, from somebody you trust")
 	case !strings.HasSuffix(conf.Roster, ".toml"):
 		return hintf(usagef("--key: a follower needs the file cluster.toml"), "every node has it in its home, and it is not secret")
-	case conf.Tiles == "" && (c.IsSet("tiles") || c.IsSet("origin") || c.IsSet("policy")):
+	case conf.Tiles == "" && (conf.Origin != "" || conf.Policy != "" || c.IsSet("tiles") && !blankVariable("ABAD_TILES")):
 		return hintf(usagef("--tiles is missing"), "it is a directory for the files of the transparency log")
 	case conf.Tiles != "" && conf.Origin == "" && conf.Policy == "":
 		return hintf(usagef("--origin is missing"), "it is the name of the transparency log for ever, like logs.example/minutes")
@@ -84,7 +87,13 @@ func follow(c *cli.Context) error {
 	done.Go(func() { nameStrangers(asking, c, conf.Nodes) })
 	defer done.Wait()
 	defer stop()
-	return startHint(tlogHint(node.Follow(c.Context, conf, node.Options{Output: c.App.ErrWriter}), conf), conf.Dir)
+	return startHint(tlogHint(node.Follow(c.Context, conf, daemonOptions(c)), conf), conf.Dir)
+}
+
+// blankVariable reports whether a variable is set to nothing, as templates for units and pods leave those that are not used.
+func blankVariable(name string) bool {
+	value, set := os.LookupEnv(name)
+	return set && value == ""
 }
 
 // nameStrangers warns of nodes in other clusters. The follower itself notices them only when they have blocks.

@@ -39,11 +39,14 @@ func main() {
 	os.Exit(run(os.Args))
 }
 
-// ofNode reports whether the command runs a node, or a bare process of abad bench in
+// ofNode reports whether the command runs a node or a follower, or a bare process of abad bench in
 // place of one.
 func ofNode(args []string) bool {
-	return len(args) > 1 && args[1] == "start" || len(args) > 2 && args[1] == "bench" && args[2] == "wire"
+	return len(args) > 1 && reloads(args[1]) || len(args) > 2 && args[1] == "bench" && args[2] == "wire"
 }
+
+// reloads reports whether a command takes SIGHUP as a request to read its configuration again.
+func reloads(command string) bool { return command == "start" || command == "follow" }
 
 // stopLimit is how long a command has to end after a signal. Then the process ends anyway, within
 // the ten seconds that service managers give it.
@@ -136,8 +139,8 @@ func ownUsageErrors(commands []*cli.Command) {
 //
 //   - SIGTERM and ctrl-C end every command in order. A second ctrl-C ends it at once. More
 //     SIGTERM have no effect, because some service managers send several.
-//   - SIGHUP means that the terminal was closed, and ends a command like SIGTERM. A node reads
-//     its configuration again instead.
+//   - SIGHUP means that the terminal was closed, and ends a command like SIGTERM. A node or
+//     a follower reads its configuration again instead.
 //   - SIGPIPE means that nobody reads the output any more. It ends a command that only prints.
 //     It does not end a node, or a command that must stop its nodes.
 func handleSignals(args []string) context.Context {
@@ -150,7 +153,7 @@ func handleSignals(args []string) context.Context {
 	case "start", "follow", "local", "demo", "play", "generals":
 		signal.Ignore(syscall.SIGPIPE) // the write still returns an error
 	}
-	if command != "start" && !signal.Ignored(syscall.SIGHUP) { // nohup ignores it
+	if !reloads(command) && !signal.Ignored(syscall.SIGHUP) { // nohup ignores it
 		asked = append(asked, syscall.SIGHUP)
 	}
 	// Never reset this: if SIGTERM arrives at the very end, the exit code must still be

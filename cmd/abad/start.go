@@ -35,7 +35,7 @@ func startCommand() *cli.Command {
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the node, from abad init or abad found"},
 			&cli.DurationFlag{Name: "patience", Value: keygen.DefaultPatience, Usage: "after abad found: how long to wait for the last members, once enough are here"},
-			&cli.BoolFlag{Name: "pprof", Usage: "serve profiles at /debug/pprof/ even if there are no tokens"},
+			pprofFlag(),
 			&cli.StringFlag{Name: lab.FlagNetwork, Hidden: true},
 		},
 		Action: startNode,
@@ -51,18 +51,27 @@ func startNode(c *cli.Context) error {
 	if dir == "" {
 		return hintf(usagef("--home is missing"), "abad init makes homes; ABAD_HOME can name one too")
 	}
-	options := node.Options{Output: c.App.ErrWriter, Profiles: c.Bool("pprof")}
+	options := daemonOptions(c)
 	if file := c.String(lab.FlagNetwork); file != "" {
 		var err error
 		if options.Wrap, err = testNetwork(file, dir); err != nil {
 			return err
 		}
 	}
-	if options.Profiles {
-		profileWaits()
-	}
 	err := node.Run(c.Context, dir, c.Duration("patience"), options, func(ctx context.Context, n *node.Node) { go reload(ctx, hangups, n) })
 	return startHint(err, dir)
+}
+
+func pprofFlag() cli.Flag {
+	return &cli.BoolFlag{Name: "pprof", Usage: "serve profiles at /debug/pprof/ even if there are no tokens"}
+}
+
+// daemonOptions returns the options of a node or a follower.
+func daemonOptions(c *cli.Context) node.Options {
+	if c.Bool("pprof") {
+		profileWaits()
+	}
+	return node.Options{Output: c.App.ErrWriter, Profiles: c.Bool("pprof")}
 }
 
 // reload makes the node read its home again after each SIGHUP.

@@ -48,8 +48,8 @@ func tlogCommand() *cli.Command {
 				"Example:\n   abad tlog card --home mirror --origin logs.example/minutes \\\n" +
 				"      --name alice.example --url https://alice.example:7700 > alice.card",
 			Flags: []cli.Flag{
-				&cli.StringFlag{Name: "home", TakesFile: true, Usage: "`DIR` of the follower; it is made if there is none"},
-				&cli.StringFlag{Name: "origin", Usage: "`NAME` of the log, the same on all cards"},
+				&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "`DIR` of the follower; it is made if there is none"},
+				&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the log, the same on all cards"},
 				&cli.StringFlag{Name: "name", Usage: "`NAME` of this member in its cosignatures"},
 				&cli.StringFlag{Name: "url", Usage: "`URL` at which the others reach the follower; without a path, /tlog is added"},
 			},

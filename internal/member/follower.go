@@ -7,6 +7,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
+	"os"
 	"path/filepath"
 	"sync"
 	"time"
@@ -17,6 +19,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/follow"
+	"abad/internal/health"
 	"abad/internal/home"
 	"abad/internal/metrics"
 	"abad/internal/server"
@@ -31,6 +34,7 @@ type FollowerConfig struct {
 	Port   int
 	Roster string
 	Nodes  []client.Config
+	Reload <-chan os.Signal
 
 	Tiles, Origin, Policy string
 	WitnessCAs            *x509.CertPool
@@ -39,29 +43,22 @@ type FollowerConfig struct {
 // errMoved is the error of a follower that has found the next era.
 var errMoved = errors.New("the cluster is in its next era")
 
+// follower is what outlasts an era.
+type follower struct {
+	home      *home.Home
+	peers     []follow.Peer
+	published *transparency.Config // nil without tiles
+	options   Options              // with the log
+	level     *slog.LevelVar
+}
+
 // Follow runs a follower until ctx ends. It goes from era to era like a member, but has no key and no share, so it needs
 // none of the states.
 func Follow(ctx context.Context, c FollowerConfig, o Options) error {
-	r, err := home.ReadRoster(c.Roster)
+	l, err := loadFollower(c, o)
 	if err != nil {
 		return err
 	}
-	published, err := tlogConfig(c)
-	if err != nil {
-		return err
-	}
-	settings, err := home.NewFollower(c.Dir, c.Port)
-	if err != nil {
-		return err
-	}
-	h := &home.Home{Dir: c.Dir, Config: settings, Roster: r}
-	if err := h.CheckUser(); err != nil {
-		return err
-	}
-	if err := store.Free(h.Data()); err != nil {
-		return err
-	}
-	var peers []follow.Peer
 	for _, n := range c.Nodes {
 		n.Others = nil
 		api, err := client.New(n)
@@ -69,27 +66,105 @@ func Follow(ctx context.Context, c FollowerConfig, o Options) error {
 			return err
 		}
 		defer api.Close()
-		peers = append(peers, follow.Peer{Name: n.URL, API: api})
+		l.peers = append(l.peers, follow.Peer{Name: api.URL(), API: api})
 	}
-	o.socket = new(socket)
-	defer o.socket.close()
-	return reopening(ctx, o, func() (home.Config, error) { return settings, nil }, func() error {
-		for {
-			known, err := latest(h)
-			if err != nil {
-				return err
-			}
-			switch err := followEra(ctx, h, known, peers, published, o); {
-			case errors.Is(err, errMoved):
-			case errors.Is(err, store.ErrDamaged) && !errors.Is(err, ErrReopen):
-				if err := replaceCopy(ctx, h, known.Roster.Quorum(), peers, o, err); err != nil {
-					return unlessStopped(ctx, err)
-				}
-			default:
-				return err
-			}
+	defer l.options.socket.close()
+	var reloading sync.WaitGroup
+	defer reloading.Wait()
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	reloading.Go(func() { l.reload(ctx, c) })
+	return reopening(ctx, l.options, func() (home.Config, error) { return l.home.Config, nil }, func() error { return l.run(ctx) })
+}
+
+// loadFollower reads the home, and makes what it lacks.
+func loadFollower(c FollowerConfig, o Options) (_ *follower, err error) {
+	h := &home.Home{Dir: c.Dir}
+	l := &follower{home: h, options: o}
+	if h.Roster, err = home.ReadRoster(c.Roster); err != nil {
+		return nil, err
+	}
+	if err := h.CheckUser(); err != nil && !errors.Is(err, fs.ErrNotExist) { // before root writes anything
+		return nil, err
+	}
+	if l.published, err = tlogConfig(c); err != nil {
+		return nil, err
+	}
+	if h.Config, err = home.NewFollower(c.Dir, c.Port); err != nil {
+		return nil, err
+	}
+	if err := store.Free(h.Data()); err != nil {
+		return nil, err
+	}
+	l.options.Log, l.level = o.logger(h.Config)
+	l.options.socket = new(socket)
+	warnOfNodeSettings(l.options.Log, h.Config)
+	return l, nil
+}
+
+// warnOfNodeSettings names the settings that mean nothing to a follower. They are no error: its config.toml may be a copy
+// of a node's, which every release has taken.
+func warnOfNodeSettings(log *slog.Logger, c home.Config) {
+	const noValues = "a follower takes no values from clients or members"
+	for _, s := range []struct {
+		key, why string
+		set      bool
+	}{
+		{"listen", "a follower has no links to peers", c.Listen != ""},
+		{"limits.max_value", noValues, c.Limits.MaxValue != 0},
+		{"limits.batch_target", noValues, c.Limits.BatchTarget != 0},
+		{"limits.backlog", noValues, c.Limits.Backlog != 0},
+		{"limits.member_bytes", noValues, c.Limits.MemberBytes != 0},
+		{"limits.token_bytes", noValues, c.Limits.TokenBytes != 0},
+		{"store.prune_anyway", "a follower never keeps values for others", c.Store.PruneAnyway},
+	} {
+		if s.set {
+			log.Warn("a setting in "+home.ConfigFile+" is only for nodes, and has no effect", "key", s.key, "why", s.why)
 		}
-	})
+	}
+}
+
+// reload reads the follower's files again after each signal.
+func (l *follower) reload(ctx context.Context, c FollowerConfig) {
+	read := func() (home.Config, error) {
+		_, err := home.ReadRoster(c.Roster)
+		if err == nil && c.Policy != "" {
+			_, err = transparency.ReadPolicy(c.Policy)
+		}
+		if err != nil {
+			return home.Config{}, err
+		}
+		conf, err := home.ReadConfig(c.Dir)
+		warnOfNodeSettings(l.options.Log, conf)
+		return conf, err
+	}
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-c.Reload:
+			reload(l.options.Log, l.level, read)
+		}
+	}
+}
+
+// run follows from era to era, and replaces a damaged store.
+func (l *follower) run(ctx context.Context) error {
+	for {
+		known, err := latest(l.home)
+		if err != nil {
+			return err
+		}
+		switch err := l.followEra(ctx, known); {
+		case errors.Is(err, errMoved):
+		case errors.Is(err, store.ErrDamaged) && !errors.Is(err, ErrReopen):
+			if err := replaceCopy(ctx, l.home, known.Roster.Quorum(), l.peers, l.options, err); err != nil {
+				return unlessStopped(ctx, err)
+			}
+		default:
+			return err
+		}
+	}
 }
 
 // latest returns the latest era that a follower knows: its operator's, or a later one that follows from it.
@@ -101,10 +176,10 @@ func latest(h *home.Home) (home.Introduction, error) {
 	return home.Introduction{Roster: h.Roster}, err // the operator may have another cluster now
 }
 
-// followEra follows until the end of an era. Then the error is [errMoved]. published is nil without tiles.
-func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers []follow.Peer, published *transparency.Config, o Options) error {
-	r, settings := known.Roster, h.Config
-	log, level := o.logger(settings)
+// followEra follows until the end of an era. Then the error is [errMoved].
+func (l *follower) followEra(ctx context.Context, known home.Introduction) error {
+	h, peers, published, o := l.home, l.peers, l.published, l.options
+	r, settings, log := known.Roster, h.Config, o.Log
 	keys := Keys(r)
 	conf := follow.Config{
 		Keys: keys, Rules: ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Quorums: keys.Quorums(), Roster: r.Hash(), Rules: r.Rules, FormerRules: keys.FormerRules()}, Quorum: r.Quorum(),
@@ -123,7 +198,7 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 	}
 	meters := metrics.New(o.Version, o.Revision)
 	served := server.Config{
-		Metrics: meters.Registry, Level: level, Profiles: o.Profiles, Log: log,
+		Metrics: meters.Registry, Level: l.level, Profiles: o.Profiles, Log: log,
 		Eras: func() (api.Eras, error) { return known.Document(), nil },
 	}
 	if published != nil {
@@ -136,12 +211,16 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 		served.Tlog, conf.Unneeded = tlog, tlog.Height
 		served.Metrics.MustRegister(tlog.Metrics()...)
 	}
-	if err := openAPI(&served, settings, o.socket); err != nil {
-		return err
+	url := ""
+	if !o.NoAPI {
+		if err := openAPI(&served, settings, o.socket); err != nil {
+			return err
+		}
+		defer served.Listener.Close()
+		url = address(served)
 	}
 	f, err := follow.New(conf)
 	if err != nil {
-		served.Listener.Close()
 		return err
 	}
 	replacing := newReplacement(h.Data())
@@ -151,14 +230,20 @@ func followEra(ctx context.Context, h *home.Home, known home.Introduction, peers
 	if err != nil {
 		closed, end := context.WithCancel(ctx)
 		end()
-		return errors.Join(err, f.Run(closed), served.Listener.Close())
+		return errors.Join(err, f.Run(closed))
 	}
-	log.Info("following", "height", f.Height(), "nodes", len(peers), "api", address(served))
+	log.Info("following", "height", f.Height(), "nodes", len(peers), "api", url)
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return f.Run(ctx) })
-	parts.Go(func() error { return api.Run(ctx) })
+	if !o.NoAPI {
+		parts.Go(func() error { return api.Run(ctx) })
+	}
+	parts.Go(func() error {
+		announce(ctx, log, f.Status, func(s health.Status) []any { return []any{"height", s.Height, "api", url} })
+		return nil
+	})
 	if served.Tlog != nil {
-		log.Info("publishing all values as a transparency log, which needs no token", "origin", served.Tlog.Origin(), "dir", published.Tiles, "url", address(served)+"/tlog/")
+		log.Info("publishing all values as a transparency log, which needs no token", "origin", served.Tlog.Origin(), "dir", published.Tiles, "url", url+"/tlog/")
 		parts.Go(func() error {
 			if err := f.Retry(ctx, func(ctx context.Context) error { return served.Tlog.Run(ctx, f) }); !errors.Is(err, store.ErrClosed) { // then the follower has the reason
 				return err

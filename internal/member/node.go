@@ -3,7 +3,6 @@ package member
 import (
 	"context"
 	"log/slog"
-	"strings"
 	"sync/atomic"
 	"time"
 
@@ -154,24 +153,14 @@ func (n *Node) runParts(ctx context.Context) error {
 
 // Reload reads the home again and applies the log level.
 func (n *Node) Reload() {
-	h, err := home.Load(n.Home.Dir)
-	if err != nil {
-		n.log.Error("the home cannot be read again; all settings stay, and the next start would fail", "err", err)
-		return
-	}
-	n.log.Info("the level of the log is read again; other settings hold from the next start on", "level", h.Config.Log.Level)
-	n.level.Set(h.Config.Log.Level)
+	reload(n.log, n.level, func() (home.Config, error) {
+		h, err := home.Load(n.Home.Dir)
+		if err != nil {
+			return home.Config{}, err
+		}
+		return h.Config, nil
+	})
 }
-
-const (
-	// readyPoll is how often a starting node checks whether it is ready. Later it checks every
-	// readyWatch.
-	readyPoll  = 50 * time.Millisecond
-	readyWatch = time.Second
-	// longUnready is how long a node is not ready before its log says so. A link that comes back
-	// at once is no news. It is said again after twice that time, and so on.
-	longUnready = 3 * time.Second
-)
 
 // announce logs when the node has become ready, with its addresses, and why it is not.
 func (n *Node) announce(ctx context.Context) {
@@ -180,67 +169,7 @@ func (n *Node) announce(ctx context.Context) {
 	case <-ctx.Done():
 		return
 	}
-	again := time.NewTicker(readyPoll)
-	defer again.Stop()
-	said := readiness{since: time.Now(), wait: longUnready}
-	for {
-		status, err := n.Node.Status(ctx)
-		if err != nil {
-			return // the node is stopping, and Run returns the reason
-		}
-		switch said.next(status.Ready, time.Now()) {
-		case becameReady:
-			n.log.Info("ready", "node", status.Node, "nodes", status.Nodes, "height", status.Height,
-				"peers", n.Node.Addr().String(), "api", n.URL)
-			again.Reset(readyWatch)
-		case notYetReady:
-			n.log.Info("not ready yet", "why", unready(status))
-		case noLongerReady:
-			n.log.Warn("not ready", "why", unready(status))
-		}
-		select {
-		case <-again.C:
-		case <-ctx.Done():
-			return
-		}
-	}
-}
-
-func unready(s node.Status) string { return strings.Join(s.Unready, "; ") }
-
-// line is what the log says about readiness.
-type line int
-
-const (
-	noNews line = iota
-	becameReady
-	notYetReady
-	noLongerReady
-)
-
-// readiness decides what is news for the log.
-type readiness struct {
-	said  bool          // whether the log calls the node ready
-	ever  bool          // whether it ever did
-	since time.Time     // when the node was last ready, or started
-	wait  time.Duration // since then until the next line
-}
-
-func (r *readiness) next(ready bool, now time.Time) line {
-	switch {
-	case ready:
-		r.since, r.wait = now, longUnready
-		if r.said {
-			return noNews
-		}
-		r.said, r.ever = true, true
-		return becameReady
-	case now.Sub(r.since) < r.wait:
-		return noNews
-	}
-	r.said, r.wait = false, 2*r.wait
-	if r.ever {
-		return noLongerReady
-	}
-	return notYetReady
+	announce(ctx, n.log, n.Node.Status, func(s node.Status) []any {
+		return []any{"node", s.Node, "nodes", s.Nodes, "height", s.Height, "peers", n.Node.Addr().String(), "api", n.URL}
+	})
 }
