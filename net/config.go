@@ -34,6 +34,9 @@ type Config struct {
 	// Wrap wraps the socket for QUIC. Tests use it to delay and lose packets. Default:
 	// nil.
 	Wrap func(net.PacketConn) net.PacketConn
+	// NoDuplicates keeps lossy links from sending their packets twice, which congestion control does
+	// not count (against RFC 9002, section 7). Default: false.
+	NoDuplicates bool
 
 	// OnPush handles one push. It runs in its own goroutine, at most 4 times at once
 	// per peer. It can read size bytes from body. While it does not read, the peer

@@ -12,7 +12,8 @@ import (
 
 // A lost packet holds up all later votes on its link for more than a round trip. With f nodes down, every block
 // needs the votes of every link, and waits for each loss. So a link that loses packets although it has little
-// to carry sends each of them twice. QUIC drops the one that comes second.
+// to carry sends each of them twice. QUIC drops the one that comes second. This departs from RFC 9002, section 7,
+// so [Config].NoDuplicates turns it off.
 const (
 	// lossyPackets is within how many packets two losses make a link lossy.
 	lossyPackets = 500

@@ -89,6 +89,20 @@ func TestCopies(t *testing.T) {
 	})
 }
 
+func TestNoDuplicates(t *testing.T) {
+	for off, want := range map[bool]int32{false: 2, true: 1} {
+		synctest.Test(t, func(t *testing.T) {
+			to, under := &net.UDPAddr{IP: net.IPv6loopback, Port: 1}, new(countedSocket)
+			tr := &Transport{conf: Config{NoDuplicates: off}, lossy: lossy{addrs: map[netip.AddrPort]bool{to.AddrPort(): true}}}
+			tr.wrap(under).(socket).WriteMsgUDP([]byte("vote"), nil, to)
+			time.Sleep(2 * copyAfter)
+			if under.writes.Load() != want {
+				t.Errorf("NoDuplicates is %t, and a packet on a lossy link is written %d times", off, under.writes.Load())
+			}
+		})
+	}
+}
+
 // leakySocket loses every fifth write, and notices one that it has seen before.
 type leakySocket struct {
 	socket

@@ -15,9 +15,9 @@ import (
 // link that may be losing full packets sends a probe, and ends if that stays without an answer. The
 // next connection searches again. Each node does this for the direction in which it sends.
 const (
-	// smallPacket is the packet size that every path can carry. IPv6 guarantees 1,280 bytes (RFC
-	// 8200, section 5), and 48 of them are IP and UDP headers.
-	smallPacket = 1280 - 48
+	// smallPacket is the packet size that every path for QUIC must carry (RFC 9000, section 14). With
+	// IPv4, that is an MTU of 1,228.
+	smallPacket = 1200
 	// largePacket is the most that quic-go sends. Its search ends up to searchStep below the limit
 	// of the path.
 	largePacket = 1452

@@ -30,8 +30,9 @@ type route struct {
 }
 
 const (
-	wide = 1500 - 28
-	cut  = 0
+	wide      = 1500 - 28
+	narrowest = 1228 - 28 // RFC 9000, section 14
+	cut       = 0
 )
 
 func (r *route) WriteTo(p []byte, to net.Addr) (int, error) {
@@ -123,7 +124,7 @@ const searchTakes = 15 * time.Second // on an idle link
 
 // Packets are as large as the path allows, from the first link on.
 func TestPacketsFitThePath(t *testing.T) {
-	for _, limit := range []int64{wide, 1420 - 28, smallPacket} {
+	for _, limit := range []int64{wide, 1420 - 28, 1280 - 48, narrowest} {
 		t.Run(fmt.Sprint(limit), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c, routes := startOnRoutes(t, netem.Uniform(2, 10*time.Millisecond), limit, nil)
@@ -152,7 +153,7 @@ func TestPacketsFitThePath(t *testing.T) {
 func TestNarrowPath(t *testing.T) {
 	tier.Slow(t)
 	for from := range bft.ID(2) {
-		for _, limit := range []int{smallPacket, 1420 - 28, 1460 - 28} {
+		for _, limit := range []int{narrowest, 1420 - 28, 1460 - 28} {
 			for _, traffic := range []string{"idle", "votes", "batches"} {
 				for _, size := range []int{1500, 300_000} {
 					t.Run(fmt.Sprintf("node %d sends %d bytes beside %s through %d", from, size, traffic, limit), func(t *testing.T) {
@@ -206,7 +207,7 @@ func TestPathWidensAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, routes := startOnRoutes(t, netem.Uniform(2, 10*time.Millisecond), wide, nil)
 		time.Sleep(searchTakes)
-		routes[0].limit.Store(smallPacket)
+		routes[0].limit.Store(narrowest)
 		c.deliver(0, 100_000)
 		c.drive(t)
 		warnings := c.nodes[0].log.count("WARN") + c.nodes[1].log.count("WARN")

@@ -46,9 +46,12 @@ func (t *Transport) openSocket() (net.PacketConn, error) {
 
 func (t *Transport) wrap(socket net.PacketConn) net.PacketConn {
 	if t.conf.Wrap != nil {
-		return t.conf.Wrap(socket)
+		socket = t.conf.Wrap(socket)
 	}
-	return socket
+	if t.conf.NoDuplicates {
+		return socket
+	}
+	return t.lossy.wrap(socket)
 }
 
 // checkBuffers warns the operator once if the buffers are smaller than requested. Small

@@ -150,7 +150,7 @@ func (t *Transport) serve(ctx context.Context, socket net.PacketConn) error {
 	door := newDoor(&t.addresses, t.refuse)
 	defer door.close()
 	tr := &quic.Transport{
-		Conn:                inBursts(t.lossy.wrap(t.wrap(socket))),
+		Conn:                inBursts(t.wrap(socket)),
 		ConnectionIDLength:  connectionIDLength,
 		StatelessResetKey:   reset,
 		VerifySourceAddress: door.crowded,

@@ -32,6 +32,13 @@ type Config struct {
 	Log    Log
 	Limits Limits
 	Store  Store
+	Peers  Peers
+}
+
+// Peers configures the connections to other nodes.
+type Peers struct {
+	// NoDuplicates keeps lossy connections from sending their packets twice. Default: false.
+	NoDuplicates bool `toml:"no_duplicates"`
 }
 
 // Store configures what the node keeps.
@@ -223,6 +230,11 @@ api = %[3]q
 # How often the whole store is read and checked, like "7d" or "36h".
 # Default: "7d".
 # scrub = "7d"
+
+[peers]
+# A connection that loses packets while it has little to carry sends each of them twice,
+# outside of congestion control. true turns that off. Default: false.
+# no_duplicates = false
 
 [access]
 # Files with a certificate (PEM, with its chain) and its key, from "abad access" or from

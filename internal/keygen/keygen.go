@@ -77,6 +77,8 @@ type Config struct {
 	// Changed gets the state of all members whenever it has changed. Default: nil.
 	Changed func([]Member)
 	Log     *slog.Logger // nil: discard
+	// NoDuplicates is that of [net.Config].
+	NoDuplicates bool
 	// Wrap wraps the UDP socket, for tests.
 	Wrap func(stdnet.PacketConn) stdnet.PacketConn
 
@@ -133,7 +135,7 @@ func (p *participant) takePart(ctx context.Context, calls []call) (err error) {
 	conf := p.conf
 	p.transport, err = net.New(net.Config{
 		Self: conf.Self, Key: conf.Key, Peers: conf.Peers, Cluster: conf.Cluster, Rules: conf.Rules,
-		Listen: conf.Listen, Wrap: conf.Wrap, Log: conf.Log, Name: conf.Name, Beside: conf.Beside,
+		Listen: conf.Listen, Wrap: conf.Wrap, NoDuplicates: conf.NoDuplicates, Log: conf.Log, Name: conf.Name, Beside: conf.Beside,
 	})
 	if err == nil {
 		err = p.replay(calls)

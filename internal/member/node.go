@@ -110,6 +110,7 @@ func nodeConfig(h *home.Home) node.Config {
 		First:   h.First,
 		Scrub:   time.Duration(h.Config.Store.Scrub),
 		Retain:  retention(h.Config.Store), PruneAnyway: h.Config.Store.PruneAnyway,
+		NoDuplicates: h.Config.Peers.NoDuplicates,
 		Limits: node.Limits{
 			MaxValue:    h.Config.Limits.MaxValue,
 			BatchTarget: h.Config.Limits.BatchTarget,

@@ -56,6 +56,8 @@ type Config struct {
 	Limits    Limits
 	Observers Observers
 	Log       *slog.Logger
+	// NoDuplicates is that of [net.Config].
+	NoDuplicates bool
 	// Wrap wraps the UDP socket of QUIC, for tests with delay and loss.
 	Wrap func(stdnet.PacketConn) stdnet.PacketConn
 

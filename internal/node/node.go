@@ -119,7 +119,7 @@ func (n *Node) build() (err error) {
 	n.transport, err = net.New(net.Config{
 		Self: c.Self, Key: c.NodeKey, Peers: c.Peers, Cluster: c.Cluster, Ended: c.Ended, Rules: c.Rules,
 		Roster: c.Introduction,
-		Window: uint64(c.Epochs), Listen: c.Listen, Conn: socket, Wrap: c.Wrap, Log: c.Log, Timing: c.hooks.timing,
+		Window: uint64(c.Epochs), Listen: c.Listen, Conn: socket, Wrap: c.Wrap, NoDuplicates: c.NoDuplicates, Log: c.Log, Timing: c.hooks.timing,
 		OnPush: func(ctx context.Context, from bft.ID, head []byte, size int64, body io.Reader) error {
 			if why := n.Halted(); why != nil {
 				return why
