@@ -19,7 +19,7 @@
 // enough of them for a badger transaction, which runs in parallel with the next writes.
 // Large writes go to badger at once, together with all earlier ones. A large batch goes
 // to a file, and is on disk before its record. So payload is written once, and a vote
-// waits for one sync.
+// waits for one sync. On macOS it also waits for the drive's cache (drivecache.go).
 //
 // # Reads
 //

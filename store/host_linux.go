@@ -17,6 +17,9 @@ import (
 // necessary to read it.
 const dsync = unix.O_DSYNC
 
+// syncsReachMedium says that dsync and msync(2) also empty the drive's cache.
+const syncsReachMedium = true
+
 // direct makes reads and writes bypass the system's cache (open(2)). Their offsets,
 // sizes and memory addresses must be multiples of the disk's block size.
 const direct = unix.O_DIRECT

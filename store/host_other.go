@@ -13,6 +13,8 @@ import (
 const (
 	dsync  = os.O_SYNC
 	direct = 0
+
+	syncsReachMedium = false // see driveCache
 )
 
 func setDirect(*os.File, bool) error { return errors.ErrUnsupported }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"regexp"
 	"strings"
 	"time"
@@ -48,6 +49,9 @@ type Options struct {
 	// after a power loss, a node would contradict itself.
 	unsynced bool
 
+	// fullSync makes a file durable where dsync and msync(2) do not. Default: nil on Linux, otherwise [os.File.Sync].
+	fullSync func(*os.File) error
+
 	tune func(*badger.Options) // lets tests make the files small
 
 	format uint64 // which one to read; 0: the present one
@@ -62,6 +66,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.Patience == 0 {
 		o.Patience = 5 * time.Second
+	}
+	if o.fullSync == nil && !syncsReachMedium && !o.unsynced {
+		o.fullSync = (*os.File).Sync
 	}
 	if o.Log == nil {
 		o.Log = slog.Default()

@@ -42,6 +42,7 @@ type Store struct {
 
 	files   *files
 	redo    *redo
+	cache   driveCache
 	recent  recent
 	folding chan error    // the result of a fold that runs in parallel with the writes; nil: none
 	writes  atomic.Uint64 // number of writes on disk since the store was made
@@ -93,7 +94,8 @@ func openStore(dir string, o Options) (s *Store, making bool, err error) {
 	s.failure.broken = make(chan struct{})
 	s.corruptions.known, s.corruptions.found = map[Corruption]finding{}, make(chan struct{}, 1)
 	s.queue.ended.L = &s.queue.mu
-	tuned := badgerOptions(dir, badgerLog{s.options.Log, s.failure.set})
+	s.cache.dir, s.cache.sync, s.cache.from = dir, s.options.fullSync, map[string]uint64{}
+	tuned := badgerOptions(dir, barrierLog{badgerLog{s.options.Log, s.failure.set}, &s.cache})
 	tuned.SyncWrites = !s.options.unsynced
 	if o.tune != nil {
 		o.tune(&tuned)

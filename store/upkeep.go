@@ -94,6 +94,9 @@ func (s *Store) collectGarbage() bool {
 		s.values.hold(s.db)
 		defer s.values.release(s)
 		err = s.db.RunValueLogGC(garbageRatio)
+		if err := s.cache.flushLogs(); err != nil { // the copies, before their originals are deleted
+			s.failure.set(err)
+		}
 	}
 	if err != nil && !errors.Is(err, badger.ErrNoRewrite) && !errors.Is(err, badger.ErrRejected) {
 		s.options.Log.Warn("store: garbage stays", "err", err)

@@ -290,6 +290,9 @@ func (s *Store) put(entries []entry, all size) error {
 func (s *Store) appendRedo(entries []entry, all size) error {
 	number := s.writes.Load() + 1
 	kept, err := s.redo.append(number, entries)
+	if err == nil {
+		err = s.cache.flush(s.redo.file)
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", redoFile, err)
 	}
@@ -371,6 +374,9 @@ func (s *Store) transact(older layer, entries []entry, all size, number uint64) 
 		}
 	}
 	if err := txn.CommitAt(version, nil); err != nil {
+		return err
+	}
+	if err := s.cache.flushLogs(); err != nil {
 		return err
 	}
 	s.wrote(all.payload)
