@@ -14,7 +14,8 @@
 // votes. [Node.SubmitSealed] hides a value from all nodes until its place is final.
 //
 // The command `abad start` uses this package. To use a cluster without running a node,
-// see package client. To check what nodes say, see package proof.
+// see package client. To check what nodes say, see package proof. On Windows only those work,
+// and the functions here return an error.
 package abad
 
 import (
@@ -31,6 +32,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/member"
 	"abad/internal/node"
+	"abad/internal/system"
 )
 
 // Options has settings that are not in the node's home. The zero value is usable.
@@ -71,6 +73,9 @@ var ErrLeft = member.ErrLeft
 //
 // The socket of the API stays open between two eras, so clients wait for a moment and are not refused.
 func Run(ctx context.Context, dir string, patience time.Duration, o Options, opened func(context.Context, *Node)) error {
+	if err := system.CheckNode(); err != nil {
+		return err
+	}
 	return member.Run(ctx, dir, o.member(patience), func(ctx context.Context, n *member.Node) { opened(ctx, &Node{n, n.Node}) })
 }
 
@@ -83,13 +88,21 @@ func Run(ctx context.Context, dir string, patience time.Duration, o Options, ope
 // It does the same for a node that joins a cluster (`abad join`), and finishes what a node has to do at
 // the beginning of an era, see [ErrNextEra].
 func Found(ctx context.Context, dir string, patience time.Duration, o Options) error {
+	if err := system.CheckNode(); err != nil {
+		return err
+	}
 	return member.Ready(ctx, dir, o.member(patience))
 }
 
 // Recover gets the share of the cluster's key for a home that has lost it, from f+1 other nodes. The
 // node of this home must not run. Clusters of more than 108 nodes cannot do this. If the members or the key have
 // changed meanwhile, the home gets to their era.
-func Recover(ctx context.Context, dir string) error { return member.Recover(ctx, dir) }
+func Recover(ctx context.Context, dir string) error {
+	if err := system.CheckNode(); err != nil {
+		return err
+	}
+	return member.Recover(ctx, dir)
+}
 
 // Node is a node of a cluster. It is safe for concurrent use. Create one with [Open],
 // and run it once.
@@ -101,6 +114,9 @@ type Node struct {
 // Open reads the home of a node, and opens its store and the socket of its API. The
 // caller must then call [Node.Run], which closes both.
 func Open(dir string, o Options) (*Node, error) {
+	if err := system.CheckNode(); err != nil {
+		return nil, err
+	}
 	n, err := member.Open(dir, o.member(0))
 	if err != nil {
 		return nil, err
@@ -150,12 +166,18 @@ type FollowConfig struct {
 // API of a node. When the members or the key change, it goes on if its nodes prove that. An error is about
 // this machine, or says that the cluster has two logs.
 func Follow(ctx context.Context, c FollowConfig, o Options) error {
+	if err := system.CheckNode(); err != nil {
+		return err
+	}
 	return member.Follow(ctx, member.FollowerConfig(c), o.member(0))
 }
 
 // NewCluster creates the homes of a cluster on this machine, with free ports. It is for
 // tests and for trying things out. For a cluster on several machines, see `abad init`.
 func NewCluster(dir string, nodes int) (homes []string, err error) {
+	if err := system.CheckNode(); err != nil {
+		return nil, err
+	}
 	first, err := freeport.Reserve(2 * nodes)
 	if err != nil {
 		return nil, err

@@ -80,7 +80,7 @@ var house = []room{
 	{"metrics", "store net api health node"},
 	{"server", "pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof fresh logstore unseal transparency node"},
 	{"member", "text pace retry access page bft coin ledger dkg store net api proof client home keygen logstore follow transparency node metrics server"},
-	{".", "freeport bft batch seal decision agree outcome api client home fresh logstore node member"},
+	{".", "system freeport bft batch seal decision agree outcome api client home fresh logstore node member"},
 
 	// What looks at a cluster.
 	{"survey", "text bft api client"},

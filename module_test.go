@@ -42,7 +42,7 @@ func TestModuleCanBeRenamed(t *testing.T) {
 }
 
 // A program of another module, outside of any clone, uses this one with the commands in docs/go.md.
-// A git server has what is in this directory.
+// A git server has what is in this directory, and no tag.
 func TestOtherModulesCanUseIt(t *testing.T) {
 	tier.Slow(t)
 	here, err := os.Getwd()
@@ -78,7 +78,7 @@ func TestOtherModulesCanUseIt(t *testing.T) {
 		"GOPROXY=file://"+cache+"/cache/download,"+proxy,
 		"GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://"+server+".insteadOf", "GIT_CONFIG_VALUE_0=https://example.com/you/abad")
 	git := "git --git-dir=" + server + " --work-tree=" + here + " -c user.name=you -c user.email=you@example.com "
-	commands := []string{git + "init -q", git + "add .", git + "commit -q -m all", git + "tag v" + abad.Version, "go mod init example.com/mine"}
+	commands := []string{git + "init -q", git + "add .", git + "commit -q -m all", "go mod init example.com/mine"}
 	for _, line := range append(append(commands, lines...), "go vet .") {
 		args := strings.Fields(strings.ReplaceAll(line, "/path/to/abad", here))
 		command := exec.Command(args[0], args[1:]...)

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// README.md says which version this is. TestOtherModulesCanUseIt looks at the one in docs/go.md.
+// README.md says which version this is.
 func TestVersionInReadme(t *testing.T) {
 	readme, err := os.ReadFile("README.md")
 	if err != nil {

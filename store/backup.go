@@ -14,6 +14,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/system"
 )
 
 // A backup begins with a header. Then come the key and the value of every record, each
@@ -102,6 +103,9 @@ func putBytes(w *bufio.Writer, data []byte) error {
 // next Restore or [Open] replaces it. If dir already has a store, the error is an
 // [fs.ErrExist]. If the backup is damaged, it is an [ErrBackup].
 func Restore(dir string, o Options, backup io.ReadSeeker, amend ...func(*Store) error) error {
+	if err := system.CheckNode(); err != nil {
+		return err
+	}
 	if there, err := exists(dir); there || err != nil {
 		return errors.Join(fmt.Errorf("restore into %q: a store is there: %w", dir, fs.ErrExist), err)
 	}

@@ -18,6 +18,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/pace"
 	"abad/internal/release"
+	"abad/internal/system"
 )
 
 // format is the version of everything in keys.go, and of the rules that made the
@@ -65,6 +66,9 @@ type Store struct {
 // refuses something, the error has a [syscall.Errno]. [ErrDamaged] always means damage.
 // Other errors are [ErrLocked], [ErrVersion] and [ErrIdentity].
 func Open(dir string, o Options) (*Store, error) {
+	if err := system.CheckNode(); err != nil {
+		return nil, err
+	}
 	begun, err := halfway(dir)
 	if err != nil {
 		return nil, fmt.Errorf("open store %q: %w", dir, err)

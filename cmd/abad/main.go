@@ -128,7 +128,7 @@ func ownUsageErrors(commands []*cli.Command) {
 			c.Description = strings.Replace(c.Description, "\n\nExample", "\n\nW"+dashHint[1:]+".\n\nExample", 1)
 		}
 		if c.Action != nil {
-			c.Action = withUsageHint(c.Action)
+			c.Action = onlyWhereNodesRun(withUsageHint(c.Action))
 		}
 		ownUsageErrors(c.Subcommands)
 	}

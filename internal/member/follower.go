@@ -111,6 +111,7 @@ func warnOfNodeSettings(log *slog.Logger, c home.Config) {
 		set      bool
 	}{
 		{"listen", "a follower has no links to peers", c.Listen != ""},
+		{"peers.no_duplicates", "a follower has no links to peers", c.Peers.NoDuplicates},
 		{"limits.max_value", noValues, c.Limits.MaxValue != 0},
 		{"limits.batch_target", noValues, c.Limits.BatchTarget != 0},
 		{"limits.backlog", noValues, c.Limits.Backlog != 0},

@@ -11,6 +11,9 @@ var ErrLocked = errors.New("another process uses it")
 
 // SyncDir makes the names in a directory durable.
 func SyncDir(dir string) error {
+	if OS == "windows" { // it refuses, and only clients write files there
+		return nil
+	}
 	f, err := os.Open(dir)
 	if err != nil {
 		return err
