@@ -78,7 +78,7 @@ var house = []room{
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
 	{"node", "text codec system pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest replica store net wire api proof health fresh logstore unseal logsync repair"},
 	{"metrics", "store net api health node"},
-	{"server", "pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof fresh logstore unseal transparency node"},
+	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof fresh logstore unseal transparency node"},
 	{"member", "text pace retry access page bft coin ledger dkg store net api proof client home keygen logstore follow transparency node metrics server"},
 	{".", "system freeport bft batch seal decision agree outcome api client home fresh logstore node member"},
 
@@ -113,7 +113,7 @@ var apart = []room{
 	{"tier", ""},
 	{"browser", "tier"},
 	{"soak", ""},
-	{"sim", "codec bft batch coin rbc aba acs ledger decision agree outcome replica coin/cointest"},
+	{"sim", "text codec bft batch coin rbc aba acs ledger decision agree outcome replica coin/cointest"},
 	{"sim/exhaust", ""},
 	{"sim/play", "bft aba acs sim"},
 	{"sim/play/web", "access page sim/play"},

@@ -414,6 +414,11 @@ func testRequests(t *testing.T, hosts []string) {
 	if got := preview(sign(20, `{"Add":5}`)); !strings.HasSuffix(got, `"result":6}`+"\n") {
 		t.Error(got)
 	}
+	for word, want := range map[string]string{"True": "200 ", "1": "400 "} { // neither is carried out
+		if got := answer(t)(http.Post(hosts[0]+"/commands?preview="+word, "", strings.NewReader(sign(20, `{"Add":7}`)))); !strings.HasPrefix(got, want) {
+			t.Error(word, got)
+		}
+	}
 	if got := preview(sign(20, `{"Roll":true}`)); !strings.HasPrefix(got, "422 ") || !strings.Contains(got, "chance") {
 		t.Error(got)
 	}

@@ -21,10 +21,24 @@ import (
 // commandWait is how long a user waits for the outcome of a command.
 const commandWait = 30 * time.Second
 
-func isPreview(r *http.Request) bool { return r.URL.Query().Get("preview") == "true" }
+func isPreview(r *http.Request) bool { return strings.EqualFold(r.URL.Query().Get("preview"), "true") }
+
+// checkPost refuses a compressed command, and one that may be meant as a preview, but would be carried out.
+func checkPost(r *http.Request) error {
+	if coding := r.Header.Get("Content-Encoding"); coding != "" && !strings.EqualFold(coding, "identity") {
+		return problem{http.StatusUnsupportedMediaType, fmt.Sprintf("Content-Encoding %.40q is not supported", coding), "send the command as it is"}
+	}
+	if q := r.URL.Query(); q.Has("preview") && !isPreview(r) && !strings.EqualFold(q.Get("preview"), "false") {
+		return problem{http.StatusBadRequest, fmt.Sprintf("preview=%.40q is neither true nor false", q.Get("preview")), ""}
+	}
+	return nil
+}
 
 // postCommand puts a command into the log, and answers when it was carried out here.
 func (h *Host) postCommand(w http.ResponseWriter, r *http.Request) error {
+	if err := checkPost(r); err != nil {
+		return err
+	}
 	text, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(seal.Size(maxCommand+MaxBody))))
 	sealed := seal.Is(text) && !isPreview(r)
 	if _, large := errors.AsType[*http.MaxBytesError](err); large || !sealed && len(text) > maxCommand+MaxBody {

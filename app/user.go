@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"flag"
@@ -164,9 +163,12 @@ func userKey(file string) (ed25519.PrivateKey, error) {
 	if err != nil {
 		return nil, err
 	}
-	seed, err := hex.DecodeString(text.Trim(string(data)))
-	if err != nil || len(seed) != ed25519.SeedSize {
-		return nil, fmt.Errorf("%s has no key, which is %d hexadecimal digits", text.FileName(file), 2*ed25519.SeedSize)
+	seed, err := text.Hex(string(data))
+	if err == nil && len(seed) != ed25519.SeedSize {
+		err = fmt.Errorf("it has %d", 2*len(seed))
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s has no key, which is %d hexadecimal digits: %w", text.FileName(file), 2*ed25519.SeedSize, err)
 	}
 	return ed25519.NewKeyFromSeed(seed), nil
 }

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"bufio"
+	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -162,7 +164,17 @@ func openBackup(name, dir string) (file *os.File, done func(), err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if _, err := from.Seek(0, io.SeekCurrent); err == nil {
+	at, unseekable := from.Seek(0, io.SeekCurrent)
+	in := bufio.NewReader(from)
+	if err := checkBackupStart(in); err != nil {
+		from.Close()
+		return nil, nil, fmt.Errorf("%s: %w", text.FileName(name), err)
+	}
+	if unseekable == nil {
+		if _, err := from.Seek(at, io.SeekStart); err != nil {
+			from.Close()
+			return nil, nil, err
+		}
 		return from, func() { from.Close() }, nil
 	}
 	defer from.Close()
@@ -173,7 +185,7 @@ func openBackup(name, dir string) (file *os.File, done func(), err error) {
 		file.Close()
 		os.Remove(file.Name())
 	}
-	if err = store.CheckBackup(io.TeeReader(from, file)); err == nil {
+	if err = store.CheckBackup(io.TeeReader(in, file)); err == nil {
 		_, err = file.Seek(0, io.SeekStart)
 	}
 	if err != nil {
@@ -181,6 +193,20 @@ func openBackup(name, dir string) (file *os.File, done func(), err error) {
 		return nil, nil, fmt.Errorf("%s: %w", text.FileName(name), err)
 	}
 	return file, done, nil
+}
+
+// checkBackupStart names what other programs make of a backup.
+func checkBackupStart(in *bufio.Reader) error {
+	head, _ := in.Peek(512) // a block of tar; the store reports errors and short files
+	kind, lines := text.Container(head), bytes.SplitN(head, []byte("\n"), 2)
+	switch {
+	case kind != "":
+		return hintf(fmt.Errorf("%w: it is %s", store.ErrBackup, kind), "unpack it first, as in gunzip <FILE | abad restore --home DIR -")
+	case text.IsUTF16(head) || bytes.HasPrefix(head, []byte("\ufeff")) || bytes.HasPrefix(head, []byte("abad-backup")) && bytes.HasSuffix(lines[0], []byte("\r")):
+		return hintf(fmt.Errorf("%w: it was converted like a text, as by > in PowerShell or by docker exec -t", store.ErrBackup),
+			"that cannot be undone: use the original, or let abad backup write the file itself")
+	}
+	return nil
 }
 
 // afterRestore says what comes after the start of a node with a backup.

@@ -282,7 +282,7 @@ func propose(c *cli.Context) error {
 	if c.NArg() == 1 {
 		return agreements.show(c, nil)
 	}
-	value, err := oneValue(c.Args().Get(1))
+	value, err := oneValue(c.Args().Get(1), c.App.ErrWriter)
 	if err != nil {
 		return err
 	}
@@ -335,7 +335,7 @@ func attest(c *cli.Context) error {
 	if c.NArg() == 1 {
 		return attestations.show(c, nil)
 	}
-	value, err := oneValue(c.Args().Get(1))
+	value, err := oneValue(c.Args().Get(1), c.App.ErrWriter)
 	if err != nil {
 		return err
 	}

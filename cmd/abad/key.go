@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -106,7 +105,7 @@ func readTrust(key string) (trust, error) {
 		}
 		key = string(content)
 	}
-	data, err := hex.DecodeString(text.Trim(key))
+	data, err := text.Hex(key)
 	if err == nil {
 		var key *coin.PublicKey
 		if key, err = coin.ParsePublicKey(data); err == nil {

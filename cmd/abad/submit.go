@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"encoding/json"
@@ -13,6 +12,7 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"unicode/utf8"
 
 	"github.com/urfave/cli/v2"
 
@@ -44,7 +44,8 @@ func submitCommand() *cli.Command {
 			"all values are in the log.\n\n" +
 			"Values keep their order. If you do not know whether a value got in, submit it again with the\n" +
 			"same --id: the log takes it once.\n\n" +
-			"With -, blank lines and line ends are no part of the values. --file keeps every byte.\n\n" +
+			"With -, blank lines, line ends and byte order marks are no part of the values, and binary data\n" +
+			"is refused. --file keeps every byte, also of standard input: --file -.\n\n" +
 			"With --sealed, no node can read a value before its place is final. It is encrypted to the\n" +
 			"cluster's key: that of --key, or of the operator's directory that --ca is in, or else what the\n" +
 			"nodes of --api say. Each sealing makes another value, so it takes no --id.\n\n" +
@@ -334,6 +335,8 @@ func (s *submitter) printOutcome(o outcome) {
 	case s.gone != nil && is: // without its id, it could only be submitted as another value
 		fmt.Fprintf(s.errs, "abad: error: value %d has the id %s, and may or may not be decided\n", s.count, unsettled.ID)
 	case s.gone != nil: // the same reason as before
+	case errors.Is(err, text.ErrNotText):
+		s.gone = hintf(fmt.Errorf("standard input: %w", err), "abad submit --file - submits all its bytes as one value; - takes lines of text, and has submitted %d", s.count-s.failed)
 	case !s.many:
 		s.gone = err
 	case ofOneValue(err):
@@ -399,7 +402,7 @@ func givenValues(c *cli.Context) (iter.Seq2[[]byte, error], error) {
 		return nil, hintf(usagef("no value"), "abad submit hello, or abad submit - to read one value per line")
 	case c.NArg() == 1 && c.Args().First() == text.Dash:
 		in, err := text.Open(text.Dash)
-		return valueLines(in), err
+		return valueLines(in, c.App.ErrWriter), err
 	}
 	return func(yield func([]byte, error) bool) {
 		for _, arg := range c.Args().Slice() {
@@ -429,58 +432,47 @@ func readValue(name string) ([]byte, error) {
 }
 
 // oneValue returns the value that an argument gives, or for "-" the text of standard input, as the shell's $(...)
-// would pass it.
-func oneValue(arg string) ([]byte, error) {
+// would pass it. What is no text in UTF-8 or UTF-16, such as a raw hash, keeps every byte.
+func oneValue(arg string, errs io.Writer) ([]byte, error) {
 	if arg != text.Dash {
 		return []byte(arg), nil
 	}
-	data, err := text.Read(text.Dash, batch.MaxSize)
-	if data = bytes.TrimRight(data, "\n"); err == nil && len(data) == 0 {
-		err = errors.New("standard input has no value")
+	data, err := text.ReadBytes(text.Dash, batch.MaxSize)
+	if err != nil {
+		return nil, err
 	}
-	return data, err
+	return textValue(data, errs)
 }
 
-// valueLines iterates over the lines of r that say something, without their ends.
-func valueLines(r io.Reader) iter.Seq2[[]byte, error] {
+func textValue(data []byte, errs io.Writer) ([]byte, error) {
+	if err := text.Check(data); err != nil {
+		fmt.Fprintf(errs, "abad: warning: standard input: %v. The value has all its bytes, also a last line end\n", err)
+		return data, nil
+	}
+	value := bytes.TrimRight(text.Clean(data), "\n")
+	if len(value) == 0 {
+		return nil, errors.New("standard input has no value")
+	}
+	if !utf8.Valid(value) {
+		fmt.Fprintln(errs, "abad: warning: standard input is not UTF-8. The value has its bytes, but line ends as in a text")
+	}
+	return value, nil
+}
+
+// valueLines iterates over the values in the lines of standard input.
+func valueLines(in io.Reader, errs io.Writer) iter.Seq2[[]byte, error] {
+	warn := func(doubt string) {
+		fmt.Fprintf(errs, "abad: warning: %s. Each line is one value as it is; --file - makes one of all the input\n", doubt)
+	}
 	return func(yield func([]byte, error) bool) {
-		in := bufio.NewReaderSize(text.Decode(r), 64<<10)
-		for {
-			line, err := readLine(in)
-			if err == io.EOF {
-				return
+		for line, err := range text.Split(in, batch.MaxSize, warn) {
+			if _, long := errors.AsType[*text.LongLineError](err); long {
+				err = fmt.Errorf("%w: %w", errLine, err)
 			}
-			if err == nil && len(bytes.TrimSpace(line)) == 0 {
-				continue
-			}
-			if !yield(line, err) || err != nil && !errors.Is(err, errLine) {
+			if !yield(line, err) {
 				return
 			}
 		}
-	}
-}
-
-// readLine returns a copy of one line. If the line is longer than any value, readLine
-// skips it and returns an [errLine].
-func readLine(in *bufio.Reader) ([]byte, error) {
-	var line []byte
-	size := 0
-	for {
-		part, err := in.ReadSlice('\n')
-		if size += len(part); size <= batch.MaxSize {
-			line = append(line, part...)
-		}
-		switch {
-		case err == bufio.ErrBufferFull:
-			continue
-		case err == io.EOF && size > 0:
-		case err != nil:
-			return nil, err
-		}
-		if size > batch.MaxSize {
-			return nil, fmt.Errorf("%w: a line of %d bytes, and %d are possible", errLine, size, batch.MaxSize)
-		}
-		return bytes.TrimSuffix(bytes.TrimSuffix(line, []byte{'\n'}), []byte{'\r'}), nil
 	}
 }
 

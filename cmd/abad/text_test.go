@@ -48,7 +48,7 @@ func TestLines(t *testing.T) {
 	long := strings.Repeat("x", batch.MaxSize-1) // with its line feed it has the largest size
 	input := "\ufeffone\r\n\r\n \u00a0\n10%\r20%\n" + long + "\n" + long + "y\n" + " last "
 	var got []string
-	for line, err := range valueLines(strings.NewReader(input)) {
+	for line, err := range valueLines(strings.NewReader(input), io.Discard) {
 		if err != nil {
 			if !errors.Is(err, errLine) {
 				t.Fatal(err)
@@ -75,7 +75,7 @@ func (b broken) Read(p []byte) (int, error) {
 func TestLinesOfABrokenInput(t *testing.T) {
 	var got []string
 	var last error
-	for line, err := range valueLines(broken{strings.NewReader("one\ntw")}) {
+	for line, err := range valueLines(broken{strings.NewReader("one\ntw")}, io.Discard) {
 		if last = err; err == nil {
 			got = append(got, string(line))
 		}

@@ -88,17 +88,32 @@ func verify(c *cli.Context) error {
 	if err := checkMembers(data); err != nil {
 		return err
 	}
+	const proofHint = "abad proof ID prints one, and so do abad decision NAME --json and abad attest TOPIC --json"
+	var kind struct {
+		Proof       json.RawMessage
+		Certificate json.RawMessage
+	}
 	var decided api.Decision
-	if err := json.Unmarshal(data, &decided); err == nil && decided.Proof != nil {
-		return v.decision(decided)
-	}
 	var attested api.Attestation
-	if err := json.Unmarshal(data, &attested); err == nil && attested.Certificate != "" {
-		return v.attestation(attested)
-	}
 	var claim openedProof
-	if err := json.Unmarshal(data, &claim); err != nil || len(claim.Proof.Proof) == 0 {
-		return hintf(errors.Join(fmt.Errorf("%s is not a proof", text.FileName(name)), err), "abad proof ID prints one, and so do abad decision NAME --json and abad attest TOPIC --json")
+	switch err = text.JSON(data, &kind); {
+	case err != nil:
+	case bytes.HasPrefix(kind.Proof, []byte("{")):
+		if err = text.JSON(data, &decided); err == nil {
+			return v.decision(decided)
+		}
+	case len(kind.Certificate) > len(`null`):
+		if err = text.JSON(data, &attested); err == nil {
+			return v.attestation(attested)
+		}
+	case kind.Proof != nil:
+		err = text.JSON(data, &claim)
+	}
+	if err != nil {
+		return hintf(fmt.Errorf("%s is not a proof: %w", text.FileName(name), err), proofHint)
+	}
+	if len(claim.Proof.Proof) == 0 {
+		return hintf(fmt.Errorf("%s is not a proof", text.FileName(name)), proofHint)
 	}
 	if seal.Is(claim.Value) && !bytes.Equal(v.value, claim.Value) {
 		return v.sealed(claim)
@@ -155,13 +170,23 @@ func (v verifier) checkValue(claim api.Proof) error {
 }
 
 func (v verifier) plain(claim api.Proof) error {
+	proved := claim.Value
 	if v.given {
 		claim.Value = v.value
 	}
 	if err := v.checkValue(claim); err != nil {
-		return err
+		return v.respelt(err, proved)
 	}
 	return v.sayValue(claim, nil)
+}
+
+// respelt adds a hint to the error of a check, if the user's value is the document's as another program saves it.
+func (v verifier) respelt(err error, value []byte) error {
+	plain := func(data []byte) string { return text.Trim(string(text.Clean(data))) }
+	if !v.given || bytes.Equal(v.value, value) || plain(v.value) != plain(value) {
+		return err
+	}
+	return hintf(err, "your value differs from the proof's only in line ends, blanks at its ends or encoding, and every byte counts")
 }
 
 // sealed prints the value as it is if the proof does not show its text.
@@ -182,7 +207,7 @@ func (v verifier) sealed(document openedProof) error {
 		fmt.Fprintf(v.App.ErrWriter, "abad: the value is sealed, and this is not its text: %v\n", err)
 		return v.sayValue(document.Proof, nil)
 	case v.given && !bytes.Equal(v.value, shown):
-		return errOtherText
+		return v.respelt(errOtherText, shown)
 	}
 	fmt.Fprintln(v.App.ErrWriter, "abad: the value was sealed, and the cluster has opened it to this text")
 	return v.sayValue(document.Proof, &shown)
@@ -224,19 +249,24 @@ func (v verifier) decision(d api.Decision) error {
 	if *d.Value {
 		word = "yes"
 	}
-	if v.given && text.Trim(string(v.value)) != word {
-		return fmt.Errorf("the proof is of %s", word)
+	if v.given {
+		if vote, err := parseVote(string(text.Clean(v.value))); err != nil {
+			return fmt.Errorf("the proof is of %s, and %.40q is neither yes nor no", word, v.value)
+		} else if vote != *d.Value {
+			return fmt.Errorf("the proof is of %s", word)
+		}
 	}
 	fmt.Fprintf(v.App.ErrWriter, "%q is decided by the cluster with this key\n", d.Name)
 	return v.say(map[string]any{"name": d.Name, "value": *d.Value}, []byte(word+"\n"))
 }
 
 func (v verifier) attestation(a api.Attestation) error {
+	attested := a.Value
 	if v.given {
 		a.Value = v.value
 	}
 	if err := v.trust.check(func(key *coin.PublicKey) error { return proof.CheckAttestation(key, a) }); err != nil {
-		return err
+		return v.respelt(err, attested)
 	}
 	fmt.Fprintf(v.App.ErrWriter, "%q is attested by the cluster with this key\n", a.Topic)
 	return v.say(map[string]any{"topic": a.Topic, "value": a.Value}, append(a.Value, '\n'))

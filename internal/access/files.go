@@ -3,12 +3,15 @@ package access
 import (
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/asn1"
+	"encoding/pem"
 	"errors"
 	"fmt"
 	"os"
 	"slices"
 	"sync"
 	"time"
+	"unicode/utf8"
 
 	"abad/internal/text"
 )
@@ -87,15 +90,55 @@ func LoadCertificate(chain, key string) (*tls.Certificate, error) {
 }
 
 func readPair(chain, key string) (c tls.Certificate, err error) {
-	certificates, err := text.Read(chain, maxPEM)
+	certificates, err := ReadPEM(chain)
 	if err != nil {
 		return c, err
 	}
-	secret, err := text.Read(key, maxPEM)
+	secret, err := ReadPEM(key)
 	if err != nil {
 		return c, err
 	}
-	return tls.X509KeyPair(certificates, secret)
+	if c, err = tls.X509KeyPair(certificates, secret); err != nil {
+		for block, rest := pem.Decode(certificates); block != nil; block, rest = pem.Decode(rest) {
+			if _, wrong := tls.X509KeyPair(rest, secret); wrong == nil {
+				return c, errors.New("the chain is in the wrong order: the certificate of this key has to come first")
+			}
+		}
+	}
+	return c, err
+}
+
+// ReadPEM returns the blocks in a file as plain PEM, so that no decoder skips one.
+func ReadPEM(file string) (plain []byte, err error) {
+	data, err := text.ReadBytes(file, maxPEM)
+	if err != nil {
+		return nil, err
+	}
+	if !utf8.Valid(data) && isDER(data) {
+		return nil, fmt.Errorf("%s is in DER or PKCS #12, not in PEM: openssl converts it", text.FileName(file))
+	}
+	var blocks []*pem.Block
+	if err = text.Check(data); err == nil {
+		blocks, err = text.PEM(text.Clean(data))
+	}
+	for i, block := range blocks {
+		if block.Type == "CERTIFICATE" && !isDER(block.Bytes) {
+			err = fmt.Errorf("PEM block %d is not a whole certificate: lines are missing or damaged", i+1)
+		}
+		plain = append(plain, pem.EncodeToMemory(block)...)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", text.FileName(file), err)
+	}
+	return plain, nil
+}
+
+// isDER reports whether data is one whole sequence of ASN.1. That is less than a valid certificate: the bundles of
+// systems have some that Go does not take.
+func isDER(data []byte) bool {
+	var sequence asn1.RawValue
+	rest, err := asn1.Unmarshal(data, &sequence)
+	return err == nil && len(rest) == 0 && sequence.Tag == asn1.TagSequence
 }
 
 // maxPEM is ten times the size of the list of authorities that systems have.
@@ -107,9 +150,12 @@ func Trusted(file string) (*x509.CertPool, error) {
 	if err != nil {
 		pool = x509.NewCertPool() // the system has none
 	}
-	data, err := text.Read(file, maxPEM)
+	data, err := ReadPEM(file)
 	if err == nil && !pool.AppendCertsFromPEM(data) {
 		err = fmt.Errorf("%s has no certificate in PEM", file)
+		if block, _ := pem.Decode(data); block != nil && block.Type != "CERTIFICATE" {
+			err = fmt.Errorf("%w, but a block %.40q", err, block.Type)
+		}
 	}
 	return pool, err
 }

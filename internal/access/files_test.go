@@ -1,6 +1,8 @@
 package access_test
 
 import (
+	"encoding/pem"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -24,6 +26,38 @@ func TestCertificate(t *testing.T) {
 	} {
 		if _, err := access.LoadCertificate(c.chain, c.key); err == nil || !strings.Contains(err.Error(), c.why) {
 			t.Errorf("%s: %v", c.why, err)
+		}
+	}
+}
+
+// No certificate of a chain or a bundle is left out silently.
+func TestJoinedCertificates(t *testing.T) {
+	dir := t.TempDir()
+	chain, key := certtest.Files(t, dir, "leaf", time.Now().Add(time.Hour))
+	other, _ := certtest.Files(t, dir, "other", time.Now().Add(time.Hour))
+	first, _ := os.ReadFile(chain)
+	second, _ := os.ReadFile(other)
+	a, b := string(first), string(second)
+	lines := strings.SplitAfter(b, "\n")
+	block, _ := pem.Decode(first)
+	for text, why := range map[string]string{
+		"\ufeff" + a + "\ufeff" + b:                  "",
+		strings.TrimSpace(a) + b:                     "",
+		a + strings.ReplaceAll("\n"+b, "\n", "\n  "): "",
+		b + a:       "the chain is in the wrong order",
+		a + b[:100]: "has no end",
+		a + lines[0] + strings.Join(lines[2:], ""): "block 2 is not a whole certificate",
+		string(block.Bytes):                        "is in DER",
+	} {
+		if err := os.WriteFile(chain, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		c, err := access.LoadCertificate(chain, key)
+		if why == "" && (err != nil || len(c.Certificate) != 2) || why != "" && (err == nil || !strings.Contains(err.Error(), why)) {
+			t.Errorf("%q: %v, want %q", text, err, why)
+		}
+		if _, err := access.Trusted(chain); (err == nil) != (why == "" || text == b+a) {
+			t.Errorf("%q as a bundle: %v", text, err)
 		}
 	}
 }

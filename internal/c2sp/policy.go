@@ -59,7 +59,7 @@ func ParsePolicy(data []byte) (*Policy, error) {
 func (p *Policy) Add(data []byte) error {
 	for number, line := range text.Lines(data) {
 		if err := p.addLine(strings.Fields(line)); err != nil {
-			return fmt.Errorf("line %d: %w", number, err)
+			return fmt.Errorf("line %d: %w%s", number, err, text.Oddity(line))
 		}
 		if max(len(p.Logs), len(p.Witnesses), len(p.Groups)) > maxParties {
 			return fmt.Errorf("line %d: a policy has at most %d logs, witnesses or groups", number, maxParties)

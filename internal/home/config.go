@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/text"
 )
 
 // MinRetain is the minimum number of blocks that keep their values. A peer can be
@@ -287,10 +288,14 @@ func (c Config) checkAccess(d *document) {
 	if len(a.Origins) > maxOrigins {
 		d.wrong("access.origins", 0, "%d are more than %d", len(a.Origins), maxOrigins)
 	}
-	for _, origin := range a.Origins {
+	for i, origin := range a.Origins {
 		if err := checkOrigin(origin); err != nil {
 			d.wrong("access.origins", 0, "%w", err)
 		}
+		a.Origins[i] = browserOrigin(origin)
+	}
+	if a.Tokens != text.Trim(a.Tokens) { // there is no such file, so no token would be needed
+		d.wrong("access.tokens", 0, "%.100q begins or ends with a blank", a.Tokens)
 	}
 }
 
@@ -302,6 +307,14 @@ func checkOrigin(text string) error {
 		return fmt.Errorf("%.100q is not an origin like https://ops.example.org", text)
 	}
 	return nil
+}
+
+// browserOrigin returns an origin as browsers send it: in lower case, and without the default port.
+func browserOrigin(origin string) string {
+	if origin = strings.ToLower(origin); strings.HasPrefix(origin, "https:") {
+		return strings.TrimSuffix(origin, ":443")
+	}
+	return strings.TrimSuffix(origin, ":80")
 }
 
 var errPlain = errors.New("other machines can reach this address, and values and tokens would cross the network in the clear: " +
@@ -338,7 +351,7 @@ func checkHost(host string) error {
 		host = ip.Zone() // netip accepts anything there, even what moves a terminal's cursor
 	}
 	if len(host) > maxHost || !hostName.MatchString(host) {
-		return fmt.Errorf("%.300q is neither a host name nor an IP address", host)
+		return fmt.Errorf("%.300q is neither a host name nor an IP address%s", host, text.Oddity(host))
 	}
 	return nil
 }
@@ -385,6 +398,9 @@ func bareHost(host string) (string, error) {
 	}
 	if _, _, err := net.SplitHostPort(host); err == nil {
 		return "", fmt.Errorf("%.300q has a port: give hosts alone", host)
+	}
+	if _, err := netip.ParseAddr(host); err != nil && strings.Trim(host, "0123456789.") == "" {
+		return "", fmt.Errorf("%.300q is a number, and no IP address: that has four parts without leading zeros", host)
 	}
 	return host, checkHost(host)
 }

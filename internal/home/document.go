@@ -12,6 +12,7 @@ import (
 	"github.com/BurntSushi/toml"
 
 	"abad/internal/release"
+	"abad/internal/text"
 )
 
 // document is a TOML file that was read into a struct. It keeps the first error, so its
@@ -25,25 +26,84 @@ type document struct {
 // the square of the nesting depth, and both dots in a key and braces increase it.
 const (
 	maxLine   = 1 << 10 // our longest line has an address with a name of 253 letters
-	maxBraces = 64      // our files have none
+	maxBraces = 2       // within each other; a library that writes our files needs one
 )
 
+// checkForm checks these limits. A comma between the elements of an array counts as the end of a line, because
+// libraries write whole arrays on one.
 func checkForm(file, text string) error {
-	if strings.Count(text, "{") > maxBraces {
-		return fmt.Errorf("%s: more than %d tables in braces: write them as [name]", file, maxBraces)
-	}
-	n := 0
-	for line := range strings.Lines(text) {
-		if n++; len(line) > maxLine {
-			return fmt.Errorf("%s:%d: the line has more than %d bytes", file, n, maxLine)
+	line, start, depth := 1, 0, 0
+	for i := 0; i < len(text); {
+		c, size := text[i], tokenSize(text[i:])
+		if i += size; i-start > maxLine {
+			return fmt.Errorf("%s:%d: the line has more than %d bytes", file, line, maxLine)
+		}
+		line += strings.Count(text[i-size:i], "\n")
+		switch c {
+		case '\n', ',':
+			start = i
+		case '{':
+			if depth++; depth > maxBraces {
+				return fmt.Errorf("%s:%d: more than %d tables in braces within each other: write them as [name]", file, line, maxBraces)
+			}
+		case '}':
+			depth = max(depth-1, 0)
 		}
 	}
 	return nil
 }
 
+// tokenSize returns the size of the string or comment with which a text begins, or else 1.
+func tokenSize(text string) int {
+	quote := text[:1]
+	if quote != "#" && quote != `"` && quote != "'" {
+		return 1
+	}
+	if three := strings.Repeat(quote, 3); quote != "#" && strings.HasPrefix(text, three) {
+		quote = three
+	}
+	for i := len(quote); i < len(text); i++ {
+		switch {
+		case text[i] == '\n' && len(quote) == 1:
+			return i
+		case text[i] == '\\' && quote[0] == '"':
+			i++
+		case quote != "#" && strings.HasPrefix(text[i:], quote):
+			if len(quote) == 1 {
+				return i + 1
+			}
+			return len(text) - len(strings.TrimLeft(text[i:], quote[:1])) // its content may end in quotes
+		}
+	}
+	return len(text)
+}
+
+// tomlTypes puts the toml package's words for a wrong type into those of a file.
+var tomlTypes = strings.NewReplacer(
+	"incompatible types: TOML value has type ", "it is ", "; destination has type ", ", and must be ",
+	"float64", "a number with a point or an exponent", "int64", "an integer", "integer", "an integer in plain digits",
+	"string", "a string in quotes", "boolean", "true or false, without quotes", "bool", "a boolean",
+	"[]map[string]any", "an array of tables, [[name]]", "map[string]any", "a table", "[]any", "an array", "slice", "an array")
+
+// whyNotTOML returns a clause with the likely cause of a syntax error in a line, or "".
+func (d *document) whyNotTOML(number int) string {
+	if strings.HasPrefix(strings.TrimSpace(d.text), "{") {
+		return "; the file is JSON, not TOML"
+	}
+	for line := range strings.Lines(d.text) {
+		if number--; number == 0 {
+			return text.Oddity(line)
+		}
+	}
+	return ""
+}
+
 // decode reads a TOML file into a struct. Unknown keys are errors: such a key may be a
 // misspelt limit that would not take effect.
 func decode(file string, data []byte, into any) *document {
+	if err := text.Check(data); err != nil {
+		return &document{file: file, err: fmt.Errorf("%s: %w", file, err)}
+	}
 	data, err := release.Text(file, data)
 	d := &document{file: file, text: string(data), err: err}
 	if d.err == nil {
@@ -54,10 +114,11 @@ func decode(file string, data []byte, into any) *document {
 	}
 	meta, err := toml.Decode(d.text, into)
 	if at, ok := errors.AsType[toml.ParseError](err); ok {
-		d.err = fmt.Errorf("%s:%d: %.60q: %s", file, at.Position.Line, at.LastKey, at.Message)
+		d.err = fmt.Errorf("%s:%d: %.60q: %s%s", file, at.Position.Line, at.LastKey, at.Message, d.whyNotTOML(at.Position.Line))
 	} else if err != nil { // the wrong type; if many tables have the key, the line is that of the last one
 		_, what, _ := strings.Cut(err.Error(), "last key ")
-		d.err = fmt.Errorf("%s: %s", file, strings.Replace(what, "):", ":", 1))
+		key, why, _ := strings.Cut(what, "): ")
+		d.err = fmt.Errorf("%s: %s: %s", file, key, tomlTypes.Replace(why))
 	}
 	known := keys(reflect.TypeOf(into).Elem(), "")
 	for _, key := range meta.Keys() {

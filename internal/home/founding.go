@@ -53,15 +53,15 @@ func ParseCard(card string) (c Card, err error) {
 	if _, err := release.Text("the card", []byte(card)); err != nil {
 		return c, err
 	}
-	card = text.Trim(card)
+	card = text.Unquote(card)
 	address, digits, ok := strings.Cut(card, "/")
 	data, err := hex.DecodeString(digits)
 	if !ok || err != nil || len(data) != ed25519.PublicKeySize+cardCheck {
-		return c, fmt.Errorf("%.300q is not a card, which is ADDRESS/KEY with %d hexadecimal digits in KEY", card, 2*(ed25519.PublicKeySize+cardCheck))
+		return c, fmt.Errorf("%.300q is not a card, which is ADDRESS/KEY with %d hexadecimal digits in KEY%s", card, 2*(ed25519.PublicKeySize+cardCheck), text.Oddity(card))
 	}
 	c = Card{Key: data[:ed25519.PublicKeySize], Addr: address}
 	if !slices.Equal(c.check(), data[ed25519.PublicKeySize:]) {
-		return c, fmt.Errorf("a letter of the card is wrong: %.300q", card)
+		return c, fmt.Errorf("a letter of the card is wrong: %.300q%s", card, text.Oddity(card))
 	}
 	return c, checkAddress(address, false)
 }
@@ -90,7 +90,13 @@ func parseCards(file string, data []byte) (cards []Card, err error) {
 	}
 	keys, places := map[string]int{}, map[string]int{}
 	for number, line := range text.Lines(data) {
-		c, err := ParseCard(line)
+		cells := text.List(line) // a spreadsheet adds empty cells and rows
+		if len(cells) == 0 {
+			continue
+		} else if len(cells) > 1 {
+			return nil, fmt.Errorf("%s:%d: it has %d columns, and not one card on each line", file, number, len(cells))
+		}
+		c, err := ParseCard(cells[0])
 		if err == nil && keys[string(c.Key)] > 0 {
 			err = fmt.Errorf("the same member as in line %d", keys[string(c.Key)])
 		}

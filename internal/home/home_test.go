@@ -180,7 +180,7 @@ func TestErrorsSayWhatIsWrong(t *testing.T) {
 		{"wrong table", edit(ConfigFile, "# level =", "backlog = 100000000 #"), `"log.backlog": unknown key; did you mean limits.backlog, or is it of a newer release?`},
 		{"unlike any key", edit(ConfigFile, "listen = ", "zzzzzzzz = "), `config.toml:6: "zzzzzzzz": unknown key; is it of a newer release?`},
 		{"unknown table", edit(ConfigFile, "[log]", "[lgo]"), `config.toml:12: "lgo": unknown key; did you mean log, or is it of a newer release?`},
-		{"type", edit(ConfigFile, `listen = "127.0.0.1:7401"`, "listen = 7401"), `config.toml: "listen": incompatible types`},
+		{"type", edit(ConfigFile, `listen = "127.0.0.1:7401"`, "listen = 7401"), `config.toml: "listen": it is an integer, and must be a string`},
 		{"table type", edit(ConfigFile, "[log]", "log = 1\n[lag]"), `"log": type mismatch`},
 		{"listen", edit(ConfigFile, "127.0.0.1:7401", "7401"), `config.toml:6: "listen": "7401" is not host:port`},
 		{"api port", edit(ConfigFile, "127.0.0.1:7501", "127.0.0.1:0"), `config.toml:10: "api": the port in "127.0.0.1:0" is not a number from 1 to 65535`},
@@ -191,7 +191,7 @@ func TestErrorsSayWhatIsWrong(t *testing.T) {
 
 		{"one letter", edit(ConfigFile, "listen = ", "x = "), `config.toml:6: "x": unknown key; is it of a newer release?`},
 		{"long line", edit(ConfigFile, "# How", "#"+strings.Repeat("x", maxLine)), "config.toml:1: the line has more than 1024 bytes"},
-		{"deep", edit(ConfigFile, "[log]", strings.Repeat("a={", maxBraces+1)), "config.toml: more than 64 tables in braces"},
+		{"deep", edit(ConfigFile, "[log]", strings.Repeat("a={", maxBraces+1)), "config.toml:12: more than 2 tables in braces"},
 
 		{"cluster", edit(ClusterFile, `cluster = "`, `cluster = "00`), `cluster.toml:6: "cluster": a hash has 64 hexadecimal digits, not 66`},
 		{"missing", edit(ClusterFile, "era = 1", ""), `cluster.toml: "era": it is 0, and must be 1`},
@@ -352,8 +352,9 @@ func TestFilesOfOtherTools(t *testing.T) {
 			}
 			return string(data)
 		},
-		"$(cat FILE)":       func(s string) string { return strings.TrimRight(s, "\n") },
-		"lines around them": func(s string) string { return "\n" + s + "\n \n" },
+		"$(cat FILE)":        func(s string) string { return strings.TrimRight(s, "\n") },
+		"blanks at the ends": func(s string) string { return strings.ReplaceAll(s, "\n", " \t\n") },
+		"lines around them":  func(s string) string { return "\n" + s + "\n \n" },
 	} {
 		dir := create(t, CreateOptions{Nodes: 1, TLS: true})[0]
 		operator := filepath.Join("..", OperatorDir)

@@ -2,6 +2,7 @@ package home
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ed25519"
 	"crypto/x509"
 	"encoding/pem"
@@ -11,6 +12,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"abad/bft"
 	"abad/coin"
@@ -132,14 +134,25 @@ func shareFile(secret coin.Secret, rules bft.Rules) ([]byte, error) {
 
 // errNotPlain is for changes that PEM decoders ignore. If a key file is not exactly as
 // this package writes it, it was damaged, or contains more than the key.
-var errNotPlain = errors.New("there is more in the file than one plain PEM block: it is damaged")
+var errNotPlain = errors.New("there is more in the file than one plain PEM block in lines of 64 characters: it was edited, or is damaged")
 
 // tidy undoes what editors, shells and secret stores do to a text file.
-func tidy(data []byte) []byte { return append(bytes.TrimSpace(text.Clean(data)), '\n') }
+func tidy(data []byte) (plain []byte) {
+	for line := range strings.Lines(string(text.Clean(data))) {
+		if line = text.Trim(line); line != "" {
+			plain = append(append(plain, line...), '\n')
+		}
+	}
+	return plain
+}
 
 func parsePEM(kind string, data []byte) ([]byte, error) {
 	block, _ := pem.Decode(data)
 	if block == nil {
+		_, err := text.PEM(data)
+		if err = cmp.Or(text.Check(data), err); err != nil {
+			return nil, fmt.Errorf("no PEM block %q: %w", kind, err)
+		}
 		return nil, fmt.Errorf("no PEM block %q: it is damaged, or not a key file", kind)
 	}
 	if block.Type != kind {

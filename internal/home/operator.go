@@ -56,10 +56,10 @@ func ReadOperator(dir string) (o Operator, ok bool) {
 	o.CA = filepath.Join(dir, caFile)
 	for _, line := range text.Lines(env) {
 		if urls, ok := strings.CutPrefix(line, urlsLine); ok {
-			o.URLs = text.List(urls)
+			o.URLs = text.List(text.Unquote(urls))
 		}
 		if token, ok := strings.CutPrefix(line, tokenLine); ok {
-			o.Token = token
+			o.Token = text.Unquote(token)
 		}
 	}
 	return o, len(o.URLs) > 0 && o.Token != ""

@@ -91,7 +91,7 @@ func Publish(dir, operator, host string) (p Published, err error) {
 	if err := admit(conf.Access.Tokens, access.Token(o.Token)); err != nil {
 		return p, err
 	}
-	trusted, err := text.Read(o.CA, maxRoster)
+	trusted, err := access.ReadPEM(o.CA)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return p, err
 	}
@@ -293,11 +293,11 @@ const renewBefore = 30 * 24 * time.Hour
 func (p *Published) certify(dir string, a Access, host, port string, trusted []byte) ([]byte, error) {
 	chain, key := filepath.Join(dir, certificateFile), filepath.Join(dir, certificateKeyFile)
 	var old *x509.Certificate
-	data, err := text.Read(cmp.Or(a.Certificate, chain), maxRoster)
+	data, err := text.ReadBytes(cmp.Or(a.Certificate, chain), maxRoster)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	if block, _ := pem.Decode(data); block != nil {
+	if block := firstCertificate(text.Clean(data)); block != nil {
 		old, _ = x509.ParseCertificate(block.Bytes) // a damaged one is as good as none
 	}
 	if a.Certificate != "" && a.Certificate != chain || old != nil && !madeHere(old) {
@@ -327,6 +327,16 @@ func (p *Published) certify(dir string, a Access, host, port string, trusted []b
 		return nil, err
 	}
 	return trust(trusted, made, old), replaceFile(chain, certificate, 0o644)
+}
+
+// firstCertificate returns nil if a text has none. It is lenient, because what it misses may be replaced.
+func firstCertificate(data []byte) *pem.Block {
+	blocks, _ := text.PEM(data)
+	if i := slices.IndexFunc(blocks, func(b *pem.Block) bool { return b.Type == "CERTIFICATE" }); i >= 0 {
+		return blocks[i]
+	}
+	block, _ := pem.Decode(data)
+	return block
 }
 
 // madeHere reports whether a certificate is by abad, and not one that the operator has brought.

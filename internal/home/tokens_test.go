@@ -71,7 +71,7 @@ func TestTokenErrors(t *testing.T) {
 		one("a", "read", hash) + one("b", "read", hash):         `f:8: "token.sha256": is that of "a" too`,
 		"[[token]]\nname = \"a\"\nsha256 = \"" + hash + "\"\n":  `"token.role": "" is none of`,
 		"[[tokens]]\n":                                          `f:1: "tokens": unknown key; did you mean token, or is it of a newer release?`,
-		"token = 1\n":                                           `f: "token": incompatible types`,
+		"token = 1\n":                                           `f: "token": it is an integer, and must be an array`,
 		one("a", "read", hash) + "secret = 1\n":                 `f:5: "token.secret": unknown key; is it of a newer release?`,
 	} {
 		if _, err := ParseTokens("f", []byte(text)); err == nil || !strings.Contains(err.Error(), want) {
@@ -113,7 +113,7 @@ func TestAccessErrors(t *testing.T) {
 		"[access]\norigins = [\"ops.example.org\"]\n": `f:2: "access.origins": "ops.example.org" is not an origin`,
 		"[access]\norigins = [\"https://a/\"]\n":      `is not an origin`,
 		"[access]\norigins = [\"*\"]\n":               `is not an origin`,
-		"[access]\norigins = [1]\n":                   `"access.origins": incompatible types`,
+		"[access]\norigins = [1]\n":                   `"access.origins": it is an integer, and must be a string`,
 		"[access]\ntoken = \"x\"\n":                   `f:2: "access.token": unknown key; did you mean access.tokens, or is it of a newer release?`,
 		"[access]\norigins = [" + strings.Repeat(`"https://a",`, maxOrigins+1) + "]\n": `are more than 64`,
 	} {

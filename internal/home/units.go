@@ -33,6 +33,9 @@ const maxAmount = 1 << 62
 
 // UnmarshalTOML reads a size.
 func (s *Size) UnmarshalTOML(value any) error {
+	if n, is := value.(float64); is && n == math.Trunc(n) && n >= minSize { // Helm and jq write 5e+10
+		value = strconv.FormatFloat(n, 'f', 0, 64) + "B"
+	}
 	if n, is := value.(int64); is {
 		value = fmt.Sprint(n, "B")
 	}

@@ -13,8 +13,6 @@ package netem
 
 import (
 	_ "embed"
-	"encoding/csv"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -22,6 +20,7 @@ import (
 	"net"
 	"net/netip"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -147,17 +146,26 @@ func (n Network) delay(from, to int) time.Duration {
 	return time.Duration(math.Round(n.Delay[from][to] * float64(time.Millisecond)))
 }
 
+// readText reads a file of a network.
+func readText(r io.Reader) ([]byte, error) {
+	data, err := io.ReadAll(io.LimitReader(r, maxFile+1))
+	if err == nil && len(data) > maxFile {
+		err = fmt.Errorf("it has more than %d bytes", maxFile)
+	}
+	if err == nil {
+		err = text.Check(data)
+	}
+	return text.Clean(data), err
+}
+
 // Read reads a [Network] from JSON.
 func Read(r io.Reader) (Network, error) {
 	var n Network
-	data, err := io.ReadAll(io.LimitReader(r, maxFile+1))
+	data, err := readText(r)
+	if err == nil {
+		err = text.StrictJSON(data, &n)
+	}
 	if err != nil {
-		return n, err
-	}
-	if len(data) > maxFile {
-		return n, fmt.Errorf("the network has more than %d bytes", maxFile)
-	}
-	if err := json.Unmarshal(text.Clean(data), &n); err != nil {
 		return n, fmt.Errorf("the network: %w", err)
 	}
 	if len(n.Delay) > maxNodes {
@@ -226,35 +234,45 @@ func Regions() Matrix {
 	return m
 }
 
-// ReadMatrix reads round-trip times in milliseconds from CSV. The first line has an empty field and
-// the names of the places. Then there is a line for each place. Lines that start with # are
-// comments. An empty field is 0.
+// ReadMatrix reads round-trip times in milliseconds from a [text.Table]. The first row has any cell and
+// the names of the places. Then there is a row for each place. An empty cell is 0.
 func ReadMatrix(r io.Reader) (Matrix, error) {
 	var m Matrix
-	in := csv.NewReader(text.NewReader(io.LimitReader(r, maxFile)))
-	in.Comment, in.TrimLeadingSpace = '#', true
-	lines, err := in.ReadAll()
+	var rows []text.Row
+	data, err := readText(r)
+	if err == nil {
+		rows, err = text.Table(data)
+	}
 	if err != nil {
 		return m, fmt.Errorf("the matrix: %w", err)
 	}
-	if len(lines) < 2 || len(lines)-1 != len(lines[0])-1 || len(lines)-1 > maxNodes {
-		return m, fmt.Errorf("the matrix has %d lines: it takes one with the names of up to %d places, and one for each", len(lines), maxNodes)
+	if len(rows) < 2 || len(rows)-1 > maxNodes {
+		return m, fmt.Errorf("the matrix has %d rows: it takes one with the names of up to %d places, and one for each", len(rows), maxNodes)
 	}
-	m.Places = lines[0][1:]
-	for i, line := range lines[1:] {
-		if line[0] != m.Places[i] {
-			return m, fmt.Errorf("line %d of the matrix is of %q, and %q is due", i+2, line[0], m.Places[i])
+	m.Places = rows[0].Cells[1:]
+	if len(m.Places) == 0 || slices.Contains(m.Places, "") {
+		return m, fmt.Errorf("line %d of the matrix does not name a place in each column after the first; if it is a title, put # before it", rows[0].Line)
+	}
+	if len(rows)-1 != len(m.Places) {
+		return m, fmt.Errorf("the matrix has %d places in line %d, and %d rows below it; put # before titles and notes", len(m.Places), rows[0].Line, len(rows)-1)
+	}
+	for i, row := range rows[1:] {
+		switch {
+		case len(row.Cells) != len(rows[0].Cells):
+			return m, fmt.Errorf("line %d of the matrix has %d cells, and line %d has %d", row.Line, len(row.Cells), rows[0].Line, len(rows[0].Cells))
+		case text.Normal(row.Cells[0]) != text.Normal(m.Places[i]):
+			return m, fmt.Errorf("line %d of the matrix is of %q, and %q is due", row.Line, row.Cells[0], m.Places[i])
 		}
-		row := make([]float64, len(m.Places))
-		for j, field := range line[1:] {
-			if field = text.Trim(field); field == "" {
+		times := make([]float64, len(m.Places))
+		for j, cell := range row.Cells[1:] {
+			if cell == "" {
 				continue
 			}
-			if row[j], err = strconv.ParseFloat(field, 64); err != nil || !(row[j] >= 0 && row[j] <= maxDelay) {
-				return m, fmt.Errorf("from %q to %q: %q is not milliseconds", m.Places[i], m.Places[j], field)
+			if times[j], err = strconv.ParseFloat(cell, 64); err != nil || !(times[j] >= 0 && times[j] <= maxDelay) {
+				return m, fmt.Errorf("line %d of the matrix, to %q: %q is not milliseconds like 12.5, with a decimal point and no unit", row.Line, m.Places[j], cell)
 			}
 		}
-		m.RTT = append(m.RTT, row)
+		m.RTT = append(m.RTT, times)
 	}
 	return m, nil
 }

@@ -7,6 +7,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/json"
+	"fmt"
 	"io"
 	"math/big"
 	"net"
@@ -85,6 +86,19 @@ func TestRegions(t *testing.T) {
 	}
 	if n.Delay[0][3] != 61.5 || n.Delay[9][7] != 164 || n.Delay[10][0] != 1 {
 		t.Fatalf("%v %v %v", n.Delay[0][3], n.Delay[9][7], n.Delay[10][0])
+	}
+	for _, saved := range []string{"\ufeffsep=;\r\n;a;b\r\n;;\r\na;0;1.5\r\nb ;2;\r\n", "to\ta\tb\n\"a\"\t0\t1.5\nb\t2\t0"} {
+		if m, err := ReadMatrix(strings.NewReader(saved)); err != nil || fmt.Sprint(m) != "{[a b] [[0 1.5] [2 0]]}" {
+			t.Errorf("%q: %v, %v", saved, m, err)
+		}
+	}
+	for saved, want := range map[string]string{";a\na;1,5\n": "decimal point", "Times,,\n,a,b\na,1,2\nb,1,2\n": "if it is a title"} {
+		if _, err := ReadMatrix(strings.NewReader(saved)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: %v", saved, err)
+		}
+	}
+	if _, err := Read(strings.NewReader(`{"jitter": 5}`)); err == nil {
+		t.Error("a misspelt member is ignored")
 	}
 	for _, bad := range []string{"", ",a\n", ",a,b\na,1,2\n", ",a\nb,1\n", ",a\na,x\n", ",a\na,-1\n", ",a\na,1,2\n"} {
 		if _, err := ReadMatrix(strings.NewReader(bad)); err == nil {

@@ -1,10 +1,7 @@
 package server
 
 import (
-	"bytes"
 	"context"
-	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"io"
 	"mime"
@@ -14,10 +11,10 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
-	"unicode/utf8"
 
 	"abad/batch"
 	"abad/internal/pace"
+	"abad/internal/text"
 )
 
 // A JSON body can be this much longer than its value. base64 turns 3 bytes into 4, and an encoder
@@ -86,9 +83,8 @@ const manyBytes = "too many bytes are on their way into this node"
 // not want in the log as they are. A form with its default type counts as raw, because `curl -d`
 // sends that.
 func contentType(h http.Header) (isJSON bool, err error) {
-	if coding := h.Get("Content-Encoding"); coding != "" && !strings.EqualFold(coding, "identity") {
-		return false, problemf(http.StatusUnsupportedMediaType, "Content-Encoding %q is not supported", short(coding)).
-			withHint("send the value as it is")
+	if err := checkCoding(h); err != nil {
+		return false, err
 	}
 	given := h.Get("Content-Type")
 	if given == "" || given == "application/octet-stream" {
@@ -113,9 +109,23 @@ func contentType(h http.Header) (isJSON bool, err error) {
 	return true, nil
 }
 
+// checkCoding refuses a compressed body. Its size in memory would be unknown.
+func checkCoding(h http.Header) error {
+	for _, coding := range h["Content-Encoding"] {
+		if coding != "" && !strings.EqualFold(coding, "identity") {
+			return problemf(http.StatusUnsupportedMediaType, "Content-Encoding %q is not supported", short(coding)).
+				withHint("send the body as it is")
+		}
+	}
+	return nil
+}
+
 // readBody reads a body of at most size bytes. Its buffer grows as the bytes arrive. If the body is
 // longer, it returns the error of over.
 func (s *Server) readBody(w *reply, r *http.Request, size int64, over func() error) (b submission, err error) {
+	if err := checkCoding(r.Header); err != nil {
+		return b, err
+	}
 	if r.ContentLength > size {
 		return b, over() // do not read it: a client that asks first (100-continue) need not send it
 	}
@@ -164,18 +174,9 @@ type jsonSubmission struct {
 }
 
 func parseJSON(data []byte) (payload []byte, id *batch.ValueID, err error) {
-	// encoding/json replaces invalid bytes, which would change the value.
-	if !utf8.Valid(data) {
-		return nil, nil, problemf(http.StatusBadRequest, "the JSON body is not UTF-8").withHint(jsonHint)
-	}
 	var in jsonSubmission
-	dec := json.NewDecoder(bytes.NewReader(data))
-	dec.DisallowUnknownFields()
-	if err := dec.Decode(&in); err != nil {
+	if err := text.StrictJSON(data, &in); err != nil {
 		return nil, nil, problemf(http.StatusBadRequest, "the JSON body: %s", short(err.Error())).withHint(jsonHint)
-	}
-	if _, err := dec.Token(); err != io.EOF {
-		return nil, nil, problemf(http.StatusBadRequest, "the JSON body goes on after its end").withHint(jsonHint)
 	}
 	if in.ID != nil {
 		if id, err = parseID(`the body's "id"`, *in.ID); err != nil {
@@ -188,7 +189,7 @@ func parseJSON(data []byte) (payload []byte, id *batch.ValueID, err error) {
 	case in.Text != nil:
 		return []byte(*in.Text), id, nil
 	case in.Value != nil:
-		if payload, err = base64.StdEncoding.DecodeString(*in.Value); err != nil {
+		if payload, err = text.Base64(*in.Value); err != nil {
 			return nil, nil, problemf(http.StatusBadRequest, `the body's "value" is not base64: %s`, err).withHint(jsonHint)
 		}
 		return payload, id, nil
@@ -198,9 +199,12 @@ func parseJSON(data []byte) (payload []byte, id *batch.ValueID, err error) {
 
 const jsonHint = `send {"value": "<base64>"} or {"text": "..."}, with "id" if you like; for raw bytes take Content-Type application/octet-stream`
 
-// readSmall reads a JSON document of a few members.
-func readSmall(w *reply, document any, valid func() bool, what, hint string) error {
+// readSmall reads a JSON document of a few members. Its type does not matter, because `curl -d` calls it a form.
+func readSmall(w *reply, r *http.Request, document any, valid func() bool, what, hint string) error {
 	const most = 1 << 10 // with a lot of white space
+	if err := checkCoding(r.Header); err != nil {
+		return err
+	}
 	data, err := io.ReadAll(io.LimitReader(&w.body, most+1))
 	if len(data) > most {
 		return problemf(http.StatusRequestEntityTooLarge, "the %s is over %d bytes", what, most).withHint("%s", hint)
@@ -208,23 +212,14 @@ func readSmall(w *reply, document any, valid func() bool, what, hint string) err
 	if err != nil {
 		return cutOff(err)
 	}
-	if err := unmarshal(data, document); err != nil || !valid() {
+	err = text.StrictJSON(data, document)
+	switch {
+	case err != nil && strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/"):
+		return problemf(http.StatusBadRequest, "the body is not a %s, but a multipart form", what).withHint("%s", hint)
+	case err != nil:
+		return problemf(http.StatusBadRequest, "the body is not a %s: %q: %s", what, short(string(data)), short(err.Error())).withHint("%s", hint)
+	case !valid():
 		return problemf(http.StatusBadRequest, "the body is not a %s: %q", what, short(string(data))).withHint("%s", hint)
-	}
-	return nil
-}
-
-var errJSON = errors.New("not one JSON document in UTF-8")
-
-// unmarshal decodes exactly one JSON document. Unknown members are errors.
-func unmarshal(data []byte, document any) error {
-	dec := json.NewDecoder(bytes.NewReader(data))
-	dec.DisallowUnknownFields()
-	if err := dec.Decode(document); err != nil {
-		return err
-	}
-	if _, err := dec.Token(); err != io.EOF || !utf8.Valid(data) {
-		return errJSON
 	}
 	return nil
 }

@@ -21,7 +21,7 @@ func (s *Server) postVote(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	vote, err := readVote(w)
+	vote, err := readVote(w, r)
 	if err != nil {
 		return err
 	}
@@ -32,9 +32,9 @@ func (s *Server) postVote(w *reply, r *http.Request) error {
 	return s.answerDecision(w, r, name, wait)
 }
 
-func readVote(w *reply) (bool, error) {
+func readVote(w *reply, r *http.Request) (bool, error) {
 	var in api.Vote
-	if err := readSmall(w, &in, func() bool { return in.Vote != nil }, "vote", `send {"vote": true} or {"vote": false}`); err != nil {
+	if err := readSmall(w, r, &in, func() bool { return in.Vote != nil }, "vote", `send {"vote": true} or {"vote": false}`); err != nil {
 		return false, err
 	}
 	return *in.Vote, nil

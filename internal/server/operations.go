@@ -32,7 +32,7 @@ func (s *Server) getLevel(*http.Request) (any, error) {
 func (s *Server) putLevel(w *reply, r *http.Request) error {
 	var in api.LogLevel
 	valid := func() bool { return slices.Contains(levels, in.Level) }
-	if err := readSmall(w, &in, valid, "level", `send {"level": "debug"}, or info, warn or error`); err != nil {
+	if err := readSmall(w, r, &in, valid, "level", `send {"level": "debug"}, or info, warn or error`); err != nil {
 		return err
 	}
 	was := s.conf.Level.Level()

@@ -19,7 +19,7 @@ import (
 func query(r *http.Request, names ...string) (url.Values, error) {
 	values, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
-		return nil, problemf(http.StatusBadRequest, "the query %q is malformed", short(r.URL.RawQuery))
+		return nil, problemf(http.StatusBadRequest, "the query %q is malformed: %s", short(r.URL.RawQuery), short(err.Error()))
 	}
 	if len(values) > 0 && takesFresh(r) { // see [Server.freshen]
 		names = append(slices.Clip(names), "fresh")
@@ -36,15 +36,31 @@ func query(r *http.Request, names ...string) (url.Values, error) {
 	return values, nil
 }
 
-// parseTruth parses a boolean parameter. The default is false.
+// parseTruth parses a boolean parameter. The default is false. One without a value, as in ?fresh, is an error: its
+// writer does not mean the default.
 func parseTruth(q url.Values, name string) (bool, error) {
-	switch q.Get(name) {
-	case "", "false":
+	if !q.Has(name) {
 		return false, nil
-	case "true":
-		return true, nil
 	}
-	return false, problemf(http.StatusBadRequest, "%s=%s: is neither true nor false", name, short(q.Get(name)))
+	return truth(name+"=", q.Get(name))
+}
+
+// headerTruth parses a boolean header. The default is false.
+func headerTruth(r *http.Request, name string) (bool, error) {
+	given := r.Header.Get(name)
+	if given == "" {
+		return false, nil
+	}
+	return truth("the header "+name+": ", given)
+}
+
+// truth takes either case, because Python and PowerShell write True.
+func truth(where, word string) (bool, error) {
+	is := strings.EqualFold(word, "true")
+	if !is && !strings.EqualFold(word, "false") {
+		return false, problemf(http.StatusBadRequest, "%s%s: is neither true nor false", where, short(word))
+	}
+	return is, nil
 }
 
 // parseCount parses a parameter that is a number from 0 up.
@@ -54,7 +70,7 @@ func parseCount(q url.Values, name string, otherwise int) (int, error) {
 	}
 	n, err := strconv.ParseUint(q.Get(name), 10, 31)
 	if err != nil {
-		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a number", name, short(q.Get(name)))
+		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a number", name, short(q.Get(name))).withHint("write it in plain digits")
 	}
 	return int(n), nil
 }
@@ -65,7 +81,7 @@ func parseHeight(q url.Values, name string, otherwise uint64) (uint64, error) {
 	}
 	height, err := strconv.ParseUint(q.Get(name), 10, 64)
 	if err != nil || height == 0 {
-		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a height", name, short(q.Get(name))).withHint("the first block is 1")
+		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a height", name, short(q.Get(name))).withHint("write it in plain digits; the first block is 1")
 	}
 	return height, nil
 }
@@ -89,7 +105,7 @@ func parseLimit(q url.Values) (int, error) {
 	limit, err := strconv.Atoi(q.Get("limit"))
 	if err != nil || limit < 1 {
 		return 0, problemf(http.StatusBadRequest, "limit=%s: is not a number of values over 0", short(q.Get("limit"))).
-			withHint("a page has at most %d", maxPageValues)
+			withHint("write it in plain digits; a page has at most %d", maxPageValues)
 	}
 	return min(limit, maxPageValues), nil
 }

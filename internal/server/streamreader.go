@@ -3,6 +3,7 @@ package server
 import (
 	"cmp"
 	"context"
+	"encoding/binary"
 	"errors"
 	"io"
 	"math"
@@ -34,11 +35,21 @@ func (s *Server) readList(w *reply, r *http.Request) ([]batch.Value, *incomingBo
 	for rest := body.payload; len(rest) > 0; {
 		v, size := api.NextValue(rest)
 		if size == 0 {
-			return nil, body.cost, problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value")
+			return nil, body.cost, incomplete(rest)
 		}
 		list, rest = append(list, v), rest[size:]
 	}
 	return list, body.cost, nil
+}
+
+// incomplete explains a stream that ends within the value with this head. The first bytes of a text, or a length in
+// the wrong byte order, announce more than any value has.
+func incomplete(head []byte) error {
+	if len(head) >= 4 && binary.BigEndian.Uint32(head) > batch.MaxSize {
+		return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value, or is not in the binary format: %q is no big-endian length of a value", head[:4]).
+			withHint("post lines or JSON one by one to /v1/values, or pipe them into abad submit -")
+	}
+	return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value")
 }
 
 // timedReader remembers when the last bytes of a body arrived, and how it ended.
@@ -120,7 +131,8 @@ func (st *valueStream) readValues(ctx context.Context) error {
 	}
 	length, id, err := st.awaitValue()
 	if err != nil {
-		return st.whyIncomplete(err)
+		head, _ := st.in.Peek(st.in.Buffered())
+		return st.whyIncomplete(head, err)
 	}
 	if err := st.retry(ctx, func() bool { return st.flying.Load() < streamFlight }); err != nil {
 		return err
@@ -174,7 +186,7 @@ func (st *valueStream) submitLarge(ctx context.Context, id batch.ValueID, length
 		st.limitRead(readTimeout)
 		defer st.limitRead(0)
 		if err := st.skip(length); err != nil {
-			return st.whyIncomplete(err)
+			return st.whyIncomplete(binary.BigEndian.AppendUint32(nil, uint32(length)), err)
 		}
 		st.launch(promise{answer: refusalAnswer(st.tooLarge())})
 		return nil
@@ -190,7 +202,7 @@ func (st *valueStream) submitLarge(ctx context.Context, id batch.ValueID, length
 	defer in.release()
 	payload := make([]byte, length)
 	if _, err := io.ReadFull(in, payload); err != nil {
-		return st.whyIncomplete(err)
+		return st.whyIncomplete(nil, err)
 	}
 	st.limitRead(0)
 	return st.enqueue(ctx, batch.Value{ID: id, Payload: payload})
@@ -208,11 +220,11 @@ func (st *valueStream) skip(length int64) error {
 	return nil
 }
 
-// whyIncomplete returns why a value is incomplete.
-func (st *valueStream) whyIncomplete(err error) error {
+// whyIncomplete returns why a value is incomplete. head is its start, if that matters.
+func (st *valueStream) whyIncomplete(head []byte, err error) error {
 	switch {
 	case st.body.err == io.EOF:
-		return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value")
+		return incomplete(head)
 	case errors.Is(st.body.err, os.ErrDeadlineExceeded):
 		return problemf(http.StatusRequestTimeout, "a value did not come within %s", readTimeout)
 	}

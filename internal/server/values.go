@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"abad/api"
@@ -27,7 +28,7 @@ const (
 
 // parsePatience returns how long a submission waits for its block; 0: not at all.
 func parsePatience(q url.Values) (time.Duration, error) {
-	switch q.Get("wait") {
+	switch strings.ToLower(q.Get("wait")) {
 	case "", "true":
 	case "false":
 		if q.Has("timeout") {
@@ -86,12 +87,16 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent
 	if err != nil {
 		return sent, err
 	}
+	own, err := ownIDs(r)
+	if err != nil {
+		return sent, err
+	}
 	body, err := s.readValue(w, r)
 	defer body.cost.release()
 	if err != nil {
 		return sent, err
 	}
-	own := ownIDs(r) || name == nil && body.id == nil
+	own = own || name == nil && body.id == nil
 	switch {
 	case name == nil && body.id == nil:
 		id, sealed := seal.ID(body.payload) // it counts under no other
@@ -225,7 +230,7 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 
 // ownIDs reports whether the client has made the ids for these values. Then another payload under one of them is
 // somebody else's, who must not be able to use the id up.
-func ownIDs(r *http.Request) bool { return r.Header.Get(api.OwnIDHeader) == "true" }
+func ownIDs(r *http.Request) (bool, error) { return headerTruth(r, api.OwnIDHeader) }
 
 // getValue returns the state of a value to a client that has its id but no receipt.
 func (s *Server) getValue(r *http.Request) (any, error) {

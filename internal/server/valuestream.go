@@ -55,6 +55,14 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	own, err := ownIDs(r)
+	if err != nil {
+		return err
+	}
+	codes, err := headerTruth(r, api.CodesHeader)
+	if err != nil {
+		return err
+	}
 	if isJSON, err := contentType(r.Header); err != nil || isJSON {
 		if err == nil {
 			err = problemf(http.StatusUnsupportedMediaType, "a stream of values is not JSON").
@@ -85,8 +93,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	ctx, cancel := context.WithCancelCause(r.Context())
 	defer cancel(nil)
 	st := s.newValueStream(w.client, cancel, &w.body, w.SetReadDeadline)
-	st.list, st.body.came, st.codes = list, time.Now(), r.Header.Get(api.CodesHeader) == "true"
-	st.ownIDs = ownIDs(r)
+	st.list, st.body.came, st.codes, st.ownIDs = list, time.Now(), codes, own
 	st.limitRead(0)
 	setStreamHeaders(w, api.StreamType)
 	w.WriteHeader(http.StatusOK)

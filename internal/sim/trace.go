@@ -12,6 +12,7 @@ import (
 	"abad/acs"
 	"abad/bft"
 	"abad/internal/decision"
+	"abad/internal/text"
 	"abad/ledger"
 	"abad/rbc"
 )
@@ -166,10 +167,17 @@ func ReadTrace(in io.Reader) ([]Record, error) {
 	var list []Record
 	dec := json.NewDecoder(in)
 	for {
-		var r Record
-		err := dec.Decode(&r)
+		var line json.RawMessage
+		err := dec.Decode(&line)
 		if errors.Is(err, io.EOF) {
 			break
+		}
+		var r Record
+		if err == nil {
+			err = text.JSON(line, &r)
+		}
+		if err == nil && r.Plan != nil && len(list) > 0 {
+			err = errors.New("a second trace begins")
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%w: line %d: %w", ErrTrace, len(list)+1, err)

@@ -27,7 +27,8 @@ import (
 
 // NewReader returns a reader of the same text in UTF-8 without a byte order mark. All lines end in \n, also those
 // that ended in \r\n or \r. A text without a byte order mark is taken to be UTF-8, and its bytes are not checked.
-func NewReader(r io.Reader) io.Reader { return &reader{in: Decode(r)} }
+// It fails with an [ErrNotText] if the first bytes are those of a [Container].
+func NewReader(r io.Reader) io.Reader { return &reader{in: decode(r)} }
 
 type reader struct {
 	in      io.Reader
@@ -49,30 +50,50 @@ func (r *reader) Read(p []byte) (int, error) {
 	return len(kept), err
 }
 
-// Decode returns a reader of the same text as [NewReader], but all line ends stay: a \r within a line can be data.
-func Decode(r io.Reader) io.Reader { return &decoder{in: bufio.NewReader(r)} }
+// headSize is as much as a pipe holds.
+const headSize = 64 << 10
 
+// decoder is the reader of [NewReader], but all line ends stay: a \r within a line can be data.
 type decoder struct {
-	in  *bufio.Reader
-	out io.Reader // nil before the first byte
+	in   *bufio.Reader
+	out  io.Reader // nil before the first byte
+	wide bool      // whether the text is in UTF-16
 }
+
+func decode(r io.Reader) *decoder { return &decoder{in: bufio.NewReaderSize(r, headSize)} }
 
 func (d *decoder) Read(p []byte) (int, error) {
 	if d.out == nil {
-		d.out = d.in
+		first, err := d.in.Peek(1)
+		if err != nil {
+			return 0, err
+		}
 		// The library waits for three bytes. Somebody who types may have typed only two.
-		if first, _ := d.in.Peek(1); len(first) > 0 && first[0] >= 0xef {
+		marked := first[0] >= 0xef
+		if marked {
+			_, _ = d.in.Peek(2)
+		}
+		head, _ := d.in.Peek(d.in.Buffered())
+		if err := checkContainer(head); err != nil {
+			return 0, err
+		}
+		if d.out, d.wide = d.in, IsUTF16(head); marked {
 			d.out = transform.NewReader(d.in, encoding.BOMOverride(transform.Nop))
 		}
 	}
 	return d.out.Read(p)
 }
 
-// Clean returns a text as [NewReader] reads it.
+// Clean returns a text as [NewReader] reads it, and without what joining files leaves in it: byte order marks at the
+// start of lines, and Ctrl-Z after the last one.
 func Clean(data []byte) []byte {
-	clean, err := io.ReadAll(NewReader(bytes.NewReader(data)))
+	clean, err := io.ReadAll(&reader{in: transform.NewReader(bytes.NewReader(data), encoding.BOMOverride(transform.Nop))})
 	if err != nil {
 		panic(fmt.Sprintf("text: internal error: %v", err)) // wrong bytes become U+FFFD
+	}
+	clean = bytes.ReplaceAll(bytes.TrimPrefix(clean, []byte(bom)), []byte("\n"+bom), []byte("\n"))
+	if bytes.HasSuffix(clean, []byte{'\n', endOfFile}) {
+		return clean[:len(clean)-1]
 	}
 	return clean
 }
@@ -93,9 +114,22 @@ func Open(name string) (*os.File, error) {
 	return os.Stdin, nil
 }
 
-// Read returns the text of a file, or of standard input for [Dash], as [NewReader] reads it. It reads no more than it
-// has to, because the name may be that of a disk.
+// Read returns the text of a file, or of standard input for [Dash], as [Clean] does. If it fails [Check], the error
+// is an [ErrNotText].
 func Read(name string, most int) ([]byte, error) {
+	data, err := ReadBytes(name, most)
+	if err != nil {
+		return nil, err
+	}
+	if err := Check(data); err != nil {
+		return nil, fmt.Errorf("%s: %w", FileName(name), err)
+	}
+	return Clean(data), nil
+}
+
+// ReadBytes returns the bytes of a file, or of standard input for [Dash]. It reads no more than it has to, because the
+// name may be that of a disk.
+func ReadBytes(name string, most int) ([]byte, error) {
 	file, err := Open(name)
 	if err != nil {
 		return nil, err
@@ -105,7 +139,7 @@ func Read(name string, most int) ([]byte, error) {
 	if err == nil && len(data) > most {
 		err = fmt.Errorf("%s has more than %d bytes", FileName(name), most)
 	}
-	return Clean(data), err
+	return data, err
 }
 
 // FileName returns the name of a file for errors.
@@ -145,48 +179,16 @@ func Lines(data []byte) iter.Seq2[int, string] {
 	}
 }
 
-// List returns the elements of a list with commas or on several lines, without blanks around them. It leaves out
-// empty ones.
-func List(text string) (list []string) {
-	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == ',' || r == '\n' || r == '\r' }) {
-		if part = Trim(part); part != "" {
-			list = append(list, part)
-		}
-	}
-	return list
-}
-
-// Column returns the elements of a list in a file: one on each line, or all on one with commas. It fails if there are
-// several on several lines, as in a table from a spreadsheet: nobody can tell which column is meant.
-func Column(data []byte) (list []string, err error) {
-	lines, most := 0, 0
-	for _, line := range Lines(data) {
-		elements := List(line)
-		list = append(list, elements...)
-		lines, most = lines+1, max(most, len(elements))
-	}
-	if lines > 1 && most > 1 {
-		return nil, errors.New("it has a table, and not one name on each line")
-	}
-	return list, nil
-}
-
 // Trim returns a text without white space and invisible characters at both ends. They come with what is copied
 // from a web page or a chat.
-func Trim(text string) string {
-	return strings.TrimFunc(text, func(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) })
-}
+func Trim(text string) string { return strings.TrimFunc(text, invisible) }
 
 // Environment trims the variables with this prefix, and takes away quotes around them. A file that sets them may have
 // been saved on Windows, and docker run --env-file keeps the quotes that a shell removes.
 func Environment(prefix string) {
 	for _, line := range os.Environ() {
 		name, value, _ := strings.Cut(line, "=")
-		trimmed := Trim(value)
-		if last := len(trimmed) - 1; last > 0 && trimmed[0] == trimmed[last] && strings.IndexByte(`"'`, trimmed[0]) >= 0 {
-			trimmed = Trim(trimmed[1:last])
-		}
-		if strings.HasPrefix(name, prefix) && trimmed != value {
+		if trimmed := Unquote(value); strings.HasPrefix(name, prefix) && trimmed != value {
 			os.Setenv(name, trimmed) // the name is valid
 		}
 	}

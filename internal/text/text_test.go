@@ -118,7 +118,11 @@ func FuzzClean(f *testing.F) {
 		if bytes.ContainsRune(clean, '\r') {
 			t.Fatalf("%q", clean)
 		}
-		if again, err := io.ReadAll(NewReader(iotest.HalfReader(bytes.NewReader(data)))); err != nil || !bytes.Equal(again, clean) {
+		if Check(data) != nil || bytes.Contains(clean, []byte(bom)) || bytes.ContainsRune(data, endOfFile) {
+			return
+		}
+		again, err := io.ReadAll(NewReader(iotest.HalfReader(bytes.NewReader(data))))
+		if again = bytes.ReplaceAll(again, []byte(bom), nil); err != nil || !bytes.Equal(again, clean) {
 			t.Fatalf("%q, in parts %q, %v", clean, again, err)
 		}
 	})

@@ -133,13 +133,14 @@ func Open(conf Config) (_ *Log, err error) {
 // readCheckpoint returns the checkpoint in the directory, if it is valid.
 func (l *Log) readCheckpoint(self identity) (*c2sp.Signed, error) {
 	path := l.dir.File(CheckpointFile)
-	data, err := text.Read(path, c2sp.MaxNote)
+	data, err := text.ReadBytes(path, c2sp.MaxNote)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
 	if err != nil {
 		return nil, err
 	}
+	data = text.Clean(data)
 	c, err := c2sp.Unsigned(data)
 	ours := bytes.HasPrefix(data, []byte(self.origin()+"\n")) || bytes.Contains(data, []byte("\n— "+self.origin()+" "))
 	if ours && (err != nil || c.Origin != self.origin()) {

@@ -50,7 +50,7 @@ type mark struct {
 func openState(dir, origin string, log *slog.Logger) (s *state, err error) {
 	s = &state{dir: dir}
 	path := filepath.Join(dir, signedFile)
-	data, err := text.Read(path, c2sp.MaxNote)
+	data, err := text.ReadBytes(path, c2sp.MaxNote)
 	if err == nil {
 		data, err = release.Text(path, data)
 	}

@@ -1,0 +1,114 @@
+package text
+
+import (
+	"bytes"
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// separators are what spreadsheets put between the cells of a row.
+const separators = ",;\t"
+
+// List returns the elements of a list with commas, semicolons or tabs, or on several lines, without blanks and quotes
+// around them. It leaves out empty ones.
+func List(text string) (list []string) {
+	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(separators+"\n\r", r) }) {
+		if part = Unquote(part); part != "" {
+			list = append(list, part)
+		}
+	}
+	return list
+}
+
+// Column returns the addresses in a file: one on each line, all on one as in [List], or an array of JSON. It fails if
+// there are several on several lines, as in a table from a spreadsheet: nobody can tell which column is meant. It also
+// fails if the first line looks like a header, which could be the name of a host too.
+func Column(data []byte) (list []string, err error) {
+	if start := bytes.TrimSpace(bytes.TrimPrefix(bytes.TrimSpace(data), []byte("["))); bytes.HasPrefix(start, []byte("{")) {
+		return nil, errors.New("it has objects of JSON, and not one name on each line")
+	}
+	if JSON(data, &list) == nil {
+		return list, nil
+	}
+	list = nil
+	lines, first, table := 0, 0, 0
+	for number, line := range Lines(data) {
+		elements := List(line)
+		if len(elements) == 0 {
+			continue
+		}
+		if lines++; lines == 1 {
+			first = number
+		}
+		list, table = append(list, elements...), max(table, len(elements))
+	}
+	switch {
+	case lines > 1 && table > 1:
+		return nil, errors.New("it has a table, and not one name on each line")
+	case lines > 1 && isHeader(list[0], list[1:]):
+		return nil, fmt.Errorf("line %d, %.60q, looks like a header: delete it, or if it is an address, put all on one line with commas", first, list[0])
+	}
+	return list, nil
+}
+
+// headers are what people, and tools like kubectl and Export-Csv, call a column of addresses.
+var headers = []string{
+	"addr", "address", "api", "endpoint", "fqdn", "host", "hostname", "ip", "ipaddress", "machine", "member", "name", "node", "server", "url",
+}
+
+// isHeader reports whether the first element of a column is a usual header, or a mere word above full addresses.
+func isHeader(first string, rest []string) bool {
+	word := func(s string) bool { return !strings.ContainsAny(s, ".:") }
+	if first = strings.ToLower(first); !word(first) || first == "localhost" {
+		return false
+	}
+	bare := strings.NewReplacer(" ", "", "_", "", "-", "").Replace(first)
+	return slices.ContainsFunc(headers, func(h string) bool { return bare == h || bare == h+"s" || bare == h+"es" }) ||
+		!slices.ContainsFunc(rest, word) && strings.Trim(first, "0123456789") != ""
+}
+
+// Row is a row of a table.
+type Row struct {
+	Line  int // from 1
+	Cells []string
+}
+
+var quoted = regexp.MustCompile(`"[^"]*"`)
+
+// Table reads CSV (RFC 4180) with commas, semicolons or tabs: whichever its last row has. It leaves out empty
+// rows, lines that begin with #, Excel's line sep=, and blanks around cells. Rows can differ in length.
+func Table(data []byte) (rows []Row, err error) {
+	data = Clean(data)
+	in := csv.NewReader(bytes.NewReader(data))
+	var last string
+	for _, line := range Lines(data) {
+		last = line
+	}
+	switch bare := quoted.ReplaceAllString(last, ""); {
+	case strings.Contains(bare, ";"): // commas beside it are decimal
+		in.Comma = ';'
+	case strings.Contains(bare, "\t") && !strings.Contains(bare, ",\t"):
+		in.Comma = '\t'
+	}
+	in.Comment, in.FieldsPerRecord, in.TrimLeadingSpace = '#', -1, in.Comma != '\t'
+	for {
+		cells, err := in.Read()
+		if err == io.EOF {
+			return rows, nil
+		} else if err != nil {
+			return nil, err
+		}
+		for i := range cells {
+			cells[i] = Trim(cells[i])
+		}
+		if all := strings.Join(cells, ""); all != "" && all != "sep=" {
+			line, _ := in.FieldPos(0)
+			rows = append(rows, Row{line, cells})
+		}
+	}
+}
