@@ -79,7 +79,7 @@ var house = []room{
 	{"node", "text codec system pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest replica store net wire api proof health fresh logstore unseal logsync repair"},
 	{"metrics", "store net api health node"},
 	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof fresh logstore unseal transparency node"},
-	{"member", "text pace retry access page bft coin ledger dkg store net api proof client home keygen logstore follow transparency node metrics server"},
+	{"member", "text pace retry access page bft coin ledger dkg store net api proof client health home keygen logstore follow transparency node metrics server"},
 	{".", "system freeport bft batch seal decision agree outcome api client home fresh logstore node member"},
 
 	// What looks at a cluster.

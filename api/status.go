@@ -40,6 +40,9 @@ type Status struct {
 	// IDTime is the time for new ids in Unix milliseconds, by the clocks in the log. It is there under rules 2 while the node
 	// is cut off, so that its height may have expired.
 	IDTime uint64 `json:"id_time,omitempty"`
+	// Lag is the age of a follower's copy in seconds: it has every block that a ready node had so long ago. While it does not know
+	// such a moment, this is the time since its start.
+	Lag float64 `json:"lag_s,omitempty"`
 	// Halted says why a node that runs does not vote, or a follower does not copy; "" if it does.
 	Halted    Halt       `json:"halted,omitempty"`
 	Integrity *Integrity `json:"integrity,omitempty"` // nil from releases that do not check their store

@@ -172,6 +172,14 @@ func (c *Client) RawBlocks(ctx context.Context, from, values uint64, wait time.D
 	return c.download(ctx, fmt.Sprintf("/v1/blocks?from=%d&values=%d&wait=%s", from, values, wait))
 }
 
+// FreshStatus returns the status of the first node after a fresh read, as abad follow asks for it: one answer has the
+// height, and who has confirmed it. Readers use [Client.Fresh].
+func (c *Client) FreshStatus(ctx context.Context) (Status, error) {
+	var s Status
+	err := c.get(ctx, "/v1/status?fresh=true", statusBounds, &s)
+	return s, err
+}
+
 var openingsBounds = bounds{16 << 10, 256}
 
 // Openings returns up to 64 openings of sealed values from the first node, as abad follow asks for them. A name is the key id and the

@@ -1,19 +1,13 @@
 package main
 
 import (
-	"context"
-	"errors"
-	"fmt"
 	"os"
 	"strings"
-	"sync"
 
 	"github.com/urfave/cli/v2"
 
 	node "abad"
-	"abad/client"
 	"abad/internal/home"
-	"abad/internal/survey"
 	"abad/internal/text"
 )
 
@@ -82,11 +76,6 @@ func follow(c *cli.Context) error {
 		access.URL = url
 		conf.Nodes = append(conf.Nodes, access)
 	}
-	asking, stop := context.WithCancel(c.Context)
-	var done sync.WaitGroup
-	done.Go(func() { nameStrangers(asking, c, conf.Nodes) })
-	defer done.Wait()
-	defer stop()
 	return startHint(tlogHint(node.Follow(c.Context, conf, daemonOptions(c)), conf), conf.Dir)
 }
 
@@ -94,28 +83,6 @@ func follow(c *cli.Context) error {
 func blankVariable(name string) bool {
 	value, set := os.LookupEnv(name)
 	return set && value == ""
-}
-
-// nameStrangers warns of nodes in other clusters. The follower itself notices them only when they have blocks.
-func nameStrangers(ctx context.Context, c *cli.Context, nodes []client.Config) {
-	roster, err := home.ReadRoster(c.String("key"))
-	if err != nil {
-		return // the follower reports it
-	}
-	for _, conf := range nodes {
-		api, err := client.New(conf)
-		if err != nil {
-			return
-		}
-		status, err := api.Status(ctx)
-		api.Close()
-		if err == nil {
-			err = survey.Target{Node: -1, Cluster: roster.Cluster}.Check(status)
-		}
-		if errors.Is(err, survey.ErrStranger) {
-			fmt.Fprintf(c.App.ErrWriter, "abad: %s: %v\n", conf.URL, err)
-		}
-	}
 }
 
 // followedURLs returns the URLs of the nodes: those of --api, or those that the roster knows.

@@ -9,6 +9,8 @@
 // first offer that is proved. So a peer that hides new blocks delays nothing for long. One that lies or
 // is too slow is not asked for a while, each time longer.
 //
+// It also asks each peer for its status every two seconds, to know whether the copy is up to date.
+//
 // The openings of sealed values come apart from their blocks, by GET /v1/openings (package unseal).
 //
 // Peers may have pruned old values. If all have, or if f+1 say so and the others do not answer, the

@@ -11,7 +11,6 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"abad/api"
 	"abad/bft"
 	"abad/client"
 	"abad/internal/codec"
@@ -64,15 +63,14 @@ type Follower struct {
 	conf    Config
 	store   *store.Store
 	changed pace.Broadcast // there are new blocks
-	view    view
+	view    *view
 
 	source   source
 	copier   *logsync.Copier
 	unsealer *unseal.Unsealer
 	repairer *repair.Repairer
-	voters   []*client.Client    // the peers that a fresh read asks
-	heights  *fresh.Poll[uint64] // of these
-	full     atomic.Bool         // the disk is
+	heights  *fresh.Poll[freshHeight]
+	full     atomic.Bool // the disk is
 
 	// Only mirror uses these.
 	peers    []bft.ID      // their places in conf
@@ -105,17 +103,16 @@ func New(conf Config) (*Follower, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: view{started: time.Now()}, voters: distinct(conf.Peers)}
-	f.heights = fresh.NewPoll[uint64](len(f.voters))
-	f.source = source{conf: &f.conf, view: &f.view, patience: shortestPatience, moved: true} // the key may be a retired one
+	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: newView(conf.Peers, time.Now())}
+	f.heights = fresh.NewPoll[freshHeight](len(conf.Peers))
+	f.source = source{conf: &f.conf, view: f.view, patience: shortestPatience, moved: true} // the key may be a retired one
 	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: f.turn})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: s, Dir: conf.Dir, Log: conf.Log, Keys: conf.Keys, Links: conf.Links,
 		Height: s.Height, Certified: f.certified, Wait: f.waitFor, Certify: f.certify,
 	})
-	for i, p := range conf.Peers {
+	for i := range conf.Peers {
 		f.peers = append(f.peers, bft.ID(i))
-		f.view.peers = append(f.view.peers, api.Peer{Node: bft.ID(i), Addr: p.Name, Up: true})
 	}
 	if err = f.checkLog(); errors.Is(err, store.ErrCorrupt) {
 		err = nil // mirror checks again after the repair
@@ -153,7 +150,8 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
 	parts.Go(func() error { f.Index(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })
-	for peer := range f.voters {
+	for peer := range f.conf.Peers {
+		parts.Go(func() error { f.watch(ctx, bft.ID(peer)); return nil })
 		parts.Go(func() error { f.askForHeights(ctx, peer); return nil })
 	}
 	return f.store.Guard(func() error { return errors.Join(parts.Wait(), f.store.Close()) })

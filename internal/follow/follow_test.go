@@ -15,7 +15,6 @@ import (
 	"testing"
 	"time"
 
-	"abad/api"
 	"abad/batch"
 	"abad/bft"
 	"abad/client"
@@ -220,7 +219,9 @@ func liar(t *testing.T, url string, tell lie) string {
 			return // the follower has gone
 		}
 		defer resp.Body.Close()
-		if body, err := io.ReadAll(resp.Body); err == nil {
+		if body, err := io.ReadAll(resp.Body); err == nil && r.URL.Path == "/v1/status" {
+			w.Write(body)
+		} else if err == nil {
 			tell(w, r, body)
 		}
 	}))
@@ -488,16 +489,6 @@ func TestOldBlocks(t *testing.T) {
 		}
 		if want := uint64(3 - skip); f.store.Height() != want {
 			t.Errorf("%s: %d blocks, not %d", name, f.store.Height(), want)
-		}
-	}
-}
-
-// A peer that was down, and then has another log, is news twice. Otherwise the log would not say why the follower stands still.
-func TestFirstFaultIsNews(t *testing.T) {
-	v := view{peers: []api.Peer{{Up: true}}}
-	for i, c := range []struct{ lied, news bool }{{false, true}, {false, false}, {true, true}, {true, false}} {
-		if got := v.failed(0, errors.New("no"), c.lied); got != c.news {
-			t.Errorf("failure %d is news: %v", i, got)
 		}
 	}
 }

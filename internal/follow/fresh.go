@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"abad/bft"
 	"abad/client"
@@ -17,20 +16,28 @@ import (
 // has made up is not waited for. The error is a [fresh.ErrUnconfirmed]. If ctx has ended, it is its cause too.
 func (f *Follower) Fresh(ctx context.Context) (height uint64, err error) {
 	needed := f.conf.Quorum.Amplify()
-	if known := len(f.voters); known < needed {
+	if known := len(f.conf.Peers); known < needed {
 		return 0, fmt.Errorf("%w: it takes the word of %d nodes, and this follower knows %d", fresh.ErrUnconfirmed, needed, known)
 	}
 	reached := 0
-	ended := f.heights.Read(ctx, &f.changed, func(replies []fresh.Reply[uint64]) bool {
-		height, reached = f.Height(), 0
+	ended := f.heights.Read(ctx, &f.changed, func(replies []fresh.Reply[freshHeight]) bool {
+		height = f.Height()
 		var failures []error
+		answered, had := map[bft.ID]bool{}, map[bft.ID]bool{} // a node has one voice, under however many addresses
 		for _, r := range replies {
-			if r.Err != nil {
+			switch {
+			case r.Err != nil:
 				failures = append(failures, r.Err)
-			} else if r.Answer != nil && *r.Answer <= height {
-				reached++
+			case r.Answer != nil:
+				if answered[r.Answer.node] {
+					failures = append(failures, fmt.Errorf("it is another address of node %d", r.Answer.node))
+				}
+				if answered[r.Answer.node] = true; r.Answer.height <= height {
+					had[r.Answer.node] = true
+				}
 			}
 		}
+		reached = len(had)
 		if len(replies)-len(failures) < needed {
 			err = fmt.Errorf("%w: it takes the word of %d nodes, and %d of this follower's %d fail, the first with: %v",
 				fresh.ErrUnconfirmed, needed, len(failures), len(replies), failures[0])
@@ -46,21 +53,17 @@ func (f *Follower) Fresh(ctx context.Context) (height uint64, err error) {
 	return height, nil
 }
 
-// distinct returns the peers, and each address once: a node has one voice.
-func distinct(peers []Peer) (list []*client.Client) {
-	for _, p := range peers {
-		if !slices.ContainsFunc(list, func(c *client.Client) bool { return c.URL() == p.API.URL() }) {
-			list = append(list, p.API)
-		}
-	}
-	return list
+// freshHeight is the answer of a node to a fresh read.
+type freshHeight struct {
+	node   bft.ID
+	height uint64
 }
 
 // askForHeights asks a peer whenever reads wait for it.
 func (f *Follower) askForHeights(ctx context.Context, peer int) {
 	pause := pace.Backoff{Min: firstNextPause, Max: lastNextPause}
 	for f.heights.Await(ctx, peer) {
-		if f.heights.Ask(peer, func() (uint64, error) { return askHeight(ctx, f.voters[peer], f.Cluster()) }) == nil {
+		if f.heights.Ask(peer, func() (freshHeight, error) { return f.askHeight(ctx, f.conf.Peers[peer].API) }) == nil {
 			pause.Reset()
 		} else {
 			_ = pause.Wait(ctx)
@@ -72,13 +75,17 @@ var errNoNode = errors.New("it is no node of this cluster")
 
 // askHeight gets a fresh height from a node. Followers do not count: any number of them can be faulty, and two that follow
 // each other would pass the question back and forth.
-func askHeight(ctx context.Context, api *client.Client, cluster bft.Hash) (uint64, error) {
-	status, err := api.Status(ctx)
-	if err != nil {
-		return 0, err
+func (f *Follower) askHeight(ctx context.Context, api *client.Client) (h freshHeight, err error) {
+	// Behind a load balancer, the second answer may be another node's.
+	for _, ask := range []func(context.Context) (client.Status, error){api.Status, api.FreshStatus} {
+		s, err := ask(ctx)
+		if err != nil {
+			return h, err
+		}
+		if s.Node < 0 || int(s.Node) >= f.conf.Quorum.All() || s.Cluster != f.Cluster() {
+			return h, errNoNode
+		}
+		h = freshHeight{s.Node, s.Height}
 	}
-	if status.Node < 0 || status.Cluster != cluster {
-		return 0, errNoNode
-	}
-	return api.Fresh(ctx)
+	return h, nil
 }

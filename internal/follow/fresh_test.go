@@ -50,6 +50,8 @@ func TestFreshAtAFollower(t *testing.T) {
 	for why, urls := range map[string][]string{
 		"one node":        {node},
 		"one node twice":  {liar, liar + "/"},
+		"two addresses":   {liar, claiming(t, api.Status{Cluster: cluster})},
+		"no such node":    {liar, claiming(t, api.Status{Cluster: cluster, Node: 4})},
 		"a follower":      {liar, claiming(t, api.Status{Cluster: cluster, Node: -1})},
 		"another cluster": {liar, claiming(t, api.Status{Cluster: bft.Hash{1}})},
 	} {
@@ -60,7 +62,7 @@ func TestFreshAtAFollower(t *testing.T) {
 		stop()
 	}
 
-	f, _, _ := run(t, config(t, c, liar, claiming(t, api.Status{Cluster: cluster, Height: 5})))
+	f, _, _ := run(t, config(t, c, liar, claiming(t, api.Status{Cluster: cluster, Node: 1, Height: 5})))
 	soon, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
 	defer cancel()
 	if height, err := f.Fresh(soon); !errors.Is(err, fresh.ErrUnconfirmed) {

@@ -108,7 +108,7 @@ func (f *Follower) copyNext(ctx context.Context) error {
 		return nil
 	}
 	f.stalls = max(f.stalls-1, 0)
-	if f.view.good(r.Peer, r.Last) {
+	if f.view.good(r.Peer) {
 		f.conf.Log.Info("a node gives us the log again", "peer", f.conf.Peers[r.Peer].Name)
 	}
 	if len(r.Blocks) > 0 {
@@ -128,7 +128,10 @@ func (f *Follower) nextRange(ctx context.Context, values uint64) *logsync.Range 
 	from := f.certified() + 1
 	if f.last < from {
 		r := f.copier.Next(ctx, f.peers, logsync.Request{From: from, Values: logsync.NoValues, Wait: f.conf.wait, AtOnce: f.conf.Quorum.Amplify()})
-		if r == nil || len(r.Blocks) == 0 {
+		if r == nil {
+			return nil
+		}
+		if f.note(r); len(r.Blocks) == 0 {
 			return r
 		}
 		r.Close()
@@ -136,10 +139,22 @@ func (f *Follower) nextRange(ctx context.Context, values uint64) *logsync.Range 
 	began := time.Now()
 	r := f.copier.Next(ctx, f.peers, logsync.Request{From: from, Values: values})
 	if f.last = 0; r != nil {
+		f.note(r)
 		f.last = r.Last
 		f.usual += (min(time.Since(began), f.conf.hedge) - f.usual) / 4
 	}
 	return r
+}
+
+// note tells the view of proved blocks. Their batches can take long.
+func (f *Follower) note(r *logsync.Range) {
+	f.view.reach(f.store.Height())
+	if n := len(r.Blocks); n > 0 {
+		last := r.Blocks[n-1].Height()
+		f.view.saw(last, r.Last > last, time.Now())
+	} else {
+		f.view.saw(0, false, time.Now())
+	}
 }
 
 // turn is [logsync.Config].Turn.

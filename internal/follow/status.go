@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"sync"
 	"time"
 
 	"abad/api"
@@ -14,9 +12,6 @@ import (
 	"abad/internal/logstore"
 	"abad/store"
 )
-
-// silentAfter is how long no peer needs to answer until the follower is not ready.
-const silentAfter = time.Minute
 
 // nextEra says what to do at the end of an era.
 const nextEra = "the members or the key have changed, and no node proves what comes next. Start the follower again with the new cluster.toml"
@@ -29,40 +24,6 @@ func (f *Follower) eraOver() (bool, error) {
 	}
 	block, err := f.Block(height)
 	return err == nil && block.Header.Last, err
-}
-
-// view is what the API shows of the peers.
-type view struct {
-	started time.Time
-
-	mu    sync.Mutex
-	peers []api.Peer
-	heard time.Time // when a peer last gave a good answer
-	last  uint64    // the last block that this peer could prove
-}
-
-// good records a good answer, and reports whether the one before was bad.
-func (v *view) good(peer bft.ID, last uint64) (back bool) {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	p := &v.peers[peer]
-	back = !p.Up
-	p.Up, p.Error, p.Height, p.Certified = true, "", last, last
-	v.heard, v.last = time.Now(), last
-	return back
-}
-
-// failed records a bad answer, and reports whether it is news: the one before was good, or this is the peer's first fault.
-func (v *view) failed(peer bft.ID, err error, lied bool) (first bool) {
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	p := &v.peers[peer]
-	first = p.Up || lied && p.Faults == 0
-	p.Up, p.Error = false, err.Error()
-	if lied {
-		p.Faults++
-	}
-	return first
 }
 
 // Cluster returns the id of the cluster.
@@ -82,14 +43,10 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 		return s, err
 	}
 	s.Integrity = f.repairer.Status()
-	f.view.mu.Lock()
-	defer f.view.mu.Unlock()
-	s.Peers = slices.Clone(f.view.peers)
-	s.Behind = max(f.view.last, s.Height) - s.Height
-	checks := []api.ReadyCheck{
-		{Name: "peers", OK: time.Since(f.view.heard) < silentAfter, Text: fmt.Sprintf("a node has to answer within %v", silentAfter)},
-		{Name: "caught_up", OK: s.Behind == 0, Text: fmt.Sprintf("the follower is %d blocks behind", s.Behind)},
-	}
+	standing := f.view.standing(s.Height, time.Now())
+	s.Peers, s.Behind, s.Left = standing.peers, standing.last-s.Height, f.progress.Left(s.Height, standing.last)
+	s.Lag = standing.lag.Round(time.Millisecond).Seconds()
+	checks := standing.checks(s.Behind)
 	if f.full.Load() {
 		s.Halted, checks = api.HaltDiskFull, append(checks, api.ReadyCheck{Name: "store", Text: fullText})
 	}
@@ -99,3 +56,22 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s.SetChecks(checks...)
 	return s, nil
 }
+
+// checks names no peer, because everybody may read /readyz.
+func (s standing) checks(behind uint64) []api.ReadyCheck {
+	peers := api.ReadyCheck{
+		Name: "peers", OK: s.inTouch > 0,
+		Text: fmt.Sprintf("%d of the %d nodes that the follower asks have answered and were ready within %v, and it needs 1", s.inTouch, len(s.peers), maxLag),
+	}
+	caughtUp := api.ReadyCheck{Name: "caught_up", OK: s.caughtUp, Text: fmt.Sprintf("the follower is %d blocks behind", behind)}
+	if !s.caughtUp && behind == 0 {
+		caughtUp.Text = "the follower does not know how far behind it is"
+	}
+	return []api.ReadyCheck{peers, caughtUp}
+}
+
+// Unsealed returns the last block up to which the follower has the openings of all sealed values.
+func (f *Follower) Unsealed() uint64 { return f.unsealer.Height() }
+
+// Usage returns what the copy takes on the disk.
+func (f *Follower) Usage() (store.Usage, error) { return f.store.Usage() }

@@ -10,6 +10,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"time"
 
@@ -66,7 +67,9 @@ func Follow(ctx context.Context, c FollowerConfig, o Options) error {
 			return err
 		}
 		defer api.Close()
-		l.peers = append(l.peers, follow.Peer{Name: api.URL(), API: api})
+		if !slices.ContainsFunc(l.peers, func(p follow.Peer) bool { return p.Name == api.URL() }) { // or it would count twice
+			l.peers = append(l.peers, follow.Peer{Name: api.URL(), API: api})
+		}
 	}
 	defer l.options.socket.close()
 	var reloading sync.WaitGroup
@@ -226,7 +229,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	}
 	replacing := newReplacement(h.Data())
 	served.Follower, served.Incomplete = f, replacing.is.Load
-	meters.WatchFollower(f.Status)
+	meters.WatchFollower(f)
 	api, err := server.New(served)
 	if err != nil {
 		closed, end := context.WithCancel(ctx)

@@ -1,13 +1,6 @@
 package metrics
 
-import (
-	"context"
-
-	"github.com/prometheus/client_golang/prometheus"
-
-	"abad/api"
-	"abad/internal/health"
-)
+import "abad/api"
 
 // Metrics of checks and repairs of the store. Followers have them too.
 var (
@@ -26,13 +19,4 @@ func (s scrape) integrity(st *api.Integrity, halt api.Halt) {
 	for _, cause := range []api.Halt{api.HaltDiskFull, api.HaltCorrupt, api.HaltTwoLogs} {
 		s.put(halted, truth(halt == cause), string(cause))
 	}
-}
-
-// WatchFollower adds the metrics of a follower's store.
-func (m *Metrics) WatchFollower(status func(context.Context) (health.Status, error)) {
-	m.Registry.MustRegister(prometheus.CollectorFunc(func(out chan<- prometheus.Metric) {
-		if st, err := status(context.Background()); err == nil {
-			scrape{out}.integrity(st.Integrity, st.Halted)
-		}
-	}))
 }

@@ -1,4 +1,4 @@
-// Package metrics exports the metrics of a node in Prometheus's text format. Their
+// Package metrics exports the metrics of a node or a follower in Prometheus's text format. Their
 // names follow the usual conventions: the prefix abad_, base units (seconds, bytes),
 // and _total for counters, which start at 0 with the process.
 //
@@ -11,7 +11,8 @@
 // other metrics.
 //
 // The number of series is limited. The labels peer and proposer are nodes of the
-// roster, and all other labels have fixed lists of values. All series exist from the
+// roster, source is an address that a follower was given, and all other labels have
+// fixed lists of values. All series exist from the
 // first scrape on, with the value 0, so that rates and alerts notice the first event.
 //
 // Do not change names: dashboards and alerts of users depend on them.
@@ -115,14 +116,20 @@ func describe(kind prometheus.ValueType, name, help string, labels []string) met
 	return m
 }
 
-// collector reads the metrics of a node.
-type collector struct{ node *node.Node }
+// described is a part of collectors, which may have any of all.
+type described struct{}
 
 // Describe implements [prometheus.Collector].
-func (c *collector) Describe(out chan<- *prometheus.Desc) {
+func (described) Describe(out chan<- *prometheus.Desc) {
 	for _, d := range all {
 		out <- d
 	}
+}
+
+// collector reads the metrics of a node.
+type collector struct {
+	described
+	node *node.Node
 }
 
 // Collect implements [prometheus.Collector].

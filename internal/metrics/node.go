@@ -81,7 +81,7 @@ func (s scrape) node(f node.Metrics) {
 // Metrics that only the driver knows.
 var (
 	driverAnswers = gauge("driver_answers", "Whether the driver, which handles all messages, answered this scrape; if it did not, the metrics that only it knows are missing.")
-	ready         = gauge("ready", "Whether this node can decide: it has caught up, keeps no silence and sees enough nodes.")
+	ready         = gauge("ready", "Whether this node can decide: it has caught up, keeps no silence and sees enough nodes. Of a follower: whether its copy is up to date.")
 	nodesSeen     = gauge("nodes_seen", "Nodes that this node has a link to, itself included.")
 	behind        = gauge("behind_blocks", "Blocks that peers have certified and this node lacks.")
 	catchUpLeft   = gauge("catch_up_left_seconds", "How long the catch-up will take at its speed so far; 0 if there is none, or nobody knows.")
@@ -93,8 +93,14 @@ var (
 	peerCertified = gauge("peer_certified_height", "The highest block up to which a peer has all certificates, as it said.", "peer")
 )
 
-func (s scrape) status(st node.Status) {
+func (s scrape) readiness(st node.Status) {
 	s.put(ready, truth(st.Ready))
+	s.putCount(behind, st.Behind)
+	s.put(catchUpLeft, st.Left.Seconds())
+}
+
+func (s scrape) status(st node.Status) {
+	s.readiness(st)
 	seen := 1
 	for _, p := range st.Peers {
 		if p.Up {
@@ -105,8 +111,6 @@ func (s scrape) status(st node.Status) {
 		s.putCount(peerCertified, p.Certified, peer)
 	}
 	s.put(nodesSeen, float64(seen))
-	s.putCount(behind, st.Behind)
-	s.put(catchUpLeft, st.Left.Seconds())
 	switch {
 	case st.Stuck:
 		s.put(silent, math.Inf(1))

@@ -1,0 +1,78 @@
+package follow
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"abad/api"
+	"abad/bft"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+)
+
+const (
+	// The pause between two requests for a peer's status doubles from firstWatchPause to watchPause: a follower that starts
+	// together with its nodes is ready soon after them.
+	firstWatchPause = 50 * time.Millisecond
+	watchPause      = 2 * time.Second
+	// watchTimeout is how long a peer has for its status. A node gives up on it after as long.
+	watchTimeout = 5 * time.Second
+	// longTrouble is how long a peer is of no use before the log says so. A restart is no news.
+	longTrouble = 5 * time.Second
+)
+
+var errSilent = fmt.Errorf("it does not answer within %v", watchTimeout)
+
+// watch asks a peer again and again how far it is. Its offers do not tell: one that is cut off offers nothing, like one whose log rests.
+func (f *Follower) watch(ctx context.Context, peer bft.ID) {
+	p, well, said := f.conf.Peers[peer], time.Now(), false
+	for pauses := (pace.Backoff{Min: firstWatchPause, Max: watchPause}); ; {
+		asked := time.Now()
+		limited, cancel := context.WithTimeout(ctx, watchTimeout)
+		s, trouble := p.API.Status(limited)
+		if trouble == nil {
+			trouble = f.judge(s)
+		} else if s = (api.Status{}); limited.Err() != nil {
+			trouble = errSilent
+		}
+		if cancel(); ctx.Err() != nil {
+			return
+		}
+		f.view.heard(peer, s, trouble, asked, time.Now())
+		f.view.reach(f.Height())
+		switch {
+		case trouble == nil:
+			if said {
+				f.conf.Log.Info("a node is up to date again", "peer", p.Name)
+			}
+			well, said = time.Now(), false
+		case !said && (time.Since(well) >= longTrouble || errors.Is(trouble, errStranger)):
+			f.conf.Log.Warn("a node cannot tell how far the log is", "peer", p.Name, "err", trouble)
+			said = true
+		}
+		if pauses.Wait(ctx) != nil {
+			return
+		}
+	}
+}
+
+var errStranger = errors.New("another node answers there")
+
+// judge returns why a status says nothing about the end of the log, or nil.
+func (f *Follower) judge(s api.Status) error {
+	if own := f.Cluster(); s.Cluster != own {
+		return fmt.Errorf("%w: it is in cluster %s, and not in %s", errStranger, s.Cluster.Short(), own.Short())
+	}
+	if !s.Ready {
+		return fmt.Errorf("it is not ready: %.300s", strings.Join(s.Unready, "; "))
+	}
+	if s.Height <= f.Height() {
+		if ours, err := logstore.HashAt(f.store, s.Height); err == nil && s.Height > 0 && ours != s.Hash {
+			return fmt.Errorf("its block %d is not the one in this copy", s.Height)
+		}
+	}
+	return nil
+}
