@@ -118,7 +118,8 @@ func New(conf Config) (*Server, error) {
 		}
 		s.scraper = newScraper(conf.Metrics)
 	}
-	s.router = withCORS(conf.Origins, s.routes())
+	routes := s.routes()
+	s.router = s.withOpenTlog(routes, withCORS(conf.Origins, routes))
 	return s, nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
 
 	"abad/api"
@@ -30,6 +31,36 @@ const (
 	// checkpointPatience has room for a round of cosignatures that fails, and for the next.
 	checkpointPatience = 30 * time.Second
 )
+
+// forStrangers reports whether a request is for the files of the transparency log, or for a cosignature. What guards the API
+// against proxies, other names and other sites' pages has nothing to guard there. Other routes match some paths below /tlog/.
+func (s *Server) forStrangers(r *http.Request) bool {
+	if s.conf.Tlog == nil {
+		return false
+	}
+	name, below := strings.CutPrefix(r.URL.EscapedPath(), tlogPrefix)
+	return below && (name == transparency.CheckpointFile || name == transparency.PolicyFile || name == "add-checkpoint" || strings.HasPrefix(name, "tile/"))
+}
+
+// withOpenTlog lets every page read the transparency log, errors too. All other requests go to rest.
+func (s *Server) withOpenTlog(routes, rest http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !s.forStrangers(r) {
+			rest.ServeHTTP(w, r)
+			return
+		}
+		h := w.Header()
+		h.Set("Access-Control-Allow-Origin", "*") // whatever the request says, since caches keep tiles for all
+		h.Set("Access-Control-Expose-Headers", "Retry-After")
+		if r.Method != http.MethodOptions {
+			routes.ServeHTTP(w, r)
+			return
+		}
+		h.Set("Access-Control-Allow-Headers", "*")
+		h.Set("Access-Control-Max-Age", strconv.Itoa(int(preflightAge.Seconds())))
+		w.WriteHeader(http.StatusNoContent)
+	})
+}
 
 func (s *Server) tlogPaths() map[string]methods {
 	return map[string]methods{
@@ -97,6 +128,7 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 	defer content.Close()
 	setHeaders(w, "application/octet-stream")
 	w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
+	w.Header().Set("Accept-Ranges", "none") // a bundle is checked as a whole
 	w.Header().Set("Content-Length", strconv.FormatInt(content.Size(), 10))
 	if r.Method != http.MethodHead && content.Send(deadlineWriter{w}) != nil {
 		panic(http.ErrAbortHandler) // compressed, it has no length by which the client would notice

@@ -136,6 +136,49 @@ func TestTlogRoutes(t *testing.T) {
 	}
 }
 
+// Strangers come through proxies, under other names and from other sites' pages. That opens nothing else.
+func TestTlogForStrangers(t *testing.T) {
+	n := single(t)
+	l := runTlog(t, n)
+	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n), Tlog: l})
+	c, err := client.New(client.Config{URL: url})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	receipt, err := c.Submit(t.Context(), []byte("one"))
+	if err == nil {
+		_, err = c.TlogProof(t.Context(), receipt.ID)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, tokens := range []bool{false, true} {
+		s, err := server.New(server.Config{
+			Node: server.Of(n), Tlog: l, Origins: []string{"https://ops.example"}, Policy: func() access.Policy { return access.Policy{Enforced: tokens} },
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for request, want := range map[string]int{
+			"GET /tlog/checkpoint": 200, "GET /tlog/policy": 200, "HEAD /tlog/tile/0/000.p/1": 200, "GET /tlog/tile/entries/000.p/1": 200,
+			"GET /tlog/tile/0/001": 404, "OPTIONS /tlog/checkpoint": 204, "POST /tlog/add-checkpoint": 400,
+			"GET /v1/log": 403, "GET /tlog/info": 403, "GET /tlog/public/1": 403, "GET /tlog%2Ftile%2F/info": 403,
+		} {
+			method, path, _ := strings.Cut(request, " ")
+			r, w := httptest.NewRequest(method, "http://logs.example"+path, nil), httptest.NewRecorder()
+			for name, value := range map[string]string{
+				"Origin": "https://reader.example", "Sec-Fetch-Site": "cross-site", "X-Forwarded-For": "192.0.2.7", "Range": "bytes=1-2", "Access-Control-Request-Method": "GET",
+			} {
+				r.Header.Set(name, value)
+			}
+			if s.ServeHTTP(w, r); w.Code != want || (w.Header().Get("Access-Control-Allow-Origin") == "*") != (want != 403) {
+				t.Errorf("tokens %v, %s: %d %v %s", tokens, request, w.Code, w.Header(), w.Body)
+			}
+		}
+	}
+}
+
 // lagging is a follower that does not have the last block when it is first asked.
 type lagging struct {
 	server.Source

@@ -18,9 +18,6 @@ import (
 	"abad/internal/system"
 )
 
-// unfinished is the directory of files that are being written, so that readers see only whole ones.
-const unfinished = ".unfinished"
-
 // Dir is a directory that any web server can serve. It is safe for concurrent use.
 type Dir struct {
 	path   string
@@ -32,7 +29,7 @@ type Dir struct {
 
 // Open makes or opens a directory, for one process at a time.
 func Open(path string) (*Dir, error) {
-	if err := os.MkdirAll(path, 0o755); err != nil {
+	if err := makeDirs(path); err != nil {
 		return nil, err
 	}
 	unlock, err := system.TryLock(path)
@@ -40,14 +37,14 @@ func Open(path string) (*Dir, error) {
 		return nil, err
 	}
 	d := &Dir{path: path, unlock: unlock}
-	if err := errors.Join(os.RemoveAll(d.File(unfinished)), os.Mkdir(d.File(unfinished), 0o700)); err != nil {
+	if err := d.tidy(); err != nil {
 		return nil, errors.Join(err, unlock())
 	}
 	return d, nil
 }
 
 // Close lets others open the directory.
-func (d *Dir) Close() error { return errors.Join(os.RemoveAll(d.File(unfinished)), d.unlock()) }
+func (d *Dir) Close() error { return d.unlock() }
 
 // File returns the path of a file in the directory.
 func (d *Dir) File(name string) string { return filepath.Join(d.path, filepath.FromSlash(name)) }
@@ -58,14 +55,6 @@ func (d *Dir) Replace(name string, data []byte) error {
 		return err
 	}
 	return system.SyncDir(d.path)
-}
-
-// write is atomic. The file is durable once its directories are synced.
-func (d *Dir) write(path string, data []byte) error {
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return err
-	}
-	return system.WriteAtomically(path, d.File(unfinished), data, 0o644)
 }
 
 // partials returns the directory of a tile's partial forms, and their widths in ascending order.

@@ -201,7 +201,7 @@ func TestOneWriterAtATime(t *testing.T) {
 	if _, err := Open(path); !errors.Is(err, system.ErrLocked) {
 		t.Error(err)
 	}
-	check(t, os.WriteFile(filepath.Join(path, unfinished, "half"), nil, 0o600))
+	check(t, os.WriteFile(filepath.Join(path, unfinished+"half"), nil, 0o600))
 	check(t, d.unlock()) // it is killed
 	if d = must(Open(path)); files(t, d) != "" {
 		t.Error(files(t, d))
