@@ -160,6 +160,8 @@ type FollowConfig struct {
 	Origin, Policy string
 	// WitnessCAs are the trusted certificates for the addresses in the policy. nil: those of the system.
 	WitnessCAs *x509.CertPool
+	// WitnessInterval is the time for each request to a witness that is no follower, such as a public one with a quota. 0: 10 s.
+	WitnessInterval time.Duration
 }
 
 // Follow copies the log of a cluster and verifies all of it. Until ctx ends, it serves the log with the

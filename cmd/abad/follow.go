@@ -3,12 +3,14 @@ package main
 import (
 	"os"
 	"strings"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
 	node "abad"
 	"abad/internal/home"
 	"abad/internal/text"
+	"abad/internal/transparency"
 )
 
 // defaultFollowerPort leaves the ports before it to nodes on the same machine.
@@ -35,6 +37,10 @@ func followCommand() *cli.Command {
 			&cli.StringFlag{Name: "tiles", TakesFile: true, EnvVars: []string{"ABAD_TILES"}, Usage: "`DIR` for the files of a transparency log"},
 			&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the transparency log, like logs.example/minutes", DefaultText: "that in the policy"},
 			&cli.StringFlag{Name: "policy", TakesFile: true, EnvVars: []string{"ABAD_POLICY"}, Usage: "`FILE` from abad tlog policy, which says who cosigns", DefaultText: "nobody else"},
+			&cli.DurationFlag{
+				Name: "witness-interval", EnvVars: []string{"ABAD_WITNESS_INTERVAL"}, Value: transparency.DefaultInterval,
+				Usage: "time for each request to a witness that is no follower, to stay within its quota",
+			},
 			pprofFlag(),
 		},
 		Action: follow,
@@ -47,6 +53,7 @@ func follow(c *cli.Context) error {
 	}
 	conf := node.FollowConfig{Dir: c.String("home"), Port: c.Int("port"), Roster: c.String("key"), Reload: hangups()}
 	conf.Tiles, conf.Origin, conf.Policy = c.String("tiles"), text.Trim(c.String("origin")), c.String("policy")
+	conf.WitnessInterval = c.Duration("witness-interval")
 	switch {
 	case conf.Dir == "":
 		return hintf(usagef("--home is missing"), "it is a new directory for the copy; ABAD_HOME can name one too")
@@ -58,6 +65,8 @@ func follow(c *cli.Context) error {
 		return hintf(usagef("--tiles is missing"), "it is a directory for the files of the transparency log")
 	case conf.Tiles != "" && conf.Origin == "" && conf.Policy == "":
 		return hintf(usagef("--origin is missing"), "it is the name of the transparency log for ever, like logs.example/minutes")
+	case conf.WitnessInterval < time.Second || conf.WitnessInterval > 24*time.Hour:
+		return hintf(usagef("--witness-interval: %v is not between 1s and 24h", conf.WitnessInterval), "divide a day by the witness's daily quota of requests")
 	case conf.Origin != "":
 		if err := checkName("origin", conf.Origin); err != nil {
 			return err

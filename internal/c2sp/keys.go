@@ -128,3 +128,12 @@ func (s Signer) Sign(c Checkpoint) note.Signature {
 	data = append(data, ed25519.Sign(s.Private, text)...)
 	return note.Signature{Name: s.name, Hash: s.id, Base64: base64.StdEncoding.EncodeToString(data)}
 }
+
+// CosignedAt returns the time in a cosignature that was checked.
+func CosignedAt(s note.Signature) time.Time {
+	data, err := base64.StdEncoding.DecodeString(s.Base64)
+	if err != nil || len(data) < 12 {
+		return time.Time{}
+	}
+	return time.Unix(int64(binary.BigEndian.Uint64(data[4:])), 0) // after the id of the key
+}

@@ -236,10 +236,10 @@ func (p *Policy) Cosigners(s Signed) (names []string) {
 	return names
 }
 
-// CheckQuorum checks that enough witnesses have signed.
-func (p *Policy) CheckQuorum(s Signed) error {
+// CheckQuorum checks that enough witnesses have signed. Those with the names in assumed count as if they had.
+func (p *Policy) CheckQuorum(s Signed, assumed ...string) error {
 	cosigners := p.Cosigners(s)
-	counts := append([]string{none}, cosigners...)
+	counts := slices.Concat([]string{none}, cosigners, assumed)
 	needed := p.Quorum
 	for _, g := range p.Groups {
 		if g.Count(counts) >= g.Needed {

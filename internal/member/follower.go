@@ -39,6 +39,7 @@ type FollowerConfig struct {
 
 	Tiles, Origin, Policy string
 	WitnessCAs            *x509.CertPool
+	WitnessInterval       time.Duration
 }
 
 // errMoved is the error of a follower that has found the next era.
@@ -269,12 +270,14 @@ func tlogConfig(c FollowerConfig) (conf *transparency.Config, err error) {
 		return nil, nil
 	case c.Tiles == "" || c.Origin == "" && c.Policy == "":
 		return nil, errors.New("a transparency log needs a directory for its tiles, and an origin or a policy")
+	case c.WitnessInterval < 0:
+		return nil, fmt.Errorf("the interval for witnesses, %v, is negative", c.WitnessInterval)
 	case within(c.Dir, c.Tiles):
 		return nil, fmt.Errorf("%s is for everybody to read, and would contain the keys in %s: choose another directory for the tiles", c.Tiles, c.Dir)
 	case within(c.Tiles, filepath.Join(c.Dir, home.DataDir)) || within(c.Tiles, filepath.Join(c.Dir, home.TlogDir)):
 		return nil, fmt.Errorf("the follower needs %s for itself: choose another directory for the tiles", c.Tiles)
 	}
-	conf = &transparency.Config{Tiles: c.Tiles, State: filepath.Join(c.Dir, home.TlogDir), Origin: c.Origin, RootCAs: c.WitnessCAs}
+	conf = &transparency.Config{Tiles: c.Tiles, State: filepath.Join(c.Dir, home.TlogDir), Origin: c.Origin, RootCAs: c.WitnessCAs, Interval: c.WitnessInterval}
 	random := rand.Reader
 	if c.Policy != "" {
 		if conf.Policy, err = transparency.ReadPolicy(c.Policy); err != nil {

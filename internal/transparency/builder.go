@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/mod/sumdb/tlog"
@@ -39,6 +40,8 @@ type builder struct {
 	block  bft.Hash // its hash
 	values int64    // in the blocks up to there. The tree has more if it was copied from others
 
+	covered atomic.Int64 // the last block whose values are all signed
+
 	turns   int // of members to give tiles, so far
 	reports pace.Throttle[string]
 }
@@ -52,6 +55,9 @@ func (b *builder) run(ctx context.Context) (err error) {
 	defer func() { _ = b.tree.Wait() }() // what was not signed can be written again
 	var signed time.Time
 	for {
+		if h := b.cosigner.head.get(); h != nil && h.N == b.values { // blocks without values make no new tree
+			b.covered.Store(int64(b.height))
+		}
 		wait, cancel := ctx, context.CancelFunc(func() {})
 		if b.signable() {
 			due := signed.Add(b.pause())

@@ -67,6 +67,7 @@ type Config struct {
 	LogKey, CosignerKey ed25519.PrivateKey
 	Quorum              bft.Quorum     // of the cluster
 	RootCAs             *x509.CertPool // for the addresses in Policy; nil: those of the system
+	Interval            time.Duration  // for each request to a witness that is no follower; 0: [DefaultInterval]
 	Log                 *slog.Logger   // required
 }
 
@@ -120,7 +121,7 @@ func Open(conf Config) (_ *Log, err error) {
 	l.tiles = &tiles.Mender{Dir: l.dir, Leaves: l.original.leaves, Mended: l.original.mended}
 	l.others = newOthers(self, conf.RootCAs)
 	l.cosigner = &cosigner{self: self, tiles: l.tiles, evidence: newEvidence(conf.State, conf.Log), early: map[c2sp.Key]*claim{}}
-	l.publisher = newPublisher(conf.Log, l.cosigner, l.others, found)
+	l.publisher = newPublisher(conf, l.cosigner, l.others, found)
 	l.builder = &builder{conf: conf, dir: l.dir, state: l.state, earlier: l.earlier, others: l.others, cosigner: l.cosigner, pause: l.publisher.pause}
 	if found == nil { // readers may have seen any of these
 		for _, t := range l.earlier {
@@ -290,6 +291,7 @@ func (l *Log) Metrics() []prometheus.Collector {
 			return cmp.Or(l.publisher.published.get(), new(c2sp.Signed)).N
 		}),
 		gauge("abad_tlog_evidence_files", "False checkpoints that are kept, also from before this start.", l.cosigner.evidence.files),
+		gauge("abad_tlog_height", "The last block whose values are all in a tree that this follower has signed.", l.builder.covered.Load),
 		l.publisher.cosigned, l.cosigner.evidence.count,
 	}
 }

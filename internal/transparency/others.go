@@ -11,8 +11,8 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/mod/sumdb/note"
@@ -62,10 +62,29 @@ func (o *others) isMember(w c2sp.Party) bool {
 	return slices.Contains(members.Members, w.Name)
 }
 
+// isFollower also knows those in a policy with groups of other names: a card has one address for log and witness.
+func (o *others) isFollower(w c2sp.Party) bool {
+	return o.isMember(w) || slices.ContainsFunc(o.self.policy.Logs, func(l c2sp.Party) bool { return l.URL == w.URL })
+}
+
 // answerError is an answer that is no success.
 type answerError struct {
 	status int
 	body   []byte
+	retry  time.Duration // by Retry-After; 0: it does not say
+}
+
+// retryAfter reads seconds or a date (RFC 9110, section 10.2.3).
+func retryAfter(h http.Header) time.Duration {
+	text := h.Get("Retry-After")
+	if seconds, err := strconv.ParseUint(text, 10, 64); err == nil || errors.Is(err, strconv.ErrRange) {
+		return time.Duration(min(seconds, uint64(longestRetry/time.Second))) * time.Second
+	}
+	date, err := http.ParseTime(text)
+	if err != nil {
+		return 0
+	}
+	return min(max(time.Until(date), 0), longestRetry)
 }
 
 func (e *answerError) Error() string {
@@ -91,7 +110,7 @@ func (o *others) ask(ctx context.Context, w c2sp.Party, method, path string, bod
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
 		data, _ := io.ReadAll(io.LimitReader(resp.Body, c2sp.MaxNote)) // an incomplete reason is better than none
-		return nil, &answerError{resp.StatusCode, data}
+		return nil, &answerError{resp.StatusCode, data, retryAfter(resp.Header)}
 	}
 	data, err := io.ReadAll(io.LimitReader(resp.Body, most+1))
 	if err == nil && int64(len(data)) > most {
@@ -126,37 +145,38 @@ func (o *others) tile(ctx context.Context, m c2sp.Party, t tlog.Tile) ([]byte, e
 // errAhead says that a witness has cosigned a larger tree, and so will not cosign this one.
 var errAhead = errors.New("it has cosigned a larger tree")
 
-// cosignature asks a witness to cosign a checkpoint. known is the size that it has cosigned last, as far as we know.
-func (o *others) cosignature(ctx context.Context, w c2sp.Party, known *atomic.Int64, s c2sp.Signed, ours tlog.HashReader) (none note.Signature, err error) {
+// cosignature asks a witness to cosign a checkpoint.
+func (o *others) cosignature(ctx context.Context, w *witness, s c2sp.Signed, ours tlog.HashReader) (none note.Signature, requests int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	r := c2sp.Request{Old: min(known.Load(), s.N), Note: s.Bytes()}
+	r := c2sp.Request{Old: min(w.size.Load(), s.N), Note: s.Bytes()}
 	for range attempts {
 		r.Hashes = nil
 		if r.Old > 0 {
 			if r.Hashes, err = tlog.ProveTree(s.N, r.Old, ours); err != nil {
-				return none, fmt.Errorf("our tiles give no proof: %w", err)
+				return none, requests, fmt.Errorf("our tiles give no proof: %w", err)
 			}
 		}
-		lines, err := o.ask(ctx, w, http.MethodPost, "add-checkpoint", r.Bytes(), c2sp.MaxNote)
+		requests++
+		lines, err := o.ask(ctx, w.Party, http.MethodPost, "add-checkpoint", r.Bytes(), c2sp.MaxNote)
 		if err == nil {
 			cosigned, err := c2sp.Open(append([]byte(s.String()+"\n"), lines...), w.Key)
 			if err != nil {
-				return none, fmt.Errorf("its answer is no good cosignature by the key in the policy: %.200q", lines)
+				return none, requests, fmt.Errorf("its answer is no good cosignature by the key in the policy: %.200q", lines)
 			}
-			known.Store(s.N)
-			return cosigned.Signatures[0], nil
+			w.size.Store(s.N)
+			return cosigned.Signatures[0], requests, nil
 		}
 		refused, ok := errors.AsType[*answerError](err)
 		if !ok || refused.status != http.StatusConflict {
-			return none, err
+			return none, requests, err
 		}
 		if r.Old, err = c2sp.ParseSize(strings.TrimSuffix(string(refused.body), "\n")); err != nil {
-			return none, refused
+			return none, requests, refused
 		}
-		if known.Store(r.Old); r.Old > s.N {
-			return none, errAhead
+		if w.size.Store(r.Old); r.Old > s.N {
+			return none, requests, errAhead
 		}
 	}
-	return none, errors.New("it names another old size each time")
+	return none, requests, errors.New("it names another old size each time")
 }

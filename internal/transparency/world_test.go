@@ -141,7 +141,8 @@ type world struct {
 	*testing.T
 	members []*member
 	policy  *c2sp.Policy
-	delay   time.Duration // of each message
+	public  http.HandlerFunc // a witness that is no member
+	delay   time.Duration    // of each message
 	blocks  [][]string
 	values  []string
 }
@@ -216,7 +217,10 @@ func (w *world) stop(m *member) error {
 }
 
 func (w *world) RoundTrip(r *http.Request) (*http.Response, error) {
-	m := w.members[slices.IndexFunc(w.members, func(m *member) bool { return m.name == r.URL.Host })]
+	m := &member{answer: w.public}
+	if r.URL.Host != "public" {
+		m = w.members[slices.IndexFunc(w.members, func(m *member) bool { return m.name == r.URL.Host })]
+	}
 	if err := pace.Sleep(r.Context(), w.delay); err != nil {
 		return nil, err
 	}
