@@ -488,8 +488,9 @@ t,r)}var{G1:Qo,G2:Jo,fields:{Fp12:$o,Fr:ts}}=It,Di="BLS_SIG_BLS12381G1_XMD:SHA-2
 !r.is0()&&K(r.toBytes(!0),t)?r:null}catch{return null}}var vr=e=>es(Qo.Point,e),Sr=e=>es(Jo.Point,e),_n=e=>Qo.hashToCurve(e,{DST:Di}),_r=({c0:e,c1:t})=>$(...[t,
 e].flatMap(r=>[r.c2,r.c1,r.c0]).flatMap(r=>[r.c1,r.c0]).map(r=>W(r,Mi))),On=()=>st(Jt(64))%(ts.ORDER-1n)+1n;function Or(e,t){let r=On();return e.multiply(r).add(
 e.multiply(ts.sub(t,r)))}var Re=class e{constructor(t,r){this.bytes=t,this.hex=X(t),this.point=r}static from(t){let r=t&&Sr(t);return t&&r&&new e(t,r)}signed(t,r){
-let n=vr(r);return n!==null&&$o.eql(It.pairingBatch([{g1:n.negate(),g2:Jo.Point.BASE},{g1:_n(t),g2:this.point}]),$o.ONE)}},Ye=null;function bt(e){if((!Ye||Ye.hex!==
-e)&&(Ye=Re.from(Ot(e))),!Ye)throw new TypeError("this is not the key of a cluster");return Ye}var Tt=class e{#t;constructor(t){D(typeof t=="object"&&t!==null&&!Array.isArray(t),"encoding","expected a JSON object"),this.#t=t}object(t){return new e(this.#t[t])}boolean(t){
+let n=vr(r);return n!==null&&$o.eql(It.pairingBatch([{g1:n.negate(),g2:Jo.Point.BASE},{g1:_n(t),g2:this.point}]),$o.ONE)}},Ye=null;function bt(e){if(!Ye||Ye.hex!==
+e){let t=Ot(String(e).trim());if(Ye=Re.from(t),!Ye)throw new TypeError("this is not the key of a cluster"+(t?.length===96?"":", which is 192 hexadecimal digits \
+and nothing else"))}return Ye}var Tt=class e{#t;constructor(t){D(typeof t=="object"&&t!==null&&!Array.isArray(t),"encoding","expected a JSON object"),this.#t=t}object(t){return new e(this.#t[t])}boolean(t){
 let r=this.#t[t];return D(typeof r=="boolean","encoding",`${t} is neither true nor false`),r}integer(t){let r=this.#t[t]??0;return D(typeof r=="number"&&Number.
 isSafeInteger(r)&&r>=0,"encoding",`${t} is not an integer from 0 to 2^53 - 1`),r}string(t){let r=this.#t[t]??"";return D(typeof r=="string","encoding",`${t} is \
 not a string`),r}base64(t){let r=bo(this.string(t));return D(r,"encoding",`${t} is not base64`),r}hex(t,r){let n=(this.#t[t]??null)===null?new Uint8Array(r??0):

@@ -320,7 +320,7 @@ func runSuite(c *cli.Context) error {
 	}
 	page, err := os.ReadFile(doc)
 	if err == nil {
-		page, err = bench.Rewrite(page, table)
+		page, err = bench.Rewrite(text.Clean(page), table)
 	}
 	if err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 	"io"
 	"iter"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -403,6 +404,8 @@ func givenValues(c *cli.Context) (iter.Seq2[[]byte, error], error) {
 	case c.NArg() == 1 && c.Args().First() == text.Dash:
 		in, err := text.Open(text.Dash)
 		return valueLines(in, c.App.ErrWriter), err
+	case slices.Contains(c.Args().Slice(), text.Dash):
+		fmt.Fprintln(c.App.ErrWriter, "abad: warning: beside other values, - is a value itself, and standard input is not read")
 	}
 	return func(yield func([]byte, error) bool) {
 		for _, arg := range c.Args().Slice() {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -64,8 +65,14 @@ func refuseAutocorrected(app *cli.App, args []string) error {
 	for i := names; i < len(args) && args[i] != "--"; i++ {
 		arg := args[i]
 		if strings.HasPrefix(arg, "-") {
+			flag, value, _ := strings.Cut(strings.TrimLeft(arg, "-"), "=")
 			if takesValue(command, arg) {
-				i++
+				if i++; i < len(args) {
+					value = args[i]
+				}
+			}
+			if isOctal(command, flag, value) {
+				return hintf(usagef("%s: %s would be read as an octal number", dashed(flag), value), "leave out the leading zeros")
 			}
 			continue
 		}
@@ -85,6 +92,21 @@ func refuseAutocorrected(app *cli.App, args []string) error {
 		opened = opened || begins && !ends
 	}
 	return nil
+}
+
+// isOctal reports whether the flag package would take a padded number, as from seq -w, for another.
+func isOctal(command *cli.Command, name, value string) bool {
+	decimal, err := strconv.ParseUint(value, 10, 64)
+	if taken, _ := strconv.ParseUint(value, 0, 64); err != nil || taken == decimal {
+		return false
+	}
+	return slices.ContainsFunc(command.Flags, func(f cli.Flag) bool {
+		switch f.(type) {
+		case *cli.IntFlag, *cli.Int64Flag, *cli.UintFlag, *cli.Uint64Flag:
+			return slices.Contains(f.Names(), name)
+		}
+		return false
+	})
 }
 
 // commandOf returns the command that args name, or nil, and how many of the words after the program's name it. Flags

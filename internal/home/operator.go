@@ -40,6 +40,9 @@ const (
 	tokenLine = "export ABAD_TOKEN="
 )
 
+// export is missing in a file that was adapted for Docker or systemd.
+const export = "export "
+
 // Operator is what [OperatorDir] has for clients.
 type Operator struct {
 	URLs  []string // of all APIs. The roster there lacks them if the nodes serve HTTPS on one machine alone
@@ -55,8 +58,9 @@ func ReadOperator(dir string) (o Operator, ok bool) {
 	}
 	o.CA = filepath.Join(dir, caFile)
 	for _, line := range text.Lines(env) {
+		line = export + strings.TrimPrefix(line, export)
 		if urls, ok := strings.CutPrefix(line, urlsLine); ok {
-			o.URLs = text.List(text.Unquote(urls))
+			o.URLs = text.List(urls)
 		}
 		if token, ok := strings.CutPrefix(line, tokenLine); ok {
 			o.Token = text.Unquote(token)
@@ -81,8 +85,10 @@ func (o Operator) renew(env []byte) (changed []byte, err error) {
 	}
 	for line := range bytes.Lines(env) {
 		trimmed := string(bytes.TrimSpace(line))
-		if strings.HasPrefix(trimmed, urlsLine) {
-			line = []byte(urlsLine + strings.Join(o.URLs, ",") + "\n")
+		for _, start := range []string{urlsLine, strings.TrimPrefix(urlsLine, export)} {
+			if strings.HasPrefix(trimmed, start) {
+				line = []byte(start + strings.Join(o.URLs, ",") + "\n")
+			}
 		}
 		// A copy beside its original must not go on with the certificates of that one.
 		if path, ok := strings.CutPrefix(trimmed, caLine); ok && path != text.Quote(ca) && exists(unquote(path)) {

@@ -120,3 +120,18 @@ func TestNumbersAreNoHosts(t *testing.T) {
 		}
 	}
 }
+
+func TestOperatorFileForDocker(t *testing.T) {
+	dir, env := t.TempDir(), []byte("ABAD_API=\"https://a,https://b\"\r\nABAD_TOKEN='secret'\r\n")
+	if err := os.WriteFile(filepath.Join(dir, EnvFile), env, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	o, ok := ReadOperator(dir)
+	if !ok || o.Token != "secret" || !slices.Equal(o.URLs, []string{"https://a", "https://b"}) {
+		t.Fatalf("%+v", o)
+	}
+	o.URLs = o.URLs[1:]
+	if env, err := o.renew(env); err != nil || !bytes.HasPrefix(env, []byte("ABAD_API=https://b\n")) {
+		t.Errorf("%s, %v", env, err)
+	}
+}

@@ -175,6 +175,9 @@ func TestTheBrowserRefusesBadKeys(t *testing.T) {
 		"", good[2:], good + "00", good + "0", "zz" + good[2:], "c0" + strings.Repeat("0", 190), beyond.Text(16),
 		fmt.Sprintf("%02x", p.key.Bytes()[0]&^0x80) + good[2:], fmt.Sprintf("%02x", p.key.Bytes()[0]|0x40) + good[2:],
 	}
+	if _, got := p.run("sealTo", "\ufeff"+good+"\r\n", closed, "ann", "7"); got != "" {
+		t.Errorf("a key from a file: %s", got)
+	}
 	for x := range 6 { // some are not on the curve, and the others are not in the group
 		keys = append(keys, fmt.Sprintf("80%0190x", x))
 	}
@@ -184,7 +187,7 @@ func TestTheBrowserRefusesBadKeys(t *testing.T) {
 				t.Fatalf("%s is a key", key)
 			}
 		}
-		if _, got := p.run("sealTo", key, closed, "ann", "7"); got != "this is not the key of a cluster" {
+		if _, got := p.run("sealTo", key, closed, "ann", "7"); !strings.HasPrefix(got, "this is not the key of a cluster") {
 			t.Errorf("key %q: %q", key, got)
 		}
 	}

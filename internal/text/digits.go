@@ -24,6 +24,8 @@ func Hex(text string) ([]byte, error) {
 	}, strings.TrimPrefix(text, "0x"))
 	data, err := hex.DecodeString(digits)
 	switch {
+	case digits == "":
+		return nil, errors.New("it is empty")
 	case err == nil:
 		return data, nil
 	case errors.Is(err, hex.ErrLength):
@@ -102,7 +104,8 @@ func Unquote(text string) string {
 	first, a := utf8.DecodeRuneInString(text)
 	last, b := utf8.DecodeLastRuneInString(text)
 	for _, quotes := range []string{`"“”„`, "'‘’‚"} {
-		if len(text) >= a+b && strings.ContainsRune(quotes, first) && strings.ContainsRune(quotes, last) {
+		if len(text) >= a+b && strings.ContainsRune(quotes, first) && strings.ContainsRune(quotes, last) &&
+			!strings.ContainsRune(text[a:len(text)-b], last) { // as in "a","b"
 			return Trim(text[a : len(text)-b])
 		}
 	}

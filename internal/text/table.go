@@ -14,15 +14,26 @@ import (
 // separators are what spreadsheets put between the cells of a row.
 const separators = ",;\t"
 
-// List returns the elements of a list with commas, semicolons or tabs, or on several lines, without blanks and quotes
-// around them. It leaves out empty ones.
+// List returns the elements of a list with commas, semicolons or tabs, on several lines, or in an array of JSON,
+// without blanks and quotes around them. Blanks separate only URLs. It leaves out empty elements.
 func List(text string) (list []string) {
-	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(separators+"\n\r", r) }) {
-		if part = Unquote(part); part != "" {
+	if array, ok := jsonList([]byte(text)); ok {
+		return array
+	}
+	for part := range strings.FieldsFuncSeq(Unquote(text), func(r rune) bool { return strings.ContainsRune(separators+"\n\r", r) }) {
+		part = Unquote(part)
+		if words := strings.Fields(part); !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(w, "://") }) {
+			list = append(list, words...)
+		} else {
 			list = append(list, part)
 		}
 	}
 	return list
+}
+
+func jsonList(data []byte) (list []string, ok bool) {
+	ok = bytes.HasPrefix(bytes.TrimSpace(data), []byte("[")) && JSON(data, &list) == nil
+	return list, ok
 }
 
 // Column returns the addresses in a file: one on each line, all on one as in [List], or an array of JSON. It fails if
@@ -32,12 +43,14 @@ func Column(data []byte) (list []string, err error) {
 	if start := bytes.TrimSpace(bytes.TrimPrefix(bytes.TrimSpace(data), []byte("["))); bytes.HasPrefix(start, []byte("{")) {
 		return nil, errors.New("it has objects of JSON, and not one name on each line")
 	}
-	if JSON(data, &list) == nil {
-		return list, nil
+	if array, ok := jsonList(data); ok {
+		return array, nil
 	}
-	list = nil
 	lines, first, table := 0, 0, 0
 	for number, line := range Lines(data) {
+		if strings.Contains(line, " = ") {
+			return nil, fmt.Errorf("line %d is a setting as in TOML, and no address", number)
+		}
 		elements := List(line)
 		if len(elements) == 0 {
 			continue

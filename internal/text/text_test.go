@@ -62,7 +62,9 @@ func TestLines(t *testing.T) {
 
 func TestList(t *testing.T) {
 	for text, want := range map[string][]string{
-		"": nil, " , ": nil, "a": {"a"}, "a,b": {"a", "b"}, " a, b,\r\n": {"a", "b"}, "a\nb\n": {"a", "b"}, "a b": {"a b"}, "\u00a0a\u200b,,b": {"a", "b"},
+		"": nil, " , ": nil, "a": {"a"}, "a,b": {"a", "b"}, " a, b,\r\n": {"a", "b"}, "a\nb\n": {"a", "b"}, "a b": {"a b"},
+		`"a";"b"`: {"a", "b"}, `“a,b”`: {"a", "b"}, `["a", "b"]`: {"a", "b"}, "http://a http://b": {"http://a", "http://b"}, "[::1]": {"[::1]"},
+		"\u00a0a\u200b,,b": {"a", "b"},
 	} {
 		if got := List(text); !slices.Equal(got, want) {
 			t.Errorf("%q: %q", text, got)
@@ -98,10 +100,14 @@ func TestEnvironment(t *testing.T) {
 	t.Setenv("TEXT_A", "x y\r")
 	t.Setenv("TEXT_B", `"x's" `)
 	t.Setenv("TEXT_C", `"`)
+	t.Setenv("TEXT_D", `"a","b"`)
 	t.Setenv("OTHER_A", "x\r")
 	Environment("TEXT_")
 	if b, c := os.Getenv("TEXT_B"), os.Getenv("TEXT_C"); b != "x's" || c != `"` {
 		t.Errorf("%q, %q", b, c)
+	}
+	if d := os.Getenv("TEXT_D"); d != `"a","b"` {
+		t.Errorf("%q", d)
 	}
 	if a, other := os.Getenv("TEXT_A"), os.Getenv("OTHER_A"); a != "x y" || other != "x\r" {
 		t.Errorf("%q, %q", a, other)

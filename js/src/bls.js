@@ -86,11 +86,14 @@ export class Key {
 let known = null;
 
 /**
- * @param {string} hex the key that the caller trusts
+ * @param {string} hex the key that the caller trusts; from a file, it may have a byte order mark and a line end
  * @throws {TypeError} since a bad key says nothing about a document
  */
 export function trustedKey(hex) {
-  if (!known || known.hex !== hex) known = Key.from(fromHex(hex));
-  if (!known) throw new TypeError("this is not the key of a cluster");
+  if (!known || known.hex !== hex) {
+    const bytes = fromHex(String(hex).trim());
+    known = Key.from(bytes);
+    if (!known) throw new TypeError("this is not the key of a cluster" + (bytes?.length === 96 ? "" : ", which is 192 hexadecimal digits and nothing else"));
+  }
   return known;
 }
