@@ -94,7 +94,7 @@ func parseCards(file string, data []byte) (cards []Card, err error) {
 		if len(cells) == 0 {
 			continue
 		} else if len(cells) > 1 {
-			return nil, fmt.Errorf("%s:%d: it has %d columns, and not one card on each line", file, number, len(cells))
+			return nil, fmt.Errorf("%s:%d: it has %d columns, and not one card on each line: %.300q", file, number, len(cells), line)
 		}
 		c, err := ParseCard(cells[0])
 		if err == nil && keys[string(c.Key)] > 0 {

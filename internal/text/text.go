@@ -119,7 +119,7 @@ func Open(name string) (*os.File, error) {
 func Read(name string, most int) ([]byte, error) {
 	data, err := ReadBytes(name, most)
 	if err != nil {
-		return nil, err
+		return Clean(data), err // the start of a long file can tell what it is
 	}
 	if err := Check(data); err != nil {
 		return nil, fmt.Errorf("%s: %w", FileName(name), err)
