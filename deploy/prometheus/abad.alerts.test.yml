@@ -15,6 +15,7 @@ group_eval_order: # the alerts see what was recorded at the same time
   - abad-peers
   - abad-node
   - abad-disk
+  - abad-followers
 
 tests:
   - interval: 1m
@@ -36,7 +37,7 @@ tests:
             exp_annotations:
               summary: "Prometheus reaches no node of abad"
               description: "All nodes are down, or Prometheus is cut off, or it has no job whose name begins with abad."
-              runbook_url: docs/runbook.md#abadunseen
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadunseen
   # There is no such job at all.
   - interval: 1m
     input_series:
@@ -51,7 +52,7 @@ tests:
             exp_annotations:
               summary: "Prometheus reaches no node of "
               description: "All nodes are down, or Prometheus is cut off, or it has no job whose name begins with abad."
-              runbook_url: docs/runbook.md#abadunseen
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadunseen
   # One is enough.
   - interval: 1m
     input_series:
@@ -93,7 +94,7 @@ tests:
             exp_annotations:
               summary: "abad cannot decide"
               description: "Only 2 nodes are ready, fewer than n-f. The log does not grow until more are."
-              runbook_url: docs/runbook.md#abadcannotdecide
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadcannotdecide
   - interval: 1m
     input_series:
       - series: 'abad_ready{job="abad",instance="a:1"}'
@@ -124,7 +125,7 @@ tests:
             exp_annotations:
               summary: "abad has no node to spare"
               description: "Exactly n-f nodes are ready. If one more fails, the log stops."
-              runbook_url: docs/runbook.md#abadnospare
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadnospare
   # A cluster of three never had one to spare.
   - interval: 1m
     input_series:
@@ -162,7 +163,7 @@ tests:
             exp_annotations:
               summary: "Prometheus does not reach a:1"
               description: "The node or its API is down, or the network between."
-              runbook_url: docs/runbook.md#abadnodedown
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadnodedown
   - interval: 1m
     input_series:
       - series: 'abad_ready{job="abad",instance="a:1"}'
@@ -181,7 +182,7 @@ tests:
             exp_annotations:
               summary: "a:1 runs but is not ready"
               description: "GET /readyz on that node says why."
-              runbook_url: docs/runbook.md#abadnotready
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadnotready
   - interval: 1m
     input_series:
       - series: 'abad_own_oldest_seconds{job="abad",instance="a:1"}'
@@ -200,7 +201,7 @@ tests:
             exp_annotations:
               summary: "values wait for a block on a:1"
               description: "The oldest one has been waiting for 4m 0s."
-              runbook_url: docs/runbook.md#abadstalled
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstalled
       - eval_time: 15m
         alertname: AbadStalled
         exp_alerts: []
@@ -224,7 +225,7 @@ tests:
             exp_annotations:
               summary: "a:1 lacks certificates"
               description: "340 blocks have no certificate. At 256, the node stops opening epochs."
-              runbook_url: docs/runbook.md#abadcertificateslag
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadcertificateslag
   # A certificate comes after its block.
   - interval: 1m
     input_series:
@@ -265,7 +266,7 @@ tests:
             exp_annotations:
               summary: "a:1 opens no sealed values"
               description: "Streams of its log stand after block 60."
-              runbook_url: docs/runbook.md#abadsealedvalueswait
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadsealedvalueswait
   # One in twenty: the month's budget would be gone in 14 hours.
   - interval: 1m
     input_series:
@@ -293,7 +294,7 @@ tests:
             exp_annotations:
               summary: "abad refuses submissions"
               description: "5% of the submissions are refused; the objective is 99.9 % accepted in 30 days."
-              runbook_url: docs/runbook.md#abadrefusesmuch
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrefusesmuch
   # What the objective allows; and what clients do wrong does not count.
   - interval: 1m
     input_series:
@@ -334,7 +335,7 @@ tests:
             exp_annotations:
               summary: "abad refuses submissions"
               description: "50% of the submissions are refused; the objective is 99.9 % accepted in 30 days."
-              runbook_url: docs/runbook.md#abadrefusesmuch
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrefusesmuch
   - interval: 1m
     input_series:
       - series: 'abad_commit_latency_seconds_bucket{job="abad",instance="a:1",le="1"}'
@@ -353,7 +354,7 @@ tests:
             exp_annotations:
               summary: "abad commits slowly"
               description: "25% of the values take longer than a second; the objective is 99 % within a second in 30 days."
-              runbook_url: docs/runbook.md#abadslowmuch
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadslowmuch
   # The bound as Prometheus 3 spells it.
   - interval: 1m
     input_series:
@@ -373,7 +374,7 @@ tests:
             exp_annotations:
               summary: "abad commits slowly"
               description: "25% of the values take longer than a second; the objective is 99 % within a second in 30 days."
-              runbook_url: docs/runbook.md#abadslowmuch
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadslowmuch
   - interval: 1m
     input_series:
       - series: 'abad_commit_latency_seconds_bucket{job="abad",instance="a:1",le="1"}'
@@ -421,7 +422,7 @@ tests:
             exp_annotations:
               summary: "other nodes of abad do not see node 3"
               description: "2 nodes have had no link to it for ten minutes."
-              runbook_url: docs/runbook.md#abadpeerunlinked
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadpeerunlinked
   - interval: 1m
     input_series:
       - series: 'abad_peer_links_total{job="abad",instance="a:1",peer="3"}'
@@ -443,7 +444,7 @@ tests:
             exp_annotations:
               summary: "the link from a:1 to node 3 keeps breaking"
               description: "It was set up 15 times in 15 minutes."
-              runbook_url: docs/runbook.md#abadlinkflaps
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadlinkflaps
   - interval: 1m
     input_series:
       - series: 'abad_peer_faults_total{job="abad",instance="a:1",peer="3",kind="conflict"}'
@@ -465,7 +466,7 @@ tests:
             exp_annotations:
               summary: "node 3 of abad breaks the protocol"
               description: "It sent what no correct node sends (conflict). Count it as faulty until you know why."
-              runbook_url: docs/runbook.md#abadpeerlies
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadpeerlies
       - eval_time: 30m
         alertname: AbadPeerLies
         exp_alerts: []
@@ -490,7 +491,7 @@ tests:
             exp_annotations:
               summary: "a:1 refuses connections"
               description: "3 per second, cause: key."
-              runbook_url: docs/runbook.md#abadstrangers
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstrangers
   - interval: 1m
     input_series:
       - series: 'abad_slots_total{job="abad",instance="a:1",proposer="0",outcome="accepted"}'
@@ -515,7 +516,7 @@ tests:
             exp_annotations:
               summary: "blocks of abad leave out node 3"
               description: "80% of its proposals were left out in half an hour."
-              runbook_url: docs/runbook.md#abadproposerout
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadproposerout
   # No blocks, no blame.
   - interval: 1m
     input_series:
@@ -545,7 +546,7 @@ tests:
             exp_annotations:
               summary: "a:1 is stuck"
               description: "Its main loop does not answer. Usually the disk hangs."
-              runbook_url: docs/runbook.md#abaddriversilent
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddriversilent
   - interval: 1m
     input_series:
       - series: 'process_start_time_seconds{job="abad",instance="a:1"}'
@@ -564,7 +565,7 @@ tests:
             exp_annotations:
               summary: "a:1 keeps restarting"
               description: "4 times in an hour."
-              runbook_url: docs/runbook.md#abadrestarts
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrestarts
       - eval_time: 100m
         alertname: AbadRestarts
         exp_alerts: []
@@ -586,7 +587,7 @@ tests:
             exp_annotations:
               summary: "a:1 does not catch up"
               description: "It is 500 blocks behind its peers."
-              runbook_url: docs/runbook.md#abadbehind
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadbehind
   # It does catch up.
   - interval: 1m
     input_series:
@@ -614,7 +615,7 @@ tests:
             exp_annotations:
               summary: "a:1 has lost its store"
               description: "It stays silent for 12 more epochs, so that it does not contradict itself."
-              runbook_url: docs/runbook.md#abadsilent
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadsilent
   - interval: 1m
     input_series:
       - series: 'abad_silent_epochs{job="abad",instance="a:1"}'
@@ -630,7 +631,7 @@ tests:
             exp_annotations:
               summary: "a:1 has lost its store"
               description: "So have more nodes than may fail. They stay silent until you run abad reopen."
-              runbook_url: docs/runbook.md#abadsilent
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadsilent
   - interval: 1m
     input_series:
       - series: 'abad_own_bytes{job="abad",instance="a:1"}'
@@ -651,7 +652,7 @@ tests:
             exp_annotations:
               summary: "a:1 will soon refuse values"
               description: "Its queue is 90% full."
-              runbook_url: docs/runbook.md#abadbackpressure
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadbackpressure
   - interval: 1m
     input_series:
       - series: 'abad_batches_orphaned{job="abad",instance="a:1"}'
@@ -670,7 +671,7 @@ tests:
             exp_annotations:
               summary: "a:1 has to propose values of other nodes"
               description: "3 batches wait because their own nodes are down or cut off."
-              runbook_url: docs/runbook.md#abadorphans
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadorphans
   - interval: 1m
     input_series:
       - series: 'abad_block_committed_timestamp_seconds{job="abad",instance="a:1"}'
@@ -692,7 +693,7 @@ tests:
             exp_annotations:
               summary: "the clock of a:1 is off"
               description: "It is 1m 0s away from the median of the nodes."
-              runbook_url: docs/runbook.md#abadclockoff
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadclockoff
   # Behind is as wrong as ahead.
   - interval: 1m
     input_series:
@@ -715,7 +716,7 @@ tests:
             exp_annotations:
               summary: "the clock of a:1 is off"
               description: "It is 1m 0s away from the median of the nodes."
-              runbook_url: docs/runbook.md#abadclockoff
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadclockoff
   - interval: 1m
     input_series:
       - series: 'abad_block_committed_timestamp_seconds{job="abad",instance="a:1"}'
@@ -780,7 +781,7 @@ tests:
             exp_annotations:
               summary: "a:1 is running out of file descriptors"
               description: "90% of them are open."
-              runbook_url: docs/runbook.md#abadfilesout
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadfilesout
   - interval: 1m
     input_series:
       - series: 'abad_api_certificate_expiry_timestamp_seconds{job="abad",instance="a:1"}'
@@ -799,7 +800,7 @@ tests:
             exp_annotations:
               summary: "the API certificate of a:1 expires soon"
               description: "Within two weeks, clients will refuse it. Links between nodes are not affected."
-              runbook_url: docs/runbook.md#abadcertificateexpires
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadcertificateexpires
   # There is none.
   - interval: 1m
     input_series:
@@ -828,8 +829,8 @@ tests:
               instance: "a:1"
             exp_annotations:
               summary: "the disk of a:1 is nearly full"
-              description: "384MiB are free. At 256 MiB the node stops voting."
-              runbook_url: docs/runbook.md#abaddiskfull
+              description: "384MiB are free. At 256 MiB a node stops voting, and a follower stops copying."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddiskfull
   - interval: 1m
     input_series:
       - series: 'abad_halted{job="abad",instance="a:1",cause="disk_full"}'
@@ -847,9 +848,9 @@ tests:
               instance: "a:1"
               cause: "disk_full"
             exp_annotations:
-              summary: "a:1 does not vote: disk_full"
+              summary: "a:1 has halted: disk_full"
               description: "It runs, and its status says what it waits for."
-              runbook_url: docs/runbook.md#abadhalted
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadhalted
   - interval: 1m
     input_series:
       - series: 'abad_store_corrupt_records{job="abad",instance="a:1"}'
@@ -868,7 +869,7 @@ tests:
             exp_annotations:
               summary: "a:1 has corrupt records, and finds no good copy"
               description: "2 records cannot be read. Its status names the blocks."
-              runbook_url: docs/runbook.md#abadstorecorrupt
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstorecorrupt
   - interval: 1m
     input_series:
       - series: 'abad_store_repairs_total{job="abad",instance="a:1"}'
@@ -887,7 +888,7 @@ tests:
             exp_annotations:
               summary: "the disk of a:1 has damaged its store"
               description: "The node has repaired that. The disk may be failing."
-              runbook_url: docs/runbook.md#abadstorerepaired
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstorerepaired
   # 0 is what a system says that does not know.
   - interval: 1m
     input_series:
@@ -921,7 +922,7 @@ tests:
             exp_annotations:
               summary: "the disk of a:1 is slow"
               description: "One in a hundred disk syncs takes 235ms or more, and every vote waits for one."
-              runbook_url: docs/runbook.md#abaddiskslow
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddiskslow
   - interval: 1m
     input_series:
       - series: 'abad_journal_sync_seconds_bucket{job="abad",instance="a:1",le="0.1"}'
@@ -934,3 +935,215 @@ tests:
       - eval_time: 20m
         alertname: AbadDiskSlow
         exp_alerts: []
+  # A follower is down for longer than its metrics last. It is no node.
+  - interval: 1m
+    input_series:
+      - series: 'up{job="abad",instance="f:1"}'
+        values: '1x5 0x30'
+      - series: 'abad_follower_info{job="abad",instance="f:1"}'
+        values: '1x5 stale'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: AbadFollowerDown
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: AbadFollowerDown
+        exp_alerts:
+          - exp_labels:
+              severity: "warning"
+              job: "abad"
+              instance: "f:1"
+            exp_annotations:
+              summary: "Prometheus does not reach the follower f:1"
+              description: "The follower or its API is down, or the network between. The cluster does not need it."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadfollowerdown
+      - eval_time: 30m
+        alertname: AbadNodeDown
+        exp_alerts: []
+      - eval_time: 30m
+        alertname: AbadUnseen
+        exp_alerts: []
+  # A follower is far behind, and refuses strangers.
+  - interval: 1m
+    input_series:
+      - series: 'abad_follower_info{job="abad",instance="f:1"}'
+        values: '1x30'
+      - series: 'abad_ready{job="abad",instance="f:1"}'
+        values: '1x5 0x25'
+      - series: 'abad_behind_blocks{job="abad",instance="f:1"}'
+        values: '500x30'
+      - series: 'abad_height{job="abad",instance="f:1"}'
+        values: '500x30'
+      - series: 'abad_certified_height{job="abad",instance="f:1"}'
+        values: '100x30'
+      - series: 'abad_api_refused_total{job="abad",instance="f:1",limit="bodies"}'
+        values: '0+600x30'
+      - series: 'abad_api_refused_total{job="abad",instance="a:1",limit="bodies"}'
+        values: '0x30'
+      - series: 'abad_submissions_total{job="abad",instance="a:1",outcome="accepted"}'
+        values: '0+60x30'
+      - series: 'abad_submissions_total{job="abad",instance="a:1",outcome="busy"}'
+        values: '0x30'
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: AbadFollowerNotReady
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: AbadFollowerNotReady
+        exp_alerts:
+          - exp_labels:
+              severity: "warning"
+              job: "abad"
+              instance: "f:1"
+            exp_annotations:
+              summary: "the copy of the follower f:1 is not up to date"
+              description: "It is cut off or behind, and its readers get an old log. abad status on it says why."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadfollowernotready
+      - eval_time: 25m
+        alertname: AbadNotReady
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: AbadBehind
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: AbadCertificatesLag
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: AbadRefusesMuch
+        exp_alerts: []
+  # A follower that is well does not stand in for a node.
+  - interval: 1m
+    input_series:
+      - series: 'abad_follower_info{job="abad",instance="f:1"}'
+        values: '1x20'
+      - series: 'up{job="abad",instance="f:1"}'
+        values: '1x20'
+      - series: 'abad_ready{job="abad",instance="f:1"}'
+        values: '1x20'
+      - series: 'up{job="abad",instance="a:1"}'
+        values: '1x10 0x10'
+      - series: 'abad_ready{job="abad",instance="a:1"}'
+        values: '0x10 stale'
+      - series: 'abad_nodes_needed{job="abad",instance="a:1"}'
+        values: '1x10 stale'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: AbadCannotDecide
+        exp_alerts:
+          - exp_labels:
+              severity: "critical"
+              job: "abad"
+            exp_annotations:
+              summary: "abad cannot decide"
+              description: "Only 0 nodes are ready, fewer than n-f. The log does not grow until more are."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadcannotdecide
+      - eval_time: 15m
+        alertname: AbadUnseen
+        exp_alerts:
+          - exp_labels:
+              severity: "critical"
+              job: "abad"
+            exp_annotations:
+              summary: "Prometheus reaches no node of abad"
+              description: "All nodes are down, or Prometheus is cut off, or it has no job whose name begins with abad."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadunseen
+      - eval_time: 15m
+        alertname: AbadFollowerDown
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: AbadFollowerNotReady
+        exp_alerts: []
+  - interval: 1m
+    input_series:
+      - series: 'abad_ready{job="abad",instance="f:1"}'
+        values: '1x40'
+      - series: 'abad_follower_source_up{job="abad",instance="f:1",source="https://a:1"}'
+        values: '0x40'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: AbadFollowerSourceDown
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: AbadFollowerSourceDown
+        exp_alerts:
+          - exp_labels:
+              severity: "info"
+              job: "abad"
+              instance: "f:1"
+              source: "https://a:1"
+            exp_annotations:
+              summary: "the follower f:1 cannot use https://a:1"
+              description: "It has the log from others. abad status on it says what is wrong with this one."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadfollowersourcedown
+  # The docs are on a web server.
+  - interval: 1m
+    input_series:
+      - series: 'abad_tlog_evidence_files{job="abad",instance="f:1"}'
+        values: '0x5 2x5'
+    external_labels:
+      abad_docs: https://docs.example/abad
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: AbadTlogEvidence
+        exp_alerts: []
+      - eval_time: 7m
+        alertname: AbadTlogEvidence
+        exp_alerts:
+          - exp_labels:
+              severity: "critical"
+              job: "abad"
+              instance: "f:1"
+            exp_annotations:
+              summary: "a member has signed a false checkpoint"
+              description: "f:1 keeps 2 of them in tlog/evidence of its home."
+              runbook_url: https://docs.example/abad/runbook.md#abadtlogevidence
+  # The log grows, rests, and then grows without cosignatures.
+  - interval: 1m
+    input_series:
+      - series: 'abad_tlog_tree_size{job="abad",instance="f:1"}'
+        values: '5+5x14 75x19 80x20'
+      - series: 'abad_tlog_checkpoint_size{job="abad",instance="f:1"}'
+        values: '0+5x14 75x40'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: AbadTlogNoCheckpoint
+        exp_alerts: []
+      - eval_time: 40m
+        alertname: AbadTlogNoCheckpoint
+        exp_alerts: []
+      - eval_time: 48m
+        alertname: AbadTlogNoCheckpoint
+        exp_alerts:
+          - exp_labels:
+              severity: "warning"
+              job: "abad"
+              instance: "f:1"
+            exp_annotations:
+              summary: "f:1 publishes no new checkpoint"
+              description: "Too few witnesses cosign. Values after the first 75 have no proof in the transparency log."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadtlognocheckpoint
+  # The same without new trees.
+  - interval: 1m
+    input_series:
+      - series: 'abad_height{job="abad",instance="f:1"}'
+        values: '5+5x14 75x19 80x20'
+      - series: 'abad_tlog_height{job="abad",instance="f:1"}'
+        values: '0+5x14 75x40'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: AbadTlogStalled
+        exp_alerts: []
+      - eval_time: 40m
+        alertname: AbadTlogStalled
+        exp_alerts: []
+      - eval_time: 48m
+        alertname: AbadTlogStalled
+        exp_alerts:
+          - exp_labels:
+              severity: "warning"
+              job: "abad"
+              instance: "f:1"
+            exp_annotations:
+              summary: "f:1 signs no new tree"
+              description: "Its copy of the log has grown, and its transparency log stands after block 75."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadtlogstalled

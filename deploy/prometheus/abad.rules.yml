@@ -1,4 +1,4 @@
-# Figures for the alerts and the dashboard. Each job is one cluster.
+# Figures for the alerts and the dashboard. Each job is one cluster, and may have followers too.
 #
 # This file also defines the two objectives: which submissions count as refused, and
 # that a value should be in a block within one second. To change the second, replace
@@ -7,8 +7,11 @@
 groups:
   - name: abad
     rules:
+      # Which targets are followers. One that is down stays what it was.
+      - record: instance:abad_follower:info
+        expr: max by (job, instance) (abad_follower_info or (instance:abad_follower:info and on (job, instance) up == 0))
       - record: job:abad_ready:sum
-        expr: sum by (job) (abad_ready)
+        expr: sum by (job) (abad_ready unless on (job, instance) instance:abad_follower:info)
       - record: job:abad_nodes_needed:max
         expr: max by (job) (abad_nodes_needed)
       # Each node counts all blocks and values, so take the highest count.
@@ -31,46 +34,46 @@ groups:
         expr: |
           (
               sum by (job) (rate(abad_submissions_total{outcome=~"busy|stopped"}[5m]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[5m]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[5m]) unless on (job, instance) instance:abad_follower:info)
           ) / (
               sum by (job) (rate(abad_submissions_total{outcome=~"accepted|busy|stopped"}[5m]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[5m]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[5m]) unless on (job, instance) instance:abad_follower:info)
           )
       - record: job:abad_refused:ratio_rate30m
         expr: |
           (
               sum by (job) (rate(abad_submissions_total{outcome=~"busy|stopped"}[30m]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[30m]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[30m]) unless on (job, instance) instance:abad_follower:info)
           ) / (
               sum by (job) (rate(abad_submissions_total{outcome=~"accepted|busy|stopped"}[30m]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[30m]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[30m]) unless on (job, instance) instance:abad_follower:info)
           )
       - record: job:abad_refused:ratio_rate1h
         expr: |
           (
               sum by (job) (rate(abad_submissions_total{outcome=~"busy|stopped"}[1h]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[1h]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[1h]) unless on (job, instance) instance:abad_follower:info)
           ) / (
               sum by (job) (rate(abad_submissions_total{outcome=~"accepted|busy|stopped"}[1h]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[1h]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[1h]) unless on (job, instance) instance:abad_follower:info)
           )
       - record: job:abad_refused:ratio_rate6h
         expr: |
           (
               sum by (job) (rate(abad_submissions_total{outcome=~"busy|stopped"}[6h]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[6h]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[6h]) unless on (job, instance) instance:abad_follower:info)
           ) / (
               sum by (job) (rate(abad_submissions_total{outcome=~"accepted|busy|stopped"}[6h]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[6h]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[6h]) unless on (job, instance) instance:abad_follower:info)
           )
       - record: job:abad_refused:ratio_rate3d
         expr: |
           (
               sum by (job) (rate(abad_submissions_total{outcome=~"busy|stopped"}[3d]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[3d]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[3d]) unless on (job, instance) instance:abad_follower:info)
           ) / (
               sum by (job) (rate(abad_submissions_total{outcome=~"accepted|busy|stopped"}[3d]))
-            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[3d]))
+            + sum by (job) (rate(abad_api_refused_total{limit=~"waiting|bodies"}[3d]) unless on (job, instance) instance:abad_follower:info)
           )
 
   # Latency: the share of committed values that took longer than one second.

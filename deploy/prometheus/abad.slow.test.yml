@@ -14,6 +14,7 @@ group_eval_order: # the alerts see what was recorded at the same time
   - abad-peers
   - abad-node
   - abad-disk
+  - abad-followers
 
 tests:
   - interval: 30m
@@ -40,7 +41,7 @@ tests:
             exp_annotations:
               summary: "nodes of abad run different versions"
               description: "An upgrade is not finished."
-              runbook_url: docs/runbook.md#abadversionsdiffer
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadversionsdiffer
   # Eight times the budget, for hours.
   - interval: 30m
     input_series:
@@ -68,7 +69,7 @@ tests:
             exp_annotations:
               summary: "abad refuses submissions"
               description: "0.8% of the submissions are refused; the objective is 99.9 % accepted in 30 days."
-              runbook_url: docs/runbook.md#abadrefusesmuch
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrefusesmuch
   - interval: 30m
     input_series:
       - series: 'abad_submissions_total{job="abad",instance="a:1",outcome="accepted"}'
@@ -95,7 +96,7 @@ tests:
             exp_annotations:
               summary: "abad spends its error budget too fast"
               description: "0.2% of the submissions in three days were refused."
-              runbook_url: docs/runbook.md#abadrefusessome
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrefusessome
   - interval: 30m
     input_series:
       - series: 'abad_submissions_total{job="abad",instance="a:1",outcome="accepted"}'
@@ -134,7 +135,7 @@ tests:
             exp_annotations:
               summary: "abad spends its latency budget too fast"
               description: "5% of the values in three days took longer than a second."
-              runbook_url: docs/runbook.md#abadslowsome
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadslowsome
   - interval: 30m
     input_series:
       - series: 'abad_commit_latency_seconds_bucket{job="abad",instance="a:1",le="1"}'
@@ -167,7 +168,7 @@ tests:
             exp_annotations:
               summary: "the disk of a:1 will be full within four days"
               description: "9GiB are free."
-              runbook_url: docs/runbook.md#abaddiskfills
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddiskfills
   - interval: 30m
     input_series:
       - series: 'abad_store_free_bytes{job="abad",instance="a:1"}'

@@ -8,6 +8,10 @@
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
+  # Where notifications link to: the URL of a copy of docs/, without a slash at the end.
+  # Default: file:///usr/share/doc/abad/docs, where the packages put them.
+  # external_labels:
+  #   abad_docs: https://git.example/abad/blob/main/docs
 
 rule_files:
   - abad.rules.yml
@@ -21,7 +25,7 @@ rule_files:
 scrape_configs:
   - job_name: abad
     static_configs:
-      - targets: # the API addresses of all nodes
+      - targets: # the API addresses of all nodes, and of followers
           - 127.0.0.1:7500
           - 127.0.0.1:7501
           - 127.0.0.1:7502

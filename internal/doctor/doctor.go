@@ -52,6 +52,9 @@ type examination struct {
 func Examine(ctx context.Context, p Patient) Report {
 	e := &examination{Patient: p}
 	e.secrets()
+	if home.IsFollower(e.Dir) {
+		return e.follower(ctx)
+	}
 	if !e.files() {
 		return e.machine()
 	}
@@ -81,7 +84,8 @@ func (e *examination) secrets() {
 	for _, f := range []struct {
 		name  string
 		allow os.FileMode
-	}{{".", 0o755}, {home.NodeKeyFile, 0o700}, {home.CoinKeyFile, 0o700}, {home.TokensFile, 0o700}, {home.DataDir, 0o700}} {
+	}{{".", 0o755}, {home.NodeKeyFile, 0o700}, {home.CoinKeyFile, 0o700}, {home.TokensFile, 0o700}, {home.DataDir, 0o700},
+		{home.LogKeyFile, 0o700}, {home.CosignerKeyFile, 0o700}} {
 		path := filepath.Join(e.Dir, f.name)
 		info, err := os.Stat(path)
 		if err != nil {

@@ -40,7 +40,7 @@ func (e *examination) askNode(ctx context.Context) {
 		e.ok("node", "it does not run")
 	case err != nil:
 		e.fail("node", "is something else at the address in api of config.toml?", "no status from %s: %v", e.home.Config.API, err)
-	case st.Cluster != e.home.Roster.Cluster || st.Node != e.home.Self:
+	case e.home.Self >= 0 && st.Cluster != e.home.Roster.Cluster || st.Node != e.home.Self:
 		e.fail("node", "change api in config.toml, or stop who has it", "node %d of cluster %s answers at %s", st.Node, st.Cluster.Short(), e.home.Config.API)
 	default:
 		e.running, e.status = true, st
@@ -57,6 +57,8 @@ func (e *examination) state() {
 		e.ok("node", "it runs and is ready: height %d, since %s", st.Height, st.Started.UTC().Format(time.RFC3339))
 	case st.Halted != "":
 		e.fail("node", "see AbadHalted in docs/runbook.md", "it is not ready: %s", why)
+	case st.Node < 0:
+		e.fail("node", "see AbadFollowerNotReady in docs/runbook.md", "it is not ready: %s", why)
 	case st.Stuck:
 		e.fail("node", "run abad reopen", "it is not ready: %s", why)
 	case st.Silent > 0 || st.Behind > 0:
@@ -76,6 +78,11 @@ func (e *examination) ports() {
 		udp.Close()
 	}
 	e.bind("udp "+conf.Listen, "listen", err)
+	e.apiPort()
+}
+
+func (e *examination) apiPort() {
+	conf := e.home.Config
 	if e.running || e.locked {
 		e.ok("ports", "tcp %s is held by this node", conf.API)
 		return

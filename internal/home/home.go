@@ -150,6 +150,9 @@ func noHome(dir, file string) error {
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("there is no directory %s", dir)
 	}
+	if IsFollower(dir) {
+		return fmt.Errorf("%s is not the home of a node, but of a follower: it has no keys of a member", dir)
+	}
 	first := filepath.Join(dir, "node0")
 	if _, err := os.Stat(first); err == nil {
 		return fmt.Errorf("%s has the homes of a whole cluster: name one of them, like %s", dir, first)

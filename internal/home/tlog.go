@@ -2,7 +2,9 @@ package home
 
 import (
 	"crypto/ed25519"
+	"errors"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 )
@@ -34,4 +36,15 @@ func TlogKeys(dir string, random io.Reader) (log, cosigner ed25519.PrivateKey, e
 		cosigner, err = keyIn(filepath.Join(dir, CosignerKeyFile), random)
 	}
 	return log, cosigner, err
+}
+
+// IsFollower reports whether a directory has settings, and nothing that only a member has.
+func IsFollower(dir string) bool {
+	for _, name := range []string{NodeKeyFile, CoinKeyFile, CardFile, FoundersFile, FirstFile} {
+		if _, err := os.Lstat(filepath.Join(dir, name)); !errors.Is(err, fs.ErrNotExist) {
+			return false
+		}
+	}
+	_, err := os.Stat(filepath.Join(dir, ConfigFile))
+	return err == nil
 }

@@ -87,9 +87,9 @@ func readPanels(t *testing.T) []panel {
 	return d.Panels
 }
 
-var names = regexp.MustCompile(`\b(?:abad_|go_|process_|job:)[a-zA-Z0-9_:]+`)
+var names = regexp.MustCompile(`\b(?:abad_|go_|process_|job:|instance:)[a-zA-Z0-9_:]+`)
 
-// All metrics in rules and panels exist: a real node exports them, or a rule records
+// All metrics in rules and panels exist: a real node or follower exports them, or a rule records
 // them.
 func TestNamesExist(t *testing.T) {
 	members := newCluster(t)
@@ -100,6 +100,9 @@ func TestNamesExist(t *testing.T) {
 		if family.GetType().String() == "HISTOGRAM" {
 			known[name+"_bucket"], known[name+"_sum"], known[name+"_count"] = true, true, true
 		}
+	}
+	for name := range scrape(t, startFollower(t)).families {
+		known[name] = true
 	}
 	for _, r := range readRules(t, "abad.rules.yml") {
 		known[r.Record] = true
@@ -139,7 +142,7 @@ func TestAlertsHaveTheirRunbook(t *testing.T) {
 		if r.Annotations["summary"] == "" || r.Annotations["description"] == "" {
 			t.Errorf("%s does not say what is wrong", r.Alert)
 		}
-		if want := "docs/runbook.md#" + strings.ToLower(r.Alert); r.Annotations["runbook_url"] != want {
+		if want := `{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#` + strings.ToLower(r.Alert); r.Annotations["runbook_url"] != want {
 			t.Errorf("%s links to %q, want %q", r.Alert, r.Annotations["runbook_url"], want)
 		}
 	}

@@ -1,0 +1,35 @@
+package doctor
+
+import (
+	"context"
+	"os"
+
+	"abad/internal/home"
+)
+
+// follower runs the checks that a follower's home allows. Its cluster and its nodes are on its command line, so only one
+// that runs can tell of them.
+func (e *examination) follower(ctx context.Context) Report {
+	if conf, err := home.ReadConfig(e.Dir); err != nil {
+		e.fail("home", "mend it, or move it away: abad follow writes a new one", "%v", err)
+	} else {
+		e.ok("home", "that of a follower: it has no keys of a member")
+		e.home = &home.Home{Dir: e.Dir, Self: -1, Config: conf}
+		_, err := os.Stat(e.home.Data())
+		e.home.First = err != nil
+		e.access()
+		e.askNode(ctx)
+		e.apiPort()
+	}
+	for _, p := range e.status.Peers {
+		if p.Up {
+			e.ok("peers", "%s has block %d", p.Addr, p.Height)
+		} else {
+			e.warn("peers", "see AbadFollowerSourceDown in docs/runbook.md", "%s is of no use: %q", p.Addr, p.Error)
+		}
+	}
+	e.clock()
+	e.descriptors()
+	e.disk()
+	return e.Report
+}
