@@ -69,7 +69,12 @@ func (p *program) main(ctx context.Context, args []string) (code int) {
 			run, args = p.ask, args[1:]
 		}
 	}
+	results := text.NewScreen(p.out)
+	p.out = results
 	err := run(ctx, args)
+	if err == nil {
+		err = results.Err()
+	}
 	switch {
 	case err == nil, errors.Is(err, flag.ErrHelp):
 		return 0
@@ -101,7 +106,7 @@ func (h hinted) Unwrap() error { return h.error }
 
 // say writes one line, which can have the words of a stranger.
 func (p *program) say(kind, line string) {
-	fmt.Fprintf(p.errs, "%s: %s: %s\n", p.name, kind, text.OneLine(line))
+	fmt.Fprintf(p.errs, "%s: %s: %s\n", p.name, kind, text.Redact(text.OneLine(line)))
 }
 
 // flags begins the description of a command. parse checks that so many arguments follow.
@@ -141,7 +146,7 @@ func (p *program) host(ctx context.Context, args []string) error {
 	if err := parseFlags(f, args, 0); err != nil {
 		return err
 	}
-	log := slog.New(slog.NewTextHandler(text.NewScreen(p.errs), nil))
+	log := slog.New(slog.NewTextHandler(text.NewMessageScreen(p.errs), nil))
 	conf := client.Config{URL: *node, Token: os.Getenv("ABAD_TOKEN")}
 	if *ca != "" {
 		var err error

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"abad/internal/release"
+	"abad/internal/system"
 	"abad/internal/text"
 )
 
@@ -155,7 +156,7 @@ func userKey(file string) (ed25519.PrivateKey, error) {
 		seed := make([]byte, ed25519.SeedSize)
 		rand.Read(seed) // never fails
 		data = fmt.Appendf(nil, "%x\n", seed)
-		err = os.WriteFile(file, data, 0o600)
+		err = system.Replace(file, data, 0o600, nil)
 	}
 	if err == nil {
 		data, err = release.Text(file, data)

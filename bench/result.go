@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"path/filepath"
 	"slices"
+	"strings"
 	"text/tabwriter"
 	"time"
 
@@ -14,6 +16,8 @@ import (
 	"gonum.org/v1/plot/plotter"
 	"gonum.org/v1/plot/plotutil"
 	"gonum.org/v1/plot/vg"
+
+	"abad/internal/system"
 )
 
 // Result has the measurements of a run. A megabyte is 10^6 bytes.
@@ -355,7 +359,14 @@ func PlotTimeline(file string, r Result) error {
 }
 
 func save(p *plot.Plot, file string) error {
-	if err := p.Save(plotWidth, plotHeight, file); err != nil {
+	err := system.WriteFile(file, func(w io.Writer) error {
+		picture, err := p.WriterTo(plotWidth, plotHeight, strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")))
+		if err == nil {
+			_, err = picture.WriteTo(w)
+		}
+		return err
+	})
+	if err != nil {
 		return fmt.Errorf("plot %q: %w", file, err)
 	}
 	return nil

@@ -21,6 +21,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"abad/internal/badgerdir"
+	"abad/internal/system"
 )
 
 // Badger drops the rest of a log after the first incomplete record. That is right after
@@ -126,7 +127,7 @@ func inspectEmptyLogs(dir string, salvage bool) error {
 
 // transactionAfter returns the first transaction in the write-ahead logs after this one, or 0.
 func transactionAfter(log string) (first uint64, err error) {
-	logs, err := filepath.Glob(filepath.Join(filepath.Dir(log), "*.mem"))
+	logs, err := system.WithSuffix(filepath.Dir(log), ".mem")
 	for _, path := range logs {
 		if logNumber(path) <= logNumber(log) {
 			continue
@@ -151,7 +152,7 @@ func transactionAfter(log string) (first uint64, err error) {
 
 // inspectFiles returns the newest write-ahead log that is not empty.
 func inspectFiles(dir string, m *mark, had end, salvage bool) (used uint64, err error) {
-	logs, err := filepath.Glob(filepath.Join(dir, "*.mem"))
+	logs, err := system.WithSuffix(dir, ".mem")
 	if err != nil {
 		return 0, err
 	}

@@ -70,7 +70,7 @@ func (s *Store) markOpen(before mark) error {
 	if version < before.Version {
 		return damaged("the tables", "transaction %d was there, and %d is the last one", before.Version, version)
 	}
-	logs, err := filepath.Glob(filepath.Join(s.dir, "*.mem"))
+	logs, err := system.WithSuffix(s.dir, ".mem")
 	if err != nil {
 		return err
 	}
@@ -211,7 +211,7 @@ func valuesName(number uint64) string { return fmt.Sprintf("%06d.vlog", number) 
 
 // newestValues returns the number of the newest value log file, or 0.
 func newestValues(dir string) (newest uint64, err error) {
-	logs, err := filepath.Glob(filepath.Join(dir, "*.vlog"))
+	logs, err := system.WithSuffix(dir, ".vlog")
 	for _, path := range logs {
 		newest = max(newest, logNumber(path))
 	}

@@ -164,7 +164,7 @@ func salvageSmallFiles(dir string) error {
 			return err
 		}
 	}
-	logs, err := filepath.Glob(filepath.Join(dir, "*.vlog"))
+	logs, err := system.WithSuffix(dir, ".vlog")
 	for _, path := range logs {
 		f, err := os.OpenFile(path, os.O_RDWR, 0)
 		if err != nil {
@@ -183,7 +183,7 @@ func salvageSmallFiles(dir string) error {
 
 // salvagedTables returns the tables that were replaced since the store was last open.
 func salvagedTables(dir string) ([]string, error) {
-	return filepath.Glob(filepath.Join(dir, "*.sst"+damagedSuffix))
+	return system.WithSuffix(dir, ".sst"+damagedSuffix)
 }
 
 // checkSalvaged refuses a store that cannot tell what its damaged tables have lost.

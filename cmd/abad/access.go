@@ -5,7 +5,6 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
-	"io/fs"
 	"path/filepath"
 	"strings"
 	"text/tabwriter"
@@ -68,6 +67,9 @@ func openAccess(c *cli.Context) error {
 	default:
 		fmt.Fprintf(w, "abad: the node's certificate is still good\n")
 	}
+	if p.Revoked {
+		fmt.Fprintf(w, "abad: the token in %s was revoked at this node, and stays so. For a new one, delete that directory, and run this for all nodes\n", operator)
+	}
 	if p.Restart {
 		fmt.Fprintf(w, "abad: if the node is running, restart it: its %s has changed\n", home.ConfigFile)
 	}
@@ -118,7 +120,7 @@ func tokenCommand() *cli.Command {
 				Action: addToken,
 			},
 			{Name: "list", Usage: "list the tokens", UsageText: "abad token list --home DIR", Flags: []cli.Flag{homeFlag()}, Action: listTokens},
-			{Name: "remove", Usage: "revoke a token", UsageText: "abad token remove --home DIR NAME", Flags: []cli.Flag{homeFlag()}, Action: removeToken},
+			{Name: "remove", Usage: "revoke a token, also for requests that are under way", UsageText: "abad token remove --home DIR NAME", Flags: []cli.Flag{homeFlag()}, Action: removeToken},
 		},
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 0 {
@@ -156,6 +158,9 @@ func tokenArguments(c *cli.Context) (path, name string, role access.Role, err er
 		return "", "", 0, usageError{fmt.Errorf("--role: %w", err)}
 	}
 	name = c.Args().First()
+	if access.HasToken(name) {
+		return "", "", 0, hintf(usageError{home.ErrTokenAsName}, "give the token of another node in ABAD_TOKEN: abad token add --home DIR --role ROLE NAME")
+	}
 	if err := access.CheckName(name); err != nil {
 		return "", "", 0, usageError{err}
 	}
@@ -187,11 +192,10 @@ func newToken(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	token, err := home.AddToken(path, name, role)
+	err = home.IssueToken(path, name, role, func(token access.Token) error { return printBefore(c, token) })
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(c.App.Writer, token)
 	fmt.Fprintf(c.App.ErrWriter, "token of %s with the role %s; it is shown this once, and %s has its hash\n", name, role, path)
 	return nil
 }
@@ -204,8 +208,8 @@ func listTokens(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	grants, err := home.ReadTokens(path)
-	if errors.Is(err, fs.ErrNotExist) {
+	policy, err := home.ReadPolicy(path, access.Policy{})
+	if err == nil && !policy.Enforced {
 		fmt.Fprintf(c.App.ErrWriter, "no tokens: everybody on this machine may use the API\n")
 		return nil
 	}
@@ -214,7 +218,7 @@ func listTokens(c *cli.Context) error {
 	}
 	w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "name\trole\tsha256")
-	for _, g := range grants {
+	for _, g := range policy.Grants {
 		fmt.Fprintf(w, "%s\t%s\t%.16s\n", g.Name, g.Role, g.Hash)
 	}
 	return w.Flush()

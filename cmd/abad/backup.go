@@ -20,6 +20,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/member"
 	"abad/internal/node"
+	"abad/internal/system"
 	"abad/internal/text"
 	"abad/store"
 )
@@ -55,14 +56,14 @@ func backup(c *cli.Context) error {
 	}
 	defer api.Close()
 	file, err := os.CreateTemp(filepath.Dir(name), ".backup-")
-	if denied, ok := errors.AsType[*fs.PathError](err); ok {
-		denied.Path = name // nobody knows the temporary one
-	}
 	if err != nil {
-		return err
+		return system.Blame(name, err)
 	}
 	defer os.Remove(file.Name())
 	if err := api.Backup(c.Context, file); err != nil {
+		if failed, ok := errors.AsType[*fs.PathError](err); ok && failed.Path == file.Name() {
+			return errors.Join(system.Blame(name, failed), file.Close())
+		}
 		return errors.Join(apiError(c.String("api"), err), file.Close())
 	}
 	_, err = file.Seek(0, io.SeekStart)
@@ -72,7 +73,13 @@ func backup(c *cli.Context) error {
 	if err != nil {
 		return errors.Join(fmt.Errorf("what the node has sent: %w", err), file.Close())
 	}
-	if err := errors.Join(file.Sync(), file.Close(), os.Rename(file.Name(), name)); err != nil {
+	if err := errors.Join(file.Sync(), file.Close()); err != nil { // a file server may report a full disk only now
+		return system.Blame(name, err)
+	}
+	if err := os.Rename(file.Name(), name); err != nil {
+		return system.Blame(name, err)
+	}
+	if err := system.SyncDir(filepath.Dir(name)); err != nil && !errors.Is(err, fs.ErrPermission) { // of a drop box
 		return err
 	}
 	fmt.Fprintf(c.App.ErrWriter, "backup in %s\n", name)

@@ -325,7 +325,10 @@ func runSuite(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(doc, page, 0o644)
+	return toFile(doc, func(w io.Writer) error {
+		_, err := w.Write(page)
+		return err
+	})
 }
 
 // benchWireCommand runs one of the bare processes that measure the ceiling. abad bench

@@ -188,7 +188,7 @@ func adoptCommand() *cli.Command {
 		UsageText: "abad adopt --from BUNDLE --home DIR",
 		Description: "For orchestrators that hand out read-only files, such as Kubernetes. It copies keys, roster and\n" +
 			"settings into the node's own home. Run it again to bring changes. It refuses the bundle of\n" +
-			"another node.\n\n" +
+			"another node. Tokens that were added or removed in the home stay so.\n\n" +
 			"The file first-start is only copied into a new home. Remove it from the bundle once the node has\n" +
 			"run. Otherwise a node that loses its home would take itself for new.\n\n" +
 			"Example:\n   abad adopt --from /bundle --home node && abad start --home node",
@@ -209,12 +209,15 @@ func adoptBundle(c *cli.Context) error {
 			return usagef("--%s is missing", name)
 		}
 	}
-	made, err := home.Adopt(c.String("from"), c.String("home"))
+	done, err := home.Adopt(c.String("from"), c.String("home"))
 	if err != nil {
 		return err
 	}
+	for _, g := range done.Barred {
+		fmt.Fprintf(c.App.ErrWriter, "abad: the token %s was revoked, and stays so: remove it from the bundle too, or a new home would accept it\n", g.Name)
+	}
 	what := "refreshed"
-	if made {
+	if done.Made {
 		what = "made"
 	}
 	_, err = fmt.Fprintf(c.App.Writer, "%s %s\n", what, c.String("home"))

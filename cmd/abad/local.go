@@ -37,7 +37,7 @@ func demoCommand() *cli.Command {
 			if err := atMost(c, 0); err != nil {
 				return err
 			}
-			return lab.Demo(c.Context, text.Behind(c.App.Writer), c.App.ErrWriter, c.Bool("verbose"), colourful(c.App.Writer))
+			return lab.Demo(c.Context, text.Raw(c.App.Writer), c.App.ErrWriter, c.Bool("verbose"), colourful(c.App.Writer))
 		},
 	}
 }
@@ -271,7 +271,7 @@ func playGenerals(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	t := &lab.Teller{Out: text.Behind(c.App.Writer), Colours: colourful(c.App.Writer)}
+	t := &lab.Teller{Out: text.Raw(c.App.Writer), Colours: colourful(c.App.Writer)}
 	if c.Bool("slow") {
 		t.Pause = readingPace
 	}

@@ -58,7 +58,7 @@ const _ = uint64(stopLimit - lab.StopGrace - time.Second)
 func run(args []string) int {
 	log.SetFlags(0) // what has no logger of its own speaks in our voice
 	log.SetPrefix("abad: ")
-	log.SetOutput(text.NewScreen(os.Stderr))
+	log.SetOutput(text.NewMessageScreen(os.Stderr))
 	text.Environment("ABAD_")
 	ctx := handleSignals(args)
 	app := newApp()
@@ -81,7 +81,8 @@ func run(args []string) int {
 // dispatch runs the command of args, or answers the question of a shell. Commands repeat what nodes, peers and files
 // say, so they all write through a screen.
 func dispatch(ctx context.Context, app *cli.App, args []string) error {
-	app.Writer, app.ErrWriter = text.NewScreen(app.Writer), text.NewScreen(app.ErrWriter)
+	results := text.NewScreen(app.Writer)
+	app.Writer, app.ErrWriter = results, text.NewMessageScreen(app.ErrWriter)
 	if last := len(args) - 1; last > 0 && args[last] == askedByShell {
 		for _, word := range completions(app, args[:last]) {
 			fmt.Fprintln(app.Writer, word)
@@ -91,7 +92,11 @@ func dispatch(ctx context.Context, app *cli.App, args []string) error {
 	if err := refuseAutocorrected(app, args); err != nil {
 		return err
 	}
-	return app.RunContext(ctx, flagsFirst(app, args))
+	err := app.RunContext(ctx, flagsFirst(app, args))
+	if lost := results.Err(); err == nil && !errors.Is(lost, syscall.EPIPE) { // see handleSignals
+		return lost
+	}
+	return err
 }
 
 func newApp() *cli.App {

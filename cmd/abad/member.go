@@ -182,14 +182,15 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 	if _, err := home.ParseChange("the new list", wants.Encode()); err != nil {
 		return usageError{err}
 	}
-	replaced, err := member.Want(h, wants)
+	err = member.Want(h, wants, func(replaced *home.Change) error {
+		if replaced != nil {
+			fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: there is one at a time\n", replaced.Fingerprint())
+		}
+		return printBefore(c, wants.Fingerprint())
+	})
 	if err != nil {
 		return err
 	}
-	if replaced != nil {
-		fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: there is one at a time\n", replaced.Fingerprint())
-	}
-	fmt.Fprintln(c.App.Writer, wants.Fingerprint())
 	w := c.App.ErrWriter
 	printMembers(w, wants, h.Roster)
 	fmt.Fprintf(w, "abad: %d members that stay have to want this. Compare the line above with theirs: it must be the same\n", h.Roster.Quorum().Wait())

@@ -17,6 +17,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/release"
 	"abad/internal/sim"
+	"abad/internal/system"
 	"abad/internal/text"
 	"abad/store"
 )
@@ -66,7 +67,8 @@ func printError(w io.Writer, err error) int {
 	if !errors.Is(err, sim.ErrInternal) { // which has a stack
 		message = text.OneLine(message)
 	}
-	fmt.Fprintf(text.NewScreen(w), "abad: error: %s\n", message)
+	w = text.NewMessageScreen(w)
+	fmt.Fprintf(w, "abad: error: %s\n", message)
 	var hinted hintedError
 	hint := ""
 	if errors.As(err, &hinted) {
@@ -108,6 +110,10 @@ func wayOut(err error) string {
 		return "the data directory came from another home: put this node's own one back"
 	case errors.Is(err, store.ErrDamaged):
 		return "in a cluster of four or more, abad start repairs or replaces it by itself. Otherwise move data away, and abad restore a backup"
+	case path == os.Stdout.Name():
+		return "look at where the output goes; it is incomplete"
+	case errors.Is(err, syscall.EBUSY):
+		return "it is a mount point: mount the directory around it, or let abad adopt copy the files into a home of the node's own"
 	case errors.Is(err, syscall.EROFS):
 		return "mount the file system for writing; if the kernel made it read-only, dmesg says why. Nothing has to be deleted"
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
@@ -195,7 +201,7 @@ func progress(out io.Writer) (show func(format string, args ...any)) {
 		return func(string, ...any) {}
 	}
 	return func(format string, args ...any) {
-		fmt.Fprint(text.Behind(out), "\r\x1b[K", text.Printable(fmt.Sprintf(format, args...)))
+		fmt.Fprint(text.Behind(out), "\r\x1b[K", text.Redact(text.Printable(fmt.Sprintf(format, args...))))
 	}
 }
 
@@ -235,22 +241,22 @@ func checkDashes(c *cli.Context) error {
 	return nil
 }
 
-// toFile writes a file, or standard output for -. It does nothing if the name is empty.
-func toFile(name string, write func(io.Writer) error) (err error) {
+// printBefore prints a line without which a change must not be made.
+func printBefore(c *cli.Context, line any) error {
+	if _, err := fmt.Fprintln(c.App.Writer, line); err != nil {
+		return hintf(err, "nothing was changed")
+	}
+	return nil
+}
+
+// toFile writes a file, or standard output for -. It does nothing if the name is empty. A regular file is replaced as a whole
+// or not at all.
+func toFile(name string, write func(io.Writer) error) error {
 	switch name {
 	case "":
 		return nil
 	case text.Dash:
 		return write(verbatim(os.Stdout))
 	}
-	file, err := os.Create(name)
-	if err != nil {
-		return err
-	}
-	defer func() {
-		if closed := file.Close(); err == nil {
-			err = closed
-		}
-	}()
-	return write(file)
+	return system.WriteFile(name, write)
 }

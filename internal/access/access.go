@@ -87,6 +87,11 @@ func ParseToken(text string) (Token, error) {
 	return Token(text), nil
 }
 
+var someToken = regexp.MustCompile(tokenPrefix + `[A-Za-z0-9_-]{43}`)
+
+// HasToken reports whether a text contains what could be a token.
+func HasToken(text string) bool { return someToken.MatchString(text) }
+
 // Hash returns the hash that a node stores for a token.
 func (t Token) Hash() Hash { return sha256.Sum256([]byte(t)) }
 
@@ -152,6 +157,7 @@ func CheckName(name string) error {
 type Policy struct {
 	Enforced bool // false: everybody may do everything
 	Grants   Grants
+	Broken   bool // their file cannot be read, so some may be missing
 }
 
 // ThisMachine is the origin of all programs on this machine. Among them can be a proxy with many

@@ -75,11 +75,14 @@ func TestFileIsReadAgain(t *testing.T) {
 	write("one")
 	reads, notes := 0, []error(nil)
 	bad := errors.New("bad")
-	f, err := access.Open(func() (string, error) {
+	f, err := access.Open(func(old string) (string, error) {
 		reads++
 		data, err := os.ReadFile(path)
 		if string(data) == "bad" {
 			err = bad
+		}
+		if err != nil {
+			return old, err
 		}
 		return string(data), err
 	}, func(err error) { notes = append(notes, err) }, path)
@@ -103,8 +106,9 @@ func TestFileIsReadAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	want("two", 4)
+	want("two", 5) // the system may give a file that it has refused, without any change
 	write("three")
-	want("three", 5)
+	want("three", 6)
 	if len(notes) != 4 || notes[0] != nil || !errors.Is(notes[1], bad) || !errors.Is(notes[2], os.ErrNotExist) || notes[3] != nil {
 		t.Errorf("%v", notes)
 	}

@@ -1,12 +1,14 @@
 package access
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"encoding/asn1"
 	"encoding/pem"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"slices"
 	"sync"
@@ -20,22 +22,23 @@ import (
 // is safe for concurrent use.
 type File[T any] struct {
 	paths  []string
-	read   func() (T, error)
+	read   func(T) (T, error)
 	report func(error)
 
 	mu    sync.Mutex
 	value T
 	seen  []os.FileInfo // nil for a file that does not exist
+	again bool          // the system has refused a file, and may give it without any change that shows
 }
 
 // Open reads the value for the first time, and returns the error of read. After each
-// later change, report gets the error of read, or nil. After an error the old value
-// remains.
-func Open[T any](read func() (T, error), report func(error), paths ...string) (*File[T], error) {
+// later change, report gets the error of read, or nil. read gets the old value, and returns the
+// one to use from now on, also with an error.
+func Open[T any](read func(old T) (T, error), report func(error), paths ...string) (*File[T], error) {
 	f := &File[T]{paths: paths, read: read, report: report}
 	f.seen = f.refresh() // before reading, so that a change in between is noticed
 	var err error
-	f.value, err = read()
+	f.value, err = read(f.value)
 	return f, err
 }
 
@@ -44,13 +47,15 @@ func Open[T any](read func() (T, error), report func(error), paths ...string) (*
 func (f *File[T]) Get() T {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if now := f.refresh(); !slices.EqualFunc(now, f.seen, same) {
-		f.seen = now // even if it cannot be read, so that the error is reported only once
-		value, err := f.read()
-		if err == nil {
-			f.value = value
+	now := f.refresh()
+	if changed := !slices.EqualFunc(now, f.seen, same); changed || f.again {
+		var err error
+		f.seen = now
+		f.value, err = f.read(f.value)
+		_, f.again = errors.AsType[*fs.PathError](err)
+		if changed || !f.again { // an error is reported only once
+			f.report(err)
 		}
-		f.report(err)
 	}
 	return f.value
 }
@@ -75,6 +80,15 @@ func same(a, b os.FileInfo) bool {
 
 // ErrCertificate says that a node cannot use its certificate.
 var ErrCertificate = errors.New("certificate")
+
+// OpenCertificate is [Open] for [LoadCertificate]. After an error the old certificate remains: a renewal writes one
+// file after the other.
+func OpenCertificate(chain, key string, report func(error)) (*File[*tls.Certificate], error) {
+	return Open(func(old *tls.Certificate) (*tls.Certificate, error) {
+		c, err := LoadCertificate(chain, key)
+		return cmp.Or(c, old), err
+	}, report, chain, key)
+}
 
 // LoadCertificate reads a certificate chain and its key from two PEM files. It returns
 // an error if the certificate has expired, because clients would refuse it.

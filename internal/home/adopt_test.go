@@ -14,11 +14,11 @@ import (
 
 func adopt(t *testing.T, bundle, dir string) bool {
 	t.Helper()
-	made, err := Adopt(bundle, dir)
+	done, err := Adopt(bundle, dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return made
+	return done.Made
 }
 
 func TestAdopt(t *testing.T) {
@@ -96,7 +96,7 @@ func TestAdoptAfterAnotherKey(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(h.Dir, "eras"), 0o700); err != nil { // the way stops there
 		t.Fatal(err)
 	}
-	if err := Enter(h.Dir, c.to, nil); err == nil {
+	if beginEntry(h.Dir, c.to, nil) != nil || FinishEntry(h.Dir) == nil {
 		t.Fatal("the home is in the next era already")
 	}
 	if err := os.Remove(filepath.Join(h.Dir, "eras")); err != nil {

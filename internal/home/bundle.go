@@ -2,6 +2,7 @@ package home
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/ed25519"
 	"errors"
 	"fmt"
@@ -9,6 +10,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"abad/internal/access"
+	"abad/internal/system"
 )
 
 // Adopt copies a bundle into a home, and creates the home if it does not exist.
@@ -22,98 +26,178 @@ import (
 // first start. Otherwise a home that was lost would look new, and the node could
 // contradict what it has said before.
 //
-// made reports whether the home is new.
-func Adopt(bundle, dir string) (made bool, err error) {
+// Tokens that were added or removed in the home stay so, see [history]. If the bundle is wrong, the home does not change.
+func Adopt(bundle, dir string) (a Adopted, err error) {
 	files, err := readBundle(bundle)
 	if err == nil {
 		err = checkFormats(bundle)
 	}
+	if err == nil {
+		err = FinishEntry(dir) // so that its files belong together
+	}
 	if err != nil {
-		return false, err
+		return a, err
 	}
-	if err := FinishEntry(dir); err != nil { // so that its files belong together
-		return false, err
+	old, err := read(filepath.Join(dir, NodeKeyFile), maxKey, false)
+	if a.Made = errors.Is(err, fs.ErrNotExist); err != nil && !a.Made {
+		return a, err
 	}
-	old, err := os.ReadFile(filepath.Join(dir, NodeKeyFile))
-	if made = errors.Is(err, fs.ErrNotExist); err != nil && !made {
-		return false, err
+	h := &Home{Dir: bundle}
+	if h.Roster, err = ParseRoster(filepath.Join(bundle, ClusterFile), files[ClusterFile]); err != nil {
+		return a, err
 	}
-	if made {
-		if err := os.MkdirAll(filepath.Join(dir, DataDir), 0o700); err != nil {
-			return false, err
-		}
-		like, err := os.Stat(dir)
-		if err == nil {
-			err = chownLike(filepath.Join(dir, DataDir), like)
-		}
-		if err != nil {
-			return false, err
-		}
-	}
-	changed := false
-	if !made {
-		bundled := files[NodeKeyFile]
-		if files[ClusterFile], changed, err = sameEra(filepath.Join(dir, ClusterFile), files[ClusterFile]); err != nil {
-			return false, err
-		}
-		if !bytes.Equal(old, bundled) && !(changed && replaced(bundled, files[ClusterFile])) {
-			return false, fmt.Errorf("%s is the home of another node than %s: their %s differ", dir, bundle, NodeKeyFile)
+	if !a.Made {
+		delete(files, FirstFile)
+		changed := keepEra(dir, &h.Roster, files)
+		if bundled := files[NodeKeyFile]; !bytes.Equal(tidy(old), tidy(bundled)) && !(changed && replaced(bundled, h.Roster)) {
+			return a, fmt.Errorf("%s is the home of another node than %s: their %s differ", dir, bundle, NodeKeyFile)
 		}
 		if changed { // the home has newer keys, or is about to get its share of one
 			delete(files, NodeKeyFile)
+		}
+		if changed || (&Home{Dir: dir, Roster: h.Roster}).HasLeft() {
 			delete(files, CoinKeyFile)
 		}
-		if h := (&Home{Dir: dir}); h.loadRoster() == nil && h.HasLeft() {
-			delete(files, CoinKeyFile)
-			changed = true
-		}
+	}
+	bundled, err := h.checkBundle(files)
+	if err != nil {
+		return a, err
+	}
+	if err := makeData(dir); err != nil {
+		return a, err
+	}
+	tokens := filepath.Join(dir, TokensFile)
+	end, err := begin(tokenDirs(tokens)...)
+	if err != nil {
+		return a, err
+	}
+	defer end()
+	var t transaction
+	if a.Barred, err = t.adoptTokens(tokens, bundled, files[TokensFile] != nil); err != nil {
+		return a, err
 	}
 	for _, name := range slices.Concat(optionalFiles, requiredFiles) {
-		data, ok := files[name]
-		if !ok || name == FirstFile && !made {
-			continue
-		}
-		if err := replaceFile(filepath.Join(dir, name), data, modeOf(name)); err != nil {
-			return false, err
+		if data, ok := files[name]; ok && name != TokensFile {
+			t.put(filepath.Join(dir, name), data, modeOf(name)&0o644)
 		}
 	}
-	if changed { // the share may be missing until the next start
-		_, err = LoadWithoutShare(dir)
-		return made, err
-	}
-	_, err = Load(dir)
-	return made, err
+	return a, t.commit()
 }
 
-// sameEra keeps a home in its era if the roster of the bundle is from an earlier one. A
+// Adopted says what [Adopt] has done.
+type Adopted struct {
+	Made   bool          // the home is new
+	Barred access.Grants // tokens of the bundle that were revoked, and stay so
+}
+
+// keepEra keeps a home in its era if the roster of the bundle is from an earlier one. A
 // log is reopened at its homes, and its members change there, so nobody has to update their
 // bundles. changed says that the members or the key have changed since the bundle.
-func sameEra(path string, bundled []byte) (roster []byte, changed bool, err error) {
-	data, err := read(path, maxRoster, false)
+func keepEra(dir string, r *Roster, files map[string][]byte) (changed bool) {
+	old, _, err := homeRoster(dir)
+	if err != nil || old.Cluster != r.Cluster {
+		return false // the bundle may repair a broken roster
+	}
+	if len(old.Former) > len(r.Former) {
+		*r = old
+		delete(files, ClusterFile)
+		return true
+	}
+	if len(old.Former) == len(r.Former) && (len(r.Ended) < len(old.Ended) || r.Rules < old.Rules || r.stripped) {
+		r.takeRules(old)
+		if len(r.Ended) < len(old.Ended) {
+			r.Ended = old.Ended
+		}
+		files[ClusterFile] = r.Encode()
+	}
+	return false
+}
+
+// checkBundle checks the files that are about to replace those of a home, as [Load] would, and returns their tokens.
+func (h *Home) checkBundle(files map[string][]byte) (access.Grants, error) {
+	path := func(name string) string { return filepath.Join(h.Dir, name) }
+	if len(h.Roster.Former) == 0 {
+		h.Roster.takeRulesOfShare(files[CoinKeyFile])
+	}
+	err := h.Roster.CheckRules(path(ClusterFile))
+	if data, ok := files[NodeKeyFile]; ok && err == nil {
+		err = h.useNodeKey(path(NodeKeyFile), data)
+	}
+	if data, ok := files[CoinKeyFile]; ok && err == nil {
+		err = h.useCoinKey(path(CoinKeyFile), data)
+	}
+	if err == nil {
+		_, err = ParseConfig(path(ConfigFile), files[ConfigFile])
+	}
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
-	old, err := ParseRoster(path, data)
+	return ParseTokens(path(TokensFile), files[TokensFile])
+}
+
+// adoptTokens merges the tokens of a bundle into those of a home. given says whether the bundle has a file of them.
+func (t *transaction) adoptTokens(path string, bundled access.Grants, given bool) (barred access.Grants, err error) {
+	data, err := read(path, maxTOML, false) // an orchestrator may have opened the volume to a group
+	lost := errors.Is(err, fs.ErrNotExist)
+	if err != nil && !lost {
+		return nil, err
+	}
+	own, err := ParseTokens(path, data)
 	if err != nil {
-		return bundled, false, nil // the bundle may repair a broken roster
+		return nil, err
 	}
-	r, err := ParseRoster(ClusterFile, bundled)
-	if err != nil || len(r.Ended) >= len(old.Ended) {
-		return bundled, false, err
+	h, err := readHistory(path)
+	if err != nil || lost && !given && len(h) == 0 {
+		return nil, err
 	}
-	if len(old.Former) > len(r.Former) && old.Cluster == r.Cluster {
-		return data, true, nil
+	if len(h) == 0 && !lost { // an earlier release has adopted the home, and wrote config.toml last
+		last := own
+		if !given || newer(path, filepath.Join(filepath.Dir(path), ConfigFile)) {
+			last = bundled
+		}
+		for _, g := range last {
+			h[g.Hash] = past{bundled: g.Role}
+		}
 	}
-	r.Ended = old.Ended
-	return r.Encode(), false, nil
+	merged, barred := h.merge(own, bundled, lost)
+	if len(merged) > access.MaxGrants {
+		return nil, fmt.Errorf("%s would have %d tokens with those of the bundle, and the limit is %d", path, len(merged), access.MaxGrants)
+	}
+	if lost || !slices.Equal(merged, own) {
+		data = encodeTokens(merged)
+	}
+	t.put(path, data, 0o600)
+	t.put(path+historySuffix, h.encode(), 0o600)
+	return barred, nil
+}
+
+func newer(path, than string) bool {
+	a, err := os.Stat(path)
+	b, other := os.Stat(than)
+	return err == nil && other == nil && a.ModTime().After(b.ModTime())
+}
+
+// makeData makes the directory of the store, and the home around it.
+func makeData(dir string) error {
+	data := filepath.Join(dir, DataDir)
+	if err := system.Reachable(data); err != nil || exists(data) {
+		return err
+	}
+	if err := os.MkdirAll(data, 0o700); err != nil {
+		return err
+	}
+	owner, err := ownerFile(dir)
+	if err == nil && os.Geteuid() == 0 {
+		err = chownLike(data, owner)
+	}
+	return err
 }
 
 // replaced reports whether no member has the node key of an old bundle any more. Then it can be the one that
 // this home had.
-func replaced(bundled, roster []byte) bool {
+func replaced(bundled []byte, r Roster) bool {
 	key, err := parseNodeKey(tidy(bundled))
-	r, wrong := ParseRoster(ClusterFile, roster)
-	if err != nil || wrong != nil {
+	if err != nil {
 		return false
 	}
 	_, member := r.Index(key.Public().(ed25519.PublicKey))
@@ -131,7 +215,8 @@ var (
 func readBundle(bundle string) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	for _, name := range slices.Concat(optionalFiles, requiredFiles) {
-		data, err := read(filepath.Join(bundle, name), maxRoster, false)
+		limit := map[string]int64{ConfigFile: maxTOML, TokensFile: maxTOML, NodeKeyFile: maxKey, CoinKeyFile: maxShare}[name]
+		data, err := read(filepath.Join(bundle, name), cmp.Or(limit, maxRoster), false)
 		switch {
 		case err == nil:
 			files[name] = data

@@ -135,7 +135,7 @@ func (c Change) Store(dir string) error {
 
 // StoredChanges returns the changes of [Change.Store] in this era, as far as they can be read.
 func StoredChanges(dir string) (list []Change, err error) {
-	files, err := filepath.Glob(filepath.Join(dir, changeDir, "*"+storedChange))
+	files, err := system.WithSuffix(filepath.Join(dir, changeDir), storedChange)
 	for _, path := range files {
 		data, broken := read(path, maxTOML, false)
 		if broken == nil {
@@ -168,6 +168,9 @@ func Join(dir string, c Change) error {
 		return fmt.Errorf("%s: %w", dir, ErrFounded)
 	}
 	if _, err := joining(dir, c); err != nil {
+		return err
+	}
+	if err := CanEnter(dir); err != nil {
 		return err
 	}
 	return WriteChange(dir, &c)

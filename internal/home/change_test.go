@@ -131,7 +131,7 @@ func TestCrashBeforeAnEra(t *testing.T) {
 	if err := os.Mkdir(full, 0o700); err != nil { // so that the next file cannot be written
 		t.Fatal(err)
 	}
-	if Enter(h.Dir, c.to, nil) == nil {
+	if beginEntry(h.Dir, c.to, nil) == nil {
 		t.Fatal("it does not notice")
 	}
 	if known, err := h.Introduction(); err != nil || len(known.Links) > 0 || known.Roster.Hash() != h.Roster.Hash() {

@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -16,6 +17,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/system"
 	"abad/internal/text"
 )
 
@@ -426,6 +428,9 @@ func NewFollower(dir string, port int) (Config, error) {
 	if err := checkFollower(dir); err != nil {
 		return Config{}, err
 	}
+	if err := cmp.Or(finishTransaction(dir), system.Reachable(filepath.Join(dir, DataDir)), system.Reachable(filepath.Join(dir, ConfigFile))); err != nil {
+		return Config{}, err
+	}
 	if _, err := os.Stat(filepath.Join(dir, ConfigFile)); !errors.Is(err, fs.ErrNotExist) {
 		if err != nil {
 			return Config{}, err
@@ -436,10 +441,10 @@ func NewFollower(dir string, port int) (Config, error) {
 	if err != nil {
 		return Config{}, err
 	}
-	if err := os.MkdirAll(filepath.Join(dir, DataDir), 0o700); err != nil {
+	if err := makeData(dir); err != nil {
 		return Config{}, err
 	}
-	if err := writeFiles(dir, []file{{ConfigFile, fmt.Appendf(nil, followerText, net.JoinHostPort(defaultHost, api)), 0o644}}); err != nil {
+	if err := system.Replace(filepath.Join(dir, ConfigFile), fmt.Appendf(nil, followerText, net.JoinHostPort(defaultHost, api)), 0o644, nil); err != nil {
 		return Config{}, err
 	}
 	return ReadConfig(dir)

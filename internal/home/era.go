@@ -132,13 +132,36 @@ func (h *Home) ReadFollowed() (*Introduction, error) {
 // Enter moves a home to another era. The share can be nil: then the node has to get it from the others.
 // After a crash, [FinishEntry] goes on.
 func Enter(dir string, to Introduction, share *coin.Secret) error {
+	if err := CanEnter(dir); err != nil {
+		return err
+	}
+	if err := beginEntry(dir, to, share); err != nil {
+		return err
+	}
+	return FinishEntry(dir)
+}
+
+// CanEnter returns an error if a home has a file that would stop [Enter] halfway.
+func CanEnter(dir string) error {
+	names := []string{nextFile, CoinKeyFile, introductionFile}
+	if exists(filepath.Join(dir, NextKeyFile)) {
+		names = append(names, NodeKeyFile)
+	}
+	for _, name := range names {
+		if err := replaceable(filepath.Join(dir, name)); err != nil {
+			return fmt.Errorf("the home cannot take a new key: %w", err)
+		}
+	}
+	return nil
+}
+
+// beginEntry writes the files of the next era beside the present ones. The last of them decides.
+func beginEntry(dir string, to Introduction, share *coin.Secret) error {
 	if err := replaceFile(filepath.Join(dir, nextIntroduction), to.Encode(), 0o644); err != nil {
 		return err
 	}
 	next := to.Roster
-	if err := next.copyAPIs(dir); err != nil {
-		return err
-	}
+	next.copyAPIs(dir)
 	if share == nil {
 		if err := os.RemoveAll(filepath.Join(dir, nextShare)); err != nil { // of an attempt for another era
 			return err
@@ -155,25 +178,14 @@ func Enter(dir string, to Introduction, share *coin.Secret) error {
 	if err := system.SyncDir(dir); err != nil {
 		return err
 	}
-	if err := replaceFile(filepath.Join(dir, nextFile), next.Encode(), 0o644); err != nil {
-		return err
-	}
-	return FinishEntry(dir)
+	return replaceFile(filepath.Join(dir, nextFile), next.Encode(), 0o644)
 }
 
 // copyAPIs takes from the home's present roster what its operator has written about members that stay.
-func (r *Roster) copyAPIs(dir string) error {
-	path := filepath.Join(dir, ClusterFile)
-	data, err := read(path, maxRoster, false)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil // it joins
-	}
+func (r *Roster) copyAPIs(dir string) {
+	old, _, err := homeRoster(dir)
 	if err != nil {
-		return err
-	}
-	old, err := ParseRoster(path, data)
-	if err != nil {
-		return err
+		return // it joins, or the file is replaced anyway
 	}
 	r.Nodes = slices.Clone(r.Nodes)
 	for i, n := range r.Nodes {
@@ -183,12 +195,14 @@ func (r *Roster) copyAPIs(dir string) error {
 			}
 		}
 	}
-	return nil
 }
 
-// FinishEntry finishes what [Enter] has begun. Every step can be repeated.
+// FinishEntry finishes what [Enter] or a [transaction] has begun. Every step can be repeated.
 func FinishEntry(dir string) error {
 	if err := checkFormats(dir); err != nil {
+		return err
+	}
+	if err := finishTransaction(dir); err != nil {
 		return err
 	}
 	path := filepath.Join(dir, nextFile)
@@ -215,9 +229,9 @@ func FinishEntry(dir string) error {
 	}
 	// The old share goes in any case. It can still sign the past.
 	share := filepath.Join(dir, CoinKeyFile)
-	err = os.Rename(filepath.Join(dir, nextShare), share)
+	err = move(filepath.Join(dir, nextShare), share)
 	if errors.Is(err, fs.ErrNotExist) && h.loadCoinKey() != nil {
-		err = os.Remove(share)
+		err = system.Remove(share)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -225,13 +239,10 @@ func FinishEntry(dir string) error {
 	if err := removeHalfWrittenShares(dir); err != nil {
 		return err
 	}
-	if err := os.Rename(filepath.Join(dir, nextIntroduction), filepath.Join(dir, introductionFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := move(filepath.Join(dir, nextIntroduction), filepath.Join(dir, introductionFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if err := system.SyncDir(dir); err != nil {
-		return err
-	}
-	if err := replaceFile(filepath.Join(dir, ClusterFile), data, 0o644); err != nil {
+	if err := writeRoster(dir, data); err != nil {
 		return err
 	}
 	done := []string{changeDir, ChangeFile, foundingDir, FoundersFile, CardFile, leftFile, nextFile} // nextFile last
@@ -239,7 +250,7 @@ func FinishEntry(dir string) error {
 		done = slices.Delete(done, 1, 2)
 	}
 	for _, name := range done {
-		if err := os.RemoveAll(filepath.Join(dir, name)); err != nil {
+		if err := discard(filepath.Join(dir, name)); err != nil {
 			return err
 		}
 	}
@@ -254,7 +265,7 @@ func (h *Home) Reopen(ended bft.Ended) error {
 	if err := replaceFile(next.firstFile(), []byte(firstText), modeOf(FirstFile)); err != nil {
 		return err
 	}
-	if err := replaceFile(filepath.Join(h.Dir, ClusterFile), next.Roster.Encode(), modeOf(ClusterFile)); err != nil {
+	if err := writeRoster(h.Dir, next.Roster.Encode()); err != nil {
 		return err
 	}
 	*h = next

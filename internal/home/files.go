@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"syscall"
 
 	"abad/internal/release"
 	"abad/internal/system"
@@ -17,7 +18,7 @@ import (
 // read returns a file of at most limit bytes. Only the owner may have access to a
 // secret file.
 func read(path string, limit int64, secret bool) ([]byte, error) {
-	f, err := os.Open(path)
+	f, err := os.OpenFile(path, os.O_RDONLY|syscall.O_NONBLOCK, 0) // or a named pipe would block for ever
 	if err != nil {
 		return nil, err
 	}
@@ -39,45 +40,78 @@ func read(path string, limit int64, secret bool) ([]byte, error) {
 	return data, err
 }
 
-// temporaryPrefix begins the name of a file while it is written.
-const temporaryPrefix = ".new-"
-
-// replaceFile replaces a file atomically and durably. The new file has the owner and the mode of
-// the old one. If there is no old one, only the owner can use the file, and the owner
-// is that of the other files in the directory. mode limits the permissions.
+// replaceFile replaces a file durably, see [system.Replace] and [inherit]. If there is no old one, only the owner can use the file.
 func replaceFile(path string, data []byte, mode fs.FileMode) error {
+	if err := replaceable(path); err != nil {
+		return err
+	}
+	return system.Replace(path, data, 0o600, func(temp string) error { return inherit(temp, path, mode) })
+}
+
+func replaceable(path string) error {
+	if err := checkLink(path); err != nil {
+		return err
+	}
+	return system.Replaceable(path)
+}
+
+// inherit gives temp the owner and the mode of the file that it will replace, with at most the permissions of mode. If
+// there is none, the owner is that of the other files in the directory.
+func inherit(temp, path string, mode fs.FileMode) error {
+	owner, err := ownerFile(filepath.Dir(path))
+	if err != nil {
+		return err
+	}
 	like, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		mode &= 0o600
-		like, err = ownerFile(filepath.Dir(path))
-	} else if err == nil {
-		mode &= like.Mode().Perm()
-	}
-	if err != nil {
+		like = owner
+	} else if err != nil {
+		return err
+	} else if err := os.Chmod(temp, mode&like.Mode().Perm()); err != nil {
 		return err
 	}
-	temp, err := os.CreateTemp(filepath.Dir(path), temporaryPrefix)
-	if err != nil {
-		return err
+	err = chownLike(temp, like)
+	if err != nil && chownLike(temp, owner) == nil { // root has put the old one into this user's home
+		return os.Chmod(temp, mode&like.Mode().Perm()|0o600)
 	}
-	defer os.Remove(temp.Name())
-	_, err = temp.Write(data)
-	if err := errors.Join(err, temp.Sync(), temp.Close()); err != nil {
-		return err
-	}
-	if err := errors.Join(os.Chmod(temp.Name(), mode), chownLike(temp.Name(), like)); err != nil {
-		return err
-	}
-	if err := os.Rename(temp.Name(), path); err != nil {
-		return err
-	}
-	return system.SyncDir(filepath.Dir(path))
+	return err
 }
+
+// move renames a file of a home, or copies it if either is a link or a mount. After a crash it can be called again. If
+// from does not exist, the error is an [fs.ErrNotExist].
+func move(from, to string) error {
+	if system.Plain(from) && system.Plain(to) {
+		if err := os.Rename(from, to); err == nil {
+			return system.SyncDir(filepath.Dir(to))
+		} else if !errors.Is(err, syscall.EBUSY) {
+			return system.Blame(to, err)
+		}
+	}
+	data, err := read(from, maxRoster, false)
+	if err == nil {
+		err = replaceFile(to, data, modeOf(filepath.Base(to)))
+	}
+	if err != nil {
+		return err
+	}
+	return errors.Join(system.Remove(from), discard(from))
+}
+
+// discard deletes what has done its job. A mounted file stays, and means nothing any more.
+func discard(path string) error {
+	if err := os.RemoveAll(path); !errors.Is(err, syscall.EBUSY) {
+		return err
+	}
+	return nil
+}
+
+// stray reports whether a file system or a killed process has put this into a directory that people take for empty.
+func stray(e fs.DirEntry) bool { return e.Name()[0] == '.' || e.Name() == "lost+found" }
 
 // modeOf returns the maximum permissions for a file in a home. Only the owner can read
 // secrets.
 func modeOf(name string) fs.FileMode {
-	if name == ConfigFile || name == ClusterFile || name == FirstFile {
+	if name == ConfigFile || name == ClusterFile || name == FirstFile || name == certificateFile || name == caFile {
 		return 0o666
 	}
 	return 0o600
@@ -93,23 +127,11 @@ type file struct {
 // writeFiles writes new files into dir, and syncs the files and dir.
 func writeFiles(dir string, files []file) error {
 	for _, f := range files {
-		if err := writeFile(filepath.Join(dir, f.name), f.data, f.mode); err != nil {
+		if err := system.Create(filepath.Join(dir, f.name), f.data, f.mode); err != nil {
 			return err
 		}
 	}
 	return system.SyncDir(dir)
-}
-
-func writeFile(path string, data []byte, mode os.FileMode) error {
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
-	if err != nil {
-		return err
-	}
-	_, err = f.Write(data)
-	if err == nil {
-		err = f.Sync()
-	}
-	return errors.Join(err, f.Close())
 }
 
 // checkFormats refuses a home in which a newer release has written anything. Who writes into a home calls it first:
@@ -117,7 +139,7 @@ func writeFile(path string, data []byte, mode os.FileMode) error {
 func checkFormats(dir string) error {
 	for _, name := range []string{
 		ConfigFile, ClusterFile, NodeKeyFile, CoinKeyFile, TokensFile, CardFile, FoundersFile,
-		ChangeFile, NextKeyFile, nextFile, nextShare, introductionFile, nextIntroduction, LogKeyFile, CosignerKeyFile, leftFile,
+		ChangeFile, NextKeyFile, nextFile, nextShare, introductionFile, nextIntroduction, LogKeyFile, CosignerKeyFile, leftFile, OwnClusterFile, TokensFile + historySuffix,
 	} {
 		path := filepath.Join(dir, name)
 		data, err := read(path, maxRoster, false)

@@ -151,6 +151,9 @@ var ErrFounded = errors.New("the node already has a cluster")
 // card. If the home is there already, it returns the card again. address is where the others
 // reach the node, and api is the port for clients on its own machine.
 func NewCard(dir, address string, api int, random io.Reader) (Card, error) {
+	if err := finishTransaction(dir); err != nil {
+		return Card{}, err
+	}
 	data, err := read(filepath.Join(dir, CardFile), maxKey, false)
 	if err == nil {
 		c, err := ParseCard(string(data))
@@ -162,8 +165,8 @@ func NewCard(dir, address string, api int, random io.Reader) (Card, error) {
 	if !errors.Is(err, fs.ErrNotExist) {
 		return Card{}, err
 	}
-	if entries, err := os.ReadDir(dir); err == nil && len(entries) > 0 {
-		return Card{}, fmt.Errorf("%s: %w, and nothing is overwritten", dir, fs.ErrExist)
+	if err := checkEmpty(dir); err != nil {
+		return Card{}, err
 	}
 	if err := checkAddress(address, false); err != nil {
 		return Card{}, err
@@ -182,16 +185,39 @@ func NewCard(dir, address string, api int, random io.Reader) (Card, error) {
 		return Card{}, err
 	}
 	at, card := newSpot(host, port, apiPort, false, false), Card{Key: private.Public().(ed25519.PublicKey), Addr: address}
-	if err := os.MkdirAll(filepath.Join(dir, DataDir), 0o700); err != nil {
+	if err := makeData(dir); err != nil {
 		return Card{}, err
 	}
-	return card, writeFiles(dir, []file{
-		{".gitignore", []byte("*\n"), 0o644}, // so that nobody commits keys
-		{ConfigFile, encodeConfig(at.listen, at.api, false), 0o644},
-		{NodeKeyFile, key, 0o600},
-		{FirstFile, []byte(firstText), 0o644},
-		{CardFile, []byte(card.String() + "\n"), 0o644}, // last: it says that the home is complete
-	})
+	end, err := begin(dir)
+	if err != nil {
+		return Card{}, err
+	}
+	defer end()
+	if err := checkEmpty(dir); err != nil { // another command may have been faster
+		return Card{}, err
+	}
+	var t transaction
+	if ignore := filepath.Join(dir, ".gitignore"); !exists(ignore) {
+		t.put(ignore, []byte("*\n"), 0o644) // so that nobody commits keys
+	}
+	t.put(filepath.Join(dir, ConfigFile), encodeConfig(at.listen, at.api, false), 0o644)
+	t.put(filepath.Join(dir, NodeKeyFile), key, 0o600)
+	t.put(filepath.Join(dir, FirstFile), []byte(firstText), 0o644)
+	t.put(filepath.Join(dir, CardFile), []byte(card.String()+"\n"), 0o644)
+	return card, t.commit()
+}
+
+// checkEmpty accepts a new volume as a home, also with another one for its store.
+func checkEmpty(dir string) error {
+	for _, at := range []string{dir, filepath.Join(dir, DataDir)} {
+		entries, _ := os.ReadDir(at) // who writes there learns what is wrong
+		for _, e := range entries {
+			if !stray(e) && (at != dir || e.Name() != DataDir) {
+				return fmt.Errorf("%s: %w, and nothing is overwritten", dir, fs.ErrExist)
+			}
+		}
+	}
+	return nil
 }
 
 // Founding is the home of a node whose cluster is being founded.
@@ -219,6 +245,9 @@ func Found(dir string, cards []Card) (*Founding, error) {
 func FoundBy(dir string, cards []Card, rules bft.Rules) (*Founding, error) {
 	f, err := newFounding(dir, cards, rules)
 	if err != nil {
+		return nil, err
+	}
+	if err := CanEnter(dir); err != nil {
 		return nil, err
 	}
 	return f, replaceFile(filepath.Join(dir, FoundersFile), foundersLines(f.Members, f.Rules), 0o644)
@@ -343,7 +372,7 @@ func (f *Founding) clean() error {
 		return err
 	}
 	for _, name := range []string{FoundersFile, CardFile} {
-		if err := os.Remove(filepath.Join(f.Dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := discard(filepath.Join(f.Dir, name)); err != nil {
 			return err
 		}
 	}

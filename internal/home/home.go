@@ -50,6 +50,7 @@ import (
 
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/system"
 	"abad/net"
 )
 
@@ -83,6 +84,8 @@ type Home struct {
 	NodeKey ed25519.PrivateKey
 	CoinKey *coin.Key
 	First   bool // whether the node has never run in this era
+
+	stale bool // cluster.toml is of another era, see [OwnClusterFile]
 }
 
 // Data returns the directory of the store.
@@ -106,7 +109,10 @@ func (h *Home) MarkStarted() error {
 		return nil
 	}
 	h.First = false
-	return os.Remove(h.firstFile())
+	if err := os.Remove(h.firstFile()); err != nil {
+		return fmt.Errorf("the node must delete this file at its first start: %w", err)
+	}
+	return system.SyncDir(h.Dir)
 }
 
 // firstFile returns the path of the file that exists until the node runs in this era.
@@ -135,7 +141,7 @@ func Load(dir string) (*Home, error) {
 		}
 		return nil, noHome(dir, ClusterFile)
 	}
-	for _, step := range []func() error{h.checkFormats, h.loadRoster, h.loadNodeKey, h.loadCoinKey, h.loadConfig} {
+	for _, step := range []func() error{h.checkFormats, h.loadRoster, h.loadNodeKey, h.loadCoinKey, h.loadConfig, h.checkData} {
 		if err := step(); err != nil {
 			return nil, err
 		}
@@ -147,6 +153,9 @@ func Load(dir string) (*Home, error) {
 
 // noHome is the error for a directory without a file that every home has.
 func noHome(dir, file string) error {
+	if err := system.Reachable(filepath.Join(dir, file)); err != nil {
+		return err
+	}
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("there is no directory %s", dir)
 	}
@@ -160,15 +169,13 @@ func noHome(dir, file string) error {
 	return fmt.Errorf("%s is not the home of a node: it has no %s", dir, file)
 }
 
-func (h *Home) loadRoster() error {
-	path := filepath.Join(h.Dir, ClusterFile)
-	data, err := read(path, maxRoster, false)
-	if err != nil {
-		return err
-	}
-	h.Roster, err = ParseRoster(path, data)
+func (h *Home) loadRoster() (err error) {
+	h.Roster, h.stale, err = homeRoster(h.Dir)
 	return err
 }
+
+// checkData refuses a store on a disk that is not there. The node would take it for lost.
+func (h *Home) checkData() error { return system.Reachable(h.Data()) }
 
 func (h *Home) loadConfig() error {
 	c, err := ReadConfig(h.Dir)
@@ -194,9 +201,17 @@ func ReadConfig(dir string) (Config, error) {
 
 func (h *Home) loadNodeKey() error {
 	path := filepath.Join(h.Dir, NodeKeyFile)
-	key, err := readNodeKey(path)
+	data, err := read(path, maxKey, true)
 	if err != nil {
 		return err
+	}
+	return h.useNodeKey(path, data)
+}
+
+func (h *Home) useNodeKey(path string, data []byte) error {
+	key, err := parseNodeKey(tidy(data))
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
 	}
 	h.NodeKey = key
 	self, ok := h.Roster.Index(key.Public().(ed25519.PublicKey))
@@ -216,6 +231,10 @@ func (h *Home) loadCoinKey() error {
 	if err != nil {
 		return err
 	}
+	return h.useCoinKey(path, data)
+}
+
+func (h *Home) useCoinKey(path string, data []byte) error {
 	secret, err := parseCoinKey(tidy(data))
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
@@ -233,7 +252,7 @@ func (h *Home) loadCoinKey() error {
 // is nil.
 func LoadWithoutShare(dir string) (*Home, error) {
 	h := &Home{Dir: dir}
-	for _, step := range []func() error{h.checkFormats, h.loadRoster, h.loadNodeKey, h.loadConfig} {
+	for _, step := range []func() error{h.checkFormats, h.loadRoster, h.loadNodeKey, h.loadConfig, h.checkData} {
 		if err := step(); err != nil {
 			return nil, err
 		}
@@ -247,16 +266,16 @@ func (h *Home) SetShare(secret coin.Secret) error {
 	if err != nil {
 		return err
 	}
-	if err := os.RemoveAll(filepath.Join(h.Dir, leftFile)); err != nil { // f+1 members have just given it the share
+	if err := replaceFile(filepath.Join(h.Dir, CoinKeyFile), key, 0o600); err != nil {
 		return err
 	}
-	return replaceFile(filepath.Join(h.Dir, CoinKeyFile), key, 0o600)
+	return errors.Join(os.RemoveAll(filepath.Join(h.Dir, leftFile)), system.SyncDir(h.Dir)) // f+1 members have just given it the share
 }
 
 // HasShare reports whether the home has a share of the cluster's key.
 func (h *Home) HasShare() bool {
-	_, err := os.Stat(filepath.Join(h.Dir, CoinKeyFile))
-	return !errors.Is(err, fs.ErrNotExist)
+	info, err := os.Stat(filepath.Join(h.Dir, CoinKeyFile))
+	return !errors.Is(err, fs.ErrNotExist) && (err != nil || info.Size() > 0) // see [system.Remove]
 }
 
 // Identity says whose home a directory is, so that a client can notice who else answers.
@@ -271,8 +290,8 @@ func Identify(dir string) Identity {
 	id := Identity{Node: -1}
 	var keys []ed25519.PublicKey
 	path := filepath.Join(dir, ClusterFile)
-	if data, err := read(path, maxRoster, false); err == nil {
-		r, err := ParseRoster(path, data)
+	if exists(path) {
+		r, _, err := homeRoster(dir)
 		if err != nil {
 			return id
 		}

@@ -10,13 +10,11 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/system"
 	"abad/internal/text"
 )
 
@@ -191,8 +189,5 @@ func (h *Home) switchToNextKey() error {
 	if _, ours := h.Roster.Index(key.Public().(ed25519.PublicKey)); !ours {
 		return nil
 	}
-	if err := os.Rename(filepath.Join(h.Dir, NextKeyFile), filepath.Join(h.Dir, NodeKeyFile)); err != nil {
-		return err
-	}
-	return system.SyncDir(h.Dir)
+	return move(filepath.Join(h.Dir, NextKeyFile), filepath.Join(h.Dir, NodeKeyFile))
 }

@@ -27,8 +27,8 @@ func (h *Home) Leave() error {
 		marked = replaceFile(filepath.Join(h.Dir, leftFile), []byte(text), 0o644)
 	}
 	// The journals of a change that keeps the key have the share too. Others have shares of the keys that they have made.
-	errs := []error{marked, removeHalfWrittenShares(h.Dir)}
-	for _, name := range []string{changeDir, foundingDir, nextShare, CoinKeyFile} {
+	errs := []error{marked, removeHalfWrittenShares(h.Dir), system.Remove(filepath.Join(h.Dir, CoinKeyFile))}
+	for _, name := range []string{changeDir, foundingDir, nextShare, stagedDir} {
 		errs = append(errs, os.RemoveAll(filepath.Join(h.Dir, name)))
 	}
 	return errors.Join(append(errs, system.SyncDir(h.Dir))...)
@@ -44,7 +44,7 @@ func (h *Home) HasLeft() bool {
 func removeHalfWrittenShares(dir string) error {
 	files, err := os.ReadDir(dir)
 	for _, f := range files {
-		if temporary, _ := filepath.Match(temporaryPrefix+"*", f.Name()); !temporary {
+		if temporary, _ := filepath.Match(system.TemporaryPrefix+"*", f.Name()); !temporary {
 			continue
 		}
 		path := filepath.Join(dir, f.Name())

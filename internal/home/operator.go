@@ -224,11 +224,15 @@ func (c *cluster) secure(i int) ([]file, error) {
 		{certificateFile, certificate, 0o644},
 		{certificateKeyFile, key, 0o600},
 		{TokensFile, encodeTokens(access.Grants{operatorGrant(c.token)}), 0o600},
+		{TokensFile + historySuffix, history{c.token.Hash(): {}}.encode(), 0o600},
 	}, nil
 }
+
+// operatorToken is the name of the token in [OperatorDir]. It says what the token is for, and that it cannot operate.
+const operatorToken = "client"
 
 // operatorGrant is for the token in [OperatorDir]. Every node that a client talks to sees the token, and a
 // faulty one can use it at the others. With the role operate it could vote for all of them.
 func operatorGrant(token access.Token) access.Grant {
-	return access.Grant{Name: "operator", Role: access.Submit, Hash: token.Hash()}
+	return access.Grant{Name: operatorToken, Role: access.Submit, Hash: token.Hash()}
 }

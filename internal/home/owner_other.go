@@ -13,6 +13,8 @@ func OwnerOf(fs.FileInfo) (name string, ok bool) { return "", false }
 
 func chownLike(string, fs.FileInfo) error { return nil }
 
+func checkLink(string) error { return nil }
+
 func ownerFile(dir string) (fs.FileInfo, error) { return os.Stat(dir) }
 
 // ChownStore does nothing on this system.

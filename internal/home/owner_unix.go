@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"syscall"
+
+	"abad/internal/system"
 )
 
 // OwnerOf returns the name of the user that owns a file, or the user's number if there
@@ -46,6 +48,27 @@ func chownLike(path string, to fs.FileInfo) error {
 	return err
 }
 
+// checkLink refuses to write through another user's link into what is not that user's. Otherwise the user of a node could
+// make root replace any file.
+func checkLink(path string) error {
+	link, err := os.Lstat(path)
+	if err != nil || link.Mode()&fs.ModeSymlink == 0 {
+		return nil
+	}
+	to, err := system.Target(path)
+	if err != nil {
+		return err
+	}
+	dir, err := os.Stat(filepath.Dir(to))
+	file, missing := os.Stat(to)
+	uid := func(info fs.FileInfo) int { return int(info.Sys().(*syscall.Stat_t).Uid) }
+	if by := uid(link); err != nil || by == 0 || by == os.Geteuid() || by == uid(dir) || missing == nil && by == uid(file) {
+		return nil
+	}
+	name, _ := OwnerOf(link)
+	return fmt.Errorf("%s is a link of %s, and leads to %s, which is not theirs: run this as %[2]s", path, name, to)
+}
+
 // ownerFile returns the file whose owner should also own new files in dir. This is the
 // node's key, which only the node's user can read. If there is no key, it is the
 // directory.
@@ -64,7 +87,11 @@ func (h *Home) ChownStore() error {
 	if err != nil || os.Geteuid() != 0 {
 		return err
 	}
-	return filepath.WalkDir(h.Data(), func(path string, _ fs.DirEntry, err error) error {
+	data, err := system.Target(h.Data())
+	if err = errors.Join(err, checkLink(h.Data())); err != nil {
+		return err
+	}
+	return filepath.WalkDir(data, func(path string, _ fs.DirEntry, err error) error {
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil
 		}

@@ -3,6 +3,7 @@ package home
 import (
 	"bytes"
 	"cmp"
+	"crypto/ed25519"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
@@ -27,6 +28,7 @@ type Published struct {
 	Renewed bool // it has a new certificate
 	Foreign bool // it has a certificate that abad has not made. That one stays
 	Restart bool // config.toml has changed, and a node reads it when it starts
+	Revoked bool // it had the token of the clients, and does not accept it again
 }
 
 // ErrNoHost says that nobody knows where clients reach a follower.
@@ -34,16 +36,17 @@ var ErrNoHost = errors.New("a follower has no address")
 
 // Publish lets other machines use the API of a home, as [Create] does with TLS. The home gets what it lacks: a
 // certificate for the host, and the token of operator. Then operator, an [OperatorDir], gets the API's URL and the
-// certificate. It is made if it does not exist. The default host is that of the node's present address.
+// certificate. It is made if it does not exist. The default host is that of the node's present address. After an error
+// nothing has changed.
 func Publish(dir, operator, host string) (p Published, err error) {
-	if p.Restart, err = promiseCertificate(dir); err != nil {
+	if err := finishTransaction(dir); err != nil {
 		return p, err
 	}
-	m, err := membersOf(dir)
+	settings, conf, err := promiseCertificate(dir)
 	if err != nil {
 		return p, err
 	}
-	conf, err := ReadConfig(dir)
+	m, err := membersOf(dir)
 	if err != nil {
 		return p, err
 	}
@@ -62,14 +65,17 @@ func Publish(dir, operator, host string) (p Published, err error) {
 	if err != nil {
 		return p, err
 	}
-	if err := os.MkdirAll(operator, 0o700); err != nil {
-		return p, err
+	if !exists(operator) {
+		if err := os.MkdirAll(operator, 0o700); err != nil {
+			return p, err
+		}
+		defer os.Remove(operator) // if it is still empty
 	}
-	unlock, err := lock(operator) // somebody may run this for all nodes at once
+	end, err := begin(append([]string{operator, dir}, tokenDirs(conf.Access.Tokens)...)...) // somebody may run this for all nodes at once
 	if err != nil {
 		return p, err
 	}
-	defer unlock()
+	defer end()
 	o, known, err := m.operator(operator)
 	if err != nil {
 		return p, err
@@ -81,44 +87,52 @@ func Publish(dir, operator, host string) (p Published, err error) {
 	}
 	before := o.URLs
 	o.URLs = m.urls(before, known, host, port)
-	settings, err := publicConfig(dir, conf, api)
-	if err != nil {
-		return p, err
-	}
-	if err := o.begin(operator); err != nil {
-		return p, err
-	}
-	if err := admit(conf.Access.Tokens, access.Token(o.Token)); err != nil {
+	if settings, err = publicConfig(dir, settings, conf, api); err != nil {
 		return p, err
 	}
 	trusted, err := access.ReadPEM(o.CA)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return p, err
 	}
-	if trusted, err = p.certify(dir, conf.Access, host, port, trusted); err != nil {
+	var t transaction
+	t.dirs = []string{filepath.Clean(operator)} // first: without its token, the next try after a crash would make another one
+	if p.Revoked, err = t.admit(conf.Access.Tokens, access.Token(o.Token)); err != nil {
 		return p, err
 	}
-	if settings != nil {
-		p.Restart = true
-		if err := replaceFile(filepath.Join(dir, ConfigFile), settings, modeOf(ConfigFile)); err != nil {
-			return p, err
-		}
-	}
-	gone := slices.DeleteFunc(slices.Clone(before), func(url string) bool { return slices.Contains(o.URLs, url) })
-	return p, m.tell(operator, o, distrust(trusted, gone))
-}
-
-// promiseCertificate names the certificate in a config.toml that is refused because it opens the API without one.
-func promiseCertificate(dir string) (changed bool, err error) {
-	if _, err := ReadConfig(dir); !errors.Is(err, errPlain) {
-		return false, nil // who needs the settings reports other errors
+	if trusted, err = p.certify(&t, dir, conf.Access, host, port, trusted); err != nil {
+		return p, err
 	}
 	path := filepath.Join(dir, ConfigFile)
-	settings, err := read(path, maxTOML, false)
-	if err != nil {
-		return false, err
+	if old, err := read(path, maxTOML, false); err != nil || !bytes.Equal(text.Clean(old), settings) {
+		p.Restart = true
+		t.put(path, settings, modeOf(ConfigFile))
 	}
-	return true, replaceFile(path, withCertificate(settings), modeOf(ConfigFile))
+	gone := slices.DeleteFunc(slices.Clone(before), func(url string) bool { return slices.Contains(o.URLs, url) })
+	if err := m.tell(&t, operator, o, distrust(trusted, gone)); err != nil {
+		return p, err
+	}
+	if err := t.commit(); err != nil || m.roster == nil {
+		return p, err
+	}
+	return p, discard(filepath.Join(operator, membersFile))
+}
+
+// promiseCertificate returns the text and the settings of config.toml. If that is refused because it opens the API
+// without a certificate, they name one.
+func promiseCertificate(dir string) (settings []byte, conf Config, err error) {
+	conf, err = ReadConfig(dir)
+	if err != nil && !errors.Is(err, errPlain) {
+		return nil, conf, err
+	}
+	path := filepath.Join(dir, ConfigFile)
+	settings, failed := read(path, maxTOML, false)
+	if settings = text.Clean(settings); err == nil || failed != nil {
+		return settings, conf, failed
+	}
+	settings = withCertificate(settings)
+	conf, err = ParseConfig(path, settings)
+	conf.Access = conf.Access.In(dir)
+	return settings, conf, err
 }
 
 func withCertificate(settings []byte) []byte {
@@ -132,29 +146,42 @@ type members struct {
 	roster *Roster // nil while they have no key yet, or the node joins them
 }
 
+// membersOf does not read config.toml, which may be about to change.
 func membersOf(dir string) (m members, err error) {
-	if _, err := os.Stat(filepath.Join(dir, ClusterFile)); err == nil {
-		h, err := LoadWithoutShare(dir)
-		if err != nil {
-			return m, err
+	if err := checkFormats(dir); err != nil {
+		return m, err
+	}
+	if exists(filepath.Join(dir, ClusterFile)) {
+		h := &Home{Dir: dir}
+		if err = h.loadRoster(); err == nil {
+			err = h.loadNodeKey()
 		}
-		return members{h.Roster.Cards(), h.Self, &h.Roster}, nil
+		return members{h.Roster.Cards(), h.Self, &h.Roster}, err
 	}
-	if _, err := os.Stat(filepath.Join(dir, NodeKeyFile)); errors.Is(err, fs.ErrNotExist) {
-		_, err = ReadConfig(dir)
-		return members{self: -1}, err
+	key, err := readNodeKey(filepath.Join(dir, NodeKeyFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return members{self: -1}, nil
 	}
-	f, err := LoadFounding(dir)
-	if f == nil && err == nil {
-		f, err = LoadJoining(dir)
+	if err != nil {
+		return m, err
 	}
-	if f == nil && err == nil {
+	list, founders := new(Change), filepath.Join(dir, FoundersFile)
+	data, err := read(founders, maxTOML, false)
+	if err == nil {
+		list.Members, _, err = parseFounders(founders, data)
+	} else if errors.Is(err, fs.ErrNotExist) {
+		list, err = ReadChange(dir)
+	}
+	if list == nil && err == nil {
 		_, err = Load(dir) // it says what is missing
 	}
 	if err != nil {
 		return m, err
 	}
-	return members{cards: f.Members, self: f.Self}, nil
+	if m = (members{cards: list.Members, self: list.place(key.Public().(ed25519.PublicKey))}); m.self < 0 {
+		return m, errNotListed
+	}
+	return m, nil
 }
 
 // operator reads an [OperatorDir], or begins a new one. known are the members whose URLs it has, in their order.
@@ -162,7 +189,7 @@ func (m members) operator(dir string) (o Operator, known []Card, err error) {
 	o, ok := ReadOperator(dir)
 	if !ok {
 		entries, err := os.ReadDir(dir)
-		foreign := func(e fs.DirEntry) bool { return !strings.HasPrefix(e.Name(), ".") } // a killed process leaves such files
+		foreign := func(e fs.DirEntry) bool { return !stray(e) }
 		if err == nil && slices.ContainsFunc(entries, foreign) {
 			return o, nil, fmt.Errorf("%s has other files, and no %s for clients", dir, EnvFile)
 		}
@@ -215,32 +242,20 @@ func (m members) urls(old []string, known []Card, host, port string) (urls []str
 	return urls
 }
 
-// begin writes the first files of a new [OperatorDir]. The token comes before everything else: without it,
-// the next try after a failure would make another one.
-func (o Operator) begin(dir string) error {
-	env := filepath.Join(dir, EnvFile)
-	if _, err := os.Stat(env); !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	path, err := filepath.Abs(dir)
-	if err != nil {
-		return err
-	}
-	if err := replaceFile(env, o.env(path), 0o600); err != nil {
-		return err
-	}
-	return replaceFile(filepath.Join(dir, ".gitignore"), []byte("*\n"), 0o644)
-}
-
 // tell writes into an [OperatorDir] what clients have to know.
-func (m members) tell(dir string, o Operator, trusted []byte) error {
+func (m members) tell(t *transaction, dir string, o Operator, trusted []byte) error {
 	env, err := text.Read(filepath.Join(dir, EnvFile), maxTOML)
+	if errors.Is(err, fs.ErrNotExist) {
+		var path string
+		path, err = filepath.Abs(dir)
+		env = o.env(path)
+		t.put(filepath.Join(dir, ".gitignore"), []byte("*\n"), 0o644)
+	}
 	if err != nil {
 		return err
 	}
-	list := filepath.Join(dir, membersFile)
 	if m.roster == nil && m.self >= 0 {
-		err = replaceFile(list, cardLines(m.cards), 0o644)
+		t.put(filepath.Join(dir, membersFile), cardLines(m.cards), 0o644)
 	}
 	if m.roster != nil {
 		r := *m.roster
@@ -251,37 +266,39 @@ func (m members) tell(dir string, o Operator, trusted []byte) error {
 				r.Nodes[i].API = u.Host
 			}
 		}
-		err = replaceFile(filepath.Join(dir, ClusterFile), r.Encode(), 0o644)
-		if gone := os.Remove(list); gone != nil && !errors.Is(gone, fs.ErrNotExist) {
-			err = errors.Join(err, gone)
-		}
+		t.put(filepath.Join(dir, ClusterFile), r.Encode(), 0o644)
 	}
-	if err != nil {
-		return err
-	}
-	if err := replaceFile(filepath.Join(dir, caFile), trusted, 0o644); err != nil {
-		return err
-	}
-	if env, err = o.renew(env); err != nil {
-		return err
-	}
-	return replaceFile(filepath.Join(dir, EnvFile), env, 0o600)
+	t.put(filepath.Join(dir, caFile), trusted, 0o644)
+	env, err = o.renew(env)
+	t.put(filepath.Join(dir, EnvFile), env, 0o600)
+	return err
 }
 
-// admit adds the token of an [OperatorDir] to a file, unless that has it.
-func admit(path string, token access.Token) error {
+// admit adds the token of an [OperatorDir] to a file, unless that has it, or it was revoked there.
+func (t *transaction) admit(path string, token access.Token) (revoked bool, err error) {
 	grants, err := ReadTokens(path)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
+	lost := errors.Is(err, fs.ErrNotExist)
+	if err != nil && !lost {
+		return false, err
 	}
-	if _, ok := grants.Find(token); ok {
-		return nil
+	h, err := readHistory(path)
+	if _, ok := grants.Find(token); ok || err != nil {
+		return false, err
+	}
+	if h.bars(token.Hash(), lost) {
+		return true, nil
+	}
+	if len(grants) == access.MaxGrants {
+		return false, fmt.Errorf("%s has %d tokens already, which is the limit", path, access.MaxGrants)
 	}
 	g := operatorGrant(token)
 	for i := 2; slices.ContainsFunc(grants, func(other access.Grant) bool { return other.Name == g.Name }); i++ {
-		g.Name = fmt.Sprintf("operator-%d", i) // somebody may still use the token of a lost directory
+		g.Name = fmt.Sprintf("%s-%d", operatorToken, i) // somebody may still use the token of a lost directory
 	}
-	return AcceptToken(path, g.Name, g.Role, token)
+	h[g.Hash] = past{bundled: h[g.Hash].bundled}
+	t.put(path, encodeTokens(append(grants, g)), 0o600)
+	t.put(path+historySuffix, h.encode(), 0o600)
+	return false, nil
 }
 
 // renewBefore is how long a certificate must be valid, or it gets a successor. The alert comes two weeks before
@@ -290,7 +307,7 @@ const renewBefore = 30 * 24 * time.Hour
 
 // certify gives a home a new certificate for the host, unless clients that trust these certificates accept the
 // present one. It returns what they have to trust then.
-func (p *Published) certify(dir string, a Access, host, port string, trusted []byte) ([]byte, error) {
+func (p *Published) certify(t *transaction, dir string, a Access, host, port string, trusted []byte) ([]byte, error) {
 	chain, key := filepath.Join(dir, certificateFile), filepath.Join(dir, certificateKeyFile)
 	var old *x509.Certificate
 	data, err := text.ReadBytes(cmp.Or(a.Certificate, chain), maxRoster)
@@ -318,15 +335,14 @@ func (p *Published) certify(dir string, a Access, host, port string, trusted []b
 		return nil, err
 	}
 	p.Renewed = true
-	if err := replaceFile(key, secret, 0o600); err != nil {
-		return nil, err
-	}
+	t.put(key, secret, 0o600)
+	t.put(chain, certificate, 0o644)
 	block, _ := pem.Decode(certificate)
 	made, err := x509.ParseCertificate(block.Bytes)
 	if err != nil {
 		return nil, err
 	}
-	return trust(trusted, made, old), replaceFile(chain, certificate, 0o644)
+	return trust(trusted, made, old), nil
 }
 
 // firstCertificate returns nil if a text has none. It is lenient, because what it misses may be replaced.
@@ -376,14 +392,9 @@ func distrust(trusted []byte, urls []string) (after []byte) {
 	return after
 }
 
-// publicConfig returns config.toml for an API with TLS, or nil if it is right already.
-func publicConfig(dir string, conf Config, api string) ([]byte, error) {
+// publicConfig returns config.toml for an API with TLS.
+func publicConfig(dir string, before []byte, conf Config, api string) ([]byte, error) {
 	path := filepath.Join(dir, ConfigFile)
-	before, err := read(path, maxTOML, false)
-	if err != nil {
-		return nil, err
-	}
-	before = text.Clean(before)
 	text := before
 	if host, _, err := net.SplitHostPort(conf.API); conf.API == "" || err == nil && local(host) && conf.API != api {
 		text = setLine(text, "", "api", api)
@@ -392,7 +403,7 @@ func publicConfig(dir string, conf Config, api string) ([]byte, error) {
 		text = withCertificate(text)
 	}
 	if bytes.Equal(text, before) {
-		return nil, nil
+		return text, nil
 	}
 	after, err := ParseConfig(path, text)
 	if err != nil || after.Access.Certificate == "" || after.API != "" && after.API != api && after.API != conf.API {

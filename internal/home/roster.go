@@ -29,6 +29,8 @@ type Roster struct {
 	Nodes   []Node    // in the order of their bft.ID
 	Group   coin.Group
 	Rules   bft.Rules // of the log in this era
+
+	stripped bool // its file has lost the comments, so nobody knows whether Rules is right
 }
 
 // Former describes an earlier era, with other members, other shares or other rules.
@@ -111,6 +113,8 @@ type rosterFile struct {
 	Window  int
 	Hash    bft.Hash `toml:"roster_hash"`
 	Ended   bft.Ended
+	Rules   []int `toml:"rules_since"` // for tools that cannot write comments, see [rulesComment]
+	Kept    []int `toml:"key_kept_in"`
 	Group   struct {
 		Threshold   int
 		Commitments []string
@@ -149,7 +153,7 @@ func ParseRoster(file string, data []byte) (Roster, error) {
 	}
 	d.between("window", 0, f.Window, 1, MaxWindow)
 	f.former(d, &r)
-	d.rules(&r)
+	d.rules(&r, f.Rules)
 	f.nodes(d, &r)
 	if d.err != nil {
 		return Roster{}, d.err
@@ -168,7 +172,7 @@ func ParseRoster(file string, data []byte) (Roster, error) {
 		} else if is := r.Hash(); is != f.Hash {
 			d.wrong("roster_hash", 0, "it says %s, but this roster's is %s: the file was damaged, or edited where all nodes must agree", f.Hash.Short(), is.Short())
 		} else {
-			d.keptEras(&r)
+			d.keptEras(&r, f.Kept)
 		}
 	}
 	if d.err != nil {
@@ -323,12 +327,19 @@ func listComment(name string) *regexp.Regexp {
 	return regexp.MustCompile(`(?m)^#\s*` + name + `\s*=\s*\[([\d\s,]*)\]\s*$`)
 }
 
-// list returns the numbers in all such comments.
-func (d *document) list(comment *regexp.Regexp) (numbers []string) {
+// list returns the numbers in all such comments, or in the real key of that name.
+func (d *document) list(comment *regexp.Regexp, name string, key []int) (numbers []string) {
 	for _, line := range comment.FindAllStringSubmatch(d.text, -1) {
 		numbers = append(numbers, strings.FieldsFunc(line[1], func(c rune) bool { return c == ',' || unicode.IsSpace(c) })...)
 	}
-	return numbers
+	if key == nil {
+		return numbers
+	}
+	given := strings.Fields(strings.Trim(fmt.Sprint(key), "[]"))
+	if numbers != nil && !slices.Equal(given, numbers) {
+		d.wrong(name, 0, "it is %v, and the lines #%s have %v", given, name, numbers)
+	}
+	return given
 }
 
 // keptLines returns the part of cluster.toml that exists only after a change that has kept the key.
@@ -353,12 +364,12 @@ func (r Roster) keptIn() (eras []string) {
 }
 
 // keptEras reads in which eras the key was kept.
-func (d *document) keptEras(r *Roster) {
+func (d *document) keptEras(r *Roster, key []int) {
 	present := r.Group.PublicKey()
 	for i := len(r.Former) - 1; i >= 0 && r.Former[i].Key.String() == present.String(); i-- {
 		r.Former[i].Key = present
 	}
-	for _, text := range d.list(keptComment) {
+	for _, text := range d.list(keptComment, "key_kept_in", key) {
 		era, err := strconv.ParseUint(text, 10, 32)
 		if err != nil || era < 2 || era > uint64(len(r.Former))+1 || r.KeyIn(era-1) != r.KeyIn(era) {
 			d.wrong("key_kept_in", 0, "%q is not an era that began with a change, and with the key of the one before", text)
@@ -391,8 +402,10 @@ func (r Roster) rulesSince() (since []string) {
 }
 
 // rules reads the rules of all eras. Without a line about them they are the first ones.
-func (d *document) rules(r *Roster) {
-	list := d.list(rulesComment)
+func (d *document) rules(r *Roster, key []int) {
+	list := d.list(rulesComment, "rules_since", key)
+	// All releases write the first of these comments, and the second only with rules.
+	r.stripped = len(list) == 0 && key == nil && (!strings.Contains(d.text, "# The name of the cluster") || strings.Contains(d.text, "# The eras with which rules"))
 	if len(list) > int(bft.NewestRules) {
 		d.wrong("rules_since", 0, "the log follows rules %d, and this release of abad knows them up to %d: install a newer one", len(list), bft.NewestRules)
 		return

@@ -5,9 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
+	"syscall"
 
 	"abad/internal/access"
+	"abad/internal/system"
+	"abad/internal/text"
 )
 
 // ParseTokens reads the file of tokens. Errors contain the file name.
@@ -59,26 +65,66 @@ func ReadTokens(path string) (access.Grants, error) {
 	return ParseTokens(path, data)
 }
 
+// ReadPolicy returns who may use the API by a file of tokens, after old was in force. Once the file has existed, tokens are
+// required. With an error it returns the grants of old that the file still has: an edit that revokes a token must
+// count even if the file has a mistake elsewhere.
+func ReadPolicy(path string, old access.Policy) (access.Policy, error) {
+	grants, err := ReadTokens(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		if err = system.Reachable(path); err == nil {
+			_, err = os.Stat(filepath.Dir(path))
+		}
+		if err != nil { // the API must not be open because a volume is missing
+			return access.Policy{Enforced: true, Broken: true}, fmt.Errorf("the tokens: %w", err)
+		}
+		return access.Policy{Enforced: old.Enforced}, nil
+	}
+	if err != nil {
+		data, _ := read(path, maxTOML, false)
+		for _, table := range tokenHeader.Split(string(text.Clean(data)), access.MaxGrants+1) {
+			if one, _ := ParseTokens(path, []byte("[[token]]"+table)); len(one) == 1 && slices.Contains(old.Grants, one[0]) {
+				grants = append(grants, one[0])
+			}
+		}
+	}
+	return access.Policy{Enforced: true, Grants: grants, Broken: err != nil}, err
+}
+
+var tokenHeader = regexp.MustCompile(`(?m)^\s*\[\[\s*token\s*\]\]`)
+
 // AddToken makes a new token, and adds its hash to a file, which it creates if
 // necessary. The token itself is not stored anywhere.
-func AddToken(path, name string, role access.Role) (access.Token, error) {
+func AddToken(path, name string, role access.Role) (token access.Token, err error) {
+	err = IssueToken(path, name, role, func(t access.Token) error { token = t; return nil })
+	return token, err
+}
+
+// IssueToken is AddToken, but adds the token only after show has given it to somebody.
+func IssueToken(path, name string, role access.Role, show func(access.Token) error) error {
 	token := access.NewToken()
-	if err := AcceptToken(path, name, role, token); err != nil {
-		return "", err
-	}
-	return token, nil
+	return addGrant(path, name, role, token, func() error { return show(token) })
 }
 
 // AcceptToken is AddToken for a token that exists, so that several nodes can accept the same one.
 func AcceptToken(path, name string, role access.Role, token access.Token) error {
+	return addGrant(path, name, role, token, func() error { return nil })
+}
+
+// ErrTokenAsName keeps a secret out of files, logs and metrics, which all have the names.
+var ErrTokenAsName = errors.New("this is a token, and its NAME belongs here")
+
+func addGrant(path, name string, role access.Role, token access.Token, before func() error) error {
+	if access.HasToken(name) {
+		return ErrTokenAsName
+	}
 	if err := access.CheckName(name); err != nil {
 		return err
 	}
-	unlock, err := lock(filepath.Dir(path))
+	end, err := begin(tokenDirs(path)...)
 	if err != nil {
 		return err
 	}
-	defer unlock()
+	defer end()
 	grants, err := ReadTokens(path)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
@@ -97,27 +143,54 @@ func AcceptToken(path, name string, role access.Role, token access.Token) error 
 	if len(grants) == access.MaxGrants {
 		return fmt.Errorf("%s has %d tokens already, which is the limit", path, access.MaxGrants)
 	}
+	if err := replaceable(path); err != nil {
+		return err
+	}
+	if err := before(); err != nil {
+		return err
+	}
 	return writeTokens(path, append(grants, g))
 }
 
+// tokenDirs returns what to lock for a file of tokens. Several homes can have links to the same one.
+func tokenDirs(path string) []string {
+	if to, err := system.Target(path); err == nil && exists(filepath.Dir(to)) {
+		return []string{filepath.Dir(path), filepath.Dir(to)}
+	}
+	return []string{filepath.Dir(path)}
+}
+
 // RemoveToken removes the hash of a token from a file, so the token is not valid any
-// more.
+// more. name can also be the token.
 func RemoveToken(path, name string) error {
-	unlock, err := lock(filepath.Dir(path))
+	end, err := begin(tokenDirs(path)...)
 	if err != nil {
 		return err
 	}
-	defer unlock()
+	defer end()
 	grants, err := ReadTokens(path)
 	if err != nil {
 		return err
 	}
-	for i, g := range grants {
-		if g.Name == name {
-			return writeTokens(path, append(grants[:i:i], grants[i+1:]...))
-		}
+	i := slices.IndexFunc(grants, func(g access.Grant) bool { return g.Name == name || g.Hash == access.Token(name).Hash() })
+	if i < 0 {
+		return fmt.Errorf("%s has no token %q", path, name)
 	}
-	return fmt.Errorf("%s has no token %q", path, name)
+	hash := grants[i].Hash
+	grants = slices.Delete(grants, i, i+1)
+	err = writeTokens(path, grants)
+	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) { // who has filled the disk must not keep the token for that
+		err = system.Overwrite(path, encodeTokens(grants))
+	}
+	if err != nil {
+		return err
+	}
+	// This only matters for a token that an earlier release has given, or if the whole file is lost later.
+	if h, err := readHistory(path); err == nil {
+		h[hash] = past{revoked: true, bundled: h[hash].bundled}
+		_ = replaceFile(path+historySuffix, h.encode(), 0o600)
+	}
+	return nil
 }
 
 // writeTokens replaces the file atomically, so that a running node reads either the old

@@ -2,17 +2,14 @@ package member
 
 import (
 	"context"
-	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"log/slog"
 	"net"
 	"net/http"
 	"os"
-	"sync/atomic"
 	"time"
 
 	"abad/api"
@@ -32,8 +29,7 @@ func openAPI(conf *server.Config, settings home.Config, s *socket) (err error) {
 		return err
 	}
 	if a := settings.Access; a.Certificate != "" {
-		file, err := access.Open(func() (*tls.Certificate, error) { return access.LoadCertificate(a.Certificate, a.Key) },
-			renewal(conf.Log, "api certificate", a.Certificate), a.Certificate, a.Key)
+		file, err := access.OpenCertificate(a.Certificate, a.Key, renewal(conf.Log, "api certificate", a.Certificate, "the old one is in use"))
 		if err != nil {
 			return fmt.Errorf("%s: access: %w", home.ConfigFile, err)
 		}
@@ -43,31 +39,24 @@ func openAPI(conf *server.Config, settings home.Config, s *socket) (err error) {
 	return err
 }
 
-// policy returns the access rules. It reads the file of tokens again whenever that
-// changes. Once the file has existed, tokens are required, even if it is deleted or
-// cannot be read.
+// policy returns the access rules. It reads the file of tokens again whenever that changes.
 func policy(path string, log *slog.Logger) (func() access.Policy, error) {
-	var enforced atomic.Bool
-	file, err := access.Open(func() (access.Policy, error) {
-		grants, err := home.ReadTokens(path)
-		if errors.Is(err, fs.ErrNotExist) {
-			return access.Policy{}, nil
-		}
-		enforced.Store(true)
-		return access.Policy{Grants: grants}, err
-	}, renewal(log, "api tokens", path), path)
-	return func() access.Policy {
-		p := file.Get()
-		p.Enforced = enforced.Load()
-		return p
-	}, err
+	file, err := access.Open(func(old access.Policy) (access.Policy, error) { return home.ReadPolicy(path, old) },
+		renewal(log, "api tokens", path, "only those that it still has are accepted"), path)
+	if err != nil {
+		return nil, err
+	}
+	if p := file.Get(); p.Enforced && len(p.Grants) == 0 {
+		log.Warn("all tokens are revoked, so nobody can use the api: abad token new makes one", "file", path)
+	}
+	return file.Get, nil
 }
 
 // renewal returns a function that logs the result of reading a file again.
-func renewal(log *slog.Logger, what, path string) func(error) {
+func renewal(log *slog.Logger, what, path, meanwhile string) func(error) {
 	return func(err error) {
 		if err != nil {
-			log.Error(what+" could not be read again; the old ones are in use", "file", path, "err", err)
+			log.Error(what+" could not be read again; "+meanwhile, "file", path, "err", err)
 			return
 		}
 		log.Info(what+" read again", "file", path)

@@ -35,17 +35,23 @@ const (
 	maxMakePause = 48 * time.Second
 )
 
-// Want records that the operator of a home wants a change, if the cluster can make it. It returns the change that
-// this one replaces, or nil.
-func Want(h *home.Home, c home.Change) (replaced *home.Change, err error) {
+// Want records that the operator of a home wants a change, if the cluster and the home can make it. Before that it
+// calls show with the change that this one replaces, or nil; after an error of show nothing is recorded.
+func Want(h *home.Home, c home.Change, show func(replaced *home.Change) error) error {
 	if err := check(c, h.Roster); err != nil {
-		return nil, err
+		return err
+	}
+	if err := home.CanEnter(h.Dir); err != nil {
+		return err
 	}
 	before, _ := home.ReadChange(h.Dir) // if it cannot be read, it is replaced
-	if before != nil && before.After == c.After && before.ID() != c.ID() {
-		replaced = before
+	if before != nil && (before.After != c.After || before.ID() == c.ID()) {
+		before = nil
 	}
-	return replaced, home.WriteChange(h.Dir, &c)
+	if err := show(before); err != nil {
+		return err
+	}
+	return home.WriteChange(h.Dir, &c)
 }
 
 // Joiners returns the places of the members of a change that are not in the roster.
@@ -111,8 +117,11 @@ func (n *Node) prepare(ctx context.Context) {
 	defer func() { stop() }()
 	for {
 		c, err := home.ReadChange(n.Home.Dir)
+		if c != nil && err == nil {
+			err = home.CanEnter(n.Home.Dir) // the command may have seen other mounts
+		}
 		if err != nil && (broken == nil || broken.Error() != err.Error()) {
-			n.log.Error("the change of the members cannot be read", "err", err)
+			n.log.Error("this node cannot take part in the change of the members", "err", err)
 		}
 		broken = err
 		now := bft.Hash{}

@@ -88,6 +88,9 @@ func loadFollower(c FollowerConfig, o Options) (_ *follower, err error) {
 	if h.Roster, err = home.ReadRoster(c.Roster); err != nil {
 		return nil, err
 	}
+	if err := h.Roster.CheckRules(c.Roster); err != nil {
+		return nil, err
+	}
 	if err := h.CheckUser(); err != nil && !errors.Is(err, fs.ErrNotExist) { // before root writes anything
 		return nil, err
 	}

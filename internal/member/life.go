@@ -45,7 +45,7 @@ func (o Options) logger(conf home.Config) (*slog.Logger, *slog.LevelVar) {
 	if out == nil {
 		out = os.Stderr
 	}
-	out = text.NewScreen(out) // slog lets DEL pass, and in JSON also C1 controls and what turns the direction
+	out = text.NewMessageScreen(out) // slog lets DEL pass, and in JSON also C1 controls and what turns the direction
 	switch {
 	case o.Log != nil:
 		return o.Log, level

@@ -46,6 +46,12 @@ func Open(dir string, o Options) (*Node, error) {
 		return nil, err
 	}
 	n := newNode(h, o)
+	if err := h.KeepRoster(); err != nil {
+		n.log.Warn("the roster needs attention", "err", err)
+	}
+	if err := home.CanEnter(dir); err != nil {
+		n.log.Warn("this node would stop if the others changed the members or the key", "err", err)
+	}
 	served := server.Config{Level: n.level, Profiles: o.Profiles, Log: n.log}
 	if !o.NoAPI {
 		if err := openAPI(&served, h.Config, o.socket); err != nil {

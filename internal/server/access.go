@@ -1,14 +1,7 @@
 package server
 
 import (
-	"crypto/hmac"
-	"crypto/rand"
-	"crypto/sha256"
-	"crypto/subtle"
-	"encoding/binary"
-	"encoding/hex"
 	"net/http"
-	"strconv"
 	"strings"
 	"time"
 
@@ -52,34 +45,48 @@ func needed(path, method string) access.Role {
 
 // authorise checks that the request has a token or session with this role (RFC 6750).
 func (s *Server) authorise(w *reply, r *http.Request, role access.Role) error {
-	if role == access.Nobody || !w.policy.Enforced {
-		return nil
+	grant, err := s.grant(r, w.policy, role)
+	if grant.Name != "" {
+		w.who, w.client, w.topics = grant.Name, tokenClient+grant.Name, topicsOf(grant)
 	}
-	var grant access.Grant
+	return err
+}
+
+// grant returns the grant that gives a request this role. It is empty if none is needed.
+func (s *Server) grant(r *http.Request, policy access.Policy, role access.Role) (grant access.Grant, err error) {
+	if role == access.Nobody || !policy.Enforced {
+		return grant, nil
+	}
 	var known bool
 	if len(r.Header["Authorization"]) > 0 {
-		grant, known = bearer(r, w.policy.Grants)
-	} else if grant, known = s.sessions.find(r, w.policy.Grants); !known {
-		w.Header().Set("WWW-Authenticate", `Bearer realm="abad"`)
-		return problemf(http.StatusUnauthorized, "a token is needed here").
+		grant, known = bearer(r, policy.Grants)
+	} else if grant, known = s.sessions.find(r, policy.Grants); !known {
+		return grant, problemf(http.StatusUnauthorized, "a token is needed here").withChallenge(`Bearer realm="abad"`).
 			withHint(`send "Authorization: Bearer TOKEN" with one of role %s; whoever runs the node makes it: abad token new NAME --role %s`, role, role)
 	}
-	if !known {
-		w.Header().Set("WWW-Authenticate", `Bearer realm="abad", error="invalid_token"`)
-		return problemf(http.StatusUnauthorized, "the token is not one of this node's").
+	switch {
+	case !known && policy.Broken:
+		return access.Grant{}, problemf(http.StatusUnauthorized, "this node cannot read its tokens").withChallenge(`Bearer realm="abad", error="invalid_token"`).
+			withHint("its log says why, and so does abad token list --home DIR").
+			because("token")
+	case !known:
+		return access.Grant{}, problemf(http.StatusUnauthorized, "the token is not one of this node's").withChallenge(`Bearer realm="abad", error="invalid_token"`).
 			withHint("each node has tokens of its own, unless their hashes were copied; abad token list --home DIR shows whose there are").
 			because("token")
+	case grant.Role < role:
+		return grant, problemf(http.StatusForbidden, "token %q has the role %s, and this needs %s", grant.Name, grant.Role, role).
+			withChallenge(`Bearer realm="abad", error="insufficient_scope", scope="`+role.String()+`"`).
+			withHint("use a token with that role; whoever runs the node makes it: abad token new --home DIR --role %s NAME", role)
 	}
-	w.who, w.client = grant.Name, tokenClient+grant.Name
+	return grant, nil
+}
+
+// topicsOf returns how the topics begin that the holder of a grant may attest.
+func topicsOf(grant access.Grant) string {
 	if grant.Role == access.App {
-		w.topics = grant.Name + "/"
+		return grant.Name + "/"
 	}
-	if grant.Role < role {
-		w.Header().Set("WWW-Authenticate", `Bearer realm="abad", error="insufficient_scope", scope="`+role.String()+`"`)
-		return problemf(http.StatusForbidden, "token %q has the role %s, and this needs %s", grant.Name, grant.Role, role).
-			withHint("use a token with that role")
-	}
-	return nil
+	return ""
 }
 
 // checkCluster refuses a request that is for another cluster: this node has taken the address of one of its nodes.
@@ -188,87 +195,4 @@ func withCORS(origins []string, next http.Handler) http.Handler {
 		ExposedHeaders: []string{"Retry-After", api.ClusterHeader, api.IDHeader, api.RequestIDHeader},
 		MaxAge:         int(preflightAge.Seconds()),
 	}).Handler(next)
-}
-
-// sessionAge is how long a browser stays logged in: one working day.
-const sessionAge = 12 * time.Hour
-
-// sessions are for browsers, where some requests cannot send a token, such as those of EventSource.
-// A page posts the token once and gets a cookie (RFC 6265). The node stores no sessions, only one
-// key per process. The cookie contains the token's name and an expiry time, with a MAC over both
-// and the token's hash. So a session also ends when the token is revoked or the node restarts.
-type sessions struct {
-	key  [32]byte
-	name string // of the cookie; browsers send cookies of a host to all its ports
-}
-
-func newSessions() sessions {
-	var s sessions
-	rand.Read(s.key[:]) // never fails
-	sum := sha256.Sum256(s.key[:])
-	s.name = "abad_session_" + hex.EncodeToString(sum[:4])
-	return s
-}
-
-func (s *sessions) code(g access.Grant, end string) string {
-	mac := hmac.New(sha256.New, s.key[:])
-	mac.Write(binary.BigEndian.AppendUint16(nil, uint16(len(g.Name))))
-	mac.Write([]byte(g.Name + end))
-	mac.Write(g.Hash[:])
-	return hex.EncodeToString(mac.Sum(nil))
-}
-
-// find returns the grant of the request's session.
-func (s *sessions) find(r *http.Request, grants access.Grants) (access.Grant, bool) {
-	cookie, err := r.Cookie(s.name)
-	if err != nil {
-		return access.Grant{}, false
-	}
-	parts := strings.Split(cookie.Value, ":") // names contain no colon
-	if len(parts) != 3 {
-		return access.Grant{}, false
-	}
-	end, err := strconv.ParseInt(parts[1], 10, 64)
-	if err != nil || time.Now().Unix() >= end {
-		return access.Grant{}, false
-	}
-	for _, g := range grants {
-		if g.Name == parts[0] && subtle.ConstantTimeCompare([]byte(s.code(g, parts[1])), []byte(parts[2])) == 1 {
-			return g, true
-		}
-	}
-	return access.Grant{}, false
-}
-
-// postSession starts a session for the token of the request.
-func (s *Server) postSession(w *reply, r *http.Request) error {
-	if w.policy.Enforced {
-		grant, known := bearer(r, w.policy.Grants)
-		if !known {
-			return problemf(http.StatusUnauthorized, "a session is made of a token").withHint(`send "Authorization: Bearer TOKEN"`)
-		}
-		end := strconv.FormatInt(time.Now().Add(sessionAge).Unix(), 10)
-		s.setSession(w, r, grant.Name+":"+end+":"+s.sessions.code(grant, end), int(sessionAge.Seconds()))
-	}
-	setHeaders(w, "application/json")
-	w.WriteHeader(http.StatusNoContent)
-	return nil
-}
-
-// deleteSession deletes the cookie in the browser.
-func (s *Server) deleteSession(w *reply, r *http.Request) error {
-	s.setSession(w, r, "", -1)
-	setHeaders(w, "application/json")
-	w.WriteHeader(http.StatusNoContent)
-	return nil
-}
-
-// setSession sets the cookie. Scripts cannot read it, and browsers send it only for pages of the
-// same site. That includes other ports of this machine, whose pages [Server.admit] refuses.
-func (s *Server) setSession(w http.ResponseWriter, r *http.Request, value string, age int) {
-	http.SetCookie(w, &http.Cookie{
-		Name: s.sessions.name, Value: value, Path: "/", MaxAge: age,
-		HttpOnly: true, SameSite: http.SameSiteStrictMode,
-		Secure: r.TLS != nil || strings.EqualFold(r.Header.Get("X-Forwarded-Proto"), "https"),
-	})
 }

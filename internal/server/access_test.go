@@ -134,7 +134,7 @@ func TestExposed(t *testing.T) {
 		{nil, nil, server.ErrNotLoopback},
 		{nil, policy, server.ErrNotLoopback},
 		{secure, nil, server.ErrNoToken},
-		{secure, empty, server.ErrNoToken},
+		{secure, empty, nil}, // all are revoked, and nobody gets in
 		{secure, policy, nil},
 	} {
 		if _, err := server.New(server.Config{Node: apitest.New(), Listen: "0.0.0.0:7500", TLS: c.tls, Policy: c.policy}); !errors.Is(err, c.want) {
@@ -147,7 +147,7 @@ func TestExposed(t *testing.T) {
 func TestSecured(t *testing.T) {
 	dir := t.TempDir()
 	chain, key := certtest.Files(t, dir, "api", time.Now().Add(time.Hour))
-	file, err := access.Open(func() (*tls.Certificate, error) { return access.LoadCertificate(chain, key) }, func(error) {}, chain, key)
+	file, err := access.OpenCertificate(chain, key, func(error) {})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -214,7 +214,7 @@ func TestSecured(t *testing.T) {
 // A TLS handshake that never comes holds its connection only for a limited time.
 func TestSilentHandshake(t *testing.T) {
 	chain, key := certtest.Files(t, t.TempDir(), "api", time.Now().Add(time.Hour))
-	file, err := access.Open(func() (*tls.Certificate, error) { return access.LoadCertificate(chain, key) }, func(error) {}, chain, key)
+	file, err := access.OpenCertificate(chain, key, func(error) {})
 	if err != nil {
 		t.Fatal(err)
 	}

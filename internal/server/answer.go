@@ -14,6 +14,7 @@ import (
 	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/node"
+	"abad/internal/text"
 	"abad/store"
 )
 
@@ -27,6 +28,8 @@ type problem struct {
 	reason string  // for [refusals]; "" if the request itself is wrong
 	height *uint64 // see [api.Error]
 	first  uint64  // the same
+
+	challenge string // for the header WWW-Authenticate
 }
 
 func (p *problem) Error() string { return p.text }
@@ -43,11 +46,16 @@ func (p *problem) withCode(code api.Code) *problem {
 
 // document returns the body of the answer.
 func (p *problem) document(w *reply) *api.Error {
-	return &api.Error{Error: p.text, Code: p.code, Hint: p.hint, Height: p.height, First: p.first, RequestID: w.id}
+	return &api.Error{Error: text.Redact(p.text), Code: p.code, Hint: text.Redact(p.hint), Height: p.height, First: p.first, RequestID: w.id}
 }
 
 func (p *problem) withHint(format string, args ...any) *problem {
 	p.hint = fmt.Sprintf(format, args...)
+	return p
+}
+
+func (p *problem) withChallenge(challenge string) *problem {
+	p.challenge = challenge
 	return p
 }
 
@@ -196,6 +204,9 @@ func (s *Server) fail(w *reply, r *http.Request, err error) {
 	}
 	if w.status != 0 {
 		panic(http.ErrAbortHandler) // it is too late for an error, so cut off the answer
+	}
+	if p.challenge != "" {
+		w.Header().Set("WWW-Authenticate", p.challenge)
 	}
 	if p.retry {
 		w.Header().Set("Retry-After", "1")

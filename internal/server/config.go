@@ -94,7 +94,7 @@ func (c Config) checkExposed(address string) error {
 	if c.TLS == nil {
 		return checkLoopback(address)
 	}
-	if policy := c.Policy(); checkLoopback(address) != nil && (!policy.Enforced || len(policy.Grants) == 0) {
+	if checkLoopback(address) != nil && !c.Policy().Enforced { // revoking the last token must not stop a node
 		return fmt.Errorf("api address %q %w", address, ErrNoToken)
 	}
 	return nil

@@ -334,7 +334,7 @@ func TestFewConnectionsAreShared(t *testing.T) {
 // secured returns the TLS of a server, and of clients that trust it.
 func secured(t *testing.T) (ofServer, ofClient *tls.Config) {
 	chain, key := certtest.Files(t, t.TempDir(), "api", time.Now().Add(time.Hour))
-	file, err := access.Open(func() (*tls.Certificate, error) { return access.LoadCertificate(chain, key) }, func(error) {}, chain, key)
+	file, err := access.OpenCertificate(chain, key, func(error) {})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,10 +1,12 @@
 package server
 
 import (
+	"io"
 	"log/slog"
 	"net/http"
 	"net/http/pprof"
 	"net/url"
+	"os"
 	profile "runtime/pprof"
 	"slices"
 	"strconv"
@@ -12,6 +14,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/internal/text"
 )
 
 // getBackup streams a copy of the store. The copy ends with a digest, so a truncated one is
@@ -52,7 +55,17 @@ const maxProfile = time.Minute
 
 // profilers serve the profiles that the index does not serve.
 var profilers = map[string]http.HandlerFunc{
-	"cmdline": pprof.Cmdline, "profile": pprof.Profile, "symbol": pprof.Symbol, "trace": pprof.Trace,
+	"cmdline": commandLine, "profile": pprof.Profile, "symbol": pprof.Symbol, "trace": pprof.Trace,
+}
+
+// commandLine is [pprof.Cmdline] without the token that a follower may have there.
+func commandLine(w http.ResponseWriter, _ *http.Request) {
+	args := slices.Clone(os.Args)
+	for i, arg := range args {
+		args[i] = text.Redact(arg)
+	}
+	setHeaders(w, "text/plain; charset=utf-8")
+	_, _ = io.WriteString(w, strings.Join(args, "\x00")) // an error means that the client has gone
 }
 
 func (s *Server) getProfile(w *reply, r *http.Request) error {

@@ -14,6 +14,7 @@ import (
 
 	"abad/api"
 	"abad/internal/access"
+	"abad/internal/text"
 )
 
 // exchange is what the server knows of a request.
@@ -72,6 +73,12 @@ func (r *reply) Write(data []byte) (int, error) {
 	if r.status == 0 {
 		r.WriteHeader(http.StatusOK)
 	}
+	if l := r.body.lease; l != nil && l.reads {
+		if err := l.holds(); err != nil {
+			l.cut = true
+			return 0, err
+		}
+	}
 	return r.ResponseWriter.Write(data)
 }
 
@@ -124,11 +131,11 @@ func (s *Server) recover(w *reply, r *http.Request) {
 // maxText is the maximum length of foreign text in answers and logs.
 const maxText = 200
 
-func short(text string) string {
-	if len(text) > maxText {
-		return text[:maxText] + "..."
+func short(foreign string) string {
+	if len(foreign) > maxText {
+		foreign = foreign[:maxText] + "..."
 	}
-	return text
+	return text.Redact(foreign)
 }
 
 // maxRequestID is enough for the ids of known proxies and tracers: a UUID has 36 characters, a
@@ -139,7 +146,7 @@ const maxRequestID = 64
 // it makes a new one.
 func requestID(r *http.Request) string {
 	given := r.Header.Get(api.RequestIDHeader)
-	if len(given) > 0 && len(given) <= maxRequestID && plainID(given) {
+	if len(given) > 0 && len(given) <= maxRequestID && plainID(given) && !access.HasToken(given) {
 		return given
 	}
 	var id [8]byte
@@ -170,14 +177,20 @@ const (
 
 // requestBody is the body of a request. It remembers whether it was read to its end.
 type requestBody struct {
-	in  io.Reader
-	err error
+	in    io.Reader
+	err   error
+	lease *lease // while a handler runs that needs a role
 }
 
 func (b *requestBody) Read(p []byte) (int, error) {
 	n, err := b.in.Read(p)
 	if err != nil {
 		b.err = err
+	}
+	if n > 0 {
+		if lost := b.lease.holds(); lost != nil {
+			return 0, lost
+		}
 	}
 	return n, err
 }

@@ -166,13 +166,17 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 		role   access.Role
 		handle handle
 	}
+	guarded := func(method string, h handle) target {
+		role := needed(path, method)
+		return target{role, s.withLease(role, s.counted(path, h))}
+	}
 	var targets []target // one for each allowed method
 	allowed := slices.Sorted(maps.Keys(m))
 	for _, method := range allowed {
-		targets = append(targets, target{needed(path, method), s.counted(path, m[method])})
+		targets = append(targets, guarded(method, m[method]))
 	}
 	if h := m[http.MethodGet]; h != nil { // net/http drops the body
-		targets = append(targets, target{needed(path, http.MethodGet), s.counted(path, h)})
+		targets = append(targets, guarded(http.MethodGet, h))
 		allowed = append(allowed, http.MethodHead)
 	}
 	readsLog := !aboutTheNode(path)

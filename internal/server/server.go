@@ -60,7 +60,7 @@ type Server struct {
 	origins *http.CrossOriginProtection
 	refused refusals
 
-	sessions sessions
+	sessions *sessions
 	recent   *recent
 	claiming sync.Mutex // from the look into recent until the ids are in it
 	sealers  sealers

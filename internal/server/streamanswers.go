@@ -80,8 +80,8 @@ func (p promise) await(ctx context.Context, i int) (api.Answer, error) {
 // the whole stream.
 func (st *valueStream) failed(ctx context.Context, err error) api.Answer {
 	switch {
-	case errors.Is(context.Cause(ctx), errStopping):
-		return *endAnswer(stopping())
+	case cancelled(ctx) != nil:
+		return *endAnswer(cancelled(ctx))
 	case ctx.Err() != nil:
 		return *endAnswer(problemf(http.StatusBadRequest, "%s", errGone)) // nobody will read it
 	}

@@ -108,8 +108,8 @@ func (st *valueStream) read(ctx context.Context) {
 		st.deadlines.Lock()
 		st.unread = true // from now on net/http notices a client that disconnects
 		st.deadlines.Unlock()
-	case errors.Is(context.Cause(ctx), errStopping):
-		st.flight <- promise{answer: endAnswer(stopping())}
+	case cancelled(ctx) != nil:
+		st.flight <- promise{answer: endAnswer(cancelled(ctx))}
 	case errors.As(err, &p):
 		st.flight <- promise{answer: endAnswer(p)}
 	default:

@@ -27,9 +27,9 @@ type valueStream struct {
 	sent int
 }
 
-func (p *piped) values() *valueStream {
+func (p *piped) values(headers ...string) *valueStream {
 	p.t.Helper()
-	conn := p.dial(head("POST", "/v1/values/stream", "Transfer-Encoding: chunked"))
+	conn := p.dial(head("POST", "/v1/values/stream", append(headers, "Transfer-Encoding: chunked")...))
 	resp, err := http.ReadResponse(bufio.NewReader(conn), nil)
 	if err != nil {
 		p.t.Fatal(err)

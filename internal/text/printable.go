@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -35,13 +36,25 @@ func appendPrintable(out, text []byte, layout bool) []byte {
 // must not pose as a line of its own still needs Printable. A Write becomes at most one Write, and is safe for
 // concurrent use.
 type Screen struct {
-	out   io.Writer
-	mu    sync.Mutex
-	begun []byte // of a character whose rest comes with the next Write
+	out    io.Writer
+	redact bool
+	mu     sync.Mutex
+	begun  []byte // of a character whose rest comes with the next Write
+	err    error
 }
 
 // NewScreen returns a screen in front of out.
 func NewScreen(out io.Writer) *Screen { return &Screen{out: out} }
+
+// NewMessageScreen returns a screen for errors and logs. It also passes each Write through [Redact].
+func NewMessageScreen(out io.Writer) *Screen { return &Screen{out: out, redact: true} }
+
+// Err returns the error of the first Write that has failed.
+func (s *Screen) Err() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.err
+}
 
 func (s *Screen) Write(data []byte) (int, error) {
 	s.mu.Lock()
@@ -55,10 +68,16 @@ func (s *Screen) Write(data []byte) (int, error) {
 		whole++
 	}
 	s.begun = append([]byte(nil), text[whole:]...)
-	if whole > 0 {
-		if _, err := s.out.Write(appendPrintable(make([]byte, 0, whole), text[:whole], true)); err != nil {
-			return 0, err
-		}
+	if whole == 0 {
+		return len(data), nil
+	}
+	text = appendPrintable(make([]byte, 0, whole), text[:whole], true)
+	if s.redact {
+		text = []byte(Redact(string(text)))
+	}
+	if _, err := s.out.Write(text); err != nil {
+		s.err = cmp.Or(s.err, err)
+		return 0, err
 	}
 	return len(data), nil
 }
@@ -70,4 +89,22 @@ func Behind(w io.Writer) io.Writer {
 		return s.out
 	}
 	return w
+}
+
+// Raw is [Behind], but the screen still learns of a write that fails.
+func Raw(w io.Writer) io.Writer {
+	if s, ok := w.(*Screen); ok {
+		return raw{s}
+	}
+	return w
+}
+
+type raw struct{ screen *Screen }
+
+func (r raw) Write(data []byte) (int, error) {
+	r.screen.mu.Lock()
+	defer r.screen.mu.Unlock()
+	n, err := r.screen.out.Write(data)
+	r.screen.err = cmp.Or(r.screen.err, err)
+	return n, err
 }

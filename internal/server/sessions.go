@@ -1,0 +1,132 @@
+package server
+
+import (
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"crypto/subtle"
+	"encoding/binary"
+	"encoding/hex"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"abad/internal/access"
+)
+
+// sessionAge is how long a browser stays logged in: one working day.
+const sessionAge = 12 * time.Hour
+
+// sessions are for browsers, where some requests cannot send a token, such as those of EventSource.
+// A page posts the token once and gets a cookie (RFC 6265). The node stores one key per process, and
+// only the sessions that were logged out. The cookie contains the token's name and an expiry time, with a MAC over both
+// and the token's hash. So a session also ends when the token is revoked or the node restarts.
+type sessions struct {
+	name string // of the cookie; browsers send cookies of a host to all its ports
+
+	mu    sync.Mutex
+	key   [32]byte
+	last  int64           // the expiry of the newest session, in microseconds: no two have the same
+	ended map[string]bool // cookies
+}
+
+// maxEnded is how many logouts are remembered, in 1 MB. One more ends all sessions.
+const maxEnded = 4096
+
+func newSessions() *sessions {
+	s := &sessions{ended: map[string]bool{}}
+	rand.Read(s.key[:]) // never fails
+	sum := sha256.Sum256(s.key[:])
+	s.name = "abad_session_" + hex.EncodeToString(sum[:4])
+	return s
+}
+
+// begin returns the cookie of a new session.
+func (s *sessions) begin(g access.Grant) string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.last = max(s.last+1, time.Now().Add(sessionAge).UnixMicro())
+	end := strconv.FormatInt(s.last, 10)
+	return g.Name + ":" + end + ":" + s.code(g, end)
+}
+
+// end ends the session of a request, also for other tabs and for copies of the cookie.
+func (s *sessions) end(r *http.Request, grants access.Grants) {
+	cookie, err := r.Cookie(s.name)
+	if _, known := s.find(r, grants); err != nil || !known {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.ended[strings.Clone(cookie.Value)] = true; len(s.ended) > maxEnded {
+		rand.Read(s.key[:])
+		clear(s.ended)
+	}
+}
+
+func (s *sessions) code(g access.Grant, end string) string {
+	mac := hmac.New(sha256.New, s.key[:])
+	mac.Write(binary.BigEndian.AppendUint16(nil, uint16(len(g.Name))))
+	mac.Write([]byte(g.Name + end))
+	mac.Write(g.Hash[:])
+	return hex.EncodeToString(mac.Sum(nil))
+}
+
+// find returns the grant of the request's session.
+func (s *sessions) find(r *http.Request, grants access.Grants) (access.Grant, bool) {
+	cookie, err := r.Cookie(s.name)
+	if err != nil {
+		return access.Grant{}, false
+	}
+	parts := strings.Split(cookie.Value, ":") // names contain no colon
+	if len(parts) != 3 {
+		return access.Grant{}, false
+	}
+	end, err := strconv.ParseInt(parts[1], 10, 64)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err != nil || time.Now().UnixMicro() >= end || s.ended[cookie.Value] {
+		return access.Grant{}, false
+	}
+	for _, g := range grants {
+		if g.Name == parts[0] && subtle.ConstantTimeCompare([]byte(s.code(g, parts[1])), []byte(parts[2])) == 1 {
+			return g, true
+		}
+	}
+	return access.Grant{}, false
+}
+
+// postSession starts a session for the token of the request.
+func (s *Server) postSession(w *reply, r *http.Request) error {
+	if w.policy.Enforced {
+		grant, known := bearer(r, w.policy.Grants)
+		if !known {
+			return problemf(http.StatusUnauthorized, "a session is made of a token").withHint(`send "Authorization: Bearer TOKEN"`)
+		}
+		s.setSession(w, r, s.sessions.begin(grant), int(sessionAge.Seconds()))
+	}
+	setHeaders(w, "application/json")
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}
+
+// deleteSession ends the session, and deletes the cookie in the browser.
+func (s *Server) deleteSession(w *reply, r *http.Request) error {
+	s.sessions.end(r, w.policy.Grants)
+	s.setSession(w, r, "", -1)
+	setHeaders(w, "application/json")
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}
+
+// setSession sets the cookie. Scripts cannot read it, and browsers send it only for pages of the
+// same site. That includes other ports of this machine, whose pages [Server.admit] refuses.
+func (s *Server) setSession(w http.ResponseWriter, r *http.Request, value string, age int) {
+	http.SetCookie(w, &http.Cookie{
+		Name: s.sessions.name, Value: value, Path: "/", MaxAge: age,
+		HttpOnly: true, SameSite: http.SameSiteStrictMode,
+		Secure: r.TLS != nil || strings.EqualFold(r.Header.Get("X-Forwarded-Proto"), "https"),
+	})
+}
