@@ -91,7 +91,11 @@ func awaitReady(ctx context.Context, node *client.Client, wait time.Duration) (a
 			return status, err
 		}
 		if err == nil {
-			err = fmt.Errorf("node %d is not ready after %v: %s", status.Node, wait, strings.Join(status.Unready, "; "))
+			who := fmt.Sprint("node ", status.Node)
+			if status.Node < 0 {
+				who = "the follower"
+			}
+			err = fmt.Errorf("%s is not ready after %v: %s", who, wait, strings.Join(status.Unready, "; "))
 		}
 		if waiting.Err() == nil {
 			last = err
@@ -147,6 +151,8 @@ func printStatus(out io.Writer, s api.Status) error {
 	}
 	if s.Halted != "" {
 		fmt.Fprintf(w, "halted\t%s\n", text.Printable(strings.Join(s.Unready, "; ")))
+	} else if s.Node < 0 && !s.Ready {
+		fmt.Fprintf(w, "unready\t%s\n", text.Printable(strings.Join(s.Unready, "; ")))
 	}
 	if i := s.Integrity; i != nil && i.Corrupt > 0 {
 		fmt.Fprintf(w, "corrupt\t%d records wait for a good copy, of blocks %v\n", i.Corrupt, i.Blocks)

@@ -42,6 +42,9 @@ type Config struct {
 	Retain   logstore.Retention
 	Unneeded func() uint64
 
+	// Full reports whether one who reads the copy waits for room on a disk. Nil: nobody does.
+	Full func() bool
+
 	// Scrub is how often the whole store is checked; 0: [repair.DefaultPeriod].
 	Scrub time.Duration
 

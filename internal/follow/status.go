@@ -47,7 +47,7 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s.Peers, s.Behind, s.Left = standing.peers, standing.last-s.Height, f.progress.Left(s.Height, standing.last)
 	s.Lag = standing.lag.Round(time.Millisecond).Seconds()
 	checks := standing.checks(s.Behind)
-	if f.full.Load() {
+	if f.full.Load() || f.conf.Full != nil && f.conf.Full() {
 		s.Halted, checks = api.HaltDiskFull, append(checks, api.ReadyCheck{Name: "store", Text: fullText})
 	}
 	if over {

@@ -40,11 +40,11 @@ type claim struct {
 }
 
 type peerView struct {
-	api.Peer         // without Up and Error
-	blocks   error   // why its last offer was no good
-	lied     bool    // blocks is its fault
-	status   error   // why its last status was no good
-	claims   []claim // of the last maxLag
+	api.Peer           // without Up and Error
+	blocks   error     // why its last offer was no good
+	failed   time.Time // when that was
+	status   error     // why its last status was no good
+	claims   []claim   // of the last maxLag
 }
 
 func newView(peers []Peer, now time.Time) *view {
@@ -61,7 +61,7 @@ func (v *view) good(peer bft.ID) (back bool) {
 	defer v.mu.Unlock()
 	p := &v.peers[peer]
 	back = p.blocks != nil
-	p.blocks, p.lied = nil, false
+	p.blocks = nil
 	return back
 }
 
@@ -71,7 +71,7 @@ func (v *view) failed(peer bft.ID, err error, lied bool) (first bool) {
 	defer v.mu.Unlock()
 	p := &v.peers[peer]
 	first = p.blocks == nil || lied && p.Faults == 0
-	if p.blocks, p.lied = err, lied; lied {
+	if p.blocks, p.failed = err, time.Now(); lied {
 		p.Faults++
 	}
 	return first
@@ -82,7 +82,7 @@ func (v *view) heard(peer bft.ID, s api.Status, trouble error, asked, now time.T
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	p := &v.peers[peer]
-	if trouble == nil && p.status != nil && !p.lied {
+	if trouble == nil && p.status != nil {
 		p.blocks = nil // it is back, and may not be asked for blocks while others have them
 	}
 	p.status = trouble
@@ -146,8 +146,8 @@ func (v *view) standing(height uint64, now time.Time) standing {
 		if vouches {
 			named = append(named, p.claims[n-1].height)
 		}
-		trouble := cmp.Or(p.status, p.blocks)
-		if p.lied {
+		trouble := p.status
+		if trouble == nil && now.Sub(p.failed) < longestPause { // after that it has failed again, or is not needed
 			trouble = p.blocks
 		}
 		if p.Up = trouble == nil && vouches; trouble != nil {

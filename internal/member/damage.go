@@ -62,6 +62,28 @@ func reopening(ctx context.Context, o Options, settings func() (home.Config, err
 	}
 }
 
+// tileRoom knows whether a follower has room for its tiles. They may have a disk of their own, which the store does not watch.
+type tileRoom struct{ full atomic.Bool }
+
+// await returns a function that calls publish again and again while the disk is full. The follower serves what it has meanwhile.
+func (r *tileRoom) await(log *slog.Logger, publish func(context.Context) error) func(context.Context) error {
+	return func(ctx context.Context) error {
+		for {
+			lasts := time.AfterFunc(longestReopenPause, func() { r.full.Store(false) })
+			err := publish(ctx)
+			if lasts.Stop(); !node.OutOfSpace(err) {
+				return err
+			}
+			if !r.full.Swap(true) {
+				log.Error("the disk is too full for the transparency log; waiting for room", "err", err)
+			}
+			if pace.Sleep(ctx, longestReopenPause) != nil {
+				return nil
+			}
+		}
+	}
+}
+
 // replaceStore sets a damaged store aside once the others can give the node everything.
 func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
 	h, err := home.LoadWithoutShare(l.dir)

@@ -78,7 +78,11 @@ func Follow(ctx context.Context, c FollowerConfig, o Options) error {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	reloading.Go(func() { l.reload(ctx, c) })
-	return reopening(ctx, l.options, func() (home.Config, error) { return l.home.Config, nil }, func() error { return l.run(ctx) })
+	err = reopening(ctx, l.options, func() (home.Config, error) { return l.home.Config, nil }, func() error { return l.run(ctx) })
+	if err == nil {
+		l.options.Log.Info("follower stopped")
+	}
+	return err
 }
 
 // loadFollower reads the home, and makes what it lacks.
@@ -209,6 +213,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 		Metrics: meters.Registry, Level: l.level, Profiles: o.Profiles, Log: log,
 		Eras: func() (api.Eras, error) { return known.Document(), nil },
 	}
+	var room tileRoom
 	if published != nil {
 		published.Quorum, published.Log = r.Quorum(), log
 		tlog, err := transparency.Open(*published)
@@ -216,7 +221,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 			return err
 		}
 		defer tlog.Close()
-		served.Tlog, conf.Unneeded = tlog, tlog.Height
+		served.Tlog, conf.Unneeded, conf.Full = tlog, tlog.Height, room.full.Load
 		served.Metrics.MustRegister(tlog.Metrics()...)
 	}
 	url := ""
@@ -253,7 +258,8 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	if served.Tlog != nil {
 		log.Info("publishing all values as a transparency log, which needs no token", "origin", served.Tlog.Origin(), "dir", published.Tiles, "url", url+"/tlog/")
 		parts.Go(func() error {
-			if err := f.Retry(ctx, func(ctx context.Context) error { return served.Tlog.Run(ctx, f) }); !errors.Is(err, store.ErrClosed) { // then the follower has the reason
+			publish := func(ctx context.Context) error { return served.Tlog.Run(ctx, f) }
+			if err := f.Retry(ctx, room.await(log, publish)); !errors.Is(err, store.ErrClosed) { // then the follower has the reason
 				return err
 			}
 			return nil
