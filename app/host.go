@@ -78,6 +78,9 @@ func NewHost(a App, o Options) (*Host, error) {
 	o.Log = o.Log.With("app", o.Name)
 	o.Node.Records = true // without gaps, a block ends at its last value
 	o.Node.Blocks, o.Node.OwnIDs = true, true
+	if o.Node.Notify == nil && len(o.Node.Others) > 0 {
+		o.Node.Notify = func(n client.Notice) { o.Log.Warn("trouble with a node", "what", n.String()) }
+	}
 	node, err := client.New(o.Node)
 	if err != nil {
 		return nil, err

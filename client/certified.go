@@ -12,7 +12,7 @@ import (
 // CertifiedBlock returns the header of a block with its certificate, and neither batches nor beacon. With [Config].Key all of it is checked,
 // and a node with a bad one is passed over. A block that has no certificate yet gives an [*Error] with status 404.
 func (c *Client) CertifiedBlock(ctx context.Context, height uint64) (Block, error) {
-	return findDocument(ctx, c, func(ctx context.Context, node *Client) (Block, error) {
+	return find(ctx, c, func(ctx context.Context, node *Client) (Block, error) {
 		b, err := node.Header(ctx, height)
 		if err != nil {
 			return b, err
@@ -43,7 +43,7 @@ func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 			return api.Beacon{}, err
 		}
 	}
-	return findDocument(ctx, c, func(ctx context.Context, node *Client) (b api.Beacon, err error) {
+	ask := func(ctx context.Context, node *Client) (b api.Beacon, err error) {
 		if round == 0 {
 			err = node.get(ctx, node.freshly("/v1/beacon/latest"), statusBounds, &b)
 		} else {
@@ -64,7 +64,11 @@ func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 			return b, err
 		}
 		return b, proof.CheckBeacon(key, b)
-	})
+	}
+	if round == 0 {
+		return read(ctx, c, job{}, ask)
+	}
+	return find(ctx, c, ask)
 }
 
 // beaconOf asks for the block's certificate, which has the beacons of earlier keys too.

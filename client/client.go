@@ -40,10 +40,9 @@ func ParsePosition(text string) (Position, error) { return api.ParsePosition(tex
 type Config struct {
 	// URL is the address of the node's API. Without a scheme it is http. A port alone is one of this machine.
 	URL string
-	// Others are more nodes of the same cluster, each under one address. The client uses them if a
-	// node cannot be reached, is busy, or refuses a value. It sends a value to the next node with the same
-	// id, so it is in the log only once. Requests that concern a single node go only to URL:
-	// votes, proposals, backups and the log level.
+	// Others are more nodes or followers of the same cluster, each under one address. The client moves on to them from one that
+	// hangs, is behind or cannot do the job, see the package comment. Requests that concern a single node go only to URL: votes,
+	// proposals, statements, backups, the log level and the node's counters.
 	Others []string
 	// Connections limits the connections for submissions. More submissions than that
 	// wait for a free connection. Each connection takes a file descriptor on both
@@ -75,14 +74,21 @@ type Config struct {
 	// CertifiedBlock and Beacon check with it what they return. It can be of an earlier era, unless f+1 shares of that one are
 	// in wrong hands. nil: the nodes' word, see [Client.SealingKey].
 	Key *coin.PublicKey
+	// Notify is called when the client moves on from an address, waits for one for long, or returns an answer that may be out of
+	// date. Calls come from any goroutine, one at a time, and must not use the client. The same notice comes once a minute at
+	// most. nil: a client with several addresses fails rather than return such an answer.
+	Notify func(Notice)
 }
 
 // Client is a client of the API. It is safe for concurrent use.
 type Client struct {
 	nodes    nodes // URLs without a trailing slash
 	attempts int
-	each     []*Client        // one for each node alone, in the order of nodes
-	of       *Client          // the client in whose each this one is, or nil
+	each     []*Client // one for each node alone, in the order of nodes
+	of       *Client   // the client in whose each this one is, or nil
+	index    int       // in of.each
+	token    string
+	notices  notices
 	now      func() time.Time // this machine's clock; tests change it
 	reports  reports
 	sealing  sealing
@@ -112,7 +118,11 @@ var dialer = net.Dialer{Timeout: dialTimeout}
 func New(conf Config) (*Client, error) {
 	c := &Client{attempts: conf.Attempts, records: conf.Records, blocks: conf.Blocks, fresh: conf.Fresh, insists: conf.OwnIDs, sealing: sealing{trusted: conf.Key}, now: time.Now}
 	conf.Token = text.Trim(conf.Token) // from a file, it may end with its line
+	c.token, c.notices.to, c.notices.told = conf.Token, conf.Notify, map[string]time.Time{}
 	for _, url := range append([]string{conf.URL}, conf.Others...) {
+		if shown := hide(url, conf.Token); shown != url { // it would be in each error, and go to a name server
+			return nil, fmt.Errorf("api url %q: has a token in it, which does not belong in an address", shownURL(shown))
+		}
 		base, err := parseURL(text.Trim(url))
 		if err != nil {
 			return nil, err
@@ -133,8 +143,8 @@ func New(conf Config) (*Client, error) {
 	c.submits, c.reads = pool(conf, conf.Connections, c.dial), pool(conf, 0, c.dial)
 	c.probes = pool(conf, 0, dialer.DialContext)
 	c.probes.Transport.(bearer).DisableKeepAlives = true
-	for _, url := range c.nodes.urls {
-		c.each = append(c.each, &Client{nodes: nodes{urls: []string{url}}, of: c, submits: c.submits, reads: c.reads})
+	for i, url := range c.nodes.urls {
+		c.each = append(c.each, &Client{nodes: nodes{urls: []string{url}}, of: c, index: i, submits: c.submits, reads: c.reads})
 	}
 	c.reports.nodes = make([]reporter, len(c.each))
 	return c, nil
@@ -176,6 +186,9 @@ func (c *Client) Close() {
 }
 
 func parseURL(text string) (string, error) {
+	if shown := shownURL(text); strings.ContainsAny(text, "?#") || shown != text && !atInPath(text) {
+		return "", fmt.Errorf("api url %q: has more than a scheme, a host and a path", shown)
+	}
 	full := text
 	if _, err := strconv.ParseUint(strings.TrimPrefix(text, ":"), 10, 16); err == nil {
 		full = "127.0.0.1:" + strings.TrimPrefix(text, ":")
@@ -194,10 +207,14 @@ func parseURL(text string) (string, error) {
 		return "", fmt.Errorf("api url %q: the scheme is http or https, not %q", text, u.Scheme)
 	case u.Hostname() == "":
 		return "", fmt.Errorf("api url %q: has no host", text)
-	case u.RawQuery != "" || u.Fragment != "" || u.User != nil:
-		return "", fmt.Errorf("api url %q: has more than a scheme, a host and a path", text)
 	}
 	return strings.TrimRight(u.String(), "/"), nil
+}
+
+// atInPath reports whether the @ of an address is a part of its path.
+func atInPath(address string) bool {
+	u, err := url.Parse(address)
+	return err == nil && u.User == nil && u.Hostname() != "" && (u.Scheme == "http" || u.Scheme == "https")
 }
 
 var errToken = errors.New("client config: Token has a character that cannot be in a header")

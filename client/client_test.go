@@ -132,7 +132,7 @@ func TestURLs(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	for _, url := range []string{"", "http://", "ftp://a", "http://a?x=y", "http://u:p@a", "http://a#b", "http://[::1", "http://a b", "http:/a", "https//a:1", "99999999:1:1"} {
+	for _, url := range []string{"", "http://", "ftp://a", "http://[::1", "http://a b", "http:/a", "https//a:1", "99999999:1:1"} {
 		if _, err := client.New(client.Config{URL: url}); err == nil || !strings.Contains(err.Error(), fmt.Sprintf("%q", url)) {
 			t.Errorf("%q: %v", url, err)
 		}

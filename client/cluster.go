@@ -28,7 +28,7 @@ func (c *Client) Bind(cluster bft.Hash) {
 	}
 	b := &binding{cluster: cluster, name: cluster.String()}
 	for _, url := range c.nodes.urls {
-		b.nodes = append(b.nodes, &checked{probe: &Client{nodes: nodes{urls: []string{url}}, reads: c.probes}, turn: make(chan struct{}, 1)})
+		b.nodes = append(b.nodes, &checked{probe: &Client{nodes: nodes{urls: []string{url}}, reads: c.probes, token: c.token}, turn: make(chan struct{}, 1)})
 	}
 	c.bound.Store(b)
 }
@@ -125,7 +125,7 @@ func (c *Client) checkNode(ctx context.Context, b *binding, node *checked) error
 		return nil
 	}
 	dials := c.dials.Load()
-	s, err := node.probe.Status(ctx)
+	s, err := node.probe.status(ctx)
 	if err == nil {
 		err = b.check(s.Cluster)
 	}

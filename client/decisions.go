@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -45,35 +44,53 @@ func (c *Client) Vote(ctx context.Context, name string, vote bool) (Decision, er
 }
 
 // Decision returns the state of a decision. If the node does not know the name, the
-// error is an [*Error] with status 404.
+// error is an [*Error] with status 404. If another node answers in place of [Config].URL, Vote is nil.
 func (c *Client) Decision(ctx context.Context, name string) (Decision, error) {
 	if c.fresh {
 		return c.freshDecision(ctx, name)
 	}
-	var d Decision
-	err := c.get(ctx, decisionPath(name), decisionBounds, &d)
+	return c.decision(ctx, name)
+}
+
+func (c *Client) decision(ctx context.Context, name string) (Decision, error) {
+	return read(ctx, c, job{home: true}, func(ctx context.Context, node *Client) (Decision, error) {
+		return node.decisionAt(ctx, name, node.freshly(decisionPath(name)))
+	})
+}
+
+// decisionAt asks the client's only node.
+func (c *Client) decisionAt(ctx context.Context, name, path string) (d Decision, err error) {
+	if err = c.get(ctx, path, decisionBounds, &d); c.index > 0 {
+		d.Vote = nil // it is not the caller's
+	}
 	return d, c.checkName(name, d.Name, err)
 }
 
 // WaitDecision waits until the decision is made and has its certificate, or until ctx
 // ends. It can be called before anybody has voted.
 func (c *Client) WaitDecision(ctx context.Context, name string) (Decision, error) {
-	return poll(ctx, func(wait string) (Decision, bool, error) {
-		var d Decision
-		err := c.get(ctx, decisionPath(name)+wait, decisionBounds, &d)
-		return d, d.Proof != nil, c.checkName(name, d.Name, err)
+	return poll(ctx, c, func(ctx context.Context, node *Client, wait string) (Decision, bool, error) {
+		d, err := node.decisionAt(ctx, name, decisionPath(name)+wait)
+		return d, d.Proof != nil, err
 	})
 }
 
 // poll repeats a request, which gets a parameter that makes the server wait, until the
 // outcome is there. An unknown name is not an error.
-func poll[D any](ctx context.Context, ask func(wait string) (answer D, done bool, err error)) (D, error) {
-	for {
-		began := time.Now()
-		answer, done, err := ask("?wait=" + waitAtATime.String())
-		var refused *Error
-		unknown := errors.As(err, &refused) && refused.Status == http.StatusNotFound && !olderNode(err)
-		if err != nil && !unknown || done {
+func poll[D any](ctx context.Context, c *Client, ask func(ctx context.Context, node *Client, wait string) (answer D, done bool, err error)) (answer D, err error) {
+	for j := (job{need: news, home: true}); ; j.home = false {
+		began, done, wait, limit := time.Now(), false, waitAtATime, readTimeout
+		if len(c.each) > 1 {
+			wait = patience(ctx, turnWait).Round(time.Millisecond)
+			limit = 2 * wait
+		}
+		j.ask = func(ctx context.Context, node *Client) (err error) {
+			if answer, done, err = ask(withIdling(ctx, limit), node, "?wait="+wait.String()); isDenial(err) {
+				return nil
+			}
+			return err
+		}
+		if err := c.tour(ctx, j); err != nil || done {
 			return answer, err
 		}
 		if err := sleepJittered(ctx, max(0, quickPending-time.Since(began))); err != nil {
@@ -94,12 +111,18 @@ func (c *Client) Decisions(ctx context.Context, from, limit int) (Decisions, err
 	if limit > 0 {
 		path += fmt.Sprint("&limit=", min(limit, maxDecisions))
 	}
-	var page Decisions
-	err := c.get(ctx, path, decisionsBounds, &page)
-	if err == nil && (page.Next != from+len(page.Decisions) || len(page.Decisions) == 0 && from < page.Total) {
-		err = c.protocol("the page from %d goes on at %d", from, page.Next)
-	}
-	return page, err
+	return read(ctx, c, job{home: true}, func(ctx context.Context, node *Client) (page Decisions, err error) {
+		err = node.get(ctx, path, decisionsBounds, &page)
+		if err == nil && (page.Next != from+len(page.Decisions) || len(page.Decisions) == 0 && from < page.Total) {
+			err = node.protocol("the page from %d goes on at %d", from, page.Next)
+		}
+		for i := range page.Decisions {
+			if node.index > 0 {
+				page.Decisions[i].Vote = nil // it is not the caller's
+			}
+		}
+		return page, err
+	})
 }
 
 // PruneDecision makes the node forget a decision that has a certificate. The name stays
@@ -137,22 +160,22 @@ func (c *Client) Propose(ctx context.Context, name string, value []byte) (Agreem
 // Agreement returns the state of an agreement. If nobody has proposed yet, the error is
 // an [*Error] with status 404.
 func (c *Client) Agreement(ctx context.Context, name string) (Agreement, error) {
-	if c.fresh {
-		a, err := getFresh[Agreement](ctx, c, agreementPath(name), agreementBounds)
-		return a, c.checkName(name, a.Name, err)
-	}
-	var a Agreement
-	err := c.get(ctx, agreementPath(name), agreementBounds, &a)
+	return getFresh(ctx, c, job{}, func(ctx context.Context, node *Client) (Agreement, error) {
+		return node.agreementAt(ctx, name, node.freshly(agreementPath(name)))
+	})
+}
+
+func (c *Client) agreementAt(ctx context.Context, name, path string) (a Agreement, err error) {
+	err = c.get(ctx, path, agreementBounds, &a)
 	return a, c.checkName(name, a.Name, err)
 }
 
 // WaitAgreement waits until the agreement is reached or ctx ends. It can be called
 // before anybody has proposed.
 func (c *Client) WaitAgreement(ctx context.Context, name string) (Agreement, error) {
-	return poll(ctx, func(wait string) (Agreement, bool, error) {
-		var a Agreement
-		err := c.get(ctx, agreementPath(name)+wait, agreementBounds, &a)
-		return a, a.State == "agreed", c.checkName(name, a.Name, err)
+	return poll(ctx, c, func(ctx context.Context, node *Client, wait string) (Agreement, bool, error) {
+		a, err := node.agreementAt(ctx, name, agreementPath(name)+wait)
+		return a, a.State == "agreed", err
 	})
 }
 
@@ -174,20 +197,26 @@ func (c *Client) Attest(ctx context.Context, topic string, value []byte) (Attest
 }
 
 // Attestation returns what the nodes say on a topic. If nobody has said anything, the
-// error is an [*Error] with status 404.
+// error is an [*Error] with status 404. If another node answers in place of [Config].URL, Said is nil.
 func (c *Client) Attestation(ctx context.Context, topic string) (Attestation, error) {
-	var a Attestation
-	err := c.get(ctx, attestationPath(topic), agreementBounds, &a)
+	return read(ctx, c, job{home: true}, func(ctx context.Context, node *Client) (Attestation, error) {
+		return node.attestationAt(ctx, topic, attestationPath(topic))
+	})
+}
+
+func (c *Client) attestationAt(ctx context.Context, topic, path string) (a Attestation, err error) {
+	if err = c.get(ctx, path, agreementBounds, &a); c.index > 0 {
+		a.Said = nil // it is not the caller's
+	}
 	return a, c.checkName(topic, a.Topic, err)
 }
 
 // WaitAttestation waits until f+1 nodes have said the same value or ctx ends. It can be
 // called before anybody has said anything.
 func (c *Client) WaitAttestation(ctx context.Context, topic string) (Attestation, error) {
-	return poll(ctx, func(wait string) (Attestation, bool, error) {
-		var a Attestation
-		err := c.get(ctx, attestationPath(topic)+wait, agreementBounds, &a)
-		return a, a.State == "attested", c.checkName(topic, a.Topic, err)
+	return poll(ctx, c, func(ctx context.Context, node *Client, wait string) (Attestation, bool, error) {
+		a, err := node.attestationAt(ctx, topic, attestationPath(topic)+wait)
+		return a, a.State == "attested", err
 	})
 }
 

@@ -2,6 +2,7 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,6 +46,10 @@ type reply struct {
 	denies  bool  // the id has expired there, and its log does not have the value
 }
 
+func (r reply) outsider() bool {
+	return codeOf(r.refusal) == api.CodeReadOnly || errors.Is(r.refusal, ErrOtherLog)
+}
+
 // deliver returns an answer for each value. whole is not nil if they all have that error.
 func (c *Client) deliver(ctx context.Context, values []batch.Value, ownIDs bool) (answers []Answer, whole error) {
 	d := delivery{Client: c, parcels: make([]parcel, len(values)), ownIDs: ownIDs || c.insists, began: time.Now()}
@@ -70,39 +75,50 @@ func (c *Client) deliver(ctx context.Context, values []batch.Value, ownIDs bool)
 
 // run asks all nodes in each round, and pauses in between. It returns the cause if ctx has ended.
 func (d *delivery) run(ctx context.Context) error {
-	first, r := int(d.nodes.at.Load()), newRetry(d.attempts*len(d.each))
+	r, wait := newRetry(d.attempts*len(d.each)), d.waitPerNode(ctx)
+	var pause time.Duration
+	round := job{need: writing, retried: true, ask: func(at context.Context, node *Client) error {
+		asked := time.Now()
+		if len(d.each) == 1 {
+			wait = d.waitPerNode(ctx)
+		}
+		err := d.ask(ctx, at, node.index, wait)
+		switch {
+		case !slices.ContainsFunc(d.parcels, func(p parcel) bool { return !p.done }):
+			return nil
+		case errors.Is(err, errPending):
+			r.reset()
+			pause, d.alive = min(pause, max(0, quickPending-time.Since(asked))), time.Now()
+		case passing(err):
+			next, again := r.again(err)
+			if !again {
+				return errEnough
+			}
+			if pause = min(pause, next); hasStatus(err, http.StatusTooManyRequests) {
+				d.alive = time.Now()
+			}
+		default:
+			pause = min(pause, r.backoff.Next())
+		}
+		return cmp.Or(err, errPending)
+	}}
+	round.skip = func(node *Client) bool { return len(d.openAt(node.index)) == 0 }
+	round.barred = func(node *Client, why error) {
+		for _, p := range d.openAt(node.index) {
+			p.note(node.index, len(d.each), unsent{why})
+		}
+		d.last, pause = why, min(pause, r.backoff.Next())
+	}
 	for {
-		pause := maxRetryAfter
-		for step := range d.each {
-			node := (first + step) % len(d.each)
-			open := d.openAt(node)
-			if len(open) == 0 {
-				continue
-			}
-			asked := time.Now()
-			err := d.ask(ctx, node, open)
-			switch {
-			case !slices.ContainsFunc(d.parcels, func(p parcel) bool { return !p.done }):
-				return nil
-			case ctx.Err() != nil:
-				return context.Cause(ctx)
-			case errors.Is(err, errPending):
-				r.reset()
-				pause, d.alive = min(pause, max(0, quickPending-time.Since(asked))), time.Now()
-			case passing(err):
-				wait, again := r.again(err)
-				if !again {
-					return nil
-				}
-				if pause = min(pause, wait); hasStatus(err, http.StatusTooManyRequests) {
-					d.alive = time.Now()
-				}
-			case err != nil:
-				pause = min(pause, r.backoff.Next())
-			}
-			if !expired(err) {
-				d.nodes.switchFrom(d.nodes.urls[node], err)
-			}
+		pause = maxRetryAfter
+		err := d.tour(ctx, round)
+		switch {
+		case !slices.ContainsFunc(d.parcels, func(p parcel) bool { return !p.done }):
+			return nil
+		case ctx.Err() != nil:
+			return context.Cause(ctx)
+		case errors.Is(err, errEnough):
+			return nil
 		}
 		if d.conclude(ctx) {
 			return nil
@@ -129,23 +145,22 @@ func ahead(id batch.ValueID, err error) bool {
 	return ok && hasStatus(err, http.StatusTooEarly)
 }
 
-// ask sends values to a node, and records what it says. The error is that of the last value without an answer.
-func (d *delivery) ask(ctx context.Context, node int, open []*parcel) (err error) {
+// ask sends a node the values that it may still take, within the context at, and records what it says. The error is that of the
+// last value without an answer.
+func (d *delivery) ask(ctx, at context.Context, node int, wait time.Duration) (err error) {
+	open := d.openAt(node)
 	values := make([]batch.Value, len(open))
 	for i, p := range open {
 		values[i] = p.Value
 	}
 	insist := d.insists || d.ownIDs && len(d.each) > 1
-	answers, failed := d.each[node].submitAt(ctx, values, d.waitPerNode(ctx), insist)
+	answers, failed := d.each[node].submitAt(at, values, wait, insist)
 	d.last = failed
 	placed := -1 // the last value with a receipt
 	for i, a := range answers {
 		if a.Err == nil {
 			open[i].answer, open[i].done, placed = a, true, i
 		}
-	}
-	if placed >= 0 && open[placed].heard != nil {
-		d.nodes.at.Store(uint32(node)) // leave a node that refuses what others take
 	}
 	var looking context.Context // one limit for all values, so that a faulty node cannot keep them from the others
 	for i, p := range open {
@@ -299,7 +314,11 @@ func (d *delivery) conclude(ctx context.Context) bool {
 		if time.Since(d.began) < refusalWait {
 			refusals -= p.count(func(r reply) bool { return ahead(p.ID, r.refusal) })
 		}
-		if refusals >= d.nodes.most() || refusals > 0 && late {
+		// An address that is no member of the cluster does not speak for those that are.
+		if outsiders := p.count(reply.outsider); outsiders < len(d.each) {
+			refusals -= outsiders
+		}
+		if refusals >= d.nodes.most() || refusals > 0 && late || len(d.each) == p.count(func(r reply) bool { return r.refusal != nil && !ahead(p.ID, r.refusal) }) {
 			p.refuse(d.believed(ctx, p))
 		}
 		all = all && p.done
@@ -311,7 +330,11 @@ func (d *delivery) conclude(ctx context.Context) bool {
 // [*Unsettled].
 func (d *delivery) believed(ctx context.Context, p *parcel) error {
 	err, voices := p.err, 0
+	members := p.count(func(r reply) bool { return r.refusal != nil && !r.outsider() })
 	for _, r := range p.heard {
+		if members > 0 && r.outsider() {
+			continue
+		}
 		if alike := p.count(func(other reply) bool { return other.refusal != nil && statusOf(other.refusal) == statusOf(r.refusal) }); r.refusal != nil && alike > voices {
 			err, voices = r.refusal, alike
 		}
@@ -346,7 +369,9 @@ func (p *parcel) giveUp(cause error) {
 	if i := slices.IndexFunc(p.heard, func(r reply) bool { return r.refusal != nil }); i >= 0 {
 		err = p.heard[i].refusal // says more than that another node is down
 	}
-	if cause != nil && !errors.Is(err, cause) {
+	if err == nil { // no node was asked
+		err = cause
+	} else if cause != nil && !errors.Is(err, cause) {
 		err = fmt.Errorf("%w, and last: %w", cause, err)
 	}
 	if p.sent {

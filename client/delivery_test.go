@@ -70,6 +70,14 @@ func reporting(s api.Status) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { json.NewEncoder(w).Encode(s) })
 }
 
+// fit adds the status of a node that is well to a handler.
+func fit(rest http.HandlerFunc) http.Handler {
+	mux := http.NewServeMux()
+	mux.Handle("/v1/status", reporting(api.Status{Nodes: 4, Ready: true}))
+	mux.Handle("/", rest)
+	return mux
+}
+
 // The first of four nodes refuses each value, and takes it or not. Each call puts its values into the log once.
 func TestOneNodeCannotRepeatOrDenyAValue(t *testing.T) {
 	ab := [][]byte{[]byte("a"), []byte("b")}
@@ -218,7 +226,7 @@ func TestEarlyForAMoment(t *testing.T) {
 // A node refuses a value and takes the next. At another node the first would come after it.
 func TestARefusedValueIsNotSentAfterTheNext(t *testing.T) {
 	log := apitest.New()
-	strict := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	strict := fit(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", api.StreamType)
 		w.Write(api.Answer{Kind: api.Placed, Block: 1}.Append(api.Answer{Kind: api.Refused, Status: 413, Reason: "no"}.Append(nil)))
 	})
@@ -312,7 +320,7 @@ func TestRefusalsAmongRealNodes(t *testing.T) {
 
 // A pipeline hears one node.
 func TestRefusalInAPipeline(t *testing.T) {
-	liar := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	liar := httptest.NewServer(fit(func(w http.ResponseWriter, r *http.Request) {
 		http.NewResponseController(w).EnableFullDuplex()
 		w.Header().Set("Content-Type", api.StreamType)
 		w.Write(api.Answer{Kind: api.Refused, Status: http.StatusGone, Reason: "no"}.Append(nil))

@@ -35,9 +35,13 @@
 //
 // # Several nodes
 //
-// With Config.Others, the client turns to the next node if one cannot be reached, is
-// busy, refuses a value, or does not decide it within five seconds. It sends the value there with
-// the same id. It tries all nodes before it pauses. Votes, proposals, backups and the
+// The addresses in Config.URL and Config.Others are one cluster. All methods move on from an address that hangs, is behind, is cut
+// off, is in another cluster than most, or cannot do the job, and tell Config.Notify. So do streams and waits that are under way. A
+// value goes to the next node under the same id. No address gets more than five seconds while others are left, or a quarter
+// of the time until ctx ends. Redirects are not followed.
+//
+// The end of the log, and that something is not in it, come only from a node that is ready and has what the others have. To know
+// that, the client asks all for their status. Votes, proposals, statements, backups and the
 // log level concern a single node, so these requests never go to another.
 //
 // A faulty node can refuse a value and put it into the log all the same. So the client believes

@@ -37,7 +37,17 @@ type Error struct {
 	Message    string   // what went wrong, for people
 	Hint       string   // what to do about it; can be empty
 	RetryAfter time.Duration
+
+	kind errorKind
 }
+
+// errorKind marks an [Error] that no node has reported.
+type errorKind int
+
+const (
+	foreign errorKind = iota + 1 // the answer is not one of this API
+	behind                       // other nodes have more blocks
+)
 
 func (e *Error) Error() string { return fmt.Sprintf("%q (status %d)", e.Message, e.Status) }
 
@@ -129,6 +139,27 @@ func statusOf(err error) int {
 	return 0
 }
 
+// codeOf returns the code of an [*Error], or "".
+func codeOf(err error) api.Code {
+	if refused, ok := errors.AsType[*Error](err); ok {
+		return refused.Code
+	}
+	return ""
+}
+
+// isDenial reports whether a node says that it does not have what was asked for.
+func isDenial(err error) bool { return hasStatus(err, http.StatusNotFound) && !cannot(err) }
+
+// cannot reports whether an address does not offer a request, which says nothing of the others.
+func cannot(err error) bool {
+	switch codeOf(err) {
+	case api.CodeUnknownParameter, api.CodeUnknownPath, api.CodeWrongAddress, api.CodeWrongHost, api.CodeReadOnly, api.CodeNoTlog:
+		return true
+	}
+	refused, ok := errors.AsType[*Error](err)
+	return ok && refused.kind == foreign
+}
+
 func isUnsettled(err error) bool { return errors.As(err, new(*Unsettled)) }
 
 // passing reports whether a node may answer later, or another one now.
@@ -144,22 +175,29 @@ func olderNode(err error) bool {
 }
 
 // refusal decodes an answer that reports an error.
-func refusal(req *http.Request, resp *http.Response, body []byte) *Error {
+func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *Error {
+	token := c.whole().token
 	var e api.Error
 	out := &Error{Status: resp.StatusCode}
 	if json.Unmarshal(body, &e) == nil && e.Error != "" {
-		out.Code, out.Message, out.Hint = cmp.Or(e.Code, codeOfReleasedText(e.Error)), short(e.Error), short(e.Hint)
+		out.Code, out.Message, out.Hint = cmp.Or(e.Code, codeOfReleasedText(e.Error)), short(hide(e.Error, token)), short(hide(e.Hint, token))
 		if out.Code == api.CodeWrongAddress && strings.Contains(req.URL.Path, "/v1/v1/") {
 			out.Hint = "the address of a node ends before /v1"
 		} else if olderNode(out) {
 			out.Message, out.Hint = "this node's release does not know the request: "+out.Message, "ask a node with a newer release"
 		}
+	} else if to, err := resp.Location(); err == nil && resp.StatusCode/100 == 3 {
+		// Following it would hand values and the token to an address that the user has not named.
+		to.Path = strings.TrimSuffix(to.Path, strings.TrimPrefix(req.URL.Path, c.basePath()))
+		address := short(hide((&url.URL{Scheme: to.Scheme, Host: to.Host, Path: to.Path}).String(), token))
+		out.kind, out.Message = foreign, fmt.Sprintf("%s redirects to %s", c.nodes.own(), address)
+		out.Hint = fmt.Sprintf("redirects are not followed: if %s is your node, give that as its address", address)
 	} else if bytes.Contains(body, []byte("HTTP request to an HTTPS server")) { // from package http
-		out.Message, out.Hint = "the node speaks https here", "write https:// before its address"
+		out.kind, out.Message, out.Hint = foreign, "the node speaks https here", "write https:// before its address"
 	} else {
-		out.Message, out.Hint = http.StatusText(resp.StatusCode), "is another service at this address?"
+		out.kind, out.Message, out.Hint = foreign, http.StatusText(resp.StatusCode), "is another service at this address?"
 		if proxy, err := http.ProxyFromEnvironment(req); err == nil && proxy != nil {
-			out.Message, out.Hint = fmt.Sprintf("the proxy %s, or what is behind it, says: %s", proxy.Redacted(), out.Message), aroundProxy(req)
+			out.Message, out.Hint = fmt.Sprintf("the proxy %s, or what is behind it, says: %s", proxy.Scheme+"://"+proxy.Host, out.Message), aroundProxy(req)
 		}
 	}
 	if seconds, err := strconv.ParseUint(resp.Header.Get("Retry-After"), 10, 32); err == nil {
@@ -168,9 +206,15 @@ func refusal(req *http.Request, resp *http.Response, body []byte) *Error {
 	return out
 }
 
+// basePath returns the path in the address of the client's first node.
+func (c *Client) basePath() string {
+	base, _ := url.Parse(c.nodes.own()) // New has checked it
+	return base.Path
+}
+
 // streamRefusal returns the error in an answer of a stream of values.
-func streamRefusal(a api.Answer) *Error {
-	return &Error{Status: int(a.Status), Code: a.Code, Message: short(a.Reason), Hint: streamHints[a.Status]}
+func (c *Client) streamRefusal(a api.Answer) *Error {
+	return &Error{Status: int(a.Status), Code: a.Code, Message: short(hide(a.Reason, c.whole().token)), Hint: streamHints[a.Status]}
 }
 
 // streamHints stand in for those of the node, which the answers of a stream do not have.
@@ -193,11 +237,11 @@ func (c *Client) unreachable(err error) error {
 	if errors.As(err, &u) {
 		err = u.Err
 	}
-	return fmt.Errorf("%s: %w: %w", c.nodes.current(), ErrUnreachable, err)
+	return fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrUnreachable, c.discreet(err))
 }
 
 func (c *Client) protocol(format string, args ...any) error {
-	return fmt.Errorf("%s: %w: %w", c.nodes.current(), ErrProtocol, fmt.Errorf(format, args...))
+	return fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrProtocol, c.discreet(fmt.Errorf(format, args...)))
 }
 
 // neverSent reports whether the server cannot have received any part of the request.
@@ -218,7 +262,7 @@ func (p *proxied) Unwrap() error { return p.error }
 func nameProxy(req *http.Request, err error) error {
 	proxy, bad := http.ProxyFromEnvironment(req)
 	if bad != nil {
-		return &proxied{bad, "HTTP_PROXY or HTTPS_PROXY in the environment of this command is no URL"}
+		return &proxied{errors.New("invalid proxy address"), "HTTP_PROXY or HTTPS_PROXY in the environment of this command is no URL"}
 	}
 	if proxy == nil {
 		return err
@@ -231,7 +275,7 @@ func nameProxy(req *http.Request, err error) error {
 	if errors.As(err, &op) && op.Op == "proxyconnect" {
 		err = errors.New(op.Err.Error()) // a refused connection says nothing of the node's address
 	}
-	return &proxied{fmt.Errorf("through the proxy %s: %w", proxy.Redacted(), err), aroundProxy(req)}
+	return &proxied{fmt.Errorf("through the proxy %s: %w", proxy.Scheme+"://"+proxy.Host, err), aroundProxy(req)}
 }
 
 func aroundProxy(req *http.Request) string {

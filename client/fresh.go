@@ -104,6 +104,7 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 			if failures = append(failures, r.err); len(c.each)-len(failures) < needed {
 				return commonest(failures)
 			}
+			c.notify(Notice{URL: r.node.URL(), Err: r.err})
 			continue
 		case enough(r.node, r.answer, needed):
 			return nil
@@ -120,15 +121,6 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 		}
 	}
 	return notFresh("it takes %d nodes that say the same to confirm a read, and those that answer differ", needed)
-}
-
-// commonest returns an error with the status that most nodes have given.
-func commonest(failures []error) error {
-	counts := map[int]int{}
-	for _, err := range failures {
-		counts[statusOf(err)]++
-	}
-	return slices.MaxFunc(failures, func(a, b error) int { return cmp.Compare(counts[statusOf(a)], counts[statusOf(b)]) })
 }
 
 func notFresh(format string, args ...any) error {
@@ -183,17 +175,13 @@ func (c *Client) freshly(path string) string {
 	return path + "?fresh=true"
 }
 
-// getFresh gets a document that is the same at all correct nodes that are up to date. With [Config].Fresh it is confirmed, and otherwise the word of
-// the first node that answers.
-func getFresh[T any](ctx context.Context, c *Client, path string, most bounds) (document T, err error) {
-	if !c.whole().fresh {
-		err = c.getAny(ctx, path, most, &document)
-		return document, err
+// getFresh gets a document that is the same at all correct nodes that are up to date. With [Config].Fresh it is confirmed, and
+// otherwise the word of one node.
+func getFresh[T any](ctx context.Context, c *Client, j job, ask func(context.Context, *Client) (T, error)) (T, error) {
+	if c.whole().fresh {
+		return confirm(ctx, c, ask)
 	}
-	return confirm(ctx, c, func(ctx context.Context, node *Client) (document T, err error) {
-		err = node.get(ctx, c.freshly(path), most, &document)
-		return document, err
-	})
+	return read(ctx, c, j, ask)
 }
 
 // freshPage returns a page on which f+1 nodes agree. On a busy log each has another end, so all are cut at a height that
@@ -220,15 +208,11 @@ func (c *Client) freshPage(ctx context.Context, from Position, path string) (Pag
 
 // freshDecision returns the first node's view of a decision if f+1 nodes confirm its outcome, and otherwise only theirs.
 func (c *Client) freshDecision(ctx context.Context, name string) (Decision, error) {
-	ask := func(ctx context.Context, node *Client) (d Decision, err error) {
-		err = node.get(ctx, c.freshly(decisionPath(name)), decisionBounds, &d)
-		return d, node.checkName(name, d.Name, err)
-	}
 	if len(c.each) < 2 {
-		return ask(ctx, c)
+		return c.decisionAt(ctx, name, c.freshly(decisionPath(name)))
 	}
 	outcome, err := confirm(ctx, c, func(ctx context.Context, node *Client) (Decision, error) {
-		d, err := ask(ctx, node)
+		d, err := node.decisionAt(ctx, name, c.freshly(decisionPath(name)))
 		switch {
 		case hasStatus(err, http.StatusNotFound) && !olderNode(err), err == nil && d.Value == nil: // votes reach nodes at different times
 			return Decision{}, nil
@@ -240,7 +224,7 @@ func (c *Client) freshDecision(ctx context.Context, name string) (Decision, erro
 	if err != nil {
 		return Decision{}, err
 	}
-	own, err := ask(ctx, c.each[0])
+	own, err := c.decision(ctx, name)
 	switch {
 	case outcome.Value != nil && (err != nil || own.State != outcome.State || !reflect.DeepEqual(own.Value, outcome.Value)):
 		return outcome, nil

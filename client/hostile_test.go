@@ -131,7 +131,7 @@ func TestHostileRefusals(t *testing.T) {
 		"long":     {saying(400, `{"error":"`+strings.Repeat("x", 50_000)+`"}`), 400, strings.Repeat("x", 1000) + "..."},
 		"redirect": {func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "http://elsewhere/", http.StatusTemporaryRedirect)
-		}, 307, "Temporary Redirect"},
+		}, 307, "http://localhost redirects to http://elsewhere/"},
 		"terminal": {saying(400, `{"error":"\u001b[2J"}`), 400, "\x1b[2J"},
 	} {
 		cl := answering(t, c.handler)

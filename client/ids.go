@@ -9,9 +9,11 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/internal/pace"
 )
 
@@ -66,6 +68,9 @@ func (c *Client) awaitBirth(ctx context.Context) (birth, error) {
 		if !again {
 			return b, err
 		}
+		for node, err := range c.reports.failures() {
+			c.notify(Notice{URL: c.nodes.urls[node], Err: err, Waiting: true})
+		}
 		if ended := sleepJittered(ctx, pause); ended != nil {
 			return b, fmt.Errorf("%w, and last: %w", ended, err)
 		}
@@ -91,21 +96,32 @@ func (b birth) id(now time.Time) batch.ValueID {
 
 // report is the outcome of a request for a node's status.
 type report struct {
-	birth        // on this node's word
-	faulty int   // f, on its word
-	err    error // birth is empty then
-	hung   bool  // no answer came in time, so ids do not wait for the next one
+	birth // on this node's word
+	standing
+	serial uint64 // counts the reports of all nodes
+	faulty int    // f, on its word
+	err    error  // birth is empty then
+	hung   bool   // no answer came in time, so ids do not wait for the next one
 	came   time.Time
 }
 
 // reports has the last report of each node.
 type reports struct {
 	changed pace.Broadcast
+	cluster atomic.Pointer[bft.Hash] // that of the nodes that the client has used
 
 	mu    sync.Mutex
 	nodes []reporter // like [Client].each
+	count uint64
 	last  birth
 	until time.Time // last is good until then
+}
+
+// mark returns the serial of the last report.
+func (r *reports) mark() uint64 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.count
 }
 
 type reporter struct {
@@ -116,9 +132,9 @@ type reporter struct {
 
 // birth asks the nodes unless their reports are fresh. If none has answered, it returns the last birth with the error.
 func (c *Client) birth(ctx context.Context) (birth, error) {
-	for since := time.Now().Add(-reportAge); ; {
+	for since, limit := time.Now().Add(-reportAge), patience(ctx, turnWait); ; {
 		changed := c.reports.changed.Next()
-		b, wait, err := c.weighReports(since)
+		b, wait, err := c.weighReports(since, limit)
 		if wait <= 0 {
 			return b, err
 		}
@@ -131,8 +147,9 @@ func (c *Client) birth(ctx context.Context) (birth, error) {
 	}
 }
 
-// weighReports returns the birth by the reports since a time, or how long to wait for more.
-func (c *Client) weighReports(since time.Time) (b birth, wait time.Duration, err error) {
+// weighReports returns the birth by the reports since a time, or how long to wait for more. Once there is one, no node has
+// more time than limit.
+func (c *Client) weighReports(since time.Time, limit time.Duration) (b birth, wait time.Duration, err error) {
 	r, now := &c.reports, time.Now()
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -161,9 +178,9 @@ func (c *Client) weighReports(since time.Time) (b birth, wait time.Duration, err
 	b = vouched(heard, liars)
 	b.cutOff = len(heard) > 0 && !slices.ContainsFunc(heard, func(one birth) bool { return !one.cutOff })
 	switch enough := len(heard) >= len(r.nodes)-liars; {
-	case asked.IsZero(), len(heard) >= c.nodes.most() && agree(heard, b):
+	case asked.IsZero(), len(heard) > 0 && now.Sub(asked) >= limit, len(heard) >= c.nodes.most() && agree(heard, b):
 	case enough && (len(heard) > 2*liars || len(heard) == 1 && heard[0].offset == 0): // more would only be better
-		if wait = straggle - now.Sub(asked); wait > 0 {
+		if wait = min(straggle, limit) - now.Sub(asked); wait > 0 {
 			return r.last, wait, nil
 		}
 	default:
@@ -225,6 +242,8 @@ func (c *Client) askReport(i int, now time.Time) {
 		if err != nil {
 			got.faulty = r.nodes[i].faulty
 		}
+		r.count++
+		got.serial = r.count
 		r.nodes[i] = reporter{report: got}
 		r.mu.Unlock()
 		r.changed.Signal()
@@ -250,7 +269,8 @@ func (c *Client) report(ctx context.Context, now func() time.Time) (report, erro
 		return report{}, err
 	}
 	const most = 1 << 40 // far more than an id has room for, and far from an overflow
-	r := report{faulty: (s.Nodes - 1) / 3}
+	r := report{faulty: (s.Nodes - 1) / 3, standing: standingOf(s)}
+	r.unready = hide(r.unready, c.whole().token)
 	r.byHeight, r.height = s.Rules >= 2 && s.IDTime == 0, min(s.Height, most)+min(s.Behind, most)
 	r.cutOff = s.Rules >= 2 && cutOff(s)
 	if s.IDTime > 0 {
@@ -272,6 +292,19 @@ func cutOff(s Status) bool {
 		}
 	}
 	return s.Faulty > 0 && links <= s.Faulty && links < len(s.Peers)
+}
+
+// failures returns the error of each node whose last report is one.
+func (r *reports) failures() map[int]error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	failures := map[int]error{}
+	for i, node := range r.nodes {
+		if node.err != nil {
+			failures[i] = node.err
+		}
+	}
+	return failures
 }
 
 // forgetFailures makes the next id ask the nodes that have failed or were cut off, and wait for them.
@@ -299,33 +332,38 @@ func (r *reports) stop() {
 // witnesses returns how many nodes have to deny a value, so that a correct one is among them: f+1 of the cluster,
 // which can have more nodes than the client knows. A client with one node trusts it.
 func (c *Client) witnesses(ctx context.Context) int {
-	if len(c.each) == 1 {
+	if len(c.each) < 2 {
 		return 1
 	}
 	c.birth(ctx) // asks all nodes
-	for {
+	f := quorumOf(c.nodes.urls).Faulty()
+	late := time.After(patience(ctx, turnWait))
+	for over := false; ; {
 		changed := c.reports.changed.Next()
-		if claims, all := c.reports.claims(); all {
-			return 1 + max(c.nodes.liars(), claims[quorumOf(c.nodes.urls).Faulty()])
+		// Those that have not answered yet matter only if their claims could change the result.
+		if claims, open := c.reports.claims(); over || open <= f && claims[f-open] == claims[f] {
+			return 1 + max(c.nodes.liars(), claims[f])
 		}
 		select {
 		case <-changed:
+		case <-late:
+			over = true
 		case <-ctx.Done():
 			return len(c.each) + 1
 		}
 	}
 }
 
-// claims returns the f of each node, the highest first, and whether all have had their time to say it.
-func (r *reports) claims() (claims []int, all bool) {
+// claims returns the f of each node, the highest first, and how many have not had their time to say it.
+func (r *reports) claims() (claims []int, open int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, node := range r.nodes {
 		if node.cancel != nil && node.came.IsZero() {
-			return nil, false
+			open++
 		}
 		claims = append(claims, node.faulty)
 	}
 	slices.SortFunc(claims, func(a, b int) int { return cmp.Compare(b, a) })
-	return claims, true
+	return claims, open
 }

@@ -163,8 +163,8 @@ const secondWait = time.Second
 func (c *Client) pollKey(ctx context.Context, from *coin.PublicKey, rules bft.Rules) (*coin.PublicKey, []voice, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	urls := c.nodes.distinct()
-	voices := c.askAll(ctx, urls, from, rules)
+	urls := c.nodes.urls
+	voices := c.askAll(ctx, from, rules)
 	// Faulty nodes can say any f. But they are hardly most of those that the user has named.
 	most, some, refusals := quorumOf(urls).Wait(), quorumOf(urls).Amplify(), 0
 	var heard []voice
@@ -177,7 +177,9 @@ func (c *Client) pollKey(ctx context.Context, from *coin.PublicKey, rules bft.Ru
 		case <-waited:
 			return backed, heard, nil
 		}
-		heard = append(heard, v)
+		if heard = append(heard, v); v.err != nil && ctx.Err() == nil && (len(urls) > 1 || passing(v.err)) {
+			c.notify(Notice{URL: v.url, Err: v.err, Waiting: len(urls) == 1})
+		}
 		switch {
 		case passing(v.err):
 		case v.err != nil:
@@ -227,6 +229,7 @@ func whyNoKey(heard []voice) error {
 
 // voice is what a node says about the key.
 type voice struct {
+	url    string
 	key    *coin.PublicKey
 	quorum bft.Quorum
 	era    uint64 // 0 if the node has not said, or is of another cluster
@@ -251,27 +254,32 @@ func (v voice) among(heard []voice) (count int) {
 }
 
 // askAll asks nodes for the key at the same time. There is one voice for each, at the latest when ctx ends.
-func (c *Client) askAll(ctx context.Context, urls []string, from *coin.PublicKey, rules bft.Rules) <-chan voice {
-	voices := make(chan voice, len(urls))
-	for _, url := range urls {
-		go func() { voices <- c.askKey(ctx, url, from, rules) }()
+func (c *Client) askAll(ctx context.Context, from *coin.PublicKey, rules bft.Rules) <-chan voice {
+	voices := make(chan voice, len(c.each))
+	if len(c.each) > 1 {
+		ctx = withStall(ctx, patience(ctx, turnWait))
+	}
+	for _, node := range c.each {
+		go func() {
+			v := node.askKey(ctx, from, rules)
+			v.url = node.URL()
+			voices <- v
+		}()
 	}
 	return voices
 }
 
-// askKey asks one node. If from is not nil, the node has to show that it leads to its key. Its log must have
+// askKey asks the client's only node. If from is not nil, the node has to show that it leads to its key. Its log must have
 // these rules at least.
-func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey, rules bft.Rules) (v voice) {
-	node := &Client{nodes: nodes{urls: []string{url}}, reads: c.reads} // so that errors name this one
-	node.bound.Store(c.bound.Load())
-	status, err := node.Status(ctx)
+func (c *Client) askKey(ctx context.Context, from *coin.PublicKey, rules bft.Rules) (v voice) {
+	status, err := c.status(ctx)
 	if err != nil {
 		return voice{err: err}
 	}
 	if status.Rules < rules { // so are all nodes of releases that know no sealed values
 		return voice{era: status.Era, err: ErrOldRules}
 	}
-	eras, err := node.Eras(ctx)
+	eras, err := c.Eras(ctx)
 	if err != nil {
 		return voice{err: err}
 	}
@@ -283,11 +291,11 @@ func (c *Client) askKey(ctx context.Context, url string, from *coin.PublicKey, r
 		v.quorum, err = bft.NewQuorum(status.Nodes)
 	}
 	if err != nil {
-		return voice{err: node.protocol("its key: %w", err)}
+		return voice{err: c.protocol("its key: %w", err)}
 	}
 	if from != nil {
 		if v.retired, _, err = proof.CheckKeys(from, eras); err != nil {
-			return voice{err: fmt.Errorf("%w: %s: %w", ErrNoKey, url, err)}
+			return voice{err: fmt.Errorf("%w: %s: %w", ErrNoKey, c.URL(), err)}
 		}
 	}
 	v.era = status.Era

@@ -29,18 +29,25 @@ func (c *Client) Page(ctx context.Context, from Position, limit int) (Page, erro
 	if limit > 0 {
 		path += fmt.Sprint("&limit=", min(limit, maxPage))
 	}
-	p, err := c.page(ctx, from, path)
+	var p Page
+	var err error
+	if c.fresh && len(c.each) > 1 {
+		if p, err = c.freshPage(ctx, from, path+withRecords); err == nil {
+			err = c.checkPage(from, p)
+		}
+	} else {
+		p, err = getFresh(ctx, c, job{}, func(ctx context.Context, node *Client) (p Page, err error) {
+			if err = node.get(ctx, node.freshly(path+withRecords), pageBounds, &p); olderNode(err) && !c.records {
+				err = node.get(ctx, node.freshly(path), pageBounds, &p)
+			}
+			if err == nil {
+				err = node.checkPage(from, p)
+			}
+			return p, err
+		})
+	}
 	if err != nil {
 		return Page{}, err
-	}
-	at := cursor{next: from}
-	for _, e := range p.Values {
-		if err := at.step(e.Position()); err != nil {
-			return Page{}, c.protocol("a page from %s: %w", from, err)
-		}
-	}
-	if p.Next.Before(at.next) || p.Next == from && !p.End() {
-		return Page{}, c.protocol("the page from %s goes on at %s", from, p.Next)
 	}
 	if !c.records {
 		p.Values = slices.DeleteFunc(p.Values, func(e Entry) bool { return e.Type != "" })
@@ -48,15 +55,17 @@ func (c *Client) Page(ctx context.Context, from Position, limit int) (Page, erro
 	return p, nil
 }
 
-func (c *Client) page(ctx context.Context, from Position, path string) (Page, error) {
-	if c.fresh && len(c.each) > 1 {
-		return c.freshPage(ctx, from, path+withRecords)
+func (c *Client) checkPage(from Position, p Page) error {
+	at := cursor{next: from}
+	for _, e := range p.Values {
+		if err := at.step(e.Position()); err != nil {
+			return c.protocol("a page from %s: %w", from, err)
+		}
 	}
-	p, err := getFresh[Page](ctx, c, path+withRecords, pageBounds)
-	if olderNode(err) && !c.records {
-		return getFresh[Page](ctx, c, path, pageBounds)
+	if p.Next.Before(at.next) || p.Next == from && !p.End() {
+		return c.protocol("the page from %s goes on at %s", from, p.Next)
 	}
-	return p, err
+	return nil
 }
 
 // Log iterates over all values from a position to the end of the log. After an error it
@@ -121,27 +130,31 @@ func (c *Client) Header(ctx context.Context, height uint64) (Block, error) {
 }
 
 func (c *Client) block(ctx context.Context, height uint64, query string) (Block, error) {
-	b, err := getFresh[Block](ctx, c, fmt.Sprint("/v1/blocks/", height, query), blockBounds)
-	if err == nil && b.Height != height {
-		err = c.protocol("block %d instead of block %d", b.Height, height)
-	}
-	return b, err
+	return getFresh(ctx, c, job{need: lasting}, func(ctx context.Context, node *Client) (b Block, err error) {
+		err = node.get(ctx, node.freshly(fmt.Sprint("/v1/blocks/", height, query)), blockBounds, &b)
+		if err == nil && b.Height != height {
+			err = node.protocol("block %d instead of block %d", b.Height, height)
+		}
+		return b, err
+	})
 }
 
 // Certificate returns the certificate of a block. If the block is so new that it has none
 // yet, the error is an [*Error] with status 404.
 func (c *Client) Certificate(ctx context.Context, height uint64) (api.Certified, error) {
-	b, err := getFresh[api.Certified](ctx, c, fmt.Sprint("/v1/blocks/", height, "/certificate"), proofBounds)
-	if err == nil && b.Height != height {
-		err = c.protocol("the certificate of block %d instead of block %d", b.Height, height)
-	}
-	return b, err
+	return getFresh(ctx, c, job{need: lasting}, func(ctx context.Context, node *Client) (b api.Certified, err error) {
+		err = node.get(ctx, node.freshly(fmt.Sprint("/v1/blocks/", height, "/certificate")), proofBounds, &b)
+		if err == nil && b.Height != height {
+			err = node.protocol("the certificate of block %d instead of block %d", b.Height, height)
+		}
+		return b, err
+	})
 }
 
 // Backup writes a copy of the node's store to w. If the copy is incomplete, Backup
 // returns an error, or abad restore notices it.
 func (c *Client) Backup(ctx context.Context, w io.Writer) error {
-	body, err := c.download(ctx, "/v1/backup")
+	body, err := c.download(withStall(ctx, readTimeout), "/v1/backup")
 	if err != nil {
 		return err
 	}

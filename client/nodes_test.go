@@ -148,7 +148,7 @@ func TestVotesDoNotFailOver(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	srv := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { asked <- r.URL.Path })}
+	srv := &http.Server{Handler: fit(func(w http.ResponseWriter, r *http.Request) { asked <- r.URL.Path })}
 	go srv.Serve(ln)
 	defer srv.Close()
 	c := several(t, nowhere(t), "http://"+ln.Addr().String())

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/api"
@@ -33,13 +34,18 @@ var ErrClosed = errors.New("the pipeline is closed")
 // [Client.SubmitID]. Each will be in the log at most once.
 type Pipeline struct {
 	client  *Client
-	url     string
+	node    int // in client.each
+	ctx     context.Context
 	out     *outflow
 	resp    *http.Response
 	answers *arriving
 	in      *bufio.Reader // buffer for answers
 	cancel  context.CancelFunc
 	release func()
+
+	calls atomic.Uint64 // counts the beginnings and ends of Next, so it is odd while that waits
+	seen  uint64        // calls, at the last look
+	looks int           // in a row at which a value waited for the same answer
 }
 
 // Answer is the answer to one value.
@@ -65,45 +71,67 @@ func (a *arriving) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Pipeline opens a pipeline. It ends with ctx at the latest. Pipeline does not retry.
-// Its errors are the same as those of [Client.Status].
+// Pipeline opens a pipeline at a node that can take values. It ends with ctx at the latest, and breaks if that node hangs or is
+// cut off while another is fit. Pipeline does not retry. Its errors are the same as those of [Client.Status].
 func (c *Client) Pipeline(ctx context.Context) (*Pipeline, error) {
-	url := c.nodes.current()
-	p, err := c.pipeline(ctx, url)
-	if err != nil {
-		c.nodes.leave(url) // so that the next call tries another node
-	}
+	var p *Pipeline
+	err := c.tour(ctx, job{need: writing, ask: func(_ context.Context, node *Client) (err error) {
+		p, err = c.pipeline(ctx, node) // it outlives the tour
+		return err
+	}})
 	return p, err
 }
 
-func (c *Client) pipeline(ctx context.Context, url string) (*Pipeline, error) {
-	conn, cancel := context.WithCancel(ctx)
-	p := &Pipeline{client: c, url: url, out: newOutflow(), cancel: cancel}
+func (c *Client) pipeline(ctx context.Context, node *Client) (*Pipeline, error) {
+	p := &Pipeline{client: c, node: node.index, out: newOutflow()}
+	watched, stop := c.watch(ctx, node.index, job{need: writing, stuck: p.stuck})
+	conn, cancel := context.WithCancel(watched)
+	p.ctx, p.cancel = watched, cancel
 	// Package http does not cancel a request while it waits for more of the body.
 	context.AfterFunc(conn, func() { p.out.fail(context.Cause(conn)) })
-	req, err := http.NewRequestWithContext(conn, http.MethodPost, url+"/v1/values/stream", p.out)
+	req, err := http.NewRequestWithContext(withIdling(conn, silence), http.MethodPost, node.URL()+"/v1/values/stream", p.out)
 	if err != nil {
 		cancel()
+		stop()
 		return nil, err
 	}
 	req.Header.Set("Content-Type", api.StreamType)
 	req.Header.Set(api.CodesHeader, "true")
 	via, release := c.pipe()
 	// A server without streams answers only after the end of the body.
-	watch := time.AfterFunc(openTimeout, cancel)
-	p.resp, err = c.roundTrip(ctx, via, req, api.StreamType)
-	if !watch.Stop() && ctx.Err() == nil {
-		err = c.unreachable(fmt.Errorf("no answer to a stream within %s", openTimeout))
+	limit := openTimeout
+	if len(c.each) > 1 {
+		limit = patience(ctx, turnWait)
 	}
+	late := time.AfterFunc(limit, cancel)
+	p.resp, err = node.roundTrip(watched, via, req, api.StreamType)
+	if !late.Stop() && ctx.Err() == nil {
+		err = node.unreachable(fmt.Errorf("no answer to a stream within %s", limit))
+	}
+	p.release = sync.OnceFunc(func() {
+		stop()
+		release()
+	})
 	if err != nil {
 		cancel()
-		release()
+		p.release()
 		return nil, err
 	}
-	p.release = release
 	p.answers = &arriving{r: p.resp.Body}
 	p.in = bufio.NewReader(p.answers)
 	return p, nil
+}
+
+// stuck notices a node that looks well, takes values and gets none into the log.
+func (p *Pipeline) stuck(context.Context, *Client) error {
+	calls := p.calls.Load()
+	if p.looks++; calls%2 == 0 || calls != p.seen || len(p.out.pending()) == 0 {
+		p.seen, p.looks = calls, 0
+	}
+	if len(p.client.each) > 1 && time.Duration(p.looks-1)*lookEvery > turnWait {
+		return errPending
+	}
+	return nil
 }
 
 // pipe returns an HTTP client with a new connection: a pipeline does not retry, and an idle one may be dead.
@@ -128,6 +156,9 @@ func (p *Pipeline) CloseSend() { p.out.finish() }
 // is that of the context, an [*Error] of the node, [ErrUnreachable], [ErrProtocol] or
 // [ErrClosed].
 func (p *Pipeline) Next() (Answer, error) {
+	p.calls.Add(1)
+	defer p.calls.Add(1)
+	node := p.client.each[p.node]
 	a, err := api.ReadAnswer(p.in)
 	for err == nil && a.Kind == api.Alive {
 		a, err = api.ReadAnswer(p.in)
@@ -136,40 +167,48 @@ func (p *Pipeline) Next() (Answer, error) {
 	case err == io.EOF && p.out.allAnswered():
 		return Answer{}, io.EOF
 	case err == io.EOF:
-		return Answer{}, p.broken(p.client.protocol("the stream ended before its last answer"))
+		return Answer{}, p.broken(node.protocol("the stream ended before its last answer"))
 	case err != nil && p.out.closed():
 		return Answer{}, ErrClosed
-	case errors.Is(err, io.ErrUnexpectedEOF):
-		return Answer{}, p.broken(p.client.unreachable(err))
+	case errors.Is(err, io.ErrUnexpectedEOF) && p.ctx.Err() == nil:
+		return Answer{}, p.broken(node.unreachable(err))
 	case err != nil:
-		return Answer{}, p.broken(p.client.connectionError(p.resp.Request.Context(), err))
+		return Answer{}, p.broken(node.connectionError(p.ctx, err))
 	case a.Kind == api.Ended:
-		return Answer{}, p.broken(streamRefusal(a))
+		return Answer{}, p.broken(node.streamRefusal(a))
 	}
 	id, ok := p.out.answered()
 	if !ok {
-		return Answer{}, p.broken(p.client.protocol("an answer to no value"))
+		return Answer{}, p.broken(node.protocol("an answer to no value"))
 	}
-	answer := answerTo(id, a, p.answers.came)
+	answer := node.answerTo(id, a, p.answers.came)
 	if answer.Err != nil && len(p.client.each) > 1 {
 		answer.Err = &Unsettled{ID: id, Err: answer.Err}
-		p.client.nodes.leave(p.url)
+		p.leave(answer.Err)
 	}
 	return answer, nil
 }
 
-func answerTo(id batch.ValueID, a api.Answer, came time.Time) Answer {
+func (c *Client) answerTo(id batch.ValueID, a api.Answer, came time.Time) Answer {
 	if a.Kind == api.Refused {
-		return Answer{ID: id, Err: streamRefusal(a), Came: came}
+		return Answer{ID: id, Err: c.streamRefusal(a), Came: came}
 	}
 	receipt := Receipt{Block: a.Block, Index: a.Index, ID: id, MS: float64(a.Micros) / 1000, Ahead: a.Kind == api.Ahead}
 	return Answer{ID: id, Receipt: receipt, Came: came}
 }
 
 func (p *Pipeline) broken(err error) error {
-	p.client.nodes.leave(p.url)
+	p.leave(err)
 	p.out.fail(fmt.Errorf("the pipeline is broken: %w", err))
 	return err
+}
+
+// leave makes the next pipeline begin at another node.
+func (p *Pipeline) leave(why error) {
+	c := p.client
+	if c.nodes.leave(p.node); len(c.each) > 1 && (p.ctx.Err() == nil || errors.As(why, new(abandoned))) {
+		c.notify(Notice{URL: c.nodes.urls[p.node], Err: why, Next: c.nodes.urls[c.nodes.at.Load()]})
+	}
 }
 
 // Unsettled returns the values that were given to Send and have no answer yet, in

@@ -20,25 +20,13 @@ var proofBounds = bounds{40 << 20, 64}
 // takes f+1 nodes if the client has several. Status 503 means that the node cannot tell yet, and 410 that it may have pruned the
 // value: neither is a reason to submit it under a new id.
 func (c *Client) Proof(ctx context.Context, id batch.ValueID) (api.Proof, error) {
-	return findDocument(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofOf(ctx, id) })
+	return find(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofOf(ctx, id) })
 }
 
 // ProofAt is [Client.Proof] for the value at a position. Nodes of release 34f4a9ca and before refuse it. With [Config].Key, a proof
 // without an IndexProof gives [ErrIndexUnproved].
 func (c *Client) ProofAt(ctx context.Context, pos Position) (api.Proof, error) {
-	return findDocument(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofAt(ctx, pos) })
-}
-
-// findDocument is [Client.find] with a result.
-func findDocument[T any](ctx context.Context, c *Client, ask func(context.Context, *Client) (T, error)) (document T, err error) {
-	err = c.find(ctx, func(ctx context.Context, node *Client) error {
-		got, err := ask(ctx, node)
-		if err == nil {
-			document = got
-		}
-		return err
-	})
-	return document, err
+	return find(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofAt(ctx, pos) })
 }
 
 func (c *Client) proofOf(ctx context.Context, id batch.ValueID) (api.Proof, error) {
@@ -73,8 +61,7 @@ func (c *Client) trusted() *coin.PublicKey { return c.whole().sealing.trusted }
 // TlogProof gets the proof that a value is in the transparency log, as the text of c2sp.org/tlog-proof. Only followers with
 // tiles have one. They wait some seconds for the value and a checkpoint. It does not check the proof.
 func (c *Client) TlogProof(ctx context.Context, id batch.ValueID) (text []byte, err error) {
-	err = c.findAny(ctx, fmt.Sprintf("/v1/values/%s/tlog-proof", id), statusBounds, &text)
-	return text, err
+	return find(ctx, c, getting[[]byte](c.freshly(fmt.Sprintf("/v1/values/%s/tlog-proof", id)), statusBounds))
 }
 
 // Verify gets the node's proof for a value and checks it with the cluster's public key.

@@ -29,9 +29,9 @@ import (
 
 // unserved has the releases, and which of the client's methods their nodes cannot serve.
 var unserved = map[string][]string{
-	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "Find", "ProofAt"},
-	"112e69c": {"Openings", "TlogProof", "Fresh", "ProofAt"},
-	"34f4a9c": {"Fresh", "ProofAt"},
+	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt"},
+	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt"},
+	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt"},
 }
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,

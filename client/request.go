@@ -5,16 +5,12 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"math/rand/v2"
 	"mime"
 	"net/http"
-	"slices"
-	"sync/atomic"
 	"time"
 
-	"abad/api"
 	"abad/internal/pace"
 )
 
@@ -41,7 +37,14 @@ const readTimeout = time.Minute
 // [*Error], [ErrUnreachable] or [ErrProtocol].
 func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Request, kind string) (*http.Response, error) {
 	var stopped error
+	req, dog := c.withWatchdog(req)
 	resp, err := via.Do(c.guard(req, &stopped))
+	if dog.rest(); err == nil {
+		dog.ReadCloser, resp.Body = resp.Body, dog
+	} else {
+		defer dog.cancel(nil)
+		err = dog.explain(err)
+	}
 	switch {
 	case err != nil && stopped != nil && req.Context().Err() == nil:
 		return nil, unsent{stopped}
@@ -51,7 +54,7 @@ func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Requ
 	if resp.StatusCode/100 != 2 {
 		defer resp.Body.Close()
 		body, _ := io.ReadAll(io.LimitReader(resp.Body, maxErrorBody)) // an incomplete reason is better than none
-		return nil, refusal(req, resp, body)
+		return nil, c.refusal(req, resp, body)
 	}
 	if got, _, _ := mime.ParseMediaType(resp.Header.Get("Content-Type")); kind != "" && got != kind {
 		resp.Body.Close()
@@ -90,82 +93,19 @@ func (c *Client) connectionError(ctx context.Context, err error) error {
 	return c.unreachable(err)
 }
 
-// getAny gets a document that all nodes have, from the first node that answers.
-func (c *Client) getAny(ctx context.Context, path string, most bounds, document any) error {
-	var t tour
-	for {
-		url := c.nodes.current()
-		err := c.getFrom(ctx, url, path, most, document)
-		if err == nil || ctx.Err() != nil || !c.nodes.switchFrom(url, err) || t.next(&c.nodes) {
-			return err
-		}
-	}
-}
-
-// find asks one node after the other for a value until one shows it. The error has status 404 only if f+1 nodes say so.
-func (c *Client) find(ctx context.Context, ask func(context.Context, *Client) error) error {
-	if len(c.each) < 2 {
-		return ask(ctx, c)
-	}
-	var denied, failed error
-	denials, first := 0, int(c.nodes.at.Load())
-	for step := range c.each {
-		node := c.each[(first+step)%len(c.each)]
-		switch err := ask(ctx, node); {
-		case err == nil || ctx.Err() != nil:
-			return err
-		case hasStatus(err, http.StatusNotFound) && !olderNode(err):
-			denied, denials = err, denials+1
-		default:
-			if errors.Is(err, ErrUnreachable) {
-				c.nodes.leave(node.URL())
-			}
-			if !passing(failed) {
-				failed = err
-			}
-		}
-		if denials >= c.nodes.most() && denials >= c.witnesses(ctx) {
-			return denied
-		}
-	}
-	if denials == 0 {
-		return failed
-	}
-	needed := c.witnesses(ctx)
-	if denials >= needed {
-		return denied
-	}
-	return &Error{
-		Status: http.StatusServiceUnavailable, Code: api.CodeUnsure,
-		Message: fmt.Sprintf("the value may be in the log: it takes %d nodes to deny that, and %d did", needed, denials),
-		Hint:    "ask again later, or name more nodes of the cluster",
-	}
-}
-
-// findAny gets a document about a value from the first node that has one, see [Client.find].
-func (c *Client) findAny(ctx context.Context, path string, most bounds, document any) error {
-	return c.find(ctx, func(ctx context.Context, node *Client) error { return node.get(ctx, c.freshly(path), most, document) })
-}
-
 // get gets a document from the first node.
 func (c *Client) get(ctx context.Context, path string, most bounds, document any) error {
-	return c.getFrom(ctx, c.nodes.own(), path, most, document)
-}
-
-// getFrom gets a document from one node. It does not retry.
-func (c *Client) getFrom(ctx context.Context, url, path string, most bounds, document any) error {
-	return c.ask(ctx, http.MethodGet, url+path, "", nil, most, document)
+	return c.send(ctx, http.MethodGet, path, "", nil, most, document)
 }
 
 // send sends a request with a body to the first node. If document is not nil, it gets the answer.
 func (c *Client) send(ctx context.Context, method, path, kind string, body []byte, most bounds, document any) error {
-	return c.ask(ctx, method, c.nodes.own()+path, kind, body, most, document)
-}
-
-func (c *Client) ask(ctx context.Context, method, url, kind string, body []byte, most bounds, document any) error {
+	if _, set := ctx.Value(stallKey{}).(stall); !set {
+		ctx = withStall(ctx, readTimeout)
+	}
 	attempt, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	req, err := http.NewRequestWithContext(attempt, method, url, bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(attempt, method, c.nodes.own()+path, bytes.NewReader(body))
 	if err != nil {
 		return err
 	}
@@ -185,56 +125,6 @@ func (c *Client) ask(ctx context.Context, method, url, kind string, body []byte,
 		return c.protocol("%s: %w", req.URL.Path, err)
 	}
 	return nil
-}
-
-// nodes has the nodes that the client can use, and the current one. All nodes have the
-// same log and recognize a value by its id. So any node can take submissions and serve
-// the log. Requests that concern a single node, like votes, go to the first.
-type nodes struct {
-	urls []string
-	at   atomic.Uint32
-}
-
-// own returns the node for requests that concern a single node.
-func (n *nodes) own() string { return n.urls[0] }
-
-// distinct returns each node once.
-func (n *nodes) distinct() []string { return slices.Compact(slices.Sorted(slices.Values(n.urls))) }
-
-// liars returns how many of these nodes can be faulty. A client with one node trusts it.
-func (n *nodes) liars() int { return min(len(n.urls)-1, max(1, quorumOf(n.urls).Faulty())) }
-
-// most returns how many nodes the client can wait for, but at least one that is correct.
-func (n *nodes) most() int { return max(len(n.urls)-n.liars(), n.liars()+1) }
-
-// current returns the current node.
-func (n *nodes) current() string { return n.urls[n.at.Load()] }
-
-// switchFrom switches to the next node if another node might not have this error. If several
-// goroutines see the same node fail, only one of them switches.
-func (n *nodes) switchFrom(url string, err error) (left bool) {
-	if len(n.urls) == 1 || !passing(err) && !errors.Is(err, errPending) && !hasStatus(err, http.StatusGone) {
-		return false
-	}
-	n.leave(url)
-	return true
-}
-
-// leave switches to the next node if this is the current one.
-func (n *nodes) leave(url string) {
-	at := n.at.Load()
-	if n.urls[at] == url {
-		n.at.CompareAndSwap(at, (at+1)%uint32(len(n.urls)))
-	}
-}
-
-// tour counts the switches since the last success, so that the client tries all nodes
-// before it pauses.
-type tour struct{ left int }
-
-func (t *tour) next(n *nodes) (waits bool) {
-	t.left++
-	return t.left%len(n.urls) == 0
 }
 
 // The pause between attempts grows from minPause to maxPause. So the client soon

@@ -176,23 +176,24 @@ var errOneProof = &Error{Status: http.StatusServiceUnavailable, Code: api.CodeUn
 
 // keyAt returns the key that the cluster had in the block of a value, and waits for proofs. A change takes those of
 // f+1 nodes: with the shares of a retired key, one could forge it.
-func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) (then *coin.PublicKey, err error) {
+func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) (*coin.PublicKey, error) {
 	for r := newRetry(c.attempts); ; {
 		proved, needed := map[string]int{}, 0
-		err := c.find(ctx, func(ctx context.Context, node *Client) error {
+		then, err := find(ctx, c, func(at context.Context, node *Client) (*coin.PublicKey, error) {
 			var document api.Proof
-			if err := node.get(ctx, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document); err != nil {
-				return err
+			if err := node.get(at, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document); err != nil {
+				return nil, err
 			}
 			document.ID, document.Value = v.ID, v.Payload
-			if then, err = proof.KeyAt(key, document); err != nil || sameKey(then, key) {
-				return err
+			then, err := proof.KeyAt(key, document)
+			if err != nil || sameKey(then, key) {
+				return then, err
 			}
 			needed = c.witnesses(ctx)
 			if proved[then.String()]++; proved[then.String()] < needed {
-				return errOneProof
+				return nil, errOneProof
 			}
-			return nil
+			return then, nil
 		})
 		if err == nil {
 			return then, nil

@@ -8,15 +8,15 @@ import (
 	"abad/api"
 )
 
-// Status returns the status of the node. With several nodes, the first that answers is
-// used.
+// Status returns the status of the node. With several addresses it is that of one that is ready, if there is any.
 func (c *Client) Status(ctx context.Context) (Status, error) {
-	var s Status
-	err := c.getAny(ctx, "/v1/status", statusBounds, &s)
-	if err == nil {
-		if err := c.bound.Load().check(s.Cluster); err != nil {
-			return Status{}, err
-		}
+	return read(ctx, c, job{need: itself}, func(ctx context.Context, node *Client) (Status, error) { return node.status(ctx) })
+}
+
+// status asks the client's only node.
+func (c *Client) status(ctx context.Context) (s Status, err error) {
+	if err = c.get(ctx, "/v1/status", statusBounds, &s); err == nil {
+		err = c.whole().bound.Load().check(s.Cluster)
 	}
 	return s, err
 }
@@ -56,12 +56,13 @@ func (c *Client) Links(ctx context.Context) (Links, error) {
 // Check makes the node prove and check a value. The result is only as trustworthy as
 // the node. For a check without trust, see [Client.Proof].
 func (c *Client) Check(ctx context.Context, pos Position) (Check, error) {
-	var check Check
-	err := c.get(ctx, c.freshly("/v1/log/"+pos.String()+"/check"), pageBounds, &check)
-	if err == nil && check.Position() != pos {
-		err = c.protocol("the check of value %s instead of value %s", check.Position(), pos)
-	}
-	return check, err
+	return read(ctx, c, job{need: lasting}, func(ctx context.Context, node *Client) (check Check, err error) {
+		err = node.get(ctx, node.freshly("/v1/log/"+pos.String()+"/check"), pageBounds, &check)
+		if err == nil && check.Position() != pos {
+			err = node.protocol("the check of value %s instead of value %s", check.Position(), pos)
+		}
+		return check, err
+	})
 }
 
 // Stats has the counters of a node.
@@ -82,9 +83,7 @@ type (
 
 // Members returns who the members of the cluster are, and which changes they want.
 func (c *Client) Members(ctx context.Context) (Members, error) {
-	var m Members
-	err := c.get(ctx, "/v1/members", statusBounds, &m)
-	return m, err
+	return read(ctx, c, job{home: true}, getting[Members]("/v1/members", statusBounds))
 }
 
 // erasBounds has 2 KB for each of thousands of eras.
@@ -93,9 +92,7 @@ var erasBounds = bounds{8 << 20, 1 << 16}
 // Eras returns the keys that the cluster has had. proof.CheckKey verifies that an old one leads to the
 // present one.
 func (c *Client) Eras(ctx context.Context) (Eras, error) {
-	var e Eras
-	err := c.getAny(ctx, "/v1/eras", erasBounds, &e)
-	return e, err
+	return read(ctx, c, job{}, getting[Eras]("/v1/eras", erasBounds))
 }
 
 // LogLevel returns the lowest level that the node logs: "debug", "info", "warn" or

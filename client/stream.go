@@ -11,10 +11,12 @@ import (
 	"io"
 	"iter"
 	"net/http"
+	"sync/atomic"
 	"time"
 
 	"abad/api"
 	"abad/bft"
+	"abad/internal/pace"
 )
 
 const (
@@ -32,35 +34,31 @@ const (
 // [ErrOtherLog] if the log has changed by then.
 func (c *Client) Stream(ctx context.Context, from Position) iter.Seq2[Entry, error] {
 	return func(yield func(Entry, error) bool) {
-		at, r := cursor{next: from}, newRetry(c.attempts*len(c.nodes.urls))
-		for pruned := 0; ; {
-			before := at
-			answered, err := c.readConnection(ctx, &at, yield)
+		s := &stream{client: c, at: cursor{next: from}, yield: yield}
+		r := newRetry(c.attempts)
+		round := job{need: news, retried: true, stuck: s.stuck, ask: func(ctx context.Context, node *Client) error {
+			before := s.at
+			answered, err := s.readConnection(ctx, node)
+			if s.at != before {
+				r.reset()
+			}
+			if answered {
+				r.failed = -1 // so this round does not count as an attempt
+			}
+			if isDenial(err) && s.at.next != from {
+				err = abandoned{plainly(node.URL(), err)} // another node had the block, so this one will have it, too
+			}
+			return err
+		}}
+		for {
+			err := c.tour(ctx, round)
 			if errors.Is(err, errEnough) {
 				return
 			}
-			if at != before {
-				r.reset()
-				pruned = 0
-			}
-			if hasStatus(err, http.StatusGone) {
-				if pruned++; pruned < len(c.nodes.urls) {
-					continue // another node may keep more blocks
-				}
-			}
-			if hasStatus(err, http.StatusNotFound) && at.next != from {
-				err = c.unreachable(err) // another node had the block, so this one will have it, too
-			}
-			if answered {
-				r.failed = -1 // the node answered, so this connection does not count as an attempt
-			}
-			pause, again := r.again(err)
-			if again {
-				ended := sleepJittered(ctx, pause)
-				if ended == nil {
+			if pause, again := r.again(err); again {
+				if err = sleepJittered(ctx, pause); err == nil {
 					continue
 				}
-				err = ended
 			}
 			yield(Entry{}, err)
 			return
@@ -68,26 +66,53 @@ func (c *Client) Stream(ctx context.Context, from Position) iter.Seq2[Entry, err
 	}
 }
 
-// errEnough means that the caller has left the loop.
-var errEnough = errors.New("enough")
+// stream is the state of [Client.Stream].
+type stream struct {
+	client *Client
+	at     cursor
+	yield  func(Entry, error) bool
+
+	body    io.Reader
+	waiting atomic.Pointer[Position] // for this value, since the last bytes came; nil: the caller is busy
+	quiet   *Position                // waiting, at the last look
+}
+
+func (s *stream) Read(p []byte) (int, error) {
+	s.waiting.Store(new(s.at.next))
+	defer s.waiting.Store(nil)
+	return s.body.Read(p)
+}
+
+// stuck notices a connection that has died, or that a proxy holds back, long before the heartbeats are missed.
+func (s *stream) stuck(ctx context.Context, node *Client) error {
+	at := s.waiting.Load()
+	if at == nil || at != s.quiet {
+		s.quiet = at
+		return nil
+	}
+	var p Page
+	err := node.get(withStall(ctx, patience(ctx, turnWait)), fmt.Sprint("/v1/log?limit=1&from=", at, withRecords), pageBounds, &p)
+	due := err == nil && len(p.Values) > 0 && p.Values[0].Sealed != api.SealedPending
+	if (errors.As(err, new(stalled)) || due && pace.Sleep(ctx, patience(ctx, lookWait)) == nil) && s.waiting.Load() == at {
+		return fmt.Errorf("its stream is stuck at %s", at)
+	}
+	return nil
+}
 
 // readConnection reads the events of one connection until it ends, which is always an error. It
 // reports whether the server has answered.
-func (c *Client) readConnection(ctx context.Context, at *cursor, yield func(Entry, error) bool) (answered bool, err error) {
-	conn, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
-	watch := time.AfterFunc(silence, func() { cancel(errSilence) })
-	defer watch.Stop()
-	url := c.nodes.current()
-	defer func() { c.nodes.switchFrom(url, err) }()
+func (s *stream) readConnection(ctx context.Context, node *Client) (answered bool, err error) {
+	at := &s.at
+	s.waiting.Store(new(at.next)) // for the header
+	defer s.waiting.Store(nil)
 	from, again := at.next, at.last != seen{}
 	if again {
 		from = at.last.at // to see that it is still the same log
 	}
-	resp, err := c.openStream(ctx, conn, url, from, at.cluster)
+	resp, err := node.openStream(ctx, from, at.cluster)
 	if again && hasStatus(err, http.StatusGone) { // its block has gone, but perhaps not the next one
 		again = false
-		resp, err = c.openStream(ctx, conn, url, at.next, at.cluster)
+		resp, err = node.openStream(ctx, at.next, at.cluster)
 	}
 	if err != nil {
 		return false, err
@@ -96,19 +121,12 @@ func (c *Client) readConnection(ctx context.Context, at *cursor, yield func(Entr
 	if at.cluster.IsZero() && at.cluster.UnmarshalText([]byte(resp.Header.Get(api.ClusterHeader))) != nil {
 		at.cluster = bft.Hash{} // a node of an older release
 	}
-	in := newEvents(watched{resp.Body, watch}, maxEvent)
-	err = c.readEvents(in, at, again, func(e Entry) bool {
-		watch.Stop() // the caller may take as long as it likes
-		defer watch.Reset(silence)
-		return yield(e, nil)
-	})
+	s.body = resp.Body
+	err = node.readEvents(newEvents(s, maxEvent), at, again, func(e Entry) bool { return s.yield(e, nil) })
 	if errors.Is(err, ErrProtocol) || errors.Is(err, ErrOtherLog) || errors.Is(err, errEnough) {
 		return true, err
 	}
-	if ctx.Err() == nil && context.Cause(conn) != nil {
-		err = context.Cause(conn) // errSilence
-	}
-	return true, c.connectionError(ctx, err)
+	return true, node.connectionError(ctx, err)
 }
 
 // readEvents passes the values of a stream to yield, until the stream ends or yield
@@ -122,7 +140,7 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, yield func(Entry
 			return c.protocol("the stream at %s: the event is too large", at.next)
 		case err != nil:
 			return err
-		case ev.name == "block" && c.blocks:
+		case ev.name == "block" && c.whole().blocks:
 			of = new(api.Summary)
 			if err := json.Unmarshal(ev.data, of); err != nil {
 				return c.protocol("the stream at %s: %w", at.next, err)
@@ -137,7 +155,7 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, yield func(Entry
 		}
 		if again {
 			if (seen{e.Position(), e.ID}) != at.last {
-				return fmt.Errorf("%s: %w: at %s it does not have value %s", c.nodes.current(), ErrOtherLog, at.last.at, at.last.id)
+				return fmt.Errorf("%s: %w: at %s it does not have value %s", c.URL(), ErrOtherLog, at.last.at, at.last.id)
 			}
 			again = false // of stays: the value that had it may have been a record that the caller did not get
 			continue
@@ -149,7 +167,7 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, yield func(Entry
 		if of != nil && of.Height != e.Block {
 			return c.protocol("the stream at %s: a summary of block %d", e.Position(), of.Height)
 		}
-		if e.Type != "" && !c.records {
+		if e.Type != "" && !c.whole().records {
 			continue
 		}
 		e.Of, of = of, nil
@@ -159,22 +177,22 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, yield func(Entry
 	}
 }
 
-func (c *Client) openStream(ctx, conn context.Context, url string, from Position, cluster bft.Hash) (*http.Response, error) {
-	path := fmt.Sprint(url, "/v1/log/stream?from=", from)
-	if c.blocks {
-		if resp, err := c.openEvents(ctx, conn, path+withRecords+"&blocks=true", cluster); !olderNode(err) {
+func (c *Client) openStream(ctx context.Context, from Position, cluster bft.Hash) (*http.Response, error) {
+	path := fmt.Sprint(c.URL(), "/v1/log/stream?from=", from)
+	if c.whole().blocks {
+		if resp, err := c.openEvents(ctx, path+withRecords+"&blocks=true", cluster); !olderNode(err) {
 			return resp, err
 		}
 	}
-	resp, err := c.openEvents(ctx, conn, path+withRecords, cluster)
-	if olderNode(err) && !c.records {
-		return c.openEvents(ctx, conn, path, cluster)
+	resp, err := c.openEvents(ctx, path+withRecords, cluster)
+	if olderNode(err) && !c.whole().records {
+		return c.openEvents(ctx, path, cluster)
 	}
 	return resp, err
 }
 
-func (c *Client) openEvents(ctx, conn context.Context, url string, cluster bft.Hash) (*http.Response, error) {
-	req, err := http.NewRequestWithContext(conn, http.MethodGet, url, nil)
+func (c *Client) openEvents(ctx context.Context, url string, cluster bft.Hash) (*http.Response, error) {
+	req, err := http.NewRequestWithContext(withIdling(ctx, silence), http.MethodGet, url, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -183,22 +201,6 @@ func (c *Client) openEvents(ctx, conn context.Context, url string, cluster bft.H
 		req.Header.Set(api.ClusterHeader, cluster.String())
 	}
 	return c.roundTrip(ctx, c.reads, req, "text/event-stream")
-}
-
-var errSilence = fmt.Errorf("nothing came for %s", silence)
-
-// watched restarts the timer whenever data arrives.
-type watched struct {
-	io.Reader
-	watch *time.Timer
-}
-
-func (w watched) Read(p []byte) (int, error) {
-	n, err := w.Reader.Read(p)
-	if n > 0 {
-		w.watch.Reset(silence)
-	}
-	return n, err
 }
 
 // events parses the server-sent events of a node (HTML standard, section 9.2.6), of

@@ -27,6 +27,8 @@ const (
 	turnWait = 5 * time.Second
 	// grace is how much longer than requested the answer may take.
 	grace = 10 * time.Second
+	// slowLink is how many bytes of a value get through in a second, at least.
+	slowLink = 64 << 10
 	// quickPending is the shortest time between two requests that are answered with
 	// "pending".
 	quickPending = time.Second
@@ -34,7 +36,7 @@ const (
 )
 
 // errPending means that the value is not in a block yet.
-var errPending = errors.New("not in a block yet")
+var errPending = errors.New("the value is in no block yet")
 
 // Submit puts a value into the log under a new id, and waits until it is there. It retries under that id until ctx
 // ends. See the package comment for the meaning of the errors. payload must not change
@@ -97,7 +99,7 @@ func (c *Client) SubmitOrdered(ctx context.Context, values []batch.Value) (answe
 // waitPerNode returns how long to wait for one node.
 func (c *Client) waitPerNode(ctx context.Context) time.Duration {
 	if len(c.nodes.urls) > 1 {
-		return turnWait
+		return patience(ctx, turnWait)
 	} else if deadline, ok := ctx.Deadline(); ok {
 		return min(max(time.Until(deadline), time.Millisecond), maxWait)
 	}
@@ -124,7 +126,11 @@ func (c *Client) submitAt(ctx context.Context, values []batch.Value, wait time.D
 
 // submit sends one request.
 func (c *Client) submit(ctx context.Context, v batch.Value, wait time.Duration, insist bool) (Receipt, error) {
-	attempt, cancel := context.WithTimeout(ctx, wait+grace)
+	more := grace
+	if len(c.whole().each) > 1 {
+		more = min(grace, wait+time.Duration(len(v.Payload))*time.Second/slowLink)
+	}
+	attempt, cancel := context.WithTimeout(ctx, wait+more)
 	defer cancel()
 	url := c.nodes.own() + "/v1/values?timeout=" + wait.Round(time.Millisecond).String()
 	req, err := http.NewRequestWithContext(attempt, http.MethodPost, url, bytes.NewReader(v.Payload))
@@ -186,9 +192,9 @@ func (c *Client) submitOrdered(ctx context.Context, values []batch.Value, wait t
 		case err != nil:
 			return answers, c.connectionError(ctx, fmt.Errorf("the answers broke off: %w", err))
 		case a.Kind == api.Ended:
-			return answers, streamRefusal(a)
+			return answers, c.streamRefusal(a)
 		case a.Kind != api.Alive:
-			answers = append(answers, answerTo(values[len(answers)].ID, a, in.came))
+			answers = append(answers, c.answerTo(values[len(answers)].ID, a, in.came))
 		}
 	}
 	return answers, nil

@@ -20,7 +20,18 @@ var ErrIndexUnproved = fmt.Errorf("%w for the index, only for the block", proof.
 // Find returns what has become of a value: it is pending at a node, or the position of the first value with its id. That
 // is the word of one node. The errors are those of [Client.Proof].
 func (c *Client) Find(ctx context.Context, id batch.ValueID) (api.Value, error) {
-	return findDocument(ctx, c, func(ctx context.Context, node *Client) (api.Value, error) { return node.stateOf(ctx, id) })
+	var pending *api.Value // a node that is cut off says so for ever
+	v, err := find(ctx, c, func(ctx context.Context, node *Client) (api.Value, error) {
+		v, err := node.stateOf(ctx, id)
+		if err == nil && v.State != api.Decided && len(c.each) > 1 {
+			pending, err = &v, &Error{Status: http.StatusNotFound, Message: "the value is in no block"}
+		}
+		return v, err
+	})
+	if err != nil && pending != nil && ctx.Err() == nil {
+		return *pending, nil
+	}
+	return v, err
 }
 
 func (c *Client) stateOf(ctx context.Context, id batch.ValueID) (v api.Value, err error) {
@@ -41,7 +52,7 @@ func (c *Client) Get(ctx context.Context, id batch.ValueID) (Entry, error) {
 // GetAt returns the value at a position. With [Config].Key it is proved, as in [Client.Get].
 func (c *Client) GetAt(ctx context.Context, pos Position) (Entry, error) {
 	if c.trusted() == nil {
-		return findDocument(ctx, c, func(ctx context.Context, node *Client) (Entry, error) { return node.entryAt(ctx, pos) })
+		return find(ctx, c, func(ctx context.Context, node *Client) (Entry, error) { return node.entryAt(ctx, pos) })
 	}
 	return c.provedEntry(ctx, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofAt(ctx, pos) })
 }
@@ -53,7 +64,7 @@ var errNoText = fmt.Errorf("%w for the text", proof.ErrInvalid)
 func (c *Client) provedEntry(ctx context.Context, prove func(context.Context, *Client) (api.Proof, error)) (Entry, error) {
 	var best Entry
 	var lacks error
-	e, err := findDocument(ctx, c, func(ctx context.Context, node *Client) (Entry, error) {
+	e, err := find(ctx, c, func(ctx context.Context, node *Client) (Entry, error) {
 		p, err := prove(ctx, node)
 		if err != nil {
 			return Entry{}, err

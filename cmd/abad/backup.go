@@ -50,7 +50,7 @@ func backup(c *cli.Context) error {
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
 		return errors.Join(fmt.Errorf("%s exists already, and nothing is overwritten", name), err)
 	}
-	api, err := newClient(c)
+	api, err := newOwnClient(c)
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func backupStream(c *cli.Context) error {
 	if term.IsTerminal(os.Stdout.Fd()) {
 		return hintf(usagef("a backup is nothing to read on a terminal"), "abad backup - | gzip >node0.backup.gz")
 	}
-	api, err := newClient(c)
+	api, err := newOwnClient(c)
 	if err != nil {
 		return err
 	}

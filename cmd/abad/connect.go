@@ -17,7 +17,6 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/coin"
 	"abad/internal/access"
 	"abad/internal/home"
 	"abad/internal/lab"
@@ -29,7 +28,7 @@ import (
 const defaultAPI = "http://127.0.0.1:7500"
 
 func apiFlag() cli.Flag {
-	return &cli.StringFlag{Name: "api", Value: defaultAPI, EnvVars: []string{"ABAD_API"}, Usage: "`URL` of a node's API, or several with commas: if one fails, the next is used"}
+	return &cli.StringFlag{Name: "api", Value: defaultAPI, EnvVars: []string{"ABAD_API"}, Usage: "`URL` of a node's API, or several of one cluster with commas: if one fails or is behind, the next is used"}
 }
 
 func tokenFlag() cli.Flag {
@@ -45,11 +44,12 @@ func freshFlag() cli.Flag {
 	return &cli.BoolFlag{Name: "fresh", Usage: "miss nothing that any node has acknowledged, or fail; with several nodes in --api, f+1 must agree"}
 }
 
-// addAccessFlags adds the flags for access to all commands that use an API.
+// addAccessFlags adds --timeout and the flags for access to all commands that use an API.
 func addAccessFlags(commands []*cli.Command) {
 	for _, c := range commands {
 		for _, f := range c.Flags {
 			if name := f.Names()[0]; name == "api" || name == "cluster" {
+				addTimeout(c)
 				c.Flags = append(c.Flags, tokenFlag(), caFlag())
 				break
 			}
@@ -58,11 +58,21 @@ func addAccessFlags(commands []*cli.Command) {
 	}
 }
 
-func newClient(c *cli.Context) (*client.Client, error) { return newSealingClient(c, nil) }
+func newClient(c *cli.Context) (*client.Client, error) { return newClientWith(c, client.Config{}) }
 
-// newSealingClient is newClient with a key that the user trusts, or nil.
-func newSealingClient(c *cli.Context, key *coin.PublicKey) (*client.Client, error) {
-	api, err := clientAt(c, c.String("api"), key)
+// newOwnClient is newClient for what concerns a single node.
+func newOwnClient(c *cli.Context) (*client.Client, error) {
+	node, err := newClient(c)
+	if err == nil && !oneNode(c.String("api")) {
+		fmt.Fprintf(c.App.ErrWriter, "abad: this concerns one node, so it goes only to the first address, %s\n", node.URL())
+	}
+	return node, err
+}
+
+// newClientWith is newClient with the Key and the Attempts of conf.
+func newClientWith(c *cli.Context, conf client.Config) (*client.Client, error) {
+	conf.Notify = func(n client.Notice) { fmt.Fprintln(c.App.ErrWriter, "abad:", n) }
+	api, err := clientAt(c, c.String("api"), conf)
 	var usage usageError
 	if err != nil && !errors.As(err, &usage) {
 		return nil, usageError{fmt.Errorf("--api: %w", err)}
@@ -72,7 +82,7 @@ func newSealingClient(c *cli.Context, key *coin.PublicKey) (*client.Client, erro
 
 // clientAt returns a client for the node at url, or for several nodes with commas
 // between their URLs. It uses --token and --ca.
-func clientAt(c *cli.Context, url string, key *coin.PublicKey) (*client.Client, error) {
+func clientAt(c *cli.Context, url string, more client.Config) (*client.Client, error) {
 	conf, err := accessFlags(c)
 	if err != nil {
 		return nil, err
@@ -80,8 +90,17 @@ func clientAt(c *cli.Context, url string, key *coin.PublicKey) (*client.Client, 
 	if urls := text.List(url); len(urls) > 0 {
 		conf.URL, conf.Others = urls[0], urls[1:]
 	}
-	conf.Key = key
+	conf.Key, conf.Attempts, conf.Notify = more.Key, more.Attempts, more.Notify
 	return client.New(conf)
+}
+
+// currentStatus returns a status for a command that prints something else, and warns if it may be out of date.
+func currentStatus(c *cli.Context, node *client.Client) (api.Status, error) {
+	status, err := node.Status(c.Context)
+	if err == nil && !status.Ready && len(status.Unready) > 0 && !c.Bool("fresh") {
+		fmt.Fprintf(c.App.ErrWriter, "abad: the answer may be out of date: the node is not ready: %s\n", text.Printable(strings.Join(status.Unready, "; ")))
+	}
+	return status, err
 }
 
 // accessFlags reads --token and --ca, and --records and --fresh if the command has them.
@@ -153,7 +172,7 @@ func clusterTargets(c *cli.Context) ([]survey.Target, error) {
 	}
 	var targets []survey.Target
 	for _, p := range places {
-		api, err := clientAt(c, p.url, nil)
+		api, err := clientAt(c, p.url, client.Config{})
 		if err != nil {
 			return nil, usageError{fmt.Errorf("--cluster: %w", err)}
 		}

@@ -100,7 +100,6 @@ func decisionsCommand() *cli.Command {
 func waitFlags() []cli.Flag {
 	return []cli.Flag{
 		&cli.BoolFlag{Name: "wait", Usage: "wait for the outcome"},
-		&cli.DurationFlag{Name: "timeout", Usage: "fail after so long", DefaultText: "until ctrl-C"},
 		&cli.BoolFlag{Name: "json", Usage: "print a JSON object"},
 	}
 }
@@ -123,18 +122,17 @@ func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Con
 	if c.Bool("fresh") && (takePart != nil || c.Bool("wait")) {
 		return usagef("--fresh shows the present state, so it takes neither a value nor --wait")
 	}
-	node, err := newClient(c)
+	connect := newClient
+	if takePart != nil {
+		connect = newOwnClient
+	}
+	node, err := connect(c)
 	if err != nil {
 		return err
 	}
 	defer node.Close()
-	ctx, cancel, err := waitContext(c)
-	if err != nil {
-		return err
-	}
-	defer cancel()
 	var state T
-	name, wait := c.Args().First(), c.Bool("wait")
+	ctx, name, wait := c.Context, c.Args().First(), c.Bool("wait")
 	switch {
 	case takePart != nil:
 		state, err = takePart(node, ctx, name)
@@ -142,13 +140,16 @@ func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Con
 		state, err = t.get(node, ctx, name)
 	}
 	if err == nil && wait {
+		stop := sayWaiting(c.App.ErrWriter, "the outcome")
 		state, err = t.wait(node, ctx, name)
+		stop()
 	}
-	var late undecided
-	if errors.As(err, &late) { // show how far it is
-		err = withTrouble(err, troubleOf(c.Context, node))
+	if late, is := errors.AsType[timedOut](err); is && wait { // show how far it is
+		ctx, cancel := afterword(ctx)
+		defer cancel()
+		err = withTrouble(undecided(late), troubleOf(ctx, node))
 		var unknown error
-		if state, unknown = t.get(node, c.Context, name); unknown != nil {
+		if state, unknown = t.get(node, ctx, name); unknown != nil {
 			return err
 		}
 	} else if err != nil {
@@ -158,22 +159,6 @@ func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Con
 		return errors.Join(err, json.NewEncoder(c.App.Writer).Encode(state))
 	}
 	return errors.Join(err, t.print(c.App.Writer, state))
-}
-
-// waitContext returns a context with --timeout, which requires --wait.
-func waitContext(c *cli.Context) (context.Context, context.CancelFunc, error) {
-	if !c.IsSet("timeout") {
-		return c.Context, func() {}, nil
-	}
-	d := c.Duration("timeout")
-	switch {
-	case !c.Bool("wait"):
-		return nil, nil, usagef("--timeout is for --wait")
-	case d <= 0:
-		return nil, nil, usagef("--timeout: %v is not a time to wait", d)
-	}
-	ctx, cancel := context.WithTimeoutCause(c.Context, d, undecided(d))
-	return ctx, cancel, nil
 }
 
 func printDecision(out io.Writer, d client.Decision) error {
@@ -191,7 +176,7 @@ func printDecision(out io.Writer, d client.Decision) error {
 }
 
 func pruneDecision(c *cli.Context) error {
-	node, err := newClient(c)
+	node, err := newOwnClient(c)
 	if err != nil {
 		return err
 	}

@@ -155,7 +155,7 @@ func latestHeight(c *cli.Context, node *client.Client) (height uint64, err error
 		height, err = node.Fresh(c.Context)
 	} else {
 		var s api.Status
-		s, err = node.Status(c.Context)
+		s, err = currentStatus(c, node)
 		height = s.Certified
 	}
 	if err == nil && height == 0 {

@@ -35,6 +35,9 @@ func keyCommand() *cli.Command {
 				return err
 			}
 			return withCheckingClient(c, func(node *client.Client) error {
+				if _, err := currentStatus(c, node); err != nil && !busy(err) {
+					return err
+				}
 				key, err := node.Key(c.Context)
 				if err != nil {
 					return err
@@ -64,7 +67,7 @@ func withTrust(c *cli.Context, use func(*client.Client, trust) error) (err error
 			return err
 		}
 	}
-	node, err := newSealingClient(c, t.key)
+	node, err := newClientWith(c, client.Config{Key: t.key, Attempts: 1})
 	if err != nil {
 		return err
 	}

@@ -5,8 +5,10 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"strconv"
 	"strings"
 	"unicode"
@@ -33,7 +35,7 @@ func logCommand() *cli.Command {
 			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX"},
 			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "with the oldest"},
 			&cli.IntFlag{Name: "limit", Usage: "print at most so many values", DefaultText: "all"},
-			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until ctrl-C or the limit"},
+			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until ctrl-C, --limit or --timeout"},
 			freshFlag(),
 			&cli.BoolFlag{Name: "records", Usage: "also show the proposals and outcomes of abad agree and abad vote"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value, with the value in base64"},
@@ -124,7 +126,7 @@ func content(e api.Entry) string {
 // findNewest returns where the last n values begin, and how many there are if the node has fewer. Any release can
 // tell: it reads backwards, each time twice as many blocks.
 func findNewest(c *cli.Context, node *client.Client, n int) (api.Position, int, error) {
-	status, err := node.Status(c.Context)
+	status, err := currentStatus(c, node)
 	if err == nil && c.Bool("fresh") {
 		status.Behind = 0
 		status.Height, err = node.Fresh(c.Context)
@@ -133,26 +135,21 @@ func findNewest(c *cli.Context, node *client.Client, n int) (api.Position, int, 
 		return api.Position{}, 0, err
 	}
 	var found []api.Position
-	first, end := api.Position{Block: max(status.First, 1)}, api.Position{Block: status.Height + 1}
+	first, end := api.Position{Block: 1}, api.Position{Block: status.Height + 1}
+	if oneNode(c.String("api")) { // otherwise another may keep more than this one
+		first.Block = max(status.First, 1)
+	}
 	for blocks := uint64(1); len(found) < n && first.Before(end); blocks *= 2 {
 		from := first
 		if end.Block-first.Block > blocks {
 			from.Block = end.Block - blocks
 		}
-		var before []api.Position
-		for at := from; at.Before(end); {
-			page, err := node.Page(c.Context, at, 0)
-			if err != nil {
-				return at, 0, err
-			}
-			for _, e := range page.Values {
-				if e.Position().Before(end) {
-					before = append(before, e.Position())
-				}
-			}
-			if at = page.Next; page.End() {
-				break
-			}
+		before, err := positions(c.Context, node, from, end)
+		if refused, is := errors.AsType[*client.Error](err); is && refused.Status == http.StatusGone && first.Block < status.First {
+			first.Block = status.First
+			continue
+		} else if err != nil {
+			return from, 0, err
 		}
 		found, end = append(before, found...), from
 	}
@@ -162,12 +159,31 @@ func findNewest(c *cli.Context, node *client.Client, n int) (api.Position, int, 
 	switch {
 	case len(found) >= n:
 		return found[len(found)-n], n, nil
-	case status.First > 1:
+	case first.Block > 1:
 		fmt.Fprintf(c.App.ErrWriter, "abad: this node has %d values: those before block %d were pruned\n", len(found), status.First)
 	case len(found) == 0:
 		fmt.Fprintln(c.App.ErrWriter, "abad: the log has no values yet")
 	}
 	return end, len(found), nil
+}
+
+// positions returns those of the values from one position up to another.
+func positions(ctx context.Context, node *client.Client, from, end api.Position) (list []api.Position, err error) {
+	for from.Before(end) {
+		page, err := node.Page(ctx, from, 0)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range page.Values {
+			if e.Position().Before(end) {
+				list = append(list, e.Position())
+			}
+		}
+		if from = page.Next; page.End() {
+			break
+		}
+	}
+	return list, nil
 }
 
 // readLog passes values to each, from a position to the end of the log. limit is the
@@ -204,7 +220,7 @@ func followLog(ctx context.Context, node *client.Client, from api.Position, limi
 	node.Bind(status.Cluster)
 	count := 0
 	for e, err := range node.Stream(ctx, from) {
-		if ctx.Err() != nil {
+		if ctx.Err() == context.Canceled {
 			return nil // ctrl-C is the normal end
 		}
 		if err == nil {

@@ -42,6 +42,7 @@ func proofCommand() *cli.Command {
 // valueArg is the argument that names a value.
 type valueArg struct {
 	given string
+	fresh bool // whether it is looked up with --fresh
 	id    batch.ValueID
 	at    *api.Position // nil if it does not look like one
 }
@@ -50,7 +51,7 @@ func parseValueArg(c *cli.Context) (name valueArg, err error) {
 	if c.NArg() != 1 {
 		return name, hintf(notOne(c, "ID"), "abad submit prints the ids and positions of values")
 	}
-	name.given = c.Args().First()
+	name.given, name.fresh = c.Args().First(), c.Bool("fresh")
 	trimmed := text.Trim(name.given)
 	if pos, err := api.ParsePosition(trimmed); err == nil && strings.Contains(trimmed, ".") {
 		name.at = &pos
@@ -73,7 +74,9 @@ func (name valueArg) explain(err error) error {
 		refused.Message = strings.Replace(refused.Message, name.id.String(), fmt.Sprintf("%q", name.given), 1)
 	}
 	if refused.Status == http.StatusNotFound {
-		refused.Hint = "abad submit prints the id of each value; with --fresh, no block of any node is missed"
+		if refused.Hint = "abad submit prints the id of each value"; !name.fresh {
+			refused.Hint += "; with --fresh, no block of any node is missed"
+		}
 	}
 	return err
 }

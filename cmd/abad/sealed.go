@@ -48,7 +48,7 @@ func trustedKey(c *cli.Context) (*coin.PublicKey, error) {
 
 // getKey makes sure that there is a key to seal to, before any value is read.
 func (s *submitter) getKey(ctx context.Context, trusted bool) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, s.timeout, fmt.Errorf("no key to seal to after %v", s.timeout))
+	ctx, cancel := context.WithDeadlineCause(ctx, s.deadline(), fmt.Errorf("no key to seal to after %v", s.timeout))
 	defer cancel()
 	if _, err := s.node.SealingKey(ctx); err != nil {
 		if !trusted && (ctx.Err() != nil || errors.Is(err, client.ErrNoKey)) {

@@ -159,7 +159,7 @@ func logLevelCommand() *cli.Command {
 			if level != "" && !slices.Contains(levels, level) {
 				return usagef("%q is none of %s", level, strings.Join(levels, ", "))
 			}
-			node, err := newClient(c)
+			node, err := newOwnClient(c)
 			if err != nil {
 				return err
 			}

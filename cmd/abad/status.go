@@ -62,7 +62,9 @@ func showStatus(c *cli.Context) error {
 	defer node.Close()
 	var status api.Status
 	if wait := c.Duration("wait"); wait > 0 {
+		stop := sayWaiting(c.App.ErrWriter, "the node to be ready")
 		status, err = awaitReady(c.Context, node, wait)
+		stop()
 	} else {
 		status, err = node.Status(c.Context)
 	}
@@ -234,7 +236,9 @@ func showCluster(c *cli.Context) error {
 		return err
 	}
 	defer closeTargets(targets)
+	stop := sayWaiting(c.App.ErrWriter, "the nodes")
 	s, err := surveyWithin(c.Context, targets, c.Duration("wait"))
+	stop()
 	if err != nil {
 		return err
 	}

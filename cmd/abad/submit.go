@@ -10,7 +10,6 @@ import (
 	"iter"
 	"net/http"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 	"unicode/utf8"
@@ -56,7 +55,7 @@ func submitCommand() *cli.Command {
 			apiFlag(),
 			&cli.StringFlag{Name: "id", Usage: "`ID` of the value: a UUID, preferably of version 7, or any text of up to 128 characters", DefaultText: "a new UUID"},
 			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "submit the contents of `FILE` as one value, or of standard input for -"},
-			&cli.DurationFlag{Name: "timeout", Value: 30 * time.Second, Usage: "how long to wait for a value"},
+			&cli.DurationFlag{Name: "timeout", Value: 30 * time.Second, Usage: "how long the command may take; with -, and by default, how long to wait for each value"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value"},
 			&cli.BoolFlag{Name: "verify", Usage: "check a proof of each value with --key, so that you need not trust the node"},
 			&cli.BoolFlag{Name: "sealed", Usage: "encrypt each value, so that no node can read it before its place is final"},
@@ -75,8 +74,9 @@ func submit(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	if c.Duration("timeout") <= 0 {
-		return usagef("--timeout: %v is not a time to wait", c.Duration("timeout"))
+	timeout, err := timeoutFlag(c)
+	if err != nil {
+		return err
 	}
 	if c.Bool("verify") && !c.IsSet("key") {
 		return hintf(usagef("--verify needs --key"), "take the key, or cluster.toml, from somebody you trust")
@@ -85,14 +85,17 @@ func submit(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	node, err := newSealingClient(c, key)
+	node, err := newClientWith(c, client.Config{Key: key})
 	if err != nil {
 		return err
 	}
 	defer node.Close()
 	// Submissions would wait for a node that is down. This reports an error if it is
 	// down from the start.
-	status, err := node.Status(c.Context)
+	began := time.Now()
+	connecting, cancel := context.WithDeadlineCause(c.Context, began.Add(timeout), fmt.Errorf("nothing was submitted: no node has answered within %v", timeout))
+	defer cancel()
+	status, err := node.Status(connecting)
 	if err != nil && !busy(err) {
 		return apiError(c.String("api"), err)
 	}
@@ -104,17 +107,21 @@ func submit(c *cli.Context) error {
 	}
 	s := &submitter{
 		sealed: c.Bool("sealed"),
-		node:   node, id: id, url: c.String("api"), timeout: c.Duration("timeout"),
+		node:   node, id: id, url: c.String("api"), timeout: timeout, spent: time.Since(began),
 		out: c.App.Writer, errs: c.App.ErrWriter, json: c.Bool("json"), many: c.NArg() > 1 || c.Args().First() == "-",
 	}
 	if c.Bool("verify") {
 		s.key = key
+	}
+	if c.IsSet("timeout") && c.Args().First() != text.Dash {
+		s.end = began.Add(timeout)
 	}
 	if s.sealed {
 		if err := s.getKey(c.Context, key != nil); err != nil {
 			return err
 		}
 	}
+	s.spent = time.Since(began)
 	return s.run(c.Context, given)
 }
 
@@ -143,6 +150,8 @@ type submitter struct {
 	id      *batch.ValueID
 	url     string
 	timeout time.Duration
+	spent   time.Duration // of the first value's timeout, on connecting
+	end     time.Time     // of the whole command; zero: each value has the timeout
 	out     io.Writer
 	errs    io.Writer
 	json    bool
@@ -153,6 +162,14 @@ type submitter struct {
 	count  int // number of values with an outcome
 	failed int
 	gone   error // the error that ended the command
+}
+
+// deadline returns until when the next step may take.
+func (s *submitter) deadline() time.Time {
+	if !s.end.IsZero() {
+		return s.end
+	}
+	return time.Now().Add(s.timeout - s.spent)
 }
 
 // outcome is the result for one value.
@@ -244,11 +261,11 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 	if list[0].err != nil {
 		return []outcome{{err: list[0].err}}
 	}
-	waiting, cancel := context.WithTimeoutCause(ctx, s.timeout, undecided(s.timeout))
+	waiting, cancel := context.WithDeadlineCause(ctx, s.deadline(), undecided(s.timeout))
 	defer cancel()
-	stop := sayTrouble(waiting, s.node, s.errs)
+	s.spent = 0
+	defer sayWaiting(s.errs, "the cluster to decide")()
 	answers := s.send(waiting, list)
-	stop()
 	outcomes := make([]outcome, len(list))
 	var proved sync.WaitGroup
 	free := make(chan struct{}, proofs)
@@ -267,7 +284,9 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 	}
 	proved.Wait()
 	trouble := ""
-	if waiting.Err() != nil {
+	if waiting.Err() != nil && ctx.Err() == nil {
+		ctx, cancel := afterword(ctx)
+		defer cancel()
 		trouble = troubleOf(ctx, s.node)
 	}
 	for i := range outcomes {
@@ -351,7 +370,7 @@ func (s *submitter) printOutcome(o outcome) {
 // still succeed.
 func ofOneValue(err error) bool {
 	var unsettled *client.Unsettled
-	return errors.Is(err, errLine) || !errors.As(err, &unsettled)
+	return errors.Is(err, errLine) || !errors.As(err, &unsettled) && !errors.As(err, new(undecided))
 }
 
 func (s *submitter) print(r api.Receipt) error {
@@ -477,54 +496,4 @@ func valueLines(in io.Reader, errs io.Writer) iter.Seq2[[]byte, error] {
 			}
 		}
 	}
-}
-
-// undecided is the error of a command that has waited for so long.
-type undecided time.Duration
-
-func (u undecided) Error() string { return fmt.Sprintf("not decided after %v", time.Duration(u)) }
-
-// troublePatience is how long to wait for a node to say why it decides nothing.
-const troublePatience = 2 * time.Second
-
-// troubleOf returns why a node cannot take part in decisions, or "" if it can or does not answer.
-func troubleOf(ctx context.Context, node *client.Client) string {
-	ctx, cancel := context.WithTimeout(ctx, troublePatience)
-	defer cancel()
-	status, err := node.Status(ctx)
-	if err != nil || status.Ready {
-		return ""
-	}
-	return text.Printable(strings.Join(status.Unready, "; "))
-}
-
-// longWait is how long a command waits before it says why.
-const longWait = 3 * time.Second
-
-// sayTrouble tells somebody who waits for long that the node cannot decide now, and why. The caller
-// stops it when the wait is over.
-func sayTrouble(ctx context.Context, node *client.Client, out io.Writer) (stop func()) {
-	ctx, cancel := context.WithCancel(ctx)
-	var watching sync.WaitGroup
-	watching.Go(func() {
-		for pace.Sleep(ctx, longWait) == nil {
-			if why := troubleOf(ctx, node); why != "" {
-				fmt.Fprintf(out, "abad: still waiting: %s\n", why)
-				return
-			}
-		}
-	})
-	return func() {
-		cancel()
-		watching.Wait()
-	}
-}
-
-// withTrouble adds a node's trouble to the error of a wait that was in vain.
-func withTrouble(err error, trouble string) error {
-	var late undecided
-	if trouble == "" || !errors.As(err, &late) {
-		return err
-	}
-	return fmt.Errorf("%w: %s", err, trouble)
 }

@@ -94,10 +94,17 @@ func (t Target) Check(st api.Status) error {
 	return nil
 }
 
-var errSlow = fmt.Errorf("it took more than %v to answer", Patience)
+// patiently returns the context for one request. It leaves time to print what the other nodes say before ctx ends.
+func patiently(ctx context.Context) (context.Context, context.CancelFunc) {
+	limit := Patience
+	if end, ok := ctx.Deadline(); ok {
+		limit = min(limit, (time.Until(end) / 2).Round(time.Millisecond))
+	}
+	return context.WithTimeoutCause(ctx, limit, fmt.Errorf("it took more than %v to answer", limit))
+}
 
 func ask(ctx context.Context, t Target) Answer {
-	limited, cancel := context.WithTimeoutCause(ctx, Patience, errSlow)
+	limited, cancel := patiently(ctx)
 	defer cancel()
 	began := time.Now()
 	a := Answer{Name: t.Name, Node: t.Node}
@@ -157,7 +164,7 @@ func (s *Survey) Compare(ctx context.Context, targets []Target) {
 			continue
 		}
 		asking.Go(func() {
-			limited, cancel := context.WithTimeoutCause(ctx, Patience, errSlow)
+			limited, cancel := patiently(ctx)
 			defer cancel()
 			if b, err := t.Client.Block(limited, s.Common); err == nil {
 				s.Hashes[i] = b.Hash

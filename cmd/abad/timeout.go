@@ -1,0 +1,110 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"abad/client"
+	"abad/internal/pace"
+	"abad/internal/text"
+)
+
+// addTimeout gives --timeout to a command that asks an API. It holds for the whole command.
+func addTimeout(command *cli.Command) {
+	if command.Name == "follow" || slices.ContainsFunc(command.Flags, func(f cli.Flag) bool { return f.Names()[0] == "timeout" }) {
+		return // a daemon, or one that has its own
+	}
+	command.Flags = append(command.Flags, &cli.DurationFlag{Name: "timeout", Usage: "fail if the command has not ended after so long", DefaultText: "no limit"})
+	action := command.Action
+	command.Action = func(c *cli.Context) error {
+		if !c.IsSet("timeout") {
+			return action(c)
+		}
+		d, err := timeoutFlag(c)
+		if err != nil {
+			return err
+		}
+		ctx, cancel := context.WithTimeoutCause(c.Context, d, timedOut(d))
+		defer cancel()
+		c.Context = ctx
+		if command.Name == "bench" || command.Name == "reopen" { // they have nodes to stop, or files to finish
+			err = action(c)
+		} else {
+			err = within(d, func() error { return action(c) })
+		}
+		if errors.Is(err, context.DeadlineExceeded) && ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		return err
+	}
+}
+
+func timeoutFlag(c *cli.Context) (time.Duration, error) {
+	d := c.Duration("timeout")
+	if d <= 0 {
+		return 0, usagef("--timeout: %v is not a time to wait", d)
+	}
+	return d, nil
+}
+
+// within gives up on a command that is blocked where no context reaches, as in a pipe that nobody reads.
+func within(d time.Duration, run func() error) error {
+	over, cancel := context.WithTimeout(context.Background(), d)
+	defer cancel()
+	err := pace.Within(over.Done(), 2*troublePatience, run)
+	if errors.Is(err, pace.ErrStuck) {
+		return hintf(timedOut(d), "it was waiting for its input, or for its output to be read")
+	}
+	return err
+}
+
+// timedOut is the error of a command that has reached its --timeout.
+type timedOut time.Duration
+
+func (t timedOut) Error() string { return fmt.Sprintf("timed out after %v", time.Duration(t)) }
+
+// undecided is the error of a command that has waited for so long.
+type undecided time.Duration
+
+func (u undecided) Error() string { return fmt.Sprintf("not decided after %v", time.Duration(u)) }
+
+// troublePatience is how long a command whose time is up waits for a node to say why it decides nothing.
+const troublePatience = time.Second
+
+// afterword returns the context for that.
+func afterword(ctx context.Context) (context.Context, context.CancelFunc) {
+	return context.WithTimeout(context.WithoutCancel(ctx), troublePatience)
+}
+
+// troubleOf returns why a node cannot take part in decisions, or "" if it can or does not answer.
+func troubleOf(ctx context.Context, node *client.Client) string {
+	status, err := node.Status(ctx)
+	if err != nil || status.Ready {
+		return ""
+	}
+	return text.Printable(strings.Join(status.Unready, "; "))
+}
+
+// withTrouble adds a node's trouble to the error of a wait that was in vain.
+func withTrouble(err error, trouble string) error {
+	var late undecided
+	if trouble == "" || !errors.As(err, &late) {
+		return err
+	}
+	return fmt.Errorf("%w: %s", err, trouble)
+}
+
+// longWait is how long a command waits before it says for what. The client says sooner if something is wrong.
+const longWait = 10 * time.Second
+
+// sayWaiting tells somebody who waits for long what the command waits for. The caller stops it when the wait is over.
+func sayWaiting(out io.Writer, what string) (stop func() bool) {
+	return time.AfterFunc(longWait, func() { fmt.Fprintln(out, "abad: still waiting for", what) }).Stop
+}
