@@ -6,6 +6,7 @@
 //	node.key      the node's Ed25519 key, PKCS #8 (RFC 8410)     secret
 //	coin.key      its share of the cluster's threshold key       secret
 //	tokens.toml   who may use the API: hashes of tokens          optional
+//	              tokens.toml.history has those that must not come back
 //	data/         the store
 //	first-start   exists until the node runs for the first time; first-start-2 in era 2
 //

@@ -84,7 +84,7 @@ func TestAdoptAfterAnUpgrade(t *testing.T) {
 
 func TestPublishKeepsARevokedTokenOut(t *testing.T) {
 	homes, operator := secured(t)
-	do(t, RemoveToken(filepath.Join(homes[0], TokensFile), operatorToken), writeTokens(filepath.Join(homes[1], TokensFile), nil))
+	do(t, RemoveToken(filepath.Join(homes[0], TokensFile), "operator"), writeTokens(filepath.Join(homes[1], TokensFile), nil))
 	for _, dir := range homes[:2] {
 		if !publish(t, dir, operator).Revoked {
 			t.Error("it does not say so")

@@ -173,6 +173,9 @@ func RemoveToken(path, name string) error {
 		return err
 	}
 	i := slices.IndexFunc(grants, func(g access.Grant) bool { return g.Name == name || g.Hash == access.Token(name).Hash() })
+	if i < 0 && name == "operator" { // the name of operatorToken in earlier releases, and so in people's scripts
+		i = slices.IndexFunc(grants, func(g access.Grant) bool { return g == access.Grant{Name: operatorToken, Role: access.Submit, Hash: g.Hash} })
+	}
 	if i < 0 {
 		return fmt.Errorf("%s has no token %q", path, name)
 	}
