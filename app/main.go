@@ -69,11 +69,11 @@ func (p *program) main(ctx context.Context, args []string) (code int) {
 			run, args = p.ask, args[1:]
 		}
 	}
-	results := text.NewScreen(p.out)
-	p.out = results
+	var lost error
+	p.out = text.NewResultScreen(p.out, func(err error) { lost = err })
 	err := run(ctx, args)
 	if err == nil {
-		err = results.Err()
+		err = lost
 	}
 	switch {
 	case err == nil, errors.Is(err, flag.ErrHelp):

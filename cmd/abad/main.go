@@ -81,7 +81,13 @@ func run(args []string) int {
 // dispatch runs the command of args, or answers the question of a shell. Commands repeat what nodes, peers and files
 // say, so they all write through a screen.
 func dispatch(ctx context.Context, app *cli.App, args []string) error {
-	results := text.NewScreen(app.Writer)
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	results := text.NewResultScreen(app.Writer, func(err error) {
+		if !errors.Is(err, syscall.EPIPE) { // see handleSignals
+			stop(lostResult{err})
+		}
+	})
 	app.Writer, app.ErrWriter = results, text.NewMessageScreen(app.ErrWriter)
 	if last := len(args) - 1; last > 0 && args[last] == askedByShell {
 		for _, word := range completions(app, args[:last]) {
@@ -93,11 +99,14 @@ func dispatch(ctx context.Context, app *cli.App, args []string) error {
 		return err
 	}
 	err := app.RunContext(ctx, flagsFirst(app, args))
-	if lost := results.Err(); err == nil && !errors.Is(lost, syscall.EPIPE) { // see handleSignals
-		return lost
+	if lost, is := errors.AsType[lostResult](context.Cause(ctx)); is && !errors.Is(err, lost.error) {
+		return lost.error
 	}
 	return err
 }
+
+// lostResult stops a command: it must not go on to do what nobody learns of.
+type lostResult struct{ error }
 
 func newApp() *cli.App {
 	groups := groups()

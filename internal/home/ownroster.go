@@ -95,7 +95,7 @@ func (h *Home) KeepRoster() error {
 	path, own := filepath.Join(h.Dir, ClusterFile), filepath.Join(h.Dir, OwnClusterFile)
 	switch {
 	case h.stale:
-		return fmt.Errorf("%s is of another era than this home, so %s counts in its place: copy that over it, and edit addresses there until then", path, own)
+		return fmt.Errorf("%s is of another era than this home, so %s counts until they agree: edit addresses there, or delete it if the other one is right", path, own)
 	case !ours(path):
 		return replaceFile(own, h.Roster.Encode(), modeOf(ClusterFile))
 	case exists(own):

@@ -1,7 +1,6 @@
 package text
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -38,9 +37,9 @@ func appendPrintable(out, text []byte, layout bool) []byte {
 type Screen struct {
 	out    io.Writer
 	redact bool
+	failed func(error) // can be nil
 	mu     sync.Mutex
 	begun  []byte // of a character whose rest comes with the next Write
-	err    error
 }
 
 // NewScreen returns a screen in front of out.
@@ -49,11 +48,17 @@ func NewScreen(out io.Writer) *Screen { return &Screen{out: out} }
 // NewMessageScreen returns a screen for errors and logs. It also passes each Write through [Redact].
 func NewMessageScreen(out io.Writer) *Screen { return &Screen{out: out, redact: true} }
 
-// Err returns the error of the first Write that has failed.
-func (s *Screen) Err() error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.err
+// NewResultScreen returns a screen for the results of a command. It calls failed after each write that fails.
+func NewResultScreen(out io.Writer, failed func(error)) *Screen {
+	return &Screen{out: out, failed: failed}
+}
+
+func (s *Screen) pass(data []byte) (int, error) {
+	n, err := s.out.Write(data)
+	if err != nil && s.failed != nil {
+		s.failed(err)
+	}
+	return n, err
 }
 
 func (s *Screen) Write(data []byte) (int, error) {
@@ -75,8 +80,7 @@ func (s *Screen) Write(data []byte) (int, error) {
 	if s.redact {
 		text = []byte(Redact(string(text)))
 	}
-	if _, err := s.out.Write(text); err != nil {
-		s.err = cmp.Or(s.err, err)
+	if _, err := s.pass(text); err != nil {
 		return 0, err
 	}
 	return len(data), nil
@@ -101,10 +105,4 @@ func Raw(w io.Writer) io.Writer {
 
 type raw struct{ screen *Screen }
 
-func (r raw) Write(data []byte) (int, error) {
-	r.screen.mu.Lock()
-	defer r.screen.mu.Unlock()
-	n, err := r.screen.out.Write(data)
-	r.screen.err = cmp.Or(r.screen.err, err)
-	return n, err
-}
+func (r raw) Write(data []byte) (int, error) { return r.screen.pass(data) }
