@@ -62,7 +62,7 @@ func TestFreshAtAFollower(t *testing.T) {
 		stop()
 	}
 
-	f, _, _ := run(t, config(t, c, liar, claiming(t, api.Status{Cluster: cluster, Node: 1, Height: 5})))
+	f, _, _ := run(t, config(t, c, liar, claiming(t, api.Status{Cluster: cluster}), claiming(t, api.Status{Cluster: cluster, Node: 1, Height: 5})))
 	soon, cancel := context.WithTimeout(t.Context(), 200*time.Millisecond)
 	defer cancel()
 	if height, err := f.Fresh(soon); !errors.Is(err, fresh.ErrUnconfirmed) {
