@@ -13,7 +13,6 @@ tool (
 require (
 	github.com/compose-spec/compose-go/v2 v2.16.2
 	k8s.io/api v0.34.0
-	sigs.k8s.io/yaml v1.6.0
 )
 
 require (
@@ -149,5 +148,6 @@ require (
 	sigs.k8s.io/json v0.0.0-20241014173422-cfa47c3a1cc8 // indirect
 	sigs.k8s.io/randfill v1.0.0 // indirect
 	sigs.k8s.io/structured-merge-diff/v6 v6.3.0 // indirect
+	sigs.k8s.io/yaml v1.6.0 // indirect
 	software.sslmate.com/src/go-pkcs12 v0.7.2 // indirect
 )

@@ -126,8 +126,9 @@ var pages = map[string]page{
 	}},
 }
 
-// elsewhere lists the commands that this test does not run, and says what does.
+// elsewhere lists the commands and pages that this test does not run, and says what does.
 var elsewhere = map[string]string{
+	"docs/kubernetes.md":     ".ci/containers",
 	"go mod edit":            "TestOtherModulesCanUseIt",
 	"go mod tidy":            "TestOtherModulesCanUseIt",
 	"go test":                "make test",
@@ -169,6 +170,10 @@ func testPages(t *testing.T, first bool, tools ...string) {
 		unused[command] = true
 	}
 	for name, text := range docs(t) {
+		if elsewhere[name] != "" {
+			delete(unused, name)
+			continue
+		}
 		var steps []step
 		commands, shown := read(text)
 		for _, s := range commands {

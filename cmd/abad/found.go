@@ -185,7 +185,7 @@ func adoptCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "adopt",
 		Usage:     "create or update a home from a bundle of files",
-		UsageText: "abad adopt --from BUNDLE --home DIR",
+		UsageText: "abad adopt --from BUNDLE --home DIR [--follower]",
 		Description: "For orchestrators that hand out read-only files, such as Kubernetes. It copies keys, roster and\n" +
 			"settings into the node's own home. Run it again to bring changes. It refuses the bundle of\n" +
 			"another node. Tokens that were added or removed in the home stay so.\n\n" +
@@ -195,6 +195,7 @@ func adoptCommand() *cli.Command {
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "from", TakesFile: true, Usage: "directory `BUNDLE` with the node's files from abad init"},
 			homeFlag(),
+			&cli.BoolFlag{Name: "follower", Usage: "the bundle is a follower's: config.toml, and tokens and keys if it has any"},
 		},
 		Action: adoptBundle,
 	}
@@ -209,7 +210,11 @@ func adoptBundle(c *cli.Context) error {
 			return usagef("--%s is missing", name)
 		}
 	}
-	done, err := home.Adopt(c.String("from"), c.String("home"))
+	adopt := home.Adopt
+	if c.Bool("follower") {
+		adopt = home.AdoptFollower
+	}
+	done, err := adopt(c.String("from"), c.String("home"))
 	if err != nil {
 		return err
 	}

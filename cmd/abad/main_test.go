@@ -243,7 +243,7 @@ func probes(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("usage: probes")
 	}
 	for file, want := range map[string]int{
-		"../../Dockerfile": 1, "../../deploy/compose.yaml": 1, "../../deploy/abad/templates/statefulset.yaml": 3,
+		"../../Dockerfile": 1, "../../deploy/compose.yaml": 1, "../../deploy/abad/templates/_statefulset.tpl": 3,
 	} {
 		text, err := os.ReadFile(file)
 		ts.Check(err)

@@ -1,10 +1,13 @@
+# To change a value later and keep the others: helm upgrade --reset-then-reuse-values --set ...
+# That restarts no pod. docs/kubernetes.md says how to go on.
+
 # The number of nodes, as given to abad init. Of n nodes, (n-1)/3 may be faulty. It
 # cannot change later.
 nodes: 4
 
-# True only for the first start: helm install --set firstStart=true. When all nodes are
-# ready, run helm upgrade without it. Otherwise a node that loses its volume takes itself
-# for new, and could contradict itself.
+# True for a new cluster: helm install --set firstStart=true. It holds until the first
+# helm upgrade, so run one when all nodes are ready. Until then, a node that loses its
+# volume takes itself for new, and could contradict itself.
 firstStart: false
 
 image:
@@ -21,7 +24,8 @@ storage:
   className: "" # default: the cluster's default class
 
 api:
-  # A kubernetes.io/tls Secret. With it, other pods can use the API, by HTTPS and with a
+  # A kubernetes.io/tls Secret, for the names RELEASE-0-0.RELEASE and so on, and localhost.
+  # With it, other pods can use the API, by HTTPS and with a
   # token. Without it, the API works only inside the pod:
   # kubectl exec abad-0-0 -- /abad submit hello
   tlsSecret: ""
@@ -35,6 +39,30 @@ log:
 
 # How many blocks keep their values. 0: all.
 retain: 0
+
+peers:
+  # Never send a packet twice, as lossy connections do outside of congestion control.
+  noDuplicates: false
+
+# A read-only follower, in the pod RELEASE-follower-0. It needs api.tlsSecret, and the Secret
+# RELEASE-follower. Image, log, resources and placement are those of the nodes.
+follower:
+  enabled: false
+  # As under api, for its own API on port 7700. Default of from: api.from.
+  tlsSecret: ""
+  from: []
+  retain: 0
+  storageSize: "" # default: storage.size
+  # To publish a transparency log below /tlog/: its name if the follower signs alone, or the
+  # text of its policy (--set-file follower.policy=FILE).
+  origin: ""
+  policy: ""
+  # Seconds for each request to a public witness: a day divided by its quota. 0: abad's default.
+  witnessIntervalSeconds: 0
+
+# An upgrade that would remove nodes, TLS or the follower, or go back to the default image or to
+# other Secrets, is refused unless this is the number of its revision.
+confirm: 0
 
 resources:
   requests:

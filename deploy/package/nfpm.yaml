@@ -1,6 +1,6 @@
 # The packages for Debian and Red Hat's systems, made by scripts/release in a directory with
-# everything that belongs to a release for Linux. They contain no file in /var/lib/abad,
-# so whoever removes or purges them keeps the log.
+# everything that belongs to a release for Linux. They contain no file in /var/lib or /etc,
+# so a removal keeps the log, and an installation brings back no token or setting.
 name: abad
 version: ${VERSION}
 arch: ${ARCH}
@@ -9,11 +9,12 @@ maintainer: The maintainers of abad <abad@example.com>
 license: Apache-2.0
 description: |
   One log that several machines agree on, even if some of them lie
-  A node of a Byzantine agreement cluster, and the tools to run and to use it.
-  The service is not started: put the home of a node in /var/lib/abad first.
+  A node or follower of a Byzantine agreement cluster, and the tools to run and to use it.
+  No service is started: put the home of a node in /var/lib/abad first.
 contents:
   - {src: abad, dst: /usr/bin/abad}
-  - {src: packaged.service, dst: /usr/lib/systemd/system/abad.service}
+  - {src: abad.service, dst: /usr/lib/systemd/system/abad.service}
+  - {src: abad-follower.service, dst: /usr/lib/systemd/system/abad-follower.service}
   - {src: sysusers.conf, dst: /usr/lib/sysusers.d/abad.conf}
   - {src: completion/abad.bash, dst: /usr/share/bash-completion/completions/abad}
   - {src: completion/abad.fish, dst: /usr/share/fish/vendor_completions.d/abad.fish}
@@ -23,6 +24,10 @@ contents:
   - {src: README.md, dst: /usr/share/doc/abad/README.md}
   - {src: CHANGELOG.md, dst: /usr/share/doc/abad/CHANGELOG.md}
   - {src: docs, dst: /usr/share/doc/abad/docs, type: tree}
+  # Not below doc, which small systems leave out: Prometheus reads the rules from here.
+  - {src: deploy, dst: /usr/share/abad, type: tree}
+  - {src: ../../abad, dst: /usr/share/doc/abad/deploy, type: symlink}
+  - {src: LICENSE, dst: /usr/share/doc/abad/LICENSE}
   - {src: licenses, dst: /usr/share/doc/abad/licenses, type: tree}
 scripts:
   postinstall: installed

@@ -3,6 +3,7 @@ package home
 import (
 	"crypto/ed25519"
 	"crypto/rand"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"testing"
 
 	"abad/bft"
+	"abad/internal/access"
 )
 
 func adopt(t *testing.T, bundle, dir string) bool {
@@ -19,6 +21,43 @@ func adopt(t *testing.T, bundle, dir string) bool {
 		t.Fatal(err)
 	}
 	return done.Made
+}
+
+func TestAdoptFollower(t *testing.T) {
+	bundle, dir, node := t.TempDir(), filepath.Join(t.TempDir(), "home"), create(t, CreateOptions{Nodes: 1})[0]
+	refused := func(bundle, dir, why string) {
+		t.Helper()
+		if _, err := AdoptFollower(bundle, dir); err == nil || !strings.Contains(err.Error(), why) {
+			t.Errorf("%v, and not: %s", err, why)
+		}
+	}
+	refused(bundle, dir, "it has no config.toml")
+	if _, err := NewFollower(bundle, 7700); err != nil {
+		t.Fatal(err)
+	}
+	refused(node, dir, "is the home of a node")
+	refused(bundle, node, "is the home of a node")
+	key, _, err := TlogKeys(bundle, rand.Reader)
+	if err == nil {
+		_, err = AddToken(filepath.Join(bundle, TokensFile), "reader", access.Read)
+	}
+	if err := errors.Join(err, os.Chmod(filepath.Join(bundle, LogKeyFile), 0o440)); err != nil { // as orchestrators do
+		t.Fatal(err)
+	}
+	if a, err := AdoptFollower(bundle, dir); err != nil || !a.Made {
+		t.Fatalf("%+v, %v", a, err)
+	}
+	if adopted, _, err := TlogKeys(dir, nil); err != nil || !adopted.Equal(key) {
+		t.Errorf("another key: %v", err)
+	}
+	if err := RemoveToken(filepath.Join(dir, TokensFile), "reader"); err != nil {
+		t.Fatal(err)
+	}
+	if a, err := AdoptFollower(bundle, dir); err != nil || a.Made || len(a.Barred) != 1 {
+		t.Errorf("a revoked token is back: %+v, %v", a, err)
+	}
+	replace(t, bundle, CosignerKeyFile, "BEGIN", "BEGUN")
+	refused(bundle, dir, CosignerKeyFile)
 }
 
 func TestAdopt(t *testing.T) {

@@ -63,25 +63,69 @@ func Adopt(bundle, dir string) (a Adopted, err error) {
 	if err != nil {
 		return a, err
 	}
-	if err := makeData(dir); err != nil {
+	a.Barred, err = install(dir, slices.Concat(optionalFiles, requiredFiles), files, bundled)
+	return a, err
+}
+
+// AdoptFollower is [Adopt] for a follower. Its bundle has config.toml, and can have tokens, a certificate and the keys
+// of a transparency log.
+func AdoptFollower(bundle, dir string) (a Adopted, err error) {
+	if err := errors.Join(checkFollower(bundle), checkFollower(dir)); err != nil {
 		return a, err
+	}
+	names := []string{TokensFile, certificateFile, certificateKeyFile, LogKeyFile, CosignerKeyFile, ConfigFile}
+	files := map[string][]byte{}
+	for _, name := range names {
+		path := filepath.Join(bundle, name)
+		data, err := read(path, maxTOML, false)
+		switch {
+		case errors.Is(err, fs.ErrNotExist) && name == ConfigFile:
+			return a, fmt.Errorf("%s is not the bundle of a follower: it has no %s", bundle, name)
+		case errors.Is(err, fs.ErrNotExist):
+			continue
+		case err != nil:
+		case name == ConfigFile:
+			_, err = ParseConfig(path, data)
+		case name == LogKeyFile, name == CosignerKeyFile:
+			if _, err = parseNodeKey(tidy(data)); err != nil {
+				err = fmt.Errorf("%s: %w", path, err)
+			}
+		}
+		if err != nil {
+			return a, err
+		}
+		files[name] = data
+	}
+	tokens, err := ParseTokens(filepath.Join(bundle, TokensFile), files[TokensFile])
+	if err != nil {
+		return a, err
+	}
+	a.Made = !exists(filepath.Join(dir, ConfigFile))
+	a.Barred, err = install(dir, names, files, tokens)
+	return a, err
+}
+
+// install writes the checked files of a bundle into a home, in the order of names. It returns the tokens that stay revoked.
+func install(dir string, names []string, files map[string][]byte, bundled access.Grants) (barred access.Grants, err error) {
+	if err := makeData(dir); err != nil {
+		return nil, err
 	}
 	tokens := filepath.Join(dir, TokensFile)
 	end, err := begin(tokenDirs(tokens)...)
 	if err != nil {
-		return a, err
+		return nil, err
 	}
 	defer end()
 	var t transaction
-	if a.Barred, err = t.adoptTokens(tokens, bundled, files[TokensFile] != nil); err != nil {
-		return a, err
+	if barred, err = t.adoptTokens(tokens, bundled, files[TokensFile] != nil); err != nil {
+		return nil, err
 	}
-	for _, name := range slices.Concat(optionalFiles, requiredFiles) {
+	for _, name := range names {
 		if data, ok := files[name]; ok && name != TokensFile {
 			t.put(filepath.Join(dir, name), data, modeOf(name)&0o644)
 		}
 	}
-	return a, t.commit()
+	return barred, t.commit()
 }
 
 // Adopted says what [Adopt] has done.

@@ -1,17 +1,19 @@
 // Command containers prints what Docker Compose or Kubernetes would start, as lines for a shell:
 //
-//	containers compose.yaml          with the volumes as they are
-//	containers chart.yaml SECRETS    what helm template printed. Volumes are made in ./volumes, from
-//	                                 the files in SECRETS/NAME
+//	containers compose FILE    with the volumes as they are
+//	containers pod NAME        from kubectl get statefulsets,configmaps,secrets -o json, on standard
+//	                           input. Volumes are made in ./volumes
 //
 // Each line is "container KIND NAME UID:GID ENVIRONMENT MOUNTS COMMAND...", where KIND is init, main or
-// ready (the probe).
+// ready (the probe, a command or a URL).
 package main
 
 import (
-	"bytes"
 	"context"
+	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"log"
 	"os"
 	"path/filepath"
@@ -21,23 +23,17 @@ import (
 	"github.com/compose-spec/compose-go/v2/cli"
 	apps "k8s.io/api/apps/v1"
 	core "k8s.io/api/core/v1"
-	"sigs.k8s.io/yaml"
 )
 
 const entrypoint = "/abad" // of the image
 
 func main() {
 	log.SetFlags(0)
-	var err error
-	switch len(os.Args) {
-	case 2:
-		err = compose(os.Args[1])
-	case 3:
-		err = chart(os.Args[1], os.Args[2])
-	default:
-		log.Fatal("usage: containers FILE [SECRETS]")
+	commands := map[string]func(string) error{"compose": compose, "pod": pod}
+	if len(os.Args) != 3 || commands[os.Args[1]] == nil {
+		log.Fatal("usage: containers compose FILE | pod NAME")
 	}
-	if err != nil {
+	if err := commands[os.Args[1]](os.Args[2]); err != nil {
 		log.Fatal(err)
 	}
 }
@@ -67,7 +63,9 @@ func compose(file string) error {
 		s := project.Services[name]
 		var env, mounts []string
 		for k, v := range s.Environment {
-			env = append(env, k+"="+*v)
+			if v != nil {
+				env = append(env, k+"="+*v)
+			}
 		}
 		for _, v := range s.Volumes {
 			mounts = append(mounts, v.Source+":"+v.Target)
@@ -78,85 +76,139 @@ func compose(file string) error {
 	return nil
 }
 
-func chart(file, secrets string) error {
-	data, err := os.ReadFile(file)
+// cluster is what a kubelet needs to know.
+type cluster struct {
+	sets  map[string]apps.StatefulSet
+	files map[string]map[string][]byte // by "Secret/NAME" or "ConfigMap/NAME", and by key
+}
+
+func readCluster(in io.Reader) (c cluster, err error) {
+	var list struct{ Items []json.RawMessage }
+	if err := json.NewDecoder(in).Decode(&list); err != nil {
+		return c, err
+	}
+	c = cluster{map[string]apps.StatefulSet{}, map[string]map[string][]byte{}}
+	for _, item := range list.Items {
+		var set apps.StatefulSet
+		var secret core.Secret
+		var settings core.ConfigMap
+		switch err = json.Unmarshal(item, &set); set.Kind {
+		case "StatefulSet":
+			c.sets[set.Name+"-0"] = set
+		case "Secret":
+			err = json.Unmarshal(item, &secret)
+			c.files["Secret/"+set.Name] = secret.Data
+		case "ConfigMap":
+			err = json.Unmarshal(item, &settings)
+			c.files["ConfigMap/"+set.Name] = map[string][]byte{}
+			for key, text := range settings.Data {
+				c.files["ConfigMap/"+set.Name][key] = []byte(text)
+			}
+		}
+		if err != nil {
+			return c, err
+		}
+	}
+	return c, nil
+}
+
+// project writes the files of a Secret or a ConfigMap into a volume. Without items, it takes all.
+func (c cluster) project(dir, source string, items []core.KeyToPath, optional *bool, mode int32, group int) error {
+	files, exists := c.files[source]
+	needed := optional == nil || !*optional
+	if !exists && needed {
+		return fmt.Errorf("there is no %s", source)
+	}
+	if len(items) == 0 {
+		for key := range files {
+			items = append(items, core.KeyToPath{Key: key, Path: key})
+		}
+	}
+	for _, item := range items {
+		data, exists := files[item.Key]
+		if !exists && needed {
+			return fmt.Errorf("%s has no %s", source, item.Key)
+		}
+		path := filepath.Join(dir, item.Path)
+		if exists {
+			if err := errors.Join(os.WriteFile(path, data, os.FileMode(mode)), os.Chown(path, 0, group)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// fill makes a volume that has Secrets and ConfigMaps anew.
+func (c cluster) fill(dir string, v core.Volume, group int) error {
+	errs := []error{directory(dir, group, 0o750)}
+	old, _ := filepath.Glob(dir + "/*")
+	for _, path := range old {
+		errs = append(errs, os.Remove(path))
+	}
+	if s := v.Secret; s != nil {
+		return errors.Join(append(errs, c.project(dir, "Secret/"+s.SecretName, s.Items, s.Optional, *s.DefaultMode, group))...)
+	}
+	for _, source := range v.Projected.Sources {
+		if s := source.Secret; s != nil {
+			errs = append(errs, c.project(dir, "Secret/"+s.Name, s.Items, s.Optional, *v.Projected.DefaultMode, group))
+		}
+		if m := source.ConfigMap; m != nil {
+			errs = append(errs, c.project(dir, "ConfigMap/"+m.Name, m.Items, m.Optional, *v.Projected.DefaultMode, group))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+func pod(name string) error {
+	all, err := readCluster(os.Stdin)
 	if err != nil {
 		return err
 	}
-	settings := map[string]core.ConfigMap{}
-	var sets []apps.StatefulSet
-	for _, document := range bytes.Split(data, []byte("\n---\n")) {
-		var m core.ConfigMap
-		var s apps.StatefulSet
-		if err := yaml.Unmarshal(document, &m); err == nil && m.Kind == "ConfigMap" {
-			settings[m.Name] = m
-		}
-		if err := yaml.Unmarshal(document, &s); err == nil && s.Kind == "StatefulSet" {
-			sets = append(sets, s)
+	set, exists := all.sets[name]
+	if !exists {
+		return fmt.Errorf("there is no pod %s", name)
+	}
+	spec, host := set.Spec.Template.Spec, name+"."+set.Spec.ServiceName
+	user := fmt.Sprintf("%d:%d", *spec.SecurityContext.RunAsUser, *spec.SecurityContext.RunAsGroup)
+	group := int(*spec.SecurityContext.FSGroup)
+	volume := func(v string) string { return filepath.Join("volumes", name, v) }
+	for _, v := range set.Spec.VolumeClaimTemplates {
+		if err := directory(volume(v.Name), group, 0o775|os.ModeSetgid); err != nil {
+			return err
 		}
 	}
-	for _, s := range sets {
-		pod, name := s.Spec.Template.Spec, s.Name+"-0."+s.Spec.ServiceName
-		user := fmt.Sprintf("%d:%d", *pod.SecurityContext.RunAsUser, *pod.SecurityContext.RunAsGroup)
-		group := int(*pod.SecurityContext.FSGroup)
-		volume := func(v string) string { return filepath.Join("volumes", name, v) }
-		for _, v := range s.Spec.VolumeClaimTemplates {
-			if err := directory(volume(v.Name), group, 0o775|os.ModeSetgid); err != nil {
-				return err
-			}
+	for _, v := range spec.Volumes {
+		if err := all.fill(volume(v.Name), v, group); err != nil {
+			return err
 		}
-		for _, v := range pod.Volumes {
-			if err := directory(volume(v.Name), group, 0o750); err != nil {
-				return err
+	}
+	print := func(kind string, c core.Container, command ...string) {
+		var env, mounts []string
+		for _, e := range c.Env {
+			if e.ValueFrom != nil {
+				from := e.ValueFrom.SecretKeyRef
+				e.Value = string(all.files["Secret/"+from.Name][from.Key])
 			}
-			old, _ := filepath.Glob(volume(v.Name) + "/*")
-			for _, path := range old {
-				if err := os.Remove(path); err != nil {
-					return err
-				}
-			}
-			for _, source := range v.Projected.Sources {
-				files := map[string][]byte{}
-				if source.ConfigMap != nil {
-					for k, text := range settings[source.ConfigMap.Name].Data {
-						files[k] = []byte(text)
-					}
-				}
-				if source.Secret != nil {
-					for _, item := range source.Secret.Items {
-						if files[item.Path], err = os.ReadFile(filepath.Join(secrets, source.Secret.Name, item.Key)); err != nil {
-							return err
-						}
-					}
-				}
-				for path, data := range files {
-					path = filepath.Join(volume(v.Name), path)
-					if err := os.WriteFile(path, data, os.FileMode(*v.Projected.DefaultMode)); err != nil {
-						return err
-					}
-					if err := os.Chown(path, 0, group); err != nil {
-						return err
-					}
-				}
-			}
+			env = append(env, e.Name+"="+e.Value)
 		}
-		print := func(kind string, c core.Container, command []string) {
-			var env, mounts []string
-			for _, e := range c.Env {
-				env = append(env, e.Name+"="+e.Value)
-			}
-			for _, m := range c.VolumeMounts {
-				mounts = append(mounts, volume(m.Name)+":"+m.MountPath)
-			}
-			line(kind, name, user, env, mounts, command)
+		for _, m := range c.VolumeMounts {
+			mounts = append(mounts, volume(m.Name)+":"+m.MountPath)
 		}
-		for _, c := range pod.InitContainers {
-			print("init", c, append([]string{entrypoint}, c.Args...))
+		line(kind, host, user, env, mounts, command)
+	}
+	for _, c := range spec.InitContainers {
+		print("init", c, append([]string{entrypoint}, c.Args...)...)
+	}
+	for _, c := range spec.Containers {
+		print("main", c, append([]string{entrypoint}, c.Args...)...)
+		get := c.ReadinessProbe.HTTPGet
+		if get == nil {
+			print("ready", c, c.ReadinessProbe.Exec.Command...)
+			continue
 		}
-		for _, c := range pod.Containers {
-			print("main", c, append([]string{entrypoint}, c.Args...))
-			print("ready", c, c.ReadinessProbe.Exec.Command)
-		}
+		port := c.Ports[slices.IndexFunc(c.Ports, func(p core.ContainerPort) bool { return p.Name == get.Port.StrVal })]
+		print("ready", c, fmt.Sprintf("%s://%s:%d%s", strings.ToLower(string(get.Scheme)), host, port.ContainerPort, get.Path))
 	}
 	return nil
 }

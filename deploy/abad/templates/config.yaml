@@ -6,21 +6,9 @@ metadata:
 data:
   config.toml: |
     listen = ":7400"
-    {{- if .Values.api.tlsSecret }}
-    api = ":7500"
-    {{- else }}
-    api = "127.0.0.1:7500"
-    {{- end }}
+    {{- include "abad.config" (dict "root" . "port" 7500 "tls" .Values.api.tlsSecret "retain" .Values.retain) | nindent 4 }}
+    {{- if (.Values.peers).noDuplicates }}
 
-    [log]
-    level = {{ .Values.log.level | quote }}
-    format = {{ .Values.log.format | quote }}
-
-    [store]
-    retain = {{ .Values.retain }}
-    {{- if .Values.api.tlsSecret }}
-
-    [access]
-    certificate = "/tls/tls.crt"
-    key = "/tls/tls.key"
+    [peers]
+    no_duplicates = true
     {{- end }}

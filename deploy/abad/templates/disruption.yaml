@@ -3,7 +3,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ .Release.Name | quote }}
   labels: {{- include "abad.labels" . | nindent 4 }}
 spec:
   maxUnavailable: {{ include "abad.faulty" . }}

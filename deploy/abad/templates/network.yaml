@@ -2,7 +2,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ .Release.Name | quote }}
   labels: {{- include "abad.labels" . | nindent 4 }}
 spec:
   podSelector:
@@ -16,6 +16,10 @@ spec:
         - {protocol: UDP, port: 7400}
     {{- if .Values.api.tlsSecret }}
     - from: {{- toYaml .Values.api.from | nindent 8 }}
+        {{- if (.Values.follower).enabled }}
+        - podSelector:
+            matchLabels: {{- include "abad.followerLabels" . | nindent 14 }}
+        {{- end }}
       ports:
         - {protocol: TCP, port: 7500}
     {{- end }}
