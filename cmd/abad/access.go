@@ -219,7 +219,7 @@ func listTokens(c *cli.Context) error {
 	w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "name\trole\tsha256")
 	for _, g := range policy.Grants {
-		fmt.Fprintf(w, "%s\t%s\t%.16s\n", g.Name, g.Role, g.Hash)
+		fmt.Fprintf(w, "%s\t%s\t%.16s\n", text.Redact(g.Name), g.Role, g.Hash)
 	}
 	return w.Flush()
 }

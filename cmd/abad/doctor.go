@@ -55,16 +55,18 @@ func runDoctor(c *cli.Context) error {
 	if c.Context.Err() != nil {
 		return c.Context.Err()
 	}
+	var findings bytes.Buffer // they quote files and flags
 	if c.Bool("json") {
-		out := json.NewEncoder(c.App.Writer)
+		out := json.NewEncoder(&findings)
 		for _, f := range report {
 			if err := out.Encode(f); err != nil {
 				return err
 			}
 		}
-	} else if err := report.Print(c.App.Writer); err != nil {
+	} else if err := report.Print(&findings); err != nil {
 		return err
 	}
+	fmt.Fprint(c.App.Writer, text.Redact(findings.String()))
 	if n := report.Count(doctor.Fail); n > 0 {
 		return fmt.Errorf("%d of %d checks failed", n, len(report))
 	}

@@ -6,6 +6,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -70,12 +71,12 @@ func TestNoSecretIsRepeated(t *testing.T) {
 				continue // it would end the process, and it is its own subcommand
 			}
 			try(names, c.Subcommands)
-			for secret, given := range map[string]string{token[5:]: token, "hunter2": "https://me:hunter2@127.0.0.1:1"} {
+			for secret, given := range map[string]string{token[5:]: token, "hunter2": "https://me:hunter2,x@127.0.0.1:1"} {
 				for _, name := range []string{"ABAD_TOKEN", "ABAD_API", "ABAD_HOME", "ABAD_KEY", "ABAD_CA"} {
 					t.Setenv(name, given)
 				}
 				lines := [][]string{{"--help"}, {"--" + given}}
-				if c.Name == "token" || len(names) > 1 && names[0] == "token" || c.Name == "status" || c.Name == "log" {
+				if slices.Contains([]string{"token", "status", "log", "doctor"}, names[0]) {
 					lines = append(lines, nil, []string{given}, []string{"--role", given, "x"}, []string{"--from", given}, []string{"--cluster", given}) // these run, and end at once
 				}
 				for _, line := range lines {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"regexp"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/internal/home"
+	"abad/internal/text"
 )
 
 // flagsFirst moves the flags of a command before its arguments, so that `abad submit
@@ -227,7 +229,7 @@ func flagHelp(command *cli.Command, name string) string {
 // withUsageHint adds a hint to the errors in a command line that have none.
 func withUsageHint(action cli.ActionFunc) cli.ActionFunc {
 	return func(c *cli.Context) error {
-		err := checkDashes(c)
+		err := cmp.Or(checkDashes(c), checkAddresses(c))
 		if err == nil {
 			err = action(c)
 		}
@@ -238,6 +240,17 @@ func withUsageHint(action cli.ActionFunc) cli.ActionFunc {
 		}
 		return err
 	}
+}
+
+// checkAddresses refuses a secret in a list of addresses. Once the list is split at its commas, no message could tell
+// which part is secret.
+func checkAddresses(c *cli.Context) error {
+	for _, flag := range []string{"api", "cluster"} {
+		if list := c.String(flag); strings.Contains(list, "://") && text.Redact(list) != list {
+			return hintf(usagef("--%s: %q has a user, a password or a token in it", flag, text.Redact(list)), "give a token with --token or ABAD_TOKEN")
+		}
+	}
+	return nil
 }
 
 // notOf describes what is wrong with the value of a flag.

@@ -111,7 +111,7 @@ func wayOut(err error) string {
 	case errors.Is(err, store.ErrDamaged):
 		return "in a cluster of four or more, abad start repairs or replaces it by itself. Otherwise move data away, and abad restore a backup"
 	case path == os.Stdout.Name():
-		return "look at where the output goes; it is incomplete"
+		return "look at where the output goes. It is incomplete, but the files of homes are whole"
 	case errors.Is(err, syscall.EBUSY):
 		return "it is a mount point: mount the directory around it, or let abad adopt copy the files into a home of the node's own"
 	case errors.Is(err, syscall.EROFS):

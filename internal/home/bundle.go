@@ -28,7 +28,7 @@ import (
 //
 // Tokens that were added or removed in the home stay so, see [history]. If the bundle is wrong, the home does not change.
 func Adopt(bundle, dir string) (a Adopted, err error) {
-	files, err := readBundle(bundle)
+	files, err := readBundle(bundle, "node", requiredFiles, optionalFiles)
 	if err == nil {
 		err = checkFormats(bundle)
 	}
@@ -74,27 +74,17 @@ func AdoptFollower(bundle, dir string) (a Adopted, err error) {
 		return a, err
 	}
 	names := []string{TokensFile, certificateFile, certificateKeyFile, LogKeyFile, CosignerKeyFile, ConfigFile}
-	files := map[string][]byte{}
-	for _, name := range names {
-		path := filepath.Join(bundle, name)
-		data, err := read(path, maxTOML, false)
-		switch {
-		case errors.Is(err, fs.ErrNotExist) && name == ConfigFile:
-			return a, fmt.Errorf("%s is not the bundle of a follower: it has no %s", bundle, name)
-		case errors.Is(err, fs.ErrNotExist):
-			continue
-		case err != nil:
-		case name == ConfigFile:
-			_, err = ParseConfig(path, data)
-		case name == LogKeyFile, name == CosignerKeyFile:
-			if _, err = parseNodeKey(tidy(data)); err != nil {
-				err = fmt.Errorf("%s: %w", path, err)
-			}
+	files, err := readBundle(bundle, "follower", []string{ConfigFile}, names[:len(names)-1])
+	if err != nil {
+		return a, err
+	}
+	if _, err := ParseConfig(filepath.Join(bundle, ConfigFile), files[ConfigFile]); err != nil {
+		return a, err
+	}
+	for _, name := range []string{LogKeyFile, CosignerKeyFile} {
+		if _, err := parseNodeKey(tidy(files[name])); err != nil && files[name] != nil {
+			return a, fmt.Errorf("%s: %w", filepath.Join(bundle, name), err)
 		}
-		if err != nil {
-			return a, err
-		}
-		files[name] = data
 	}
 	tokens, err := ParseTokens(filepath.Join(bundle, TokensFile), files[TokensFile])
 	if err != nil {
@@ -110,7 +100,7 @@ func install(dir string, names []string, files map[string][]byte, bundled access
 	if err := makeData(dir); err != nil {
 		return nil, err
 	}
-	tokens := filepath.Join(dir, TokensFile)
+	tokens := filepath.Join(dir, tokensName(files))
 	end, err := begin(tokenDirs(tokens)...)
 	if err != nil {
 		return nil, err
@@ -191,18 +181,19 @@ func (t *transaction) adoptTokens(path string, bundled access.Grants, given bool
 		return nil, err
 	}
 	h, err := readHistory(path)
-	if err != nil || lost && !given && len(h) == 0 {
+	if err != nil {
 		return nil, err
 	}
-	if len(h) == 0 && !lost { // an earlier release has adopted the home, and wrote config.toml last
+	if !h.adopted && !lost { // an earlier release has adopted the home, and wrote config.toml last
 		last := own
 		if !given || newer(path, filepath.Join(filepath.Dir(path), ConfigFile)) {
 			last = bundled
 		}
 		for _, g := range last {
-			h[g.Hash] = past{bundled: g.Role}
+			h.tokens[g.Hash] = past{h.tokens[g.Hash].revoked, g.Role}
 		}
 	}
+	h.adopted = true
 	merged, barred := h.merge(own, bundled, lost)
 	if len(merged) > access.MaxGrants {
 		return nil, fmt.Errorf("%s would have %d tokens with those of the bundle, and the limit is %d", path, len(merged), access.MaxGrants)
@@ -210,7 +201,9 @@ func (t *transaction) adoptTokens(path string, bundled access.Grants, given bool
 	if lost || !slices.Equal(merged, own) {
 		data = encodeTokens(merged)
 	}
-	t.put(path, data, 0o600)
+	if given || !lost || len(h.tokens) > 0 { // otherwise the API has never asked for tokens
+		t.put(path, data, 0o600)
+	}
 	t.put(path+historySuffix, h.encode(), 0o600)
 	return barred, nil
 }
@@ -255,21 +248,35 @@ var (
 	requiredFiles = []string{ConfigFile, ClusterFile, CoinKeyFile, NodeKeyFile}
 )
 
-// readBundle reads the required and the optional files of a bundle.
-func readBundle(bundle string) (map[string][]byte, error) {
+// readBundle reads the required and the optional files of a bundle. The tokens are under [TokensFile], even if its
+// config.toml gives them another name.
+func readBundle(bundle, of string, required, optional []string) (map[string][]byte, error) {
 	files := map[string][]byte{}
-	for _, name := range slices.Concat(optionalFiles, requiredFiles) {
+	for _, name := range slices.Concat(required, optional) {
+		path := filepath.Join(bundle, name)
+		if name == TokensFile {
+			path = filepath.Join(bundle, tokensName(files))
+		}
 		limit := map[string]int64{ConfigFile: maxTOML, TokensFile: maxTOML, NodeKeyFile: maxKey, CoinKeyFile: maxShare}[name]
-		data, err := read(filepath.Join(bundle, name), cmp.Or(limit, maxRoster), false)
+		data, err := read(path, cmp.Or(limit, maxRoster), false)
 		switch {
 		case err == nil:
 			files[name] = data
-		case errors.Is(err, fs.ErrNotExist) && slices.Contains(optionalFiles, name):
-		case errors.Is(err, fs.ErrNotExist):
-			return nil, fmt.Errorf("%s is not the bundle of a node: it has no %s", bundle, name)
-		default:
+		case !errors.Is(err, fs.ErrNotExist):
 			return nil, err
+		case system.Reachable(path) != nil:
+			return nil, system.Reachable(path)
+		case slices.Contains(required, name):
+			return nil, fmt.Errorf("%s is not the bundle of a %s: it has no %s", bundle, of, name)
 		}
 	}
 	return files, nil
+}
+
+func tokensName(files map[string][]byte) string {
+	conf, _ := ParseConfig(ConfigFile, files[ConfigFile]) // the caller reports errors
+	if name := conf.Access.Tokens; filepath.Base(name) == name {
+		return name
+	}
+	return TokensFile
 }

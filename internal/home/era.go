@@ -231,7 +231,7 @@ func FinishEntry(dir string) error {
 	share := filepath.Join(dir, CoinKeyFile)
 	err = move(filepath.Join(dir, nextShare), share)
 	if errors.Is(err, fs.ErrNotExist) && h.loadCoinKey() != nil {
-		err = system.Remove(share)
+		err = removeFile(share)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err

@@ -87,6 +87,9 @@ func move(from, to string) error {
 			return system.Blame(to, err)
 		}
 	}
+	if err := checkLink(from); err != nil {
+		return err
+	}
 	data, err := read(from, maxRoster, false)
 	if err == nil {
 		err = replaceFile(to, data, modeOf(filepath.Base(to)))
@@ -95,6 +98,14 @@ func move(from, to string) error {
 		return err
 	}
 	return errors.Join(system.Remove(from), discard(from))
+}
+
+// removeFile deletes a file, see [system.Remove].
+func removeFile(path string) error {
+	if err := checkLink(path); err != nil {
+		return err
+	}
+	return system.Remove(path)
 }
 
 // discard deletes what has done its job. A mounted file stays, and means nothing any more.

@@ -27,7 +27,7 @@ func (h *Home) Leave() error {
 		marked = replaceFile(filepath.Join(h.Dir, leftFile), []byte(text), 0o644)
 	}
 	// The journals of a change that keeps the key have the share too. Others have shares of the keys that they have made.
-	errs := []error{marked, removeHalfWrittenShares(h.Dir), system.Remove(filepath.Join(h.Dir, CoinKeyFile))}
+	errs := []error{marked, removeHalfWrittenShares(h.Dir), removeFile(filepath.Join(h.Dir, CoinKeyFile))}
 	for _, name := range []string{changeDir, foundingDir, nextShare, stagedDir} {
 		errs = append(errs, os.RemoveAll(filepath.Join(h.Dir, name)))
 	}

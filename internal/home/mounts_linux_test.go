@@ -102,4 +102,8 @@ func TestRootFollowsNoForeignLink(t *testing.T) {
 	if err := WriteChange(dir, &Change{}); err == nil || contents(t, dir)[link] != "as it was" {
 		t.Error(err)
 	}
+	do(t, os.Mkdir(filepath.Join(dir, committedDir), 0o700), os.Rename(link, filepath.Join(dir, committedDir, "loot")))
+	if err := FinishEntry(dir); err == nil || !exists(precious) || exists(filepath.Join(dir, "loot")) {
+		t.Error(err)
+	}
 }

@@ -224,7 +224,7 @@ func (c *cluster) secure(i int) ([]file, error) {
 		{certificateFile, certificate, 0o644},
 		{certificateKeyFile, key, 0o600},
 		{TokensFile, encodeTokens(access.Grants{operatorGrant(c.token)}), 0o600},
-		{TokensFile + historySuffix, history{c.token.Hash(): {}}.encode(), 0o600},
+		{TokensFile + historySuffix, history{tokens: map[access.Hash]past{c.token.Hash(): {}}}.encode(), 0o600},
 	}, nil
 }
 

@@ -96,7 +96,7 @@ func Publish(dir, operator, host string) (p Published, err error) {
 	}
 	var t transaction
 	t.dirs = []string{filepath.Clean(operator)} // first: without its token, the next try after a crash would make another one
-	if p.Revoked, err = t.admit(conf.Access.Tokens, access.Token(o.Token)); err != nil {
+	if p.Revoked, err = t.admit(conf.Access.Tokens, access.Token(o.Token), certified(conf.Access.Certificate, trusted)); err != nil {
 		return p, err
 	}
 	if trusted, err = p.certify(&t, dir, conf.Access, host, port, trusted); err != nil {
@@ -274,8 +274,9 @@ func (m members) tell(t *transaction, dir string, o Operator, trusted []byte) er
 	return err
 }
 
-// admit adds the token of an [OperatorDir] to a file, unless that has it, or it was revoked there.
-func (t *transaction) admit(path string, token access.Token) (revoked bool, err error) {
+// admit adds the token of an [OperatorDir] to a file, unless that has it, or it was revoked there. again says that
+// the directory knows the node, which therefore had the token, even if an earlier release has recorded nothing.
+func (t *transaction) admit(path string, token access.Token, again bool) (revoked bool, err error) {
 	grants, err := ReadTokens(path)
 	lost := errors.Is(err, fs.ErrNotExist)
 	if err != nil && !lost {
@@ -285,7 +286,7 @@ func (t *transaction) admit(path string, token access.Token) (revoked bool, err 
 	if _, ok := grants.Find(token); ok || err != nil {
 		return false, err
 	}
-	if h.bars(token.Hash(), lost) {
+	if h.bars(token.Hash(), lost) || again && !lost {
 		return true, nil
 	}
 	if len(grants) == access.MaxGrants {
@@ -295,10 +296,29 @@ func (t *transaction) admit(path string, token access.Token) (revoked bool, err 
 	for i := 2; slices.ContainsFunc(grants, func(other access.Grant) bool { return other.Name == g.Name }); i++ {
 		g.Name = fmt.Sprintf("%s-%d", operatorToken, i) // somebody may still use the token of a lost directory
 	}
-	h[g.Hash] = past{bundled: h[g.Hash].bundled}
+	h.tokens[g.Hash] = past{bundled: h.tokens[g.Hash].bundled}
 	t.put(path, encodeTokens(append(grants, g)), 0o600)
 	t.put(path+historySuffix, h.encode(), 0o600)
 	return false, nil
+}
+
+// certified reports whether the certificate in a file is by abad, and among the trusted ones or signed by one.
+func certified(path string, trusted []byte) bool {
+	data, _ := read(path, maxRoster, false) // certify reports errors
+	block, _ := pem.Decode(data)
+	if block == nil {
+		return false
+	}
+	own, err := x509.ParseCertificate(block.Bytes)
+	if err != nil || !madeHere(own) {
+		return false
+	}
+	for block, rest := pem.Decode(trusted); block != nil; block, rest = pem.Decode(rest) {
+		if c, err := x509.ParseCertificate(block.Bytes); err == nil && (c.Equal(own) || own.CheckSignatureFrom(c) == nil) {
+			return true
+		}
+	}
+	return false
 }
 
 // renewBefore is how long a certificate must be valid, or it gets a successor. The alert comes two weeks before

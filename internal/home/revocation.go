@@ -16,7 +16,10 @@ import (
 
 // history has the tokens that came with a bundle or an [OperatorDir], or were revoked. [Adopt] and [Publish] run again and
 // again with the same tokens, and without it would bring back what an operator has taken away.
-type history map[access.Hash]past
+type history struct {
+	tokens  map[access.Hash]past
+	adopted bool // tokens has those of the last bundle. Earlier releases did not record them
+}
 
 type past struct {
 	revoked bool        // by a command, or in the bundle. Otherwise it was only given
@@ -28,7 +31,7 @@ const historySuffix = ".history"
 
 // readHistory returns an empty history if there is no file.
 func readHistory(tokens string) (history, error) {
-	h, path := history{}, tokens+historySuffix
+	h, path := history{tokens: map[access.Hash]past{}}, tokens+historySuffix
 	data, err := read(path, maxRoster, false)
 	if errors.Is(err, fs.ErrNotExist) {
 		return h, nil
@@ -37,12 +40,16 @@ func readHistory(tokens string) (history, error) {
 		data, err = release.Text(path, data)
 	}
 	if err != nil {
-		return nil, err
+		return h, err
 	}
 	for number, line := range text.Lines(data) {
+		if line == "adopted" {
+			h.adopted = true
+			continue
+		}
 		words := strings.Fields(line)
 		if len(words) != 3 || words[1] != "given" && words[1] != "revoked" {
-			return nil, fmt.Errorf("%s:%d: the line is damaged", path, number)
+			return h, fmt.Errorf("%s:%d: the line is damaged", path, number)
 		}
 		hash, err := access.ParseHash(words[0])
 		p := past{revoked: words[1] == "revoked"}
@@ -50,21 +57,24 @@ func readHistory(tokens string) (history, error) {
 			p.bundled, err = access.ParseRole(words[2])
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%s:%d: %w", path, number, err)
+			return h, fmt.Errorf("%s:%d: %w", path, number, err)
 		}
-		h[hash] = p
+		h.tokens[hash] = p
 	}
 	return h, nil
 }
 
 func (h history) encode() []byte {
 	lines := []byte("# Tokens that abad adopt and abad access do not add again: SHA-256, state, role in the last bundle.\n")
-	for _, hash := range slices.SortedFunc(maps.Keys(h), func(a, b access.Hash) int { return bytes.Compare(a[:], b[:]) }) {
+	if h.adopted {
+		lines = append(lines, "adopted\n"...)
+	}
+	for _, hash := range slices.SortedFunc(maps.Keys(h.tokens), func(a, b access.Hash) int { return bytes.Compare(a[:], b[:]) }) {
 		state := "given"
-		if h[hash].revoked {
+		if h.tokens[hash].revoked {
 			state = "revoked"
 		}
-		lines = fmt.Appendln(lines, hash, state, h[hash].bundled)
+		lines = fmt.Appendln(lines, hash, state, h.tokens[hash].bundled)
 	}
 	return lines
 }
@@ -72,7 +82,7 @@ func (h history) encode() []byte {
 // bars reports whether a token that the home does not have must stay out. lost says that the whole file of
 // tokens is gone, which revokes none in particular.
 func (h history) bars(hash access.Hash, lost bool) bool {
-	p, known := h[hash]
+	p, known := h.tokens[hash]
 	return p.revoked || known && !lost
 }
 
@@ -80,19 +90,19 @@ func (h history) bars(hash access.Hash, lost bool) bool {
 // are those of the bundle that stay out.
 func (h history) merge(own, bundled access.Grants, lost bool) (merged, barred access.Grants) {
 	merged = slices.Clone(own)
-	for hash, p := range h {
+	for hash, p := range h.tokens {
 		if p.bundled != access.Nobody && indexOf(bundled, hash) < 0 {
-			h[hash] = past{revoked: true}
+			h.tokens[hash] = past{revoked: true}
 			merged = slices.DeleteFunc(merged, func(g access.Grant) bool { return g.Hash == hash })
 		}
 	}
 	for _, g := range bundled {
-		before, at := h[g.Hash], indexOf(merged, g.Hash)
+		before, at := h.tokens[g.Hash], indexOf(merged, g.Hash)
 		if at < 0 && h.bars(g.Hash, lost) {
-			h[g.Hash], barred = past{revoked: true, bundled: g.Role}, append(barred, g)
+			h.tokens[g.Hash], barred = past{revoked: true, bundled: g.Role}, append(barred, g)
 			continue
 		}
-		h[g.Hash] = past{bundled: g.Role}
+		h.tokens[g.Hash] = past{bundled: g.Role}
 		if at >= 0 && before.bundled == g.Role {
 			continue // the home may have given it another role
 		}

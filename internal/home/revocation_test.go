@@ -55,6 +55,12 @@ func TestAdoptKeepsChangesOfBothSides(t *testing.T) {
 			wantTokens(t, own, want)
 		}
 	}
+	adopt(t, bundle, dir)
+	if exists(own) {
+		t.Error("the API asks for tokens")
+	}
+	after("early:read", add(own, "early", access.Read))
+	do(t, RemoveToken(own, "early"))
 	after("a:operate b:operate c:operate d:operate", add(bundled, "a", access.Operate), add(bundled, "b", access.Operate), add(bundled, "c", access.Operate), add(bundled, "d", access.Operate))
 	first, err := os.ReadFile(bundled)
 	after("b:operate c:operate d:operate local:read", err, RemoveToken(own, "a"), add(own, "local", access.Read))
@@ -66,6 +72,19 @@ func TestAdoptKeepsChangesOfBothSides(t *testing.T) {
 	after("d:operate", os.Remove(own))
 	after("a:read d:operate", add(own, "a", access.Read))
 	after("", os.Remove(bundled))
+}
+
+// A bundle whose tokens are not where they usually are does not open the API.
+func TestAdoptFindsTheTokens(t *testing.T) {
+	bundle, dir := create(t, CreateOptions{Nodes: 1})[0], t.TempDir()
+	do(t, os.Symlink("gone", filepath.Join(bundle, TokensFile)))
+	if _, err := Adopt(bundle, dir); err == nil || !strings.Contains(err.Error(), "is a link to gone") {
+		t.Error(err)
+	}
+	edit(t, filepath.Join(bundle, ConfigFile), `# tokens = "tokens.toml"`, `tokens = "api.toml"`)
+	do(t, AcceptToken(filepath.Join(bundle, "api.toml"), "a", access.Read, access.NewToken()))
+	adopt(t, bundle, dir)
+	wantTokens(t, filepath.Join(dir, "api.toml"), "a:read")
 }
 
 // Earlier releases kept no history, so only the times of the files tell who has changed the tokens.
@@ -85,6 +104,7 @@ func TestAdoptAfterAnUpgrade(t *testing.T) {
 func TestPublishKeepsARevokedTokenOut(t *testing.T) {
 	homes, operator := secured(t)
 	do(t, RemoveToken(filepath.Join(homes[0], TokensFile), "operator"), writeTokens(filepath.Join(homes[1], TokensFile), nil))
+	do(t, os.Remove(filepath.Join(homes[1], TokensFile+historySuffix))) // as in a home of an earlier release
 	for _, dir := range homes[:2] {
 		if !publish(t, dir, operator).Revoked {
 			t.Error("it does not say so")
@@ -136,6 +156,6 @@ func TestTokenThatNobodyHasSeen(t *testing.T) {
 	if wrong := AcceptToken(path, string(token), access.Read, access.NewToken()); !errors.Is(wrong, ErrTokenAsName) {
 		t.Error(wrong)
 	}
-	do(t, err, RemoveToken(path, string(token)))
+	do(t, err, os.Chmod(path, 0o640), RemoveToken(path, string(token)))
 	wantTokens(t, path, "")
 }

@@ -168,13 +168,19 @@ func RemoveToken(path, name string) error {
 		return err
 	}
 	defer end()
-	grants, err := ReadTokens(path)
+	data, err := read(path, maxTOML, false) // a running node accepts the token whatever the mode is
+	if err != nil {
+		return err
+	}
+	grants, err := ParseTokens(path, data)
 	if err != nil {
 		return err
 	}
 	i := slices.IndexFunc(grants, func(g access.Grant) bool { return g.Name == name || g.Hash == access.Token(name).Hash() })
 	if i < 0 && name == "operator" { // the name of operatorToken in earlier releases, and so in people's scripts
-		i = slices.IndexFunc(grants, func(g access.Grant) bool { return g == access.Grant{Name: operatorToken, Role: access.Submit, Hash: g.Hash} })
+		i = slices.IndexFunc(grants, func(g access.Grant) bool {
+			return g == access.Grant{Name: operatorToken, Role: access.Submit, Hash: g.Hash}
+		})
 	}
 	if i < 0 {
 		return fmt.Errorf("%s has no token %q", path, name)
@@ -190,7 +196,7 @@ func RemoveToken(path, name string) error {
 	}
 	// This only matters for a token that an earlier release has given, or if the whole file is lost later.
 	if h, err := readHistory(path); err == nil {
-		h[hash] = past{revoked: true, bundled: h[hash].bundled}
+		h.tokens[hash] = past{revoked: true, bundled: h.tokens[hash].bundled}
 		_ = replaceFile(path+historySuffix, h.encode(), 0o600)
 	}
 	return nil

@@ -2,6 +2,7 @@ package home
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -17,6 +18,7 @@ import (
 type transaction struct {
 	files []update
 	dirs  []string
+	err   error        // of reading an old file, which could then not be put back
 	fault func() error // for tests: called before each step that changes what readers see
 }
 
@@ -38,6 +40,9 @@ func (t *transaction) put(path string, data []byte, mode fs.FileMode) {
 	old, err := read(path, maxRoster, false)
 	if info, gone := os.Stat(path); err == nil && gone == nil && bytes.Equal(old, data) && (mode&0o077 != 0 || info.Mode()&0o077 == 0) {
 		return
+	}
+	if !errors.Is(err, fs.ErrNotExist) {
+		t.err = cmp.Or(t.err, err)
 	}
 	t.files = append(t.files, update{path, data, old, mode, !errors.Is(err, fs.ErrNotExist)})
 	if dir := filepath.Dir(path); !slices.Contains(t.dirs, dir) {
@@ -62,6 +67,9 @@ func (t *transaction) commit() error {
 
 // stage does all that a full disk, a mount or a permission can refuse.
 func (t *transaction) stage() error {
+	if t.err != nil {
+		return t.err
+	}
 	for _, f := range t.files {
 		if err := replaceable(f.path); err != nil {
 			return err
@@ -69,7 +77,14 @@ func (t *transaction) stage() error {
 	}
 	for _, dir := range t.dirs {
 		staged := filepath.Join(dir, stagedDir)
-		if err := errors.Join(os.RemoveAll(staged), os.Mkdir(staged, 0o700), inherit(staged, staged, 0o700)); err != nil {
+		owner, err := ownerFile(dir) // who has to finish after a crash
+		if err == nil {
+			err = errors.Join(os.RemoveAll(staged), os.Mkdir(staged, 0o700))
+		}
+		if err == nil && os.Geteuid() == 0 {
+			err = chownLike(staged, owner)
+		}
+		if err != nil {
 			return system.Blame(dir, err)
 		}
 	}
@@ -112,7 +127,7 @@ func (t *transaction) apply() (err error) {
 			if done.existed {
 				err = errors.Join(err, replaceFile(done.path, done.old, done.mode))
 			} else {
-				err = errors.Join(err, system.Remove(done.path))
+				err = errors.Join(err, removeFile(done.path))
 			}
 		}
 		break
@@ -164,6 +179,9 @@ func redo(dir string) error {
 	}
 	entries, err := os.ReadDir(committed)
 	for _, e := range entries {
+		if err == nil && !e.Type().IsRegular() {
+			err = fmt.Errorf("%s is not a file", filepath.Join(committed, e.Name()))
+		}
 		if err == nil {
 			err = move(filepath.Join(committed, e.Name()), filepath.Join(dir, e.Name()))
 		}

@@ -220,6 +220,9 @@ func TestNewRulesComeWithANewKey(t *testing.T) {
 		t.Errorf("a new cluster has rules %d", h.Roster.Rules)
 	}
 	h.Roster.Rules = 0
+	if err := h.SetShare(h.CoinKey.Secret()); err != nil { // it tells the rules too
+		t.Fatal(err)
+	}
 	if err := os.WriteFile(filepath.Join(dir, home.ClusterFile), h.Roster.Encode(), 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -111,9 +111,12 @@ func Replace(path string, data []byte, mode fs.FileMode, finish func(temp string
 }
 
 // WriteFile writes results to a file that a user has named. If that is a device, a pipe or an open file like /dev/stdout,
-// it gets them as they come. Any other is replaced when write has succeeded, and keeps its mode.
+// it gets them as they come. Any other is replaced when write has succeeded, and keeps its mode, its owner and its other names.
 func WriteFile(path string, write func(io.Writer) error) error {
 	old, err := os.Stat(path)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
 	if err == nil && !old.Mode().IsRegular() || path == "/dev/stdout" || path == "/dev/stderr" || strings.HasPrefix(path, "/dev/fd/") || strings.HasPrefix(path, "/proc/") {
 		f, err := os.OpenFile(path, os.O_WRONLY|os.O_APPEND, 0)
 		if err != nil {
@@ -131,7 +134,7 @@ func WriteFile(path string, write func(io.Writer) error) error {
 	if err := writable(path); err != nil {
 		return Blame(path, err)
 	}
-	if Replaceable(path) != nil { // the file is the user's, and its directory is not
+	if Replaceable(path) != nil || shared(old) {
 		return Overwrite(path, data.Bytes())
 	}
 	return Replace(path, data.Bytes(), 0o600, func(temp string) error { return os.Chmod(temp, old.Mode().Perm()) })

@@ -1,6 +1,12 @@
 package system
 
-import "golang.org/x/sys/unix"
+import (
+	"io/fs"
+	"os"
+	"syscall"
+
+	"golang.org/x/sys/unix"
+)
 
 // mounted reports whether a path is a mount point. Linux tells from 5.8 on.
 func mounted(path string) bool {
@@ -11,4 +17,10 @@ func mounted(path string) bool {
 
 func writable(path string) error {
 	return unix.Faccessat(unix.AT_FDCWD, path, unix.W_OK, unix.AT_EACCESS)
+}
+
+// shared reports whether a file is another user's, or has several names.
+func shared(info fs.FileInfo) bool {
+	st := info.Sys().(*syscall.Stat_t)
+	return int(st.Uid) != os.Geteuid() || st.Nlink > 1
 }

@@ -12,10 +12,10 @@ const Redacted = "[redacted]"
 // stays.
 var secrets = []*regexp.Regexp{
 	// The password in a URL, or a token in the place of its user.
-	regexp.MustCompile(`(://)[^\s/"@:\[]*:[0-9]*[^\s"0-9/,][^\s"]*(@)`),
+	regexp.MustCompile(`(://)[^\s/"@:\[]*:(?:[0-9]*[^\s"0-9/,]|[/,])[^\s"]*(@)`),
 	regexp.MustCompile(`(://)[^\s/",]+(@)`),
 	regexp.MustCompile(`(^|[\s"',=])[^\s"',=/:@]+:[^\s"',/@]+(@[\w\[])`),
-	regexp.MustCompile(`(?i)([?&#;][\w-]*(?:token|password|passwd|secret|key|auth)=)[^\s"&,]+()`),
+	regexp.MustCompile(`(?i)([?&#;][\w-]*(?:token|password|passwd|secret|key|auth)=)[^\s"&,\\]+()`),
 	regexp.MustCompile(`(?i)(authorization(?:"?[:=] ?"?|%3A)(?:bearer|basic) +)[\w+/=.~-]{8,}()`),
 	// A private key in PEM, or the line that is all of an Ed25519 key, or begins one for P-256.
 	regexp.MustCompile(`(-----BEGIN [A-Z ]*(?:PRIVATE KEY|KEY SHARE)-----)(?:(?:\s|\\[nr]|\\u000[ad]|; )*[A-Za-z0-9+/=]{16,})+(?:(?:\s|\\[nr]|\\u000[ad]|; )[A-Za-z0-9+/]+=*)?()`),

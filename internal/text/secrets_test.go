@@ -17,6 +17,8 @@ func TestRedact(t *testing.T) {
 		fmt.Sprintf("%.30q is wrong", token):        `"abad_[redacted]" is wrong`,
 		`"https://me:hunter2@a:1,http://b:2"`:       `"https://[redacted]@a:1,http://b:2"`,
 		"https://me:hun/t@r2@a:1":                   "https://[redacted]@a:1",
+		"https://me:/hunter,2@a":                    "https://[redacted]@a",
+		`{"err":"\"a?token=x\" is wrong"}`:          `{"err":"\"a?token=[redacted]\" is wrong"}`,
 		"https://hunter2@a":                         "https://[redacted]@a",
 		`--api: "me:hunter2@a:1" is wrong`:          `--api: "[redacted]@a:1" is wrong`,
 		"http://a:1/?x=1&access_token=hunter2 is":   "http://a:1/?x=1&access_token=[redacted] is",
