@@ -161,13 +161,17 @@ var badAddresses = map[string]func(t *testing.T, good http.Handler) http.Handler
 	},
 	"is a proxy without the path": func(_ *testing.T, good http.Handler) http.Handler { return except(good, http.NotFound) },
 	"says 401":                    func(*testing.T, http.Handler) http.Handler { return replying(401, api.Error{Error: "no"}) },
-	"says 403":                    func(_ *testing.T, good http.Handler) http.Handler { return except(good, replying(403, api.Error{Error: "no"})) },
-	"says 429":                    func(*testing.T, http.Handler) http.Handler { return replying(429, api.Error{Error: "no"}) },
-	"says 500":                    func(*testing.T, http.Handler) http.Handler { return replying(500, api.Error{Error: "no"}) },
-	"is a web server":             func(*testing.T, http.Handler) http.Handler { return saying(200, "<html>") },
-	"is another API":              func(*testing.T, http.Handler) http.Handler { return saying(200, "{}") },
-	"knows no path":               func(*testing.T, http.Handler) http.Handler { return http.NotFoundHandler() },
-	"redirects":                   func(*testing.T, http.Handler) http.Handler { return http.RedirectHandler("http://localhost:9/", 308) },
+	"says 403": func(_ *testing.T, good http.Handler) http.Handler {
+		return except(good, replying(403, api.Error{Error: "no"}))
+	},
+	"says 429":        func(*testing.T, http.Handler) http.Handler { return replying(429, api.Error{Error: "no"}) },
+	"says 500":        func(*testing.T, http.Handler) http.Handler { return replying(500, api.Error{Error: "no"}) },
+	"is a web server": func(*testing.T, http.Handler) http.Handler { return saying(200, "<html>") },
+	"is another API":  func(*testing.T, http.Handler) http.Handler { return saying(200, "{}") },
+	"knows no path":   func(*testing.T, http.Handler) http.Handler { return http.NotFoundHandler() },
+	"redirects": func(*testing.T, http.Handler) http.Handler {
+		return http.RedirectHandler("http://localhost:9/", http.StatusPermanentRedirect)
+	},
 	"is of another cluster": func(t *testing.T, _ http.Handler) http.Handler {
 		log := otherCluster()
 		for range 3 {
@@ -203,7 +207,10 @@ var jobs = map[string]func(context.Context, *client.Client, *apitest.Log) error{
 		}
 		return nil
 	},
-	"Header": func(ctx context.Context, c *client.Client, _ *apitest.Log) error { _, err := c.Header(ctx, 2); return err },
+	"Header": func(ctx context.Context, c *client.Client, _ *apitest.Log) error {
+		_, err := c.Header(ctx, 2)
+		return err
+	},
 	"GetAt": func(ctx context.Context, c *client.Client, _ *apitest.Log) error {
 		e, err := c.GetAt(ctx, client.Position{Block: 2})
 		return wantText(string(e.Value), err, "b")
@@ -419,7 +426,7 @@ func TestNoSecretsInErrors(t *testing.T) {
 	for name, echo := range map[string]http.Handler{
 		"an error":   replying(401, api.Error{Error: "bad token " + token, Hint: made}),
 		"a receipt":  saying(200, token),
-		"a redirect": http.RedirectHandler("https://u:s3cr3t@b/"+token+"/v1/values?key=s3cr3t", 307),
+		"a redirect": http.RedirectHandler("https://u:s3cr3t@b/"+token+"/v1/values?key=s3cr3t", http.StatusTemporaryRedirect),
 	} {
 		c := connect(t, client.Config{URL: "localhost", Token: token, Attempts: 1})
 		c.SetTransport(&direct{handler: echo})
