@@ -405,7 +405,7 @@ func (r Roster) rulesSince() (since []string) {
 func (d *document) rules(r *Roster, key []int) {
 	list := d.list(rulesComment, "rules_since", key)
 	// All releases write the first of these comments, and the second only with rules.
-	r.stripped = len(list) == 0 && key == nil && (!strings.Contains(d.text, "# The name of the cluster") || strings.Contains(d.text, "# The eras with which rules"))
+	r.stripped = len(list) == 0 && key == nil && (!strings.Contains(d.text, "# How many epochs") || strings.Contains(d.text, "# The eras with which rules"))
 	if len(list) > int(bft.NewestRules) {
 		d.wrong("rules_since", 0, "the log follows rules %d, and this release of abad knows them up to %d: install a newer one", len(list), bft.NewestRules)
 		return
