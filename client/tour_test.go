@@ -25,9 +25,9 @@ import (
 type wires []http.Handler
 
 type wire struct {
-	header http.Header
-	status int
-	begun  chan struct{}
+	header, sent http.Header
+	status       int
+	begun        chan struct{}
 	*io.PipeWriter
 }
 
@@ -37,7 +37,7 @@ func (w *wire) Flush()                  { w.WriteHeader(http.StatusOK) }
 
 func (w *wire) WriteHeader(status int) {
 	if w.status == 0 {
-		w.status = status
+		w.status, w.sent = status, w.header.Clone()
 		close(w.begun)
 	}
 }
@@ -70,7 +70,7 @@ func (h wires) RoundTrip(r *http.Request) (*http.Response, error) {
 	}()
 	select {
 	case <-w.begun:
-		return &http.Response{StatusCode: w.status, Header: w.header, Body: in, Request: r}, nil
+		return &http.Response{StatusCode: w.status, Header: w.sent, Body: in, Request: r}, nil
 	case <-r.Context().Done():
 		return nil, context.Cause(r.Context())
 	}
