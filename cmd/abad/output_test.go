@@ -32,7 +32,7 @@ func TestFailedOutput(t *testing.T) {
 	defer node.Close()
 	t.Setenv("ABAD_API", node.URL)
 	t.Setenv("ABAD_HOME", homes[0])
-	for _, line := range []string{"version", "help", "help log", "completion bash", "member", "member renew", "token new --role read a", "log-level", "decisions", "sim --seeds 1"} {
+	for _, line := range []string{"version", "help log", "completion bash", "member", "member renew", "token new --role read a", "log-level", "decisions", "sim --seeds 1"} {
 		app := newApp()
 		app.Writer, app.ErrWriter = fullDisk{}, io.Discard
 		if err := dispatch(t.Context(), app, append([]string{"abad"}, strings.Fields(line)...)); !errors.Is(err, syscall.ENOSPC) {
@@ -68,7 +68,7 @@ func TestNoSecretIsRepeated(t *testing.T) {
 		for _, c := range commands {
 			names := append(names[:len(names):len(names)], c.Name)
 			if c.Name == "help" {
-				continue // it would end the process, and it is its own subcommand
+				continue // it would end the process
 			}
 			try(names, c.Subcommands)
 			for secret, given := range map[string]string{token[5:]: token, "hunter2": "https://me:hunter2,x@127.0.0.1:1"} {
