@@ -152,6 +152,15 @@ func (h *Host) begin(ctx context.Context) error {
 		return err
 	}
 	h.self = status.Node
+	if own := h.options.Node; len(own.Others) > 0 { // the status may be another node's, while ours catches up
+		own.Others = nil
+		if node, err := client.New(own); err == nil {
+			if s, err := node.Status(ctx); err == nil {
+				h.self = s.Node
+			}
+			node.Close()
+		}
+	}
 	if err := h.machine.bind(status.Cluster.String()); err != nil {
 		return err
 	}

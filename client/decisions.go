@@ -78,13 +78,14 @@ func (c *Client) WaitDecision(ctx context.Context, name string) (Decision, error
 // poll repeats a request, which gets a parameter that makes the server wait, until the
 // outcome is there. An unknown name is not an error.
 func poll[D any](ctx context.Context, c *Client, ask func(ctx context.Context, node *Client, wait string) (answer D, done bool, err error)) (answer D, err error) {
-	for j := (job{need: news, home: true}); ; j.home = false {
+	for j := (job{need: news, home: true}); ; {
 		began, done, wait, limit := time.Now(), false, waitAtATime, readTimeout
 		if len(c.each) > 1 {
 			wait = patience(ctx, turnWait).Round(time.Millisecond)
 			limit = 2 * wait
 		}
 		j.ask = func(ctx context.Context, node *Client) (err error) {
+			j.home = j.home && node.index == 0 // it stays with the node that has answered
 			if answer, done, err = ask(withIdling(ctx, limit), node, "?wait="+wait.String()); isDenial(err) {
 				return nil
 			}

@@ -53,6 +53,8 @@ func notReady(why string) error {
 	return &Error{Status: http.StatusServiceUnavailable, Code: api.CodeNotReady, Message: why, Hint: "name more nodes of the cluster, or ask again later"}
 }
 
+var errUnconfirmed = notReady("no other node answers, and it cannot confirm that it is up to date")
+
 func isUnready(err error) bool { return codeOf(err) == api.CodeNotReady }
 
 func isBehind(err error) bool {
@@ -73,23 +75,26 @@ func (c *Client) vet(ctx context.Context, node int, since uint64, needs need) er
 	}
 	own := heard[node]
 	var ahead []uint64
-	level := 0 // nodes that have no more than this one
+	level := 0    // nodes that have no more than this one
+	vouching := 0 // those of them that have not merely copied it, and are ready
 	for _, r := range heard {
 		switch {
 		case r.err != nil || r.cluster != own.cluster || r.era < own.era:
 		case r.tip > own.tip:
 			ahead = append(ahead, r.tip)
 		default:
-			level++
+			if level++; r.unready == "" && (own.follower || !r.follower) {
+				vouching++
+			}
 		}
 	}
 	if len(ahead) == 0 {
-		if err != nil || level > 1 || len(c.each) == 1 {
+		if err != nil || vouching > 1 || len(c.each) == 1 {
 			return err
 		}
-		// No other address answers, and this one may not know yet that it is cut off.
+		// No other node answers, and this one may not know yet that it is cut off.
 		if _, err := c.each[node].caughtUp(ctx, 0); err != nil {
-			return notReady("no other address answers, and it cannot confirm that it is up to date")
+			return errUnconfirmed
 		}
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"abad/api"
 	"abad/internal/pace"
@@ -86,7 +87,9 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 			if try > 0 {
 				_ = pace.Sleep(ctx, minPause<<(try-1)) // ask returns the error
 			}
+			slow := time.AfterFunc(lookEvery, func() { c.notify(Notice{URL: node.URL(), Err: stalled(lookEvery), Waiting: true}) })
 			answer, err := ask(ctx, node)
+			slow.Stop()
 			replies <- reply{node, try, answer, err}
 		})
 	}

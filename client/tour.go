@@ -55,6 +55,7 @@ type job struct {
 	home    bool                                          // begin at [Config].URL, whose own view is the best answer
 	retried bool                                          // the caller starts another tour after an error that may pass
 	denied  func(error) bool                              // counts a 404, and reports whether there are enough; nil: one is
+	final   func() bool                                   // reports whether the answer is good even from a node that is behind
 	skip    func(node *Client) bool                       // reports whether there is nothing to ask it
 	barred  func(node *Client, why error)                 // learns of a node that must not be asked
 	stuck   func(ctx context.Context, node *Client) error // for [Client.watch]: why a healthy node's answer is overdue
@@ -98,10 +99,28 @@ func read[T any](ctx context.Context, c *Client, j job, ask func(context.Context
 		document, err = ask(ctx, node)
 		return err
 	}
+	j.final = func() bool { return final(document) }
 	if err := c.tour(ctx, j); err != nil {
 		return *new(T), err
 	}
 	return document, nil
+}
+
+// final reports whether a document will never change, or is openly the view of one node.
+func final(document any) bool {
+	switch d := document.(type) {
+	case Page:
+		return !d.End()
+	case Decision:
+		return d.Proof != nil
+	case Agreement:
+		return d.State == "agreed"
+	case Attestation:
+		return d.State == "attested"
+	case Status, Members:
+		return true
+	}
+	return false
 }
 
 // getting asks a node for the document at a path.
@@ -174,9 +193,9 @@ func (t *trip) visit(ctx context.Context, s stop) (done bool, err error) {
 	if time.Since(began) > reportAge {
 		t.since = t.reports.mark()
 	}
-	stale := doubt != nil && (err == nil && t.need == latest || denied)
+	stale := doubt != nil && (denied || err == nil && (t.need == latest || t.need == itself && doubt == errUnconfirmed))
 	switch {
-	case stale && !alone && (err != nil || t.notices.to == nil): // nobody would know
+	case stale && !alone && (err != nil || t.notices.to == nil && (t.final == nil || !t.final())): // nobody would know
 		t.fail(s.node, doubt)
 		return false, nil
 	case stale && (!alone || isUnready(doubt)):
@@ -238,13 +257,16 @@ func (t *trip) tell(next int) {
 // the others would too.
 func (t *trip) verdict() error {
 	var passes, lacks, refusals []error
+	gone := 0
 	for step := range t.failures {
 		switch err := t.failures[(t.first+step)%len(t.failures)]; {
 		case err == nil:
 		case passing(err), errors.Is(err, errPending):
 			passes = append(passes, err)
 		case cannot(err), expired(err):
-			lacks = append(lacks, err)
+			if lacks = append(lacks, err); expired(err) {
+				gone++
+			}
 		default:
 			refusals = append(refusals, err)
 		}
@@ -255,7 +277,7 @@ func (t *trip) verdict() error {
 	}
 	var verdict error
 	for _, errs := range [][]error{lacks, refusals, passes} {
-		if len(errs) > 0 && (verdict == nil || len(refusals) < t.nodes.most() || !passing(errs[0])) {
+		if len(errs) > 0 && (verdict == nil || len(refusals)+gone < t.nodes.most() || !passing(errs[0])) {
 			verdict = commonest(errs)
 		}
 	}

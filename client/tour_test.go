@@ -339,6 +339,44 @@ func TestNoStaleAnswerAsTheTruth(t *testing.T) {
 	})
 }
 
+// A follower of a node that is cut off does not vouch for it, and the status of that node comes with a warning too.
+func TestFollowerVouchesForNoNode(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		log := logOf(t, "a")
+		copied := reporting(api.Status{Node: -1, Nodes: 4, Height: 1, Cluster: log.Cluster(), Ready: true})
+		stale := func(n client.Notice) bool { return n.Stale }
+		c, notices := touring(t, unconfirmed(log), copied)
+		if text, err := textOf(t, c); err == nil && (text != "a" || !notices.has(stale)) {
+			t.Errorf("%q, %v", text, notices.list)
+		}
+		c, notices = touring(t, unconfirmed(log), nil)
+		if _, err := c.Status(t.Context()); err != nil || !notices.has(stale) {
+			t.Error(err, notices.list)
+		}
+	})
+}
+
+func TestDeadAddressHidesNoPruning(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		pruned := logOf(t, "a", "b")
+		pruned.Prune(1)
+		c, _ := touring(t, nil, nodeWith(pruned), nodeWith(pruned), nodeWith(pruned))
+		if _, err := textOf(t, c); statusOf(err) != http.StatusGone {
+			t.Error(err)
+		}
+	})
+}
+
+// A program that hears no warnings still gets from a cluster without a quorum what cannot change.
+func TestFinalAnswersOfUnreadyNodes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		stale := cutOff(logOf(t, "a", "b"))
+		if page, err := sealer(t, nil, stale, nil).Page(t.Context(), client.Position{}, 1); err != nil || len(page.Values) != 1 {
+			t.Error(page, err)
+		}
+	})
+}
+
 // A faulty node gets no readers by claiming a longer log.
 func TestBoastingDrawsNoReaders(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -66,15 +66,20 @@ func submitCommand() *cli.Command {
 }
 
 func submit(c *cli.Context) error {
-	given, err := givenValues(c)
+	began := time.Now()
+	timeout, err := timeoutFlag(c)
 	if err != nil {
 		return err
+	}
+	whole := c.IsSet("timeout") && c.Args().First() != text.Dash
+	given, err := valuesWithin(c, timeout, whole)
+	if err != nil {
+		return err
+	}
+	if !whole {
+		began = time.Now()
 	}
 	id, err := idFlag(c)
-	if err != nil {
-		return err
-	}
-	timeout, err := timeoutFlag(c)
 	if err != nil {
 		return err
 	}
@@ -92,7 +97,6 @@ func submit(c *cli.Context) error {
 	defer node.Close()
 	// Submissions would wait for a node that is down. This reports an error if it is
 	// down from the start.
-	began := time.Now()
 	connecting, cancel := context.WithDeadlineCause(c.Context, began.Add(timeout), fmt.Errorf("nothing was submitted: no node has answered within %v", timeout))
 	defer cancel()
 	status, err := node.Status(connecting)
@@ -113,7 +117,7 @@ func submit(c *cli.Context) error {
 	if c.Bool("verify") {
 		s.key = key
 	}
-	if c.IsSet("timeout") && c.Args().First() != text.Dash {
+	if whole {
 		s.end = began.Add(timeout)
 	}
 	if s.sealed {
@@ -123,6 +127,23 @@ func submit(c *cli.Context) error {
 	}
 	s.spent = time.Since(began)
 	return s.run(c.Context, given)
+}
+
+// valuesWithin is [givenValues], but with limited it does not wait for a pipe beyond the timeout.
+func valuesWithin(c *cli.Context, timeout time.Duration, limited bool) (iter.Seq2[[]byte, error], error) {
+	if !limited {
+		return givenValues(c)
+	}
+	read := make(chan iter.Seq2[[]byte, error], 1)
+	err := within(timeout, func() error {
+		given, err := givenValues(c)
+		read <- given
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return <-read, nil
 }
 
 // idFlag returns --id, or nil if each value gets a new id.
@@ -467,7 +488,11 @@ func oneValue(arg string, errs io.Writer) ([]byte, error) {
 }
 
 func textValue(data []byte, errs io.Writer) ([]byte, error) {
-	if err := text.Check(data); err != nil {
+	err := text.Check(data)
+	if err == nil && !text.IsUTF16(data) && !utf8.Valid(data) && slices.ContainsFunc(data, func(b byte) bool { return 0x7f <= b && b < 0xa0 }) {
+		err = errors.New("it is neither UTF-8 nor Latin-1") // like one hash in twenty
+	}
+	if err != nil {
 		fmt.Fprintf(errs, "abad: warning: standard input: %v. The value has all its bytes, also a last line end\n", err)
 		return data, nil
 	}

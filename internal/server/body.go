@@ -202,9 +202,6 @@ const jsonHint = `send {"value": "<base64>"} or {"text": "..."}, with "id" if yo
 // readSmall reads a JSON document of a few members. Its type does not matter, because `curl -d` calls it a form.
 func readSmall(w *reply, r *http.Request, document any, valid func() bool, what, hint string) error {
 	const most = 1 << 10 // with a lot of white space
-	if err := checkCoding(r.Header); err != nil {
-		return err
-	}
 	data, err := io.ReadAll(io.LimitReader(&w.body, most+1))
 	if len(data) > most {
 		return problemf(http.StatusRequestEntityTooLarge, "the %s is over %d bytes", what, most).withHint("%s", hint)
@@ -214,6 +211,8 @@ func readSmall(w *reply, r *http.Request, document any, valid func() bool, what,
 	}
 	err = text.StrictJSON(data, document)
 	switch {
+	case err != nil && checkCoding(r.Header) != nil: // some clients name a charset there, and send plain JSON
+		return checkCoding(r.Header)
 	case err != nil && strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/"):
 		return problemf(http.StatusBadRequest, "the body is not a %s, but a multipart form", what).withHint("%s", hint)
 	case err != nil:

@@ -36,10 +36,10 @@ func query(r *http.Request, names ...string) (url.Values, error) {
 	return values, nil
 }
 
-// parseTruth parses a boolean parameter. The default is false. One without a value, as in ?fresh, is an error: its
-// writer does not mean the default.
+// parseTruth parses a boolean parameter. The default is false, also without a value, as released. Only
+// ?fresh is an error: whoever writes that must not get a stale answer.
 func parseTruth(q url.Values, name string) (bool, error) {
-	if !q.Has(name) {
+	if !q.Has(name) || q.Get(name) == "" && name != "fresh" {
 		return false, nil
 	}
 	return truth(name+"=", q.Get(name))

@@ -39,7 +39,10 @@ func Split(r io.Reader, most int, warn func(string)) iter.Seq2[[]byte, error] {
 			}
 			last := err == io.EOF
 			if err == nil || last {
-				err = checkLine(number, line, source.wide)
+				// In the middle of a text, one odd line must not end a stream that runs for days.
+				if err = checkLine(number, line, source.wide); number > 1 && !source.wide && !wideASCII.Match(line) {
+					err = nil
+				}
 			}
 			if err == nil && number == 1 {
 				err = checkAhead(line, in, source.wide)
@@ -93,6 +96,8 @@ func checkAhead(first []byte, in *bufio.Reader, wide bool) error {
 // doubt says why a line may be something else than one datum, or returns "".
 func doubt(number int, line []byte) string {
 	switch {
+	case bytes.IndexByte(line, 0) >= 0:
+		return "has a NUL byte"
 	case !utf8.Valid(line):
 		return "is not UTF-8"
 	case bytes.IndexByte(line, '\r') >= 0:

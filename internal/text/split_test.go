@@ -88,7 +88,8 @@ func TestNotText(t *testing.T) {
 			t.Errorf("%.40q: %v", data, err)
 		}
 	}
-	if lines, said := split(io.MultiReader(strings.NewReader("a\n"), strings.NewReader("bb\x00\nc\n")), 32); lines != "a" || !strings.Contains(said, "line 2 has a NUL") {
+	// A stream that has begun as a text goes on, as in all releases, but with a warning.
+	if lines, said := split(io.MultiReader(strings.NewReader("a\n"), strings.NewReader("bb\x00\nc\n")), 32); lines != "a|bb\x00|c" || !strings.Contains(said, "line 2 has a NUL") {
 		t.Errorf("later in a stream: %q, %s", lines, said)
 	}
 }

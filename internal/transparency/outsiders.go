@@ -124,6 +124,8 @@ func (p *publisher) hold(w *witness, err error) (d time.Duration) {
 		return 0
 	}
 	switch refused := answer.status/100 == 4; {
+	case answer.retry > 0 && !w.outside: // a member has no quota, so this is a proxy's guess
+		d = min(answer.retry, reportPause)
 	case answer.retry > 0:
 		d = answer.retry
 	case refused && !w.outside: // as while the members change their policy one by one

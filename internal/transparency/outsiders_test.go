@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"abad/internal/c2sp"
+	"abad/internal/tier"
 )
 
 // outsider is a public witness that knows the log keys of some members.
@@ -103,6 +104,23 @@ func TestPublicWitness(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The only member whose key the witness knows lags, so the others cosign its trees only if they slow down.
+func TestPublicWitnessKnowsAMemberThatLags(t *testing.T) {
+	tier.Slow(t)
+	simulate(t, 4, func(w *world) {
+		w.addOutsider("both", w.members[0])
+		w.decide(1)
+		w.apart()
+		w.members[0].lag = 3 * time.Second
+		w.grow(3*time.Minute, func() {})
+		for _, m := range w.members {
+			if size, _ := w.published(m); size < len(w.values)/2 {
+				w.Errorf("%s has published %d of %d values", m.name, size, len(w.values))
+			}
+		}
+	})
 }
 
 // Checkpoints do not wait for a witness that the policy does not need, and some have its cosignature.

@@ -43,6 +43,7 @@ type publisher struct {
 
 	mu      sync.Mutex // held while ripe or best is replaced, and for what follows
 	stuck   time.Time  // since when no tree gets ripe; zero: they do
+	starved time.Time  // since when ripe trees lack only outsiders; zero: the last one has its quorum
 	due     time.Time  // when the outsiders may be asked again
 	reports pace.Throttle[string]
 }
@@ -55,10 +56,11 @@ type witness struct {
 	adopting atomic.Bool  // its checkpoint waits for our tree
 
 	// These belong to the publisher's mu.
-	ahead  int       // how often in a row it had cosigned a larger tree
-	failed bool      // the log says so
-	until  time.Time // it is not asked before this
-	holds  pace.Backoff
+	ahead   int       // how often in a row it had cosigned a larger tree
+	failed  bool      // the log says so
+	refuses bool      // its last answer was that it does not know our key
+	until   time.Time // it is not asked before this
+	holds   pace.Backoff
 }
 
 func newPublisher(conf Config, c *cosigner, o *others, found *c2sp.Signed) *publisher {
@@ -239,12 +241,17 @@ func (p *publisher) offer(s c2sp.Signed) {
 		p.stuck = time.Time{}
 	}
 	if p.self.policy.CheckQuorum(s) != nil {
+		if p.starved.IsZero() {
+			p.starved = time.Now()
+		}
 		return
 	}
 	if len(missing(p.outsiders, s)) < len(p.outsiders) {
 		p.witnessed.Store(&s)
 	}
-	merge(&p.best, s)
+	if _, better := merge(&p.best, s); better {
+		p.starved = time.Time{}
+	}
 }
 
 // merge returns a checkpoint with the signatures that best has for the same tree. It replaces best, if it has more values or signatures.
@@ -307,6 +314,8 @@ func (p *publisher) record(w *witness, err error) {
 		w.ahead = 0
 	}
 	held := p.hold(w, err)
+	answer, answered := errors.AsType[*answerError](err)
+	w.refuses = answered && answer.status == http.StatusForbidden
 	switch {
 	case err == nil && w.failed:
 		w.failed = false
@@ -318,7 +327,7 @@ func (p *publisher) record(w *witness, err error) {
 			if held > 0 {
 				details = append(details, "asked_again_in", held.Round(time.Second))
 			}
-			if refused, ok := errors.AsType[*answerError](err); ok && w.outside && refused.status == http.StatusForbidden {
+			if w.outside && w.refuses {
 				details = append(details, "hint", "it does not know the log key of this follower. One member whose key it knows is enough")
 			}
 			p.log.Warn("a witness does not cosign", details...)
@@ -342,10 +351,15 @@ func (p *publisher) complain(s c2sp.Signed, lack error) {
 }
 
 // pause returns how long the builder should wait between two trees. If all members sign larger trees before the others'
-// requests arrive, nobody gets a quorum. So then they all slow down.
+// requests arrive, nobody gets a quorum. So then they all slow down. Those that an outsider refuses slow down more if it
+// cosigns nothing: the only member whose key it knows may lag, and must get ahead of their trees.
 func (p *publisher) pause() time.Duration {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	refused := slices.ContainsFunc(p.outsiders, func(w *witness) bool { return w.refuses })
+	if refused && !p.starved.IsZero() && time.Since(p.starved) > 2*p.interval+patience {
+		return 3 * longestPause
+	}
 	if p.stuck.IsZero() {
 		return pause
 	}

@@ -27,6 +27,13 @@
 {{- if and (not (.Values.follower).enabled) (lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-follower" $release)) }}
 {{- $lost = append $lost "remove the follower" }}
 {{- end }}
+{{- if (.Values.follower).enabled }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-follower" $release) }}
+{{- if and (contains `"ABAD_TILES"` (toJson .spec.template.spec)) (not (or $.Values.follower.origin $.Values.follower.policy)) }}
+{{- $lost = append $lost "end the transparency log" }}
+{{- end }}
+{{- end }}
+{{- end }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-0" $release) }}
 {{- $pod := .spec.template.spec }}
 {{- if and (eq $.Values.image.repository "abad") (not (hasPrefix "abad:" (first $pod.containers).image)) }}
