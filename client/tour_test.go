@@ -343,7 +343,7 @@ func TestNoStaleAnswerAsTheTruth(t *testing.T) {
 func TestFollowerVouchesForNoNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		log := logOf(t, "a")
-		copied := reporting(api.Status{Node: -1, Nodes: 4, Height: 1, Cluster: log.Cluster(), Ready: true})
+		copied := reporting(api.Status{Node: -1, Nodes: 4, Era: 1, Height: 1, Cluster: log.Cluster(), Ready: true})
 		stale := func(n client.Notice) bool { return n.Stale }
 		c, notices := touring(t, unconfirmed(log), copied)
 		if text, err := textOf(t, c); err == nil && (text != "a" || !notices.has(stale)) {
