@@ -79,7 +79,9 @@ func (r Roster) CheckRules(file string) error {
 func writeRoster(dir string, data []byte) error {
 	path, own := filepath.Join(dir, ClusterFile), filepath.Join(dir, OwnClusterFile)
 	if ours(path) && !exists(own) {
-		return replaceFile(path, data, modeOf(ClusterFile))
+		if err := replaceFile(path, data, modeOf(ClusterFile)); !errors.Is(err, fs.ErrPermission) { // as in a sticky directory
+			return err
+		}
 	}
 	if err := replaceFile(own, data, modeOf(ClusterFile)); err != nil {
 		return err
