@@ -24,6 +24,7 @@ var house = []room{
 	// The ground: what knows nothing of a cluster.
 	{"text", ""},
 	{"codec", ""},
+	{"lanes", ""},
 	{"pace", ""},
 	{"system", ""},
 	{"badgerdir", ""},
@@ -36,7 +37,7 @@ var house = []room{
 
 	// The rules: values, no IO.
 	{"bft", ""},
-	{"batch", "bft"},
+	{"batch", "lanes bft"},
 	{"coin/bls12381", ""},
 	{"coin", "codec bft coin/bls12381"},
 	{"seal", "batch coin"},

@@ -179,22 +179,20 @@ func Check(data []byte) ([]Name, error) {
 	if n == 0 || MinSize(n) > len(data) {
 		return nil, fmt.Errorf("%w: %d values in %d bytes", ErrMalformed, n, len(data))
 	}
-	names := make([]Name, n)
 	ends := endsOf(data, n)
 	records := data[:len(data)-countSize-len(ends)]
 	begin := saltSize
-	for i := range names {
+	for i := range n {
 		end := int(binary.BigEndian.Uint32(ends[i*endSize:]))
 		if end < begin+idSize+1 || end > len(records) {
 			return nil, fmt.Errorf("%w: value %d is from byte %d to %d", ErrMalformed, i, begin, end)
 		}
-		names[i] = nameOf(records[begin:end])
 		begin = end
 	}
 	if rest := len(records) - begin; rest != 0 {
 		return nil, fmt.Errorf("%w: %d bytes that are no value", ErrMalformed, rest)
 	}
-	return names, nil
+	return namesOf(data), nil
 }
 
 // endsOf returns the ends of all records.

@@ -23,12 +23,15 @@ func TestRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		b := NewBuilder([16]byte(rapid.SliceOfN(rapid.Byte(), 16, 16).Draw(t, "salt")))
 		var want []Value
-		for range rapid.IntRange(1, 20).Draw(t, "values") {
+		for range rapid.IntRange(1, 40).Draw(t, "values") {
 			v := Value{
 				ID:      ValueID(rapid.SliceOfN(rapid.Byte(), 16, 16).Draw(t, "id")),
 				Payload: rapid.SliceOfN(rapid.Byte(), 1, 300).Draw(t, "payload"),
 			}
 			before := b.Size()
+			if rapid.Bool().Draw(t, "with a birth") {
+				v.ID = NewID(1_700_000_000_123, v.ID)
+			}
 			b.Add(v)
 			if got := b.Size() - before; got != Overhead+len(v.Payload) {
 				t.Fatalf("the value takes %d bytes, want %d", got, Overhead+len(v.Payload))
@@ -113,6 +116,7 @@ func TestValueIDText(t *testing.T) {
 
 func FuzzCheck(f *testing.F) {
 	f.Add(build(1, "abc", "de"))
+	f.Add(build(1, strings.Fields(strings.Repeat("a bc "+strings.Repeat("d", 130)+" ", 7))...))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		names, err := Check(data)
 		if err != nil {

@@ -6,6 +6,8 @@ import (
 	"encoding/hex"
 	"fmt"
 	"strings"
+
+	"abad/internal/lanes"
 )
 
 // Name identifies a value in the log. Values have the same name only if both id and
@@ -21,16 +23,30 @@ type Name [16]byte
 const birthSize = 6
 
 // Name returns the value's name in the log.
-func (v Value) Name() Name { return nameOf(append(v.ID[:], v.Payload...)) }
+func (v Value) Name() Name { return nameOf(v.ID, sha256.Sum256(append(v.ID[:], v.Payload...))) }
 
-// nameOf returns the name of a record.
-func nameOf(record []byte) (n Name) {
-	if ValueID(record).Birth() != 0 {
-		copy(n[:birthSize], record)
+// nameOf returns the name of the record with this id and digest.
+func nameOf(id ValueID, digest [sha256.Size]byte) (n Name) {
+	if id.Birth() != 0 {
+		copy(n[:birthSize], id[:])
 	}
-	digest := sha256.Sum256(record)
 	copy(n[birthSize:], digest[:])
 	return n
+}
+
+// namesOf returns the names of all values of a well-formed batch.
+func namesOf(data []byte) []Name {
+	names := make([]Name, Count(data))
+	ends, begin := endsOf(data, len(names)), saltSize
+	lanes.Sum256(len(names), func(i int) []byte {
+		record := data[begin:binary.BigEndian.Uint32(ends[i*endSize:])]
+		begin += len(record)
+		names[i] = Name(record) // the id, until the digest is known
+		return record
+	}, func(i int, digest [sha256.Size]byte) {
+		names[i] = nameOf(ValueID(names[i]), digest)
+	})
+	return names
 }
 
 // Birth returns when the value's id was made, in Unix milliseconds, or 0 if the id does
