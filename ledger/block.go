@@ -34,7 +34,7 @@ type BlockHeader struct {
 }
 
 // Hash returns the SHA-256 digest of the canonical encoding.
-func (h BlockHeader) Hash() bft.Hash { return bft.Sum(codec.Marshal(h)) }
+func (h BlockHeader) Hash() bft.Hash { return bft.Sum(h.append(make([]byte, 0, blockHeaderRoom))) }
 
 // Block is the result of an epoch.
 type Block struct {
@@ -112,7 +112,9 @@ func (t *Taken) skip(i int) {
 func (b *Block) Hash() bft.Hash { return b.Header.Hash() }
 
 // Encode returns the bytes of the block, for the store and for peers.
-func (b *Block) Encode() []byte { return codec.Marshal(b) }
+func (b *Block) Encode() []byte {
+	return b.append(make([]byte, 0, blockHeaderRoom+len(b.Batches)*takenRoom))
+}
 
 // ErrBlock marks data that is not a block.
 var ErrBlock = errors.New("ledger: malformed block")

@@ -40,7 +40,7 @@ const (
 var ErrEntry = errors.New("ledger: malformed journal entry")
 
 // Encode returns the bytes of the entry, for the journal.
-func (e Entry) Encode() []byte { return codec.Marshal(e) }
+func (e Entry) Encode() []byte { return e.Append(nil) }
 
 // DecodeEntry decodes and checks one entry. The error is an [ErrEntry].
 func DecodeEntry(q bft.Quorum, data []byte) (Entry, error) {

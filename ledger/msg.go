@@ -7,7 +7,6 @@ import (
 
 	"abad/acs"
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/rbc"
 )
 
@@ -33,13 +32,13 @@ type Header struct {
 var ErrHeader = errors.New("ledger: malformed header")
 
 // Encode returns the canonical encoding.
-func (h Header) Encode() []byte { return codec.Marshal(h) }
+func (h Header) Encode() []byte { return h.append(make([]byte, 0, 16+len(h.Batches)*hashItem)) }
 
 // DecodeHeader decodes a header. It must be canonical, list at most [MaxListed] batches
 // and none twice, and have a time up to [MaxTime]. The error is an [ErrHeader].
 func DecodeHeader(data []byte) (Header, error) {
-	var h Header
-	if err := codec.UnmarshalCanonical(data, &h); err != nil {
+	h, err := decodeHeader(data)
+	if err != nil {
 		return Header{}, fmt.Errorf("%w: %w", ErrHeader, err)
 	}
 	if h.Time > MaxTime {
@@ -147,12 +146,12 @@ func (set Set) check() error {
 }
 
 // Encode returns the bytes of the set on the wire.
-func (set Set) Encode() []byte { return codec.Marshal(set) }
+func (set Set) Encode() []byte { return set.Append(nil) }
 
 // Decode decodes one set. It leaves its messages to the epoch's machine, which checks them.
 func Decode(data []byte) (Set, error) {
-	var set Set
-	if err := codec.Unmarshal(data, &set); err != nil {
+	set, err := decodeSet(data)
+	if err != nil {
 		return Set{}, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
 	return set, set.check()

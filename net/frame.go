@@ -2,6 +2,7 @@ package net
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -34,6 +35,8 @@ type frame struct {
 	Msgs      [][]byte
 }
 
+const frameFields = 3
+
 // appendFrame appends a frame with this body to buf. With a single write, a small frame
 // needs only one packet.
 func appendFrame(buf, body []byte) []byte {
@@ -41,11 +44,33 @@ func appendFrame(buf, body []byte) []byte {
 	return append(buf, body...)
 }
 
-func encodeFrame(pos Position, msgs [][]byte) []byte {
-	return codec.Marshal(frame{Committed: pos.Committed, Certified: pos.Certified, Msgs: msgs})
+// appendMessages is appendFrame for the body that has a position and messages.
+func appendMessages(buf []byte, pos Position, msgs [][]byte) []byte {
+	at := len(buf)
+	buf = codec.BeginArray(append(buf, make([]byte, lengthSize)...), frameFields)
+	buf = codec.BeginSlice(codec.AppendUint(codec.AppendUint(buf, pos.Committed), pos.Certified), msgs)
+	for _, m := range msgs {
+		buf = codec.AppendBytes(buf, m)
+	}
+	binary.BigEndian.PutUint32(buf[at:], uint32(len(buf)-at-lengthSize))
+	return buf
 }
 
+// decodeFrame returns messages that share no memory with the body.
 func decodeFrame(body []byte) (Position, [][]byte, error) {
+	r := codec.NewReader(bytes.Clone(body))
+	r.Expect(r.Array() == frameFields)
+	pos := Position{codec.ReadUint[uint64](&r), codec.ReadUint[uint64](&r)}
+	var msgs [][]byte
+	if !r.Null() {
+		msgs = make([][]byte, r.Array())
+	}
+	for i := range msgs {
+		msgs[i] = r.Bytes()
+	}
+	if r.Done() {
+		return pos, msgs, nil
+	}
 	var f frame
 	if err := codec.Unmarshal(body, &f); err != nil {
 		return Position{}, nil, violationf("frame: %w", err)

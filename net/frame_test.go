@@ -77,10 +77,26 @@ func TestFrameWithTooManyMessages(t *testing.T) {
 func FuzzFrame(f *testing.F) {
 	f.Add(encodeFrame(Position{}, nil))
 	f.Add(encodeFrame(Position{3, 2}, [][]byte{[]byte("abc"), {}, make([]byte, 300)}))
+	f.Add(encodeFrame(Position{1 << 40, 1 << 20}, [][]byte{nil}))
+	f.Add([]byte{0x82, 1, 1, 0x80})
+	f.Add([]byte{0x83, 0x18, 1, 1, 0x80})
 	f.Fuzz(func(t *testing.T, body []byte) {
+		body = bytes.Clone(body)
+		var want frame
+		refused := codec.Unmarshal(body, &want)
 		at, msgs, err := decodeFrame(body)
+		if (err == nil) != (refused == nil) {
+			t.Fatalf("the error is %v, and by reflection %v", err, refused)
+		}
 		if err != nil {
 			return
+		}
+		clear(body) // the link reuses it
+		if at != (Position{want.Committed, want.Certified}) || !reflect.DeepEqual(msgs, want.Msgs) {
+			t.Fatalf("decoded %+v %q, and by reflection %+v", at, msgs, want)
+		}
+		if got, want := appendMessages([]byte{7}, at, msgs), appendFrame([]byte{7}, encodeFrame(at, msgs)); !bytes.Equal(got, want) {
+			t.Fatalf("encoded %x, and by reflection %x", got, want)
 		}
 		at2, msgs2, err := decodeFrame(encodeFrame(at, msgs))
 		if err != nil || at2 != at || len(msgs2) != len(msgs) {
@@ -190,8 +206,9 @@ func BenchmarkFrame(b *testing.B) {
 	b.Run("encode", func(b *testing.B) {
 		b.ReportAllocs()
 		b.SetBytes(int64(len(encoded)))
+		var buf []byte
 		for b.Loop() {
-			encodeFrame(Position{100, 99}, msgs)
+			buf = appendMessages(buf[:0], Position{100, 99}, msgs)
 		}
 	})
 	b.Run("decode", func(b *testing.B) {
@@ -203,4 +220,9 @@ func BenchmarkFrame(b *testing.B) {
 			}
 		}
 	})
+}
+
+// encodeFrame encodes the body of a frame by reflection, which defines the format.
+func encodeFrame(pos Position, msgs [][]byte) []byte {
+	return codec.Marshal(frame{Committed: pos.Committed, Certified: pos.Certified, Msgs: msgs})
 }

@@ -326,7 +326,7 @@ func (l *link) writeFrames() error {
 		if some {
 			pace.Wake(l.wrote)
 		}
-		buf = appendFrame(buf[:0], encodeFrame(at, taken))
+		buf = appendMessages(buf[:0], at, taken)
 		l.peer.count.control.countOut(len(buf), len(taken))
 		if _, err := l.ctrl.Write(buf); err != nil {
 			return err

@@ -28,6 +28,8 @@ const (
 	// tripsPause is how often the round trips are measured. With many peers this takes longer than
 	// most messages.
 	tripsPause = 100 * time.Millisecond
+	// scratchSize is enough for the journal entries of a sync with some thirty nodes. More are allocated.
+	scratchSize = 64 << 10
 )
 
 // driver is the goroutine that owns the replica. It gives it all inputs and does what the replica's
@@ -67,6 +69,7 @@ type driver struct {
 
 	stored    []func() error // these wait for the batches that the replica knows of
 	wake      time.Time      // when the replica wants to be called again; zero: no such time
+	scratch   []byte         // empty, with room for encodings that are copied at once
 	failed    error
 	trips     []replica.Trip
 	measured  time.Time     // when the round trips were measured

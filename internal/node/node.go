@@ -201,7 +201,7 @@ func (n *Node) newDriver() (*driver, error) {
 		records: &recordQueue{wake: make(chan struct{}, 1)},
 		started: make(chan struct{}), ended: make(chan struct{}), stopped: make(chan struct{}),
 		faults: newFaults(nodes, c.Log), observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
-		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes),
+		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes), scratch: make([]byte, 0, scratchSize),
 	}
 	n.head.ended = make(chan struct{})
 	d.decider = &decider{

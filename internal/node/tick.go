@@ -93,8 +93,11 @@ func (d *driver) persist(r replica.Ready) error {
 		return err
 	}
 	records := make([]store.Record, 0, len(r.Journal)+len(r.Votes))
+	encoded := d.scratch
 	for _, j := range r.Journal {
-		records = append(records, store.Record{Epoch: j.Epoch, Data: j.Entry.Encode()})
+		at := len(encoded)
+		encoded = j.Entry.Append(encoded)
+		records = append(records, store.Record{Epoch: j.Epoch, Data: encoded[at:]})
 	}
 	blocks, before := make([]store.Block, len(r.Blocks)), 0
 	for i, b := range r.Blocks {
@@ -133,7 +136,7 @@ func (d *driver) send(r replica.Ready) {
 		out = append(out, net.Outgoing{Epoch: b.Epoch, To: bft.Everyone, Msg: wire.Frame(wire.BatchMsg, b.Data)})
 	}
 	for _, e := range ledger.Gather(r.Messages) {
-		out = append(out, net.Outgoing{Epoch: e.Msg.Epoch, To: e.To, Msg: wire.Frame(wire.LedgerMsg, e.Msg.Encode())})
+		out = append(out, net.Outgoing{Epoch: e.Msg.Epoch, To: e.To, Msg: wire.Frame(wire.LedgerMsg, e.Msg.Append(d.scratch))})
 	}
 	for _, e := range r.Decisions {
 		out = append(out, wire.Decision(e.To, e.Msg))

@@ -47,7 +47,9 @@ type BlockRequest struct {
 }
 
 // Frame puts the kind before a message.
-func Frame(kind byte, msg []byte) []byte { return append([]byte{kind}, msg...) }
+func Frame(kind byte, msg []byte) []byte {
+	return append(append(make([]byte, 0, 1+len(msg)), kind), msg...)
+}
 
 // Decision puts a message about a decision on a link.
 func Decision(to bft.ID, msg decision.Msg) net.Outgoing {
