@@ -176,9 +176,8 @@ func readList(list []said, data []byte) (_ []said, ok bool) {
 	list = slices.Grow(list, n)[:n]
 	for i := range list {
 		s, left := &list[i], r.Map()
-		r.Expect(r.Key(&left, 0))
-		s.Msg = readMsg(&r)
-		r.Expect(r.Key(&left, 1) && r.Array() == len(s.Slots))
+		s.Msg = readMsg(r.Field(&left, 0))
+		r.Expect(r.Field(&left, 1).Array() == len(s.Slots))
 		for word := range s.Slots {
 			s.Slots[word] = codec.ReadUint[uint64](&r)
 		}
@@ -192,7 +191,7 @@ func readList(list []said, data []byte) (_ []said, ok bool) {
 
 func readMsg(r *codec.Reader) (m Msg) {
 	left := r.Map()
-	r.Expect(r.Key(&left, 0) && codec.ReadUint[uint8](r) == 0)
+	r.Expect(codec.ReadUint[uint8](r.Field(&left, 0)) == 0)
 	if r.Key(&left, 1) {
 		m.RBC = readRBC(r)
 	}
@@ -206,8 +205,7 @@ func readMsg(r *codec.Reader) (m Msg) {
 
 func readRBC(r *codec.Reader) (m rbc.Msg) {
 	left := r.Map()
-	r.Expect(r.Key(&left, 0))
-	m.Kind = codec.ReadUint[rbc.Kind](r)
+	m.Kind = codec.ReadUint[rbc.Kind](r.Field(&left, 0))
 	if r.Key(&left, 2) {
 		m.Payload = bytes.Clone(r.Bytes())
 	}
@@ -217,8 +215,7 @@ func readRBC(r *codec.Reader) (m rbc.Msg) {
 
 func readABA(r *codec.Reader) (m aba.Msg) {
 	left := r.Map()
-	r.Expect(r.Key(&left, 0))
-	m.Kind = codec.ReadUint[aba.Kind](r)
+	m.Kind = codec.ReadUint[aba.Kind](r.Field(&left, 0))
 	if r.Key(&left, 1) {
 		m.Round = codec.ReadUint[uint32](r)
 	}

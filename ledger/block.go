@@ -9,7 +9,6 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
 )
 
 // BlockVersion is the version of the block format.
@@ -122,8 +121,8 @@ var ErrBlock = errors.New("ledger: malformed block")
 // DecodeBlock decodes a block and checks that the batches match the header. Only a
 // certificate proves that the header is part of the log. The error is an [ErrBlock].
 func DecodeBlock(data []byte) (*Block, error) {
-	b := new(Block)
-	if err := codec.UnmarshalCanonical(data, b); err != nil {
+	b, err := decodeBlock(data)
+	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrBlock, err)
 	}
 	if b.Header.Version != BlockVersion {

@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"bytes"
+
 	"abad/bft"
 	"abad/internal/codec"
 )
@@ -33,8 +35,7 @@ func (h Header) append(b []byte) []byte {
 func decodeHeader(data []byte) (h Header, err error) {
 	r := codec.NewReader(data)
 	left := r.Map()
-	r.Expect(r.Key(&left, 0))
-	h.Time = codec.ReadUint[uint64](&r)
+	h.Time = codec.ReadUint[uint64](r.Field(&left, 0))
 	if r.Key(&left, 1) {
 		h.Batches = make([]bft.Hash, min(r.Array(), len(data)/hashItem+1)) // a longer list cannot be complete
 		r.Expect(len(h.Batches) > 0)
@@ -71,8 +72,7 @@ func (set Set) Append(b []byte) []byte {
 func decodeSet(data []byte) (set Set, err error) {
 	r := codec.NewReader(data)
 	left := r.Map()
-	r.Expect(r.Key(&left, 0))
-	set.Epoch = codec.ReadUint[uint64](&r)
+	set.Epoch = codec.ReadUint[uint64](r.Field(&left, 0))
 	if r.Key(&left, 1) && left == 0 && !r.Null() && set.ACS.UnmarshalCBOR(r.Rest()) == nil {
 		return set, nil
 	}
@@ -153,4 +153,60 @@ func (t *Taken) append(b []byte) []byte {
 		b = codec.AppendBytes(fields.Key(b, 2), t.Skip)
 	}
 	return b
+}
+
+// decodeBlock accepts only what [Block.Encode] gives. The two blocks of an era that name the next one are left to reflection.
+func decodeBlock(data []byte) (*Block, error) {
+	b, r := new(Block), codec.NewReader(data)
+	left := r.Map()
+	b.Header.read(r.Field(&left, 0))
+	if r.Key(&left, 1) {
+		b.Batches = make([]Taken, min(r.Array(), len(data)/hashItem+1)) // a longer list cannot be complete
+		r.Expect(len(b.Batches) > 0)
+		for i := range b.Batches {
+			b.Batches[i].read(&r)
+		}
+	}
+	if r.Key(&left, 2) {
+		b.Clock = codec.ReadUint[uint64](&r)
+		r.Expect(b.Clock != 0)
+	}
+	if r.Key(&left, 3) {
+		b.Horizon = codec.ReadUint[uint64](&r)
+		r.Expect(b.Horizon != 0)
+	}
+	if left == 0 && r.Done() {
+		return b, nil
+	}
+	*b = Block{}
+	return b, codec.UnmarshalCanonical(data, b)
+}
+
+func (h *BlockHeader) read(r *codec.Reader) {
+	left := r.Map()
+	h.Version = codec.ReadUint[uint16](r.Field(&left, 0))
+	r.Field(&left, 1).Fill(h.Cluster[:])
+	h.Era = codec.ReadUint[uint64](r.Field(&left, 2))
+	h.Epoch = codec.ReadUint[uint64](r.Field(&left, 3))
+	r.Field(&left, 4).Fill(h.Previous[:])
+	h.Time = codec.ReadUint[uint64](r.Field(&left, 5))
+	h.Accepted = make([]bft.ID, r.Field(&left, 6).Array())
+	for i := range h.Accepted {
+		h.Accepted[i] = bft.ID(codec.ReadUint[uint8](r))
+	}
+	r.Field(&left, 7).Fill(h.Root[:])
+	h.Values = codec.ReadUint[uint64](r.Field(&left, 8))
+	r.Field(&left, 9).Fill(h.Roster[:])
+	r.Expect(left == 0)
+}
+
+func (t *Taken) read(r *codec.Reader) {
+	left := r.Map()
+	r.Field(&left, 0).Fill(t.Digest[:])
+	t.Total = codec.ReadUint[uint32](r.Field(&left, 1))
+	if r.Key(&left, 2) {
+		t.Skip = bytes.Clone(r.Bytes())
+		r.Expect(len(t.Skip) > 0)
+	}
+	r.Expect(left == 0)
 }

@@ -69,6 +69,7 @@ func checkDirectEncoding(t *rapid.T) {
 	}
 	checkDirectDecoding(t, all.Header.Encode())
 	checkDirectDecoding(t, all.Set.Encode())
+	checkDirectDecoding(t, all.Block.Encode())
 }
 
 func checkDirectDecoding(t interface{ Fatalf(string, ...any) }, data []byte) {
@@ -76,6 +77,11 @@ func checkDirectDecoding(t interface{ Fatalf(string, ...any) }, data []byte) {
 	refused := codec.UnmarshalCanonical(data, &wantHeader)
 	if got, err := decodeHeader(data); (err == nil) != (refused == nil) || !reflect.DeepEqual(got, wantHeader) {
 		t.Fatalf("%x is the header %+v, %v, and by reflection %+v, %v", data, got, err, wantHeader, refused)
+	}
+	wantBlock := new(Block)
+	refused = codec.UnmarshalCanonical(data, wantBlock)
+	if got, err := decodeBlock(data); (err == nil) != (refused == nil) || !reflect.DeepEqual(got, wantBlock) {
+		t.Fatalf("%x is the block %+v, %v, and by reflection %+v, %v", data, got, err, wantBlock, refused)
 	}
 	var wantSet Set
 	refused = codec.Unmarshal(data, &wantSet)
@@ -88,9 +94,14 @@ func TestDirectEncodingEqualsReflection(t *testing.T) { rapid.Check(t, checkDire
 
 func FuzzDirectEncoding(f *testing.F) { f.Fuzz(rapid.MakeFuzz(checkDirectEncoding)) }
 
-// decodingSeeds are two good encodings, and headers that say the same as a shorter one.
+// decodingSeeds are good encodings, and others that say the same as a shorter one.
 func decodingSeeds() [][]byte {
+	header := BlockHeader{Version: 1, Epoch: 1 << 20, Accepted: []bft.ID{0, 30}}
+	skipping := (&Block{Header: header, Batches: []Taken{{Total: 3, Skip: []byte{1}}}}).Encode()
 	return [][]byte{
+		(&Block{Header: header, Batches: []Taken{{Total: 300}, {Total: 3, Skip: []byte{1}}}, Clock: 1, Horizon: 1}).Encode(),
+		append(skipping[:len(skipping)-2], 0x40),
+		append(header.append([]byte{0xa2, 0}), 1, 0x80),
 		Header{Time: 1 << 40, Batches: []bft.Hash{{1}, {2}}, Next: bft.Hash{1}}.Encode(),
 		Set{Epoch: 300, ACS: someVotes()}.Encode(),
 		{0xa1, 0, 0x18, 23},

@@ -144,7 +144,9 @@ func (r *Reader) head(major byte, limit uint64) uint64 {
 }
 
 // ReadUint reads an unsigned number that fits into its type.
-func ReadUint[T ~uint8 | ~uint32 | ~uint64](r *Reader) T { return T(r.head(majorUint, uint64(^T(0)))) }
+func ReadUint[T ~uint8 | ~uint16 | ~uint32 | ~uint64](r *Reader) T {
+	return T(r.head(majorUint, uint64(^T(0))))
+}
 
 // True reads true.
 func (r *Reader) True() bool {
@@ -190,4 +192,10 @@ func (r *Reader) Key(left *Fields, key byte) bool {
 		*left--
 	}
 	return next
+}
+
+// Field is Key for a field that is never left out. It returns r, to read the value.
+func (r *Reader) Field(left *Fields, key byte) *Reader {
+	r.Expect(r.Key(left, key))
+	return r
 }
