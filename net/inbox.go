@@ -81,20 +81,24 @@ func (in *Inbox) Take() (Event, bool) {
 		return Event{}, false
 	}
 	id := in.turn[0]
-	in.turn = in.turn[1:]
+	in.turn = slices.Delete(in.turn, 0, 1)
 	q := &in.queues[id]
 	w := q.events[0]
 	q.events[0] = queued{}
-	q.events = q.events[1:]
 	q.bytes -= w.bytes
-	if len(q.events) == 0 {
-		q.events = nil
-	} else if !q.held {
+	if len(q.events) == 1 {
+		q.events = q.events[:0] // the next event has room
+	} else if q.events = q.events[1:]; !q.held {
 		in.turn = append(in.turn, id)
 	}
 	pace.Wake(q.room)
 	if len(in.turn) > 0 {
 		pace.Wake(in.ready)
+		return w.event, true
+	}
+	select {
+	case <-in.ready: // it would wake the driver for nothing
+	default:
 	}
 	return w.event, true
 }

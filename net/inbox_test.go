@@ -91,3 +91,15 @@ func TestInboxPutWaitsForRoom(t *testing.T) {
 		t.Fatal(e, ok)
 	}
 }
+
+func TestInboxIsReadyOnlyWhileAnEventWaits(t *testing.T) {
+	in := newInbox(2, 4, 100)
+	for _, from := range []bft.ID{0, 1, 0} {
+		in.offer(Event{From: from}, 1)
+	}
+	for left := 2; left >= 0; left-- {
+		if _, ok := in.Take(); !ok || len(in.Ready()) != min(left, 1) {
+			t.Errorf("%d events wait, and there are %d tokens", left, len(in.Ready()))
+		}
+	}
+}

@@ -306,15 +306,18 @@ func (l *link) writeFrames() error {
 	var received uint64
 	ctx := l.conn.Context()
 	wake := l.outbox.peers[l.peer.id].wake
+	idle := time.NewTimer(l.conf.Timing.KeepAlive)
+	defer idle.Stop()
 	for {
 		taken, at, some := l.outbox.nextFrame(l.peer.id, msgs[:0])
 		if !some {
+			idle.Reset(l.conf.Timing.KeepAlive)
 			select {
 			case <-wake:
 				continue
 			case <-l.poke:
 				some = true
-			case <-time.After(l.conf.Timing.KeepAlive):
+			case <-idle.C:
 				if now := l.conn.ConnectionStats().PacketsReceived; now != received {
 					received = now
 					continue

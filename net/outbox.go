@@ -186,12 +186,21 @@ func (o *outbox) connect(peer bft.ID, at, told Position) {
 // state.
 func (o *outbox) setPeerPosition(peer bft.ID, at Position) {
 	o.mu.Lock()
-	moved := o.peers[peer].at != at
-	o.peers[peer].at = at
+	r := &o.peers[peer]
+	before := r.at
+	r.at = at
+	// Usually the peer has only got further, and no message has waited for that.
+	waited := len(o.epochs) > 0 && o.beyond(o.epochs[len(o.epochs)-1].epoch, before)
+	more := at != before && (waited || at.Certified < before.Certified || r.lacks(o.own))
 	o.mu.Unlock()
-	if moved {
+	if more {
 		o.wake(peer)
 	}
+}
+
+// beyond reports whether a peer at this position would have to drop the messages of an epoch.
+func (o *outbox) beyond(epoch uint64, at Position) bool {
+	return epoch > o.window && epoch-o.window > at.Committed
 }
 
 func (o *outbox) wake(peer bft.ID) {
@@ -224,8 +233,8 @@ func (o *outbox) fill(c *cargo, peer bft.ID) {
 		}
 	}
 	for _, s := range o.epochs {
-		if s.epoch > o.window && s.epoch-o.window > at.Committed {
-			return // the peer would have to drop this epoch and all later ones
+		if o.beyond(s.epoch, at) {
+			return // so are all later ones
 		}
 		if s.epoch <= at.Certified {
 			continue // the peer has the block and its certificate

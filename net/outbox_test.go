@@ -233,3 +233,29 @@ func TestOutboxWakesOnce(t *testing.T) {
 		t.Error("a writer sleeps")
 	}
 }
+
+// A peer's new position wakes its writer whenever there is something to send now, and not when the peer has only got further.
+func TestOutboxWakesForAPosition(t *testing.T) {
+	const window, heights = 2, 5
+	var positions []Position
+	for i := range uint64(heights * heights) {
+		positions = append(positions, Position{i / heights, i % heights})
+	}
+	for _, before := range positions {
+		for _, after := range positions {
+			for epoch := range uint64(heights) {
+				o := newOutbox(0, 2, window)
+				o.connect(1, before, Position{Committed: 3})
+				o.add(&Position{3, 3}, []Outgoing{{Epoch: epoch, To: 1}})
+				drain(o, 1)
+				<-o.peers[1].wake
+				o.setPeerPosition(1, after)
+				woken := len(o.peers[1].wake) > 0
+				usual := epoch <= before.Committed+window && after.Committed >= before.Committed && after.Certified >= before.Certified
+				if _, frames := drain(o, 1); frames > 0 && !woken || usual && woken {
+					t.Fatalf("epoch %d, from %v to %v: %d frames, and woken is %v", epoch, before, after, frames, woken)
+				}
+			}
+		}
+	}
+}
