@@ -95,6 +95,10 @@ func (b *Builder) Grow(size int) { b.data = slices.Grow(b.data, max(0, size-len(
 
 // Add appends a value. It copies the payload.
 func (b *Builder) Add(v Value) {
+	// With room for the ends, Bytes copies no values. And append would add only a quarter, and copy them five times.
+	if size := b.Size() + Overhead + len(v.Payload); size > cap(b.data) {
+		b.data = append(make([]byte, 0, max(size, 2*len(b.data))), b.data...)
+	}
 	b.data = append(append(b.data, v.ID[:]...), v.Payload...)
 	b.ends = binary.BigEndian.AppendUint32(b.ends, uint32(len(b.data)))
 	b.n++

@@ -55,6 +55,23 @@ func TestRoundTrip(t *testing.T) {
 	})
 }
 
+func TestABuilderDoublesItsRoom(t *testing.T) {
+	b, v := NewBuilder([16]byte{}), Value{Payload: make([]byte, 250)}
+	allocated := 0
+	for b.Size() < 1<<20 {
+		before := cap(b.data)
+		if b.Add(v); cap(b.data) != before {
+			allocated += cap(b.data)
+		}
+		if b.Size() > cap(b.data) {
+			t.Fatalf("%d bytes have room for %d", b.Size(), cap(b.data))
+		}
+	}
+	if allocated > 2*cap(b.data)+cap(b.data)/10 || cap(b.data) > 2*b.Size() {
+		t.Errorf("%d bytes were allocated for %d, at last %d", allocated, b.Size(), cap(b.data))
+	}
+}
+
 func TestMalformed(t *testing.T) {
 	good := build(1, "abc", "de")
 	if _, err := Check(good); err != nil {

@@ -105,7 +105,8 @@ func (b *batcher) enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 }
 
 func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
-	if err := b.check(vs[0]); err != nil {
+	allowance, spent := b.budget.allowance(), int64(0)
+	if err := b.check(vs[0], allowance); err != nil {
 		return nil, err
 	}
 	if b.open != nil && !b.fits(vs[0]) {
@@ -114,22 +115,23 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 	if b.open == nil {
 		b.open = newOwnBatch(b.expectedSize())
 		b.queued += int64(b.open.builder.Size())
-		b.budget.spend(int64(b.open.builder.Size()) + batchOverhead)
+		spent += int64(b.open.builder.Size()) + batchOverhead
 		pace.Wake(b.wake) // further values change nothing for next
 	}
 	t := &Ticket{wake: b.wake, submitted: came, result: b.open.result, first: len(b.open.submitted)}
 	for i, v := range vs {
-		if i > 0 && (b.check(v) != nil || !b.fits(v)) {
+		if i > 0 && (b.check(v, allowance-spent) != nil || !b.fits(v)) {
 			break
 		}
 		b.open.add(v, came)
 		b.queued += sizeInBatch(v)
-		b.budget.spend(sizeInBatch(v))
+		spent += sizeInBatch(v)
 		if seal.Is(v.Payload) {
 			b.load.add(b.self, 1)
 		}
 		t.count++
 	}
+	b.budget.spend(spent)
 	return t, nil
 }
 
@@ -150,8 +152,8 @@ func (b *batcher) requeue(own *ownBatch) {
 // sizeInBatch is how much a value adds to a batch.
 func sizeInBatch(v batch.Value) int64 { return int64(len(v.Payload) + batch.Overhead) }
 
-// check returns why a value cannot be taken, or cannot be taken now.
-func (b *batcher) check(v batch.Value) error {
+// check returns why a value cannot be taken, or cannot be taken now. allowance is what is left of the budget.
+func (b *batcher) check(v batch.Value, allowance int64) error {
 	switch {
 	case len(v.Payload) == 0:
 		return ErrEmpty
@@ -161,7 +163,7 @@ func (b *batcher) check(v batch.Value) error {
 		return ErrStopped
 	case b.expiry.Load().has(v.ID.Birth()):
 		return b.expiry.Load().explain(v.ID.Birth())
-	case !b.budget.allowsOwn() && !outcome.Is(v.Payload) && !agree.Is(v.Payload): // clients must not stop votes
+	case allowance <= 0 && !outcome.Is(v.Payload) && !agree.Is(v.Payload): // clients must not stop votes
 		return ErrBudget
 	case b.queued+sizeInBatch(v) > b.limit(), seal.Is(v.Payload) && b.load.of(b.self) >= ownSealed:
 		return ErrBusy

@@ -201,3 +201,46 @@ func TestFewBatchesInAnOutage(t *testing.T) {
 		}
 	})
 }
+
+// Values that come together end with the one that uses up the budget.
+func TestTheBudgetEndsWithinAPiece(t *testing.T) {
+	v := batch.Value{Payload: make([]byte, 100)}
+	three := int64(batch.NewBuilder([16]byte{}).Size()) + batchOverhead + 3*sizeInBatch(v)
+	for size, want := range map[int64]int{1: 1, three: 3, three + 1: 4} {
+		b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
+		b.budget.size, b.budget.granted.until = size, unlimited
+		ticket, err := b.enqueue(time.Now(), v, v, v, v, v)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if spent := b.budget.spentSoFar(); ticket.Len() != want || spent != three+int64(want-3)*sizeInBatch(v) {
+			t.Errorf("a budget of %d: %d values for %d bytes, want %d", size, ticket.Len(), spent, want)
+		}
+		if _, err := b.enqueue(time.Now(), v); !errors.Is(err, ErrBudget) {
+			t.Errorf("a budget of %d, one more value: %v", size, err)
+		}
+	}
+}
+
+// The sizes of batches vary under load, so some outgrow their room.
+func BenchmarkEnqueue(b *testing.B) {
+	piece := make([]batch.Value, 256)
+	for i := range piece {
+		piece[i].Payload = make([]byte, 250)
+	}
+	q, came := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0), time.Now()
+	q.budget.size, q.budget.granted.until = unlimited, unlimited
+	b.ReportAllocs()
+	for b.Loop() {
+		for _, pieces := range []int{2, 1, 12, 5} {
+			for range pieces {
+				if _, err := q.enqueue(came, piece...); err != nil {
+					b.Fatal(err)
+				}
+			}
+			q.launched(bft.Hash{}, q.takeOpen())
+			q.landed(bft.Hash{}, 1)
+		}
+	}
+	b.ReportMetric(float64(b.Elapsed())/float64(b.N*20*len(piece)), "ns/value")
+}

@@ -196,12 +196,15 @@ func (b *budget) setGrant(peer bft.ID, g grant) {
 	b.granted = grant{sizes[b.quorum.Faulty()], untils[b.quorum.Faulty()]}
 }
 
-// allowsOwn reports whether this node's clients may submit another value.
-func (b *budget) allowsOwn() bool {
+// allowance returns how many bytes this node's clients may submit. The last value may go beyond that.
+func (b *budget) allowance() int64 {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.submitted = true
-	return b.size == 0 || b.ownLeft() > 0
+	if b.size == 0 {
+		return unlimited
+	}
+	return b.ownLeft()
 }
 
 func (b *budget) ownLeft() int64 {
