@@ -24,9 +24,19 @@ type Receipt = logstore.Receipt
 func (n *Node) Enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 	t, err := n.batcher.enqueue(came, vs...)
 	if err == nil {
-		t.doubtful = n.seemsEarly(vs[0].ID.Birth()) || n.head.leaving()
+		t.doubtful = n.anySeemsEarly(vs[:t.count]) || n.head.leaving()
 	}
 	return t, err
+}
+
+// anySeemsEarly looks only at the latest time and the greatest height in the ids.
+func (n *Node) anySeemsEarly(vs []batch.Value) bool {
+	var timed, latest uint64
+	for i := range vs {
+		born := vs[i].ID.Birth()
+		timed, latest = max(timed, ledger.TimeOf(born)), max(latest, born)
+	}
+	return n.seemsEarly(latest) || timed > 0 && timed != latest && n.seemsEarly(timed)
 }
 
 // Submit enqueues a value and waits for its receipt.
@@ -64,7 +74,7 @@ type Ticket struct {
 	result    *batchResult
 	first     int // index in the batch
 	count     int
-	doubtful  bool // only a block counts as stored: the first value seems to be from the future, or the node may leave before
+	doubtful  bool // only a block counts as stored: a value seems to be from the future, or the node may leave before
 }
 
 // Len is the number of values, at least one.
@@ -92,11 +102,14 @@ func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
 	}
 }
 
-// Stored waits until the values are on this node's disk, or their result is known. After that the node does not drop
-// the first one as early. If it seems to be from the future, or the node leaves the cluster, Stored waits for its block instead.
-func (t *Ticket) Stored(ctx context.Context) error {
+// Stored is [Ticket.StoredAt] for the first value.
+func (t *Ticket) Stored(ctx context.Context) error { return t.StoredAt(ctx, 0) }
+
+// StoredAt waits until value i is on this node's disk, or its result is known. After that the node does not drop it as
+// early. If one of the values seems to be from the future, or the node leaves the cluster, it waits for the block instead.
+func (t *Ticket) StoredAt(ctx context.Context, i int) error {
 	if t.doubtful {
-		_, err := t.Wait(ctx, 0)
+		_, err := t.Wait(ctx, i)
 		return err
 	}
 	if !t.result.awaited.Swap(true) {
@@ -111,7 +124,7 @@ func (t *Ticket) Stored(ctx context.Context) error {
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
-	return t.result.promise(t.first)
+	return t.result.promise(t.first + i)
 }
 
 // logPosition is where in the log a value is. Zero means nowhere.

@@ -50,6 +50,7 @@ func TestRoles(t *testing.T) {
 		{"GET", "/v1/blocks/1", access.Read},
 		{"POST", "/v1/values", access.Submit},
 		{"POST", "/v1/values/stream", access.Submit},
+		{"POST", "/v1/bulk", access.Submit},
 	} {
 		for role, token := range tokens {
 			w := s.call(c.method, c.path, "", "Authorization", "Bearer "+token)

@@ -52,10 +52,7 @@ func (s *Server) readValue(w *reply, r *http.Request) (submission, error) {
 		return submission{}, err
 	}
 	limit := int64(s.conf.Node.Limits().MaxValue)
-	over := func() error {
-		return problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", limit).
-			withHint("split it; the limit is max_value in /v1/status")
-	}
+	over := func() error { return overLimit(int(limit)) }
 	if !isJSON {
 		return s.readBody(w, r, limit, over)
 	}
@@ -70,12 +67,18 @@ func (s *Server) readValue(w *reply, r *http.Request) (submission, error) {
 	if !b.cost.claim(r.Context(), jsonCopies*int64(len(b.payload))) {
 		return b, s.bodies.full(manyBytes)
 	}
-	b.payload, b.id, err = parseJSON(b.payload)
+	b.payload, b.id, err = bodyForm.parse(b.payload)
 	if err == nil && int64(len(b.payload)) > limit {
 		err = over()
 	}
 	return b, err
 }
+
+func overLimit(maxValue int) error {
+	return problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", maxValue).withHint(largeHint)
+}
+
+const largeHint = "split it; the limit is max_value in /v1/status"
 
 const manyBytes = "too many bytes are on their way into this node"
 
@@ -129,7 +132,7 @@ func (s *Server) readBody(w *reply, r *http.Request, size int64, over func() err
 	if r.ContentLength > size {
 		return b, over() // do not read it: a client that asks first (100-continue) need not send it
 	}
-	b.cost = s.bodies.add(reservation{of: s.bodies.quota, client: w.client}, &w.body, func() { _ = w.SetReadDeadline(time.Now()) })
+	b.cost = s.bodies.begin(w)
 	room := min(firstRead, size+1)
 	if r.ContentLength >= 0 {
 		room = min(room, r.ContentLength+1) // one more byte, to see the end
@@ -165,39 +168,6 @@ func cutOff(err error) error {
 	return problemf(http.StatusBadRequest, "the body is cut off or malformed: %s", short(err.Error())).
 		withHint("nothing was submitted; send it again")
 }
-
-// jsonSubmission is the JSON form.
-type jsonSubmission struct {
-	Value *string `json:"value"`
-	Text  *string `json:"text"`
-	ID    *string `json:"id"`
-}
-
-func parseJSON(data []byte) (payload []byte, id *batch.ValueID, err error) {
-	var in jsonSubmission
-	if err := text.StrictJSON(data, &in); err != nil {
-		return nil, nil, problemf(http.StatusBadRequest, "the JSON body: %s", short(err.Error())).withHint(jsonHint)
-	}
-	if in.ID != nil {
-		if id, err = parseID(`the body's "id"`, *in.ID); err != nil {
-			return nil, nil, err
-		}
-	}
-	switch {
-	case in.Value != nil && in.Text != nil:
-		return nil, nil, problemf(http.StatusBadRequest, `the JSON body has both "value" and "text"`).withHint(jsonHint)
-	case in.Text != nil:
-		return []byte(*in.Text), id, nil
-	case in.Value != nil:
-		if payload, err = text.Base64(*in.Value); err != nil {
-			return nil, nil, problemf(http.StatusBadRequest, `the body's "value" is not base64: %s`, err).withHint(jsonHint)
-		}
-		return payload, id, nil
-	}
-	return nil, nil, problemf(http.StatusBadRequest, `the JSON body has neither "value" nor "text"`).withHint(jsonHint)
-}
-
-const jsonHint = `send {"value": "<base64>"} or {"text": "..."}, with "id" if you like; for raw bytes take Content-Type application/octet-stream`
 
 // readSmall reads a JSON document of a few members. Its type does not matter, because `curl -d` calls it a form.
 func readSmall(w *reply, r *http.Request, document any, valid func() bool, what, hint string) error {
@@ -264,6 +234,11 @@ func (bs *incomingBodies) add(room reservation, in io.Reader, cut func()) *incom
 	return b
 }
 
+// begin registers the body of a request.
+func (bs *incomingBodies) begin(w *reply) *incomingBody {
+	return bs.add(reservation{of: bs.quota, client: w.client}, &w.body, func() { _ = w.SetReadDeadline(time.Now()) })
+}
+
 func (b *incomingBody) Read(p []byte) (int, error) {
 	n, err := b.in.Read(p)
 	b.came.Add(int64(n))
@@ -275,10 +250,15 @@ func (b *incomingBody) release() {
 	if b == nil {
 		return
 	}
-	b.of.mu.Lock()
-	delete(b.of.all, b)
-	b.of.mu.Unlock()
+	b.complete()
 	b.reservation.release()
+}
+
+// complete keeps the room of a body that has arrived, which is never cut off for being slow.
+func (b *incomingBody) complete() {
+	b.of.mu.Lock()
+	defer b.of.mu.Unlock()
+	delete(b.of.all, b)
 }
 
 // claim reserves room. If necessary it cuts off slow bodies, and waits only for those to end.

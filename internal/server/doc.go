@@ -3,6 +3,7 @@
 //
 //	POST /v1/values             submit a value, wait until it is in a block
 //	POST /v1/values/stream      submit many on one connection, see package api
+//	POST /v1/bulk               submit many in JSON Lines, see package api
 //	GET  /v1/values/{id}        the state of a value
 //	GET  /v1/blocks             blocks with everything in them, for followers
 //	GET  /v1/blocks/{height}    a block: header, hash, batches, certificate

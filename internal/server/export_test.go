@@ -73,8 +73,9 @@ var ByClock = byClock
 var ConnectionsFor = connectionsFor
 
 const (
-	StreamFlight = streamFlight
-	SealedRate   = sealedRate
+	StreamFlight  = streamFlight
+	SealedRate    = sealedRate
+	LinesPerPlace = linesPerPlace
 )
 
 // ServeValues serves a stream of submissions without a connection.

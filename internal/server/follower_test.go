@@ -35,7 +35,7 @@ func TestFollowerHasNoVote(t *testing.T) {
 			}
 		}
 	}
-	if refused != 16 {
+	if refused != 17 {
 		t.Errorf("%d methods are for members only", refused)
 	}
 }

@@ -117,9 +117,9 @@ type Node interface {
 type Ticket interface {
 	// Len is the number of values, at least one.
 	Len() int
-	// Stored waits until the values are on this node's disk. The errors are [node.ErrStopped] and
+	// StoredAt waits until value i is on this node's disk. The errors are [node.ErrStopped] and
 	// those of the context, and those of Wait for a value that seems to be from the future.
-	Stored(ctx context.Context) error
+	StoredAt(ctx context.Context, i int) error
 	// Wait waits until value i is in a block, counted from 0. The errors are [node.ErrExpired], [node.ErrEarly],
 	// [node.ErrStopped] and those of the context.
 	Wait(ctx context.Context, i int) (node.Receipt, error)

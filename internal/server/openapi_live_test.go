@@ -182,6 +182,8 @@ func TestDescriptionIsTrue(t *testing.T) {
 	l.ask("GET", "/debug/pprof/nothing", "", 404)
 	l.ask("GET", "/debug/pprof/profile?seconds=61", "", 400)
 	l.ask("POST", "/v1/values/stream", string(api.AppendValue(nil, receipt.ID, []byte("hello"))), 200, "Content-Type", api.StreamType)
+	l.ask("POST", "/v1/bulk", `{"id":"`+receipt.ID.String()+`","text":"hello"}`+"\nwrong\n", 200)
+	l.ask("POST", "/v1/bulk", "\n", 422)
 	l.ask("GET", "/v1/values/"+receipt.ID.String()+"/tlog-proof", "", 200)
 	l.ask("GET", "/tlog/policy", "", 200)
 	l.ask("POST", "/tlog/add-checkpoint", "old 0\n\n"+string(l.ask("GET", "/tlog/checkpoint", "", 200)), 409)

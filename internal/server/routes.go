@@ -108,6 +108,7 @@ func (s *Server) memberPaths() map[string]methods {
 	return map[string]methods{
 		"/v1/values":        {http.MethodPost: s.postValue},
 		"/v1/values/stream": {http.MethodPost: s.postStream},
+		"/v1/bulk":          {http.MethodPost: s.postBulk},
 		"/v1/decisions":     {http.MethodGet: s.listDecisions},
 		"/v1/decisions/{name...}": { // names may contain slashes
 			http.MethodPost: s.postVote, http.MethodGet: s.getDecision, http.MethodDelete: s.pruneDecision,
@@ -217,7 +218,7 @@ func aboutTheNode(path string) bool {
 
 // ownLimit paths have their own limits. All others share one.
 var ownLimit = map[string]bool{
-	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true,
+	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/bulk": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true,
 	"/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
 	"/tlog/tile/{path...}": true, "/tlog/add-checkpoint": true, "/v1/values/{id}/tlog-proof": true,
 }
@@ -295,7 +296,7 @@ func newGzip() func(http.Handler) http.HandlerFunc {
 // streamed reports whether the answers of a path are streams, or compressed already.
 func streamed(path string) bool {
 	switch path {
-	case "/v1/blocks", "/v1/log/stream", "/v1/values/stream", "/v1/backup", "/metrics":
+	case "/v1/blocks", "/v1/log/stream", "/v1/values/stream", "/v1/bulk", "/v1/backup", "/metrics":
 		return true
 	}
 	return strings.HasPrefix(path, "/debug/")

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,8 +25,15 @@ const (
 	maxWait     = 5 * time.Minute
 )
 
-// parsePatience returns how long a submission waits for its block; 0: not at all.
-func parsePatience(q url.Values) (time.Duration, error) {
+// queryPatience returns how long a submission waits for its block; 0: not at all.
+func queryPatience(r *http.Request) (time.Duration, error) {
+	if r.URL.RawQuery == "" {
+		return defaultWait, nil
+	}
+	q, err := query(r, "wait", "timeout")
+	if err != nil {
+		return 0, err
+	}
 	switch strings.ToLower(q.Get("wait")) {
 	case "", "true":
 	case "false":
@@ -50,11 +56,7 @@ func parsePatience(q url.Values) (time.Duration, error) {
 }
 
 func (s *Server) postValue(w *reply, r *http.Request) error {
-	q, err := query(r, "wait", "timeout")
-	if err != nil {
-		return err
-	}
-	wait, err := parsePatience(q)
+	wait, err := queryPatience(r)
 	if err != nil {
 		return err
 	}
@@ -145,7 +147,7 @@ func parseID(where, text string) (*batch.ValueID, error) {
 func answerPending(w *reply, r *http.Request, ticket Ticket, id batch.ValueID) error {
 	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNotKept)
 	defer cancel()
-	if err := ticket.Stored(ctx); err != nil {
+	if err := ticket.StoredAt(ctx, 0); err != nil {
 		return err
 	}
 	answer(w, http.StatusAccepted, api.Pending{ID: id, Pending: true})
@@ -166,12 +168,16 @@ func (s *Server) answerReceipt(w *reply, r *http.Request, sent enqueued, wait ti
 		}
 		return err
 	}
-	var sealed api.Sealed
-	if sent.sealed != nil {
-		sealed = s.source.Sealed(receipt.Block, sent.sealed.key, sent.sealed.flaw)
-	}
-	answerWith(w, http.StatusOK, appendReceipt(make([]byte, 0, receiptSize), sent.id, receipt, sealed))
+	answerWith(w, http.StatusOK, appendReceipt(make([]byte, 0, receiptSize), sent.id, receipt, s.sealedState(receipt, sent.sealed)))
 	return nil
+}
+
+// sealedState returns what a receipt says of a value with this claim, which is nil for a plain one.
+func (s *Server) sealedState(receipt node.Receipt, c *claim) api.Sealed {
+	if c == nil {
+		return ""
+	}
+	return s.source.Sealed(receipt.Block, c.key, c.flaw)
 }
 
 // receiptSize is enough for nearly all receipts.
@@ -179,7 +185,11 @@ const receiptSize = 128
 
 // appendReceipt appends an [api.Receipt] as encoding/json does, without its reflection.
 func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Sealed) []byte {
-	buf = strconv.AppendUint(append(buf, `{"block":`...), r.Block, 10)
+	return append(appendReceiptMembers(append(buf, '{'), id, r, sealed), '}')
+}
+
+func appendReceiptMembers(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Sealed) []byte {
+	buf = strconv.AppendUint(append(buf, `"block":`...), r.Block, 10)
 	buf = strconv.AppendUint(append(buf, `,"index":`...), r.Index, 10)
 	buf = hex.AppendEncode(append(buf, `,"id":"`...), id[:])
 	buf = strconv.AppendFloat(append(buf, `","ms":`...), float64(r.Took.Microseconds())/1000, 'f', -1, 64)
@@ -189,7 +199,7 @@ func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Seal
 	if sealed != "" {
 		buf = append(append(append(buf, `,"sealed":"`...), sealed...), '"')
 	}
-	return append(buf, '}')
+	return buf
 }
 
 // submit submits values to the node: the first one, and as many of the others as go with it. One that the log has gets

@@ -208,8 +208,8 @@ type ticket struct {
 // Len is how many values it is for.
 func (t *ticket) Len() int { return len(t.values) }
 
-// Stored is at once: the log is in memory.
-func (t *ticket) Stored(context.Context) error { return nil }
+// StoredAt is at once: the log is in memory.
+func (t *ticket) StoredAt(context.Context, int) error { return nil }
 
 // Wait waits for the block of one of them.
 func (t *ticket) Wait(ctx context.Context, i int) (receipt node.Receipt, err error) {

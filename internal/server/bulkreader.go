@@ -1,0 +1,158 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"strconv"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/internal/text"
+	"abad/seal"
+)
+
+// The memory of a line beside its value, with the room that append reserves, and that of an error with its texts.
+const (
+	lineCost    = 256
+	problemCost = 768
+)
+
+const splitHint = "nothing was submitted; send the lines in several requests"
+
+// bulkReader reads the lines of a request, and keeps their values.
+type bulkReader struct {
+	*bulk
+	ctx      context.Context
+	node     Node
+	cost     *incomingBody
+	key      *batch.ValueID // of the request; nil: none
+	own      bool           // see [ownIDs]
+	maxValue int
+
+	bytes    int // of the values
+	decoding int // what has been claimed for decoding a line
+}
+
+// readBulk reads a whole body of JSON Lines. The caller must release the incomingBody.
+func (s *Server) readBulk(w *reply, r *http.Request) (_ *bulk, _ *incomingBody, err error) {
+	in := bulkReader{bulk: new(bulk), ctx: r.Context(), node: s.conf.Node, maxValue: s.conf.Node.Limits().MaxValue}
+	if in.key, err = headerID(r); err != nil {
+		return nil, nil, err
+	}
+	if in.own, err = ownIDs(r); err != nil {
+		return nil, nil, err
+	}
+	if _, err = contentType(r.Header); err != nil {
+		return nil, nil, err
+	}
+	in.cost = s.bodies.begin(w)
+	err = in.read()
+	in.cost.complete()
+	in.came = time.Now()
+	return in.bulk, in.cost, err
+}
+
+func (in *bulkReader) read() error {
+	if err := in.claim(text.LineBuffer); err != nil {
+		return err
+	}
+	for line, err := range text.JSONLines(in.cost, in.maxValue*jsonSpelling+jsonAround, in.claim) {
+		if _, known := errors.AsType[*problem](err); known {
+			return err
+		}
+		switch {
+		case errors.Is(err, text.ErrNotText):
+			return problemf(http.StatusUnsupportedMediaType, "the body is %s", err).withHint("send JSON Lines in UTF-8")
+		case err != nil:
+			return cutOff(err)
+		case len(in.lines) == api.MaxBulkLines:
+			return problemf(http.StatusRequestEntityTooLarge, "the body has more than %d lines", api.MaxBulkLines).withHint(splitHint)
+		}
+		if err := in.add(line); err != nil {
+			return err
+		}
+	}
+	if len(in.lines) == 0 {
+		return problemf(http.StatusUnprocessableEntity, "the body has no lines").withHint("%s", lineForm.hint)
+	}
+	return nil
+}
+
+// claim reserves memory. A request that would not get it even from an idle node is too large.
+func (in *bulkReader) claim(bytes int) error {
+	switch bodies := in.cost.of; {
+	case in.cost.n+int64(bytes) > bodies.Limit/2:
+		return problemf(http.StatusRequestEntityTooLarge, "the lines need more than the %d bytes of memory that this node has for a client", bodies.Limit/2).withHint(splitHint)
+	case !in.cost.claim(in.ctx, int64(bytes)):
+		return bodies.full(manyBytes)
+	}
+	return nil
+}
+
+// add keeps a line, good or bad. An error is about the whole request.
+func (in *bulkReader) add(line text.Line) error {
+	payload, id, why, err := in.parse(line)
+	if err != nil {
+		return err
+	}
+	kept, v, cost := bulkLine{number: line.Number, why: why}, batch.Value{}, lineCost+problemCost
+	if why == nil {
+		v.Payload, cost = payload, lineCost+cap(payload)
+		v.ID, kept.own = in.name(id, payload)
+		kept.id, kept.hasID = v.ID, true
+		if in.bytes > 0 && in.bytes+len(payload) > api.MaxBulkBytes {
+			return problemf(http.StatusRequestEntityTooLarge, "the values up to line %d have more than %d bytes together", line.Number, api.MaxBulkBytes).withHint(splitHint)
+		}
+		in.bytes += len(payload)
+	}
+	in.lines, in.values = append(in.lines, kept), append(in.values, v)
+	return in.claim(cost)
+}
+
+// parse returns the value of a line, or why it has none. err is about the whole request.
+func (in *bulkReader) parse(line text.Line) (payload []byte, id *batch.ValueID, why *problem, err error) {
+	if long, is := errors.AsType[*text.LongLineError](line.Err); is {
+		return nil, nil, problemf(http.StatusRequestEntityTooLarge, "the line has %d bytes, over the limit of %d, and a value has at most %d", long.Size, long.Most, in.maxValue).
+			withHint(largeHint), nil
+	} else if line.Err != nil {
+		return nil, nil, problemf(http.StatusBadRequest, "%s", line.Err).withHint("save the file as UTF-8"), nil
+	}
+	if more := jsonCopies*len(line.Text) - in.decoding; more > 0 {
+		if err := in.claim(more); err != nil {
+			return nil, nil, nil, err
+		}
+		in.decoding += more
+	}
+	payload, id, wrong := lineForm.parse(line.Text)
+	if wrong == nil && len(payload) > in.maxValue {
+		wrong = overLimit(in.maxValue)
+	}
+	why, _ = errors.AsType[*problem](wrong)
+	return payload, id, why, nil
+}
+
+// name returns the id for the value of the next line, and whether it was made for that value, see [ownIDs].
+func (in *bulkReader) name(given *batch.ValueID, payload []byte) (id batch.ValueID, own bool) {
+	if given != nil {
+		return *given, in.own
+	}
+	if id, sealed := seal.ID(payload); sealed { // it counts under no other
+		return id, true
+	}
+	if in.key != nil {
+		return lineID(*in.key, len(in.lines)+1), in.own
+	}
+	return in.node.NewID(), true
+}
+
+// lineID returns the id for the nth line that is not blank, in a request with this key. Retries rely on it, at any
+// node of any release, so it never changes. It has the birth of the key, and expires with that.
+func lineID(key batch.ValueID, n int) batch.ValueID {
+	id, _ := batch.ParseID(key.String() + "/" + strconv.Itoa(n)) // it is short and printable
+	if born := key.Birth(); born > 0 {
+		return batch.NewID(born, id)
+	}
+	return id
+}
