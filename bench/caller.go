@@ -13,6 +13,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"strconv"
 	"time"
 
 	"abad/api"
@@ -22,11 +23,16 @@ import (
 	"abad/internal/text"
 )
 
-// caller is a client that sends one value a request, and waits for the answer before it sends the next.
+// caller is a client that sends one value a request, or Bulk values, and waits for the answer before it sends the next.
 // If the node does not answer, the caller moves to another.
 type caller struct {
 	*source
 	lines []line // to all nodes
+
+	// Of the current request.
+	values  []sent
+	body    []byte // with Bulk
+	answers []client.Answer
 
 	// The current visit. line is nil between two.
 	line     line
@@ -36,7 +42,7 @@ type caller struct {
 
 // line carries requests to one node.
 type line interface {
-	// post sends POST /v1/values and returns the answer, whose body is valid until the next call.
+	// post sends a submission and returns the answer, whose body is valid until the next call.
 	post(ctx context.Context, id batch.ValueID, payload []byte) (status int, body []byte, err error)
 	close()
 }
@@ -46,6 +52,8 @@ const (
 	refusedPause = 100 * time.Millisecond
 	// maxAnswer is many times the size of a receipt or an error.
 	maxAnswer = 64 << 10
+	// maxLine is more than the answer to a line has.
+	maxLine = 1 << 10
 )
 
 // newCallers makes a caller of each source. release closes the connections that they have shared.
@@ -75,54 +83,67 @@ func newCallers(c Config, clients []*client.Client, sources []*source) (callers 
 // run sends values until the end of the measurement, and waits for the last answer until ctx ends.
 func (w *caller) run(ctx context.Context) error {
 	defer w.hangUp()
-	for {
-		meant, ok := time.Now(), true
+	for w.drawRequest(ctx) {
+		err := w.submit(ctx)
+		if unwelcome(err) {
+			return err
+		}
+		if err != nil {
+			for _, v := range w.values {
+				w.record.unanswered(v.meant, time.Now())
+			}
+			break
+		}
+		refused := false
+		for i, a := range w.answers {
+			w.count(w.values[i], a)
+			refused = refused || a.Err != nil
+		}
+		if refused && w.sched == nil {
+			_ = pace.Sleep(ctx, refusedPause) // the loop ends with ctx
+		}
+	}
+	w.recordMissed(time.Now())
+	return nil
+}
+
+// drawRequest makes the values of the next request, each when it is due. It reports whether there are any.
+func (w *caller) drawRequest(ctx context.Context) bool {
+	w.values = w.values[:0]
+	for meant, ok := time.Now(), true; len(w.values) < max(1, w.conf.Bulk); {
 		if w.sched != nil {
 			meant, ok = w.awaitDue(ctx)
 		}
 		if !ok || ctx.Err() != nil || !meant.Before(w.stop) {
-			w.recordMissed(time.Now())
-			return nil
+			break
 		}
-		v := w.draw(meant)
-		a, err := w.submit(ctx, v)
-		switch {
-		case unwelcome(err):
-			return err
-		case err != nil:
-			w.record.unanswered(v.meant, time.Now())
-			w.recordMissed(time.Now())
-			return nil
-		}
-		w.count(v, a)
-		if a.Err != nil && w.sched == nil {
-			_ = pace.Sleep(ctx, refusedPause) // the loop ends with ctx
-		}
+		w.values = append(w.values, w.draw(meant))
 	}
+	return len(w.values) > 0
 }
 
-// submit sends a value until it has an answer. It gives up when ctx ends, or when no node is left after the measurement.
-func (w *caller) submit(ctx context.Context, v sent) (client.Answer, error) {
+// submit sends a request until it has the answers. It gives up when ctx ends, or when no node is left after the measurement.
+func (w *caller) submit(ctx context.Context) error {
 	for failed := 0; ; {
 		if w.line == nil {
 			var node int
 			node, w.visiting, w.leave = w.visit(ctx)
 			w.line = w.lines[node]
 		}
-		a, err := w.ask(w.visiting, v)
+		err := w.ask(w.visiting)
 		switch {
 		case err == nil || unwelcome(err) || ctx.Err() != nil:
-			return a, err
+			return err
 		case failed >= len(w.lines) && !time.Now().Before(w.stop):
 			w.lost = err
-			return a, err
+			return err
 		}
 		w.hangUp()
 		if !rerouted(w.visiting) {
 			failed++
 		}
 		if err := w.moveOn(ctx, w.visiting); err != nil {
-			return a, err
+			return err
 		}
 	}
 }
@@ -135,34 +156,48 @@ func (w *caller) hangUp() {
 	}
 }
 
-// ask sends one request. An error means that the value has to be sent again, or that the caller is not let in.
-func (w *caller) ask(ctx context.Context, v sent) (client.Answer, error) {
-	status, body, err := w.line.post(ctx, v.id, w.value(v))
+// ask sends one request, and sets the answers. An error means that it has to be sent again, or that the caller is not let in.
+func (w *caller) ask(ctx context.Context) error {
+	v := w.values[0]
+	request := w.value(v)
+	if w.conf.Bulk > 0 {
+		w.body = w.appendLines(w.body[:0], w.values)
+		request = w.body
+	}
+	status, body, err := w.line.post(ctx, v.id, request)
 	a := client.Answer{ID: v.id, Came: time.Now()}
+	w.answers = w.answers[:0]
 	switch {
 	case err != nil:
-		return a, err
+		return err
 	case status == http.StatusAccepted:
-		return a, errImpatient
+		return errImpatient
+	case status == http.StatusOK && w.conf.Bulk > 0:
+		w.answers, err = readLines(w.answers, body, w.values)
+		return err
 	case status == http.StatusOK:
 		if json.Unmarshal(body, &a.Receipt) != nil || a.Receipt.ID != v.id {
-			return a, fmt.Errorf("%w: the receipt for value %s is %.200q", client.ErrProtocol, v.id, body)
+			return fmt.Errorf("%w: the receipt for value %s is %.200q", client.ErrProtocol, v.id, body)
 		}
-		return a, nil
+		w.answers = append(w.answers, a)
+		return nil
 	}
 	why := api.Error{Error: http.StatusText(status)}
 	_ = json.Unmarshal(body, &why) // otherwise the status has to do
 	refusal := &client.Error{Status: status, Code: why.Code, Message: why.Error, Hint: why.Hint}
 	if unwelcome(refusal) || status >= http.StatusInternalServerError {
-		return a, refusal
+		return refusal
 	}
-	a.Err = refusal
-	return a, nil
+	for _, v := range w.values {
+		w.answers = append(w.answers, client.Answer{ID: v.id, Came: a.Came, Err: refusal})
+	}
+	return nil
 }
 
 // door has what all lines to one node share.
 type door struct {
-	url      *url.URL // of POST /v1/values
+	url      *url.URL // of the submissions
+	most     int64    // bytes of an answer
 	header   http.Header
 	head     []byte // of a request in HTTP/1.1, up to the value's id
 	tls      *tls.Config
@@ -171,19 +206,23 @@ type door struct {
 }
 
 func newDoor(c Config, base string) (*door, error) {
-	u, err := url.Parse(base + "/v1/values")
+	path := "/v1/values"
+	if c.Bulk > 0 {
+		path = "/v1/bulk"
+	}
+	u, err := url.Parse(base + path)
 	if err != nil {
 		return nil, err
 	}
 	d := &door{
-		url: u, header: http.Header{"Content-Type": {"application/octet-stream"}, "User-Agent": {"abad"}}, patience: c.Patience,
+		url: u, most: maxAnswer + maxLine*int64(c.Bulk), header: http.Header{"Content-Type": {"application/octet-stream"}, "User-Agent": {"abad"}}, patience: c.Patience,
 		tls: &tls.Config{MinVersion: tls.VersionTLS13, RootCAs: c.Client.RootCAs, ServerName: u.Hostname()},
 	}
 	if token := text.Trim(c.Client.Token); token != "" {
 		d.header.Set("Authorization", "Bearer "+token)
 	}
 	var head bytes.Buffer
-	fmt.Fprintf(&head, "POST %s HTTP/1.1\r\nHost: %s\r\nContent-Length: %d\r\n", u.RequestURI(), u.Host, c.valueSize())
+	fmt.Fprintf(&head, "POST %s HTTP/1.1\r\nHost: %s\r\n", u.RequestURI(), u.Host)
 	_ = d.header.Write(&head) // a buffer takes everything
 	d.head = append(head.Bytes(), api.IDHeader+": "...)
 	var only http.Protocols
@@ -240,15 +279,17 @@ func (l *ownLine) post(ctx context.Context, id batch.ValueID, payload []byte) (i
 		}
 	}
 	_ = l.conn.SetDeadline(time.Now().Add(l.patience)) // if it is closed, Flush says so
-	l.out.Write(append(hex.AppendEncode(append(l.out.AvailableBuffer(), l.head...), id[:]), "\r\n\r\n"...))
+	head := hex.AppendEncode(append(l.out.AvailableBuffer(), l.head...), id[:])
+	head = strconv.AppendInt(append(head, "\r\nContent-Length: "...), int64(len(payload)), 10)
+	l.out.Write(append(head, "\r\n\r\n"...))
 	l.out.Write(payload)
 	if err := l.out.Flush(); err != nil {
 		return 0, nil, unreachable(l.url, err)
 	}
-	l.limited.N = 2 * maxAnswer // with the header
+	l.limited.N = 2 * l.most // with the header
 	resp, err := http.ReadResponse(l.in, nil)
 	if err == nil {
-		err = readAnswer(&l.body, resp)
+		err = l.readAnswer(&l.body, resp)
 	}
 	if err != nil {
 		return 0, nil, unreachable(l.url, err)
@@ -284,7 +325,7 @@ func (l *sharedLine) post(ctx context.Context, id batch.ValueID, payload []byte)
 	req.Header.Set(api.IDHeader, id.String())
 	resp, err := l.via.RoundTrip(req.WithContext(ctx))
 	if err == nil {
-		err = readAnswer(&l.body, resp)
+		err = l.readAnswer(&l.body, resp)
 	}
 	if err != nil {
 		return 0, nil, unreachable(l.url, fmt.Errorf("over HTTP/2, which nodes of older releases do not speak: %w", err))
@@ -295,10 +336,10 @@ func (l *sharedLine) post(ctx context.Context, id batch.ValueID, payload []byte)
 // close leaves the connection to the other lines.
 func (l *sharedLine) close() {}
 
-func readAnswer(into *bytes.Buffer, resp *http.Response) error {
+func (d *door) readAnswer(into *bytes.Buffer, resp *http.Response) error {
 	defer resp.Body.Close()
 	into.Reset()
-	_, err := into.ReadFrom(io.LimitReader(resp.Body, maxAnswer))
+	_, err := into.ReadFrom(io.LimitReader(resp.Body, d.most))
 	return err
 }
 

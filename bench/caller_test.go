@@ -60,6 +60,29 @@ func TestRequests(t *testing.T) {
 	}
 }
 
+// Each value of a request in bulk gets its own answer, and the last request of a client has what is left.
+func TestBulk(t *testing.T) {
+	log := apitest.New()
+	url, _ := apitest.Serve(t, server.Config{Node: log})
+	var receipts sync.Map
+	r, err := Run(t.Context(), Config{
+		Nodes: []Node{{URL: url}}, Size: 50, Rate: 400, Seconds: 0.5, Clients: 2, Requests: true, Bulk: 30,
+		Answer: func(a client.Answer) { receipts.Store(a.ID, a.Receipt) },
+	})
+	if n := values(t, log); err != nil || n != 200 || log.Height() != 8 || r.Missing+r.Refused+r.Moves != 0 || r.Bulk != 30 {
+		t.Fatalf("%v, %d values in %d blocks: %+v", err, n, log.Height(), r)
+	}
+	last, _ := log.Values(8)
+	if got, _ := receipts.Load(last[7].ID); got.(client.Receipt).Block != 8 || got.(client.Receipt).Index != 7 {
+		t.Errorf("the receipt of value 8.7 is %+v", got)
+	}
+	refuses, _ := apitest.Serve(t, server.Config{Node: picky{apitest.New()}})
+	_, err = Run(t.Context(), Config{Nodes: []Node{{URL: refuses}}, Size: 50, Seconds: 0.2, Clients: 2, Requests: true, Bulk: 3})
+	if err == nil || !strings.Contains(err.Error(), "expired") {
+		t.Errorf("refused lines: %v", err)
+	}
+}
+
 // The callers of a node that dies send their values to another one, under the same ids.
 func TestRequestsMoveOver(t *testing.T) {
 	log := apitest.New()

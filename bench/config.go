@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"abad/api"
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
@@ -31,6 +32,9 @@ type Config struct {
 	// Requests makes each client send one value a request, and wait for the answer before it sends the next.
 	// Otherwise values are streamed.
 	Requests bool
+	// Bulk makes each client of Requests send so many values a request, as JSON Lines. With a Rate, it waits until the
+	// last of them is due. The default number of clients is then lower: they have as many values in flight as streams.
+	Bulk int
 	// HTTP2 is how many connections of HTTP/2 to each node the clients of Requests share. 0: each client has its
 	// own, of HTTP/1.1.
 	HTTP2 int
@@ -146,6 +150,9 @@ var drainTime = 10 * time.Second
 // Validate checks the configuration and sets the defaults.
 func (c Config) Validate() (Config, error) {
 	most := maxClients
+	if c.Requests && c.Bulk > 0 && c.Size > 0 {
+		c.Clients = cmp.Or(c.Clients, min(defaultCallers, max(len(c.Nodes), min(defaultFlight, defaultFlightBytes/c.Size)/c.Bulk)))
+	}
 	if c.Requests {
 		most, c.Clients, c.Depth = maxCallers, cmp.Or(c.Clients, defaultCallers), cmp.Or(c.Depth, 1)
 	}
@@ -162,6 +169,10 @@ func (c Config) Validate() (Config, error) {
 		return c, fmt.Errorf("a number is negative, or there are more than %d clients", most)
 	case c.Requests && (c.Alone || c.Depth > 1):
 		return c, errors.New("a client of requests has one value in flight, and is not alone")
+	case c.Bulk != 0 && !c.Requests:
+		return c, errors.New("only clients of requests send values in bulk")
+	case c.Bulk < 0 || c.Bulk > api.MaxBulkLines || c.Bulk > 1 && c.Bulk*c.valueSize() > api.MaxBulkBytes:
+		return c, fmt.Errorf("%d values a request: 1 to %d are possible, with %d bytes together", c.Bulk, api.MaxBulkLines, api.MaxBulkBytes)
 	case c.HTTP2 > 0 && !c.Requests:
 		return c, errors.New("only clients of requests share connections of HTTP/2")
 	case c.Alone && c.Rate > 0:

@@ -29,7 +29,8 @@ type Result struct {
 	Rate     float64   `json:"rate,omitempty"`     // planned values per second; 0: as many as possible
 	Seconds  float64   `json:"seconds"`            // length of the measurement
 	Clients  int       `json:"clients"`            // number of clients
-	Requests bool      `json:"requests,omitempty"` // one value a request
+	Requests bool      `json:"requests,omitempty"` // one value a request, or Bulk
+	Bulk     int       `json:"bulk,omitempty"`     // values a request, as JSON Lines
 	Sealed   bool      `json:"sealed,omitempty"`
 
 	RandomIDs bool        `json:"random_ids,omitempty"`
@@ -109,7 +110,7 @@ func (c Config) result(all *record, t total, moves int) Result {
 	payload := values * float64(c.Size)
 	r := Result{
 		Time: time.Now().UTC(), Nodes: len(c.Nodes), Size: c.Size, Rate: c.Rate, Seconds: c.Seconds, Clients: c.Clients,
-		Requests: c.Requests, HTTP2: c.HTTP2, Sealed: c.Sealed, RandomIDs: c.RandomIDs,
+		Requests: c.Requests, Bulk: c.Bulk, HTTP2: c.HTTP2, Sealed: c.Sealed, RandomIDs: c.RandomIDs,
 		Delay: float64(c.Delay) / 1e6, Faults: c.Faults, Moving: c.Moving, Moves: moves, Missing: all.missing, Refused: all.refused,
 		Values: values / c.Seconds, Payload: payload / c.Seconds / 1e6,
 		Coins: t.coins, RSS: t.rssMost / 1e6, RSSMean: t.rssMean / 1e6, Rounds: quotient(float64(t.rounds), float64(t.slots)),

@@ -21,6 +21,7 @@ type Scenario struct {
 	Warmup   time.Duration
 	Clients  int
 	Requests bool // one value a request
+	Bulk     int  // see [Config]
 	HTTP2    int  // see [Config]
 	Sealed   bool // each run comes twice: with plain values, and with sealed ones
 
@@ -122,6 +123,9 @@ func Suite(full bool) []Scenario {
 	}), with(func(s *Scenario) {
 		s.Name, s.What = "http2", "one value a request, 1,000 clients on one connection of HTTP/2 to each node: p50, CPU per value"
 		s.Requests, s.HTTP2, s.Figure = true, 1, perRequest
+	}), with(func(s *Scenario) {
+		s.Name, s.What, s.Target = "bulk", "100 values a request, as JSON Lines: p50, CPU per value", "5 times the values/s of one a request"
+		s.Requests, s.Bulk, s.Figure = true, 100, perRequest
 	}), with(func(s *Scenario) {
 		s.Name, s.What = "regions", "ten regions of a public cloud, 1,000 values/s: p50 / p99"
 		s.Nodes, s.Rate, s.Network, s.Warmup, s.Figure = 10, 1000, netem.Regions().Network(10), 3*time.Second, latencies

@@ -31,7 +31,7 @@ func benchCommand() *cli.Command {
 			"measures throughput: as many values as the cluster takes. With --rate it measures latency, from\n" +
 			"the moment at which a value was due to be sent. Several rates make several runs. --ceiling\n" +
 			"compares the throughput with what bare QUIC moves between the same processes. Values are\n" +
-			"streamed, unless --requests has many clients send one value a request.\n\n" +
+			"streamed, unless --requests has many clients send one value a request, or --bulk values.\n\n" +
 			"--moving takes one node after the other away for a period: freeze suspends its process, cut drops\n" +
 			"its packets, slow delays them by 300 ms, and restart kills it and starts it again. Clients avoid\n" +
 			"the nodes that are away.\n\n" +
@@ -40,7 +40,7 @@ func benchCommand() *cli.Command {
 			"Examples:\n   abad bench --ceiling\n   abad bench --rate 1000 --rate 5000 --seconds 20 --out bench.json\n" +
 			"   abad bench --nodes 7 --kill 6@10s --stop 5@10s --seconds 30\n   abad bench --rate 500 --delay 50ms --jitter 5ms --loss 0.1%\n" +
 			"   abad bench --rate 200 --moving freeze\n   abad bench --rate 200 --nodes 7 --moving cut --period 2s --faulty 2\n" +
-			"   abad bench --requests --clients 3000\n   abad bench --nodes 10 --rate 500 --matrix regions\n   abad bench --sealed --rate 20 --rate 100",
+			"   abad bench --requests --clients 3000\n   abad bench --requests --bulk 100\n   abad bench --nodes 10 --rate 500 --matrix regions\n   abad bench --sealed --rate 20 --rate 100",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes"},
 			&cli.StringFlag{Name: "cluster", TakesFile: true, Usage: "use a running cluster: its cluster.toml, a `FILE` with a URL on each line, or what abad status takes"},
@@ -50,6 +50,7 @@ func benchCommand() *cli.Command {
 			&cli.DurationFlag{Name: "warmup", Value: 2 * time.Second, Usage: "how long to load the cluster before that"},
 			&cli.IntFlag{Name: "clients", Usage: "number of clients, each with a connection", DefaultText: "two for each node, four without --rate, 1000 with --requests"},
 			&cli.BoolFlag{Name: "requests", Usage: "each client sends one value a request, and waits for the answer"},
+			&cli.IntFlag{Name: "bulk", Usage: "with --requests: each request has `N` values, as JSON Lines; there are fewer clients by default", DefaultText: "one plain value"},
 			&cli.IntFlag{Name: "http2", Usage: "with --requests: the clients share `N` connections of HTTP/2 to each node", DefaultText: "HTTP/1.1"},
 			&cli.IntFlag{Name: "depth", Usage: "values in flight on each connection, without --rate", DefaultText: "65536 on all together, at most 16 MiB"},
 			&cli.BoolFlag{Name: "alone", Usage: "submit one value at a time"},
@@ -161,7 +162,9 @@ func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error
 		case r.Rate > 0:
 			load = fmt.Sprintf("%g values/s", r.Rate)
 		}
-		if s.Requests {
+		if s.Bulk > 0 {
+			load += fmt.Sprintf(", bulk requests of %d from %d clients", s.Bulk, r.Clients)
+		} else if s.Requests {
 			load += fmt.Sprintf(", one value a request from %d clients", r.Clients)
 		}
 		if s.HTTP2 > 0 {
@@ -184,13 +187,16 @@ func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 	s := bench.Scenario{
 		Name: "bench", Nodes: c.Int("nodes"), Size: c.Int("size"), Seconds: c.Float64("seconds"), Warmup: c.Duration("warmup"),
 		Clients: c.Int("clients"), Alone: c.Bool("alone"), Idle: c.Bool("idle"), Ceiling: c.Bool("ceiling"),
-		Requests: c.Bool("requests"), HTTP2: c.Int("http2"), Sealed: c.Bool("sealed"), RandomIDs: c.Bool("random-ids"),
+		Requests: c.Bool("requests"), Bulk: c.Int("bulk"), HTTP2: c.Int("http2"), Sealed: c.Bool("sealed"), RandomIDs: c.Bool("random-ids"),
 	}
 	if s.Requests && (s.Idle || s.Alone || c.IsSet("depth")) {
 		return s, usagef("--requests does not go with --idle, --alone or --depth: each client has one value in flight")
 	}
 	if c.IsSet("http2") && (!s.Requests || s.HTTP2 < 1) {
 		return s, usagef("--http2 needs --requests, and a number of connections from 1 on")
+	}
+	if c.IsSet("bulk") && (!s.Requests || s.Bulk < 1) {
+		return s, usagef("--bulk needs --requests, and a number of values from 1 on")
 	}
 	if _, err := nodesFlag(c); err != nil {
 		return s, err

@@ -185,7 +185,7 @@ func (b Bench) config(nodes []bench.Node) bench.Config {
 	s := b.Scenario
 	return bench.Config{
 		Nodes: nodes, Client: b.Access, Size: s.Size, Seconds: s.Seconds, Warmup: s.Warmup, Clients: s.Clients, Depth: b.Depth,
-		Alone: s.Alone, Requests: s.Requests, HTTP2: s.HTTP2, RandomIDs: s.RandomIDs, Faults: s.Faults, Moving: s.Moving, Delay: s.Delay, Read: s.Sealed,
+		Alone: s.Alone, Requests: s.Requests, Bulk: s.Bulk, HTTP2: s.HTTP2, RandomIDs: s.RandomIDs, Faults: s.Faults, Moving: s.Moving, Delay: s.Delay, Read: s.Sealed,
 	}
 }
 
