@@ -11,8 +11,8 @@ import (
 
 // A certificate proves its block and all earlier ones, because each header has the hash
 // of the previous block. So nodes need not sign every block, which would be a good part
-// of the cost of a small one. They sign milestones, and a block that no other follows
-// for a while.
+// of the cost of a small one. If a certificate is needed, they sign a milestone, or a block
+// that no other follows for a while.
 const (
 	// MilestoneBlocks and MilestoneTime limit the distance between milestones while
 	// there are new blocks. MilestoneTime is in milliseconds of the log's time. All
@@ -21,7 +21,7 @@ const (
 	MilestoneTime   = 512
 )
 
-// milestone reports whether all nodes sign a block at once. The previous block has the
+// milestone reports whether nodes may sign a block at once. The previous block has the
 // time before. Only the log decides, otherwise nodes would sign different blocks.
 func (h BlockHeader) milestone(before uint64) bool {
 	return h.Epoch%MilestoneBlocks == 0 || h.Time/MilestoneTime != before/MilestoneTime

@@ -76,8 +76,8 @@
 //
 // # Certificates
 //
-// Nodes sign milestones, which are at most [MilestoneBlocks] apart, and a block that no
-// other follows for a while. f+1 shares make a certificate. It also proves all earlier
+// Nodes sign one block in [MilestoneBlocks]. If a certificate is needed sooner, they sign
+// another milestone, or a block that no other follows for a while. f+1 shares make a certificate. It also proves all earlier
 // blocks, so nodes can forget their epochs. To sign every block would cost small blocks
 // a fifth of their latency.
 //

@@ -153,7 +153,7 @@ type Committed struct {
 	Block     *Block
 	Values    []batch.Name // the names of its values, in order
 	Carried   []batch.Name // of earlier values that the log must not forget yet; [Machine.Restore] needs them after Values
-	Milestone bool         // all nodes sign the block at once; they sign others only if no block follows
+	Milestone bool         // nodes may sign the block at once; they sign others only if no block follows
 	// Forgotten says that the block has a header from this node that the node does not
 	// know. So the node has lost its memory after it proposed.
 	Forgotten bool
@@ -319,6 +319,12 @@ func (m *Machine) UncertifiedHash(epoch uint64) bft.Hash {
 		return ep.cert.hash
 	}
 	return bft.Hash{}
+}
+
+// HasShares reports whether any node has sent its shares for a block that no certificate proves yet.
+func (m *Machine) HasShares(epoch uint64) bool {
+	ep := m.known(epoch)
+	return ep != nil && ep.cert.from.Len() > 0
 }
 
 // CertifiedHeight returns the number of the last block with a certificate, which also

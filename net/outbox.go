@@ -55,10 +55,10 @@ type recipient struct {
 	wake chan struct{} // capacity 1; has a token if there may be something to take
 }
 
-// lacks reports whether a position needs a frame of its own. A new certificate does only if the peer lacks its block: the
-// messages of that block are gone now.
+// lacks reports whether a position needs a frame of its own. A new certificate does only if the peer lacks it: the
+// votes and shares for its block are gone now.
 func (r *recipient) lacks(own Position) bool {
-	return r.told.Committed != own.Committed || r.told.Certified != own.Certified && r.at.Committed < own.Certified
+	return r.told.Committed != own.Committed || r.told.Certified != own.Certified && r.at.Certified < own.Certified
 }
 
 func newOutbox(self bft.ID, n int, window uint64) *outbox {

@@ -179,17 +179,17 @@ func TestOutboxTellsPosition(t *testing.T) {
 	}
 }
 
-// A new certificate gets a frame of its own only for a peer that lacks the block, and has to fetch it now.
+// A new certificate gets a frame of its own only for a peer that lacks it, and may have to fetch it now.
 func TestOutboxTellsCertificate(t *testing.T) {
-	o := newOutbox(0, 3, 4)
+	o := newOutbox(0, 4, 4)
 	own := Position{Committed: 5, Certified: 3}
 	o.add(&own, nil)
-	for id, at := range map[bft.ID]Position{1: {Committed: 4}, 2: {Committed: 5}} {
+	for id, at := range map[bft.ID]Position{1: {Committed: 4}, 2: {Committed: 5}, 3: {Committed: 5, Certified: 5}} {
 		o.connect(id, at, own)
 		<-o.peers[id].wake
 	}
 	o.add(&Position{Committed: 5, Certified: 5}, nil)
-	for id, want := range map[bft.ID]bool{1: true, 2: false} {
+	for id, want := range map[bft.ID]bool{1: true, 2: true, 3: false} {
 		woken := len(o.peers[id].wake) > 0
 		if _, _, some := o.nextFrame(id, nil); some != want || woken != want {
 			t.Errorf("to %d: a frame: %t, its writer is woken: %t", id, some, woken)

@@ -89,7 +89,7 @@ func (t *Transport) Release(certified uint64) { t.outbox.release(certified) }
 func (t *Transport) ReleaseTopic(topic string) { t.outbox.releaseTopic(topic) }
 
 // SetPosition sets the position of this node. Every frame contains it. Peers that do
-// not know the latest committed epoch get a frame at once, and so do those that lack a newly certified one.
+// not know the latest committed epoch get a frame at once, and so do those that lack a new certificate.
 func (t *Transport) SetPosition(p Position) { t.outbox.add(&p, nil) }
 
 // SendAt is SetPosition and Send in one call, so one frame can carry both.

@@ -125,12 +125,12 @@ func printBlock(c *cli.Context) error {
 		return err
 	}
 	return withCheckingClient(c, func(node *client.Client) (err error) {
+		var b api.Block
 		if height == 0 {
-			if height, err = latestHeight(c, node); err != nil {
-				return err
-			}
+			b, err = latestBlock(c, node)
+		} else {
+			b, err = node.CertifiedBlock(c.Context, height)
 		}
-		b, err := node.CertifiedBlock(c.Context, height)
 		if err != nil {
 			return err
 		}
@@ -150,18 +150,26 @@ func printBlock(c *cli.Context) error {
 	})
 }
 
-func latestHeight(c *cli.Context, node *client.Client) (height uint64, err error) {
+// latestBlock returns the last block. If too few nodes answer for its certificate, the last one that has one will do,
+// unless the read is fresh.
+func latestBlock(c *cli.Context, node *client.Client) (b api.Block, err error) {
+	var s api.Status
 	if c.Bool("fresh") {
-		height, err = node.Fresh(c.Context)
+		s.Height, err = node.Fresh(c.Context)
 	} else {
-		var s api.Status
 		s, err = currentStatus(c, node)
-		height = s.Certified
 	}
-	if err == nil && height == 0 {
-		err = hintf(errors.New("there is no block yet"), "abad submit makes one")
+	if err != nil {
+		return b, err
 	}
-	return height, err
+	if s.Height == 0 {
+		return b, hintf(errors.New("there is no block yet"), "abad submit makes one")
+	}
+	b, err = node.CertifiedBlock(c.Context, s.Height)
+	if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == api.CodeUncertified && s.Certified > 0 && s.Certified < s.Height {
+		return node.CertifiedBlock(c.Context, s.Certified)
+	}
+	return b, err
 }
 
 func beaconCommand() *cli.Command {

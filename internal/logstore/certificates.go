@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
+	"sync"
 	"time"
 
 	"abad/ledger"
@@ -13,11 +13,11 @@ import (
 
 // Certificate returns the certificate of a block, or [ErrNotFound] if there is no such block. It is
 // always by the present key. So blocks from before that key have no beacon: it would have two values.
-// On a busy log, a later block's certificate proves most blocks (see package ledger). These get
+// A later block's certificate proves most blocks (see package ledger). These get
 // their own when somebody first asks for it, and so does a new block that cannot wait. That needs
 // answers from f+1 nodes, or it fails with [ErrUncertified].
 func (r *Reader) Certificate(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	if height > 0 && height <= r.conf.Certified() && r.conf.Keys.Of(height) != r.conf.Keys.Present {
+	if height > 0 && height <= r.conf.Store.Height() && r.conf.Keys.Of(height) != r.conf.Keys.Present {
 		c, err := r.onDemand.certifyOld(ctx, height)
 		c.Beacon = nil
 		return c, err
@@ -73,36 +73,67 @@ type onDemandCertifier struct {
 	gather func(ctx context.Context, height uint64) (ledger.Certificate, error)
 	// certified returns the last block whose certificate is stored
 	certified func() uint64
-	turn      turn                          // one at a time, because each certificate costs f+1 nodes a millisecond
-	pause     time.Time                     // the end of the pause after too few nodes have answered; guarded by turn
-	early     map[uint64]ledger.Certificate // made for blocks that were not proved yet; guarded by turn
+	turn      turn      // one at a time, because each certificate costs f+1 nodes a millisecond
+	pause     time.Time // the end of the pause after too few nodes have answered; guarded by turn
+
+	mu    sync.Mutex
+	early map[uint64]ledger.Certificate // made for blocks that were not proved yet, so at most [ledger.MaxUncertified]
 }
 
-// earlyBlocks is for how many blocks that are not proved yet their own certificates are remembered.
-const earlyBlocks = 64
-
 func (o *onDemandCertifier) certify(ctx context.Context, height uint64) (ledger.Certificate, error) {
+	if c, made := o.madeEarly(height); made {
+		return c, nil
+	}
 	end, err := o.turn.await(ctx)
 	if err != nil {
 		return ledger.Certificate{}, err
 	}
 	defer end()
+	if c, made := o.madeEarly(height); made {
+		return c, nil
+	}
 	c, err := ReadCertificate(o.store, height)
 	if !errors.Is(err, store.ErrNotFound) {
 		return c, err // the previous caller wanted the same
 	}
-	c, made := o.early[height]
-	if !made {
-		if c, err = o.gatherUnlessPaused(ctx, height); err != nil {
-			return c, err
+	if c, err = o.gatherUnlessPaused(ctx, height); err != nil {
+		return c, err
+	}
+	o.mu.Lock()
+	o.early[height] = c
+	o.mu.Unlock()
+	return c, o.storeProved()
+}
+
+func (o *onDemandCertifier) madeEarly(height uint64) (c ledger.Certificate, made bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	c, made = o.early[height]
+	return c, made
+}
+
+// StoreEarly stores the certificates that readers have got before their blocks were proved, and whose blocks are proved
+// now. So what a reader has once got needs no other node again.
+func (r *Reader) StoreEarly() error { return r.onDemand.storeProved() }
+
+// storeProved leaves out the certificates of new blocks, because the protocol stores those, and counts on their order.
+func (o *onDemandCertifier) storeProved() error {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	var proved []store.Certificate
+	for height, c := range o.early {
+		if height > o.certified() {
+			continue
+		}
+		delete(o.early, height)
+		if _, err := o.store.Certificate(height); errors.Is(err, store.ErrNotFound) {
+			proved = append(proved, store.Certificate{Height: height, Data: c.Encode()})
 		}
 	}
-	if height > o.certified() { // the protocol stores the certificates of new blocks, and counts on their order
-		maps.DeleteFunc(o.early, func(h uint64, _ ledger.Certificate) bool { return h+earlyBlocks < height })
-		o.early[height] = c
-		return c, nil
+	if len(proved) == 0 {
+		return nil
 	}
-	return c, o.store.PutCertificate(height, c.Encode())
+	return o.store.PutCertificates(proved)
 }
 
 // certifyOld makes a certificate by the present key for a block of an earlier one. It is not stored,

@@ -35,7 +35,7 @@ type provedIndex struct {
 	proof  []byte
 }
 
-// ReaderConfig describes a log. All fields are required, except for FormerBeacon.
+// ReaderConfig describes a log. All fields are required, except for Want and FormerBeacon.
 type ReaderConfig struct {
 	Store *store.Store
 	Dir   string // of the store
@@ -46,6 +46,8 @@ type ReaderConfig struct {
 	// Wait waits until a condition on them holds.
 	Height, Certified func() uint64
 	Wait              func(ctx context.Context, holds func() bool) error
+	// Want says that a reader needs a certificate that proves a block of the log. It does not wait. Nil: they come unasked.
+	Want func(height uint64)
 	// Certify returns a certificate for a block that only a later block's certificate proves. If that
 	// is not possible now, the error is [ErrUncertified].
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
@@ -78,8 +80,14 @@ func (r *Reader) WaitHeight(ctx context.Context, height uint64) error {
 	return r.conf.Wait(ctx, func() bool { return r.Height() >= height })
 }
 
-// WaitCertificate waits until a certificate proves a block.
+// WaitCertificate waits until a certificate proves a block. It asks for one, even if ctx has ended.
 func (r *Reader) WaitCertificate(ctx context.Context, height uint64) error {
+	if r.conf.Want != nil && r.conf.Certified() < height {
+		if err := r.WaitHeight(ctx, height); err != nil {
+			return err
+		}
+		r.conf.Want(height)
+	}
 	return r.conf.Wait(ctx, func() bool { return r.conf.Certified() >= height })
 }
 

@@ -26,7 +26,7 @@ import (
 
 const (
 	// guessAfter is how long the node is without a new certificate before it asks peers that have not announced one.
-	// They announce a certificate only to a peer that lacks its block, and those of release 34f4a9ca do not even that.
+	// Those of release 34f4a9ca announce a certificate only with their next block.
 	guessAfter = time.Second
 	// certificateTurns is how long it waits if it lacks only a certificate, which it is probably computing.
 	certificateTurns = 8

@@ -26,6 +26,7 @@ type certificateWriter struct {
 	transport *net.Transport
 	head      *head
 	pruner    *logstore.Pruner
+	reader    *logstore.Reader
 	prunes    bool // there is a limit on what is retained
 	wake      chan struct{}
 
@@ -96,6 +97,9 @@ func (w *certificateWriter) write() error {
 	w.transport.Release(certified)
 	w.transport.SetPosition(w.head.position())
 	w.head.changed.Signal()
+	if err := w.reader.StoreEarly(); err != nil {
+		return err
+	}
 	if _, err := w.pruner.Prune(certified); err != nil {
 		return fmt.Errorf("prune: %w", err)
 	}

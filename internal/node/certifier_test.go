@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"testing"
+	"time"
 
 	"abad/bft"
 	"abad/coin"
@@ -112,4 +114,78 @@ func TestServeShares(t *testing.T) {
 	if _, err := n.answer(ctx, bft.ID(1), wire.AskShares, codec.Marshal(uint64(1))); !errors.Is(err, context.Canceled) {
 		t.Errorf("shares of block 1, which does not exist: %v", err)
 	}
+}
+
+// ownCertificates counts the blocks that have a certificate of their own in a node's store.
+func ownCertificates(n *Node) (count int) {
+	for h := uint64(1); h <= n.Height(); h++ {
+		if _, err := logstore.ReadCertificate(n.store, h); err == nil {
+			count++
+		}
+	}
+	return count
+}
+
+// tenASecond submits 30 values at node 0, each in a block of its own.
+func tenASecond(c *cluster, after func(Receipt)) {
+	for i := range 30 {
+		after(c.submit(0, keyed(fmt.Sprint(i), "text")))
+		time.Sleep(100 * time.Millisecond)
+	}
+	time.Sleep(3 * time.Second)
+}
+
+func TestFewCertificatesIfNobodyAsks(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c.startAll()
+		tenASecond(c, func(Receipt) {})
+		for i, n := range c.nodes {
+			if count, certified := ownCertificates(n), n.head.certified.Load(); count > 3 || certified != n.Height() {
+				t.Errorf("node %d has %d certificates, which prove %d blocks of %d", i, count, certified, n.Height())
+			}
+		}
+	})
+}
+
+// A reader at one node is enough: the others sign with that node.
+func TestCertificatesForAReaderThatWaits(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c.startAll()
+		tenASecond(c, func(r Receipt) {
+			began := time.Now()
+			if err := c.nodes[0].WaitCertificate(within(t), r.Block); err != nil || time.Since(began) > 100*time.Millisecond {
+				t.Errorf("block %d: %v after %v", r.Block, err, time.Since(began))
+			}
+		})
+	})
+}
+
+// A proof right after the receipt takes a round trip. The node keeps its certificate, and needs no other node for it again.
+func TestProofsAtOnceAndAgain(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c.startAll()
+		var receipts []Receipt
+		prove := func(r Receipt) {
+			began := time.Now()
+			v, p, err := c.nodes[0].Prove(within(t), r.Block, r.Index)
+			if err == nil {
+				err = p.Verify(c.key(), v)
+			}
+			if err != nil || time.Since(began) > 10*time.Millisecond {
+				t.Errorf("block %d: %v after %v", r.Block, err, time.Since(began))
+			}
+		}
+		tenASecond(c, func(r Receipt) { prove(r); receipts = append(receipts, r) })
+		if count := ownCertificates(c.nodes[1]); count > 3 {
+			t.Errorf("a node that nobody has asked has %d certificates", count)
+		}
+		c.killAll()
+		c.start(0)
+		for _, r := range receipts {
+			prove(r)
+		}
+	})
 }

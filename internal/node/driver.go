@@ -127,6 +127,8 @@ func (d *driver) run(ctx context.Context) error {
 			d.input(in)
 		case <-d.transport.Inbox().Ready():
 			d.tellTime()
+		case <-d.head.wants:
+			d.replica.Want(d.head.wanted.Load())
 		case <-timer.C:
 			d.tellTime()
 		}
@@ -372,8 +374,19 @@ type head struct {
 	end       atomic.Uint64  // the last block of the era; 0: the log does not say yet
 	next, own atomic.Value   // the era that follows by the log, and the last one that [Node.Succeed] has named
 	logTime   atomic.Uint64  // of the last block
+	wanted    atomic.Uint64  // the last block for whose certificate a reader has waited
+	wants     chan struct{}  // capacity 1: wanted has grown
 	changed   pace.Broadcast // signals new durable blocks, certificates and results of decisions
 	ended     chan struct{}  // closed when the node stops
+}
+
+// want asks the driver for a certificate that proves a block.
+func (h *head) want(height uint64) {
+	for old := h.wanted.Load(); old < height; old = h.wanted.Load() {
+		if h.wanted.CompareAndSwap(old, height) {
+			pace.Wake(h.wants)
+		}
+	}
 }
 
 // leaving reports whether the era ends, and this node has no part in the next one so far.

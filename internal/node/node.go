@@ -134,11 +134,12 @@ func (n *Node) build() (err error) {
 	if err != nil {
 		return err
 	}
-	n.head, n.peers, n.batcher = new(head), peers{self: c.Self, quorum: n.quorum, transport: n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
+	n.head, n.peers, n.batcher = &head{wants: make(chan struct{}, 1)}, peers{self: c.Self, quorum: n.quorum, transport: n.transport}, newBatcher(c.Limits, newSealedLoad(c.Rules >= 1), c.Self)
 	n.budget, n.frontiers = newBudget(c.Self, n.quorum), fresh.NewPoll[replica.Frontier](n.quorum.All())
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Dir: c.Dir, Log: c.Log, Keys: n.keys, Links: c.Links,
-		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
+		Height: n.head.height.Load, Certified: n.head.certified.Load, Wait: n.head.waitFor,
+		Want: n.head.want, Certify: n.gatherCertificate, FormerBeacon: n.formerBeacon,
 	})
 	if n.witnesses, err = n.newWitnesses(); err != nil {
 		return err
@@ -227,7 +228,7 @@ func (n *Node) newDriver() (*driver, error) {
 	}
 
 	p, err := n.newPruner(d)
-	d.certificates = &certificateWriter{store: n.store, transport: n.transport, head: n.head, pruner: p, prunes: !c.Retain.All(), wake: make(chan struct{}, 1)}
+	d.certificates = &certificateWriter{store: n.store, transport: n.transport, head: n.head, reader: n.Reader, pruner: p, prunes: !c.Retain.All(), wake: make(chan struct{}, 1)}
 	return d, err
 }
 

@@ -2,15 +2,6 @@ package replica
 
 import "time"
 
-// sign has the driver sign a block, as soon as signs allows it.
-func (r *Replica) sign(s Sign) {
-	if !r.signs(s.Epoch) {
-		r.tail.end = s
-		return
-	}
-	r.ready.Sign = append(r.ready.Sign, s)
-}
-
 // signs reports whether this node may sign a block of its log. The last block of an era waits until n-f
 // members say that they have it. Its certificate takes members to the next era, even those that do not
 // have the block yet. They have to get it from each other there. Of the n-f, up to f can be faulty, and
@@ -28,8 +19,8 @@ func (r *Replica) signs(epoch uint64) bool {
 
 // signEnd has the driver sign the last block of the era, if that has waited and may be signed now.
 func (r *Replica) signEnd() {
-	if end := r.tail.end; end.Epoch > 0 && r.signs(end.Epoch) {
-		r.tail.end = Sign{}
+	if end := r.signing.end; end.Epoch > 0 && r.signs(end.Epoch) {
+		r.signing.end = Sign{}
 		r.ready.Sign = append(r.ready.Sign, end)
 	}
 }

@@ -197,9 +197,7 @@ func (r *Replica) expire(now time.Time) {
 	for _, e := range r.stragglers.due(now, r.everywhere) {
 		r.say(now, e, lull)
 	}
-	if last, over := r.tail.over(now); over && last.Epoch > r.log.CertifiedHeight() {
-		r.ready.Sign = append(r.ready.Sign, last)
-	}
+	r.signNeeded(now)
 }
 
 // opens returns the end of the rest; zero if it is over.
@@ -219,66 +217,10 @@ func (r *Replica) nextWake(now time.Time) (at time.Time) {
 	if !r.pacer.follow.IsZero() {
 		rest = r.pacer.follow
 	}
-	for _, t := range []time.Time{r.notResting(rest), r.synced.due, r.synced.announce, r.tail.at, r.timeouts.next(now), r.stragglers.next()} {
+	for _, t := range []time.Time{r.notResting(rest), r.synced.due, r.synced.announce, r.signing.tailAt, r.signBy(), r.timeouts.next(now), r.stragglers.next()} {
 		if !t.IsZero() && (at.IsZero() || t.Before(at)) {
 			at = t
 		}
 	}
 	return at
-}
-
-// signPause is how long to wait for another block before signing this one, or longer if
-// epochs are slow. A certificate of the next block would prove both.
-const signPause = 50 * time.Millisecond
-
-// tail is the last block, if it is not being signed yet. It is signed if no other block
-// follows. The last block is the same at all nodes, so all of them sign it eventually.
-type tail struct {
-	Sign
-	at  time.Time // when to sign it; zero: there is none
-	end Sign      // the last block of the era, while it cannot be signed yet; zero: it is not here, or signed
-
-	recent uint64 // the last block that signRecent has signed
-}
-
-// signRecent signs for a peer that is too far behind to vote. It gets blocks only with a certificate, and the last milestone
-// may be more than K blocks back. The blocks are half that far apart, so one of two is the same at nodes of similar heights.
-func (r *Replica) signRecent() {
-	step := max(r.window/2, 1)
-	last := r.log.Height() / step * step
-	for _, epoch := range []uint64{last - step, last} {
-		if hash := r.log.UncertifiedHash(epoch); epoch > max(r.tail.recent, r.begin) && !hash.IsZero() {
-			r.sign(Sign{epoch, hash})
-		}
-	}
-	r.tail.recent = last
-}
-
-// having returns how many peers say that they have a block.
-func (r *Replica) having(epoch uint64) (count int) {
-	for id, p := range r.peers {
-		if bft.ID(id) != r.self && p.height >= epoch {
-			count++
-		}
-	}
-	return count
-}
-
-// add records a new block, and reports whether to sign it now.
-func (t *tail) add(now time.Time, c ledger.Committed, certified bool, slow time.Duration) (sign bool) {
-	*t = tail{recent: t.recent}
-	if !certified && !c.Milestone {
-		t.Sign, t.at = Sign{c.Block.Header.Epoch, c.Block.Hash()}, now.Add(max(signPause, slow))
-	}
-	return !certified && c.Milestone
-}
-
-// over returns the last block once it has waited long enough. It does so only once.
-func (t *tail) over(now time.Time) (Sign, bool) {
-	if t.at.IsZero() || now.Before(t.at) {
-		return Sign{}, false
-	}
-	last := t.Sign
-	*t = tail{recent: t.recent}
-	return last, true
 }

@@ -11,7 +11,7 @@
 //   - when to open the next epoch (pacer, phase);
 //   - how long a block waits for a late slot (timeouts);
 //   - which messages wait for others, to share a frame (together, stragglers);
-//   - when to sign the last block if no other follows (tail).
+//   - which blocks to sign, and when (signing).
 //
 // If the node has lost its store, the replica decides how long it is silent ([Past]).
 //
@@ -93,7 +93,7 @@ type Replica struct {
 	timeouts   timeouts
 	together   together
 	stragglers stragglers
-	tail       tail
+	signing    signing
 }
 
 // peer is what this node knows of another node.
@@ -277,7 +277,7 @@ func (r *Replica) distribute(now time.Time, step ledger.Step) {
 				r.endRest(now, e.Msg.Epoch)
 			}
 		default:
-			r.say(now, e, max(lull, r.busy())) // no node waits for a certificate share
+			r.say(now, e, 0) // a share is dropped once this node has the certificate, and the peer that asked would lack it
 		}
 	}
 	for _, out := range step.Out {
@@ -335,8 +335,8 @@ func (r *Replica) committed(now time.Time, c ledger.Committed) {
 	r.synced.blocks = append(r.synced.blocks, b)
 	// The last block of an earlier era proves that era's blocks. They are not signed with the key of
 	// this one: a beacon would have two values.
-	if r.tail.add(now, c, epoch <= max(r.log.CertifiedHeight(), r.begin), 2*r.busy()) {
-		r.sign(Sign{epoch, c.Block.Hash()})
+	if r.signing.tailAt = (time.Time{}); epoch > max(r.log.CertifiedHeight(), r.begin) {
+		r.maySign(now, c)
 	}
 }
 

@@ -23,7 +23,17 @@ func (s *Server) getBeacon(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.beacon(r, st.Certified)
+	return s.beacon(r, s.newestBeacon(r, st))
+}
+
+// newestBeacon returns the last block if its beacon can be made now, and otherwise the last one that is proved.
+func (s *Server) newestBeacon(r *http.Request, st node.Status) uint64 {
+	if height := s.source.Height(); height > st.Certified {
+		if _, err := s.source.Certificate(r.Context(), height); err == nil {
+			return height
+		}
+	}
+	return st.Certified
 }
 
 // beacon returns the beacon of a block.
@@ -140,7 +150,7 @@ func (s *Server) getBeaconHealth(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	newest := s.source.Round(st.Certified)
+	newest := s.source.Round(s.newestBeacon(r, st))
 	return api.BeaconHealth{Current: newest, Expected: newest}, nil
 }
 
@@ -150,7 +160,7 @@ func (s *Server) getChain(r *http.Request) (any, error) {
 		return nil, err
 	}
 	if r.PathValue("chain") == thisChain {
-		c = byClock(c, s.source.Round(st.Certified), time.Now())
+		c = byClock(c, s.source.Round(s.newestBeacon(r, st)), time.Now())
 	}
 	return c, nil
 }
@@ -167,12 +177,12 @@ func (s *Server) getRound(w *reply, r *http.Request) error {
 	}
 	height, known := s.source.HeightOf(round)
 	if round == 0 { // drand clients use 0 for the latest round
-		height = st.Certified
+		height = s.newestBeacon(r, st)
 	} else if !known {
 		return problemf(http.StatusNotFound, "no block has round %d", round).withHint("the numbers jump where the log was reopened: begin again with the latest round")
 	}
-	if r.PathValue("chain") == thisChain && height > st.Certified && height <= st.Certified+uint64(roundWait.Seconds())/clockPeriod {
-		err := s.waitAtMost(w, r, roundWait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, height) })
+	if last := s.source.Height(); r.PathValue("chain") == thisChain && height > last && height <= last+uint64(roundWait.Seconds())/clockPeriod {
+		err := s.waitAtMost(w, r, roundWait, func(ctx context.Context) error { return s.source.WaitHeight(ctx, height) })
 		if err != nil {
 			return err
 		}

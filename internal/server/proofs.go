@@ -31,39 +31,51 @@ func (s *Server) getProofAt(w *reply, r *http.Request) error {
 	return s.answerProof(w, r, pos)
 }
 
-// answerProof waits for the certificate of the value's block, because clients often ask right after
-// they have submitted a value.
+// answerProof answers with a proof. Clients often ask right after they have submitted a value, so the block's certificate
+// is made for them. If that fails, the one that the protocol makes may still come.
 func (s *Server) answerProof(w *reply, r *http.Request, pos api.Position) error {
+	document, err := s.prove(w, r, pos)
+	if errors.Is(err, logstore.ErrUncertified) || errors.Is(err, logstore.ErrNotFound) {
+		if err := s.awaitCertificate(r, pos.Block); err != nil {
+			return err
+		}
+		document, err = s.prove(w, r, pos)
+	}
+	if err != nil {
+		return s.cannotRead(err)
+	}
+	answer(w, http.StatusOK, document)
+	return nil
+}
+
+func (s *Server) awaitCertificate(r *http.Request, height uint64) error {
 	ctx, cancel := context.WithTimeoutCause(r.Context(), statusTimeout, errNoStatus)
 	defer cancel()
-	err := s.source.WaitCertificate(ctx, pos.Block)
+	err := s.source.WaitCertificate(ctx, height)
 	if err != nil && context.Cause(ctx) == errNoStatus {
-		p := problemf(http.StatusServiceUnavailable, "the value is in block %d, which has no certificate yet", pos.Block).withCode(api.CodeUncertified).
+		p := problemf(http.StatusServiceUnavailable, "the value is in block %d, which has no certificate yet", height).withCode(api.CodeUncertified).
 			withHint("it follows the block within moments, if enough nodes are up; ask again")
 		p.retry = true
 		return p
 	}
-	if err != nil {
-		return err
-	}
+	return err
+}
+
+func (s *Server) prove(w *reply, r *http.Request, pos api.Position) (api.Proof, error) {
 	reserved := s.readers.reserve(w)
 	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+		return api.Proof{}, s.readers.full(manyReaders)
 	}
 	defer reserved.release()
 	v, p, err := s.source.Prove(r.Context(), pos.Block, pos.Index)
 	if err != nil {
-		return s.cannotRead(err)
+		return api.Proof{}, err
 	}
 	indexProof, err := s.proveIndex(r.Context(), pos.Block)
-	if err != nil {
-		return s.cannotRead(err)
-	}
-	answer(w, http.StatusOK, api.Proof{
+	return api.Proof{
 		Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload,
 		Key: hex.EncodeToString(s.source.PublicKey()), Proof: p.Encode(), IndexProof: indexProof,
-	})
-	return nil
+	}, err
 }
 
 // proveIndex reads the whole block, and so takes turns with the other readers.

@@ -28,6 +28,13 @@ func (n *node) sign(s replica.Sign) {
 	n.w.startJob(n, job{sign: true, epoch: s.Epoch, hash: s.Hash})
 }
 
+// wantCertificate asks for a certificate of the last block, if the node has a reader that waits for them.
+func (n *node) wantCertificate() {
+	if int(n.id) < n.w.plan.readers {
+		n.r.Want(n.disk.height())
+	}
+}
+
 // certifierDone gives the result of a job to the driver.
 func (n *node) certifierDone(j job) {
 	signer := n.signer()

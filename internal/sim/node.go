@@ -213,6 +213,7 @@ func (n *node) carryOut() {
 	n.disk.votes = append(n.disk.votes, out.Votes...)
 	if len(out.Blocks) > 0 {
 		n.unsealSoon()
+		n.wantCertificate()
 	}
 	n.readSoon()
 	archived := n.archive()

@@ -33,6 +33,7 @@ type plan struct {
 	eras      int       // how many follow each other
 	outages   int       // for that adversary
 	behind    int       // how many blocks the hosts are behind
+	readers   int       // how many nodes have a reader that waits for each certificate
 	lagging   bool      // the unsealers of members that stay work only when nothing else can happen
 	changes   *dice     // for these; other runs stay as they are
 	rules     bft.Rules // of the first era
@@ -127,6 +128,7 @@ func draw(o Options, d *dice) *plan {
 		p.disturb = append(p.disturb, disturbance{step: epochEvents(n), node: away, peer: away, after: p.steps})
 	}
 	p.join = pick(d, 0, 1, 1, 2)
+	p.readers = pick(newDice(o.Seed^0x51a9), 0, 1, n)
 	p.drawClocks(newDice(o.Seed^0xc10c), newDice(o.Seed^0xb127))
 	if p.changes = newDice(o.Seed ^ 0xe7a5); p.adversary == outage || drawsOutage(o, n) {
 		p.drawOutage(o, d)

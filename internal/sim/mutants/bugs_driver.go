@@ -53,7 +53,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "last-unsigned", Says: "nobody signs a last block that is no milestone",
-		Patches: patch("internal/replica/ready.go", "over && last.Epoch > r.log.CertifiedHeight()", "over && last.Epoch == 0"),
+		Patches: patch("internal/replica/signing.go", "over(&s.tailAt, now) {", "over(&s.tailAt, now) && s.tail.Epoch == 0 {"),
 	},
 	{
 		Name: "selfish-votes", Says: "votes for stragglers are dropped as soon as one peer has the block, though it takes part for the others",
