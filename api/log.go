@@ -79,7 +79,7 @@ type Block struct {
 	Last     bool     `json:"last,omitempty"` // the era ends with this block
 
 	Batches     []Batch      `json:"batches"`
-	Certificate *Certificate `json:"certificate,omitempty"` // follows soon after the block
+	Certificate *Certificate `json:"certificate,omitempty"` // missing if too few nodes answer to make it
 }
 
 // Batch is a batch in a block.

@@ -21,7 +21,7 @@ type Status struct {
 	Ended     []bft.Tip `json:"ended"`               // last block of each earlier era, like 812:5f3a...
 	Rules     bft.Rules `json:"rules"`               // of the log in this era
 	NewRules  bft.Rules `json:"new_rules,omitempty"` // newer ones that this node knows; the next change of the members brings them
-	Certified uint64    `json:"certified"`           // height up to which blocks have certificates
+	Certified uint64    `json:"certified"`           // the last block with a certificate, which proves all earlier ones
 	Silent    uint64    `json:"silent"`              // last epoch in which this node stays silent because it lost its store; 0 if it did not
 	Stuck     bool      `json:"stuck"`               // more than f nodes have lost their stores, so the silence cannot end by itself: see abad reopen
 	Converted *uint64   `json:"converted,omitempty"` // the store is that of the first release, and the log has to be reopened; the last block whose values the node does not know any more

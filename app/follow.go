@@ -121,7 +121,7 @@ func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, err
 // the key of the cluster changed.
 var ErrNoBeacon = errors.New("the randomness of this block was lost when the cluster got a new key")
 
-// beacon returns the randomness of a block, which f+1 nodes make soon after it.
+// beacon returns the randomness of a block, which f+1 nodes make on request.
 func (h *Host) beacon(ctx context.Context, of mark) (random [32]byte, err error) {
 	for {
 		var c api.Certified

@@ -119,7 +119,7 @@ func (c *Client) Block(ctx context.Context, height uint64) (Block, error) {
 }
 
 // Header is Block without the certificate. If one block after the other is read, that is
-// much cheaper: on a busy log, the nodes make most certificates only on request.
+// much cheaper: the nodes make most certificates only on request.
 func (c *Client) Header(ctx context.Context, height uint64) (Block, error) {
 	b, err := c.block(ctx, height, "?certificate=false")
 	if olderNode(err) {

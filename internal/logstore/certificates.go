@@ -102,7 +102,8 @@ func (o *onDemandCertifier) certify(ctx context.Context, height uint64) (ledger.
 	o.mu.Lock()
 	o.early[height] = c
 	o.mu.Unlock()
-	return c, o.storeProved()
+	_ = o.storeProved() // a full disk still serves readers
+	return c, nil
 }
 
 func (o *onDemandCertifier) madeEarly(height uint64) (c ledger.Certificate, made bool) {
@@ -113,7 +114,7 @@ func (o *onDemandCertifier) madeEarly(height uint64) (c ledger.Certificate, made
 }
 
 // StoreEarly stores the certificates that readers have got before their blocks were proved, and whose blocks are proved
-// now. So what a reader has once got needs no other node again.
+// now. From then on these need no other node.
 func (r *Reader) StoreEarly() error { return r.onDemand.storeProved() }
 
 // storeProved leaves out the certificates of new blocks, because the protocol stores those, and counts on their order.

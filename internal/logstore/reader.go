@@ -192,7 +192,7 @@ func (r *Reader) First() uint64 {
 }
 
 // Prove returns the value at a position in the log, with its proof. The error is [ErrNotFound] if
-// there is no such value or the block is not proved yet. The other errors are those of
+// there is no such value. The other errors are those of
 // [Reader.Certificate].
 func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error) {
 	block, err := r.Block(height)

@@ -25,9 +25,11 @@ import (
 )
 
 const (
-	// guessAfter is how long the node is without a new certificate before it asks peers that have not announced one.
+	// guessAfter is how long the node is without a new block or certificate before it asks peers that have not announced one.
 	// Those of release 34f4a9ca announce a certificate only with their next block.
 	guessAfter = time.Second
+	// unaskedGuesses is how often that time passes if it lacks no block: nodes may not have signed yet.
+	unaskedGuesses = 3
 	// certificateTurns is how long it waits if it lacks only a certificate, which it is probably computing.
 	certificateTurns = 8
 	// longestPause is how long a peer is left alone whose blocks keep being useless.
@@ -124,7 +126,7 @@ func (c *catchUp) standsAt(height, certified uint64) bool {
 func (c *catchUp) watchPeers(ctx context.Context) {
 	look := time.NewTicker(guessAfter)
 	defer look.Stop()
-	for certified := c.certified(); ; {
+	for height, certified, still := c.store.Height(), c.certified(), 0; ; {
 		links := c.peers.transport.LinksChanged()
 		c.positions.changed.Signal()
 		select {
@@ -132,8 +134,10 @@ func (c *catchUp) watchPeers(ctx context.Context) {
 			return
 		case <-links:
 		case <-look.C:
-			c.positions.guess(certified == c.certified())
-			certified = c.certified()
+			if still++; height != c.store.Height() || certified != c.certified() {
+				height, certified, still = c.store.Height(), c.certified(), 0
+			}
+			c.positions.guess(still >= unaskedGuesses || still > 0 && len(c.positions.having(height+1)) > 0)
 		}
 	}
 }

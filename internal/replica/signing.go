@@ -30,6 +30,7 @@ type signing struct {
 	tail       Sign      // the last block, while it is no candidate yet
 	tailAt     time.Time // when it becomes one; zero: there is none
 	candidates []candidate
+	half       uint64 // of the blocks that the ledger allows beyond a certificate
 	wanted     uint64 // the last block that a reader has waited for
 	end        Sign   // the last block of the era, while it cannot be signed yet; zero: it is not here, or signed
 	recent     uint64 // the last block that signRecent has signed
@@ -82,6 +83,9 @@ func (r *Replica) signBy() time.Time {
 	list := r.signing.candidates
 	if len(list) == 0 || list[len(list)-1].signed {
 		return time.Time{}
+	}
+	if r.log.Height()-r.log.CertifiedHeight() >= r.signing.half {
+		return list[0].since
 	}
 	if r.everywhere() < list[0].Epoch {
 		return list[0].since.Add(max(signPause, r.straggle()))

@@ -161,3 +161,14 @@ func TestSignsOneBlockInManyAtOnce(t *testing.T) {
 	}
 	s.expect(0, ledger.MilestoneBlocks)
 }
+
+// The ledger would stop at its limit, and wait for the pause to end.
+func TestSignsBeforeTheLedgerStops(t *testing.T) {
+	s := newSigner(t)
+	s.signing.half = 3
+	s.commit(0)
+	s.commit(100)
+	s.commit(200)
+	s.expect(200, 2)
+	s.expect(250, 3)
+}

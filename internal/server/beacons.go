@@ -150,7 +150,7 @@ func (s *Server) getBeaconHealth(r *http.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	newest := s.source.Round(s.newestBeacon(r, st))
+	newest := s.source.Round(st.Height)
 	return api.BeaconHealth{Current: newest, Expected: newest}, nil
 }
 
@@ -160,7 +160,7 @@ func (s *Server) getChain(r *http.Request) (any, error) {
 		return nil, err
 	}
 	if r.PathValue("chain") == thisChain {
-		c = byClock(c, s.source.Round(s.newestBeacon(r, st)), time.Now())
+		c = byClock(c, s.source.Round(st.Height), time.Now())
 	}
 	return c, nil
 }
