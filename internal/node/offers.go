@@ -28,6 +28,14 @@ func (d *driver) launchPacked(ctx context.Context) error {
 		if d.tell(ctx, hold) != nil {
 			return nil
 		}
+		// A small batch shares the driver's next sync, usually that of its header, which a sync of its own would delay.
+		if hold.Data != nil && d.hasStarted() && !b.result.awaited.Load() {
+			select {
+			case <-b.result.stored:
+			case <-d.ended:
+			case <-ctx.Done():
+			}
+		}
 		// Wait, so that batches are launched one by one. A link that gets more pushes than it has
 		// streams drops some, and peers would have to request those.
 		if err := hold.stored(); err != nil {
