@@ -45,61 +45,75 @@ type journal struct {
 	trim   sync.Mutex          // held during a Trim
 }
 
+// piece is what an append adds to the stream of an epoch.
+type piece struct {
+	epoch      uint64
+	size       int // at most, in bytes
+	data       []byte
+	first, end uint64 // the numbers of its parts
+}
+
 // journalWrite returns nil if there is nothing to write.
 func (s *Store) journalWrite(records []Record) *write {
-	streams := make(map[uint64][]byte)
-	var order []uint64
-	size := 0
 	s.journal.mu.Lock()
 	kept := s.journal.kept
 	s.journal.mu.Unlock()
+	var pieces []piece
+	index := make(map[uint64]int) // by epoch
+	size := 0
 	for _, r := range records {
 		if r.Epoch < kept {
 			continue
 		}
-		stream, old := streams[r.Epoch]
-		if !old {
-			order = append(order, r.Epoch)
+		if _, old := index[r.Epoch]; !old {
+			index[r.Epoch], pieces = len(pieces), append(pieces, piece{epoch: r.Epoch})
 		}
-		stream = binary.AppendUvarint(stream, uint64(len(r.Data)))
-		streams[r.Epoch] = append(stream, r.Data...)
+		pieces[index[r.Epoch]].size += binary.MaxVarintLen32 + len(r.Data)
 		size += len(r.Data)
 	}
-	if len(order) == 0 {
+	if len(pieces) == 0 {
 		return nil
+	}
+	for _, r := range records {
+		if r.Epoch >= kept {
+			p := &pieces[index[r.Epoch]]
+			if p.data == nil {
+				p.data = make([]byte, 0, p.size)
+			}
+			p.data = append(binary.AppendUvarint(p.data, uint64(len(r.Data))), r.Data...)
+		}
 	}
 	part := smallPart
 	if size > maxSmall {
 		part = largePart
 	}
 	w := new(write)
-	parts := make(map[uint64][]uint64, len(order))
-	for _, epoch := range order {
-		parts[epoch] = s.journal.add(w, epoch, streams[epoch], part)
+	for i := range pieces {
+		s.journal.add(w, &pieces[i], part)
 	}
-	w.applied = func() { s.journal.keepParts(parts) }
+	w.applied = func() { s.journal.keepParts(pieces) }
 	return w
 }
 
-// add cuts a piece into parts, and returns their numbers.
-func (j *journal) add(w *write, epoch uint64, piece []byte, part int) (numbers []uint64) {
+// add cuts a piece into parts, and numbers them.
+func (j *journal) add(w *write, p *piece, part int) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	for len(piece) > 0 {
-		n := min(len(piece), part)
-		w.set(pairKey(journalKey, epoch, j.next), piece[:n])
-		numbers = append(numbers, j.next)
+	p.first = j.next
+	for data := range slices.Chunk(p.data, part) {
+		w.set(pairKey(journalKey, p.epoch, j.next), data)
 		j.next++
-		piece = piece[n:]
 	}
-	return numbers
+	p.end = j.next
 }
 
-func (j *journal) keepParts(parts map[uint64][]uint64) {
+func (j *journal) keepParts(pieces []piece) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	for e, numbers := range parts {
-		j.epochs[e] = append(j.epochs[e], numbers...)
+	for _, p := range pieces {
+		for number := p.first; number < p.end; number++ {
+			j.epochs[p.epoch] = append(j.epochs[p.epoch], number)
+		}
 	}
 }
 

@@ -47,7 +47,8 @@ func numberKey(family byte, n uint64) []byte {
 }
 
 func pairKey(family byte, n, m uint64) []byte {
-	return binary.BigEndian.AppendUint64(numberKey(family, n), m)
+	key := append(make([]byte, 0, 1+8+8), family)
+	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(key, n), m)
 }
 
 // number returns the i-th number in a key.

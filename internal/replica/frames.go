@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"slices"
 	"time"
 
 	"abad/aba"
@@ -165,7 +166,7 @@ func (s *stragglers) due(now time.Time, everywhere func() uint64) (list []bft.En
 			list = append(list, w.Envelope)
 		}
 	}
-	s.words = s.words[n:]
+	s.words = slices.Delete(s.words, 0, n)
 	return list
 }
 

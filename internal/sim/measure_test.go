@@ -247,12 +247,13 @@ func TestLoad(t *testing.T) {
 
 // While values keep coming on a fast network, a block takes two frames on each link and two syncs at each node: the next header
 // goes with READY, and the block and its position with the next ECHO. Where votes keep processors busy, it takes three.
+// If each value has a block of its own, it takes three frames and four syncs.
 func TestFramesAndSyncs(t *testing.T) {
 	tier.Slow(t)
 	for _, c := range []struct {
 		nodes, rate   int
 		frames, syncs float64
-	}{{4, 2000, 25, 2.1}, {16, 200, 3.25 * 16 * 15, 3.4}} {
+	}{{4, 200, 37, 4}, {4, 2000, 25, 2.1}, {16, 200, 3.25 * 16 * 15, 3.4}} {
 		l, err := Load(c.nodes, 2, c.rate, time.Duration(c.nodes)*time.Second/4)
 		if err != nil {
 			t.Fatal(err)
