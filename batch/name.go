@@ -87,7 +87,7 @@ func ParseID(key string) (id ValueID, err error) {
 	if len(key) == 36 && key[8] == '-' && key[13] == '-' && key[18] == '-' && key[23] == '-' {
 		digits = strings.ReplaceAll(key, "-", "")
 	}
-	if id.UnmarshalText([]byte(digits)) == nil {
+	if len(digits) == hex.EncodedLen(len(id)) && id.UnmarshalText([]byte(digits)) == nil { // an error would be made for nothing
 		return id, nil
 	}
 	digest := sha256.Sum256([]byte("abad/key/v1" + key))

@@ -36,7 +36,7 @@ type File[T any] struct {
 // one to use from now on, also with an error.
 func Open[T any](read func(old T) (T, error), report func(error), paths ...string) (*File[T], error) {
 	f := &File[T]{paths: paths, read: read, report: report}
-	f.seen = f.refresh() // before reading, so that a change in between is noticed
+	f.seen = f.refresh(nil) // before reading, so that a change in between is noticed
 	var err error
 	f.value, err = read(f.value)
 	return f, err
@@ -45,9 +45,19 @@ func Open[T any](read func(old T) (T, error), report func(error), paths ...strin
 // Get returns the latest value. It looks at the files each time: that costs little compared with
 // a request, and a script uses a token as soon as it has made it.
 func (f *File[T]) Get() T {
+	var room [2]os.FileInfo
+	now := f.refresh(room[:0]) // without the lock, or all requests would wait for one whose thread is not running
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	now := f.refresh()
+	if slices.EqualFunc(now, f.seen, same) && !f.again {
+		return f.value
+	}
+	return f.update()
+}
+
+// update looks at the files again, because another caller may have seen a later state. The caller holds the lock.
+func (f *File[T]) update() T {
+	now := f.refresh(nil)
 	if changed := !slices.EqualFunc(now, f.seen, same); changed || f.again {
 		var err error
 		f.seen = now
@@ -60,12 +70,10 @@ func (f *File[T]) Get() T {
 	return f.value
 }
 
-func (f *File[T]) refresh() []os.FileInfo {
-	infos := make([]os.FileInfo, len(f.paths))
-	for i, path := range f.paths {
-		if info, err := os.Stat(path); err == nil {
-			infos[i] = info
-		}
+func (f *File[T]) refresh(infos []os.FileInfo) []os.FileInfo {
+	for _, path := range f.paths {
+		info, _ := os.Stat(path) // nil with an error
+		infos = append(infos, info)
 	}
 	return infos
 }

@@ -1,26 +1,60 @@
 package server_test
 
 import (
+	"bufio"
+	"bytes"
+	"net"
 	"net/http"
 	"net/http/httptest"
+	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
 	"abad/api"
+	"abad/internal/access"
+	"abad/internal/server"
+	"abad/internal/server/apitest"
 )
 
-// BenchmarkPostValue measures a submission of 250 bytes through the handler, without a connection.
+// submitter returns a function that submits 250 bytes under a new key to a node that answers at once. It goes through
+// a connection, and allocates nothing itself. As in a daemon, the policy comes from a file.
+func submitter(t testing.TB) (submit func()) {
+	policy, err := access.Open(func(p access.Policy) (access.Policy, error) { return p, nil }, func(error) {}, filepath.Join(t.TempDir(), "tokens.toml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	url, _ := apitest.Serve(t, server.Config{Node: instant{apitest.New()}, Policy: policy.Get})
+	conn, err := net.Dial("tcp", strings.TrimPrefix(url, "http://"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { conn.Close() })
+	request := []byte(head("POST", "/v1/values", "Content-Length: 250", "Idempotency-Key: key-1000000000") + strings.Repeat("x", 250))
+	key, number, in := bytes.Index(request, []byte("key-"))+4, int64(1000000000), bufio.NewReader(conn)
+	return func() {
+		number++
+		strconv.AppendInt(request[:key], number, 10)
+		conn.Write(request) // if that fails, no answer comes
+		if answer, err := in.ReadSlice('}'); err != nil || !bytes.Contains(answer, []byte(`{"block":1,`)) {
+			t.Fatalf("%s: %v", answer, err)
+		}
+	}
+}
+
+// Allocations are exact where times are not. About half of these are those of net/http.
+func TestAllocationsOfASubmission(t *testing.T) {
+	const most = 52 // 47, and what the race detector makes pools lose
+	if got := testing.AllocsPerRun(200, submitter(t)); got > most {
+		t.Errorf("%v allocations, at most %d", got, most)
+	}
+}
+
 func BenchmarkPostValue(b *testing.B) {
-	s := serve(b, nil)
-	body := strings.Repeat("x", 250)
+	submit := submitter(b)
 	b.ReportAllocs()
 	for b.Loop() {
-		r := httptest.NewRequest("POST", "http://localhost/v1/values", strings.NewReader(body))
-		w := httptest.NewRecorder()
-		s.srv.ServeHTTP(w, r)
-		if w.Code != 200 {
-			b.Fatal(w.Code)
-		}
+		submit()
 	}
 }
 

@@ -110,8 +110,9 @@ type conn struct {
 	of   *conns
 	from string
 
-	expected     string       // the rest of the preface, while the first bytes are those of it; only for Read
-	valueStreams atomic.Int32 // see [maxValueStreams]
+	expected     string        // the rest of the preface, while the first bytes are those of it; only for Read
+	reads        atomic.Uint64 // those that have brought bytes
+	valueStreams atomic.Int32  // see [maxValueStreams]
 
 	// Guarded by of.mu.
 	at     *list.Element // nil: closed

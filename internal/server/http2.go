@@ -72,6 +72,9 @@ var errNotShared = errors.New("too many connections of HTTP/2")
 // Read ends a connection that begins with the preface, unless its address may share another one.
 func (c *conn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
+	if n > 0 {
+		c.reads.Add(1)
+	}
 	if c.expected == "" {
 		return n, err
 	}

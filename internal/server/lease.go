@@ -4,9 +4,11 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"sync/atomic"
 	"time"
 
 	"abad/internal/access"
+	"abad/internal/pace"
 )
 
 // leaseCheck is how often a request that only waits is authorized again.
@@ -15,10 +17,18 @@ const leaseCheck = time.Second
 // lease is the right of a running request. It is checked again whenever the client has sent or would get something, so
 // nothing passes after a token is removed or a session has ended.
 type lease struct {
-	check  func() error
-	cancel context.CancelCauseFunc
-	reads  bool // the answer has more than the result of the request's own deed
-	cut    bool // a part of the answer was held back
+	of      *Server
+	request *http.Request
+	role    access.Role
+	topics  string
+	reads   bool // the answer has more than the result of the request's own deed
+	cut     bool // a part of the answer was held back
+	lost    atomic.Pointer[problem]
+
+	// Set by watch.
+	watched *http.Request
+	cancel  context.CancelCauseFunc
+	first   *time.Timer
 }
 
 // revoked is the cause with which a lease cancels its request.
@@ -29,53 +39,64 @@ func (l *lease) holds() error {
 	if l == nil {
 		return nil
 	}
-	p, lost := errors.AsType[*problem](l.check())
+	grant, err := l.of.grant(l.request, l.of.conf.Policy(), l.role)
+	if now := topicsOf(grant); err == nil && now != "" && now != l.topics {
+		err = problemf(http.StatusForbidden, "token %q has other rights than when this request began", grant.Name).withHint("send it again")
+	}
+	p, lost := errors.AsType[*problem](err)
 	if !lost {
 		return nil
 	}
-	l.cancel(revoked{p})
+	if l.lost.CompareAndSwap(nil, p); l.cancel != nil {
+		l.cancel(revoked{p})
+	}
 	return p
 }
 
-// withLease runs a handler for as long as its request has the role.
+// withLease runs a handler for as long as its request has the role. The handler calls [lease.watch] before it may wait
+// for longer than leaseCheck.
 func (s *Server) withLease(role access.Role, h handle) handle {
 	if role == access.Nobody {
 		return h
 	}
 	return func(w *reply, r *http.Request) error {
-		ctx, cancel := context.WithCancelCause(r.Context())
-		defer cancel(nil)
-		held, topics := r, w.topics
-		l := &lease{cancel: cancel, reads: r.Method == http.MethodGet, check: func() error {
-			grant, err := s.grant(held, s.conf.Policy(), role)
-			if now := topicsOf(grant); err == nil && now != "" && now != topics {
-				return problemf(http.StatusForbidden, "token %q has other rights than when this request began", grant.Name).withHint("send it again")
-			}
-			return err
-		}}
-		first := time.AfterFunc(leaseCheck, func() { l.watch(ctx) }) // most requests are over by then
-		defer first.Stop()
+		l := &w.lease
+		l.of, l.request, l.role, l.topics, l.reads = s, r, role, w.topics, r.Method == http.MethodGet
 		w.body.lease = l
-		defer func() { w.body.lease = nil }()
-		r = r.WithContext(ctx)
+		defer func() {
+			if w.body.lease = nil; l.cancel != nil {
+				l.first.Stop()
+				l.cancel(nil)
+			}
+		}()
 		err := h(w, r)
-		if why, lost := errors.AsType[revoked](context.Cause(ctx)); lost && (err != nil || l.cut || w.status == 0) {
-			return why.problem
+		if why := l.lost.Load(); why != nil && (err != nil || l.cut || w.status == 0) {
+			return why
 		}
 		return err
 	}
 }
 
-func (l *lease) watch(ctx context.Context) {
-	again := time.NewTicker(leaseCheck)
-	defer again.Stop()
-	for l.holds() == nil {
-		select {
-		case <-again.C:
-		case <-ctx.Done():
-			return
-		}
+// watched runs a handler with a request whose context ends with its lease.
+func watched(h handle) handle {
+	return func(w *reply, r *http.Request) error { return h(w, w.body.lease.watch(r, leaseCheck)) }
+}
+
+// watch returns the request with a context that ends with the right. It looks first after this time.
+func (l *lease) watch(r *http.Request, after time.Duration) *http.Request {
+	if l == nil {
+		return r
 	}
+	if l.watched != nil {
+		return l.watched
+	}
+	ctx, cancel := context.WithCancelCause(r.Context())
+	l.watched, l.cancel = r.WithContext(ctx), cancel
+	l.first = time.AfterFunc(after, func() {
+		for l.holds() == nil && pace.Sleep(ctx, leaseCheck) == nil {
+		}
+	})
+	return l.watched
 }
 
 // cancelled returns what to tell a client whose request the server has cancelled, or nil.

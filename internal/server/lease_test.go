@@ -73,6 +73,47 @@ func TestRightsEndForRunningRequests(t *testing.T) {
 	}
 }
 
+// A submission is not watched at first. It still ends within a second, and a body that comes after its header is
+// checked however soon that is.
+func TestRightsEndForSubmissions(t *testing.T) {
+	for _, revokeAfter := range []time.Duration{0, 1500 * time.Millisecond} {
+		synctest.Test(t, func(t *testing.T) {
+			var revoked atomic.Bool
+			p := servePipes(t, func(c *server.Config) {
+				c.Policy = func() access.Policy { return access.Policy{Enforced: revoked.Load()} }
+			})
+			defer p.end()
+			p.log.Hold()
+			waiting := p.dial(head("POST", "/v1/values", "Content-Length: 1") + "x")
+			late := p.dial(head("POST", "/v1/values", "Content-Length: 1"))
+			synctest.Wait()
+			time.Sleep(revokeAfter)
+			revoked.Store(true)
+			began := time.Now()
+			go io.WriteString(late, "y")
+			p.want(late, 401, "token")
+			p.want(waiting, 401, "token")
+			if took := time.Since(began); took > time.Second || p.log.Queued() != 1 {
+				t.Errorf("after %s the node has %d values", took, p.log.Queued())
+			}
+		})
+	}
+}
+
+// The policy is in a file, so a look at it is a system call.
+func TestShortRequestLooksAtThePolicyOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var looks atomic.Int32
+		p := servePipes(t, func(c *server.Config) {
+			c.Policy = func() access.Policy { looks.Add(1); return access.Policy{} }
+		})
+		defer p.end()
+		if p.want(p.dial(head("POST", "/v1/values", "Content-Length: 1")+"x"), 200, "block"); looks.Load() != 1 {
+			t.Errorf("%d looks", looks.Load())
+		}
+	})
+}
+
 // A stream of a browser ends when the user logs out in another tab, or when the session expires.
 func TestSessionsEndForRunningRequests(t *testing.T) {
 	for _, logout := range []bool{true, false} {

@@ -27,6 +27,9 @@ type exchange struct {
 	conn   *conn
 	shared bool        // other requests may use the connection: HTTP/2
 	body   requestBody // handlers read this, and not the request's
+	lease  lease
+	values [2]string // room for [reply.setHeader]
+	set    int
 
 	mu    sync.Mutex
 	under http.ResponseWriter // that of net/http; nil once the handler has returned
@@ -59,6 +62,17 @@ type reply struct {
 
 func (r *reply) Unwrap() http.ResponseWriter { return r.ResponseWriter }
 
+// setHeader is [http.Header.Set] for a canonical name, without an allocation for the first few.
+func (r *reply) setHeader(name, value string) {
+	if r.set == len(r.values) {
+		r.Header().Set(name, value)
+		return
+	}
+	r.values[r.set] = value
+	r.set++
+	r.Header()[name] = r.values[r.set-1 : r.set : r.set]
+}
+
 func (r *reply) WriteHeader(status int) {
 	if r.status == 0 {
 		r.status = status
@@ -87,17 +101,25 @@ func (r *reply) Write(data []byte) (int, error) {
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.running.RLock()
 	defer s.running.RUnlock()
-	out := &reply{ResponseWriter: w, exchange: &exchange{id: requestID(r), conn: connOf(r), shared: r.ProtoMajor > 1, under: w}}
+	both := &struct { // in one allocation
+		reply    reply
+		exchange exchange
+	}{exchange: exchange{id: requestID(r), conn: connOf(r), shared: r.ProtoMajor > 1, under: w}}
+	out := &both.reply
+	out.ResponseWriter, out.exchange = w, &both.exchange
 	defer out.end()
 	if out.conn != nil {
 		out.client = out.conn.from
 	} else {
 		out.client = access.Origin(r.RemoteAddr)
 	}
-	w.Header()[api.RequestIDHeader] = []string{out.id}
+	out.setHeader(api.RequestIDHeader, out.id)
 	defer s.recover(out, r)
 	began := time.Now()
 	out.expectBody(r, began)
+	if out.conn != nil {
+		out.body.from, out.body.reads = out.conn, out.conn.reads.Load() // before the look at the policy
+	}
 	out.policy = s.conf.Policy() // once, because it looks at a file
 	err := s.admit(r, out.policy)
 	if err == nil && s.stopped {
@@ -151,7 +173,7 @@ func requestID(r *http.Request) string {
 	}
 	var id [8]byte
 	binary.BigEndian.PutUint64(id[:], rand.Uint64())
-	return hex.EncodeToString(id[:])
+	return string(hex.AppendEncode(make([]byte, 0, 2*len(id)), id[:]))
 }
 
 func plainID(text string) bool {
@@ -180,6 +202,10 @@ type requestBody struct {
 	in    io.Reader
 	err   error
 	lease *lease // while a handler runs that needs a role
+
+	// For the first read: the connection, and its count of reads when the request was authorized.
+	from  *conn
+	reads uint64
 }
 
 func (b *requestBody) Read(p []byte) (int, error) {
@@ -187,7 +213,9 @@ func (b *requestBody) Read(p []byte) (int, error) {
 	if err != nil {
 		b.err = err
 	}
-	if n > 0 {
+	// A short body has usually come with its header, so it was sent while the right held.
+	early := b.from != nil && b.from.reads.Load() == b.reads
+	if b.from = nil; n > 0 && !early {
 		if lost := b.lease.holds(); lost != nil {
 			return 0, lost
 		}

@@ -169,7 +169,10 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 	}
 	guarded := func(method string, h handle) target {
 		role := needed(path, method)
-		return target{role, s.withLease(role, s.counted(path, h))}
+		if h = s.counted(path, h); path != "/v1/values" { // most of those are over before a watch would look
+			h = watched(h)
+		}
+		return target{role, s.withLease(role, h)}
 	}
 	var targets []target // one for each allowed method
 	allowed := slices.Sorted(maps.Keys(m))

@@ -66,6 +66,9 @@ func (s *Server) postValue(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	if wait == 0 || sent.sealed != nil {
+		r = w.body.lease.watch(r, leaseCheck)
+	}
 	if wait == 0 {
 		return answerPending(w, r, sent.ticket, sent.id)
 	}
@@ -111,11 +114,14 @@ func (s *Server) enqueue(w *reply, r *http.Request, reserved *reservation) (sent
 	case body.id != nil && *name != *body.id:
 		return sent, problemf(http.StatusBadRequest, "the header %s and the body's %q differ", api.IDHeader, "id")
 	}
-	w.Header()[api.IDHeader] = []string{name.String()}
+	w.setHeader(api.IDHeader, name.String())
 	if !reserved.acquire(1) {
 		return sent, s.waiting.full(manyWait)
 	}
 	came, v := time.Now(), batch.Value{ID: *name, Payload: body.payload}
+	if seal.Is(v.Payload) { // it may have to wait for its turn
+		r = w.body.lease.watch(r, leaseCheck)
+	}
 	if _, err := s.sealers.await(r.Context(), w.client, v); err != nil {
 		return sent, err
 	}
@@ -159,17 +165,26 @@ var errNotKept = problemf(http.StatusServiceUnavailable, "after %s the value is 
 
 // answerReceipt answers when the value is in a block, or with 202 when the time is up.
 func (s *Server) answerReceipt(w *reply, r *http.Request, sent enqueued, wait time.Duration) error {
-	ctx, cancel := context.WithTimeout(r.Context(), wait)
-	defer cancel()
-	receipt, err := sent.ticket.Wait(ctx, 0)
-	if err != nil {
-		if r.Context().Err() == nil && errors.Is(err, context.DeadlineExceeded) {
+	receipt, late, err := awaitReceipt(r.Context(), sent.ticket, min(wait, leaseCheck))
+	if late {
+		r = w.body.lease.watch(r, 0)
+		if receipt, late, err = awaitReceipt(r.Context(), sent.ticket, wait-leaseCheck); late {
 			return answerPending(w, r, sent.ticket, sent.id)
 		}
+	}
+	if err != nil {
 		return err
 	}
 	answerWith(w, http.StatusOK, appendReceipt(make([]byte, 0, receiptSize), sent.id, receipt, s.sealedState(receipt, sent.sealed)))
 	return nil
+}
+
+// awaitReceipt waits for the receipt of the first value. late says that the time is up.
+func awaitReceipt(ctx context.Context, ticket Ticket, wait time.Duration) (_ node.Receipt, late bool, _ error) {
+	patient, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+	receipt, err := ticket.Wait(patient, 0)
+	return receipt, errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil, err
 }
 
 // sealedState returns what a receipt says of a value with this claim, which is nil for a plain one.
