@@ -129,16 +129,19 @@ func TestBulkFilesAsSaved(t *testing.T) {
 	s.want(s.call("POST", "/v1/bulk", " \n"), 422, "no lines")
 }
 
-// Retries go to nodes of other releases too, so these ids never change.
 func TestBulkIDsOfAKey(t *testing.T) {
 	s := serve(t, nil)
-	for key, want := range map[string]string{"file": "c2415cfa94ed8abe95f0b11a7047cb6e", "01890a5d-ac96-774b-bcce-b302099a8057": "01890a5dac9675898053e44f47c491a4"} {
-		if got := lineAnswers(t, s.bulk("", "wrong\n\n"+textLines("a"), api.IDHeader, key))[1].ID.String(); got != want {
-			t.Errorf("the second line under %s has the id %s", key, got)
+	wantLines(t, s.bulk("", "title\n"+textLines("x", "y", "x"), api.IDHeader, "k"), "1:bad_request 2:1.0 3:1.1 4:1.2")
+	wantLines(t, s.bulk("", textLines("x", "x", "mended", "y"), api.IDHeader, "k"), "1:1.0 2:1.2 3:2.0 4:1.1")
+	wantLines(t, s.bulk("", textLines("x"), api.IDHeader, "other"), "1:3.0")
+	wantLines(t, s.bulk("", textLines("x", "x")), "1:4.0 2:4.1")
+
+	// Retries go to nodes of other releases too, so these never change.
+	for key, want := range map[string]string{"file": "4a8a5355cc0385628539f1022fa986e8", "01890a5d-ac96-774b-bcce-b302099a8057": "01890a5dac967b92a8d5e086d1d39b3a"} {
+		if got := lineAnswers(t, s.bulk("", textLines("a"), api.IDHeader, key))[0].ID.String(); got != want {
+			t.Errorf("a value under %s has the id %s", key, got)
 		}
 	}
-	wantLines(t, s.bulk("", textLines("mended", "other"), api.IDHeader, "file"), "1:3.0 2:id_taken")
-	wantLines(t, s.bulk("", textLines("a", "a")), "1:4.0 2:4.1")
 }
 
 func TestBulkLimits(t *testing.T) {

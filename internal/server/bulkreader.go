@@ -2,9 +2,10 @@ package server
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"net/http"
-	"strconv"
 	"time"
 
 	"abad/api"
@@ -15,8 +16,8 @@ import (
 
 // The memory of a line beside its value, with the room that append reserves, and that of an error with its texts.
 const (
-	lineCost    = 256
-	problemCost = 768
+	lineCost    = 320
+	problemCost = 704
 )
 
 const splitHint = "nothing was submitted; send the lines in several requests"
@@ -31,8 +32,9 @@ type bulkReader struct {
 	own      bool           // see [ownIDs]
 	maxValue int
 
-	bytes    int // of the values
-	decoding int // what has been claimed for decoding a line
+	bytes    int                       // of the values
+	decoding int                       // what has been claimed for decoding a line
+	repeats  map[[sha256.Size]byte]int // see derive
 }
 
 // readBulk reads a whole body of JSON Lines. The caller must release the incomingBody.
@@ -47,7 +49,7 @@ func (s *Server) readBulk(w *reply, r *http.Request) (_ *bulk, _ *incomingBody, 
 	if _, err = contentType(r.Header); err != nil {
 		return nil, nil, err
 	}
-	in.cost = s.bodies.begin(w)
+	in.cost, in.repeats = s.bodies.begin(w), map[[sha256.Size]byte]int{}
 	err = in.read()
 	in.cost.complete()
 	in.came = time.Now()
@@ -142,16 +144,22 @@ func (in *bulkReader) name(given *batch.ValueID, payload []byte) (id batch.Value
 		return id, true
 	}
 	if in.key != nil {
-		return lineID(*in.key, len(in.lines)+1), in.own
+		return in.derive(payload), true
 	}
 	return in.node.NewID(), true
 }
 
-// lineID returns the id for the nth line that is not blank, in a request with this key. Retries rely on it, at any
-// node of any release, so it never changes. It has the birth of the key, and expires with that.
-func lineID(key batch.ValueID, n int) batch.ValueID {
-	id, _ := batch.ParseID(key.String() + "/" + strconv.Itoa(n)) // it is short and printable
-	if born := key.Birth(); born > 0 {
+// derive returns an id that follows from the request's key, the payload, and how often that has come before. So a retry
+// can leave out lines, or mend them. It may go to any node of any release, so this never changes. The id has the birth
+// of the key, and expires with that.
+func (in *bulkReader) derive(payload []byte) batch.ValueID {
+	hash := sha256.New()
+	hash.Write(in.key[:])
+	hash.Write(payload)
+	digest := [sha256.Size]byte(hash.Sum(nil))
+	in.repeats[digest]++
+	id, _ := batch.ParseID(fmt.Sprintf("%x/%d", digest[:], in.repeats[digest])) // it is short and printable
+	if born := in.key.Birth(); born > 0 {
 		return batch.NewID(born, id)
 	}
 	return id
