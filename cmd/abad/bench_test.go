@@ -152,6 +152,7 @@ func TestBenchUsage(t *testing.T) {
 		{"--suite", "long"}, {"--kill", "3@1", "--rate", "1", "--rate", "2"}, {"--cluster", "x", "--ceiling"}, {"extra"},
 		{"--requests", "--alone"}, {"--requests", "--idle"}, {"--requests", "--depth", "2"}, {"--requests", "--clients", "16385"},
 		{"--http2", "1"}, {"--requests", "--http2", "0"}, {"--requests", "--http2", "251"},
+		{"--bulk", "2"}, {"--requests", "--bulk", "0"}, {"--requests", "--bulk", "10001"}, {"--requests", "--bulk", "9", "--size", "1048576"},
 		{"--sealed", "--idle"}, {"--sealed", "--kill", "3@1"}, {"--sealed", "--suite", "short"}, {"--sealed", "--rate", "0"}, {"--sealed", "--size", "4194304"},
 		{"--moving", "melt"}, {"--moving", ""}, {"--period", "1s"}, {"--faulty", "1"}, {"--moving", "cut", "--period", "0s"}, {"--moving", "cut", "--period", "10s"},
 		{"--moving", "cut", "--faulty", "0"}, {"--moving", "cut", "--faulty", "2"}, {"--moving", "cut", "--stop", "1@1"}, {"--moving", "cut", "--nodes", "3"},
