@@ -17,9 +17,8 @@ const leaseCheck = time.Second
 // lease is the right of a running request. It is checked again whenever the client has sent or would get something, so
 // nothing passes after a token is removed or a session has ended.
 type lease struct {
-	of      *Server
+	grant   func(*http.Request) (access.Grant, error) // by the present policy
 	request *http.Request
-	role    access.Role
 	topics  string
 	reads   bool // the answer has more than the result of the request's own deed
 	cut     bool // a part of the answer was held back
@@ -39,7 +38,7 @@ func (l *lease) holds() error {
 	if l == nil {
 		return nil
 	}
-	grant, err := l.of.grant(l.request, l.of.conf.Policy(), l.role)
+	grant, err := l.grant(l.request)
 	if now := topicsOf(grant); err == nil && now != "" && now != l.topics {
 		err = problemf(http.StatusForbidden, "token %q has other rights than when this request began", grant.Name).withHint("send it again")
 	}
@@ -59,9 +58,10 @@ func (s *Server) withLease(role access.Role, h handle) handle {
 	if role == access.Nobody {
 		return h
 	}
+	grant := func(r *http.Request) (access.Grant, error) { return s.grant(r, s.conf.Policy(), role) }
 	return func(w *reply, r *http.Request) error {
 		l := &w.lease
-		l.of, l.request, l.role, l.topics, l.reads = s, r, role, w.topics, r.Method == http.MethodGet
+		l.grant, l.request, l.topics, l.reads = grant, r, w.topics, r.Method == http.MethodGet
 		w.body.lease = l
 		defer func() {
 			if w.body.lease = nil; l.cancel != nil {
