@@ -33,6 +33,16 @@ func TestIDsFromTheFuture(t *testing.T) {
 			t.Errorf("%s: %v", v.Payload, err)
 		}
 	}
+	// Nor does it help to share a ticket with timely values.
+	for _, v := range []batch.Value{fast, high} {
+		ticket, err := c.nodes[0].Enqueue(time.Now(), batch.Value{ID: c.nodes[0].NewID(), Payload: []byte("timely")}, v, bornIn(0, "now"))
+		if err == nil {
+			err = ticket.StoredAt(ctx, 1)
+		}
+		if !errors.Is(err, ErrEarly) {
+			t.Errorf("%s among others: %v", v.Payload, err)
+		}
+	}
 	// This node takes the id for timely, and tries again until the clocks of the others cannot be stale.
 	eventually(t, "node 3 has its links", func() bool { return c.nodes[3].peersInTouch() == 3 })
 	ticket, err := c.nodes[3].Enqueue(time.Now(), fast)
