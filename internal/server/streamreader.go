@@ -47,7 +47,7 @@ func (s *Server) readList(w *reply, r *http.Request) ([]batch.Value, *incomingBo
 func incomplete(head []byte) error {
 	if len(head) >= 4 && binary.BigEndian.Uint32(head) > batch.MaxSize {
 		return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value, or is not in the binary format: %q is no big-endian length of a value", head[:4]).
-			withHint("post lines or JSON one by one to /v1/values, or pipe them into abad submit -")
+			withHint("post JSON Lines to /v1/bulk or values one by one to /v1/values, or pipe lines into abad submit -")
 	}
 	return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value")
 }

@@ -66,7 +66,7 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	if isJSON, err := contentType(r.Header); err != nil || isJSON {
 		if err == nil {
 			err = problemf(http.StatusUnsupportedMediaType, "a stream of values is not JSON").
-				withHint("use %s, or post values one by one to /v1/values", api.StreamType)
+				withHint("use %s, or post JSON Lines to /v1/bulk, or values one by one to /v1/values", api.StreamType)
 		}
 		return err
 	}
