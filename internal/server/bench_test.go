@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
+	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -44,9 +46,12 @@ func submitter(t testing.TB) (submit func()) {
 
 // Allocations are exact where times are not. About half of these are those of net/http.
 func TestAllocationsOfASubmission(t *testing.T) {
-	const most = 52 // 47, and what the race detector makes pools lose
+	most := 48.0
+	if build, _ := debug.ReadBuildInfo(); slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		most *= 1.5 // the detector makes pools lose what they hold
+	}
 	if got := testing.AllocsPerRun(200, submitter(t)); got > most {
-		t.Errorf("%v allocations, at most %d", got, most)
+		t.Errorf("%v allocations, at most %v", got, most)
 	}
 }
 
