@@ -65,8 +65,10 @@ type link struct {
 	pause  *pause
 
 	quiet     atomic.Bool
+	quietAt   atomic.Int64  // when quiet last changed, counted from since
 	trip      atomic.Int64  // see usualTrip; 0: not measured yet
 	firstPing atomic.Uint32 // the number of the first ping since the last pong; 0: there was none
+	pingTrip  atomic.Int64  // QUIC's latest round trip at that ping
 	// These have capacity 1.
 	wrote   chan struct{} // this node has sent something that the peer must acknowledge
 	stirred chan struct{} // see heard

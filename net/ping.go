@@ -27,7 +27,8 @@ import (
 //
 // A pong has the number of its ping. A peer that was frozen or slow answers the first ping, and has QUIC's packets too. If the
 // first ping was lost, the way was cut. Then QUIC waits with a full window for about as long again
-// (RFC 9002, section 6.2.1), so the link is replaced.
+// (RFC 9002, section 6.2.1), so the link is replaced. But not if QUIC has had an acknowledgement since: it goes on by itself then, and
+// probably the peer was only busy. quic-go drops pings when 32 of them wait.
 //
 // The token is the sender's signature on its place and the receiver's. It is always the same, so whoever is on the path can
 // repeat it. That causes a pong of the same size, or at worst a new link.
@@ -86,8 +87,8 @@ func (t *Transport) pingMessage(from, to bft.ID) []byte {
 // ping pings a peer wherever it may be.
 func (t *Transport) ping(tr *quic.Transport, p *peer) {
 	number := p.pings.count.Add(1)
-	if l := p.current(); l != nil && l.quiet.Load() {
-		l.firstPing.CompareAndSwap(0, number)
+	if l := p.current(); l != nil && l.quiet.Load() && l.firstPing.CompareAndSwap(0, number) {
+		l.pingTrip.Store(int64(l.conn.ConnectionStats().LatestRTT))
 	}
 	for _, addr := range t.addresses.of(p.id) {
 		t.send(tr, kindPing, number, p, net.UDPAddrFromAddrPort(addr))
@@ -128,7 +129,8 @@ func (t *Transport) pingForEver(ctx context.Context, tr *quic.Transport) {
 			for id := range missing.All() {
 				t.ping(tr, t.peers[id])
 			}
-			pause.Min, pause.Max = t.Trip(), time.Duration(missing.Len())*pingPause
+			many := time.Duration(missing.Len())
+			pause.Min, pause.Max = max(t.Trip(), many*many*minTrip), many*pingPause // where processors are busy, many are quiet
 			if time.Since(since) >= eagerFor {
 				pause.Max *= lazyPings
 			}
@@ -188,12 +190,17 @@ func (t *Transport) pinged(tr *quic.Transport, packet []byte, from net.Addr) {
 	switch first := l.firstPing.Load(); {
 	case kind == kindPing:
 		pace.Wake(l.poke) // if the peer has restarted, it answers a frame by ending the link
-	case first > 0 && number > first:
+	case first > 0 && number > first && !l.acknowledged():
 		l.fail(errStale)
-	case number == first:
+	case number >= first:
 		l.firstPing.Store(0)
 	}
 	l.heard()
+}
+
+// acknowledged reports whether the peer has acknowledged a packet since the first ping. QUIC measures a round trip then.
+func (l *link) acknowledged() bool {
+	return l.conn.ConnectionStats().LatestRTT != time.Duration(l.pingTrip.Load())
 }
 
 // await waits for at least some time, and then for a signal. It returns false if ctx ends first.

@@ -204,3 +204,18 @@ func TestPingsShowAGap(t *testing.T) {
 		}
 	}
 }
+
+// A busy peer loses pings too. If QUIC has had an acknowledgement meanwhile, the link stays.
+func TestALostPingAloneEndsNoLink(t *testing.T) {
+	c := startCluster(t, 2, nil)
+	n, peer := c.nodes[0], c.nodes[1]
+	n.linksUp(t, 1)
+	l := n.peers[1].current()
+	l.pingTrip.Store(-1) // any round trip is a newer one
+	l.firstPing.Store(1 << 30)
+	pong := binary.BigEndian.AppendUint32([]byte{kindPong, 0, 1}, 1<<30+1)
+	n.pinged(nil, append(pong, peer.token(peer.peers[0])...), nil)
+	if err := l.conn.Context().Err(); err != nil || l.firstPing.Load() == 1<<30 {
+		t.Errorf("the link has ended (%v), or still waits for its first pong", err)
+	}
+}

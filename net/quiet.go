@@ -18,6 +18,14 @@ func (t *Transport) Answers(id bft.ID) bool {
 	return l != nil && !l.quiet.Load()
 }
 
+// QuietFor returns for how long a peer has been quiet without a break. It is 0 if the peer answers, or has no link.
+func (t *Transport) QuietFor(id bft.ID) time.Duration {
+	if l := t.peers[id].current(); l != nil && l.quiet.Load() {
+		return time.Since(l.since) - time.Duration(l.quietAt.Load())
+	}
+	return 0
+}
+
 // LinksChanged returns a channel that is closed when [Transport.Answers] next changes for any peer, or a link is replaced.
 func (t *Transport) LinksChanged() <-chan struct{} { return t.changed.Next() }
 
@@ -91,6 +99,7 @@ func (l *link) watchAnswers() error {
 			l.trip.Store(int64(slices.Min(trips)))
 		}
 		if kind := w.observe(now, l.ackTime(), s.PacketsReceived, s.PacketsSent); kind != 0 {
+			l.quietAt.Store(int64(now.Sub(l.since)))
 			l.quiet.Store(kind == PeerSilent)
 			l.changed.Signal()
 		}

@@ -19,9 +19,8 @@ const (
 	// goes, as links do at the end of an era.
 	firstLookPause = 10 * time.Millisecond
 	lastLookPause  = time.Second
-	// linkCost is the processor time for a new link. While all nodes of a large cluster make theirs, questions
-	// would only delay them.
-	linkCost = time.Millisecond
+	// askCost is the processor time for a question, for each member in the roster that answers it.
+	askCost = 250 * time.Microsecond
 	// askTimeout is how long the last f peers have to contradict a proof that fewer than f+1 peers give.
 	askTimeout = 2 * time.Second
 	// maxLook is how long the others have.
@@ -107,24 +106,36 @@ func (n *Node) unlinked() (down bft.IDSet) {
 	return down
 }
 
-// missing returns the peers that may be in a later era: those without a link, and if too few are left to go on, also
-// those whose links are quiet.
-func (n *Node) missing() (quiet bft.IDSet) {
-	for id := range n.quorum.IDs() {
-		if id != n.Home.Self && !n.Node.Transport().Answers(id) {
-			quiet.Add(id)
+// leastPause is the time in which one processor can let all members ask each other. If they asked more often, a large
+// cluster on busy processors would never get its links, and so never stop asking.
+func leastPause(q bft.Quorum) time.Duration {
+	all := time.Duration(q.All())
+	return min(max(firstLookPause, all*all*all*askCost), lookPause)
+}
+
+// missing returns the peers that may be in a later era.
+func (n *Node) missing() bft.IDSet {
+	return missingOf(n.quorum, n.unlinked(), n.Node.Transport().QuietFor)
+}
+
+// missingOf returns the peers without a link, and if too few are left to go on, also those whose links have been quiet
+// for a whole pause. Where processors are busy, most links are quiet for moments.
+func missingOf(q bft.Quorum, unlinked bft.IDSet, quietFor func(bft.ID) time.Duration) bft.IDSet {
+	all := unlinked
+	for id := range q.IDs() {
+		if quietFor(id) >= leastPause(q) {
+			all.Add(id)
 		}
 	}
-	if quiet.Len() > n.quorum.Faulty() {
-		return quiet
+	if all.Len() > q.Faulty() {
+		return all
 	}
-	return n.unlinked()
+	return unlinked
 }
 
 // whileRunning is the lookout of a running node. It asks only the peers that are missing.
 func (n *Node) whileRunning() *lookout {
-	all := n.quorum.All()
-	least := min(max(firstLookPause, time.Duration(all*all)*linkCost), lookPause)
+	all, least := n.quorum.All(), leastPause(n.quorum)
 	o := &lookout{pause: pace.Backoff{Min: least, Max: max(least, lastLookPause)}, changed: n.Node.Transport().LinksChanged}
 	told, before, began := false, all-1, time.Now()
 	o.look = func(ctx context.Context) news {

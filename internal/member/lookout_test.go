@@ -175,3 +175,23 @@ func TestGivenUpKeyDoesNotEndANode(t *testing.T) {
 		t.Errorf("only one of them does not know the node, and the node ends: %v", said.event)
 	}
 }
+
+func TestOnlyPeersThatStayQuietAreMissing(t *testing.T) {
+	q, err := bft.NewQuorum(16)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const pause = 1024 * time.Millisecond
+	var unlinked bft.IDSet
+	unlinked.Add(15)
+	for _, c := range []struct {
+		quiet int // so many peers
+		since time.Duration
+		want  int
+	}{{14, pause - 1, 1}, {4, pause, 1}, {5, pause, 6}} {
+		got := missingOf(q, unlinked, func(id bft.ID) time.Duration { return c.since * time.Duration(one(int(id) < c.quiet)) })
+		if got.Len() != c.want || !got.Has(15) {
+			t.Errorf("%d peers are quiet for %v: %d are missing, want %d", c.quiet, c.since, got.Len(), c.want)
+		}
+	}
+}
