@@ -20,6 +20,10 @@ const (
 	// Peers are asked what is left after grantPause while clients submit values, and otherwise after idleGrantPause.
 	grantPause     = time.Second
 	idleGrantPause = 10 * time.Minute
+	// grantCost makes that pause longer in a large cluster, up to maxGrantPause: it counts for each pair of nodes. At 32
+	// nodes, a request each second on every link would be as many packets as the votes.
+	grantCost     = 10 * time.Millisecond
+	maxGrantPause = 30 * time.Second
 	// maxGrant is enough for the two numbers of an answer.
 	maxGrant = 32
 	// A turn of a stall takes stallTrips round trips, and minStallTurn at least. Headers that are on their way take less.
@@ -162,6 +166,8 @@ func serveGrant(b *budget, to bft.ID) []byte {
 
 // followGrants keeps asking a peer what this node may add.
 func (t *treasurer) followGrants(ctx context.Context, peer bft.ID) {
+	all := time.Duration(t.peers.quorum.All())
+	pause := min(max(grantPause, all*all*grantCost), maxGrantPause)
 	for ctx.Err() == nil {
 		demand := t.budget.demand.Next()
 		retry.Ask(ctx, t.peers.transport, peer, func() retry.Result {
@@ -173,7 +179,7 @@ func (t *treasurer) followGrants(ctx context.Context, peer bft.ID) {
 			t.budget.setGrant(peer, decodeGrant(answer, counted))
 			return retry.Done
 		})
-		_ = pace.Sleep(ctx, grantPause)
+		_ = pace.Sleep(ctx, pause)
 		select {
 		case <-demand:
 		case <-time.After(idleGrantPause):
