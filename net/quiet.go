@@ -56,7 +56,16 @@ func (l *link) usualTrip() time.Duration {
 }
 
 // ackTime is how long it may take until a packet is acknowledged.
-func (l *link) ackTime() time.Duration { return l.usualTrip()*5/4 + ackDelay }
+func (l *link) ackTime() time.Duration {
+	return l.usualTrip()*5/4 + ackDelay + min(busyTime(len(l.conf.Peers)), l.conf.Timing.Silence)
+}
+
+// busyTime is how long a peer in a cluster of this size may be too busy to acknowledge: a millisecond for each pair of nodes
+// beyond those of ten. Otherwise most peers of a large cluster would be quiet in turn, and the pings would keep them busy.
+func busyTime(nodes int) time.Duration {
+	const few = 10
+	return time.Duration(max(0, nodes*nodes-few*few)) * time.Millisecond
+}
 
 // watchTimes is for how many times ackTime a link is watched after its last frame or request. By then QUIC has repeated
 // an unacknowledged packet twice.
