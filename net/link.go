@@ -69,6 +69,7 @@ type link struct {
 	trip      atomic.Int64  // see usualTrip; 0: not measured yet
 	firstPing atomic.Uint32 // the number of the first ping since the last pong; 0: there was none
 	pingTrip  atomic.Int64  // QUIC's latest round trip at that ping
+	trailer   atomic.Pointer[func() []byte]
 	// These have capacity 1.
 	wrote   chan struct{} // this node has sent something that the peer must acknowledge
 	stirred chan struct{} // see heard
@@ -145,6 +146,17 @@ func (t *Transport) AwaitLink(ctx context.Context, id bft.ID) error {
 		case <-linked:
 		case <-ctx.Done():
 			return context.Cause(ctx)
+		}
+	}
+}
+
+// Trailer returns a function that sets the trailer of the present link to a peer: a message that is made anew for each frame
+// with messages, and ends it. A later link has none, even if it comes before that function is called.
+func (t *Transport) Trailer(id bft.ID) (set func(message func() []byte)) {
+	l := t.peers[id].current()
+	return func(message func() []byte) {
+		if l != nil {
+			l.trailer.Store(&message)
 		}
 	}
 }
@@ -330,6 +342,9 @@ func (l *link) writeFrames() error {
 		}
 		if some {
 			pace.Wake(l.wrote)
+		}
+		if trailer := l.trailer.Load(); trailer != nil && len(taken) > 0 {
+			taken = append(taken, (*trailer)())
 		}
 		buf = appendMessages(buf[:0], at, taken)
 		l.peer.count.control.countOut(len(buf), len(taken))

@@ -48,20 +48,30 @@ func newStampKeeper(s *store.Store, nodes int) (*stampKeeper, error) {
 	return k, err
 }
 
-// swap returns a peer's last stamp, and keeps the next one in its place unless that is empty.
+// swap answers [wire.SwapStamp].
 func (k *stampKeeper) swap(from bft.ID, next []byte) ([]byte, error) {
+	last, err := k.keep(from, next)
+	if err != nil {
+		return nil, err
+	}
+	return codec.Marshal(last), nil
+}
+
+// keep returns a peer's last stamp, and keeps the next one in its place unless that is empty or older. Stamps in frames and
+// in requests can overtake each other.
+func (k *stampKeeper) keep(from bft.ID, next []byte) (keptStamp, error) {
 	if len(next) > maxStamp {
-		return nil, fmt.Errorf("a stamp of %d bytes, at most %d", len(next), maxStamp)
+		return keptStamp{}, fmt.Errorf("a stamp of %d bytes, at most %d", len(next), maxStamp)
 	}
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	last := keptStamp{Stamp: k.stamps[from], Vouches: k.fresh.Has(from)}
-	if len(next) > 0 {
+	if len(next) > 0 && !older(next, last.Stamp) {
 		k.stamps[from] = bytes.Clone(next)
 		k.fresh.Add(from)
 		pace.Wake(k.wake)
 	}
-	return codec.Marshal(last), nil
+	return last, nil
 }
 
 // run stores the stamps, for the case that both nodes restart.

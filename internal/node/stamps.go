@@ -81,6 +81,12 @@ func (s *stamper) seal(t stamp) []byte {
 	return append(data, mac(s.key, data)...)
 }
 
+// older reports whether two sealed stamps are of one run, and the first has fewer writes. Any node can see that.
+func older(a, b []byte) bool {
+	field := binary.BigEndian.Uint64
+	return len(a) >= stampFields && len(b) >= stampFields && field(a) == field(b) && field(a[8:]) < field(b[8:])
+}
+
 // open returns a stamp, and whether this node has sealed it in this era.
 func (s *stamper) open(data []byte) (t stamp, own bool) {
 	if len(data) < stampFields || !hmac.Equal(data[stampFields:], mac(s.key, data[:stampFields])) {

@@ -122,3 +122,19 @@ func TestKeeperLimitsStamps(t *testing.T) {
 		}
 	}
 }
+
+func TestKeeperKeepsTheNewerStamp(t *testing.T) {
+	w := unstarted(t).witnesses
+	for _, step := range []struct{ given, kept stamp }{
+		{stamp{run: 1, writes: 5}, stamp{run: 1, writes: 5}},
+		{stamp{run: 1, writes: 4}, stamp{run: 1, writes: 5}},
+		{stamp{run: 1, writes: 6}, stamp{run: 1, writes: 6}},
+		{stamp{run: 2, writes: 3}, stamp{run: 2, writes: 3}},
+	} {
+		_, err := w.keeper.keep(1, w.stamper.seal(step.given))
+		last, _ := w.keeper.keep(1, nil)
+		if got, _ := w.stamper.open(last.Stamp); err != nil || got != step.kept {
+			t.Errorf("after %+v it has %+v, want %+v; %v", step.given, got, step.kept, err)
+		}
+	}
+}

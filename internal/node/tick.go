@@ -143,7 +143,6 @@ func (d *driver) send(r replica.Ready) {
 	}
 	if len(out) > 0 {
 		d.transport.SendAt(d.position(), out...)
-		d.witnesses.spoke.Signal()
 	}
 }
 

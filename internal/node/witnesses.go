@@ -21,8 +21,8 @@ const (
 	unvouchedWait = 2 * time.Second
 	// linkedTrips is for how many round trips it waits for a peer that has a link. A faulty one may never answer.
 	linkedTrips = 4
-	// A peer gets one stamp in stampCost times the number of nodes, and those of stampBurst at once. So a busy node makes
-	// 40 requests a second at most, and the stamps of a quiet one go out with its votes.
+	// A peer gets one request with a stamp in stampCost times the number of nodes, and those of stampBurst at once. So a node
+	// makes 40 of them a second at most. Votes need none, since their frames have stamps.
 	stampCost  = 25 * time.Millisecond
 	stampBurst = time.Second
 )
@@ -34,7 +34,7 @@ type witnesses struct {
 	stamper *stamper
 	keeper  *stampKeeper
 	linked  []chan struct{} // by peer: there is a new link
-	spoke   pace.Broadcast  // signals that the node has said something
+	spoke   pace.Broadcast  // signals that the node has said something outside of frames
 	cleared atomic.Bool     // the node may speak
 
 	past replica.Past // at the start
@@ -128,32 +128,38 @@ func (w *witnesses) patience(answered bft.IDSet, vouched bool) time.Duration {
 	return w.peers.trips(1) // for links that are nearly made
 }
 
-// keepStamping asks a peer for this node's last stamp. Then it gives it a new one whenever the node has spoken, and on
-// each new link.
+// keepStamping asks a peer for this node's last stamp on each new link. From then on every frame with votes has a new one, and
+// a request brings one whenever the node has spoken in another way.
 func (n *Node) keepStamping(ctx context.Context, id bft.ID, answers chan<- testimony) {
 	w := n.witnesses
-	// The first request has no stamp, which would replace the proof even if the answer is lost.
-	kept, keeps := n.swapStamp(ctx, id, false)
-	if ctx.Err() != nil { // that is no answer
-		return
-	}
-	answers <- testimony{id, kept.Vouches}
 	var used pace.Bucket
-	for ctx.Err() == nil {
-		spoke := w.spoke.Next()
-		if w.cleared.Load() {
-			_, keeps = n.swapStamp(ctx, id, true)
+	for first := true; n.transport.AwaitLink(ctx, id) == nil; first = false {
+		setTrailer := n.transport.Trailer(id)
+		// This request has no stamp, which would replace the proof even if the answer is lost.
+		kept, keeps := n.swapStamp(ctx, id, false)
+		if ctx.Err() != nil { // that is no answer
+			return
+		}
+		if keeps {
+			setTrailer(func() []byte { return wire.Frame(wire.StampMsg, w.stamper.seal(w.stamper.now())) })
+		}
+		if first {
+			answers <- testimony{id, kept.Vouches}
+		}
+		for relinked := false; !relinked && ctx.Err() == nil; {
+			spoke := w.spoke.Next()
+			if keeps && w.cleared.Load() {
+				n.swapStamp(ctx, id, true)
+			}
 			used.Add(time.Duration(n.quorum.All())*stampCost, time.Now())
+			select {
+			case <-spoke:
+			case <-w.linked[id]:
+				relinked = true
+			case <-ctx.Done():
+			}
+			_ = pace.Sleep(ctx, used.Delay(stampBurst, time.Now()))
 		}
-		if !keeps {
-			spoke = nil
-		}
-		select {
-		case <-spoke:
-		case <-w.linked[id]:
-		case <-ctx.Done():
-		}
-		_ = pace.Sleep(ctx, used.Delay(stampBurst, time.Now()))
 	}
 }
 

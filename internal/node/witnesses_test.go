@@ -424,19 +424,46 @@ func TestRestartWithoutVouchers(t *testing.T) {
 	})
 }
 
-// A busy node makes few requests for its stamps, and hardly any to a peer of release 34f4a9c.
+// A node makes no requests for the stamps of its votes, few for its attestations, and hardly any to a peer of release 34f4a9c.
 func TestStampsAreRare(t *testing.T) {
 	tier.Slow(t)
 	const busy = 2 * time.Second
-	for most, refusal := range map[int64]error{int64((busy+stampBurst)/(4*stampCost)) + 2: nil, 1: errors.New("unknown request")} {
+	votes, attests := func(s scene) { s.submit(0, nil) }, func(s scene) {
+		s.says(time.Now().Format("t150405.000"), "v", 0)
+		time.Sleep(10 * time.Millisecond)
+	}
+	for name, c := range map[string]struct {
+		speak   func(scene)
+		refusal error
+		most    int64
+	}{
+		"votes":           {votes, nil, 2},
+		"attestations":    {attests, nil, int64((busy+stampBurst)/(4*stampCost)) + 2},
+		"release 34f4a9c": {attests, errors.New("unknown request"), 1},
+	} {
 		withStamps(t, func(s scene) {
-			requests := s.impostor(func(context.Context) ([]byte, error) { return []byte{0xa0}, refusal })
+			requests := s.impostor(func(context.Context) ([]byte, error) { return []byte{0xa0}, c.refusal })
 			for began := time.Now(); time.Since(began) < busy; {
-				s.submit(0, nil)
+				c.speak(s)
 			}
-			if got := requests.Load(); got == 0 || got > most {
-				s.t.Errorf("%d requests, want 1 to %d", got, most)
+			if got := requests.Load(); got == 0 || got > c.most {
+				s.t.Errorf("%s: %d requests, want 1 to %d", name, got, c.most)
 			}
 		})
 	}
+}
+
+// However busy a node is, a peer that has heard its votes has a stamp for them.
+func TestStampsComeWithTheVotes(t *testing.T) {
+	withStamps(t, func(s scene) {
+		stamper, keeper := s.nodes[0].witnesses.stamper, s.nodes[1].witnesses.keeper
+		for range 40 {
+			before := stamper.now()
+			s.submit(0, nil)
+			kept, _ := keeper.keep(0, nil)
+			if last, own := stamper.open(kept.Stamp); !own || last.writes <= before.writes {
+				s.t.Fatalf("after a block the peer has %+v; before it the store had %+v", last, before)
+			}
+		}
+	})
 }

@@ -14,6 +14,7 @@ const (
 	DecisionMsg byte = 2
 	BatchMsg    byte = 3 // a small batch
 	FoundingMsg byte = 4
+	StampMsg    byte = 5 // only for peers that have answered SwapStamp
 )
 
 // Kinds of requests, with what the body has.
