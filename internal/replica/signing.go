@@ -88,7 +88,7 @@ func (r *Replica) signBy() time.Time {
 		return list[0].since
 	}
 	if r.everywhere() < list[0].Epoch {
-		return list[0].since.Add(max(signPause, r.straggle()))
+		return list[0].since.Add(max(signPause, r.straggle(), 2*r.pacer.took.value))
 	}
 	return list[0].since.Add(max(unaskedPause, unaskedEpochs*r.pacer.took.value))
 }
