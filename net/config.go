@@ -47,6 +47,9 @@ type Config struct {
 	// It returns a function that is called when the push ends. It must be fast.
 	// Default: nil.
 	OnPushBegins func(from bft.ID, head []byte) (ended func())
+	// OnTrailer gets the last message of each frame as soon as that is read, and reports whether it is a trailer (see
+	// [Transport.Trailer]). These do not go to the inbox. It must be fast. Default: nil.
+	OnTrailer func(from bft.ID, msg []byte) bool
 	// OnRequest answers one request. It runs in its own goroutine, at most 32 times at
 	// once per peer. It must return when ctx ends. If it returns an error, the peer
 	// gets the first 400 bytes of its text.

@@ -281,6 +281,9 @@ func (l *link) readFrames() error {
 		l.peer.count.control.countIn(lengthSize+len(body), len(msgs))
 		l.outbox.setPeerPosition(l.peer.id, at)
 		l.heard()
+		if last := len(msgs) - 1; last >= 0 && l.conf.OnTrailer != nil && l.conf.OnTrailer(l.peer.id, msgs[last]) {
+			msgs = msgs[:last]
+		}
 		// A large frame is delivered in parts, so that other peers get their turn in
 		// between.
 		left := footprint(body, msgs)

@@ -69,11 +69,6 @@ func (d *driver) handleMessage(from bft.ID, raw []byte) (news bool, votes int) {
 		return d.decider.handle(from, raw[1:]), 0
 	case wire.BatchMsg:
 		return d.handleBatch(from, raw[1:]), 0
-	case wire.StampMsg:
-		if _, err := d.witnesses.keeper.keep(from, raw[1:]); err != nil {
-			d.faults.record(bft.Fault{Peer: from, Why: err})
-		}
-		return false, 0
 	case wire.FoundingMsg:
 		return false, 0 // it will ask for the key
 	default:

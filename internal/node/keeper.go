@@ -10,6 +10,7 @@ import (
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/pace"
+	"abad/internal/wire"
 	"abad/store"
 )
 
@@ -55,6 +56,15 @@ func (k *stampKeeper) swap(from bft.ID, next []byte) ([]byte, error) {
 		return nil, err
 	}
 	return codec.Marshal(last), nil
+}
+
+// trailer keeps the stamp at the end of a frame, if that message is one.
+func (k *stampKeeper) trailer(from bft.ID, msg []byte) bool {
+	if len(msg) == 0 || msg[0] != wire.StampMsg {
+		return false
+	}
+	_, err := k.keep(from, msg[1:])
+	return err == nil
 }
 
 // keep returns a peer's last stamp, and keeps the next one in its place unless that is empty or older. Stamps in frames and

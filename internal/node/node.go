@@ -127,6 +127,7 @@ func (n *Node) build() (err error) {
 			return n.driver.intake.push(ctx, from, head, size, body)
 		},
 		OnPushBegins: func(from bft.ID, head []byte) func() { return n.driver.intake.pushBegins(from, head) },
+		OnTrailer:    func(from bft.ID, msg []byte) bool { return n.witnesses.keeper.trailer(from, msg) },
 		OnRequest:    answer,
 		RefusalCode:  refusalCode,
 		RequestCost:  requestCost,

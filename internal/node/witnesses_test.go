@@ -453,16 +453,22 @@ func TestStampsAreRare(t *testing.T) {
 	}
 }
 
-// However busy a node is, a peer that has heard its votes has a stamp for them.
+// However busy a node is, a peer has a stamp for the votes that have reached it. It would vouch for an older one, so
+// that holds even if its driver stands still.
 func TestStampsComeWithTheVotes(t *testing.T) {
 	withStamps(t, func(s scene) {
 		stamper, keeper := s.nodes[0].witnesses.stamper, s.nodes[1].witnesses.keeper
-		for range 40 {
+		stalled := make(chan struct{})
+		defer close(stalled)
+		for i := range 40 {
+			if i == 30 {
+				go s.nodes[1].driver.do(within(s.t), func() { <-stalled })
+			}
 			before := stamper.now()
 			s.submit(0, nil)
 			kept, _ := keeper.keep(0, nil)
 			if last, own := stamper.open(kept.Stamp); !own || last.writes <= before.writes {
-				s.t.Fatalf("after a block the peer has %+v; before it the store had %+v", last, before)
+				s.t.Fatalf("after block %d the peer has %+v; before it the store had %+v", i, last, before)
 			}
 		}
 	})
