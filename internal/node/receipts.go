@@ -118,11 +118,17 @@ func (t *Ticket) StoredAt(ctx context.Context, i int) error {
 	select {
 	case <-t.result.stored:
 	case <-t.result.known:
+	case <-ctx.Done(): // which must not hide that the value is stored
+	}
+	select {
+	case <-t.result.stored:
+	default:
+		if err := awaitClosed(ctx, t.result.known); err != nil {
+			return err
+		}
 		if t.result.err != nil {
 			return t.result.err
 		}
-	case <-ctx.Done():
-		return context.Cause(ctx)
 	}
 	return t.result.promise(t.first + i)
 }

@@ -162,3 +162,21 @@ func TestALeaverPromisesNothing(t *testing.T) {
 		}
 	}
 }
+
+// A request with many values asks for each of them, and its time may run out meanwhile.
+func TestStoredAfterTheContextHasEnded(t *testing.T) {
+	c := newCluster(t, 1)
+	c.startAll()
+	ticket, err := c.nodes[0].Enqueue(time.Now(), value(1))
+	if err == nil {
+		err = ticket.Stored(within(t))
+	}
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	for i := 0; i < 100 && err == nil; i++ {
+		err = ticket.Stored(ended)
+	}
+	if err != nil {
+		t.Error(err)
+	}
+}

@@ -79,7 +79,7 @@ func (s *Server) postBulk(w *reply, r *http.Request) error {
 // submitBulk gives the values to the node, and waits for room until patient ends. An error that is not about a value
 // holds for all later lines too. If the node has taken no value before, it is that of the request.
 func (s *Server) submitBulk(patient context.Context, w *reply, r *http.Request, b *bulk) error {
-	taken := false
+	taken, began := false, time.Now()
 	for i, due, most := 0, 0, streamPiece; i < len(b.lines); {
 		if b.lines[i].why != nil {
 			i++
@@ -87,7 +87,10 @@ func (s *Server) submitBulk(patient context.Context, w *reply, r *http.Request, 
 		}
 		var ticket Ticket
 		var err error
-		if due == 0 {
+		if time.Since(began) > statusTimeout { // each look at the index of ids can take seconds
+			err = patient.Err()
+		}
+		if due == 0 && err == nil {
 			due, err = s.sealers.await(patient, w.client, b.alike(i)...)
 		}
 		if err == nil {

@@ -276,6 +276,21 @@ func TestBulkAtAFullNode(t *testing.T) {
 	}
 }
 
+// indexing takes three seconds for each value, as a node does whose index of ids is behind.
+type indexing struct{ *apitest.Log }
+
+func (indexing) Recall(context.Context, bool, ...batch.Value) (int, server.Ticket, error) {
+	time.Sleep(3 * time.Second)
+	return 1, nil, nil
+}
+
+func TestBulkEndsAtASlowNode(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := serve(t, func(c *server.Config) { c.Node = indexing{apitest.New()} })
+		wantLines(t, s.bulk("?timeout=7s", textLines("a", "b", "c", "d", "e")), "1:1.0 2:2.0 3:3.0 4:busy 5:busy")
+	})
+}
+
 // Values that wait for room do not get in once their token is revoked.
 func TestBulkEndsWithItsRight(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
