@@ -167,7 +167,7 @@ func TestALeaverPromisesNothing(t *testing.T) {
 func TestStoredAfterTheContextHasEnded(t *testing.T) {
 	c := newCluster(t, 1)
 	c.startAll()
-	ticket, err := c.nodes[0].Enqueue(time.Now(), value(1))
+	ticket, err := c.nodes[0].Enqueue(time.Now(), keyed("a", "text"))
 	if err == nil {
 		err = ticket.Stored(within(t))
 	}
