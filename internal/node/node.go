@@ -269,7 +269,7 @@ func (n *Node) run(ctx context.Context) (err error) {
 	}
 	close(n.driver.stopped)
 	n.head.changed.Signal() // for fresh reads
-	if n.Halted() != nil && ctx.Err() == nil {
+	if n.Halted() != nil {
 		err = n.sitOut(ctx)
 	}
 	if cause := context.Cause(ctx); err == nil && !errors.Is(cause, context.Canceled) {
