@@ -279,7 +279,7 @@ func (r *Replica) distribute(now time.Time, step ledger.Step) {
 				r.endRest(now, e.Msg.Epoch)
 			}
 		default:
-			r.say(now, e, 0) // a share is dropped once this node has the certificate, and the peer that asked would lack it
+			r.say(now, e, max(lull, r.busy())) // no vote waits for a certificate share
 		}
 	}
 	for _, out := range step.Out {
@@ -314,6 +314,7 @@ func (r *Replica) output(now time.Time, out ledger.Out) {
 		r.committed(now, out)
 	case ledger.Combine:
 		r.ready.Combine = append(r.ready.Combine, out)
+		r.sendShare(now, out)
 	case ledger.Certified:
 		r.ready.Certified = append(r.ready.Certified, out)
 		r.claim(now, out.Epoch)

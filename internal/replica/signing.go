@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/coin"
 	"abad/ledger"
 )
 
@@ -103,6 +104,15 @@ func (r *Replica) sign(s Sign) {
 		return
 	}
 	r.ready.Sign = append(r.ready.Sign, s)
+}
+
+// sendShare sends this node's share at once if it is about to go into a certificate here. The links drop it then, and
+// a peer that has asked would have only f shares.
+func (r *Replica) sendShare(now time.Time, c ledger.Combine) {
+	used := slices.ContainsFunc(c.Block, func(s coin.Share) bool { return s.From == r.self })
+	if used && slices.ContainsFunc(r.synced.messages, func(e bft.Envelope[ledger.Msg]) bool { return !e.Msg.Cert.IsZero() }) {
+		r.syncWithin(now, 0)
+	}
 }
 
 // signRecent signs for a peer that is too far behind to vote. It gets blocks only with a certificate, and the last milestone
