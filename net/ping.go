@@ -31,7 +31,7 @@ import (
 // probably the peer was only busy. quic-go drops pings when 32 of them wait.
 //
 // The token is the sender's signature on its place and the receiver's. It is always the same, so whoever is on the path can
-// repeat it. That causes a pong of the same size, or at worst a new link.
+// repeat it. That causes a pong and a ping of the same size, or at worst a new link.
 const (
 	kindPing = 1
 	kindPong = 2
@@ -185,6 +185,9 @@ func (t *Transport) pinged(tr *quic.Transport, packet []byte, from net.Addr) {
 	p.pings.note(kind, number)
 	l := p.current()
 	if l == nil {
+		if kind == kindPing && id < t.conf.Self {
+			t.ping(tr, p) // only a pong shows whether the handshake was lost, and the next ping may be far off
+		}
 		return
 	}
 	switch first := l.firstPing.Load(); {
