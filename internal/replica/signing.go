@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/coin"
 	"abad/ledger"
 )
 
@@ -109,9 +108,11 @@ func (r *Replica) sign(s Sign) {
 // sendShare sends this node's share at once if it is about to go into a certificate here. The links drop it then, and
 // a peer that has asked would have only f shares.
 func (r *Replica) sendShare(now time.Time, c ledger.Combine) {
-	used := slices.ContainsFunc(c.Block, func(s coin.Share) bool { return s.From == r.self })
-	if used && slices.ContainsFunc(r.synced.messages, func(e bft.Envelope[ledger.Msg]) bool { return !e.Msg.Cert.IsZero() }) {
-		r.syncWithin(now, 0)
+	waits := slices.ContainsFunc(r.synced.messages, func(e bft.Envelope[ledger.Msg]) bool { return !e.Msg.Cert.IsZero() })
+	for _, s := range c.Block {
+		if waits && s.From == r.self {
+			r.syncWithin(now, 0)
+		}
 	}
 }
 
