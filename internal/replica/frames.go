@@ -150,12 +150,12 @@ func (s *stragglers) keep(e bft.Envelope[ledger.Msg], at time.Time) {
 	s.words = append(s.words, lastWord{e, at})
 }
 
-// due removes the messages whose time has come. It returns them without those about
-// blocks that are everywhere. No message overtakes an earlier one.
+// due removes the messages whose time has come, and those of the same epochs, which would each need a frame later. It
+// returns them without those about blocks that are everywhere. No message overtakes an earlier one.
 func (s *stragglers) due(now time.Time, everywhere func() uint64) (list []bft.Envelope[ledger.Msg]) {
 	n := 0
-	for n < len(s.words) && !now.Before(s.words[n].at) {
-		n++
+	for epoch := uint64(0); n < len(s.words) && (!now.Before(s.words[n].at) || s.words[n].Msg.Epoch == epoch); n++ {
+		epoch = s.words[n].Msg.Epoch
 	}
 	if n == 0 {
 		return nil

@@ -137,3 +137,14 @@ func TestStragglers(t *testing.T) {
 		}
 	}
 }
+
+// Where processors are busy, the slots of an epoch end one by one, and a frame for each would keep them busier.
+func TestStragglersOfAnEpochShareAFrame(t *testing.T) {
+	var s stragglers
+	for i, epoch := range []uint64{7, 7, 7, 8} {
+		s.keep(bft.Envelope[ledger.Msg]{To: bft.Everyone, Msg: ledger.Msg{Epoch: epoch}}, at(100*i))
+	}
+	if list := s.due(at(0), func() uint64 { return 0 }); len(list) != 3 || !s.next().Equal(at(300)) {
+		t.Errorf("%d messages are due with the first, and the next one at %v", len(list), s.next())
+	}
+}
