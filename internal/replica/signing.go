@@ -90,7 +90,9 @@ func (r *Replica) signBy() time.Time {
 	if r.everywhere() < list[0].Epoch {
 		return list[0].since.Add(max(signPause, r.straggle(), 2*r.pacer.took.value))
 	}
-	return list[0].since.Add(max(unaskedPause, unaskedEpochs*r.pacer.took.value))
+	// Where processors are busy, a certificate costs as much as a block. While blocks follow, the ledger's own is enough then.
+	pause := max(unaskedPause, unaskedEpochs*r.pacer.took.value)
+	return list[0].since.Add(min(max(pause, ledger.MilestoneBlocks*r.busy()), list[len(list)-1].since.Sub(list[0].since)+pause))
 }
 
 // sign has the driver sign a block, as soon as signs allows it.

@@ -172,3 +172,13 @@ func TestSignsBeforeTheLedgerStops(t *testing.T) {
 	s.expect(200, 2)
 	s.expect(250, 3)
 }
+
+func TestSignsLessWhereProcessorsAreBusy(t *testing.T) {
+	s := newSigner(t)
+	s.pacer.took.add(at(0), 200*time.Millisecond)
+	for i := range 40 {
+		s.commit(200 * i)
+	}
+	s.expect(200*39 + 1999)
+	s.expect(200*39+2400, 40) // no block has followed
+}
