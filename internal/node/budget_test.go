@@ -256,3 +256,31 @@ func FuzzGrant(f *testing.F) {
 		}
 	})
 }
+
+// A large cluster asks rarely, but its clients must not wait for that when the grant runs low.
+func TestWhenAGrantIsStale(t *testing.T) {
+	for _, c := range []struct {
+		nodes       int
+		spent, half int64
+		want        time.Duration
+	}{
+		{4, 0, 100, time.Second},
+		{10, 0, 100, time.Second},
+		{32, 99, 100, 47 * time.Second},
+		{32, 100, 100, time.Second},
+		{32, 0, 0, time.Second},
+		{100, 0, 100, 2 * time.Minute},
+	} {
+		inBubble(t, func(t *testing.T) {
+			quorum, err := bft.NewQuorum(c.nodes)
+			if err != nil {
+				t.Fatal(err)
+			}
+			b, began := newBudget(0, quorum), time.Now()
+			b.spend(c.spent)
+			if awaitStaleGrant(t.Context(), b, c.half); time.Since(began) != c.want {
+				t.Errorf("%+v: after %v", c, time.Since(began))
+			}
+		})
+	}
+}

@@ -20,10 +20,11 @@ const (
 	// Peers are asked what is left after grantPause while clients submit values, and otherwise after idleGrantPause.
 	grantPause     = time.Second
 	idleGrantPause = 10 * time.Minute
-	// grantCost makes that pause longer in a large cluster, up to maxGrantPause: it counts for each pair of nodes. At 32
-	// nodes, a request each second on every link would be as many packets as the votes.
-	grantCost     = 10 * time.Millisecond
-	maxGrantPause = 30 * time.Second
+	// grantCost makes that pause longer while much is left, up to maxGrantPause: it counts for each pair of nodes beyond those
+	// of fewNodes. At 32 nodes, a request on every link costs as much as a block.
+	grantCost     = 50 * time.Millisecond
+	fewNodes      = 10
+	maxGrantPause = 2 * time.Minute
 	// maxGrant is enough for the two numbers of an answer.
 	maxGrant = 32
 	// A turn of a stall takes stallTrips round trips, and minStallTurn at least. Headers that are on their way take less.
@@ -166,25 +167,34 @@ func serveGrant(b *budget, to bft.ID) []byte {
 
 // followGrants keeps asking a peer what this node may add.
 func (t *treasurer) followGrants(ctx context.Context, peer bft.ID) {
-	all := time.Duration(t.peers.quorum.All())
-	pause := min(max(grantPause, all*all*grantCost), maxGrantPause)
 	for ctx.Err() == nil {
 		demand := t.budget.demand.Next()
+		var half int64
 		retry.Ask(ctx, t.peers.transport, peer, func() retry.Result {
 			counted := t.budget.spentSoFar() - t.batcher.queuedBytes() // the peer may not have the rest yet
 			answer, err := t.peers.transport.Request(ctx, peer, wire.AskBudget, nil, maxGrant, nil)
 			if err != nil && !refused(err) {
 				return retry.InVain
 			}
-			t.budget.setGrant(peer, decodeGrant(answer, counted))
+			g := decodeGrant(answer, counted)
+			t.budget.setGrant(peer, g)
+			half = counted + (g.until-counted)/2
 			return retry.Done
 		})
-		_ = pace.Sleep(ctx, pause)
+		awaitStaleGrant(ctx, t.budget, half)
 		select {
 		case <-demand:
 		case <-time.After(idleGrantPause):
 		case <-ctx.Done():
 		}
+	}
+}
+
+// awaitStaleGrant returns when a grant is old, or half used: when this node has spent half bytes in all.
+func awaitStaleGrant(ctx context.Context, b *budget, half int64) {
+	all := time.Duration(b.quorum.All())
+	old := time.Now().Add(min((all*all-fewNodes*fewNodes)*grantCost, maxGrantPause))
+	for pace.Sleep(ctx, grantPause) == nil && time.Now().Before(old) && b.spentSoFar() < half {
 	}
 }
 
