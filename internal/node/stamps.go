@@ -6,8 +6,10 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"slices"
+	"sync/atomic"
 
 	"abad/internal/codec"
+	"abad/internal/wire"
 	"abad/store"
 )
 
@@ -33,11 +35,18 @@ type run struct {
 // stamp says how far a store has come in a run.
 type stamp struct{ run, writes, height uint64 }
 
-// stamper makes this node's stamps. It does not change, and is safe for concurrent use.
+// stamper makes this node's stamps. It is safe for concurrent use.
 type stamper struct {
 	store *store.Store
 	key   []byte
 	runs  []run // the last one is the present one
+	last  atomic.Pointer[trailer]
+}
+
+// trailer is a stamp as it travels in a frame.
+type trailer struct {
+	stamp
+	msg []byte
 }
 
 // newStamper begins a run. It must come before other writes, which would count for the run before.
@@ -68,6 +77,16 @@ func mac(key, data []byte) []byte {
 // now returns a stamp for all that is on the disk.
 func (s *stamper) now() stamp {
 	return stamp{run: s.runs[len(s.runs)-1].ID, writes: s.store.Transactions(), height: s.store.Height()}
+}
+
+// trailer returns the present stamp as a message, which must not be changed. All peers get the same after a sync.
+func (s *stamper) trailer() []byte {
+	now, last := s.now(), s.last.Load()
+	if last == nil || last.stamp != now {
+		last = &trailer{now, wire.Frame(wire.StampMsg, s.seal(now))}
+		s.last.Store(last)
+	}
+	return last.msg
 }
 
 // stampFields is the size of a sealed stamp without its MAC, in bytes.

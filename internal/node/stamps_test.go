@@ -138,3 +138,16 @@ func TestKeeperKeepsTheNewerStamp(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTrailerFollowsTheStore(t *testing.T) {
+	s := newStampedStore(t)
+	stamper := s.start()
+	for range 3 {
+		if got, own := stamper.open(stamper.trailer()[1:]); !own || got != stamper.now() {
+			t.Errorf("the trailer has %+v, the store is at %+v", got, stamper.now())
+		}
+		if err := s.store.SetMeta(keptMeta, []byte{0}); err != nil {
+			t.Fatal(err)
+		}
+	}
+}

@@ -141,7 +141,7 @@ func (n *Node) keepStamping(ctx context.Context, id bft.ID, answers chan<- testi
 			return
 		}
 		if keeps {
-			setTrailer(func() []byte { return wire.Frame(wire.StampMsg, w.stamper.seal(w.stamper.now())) })
+			setTrailer(w.stamper.trailer)
 		}
 		if first {
 			answers <- testimony{id, kept.Vouches}
