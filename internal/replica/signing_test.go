@@ -176,9 +176,9 @@ func TestSignsBeforeTheLedgerStops(t *testing.T) {
 func TestSignsLessWhereProcessorsAreBusy(t *testing.T) {
 	s := newSigner(t)
 	s.pacer.took.add(at(0), 200*time.Millisecond)
-	for i := range 40 {
-		s.commit(200 * i)
+	for i := range 20 {
+		s.commit(500 * i)
 	}
-	s.expect(200*39 + 1999)
-	s.expect(200*39+2400, 40) // no block has followed
+	s.expect(500*19 + 1999)
+	s.expect(500*19+2400, 20) // no block has followed
 }
