@@ -89,8 +89,7 @@ type Builder struct {
 // NewBuilder starts a batch. The salt should be random.
 func NewBuilder(salt [16]byte) *Builder { return &Builder{data: salt[:]} }
 
-// Grow makes room for a batch of size bytes. The next batch is often as large as the
-// last one.
+// Grow makes room for a batch of size bytes.
 func (b *Builder) Grow(size int) { b.data = slices.Grow(b.data, max(0, size-len(b.data))) }
 
 // Add appends a value. It copies the payload.

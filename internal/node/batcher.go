@@ -39,7 +39,6 @@ type batcher struct {
 	packed  map[bft.Hash]*ownBatch
 	held    []heldBatch   // not counted in queued: a restart could leave no room for a day
 	queued  int64         // bytes in open, full, packing and packed
-	last    [2]batchSize  // of the last two packed batches
 	opens   time.Time     // see epochOpens
 	packBy  time.Time     // the open batch is packed then at the latest, unless an epoch is opened before
 	maxWait time.Duration // the longest that a value waits for an epoch
@@ -62,8 +61,6 @@ type ownBatch struct {
 	given        bft.IDSet     // peers that got the batch over their current links
 	leftOut      bool          // see onlyFramed
 }
-
-type batchSize struct{ bytes, values int }
 
 func (b *ownBatch) add(v batch.Value, came time.Time) {
 	b.builder.Add(v)
@@ -113,7 +110,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 		b.full, b.open = append(b.full, b.open), nil
 	}
 	if b.open == nil {
-		b.open = newOwnBatch(b.expectedSize())
+		b.open = newOwnBatch()
 		b.queued += int64(b.open.builder.Size())
 		spent += int64(b.open.builder.Size()) + batchOverhead
 		pace.Wake(b.wake) // further values change nothing for next
@@ -180,25 +177,10 @@ func (b *batcher) fits(v batch.Value) bool {
 // never stop reading.
 func (b *batcher) limit() int64 { return b.limits.Backlog / 2 }
 
-// expectedSize guesses the size of the next batch: the larger one of the last two. Two, because a
-// full batch is followed by a small one with the rest of its epoch.
-func (b *batcher) expectedSize() batchSize {
-	return batchSize{
-		min(max(b.last[0].bytes, b.last[1].bytes), b.limits.BatchTarget),
-		max(b.last[0].values, b.last[1].values),
-	}
-}
-
-// newOwnBatch makes a batch with room for the expected size.
-func newOwnBatch(like batchSize) *ownBatch {
+func newOwnBatch() *ownBatch {
 	var salt [16]byte
 	rand.Read(salt[:]) // never fails
-	builder := batch.NewBuilder(salt)
-	builder.Grow(like.bytes)
-	return &ownBatch{
-		builder: builder, submitted: make([]time.Time, 0, like.values), since: time.Now(),
-		result: newBatchResult(),
-	}
+	return &ownBatch{builder: batch.NewBuilder(salt), since: time.Now(), result: newBatchResult()}
 }
 
 // next waits until there is a batch to pack, and returns it packed.
@@ -285,7 +267,6 @@ func (b *batcher) takeOpen() *ownBatch {
 
 func (b *batcher) pack(own *ownBatch) {
 	own.data, own.builder = own.builder.Bytes(), nil
-	b.last = [2]batchSize{{len(own.data), len(own.submitted)}, b.last[0]}
 	b.packing = append(b.packing, own)
 }
 

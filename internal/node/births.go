@@ -116,7 +116,7 @@ func (d *driver) retryBatch(block *ledger.Block, early []ledger.EarlyValue) (err
 			}
 		}
 	}
-	again, held := newOwnBatch(batchSize{}), newOwnBatch(batchSize{})
+	again, held := newOwnBatch(), newOwnBatch()
 	if again.skippedBy = own.skippedBy; again.skippedBy == 0 {
 		again.skippedBy = block.Header.Epoch
 	}

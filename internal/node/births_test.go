@@ -177,7 +177,7 @@ func TestAnAcceptedValueWaitsForItsTime(t *testing.T) {
 // In a log that is idle, a held value brings its own block.
 func TestAHeldValueNeedsNoOther(t *testing.T) {
 	b := unstarted(t).batcher
-	own := newOwnBatch(batchSize{})
+	own := newOwnBatch()
 	own.add(value(1), time.Now())
 	b.hold(heldBatch{ownBatch: own, birth: 1}, time.Millisecond)
 	if next, err := b.next(within(t)); err != nil || next != own {

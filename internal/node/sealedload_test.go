@@ -25,7 +25,7 @@ func (c *cluster) flood(from, count int) (vs []batch.Value) {
 
 // force makes a node send a batch, whatever its limits say.
 func force(n *Node, vs ...batch.Value) *Ticket {
-	b := newOwnBatch(batchSize{})
+	b := newOwnBatch()
 	for _, v := range vs {
 		b.builder.Add(v)
 		b.submitted = append(b.submitted, time.Now())
