@@ -157,7 +157,7 @@ func (w *world) beginEra(e *era) {
 // package member.
 func (w *world) otherMembers(e *era) []bft.ID {
 	d := w.plan.changes
-	for range 20 {
+	for try := range 40 {
 		members := slices.Clone(e.members)
 		for range d.below(e.quorum.Faulty() + 1) {
 			i := d.below(len(members))
@@ -180,7 +180,7 @@ func (w *world) otherMembers(e *era) []bft.ID {
 				bad++
 			}
 		}
-		if bad <= q.Faulty() {
+		if bad <= q.Faulty() && (stay < len(e.members) || !w.plan.parting || try >= 20) {
 			return members
 		}
 	}
@@ -204,6 +204,16 @@ func (w *world) latest() *era { return w.eras[len(w.eras)-1] }
 
 // stays reports whether the node is a member in the latest era.
 func (n *node) stays() bool { return n.w.latest().places[n.id] >= 0 }
+
+// parts reports whether the adversary delays the node, which has the last block of its last era. It may then be the only
+// one that gets the certificate.
+func (n *node) parts() bool {
+	if !n.w.plan.parting || n.m == nil || n.stage() < endHere {
+		return false
+	}
+	_, next := n.m.End()
+	return slices.ContainsFunc(n.era().next, func(e *era) bool { return e.name == next && e.places[n.id] < 0 })
+}
 
 // eraOf returns the era of an epoch.
 func (w *world) eraOf(epoch uint64) *era { return w.eras[w.facts.eras.ended.Of(epoch)-1] }

@@ -35,6 +35,7 @@ type plan struct {
 	behind    int       // how many blocks the hosts are behind
 	readers   int       // how many nodes have a reader that waits for each certificate
 	lagging   bool      // the unsealers of members that stay work only when nothing else can happen
+	parting   bool      // members leave if they can, and what they say after the last block is late
 	changes   *dice     // for these; other runs stay as they are
 	rules     bft.Rules // of the first era
 	drifts    []drift
@@ -138,6 +139,7 @@ func draw(o Options, d *dice) *plan {
 		p.steps += p.eras * 2 * p.window * epochEvents(n)
 		p.behind = p.changes.below(4 * p.window)
 		p.drawJoiners(o)
+		p.parting = newDice(o.Seed ^ 0x9a27).flip()
 		p.lagging = p.changes.oneIn(3) // not more often: meanwhile all get the last block
 		if p.changes.oneIn(3) {
 			p.retain = 0 // an empty disk needs the batches of all blocks

@@ -102,6 +102,8 @@ func (s *scheduler) lane(e *event) uint8 {
 		return lanes - 1
 	case e.from == e.to:
 		return s.hints
+	case (e.kind == evMessage || e.kind == evPosition) && s.name != fair && s.w.nodes[e.from].parts():
+		return lanes - 1
 	}
 	switch s.name {
 	case swarm:

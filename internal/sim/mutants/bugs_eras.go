@@ -47,7 +47,7 @@ var eraBugs = []Bug{
 		Patches: patch(endFile, "return having >= r.quorum.Wait()", "return true"),
 	},
 	{
-		Name: "gone-too-soon", Says: "a member that leaves goes as soon as it has the last certificate", Eras: 3, Seeds: 10000,
+		Name: "gone-too-soon", Says: "a member that leaves goes as soon as it has the last certificate", Eras: 3,
 		Patches: []Patch{
 			{"internal/sim/eras.go", " && slices.Contains(n.keys, next)", ""},
 			{"internal/sim/eras.go", " && w.gone(n)", ""},
