@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -200,6 +201,17 @@ func replaced(honest http.Handler, old, by string) http.Handler {
 	})
 }
 
+// liarFirst holds a request to another host back until host 0 has answered the same. A page does not wait for a slow host
+// once enough others agree, and so would not hear the lie on a busy machine.
+const liarFirst = `const real = window.fetch, answers = new Map();
+	window.fetch = async (url, options) => {
+		const { origin, pathname } = new URL(url, location);
+		if (origin !== site.hosts[0]) await answers.get(pathname);
+		const answer = real(url, options);
+		if (origin === site.hosts[0]) answers.set(pathname, answer.catch(() => {}));
+		return answer;
+	}`
+
 // TestModules uses the modules as a page does.
 func TestModules(t *testing.T) {
 	t.Parallel()
@@ -209,6 +221,11 @@ func TestModules(t *testing.T) {
 		t.Run(string(way), func(t *testing.T) {
 			p := front(t, hosts, first(func(honest http.Handler) http.Handler { return liar.New(honest, 1, way) }))
 			added++
+			// The others happen to honest hosts too.
+			provable := !slices.Contains([]liar.Way{liar.Unavailable, liar.HangUp, liar.Silent, liar.Clock}, way)
+			if provable {
+				run(p, liarFirst)
+			}
 			// Each use has an Application of its own, which does not know the liar yet.
 			expect(t, p, `const fresh = () => Object.assign(new Application("sum"), { patience: 1e9 }), shown = [];
 				sum.follow("total", (total, block) => shown.push({ ...total, block }));
@@ -221,9 +238,7 @@ func TestModules(t *testing.T) {
 				return [result.sum, asked.sum, signed.value, refused, shown.every((s) => s.sum === s.count && s.block < 1e6), block < 1e6,
 					Math.abs(number / 64 - Date.now()) < hour, Math.abs(now() - Date.now()) < hour, liars().some((host) => host > 0)]`,
 				fmt.Sprintf("%d,%d,%d,add 1 to 9,true,true,true,true,false", added, added, added))
-			switch way {
-			case liar.Unavailable, liar.HangUp, liar.Silent, liar.Clock: // that happens to honest hosts too
-			default:
+			if provable {
 				p.Until("the liar is caught", "liars().length > 0")
 			}
 		})
