@@ -114,6 +114,7 @@ var apart = []room{
 	{"tier", ""},
 	{"browser", "tier"},
 	{"soak", ""},
+	{"soak/knobs", "ledger"},
 	{"sim", "text codec bft batch coin rbc aba acs ledger decision agree outcome replica coin/cointest"},
 	{"sim/exhaust", ""},
 	{"sim/play", "bft aba acs sim"},

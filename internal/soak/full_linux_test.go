@@ -21,7 +21,7 @@ import (
 func TestAFullDisk(t *testing.T) {
 	tier.Slow(t)
 	if os.Getenv(programEnv) == "" {
-		inOwn(t, syscall.CLONE_NEWNS, "file systems")
+		inOwn(t, program, syscall.CLONE_NEWNS, "file systems")
 		return
 	}
 	c := newCluster(t, 4)

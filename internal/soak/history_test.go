@@ -1,301 +1,228 @@
 package soak
 
 import (
-	"context"
+	"bytes"
+	"crypto/sha256"
+	"errors"
 	"fmt"
-	"math"
-	"math/rand/v2"
+	"net/http"
 	"sync"
-	"testing"
 	"time"
 
-	"github.com/anishathalye/porcupine"
-
+	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/internal/pace"
-	"abad/internal/tier"
 )
 
-// history records what clients saw, and when.
+// history checks what clients are told, as they are told it. It has two rules:
+//
+//   - A fact has one answer, whoever gives it and whenever: the value at a position, the position of a value, the hash of a block,
+//     the outcome of a name. See [history.claim].
+//   - Nothing is before the end of the log as anybody had seen it when a request began: neither the position of a new value, nor the
+//     end that a fresh read gives. Every answer says where in the log it belongs, so this is all of linearizability, and needs no search.
+//     Plain reads are held to what the same store has shown.
 type history struct {
-	t     *testing.T
 	began time.Time
 
-	mu      sync.Mutex
-	submits []*submitted
-	reads   []read
-	fresh   []read
+	mu         sync.Mutex
+	facts      map[string]claim
+	values     map[string]*value // by label
+	end        sighting
+	ends       map[string]sighting // by store
+	pages      []pageRead
+	violations []string
 }
 
-// submitted is a value and its result.
-type submitted struct {
-	node       int
-	id         batch.ValueID
-	value      string
-	call, back int64 // back is 0 if there was no answer
-	receipt    client.Receipt
-	barrier    *read // the log up to the value, read right after the answer
+type claim struct {
+	answer, by string
+	when       time.Duration
 }
 
-// read is the log that a node has returned.
-type read struct {
-	node       int
-	call, back int64
-	entries    []client.Entry
+// sighting says that the log has everything before a position.
+type sighting struct {
+	claim
+	end client.Position
 }
 
-func (h *history) now() int64 { return int64(time.Since(h.began)) }
+// value is a text that clients submit. Its first line is a label that no other one has.
+type value struct {
+	label string
+	text  []byte
+	after sighting // when it was first submitted
 
-// submit submits a value to a node. Half the time it also sends the same value with the same id to
-// another node.
-func (h *history) submit(ctx context.Context, c *cluster, node int, r *rand.Rand, text string) *submitted {
-	s := &submitted{node: node, id: client.NewID(), value: text}
-	ctx, cancel := context.WithTimeout(ctx, time.Duration(1+r.IntN(3000))*time.Millisecond) // some clients give up early
-	defer cancel()
-	h.mu.Lock()
-	h.submits = append(h.submits, s)
-	h.mu.Unlock()
-	s.call = h.now()
-	var twin sync.WaitGroup
-	if other := r.IntN(8); other < 4 {
-		twin.Go(func() { c.nodes[other].client.SubmitID(ctx, s.id, []byte(text)) })
-	}
-	receipt, err := c.nodes[node].client.SubmitID(ctx, s.id, []byte(text))
-	back := h.now()
-	twin.Wait()
-	if err != nil {
-		return nil
-	}
+	id       batch.ValueID // zero until it is known
+	refusal  error         // the last one
+	possible bool          // some submission was not refused for certain
+}
+
+// pageRead says how many values a node has shown between two positions.
+type pageRead struct {
+	by       string
+	from, to client.Position
+	count    int
+}
+
+// request is the moment at which a client begins to ask.
+type request struct {
+	by    string
+	store string // "" if its reads may go back
+	end   sighting
+	own   sighting // the end that the store had shown
+}
+
+const nowhere = "nowhere"
+
+func newHistory() *history {
+	return &history{began: time.Now(), facts: map[string]claim{}, values: map[string]*value{}, ends: map[string]sighting{}}
+}
+
+func (h *history) now() time.Duration { return time.Since(h.began).Round(time.Millisecond) }
+
+func (c claim) String() string { return fmt.Sprintf("%s (%s at %v)", c.answer, c.by, c.when) }
+
+// locked runs a function with the lock. The methods below need it, unless they say otherwise.
+func (h *history) locked(do func()) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	s.receipt, s.back = receipt, back
-	return s
+	do()
 }
 
-// certain submits a value to node 0 when nothing is in its way.
-func (h *history) certain(c *cluster, text string) client.Receipt {
-	h.t.Helper()
-	s := &submitted{id: client.NewID(), value: text, call: h.now()}
-	var err error
-	if s.receipt, err = c.nodes[0].client.SubmitID(within(h.t), s.id, []byte(text)); err != nil {
-		h.t.Fatal(err)
+func (h *history) violate(promise, format string, args ...any) {
+	h.violations = append(h.violations, promise+": "+fmt.Sprintf(format, args...))
+}
+
+func (h *history) claim(promise, fact, answer, by string) {
+	now := claim{answer, by, h.now()}
+	if first, known := h.facts[fact]; !known {
+		h.facts[fact] = now
+	} else if first.answer != answer {
+		h.violate(promise, "%s is %v, and %v", fact, first, now)
 	}
-	s.back = h.now()
-	h.submits = append(h.submits, s)
-	return s.receipt
 }
 
-// readLog returns the log of a node up to a block, or nil if it cannot be read now.
-func (h *history) readLog(ctx context.Context, c *cluster, node int, upTo uint64) *read {
-	r := &read{node: node, call: h.now()}
-	for e, err := range c.nodes[node].client.Log(ctx, client.Position{}) {
-		if err != nil {
-			return nil
-		}
-		if e.Block > upTo {
-			break
-		}
-		r.entries = append(r.entries, e)
+func (h *history) begin(by, store string) request { return request{by, store, h.end, h.ends[store]} }
+
+// newValue returns a value that is about to be submitted.
+func (h *history) newValue(padding []byte) *value {
+	v := &value{label: fmt.Sprint("value ", len(h.values)), after: h.end}
+	v.text = append([]byte(v.label+"\n"), padding...)
+	h.values[v.label] = v
+	return v
+}
+
+func (v *value) place() string { return "the position of " + v.label }
+
+// logged reports whether anybody has been told a position of the value.
+func (h *history) logged(v *value) bool {
+	c, known := h.facts[v.place()]
+	return known && c.answer != nowhere
+}
+
+// placed records that a value is at a position.
+func (h *history) placed(by string, v *value, at client.Position) {
+	h.claim("agreement", "the text at "+at.String(), v.label, by)
+	h.claim("exactly once", v.place(), at.String(), by)
+	if at.Before(v.after.end) {
+		h.violate("order", "%s is at %s, and was submitted when the log had reached %v", v.label, at, v.after)
 	}
-	r.back = h.now()
-	return r
 }
 
-// readFresh makes fresh reads at one node until ctx ends. One page has to have the whole log: each is a read of its own.
-func (h *history) readFresh(ctx context.Context, c *cluster, node int) {
-	api, err := client.New(client.Config{URL: c.nodes[node].client.URL(), Fresh: true})
-	if err != nil {
-		h.t.Error(err)
+// reached records that the log has everything before a position, and that the store of the request has too, if it has one.
+func (h *history) reached(r request, end client.Position) {
+	s := sighting{claim{end.String(), r.by, h.now()}, end}
+	if h.end.end.Before(end) {
+		h.end = s
+	}
+	if r.store != "" && h.ends[r.store].end.Before(end) {
+		h.ends[r.store] = s
+	}
+}
+
+// submitted records the answer to a submission. The errors are those of package client.
+func (h *history) submitted(r request, v *value, receipt client.Receipt, err error) {
+	_, unsettled := errors.AsType[*client.Unsettled](err)
+	refusal, _ := errors.AsType[*client.Error](err)
+	v.possible = v.possible || err == nil || unsettled
+	if err != nil && !unsettled {
+		v.refusal = fmt.Errorf("%s at %v: %w", r.by, h.now(), err)
+	}
+	switch {
+	case err == nil:
+		at := client.Position{Block: receipt.Block, Index: receipt.Index}
+		h.claim("agreement", "the id at "+at.String(), receipt.ID.String(), r.by)
+		h.placed("a receipt of "+r.by, v, at)
+		if receipt.Ahead {
+			r.store = ""
+		}
+		h.reached(r, client.Position{Block: at.Block, Index: at.Index + 1})
+	case !unsettled && refusal != nil && refusal.Status == http.StatusGone:
+		h.claim("exactly once", v.place(), nowhere, "a refusal of "+r.by)
+	}
+}
+
+// entry records an entry of the log.
+func (h *history) entry(by string, e client.Entry) {
+	at := e.Position()
+	h.claim("agreement", "the id at "+at.String(), e.ID.String(), by)
+	h.claim("agreement", "the hash of the bytes at "+at.String(), fmt.Sprintf("%.8x", sha256.Sum256(e.Value)), by)
+	switch {
+	case e.Type != "", e.Sealed == api.SealedPending:
+		return
+	case e.Sealed == api.SealedExpired:
+		h.claim("sealed values", "the text at "+at.String(), "shut", by)
 		return
 	}
-	defer api.Close()
-	for pace.Sleep(ctx, 20*time.Millisecond) == nil {
-		r := read{node: node, call: h.now()}
-		if page, err := api.Page(ctx, client.Position{}, math.MaxInt); err == nil && page.End() {
-			r.back, r.entries = h.now(), page.Values
-			h.mu.Lock()
-			h.fresh = append(h.fresh, r)
-			h.mu.Unlock()
-		}
+	label, _, _ := bytes.Cut(e.Content(), []byte("\n"))
+	if v := h.values[string(label)]; v != nil && bytes.Equal(v.text, e.Content()) {
+		h.placed(by, v, at)
+	} else {
+		h.violate("integrity", "%s shows %.60q (%s) at %s, which nobody has submitted", by, e.Content(), e.Sealed, at)
 	}
 }
 
-// client submits and reads at one node until ctx ends.
-func (h *history) client(ctx context.Context, c *cluster, node, number int) {
-	r := rand.New(rand.NewPCG(uint64(node), uint64(number)))
-	for n := 0; ctx.Err() == nil; n++ {
-		s := h.submit(ctx, c, node, r, fmt.Sprintf("node %d, client %d, value %d", node, number, n))
-		switch r.IntN(3) {
-		case 0:
-			if got := h.readLog(ctx, c, node, math.MaxUint64); got != nil {
-				h.mu.Lock()
-				h.reads = append(h.reads, *got)
-				h.mu.Unlock()
-			}
-		case 1:
-			if s == nil || s.receipt.Ahead { // the node does not have the block yet
-				continue
-			}
-			if got := h.readLog(ctx, c, node, s.receipt.Block); got != nil {
-				for i, e := range got.entries {
-					if e.ID == s.id {
-						got.entries = got.entries[:i+1]
-						break
-					}
-				}
-				h.mu.Lock()
-				s.barrier = got
-				h.mu.Unlock()
-			}
-		}
+// height records that a read has found the end of the log after a block.
+func (h *history) height(r request, height uint64, fresh bool) {
+	end := client.Position{Block: height + 1}
+	if fresh && end.Before(r.end.end) {
+		h.violate("fresh reads", "%s gives height %d to a read that began when the log had reached %v", r.by, height, r.end)
 	}
+	if end.Before(r.own.end) {
+		h.violate("durability", "%s gives height %d, and had reached %v before", r.by, height, r.own)
+	}
+	h.reached(r, end)
 }
 
-// operations converts the history for the model, with the help of the final log. It also checks
-// what the model does not cover: each read is a prefix of the log, and each receipt has the right
-// position.
-func (h *history) operations(log []client.Entry) (list []porcupine.Operation) {
-	h.t.Helper()
-	place := map[batch.ValueID]int{}
-	for i, e := range log {
-		place[e.ID] = i
+// page records a part of the log, with the nodes' own records.
+func (h *history) page(r request, from client.Position, p client.Page, fresh bool) {
+	for _, e := range p.Values {
+		h.entry(r.by, e)
 	}
-	for _, s := range h.submits {
-		at, there := place[s.id]
-		switch {
-		case !there && s.back != 0:
-			h.t.Errorf("%q was acknowledged at %d.%d and is not in the log", s.value, s.receipt.Block, s.receipt.Index)
-		case !there:
-			// The value is not in the log and was never acknowledged, so it has no effect.
-		case s.back == 0:
-			list = append(list, porcupine.Operation{ClientId: s.node, Input: input{appended, -1}, Call: s.call, Output: at, Return: math.MaxInt64})
-		default:
-			if e := log[at]; e.Block != s.receipt.Block || e.Index != s.receipt.Index || string(e.Value) != s.value {
-				h.t.Errorf("%q was acknowledged at %d.%d; %q is at %s", s.value, s.receipt.Block, s.receipt.Index, e.Value, e.Position())
-			}
-			list = append(list, op(appended, s.node, s.call, s.back, at))
-			if !s.receipt.Ahead {
-				list = append(list, op(confirmed, s.node, s.back, s.back, at+1))
-			}
-			if s.barrier != nil {
-				h.beginning(*s.barrier, log)
-				if len(s.barrier.entries) != at+1 {
-					h.t.Errorf("a read up to %q, which is value %d, gives %d values", s.value, at, len(s.barrier.entries))
-				}
-			}
-		}
-	}
-	for _, r := range h.reads {
-		h.beginning(r, log)
-		list = append(list, op(local, r.node, r.call, r.back, len(r.entries)))
-	}
-	for _, r := range h.fresh {
-		h.beginning(r, log)
-		list = append(list, op(fresh, r.node, r.call, r.back, len(r.entries)))
-	}
-	return list
+	h.pages = append(h.pages, pageRead{r.by, from, p.Next, len(p.Values)})
+	h.height(r, p.Height, fresh)
 }
 
-// beginning checks that a read is a prefix of the log.
-func (h *history) beginning(r read, log []client.Entry) {
-	h.t.Helper()
-	if len(r.entries) > len(log) {
-		h.t.Errorf("node %d gave %d values, and the log has %d", r.node, len(r.entries), len(log))
-		return
+// conclude compares everything with the whole log, whose entries have been recorded. No request may be under way.
+func (h *history) conclude(log []client.Entry) {
+	has := map[string]bool{}
+	for _, e := range log {
+		has[h.facts["the text at "+e.Position().String()].answer] = true
 	}
-	for i, e := range r.entries {
-		if !sameEntry(e, log[i]) {
-			h.t.Errorf("node %d gave %s %s as value %d, and the log has %s %s", r.node, e.Position(), e.ID, i, log[i].Position(), log[i].ID)
-			return
+	for _, v := range h.values {
+		if !has[v.label] {
+			h.claim("durability", v.place(), nowhere, "the final log")
+		} else if !v.possible {
+			h.violate("exactly once", "%s is at %v, and was refused by %v", v.label, h.facts[v.place()], v.refusal)
 		}
 	}
-}
-
-// trouble kills nodes and cuts links until ctx ends, and usually leaves a quorum. Then it repairs
-// everything.
-func (c *cluster) trouble(ctx context.Context, links *relays) (kills, cuts int) {
-	r := rand.New(rand.NewPCG(3, uint64(time.Now().UnixNano())))
-	tick := time.NewTicker(400 * time.Millisecond)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			for i := range c.nodes {
-				for j := range i {
-					links.set(j, i, false)
-				}
-			}
-			return kills, cuts
-		case <-tick.C:
-		}
-		switch i, j := r.IntN(4), r.IntN(4); {
-		case r.IntN(2) == 0:
-			c.kill(i)
-			c.start(i)
-			kills++
-		case i != j:
-			cut := r.IntN(3) > 0
-			links.set(i, j, cut)
-			cuts++
-		}
-	}
-}
-
-// Clients at all nodes submit values, repeat them at other nodes, and read, while nodes are killed
-// and links are cut. What they saw must be a valid history of one append-only log. A falsified
-// history must not be.
-func TestHistory(t *testing.T) {
-	tier.Slow(t)
-	t.Parallel()
-	c := newCluster(t, 4)
-	links := c.relay()
-	c.startAll()
-	c.ready(c.all()...)
-	h := &history{t: t, began: time.Now()}
-	h.certain(c, "the first one") // there may be no other answer while nodes are killed
-	ctx, cancel := context.WithTimeout(context.Background(), length(t, 3*time.Second))
-	defer cancel()
-	var clients sync.WaitGroup
-	for node := range 4 {
-		clients.Go(func() { h.readFresh(ctx, c, node) })
-		for number := range 2 {
-			clients.Go(func() { h.client(ctx, c, node, number) })
-		}
-	}
-	kills, cuts := c.trouble(ctx, links)
-	clients.Wait()
-	c.ready(c.all()...)
-	last := h.certain(c, "the last one")
-	log := c.logUpTo(0, last.Block)
-	for i := 1; i < 4; i++ {
-		h.beginning(read{node: i, entries: c.logUpTo(i, last.Block)}, log)
-	}
-	c.noFaults()
-	list := h.operations(log)
-	if got := porcupine.CheckOperationsTimeout(logModel, list, patience); got != porcupine.Ok {
-		t.Fatalf("%d operations are not a history of one log: %v", len(list), got)
-	}
-	h.control(list)
-	t.Logf("%d kills, %d links cut or mended; %d submissions, %d reads, %d fresh reads, %d values in the log",
-		kills, cuts, len(h.submits), len(h.reads), len(h.fresh), len(log))
-}
-
-// control falsifies the history. It swaps two acknowledged values, one of which was submitted after
-// the other was acknowledged.
-func (h *history) control(list []porcupine.Operation) {
-	h.t.Helper()
-	for i, a := range list {
-		for j, b := range list {
-			if a.Input.(input).kind == appended && b.Input.(input).kind == appended && a.Return < b.Call {
-				list[i].Output, list[j].Output = b.Output, a.Output
-				if porcupine.CheckOperationsTimeout(logModel, list, patience) != porcupine.Illegal {
-					h.t.Error("the checker accepts a history in which two values have changed places")
-				}
-				list[i].Output, list[j].Output = a.Output, b.Output
-				return
+	for _, p := range h.pages {
+		count := 0
+		for _, e := range log {
+			if !e.Position().Before(p.from) && e.Position().Before(p.to) {
+				count++
 			}
 		}
+		if count != p.count {
+			h.violate("agreement", "%s has shown %d values from %s to %s, and the final log has %d", p.by, p.count, p.from, p.to, count)
+		}
 	}
-	h.t.Error("no two submissions came one after the other")
 }

@@ -2,73 +2,22 @@ package soak
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
-	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	"abad/client"
 	"abad/internal/home"
 	"abad/internal/tier"
 	"abad/net/nettest"
+	"abad/proof"
 )
-
-// The members and the key change again and again under load, while single nodes or all of them are killed at
-// random moments.
-// At the end all members have one log with every acknowledged value once.
-func TestMembersChangeAndNodesAreKilled(t *testing.T) {
-	tier.Slow(t)
-	t.Parallel()
-	t.Run("new keys", func(t *testing.T) { changeAndKill(t) })
-	t.Run("one key", func(t *testing.T) { changeAndKill(t, "--keep-key") })
-}
-
-func changeAndKill(t *testing.T, flags ...string) {
-	t.Parallel()
-	seed := uint64(time.Now().UnixNano())
-	t.Logf("seed %d", seed)
-	r := rand.New(rand.NewPCG(3, seed))
-	m := &members{cluster: newCluster(t, 4), r: r, flags: flags}
-	first := m.roster(0).Group.PublicKey().String()
-	m.startAll()
-	m.ready(m.all()...)
-	load := m.load(1) // clients of the first members, who stay
-	kills, changes := 0, map[string]int{}
-	for begin, era := time.Now(), uint64(2); era <= 3 || time.Since(begin) < length(t, 0); era++ {
-		changes[m.change()]++
-		for range r.IntN(4) {
-			load.reach(load.count()+r.IntN(30), time.Now().Add(time.Duration(r.IntN(1000))*time.Millisecond))
-			some := []int{r.IntN(len(m.nodes))}
-			if r.IntN(3) == 0 { // a power cut
-				some = m.all()
-			}
-			m.kill(some...)
-			kills += len(some)
-			for _, i := range some {
-				m.start(i)
-			}
-		}
-		m.inEra(era)
-		m.ready(m.all()...)
-		if same := m.roster(0).Group.PublicKey().String() == first; same != (len(flags) > 0) {
-			t.Errorf("era %d has the first key: %v", era, same)
-		}
-		if t.Failed() {
-			return
-		}
-	}
-	load.end()
-	m.submit(0, "the last one")
-	load.check(m.oneLog())
-	m.noFaults()
-	t.Logf("changes %v, %d kills, %d values acknowledged", changes, kills, load.count())
-}
 
 // All operators give a change up when the log already has the end of the era. The next era begins all the same.
 func TestEverybodyGivesUpTooLate(t *testing.T) {
@@ -97,6 +46,31 @@ func TestEverybodyGivesUpTooLate(t *testing.T) {
 	m.inEra(2)
 	m.submit(0, "after")
 	m.oneLog()
+}
+
+// The certificate of a vote names the key that has signed it, also when the cluster has another one by now.
+func TestAVoteIsProvedAfterANewKey(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	m := &members{cluster: newCluster(t, 1)}
+	m.start(0)
+	m.ready(0)
+	key, node := m.roster(0).Group.PublicKey(), m.nodes[0].client
+	if _, err := node.Vote(within(t), "attack", true); err != nil {
+		t.Fatal(err)
+	}
+	proved := func() {
+		t.Helper()
+		d, err := node.WaitDecision(within(t), "attack")
+		if err := cmp.Or(err, proof.CheckDecision(key, d)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	proved()
+	command(t, "member", "renew", "--home", m.nodes[0].home)
+	m.inEra(2)
+	m.ready(0)
+	proved()
 }
 
 // A member is killed when it has entered an era, and does not have its share of the key yet. When it comes back, the
@@ -190,59 +164,11 @@ func TestNewMemberMissesItsEra(t *testing.T) {
 	m.oneLog()
 }
 
-// members is a cluster of 4 to 7 members. The first four stay, others come and go.
+// members is a cluster whose members change.
 type members struct {
 	*cluster
-	r     *rand.Rand
-	flags []string // of each change
-	extra int      // members that have joined so far
+	extra int // members that have joined so far
 }
-
-// change makes the operators want a change, and starts or stops who joins or leaves. It returns what changes.
-func (m *members) change() string {
-	m.t.Helper()
-	n := len(m.nodes)
-	what := []string{"renew"}
-	leaves := -1
-	if n < 7 {
-		what = append(what, "add", "add")
-	}
-	if n > 4 {
-		what = append(what, "replace", "remove")
-		leaves = 4 + m.r.IntN(n-4)
-	}
-	args := []string{what[m.r.IntN(len(what))]}
-	joins := args[0] == "add" || args[0] == "replace"
-	if args[0] == "replace" || args[0] == "remove" {
-		args = append(args, fmt.Sprint(m.place(leaves)))
-	} else {
-		leaves = -1
-	}
-	if joins {
-		args = append(args, m.newcomer())
-	}
-	// Enough operators want it, or all. The others have to follow.
-	want := slices.DeleteFunc(m.r.Perm(n), func(i int) bool { return i == leaves })
-	if m.r.IntN(2) == 0 {
-		want = want[:n-(n-1)/3]
-	}
-	m.t.Logf("%v of %d members, by %v", args, n, want)
-	for _, i := range want {
-		command(m.t, slices.Concat([]string{"member", args[0], "--home", m.nodes[i].home}, m.flags, args[1:])...)
-	}
-	if joins {
-		command(m.t, "join", "--home", m.nodes[n].home, filepath.Join(m.nodes[want[0]].home, home.ChangeFile))
-		m.start(n)
-	}
-	if leaves >= 0 {
-		m.kill(leaves)
-		m.nodes = slices.Delete(m.nodes, leaves, leaves+1)
-	}
-	return args[0]
-}
-
-// place returns the number that a daemon has in its cluster.
-func (m *members) place(i int) int { return int(m.home(i).Self) }
 
 func (m *members) roster(i int) home.Roster { return m.home(i).Roster }
 
@@ -286,4 +212,17 @@ func (m *members) inEra(era uint64) {
 			return err
 		})
 	}
+}
+
+// follower returns a follower of the first two nodes, as a cluster of its own. It has the first cluster.toml.
+func (m *members) follower() *cluster {
+	m.t.Helper()
+	dir, port := m.t.TempDir(), nettest.FreePorts(m.t, 1)
+	key := filepath.Join(dir, home.ClusterFile)
+	if err := os.WriteFile(key, m.roster(0).Encode(), 0o600); err != nil {
+		m.t.Fatal(err)
+	}
+	f := clusterIn(m.t, dir, 1, port)
+	f.nodes[0].host = []string{program, "follow", "--home", f.nodes[0].home, "--port", fmt.Sprint(port), "--key", key, "--api", m.nodes[0].url + "," + m.nodes[1].url}
+	return f
 }

@@ -60,10 +60,10 @@ func (c *cluster) packetsOf(size string) {
 }
 
 // inOwnNetwork runs the test again as root of a new network namespace.
-func inOwnNetwork(t *testing.T) { inOwn(t, syscall.CLONE_NEWNET, "a network") }
+func inOwnNetwork(t *testing.T) { inOwn(t, program, syscall.CLONE_NEWNET, "a network") }
 
 // inOwn runs the test again as root of a new namespace.
-func inOwn(t *testing.T, namespace uintptr, what string) {
+func inOwn(t *testing.T, program string, namespace uintptr, what string) {
 	cmd := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v")
 	cmd.Env = append(os.Environ(), programEnv+"="+program)
 	cmd.SysProcAttr = childAttributes()
@@ -76,8 +76,9 @@ func inOwn(t *testing.T, namespace uintptr, what string) {
 		tier.Lacks(t, fmt.Sprintf("%s of its own (%v)", what, err))
 	}
 	if err != nil {
-		t.Errorf("%v\n%s", err, out)
+		t.Error(err)
 	}
+	t.Logf("%s", out)
 }
 
 // setLoopback enables the loopback interface with this MTU.

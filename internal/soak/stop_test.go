@@ -105,24 +105,6 @@ func TestTooManyNodesStandStill(t *testing.T) {
 	c.noFaults()
 }
 
-// All nodes are killed at the same time, several times, while values are waiting.
-func TestAllKilledTogether(t *testing.T) {
-	tier.Slow(t)
-	t.Parallel()
-	c := newCluster(t, 4)
-	c.startAll()
-	load := c.load(2)
-	for range 3 {
-		load.reach(load.count()+20, time.Now().Add(patience))
-		c.kill(c.all()...)
-		c.startAll()
-	}
-	load.end()
-	c.ready(c.all()...)
-	load.check(c.oneLog())
-	c.noFaults()
-}
-
 // A second process for the same home is refused with a clear error. The first one is not affected.
 func TestSecondProcess(t *testing.T) {
 	t.Parallel()

@@ -1,0 +1,373 @@
+package soak
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"abad/batch"
+	"abad/internal/home"
+	"abad/net/nettest"
+)
+
+// fault is a kind of trouble. It undoes what it has done before it returns, but for the damage.
+type fault struct {
+	name   string
+	weight int
+	needs  role   // a member must have it; "": none
+	part   string // what it works on: a round has one fault for each part
+	inject func(*trouble)
+}
+
+// trouble is a fault under way. The faults of a round take turns in one goroutine, and each runs until it sleeps.
+type trouble struct {
+	*trial
+	r     *rand.Rand
+	alone bool // the round has no other fault, and began with everybody back
+	sleep func(time.Duration)
+}
+
+const short = 100 * time.Millisecond
+
+var (
+	killFault   = fault{"kill", 4, "", "processes", (*trouble).crash}
+	changeFault = fault{"change of members", 2, "", "members", (*trouble).changeMembers}
+)
+
+var faults = []fault{
+	killFault,
+	changeFault,
+	{"moving freeze", 2, "", "scheduler", (*trouble).freeze},
+	{"partition", 3, "", "links", (*trouble).partition},
+	{"slow links", 1, "", "delays", (*trouble).slowLinks},
+	{"wrong clocks", 2, "", "clocks", (*trouble).wrongClocks},
+	{"full disk", 1, "", "disks", (*trouble).fillDisk},
+	{"rot", 3, fragile, "disks", (*trouble).rot},
+	{"old store", 2, fragile, "disks", (*trouble).putBack},
+	{"lost store", 1, fragile, "disks", (*trouble).loseStore},
+	{"twins", 5, byzantine, "twins", (*trouble).twins},
+}
+
+func (f *trouble) pause(least, most time.Duration) { f.sleep(between(f.r, least, most)) }
+
+// with returns the members that have one of these roles.
+func (t *trial) with(roles ...role) []*process {
+	return slices.DeleteFunc(slices.Clone(t.members), func(p *process) bool { return !slices.Contains(roles, p.role) })
+}
+
+func (f *trouble) some(list []*process) []*process { return someOf(f.r, 1+f.r.IntN(len(list)), list) }
+
+func names(list []*process) string {
+	var all []string
+	for _, p := range list {
+		all = append(all, p.name)
+	}
+	return strings.Join(all, ", ")
+}
+
+// crash kills one, some or all processes several times, also while they start. Some get a moment to stop in order.
+func (f *trouble) crash() {
+	for range 1 + f.r.IntN(4) {
+		everybody := append(slices.Clone(f.members), f.follower)
+		victims := someOf(f.r, oneOf(f.r, 1, 1, 1, 2, 3, len(everybody)), everybody)
+		if f.r.IntN(3) == 0 {
+			f.stopInOrder(victims)
+		} else {
+			f.note("kill %s", names(victims))
+		}
+		start := f.hold(down, victims...)
+		f.sleep(oneOf(f.r, 0, between(f.r, 0, 2*time.Second)))
+		start()
+		f.pause(0, time.Second)
+	}
+}
+
+func (f *trouble) stopInOrder(list []*process) {
+	f.note("stop %s", names(list))
+	late := time.Now().Add(time.Second)
+	for _, p := range list {
+		if p.cmd == nil || p.stopped {
+			continue
+		}
+		p.cmd.Process.Signal(syscall.SIGTERM)
+		select {
+		case <-p.ended:
+			p.cmd = nil
+		case <-time.After(time.Until(late)):
+			f.kill(p.index)
+		}
+	}
+}
+
+// freeze stops f nodes, and others at the moment when those go on.
+func (f *trouble) freeze() {
+	thaw := func() {}
+	for range 3 + f.r.IntN(8) {
+		victims := someOf(f.r, (len(f.members)-1)/3, f.members)
+		f.note("freeze %s", names(victims))
+		next := f.hold(frozen, victims...)
+		thaw()
+		thaw = next
+		f.pause(short, 7*short)
+	}
+	thaw()
+}
+
+func both(a, b *process) []link { return []link{{a.plug, b.plug}, {b.plug, a.plug}} }
+
+// partition cuts the nodes into two sides, or cuts single links in one direction.
+func (f *trouble) partition() {
+	for range 1 + f.r.IntN(3) {
+		var links []link
+		side := someOf(f.r, 1+f.r.IntN(len(f.members)/2), f.members)
+		oneWay := f.r.IntN(3) == 0
+		for _, a := range f.processes {
+			for _, b := range f.processes {
+				if oneWay && f.r.IntN(4) == 0 {
+					links = append(links, link{a.plug, b.plug})
+				} else if !oneWay && slices.Contains(side, a) && !slices.Contains(side, b) {
+					links = append(links, both(a, b)...)
+				}
+			}
+		}
+		if oneWay {
+			f.note("cut a quarter of the links in one direction")
+		} else {
+			f.note("cut off %s", names(side))
+		}
+		mend := f.network.cut(links)
+		f.pause(3*short, 3*time.Second)
+		mend()
+	}
+}
+
+func (f *trouble) slowLinks() {
+	victims := f.some(f.members)
+	set := func(delay time.Duration, loss float64) {
+		f.network.change(func() {
+			for _, p := range victims {
+				p.plug.delay, p.plug.loss = delay, loss
+			}
+		})
+	}
+	delay, loss := between(f.r, 5*time.Millisecond, 2*short), oneOf(f.r, 0, 0.02, 0.2)
+	f.note("delay the packets of %s by %v, and lose %v of them", names(victims), delay, loss)
+	set(delay, loss)
+	f.pause(time.Second, 4*time.Second)
+	set(0, 0)
+}
+
+// wrongClocks sets any number of clocks wrong. Rules 1 promise nothing then.
+func (f *trouble) wrongClocks() {
+	victims, offsets := f.some(f.members), []time.Duration{3 * time.Second, 20 * time.Second, time.Hour, 48 * time.Hour}
+	sign := oneOf[time.Duration](f.r, -1, -1, 1)
+	for _, p := range victims {
+		f.setClock(p, sign*oneOf(f.r, offsets...))
+		f.note("the clock of %s is off by %v", p.name, p.clock)
+	}
+	f.pause(time.Second, 5*time.Second)
+	for _, p := range victims {
+		f.setClock(p, 0)
+	}
+}
+
+func (f *trouble) fillDisk() {
+	p, free := oneOf(f.r, append(f.with(plain, fragile), f.follower)...), oneOf[int64](f.r, 0, 20<<20, 200<<20)
+	f.note("the disk of %s has %d MiB left", p.name, free>>20)
+	p.mayEnd = true
+	f.leaveFree(p, free)
+	f.pause(time.Second, 4*time.Second)
+	f.leaveFree(p, diskSize)
+}
+
+// wentBack records that a store lacks what its node has said. Only peers that have heard that can tell it, so with other
+// faults around, the node counts as one of the f faulty ones.
+func (f *trouble) wentBack(p *process) {
+	if !f.alone {
+		p.faulty.Store(true)
+	}
+}
+
+// rot changes bytes in a store: anywhere in a file, or in what it has of a value.
+func (f *trouble) rot() {
+	for _, p := range f.some(f.with(fragile)) {
+		if f.r.IntN(2) == 0 { // it leaves a table
+			f.stopInOrder([]*process{p})
+			f.supervise()
+			f.pause(5*short, time.Second)
+		}
+		for range 1 + f.r.IntN(6) {
+			kinds := filesByKind(f.t, p.data())
+			files := kinds[oneOf(f.r, kindsOfFiles...)]
+			if len(files) == 0 {
+				continue
+			}
+			path := oneOf(f.r, slices.Sorted(maps.Keys(files))...)
+			at := f.r.IntN(files[path])
+			if v, id, _ := f.workload.oldValue(f.r); v != nil && f.r.IntN(3) > 0 {
+				name := batch.Value{ID: id, Payload: v.text}.Name()
+				path, at = findIn(kinds, oneOf(f.r, name[len(name)-8:], []byte(v.label+"\n"), id[:]), path, at)
+			}
+			if filepath.Base(path) == "REDO" { // damage to the last write looks like a crash
+				f.wentBack(p)
+			}
+			if changeByte(path, int64(at), 1<<f.r.IntN(8)) == nil { // otherwise the file is gone
+				f.note("change byte %d of %s at %s", at, filepath.Base(path), p.name)
+			}
+		}
+	}
+	f.pause(short, 2*time.Second)
+}
+
+// findIn returns where tables, value logs or batch files have some bytes, or else the given place.
+func findIn(kinds map[string]map[string]int, what []byte, path string, at int) (string, int) {
+	for _, kind := range []string{"*.sst", "*.vlog", "batches"} {
+		for file, used := range kinds[kind] {
+			if i := bytes.Index(readStart(file, used), what); i >= 0 {
+				return file, i + len(what)/2
+			}
+		}
+	}
+	return path, at
+}
+
+func readStart(path string, size int) []byte {
+	data := make([]byte, size)
+	if file, err := os.Open(path); err == nil {
+		file.ReadAt(data, 0)
+		file.Close()
+	}
+	return data
+}
+
+// putBack replaces a store by a copy from a moment ago.
+func (f *trouble) putBack() {
+	p := oneOf(f.r, f.with(fragile)...)
+	old := filepath.Join(p.home, "snapshot")
+	f.snapshot(p, p.data(), old)
+	if f.alone { // until f+1 peers have heard more of it, it need not notice
+		f.submitAt(p)
+		f.submitAt(p)
+	}
+	f.pause(0, time.Second)
+	f.note("put back an old store of %s", p.name)
+	f.wentBack(p)
+	defer f.hold(down, p)()
+	f.must(os.RemoveAll(p.data()))
+	f.must(os.Rename(old, p.data()))
+}
+
+func (f *trouble) loseStore() {
+	victims := f.some(f.with(fragile))
+	f.note("delete the store of %s", names(victims))
+	defer f.hold(down, victims...)()
+	for _, p := range victims {
+		f.must(os.RemoveAll(p.data()))
+	}
+	f.pause(0, time.Second)
+}
+
+// twins runs a second process with the home of each Byzantine node (Bano et al., 2020). Each other node hears one of the two,
+// and which one changes. In the end one of them is left.
+func (f *trouble) twins() {
+	var pairs [][2]*process
+	for _, p := range f.with(byzantine) {
+		dir, api := filepath.Join(f.t.TempDir(), "twin"), nettest.FreeAddrs(f.t, 1)[0]
+		f.snapshot(p, p.home, dir)
+		setConfig(f.t, dir, "api", api)
+		f.nodes = append(f.nodes, &daemon{home: dir, url: "http://" + api})
+		twin := f.adopt(f.nodes[len(f.nodes)-1], fmt.Sprint("twin", len(f.nodes)), byzantine)
+		f.plugIn(twin, p.public)
+		p.liar.twins.Store(&[]string{p.url, twin.url})
+		pairs = append(pairs, [2]*process{p, twin})
+	}
+	mend := func() {}
+	for range 2 + f.r.IntN(6) {
+		var links []link
+		for _, pair := range pairs {
+			side := someOf(f.r, len(f.members)/2, f.members)
+			f.note("%s hear %s in place of %s", names(side), pair[1].name, pair[0].name)
+			for _, p := range f.processes {
+				if slices.Contains(side, p) {
+					links = append(links, both(p, pair[0])...)
+				} else {
+					links = append(links, both(p, pair[1])...)
+				}
+			}
+		}
+		next := f.network.cut(links)
+		mend()
+		mend = next
+		f.supervise()
+		f.pause(2*short, 2*time.Second)
+	}
+	for _, pair := range pairs {
+		p, twin := pair[0], pair[1]
+		f.hold(down, twin)
+		f.network.disconnect(twin.plug)
+		p.liar.twins.Store(&[]string{p.url})
+	}
+	mend()
+}
+
+// changeMembers makes the operators want a change. It comes whenever the cluster gets to it, at the latest in [trial.awaitAll].
+func (f *trouble) changeMembers() {
+	args, operators := []string{oneOf(f.r, "renew", "replace", "add")}, slices.Clone(f.members)
+	var leaver, newcomer *process
+	switch last := len(f.members) - 1; {
+	case args[0] == "add" && last == len(f.roles):
+		leaver, args = f.members[last], []string{"remove", fmt.Sprint(last)}
+		f.members = f.members[:last]
+	case args[0] == "add":
+		newcomer = f.newcomer(&args)
+		f.members = append(f.members, newcomer)
+	case args[0] == "replace":
+		leaver = oneOf(f.r, f.with(plain)...)
+		place := slices.Index(f.members, leaver)
+		args = append(args, fmt.Sprint(place))
+		newcomer = f.newcomer(&args)
+		f.members[place] = newcomer
+	}
+	if f.r.IntN(3) == 0 {
+		args = slices.Insert(args, 1, "--keep-key")
+	}
+	if f.r.IntN(2) == 0 && len(f.with(plain)) == len(f.members) { // the others have to follow
+		operators = someOf(f.r, len(operators)-(len(operators)-1)/3, slices.DeleteFunc(operators, func(p *process) bool { return p == leaver }))
+	}
+	f.want(operators, args...)
+	if newcomer != nil {
+		command(f.t, "join", "--home", newcomer.home, filepath.Join(operators[0].home, home.ChangeFile))
+	}
+	if leaver != nil {
+		leaver.leaves = true
+	}
+	f.supervise()
+}
+
+// want runs abad member for some operators.
+func (t *trial) want(operators []*process, args ...string) {
+	t.note("abad member %.40s, by %s", strings.Join(args, " "), names(operators))
+	for _, p := range operators {
+		command(t.t, slices.Concat([]string{"member", args[0], "--home", p.home}, args[1:])...)
+	}
+	t.era++
+}
+
+// newcomer makes the home of a new member, and adds its card to a command line.
+func (t *trial) newcomer(args *[]string) *process {
+	card := (&members{cluster: t.cluster}).newcomer()
+	*args = append(*args, card)
+	d := t.nodes[len(t.nodes)-1]
+	t.mountDisk(d.home)
+	p := t.adopt(d, fmt.Sprint("new", len(t.nodes)), plain)
+	public, _, _ := strings.Cut(card, "/")
+	t.plugIn(p, public)
+	return p
+}

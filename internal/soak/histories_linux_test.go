@@ -1,0 +1,87 @@
+package soak
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"syscall"
+	"testing"
+	"time"
+
+	"abad/internal/sim/mutants"
+	"abad/internal/tier"
+)
+
+// Trials with all faults. A commit gets one short trial, of four or of seven nodes. A hunt goes on with seed after seed.
+func TestHistoriesOfFourNodes(t *testing.T) {
+	tier.Slow(t)
+	histories(t, 4)
+}
+
+func TestHistoriesOfSevenNodes(t *testing.T) {
+	tier.Slow(t)
+	histories(t, 7)
+}
+
+func histories(t *testing.T, n int) {
+	if !slices.Contains(tier.Share(t, []int{4, 7}, 2), n) {
+		return
+	}
+	if os.Getenv(programEnv) == "" {
+		t.Parallel()
+		inOwn(t, buildWithKnobs(t), syscall.CLONE_NEWNS|syscall.CLONE_NEWNET, "file systems and a network")
+		return
+	}
+	setLoopback(t, 65536)
+	total, began := tally{}, time.Now()
+	for seed := seed(t); total["trials"] == 0 || time.Since(began) < tier.Hunt(t) && !t.Failed(); seed++ {
+		p := drawPlan(seed, n)
+		if tier.Hunt(t) == 0 {
+			p.rounds = 4
+		}
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { runTrial(t, p, true, total) })
+	}
+	t.Logf("%d nodes, after %v: %v", n, time.Since(began).Round(time.Second), total)
+}
+
+// knobPatches compile package knobs into the node.
+var knobPatches = []mutants.Patch{
+	withKnobs("internal/node/node.go"),
+	{File: "internal/node/node.go", Old: "conf.hooks.now = time.Now\n", New: "conf.hooks.now, conf.hooks.limits = knobs.Now, knobs.Read().Limits\n"},
+	withKnobs("internal/node/retries.go"),
+	{File: "internal/node/retries.go", Old: "if len(vs[0].Payload) == 0 {", New: "if len(vs[0].Payload) == 0 || knobs.Read().Byzantine {"},
+	withKnobs("internal/node/batcher.go"),
+	{File: "internal/node/batcher.go", Old: "case b.expiry.Load().has(v.ID.Birth()):", New: "case b.expiry.Load().has(v.ID.Birth()) && !knobs.Read().Byzantine:"},
+	withKnobs("internal/node/witnesses.go"),
+	{File: "internal/node/witnesses.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},
+}
+
+func withKnobs(file string) mutants.Patch {
+	return mutants.Patch{File: file, Old: "\nimport (\n", New: "\nimport \"abad/internal/soak/knobs\"\nimport (\n"}
+}
+
+// overlay returns the flag of the go command that compiles these patches.
+func overlay(t *testing.T, patches []mutants.Patch) string {
+	t.Helper()
+	root, err := filepath.Abs("../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	file, err := mutants.Bug{Name: "soak", Patches: patches}.Overlay(root, t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return "-overlay=" + file
+}
+
+// buildWithKnobs builds the daemon, with the bug that [bugEnv] names if there is one.
+func buildWithKnobs(t *testing.T) (program string) {
+	program = filepath.Join(t.TempDir(), "abad")
+	flag := overlay(t, slices.Concat(knobPatches, pastBugs[os.Getenv(bugEnv)]))
+	if out, err := exec.Command("go", "build", flag, "-ldflags", "-s -w", "-o", program, "../../cmd/abad").CombinedOutput(); err != nil {
+		t.Fatalf("build the daemon: %v\n%s", err, out)
+	}
+	return program
+}

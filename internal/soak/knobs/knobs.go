@@ -1,0 +1,37 @@
+// Package knobs sets in a daemon what no operator can: its clock, the limits of the log, and whether it cheats. The
+// tests of package soak compile it in with go build -overlay. No released program has it.
+package knobs
+
+import (
+	"encoding/json"
+	"os"
+	"time"
+
+	"abad/ledger"
+)
+
+// Env names the file with a daemon's [Knobs], as JSON.
+const Env = "ABAD_SOAK_KNOBS"
+
+// Knobs are those of one process.
+type Knobs struct {
+	Limits ledger.Limits
+	Clock  time.Duration // how far it is ahead
+	// Byzantine makes a node propose values that the log has or has forgotten, and keep voting when it hears of a twin.
+	Byzantine bool
+}
+
+// Read returns the knobs as they are now.
+func Read() (k Knobs) {
+	data, err := os.ReadFile(os.Getenv(Env))
+	if err == nil {
+		err = json.Unmarshal(data, &k)
+	}
+	if err != nil {
+		panic("knobs: " + err.Error())
+	}
+	return k
+}
+
+// Now is the daemon's clock.
+func Now() time.Time { return time.Now().Add(Read().Clock) }

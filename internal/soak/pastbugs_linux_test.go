@@ -1,0 +1,52 @@
+package soak
+
+import (
+	"maps"
+	"os"
+	"os/exec"
+	"regexp"
+	"slices"
+	"testing"
+
+	"abad/internal/sim/mutants"
+	"abad/internal/tier"
+)
+
+// bugEnv names one of the pastBugs for the daemon of a trial.
+const bugEnv = "ABAD_SOAK_BUG"
+
+// pastBugs are faults that release 34f4a9c had. Each takes one mend out again.
+var pastBugs = map[string][]mutants.Patch{
+	"split-after-restart": {{File: "ledger/memory.go", Old: "limit := m.limits.Values + m.again", New: "limit := m.limits.Values"}},
+	"repeat-by-faulty-node": {{
+		File: "ledger/memory.go", Old: "m.horizon = max(m.horizon, b.Horizon)\n", New: "m.horizon = max(m.horizon, b.Horizon)\nm.limitHorizon(b.Wall())\n",
+	}},
+	"two-outcomes": {{File: "internal/outcome/record.go", Old: "Rules bft.Rules = 2", New: "Rules bft.Rules = 99"}},
+	"repeat-by-client": {{
+		File: "client/delivery.go", Old: "			d.lookUp(ctx, looking, node, p)\n",
+		New: "if d.ownIDs { p.ID, p.heard = d.NewID(), make([]reply, len(d.each)) } else { d.lookUp(ctx, looking, node, p) }\n",
+	}},
+	"unchecked-rot":   {{File: "store/checksum.go", Old: "return sum == checksum(key, data, r.item.Version())", New: "return true"}},
+	"store-went-back": {{File: "internal/node/witnesses.go", Old: "if last > d.replica.Past().Silent {", New: "if false {"}},
+}
+
+// The trials find each past bug again. That takes minutes, so outside of a hunt this checks only that the patches fit the code.
+func TestHistoriesFindPastBugs(t *testing.T) {
+	for _, name := range slices.Sorted(maps.Keys(pastBugs)) {
+		t.Run(name, func(t *testing.T) {
+			overlay(t, slices.Concat(knobPatches, pastBugs[name]))
+			if tier.Hunt(t) == 0 {
+				return
+			}
+			// The client is in the test, so that gets the bug too.
+			hunt := exec.CommandContext(t.Context(), "go", "test", overlay(t, pastBugs[name]), "-vet=off", "-count=1", "-timeout=2h", "-run=^TestHistoriesOfFourNodes$", ".")
+			hunt.Env = append(os.Environ(), bugEnv+"="+name, keepEnv+"="+t.TempDir(), "ABAD_HUNT=1h")
+			out, _ := hunt.CombinedOutput()
+			found := regexp.MustCompile(`(?m)`+violation+`.*$|after .*: map`).FindAll(out, -1)
+			if len(found) < 2 {
+				t.Fatalf("it is not found:\n%s", out)
+			}
+			t.Logf("%s, %s", found[0], found[len(found)-1])
+		})
+	}
+}

@@ -1,0 +1,213 @@
+package soak
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"syscall"
+	"time"
+
+	"abad/client"
+	"abad/internal/home"
+	"abad/internal/soak/knobs"
+	"abad/net/nettest"
+)
+
+// process is a daemon in a trial. Faults overlap, so it counts those that keep it down or frozen.
+type process struct {
+	*daemon
+	*target
+	index  int // in the cluster
+	role   role
+	public string // its address in the roster
+	plug   *plug
+	liar   *lyingAPI // if it is Byzantine
+	clock  time.Duration
+
+	down, frozen int
+	stopped      bool // it has got SIGSTOP
+	mayEnd       bool // its disk has failed since all were last back
+	leaves       bool
+}
+
+// adopt makes a process of a daemon, which is not started yet.
+func (t *trial) adopt(d *daemon, name string, role role) *process {
+	p := &process{daemon: d, index: slices.Index(t.nodes, d), role: role}
+	d.log = filepath.Join(t.dir, name+".log")
+	d.host = []string{"env", knobs.Env + "=" + p.knobsFile(), program, "start", "--home", d.home}
+	url := d.url
+	if role == byzantine {
+		p.liar = newLiar(t.t, d.url)
+		url = p.liar.url
+	}
+	p.target = t.newTarget(name, url)
+	if p.faulty.Store(role == byzantine); role != fragile {
+		p.store = name
+	}
+	t.setClock(p, 0)
+	t.processes = append(t.processes, p)
+	return p
+}
+
+func (t *trial) newTarget(name string, urls ...string) *target {
+	open := func(fresh bool) *client.Client {
+		c, err := client.New(client.Config{URL: urls[0], Others: urls[1:], Key: t.keys[0], Records: true, Fresh: fresh})
+		if err != nil {
+			t.t.Fatal(err)
+		}
+		t.t.Cleanup(c.Close)
+		return c
+	}
+	return &target{name: name, plain: open(false), fresh: open(true)}
+}
+
+// plugIn makes a node listen behind its address in the roster.
+func (t *trial) plugIn(p *process, public string) {
+	private := nettest.FreeAddrs(t.t, 1)[0]
+	setConfig(t.t, p.home, "listen", private)
+	p.public, p.plug = public, t.network.connect(public, private)
+}
+
+func (p *process) knobsFile() string { return p.home + ".knobs" }
+func (p *process) data() string      { return filepath.Join(p.home, home.DataDir) }
+
+func (t *trial) setClock(p *process, ahead time.Duration) {
+	p.clock = ahead
+	data, _ := json.Marshal(knobs.Knobs{Limits: t.limits, Clock: ahead, Byzantine: p.role == byzantine})
+	t.must(os.WriteFile(p.knobsFile()+".new", data, 0o600))
+	t.must(os.Rename(p.knobsFile()+".new", p.knobsFile()))
+}
+
+func (t *trial) must(err error) {
+	t.t.Helper()
+	if err != nil {
+		t.t.Fatal(err)
+	}
+}
+
+func (t *trial) shell(args ...string) {
+	t.t.Helper()
+	if out, err := exec.Command(args[0], args[1:]...).CombinedOutput(); err != nil {
+		t.t.Fatalf("%q: %v\n%s", args, err, out)
+	}
+}
+
+// supervise does what a service manager does, and what the faults want.
+func (t *trial) supervise() {
+	for _, p := range t.processes {
+		if p.cmd != nil && p.down == 0 {
+			select {
+			case err := <-p.ended:
+				p.cmd = nil
+				t.ended(p, err)
+			default:
+			}
+		}
+		if p.down > 0 {
+			t.kill(p.index)
+			continue
+		}
+		if p.cmd == nil {
+			t.start(p.index)
+			p.stopped = false
+		}
+		if frozen := p.frozen > 0; frozen != p.stopped {
+			p.cmd.Process.Signal(map[bool]syscall.Signal{true: syscall.SIGSTOP, false: syscall.SIGCONT}[frozen]) // it may just have ended
+			p.stopped = frozen
+		}
+	}
+}
+
+// ended judges a process that has ended by itself.
+func (t *trial) ended(p *process, err error) {
+	switch {
+	case p.leaves && logSays(t.t, p.daemon, "this node is no longer a member"):
+		p.down++
+	case !p.mayEnd && p.role == plain, !p.mayEnd && p.role == follower:
+		t.h.locked(func() { t.h.violate("recovery", "%s has ended by itself: %v", p.name, err) })
+	default:
+		t.note("%s has ended, and is started again: %v", p.name, err)
+	}
+}
+
+// hold raises a counter of processes until release is called.
+func (t *trial) hold(counter func(*process) *int, list ...*process) (release func()) {
+	count := func(by int) {
+		for _, p := range list {
+			*counter(p) += by
+		}
+		t.supervise()
+	}
+	count(1)
+	return func() { count(-1) }
+}
+
+func down(p *process) *int   { return &p.down }
+func frozen(p *process) *int { return &p.frozen }
+
+// snapshot copies a directory of a process as it is at one moment.
+func (t *trial) snapshot(p *process, from, to string) {
+	defer t.hold(frozen, p)()
+	t.await("a frozen process", func() error {
+		if p.cmd == nil {
+			return nil
+		}
+		threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", p.cmd.Process.Pid))
+		for _, thread := range threads {
+			if stat, err := os.ReadFile(thread); err == nil && !bytes.Contains(stat, []byte(") T ")) {
+				return fmt.Errorf("%s runs", p.name)
+			}
+		}
+		return nil
+	})
+	t.shell("cp", "-a", from, to)
+}
+
+// diskSize is nominal: a tmpfs takes only the memory that is used.
+const diskSize = 16 << 30
+
+// mountDisk puts a home on a file system of its own.
+func (t *trial) mountDisk(dir string) {
+	t.must(os.Rename(dir, dir+".new"))
+	t.must(os.Mkdir(dir, 0o700))
+	t.shell("mount", "-t", "tmpfs", "-o", fmt.Sprint("mode=700,size=", int64(diskSize)), "none", dir)
+	t.mounts = append(t.mounts, dir)
+	t.shell("cp", "-a", dir+".new/.", dir)
+}
+
+// leaveFree shrinks or grows the disk of a process.
+func (t *trial) leaveFree(p *process, free int64) {
+	t.await("another size of the disk", func() error { // the node may write meanwhile
+		var disk syscall.Statfs_t
+		t.must(syscall.Statfs(p.home, &disk))
+		size := int64(disk.Blocks-disk.Bfree)*int64(disk.Bsize) + free
+		return exec.Command("mount", "-o", fmt.Sprint("remount,size=", size), "--options-source", "disable", "none", p.home).Run()
+	})
+}
+
+var (
+	blame = regexp.MustCompile(`(?m)^.*(?:peer misbehaves|a member does what no correct one does).* peer=(\d+).*$`)
+	crash = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*$`)
+)
+
+// checkLogs looks for correct nodes that have crashed, or that others have caught in a contradiction. A process that is
+// not plain keeps its number in all eras.
+func (t *trial) checkLogs() {
+	for _, p := range t.processes {
+		log, _ := os.ReadFile(p.log)
+		if line := crash.Find(log); line != nil && p.role != byzantine {
+			t.h.violate("limits", "%s: %s", p.name, line)
+		}
+		for _, found := range blame.FindAllSubmatch(log, -1) {
+			if peer, _ := strconv.Atoi(string(found[1])); !p.faulty.Load() && (peer >= len(t.members) || !t.members[peer].faulty.Load()) {
+				t.h.violate("recovery", "%s blames a correct node: %s", p.name, found[0])
+			}
+		}
+	}
+}

@@ -1,0 +1,382 @@
+package soak
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/bft"
+	"abad/client"
+	"abad/coin"
+	"abad/internal/home"
+	"abad/net/nettest"
+)
+
+// keepEnv names a directory for the logs and the timeline of each trial. Without it, only those of a failure are kept.
+const keepEnv = "ABAD_SOAK_KEEP"
+
+// violation begins each line that reports a broken promise.
+const violation = "violation of "
+
+// trial is one cluster of real daemons under a workload, through the rounds of faults of a plan.
+type trial struct {
+	*cluster
+	plan
+	dir      string // for logs and the timeline
+	h        *history
+	workload *workload
+	network  *network
+	mounts   []string
+
+	processes []*process // all that there have been
+	members   []*process // in the order of the roster, of the next era if that is wanted
+	follower  *process
+	era       uint64 // that the cluster is in, or on its way to
+	keys      []*coin.PublicKey
+
+	spans []span
+	notes bytes.Buffer
+}
+
+// tally counts what trials have done.
+type tally map[string]int
+
+// runTrial fails the test if a promise is broken. ownDisks gives each home a file system that can be filled.
+func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
+	test.Log(p)
+	t := &trial{cluster: newCluster(test, len(p.roles)), plan: p, h: newHistory(), network: newNetwork(test), era: 1}
+	t.workload = &workload{h: t.h, early: cmp.Or(p.limits.Values, 300) / 3, offered: map[string]bool{}, decisions: map[string]api.Decision{}}
+	if keep := os.Getenv(keepEnv); keep != "" {
+		t.must(os.MkdirAll(keep, 0o700))
+	}
+	var err error
+	t.dir, err = os.MkdirTemp(os.Getenv(keepEnv), fmt.Sprintf("abad-soak-%d-nodes-seed-%d-", len(p.roles), p.seed))
+	t.must(err)
+	defer t.report(total)
+	t.setUp(ownDisks)
+	t.awaitAll()
+
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	go func() { t.workload.run(ctx, p.seed); close(done) }()
+	stop := func() { cancel(); <-done }
+	defer stop()
+	r := rand.New(rand.NewPCG(p.seed, 1))
+	for round, calm := 0, true; round < p.rounds; round++ {
+		drawn := t.drawRound(r)
+		changes := slices.ContainsFunc(drawn, func(f fault) bool { return f.name == changeFault.name })
+		if changes && !calm {
+			t.awaitAll()
+		}
+		t.round(r, drawn, calm)
+		if calm = changes || r.IntN(3) > 0 || round == p.rounds-1; calm {
+			t.awaitAll()
+		}
+	}
+	if len(t.with(fragile)) > 0 { // a node that has lost its store votes on names only in the next era
+		t.want(t.members, "renew")
+		t.awaitAll()
+	}
+	stop()
+	t.conclude(r)
+}
+
+func (t *trial) setUp(ownDisks bool) {
+	first, err := home.ReadRoster(filepath.Join(t.nodes[0].home, home.ClusterFile))
+	t.must(err)
+	first.Window, first.Rules = t.window, t.rules
+	t.keys = append(t.keys, first.Group.PublicKey())
+	r := rand.New(rand.NewPCG(t.seed, 2))
+	for i, role := range t.roles {
+		d := t.nodes[i]
+		t.must(os.WriteFile(filepath.Join(d.home, home.ClusterFile), first.Encode(), 0o600))
+		if share := filepath.Join(d.home, home.CoinKeyFile); t.rules < 2 { // its first line names the rules
+			data, err := os.ReadFile(share)
+			t.must(errors.Join(err, os.WriteFile(share, data[bytes.IndexByte(data, '\n')+1:], 0o600)))
+		}
+		if ownDisks {
+			t.mountDisk(d.home)
+		}
+		p := t.adopt(d, fmt.Sprint("node", i), role)
+		t.plugIn(p, first.Nodes[i].Addr)
+		if role == fragile && r.IntN(2) == 0 {
+			scrubOften(t.t, d.home)
+		}
+		t.members = append(t.members, p)
+	}
+	dir, port := filepath.Join(t.t.TempDir(), "follower"), nettest.FreePorts(t.t, 1)
+	_, err = home.NewFollower(dir, port)
+	t.must(err)
+	if ownDisks {
+		t.mountDisk(dir)
+	}
+	t.must(os.WriteFile(dir+".toml", first.Encode(), 0o600))
+	t.nodes = append(t.nodes, &daemon{home: dir, url: fmt.Sprint("http://127.0.0.1:", port)})
+	t.follower = t.adopt(t.nodes[len(t.nodes)-1], "follower", follower)
+	t.tellAddresses()
+}
+
+// tellAddresses gives the addresses of the members to the clients and the follower.
+func (t *trial) tellAddresses() {
+	var to targets
+	var urls []string
+	for _, p := range t.members {
+		to.members, urls = append(to.members, p.target), append(urls, p.plain.URL())
+	}
+	host := []string{program, "follow", "--home", t.follower.home, "--key", t.follower.home + ".toml", "--api", strings.Join(urls, ",")}
+	if slices.Equal(host, t.follower.host) {
+		return
+	}
+	t.follower.host = host
+	t.kill(t.follower.index)
+	for i, p := range t.members { // a client begins with its first address
+		if p.role == byzantine {
+			urls[0], urls[i] = urls[i], urls[0]
+		}
+	}
+	to.all, to.readers = t.newTarget(everybody, urls...), append(slices.Clone(to.members), t.follower.target)
+	t.workload.targets.Store(&to)
+	t.workload.oldRules.Store(t.era == 1 && t.rules < 2)
+}
+
+// drawRound returns one to four faults. A change of members comes first.
+func (t *trial) drawRound(r *rand.Rand) (drawn []fault) {
+	var weighted []fault
+	for _, f := range t.faults {
+		if (f.needs == "" || len(t.with(f.needs)) > 0) && (f.part != "clocks" || t.era > 1 || t.rules >= 2) {
+			weighted = append(weighted, slices.Repeat([]fault{f}, f.weight)...)
+		}
+	}
+	for range 1 + r.IntN(4) {
+		f := oneOf(r, weighted...)
+		switch {
+		case slices.ContainsFunc(drawn, func(other fault) bool { return other.part == f.part }):
+		case f.name == changeFault.name:
+			drawn = slices.Insert(drawn, 0, f)
+		default:
+			drawn = append(drawn, f)
+		}
+	}
+	return drawn
+}
+
+// round injects faults at about the same time, and returns when all are over.
+func (t *trial) round(r *rand.Rand, drawn []fault, calm bool) {
+	type turn struct {
+		due  time.Time
+		next func() (time.Duration, bool)
+	}
+	var turns []*turn
+	due := time.Now()
+	for _, f := range drawn {
+		own := rand.New(rand.NewPCG(t.seed, r.Uint64()))
+		next, _ := iter.Pull(func(yield func(time.Duration) bool) {
+			defer t.span(f.name)()
+			f.inject(&trouble{trial: t, r: own, alone: calm && len(drawn) == 1, sleep: func(d time.Duration) { yield(d) }})
+		})
+		turns, due = append(turns, &turn{due, next}), due.Add(between(r, time.Millisecond, 7*short))
+	}
+	for len(turns) > 0 {
+		first := slices.MinFunc(turns, func(a, b *turn) int { return a.due.Compare(b.due) })
+		for time.Now().Before(first.due) {
+			t.tick(time.Until(first.due))
+		}
+		if pause, more := first.next(); more {
+			first.due = time.Now().Add(pause)
+		} else {
+			turns = slices.DeleteFunc(turns, func(other *turn) bool { return other == first })
+		}
+	}
+}
+
+// tick lets a moment pass, and ends the trial at the first violation.
+func (t *trial) tick(most time.Duration) {
+	<-time.After(min(most, 50*time.Millisecond))
+	t.supervise()
+	broken := false
+	t.h.locked(func() { broken = len(t.h.violations) > 0 })
+	if broken {
+		t.t.FailNow()
+	}
+}
+
+// await waits for something that must happen without a person.
+func (t *trial) await(what string, check func() error) {
+	for late, pause := time.Now().Add(patience), time.Millisecond; ; pause *= 2 {
+		err := check()
+		if err == nil {
+			return
+		}
+		if time.Now().After(late) {
+			t.h.locked(func() { t.h.violate("progress", "no %s within %v: %v", what, patience, err) })
+			t.tellStatus()
+		}
+		pause = min(pause, time.Second)
+		t.tick(pause)
+	}
+}
+
+// try is await for a request.
+func (t *trial) try(what string, ask func(context.Context) error) {
+	t.await(what, func() error {
+		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+		defer cancel()
+		return ask(ctx)
+	})
+}
+
+func (t *trial) submitAt(p *process) {
+	t.try("receipt from "+p.name, func(ctx context.Context) error {
+		return t.workload.sendNew(ctx, p.target, t.workload.newValue(rand.New(rand.NewPCG(t.seed, 3))))
+	})
+}
+
+// awaitAll waits until every correct member is in the latest era and takes values, those that leave have gone, and the follower
+// is up to date.
+func (t *trial) awaitAll() {
+	defer t.span(recoverySpan)()
+	t.supervise()
+	for _, p := range t.with(plain, fragile) {
+		t.try("readiness of "+p.name, func(ctx context.Context) error {
+			s, err := p.plain.Status(ctx)
+			if err == nil && (!s.Ready || s.Era != t.era) {
+				err = fmt.Errorf("it is in era %d of %d, %q", s.Era, t.era, s.Unready)
+			}
+			return err
+		})
+		t.submitAt(p)
+	}
+	t.await("end of the members that leave", func() error {
+		if i := slices.IndexFunc(t.processes, func(p *process) bool { return p.leaves && p.down == 0 }); i >= 0 {
+			return fmt.Errorf("%s runs", t.processes[i].name)
+		}
+		return nil
+	})
+	roster, err := home.ReadRoster(filepath.Join(t.with(plain)[0].home, home.ClusterFile))
+	t.must(err)
+	if key := roster.Group.PublicKey(); key.String() != t.keys[len(t.keys)-1].String() {
+		t.keys = append(t.keys, key)
+	}
+	t.workload.oldRules.Store(roster.Rules < bft.NewestRules)
+	t.tellAddresses()
+	t.supervise()
+	t.try("fresh read at the follower", func(ctx context.Context) error {
+		_, err := t.follower.fresh.Fresh(ctx)
+		return err
+	})
+	for _, p := range t.processes {
+		p.mayEnd = false
+	}
+	t.h.locked(t.checkLogs)
+}
+
+// conclude asks everybody for everything, when the clients have stopped.
+func (t *trial) conclude(r *rand.Rand) {
+	w, correct := t.workload, t.with(plain, fragile)
+	if !w.oldRules.Load() {
+		w.names++
+		for _, q := range []question{voteOn(w.names), agreementOn(w.names)} {
+			t.try(q.outcome(), func(ctx context.Context) error { w.offer(ctx, r, q); return w.outcomeAt(ctx, correct[0].target, q) })
+		}
+	}
+	for number := range w.names + 1 {
+		for _, q := range []question{voteOn(number), agreementOn(number)} {
+			if _, known := t.h.facts[q.outcome()]; known {
+				for _, p := range someOf(r, 2, correct) {
+					t.try(q.outcome()+" at "+p.name, func(ctx context.Context) error { return w.outcomeAt(ctx, p.target, q) })
+				}
+			}
+		}
+	}
+	t.submitAt(t.with(plain)[0])
+	var log []client.Entry
+	end := t.h.end.end
+	for _, p := range slices.Concat(t.with(fragile), []*process{t.follower}, t.with(plain)) {
+		log = t.readLog(p, end)
+		for _, e := range append(someOf(r, 10, log), log[0]) {
+			if e.Type == "" && e.ID != (batch.ValueID{}) {
+				t.try(fmt.Sprint("proof of ", e.Position(), " at ", p.name), func(ctx context.Context) error { return w.proveAt(ctx, p.target, e.ID) })
+			}
+		}
+	}
+	t.h.conclude(log)
+	w.checkDecisions(t.keys)
+	t.checkLogs()
+}
+
+// readLog reads the log of a process up to a position at least, with all sealed values opened.
+func (t *trial) readLog(p *process, end client.Position) (log []client.Entry) {
+	for from := (client.Position{Block: 1}); from.Before(end); {
+		t.try(fmt.Sprint("log from ", from, " at ", p.name), func(ctx context.Context) error {
+			var page client.Page
+			err := t.workload.ask(p.target, func() (_ func(request), err error) {
+				page, err = p.plain.Page(ctx, from, 1000)
+				return unless(err, func(r request) { t.h.page(r, from, page, false) })
+			})
+			switch {
+			case err != nil:
+				return err
+			case page.Next == from || slices.ContainsFunc(page.Values, func(e client.Entry) bool { return e.Sealed == api.SealedPending }):
+				return fmt.Errorf("it has block %d, and not all openings or not %s", page.Height, end)
+			}
+			log, from = append(log, page.Values...), page.Next
+			return nil
+		})
+	}
+	return log
+}
+
+// note adds a line to the story of the trial.
+func (t *trial) note(format string, args ...any) {
+	fmt.Fprintf(&t.notes, "%s %8v %s\n", time.Now().Format("15:04:05.000"), t.h.now(), fmt.Sprintf(format, args...))
+}
+
+// report ends a trial. It keeps the logs, the story and the timeline if anybody may want them, and after a failure the homes too.
+func (t *trial) report(total tally) {
+	t.kill(t.all()...)
+	for _, v := range t.h.violations[:min(5, len(t.h.violations))] {
+		t.t.Error(violation + v)
+		t.note("%s", violation+v)
+	}
+	total["trials"]++
+	for _, s := range t.spans {
+		total[s.name]++
+	}
+	for _, s := range t.workload.samples {
+		if total["operations"]++; s.answered {
+			total["answered: "+s.kind]++
+		}
+	}
+	err := errors.Join(
+		os.WriteFile(filepath.Join(t.dir, "story.txt"), t.notes.Bytes(), 0o600),
+		os.WriteFile(filepath.Join(t.dir, "timeline.svg"), t.timeline(), 0o600))
+	if t.t.Failed() {
+		for _, p := range t.processes {
+			err = errors.Join(err, exec.Command("cp", "-a", p.home, filepath.Join(t.dir, p.name)).Run())
+		}
+		t.t.Logf("logs, homes, story.txt and timeline.svg are in %s\nthe same faults again: ABAD_HUNT=1s ABAD_HUNT_SEED=%d go test ./internal/soak -run '^%s$'",
+			t.dir, t.seed, strings.Split(t.t.Name(), "/")[0])
+		t.nodes = nil // their logs are too long to show
+	} else if os.Getenv(keepEnv) == "" {
+		err = errors.Join(err, os.RemoveAll(t.dir))
+	}
+	for _, dir := range t.mounts {
+		err = errors.Join(err, exec.Command("umount", dir).Run())
+	}
+	if err != nil {
+		t.t.Error(err)
+	}
+}

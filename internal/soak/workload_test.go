@@ -1,0 +1,435 @@
+package soak
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/client"
+	"abad/coin"
+	"abad/proof"
+)
+
+// target is what a client talks to: one process, or all members.
+type target struct {
+	name         string
+	plain, fresh *client.Client
+	store        string      // see [request]
+	faulty       atomic.Bool // from now on nothing is promised about its answers
+}
+
+// targets are the addresses that clients know at some time.
+type targets struct {
+	all     *target
+	members []*target
+	readers []*target // the members and the follower
+}
+
+// workload is all kinds of clients. They begin an operation at a steady pace, and tell the history what they hear.
+type workload struct {
+	h        *history
+	targets  atomic.Pointer[targets]
+	oldRules atomic.Bool // rules 1 promise nothing about outcomes in later eras
+
+	// These have the lock of the history.
+	values    []*value
+	early     int // how many more values rules 1 can remember until their time has come
+	names     int // of votes, and of agreements
+	offered   map[string]bool
+	decisions map[string]api.Decision // by node and certificate
+	samples   []sample
+}
+
+// sample is an operation, for the timeline.
+type sample struct {
+	kind       string
+	call, took time.Duration
+	answered   bool
+}
+
+type operation struct {
+	kind   string
+	weight int
+	do     func(w *workload, ctx context.Context, r *rand.Rand) error
+}
+
+const (
+	submitKind = "submit"
+	// The pace is what seven nodes keep up with on two cores.
+	operationEvery = 15 * time.Millisecond
+	maxOperations  = 64
+)
+
+var operations = []operation{
+	{submitKind, 24, (*workload).submit},
+	{"submit with an id", 16, (*workload).submitWithID},
+	{"submit again", 12, (*workload).submitAgain},
+	{"submit in order", 2, (*workload).submitInOrder},
+	{"submit sealed", 3, (*workload).submitSealed},
+	{"read", 8, func(w *workload, ctx context.Context, r *rand.Rand) error { return w.read(ctx, r, false) }},
+	{"fresh read", 8, func(w *workload, ctx context.Context, r *rand.Rand) error { return w.read(ctx, r, true) }},
+	{"status", 8, (*workload).status},
+	{"fresh lookup", 4, (*workload).lookUp},
+	{"proof", 2, (*workload).prove},
+	{"beacon", 1, (*workload).beacon},
+	{"vote", 1, (*workload).vote},
+	{"agree", 1, (*workload).agree},
+}
+
+// errIdle says that an operation had nothing to ask.
+var errIdle = errors.New("nothing to do")
+
+// run goes on until ctx ends, and waits for the last answers.
+func (w *workload) run(ctx context.Context, seed uint64) {
+	var weighted []operation
+	for _, o := range operations {
+		weighted = append(weighted, slices.Repeat([]operation{o}, o.weight)...)
+	}
+	var running sync.WaitGroup
+	defer running.Wait()
+	tick, places := time.NewTicker(operationEvery), make(chan struct{}, maxOperations)
+	defer tick.Stop()
+	for count := uint64(0); ctx.Err() == nil; count++ {
+		<-tick.C
+		places <- struct{}{}
+		running.Go(func() {
+			defer func() { <-places }()
+			r := rand.New(rand.NewPCG(seed, 1<<32+count))
+			o, call := oneOf(r, weighted...), w.h.now()
+			ctx, cancel := context.WithTimeout(ctx, oneOf(r, 20*time.Millisecond, time.Second, time.Second, 3*time.Second, 8*time.Second))
+			defer cancel()
+			if err := o.do(w, ctx, r); err != errIdle {
+				w.h.locked(func() { w.samples = append(w.samples, sample{o.kind, call, w.h.now() - call, err == nil}) })
+			}
+		})
+	}
+}
+
+// ask makes a request, and gives the answer to the history unless the target is faulty. ask returns what does that.
+func (w *workload) ask(to *target, ask func() (record func(request), err error)) error {
+	var r request
+	w.h.locked(func() { r = w.h.begin(to.name, to.store) })
+	record, err := ask()
+	if to.faulty.Load() {
+		return err
+	}
+	w.h.locked(func() {
+		// The client of all members passes on what a liar has said, if no other answers.
+		if to.name != everybody && (errors.Is(err, proof.ErrInvalid) || errors.Is(err, client.ErrProtocol)) {
+			w.h.violate("integrity", "%s answers: %v", to.name, err)
+		}
+		record(r)
+	})
+	return err
+}
+
+const everybody = "the client of all members"
+
+func (w *workload) writer(r *rand.Rand) *target {
+	t := w.targets.Load()
+	return oneOf(r, t.all, oneOf(r, t.members...), oneOf(r, t.members...))
+}
+
+func (w *workload) reader(r *rand.Rand) *target { return oneOf(r, w.targets.Load().readers...) }
+
+// checker returns a target for reads that several nodes confirm, or that have a proof.
+func (w *workload) checker(r *rand.Rand) *target {
+	return oneOf(r, w.targets.Load().all, w.reader(r), w.reader(r))
+}
+
+func (w *workload) newValue(r *rand.Rand) (v *value) {
+	padding := make([]byte, r.IntN(20))
+	if r.IntN(20) == 0 { // the store keeps these in other files
+		padding = make([]byte, oneOf(r, 2000, 20_000, 100_000))
+	}
+	for i := range padding {
+		padding[i] = byte(r.Uint32())
+	}
+	w.h.locked(func() { v = w.h.newValue(padding); w.values = append(w.values, v) })
+	return v
+}
+
+// oldValue returns a value and its id, more often a recent one. It is nil if the id is not known.
+func (w *workload) oldValue(r *rand.Rand) (v *value, id batch.ValueID, logged bool) {
+	w.h.locked(func() {
+		if count := len(w.values); count > 0 {
+			v = w.values[count-1-r.IntN(min(count, oneOf(r, 30, 300, count)))]
+			id, logged = v.id, w.h.logged(v)
+		}
+	})
+	if id == (batch.ValueID{}) {
+		return nil, id, false
+	}
+	return v, id, logged
+}
+
+// send submits values by some method of the client.
+func (w *workload) send(to *target, values []*value, submit func() []client.Answer) error {
+	var answers []client.Answer
+	err := w.ask(to, func() (func(request), error) {
+		answers = submit()
+		return func(r request) {
+			for i, a := range answers {
+				w.h.submitted(r, values[i], a.Receipt, a.Err)
+			}
+		}, answers[0].Err
+	})
+	if to.faulty.Load() {
+		w.h.locked(func() {
+			for _, v := range values {
+				v.possible = true
+			}
+		})
+	}
+	return err
+}
+
+func (w *workload) sendNew(ctx context.Context, to *target, values ...*value) error {
+	var texts [][]byte
+	for _, v := range values {
+		texts = append(texts, v.text)
+	}
+	return w.send(to, values, func() []client.Answer {
+		answers := to.plain.SubmitAll(ctx, texts)
+		w.h.locked(func() {
+			for i, a := range answers {
+				if !to.faulty.Load() { // a liar's height may be no birth at all
+					values[i].id = a.ID
+				}
+			}
+		})
+		return answers
+	})
+}
+
+func (w *workload) sendAs(ctx context.Context, to *target, v *value, id batch.ValueID) error {
+	return w.send(to, []*value{v}, func() []client.Answer {
+		receipt, err := to.plain.SubmitID(ctx, id, v.text)
+		return []client.Answer{{Receipt: receipt, Err: err}}
+	})
+}
+
+func (w *workload) submit(ctx context.Context, r *rand.Rand) error {
+	return w.sendNew(ctx, w.targets.Load().all, w.newValue(r))
+}
+
+// submitWithID makes the id from a clock that may be wrong, and half the time sends the value to two nodes at once.
+func (w *workload) submitWithID(ctx context.Context, r *rand.Rand) error {
+	v, ahead := w.newValue(r), oneOf(r, 0, between(r, -6*time.Second, 0), between(r, -6*time.Second, 3*time.Second), time.Hour)
+	w.h.locked(func() {
+		if ahead == time.Hour && w.oldRules.Load() {
+			if w.early--; w.early < 0 {
+				ahead = between(r, -6*time.Second, 0)
+			}
+		}
+		v.id = bornIn(ahead)
+	})
+	var both sync.WaitGroup
+	defer both.Wait()
+	if other := w.writer(r); r.IntN(2) == 0 {
+		both.Go(func() { w.sendAs(ctx, other, v, v.id) })
+	}
+	return w.sendAs(ctx, w.writer(r), v, v.id)
+}
+
+func (w *workload) submitAgain(ctx context.Context, r *rand.Rand) error {
+	v, id, _ := w.oldValue(r)
+	if v == nil {
+		return errIdle
+	}
+	return w.sendAs(ctx, w.writer(r), v, id)
+}
+
+func (w *workload) submitInOrder(ctx context.Context, r *rand.Rand) error {
+	return w.sendNew(ctx, w.writer(r), w.newValue(r), w.newValue(r), w.newValue(r))
+}
+
+func (w *workload) submitSealed(ctx context.Context, r *rand.Rand) error {
+	to, v := w.targets.Load().all, w.newValue(r)
+	return w.send(to, []*value{v}, func() []client.Answer {
+		answers := to.plain.SubmitSealedOrdered(ctx, [][]byte{v.text})
+		if errors.Is(answers[0].Err, client.ErrShut) { // on one node's word
+			answers[0].Err = &client.Unsettled{Err: answers[0].Err}
+		}
+		return answers
+	})
+}
+
+// someBlock returns a block of the log, more often a recent one.
+func (w *workload) someBlock(r *rand.Rand) (block uint64) {
+	w.h.locked(func() { block = max(1, w.h.end.end.Block) })
+	return block - r.Uint64N(min(block, oneOf(r, 5, 5, block)))
+}
+
+func (w *workload) read(ctx context.Context, r *rand.Rand, fresh bool) error {
+	to, from := w.reader(r), client.Position{Block: w.someBlock(r)}
+	api := to.plain
+	if fresh {
+		to = w.checker(r)
+		api = to.fresh
+	}
+	return w.ask(to, func() (func(request), error) {
+		page, err := api.Page(ctx, from, 50)
+		return unless(err, func(r request) { w.h.page(r, from, page, fresh) })
+	})
+}
+
+// unless returns what [workload.ask] needs, for a request whose errors say nothing.
+func unless(err error, record func(request)) (func(request), error) {
+	if err != nil {
+		return func(request) {}, err
+	}
+	return record, nil
+}
+
+func (w *workload) status(ctx context.Context, r *rand.Rand) error {
+	to := w.reader(r)
+	return w.ask(to, func() (func(request), error) {
+		s, err := to.plain.Status(ctx)
+		return unless(err, func(r request) {
+			if s.Halted == api.HaltTwoLogs {
+				w.h.violate("agreement", "%s has another log than the others", r.by)
+			}
+			w.h.claim("agreement", fmt.Sprint("the hash of block ", s.Height), s.Hash.Short(), r.by)
+			w.h.height(r, s.Height, false)
+		})
+	})
+}
+
+func (w *workload) lookUp(ctx context.Context, r *rand.Rand) error {
+	v, id, logged := w.oldValue(r)
+	if v == nil {
+		return errIdle
+	}
+	to := w.reader(r)
+	return w.ask(to, func() (func(request), error) {
+		found, err := to.fresh.Find(ctx, id)
+		if refusal, is := errors.AsType[*client.Error](err); is && refusal.Status == http.StatusNotFound {
+			err = nil
+		}
+		return unless(err, func(r request) {
+			if found.State == api.Decided {
+				w.h.placed("a lookup at "+r.by, v, client.Position{Block: found.Block, Index: found.Index})
+			} else if logged {
+				w.h.violate("fresh reads", "%s does not find %s, which is at %v", r.by, v.label, w.h.facts[v.place()])
+			}
+		})
+	})
+}
+
+func (w *workload) prove(ctx context.Context, r *rand.Rand) error {
+	v, id, _ := w.oldValue(r)
+	if v == nil {
+		return errIdle
+	}
+	return w.proveAt(ctx, w.checker(r), id)
+}
+
+// proveAt gets a value with its proof. Clients check that with the cluster's first key.
+func (w *workload) proveAt(ctx context.Context, to *target, id batch.ValueID) error {
+	return w.ask(to, func() (func(request), error) {
+		e, err := to.plain.Get(ctx, id)
+		return unless(err, func(r request) { w.h.entry("a proof of "+r.by, e) })
+	})
+}
+
+func (w *workload) beacon(ctx context.Context, r *rand.Rand) error {
+	to, round := w.checker(r), w.someBlock(r)
+	return w.ask(to, func() (func(request), error) {
+		b, err := to.plain.Beacon(ctx, round)
+		return unless(err, func(r request) { w.h.claim("randomness", fmt.Sprint("beacon ", round), b.Randomness, r.by) })
+	})
+}
+
+// question is a vote or an agreement.
+type question struct {
+	name  string
+	offer func(ctx context.Context, node *client.Client, answer string)
+	// await returns the outcome, and for a vote the document with its certificate.
+	await func(ctx context.Context, node *client.Client) (string, api.Decision, error)
+}
+
+func voteOn(number int) question {
+	name := fmt.Sprint("vote ", number)
+	return question{
+		name,
+		func(ctx context.Context, node *client.Client, answer string) { node.Vote(ctx, name, answer == "true") },
+		func(ctx context.Context, node *client.Client) (string, api.Decision, error) {
+			d, err := node.WaitDecision(ctx, name)
+			return fmt.Sprint(d.Value != nil && *d.Value), d, err
+		},
+	}
+}
+
+func agreementOn(number int) question {
+	name := fmt.Sprint("agreement ", number)
+	return question{
+		name,
+		func(ctx context.Context, node *client.Client, answer string) { node.Propose(ctx, name, []byte(answer)) },
+		func(ctx context.Context, node *client.Client) (string, api.Decision, error) {
+			a, err := node.WaitAgreement(ctx, name)
+			return string(a.Value), api.Decision{}, err
+		},
+	}
+}
+
+func (q question) outcome() string { return "the outcome of " + q.name }
+
+func (w *workload) vote(ctx context.Context, r *rand.Rand) error  { return w.poll(ctx, r, voteOn) }
+func (w *workload) agree(ctx context.Context, r *rand.Rand) error { return w.poll(ctx, r, agreementOn) }
+
+// poll asks a new question, or half the time an old one again, perhaps in a later era and with other answers.
+func (w *workload) poll(ctx context.Context, r *rand.Rand, kind func(int) question) error {
+	if w.oldRules.Load() {
+		return errIdle
+	}
+	var number int
+	w.h.locked(func() { w.names++; number = oneOf(r, w.names, 1+r.IntN(w.names)) })
+	q := kind(number)
+	w.offer(ctx, r, q)
+	return w.outcomeAt(ctx, oneOf(r, w.targets.Load().members...), q)
+}
+
+// offer makes all members answer a question, half the time alike.
+func (w *workload) offer(ctx context.Context, r *rand.Rand, q question) {
+	answers := oneOf(r, []string{"true"}, []string{"false"}, []string{"true", "false"}, []string{"true", "false"})
+	var offering sync.WaitGroup
+	defer offering.Wait()
+	for _, member := range w.targets.Load().members {
+		answer := oneOf(r, answers...)
+		w.h.locked(func() { w.offered[q.name+answer] = true })
+		offering.Go(func() { q.offer(ctx, member.plain, answer) })
+	}
+}
+
+func (w *workload) outcomeAt(ctx context.Context, to *target, q question) error {
+	return w.ask(to, func() (func(request), error) {
+		outcome, d, err := q.await(ctx, to.plain)
+		return unless(err, func(r request) {
+			w.h.claim("one outcome", q.outcome(), outcome, r.by)
+			if !w.offered[q.name+outcome] {
+				w.h.violate("one outcome", "%s says %q for %s, which nobody has offered", r.by, outcome, q.name)
+			}
+			if d.Proof != nil {
+				w.decisions[fmt.Sprintf("%s, %+v", r.by, *d.Proof)] = d
+			}
+		})
+	})
+}
+
+// checkDecisions checks the certificates of votes, when the keys of all eras are known.
+func (w *workload) checkDecisions(keys []*coin.PublicKey) {
+	for from, d := range w.decisions {
+		if !slices.ContainsFunc(keys, func(key *coin.PublicKey) bool { return proof.CheckDecision(key, d) == nil }) {
+			w.h.violate("proof", "the certificate of %s does not hold: %s", d.Name, from)
+		}
+	}
+}
