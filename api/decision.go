@@ -26,7 +26,7 @@ type Decision struct {
 type DecisionProof struct {
 	Cluster     bft.Hash `json:"cluster"`
 	Era         uint64   `json:"era"`
-	Key         string   `json:"key"`         // public key of the cluster, according to this node; compare it with the one you know
+	Key         string   `json:"key"`         // public key of the cluster in that era, according to this node; compare it with the one you know
 	Certificate string   `json:"certificate"` // threshold signature, 48 bytes in hexadecimal
 }
 

@@ -94,6 +94,9 @@ func (r *Reader) WaitCertificate(ctx context.Context, height uint64) error {
 // PublicKey is the key of the cluster, 96 bytes. It verifies proofs.
 func (r *Reader) PublicKey() []byte { return r.conf.Keys.Present.Bytes() }
 
+// KeyIn returns the public key that the cluster had in an era.
+func (r *Reader) KeyIn(era uint64) []byte { return r.conf.Keys.In(era).Bytes() }
+
 // Round returns the round of a block's beacon, and HeightOf the block of a round, see [Keys.Round].
 func (r *Reader) Round(height uint64) uint64 { return r.conf.Keys.Round(height) }
 func (r *Reader) HeightOf(round uint64) (height uint64, known bool) {

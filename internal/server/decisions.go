@@ -194,12 +194,12 @@ func (s *Server) pruneDecision(w *reply, r *http.Request) error {
 type cluster struct {
 	id     bft.Hash
 	needed int
-	key    string
+	keyIn  func(era uint64) []byte
 }
 
 func (s *Server) identity(ctx context.Context) (cluster, error) {
 	st, err := s.status(ctx)
-	return cluster{st.Cluster, st.Nodes - st.Faulty, hex.EncodeToString(s.source.PublicKey())}, err
+	return cluster{st.Cluster, st.Nodes - st.Faulty, s.source.KeyIn}, err
 }
 
 func (c cluster) document(st decision.Status) api.Decision {
@@ -214,7 +214,7 @@ func (c cluster) document(st decision.Status) api.Decision {
 		d.Value = &st.Value
 	}
 	if len(st.Certificate) > 0 {
-		d.Proof = &api.DecisionProof{Cluster: c.id, Era: st.Era, Key: c.key, Certificate: hex.EncodeToString(st.Certificate)}
+		d.Proof = &api.DecisionProof{Cluster: c.id, Era: st.Era, Key: hex.EncodeToString(c.keyIn(st.Era)), Certificate: hex.EncodeToString(st.Certificate)}
 	}
 	return d
 }

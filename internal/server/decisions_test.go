@@ -90,7 +90,7 @@ func (l *lonely) Decisions(_ context.Context, from, limit int) ([]decision.Statu
 func (l *lonely) Status(context.Context) (node.Status, error) {
 	return node.Status{Status: api.Status{Nodes: 4, Faulty: 1}}, nil
 }
-func (l *lonely) PublicKey() []byte { return make([]byte, coin.KeySize) }
+func (l *lonely) KeyIn(uint64) []byte { return make([]byte, coin.KeySize) }
 
 func serveLonely(t *testing.T) (*served, *lonely) {
 	l := newLonely(t)
@@ -275,7 +275,7 @@ func refusal(err error) int {
 // speller is a node that writes names as package text does.
 type speller struct{ server.Node }
 
-func (speller) PublicKey() []byte { return nil }
+func (speller) KeyIn(uint64) []byte { return nil }
 
 func (speller) Decision(_ context.Context, name string) (decision.Status, error) {
 	return decision.Status{Name: text.Normal(name)}, nil

@@ -60,6 +60,8 @@ type Source interface {
 	Cluster() bft.Hash
 	// PublicKey is the public key of the cluster, 96 bytes.
 	PublicKey() []byte
+	// KeyIn is the key that it had in an era.
+	KeyIn(era uint64) []byte
 	// Send writes blocks for a follower, see [logstore.Reader.Send].
 	Send(w io.Writer, from, values uint64) error
 
