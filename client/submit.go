@@ -137,6 +137,9 @@ func (c *Client) submit(ctx context.Context, v batch.Value, wait time.Duration, 
 	if err != nil {
 		return Receipt{}, err
 	}
+	// With an Idempotency-Key, package http would repeat the request unseen. If that failed to connect, or was refused,
+	// the value would count as never taken.
+	req.GetBody = nil
 	req.Header.Set("Content-Type", "application/octet-stream")
 	req.Header.Set(api.IDHeader, v.ID.String())
 	if insist {
