@@ -120,6 +120,11 @@ func (f *trouble) freeze() {
 	thaw()
 }
 
+// plugged returns the processes that run as nodes, also twins and those that leave.
+func (t *trial) plugged() []*process {
+	return slices.DeleteFunc(slices.Clone(t.processes), func(p *process) bool { return !slices.Contains(t.network.plugs, p.plug) })
+}
+
 func both(a, b *process) []link { return []link{{a.plug, b.plug}, {b.plug, a.plug}} }
 
 // partition cuts the nodes into two sides, or cuts single links in one direction.
@@ -128,8 +133,8 @@ func (f *trouble) partition() {
 		var links []link
 		side := someOf(f.r, 1+f.r.IntN(len(f.members)/2), f.members)
 		oneWay := f.r.IntN(3) == 0
-		for _, a := range f.processes {
-			for _, b := range f.processes {
+		for _, a := range f.plugged() {
+			for _, b := range f.plugged() {
 				if oneWay && f.r.IntN(4) == 0 {
 					links = append(links, link{a.plug, b.plug})
 				} else if !oneWay && slices.Contains(side, a) && !slices.Contains(side, b) {
@@ -275,7 +280,7 @@ func (f *trouble) loseStore() {
 }
 
 // twins runs a second process with the home of each Byzantine node (Bano et al., 2020). Each other node hears one of the two,
-// and which one changes. In the end one of them is left.
+// and which one changes. The second one then ends.
 func (f *trouble) twins() {
 	var pairs [][2]*process
 	for _, p := range f.with(byzantine) {
@@ -292,9 +297,10 @@ func (f *trouble) twins() {
 	for range 2 + f.r.IntN(6) {
 		var links []link
 		for _, pair := range pairs {
-			side := someOf(f.r, len(f.members)/2, f.members)
+			correct := f.with(plain, fragile)
+			side := someOf(f.r, 1+f.r.IntN(len(correct)-1), correct)
 			f.note("%s hear %s in place of %s", names(side), pair[1].name, pair[0].name)
-			for _, p := range f.processes {
+			for _, p := range f.plugged() {
 				if slices.Contains(side, p) {
 					links = append(links, both(p, pair[0])...)
 				} else {

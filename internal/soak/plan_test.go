@@ -36,7 +36,7 @@ func drawPlan(seed uint64, n int) plan {
 	p := plan{seed: seed, rules: bft.NewestRules, window: oneOf(r, 2, 4, ledger.DefaultEpochs), rounds: 4 + r.IntN(9), faults: faults}
 	if r.IntN(4) > 0 { // so that the log forgets, again and again
 		p.limits = ledger.Limits{
-			Blocks: oneOf(r, p.window+4, p.window+50, 0), Values: oneOf(r, 90, 200), Span: oneOf[uint64](r, 300, 1000), Uncertified: oneOf(r, 4, 16, 0),
+			Blocks: oneOf(r, p.window+4, p.window+50, 0), Values: oneOf(r, 60, 200) + 8*p.window, Span: oneOf[uint64](r, 300, 1000), Uncertified: oneOf(r, 4, 16, 0),
 		}
 		p.limits.Skew = p.limits.Span * ledger.MaxSkew / ledger.MemorySpan
 	}

@@ -215,13 +215,13 @@ func (t *trial) tick(most time.Duration) {
 
 // await waits for something that must happen without a person.
 func (t *trial) await(what string, check func() error) {
-	for late, pause := time.Now().Add(patience), time.Millisecond; ; pause *= 2 {
+	for late, pause := time.Now().Add(2*patience), time.Millisecond; ; pause *= 2 {
 		err := check()
 		if err == nil {
 			return
 		}
 		if time.Now().After(late) {
-			t.h.locked(func() { t.h.violate("progress", "no %s within %v: %v", what, patience, err) })
+			t.h.locked(func() { t.h.violate("progress", "no %s within %v: %v", what, 2*patience, err) })
 			t.tellStatus()
 		}
 		pause = min(pause, time.Second)

@@ -15,6 +15,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/coin"
+	"abad/internal/pace"
 	"abad/proof"
 )
 
@@ -65,7 +66,9 @@ const (
 	submitKind = "submit"
 	// The pace is what seven nodes keep up with on two cores.
 	operationEvery = 15 * time.Millisecond
-	maxOperations  = 64
+	// An operation without an answer keeps its place for a while, or clients that give up would flood a slow cluster.
+	maxOperations = 40
+	afterFailure  = time.Second
 )
 
 var operations = []operation{
@@ -104,10 +107,15 @@ func (w *workload) run(ctx context.Context, seed uint64) {
 			defer func() { <-places }()
 			r := rand.New(rand.NewPCG(seed, 1<<32+count))
 			o, call := oneOf(r, weighted...), w.h.now()
-			ctx, cancel := context.WithTimeout(ctx, oneOf(r, 20*time.Millisecond, time.Second, time.Second, 3*time.Second, 8*time.Second))
+			within, cancel := context.WithTimeout(ctx, oneOf(r, 20*time.Millisecond, time.Second, 2*time.Second, 3*time.Second, 8*time.Second))
 			defer cancel()
-			if err := o.do(w, ctx, r); err != errIdle {
-				w.h.locked(func() { w.samples = append(w.samples, sample{o.kind, call, w.h.now() - call, err == nil}) })
+			err := o.do(w, within, r)
+			if err == errIdle {
+				return
+			}
+			took := w.h.now() - call
+			if w.h.locked(func() { w.samples = append(w.samples, sample{o.kind, call, took, err == nil}) }); err != nil {
+				pace.Sleep(ctx, afterFailure-took)
 			}
 		})
 	}
