@@ -1,7 +1,10 @@
-// Package soak contains only tests. They run real daemons and kill, stop and starve them, while
-// clients submit and read over HTTP. Then they check that nothing was lost, duplicated or
-// contradicted.
+// Package soak contains only tests. They run real daemons, and check what clients see of them.
 //
-// Each test normally takes seconds. If ABAD_HUNT is a duration, as in `make hunt`, the loops last
-// that long.
+// A trial (trial_test.go) puts a cluster under a workload of all kinds of clients (workload_test.go) and under faults that a
+// seed draws (plan_test.go, faults_test.go). The history (history_test.go) checks every answer against the promises of
+// docs/security.md. docs/checks.md says what is drawn, and how to read a failure.
+//
+// The other tests set up single situations, or need what a trial lacks: earlier releases, foundings, and the hosts of applications.
+//
+// Each test normally takes seconds. If ABAD_HUNT is a duration, as in `make hunt`, the loops last that long.
 package soak

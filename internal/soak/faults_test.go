@@ -208,8 +208,8 @@ func (f *trouble) rot() {
 			f.supervise()
 			f.pause(5*short, time.Second)
 		}
+		kinds := filesByKind(f.t, p.data())
 		for range 1 + f.r.IntN(6) {
-			kinds := filesByKind(f.t, p.data())
 			files := kinds[oneOf(f.r, kindsOfFiles...)]
 			if len(files) == 0 {
 				continue
@@ -294,7 +294,7 @@ func (f *trouble) twins() {
 		pairs = append(pairs, [2]*process{p, twin})
 	}
 	mend := func() {}
-	for range 2 + f.r.IntN(6) {
+	for range 2 + f.r.IntN(10) {
 		var links []link
 		for _, pair := range pairs {
 			correct := f.with(plain, fragile)
@@ -312,7 +312,10 @@ func (f *trouble) twins() {
 		mend()
 		mend = next
 		f.supervise()
-		f.pause(2*short, 2*time.Second)
+		for late := time.Now().Add(5 * time.Second); time.Now().Before(late) && !logSays(f.t, pairs[0][1].daemon, "link up"); {
+			f.sleep(short)
+		}
+		f.pause(short, time.Second)
 	}
 	for _, pair := range pairs {
 		p, twin := pair[0], pair[1]

@@ -28,7 +28,7 @@ func (t *trial) span(name string) (end func()) {
 
 // timeline draws a row for each kind of fault, and below them the latency of each submission of the client that knows all members.
 func (t *trial) timeline() []byte {
-	const left, width, row, decade = 130.0, 840.0, 18.0, 45.0
+	const left, width, row, decade = 140.0, 830.0, 18.0, 45.0
 	var rows []string
 	for _, s := range t.spans {
 		if !slices.Contains(rows, s.name) {

@@ -17,7 +17,7 @@ const Env = "ABAD_SOAK_KNOBS"
 type Knobs struct {
 	Limits ledger.Limits
 	Clock  time.Duration // how far it is ahead
-	// Byzantine makes a node propose values that the log has or has forgotten, and keep voting when it hears of a twin.
+	// Byzantine makes a node propose values that the log has or has forgotten, and vote whatever its peers have heard from a twin.
 	Byzantine bool
 }
 
