@@ -3,7 +3,6 @@ package client
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"math"
 	"net/http"
@@ -89,6 +88,9 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 			}
 			slow := time.AfterFunc(lookEvery, func() { c.notify(Notice{URL: node.URL(), Err: stalled(lookEvery), Waiting: true}) })
 			answer, err := ask(ctx, node)
+			if err == nil {
+				err = c.mayWitness(ctx, node.index)
+			}
 			slow.Stop()
 			replies <- reply{node, try, answer, err}
 		})
@@ -126,6 +128,17 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 	return notFresh("it takes %d nodes that say the same to confirm a read, and those that answer differ", needed)
 }
 
+// mayWitness returns why the word of an address does not count: it is no node or follower, or of another cluster. Any status
+// that the client has will do to accept it, so that a read takes no further round trip.
+func (c *Client) mayWitness(ctx context.Context, node int) (err error) {
+	for _, since := range []uint64{0, c.reports.mark()} {
+		if err = c.fit(ctx, c.census(ctx, node, since), node, lasting); err == nil || isUnready(err) {
+			return nil
+		}
+	}
+	return err
+}
+
 func notFresh(format string, args ...any) error {
 	return &Error{
 		Status: http.StatusServiceUnavailable, Code: api.CodeNotFresh, Message: fmt.Sprintf(format, args...),
@@ -148,8 +161,8 @@ func confirm[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 	words := map[*Client]word{}
 	err := canvass(ctx, c, func(ctx context.Context, node *Client) (word, error) {
 		document, err := ask(ctx, node)
-		if refused, is := errors.AsType[*Error](err); is && refused.Status == http.StatusNotFound && !olderNode(err) {
-			return word{denial: err, code: cmp.Or(refused.Code, api.CodeNotFound)}, nil
+		if isDenial(err) {
+			return word{denial: err, code: cmp.Or(codeOf(err), api.CodeNotFound)}, nil
 		}
 		return word{document: document}, err
 	}, func(node *Client, said word, needed int) bool {
@@ -217,7 +230,7 @@ func (c *Client) freshDecision(ctx context.Context, name string) (Decision, erro
 	outcome, err := confirm(ctx, c, func(ctx context.Context, node *Client) (Decision, error) {
 		d, err := node.decisionAt(ctx, name, c.freshly(decisionPath(name)))
 		switch {
-		case hasStatus(err, http.StatusNotFound) && !olderNode(err), err == nil && d.Value == nil: // votes reach nodes at different times
+		case isDenial(err), err == nil && d.Value == nil: // votes reach nodes at different times
 			return Decision{}, nil
 		case err != nil:
 			return d, err

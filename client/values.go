@@ -18,7 +18,8 @@ import (
 var ErrIndexUnproved = fmt.Errorf("%w for the index, only for the block", proof.ErrInvalid)
 
 // Find returns what has become of a value: it is pending at a node, or the position of the first value with its id. That
-// is the word of one node. The errors are those of [Client.Proof].
+// is the word of one node. With [Config].Fresh it is pending only if f+1 nodes confirm that it is in no block.
+// The errors are those of [Client.Proof].
 func (c *Client) Find(ctx context.Context, id batch.ValueID) (api.Value, error) {
 	var pending *api.Value // a node that is cut off says so for ever
 	v, err := find(ctx, c, func(ctx context.Context, node *Client) (api.Value, error) {
@@ -28,7 +29,7 @@ func (c *Client) Find(ctx context.Context, id batch.ValueID) (api.Value, error) 
 		}
 		return v, err
 	})
-	if err != nil && pending != nil && ctx.Err() == nil {
+	if err != nil && pending != nil && ctx.Err() == nil && (!c.fresh || isDenial(err)) {
 		return *pending, nil
 	}
 	return v, err
