@@ -69,7 +69,7 @@ var house = []room{
 	{"home", "text codec system release access bft batch coin ledger net api proof"},
 	{"keygen", "codec pace retry bft coin dkg store net wire"},
 	{"health", "bft api"},
-	{"fresh", "pace"},
+	{"fresh", "pace api"},
 	{"idindex", "pace system bft batch api"},
 	{"logstore", "codec bft batch coin seal ledger store api proof idindex"},
 	{"unseal", "pace retry bft batch coin seal store api logstore"},

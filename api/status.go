@@ -46,6 +46,8 @@ type Status struct {
 	// Halted says why a node that runs does not vote, or a follower does not copy; "" if it does.
 	Halted    Halt       `json:"halted,omitempty"`
 	Integrity *Integrity `json:"integrity,omitempty"` // nil from releases that do not check their store
+	// Signature is the node's own, of its height after a fresh read. It is there if the request has a nonce.
+	Signature []byte `json:"signature,omitempty"`
 }
 
 // Halt is a reason why a node does not vote.

@@ -128,7 +128,7 @@ func (c *Client) vet(ctx context.Context, node int, since uint64, needs need) er
 func (c *Client) caughtUp(ctx context.Context, target uint64) (uint64, error) {
 	ctx, cancel := context.WithTimeout(ctx, patience(ctx, lookWait))
 	defer cancel()
-	s, err := c.FreshStatus(ctx)
+	s, err := c.FreshStatus(ctx, "")
 	if !olderNode(err) {
 		return s.Height, err
 	}

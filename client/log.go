@@ -6,6 +6,7 @@ import (
 	"io"
 	"iter"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -185,11 +186,15 @@ func (c *Client) RawBlocks(ctx context.Context, from, values uint64, wait time.D
 	return c.download(ctx, fmt.Sprintf("/v1/blocks?from=%d&values=%d&wait=%s", from, values, wait))
 }
 
-// FreshStatus returns the status of the first node after a fresh read, as abad follow asks for it: one answer has the
-// height, and who has confirmed it. Readers use [Client.Fresh].
-func (c *Client) FreshStatus(ctx context.Context) (Status, error) {
+// FreshStatus returns the status of the first node after a fresh read, as abad follow asks for it. Unless nonce is empty, a
+// node signs it together with its height. The signature is not checked. Readers use [Client.Fresh].
+func (c *Client) FreshStatus(ctx context.Context, nonce string) (Status, error) {
+	path := "/v1/status?fresh=true"
+	if nonce != "" {
+		path += "&nonce=" + url.QueryEscape(nonce)
+	}
 	var s Status
-	err := c.get(ctx, "/v1/status?fresh=true", statusBounds, &s)
+	err := c.get(ctx, path, statusBounds, &s)
 	return s, err
 }
 

@@ -2,6 +2,7 @@ package follow
 
 import (
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"io"
@@ -30,8 +31,10 @@ type Config struct {
 	Keys   logstore.Keys // of the cluster; [New] takes Ended from Rules
 	Rules  ledger.Config // Cluster, Ended, Quorums and Roster
 	Quorum bft.Quorum
-	Peers  []Peer       // nodes of the cluster or other followers; at least one
-	Links  []proof.Link // from earlier keys to the present one; proofs bring them along
+	// Members has the node keys of this era, by id. Only their signatures confirm a fresh read.
+	Members []ed25519.PublicKey
+	Peers   []Peer       // nodes of the cluster or other followers; at least one
+	Links   []proof.Link // from earlier keys to the present one; proofs bring them along
 	// Next looks for a later era: before the first block, and when this one seems to have ended.
 	// An error ends Run. Nil: there is none.
 	Next func(context.Context) error

@@ -3,6 +3,7 @@ package follow
 import (
 	"bytes"
 	"context"
+	"crypto/ed25519"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -47,6 +48,9 @@ func config(t testing.TB, c *apitest.Cluster, urls ...string) Config {
 	conf := Config{
 		Keys: logstore.Keys{Present: key, Rules: block.Rules}, Rules: ledger.Config{Rules: block.Rules, Cluster: block.Cluster, Roster: bft.Sum([]byte("roster"))}, Quorum: quorum, Dir: t.TempDir(),
 		Log: slog.New(slog.DiscardHandler), wait: time.Minute, hedge: 50 * time.Millisecond, certifyTimeout: time.Minute,
+	}
+	for _, key := range c.Keys {
+		conf.Members = append(conf.Members, key.Public().(ed25519.PublicKey))
 	}
 	for _, url := range urls {
 		conf.Peers = append(conf.Peers, Peer{Name: url, API: connect(t, url)})

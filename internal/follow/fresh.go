@@ -1,7 +1,10 @@
 package follow
 
 import (
+	"cmp"
 	"context"
+	"crypto/ed25519"
+	"crypto/rand"
 	"errors"
 	"fmt"
 
@@ -50,8 +53,14 @@ func (f *Follower) Fresh(ctx context.Context) (height uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
+	// The members of this era know nothing of the next one, and those that have left may all be faulty by now.
+	if over, err := f.eraOver(); over || err != nil {
+		return 0, fmt.Errorf("%w: %w", fresh.ErrUnconfirmed, cmp.Or(err, errEraOver))
+	}
 	return height, nil
 }
+
+var errEraOver = errors.New("the era has ended, and this follower is not in the next one")
 
 // freshHeight is the answer of a node to a fresh read.
 type freshHeight struct {
@@ -71,21 +80,25 @@ func (f *Follower) askForHeights(ctx context.Context, peer int) {
 	}
 }
 
-var errNoNode = errors.New("it is no node of this cluster")
+var errNoNode = errors.New("it is no member of this cluster in this era")
 
-// askHeight gets a fresh height from a node. Followers do not count: any number of them can be faulty, and two that follow
-// each other would pass the question back and forth.
+// askHeight gets a fresh height that a member has signed. Followers and former members do not count: any number of them can be
+// faulty.
 func (f *Follower) askHeight(ctx context.Context, api *client.Client) (h freshHeight, err error) {
-	// Behind a load balancer, the second answer may be another node's.
-	for _, ask := range []func(context.Context) (client.Status, error){api.Status, api.FreshStatus} {
-		s, err := ask(ctx)
-		if err != nil {
-			return h, err
-		}
-		if s.Node < 0 || int(s.Node) >= f.conf.Quorum.All() || s.Cluster != f.Cluster() {
-			return h, errNoNode
-		}
-		h = freshHeight{s.Node, s.Height}
+	s, err := api.Status(ctx)
+	if err != nil {
+		return h, err
 	}
-	return h, nil
+	if s.Node < 0 { // two that follow each other would pass the question back and forth
+		return h, errNoNode
+	}
+	nonce := rand.Text()
+	if s, err = api.FreshStatus(ctx, nonce); err != nil {
+		return h, err
+	}
+	s.Cluster, s.Era = f.Cluster(), f.conf.Rules.Ended.Era()
+	if s.Node < 0 || int(s.Node) >= len(f.conf.Members) || !ed25519.Verify(f.conf.Members[s.Node], fresh.Message(s, nonce), s.Signature) {
+		return h, errNoNode
+	}
+	return freshHeight{s.Node, s.Height}, nil
 }

@@ -2,10 +2,12 @@ package node
 
 import (
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"sync"
 
+	"abad/api"
 	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/codec"
@@ -45,6 +47,11 @@ func (n *Node) Fresh(ctx context.Context) (height uint64, err error) {
 		return 0, fmt.Errorf("%w: %d of %d nodes have answered, and it takes %d: %w", fresh.ErrUnconfirmed, count, n.quorum.All(), n.quorum.Wait(), ended)
 	}
 	return 0, fmt.Errorf("%w: this node has block %d, and there may be later ones: %w", fresh.ErrUnconfirmed, height, ended)
+}
+
+// SignHeight signs the height in a status that was taken after a fresh read, see [fresh.Message].
+func (n *Node) SignHeight(s api.Status, nonce string) []byte {
+	return ed25519.Sign(n.config.NodeKey, fresh.Message(s, nonce))
 }
 
 func answered(replies frontiers) (list []replica.Frontier) {

@@ -95,6 +95,8 @@ type Node interface {
 	Agreement(name string) (agree.Agreement, error)
 	WaitAgreement(ctx context.Context, name string) (agree.Agreement, error)
 
+	// SignHeight signs the height in a status that was taken after a fresh read.
+	SignHeight(s api.Status, nonce string) []byte
 	// WaitOutcomes waits until decisions and agreements show all that the log has up to a height.
 	WaitOutcomes(ctx context.Context, height uint64) error
 

@@ -4,6 +4,7 @@ import (
 	_ "embed"
 	"maps"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,13 +25,19 @@ type methods map[string]handle
 // caches, as in ?1766170000000.
 func bare(h handle) handle {
 	return func(w *reply, r *http.Request) error {
-		if _, err := strconv.ParseUint(r.URL.RawQuery, 10, 64); err != nil {
-			if _, err := query(r); err != nil {
-				return err
-			}
+		if _, err := queryOrNumber(r); err != nil {
+			return err
 		}
 		return h(w, r)
 	}
+}
+
+// queryOrNumber is [query] for a path that also takes a number, see [bare].
+func queryOrNumber(r *http.Request, names ...string) (url.Values, error) {
+	if _, err := strconv.ParseUint(r.URL.RawQuery, 10, 64); err == nil {
+		return nil, nil
+	}
+	return query(r, names...)
 }
 
 // document serves what get returns, without parameters.
@@ -58,7 +65,7 @@ func (s *Server) table() map[string]methods {
 		"/v1/log/{position}":              {http.MethodGet: bare(s.getEntry)},
 		"/v1/log/{position}/proof":        {http.MethodGet: bare(s.getProofAt)},
 		"/v1/log/{position}/check":        {http.MethodGet: bare(s.getCheck)},
-		"/v1/status":                      {http.MethodGet: document(s.getStatus)},
+		"/v1/status":                      {http.MethodGet: s.getStatus},
 		"/v1/session":                     {http.MethodPost: bare(s.postSession), http.MethodDelete: bare(s.deleteSession)},
 		"/v1/openapi.json":                {http.MethodGet: bare(s.getDescription)},
 		"/healthz":                        {http.MethodGet: s.getHealth},

@@ -11,13 +11,29 @@ import (
 	"strings"
 
 	"abad/api"
+	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/node"
 )
 
-func (s *Server) getStatus(r *http.Request) (any, error) {
+func (s *Server) getStatus(w *reply, r *http.Request) error {
+	q, err := queryOrNumber(r, "nonce")
+	if err != nil {
+		return err
+	}
+	nonce := q.Get("nonce")
+	if _, isFresh := freshAt(r); q.Has("nonce") && (!isFresh || nonce == "" || len(nonce) > fresh.MaxNonce) {
+		return problemf(http.StatusBadRequest, "a nonce has 1 to %d bytes, and needs fresh=true", fresh.MaxNonce)
+	}
 	st, err := s.status(r.Context())
-	return st.Status, err
+	if err != nil {
+		return err
+	}
+	if nonce != "" && s.conf.Node != nil {
+		st.Signature = s.conf.Node.SignHeight(st.Status, nonce)
+	}
+	answer(w, http.StatusOK, st.Status)
+	return nil
 }
 
 // getHealth answers as long as the process works, whatever the state of the node. Supervisors

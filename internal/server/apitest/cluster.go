@@ -19,6 +19,7 @@ import (
 type Cluster struct {
 	Nodes []*node.Node
 	URLs  []string
+	Keys  []ed25519.PrivateKey // of the nodes
 	stop  []func()
 }
 
@@ -49,7 +50,7 @@ func StartClusterWith(t testing.TB, n int, changeNode func(*node.Config), change
 		}
 		peers, keys = append(peers, net.Peer{Key: public, Addr: addr}), append(keys, private)
 	}
-	c := new(Cluster)
+	c := &Cluster{Keys: keys}
 	for i := range n {
 		key, err := coin.NewKey(group, secrets[i])
 		if err != nil {
