@@ -55,9 +55,13 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 
 func (r *Reader) find(ctx context.Context, id batch.ValueID, height uint64) (first Receipt, _ error) {
 	v := batch.Value{ID: id}
-	from := r.earliest(r.ids.LastGap(), v)
-	// Rules 0 and 1 took ids before their time. So a miss needs all blocks. A hit does not wait for older ones.
-	whole := from == 1 || r.conf.Keys.rulesAt(1) >= 2 || r.hasHeight(id)
+	gap := r.ids.LastGap()
+	from, whole := r.earliest(gap, v), true
+	// Rules 0 and 1 took ids before their time or height. So a miss needs all blocks. A hit does not wait for older ones.
+	if r.conf.Keys.rulesAt(1) < 2 {
+		from = min(from, gap+1)
+		whole = from == 1
+	}
 	searched, unread := r.visit(ctx, id, from, func(at api.Position, _ []byte) bool {
 		if first.Others = first.Block > 0; !first.Others {
 			first.Block, first.Index = at.Block, at.Index
