@@ -41,6 +41,7 @@ func bucketOf(hash uint64) uint64 { return hash >> (hashBits - bucketBits) }
 type table struct {
 	span
 	bytes   int // of their batches
+	repeats int // entries with the hash of the one before them in their bucket
 	entries []entry
 	older   []uint32 // for each entry, the next one in its bucket; numbered from 1
 	buckets []uint32 // the newest entry of each
@@ -49,7 +50,7 @@ type table struct {
 func newTable(first uint64) *table { return &table{span: span{first, first - 1}} }
 
 func (t *table) reset(first uint64) {
-	t.span, t.bytes, t.entries, t.older = span{first, first - 1}, 0, t.entries[:0], t.older[:0]
+	t.span, t.bytes, t.repeats, t.entries, t.older = span{first, first - 1}, 0, 0, t.entries[:0], t.older[:0]
 	clear(t.buckets)
 }
 
@@ -60,14 +61,21 @@ func (t *table) add(entries []entry, bytes int) {
 	}
 	for _, e := range entries {
 		bucket := &t.buckets[bucketOf(e.hash)]
+		if *bucket > 0 && t.entries[*bucket-1].hash == e.hash {
+			t.repeats++
+		}
 		t.entries, t.older = append(t.entries, e), append(t.older, *bucket)
 		*bucket = uint32(len(t.entries))
 	}
 	t.last, t.bytes = t.last+1, t.bytes+bytes
 }
 
+// maxRepeats limits the values in a table that share their id with another. A lookup walks through all of its id, which
+// takes some microseconds then. In a run it reads only the first ones.
+const maxRepeats = 1024
+
 func (t *table) full(l limits) bool {
-	return len(t.entries) >= l.values || t.bytes >= l.bytes || t.len() >= uint64(l.blocks)
+	return len(t.entries) >= l.values || t.repeats >= maxRepeats || t.bytes >= l.bytes || t.len() >= uint64(l.blocks)
 }
 
 // find appends the entries with the hash of want, from its position on, in order.

@@ -26,18 +26,6 @@ type lastRead struct {
 	data   []byte
 }
 
-// turn is a mutex that a context can stop waiting for. Its capacity is 1.
-type turn chan struct{}
-
-func (t turn) await(ctx context.Context) (end func(), err error) {
-	select {
-	case t <- struct{}{}:
-		return func() { <-t }, nil
-	case <-ctx.Done():
-		return nil, context.Cause(ctx)
-	}
-}
-
 var errCrowded = fmt.Errorf("%w: too many values have this id", ErrUnsure)
 
 // visit shows the values with an id from a block on, until show returns false. The payloads are valid during the call. No

@@ -64,9 +64,9 @@ func DropIndex(dir string) error { return os.RemoveAll(filepath.Join(dir, indexD
 // NewReader returns a reader. It finds values by their ids while [Reader.Index] runs.
 func NewReader(conf ReaderConfig) *Reader {
 	r := &Reader{
-		conf: conf, arrived: arrived{ids: map[bft.Hash]batchIDs{}}, last: lastRead{turn: make(turn, 1)}, carried: carried{turn: make(turn, 1)},
-		onDemand: onDemandCertifier{store: conf.Store, gather: conf.Certify, certified: conf.Certified, turn: make(turn, 1), early: map[uint64]ledger.Certificate{}},
-		former:   onDemandCertifier{gather: conf.FormerBeacon, turn: make(turn, 1)},
+		conf: conf, arrived: arrived{ids: map[bft.Hash]batchIDs{}},
+		onDemand: onDemandCertifier{store: conf.Store, gather: conf.Certify, certified: conf.Certified, early: map[uint64]ledger.Certificate{}},
+		former:   onDemandCertifier{gather: conf.FormerBeacon},
 	}
 	r.ids = idindex.New(filepath.Join(conf.Dir, indexDir), indexed{r}, conf.Log)
 	return r

@@ -13,6 +13,7 @@ import (
 
 	"abad/api"
 	"abad/internal/access"
+	"abad/internal/logstore"
 )
 
 // handle answers a request, or returns an error to answer it with.
@@ -204,7 +205,7 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 			err = s.checkCluster(r)
 		}
 		if err == nil && r.Method != http.MethodPost && readsLog {
-			err = s.unreadable()
+			r, err = r.WithContext(logstore.ForClient(r.Context(), w.client)), s.unreadable()
 		}
 		if err == nil {
 			r, err = s.freshen(w, r)

@@ -234,7 +234,7 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 	if !ownIDs {
 		vs = vs[:s.recent.countUnambiguous(vs)]
 	}
-	alike, known, err := s.conf.Node.Recall(ctx, ownIDs, vs...)
+	alike, known, err := s.conf.Node.Recall(logstore.ForClient(ctx, client), ownIDs, vs...)
 	if alike == 0 {
 		return known, err
 	}

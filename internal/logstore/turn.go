@@ -1,0 +1,94 @@
+package logstore
+
+import (
+	"context"
+	"sync"
+)
+
+// named is a context with a client. Each submission makes one, and [context.WithValue] would allocate twice.
+type named struct {
+	context.Context
+	client string
+}
+
+type namedKey struct{}
+
+func (n *named) Value(key any) any {
+	if key == (namedKey{}) {
+		return n
+	}
+	return n.Context.Value(key)
+}
+
+// ForClient names the client for which a [Reader] works. Clients take turns at what is costly, so one with many
+// requests delays only itself. Calls without a name count as one client.
+func ForClient(ctx context.Context, client string) context.Context {
+	return &named{ctx, client}
+}
+
+// ClientOf returns the name from [ForClient], or "".
+func ClientOf(ctx context.Context) string {
+	if n, is := ctx.Value(namedKey{}).(*named); is {
+		return n.client
+	}
+	return ""
+}
+
+// turn is a mutex that a context can stop waiting for, and that goes to the clients in turn. The zero value is free.
+type turn struct {
+	mu     sync.Mutex
+	held   place
+	queues map[string]*queue // of the clients that hold it or wait
+}
+
+// queue lets one call of a client at a time wait for the turn.
+type queue struct {
+	front place
+	calls int
+}
+
+// place has room for one, and is given to those who wait in their order.
+type place chan struct{}
+
+func (p place) take(ctx context.Context) error {
+	select {
+	case p <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
+
+func (t *turn) await(ctx context.Context) (end func(), err error) {
+	client := ClientOf(ctx)
+	q := t.join(client)
+	if err = q.front.take(ctx); err == nil {
+		if err = t.held.take(ctx); err == nil {
+			return func() { <-t.held; <-q.front; t.leave(client) }, nil
+		}
+		<-q.front
+	}
+	t.leave(client)
+	return nil, err
+}
+
+func (t *turn) join(client string) *queue {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.queues == nil {
+		t.held, t.queues = make(place, 1), map[string]*queue{}
+	}
+	if t.queues[client] == nil {
+		t.queues[client] = &queue{front: make(place, 1)}
+	}
+	t.queues[client].calls++
+	return t.queues[client]
+}
+
+func (t *turn) leave(client string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.queues[client].calls--; t.queues[client].calls == 0 {
+		delete(t.queues, client)
+	}
+}
