@@ -21,7 +21,7 @@ type copies struct {
 
 func (f *Follower) newRepairer() (*repair.Repairer, error) {
 	return repair.New(repair.Config{
-		Store: f.store, Keys: f.conf.Keys, Quorum: f.conf.Quorum, Peers: f.peers, Source: copies{&f.conf, f.view},
+		Store: f.store, Keys: f.conf.Keys, Rules: f.conf.Rules, Quorum: f.conf.Quorum, Peers: f.peers, Source: copies{&f.conf, f.view},
 		Certify: f.certify, Period: f.conf.Scrub, Log: f.conf.Log,
 	})
 }

@@ -14,7 +14,8 @@ import (
 	"abad/ledger"
 )
 
-// Block is a block that is in the log of the cluster.
+// Block is a block whose header is in the log of the cluster. That does not prove [ledger.Taken].Total, and a liar can pass
+// any leaf off as the digest of a batch. Only the batches show that, or the word of f+1 peers.
 type Block struct {
 	*ledger.Block
 	Certificate ledger.Certificate // zero: a later block's certificate proves it
@@ -22,6 +23,24 @@ type Block struct {
 
 // Height is the place of the block in the log.
 func (b Block) Height() uint64 { return b.Header.Epoch }
+
+// Decode decodes a peer's block, and checks that the log can have it at this height. The error is [ledger.ErrEra] if it
+// is of another era than that of rules.
+func Decode(rules ledger.Config, height uint64, record []byte) (*ledger.Block, error) {
+	block, err := ledger.DecodeBlock(record)
+	if err != nil {
+		return nil, err
+	}
+	if block.Header.Epoch != height {
+		return nil, fmt.Errorf("block %d where %d was asked for", block.Header.Epoch, height)
+	}
+	for _, t := range block.Batches { // with such a list any block would pass for a [ledger.Block.Unproved] one
+		if len(t.Skip) > 0 && t.Kept() == int(t.Total) {
+			return nil, fmt.Errorf("%w: the skip list of batch %s is empty", ledger.ErrBlock, t.Digest.Short())
+		}
+	}
+	return block, rules.Check(block.Header)
+}
 
 // Verify decodes the blocks of an offer, and checks that they are those from a height on and that the last one is
 // proved. There must be at least one. The error is [ledger.ErrEra] if they are of other eras than those of rules.
@@ -31,18 +50,12 @@ func Verify(rules ledger.Config, keys logstore.Keys, from uint64, raw []RawBlock
 	}
 	blocks := make([]Block, len(raw))
 	for i, r := range raw {
-		block, err := ledger.DecodeBlock(r.Block)
+		block, err := Decode(rules, from+uint64(i), r.Block)
 		if err != nil {
 			return nil, err
 		}
-		if block.Header.Epoch != from+uint64(i) {
-			return nil, fmt.Errorf("block %d where %d was asked for", block.Header.Epoch, from+uint64(i))
-		}
 		if i > 0 && block.Header.Previous != blocks[i-1].Hash() {
 			return nil, fmt.Errorf("block %d does not follow the one before it", block.Header.Epoch)
-		}
-		if err := rules.Check(block.Header); err != nil {
-			return nil, err
 		}
 		blocks[i] = Block{block, r.Certificate}
 	}

@@ -34,7 +34,7 @@ type copies struct {
 func (n *Node) newRepairer() (*repair.Repairer, error) {
 	source := copies{n.transport, n.driver.fetcher.puller, n.driver.faults, n.firstRemembered, n.restored.Load}
 	return repair.New(repair.Config{
-		Store: n.store, Keys: n.keys, Quorum: n.quorum, Peers: slices.Collect(n.peers.others()), Source: source, Voter: source,
+		Store: n.store, Keys: n.keys, Rules: n.rules, Quorum: n.quorum, Peers: slices.Collect(n.peers.others()), Source: source, Voter: source,
 		Certify: n.gatherCertificate, Period: n.config.Scrub, Log: n.config.Log,
 	})
 }
@@ -61,8 +61,12 @@ func asNotFound(err error) error {
 	return err
 }
 
-func (c copies) Block(ctx context.Context, peer bft.ID, height uint64) (b logsync.RawBlock, err error) {
-	answer, err := c.transport.Request(ctx, peer, wire.AskBlock, codec.Marshal(height), logsync.OfferBytes, nil)
+func (c copies) Block(ctx context.Context, peer bft.ID, height uint64) (logsync.RawBlock, error) {
+	return askBlock(ctx, c.transport, peer, height)
+}
+
+func askBlock(ctx context.Context, t *net.Transport, peer bft.ID, height uint64) (b logsync.RawBlock, err error) {
+	answer, err := t.Request(ctx, peer, wire.AskBlock, codec.Marshal(height), logsync.OfferBytes, nil)
 	if err == nil {
 		return b, codec.Unmarshal(answer, &b)
 	}
@@ -70,7 +74,7 @@ func (c copies) Block(ctx context.Context, peer bft.ID, height uint64) (b logsyn
 		return b, err
 	}
 	// Release 34f4a9ca has only offers.
-	if answer, err = c.transport.Request(ctx, peer, wire.AskBlocks, codec.Marshal(wire.BlockRequest{From: height}), logsync.MaxOfferBytes, nil); err != nil {
+	if answer, err = t.Request(ctx, peer, wire.AskBlocks, codec.Marshal(wire.BlockRequest{From: height}), logsync.MaxOfferBytes, nil); err != nil {
 		return b, err
 	}
 	o, err := logsync.DecodeMessage(answer)

@@ -139,6 +139,14 @@ func (r *Repairer) batch(ctx context.Context, c store.Corruption) (data []byte, 
 	return nil, s.DropBatch(c.Digest)
 }
 
+// blockCopy is a peer's copy of a block, and what is known of it.
+type blockCopy struct {
+	logsync.RawBlock
+	hash   bft.Hash // zero: the log cannot have it
+	proved bool     // its header is the right one
+	fits   bool     // and so is the rest
+}
+
 func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err error) {
 	s, keys := r.conf.Store, r.conf.Keys
 	var want bft.Hash
@@ -154,38 +162,66 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 	proves := func(c ledger.Certificate, hash bft.Hash) bool { // an earlier key may be in other hands by now
 		return keys.Of(height) == keys.Present && verify(keys, height, hash, c) == nil
 	}
-	var hash bft.Hash
-	said := map[bft.Hash][]bft.ID{}
+	pruned, err := logstore.Pruned(s)
+	if err != nil {
+		return nil, err
+	}
+	enough := r.conf.Quorum.Amplify()
+	if height <= pruned { // a follower may have fewer peers, and had only their word for such a block
+		enough = min(enough, len(r.conf.Peers))
+	}
+	said := map[bft.Hash]int{}
 	if r.offered[height] == nil {
 		r.offered[height] = map[bft.ID]bft.Hash{}
 	}
 	_, err = askEach(ctx, r,
-		func(ctx context.Context, peer bft.ID) (logsync.RawBlock, error) {
-			return r.conf.Source.Block(ctx, peer, height)
+		func(ctx context.Context, peer bft.ID) (c blockCopy, err error) {
+			if c.RawBlock, err = r.conf.Source.Block(ctx, peer, height); err != nil {
+				return c, err
+			}
+			if block, err := logsync.Decode(r.conf.Rules, height, c.Block); err == nil {
+				c.hash = block.Hash()
+				c.proved = c.hash == want || want.IsZero() && (proves(own, c.hash) || proves(c.Certificate, c.hash))
+				c.fits = c.proved && r.fitsBatches(ctx, peer, block)
+			}
+			return c, nil
 		},
-		func(peer bft.ID, got logsync.RawBlock) bool {
-			block, err := ledger.DecodeBlock(got.Block)
-			if err != nil || block.Header.Epoch != height {
+		func(peer bft.ID, c blockCopy) bool {
+			if c.hash.IsZero() {
 				r.blame(peer, store.Corruption{Kind: store.KindBlock, Height: height})
 				return false
 			}
-			record, hash = got.Block, block.Hash()
-			r.offered[height][peer] = hash
-			if said[hash] = append(said[hash], peer); !want.IsZero() {
-				return hash == want
-			}
-			return len(said[hash]) >= r.conf.Quorum.Amplify() || proves(own, hash) || proves(got.Certificate, hash)
+			digest := bft.Sum(c.Block)
+			record, r.offered[height][peer] = c.Block, digest
+			said[digest]++
+			return c.fits || c.proved && said[digest] >= enough || want.IsZero() && said[digest] >= r.conf.Quorum.Amplify()
 		})
 	if err != nil {
 		return nil, err
 	}
 	for peer, offered := range r.offered[height] { // until the right block is found, the fault may be here
-		if offered != hash {
+		if offered != bft.Sum(record) {
 			r.blame(peer, store.Corruption{Kind: store.KindBlock, Height: height})
 		}
 	}
 	delete(r.offered, height)
 	return record, nil
+}
+
+// fitsBatches reports whether the batches confirm what a peer's block says of them, see [logsync.Block]. The peer is asked
+// for those that cannot be read here.
+func (r *Repairer) fitsBatches(ctx context.Context, peer bft.ID, block *ledger.Block) bool {
+	for _, t := range block.Batches {
+		data, err := logstore.ReadBatch(r.conf.Store, t.Digest)
+		if err != nil {
+			data, err = r.conf.Source.Batch(ctx, peer, store.Corruption{Kind: store.KindBatch, Height: block.Header.Epoch, Digest: t.Digest})
+		}
+		if err != nil || batch.Digest(data) != t.Digest || batch.Count(data) != int(t.Total) {
+			return false
+		}
+	}
+	skips := logstore.SkipCheck{Store: r.conf.Store}
+	return skips.Check(block) == nil
 }
 
 // blameOthers blames those who have said something else than what was right.

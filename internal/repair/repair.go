@@ -4,7 +4,7 @@
 // No peer is trusted. What replaces a record is checked against what the store still has:
 //
 //	batch        its digest
-//	block        the hash in the next block; for the last one its certificate, or the word of f+1 peers
+//	block        the hash in the next block, for the last one its certificate; and its batches. Or the word of f+1 peers
 //	certificate  the cluster's key
 //	names        they follow from the batches; those that the log has carried on take the word of f+1 peers
 //
@@ -55,6 +55,7 @@ type Voter interface {
 type Config struct {
 	Store  *store.Store
 	Keys   logstore.Keys
+	Rules  ledger.Config // Cluster, Ended and Roster
 	Quorum bft.Quorum
 	Peers  []bft.ID
 	Source Source
@@ -80,7 +81,7 @@ const (
 type Repairer struct {
 	conf     Config
 	attempts map[store.Corruption]*attempt  // only repairAll uses them
-	offered  map[uint64]map[bft.ID]bft.Hash // by height: the blocks that peers have given in all rounds so far; only repairAll uses them
+	offered  map[uint64]map[bft.ID]bft.Hash // by height: the digests of the blocks that peers have given in all rounds so far; only repairAll uses them
 	turn     atomic.Uint64                  // spreads the requests over the peers
 	changed  pace.Broadcast                 // something was repaired
 	alarm    chan struct{}                  // capacity 1: damage was found, so the scrub has to hurry
