@@ -49,6 +49,7 @@ func Verify(rules ledger.Config, keys logstore.Keys, from uint64, raw []RawBlock
 		return nil, fmt.Errorf("answer with %d blocks", len(raw))
 	}
 	blocks := make([]Block, len(raw))
+	unproved := 0
 	for i, r := range raw {
 		block, err := Decode(rules, from+uint64(i), r.Block)
 		if err != nil {
@@ -57,10 +58,14 @@ func Verify(rules ledger.Config, keys logstore.Keys, from uint64, raw []RawBlock
 		if i > 0 && block.Header.Previous != blocks[i-1].Hash() {
 			return nil, fmt.Errorf("block %d does not follow the one before it", block.Header.Epoch)
 		}
+		if _, known := rules.Ended.At(block.Header.Epoch); known || !r.Certificate.IsZero() {
+			unproved = 0
+		} else if unproved++; unproved > ledger.MaxUncertified { // whoever took them could not offer them in turn
+			return nil, fmt.Errorf("%d blocks in a row without a certificate", unproved)
+		}
 		blocks[i] = Block{block, r.Certificate}
 	}
-	last := blocks[len(blocks)-1]
-	if _, known := rules.Ended.At(last.Height()); last.Certificate.IsZero() && !known {
+	if unproved > 0 {
 		return nil, fmt.Errorf("answer with %d blocks, and nothing that proves the last one", len(raw))
 	}
 	return blocks, verifyCertificates(keys, blocks)

@@ -18,3 +18,16 @@ func TestEmptySkipList(t *testing.T) {
 		t.Errorf("%v, want ErrBlock", err)
 	}
 }
+
+// A node that took blocks without their certificates could not offer them in turn, and its scrub would call its disk damaged.
+func TestCertificatesAreLeftOut(t *testing.T) {
+	l := forge(t, ledger.MaxUncertified+2, 0)
+	for _, gap := range []int{ledger.MaxUncertified, ledger.MaxUncertified + 1} {
+		for i := range gap {
+			l.raw[i].Certificate = ledger.Certificate{}
+		}
+		if _, err := Verify(l.rules, l.keys, 1, l.raw); (err == nil) != (gap == ledger.MaxUncertified) {
+			t.Errorf("%d blocks without a certificate: %v", gap, err)
+		}
+	}
+}
