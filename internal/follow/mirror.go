@@ -92,7 +92,10 @@ func (f *Follower) copyNext(ctx context.Context) error {
 	var lie error
 	if len(r.Blocks) > 0 {
 		r.Stream.Silence = stallTurns * f.turn() << f.stalls
-		lie, err = f.write(r.Blocks, r.Stream, values)
+		began := time.Now()
+		if lie, err = f.write(r.Blocks, r.Stream, values); time.Since(began) > f.conf.hedge {
+			f.copier.Peers.Demote(r.Peer) // another one may send faster
+		}
 	}
 	if r.Close(); err != nil || lie != nil && ctx.Err() != nil {
 		return err
@@ -146,8 +149,12 @@ func (f *Follower) nextRange(ctx context.Context, values uint64) *logsync.Range 
 	return r
 }
 
-// note tells the view of proved blocks. Their batches can take long.
+// note tells the view of proved blocks. Their batches can take long. A peer that has far fewer than another one names is
+// asked last: with one block at a time it would always be the fastest.
 func (f *Follower) note(r *logsync.Range) {
+	if named := f.view.highest(); named > r.Last && named-r.Last >= logsync.OfferBlocks {
+		f.copier.Peers.Demote(r.Peer)
+	}
 	f.view.reach(f.store.Height())
 	if n := len(r.Blocks); n > 0 {
 		last := r.Blocks[n-1].Height()
@@ -188,12 +195,12 @@ const writeBytes = batch.MaxSize
 var ErrTwoLogs = errors.New("the cluster has certified two different logs")
 
 // write stores proved blocks, and from height values on their batches. lie is what is wrong with the peer. The blocks
-// before that are stored. err is about this machine, or [ErrTwoLogs].
+// before that are stored. err is about this machine, or [ErrTwoLogs]. If the batches take long, it leaves the rest to another peer.
 func (f *Follower) write(blocks []logsync.Block, batches *logsync.Stream, values uint64) (lie, err error) {
 	if err := f.checkContinues(blocks); err != nil {
 		return nil, err
 	}
-	w := writer{store: f.store, changed: &f.changed}
+	w, began := writer{store: f.store, changed: &f.changed}, time.Now()
 	for _, b := range blocks {
 		var names []batch.Name
 		if b.Height() >= values {
@@ -222,6 +229,9 @@ func (f *Follower) write(blocks []logsync.Block, batches *logsync.Stream, values
 			if err := w.flush(); err != nil {
 				return nil, err
 			}
+		}
+		if b.Height() >= values && len(f.peers) > 1 && time.Since(began) > f.source.patience {
+			break
 		}
 	}
 	return lie, w.flush()

@@ -96,6 +96,16 @@ func (v *view) heard(peer bft.ID, s api.Status, trouble error, asked, now time.T
 	}
 }
 
+// highest returns the last block that any peer says it can prove. It may be made up.
+func (v *view) highest() (height uint64) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	for _, p := range v.peers {
+		height = max(height, p.Certified)
+	}
+	return height
+}
+
 // saw records the last block of an offer that is proved, and whether more come after it.
 func (v *view) saw(height uint64, more bool, now time.Time) {
 	v.mu.Lock()

@@ -176,14 +176,14 @@ func (c *Copier) first(ctx context.Context, r Request, changed func() <-chan str
 			c.Judge(a.Peer, a.err)
 		case len(a.Blocks) == 0 && r.Wait == 0: // it has no certificate yet, and the next peer may
 		case len(a.Blocks) == 0:
-			c.Peers.demote(a.Peer) // it may be hiding blocks
+			c.Peers.Demote(a.Peer) // it may be hiding blocks
 			a.keep()
 			return a.Range
 		case a.first > r.Values && a.Blocks[len(a.Blocks)-1].Height() >= r.Values:
 			c.Peers.setFirst(a.Peer, a.first) // another peer may have the values still
 		default:
 			c.Peers.setFirst(a.Peer, 0)
-			c.Peers.demote(asked...)
+			c.Peers.Demote(asked...)
 			a.keep()
 			return a.Range
 		}

@@ -180,7 +180,7 @@ func TestSilentPeers(t *testing.T) {
 		r := Request{From: 1, Wait: time.Minute}
 		s := newSource(silent, silent, l.honest)
 		c := l.copier(s, hedge)
-		c.Peers.demote(2) // it had no new block a while ago
+		c.Peers.Demote(2) // it had no new block a while ago
 		s.expect(t, c, r, 2*hedge, 0, 1, 2)
 		s.expect(t, c, r, 0, 2)
 		if len(s.failed) > 0 {

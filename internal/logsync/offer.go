@@ -41,6 +41,18 @@ type Offer struct {
 	Stream *Stream
 }
 
+// Full reports whether an offer has no room for more. Otherwise a correct peer can prove no later block.
+func (o Offer) Full() bool {
+	size := 0
+	for _, b := range o.Blocks {
+		size += len(b.Block)
+	}
+	for _, data := range o.Batches {
+		size += len(data)
+	}
+	return len(o.Blocks) >= OfferBlocks || size >= OfferBytes
+}
+
 // RawBlock is how a block is sent to peers.
 type RawBlock struct {
 	Block       []byte             `cbor:"0,keyasint"`

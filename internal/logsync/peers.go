@@ -142,8 +142,8 @@ func (p *Peers) trust(id bft.ID) {
 	p.list[id].backoff.Reset()
 }
 
-// demote gives the others a turn before these peers, which have done nothing provably wrong.
-func (p *Peers) demote(ids ...bft.ID) {
+// Demote gives the others a turn before these peers, which have done nothing provably wrong.
+func (p *Peers) Demote(ids ...bft.ID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, id := range ids {

@@ -110,11 +110,7 @@ func readHead(r io.Reader, era, from uint64) (Offer, error) {
 	if err := codec.Unmarshal(data, &h); err != nil {
 		return Offer{}, fmt.Errorf("offer of blocks: %w", err)
 	}
-	size := 0
-	for _, b := range h.Blocks {
-		size += len(b.Block)
-	}
-	if next := from + uint64(len(h.Blocks)); h.Last >= next && len(h.Blocks) < OfferBlocks && size < OfferBytes {
+	if next := from + uint64(len(h.Blocks)); h.Last >= next && !(Offer{Blocks: h.Blocks}).Full() {
 		return Offer{}, fmt.Errorf("it says that it has block %d, and does not offer block %d", h.Last, next)
 	}
 	for i, b := range h.Blocks { // what comes after the end of the era needs another roster

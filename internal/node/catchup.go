@@ -452,7 +452,7 @@ type linkSource struct {
 }
 
 func (s linkSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (logsync.Offer, error) {
-	claimed := s.positions.of(peer).Certified >= r.From
+	claimed, far := s.positions.of(peer).Certified >= r.From, s.positions.credible().Certified >= r.From+logsync.OfferBlocks
 	body := codec.Marshal(wire.BlockRequest{From: r.From, Whole: r.Values != logsync.NoValues})
 	answer, err := s.peers.transport.Request(ctx, peer, wire.AskBlocks, body, logsync.MaxOfferBytes, r.Progress)
 	if err != nil {
@@ -463,6 +463,8 @@ func (s linkSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (
 		if s.positions.guessedWrong(peer); claimed {
 			err = logsync.Lie{Err: fmt.Errorf("it says that it can prove block %d, and does not offer it", r.From)}
 		}
+	} else if err == nil && far && !o.Full() { // a short offer is faster than a full one, and would end the requests for those
+		err = fmt.Errorf("it offers %d blocks, and a correct node has many more", len(o.Blocks))
 	}
 	return o, err
 }

@@ -8,26 +8,37 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/coin"
+	"abad/internal/logsync"
+	"abad/internal/pace"
+	"abad/internal/tier"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 )
 
-// certified returns a log of one block, with a certificate by nodes 0 and 1.
-func (c *cluster) certified(b *ledger.Block, firstBatch []byte) *forged {
+// certify returns a certificate of a block by nodes 0 and 1.
+func (c *cluster) certify(b *ledger.Block) ledger.Certificate {
 	c.t.Helper()
 	var sigs [][]byte
-	for _, msg := range [][]byte{coin.BlockMessage(b.Hash()), coin.BeaconMessage(1)} {
+	for _, msg := range [][]byte{coin.BlockMessage(b.Hash()), coin.BeaconMessage(b.Header.Epoch)} {
 		sig, err := c.confs[0].CoinKey.Combine(msg, []coin.Share{{From: 0, Sig: c.confs[0].CoinKey.Sign(msg)}, {From: 1, Sig: c.confs[1].CoinKey.Sign(msg)}})
 		if err != nil {
 			c.t.Fatal(err)
 		}
 		sigs = append(sigs, sig)
 	}
-	return &forged{
-		blocks: []*ledger.Block{b}, certs: []ledger.Certificate{{Block: sigs[0], Beacon: sigs[1]}},
-		data: [][]byte{firstBatch}, names: [][]byte{bytes.Repeat([]byte{1}, int(b.Header.Values)*len(batch.Name{}))},
-	}
+	return ledger.Certificate{Block: sigs[0], Beacon: sigs[1]}
+}
+
+// onlyLinks runs nothing of a node but its links, and waits for them. So the test says how far the peers are.
+func (c *cluster) onlyLinks(n *Node) context.Context {
+	ctx, stop := context.WithCancel(within(c.t))
+	ended := background(ctx, n.transport.Run)
+	c.t.Cleanup(func() { stop(); _ = ended(ctx); n.store.Close() })
+	time.Sleep(time.Second)
+	return ctx
 }
 
 // A header proves how many values a block has, but not how many each batch has. Node 3 is behind, and only node 0 offers it
@@ -46,7 +57,6 @@ func TestALiarMovesNoReceipt(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				defer n.store.Close()
 				var last *Ticket
 				for i := range own {
 					if last, err = n.Enqueue(time.Now(), batch.Value{ID: batch.ValueID{15: byte(i)}, Payload: []byte("own")}); err != nil {
@@ -72,13 +82,13 @@ func TestALiarMovesNoReceipt(t *testing.T) {
 					if b.Batches = slices.Clone(b.Batches); i == 0 {
 						lie(b.Batches)
 					}
-					c.give(i, c.certified(&b, other))
+					c.give(i, &forged{
+						blocks: []*ledger.Block{&b}, certs: []ledger.Certificate{c.certify(&b)},
+						data: [][]byte{other}, names: [][]byte{bytes.Repeat([]byte{1}, (before+own)*len(batch.Name{}))},
+					})
 					c.start(i)
 				}
-				ctx, stop := context.WithCancel(within(t))
-				ended := background(ctx, n.transport.Run)
-				defer func() { stop(); _ = ended(ctx) }()
-				time.Sleep(time.Second)
+				ctx := c.onlyLinks(n)
 				n.driver.catchUp.positions.set(0, net.Position{Committed: 1, Certified: 1})
 				if n.driver.tracker.askAhead(ctx, 1) == 0 {
 					n.driver.catchUp.positions.set(1, net.Position{Committed: 1, Certified: 1})
@@ -90,4 +100,46 @@ func TestALiarMovesNoReceipt(t *testing.T) {
 			})
 		})
 	}
+}
+
+// Node 0 offers a few blocks at a time, and so is always faster than those who send many. A node that took its offers
+// would never catch up with a busy log.
+func TestALiarFeedsNobodyBlockByBlock(t *testing.T) {
+	tier.Slow(t)
+	const height = 8 * proofEvery
+	inBubble(t, func(t *testing.T) {
+		c, _ := newSimCluster(t, 4, time.Millisecond)
+		whole := newCluster(t, 3).forge(height, 10)
+		for h := proofEvery; h <= height; h += proofEvery {
+			whole.certs[h-1] = c.certify(whole.blocks[h-1])
+		}
+		for i := range 3 {
+			c.give(i, whole)
+			c.confs[i].hooks.answer = func(ctx context.Context, kind byte, answer func() ([]byte, error)) ([]byte, error) {
+				if kind == wire.AskBlocks && i == 0 {
+					few, _, err := logsync.Log{Store: c.nodes[0].store, Certified: proofEvery}.Message(1, logsync.NoValues)
+					return few, err
+				} else if kind == wire.AskBlocks {
+					_ = pace.Sleep(ctx, time.Second)
+				}
+				return answer()
+			}
+		}
+		n, err := New(c.confs[3])
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i := range 3 {
+			c.start(i)
+		}
+		ctx := c.onlyLinks(n)
+		for _, claim := range []uint64{proofEvery, height} {
+			for id, certified := range []uint64{claim, height, height} {
+				n.driver.catchUp.positions.set(bft.ID(id), net.Position{Committed: certified, Certified: certified})
+			}
+			if r := n.driver.catchUp.askRange(ctx, logsync.Request{From: 1, Values: logsync.NoValues}); len(r.Blocks) != height {
+				t.Errorf("node 0 claims %d blocks, and the node takes %d from node %d", claim, len(r.Blocks), r.Peer)
+			}
+		}
+	})
 }

@@ -137,7 +137,9 @@ func TestForgedBlockWithAGoodCertificate(t *testing.T) {
 		},
 		"the horizon as a batch": {
 			func(b *ledger.Block) { b.Horizon = 7 },
-			func(b *ledger.Block) { b.Batches, b.Horizon = append(b.Batches, ledger.Taken{Digest: b.Leaves()[2]}), 0 },
+			func(b *ledger.Block) {
+				b.Batches, b.Horizon = append(b.Batches, ledger.Taken{Digest: b.Leaves()[2]}), 0
+			},
 		},
 		"given up when the log was reopened": {plain, func(b *ledger.Block) { b.Header.Era-- }},
 	} {
