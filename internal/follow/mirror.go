@@ -183,6 +183,12 @@ func (f *Follower) skipPruned(ctx context.Context, values uint64) error {
 		_ = pace.Sleep(ctx, prunedPause)
 		return nil
 	}
+	r := f.copier.Next(ctx, f.peers, logsync.Request{From: first - 1, Values: logsync.NoValues})
+	if r == nil { // nobody proves that the log has come so far
+		_ = pace.Sleep(ctx, prunedPause)
+		return nil
+	}
+	r.Close()
 	f.conf.Log.Warn("the nodes have pruned old values: we have only the headers and certificates of these blocks", "from", values, "to", first-1)
 	return logstore.SetPruned(f.store, first-1)
 }

@@ -2,6 +2,7 @@ package follow
 
 import (
 	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"math/rand/v2"
@@ -60,7 +61,22 @@ func longLog(t *testing.T, height uint64) (*store.Store, logstore.Keys) {
 // pipedSource has peers in memory.
 type pipedSource struct {
 	*source
-	send func(ctx context.Context, peer bft.ID, r logsync.Request, w io.Writer) error
+	send sender
+}
+
+type sender func(ctx context.Context, peer bft.ID, r logsync.Request, w io.Writer) error
+
+// piped returns a follower of so many nodes of four. It does not run.
+func piped(t *testing.T, keys logstore.Keys, peers int, send sender) *Follower {
+	t.Helper()
+	quorum, _ := bft.NewQuorum(4)
+	f, err := New(Config{Keys: keys, Quorum: quorum, Peers: make([]Peer, peers), Dir: t.TempDir(), Log: slog.New(slog.DiscardHandler)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { f.store.Close() })
+	f.copier = logsync.New(logsync.Config{Keys: keys, Source: pipedSource{&f.source, send}, Peers: peers, Turn: f.turn})
+	return f
 }
 
 func (s pipedSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (logsync.Offer, error) {
@@ -110,20 +126,13 @@ func TestNoPeerSetsThePace(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				log, keys := longLog(t, height)
-				quorum, _ := bft.NewQuorum(4)
-				f, err := New(Config{Keys: keys, Quorum: quorum, Peers: make([]Peer, 4), Dir: t.TempDir(), Log: slog.New(slog.DiscardHandler)})
-				if err != nil {
-					t.Fatal(err)
-				}
-				defer f.store.Close()
-				piped := pipedSource{&f.source, func(ctx context.Context, peer bft.ID, r logsync.Request, w io.Writer) error {
+				f := piped(t, keys, 4, func(ctx context.Context, peer bft.ID, r logsync.Request, w io.Writer) error {
 					if _ = pace.Sleep(ctx, trip/10); peer == 0 {
 						return c.send(ctx, log, r, w)
 					}
 					_ = pace.Sleep(ctx, trip)
 					return logsync.Log{Store: log, Certified: height}.Send(w, r.From, r.Values)
-				}}
-				f.copier = logsync.New(logsync.Config{Keys: keys, Source: piped, Peers: 4, Turn: f.turn})
+				})
 				began := time.Now()
 				f.view.heard(1, api.Status{Cluster: bft.Hash{1}, Height: height, Certified: height}, nil, began, began)
 				for f.certified() < height {
@@ -138,4 +147,23 @@ func TestNoPeerSetsThePace(t *testing.T) {
 			})
 		})
 	}
+}
+
+// For a while, the only peer says that it has pruned blocks which do not exist yet. The follower would never ask for values again.
+func TestPrunedBeyondTheLog(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const height = 3
+		log, keys := longLog(t, height)
+		f := piped(t, keys, 1, func(_ context.Context, _ bft.ID, r logsync.Request, w io.Writer) error {
+			return logsync.Log{Store: log, Certified: height}.Send(w, r.From, r.Values)
+		})
+		for _, pruned := range []uint64{1 << 40, 0} {
+			if err := errors.Join(logstore.SetPruned(log, pruned), f.copyNext(t.Context()), f.copyNext(t.Context())); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if values, err := f.Values(height); len(values) != 1 {
+			t.Errorf("%d values: %v", len(values), err)
+		}
+	})
 }
