@@ -131,7 +131,20 @@ func (p *Peers) blame(id bft.ID, firstPause, longestPause time.Duration) {
 	s := &p.list[id]
 	s.cost, s.backoff.Min, s.backoff.Max = max(s.cost, failureCost), firstPause, longestPause
 	s.pause = s.backoff.Next()
-	s.until = time.Now().Add(s.pause)
+	s.leaveAlone(s.pause)
+}
+
+// Shun leaves a peer alone for so long, whatever it does meanwhile.
+func (p *Peers) Shun(id bft.ID, pause time.Duration) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.list[id].leaveAlone(pause)
+}
+
+func (s *standing) leaveAlone(pause time.Duration) {
+	if until := time.Now().Add(pause); until.After(s.until) {
+		s.until = until
+	}
 }
 
 // trust ends the pauses of a peer.

@@ -196,6 +196,7 @@ func (c *catchUp) fetch(ctx context.Context) {
 	for s := range next {
 		if applied, err = c.adopt(ctx, s, applied); err != nil {
 			c.blame(s.Peer, err)
+			c.shunForger(ctx, s.Peer, err)
 			break
 		}
 		c.copier.Judge(s.Peer, nil)
@@ -309,14 +310,17 @@ func (c *catchUp) checkTaken(blocks []fetchedBlock) error {
 	for _, b := range blocks {
 		for i := range b.stored {
 			if t := b.Batches[i]; len(b.stored[i].Values) != int(t.Total) {
-				return fmt.Errorf("block %d: batch %s has %d values, not %d", b.Height(), t.Digest.Short(), len(b.stored[i].Values), t.Total)
+				return misfit{b.Block.Block, fmt.Errorf("block %d: batch %s has %d values, not %d", b.Height(), t.Digest.Short(), len(b.stored[i].Values), t.Total)}
 			}
 		}
 	}
 	if blocks[0].Height() <= c.store.Height() {
 		return nil
 	}
-	return c.skips.Check(blocks[0].Block.Block)
+	if err := c.skips.Check(blocks[0].Block.Block); err != nil {
+		return misfit{blocks[0].Block.Block, err}
+	}
+	return nil
 }
 
 // fetchBatches makes sure that the batches of these blocks are in the store. Blocks that are
@@ -333,8 +337,10 @@ func (c *catchUp) fetchBatches(ctx context.Context, s *logsync.Range, blocks []f
 		b.stored = make([]ledger.Hold, len(b.Batches))
 		for i, t := range b.Batches {
 			work.Go(func() (err error) {
-				b.stored[i], err = c.storeBatch(ctx, b.Height(), s.Peer, t.Digest, s.Batches[t.Digest])
-				return err
+				if b.stored[i], err = c.storeBatch(ctx, b.Height(), s.Peer, t.Digest, s.Batches[t.Digest]); err != nil {
+					return misfit{b.Block.Block, err}
+				}
+				return nil
 			})
 		}
 	}

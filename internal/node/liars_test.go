@@ -10,6 +10,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/codec"
 	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/internal/tier"
@@ -30,6 +31,15 @@ func (c *cluster) certify(b *ledger.Block) ledger.Certificate {
 		sigs = append(sigs, sig)
 	}
 	return ledger.Certificate{Block: sigs[0], Beacon: sigs[1]}
+}
+
+// forgeForFour is [cluster.forge] for four nodes. The height is a multiple of proofEvery.
+func (c *cluster) forgeForFour(height int) *forged {
+	f := newCluster(c.t, 3).forge(height, 10)
+	for h := proofEvery; h <= height; h += proofEvery {
+		f.certs[h-1] = c.certify(f.blocks[h-1])
+	}
+	return f
 }
 
 // onlyLinks runs nothing of a node but its links, and waits for them. So the test says how far the peers are.
@@ -109,10 +119,7 @@ func TestALiarFeedsNobodyBlockByBlock(t *testing.T) {
 	const height = 8 * proofEvery
 	inBubble(t, func(t *testing.T) {
 		c, _ := newSimCluster(t, 4, time.Millisecond)
-		whole := newCluster(t, 3).forge(height, 10)
-		for h := proofEvery; h <= height; h += proofEvery {
-			whole.certs[h-1] = c.certify(whole.blocks[h-1])
-		}
+		whole := c.forgeForFour(height)
 		for i := range 3 {
 			c.give(i, whole)
 			c.confs[i].hooks.answer = func(ctx context.Context, kind byte, answer func() ([]byte, error)) ([]byte, error) {
@@ -140,6 +147,47 @@ func TestALiarFeedsNobodyBlockByBlock(t *testing.T) {
 			if r := n.driver.catchUp.askRange(ctx, logsync.Request{From: 1, Values: logsync.NoValues}); len(r.Blocks) != height {
 				t.Errorf("node 0 claims %d blocks, and the node takes %d from node %d", claim, len(r.Blocks), r.Peer)
 			}
+		}
+	})
+}
+
+// The offers of node 0 have good certificates, so they end the requests to the others, whose answers take long on a slow link.
+// Only the batches show that they are forged.
+func TestAForgerKeepsNobodyBehind(t *testing.T) {
+	tier.Slow(t)
+	const slow = 3 * longestPause
+	inBubble(t, func(t *testing.T) {
+		c, _ := newSimCluster(t, 4, 10*time.Millisecond)
+		whole := c.forgeForFour(proofEvery)
+		var forgery struct {
+			Blocks []logsync.RawBlock `cbor:"0,keyasint"`
+		}
+		for i, b := range whole.blocks {
+			b := ledger.Block{Header: b.Header, Batches: []ledger.Taken{{Digest: b.Batches[0].Digest, Total: 2, Skip: []byte{1}}}}
+			forgery.Blocks = append(forgery.Blocks, logsync.RawBlock{Block: b.Encode()})
+			if i == proofEvery-1 {
+				forgery.Blocks[i].Certificate = whole.certs[i]
+			}
+		}
+		for i := range 3 {
+			c.give(i, whole)
+			c.confs[i].hooks.answer = func(ctx context.Context, kind byte, answer func() ([]byte, error)) ([]byte, error) {
+				if kind == wire.AskBlocks && i == 0 {
+					return codec.Marshal(forgery), nil
+				} else if kind == wire.AskBlocks {
+					_ = pace.Sleep(ctx, slow)
+				}
+				return answer()
+			}
+		}
+		for i := range c.confs {
+			c.confs[i].hooks.timing.Answer = 2 * slow // as if bytes kept arriving
+			c.start(i)
+		}
+		ctx, cancel := context.WithTimeout(t.Context(), 5*slow)
+		defer cancel()
+		if err := c.nodes[3].WaitHeight(ctx, proofEvery); err != nil {
+			t.Errorf("the node has %d blocks: %v", c.nodes[3].Height(), err)
 		}
 	})
 }

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sync"
 	"time"
@@ -175,7 +174,7 @@ func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
 	if s == nil {
 		return 0
 	}
-	var asking errgroup.Group
+	var asking errgroup.Group // an index depends on how many values the other batches have
 	asking.SetLimit(maxPulls)
 	for _, b := range s.Blocks {
 		if slices.ContainsFunc(b.Batches, func(own ledger.Taken) bool { return t.batcher.launchedAs(own.Digest) != nil }) {
@@ -193,32 +192,6 @@ func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
 	}
 	t.advance(from + uint64(len(s.Blocks)))
 	return len(s.Blocks)
-}
-
-// corroborate returns a block of one peer as f+1 peers have it. The index in a receipt depends on how many values the
-// other batches have, and no certificate proves that, see [logsync.Block].
-func (c *catchUp) corroborate(ctx context.Context, from bft.ID, b *ledger.Block) (*ledger.Block, error) {
-	record := b.Encode()
-	said := map[bft.Hash]int{bft.Sum(record): 1}
-	enough := func() bool { return said[bft.Sum(record)] >= c.peers.quorum.Amplify() }
-	if enough() {
-		return b, nil
-	}
-	err := c.peers.askUntil(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		if id == from {
-			return enough, nil
-		}
-		other, err := askBlock(ctx, c.peers.transport, id, b.Header.Epoch)
-		return func() bool {
-			record = other.Block
-			said[bft.Sum(record)]++
-			return enough()
-		}, err
-	})
-	if !enough() {
-		return nil, errors.Join(errors.New("too few peers give the same block"), err)
-	}
-	return ledger.DecodeBlock(record)
 }
 
 // offer pushes an own batch to all peers that may not have it. The batch is loaded when a push

@@ -1,0 +1,65 @@
+package node
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"time"
+
+	"abad/bft"
+	"abad/ledger"
+)
+
+// A certificate does not prove all that a block says of its batches (see logsync.Block). Where the batches cannot
+// tell, f+1 peers do.
+
+// forgerPause is how long a peer is not asked for blocks after a forged one. Its offer has ended the requests to the others,
+// so this is longer than a full offer may take on a slow link.
+const forgerPause = 10 * time.Minute
+
+// misfit is the error for a block whose batches are not to be had, or are not as it says.
+type misfit struct {
+	block *ledger.Block
+	error
+}
+
+func (m misfit) Unwrap() error { return m.error }
+
+// shunForger leaves a peer alone if an error is a [misfit], and the others have another block.
+func (c *catchUp) shunForger(ctx context.Context, from bft.ID, err error) {
+	m, is := errors.AsType[misfit](err)
+	if !is {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, c.peers.patience())
+	defer cancel()
+	if right, err := c.corroborate(ctx, from, m.block); err == nil && !bytes.Equal(right.Encode(), m.block.Encode()) {
+		c.log.Warn("a peer offers a forged block", "peer", from, "block", right.Header.Epoch)
+		c.copier.Peers.Shun(from, forgerPause)
+	}
+}
+
+// corroborate returns a block of one peer as f+1 peers have it.
+func (c *catchUp) corroborate(ctx context.Context, from bft.ID, b *ledger.Block) (*ledger.Block, error) {
+	record := b.Encode()
+	said := map[bft.Hash]int{bft.Sum(record): 1}
+	enough := func() bool { return said[bft.Sum(record)] >= c.peers.quorum.Amplify() }
+	if enough() {
+		return b, nil
+	}
+	err := c.peers.askUntil(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		if id == from {
+			return enough, nil
+		}
+		other, err := askBlock(ctx, c.peers.transport, id, b.Header.Epoch)
+		return func() bool {
+			record = other.Block
+			said[bft.Sum(record)]++
+			return enough()
+		}, err
+	})
+	if !enough() {
+		return nil, errors.Join(errors.New("too few peers give the same block"), err)
+	}
+	return ledger.DecodeBlock(record)
+}
