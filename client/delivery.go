@@ -153,8 +153,7 @@ func (d *delivery) ask(ctx, at context.Context, node int, wait time.Duration) (e
 	for i, p := range open {
 		values[i] = p.Value
 	}
-	insist := d.insists || d.ownIDs && len(d.each) > 1
-	answers, failed := d.each[node].submitAt(at, values, wait, insist)
+	answers, failed := d.each[node].submitAt(at, values, wait, d.ownIDs)
 	d.last = failed
 	placed := -1 // the last value with a receipt
 	for i, a := range answers {
@@ -215,10 +214,10 @@ func (p *parcel) note(node, nodes int, err error) {
 	}
 }
 
-// ofTheValue reports whether a refusal depends on the value, and not on the time, the token or the address.
+// ofTheValue reports whether a refusal depends on the value, and not on the time, the token, the address or the log.
 func ofTheValue(status int) bool {
 	switch status {
-	case http.StatusBadRequest, http.StatusConflict, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity:
+	case http.StatusBadRequest, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity:
 		return true
 	}
 	return false

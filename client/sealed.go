@@ -1,6 +1,7 @@
 package client
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -116,16 +117,17 @@ func (c *Client) post(ctx context.Context, letters []*letter) {
 		values[i] = l.value
 	}
 	answers, _ := c.deliver(ctx, values, true)
-	opens := false // a key that held for a value has held for those before it
+	held := uint64(0) // the key has held up to this block. A faulty node can have changed the order
 	for i, l := range slices.Backward(letters) {
 		switch *l.Answer = answers[i]; {
 		case l.Err != nil:
 			l.explainSize()
-		case opens:
+		case l.Receipt.Block <= held:
 			l.Receipt.Sealed = api.SealedOpen
 		default:
-			l.Err = c.learnFate(ctx, key, l)
-			opens = l.Err == nil
+			if l.Err = c.learnFate(ctx, key, l); l.Err == nil {
+				held = l.Receipt.Block
+			}
 		}
 	}
 }
@@ -152,7 +154,7 @@ func (c *Client) learnFate(ctx context.Context, key *coin.PublicKey, l *letter) 
 	}
 	if l.Receipt.Sealed == api.SealedExpired || l.Receipt.Sealed != api.SealedOpen && len(c.each) > 1 {
 		// On a node's word alone, a text that everybody has read could get into the log again.
-		then, err := c.keyAt(ctx, key, l.value)
+		then, err := c.keyAt(ctx, key, l.value, Position{Block: l.Receipt.Block, Index: l.Receipt.Index})
 		if err != nil {
 			return &Unsettled{ID: l.ID, Err: fmt.Errorf("a node says that it stays shut, and that is not proved: %w", err)}
 		}
@@ -176,12 +178,17 @@ var errOneProof = &Error{Status: http.StatusServiceUnavailable, Code: api.CodeUn
 
 // keyAt returns the key that the cluster had in the block of a value, and waits for proofs. A change takes those of
 // f+1 nodes: with the shares of a retired key, one could forge it.
-func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value) (*coin.PublicKey, error) {
+func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value, pos Position) (*coin.PublicKey, error) {
 	for r := newRetry(c.attempts); ; {
 		proved, needed := map[string]int{}, 0
 		then, err := find(ctx, c, func(at context.Context, node *Client) (*coin.PublicKey, error) {
 			var document api.Proof
-			if err := node.get(at, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document); err != nil {
+			err := node.get(at, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document)
+			if err == nil && !bytes.Equal(document.Value, v.Payload) { // another value has got in first under the id
+				document = api.Proof{}
+				err = node.get(at, fmt.Sprintf("/v1/log/%s/proof", pos), proofBounds, &document)
+			}
+			if err != nil {
 				return nil, err
 			}
 			document.ID, document.Value = v.ID, v.Payload
