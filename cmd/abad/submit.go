@@ -340,11 +340,15 @@ func (s *submitter) explain(err error) error {
 	return apiError(s.url, err)
 }
 
-// verify checks the proof of a value. If the node does not have the block yet, it asks
+// verify checks that a value is where its receipt says. If the node does not have the block yet, it asks
 // again.
 func (s *submitter) verify(ctx context.Context, r api.Receipt, value []byte) error {
 	for {
 		claim, err := s.node.Proof(ctx, r.ID)
+		if err == nil && (claim.Block != r.Block || claim.Index != r.Index) { // another value has the id too, or the receipt is false
+			claim, err = s.node.ProofAt(ctx, client.Position{Block: r.Block, Index: r.Index})
+			claim.ID = r.ID
+		}
 		if err == nil && s.sealed {
 			err = s.verifyText(ctx, claim, value)
 		} else if err == nil {
