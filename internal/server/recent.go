@@ -88,6 +88,12 @@ func (r *recent) add(ticket Ticket, vs []batch.Value) {
 	}
 }
 
+// has reports whether the last submission under the id of a value had its payload.
+func (r *recent) has(v batch.Value) bool {
+	known, is := r.find(v.ID)
+	return is && known.payload == maphash.Bytes(r.seed, v.Payload)
+}
+
 func (r *recent) find(id batch.ValueID) (submittedValue, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -235,6 +235,9 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 		vs = vs[:s.recent.countUnambiguous(vs)]
 	}
 	alike, known, err := s.conf.Node.Recall(logstore.ForClient(ctx, client), ownIDs, vs...)
+	if errors.Is(err, node.ErrIDTaken) && s.recent.has(vs[0]) { // the other value came later, and this one may still get in
+		alike, err = 1, nil
+	}
 	if alike == 0 {
 		return known, err
 	}
