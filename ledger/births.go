@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"sort"
+
 	"abad/batch"
 	"abad/bft"
 )
@@ -65,6 +67,24 @@ func (m *memory) expire(forgotten taken) {
 			m.horizon = born
 		}
 	}
+}
+
+// Newer describes the newer half of what the log remembers. Older births can expire with any block.
+type Newer struct {
+	Blocks uint64 // how many it has, or can have
+	After  uint64 // times up to this one are older
+}
+
+// Newer returns the newer half of the memory.
+func (m *Machine) Newer() Newer {
+	mem := m.memory
+	older := sort.Search(len(mem.epochs), func(i int) bool {
+		return len(mem.epochs)-i <= mem.limits.Blocks/2 && mem.counted(i) <= mem.limits.Values/2
+	})
+	if older == 0 {
+		return Newer{Blocks: uint64(mem.limits.Blocks / 2)}
+	}
+	return Newer{Blocks: uint64(len(mem.epochs) - older), After: mem.epochs[older-1].wall + mem.limits.Skew}
 }
 
 // nextHorizon returns the horizon for the next block under rules 2. Earlier rules let theirs follow the clocks back, so

@@ -21,12 +21,13 @@ var ErrEarly = errors.New("the id is from the future, so this node has not put t
 // expiry says which values no block will take.
 type expiry struct {
 	times, heights ledger.Births
+	newer          ledger.Newer
 	final          bool // under rules 2 what has expired stays so
 }
 
 func expiryOf(log *ledger.Machine) *expiry {
 	heights := log.ExpiredHeights()
-	return &expiry{log.ExpiredBirths(), heights, heights != ledger.Births{}}
+	return &expiry{log.ExpiredBirths(), heights, log.Newer(), heights != ledger.Births{}}
 }
 
 // youngAge is the age up to which earlier rules refuse no value at once. Only a block can show that the log's time was

@@ -85,6 +85,18 @@ func (n *Node) peersInTouch() (count int) {
 	return count
 }
 
+// maySoonExpire reports whether a birth is so old that the log could refuse it although this node misses only a few blocks.
+func (n *Node) maySoonExpire(birth uint64) bool {
+	e := n.batcher.expiry.Load()
+	switch {
+	case n.config.Rules < 2 || e == nil:
+		return false
+	case birth >= batch.FirstHeight:
+		return birth-batch.FirstHeight+e.newer.Blocks < n.knownHeight()
+	}
+	return ledger.TimeOf(birth) > 0 && (birth <= e.newer.After || n.Height()+e.newer.Blocks/2 < n.knownHeight())
+}
+
 // seemsEarly reports whether a birth is in the future as far as this node knows. It may be behind, or its clock slow, so
 // only a block can tell. Its clock may also be as fast as the id's. So it goes by the log's too, if a block can come.
 func (n *Node) seemsEarly(birth uint64) bool {

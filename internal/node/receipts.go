@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"sync/atomic"
@@ -24,19 +25,30 @@ type Receipt = logstore.Receipt
 func (n *Node) Enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 	t, err := n.batcher.enqueue(came, vs...)
 	if err == nil {
-		t.doubtful = n.anySeemsEarly(vs[:t.count]) || n.head.leaving()
+		t.doubtful, t.head = n.anyDoubtful(vs[:t.count]), n.head
 	}
 	return t, err
 }
 
-// anySeemsEarly looks only at the latest time and the greatest height in the ids.
-func (n *Node) anySeemsEarly(vs []batch.Value) bool {
-	var timed, latest uint64
+// anyDoubtful reports whether a block may refuse one of the values for its birth. It looks only at the extremes.
+func (n *Node) anyDoubtful(vs []batch.Value) bool {
+	var times, heights birthSpan
 	for i := range vs {
-		born := vs[i].ID.Birth()
-		timed, latest = max(timed, ledger.TimeOf(born)), max(latest, born)
+		if born := vs[i].ID.Birth(); born >= batch.FirstHeight {
+			heights.add(born)
+		} else if ledger.TimeOf(born) > 0 {
+			times.add(born)
+		}
 	}
-	return n.seemsEarly(latest) || timed > 0 && timed != latest && n.seemsEarly(timed)
+	doubtful := func(s birthSpan) bool { return s.last > 0 && (n.maySoonExpire(s.first) || n.seemsEarly(s.last)) }
+	return doubtful(times) || doubtful(heights)
+}
+
+// birthSpan is the earliest and the latest of some births.
+type birthSpan struct{ first, last uint64 }
+
+func (s *birthSpan) add(birth uint64) {
+	s.first, s.last = min(cmp.Or(s.first, birth), birth), max(s.last, birth)
 }
 
 // Submit enqueues a value and waits for its receipt.
@@ -74,7 +86,8 @@ type Ticket struct {
 	result    *batchResult
 	first     int // index in the batch
 	count     int
-	doubtful  bool // only a block counts as stored: a value seems to be from the future, or the node may leave before
+	doubtful  bool  // only a block counts as stored: a value seems to be from the future, or may soon expire
+	head      *head // says whether the node leaves; may be nil
 }
 
 // Len is the number of values, at least one.
@@ -106,9 +119,10 @@ func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
 func (t *Ticket) Stored(ctx context.Context) error { return t.StoredAt(ctx, 0) }
 
 // StoredAt waits until value i is on this node's disk, or its result is known. After that the node does not drop it as
-// early. If one of the values seems to be from the future, or the node leaves the cluster, it waits for the block instead.
+// early. If one of the values seems to be from the future or may soon expire, or the node leaves the cluster, it waits for the
+// block instead.
 func (t *Ticket) StoredAt(ctx context.Context, i int) error {
-	if t.doubtful {
+	if t.doubtful || t.head != nil && t.head.leaving() {
 		_, err := t.Wait(ctx, i)
 		return err
 	}

@@ -1,0 +1,117 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"abad/batch"
+)
+
+// promised reports whether a node says within a moment that a value is on its disk, as with a 202.
+func (s scene) promised(t *Ticket) bool {
+	ctx, cancel := context.WithTimeout(within(s.t), time.Second)
+	defer cancel()
+	return t.Stored(ctx) == nil
+}
+
+// A node misses a few blocks, far fewer than the log remembers. Whatever it has accepted meanwhile gets into the log, also if
+// the id was old.
+func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
+	forgetful(t, 2, func(s scene) {
+		var ids []batch.ValueID
+		for i := range 30 {
+			time.Sleep(2 * time.Second)
+			ids = append(ids, s.nodes[0].NewID(), bornIn(0, "").ID)
+			s.put(0, bornIn(0, fmt.Sprint(i)))
+		}
+		s.quiet()
+		s.network.set(0, frozen)
+		tickets := map[batch.ValueID]*Ticket{}
+		for _, id := range append(ids, s.nodes[0].NewID(), bornIn(0, "").ID) {
+			if ticket, err := s.nodes[0].Enqueue(time.Now(), batch.Value{ID: id, Payload: []byte("late")}); err == nil {
+				tickets[id] = ticket
+			}
+		}
+		for id, ticket := range tickets {
+			if !s.promised(ticket) {
+				delete(tickets, id)
+			}
+		}
+		if len(tickets) < 2 {
+			s.t.Errorf("only %d values are accepted", len(tickets))
+		}
+		for range 2 {
+			s.submit(1, nil)
+		}
+		s.network.set(0, present)
+		for id, ticket := range tickets {
+			if _, err := ticket.Wait(within(s.t), 0); err != nil {
+				s.t.Errorf("value %s was accepted: %v", id, err)
+			}
+		}
+	})
+}
+
+// A node that knows that it is far behind cannot tell what has expired.
+func TestNoPromiseFromFarBehind(t *testing.T) {
+	forgetful(t, 2, func(s scene) {
+		s.submit(3, nil)
+		old := []batch.Value{{ID: s.nodes[3].NewID(), Payload: []byte("height")}, bornIn(0, "time")}
+		s.kill(3)
+		s.put(0, bornIn(time.Second, "moves the horizon"))
+		s.forget()
+		release := make(chan struct{})
+		for i := range 3 {
+			s.kill(i)
+			s.confs[i].hooks.answer = func(ctx context.Context, _ byte, answer func() ([]byte, error)) ([]byte, error) {
+				if err := awaitClosed(ctx, release); err != nil {
+					return nil, err
+				}
+				return answer()
+			}
+		}
+		s.startAll()
+		n := s.nodes[3]
+		eventually(s.t, "node 3 knows that it is behind", func() bool { return n.knownHeight() > 40 })
+		var tickets []*Ticket
+		for _, v := range append(old, batch.Value{ID: n.NewID(), Payload: []byte("new")}) {
+			ticket, err := n.Enqueue(time.Now(), v)
+			if err != nil {
+				s.t.Fatal(err)
+			}
+			if tickets = append(tickets, ticket); s.promised(ticket) != (string(v.Payload) == "new") {
+				s.t.Errorf("the value %q: only the new one is to be accepted", v.Payload)
+			}
+		}
+		close(release)
+		for _, ticket := range tickets[:len(old)] {
+			if _, err := ticket.Wait(within(s.t), 0); !errors.Is(err, ErrExpired) {
+				s.t.Errorf("an old id: %v", err)
+			}
+		}
+	})
+}
+
+// A client waits for its receipt, and gets a 202 when its time is up. In between the log says that the node leaves.
+func TestNoPromiseOnceTheEndIsKnown(t *testing.T) {
+	forgetful(t, 2, func(s scene) {
+		s.submit(3, nil)
+		s.quiet()
+		n := s.nodes[3]
+		s.network.partition(func(from, _ int) bool { return from == 3 })
+		ticket, err := n.Enqueue(time.Now(), batch.Value{ID: n.NewID(), Payload: []byte("last")})
+		for _, stays := range s.nodes[:3] {
+			err = errors.Join(err, stays.Succeed(within(s.t), [32]byte{1}))
+		}
+		if err != nil {
+			s.t.Fatal(err)
+		}
+		eventually(s.t, "node 3 knows that it leaves", n.head.leaving)
+		if s.promised(ticket) {
+			s.t.Error("the node accepts a value that no other one has")
+		}
+	})
+}
