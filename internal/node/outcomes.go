@@ -160,6 +160,12 @@ func (n *Node) requestedMessage(r outcomeRequest) []byte {
 // them, may rest on a retired key alone.
 func (n *Node) sureOfEarlierEras() bool { return n.Height() >= n.config.Ended.Last().Height }
 
+// vouchesForOutcomes reports whether the node may sign the certificate of a final vote, see [Node.sureOfEarlierEras].
+func (d *driver) vouchesForOutcomes() bool {
+	keys := d.decider.keys
+	return keys.Rules < outcome.Rules || d.head.height.Load() >= keys.Ended.Last().Height
+}
+
 // gatherSignature signs, asks all peers for their shares, and combines the first f+1 that are good. If there are fewer,
 // it returns nil, and how many members have answered. If every correct peer is expected to have the outcome sooner or later,
 // those that lack it are asked again, until it is the turn of other outcomes.

@@ -73,7 +73,7 @@ func (d *driver) startJobs(r replica.Ready) {
 	for _, out := range r.Decided {
 		if out.Endorse {
 			d.certifier.endorse(out)
-		} else {
+		} else if d.vouchesForOutcomes() { // otherwise [Node.askForResults] gets the certificate later
 			d.certifier.signDecision(out)
 		}
 	}
