@@ -46,7 +46,7 @@ type Agreement struct {
 	Proposals []Proposal `json:"proposals,omitempty"` // in log order, while it is open
 	Value     []byte     `json:"value,omitempty"`     // the agreed value
 	For       []bft.ID   `json:"for,omitempty"`       // the nodes that proposed it, among the n-f that count
-	At        Position   `json:"at"`                  // position of the last proposal that counted
+	At        Position   `json:"at"`                  // position of the last proposal that counted; of the next value if it counted as a repeat
 }
 
 // Proposal is the proposal of one node, as it is in the log.

@@ -13,6 +13,7 @@ import (
 	"abad/coin"
 	"abad/internal/agree"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/ledger"
@@ -166,15 +167,40 @@ func (n *Node) readBlock(height uint64) (final []outcome.Outcome, err error) {
 	return final, err
 }
 
-// readProposals returns the values of a block that may be proposals or outcomes.
+// readProposals returns the values of a block that may be proposals or outcomes. One that the block has skipped gets the index of
+// the next value.
 func (n *Node) readProposals(height uint64) (found []agree.Payload, err error) {
-	err = n.Scan(height, n.driver.intake.plain.has, outcome.May, func(number int, index uint64, v batch.Value) error {
-		if agree.Is(v.Payload) || outcome.Is(v.Payload) {
-			found = append(found, agree.Payload{Index: index, Batch: number, Data: bytes.Clone(v.Payload)})
+	block, err := n.Block(height)
+	if err != nil {
+		return nil, err
+	}
+	rereads, first := n.rulesOf(block.Header.Era) >= outcome.Rules, uint64(0)
+	for number, t := range block.Batches {
+		index := first
+		if first += uint64(t.Kept()); n.driver.intake.plain.has(t.Digest) {
+			continue
 		}
-		return nil
-	})
-	return found, err
+		var data []byte
+		some := false
+		err := logstore.LookTaken(n.store, height, t.Digest, func(data []byte) { some = logstore.HasAny(data, outcome.May) })
+		if err == nil && some {
+			data, err = logstore.ReadTaken(n.store, height, t.Digest)
+		}
+		if err != nil {
+			return nil, n.Missing(height, err)
+		} else if !some {
+			continue
+		}
+		for i, v := range batch.Values(data) {
+			if (!t.Skipped(i) || rereads && outcome.Rereads(v.ID.Birth())) && (agree.Is(v.Payload) || outcome.Is(v.Payload)) {
+				found = append(found, agree.Payload{Index: index, Batch: number, Data: bytes.Clone(v.Payload)})
+			}
+			if !t.Skipped(i) {
+				index++
+			}
+		}
+	}
+	return found, nil
 }
 
 // save stores the book if it has changed.
@@ -275,7 +301,7 @@ func (n *Node) Propose(ctx context.Context, name string, value []byte) (agree.Ag
 		case err != nil:
 			return agree.Agreement{}, err
 		}
-		if err := n.submitAndRead(ctx, batch.Value{ID: n.NewID(), Payload: p.Encode()}); err != nil {
+		if err := n.submitAndRead(ctx, batch.Value{ID: randomID(), Payload: p.Encode()}); err != nil {
 			return agree.Agreement{}, err
 		}
 	}
@@ -301,7 +327,7 @@ func (n *Node) proposal(name string, value []byte) (p agree.Proposal, counts boo
 }
 
 // submitAndRead submits a proposal or a record, and waits until the agreer has read its block. The caller checks
-// whether it has counted: it may have expired, or have been hidden behind a forged one.
+// whether it has counted: a block can have more than is read.
 func (n *Node) submitAndRead(ctx context.Context, v batch.Value) error {
 	receipt, err := n.Submit(ctx, v)
 	if errors.Is(err, ErrExpired) {
@@ -310,7 +336,8 @@ func (n *Node) submitAndRead(ctx context.Context, v batch.Value) error {
 	if err != nil {
 		return err
 	}
-	return n.agreer.wait(ctx, n.driver.stopped, func(*agree.Book) bool { return n.agreer.height >= receipt.Block })
+	block := max(receipt.Block, n.Height()) // the receipt may be that of a copy
+	return n.agreer.wait(ctx, n.driver.stopped, func(*agree.Book) bool { return n.agreer.height >= block })
 }
 
 // Agreement returns the state of a name, or [agree.ErrUnknown].

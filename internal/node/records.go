@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"crypto/rand"
 	"slices"
 	"sync"
 
@@ -98,11 +99,20 @@ func (n *Node) submitRecords(ctx context.Context) {
 // recordValue returns the value with which a record is submitted first. Its id is the same at all nodes, so the log usually
 // has the record once. The id has no birth, and needs none: a repeat does no harm.
 func recordValue(r outcome.Record) batch.Value {
-	v := batch.Value{Payload: r.Encode()}
-	digest := bft.Sum(v.Payload)
-	copy(v.ID[:], digest[:])
-	v.ID[6] = 4<<4 | v.ID[6]&0xf
-	return v
+	payload := r.Encode()
+	digest := bft.Sum(payload)
+	return batch.Value{ID: withoutBirth(batch.ValueID(digest[:])), Payload: payload}
+}
+
+// randomID returns a new id for a record or a proposal. It has no birth, see [outcome.Rereads].
+func randomID() (id batch.ValueID) {
+	rand.Read(id[:]) // never fails
+	return withoutBirth(id)
+}
+
+func withoutBirth(id batch.ValueID) batch.ValueID {
+	id[6] = 4<<4 | id[6]&0xf
+	return id
 }
 
 // submitRecord submits a verified record until the log has an outcome of its topic, or ctx ends.
@@ -122,6 +132,6 @@ func (n *Node) submitRecord(ctx context.Context, r outcome.Record) {
 			_ = backoff.Wait(ctx)
 			continue
 		}
-		v.ID = n.NewID()
+		v.ID = randomID()
 	}
 }

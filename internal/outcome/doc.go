@@ -20,5 +20,5 @@
 // Limits. The driver stores outcomes for ever, and nothing is in memory. To verify a signature takes more than a
 // millisecond, and a faulty node can fill a block with forged records and proposals. So the first forged record ends
 // the reading of its batch, and of a block with very many such batches only the first ones and some others are read.
-// A node submits its record again until the log has the outcome.
+// A node submits its record again until the log has the outcome. A copy that was not read does not use it up: see [Rereads].
 package outcome

@@ -20,6 +20,11 @@ const (
 // MaxPerBlock is how many outcomes a block can make final. So many fit into one write of a store.
 const MaxPerBlock = 512
 
+// Rereads reports whether a record or a proposal is read although its block has skipped it. Otherwise a faulty node could copy
+// each one behind a forged one, where it is not read, and the true batch would only repeat it. A value without a birth is
+// skipped for no other reason, so the log has all that is read.
+func Rereads(birth uint64) bool { return birth == 0 }
+
 // Config says whose log it is.
 type Config struct {
 	Cluster bft.Hash
@@ -29,7 +34,7 @@ type Config struct {
 }
 
 // Read returns the outcomes that a block makes final. The block has [Rules] or later ones, and payloads are its records
-// and proposals. The driver stores the outcomes before it reads the next block.
+// and proposals, with those that it [Rereads]. The driver stores the outcomes before it reads the next block.
 //
 // If it is the book's next block, the book reads the proposals. What they reach is only nominated, until a later block
 // has its record.

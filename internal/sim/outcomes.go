@@ -82,18 +82,17 @@ func (n *node) readBlock() {
 	n.readSoon()
 }
 
-// payloadsOf returns the records and proposals that a block has taken.
+// payloadsOf returns the records and proposals that are read in a block.
 func (w *world) payloadsOf(b *ledger.Block) (list []agree.Payload) {
 	index := uint64(0)
 	for number, t := range b.Batches {
 		for i, v := range w.batches[w.numbers[t.Digest]].values {
-			if t.Skipped(i) {
-				continue
-			}
-			if data := w.payloads[v]; data != nil {
+			if data := w.payloads[v]; data != nil && (!t.Skipped(i) || outcome.Rereads(v.Birth())) {
 				list = append(list, agree.Payload{Index: index, Batch: number, Data: data})
 			}
-			index++
+			if !t.Skipped(i) {
+				index++
+			}
 		}
 	}
 	return list
@@ -214,7 +213,7 @@ func (n *node) submitRecord(r outcome.Record) {
 }
 
 // submitErrand submits a payload, unless its topic has an outcome or the last attempt is still unread. At first all nodes
-// use the same id, which has no birth.
+// use the same id. None has a birth.
 func (n *node) submitErrand(e errand, payload []byte) {
 	w := n.w
 	if n.disk.hasOutcome(e.Topic) || n.liar != nil && n.liar.mute {
@@ -228,7 +227,7 @@ func (n *node) submitErrand(e errand, payload []byte) {
 	}
 	v, known := w.carriers[string(payload)]
 	if again || e.proposal {
-		v = w.carrier(n.birth(), payload)
+		v = w.carrier(0, payload)
 	} else if !known {
 		v = w.carrier(0, payload)
 		w.carriers[string(payload)], w.lastRecord = v, []batch.Name{v}
