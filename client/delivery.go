@@ -338,8 +338,8 @@ func (d *delivery) believed(ctx context.Context, p *parcel) error {
 			err, voices = r.refusal, alike
 		}
 	}
-	// A faulty node that has the value can wait until its id is due, and can cause a conflict at all others.
-	forged := len(d.each) > 1 && (statusOf(err) == http.StatusTooEarly || statusOf(err) == http.StatusConflict)
+	// All nodes see an early value, and a faulty one can wait until its id is due. One that is asked can cause a conflict at all others.
+	forged := statusOf(err) == http.StatusTooEarly || len(d.each) > 1 && statusOf(err) == http.StatusConflict
 	switch {
 	case !p.sent, len(p.Payload) == 0 && voices > 0: // no block has an empty value
 		return err

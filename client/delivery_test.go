@@ -170,7 +170,7 @@ func TestWhoIsBelieved(t *testing.T) {
 		"too large for two":           {hosts{large, nil, nil, large}, 413, true},
 		"too large, but one has it":   {hosts{pending, large, large, large}, 413, false},
 		"different reasons":           {hosts{large, of(4, 401)}, 413, false},
-		"early at the only node":      {hosts{of(4, 425)}, 425, true},
+		"early at the only node":      {hosts{of(4, 425)}, 425, false},
 		"early, so one can keep it":   {hosts{of(4, 425), of(4, 425), of(4, 425), of(4, 425)}, 425, false},
 		"early, and a liar holds it":  {hosts{pending, of(4, 425), of(4, 425), of(4, 425)}, 425, false},
 		"a conflict at the only node": {hosts{of(4, 409)}, 409, true},

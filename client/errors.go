@@ -220,7 +220,7 @@ func (c *Client) streamRefusal(a api.Answer) *Error {
 // streamHints stand in for those of the node, which the answers of a stream do not have.
 var streamHints = map[uint16]string{
 	http.StatusGone:     "an earlier submission of it may be in the log: to find out, submit it alone under the same id",
-	http.StatusTooEarly: "an earlier submission of it can still get into the log: send it again later under the same id, or under a new one if you have sent it only this once",
+	http.StatusTooEarly: "other nodes have seen it, so it can still get into the log: send it again later under the same id",
 }
 
 func short(text string) string {

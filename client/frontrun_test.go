@@ -11,6 +11,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
+	"abad/internal/server/apitest"
 )
 
 // frontRun is a correct node that has taken a value and is slow. Meanwhile a faulty one has put other content into the log
@@ -87,4 +88,23 @@ func TestAFrontRunSealedValueIsSealedAgain(t *testing.T) {
 			t.Errorf("the log is %q: %v", e.texts(), err)
 		}
 	})
+}
+
+// The client's only node is correct, and refuses an id from the future. Its peers have seen the value by then, and a faulty
+// one puts it into the log when it is due.
+func TestAnEarlyValueCanStillGetIn(t *testing.T) {
+	cluster, ctx := apitest.StartCluster(t, 4, nil), t.Context()
+	c, faulty := connect(t, client.Config{URL: cluster.URLs[0]}), cluster.Nodes[3]
+	v := batch.Value{ID: batch.NewIDAfter(20, [16]byte{}), Payload: []byte("pay 10")}
+	p := must(c.Pipeline(ctx))
+	defer p.Close()
+	p.Send(v.ID, v.Payload)
+	piped := must(p.Next()).Err
+	for faulty.Height() < 20 {
+		must(faulty.Submit(ctx, batch.Value{ID: faulty.NewID(), Payload: []byte("other")}))
+	}
+	r := must(faulty.Submit(ctx, v))
+	if statusOf(piped) != http.StatusTooEarly || !isUnsettled(piped) {
+		t.Errorf("the value is in block %d after: %v", r.Block, piped)
+	}
 }

@@ -53,7 +53,7 @@ type Answer struct {
 	ID      batch.ValueID
 	Receipt Receipt // valid if Err is nil
 	// Err has the meanings of the package comment. A pipeline hears only one node. So if the client has several, each
-	// refusal is in an [*Unsettled], and if it has one, an earlier submission may be in the log after status 410 or 425.
+	// refusal is in an [*Unsettled]. If it has one, status 425 is, and an earlier submission may be in the log after status 410.
 	// [Client.SubmitID] finds out.
 	Err  error
 	Came time.Time // when the answer arrived
@@ -185,6 +185,8 @@ func (p *Pipeline) Next() (Answer, error) {
 	if answer.Err != nil && len(p.client.each) > 1 {
 		answer.Err = &Unsettled{ID: id, Err: answer.Err}
 		p.leave(answer.Err)
+	} else if hasStatus(answer.Err, http.StatusTooEarly) { // the node's peers have seen the value
+		answer.Err = &Unsettled{ID: id, Err: answer.Err}
 	}
 	return answer, nil
 }

@@ -74,7 +74,7 @@ func (c *Client) SubmitAll(ctx context.Context, payloads [][]byte) []Answer {
 //
 //	409  the id belongs to another value
 //	410  the id is too old for the log to take the value, and the log does not have it
-//	425  the time or height in the id is too far ahead
+//	425  the time or height in the id is too far ahead; always in an [*Unsettled]
 func (c *Client) SubmitID(ctx context.Context, id batch.ValueID, payload []byte) (Receipt, error) {
 	answers, _ := c.deliver(ctx, []batch.Value{{ID: id, Payload: payload}}, false)
 	return answers[0].Receipt, answers[0].Err

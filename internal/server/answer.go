@@ -128,8 +128,8 @@ func (s *Server) explain(err error) *problem {
 			withHint("an earlier submission of it may be in the log: abad proof ID or GET /v1/values/ID tells; %s", whenNewID)
 	case errors.Is(err, node.ErrEarly):
 		return problemf(http.StatusTooEarly, "%s", err).
-			withHint("if another node has the value, it can still get into the log: send it again later under the same id; " +
-				"if you have sent it only this once, take a new id, or leave the id out and the node makes one that needs no clock")
+			withHint("other nodes have seen the value, so it can still get into the log: send it again later under the same id; " +
+				"for new values leave the id out, and the node makes one that needs no clock")
 	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
 		return stopping()
 	case errors.Is(err, logstore.ErrPruned):
