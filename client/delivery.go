@@ -274,7 +274,7 @@ func (c *Client) locate(ctx context.Context, v batch.Value) (Receipt, error) {
 	var at api.Value
 	err := c.get(ctx, "/v1/values/"+v.ID.String(), bounds{maxReceipt, maxReceipt}, &at)
 	switch {
-	case hasStatus(err, http.StatusNotFound) && !olderNode(err):
+	case isDenial(err):
 		return Receipt{}, errNotInLog
 	case err != nil:
 		return Receipt{}, err

@@ -47,12 +47,14 @@ func refusing(status int, take func(batch.Value), rest http.Handler) http.Handle
 				w.Write(api.Answer{Kind: api.Refused, Status: uint16(status), Reason: "no"}.Append(nil))
 			}
 		case strings.HasPrefix(r.URL.Path, "/v1/values/"):
-			w.WriteHeader(http.StatusNotFound)
+			notInLog(w, r)
 		default:
 			rest.ServeHTTP(w, r)
 		}
 	})
 }
+
+var notInLog = replying(http.StatusNotFound, api.Error{Error: "no such value"})
 
 func drop(batch.Value) {}
 
@@ -118,7 +120,7 @@ func TestOneNodeCannotRepeatOrDenyAValue(t *testing.T) {
 func denying(h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method == http.MethodGet && strings.HasPrefix(r.URL.Path, "/v1/values/") && !strings.HasSuffix(r.URL.Path, "/proof") {
-			w.WriteHeader(http.StatusNotFound)
+			notInLog(w, r)
 			return
 		}
 		h.ServeHTTP(w, r)
@@ -150,6 +152,13 @@ func TestWhoIsBelieved(t *testing.T) {
 		}
 		gone.ServeHTTP(w, r)
 	})
+	proxy := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodGet && r.URL.Path != "/v1/status" {
+			http.NotFound(w, r)
+			return
+		}
+		gone.ServeHTTP(w, r)
+	})
 	for name, c := range map[string]struct {
 		nodes   hosts
 		status  int
@@ -161,6 +170,7 @@ func TestWhoIsBelieved(t *testing.T) {
 		"two of four":                 {hosts{gone, nil, gone, nil}, 410, true},
 		"two of four, and one hangs":  {hosts{hangs, gone, gone, nil}, 410, true},
 		"the others cannot tell":      {hosts{gone, unsure, unsure, unsure}, 410, false},
+		"a proxy does not find it":    {hosts{gone, proxy, nil, nil}, 410, false},
 		"a liar says that f is 0":     {hosts{of(1, 410), nil, nil, nil}, 410, false},
 		"a liar says that f is 85":    {hosts{of(256, 410), gone, nil, nil}, 410, true},
 		"two are not f+1 of seven":    {hosts{of(7, 410), of(7, 410)}, 410, false},

@@ -110,6 +110,7 @@ func nodeOf(t *testing.T, release string) http.Handler {
 			http.NewResponseController(w).EnableFullDuplex()
 		}
 		r.Header.Del(api.CodesHeader) // nodes ignore headers that they do not know
+		r.Header.Del(api.OwnIDHeader)
 		status, answer := http.StatusTeapot, api.Error{Error: "a teapot"}
 		if _, errs := check.ValidateHttpRequest(r); len(errs) > 0 {
 			status, answer.Error = http.StatusBadRequest, fmt.Sprintf("there is no parameter %q here", errs[0].ParameterName)

@@ -256,7 +256,7 @@ func TestExpiredID(t *testing.T) {
 			case r.URL.Path == "/v1/log":
 				fmt.Fprintf(w, `{"values":[{"block":3,"index":1,"id":"%s","value":"%s"}],"next":"4.0","height":9}`, id, base64.StdEncoding.EncodeToString([]byte(answer.value)))
 			case answer.status != http.StatusOK:
-				w.WriteHeader(answer.status)
+				replying(answer.status, api.Error{Error: what})(w, r)
 			default:
 				fmt.Fprintf(w, `{"id":"%s","state":"%s","block":3,"index":1}`, id, answer.state)
 			}

@@ -81,7 +81,7 @@ func (c *Client) SubmitID(ctx context.Context, id batch.ValueID, payload []byte)
 }
 
 // SubmitOrdered puts values into the log in this order, and waits until all are there.
-// Values of other clients may come between them. It retries like [Client.SubmitID].
+// Values of other clients may come between them, and a faulty node can get copies of later ones in first. It retries like [Client.SubmitID].
 //
 // There is an answer for each value. If one is refused, the others still get into the
 // log. An error concerns all values.
