@@ -15,6 +15,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"abad/api"
 	"abad/batch"
 	"abad/client"
 	"abad/internal/server"
