@@ -115,6 +115,7 @@ var apart = []room{
 	{"browser", "tier"},
 	{"soak", ""},
 	{"soak/knobs", "ledger"},
+	{"spec", ""},
 	{"sim", "text codec bft batch coin rbc aba acs ledger decision agree outcome replica coin/cointest"},
 	{"sim/exhaust", ""},
 	{"sim/play", "bft aba acs sim"},
