@@ -38,7 +38,7 @@ module adversary {
       | Echo(_) => if (plan.hold == 0) 0 else late(0, 1, 2)
       | Ready(_) => late(0, 1, 2)
       | BVal(a) => late(a.r, a.v, 2)
-      | Aux(a) => late(a.r, a.v, 3)
+      | Aux(a) => late(a.r, a.v, 3) + (if (isRandom(a.r)) x.receiver % 2 * 2 else 0)
       | Conf(a) => 4 * a.r + (if (a.vs == Set(wanted(x.receiver, a.r))) 1 else 3)
       | Share(r) => if (plan.early) 0 else 4 * r + 6
       | Decide(_) => 4 * plan.rounds + 8

@@ -125,7 +125,7 @@ module epoch {
     if (not(some(bin) and some(vals))) t
     else if (not(isRandom(r))) { ...t, ends: t.ends.append(vals) }
     else {
-      val u = t.send("CONF", Set(Conf({ r: r, vs: vals })))
+      val u = t.send(if (vals == bin) "CONF" else "CONF of less than bin", Set(Conf({ r: r, vs: vals })))
       val confirmed = quorum(bin, VALUES.map(vs => { vs: vs, by: s.senders(Conf({ r: r, vs: vs })) }))
       if (some(confirmed)) { ...u, ends: u.ends.append(confirmed) }.send("SHARE", Set(Share(r))) else u
     }

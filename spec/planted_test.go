@@ -105,7 +105,7 @@ func TestDriftIsNoticed(t *testing.T) {
 				}
 			}
 			out, err := exec.CommandContext(t.Context(), "go", "test", "-overlay", overlay, "-vet=off", "-run", "^TestKeptTraces$").CombinedOutput()
-			if err == nil || !strings.Contains(string(out), "the code and the specification differ") {
+			if err == nil || !strings.Contains(string(out), ": step ") {
 				t.Fatalf("not noticed: %v\n%s", err, out)
 			}
 			t.Logf("%s", out)

@@ -129,6 +129,9 @@ func (c *cluster) take(s step, number int) error {
 			c.seen[s.Node][out.Slot] = out.Hash
 		case acs.Decided:
 			c.met[outcome(slices.Contains(c.Setup.Suspects, out.Slot), out.Accepted)] = true
+			if slot := m.Slot(out.Slot); slot.Unanimous && slot.Rounds == 1 && slot.Aux.Len() > 0 {
+				c.met["decide before round 0 ends"] = true
+			}
 		}
 	}
 	if m.Done() != wasDone {
@@ -291,7 +294,7 @@ func outcome(suspected, in bool) string { return fmt.Sprintf("suspected: %v, in:
 // sights is what the real code must show in the kept traces.
 var sights = []string{
 	"send VAL", "send ECHO", "send READY", "send FETCH", "send FOUND", "send BVAL", "send AUX", "send CONF", "send SHARE", "send DECIDE",
-	"acs.Seen", "acs.Delivered", "acs.Decided", "acs.StartTimeout", "acs.Complete", "done",
+	"acs.Seen", "acs.Delivered", "acs.Decided", "acs.StartTimeout", "acs.Complete", "done", "decide before round 0 ends",
 	outcome(false, false), outcome(false, true), outcome(true, false), outcome(true, true),
 }
 
