@@ -51,18 +51,22 @@ var drifts = []plant{
 	{"complete-undelivered", acsFile, "if !ok || v && !sl.delivered {", "if !ok || v && false {"},
 }
 
-// bugs are changes of the specification, each with an invariant that it violates.
-var bugs = []struct {
+// bug is a change of the specification, with an invariant that it violates.
+type bug struct {
 	plant
 	violates string
-	seed     uint64 // of a sample that shows it, to save time. After a change another one has to be found.
-}{
-	{plant{"decide-against-the-coin", specFile, "if (s.ends[r] == s.coin(r)) on.decide", "if (s.ends[r] != BITS) on.decide"}, "agreement", 1},
-	{plant{"header-from-anybody", specFile, "if (i == s.proposer) {", "if (true) {"}, "validity", 1},
+	seed     uint64 // of a sample that shows it. If a change of the .qnt files spoils it, the test samples on, and logs a new one.
+}
+
+var bugs = []bug{
+	{plant{"decide-against-the-coin", specFile, "if (s.ends[r] == s.coin(r)) on.decide", "if (s.ends[r] != BITS) on.decide"}, "agreement", 0x2565},
+	{plant{"one-decide-0-is-believed", specFile, "s.senders(Decide(v)).size() >= AMPLIFY", "s.senders(Decide(v)).size() > F * v"}, "agreement", 0xc90},
+	{plant{"unanimity-decides-0", specFile, "if (unanimous) Set(1)", "if (unanimous) Set(0)"}, "validity", 1},
+	{plant{"echo-quorum-f+1", specFile, "union(also).size() >= ECHO", "union(also).size() >= AMPLIFY"}, "deliverable", 1},
 	{plant{"unanimity-of-one", specFile, "s.sendersOf(FIRST_VOTES).size() >= N", "s.sendersOf(FIRST_VOTES).size() >= 1"}, "deliverable", 1},
 	{plant{"settled-at-once", specFile, "some(s.decided))).length() >= WAIT", "some(s.decided))).length() >= 0"}, "enoughIn", 1},
-	{plant{"no-re-propose", specFile, "if (not(some(hs)) or s.hasSent(READIES)) s", "if (not(some(hs)) or s.hasSent(READIES) or s.rejected) s"}, "notStuck", 1},
-	{plant{"halt-at-decision", specFile, "s.senders(Decide(v)).size() >= WAIT", "s.senders(Decide(v)).size() >= 0"}, "notStuck", 1},
+	{plant{"no-re-propose", specFile, "if (not(some(hs)) or s.hasSent(READIES)) s", "if (not(some(hs)) or s.hasSent(READIES) or s.rejected) s"}, "notStuck", 0x29d},
+	{plant{"halt-at-decision", specFile, "s.senders(Decide(v)).size() >= WAIT", "s.senders(Decide(v)).size() >= 0"}, "notStuck", 0x6e3},
 }
 
 // apply returns the changed file.
@@ -113,21 +117,12 @@ func TestDriftIsNoticed(t *testing.T) {
 	}
 }
 
-// findBugs shows that sampling finds planted bugs. Each takes a run of Quint, so most turns have none.
-func findBugs(t *testing.T, q quint) {
-	share, of := tier.Turn(t, 4*len(bugs))
-	if *everyPlant {
-		share, of = 0, 1
+// findBug shows that sampling finds a planted bug.
+func findBug(t *testing.T, q quint, b bug) {
+	out, err := q.run(t, limit, b.apply(t), b.seed, 5*batch)
+	_, found, _ := strings.Cut(out, "[violation]")
+	if err == nil || !strings.Contains(found, b.violates) {
+		t.Fatalf("%s is not violated: %v\n%s", b.violates, err, verdict(out))
 	}
-	for i := share; i < len(bugs); i += of {
-		b := bugs[i]
-		t.Run(b.name, func(t *testing.T) {
-			out, err := q.run(t, limit, b.apply(t), b.seed, 5*batch)
-			_, found, _ := strings.Cut(out, "[violation]")
-			if err == nil || !strings.Contains(found, b.violates) {
-				t.Fatalf("%s is not violated: %v\n%s", b.violates, err, verdict(out))
-			}
-			t.Logf("sample %d:%s", strings.Count(out, "> setup"), found)
-		})
-	}
+	t.Logf("sample %d:%s", strings.Count(out, "> setup"), found)
 }

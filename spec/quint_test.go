@@ -18,7 +18,7 @@ import (
 var update = flag.Bool("update", false, "sample new traces, and keep them in "+keptFile)
 
 const (
-	// limit is for one run of Quint. A batch takes about a minute of CPU.
+	// limit is for one run of Quint. A batch takes about two minutes of CPU.
 	limit = 20 * time.Minute
 	// batch is how many samples a long run of Quint takes.
 	batch = 40
@@ -112,13 +112,22 @@ func TestSamples(t *testing.T) {
 		_, err := q.run(t, 100*time.Millisecond, readFile(t, specFile), 1, 1e6)
 		wantError(t, "a million samples", err, "time limit")
 	})
-	t.Run("new", func(t *testing.T) { replayNew(t, q) })
-	t.Run("planted", func(t *testing.T) { findBugs(t, q) })
+	// Quint takes ten seconds to start, so a turn has one run: in one of four, that of a planted bug.
+	share, of := tier.Turn(t, 4*len(bugs))
+	all := of == 1 || *everyPlant
+	if all || share >= len(bugs) {
+		t.Run("new", func(t *testing.T) { replayNew(t, q) })
+	}
+	for i, b := range bugs {
+		if all || share == i {
+			t.Run(b.name, func(t *testing.T) { findBug(t, q, b) })
+		}
+	}
 }
 
 func replayNew(t *testing.T, q quint) {
 	turn, _ := tier.Turn(t, 1<<30)
-	seed, samples := tier.Seed(t, uint64(turn)), 4
+	seed, samples := tier.Seed(t, uint64(turn)), 2
 	if tier.Hunt(t) > 0 {
 		samples = batch
 	}
