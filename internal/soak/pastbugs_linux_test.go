@@ -42,7 +42,7 @@ func TestHistoriesFindPastBugs(t *testing.T) {
 			hunt := exec.CommandContext(t.Context(), "go", "test", overlay(t, pastBugs[name]), "-vet=off", "-count=1", "-timeout=2h", "-run=^TestHistoriesOfFourNodes$", ".")
 			hunt.Env = append(os.Environ(), bugEnv+"="+name, keepEnv+"="+t.TempDir(), "ABAD_HUNT=1h")
 			out, _ := hunt.CombinedOutput()
-			found := regexp.MustCompile(`(?m)`+violation+`.*$|after .*: map`).FindAll(out, -1)
+			found := regexp.MustCompile(`(?m)`+violation+`.*$|after \S*:`).FindAll(out, -1)
 			if len(found) < 2 {
 				t.Fatalf("it is not found:\n%s", out)
 			}

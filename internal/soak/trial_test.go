@@ -221,7 +221,7 @@ func (t *trial) await(what string, check func() error) {
 			return
 		}
 		if time.Now().After(late) {
-			t.h.locked(func() { t.h.violate("progress", "no %s within %v: %v", what, 2*patience, err) })
+			t.h.locked(func() { t.h.violate("progress", "waited in vain for %s, %v: %v", what, 2*patience, err) })
 			t.tellStatus()
 		}
 		pause = min(pause, time.Second)
@@ -289,15 +289,13 @@ func (t *trial) conclude(r *rand.Rand) {
 	if !w.oldRules.Load() {
 		w.names++
 		for _, q := range []question{voteOn(w.names), agreementOn(w.names)} {
-			t.try(q.outcome(), func(ctx context.Context) error { w.offer(ctx, r, q); return w.outcomeAt(ctx, correct[0].target, q) })
+			t.putQuestion(r, q, correct...)
 		}
 	}
 	for number := range w.names + 1 {
 		for _, q := range []question{voteOn(number), agreementOn(number)} {
 			if _, known := t.h.facts[q.outcome()]; known {
-				for _, p := range someOf(r, 2, correct) {
-					t.try(q.outcome()+" at "+p.name, func(ctx context.Context) error { return w.outcomeAt(ctx, p.target, q) })
-				}
+				t.putQuestion(r, q, someOf(r, 2, correct)...)
 			}
 		}
 	}
@@ -315,6 +313,21 @@ func (t *trial) conclude(r *rand.Rand) {
 	t.h.conclude(log)
 	w.checkDecisions(t.keys)
 	t.checkLogs()
+}
+
+// putQuestion makes the members answer a question, perhaps once more, and waits for its outcome at some of them.
+func (t *trial) putQuestion(r *rand.Rand, q question, at ...*process) {
+	offered := false
+	for _, p := range at {
+		t.try(q.outcome()+" at "+p.name, func(ctx context.Context) error {
+			if !offered {
+				t.workload.offer(ctx, r, q)
+			}
+			err := t.workload.outcomeAt(ctx, p.target, q)
+			offered = err == nil
+			return err
+		})
+	}
 }
 
 // readLog reads the log of a process up to a position at least, with all sealed values opened.
