@@ -1,11 +1,9 @@
 package exhaust
 
 import (
-	"fmt"
 	"testing"
 
 	"abad/internal/sim/flp"
-	"abad/internal/tier"
 )
 
 // One random round, in every order of deliveries and with every lie.
@@ -17,13 +15,7 @@ import (
 //
 // Progress: when everything is delivered, every node has sent its share. If it has the
 // coin, it has decided or gone on.
-func TestRandomRound(t *testing.T) {
-	tier.Slow(t)
-	for _, shares := range tier.Share(t, []int{0, 1, 2}, 3) {
-		t.Run(fmt.Sprint(shares, " shares"), func(t *testing.T) { testRandomRound(t, shares) })
-	}
-}
-
+//
 // shares is the number of shares from other correct nodes that can arrive. With its own share, a
 // node needs one to learn the coin. If none can arrive, the game ends at the coin.
 func testRandomRound(t *testing.T, shares int) {
@@ -49,8 +41,7 @@ func testRandomRound(t *testing.T, shares int) {
 
 // The same round where every node tosses for itself: whatever happens, nobody decides, and
 // everybody goes on.
-func TestTossedRound(t *testing.T) {
-	tier.Slow(t)
+func testTossedRound(t *testing.T) {
 	found := search(t, abaQuotients(t, flp.Local, 0), func(s State) string {
 		if s.Any()>>abaDecide != 0 {
 			return "a node decides by its own toss"

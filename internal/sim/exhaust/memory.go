@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"hash/maphash"
 	"reflect"
+	"slices"
 	"unsafe"
 )
 
@@ -16,6 +17,7 @@ type layout struct {
 	flat  []span    // bytes without pointers and without padding
 	refs  []ref     // pointers and slices
 	texts []uintptr // offsets of strings
+	words []uintptr // offsets of the words of interfaces and functions
 }
 
 type span struct{ at, length uintptr }
@@ -25,6 +27,13 @@ type ref struct {
 	slice bool
 	typ   reflect.Type // of the slice, or of the target
 	elem  *layout
+	spare []pool // by number of elements
+}
+
+// pool holds the memory of scratch copies.
+type pool struct {
+	copy, used int // so many blocks are in use by this copy
+	blocks     []unsafe.Pointer
 }
 
 // layouts holds the layouts by type. It is not safe for concurrent use.
@@ -59,7 +68,10 @@ func (ls layouts) add(l *layout, t reflect.Type, at uintptr) {
 		l.refs = append(l.refs, r)
 	case reflect.String:
 		l.texts = append(l.texts, at)
-	case reflect.Interface, reflect.Func:
+	case reflect.Interface:
+		l.words = append(l.words, at, at+t.Size()/2)
+	case reflect.Func:
+		l.words = append(l.words, at)
 	case reflect.Map, reflect.Chan, reflect.UnsafePointer:
 		panic("exhaust: a " + t.String() + " in a machine cannot be copied")
 	default:
@@ -73,16 +85,34 @@ func (ls layouts) add(l *layout, t reflect.Type, at uintptr) {
 
 // copier copies and hashes states of one type.
 type copier[S any] struct {
-	layouts
+	walker
+	root  *layout
+	spare S
+}
+
+type walker struct {
+	shared []unsafe.Pointer // see [Node].Shared
+	copies int              // scratch copies so far
 	buffer []byte
+}
+
+func newCopier[S any](shared ...unsafe.Pointer) *copier[S] {
+	return &copier[S]{walker: walker{shared: shared}, root: layouts{}.of(reflect.TypeFor[S]())}
 }
 
 // fresh returns a copy of *p and of everything that it points to.
 func (c *copier[S]) fresh(p *S) *S {
 	made := new(S)
-	*made = *p
-	c.of(reflect.TypeFor[S]()).own(unsafe.Pointer(made))
+	c.copy(c.root, unsafe.Pointer(made), unsafe.Pointer(p), false)
 	return made
+}
+
+// scratch is like fresh, but the next call reuses the memory. Most events lead to a state
+// that is known already.
+func (c *copier[S]) scratch(p *S) *S {
+	c.copies++
+	c.copy(c.root, unsafe.Pointer(&c.spare), unsafe.Pointer(p), true)
+	return &c.spare
 }
 
 // key is a 128-bit hash. The probability of a collision among a million states is
@@ -94,58 +124,117 @@ var seeds = [2]maphash.Seed{maphash.MakeSeed(), maphash.MakeSeed()}
 // hash returns a hash of said, of *p, and of everything that it points to.
 func (c *copier[S]) hash(p *S, said Said) key {
 	c.buffer = binary.LittleEndian.AppendUint64(c.buffer[:0], uint64(said))
-	c.buffer = c.of(reflect.TypeFor[S]()).append(c.buffer, unsafe.Pointer(p))
+	c.buffer = c.append(c.root, c.buffer, unsafe.Pointer(p))
 	return key{maphash.Bytes(seeds[0], c.buffer), maphash.Bytes(seeds[1], c.buffer)}
 }
 
-// own replaces everything that the value at p points to by copies.
-func (l *layout) own(p unsafe.Pointer) {
-	for _, r := range l.refs {
-		target := (*unsafe.Pointer)(unsafe.Add(p, r.at)) // the first word of a slice is its array
-		if *target == nil {
+// header is how a slice lies in memory.
+type header struct {
+	array    unsafe.Pointer
+	len, cap int
+}
+
+// target returns what r points to in the value at p, and the number of elements to follow.
+func (w *walker) target(r *ref, p unsafe.Pointer) (unsafe.Pointer, int) {
+	target := *(*unsafe.Pointer)(unsafe.Add(p, r.at))
+	switch {
+	case r.slice:
+		return target, (*header)(unsafe.Add(p, r.at)).len
+	case target == nil || slices.Contains(w.shared, target):
+		return target, 0
+	}
+	return target, 1
+}
+
+// copy copies a value and everything that it points to.
+func (w *walker) copy(l *layout, to, from unsafe.Pointer, scratch bool) {
+	for _, s := range l.flat {
+		copy(s.of(to), s.of(from))
+	}
+	for _, at := range l.texts {
+		*(*string)(unsafe.Add(to, at)) = *(*string)(unsafe.Add(from, at))
+	}
+	for _, at := range l.words {
+		*(*unsafe.Pointer)(unsafe.Add(to, at)) = *(*unsafe.Pointer)(unsafe.Add(from, at))
+	}
+	for i := range l.refs {
+		r := &l.refs[i]
+		old, count := w.target(r, from)
+		made := old
+		if count > 0 && scratch {
+			made = r.reuse(count, w.copies)
+		} else if count > 0 {
+			made = r.allocate(count)
+		}
+		if r.slice {
+			*(*header)(unsafe.Add(to, r.at)) = header{made, count, count}
+		} else {
+			*(*unsafe.Pointer)(unsafe.Add(to, r.at)) = made
+		}
+		if r.elem.plain() {
+			all := span{0, uintptr(count) * r.elem.size}
+			copy(all.of(made), all.of(old))
 			continue
 		}
-		count := 1
-		if r.slice {
-			old := reflect.NewAt(r.typ, unsafe.Pointer(target)).Elem()
-			count = old.Len()
-			made := reflect.MakeSlice(r.typ, count, count)
-			reflect.Copy(made, old)
-			old.Set(made)
-		} else {
-			made := reflect.New(r.typ)
-			made.Elem().Set(reflect.NewAt(r.typ, *target).Elem())
-			*target = made.UnsafePointer()
-		}
-		if len(r.elem.refs) > 0 {
-			for i := range count {
-				r.elem.own(unsafe.Add(*target, uintptr(i)*r.elem.size))
-			}
+		for i := range uintptr(count) {
+			w.copy(r.elem, unsafe.Add(made, i*r.elem.size), unsafe.Add(old, i*r.elem.size), scratch)
 		}
 	}
 }
 
+// plain reports whether a value has neither pointers nor padding.
+func (l *layout) plain() bool { return len(l.flat) == 1 && l.flat[0].length == l.size }
+
+func (s span) of(p unsafe.Pointer) []byte {
+	return unsafe.Slice((*byte)(unsafe.Add(p, s.at)), s.length)
+}
+
+func (r *ref) allocate(count int) unsafe.Pointer {
+	if r.slice {
+		return reflect.MakeSlice(r.typ, count, count).UnsafePointer()
+	}
+	return reflect.New(r.typ).UnsafePointer()
+}
+
+// reuse returns memory that this scratch copy has not used yet.
+func (r *ref) reuse(count, copy int) unsafe.Pointer {
+	for len(r.spare) <= count {
+		r.spare = append(r.spare, pool{})
+	}
+	p := &r.spare[count]
+	if p.copy != copy {
+		p.copy, p.used = copy, 0
+	}
+	if p.used == len(p.blocks) {
+		p.blocks = append(p.blocks, r.allocate(count))
+	}
+	p.used++
+	return p.blocks[p.used-1]
+}
+
 // append appends an unambiguous encoding of the value at p.
-func (l *layout) append(buffer []byte, p unsafe.Pointer) []byte {
+func (w *walker) append(l *layout, buffer []byte, p unsafe.Pointer) []byte {
 	for _, s := range l.flat {
-		buffer = append(buffer, unsafe.Slice((*byte)(unsafe.Add(p, s.at)), s.length)...)
+		buffer = append(buffer, s.of(p)...)
 	}
 	for _, at := range l.texts {
 		text := *(*string)(unsafe.Add(p, at))
-		buffer = binary.LittleEndian.AppendUint64(buffer, uint64(len(text)))
-		buffer = append(buffer, text...)
+		buffer = append(binary.AppendUvarint(buffer, uint64(len(text))), text...)
 	}
-	for _, r := range l.refs {
-		target := (*unsafe.Pointer)(unsafe.Add(p, r.at))
-		count := 1
-		if r.slice {
-			count = len(*(*[]byte)(unsafe.Pointer(target)))
-		} else if *target == nil {
-			count = 0
+	for i := range l.refs {
+		r := &l.refs[i]
+		target, count := w.target(r, p)
+		if target == nil {
+			buffer = append(buffer, 0) // code can tell nil from empty
+			continue
 		}
-		buffer = append(buffer, byte(count), byte(count>>8), byte(count>>16))
-		for i := range count {
-			buffer = r.elem.append(buffer, unsafe.Add(*target, uintptr(i)*r.elem.size))
+		buffer = binary.AppendUvarint(buffer, uint64(count)+1)
+		if r.elem.plain() {
+			buffer = append(buffer, span{0, uintptr(count) * r.elem.size}.of(target)...)
+			continue
+		}
+		for i := range uintptr(count) {
+			buffer = w.append(r.elem, buffer, unsafe.Add(target, i*r.elem.size))
 		}
 	}
 	return buffer

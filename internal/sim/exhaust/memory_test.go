@@ -24,7 +24,7 @@ func sample() *outer {
 }
 
 func TestCopiesAreApart(t *testing.T) {
-	c := copier[outer]{layouts: layouts{}}
+	c := newCopier[outer]()
 	x := sample()
 	y := c.fresh(x)
 	if !reflect.DeepEqual(x, y) || c.hash(x, 0) != c.hash(y, 0) {
@@ -46,6 +46,12 @@ func TestCopiesAreApart(t *testing.T) {
 		if c.hash(x, 0) == c.hash(y, 0) {
 			t.Errorf("%s does not change the hash", name)
 		}
+		if change(c.scratch(x)); !reflect.DeepEqual(x, sample()) || !reflect.DeepEqual(c.scratch(x), x) {
+			t.Fatalf("%s of a scratch copy changes the original, or the next copy", name)
+		}
+	}
+	if c.hash(&outer{}, 0) == c.hash(&outer{list: []*inner{}}, 0) {
+		t.Error("nil and empty have the same hash")
 	}
 	if c.hash(x, 0) == c.hash(x, 1) {
 		t.Error("what was said does not change the hash")

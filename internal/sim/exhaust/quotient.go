@@ -30,7 +30,8 @@ func Minimize(g *Graph) *Quotient {
 	q := &Quotient{Events: g.Events}
 	class := make([]int32, len(g.said))
 	bySignature := map[string]int32{}
-	for s := len(g.said) - 1; s >= 0; s-- {
+	for _, id := range slices.Backward(g.order) {
+		s := int(id)
 		c, ok := q.ofSuccessor(g, class, s)
 		if !ok {
 			moves := classify(g, class, s, -1)
@@ -80,6 +81,7 @@ func signature(said Said, moves []move) string {
 		buffer = append(buffer, byte(said>>(8*x)))
 	}
 	for _, m := range moves {
+		// There are at most 64 events.
 		buffer = append(buffer, byte(m.event), byte(m.to), byte(m.to>>8), byte(m.to>>16), byte(m.to>>24))
 	}
 	return string(buffer)

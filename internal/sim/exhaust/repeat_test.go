@@ -37,6 +37,8 @@ func TestRepeatsHaveNoEffect(t *testing.T) {
 		repeat(t, r, rbc.New(q, bft.ID(self), rbcLiar), rbcNames(cast[:len(cast)-1]), func(m *rbc.Machine, e int) Said {
 			return model.drive(self, m, m.Handle(cast[e].from, cast[e].msg))
 		})
+		slot := slotSample(r).node(self)
+		repeat(t, r, slot.Start, slot.Events, slot.Deliver)
 	}
 }
 
@@ -44,7 +46,7 @@ func TestRepeatsHaveNoEffect(t *testing.T) {
 // ones again.
 func repeat[S any](t *testing.T, r *rand.Rand, start *S, events []Event, deliver func(*S, int) Said) {
 	t.Helper()
-	c := copier[S]{layouts: layouts{}}
+	c := newCopier[S]()
 	m := c.fresh(start)
 	var order []int
 	var said Said
@@ -60,7 +62,7 @@ func repeat[S any](t *testing.T, r *rand.Rand, start *S, events []Event, deliver
 		}
 		order = append(order, e)
 		for _, old := range slices.Backward(order) {
-			if again := deliver(m, old); again != 0 || c.hash(m, 0) != before {
+			if again := deliver(m, old); again&^said != 0 || c.hash(m, 0) != before {
 				t.Fatalf("%s, again, says %b", events[old].Name, again)
 			}
 		}

@@ -2,6 +2,7 @@ package exhaust
 
 import (
 	"fmt"
+	"math/bits"
 )
 
 // State is the visible part of one state of the whole system, and of what can follow.
@@ -33,28 +34,39 @@ type Found struct {
 //
 // The function bad returns what is wrong with a state, or an empty string. It is called
 // once per state, after all states that can follow. The search ends at the first bad
-// state.
-func Search(nodes []*Quotient, bad func(State) string) Found {
+// state. If there is an error, nothing was found and nothing shown.
+func Search(nodes []*Quotient, limits Limits, bad func(State) string) (Found, error) {
 	s := searcher{
-		nodes: nodes, bad: bad, at: make([]int32, len(nodes)),
+		nodes: nodes, limits: limits, bad: bad, at: make([]int32, len(nodes)),
 		stands: make([]map[spot]stand, len(nodes)), future: map[uint64]Said{},
 	}
+	places := uint64(1)
 	for i, q := range nodes {
+		if err := checkEvents(q.Events, len(nodes)); err != nil {
+			return Found{}, err
+		}
+		var over uint64
+		if over, places = bits.Mul64(places, uint64(q.Classes())); over != 0 {
+			return Found{}, fmt.Errorf("%w: the classes of %d nodes do not fit into 64 bits", ErrLimit, i+1)
+		}
 		s.at[i], s.stands[i] = q.start, map[spot]stand{}
 	}
-	s.visit()
-	s.found.States = len(s.future)
-	return s.found
+	if s.visit(); s.err != nil {
+		return Found{}, s.err
+	}
+	return s.found, nil
 }
 
 type searcher struct {
 	nodes  []*Quotient
+	limits Limits
 	bad    func(State) string
 	at     []int32 // the current class of each node
 	stands []map[spot]stand
 	future map[uint64]Said // by state
 	path   []step
 	found  Found
+	err    error
 }
 
 type step struct {
@@ -77,20 +89,28 @@ func (s *searcher) visit() Said {
 	if future, ok := s.future[place]; ok {
 		return future
 	}
+	if s.err = s.limits.admit(s.found.States); s.err != nil {
+		return 0
+	}
+	s.found.States++
 	state := State{Said: make([]Said, len(s.nodes)), Quiet: true}
 	for i, q := range s.nodes {
 		state.Said[i] = q.said[s.at[i]]
 	}
 	state.Future = state.Any()
 	for i := range s.nodes {
-		here := s.stand(i, state.Said)
+		here, err := s.stand(i, state.Said)
+		if err != nil {
+			s.err = err
+			return 0
+		}
 		state.Quiet = state.Quiet && here.quiet
 		class := s.at[i]
 		for _, stride := range here.strides {
 			s.at[i] = stride.to
 			s.path = append(s.path, step{i, stride.events})
 			state.Future |= s.visit()
-			if s.found.Bad != "" {
+			if s.found.Bad != "" || s.err != nil {
 				return 0
 			}
 			s.path = s.path[:len(s.path)-1]
@@ -108,7 +128,7 @@ func (s *searcher) visit() Said {
 }
 
 // stand returns what node i can do now.
-func (s *searcher) stand(i int, said []Said) stand {
+func (s *searcher) stand(i int, said []Said) (stand, error) {
 	at := spot{class: s.at[i]}
 	for e, event := range s.nodes[i].Events {
 		if event.From == Faulty {
@@ -116,7 +136,7 @@ func (s *searcher) stand(i int, said []Said) stand {
 		} else if said[event.From]>>event.Letter&1 != 0 {
 			at.enabled |= 1 << e
 			if event.After&^said[i] != 0 {
-				panic("exhaust: " + event.Name + " came before what it answers; the model is wrong")
+				return stand{}, fmt.Errorf("%w: %s comes before what it answers", ErrModel, event.Name)
 			}
 		}
 	}
@@ -125,7 +145,7 @@ func (s *searcher) stand(i int, said []Said) stand {
 		here = s.nodes[i].stridesFrom(at)
 		s.stands[i][at] = here
 	}
-	return here
+	return here, nil
 }
 
 func (s *searcher) trace() {

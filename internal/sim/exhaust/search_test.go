@@ -13,6 +13,7 @@ import (
 type toy struct {
 	got   uint16
 	place uint8
+	said  Said
 }
 
 const (
@@ -37,6 +38,9 @@ func newToySystem(r *rand.Rand) *toySystem {
 			}
 		}
 		s.events[i] = append(s.events[i], Event{From: Faulty})
+		if r.IntN(2) == 0 {
+			s.events[i][r.IntN(len(s.events[i]))].Until = 4
+		}
 		for p := range toyPlaces {
 			for range s.events[i] {
 				s.to[i][p] = append(s.to[i][p], uint8(r.IntN(toyPlaces)))
@@ -52,12 +56,13 @@ func newToySystem(r *rand.Rand) *toySystem {
 }
 
 func (s *toySystem) deliver(i int, x *toy, e int) Said {
-	if x.got>>e&1 != 0 {
+	if x.got>>e&1 != 0 || x.said&s.events[i][e].Until != 0 {
 		return 0
 	}
 	p := x.place
 	x.got |= 1 << e
 	x.place = s.to[i][p][e]
+	x.said |= s.says[i][p][e]
 	return s.says[i][p][e]
 }
 
@@ -93,7 +98,7 @@ func (s *toySystem) dumb(x toyState, known map[toyState]Said, all map[[toyNodes]
 	future, quiet := x.said[0]|x.said[1]|x.said[2], true
 	for i := range toyNodes {
 		for e, event := range s.events[i] {
-			if x.nodes[i].got>>e&1 != 0 || event.From != Faulty && x.said[event.From]>>event.Letter&1 == 0 {
+			if x.nodes[i].got>>e&1 != 0 || x.said[i]&event.Until != 0 || event.From != Faulty && x.said[event.From]>>event.Letter&1 == 0 {
 				continue
 			}
 			quiet = quiet && event.From == Faulty
@@ -123,7 +128,7 @@ func TestSearchAgainstNaiveOne(t *testing.T) {
 			g, err := Explore(Node[toy]{
 				Start: &toy{}, Said: [toyNodes]Said{1, 0, 2}[i], Events: s.events[i],
 				Deliver: func(x *toy, e int) Said { return s.deliver(i, x, e) },
-			})
+			}, limits(t))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -132,7 +137,7 @@ func TestSearchAgainstNaiveOne(t *testing.T) {
 			nodes = append(nodes, q)
 		}
 		got := map[[toyNodes]Said]*seen{}
-		Search(nodes, func(x State) string {
+		_, err := Search(nodes, limits(t), func(x State) string {
 			key := [toyNodes]Said(x.Said)
 			if got[key] == nil {
 				got[key] = new(seen)
@@ -140,6 +145,9 @@ func TestSearchAgainstNaiveOne(t *testing.T) {
 			got[key].add(x.Quiet, x.Future)
 			return ""
 		})
+		if err != nil {
+			t.Fatal(err)
+		}
 		if !maps.EqualFunc(want, got, func(a, b *seen) bool { return a.quiet == b.quiet && slices.Equal(a.futures, b.futures) }) {
 			t.Fatalf("seed %d: the dumb search sees %d combinations, this one %d, or they differ in what follows", seed, len(want), len(got))
 		}
@@ -160,17 +168,17 @@ func TestTrace(t *testing.T) {
 			return Said(bit(x.place == 1*3+2)) // a, then b
 		},
 	}
-	g, err := Explore(node)
+	g, err := Explore(node, limits(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := Search([]*Quotient{Minimize(g)}, func(s State) string {
+	found, err := Search([]*Quotient{Minimize(g)}, limits(t), func(s State) string {
 		if s.Any() != 0 {
 			return "said"
 		}
 		return ""
 	})
-	if found.Bad != "said" || !slices.Equal(found.Trace, []string{"node 0 gets a", "node 0 gets b"}) {
+	if err != nil || found.Bad != "said" || !slices.Equal(found.Trace, []string{"node 0 gets a", "node 0 gets b"}) {
 		t.Errorf("%+v", found)
 	}
 }
@@ -180,7 +188,7 @@ func TestOneOfIsChecked(t *testing.T) {
 	_, err := Explore(Node[toy]{
 		Start: &toy{}, Said: 1, OneOf: OneOf{3}, Events: []Event{{Name: "a", From: Faulty}},
 		Deliver: func(*toy, int) Said { return 2 },
-	})
+	}, limits(t))
 	if err == nil {
 		t.Error("no error")
 	}

@@ -5,8 +5,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"abad/internal/tier"
 )
@@ -40,7 +42,75 @@ func TestSearchFindsWhatADefenceKeepsOut(t *testing.T) {
 		}, {
 			"the share leaves with CONF", "aba/settle.go",
 			"r.confSent = true\n", "r.confSent = true\n\t\tm.askCoin(s, coin.Release)\n",
-			"TestRandomRound", "both V = {0} and V = {1} can still come",
+			"TestLargeSearches/random,0shares", "both V = {0} and V = {1} can still come",
+		}, {
+			"READY is a vote only if it is the sender's first", "acs/slot.go",
+			"msg.RBC.Kind == rbc.Ready && sl.readies.Add(from)", "msg.First && sl.readies.Add(from)",
+			"TestSlot/round0,plain", "?",
+		}, {
+			"every READY counts as a first vote", "acs/slot.go",
+			"Values: aba.One, First: msg.First}", "Values: aba.One, First: true}",
+			"TestSlot/round0,plain,suspected", "?",
+		}, {
+			"READY after a rejection has the flag First", "acs/slot.go",
+			"wrapped.First = !sl.agreement.SentBVal(false)", "wrapped.First = true",
+			"TestSlot/round0,plain,suspected", "?",
+		}, {
+			"AUX goes out with a rejection too", "aba/aba.go",
+			"if v && m.cfg.Proven && m.current == 0 {", "if m.cfg.Proven && m.current == 0 {",
+			"TestSlot/round0,plain", "?",
+		}, {
+			"AUX(0,1) puts 1 into bin", "aba/aba.go",
+			"m.sendAux(&s, m.round(0), v)\n", "m.sendAux(&s, m.round(0), v)\nm.round(0).bin |= One\n",
+			"TestSlot/round0,plain", "?",
+		}, {
+			"the proposer does not count as an echo", "rbc/rbc.go",
+			"m.echoes.reached(m.quorum.Echo(), m.proposer)", "m.echoes.reached(m.quorum.Echo())",
+			"TestSlot/broadcast", "?",
+		}, {
+			"n-f first votes are unanimous", "aba/settle.go",
+			"m.first[bit(v)].Len() < m.cfg.Quorum.All()", "m.first[bit(v)].Len() < m.cfg.Quorum.Wait()",
+			"TestSlot/round0,plain,suspected", "?",
+		}, {
+			"unanimous zeros decide, though a 1 may follow", "aba/settle.go",
+			"if v || !m.cfg.Repropose {", "if true {",
+			"TestLargeSearches/round0", "?",
+		}, {
+			"no 1 follows a 0", "acs/slot.go",
+			"ready = true\n", "if sl.rejected {\nreturn wrapped, false\n}\nready = true\n",
+			"TestSlot/broadcast", "?",
+		}, {
+			"a node that has rejected ignores Held", "acs/slot.go",
+			"step, err := sl.broadcast.Input(in)\n", "if _, held := in.(rbc.Held); held && sl.rejected {\nreturn nil\n}\nstep, err := sl.broadcast.Input(in)\n",
+			"TestLargeSearches/broadcast,correct,fetch", "?",
+		}, {
+			"suspects have the usual bias", "acs/slot.go",
+			"Bias:      !suspected,", "Bias: true,",
+			"TestSlot/round0,plain,suspected", "?",
+		}, {
+			"both values lead to 1, whatever the bias", "aba/settle.go",
+			"m.next(c)", "m.next(true)",
+			"TestSlot/round0,plain,suspected", "?",
+		}, {
+			"a decided slot ignores its broadcast", "acs/slot.go",
+			"step := sl.broadcast.Handle(from, msg.RBC)\n", "if sl.agreement.Done() {\nreturn false\n}\nstep := sl.broadcast.Handle(from, msg.RBC)\n",
+			"TestLargeSearches/broadcast,fetch", "?",
+		}, {
+			"a node that has decided waits for n-f others", "aba/settle.go",
+			"m.ahead().Len() < m.cfg.Quorum.Amplify()", "m.ahead().Len() < m.cfg.Quorum.Wait()",
+			"TestSlot/round1", "?",
+		}, {
+			"past rounds do not relay", "aba/settle.go",
+			"if touched <= m.current {", "if touched == m.current {",
+			"TestSlot/round1", "?",
+		}, {
+			"f DECIDE are believed", "aba/settle.go",
+			"if n >= m.cfg.Quorum.Amplify() {", "if n >= m.cfg.Quorum.Faulty() {",
+			"TestLargeSearches/round1,decide", "?",
+		}, {
+			"f+1 DECIDE halt", "aba/settle.go",
+			"if n >= m.cfg.Quorum.Wait() {", "if n >= m.cfg.Quorum.Amplify() {",
+			"TestLargeSearches/round1,decide", "?",
 		},
 	}
 	for _, c := range tier.Share(t, list, len(list)) {
@@ -81,12 +151,13 @@ func runWith(t *testing.T, file, old, changed, test string) string {
 		t.Fatal(err)
 	}
 	// The child ends by itself or with this test, and never later than its own limit.
-	cmd := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlayFile, "-count=1", "-timeout=5m",
-		"-run=^"+test+"$", ".")
-	cmd.Env = append(os.Environ(), "ABAD_HUNT=", "ABAD_TURN=") // the smallest search
+	cmd := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlayFile, "-count=1", "-timeout=20m",
+		"-run=^"+strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^")+"$", ".")
+	cmd.Env = append(os.Environ(), "ABAD_HUNT=1s") // so that it is the turn of every search
 	out, err := cmd.CombinedOutput()
 	if err == nil {
 		t.Fatalf("the test passes without the defence:\n%s", out)
 	}
+	t.Logf("%v of CPU time", (cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()).Round(time.Second))
 	return string(out)
 }
