@@ -45,7 +45,8 @@
 // If f = 1, AUX(0,1) goes out with READY, because 1 is then sure to join every bin. The
 // first correct node that sends READY(h) has an Echo quorum for h. If the proposer is
 // faulty, all other nodes in the quorum are correct, so everybody hears from the same
-// quorum. If the proposer is correct, everybody gets its header.
+// quorum. If the proposer is correct, everybody gets its header and echoes it. So the owner
+// must say [Held] even for a slot that this node has rejected.
 //
 // Departures from HoneyBadgerBFT: the broadcast carries a header that lists batches by
 // their hashes, instead of erasure-coded payload; broadcast and agreement are fused;

@@ -1,8 +1,8 @@
 // Package exhaust tries every order of deliveries in tiny cases, with the real code of
-// packages rbc and aba. There are four nodes, three of them correct. The faulty one may
+// packages rbc, aba and acs. There are four nodes, three of them correct. The faulty one may
 // send any message of its alphabet to any node at any time, and different ones to
 // different nodes. If the search finds no violation, there is none in these cases. The
-// results are in the tests.
+// results are in the tests. A search that reaches one of its [Limits] fails.
 //
 // Three nodes have some 10^12 states together, too many to visit one by one:
 //
@@ -14,21 +14,90 @@
 //     something. Silent arrivals at different nodes commute, so no order is missed.
 //
 // None of the three knows the rules of the protocols. They assume that a repeated
-// message has no effect, which a test checks, and that machines are deterministic. They
-// also rely on what a model says about the letters of correct nodes ([OneOf],
-// [Event].After), and check it. Another test compares them with a naive search of small
+// message has no effect, which a test samples, and that machines are deterministic. They
+// also rely on what a model says about letters and memory ([OneOf], [Event].After,
+// [Event].Until, [Node].Shared), and check it. Another test compares them with a naive search of small
 // random systems.
 //
-// The table has the size of each search. States are those of single nodes, and classes
-// are what remains of them after merging. Strides are the states of three nodes
-// together. The time is for one core, with all nodes explored.
+// # The slot
 //
-//	                                      states  classes  strides  time
-//	broadcast without retrieval            10981     1542     1895   1 s
-//	broadcast with retrieval               66569     3456     4583   4 s
-//	random round up to the coin           151488    11548     3022  12 s
-//	random round, own and one more share  302976    22632     5872  25 s
-//	random round, all correct shares      610112    36650     8877  90 s
+// Each correct node is an acs.Machine that hears of one slot. Its owner may say Reject and
+// Held at any time. The slot is too large for one search, so it is cut into the broadcast
+// and the constant rounds 0, 1 and 2. Each round is searched with both biases.
 //
-// make test searches broadcasts. The three searches of the random round take turns in make test-slow.
+// The search of the broadcast has a proposer that is faulty and has two headers, or one
+// that is correct. The agreement may halt at any time. It shows:
+//
+//	B1  All correct nodes send READY for the same header, and deliver no other.
+//	B2  If one correct node sends READY, in the end all do, and deliver the header.
+//
+// "In the end" is when all messages of correct nodes have arrived. The search of round 0
+// assumes B1 and B2, and lets an Echo quorum appear at any node at any time. It establishes
+// the invariant. The searches of rounds 1 and 2 assume the invariant of the round before, and
+// preserve it:
+//
+//	I1  If a correct node has decided v, no correct node decides 1-v or leaves the round with it.
+//	I2  A correct node decides v, or leaves the round with it, only if one came into the round with
+//	    v. Into round 0, a node comes with 1 by sending READY, and with 0 by rejecting.
+//	I3  If all correct nodes have come into the round, in the end all have left it or all have decided.
+//
+// I1 and I2 give agreement and validity. A slot that is in had a READY by I2, so by B2 its header
+// is delivered. By I3 nobody is stuck before the random round. The searches also show that
+// a round decides if all correct nodes come with the value of its coin, that a node halts only
+// when f+1 correct ones have decided, that all halt in the end if so many have, that a
+// slot called unanimous is never out, and that no correct node blames another.
+//
+// B2 and I3 need one thing of the owners: if the proposer is correct, each says Held in the
+// end, even after Reject. Otherwise one node's AUX(0,1) may never count. If the proposer
+// is faulty, Held may never come.
+//
+// # What the cuts assume
+//
+// Tests sample these two:
+//
+//   - Nodes in the same role do the same, so one of them is explored.
+//   - What a node does in a round depends on earlier rounds only through its estimate and its
+//     decision. A node comes into the round by forged votes, at any time, and votes of the round may
+//     arrive before that. Unanimity may still decide afterwards.
+//
+// These follow from reading the code, and are not checked:
+//
+//   - The broadcast does not depend on votes of the agreement, and the agreement depends on the
+//     broadcast only through READY. The searches named broadcast+round0 do without this cut, for one header.
+//   - Votes of later rounds only wait, or let a node that has decided start its next round.
+//   - DECIDE has the same effect if its sender decided in a later round than the one searched.
+//   - The two headers are alike, so the first READY of a correct node is for x. A third header,
+//     and malformed messages, give the faulty node nothing more.
+//
+// # What is not searched
+//
+//   - More than four nodes. So f is 1, and the slot always has the shortcut for AUX.
+//   - The rules of the epoch, which decide when to reject; several slots at once; a restart.
+//   - The slot from round 3 on. The random round is searched in aba alone, from one state: estimates
+//     0, 0 and 1, and no node has decided. No DECIDE and no share of the faulty node arrives there.
+//   - Options together that no line of the table has together. In particular, own messages are
+//     late only where no DECIDE arrives, and sets have one message each.
+//   - A faulty node that has another id than 3, or sends FETCH.
+//
+// # Sizes
+//
+// A search of the slot has these options in its name:
+//
+//	correct    the proposer is node 0, and not the faulty node
+//	fetch      FETCH and FOUND arrive
+//	plain      without the flag First of BVAL(0,0), and without the faulty node's READY for y
+//	decide     DECIDE arrives
+//	late       a node's own messages take any time; otherwise they arrive at once
+//	suspected  the bias is 0; otherwise it is 1
+//
+// States are those of a single node, the largest if they differ, and classes are what remains of them after
+// merging. Strides are the states of three nodes together. The time is CPU time on a
+// busy machine, with all nodes explored.
+//
+//TABLE
+//
+// make test runs the first group. Of the second, make test-slow runs one search or one planted
+// bug for each commit, and one more planted bug of the first group. make hunt runs all. So does
+//
+//	ABAD_HUNT=1s go test ./internal/sim/exhaust -v -timeout 2h -run .
 package exhaust

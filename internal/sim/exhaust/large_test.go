@@ -35,7 +35,7 @@ func bothBiases(models ...slotModel) (list []large) {
 	return list
 }
 
-// One search has its turn. Those that are too long even for that run in a hunt only. To
+// One search, or one planted bug, has its turn. Those that are too long even for that run in a hunt only. To
 // run one by its name, set ABAD_HUNT=1s.
 func TestLargeSearches(t *testing.T) {
 	tier.Slow(t)
@@ -49,16 +49,17 @@ func TestLargeSearches(t *testing.T) {
 		bothBiases(
 			slotModel{proposer: slotFaulty},
 			slotModel{proposer: slotFaulty, plain: true, lateSelf: true},
-			slotModel{proposer: slotFaulty, plain: true, decides: true},
 			slotModel{proposer: slotFaulty, round: 1, decides: true},
 			slotModel{proposer: slotFaulty, round: 1, lateSelf: true},
-			slotModel{proposer: slotFaulty, round: 2, decides: true},
 			slotModel{proposer: slotFaulty, round: 2, lateSelf: true},
 		),
 		[]large{randomRound(0), randomRound(1), {"tossed", testTossedRound}},
+		bugs(true),
 	)
 	if tier.Hunt(t) > 0 {
 		list = slices.Concat(list, []large{randomRound(2)}, bothBiases(
+			slotModel{proposer: slotFaulty, plain: true, decides: true},
+			slotModel{proposer: slotFaulty, round: 2, decides: true},
 			slotModel{proposer: slotFaulty, headers: 1, plain: true},
 			slotModel{proposer: 0, headers: 1, plain: true},
 		))

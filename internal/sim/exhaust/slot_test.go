@@ -140,8 +140,8 @@ func (model slotModel) unsafe(s State) string {
 			return fmt.Sprintf("a node decides or goes on with %d, which no correct node began with", v)
 		}
 	}
-	if has(said, slotUnanimous) && has(said, slotRejected) {
-		return "a slot is called unanimous that a correct node has rejected"
+	if has(said, slotUnanimous) && (has(said, slotDecided) || has(said, slotLeft)) {
+		return "a slot is called unanimous, and a node decides or goes on with 0"
 	}
 	if has(said, slotHalted) && count(s, 3<<slotDecide) < 2 {
 		return "a node halts before f+1 correct nodes have decided"

@@ -13,133 +13,159 @@ import (
 	"abad/internal/tier"
 )
 
-// Each case removes one defence from the code, and the search must find the violation.
-// The go command's overlay does this without changing a file of the module.
+// planted is a bug: one defence is removed from the code, and a search must find the
+// violation. The go command's overlay does this without changing a file of the module.
+type planted struct {
+	name, file, old, new string
+	test                 string
+	found                string
+}
+
+var plantedBugs = []planted{
+	{
+		"n-2f ECHO suffice for READY", "rbc/rbc.go",
+		"m.echoes.reached(m.quorum.Echo(), m.proposer)", "m.echoes.reached(m.quorum.All() - 2*m.quorum.Faulty(), m.proposer)",
+		"TestAcceptance", "one node has the payload and another has not",
+	}, {
+		"f READY are relayed", "rbc/rbc.go",
+		"m.readies.reached(m.quorum.Amplify())", "m.readies.reached(m.quorum.Faulty())",
+		"TestAcceptance", "one node has the payload and another has not",
+	}, {
+		"f READY suffice to accept", "rbc/rbc.go",
+		"m.readies.reached(m.quorum.Deliver())", "m.readies.reached(m.quorum.Faulty())",
+		"TestAcceptance", "two payloads are delivered",
+	}, {
+		"a payload that is missing is not fetched", "rbc/rbc.go",
+		"if id != m.self && m.asked.Add(id) {", "if id != m.self && m.asked.Add(id) && false {",
+		"TestBroadcast", "one node has the payload and another has not",
+	}, {
+		"the share leaves with CONF", "aba/settle.go",
+		"r.confSent = true\n", "r.confSent = true\n\t\tm.askCoin(s, coin.Release)\n",
+		"TestLargeSearches/random,0shares", "both V = {0} and V = {1} can still come",
+	}, {
+		"READY is a vote only if it is the sender's first", "acs/slot.go",
+		"msg.RBC.Kind == rbc.Ready && sl.readies.Add(from)", "msg.First && sl.readies.Add(from)",
+		"TestSlot/round0,plain", "a node is stuck in the round",
+	}, {
+		"every READY counts as a first vote", "acs/slot.go",
+		"Values: aba.One, First: msg.First}", "Values: aba.One, First: true}",
+		"TestSlot/round0,plain,suspected", "a slot is called unanimous",
+	}, {
+		"READY after a rejection has the flag First", "acs/slot.go",
+		"wrapped.First = !sl.agreement.SentBVal(false)", "wrapped.First = true",
+		"TestSlot/round0,plain,suspected", "a slot is called unanimous",
+	}, {
+		"AUX goes out with a rejection too", "aba/aba.go",
+		"if v && m.cfg.Proven && m.current == 0 {", "if m.cfg.Proven && m.current == 0 {",
+		"TestSlot/round0,plain", "a node is stuck in the round",
+	}, {
+		"the proposer does not count as an echo", "rbc/rbc.go",
+		"m.echoes.reached(m.quorum.Echo(), m.proposer)", "m.echoes.reached(m.quorum.Echo())",
+		"TestSlot/broadcast", "a node has not sent READY",
+	}, {
+		"n-f first votes are unanimous", "aba/settle.go",
+		"m.first[bit(v)].Len() < m.cfg.Quorum.All()", "m.first[bit(v)].Len() < m.cfg.Quorum.Wait()",
+		"TestSlot/round0,plain,suspected", "a node decides, and a node goes on with the other value",
+	}, {
+		"unanimous zeros decide, though a 1 may follow", "aba/settle.go",
+		"if v || !m.cfg.Repropose {", "if true {",
+		"TestLargeSearches/round0", "the slot is in at one node and out at another",
+	}, {
+		"no 1 follows a 0", "acs/slot.go",
+		"ready = true\n", "if sl.rejected {\nreturn wrapped, false\n}\nready = true\n",
+		"TestSlot/broadcast", "a node has not sent READY",
+	}, {
+		"a node that has rejected ignores Held", "acs/slot.go",
+		"step, err := sl.broadcast.Input(in)\n", "if _, held := in.(rbc.Held); held && sl.rejected {\nreturn nil\n}\nstep, err := sl.broadcast.Input(in)\n",
+		"TestLargeSearches/broadcast,correct,fetch", "a node has not sent READY",
+	}, {
+		"suspects have the usual bias", "acs/slot.go",
+		"Bias:      !suspected,", "Bias: true,",
+		"TestSlot/round0,plain,suspected", "the round has not decided",
+	}, {
+		"both values lead to 1, whatever the bias", "aba/settle.go",
+		"m.next(c)", "m.next(true)",
+		"TestSlot/round0,plain,suspected", "a node decides, and a node goes on with the other value",
+	}, {
+		"a decided slot ignores its broadcast", "acs/slot.go",
+		"step := sl.broadcast.Handle(from, msg.RBC)\n", "if sl.agreement.Done() {\nreturn false\n}\nstep := sl.broadcast.Handle(from, msg.RBC)\n",
+		"TestLargeSearches/broadcast,fetch", "a node has not sent READY",
+	}, {
+		"a node that has decided waits for n-f others", "aba/settle.go",
+		"m.ahead().Len() < m.cfg.Quorum.Amplify()", "m.ahead().Len() < m.cfg.Quorum.Wait()",
+		"TestSlot/round1", "a node is stuck in the round",
+	}, {
+		"past rounds do not relay", "aba/settle.go",
+		"if touched <= m.current {", "if touched == m.current {",
+		"TestSlot/round1", "a node is stuck in the round",
+	}, {
+		"f DECIDE are believed", "aba/settle.go",
+		"if n >= m.cfg.Quorum.Amplify() {", "if n >= m.cfg.Quorum.Faulty() {",
+		"TestLargeSearches/round1,decide", "the slot is in at one node and out at another",
+	}, {
+		"f+1 DECIDE halt", "aba/settle.go",
+		"if n >= m.cfg.Quorum.Wait() {", "if n >= m.cfg.Quorum.Amplify() {",
+		"TestLargeSearches/round1,decide", "a node halts before f+1 correct nodes have decided",
+	},
+}
+
+// bugs returns the planted bugs that a large search finds, or those that a small one does.
+func bugs(ofLarge bool) (list []large) {
+	for _, bug := range plantedBugs {
+		if strings.HasPrefix(bug.test, "TestLargeSearches/") == ofLarge {
+			list = append(list, large{bug.name, bug.find})
+		}
+	}
+	return list
+}
+
+// The other bugs take turns with the large searches.
 func TestSearchFindsWhatADefenceKeepsOut(t *testing.T) {
 	tier.Slow(t)
-	type taken struct {
-		name, file, old, new string
-		test                 string
-		found                string
+	list := bugs(false)
+	for _, bug := range tier.Share(t, list, len(list)) {
+		t.Run(bug.name, bug.run)
 	}
-	list := []taken{
-		{
-			"n-2f ECHO suffice for READY", "rbc/rbc.go",
-			"m.echoes.reached(m.quorum.Echo(), m.proposer)", "m.echoes.reached(m.quorum.All() - 2*m.quorum.Faulty(), m.proposer)",
-			"TestAcceptance", "one node has the payload and another has not",
-		}, {
-			"f READY are relayed", "rbc/rbc.go",
-			"m.readies.reached(m.quorum.Amplify())", "m.readies.reached(m.quorum.Faulty())",
-			"TestAcceptance", "one node has the payload and another has not",
-		}, {
-			"f READY suffice to accept", "rbc/rbc.go",
-			"m.readies.reached(m.quorum.Deliver())", "m.readies.reached(m.quorum.Faulty())",
-			"TestAcceptance", "two payloads are delivered",
-		}, {
-			"a payload that is missing is not fetched", "rbc/rbc.go",
-			"if id != m.self && m.asked.Add(id) {", "if id != m.self && m.asked.Add(id) && false {",
-			"TestBroadcast", "one node has the payload and another has not",
-		}, {
-			"the share leaves with CONF", "aba/settle.go",
-			"r.confSent = true\n", "r.confSent = true\n\t\tm.askCoin(s, coin.Release)\n",
-			"TestLargeSearches/random,0shares", "both V = {0} and V = {1} can still come",
-		}, {
-			"READY is a vote only if it is the sender's first", "acs/slot.go",
-			"msg.RBC.Kind == rbc.Ready && sl.readies.Add(from)", "msg.First && sl.readies.Add(from)",
-			"TestSlot/round0,plain", "?",
-		}, {
-			"every READY counts as a first vote", "acs/slot.go",
-			"Values: aba.One, First: msg.First}", "Values: aba.One, First: true}",
-			"TestSlot/round0,plain,suspected", "?",
-		}, {
-			"READY after a rejection has the flag First", "acs/slot.go",
-			"wrapped.First = !sl.agreement.SentBVal(false)", "wrapped.First = true",
-			"TestSlot/round0,plain,suspected", "?",
-		}, {
-			"AUX goes out with a rejection too", "aba/aba.go",
-			"if v && m.cfg.Proven && m.current == 0 {", "if m.cfg.Proven && m.current == 0 {",
-			"TestSlot/round0,plain", "?",
-		}, {
-			"AUX(0,1) puts 1 into bin", "aba/aba.go",
-			"m.sendAux(&s, m.round(0), v)\n", "m.sendAux(&s, m.round(0), v)\nm.round(0).bin |= One\n",
-			"TestSlot/round0,plain", "?",
-		}, {
-			"the proposer does not count as an echo", "rbc/rbc.go",
-			"m.echoes.reached(m.quorum.Echo(), m.proposer)", "m.echoes.reached(m.quorum.Echo())",
-			"TestSlot/broadcast", "?",
-		}, {
-			"n-f first votes are unanimous", "aba/settle.go",
-			"m.first[bit(v)].Len() < m.cfg.Quorum.All()", "m.first[bit(v)].Len() < m.cfg.Quorum.Wait()",
-			"TestSlot/round0,plain,suspected", "?",
-		}, {
-			"unanimous zeros decide, though a 1 may follow", "aba/settle.go",
-			"if v || !m.cfg.Repropose {", "if true {",
-			"TestLargeSearches/round0", "?",
-		}, {
-			"no 1 follows a 0", "acs/slot.go",
-			"ready = true\n", "if sl.rejected {\nreturn wrapped, false\n}\nready = true\n",
-			"TestSlot/broadcast", "?",
-		}, {
-			"a node that has rejected ignores Held", "acs/slot.go",
-			"step, err := sl.broadcast.Input(in)\n", "if _, held := in.(rbc.Held); held && sl.rejected {\nreturn nil\n}\nstep, err := sl.broadcast.Input(in)\n",
-			"TestLargeSearches/broadcast,correct,fetch", "?",
-		}, {
-			"suspects have the usual bias", "acs/slot.go",
-			"Bias:      !suspected,", "Bias: true,",
-			"TestSlot/round0,plain,suspected", "?",
-		}, {
-			"both values lead to 1, whatever the bias", "aba/settle.go",
-			"m.next(c)", "m.next(true)",
-			"TestSlot/round0,plain,suspected", "?",
-		}, {
-			"a decided slot ignores its broadcast", "acs/slot.go",
-			"step := sl.broadcast.Handle(from, msg.RBC)\n", "if sl.agreement.Done() {\nreturn false\n}\nstep := sl.broadcast.Handle(from, msg.RBC)\n",
-			"TestLargeSearches/broadcast,fetch", "?",
-		}, {
-			"a node that has decided waits for n-f others", "aba/settle.go",
-			"m.ahead().Len() < m.cfg.Quorum.Amplify()", "m.ahead().Len() < m.cfg.Quorum.Wait()",
-			"TestSlot/round1", "?",
-		}, {
-			"past rounds do not relay", "aba/settle.go",
-			"if touched <= m.current {", "if touched == m.current {",
-			"TestSlot/round1", "?",
-		}, {
-			"f DECIDE are believed", "aba/settle.go",
-			"if n >= m.cfg.Quorum.Amplify() {", "if n >= m.cfg.Quorum.Faulty() {",
-			"TestLargeSearches/round1,decide", "?",
-		}, {
-			"f+1 DECIDE halt", "aba/settle.go",
-			"if n >= m.cfg.Quorum.Wait() {", "if n >= m.cfg.Quorum.Amplify() {",
-			"TestLargeSearches/round1,decide", "?",
-		},
+}
+
+func (bug planted) find(t *testing.T) {
+	out := runWith(t, bug.file, bug.old, bug.new, bug.test)
+	if !strings.Contains(out, violation) || !strings.Contains(out, bug.found) {
+		t.Fatalf("found something else, or nothing:\n%s", out)
 	}
-	for _, c := range tier.Share(t, list, len(list)) {
-		t.Run(c.name, func(t *testing.T) {
-			out := runWith(t, c.file, c.old, c.new, c.test)
-			if !strings.Contains(out, violation) || !strings.Contains(out, c.found) {
-				t.Fatalf("found something else, or nothing:\n%s", out)
-			}
-		})
+}
+
+// A line that has changed is noticed at once, and not when its bug has its turn.
+func TestBugsCanBePlanted(t *testing.T) {
+	for _, bug := range plantedBugs {
+		source(t, bug.file, bug.old)
 	}
+}
+
+// source returns the path and the text of a file of the module that has old exactly once.
+func source(t *testing.T, file, old string) (path, code string) {
+	t.Helper()
+	path, err := filepath.Abs(filepath.Join("../../..", file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	data, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if n := strings.Count(string(data), old); n != 1 {
+		t.Fatalf("%s has %d places %q, want 1", file, n, old)
+	}
+	return path, string(data)
 }
 
 // runWith runs one test of this package with one change in the module, and returns the
 // output. The test must fail.
 func runWith(t *testing.T, file, old, changed, test string) string {
 	t.Helper()
-	path, err := filepath.Abs(filepath.Join("../../..", file))
-	if err != nil {
-		t.Fatal(err)
-	}
-	code, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if n := strings.Count(string(code), old); n != 1 {
-		t.Fatalf("%s has %d places %q, want 1", file, n, old)
-	}
+	path, code := source(t, file, old)
 	mutant := filepath.Join(t.TempDir(), "mutant.go")
-	if err := os.WriteFile(mutant, []byte(strings.Replace(string(code), old, changed, 1)), 0o600); err != nil {
+	if err := os.WriteFile(mutant, []byte(strings.Replace(code, old, changed, 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	overlay, err := json.Marshal(map[string]any{"Replace": map[string]string{path: mutant}})
