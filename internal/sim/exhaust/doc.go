@@ -90,11 +90,48 @@
 //	late       a node's own messages take any time; otherwise they arrive at once
 //	suspected  the bias is 0; otherwise it is 1
 //
-// States are those of a single node, the largest if they differ, and classes are what remains of them after
-// merging. Strides are the states of three nodes together. The time is CPU time on a
-// busy machine, with all nodes explored.
+// The searches named random and tossed are of the random round, with a common coin and so many
+// shares of other nodes, and with local coins.
 //
-//TABLE
+// States are those of a single node, the largest if they differ, and classes are what remains of
+// them after merging. Strides are the states of three nodes together. The time is CPU time on a
+// busy machine, with all nodes explored. No search takes more than 1.4 GB.
+//
+//	                                           states  classes  strides   time
+//	rbc without retrieval                       11915     1418     1575    1 s
+//	rbc with retrieval                          70363     3178     4095    3 s
+//	broadcast                                   50379      892    13632    1 s
+//	round0,plain                                48584     2467     6747    2 s
+//	round0,plain,suspected                      48738     2458     6747    2 s
+//	round1                                      19992     2481    69047    1 s
+//
+//	broadcast,fetch                            180933     3592   122560    5 s
+//	broadcast,correct,fetch                     71868     1616    72896    3 s
+//	broadcast,fetch,late                       403534     6324   128704   11 s
+//	broadcast,correct,fetch,late               185401     2680   413440   10 s
+//	round0                                     437138     9001    51722   18 s
+//	round0,suspected                           437894     8992    51722   20 s
+//	round0,plain,late                          260210    15560    19240   11 s
+//	round0,plain,late,suspected                260466    15539    19240   11 s
+//	round1,decide                              292825    26432   260920   28 s
+//	round1,late                                 73479     7724   271997    4 s
+//	round1,late,suspected                       74029     9870  1434834   10 s
+//	round2,late                                 73299     9802  1040574    8 s
+//	round2,late,suspected                       74189     9870  1440474   10 s
+//	random,0shares                             151488    11548     3022    9 s
+//	random,1shares                             351744    22632     5591   27 s
+//	tossed                                     151488     9170     2396   14 s
+//
+//	broadcast+round0,plain                    1327992    11562    91609   50 s
+//	broadcast+round0,plain,suspected          1332766    11535    91609   49 s
+//	broadcast+round0,correct,plain            1332936    16602   133994  112 s
+//	broadcast+round0,correct,plain,suspected  1337710    16575   133994  103 s
+//	round0,plain,decide                        737222    25140    16873   36 s
+//	round0,plain,decide,suspected              743418    24980    20029   34 s
+//	round1,decide,suspected                    325284    32137  1189893   51 s
+//	round2,decide                              305657    31661   923415   43 s
+//	round2,decide,suspected                    325272    32137  1195524   46 s
+//	random,2shares                            1050048    36650     8139  132 s
 //
 // make test runs the first group. Of the second, make test-slow runs one search or one planted
 // bug for each commit, and one more planted bug of the first group. make hunt runs all. So does

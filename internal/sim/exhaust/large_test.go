@@ -45,11 +45,11 @@ func TestLargeSearches(t *testing.T) {
 			slotModel{proposer: 0, round: noRound, headers: 2, retrieval: true},
 			slotModel{proposer: slotFaulty, round: noRound, headers: 2, retrieval: true, lateSelf: true},
 			slotModel{proposer: 0, round: noRound, headers: 2, retrieval: true, lateSelf: true},
+			slotModel{proposer: slotFaulty, round: 1, decides: true},
 		),
 		bothBiases(
 			slotModel{proposer: slotFaulty},
 			slotModel{proposer: slotFaulty, plain: true, lateSelf: true},
-			slotModel{proposer: slotFaulty, round: 1, decides: true},
 			slotModel{proposer: slotFaulty, round: 1, lateSelf: true},
 			slotModel{proposer: slotFaulty, round: 2, lateSelf: true},
 		),
@@ -57,7 +57,9 @@ func TestLargeSearches(t *testing.T) {
 		bugs(true),
 	)
 	if tier.Hunt(t) > 0 {
-		list = slices.Concat(list, []large{randomRound(2)}, bothBiases(
+		list = slices.Concat(list, []large{randomRound(2)}, slots(
+			slotModel{proposer: slotFaulty, round: 1, decides: true, suspected: true},
+		), bothBiases(
 			slotModel{proposer: slotFaulty, plain: true, decides: true},
 			slotModel{proposer: slotFaulty, round: 2, decides: true},
 			slotModel{proposer: slotFaulty, headers: 1, plain: true},
