@@ -57,7 +57,7 @@ func TestLargeSearches(t *testing.T) {
 		bugs(true),
 	)
 	if tier.Hunt(t) > 0 {
-		list = slices.Concat(list, []large{randomRound(2)}, slots(
+		list = slices.Concat(list, []large{randomRound(2), {longBug.name, longBug.find}}, slots(
 			slotModel{proposer: slotFaulty, round: 1, decides: true, suspected: true},
 		), bothBiases(
 			slotModel{proposer: slotFaulty, plain: true, decides: true},

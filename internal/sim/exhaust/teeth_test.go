@@ -99,14 +99,17 @@ var plantedBugs = []planted{
 		"if touched <= m.current {", "if touched == m.current {",
 		"TestSlot/round1", "a node is stuck in the round",
 	}, {
-		"f DECIDE are believed", "aba/settle.go",
-		"if n >= m.cfg.Quorum.Amplify() {", "if n >= m.cfg.Quorum.Faulty() {",
-		"TestLargeSearches/round1,decide", "the slot is in at one node and out at another",
-	}, {
 		"f+1 DECIDE halt", "aba/settle.go",
 		"if n >= m.cfg.Quorum.Wait() {", "if n >= m.cfg.Quorum.Amplify() {",
 		"TestLargeSearches/round1,decide", "a node halts before f+1 correct nodes have decided",
 	},
+}
+
+// longBug doubles the states of its search, so only a hunt plants it.
+var longBug = planted{
+	"f DECIDE are believed", "aba/settle.go",
+	"if n >= m.cfg.Quorum.Amplify() {", "if n >= m.cfg.Quorum.Faulty() {",
+	"TestLargeSearches/round1,decide", "the slot is in at one node and out at another",
 }
 
 // bugs returns the planted bugs that a large search finds, or those that a small one does.
@@ -137,7 +140,7 @@ func (bug planted) find(t *testing.T) {
 
 // A line that has changed is noticed at once, and not when its bug has its turn.
 func TestBugsCanBePlanted(t *testing.T) {
-	for _, bug := range plantedBugs {
+	for _, bug := range append([]planted{longBug}, plantedBugs...) {
 		source(t, bug.file, bug.old)
 	}
 }
