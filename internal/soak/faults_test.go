@@ -174,8 +174,9 @@ func (f *trouble) wrongClocks() {
 	victims, offsets := f.some(f.members), []time.Duration{3 * time.Second, 20 * time.Second, time.Hour, 48 * time.Hour}
 	sign := oneOf[time.Duration](f.r, -1, -1, 1)
 	for _, p := range victims {
-		f.setClock(p, sign*oneOf(f.r, offsets...))
-		f.note("the clock of %s is off by %v", p.name, p.clock)
+		ahead := sign * oneOf(f.r, offsets...)
+		f.setClock(p, ahead)
+		f.note("the clock of %s is off by %v", p.name, ahead)
 	}
 	f.pause(time.Second, 5*time.Second)
 	for _, p := range victims {
@@ -256,6 +257,7 @@ func readStart(path string, size int) []byte {
 func (f *trouble) putBack() {
 	p := oneOf(f.r, f.with(fragile)...)
 	old := filepath.Join(p.home, "snapshot")
+	f.must(os.MkdirAll(p.data(), 0o700)) // it may just have been lost
 	f.snapshot(p, p.data(), old)
 	if f.alone { // until f+1 peers have heard more of it, it need not notice
 		f.submitAt(p)

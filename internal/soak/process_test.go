@@ -28,7 +28,6 @@ type process struct {
 	public string // its address in the roster
 	plug   *plug
 	liar   *lyingAPI // if it is Byzantine
-	clock  time.Duration
 
 	down, frozen int
 	stopped      bool // it has got SIGSTOP
@@ -78,7 +77,9 @@ func (p *process) knobsFile() string { return p.home + ".knobs" }
 func (p *process) data() string      { return filepath.Join(p.home, home.DataDir) }
 
 func (t *trial) setClock(p *process, ahead time.Duration) {
-	p.clock = ahead
+	if p.role == byzantine && t.seed%2 == 0 { // with stale headers of others, that sets a block's clock back
+		ahead -= time.Hour
+	}
 	data, _ := json.Marshal(knobs.Knobs{Limits: t.limits, Clock: ahead, Byzantine: p.role == byzantine})
 	t.must(os.WriteFile(p.knobsFile()+".new", data, 0o600))
 	t.must(os.Rename(p.knobsFile()+".new", p.knobsFile()))

@@ -145,6 +145,7 @@ func (t *trial) tellAddresses() {
 	for i, p := range t.members { // a client begins with its first address
 		if p.role == byzantine {
 			urls[0], urls[i] = urls[i], urls[0]
+			to.liars = append(to.liars, p.target)
 		}
 	}
 	to.all, to.readers = t.newTarget(everybody, urls...), append(slices.Clone(to.members), t.follower.target)

@@ -32,6 +32,7 @@ type targets struct {
 	all     *target
 	members []*target
 	readers []*target // the members and the follower
+	liars   []*target
 }
 
 // workload is all kinds of clients. They begin an operation at a steady pace, and tell the history what they hear.
@@ -75,6 +76,7 @@ var operations = []operation{
 	{submitKind, 24, (*workload).submit},
 	{"submit with an id", 16, (*workload).submitWithID},
 	{"submit again", 12, (*workload).submitAgain},
+	{"replay", 3, (*workload).replay},
 	{"submit in order", 2, (*workload).submitInOrder},
 	{"submit sealed", 3, (*workload).submitSealed},
 	{"read", 8, func(w *workload, ctx context.Context, r *rand.Rand) error { return w.read(ctx, r, false) }},
@@ -254,6 +256,22 @@ func (w *workload) submitAgain(ctx context.Context, r *rand.Rand) error {
 		return errIdle
 	}
 	return w.sendAs(ctx, w.writer(r), v, id)
+}
+
+// replay makes a Byzantine node propose values that the log has, or has had.
+func (w *workload) replay(ctx context.Context, r *rand.Rand) error {
+	var values []batch.Value
+	for range 50 {
+		if v, id, logged := w.oldValue(r); logged && len(v.text) < 100 {
+			values = append(values, batch.Value{ID: id, Payload: v.text})
+		}
+	}
+	liars := w.targets.Load().liars
+	if len(liars) == 0 || len(values) == 0 {
+		return errIdle
+	}
+	_, err := oneOf(r, liars...).plain.SubmitOrdered(ctx, values)
+	return err
 }
 
 func (w *workload) submitInOrder(ctx context.Context, r *rand.Rand) error {
