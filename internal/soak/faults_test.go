@@ -30,9 +30,11 @@ type fault struct {
 type trouble struct {
 	*trial
 	r     *rand.Rand
-	alone bool // the round has no other fault, and began with everybody back
 	sleep func(time.Duration)
 }
+
+// everything is the part of a fault that has its round to itself, and begins when everybody is back.
+const everything = "everything"
 
 const short = 100 * time.Millisecond
 
@@ -50,7 +52,8 @@ var faults = []fault{
 	{"wrong clocks", 2, "", "clocks", (*trouble).wrongClocks},
 	{"full disk", 1, "", "disks", (*trouble).fillDisk},
 	{"rot", 3, fragile, "disks", (*trouble).rot},
-	{"old store", 2, fragile, "disks", (*trouble).putBack},
+	{"old store", 1, fragile, "disks", (*trouble).putBack},
+	{"old store in a stall", 1, fragile, everything, (*trouble).putBackInAStall},
 	{"lost store", 1, fragile, "disks", (*trouble).loseStore},
 	{"twins", 5, byzantine, "twins", (*trouble).twins},
 }
@@ -193,15 +196,7 @@ func (f *trouble) fillDisk() {
 	f.leaveFree(p, diskSize)
 }
 
-// wentBack records that a store lacks what its node has said. Only peers that have heard that can tell it, so with other
-// faults around, the node counts as one of the f faulty ones.
-func (f *trouble) wentBack(p *process) {
-	if !f.alone {
-		p.faulty.Store(true)
-	}
-}
-
-// rot changes bytes in a store: anywhere in a file, or in what it has of a value.
+// rot changes bytes in a store: anywhere in a file, or where it has a [trouble.landmark].
 func (f *trouble) rot() {
 	for _, p := range f.some(f.with(fragile)) {
 		if f.r.IntN(2) == 0 { // it leaves a table
@@ -209,6 +204,7 @@ func (f *trouble) rot() {
 			f.supervise()
 			f.pause(5*short, time.Second)
 		}
+		p.rotten = true
 		kinds := filesByKind(f.t, p.data())
 		for range 1 + f.r.IntN(6) {
 			files := kinds[oneOf(f.r, kindsOfFiles...)]
@@ -217,12 +213,11 @@ func (f *trouble) rot() {
 			}
 			path := oneOf(f.r, slices.Sorted(maps.Keys(files))...)
 			at := f.r.IntN(files[path])
-			if v, id, _ := f.workload.oldValue(f.r); v != nil && f.r.IntN(3) > 0 {
-				name := batch.Value{ID: id, Payload: v.text}.Name()
-				path, at = findIn(kinds, oneOf(f.r, name[len(name)-8:], []byte(v.label+"\n"), id[:]), path, at)
+			if f.r.IntN(3) > 0 {
+				path, at = findIn(kinds, f.landmark(), path, at)
 			}
-			if filepath.Base(path) == "REDO" { // damage to the last write looks like a crash
-				f.wentBack(p)
+			if filepath.Base(path) == "REDO" { // damage to the last write looks like a crash, and the store goes back
+				p.faulty.Store(true)
 			}
 			if changeByte(path, int64(at), 1<<f.r.IntN(8)) == nil { // otherwise the file is gone
 				f.note("change byte %d of %s at %s", at, filepath.Base(path), p.name)
@@ -230,6 +225,17 @@ func (f *trouble) rot() {
 		}
 	}
 	f.pause(short, 2*time.Second)
+}
+
+// landmark returns bytes that every store has: of the hash of a block, or of the name, id or text of a value.
+func (f *trouble) landmark() (some []byte) {
+	v, id, _ := f.workload.oldValue(f.r)
+	if v == nil || f.r.IntN(2) == 0 {
+		f.h.locked(func() { some = oneOf(f.r, f.h.hashes...) })
+		return some
+	}
+	name := batch.Value{ID: id, Payload: v.text}.Name()
+	return oneOf(f.r, name[len(name)-8:], []byte(v.label+"\n"), id[:])
 }
 
 // findIn returns where tables, value logs or batch files have some bytes, or else the given place.
@@ -256,19 +262,45 @@ func readStart(path string, size int) []byte {
 // putBack replaces a store by a copy from a moment ago.
 func (f *trouble) putBack() {
 	p := oneOf(f.r, f.with(fragile)...)
+	restore := f.backUp(p)
+	f.pause(0, time.Second)
+	p.faulty.Store(true) // only peers that have heard more of it can tell, and those may be away
+	restore()
+}
+
+// putBackInAStall does that while all peers hear the node, and not each other. So it has spoken in epochs that stay open, and
+// has no excuse for contradicting itself.
+func (f *trouble) putBackInAStall() {
+	p := oneOf(f.r, f.with(fragile)...)
+	thaw := f.hold(frozen, p)
+	restore := f.backUp(p)
+	f.pause(short, 5*short)
+	var links []link
+	for _, a := range f.members {
+		for _, b := range f.members {
+			if a != p && b != p {
+				links = append(links, link{a.plug, b.plug})
+			}
+		}
+	}
+	defer f.network.cut(links)()
+	thaw()
+	f.pause(time.Second, 2*time.Second)
+	restore()
+	f.pause(2*time.Second, 3*time.Second)
+}
+
+// backUp copies a store, as nobody should, and returns what puts the copy back.
+func (f *trouble) backUp(p *process) (restore func()) {
 	old := filepath.Join(p.home, "snapshot")
 	f.must(os.MkdirAll(p.data(), 0o700)) // it may just have been lost
 	f.snapshot(p, p.data(), old)
-	if f.alone { // until f+1 peers have heard more of it, it need not notice
-		f.submitAt(p)
-		f.submitAt(p)
+	return func() {
+		f.note("put back an old store of %s", p.name)
+		defer f.hold(down, p)()
+		f.must(os.RemoveAll(p.data()))
+		f.must(os.Rename(old, p.data()))
 	}
-	f.pause(0, time.Second)
-	f.note("put back an old store of %s", p.name)
-	f.wentBack(p)
-	defer f.hold(down, p)()
-	f.must(os.RemoveAll(p.data()))
-	f.must(os.Rename(old, p.data()))
 }
 
 func (f *trouble) loseStore() {

@@ -11,6 +11,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/bft"
 	"abad/client"
 )
 
@@ -30,6 +31,7 @@ type history struct {
 	end        sighting
 	ends       map[string]sighting // by store
 	pages      []pageRead
+	hashes     [][]byte // of blocks
 	violations []string
 }
 
@@ -73,7 +75,7 @@ type request struct {
 const nowhere = "nowhere"
 
 func newHistory() *history {
-	return &history{began: time.Now(), facts: map[string]claim{}, values: map[string]*value{}, ends: map[string]sighting{}}
+	return &history{began: time.Now(), facts: map[string]claim{}, values: map[string]*value{}, ends: map[string]sighting{}, hashes: [][]byte{make([]byte, 32)}}
 }
 
 func (h *history) now() time.Duration { return time.Since(h.began).Round(time.Millisecond) }
@@ -178,6 +180,12 @@ func (h *history) entry(by string, e client.Entry) {
 	} else {
 		h.violate("integrity", "%s shows %.60q (%s) at %s, which nobody has submitted", by, e.Content(), e.Sealed, at)
 	}
+}
+
+// block records the hash of a block.
+func (h *history) block(by string, height uint64, hash bft.Hash) {
+	h.claim("agreement", fmt.Sprint("the hash of block ", height), hash.String(), by)
+	h.hashes = append(h.hashes, hash[:])
 }
 
 // height records that a read has found the end of the log after a block.

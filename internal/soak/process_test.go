@@ -32,6 +32,7 @@ type process struct {
 	down, frozen int
 	stopped      bool // it has got SIGSTOP
 	mayEnd       bool // its disk has failed since all were last back
+	rotten       bool // likewise
 	leaves       bool
 }
 

@@ -78,10 +78,10 @@ func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 	for round, calm := 0, true; round < p.rounds; round++ {
 		drawn := t.drawRound(r)
 		changes := slices.ContainsFunc(drawn, func(f fault) bool { return f.name == changeFault.name })
-		if changes && !calm {
+		if (changes || drawn[0].part == everything) && !calm {
 			t.awaitAll()
 		}
-		t.round(r, drawn, calm)
+		t.round(r, drawn)
 		if calm = changes || r.IntN(3) > 0 || round == p.rounds-1; calm {
 			t.awaitAll()
 		}
@@ -164,6 +164,8 @@ func (t *trial) drawRound(r *rand.Rand) (drawn []fault) {
 	for range 1 + r.IntN(4) {
 		f := oneOf(r, weighted...)
 		switch {
+		case f.part == everything:
+			return []fault{f}
 		case slices.ContainsFunc(drawn, func(other fault) bool { return other.part == f.part }):
 		case f.name == changeFault.name:
 			drawn = slices.Insert(drawn, 0, f)
@@ -175,7 +177,7 @@ func (t *trial) drawRound(r *rand.Rand) (drawn []fault) {
 }
 
 // round injects faults at about the same time, and returns when all are over.
-func (t *trial) round(r *rand.Rand, drawn []fault, calm bool) {
+func (t *trial) round(r *rand.Rand, drawn []fault) {
 	type turn struct {
 		due  time.Time
 		next func() (time.Duration, bool)
@@ -186,7 +188,7 @@ func (t *trial) round(r *rand.Rand, drawn []fault, calm bool) {
 		own := rand.New(rand.NewPCG(t.seed, r.Uint64()))
 		next, _ := iter.Pull(func(yield func(time.Duration) bool) {
 			defer t.span(f.name)()
-			f.inject(&trouble{trial: t, r: own, alone: calm && len(drawn) == 1, sleep: func(d time.Duration) { yield(d) }})
+			f.inject(&trouble{trial: t, r: own, sleep: func(d time.Duration) { yield(d) }})
 		})
 		turns, due = append(turns, &turn{due, next}), due.Add(between(r, time.Millisecond, 7*short))
 	}
@@ -259,6 +261,9 @@ func (t *trial) awaitAll() {
 			return err
 		})
 		t.submitAt(p)
+		if p.rotten {
+			t.readHeaders(p)
+		}
 	}
 	t.await("end of the members that leave", func() error {
 		if i := slices.IndexFunc(t.processes, func(p *process) bool { return p.leaves && p.down == 0 }); i >= 0 {
@@ -279,7 +284,7 @@ func (t *trial) awaitAll() {
 		return err
 	})
 	for _, p := range t.processes {
-		p.mayEnd = false
+		p.mayEnd, p.rotten = false, false
 	}
 	t.h.locked(t.checkLogs)
 }
@@ -328,6 +333,15 @@ func (t *trial) putQuestion(r *rand.Rand, q question, at ...*process) {
 			offered = err == nil
 			return err
 		})
+	}
+}
+
+// readHeaders reads the header of each block. A start would find the damage first, and clients seldom meet it.
+func (t *trial) readHeaders(p *process) {
+	var end uint64
+	t.h.locked(func() { end = t.h.end.end.Block })
+	for height := uint64(1); height < end; height++ {
+		t.try(fmt.Sprint("block ", height, " at ", p.name), func(ctx context.Context) error { return t.workload.headerAt(ctx, p.target, height) })
 	}
 }
 

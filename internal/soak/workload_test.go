@@ -82,6 +82,7 @@ var operations = []operation{
 	{"read", 8, func(w *workload, ctx context.Context, r *rand.Rand) error { return w.read(ctx, r, false) }},
 	{"fresh read", 8, func(w *workload, ctx context.Context, r *rand.Rand) error { return w.read(ctx, r, true) }},
 	{"status", 8, (*workload).status},
+	{"header", 4, (*workload).header},
 	{"fresh lookup", 4, (*workload).lookUp},
 	{"proof", 2, (*workload).prove},
 	{"beacon", 1, (*workload).beacon},
@@ -324,8 +325,22 @@ func (w *workload) status(ctx context.Context, r *rand.Rand) error {
 			if s.Halted == api.HaltTwoLogs {
 				w.h.violate("agreement", "%s has another log than the others", r.by)
 			}
-			w.h.claim("agreement", fmt.Sprint("the hash of block ", s.Height), s.Hash.Short(), r.by)
+			w.h.block(r.by, s.Height, s.Hash)
 			w.h.height(r, s.Height, false)
+		})
+	})
+}
+
+func (w *workload) header(ctx context.Context, r *rand.Rand) error {
+	return w.headerAt(ctx, w.reader(r), w.someBlock(r))
+}
+
+func (w *workload) headerAt(ctx context.Context, to *target, height uint64) error {
+	return w.ask(to, func() (func(request), error) {
+		b, err := to.plain.Header(ctx, height)
+		return unless(err, func(r request) {
+			w.h.block(r.by, height, b.Hash)
+			w.h.block(r.by+" in the next block", height-1, b.Previous)
 		})
 	})
 }
