@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"math"
 	"math/rand/v2"
 	"os"
 	"os/exec"
@@ -247,19 +248,31 @@ func (t *trial) submitAt(p *process) {
 	})
 }
 
+// awaitReady waits for a node in the latest era. How long a catch-up takes depends on the machine, so the wait begins anew each
+// time that the node has halved its distance.
+func (t *trial) awaitReady(p *process) {
+	for ready, behind := false, uint64(math.MaxUint64); !ready; {
+		t.try("readiness of "+p.name, func(ctx context.Context) error {
+			s, err := p.plain.Status(ctx)
+			switch ready = err == nil && s.Ready && s.Era == t.era; {
+			case err != nil || ready:
+				return err
+			case s.Behind > 0 && s.Behind <= behind/2:
+				behind = s.Behind
+				return nil
+			}
+			return fmt.Errorf("it is in era %d of %d, %q", s.Era, t.era, s.Unready)
+		})
+	}
+}
+
 // awaitAll waits until every correct member is in the latest era and takes values, those that leave have gone, and the follower
 // is up to date.
 func (t *trial) awaitAll() {
 	defer t.span(recoverySpan)()
 	t.supervise()
 	for _, p := range t.with(plain, fragile) {
-		t.try("readiness of "+p.name, func(ctx context.Context) error {
-			s, err := p.plain.Status(ctx)
-			if err == nil && (!s.Ready || s.Era != t.era) {
-				err = fmt.Errorf("it is in era %d of %d, %q", s.Era, t.era, s.Unready)
-			}
-			return err
-		})
+		t.awaitReady(p)
 		t.submitAt(p)
 		if p.rotten {
 			t.readHeaders(p)
