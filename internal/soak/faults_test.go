@@ -51,7 +51,7 @@ var faults = []fault{
 	{"slow links", 1, "", "delays", (*trouble).slowLinks},
 	{"wrong clocks", 2, "", "clocks", (*trouble).wrongClocks},
 	{"full disk", 1, "", "disks", (*trouble).fillDisk},
-	{"rot", 3, fragile, "disks", (*trouble).rot},
+	{"rot", 5, fragile, "disks", (*trouble).rot},
 	{"old store", 1, fragile, "disks", (*trouble).putBack},
 	{"old store in a stall", 1, fragile, everything, (*trouble).putBackInAStall},
 	{"lost store", 1, fragile, "disks", (*trouble).loseStore},

@@ -1,6 +1,8 @@
 package soak
 
 import (
+	"bytes"
+	"cmp"
 	"maps"
 	"os"
 	"os/exec"
@@ -40,13 +42,13 @@ func TestHistoriesFindPastBugs(t *testing.T) {
 			}
 			// The client is in the test, so that gets the bug too.
 			hunt := exec.CommandContext(t.Context(), "go", "test", overlay(t, pastBugs[name]), "-vet=off", "-count=1", "-timeout=2h", "-run=^TestHistoriesOfFourNodes$", ".")
-			hunt.Env = append(os.Environ(), bugEnv+"="+name, keepEnv+"="+t.TempDir(), "ABAD_HUNT=1h")
+			hunt.Env = append(os.Environ(), bugEnv+"="+name, keepEnv+"="+cmp.Or(os.Getenv(keepEnv), t.TempDir()), "ABAD_HUNT=1h")
 			out, _ := hunt.CombinedOutput()
-			found := regexp.MustCompile(`(?m)`+violation+`.*$|after \S*:`).FindAll(out, -1)
-			if len(found) < 2 {
+			found := regexp.MustCompile(`(seed \d+: .*)\n(?:.*\n)*?.*(` + violation + `.*)\n(?:.*\n)*?.* (after \S+):`).FindSubmatch(out[max(0, bytes.LastIndex(out, []byte("=== RUN"))):])
+			if found == nil {
 				t.Fatalf("it is not found:\n%s", out)
 			}
-			t.Logf("%s, %s", found[0], found[len(found)-1])
+			t.Logf("%s, in %s\n%s", found[3], found[1], found[2])
 		})
 	}
 }
