@@ -14,21 +14,18 @@ import (
 	"abad/internal/tier"
 )
 
-// Trials with all faults. A commit gets one short trial, of four or of seven nodes. A hunt goes on with seed after seed.
+// Trials with all faults. A commit gets a short one of each size. A hunt goes on with seed after seed.
 func TestHistoriesOfFourNodes(t *testing.T) {
 	tier.Slow(t)
-	histories(t, 4)
+	histories(t, 4, 7, 103) // one has a Byzantine node, one a fragile node
 }
 
 func TestHistoriesOfSevenNodes(t *testing.T) {
 	tier.Slow(t)
-	histories(t, 7)
+	histories(t, 7, 21) // it has both
 }
 
-func histories(t *testing.T, n int) {
-	if !slices.Contains(tier.Share(t, []int{4, 7}, 2), n) {
-		return
-	}
+func histories(t *testing.T, n int, usual ...uint64) {
 	if os.Getenv(programEnv) == "" {
 		t.Parallel()
 		inOwn(t, buildWithKnobs(t), syscall.CLONE_NEWNS|syscall.CLONE_NEWNET, "file systems and a network")
@@ -36,7 +33,7 @@ func histories(t *testing.T, n int) {
 	}
 	setLoopback(t, 65536)
 	total, began := tally{}, time.Now()
-	for seed := seed(t); total["trials"] == 0 || time.Since(began) < tier.Hunt(t) && !t.Failed(); seed++ {
+	for seed := tier.Seed(t, tier.Share(t, usual, len(usual))[0]); total["trials"] == 0 || time.Since(began) < tier.Hunt(t) && !t.Failed(); seed++ {
 		p := drawPlan(seed, n)
 		if tier.Hunt(t) == 0 {
 			p.rounds = 4
