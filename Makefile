@@ -94,7 +94,7 @@ race:
 	scripts/tests slow $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
 	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
 
-## hunt: new seeds of the simulator, daemons that are killed, and fuzz targets, each of these for
+## hunt: new seeds of the simulator, trials of real daemons, and fuzz targets, each of these for
 ## HUNTTIME seconds, and all that takes turns in test-slow, like the planted bugs
 hunt:
 	$(GO) run ./cmd/abad sim --seed $(HUNTSEED) --for $(HUNTTIME)s

@@ -69,7 +69,7 @@ func TestMentionsInDocs(t *testing.T) {
 		}
 		for _, m := range listed.FindAllStringSubmatch(text, -1) {
 			found++
-			if !hasTest(t, m[1], "run", m[2]) && !hasTest(t, "internal/"+m[1], "run", m[2]) {
+			if whole := " Test" + m[2] + "("; !hasTest(t, m[1], "run", whole) && !hasTest(t, "internal/"+m[1], "run", whole) {
 				t.Errorf("%s: there is no test %s", page, m[0])
 			}
 		}
