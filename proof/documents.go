@@ -95,7 +95,7 @@ func CheckDecision(key *coin.PublicKey, document api.Decision) error {
 	if err != nil {
 		return StepEncoding.failf("decision %q: %w", document.Name, err)
 	}
-	return checkSigner(key, document.Proof.Key, func(key *coin.PublicKey) error {
+	signs := func(key *coin.PublicKey) error {
 		err := inEitherSpelling(document.Name, func(name string) error {
 			result := decision.Result{Name: name, Value: *document.Value, Certificate: certificate}
 			return decision.Verify(key, document.Proof.Cluster, document.Proof.Era, result)
@@ -104,7 +104,11 @@ func CheckDecision(key *coin.PublicKey, document api.Decision) error {
 			return fmt.Errorf("decision %q: %w", document.Name, err)
 		}
 		return nil
-	})
+	}
+	if signs(key) == nil { // release 34f4a9c and before name the present key, also beside a certificate of an earlier one
+		return nil
+	}
+	return checkSigner(key, document.Proof.Key, signs)
 }
 
 // CheckAttestation checks an attestation from the API: f+1 nodes of the cluster with this

@@ -230,6 +230,9 @@ func (s *stored) says(i int, file string, args ...string) {
 		return err
 	})
 	want := s.read(file)
+	if file == "decisions.json" {
+		want = s.savedDecisions()
+	}
 	same := bytes.Equal(got, want)
 	if filepath.Ext(file) == ".json" {
 		same = holds(documents(s.t, want), documents(s.t, got))
@@ -237,6 +240,22 @@ func (s *stored) says(i int, file string, args ...string) {
 	if !same {
 		s.t.Errorf("abad %s printed:\n%s\nand now:\n%s", strings.Join(args, " "), want, got)
 	}
+}
+
+// savedDecisions checks the decisions that the release has printed. It returns them with the keys of their eras: the release named its
+// present one in all.
+func (s *stored) savedDecisions() (corrected []byte) {
+	s.t.Helper()
+	for line := range bytes.Lines(s.read("decisions.json")) {
+		var d api.Decision
+		if s.must(json.Unmarshal(line, &d)); d.Proof != nil {
+			key := s.key(int(d.Proof.Era))
+			s.must(proof.CheckDecision(key, d))
+			line = bytes.Replace(line, []byte(d.Proof.Key), []byte(key.String()), 1)
+		}
+		corrected = append(corrected, line...)
+	}
+	return corrected
 }
 
 func (s *stored) token() string { return strings.TrimSpace(string(s.read("token"))) }

@@ -21,8 +21,9 @@ export function verifyDecision(key, document) {
   const trusted = trustedKey(key), members = new Members(document), name = members.string("name"), value = members.boolean("value");
   const proof = members.object("proof"), named = proof.string("key"), certificate = proof.hex("certificate");
   const message = join("abad/decided/v1", proof.hex("cluster", 32), uint64(proof.integer("era")), hash(name), Uint8Array.of(Number(value)));
-  if (named !== "" && named !== trusted.hex) throw unreached("the decision names another key", trusted, { named, message, certificate });
-  need(trusted.signed(message, certificate), "certificate", "the decision is not signed by this key");
+  const signed = trusted.signed(message, certificate); // release 34f4a9c and before can name a later key than the one that has signed
+  if (!signed && named !== "" && named !== trusted.hex) throw unreached("the decision names another key", trusted, { named, message, certificate });
+  need(signed, "certificate", "the decision is not signed by this key");
   return { name, value };
 }
 

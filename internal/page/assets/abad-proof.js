@@ -501,11 +501,12 @@ new Ut("key",e):Object.assign(new Ut("key","it is signed by another key: that of
 throw n.length===0?Xe("the links do not begin with the trusted key",o,r):new Ut("key","a link is not signed by the key before it");n.push({era:s.header.era,key:o});
 let i=Re.from(s.key);D(i,"key","a link has an invalid key"),o=i}return{key:o,earlier:n}}function Ci(e,t){let r=bt(e),n=new Tt(t),o=n.string("key"),s=Ir(r,_e(Ar,
 n.base64("links"),"encoding"));return D(s.key.hex===o,"key","the links do not lead to the named key"),{key:o}}var We=({topic:e,value:t})=>$("abad/attested/v1",Q(e),Q(t));function Zi(e,t){let r=bt(e),n=new Tt(t),o=n.string("name"),s=n.boolean("value"),i=n.object("proof"),
-c=i.string("key"),a=i.hex("certificate"),f=$("abad/decided/v1",i.hex("cluster",32),Se(i.integer("era")),Q(o),Uint8Array.of(Number(s)));if(c!==""&&c!==r.hex)throw Xe(
-"the decision names another key",r,{named:c,message:f,certificate:a});return D(r.signed(f,a),"certificate","the decision is not signed by this key"),{name:o,value:s}}
-function Gi(e,t){let r=bt(e),n=new Tt(t),o={topic:n.string("topic"),value:n.base64("value")};return D(r.signed(We(o),n.hex("certificate")),"certificate","the at\
-testation is not signed by this key"),o}function Pi(e,t){let r=bt(e),n=new Tt(t),o=n.integer("round"),s=n.hex("signature"),i=Q(s);return D(n.string("randomness")===
-X(i),"value","the randomness is not the hash of the signature"),D(r.signed(Q(Se(o)),s),"certificate","the round is not signed by this key"),{round:o,randomness:i}}function Yt(e,t,r,n,o){return e=e+t+o|0,n=ot(n^e,16),r=r+n|0,t=ot(t^r,12),{a:e,b:t,c:r,d:n}}function Xt(e,t,r,n,o){return e=e+t+o|0,n=ot(n^e,8),r=r+n|0,t=ot(t^r,
+c=i.string("key"),a=i.hex("certificate"),f=$("abad/decided/v1",i.hex("cluster",32),Se(i.integer("era")),Q(o),Uint8Array.of(Number(s))),l=r.signed(f,a);if(!l&&c!==
+""&&c!==r.hex)throw Xe("the decision names another key",r,{named:c,message:f,certificate:a});return D(l,"certificate","the decision is not signed by this key"),
+{name:o,value:s}}function Gi(e,t){let r=bt(e),n=new Tt(t),o={topic:n.string("topic"),value:n.base64("value")};return D(r.signed(We(o),n.hex("certificate")),"cer\
+tificate","the attestation is not signed by this key"),o}function Pi(e,t){let r=bt(e),n=new Tt(t),o=n.integer("round"),s=n.hex("signature"),i=Q(s);return D(n.string(
+"randomness")===X(i),"value","the randomness is not the hash of the signature"),D(r.signed(Q(Se(o)),s),"certificate","the round is not signed by this key"),{round:o,
+randomness:i}}function Yt(e,t,r,n,o){return e=e+t+o|0,n=ot(n^e,16),r=r+n|0,t=ot(t^r,12),{a:e,b:t,c:r,d:n}}function Xt(e,t,r,n,o){return e=e+t+o|0,n=ot(n^e,8),r=r+n|0,t=ot(t^r,
 7),{a:e,b:t,c:r,d:n}}function ns(e,t,r,n,o,s,i,c,a,f,l,d,u,h,b,g,y,p,w,m){let E=0;for(let S=0;S<n;S++)({a:o,b:a,c:u,d:y}=Yt(o,a,u,y,r[t+e[E++]])),{a:o,b:a,c:u,d:y}=Xt(o,a,u,y,r[t+e[E++]]),
 {a:s,b:f,c:h,d:p}=Yt(s,f,h,p,r[t+e[E++]]),{a:s,b:f,c:h,d:p}=Xt(s,f,h,p,r[t+e[E++]]),{a:i,b:l,c:b,d:w}=Yt(i,l,b,w,r[t+e[E++]]),{a:i,b:l,c:b,d:w}=Xt(i,l,b,w,r[t+e[E++]]),
 {a:c,b:d,c:g,d:m}=Yt(c,d,g,m,r[t+e[E++]]),{a:c,b:d,c:g,d:m}=Xt(c,d,g,m,r[t+e[E++]]),{a:o,b:f,c:b,d:m}=Yt(o,f,b,m,r[t+e[E++]]),{a:o,b:f,c:b,d:m}=Xt(o,f,b,m,r[t+e[E++]]),
