@@ -77,6 +77,8 @@ type Copier struct {
 	Peers *Peers
 	conf  Config
 
+	verifier verifier
+
 	mu        sync.Mutex
 	chain     chain         // of an earlier key
 	chainTime time.Duration // how long a peer may take for it
@@ -85,7 +87,7 @@ type Copier struct {
 
 // New returns a copier.
 func New(conf Config) *Copier {
-	return &Copier{Peers: NewPeers(conf.Peers), conf: conf, chainTime: firstChainTime}
+	return &Copier{Peers: NewPeers(conf.Peers), conf: conf, verifier: verifier{keys: conf.Keys}, chainTime: firstChainTime}
 }
 
 // Range is consecutive blocks of the log.
@@ -202,7 +204,7 @@ func (c *Copier) ask(ctx, asking context.Context, peer bft.ID, r Request) answer
 	switch {
 	case err != nil:
 	case len(o.Blocks) > 0:
-		if a.Blocks, err = Verify(c.conf.Rules, c.conf.Keys, r.From, o.Blocks); err == nil {
+		if a.Blocks, err = c.verifier.verify(c.conf.Rules, r.From, o.Blocks); err == nil {
 			a.Batches, err = byDigest(a.Blocks, o.Batches)
 		}
 		if err != nil {

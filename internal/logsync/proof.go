@@ -4,10 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
 	"abad/internal/logstore"
@@ -45,6 +42,10 @@ func Decode(rules ledger.Config, height uint64, record []byte) (*ledger.Block, e
 // Verify decodes the blocks of an offer, and checks that they are those from a height on and that the last one is
 // proved. There must be at least one. The error is [ledger.ErrEra] if they are of other eras than those of rules.
 func Verify(rules ledger.Config, keys logstore.Keys, from uint64, raw []RawBlock) ([]Block, error) {
+	return (&verifier{keys: keys}).verify(rules, from, raw)
+}
+
+func (v *verifier) verify(rules ledger.Config, from uint64, raw []RawBlock) ([]Block, error) {
 	if len(raw) > maxOfferBlocks {
 		return nil, fmt.Errorf("answer with %d blocks", len(raw))
 	}
@@ -68,36 +69,7 @@ func Verify(rules ledger.Config, keys logstore.Keys, from uint64, raw []RawBlock
 	if unproved > 0 {
 		return nil, fmt.Errorf("answer with %d blocks, and nothing that proves the last one", len(raw))
 	}
-	return blocks, verifyCertificates(keys, blocks)
-}
-
-// verifyPart is how many certificates one processor checks together.
-const verifyPart = 16
-
-// verifyCertificates checks the certificates of these blocks on all processors. Some blocks have none.
-func verifyCertificates(keys logstore.Keys, blocks []Block) error {
-	blocks = slices.DeleteFunc(slices.Clone(blocks), func(b Block) bool { return b.Certificate.IsZero() })
-	var work errgroup.Group
-	for len(blocks) > 0 {
-		n, key := 1, keys.Of(blocks[0].Height())
-		for n < min(len(blocks), verifyPart) && keys.Of(blocks[n].Height()) == key {
-			n++
-		}
-		part := blocks[:n]
-		blocks = blocks[n:]
-		work.Go(func() error {
-			var msgs, sigs [][]byte
-			for _, b := range part {
-				msgs = append(msgs, keys.Messages(b.Height(), b.Hash())...)
-				sigs = append(sigs, b.Certificate.Block, b.Certificate.Beacon)
-			}
-			if err := key.VerifyAll(msgs, sigs); err != nil {
-				return fmt.Errorf("certificates of blocks %d to %d: %w", part[0].Height(), part[len(part)-1].Height(), err)
-			}
-			return nil
-		})
-	}
-	return work.Wait()
+	return blocks, v.certificates(blocks)
 }
 
 // Confirm makes sure that a block of an earlier key is in the log. Its certificate does not prove it any
@@ -164,7 +136,7 @@ func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (chain, err
 		if len(o.Blocks) == 0 {
 			return chain{}, fmt.Errorf("it does not have block %d", height)
 		}
-		blocks, err := Verify(c.conf.Rules, c.conf.Keys, height, o.Blocks)
+		blocks, err := c.verifier.verify(c.conf.Rules, height, o.Blocks)
 		if err != nil {
 			return chain{}, err
 		}
