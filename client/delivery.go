@@ -206,21 +206,10 @@ func (p *parcel) note(node, nodes int, err error) {
 	case neverSent(err), ok && refused.Status == http.StatusTooManyRequests:
 	case !ok, refused.Status >= 500, refused.Passing():
 		r.holds = true
-	case ofTheValue(refused.Status):
-		r.holds = false // it has refused earlier requests for the same reason
 	}
 	if ok && !refused.Passing() || errors.Is(err, ErrProtocol) {
 		r.refusal = err
 	}
-}
-
-// ofTheValue reports whether a refusal depends on the value, and not on the time, the token, the address or the log.
-func ofTheValue(status int) bool {
-	switch status {
-	case http.StatusBadRequest, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity:
-		return true
-	}
-	return false
 }
 
 // lookUp finds out whether the log has a value whose id has expired at a node. Only that node's 404 counts: another

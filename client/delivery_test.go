@@ -199,9 +199,9 @@ func TestWhoIsBelieved(t *testing.T) {
 	}
 }
 
-// A node has taken a value, and then loses the token or goes back.
+// A node has taken a value, and then loses the token, goes back, or starts again with a smaller max_value.
 func TestRefusalAfterAValueWasTaken(t *testing.T) {
-	for _, status := range []int{401, 425} {
+	for _, status := range []int{400, 401, 413, 422, 425} {
 		synctest.Test(t, func(t *testing.T) {
 			statuses := []int{202, status}
 			c := answering(t, func(w http.ResponseWriter, _ *http.Request) {

@@ -18,7 +18,7 @@ var proofBounds = bounds{40 << 20, 64}
 // Proof returns the proof of the first value with an id. With [Config].Key it is checked, and a node with a bad one is
 // passed over; otherwise see proof.CheckValue. If the value is in no block, the error is an [*Error] with status 404, which
 // takes f+1 nodes if the client has several. Status 503 means that the node cannot tell yet, and 410 that it may have pruned the
-// value: neither is a reason to submit it under a new id.
+// value: neither is a reason to submit it under a new id. Only a proof with an IndexProof proves its Index; [Client.Get] checks that too.
 func (c *Client) Proof(ctx context.Context, id batch.ValueID) (api.Proof, error) {
 	return find(ctx, c, func(ctx context.Context, node *Client) (api.Proof, error) { return node.proofOf(ctx, id) })
 }
