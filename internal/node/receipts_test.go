@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -178,5 +180,30 @@ func TestStoredAfterTheContextHasEnded(t *testing.T) {
 	}
 	if err != nil {
 		t.Error(err)
+	}
+}
+
+// Who hears that an id has expired looks it up next, and a lookup reads up to the published height.
+func TestHeightIsPublishedBeforeTheExpiry(t *testing.T) {
+	quorum, _ := bft.NewQuorum(4)
+	r := replica.New(replica.Config{Config: ledger.Config{Quorum: quorum, Epochs: 8}})
+	last := &ledger.Block{Header: ledger.BlockHeader{Epoch: 1}}
+	var current atomic.Pointer[driver]
+	var done atomic.Bool
+	var reading sync.WaitGroup
+	defer reading.Wait()
+	defer done.Store(true)
+	reading.Go(func() {
+		for !done.Load() {
+			if d := current.Load(); d != nil && d.batcher.expiry.Load() != nil && d.head.height.Load() == 0 {
+				t.Error("ids have expired by a block that no lookup reads")
+				return
+			}
+		}
+	})
+	for range 100_000 {
+		d := &driver{replica: r, head: new(head), batcher: new(batcher)}
+		current.Store(d)
+		d.publish(last)
 	}
 }

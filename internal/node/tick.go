@@ -198,8 +198,9 @@ func (d *driver) publish(last *ledger.Block) {
 	if d.head.end.Swap(end) == 0 && end > 0 {
 		d.log.Info("the log says when the era ends", "block", end)
 	}
-	d.batcher.expiry.Store(expiryOf(d.replica.Log()))
 	d.head.logTime.Store(last.Wall())
 	d.head.height.Store(last.Header.Epoch)
+	// Last: a client that hears that its id has expired looks it up, and must be able to find it.
+	d.batcher.expiry.Store(expiryOf(d.replica.Log()))
 	d.head.changed.Signal()
 }
