@@ -161,6 +161,22 @@ func TestLaterEraComesBeforeTheFirstBlock(t *testing.T) {
 
 // A follower has the log of the cluster, proves each value, and goes on after a restart. Others can
 // follow it.
+// A zero hash would be that of another log.
+func TestNoStatusWithoutTheLastBlock(t *testing.T) {
+	c := apitest.StartCluster(t, 1, nil)
+	f, err := New(config(t, c, c.URLs...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.store.Close()
+	if err := f.store.Commit([]store.Block{{Height: 1, Record: []byte("no block")}}, nil); err != nil {
+		t.Fatal(err)
+	}
+	if s, err := f.Status(t.Context()); !errors.Is(err, store.ErrCorrupt) || s.Integrity == nil {
+		t.Errorf("block %d has the hash %s: %v", s.Height, s.Hash, err)
+	}
+}
+
 func TestFollow(t *testing.T) {
 	tier.Slow(t)
 	c := apitest.StartCluster(t, 4, nil)

@@ -2,7 +2,6 @@ package follow
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -30,19 +29,18 @@ func (f *Follower) eraOver() (bool, error) {
 func (f *Follower) Cluster() bft.Hash { return f.conf.Rules.Cluster }
 
 // Status describes the follower in the words of a node. Its peers are those that it asks, in the given
-// order.
+// order. If the last block cannot be read, the error says why, and only Integrity is of use.
 func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s = health.New(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
-	s.Node, s.Started = -1, f.view.started
+	s.Node, s.Started, s.Integrity = -1, f.view.started, f.repairer.Status()
 	s.First, s.Height, s.Certified, s.Unindexed = f.First(), f.Height(), f.certified(), f.Unindexed()
 	over := false
 	if s.Hash, err = logstore.HashAt(f.store, s.Height); err == nil {
 		over, err = f.eraOver()
 	}
-	if err != nil && !errors.Is(err, store.ErrCorrupt) {
+	if err != nil {
 		return s, err
 	}
-	s.Integrity = f.repairer.Status()
 	standing := f.view.standing(s.Height, time.Now())
 	s.Peers, s.Behind, s.Left = standing.peers, standing.last-s.Height, f.progress.Left(s.Height, standing.last)
 	s.Lag = standing.lag.Round(time.Millisecond).Seconds()

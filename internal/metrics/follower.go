@@ -40,12 +40,12 @@ func (c followerCollector) Collect(out chan<- prometheus.Metric) {
 		s.disk(usage)
 	}
 	st, err := c.follower.Status(context.Background())
+	s.integrity(st.Integrity, st.Halted)
 	if err != nil {
 		s.put(ready, 0)
 		return
 	}
 	s.readiness(st)
-	s.integrity(st.Integrity, st.Halted)
 	s.putCount(height, st.Height)
 	s.putCount(certified, st.Certified)
 	s.putCount(unsealed, c.follower.Unsealed())

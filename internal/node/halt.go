@@ -178,13 +178,16 @@ var haltTexts = map[api.Halt]string{
 	api.HaltCorrupt:  "records that it needs are corrupt. It goes on by itself when peers have given it good copies",
 }
 
-// haltedStatus is the status without the driver.
-func (n *Node) haltedStatus(why error) Status {
-	s := n.baseStatus()
+// haltedStatus is the status without the driver. There is none while the last block cannot be read: fresh reads and
+// abad reopen rely on its height and hash.
+func (n *Node) haltedStatus(why error) (s Status, err error) {
+	s = n.baseStatus()
 	s.Height, s.Certified = n.head.height.Load(), n.head.certified.Load()
-	s.Hash, _ = logstore.HashAt(n.store, s.Height) // the status names it if it is corrupt
+	if s.Hash, err = logstore.HashAt(n.store, s.Height); err != nil {
+		return Status{}, err
+	}
 	s.Behind = max(n.driver.catchUp.positions.credible().Certified, s.Height) - s.Height
 	s.Halted = haltOf(why)
 	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltTexts[s.Halted]})
-	return s
+	return s, nil
 }

@@ -155,6 +155,41 @@ func TestOneGoodCopyIsEnough(t *testing.T) {
 	c.sameLogs(5, 0, 1, 2, 3)
 }
 
+// A zero hash would be that of another log.
+func TestNoStatusWithoutTheLastBlock(t *testing.T) {
+	c, _ := certifiedCluster(t)
+	for i := range 4 {
+		c.kill(i)
+	}
+	n, err := New(c.confs[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	last := store.Corruption{Kind: store.KindBlock, Height: n.Height()}
+	if err := n.store.Repair(last, []byte("no block")); err != nil {
+		t.Fatal(err)
+	}
+	ctx, stop := context.WithCancel(within(t))
+	stop()
+	if err := n.Run(ctx); err != nil {
+		t.Fatal(err)
+	}
+	if n, err = New(c.confs[0]); err != nil || n.Halted() == nil {
+		t.Fatalf("the node is not halted: %v", err)
+	}
+	ctx, stop = context.WithCancel(within(t))
+	ended := make(chan error)
+	go func() { ended <- n.Run(ctx) }()
+	if s, err := n.Status(ctx); !errors.Is(err, store.ErrCorrupt) {
+		t.Errorf("block %d has the hash %s: %v", s.Height, s.Hash, err)
+	}
+	stop()
+	<-ended
+	if s, err := n.Status(within(t)); err == nil {
+		t.Errorf("with a closed store, block %d has the hash %s", s.Height, s.Hash)
+	}
+}
+
 // A peer with a wrong copy is blamed, and the record stays corrupt until others answer.
 func TestWrongCopies(t *testing.T) {
 	tier.Slow(t)

@@ -18,8 +18,9 @@ type Status = health.Status
 func (n *Node) Status(ctx context.Context) (s Status, err error) {
 	err = n.driver.do(ctx, func() { s = n.status() })
 	if why := n.Halted(); why != nil && ctx.Err() == nil {
-		s = n.haltedStatus(why)
-	} else if err != nil {
+		s, err = n.haltedStatus(why)
+	}
+	if err != nil {
 		return s, err
 	}
 	s.First, s.Unindexed = n.First(), n.Unindexed() // reads the store, for which the driver should not wait
