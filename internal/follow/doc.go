@@ -14,7 +14,8 @@
 // The openings of sealed values come apart from their blocks, by GET /v1/openings (package unseal).
 //
 // Peers may have pruned old values. If all have, or if f+1 say so and the others do not answer, the
-// follower begins where the first of them does. It has the headers and certificates of all blocks.
+// follower begins where the first of them does. It has the headers and certificates of all blocks. What blocks say of
+// their pruned batches takes the word of f+1 peers.
 //
 // # Memory
 //

@@ -89,8 +89,8 @@ func (f *Follower) copyNext(ctx context.Context) error {
 		}
 		return f.skipPruned(ctx, values)
 	}
-	var lie error
-	if len(r.Blocks) > 0 {
+	lie := f.corroborate(ctx, r, values)
+	if lie == nil && len(r.Blocks) > 0 {
 		r.Stream.Silence = stallTurns * f.turn() << f.stalls
 		began := time.Now()
 		if lie, err = f.write(r.Blocks, r.Stream, values); time.Since(began) > f.conf.hedge {

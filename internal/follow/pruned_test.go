@@ -1,0 +1,77 @@
+package follow
+
+import (
+	"bytes"
+	"errors"
+	"net/http"
+	"slices"
+	"sync/atomic"
+	"testing"
+
+	"abad/internal/logstore"
+	"abad/internal/server/apitest"
+	"abad/ledger"
+)
+
+// A liar moves a value from one batch of a block to another. The block's hash stays the same, and the batches are gone.
+func TestPrunedBlocksTakeSeveralPeers(t *testing.T) {
+	c := apitest.StartCluster(t, 4, nil)
+	conf := config(t, c, c.URLs...)
+	f, api, stop := run(t, conf)
+	var block *ledger.Block
+	for block == nil {
+		before, done := f.Height(), make(chan error)
+		for _, url := range c.URLs {
+			node := connect(t, url)
+			go func() { _, err := node.Submit(t.Context(), []byte("at once")); done <- err }()
+		}
+		if err := errors.Join(<-done, <-done, <-done, <-done, f.WaitCertificate(t.Context(), submit(t, c, "last"))); err != nil {
+			t.Fatal(err)
+		}
+		for h := before + 1; h <= f.Height(); h++ {
+			if b, err := f.Block(h); err == nil && len(b.Batches) > 1 {
+				block = b
+			}
+		}
+	}
+	height := submit(t, c, "kept")
+	same(t, c, f, api, height)
+	stop()
+	prune(t, conf.Dir, block.Header.Epoch)
+	_, short, _ := run(t, conf)
+
+	forged := *block
+	forged.Batches = slices.Clone(block.Batches)
+	forged.Batches[0].Total++
+	forged.Batches[1].Total--
+	var lies atomic.Int32
+	lying := liar(t, short.URL(), func(w http.ResponseWriter, _ *http.Request, honest []byte) {
+		if bytes.Contains(honest, block.Encode()) {
+			lies.Add(1)
+		}
+		w.Write(bytes.Replace(honest, block.Encode(), forged.Encode(), 1))
+	})
+	// The others give nothing before the liar has had its turn.
+	late := liar(t, short.URL(), func(w http.ResponseWriter, r *http.Request, honest []byte) {
+		if lies.Load() > 0 {
+			w.Write(honest)
+		}
+	})
+	conf = config(t, c, lying, late, late)
+	g, err := New(conf)
+	if err == nil {
+		err = logstore.SetPruned(g.store, block.Header.Epoch)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer g.store.Close()
+	for g.Height() < height {
+		if err := g.copyNext(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, err := g.Block(block.Header.Epoch); err != nil || !bytes.Equal(got.Encode(), block.Encode()) {
+		t.Errorf("the follower has %+v, and the log %+v: %v", got, block, err)
+	}
+}
