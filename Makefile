@@ -44,7 +44,7 @@ BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/are
 test:
 	$(GO) test -parallel 4 $(TESTFLAGS) ./...
 
-## test-slow: all other tests, with the pages in Chromium
+## test-slow: all other tests, with the pages in Chromium. With ABAD_ONE_IN=N the longest take turns.
 test-slow:
 	scripts/tests slow | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS)
 
@@ -88,15 +88,14 @@ audit:
 browser:
 	scripts/browser $(GO) test -tags browser $(TESTFLAGS) $(BROWSER)
 
-## race: the tests of what has goroutines under the race detector (needs a C compiler). With ONE_IN=N the slow ones take turns.
+## race: the tests of what has goroutines under the race detector (needs a C compiler). With ONE_IN=N they take turns.
 race:
-	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) $(CONCURRENT)
-	scripts/tests slow $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
-	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
+	scripts/tests all $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
+	[ $$((ABAD_TURN % $(or $(ONE_IN),1))) != 0 ] || CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
 
 ## hunt: new seeds of the simulator, trials of real daemons, and fuzz targets, each of these for
-## HUNTTIME seconds, and all that takes turns in test-slow, like the planted bugs
-hunt:
+## HUNTTIME seconds, and all that takes turns in test-slow, like the planted bugs and the long tests
+hunt: test-slow
 	$(GO) run ./cmd/abad sim --seed $(HUNTSEED) --for $(HUNTTIME)s
 	scripts/tests all $(HUNTED) | ABAD_HUNT=$(HUNTTIME)s ABAD_HUNT_SEED=$(HUNTSEED) GO="$(GO)" scripts/run-tests -v $(TESTFLAGS) -timeout 12h
 	GO="$(GO)" scripts/fuzz $(HUNTTIME)

@@ -102,7 +102,7 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 			if slices.ContainsFunc(called, skip.MatchString) {
 				t.Errorf("%s skips a test: use tier.Slow or tier.Lacks, so that CI runs it", s)
 			}
-			slow := slices.Contains(called, "tier.Slow")
+			slow := slices.Contains(called, "tier.Slow") || slices.Contains(called, "tier.Long")
 			f, ok := d.(*ast.FuncDecl)
 			if !ok || f.Recv != nil || !check.MatchString(f.Name.Name) || f.Name.Name == "TestMain" {
 				if slow {

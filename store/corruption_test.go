@@ -119,7 +119,7 @@ func changeByte(t *testing.T, path string, at int, by byte) {
 // Whatever byte of a table changes, in an open store or a closed one, no record is wrong or absent: it is right, or it can be
 // repaired, or the store says that it is damaged.
 func TestAChangedByteInATable(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	from, all := stocked(t)
 	tables, _ := filepath.Glob(filepath.Join(from, "*.sst"))
 	outcomes := map[string]int{}

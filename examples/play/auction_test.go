@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"abad/internal/browser"
+	"abad/internal/tier"
 )
 
 // sell has a dealer put up a lot, for longer than the test takes.
@@ -71,6 +72,7 @@ func TestAuction(t *testing.T) {
 
 // The cluster gets a new key while a lot has a bid. That bid stays shut, its deposit comes back, and the lot is sold in a second round.
 func TestAuctionWithANewKey(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	dir := t.TempDir()
 	hosts := abadPlay(t, "TMPDIR="+dir)

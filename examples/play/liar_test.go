@@ -21,6 +21,7 @@ import (
 	"abad/examples/play"
 	"abad/internal/browser"
 	"abad/internal/liar"
+	"abad/internal/tier"
 )
 
 // caught waits until a page shows host 0 as a liar, and nobody else, and asks another one first.
@@ -31,6 +32,7 @@ func caught(p *browser.Tab) {
 
 // Everybody plays at host 0, which lies in all ways. Each game goes as it would without that.
 func TestGamesWithALiar(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	start := browser.Open(t, hosts[1])
@@ -214,6 +216,7 @@ const liarFirst = `const real = window.fetch, answers = new Map();
 
 // TestModules uses the modules as a page does.
 func TestModules(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	added := 0 // ones, so far

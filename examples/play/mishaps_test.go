@@ -10,10 +10,12 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"abad/internal/browser"
+	"abad/internal/tier"
 )
 
 // TestMishaps does to one cluster what people do, and looks at what the pages say of it.
 func TestMishaps(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	hosts := abadPlay(t)
 	t.Run("clock", func(t *testing.T) { clockWasAhead(t, hosts) })

@@ -109,7 +109,7 @@ func TestMovingFreeze(t *testing.T) {
 }
 
 func TestMovingFaults(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	for _, how := range []absence{frozen, cutOff, restarted} {
 		for _, m := range []moving{
 			{nodes: 4, delay: 2 * time.Millisecond, period: 300, values: 60, size: 250},
@@ -127,7 +127,7 @@ func TestMovingFaults(t *testing.T) {
 
 // The next node goes while it makes a link to the one that has just come back, at each step of the handshake.
 func TestMovingDuringHandshakes(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	for _, how := range []absence{cutOff, restarted} {
 		for lag := 1; lag <= 6; lag++ {
 			moving{nodes: 4, how: how, delay: 2 * time.Millisecond, period: 150, values: 5, size: 250, lag: lag}.check(t)

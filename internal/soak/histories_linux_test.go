@@ -21,7 +21,7 @@ func TestHistoriesOfFourNodes(t *testing.T) {
 }
 
 func TestHistoriesOfSevenNodes(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	histories(t, 7, 21) // it has both
 }
 

@@ -1,11 +1,13 @@
 // Package tier says when a test runs, and how far it goes. It is the only way to skip a test.
 //
-//   - make test runs every test that does not call [Slow].
-//   - make test-slow runs the others. Of work that is too long for each commit, it does one share: see [Turn].
+//   - make test runs every test that does not call [Slow] or [Long].
+//   - make test-slow runs the others. Of work that is too long for each commit, it does one share: see [Turn] and [Long].
 //   - make hunt does all shares, and lets open-ended searches go on with new seeds: see [Hunt].
 package tier
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
 	"flag"
 	"os"
 	"strconv"
@@ -18,6 +20,18 @@ import (
 func Slow(t testing.TB) {
 	if flag.Lookup("test.run").Value.String() == "" {
 		t.Skip("make test-slow runs this test, and so does -run")
+	}
+}
+
+// Long is [Slow] for a test that takes half a minute or more. With ABAD_ONE_IN=N, as in CI, it runs in one of N turns.
+func Long(t testing.TB) {
+	t.Helper()
+	Slow(t)
+	oneIn := setting(t, "ABAD_ONE_IN", 1, number)
+	// A hash, so that the turns that the test gets say nothing about its own [Turn].
+	lot := sha256.Sum256([]byte(t.Name() + os.Getenv("ABAD_TURN")))
+	if Hunt(t) == 0 && binary.BigEndian.Uint64(lot[:])%max(oneIn, 1) != 0 {
+		t.Skipf("it is not its turn: ABAD_ONE_IN=%d", oneIn)
 	}
 }
 

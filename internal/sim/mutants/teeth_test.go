@@ -22,14 +22,19 @@ func chosen(t *testing.T) []Bug {
 	switch {
 	case *only != "":
 		return slices.DeleteFunc(Bugs(), func(b Bug) bool { return !slices.Contains(strings.Split(*only, ","), b.Name) })
-	case *table != "":
+	case *table != "" || tier.Hunt(t) > 0:
 		return Bugs()
 	}
-	return tier.Share(t, Bugs(), 35)
+	return tier.Share(t, slices.DeleteFunc(Bugs(), func(b Bug) bool { return b.Seeds > usualSeeds }), 25) // the others can take ten minutes each
 }
 
-// Each bug has its turn, also those that take many seeds.
+// Each bug has its turn, or else takes many seeds and is in a hunt.
 func TestEveryBugIsHunted(t *testing.T) {
+	t.Setenv("ABAD_HUNT", "1s")
+	if hunted := chosen(t); len(hunted) != len(Bugs()) {
+		t.Errorf("a hunt has %d of %d bugs", len(hunted), len(Bugs()))
+	}
+	t.Setenv("ABAD_HUNT", "")
 	hunted := map[string]bool{}
 	for turn := range len(Bugs()) {
 		t.Setenv("ABAD_TURN", fmt.Sprint(turn))
@@ -38,7 +43,7 @@ func TestEveryBugIsHunted(t *testing.T) {
 		}
 	}
 	for _, b := range Bugs() {
-		if !hunted[b.Name] {
+		if !hunted[b.Name] && b.Seeds <= usualSeeds {
 			t.Errorf("no turn hunts %s", b.Name)
 		}
 	}
@@ -46,7 +51,7 @@ func TestEveryBugIsHunted(t *testing.T) {
 
 // Every planted bug is found within its number of seeds, by a seed that passes without it.
 func TestTeeth(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	root, err := Root(t.Context())
 	if err != nil {
 		t.Fatal(err)

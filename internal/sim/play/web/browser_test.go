@@ -23,6 +23,7 @@ import (
 	"abad/internal/browser"
 	"abad/internal/sim/play"
 	"abad/internal/sim/play/web"
+	"abad/internal/tier"
 )
 
 func TestMain(m *testing.M) { os.Exit(browser.Run(m)) }
@@ -182,6 +183,7 @@ func playScripts(t *testing.T, home string, wanted []string) {
 }
 
 func TestEveryLevel(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	playScripts(t, serve(t), play.Names())
 }
@@ -365,6 +367,7 @@ func TestProblems(t *testing.T) {
 
 // The pictures show each kind of page at 1440 and 390 pixels, in light and in dark.
 func TestLooks(t *testing.T) {
+	tier.Long(t)
 	t.Parallel()
 	home := serve(t)
 	for _, c := range []struct{ name, level, moves string }{
