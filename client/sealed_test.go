@@ -37,6 +37,8 @@ type eras struct {
 	before func(values int)
 	says   api.Sealed // in all receipts; "": the truth
 
+	renewing sync.Mutex // a client asks for the status in the background, also while a test renews without mu
+
 	mu    sync.Mutex
 	keys  []*coin.PublicKey
 	sign  func([]byte) []byte
@@ -66,6 +68,8 @@ func must[T any](v T, err error) T {
 func (e *eras) key() *coin.PublicKey { return e.keys[len(e.keys)-1] }
 
 func (e *eras) renew() {
+	e.renewing.Lock()
+	defer e.renewing.Unlock()
 	group, secrets, err := coin.Deal(1, 1, rand.Reader)
 	if err != nil {
 		e.t.Fatal(err)
@@ -119,6 +123,8 @@ func (e *eras) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	answer, body := json.NewEncoder(w).Encode, must(io.ReadAll(r.Body))
 	switch r.URL.Path {
 	case "/v1/status":
+		e.renewing.Lock()
+		defer e.renewing.Unlock()
 		answer(api.Status{Nodes: e.nodes, Rules: e.rules, Era: uint64(len(e.keys))})
 	case "/v1/eras":
 		answer(api.Eras{Key: e.key().String(), Links: codec.Marshal(e.links)})
