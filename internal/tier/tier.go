@@ -6,6 +6,7 @@
 package tier
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"flag"
@@ -23,11 +24,19 @@ func Slow(t testing.TB) {
 	}
 }
 
+// longOneIn is ABAD_ONE_IN. Child processes do not get that: a test that runs another one relies on it.
+var longOneIn = os.Getenv("ABAD_ONE_IN")
+
+func init() { os.Unsetenv("ABAD_ONE_IN") }
+
 // Long is [Slow] for a test that takes half a minute or more. With ABAD_ONE_IN=N, as in CI, it runs in one of N turns.
 func Long(t testing.TB) {
 	t.Helper()
 	Slow(t)
-	oneIn := setting(t, "ABAD_ONE_IN", 1, number)
+	oneIn, err := number(cmp.Or(longOneIn, "1"))
+	if err != nil {
+		t.Fatalf("ABAD_ONE_IN: %v", err)
+	}
 	// A hash, so that the turns that the test gets say nothing about its own [Turn].
 	lot := sha256.Sum256([]byte(t.Name() + os.Getenv("ABAD_TURN")))
 	if Hunt(t) == 0 && binary.BigEndian.Uint64(lot[:])%max(oneIn, 1) != 0 {

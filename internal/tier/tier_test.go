@@ -54,11 +54,12 @@ func TestLongTestsTakeTurns(t *testing.T) {
 	choice := flag.Lookup("test.run").Value
 	defer choice.Set(choice.String())
 	choice.Set("Long")
+	defer func(was string) { longOneIn = was }(longOneIn)
 	for _, c := range []struct {
 		oneIn, hunt string
 		least, most int
 	}{{"", "", 600, 600}, {"1", "", 600, 600}, {"6", "", 70, 130}, {"6", "1s", 600, 600}} {
-		t.Setenv("ABAD_ONE_IN", c.oneIn)
+		longOneIn = c.oneIn
 		t.Setenv("ABAD_HUNT", c.hunt)
 		o := &outcome{TB: t}
 		for turn := range 600 {
