@@ -20,8 +20,8 @@ const (
 	maxVerified = maxAsked * maxOfferBlocks
 )
 
-// verifier checks each certificate once. That is most of the work of a catch-up, and to the hedge it looks like a slow
-// peer. So a busy node gets the same blocks from several peers, and checking each copy would make it busier still.
+// verifier checks each certificate once. Verification is most of the work of a catch-up, and hedged requests mistake
+// it for a slow peer. So a busy node gets the same blocks from several peers, and must not verify each copy.
 type verifier struct {
 	keys logstore.Keys
 
