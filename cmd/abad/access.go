@@ -31,6 +31,7 @@ func accessCommand() *cli.Command {
 			homeFlag(),
 			&cli.StringFlag{Name: "operator", TakesFile: true, Usage: "directory `DIR` for clients, from abad init --tls; it is made if it does not exist", DefaultText: "operator beside the home"},
 			&cli.StringFlag{Name: "host", Usage: "`HOST` by which clients know the machine", DefaultText: "that of the node's address"},
+			jsonFlag(),
 		},
 		Action: openAccess,
 	}
@@ -57,7 +58,9 @@ func openAccess(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(c.App.Writer, p.URL)
+	if err := printFact(c, "url", p.URL); err != nil {
+		return err
+	}
 	w := c.App.ErrWriter
 	switch {
 	case p.Foreign:
@@ -108,7 +111,7 @@ func tokenCommand() *cli.Command {
 		Subcommands: []*cli.Command{
 			{
 				Name: "new", Usage: "create a token and print it", UsageText: "abad token new --home DIR --role ROLE NAME",
-				Flags:  []cli.Flag{homeFlag(), roleFlag()},
+				Flags:  []cli.Flag{homeFlag(), roleFlag(), jsonFlag()},
 				Action: newToken,
 			},
 			{
@@ -119,12 +122,12 @@ func tokenCommand() *cli.Command {
 				Flags:  []cli.Flag{homeFlag(), roleFlag(), tokenFlag()},
 				Action: addToken,
 			},
-			{Name: "list", Usage: "list the tokens", UsageText: "abad token list --home DIR", Flags: []cli.Flag{homeFlag()}, Action: listTokens},
+			{Name: "list", Usage: "list the tokens", UsageText: "abad token list --home DIR", Flags: []cli.Flag{homeFlag(), jsonFlag()}, Action: listTokens},
 			{Name: "remove", Usage: "revoke a token, also for requests that are under way", UsageText: "abad token remove --home DIR NAME", Flags: []cli.Flag{homeFlag()}, Action: removeToken},
 		},
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 0 {
-				return unknownCommand(c.Command.Subcommands, c.Args().First())
+				return unknownCommand(c.Command, c.Args().First())
 			}
 			return hintf(usagef("new, add, list or remove is missing"), "abad help token")
 		},
@@ -192,12 +195,24 @@ func newToken(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	err = home.IssueToken(path, name, role, func(token access.Token) error { return printBefore(c, token) })
+	err = home.IssueToken(path, name, role, func(token access.Token) error { return printBefore(c, "token", fmt.Sprint(token)) })
 	if err != nil {
 		return err
 	}
 	fmt.Fprintf(c.App.ErrWriter, "token of %s with the role %s; it is shown this once, and %s has its hash\n", name, role, path)
 	return nil
+}
+
+// tokenList is what abad token list --json prints.
+type tokenList struct {
+	Enforced bool          `json:"enforced"` // false: the API needs no token
+	Tokens   []listedToken `json:"tokens"`
+}
+
+type listedToken struct {
+	Name   string `json:"name"`
+	Role   string `json:"role"`
+	SHA256 string `json:"sha256"`
 }
 
 func listTokens(c *cli.Context) error {
@@ -209,12 +224,19 @@ func listTokens(c *cli.Context) error {
 		return err
 	}
 	policy, err := home.ReadPolicy(path, access.Policy{})
-	if err == nil && !policy.Enforced {
-		fmt.Fprintf(c.App.ErrWriter, "no tokens: everybody on this machine may use the API\n")
-		return nil
-	}
 	if err != nil {
 		return err
+	}
+	if c.Bool("json") {
+		list := tokenList{Enforced: policy.Enforced, Tokens: []listedToken{}}
+		for _, g := range policy.Grants {
+			list.Tokens = append(list.Tokens, listedToken{text.Redact(g.Name), g.Role.String(), g.Hash.String()})
+		}
+		return printJSON(c, list)
+	}
+	if !policy.Enforced {
+		fmt.Fprintf(c.App.ErrWriter, "no tokens: everybody on this machine may use the API\n")
+		return nil
 	}
 	w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "name\trole\tsha256")

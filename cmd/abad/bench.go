@@ -68,6 +68,7 @@ func benchCommand() *cli.Command {
 			&cli.StringFlag{Name: "loss", Usage: "share of packets that are lost, like 0.1%"},
 			&cli.Float64Flag{Name: "bandwidth", Usage: "bandwidth of each link in MB/s, one way", DefaultText: "no limit"},
 			&cli.StringFlag{Name: "matrix", Usage: "`FILE` with round-trip times in milliseconds as CSV, or \"regions\" for ten regions of a public cloud"},
+			&cli.BoolFlag{Name: "json", Usage: "print the results as JSON, in the format of --out"},
 			&cli.StringFlag{Name: "out", TakesFile: true, Usage: "write the figures to `FILE` as JSON"},
 			&cli.StringFlag{Name: "plots", TakesFile: true, Usage: "write plots to the directory `DIR`, as PNG"},
 			&cli.StringFlag{Name: "profile", Usage: "write profiles of all nodes to the directory `DIR`"},
@@ -144,6 +145,9 @@ func measure(c *cli.Context, b lab.Bench) ([]bench.Result, error) {
 	results, err := b.Run(c.Context)
 	if b.URLs != nil {
 		err = apiError(b.URLs[0], err)
+	}
+	if c.Bool("json") && len(results) > 0 {
+		return results, cmp.Or(err, bench.WriteJSON(c.App.Writer, results...))
 	}
 	return results, cmp.Or(err, printResults(c.App.Writer, b.Scenario, results))
 }
@@ -303,7 +307,7 @@ func runSuite(c *cli.Context) error {
 		}
 		results, err := measure(c, lab.Bench{Scenario: s, Rates: []float64{s.Rate}})
 		if err != nil {
-			if len(rows) > 0 {
+			if len(rows) > 0 && !c.Bool("json") {
 				fmt.Fprint(c.App.Writer, "\n", bench.Table(rows, about)) // an hour's work, perhaps
 			}
 			return fmt.Errorf("%s: %w", s.Name, err)
@@ -319,7 +323,9 @@ func runSuite(c *cli.Context) error {
 		}
 	}
 	table := bench.Table(rows, about)
-	fmt.Fprint(c.App.Writer, "\n", table)
+	if !c.Bool("json") {
+		fmt.Fprint(c.App.Writer, "\n", table)
+	}
 	doc := c.String("doc")
 	if doc == "" {
 		return nil
@@ -384,9 +390,20 @@ func benchAttackCommand() *cli.Command {
 			&cli.StringFlag{Name: "only", Usage: "only deeds with `TEXT` in their name"},
 			&cli.Float64Flag{Name: "seconds", Value: 3, Usage: "how long to measure, before and during each deed"},
 			&cli.Float64Flag{Name: "rate", Value: 60, Usage: "values per second in all"},
+			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each attack scenario"},
 		},
 		Action: runAttack,
 	}
+}
+
+// attackDocument is what abad bench attack --json prints for a scenario.
+type attackDocument struct {
+	Scenario   string  `json:"scenario"`
+	Before     float64 `json:"p50_before_ms"`
+	During     float64 `json:"p50_during_ms"`
+	Unanswered int     `json:"unanswered"`
+	Lost       int     `json:"lost"`
+	Duplicated int     `json:"duplicated"`
 }
 
 func runAttack(c *cli.Context) error {
@@ -408,10 +425,17 @@ func runAttack(c *cli.Context) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", deed.Name, err)
 		}
-		fmt.Fprint(c.App.Writer, heading)
-		fmt.Fprintf(c.App.Writer, row, deed.Name, milliseconds(r.Before.P50), milliseconds(r.During.P50),
-			fmt.Sprintf("%.1f", r.During.P50/r.Before.P50), r.Before.Missing+r.During.Missing, r.Lost, r.Twice,
-			change(100*r.Before.CPU, 100*r.During.CPU), change(r.Before.Bytes/1000, r.During.Bytes/1000), change(r.Before.Requests, r.During.Requests))
+		if c.Bool("json") {
+			err = printJSON(c, attackDocument{deed.Name, r.Before.P50, r.During.P50, r.Before.Missing + r.During.Missing, r.Lost, r.Twice})
+		} else {
+			fmt.Fprint(c.App.Writer, heading)
+			fmt.Fprintf(c.App.Writer, row, deed.Name, milliseconds(r.Before.P50), milliseconds(r.During.P50),
+				fmt.Sprintf("%.1f", r.During.P50/r.Before.P50), r.Before.Missing+r.During.Missing, r.Lost, r.Twice,
+				change(100*r.Before.CPU, 100*r.During.CPU), change(r.Before.Bytes/1000, r.During.Bytes/1000), change(r.Before.Requests, r.During.Requests))
+		}
+		if err != nil {
+			return err
+		}
 		bad, heading = bad+r.Lost+r.Twice, ""
 	}
 	switch {

@@ -125,7 +125,7 @@ func healthCommand() *cli.Command {
 			"because it is not ready: that also happens when other nodes are down. It needs no token and no\n" +
 			"keys.\n\n" +
 			"Example:\n   abad health --home /var/lib/abad",
-		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "ready", Usage: "ask whether the node can take part in decisions"}},
+		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "ready", Usage: "ask whether the node can take part in decisions"}, &cli.BoolFlag{Name: "json", Usage: "print JSON, which is also the default"}},
 		Action: checkHealth,
 	}
 }

@@ -22,18 +22,19 @@ import (
 
 func cardCommand() *cli.Command {
 	return &cli.Command{
-		Name:      "card",
+		Name:      "identity",
 		Usage:     "make the home of a node, and its card for the other members",
-		UsageText: "abad card --home DIR --address HOST:PORT",
+		UsageText: "abad identity --home DIR --address HOST:PORT",
 		Description: "This is the first step to a cluster whose members do not trust each other. Everybody makes a\n" +
-			"card and sends it to all others. Then everybody runs abad found with all cards. It is also the\n" +
+			"card and sends it to all others. Then everybody runs abad bootstrap with all cards. It is also the\n" +
 			"first step to join a cluster that runs: its members run abad member with the card, and then the\n" +
 			"new node abad join. A card is not secret. The home is: its key never leaves it.\n\n" +
-			"Example:\n   abad card --home a --address alice.example:7400",
+			"Example:\n   abad identity --home a --address alice.example:7400",
 		Flags: []cli.Flag{
 			homeFlag(),
 			&cli.StringFlag{Name: "address", Usage: "where the others reach the node (UDP), like alice.example:7400"},
 			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port for clients on the node's own machine"},
+			jsonFlag(),
 		},
 		Action: makeCard,
 	}
@@ -45,7 +46,7 @@ func makeCard(c *cli.Context) error {
 	}
 	dir := c.String("home")
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "abad card --home a --address alice.example:7400 makes the home a")
+		return hintf(usagef("--home is missing"), "abad identity --home a --address alice.example:7400 makes the home a")
 	}
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) && c.String("address") == "" {
 		return hintf(usagef("--address is missing"), "it is where the other members reach this node, like alice.example:7400")
@@ -57,27 +58,33 @@ func makeCard(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(c.App.Writer, card)
+	if err := printFact(c, "identity", card.String()); err != nil {
+		return err
+	}
 	w := c.App.ErrWriter
 	fmt.Fprintf(w, "abad: send this line to all other members\n")
-	fmt.Fprintf(w, "abad: to found a cluster, put theirs into one file with it, then: abad found --home %s FILE\n", text.Word(dir))
+	fmt.Fprintf(w, "abad: to found a cluster, put theirs into one file with it, then: abad bootstrap --home %s FILE\n", text.Word(dir))
 	fmt.Fprintf(w, "abad: to join a cluster that runs, get %s from a member that wants this node, then: abad join --home %s %[1]s\n", home.ChangeFile, text.Word(dir))
 	return nil
 }
 
 func foundCommand() *cli.Command {
 	return &cli.Command{
-		Name:      "found",
+		Name:      "bootstrap",
 		Usage:     "found a cluster with the members whose cards are in a file",
-		UsageText: "abad found --home DIR [--rules NUMBER] FILE",
+		UsageText: "abad bootstrap --home DIR [--protocol-version N] FILE",
 		Description: "The file has the cards of all members, one on each line, in any order. Compare the fingerprint\n" +
 			"with those of the others, for example by telephone. If all are the same, everybody starts the\n" +
 			"node. The nodes make the cluster's key together, and nobody ever knows it.\n\n" +
 			"If a member has an older release of abad, all others need the --rules that its help shows as the\n" +
 			"default, or --rules 0 if it has no such flag. Else their fingerprint is another one. A change of the\n" +
 			"members brings the newest rules once all have upgraded.\n\n" +
-			"Example:\n   abad found --home a cards.txt",
-		Flags:  []cli.Flag{homeFlag(), &cli.IntFlag{Name: "rules", Value: int(bft.NewestRules), Usage: "`NUMBER` of the log's first rules"}},
+			"Example:\n   abad bootstrap --home a cards.txt",
+		Flags: []cli.Flag{
+			homeFlag(), jsonFlag(),
+			&cli.IntFlag{Name: "protocol-version", Value: int(bft.NewestRules), Usage: "the protocol version `N` that the log starts with"},
+			&cli.IntFlag{Name: "rules", Hidden: true, Usage: "deprecated: --protocol-version"},
+		},
 		Action: found,
 	}
 }
@@ -91,7 +98,7 @@ func found(c *cli.Context) error {
 	}
 	dir, file := c.String("home"), c.Args().First()
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "abad card makes it")
+		return hintf(usagef("--home is missing"), "abad identity makes it")
 	}
 	data, err := text.Read(file, maxCards)
 	if err != nil {
@@ -99,24 +106,27 @@ func found(c *cli.Context) error {
 	}
 	cards, err := home.ParseCards(text.FileName(file), data)
 	if err != nil {
-		return hintf(usageError{err}, "ask for the card again: abad card --home DIR prints it")
+		return hintf(usageError{err}, "ask for the card again: abad identity --home DIR prints it")
 	}
-	rules := c.Int("rules")
+	flag := flagOrFormer(c, "protocol-version", "rules")
+	rules := c.Int(flag)
 	if rules < 0 || rules > int(bft.NewestRules) {
-		return usagef("--rules: this release knows the rules 0 to %d", bft.NewestRules)
+		return usagef("--%s: this release supports protocol versions 0 to %d", flag, bft.NewestRules)
 	}
 	if err := stopped(dir, cards, bft.Rules(rules)); err != nil {
 		return err
 	}
 	f, err := home.FoundBy(dir, cards, bft.Rules(rules))
 	if err != nil {
-		return hintf(err, "a home comes from abad card, and founds one cluster")
+		return hintf(err, "a home comes from abad identity, and founds one cluster")
 	}
 	q, err := bft.NewQuorum(len(cards))
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(c.App.Writer, f.Fingerprint())
+	if err := printFact(c, "fingerprint", f.Fingerprint()); err != nil {
+		return err
+	}
 	w := c.App.ErrWriter
 	fmt.Fprintf(w, "abad: %d members, of which %d may be faulty:\n", q.All(), q.Faulty())
 	for i, m := range f.Members {
@@ -148,12 +158,12 @@ func stopped(dir string, cards []home.Card, rules bft.Rules) error {
 
 func recoverCommand() *cli.Command {
 	return &cli.Command{
-		Name:      "recover",
+		Name:      "recover-share",
 		Usage:     "get back a lost share of the cluster's key from the others",
-		UsageText: "abad recover --home DIR",
+		UsageText: "abad recover-share --home DIR",
 		Description: "Use this if coin.key is lost or damaged. Stop the node first. At least f+1 other nodes have to\n" +
 			"run. It needs cluster.toml and node.key.\n\n" +
-			"Example:\n   abad recover --home a",
+			"Example:\n   abad recover-share --home a",
 		Flags: []cli.Flag{
 			homeFlag(),
 			&cli.DurationFlag{Name: "timeout", Value: time.Minute, Usage: "how long to wait for the other nodes"},
@@ -196,6 +206,7 @@ func adoptCommand() *cli.Command {
 			&cli.StringFlag{Name: "from", TakesFile: true, Usage: "directory `BUNDLE` with the node's files from abad init"},
 			homeFlag(),
 			&cli.BoolFlag{Name: "follower", Usage: "the bundle is a follower's: config.toml, and tokens and keys if it has any"},
+			jsonFlag(),
 		},
 		Action: adoptBundle,
 	}
@@ -220,6 +231,9 @@ func adoptBundle(c *cli.Context) error {
 	}
 	for _, g := range done.Barred {
 		fmt.Fprintf(c.App.ErrWriter, "abad: the token %s was revoked, and stays so: remove it from the bundle too, or a new home would accept it\n", g.Name)
+	}
+	if c.Bool("json") {
+		return printJSON(c, map[string]any{"home": c.String("home"), "created": done.Made})
 	}
 	what := "refreshed"
 	if done.Made {

@@ -34,7 +34,8 @@ func getCommand() *cli.Command {
 	}
 }
 
-func printValue(c *cli.Context) error {
+func printValue(c *cli.Context) (err error) {
+	defer func() { err = withForeignHint(c, err) }()
 	name, err := parseValueArg(c)
 	if err != nil {
 		return err

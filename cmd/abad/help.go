@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -19,17 +20,20 @@ type group struct {
 	commands []*cli.Command
 }
 
+// groups lists all commands. The first group has the ten that most people need.
 func groups() []group {
 	return []group{
-		{"Try it out", []*cli.Command{demoCommand(), localCommand(), playCommand(), generalsCommand()}},
-		{"Use the log", []*cli.Command{submitCommand(), logCommand(), getCommand(), blockCommand(), beaconCommand()}},
-		{"Prove", []*cli.Command{keyCommand(), proofCommand(), verifyCommand()}},
-		{"Decide together", []*cli.Command{voteCommand(), decisionCommand(), decisionsCommand(), agreeCommand(), attestCommand()}},
-		{"Set up a cluster", []*cli.Command{initCommand(), cardCommand(), foundCommand(), joinCommand(), memberCommand(), accessCommand(), adoptCommand()}},
-		{"Run a node", []*cli.Command{startCommand(), followCommand(), tlogCommand(), tokenCommand(), logLevelCommand()}},
-		{"See how it is", []*cli.Command{statusCommand(), topCommand(), doctorCommand(), healthCommand()}},
-		{"Save and repair", []*cli.Command{backupCommand(), restoreCommand(), inspectCommand(), recoverCommand(), reopenCommand()}},
-		{"Test and measure", []*cli.Command{simCommand(), benchCommand()}},
+		{"Main commands", []*cli.Command{
+			localCommand(), initCommand(), startCommand(), submitCommand(), logCommand(),
+			getCommand(), proofCommand(), verifyCommand(), statusCommand(), memberCommand(),
+		}},
+		{"Blocks, keys and randomness", []*cli.Command{blockCommand(), keyCommand(), beaconCommand()}},
+		{"Votes, agreements and attestations", []*cli.Command{voteCommand(), decisionCommand(), decisionsCommand(), agreeCommand(), attestCommand()}},
+		{"Cluster setup and access control", []*cli.Command{cardCommand(), foundCommand(), joinCommand(), accessCommand(), tokenCommand(), adoptCommand()}},
+		{"Followers and transparency logs", []*cli.Command{followCommand(), tlogCommand()}},
+		{"Monitoring", []*cli.Command{topCommand(), doctorCommand(), healthCommand(), logLevelCommand()}},
+		{"Backup and recovery", []*cli.Command{backupCommand(), restoreCommand(), inspectCommand(), recoverCommand(), reopenCommand()}},
+		{"Demos, simulation and benchmarks", []*cli.Command{demoCommand(), playCommand(), generalsCommand(), simCommand(), benchCommand()}},
 		{"Other", []*cli.Command{completionCommand(), versionCommand()}},
 	}
 }
@@ -37,15 +41,14 @@ func groups() []group {
 // overview is the help of the program itself.
 func overview(groups []group) string {
 	var b strings.Builder
-	b.WriteString("abad: nodes agree on one log while more than two thirds of them work correctly\n\n" +
-		"   abad demo            see a cluster at work, and lose a node\n" +
-		"   abad help COMMAND    explain a command, with an example\n")
+	b.WriteString("abad: asynchronous Byzantine fault-tolerant (BFT) consensus\n")
 	for _, g := range groups {
 		fmt.Fprintf(&b, "\n%s:\n", g.title)
 		for _, c := range g.commands {
-			fmt.Fprintf(&b, "   %-10s  %s\n", c.Name, c.Usage)
+			fmt.Fprintf(&b, "   %-13s  %s\n", c.Name, c.Usage)
 		}
 	}
+	b.WriteString("\nRun abad demo for a guided tour, or abad help COMMAND for flags and examples.\n")
 	return b.String()
 }
 
@@ -259,14 +262,28 @@ func versionCommand() *cli.Command {
 		Usage:       "print the version",
 		UsageText:   "abad version",
 		Description: "Example:\n   abad version",
+		Flags:       []cli.Flag{jsonFlag()},
 		Action: func(c *cli.Context) error {
 			if err := atMost(c, 0); err != nil {
 				return err
+			}
+			if c.Bool("json") {
+				return printJSON(c, versionDocument{node.Version, runtime.Version(), runtime.GOOS, runtime.GOARCH, node.Revision(), node.RevisionTime()})
 			}
 			_, err := fmt.Fprintln(c.App.Writer, version())
 			return err
 		},
 	}
+}
+
+// versionDocument is what abad version --json prints.
+type versionDocument struct {
+	Version    string    `json:"version"`
+	Go         string    `json:"go"`
+	OS         string    `json:"os"`
+	Arch       string    `json:"arch"`
+	Commit     string    `json:"commit,omitempty"`
+	CommitTime time.Time `json:"commit_time,omitzero"`
 }
 
 func version() string {
@@ -278,27 +295,4 @@ func version() string {
 		text += made.UTC().Format(" (2006-01-02)")
 	}
 	return text
-}
-
-// Scripts may still use these names. No help shows them.
-
-func rekeyCommand() *cli.Command {
-	return &cli.Command{
-		Name: "rekey", Usage: "deprecated: abad member rekey", Hidden: true,
-		Flags: []cli.Flag{homeFlag()}, Action: rekeyMember,
-	}
-}
-
-func benchFloodCommand() *cli.Command {
-	return &cli.Command{
-		Name: "flood", Usage: "deprecated: abad bench attack --only client:", Hidden: true,
-		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "only", Value: "client:", Hidden: true},
-			&cli.Float64Flag{Name: "seconds", Value: 5, Usage: "how long to measure, before and during each deed"},
-			&cli.Float64Flag{Name: "rate", Value: 200, Usage: "values per second in all"},
-			&cli.IntFlag{Name: "rounds", Usage: "deprecated: no effect"},
-			&cli.IntFlag{Name: "streams", Usage: "deprecated: no effect"},
-		},
-		Action: runAttack,
-	}
 }

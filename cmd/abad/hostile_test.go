@@ -151,15 +151,16 @@ func TestHostileTexts(t *testing.T) {
 	for _, line := range []string{
 		"submit x", "submit --json x y", "submit --sealed x", "submit --sealed --key KEY x y",
 		"log", "log --json", "log --follow --limit 1", "get --json ID", "get --json 1.0", "block", "block --json 1", "beacon", "key",
-		"proof ID", "proof --format tlog ID", "log-level", "log-level debug",
+		"proof ID", "proof --format tlog ID", "log-level", "log-level debug", "log-level --json",
 		"vote x yes", "decision x", "decision --json x", "decisions", "decisions --json", "agree x y", "agree --json x", "attest x y", "attest --json x",
-		"status", "status --json", "status --cluster URL", "status --cluster URL --json", "top --cluster URL", "member",
+		"status", "status --json", "status --cluster URL", "status --cluster URL --json", "top --cluster URL", "member", "member list", "member list --json",
 		"doctor --home HOME", "doctor --home HOME --json", "health --home HOME", "health --home HOME --ready", "reopen --cluster URL",
 		"backup NEW", "follow --key KEY --home NEW --port PORT", "bench --cluster URL --alone --warmup 0s --seconds 0.1",
 
 		"verify --key FILE --proof FILE", "verify --key KEY --proof NOWHERE", "sim explain NOWHERE", "sim replay NOWHERE", "sim play EVIL", "doctor --home BAD",
 		"start --home BAD", "inspect --home BAD", "recover --home BAD", "restore --home BAD FILE", "rekey --home BAD", "member renew --home BAD",
 		"found --home BAD FILE", "join --home BAD NOWHERE", "token list --home BAD", "access --home BAD --operator NOWHERE", "card --home NOWHERE",
+		"identity --home NOWHERE", "bootstrap --home BAD FILE", "recover-share --home BAD",
 		"adopt --from NOWHERE --home NOWHERE", "init --dir NOWHERE", "local --dir NOWHERE",
 		"tlog policy --key KEY FILE", "tlog card --home NEW --origin NOWHERE --name n --url URL", "verify --policy FILE --proof FILE x",
 	} {

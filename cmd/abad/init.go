@@ -30,7 +30,7 @@ func initCommand() *cli.Command {
 		UsageText: "abad init --dir DIR [OPTIONS]",
 		Description: "Each node gets a directory, DIR/node0 and so on, with all that `abad start` needs. Copy each to\n" +
 			"its machine. Nothing is overwritten. Run this on a machine that you trust: it sees the keys of\n" +
-			"all nodes. If nobody may see them all, begin with abad card.\n\n" +
+			"all nodes. If nobody may see them all, begin with abad identity.\n\n" +
 			"Examples:\n   abad init --dir cluster\n   abad init --dir cluster --hosts 10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4\n   abad init --dir cluster --hosts hosts.txt --tls",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes; of n nodes, (n-1)/3 may be faulty"},
@@ -39,6 +39,7 @@ func initCommand() *cli.Command {
 			&cli.IntFlag{Name: "port", Value: defaultPort, Usage: "UDP port of the first node on a host; the next node there gets the next port"},
 			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port of the first API on a host; the next node there gets the next port"},
 			&cli.BoolFlag{Name: "tls", Usage: "let other machines use the APIs: create certificates, and a token for you"},
+			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each home"},
 		},
 		Action: initCluster,
 	}
@@ -60,7 +61,9 @@ func initCluster(c *cli.Context) error {
 		return err
 	}
 	for _, dir := range homes {
-		fmt.Fprintln(c.App.Writer, dir)
+		if err := printFact(c, "home", dir); err != nil {
+			return err
+		}
 	}
 	q, err := bft.NewQuorum(options.Nodes)
 	if err != nil {

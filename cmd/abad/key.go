@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -42,17 +41,11 @@ func keyCommand() *cli.Command {
 				if err != nil {
 					return err
 				}
-				if c.Bool("json") {
-					return json.NewEncoder(c.App.Writer).Encode(map[string]string{"key": key.String()})
-				}
-				_, err = fmt.Fprintln(c.App.Writer, key)
-				return err
+				return printFact(c, "key", key.String())
 			})
 		},
 	}
 }
-
-func jsonFlag() cli.Flag { return &cli.BoolFlag{Name: "json", Usage: "print JSON"} }
 
 // withCheckingClient calls use with a client that checks what it can with --key, if that is given.
 func withCheckingClient(c *cli.Context, use func(*client.Client) error) error {

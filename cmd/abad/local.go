@@ -50,7 +50,7 @@ func localCommand() *cli.Command {
 		Description: "Each node is a process of its own. The command prints the addresses of their APIs, and the\n" +
 			"warnings of the nodes, until ctrl-C. Without --dir, the cluster is deleted at the end. With it,\n" +
 			"the cluster in DIR is started, or created if there is none. Up to 7 nodes make the cluster's key\n" +
-			"together, as after abad found. For more, this command makes it, because that is faster.\n\n" +
+			"together, as after abad bootstrap. For more, this command makes it, because that is faster.\n\n" +
 			"Examples:\n   abad local\n   abad local --nodes 7 --dir cluster",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes of a new cluster"},

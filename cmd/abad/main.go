@@ -124,7 +124,7 @@ func newApp() *cli.App {
 	for _, g := range groups {
 		app.Commands = append(app.Commands, g.commands...)
 	}
-	app.Commands = append(app.Commands, rekeyCommand())
+	app.Commands = append(withFormerNames(app.Name, app.Commands), rekeyCommand())
 	ownUsageErrors(app.Commands)
 	addAccessFlags(app.Commands)
 	cli.FlagStringer = typeset(app.Commands)

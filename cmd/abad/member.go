@@ -2,6 +2,7 @@ package main
 
 import (
 	"crypto/rand"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -35,7 +36,7 @@ func memberCommand() *cli.Command {
 		return &cli.Command{
 			Name: name, Usage: usage, UsageText: "abad member " + name + " --home DIR [--keep-key]" + args,
 			Description: keepKeyHelp + "Example:\n   " + example,
-			Flags:       []cli.Flag{homeFlag(), keepKeyFlag()},
+			Flags:       []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
 			Action: func(c *cli.Context) error {
 				if err := atMost(c, most); err != nil {
 					return err
@@ -50,16 +51,22 @@ func memberCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "member",
 		Usage:     "change the members of a running cluster, or its key",
-		UsageText: "abad member [--api URL | --home DIR]\nabad member renew|add|remove|replace|rekey|none --home DIR [NODE] [CARD]",
-		Description: "Without a subcommand it shows the members, the keys that the cluster has had, the changes that\n" +
-			"the members want, and who is missing.\n\n" +
-			"The operators of n-f members run the same command, each with the home of a running node. Compare\n" +
+		UsageText: "abad member list [--api URL | --home DIR]\nabad member add|remove|replace|renew|rekey --home DIR [NODE] [IDENTITY]\nabad member abort --home DIR",
+		Description: "The operators of n-f members run the same command, each with the home of a running node. Compare\n" +
 			"the line that it prints: it must be the same everywhere. Then the nodes make a new key together,\n" +
-			"and go over to it without a stop. New members run abad card before, and abad join after that.\n\n" +
+			"and go over to it without a stop. New members run abad identity before, and abad join after that.\n\n" +
 			keepKeyHelp +
 			"Example:\n   abad member replace --home alice 1 erin.example:7400/5f3a...",
-		Flags: []cli.Flag{homeFlag(), apiFlag()},
+		Flags: []cli.Flag{homeFlag(), apiFlag(), jsonFlag()},
 		Subcommands: []*cli.Command{
+			{
+				Name: "list", Usage: "list the members and pending membership changes", UsageText: "abad member list [--api URL | --home DIR] [--json]",
+				Description: "Also shows the cluster's recent public keys, and which members have yet to approve a change. With\n" +
+					"--home it reads that home's files instead of asking a node. abad member alone does the same.\n\n" +
+					"Example:\n   abad member list --api http://127.0.0.1:7501",
+				Flags:  []cli.Flag{homeFlag(), apiFlag(), jsonFlag()},
+				Action: showMembers,
+			},
 			edit("renew", "", "make a new key, or new shares, for the same members", "abad member renew --home alice", 0, 0,
 				func(_ []string, cards []home.Card) ([]home.Card, error) { return cards, nil }),
 			edit("add", " CARD...", "add members", "abad member add --home alice erin.example:7400/5f3a...", 1, bft.MaxNodes,
@@ -104,11 +111,11 @@ func memberCommand() *cli.Command {
 				Name: "rekey", Usage: "give this node a new key", UsageText: "abad member rekey --home DIR [--keep-key]",
 				Description: "Use it when node.key may be stolen. The node keeps its place, its home and its log. This prints\n" +
 					"what the others have to run.\n\n" + keepKeyHelp + "Example:\n   abad member rekey --home alice",
-				Flags:  []cli.Flag{homeFlag(), keepKeyFlag()},
+				Flags:  []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
 				Action: rekeyMember,
 			},
 			{
-				Name: "none", Usage: "give up the change that this home wants", UsageText: "abad member none --home DIR",
+				Name: "abort", Usage: "give up the change that this home wants", UsageText: "abad member abort --home DIR",
 				Flags: []cli.Flag{homeFlag()},
 				Action: func(c *cli.Context) error {
 					if err := atMost(c, 0); err != nil {
@@ -121,7 +128,12 @@ func memberCommand() *cli.Command {
 				},
 			},
 		},
-		Action: showMembers,
+		Action: func(c *cli.Context) error {
+			if c.NArg() > 0 {
+				return unknownCommand(c.Command, c.Args().First())
+			}
+			return showMembers(c)
+		},
 	}
 }
 
@@ -186,7 +198,7 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 		if replaced != nil {
 			fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: there is one at a time\n", replaced.Fingerprint())
 		}
-		return printBefore(c, wants.Fingerprint())
+		return printBefore(c, "fingerprint", wants.Fingerprint())
 	})
 	if err != nil {
 		return err
@@ -234,6 +246,34 @@ func printMembers(w io.Writer, wants home.Change, old home.Roster) {
 	}
 }
 
+// homeMembers is the part of [api.Members] that a home knows without its node.
+type homeMembers struct {
+	Node    bft.ID       `json:"node"`
+	Era     uint64       `json:"era"`
+	Needed  int          `json:"needed"`
+	Members []homeMember `json:"members"`
+}
+
+type homeMember struct {
+	Node bft.ID `json:"node"`
+	Addr string `json:"addr"`
+	Key  string `json:"key"`
+}
+
+func (list homeMembers) print(c *cli.Context) error {
+	if c.Bool("json") {
+		return printJSON(c, list)
+	}
+	for _, m := range list.Members {
+		own := ""
+		if m.Node == list.Node {
+			own = "  (this node)"
+		}
+		fmt.Fprintf(c.App.Writer, "%d  %s%s\n", m.Node, m.Addr, own)
+	}
+	return nil
+}
+
 func showMembers(c *cli.Context) error {
 	if err := atMost(c, 0); err != nil {
 		return err
@@ -245,20 +285,21 @@ func showMembers(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	eras := home.Introduction{Roster: h.Roster}.Document()
+	list := homeMembers{Node: h.Self, Era: eras.Era, Needed: h.Roster.Quorum().Wait()}
 	for i, m := range h.Roster.Cards() {
-		own := ""
-		if bft.ID(i) == h.Self {
-			own = "  (this node)"
-		}
-		fmt.Fprintf(c.App.Writer, "%d  %s%s\n", i, m.Addr, own)
+		list.Members = append(list.Members, homeMember{bft.ID(i), m.Addr, hex.EncodeToString(m.Key)})
 	}
-	printKeys(c.App.ErrWriter, "abad: ", home.Introduction{Roster: h.Roster}.Document())
+	if err := list.print(c); err != nil {
+		return err
+	}
+	printKeys(c.App.ErrWriter, "abad: ", eras)
 	wants, err := home.ReadChange(h.Dir)
 	if wants == nil || err != nil {
 		return err
 	}
 	if wants.After != h.Roster.Hash() {
-		return hintf(fmt.Errorf("%s has a change for earlier members, and does nothing", home.ChangeFile), "abad member none --home %s deletes it", text.Word(h.Dir))
+		return hintf(fmt.Errorf("%s has a change for earlier members, and does nothing", home.ChangeFile), "abad member abort --home %s deletes it", text.Word(h.Dir))
 	}
 	fmt.Fprintf(c.App.ErrWriter, "abad: this home wants the change %s\n", wants.Fingerprint())
 	printMembers(c.App.ErrWriter, *wants, h.Roster)
@@ -270,16 +311,16 @@ func joinCommand() *cli.Command {
 		Name:      "join",
 		Usage:     "let a new node join a running cluster",
 		UsageText: "abad join --home DIR FILE",
-		Description: "The home comes from abad card. FILE is " + home.ChangeFile + " from the home of any member that wants the new\n" +
+		Description: "The home comes from abad identity. FILE is " + home.ChangeFile + " from the home of any member that wants the new\n" +
 			"node. Then start it: it joins when enough members want it.\n\n" +
 			"Example:\n   abad join --home erin " + home.ChangeFile,
-		Flags: []cli.Flag{homeFlag()},
+		Flags: []cli.Flag{homeFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {
 			if c.NArg() != 1 {
 				return notOne(c, "FILE")
 			}
 			if c.String("home") == "" {
-				return hintf(usagef("--home is missing"), "abad card makes it")
+				return hintf(usagef("--home is missing"), "abad identity makes it")
 			}
 			data, err := text.Read(c.Args().First(), maxCards)
 			if err != nil {
@@ -292,12 +333,14 @@ func joinCommand() *cli.Command {
 			before, _ := home.LoadJoining(c.String("home")) // if the home is wrong, Join says why
 			err = home.Join(c.String("home"), change)
 			if errors.Is(err, home.ErrFounded) {
-				return hintf(err, "make a new home with abad card")
+				return hintf(err, "make a new home with abad identity")
 			}
 			if err != nil {
 				return err
 			}
-			fmt.Fprintln(c.App.Writer, change.Fingerprint())
+			if err := printFact(c, "fingerprint", change.Fingerprint()); err != nil {
+				return err
+			}
 			fmt.Fprintf(c.App.ErrWriter, "abad: compare the line above with that of the members. Then: abad start --home %s\n", text.Word(c.String("home")))
 			if before != nil && before.Cluster != change.ID() && store.Free(before.Journal()) != nil {
 				fmt.Fprintln(c.App.ErrWriter, "abad: the node still runs with the list from before: stop it first")
@@ -318,6 +361,9 @@ func askMembers(c *cli.Context) error {
 	m, err := node.Members(c.Context)
 	if err != nil {
 		return apiError(c.String("api"), err)
+	}
+	if c.Bool("json") {
+		return printJSON(c, m)
 	}
 	eras, err := node.Eras(c.Context)
 	if err != nil {

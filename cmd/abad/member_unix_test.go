@@ -36,7 +36,7 @@ done &
 client=$!
 
 die node1
-card=$(abad card --home erin --address $PEER4 --api-port ${API4##*:})
+card=$(abad identity --home erin --address $PEER4 --api-port ${API4##*:})
 for i in 0 2 3; do abad member replace --home node$i 1 $card >> fingerprints; done
 until abad member --api $API0 | grep -q "^3 of 3 needed members want it"; do sleep 0.1; done
 abad member --api $API3 > shown
@@ -47,7 +47,7 @@ go erin
 era 2 node0 node2 node3 erin
 test ! -e node0/next-members.txt
 
-card=$(abad card --home frank --address $PEER5 --api-port ${API5##*:})
+card=$(abad identity --home frank --address $PEER5 --api-port ${API5##*:})
 abad member add --home erin $card
 abad join --home frank erin/next-members.txt
 go frank

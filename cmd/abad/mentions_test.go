@@ -79,16 +79,16 @@ func TestMentionsInDocs(t *testing.T) {
 	}
 }
 
-// unknownWord returns the first word that is no command or option, or "".
+// unknownWord returns the first word that is no command or option, or a deprecated one; else "".
 func unknownWord(commands []*cli.Command, words []string) string {
 	var flags []string
 	for i, word := range words {
 		name, _, _ := strings.Cut(strings.Trim(word, "[]"), "=")
-		at := slices.IndexFunc(commands, func(c *cli.Command) bool { return c.HasName(name) })
+		at := slices.IndexFunc(commands, func(c *cli.Command) bool { return c.HasName(name) && !c.Hidden })
 		switch {
 		case at >= 0:
 			flags = []string{"help"}
-			for _, f := range commands[at].Flags {
+			for _, f := range commands[at].VisibleFlags() {
 				flags = append(flags, f.Names()...)
 			}
 			commands = commands[at].Subcommands

@@ -27,7 +27,7 @@ func needsNode(c *cli.Context) bool {
 		return c.Bool("real")
 	case "abad bench":
 		return !c.IsSet("cluster") || c.IsSet("suite")
-	case "abad member":
+	case "abad member", "abad member list":
 		return c.String("home") != ""
 	case "abad reopen":
 		return !c.IsSet("cluster")

@@ -20,11 +20,11 @@ func TestWindowsIsAClient(t *testing.T) {
 			"start", "start --home h", "follow --home h --key cluster.toml", "local", "demo", "play", "generals --real", "bench", "bench attack", "init",
 			"card --home h", "found --home h", "join --home h", "adopt --from b --home h", "access --home h", "token new --home h --role read r",
 			"tlog card --home h", "member --home h", "member renew --home h", "restore --home h f", "recover --home h", "inspect --home h",
-			"doctor --home h", "reopen --home h --after 1:00",
+			"doctor --home h", "member list --home h", "identity --home h", "bootstrap --home h", "reopen --home h --after 1:00",
 		},
 		false: { // they get as far as their wrong arguments
 			"version", "generals", "submit", "log x", "status x", "top x", "get", "proof", "verify", "key x", "backup", "vote", "tlog policy",
-			"member --api ftp://x", "bench --cluster missing", "reopen --cluster missing", "sim explain",
+			"member --api ftp://x", "member list --api ftp://x", "bench --cluster missing", "reopen --cluster missing", "sim explain",
 		},
 	} {
 		for _, line := range lines {

@@ -218,6 +218,8 @@ func commandLine(t *testing.T) (lines []string) {
 	}
 	for command, document := range map[string]any{
 		"status --cluster --json": clusterDocument{}, "doctor --json": doctor.Finding{}, "inspect --json": node.Report{}, "sim flp --json": flp.Report{},
+		"version --json": versionDocument{}, "token list --json": tokenList{}, "member list --home --json": homeMembers{}, "sim --json": simDocument{},
+		"bench attack --json": attackDocument{},
 	} {
 		lines = append(lines, jsonFields("json abad "+command+" ", reflect.TypeOf(document))...)
 	}

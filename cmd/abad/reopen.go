@@ -35,6 +35,7 @@ func reopenCommand() *cli.Command {
 		Flags: []cli.Flag{
 			homeFlag(), clusterFlag(),
 			&cli.StringSliceFlag{Name: "after", Usage: "the last `BLOCK` that is left, as abad reopen --cluster prints it"},
+			&cli.BoolFlag{Name: "json", Usage: "with --cluster: print a JSON object for each command to run"},
 		},
 		Action: reopen,
 	}
@@ -350,7 +351,7 @@ func printLines(c *cli.Context, ended bft.Ended, homes []string) error {
 		homes = []string{"DIR"}
 	}
 	for _, dir := range homes {
-		if _, err := fmt.Fprintln(c.App.Writer, ended.Command(text.Word(dir))); err != nil {
+		if err := printFact(c, "command", ended.Command(text.Word(dir))); err != nil {
 			return err
 		}
 	}

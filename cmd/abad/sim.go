@@ -59,6 +59,7 @@ func simCommand() *cli.Command {
 			&cli.IntFlag{Name: "steps", Usage: "number of events after which the adversary relents", DefaultText: "by the size"},
 			&cli.IntFlag{Name: "jobs", Usage: "number of seeds to run at the same time", Value: runtime.NumCPU(), DefaultText: "one per processor"},
 			&cli.StringFlag{Name: "trace", TakesFile: true, Usage: "record the run in `FILE`, for abad sim explain"},
+			&cli.BoolFlag{Name: "json", Usage: "print the summary as JSON"},
 		},
 		Subcommands:  []*cli.Command{simPlayCommand(), simReplayCommand(), simExplainCommand(), flpCommand()},
 		Action:       interruptible(simulate),
@@ -121,6 +122,9 @@ func simulate(c *cli.Context) error {
 	if total.Seeds == 0 && c.Context.Err() != nil {
 		return context.Cause(c.Context)
 	}
+	if c.Bool("json") {
+		return simJSON(c, total)
+	}
 	printTotal(c.App.Writer, total, time.Since(began))
 	return simOutcome(total.Failed)
 }
@@ -135,11 +139,34 @@ func traceSeed(c *cli.Context, o sim.Options) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(c.App.Writer, "%s\n%d events, %d blocks, %d values, digest %016x\n", r.Plan, r.Steps, r.Blocks, r.Values, r.Digest)
-	if r.Failure == nil {
-		return nil
+	total := sim.Total{Seeds: 1, Stats: r.Stats}
+	if r.Failure != nil {
+		total.Failed = &r
 	}
-	return simOutcome(&r)
+	if c.Bool("json") {
+		return simJSON(c, total)
+	}
+	fmt.Fprintf(c.App.Writer, "%s\n%d events, %d blocks, %d values, digest %016x\n", r.Plan, r.Steps, r.Blocks, r.Values, r.Digest)
+	return simOutcome(total.Failed)
+}
+
+// simDocument is what abad sim --json prints.
+type simDocument struct {
+	Seeds    uint64 `json:"seeds"`
+	Blocks   uint64 `json:"blocks"`
+	Values   int    `json:"values"`
+	Events   int    `json:"events"`
+	Messages int    `json:"messages"`
+	Failure  string `json:"failure,omitempty"` // of the lowest seed that failed
+}
+
+func simJSON(c *cli.Context, t sim.Total) error {
+	document := simDocument{Seeds: t.Seeds, Blocks: t.Blocks, Values: t.Values, Events: t.Steps, Messages: t.Messages}
+	failure := simOutcome(t.Failed)
+	if failure != nil {
+		document.Failure = failure.Error()
+	}
+	return cmp.Or(printJSON(c, document), failure)
 }
 
 func printTotal(out io.Writer, t sim.Total, took time.Duration) {

@@ -33,8 +33,9 @@ func startCommand() *cli.Command {
 			"neither loses anything. After SIGHUP it reads its log level in config.toml again.\n\n" +
 			"Example:\n   abad start --home cluster/node0",
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the node, from abad init or abad found"},
-			&cli.DurationFlag{Name: "patience", Value: keygen.DefaultPatience, Usage: "after abad found: how long to wait for the last members, once enough are here"},
+			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the node, from abad init or abad bootstrap"},
+			&cli.DurationFlag{Name: "bootstrap-timeout", Value: keygen.DefaultPatience, Usage: "after abad bootstrap: how long to wait for the remaining members once n-f are connected"},
+			&cli.DurationFlag{Name: "patience", Hidden: true, Usage: "deprecated: --bootstrap-timeout"},
 			pprofFlag(),
 			&cli.StringFlag{Name: lab.FlagNetwork, Hidden: true},
 		},
@@ -58,7 +59,8 @@ func startNode(c *cli.Context) error {
 			return err
 		}
 	}
-	err := node.Run(c.Context, dir, c.Duration("patience"), options, func(ctx context.Context, n *node.Node) { go reload(ctx, hangups, n) })
+	timeout := c.Duration(flagOrFormer(c, "bootstrap-timeout", "patience"))
+	err := node.Run(c.Context, dir, timeout, options, func(ctx context.Context, n *node.Node) { go reload(ctx, hangups, n) })
 	return startHint(err, dir)
 }
 
@@ -92,7 +94,7 @@ func startHint(err error, dir string) error {
 	var file *fs.PathError
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && errors.As(err, &file) && filepath.Base(file.Path) == home.CoinKeyFile:
-		return hintf(err, "if the members have founded the cluster together, abad recover --home %s gets it from the others. Otherwise take it from your copy of the home", text.Word(dir))
+		return hintf(err, "if the members have founded the cluster together, abad recover-share --home %s gets it from the others. Otherwise take it from your copy of the home", text.Word(dir))
 	case errors.Is(err, home.ErrOwner):
 		return hintf(err, "start it with sudo -u, or with User= of the service, or give the home to root (chown -R)")
 	case errors.Is(err, server.ErrNoToken):
@@ -150,7 +152,7 @@ func logLevelCommand() *cli.Command {
 		UsageText: "abad log-level [OPTIONS] [debug|info|warn|error]",
 		Description: "The level lasts until the node restarts or gets a SIGHUP. Then config.toml counts again.\n\n" +
 			"Example:\n   abad log-level --api http://127.0.0.1:7501 debug",
-		Flags: []cli.Flag{apiFlag()},
+		Flags: []cli.Flag{apiFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {
 			if err := atMost(c, 1); err != nil {
 				return err
@@ -172,8 +174,7 @@ func logLevelCommand() *cli.Command {
 			if err != nil {
 				return apiError(c.String("api"), err)
 			}
-			fmt.Fprintln(c.App.Writer, text.Printable(level))
-			return nil
+			return printFact(c, "level", level)
 		},
 	}
 }

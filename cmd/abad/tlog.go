@@ -29,23 +29,23 @@ func tlogCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "tlog",
 		Usage:     "set up the cosigning of a transparency log",
-		UsageText: "abad tlog card|policy [OPTIONS]",
+		UsageText: "abad tlog identity|policy [OPTIONS]",
 		Description: "Each member runs a follower with --tiles, and these cosign each other's checkpoints. First everybody\n" +
 			"makes a card, and sends it to all others. The cards give the policy. Followers are started with\n" +
 			"it, and readers check proofs with it.\n\n" +
 			"Example:\n   abad tlog policy --key cluster.toml *.card > policy",
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 0 {
-				return unknownCommand(c.Command.Subcommands, c.Args().First())
+				return unknownCommand(c.Command, c.Args().First())
 			}
-			return hintf(usagef("card or policy is missing"), "abad help tlog explains them")
+			return hintf(usagef("identity or policy is missing"), "abad help tlog explains them")
 		},
 		Subcommands: []*cli.Command{{
-			Name:      "card",
+			Name:      "identity",
 			Usage:     "make the keys of a follower, and its lines of the policy",
-			UsageText: "abad tlog card --home DIR --origin NAME --name NAME --url URL",
+			UsageText: "abad tlog identity --home DIR --origin NAME --name NAME --url URL",
 			Description: "A card is not secret. The keys never leave the home, and a second call keeps them.\n\n" +
-				"Example:\n   abad tlog card --home mirror --origin logs.example/minutes \\\n" +
+				"Example:\n   abad tlog identity --home mirror --origin logs.example/minutes \\\n" +
 				"      --name alice.example --url https://alice.example:7700 > alice.card",
 			Flags: []cli.Flag{
 				&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "`DIR` of the follower; it is made if there is none"},
@@ -80,7 +80,7 @@ func tlogCard(c *cli.Context) error {
 	}
 	for _, flag := range []string{"home", "origin", "name", "url"} {
 		if c.String(flag) == "" {
-			return hintf(usagef("--%s is missing", flag), "abad tlog card --help has an example")
+			return hintf(usagef("--%s is missing", flag), "abad tlog identity --help has an example")
 		}
 	}
 	origin, name := text.Trim(c.String("origin")), text.Trim(c.String("name"))
@@ -114,7 +114,7 @@ func tlogPolicy(c *cli.Context) error {
 	case !strings.HasSuffix(c.String("key"), ".toml"):
 		return hintf(usagef("--key has to be the file cluster.toml"), "it says how many members may be faulty")
 	case c.NArg() == 0:
-		return hintf(usagef("the files with the cards are missing"), "abad tlog card makes one. A follower that runs has its policy beside the tiles")
+		return hintf(usagef("the files with the cards are missing"), "abad tlog identity makes one. A follower that runs has its policy beside the tiles")
 	}
 	roster, err := home.ReadRoster(c.String("key"))
 	if err != nil {
@@ -154,7 +154,7 @@ func tlogPolicy(c *cli.Context) error {
 func tlogHint(err error, conf node.FollowConfig) error {
 	switch {
 	case errors.Is(err, transparency.ErrNoCard):
-		return hintf(err, "abad tlog card --home %s prints it, and abad tlog policy takes it with those of the others", text.Word(conf.Dir))
+		return hintf(err, "abad tlog identity --home %s prints it, and abad tlog policy takes it with those of the others", text.Word(conf.Dir))
 	case errors.Is(err, transparency.ErrNoPolicy):
 		return hintf(err, "start it with --policy, or with the --home that has signed so far. To sign alone, remove that file")
 	case errors.Is(err, transparency.ErrOtherLog):

@@ -11,7 +11,6 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"abad/internal/home"
 	"abad/internal/text"
 )
 
@@ -170,32 +169,17 @@ func noCommand(c *cli.Context) error {
 	if c.NArg() == 0 {
 		return cli.ShowAppHelp(c)
 	}
-	return unknownCommand(c.App.Commands, c.Args().First())
+	return unknownCommand(c.Command, c.Args().First())
 }
 
 // badTopic runs for an unknown command in `abad help NAME`. The library does not let it
 // return an error, so it reports the error itself and ends the process.
 func badTopic(c *cli.Context, name string) {
-	commands := c.App.Commands
+	parent := &cli.Command{HelpName: c.App.Name, Subcommands: c.App.Commands}
 	if c.Command != nil && len(c.Command.Subcommands) > 0 {
-		commands = c.Command.Subcommands
+		parent = c.Command
 	}
-	cli.OsExiter(printError(c.App.ErrWriter, unknownCommand(commands, name)))
-}
-
-func unknownCommand(commands []*cli.Command, name string) error {
-	var names []string
-	for _, command := range commands {
-		names = append(names, command.Name)
-	}
-	err := usagef("unknown command %q", name)
-	if near := home.Nearest(name, names); near != "" {
-		return hintf(err, "did you mean %q?", near)
-	}
-	if len(names) > 5 {
-		return hintf(err, "abad help lists the commands")
-	}
-	return hintf(err, "the commands are %s", strings.Join(names, ", "))
+	cli.OsExiter(printError(c.App.ErrWriter, unknownCommand(parent, name)))
 }
 
 // badFlag rewrites the errors of package flag in our own words.
@@ -277,27 +261,6 @@ func dashed(name string) string {
 		return "-" + name
 	}
 	return "--" + name
-}
-
-func unknownFlag(command *cli.Command, name string) error {
-	names := []string{"help"}
-	for _, flag := range command.Flags {
-		names = append(names, flag.Names()[0])
-	}
-	err := usagef("unknown flag %s", dashed(name))
-	if near := home.Nearest(name, names); near != "" {
-		return hintf(err, "did you mean --%s?", near)
-	}
-	for _, below := range command.Subcommands {
-		if slices.ContainsFunc(below.Flags, func(f cli.Flag) bool { return slices.Contains(f.Names(), name) }) {
-			return hintf(err, "it belongs to a command, as in %s %s %s", command.HelpName, below.Name, dashed(name))
-		}
-	}
-	hint := command.HelpName + " --help lists the flags"
-	if takesArguments(command) {
-		hint += "; " + dashHint
-	}
-	return hintf(err, "%s", hint)
 }
 
 // dashHint is the way out if a value looks like a flag.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -241,9 +242,24 @@ func checkDashes(c *cli.Context) error {
 	return nil
 }
 
-// printBefore prints a line without which a change must not be made.
-func printBefore(c *cli.Context, line any) error {
-	if _, err := fmt.Fprintln(c.App.Writer, line); err != nil {
+func jsonFlag() cli.Flag { return &cli.BoolFlag{Name: "json", Usage: "print JSON"} }
+
+func printJSON(c *cli.Context, document any) error {
+	return json.NewEncoder(c.App.Writer).Encode(document)
+}
+
+// printFact prints a result of one line. With --json it is the only field of an object.
+func printFact(c *cli.Context, field, line string) error {
+	if c.Bool("json") {
+		return printJSON(c, map[string]string{field: line})
+	}
+	_, err := fmt.Fprintln(c.App.Writer, text.Printable(line))
+	return err
+}
+
+// printBefore prints a fact without which a change must not be made.
+func printBefore(c *cli.Context, field, line string) error {
+	if err := printFact(c, field, line); err != nil {
 		return hintf(err, "nothing was changed")
 	}
 	return nil

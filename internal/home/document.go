@@ -123,6 +123,9 @@ func decode(file string, data []byte, into any) *document {
 	known := keys(reflect.TypeOf(into).Elem(), "")
 	for _, key := range meta.Keys() {
 		if d.err == nil && !slices.Contains(known, key.String()) {
+			if ours := foreignSetting(into, key[len(key)-1]); ours != "" {
+				d.wrong(key.String(), anywhere, "unknown key; %s", ours)
+			}
 			hint := ""
 			if near := Nearest(key[len(key)-1], known); near != "" {
 				hint = "did you mean " + near + ", or "
