@@ -11,11 +11,11 @@ var namedTest = regexp.MustCompile("`[a-z/]+\\.Test\\w+`")
 
 // TestMentionsInDocs in cmd/abad fails if a test that the docs name does not exist.
 func TestEachPromiseNamesItsChecks(t *testing.T) {
-	_, table, _ := strings.Cut(readFile(t, "docs/security.md"), "| promise | what it means | checked by |\n|---|---|---|\n")
+	_, table, _ := strings.Cut(readFile(t, "docs/security.md"), "| guarantee | meaning | checked by |\n|---|---|---|\n")
 	table, _, _ = strings.Cut(table, "\n\n")
 	rows := strings.Split(table, "\n")
 	if len(rows) < 13 {
-		t.Fatalf("docs/security.md has %d promises", len(rows))
+		t.Fatalf("docs/security.md has %d guarantees", len(rows))
 	}
 	for _, row := range rows {
 		if cells := strings.Split(row, " | "); len(cells) != 3 || !namedTest.MatchString(cells[2]) {

@@ -102,13 +102,6 @@ var pages = map[string]page{
 				start running/node*; abad status --cluster "$ABAD_API" --wait 60s`,
 		},
 	},
-	"docs/recovery.md": {
-		before: `abad init --dir cluster; start cluster/node*; ln -s cluster/node0 DIR
-			abad status --cluster cluster --wait 60s; stop %1`,
-		change: []string{
-			"abad start --home DIR", `start DIR; eventually grep "silent until" nodes.log`,
-		},
-	},
 	"docs/adversary.md": {change: []string{"abad sim play", "serves abad sim play --port 0"}},
 	"docs/generals.md": {change: []string{
 		"--slow", "--slow=false", // it is for people who read along

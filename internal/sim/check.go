@@ -285,7 +285,7 @@ func (w *world) concluded() {
 }
 
 // owes reports whether a batch has to get into the log. One of a member that has left has to if it has reached a
-// correct one that stays. Otherwise its node is "cut off for longer than the log remembers" (docs/security.md).
+// correct one that stays. Otherwise its node is "cut off until the value's id has expired" (docs/security.md).
 func (w *world) owes(number int) bool {
 	author := w.nodes[w.batches[number].author]
 	return author.correct() && slices.ContainsFunc(w.nodes, func(n *node) bool {

@@ -72,7 +72,7 @@ func (w *world) holders(q *question, e *era) (count int) {
 	return count
 }
 
-// inherited reports whether an era has to keep an outcome of rules 0 or 1. The promise, in "What it guarantees" of
+// inherited reports whether an era has to keep an outcome of rules 0 or 1. The promise, in "Guarantees" of
 // docs/security.md: "if at most f members are faulty, have lost their stores or are replaced before the log has it".
 func (w *world) inherited(q *question, e *era) bool {
 	first, failed, joined, left := w.eras[0], 0, 0, 0
@@ -90,7 +90,7 @@ func (w *world) inherited(q *question, e *era) bool {
 }
 
 // disputed reports whether a correct member refuses to vote, because the name may have been decided under rules 0 or 1. Then it
-// can stay undecided until more members answer: see "Rules of the log" in docs/protocol.md.
+// can stay undecided until more members answer: see "Protocol versions" in docs/protocol.md.
 func (w *world) disputed(q *question, e *era) bool {
 	if e.rules < outcome.Rules || q.decided != aba.None || w.holders(q, e) >= e.quorum.Amplify() {
 		return false

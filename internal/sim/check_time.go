@@ -7,7 +7,7 @@ import (
 )
 
 // validTime checks that the log's time moves forward, and that faulty clocks do not set it. They can hold back a block
-// without 2f+1 headers, and the network can make headers old: see "Change block times" in docs/security.md.
+// without 2f+1 headers, and the network can make headers old: see "Shift block times" in docs/security.md.
 func (w *world) validTime(b *ledger.Block) {
 	f, h, e := &w.facts, b.Header, w.eras[b.Header.Era-1]
 	var before logged

@@ -9,7 +9,7 @@ import (
 )
 
 // Under rules 2 a value is in the log once, and a block leaves it out only for a reason that a client can be told.
-// Quotations are from "What it guarantees" in docs/security.md.
+// Quotations are from "Guarantees" in docs/security.md.
 
 // validValues checks the values of a new block.
 func (w *world) validValues(c ledger.Committed, block logged) {
@@ -43,9 +43,9 @@ func (f *facts) mayRepeat(v batch.Name, before uint64, next logged) bool {
 	case next.rules >= 2 && hasBirth(v) && f.keptOut(v, before):
 		return false
 	case f.log[before-1].rules >= 2:
-		return true // the only excuse under rules 2: an id without a birth "works while the log remembers it"
+		return true // the only excuse under rules 2: an id without a birth "is protected only by that lookup and by the log's memory"
 	}
-	// "Under rules 0 and 1, wrong clocks or a faulty node can repeat a value."
+	// "Under versions 0 and 1, wrong clocks or a faulty node can repeat a value".
 	return !f.dated(v, before) || f.rushed(v, before, next.wall)
 }
 
@@ -84,7 +84,7 @@ func (w *world) leftOut(v batch.Name, next *ledger.Block) {
 }
 
 // overdue reports whether the log may have forgotten a value that was born no earlier than this one. Only then may it be
-// lost: "the exception is a node that is cut off for longer than the log remembers".
+// lost: "unless that node is cut off until the value's id has expired".
 func (f *facts) overdue(v batch.Name) bool {
 	forgotten := len(f.log)
 	for forgotten > 0 && f.remembered(uint64(forgotten), len(f.log)) {
