@@ -45,8 +45,16 @@ func TestMentionsInDocs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	pages := docs(t)
+	for _, name := range []string{"store/README.md", "internal/node/README.md", "internal/attack/README.md"} {
+		data, err := os.ReadFile("../../" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		pages[name] = string(data)
+	}
 	found := 0
-	for page, text := range docs(t) {
+	for page, text := range pages {
 		for _, m := range mentioned.FindAllStringSubmatch(text, -1) {
 			found++
 			if unknown := unknownWord(newApp().Commands, strings.Fields(m[1])); unknown != "" {
