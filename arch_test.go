@@ -299,20 +299,22 @@ func impure(info *types.Info, n ast.Node) string {
 	return ""
 }
 
-// All files in docs/architecture.md exist.
+// All files that the maps of the code name exist.
 func TestArchitectureFilesExist(t *testing.T) {
-	page, err := os.ReadFile("docs/architecture.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir, named := "", regexp.MustCompile("`([a-z0-9/]+/)?([a-z_]+\\.go)`").FindAllStringSubmatch(string(page), -1)
-	if len(named) < 15 {
-		t.Errorf("only %d files are named", len(named))
-	}
-	for _, m := range named {
-		dir = cmp.Or(m[1], dir) // a name without a directory is in that of the previous one
-		if _, err := os.Stat(dir + m[2]); err != nil {
-			t.Error(err)
+	for name, least := range map[string]int{"docs/architecture.md": 15, "internal/README.md": 15, "internal/member/README.md": 5} {
+		page, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		dir, named := "", regexp.MustCompile("`([a-z0-9/]+/)?([a-z_]+\\.go)`").FindAllStringSubmatch(string(page), -1)
+		if len(named) < least {
+			t.Errorf("%s names only %d files", name, len(named))
+		}
+		for _, m := range named {
+			dir = cmp.Or(m[1], dir) // a name without a directory is in that of the previous one
+			if _, err := os.Stat(dir + m[2]); err != nil {
+				t.Errorf("%s: %v", name, err)
+			}
 		}
 	}
 }

@@ -61,9 +61,9 @@ func TestEveryWaitEndsWithALaterEra(t *testing.T) {
 	}
 }
 
-// The table in the manual is this one.
+// The table in README.md is this one.
 func TestStatesInDocs(t *testing.T) {
-	page, err := os.ReadFile("../../docs/architecture.md")
+	page, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)
 	}

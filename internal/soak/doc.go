@@ -2,7 +2,7 @@
 //
 // A trial (trial_test.go) puts a cluster under a workload of all kinds of clients (workload_test.go) and under faults that a
 // seed draws (plan_test.go, faults_test.go). The history (history_test.go) checks every answer against the promises of
-// docs/security.md. docs/checks.md says what is drawn, and how to read a failure.
+// docs/security.md. README.md says what is drawn, and how to read a failure.
 //
 // The other tests set up single situations, or need what a trial lacks: earlier releases, foundings, and the hosts of applications.
 //

@@ -26,11 +26,11 @@ var driverBugs = []Bug{
 		Patches: patch("internal/replica/replica.go", "for r.log.Heard(epoch) < e.Heard && r.hearSelf(now) {", "for false && r.hearSelf(now) {"),
 	},
 	{
-		Name: "forgotten-rest", Says: "the end of a rest is missed if no epoch waits for it",
+		Name: "forgotten-rest", Says: "the end of a pause between epochs is missed if no epoch waits for it",
 		Patches: patch("internal/replica/ready.go", "if over(&r.pacer.next, now) {", "if over(&r.pacer.next, now) && r.pacer.took.value > 0 {"),
 	},
 	{
-		Name: "rest-again", Says: "a driver that is late hears that a rest begins, and not that it is over: values wait for nothing",
+		Name: "rest-again", Says: "a driver that is late hears that a pause begins, and not that it is over: values wait for nothing",
 		Patches: []Patch{
 			{"internal/replica/pacer.go", "	next   time.Time //", "	told   uint64\n	said   time.Time\n	next   time.Time //"},
 			{"internal/replica/ready.go", "	r.expire(now)\n", "	resting := !r.pacer.next.IsZero()\n	r.expire(now)\n"},
@@ -99,7 +99,7 @@ var driverBugs = []Bug{
 		Patches: patch("internal/sim/loss.go", "past.Met = n.disk.past.Met", "past = n.disk.past"),
 	},
 	{
-		Name: "short-silence", Says: "a node that has lost its disk is silent for K epochs instead of 2K",
+		Name: "short-silence", Says: "a node that has lost its disk does not vote for K epochs instead of 2K",
 		Patches: patch(pastFile, "+ 2*r.window", "+ r.window"),
 	},
 	{

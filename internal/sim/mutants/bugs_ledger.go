@@ -64,7 +64,7 @@ var ledgerBugs = []Bug{
 		Patches: patch(proposalFile, "!awaited.Has(b.author) &&", "b.author == m.cfg.Self && !awaited.Has(b.author) &&"), Seeds: 20000,
 	},
 	{
-		Name: "vouched-and-gone", Says: "a block takes a batch again that the log remembered when nodes vouched for it",
+		Name: "vouched-and-gone", Says: "a block takes a batch again that the log remembered when nodes confirmed its availability",
 		Patches: patch(commitFile, "!m.memory.skips(d)", "!m.memory.remembers(d)"),
 	},
 	{
@@ -72,7 +72,7 @@ var ledgerBugs = []Bug{
 		Patches: patch("ledger/journal.go", "remembered + uint64(6*m.cfg.Epochs+l.Uncertified+maxAbsences)", "remembered"),
 	},
 	{
-		Name: "endless-absences", Says: "absences count for ever, so that a restart cannot know them",
+		Name: "endless-absences", Says: "absences count forever, so that a restart cannot know them",
 		Patches: patch("ledger/state.go", "min(s.absences[id]+1, maxAbsences)", "s.absences[id] + 1"), Seeds: 20000,
 	},
 	{
@@ -80,11 +80,11 @@ var ledgerBugs = []Bug{
 		Patches: patch(memoryFile, "!m.expired(name) && m.values.insert(", "m.values.insert("),
 	},
 	{
-		Name: "horizon-follows-clocks", Says: "under rules 2 the horizon goes back with the clocks, which one faulty node and a stall can set back",
+		Name: "horizon-follows-clocks", Says: "under protocol version 2 the horizon goes back with the clocks, which one faulty node and a stall can set back",
 		Patches: patch(memoryFile, "		m.horizon = max(m.horizon, b.Horizon)\n", "		m.horizon = max(m.horizon, b.Horizon)\n		m.limitHorizon(b.Wall())\n"), Seeds: 20000,
 	},
 	{
-		Name: "horizon-too-far", Says: "under rules 2 times expire that are later than every forgotten value",
+		Name: "horizon-too-far", Says: "under protocol version 2 times expire that are later than every forgotten value",
 		Patches: patch("ledger/births.go", "m.horizon = born\n", "m.horizon = born + m.limits.Skew\n"),
 	},
 	{
