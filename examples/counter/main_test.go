@@ -31,13 +31,14 @@ func TestCounterIsTheSameEverywhere(t *testing.T) {
 	apptest.Audit(t, func() app.App { return counter{} }, add, nil)
 }
 
-// The page shows what is here.
+// The pages show what is here.
 func TestPageIsTrue(t *testing.T) {
 	var code string
 	for _, file := range []string{"main.go", "main_test.go", "../auction/auction.go", "../auction/settle.go"} {
 		code += read(t, file)
 	}
-	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(read(t, "../../docs/applications.md"), -1)
+	pages := read(t, "../../docs/applications.md") + read(t, "../../docs/app-contract.md")
+	blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(pages, -1)
 	for _, b := range blocks {
 		if !strings.Contains(code, b[1]) {
 			t.Errorf("in no example:\n%s", b[1])

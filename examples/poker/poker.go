@@ -1,5 +1,5 @@
 // Package poker is Texas hold'em without a dealer. The players shuffle and deal in their browsers, and prove each step. Hosts keep the
-// order, the clock and the chips, and know no card that is not shown. See docs/poker.md.
+// order, the clock and the chips, and know no card that is not shown. See README.md.
 package poker
 
 import (

@@ -71,7 +71,7 @@ async function spin() {
   byID("spin").disabled = false;
 }
 
-// check computes the reels from the beacon, as docs/applications.md says.
+// check computes the reels from the beacon, as docs/app-contract.md says.
 async function check(result) {
   const mine = spins, block = result.at.split(".")[0];
   const { random, hosts } = await slots.beacon(block);

@@ -1,5 +1,5 @@
 // Package transparency publishes a follower's copy of the log as a transparency log in the formats of C2SP. It has three
-// parts, see docs/transparency.md:
+// parts, see README.md and docs/witnesses.md:
 //
 //   - The builder turns blocks into tiles. About once a second it makes them durable, and hands the tree on.
 //   - The cosigner signs that tree, and those of other members if they are a start of it.
