@@ -35,8 +35,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "Prometheus reaches no node of abad"
-              description: "All nodes are down, or Prometheus is cut off, or it has no job whose name begins with abad."
+              summary: "Prometheus cannot reach any node of abad"
+              description: "All nodes are down, Prometheus is cut off from them, or it has no job whose name begins with abad."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadunseen
   # There is no such job at all.
   - interval: 1m
@@ -50,8 +50,8 @@ tests:
           - exp_labels:
               severity: "critical"
             exp_annotations:
-              summary: "Prometheus reaches no node of "
-              description: "All nodes are down, or Prometheus is cut off, or it has no job whose name begins with abad."
+              summary: "Prometheus cannot reach any node of "
+              description: "All nodes are down, Prometheus is cut off from them, or it has no job whose name begins with abad."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadunseen
   # One is enough.
   - interval: 1m
@@ -92,8 +92,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "abad cannot decide"
-              description: "Only 2 nodes are ready, fewer than n-f. The log does not grow until more are."
+              summary: "abad has lost its quorum"
+              description: "Only 2 nodes are ready, fewer than the quorum of n-f. No blocks are committed until more nodes are ready."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadcannotdecide
   - interval: 1m
     input_series:
@@ -123,8 +123,8 @@ tests:
               severity: "warning"
               job: "abad"
             exp_annotations:
-              summary: "abad has no node to spare"
-              description: "Exactly n-f nodes are ready. If one more fails, the log stops."
+              summary: "abad cannot tolerate another node failure"
+              description: "Exactly n-f nodes are ready. If one more fails, the cluster stops committing blocks."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadnospare
   # A cluster of three never had one to spare.
   - interval: 1m
@@ -161,8 +161,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "Prometheus does not reach a:1"
-              description: "The node or its API is down, or the network between."
+              summary: "Prometheus cannot reach a:1"
+              description: "The node or its API is down, or the network path to it has failed."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadnodedown
   - interval: 1m
     input_series:
@@ -180,8 +180,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 runs but is not ready"
-              description: "GET /readyz on that node says why."
+              summary: "a:1 is running but not ready"
+              description: "GET /readyz on that node reports the reason."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadnotready
   - interval: 1m
     input_series:
@@ -199,8 +199,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "values wait for a block on a:1"
-              description: "The oldest one has been waiting for 4m 0s."
+              summary: "values submitted to a:1 are not being committed"
+              description: "The oldest pending value has been waiting for 4m 0s."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstalled
       - eval_time: 15m
         alertname: AbadStalled
@@ -223,8 +223,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 lacks certificates"
-              description: "340 blocks have no certificate. At 256, the node stops opening epochs."
+              summary: "a:1 is missing block certificates"
+              description: "340 blocks have no block certificate. At 256, the node stops starting new epochs."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadcertificateslag
   # A certificate comes after its block.
   - interval: 1m
@@ -264,8 +264,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 opens no sealed values"
-              description: "Streams of its log stand after block 60."
+              summary: "a:1 is not decrypting sealed values"
+              description: "The node lacks the opening of a sealed (threshold-encrypted) value. Its log streams are stalled after block 60."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadsealedvalueswait
   # One in twenty: the month's budget would be gone in 14 hours.
   - interval: 1m
@@ -292,8 +292,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "abad refuses submissions"
-              description: "5% of the submissions are refused; the objective is 99.9 % accepted in 30 days."
+              summary: "abad is refusing many submissions"
+              description: "5% of submissions are being refused. The objective is 99.9% accepted over 30 days."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrefusesmuch
   # What the objective allows; and what clients do wrong does not count.
   - interval: 1m
@@ -333,8 +333,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "abad refuses submissions"
-              description: "50% of the submissions are refused; the objective is 99.9 % accepted in 30 days."
+              summary: "abad is refusing many submissions"
+              description: "50% of submissions are being refused. The objective is 99.9% accepted over 30 days."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrefusesmuch
   - interval: 1m
     input_series:
@@ -352,8 +352,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "abad commits slowly"
-              description: "25% of the values take longer than a second; the objective is 99 % within a second in 30 days."
+              summary: "abad has high commit latency"
+              description: "25% of values take longer than one second to commit. The objective is 99% within one second over 30 days."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadslowmuch
   # The bound as Prometheus 3 spells it.
   - interval: 1m
@@ -372,8 +372,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "abad commits slowly"
-              description: "25% of the values take longer than a second; the objective is 99 % within a second in 30 days."
+              summary: "abad has high commit latency"
+              description: "25% of values take longer than one second to commit. The objective is 99% within one second over 30 days."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadslowmuch
   - interval: 1m
     input_series:
@@ -420,8 +420,8 @@ tests:
               job: "abad"
               peer: "3"
             exp_annotations:
-              summary: "other nodes of abad do not see node 3"
-              description: "2 nodes have had no link to it for ten minutes."
+              summary: "node 3 of abad is disconnected from peers"
+              description: "2 nodes have had no connection to it for ten minutes."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadpeerunlinked
   - interval: 1m
     input_series:
@@ -442,8 +442,8 @@ tests:
               instance: "a:1"
               peer: "3"
             exp_annotations:
-              summary: "the link from a:1 to node 3 keeps breaking"
-              description: "It was set up 15 times in 15 minutes."
+              summary: "the connection from a:1 to node 3 is flapping"
+              description: "The peer connection was established 15 times in 15 minutes."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadlinkflaps
   - interval: 1m
     input_series:
@@ -464,8 +464,8 @@ tests:
               peer: "3"
               kind: "conflict"
             exp_annotations:
-              summary: "node 3 of abad breaks the protocol"
-              description: "It sent what no correct node sends (conflict). Count it as faulty until you know why."
+              summary: "node 3 of abad is violating the protocol"
+              description: "It sent a message that no correct node sends (conflict). Treat it as faulty until you know the cause."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadpeerlies
       - eval_time: 30m
         alertname: AbadPeerLies
@@ -489,8 +489,8 @@ tests:
               instance: "a:1"
               cause: "key"
             exp_annotations:
-              summary: "a:1 refuses connections"
-              description: "3 per second, cause: key."
+              summary: "a:1 is refusing peer connections"
+              description: "3 connections per second are refused, with the cause key."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstrangers
   - interval: 1m
     input_series:
@@ -514,8 +514,8 @@ tests:
               job: "abad"
               proposer: "3"
             exp_annotations:
-              summary: "blocks of abad leave out node 3"
-              description: "80% of its proposals were left out in half an hour."
+              summary: "blocks of abad omit the proposals of node 3"
+              description: "80% of its proposals were rejected in the last 30 minutes."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadproposerout
   # No blocks, no blame.
   - interval: 1m
@@ -545,7 +545,7 @@ tests:
               instance: "a:1"
             exp_annotations:
               summary: "a:1 is stuck"
-              description: "Its main loop does not answer. Usually the disk hangs."
+              description: "The node's main loop is not responding. The usual cause is a hung disk."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddriversilent
   - interval: 1m
     input_series:
@@ -564,7 +564,7 @@ tests:
               instance: "a:1"
             exp_annotations:
               summary: "a:1 keeps restarting"
-              description: "4 times in an hour."
+              description: "The process restarted 4 times in the last hour."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrestarts
       - eval_time: 100m
         alertname: AbadRestarts
@@ -585,8 +585,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 does not catch up"
-              description: "It is 500 blocks behind its peers."
+              summary: "a:1 is not catching up"
+              description: "The node is 500 blocks behind its peers."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadbehind
   # It does catch up.
   - interval: 1m
@@ -613,8 +613,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 has lost its store"
-              description: "It stays silent for 12 more epochs, so that it does not contradict itself."
+              summary: "a:1 has lost its store and is not voting"
+              description: "The node is recovering. It will not vote for 12 more epochs, so that it cannot contradict its earlier votes."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadsilent
   - interval: 1m
     input_series:
@@ -629,8 +629,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 has lost its store"
-              description: "So have more nodes than may fail. They stay silent until you run abad reopen."
+              summary: "a:1 has lost its store and is not voting"
+              description: "More nodes have lost their stores than the cluster tolerates. They will not vote until you force a restart with abad reopen."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadsilent
   - interval: 1m
     input_series:
@@ -650,8 +650,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 will soon refuse values"
-              description: "Its queue is 90% full."
+              summary: "a:1 will soon refuse submissions"
+              description: "Its queue of submitted values is 90% full."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadbackpressure
   - interval: 1m
     input_series:
@@ -669,8 +669,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 has to propose values of other nodes"
-              description: "3 batches wait because their own nodes are down or cut off."
+              summary: "a:1 is proposing values on behalf of other nodes"
+              description: "3 batches are waiting because the nodes that created them are down or cut off."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadorphans
   - interval: 1m
     input_series:
@@ -691,8 +691,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "the clock of a:1 is off"
-              description: "It is 1m 0s away from the median of the nodes."
+              summary: "the clock of a:1 is skewed"
+              description: "It differs from the median of the nodes' clocks by 1m 0s."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadclockoff
   # Behind is as wrong as ahead.
   - interval: 1m
@@ -714,8 +714,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "the clock of a:1 is off"
-              description: "It is 1m 0s away from the median of the nodes."
+              summary: "the clock of a:1 is skewed"
+              description: "It differs from the median of the nodes' clocks by 1m 0s."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadclockoff
   - interval: 1m
     input_series:
@@ -780,7 +780,7 @@ tests:
               instance: "a:1"
             exp_annotations:
               summary: "a:1 is running out of file descriptors"
-              description: "90% of them are open."
+              description: "90% of its file descriptors are in use."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadfilesout
   - interval: 1m
     input_series:
@@ -798,8 +798,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "the API certificate of a:1 expires soon"
-              description: "Within two weeks, clients will refuse it. Links between nodes are not affected."
+              summary: "the API's TLS certificate on a:1 expires soon"
+              description: "It expires within two weeks, and clients will then reject it. Peer connections are not affected."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadcertificateexpires
   # There is none.
   - interval: 1m
@@ -829,7 +829,7 @@ tests:
               instance: "a:1"
             exp_annotations:
               summary: "the disk of a:1 is nearly full"
-              description: "384MiB are free. At 256 MiB a node stops voting, and a follower stops copying."
+              description: "Free space is 384MiB. At 256 MiB, a node stops voting and a follower stops copying."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddiskfull
   - interval: 1m
     input_series:
@@ -849,7 +849,7 @@ tests:
               cause: "disk_full"
             exp_annotations:
               summary: "a:1 has halted: disk_full"
-              description: "It runs, and its status says what it waits for."
+              description: "The process is running but not voting or, on a follower, not copying. abad status reports what it is waiting for."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadhalted
   - interval: 1m
     input_series:
@@ -867,8 +867,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "a:1 has corrupt records, and finds no good copy"
-              description: "2 records cannot be read. Its status names the blocks."
+              summary: "a:1 has corrupt records and cannot find an intact copy"
+              description: "2 records cannot be read. abad status lists the affected blocks."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstorecorrupt
   - interval: 1m
     input_series:
@@ -886,8 +886,8 @@ tests:
               job: "abad"
               instance: "a:1"
             exp_annotations:
-              summary: "the disk of a:1 has damaged its store"
-              description: "The node has repaired that. The disk may be failing."
+              summary: "a:1 has repaired disk corruption"
+              description: "The store was damaged and has been repaired. The disk may be failing."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadstorerepaired
   # 0 is what a system says that does not know.
   - interval: 1m
@@ -921,7 +921,7 @@ tests:
               instance: "a:1"
             exp_annotations:
               summary: "the disk of a:1 is slow"
-              description: "One in a hundred disk syncs takes 235ms or more, and every vote waits for one."
+              description: "The 99th percentile of journal fsync latency is 235ms. Every vote waits for an fsync."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddiskslow
   - interval: 1m
     input_series:
@@ -954,8 +954,8 @@ tests:
               job: "abad"
               instance: "f:1"
             exp_annotations:
-              summary: "Prometheus does not reach the follower f:1"
-              description: "The follower or its API is down, or the network between. The cluster does not need it."
+              summary: "Prometheus cannot reach the follower f:1"
+              description: "The follower or its API is down, or the network path to it has failed. The cluster does not depend on it."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadfollowerdown
       - eval_time: 30m
         alertname: AbadNodeDown
@@ -996,8 +996,8 @@ tests:
               job: "abad"
               instance: "f:1"
             exp_annotations:
-              summary: "the copy of the follower f:1 is not up to date"
-              description: "It is cut off or behind, and its readers get an old log. abad status on it says why."
+              summary: "the follower f:1 is out of date"
+              description: "It is cut off or behind, so its clients read a stale log. abad status on the follower reports the reason."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadfollowernotready
       - eval_time: 25m
         alertname: AbadNotReady
@@ -1034,8 +1034,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "abad cannot decide"
-              description: "Only 0 nodes are ready, fewer than n-f. The log does not grow until more are."
+              summary: "abad has lost its quorum"
+              description: "Only 0 nodes are ready, fewer than the quorum of n-f. No blocks are committed until more nodes are ready."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadcannotdecide
       - eval_time: 15m
         alertname: AbadUnseen
@@ -1044,8 +1044,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "Prometheus reaches no node of abad"
-              description: "All nodes are down, or Prometheus is cut off, or it has no job whose name begins with abad."
+              summary: "Prometheus cannot reach any node of abad"
+              description: "All nodes are down, Prometheus is cut off from them, or it has no job whose name begins with abad."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadunseen
       - eval_time: 15m
         alertname: AbadFollowerDown
@@ -1072,8 +1072,8 @@ tests:
               instance: "f:1"
               source: "https://a:1"
             exp_annotations:
-              summary: "the follower f:1 cannot use https://a:1"
-              description: "It has the log from others. abad status on it says what is wrong with this one."
+              summary: "the follower f:1 cannot use its source https://a:1"
+              description: "It is copying the log from other sources. abad status on the follower reports what is wrong with this one."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadfollowersourcedown
   # The docs are on a web server.
   - interval: 1m
@@ -1094,8 +1094,8 @@ tests:
               job: "abad"
               instance: "f:1"
             exp_annotations:
-              summary: "a member has signed a false checkpoint"
-              description: "f:1 keeps 2 of them in tlog/evidence of its home."
+              summary: "a member has signed a conflicting checkpoint"
+              description: "f:1 has stored 2 such checkpoints in tlog/evidence in its home directory."
               runbook_url: https://docs.example/abad/runbook.md#abadtlogevidence
   # The log grows, rests, and then grows without cosignatures.
   - interval: 1m
@@ -1119,8 +1119,8 @@ tests:
               job: "abad"
               instance: "f:1"
             exp_annotations:
-              summary: "f:1 publishes no new checkpoint"
-              description: "Too few witnesses cosign. Values after the first 75 have no proof in the transparency log."
+              summary: "f:1 is not publishing new checkpoints"
+              description: "Too few witnesses are cosigning. Values after the first 75 have no inclusion proof in the transparency log."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadtlognocheckpoint
   # The same without new trees.
   - interval: 1m
@@ -1144,6 +1144,6 @@ tests:
               job: "abad"
               instance: "f:1"
             exp_annotations:
-              summary: "f:1 signs no new tree"
-              description: "Its copy of the log has grown, and its transparency log stands after block 75."
+              summary: "f:1 is not signing new Merkle trees"
+              description: "Its copy of the log has grown, but its transparency log is stalled after block 75."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadtlogstalled

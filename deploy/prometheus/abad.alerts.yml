@@ -1,6 +1,6 @@
-# Alerts. critical: act now, even at night; warning: act today; info: when you have time.
-# Each links to its entry in the runbook, which says what to do: in the directory where the
-# packages put the docs, or below the URL in the external label abad_docs. To test them:
+# Alerting rules. Severities: critical (act now, even at night), warning (act today), info (act
+# when convenient). Each alert links to its runbook entry, either in the directory where the
+# packages install the docs or under the URL in the external label abad_docs. To test the rules:
 # promtool test rules abad.alerts.test.yml
 
 groups:
@@ -12,8 +12,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "Prometheus reaches no node of {{ $labels.job }}"
-          description: "All nodes are down, or Prometheus is cut off, or it has no job whose name begins with abad."
+          summary: "Prometheus cannot reach any node of {{ $labels.job }}"
+          description: "All nodes are down, Prometheus is cut off from them, or it has no job whose name begins with abad."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadunseen'
       - alert: AbadCannotDecide
         expr: job:abad_ready:sum < job:abad_nodes_needed:max
@@ -21,8 +21,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} cannot decide"
-          description: "Only {{ $value }} nodes are ready, fewer than n-f. The log does not grow until more are."
+          summary: "{{ $labels.job }} has lost its quorum"
+          description: "Only {{ $value }} nodes are ready, fewer than the quorum of n-f. No blocks are committed until more nodes are ready."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadcannotdecide'
       - alert: AbadNoSpare
         expr: job:abad_ready:sum == job:abad_nodes_needed:max unless job:abad_nodes_needed:max == max by (job) (abad_nodes)
@@ -30,8 +30,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} has no node to spare"
-          description: "Exactly n-f nodes are ready. If one more fails, the log stops."
+          summary: "{{ $labels.job }} cannot tolerate another node failure"
+          description: "Exactly n-f nodes are ready. If one more fails, the cluster stops committing blocks."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadnospare'
       - alert: AbadNodeDown
         expr: up{job=~"abad.*"} == 0 unless on (job, instance) instance:abad_follower:info
@@ -39,8 +39,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Prometheus does not reach {{ $labels.instance }}"
-          description: "The node or its API is down, or the network between."
+          summary: "Prometheus cannot reach {{ $labels.instance }}"
+          description: "The node or its API is down, or the network path to it has failed."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadnodedown'
       - alert: AbadNotReady
         expr: abad_ready == 0 unless on (job, instance) instance:abad_follower:info
@@ -48,8 +48,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} runs but is not ready"
-          description: "GET /readyz on that node says why."
+          summary: "{{ $labels.instance }} is running but not ready"
+          description: "GET /readyz on that node reports the reason."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadnotready'
       - alert: AbadStalled
         expr: abad_own_oldest_seconds > 60
@@ -57,8 +57,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "values wait for a block on {{ $labels.instance }}"
-          description: "The oldest one has been waiting for {{ $value | humanizeDuration }}."
+          summary: "values submitted to {{ $labels.instance }} are not being committed"
+          description: "The oldest pending value has been waiting for {{ $value | humanizeDuration }}."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadstalled'
       - alert: AbadCertificatesLag
         expr: abad_height - abad_certified_height > 128 unless on (job, instance) instance:abad_follower:info
@@ -66,8 +66,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} lacks certificates"
-          description: "{{ $value }} blocks have no certificate. At 256, the node stops opening epochs."
+          summary: "{{ $labels.instance }} is missing block certificates"
+          description: "{{ $value }} blocks have no block certificate. At 256, the node stops starting new epochs."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadcertificateslag'
       - alert: AbadSealedValuesWait
         expr: abad_unsealed_height < abad_height offset 2m and changes(abad_unsealed_height[2m]) == 0
@@ -75,8 +75,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} opens no sealed values"
-          description: "Streams of its log stand after block {{ $value }}."
+          summary: "{{ $labels.instance }} is not decrypting sealed values"
+          description: "The node lacks the opening of a sealed (threshold-encrypted) value. Its log streams are stalled after block {{ $value }}."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadsealedvalueswait'
       - alert: AbadVersionsDiffer
         expr: count by (job) (count by (job, version) (abad_build_info unless on (job, instance) instance:abad_follower:info)) > 1
@@ -85,7 +85,7 @@ groups:
           severity: info
         annotations:
           summary: "nodes of {{ $labels.job }} run different versions"
-          description: "An upgrade is not finished."
+          description: "A rolling upgrade has not been completed."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadversionsdiffer'
   - name: abad-objectives
     rules:
@@ -97,8 +97,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} refuses submissions"
-          description: "{{ $value | humanizePercentage }} of the submissions are refused; the objective is 99.9 % accepted in 30 days."
+          summary: "{{ $labels.job }} is refusing many submissions"
+          description: "{{ $value | humanizePercentage }} of submissions are being refused. The objective is 99.9% accepted over 30 days."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadrefusesmuch'
       - alert: AbadRefusesSome
         expr: job:abad_refused:ratio_rate3d > 0.001 and job:abad_refused:ratio_rate6h > 0.001
@@ -106,8 +106,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} spends its error budget too fast"
-          description: "{{ $value | humanizePercentage }} of the submissions in three days were refused."
+          summary: "{{ $labels.job }} is burning its error budget too fast"
+          description: "{{ $value | humanizePercentage }} of submissions were refused in the last three days."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadrefusessome'
       - alert: AbadSlowMuch
         expr: |
@@ -117,8 +117,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} commits slowly"
-          description: "{{ $value | humanizePercentage }} of the values take longer than a second; the objective is 99 % within a second in 30 days."
+          summary: "{{ $labels.job }} has high commit latency"
+          description: "{{ $value | humanizePercentage }} of values take longer than one second to commit. The objective is 99% within one second over 30 days."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadslowmuch'
       - alert: AbadSlowSome
         expr: job:abad_slow:ratio_rate3d > 0.01 and job:abad_slow:ratio_rate6h > 0.01
@@ -126,8 +126,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} spends its latency budget too fast"
-          description: "{{ $value | humanizePercentage }} of the values in three days took longer than a second."
+          summary: "{{ $labels.job }} is burning its latency budget too fast"
+          description: "{{ $value | humanizePercentage }} of values took longer than one second to commit in the last three days."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadslowsome'
   - name: abad-peers
     rules:
@@ -137,24 +137,24 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "other nodes of {{ $labels.job }} do not see node {{ $labels.peer }}"
-          description: "{{ $value }} nodes have had no link to it for ten minutes."
+          summary: "node {{ $labels.peer }} of {{ $labels.job }} is disconnected from peers"
+          description: "{{ $value }} nodes have had no connection to it for ten minutes."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadpeerunlinked'
       - alert: AbadLinkFlaps
         expr: increase(abad_peer_links_total[15m]) > 5
         labels:
           severity: warning
         annotations:
-          summary: "the link from {{ $labels.instance }} to node {{ $labels.peer }} keeps breaking"
-          description: "It was set up {{ $value | humanize }} times in 15 minutes."
+          summary: "the connection from {{ $labels.instance }} to node {{ $labels.peer }} is flapping"
+          description: "The peer connection was established {{ $value | humanize }} times in 15 minutes."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadlinkflaps'
       - alert: AbadPeerLies
         expr: sum by (job, peer, kind) (increase(abad_peer_faults_total[10m])) > 0
         labels:
           severity: critical
         annotations:
-          summary: "node {{ $labels.peer }} of {{ $labels.job }} breaks the protocol"
-          description: "It sent what no correct node sends ({{ $labels.kind }}). Count it as faulty until you know why."
+          summary: "node {{ $labels.peer }} of {{ $labels.job }} is violating the protocol"
+          description: "It sent a message that no correct node sends ({{ $labels.kind }}). Treat it as faulty until you know the cause."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadpeerlies'
       - alert: AbadStrangers
         expr: sum by (job, instance, cause) (rate(abad_connections_refused_total[5m])) > 1
@@ -162,8 +162,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} refuses connections"
-          description: "{{ $value | humanize }} per second, cause: {{ $labels.cause }}."
+          summary: "{{ $labels.instance }} is refusing peer connections"
+          description: "{{ $value | humanize }} connections per second are refused, with the cause {{ $labels.cause }}."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadstrangers'
       - alert: AbadProposerOut
         expr: |
@@ -173,8 +173,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "blocks of {{ $labels.job }} leave out node {{ $labels.proposer }}"
-          description: "{{ $value | humanizePercentage }} of its proposals were left out in half an hour."
+          summary: "blocks of {{ $labels.job }} omit the proposals of node {{ $labels.proposer }}"
+          description: "{{ $value | humanizePercentage }} of its proposals were rejected in the last 30 minutes."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadproposerout'
   - name: abad-node
     rules:
@@ -185,7 +185,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} is stuck"
-          description: "Its main loop does not answer. Usually the disk hangs."
+          description: "The node's main loop is not responding. The usual cause is a hung disk."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abaddriversilent'
       - alert: AbadRestarts
         expr: changes(process_start_time_seconds{job=~"abad.*"}[1h]) > 3
@@ -193,7 +193,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} keeps restarting"
-          description: "{{ $value }} times in an hour."
+          description: "The process restarted {{ $value }} times in the last hour."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadrestarts'
       - alert: AbadBehind
         expr: abad_behind_blocks > 16 unless on (job, instance) instance:abad_follower:info
@@ -201,8 +201,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} does not catch up"
-          description: "It is {{ $value }} blocks behind its peers."
+          summary: "{{ $labels.instance }} is not catching up"
+          description: "The node is {{ $value }} blocks behind its peers."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadbehind'
       - alert: AbadSilent
         expr: abad_silent_epochs > 0
@@ -210,8 +210,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has lost its store"
-          description: "{{ if gt $value 1e18 }}So have more nodes than may fail. They stay silent until you run abad reopen.{{ else }}It stays silent for {{ $value }} more epochs, so that it does not contradict itself.{{ end }}"
+          summary: "{{ $labels.instance }} has lost its store and is not voting"
+          description: "{{ if gt $value 1e18 }}More nodes have lost their stores than the cluster tolerates. They will not vote until you force a restart with abad reopen.{{ else }}The node is recovering. It will not vote for {{ $value }} more epochs, so that it cannot contradict its earlier votes.{{ end }}"
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadsilent'
       - alert: AbadBackpressure
         expr: abad_own_bytes / abad_own_limit_bytes > 0.8
@@ -219,8 +219,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} will soon refuse values"
-          description: "Its queue is {{ $value | humanizePercentage }} full."
+          summary: "{{ $labels.instance }} will soon refuse submissions"
+          description: "Its queue of submitted values is {{ $value | humanizePercentage }} full."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadbackpressure'
       - alert: AbadOrphans
         expr: abad_batches_orphaned > 0
@@ -228,8 +228,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has to propose values of other nodes"
-          description: "{{ $value }} batches wait because their own nodes are down or cut off."
+          summary: "{{ $labels.instance }} is proposing values on behalf of other nodes"
+          description: "{{ $value }} batches are waiting because the nodes that created them are down or cut off."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadorphans'
       - alert: AbadClockOff
         expr: |
@@ -239,8 +239,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the clock of {{ $labels.instance }} is off"
-          description: "It is {{ $value | humanizeDuration }} away from the median of the nodes."
+          summary: "the clock of {{ $labels.instance }} is skewed"
+          description: "It differs from the median of the nodes' clocks by {{ $value | humanizeDuration }}."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadclockoff'
       - alert: AbadFilesOut
         expr: process_open_fds{job=~"abad.*"} / process_max_fds{job=~"abad.*"} > 0.8
@@ -249,7 +249,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is running out of file descriptors"
-          description: "{{ $value | humanizePercentage }} of them are open."
+          description: "{{ $value | humanizePercentage }} of its file descriptors are in use."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadfilesout'
       - alert: AbadCertificateExpires
         expr: abad_api_certificate_expiry_timestamp_seconds > 0 and abad_api_certificate_expiry_timestamp_seconds - time() < 14 * 24 * 3600
@@ -257,8 +257,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the API certificate of {{ $labels.instance }} expires soon"
-          description: "Within two weeks, clients will refuse it. Links between nodes are not affected."
+          summary: "the API's TLS certificate on {{ $labels.instance }} expires soon"
+          description: "It expires within two weeks, and clients will then reject it. Peer connections are not affected."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadcertificateexpires'
   - name: abad-disk
     rules:
@@ -269,9 +269,9 @@ groups:
           severity: critical
         annotations:
           summary: "the disk of {{ $labels.instance }} is nearly full"
-          description: "{{ $value | humanize1024 }}B are free. At 256 MiB a node stops voting, and a follower stops copying."
+          description: "Free space is {{ $value | humanize1024 }}B. At 256 MiB, a node stops voting and a follower stops copying."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abaddiskfull'
-      # The first hours of a node say nothing about its days.
+      # A node's first hours do not predict its long-term disk usage.
       - alert: AbadDiskFills
         expr: |
           abad_store_free_bytes > 0
@@ -282,7 +282,7 @@ groups:
           severity: warning
         annotations:
           summary: "the disk of {{ $labels.instance }} will be full within four days"
-          description: "{{ $value | humanize1024 }}B are free."
+          description: "Free space is {{ $value | humanize1024 }}B."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abaddiskfills'
       - alert: AbadHalted
         expr: abad_halted > 0
@@ -291,7 +291,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} has halted: {{ $labels.cause }}"
-          description: "It runs, and its status says what it waits for."
+          description: "The process is running but not voting or, on a follower, not copying. abad status reports what it is waiting for."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadhalted'
       - alert: AbadStoreCorrupt
         expr: abad_store_corrupt_records > 0
@@ -299,16 +299,16 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has corrupt records, and finds no good copy"
-          description: "{{ $value }} records cannot be read. Its status names the blocks."
+          summary: "{{ $labels.instance }} has corrupt records and cannot find an intact copy"
+          description: "{{ $value }} records cannot be read. abad status lists the affected blocks."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadstorecorrupt'
       - alert: AbadStoreRepaired
         expr: increase(abad_store_repairs_total[6h]) > 0
         labels:
           severity: warning
         annotations:
-          summary: "the disk of {{ $labels.instance }} has damaged its store"
-          description: "The node has repaired that. The disk may be failing."
+          summary: "{{ $labels.instance }} has repaired disk corruption"
+          description: "The store was damaged and has been repaired. The disk may be failing."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadstorerepaired'
       - alert: AbadDiskSlow
         expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(abad_journal_sync_seconds_bucket[5m]))) > 0.1
@@ -317,9 +317,9 @@ groups:
           severity: warning
         annotations:
           summary: "the disk of {{ $labels.instance }} is slow"
-          description: "One in a hundred disk syncs takes {{ $value | humanizeDuration }} or more, and every vote waits for one."
+          description: "The 99th percentile of journal fsync latency is {{ $value | humanizeDuration }}. Every vote waits for an fsync."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abaddiskslow'
-  # The alerts about restarts, files, certificates, sealed values and the disk are for followers too.
+  # The alerts about restarts, file descriptors, TLS certificates, sealed values and the disk also apply to followers.
   - name: abad-followers
     rules:
       - alert: AbadFollowerDown
@@ -328,8 +328,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Prometheus does not reach the follower {{ $labels.instance }}"
-          description: "The follower or its API is down, or the network between. The cluster does not need it."
+          summary: "Prometheus cannot reach the follower {{ $labels.instance }}"
+          description: "The follower or its API is down, or the network path to it has failed. The cluster does not depend on it."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadfollowerdown'
       - alert: AbadFollowerNotReady
         expr: abad_ready == 0 and on (job, instance) instance:abad_follower:info
@@ -337,8 +337,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the copy of the follower {{ $labels.instance }} is not up to date"
-          description: "It is cut off or behind, and its readers get an old log. abad status on it says why."
+          summary: "the follower {{ $labels.instance }} is out of date"
+          description: "It is cut off or behind, so its clients read a stale log. abad status on the follower reports the reason."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadfollowernotready'
       - alert: AbadFollowerSourceDown
         expr: abad_follower_source_up == 0 and on (job, instance) abad_ready == 1
@@ -346,26 +346,26 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "the follower {{ $labels.instance }} cannot use {{ $labels.source }}"
-          description: "It has the log from others. abad status on it says what is wrong with this one."
+          summary: "the follower {{ $labels.instance }} cannot use its source {{ $labels.source }}"
+          description: "It is copying the log from other sources. abad status on the follower reports what is wrong with this one."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadfollowersourcedown'
       - alert: AbadTlogEvidence
         expr: abad_tlog_evidence_files > 0
         labels:
           severity: critical
         annotations:
-          summary: "a member has signed a false checkpoint"
-          description: "{{ $labels.instance }} keeps {{ $value }} of them in tlog/evidence of its home."
+          summary: "a member has signed a conflicting checkpoint"
+          description: "{{ $labels.instance }} has stored {{ $value }} such checkpoints in tlog/evidence in its home directory."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadtlogevidence'
-      # If the policy needs a witness with a --witness-interval of minutes, put three of these in place of 10m.
+      # If the policy requires a witness whose --witness-interval is several minutes, replace 10m with three intervals.
       - alert: AbadTlogNoCheckpoint
         expr: abad_tlog_checkpoint_size < abad_tlog_tree_size offset 10m and changes(abad_tlog_checkpoint_size[10m]) == 0
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} publishes no new checkpoint"
-          description: "Too few witnesses cosign. Values after the first {{ $value }} have no proof in the transparency log."
+          summary: "{{ $labels.instance }} is not publishing new checkpoints"
+          description: "Too few witnesses are cosigning. Values after the first {{ $value }} have no inclusion proof in the transparency log."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadtlognocheckpoint'
       - alert: AbadTlogStalled
         expr: abad_tlog_height < abad_height offset 10m and changes(abad_tlog_height[10m]) == 0
@@ -373,6 +373,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} signs no new tree"
-          description: "Its copy of the log has grown, and its transparency log stands after block {{ $value }}."
+          summary: "{{ $labels.instance }} is not signing new Merkle trees"
+          description: "Its copy of the log has grown, but its transparency log is stalled after block {{ $value }}."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadtlogstalled'

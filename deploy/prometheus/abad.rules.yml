@@ -1,13 +1,13 @@
-# Figures for the alerts and the dashboard. Each job is one cluster, and may have followers too.
+# Recording rules for the alerts and the dashboard. Each job is one cluster and may include followers.
 #
 # This file also defines the two objectives: which submissions count as refused, and
-# that a value should be in a block within one second. To change the second, replace
+# that a value should be in a block within one second. To change the latter, replace
 # 1|1.0 with another bucket of abad_commit_latency_seconds. (Prometheus 3 writes 1.0.)
 
 groups:
   - name: abad
     rules:
-      # Which targets are followers. One that is down stays what it was.
+      # Which targets are followers. A target that is down keeps its last known role.
       - record: instance:abad_follower:info
         expr: max by (job, instance) (abad_follower_info or (instance:abad_follower:info and on (job, instance) up == 0))
       - record: job:abad_ready:sum
@@ -26,7 +26,7 @@ groups:
       - record: job:abad_commit_latency_seconds:p99_5m
         expr: histogram_quantile(0.99, sum by (job, le) (rate(abad_commit_latency_seconds_bucket[5m])))
 
-  # Availability: the share of correct submissions that were refused, by the node (busy,
+  # Availability: the share of valid submissions that were refused, by the node (busy,
   # stopped) or by a limit of its API.
   - name: abad-availability
     rules:

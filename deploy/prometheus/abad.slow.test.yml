@@ -40,7 +40,7 @@ tests:
               job: "abad"
             exp_annotations:
               summary: "nodes of abad run different versions"
-              description: "An upgrade is not finished."
+              description: "A rolling upgrade has not been completed."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadversionsdiffer
   # Eight times the budget, for hours.
   - interval: 30m
@@ -67,8 +67,8 @@ tests:
               severity: "critical"
               job: "abad"
             exp_annotations:
-              summary: "abad refuses submissions"
-              description: "0.8% of the submissions are refused; the objective is 99.9 % accepted in 30 days."
+              summary: "abad is refusing many submissions"
+              description: "0.8% of submissions are being refused. The objective is 99.9% accepted over 30 days."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrefusesmuch
   - interval: 30m
     input_series:
@@ -94,8 +94,8 @@ tests:
               severity: "warning"
               job: "abad"
             exp_annotations:
-              summary: "abad spends its error budget too fast"
-              description: "0.2% of the submissions in three days were refused."
+              summary: "abad is burning its error budget too fast"
+              description: "0.2% of submissions were refused in the last three days."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadrefusessome
   - interval: 30m
     input_series:
@@ -133,8 +133,8 @@ tests:
               severity: "warning"
               job: "abad"
             exp_annotations:
-              summary: "abad spends its latency budget too fast"
-              description: "5% of the values in three days took longer than a second."
+              summary: "abad is burning its latency budget too fast"
+              description: "5% of values took longer than one second to commit in the last three days."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadslowsome
   - interval: 30m
     input_series:
@@ -167,7 +167,7 @@ tests:
               instance: "a:1"
             exp_annotations:
               summary: "the disk of a:1 will be full within four days"
-              description: "9GiB are free."
+              description: "Free space is 9GiB."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddiskfills
   - interval: 30m
     input_series:

@@ -1,15 +1,15 @@
 # An example for a cluster of four. Use one job for each cluster, with a name that
 # begins with "abad".
 #
-# Prometheus reads each node's API. If that needs a token, create one at a node (abad token
-# new --home DIR --role read prometheus), let the others accept it (abad token add, with the
+# Prometheus scrapes each node's API. If that needs a token, create one on a node (abad token
+# new --home DIR --role read prometheus), add it to the other nodes (abad token add, with the
 # token in ABAD_TOKEN), and uncomment the lines at the end. The ca_file is operator/ca.crt.
 
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
-  # Where notifications link to: the URL of a copy of docs/, without a slash at the end.
-  # Default: file:///usr/share/doc/abad/docs, where the packages put them.
+  # Base URL for runbook links: a copy of docs/, without a trailing slash.
+  # Default: file:///usr/share/doc/abad/docs, where the packages install them.
   # external_labels:
   #   abad_docs: https://git.example/abad/blob/main/docs
 

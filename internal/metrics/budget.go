@@ -8,11 +8,11 @@ import (
 
 // Metrics of the budgets of bytes.
 var (
-	budgetSize    = gauge("budget_bytes", "What each member may add to this node's disk at once, and again each day.")
-	budgetUsed    = gauge("budget_used_bytes", "What a member has used of that, by account: what it has sent, and what was pulled because it listed it.", "member", "account")
-	budgetRefused = counter("budget_refusals_total", "How often this node did not take a batch because the member was over its budget.", "member")
-	ownBudget     = gauge("own_budget_bytes", "What this node's clients may add at once, and again each day, by its own disk and those of its peers.")
-	ownBudgetLeft = gauge("own_budget_left_bytes", "What is left of that; at 0 submissions are refused.")
+	budgetSize    = gauge("budget_bytes", "Quota of each member on this node, in bytes: how much it may add to this node's disk in one burst, and again each day.")
+	budgetUsed    = gauge("budget_used_bytes", "Bytes of its quota that a member has used, by account: sent (batches that it sent) or pulled (batches that this node fetched because the member listed them).", "member", "account")
+	budgetRefused = counter("budget_refusals_total", "Batches that this node refused because the member was over its quota.", "member")
+	ownBudget     = gauge("own_budget_bytes", "Quota of this node's clients, in bytes: how much they may add in one burst, and again each day. It depends on the disks of this node and its peers.")
+	ownBudgetLeft = gauge("own_budget_left_bytes", "Bytes left in the quota of this node's clients. At 0, submissions are refused.")
 )
 
 func (s scrape) budgets(own node.Budget, all node.Accounts) {

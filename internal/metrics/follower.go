@@ -11,10 +11,10 @@ import (
 
 // Metrics that only followers have. They share those of the copy and the store with nodes.
 var (
-	followerInfo = gauge("follower_info", "1: this is a follower, and no node of the cluster.")
-	followerLag  = gauge("follower_lag_seconds", "The copy has every block that a ready node had so long ago; the time since the start if that is not known.")
-	sourceUp     = gauge("follower_source_up", "Whether a node or follower that is asked for the log answers, is ready, and has sent nothing wrong last time.", "source")
-	sourceFaults = counter("follower_source_faults_total", "Answers of a source that were wrong or too slow.", "source")
+	followerInfo = gauge("follower_info", "Always 1. Marks the process as a read-only follower, not a member of the cluster.")
+	followerLag  = gauge("follower_lag_seconds", "Replication lag in seconds: the follower has every block that a ready node had this long ago. If that is unknown, the time since the follower started.")
+	sourceUp     = gauge("follower_source_up", "1 if a source (a node or follower that this follower copies from) responds, is ready, and sent nothing invalid in its last response; otherwise 0.", "source")
+	sourceFaults = counter("follower_source_faults_total", "Responses from a follower's source that were invalid or too slow.", "source")
 )
 
 // Follower is what the metrics need of one.

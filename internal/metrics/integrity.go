@@ -4,11 +4,11 @@ import "abad/api"
 
 // Metrics of checks and repairs of the store. Followers have them too.
 var (
-	corrupt   = gauge("store_corrupt_records", "Records that are known to be corrupt, and wait for a good copy.")
-	repaired  = counter("store_repairs_total", "Records and files that were repaired since the store was made.")
-	scrubLeft = gauge("store_scrub_left_blocks", "Blocks that the present scrub has not read yet; 0 if none is under way.")
-	scrubbed  = gauge("store_scrubbed_timestamp_seconds", "When the last scrub ended, in Unix seconds; 0 if none has.")
-	halted    = gauge("halted", "Whether the node does not vote, or the follower does not copy, by cause.", "cause")
+	corrupt   = gauge("store_corrupt_records", "Records in the store that are known to be corrupt and are waiting for an intact copy.")
+	repaired  = counter("store_repairs_total", "Records and files repaired since the store was created.")
+	scrubLeft = gauge("store_scrub_left_blocks", "Blocks that the current scrub (integrity check of the store) has not read yet; 0 if no scrub is running.")
+	scrubbed  = gauge("store_scrubbed_timestamp_seconds", "Unix time in seconds at which the last scrub of the store finished; 0 if none has.")
+	halted    = gauge("halted", "1 if the node has stopped voting, or the follower has stopped copying, for this cause (disk_full, corrupt or two_logs); otherwise 0.", "cause")
 )
 
 func (s scrape) integrity(st *api.Integrity, halt api.Halt) {

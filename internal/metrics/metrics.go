@@ -61,13 +61,13 @@ func New(version, revision string) *Metrics {
 	)
 	m.observers = node.Observers{
 		Commit: m.histogram("abad_commit_latency_seconds",
-			"Time from the submission of a value at this node to its block.", commitBuckets),
+			"Time in seconds from the submission of a value to this node until it is committed in a block.", commitBuckets),
 		Rounds: m.histogram("abad_aba_rounds",
-			"Rounds that the binary agreement of a slot took.", roundBuckets),
+			"Number of rounds that the binary agreement on a slot took.", roundBuckets),
 		Journal: m.histogram("abad_journal_sync_seconds",
-			"Time until the journal of a tick was on disk; nothing is sent before.", diskBuckets),
+			"Time in seconds to write one step of the main loop to the journal (write-ahead log) and fsync it. The step's messages are sent only afterward.", diskBuckets),
 		Sync: m.histogram("abad_store_sync_seconds",
-			"Time until a transaction of the store was on disk.", diskBuckets),
+			"Time in seconds to write a store transaction to disk and fsync it.", diskBuckets),
 	}
 	return m
 }
@@ -86,7 +86,7 @@ func (m *Metrics) histogram(name, help string, buckets []float64) prometheus.His
 
 func buildInfo(version, revision string) prometheus.Collector {
 	info := prometheus.NewGauge(prometheus.GaugeOpts{
-		Name: "abad_build_info", Help: "1, with what this program was built from.",
+		Name: "abad_build_info", Help: "Always 1. The labels give the version, the revision and the Go version of this build.",
 		ConstLabels: prometheus.Labels{"version": version, "revision": revision, "goversion": runtime.Version()},
 	})
 	info.Set(1)

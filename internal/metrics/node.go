@@ -11,30 +11,30 @@ import (
 
 // Metrics of the log, and of everything that waits for it.
 var (
-	nodeInfo    = gauge("node_info", "1, with this node's place in the roster.", "node")
-	nodes       = gauge("nodes", "Nodes of the roster.")
-	needed      = gauge("nodes_needed", "Nodes that have to take part for the log to grow: n-f.")
-	height      = gauge("height", "The last block that is durable here.")
-	certified   = gauge("certified_height", "The last block with a certificate, which proves those before it.")
-	unsealed    = gauge("unsealed_height", "The last block up to which this node has the openings of all sealed values.")
-	openings    = counter("openings_total", "Openings of sealed values that this node has made or fetched since the start of the process.")
-	blocks      = counter("blocks_total", "Blocks committed since the start of the process.")
-	values      = counter("values_total", "Values in these blocks.")
-	bytesTaken  = counter("committed_bytes_total", "Bytes of the batches that these blocks took.")
-	coins       = counter("coins_total", "Common coins taken in agreements that have ended.")
-	slots       = counter("slots_total", "Slots of these blocks, by proposer and by what the agreement on them said.", "proposer", "outcome")
-	benched     = counter("slots_benched_total", "Slots that began with bias 0 because their proposer had been absent; of epochs that this node voted in.", "proposer")
-	blockTime   = gauge("block_timestamp_seconds", "Time of the last block by its header: the median of the proposers' clocks. 0 before the first of this process.")
-	committedAt = gauge("block_committed_timestamp_seconds", "When that block was committed here, by this node's clock.")
+	nodeInfo    = gauge("node_info", "Always 1. The node label is this node's index in the membership.", "node")
+	nodes       = gauge("nodes", "Number of nodes in the membership (n).")
+	needed      = gauge("nodes_needed", "Quorum size (n-f): the number of nodes that must participate for the log to grow.")
+	height      = gauge("height", "Height of the last block that is durably stored here.")
+	certified   = gauge("certified_height", "Height of the last block with a block certificate, which also proves all earlier blocks.")
+	unsealed    = gauge("unsealed_height", "Height up to which this node has the openings of all sealed (threshold-encrypted) values.")
+	openings    = counter("openings_total", "Openings of sealed (threshold-encrypted) values that this node has computed or fetched since the process started.")
+	blocks      = counter("blocks_total", "Blocks committed since the process started.")
+	values      = counter("values_total", "Values in the blocks committed since the process started.")
+	bytesTaken  = counter("committed_bytes_total", "Bytes of the batches in the blocks committed since the process started.")
+	coins       = counter("coins_total", "Common coins used by completed binary agreements.")
+	slots       = counter("slots_total", "Slots (one proposal in one epoch) of committed blocks, by proposer and outcome: accepted or rejected.", "proposer", "outcome")
+	benched     = counter("slots_benched_total", "Slots whose binary agreement started biased toward rejection because the proposer had been absent. Counts only epochs in which this node voted.", "proposer")
+	blockTime   = gauge("block_timestamp_seconds", "Timestamp in the header of the last block, in Unix seconds: the median of the proposers' clocks. 0 until this process commits a block.")
+	committedAt = gauge("block_committed_timestamp_seconds", "Unix time in seconds at which this node committed the last block, by its own clock.")
 
-	submissions = counter("submissions_total", "Values that clients gave to this node, by how they were received.", "outcome")
-	ownValues   = gauge("own_values", "Values submitted here that are in no block.")
-	ownBytes    = gauge("own_bytes", "Bytes of the values submitted here that are in no block.")
-	ownLimit    = gauge("own_limit_bytes", "Bytes of such values from which on submissions are refused as busy.")
-	ownOldest   = gauge("own_oldest_seconds", "Age of the oldest value submitted here that is in no block; 0 if none waits.")
-	inputs      = gauge("driver_queue_inputs", "Inputs of this node itself that wait for the driver.")
-	heldBytes   = gauge("batches_held_bytes", "Bytes of a peer's batches that are here and in no block.", "peer")
-	heldLimit   = gauge("batches_held_limit_bytes", "Bytes of such batches from which on a peer's pushes are not read.")
+	submissions = counter("submissions_total", "Values that clients submitted to this node, by outcome: accepted, busy, stopped, empty or too_large.", "outcome")
+	ownValues   = gauge("own_values", "Values submitted to this node that are not yet in a block.")
+	ownBytes    = gauge("own_bytes", "Bytes of the values submitted to this node that are not yet in a block.")
+	ownLimit    = gauge("own_limit_bytes", "Limit on abad_own_bytes, in bytes. At the limit, submissions are refused as busy.")
+	ownOldest   = gauge("own_oldest_seconds", "Age in seconds of the oldest value submitted to this node that is not yet in a block; 0 if there is none.")
+	inputs      = gauge("driver_queue_inputs", "Local inputs (those not from peers) that are queued for the node's main loop.")
+	heldBytes   = gauge("batches_held_bytes", "Bytes of a peer's batches that this node holds and that are not yet in a block.", "peer")
+	heldLimit   = gauge("batches_held_limit_bytes", "Limit on abad_batches_held_bytes for each peer, in bytes. At the limit, this node stops reading the batches that the peer pushes.")
 )
 
 func (s scrape) node(f node.Metrics) {
@@ -80,17 +80,17 @@ func (s scrape) node(f node.Metrics) {
 
 // Metrics that only the driver knows.
 var (
-	driverAnswers = gauge("driver_answers", "Whether the driver, which handles all messages, answered this scrape; if it did not, the metrics that only it knows are missing.")
-	ready         = gauge("ready", "Whether this node can decide: it has caught up, keeps no silence and sees enough nodes. Of a follower: whether its copy is up to date.")
-	nodesSeen     = gauge("nodes_seen", "Nodes that this node has a link to, itself included.")
-	behind        = gauge("behind_blocks", "Blocks that peers have certified and this node lacks.")
-	catchUpLeft   = gauge("catch_up_left_seconds", "How long the catch-up will take at its speed so far; 0 if there is none, or nobody knows.")
-	silent        = gauge("silent_epochs", "Epochs that this node leaves to the others because its store was lost; infinitely many if too many nodes have lost theirs.")
-	openEpochs    = gauge("open_epochs", "Epochs that this node has proposed in and not committed.")
-	batchesHeld   = gauge("batches_held", "Batches that are here and in no block.")
-	orphans       = gauge("batches_orphaned", "Batches of other authors that blocks passed by, so that this node lists them too.")
-	peerHeight    = gauge("peer_height", "The last block of a peer, as it said.", "peer")
-	peerCertified = gauge("peer_certified_height", "The highest block up to which a peer has all certificates, as it said.", "peer")
+	driverAnswers = gauge("driver_answers", "1 if the node's main loop (the driver), which handles all messages, responded to this scrape. If 0, the metrics that come from it are missing.")
+	ready         = gauge("ready", "1 if this node can commit blocks: it has caught up, is not recovering from a lost store, and is connected to enough nodes. On a follower, 1 if its copy of the log is up to date. Otherwise 0.")
+	nodesSeen     = gauge("nodes_seen", "Nodes that this node is connected to, including itself.")
+	behind        = gauge("behind_blocks", "Blocks that peers have certified and this node does not have yet.")
+	catchUpLeft   = gauge("catch_up_left_seconds", "Estimated seconds until catch-up completes, at its rate so far; 0 if the node is not catching up or there is no estimate.")
+	silent        = gauge("silent_epochs", "Remaining epochs in which this node does not vote because it lost its store; +Inf if too many nodes have lost theirs.")
+	openEpochs    = gauge("open_epochs", "Epochs in which this node has proposed and which it has not yet committed.")
+	batchesHeld   = gauge("batches_held", "Batches that this node holds and that are not yet in a block.")
+	orphans       = gauge("batches_orphaned", "Batches from other nodes that blocks have passed over, and that this node therefore also proposes.")
+	peerHeight    = gauge("peer_height", "Height of a peer's last block, as reported by the peer.", "peer")
+	peerCertified = gauge("peer_certified_height", "Height up to which a peer has all block certificates, as reported by the peer.", "peer")
 )
 
 func (s scrape) readiness(st node.Status) {
@@ -126,9 +126,9 @@ func (s scrape) status(st node.Status) {
 
 // Metrics of the store.
 var (
-	storeSize = gauge("store_size_bytes", "What the store takes on the disk: tree has the journal, blocks and certificates, values the batches.", "part")
-	storeFree = gauge("store_free_bytes", "What the store's file system has left; 0 where the system does not say.")
-	storeMin  = gauge("store_min_free_bytes", "With less than that left, the node takes no values and does not vote.")
+	storeSize = gauge("store_size_bytes", "Disk space used by the store in bytes, by part: tree (journal, blocks and block certificates), values (batches), recent (redo log, memtables and their write-ahead logs) or other.", "part")
+	storeFree = gauge("store_free_bytes", "Free space on the store's file system in bytes; 0 if the operating system does not report it.")
+	storeMin  = gauge("store_min_free_bytes", "Minimum free disk space in bytes. Below it, the node refuses values and stops voting.")
 )
 
 func (s scrape) disk(u store.Usage) {

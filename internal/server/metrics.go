@@ -33,7 +33,7 @@ type requests struct{ *prometheus.CounterVec }
 
 func newRequests() requests {
 	return requests{prometheus.NewCounterVec(prometheus.CounterOpts{
-		Name: "abad_api_requests_total", Help: "Requests to the HTTP API that have ended, by route and status.",
+		Name: "abad_api_requests_total", Help: "Completed HTTP API requests, by route and status code.",
 	}, []string{"route", "code"})}
 }
 
@@ -68,14 +68,14 @@ func (s *Server) registerMetrics(registry *prometheus.Registry) error {
 		s.refused.counts.WithLabelValues(q.name, access.ThisMachine) // so that rates include the first refusal
 	}
 	expiry := prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-		Name: "abad_api_certificate_expiry_timestamp_seconds", Help: "When the API's certificate expires; 0 without one.",
+		Name: "abad_api_certificate_expiry_timestamp_seconds", Help: "Unix time in seconds at which the API's TLS certificate expires; 0 if there is none.",
 	}, func() float64 { return expiry(s.conf.TLS) })
 	for _, c := range []prometheus.Collector{
 		expiry, s.requests, s.refused.counts,
-		inUse("waiting_submissions", "Submissions whose clients wait for a receipt.", s.waiting),
-		inUse("watching_requests", "Requests that wait for decisions, agreements and attestations.", s.watchers),
-		inUse("body_bytes", "Bytes of request bodies in memory.", s.bodies.quota),
-		inUse("readers", "Readers of the log, pages and streams.", s.readers),
+		inUse("waiting_submissions", "Submissions whose clients are waiting for a receipt.", s.waiting),
+		inUse("watching_requests", "API requests that are waiting for a decision, an agreement or an attestation.", s.watchers),
+		inUse("body_bytes", "Bytes of API request bodies held in memory.", s.bodies.quota),
+		inUse("readers", "API requests that are reading the log, as pages or streams.", s.readers),
 	} {
 		if err := registry.Register(c); err != nil {
 			return err
@@ -121,7 +121,7 @@ func newRefusals(log *slog.Logger) refusals {
 	return refusals{
 		counts: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "abad_api_refused_total",
-			Help: "What the API itself refused, by reason (waiting, watching, bodies, readers, requests, profiles, connections, budget: a limit; token, origin, host, proxy: who asked) and client (a token, this machine or elsewhere).",
+			Help: "Requests and connections refused by the API. The limit label is the limit that was reached (waiting, watching, bodies, readers, requests, profiles, connections, budget) or the access check that failed (token, origin, host, proxy). The client label is a token, this machine or elsewhere.",
 		}, []string{"limit", "client"}),
 		log: log, lines: &pace.Throttle[string]{Period: refusalLogPause},
 	}

@@ -35,7 +35,7 @@ func newEvidence(state string, log *slog.Logger) *evidence {
 	return &evidence{
 		dir: filepath.Join(state, "evidence"), log: log, lines: pace.Throttle[string]{Period: time.Minute},
 		count: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "abad_tlog_evidence_total", Help: "Times that a member has shown a signed checkpoint whose root is not the one here.",
+			Name: "abad_tlog_evidence_total", Help: "Times that a member presented a signed checkpoint whose root hash differs from this follower's.",
 		}),
 	}
 }

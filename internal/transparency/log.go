@@ -284,14 +284,14 @@ func (l *Log) Metrics() []prometheus.Collector {
 		return prometheus.NewGaugeFunc(prometheus.GaugeOpts{Name: name, Help: help}, func() float64 { return float64(value()) })
 	}
 	return []prometheus.Collector{
-		gauge("abad_tlog_tree_size", "Values in the last tree that this follower has signed.", func() int64 {
+		gauge("abad_tlog_tree_size", "Number of values in the last Merkle tree that this follower signed for the transparency log.", func() int64 {
 			return cmp.Or(l.cosigner.head.get(), new(head)).N
 		}),
-		gauge("abad_tlog_checkpoint_size", "Values in the published checkpoint.", func() int64 {
+		gauge("abad_tlog_checkpoint_size", "Number of values in the transparency log's published checkpoint.", func() int64 {
 			return cmp.Or(l.publisher.published.get(), new(c2sp.Signed)).N
 		}),
-		gauge("abad_tlog_evidence_files", "False checkpoints that are kept, also from before this start.", l.cosigner.evidence.files),
-		gauge("abad_tlog_height", "The last block whose values are all in a tree that this follower has signed.", l.builder.covered.Load),
+		gauge("abad_tlog_evidence_files", "Conflicting signed checkpoints stored as evidence, including those from before the process started.", l.cosigner.evidence.files),
+		gauge("abad_tlog_height", "Height of the last block whose values are all in a Merkle tree that this follower has signed.", l.builder.covered.Load),
 		l.publisher.cosigned, l.cosigner.evidence.count,
 	}
 }

@@ -68,7 +68,7 @@ func newPublisher(conf Config, c *cosigner, o *others, found *c2sp.Signed) *publ
 		self: c.self, log: conf.Log, cosigner: c, others: o, found: found, interval: cmp.Or(conf.Interval, DefaultInterval),
 		reports: pace.Throttle[string]{Period: time.Minute},
 		cosigned: prometheus.NewGaugeVec(prometheus.GaugeOpts{
-			Name: "abad_tlog_cosigned_size", Help: "Values in the last published checkpoint that has the cosignature of a witness.",
+			Name: "abad_tlog_cosigned_size", Help: "Number of values in the last published checkpoint that this witness cosigned.",
 		}, []string{"witness"}),
 	}
 	for _, w := range o.witnesses {
