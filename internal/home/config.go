@@ -177,82 +177,87 @@ func encodeConfig(listen, api string, secure bool) []byte {
 	if secure {
 		comment = ""
 	}
-	return fmt.Appendf(nil, `# How this node runs. The lines that are commented out show the defaults. Remove the #
-# to change one. The node reads this file when it starts.
+	return fmt.Appendf(nil, `# How this node runs. Commented-out settings show their defaults. Remove the #
+# to change one. The node reads this file at startup.
 
-# Where the node listens for its peers (UDP). An empty host means all interfaces.
+# UDP address (host:port) for peer connections. An empty host means all interfaces.
 # Default: the node's address in cluster.toml.
 listen = %[1]q
 
-# Where the node serves clients and operators (HTTP). Other machines can reach it
-# only with TLS and tokens, see [access]. Default: %[2]q.
+# TCP address (host:port) of the HTTP API for clients and operators. Access from other
+# machines requires TLS and tokens; see [access]. Default: %[2]q.
 api = %[3]q
 
 [log]
-# debug, info, warn or error. Default: "info".
+# Minimum level of log messages: debug, info, warn or error. Default: "info".
 # level = "info"
 
-# text or json. Default: "text".
+# Format of log messages: text or json. Default: "text".
 # format = "text"
 
 [limits]
-# The largest value that clients can submit, in bytes. Default: 1048576 (1 MiB).
+# Maximum size of a submitted value in bytes, from 1 to 8388568. Default: 1048576 (1 MiB).
 # max_value = 1048576
 
-# The size at which a batch is closed at the latest, in bytes. Default: 1048576 (1 MiB).
+# A batch is closed once it reaches this many bytes, from 1 to 8388608. Default: 1048576 (1 MiB).
 # batch_target = 1048576
 
-# The maximum size of one node's batches that are in no block yet, in bytes. Clients
-# are asked to slow down before that. Default: 67108864 (64 MiB).
+# Maximum size in bytes of one node's uncommitted batches, from 33554432 (32 MiB) to 1099511627776
+# (1 TiB). Clients get backpressure before the limit is reached. Default: 67108864 (64 MiB).
 # backlog = 67108864
 
-# How much each member may add to this node's disk at once, and again each day, like
-# "50GB". Default: 0, which means the free space divided by twice the number of members.
+# Quota of each member: how much data it may add to this node's disk in one burst, and
+# again each day. A size such as "50GB", at least "1MB".
+# Default: 0, which means the free disk space divided by twice the number of members.
 # member_bytes = 0
 
-# The same for each token of this node. Default: 0, which means half of what this
-# member may add.
+# Quota of each API token of this node: how much data its clients may submit in one
+# burst, and again each day. A size such as "5GB", at least "1MB".
+# Default: 0, which means half of this member's quota.
 # token_bytes = 0
 
 [store]
-# How many blocks keep their values, at least 512. Of older blocks, only headers and
-# certificates remain. Values that some node of the cluster does not have yet are kept
-# for longer. Default: 0, which means all.
+# Number of recent blocks whose values are retained, at least 512 (a smaller number is
+# raised to 512). Older blocks are pruned to their headers and block certificates. Values
+# that another node does not have yet are retained longer. Default: 0, which means all.
 # retain = 0
 
-# How long blocks keep their values, like "30d", and how large these may be together,
-# like "50GB". The strictest of the three limits counts, and the last 512 blocks always
-# keep their values. Default: 0, which means no limit.
+# How long values are retained: a duration such as "30d", at least "1h". The strictest
+# of retain, retain_age and retain_bytes applies, and the last 512 blocks always keep
+# their values. Default: 0, which means no limit.
 # retain_age = 0
+
+# Maximum total size of the retained values: a size such as "50GB", at least "1MB". The
+# last 512 blocks always keep their values. Default: 0, which means no limit.
 # retain_bytes = 0
 
-# Delete the values of older blocks even if some node does not have them yet. Then a
-# node that was down for a long time cannot catch up from this one. Default: false.
+# Prune the values of older blocks even if another node does not have them yet. A node
+# that was down for a long time then cannot catch up from this one. Default: false.
 # prune_anyway = false
 
-# How often the whole store is read and checked, like "7d" or "36h".
+# How often the whole store is read and checked for corruption, such as "7d" or "36h".
 # Default: "7d".
 # scrub = "7d"
 
 [peers]
-# A connection that loses packets while it has little to carry sends each of them twice,
-# outside of congestion control. true turns that off. Default: false.
+# A lightly loaded peer connection that loses packets sends every packet twice, outside
+# congestion control. Set this to true to disable the duplicates. Default: false.
 # no_duplicates = false
 
 [access]
-# Files with a certificate (PEM, with its chain) and its key, from "abad access" or from
-# you. They are read again when they change. Paths are relative to this directory.
-# Default: none, plain HTTP.
+# PEM files with the API's TLS certificate (including its chain) and its private key,
+# generated by "abad access" or supplied by you. Set both or neither. They are reloaded
+# when they change. Paths are relative to this directory. Default: none (plain HTTP).
 %[4]scertificate = %[5]q
 %[4]skey = %[6]q
 
-# The file with the hashes of tokens. "abad token new NAME --role read" adds a token.
-# If the file does not exist, everybody on this machine may use the API. Default:
-# "tokens.toml".
+# File with the hashes of the API tokens. "abad token new NAME --role read" adds a token.
+# If the file does not exist, every user on this machine may use the API.
+# Default: "tokens.toml".
 # tokens = "tokens.toml"
 
-# Origins of other web pages that may use the API, like "https://ops.example.org".
-# Default: none.
+# Origins of other web pages that may call the API (CORS), such as
+# "https://ops.example.org"; at most 64. Default: none.
 # origins = []
 `, listen, defaultAPI, api, comment, certificateFile, certificateKeyFile)
 }
@@ -458,15 +463,16 @@ func checkFollower(dir string) error {
 	return checkFormats(dir)
 }
 
-const followerText = `# How this follower serves the log. It reads this file when it starts. [access] and [log] are as in the
-# config.toml of a node.
+const followerText = `# Configuration of this read-only follower. It reads this file at startup. [access] and [log] have the
+# same settings as in a node's config.toml.
 
-# Where clients reach it (HTTP). Other machines can do so only with TLS and tokens.
+# TCP address (host:port) of the HTTP API. Access from other machines requires TLS and tokens.
 api = %q
 
 [store]
-# Which blocks keep their values: how many, how old (like "30d"), and how large together (like "50GB").
-# The strictest limit counts, and the last 512 blocks always keep theirs. Default: 0, no limit.
+# Retention of values: by number of blocks (at least 512), by age (such as "30d", at least "1h") and by
+# total size (such as "50GB", at least "1MB"). The strictest limit applies, and the last 512 blocks
+# always keep their values. Default: 0, which means no limit.
 # retain = 0
 # retain_age = 0
 # retain_bytes = 0
