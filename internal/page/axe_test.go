@@ -31,7 +31,7 @@ func TestAccessible(t *testing.T) {
 	p.Until("a value, an agreement, and a vote", `document.querySelector("#log li") && document.querySelector("#steps [aria-current]") && document.querySelector("#decisions tr")`)
 	p.Put("#find-what", fmt.Sprintf("%d.%d", receipt.Block, receipt.Index))
 	p.Click("#find button")
-	p.Until("a proof", `document.querySelector("#found .proof")?.textContent.includes("the proof holds")`)
+	p.Until("a proof", `document.querySelector("#found .proof")?.textContent.includes("the proof is valid")`)
 	p.Accessible("a node is down", 1280, 360)
 	c.Kill(0) // whoever reads old figures has to be able to
 	p.Until("its own node does not answer", `document.body.classList.contains("stale")`)

@@ -72,10 +72,10 @@ func TestChangeOfMembers(t *testing.T) {
 	wanted.Changes = []api.Change{change}
 	now.Store(&wanted)
 	p.Until("what is wanted", `document.querySelector("#changes h3")?.textContent === "Node 1 leaves, and a new member joins"`)
-	if got := p.Eval(`document.querySelector("#changes p").textContent`); got != "It needs 3 members, and 2 want it. It waits for node 3." {
+	if got := p.Eval(`document.querySelector("#changes p").textContent`); got != "The change needs 3 members, and 2 have requested it. Waiting for node 3." {
 		t.Error(got)
 	}
-	if got := p.Eval(`[...document.querySelectorAll("#changes td")].map((d) => d.textContent).join()`); got != "wants it,wants it,does not want it yet,is not here yet,leaves" {
+	if got := p.Eval(`[...document.querySelectorAll("#changes td")].map((d) => d.textContent).join()`); got != "has requested it,has requested it,has not requested it yet,is not connected yet,leaves" {
 		t.Error(got)
 	}
 	for _, width := range []int64{1280, 390} {
@@ -102,7 +102,7 @@ func TestChangeOfMembers(t *testing.T) {
 	ends := wanted
 	ends.Last = 8134
 	now.Store(&ends)
-	p.Until("when it comes", `document.querySelector("#members-note").textContent === "comes after block 8,134"`)
+	p.Until("when it comes", `document.querySelector("#members-note").textContent === "takes effect after block 8,134"`)
 	now.Store(&m)
 	p.Until("it is over", `document.querySelector("#members-panel").hidden`)
 	p.Quiet()
@@ -196,8 +196,8 @@ func TestSubmit(t *testing.T) {
 	place := strings.TrimPrefix(p.Eval(`document.querySelector("#receipts button").getAttribute("aria-label")`), "show value ")
 	p.Click("#receipts button")
 	p.Until("the value in its block", `document.querySelector("#found .chosen .content")?.textContent.startsWith("<img src")`)
-	p.Until("the proof holds", `document.querySelector("#found .chosen .proof")?.textContent.includes("the proof holds")`)
-	if got := p.Eval(`document.querySelector("#found .proof").textContent`); !strings.Contains(got, "only this node’s word") || !strings.Contains(got, "abad verify") {
+	p.Until("the proof holds", `document.querySelector("#found .chosen .proof")?.textContent.includes("the proof is valid")`)
+	if got := p.Eval(`document.querySelector("#found .proof").textContent`); !strings.Contains(got, "only under the key that this node reports") || !strings.Contains(got, "abad verify") {
 		t.Errorf("the page does not say whom it trusts: %s", got)
 	}
 	if p.Eval(`document.querySelectorAll("main img").length`) != "0" {
@@ -284,7 +284,7 @@ func TestSteps(t *testing.T) {
 	c.Kill(3)
 	submit("two")
 	p.Until("the newest agreement", `document.querySelector("#stage .middle .strong")?.textContent === "2"`)
-	for i, want := range []string{"Node 3 is silent", "3 of 4", "certain to reach", "Node 3 is out: the proposal never came", "adds 1 value"} {
+	for i, want := range []string{"Node 3 is silent", "3 of 4", "certain to reach", "Node 3 is out: the proposal never arrived", "adds 1 value"} {
 		p.Click(fmt.Sprintf("#steps li:nth-child(%d) button", i+1))
 		p.Until(want, fmt.Sprintf(`document.querySelector("#stage-sentence").textContent.includes(%q)`, want))
 	}
@@ -303,7 +303,7 @@ func TestLie(t *testing.T) {
 	p := browser.Open(t, c.URLs[0])
 	p.Until("an offer", `!document.querySelector("#lie").hidden`)
 	p.Click("#lie")
-	p.Until("who is told what", `[...document.querySelectorAll("#stage .label")].map((l) => l.textContent).join() === "“pay Ann”,“pay Bob”,nothing,lies"`)
+	p.Until("who is told what", `[...document.querySelectorAll("#stage .label")].map((l) => l.textContent).join() === "“pay Ann”,“pay Bob”,nothing,equivocates"`)
 	p.Screenshot("lie-1.png")
 	p.Click("#steps li:nth-child(2) button")
 	p.Until("votes for two versions", `document.querySelector("#stage .votes.lie.in") && !document.querySelector("#stage .node.wrong.enough")`)
@@ -327,7 +327,7 @@ func TestDown(t *testing.T) {
 	p.Until("values", `document.querySelectorAll("#log li").length > 0`)
 	p.Quiet()
 	c.Kill(3)
-	p.Until("how many more may fail", `document.querySelector("#verdict-headline").textContent === "Node 3 is down: no further node may fail"`)
+	p.Until("how many more may fail", `document.querySelector("#verdict-headline").textContent === "Node 3 is down: no further failure can be tolerated"`)
 	p.Until("node 3 in the picture", `document.querySelector("#stage .node.wrong")?.textContent === "3down"`)
 	p.Until("an agreement without it", `document.querySelector("#stage-sentence").textContent.includes("Node 3 is silent")`)
 	p.Until("votes", `document.querySelectorAll("#stage .node.enough").length >= 3`)
@@ -336,13 +336,13 @@ func TestDown(t *testing.T) {
 	p.Screenshot("one-down-390.png")
 	p.Size(1280, 800)
 	c.Kill(2)
-	p.Until("no progress", `document.querySelector("#verdict-headline").textContent === "Nodes 2 and 3 are down: nothing can be decided"`)
-	p.Until("the agreement that hangs", `document.querySelector("#stage-headline").textContent.includes("waits for more votes") && document.querySelector("#controls").hidden`)
+	p.Until("no progress", `document.querySelector("#verdict-headline").textContent === "Nodes 2 and 3 are down: the cluster has no quorum"`)
+	p.Until("the agreement that hangs", `document.querySelector("#stage-headline").textContent.includes("is waiting for more votes") && document.querySelector("#controls").hidden`)
 	p.Screenshot("stuck.png")
 	p.Quiet()
 	stop()
 	c.Kill(0)
-	p.Until("it says so", `document.querySelector("#verdict-headline").textContent.includes("has not answered since")`)
+	p.Until("it says so", `document.querySelector("#verdict-headline").textContent.includes("has not responded since")`)
 	p.Until("it is greyed out", `document.body.classList.contains("stale") && getComputedStyle(document.querySelector(".first")).filter === "grayscale(1)"`)
 	p.Screenshot("down.png")
 	p.AtHome()

@@ -100,22 +100,22 @@ func TestThePageRefusesForgedProofs(t *testing.T) {
 		change    func(*forgery)
 		key, want string
 	}{
-		{plain, honest, "", "the key is only this node’s word"},
+		{plain, honest, "", "only under the key that this node reports"},
 		{plain, honest, eras.Before[0].Key, "which follows from yours"},
 		{plain, honest, other, "step key fails: it is signed by another key"},
 		{plain, honest, ours[2:], "not checked: a cluster’s key has 192"},
 		{plain, honest, strings.Repeat("0", 192), "not checked: this is not the key of a cluster"},
 		{plain, func(f *forgery) { f.entry.Value, f.proof.Value = bob, bob }, "", "step value fails"},
-		{plain, func(f *forgery) { f.entry.Value = bob }, ours, "step value fails: it is of another value"},
-		{plain, func(f *forgery) { f.entry.ID[15]++ }, ours, "step value fails: it is of another value"},
+		{plain, func(f *forgery) { f.entry.Value = bob }, ours, "step value fails: the proof is for another value"},
+		{plain, func(f *forgery) { f.entry.ID[15]++ }, ours, "step value fails: the proof is for another value"},
 		{plain, func(f *forgery) { f.entry.Block = sealed.entry.Block }, ours, "step block fails"},
 		{plain, func(f *forgery) { f.entry.Index++ }, ours, "step index fails"},
 		{plain, func(f *forgery) { f.proof.IndexProof = nil }, ours, "its index is not proved"},
 		{plain, signAgain, ours, "step certificate fails"},
-		{plain, ownKey, "", "the key is only this node’s word"},
+		{plain, ownKey, "", "only under the key that this node reports"},
 		{plain, ownKey, ours, "step key fails"},
 		{sealed, func(f *forgery) { f.entry.Text = []byte("bid 8") }, ours, "step opening fails"},
-		{sealed, honest, ` "` + strings.ToUpper(ours) + `" `, "✓ the proof holds under your key"},
+		{sealed, honest, ` "` + strings.ToUpper(ours) + `" `, "✓ the proof is valid under your key"},
 	} {
 		test.change(&test.of)
 		shown.Store(&test.of)

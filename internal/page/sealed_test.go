@@ -127,15 +127,15 @@ func TestSeal(t *testing.T) {
 	p.Click("#receipts button")
 	p.Until("a receipt", `document.querySelector("#receipts li").textContent.includes("✓ sealed, in block ")`)
 	want := strings.Join([]string{
-		"was sealed " + bid, "shut it is sealed to a key that the cluster no longer had", "in the clear",
-		"shut it is cut short, or has a length that nothing sealed has",
+		"was sealed " + bid, "unreadable it is sealed to a key that the cluster no longer had", "in the clear",
+		"unreadable it is truncated or has an invalid length",
 	}, "|")
 	p.Until("the log", fmt.Sprintf(`[...document.querySelectorAll("#log .what")].map((w) => w.textContent).join("|").startsWith(%q)`, want))
 	p.Click("#log li:nth-child(2) button")
-	p.Until("why it is shut", `document.querySelector("#found .chosen")?.textContent.includes("shut it is sealed to a key")`)
+	p.Until("why it is shut", `document.querySelector("#found .chosen")?.textContent.includes("unreadable it is sealed to a key")`)
 	p.Click("#receipts button")
 	p.Until("the text", fmt.Sprintf(`document.querySelector("#found .chosen .content")?.textContent === %q`, bid))
-	p.Until("what the proof is of", `document.querySelector("#found .chosen .proof").textContent.includes("opens them to this text")`)
+	p.Until("what the proof is of", `document.querySelector("#found .chosen .proof").textContent.includes("decrypts them to this text")`)
 	for width, scheme := range map[int64]string{1280: "light", 360: "dark"} {
 		p.Size(width, 1500)
 		p.Scheme(scheme)
@@ -146,7 +146,7 @@ func TestSeal(t *testing.T) {
 	}
 
 	rules0.Store(true)
-	p.Until("why it cannot seal", `document.querySelector("#seal-note").textContent.includes("rules 0")`)
+	p.Until("why it cannot seal", `document.querySelector("#seal-note").textContent.includes("protocol version 0")`)
 	sent := posts.Load()
 	p.Type("#submit-text", "another bid"+kb.Enter)
 	p.Until("nothing is sent", `document.querySelector("#receipts li").textContent.includes("it cannot be sealed")`)

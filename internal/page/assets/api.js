@@ -43,7 +43,7 @@ async function call(path, options, timeout) {
   try {
     document = body === "" ? null : JSON.parse(body);
   } catch {
-    if (response.ok) throw new Unreachable("the answer is not what a node says");
+    if (response.ok) throw new Unreachable("the response did not come from an abad node");
   }
   if (!response.ok) throw new Refused(response.status, document);
   return { status: response.status, document };

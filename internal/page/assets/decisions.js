@@ -37,7 +37,7 @@ function row(d) {
   const rounds = d.rounds > 0 ? plural(d.rounds, "round") + (d.coins > 0 ? ", " + plural(d.coins, "coin") : "") : "by certificate";
   return el("tr", {},
     el("th", { scope: "row", class: "name" }, d.name),
-    el("td", {}, d.value === undefined ? "… " + d.state : el("span", { title: rounds }, el("b", {}, d.value ? "yes" : "no"), d.proof ? el("span", { class: "quiet", title: "this node has the cluster’s signature, with which anybody can check it (certified)" }, " signed by the cluster") : null)),
+    el("td", {}, d.value === undefined ? "… " + d.state : el("span", { title: rounds }, el("b", {}, d.value ? "yes" : "no"), d.proof ? el("span", { class: "quiet", title: "this node has the cluster’s signature, with which anyone can verify the decision (certified)" }, " signed by the cluster") : null)),
     el("td", {}, `${d.votes}`, d.value === undefined ? el("span", { class: "quiet" }, ` of ${d.needed} needed`) : null),
     el("td", {}, d.vote !== undefined ? (d.vote ? "yes" : "no") : d.value !== undefined ? el("span", { class: "quiet", title: "this node has not voted" }, "none")
       : el("span", { class: "pair" }, voteButton(d.name, true), voteButton(d.name, false))));

@@ -27,7 +27,7 @@ export async function show(what) {
       what = `${block}.${index}`;
       byID("find-what").value = what;
     }
-    if (!/^\d+(\.\d+)?$/.test(what)) throw new Error("write a block like 12, a value like 12.3, or a value’s id of 32 digits");
+    if (!/^\d+(\.\d+)?$/.test(what)) throw new Error("enter a block like 12, a value like 12.3, or a value’s id of 32 hexadecimal digits");
     const [height, index] = what.split(".");
     const block = await get("/v1/blocks/" + height);
     const values = block.values === 0 ? [] : await read(block, Number(index ?? 0));
@@ -57,7 +57,7 @@ function blockView(block, values, chosen) {
       fact("Time", clock(block.time, true) + " (the median of the proposers’ clocks)"),
       fact("Proposers", nodes(block.accepted)),
       fact("Batches", block.batches.length === 0 ? "none" : block.batches.map((b) => short(b.digest)).join(" ")),
-      fact("Certificate", block.certificate ? el("code", {}, block.certificate.block) : "not yet"),
+      fact("Block certificate", block.certificate ? el("code", {}, block.certificate.block) : "not yet"),
       block.certificate ? fact("Beacon", el("code", {}, block.certificate.randomness)) : null),
     el("h4", {}, plural(block.values, "value")),
     valueList(block, values, chosen));

@@ -32,8 +32,8 @@ export function tick() {
   document.body.classList.add("stale");
   document.body.classList.toggle("empty", last === null);
   if (last === null && why.status === 503) return say("warn", "This node is not ready yet", why.message.replaceAll("; ", "\n"));
-  if (last === null) return say("bad", why instanceof Refused ? "This node does not let you in" : "This node does not answer", why.message);
-  say("bad", `This node has not answered since ${clock(downSince)}`, `The page shows how things were ${ago(Date.now() - downSince)} ago (${why.message}).`);
+  if (last === null) return say("bad", why instanceof Refused ? "This node denies access" : "This node is not responding", why.message);
+  say("bad", `This node has not responded since ${clock(downSince)}`, `The page shows the state from ${ago(Date.now() - downSince)} ago (${why.message}).`);
 }
 
 function say(mood, headline, sentence) {

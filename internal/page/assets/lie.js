@@ -11,7 +11,7 @@ const epoch = {"epoch":1,"for_ms":0,"slots":[
 // lie has what the stage and the story need to know of an agreement.
 export const lie = {
   epoch, thresholds: { echo: 3, deliver: 3, wait: 3 }, all: 4, cut: new Set(),
-  wrong: new Map([[3, "lies"]]),
+  wrong: new Map([[3, "equivocates"]]),
   heard: new Map([[0, "“pay Ann”"], [1, "“pay Bob”"], [2, "nothing"]]), // from node 3
-  opening: ["Node 3 lies", "It tells node 0 “pay Ann” and node 1 “pay Bob”, and tells node 2 nothing. Can it make them disagree?"],
+  opening: ["Node 3 equivocates", "It tells node 0 “pay Ann” and node 1 “pay Bob”, and tells node 2 nothing. Can it make them disagree?"],
 };

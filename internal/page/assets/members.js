@@ -10,7 +10,7 @@ import { capital, list } from "./story.js";
 export async function look() {
   const known = await get("/v1/members");
   byID("members-panel").hidden = known.changes.length === 0;
-  text(byID("members-note"), known.last ? `comes after block ${count(known.last)}` : "");
+  text(byID("members-note"), known.last ? `takes effect after block ${count(known.last)}` : "");
   keyed(byID("changes"), known.changes, (change) => JSON.stringify([change, known.needed]), (change) => show(change, known));
 }
 
@@ -25,10 +25,10 @@ function show(change, known) {
     el("table", {},
       el("thead", {}, el("tr", {}, el("th", { scope: "col" }, "Member"), el("th", { scope: "col" }, "State"))),
       el("tbody", {},
-        staying.map((m) => row(`Node ${m.node}`, m, wants(m) ? "wants it" : "does not want it yet", wants(m))),
-        joining.map((m) => row(rekeyed.some((r) => r.addr === m.addr) ? "New key" : "New", m, m.ready ? "is ready" : m.here ? "is here" : "is not here yet", m.ready)),
+        staying.map((m) => row(`Node ${m.node}`, m, wants(m) ? "has requested it" : "has not requested it yet", wants(m))),
+        joining.map((m) => row(rekeyed.some((r) => r.addr === m.addr) ? "New key" : "New", m, m.ready ? "is ready" : m.here ? "is connected" : "is not connected yet", m.ready)),
         leaving.map((m) => row(`Node ${m.node}`, m, "leaves")))),
-    el("p", { class: "quiet" }, "Its fingerprint, the same at all who want this: ", el("code", {}, change.fingerprint)));
+    el("p", { class: "quiet" }, "Fingerprint, identical on all members that request this change: ", el("code", {}, change.fingerprint)));
 }
 
 function headline(leaving, rekeyed, joining, keepKey) {
@@ -36,16 +36,16 @@ function headline(leaving, rekeyed, joining, keepKey) {
   if (rekeyed.length > 0) parts.push(`${list(rekeyed.map((m) => m.node))} ${rekeyed.length > 1 ? "get new keys" : "gets a new key"}`);
   if (leaving.length > 0) parts.push(`${list(leaving.map((m) => m.node))} ${leaving.length > 1 ? "leave" : "leaves"}`);
   if (joining > 0) parts.push(joining > 1 ? `${joining} new members join` : "a new member joins");
-  if (parts.length === 0) return keepKey ? "The members make new shares of the same key" : "The members make a new key";
+  if (parts.length === 0) return keepKey ? "The members reshare the same key" : "The members generate a new key";
   return capital(parts.join(", and ")) + (keepKey ? "; the cluster keeps its key" : "");
 }
 
 // sentence says what the change waits for.
 function sentence(change, needed, silent, missing) {
-  if (change.error) return `It cannot be made: ${change.error}.`;
-  if (change.yes < needed) return `It needs ${needed} members, and ${change.yes} ${change.yes === 1 ? "wants" : "want"} it. It waits for ${list(silent.map((m) => m.node))}.`;
-  if (missing.length > 0) return "Enough members want it. It waits for the new ones.";
-  return `Enough members want it, and make the new ${change.keep_key ? "shares" : "key"}.`;
+  if (change.error) return `The change cannot be made: ${change.error}.`;
+  if (change.yes < needed) return `The change needs ${needed} members, and ${change.yes} ${change.yes === 1 ? "has" : "have"} requested it. Waiting for ${list(silent.map((m) => m.node))}.`;
+  if (missing.length > 0) return "Enough members have requested the change. Waiting for the new members.";
+  return `Enough members have requested the change and are generating the new ${change.keep_key ? "shares" : "key"}.`;
 }
 
 const row = (name, member, state, good = false) => el("tr", {},

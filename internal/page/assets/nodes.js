@@ -32,17 +32,17 @@ export function verdict(status, wrong) {
   const are = (ids) => (ids.length > 1 ? "are" : "is");
   if (up < needed) {
     const gone = status.peers.filter((p) => !p.up).map((p) => p.node);
-    return ["bad", `${capital(list(gone))} ${are(gone)} down: nothing can be decided`, `The cluster needs ${needed} of ${status.nodes} nodes. New values wait until enough are back.`];
+    return ["bad", `${capital(list(gone))} ${are(gone)} down: the cluster has no quorum`, `The cluster needs ${needed} of ${status.nodes} nodes. New values wait until enough are back.`];
   }
   if (!status.ready) return [status.stuck ? "bad" : "warn", "This node is not ready yet", status.unready.map((why) => capital(why) + ".").join("\n")];
   const spare = status.faulty - wrong.size;
-  const rest = spare > 0 ? `${plural(spare, "more node")} may fail` : "no further node may fail";
-  if (down.length > 0) return ["warn", `${capital(list(down))} ${are(down)} down: ${rest}`, "The others go on." + (liars.length ? ` ${capital(list(liars))} ${liars.length > 1 ? "misbehave" : "misbehaves"}.` : "")];
-  if (liars.length > 0) return ["warn", `${capital(list(liars))} ${liars.length > 1 ? "misbehave" : "misbehaves"}: ${rest}`, "The others notice, and go on correctly."];
+  const rest = spare > 0 ? `${plural(spare, "more failure")} can be tolerated` : "no further failure can be tolerated";
+  if (down.length > 0) return ["warn", `${capital(list(down))} ${are(down)} down: ${rest}`, "The remaining nodes continue." + (liars.length ? ` ${capital(list(liars))} ${liars.length > 1 ? "misbehave" : "misbehaves"}.` : "")];
+  if (liars.length > 0) return ["warn", `${capital(list(liars))} ${liars.length > 1 ? "misbehave" : "misbehaves"}: ${rest}`, "The other nodes detect this and continue correctly."];
   const missed = status.peers.filter((p) => !p.up).map((p) => p.node);
-  if (missed.length > 0) return ["warn", `This node does not reach ${list(missed)}`, "Other nodes do."];
-  if (status.nodes === 1) return ["good", "This cluster has one node", "It survives no failure."];
-  return ["good", `All ${status.nodes} nodes are up`, status.faulty === 0 ? "The cluster needs all of them." : `The cluster works correctly even if ${status.faulty === 1 ? "one of them crashes or lies" : `any ${status.faulty} of them crash or lie`}.`];
+  if (missed.length > 0) return ["warn", `This node cannot reach ${list(missed)}`, "Other nodes can."];
+  if (status.nodes === 1) return ["good", "This cluster has one node", "It cannot tolerate a failure."];
+  return ["good", `All ${status.nodes} nodes are up`, status.faulty === 0 ? "The cluster needs all of them." : `The cluster works correctly even if ${status.faulty === 1 ? "one of them crashes or acts maliciously" : `any ${status.faulty} of them crash or act maliciously`}.`];
 }
 
 // table lists the nodes.
@@ -53,12 +53,12 @@ export function table({ status, activity, wrong, links }) {
     const behind = peer ? Math.max(0, status.height - peer.height) : status.behind;
     const faults = links ? links.views.reduce((sum, v) => sum + (v.links[node]?.faults ?? 0), 0) : peer?.faults ?? 0;
     const state = word === "down" ? "down" : faults > 0 ? plural(faults, "invalid message")
-      : peer && !peer.up ? "not reached" : behind > 100 ? `${count(behind)} blocks behind` : "up";
+      : peer && !peer.up ? "unreachable" : behind > 100 ? `${count(behind)} blocks behind` : "up";
     return el("tr", {},
       el("th", { scope: "row" }, `Node ${node}`, peer ? null : el("span", { class: "quiet" }, " (this)")),
       el("td", { class: state === "up" ? "" : "bad", title: peer?.error }, state),
       el("td", { class: "number" }, peer?.up ? ms(peer.rtt_ms) : "–"),
       el("td", { class: "number" }, blocks === 0 ? "–" : Math.round((100 * accepted) / blocks) + " %"));
   }));
-  text(byID("foot"), `Cluster ${short(status.cluster)} · era ${status.era} · signed by the cluster up to block ${count(status.certified)}, so that anybody can check it`);
+  text(byID("foot"), `Cluster ${short(status.cluster)} · era ${status.era} · signed by the cluster up to block ${count(status.certified)}, so that anyone can verify it`);
 }

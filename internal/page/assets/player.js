@@ -132,7 +132,7 @@ function render(moves) {
   const remembered = (height) => activity.blocks.some((b) => b.height === height && b.took_ms > 0);
   byID("earlier").disabled = !remembered(shown?.epoch - 1);
   byID("later").disabled = !remembered(shown?.epoch + 1);
-  text(byID("lie"), example ? "Back to this cluster" : "What if a node lies?");
+  text(byID("lie"), example ? "Back to this cluster" : "What if a node equivocates?");
   byID("stage").setAttribute("aria-label", shown ? `${about.all} nodes in a circle agree on block ${shown.epoch}, step ${step + 1} of ${story.names.length}: ${headline}` : `${about.all} nodes in a circle`);
   for (const row of byID("log").children) row.classList.toggle("now", !example && step === story.last && row.dataset.key.startsWith(`${shown?.epoch}.`));
   draw(byID("stage"), { ...about, step, moves });

@@ -9,7 +9,7 @@ const checks = new WeakMap(); // the newest of each element that shows one
 
 const same = (a, b) => a.length === b.length && a.every((byte, i) => byte === b[i]);
 const verdict = (mood, words, ...more) => el("p", {}, el("b", { class: mood }, words), more);
-const refusal = (step, reason) => [verdict("bad", "✕ the proof does not hold: ", "step ", el("code", {}, step), " fails: ", reason)];
+const refusal = (step, reason) => [verdict("bad", "✕ the proof is invalid: ", "step ", el("code", {}, step), " fails: ", reason)];
 
 // check shows in an element whether the proof of an entry of the log holds.
 export async function check(entry, said) {
@@ -38,25 +38,25 @@ async function judge(entry, pasted) {
     return refusal(error.step, error.reason);
   }
   // A true proof says nothing of what the page shows beside it.
-  if (proved.block !== entry.block) return refusal("block", "it is of another block");
-  if (proved.id !== entry.id || !same(proved.value, fromBase64(entry.value))) return refusal("value", "it is of another value");
-  if (proved.index !== entry.index) return refusal("index", "it is of another index");
-  if (proved.text && !same(proved.text, contentOf(entry))) return refusal("opening", "the value has another text");
+  if (proved.block !== entry.block) return refusal("block", "the proof is for another block");
+  if (proved.id !== entry.id || !same(proved.value, fromBase64(entry.value))) return refusal("value", "the proof is for another value");
+  if (proved.index !== entry.index) return refusal("index", "the proof is for another index");
+  if (proved.text && !same(proved.text, contentOf(entry))) return refusal("opening", "the value has a different plaintext");
   return holds(proved, pasted);
 }
 
 function holds({ block, index, indexProved, hash, time, key, text }, pasted) {
   return [
     pasted
-      ? verdict("good", "✓ the proof holds under your key")
-      : verdict("warn", "the proof holds, but the key is only this node’s word.", " To know that it is the cluster’s, paste the key above."),
+      ? verdict("good", "✓ the proof is valid under your key")
+      : verdict("warn", "the proof is valid, but only under the key that this node reports.", " To confirm that it is the cluster’s key, paste a trusted key above."),
     el("ol", {},
       el("li", {}, `the value is in block ${count(block)}`, indexProved ? `, at index ${index}` : "; its index is not proved"),
       el("li", {}, "the block’s header ", el("code", {}, short(hash)), ` of ${clock(time, true)} is signed with the key `, el("code", {}, short(key)),
         pasted && pasted !== key ? ", which follows from yours" : null),
-      text && el("li", {}, "the proof is of the sealed bytes, and the cluster’s signature opens them to this text"),
-      text === null ? el("li", {}, "the proof is of the sealed bytes. Their text is not checked: that takes the key of their era, or an older one") : null),
-    el("p", { class: "quiet" }, "This browser has checked it, with a script from this node. If you do not trust the node with that, ",
-      el("code", {}, "abad proof"), " writes the proof and ", el("code", {}, "abad verify"), " reads it."),
+      text && el("li", {}, "the proof covers the sealed bytes, and the cluster’s signature decrypts them to this text"),
+      text === null ? el("li", {}, "the proof covers the sealed bytes. Their text is not checked: that requires the key of their era, or an older one") : null),
+    el("p", { class: "quiet" }, "This browser verified the proof with a script from this node. If you do not trust the node for that, ",
+      el("code", {}, "abad proof"), " writes the proof and ", el("code", {}, "abad verify"), " checks it."),
   ];
 }

@@ -39,7 +39,7 @@ function plot(id, title, unit, series, draw, format) {
     [[0, "2 min ago", "start"], [span / 2, "1 min ago", "middle"], [span, "now", "end"]].map(([i, words, anchor]) =>
       svg("text", { class: "tick", x: x(i), y: size.height - 4, "text-anchor": anchor }, words)),
     tops.some((v) => v > 0) ? draw(series, x, y)
-      : svg("text", { class: "tick", x: x(span / 2), y: y(top / 2), "text-anchor": "middle" }, "no block in the last two minutes")));
+      : svg("text", { class: "tick", x: x(span / 2), y: y(top / 2), "text-anchor": "middle" }, "no blocks in the last two minutes")));
 }
 
 function bars(series, x, y) {

@@ -10,7 +10,7 @@ export const { Shut } = seal;
 export const canSeal = Boolean(globalThis.crypto?.subtle);
 
 const secure = (work) => async (...args) => {
-  if (!canSeal) throw new Error("a browser seals and opens only on a page that came by HTTPS, or from this machine");
+  if (!canSeal) throw new Error("a browser can seal and open values only on a page served over HTTPS or from this machine");
   return work(...args);
 };
 

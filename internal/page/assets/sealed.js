@@ -5,16 +5,16 @@ import { fromBase64 } from "./format.js";
 
 // As api.Sealed.Reason has them.
 const reasons = new Map([
-  ["pending", "too few nodes have answered to open it yet"],
-  ["lost", "nobody has its opening any more"],
+  ["pending", "not enough nodes have responded to open it yet"],
+  ["lost", "no node has its opening anymore"],
   ["expired", "it is sealed to a key that the cluster no longer had"],
   ["foreign", "it is sealed to another cluster's key"],
-  ["malformed", "it is cut short, or has a length that nothing sealed has"],
-  ["forged", "its signature is wrong, or for another id"],
-  ["garbled", "it does not decrypt"],
+  ["malformed", "it is truncated or has an invalid length"],
+  ["forged", "its signature is invalid or is for another id"],
+  ["garbled", "it cannot be decrypted"],
 ]);
 
-export const reason = (sealed) => reasons.get(sealed) ?? "this page does not know why";
+export const reason = (sealed) => reasons.get(sealed) ?? "the reason is unknown to this page";
 
 export const isShut = (entry) => Boolean(entry.sealed) && entry.sealed !== "open";
 
@@ -24,6 +24,6 @@ export const contentOf = (entry) => fromBase64(entry.sealed ? entry.text ?? "" :
 // mark stands before it.
 export function mark(entry) {
   if (!entry.sealed) return null;
-  const words = { open: "was sealed", pending: "sealed", lost: "sealed" }[entry.sealed] ?? "shut";
+  const words = { open: "was sealed", pending: "sealed", lost: "sealed" }[entry.sealed] ?? "unreadable";
   return [el("span", { class: isShut(entry) ? "mark shut" : "mark" }, words), " "];
 }

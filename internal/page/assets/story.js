@@ -50,22 +50,22 @@ function proposing({ epoch }) {
   const absent = silent(epoch);
   return ["Every node proposes",
     "There is no leader. Each node sends its clients’ values to all the others, at the same time." +
-    (absent.length ? ` ${capital(list(absent))} ${absent.length > 1 ? "are" : "is"} silent, and nobody waits.` : "")];
+    (absent.length ? ` ${capital(list(absent))} ${absent.length > 1 ? "are" : "is"} silent, and the others do not wait.` : "")];
 }
 
 function echoing({ epoch, thresholds }) {
   const split = disputed(epoch), enough = `${thresholds.echo} of ${epoch.slots.length}`;
   if (split.length) {
-    return ["The lie comes out", `Each node tells the others what it received. They received different things from ${list(split)}. A proposal needs ${enough} echoes, so two versions can never both win.`];
+    return ["The equivocation is exposed", `Each node tells the others what it received. They received different things from ${list(split)}. A proposal needs ${enough} echoes, so two versions can never both win.`];
   }
-  return ["Nodes compare what they received", `Each node echoes the proposals it received. Once ${enough} echo the same proposal, no other version of it can win, even if its proposer lies.`];
+  return ["Nodes compare what they received", `Each node echoes the proposals it received. Once ${enough} echo the same proposal, no other version of it can win, even if its proposer equivocates.`];
 }
 
 function readying({ epoch, thresholds }) {
   const dropped = disputed(epoch).filter((id) => epoch.slots[id].ready.length === 0);
   return ["Nodes confirm what they heard",
     `A node that counts ${thresholds.echo} echoes of a proposal says it is ready. ` +
-    (dropped.length ? `Nobody is ready for the proposal of ${list(dropped)}.` : `With ${thresholds.deliver} of ${epoch.slots.length} ready, the proposal is certain to reach every node.`)];
+    (dropped.length ? `No node is ready for the proposal of ${list(dropped)}.` : `With ${thresholds.deliver} of ${epoch.slots.length} ready, the proposal is certain to reach every node.`)];
 }
 
 function voting({ epoch }) {
@@ -73,8 +73,8 @@ function voting({ epoch }) {
   const toss = coins.length ? ` The votes on ${list(coins)} were split, so a shared random coin broke the tie.` : "";
   if (out.length === 0) return ["In or out?", "The nodes vote on each proposal. All of them are in." + toss];
   const split = disputed(epoch);
-  const why = out.every((id) => !epoch.slots[id].val) ? "never came" : out.every((id) => split.includes(id)) ? "had no single version" : "came too late";
-  return ["In or out?", `The nodes vote on each proposal. ${capital(list(out))} ${out.length > 1 ? "are" : "is"} out: the proposal ${why}. The others go on.` + toss];
+  const why = out.every((id) => !epoch.slots[id].val) ? "never arrived" : out.every((id) => split.includes(id)) ? "had no single version" : "arrived too late";
+  return ["In or out?", `The nodes vote on each proposal. ${capital(list(out))} ${out.length > 1 ? "are" : "is"} out: the proposal ${why}. The other nodes continue.` + toss];
 }
 
 function committed({ epoch, block }) {
@@ -85,6 +85,6 @@ function committed({ epoch, block }) {
 
 // waiting tells of an epoch that hangs.
 export function waiting({ epoch, thresholds }) {
-  return [`Block ${count(epoch.epoch)} waits for more votes`,
-    `It needs ${thresholds.wait} of ${epoch.slots.length} nodes, and goes on by itself as soon as they answer. Nothing is lost.`];
+  return [`Block ${count(epoch.epoch)} is waiting for more votes`,
+    `It needs ${thresholds.wait} of ${epoch.slots.length} nodes, and continues automatically as soon as they respond. Nothing is lost.`];
 }

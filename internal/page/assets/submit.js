@@ -47,14 +47,14 @@ let obstacle = ""; // why this page cannot seal
 // look offers to seal if the cluster opens what is sealed. A tick stays, so that nothing goes out in the clear by surprise.
 export function look(status) {
   obstacle = "";
-  if (!window.isSecureContext) obstacle = "A browser seals only on a page that came by HTTPS, or from its own machine.";
-  if (!(status.rules >= 1)) obstacle = "This cluster opens no sealed values: its log has rules 0 until “abad member renew”.";
+  if (!window.isSecureContext) obstacle = "A browser can seal values only on a page served over HTTPS or from its own machine.";
+  if (!(status.rules >= 1)) obstacle = "This cluster cannot open sealed values: it uses protocol version 0 until you run “abad member renew”.";
   byID("submit-seal").disabled = obstacle !== "" && !byID("submit-seal").checked;
   explain();
 }
 
 function explain() {
-  text(byID("seal-note"), obstacle || "The other nodes cannot read it until its place is final. This page and its key come from this node, so you trust this one.");
+  text(byID("seal-note"), obstacle || "The other nodes cannot read it until its position in the log is final. This page and its key come from this node, so you must trust this node.");
   byID("seal-note").hidden = !obstacle && !byID("submit-seal").checked;
 }
 
@@ -115,8 +115,8 @@ async function send(value, line, open) {
     if (answer.status === 202) return say("was accepted and is not in a block yet; ", again(), " to keep waiting");
     if (!r) return say(bad, " is not in the log, and its id has expired; ", anew());
     if (answer.status === 410) return say(good, ` in block ${count(r.block)} `, show(r));
-    if (r.sealed && r.sealed !== "open") return say(bad, ` stays shut in block ${count(r.block)}: ${reason(r.sealed)}`, ...(r.sealed === "expired" ? ["; ", anew()] : []));
-    say(good, `${value.seal ? " sealed," : ""} in block ${count(r.block)} after ${ms(r.ms)} (${ms(performance.now() - began)} with the way to this browser) `, show(r));
+    if (r.sealed && r.sealed !== "open") return say(bad, ` cannot be opened in block ${count(r.block)}: ${reason(r.sealed)}`, ...(r.sealed === "expired" ? ["; ", anew()] : []));
+    say(good, `${value.seal ? " sealed," : ""} in block ${count(r.block)} after ${ms(r.ms)} (${ms(performance.now() - began)} including the round trip from this browser) `, show(r));
   } catch (error) {
     const hint = error instanceof Refused && error.hint ? ` (${error.hint})` : "";
     say(bad, ` ${error.message}${hint}; `, again(), " (it cannot end up in the log twice)");
