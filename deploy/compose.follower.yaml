@@ -9,7 +9,7 @@
 #   docker compose exec follower /abad submit hello
 #   docker compose exec follower /abad log --fresh --api http://127.0.0.1:7700
 #
-# This gives the follower the clients' token. In production, give it one that may only read.
+# This gives the follower the clients' token. In production, give it a read-only token.
 name: abad
 
 include: [compose.yaml]

@@ -6,8 +6,8 @@
 #   docker compose exec node0 /abad submit hello
 #   docker compose exec node3 /abad log
 #
-# The APIs can only be reached from inside the containers. To open one, give it a
-# certificate and a token: docs/api.md#from-other-machines. compose.follower.yaml adds a follower.
+# The APIs can only be reached from inside the containers. To expose one, give it a
+# TLS certificate and a token: docs/api.md#from-other-machines. compose.follower.yaml adds a follower.
 name: abad
 
 x-node: &node

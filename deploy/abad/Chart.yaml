@@ -1,6 +1,6 @@
 apiVersion: v2
 name: abad
-description: Nodes that agree on one log, even if some of them are faulty
+description: A replicated log with asynchronous Byzantine fault-tolerant consensus
 type: application
 version: 0.2.0
 appVersion: 0.3.0

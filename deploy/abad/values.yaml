@@ -1,13 +1,13 @@
 # To change a value later and keep the others: helm upgrade --reset-then-reuse-values --set ...
-# That restarts no pod. docs/kubernetes.md says how to go on.
+# That does not restart any pod. See docs/kubernetes.md for the next steps.
 
 # The number of nodes, as given to abad init. Of n nodes, (n-1)/3 may be faulty. It
 # cannot change later.
 nodes: 4
 
-# True for a new cluster: helm install --set firstStart=true. It holds until the first
+# True for a new cluster: helm install --set firstStart=true. It applies until the first
 # helm upgrade, so run one when all nodes are ready. Until then, a node that loses its
-# volume takes itself for new, and could contradict itself.
+# volume assumes that it is new, and could contradict its earlier votes.
 firstStart: false
 
 image:
@@ -15,7 +15,7 @@ image:
   tag: "" # default: the chart's appVersion
   pullPolicy: IfNotPresent
 
-# Prefix of the Secrets with the nodes' keys. Default: the release, so RELEASE-0,
+# Prefix of the Secrets with the nodes' keys. Default: the release name, so RELEASE-0,
 # RELEASE-1 and so on. helm install prints how to create them.
 secretPrefix: ""
 
@@ -25,7 +25,7 @@ storage:
 
 api:
   # A kubernetes.io/tls Secret, for the names RELEASE-0-0.RELEASE and so on, and localhost.
-  # With it, other pods can use the API, by HTTPS and with a
+  # With it, other pods can use the API, over HTTPS and with a
   # token. Without it, the API works only inside the pod:
   # kubectl exec abad-0-0 -- /abad submit hello
   tlsSecret: ""
@@ -37,15 +37,15 @@ log:
   level: info
   format: json
 
-# How many blocks keep their values. 0: all.
+# Number of recent blocks whose values are retained. 0: all.
 retain: 0
 
 peers:
-  # Never send a packet twice, as lossy connections do outside of congestion control.
+  # Disable the duplicate packets that lossy peer connections send outside congestion control.
   noDuplicates: false
 
 # A read-only follower, in the pod RELEASE-follower-0. It needs api.tlsSecret, and the Secret
-# RELEASE-follower. Image, log, resources and placement are those of the nodes.
+# RELEASE-follower. Image, log, resources and placement are the same as for the nodes.
 follower:
   enabled: false
   # As under api, for its own API on port 7700. Default of from: api.from.
@@ -53,15 +53,15 @@ follower:
   from: []
   retain: 0
   storageSize: "" # default: storage.size
-  # To publish a transparency log below /tlog/: its name if the follower signs alone, or the
+  # To publish a transparency log under /tlog/: its name if the follower signs alone, or the
   # text of its policy (--set-file follower.policy=FILE).
   origin: ""
   policy: ""
-  # Seconds for each request to a public witness: a day divided by its quota. 0: abad's default.
+  # Seconds between requests to a public witness: one day divided by its daily quota. 0: abad's default.
   witnessIntervalSeconds: 0
 
-# An upgrade that would remove nodes, TLS or the follower, or go back to the default image or to
-# other Secrets, is refused unless this is the number of its revision.
+# An upgrade that would remove nodes, TLS or the follower, revert to the default image or switch to
+# other Secrets is refused unless this is set to the upgrade's revision number.
 confirm: 0
 
 resources:

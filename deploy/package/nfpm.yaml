@@ -8,8 +8,8 @@ section: net
 maintainer: The maintainers of abad <abad@example.com>
 license: Apache-2.0
 description: |
-  One log that several machines agree on, even if some of them lie
-  A node or follower of a Byzantine agreement cluster, and the tools to run and to use it.
+  Replicated log with asynchronous Byzantine fault-tolerant consensus
+  A node or read-only follower of an abad cluster, and the tools to operate and use it.
   No service is started: put the home of a node in /var/lib/abad first.
 contents:
   - {src: abad, dst: /usr/bin/abad}

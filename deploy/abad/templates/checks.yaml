@@ -2,7 +2,7 @@
 {{- $release := .Release.Name }}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]{0,41}[a-z0-9])?$" $release) }}
 {{- if or .Release.IsInstall (.Values.follower).enabled }}
-{{- fail (printf "the release's name %q becomes part of host names: use a letter, then up to 42 letters, digits and dashes" $release) }}
+{{- fail (printf "the release's name %q becomes part of host names: use a letter followed by up to 42 letters, digits and dashes" $release) }}
 {{- end }}
 {{- end }}
 {{- if and (.Values.follower).enabled (not .Values.api.tlsSecret) }}
@@ -14,7 +14,7 @@
 {{- if and .spec.updateStrategy.rollingUpdate (contains `"operation":"Apply"` (toJson .metadata.managedFields)) }}
 {{- $names := list }}
 {{- range $i := until (int $.Values.nodes) }}{{ $names = append $names (printf "%s-%d" $release $i) }}{{ end }}
-{{- fail (printf `Helm cannot turn off the rolling updates of the earlier chart. This restarts no pod; run it first: kubectl patch --namespace %s statefulset %s --patch '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'` $.Release.Namespace (join " " $names)) }}
+{{- fail (printf `Helm cannot turn off the rolling updates of the earlier chart. Run this command first; it does not restart any pod: kubectl patch --namespace %s statefulset %s --patch '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'` $.Release.Namespace (join " " $names)) }}
 {{- end }}
 {{- end }}
 
@@ -30,14 +30,14 @@
 {{- if (.Values.follower).enabled }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-follower" $release) }}
 {{- if and (contains `"ABAD_TILES"` (toJson .spec.template.spec)) (not (or $.Values.follower.origin $.Values.follower.policy)) }}
-{{- $lost = append $lost "end the transparency log" }}
+{{- $lost = append $lost "stop the transparency log" }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-0" $release) }}
 {{- $pod := .spec.template.spec }}
 {{- if and (eq $.Values.image.repository "abad") (not (hasPrefix "abad:" (first $pod.containers).image)) }}
-{{- $lost = append $lost "go back to the default image" }}
+{{- $lost = append $lost "revert to the default image" }}
 {{- end }}
 {{- range $pod.volumes }}
 {{- if and (eq .name "tls") (not $.Values.api.tlsSecret) }}
@@ -49,6 +49,6 @@
 {{- end }}
 {{- end }}
 {{- if $lost }}
-{{- fail (printf "this upgrade would %s. To keep the earlier values, add --reset-then-reuse-values. If you mean it, add --set confirm=%d" (join ", " $lost) (int .Release.Revision)) }}
+{{- fail (printf "this upgrade would %s. To keep the earlier values, add --reset-then-reuse-values. If this is intended, add --set confirm=%d" (join ", " $lost) (int .Release.Revision)) }}
 {{- end }}
 {{- end }}

@@ -1,5 +1,5 @@
-# Maintenance may stop f nodes at a time. The others still decide, but then no node is
-# left to spare. With f = 0, no node may be stopped.
+# Maintenance may stop f nodes at a time. The rest still form a quorum, but cannot
+# tolerate another failure. With f = 0, no node may be stopped.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
