@@ -84,7 +84,7 @@ function show(confirmed) {
   byID("join").hidden = Boolean(me);
   byID("pad").hidden = !me;
   text(document.querySelector(".you b"), me ? colours[me.colour] : "a guest");
-  text(byID("note"), trouble || (me ? "Use the arrows, here or on your keyboard." : "Whoever does nothing for a minute has to go."));
+  text(byID("note"), trouble || (me ? "Use the arrows, here or on your keyboard." : "Players who are idle for a minute are removed."));
   text(byID("moves"), String(moves));
   text(byID("waiting"), String(prediction.underWay));
   text(byID("wrong"), String(wrong));

@@ -67,7 +67,7 @@ async function showSignature() {
   shownSignature = mine;
   byID("signature").classList.toggle("given", lot.state === "done");
   text(byID("checked"), "");
-  if (lot.state !== "done") return text(byID("signed"), "The key to these bids is the cluster’s signature on " + statement + ". " + (lot.state === "open" ? "It does not exist yet." : "The nodes are making it."));
+  if (lot.state !== "done") return text(byID("signed"), "The key to these bids is the cluster’s signature on " + statement + ". " + (lot.state === "open" ? "It does not exist yet." : "The nodes are computing it."));
   byID("signed").replaceChildren("The cluster has signed " + statement + ": ", el("code", {}, hex(bytesOf(lot.certificate)).slice(0, 24) + "…"));
   const [mood, sentence] = await check(auction, lot);
   if (shownSignature !== mine) return;
@@ -161,7 +161,7 @@ onLot("rivals", async (lot, send) => {
 onLot("cheat", async (lot, send) => {
   const cheat = await Signer.fresh(), victim = lot.bids.find((b) => b.user !== user) ?? lot.bids[0];
   await send(bidOf(lot, victim.envelope), cheat);
-  return "Under a second name, " + nameOf(cheat.id) + ", you have handed in a copy of " + (victim.user === user ? "your" : "the " + nameOf(victim.user) + "’s") + " envelope.";
+  return "Under a second name, " + nameOf(cheat.id) + ", you have submitted a copy of " + (victim.user === user ? "your" : "the " + nameOf(victim.user) + "’s") + " envelope.";
 });
 
 onLot("close", async (lot, send) => {

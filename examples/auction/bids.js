@@ -24,7 +24,7 @@ export const read = (certificate, { user, envelope }) => openEnvelope(bytesOf(en
 // check opens all bids of a lot that is done. It returns a mood and a sentence.
 export async function check(auction, lot) {
   const certificate = hex(bytesOf(lot.certificate));
-  if (!(await certifies(await auction.key(), statementOf(lot), certificate))) return ["doubt", "Your browser cannot check it: it is not of the key that the cluster has now."];
+  if (!(await certifies(await auction.key(), statementOf(lot), certificate))) return ["doubt", "Your browser cannot check it: it does not match the cluster’s current key."];
   for (const bid of lot.bids ?? []) {
     if (bid.void === "senseless") continue;
     if (Number(await read(certificate, bid)) !== (bid.amount ?? 0)) return ["bad", "The hosts are wrong: your browser reads other amounts."];

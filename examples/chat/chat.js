@@ -62,7 +62,7 @@ function write(words) {
   before = before.then(async () => {
     try {
       const doubt = () => {
-        mine.note = "not known yet whether this has arrived; the page goes on asking";
+        mine.note = "not known yet whether this has arrived; the page keeps checking";
         show();
       };
       mine.number = (await chat.insist({ do: "write", room: mine.room, text: words }, doubt)).result;

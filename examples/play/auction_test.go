@@ -42,7 +42,7 @@ func TestAuction(t *testing.T) {
 	ann.Click("#rivals")
 	ann.Until("three rivals", all("#bids .sealed", 4))
 	ann.Click("#cheat")
-	ann.Until("the copy is taken", text("#said", "you have handed in a copy"))
+	ann.Until("the copy is taken", text("#said", "you have submitted a copy"))
 	bid(ann, "483")
 	ann.Until("each host has six bids, and no amount", all("#known .nothing", 4*6)+" && "+text("#purse", "483"))
 	ann.Until("the hosts agree", state("same same same same"))

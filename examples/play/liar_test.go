@@ -309,8 +309,8 @@ func TestModules(t *testing.T) {
 	})
 
 	for name, c := range map[string]struct{ rules, want string }{
-		"sealed under rules 0":      {"0", "Refused: sealed commands need rules 1"},
-		"sealed with a used number": {"1", "1 signed: the hosts do not take the number"},
+		"sealed under rules 0":      {"0", "Refused: sealed commands need protocol version 1"},
+		"sealed with a used number": {"1", "1 signed: the hosts do not accept this command’s sequence number"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := front(t, hosts, func(_ int, honest http.Handler) http.Handler {

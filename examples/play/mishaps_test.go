@@ -109,7 +109,7 @@ func outlook(t *testing.T, hosts []string) {
 	p.Until("the module", "window.judge")
 	for machines, want := range map[string]string{
 		"....": "good",
-		"k...": "warn Machine 0 is down: no further one may crash",
+		"k...": "warn Machine 0 is down: no further crash can be tolerated",
 		".w..": "warn Host 1 computes wrongly",
 		".wk.": "warn Machine 2 is down, machine 1 computes wrongly, and it still works",
 		".ww.": "bad Hosts 1 and 2 compute wrongly: do not believe them, nor the majority",
@@ -147,7 +147,7 @@ func tooMany(t *testing.T, hosts []string) {
 	}
 	p.Click("#add button")
 	p.Until("what a click does", text("#said", "has to wait"))
-	p.Until("the third answer", text("#said", "not known yet whether this has counted"))
+	p.Until("the third answer", text("#said", "not known yet whether this took effect"))
 	p.Screenshot("unknown.png")
 	do(t, hosts[1:], 2, "start")
 	p.Until("it has waited", text(".machine:nth-child(2) .big", "3"))

@@ -248,8 +248,8 @@ func TestPokerCheats(t *testing.T) {
 	openTable(p, unhurried)
 	for _, c := range []struct{ cheat, verdict, then string }{
 		{"master", "a key without its secret. That costs 20 chips", text(".mine .chips", "980")},
-		{"forged", "a deck that is no shuffle of the one before. That costs 20 chips", text(".mine .chips", "960")},
-		{"copied", "a deck that is no shuffle of the one before. That costs 20 chips", text(".mine .chips", "940")},
+		{"forged", "a deck that is not a shuffle of the previous one. That costs 20 chips", text(".mine .chips", "960")},
+		{"copied", "a deck that is not a shuffle of the previous one. That costs 20 chips", text(".mine .chips", "940")},
 		{"share", "a wrong share. That costs 20 chips", text(".mine .chips", "920")},
 		{"envelope", "a bad envelope for the flop. That is a fold", text("#story", " wins ") + " && " + chips(2000)},
 		{"aces", "false cards. That is a fold", text("#story", " wins ") + " && " + chips(2000)},
@@ -308,7 +308,7 @@ func TestPokerAgainstAllHosts(t *testing.T) {
 		window.ticks = async () => JSON.stringify((await H.review(told(), {})).ticks)`)
 	for _, cheat := range []string{"forged", "copied"} {
 		expect(t, p, `await shuffle("`+cheat+`"); return ticks()`, `[{"key":true,"shuffle":true},{"key":true,"shuffle":false}]`)
-		expect(t, p, `return ask("deal")`, "Error: the hosts have taken a key or shuffle that is wrong")
+		expect(t, p, `return ask("deal")`, "Error: the hosts have accepted an invalid key or shuffle")
 	}
 	expect(t, p, `await shuffle(); return (await ask("deal")).envelopes.length`, "3")
 	expect(t, p, `return [await ask("show"), await ask("allIn")]`, "nothing,nothing")

@@ -7,7 +7,7 @@ import { site } from "./live.js";
 
 const words = {
   same: "has the same state as most", outvoted: "was outvoted", gone: "does not answer", lying: "was caught lying",
-  unclear: "has another state than others, and nobody can tell who is right", "": "has not said anything yet",
+  unclear: "has a different state from the others, and nobody can tell who is right", "": "has not said anything yet",
 };
 
 // list makes "0, 1 and 3" of numbers.

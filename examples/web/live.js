@@ -197,7 +197,7 @@ export class Application extends EventTarget {
   // Unknown. If it is sealed, no host or node can read it before its place in the log is final.
   send(body, from = me, { sealed = false } = {}) {
     const outcome = from.slots.hold((slot) => this.#carryOut(body, from, slot, sealed));
-    const wait = () => this.#inTime(outcome, new Unknown("it is not known yet whether this has counted, and it still may: do not repeat it, the page goes on asking", wait));
+    const wait = () => this.#inTime(outcome, new Unknown("it is not known yet whether this took effect, and it still may: do not repeat it, the page keeps checking", wait));
     return wait();
   }
 
@@ -291,7 +291,7 @@ export class Application extends EventTarget {
   // #sealer returns what seals a command to the present key. No clock matters for its id.
   async #sealer() {
     const { said } = await this.#agree(this.#path("status"), ({ status, body }) => status === 200 && { fact: "rules", detail: body.rules >= 1 && body.log_rules >= 1 });
-    if (!said.detail) throw new Refused({ error: "sealed commands need rules 1 of the log and of the application" });
+    if (!said.detail) throw new Refused({ error: "sealed commands need protocol version 1 and application version 1" });
     const { sealValue } = await import("../page/seal.js");
     return async (command) => sealValue(await this.key(), await this.#newID(), command);
   }
@@ -326,7 +326,7 @@ export class Application extends EventTarget {
     let body;
     for await (const { said, agreed, replies } of this.#polls(path, ofCommand, () => (body ??= write()))) {
       if (!said && replies.filter((r) => r.status === 410).length >= enough) body = undefined;
-      if (said?.detail?.minute !== undefined) throw new Refused({ error: "the hosts do not take the number of this command", code: codeOf(agreed), next: Math.max(...agreed.map((v) => v.body.next)) });
+      if (said?.detail?.minute !== undefined) throw new Refused({ error: "the hosts do not accept this command’s sequence number", code: codeOf(agreed), next: Math.max(...agreed.map((v) => v.body.next)) });
       if (said?.fact === "refused") throw new Refused({ error: said.detail.error, code: codeOf(agreed) });
       if (said) {
         this.#see(said.fact.block);
@@ -339,7 +339,7 @@ export class Application extends EventTarget {
       const forgotten = replies.filter((r) => r.status === 409 && !refuses(r));
       if (forgotten.length >= enough) {
         const next = vouched(forgotten.map((r) => r.body.next).filter(isCount)); // for later commands
-        throw Object.assign(new Unknown("the hosts no longer know whether this has counted: look before you repeat it"), { next });
+        throw Object.assign(new Unknown("the hosts no longer know whether this took effect: check before you repeat it"), { next });
       }
     }
   }

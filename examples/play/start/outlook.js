@@ -26,8 +26,8 @@ export function outlook(machines) {
       "At most " + numbers[most] + " of " + numbers[all] + " may be wrong. The log is right all the same, because the nodes are honest. Repair a machine, and its host computes everything again from the log."];
   if (wrong.length && down.length)
     return ["warn", name("Machine", down) + is(down) + " down, machine " + list(wrong) + compute + ", and it still works",
-      "Only the host of machine " + list(wrong) + " is wrong. Its node is honest, so " + numbers[all - down.length] + " nodes go on with the log, and the right hosts outvote the wrong one."];
+      "Only the host of machine " + list(wrong) + " is wrong. Its node is honest, so " + numbers[all - down.length] + " nodes keep the log growing, and the correct hosts outvote the faulty one."];
   if (wrong.length) return ["warn", name("Host", wrong) + compute, "The others outvote it: pages show, and the cluster signs, only what " + numbers[most + 1] + " of them say."];
-  if (down.length) return ["warn", name("Machine", down) + is(down) + " down: no further one may crash", "The others go on."];
+  if (down.length) return ["warn", name("Machine", down) + is(down) + " down: no further crash can be tolerated", "The others go on."];
   return ["good", "", ""];
 }

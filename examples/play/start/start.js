@@ -58,7 +58,7 @@ function says(i) {
   if (!m.node && !m.host) return "Killed with kill -9." + (site.here === i ? " abad play still serves this page." : decides(machines) ? " The others go on." : "");
   if (!m.host) return "The host has crashed.";
   if (sum.states[i] === "outvoted") return "Outvoted: the others have another sum.";
-  if (m.lies) return sum.states[i] === "lying" ? "Caught lying. Its state is right, and its word is not." : "Lies to its users from now on.";
+  if (m.lies) return sum.states[i] === "lying" ? "Caught lying. Its state is correct, but its answers are not." : "Lies to its users from now on.";
   if (m.wrong && sum.states[i] === "unclear") return "Carries out every command twice.";
   if (m.wrong) return "Carries out every command twice from now on. Add something.";
   if (sum.states[i] === "gone") return "Is starting.";

@@ -48,7 +48,7 @@ async function decks(hand) {
 
 async function deckAfter(hand, shuffles) {
   const deck = (await decks(hand))[shuffles];
-  if (!deck) throw new Error("the hosts have taken a key or shuffle that is wrong, so your browser does not go on");
+  if (!deck) throw new Error("the hosts have accepted an invalid key or shuffle, so your browser stops");
   return deck;
 }
 

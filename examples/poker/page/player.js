@@ -98,7 +98,7 @@ export class Player {
     if (step !== "shuffle") {
       // Hosts that lie together could show him a second deck, with his cards where he takes them for another's.
       const place = await work.run("fingerprint", hand, i);
-      if ((await keep(prefix + hand.players[i].key, () => place)) !== place) throw new Error("the hosts show another deck than before, so your browser does not go on");
+      if ((await keep(prefix + hand.players[i].key, () => place)) !== place) throw new Error("the hosts show a different deck than before, so your browser stops");
     }
     return work.run(step, hand, i, k, cheat, ["deal", "allIn"].includes(step) && (await this.poker.key()));
   }

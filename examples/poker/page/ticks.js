@@ -39,7 +39,7 @@ export function showTicks({ hand }, seen) {
   const all = seen.ticks.flatMap(Object.values), same = (ours, theirs = []) => (ours ?? []).every((card, n) => n >= theirs.length || card === theirs[n]);
   const lied = all.includes(false) || !same(seen.board, hand.board) || players.some((p, i) => !same(seen.cards[i], p.cards));
   byID("checked").className = lied ? "bad" : all.length > 0 ? "good" : "quiet";
-  text(byID("checked"), lied ? "The hosts have taken something that is wrong. Do not trust this hand."
+  text(byID("checked"), lied ? "The hosts have accepted something invalid. Do not trust this hand."
     : all.length === 0 ? "Each step of a hand comes with a proof. All hosts check it, and so does your browser."
     : "Your browser has checked " + all.length + (all.length === 1 ? " proof." : " proofs.") + (seen.seconds ? " Your cards were there after " + seen.seconds.toFixed(1) + " s." : ""));
 }

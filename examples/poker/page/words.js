@@ -10,7 +10,7 @@ const names = (players) => new Intl.ListFormat("en-GB").format(players.map((p) =
 const they = (players, many, one) => capital(names(players)) + " " + (players.length === 1 && players[0].user !== user ? one : many);
 
 function outcome({ players, void: why }) {
-  if (why) return { "too few": "Too few are left for this hand.", envelope: "This hand is void, and the stakes go back.", reopened: "The log was reopened, so the cards may be known. The stakes go back.", "new key": "The cluster has a new key, so the envelopes stay shut. The stakes go back." }[why];
+  if (why) return { "too few": "Too few are left for this hand.", envelope: "This hand is void, and the stakes go back.", reopened: "The cluster had a forced restart, so the cards may be known. The stakes go back.", "new key": "The cluster has a new key, so the envelopes cannot be opened. The stakes go back." }[why];
   const winners = players.filter((p) => p.won), pot = winners.reduce((sum, p) => sum + p.won, 0), { best } = winners[0];
   return they(winners, winners.length > 1 ? "share" : "win", "wins") + " " + pot + " chips" + (best ? " with " + best.kind : "") + ".";
 }
@@ -34,7 +34,7 @@ export function story({ table, hand }) {
 }
 
 const wrongs = {
-  key: "a key without its secret", shuffle: "a deck that is no shuffle of the one before", deal: "a wrong share", show: "false cards",
+  key: "a key without its secret", shuffle: "a deck that is not a shuffle of the previous one", deal: "a wrong share", show: "false cards",
   flop: "a bad envelope for the flop", turn: "a bad envelope for the turn", river: "a bad envelope for the river",
 };
 const missed = { key: "no key", shuffle: "no shuffle", deal: "no shares", bet: "no bet", show: "no cards" };

@@ -145,7 +145,7 @@ func (g *Game) finish() {
 	g.ending, g.finished = true, g.delays
 	g.hand.Relent()
 	if !g.level.decides() {
-		g.note(event, "A new value will show whether the log goes on.")
+		g.note(event, "A new value will show whether the log still grows.")
 		g.submit(g.correct()[0], lastValue)
 	}
 }

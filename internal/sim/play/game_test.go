@@ -149,8 +149,8 @@ func TestLostValueIsFound(t *testing.T) {
 // Endings that look like a win, or like a bug, and are neither.
 func TestEndings(t *testing.T) {
 	for _, c := range [][3]string{
-		{"stop", "cut:0:1 cut:0:2 cut:0:3 take:0 end run", "The log goes on"},                                                       // a traitor's value may vanish
-		{"three-generals", "treat:2:0:yes treat:2:1:yes end run", "waits for ever"},                                                 // traitors fall silent
+		{"stop", "cut:0:1 cut:0:2 cut:0:3 take:0 end run", "The log keeps growing"},                                                 // a traitor's value may vanish
+		{"three-generals", "treat:2:0:yes treat:2:1:yes end run", "waits forever"},                                                  // traitors fall silent
 		{"censor", "run", "x=1 is in block 1"},                                                                                      // no need to finish
 		{"fork", "treat:3:0:yes treat:3:1:yes treat:3:2:yes run tell:3:0:A" + strings.Repeat(" step", 40) + " end run", "same log"}, // a traitor's replica is not checked
 	} {
@@ -304,12 +304,12 @@ func TestRefusals(t *testing.T) {
 		{"stop", "freeze:0:1", "too many parts"},
 		{"stop", "kill:0 kill:0", "is down"},
 		{"stop", "kill:0:written", "not stalled"},
-		{"stop", "pass:99", "not under way"},
+		{"stop", "pass:99", "not in flight"},
 		{"stop", "cut:1:1", "no link"},
 		{"stop", "heal:0:1", "no link"},
 		{"stop", "take:0 take:1", "no more keys"},
 		{"stop", "tell:0:1:A", "do not have the keys"},
-		{"stop", "step:split", "is none of"},
+		{"stop", "step:split", "is not one of"},
 		{"stop", "lure", "three generals"},
 		{"fork", "kill:3", "is yours"},
 		{"fork", "cut:3:0 tell:3:0:A", "is cut"},

@@ -79,9 +79,9 @@ func (g *Game) decide() *Verdict {
 	case broken == g.level.goal:
 		return &Verdict{Outcome: Won, Text: text}
 	case stopped != nil:
-		return &Verdict{Outcome: Won, Text: upper(stopped.Error()) + ": it has met what cannot happen with all defences."}
+		return &Verdict{Outcome: Won, Text: upper(stopped.Error()) + ": it reached a state that is impossible with all defenses."}
 	case broken != none && over:
-		return &Verdict{Outcome: Lost, Text: text + " That breaks a promise too, but the goal was another."}
+		return &Verdict{Outcome: Lost, Text: text + " That also breaks a guarantee, but it was not the goal."}
 	case over || g.settled():
 		return &Verdict{Outcome: Lost, Text: g.summary()}
 	}
@@ -99,12 +99,12 @@ func (g *Game) broken(over bool) (goal, string) {
 	case g.level.decides() && len(sides[0])+len(sides[1]) == 0 && g.slowest()/4 >= coinsToWin:
 		text := fmt.Sprintf("Nobody has decided after %d rounds.", g.slowest())
 		if g.level.Without == "" {
-			text += " That took luck, or moves that were taken back: a simulated coin falls the same way again."
+			text += " That took luck, or moves that were undone: a simulated coin falls the same way again."
 		}
 		return undecided, text
 	case !over:
 	case g.level.decides() && len(open) > 0:
-		return stop, upper(g.name(open[0])) + " waits for ever."
+		return stop, upper(g.name(open[0])) + " waits forever."
 	case !g.level.decides():
 		for _, id := range g.correct() {
 			if at := g.place(lastValue); at == 0 || g.hand.Node(id).Height < at {
@@ -113,7 +113,7 @@ func (g *Game) broken(over bool) (goal, string) {
 		}
 	}
 	if over && !g.rested {
-		return stop, fmt.Sprintf("The nodes still talk %d message delays after the repair.", maxEnding)
+		return stop, fmt.Sprintf("The nodes are still exchanging messages %d message delays after the repair.", maxEnding)
 	}
 	return none, ""
 }
@@ -174,7 +174,7 @@ func (g *Game) summary() string {
 		}
 		return fmt.Sprintf("“%s” is in the log once, in block %d. It was skipped %s.", value, g.place(value), count(skipped, "time"))
 	}
-	return fmt.Sprintf("The log goes on. %s after the repair, all correct nodes had the new value, in block %d.", count(g.tookAt-g.finished, "message delay"), g.place(lastValue))
+	return fmt.Sprintf("The log keeps growing. %s after the repair, all correct nodes had the new value, in block %d.", count(g.tookAt-g.finished, "message delay"), g.place(lastValue))
 }
 
 // coinsPassed counts the random rounds after which the correct nodes were still divided.

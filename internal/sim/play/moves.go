@@ -26,7 +26,7 @@ var moves = map[string]func(g *Game, a *args) (sentence string, do func()){
 	"heal":  linkMove("heal", false, ""),
 
 	"freeze": nodeMove("You stop the clock of %s.", func(h *sim.Hand, id int) { h.SetClock(id, true) }),
-	"thaw":   nodeMove("You let the clock of %s go on.", func(h *sim.Hand, id int) { h.SetClock(id, false) }),
+	"thaw":   nodeMove("You restart the clock of %s.", func(h *sim.Hand, id int) { h.SetClock(id, false) }),
 	"stall":  nodeMove("You stall the disk of %s.", func(h *sim.Hand, id int) { h.SetDisk(id, true) }),
 	"flush":  nodeMove("You let the disk of %s write.", func(h *sim.Hand, id int) { h.SetDisk(id, false) }),
 	"kill":   killMove,
@@ -75,7 +75,7 @@ func (a *args) word() (word string) {
 func (a *args) oneOf(list ...string) int {
 	word := a.word()
 	i := slices.Index(list, word)
-	a.require(i >= 0, "%q is none of %s", clip(word), strings.Join(list, ", "))
+	a.require(i >= 0, "%q is not one of %s", clip(word), strings.Join(list, ", "))
 	return max(i, 0)
 }
 
@@ -109,7 +109,7 @@ func (a *args) traitor() int {
 // route returns a faulty node, and a correct one that can hear it.
 func (a *args) route() (from, to int) {
 	from, to = a.traitor(), a.running()
-	a.require(!a.g.hand.Cut(from, to), "the link of %s and %s is cut", a.g.name(from), a.g.name(to))
+	a.require(!a.g.hand.Cut(from, to), "the link between %s and %s is cut", a.g.name(from), a.g.name(to))
 	return from, to
 }
 
@@ -144,7 +144,7 @@ func frameMove(verb string, do func(g *Game, f *sim.Frame)) func(*Game, *args) (
 	return func(g *Game, a *args) (string, func()) {
 		word, frames := a.word(), g.hand.Frames()
 		i := slices.IndexFunc(frames, func(f *sim.Frame) bool { return strconv.Itoa(f.ID) == word })
-		if a.require(i >= 0, "message %q is not under way", clip(word)); i < 0 {
+		if a.require(i >= 0, "message %q is not in flight", clip(word)); i < 0 {
 			return "", nil
 		}
 		f := frames[i]
@@ -155,8 +155,8 @@ func frameMove(verb string, do func(g *Game, f *sim.Frame)) func(*Game, *args) (
 func linkMove(verb string, cut bool, then string) func(*Game, *args) (string, func()) {
 	return func(g *Game, a *args) (string, func()) {
 		x, y := a.node(), a.node()
-		a.require(x != y && g.hand.Cut(x, y) != cut, "there is no link of %s and %s to %s", g.name(x), g.name(y), verb)
-		return fmt.Sprintf("You %s the link of %s and %s.%s", verb, g.name(x), g.name(y), then), func() { g.hand.SetCut(x, y, cut) }
+		a.require(x != y && g.hand.Cut(x, y) != cut, "there is no link between %s and %s to %s", g.name(x), g.name(y), verb)
+		return fmt.Sprintf("You %s the link between %s and %s.%s", verb, g.name(x), g.name(y), then), func() { g.hand.SetCut(x, y, cut) }
 	}
 }
 
@@ -176,7 +176,7 @@ func killMove(g *Game, a *args) (string, func()) {
 		sentence = "You kill %s after its disk has written, and before it has sent anything."
 	}
 	if g.level.flaw == sim.NoSync {
-		sentence = "You kill %s. All that it has written is lost."
+		sentence = "You kill %s. Everything that it has written is lost."
 	}
 	return fmt.Sprintf(sentence, g.name(id)), func() { g.hand.Kill(id, written) }
 }
@@ -204,7 +204,7 @@ func treatMove(g *Game, a *args) (string, func()) {
 var behaviours = sim.DescribeBehaviours()
 
 func actMove(g *Game, a *args) (string, func()) {
-	a.require(!g.level.decides(), "the behaviours are for a log, and this level has none")
+	a.require(!g.level.decides(), "the behaviors are for a log, and this level has none")
 	id := a.traitor()
 	b := behaviours[a.oneOf(namesOf(behaviours)...)]
 	return fmt.Sprintf("From now on %s %s.", g.name(id), b.Says), func() { g.hand.Behave(id, b.Name) }

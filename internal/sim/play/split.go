@@ -121,7 +121,7 @@ func (s standoff) coin() aba.Set {
 
 func (a *args) standoff() standoff {
 	s, ok := a.g.standoff()
-	a.require(ok, "this round cannot be split: that takes three generals who are divided, have not heard each other yet, and are not held up")
+	a.require(ok, "this round cannot be split: that requires three generals who are divided, have not heard each other yet, and are not held up")
 	return s
 }
 
@@ -129,7 +129,7 @@ func lureMove(g *Game, a *args) (string, func()) {
 	s := a.standoff()
 	return s.lureWords(), func() {
 		if s.lure(); s.coin() == aba.None {
-			g.note(event, "%s keeps his share of the coin back: he has not heard three CONF votes.", upper(g.name(s.scout)))
+			g.note(event, "%s withholds his share of the coin: he has not heard three CONF votes.", upper(g.name(s.scout)))
 		}
 	}
 }

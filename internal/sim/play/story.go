@@ -98,7 +98,7 @@ func (g *Game) observe() {
 		if g.level.goal == stop {
 			next = "If the log is stuck, “Finish” shows whether it stays so."
 		}
-		g.once(alarm, "the missing defence has had an effect. %s", next)
+		g.once(alarm, "the missing defense has had an effect. %s", next)
 	}
 }
 
@@ -172,7 +172,7 @@ func (g *Game) blockSentence(height int, b sim.Block) string {
 		text += fmt.Sprintf(plural(out.Len(), " The proposal of %s is left out.", " The proposals of %s are left out."), sim.Names(out))
 	}
 	if len(b.Skipped) > 0 {
-		text += " Skipped, since the log has it: " + valueWords(b.Skipped) + "."
+		text += " Skipped as already in the log: " + valueWords(b.Skipped) + "."
 	}
 	return text
 }
@@ -230,7 +230,7 @@ func (g *Game) phrase(r sim.Record, letter string, slots bft.IDSet) (text string
 	case "position":
 		return "the length of its log"
 	case "bytes":
-		return "bytes that may be no message"
+		return "bytes that may not be a valid message"
 	case "CERT":
 		if r.Epoch == 0 {
 			return "its signature on the decision"

@@ -57,7 +57,7 @@ func TestBadTraces(t *testing.T) {
 		{"v2,whatever comes then", ErrVersion, "format v2"},
 		{sealed("v1,maze,7"), ErrVersion, `no level "maze"`},
 		{sealed("v1,echo,7,step,fly:3"), ErrVersion, `move 2: there is no move "fly"`},
-		{sealed("v1,echo,7,pass:77"), ErrVersion, "not under way"},
+		{sealed("v1,echo,7,pass:77"), ErrVersion, "not in flight"},
 		{sealed("v1,echo,7,step"), ErrVersion, "another run"},
 		{sealed("v1,echo,-7"), ErrTrace, "no seed"},
 		{sealed("v1,echo,7,9223372036854775807xstep"), ErrTrace, "at most"},

@@ -361,7 +361,7 @@ func TestProblems(t *testing.T) {
 	p.Quiet()
 	server.Close()
 	p.Click("#run")
-	p.Until("the engine is gone", `document.querySelector("#problem").textContent.includes("does not answer")`)
+	p.Until("the engine is gone", `document.querySelector("#problem").textContent.includes("is not responding")`)
 	p.rests()
 }
 

@@ -81,7 +81,7 @@ function cable(a, b) {
   const ends = { x1: place(a).x, y1: place(a).y, x2: place(b).x, y2: place(b).y };
   const cut = view.nodes[a].cut[b], dead = view.nodes[a].down || view.nodes[b].down;
   return svg("g", { class: "wire once", "data-move": !view.ending && !view.verdict && `${cut ? "heal" : "cut"}:${a}:${b}` },
-    svg("title", {}, `${cut ? "Heal" : "Cut"} the link of ${a} and ${b}`),
+    svg("title", {}, `${cut ? "Heal" : "Cut"} the link between ${a} and ${b}`),
     svg("line", { ...ends, class: cut ? "cable cut" : dead ? "cable dead" : "cable" }), svg("line", { ...ends, class: "grip" }));
 }
 

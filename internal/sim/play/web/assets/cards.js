@@ -6,12 +6,12 @@ export function cards(view) {
   return view.nodes.map((n, id) => !n.yours && el("section", { class: "panel card", "data-key": id, "aria-label": n.name },
     el("h3", {}, n.name, " ", el("span", { class: n.decided ? "good" : "quiet" }, state(n, view))),
     view.decides ? null : log(n),
-    n.rows.length > 0 ? [el("h4", {}, `The votes that it has for ${n.voting}`), votes(n, !view.decides)] : null,
-    n.said.length > 0 && !n.down ? [el("h4", {}, "It has sent last"), el("ul", { class: "reasons" }, n.said.map((s) => el("li", {}, el("strong", {}, s.what), `: ${s.why}.`)))] : null));
+    n.rows.length > 0 ? [el("h4", {}, `Votes received for ${n.voting}`), votes(n, !view.decides)] : null,
+    n.said.length > 0 && !n.down ? [el("h4", {}, "Last sent"), el("ul", { class: "reasons" }, n.said.map((s) => el("li", {}, el("strong", {}, s.what), `: ${s.why}.`)))] : null));
 }
 
 function state(n, view) {
-  const words = [n.down && "is down", n.stalled && "waits for its disk", n.frozen && "has a clock that stands", view.decides && n.for && `${n.decided ? "has decided to" : "is for"} ${n.for}`];
+  const words = [n.down && "is down", n.stalled && "waits for its disk", n.frozen && "has a stopped clock", view.decides && n.for && `${n.decided ? "has decided to" : "is for"} ${n.for}`];
   return words.filter(Boolean).join(", ");
 }
 

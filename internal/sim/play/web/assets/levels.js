@@ -43,7 +43,7 @@ export function result(view, level, levels) {
     outcome === "won" && level.source && el("p", { class: "small" }, "It was shown in: ", el("cite", {}, level.source), "."),
     el("div", { class: "row" },
       el("button", { type: "button", class: retry ? null : "plain", "data-do": "again" }, "Try again"),
-      twin && !retry ? el("a", { href: `#${twin.name}` }, twin.without ? "Try it without the defence" : "Try it with the defence") : null,
+      twin && !retry ? el("a", { href: `#${twin.name}` }, twin.without ? "Try it without the defense" : "Try it with the defense") : null,
       next ? el("a", { href: `#${next.name}` }, `Next: ${next.title}`) : null,
       el("button", { type: "button", class: "link", "data-do": "copy" }, "Copy the address")));
 }

@@ -162,9 +162,9 @@ const deeds = {
 function status() {
   const under = view.frames.length + view.hidden, held = view.frames.filter((f) => f.held).length;
   const kinds = [...new Set(view.frames.map((f) => f.label))].slice(0, 3).join(", ");
-  const messages = `${under} ${under === 1 ? "message is" : "messages are"} under way (${kinds})${held ? `, ${held} held` : ""}.`;
+  const messages = `${under} ${under === 1 ? "message is" : "messages are"} in flight (${kinds})${held ? `, ${held} held` : ""}.`;
   if (view.verdict) return "The game is over.";
-  if (view.ending) return "All is repaired. Do the nodes recover?";
+  if (view.ending) return "Everything is repaired. Do the nodes recover?";
   if (view.splits) return `${messages} Plain steps would let the generals decide.`;
   if (view.moving) return messages;
   return `${held ? `${messages} Nothing else` : "Nothing"} moves. Make a move, or finish to see the result.`;
@@ -172,7 +172,7 @@ function status() {
 
 function draw() {
   const l = level(), focused = document.activeElement, over = view.verdict !== null;
-  text(byID("kind"), l.without ? `Without the defence: ${l.without}` : "With all defences");
+  text(byID("kind"), l.without ? `Without the defense: ${l.without}` : "With all defenses");
   byID("kind").className = l.without ? "flawed" : "";
   text(byID("title"), l.title);
   patch(byID("goal"), el("strong", {}, "Your goal: "), l.goal);

@@ -52,7 +52,7 @@ function round() {
   const { round, side } = view.coin, off = { disabled: !view.splits };
   const coin = side ? `The coin of round ${round} shows ${side}.` : `The coin of round ${round} is random, and you cannot know it yet.`;
   return [el("h3", {}, "This round"),
-    el("p", { "aria-live": "polite" }, view.splits ? `${coin} Order the votes so that one general sees only one answer:` : "This round cannot be split: the generals have heard each other, are all for the same, or are held up. Take back, or run."),
+    el("p", { "aria-live": "polite" }, view.splits ? `${coin} Order the votes so that one general sees only one answer:` : "This round cannot be split: the generals have heard each other, all favor the same answer, or are held up. Undo, or run."),
     el("div", { class: "row" }, button("Keep attack alive", "keep:attack", off), button("Keep retreat alive", "keep:retreat", off),
       button("First lure one general ahead", "lure", off),
       round > 3 ? el("button", { type: "button", "data-do": "rest", "data-key": "rest", ...off }, "Play the rest like this") : null)];
@@ -79,7 +79,7 @@ function mishaps(n) {
     button(n.down ? "Start it" : "Kill it", `${n.down ? "start" : "kill"}:${id}`, { key: "power" }),
     n.stalled ? button("Kill it after the write", `kill:${id}:written`) : null,
     view.keys > 0 ? button("Make it a traitor", `take:${id}`, { ...up, look: "lie" }) : null,
-    button(n.frozen ? "Let its clock go on" : "Stop its clock", `${n.frozen ? "thaw" : "freeze"}:${id}`, { ...up, key: "clock" }),
+    button(n.frozen ? "Restart its clock" : "Stop its clock", `${n.frozen ? "thaw" : "freeze"}:${id}`, { ...up, key: "clock" }),
     button(n.stalled ? "Let its disk write" : "Stall its disk", `${n.stalled ? "flush" : "stall"}:${id}`, { ...up, key: "disk" }),
     view.decides ? null : [button("Give it a new value", `submit:${id}`, up), button(`Give it ${view.again} again`, `again:${id}`, up)]);
 }
