@@ -36,9 +36,9 @@ COMMANDS = ^Test(Bench|BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|MembersCome
 HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed|Share|Turn)\b' .)))
 
 # What is tested in a browser.
-BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck
+BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./tools/site
 
-.PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy hunt lint module race release screenshots site test test-slow
+.PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy hunt lint module race reference release screenshots site test test-slow
 
 ## test: the quick tests of every package, the README and the quickstart. It installs nothing.
 test:
@@ -135,7 +135,11 @@ deploy:
 module:
 	@GO="$(GO)" scripts/module $(TO)
 
-## site: the page of abad sim play as static files, for any web server
+## reference: writes the generated pages of the manual: commands, settings, metrics and routes
+reference:
+	$(GO) test ./cmd/abad -count=1 -run '^TestReference$$' -update
+
+## site: the manual, with search and the adversary's game, as static files for any web server (needs mdbook or micromamba)
 site:
 	rm -rf dist/site
 	GO="$(GO)" scripts/site dist/site

@@ -28,7 +28,7 @@ import (
 	"abad/internal/transparency"
 )
 
-var update = flag.Bool("update", false, "add what is new to testdata/api.txt")
+var update = flag.Bool("update", false, "add what is new to testdata/api.txt, and write the reference in docs")
 
 const (
 	promisesFile = "../../testdata/api.txt"
@@ -263,8 +263,20 @@ func ofHosts(t *testing.T) (lines []string) {
 // metricNames lists metrics with their labels. A name that ends with _total is a counter: a test of the metrics
 // sees to that.
 func metricNames(t *testing.T) (lines []string) {
+	for _, m := range describeMetrics(t) {
+		lines = append(lines, fmt.Sprintf("metric %s{%s}", m.name, m.labels))
+	}
+	return lines
+}
+
+type metric struct {
+	name, labels, quotedHelp string
+	histogram                bool
+}
+
+// describeMetrics returns the metrics of nodes and followers.
+func describeMetrics(t *testing.T) (list []metric) {
 	all := metrics.New("", "")
-	all.Watch(nil)
 	if _, err := server.New(server.Config{Node: apitest.New(), Metrics: all.Registry}); err != nil {
 		t.Fatal(err)
 	}
@@ -277,13 +289,22 @@ func metricNames(t *testing.T) (lines []string) {
 	}
 	defer tlog.Close()
 	all.Registry.MustRegister(tlog.Metrics()...)
+	families, err := all.Registry.Gather() // a description has no type, and the node's own are all gauges and counters
+	if err != nil {
+		t.Fatal(err)
+	}
+	histograms := map[string]bool{}
+	for _, f := range families {
+		histograms[f.GetName()] = f.GetType().String() == "HISTOGRAM"
+	}
+	all.Watch(nil)
 	described := make(chan *prometheus.Desc)
 	go func() { all.Registry.Describe(described); close(described) }()
 	for d := range described {
-		m := regexp.MustCompile(`fqName: "(abad_\w+)", .* constLabels: {(.*)}, variableLabels: {(.*)}}`).FindStringSubmatch(d.String())
+		m := regexp.MustCompile(`fqName: "(abad_\w+)", help: (".*?"), (?:unit: ".*", )?constLabels: {(.*)}, variableLabels: {(.*)}}`).FindStringSubmatch(d.String())
 		if m != nil {
-			lines = append(lines, fmt.Sprintf("metric %s{%s}", m[1], regexp.MustCompile(`="[^"]*"`).ReplaceAllString(m[2], "")+m[3]))
+			list = append(list, metric{m[1], regexp.MustCompile(`="[^"]*"`).ReplaceAllString(m[3], "") + m[4], m[2], histograms[m[1]]})
 		}
 	}
-	return lines
+	return list
 }
