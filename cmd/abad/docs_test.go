@@ -80,10 +80,9 @@ var pages = map[string]page{
 			"abad doctor --home /var/lib/abad", "stop %4; abad doctor --home running/node3",
 			"abad start --home /var/lib/abad", "start running/node3; abad status --cluster running --wait 60s",
 			"cluster/operator", "running/operator",
-			"abad token new --home DIR --role operate NAME", "operate=$(abad token new --home DIR --role operate NAME)",
 			"abad token add --home DIR", "abad token add --home running/node1",
-			"abad backup --api URL FILE", "ABAD_TOKEN=$operate eventually abad backup --api https://127.0.0.1:7500 FILE",
-			"abad restore --home DIR", "stop %1; mv DIR/data lost; abad restore --home DIR",
+			"abad backup --api URL FILE", "eventually abad backup --api https://127.0.0.1:7500 FILE",
+			"mv DIR/data", "stop %1; mv DIR/data",
 		},
 	},
 	"docs/members.md": {
@@ -129,6 +128,13 @@ var pages = map[string]page{
 // elsewhere lists the commands and pages that this test does not run, and says what does.
 var elsewhere = map[string]string{
 	"docs/kubernetes.md":     ".ci/containers",
+	"docs/founding.md":       "TestFoundingPage",
+	"sudo cp":                ".ci/packages",
+	"sudo chown":             ".ci/packages",
+	"sudo -u abad":           ".ci/packages",
+	"sudo systemctl":         ".ci/packages",
+	"sudo install":           "a person, since it changes the system",
+	"sudo useradd":           "the same",
 	"go mod edit":            "TestOtherModulesCanUseIt",
 	"go mod tidy":            "TestOtherModulesCanUseIt",
 	"go test":                "make test",

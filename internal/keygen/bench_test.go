@@ -19,7 +19,7 @@ func (c counting) WriteTo(p []byte, to net.Addr) (int, error) {
 }
 
 // BenchmarkFounding founds clusters whose members are all on this machine. The table in
-// docs/founding.md is from here.
+// README.md is from here.
 func BenchmarkFounding(b *testing.B) {
 	for _, n := range []int{4, 7, 16, 32} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {

@@ -11,7 +11,7 @@ import (
 )
 
 // In some runs all nodes stop, and any number of them lose their disks. The operators reopen the log after the last
-// block that is left. That begins an era with the same members and shares. What "Reopen the log" in docs/runbook.md
+// block that is left. That begins an era with the same members and shares. What "After a forced restart" in docs/runbook.md
 // lists as the cost is taken from the facts, and everything else has to hold.
 
 // keeper returns the node whose last block a reopening can keep now: the one that is furthest behind. It returns nil
