@@ -19,9 +19,9 @@ func TestFoundingPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	commands := regexp.MustCompile(`(?m)^ +(abad (?:card|found|start) .*)$`).FindAllStringSubmatch(string(page), -1)
+	commands := regexp.MustCompile(`(?m)^ +(abad (?:identity|bootstrap|start) .*)$`).FindAllStringSubmatch(string(page), -1)
 	if len(commands) != 3 {
-		t.Fatalf("the page has %d commands, not card, found and start", len(commands))
+		t.Fatalf("the page has %d commands, not identity, bootstrap and start", len(commands))
 	}
 	shell, err := exec.LookPath("bash")
 	if err != nil {
@@ -29,7 +29,7 @@ func TestFoundingPage(t *testing.T) {
 	}
 	p := reserve(t, 4)
 	script := "set -e -m\ntrap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT\n"
-	for i, then := range []string{" --api-port %d >> cards.txt", " >> fingerprints", " 2>> nodes.log &"} {
+	for i, then := range []string{" --api-port %d >> identities.txt", " >> fingerprints", " 2>> nodes.log &"} {
 		for member, name := range []string{"alice", "bob", "carol", "dave"} {
 			own := strings.NewReplacer("alice.example:7400", freeport.Addr(p.Peer+member), "alice", name).Replace(commands[i][1])
 			if strings.Contains(then, "%d") {
