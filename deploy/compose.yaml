@@ -7,7 +7,7 @@
 #   docker compose exec node3 /abad log
 #
 # The APIs can only be reached from inside the containers. To open one, give it a
-# certificate and a token: docs/api.md#from-other-machines. compose.follower.yaml adds a follower.
+# certificate and a token: docs/api.md#remote-access. compose.follower.yaml adds a follower.
 name: abad
 
 x-node: &node

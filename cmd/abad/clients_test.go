@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"encoding/hex"
 	"fmt"
 	"io"
 	"net/http"
@@ -67,76 +68,129 @@ func unreliable(t *testing.T, api string) string {
 	return proxy.URL
 }
 
-// saveClient saves the program of "Write a client" in this language, beside the package abad-proof.
-func saveClient(t *testing.T, language, name string) string {
-	_, section, _ := strings.Cut(docs(t)["docs/api.md"], "## Write a client\n")
-	_, code, _ := strings.Cut(section, "```"+language+"\n")
-	code, _, _ = strings.Cut(code, "```")
-	file := filepath.Join(t.TempDir(), name)
-	if err := os.WriteFile(file, []byte(code), 0o644); err != nil {
-		t.Fatal(err)
+const submitPage = "docs/submit.md"
+
+// savePrograms saves the programs of [submitPage] under the names that it gives them, and returns their directory.
+func savePrograms(t *testing.T) string {
+	names := map[string]string{"python": "client.py", "js": "verify.mjs"}
+	dir := t.TempDir()
+	for _, m := range fenced.FindAllStringSubmatch(docs(t)[submitPage], -1) {
+		if indent, name := m[1], names[m[2]]; name != "" {
+			code := strings.ReplaceAll("\n"+m[3], "\n"+indent, "\n")[1:]
+			if err := os.WriteFile(filepath.Join(dir, name), []byte(code), 0o644); err != nil {
+				t.Fatal(err)
+			}
+		}
 	}
-	if err := os.CopyFS(filepath.Join(filepath.Dir(file), "node_modules", "abad-proof"), os.DirFS("../../js")); err != nil {
-		t.Fatal(err)
-	}
-	return file
+	return dir
 }
 
+func needPrograms(t *testing.T, programs ...string) {
+	t.Helper()
+	for _, program := range programs {
+		if _, err := exec.LookPath(program); err != nil {
+			tier.Lacks(t, program)
+		}
+	}
+}
+
+// The page begins on a cluster without tokens. Its programs run on one with TLS and a token, whose first node is down.
+func TestSubmitPage(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	needPrograms(t, "bash", "curl", "python3", "node")
+	steps, shown := read(docs(t)[submitPage])
+	runPage(t, page{
+		before: fmt.Sprintf("cp '%s'/* .; abad init --dir plain --nodes 1; start plain/node0; abad status --wait 60s", savePrograms(t)),
+		change: []string{
+			". operator/env", `stop %1; abad init --dir tls --tls; start tls/node0; first=$!; start tls/node[123]
+				ln -s tls/operator .; . operator/env; abad status --cluster tls --wait 60s >ready`,
+			"ID=$(python3", "stop $first; ID=$(python3",
+		},
+	}, steps, shown)
+}
+
+// The programs of the page survive lost answers, refusals and broken streams, and stop at errors that are final.
 func TestClientsInTheDocs(t *testing.T) {
 	tier.Slow(t)
-	for _, c := range []struct{ language, program, file, hello, later string }{
-		{"python", "python3", "client.py", "1.0 b'hello'", "%d.0 b'later'"},
-		{"js", "node", "client.mjs", `1.0 "hello"`, `%d.0 "later"`},
-	} {
-		t.Run(c.language, func(t *testing.T) {
-			t.Parallel()
-			if _, err := exec.LookPath(c.program); err != nil {
-				tier.Lacks(t, c.program)
-			}
-			var key string
-			cluster := apitest.StartClusterWith(t, 1, func(conf *node.Config) { key = conf.CoinKey.Group().PublicKey().String() }, nil)
-			file := saveClient(t, c.language, c.file)
-			command := func(ctx context.Context, api, value string) *exec.Cmd {
-				cmd := exec.CommandContext(ctx, c.program, file, api, value, key)
-				cmd.Env = append(os.Environ(), "no_proxy=*")
-				return cmd
-			}
-			ctx, stop := context.WithCancel(t.Context())
-			defer stop()
-			cmd := command(ctx, unreliable(t, cluster.URLs[0]), "hello")
-			cmd.Stderr = t.Output()
-			out, err := cmd.StdoutPipe()
-			if err == nil {
-				err = cmd.Start()
-			}
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer func() { stop(); cmd.Wait() }()
-			lines := bufio.NewScanner(out)
-			expect := func(want string) {
-				t.Helper()
-				if lines.Scan(); lines.Text() != want {
-					t.Fatalf("it prints %q, and not %q", lines.Text(), want)
-				}
-			}
-			expect("submitted to block 1")
-			expect(c.hello)
-			receipt, err := cluster.Nodes[0].Submit(ctx, batch.Value{ID: batch.ValueID{1}, Payload: []byte("later")})
-			if err != nil {
-				t.Fatal(err)
-			}
-			expect(fmt.Sprintf(c.later, receipt.Block)) // and not hello again
-
-			if out, err := command(ctx, cluster.URLs[0], "").CombinedOutput(); err == nil || !bytes.Contains(out, []byte("empty")) {
-				t.Errorf("an empty value: %v\n%s", err, out)
-			}
-			if c.language == "js" {
-				other := apitest.StartCluster(t, 1, nil)
-				if out, err := command(ctx, other.URLs[0], "hello").CombinedOutput(); err == nil || !bytes.Contains(out, []byte("step key: it is signed by another key")) {
-					t.Errorf("another cluster: %v\n%.2000s", err, out)
-				}
-			}
-		})
+	dir := savePrograms(t)
+	command := func(ctx context.Context, api, program string, args ...string) *exec.Cmd {
+		cmd := exec.CommandContext(ctx, program, args...)
+		cmd.Dir, cmd.Env = dir, append(os.Environ(), "no_proxy=*", "ABAD_API="+api)
+		return cmd
 	}
+	fails := func(t *testing.T, cmd *exec.Cmd, want string) {
+		t.Helper()
+		if out, err := cmd.CombinedOutput(); err == nil || !bytes.Contains(out, []byte(want)) {
+			t.Errorf("%v: %v, want %q in\n%.2000s", cmd.Args, err, want, out)
+		}
+	}
+	submit := func(t *testing.T, cluster *apitest.Cluster, id batch.ValueID, payload string) uint64 {
+		t.Helper()
+		receipt, err := cluster.Nodes[0].Submit(t.Context(), batch.Value{ID: id, Payload: []byte(payload)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return receipt.Block
+	}
+
+	t.Run("python", func(t *testing.T) {
+		t.Parallel()
+		needPrograms(t, "python3")
+		cluster := apitest.StartCluster(t, 1, nil)
+		api := unreliable(t, cluster.URLs[0])
+		if out, err := command(t.Context(), api, "python3", "client.py", "hello").CombinedOutput(); err != nil {
+			t.Fatalf("%v\n%s", err, out)
+		}
+		fails(t, command(t.Context(), api, "python3", "client.py", ""), "unprocessable")
+
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		follow := command(ctx, api, "python3", "client.py")
+		follow.Stderr = t.Output()
+		out, err := follow.StdoutPipe()
+		if err == nil {
+			err = follow.Start()
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer func() { stop(); follow.Wait() }()
+		lines := bufio.NewScanner(out)
+		expect := func(want string) {
+			t.Helper()
+			if lines.Scan(); lines.Text() != want {
+				t.Fatalf("it prints %q, and not %q", lines.Text(), want)
+			}
+		}
+		expect("1.0 b'hello'")
+		expect(fmt.Sprintf("%d.0 b'later'", submit(t, cluster, batch.ValueID{1}, "later"))) // and not hello again
+	})
+
+	t.Run("js", func(t *testing.T) {
+		t.Parallel()
+		needPrograms(t, "node")
+		verifier, err := os.ReadFile("../../js/abad-proof.js")
+		if err == nil {
+			err = os.WriteFile(filepath.Join(dir, "abad-proof.mjs"), verifier, 0o644)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		var key string
+		cluster := apitest.StartClusterWith(t, 1, func(conf *node.Config) { key = conf.CoinKey.Group().PublicKey().String() }, nil)
+		other := apitest.StartCluster(t, 1, nil)
+		id := batch.ValueID{1}
+		submit(t, cluster, id, "hello")
+		submit(t, other, id, "hello")
+		verify := func(api string, id batch.ValueID, value string) *exec.Cmd {
+			return command(t.Context(), api, "node", "verify.mjs", key, hex.EncodeToString(id[:]), value)
+		}
+		if out, err := verify(unreliable(t, cluster.URLs[0]), id, "hello").Output(); err != nil || string(out) != "verified at 1.0\n" {
+			t.Errorf("%v\n%s", err, out)
+		}
+		fails(t, verify(cluster.URLs[0], id, "goodbye"), "Error: the proof is for another value")
+		fails(t, verify(cluster.URLs[0], batch.ValueID{2}, "hello"), "new Error(body.error)")
+		fails(t, verify(other.URLs[0], id, "hello"), "step key: it is signed by another key")
+	})
 }

@@ -129,6 +129,7 @@ var pages = map[string]page{
 // elsewhere lists the commands and pages that this test does not run, and says what does.
 var elsewhere = map[string]string{
 	"docs/kubernetes.md":     ".ci/containers",
+	"docs/submit.md":         "TestSubmitPage",
 	"go mod edit":            "TestOtherModulesCanUseIt",
 	"go mod tidy":            "TestOtherModulesCanUseIt",
 	"go test":                "make test",
