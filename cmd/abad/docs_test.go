@@ -121,6 +121,9 @@ var pages = map[string]page{
 // elsewhere lists the commands and pages that this test does not run, and says what does.
 var elsewhere = map[string]string{
 	"docs/kubernetes.md":        ".ci/containers",
+	"docs/submit.md":            "TestSubmitPage",
+	"npm ci":                    "TestSpecification",
+	"npx quint":                 "the same",
 	"docs/founding.md":          "TestFoundingPage",
 	"sudo cp":                   ".ci/packages",
 	"sudo chown":                ".ci/packages",

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
@@ -12,20 +13,25 @@ import (
 	"github.com/urfave/cli/v2"
 )
 
-// docs returns README.md and the pages in docs, by their names.
+// docs returns the manual and every README.md, by their paths.
 func docs(t *testing.T) map[string]string {
 	t.Helper()
-	files, err := filepath.Glob("../../docs/*.md")
+	root, text := os.DirFS("../.."), map[string]string{}
+	err := fs.WalkDir(root, ".", func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case d.IsDir() && slices.Contains([]string{".git", "dist", "node_modules", "testdata"}, d.Name()):
+			return fs.SkipDir
+		case d.Name() == "README.md" || strings.HasPrefix(name, "docs/") && path.Ext(name) == ".md":
+			data, err := fs.ReadFile(root, name)
+			text[name] = string(data)
+			return err
+		}
+		return nil
+	})
 	if err != nil {
 		t.Fatal(err)
-	}
-	text := map[string]string{}
-	for _, file := range append(files, "../../README.md") {
-		data, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		text[strings.TrimPrefix(filepath.ToSlash(file), "../../")] = string(data)
 	}
 	return text
 }
@@ -45,16 +51,8 @@ func TestMentionsInDocs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	pages := docs(t)
-	for _, name := range []string{"store/README.md", "internal/node/README.md", "internal/attack/README.md"} {
-		data, err := os.ReadFile("../../" + name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		pages[name] = string(data)
-	}
 	found := 0
-	for page, text := range pages {
+	for page, text := range docs(t) {
 		for _, m := range mentioned.FindAllStringSubmatch(text, -1) {
 			found++
 			if unknown := unknownWord(newApp().Commands, strings.Fields(m[1])); unknown != "" {
