@@ -36,7 +36,7 @@ COMMANDS = ^Test(Bench|BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|MembersCome
 HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed|Share|Turn)\b' .)))
 
 # What is tested in a browser.
-BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./tools/site
+BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./internal/site
 
 .PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy hunt lint module race reference release screenshots site test test-slow
 

@@ -122,7 +122,7 @@ var pages = map[string]page{
 var elsewhere = map[string]string{
 	"docs/kubernetes.md":        ".ci/containers",
 	"docs/submit.md":            "TestSubmitPage",
-	"npm ci":                    "TestSpecification",
+	"npm ci":                    "TestSamples in spec",
 	"npx quint":                 "the same",
 	"docs/founding.md":          "TestFoundingPage",
 	"sudo cp":                   ".ci/packages",
@@ -134,6 +134,7 @@ var elsewhere = map[string]string{
 	"go mod edit":               "TestOtherModulesCanUseIt",
 	"go mod tidy":               "TestOtherModulesCanUseIt",
 	"go test":                   "make test",
+	"make demo":                 ".ci/run",
 	"make test":                 ".ci/run",
 	"make test-slow":            ".ci/run",
 	"make hunt":                 ".ci/hunt, for a moment",

@@ -126,6 +126,11 @@ func TestLinksInDocs(t *testing.T) {
 		}
 		pages[name] = string(data)
 	}
+	for name := range pages {
+		if page, ok := strings.CutPrefix(name, "docs/"); ok && page != "README.md" && !strings.Contains(pages["docs/README.md"], "]("+page+")") {
+			t.Errorf("docs/README.md does not list %s", page)
+		}
+	}
 	anchors := map[string]bool{}
 	for name, text := range pages {
 		pages[name] = fenced.ReplaceAllString(text, "")

@@ -190,6 +190,9 @@ func TestEveryLevel(t *testing.T) {
 
 // The static files work below any path of a server that knows nothing of them, and their games replay here.
 func TestSite(t *testing.T) {
+	if _, err := exec.LookPath("mdbook"); err != nil {
+		tier.Lacks(t, "mdbook")
+	}
 	t.Parallel()
 	dir := t.TempDir()
 	if out, err := exec.Command("../../../../scripts/site", filepath.Join(dir, "a talk")).CombinedOutput(); err != nil {
@@ -197,7 +200,7 @@ func TestSite(t *testing.T) {
 	}
 	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
 	defer server.Close()
-	home := server.URL + "/a%20talk/"
+	home := server.URL + "/a%20talk/play.html"
 	playScripts(t, home, []string{"amnesia", "early-share", "seven"})
 
 	if err := os.Remove(filepath.Join(dir, "a talk", "game", "engine.wasm")); err != nil {
