@@ -57,7 +57,7 @@ func TestManual(t *testing.T) {
 			tab.Window(path.Base(strings.TrimSuffix(name, "/index")) + "-" + look)
 		}
 		tab.Quiet()
-		tab.AtHome()
+		tab.Until("it loads nothing from elsewhere", `performance.getEntriesByType("resource").every((r) => r.name.startsWith(location.origin))`)
 		tab.Close()
 	}
 
