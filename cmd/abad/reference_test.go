@@ -234,8 +234,7 @@ func metricsReference(t *testing.T, page *markdown) {
 	page.para("Nodes and followers serve Prometheus metrics at `GET /metrics`, together with the standard `go_*` and `process_*` metrics. " +
 		"Units are seconds and bytes, and counters start at 0 with the process. [Operations](operations.md) shows how to set up monitoring.")
 	page.para("## Metrics")
-	var rows [][]string
-	for _, m := range describeMetrics(t) {
+	for _, m := range slices.SortedFunc(slices.Values(describeMetrics(t)), func(a, b metric) int { return cmp.Compare(a.name, b.name) }) {
 		kind := "gauge"
 		if m.histogram {
 			kind = "histogram"
@@ -246,14 +245,12 @@ func metricsReference(t *testing.T, page *markdown) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rows = append(rows, []string{code(m.name), kind, code(strings.Split(m.labels, ",")...), prose(help)})
+		fmt.Fprintf(page, "- %s (%s): %s\n", code(strings.TrimSuffix(m.name+"{"+m.labels+"}", "{}")), kind, prose(help))
 	}
-	slices.SortFunc(rows, slices.Compare)
-	page.table([]string{"metric", "type", "labels", "meaning"}, rows)
 
-	page.para("## Alerts")
+	page.para("\n## Alerts")
 	page.para("These are in [abad.alerts.yml](../deploy/prometheus/abad.alerts.yml). Each name links to its entry in the runbook.")
-	rows = nil
+	var rows [][]string
 	for _, r := range prometheusRules(t, "abad.alerts.yml") {
 		name := "[" + r.Alert + "](runbook.md#" + strings.ToLower(r.Alert) + ")"
 		rows = append(rows, []string{name, r.Labels["severity"], r.For, code(strings.Join(strings.Fields(r.Expr), " "))})
