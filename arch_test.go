@@ -108,6 +108,7 @@ var apart = []room{
 	{"coin/cointest", "bft coin/bls12381 coin"},
 	{"net/nettest", "freeport"},
 	{"access/certtest", ""},
+	{"site", ""},
 	{"app/apptest", "probe bft coin seal api app"},
 	{"server/apitest", "bft batch coin ledger net api logstore node server net/nettest"},
 	{"statetest", ""},
