@@ -19,18 +19,19 @@ import (
 func accessCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "access",
-		Usage:     "let other machines use the API of a node",
-		UsageText: "abad access --home DIR [--operator DIR] [--host HOST]",
-		Description: "It does for one node what abad init --tls does for all. Use it for a new node, for one that has\n" +
-			"moved, and when a certificate expires or is lost. The home gets a certificate and accepts the\n" +
-			"token of the clients. The directory for clients, operator, gets the certificate and the URL.\n\n" +
-			"If that directory is on another machine, copy it here, and back afterwards. For several nodes, do this\n" +
-			"one after the other, with the same directory.\n\n" +
+		Usage:     "set up TLS and a token for remote access to a node's API",
+		UsageText: "abad access --home DIR [--operator DIR] [--host HOST] [--json]",
+		Description: "Does for one node what abad init --tls does for a whole cluster. Use it for a new node, after a node\n" +
+			"has moved, or when its TLS certificate has expired or been lost. The home gets a TLS certificate and\n" +
+			"accepts the clients' token. The certificate and the node's URL are added to the operator directory,\n" +
+			"which holds the files that clients need.\n\n" +
+			"If the operator directory is on another machine, copy it here first and copy it back afterward. For\n" +
+			"several nodes, run the command on each in turn with the same directory.\n\n" +
 			"Examples:\n   abad access --home cluster/node0\n   abad access --home /var/lib/abad --operator operator",
 		Flags: []cli.Flag{
 			homeFlag(),
-			&cli.StringFlag{Name: "operator", TakesFile: true, Usage: "directory `DIR` for clients, from abad init --tls; it is made if it does not exist", DefaultText: "operator beside the home"},
-			&cli.StringFlag{Name: "host", Usage: "`HOST` by which clients know the machine", DefaultText: "that of the node's address"},
+			&cli.StringFlag{Name: "operator", TakesFile: true, Usage: "operator `DIR` from abad init --tls, created if it does not exist", DefaultText: "operator, next to the home"},
+			&cli.StringFlag{Name: "host", Usage: "`HOST` name or address that clients use for this machine", DefaultText: "the host in the node's address"},
 			jsonFlag(),
 		},
 		Action: openAccess,
@@ -97,33 +98,48 @@ func certificateHint(err *tls.CertificateVerificationError) string {
 func tokenCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "token",
-		Usage:     "manage who may use a node's API",
-		UsageText: "abad token new --home DIR --role ROLE NAME\nabad token add --home DIR --role ROLE NAME\nabad token list --home DIR\nabad token remove --home DIR NAME",
-		Description: "A token is shown once; the node keeps only its hash. From the first token on, everybody needs\n" +
-			"one. A running node notices changes at once. Programs send \"Authorization: Bearer\n" +
-			"TOKEN\"; these commands take --token or ABAD_TOKEN.\n\n" +
+		Usage:     "manage API tokens and their roles",
+		UsageText: "abad token new --home DIR --role ROLE [--json] NAME\nabad token add --home DIR --role ROLE [--token TOKEN] NAME\nabad token list --home DIR [--json]\nabad token remove --home DIR NAME",
+		Description: "A token is shown only once; the node stores only its hash. Once the first token has been created,\n" +
+			"every client needs one. A running node picks up changes immediately. HTTP clients send\n" +
+			"\"Authorization: Bearer TOKEN\"; abad commands accept --token or ABAD_TOKEN.\n\n" +
 			"Roles:\n" +
 			"   read     read the log, status and metrics\n" +
 			"   submit   also submit values\n" +
-			"   app      also attest topics that begin with NAME/, for an application called NAME\n" +
-			"   operate  do everything: vote, back up, take profiles\n\n" +
+			"   app      also attest topics that begin with NAME/, for the application called NAME\n" +
+			"   operate  full access, including votes, backups and profiling\n\n" +
 			"Examples:\n   abad token new --home cluster/node0 --role submit billing\n   abad token list --home cluster/node0",
 		Subcommands: []*cli.Command{
 			{
-				Name: "new", Usage: "create a token and print it", UsageText: "abad token new --home DIR --role ROLE NAME",
+				Name: "new", Usage: "create a token and print it", UsageText: "abad token new --home DIR --role ROLE [--json] NAME",
+				Description: "Prints the token only once; the node stores only its hash. See abad help token for the roles.\n\n" +
+					"Example:\n   abad token new --home cluster/node0 --role submit billing",
 				Flags:  []cli.Flag{homeFlag(), roleFlag(), jsonFlag()},
 				Action: newToken,
 			},
 			{
-				Name: "add", Usage: "accept a token that another node has made", UsageText: "abad token add --home DIR --role ROLE NAME",
-				Description: "The token is that of --token or ABAD_TOKEN. So a program that asks all nodes, such as Prometheus,\n" +
-					"needs only one.\n\n" +
-					"Example:\n   export ABAD_TOKEN=$(abad token new --home node0 --role read prometheus)\n   abad token add --home node1 --role read prometheus",
+				Name: "add", Usage: "accept a token that was created on another node", UsageText: "abad token add --home DIR --role ROLE [--token TOKEN] NAME",
+				Description: "Reads the token from --token or ABAD_TOKEN. A client that queries every node, such as Prometheus,\n" +
+					"then needs only one token.\n\n" +
+					"Example:\n   export ABAD_TOKEN=$(abad token new --home node0 --role read prometheus)\n" +
+					"   abad token add --home node1 --role read prometheus",
 				Flags:  []cli.Flag{homeFlag(), roleFlag(), tokenFlag()},
 				Action: addToken,
 			},
-			{Name: "list", Usage: "list the tokens", UsageText: "abad token list --home DIR", Flags: []cli.Flag{homeFlag(), jsonFlag()}, Action: listTokens},
-			{Name: "remove", Usage: "revoke a token, also for requests that are under way", UsageText: "abad token remove --home DIR NAME", Flags: []cli.Flag{homeFlag()}, Action: removeToken},
+			{
+				Name: "list", Usage: "list a node's tokens", UsageText: "abad token list --home DIR [--json]",
+				Description: "Prints the name, role and SHA-256 hash of each token. The hash is abbreviated unless you pass --json.\n\n" +
+					"Example:\n   abad token list --home cluster/node0",
+				Flags:  []cli.Flag{homeFlag(), jsonFlag()},
+				Action: listTokens,
+			},
+			{
+				Name: "remove", Usage: "revoke a token", UsageText: "abad token remove --home DIR NAME",
+				Description: "Revokes the token called NAME on this node, including for requests that are in progress.\n\n" +
+					"Example:\n   abad token remove --home cluster/node0 billing",
+				Flags:  []cli.Flag{homeFlag()},
+				Action: removeToken,
+			},
 		},
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 0 {
@@ -146,7 +162,7 @@ func tokensFile(c *cli.Context) (string, error) {
 }
 
 func roleFlag() cli.Flag {
-	return &cli.StringFlag{Name: "role", Usage: "`ROLE`: " + strings.Join(access.Roles(), ", ")}
+	return &cli.StringFlag{Name: "role", Usage: "`ROLE` of the token: " + strings.Join(access.Roles(), ", ")}
 }
 
 // tokenArguments reads the command line of a new token.

@@ -28,11 +28,11 @@ import (
 func backupCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "backup",
-		Usage:     "save the store of a running node to a file",
+		Usage:     "back up the store of a running node to a file",
 		UsageText: "abad backup [--api URL] FILE|-",
-		Description: "The backup shows the store at one moment. It contains neither keys nor settings: keep a copy of\n" +
-			"the other files in the home. FILE must not exist. With - the backup goes to standard output; it is\n" +
-			"whole only if the exit code is 0.\n\n" +
+		Description: "Writes a point-in-time snapshot of the store. The backup contains no keys or configuration, so keep\n" +
+			"a separate copy of the other files in the home. FILE must not exist. If FILE is -, the backup is\n" +
+			"written to standard output, and is complete only if the exit code is 0.\n\n" +
 			"Examples:\n   abad backup --api http://127.0.0.1:7501 node1.backup\n   abad backup - | gzip >node0.backup.gz",
 		Flags:  []cli.Flag{apiFlag()},
 		Action: backup,
@@ -114,11 +114,11 @@ func backupStream(c *cli.Context) error {
 func restoreCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "restore",
-		Usage:     "create the store of a node from a backup",
-		UsageText: "abad restore --home DIR/node0 FILE|-",
-		Description: "Stop the node first, and move its data directory away. After the next start the node catches up,\n" +
-			"and stays silent until it can no longer contradict what it said after the backup. With - the\n" +
-			"backup comes from standard input.\n\n" +
+		Usage:     "restore a node's store from a backup",
+		UsageText: "abad restore --home DIR FILE|-",
+		Description: "Stop the node and move its data directory aside first. On its next start the node catches up. It\n" +
+			"stays in recovery, without voting, until it cannot contradict any message that it sent after the\n" +
+			"backup was taken. If FILE is -, the backup is read from standard input.\n\n" +
 			"Examples:\n   mv node1/data node1/data.old && abad restore --home node1 node1.backup\n" +
 			"   gunzip <node1.backup.gz | abad restore --home node1 -",
 		Flags:  []cli.Flag{homeFlag()},
@@ -229,10 +229,10 @@ func afterRestore(r home.Roster) string {
 func inspectCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "inspect",
-		Usage:     "check the store of a stopped node",
-		UsageText: "abad inspect --home DIR/node0 [--json]",
-		Description: "It reads and checks every record, as the scrub of a running node does, and repairs nothing.\n" +
-			"The exit code is 1 if something is wrong.\n\n" +
+		Usage:     "check the store of a stopped node for corruption",
+		UsageText: "abad inspect --home DIR [--json]",
+		Description: "Reads and verifies every record, like the background scrub of a running node, but repairs nothing.\n" +
+			"The exit code is 1 if a problem is found.\n\n" +
 			"Example:\n   abad inspect --home cluster/node0",
 		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object"}},
 		Action: inspect,

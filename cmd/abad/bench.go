@@ -25,57 +25,64 @@ import (
 func benchCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "bench",
-		Usage:     "measure the throughput and latency of a cluster",
+		Usage:     "benchmark the throughput and latency of a cluster",
 		UsageText: "abad bench [OPTIONS]\nabad bench --suite short|full [--doc FILE]",
-		Description: "It starts a cluster on this machine, or loads a running one (--cluster). Without --rate it\n" +
-			"measures throughput: as many values as the cluster takes. With --rate it measures latency, from\n" +
-			"the moment at which a value was due to be sent. Several rates make several runs. --ceiling\n" +
-			"compares the throughput with what bare QUIC moves between the same processes. Values are\n" +
-			"streamed, unless --requests has many clients send one value a request, or --bulk values.\n\n" +
-			"--moving takes one node after the other away for a period: freeze suspends its process, cut drops\n" +
-			"its packets, slow delays them by 300 ms, and restart kills it and starts it again. Clients avoid\n" +
-			"the nodes that are away.\n\n" +
-			"--sealed runs each load twice, plain and sealed, with a reader at each node, and prints both side\n" +
-			"by side. Its rate is 50 unless you give one. A node takes 200 sealed values a second from a client.\n\n" +
+		Description: "Starts a cluster on this machine, or runs against an existing one (--cluster). Without --rate, it\n" +
+			"measures throughput by submitting as many values as the cluster accepts. With --rate, it measures\n" +
+			"latency, counted from the time each value was scheduled to be sent. Each rate is a separate run.\n" +
+			"--ceiling compares the throughput with that of raw QUIC between the same processes. Values are\n" +
+			"streamed by default; with --requests, many clients each send one value per request, or as many as\n" +
+			"--bulk specifies.\n\n" +
+			"--moving injects a fault into one node after another, each for one --period: freeze suspends the\n" +
+			"process, cut drops its packets, slow delays them by 300 ms, and restart kills and restarts it.\n" +
+			"Clients avoid the affected nodes.\n\n" +
+			"--sealed runs each load twice, with plain values and with sealed values (threshold encryption), and\n" +
+			"prints the results side by side. Both runs have a reader on each node, and the default rate is 50. A\n" +
+			"node accepts 200 sealed values per second from each client.\n\n" +
 			"Examples:\n   abad bench --ceiling\n   abad bench --rate 1000 --rate 5000 --seconds 20 --out bench.json\n" +
-			"   abad bench --nodes 7 --kill 6@10s --stop 5@10s --seconds 30\n   abad bench --rate 500 --delay 50ms --jitter 5ms --loss 0.1%\n" +
-			"   abad bench --rate 200 --moving freeze\n   abad bench --rate 200 --nodes 7 --moving cut --period 2s --faulty 2\n" +
-			"   abad bench --requests --clients 3000\n   abad bench --requests --bulk 100\n   abad bench --nodes 10 --rate 500 --matrix regions\n   abad bench --sealed --rate 20 --rate 100",
+			"   abad bench --nodes 7 --kill 6@10s --stop 5@10s --seconds 30\n" +
+			"   abad bench --rate 500 --delay 50ms --jitter 5ms --loss 0.1%\n" +
+			"   abad bench --rate 200 --moving freeze\n" +
+			"   abad bench --rate 200 --nodes 7 --moving cut --period 2s --faulty 2\n" +
+			"   abad bench --requests --clients 3000\n" +
+			"   abad bench --requests --bulk 100\n" +
+			"   abad bench --nodes 10 --rate 500 --matrix regions\n" +
+			"   abad bench --sealed --rate 20 --rate 100",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes"},
-			&cli.StringFlag{Name: "cluster", TakesFile: true, Usage: "use a running cluster: its cluster.toml, a `FILE` with a URL on each line, or what abad status takes"},
+			&cli.StringFlag{Name: "cluster", TakesFile: true, Usage: "use a running cluster: its cluster.toml, a `FILE` with one URL per line, or anything that abad status --cluster accepts"},
 			&cli.IntFlag{Name: "size", Value: 250, Usage: "size of a value in bytes"},
 			&cli.Float64SliceFlag{Name: "rate", Usage: "values per second for the whole cluster; may be repeated", DefaultText: "as many as possible"},
-			&cli.Float64Flag{Name: "seconds", Value: 10, Usage: "how many seconds to measure"},
-			&cli.DurationFlag{Name: "warmup", Value: 2 * time.Second, Usage: "how long to load the cluster before that"},
-			&cli.IntFlag{Name: "clients", Usage: "number of clients, each with a connection", DefaultText: "two for each node, four without --rate, 1000 with --requests"},
-			&cli.BoolFlag{Name: "requests", Usage: "each client sends one value a request, and waits for the answer"},
-			&cli.IntFlag{Name: "bulk", Usage: "with --requests: each request has `N` values, as JSON Lines; there are fewer clients by default", DefaultText: "one plain value"},
-			&cli.IntFlag{Name: "http2", Usage: "with --requests: the clients share `N` connections of HTTP/2 to each node", DefaultText: "HTTP/1.1"},
-			&cli.IntFlag{Name: "depth", Usage: "values in flight on each connection, without --rate", DefaultText: "65536 on all together, at most 16 MiB"},
+			&cli.Float64Flag{Name: "seconds", Value: 10, Usage: "length of the measurement in seconds"},
+			&cli.DurationFlag{Name: "warmup", Value: 2 * time.Second, Usage: "how long to apply load before measuring"},
+			&cli.IntFlag{Name: "clients", Usage: "number of clients, each with its own connection", DefaultText: "two per node, four without --rate, 1000 with --requests"},
+			&cli.BoolFlag{Name: "requests", Usage: "make each client send one value per request and wait for the response"},
+			&cli.IntFlag{Name: "bulk", Usage: "with --requests: send `N` values per request as JSON Lines, from fewer clients by default", DefaultText: "one plain value"},
+			&cli.IntFlag{Name: "http2", Usage: "with --requests: share `N` HTTP/2 connections to each node among the clients", DefaultText: "HTTP/1.1"},
+			&cli.IntFlag{Name: "depth", Usage: "values in flight per connection, without --rate", DefaultText: "65536 across all connections, at most 16 MiB"},
 			&cli.BoolFlag{Name: "alone", Usage: "submit one value at a time"},
-			&cli.BoolFlag{Name: "random-ids", Usage: "submit under random UUIDs, which nodes look up in their whole log"},
-			&cli.BoolFlag{Name: "sealed", Usage: "compare the load with the same of sealed values"},
+			&cli.BoolFlag{Name: "random-ids", Usage: "use random UUIDs as ids, which nodes must look up in the entire log"},
+			&cli.BoolFlag{Name: "sealed", Usage: "compare plain and sealed values under the same load"},
 			&cli.BoolFlag{Name: "idle", Usage: "submit nothing"},
-			&cli.BoolFlag{Name: "ceiling", Usage: "also measure bare QUIC, before and after"},
-			&cli.StringSliceFlag{Name: "kill", Usage: "kill node N after time T: `N@T`, like 3@10s"},
+			&cli.BoolFlag{Name: "ceiling", Usage: "also measure raw QUIC throughput, before and after the run"},
+			&cli.StringSliceFlag{Name: "kill", Usage: "kill node N after time T: `N@T`, such as 3@10s"},
 			&cli.StringSliceFlag{Name: "stop", Usage: "pause node N after time T: `N@T`"},
-			&cli.StringFlag{Name: "moving", Usage: "a fault of this `KIND` goes from node to node: freeze, cut, slow or restart"},
-			&cli.DurationFlag{Name: "period", Value: time.Second, Usage: "with --moving: how long each node is away"},
-			&cli.IntFlag{Name: "faulty", Value: 1, Usage: "with --moving: `N` nodes are away at a time, at most f"},
+			&cli.StringFlag{Name: "moving", Usage: "move a fault of this `KIND` from node to node: freeze, cut, slow or restart"},
+			&cli.DurationFlag{Name: "period", Value: time.Second, Usage: "with --moving: how long the fault stays on each node"},
+			&cli.IntFlag{Name: "faulty", Value: 1, Usage: "with --moving: affect `N` nodes at a time, at most f"},
 			&cli.DurationFlag{Name: "delay", Usage: "one-way delay of each link"},
 			&cli.DurationFlag{Name: "jitter", Usage: "how much the delay varies"},
-			&cli.StringFlag{Name: "loss", Usage: "share of packets that are lost, like 0.1%"},
-			&cli.Float64Flag{Name: "bandwidth", Usage: "bandwidth of each link in MB/s, one way", DefaultText: "no limit"},
-			&cli.StringFlag{Name: "matrix", Usage: "`FILE` with round-trip times in milliseconds as CSV, or \"regions\" for ten regions of a public cloud"},
+			&cli.StringFlag{Name: "loss", Usage: "packet loss rate, such as 0.1%"},
+			&cli.Float64Flag{Name: "bandwidth", Usage: "one-way bandwidth of each link in MB/s", DefaultText: "no limit"},
+			&cli.StringFlag{Name: "matrix", Usage: "CSV `FILE` of round-trip times in milliseconds, or \"regions\" for ten regions of a public cloud"},
 			&cli.BoolFlag{Name: "json", Usage: "print the results as JSON, in the format of --out"},
-			&cli.StringFlag{Name: "out", TakesFile: true, Usage: "write the figures to `FILE` as JSON"},
+			&cli.StringFlag{Name: "out", TakesFile: true, Usage: "write the results to `FILE` as JSON"},
 			&cli.StringFlag{Name: "plots", TakesFile: true, Usage: "write plots to the directory `DIR`, as PNG"},
 			&cli.StringFlag{Name: "profile", Usage: "write profiles of all nodes to the directory `DIR`"},
-			&cli.StringFlag{Name: "suite", Usage: "run the scenarios of the performance page: short or full"},
+			&cli.StringFlag{Name: "suite", Usage: "run the benchmark suite from the documentation: short or full"},
 			&cli.StringFlag{Name: "only", Usage: "run only the scenarios with `NAME` in their name"},
-			&cli.StringFlag{Name: "results", TakesFile: true, Usage: "write the suite's figures to the directory `DIR`"},
-			&cli.StringFlag{Name: "doc", TakesFile: true, Usage: "rewrite the table in `FILE`"},
+			&cli.StringFlag{Name: "results", TakesFile: true, Usage: "write the suite's results to the directory `DIR`"},
+			&cli.StringFlag{Name: "doc", TakesFile: true, Usage: "update the table of results in `FILE`"},
 			&cli.BoolFlag{Name: "log-cost", Hidden: true, Usage: "deprecated: no effect"},
 		},
 		Subcommands:  []*cli.Command{benchWireCommand(), benchAttackCommand(), benchFloodCommand()},
@@ -377,19 +384,21 @@ func benchWireCommand() *cli.Command {
 func benchAttackCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "attack",
-		Usage:     "measure what hostile clients and a member cost the others",
+		Usage:     "measure the impact of hostile clients and a Byzantine node",
 		UsageText: "abad bench attack [OPTIONS]",
-		Description: "For each deed it starts a cluster of its own: three processes, and a fourth member that has valid\n" +
-			"keys and is hostile. Values come at a steady rate through the three, before the deed and during it.\n" +
-			"Then it looks whether the logs keep to all receipts, and fails if a value was lost or is there\n" +
-			"twice. The attackers work on the same machine, so that the ratio has their own work in it.\n\n" +
-			"The last columns show the cost before and during the deed: a node's processor time, the most bytes\n" +
-			"that a node sent to the member, and the most requests between a node and the member.\n\n" +
+		Description: "Starts a new cluster for each attack scenario: three correct processes and a fourth, Byzantine\n" +
+			"member with valid keys. Values are submitted to the three at a steady rate, before and during the\n" +
+			"attack. The logs are then checked against all receipts, and the command fails if a value was lost or\n" +
+			"duplicated. The attackers run on the same machine, so the latency ratio includes the load that they\n" +
+			"put on it.\n\n" +
+			"The first column names the scenario. The last three show the cost before and during the attack: a\n" +
+			"node's CPU time, the most bytes that any node sent to the Byzantine member, and the most requests\n" +
+			"between any node and that member.\n\n" +
 			"Examples:\n   abad bench attack\n   abad bench attack --only votes --seconds 10",
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "only", Usage: "only deeds with `TEXT` in their name"},
-			&cli.Float64Flag{Name: "seconds", Value: 3, Usage: "how long to measure, before and during each deed"},
-			&cli.Float64Flag{Name: "rate", Value: 60, Usage: "values per second in all"},
+			&cli.StringFlag{Name: "only", Usage: "run only the scenarios with `TEXT` in their name"},
+			&cli.Float64Flag{Name: "seconds", Value: 3, Usage: "seconds to measure, both before and during each attack"},
+			&cli.Float64Flag{Name: "rate", Value: 60, Usage: "values per second for the whole cluster"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each attack scenario"},
 		},
 		Action: runAttack,

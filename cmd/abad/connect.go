@@ -28,20 +28,20 @@ import (
 const defaultAPI = "http://127.0.0.1:7500"
 
 func apiFlag() cli.Flag {
-	return &cli.StringFlag{Name: "api", Value: defaultAPI, EnvVars: []string{"ABAD_API"}, Usage: "`URL` of a node's API, or several of one cluster with commas: if one fails or is behind, the next is used"}
+	return &cli.StringFlag{Name: "api", Value: defaultAPI, EnvVars: []string{"ABAD_API"}, Usage: "`URL` of a node's API, or a comma-separated list for one cluster; if a node fails or lags, the next is used"}
 }
 
 func tokenFlag() cli.Flag {
-	return &cli.StringFlag{Name: "token", EnvVars: []string{"ABAD_TOKEN"}, Usage: "`TOKEN` for the API, from abad token new. Better use ABAD_TOKEN: others can see command lines"}
+	return &cli.StringFlag{Name: "token", EnvVars: []string{"ABAD_TOKEN"}, Usage: "API `TOKEN` from abad token new; prefer ABAD_TOKEN, because other users can see command lines"}
 }
 
 func caFlag() cli.Flag {
-	return &cli.StringFlag{Name: "ca", TakesFile: true, EnvVars: []string{"ABAD_CA"}, Usage: "`FILE` with certificates to trust for https, besides the system's"}
+	return &cli.StringFlag{Name: "ca", TakesFile: true, EnvVars: []string{"ABAD_CA"}, Usage: "`FILE` of TLS certificates to trust in addition to the system's"}
 }
 
 // freshFlag makes the reads of a command's client linearizable, see [accessFlags].
 func freshFlag() cli.Flag {
-	return &cli.BoolFlag{Name: "fresh", Usage: "miss nothing that any node has acknowledged, or fail; with several nodes in --api, f+1 must agree"}
+	return &cli.BoolFlag{Name: "fresh", Usage: "linearizable read: see everything that any node has acknowledged, or fail; with several nodes in --api, f+1 must agree"}
 }
 
 // addAccessFlags adds --timeout and the flags for access to all commands that use an API.
@@ -158,7 +158,7 @@ func apiError(url string, err error) error {
 
 func clusterFlag() *cli.StringFlag {
 	return &cli.StringFlag{Name: "cluster", TakesFile: true,
-		Usage: "all nodes: their homes' directory, one home, the URLs of their APIs with commas, or a file with a URL on each line"}
+		Usage: "all nodes, given as the directory of their homes, one home, comma-separated API URLs, or a file with one URL per line"}
 }
 
 // clusterTargets returns clients for all nodes. The caller closes them.

@@ -18,11 +18,11 @@ import (
 func voteCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "vote",
-		Usage:     "vote yes or no on a decision, as this node",
+		Usage:     "cast this node's yes or no vote on a decision",
 		UsageText: "abad vote [OPTIONS] NAME yes|no",
-		Description: "The first vote on a NAME opens the decision. Each node has one vote, and cannot change it. The\n" +
-			"cluster decides when n-f of its n nodes have voted. If all correct nodes vote the same, it\n" +
-			"decides that.\n\n" +
+		Description: "The first vote on a NAME opens the decision (binary agreement). Each node votes once and cannot\n" +
+			"change its vote. The cluster decides once n-f of its n nodes have voted. If all correct nodes vote\n" +
+			"the same way, that is the outcome.\n\n" +
 			"Examples:\n   abad vote \"attack at dawn\" yes\n   abad vote --wait --api http://127.0.0.1:7501 \"attack at dawn\" no",
 		Flags: append([]cli.Flag{apiFlag()}, waitFlags()...),
 		Action: func(c *cli.Context) error {
@@ -56,16 +56,17 @@ func parseVote(word string) (bool, error) {
 func decisionCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "decision",
-		Usage:     "show a decision, or wait for it",
+		Usage:     "show a decision, or wait for its outcome",
 		UsageText: "abad decision [OPTIONS] NAME",
-		Description: "A decision waits for votes, is being decided, or is decided. Soon afterwards it has a\n" +
-			"certificate, which anybody can check with the cluster's public key; see abad help verify. --json\n" +
-			"prints it.\n\n" +
-			"Examples:\n   abad decision \"attack at dawn\"\n   abad decision --wait --timeout 1h --json \"attack at dawn\"\n   abad decision --prune \"attack at dawn\"",
+		Description: "A decision is waiting for votes, being decided, or decided. Shortly after it is decided, it gets a\n" +
+			"certificate that anyone can verify with the cluster's public key; see abad help verify. --json\n" +
+			"includes the certificate.\n\n" +
+			"Examples:\n   abad decision \"attack at dawn\"\n   abad decision --wait --timeout 1h --json \"attack at dawn\"\n" +
+			"   abad decision --prune \"attack at dawn\"",
 		Flags: append([]cli.Flag{
 			apiFlag(),
 			freshFlag(),
-			&cli.BoolFlag{Name: "prune", Usage: "make the node forget a certified decision; do not use its name again"},
+			&cli.BoolFlag{Name: "prune", Usage: "delete a certified decision from the node; do not reuse its name"},
 		}, waitFlags()...),
 		Action: func(c *cli.Context) error {
 			if err := atMost(c, 1); err != nil {
@@ -87,7 +88,7 @@ func decisionsCommand() *cli.Command {
 		Name:      "decisions",
 		Usage:     "list all decisions",
 		UsageText: "abad decisions [OPTIONS]",
-		Description: "Open decisions come first. Those on which only other nodes have voted are listed too.\n\n" +
+		Description: "Lists open decisions first. The list includes decisions on which only other nodes have voted.\n\n" +
 			"Examples:\n   abad decisions\n   abad decisions --json | jq -r 'select(.state == \"waiting\").name'",
 		Flags: []cli.Flag{
 			apiFlag(),
@@ -245,13 +246,14 @@ func shownCoins(n int) string {
 func agreeCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "agree",
-		Usage:     "propose a value as this node, or show what was agreed",
+		Usage:     "propose a value as this node, or show the agreed value",
 		UsageText: "abad agree [OPTIONS] NAME VALUE\nabad agree [OPTIONS] NAME",
-		Description: "Each node has one proposal for a NAME, and cannot change it. The first n-f proposals in the log\n" +
-			"count, and the value with the most of them wins; if there is a tie, the earliest. So if all\n" +
-			"correct nodes propose the same value, it wins. If they do not, a faulty node's value may win. A VALUE of - is\n" +
-			"read from standard input.\n\n" +
-			"Examples:\n   abad agree capital byzantium\n   abad agree --wait --api http://127.0.0.1:7501 capital athens\n   abad agree --json capital",
+		Description: "Each node proposes one VALUE for a NAME and cannot change it. The first n-f proposals in the log are\n" +
+			"counted, and the most frequent value wins; a tie goes to the earliest. If all correct nodes propose\n" +
+			"the same value, that value wins. Otherwise, a faulty node's value may win. If VALUE is -, it is read\n" +
+			"from standard input.\n\n" +
+			"Examples:\n   abad agree capital byzantium\n   abad agree --wait --api http://127.0.0.1:7501 capital athens\n" +
+			"   abad agree --json capital",
 		Flags:  append([]cli.Flag{apiFlag(), freshFlag()}, waitFlags()...),
 		Action: propose,
 	}
@@ -298,12 +300,13 @@ func printAgreement(out io.Writer, a client.Agreement) error {
 func attestCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "attest",
-		Usage:     "say as this node what a topic is, or show what nodes say",
+		Usage:     "attest a value as this node, or show an attestation",
 		UsageText: "abad attest [OPTIONS] TOPIC VALUE\nabad attest [OPTIONS] TOPIC",
-		Description: "Each node says what it has found out for itself, such as the hash of a build. It says one VALUE\n" +
-			"on a TOPIC, and cannot change it. Once f+1 nodes have said the same, the value is attested: at\n" +
-			"least one correct node says so. Their signature proves it; see abad help verify. --json prints it.\n" +
-			"A VALUE of - is read from standard input.\n\n" +
+		Description: "Each node attests something that it has determined independently, such as the hash of a build. It\n" +
+			"attests one VALUE per TOPIC and cannot change it. Once f+1 nodes have signed the same value, the\n" +
+			"value is attested: at least one correct node stands behind it. Their threshold signature proves\n" +
+			"this; see abad help verify. --json includes the signature. If VALUE is -, it is read from standard\n" +
+			"input.\n\n" +
 			"Examples:\n   abad attest release/1.4 \"$(sha256sum <bin/abad)\"\n   abad attest --wait --json release/1.4",
 		Flags:  append([]cli.Flag{apiFlag()}, waitFlags()...),
 		Action: attest,

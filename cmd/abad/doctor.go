@@ -29,11 +29,11 @@ import (
 func doctorCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "doctor",
-		Usage:     "find out why a node does not run well",
-		UsageText: "abad doctor --home DIR/node0 [OPTIONS]",
-		Description: "It checks keys, ports, links, clock, UDP buffers, file limit and disk, and says what to do. If\n" +
-			"the node is stopped, it also reads the whole store, which can take a while. Run it as the node's\n" +
-			"user. The exit code is 1 if a check fails, and 0 if there are only warnings.\n\n" +
+		Usage:     "diagnose problems with a node",
+		UsageText: "abad doctor --home DIR [OPTIONS]",
+		Description: "Checks the keys, ports, peer connections, clock, UDP buffers, open file limit and disk, and suggests\n" +
+			"fixes. If the node is stopped, it also reads the entire store, which can take a while. Run it as the\n" +
+			"user that runs the node. The exit code is 1 if a check fails; warnings alone leave it at 0.\n\n" +
 			"Example:\n   abad doctor --home cluster/node0",
 		Flags: []cli.Flag{
 			homeFlag(), tokenFlag(),
@@ -119,13 +119,13 @@ const (
 func healthCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "health",
-		Usage:     "ask the node of a home whether it is alive, for probes",
-		UsageText: "abad health --home DIR/node0 [--ready]",
-		Description: "The exit code is 0 for yes and 1 for no. Restart a node that is not alive. Never restart one\n" +
-			"because it is not ready: that also happens when other nodes are down. It needs no token and no\n" +
-			"keys.\n\n" +
+		Usage:     "run a liveness or readiness probe against a node",
+		UsageText: "abad health --home DIR [--ready] [--json]",
+		Description: "The exit code is 0 if the node is alive (with --ready: ready), and 1 otherwise. Restart a node that\n" +
+			"fails the liveness probe. Never restart a node because it is not ready: that also happens when its\n" +
+			"peers are down. The command needs no token or keys.\n\n" +
 			"Example:\n   abad health --home /var/lib/abad",
-		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "ready", Usage: "ask whether the node can take part in decisions"}, &cli.BoolFlag{Name: "json", Usage: "print JSON, which is also the default"}},
+		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "ready", Usage: "check readiness: whether the node can take part in consensus"}, &cli.BoolFlag{Name: "json", Usage: "print JSON (the default)"}},
 		Action: checkHealth,
 	}
 }

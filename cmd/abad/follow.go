@@ -19,27 +19,28 @@ const defaultFollowerPort = 7700
 func followCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "follow",
-		Usage:     "keep a copy of the log, and serve it to readers",
+		Usage:     "run a read-only follower that mirrors and serves the log",
 		UsageText: "abad follow --home DIR --key cluster.toml [OPTIONS]",
-		Description: "A follower is no member of the cluster. It checks everything with the cluster's key, so it needs\n" +
-			"to trust none of the nodes. If one lies or is silent, it asks another. abad log, abad proof and\n" +
-			"other clients can read from it as from a node. After a restart it goes on where it was.\n" +
-			"Its log and its signals are those of abad start.\n\n" +
-			"With --tiles it publishes all values as a transparency log: as files for any web server, and\n" +
-			"itself below /tlog/, where it asks nobody for a token. abad help tlog says how members cosign it.\n\n" +
+		Description: "A follower is not a member of the cluster. It verifies everything against the cluster's public key,\n" +
+			"so it does not have to trust any node. If a node misbehaves or does not respond, the follower\n" +
+			"switches to another. abad log, abad proof and other clients can read from it as they would from a\n" +
+			"node. After a restart it resumes where it left off. It logs and handles signals like abad start.\n\n" +
+			"With --tiles, it publishes all values as a transparency log, both as static files for any web server\n" +
+			"and under its own /tlog/, which requires no token. See abad help tlog for how members cosign the\n" +
+			"log.\n\n" +
 			"Examples:\n   abad follow --home mirror --key cluster.toml --api https://a.example:7500\n" +
 			"   abad follow --home m --key cluster.toml --tiles www --origin a.example/log",
 		Flags: []cli.Flag{
-			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "`DIR` of the follower; it is made if there is none"},
-			&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "`FILE` cluster.toml of the cluster, from somebody you trust"},
-			&cli.StringFlag{Name: "api", EnvVars: []string{"ABAD_API"}, Usage: "`URL`s of nodes with commas, or of other followers", DefaultText: "those in cluster.toml"},
-			&cli.IntFlag{Name: "port", Value: defaultFollowerPort, Usage: "TCP port of a new follower for clients on this machine; config.toml in DIR can change it"},
-			&cli.StringFlag{Name: "tiles", TakesFile: true, EnvVars: []string{"ABAD_TILES"}, Usage: "`DIR` for the files of a transparency log"},
-			&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the transparency log, like logs.example/minutes", DefaultText: "that in the policy"},
-			&cli.StringFlag{Name: "policy", TakesFile: true, EnvVars: []string{"ABAD_POLICY"}, Usage: "`FILE` from abad tlog policy, which says who cosigns", DefaultText: "nobody else"},
+			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the follower, created if it does not exist"},
+			&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "membership `FILE` (cluster.toml), from a source that you trust"},
+			&cli.StringFlag{Name: "api", EnvVars: []string{"ABAD_API"}, Usage: "comma-separated `URL`s of nodes or other followers", DefaultText: "those in cluster.toml"},
+			&cli.IntFlag{Name: "port", Value: defaultFollowerPort, Usage: "TCP port on which a new follower serves local clients; change it later in its config.toml"},
+			&cli.StringFlag{Name: "tiles", TakesFile: true, EnvVars: []string{"ABAD_TILES"}, Usage: "publish a transparency log as files in `DIR`"},
+			&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the transparency log, such as logs.example/minutes", DefaultText: "the origin in the policy"},
+			&cli.StringFlag{Name: "policy", TakesFile: true, EnvVars: []string{"ABAD_POLICY"}, Usage: "policy `FILE` from abad tlog policy, which lists the cosigners", DefaultText: "no cosigners"},
 			&cli.DurationFlag{
 				Name: "witness-interval", EnvVars: []string{"ABAD_WITNESS_INTERVAL"}, Value: transparency.DefaultInterval,
-				Usage: "time for each request to a witness that is no follower, to stay within its quota",
+				Usage: "interval between requests to a witness that is not a follower, to stay within its rate limit",
 			},
 			pprofFlag(),
 		},

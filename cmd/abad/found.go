@@ -23,17 +23,19 @@ import (
 func cardCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "identity",
-		Usage:     "make the home of a node, and its card for the other members",
-		UsageText: "abad identity --home DIR --address HOST:PORT",
-		Description: "This is the first step to a cluster whose members do not trust each other. Everybody makes a\n" +
-			"card and sends it to all others. Then everybody runs abad bootstrap with all cards. It is also the\n" +
-			"first step to join a cluster that runs: its members run abad member with the card, and then the\n" +
-			"new node abad join. A card is not secret. The home is: its key never leaves it.\n\n" +
+		Usage:     "create a node's home and key, and print its public identity",
+		UsageText: "abad identity --home DIR --address HOST:PORT [--api-port PORT] [--json]",
+		Description: "This is the first step in bootstrapping a cluster whose members do not trust each other. Each member\n" +
+			"creates a node identity and sends it to all the others. Each then runs abad bootstrap with the full\n" +
+			"list.\n\n" +
+			"It is also the first step in joining a running cluster: the existing members run abad member add or\n" +
+			"abad member replace with the identity, and then the new member runs abad join.\n\n" +
+			"The identity is public. The home is secret: the node's private key never leaves it.\n\n" +
 			"Example:\n   abad identity --home a --address alice.example:7400",
 		Flags: []cli.Flag{
 			homeFlag(),
-			&cli.StringFlag{Name: "address", Usage: "where the others reach the node (UDP), like alice.example:7400"},
-			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port for clients on the node's own machine"},
+			&cli.StringFlag{Name: "address", Usage: "UDP address at which peers reach the node, such as alice.example:7400"},
+			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port of the API, for clients on the node's own machine"},
 			jsonFlag(),
 		},
 		Action: makeCard,
@@ -71,18 +73,20 @@ func makeCard(c *cli.Context) error {
 func foundCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "bootstrap",
-		Usage:     "found a cluster with the members whose cards are in a file",
-		UsageText: "abad bootstrap --home DIR [--protocol-version N] FILE",
-		Description: "The file has the cards of all members, one on each line, in any order. Compare the fingerprint\n" +
-			"with those of the others, for example by telephone. If all are the same, everybody starts the\n" +
-			"node. The nodes make the cluster's key together, and nobody ever knows it.\n\n" +
-			"If a member has an older release of abad, all others need the --rules that its help shows as the\n" +
-			"default, or --rules 0 if it has no such flag. Else their fingerprint is another one. A change of the\n" +
-			"members brings the newest rules once all have upgraded.\n\n" +
-			"Example:\n   abad bootstrap --home a cards.txt",
+		Usage:     "bootstrap a cluster by distributed key generation (DKG)",
+		UsageText: "abad bootstrap --home DIR [--protocol-version N] [--json] FILE",
+		Description: "FILE lists the node identities of all members, one per line, in any order. The command prints a\n" +
+			"fingerprint. Compare it with the other members out of band, for example by phone. If all\n" +
+			"fingerprints match, each member starts their node. The nodes then generate the cluster's key\n" +
+			"together, so that no single party ever holds the private key.\n\n" +
+			"If one member runs an older release of abad, all the others must pass the --protocol-version that\n" +
+			"its help shows as the default (under --rules), or 0 if it has no such flag. Otherwise the\n" +
+			"fingerprints differ. Once all members have upgraded, the next membership change activates the newest\n" +
+			"protocol version.\n\n" +
+			"Example:\n   abad bootstrap --home a identities.txt",
 		Flags: []cli.Flag{
 			homeFlag(), jsonFlag(),
-			&cli.IntFlag{Name: "protocol-version", Value: int(bft.NewestRules), Usage: "the protocol version `N` that the log starts with"},
+			&cli.IntFlag{Name: "protocol-version", Value: int(bft.NewestRules), Usage: "start the log with protocol version `N`"},
 			&cli.IntFlag{Name: "rules", Hidden: true, Usage: "deprecated: --protocol-version"},
 		},
 		Action: found,
@@ -159,10 +163,11 @@ func stopped(dir string, cards []home.Card, rules bft.Rules) error {
 func recoverCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "recover-share",
-		Usage:     "get back a lost share of the cluster's key from the others",
-		UsageText: "abad recover-share --home DIR",
-		Description: "Use this if coin.key is lost or damaged. Stop the node first. At least f+1 other nodes have to\n" +
-			"run. It needs cluster.toml and node.key.\n\n" +
+		Usage:     "recover a node's lost key share from its peers",
+		UsageText: "abad recover-share --home DIR [--timeout TIME]",
+		Description: "Use this command if coin.key, the node's share of the cluster's key, is lost or damaged. Stop the\n" +
+			"node first. At least f+1 other nodes must be running, and the home must still have cluster.toml and\n" +
+			"node.key.\n\n" +
 			"Example:\n   abad recover-share --home a",
 		Flags: []cli.Flag{
 			homeFlag(),
@@ -195,17 +200,18 @@ func adoptCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "adopt",
 		Usage:     "create or update a home from a bundle of files",
-		UsageText: "abad adopt --from BUNDLE --home DIR [--follower]",
-		Description: "For orchestrators that hand out read-only files, such as Kubernetes. It copies keys, roster and\n" +
-			"settings into the node's own home. Run it again to bring changes. It refuses the bundle of\n" +
-			"another node. Tokens that were added or removed in the home stay so.\n\n" +
-			"The file first-start is only copied into a new home. Remove it from the bundle once the node has\n" +
-			"run. Otherwise a node that loses its home would take itself for new.\n\n" +
+		UsageText: "abad adopt --from BUNDLE --home DIR [--follower] [--json]",
+		Description: "Use this command with orchestrators that provide read-only files, such as Kubernetes. It copies the\n" +
+			"keys, the membership file and the configuration into the node's own home. Run it again to apply\n" +
+			"changes. It rejects a bundle that belongs to another node. Tokens that were added or revoked in the\n" +
+			"home stay that way.\n\n" +
+			"The file first-start is copied only into a new home. Remove it from the bundle once the node has\n" +
+			"run. Otherwise, a node that loses its home would start as if it had never voted.\n\n" +
 			"Example:\n   abad adopt --from /bundle --home node && abad start --home node",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "from", TakesFile: true, Usage: "directory `BUNDLE` with the node's files from abad init"},
 			homeFlag(),
-			&cli.BoolFlag{Name: "follower", Usage: "the bundle is a follower's: config.toml, and tokens and keys if it has any"},
+			&cli.BoolFlag{Name: "follower", Usage: "adopt a follower's bundle: config.toml, and any tokens and keys"},
 			jsonFlag(),
 		},
 		Action: adoptBundle,

@@ -20,15 +20,15 @@ import (
 func getCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "get",
-		Usage:     "print one value",
+		Usage:     "print a value by its id or position",
 		UsageText: "abad get [OPTIONS] ID\nabad get [OPTIONS] BLOCK.INDEX",
-		Description: "It prints the bytes of the value and nothing else, or the text of a sealed one. With --key, they are\n" +
-			"proved first.\n\n" +
+		Description: "Prints the raw bytes of the value and nothing else. For a sealed value, it prints the plaintext.\n" +
+			"With --key, the value's inclusion proof is verified first.\n\n" +
 			"Examples:\n   abad get contract-1 > contract.pdf\n   abad get --key cluster.toml --json 12.3",
 		Flags: []cli.Flag{
 			apiFlag(), keyFlag(), freshFlag(),
-			&cli.BoolFlag{Name: "id", Usage: "the argument is an id, although it looks like a position"},
-			&cli.BoolFlag{Name: "json", Usage: "print the value as abad log --json does"},
+			&cli.BoolFlag{Name: "id", Usage: "treat the argument as an id even if it looks like a position"},
+			&cli.BoolFlag{Name: "json", Usage: "print the value in the format of abad log --json"},
 		},
 		Action: printValue,
 	}
@@ -112,8 +112,9 @@ func blockCommand() *cli.Command {
 		Name:      "block",
 		Usage:     "print the header of a block",
 		UsageText: "abad block [OPTIONS] [HEIGHT]",
-		Description: "Without HEIGHT it is the latest block that has a certificate. With --key, the certificate is checked,\n" +
-			"which proves all that is printed. abad log --from HEIGHT prints the values.\n\n" +
+		Description: "HEIGHT defaults to the latest block that has a block certificate. With --key, the certificate is\n" +
+			"verified, which proves every field that is printed. To see the block's values, use abad log --from\n" +
+			"HEIGHT.\n\n" +
 			"Examples:\n   abad block\n   abad block --key cluster.toml --json 12",
 		Flags:  []cli.Flag{apiFlag(), keyFlag(), freshFlag(), jsonFlag()},
 		Action: printBlock,
@@ -176,11 +177,11 @@ func latestBlock(c *cli.Context, node *client.Client) (b api.Block, err error) {
 func beaconCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "beacon",
-		Usage:     "print public randomness",
+		Usage:     "print a round of the public randomness beacon",
 		UsageText: "abad beacon [OPTIONS] [ROUND]",
-		Description: "Each block brings 32 random bytes that nobody could know before, or choose. It prints the round and\n" +
-			"these bytes, of the latest round by default. With --key, their signature is checked: that takes the key\n" +
-			"of that round, or an older one.\n\n" +
+		Description: "Each block yields 32 random bytes that no one can predict or choose. The command prints the round\n" +
+			"number and these bytes. ROUND defaults to the latest round. With --key, the beacon's signature is\n" +
+			"verified; this requires the key of that round or an earlier one.\n\n" +
 			"Examples:\n   abad beacon\n   abad beacon --key cluster.toml --json 12",
 		Flags: []cli.Flag{apiFlag(), keyFlag(), freshFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {

@@ -181,9 +181,11 @@ var shells = []string{"bash", "zsh", "fish"}
 func completionCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "completion",
-		Usage:     "print the completion script for a shell",
+		Usage:     "print a shell completion script",
 		UsageText: "abad completion bash|zsh|fish",
-		Description: "Examples:\n   source <(abad completion bash)            # now; in ~/.bashrc: always\n" +
+		Description: "Prints a script that completes commands and flags. To load it in every session, add the source\n" +
+			"line to your shell's startup file.\n\n" +
+			"Examples:\n   source <(abad completion bash)            # in ~/.bashrc\n" +
 			"   source <(abad completion zsh)             # in ~/.zshrc, after compinit\n" +
 			"   abad completion fish > ~/.config/fish/completions/abad.fish",
 		Action: showCompletion,
@@ -260,8 +262,8 @@ func versionCommand() *cli.Command {
 	return &cli.Command{
 		Name:        "version",
 		Usage:       "print the version",
-		UsageText:   "abad version",
-		Description: "Example:\n   abad version",
+		UsageText:   "abad version [--json]",
+		Description: "Prints the release of abad, the Go version, the platform and, if known, the commit.\n\nExample:\n   abad version",
 		Flags:       []cli.Flag{jsonFlag()},
 		Action: func(c *cli.Context) error {
 			if err := atMost(c, 0); err != nil {

@@ -28,17 +28,19 @@ func initCommand() *cli.Command {
 		Name:      "init",
 		Usage:     "create the home directories and keys of a new cluster",
 		UsageText: "abad init --dir DIR [OPTIONS]",
-		Description: "Each node gets a directory, DIR/node0 and so on, with all that `abad start` needs. Copy each to\n" +
-			"its machine. Nothing is overwritten. Run this on a machine that you trust: it sees the keys of\n" +
-			"all nodes. If nobody may see them all, begin with abad identity.\n\n" +
-			"Examples:\n   abad init --dir cluster\n   abad init --dir cluster --hosts 10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4\n   abad init --dir cluster --hosts hosts.txt --tls",
+		Description: "Creates a home directory for each node (DIR/node0, DIR/node1 and so on) with everything that abad\n" +
+			"start needs. Copy each home to its machine. Existing files are never overwritten.\n\n" +
+			"The command acts as a trusted dealer: it sees the keys of all nodes, so run it on a machine that you\n" +
+			"trust. If no single party may see all keys, use abad identity and abad bootstrap instead.\n\n" +
+			"Examples:\n   abad init --dir cluster\n   abad init --dir cluster --hosts 10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4\n" +
+			"   abad init --dir cluster --hosts hosts.txt --tls",
 		Flags: []cli.Flag{
-			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes; of n nodes, (n-1)/3 may be faulty"},
+			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes; n nodes tolerate (n-1)/3 faulty ones"},
 			&cli.StringFlag{Name: "dir", TakesFile: true, Usage: "directory for the homes"},
-			&cli.StringFlag{Name: "hosts", Usage: "one host for all nodes, or one for each: with commas, or in a file with one on each line", DefaultText: "127.0.0.1"},
-			&cli.IntFlag{Name: "port", Value: defaultPort, Usage: "UDP port of the first node on a host; the next node there gets the next port"},
-			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port of the first API on a host; the next node there gets the next port"},
-			&cli.BoolFlag{Name: "tls", Usage: "let other machines use the APIs: create certificates, and a token for you"},
+			&cli.StringFlag{Name: "hosts", Usage: "one host for all nodes, or one per node: a comma-separated list, or a file with one host per line", DefaultText: "127.0.0.1"},
+			&cli.IntFlag{Name: "port", Value: defaultPort, Usage: "UDP port of the first node on a host; further nodes on that host use the following ports"},
+			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port of the first API on a host; further nodes on that host use the following ports"},
+			&cli.BoolFlag{Name: "tls", Usage: "enable remote access to the APIs: create TLS certificates and an operator token"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each home"},
 		},
 		Action: initCluster,

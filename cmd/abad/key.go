@@ -25,8 +25,9 @@ func keyCommand() *cli.Command {
 		Name:      "key",
 		Usage:     "print the cluster's public key",
 		UsageText: "abad key [--api URL] [--key KEY] [--json]",
-		Description: "The key verifies proofs, blocks and beacons. It changes with the members. With --key, the present key\n" +
-			"must follow from that one. Without it, the key is the word of the nodes in --api: name all of them.\n\n" +
+		Description: "The public key verifies proofs, blocks and beacons. By default it changes with each membership\n" +
+			"change. With --key, the command verifies that the current key descends from the given one. Without\n" +
+			"--key, it trusts the nodes in --api, so list all of them.\n\n" +
 			"Examples:\n   abad key\n   abad key --key old/cluster.toml > key",
 		Flags: []cli.Flag{apiFlag(), keyFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {

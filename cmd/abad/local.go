@@ -26,11 +26,11 @@ import (
 func demoCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "demo",
-		Usage:     "watch four nodes agree, while one crashes and then lies",
+		Usage:     "watch four nodes agree despite a crash and a Byzantine node",
 		UsageText: "abad demo [--verbose]",
-		Description: "It starts a cluster of four processes on free ports of this machine and submits values. Then it\n" +
-			"kills a node, and puts a liar with the node's keys in its place. Nothing is left behind. The exit\n" +
-			"code is 0 if all honest nodes have the same log, with every value exactly once.\n\n" +
+		Description: "Starts a cluster of four processes on free local ports and submits values. It then kills one node\n" +
+			"and replaces it with a Byzantine node that holds the same keys. Nothing is left behind. The exit\n" +
+			"code is 0 if all correct nodes end up with the same log, containing every value exactly once.\n\n" +
 			"Example:\n   abad demo --verbose",
 		Flags: []cli.Flag{&cli.BoolFlag{Name: "verbose", Usage: "show every value and every block"}},
 		Action: func(c *cli.Context) error {
@@ -45,16 +45,17 @@ func demoCommand() *cli.Command {
 func localCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "local",
-		Usage:     "run a whole cluster on this machine",
+		Usage:     "run a local cluster on this machine",
 		UsageText: "abad local [--nodes 4] [--dir DIR] [--verbose]",
-		Description: "Each node is a process of its own. The command prints the addresses of their APIs, and the\n" +
-			"warnings of the nodes, until ctrl-C. Without --dir, the cluster is deleted at the end. With it,\n" +
-			"the cluster in DIR is started, or created if there is none. Up to 7 nodes make the cluster's key\n" +
-			"together, as after abad bootstrap. For more, this command makes it, because that is faster.\n\n" +
+		Description: "Runs each node as a separate process until you press Ctrl-C, and prints the nodes' API addresses and\n" +
+			"warnings. Without --dir, the cluster is deleted on exit. With --dir, the command starts the cluster\n" +
+			"in DIR, creating it if necessary.\n\n" +
+			"A cluster of up to 7 nodes uses distributed key generation, as with abad bootstrap. For larger\n" +
+			"clusters the command generates the key itself, which is faster.\n\n" +
 			"Examples:\n   abad local\n   abad local --nodes 7 --dir cluster",
 		Flags: []cli.Flag{
-			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes of a new cluster"},
-			&cli.StringFlag{Name: "dir", TakesFile: true, Usage: "directory of the cluster", DefaultText: "a temporary one"},
+			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes in a new cluster"},
+			&cli.StringFlag{Name: "dir", TakesFile: true, Usage: "directory of the cluster", DefaultText: "a temporary directory"},
 			&cli.BoolFlag{Name: "verbose", Usage: "print everything that the nodes log"},
 		},
 		Action: runLocal,
@@ -181,20 +182,20 @@ const playPort = 7600
 func playCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "play",
-		Usage:     "play with applications that run on four nodes, in a browser",
+		Usage:     "try the example applications on four nodes, in a browser",
 		UsageText: "abad play [--port 7600]",
-		Description: "It runs four nodes on this machine, and beside each a host with all example applications. Open the\n" +
-			"address of any host in a browser. There you can stop nodes and hosts, and make a host compute\n" +
-			"wrongly or lie. ctrl-C stops everything, and deletes it.\n\n" +
+		Description: "Runs four nodes on this machine, each with an application host that serves all example applications.\n" +
+			"Open the address of any host in a browser. From there you can stop nodes and hosts, and make a host\n" +
+			"compute wrong results or give false answers. Ctrl-C stops everything and deletes all data.\n\n" +
 			"Example:\n   abad play",
 		Flags: []cli.Flag{
-			&cli.IntFlag{Name: "port", Value: playPort, Usage: "first port of the hosts; 0 takes free ones"},
+			&cli.IntFlag{Name: "port", Value: playPort, Usage: "port of the first host; 0 picks free ports"},
 		},
 		Action: runPlay,
 		Subcommands: []*cli.Command{{
 			Name:      "host",
 			Hidden:    true, // abad play runs it
-			Usage:     "run the host beside one node",
+			Usage:     "run the application host for one node",
 			UsageText: "abad play host JSON",
 			Action:    runPlayHost,
 		}},
@@ -235,27 +236,29 @@ func runPlayHost(c *cli.Context) error {
 func generalsCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "generals",
-		Usage:     "play the Byzantine generals on the real protocol",
+		Usage:     "act out the Byzantine generals problem on the real protocol",
 		UsageText: "abad generals [OPTIONS]",
-		Description: "Loyal generals run the real agreement code. Traitors lie, and the enemy captures messengers. You\n" +
-			"see who wrote what to whom, what each loyal general does, and why. The same --seed gives the\n" +
-			"same war.\n\n" +
-			"With --real, each loyal general is a process.\n\n" +
+		Description: "The loyal generals run the real agreement code, while traitors lie and the enemy captures\n" +
+			"messengers. The output shows who wrote what to whom, what each loyal general does, and why. The same\n" +
+			"--seed reproduces the same war.\n\n" +
+			"With --real, each loyal general runs as a separate process.\n\n" +
 			"Lies:\n" +
-			"   split      attack to one half, retreat to the other, in everything\n" +
-			"   silent     nothing\n" +
-			"   random     anything to anybody\n" +
-			"   commander  a traitor gives each loyal general another order, and goes on as with split\n\n" +
-			"Examples:\n   abad generals\n   abad generals --generals 3\n   abad generals --generals 7 --traitors 2 --messengers-lost 30% --slow\n" +
-			"   abad generals --lie silent --threshold 3/4 --orders attack,attack,retreat\n   abad generals --real",
+			"   split      always tell one half to attack and the other half to retreat\n" +
+			"   silent     send nothing\n" +
+			"   random     send anything to anyone\n" +
+			"   commander  give each loyal general a different order, then continue as in split\n\n" +
+			"Examples:\n   abad generals\n   abad generals --generals 3\n" +
+			"   abad generals --generals 7 --traitors 2 --messengers-lost 30% --slow\n" +
+			"   abad generals --lie silent --threshold 3/4 --orders attack,attack,retreat\n" +
+			"   abad generals --real",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "generals", Value: 4, Usage: "number of generals"},
 			&cli.IntFlag{Name: "traitors", Value: 1, Usage: "number of traitors among them"},
 			&cli.StringFlag{Name: "lie", Value: string(generals.Split), Usage: "what traitors do: split, silent, random or commander"},
-			&cli.StringFlag{Name: "messengers-lost", Value: "0%", Usage: "`SHARE` of messengers that the enemy captures"},
-			&cli.StringFlag{Name: "orders", Usage: "what the loyal generals want: `ORDERS` like attack,retreat", DefaultText: "drawn"},
-			&cli.StringFlag{Name: "threshold", Usage: "attack only if a `FRACTION` of all generals will, like 3/4", DefaultText: "one decision for all"},
-			&cli.Uint64Flag{Name: "seed", Usage: "repeat the war with this seed", DefaultText: "drawn"},
+			&cli.StringFlag{Name: "messengers-lost", Value: "0%", Usage: "`PERCENT` of messengers that the enemy captures"},
+			&cli.StringFlag{Name: "orders", Usage: "initial `ORDERS` of the loyal generals, such as attack,retreat", DefaultText: "random"},
+			&cli.StringFlag{Name: "threshold", Usage: "attack only if a `FRACTION` of all generals will, such as 3/4", DefaultText: "one decision for all"},
+			&cli.Uint64Flag{Name: "seed", Usage: "random seed, to reproduce a war", DefaultText: "random"},
 			&cli.BoolFlag{Name: "slow", Usage: "print at reading speed"},
 			&cli.BoolFlag{Name: "real", Usage: "run each loyal general as a process"},
 		},

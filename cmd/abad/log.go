@@ -25,17 +25,19 @@ func logCommand() *cli.Command {
 		Name:      "log",
 		Usage:     "print the values in the log",
 		UsageText: "abad log [OPTIONS]",
-		Description: "Each line has block, index, id and value. Values that are not plain text are quoted. All nodes\n" +
-			"have the same log.\n\n" +
-			"Of a sealed value it shows the text, always in quotes and with the word sealed behind them. If\n" +
-			"there is no text, the reason follows. With --json, these are the fields sealed and text.\n\n" +
-			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n   abad log --follow --last 10",
+		Description: "Prints one line per value: block, index, id and value. Values that are not plain text are quoted.\n" +
+			"All nodes have the same log.\n\n" +
+			"For a sealed value (threshold encryption), the line shows the plaintext, always quoted and followed\n" +
+			"by the word sealed. If there is no plaintext, the reason follows. With --json, see the fields sealed\n" +
+			"and text.\n\n" +
+			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n" +
+			"   abad log --follow --last 10",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX"},
-			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "with the oldest"},
-			&cli.IntFlag{Name: "limit", Usage: "print at most so many values", DefaultText: "all"},
-			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until ctrl-C, --limit or --timeout"},
+			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "start with the oldest"},
+			&cli.IntFlag{Name: "limit", Usage: "print at most `N` values", DefaultText: "all"},
+			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until Ctrl-C, --limit or --timeout"},
 			freshFlag(),
 			&cli.BoolFlag{Name: "records", Usage: "also show the proposals and outcomes of abad agree and abad vote"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value, with the value in base64"},

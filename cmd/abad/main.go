@@ -129,7 +129,7 @@ func newApp() *cli.App {
 	addAccessFlags(app.Commands)
 	cli.FlagStringer = typeset(app.Commands)
 	app.Setup()
-	app.Command("help").Usage = "explain a command"
+	app.Command("help").Usage = "show the help for a command"
 	return app
 }
 

@@ -21,21 +21,24 @@ import (
 )
 
 // keepKeyHelp names the price wherever the flag is offered.
-const keepKeyHelp = "The cluster gets a new key, unless all who want the change say --keep-key. Then only the shares are\n" +
-	"new, and whoever checks proofs, beacons or attestations notices nothing. The price: f+1 former\n" +
-	"members who have kept their shares, or a thief with f+1 old homes or copies of them, can sign for\n" +
-	"the cluster and foresee its randomness, until a change without --keep-key. So can the members of\n" +
-	"a change that was given up, and the dealer of abad init.\n\n"
+const keepKeyHelp = "The cluster's key is rotated unless every member that approves the change passes --keep-key. With\n" +
+	"--keep-key the key is reshared: only the shares change, and clients that verify proofs, beacons or\n" +
+	"attestations are unaffected. This has a cost. Until the next change without --keep-key, f+1 former\n" +
+	"members who kept their shares, or an attacker with f+1 old homes or copies of them, can sign for the\n" +
+	"cluster and predict its randomness. So can the members of an aborted change, and the dealer who ran\n" +
+	"abad init.\n\n"
+
+const approvalHelp = "The change takes effect once the operators of n-f members have run the same command.\n\n"
 
 func keepKeyFlag() cli.Flag {
-	return &cli.BoolFlag{Name: "keep-key", Usage: "keep the cluster's public key; f+1 former members can then still sign for it"}
+	return &cli.BoolFlag{Name: "keep-key", Usage: "reshare: keep the cluster's public key; f+1 former members can then still sign with it"}
 }
 
 func memberCommand() *cli.Command {
-	edit := func(name, args, usage, example string, least, most int, change func(args []string, cards []home.Card) ([]home.Card, error)) *cli.Command {
+	edit := func(name, args, usage, about, example string, least, most int, change func(args []string, cards []home.Card) ([]home.Card, error)) *cli.Command {
 		return &cli.Command{
-			Name: name, Usage: usage, UsageText: "abad member " + name + " --home DIR [--keep-key]" + args,
-			Description: keepKeyHelp + "Example:\n   " + example,
+			Name: name, Usage: usage, UsageText: "abad member " + name + " --home DIR [--keep-key] [--json]" + args,
+			Description: about + " " + approvalHelp + keepKeyHelp + "Example:\n   " + example,
 			Flags:       []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
 			Action: func(c *cli.Context) error {
 				if err := atMost(c, most); err != nil {
@@ -50,11 +53,12 @@ func memberCommand() *cli.Command {
 	}
 	return &cli.Command{
 		Name:      "member",
-		Usage:     "change the members of a running cluster, or its key",
-		UsageText: "abad member list [--api URL | --home DIR]\nabad member add|remove|replace|renew|rekey --home DIR [NODE] [IDENTITY]\nabad member abort --home DIR",
-		Description: "The operators of n-f members run the same command, each with the home of a running node. Compare\n" +
-			"the line that it prints: it must be the same everywhere. Then the nodes make a new key together,\n" +
-			"and go over to it without a stop. New members run abad identity before, and abad join after that.\n\n" +
+		Usage:     "change a running cluster's membership, or rotate its key",
+		UsageText: "abad member list [OPTIONS]\nabad member add [OPTIONS] IDENTITY...\nabad member remove [OPTIONS] NODE...\nabad member replace [OPTIONS] NODE IDENTITY\nabad member renew|rekey|abort [OPTIONS]",
+		Description: "To approve a membership change, the operators of n-f members each run the same command on the home\n" +
+			"of their running node. Compare the fingerprint that it prints: it must be the same for everyone. The\n" +
+			"nodes then generate a new key together and switch to it without downtime. A new member runs abad\n" +
+			"identity beforehand and abad join afterward.\n\n" +
 			keepKeyHelp +
 			"Example:\n   abad member replace --home alice 1 erin.example:7400/5f3a...",
 		Flags: []cli.Flag{homeFlag(), apiFlag(), jsonFlag()},
@@ -62,14 +66,19 @@ func memberCommand() *cli.Command {
 			{
 				Name: "list", Usage: "list the members and pending membership changes", UsageText: "abad member list [--api URL | --home DIR] [--json]",
 				Description: "Also shows the cluster's recent public keys, and which members have yet to approve a change. With\n" +
-					"--home it reads that home's files instead of asking a node. abad member alone does the same.\n\n" +
+					"--home, it reads the files in that home instead of querying a node. This is the default subcommand\n" +
+					"of abad member.\n\n" +
 					"Example:\n   abad member list --api http://127.0.0.1:7501",
 				Flags:  []cli.Flag{homeFlag(), apiFlag(), jsonFlag()},
 				Action: showMembers,
 			},
-			edit("renew", "", "make a new key, or new shares, for the same members", "abad member renew --home alice", 0, 0,
+			edit("renew", "", "rotate or reshare the cluster's key",
+				"Starts a new era with the same members and new key shares.",
+				"abad member renew --home alice", 0, 0,
 				func(_ []string, cards []home.Card) ([]home.Card, error) { return cards, nil }),
-			edit("add", " CARD...", "add members", "abad member add --home alice erin.example:7400/5f3a...", 1, bft.MaxNodes,
+			edit("add", " IDENTITY...", "add members to the cluster",
+				"IDENTITY is the line that abad identity prints for a new node, which then runs abad join.",
+				"abad member add --home alice erin.example:7400/5f3a...", 1, bft.MaxNodes,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
 					for _, arg := range args {
 						card, err := home.ParseCard(arg)
@@ -80,7 +89,9 @@ func memberCommand() *cli.Command {
 					}
 					return cards, nil
 				}),
-			edit("remove", " NODE...", "remove members", "abad member remove --home alice 3", 1, bft.MaxNodes,
+			edit("remove", " NODE...", "remove members from the cluster",
+				"NODE is a member's number, as shown by abad member list. The members after it are renumbered.",
+				"abad member remove --home alice 3", 1, bft.MaxNodes,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
 					var leave bft.IDSet
 					for _, arg := range args {
@@ -98,7 +109,10 @@ func memberCommand() *cli.Command {
 					}
 					return stay, nil
 				}),
-			edit("replace", " NODE CARD", "put a new member in the place of another one", "abad member replace --home alice 1 erin.example:7400/5f3a...", 2, 2,
+			edit("replace", " NODE IDENTITY", "replace a member with a new node",
+				"NODE is a member's number, as shown by abad member list. IDENTITY is the line that abad identity\n"+
+					"prints for the new node, which then runs abad join.",
+				"abad member replace --home alice 1 erin.example:7400/5f3a...", 2, 2,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
 					i, err := memberNumber(args[0], cards)
 					if err != nil {
@@ -108,14 +122,17 @@ func memberCommand() *cli.Command {
 					return cards, err
 				}),
 			{
-				Name: "rekey", Usage: "give this node a new key", UsageText: "abad member rekey --home DIR [--keep-key]",
-				Description: "Use it when node.key may be stolen. The node keeps its place, its home and its log. This prints\n" +
-					"what the others have to run.\n\n" + keepKeyHelp + "Example:\n   abad member rekey --home alice",
+				Name: "rekey", Usage: "rotate this node's own key (node.key)", UsageText: "abad member rekey --home DIR [--keep-key] [--json]",
+				Description: "Use this command if node.key may have been compromised. The node keeps its number, its home and its\n" +
+					"log. The output includes the command that the other members must run.\n\n" + keepKeyHelp + "Example:\n   abad member rekey --home alice",
 				Flags:  []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
 				Action: rekeyMember,
 			},
 			{
-				Name: "abort", Usage: "give up the change that this home wants", UsageText: "abad member abort --home DIR",
+				Name: "abort", Usage: "withdraw this member's approval of a pending change", UsageText: "abad member abort --home DIR",
+				Description: "Deletes the pending membership change (" + home.ChangeFile + ") from this home. Other members withdraw\n" +
+					"their approval by running the command on their own homes.\n\n" +
+					"Example:\n   abad member abort --home alice",
 				Flags: []cli.Flag{homeFlag()},
 				Action: func(c *cli.Context) error {
 					if err := atMost(c, 0); err != nil {
@@ -309,10 +326,10 @@ func showMembers(c *cli.Context) error {
 func joinCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "join",
-		Usage:     "let a new node join a running cluster",
-		UsageText: "abad join --home DIR FILE",
-		Description: "The home comes from abad identity. FILE is " + home.ChangeFile + " from the home of any member that wants the new\n" +
-			"node. Then start it: it joins when enough members want it.\n\n" +
+		Usage:     "join a new node to a running cluster",
+		UsageText: "abad join --home DIR [--json] FILE",
+		Description: "Create the home with abad identity first. FILE is " + home.ChangeFile + " from the home of any member\n" +
+			"that has approved the new node. Then start the node: it joins once enough members have approved.\n\n" +
 			"Example:\n   abad join --home erin " + home.ChangeFile,
 		Flags: []cli.Flag{homeFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {

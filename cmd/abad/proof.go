@@ -20,20 +20,22 @@ import (
 func proofCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "proof",
-		Usage:     "get the proof that a value is in the log",
+		Usage:     "print the inclusion proof of a value",
 		UsageText: "abad proof [OPTIONS] ID\nabad proof [OPTIONS] BLOCK.INDEX",
-		Description: "It prints the proof as JSON. Anybody who has it and the cluster's public key can check it with\n" +
-			"abad verify, without a node. With --key, it is checked before it is printed. That of a sealed value\n" +
-			"has its opening, which shows the text.\n\n" +
-			"If a value has an id like 12.3, that value is meant, unless you say --at.\n\n" +
-			"A follower with --tiles also has proofs in the format tlog, c2sp.org/tlog-proof, which programs\n" +
-			"for transparency logs check. Such a proof does not contain the value.\n\n" +
-			"Examples:\n   abad proof 1f0e...9c > proof.json\n   abad proof --key cluster.toml --at 12.3\n   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof",
+		Description: "Prints the proof as JSON. Anyone who has the proof and the cluster's public key can check it offline\n" +
+			"with abad verify. With --key, the proof is verified before it is printed. The proof of a sealed\n" +
+			"value includes its opening, which reveals the plaintext.\n\n" +
+			"An argument such as 12.3 is tried as an id first, and then as a position. Use --at to force a\n" +
+			"position.\n\n" +
+			"A follower that runs with --tiles also serves proofs in the tlog format (c2sp.org/tlog-proof), which\n" +
+			"transparency log tools can verify. These proofs do not contain the value.\n\n" +
+			"Examples:\n   abad proof 1f0e...9c > proof.json\n   abad proof --key cluster.toml --at 12.3\n" +
+			"   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof",
 		Flags: []cli.Flag{
 			apiFlag(), keyFlag(), freshFlag(),
-			&cli.BoolFlag{Name: "at", Usage: "the argument is a position, and no id"},
+			&cli.BoolFlag{Name: "at", Usage: "treat the argument as a position, not as an id"},
 			&cli.StringFlag{Name: "format", Value: "json", Usage: "`FORMAT` of the proof: json or tlog"},
-			&cli.BoolFlag{Name: "json", Usage: "the same as --format json"},
+			&cli.BoolFlag{Name: "json", Usage: "same as --format json"},
 		},
 		Action: printProof,
 	}

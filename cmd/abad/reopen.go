@@ -24,17 +24,18 @@ import (
 func reopenCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "reopen",
-		Usage:     "continue the log when too many nodes have lost their stores",
-		UsageText: "abad reopen --cluster DIR\nabad reopen --home DIR/node0 --after BLOCK",
-		Description: "Use this only if abad status says that nodes are silent for ever. It costs the blocks that no\n" +
-			"node has any more, even if clients have receipts for them, and the votes on open decisions.\n\n" +
-			"With --cluster it changes nothing. It asks all nodes, or reads the stores of stopped ones, says\n" +
-			"whether you need to reopen the log, and prints the lines to run. Those have --after: stop all\n" +
-			"nodes, run the line for the home of each, and start them.\n\n" +
+		Usage:     "force a restart after quorum loss (disaster recovery)",
+		UsageText: "abad reopen --cluster DIR [--json]\nabad reopen --home DIR --after BLOCK",
+		Description: "Use this command only if abad status reports that too many nodes have lost their stores for them to\n" +
+			"recover. A forced restart discards the votes on open decisions and every block that survives on no\n" +
+			"node, even if clients hold receipts for it.\n\n" +
+			"With --cluster, the command changes nothing. It queries all nodes, or reads the stores of stopped\n" +
+			"ones, reports whether a forced restart is needed, and prints the commands to run, which use --after.\n" +
+			"Stop all nodes, run the command for each home, and start the nodes again.\n\n" +
 			"Example:\n   abad reopen --cluster cluster",
 		Flags: []cli.Flag{
 			homeFlag(), clusterFlag(),
-			&cli.StringSliceFlag{Name: "after", Usage: "the last `BLOCK` that is left, as abad reopen --cluster prints it"},
+			&cli.StringSliceFlag{Name: "after", Usage: "last surviving `BLOCK`, as printed by abad reopen --cluster"},
 			&cli.BoolFlag{Name: "json", Usage: "with --cluster: print a JSON object for each command to run"},
 		},
 		Action: reopen,

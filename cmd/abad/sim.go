@@ -31,33 +31,33 @@ var exitCodes = map[sim.Class]int{sim.Safety: exitSafety, sim.Liveness: exitLive
 func simCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "sim",
-		Usage:     "test the protocol against a simulated adversary",
+		Usage:     "test the protocol in a deterministic adversarial simulation",
 		UsageText: "abad sim [OPTIONS]\nabad sim play [OPTIONS] [LEVEL]\nabad sim replay [OPTIONS] TRACE\nabad sim explain [OPTIONS] FILE\nabad sim flp [OPTIONS]",
-		Description: "The adversary decides which message arrives next, which nodes crash, and what faulty nodes say.\n" +
-			"A run depends only on its seed, which also decides what you do not choose. The last line of a\n" +
-			"failure is the command that repeats it.\n\n" +
+		Description: "The adversary decides which message is delivered next, which nodes crash, and what faulty nodes\n" +
+			"send. A run is fully determined by its seed, which also picks every parameter that you do not set.\n" +
+			"On failure, the last line of output is the command that reproduces it.\n\n" +
 			"Exit codes:\n" +
-			"   0  all seeds are clean\n" +
-			"   1  the simulator failed\n" +
-			"   2  the command line is wrong\n" +
-			"   3  something happened that must never happen (safety)\n" +
-			"   4  something did not happen that must happen in the end (liveness)\n\n" +
+			"   0  all seeds passed\n" +
+			"   1  the simulator itself failed\n" +
+			"   2  invalid command line\n" +
+			"   3  safety violation: something happened that must never happen\n" +
+			"   4  liveness violation: something that must eventually happen did not\n\n" +
 			simNames() +
 			"\nExamples:\n   abad sim --seeds 1000\n   abad sim --nodes 7 --faulty 2 --adversary split --seeds 500\n" +
 			"   abad sim --seed 42 --nodes 4 --trace 42.trace && abad sim explain 42.trace",
 		Flags: []cli.Flag{
-			&cli.Uint64Flag{Name: "seed", Usage: "the first seed"},
-			&cli.Uint64Flag{Name: "seeds", Usage: "how many seeds to run", Value: 1},
-			&cli.DurationFlag{Name: "for", Usage: "run seeds for so long", DefaultText: "as many as --seeds says"},
-			&cli.IntFlag{Name: "nodes", Usage: "number of nodes", Value: sim.Drawn, DefaultText: "drawn"},
-			&cli.IntFlag{Name: "faulty", Usage: "number of faulty nodes, less than a third", Value: sim.Drawn, DefaultText: "drawn"},
-			&cli.IntFlag{Name: "eras", Usage: "number of eras: after each one the members and the key change", DefaultText: "one in most seeds"},
-			&cli.IntFlag{Name: "epochs", Usage: "number of blocks before clients stop", Value: sim.Drawn, DefaultText: "by the size"},
+			&cli.Uint64Flag{Name: "seed", Usage: "first seed to run"},
+			&cli.Uint64Flag{Name: "seeds", Usage: "number of seeds to run", Value: 1},
+			&cli.DurationFlag{Name: "for", Usage: "keep running seeds for this long", DefaultText: "run the number given by --seeds"},
+			&cli.IntFlag{Name: "nodes", Usage: "number of nodes", Value: sim.Drawn, DefaultText: "random"},
+			&cli.IntFlag{Name: "faulty", Usage: "number of faulty nodes, less than a third", Value: sim.Drawn, DefaultText: "random"},
+			&cli.IntFlag{Name: "eras", Usage: "number of eras; the membership and the key change after each", DefaultText: "1 for most seeds"},
+			&cli.IntFlag{Name: "epochs", Usage: "number of blocks before clients stop", Value: sim.Drawn, DefaultText: "depends on the cluster size"},
 			&cli.StringFlag{Name: "adversary", Usage: "`NAME` of the adversary", Value: sim.Mixed},
-			&cli.StringSliceFlag{Name: "byzantine", Usage: "what all faulty nodes do: `NAME,...`", DefaultText: "drawn for each"},
-			&cli.StringFlag{Name: "coin", Usage: "common, local or none; the protocol needs the common one", Value: sim.CommonCoin},
-			&cli.IntFlag{Name: "steps", Usage: "number of events after which the adversary relents", DefaultText: "by the size"},
-			&cli.IntFlag{Name: "jobs", Usage: "number of seeds to run at the same time", Value: runtime.NumCPU(), DefaultText: "one per processor"},
+			&cli.StringSliceFlag{Name: "byzantine", Usage: "behaviors of all faulty nodes: `NAME,...`", DefaultText: "random for each node"},
+			&cli.StringFlag{Name: "coin", Usage: "kind of coin: common, local or none; the protocol requires a common coin", Value: sim.CommonCoin},
+			&cli.IntFlag{Name: "steps", Usage: "number of events after which the adversary relents", DefaultText: "depends on the cluster size"},
+			&cli.IntFlag{Name: "jobs", Usage: "number of seeds to run in parallel", Value: runtime.NumCPU(), DefaultText: "one per CPU"},
 			&cli.StringFlag{Name: "trace", TakesFile: true, Usage: "record the run in `FILE`, for abad sim explain"},
 			&cli.BoolFlag{Name: "json", Usage: "print the summary as JSON"},
 		},
@@ -73,7 +73,7 @@ func simNames() string {
 	for _, a := range sim.DescribeAdversaries() {
 		text += fmt.Sprintf("   %-14s %s\n", a.Name, a.Says)
 	}
-	text += "\nByzantine behaviours:\n"
+	text += "\nByzantine behaviors:\n"
 	for _, b := range sim.DescribeBehaviours() {
 		text += fmt.Sprintf("   %-14s %s\n", b.Name, b.Says)
 	}
@@ -211,14 +211,15 @@ func simExplainCommand() *cli.Command {
 		Name:      "explain",
 		Usage:     "explain a recorded run step by step, and draw it",
 		UsageText: "abad sim explain [OPTIONS] FILE",
-		Description: "It prints who said what, and why. With --svg it also draws all messages over time.\n\n" +
+		Description: "Prints what each node sent, and why. FILE is a trace from abad sim --trace. With --svg, it also\n" +
+			"draws a diagram of all messages over time.\n\n" +
 			"Examples:\n   abad sim explain 42.trace\n   abad sim explain --epoch 3 --slot 1 --svg 42.svg 42.trace",
 		Flags: []cli.Flag{
-			&cli.Uint64Flag{Name: "epoch", Usage: "only this epoch", DefaultText: "all; the last one in a diagram"},
-			&cli.IntFlag{Name: "slot", Usage: "only this slot", Value: -1, DefaultText: "all"},
-			&cli.IntFlag{Name: "node", Usage: "only what this node says", Value: -1, DefaultText: "all"},
-			&cli.BoolFlag{Name: "heard", Usage: "also print what each node hears"},
-			&cli.StringFlag{Name: "svg", Usage: "draw all messages over time, to `FILE`"},
+			&cli.Uint64Flag{Name: "epoch", Usage: "show only this epoch", DefaultText: "all; the last one in a diagram"},
+			&cli.IntFlag{Name: "slot", Usage: "show only this slot", Value: -1, DefaultText: "all"},
+			&cli.IntFlag{Name: "node", Usage: "show only what this node sends", Value: -1, DefaultText: "all"},
+			&cli.BoolFlag{Name: "heard", Usage: "also print what each node receives"},
+			&cli.StringFlag{Name: "svg", Usage: "write a diagram of all messages over time to `FILE`"},
 		},
 		Action:       interruptible(explain),
 		OnUsageError: badFlag,
@@ -269,22 +270,23 @@ func readTrace(name string) (trace []sim.Record, err error) {
 func flpCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "flp",
-		Usage:     "measure why the protocol needs a common coin",
+		Usage:     "demonstrate FLP impossibility and the need for a common coin",
 		UsageText: "abad sim flp [OPTIONS]",
-		Description: "Fischer, Lynch and Paterson proved that agreement without chance may never end. Here an\n" +
-			"adversary who controls the order of messages and up to f faulty nodes keeps the others undecided\n" +
-			"for as long as he can: with no coin, with a coin for each node, and with a common coin. Runs\n" +
-			"that do not end are cut off.\n\n" +
-			"Examples:\n   abad sim flp\n   abad sim flp --nodes 4,7 --seeds 50\n   abad sim flp --coin none --liars 0\n   abad sim flp --json flp.json --png flp.png",
+		Description: "Fischer, Lynch and Paterson (FLP) proved that deterministic agreement in an asynchronous network may\n" +
+			"never terminate. In this experiment, an adversary that controls the message order and up to f faulty\n" +
+			"nodes keeps the correct nodes undecided for as long as possible: with no coin, with a local coin on\n" +
+			"each node, and with a common coin. Runs that do not terminate are cut off.\n\n" +
+			"Examples:\n   abad sim flp\n   abad sim flp --nodes 4,7 --seeds 50\n   abad sim flp --coin none --liars 0\n" +
+			"   abad sim flp --json flp.json --png flp.png",
 		Flags: []cli.Flag{
-			&cli.IntSliceFlag{Name: "nodes", Usage: "numbers of nodes: 4, 7, 10 and so on", Value: cli.NewIntSlice(4, 7, 10, 13)},
-			&cli.StringSliceFlag{Name: "coin", Usage: "coins: none, local, common", Value: cli.NewStringSlice("none", "local", "common")},
+			&cli.IntSliceFlag{Name: "nodes", Usage: "cluster sizes: 4, 7, 10 and so on", Value: cli.NewIntSlice(4, 7, 10, 13)},
+			&cli.StringSliceFlag{Name: "coin", Usage: "kinds of coin to try: none, local, common", Value: cli.NewStringSlice("none", "local", "common")},
 			&cli.IntFlag{Name: "liars", Usage: "number of faulty nodes, up to f", Value: flp.AllFaulty, DefaultText: "f"},
-			&cli.Uint64Flag{Name: "seed", Usage: "the first seed"},
-			&cli.IntFlag{Name: "seeds", Usage: "runs with local coins for each number of nodes; ten times as many with the common coin, at most 5 with none", Value: 200},
-			&cli.IntFlag{Name: "rounds", Usage: "stop a run after so many rounds", Value: 10000},
+			&cli.Uint64Flag{Name: "seed", Usage: "first seed to run"},
+			&cli.IntFlag{Name: "seeds", Usage: "runs per cluster size with local coins; ten times as many with the common coin, and at most 5 with no coin", Value: 200},
+			&cli.IntFlag{Name: "rounds", Usage: "stop a run after this many rounds", Value: 10000},
 			&cli.StringFlag{Name: "json", Usage: "write all results to `FILE`"},
-			&cli.StringFlag{Name: "png", Usage: "draw the results to `FILE`"},
+			&cli.StringFlag{Name: "png", Usage: "plot the results to `FILE`"},
 		},
 		Action: interruptible(showFLP),
 	}

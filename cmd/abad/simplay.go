@@ -33,13 +33,14 @@ func simPlayCommand() *cli.Command {
 	}
 	return &cli.Command{
 		Name:      "play",
-		Usage:     "be the adversary yourself, in a browser",
-		UsageText: "abad sim play [OPTIONS] [LEVEL or TRACE]",
-		Description: "It serves a page to this machine until ctrl-C. There you delay messages, kill nodes and lie to\n" +
-			"the code that the daemon runs. The address of a game is its trace, for abad sim replay.\n\n" +
+		Usage:     "play the adversary against the protocol, in a browser",
+		UsageText: "abad sim play [OPTIONS] [LEVEL | TRACE]",
+		Description: "Serves a game on this machine until you press Ctrl-C. You delay messages, kill nodes and lie to the\n" +
+			"same code that the daemon runs. The URL of a game contains its trace, which abad sim replay\n" +
+			"accepts.\n\n" +
 			"Levels:\n" + levels +
 			"\nExamples:\n   abad sim play\n   abad sim play three-generals",
-		Flags:        []cli.Flag{&cli.IntFlag{Name: "port", Value: gamePort, Usage: "port of the page; 0 takes a free one"}},
+		Flags:        []cli.Flag{&cli.IntFlag{Name: "port", Value: gamePort, Usage: "TCP port to serve the game on; 0 picks a free port"}},
 		Action:       simPlay,
 		OnUsageError: badFlag,
 	}
@@ -97,11 +98,11 @@ func gamePlace(c *cli.Context) (string, error) {
 func simReplayCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "replay",
-		Usage:     "play a game of abad sim play again",
+		Usage:     "replay a game from abad sim play",
 		UsageText: "abad sim replay [OPTIONS] TRACE",
-		Description: "TRACE is the address of a game, the part of it after #, or a file with one of these. It prints\n" +
-			"what has happened, the logs of the nodes, and the result. If a promise was broken although the\n" +
-			"nodes had all defences, the exit code is 3 or 4, as for abad sim.\n\n" +
+		Description: "TRACE is the URL of a game, the part of the URL after #, or a file that contains either. The command\n" +
+			"prints the events, the nodes' logs and the result. If a guarantee was violated even though the nodes\n" +
+			"had all their defenses enabled, the exit code is 3 or 4, as for abad sim.\n\n" +
 			"Examples:\n   abad sim replay game.txt\n   abad sim replay --votes game.txt",
 		Flags:        []cli.Flag{&cli.BoolFlag{Name: "votes", Usage: "also print what each node sends, and why"}},
 		Action:       interruptible(simReplay),

@@ -28,9 +28,10 @@ func startCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "start",
 		Usage:     "run a node",
-		UsageText: "abad start --home DIR/node0",
-		Description: "The node logs to standard error. SIGTERM or ctrl-C stops it in order, a second ctrl-C at once;\n" +
-			"neither loses anything. After SIGHUP it reads its log level in config.toml again.\n\n" +
+		UsageText: "abad start --home DIR [OPTIONS]",
+		Description: "Runs the node in the foreground and logs to standard error. SIGTERM or Ctrl-C shuts it down\n" +
+			"gracefully, and a second Ctrl-C stops it immediately; neither loses data. SIGHUP reloads the log\n" +
+			"level from config.toml.\n\n" +
 			"Example:\n   abad start --home cluster/node0",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the node, from abad init or abad bootstrap"},
@@ -65,7 +66,7 @@ func startNode(c *cli.Context) error {
 }
 
 func pprofFlag() cli.Flag {
-	return &cli.BoolFlag{Name: "pprof", Usage: "serve profiles at /debug/pprof/ even if there are no tokens"}
+	return &cli.BoolFlag{Name: "pprof", Usage: "serve profiles at /debug/pprof/ even if the API has no tokens"}
 }
 
 // daemonOptions returns the options of a node or a follower.
@@ -150,7 +151,8 @@ func logLevelCommand() *cli.Command {
 		Name:      "log-level",
 		Usage:     "show or change the log level of a running node",
 		UsageText: "abad log-level [OPTIONS] [debug|info|warn|error]",
-		Description: "The level lasts until the node restarts or gets a SIGHUP. Then config.toml counts again.\n\n" +
+		Description: "The new level applies until the node restarts or receives SIGHUP. It then reverts to the level in\n" +
+			"config.toml.\n\n" +
 			"Example:\n   abad log-level --api http://127.0.0.1:7501 debug",
 		Flags: []cli.Flag{apiFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {

@@ -26,23 +26,25 @@ import (
 func statusCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "status",
-		Usage:     "show the state of a node, or of a whole cluster",
+		Usage:     "show the status of a node or of the whole cluster",
 		UsageText: "abad status [OPTIONS]",
-		Description: "A node is ready when it can take part in decisions: it is not behind, and has links to enough\n" +
+		Description: "A node is ready when it can take part in consensus: it has caught up and is connected to enough\n" +
 			"peers.\n\n" +
-			"With --cluster, all nodes are asked and their logs compared. The exit code is 1 if there is a\n" +
-			"problem. The columns:\n" +
-			"   height     how many blocks the node has\n" +
-			"   certified  how many of them can be proved to outsiders\n" +
-			"   open       blocks that are being agreed on\n" +
-			"   rtt        median time to another node and back\n" +
-			"   faults     messages it received that no correct node sends\n" +
-			"   sees       the links of the node: + works, - does not, ? is unknown\n\n" +
-			"Examples:\n   abad status\n   abad status --json --api http://127.0.0.1:7501\n   abad status --wait 30s && abad submit hello\n   abad status --cluster cluster",
+			"With --cluster, the command queries all nodes and compares their logs. The exit code is 1 if there\n" +
+			"is a problem. The columns are:\n" +
+			"   height     number of blocks that the node has\n" +
+			"   certified  how many of them can be proved to a third party\n" +
+			"   open       blocks on which agreement is in progress\n" +
+			"   rtt        median round-trip time to the node's peers\n" +
+			"   faults     messages received that no correct node would send\n" +
+			"   sees       the node's peer connections: + up, - down, ? unknown\n\n" +
+			"Examples:\n   abad status\n   abad status --json --api http://127.0.0.1:7501\n" +
+			"   abad status --wait 30s && abad submit hello\n" +
+			"   abad status --cluster cluster",
 		Flags: []cli.Flag{
 			apiFlag(), clusterFlag(),
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object"},
-			&cli.DurationFlag{Name: "wait", Usage: "wait until the node is ready, or with --cluster until there is no problem; fail after so long", DefaultText: "do not wait"},
+			&cli.DurationFlag{Name: "wait", Usage: "wait up to this long for the node to be ready, or with --cluster for the cluster to be healthy; then fail", DefaultText: "do not wait"},
 		},
 		Action: showStatus,
 	}
@@ -325,10 +327,11 @@ func surveyDocument(s survey.Survey) clusterDocument {
 func topCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "top",
-		Usage:     "watch a cluster in the terminal",
-		UsageText: "abad top --cluster DIR",
-		Description: "It shows each node and its links (+ works, - does not, ? is unknown), values per second,\n" +
-			"latency, and the votes under way. Press q to quit. In a pipe it prints one picture and exits.\n\n" +
+		Usage:     "monitor a cluster live in the terminal",
+		UsageText: "abad top --cluster DIR [OPTIONS]",
+		Description: "Shows each node and its peer connections (+ up, - down, ? unknown), values per second, latency, and\n" +
+			"the votes in progress. Press q to quit. If the output is piped, it prints one snapshot and\n" +
+			"exits.\n\n" +
 			"Examples:\n   abad top --cluster cluster\n   abad top --cluster http://127.0.0.1:7500,http://127.0.0.1:7501",
 		Flags:  []cli.Flag{clusterFlag()},
 		Action: showTop,

@@ -37,28 +37,31 @@ const (
 func submitCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "submit",
-		Usage:     "put values into the log",
+		Usage:     "append values to the log",
 		UsageText: "abad submit [OPTIONS] VALUE...\nabad submit [OPTIONS] -              one value per line of standard input\nabad submit [OPTIONS] --file FILE    the file as one value",
-		Description: "It waits until the values are in blocks, and prints block, index, id and latency for each.\n" +
-			"\"ahead\" means that this node is behind and does not have the block yet. The exit code is 0 if\n" +
-			"all values are in the log.\n\n" +
-			"Values keep their order. If you do not know whether a value got in, submit it again with the\n" +
-			"same --id: the log takes it once.\n\n" +
-			"With -, blank lines, line ends and byte order marks are no part of the values, and binary data\n" +
-			"is refused. --file keeps every byte, also of standard input: --file -.\n\n" +
-			"With --sealed, no node can read a value before its place is final. It is encrypted to the\n" +
-			"cluster's key: that of --key, or of the operator's directory that --ca is in, or else what the\n" +
-			"nodes of --api say. Each sealing makes another value, so it takes no --id.\n\n" +
-			"Examples:\n   abad submit hello\n   seq 1000 | abad submit -\n   abad submit --file photo.jpg --json --api http://127.0.0.1:7502\n" +
+		Description: "Waits until the values are in blocks, and prints the block, index, id and latency of each. The note\n" +
+			"\"ahead\" means that this node is lagging and does not have the block yet. The exit code is 0 if all\n" +
+			"values are in the log.\n\n" +
+			"Values are appended in the order given. --id makes a submission idempotent: if you do not know\n" +
+			"whether a value was appended, submit it again with the same id, and the log contains it only\n" +
+			"once.\n\n" +
+			"With -, blank lines, line endings and byte order marks are stripped, and binary data is rejected.\n" +
+			"--file preserves every byte; use --file - for standard input.\n\n" +
+			"With --sealed (threshold encryption), no node can read a value until its position is final. The\n" +
+			"value is encrypted to the cluster's public key, which is taken from --key, else from the operator\n" +
+			"directory that contains the --ca file, else from the nodes in --api. Each encryption produces a\n" +
+			"different value, so --sealed cannot be combined with --id.\n\n" +
+			"Examples:\n   abad submit hello\n   seq 1000 | abad submit -\n" +
+			"   abad submit --file photo.jpg --json --api http://127.0.0.1:7502\n" +
 			"   abad submit --sealed --key cluster.toml 'I bid 120'",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "id", Usage: "`ID` of the value: a UUID, preferably of version 7, or any text of up to 128 characters", DefaultText: "a new UUID"},
-			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "submit the contents of `FILE` as one value, or of standard input for -"},
-			&cli.DurationFlag{Name: "timeout", Value: 30 * time.Second, Usage: "how long the command may take; with -, and by default, how long to wait for each value"},
+			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "submit the contents of `FILE` as one value; - reads standard input"},
+			&cli.DurationFlag{Name: "timeout", Value: 30 * time.Second, Usage: "time limit for the whole command; with -, or if the flag is not set, the limit applies to each value"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value"},
-			&cli.BoolFlag{Name: "verify", Usage: "check a proof of each value with --key, so that you need not trust the node"},
-			&cli.BoolFlag{Name: "sealed", Usage: "encrypt each value, so that no node can read it before its place is final"},
+			&cli.BoolFlag{Name: "verify", Usage: "verify each value's inclusion proof with --key instead of trusting the node"},
+			&cli.BoolFlag{Name: "sealed", Usage: "encrypt each value so that no node can read it until its position is final"},
 			keyFlag(),
 		},
 		Action: submit,

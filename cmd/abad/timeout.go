@@ -21,7 +21,7 @@ func addTimeout(command *cli.Command) {
 	if command.Name == "follow" || slices.ContainsFunc(command.Flags, func(f cli.Flag) bool { return f.Names()[0] == "timeout" }) {
 		return // a daemon, or one that has its own
 	}
-	command.Flags = append(command.Flags, &cli.DurationFlag{Name: "timeout", Usage: "fail if the command has not ended after so long", DefaultText: "no limit"})
+	command.Flags = append(command.Flags, &cli.DurationFlag{Name: "timeout", Usage: "fail if the command has not finished within this time", DefaultText: "no limit"})
 	action := command.Action
 	command.Action = func(c *cli.Context) error {
 		if !c.IsSet("timeout") {

@@ -28,12 +28,13 @@ import (
 func tlogCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "tlog",
-		Usage:     "set up the cosigning of a transparency log",
+		Usage:     "set up witness cosigning for a transparency log",
 		UsageText: "abad tlog identity|policy [OPTIONS]",
-		Description: "Each member runs a follower with --tiles, and these cosign each other's checkpoints. First everybody\n" +
-			"makes a card, and sends it to all others. The cards give the policy. Followers are started with\n" +
-			"it, and readers check proofs with it.\n\n" +
-			"Example:\n   abad tlog policy --key cluster.toml *.card > policy",
+		Description: "Each member runs a follower with --tiles, and the followers cosign each other's checkpoints as\n" +
+			"witnesses. First, each member creates a witness identity and sends it to all the others. abad tlog\n" +
+			"policy combines the identities into a policy. Followers are started with the policy, and readers use\n" +
+			"it to verify proofs.\n\n" +
+			"Example:\n   abad tlog policy --key cluster.toml *.identity > policy",
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 0 {
 				return unknownCommand(c.Command, c.Args().First())
@@ -42,26 +43,28 @@ func tlogCommand() *cli.Command {
 		},
 		Subcommands: []*cli.Command{{
 			Name:      "identity",
-			Usage:     "make the keys of a follower, and its lines of the policy",
+			Usage:     "create a follower's keys, and print its witness identity",
 			UsageText: "abad tlog identity --home DIR --origin NAME --name NAME --url URL",
-			Description: "A card is not secret. The keys never leave the home, and a second call keeps them.\n\n" +
+			Description: "A witness identity consists of the follower's two lines of the policy, and is public. The private\n" +
+				"keys never leave the home, and running the command again reuses them.\n\n" +
 				"Example:\n   abad tlog identity --home mirror --origin logs.example/minutes \\\n" +
-				"      --name alice.example --url https://alice.example:7700 > alice.card",
+				"      --name alice.example --url https://alice.example:7700 > alice.identity",
 			Flags: []cli.Flag{
-				&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "`DIR` of the follower; it is made if there is none"},
-				&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the log, the same on all cards"},
+				&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the follower, created if it does not exist"},
+				&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the log, which must be the same for all members"},
 				&cli.StringFlag{Name: "name", Usage: "`NAME` of this member in its cosignatures"},
-				&cli.StringFlag{Name: "url", Usage: "`URL` at which the others reach the follower; without a path, /tlog is added"},
+				&cli.StringFlag{Name: "url", Usage: "`URL` at which the other members reach the follower; /tlog is appended if it has no path"},
 			},
 			Action: tlogCard,
 		}, {
 			Name:      "policy",
-			Usage:     "print the policy for the cards in some files",
+			Usage:     "build a witness policy from witness identities",
 			UsageText: "abad tlog policy --key cluster.toml FILE...",
-			Description: "It needs the cosignatures of one more member than may be faulty. So a correct one has computed\n" +
-				"each checkpoint. The same cards give the same policy, in any order.\n\n" +
-				"Example:\n   abad tlog policy --key cluster.toml *.card > policy",
-			Flags:  []cli.Flag{&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "`FILE` cluster.toml of the cluster"}},
+			Description: "Reads the witness identities in the files and prints the policy. The policy requires f+1\n" +
+				"cosignatures, so at least one correct member has computed each checkpoint. The same identities\n" +
+				"produce the same policy in any order.\n\n" +
+				"Example:\n   abad tlog policy --key cluster.toml *.identity > policy",
+			Flags:  []cli.Flag{&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "membership `FILE` (cluster.toml)"}},
 			Action: tlogPolicy,
 		}},
 	}

@@ -27,25 +27,26 @@ const indexUnproved = "its index in the block is not proved: the proof is of an 
 func verifyCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "verify",
-		Usage:     "check a proof, offline",
-		UsageText: "abad verify --key KEY --proof FILE [VALUE | --file FILE]\nabad verify --policy FILE --proof FILE VALUE",
-		Description: "KEY is the cluster's public key (192 hexadecimal digits) or its cluster.toml. Get it from\n" +
-			"somebody you trust, not from the node that gave you the proof. If you pass VALUE, it must be the\n" +
-			"proved value. If not, the proved value is printed. For a sealed value that is its text, if the\n" +
-			"proof has the opening, and KEY is a cluster.toml or not younger than the value.\n\n" +
-			"FILE can also be a decision from abad decision --json, whose VALUE is yes or no, or what abad\n" +
-			"attest --json prints.\n\n" +
-			"A proof of a transparency log needs VALUE or --file, and the log's policy in place of KEY.\n\n" +
+		Usage:     "verify a proof offline",
+		UsageText: "abad verify --key KEY --proof FILE [--json] [VALUE | --file FILE]\nabad verify --policy FILE --proof FILE [--json] (VALUE | --file FILE)",
+		Description: "KEY is the cluster's public key (192 hexadecimal digits) or its cluster.toml. Get it from a source\n" +
+			"that you trust, not from the node that supplied the proof. If you pass VALUE, it must match the\n" +
+			"value in the proof. Otherwise, the verified value is printed. For a sealed value this is the\n" +
+			"plaintext, provided that the proof includes the opening, and KEY is either a cluster.toml or a key\n" +
+			"that is no newer than the value.\n\n" +
+			"The proof can also be a decision from abad decision --json, whose VALUE is yes or no, or an\n" +
+			"attestation from abad attest --json.\n\n" +
+			"A transparency log proof requires VALUE or --file, and the log's policy instead of KEY.\n\n" +
 			"Examples:\n   abad verify --key cluster.toml --proof proof.json hello\n" +
 			"   abad verify --key cluster.toml --proof proof.json --file contract.pdf\n" +
 			"   abad verify --policy policy --proof app.tlog-proof --file app.tar.gz\n" +
 			"   abad decision launch --json | abad verify --key cluster.toml --proof - yes",
 		Flags: []cli.Flag{
 			keyFlag(),
-			&cli.StringFlag{Name: "proof", Usage: "`FILE` with the proof, or - for standard input"},
-			&cli.StringFlag{Name: "policy", TakesFile: true, Usage: "`FILE` with the policy of a transparency log, from somebody you trust"},
-			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "the value is the contents of `FILE`, or of standard input for -"},
-			&cli.BoolFlag{Name: "json", Usage: "print what is proved as JSON"},
+			&cli.StringFlag{Name: "proof", Usage: "proof `FILE`, or - for standard input"},
+			&cli.StringFlag{Name: "policy", TakesFile: true, Usage: "policy `FILE` of a transparency log, from a source that you trust"},
+			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "read the value from `FILE`, or from standard input if FILE is -"},
+			&cli.BoolFlag{Name: "json", Usage: "print the verified facts as JSON"},
 		},
 		Action: verify,
 	}
