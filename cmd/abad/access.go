@@ -44,17 +44,17 @@ func openAccess(c *cli.Context) error {
 	}
 	dir, operator := c.String("home"), c.String("operator")
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	if operator == "" {
 		operator = filepath.Join(filepath.Clean(dir), "..", home.OperatorDir)
 		if _, ok := home.ReadOperator(operator); !ok {
-			return hintf(usagef("--operator is missing"), "copy the directory %s of abad init --tls to this machine, or name a new one", home.OperatorDir)
+			return hintf(usagef("--operator is missing"), "copy the directory %s of abad init --tls to this machine, or specify a new one", home.OperatorDir)
 		}
 	}
 	p, err := home.Publish(dir, operator, c.String("host"))
 	if errors.Is(err, home.ErrNoHost) {
-		return hintf(err, "say with --host where clients reach it")
+		return hintf(err, "use --host to specify the address at which clients reach it")
 	}
 	if err != nil {
 		return err
@@ -65,14 +65,14 @@ func openAccess(c *cli.Context) error {
 	w := c.App.ErrWriter
 	switch {
 	case p.Foreign:
-		fmt.Fprintf(w, "abad: the node keeps its certificate, which is not from abad: clients that do not trust it need its authority in %s\n", filepath.Join(operator, "ca.crt"))
+		fmt.Fprintf(w, "abad: the node keeps its TLS certificate, which abad did not issue: clients that do not trust it need its CA certificate in %s\n", filepath.Join(operator, "ca.crt"))
 	case p.Renewed:
-		fmt.Fprintf(w, "abad: the node has a new certificate\n")
+		fmt.Fprintf(w, "abad: the node has a new TLS certificate\n")
 	default:
-		fmt.Fprintf(w, "abad: the node's certificate is still good\n")
+		fmt.Fprintf(w, "abad: the node's TLS certificate is still valid\n")
 	}
 	if p.Revoked {
-		fmt.Fprintf(w, "abad: the token in %s was revoked at this node, and stays so. For a new one, delete that directory, and run this for all nodes\n", operator)
+		fmt.Fprintf(w, "abad: the token in %s was revoked on this node and remains revoked. To get a new one, delete that directory and run this command for every node\n", operator)
 	}
 	if p.Restart {
 		fmt.Fprintf(w, "abad: if the node is running, restart it: its %s has changed\n", home.ConfigFile)
@@ -83,14 +83,14 @@ func openAccess(c *cli.Context) error {
 
 // suggestAccess names the command to a new member, whose API only its own machine can use.
 func suggestAccess(c *cli.Context) {
-	fmt.Fprintf(c.App.ErrWriter, "abad: if clients on other machines need this node, before that: abad access --home %s --operator %s\n", text.Word(c.String("home")), home.OperatorDir)
+	fmt.Fprintf(c.App.ErrWriter, "abad: if clients on other machines need this node, first run: abad access --home %s --operator %s\n", text.Word(c.String("home")), home.OperatorDir)
 }
 
 // certificateHint says what to do about a node's certificate that a client does not accept.
 func certificateHint(err *tls.CertificateVerificationError) string {
-	const renew = "on the node's machine, abad access --home DIR makes a new certificate"
+	const renew = "on the node's machine, abad access --home DIR creates a new TLS certificate"
 	if unknown, ok := errors.AsType[x509.UnknownAuthorityError](err); ok && unknown.Cert != nil {
-		return "if abad init --tls made the cluster, run . DIR/operator/env first; give other certificates with --ca or ABAD_CA. If the node has a newer one, get a new copy of operator; " + renew
+		return "if the cluster was created with abad init --tls, run . DIR/operator/env first; otherwise pass the CA certificate with --ca or ABAD_CA. If the node has a newer certificate, get a new copy of the operator directory; " + renew
 	}
 	return renew
 }
@@ -155,7 +155,7 @@ func tokenCommand() *cli.Command {
 func tokensFile(c *cli.Context) (string, error) {
 	dir := c.String("home")
 	if dir == "" {
-		return "", hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return "", hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	conf, err := home.ReadConfig(dir)
 	return conf.Access.Tokens, err
@@ -171,14 +171,14 @@ func tokenArguments(c *cli.Context) (path, name string, role access.Role, err er
 		return "", "", 0, hintf(notOne(c, "NAME"), "%s --home DIR --role read grafana", c.Command.HelpName)
 	}
 	if c.String("role") == "" {
-		return "", "", 0, hintf(usagef("--role is missing"), "it is one of %s", strings.Join(access.Roles(), ", "))
+		return "", "", 0, hintf(usagef("--role is missing"), "it must be one of %s", strings.Join(access.Roles(), ", "))
 	}
 	if role, err = access.ParseRole(c.String("role")); err != nil {
 		return "", "", 0, usageError{fmt.Errorf("--role: %w", err)}
 	}
 	name = c.Args().First()
 	if access.HasToken(name) {
-		return "", "", 0, hintf(usageError{home.ErrTokenAsName}, "give the token of another node in ABAD_TOKEN: abad token add --home DIR --role ROLE NAME")
+		return "", "", 0, hintf(usageError{home.ErrTokenAsName}, "pass the token of another node in ABAD_TOKEN: abad token add --home DIR --role ROLE NAME")
 	}
 	if err := access.CheckName(name); err != nil {
 		return "", "", 0, usageError{err}
@@ -193,7 +193,7 @@ func addToken(c *cli.Context) error {
 		return err
 	}
 	if c.String("token") == "" {
-		return hintf(usagef("there is no token"), "give the one of another node with --token or ABAD_TOKEN; abad token new makes a new one")
+		return hintf(usagef("the token is missing"), "pass the token of another node with --token or ABAD_TOKEN; abad token new creates a new one")
 	}
 	token, err := access.ParseToken(text.Trim(c.String("token")))
 	if err != nil {
@@ -202,7 +202,7 @@ func addToken(c *cli.Context) error {
 	if err := home.AcceptToken(path, name, role, token); err != nil {
 		return err
 	}
-	fmt.Fprintf(c.App.ErrWriter, "abad: the node accepts the token, as that of %s with the role %s\n", name, role)
+	fmt.Fprintf(c.App.ErrWriter, "abad: the node accepts the token, named %s, with the role %s\n", name, role)
 	return nil
 }
 
@@ -215,7 +215,7 @@ func newToken(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(c.App.ErrWriter, "token of %s with the role %s; it is shown this once, and %s has its hash\n", name, role, path)
+	fmt.Fprintf(c.App.ErrWriter, "created token %s with the role %s; it is shown only once, and %s stores its hash\n", name, role, path)
 	return nil
 }
 
@@ -251,7 +251,7 @@ func listTokens(c *cli.Context) error {
 		return printJSON(c, list)
 	}
 	if !policy.Enforced {
-		fmt.Fprintf(c.App.ErrWriter, "no tokens: everybody on this machine may use the API\n")
+		fmt.Fprintf(c.App.ErrWriter, "no tokens: anyone on this machine can use the API\n")
 		return nil
 	}
 	w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)

@@ -48,7 +48,7 @@ func backup(c *cli.Context) error {
 		return backupStream(c)
 	}
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
-		return errors.Join(fmt.Errorf("%s exists already, and nothing is overwritten", name), err)
+		return errors.Join(fmt.Errorf("%s already exists and will not be overwritten", name), err)
 	}
 	api, err := newOwnClient(c)
 	if err != nil {
@@ -71,7 +71,7 @@ func backup(c *cli.Context) error {
 		err = store.CheckBackup(file)
 	}
 	if err != nil {
-		return errors.Join(fmt.Errorf("what the node has sent: %w", err), file.Close())
+		return errors.Join(fmt.Errorf("invalid backup from the node: %w", err), file.Close())
 	}
 	if err := errors.Join(file.Sync(), file.Close()); err != nil { // a file server may report a full disk only now
 		return system.Blame(name, err)
@@ -82,14 +82,14 @@ func backup(c *cli.Context) error {
 	if err := system.SyncDir(filepath.Dir(name)); err != nil && !errors.Is(err, fs.ErrPermission) { // of a drop box
 		return err
 	}
-	fmt.Fprintf(c.App.ErrWriter, "backup in %s\n", name)
+	fmt.Fprintf(c.App.ErrWriter, "backup saved to %s\n", name)
 	return nil
 }
 
 // backupStream writes a backup to standard output, and checks it on its way.
 func backupStream(c *cli.Context) error {
 	if term.IsTerminal(os.Stdout.Fd()) {
-		return hintf(usagef("a backup is nothing to read on a terminal"), "abad backup - | gzip >node0.backup.gz")
+		return hintf(usagef("refusing to write a backup to a terminal"), "abad backup - | gzip >node0.backup.gz")
 	}
 	api, err := newOwnClient(c)
 	if err != nil {
@@ -106,7 +106,7 @@ func backupStream(c *cli.Context) error {
 	err = api.Backup(c.Context, io.MultiWriter(verbatim(c.App.Writer), copied))
 	copied.Close()
 	if wrong := <-verdict; err == nil && wrong != nil {
-		return fmt.Errorf("what the node has sent: %w", wrong)
+		return fmt.Errorf("invalid backup from the node: %w", wrong)
 	}
 	return apiError(c.String("api"), err)
 }
@@ -132,7 +132,7 @@ func homeFlag() cli.Flag {
 
 func loadHome(c *cli.Context) (*home.Home, error) {
 	if c.String("home") == "" {
-		return nil, hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return nil, hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	return home.Load(c.String("home"))
 }
@@ -153,10 +153,10 @@ func restore(c *cli.Context) error {
 	conf := node.Config{Dir: h.Data(), Cluster: h.Roster.Cluster, Self: h.Self, Former: make([]logstore.Former, len(h.Roster.Former))}
 	err = errors.Join(conf.Restore(file), h.ChownStore())
 	if errors.Is(err, fs.ErrExist) {
-		return hintf(fmt.Errorf("%s is not empty, and nothing is overwritten", h.Data()), "move it away first")
+		return hintf(fmt.Errorf("%s is not empty and will not be overwritten", h.Data()), "move it away first")
 	}
 	if errors.Is(err, store.ErrIdentity) {
-		return hintf(err, "take a backup of this node. If there is none, that of another member will do after the next change of the members, such as abad member renew")
+		return hintf(err, "use a backup of this node. If there is none, another member's backup will work after the next membership change, such as abad member renew")
 	}
 	if err != nil {
 		return err
@@ -210,7 +210,7 @@ func checkBackupStart(in *bufio.Reader) error {
 	case kind != "":
 		return hintf(fmt.Errorf("%w: it is %s", store.ErrBackup, kind), "unpack it first, as in gunzip <FILE | abad restore --home DIR -")
 	case text.IsUTF16(head) || bytes.HasPrefix(head, []byte("\ufeff")) || bytes.HasPrefix(head, []byte("abad-backup")) && bytes.HasSuffix(lines[0], []byte("\r")):
-		return hintf(fmt.Errorf("%w: it was converted like a text, as by > in PowerShell or by docker exec -t", store.ErrBackup),
+		return hintf(fmt.Errorf("%w: it was converted as text, for example by > in PowerShell or by docker exec -t", store.ErrBackup),
 			"that cannot be undone: use the original, or let abad backup write the file itself")
 	}
 	return nil
@@ -220,10 +220,10 @@ func checkBackupStart(in *bufio.Reader) error {
 func afterRestore(r home.Roster) string {
 	q, err := bft.NewQuorum(len(r.Nodes))
 	if err != nil || q.Faulty() == 0 {
-		return "no node of so small a cluster can do without its memory: start all nodes, and run abad reopen"
+		return "a cluster this small cannot recover a node that lost its store: start all nodes, and run abad reopen"
 	}
-	return fmt.Sprintf("the node will catch up, and is silent until the others have made %d blocks, which takes them seconds.\n"+
-		"Until abad status calls it ready, restore no other node", 2*r.Window)
+	return fmt.Sprintf("the node will catch up, and will not vote until its peers have committed %d blocks, which takes seconds.\n"+
+		"Do not restore another node until abad status reports this one as ready", 2*r.Window)
 }
 
 func inspectCommand() *cli.Command {
@@ -267,7 +267,7 @@ func inspect(c *cli.Context) error {
 		err = printReport(c, r)
 	}
 	if err == nil && len(r.Problems) > 0 {
-		err = hintf(fmt.Errorf("%d problems", len(r.Problems)), "start the node: it gets good copies from the others. If none has one, see AbadStoreCorrupt in docs/runbook.md")
+		err = hintf(fmt.Errorf("%d problems", len(r.Problems)), "start the node: it fetches intact copies from its peers. If no peer has one, see AbadStoreCorrupt in docs/runbook.md")
 	}
 	return err
 }
@@ -285,7 +285,7 @@ func printReport(c *cli.Context, r node.Report) error {
 	fmt.Fprintf(w, "batches in no block\t%d, %d bytes\n", r.Pending, r.PendingSize)
 	fmt.Fprintf(w, "on disk\t%d bytes\n", r.Size)
 	if r.Silent {
-		fmt.Fprintf(w, "silent\tthe node has lost its memory\n")
+		fmt.Fprintf(w, "silent\trecovering: not voting, because its store was lost\n")
 	}
 	for _, p := range r.Problems {
 		fmt.Fprintf(w, "problem\t%s\n", text.OneLine(p))

@@ -99,10 +99,10 @@ func runBench(c *cli.Context) error {
 		return err
 	}
 	if c.Bool("sealed") && slices.ContainsFunc([]string{"suite", "idle", "ceiling", "kill", "stop"}, c.IsSet) {
-		return usagef("--sealed does not go with --suite, --idle, --ceiling, --kill or --stop: it compares two runs on one cluster")
+		return usagef("--sealed cannot be combined with --suite, --idle, --ceiling, --kill or --stop: it compares two runs on one cluster")
 	}
 	if c.IsSet("moving") && (c.IsSet("suite") || c.IsSet("cluster") || c.Bool("idle") || c.Bool("sealed")) {
-		return usagef("--moving does not go with --suite, --cluster, --idle or --sealed")
+		return usagef("--moving cannot be combined with --suite, --cluster, --idle or --sealed")
 	}
 	if !c.IsSet("moving") && (c.IsSet("period") || c.IsSet("faulty")) {
 		return usagef("--period and --faulty need --moving")
@@ -122,7 +122,7 @@ func runBench(c *cli.Context) error {
 		}
 	}
 	if len(s.Faults) > 0 && len(rates) > 1 {
-		return usagef("--kill and --stop take one --rate: a node that is dead stays so")
+		return usagef("--kill and --stop allow only one --rate: a killed node stays down")
 	}
 	b := lab.Bench{Scenario: s, Rates: rates, Depth: c.Int("depth")}
 	if c.IsSet("cluster") {
@@ -176,7 +176,7 @@ func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error
 		if s.Bulk > 0 {
 			load += fmt.Sprintf(", bulk requests of %d from %d clients", s.Bulk, r.Clients)
 		} else if s.Requests {
-			load += fmt.Sprintf(", one value a request from %d clients", r.Clients)
+			load += fmt.Sprintf(", one value per request from %d clients", r.Clients)
 		}
 		if s.HTTP2 > 0 {
 			load += " over HTTP/2"
@@ -201,13 +201,13 @@ func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 		Requests: c.Bool("requests"), Bulk: c.Int("bulk"), HTTP2: c.Int("http2"), Sealed: c.Bool("sealed"), RandomIDs: c.Bool("random-ids"),
 	}
 	if s.Requests && (s.Idle || s.Alone || c.IsSet("depth")) {
-		return s, usagef("--requests does not go with --idle, --alone or --depth: each client has one value in flight")
+		return s, usagef("--requests cannot be combined with --idle, --alone or --depth: each client has one value in flight")
 	}
 	if c.IsSet("http2") && (!s.Requests || s.HTTP2 < 1) {
-		return s, usagef("--http2 needs --requests, and a number of connections from 1 on")
+		return s, usagef("--http2 needs --requests, and at least 1 connection")
 	}
 	if c.IsSet("bulk") && (!s.Requests || s.Bulk < 1) {
-		return s, usagef("--bulk needs --requests, and a number of values from 1 on")
+		return s, usagef("--bulk needs --requests, and at least 1 value")
 	}
 	if _, err := nodesFlag(c); err != nil {
 		return s, err
@@ -228,7 +228,7 @@ func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 		s.Moving = bench.MovingFault{Kind: c.String("moving"), Period: c.Duration("period").Seconds(), Nodes: c.Int("faulty")}
 	}
 	if c.IsSet("cluster") && (s.Ceiling || len(s.Faults) > 0 || c.IsSet("delay") || c.IsSet("jitter") || c.IsSet("loss") || c.IsSet("bandwidth") || c.IsSet("matrix")) {
-		return s, usagef("--cluster: faults, networks and the ceiling need a cluster of our own")
+		return s, usagef("--cluster cannot be combined with faults, network emulation or --ceiling: they need a cluster that abad bench starts itself")
 	}
 	return s, networkFlags(c, &s)
 }
@@ -236,14 +236,14 @@ func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 // networkFlags reads the flags for a simulated network.
 func networkFlags(c *cli.Context, s *bench.Scenario) error {
 	if c.Duration("delay") < 0 || c.Duration("jitter") < 0 {
-		return usagef("--delay and --jitter are not negative")
+		return usagef("--delay and --jitter must not be negative")
 	}
 	if d := c.Duration("delay"); d > 0 {
 		s.Delay, s.Network = d, netem.Uniform(s.Nodes, d)
 	}
 	if name := c.String("matrix"); name != "" {
 		if s.Delay > 0 {
-			return usagef("--delay and --matrix contradict each other")
+			return usagef("--delay and --matrix cannot be combined")
 		}
 		m := netem.Regions()
 		if name != "regions" {
@@ -267,7 +267,7 @@ func networkFlags(c *cli.Context, s *bench.Scenario) error {
 			unit = 100
 		}
 		if _, err := fmt.Sscanf(strings.TrimSuffix(text, "%")+"\n", "%g\n", &part); err != nil || !(part >= 0 && part <= unit) {
-			return usagef("--loss: %q is not a part like 0.1%% or 0.001", text)
+			return usagef("--loss: %q is not a fraction like 0.1%% or 0.001", text)
 		}
 		s.Network.Loss = part / unit
 	}
@@ -449,9 +449,9 @@ func runAttack(c *cli.Context) error {
 	}
 	switch {
 	case heading != "":
-		return usagef("--only: no deed has %q in its name", c.String("only"))
+		return usagef("--only: no attack scenario has %q in its name", c.String("only"))
 	case bad > 0:
-		return errors.New("values were lost, or are in the log twice")
+		return errors.New("values were lost or duplicated")
 	}
 	return nil
 }

@@ -125,7 +125,7 @@ func TestBenchOfARunningCluster(t *testing.T) {
 		t.Error(text)
 	}
 	text = abad(t, "bench", "--cluster", file, "--requests", "--clients", "20", "--seconds", "1", "--warmup", "0s")
-	if !strings.Contains(text, "one value a request from 20 clients") {
+	if !strings.Contains(text, "one value per request from 20 clients") {
 		t.Error(text)
 	}
 	text = abad(t, "bench", "--cluster", file, "--sealed", "--rate", "20", "--seconds", "0.5", "--warmup", "0s")

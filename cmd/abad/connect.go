@@ -64,7 +64,7 @@ func newClient(c *cli.Context) (*client.Client, error) { return newClientWith(c,
 func newOwnClient(c *cli.Context) (*client.Client, error) {
 	node, err := newClient(c)
 	if err == nil && !oneNode(c.String("api")) {
-		fmt.Fprintf(c.App.ErrWriter, "abad: this concerns one node, so it goes only to the first address, %s\n", node.URL())
+		fmt.Fprintf(c.App.ErrWriter, "abad: this command applies to a single node, so it uses only the first address, %s\n", node.URL())
 	}
 	return node, err
 }
@@ -128,13 +128,13 @@ func apiError(url string, err error) error {
 	case err == nil:
 		return nil
 	case errors.As(err, &unsettled) && errors.As(err, &refused) && refused.Status == http.StatusGone:
-		return hintf(err, "its id has expired, and too few nodes can tell whether the log has it: submit it again with --id %s, and name nodes that keep all blocks in --api", unsettled.ID)
+		return hintf(err, "its id has expired, and too few nodes can tell whether the log has it: submit it again with --id %s, and list nodes that keep all blocks in --api", unsettled.ID)
 	case errors.As(err, &unsettled) && errors.As(err, &refused) && (refused.Status == http.StatusTooEarly || refused.Status == http.StatusConflict):
-		return hintf(err, "a faulty node could still put it into the log under this id, and under a new one it would then be there twice; without --id, abad submit makes ids that always work")
+		return hintf(err, "a faulty node could still append it under this id, so resubmitting it under a new id could duplicate it; without --id, abad submit generates ids that always work")
 	case errors.As(err, &unsettled):
-		return hintf(err, "submit it again with --id %s to find out: it will be in the log once", unsettled.ID)
+		return hintf(err, "submit it again with --id %s to find out: it will be in the log only once", unsettled.ID)
 	case errors.As(err, &refused) && refused.Status == http.StatusUnauthorized:
-		return hintf(errors.New(refused.Message), "give one with --token or ABAD_TOKEN; whoever runs the node makes it with abad token new")
+		return hintf(errors.New(refused.Message), "pass one with --token or ABAD_TOKEN; the node's operator creates it with abad token new")
 	case errors.As(err, &certificate):
 		return hintf(err, "%s", certificateHint(certificate))
 	case errors.As(err, &refused):
@@ -145,10 +145,10 @@ func apiError(url string, err error) error {
 		return err
 	case errors.Is(err, syscall.ECONNREFUSED) && !port.MatchString(url):
 		return hintf(fmt.Errorf("no node answers at %s: %w", url, syscall.ECONNREFUSED),
-			"an address without a port has that of web servers; a node has another one, as in http://127.0.0.1:%d", defaultAPIPort)
+			"an address without a port uses the default HTTP or HTTPS port; add the node's port, as in http://127.0.0.1:%d", defaultAPIPort)
 	case errors.Is(err, syscall.ECONNREFUSED):
 		return hintf(fmt.Errorf("no node answers at %s: %w", url, syscall.ECONNREFUSED),
-			"start one with abad local, or give its URL with --api or ABAD_API")
+			"start one with abad local, or pass its URL with --api or ABAD_API")
 	}
 	if hint := client.Hint(err); hint != "" {
 		return hintf(err, "%s", hint)
@@ -199,7 +199,7 @@ func ownNodes(c *cli.Context) (urls []string, err error) {
 }
 
 // strangerHint is the way out if somebody else has the address of a node.
-const strangerHint = "stop who is there, or give this cluster other ports: listen and api in the config.toml of each home"
+const strangerHint = "stop the process at that address, or move this cluster to other ports: set listen and api in each home's config.toml"
 
 // ofCluster fails if the node at url is in another cluster than a cluster.toml. It knows nothing of a bare key.
 func ofCluster(key, url string, st api.Status) error {
@@ -211,7 +211,7 @@ func ofCluster(key, url string, st api.Status) error {
 		return err
 	}
 	if err := (survey.Target{Node: -1, Cluster: roster.Cluster}).Check(st); err != nil {
-		return hintf(fmt.Errorf("%s: %w", url, err), "--api and --key have to be of the same cluster; %s is of %s", key, roster.Cluster.Short())
+		return hintf(fmt.Errorf("%s: %w", url, err), "--api and --key must refer to the same cluster; %s belongs to cluster %s", key, roster.Cluster.Short())
 	}
 	return nil
 }
@@ -263,11 +263,11 @@ func clusterPlaces(spec string) ([]place, error) {
 		urls, err := readURLs(spec)
 		return anybodys(urls), err
 	case errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(spec, ":,"):
-		return nil, usagef("--cluster: there is no directory %s, and it is no URL", spec)
+		return nil, usagef("--cluster: %s is neither a directory nor a URL", spec)
 	case err != nil:
 		urls := text.List(spec)
 		if len(urls) == 0 {
-			return nil, usagef("--cluster: %q has no URL in it", spec) // no nodes would count as healthy
+			return nil, usagef("--cluster: %q contains no URL", spec) // no nodes would count as healthy
 		}
 		return anybodys(urls), nil
 	}
@@ -281,7 +281,7 @@ func clusterPlaces(spec string) ([]place, error) {
 	file := filepath.Join(spec, home.ClusterFile)
 	_, operator := home.ReadOperator(spec)
 	if _, err := os.Stat(file); err != nil && !operator {
-		return nil, usagef("--cluster: %s has neither homes of nodes nor a %s", spec, home.ClusterFile)
+		return nil, usagef("--cluster: %s contains neither node homes nor a %s", spec, home.ClusterFile)
 	}
 	return rosterPlaces(file)
 }
@@ -342,8 +342,8 @@ func rosterURLs(file string, roster home.Roster) (urls []string, err error) {
 		}
 		return urls, nil
 	}
-	return nil, hintf(fmt.Errorf("--cluster: %s does not say where the API of node %d is", file, missing),
-		"add api = \"HOST:PORT\" to every [[node]], or give the URLs of the APIs with commas")
+	return nil, hintf(fmt.Errorf("--cluster: %s has no API address for node %d", file, missing),
+		"add api = \"HOST:PORT\" to every [[node]], or pass a comma-separated list of API URLs")
 }
 
 // readURLs reads a file with one URL per line.
@@ -356,7 +356,7 @@ func readURLs(file string) (urls []string, err error) {
 		return nil, fmt.Errorf("%s: %w", text.FileName(file), err)
 	}
 	if len(urls) == 0 {
-		return nil, fmt.Errorf("%s has no URL in it", text.FileName(file))
+		return nil, fmt.Errorf("%s contains no URL", text.FileName(file))
 	}
 	return urls, nil
 }

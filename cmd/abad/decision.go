@@ -73,7 +73,7 @@ func decisionCommand() *cli.Command {
 				return err
 			}
 			if c.NArg() == 0 {
-				return hintf(usagef("which decision"), "abad decisions lists them")
+				return hintf(usagef("NAME is missing"), "abad decisions lists them")
 			}
 			if c.Bool("prune") {
 				return pruneDecision(c)
@@ -121,7 +121,7 @@ var (
 // the outcome. If there is a function to take part, it calls that first.
 func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Context, string) (T, error)) error {
 	if c.Bool("fresh") && (takePart != nil || c.Bool("wait")) {
-		return usagef("--fresh shows the present state, so it takes neither a value nor --wait")
+		return usagef("--fresh reads the current state, so it cannot be combined with a value or --wait")
 	}
 	connect := newClient
 	if takePart != nil {
@@ -264,7 +264,7 @@ func propose(c *cli.Context) error {
 		return err
 	}
 	if c.NArg() == 0 {
-		return hintf(usagef("which agreement"), "abad agree capital byzantium proposes a value")
+		return hintf(usagef("NAME is missing"), "abad agree capital byzantium proposes a value")
 	}
 	if c.NArg() == 1 {
 		return agreements.show(c, nil)
@@ -318,7 +318,7 @@ func attest(c *cli.Context) error {
 		return err
 	}
 	if c.NArg() == 0 {
-		return hintf(usagef("which topic"), "abad attest release/1.4 VALUE says that release/1.4 is VALUE")
+		return hintf(usagef("TOPIC is missing"), "abad attest release/1.4 VALUE attests that release/1.4 is VALUE")
 	}
 	if c.NArg() == 1 {
 		return attestations.show(c, nil)
@@ -338,7 +338,7 @@ func printAttestation(out io.Writer, a client.Attestation) error {
 	if a.State == "attested" {
 		fmt.Fprintf(w, "value\t%s\n", plain(a.Value))
 	} else {
-		fmt.Fprintf(w, "needed\t%d nodes that say the same\n", a.Needed)
+		fmt.Fprintf(w, "needed\t%d nodes that attest the same value\n", a.Needed)
 	}
 	if len(a.Said) > 0 {
 		fmt.Fprintf(w, "this node\t%s\n", plain(a.Said))

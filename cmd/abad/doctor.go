@@ -98,15 +98,15 @@ func readStore(ctx context.Context, h *home.Home) (found, do string, err error) 
 	case !there && h.First:
 		return "there is none yet: the node has never run", "", nil
 	case !there:
-		return "", "put it back, or start the node: it keeps silent until that is safe, and fetches everything from the others",
-			errors.New("it is gone, and the node has run")
+		return "", "put it back, or start the node: it fetches everything from its peers, and does not vote until that is safe",
+			errors.New("it is missing, although the node has run before")
 	}
 	r, err := node.Inspect(ctx, h.Data(), member.Keys(h.Roster), nil)
 	err = errors.Join(err, h.ChownStore())
 	if err == nil && len(r.Problems) > 0 {
 		err = fmt.Errorf("%w: %s", store.ErrDamaged, r.Problems[0])
 	}
-	return fmt.Sprintf("%d blocks with %d values, all whole", r.Height, r.Values), wayOut(err), err
+	return fmt.Sprintf("%d blocks with %d values, all intact", r.Height, r.Values), wayOut(err), err
 }
 
 const (
@@ -135,7 +135,7 @@ func checkHealth(c *cli.Context) error {
 		return err
 	}
 	if c.String("home") == "" {
-		return hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	conf, err := home.ReadConfig(c.String("home"))
 	if err != nil {
@@ -194,7 +194,7 @@ func ofHome(ctx context.Context, dir, url string) error {
 	if err != nil {
 		return nil
 	}
-	roster, err := home.ParseRoster("the roster of "+url, []byte(eras.Roster))
+	roster, err := home.ParseRoster("the membership from "+url, []byte(eras.Roster))
 	if err != nil {
 		return nil
 	}

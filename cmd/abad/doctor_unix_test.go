@@ -28,7 +28,7 @@ func TestDoctorFindsAFlippedByte(t *testing.T) {
 		out, _ := program(t, "doctor", "--home", d.home).Output() // it returns an error if a check fails
 		return string(out)
 	}
-	if told := doctor(); !strings.Contains(told, " with 3 values, all whole") {
+	if told := doctor(); !strings.Contains(told, " with 3 values, all intact") {
 		t.Fatalf("a sound store:\n%s", told)
 	}
 	for _, value := range []string{small, large} {

@@ -57,15 +57,15 @@ func follow(c *cli.Context) error {
 	conf.WitnessInterval = c.Duration("witness-interval")
 	switch {
 	case conf.Dir == "":
-		return hintf(usagef("--home is missing"), "it is a new directory for the copy; ABAD_HOME can name one too")
+		return hintf(usagef("--home is missing"), "pass a new directory for the follower with --home DIR, or set ABAD_HOME")
 	case conf.Roster == "":
-		return hintf(usagef("--key is missing"), "it is the cluster.toml of the cluster, from somebody you trust")
+		return hintf(usagef("--key is missing"), "it is the cluster.toml of the cluster, from a source that you trust")
 	case !strings.HasSuffix(conf.Roster, ".toml"):
 		return hintf(usagef("--key: a follower needs the file cluster.toml"), "every node has it in its home, and it is not secret")
 	case conf.Tiles == "" && (conf.Origin != "" || conf.Policy != "" || c.IsSet("tiles") && !blankVariable("ABAD_TILES")):
 		return hintf(usagef("--tiles is missing"), "it is a directory for the files of the transparency log")
 	case conf.Tiles != "" && conf.Origin == "" && conf.Policy == "":
-		return hintf(usagef("--origin is missing"), "it is the name of the transparency log for ever, like logs.example/minutes")
+		return hintf(usagef("--origin is missing"), "it is the permanent name of the transparency log, such as logs.example/minutes")
 	case conf.WitnessInterval < time.Second || conf.WitnessInterval > 24*time.Hour:
 		return hintf(usagef("--witness-interval: %v is not between 1s and 24h", conf.WitnessInterval), "divide a day by the witness's daily quota of requests")
 	case conf.Origin != "":
@@ -110,7 +110,7 @@ func followedURLs(c *cli.Context) (urls []string, err error) {
 		}
 	}
 	if len(urls) == 0 {
-		return nil, hintf(usagef("--api is missing"), "%s does not say where the APIs of the nodes are", c.String("key"))
+		return nil, hintf(usagef("--api is missing"), "%s lists no API addresses", c.String("key"))
 	}
 	return urls, nil
 }

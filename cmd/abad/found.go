@@ -48,10 +48,10 @@ func makeCard(c *cli.Context) error {
 	}
 	dir := c.String("home")
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "abad identity --home a --address alice.example:7400 makes the home a")
+		return hintf(usagef("--home is missing"), "abad identity --home a --address alice.example:7400 creates the home in the directory a")
 	}
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) && c.String("address") == "" {
-		return hintf(usagef("--address is missing"), "it is where the other members reach this node, like alice.example:7400")
+		return hintf(usagef("--address is missing"), "it is the address at which peers reach this node, such as alice.example:7400")
 	}
 	card, err := home.NewCard(dir, c.String("address"), c.Int("api-port"), rand.Reader)
 	if errors.Is(err, fs.ErrExist) {
@@ -64,9 +64,9 @@ func makeCard(c *cli.Context) error {
 		return err
 	}
 	w := c.App.ErrWriter
-	fmt.Fprintf(w, "abad: send this line to all other members\n")
-	fmt.Fprintf(w, "abad: to found a cluster, put theirs into one file with it, then: abad bootstrap --home %s FILE\n", text.Word(dir))
-	fmt.Fprintf(w, "abad: to join a cluster that runs, get %s from a member that wants this node, then: abad join --home %s %[1]s\n", home.ChangeFile, text.Word(dir))
+	fmt.Fprintf(w, "abad: send this node identity to all other members\n")
+	fmt.Fprintf(w, "abad: to bootstrap a cluster, put all members' identities in one file, then run: abad bootstrap --home %s FILE\n", text.Word(dir))
+	fmt.Fprintf(w, "abad: to join a running cluster, get %s from a member that has approved this node, then run: abad join --home %s %[1]s\n", home.ChangeFile, text.Word(dir))
 	return nil
 }
 
@@ -102,7 +102,7 @@ func found(c *cli.Context) error {
 	}
 	dir, file := c.String("home"), c.Args().First()
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "abad identity makes it")
+		return hintf(usagef("--home is missing"), "abad identity creates the home")
 	}
 	data, err := text.Read(file, maxCards)
 	if err != nil {
@@ -110,7 +110,7 @@ func found(c *cli.Context) error {
 	}
 	cards, err := home.ParseCards(text.FileName(file), data)
 	if err != nil {
-		return hintf(usageError{err}, "ask for the card again: abad identity --home DIR prints it")
+		return hintf(usageError{err}, "ask for the node identity again: abad identity --home DIR prints it")
 	}
 	flag := flagOrFormer(c, "protocol-version", "rules")
 	rules := c.Int(flag)
@@ -122,7 +122,7 @@ func found(c *cli.Context) error {
 	}
 	f, err := home.FoundBy(dir, cards, bft.Rules(rules))
 	if err != nil {
-		return hintf(err, "a home comes from abad identity, and founds one cluster")
+		return hintf(err, "create the home with abad identity; each home can bootstrap only one cluster")
 	}
 	q, err := bft.NewQuorum(len(cards))
 	if err != nil {
@@ -141,10 +141,10 @@ func found(c *cli.Context) error {
 		fmt.Fprintf(w, "abad:   %d  %s%s\n", i, m.Addr, own)
 	}
 	if q.Faulty() == 0 {
-		fmt.Fprintf(w, "abad: with fewer than 4 members, each of them will know the whole key of the cluster\n")
+		fmt.Fprintf(w, "abad: with fewer than 4 members, each of them will know the cluster's entire private key\n")
 	}
-	fmt.Fprintf(w, "abad: compare the line above with all others, for example by telephone: it must be the same everywhere\n")
-	fmt.Fprintf(w, "abad: then: abad start --home %s\n", text.Word(dir))
+	fmt.Fprintf(w, "abad: compare the fingerprint above with all other members, for example by phone: it must be the same for everyone\n")
+	fmt.Fprintf(w, "abad: then run: abad start --home %s\n", text.Word(dir))
 	suggestAccess(c)
 	return nil
 }
@@ -182,16 +182,16 @@ func recoverShare(c *cli.Context) error {
 		return err
 	}
 	if c.String("home") == "" {
-		return hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
-	ctx, cancel := context.WithTimeoutCause(c.Context, c.Duration("timeout"), fmt.Errorf("too few other nodes have answered within %v", c.Duration("timeout")))
+	ctx, cancel := context.WithTimeoutCause(c.Context, c.Duration("timeout"), fmt.Errorf("too few peers answered within %v", c.Duration("timeout")))
 	defer cancel()
 	err := node.Recover(ctx, c.String("home"))
 	if errors.Is(err, keygen.ErrRefused) {
-		return hintf(err, "take coin.key from your backup of the home")
+		return hintf(err, "restore coin.key from your backup of the home")
 	}
 	if err == nil {
-		fmt.Fprintf(c.App.ErrWriter, "abad: the share is back: abad start --home %s\n", text.Word(c.String("home")))
+		fmt.Fprintf(c.App.ErrWriter, "abad: recovered the key share; start the node with: abad start --home %s\n", text.Word(c.String("home")))
 	}
 	return err
 }
@@ -236,7 +236,7 @@ func adoptBundle(c *cli.Context) error {
 		return err
 	}
 	for _, g := range done.Barred {
-		fmt.Fprintf(c.App.ErrWriter, "abad: the token %s was revoked, and stays so: remove it from the bundle too, or a new home would accept it\n", g.Name)
+		fmt.Fprintf(c.App.ErrWriter, "abad: the token %s was revoked and remains revoked: remove it from the bundle too, or a new home would accept it\n", g.Name)
 	}
 	if c.Bool("json") {
 		return printJSON(c, map[string]any{"home": c.String("home"), "created": done.Made})

@@ -56,7 +56,7 @@ func printValue(c *cli.Context) (err error) {
 			return name.explain(err)
 		}
 		if t.key != nil && seal.Is(e.Value) && e.Sealed != api.SealedOpen {
-			fmt.Fprintln(c.App.ErrWriter, "abad: no node shows a text of this sealed value; that it has none is not proved")
+			fmt.Fprintln(c.App.ErrWriter, "abad: no node returned a plaintext for this sealed value; its absence is not proved")
 		}
 		switch {
 		case c.Bool("json"):
@@ -64,7 +64,7 @@ func printValue(c *cli.Context) (err error) {
 		case e.Sealed == api.SealedOpen:
 			e.Value = e.Text
 		case e.Sealed != "":
-			return hintf(fmt.Errorf("the value is sealed and has no text: %s", text.Printable(e.Sealed.Reason())), "--json shows its bytes")
+			return hintf(fmt.Errorf("the value is sealed and has no plaintext: %s", text.Printable(e.Sealed.Reason())), "--json shows its bytes")
 		}
 		_, err = verbatim(c.App.Writer).Write(e.Value)
 		return err
@@ -87,7 +87,7 @@ func sealedToAnEarlierKey(c *cli.Context, node *client.Client, t trust, name val
 	}
 	shown, err := t.text(p)
 	if err != nil {
-		return e, hintf(fmt.Errorf("the text of this sealed value cannot be checked: %w", err), "give --key a cluster.toml, or the key that the cluster had then")
+		return e, hintf(fmt.Errorf("the plaintext of this sealed value cannot be verified: %w", err), "pass a cluster.toml as --key, or the key that the cluster had at the time")
 	}
 	if len(p.IndexProof) == 0 {
 		err = client.ErrIndexUnproved
@@ -102,7 +102,7 @@ func numberArgument(c *cli.Context, name string) (uint64, error) {
 	}
 	number, err := strconv.ParseUint(text.Trim(c.Args().First()), 10, 64)
 	if err != nil || number == 0 {
-		return 0, usagef("%s: %q is not a number from 1 on", name, c.Args().First())
+		return 0, usagef("%s: %q is not a positive integer", name, c.Args().First())
 	}
 	return number, nil
 }
@@ -165,7 +165,7 @@ func latestBlock(c *cli.Context, node *client.Client) (b api.Block, err error) {
 		return b, err
 	}
 	if s.Height == 0 {
-		return b, hintf(errors.New("there is no block yet"), "abad submit makes one")
+		return b, hintf(errors.New("there is no block yet"), "abad submit creates one")
 	}
 	b, err = node.CertifiedBlock(c.Context, s.Height)
 	if refusal, ok := errors.AsType[*client.Error](err); ok && refusal.Code == api.CodeUncertified && s.Certified > 0 && s.Certified < s.Height {

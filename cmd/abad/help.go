@@ -250,9 +250,9 @@ func showCompletion(c *cli.Context) error {
 			return err
 		}
 	case "":
-		return hintf(usagef("no shell"), "abad completion %s", strings.Join(shells, "|"))
+		return hintf(usagef("the shell is missing"), "abad completion %s", strings.Join(shells, "|"))
 	default:
-		return usagef("%q is none of the shells %s", shell, strings.Join(shells, ", "))
+		return usagef("unknown shell %q: must be one of %s", shell, strings.Join(shells, ", "))
 	}
 	_, err := fmt.Fprint(c.App.Writer, text)
 	return err

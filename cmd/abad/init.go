@@ -80,9 +80,9 @@ func initCluster(c *cli.Context) error {
 	fmt.Fprintf(w, "abad: this command was the trusted dealer of the threshold keys: it knew all of them for a moment and kept none\n")
 	if len(options.Hosts) > 1 {
 		for i, host := range options.Hosts {
-			fmt.Fprintf(w, "abad: copy %s to %s and to nobody else\n", homes[i], host)
+			fmt.Fprintf(w, "abad: copy %s to %s and nowhere else\n", homes[i], host)
 		}
-		fmt.Fprintf(w, "abad: then delete them here: each has the secrets of its node\n")
+		fmt.Fprintf(w, "abad: then delete them here: each contains its node's private keys\n")
 		fmt.Fprintf(w, "abad: start each node on its machine: abad start --home %s\n", text.Word(filepath.Base(homes[0])))
 	} else {
 		fmt.Fprintf(w, "abad: start each node with: abad start --home %s\n", text.Word(homes[0]))
@@ -114,7 +114,7 @@ func warnOfOccupants(ctx context.Context, dirs []string, errs io.Writer) {
 func initOptions(c *cli.Context) (home.CreateOptions, error) {
 	o := home.CreateOptions{Dir: c.String("dir"), Port: c.Int("port"), APIPort: c.Int("api-port"), TLS: c.Bool("tls")}
 	if o.Dir == "" {
-		return o, hintf(usagef("--dir is missing"), "abad init --dir cluster makes cluster/node0 and so on")
+		return o, hintf(usagef("--dir is missing"), "abad init --dir cluster creates cluster/node0 and so on")
 	}
 	var err error
 	if o.Nodes, err = nodesFlag(c); err != nil {
@@ -133,7 +133,7 @@ func initOptions(c *cli.Context) (home.CreateOptions, error) {
 	}
 	for _, name := range []string{"port", "api-port"} {
 		if port := c.Int(name); port < 1 || port > 65535 {
-			return o, usagef("--%s: %d is not a port: those go from 1 to 65535", name, port)
+			return o, usagef("--%s: %d is not a valid port: must be 1 to 65535", name, port)
 		}
 	}
 	return o, nil
@@ -153,7 +153,7 @@ func readHosts(spec string) (hosts []string, err error) {
 		}
 	}
 	if len(hosts) == 0 {
-		return nil, usagef("--hosts: %s has no host in it", text.FileName(spec))
+		return nil, usagef("--hosts: %s contains no host", text.FileName(spec))
 	}
 	return hosts, nil
 }

@@ -136,7 +136,7 @@ func (t trust) check(check func(*coin.PublicKey) error) error {
 		for i, former := range slices.Backward(t.roster.Former) {
 			if former.Key.String() != t.key.String() && check(former.Key) == nil {
 				return hintf(fmt.Errorf("it is signed by the key of era %d, and the cluster has changed its key since", i+1),
-					"former members may still be able to sign with that key, so get the proof again from a node. If you have kept it safe since then, give --key %s", former.Key)
+					"former members may still be able to sign with that key, so get a new proof from a node. If the proof has been stored safely since then, pass --key %s", former.Key)
 			}
 		}
 	}
@@ -144,8 +144,8 @@ func (t trust) check(check func(*coin.PublicKey) error) error {
 	case !errors.Is(err, proof.ErrOtherSigner):
 		return err
 	case t.roster != nil:
-		return hintf(fmt.Errorf("%w: it is signed by a key that this cluster.toml does not list, and so is of another cluster or newer than the file (step: %s)", proof.ErrInvalid, proof.StepKey),
-			"give --key the present cluster.toml of its cluster")
+		return hintf(fmt.Errorf("%w: it is signed by a key that this cluster.toml does not list, so it is from another cluster or newer than the file (step: %s)", proof.ErrInvalid, proof.StepKey),
+			"pass its cluster's current cluster.toml as --key")
 	}
-	return hintf(err, "with a cluster.toml as --key, abad verify can tell which; a node makes a proof under the present key at any time")
+	return hintf(err, "with a cluster.toml as --key, abad verify can tell which; a node can issue a proof under the current key at any time")
 }

@@ -66,14 +66,14 @@ func runLocal(c *cli.Context) error {
 	if err := atMost(c, 0); err != nil {
 		return err
 	}
-	dir, stop := c.String("dir"), "ctrl-C"
+	dir, stop := c.String("dir"), "Ctrl-C"
 	if dir == "" {
 		temp, err := os.MkdirTemp("", "abad-local-")
 		if err != nil {
 			return err
 		}
 		defer os.RemoveAll(temp)
-		dir, stop = temp, "ctrl-C, which also deletes the log; --dir DIR keeps it"
+		dir, stop = temp, "Ctrl-C, which also deletes the log; --dir DIR keeps it"
 	}
 	homes, err := localHomes(c, dir)
 	if err != nil {
@@ -107,9 +107,9 @@ func withPorts(ctx context.Context, homes []lab.Home, errs io.Writer) (own []lab
 	if len(own) < quorum.Wait() {
 		reason := reasons[0]
 		if more := len(reasons) - 1; more > 0 {
-			reason += fmt.Sprintf("; %d more cannot either", more)
+			reason += fmt.Sprintf("; nor can %d more", more)
 		}
-		return nil, hintf(errors.New(reason), "stop what runs there, for example with ctrl-C in its terminal; abad init --port and --api-port make a cluster with other ports")
+		return nil, hintf(errors.New(reason), "stop the process that uses the port, for example with Ctrl-C in its terminal; or create a cluster on other ports with abad init --port and --api-port")
 	}
 	for _, reason := range reasons {
 		fmt.Fprintln(errs, "abad:", reason)
@@ -130,14 +130,14 @@ func localHomes(c *cli.Context, dir string) ([]lab.Home, error) {
 	if len(homes) > 0 {
 		if c.IsSet("nodes") && nodes != len(homes) {
 			return nil, hintf(usagef("--nodes: %s has a cluster of %d nodes, not %d", dir, len(homes), nodes),
-				"leave --nodes out to start it, or give another --dir")
+				"omit --nodes to start it, or choose another --dir")
 		}
 		return homes, nil
 	}
 	want := lab.Ports{Peer: defaultPort, API: defaultAPIPort}
 	homes, took, err := lab.Create(dir, nodes, lab.Founded, want)
 	if err == nil && took != want {
-		fmt.Fprintf(c.App.ErrWriter, "abad: the ports from %d and %d on are not all free: taking those from %d and %d on\n",
+		fmt.Fprintf(c.App.ErrWriter, "abad: some ports starting at %d and %d are in use: using %d and %d instead\n",
 			want.Peer, want.API, took.Peer, took.API)
 	}
 	return homes, err
@@ -154,7 +154,7 @@ func banner(homes []lab.Home, of int, stop string, ready bool) string {
 	env := filepath.Join(dir, home.OperatorDir, home.EnvFile)
 	if _, err := os.Stat(env); err == nil {
 		submit = ". " + text.Word(env) + " && " + submit
-		watch += ", which warns of the certificate; the token is in " + env
+		watch += ", which will warn about the TLS certificate; the token is in " + env
 	} else if api != defaultAPI {
 		submit = "ABAD_API=" + api + " " + submit
 	}
@@ -208,7 +208,7 @@ func runPlay(c *cli.Context) error {
 	}
 	first := c.Int("port")
 	if first < 0 || first > 65536-lab.PlayPorts {
-		return usagef("--port: %d is no port", first)
+		return usagef("--port: %d is not a valid port", first)
 	}
 	if first == 0 || !freeport.Free(first, lab.PlayPorts) {
 		took, err := freeport.Reserve(lab.PlayPorts)
@@ -216,19 +216,19 @@ func runPlay(c *cli.Context) error {
 			return err
 		}
 		if first != 0 {
-			fmt.Fprintf(c.App.ErrWriter, "abad: the ports from %d on are not all free: taking those from %d on\n", first, took)
+			fmt.Fprintf(c.App.ErrWriter, "abad: some ports starting at %d are in use: using %d instead\n", first, took)
 		}
 		first = took
 	}
 	return lab.Play(c.Context, first, c.App.Writer, func(url string) {
-		fmt.Fprintf(c.App.ErrWriter, "abad: four nodes and their hosts are ready\n\n   play   %s in a browser\n   stop   ctrl-C, which deletes everything\n", url)
+		fmt.Fprintf(c.App.ErrWriter, "abad: four nodes and their hosts are ready\n\n   play   %s in a browser\n   stop   Ctrl-C, which deletes everything\n", url)
 	})
 }
 
 func runPlayHost(c *cli.Context) error {
 	var h play.Host
 	if err := json.Unmarshal([]byte(c.Args().First()), &h); err != nil {
-		return usagef("what the host needs to know: %v", err)
+		return usagef("invalid host configuration: %v", err)
 	}
 	return h.Run(c.Context)
 }
@@ -321,7 +321,7 @@ func generalsOptions(c *cli.Context) (o generals.Options, err error) {
 		return o, usageError{err}
 	}
 	if c.Bool("real") && (o.Lost > 0 || c.IsSet("seed")) {
-		return o, hintf(usagef("--real takes neither --seed nor --messengers-lost"), "the network of this machine does what it likes, and loses nothing for long")
+		return o, hintf(usagef("--real cannot be combined with --seed or --messengers-lost"), "a real network is not reproducible, and lost messages are retransmitted")
 	}
 	return o, nil
 }
@@ -340,7 +340,7 @@ func replayFlags(c *cli.Context, seed uint64) string {
 // brokenPromise returns an error if the protocol broke a promise.
 func brokenPromise(r *generals.Report) error {
 	if r.Protected() && r.Outcome() != generals.Agreed {
-		return errors.New("n > 3t, and the loyal generals did not agree: this is a bug of this program")
+		return errors.New("n > 3t, and the loyal generals did not agree: this is a bug in abad")
 	}
 	return nil
 }

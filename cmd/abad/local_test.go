@@ -152,7 +152,7 @@ func TestLocalOnBusyPorts(t *testing.T) {
 	if err := r.cmd.Wait(); err != nil {
 		t.Fatalf("local ended with %v:\n%s", err, r.log)
 	}
-	for _, line := range []string{"abad: the ports from 7400 and 7500 on are not all free", `node1 | `, `msg="node stopped"`} {
+	for _, line := range []string{"abad: some ports starting at 7400 and 7500 are in use", `node1 | `, `msg="node stopped"`} {
 		if !strings.Contains(r.log.String(), line) {
 			t.Errorf("no %q in:\n%s", line, r.log)
 		}

@@ -56,15 +56,15 @@ func printLog(c *cli.Context) error {
 	}
 	for _, name := range []string{"limit", "last"} {
 		if n := c.Int(name); n < 0 || n == 0 && c.IsSet(name) {
-			return usagef("--%s: %d is not a number of values over 0", name, n)
+			return usagef("--%s: %d is not a positive integer", name, n)
 		}
 	}
 	limit, last := c.Int("limit"), c.Int("last")
 	if last > 0 && (c.IsSet("from") || limit > 0 && !c.Bool("follow")) {
-		return usagef("--last says where to start and how many values to print, so it takes neither --from nor --limit")
+		return usagef("--last sets both the start and the number of values, so it cannot be combined with --from or --limit")
 	}
 	if c.Bool("fresh") && c.Bool("follow") {
-		return usagef("--follow waits for all values that come, so it takes no --fresh")
+		return usagef("--follow waits for all new values, so it cannot be combined with --fresh")
 	}
 	node, err := newClient(c)
 	if err != nil {

@@ -49,8 +49,8 @@ func TestLogLast(t *testing.T) {
 		{"--last 3", "37 38 39 "},
 		{"--last 3 --follow --limit 3", "37 38 39 "},
 		{"--last 3 --follow --limit 2", "37 38 "},
-		{"--last 3 --limit 2", "--last says where to start and how many values to print, so it takes neither --from nor --limit"},
-		{"--last 0", "--last: 0 is not a number of values over 0"},
+		{"--last 3 --limit 2", "--last sets both the start and the number of values, so it cannot be combined with --from or --limit"},
+		{"--last 0", "--last: 0 is not a positive integer"},
 	} {
 		if got, _ := ask(strings.Fields(test.args)...); got != test.want {
 			t.Errorf("%s: %q, not %q", test.args, got, test.want)

@@ -44,9 +44,9 @@ func (l *logPipe) Write(line []byte) (int, error) {
 		return len(line), nil
 	}
 	if l.lost > 0 {
-		notice := `level=WARN msg="nobody took the log, and lines are lost" lines=%d` + "\n"
+		notice := `level=WARN msg="log output was blocked: lines were dropped" lines=%d` + "\n"
 		if line[0] == '{' {
-			notice = `{"level":"WARN","msg":"nobody took the log, and lines are lost","lines":%d}` + "\n"
+			notice = `{"level":"WARN","msg":"log output was blocked: lines were dropped","lines":%d}` + "\n"
 		}
 		fmt.Fprintf(l.file, notice, l.lost)
 		l.lost = 0

@@ -45,7 +45,7 @@ func memberCommand() *cli.Command {
 					return err
 				}
 				if c.NArg() < least {
-					return usagef("this takes%s", args)
+					return usagef("missing arguments: expected%s", args)
 				}
 				return wantMembers(c, func(cards []home.Card) ([]home.Card, error) { return change(c.Args().Slice(), cards) })
 			},
@@ -157,7 +157,7 @@ func memberCommand() *cli.Command {
 // memberHome reads a home. Its node may be about to get its share of a new key.
 func memberHome(c *cli.Context) (*home.Home, error) {
 	if c.String("home") == "" {
-		return nil, hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return nil, hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	return home.LoadWithoutShare(c.String("home"))
 }
@@ -165,7 +165,7 @@ func memberHome(c *cli.Context) (*home.Home, error) {
 func memberNumber(text string, cards []home.Card) (int, error) {
 	i, err := strconv.Atoi(text)
 	if err != nil || i < 0 || i >= len(cards) {
-		return 0, fmt.Errorf("%q is no node: they are 0 to %d", text, len(cards)-1)
+		return 0, fmt.Errorf("invalid node number %q: must be 0 to %d", text, len(cards)-1)
 	}
 	return i, nil
 }
@@ -192,7 +192,7 @@ func rekeyMember(c *cli.Context) error {
 		if c.Bool("keep-key") {
 			flags += " --keep-key"
 		}
-		fmt.Fprintf(c.App.ErrWriter, "abad: the others run: abad member replace %s %d %s\n", flags, h.Self, card)
+		fmt.Fprintf(c.App.ErrWriter, "abad: the other members must run: abad member replace %s %d %s\n", flags, h.Self, card)
 	}
 	return err
 }
@@ -208,12 +208,12 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 		return usageError{err}
 	}
 	wants := home.Change{After: h.Roster.Hash(), Members: cards, KeepKey: c.Bool("keep-key")}
-	if _, err := home.ParseChange("the new list", wants.Encode()); err != nil {
+	if _, err := home.ParseChange("the new membership", wants.Encode()); err != nil {
 		return usageError{err}
 	}
 	err = member.Want(h, wants, func(replaced *home.Change) error {
 		if replaced != nil {
-			fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: there is one at a time\n", replaced.Fingerprint())
+			fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: only one can be pending at a time\n", replaced.Fingerprint())
 		}
 		return printBefore(c, "fingerprint", wants.Fingerprint())
 	})
@@ -222,9 +222,9 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 	}
 	w := c.App.ErrWriter
 	printMembers(w, wants, h.Roster)
-	fmt.Fprintf(w, "abad: %d members that stay have to want this. Compare the line above with theirs: it must be the same\n", h.Roster.Quorum().Wait())
+	fmt.Fprintf(w, "abad: %d remaining members must approve this change. Compare the fingerprint above with theirs: it must be the same\n", h.Roster.Quorum().Wait())
 	if len(member.Joiners(wants, h.Roster)) > 0 && c.Command.Name != "rekey" {
-		fmt.Fprintf(w, "abad: a new home needs the file %s, and then runs: abad join --home DIR FILE\n", home.ChangeFile)
+		fmt.Fprintf(w, "abad: each new member needs the file %s, and then runs: abad join --home DIR FILE\n", home.ChangeFile)
 	}
 	return nil
 }
@@ -256,9 +256,9 @@ func printMembers(w io.Writer, wants home.Change, old home.Roster) {
 		}
 	}
 	if wants.KeepKey {
-		fmt.Fprintf(w, "abad: any %d of today's shares can still sign with that key: wipe the homes of those who leave, and all old copies of homes\n", old.Group.Threshold())
+		fmt.Fprintf(w, "abad: any %d of the current shares can still sign with that key: wipe the homes of departing members, and all old copies of homes\n", old.Group.Threshold())
 		if q.Amplify() < old.Group.Threshold() {
-			fmt.Fprintf(w, "abad: as soon as enough members want this, any %d of the next members can sign with it, also if the change is given up\n", q.Amplify())
+			fmt.Fprintf(w, "abad: as soon as enough members approve, any %d of the next members can sign with it, even if the change is aborted\n", q.Amplify())
 		}
 	}
 }
@@ -316,9 +316,9 @@ func showMembers(c *cli.Context) error {
 		return err
 	}
 	if wants.After != h.Roster.Hash() {
-		return hintf(fmt.Errorf("%s has a change for earlier members, and does nothing", home.ChangeFile), "abad member abort --home %s deletes it", text.Word(h.Dir))
+		return hintf(fmt.Errorf("%s refers to an earlier membership and has no effect", home.ChangeFile), "abad member abort --home %s deletes it", text.Word(h.Dir))
 	}
-	fmt.Fprintf(c.App.ErrWriter, "abad: this home wants the change %s\n", wants.Fingerprint())
+	fmt.Fprintf(c.App.ErrWriter, "abad: this member has approved the change %s\n", wants.Fingerprint())
 	printMembers(c.App.ErrWriter, *wants, h.Roster)
 	return nil
 }
@@ -337,7 +337,7 @@ func joinCommand() *cli.Command {
 				return notOne(c, "FILE")
 			}
 			if c.String("home") == "" {
-				return hintf(usagef("--home is missing"), "abad identity makes it")
+				return hintf(usagef("--home is missing"), "abad identity creates the home")
 			}
 			data, err := text.Read(c.Args().First(), maxCards)
 			if err != nil {
@@ -350,7 +350,7 @@ func joinCommand() *cli.Command {
 			before, _ := home.LoadJoining(c.String("home")) // if the home is wrong, Join says why
 			err = home.Join(c.String("home"), change)
 			if errors.Is(err, home.ErrFounded) {
-				return hintf(err, "make a new home with abad identity")
+				return hintf(err, "create a new home with abad identity")
 			}
 			if err != nil {
 				return err
@@ -358,9 +358,9 @@ func joinCommand() *cli.Command {
 			if err := printFact(c, "fingerprint", change.Fingerprint()); err != nil {
 				return err
 			}
-			fmt.Fprintf(c.App.ErrWriter, "abad: compare the line above with that of the members. Then: abad start --home %s\n", text.Word(c.String("home")))
+			fmt.Fprintf(c.App.ErrWriter, "abad: compare the fingerprint above with that of the members, then run: abad start --home %s\n", text.Word(c.String("home")))
 			if before != nil && before.Cluster != change.ID() && store.Free(before.Journal()) != nil {
-				fmt.Fprintln(c.App.ErrWriter, "abad: the node still runs with the list from before: stop it first")
+				fmt.Fprintln(c.App.ErrWriter, "abad: the node is still running with the previous membership: stop it first")
 			}
 			suggestAccess(c)
 			return nil
@@ -400,7 +400,7 @@ func askMembers(c *cli.Context) error {
 	fmt.Fprintln(w)
 	printKeys(w, "", eras)
 	if len(m.Changes) == 0 {
-		fmt.Fprintln(w, "\nnobody wants a change")
+		fmt.Fprintln(w, "\nno membership change is pending")
 	}
 	for _, change := range m.Changes {
 		printChange(w, change, m)
@@ -426,7 +426,7 @@ func printKeys(w io.Writer, prefix string, e api.Eras) {
 		key := text.Printable(fmt.Sprintf("%.16s", last.Key))
 		switch {
 		case shown == 0:
-			fmt.Fprintf(w, "%sthe cluster has the key %s... since era %d\n", prefix, key, first.Era)
+			fmt.Fprintf(w, "%sthe cluster has had the key %s... since era %d\n", prefix, key, first.Era)
 		case first.Era == last.Era:
 			fmt.Fprintf(w, "%sit had %s... in era %d\n", prefix, key, first.Era)
 		default:
@@ -436,14 +436,14 @@ func printKeys(w io.Writer, prefix string, e api.Eras) {
 }
 
 func printChange(w io.Writer, c api.Change, now api.Members) {
-	fmt.Fprintf(w, "\nchange %s\n%d of %d needed members want it\n", text.Printable(c.Fingerprint), c.Yes, now.Needed)
+	fmt.Fprintf(w, "\nchange %s\n%d of %d required approvals\n", text.Printable(c.Fingerprint), c.Yes, now.Needed)
 	if c.KeepKey {
 		fmt.Fprintln(w, "the cluster keeps its key")
 	} else {
 		fmt.Fprintln(w, "the cluster gets a new key")
 	}
 	if c.Error != "" {
-		fmt.Fprintf(w, "it cannot be made: %s\n", text.Printable(c.Error))
+		fmt.Fprintf(w, "it cannot be applied: %s\n", text.Printable(c.Error))
 	}
 	for i, m := range c.Members {
 		is := ""
@@ -453,19 +453,19 @@ func printChange(w io.Writer, c api.Change, now api.Members) {
 		case m.Node == nil:
 			is = "new"
 		case slices.Contains(c.Wanted, *m.Node):
-			is = "wants it"
+			is = "approved"
 		default:
-			is = "does not want it yet"
+			is = "not yet approved"
 		}
 		switch {
 		case m.Ready:
-			is += ", is ready"
+			is += ", ready"
 		case m.Node == nil && m.Here:
-			is += ", is here"
+			is += ", participating"
 		case m.Node == nil && m.Error != "":
-			is += ", is not here yet: " + text.Printable(m.Error)
+			is += ", not participating yet: " + text.Printable(m.Error)
 		case m.Node == nil && slices.Contains(c.Wanted, now.Node) && (!c.KeepKey || c.Yes >= now.Needed): // until then the node does not look
-			is += ", is not here yet"
+			is += ", not participating yet"
 		}
 		fmt.Fprintf(w, "%d\t%s\t%s\n", i, text.Printable(m.Addr), is)
 	}

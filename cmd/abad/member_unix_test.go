@@ -38,9 +38,9 @@ client=$!
 die node1
 card=$(abad identity --home erin --address $PEER4 --api-port ${API4##*:})
 for i in 0 2 3; do abad member replace --home node$i 1 $card >> fingerprints; done
-until abad member --api $API0 | grep -q "^3 of 3 needed members want it"; do sleep 0.1; done
+until abad member --api $API0 | grep -q "^3 of 3 required approvals"; do sleep 0.1; done
 abad member --api $API3 > shown
-grep -q "new, is not here yet" shown && grep -q "leaves" shown
+grep -q "new, not participating yet" shown && grep -q "leaves" shown
 abad join --home erin node0/next-members.txt >> fingerprints
 test $(sort -u fingerprints | wc -l) = 1
 go erin
@@ -54,7 +54,7 @@ go frank
 until grep -q msg=founding frank.log; do sleep 0.1; done
 for home in node0 erin node2 node3; do abad member add --home $home --keep-key $card; done
 abad join --home frank erin/next-members.txt 2> told
-grep -q "still runs with the list from before" told
+grep -q "still running with the previous membership" told
 die frank
 go frank
 sleep 0.$((RANDOM % 10))

@@ -77,7 +77,7 @@ func (name valueArg) explain(err error) error {
 	}
 	if refused.Status == http.StatusNotFound {
 		if refused.Hint = "abad submit prints the id of each value"; !name.fresh {
-			refused.Hint += "; with --fresh, no block of any node is missed"
+			refused.Hint += "; with --fresh, the lookup covers the blocks of all nodes"
 		}
 	}
 	return err
@@ -94,9 +94,9 @@ func printProof(c *cli.Context) error {
 	case c.Bool("at") && name.at == nil:
 		return usagef("--at: %q is not a position like 12.3", name.given)
 	case format == "tlog" && (c.Bool("at") || c.Bool("json")):
-		return usagef("--format tlog takes neither --at nor --json")
+		return usagef("--format tlog cannot be combined with --at or --json")
 	case format == "tlog" && c.String("key") != os.Getenv(keyVariable):
-		return hintf(usagef("--key cannot check a proof in the format tlog"), "abad verify --policy does")
+		return hintf(usagef("--key cannot verify a proof in the tlog format"), "use abad verify --policy")
 	case format == "tlog":
 		return withCheckingClient(c, func(node *client.Client) error { return name.explain(printTlogProof(c, node, name.id)) })
 	}
@@ -110,14 +110,14 @@ func printProof(c *cli.Context) error {
 		}
 		opening, err := openingOf(c.Context, node, p)
 		if err != nil {
-			fmt.Fprintf(c.App.ErrWriter, "abad: the proof does not show the text of this sealed value: %s\n", text.OneLine(err.Error()))
+			fmt.Fprintf(c.App.ErrWriter, "abad: the proof does not reveal the plaintext of this sealed value: %s\n", text.OneLine(err.Error()))
 		}
 		document := openedProof{p, opening}
 		if t.key != nil && opening != "" {
 			if _, err := t.text(document); errors.Is(err, proof.ErrInvalid) {
 				return err
 			} else if err != nil {
-				fmt.Fprintf(c.App.ErrWriter, "abad: the opening is not checked: %v\n", err)
+				fmt.Fprintf(c.App.ErrWriter, "abad: the opening was not verified: %v\n", err)
 			}
 		}
 		return json.NewEncoder(c.App.Writer).Encode(document)
@@ -135,9 +135,9 @@ func proofOf(c *cli.Context, node *client.Client, name valueArg) (api.Proof, err
 	case is && name.at != nil && (refused.Status == http.StatusNotFound || refused.Status == http.StatusGone):
 		return node.ProofAt(c.Context, *name.at)
 	case is && name.at != nil && refused.Code == api.CodeUnsure:
-		refused.Hint = "if you mean the position and no id, say --at"
+		refused.Hint = "if you mean a position rather than an id, use --at"
 	case err == nil && name.at != nil:
-		fmt.Fprintf(c.App.ErrWriter, "abad: this is the value with the id %q, at %d.%d; for the value at that position, say --at\n", name.given, p.Block, p.Index)
+		fmt.Fprintf(c.App.ErrWriter, "abad: this is the value with the id %q, at %d.%d; for the value at that position, use --at\n", name.given, p.Block, p.Index)
 	case err == nil:
 		warnOfOthers(c, node, name.id)
 	}
@@ -147,6 +147,6 @@ func proofOf(c *cli.Context, node *client.Client, name valueArg) (api.Proof, err
 // warnOfOthers tells the user if an id names several values.
 func warnOfOthers(c *cli.Context, node *client.Client, id batch.ValueID) {
 	if v, err := node.Find(c.Context, id); err == nil && v.Others {
-		fmt.Fprintln(c.App.ErrWriter, "abad: several values have this id, and this is the first one; name the others by their positions")
+		fmt.Fprintln(c.App.ErrWriter, "abad: several values have this id, and this is the first one; refer to the others by position")
 	}
 }

@@ -48,13 +48,13 @@ func reopen(c *cli.Context) error {
 	}
 	switch {
 	case c.IsSet("cluster") && c.IsSet("after"):
-		return usagef("--cluster looks and --after acts: one at a time")
+		return usagef("--cluster and --after cannot be combined: --cluster only inspects, and --after applies the restart")
 	case c.IsSet("cluster"):
 		return lookBeforeReopen(c)
 	case c.IsSet("after"):
 		return reopenHome(c)
 	}
-	return hintf(usagef("--cluster is missing"), "with it this command says whether the log has to be reopened, and with which line")
+	return hintf(usagef("--cluster is missing"), "with --cluster, this command reports whether a forced restart is needed, and what to run")
 }
 
 // standing is the state of a node, which may be running or stopped.
@@ -175,7 +175,7 @@ func reopenHome(c *cli.Context) error {
 	}
 	w, old, last := c.App.ErrWriter, h.Roster.Ended, ended.Last()
 	if slices.Equal(old, ended) {
-		fmt.Fprintf(w, "%s goes on after block %d already: start the node\n", h.Dir, last.Height)
+		fmt.Fprintf(w, "%s already continues after block %d: start the node\n", h.Dir, last.Height)
 		return nil
 	}
 	ran := old // the ended eras of the last era in which the node may have voted
@@ -183,30 +183,30 @@ func reopenHome(c *cli.Context) error {
 		ran = old[:len(old)-1]
 	}
 	if len(ended) < len(old) || !ended.Extends(ran) {
-		return hintf(fmt.Errorf("%s is in era %d already, which goes on after block %s", h.Dir, old.Era(), old.Last()),
-			"if the other nodes are right, put their %s in the place of this one: the node will be silent at first", filepath.Join(h.Dir, home.ClusterFile))
+		return hintf(fmt.Errorf("%s is already in era %d, which continues after block %s", h.Dir, old.Era(), old.Last()),
+			"if the other nodes are right, replace %s with their copy: the node will not vote at first", filepath.Join(h.Dir, home.ClusterFile))
 	}
 	st, err := lookAtStore(h, ended)
 	switch {
 	case errors.Is(err, ledger.ErrEra) && st.Last.Height > last.Height:
-		return hintf(fmt.Errorf("the node has block %d, and the log would go on after block %d: nothing is given up that a node still has", st.Last.Height, last.Height),
-			"run abad reopen --cluster again, with this node among the others. If they have gone on already, move %s away, and run this line again", h.Data())
+		return hintf(fmt.Errorf("the node has block %d, but the log would continue after block %d: refusing to discard a block that a node still has", st.Last.Height, last.Height),
+			"run abad reopen --cluster again, including this node. If the other nodes have already restarted, move %s away, and run this command again", h.Data())
 	case errors.Is(err, ledger.ErrEra):
-		return hintf(err, "compare the line with the one that abad reopen --cluster gives")
+		return hintf(err, "compare the command with the one that abad reopen --cluster prints")
 	case err != nil:
 		return err
 	case st.Next:
-		return hintf(fmt.Errorf("the members have changed after block %d, and the log was not reopened", last.Height), "start the node: it follows the others by itself")
+		return hintf(fmt.Errorf("the membership changed after block %d, and there was no forced restart", last.Height), "start the node: it catches up automatically")
 	}
 	if st.Forgotten > ended.Forgotten() {
 		ended[len(ended)-1].Forgotten = min(st.Forgotten, last.Height)
-		return hintf(fmt.Errorf("the node does not know the values of blocks up to %d any more, and all nodes must remember the same", st.Forgotten),
-			"run this for all homes, with the highest last number that one of them asks for: %s", ended.Command("DIR"))
+		return hintf(fmt.Errorf("the node has pruned the values of blocks up to %d, and all nodes must agree on what is pruned", st.Forgotten),
+			"run this for every home, ending in the highest number that any of them asks for: %s", ended.Command("DIR"))
 	}
 	if err := h.Reopen(ended); err != nil {
 		return err
 	}
-	fmt.Fprintf(w, "%s goes on after block %d, in era %d: start the node when all homes do\n", h.Dir, last.Height, ended.Era())
+	fmt.Fprintf(w, "%s continues after block %d, in era %d: start the node once this has been run for every home\n", h.Dir, last.Height, ended.Era())
 	return nil
 }
 
@@ -289,34 +289,34 @@ func (o outlook) fits(st standing) bool {
 // must not be reopened.
 func (o outlook) advise(c *cli.Context) error {
 	may, dark := o.quorum.Faulty(), len(o.unknown)+o.left
-	why := fmt.Sprintf("%d of %d nodes have lost their stores, and %d may", len(o.lost), o.quorum.All(), may)
+	why := fmt.Sprintf("%d of %d nodes have lost their stores, and the cluster tolerates %d", len(o.lost), o.quorum.All(), may)
 	if o.left > 0 {
 		why += fmt.Sprintf("; %d were not asked", o.left)
 	}
 	start := o.ended.Last()
 	if o.last.Height < start.Height {
-		why = fmt.Sprintf("the log goes on after block %d, and no node that was asked has it", start.Height)
+		why = fmt.Sprintf("the log continues after block %d, and no node that was asked has it", start.Height)
 	}
 	w := c.App.ErrWriter
 	if len(o.late) > 0 {
-		fmt.Fprintf(w, "%s missed a change of the members. Run no line for these homes: when the others work, start their nodes, and those that are still members follow by themselves\n", strings.Join(o.late, ", "))
+		fmt.Fprintf(w, "%s missed a membership change. Do not run the command for these homes: start their nodes once the cluster is working, and those that are still members catch up automatically\n", strings.Join(o.late, ", "))
 	}
 	switch {
 	case len(o.lost)+dark > may || o.last.Height < start.Height: // the log must be reopened
 	case len(o.apart) > 0:
-		fmt.Fprintf(w, "the log was reopened after block %d, and not yet at %s: stop them, run this for the home of each, and start them:\n", start.Height, strings.Join(o.apart, ", "))
+		fmt.Fprintf(w, "the forced restart after block %d has not been applied to %s yet: stop them, run this for the home of each, and start them:\n", start.Height, strings.Join(o.apart, ", "))
 		return printLines(c, o.ended, o.away)
 	case len(o.lost) == 0:
 		return fmt.Errorf("not needed: no node has lost its store")
 	default:
-		return fmt.Errorf("not needed: %s: they come back by themselves", why)
+		return fmt.Errorf("not needed: %s: they recover automatically", why)
 	}
 	if silent := append(slices.Clone(o.unknown), o.unasked...); len(silent) > 0 || o.left > may {
 		if len(silent) > 0 {
-			why += ". Nothing is known of " + strings.Join(silent, ", ")
+			why += ". State unknown for " + strings.Join(silent, ", ")
 		}
 		return hintf(fmt.Errorf("%s", why),
-			"start all nodes, also those without a store, and ask all of them: perhaps the log goes on by itself. Whose machine is gone for good can be left out of --cluster, if that is a list of URLs")
+			"start all nodes, including those without a store, and query all of them: the log may continue without a forced restart. If --cluster is a list of URLs, you can omit nodes whose machines are permanently lost")
 	}
 	next := append(slices.Clone(o.ended), o.last)
 	next[len(next)-1].Forgotten = min(o.forgot, o.last.Height)
@@ -328,20 +328,20 @@ func (o outlook) advise(c *cli.Context) error {
 	}
 	whole := o.old == o.quorum.All()
 	if whole {
-		why = "the stores are those of the first release, which had another protocol"
+		why = "the stores are from the first release, which used a different protocol"
 	}
 	fmt.Fprintln(w, why)
 	if whole {
 		fmt.Fprintf(w, "the last block is %d, at %s\n", o.last.Height, strings.Join(o.having, ", "))
 	} else if o.last.Height > 0 {
-		fmt.Fprintf(w, "the last block that is left is %d, at %s; what came after it is lost, also where clients have receipts\n", o.last.Height, strings.Join(o.having, ", "))
+		fmt.Fprintf(w, "the last surviving block is %d, at %s; all later blocks are lost, even if clients have receipts for them\n", o.last.Height, strings.Join(o.having, ", "))
 	} else {
-		fmt.Fprintln(w, "no block is left: the log begins anew, also where clients have receipts")
+		fmt.Fprintln(w, "no block survives: the log starts from scratch, even if clients have receipts")
 	}
 	if forgotten := next.Last().Forgotten; forgotten > 0 {
-		fmt.Fprintf(w, "some nodes have pruned the values up to block %d: the log does not notice if somebody submits one of them again\n", forgotten)
+		fmt.Fprintf(w, "some nodes have pruned the values up to block %d: resubmitting one of them is not detected as a duplicate\n", forgotten)
 	}
-	fmt.Fprintln(w, "to go on, stop all nodes, run this for the home of each, and start them:")
+	fmt.Fprintln(w, "to continue, stop all nodes, run this for the home of each, and start them:")
 	return printLines(c, next, o.homes)
 }
 

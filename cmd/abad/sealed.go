@@ -48,16 +48,16 @@ func trustedKey(c *cli.Context) (*coin.PublicKey, error) {
 
 // getKey makes sure that there is a key to seal to, before any value is read.
 func (s *submitter) getKey(ctx context.Context, trusted bool) error {
-	ctx, cancel := context.WithDeadlineCause(ctx, s.deadline(), fmt.Errorf("no key to seal to after %v", s.timeout))
+	ctx, cancel := context.WithDeadlineCause(ctx, s.deadline(), fmt.Errorf("no encryption key received after %v", s.timeout))
 	defer cancel()
 	if _, err := s.node.SealingKey(ctx); err != nil {
 		if !trusted && (ctx.Err() != nil || errors.Is(err, client.ErrNoKey)) {
-			return hintf(err, "give the cluster's key, or its cluster.toml, with --key; or all nodes of one cluster with --api")
+			return hintf(err, "pass the cluster's public key or its cluster.toml with --key, or list all nodes of one cluster in --api")
 		}
 		return apiError(s.url, err)
 	}
 	if !trusted && oneNode(s.url) {
-		fmt.Fprintln(s.errs, "abad: the key is this node's word: if it is faulty, it can read what you seal. --key takes one that you trust")
+		fmt.Fprintln(s.errs, "abad: the encryption key comes from this node alone: if the node is faulty, it can read what you seal. Pass a trusted key with --key")
 	}
 	return nil
 }
@@ -123,7 +123,7 @@ func (p openedProof) checkText(key *coin.PublicKey) ([]byte, error) {
 	return proof.CheckText(key, p.Proof, opening)
 }
 
-var errOtherText = fmt.Errorf("%w: the sealed value has another text", proof.ErrInvalid)
+var errOtherText = fmt.Errorf("%w: the sealed value has a different plaintext", proof.ErrInvalid)
 
 // verifyText checks that a value is in the log, and that the cluster has opened it to this text.
 func (s *submitter) verifyText(ctx context.Context, claim api.Proof, sent []byte) error {
@@ -132,7 +132,7 @@ func (s *submitter) verifyText(ctx context.Context, claim api.Proof, sent []byte
 		opening, err = openingOf(ctx, s.node, claim)
 	}
 	if err != nil {
-		return fmt.Errorf("value %s is in block %d, and the node does not show its text: %w", claim.ID, claim.Block, err)
+		return fmt.Errorf("value %s is in block %d, but the node does not return its plaintext: %w", claim.ID, claim.Block, err)
 	}
 	shown, err := openedProof{claim, opening}.checkText(s.key)
 	if err == nil && !bytes.Equal(shown, sent) {

@@ -147,7 +147,7 @@ func TestBlockedLogDoesNotStopTheNode(t *testing.T) {
 	log.Write([]byte("{}\n"))
 	write.Close()
 	rest, err := io.ReadAll(read)
-	if want := `{"level":"WARN","msg":"nobody took the log, and lines are lost","lines":3}` + "\n{}\n"; string(rest) != want || err != nil {
+	if want := `{"level":"WARN","msg":"log output was blocked: lines were dropped","lines":3}` + "\n{}\n"; string(rest) != want || err != nil {
 		t.Errorf("the log goes on with %q, %v", rest, err)
 	}
 }

@@ -99,11 +99,11 @@ func simulate(c *cli.Context) error {
 		count = math.MaxUint64
 	}
 	if c.Int("jobs") < 1 {
-		return usagef("--jobs: %d seeds at a time", c.Int("jobs"))
+		return usagef("--jobs: %d is not a positive integer", c.Int("jobs"))
 	}
 	if c.IsSet("trace") {
 		if count != 1 {
-			return usagef("--trace shows one seed, not %d", count)
+			return usagef("--trace records one seed, not %d", count)
 		}
 		return traceSeed(c, o)
 	}
@@ -231,7 +231,7 @@ func explain(c *cli.Context) error {
 		return err
 	}
 	if c.NArg() == 0 {
-		return hintf(usagef("which trace"), "abad sim --seed 1 --trace FILE writes one")
+		return hintf(usagef("FILE is missing"), "abad sim --seed 1 --trace FILE writes one")
 	}
 	trace, err := readTrace(c.Args().First())
 	if err != nil {
@@ -242,7 +242,7 @@ func explain(c *cli.Context) error {
 		return r.Kind != "" && (view.Epoch == 0 || r.Epoch == view.Epoch) && (view.Slot < 0 || r.Slot == view.Slot)
 	}
 	if (view.Epoch > 0 || view.Slot >= 0) && !slices.ContainsFunc(trace, about) {
-		return hintf(errors.New("the run has no message about this epoch and slot"), "n nodes have the slots 0 to n-1, and the epochs begin with 1")
+		return hintf(errors.New("the run has no message about this epoch and slot"), "slots are numbered from 0 to n-1, and epochs from 1")
 	}
 	if err := sim.Explain(c.App.Writer, trace, view); err != nil {
 		return err
@@ -262,7 +262,7 @@ func readTrace(name string) (trace []sim.Record, err error) {
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
 	if trace, err = sim.ReadTrace(text.NewReader(file)); err != nil {
-		return nil, hintf(fmt.Errorf("%q: %w", text.FileName(name), err), "abad sim --trace FILE writes one; for a game of abad sim play there is abad sim replay")
+		return nil, hintf(fmt.Errorf("%q: %w", text.FileName(name), err), "abad sim --trace FILE writes one; for a game from abad sim play, use abad sim replay")
 	}
 	return trace, nil
 }

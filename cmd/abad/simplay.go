@@ -52,7 +52,7 @@ func simPlay(c *cli.Context) error {
 	}
 	port := c.Int("port")
 	if port < 0 || port > 65535 {
-		return usagef("--port: %d is no port", port)
+		return usagef("--port: %d is not a valid port", port)
 	}
 	place, err := gamePlace(c)
 	if err != nil {
@@ -63,12 +63,12 @@ func simPlay(c *cli.Context) error {
 		if listener, err = net.Listen("tcp", freeport.Addr(0)); err != nil {
 			return err
 		}
-		fmt.Fprintf(c.App.ErrWriter, "abad: port %d is not free: taking another\n", port)
+		fmt.Fprintf(c.App.ErrWriter, "abad: port %d is in use: using a free port instead\n", port)
 	}
 	server := &http.Server{Handler: web.Handler(), ReadTimeout: 2 * time.Minute, WriteTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10}
 	defer context.AfterFunc(c.Context, func() { server.Close() })()
 	fmt.Fprintf(c.App.Writer, "http://%s/%s\n", listener.Addr(), place)
-	fmt.Fprintln(c.App.ErrWriter, "abad: open this address in a browser; ctrl-C stops")
+	fmt.Fprintln(c.App.ErrWriter, "abad: open this address in a browser; press Ctrl-C to stop")
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return err
 	}
@@ -115,7 +115,7 @@ func simReplay(c *cli.Context) error {
 		return err
 	}
 	if c.NArg() == 0 {
-		return hintf(usagef("which game"), "play one with abad sim play, and copy the address of the page")
+		return hintf(usagef("TRACE is missing"), "play one with abad sim play, and copy the URL of the page")
 	}
 	var story strings.Builder // of a trace that turns out not to fit, nothing is printed
 	g, err := replay(c.Context, c.Args().First(), func(l play.Line) {
@@ -171,7 +171,7 @@ func replay(ctx context.Context, arg string, tell func(play.Line)) (*play.Game, 
 	case errors.Is(err, play.ErrVersion):
 		return nil, hintf(err, "it needs the version that it was played with")
 	case errors.Is(err, play.ErrTrace), errors.Is(err, play.ErrDamaged):
-		return nil, hintf(err, "copy the whole address of the page, after a move")
+		return nil, hintf(err, "copy the whole URL of the page, after a move")
 	}
 	return g, err
 }

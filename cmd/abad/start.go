@@ -51,7 +51,7 @@ func startNode(c *cli.Context) error {
 	hangups := hangups()
 	dir := c.String("home")
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "abad init makes homes; ABAD_HOME can name one too")
+		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME; abad init creates homes")
 	}
 	options := daemonOptions(c)
 	if file := c.String(lab.FlagNetwork); file != "" {
@@ -95,13 +95,13 @@ func startHint(err error, dir string) error {
 	var file *fs.PathError
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && errors.As(err, &file) && filepath.Base(file.Path) == home.CoinKeyFile:
-		return hintf(err, "if the members have founded the cluster together, abad recover-share --home %s gets it from the others. Otherwise take it from your copy of the home", text.Word(dir))
+		return hintf(err, "if the cluster was bootstrapped by distributed key generation, abad recover-share --home %s recovers it from the peers. Otherwise restore it from your backup of the home", text.Word(dir))
 	case errors.Is(err, home.ErrOwner):
 		return hintf(err, "start it with sudo -u, or with User= of the service, or give the home to root (chown -R)")
 	case errors.Is(err, server.ErrNoToken):
 		return hintf(err, "abad token new --home %s --role operate NAME", text.Word(dir))
 	case errors.Is(err, access.ErrCertificate):
-		return hintf(err, "abad access --home %s makes a new one; get one of your own from where it came", text.Word(dir))
+		return hintf(err, "abad access --home %s creates a new one; if you supplied your own, get a new one from its issuer", text.Word(dir))
 	case errors.As(err, &socket) && socket.Op == "listen" && socket.Net == "tcp":
 		return listenHint(err, "api")
 	case errors.As(err, &socket) && socket.Op == "listen":
@@ -161,7 +161,7 @@ func logLevelCommand() *cli.Command {
 			}
 			level := c.Args().First()
 			if level != "" && !slices.Contains(levels, level) {
-				return usagef("%q is none of %s", level, strings.Join(levels, ", "))
+				return usagef("unknown log level %q: must be one of %s", level, strings.Join(levels, ", "))
 			}
 			node, err := newOwnClient(c)
 			if err != nil {

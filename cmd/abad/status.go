@@ -122,9 +122,9 @@ func busy(err error) bool {
 func printStatus(out io.Writer, s api.Status) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	if s.Node < 0 {
-		fmt.Fprintf(w, "node\ta read-only follower of %d nodes, which survive %d faulty\n", s.Nodes, s.Faulty)
+		fmt.Fprintf(w, "node\ta read-only follower of %d nodes, tolerating %d faulty\n", s.Nodes, s.Faulty)
 	} else {
-		fmt.Fprintf(w, "node\t%d of %d, which survive %d faulty\n", s.Node, s.Nodes, s.Faulty)
+		fmt.Fprintf(w, "node\t%d of %d, tolerating %d faulty\n", s.Node, s.Nodes, s.Faulty)
 	}
 	fmt.Fprintf(w, "cluster\t%s, era %d\n", s.Cluster.Short(), s.Era)
 	fmt.Fprintf(w, "ready\t%s\n", yesNo(s.Ready))
@@ -138,20 +138,20 @@ func printStatus(out io.Writer, s api.Status) error {
 	fmt.Fprintf(w, "hash\t%v\n", s.Hash)
 	fmt.Fprintf(w, "certified\t%d\n", s.Certified)
 	if s.NewRules > 0 {
-		fmt.Fprintf(w, "rules\t%d; once all members run this release, abad member renew brings rules %d\n", s.Rules, s.NewRules)
+		fmt.Fprintf(w, "rules\t%d; once all members run this release, abad member renew activates protocol version %d\n", s.Rules, s.NewRules)
 	}
 	if s.Behind > 0 {
 		fmt.Fprintf(w, "behind\t%d\n", s.Behind)
 	}
 	switch {
 	case s.Stuck && s.Converted != nil:
-		fmt.Fprintln(w, "silent\tuntil abad reopen, because the store is that of the first release")
+		fmt.Fprintln(w, "silent\tnot voting until a forced restart (abad reopen), because the store is from the first release")
 	case s.Stuck:
-		fmt.Fprintf(w, "silent\tfor ever, because more nodes have lost their stores than the %d that may fail: see abad reopen\n", s.Faulty)
+		fmt.Fprintf(w, "silent\tcannot recover, because more nodes have lost their stores than the %d that may fail: see abad reopen\n", s.Faulty)
 	case s.Silent == math.MaxUint64:
-		fmt.Fprintln(w, "silent\tuntil enough of the others have said how far they are, because its memory was lost")
+		fmt.Fprintln(w, "silent\trecovering: not voting until enough peers have reported their progress, because its store was lost")
 	case s.Silent > 0:
-		fmt.Fprintf(w, "silent\tup to epoch %d, because its memory was lost; the others make these blocks by themselves\n", s.Silent)
+		fmt.Fprintf(w, "silent\trecovering: not voting through epoch %d, because its store was lost; its peers commit these blocks automatically\n", s.Silent)
 	}
 	if s.Halted != "" {
 		fmt.Fprintf(w, "halted\t%s\n", text.Printable(strings.Join(s.Unready, "; ")))
@@ -159,7 +159,7 @@ func printStatus(out io.Writer, s api.Status) error {
 		fmt.Fprintf(w, "unready\t%s\n", text.Printable(strings.Join(s.Unready, "; ")))
 	}
 	if i := s.Integrity; i != nil && i.Corrupt > 0 {
-		fmt.Fprintf(w, "corrupt\t%d records wait for a good copy, of blocks %v\n", i.Corrupt, i.Blocks)
+		fmt.Fprintf(w, "corrupt\t%d records await repair, in blocks %v\n", i.Corrupt, i.Blocks)
 	}
 	if i := s.Integrity; i != nil && i.Repaired > 0 {
 		fmt.Fprintf(w, "repaired\t%d records or files: check the disk\n", i.Repaired)
@@ -170,7 +170,7 @@ func printStatus(out io.Writer, s api.Status) error {
 		if off < 0 {
 			which = "behind"
 		}
-		fmt.Fprintf(w, "clock\t%v %s those of the other nodes: set it\n", off.Abs(), which)
+		fmt.Fprintf(w, "clock\t%v %s those of the other nodes: synchronize it\n", off.Abs(), which)
 	}
 	if s.Node >= 0 {
 		fmt.Fprintf(w, "epochs\t%s\n", openEpochs(s))
@@ -266,12 +266,12 @@ func whyNot(s survey.Survey) error {
 		return hintf(err, strangerHint)
 	}
 	if n := s.Nodes(); n > 0 && len(s.Answers) > n {
-		return hintf(err, "it has %d members, and %d addresses were given. abad access --home DIR, with the home of a member, updates those in the directory operator", n, len(s.Answers))
+		return hintf(err, "it has %d members, and %d addresses were given. abad access --home DIR, run on a member's home, updates the addresses in the operator directory", n, len(s.Answers))
 	}
 	if first := s.Answers[0].Err; s.Nodes() == 0 && !errors.Is(first, syscall.ECONNREFUSED) && client.Hint(first) != "" {
 		return hintf(err, "%s", client.Hint(first)) // the cause may be here
 	}
-	return hintf(err, "abad doctor --home DIR, on the machine of a node, looks for the cause")
+	return hintf(err, "run abad doctor --home DIR on a node's machine to find the cause")
 }
 
 // surveyWithin asks all nodes. It repeats this until there are no problems, or the time
@@ -343,7 +343,7 @@ func showTop(c *cli.Context) error {
 		return err
 	}
 	if !c.IsSet("cluster") {
-		return hintf(usagef("--cluster is missing"), "it names the nodes: the directory of a cluster on this machine, as abad local prints it, or URLs of APIs with commas")
+		return hintf(usagef("--cluster is missing"), "pass the directory of a local cluster, as printed by abad local, or comma-separated API URLs")
 	}
 	targets, err := clusterTargets(c)
 	if err != nil {

@@ -87,7 +87,7 @@ func submit(c *cli.Context) error {
 		return err
 	}
 	if c.Bool("verify") && !c.IsSet("key") {
-		return hintf(usagef("--verify needs --key"), "take the key, or cluster.toml, from somebody you trust")
+		return hintf(usagef("--verify needs --key"), "get the key, or cluster.toml, from a source that you trust")
 	}
 	key, err := trustedKey(c)
 	if err != nil {
@@ -100,7 +100,7 @@ func submit(c *cli.Context) error {
 	defer node.Close()
 	// Submissions would wait for a node that is down. This reports an error if it is
 	// down from the start.
-	connecting, cancel := context.WithDeadlineCause(c.Context, began.Add(timeout), fmt.Errorf("nothing was submitted: no node has answered within %v", timeout))
+	connecting, cancel := context.WithDeadlineCause(c.Context, began.Add(timeout), fmt.Errorf("nothing was submitted: no node answered within %v", timeout))
 	defer cancel()
 	status, err := node.Status(connecting)
 	if err != nil && !busy(err) {
@@ -155,11 +155,11 @@ func idFlag(c *cli.Context) (*batch.ValueID, error) {
 		return nil, nil
 	}
 	if c.Bool("sealed") {
-		return nil, hintf(usagef("--id does not go with --sealed: each sealing makes another value, so the log would take the text twice"),
+		return nil, hintf(usagef("--id cannot be combined with --sealed: each encryption produces a different value, so the plaintext could be appended twice"),
 			"abad proof ID tells whether a sealed value is in the log")
 	}
 	if c.NArg() > 1 || c.Args().First() == "-" {
-		return nil, usagef("--id names one value, and there are more")
+		return nil, usagef("--id applies to a single value, but several were given")
 	}
 	id, err := batch.ParseID(c.String("id"))
 	if err != nil {
@@ -384,7 +384,7 @@ func (s *submitter) printOutcome(o outcome) {
 		fmt.Fprintf(s.errs, "abad: error: value %d has the id %s, and may or may not be decided\n", s.count, unsettled.ID)
 	case s.gone != nil: // the same reason as before
 	case errors.Is(err, text.ErrNotText):
-		s.gone = hintf(fmt.Errorf("standard input: %w", err), "abad submit --file - submits all its bytes as one value; - takes lines of text, and has submitted %d", s.count-s.failed)
+		s.gone = hintf(fmt.Errorf("standard input: %w", err), "abad submit --file - submits all its bytes as one value; - reads lines of text, and has submitted %d", s.count-s.failed)
 	case !s.many:
 		s.gone = err
 	case ofOneValue(err):
@@ -439,7 +439,7 @@ func givenValues(c *cli.Context) (iter.Seq2[[]byte, error], error) {
 	file := c.String("file")
 	switch {
 	case c.IsSet("file") && c.NArg() > 0:
-		return nil, usagef("--file and values on the command line exclude each other")
+		return nil, usagef("--file cannot be combined with values on the command line")
 	case c.IsSet("file"):
 		data, err := readValue(file)
 		if err != nil {
@@ -452,7 +452,7 @@ func givenValues(c *cli.Context) (iter.Seq2[[]byte, error], error) {
 		in, err := text.Open(text.Dash)
 		return valueLines(in, c.App.ErrWriter), err
 	case slices.Contains(c.Args().Slice(), text.Dash):
-		fmt.Fprintln(c.App.ErrWriter, "abad: warning: beside other values, - is a value itself, and standard input is not read")
+		fmt.Fprintln(c.App.ErrWriter, "abad: warning: when given with other values, - is a literal value, and standard input is not read")
 	}
 	return func(yield func([]byte, error) bool) {
 		for _, arg := range c.Args().Slice() {
@@ -476,7 +476,7 @@ func readValue(name string) ([]byte, error) {
 		return nil, fmt.Errorf("--file: %w", err)
 	}
 	if len(data) > batch.MaxSize {
-		return nil, fmt.Errorf("--file: %s is longer than any value can be, %d bytes", text.FileName(name), batch.MaxSize)
+		return nil, fmt.Errorf("--file: %s exceeds the maximum value size of %d bytes", text.FileName(name), batch.MaxSize)
 	}
 	return data, nil
 }
@@ -500,7 +500,7 @@ func textValue(data []byte, errs io.Writer) ([]byte, error) {
 		err = errors.New("it is neither UTF-8 nor Latin-1") // like one hash in twenty
 	}
 	if err != nil {
-		fmt.Fprintf(errs, "abad: warning: standard input: %v. The value has all its bytes, also a last line end\n", err)
+		fmt.Fprintf(errs, "abad: warning: standard input: %v. The value keeps every byte, including a trailing newline\n", err)
 		return data, nil
 	}
 	value := bytes.TrimRight(text.Clean(data), "\n")
@@ -508,7 +508,7 @@ func textValue(data []byte, errs io.Writer) ([]byte, error) {
 		return nil, errors.New("standard input has no value")
 	}
 	if !utf8.Valid(value) {
-		fmt.Fprintln(errs, "abad: warning: standard input is not UTF-8. The value has its bytes, but line ends as in a text")
+		fmt.Fprintln(errs, "abad: warning: standard input is not UTF-8. The value keeps its bytes, but line endings are normalized")
 	}
 	return value, nil
 }
@@ -516,7 +516,7 @@ func textValue(data []byte, errs io.Writer) ([]byte, error) {
 // valueLines iterates over the values in the lines of standard input.
 func valueLines(in io.Reader, errs io.Writer) iter.Seq2[[]byte, error] {
 	warn := func(doubt string) {
-		fmt.Fprintf(errs, "abad: warning: %s. Each line is one value as it is; --file - makes one of all the input\n", doubt)
+		fmt.Fprintf(errs, "abad: warning: %s. Each line is submitted as is, as one value; --file - submits the whole input as one\n", doubt)
 	}
 	return func(yield func([]byte, error) bool) {
 		for line, err := range text.Split(in, batch.MaxSize, warn) {

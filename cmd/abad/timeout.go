@@ -49,7 +49,7 @@ func addTimeout(command *cli.Command) {
 func timeoutFlag(c *cli.Context) (time.Duration, error) {
 	d := c.Duration("timeout")
 	if d <= 0 {
-		return 0, usagef("--timeout: %v is not a time to wait", d)
+		return 0, usagef("--timeout: %v is not a positive duration", d)
 	}
 	return d, nil
 }

@@ -41,7 +41,7 @@ func TestTimeoutHoldsForEveryCommand(t *testing.T) {
 		"submit": {"x", "--sealed x"}, "log": {"", "-f", "--last 1", "--fresh"}, "get": {"x"}, "proof": {"x", "--format tlog x"}, "vote": {"x yes"},
 		"decision": {"x", "--prune x"}, "agree": {"x", "x y"}, "attest": {"x", "x y"}, "backup": {filepath.Join(t.TempDir(), "b")}, "status": {"", "--wait 1h"},
 	}
-	late, address := regexp.MustCompile(`(timed out after|has answered within) 20ms`), deaf(t)
+	late, address := regexp.MustCompile(`(timed out after|no node answered within) 20ms`), deaf(t)
 	for _, command := range newApp().Commands {
 		has := func(name string) bool {
 			return slices.ContainsFunc(command.Flags, func(f cli.Flag) bool { return f.Names()[0] == name })
@@ -87,7 +87,7 @@ func TestCommandsSayWhichAddressTheyUse(t *testing.T) {
 	if err != nil || strings.Count(out, "\n") != 3 || !strings.Contains(errs, "abad: "+urls[0]+": ") || !strings.Contains(errs, "; trying "+urls[1]) {
 		t.Errorf("%v\n%s%s", err, out, errs)
 	}
-	if _, errs, _ := runInProcess(t, "log-level", "--api", both); !strings.Contains(errs, "only to the first address, "+urls[0]) {
+	if _, errs, _ := runInProcess(t, "log-level", "--api", both); !strings.Contains(errs, "only the first address, "+urls[0]) {
 		t.Error(errs)
 	}
 	if _, _, err := runInProcess(t, "get", "--fresh", "--api", urls[1], "x"); err == nil || strings.Contains(err.(hintedError).hint, "--fresh") {

@@ -108,16 +108,16 @@ func tlogCard(c *cli.Context) error {
 	if _, err := fmt.Fprint(c.App.Writer, card); err != nil {
 		return err
 	}
-	fmt.Fprintln(c.App.ErrWriter, "abad: send these two lines to all other members; abad tlog policy takes the cards of all")
+	fmt.Fprintln(c.App.ErrWriter, "abad: send this witness identity (both lines) to all other members; abad tlog policy needs the identities of all members")
 	return nil
 }
 
 func tlogPolicy(c *cli.Context) error {
 	switch {
 	case !strings.HasSuffix(c.String("key"), ".toml"):
-		return hintf(usagef("--key has to be the file cluster.toml"), "it says how many members may be faulty")
+		return hintf(usagef("--key must be the file cluster.toml"), "it says how many members may be faulty")
 	case c.NArg() == 0:
-		return hintf(usagef("the files with the cards are missing"), "abad tlog identity makes one. A follower that runs has its policy beside the tiles")
+		return hintf(usagef("the witness identity files are missing"), "abad tlog identity creates one. A running follower publishes its policy next to the tiles")
 	}
 	roster, err := home.ReadRoster(c.String("key"))
 	if err != nil {
@@ -134,7 +134,7 @@ func tlogPolicy(c *cli.Context) error {
 			return fmt.Errorf("%s: %w", text.FileName(file), err)
 		}
 		if before == len(cards.Witnesses)+len(cards.Logs) {
-			return fmt.Errorf("%s has no card", text.FileName(file))
+			return fmt.Errorf("%s contains no witness identity", text.FileName(file))
 		}
 	}
 	q := roster.Quorum()
@@ -148,7 +148,7 @@ func tlogPolicy(c *cli.Context) error {
 	n := len(policy.Witnesses)
 	fmt.Fprintf(c.App.ErrWriter, "abad: a checkpoint needs the cosignatures of %d of these %d members\n", q.Amplify(), n)
 	if spare := n - q.Amplify(); spare < q.Faulty() {
-		fmt.Fprintf(c.App.ErrWriter, "abad: the cluster survives %d faulty, and the checkpoints only %d: that takes %d cards\n", q.Faulty(), spare, q.Deliver())
+		fmt.Fprintf(c.App.ErrWriter, "abad: the cluster tolerates %d faulty, but the checkpoints only %d: matching the cluster requires %d witnesses\n", q.Faulty(), spare, q.Deliver())
 	}
 	return nil
 }
@@ -157,11 +157,11 @@ func tlogPolicy(c *cli.Context) error {
 func tlogHint(err error, conf node.FollowConfig) error {
 	switch {
 	case errors.Is(err, transparency.ErrNoCard):
-		return hintf(err, "abad tlog identity --home %s prints it, and abad tlog policy takes it with those of the others", text.Word(conf.Dir))
+		return hintf(err, "abad tlog identity --home %s prints it, and abad tlog policy combines it with those of the other members", text.Word(conf.Dir))
 	case errors.Is(err, transparency.ErrNoPolicy):
 		return hintf(err, "start it with --policy, or with the --home that has signed so far. To sign alone, remove that file")
 	case errors.Is(err, transparency.ErrOtherLog):
-		return hintf(err, "is --key that of the right cluster? If the log was reopened without blocks that were signed, it needs a new origin, home and directory")
+		return hintf(err, "check that --key belongs to the right cluster. If a forced restart dropped blocks that were already signed, the log needs a new origin, home and directory")
 	case errors.Is(err, transparency.ErrPruned):
 		return hintf(err, "move %s away, and add a node or follower that has all values to --api. With the members' --policy, their tiles are copied", text.Word(filepath.Join(conf.Dir, home.DataDir)))
 	case errors.Is(err, tiles.ErrDiffers):
@@ -177,7 +177,7 @@ func tlogHint(err error, conf node.FollowConfig) error {
 const proofPatience = 30 * time.Second
 
 func fetchTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) ([]byte, error) {
-	slow := time.AfterFunc(3*time.Second, func() { fmt.Fprintln(c.App.ErrWriter, "abad: waiting for a checkpoint that has the value") })
+	slow := time.AfterFunc(3*time.Second, func() { fmt.Fprintln(c.App.ErrWriter, "abad: waiting for a checkpoint that includes the value") })
 	defer slow.Stop()
 	for began := time.Now(); ; {
 		data, err := follower.TlogProof(c.Context, id)
@@ -191,7 +191,7 @@ func fetchTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) (
 func printTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) error {
 	data, err := fetchTlogProof(c, follower, id)
 	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Code == api.CodeUnknownPath {
-		return hintf(fmt.Errorf("%s is of a release without transparency logs", c.String("api")), "ask a follower that was started with --tiles")
+		return hintf(fmt.Errorf("%s runs a release without transparency logs", c.String("api")), "ask a follower that was started with --tiles")
 	}
 	if err != nil {
 		return err
@@ -201,7 +201,7 @@ func printTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) e
 		_, err = c2sp.Unsigned(p.Note)
 	}
 	if err != nil {
-		return fmt.Errorf("the answer of %s is no proof: %w", c.String("api"), err)
+		return fmt.Errorf("the response from %s is not a proof: %w", c.String("api"), err)
 	}
 	_, err = c.App.Writer.Write(p.Bytes())
 	return err
@@ -232,7 +232,7 @@ func verifyTlog(c *cli.Context) error {
 	}
 	s, err := p.Verify(policy, tiles.Leaf(value))
 	if errors.Is(err, c2sp.ErrLeaf) {
-		return hintf(err, "every byte counts, also a line end. Of a sealed value, the tree has the sealed bytes, and not the text")
+		return hintf(err, "every byte counts, including a trailing newline. For a sealed value, the tree contains the ciphertext, not the plaintext")
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", text.FileName(name), err)

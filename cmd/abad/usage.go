@@ -73,13 +73,13 @@ func refuseAutocorrected(app *cli.App, args []string) error {
 				}
 			}
 			if isOctal(command, flag, value) {
-				return hintf(usagef("%s: %s would be read as an octal number", dashed(flag), value), "leave out the leading zeros")
+				return hintf(usagef("%s: %s would be read as an octal number", dashed(flag), value), "remove the leading zeros")
 			}
 			continue
 		}
 		name, _, _ := strings.Cut(strings.TrimLeft(arg, "-–—−"), "=")
 		if strings.IndexAny(arg, "–—−") == 0 && slices.ContainsFunc(command.Flags, func(f cli.Flag) bool { return slices.Contains(f.Names(), name) }) {
-			return hintf(usagef("%q begins with a long dash, not with that of a flag", arg), "type %s, or write -- before it if it is no flag", dashed(name))
+			return hintf(usagef("%q begins with a long dash instead of a hyphen", arg), "type %s, or write -- before it if it is not a flag", dashed(name))
 		}
 		if strings.ContainsFunc(arg, unicode.IsSpace) { // the shell knew the quotes around this
 			opened = false
@@ -88,7 +88,7 @@ func refuseAutocorrected(app *cli.App, args []string) error {
 		begins := strings.IndexAny(arg, "“„‘") == 0
 		ends := strings.HasSuffix(arg, "”") || strings.HasSuffix(arg, "“") || strings.HasSuffix(arg, "’")
 		if opened && ends && !begins {
-			return hintf(usagef("the shell does not know the quotes “ and ”, and takes each word between them for a value"), `type " or ' instead, or write -- before the first word`)
+			return hintf(usagef("the shell does not recognize the quotes “ and ”, so each word between them would be a separate value"), `type " or ' instead, or write -- before the first word`)
 		}
 		opened = opened || begins && !ends
 	}
@@ -231,7 +231,7 @@ func withUsageHint(action cli.ActionFunc) cli.ActionFunc {
 func checkAddresses(c *cli.Context) error {
 	for _, flag := range []string{"api", "cluster"} {
 		if list := c.String(flag); strings.Contains(list, "://") && text.Redact(list) != list {
-			return hintf(usagef("--%s: %q has a user, a password or a token in it", flag, text.Redact(list)), "give a token with --token or ABAD_TOKEN")
+			return hintf(usagef("--%s: %q contains a user name, a password or a token", flag, text.Redact(list)), "pass a token with --token or ABAD_TOKEN")
 		}
 	}
 	return nil
@@ -247,12 +247,12 @@ func notOf(command *cli.Command, name, why string) string {
 		case *cli.IntFlag:
 			return "is not a whole number"
 		case *cli.DurationFlag:
-			return "is not a time like 30s or 2m"
+			return "is not a duration like 30s or 2m"
 		case *cli.BoolFlag:
 			return "is neither true nor false"
 		}
 	}
-	return "is wrong: " + why
+	return "is invalid: " + why
 }
 
 // dashed returns a flag as it is written.
@@ -281,7 +281,7 @@ func atMost(c *cli.Context, n int) error {
 	if c.NArg() <= n {
 		return nil
 	}
-	return hintf(usagef("unexpected argument %q", c.Args().Get(n)), "%s --help shows what it takes", c.Command.HelpName)
+	return hintf(usagef("unexpected argument %q", c.Args().Get(n)), "%s --help shows its arguments", c.Command.HelpName)
 }
 
 // notOne returns the error for a command that takes one argument, and has none or several.

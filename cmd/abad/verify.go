@@ -22,7 +22,7 @@ import (
 // maxProofFile has room for the largest value, its proof, and that of the index in the largest block.
 const maxProofFile = 64 << 20
 
-const indexUnproved = "its index in the block is not proved: the proof is of an older release, or the block of the first one"
+const indexUnproved = "its index in the block is not proved: the proof is from an older release, or the block is from the first release"
 
 func verifyCommand() *cli.Command {
 	return &cli.Command{
@@ -61,7 +61,7 @@ func verify(c *cli.Context) error {
 	case c.String("policy") != "" && name != "":
 		return verifyTlog(c)
 	case c.String("key") == "" && c.String("policy") == "":
-		return hintf(usagef("--key is missing"), "it is the cluster's public key, or its cluster.toml from somebody you trust. A .tlog-proof needs --policy instead")
+		return hintf(usagef("--key is missing"), "it is the cluster's public key, or its cluster.toml from a source that you trust. A .tlog-proof needs --policy instead")
 	case name == "":
 		return hintf(usagef("--proof is missing"), "abad proof ID >proof.json gets the proof of a value")
 	case c.IsSet("file") && c.NArg() == 1:
@@ -84,7 +84,7 @@ func verify(c *cli.Context) error {
 		}
 	}
 	if c2sp.IsProof(data) {
-		return hintf(usagef("%s is the proof of a transparency log, and needs --policy", text.FileName(name)), "followers have the file policy beside their tiles. Get it from somebody you trust")
+		return hintf(usagef("%s is the proof of a transparency log, and needs --policy", text.FileName(name)), "followers publish the file policy next to their tiles. Get it from a source that you trust")
 	}
 	if err := checkMembers(data); err != nil {
 		return err
@@ -137,7 +137,7 @@ func checkMembers(data []byte) error {
 		}
 		odd := strings.ContainsFunc(name, func(r rune) bool { return r > unicode.MaxASCII || unicode.IsUpper(r) })
 		if odd || seen[name] || len(seen) == maxMembers {
-			return fmt.Errorf("%w: the member %.40q is there twice, is not in lower case, or is one too many (step: %s)", proof.ErrInvalid, name, proof.StepEncoding)
+			return fmt.Errorf("%w: the JSON field %.40q is duplicated, is not lowercase, or exceeds the field limit (step: %s)", proof.ErrInvalid, name, proof.StepEncoding)
 		}
 		seen[name] = true
 	}
@@ -187,7 +187,7 @@ func (v verifier) respelt(err error, value []byte) error {
 	if !v.given || bytes.Equal(v.value, value) || plain(v.value) != plain(value) {
 		return err
 	}
-	return hintf(err, "your value differs from the proof's only in line ends, blanks at its ends or encoding, and every byte counts")
+	return hintf(err, "your value differs from the proof's only in line endings, surrounding whitespace or encoding, but every byte counts")
 }
 
 // sealed prints the value as it is if the proof does not show its text.
@@ -203,14 +203,14 @@ func (v verifier) sealed(document openedProof) error {
 	case errors.Is(err, proof.ErrInvalid):
 		return err
 	case err != nil && v.given:
-		return hintf(fmt.Errorf("the value is sealed, and its text cannot be checked: %w", err), "that takes what abad proof prints, and a cluster.toml, or the key that the cluster had then")
+		return hintf(fmt.Errorf("the value is sealed, and its plaintext cannot be verified: %w", err), "this requires the output of abad proof, and a cluster.toml or the key that the cluster had at the time")
 	case err != nil:
-		fmt.Fprintf(v.App.ErrWriter, "abad: the value is sealed, and this is not its text: %v\n", err)
+		fmt.Fprintf(v.App.ErrWriter, "abad: the value is sealed, and this is not its plaintext: %v\n", err)
 		return v.sayValue(document.Proof, nil)
 	case v.given && !bytes.Equal(v.value, shown):
 		return v.respelt(errOtherText, shown)
 	}
-	fmt.Fprintln(v.App.ErrWriter, "abad: the value was sealed, and the cluster has opened it to this text")
+	fmt.Fprintln(v.App.ErrWriter, "abad: the value was sealed, and the cluster has decrypted it to this plaintext")
 	return v.sayValue(document.Proof, &shown)
 }
 
@@ -252,9 +252,9 @@ func (v verifier) decision(d api.Decision) error {
 	}
 	if v.given {
 		if vote, err := parseVote(string(text.Clean(v.value))); err != nil {
-			return fmt.Errorf("the proof is of %s, and %.40q is neither yes nor no", word, v.value)
+			return fmt.Errorf("the proved decision is %s, and %.40q is neither yes nor no", word, v.value)
 		} else if vote != *d.Value {
-			return fmt.Errorf("the proof is of %s", word)
+			return fmt.Errorf("the proved decision is %s", word)
 		}
 	}
 	fmt.Fprintf(v.App.ErrWriter, "%q is decided by the cluster with this key\n", d.Name)

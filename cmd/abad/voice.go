@@ -102,29 +102,29 @@ func wayOut(err error) string {
 	_, newer := errors.AsType[*release.NewerError](err)
 	switch {
 	case newer:
-		return "abad version says which release this is. Nothing was changed"
+		return "abad version shows which release this is. Nothing was changed"
 	case errors.Is(err, store.ErrLocked):
-		return "a node runs on this home: abad status asks it; stop it first if you want the home for something else"
+		return "a node is running on this home: query it with abad status, or stop it first to use the home for something else"
 	case errors.Is(err, store.ErrVersion):
-		return "use the release that wrote it; abad version says which one this is"
+		return "use the release that wrote it; abad version shows which one this is"
 	case errors.Is(err, store.ErrIdentity):
-		return "the data directory came from another home: put this node's own one back"
+		return "the data directory came from another home: restore this node's own"
 	case errors.Is(err, store.ErrDamaged):
-		return "in a cluster of four or more, abad start repairs or replaces it by itself. Otherwise move data away, and abad restore a backup"
+		return "in a cluster of four or more, abad start repairs or replaces it automatically. Otherwise move the data directory away, and restore a backup with abad restore"
 	case path == os.Stdout.Name():
-		return "look at where the output goes. It is incomplete, but the files of homes are whole"
+		return "check the destination of the output. The output is incomplete, but the files in the homes are intact"
 	case errors.Is(err, syscall.EBUSY):
-		return "it is a mount point: mount the directory around it, or let abad adopt copy the files into a home of the node's own"
+		return "it is a mount point: mount its parent directory, or let abad adopt copy the files into a home of the node's own"
 	case errors.Is(err, syscall.EROFS):
-		return "mount the file system for writing; if the kernel made it read-only, dmesg says why. Nothing has to be deleted"
+		return "remount the file system read-write; if the kernel made it read-only, dmesg shows why. Nothing has to be deleted"
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
-		return "make room, and try again. Nothing is lost. If df shows room, df -i shows whether there are too many files"
+		return "free some disk space, and try again. No data is lost. If df shows free space, check for exhausted inodes with df -i"
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
 		return "allow more open files (ulimit -n, or LimitNOFILE= of the service)"
 	case errors.Is(err, syscall.ENOMEM):
 		return "allow more memory (ulimit -v, or MemoryMax= of the service)"
 	case errors.Is(err, syscall.EIO):
-		return "the disk fails: dmesg says more. Copy the home to a sound disk, and try there"
+		return "the disk is failing: check dmesg. Copy the home to a healthy disk, and try again there"
 	case path != "" && (errors.Is(err, syscall.EACCES) || errors.Is(err, syscall.EPERM)):
 		return refusedTo(path)
 	}
@@ -173,11 +173,11 @@ func listenHint(err error, key string) error {
 	where := fmt.Sprintf("change %s in %s", key, home.ConfigFile)
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):
-		return hintf(err, "%s, or stop who has it", where)
+		return hintf(err, "%s, or stop the process that uses the port", where)
 	case errors.Is(err, syscall.EADDRNOTAVAIL):
 		return hintf(err, "this machine does not have that address: %s", where)
 	case errors.Is(err, syscall.EACCES):
-		return hintf(err, "ports below 1024 need a privilege: %s", where)
+		return hintf(err, "ports below 1024 require privileges: %s", where)
 	}
 	return hintf(err, "%s", where)
 }
@@ -228,7 +228,7 @@ var (
 func checkDashes(c *cli.Context) error {
 	for _, flag := range places {
 		if c.String(flag) == text.Dash {
-			return hintf(usagef("--%s: - is a stream, and this takes the name of a %s", flag, map[bool]string{true: "file", false: "directory"}[flag == "doc"]),
+			return hintf(usagef("--%s: - means standard input or output, but this flag requires a %s name", flag, map[bool]string{true: "file", false: "directory"}[flag == "doc"]),
 				"if that is its name, write ./-")
 		}
 	}

@@ -21,8 +21,8 @@ func TestEachCauseHasAHint(t *testing.T) {
 	}
 	seen := map[string]bool{}
 	for cause, want := range map[error]string{
-		store.ErrLocked: "runs on this home", store.ErrVersion: "the release that wrote it", store.ErrIdentity: "another home", store.ErrDamaged: "move data away",
-		syscall.EROFS: "for writing", syscall.ENOSPC: "make room", syscall.EMFILE: "open files", syscall.ENOMEM: "memory", syscall.EIO: "disk fails",
+		store.ErrLocked: "running on this home", store.ErrVersion: "the release that wrote it", store.ErrIdentity: "another home", store.ErrDamaged: "move the data directory away",
+		syscall.EROFS: "read-write", syscall.ENOSPC: "free some disk space", syscall.EMFILE: "open files", syscall.ENOMEM: "memory", syscall.EIO: "disk is failing",
 		syscall.EACCES: "belongs to",
 	} {
 		hint := wayOut(fmt.Errorf("open store: %w", &fs.PathError{Op: "open", Path: path, Err: cause}))

@@ -143,7 +143,7 @@ func TestNobodyNoticesAKeptKey(t *testing.T) {
 		m.oneLog()
 	})
 	t.Run("operators", func(t *testing.T) {
-		want := fmt.Sprintf("the cluster has the key %.16s... since era 1\n\nnobody", key)
+		want := fmt.Sprintf("the cluster has had the key %.16s... since era 1\n\nno membership change", key)
 		if shown := command(t, "member", "--api", m.nodes[4].url); !strings.Contains(shown, want) {
 			t.Errorf("abad member shows:\n%s", shown)
 		}

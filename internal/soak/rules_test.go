@@ -66,7 +66,7 @@ func TestNoValueIsRepeatedAcrossRules(t *testing.T) {
 		m.replace(i, program)
 		step(fmt.Sprint("node ", i, " is upgraded"), underRules1())
 	}
-	if got := command(t, "status", "--api", m.nodes[0].url); !strings.Contains(got, "abad member renew brings rules 2") {
+	if got := command(t, "status", "--api", m.nodes[0].url); !strings.Contains(got, "abad member renew activates protocol version 2") {
 		t.Errorf("the status does not say how to get rules 2:\n%s", got)
 	}
 	follower := m.follower()
