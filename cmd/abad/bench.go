@@ -384,7 +384,7 @@ func benchWireCommand() *cli.Command {
 func benchAttackCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "attack",
-		Usage:     "measure the impact of hostile clients and a Byzantine node",
+		Usage:     "measure the cost of hostile clients and a Byzantine node",
 		UsageText: "abad bench attack [OPTIONS]",
 		Description: "Starts a new cluster for each attack scenario: three correct processes and a fourth, Byzantine\n" +
 			"member with valid keys. Values are submitted to the three at a steady rate, before and during the\n" +

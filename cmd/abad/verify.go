@@ -31,7 +31,7 @@ func verifyCommand() *cli.Command {
 		UsageText: "abad verify --key KEY --proof FILE [--json] [VALUE | --file FILE]\nabad verify --policy FILE --proof FILE [--json] (VALUE | --file FILE)",
 		Description: "KEY is the cluster's public key (192 hexadecimal digits) or its cluster.toml. Get it from a source\n" +
 			"that you trust, not from the node that supplied the proof. If you pass VALUE, it must match the\n" +
-			"value in the proof. Otherwise, the verified value is printed. For a sealed value this is the\n" +
+			"value in the proof. Without VALUE, the verified value is printed. For a sealed value this is the\n" +
 			"plaintext, provided that the proof includes the opening, and KEY is either a cluster.toml or a key\n" +
 			"that is no newer than the value.\n\n" +
 			"The proof can also be a decision from abad decision --json, whose VALUE is yes or no, or an\n" +
