@@ -19,18 +19,19 @@ import (
 func accessCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "access",
-		Usage:     "let other machines use the API of a node",
-		UsageText: "abad access --home DIR [--operator DIR] [--host HOST]",
-		Description: "It does for one node what abad init --tls does for all. Use it for a new node, for one that has\n" +
-			"moved, and when a certificate expires or is lost. The home gets a certificate and accepts the\n" +
-			"token of the clients. The directory for clients, operator, gets the certificate and the URL.\n\n" +
-			"If that directory is on another machine, copy it here, and back afterwards. For several nodes, do this\n" +
-			"one after the other, with the same directory.\n\n" +
+		Usage:     "set up TLS and a token for remote access to a node's API",
+		UsageText: "abad access --home DIR [--operator DIR] [--host HOST] [--json]",
+		Description: "Does for one node what abad init --tls does for a whole cluster. Use it for a new node, after a node\n" +
+			"has moved, or when its TLS certificate has expired or been lost. The home gets a TLS certificate and\n" +
+			"accepts the clients' token. The certificate and the node's URL are added to the operator directory,\n" +
+			"which holds the files that clients need.\n\n" +
+			"If the operator directory is on another machine, copy it here first and copy it back afterward. For\n" +
+			"several nodes, run the command on each in turn with the same directory.\n\n" +
 			"Examples:\n   abad access --home cluster/node0\n   abad access --home /var/lib/abad --operator operator",
 		Flags: []cli.Flag{
 			homeFlag(),
-			&cli.StringFlag{Name: "operator", TakesFile: true, Usage: "directory `DIR` for clients, from abad init --tls; it is made if it does not exist", DefaultText: "operator beside the home"},
-			&cli.StringFlag{Name: "host", Usage: "`HOST` by which clients know the machine", DefaultText: "that of the node's address"},
+			&cli.StringFlag{Name: "operator", TakesFile: true, Usage: "operator `DIR` from abad init --tls, created if it does not exist", DefaultText: "operator, next to the home"},
+			&cli.StringFlag{Name: "host", Usage: "`HOST` name or address that clients use for this machine", DefaultText: "the host in the node's address"},
 			jsonFlag(),
 		},
 		Action: openAccess,
@@ -43,17 +44,17 @@ func openAccess(c *cli.Context) error {
 	}
 	dir, operator := c.String("home"), c.String("operator")
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	if operator == "" {
 		operator = filepath.Join(filepath.Clean(dir), "..", home.OperatorDir)
 		if _, ok := home.ReadOperator(operator); !ok {
-			return hintf(usagef("--operator is missing"), "copy the directory %s of abad init --tls to this machine, or name a new one", home.OperatorDir)
+			return hintf(usagef("--operator is missing"), "copy the directory %s of abad init --tls to this machine, or specify a new one", home.OperatorDir)
 		}
 	}
 	p, err := home.Publish(dir, operator, c.String("host"))
 	if errors.Is(err, home.ErrNoHost) {
-		return hintf(err, "say with --host where clients reach it")
+		return hintf(err, "use --host to specify the address at which clients reach it")
 	}
 	if err != nil {
 		return err
@@ -64,14 +65,14 @@ func openAccess(c *cli.Context) error {
 	w := c.App.ErrWriter
 	switch {
 	case p.Foreign:
-		fmt.Fprintf(w, "abad: the node keeps its certificate, which is not from abad: clients that do not trust it need its authority in %s\n", filepath.Join(operator, "ca.crt"))
+		fmt.Fprintf(w, "abad: the node keeps its TLS certificate, which abad did not issue: clients that do not trust it need its CA certificate in %s\n", filepath.Join(operator, "ca.crt"))
 	case p.Renewed:
-		fmt.Fprintf(w, "abad: the node has a new certificate\n")
+		fmt.Fprintf(w, "abad: the node has a new TLS certificate\n")
 	default:
-		fmt.Fprintf(w, "abad: the node's certificate is still good\n")
+		fmt.Fprintf(w, "abad: the node's TLS certificate is still valid\n")
 	}
 	if p.Revoked {
-		fmt.Fprintf(w, "abad: the token in %s was revoked at this node, and stays so. For a new one, delete that directory, and run this for all nodes\n", operator)
+		fmt.Fprintf(w, "abad: the token in %s was revoked on this node and remains revoked. To get a new one, delete that directory and run this command for every node\n", operator)
 	}
 	if p.Restart {
 		fmt.Fprintf(w, "abad: if the node is running, restart it: its %s has changed\n", home.ConfigFile)
@@ -82,14 +83,14 @@ func openAccess(c *cli.Context) error {
 
 // suggestAccess names the command to a new member, whose API only its own machine can use.
 func suggestAccess(c *cli.Context) {
-	fmt.Fprintf(c.App.ErrWriter, "abad: if clients on other machines need this node, before that: abad access --home %s --operator %s\n", text.Word(c.String("home")), home.OperatorDir)
+	fmt.Fprintf(c.App.ErrWriter, "abad: if clients on other machines need this node, first run: abad access --home %s --operator %s\n", text.Word(c.String("home")), home.OperatorDir)
 }
 
 // certificateHint says what to do about a node's certificate that a client does not accept.
 func certificateHint(err *tls.CertificateVerificationError) string {
-	const renew = "on the node's machine, abad access --home DIR makes a new certificate"
+	const renew = "on the node's machine, abad access --home DIR creates a new TLS certificate"
 	if unknown, ok := errors.AsType[x509.UnknownAuthorityError](err); ok && unknown.Cert != nil {
-		return "if abad init --tls made the cluster, run . DIR/operator/env first; give other certificates with --ca or ABAD_CA. If the node has a newer one, get a new copy of operator; " + renew
+		return "if the cluster was created with abad init --tls, run . DIR/operator/env first; otherwise pass the CA certificate with --ca or ABAD_CA. If the node has a newer certificate, get a new copy of the operator directory; " + renew
 	}
 	return renew
 }
@@ -97,33 +98,48 @@ func certificateHint(err *tls.CertificateVerificationError) string {
 func tokenCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "token",
-		Usage:     "manage who may use a node's API",
-		UsageText: "abad token new --home DIR --role ROLE NAME\nabad token add --home DIR --role ROLE NAME\nabad token list --home DIR\nabad token remove --home DIR NAME",
-		Description: "A token is shown once; the node keeps only its hash. From the first token on, everybody needs\n" +
-			"one. A running node notices changes at once. Programs send \"Authorization: Bearer\n" +
-			"TOKEN\"; these commands take --token or ABAD_TOKEN.\n\n" +
+		Usage:     "manage API tokens and their roles",
+		UsageText: "abad token new --home DIR --role ROLE [--json] NAME\nabad token add --home DIR --role ROLE [--token TOKEN] NAME\nabad token list --home DIR [--json]\nabad token remove --home DIR NAME",
+		Description: "A token is shown only once; the node stores only its hash. Once the first token has been created,\n" +
+			"every client needs one. A running node picks up changes immediately. HTTP clients send\n" +
+			"\"Authorization: Bearer TOKEN\"; abad commands accept --token or ABAD_TOKEN.\n\n" +
 			"Roles:\n" +
 			"   read     read the log, status and metrics\n" +
 			"   submit   also submit values\n" +
-			"   app      also attest topics that begin with NAME/, for an application called NAME\n" +
-			"   operate  do everything: vote, back up, take profiles\n\n" +
+			"   app      also attest topics that begin with NAME/, for the application called NAME\n" +
+			"   operate  full access, including votes, backups and profiling\n\n" +
 			"Examples:\n   abad token new --home cluster/node0 --role submit billing\n   abad token list --home cluster/node0",
 		Subcommands: []*cli.Command{
 			{
-				Name: "new", Usage: "create a token and print it", UsageText: "abad token new --home DIR --role ROLE NAME",
+				Name: "new", Usage: "create a token and print it", UsageText: "abad token new --home DIR --role ROLE [--json] NAME",
+				Description: "Prints the token only once; the node stores only its hash. See abad help token for the roles.\n\n" +
+					"Example:\n   abad token new --home cluster/node0 --role submit billing",
 				Flags:  []cli.Flag{homeFlag(), roleFlag(), jsonFlag()},
 				Action: newToken,
 			},
 			{
-				Name: "add", Usage: "accept a token that another node has made", UsageText: "abad token add --home DIR --role ROLE NAME",
-				Description: "The token is that of --token or ABAD_TOKEN. So a program that asks all nodes, such as Prometheus,\n" +
-					"needs only one.\n\n" +
-					"Example:\n   export ABAD_TOKEN=$(abad token new --home node0 --role read prometheus)\n   abad token add --home node1 --role read prometheus",
+				Name: "add", Usage: "accept a token that was created on another node", UsageText: "abad token add --home DIR --role ROLE [--token TOKEN] NAME",
+				Description: "Reads the token from --token or ABAD_TOKEN. A client that queries every node, such as Prometheus,\n" +
+					"then needs only one token.\n\n" +
+					"Example:\n   export ABAD_TOKEN=$(abad token new --home node0 --role read prometheus)\n" +
+					"   abad token add --home node1 --role read prometheus",
 				Flags:  []cli.Flag{homeFlag(), roleFlag(), tokenFlag()},
 				Action: addToken,
 			},
-			{Name: "list", Usage: "list the tokens", UsageText: "abad token list --home DIR", Flags: []cli.Flag{homeFlag(), jsonFlag()}, Action: listTokens},
-			{Name: "remove", Usage: "revoke a token, also for requests that are under way", UsageText: "abad token remove --home DIR NAME", Flags: []cli.Flag{homeFlag()}, Action: removeToken},
+			{
+				Name: "list", Usage: "list a node's tokens", UsageText: "abad token list --home DIR [--json]",
+				Description: "Prints the name, role and SHA-256 hash of each token. The hash is abbreviated unless you pass --json.\n\n" +
+					"Example:\n   abad token list --home cluster/node0",
+				Flags:  []cli.Flag{homeFlag(), jsonFlag()},
+				Action: listTokens,
+			},
+			{
+				Name: "remove", Usage: "revoke a token", UsageText: "abad token remove --home DIR NAME",
+				Description: "Revokes the token called NAME on this node, including for requests that are in progress.\n\n" +
+					"Example:\n   abad token remove --home cluster/node0 billing",
+				Flags:  []cli.Flag{homeFlag()},
+				Action: removeToken,
+			},
 		},
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 0 {
@@ -139,14 +155,14 @@ func tokenCommand() *cli.Command {
 func tokensFile(c *cli.Context) (string, error) {
 	dir := c.String("home")
 	if dir == "" {
-		return "", hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return "", hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	conf, err := home.ReadConfig(dir)
 	return conf.Access.Tokens, err
 }
 
 func roleFlag() cli.Flag {
-	return &cli.StringFlag{Name: "role", Usage: "`ROLE`: " + strings.Join(access.Roles(), ", ")}
+	return &cli.StringFlag{Name: "role", Usage: "`ROLE` of the token: " + strings.Join(access.Roles(), ", ")}
 }
 
 // tokenArguments reads the command line of a new token.
@@ -155,14 +171,14 @@ func tokenArguments(c *cli.Context) (path, name string, role access.Role, err er
 		return "", "", 0, hintf(notOne(c, "NAME"), "%s --home DIR --role read grafana", c.Command.HelpName)
 	}
 	if c.String("role") == "" {
-		return "", "", 0, hintf(usagef("--role is missing"), "it is one of %s", strings.Join(access.Roles(), ", "))
+		return "", "", 0, hintf(usagef("--role is missing"), "it must be one of %s", strings.Join(access.Roles(), ", "))
 	}
 	if role, err = access.ParseRole(c.String("role")); err != nil {
 		return "", "", 0, usageError{fmt.Errorf("--role: %w", err)}
 	}
 	name = c.Args().First()
 	if access.HasToken(name) {
-		return "", "", 0, hintf(usageError{home.ErrTokenAsName}, "give the token of another node in ABAD_TOKEN: abad token add --home DIR --role ROLE NAME")
+		return "", "", 0, hintf(usageError{home.ErrTokenAsName}, "pass the token of another node in ABAD_TOKEN: abad token add --home DIR --role ROLE NAME")
 	}
 	if err := access.CheckName(name); err != nil {
 		return "", "", 0, usageError{err}
@@ -177,7 +193,7 @@ func addToken(c *cli.Context) error {
 		return err
 	}
 	if c.String("token") == "" {
-		return hintf(usagef("there is no token"), "give the one of another node with --token or ABAD_TOKEN; abad token new makes a new one")
+		return hintf(usagef("the token is missing"), "pass the token of another node with --token or ABAD_TOKEN; abad token new creates a new one")
 	}
 	token, err := access.ParseToken(text.Trim(c.String("token")))
 	if err != nil {
@@ -186,7 +202,7 @@ func addToken(c *cli.Context) error {
 	if err := home.AcceptToken(path, name, role, token); err != nil {
 		return err
 	}
-	fmt.Fprintf(c.App.ErrWriter, "abad: the node accepts the token, as that of %s with the role %s\n", name, role)
+	fmt.Fprintf(c.App.ErrWriter, "abad: the node accepts the token, named %s, with the role %s\n", name, role)
 	return nil
 }
 
@@ -199,7 +215,7 @@ func newToken(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(c.App.ErrWriter, "token of %s with the role %s; it is shown this once, and %s has its hash\n", name, role, path)
+	fmt.Fprintf(c.App.ErrWriter, "created token %s with the role %s; it is shown only once, and %s stores its hash\n", name, role, path)
 	return nil
 }
 
@@ -235,7 +251,7 @@ func listTokens(c *cli.Context) error {
 		return printJSON(c, list)
 	}
 	if !policy.Enforced {
-		fmt.Fprintf(c.App.ErrWriter, "no tokens: everybody on this machine may use the API\n")
+		fmt.Fprintf(c.App.ErrWriter, "no tokens: anyone on this machine can use the API\n")
 		return nil
 	}
 	w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)

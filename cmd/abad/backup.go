@@ -28,11 +28,11 @@ import (
 func backupCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "backup",
-		Usage:     "save the store of a running node to a file",
+		Usage:     "back up the store of a running node to a file",
 		UsageText: "abad backup [--api URL] FILE|-",
-		Description: "The backup shows the store at one moment. It contains neither keys nor settings: keep a copy of\n" +
-			"the other files in the home. FILE must not exist. With - the backup goes to standard output; it is\n" +
-			"whole only if the exit code is 0.\n\n" +
+		Description: "Writes a point-in-time snapshot of the store. The backup contains no keys or configuration, so keep\n" +
+			"a separate copy of the other files in the home. FILE must not exist. If FILE is -, the backup is\n" +
+			"written to standard output, and is complete only if the exit code is 0.\n\n" +
 			"Examples:\n   abad backup --api http://127.0.0.1:7501 node1.backup\n   abad backup - | gzip >node0.backup.gz",
 		Flags:  []cli.Flag{apiFlag()},
 		Action: backup,
@@ -48,7 +48,7 @@ func backup(c *cli.Context) error {
 		return backupStream(c)
 	}
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) {
-		return errors.Join(fmt.Errorf("%s exists already, and nothing is overwritten", name), err)
+		return errors.Join(fmt.Errorf("%s already exists and will not be overwritten", name), err)
 	}
 	api, err := newOwnClient(c)
 	if err != nil {
@@ -71,7 +71,7 @@ func backup(c *cli.Context) error {
 		err = store.CheckBackup(file)
 	}
 	if err != nil {
-		return errors.Join(fmt.Errorf("what the node has sent: %w", err), file.Close())
+		return errors.Join(fmt.Errorf("invalid backup from the node: %w", err), file.Close())
 	}
 	if err := errors.Join(file.Sync(), file.Close()); err != nil { // a file server may report a full disk only now
 		return system.Blame(name, err)
@@ -82,14 +82,14 @@ func backup(c *cli.Context) error {
 	if err := system.SyncDir(filepath.Dir(name)); err != nil && !errors.Is(err, fs.ErrPermission) { // of a drop box
 		return err
 	}
-	fmt.Fprintf(c.App.ErrWriter, "backup in %s\n", name)
+	fmt.Fprintf(c.App.ErrWriter, "backup saved to %s\n", name)
 	return nil
 }
 
 // backupStream writes a backup to standard output, and checks it on its way.
 func backupStream(c *cli.Context) error {
 	if term.IsTerminal(os.Stdout.Fd()) {
-		return hintf(usagef("a backup is nothing to read on a terminal"), "abad backup - | gzip >node0.backup.gz")
+		return hintf(usagef("refusing to write a backup to a terminal"), "abad backup - | gzip >node0.backup.gz")
 	}
 	api, err := newOwnClient(c)
 	if err != nil {
@@ -106,7 +106,7 @@ func backupStream(c *cli.Context) error {
 	err = api.Backup(c.Context, io.MultiWriter(verbatim(c.App.Writer), copied))
 	copied.Close()
 	if wrong := <-verdict; err == nil && wrong != nil {
-		return fmt.Errorf("what the node has sent: %w", wrong)
+		return fmt.Errorf("invalid backup from the node: %w", wrong)
 	}
 	return apiError(c.String("api"), err)
 }
@@ -114,11 +114,11 @@ func backupStream(c *cli.Context) error {
 func restoreCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "restore",
-		Usage:     "create the store of a node from a backup",
-		UsageText: "abad restore --home DIR/node0 FILE|-",
-		Description: "Stop the node first, and move its data directory away. After the next start the node catches up,\n" +
-			"and stays silent until it can no longer contradict what it said after the backup. With - the\n" +
-			"backup comes from standard input.\n\n" +
+		Usage:     "restore a node's store from a backup",
+		UsageText: "abad restore --home DIR FILE|-",
+		Description: "Stop the node and move its data directory aside first. On its next start the node catches up. It\n" +
+			"stays in recovery, without voting, until it cannot contradict any message that it sent after the\n" +
+			"backup was taken. If FILE is -, the backup is read from standard input.\n\n" +
 			"Examples:\n   mv node1/data node1/data.old && abad restore --home node1 node1.backup\n" +
 			"   gunzip <node1.backup.gz | abad restore --home node1 -",
 		Flags:  []cli.Flag{homeFlag()},
@@ -132,7 +132,7 @@ func homeFlag() cli.Flag {
 
 func loadHome(c *cli.Context) (*home.Home, error) {
 	if c.String("home") == "" {
-		return nil, hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return nil, hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	return home.Load(c.String("home"))
 }
@@ -153,10 +153,10 @@ func restore(c *cli.Context) error {
 	conf := node.Config{Dir: h.Data(), Cluster: h.Roster.Cluster, Self: h.Self, Former: make([]logstore.Former, len(h.Roster.Former))}
 	err = errors.Join(conf.Restore(file), h.ChownStore())
 	if errors.Is(err, fs.ErrExist) {
-		return hintf(fmt.Errorf("%s is not empty, and nothing is overwritten", h.Data()), "move it away first")
+		return hintf(fmt.Errorf("%s is not empty and will not be overwritten", h.Data()), "move it away first")
 	}
 	if errors.Is(err, store.ErrIdentity) {
-		return hintf(err, "take a backup of this node. If there is none, that of another member will do after the next change of the members, such as abad member renew")
+		return hintf(err, "use a backup of this node. If there is none, another member's backup will work after the next membership change, such as abad member renew")
 	}
 	if err != nil {
 		return err
@@ -210,7 +210,7 @@ func checkBackupStart(in *bufio.Reader) error {
 	case kind != "":
 		return hintf(fmt.Errorf("%w: it is %s", store.ErrBackup, kind), "unpack it first, as in gunzip <FILE | abad restore --home DIR -")
 	case text.IsUTF16(head) || bytes.HasPrefix(head, []byte("\ufeff")) || bytes.HasPrefix(head, []byte("abad-backup")) && bytes.HasSuffix(lines[0], []byte("\r")):
-		return hintf(fmt.Errorf("%w: it was converted like a text, as by > in PowerShell or by docker exec -t", store.ErrBackup),
+		return hintf(fmt.Errorf("%w: it was converted as text, for example by > in PowerShell or by docker exec -t", store.ErrBackup),
 			"that cannot be undone: use the original, or let abad backup write the file itself")
 	}
 	return nil
@@ -220,19 +220,19 @@ func checkBackupStart(in *bufio.Reader) error {
 func afterRestore(r home.Roster) string {
 	q, err := bft.NewQuorum(len(r.Nodes))
 	if err != nil || q.Faulty() == 0 {
-		return "no node of so small a cluster can do without its memory: start all nodes, and run abad reopen"
+		return "a cluster this small cannot recover a node that lost its store: start all nodes, and run abad reopen"
 	}
-	return fmt.Sprintf("the node will catch up, and is silent until the others have made %d blocks, which takes them seconds.\n"+
-		"Until abad status calls it ready, restore no other node", 2*r.Window)
+	return fmt.Sprintf("the node will catch up, and will not vote until its peers have committed %d blocks, which takes seconds.\n"+
+		"Do not restore another node until abad status reports this one as ready", 2*r.Window)
 }
 
 func inspectCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "inspect",
-		Usage:     "check the store of a stopped node",
-		UsageText: "abad inspect --home DIR/node0 [--json]",
-		Description: "It reads and checks every record, as the scrub of a running node does, and repairs nothing.\n" +
-			"The exit code is 1 if something is wrong.\n\n" +
+		Usage:     "check the store of a stopped node for corruption",
+		UsageText: "abad inspect --home DIR [--json]",
+		Description: "Reads and verifies every record, like the background scrub of a running node, but repairs nothing.\n" +
+			"The exit code is 1 if a problem is found.\n\n" +
 			"Example:\n   abad inspect --home cluster/node0",
 		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object"}},
 		Action: inspect,
@@ -267,7 +267,7 @@ func inspect(c *cli.Context) error {
 		err = printReport(c, r)
 	}
 	if err == nil && len(r.Problems) > 0 {
-		err = hintf(fmt.Errorf("%d problems", len(r.Problems)), "start the node: it gets good copies from the others. If none has one, see AbadStoreCorrupt in docs/runbook.md")
+		err = hintf(fmt.Errorf("%d problems", len(r.Problems)), "start the node: it fetches intact copies from its peers. If no peer has one, see AbadStoreCorrupt in docs/runbook.md")
 	}
 	return err
 }
@@ -285,7 +285,7 @@ func printReport(c *cli.Context, r node.Report) error {
 	fmt.Fprintf(w, "batches in no block\t%d, %d bytes\n", r.Pending, r.PendingSize)
 	fmt.Fprintf(w, "on disk\t%d bytes\n", r.Size)
 	if r.Silent {
-		fmt.Fprintf(w, "silent\tthe node has lost its memory\n")
+		fmt.Fprintf(w, "silent\trecovering: not voting, because its store was lost\n")
 	}
 	for _, p := range r.Problems {
 		fmt.Fprintf(w, "problem\t%s\n", text.OneLine(p))

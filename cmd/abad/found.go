@@ -23,17 +23,19 @@ import (
 func cardCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "identity",
-		Usage:     "make the home of a node, and its card for the other members",
-		UsageText: "abad identity --home DIR --address HOST:PORT",
-		Description: "This is the first step to a cluster whose members do not trust each other. Everybody makes a\n" +
-			"card and sends it to all others. Then everybody runs abad bootstrap with all cards. It is also the\n" +
-			"first step to join a cluster that runs: its members run abad member with the card, and then the\n" +
-			"new node abad join. A card is not secret. The home is: its key never leaves it.\n\n" +
+		Usage:     "create a node's home and key, and print its public identity",
+		UsageText: "abad identity --home DIR --address HOST:PORT [--api-port PORT] [--json]",
+		Description: "This is the first step in bootstrapping a cluster whose members do not trust each other. Each member\n" +
+			"creates a node identity and sends it to all the others. Each then runs abad bootstrap with the full\n" +
+			"list.\n\n" +
+			"It is also the first step in joining a running cluster: the existing members run abad member add or\n" +
+			"abad member replace with the identity, and then the new member runs abad join.\n\n" +
+			"The identity is public. The home is secret: the node's private key never leaves it.\n\n" +
 			"Example:\n   abad identity --home a --address alice.example:7400",
 		Flags: []cli.Flag{
 			homeFlag(),
-			&cli.StringFlag{Name: "address", Usage: "where the others reach the node (UDP), like alice.example:7400"},
-			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port for clients on the node's own machine"},
+			&cli.StringFlag{Name: "address", Usage: "UDP address at which peers reach the node, such as alice.example:7400"},
+			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port of the API, for clients on the node's own machine"},
 			jsonFlag(),
 		},
 		Action: makeCard,
@@ -46,10 +48,10 @@ func makeCard(c *cli.Context) error {
 	}
 	dir := c.String("home")
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "abad identity --home a --address alice.example:7400 makes the home a")
+		return hintf(usagef("--home is missing"), "abad identity --home a --address alice.example:7400 creates the home in the directory a")
 	}
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) && c.String("address") == "" {
-		return hintf(usagef("--address is missing"), "it is where the other members reach this node, like alice.example:7400")
+		return hintf(usagef("--address is missing"), "it is the address at which peers reach this node, such as alice.example:7400")
 	}
 	card, err := home.NewCard(dir, c.String("address"), c.Int("api-port"), rand.Reader)
 	if errors.Is(err, fs.ErrExist) {
@@ -62,27 +64,29 @@ func makeCard(c *cli.Context) error {
 		return err
 	}
 	w := c.App.ErrWriter
-	fmt.Fprintf(w, "abad: send this line to all other members\n")
-	fmt.Fprintf(w, "abad: to found a cluster, put theirs into one file with it, then: abad bootstrap --home %s FILE\n", text.Word(dir))
-	fmt.Fprintf(w, "abad: to join a cluster that runs, get %s from a member that wants this node, then: abad join --home %s %[1]s\n", home.ChangeFile, text.Word(dir))
+	fmt.Fprintf(w, "abad: send this node identity to all other members\n")
+	fmt.Fprintf(w, "abad: to bootstrap a cluster, put all members' identities in one file, then run: abad bootstrap --home %s FILE\n", text.Word(dir))
+	fmt.Fprintf(w, "abad: to join a running cluster, get %s from a member that has approved this node, then run: abad join --home %s %[1]s\n", home.ChangeFile, text.Word(dir))
 	return nil
 }
 
 func foundCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "bootstrap",
-		Usage:     "found a cluster with the members whose cards are in a file",
-		UsageText: "abad bootstrap --home DIR [--protocol-version N] FILE",
-		Description: "The file has the cards of all members, one on each line, in any order. Compare the fingerprint\n" +
-			"with those of the others, for example by telephone. If all are the same, everybody starts the\n" +
-			"node. The nodes make the cluster's key together, and nobody ever knows it.\n\n" +
-			"If a member has an older release of abad, all others need the --rules that its help shows as the\n" +
-			"default, or --rules 0 if it has no such flag. Else their fingerprint is another one. A change of the\n" +
-			"members brings the newest rules once all have upgraded.\n\n" +
-			"Example:\n   abad bootstrap --home a cards.txt",
+		Usage:     "bootstrap a cluster by distributed key generation (DKG)",
+		UsageText: "abad bootstrap --home DIR [--protocol-version N] [--json] FILE",
+		Description: "FILE lists the node identities of all members, one per line, in any order. The command prints a\n" +
+			"fingerprint. Compare it with the other members out of band, for example by phone. If all\n" +
+			"fingerprints match, each member starts their node. The nodes then generate the cluster's key\n" +
+			"together, so that no single party ever holds the private key.\n\n" +
+			"If one member runs an older release of abad, all the others must pass the --protocol-version that\n" +
+			"its help shows as the default (under --rules), or 0 if it has no such flag. Otherwise the\n" +
+			"fingerprints differ. Once all members have upgraded, the next membership change activates the newest\n" +
+			"protocol version.\n\n" +
+			"Example:\n   abad bootstrap --home a identities.txt",
 		Flags: []cli.Flag{
 			homeFlag(), jsonFlag(),
-			&cli.IntFlag{Name: "protocol-version", Value: int(bft.NewestRules), Usage: "the protocol version `N` that the log starts with"},
+			&cli.IntFlag{Name: "protocol-version", Value: int(bft.NewestRules), Usage: "start the log with protocol version `N`"},
 			&cli.IntFlag{Name: "rules", Hidden: true, Usage: "deprecated: --protocol-version"},
 		},
 		Action: found,
@@ -98,7 +102,7 @@ func found(c *cli.Context) error {
 	}
 	dir, file := c.String("home"), c.Args().First()
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "abad identity makes it")
+		return hintf(usagef("--home is missing"), "abad identity creates the home")
 	}
 	data, err := text.Read(file, maxCards)
 	if err != nil {
@@ -106,7 +110,7 @@ func found(c *cli.Context) error {
 	}
 	cards, err := home.ParseCards(text.FileName(file), data)
 	if err != nil {
-		return hintf(usageError{err}, "ask for the card again: abad identity --home DIR prints it")
+		return hintf(usageError{err}, "ask for the node identity again: abad identity --home DIR prints it")
 	}
 	flag := flagOrFormer(c, "protocol-version", "rules")
 	rules := c.Int(flag)
@@ -118,7 +122,7 @@ func found(c *cli.Context) error {
 	}
 	f, err := home.FoundBy(dir, cards, bft.Rules(rules))
 	if err != nil {
-		return hintf(err, "a home comes from abad identity, and founds one cluster")
+		return hintf(err, "create the home with abad identity; each home can bootstrap only one cluster")
 	}
 	q, err := bft.NewQuorum(len(cards))
 	if err != nil {
@@ -137,10 +141,10 @@ func found(c *cli.Context) error {
 		fmt.Fprintf(w, "abad:   %d  %s%s\n", i, m.Addr, own)
 	}
 	if q.Faulty() == 0 {
-		fmt.Fprintf(w, "abad: with fewer than 4 members, each of them will know the whole key of the cluster\n")
+		fmt.Fprintf(w, "abad: with fewer than 4 members, each of them will know the cluster's entire private key\n")
 	}
-	fmt.Fprintf(w, "abad: compare the line above with all others, for example by telephone: it must be the same everywhere\n")
-	fmt.Fprintf(w, "abad: then: abad start --home %s\n", text.Word(dir))
+	fmt.Fprintf(w, "abad: compare the fingerprint above with all other members, for example by phone: it must be the same for everyone\n")
+	fmt.Fprintf(w, "abad: then run: abad start --home %s\n", text.Word(dir))
 	suggestAccess(c)
 	return nil
 }
@@ -159,10 +163,11 @@ func stopped(dir string, cards []home.Card, rules bft.Rules) error {
 func recoverCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "recover-share",
-		Usage:     "get back a lost share of the cluster's key from the others",
-		UsageText: "abad recover-share --home DIR",
-		Description: "Use this if coin.key is lost or damaged. Stop the node first. At least f+1 other nodes have to\n" +
-			"run. It needs cluster.toml and node.key.\n\n" +
+		Usage:     "recover a node's lost key share from its peers",
+		UsageText: "abad recover-share --home DIR [--timeout TIME]",
+		Description: "Use this command if coin.key, the node's share of the cluster's key, is lost or damaged. Stop the\n" +
+			"node first. At least f+1 other nodes must be running, and the home must still have cluster.toml and\n" +
+			"node.key.\n\n" +
 			"Example:\n   abad recover-share --home a",
 		Flags: []cli.Flag{
 			homeFlag(),
@@ -177,16 +182,16 @@ func recoverShare(c *cli.Context) error {
 		return err
 	}
 	if c.String("home") == "" {
-		return hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
-	ctx, cancel := context.WithTimeoutCause(c.Context, c.Duration("timeout"), fmt.Errorf("too few other nodes have answered within %v", c.Duration("timeout")))
+	ctx, cancel := context.WithTimeoutCause(c.Context, c.Duration("timeout"), fmt.Errorf("too few peers answered within %v", c.Duration("timeout")))
 	defer cancel()
 	err := node.Recover(ctx, c.String("home"))
 	if errors.Is(err, keygen.ErrRefused) {
-		return hintf(err, "take coin.key from your backup of the home")
+		return hintf(err, "restore coin.key from your backup of the home")
 	}
 	if err == nil {
-		fmt.Fprintf(c.App.ErrWriter, "abad: the share is back: abad start --home %s\n", text.Word(c.String("home")))
+		fmt.Fprintf(c.App.ErrWriter, "abad: recovered the key share; start the node with: abad start --home %s\n", text.Word(c.String("home")))
 	}
 	return err
 }
@@ -195,17 +200,18 @@ func adoptCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "adopt",
 		Usage:     "create or update a home from a bundle of files",
-		UsageText: "abad adopt --from BUNDLE --home DIR [--follower]",
-		Description: "For orchestrators that hand out read-only files, such as Kubernetes. It copies keys, roster and\n" +
-			"settings into the node's own home. Run it again to bring changes. It refuses the bundle of\n" +
-			"another node. Tokens that were added or removed in the home stay so.\n\n" +
-			"The file first-start is only copied into a new home. Remove it from the bundle once the node has\n" +
-			"run. Otherwise a node that loses its home would take itself for new.\n\n" +
+		UsageText: "abad adopt --from BUNDLE --home DIR [--follower] [--json]",
+		Description: "Use this command with orchestrators that provide read-only files, such as Kubernetes. It copies the\n" +
+			"keys, the membership file and the configuration into the node's own home. Run it again to apply\n" +
+			"changes. It rejects a bundle that belongs to another node. Tokens that were added or revoked in the\n" +
+			"home stay that way.\n\n" +
+			"The file first-start is copied only into a new home. Remove it from the bundle once the node has\n" +
+			"run. Otherwise, a node that loses its home would start as if it had never voted.\n\n" +
 			"Example:\n   abad adopt --from /bundle --home node && abad start --home node",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "from", TakesFile: true, Usage: "directory `BUNDLE` with the node's files from abad init"},
 			homeFlag(),
-			&cli.BoolFlag{Name: "follower", Usage: "the bundle is a follower's: config.toml, and tokens and keys if it has any"},
+			&cli.BoolFlag{Name: "follower", Usage: "adopt a follower's bundle: config.toml, and any tokens and keys"},
 			jsonFlag(),
 		},
 		Action: adoptBundle,
@@ -230,7 +236,7 @@ func adoptBundle(c *cli.Context) error {
 		return err
 	}
 	for _, g := range done.Barred {
-		fmt.Fprintf(c.App.ErrWriter, "abad: the token %s was revoked, and stays so: remove it from the bundle too, or a new home would accept it\n", g.Name)
+		fmt.Fprintf(c.App.ErrWriter, "abad: the token %s was revoked and remains revoked: remove it from the bundle too, or a new home would accept it\n", g.Name)
 	}
 	if c.Bool("json") {
 		return printJSON(c, map[string]any{"home": c.String("home"), "created": done.Made})

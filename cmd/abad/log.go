@@ -25,17 +25,19 @@ func logCommand() *cli.Command {
 		Name:      "log",
 		Usage:     "print the values in the log",
 		UsageText: "abad log [OPTIONS]",
-		Description: "Each line has block, index, id and value. Values that are not plain text are quoted. All nodes\n" +
-			"have the same log.\n\n" +
-			"Of a sealed value it shows the text, always in quotes and with the word sealed behind them. If\n" +
-			"there is no text, the reason follows. With --json, these are the fields sealed and text.\n\n" +
-			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n   abad log --follow --last 10",
+		Description: "Prints one line per value: block, index, id and value. Values that are not plain text are quoted.\n" +
+			"All nodes have the same log.\n\n" +
+			"For a sealed value (threshold encryption), the line shows the plaintext, always quoted and followed\n" +
+			"by the word sealed. If there is no plaintext, the reason follows. With --json, see the fields sealed\n" +
+			"and text.\n\n" +
+			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n" +
+			"   abad log --follow --last 10",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX"},
-			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "with the oldest"},
-			&cli.IntFlag{Name: "limit", Usage: "print at most so many values", DefaultText: "all"},
-			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until ctrl-C, --limit or --timeout"},
+			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "start with the oldest"},
+			&cli.IntFlag{Name: "limit", Usage: "print at most `N` values", DefaultText: "all"},
+			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until Ctrl-C, --limit or --timeout"},
 			freshFlag(),
 			&cli.BoolFlag{Name: "records", Usage: "also show the proposals and outcomes of abad agree and abad vote"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value, with the value in base64"},
@@ -54,15 +56,15 @@ func printLog(c *cli.Context) error {
 	}
 	for _, name := range []string{"limit", "last"} {
 		if n := c.Int(name); n < 0 || n == 0 && c.IsSet(name) {
-			return usagef("--%s: %d is not a number of values over 0", name, n)
+			return usagef("--%s: %d is not a positive integer", name, n)
 		}
 	}
 	limit, last := c.Int("limit"), c.Int("last")
 	if last > 0 && (c.IsSet("from") || limit > 0 && !c.Bool("follow")) {
-		return usagef("--last says where to start and how many values to print, so it takes neither --from nor --limit")
+		return usagef("--last sets both the start and the number of values, so it cannot be combined with --from or --limit")
 	}
 	if c.Bool("fresh") && c.Bool("follow") {
-		return usagef("--follow waits for all values that come, so it takes no --fresh")
+		return usagef("--follow waits for all new values, so it cannot be combined with --fresh")
 	}
 	node, err := newClient(c)
 	if err != nil {

@@ -21,28 +21,31 @@ import (
 )
 
 // keepKeyHelp names the price wherever the flag is offered.
-const keepKeyHelp = "The cluster gets a new key, unless all who want the change say --keep-key. Then only the shares are\n" +
-	"new, and whoever checks proofs, beacons or attestations notices nothing. The price: f+1 former\n" +
-	"members who have kept their shares, or a thief with f+1 old homes or copies of them, can sign for\n" +
-	"the cluster and foresee its randomness, until a change without --keep-key. So can the members of\n" +
-	"a change that was given up, and the dealer of abad init.\n\n"
+const keepKeyHelp = "The cluster's key is rotated unless every member that approves the change passes --keep-key. With\n" +
+	"--keep-key the key is reshared: only the shares change, and clients that verify proofs, beacons or\n" +
+	"attestations are unaffected. This has a cost. Until the next change without --keep-key, f+1 former\n" +
+	"members who kept their shares, or an attacker with f+1 old homes or copies of them, can sign for the\n" +
+	"cluster and predict its randomness. So can the members of an aborted change, and the dealer who ran\n" +
+	"abad init.\n\n"
+
+const approvalHelp = "The change takes effect once the operators of n-f members have run the same command.\n\n"
 
 func keepKeyFlag() cli.Flag {
-	return &cli.BoolFlag{Name: "keep-key", Usage: "keep the cluster's public key; f+1 former members can then still sign for it"}
+	return &cli.BoolFlag{Name: "keep-key", Usage: "reshare: keep the cluster's public key; f+1 former members can then still sign with it"}
 }
 
 func memberCommand() *cli.Command {
-	edit := func(name, args, usage, example string, least, most int, change func(args []string, cards []home.Card) ([]home.Card, error)) *cli.Command {
+	edit := func(name, args, usage, about, example string, least, most int, change func(args []string, cards []home.Card) ([]home.Card, error)) *cli.Command {
 		return &cli.Command{
-			Name: name, Usage: usage, UsageText: "abad member " + name + " --home DIR [--keep-key]" + args,
-			Description: keepKeyHelp + "Example:\n   " + example,
+			Name: name, Usage: usage, UsageText: "abad member " + name + " --home DIR [--keep-key] [--json]" + args,
+			Description: about + " " + approvalHelp + keepKeyHelp + "Example:\n   " + example,
 			Flags:       []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
 			Action: func(c *cli.Context) error {
 				if err := atMost(c, most); err != nil {
 					return err
 				}
 				if c.NArg() < least {
-					return usagef("this takes%s", args)
+					return usagef("missing arguments: expected%s", args)
 				}
 				return wantMembers(c, func(cards []home.Card) ([]home.Card, error) { return change(c.Args().Slice(), cards) })
 			},
@@ -50,11 +53,12 @@ func memberCommand() *cli.Command {
 	}
 	return &cli.Command{
 		Name:      "member",
-		Usage:     "change the members of a running cluster, or its key",
-		UsageText: "abad member list [--api URL | --home DIR]\nabad member add|remove|replace|renew|rekey --home DIR [NODE] [IDENTITY]\nabad member abort --home DIR",
-		Description: "The operators of n-f members run the same command, each with the home of a running node. Compare\n" +
-			"the line that it prints: it must be the same everywhere. Then the nodes make a new key together,\n" +
-			"and go over to it without a stop. New members run abad identity before, and abad join after that.\n\n" +
+		Usage:     "change a running cluster's membership, or rotate its key",
+		UsageText: "abad member list [OPTIONS]\nabad member add [OPTIONS] IDENTITY...\nabad member remove [OPTIONS] NODE...\nabad member replace [OPTIONS] NODE IDENTITY\nabad member renew|rekey|abort [OPTIONS]",
+		Description: "To approve a membership change, the operators of n-f members each run the same command on the home\n" +
+			"of their running node. Compare the fingerprint that it prints: it must be the same for everyone. The\n" +
+			"nodes then generate a new key together and switch to it without downtime. A new member runs abad\n" +
+			"identity beforehand and abad join afterward.\n\n" +
 			keepKeyHelp +
 			"Example:\n   abad member replace --home alice 1 erin.example:7400/5f3a...",
 		Flags: []cli.Flag{homeFlag(), apiFlag(), jsonFlag()},
@@ -62,14 +66,19 @@ func memberCommand() *cli.Command {
 			{
 				Name: "list", Usage: "list the members and pending membership changes", UsageText: "abad member list [--api URL | --home DIR] [--json]",
 				Description: "Also shows the cluster's recent public keys, and which members have yet to approve a change. With\n" +
-					"--home it reads that home's files instead of asking a node. abad member alone does the same.\n\n" +
+					"--home, it reads the files in that home instead of querying a node. This is the default subcommand\n" +
+					"of abad member.\n\n" +
 					"Example:\n   abad member list --api http://127.0.0.1:7501",
 				Flags:  []cli.Flag{homeFlag(), apiFlag(), jsonFlag()},
 				Action: showMembers,
 			},
-			edit("renew", "", "make a new key, or new shares, for the same members", "abad member renew --home alice", 0, 0,
+			edit("renew", "", "rotate or reshare the cluster's key",
+				"Starts a new era with the same members and new key shares.",
+				"abad member renew --home alice", 0, 0,
 				func(_ []string, cards []home.Card) ([]home.Card, error) { return cards, nil }),
-			edit("add", " CARD...", "add members", "abad member add --home alice erin.example:7400/5f3a...", 1, bft.MaxNodes,
+			edit("add", " IDENTITY...", "add members to the cluster",
+				"IDENTITY is the line that abad identity prints for a new node, which then runs abad join.",
+				"abad member add --home alice erin.example:7400/5f3a...", 1, bft.MaxNodes,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
 					for _, arg := range args {
 						card, err := home.ParseCard(arg)
@@ -80,7 +89,9 @@ func memberCommand() *cli.Command {
 					}
 					return cards, nil
 				}),
-			edit("remove", " NODE...", "remove members", "abad member remove --home alice 3", 1, bft.MaxNodes,
+			edit("remove", " NODE...", "remove members from the cluster",
+				"NODE is a member's number, as shown by abad member list. The members after it are renumbered.",
+				"abad member remove --home alice 3", 1, bft.MaxNodes,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
 					var leave bft.IDSet
 					for _, arg := range args {
@@ -98,7 +109,10 @@ func memberCommand() *cli.Command {
 					}
 					return stay, nil
 				}),
-			edit("replace", " NODE CARD", "put a new member in the place of another one", "abad member replace --home alice 1 erin.example:7400/5f3a...", 2, 2,
+			edit("replace", " NODE IDENTITY", "replace a member with a new node",
+				"NODE is a member's number, as shown by abad member list. IDENTITY is the line that abad identity\n"+
+					"prints for the new node, which then runs abad join.",
+				"abad member replace --home alice 1 erin.example:7400/5f3a...", 2, 2,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
 					i, err := memberNumber(args[0], cards)
 					if err != nil {
@@ -108,14 +122,17 @@ func memberCommand() *cli.Command {
 					return cards, err
 				}),
 			{
-				Name: "rekey", Usage: "give this node a new key", UsageText: "abad member rekey --home DIR [--keep-key]",
-				Description: "Use it when node.key may be stolen. The node keeps its place, its home and its log. This prints\n" +
-					"what the others have to run.\n\n" + keepKeyHelp + "Example:\n   abad member rekey --home alice",
+				Name: "rekey", Usage: "rotate this node's own key (node.key)", UsageText: "abad member rekey --home DIR [--keep-key] [--json]",
+				Description: "Use this command if node.key may have been compromised. The node keeps its number, its home and its\n" +
+					"log. The output includes the command that the other members must run.\n\n" + keepKeyHelp + "Example:\n   abad member rekey --home alice",
 				Flags:  []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
 				Action: rekeyMember,
 			},
 			{
-				Name: "abort", Usage: "give up the change that this home wants", UsageText: "abad member abort --home DIR",
+				Name: "abort", Usage: "withdraw this member's approval of a pending change", UsageText: "abad member abort --home DIR",
+				Description: "Deletes the pending membership change (" + home.ChangeFile + ") from this home. Other members withdraw\n" +
+					"their approval by running the command on their own homes.\n\n" +
+					"Example:\n   abad member abort --home alice",
 				Flags: []cli.Flag{homeFlag()},
 				Action: func(c *cli.Context) error {
 					if err := atMost(c, 0); err != nil {
@@ -140,7 +157,7 @@ func memberCommand() *cli.Command {
 // memberHome reads a home. Its node may be about to get its share of a new key.
 func memberHome(c *cli.Context) (*home.Home, error) {
 	if c.String("home") == "" {
-		return nil, hintf(usagef("--home is missing"), "ABAD_HOME can name one too")
+		return nil, hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
 	return home.LoadWithoutShare(c.String("home"))
 }
@@ -148,7 +165,7 @@ func memberHome(c *cli.Context) (*home.Home, error) {
 func memberNumber(text string, cards []home.Card) (int, error) {
 	i, err := strconv.Atoi(text)
 	if err != nil || i < 0 || i >= len(cards) {
-		return 0, fmt.Errorf("%q is no node: they are 0 to %d", text, len(cards)-1)
+		return 0, fmt.Errorf("invalid node number %q: must be 0 to %d", text, len(cards)-1)
 	}
 	return i, nil
 }
@@ -175,7 +192,7 @@ func rekeyMember(c *cli.Context) error {
 		if c.Bool("keep-key") {
 			flags += " --keep-key"
 		}
-		fmt.Fprintf(c.App.ErrWriter, "abad: the others run: abad member replace %s %d %s\n", flags, h.Self, card)
+		fmt.Fprintf(c.App.ErrWriter, "abad: the other members must run: abad member replace %s %d %s\n", flags, h.Self, card)
 	}
 	return err
 }
@@ -191,12 +208,12 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 		return usageError{err}
 	}
 	wants := home.Change{After: h.Roster.Hash(), Members: cards, KeepKey: c.Bool("keep-key")}
-	if _, err := home.ParseChange("the new list", wants.Encode()); err != nil {
+	if _, err := home.ParseChange("the new membership", wants.Encode()); err != nil {
 		return usageError{err}
 	}
 	err = member.Want(h, wants, func(replaced *home.Change) error {
 		if replaced != nil {
-			fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: there is one at a time\n", replaced.Fingerprint())
+			fmt.Fprintf(c.App.ErrWriter, "abad: this replaces the change %s: only one can be pending at a time\n", replaced.Fingerprint())
 		}
 		return printBefore(c, "fingerprint", wants.Fingerprint())
 	})
@@ -205,9 +222,9 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 	}
 	w := c.App.ErrWriter
 	printMembers(w, wants, h.Roster)
-	fmt.Fprintf(w, "abad: %d members that stay have to want this. Compare the line above with theirs: it must be the same\n", h.Roster.Quorum().Wait())
+	fmt.Fprintf(w, "abad: %d remaining members must approve this change. Compare the fingerprint above with theirs: it must be the same\n", h.Roster.Quorum().Wait())
 	if len(member.Joiners(wants, h.Roster)) > 0 && c.Command.Name != "rekey" {
-		fmt.Fprintf(w, "abad: a new home needs the file %s, and then runs: abad join --home DIR FILE\n", home.ChangeFile)
+		fmt.Fprintf(w, "abad: each new member needs the file %s, and then runs: abad join --home DIR FILE\n", home.ChangeFile)
 	}
 	return nil
 }
@@ -239,9 +256,9 @@ func printMembers(w io.Writer, wants home.Change, old home.Roster) {
 		}
 	}
 	if wants.KeepKey {
-		fmt.Fprintf(w, "abad: any %d of today's shares can still sign with that key: wipe the homes of those who leave, and all old copies of homes\n", old.Group.Threshold())
+		fmt.Fprintf(w, "abad: any %d of the current shares can still sign with that key: wipe the homes of departing members, and all old copies of homes\n", old.Group.Threshold())
 		if q.Amplify() < old.Group.Threshold() {
-			fmt.Fprintf(w, "abad: as soon as enough members want this, any %d of the next members can sign with it, also if the change is given up\n", q.Amplify())
+			fmt.Fprintf(w, "abad: as soon as enough members approve, any %d of the next members can sign with it, even if the change is aborted\n", q.Amplify())
 		}
 	}
 }
@@ -299,9 +316,9 @@ func showMembers(c *cli.Context) error {
 		return err
 	}
 	if wants.After != h.Roster.Hash() {
-		return hintf(fmt.Errorf("%s has a change for earlier members, and does nothing", home.ChangeFile), "abad member abort --home %s deletes it", text.Word(h.Dir))
+		return hintf(fmt.Errorf("%s refers to an earlier membership and has no effect", home.ChangeFile), "abad member abort --home %s deletes it", text.Word(h.Dir))
 	}
-	fmt.Fprintf(c.App.ErrWriter, "abad: this home wants the change %s\n", wants.Fingerprint())
+	fmt.Fprintf(c.App.ErrWriter, "abad: this member has approved the change %s\n", wants.Fingerprint())
 	printMembers(c.App.ErrWriter, *wants, h.Roster)
 	return nil
 }
@@ -309,10 +326,10 @@ func showMembers(c *cli.Context) error {
 func joinCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "join",
-		Usage:     "let a new node join a running cluster",
-		UsageText: "abad join --home DIR FILE",
-		Description: "The home comes from abad identity. FILE is " + home.ChangeFile + " from the home of any member that wants the new\n" +
-			"node. Then start it: it joins when enough members want it.\n\n" +
+		Usage:     "join a new node to a running cluster",
+		UsageText: "abad join --home DIR [--json] FILE",
+		Description: "Create the home with abad identity first. FILE is " + home.ChangeFile + " from the home of any member\n" +
+			"that has approved the new node. Then start the node: it joins once enough members have approved.\n\n" +
 			"Example:\n   abad join --home erin " + home.ChangeFile,
 		Flags: []cli.Flag{homeFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {
@@ -320,7 +337,7 @@ func joinCommand() *cli.Command {
 				return notOne(c, "FILE")
 			}
 			if c.String("home") == "" {
-				return hintf(usagef("--home is missing"), "abad identity makes it")
+				return hintf(usagef("--home is missing"), "abad identity creates the home")
 			}
 			data, err := text.Read(c.Args().First(), maxCards)
 			if err != nil {
@@ -333,7 +350,7 @@ func joinCommand() *cli.Command {
 			before, _ := home.LoadJoining(c.String("home")) // if the home is wrong, Join says why
 			err = home.Join(c.String("home"), change)
 			if errors.Is(err, home.ErrFounded) {
-				return hintf(err, "make a new home with abad identity")
+				return hintf(err, "create a new home with abad identity")
 			}
 			if err != nil {
 				return err
@@ -341,9 +358,9 @@ func joinCommand() *cli.Command {
 			if err := printFact(c, "fingerprint", change.Fingerprint()); err != nil {
 				return err
 			}
-			fmt.Fprintf(c.App.ErrWriter, "abad: compare the line above with that of the members. Then: abad start --home %s\n", text.Word(c.String("home")))
+			fmt.Fprintf(c.App.ErrWriter, "abad: compare the fingerprint above with that of the members, then run: abad start --home %s\n", text.Word(c.String("home")))
 			if before != nil && before.Cluster != change.ID() && store.Free(before.Journal()) != nil {
-				fmt.Fprintln(c.App.ErrWriter, "abad: the node still runs with the list from before: stop it first")
+				fmt.Fprintln(c.App.ErrWriter, "abad: the node is still running with the previous membership: stop it first")
 			}
 			suggestAccess(c)
 			return nil
@@ -383,7 +400,7 @@ func askMembers(c *cli.Context) error {
 	fmt.Fprintln(w)
 	printKeys(w, "", eras)
 	if len(m.Changes) == 0 {
-		fmt.Fprintln(w, "\nnobody wants a change")
+		fmt.Fprintln(w, "\nno membership change is pending")
 	}
 	for _, change := range m.Changes {
 		printChange(w, change, m)
@@ -409,7 +426,7 @@ func printKeys(w io.Writer, prefix string, e api.Eras) {
 		key := text.Printable(fmt.Sprintf("%.16s", last.Key))
 		switch {
 		case shown == 0:
-			fmt.Fprintf(w, "%sthe cluster has the key %s... since era %d\n", prefix, key, first.Era)
+			fmt.Fprintf(w, "%sthe cluster has had the key %s... since era %d\n", prefix, key, first.Era)
 		case first.Era == last.Era:
 			fmt.Fprintf(w, "%sit had %s... in era %d\n", prefix, key, first.Era)
 		default:
@@ -419,14 +436,14 @@ func printKeys(w io.Writer, prefix string, e api.Eras) {
 }
 
 func printChange(w io.Writer, c api.Change, now api.Members) {
-	fmt.Fprintf(w, "\nchange %s\n%d of %d needed members want it\n", text.Printable(c.Fingerprint), c.Yes, now.Needed)
+	fmt.Fprintf(w, "\nchange %s\n%d of %d required approvals\n", text.Printable(c.Fingerprint), c.Yes, now.Needed)
 	if c.KeepKey {
 		fmt.Fprintln(w, "the cluster keeps its key")
 	} else {
 		fmt.Fprintln(w, "the cluster gets a new key")
 	}
 	if c.Error != "" {
-		fmt.Fprintf(w, "it cannot be made: %s\n", text.Printable(c.Error))
+		fmt.Fprintf(w, "it cannot be applied: %s\n", text.Printable(c.Error))
 	}
 	for i, m := range c.Members {
 		is := ""
@@ -436,19 +453,19 @@ func printChange(w io.Writer, c api.Change, now api.Members) {
 		case m.Node == nil:
 			is = "new"
 		case slices.Contains(c.Wanted, *m.Node):
-			is = "wants it"
+			is = "approved"
 		default:
-			is = "does not want it yet"
+			is = "not yet approved"
 		}
 		switch {
 		case m.Ready:
-			is += ", is ready"
+			is += ", ready"
 		case m.Node == nil && m.Here:
-			is += ", is here"
+			is += ", participating"
 		case m.Node == nil && m.Error != "":
-			is += ", is not here yet: " + text.Printable(m.Error)
+			is += ", not participating yet: " + text.Printable(m.Error)
 		case m.Node == nil && slices.Contains(c.Wanted, now.Node) && (!c.KeepKey || c.Yes >= now.Needed): // until then the node does not look
-			is += ", is not here yet"
+			is += ", not participating yet"
 		}
 		fmt.Fprintf(w, "%d\t%s\t%s\n", i, text.Printable(m.Addr), is)
 	}

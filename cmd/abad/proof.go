@@ -20,20 +20,22 @@ import (
 func proofCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "proof",
-		Usage:     "get the proof that a value is in the log",
+		Usage:     "print the inclusion proof of a value",
 		UsageText: "abad proof [OPTIONS] ID\nabad proof [OPTIONS] BLOCK.INDEX",
-		Description: "It prints the proof as JSON. Anybody who has it and the cluster's public key can check it with\n" +
-			"abad verify, without a node. With --key, it is checked before it is printed. That of a sealed value\n" +
-			"has its opening, which shows the text.\n\n" +
-			"If a value has an id like 12.3, that value is meant, unless you say --at.\n\n" +
-			"A follower with --tiles also has proofs in the format tlog, c2sp.org/tlog-proof, which programs\n" +
-			"for transparency logs check. Such a proof does not contain the value.\n\n" +
-			"Examples:\n   abad proof 1f0e...9c > proof.json\n   abad proof --key cluster.toml --at 12.3\n   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof",
+		Description: "Prints the proof as JSON. Anyone who has the proof and the cluster's public key can check it offline\n" +
+			"with abad verify. With --key, the proof is verified before it is printed. The proof of a sealed\n" +
+			"value includes its opening, which reveals the plaintext.\n\n" +
+			"An argument such as 12.3 is tried as an id first, and then as a position. Use --at to force a\n" +
+			"position.\n\n" +
+			"A follower that runs with --tiles also serves proofs in the tlog format (c2sp.org/tlog-proof), which\n" +
+			"transparency log tools can verify. These proofs do not contain the value.\n\n" +
+			"Examples:\n   abad proof 1f0e...9c > proof.json\n   abad proof --key cluster.toml --at 12.3\n" +
+			"   abad proof --api 7700 --format tlog 1f0e...9c > value.tlog-proof",
 		Flags: []cli.Flag{
 			apiFlag(), keyFlag(), freshFlag(),
-			&cli.BoolFlag{Name: "at", Usage: "the argument is a position, and no id"},
+			&cli.BoolFlag{Name: "at", Usage: "treat the argument as a position, not as an id"},
 			&cli.StringFlag{Name: "format", Value: "json", Usage: "`FORMAT` of the proof: json or tlog"},
-			&cli.BoolFlag{Name: "json", Usage: "the same as --format json"},
+			&cli.BoolFlag{Name: "json", Usage: "same as --format json"},
 		},
 		Action: printProof,
 	}
@@ -75,7 +77,7 @@ func (name valueArg) explain(err error) error {
 	}
 	if refused.Status == http.StatusNotFound {
 		if refused.Hint = "abad submit prints the id of each value"; !name.fresh {
-			refused.Hint += "; with --fresh, no block of any node is missed"
+			refused.Hint += "; with --fresh, the lookup covers the blocks of all nodes"
 		}
 	}
 	return err
@@ -92,9 +94,9 @@ func printProof(c *cli.Context) error {
 	case c.Bool("at") && name.at == nil:
 		return usagef("--at: %q is not a position like 12.3", name.given)
 	case format == "tlog" && (c.Bool("at") || c.Bool("json")):
-		return usagef("--format tlog takes neither --at nor --json")
+		return usagef("--format tlog cannot be combined with --at or --json")
 	case format == "tlog" && c.String("key") != os.Getenv(keyVariable):
-		return hintf(usagef("--key cannot check a proof in the format tlog"), "abad verify --policy does")
+		return hintf(usagef("--key cannot verify a proof in the tlog format"), "use abad verify --policy")
 	case format == "tlog":
 		return withCheckingClient(c, func(node *client.Client) error { return name.explain(printTlogProof(c, node, name.id)) })
 	}
@@ -108,14 +110,14 @@ func printProof(c *cli.Context) error {
 		}
 		opening, err := openingOf(c.Context, node, p)
 		if err != nil {
-			fmt.Fprintf(c.App.ErrWriter, "abad: the proof does not show the text of this sealed value: %s\n", text.OneLine(err.Error()))
+			fmt.Fprintf(c.App.ErrWriter, "abad: the proof does not reveal the plaintext of this sealed value: %s\n", text.OneLine(err.Error()))
 		}
 		document := openedProof{p, opening}
 		if t.key != nil && opening != "" {
 			if _, err := t.text(document); errors.Is(err, proof.ErrInvalid) {
 				return err
 			} else if err != nil {
-				fmt.Fprintf(c.App.ErrWriter, "abad: the opening is not checked: %v\n", err)
+				fmt.Fprintf(c.App.ErrWriter, "abad: the opening was not verified: %v\n", err)
 			}
 		}
 		return json.NewEncoder(c.App.Writer).Encode(document)
@@ -133,9 +135,9 @@ func proofOf(c *cli.Context, node *client.Client, name valueArg) (api.Proof, err
 	case is && name.at != nil && (refused.Status == http.StatusNotFound || refused.Status == http.StatusGone):
 		return node.ProofAt(c.Context, *name.at)
 	case is && name.at != nil && refused.Code == api.CodeUnsure:
-		refused.Hint = "if you mean the position and no id, say --at"
+		refused.Hint = "if you mean a position rather than an id, use --at"
 	case err == nil && name.at != nil:
-		fmt.Fprintf(c.App.ErrWriter, "abad: this is the value with the id %q, at %d.%d; for the value at that position, say --at\n", name.given, p.Block, p.Index)
+		fmt.Fprintf(c.App.ErrWriter, "abad: this is the value with the id %q, at %d.%d; for the value at that position, use --at\n", name.given, p.Block, p.Index)
 	case err == nil:
 		warnOfOthers(c, node, name.id)
 	}
@@ -145,6 +147,6 @@ func proofOf(c *cli.Context, node *client.Client, name valueArg) (api.Proof, err
 // warnOfOthers tells the user if an id names several values.
 func warnOfOthers(c *cli.Context, node *client.Client, id batch.ValueID) {
 	if v, err := node.Find(c.Context, id); err == nil && v.Others {
-		fmt.Fprintln(c.App.ErrWriter, "abad: several values have this id, and this is the first one; name the others by their positions")
+		fmt.Fprintln(c.App.ErrWriter, "abad: several values have this id, and this is the first one; refer to the others by position")
 	}
 }

@@ -33,13 +33,14 @@ func simPlayCommand() *cli.Command {
 	}
 	return &cli.Command{
 		Name:      "play",
-		Usage:     "be the adversary yourself, in a browser",
-		UsageText: "abad sim play [OPTIONS] [LEVEL or TRACE]",
-		Description: "It serves a page to this machine until ctrl-C. There you delay messages, kill nodes and lie to\n" +
-			"the code that the daemon runs. The address of a game is its trace, for abad sim replay.\n\n" +
+		Usage:     "play the adversary against the protocol, in a browser",
+		UsageText: "abad sim play [OPTIONS] [LEVEL | TRACE]",
+		Description: "Serves a game on this machine until you press Ctrl-C. You delay messages, kill nodes and lie to the\n" +
+			"same code that the daemon runs. The URL of a game contains its trace, which abad sim replay\n" +
+			"accepts.\n\n" +
 			"Levels:\n" + levels +
 			"\nExamples:\n   abad sim play\n   abad sim play three-generals",
-		Flags:        []cli.Flag{&cli.IntFlag{Name: "port", Value: gamePort, Usage: "port of the page; 0 takes a free one"}},
+		Flags:        []cli.Flag{&cli.IntFlag{Name: "port", Value: gamePort, Usage: "TCP port to serve the game on; 0 picks a free port"}},
 		Action:       simPlay,
 		OnUsageError: badFlag,
 	}
@@ -51,7 +52,7 @@ func simPlay(c *cli.Context) error {
 	}
 	port := c.Int("port")
 	if port < 0 || port > 65535 {
-		return usagef("--port: %d is no port", port)
+		return usagef("--port: %d is not a valid port", port)
 	}
 	place, err := gamePlace(c)
 	if err != nil {
@@ -62,12 +63,12 @@ func simPlay(c *cli.Context) error {
 		if listener, err = net.Listen("tcp", freeport.Addr(0)); err != nil {
 			return err
 		}
-		fmt.Fprintf(c.App.ErrWriter, "abad: port %d is not free: taking another\n", port)
+		fmt.Fprintf(c.App.ErrWriter, "abad: port %d is in use: using a free port instead\n", port)
 	}
 	server := &http.Server{Handler: web.Handler(), ReadTimeout: 2 * time.Minute, WriteTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10}
 	defer context.AfterFunc(c.Context, func() { server.Close() })()
 	fmt.Fprintf(c.App.Writer, "http://%s/%s\n", listener.Addr(), place)
-	fmt.Fprintln(c.App.ErrWriter, "abad: open this address in a browser; ctrl-C stops")
+	fmt.Fprintln(c.App.ErrWriter, "abad: open this address in a browser; press Ctrl-C to stop")
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return err
 	}
@@ -97,11 +98,11 @@ func gamePlace(c *cli.Context) (string, error) {
 func simReplayCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "replay",
-		Usage:     "play a game of abad sim play again",
+		Usage:     "replay a game from abad sim play",
 		UsageText: "abad sim replay [OPTIONS] TRACE",
-		Description: "TRACE is the address of a game, the part of it after #, or a file with one of these. It prints\n" +
-			"what has happened, the logs of the nodes, and the result. If a promise was broken although the\n" +
-			"nodes had all defences, the exit code is 3 or 4, as for abad sim.\n\n" +
+		Description: "TRACE is the URL of a game, the part of the URL after #, or a file that contains either. The command\n" +
+			"prints the events, the nodes' logs and the result. If a guarantee was violated even though the nodes\n" +
+			"had all their defenses enabled, the exit code is 3 or 4, as for abad sim.\n\n" +
 			"Examples:\n   abad sim replay game.txt\n   abad sim replay --votes game.txt",
 		Flags:        []cli.Flag{&cli.BoolFlag{Name: "votes", Usage: "also print what each node sends, and why"}},
 		Action:       interruptible(simReplay),
@@ -114,7 +115,7 @@ func simReplay(c *cli.Context) error {
 		return err
 	}
 	if c.NArg() == 0 {
-		return hintf(usagef("which game"), "play one with abad sim play, and copy the address of the page")
+		return hintf(usagef("TRACE is missing"), "play one with abad sim play, and copy the URL of the page")
 	}
 	var story strings.Builder // of a trace that turns out not to fit, nothing is printed
 	g, err := replay(c.Context, c.Args().First(), func(l play.Line) {
@@ -170,7 +171,7 @@ func replay(ctx context.Context, arg string, tell func(play.Line)) (*play.Game, 
 	case errors.Is(err, play.ErrVersion):
 		return nil, hintf(err, "it needs the version that it was played with")
 	case errors.Is(err, play.ErrTrace), errors.Is(err, play.ErrDamaged):
-		return nil, hintf(err, "copy the whole address of the page, after a move")
+		return nil, hintf(err, "copy the whole URL of the page, after a move")
 	}
 	return g, err
 }

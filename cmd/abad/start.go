@@ -28,9 +28,10 @@ func startCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "start",
 		Usage:     "run a node",
-		UsageText: "abad start --home DIR/node0",
-		Description: "The node logs to standard error. SIGTERM or ctrl-C stops it in order, a second ctrl-C at once;\n" +
-			"neither loses anything. After SIGHUP it reads its log level in config.toml again.\n\n" +
+		UsageText: "abad start --home DIR [OPTIONS]",
+		Description: "Runs the node in the foreground and logs to standard error. SIGTERM or Ctrl-C shuts it down\n" +
+			"gracefully, and a second Ctrl-C stops it immediately; neither loses data. SIGHUP reloads the log\n" +
+			"level from config.toml.\n\n" +
 			"Example:\n   abad start --home cluster/node0",
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the node, from abad init or abad bootstrap"},
@@ -50,7 +51,7 @@ func startNode(c *cli.Context) error {
 	hangups := hangups()
 	dir := c.String("home")
 	if dir == "" {
-		return hintf(usagef("--home is missing"), "abad init makes homes; ABAD_HOME can name one too")
+		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME; abad init creates homes")
 	}
 	options := daemonOptions(c)
 	if file := c.String(lab.FlagNetwork); file != "" {
@@ -65,7 +66,7 @@ func startNode(c *cli.Context) error {
 }
 
 func pprofFlag() cli.Flag {
-	return &cli.BoolFlag{Name: "pprof", Usage: "serve profiles at /debug/pprof/ even if there are no tokens"}
+	return &cli.BoolFlag{Name: "pprof", Usage: "serve profiles at /debug/pprof/ even if the API has no tokens"}
 }
 
 // daemonOptions returns the options of a node or a follower.
@@ -94,13 +95,13 @@ func startHint(err error, dir string) error {
 	var file *fs.PathError
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && errors.As(err, &file) && filepath.Base(file.Path) == home.CoinKeyFile:
-		return hintf(err, "if the members have founded the cluster together, abad recover-share --home %s gets it from the others. Otherwise take it from your copy of the home", text.Word(dir))
+		return hintf(err, "if the cluster was bootstrapped by distributed key generation, abad recover-share --home %s recovers it from the peers. Otherwise restore it from your backup of the home", text.Word(dir))
 	case errors.Is(err, home.ErrOwner):
 		return hintf(err, "start it with sudo -u, or with User= of the service, or give the home to root (chown -R)")
 	case errors.Is(err, server.ErrNoToken):
 		return hintf(err, "abad token new --home %s --role operate NAME", text.Word(dir))
 	case errors.Is(err, access.ErrCertificate):
-		return hintf(err, "abad access --home %s makes a new one; get one of your own from where it came", text.Word(dir))
+		return hintf(err, "abad access --home %s creates a new one; if you supplied your own, get a new one from its issuer", text.Word(dir))
 	case errors.As(err, &socket) && socket.Op == "listen" && socket.Net == "tcp":
 		return listenHint(err, "api")
 	case errors.As(err, &socket) && socket.Op == "listen":
@@ -150,7 +151,8 @@ func logLevelCommand() *cli.Command {
 		Name:      "log-level",
 		Usage:     "show or change the log level of a running node",
 		UsageText: "abad log-level [OPTIONS] [debug|info|warn|error]",
-		Description: "The level lasts until the node restarts or gets a SIGHUP. Then config.toml counts again.\n\n" +
+		Description: "The new level applies until the node restarts or receives SIGHUP. It then reverts to the level in\n" +
+			"config.toml.\n\n" +
 			"Example:\n   abad log-level --api http://127.0.0.1:7501 debug",
 		Flags: []cli.Flag{apiFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {
@@ -159,7 +161,7 @@ func logLevelCommand() *cli.Command {
 			}
 			level := c.Args().First()
 			if level != "" && !slices.Contains(levels, level) {
-				return usagef("%q is none of %s", level, strings.Join(levels, ", "))
+				return usagef("unknown log level %q: must be one of %s", level, strings.Join(levels, ", "))
 			}
 			node, err := newOwnClient(c)
 			if err != nil {

@@ -37,28 +37,31 @@ const (
 func submitCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "submit",
-		Usage:     "put values into the log",
+		Usage:     "append values to the log",
 		UsageText: "abad submit [OPTIONS] VALUE...\nabad submit [OPTIONS] -              one value per line of standard input\nabad submit [OPTIONS] --file FILE    the file as one value",
-		Description: "It waits until the values are in blocks, and prints block, index, id and latency for each.\n" +
-			"\"ahead\" means that this node is behind and does not have the block yet. The exit code is 0 if\n" +
-			"all values are in the log.\n\n" +
-			"Values keep their order. If you do not know whether a value got in, submit it again with the\n" +
-			"same --id: the log takes it once.\n\n" +
-			"With -, blank lines, line ends and byte order marks are no part of the values, and binary data\n" +
-			"is refused. --file keeps every byte, also of standard input: --file -.\n\n" +
-			"With --sealed, no node can read a value before its place is final. It is encrypted to the\n" +
-			"cluster's key: that of --key, or of the operator's directory that --ca is in, or else what the\n" +
-			"nodes of --api say. Each sealing makes another value, so it takes no --id.\n\n" +
-			"Examples:\n   abad submit hello\n   seq 1000 | abad submit -\n   abad submit --file photo.jpg --json --api http://127.0.0.1:7502\n" +
+		Description: "Waits until the values are in blocks, and prints the block, index, id and latency of each. The note\n" +
+			"\"ahead\" means that this node is lagging and does not have the block yet. The exit code is 0 if all\n" +
+			"values are in the log.\n\n" +
+			"Values are appended in the order given. --id makes a submission idempotent: if you do not know\n" +
+			"whether a value was appended, submit it again with the same id, and the log contains it only\n" +
+			"once.\n\n" +
+			"With -, blank lines, line endings and byte order marks are stripped, and binary data is rejected.\n" +
+			"--file preserves every byte; use --file - for standard input.\n\n" +
+			"With --sealed (threshold encryption), no node can read a value until its position is final. The\n" +
+			"value is encrypted to the cluster's public key, which is taken from --key, else from the operator\n" +
+			"directory that contains the --ca file, else from the nodes in --api. Each encryption produces a\n" +
+			"different value, so --sealed cannot be combined with --id.\n\n" +
+			"Examples:\n   abad submit hello\n   seq 1000 | abad submit -\n" +
+			"   abad submit --file photo.jpg --json --api http://127.0.0.1:7502\n" +
 			"   abad submit --sealed --key cluster.toml 'I bid 120'",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "id", Usage: "`ID` of the value: a UUID, preferably of version 7, or any text of up to 128 characters", DefaultText: "a new UUID"},
-			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "submit the contents of `FILE` as one value, or of standard input for -"},
-			&cli.DurationFlag{Name: "timeout", Value: 30 * time.Second, Usage: "how long the command may take; with -, and by default, how long to wait for each value"},
+			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "submit the contents of `FILE` as one value; - reads standard input"},
+			&cli.DurationFlag{Name: "timeout", Value: 30 * time.Second, Usage: "time limit for the whole command; with -, or if the flag is not set, the limit applies to each value"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value"},
-			&cli.BoolFlag{Name: "verify", Usage: "check a proof of each value with --key, so that you need not trust the node"},
-			&cli.BoolFlag{Name: "sealed", Usage: "encrypt each value, so that no node can read it before its place is final"},
+			&cli.BoolFlag{Name: "verify", Usage: "verify each value's inclusion proof with --key instead of trusting the node"},
+			&cli.BoolFlag{Name: "sealed", Usage: "encrypt each value so that no node can read it until its position is final"},
 			keyFlag(),
 		},
 		Action: submit,
@@ -84,7 +87,7 @@ func submit(c *cli.Context) error {
 		return err
 	}
 	if c.Bool("verify") && !c.IsSet("key") {
-		return hintf(usagef("--verify needs --key"), "take the key, or cluster.toml, from somebody you trust")
+		return hintf(usagef("--verify needs --key"), "get the key, or cluster.toml, from a source that you trust")
 	}
 	key, err := trustedKey(c)
 	if err != nil {
@@ -97,7 +100,7 @@ func submit(c *cli.Context) error {
 	defer node.Close()
 	// Submissions would wait for a node that is down. This reports an error if it is
 	// down from the start.
-	connecting, cancel := context.WithDeadlineCause(c.Context, began.Add(timeout), fmt.Errorf("nothing was submitted: no node has answered within %v", timeout))
+	connecting, cancel := context.WithDeadlineCause(c.Context, began.Add(timeout), fmt.Errorf("nothing was submitted: no node answered within %v", timeout))
 	defer cancel()
 	status, err := node.Status(connecting)
 	if err != nil && !busy(err) {
@@ -152,11 +155,11 @@ func idFlag(c *cli.Context) (*batch.ValueID, error) {
 		return nil, nil
 	}
 	if c.Bool("sealed") {
-		return nil, hintf(usagef("--id does not go with --sealed: each sealing makes another value, so the log would take the text twice"),
+		return nil, hintf(usagef("--id cannot be combined with --sealed: each encryption produces a different value, so the plaintext could be appended twice"),
 			"abad proof ID tells whether a sealed value is in the log")
 	}
 	if c.NArg() > 1 || c.Args().First() == "-" {
-		return nil, usagef("--id names one value, and there are more")
+		return nil, usagef("--id applies to a single value, but several were given")
 	}
 	id, err := batch.ParseID(c.String("id"))
 	if err != nil {
@@ -381,7 +384,7 @@ func (s *submitter) printOutcome(o outcome) {
 		fmt.Fprintf(s.errs, "abad: error: value %d has the id %s, and may or may not be decided\n", s.count, unsettled.ID)
 	case s.gone != nil: // the same reason as before
 	case errors.Is(err, text.ErrNotText):
-		s.gone = hintf(fmt.Errorf("standard input: %w", err), "abad submit --file - submits all its bytes as one value; - takes lines of text, and has submitted %d", s.count-s.failed)
+		s.gone = hintf(fmt.Errorf("standard input: %w", err), "abad submit --file - submits all its bytes as one value; - reads lines of text, and has submitted %d", s.count-s.failed)
 	case !s.many:
 		s.gone = err
 	case ofOneValue(err):
@@ -436,7 +439,7 @@ func givenValues(c *cli.Context) (iter.Seq2[[]byte, error], error) {
 	file := c.String("file")
 	switch {
 	case c.IsSet("file") && c.NArg() > 0:
-		return nil, usagef("--file and values on the command line exclude each other")
+		return nil, usagef("--file cannot be combined with values on the command line")
 	case c.IsSet("file"):
 		data, err := readValue(file)
 		if err != nil {
@@ -449,7 +452,7 @@ func givenValues(c *cli.Context) (iter.Seq2[[]byte, error], error) {
 		in, err := text.Open(text.Dash)
 		return valueLines(in, c.App.ErrWriter), err
 	case slices.Contains(c.Args().Slice(), text.Dash):
-		fmt.Fprintln(c.App.ErrWriter, "abad: warning: beside other values, - is a value itself, and standard input is not read")
+		fmt.Fprintln(c.App.ErrWriter, "abad: warning: when given with other values, - is a literal value, and standard input is not read")
 	}
 	return func(yield func([]byte, error) bool) {
 		for _, arg := range c.Args().Slice() {
@@ -473,7 +476,7 @@ func readValue(name string) ([]byte, error) {
 		return nil, fmt.Errorf("--file: %w", err)
 	}
 	if len(data) > batch.MaxSize {
-		return nil, fmt.Errorf("--file: %s is longer than any value can be, %d bytes", text.FileName(name), batch.MaxSize)
+		return nil, fmt.Errorf("--file: %s exceeds the maximum value size of %d bytes", text.FileName(name), batch.MaxSize)
 	}
 	return data, nil
 }
@@ -497,7 +500,7 @@ func textValue(data []byte, errs io.Writer) ([]byte, error) {
 		err = errors.New("it is neither UTF-8 nor Latin-1") // like one hash in twenty
 	}
 	if err != nil {
-		fmt.Fprintf(errs, "abad: warning: standard input: %v. The value has all its bytes, also a last line end\n", err)
+		fmt.Fprintf(errs, "abad: warning: standard input: %v. The value keeps every byte, including a trailing newline\n", err)
 		return data, nil
 	}
 	value := bytes.TrimRight(text.Clean(data), "\n")
@@ -505,7 +508,7 @@ func textValue(data []byte, errs io.Writer) ([]byte, error) {
 		return nil, errors.New("standard input has no value")
 	}
 	if !utf8.Valid(value) {
-		fmt.Fprintln(errs, "abad: warning: standard input is not UTF-8. The value has its bytes, but line ends as in a text")
+		fmt.Fprintln(errs, "abad: warning: standard input is not UTF-8. The value keeps its bytes, but line endings are normalized")
 	}
 	return value, nil
 }
@@ -513,7 +516,7 @@ func textValue(data []byte, errs io.Writer) ([]byte, error) {
 // valueLines iterates over the values in the lines of standard input.
 func valueLines(in io.Reader, errs io.Writer) iter.Seq2[[]byte, error] {
 	warn := func(doubt string) {
-		fmt.Fprintf(errs, "abad: warning: %s. Each line is one value as it is; --file - makes one of all the input\n", doubt)
+		fmt.Fprintf(errs, "abad: warning: %s. Each line is submitted as is, as one value; --file - submits the whole input as one\n", doubt)
 	}
 	return func(yield func([]byte, error) bool) {
 		for line, err := range text.Split(in, batch.MaxSize, warn) {

@@ -28,12 +28,13 @@ import (
 func tlogCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "tlog",
-		Usage:     "set up the cosigning of a transparency log",
+		Usage:     "set up witness cosigning for a transparency log",
 		UsageText: "abad tlog identity|policy [OPTIONS]",
-		Description: "Each member runs a follower with --tiles, and these cosign each other's checkpoints. First everybody\n" +
-			"makes a card, and sends it to all others. The cards give the policy. Followers are started with\n" +
-			"it, and readers check proofs with it.\n\n" +
-			"Example:\n   abad tlog policy --key cluster.toml *.card > policy",
+		Description: "Each member runs a follower with --tiles, and the followers cosign each other's checkpoints as\n" +
+			"witnesses. First, each member creates a witness identity and sends it to all the others. abad tlog\n" +
+			"policy combines the identities into a policy. Followers are started with the policy, and readers use\n" +
+			"it to verify proofs.\n\n" +
+			"Example:\n   abad tlog policy --key cluster.toml *.identity > policy",
 		Action: func(c *cli.Context) error {
 			if c.NArg() > 0 {
 				return unknownCommand(c.Command, c.Args().First())
@@ -42,26 +43,28 @@ func tlogCommand() *cli.Command {
 		},
 		Subcommands: []*cli.Command{{
 			Name:      "identity",
-			Usage:     "make the keys of a follower, and its lines of the policy",
+			Usage:     "create a follower's keys, and print its witness identity",
 			UsageText: "abad tlog identity --home DIR --origin NAME --name NAME --url URL",
-			Description: "A card is not secret. The keys never leave the home, and a second call keeps them.\n\n" +
+			Description: "A witness identity consists of the follower's two lines of the policy, and is public. The private\n" +
+				"keys never leave the home, and running the command again reuses them.\n\n" +
 				"Example:\n   abad tlog identity --home mirror --origin logs.example/minutes \\\n" +
-				"      --name alice.example --url https://alice.example:7700 > alice.card",
+				"      --name alice.example --url https://alice.example:7700 > alice.identity",
 			Flags: []cli.Flag{
-				&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "`DIR` of the follower; it is made if there is none"},
-				&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the log, the same on all cards"},
+				&cli.StringFlag{Name: "home", TakesFile: true, EnvVars: []string{"ABAD_HOME"}, Usage: "home `DIR` of the follower, created if it does not exist"},
+				&cli.StringFlag{Name: "origin", EnvVars: []string{"ABAD_ORIGIN"}, Usage: "`NAME` of the log, which must be the same for all members"},
 				&cli.StringFlag{Name: "name", Usage: "`NAME` of this member in its cosignatures"},
-				&cli.StringFlag{Name: "url", Usage: "`URL` at which the others reach the follower; without a path, /tlog is added"},
+				&cli.StringFlag{Name: "url", Usage: "`URL` at which the other members reach the follower; /tlog is appended if it has no path"},
 			},
 			Action: tlogCard,
 		}, {
 			Name:      "policy",
-			Usage:     "print the policy for the cards in some files",
+			Usage:     "build a witness policy from witness identities",
 			UsageText: "abad tlog policy --key cluster.toml FILE...",
-			Description: "It needs the cosignatures of one more member than may be faulty. So a correct one has computed\n" +
-				"each checkpoint. The same cards give the same policy, in any order.\n\n" +
-				"Example:\n   abad tlog policy --key cluster.toml *.card > policy",
-			Flags:  []cli.Flag{&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "`FILE` cluster.toml of the cluster"}},
+			Description: "Reads the witness identities in the files and prints the policy. The policy requires f+1\n" +
+				"cosignatures, so at least one correct member has computed each checkpoint. The same identities\n" +
+				"produce the same policy in any order.\n\n" +
+				"Example:\n   abad tlog policy --key cluster.toml *.identity > policy",
+			Flags:  []cli.Flag{&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{"ABAD_KEY"}, Usage: "membership `FILE` (cluster.toml)"}},
 			Action: tlogPolicy,
 		}},
 	}
@@ -105,16 +108,16 @@ func tlogCard(c *cli.Context) error {
 	if _, err := fmt.Fprint(c.App.Writer, card); err != nil {
 		return err
 	}
-	fmt.Fprintln(c.App.ErrWriter, "abad: send these two lines to all other members; abad tlog policy takes the cards of all")
+	fmt.Fprintln(c.App.ErrWriter, "abad: send this witness identity (both lines) to all other members; abad tlog policy needs the identities of all members")
 	return nil
 }
 
 func tlogPolicy(c *cli.Context) error {
 	switch {
 	case !strings.HasSuffix(c.String("key"), ".toml"):
-		return hintf(usagef("--key has to be the file cluster.toml"), "it says how many members may be faulty")
+		return hintf(usagef("--key must be the file cluster.toml"), "it says how many members may be faulty")
 	case c.NArg() == 0:
-		return hintf(usagef("the files with the cards are missing"), "abad tlog identity makes one. A follower that runs has its policy beside the tiles")
+		return hintf(usagef("the witness identity files are missing"), "abad tlog identity creates one. A running follower publishes its policy next to the tiles")
 	}
 	roster, err := home.ReadRoster(c.String("key"))
 	if err != nil {
@@ -131,7 +134,7 @@ func tlogPolicy(c *cli.Context) error {
 			return fmt.Errorf("%s: %w", text.FileName(file), err)
 		}
 		if before == len(cards.Witnesses)+len(cards.Logs) {
-			return fmt.Errorf("%s has no card", text.FileName(file))
+			return fmt.Errorf("%s contains no witness identity", text.FileName(file))
 		}
 	}
 	q := roster.Quorum()
@@ -145,7 +148,7 @@ func tlogPolicy(c *cli.Context) error {
 	n := len(policy.Witnesses)
 	fmt.Fprintf(c.App.ErrWriter, "abad: a checkpoint needs the cosignatures of %d of these %d members\n", q.Amplify(), n)
 	if spare := n - q.Amplify(); spare < q.Faulty() {
-		fmt.Fprintf(c.App.ErrWriter, "abad: the cluster survives %d faulty, and the checkpoints only %d: that takes %d cards\n", q.Faulty(), spare, q.Deliver())
+		fmt.Fprintf(c.App.ErrWriter, "abad: the cluster tolerates %d faulty, but the checkpoints only %d: matching the cluster requires %d witnesses\n", q.Faulty(), spare, q.Deliver())
 	}
 	return nil
 }
@@ -154,11 +157,11 @@ func tlogPolicy(c *cli.Context) error {
 func tlogHint(err error, conf node.FollowConfig) error {
 	switch {
 	case errors.Is(err, transparency.ErrNoCard):
-		return hintf(err, "abad tlog identity --home %s prints it, and abad tlog policy takes it with those of the others", text.Word(conf.Dir))
+		return hintf(err, "abad tlog identity --home %s prints it, and abad tlog policy combines it with those of the other members", text.Word(conf.Dir))
 	case errors.Is(err, transparency.ErrNoPolicy):
 		return hintf(err, "start it with --policy, or with the --home that has signed so far. To sign alone, remove that file")
 	case errors.Is(err, transparency.ErrOtherLog):
-		return hintf(err, "is --key that of the right cluster? If the log was reopened without blocks that were signed, it needs a new origin, home and directory")
+		return hintf(err, "check that --key belongs to the right cluster. If a forced restart dropped blocks that were already signed, the log needs a new origin, home and directory")
 	case errors.Is(err, transparency.ErrPruned):
 		return hintf(err, "move %s away, and add a node or follower that has all values to --api. With the members' --policy, their tiles are copied", text.Word(filepath.Join(conf.Dir, home.DataDir)))
 	case errors.Is(err, tiles.ErrDiffers):
@@ -174,7 +177,7 @@ func tlogHint(err error, conf node.FollowConfig) error {
 const proofPatience = 30 * time.Second
 
 func fetchTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) ([]byte, error) {
-	slow := time.AfterFunc(3*time.Second, func() { fmt.Fprintln(c.App.ErrWriter, "abad: waiting for a checkpoint that has the value") })
+	slow := time.AfterFunc(3*time.Second, func() { fmt.Fprintln(c.App.ErrWriter, "abad: waiting for a checkpoint that includes the value") })
 	defer slow.Stop()
 	for began := time.Now(); ; {
 		data, err := follower.TlogProof(c.Context, id)
@@ -188,7 +191,7 @@ func fetchTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) (
 func printTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) error {
 	data, err := fetchTlogProof(c, follower, id)
 	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Code == api.CodeUnknownPath {
-		return hintf(fmt.Errorf("%s is of a release without transparency logs", c.String("api")), "ask a follower that was started with --tiles")
+		return hintf(fmt.Errorf("%s runs a release without transparency logs", c.String("api")), "ask a follower that was started with --tiles")
 	}
 	if err != nil {
 		return err
@@ -198,7 +201,7 @@ func printTlogProof(c *cli.Context, follower *client.Client, id batch.ValueID) e
 		_, err = c2sp.Unsigned(p.Note)
 	}
 	if err != nil {
-		return fmt.Errorf("the answer of %s is no proof: %w", c.String("api"), err)
+		return fmt.Errorf("the response from %s is not a proof: %w", c.String("api"), err)
 	}
 	_, err = c.App.Writer.Write(p.Bytes())
 	return err
@@ -229,7 +232,7 @@ func verifyTlog(c *cli.Context) error {
 	}
 	s, err := p.Verify(policy, tiles.Leaf(value))
 	if errors.Is(err, c2sp.ErrLeaf) {
-		return hintf(err, "every byte counts, also a line end. Of a sealed value, the tree has the sealed bytes, and not the text")
+		return hintf(err, "every byte counts, including a trailing newline. For a sealed value, the tree contains the ciphertext, not the plaintext")
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", text.FileName(name), err)
