@@ -312,8 +312,8 @@ func TestPokerAgainstAllHosts(t *testing.T) {
 	}
 	expect(t, p, `await shuffle(); return (await ask("deal")).envelopes.length`, "3")
 	expect(t, p, `return [await ask("show"), await ask("allIn")]`, "nothing,nothing")
-	expect(t, p, `await shuffle(); return ask("deal")`, "Error: the hosts show another deck")
-	expect(t, p, `return ask("show", "show")`, "Error: the hosts show another deck")
+	expect(t, p, `await shuffle(); return ask("deal")`, "Error: the hosts show a different deck")
+	expect(t, p, `return ask("show", "show")`, "Error: the hosts show a different deck")
 }
 
 // Somebody plays a hand with five robots. In the next he is caught, and they go on without him.
