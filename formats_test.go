@@ -32,7 +32,7 @@ func newerMap() []byte { return codec.Marshal(map[int]any{-1: 9, 0: 1.5, 1: []an
 // refused reports whether an error says that only a newer release can read something.
 func refused(err error, what string) bool {
 	newer, ok := errors.AsType[*release.NewerError](err)
-	return ok && newer.Error() == what+" was written by a newer release (format 9, this program knows 3): start that one"
+	return ok && newer.Error() == what+" was written by a newer release (format 9, this program supports 3): run that release"
 }
 
 // files returns the contents of all files in a directory.
@@ -160,7 +160,7 @@ func TestDocumentsOfNewerReleases(t *testing.T) {
 		"tokens":       {"x", func() error { _, err := home.ParseTokens("x", text); return err }},
 		"cards":        {"x", func() error { _, err := home.ParseCards("x", text); return err }},
 		"members":      {"x", func() error { _, err := home.ParseChange("x", text); return err }},
-		"card":         {"the card", func() error { _, err := home.ParseCard(string(text)); return err }},
+		"card":         {"the node identity", func() error { _, err := home.ParseCard(string(text)); return err }},
 		"introduction": {"the introduction", func() error { _, err := home.ParseIntroduction(newerMap()); return err }},
 		"proof": {"the proof", func() error {
 			_, err := proof.Decode(newerMap())

@@ -24,7 +24,7 @@ type Quorum struct{ n, f int }
 // NewQuorum returns the thresholds for n nodes, 1 <= n <= [MaxNodes].
 func NewQuorum(n int) (Quorum, error) {
 	if n < 1 || n > MaxNodes {
-		return Quorum{}, fmt.Errorf("a roster has 1 to %d nodes, not %d", MaxNodes, n)
+		return Quorum{}, fmt.Errorf("a membership has 1 to %d nodes, not %d", MaxNodes, n)
 	}
 	return Quorum{n: n, f: (n - 1) / 3}, nil
 }

@@ -56,7 +56,7 @@ func ParseRole(text string) (Role, error) {
 			return r, nil
 		}
 	}
-	return Nobody, fmt.Errorf("%.60q is none of %s", text, strings.Join(Roles(), ", "))
+	return Nobody, fmt.Errorf("%.60q is not one of %s", text, strings.Join(Roles(), ", "))
 }
 
 // Token is a secret that clients send: "abad_" and 43 characters of base64url (RFC
@@ -82,7 +82,7 @@ var goodToken = regexp.MustCompile(`^` + tokenPrefix + `[A-Za-z0-9_-]{43}$`)
 // ParseToken accepts only tokens from [NewToken]. A node stores a fast hash, which keeps no shorter secret.
 func ParseToken(text string) (Token, error) {
 	if !goodToken.MatchString(text) {
-		return "", fmt.Errorf("this is no token: one has %d letters, and begins with %s", len(tokenPrefix)+43, tokenPrefix)
+		return "", fmt.Errorf("invalid token: a token has %d characters and begins with %s", len(tokenPrefix)+43, tokenPrefix)
 	}
 	return Token(text), nil
 }

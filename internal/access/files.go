@@ -106,7 +106,7 @@ func LoadCertificate(chain, key string) (*tls.Certificate, error) {
 		return nil, fmt.Errorf("%w %s with key %s: %w", ErrCertificate, chain, key, err)
 	}
 	if time.Now().After(c.Leaf.NotAfter) {
-		return nil, fmt.Errorf("%w %s: has expired on %s", ErrCertificate, chain, c.Leaf.NotAfter.UTC().Format(time.DateOnly))
+		return nil, fmt.Errorf("%w %s: expired on %s", ErrCertificate, chain, c.Leaf.NotAfter.UTC().Format(time.DateOnly))
 	}
 	return &c, nil
 }
@@ -145,7 +145,7 @@ func ReadPEM(file string) (plain []byte, err error) {
 	}
 	for i, block := range blocks {
 		if block.Type == "CERTIFICATE" && !isDER(block.Bytes) {
-			err = fmt.Errorf("PEM block %d is not a whole certificate: lines are missing or damaged", i+1)
+			err = fmt.Errorf("PEM block %d is not a complete certificate: lines are missing or damaged", i+1)
 		}
 		plain = append(plain, pem.EncodeToMemory(block)...)
 	}

@@ -19,7 +19,7 @@ func TestCertificate(t *testing.T) {
 	}
 	old, oldKey := certtest.Files(t, dir, "old", time.Now().Add(-time.Hour))
 	for _, c := range []struct{ chain, key, why string }{
-		{old, oldKey, "has expired on "},
+		{old, oldKey, " expired on "},
 		{chain, oldKey, "does not match"},
 		{dir + "/none", key, "no such file"},
 		{key, key, "good.key"},
@@ -45,8 +45,8 @@ func TestJoinedCertificates(t *testing.T) {
 		strings.TrimSpace(a) + b:                     "",
 		a + strings.ReplaceAll("\n"+b, "\n", "\n  "): "",
 		b + a:       "the chain is in the wrong order",
-		a + b[:100]: "has no end",
-		a + lines[0] + strings.Join(lines[2:], ""): "block 2 is not a whole certificate",
+		a + b[:100]: "has no END line",
+		a + lines[0] + strings.Join(lines[2:], ""): "block 2 is not a complete certificate",
 		string(block.Bytes):                        "is in DER",
 	} {
 		if err := os.WriteFile(chain, []byte(text), 0o600); err != nil {

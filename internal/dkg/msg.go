@@ -42,9 +42,9 @@ type Msg struct {
 var (
 	ErrMalformed = errors.New("dkg: malformed message")
 	ErrConflict  = errors.New("dkg: a second, different message")
-	ErrDealing   = errors.New("dkg: commitments that are none, or a row that does not fit them")
+	ErrDealing   = errors.New("dkg: invalid commitments, or a row that does not match them")
 
-	errOtherSecret = errors.New("the secret is not the dealer's share of the key that stays")
+	errOtherSecret = errors.New("the secret is not the dealer's share of the key being reshared")
 )
 
 // Encode returns the bytes of m on the wire.

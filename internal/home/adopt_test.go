@@ -147,7 +147,7 @@ func TestAdoptAfterAnotherKey(t *testing.T) {
 			t.Fatalf("%+v, %v", now, err)
 		}
 	}
-	if _, err := Adopt(bundles[0], h.Dir); err == nil || !strings.Contains(err.Error(), "is the home of another node") {
+	if _, err := Adopt(bundles[0], h.Dir); err == nil || !strings.Contains(err.Error(), "are homes of different nodes") {
 		t.Error(err)
 	}
 }
@@ -156,7 +156,7 @@ func TestAdoptRefuses(t *testing.T) {
 	bundles := create(t, CreateOptions{Nodes: 2})
 	dir := t.TempDir()
 	adopt(t, bundles[0], dir)
-	if _, err := Adopt(bundles[1], dir); err == nil || !strings.Contains(err.Error(), "is the home of another node") {
+	if _, err := Adopt(bundles[1], dir); err == nil || !strings.Contains(err.Error(), "are homes of different nodes") {
 		t.Error(err)
 	}
 	if h, err := Load(dir); err != nil || h.Self != 0 {

@@ -50,7 +50,7 @@ func Adopt(bundle, dir string) (a Adopted, err error) {
 		delete(files, FirstFile)
 		changed := keepEra(dir, &h.Roster, files)
 		if bundled := files[NodeKeyFile]; !bytes.Equal(tidy(old), tidy(bundled)) && !(changed && replaced(bundled, h.Roster)) {
-			return a, fmt.Errorf("%s is the home of another node than %s: their %s differ", dir, bundle, NodeKeyFile)
+			return a, fmt.Errorf("%s and %s are homes of different nodes: their %s differ", dir, bundle, NodeKeyFile)
 		}
 		if changed { // the home has newer keys, or is about to get its share of one
 			delete(files, NodeKeyFile)

@@ -62,7 +62,7 @@ func (c Change) Fingerprint() string { return fingerprint(c.ID()) }
 // Encode returns the text of the change. A new member needs it too.
 func (c Change) Encode() []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "# The members of the next era, in order. New members need this file for abad join. It has no\n# secrets. To give up the change, delete the file.\n")
+	fmt.Fprintf(&b, "# The members of the next era, in order. New members need this file for abad join. It has no\n# secrets. To abort the change, delete the file.\n")
 	if c.KeepKey {
 		fmt.Fprintf(&b, "format 2\n%s\n", keepKeyLine)
 	}
@@ -90,7 +90,7 @@ func ParseChange(file string, data []byte) (c Change, err error) {
 		cards = append(cards, line...)
 	}
 	if err := c.After.UnmarshalText([]byte(head)); err != nil {
-		return c, fmt.Errorf("%s: it does not say which members it replaces: %w", file, err)
+		return c, fmt.Errorf("%s: it does not specify which membership it replaces: %w", file, err)
 	}
 	c.Members, err = parseCards(file, cards)
 	return c, err
@@ -194,7 +194,7 @@ func joining(dir string, c Change) (*Founding, error) {
 	}
 	key, err := readNodeKey(filepath.Join(dir, NodeKeyFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s has no card yet: abad card makes it", dir)
+		return nil, fmt.Errorf("%s has no node identity yet: abad identity creates it", dir)
 	}
 	if err != nil {
 		return nil, err
@@ -205,7 +205,7 @@ func joining(dir string, c Change) (*Founding, error) {
 	}
 	f := c.Founding(dir, key, conf)
 	if f == nil {
-		return nil, fmt.Errorf("%w: abad card --home %s prints it", errNotListed, text.Word(dir))
+		return nil, fmt.Errorf("%w: abad identity --home %s prints it", errNotListed, text.Word(dir))
 	}
 	f.Config = conf.withDefaults(Node{Addr: c.Members[f.Self].Addr})
 	return f, nil

@@ -240,7 +240,7 @@ func TestServiceConditions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for what, file := range map[string]string{"has a cluster": ClusterFile, "founds one": FoundersFile, "joins one": ChangeFile} {
+	for what, file := range map[string]string{"belongs to a cluster": ClusterFile, "founds one": FoundersFile, "joins one": ChangeFile} {
 		if !strings.Contains(string(unit), "\nConditionPathExists=|/var/lib/abad/"+file+"\n") {
 			t.Errorf("a node that %s does not start: %s", what, file)
 		}

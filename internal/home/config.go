@@ -134,7 +134,7 @@ func ParseConfig(file string, data []byte) (Config, error) {
 	}
 	c.checkAccess(d)
 	if f := c.Log.Format; f != "" && f != "text" && f != "json" {
-		d.wrong("log.format", 0, "%.60q is none of text, json", f)
+		d.wrong("log.format", 0, "%.60q is not one of text, json", f)
 	}
 	for _, limit := range []struct {
 		key                string
@@ -153,7 +153,7 @@ func ParseConfig(file string, data []byte) (Config, error) {
 		size Size
 	}{{"limits.member_bytes", c.Limits.MemberBytes}, {"limits.token_bytes", c.Limits.TokenBytes}, {"store.retain_bytes", c.Store.RetainBytes}} {
 		if limit.size != 0 && limit.size < minSize {
-			d.wrong(limit.key, 0, `%d bytes are less than "1MB"`, limit.size)
+			d.wrong(limit.key, 0, `%d bytes is below the minimum of "1MB"`, limit.size)
 		}
 	}
 	if age := c.Store.RetainAge; age != 0 && age < minRetainAge {
@@ -293,7 +293,7 @@ func (c Config) checkAccess(d *document) {
 		d.wrong("api", 0, "%w", errPlain)
 	}
 	if len(a.Origins) > maxOrigins {
-		d.wrong("access.origins", 0, "%d are more than %d", len(a.Origins), maxOrigins)
+		d.wrong("access.origins", 0, "%d exceeds the maximum of %d", len(a.Origins), maxOrigins)
 	}
 	for i, origin := range a.Origins {
 		if err := checkOrigin(origin); err != nil {
@@ -302,7 +302,7 @@ func (c Config) checkAccess(d *document) {
 		a.Origins[i] = browserOrigin(origin)
 	}
 	if a.Tokens != text.Trim(a.Tokens) { // there is no such file, so no token would be needed
-		d.wrong("access.tokens", 0, "%.100q begins or ends with a blank", a.Tokens)
+		d.wrong("access.tokens", 0, "%.100q has leading or trailing whitespace", a.Tokens)
 	}
 }
 
@@ -324,8 +324,8 @@ func browserOrigin(origin string) string {
 	return strings.TrimSuffix(origin, ":80")
 }
 
-var errPlain = errors.New("other machines can reach this address, and values and tokens would cross the network in the clear: " +
-	"abad access --home DIR makes a certificate for it; or take an address on 127.0.0.1")
+var errPlain = errors.New("other machines can reach this address, and values and tokens would cross the network unencrypted: " +
+	"abad access --home DIR creates a TLS certificate for it; or use an address on 127.0.0.1")
 
 // In returns a with absolute paths for the home in dir, and with the default for
 // Tokens.
@@ -350,7 +350,7 @@ const maxHost = 253
 func checkHost(host string) error {
 	if ip, err := netip.ParseAddr(host); err == nil {
 		if ip.IsUnspecified() {
-			return fmt.Errorf("%q means every interface, and is no address that others can reach", host)
+			return fmt.Errorf("%q is a wildcard address, which other machines cannot connect to", host)
 		}
 		if ip.Zone() == "" {
 			return nil
@@ -404,10 +404,10 @@ func bareHost(host string) (string, error) {
 		return "", errors.New("a host is empty")
 	}
 	if _, _, err := net.SplitHostPort(host); err == nil {
-		return "", fmt.Errorf("%.300q has a port: give hosts alone", host)
+		return "", fmt.Errorf("%.300q has a port: give only the host", host)
 	}
 	if _, err := netip.ParseAddr(host); err != nil && strings.Trim(host, "0123456789.") == "" {
-		return "", fmt.Errorf("%.300q is a number, and no IP address: that has four parts without leading zeros", host)
+		return "", fmt.Errorf("%.300q is numeric but not an IP address, which has four parts without leading zeros", host)
 	}
 	return host, checkHost(host)
 }

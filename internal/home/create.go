@@ -64,7 +64,7 @@ func Create(o CreateOptions) ([]string, error) {
 	c := &cluster{spots: spots, keys: make([]ed25519.PrivateKey, o.Nodes)}
 	c.roster = Roster{Window: DefaultWindow, Nodes: make([]Node, o.Nodes), Rules: bft.NewestRules}
 	if _, err := io.ReadFull(o.Rand, c.roster.Cluster[:]); err != nil {
-		return nil, fmt.Errorf("make the cluster's name: %w", err)
+		return nil, fmt.Errorf("generate the cluster id: %w", err)
 	}
 	for i := range c.keys {
 		if c.keys[i], err = newNodeKey(o.Rand); err != nil {
@@ -250,7 +250,7 @@ func portAbove(name string, first, n int) (string, error) {
 		return "", fmt.Errorf("the %s is %d, and must be from 1 to 65535", name, first)
 	}
 	if first+n > 65535 {
-		return "", fmt.Errorf("the %s of node %d on its host would be %d, and ports end at 65535", name, n, first+n)
+		return "", fmt.Errorf("the %s of node %d on its host would be %d, above the maximum of 65535", name, n, first+n)
 	}
 	return strconv.Itoa(first + n), nil
 }
@@ -317,10 +317,10 @@ func checkVacant(dir string) error {
 	}
 	for _, e := range entries {
 		if e.Name() == ConfigFile {
-			return fmt.Errorf("%s is the home of one node, and no cluster can be in it", dir)
+			return fmt.Errorf("%s is the home of a single node and cannot contain a cluster", dir)
 		}
 		if made.MatchString(e.Name()) {
-			return fmt.Errorf("%s: %w, and nothing is overwritten", filepath.Join(dir, e.Name()), fs.ErrExist)
+			return fmt.Errorf("%s: %w; refusing to overwrite", filepath.Join(dir, e.Name()), fs.ErrExist)
 		}
 	}
 	return nil
@@ -358,6 +358,6 @@ func (c *cluster) writeHome(i int, dir string) error {
 const firstText = `This node has never run in this era of the log. Its first start removes this file.
 
 An empty data directory without this file means that the node's data was lost. The
-node is then silent until it cannot contradict what it said before. So do not copy
+node then does not vote until it cannot contradict its earlier votes. So do not copy
 this file back into the home of a node that has run.
 `

@@ -76,20 +76,20 @@ func TestCreateRefuses(t *testing.T) {
 		o    CreateOptions
 		want string
 	}{
-		{CreateOptions{}, "a roster has 1 to 256 nodes, not 0"},
-		{CreateOptions{Nodes: 257}, "a roster has 1 to 256 nodes, not 257"},
+		{CreateOptions{}, "a membership has 1 to 256 nodes, not 0"},
+		{CreateOptions{Nodes: 257}, "a membership has 1 to 256 nodes, not 257"},
 		{CreateOptions{Nodes: 4, Hosts: []string{"a", "b"}}, "2 hosts for 4 nodes: give one for all or one for each"},
 		{CreateOptions{Nodes: 1, Hosts: []string{""}}, "a host is empty"},
-		{CreateOptions{Nodes: 1, Hosts: []string{"a.example:7400"}}, `"a.example:7400" has a port: give hosts alone`},
-		{CreateOptions{Nodes: 1, Hosts: []string{"0.0.0.0"}}, `"0.0.0.0" means every interface`},
+		{CreateOptions{Nodes: 1, Hosts: []string{"a.example:7400"}}, `"a.example:7400" has a port: give only the host`},
+		{CreateOptions{Nodes: 1, Hosts: []string{"0.0.0.0"}}, `"0.0.0.0" is a wildcard address`},
 		{CreateOptions{Nodes: 1, Hosts: []string{"a b"}}, `"a b" is neither a host name nor an IP address`},
 		{CreateOptions{Nodes: 1, Hosts: []string{strings.Repeat("a", maxHost+1)}}, "is neither a host name nor an IP address"},
 		{CreateOptions{Nodes: 1, Port: -1}, "the port is -1, and must be from 1 to 65535"},
 		{CreateOptions{Nodes: 1, Port: 65536}, "the port is 65536, and must be from 1 to 65535"},
-		{CreateOptions{Nodes: 2, Port: 65535}, "the port of node 1 on its host would be 65536, and ports end at 65535"},
+		{CreateOptions{Nodes: 2, Port: 65535}, "the port of node 1 on its host would be 65536, above the maximum of 65535"},
 		{CreateOptions{Nodes: 2, APIPort: 65535}, "the API port of node 1 on its host would be 65536"},
-		{CreateOptions{Nodes: 1, Rand: strings.NewReader("short")}, "make the cluster's name: unexpected EOF"},
-		{CreateOptions{Nodes: 1, Rand: strings.NewReader(strings.Repeat("x", 40))}, "make a node key: unexpected EOF"},
+		{CreateOptions{Nodes: 1, Rand: strings.NewReader("short")}, "generate the cluster id: unexpected EOF"},
+		{CreateOptions{Nodes: 1, Rand: strings.NewReader(strings.Repeat("x", 40))}, "generate a node key: unexpected EOF"},
 		{CreateOptions{Nodes: 1, Rand: strings.NewReader(strings.Repeat("x", 70))}, "deal the threshold key: "},
 	} {
 		c.o.Dir = filepath.Join(t.TempDir(), "new")
@@ -117,7 +117,7 @@ func TestCreateOverwritesNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 		_, err := Create(CreateOptions{Dir: dir, Nodes: 3})
-		if !errors.Is(err, fs.ErrExist) || !strings.Contains(err.Error(), path+": file already exists, and nothing is overwritten") {
+		if !errors.Is(err, fs.ErrExist) || !strings.Contains(err.Error(), path+": file already exists; refusing to overwrite") {
 			t.Errorf("%s is there: %v", there, err)
 		}
 		entries, err := os.ReadDir(dir)

@@ -44,7 +44,7 @@ func checkForm(file, text string) error {
 			start = i
 		case '{':
 			if depth++; depth > maxBraces {
-				return fmt.Errorf("%s:%d: more than %d tables in braces within each other: write them as [name]", file, line, maxBraces)
+				return fmt.Errorf("%s:%d: more than %d nested inline tables: write them as [name]", file, line, maxBraces)
 			}
 		case '}':
 			depth = max(depth-1, 0)
@@ -81,7 +81,7 @@ func tokenSize(text string) int {
 // tomlTypes puts the toml package's words for a wrong type into those of a file.
 var tomlTypes = strings.NewReplacer(
 	"incompatible types: TOML value has type ", "it is ", "; destination has type ", ", and must be ",
-	"float64", "a number with a point or an exponent", "int64", "an integer", "integer", "an integer in plain digits",
+	"float64", "a floating-point number", "int64", "an integer", "integer", "an integer in plain digits",
 	"string", "a string in quotes", "boolean", "true or false, without quotes", "bool", "a boolean",
 	"[]map[string]any", "an array of tables, [[name]]", "map[string]any", "a table", "[]any", "an array", "slice", "an array")
 
@@ -130,7 +130,7 @@ func decode(file string, data []byte, into any) *document {
 			if near := Nearest(key[len(key)-1], known); near != "" {
 				hint = "did you mean " + near + ", or "
 			}
-			d.wrong(key.String(), anywhere, "unknown key; %sis it of a newer release?", hint)
+			d.wrong(key.String(), anywhere, "unknown key; %sis it from a newer release?", hint)
 		}
 	}
 	return d
@@ -172,7 +172,7 @@ func (d *document) address(key string, at int, address string, listen bool) {
 
 func (d *document) between(key string, at, value, least, most int) {
 	if value < least || value > most {
-		d.wrong(key, at, "%d is not from %d to %d", value, least, most)
+		d.wrong(key, at, "%d is not between %d and %d", value, least, most)
 	}
 }
 

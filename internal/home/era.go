@@ -149,7 +149,7 @@ func CanEnter(dir string) error {
 	}
 	for _, name := range names {
 		if err := replaceable(filepath.Join(dir, name)); err != nil {
-			return fmt.Errorf("the home cannot take a new key: %w", err)
+			return fmt.Errorf("the home cannot store a new key: %w", err)
 		}
 	}
 	return nil

@@ -50,18 +50,18 @@ func (c Card) String() string { return fmt.Sprintf("%s/%x%x", c.Addr, []byte(c.K
 
 // ParseCard reads the text of a card.
 func ParseCard(card string) (c Card, err error) {
-	if _, err := release.Text("the card", []byte(card)); err != nil {
+	if _, err := release.Text("the node identity", []byte(card)); err != nil {
 		return c, err
 	}
 	card = text.Unquote(card)
 	address, digits, ok := strings.Cut(card, "/")
 	data, err := hex.DecodeString(digits)
 	if !ok || err != nil || len(data) != ed25519.PublicKeySize+cardCheck {
-		return c, fmt.Errorf("%.300q is not a card, which is ADDRESS/KEY with %d hexadecimal digits in KEY%s", card, 2*(ed25519.PublicKeySize+cardCheck), text.Oddity(card))
+		return c, fmt.Errorf("%.300q is not a node identity: expected ADDRESS/KEY with %d hexadecimal digits in KEY%s", card, 2*(ed25519.PublicKeySize+cardCheck), text.Oddity(card))
 	}
 	c = Card{Key: data[:ed25519.PublicKeySize], Addr: address}
 	if !slices.Equal(c.check(), data[ed25519.PublicKeySize:]) {
-		return c, fmt.Errorf("a letter of the card is wrong: %.300q%s", card, text.Oddity(card))
+		return c, fmt.Errorf("invalid node identity: checksum mismatch: %.300q%s", card, text.Oddity(card))
 	}
 	return c, checkAddress(address, false)
 }
@@ -94,7 +94,7 @@ func parseCards(file string, data []byte) (cards []Card, err error) {
 		if len(cells) == 0 {
 			continue
 		} else if len(cells) > 1 {
-			return nil, fmt.Errorf("%s:%d: it has %d columns, and not one card on each line: %.300q", file, number, len(cells), line)
+			return nil, fmt.Errorf("%s:%d: found %d columns, expected one node identity per line: %.300q", file, number, len(cells), line)
 		}
 		c, err := ParseCard(cells[0])
 		if err == nil && keys[string(c.Key)] > 0 {
@@ -111,15 +111,15 @@ func parseCards(file string, data []byte) (cards []Card, err error) {
 	}
 	switch {
 	case len(cards) == 0:
-		return nil, fmt.Errorf("%s: no card", file)
+		return nil, fmt.Errorf("%s: no node identities", file)
 	case len(cards) > MaxFounders:
-		return nil, fmt.Errorf("%s: %d cards, and at most %d members can found a cluster", file, len(cards), MaxFounders)
+		return nil, fmt.Errorf("%s: %d node identities, but distributed key generation supports at most %d members", file, len(cards), MaxFounders)
 	}
 	return cards, nil
 }
 
 // errNotListed: a founder needs its own card in the list.
-var errNotListed = errors.New("this node's own card is not among them")
+var errNotListed = errors.New("this node's own identity is not in the list")
 
 // clusterOf returns the name of the cluster that the members found. It covers everything that
 // they must agree on beforehand, so members with different lists cannot connect.
@@ -145,7 +145,7 @@ const (
 )
 
 // ErrFounded says that the node already has a cluster.
-var ErrFounded = errors.New("the node already has a cluster")
+var ErrFounded = errors.New("the node already belongs to a cluster")
 
 // NewCard makes the home of a node that will found a cluster with others, and returns its
 // card. If the home is there already, it returns the card again. address is where the others
@@ -158,7 +158,7 @@ func NewCard(dir, address string, api int, random io.Reader) (Card, error) {
 	if err == nil {
 		c, err := ParseCard(string(data))
 		if err == nil && address != "" && address != c.Addr {
-			err = fmt.Errorf("%s has a card with the address %s: delete the whole directory %[1]s to make another one", dir, c.Addr)
+			err = fmt.Errorf("%s already has a node identity with the address %s: delete the whole directory %[1]s to create another one", dir, c.Addr)
 		}
 		return c, err
 	}
@@ -213,7 +213,7 @@ func checkEmpty(dir string) error {
 		entries, _ := os.ReadDir(at) // who writes there learns what is wrong
 		for _, e := range entries {
 			if !stray(e) && (at != dir || e.Name() != DataDir) {
-				return fmt.Errorf("%s: %w, and nothing is overwritten", dir, fs.ErrExist)
+				return fmt.Errorf("%s: %w; refusing to overwrite", dir, fs.ErrExist)
 			}
 		}
 	}
@@ -290,7 +290,7 @@ func parseFounders(file string, data []byte) (cards []Card, rules bft.Rules, err
 		line, rest, _ := bytes.Cut(begun, []byte("\n"))
 		number, err := strconv.Atoi(string(bytes.TrimSpace(line)))
 		if err != nil || number < 0 || number > int(bft.NewestRules) {
-			return nil, 0, fmt.Errorf("%s: the cluster begins with rules %.20q of the log, and this release of abad knows them up to %d", file, line, bft.NewestRules)
+			return nil, 0, fmt.Errorf("%s: the cluster starts with protocol version %.20q, but this release of abad supports only up to %d", file, line, bft.NewestRules)
 		}
 		rules, data = bft.Rules(number), rest
 	}
@@ -307,7 +307,7 @@ func newFounding(dir string, cards []Card, rules bft.Rules) (*Founding, error) {
 	}
 	key, err := readNodeKey(filepath.Join(dir, NodeKeyFile))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s has no card yet", dir)
+		return nil, fmt.Errorf("%s has no node identity yet", dir)
 	}
 	if err != nil {
 		return nil, err
@@ -319,7 +319,7 @@ func newFounding(dir string, cards []Card, rules bft.Rules) (*Founding, error) {
 		}
 	}
 	if f.Self < 0 {
-		return nil, fmt.Errorf("%w: abad card --home %s prints it", errNotListed, text.Word(dir))
+		return nil, fmt.Errorf("%w: abad identity --home %s prints it", errNotListed, text.Word(dir))
 	}
 	f.Config, err = ReadConfig(dir)
 	f.Config = f.Config.withDefaults(Node{Addr: cards[f.Self].Addr})

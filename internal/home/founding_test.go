@@ -43,17 +43,17 @@ func TestCardsRefuse(t *testing.T) {
 	}
 	same.Addr = "127.0.0.1:7499"
 	for name, c := range map[string]struct{ text, says string }{
-		"nothing":           {"# nobody\n", "f: no card"},
-		"no card":           {good + "\nhello", "f:4: \"hello\" is not a card"},
+		"nothing":           {"# nobody\n", "f: no node identities"},
+		"no card":           {good + "\nhello", "f:4: \"hello\" is not a node identity"},
 		"half a card":       {list[0][:60], "f:1:"},
-		"a wrong digit":     {list[0] + "\n" + string(wrong), "f:2: a letter of the card is wrong"},
-		"a wrong address":   {moved, "a letter of the card is wrong"},
+		"a wrong digit":     {list[0] + "\n" + string(wrong), "f:2: invalid node identity: checksum mismatch"},
+		"a wrong address":   {moved, "invalid node identity: checksum mismatch"},
 		"twice":             {good + "\n" + list[0], "f:4: the same member as in line 1"},
 		"one at two places": {good + "\n" + same.String(), "f:4: the same member as in line 2"},
 		"two at one place":  {good + "\n" + Card{Key: make([]byte, 32), Addr: same.Addr[:len(same.Addr)-2] + "00"}.String(), "f:4: the same address as in line 1"},
 		"a moving cursor":   {Card{Key: same.Key, Addr: "[fe80::1%\x1bM\b]:7400"}.String(), "is neither a host name nor an IP address"},
 		"the same, wrong":   {strings.Replace(list[1], "/", "\x1bM\b/", 1), `\x1bM\b`},
-		"every interface":   {Card{Key: same.Key, Addr: "0.0.0.0:7400"}.String(), "no address that others can reach"},
+		"wildcard address":  {Card{Key: same.Key, Addr: "0.0.0.0:7400"}.String(), "which other machines cannot connect to"},
 	} {
 		if _, err := ParseCards("f", []byte(c.text)); err == nil || !strings.Contains(err.Error(), c.says) {
 			t.Errorf("%s: %v", name, err)
@@ -169,7 +169,7 @@ func TestCreateWithoutADealer(t *testing.T) {
 				t.Errorf("home %d has a %s: %v", i, name, err)
 			}
 		}
-		if _, err := Load(dir); err == nil || !strings.Contains(err.Error(), "abad start founds it") {
+		if _, err := Load(dir); err == nil || !strings.Contains(err.Error(), "abad start bootstraps it") {
 			t.Errorf("home %d: %v", i, err)
 		}
 	}

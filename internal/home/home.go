@@ -135,10 +135,10 @@ func Load(dir string) (*Home, error) {
 	h := &Home{Dir: dir}
 	if _, err := os.Stat(filepath.Join(dir, ClusterFile)); errors.Is(err, fs.ErrNotExist) {
 		if _, err := os.Stat(filepath.Join(dir, FoundersFile)); err == nil {
-			return nil, fmt.Errorf("%s has %w: abad start founds it, together with the other members", dir, ErrUnfounded)
+			return nil, fmt.Errorf("%s has %w: abad start bootstraps it together with the other members", dir, ErrUnfounded)
 		}
 		if _, err := os.Stat(filepath.Join(dir, CardFile)); err == nil {
-			return nil, fmt.Errorf("%s has %w: run abad found with the cards of all members, or abad join, and then abad start", dir, ErrUnfounded)
+			return nil, fmt.Errorf("%s has %w: run abad bootstrap with the identities of all members, or abad join, and then abad start", dir, ErrUnfounded)
 		}
 		return nil, noHome(dir, ClusterFile)
 	}
@@ -161,11 +161,11 @@ func noHome(dir, file string) error {
 		return fmt.Errorf("there is no directory %s", dir)
 	}
 	if IsFollower(dir) {
-		return fmt.Errorf("%s is not the home of a node, but of a follower: it has no keys of a member", dir)
+		return fmt.Errorf("%s is the home of a follower, not of a node: it has no member keys", dir)
 	}
 	first := filepath.Join(dir, "node0")
 	if _, err := os.Stat(first); err == nil {
-		return fmt.Errorf("%s has the homes of a whole cluster: name one of them, like %s", dir, first)
+		return fmt.Errorf("%s contains the homes of a whole cluster: specify one of them, like %s", dir, first)
 	}
 	return fmt.Errorf("%s is not the home of a node: it has no %s", dir, file)
 }
@@ -241,10 +241,10 @@ func (h *Home) useCoinKey(path string, data []byte) error {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	if secret.ID() != h.Self {
-		return fmt.Errorf("%s: the share is that of node %d, and %s is that of node %d", path, secret.ID(), NodeKeyFile, h.Self)
+		return fmt.Errorf("%s: the key share belongs to node %d, but %s belongs to node %d", path, secret.ID(), NodeKeyFile, h.Self)
 	}
 	if h.CoinKey, err = coin.NewKey(h.Roster.Group, secret); err != nil {
-		return fmt.Errorf("%s: the share does not fit the group key in %s: %w", path, ClusterFile, err)
+		return fmt.Errorf("%s: the key share does not match the group key in %s: %w", path, ClusterFile, err)
 	}
 	return nil
 }

@@ -175,62 +175,62 @@ func TestErrorsSayWhatIsWrong(t *testing.T) {
 		{"too long", edit(ConfigFile, "#", strings.Repeat("#", maxTOML)), "config.toml has more than 262144 bytes"},
 
 		{"syntax", edit(ConfigFile, "listen = ", "listen "), "config.toml:6: "},
-		{"unknown key", edit(ConfigFile, "listen = ", "lisen = "), `config.toml:6: "lisen": unknown key; did you mean listen, or is it of a newer release?`},
-		{"misspelt limit", edit(ConfigFile, "# backlog =", "baklog ="), `config.toml:28: "limits.baklog": unknown key; did you mean limits.backlog, or is it of a newer release?`},
-		{"wrong table", edit(ConfigFile, "# level =", "backlog = 100000000 #"), `"log.backlog": unknown key; did you mean limits.backlog, or is it of a newer release?`},
-		{"unlike any key", edit(ConfigFile, "listen = ", "zzzzzzzz = "), `config.toml:6: "zzzzzzzz": unknown key; is it of a newer release?`},
-		{"unknown table", edit(ConfigFile, "[log]", "[lgo]"), `config.toml:12: "lgo": unknown key; did you mean log, or is it of a newer release?`},
+		{"unknown key", edit(ConfigFile, "listen = ", "lisen = "), `config.toml:6: "lisen": unknown key; did you mean listen, or is it from a newer release?`},
+		{"misspelt limit", edit(ConfigFile, "# backlog =", "baklog ="), `config.toml:28: "limits.baklog": unknown key; did you mean limits.backlog, or is it from a newer release?`},
+		{"wrong table", edit(ConfigFile, "# level =", "backlog = 100000000 #"), `"log.backlog": unknown key; did you mean limits.backlog, or is it from a newer release?`},
+		{"unlike any key", edit(ConfigFile, "listen = ", "zzzzzzzz = "), `config.toml:6: "zzzzzzzz": unknown key; is it from a newer release?`},
+		{"unknown table", edit(ConfigFile, "[log]", "[lgo]"), `config.toml:12: "lgo": unknown key; did you mean log, or is it from a newer release?`},
 		{"type", edit(ConfigFile, `listen = "127.0.0.1:7401"`, "listen = 7401"), `config.toml: "listen": it is an integer, and must be a string`},
 		{"table type", edit(ConfigFile, "[log]", "log = 1\n[lag]"), `"log": type mismatch`},
 		{"listen", edit(ConfigFile, "127.0.0.1:7401", "7401"), `config.toml:6: "listen": "7401" is not host:port`},
 		{"api port", edit(ConfigFile, "127.0.0.1:7501", "127.0.0.1:0"), `config.toml:10: "api": the port in "127.0.0.1:0" is not a number from 1 to 65535`},
 		{"level", edit(ConfigFile, `# level = "info"`, `level = "loud"`), `config.toml:14: "log.level": slog: level string "loud": unknown name`},
-		{"format", edit(ConfigFile, `# format = "text"`, `format = "xml"`), `"log.format": "xml" is none of text, json`},
-		{"value limit", edit(ConfigFile, `# max_value = 1048576`, `max_value = 8388608`), `"limits.max_value": 8388608 is not from 1 to 8388568`},
-		{"backlog", edit(ConfigFile, `# backlog = 67108864`, `backlog = 33554431`), `"limits.backlog": 33554431 is not from 33554432 to`},
+		{"format", edit(ConfigFile, `# format = "text"`, `format = "xml"`), `"log.format": "xml" is not one of text, json`},
+		{"value limit", edit(ConfigFile, `# max_value = 1048576`, `max_value = 8388608`), `"limits.max_value": 8388608 is not between 1 and 8388568`},
+		{"backlog", edit(ConfigFile, `# backlog = 67108864`, `backlog = 33554431`), `"limits.backlog": 33554431 is not between 33554432 and`},
 
-		{"one letter", edit(ConfigFile, "listen = ", "x = "), `config.toml:6: "x": unknown key; is it of a newer release?`},
+		{"one letter", edit(ConfigFile, "listen = ", "x = "), `config.toml:6: "x": unknown key; is it from a newer release?`},
 		{"long line", edit(ConfigFile, "# How", "#"+strings.Repeat("x", maxLine)), "config.toml:1: the line has more than 1024 bytes"},
-		{"deep", edit(ConfigFile, "[log]", strings.Repeat("a={", maxBraces+1)), "config.toml:12: more than 2 tables in braces"},
+		{"deep", edit(ConfigFile, "[log]", strings.Repeat("a={", maxBraces+1)), "config.toml:12: more than 2 nested inline tables"},
 
 		{"cluster", edit(ClusterFile, `cluster = "`, `cluster = "00`), `cluster.toml:6: "cluster": a hash has 64 hexadecimal digits, not 66`},
-		{"missing", edit(ClusterFile, "era = 1", ""), `cluster.toml: "era": it is 0, and must be 1`},
-		{"era", edit(ClusterFile, "era = 1", "era = 0"), `cluster.toml:9: "era": it is 0, and must be 1`},
-		{"window", edit(ClusterFile, "window = 24", "window = 65"), `cluster.toml:12: "window": 65 is not from 1 to 64`},
-		{"edited", edit(ClusterFile, "window = 24", "window = 5"), `cluster.toml:21: "roster_hash": it says `},
-		{"threshold", edit(ClusterFile, "threshold = 2", "threshold = 3"), `"group.threshold": it is 3, and 4 nodes need f+1 = 2`},
-		{"commitments", edit(ClusterFile, "commitments = [", `commitments = ["00",`), `"group.commitments": there are 3, and a threshold of 2 needs as many`},
+		{"missing", edit(ClusterFile, "era = 1", ""), `cluster.toml: "era": it is 0, but must be 1`},
+		{"era", edit(ClusterFile, "era = 1", "era = 0"), `cluster.toml:9: "era": it is 0, but must be 1`},
+		{"window", edit(ClusterFile, "window = 24", "window = 65"), `cluster.toml:12: "window": 65 is not between 1 and 64`},
+		{"edited", edit(ClusterFile, "window = 24", "window = 5"), `cluster.toml:21: "roster_hash": it is `},
+		{"threshold", edit(ClusterFile, "threshold = 2", "threshold = 3"), `"group.threshold": it is 3, but 4 nodes need f+1 = 2`},
+		{"commitments", edit(ClusterFile, "commitments = [", `commitments = ["00",`), `"group.commitments": there are 3, but a threshold of 2 needs that many`},
 		{"commitment", edit(ClusterFile, "commitments = [\n  \"", "commitments = [\n  \"zz"), `"group.commitments": coin: bad group: commitment 0: `},
-		{"order", edit(ClusterFile, "index = 1", "index = 2"), `"node.index": it is 2 where 1 comes: nodes are listed in order`},
+		{"order", edit(ClusterFile, "index = 1", "index = 2"), `"node.index": it is 2, expected 1: nodes must be listed in order`},
 		{"short key", edit(ClusterFile, key2, key2[2:]), `"node.key": an Ed25519 public key has 64 hexadecimal digits`},
-		{"same key", edit(ClusterFile, key2, key0), `"node.key": node 2 has the key of node 0`},
-		{"same address", edit(ClusterFile, ":7403", ":7402"), `"node.address": node 3 has the address of node 2`},
+		{"same key", edit(ClusterFile, key2, key0), `"node.key": node 2 has the same key as node 0`},
+		{"same address", edit(ClusterFile, ":7403", ":7402"), `"node.address": node 3 has the same address as node 2`},
 		{"same address, other spelling", func(dir string) {
 			replace(t, dir, ClusterFile, "127.0.0.1:7400", "Host.example:7400")
 			replace(t, dir, ClusterFile, "127.0.0.1:7403", "host.EXAMPLE.:7400")
-		}, `"node.address": node 3 has the address of node 0`},
-		{"address", edit(ClusterFile, "127.0.0.1:7403", "0.0.0.0:7403"), `"node.address": "0.0.0.0" means every interface`},
+		}, `"node.address": node 3 has the same address as node 0`},
+		{"address", edit(ClusterFile, "127.0.0.1:7403", "0.0.0.0:7403"), `"node.address": "0.0.0.0" is a wildcard address`},
 		{"port", edit(ClusterFile, ":7403", ":65536"), `the port in "127.0.0.1:65536" is not a number from 1 to 65535`},
 		{"host", edit(ClusterFile, "127.0.0.1:7403", "two words:7403"), `"two words" is neither a host name nor an IP address`},
-		{"unknown node key", edit(ClusterFile, "address = ", "adress = "), `"node.adress": unknown key; did you mean node.address, or is it of a newer release?`},
-		{"rules of a newer release", edit(ClusterFile, "#rules_since = [1]", "#rules_since = [1]\n#rules_since = [1]"), `"rules_since": the log follows rules 3, and this release of abad knows them up to 2`},
+		{"unknown node key", edit(ClusterFile, "address = ", "adress = "), `"node.adress": unknown key; did you mean node.address, or is it from a newer release?`},
+		{"rules of a newer release", edit(ClusterFile, "#rules_since = [1]", "#rules_since = [1]\n#rules_since = [1]"), `"rules_since": the log uses protocol version 3, but this release of abad supports only up to 2`},
 		{"rules of a later era", edit(ClusterFile, "#rules_since = [1]", "#rules_since = [2]\r"), `"rules_since": "2" is not an era from 1 to 1`},
 		{"no address", edit(ClusterFile, "address = \"127.0.0.1:7402\"", ""), `cluster.toml:53: "node.address": "" is not host:port`},
-		{"no index", edit(ClusterFile, "index = 3", ""), `"node.index": it is 0 where 3 comes`},
+		{"no index", edit(ClusterFile, "index = 3", ""), `"node.index": it is 0, expected 3`},
 		{"no nodes", func(dir string) {
 			path := filepath.Join(dir, ClusterFile)
 			data, _ := os.ReadFile(path)
 			os.WriteFile(path, data[:bytes.Index(data, []byte("[[node]]"))], 0o600)
-		}, `"node": a roster has 1 to 256 nodes, not 0`},
+		}, `"node": a membership has 1 to 256 nodes, not 0`},
 
 		{"foreign node key", take(NodeKeyFile, foreign[0]), "node.key: node.key does not belong to any node of cluster.toml"},
-		{"foreign coin key", take(CoinKeyFile, foreign[1]), "coin.key: the share does not fit the group key in cluster.toml"},
-		{"coin key of a sibling", take(CoinKeyFile, siblings[2]), "coin.key: the share is that of node 2, and node.key is that of node 1"},
+		{"foreign coin key", take(CoinKeyFile, foreign[1]), "coin.key: the key share does not match the group key in cluster.toml"},
+		{"coin key of a sibling", take(CoinKeyFile, siblings[2]), "coin.key: the key share belongs to node 2, but node.key belongs to node 1"},
 		{"coin key for node key", func(dir string) {
 			data, _ := os.ReadFile(filepath.Join(dir, CoinKeyFile))
 			os.WriteFile(filepath.Join(dir, NodeKeyFile), data, 0o600)
-		}, `node.key: a PEM block "ABAD COIN KEY SHARE" where "PRIVATE KEY" belongs`},
-		{"more in a key file", edit(NodeKeyFile, "-----BEGIN", "#\n-----BEGIN"), "node.key: there is more in the file than one plain PEM block"},
+		}, `node.key: found PEM block "ABAD COIN KEY SHARE", expected "PRIVATE KEY"`},
+		{"more in a key file", edit(NodeKeyFile, "-----BEGIN", "#\n-----BEGIN"), "node.key: the file must contain exactly one plain PEM block"},
 		{"empty key file", edit(CoinKeyFile, "-----BEGIN", ""), `coin.key: no PEM block "ABAD COIN KEY SHARE"`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -325,7 +325,7 @@ func flipped(t *testing.T, good *Home, file string, bad []byte) error {
 			return err
 		}
 		if _, ok := good.Roster.Index(key.Public().(ed25519.PublicKey)); !ok {
-			return errors.New("not in the roster")
+			return errors.New("not in the membership")
 		}
 		return nil
 	default:

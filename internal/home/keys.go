@@ -27,7 +27,7 @@ const (
 func newNodeKey(random io.Reader) (ed25519.PrivateKey, error) {
 	seed := make([]byte, ed25519.SeedSize) // GenerateKey does not use our reader any more
 	if _, err := io.ReadFull(random, seed); err != nil {
-		return nil, fmt.Errorf("make a node key: %w", err)
+		return nil, fmt.Errorf("generate a node key: %w", err)
 	}
 	return ed25519.NewKeyFromSeed(seed), nil
 }
@@ -132,7 +132,7 @@ func shareFile(secret coin.Secret, rules bft.Rules) ([]byte, error) {
 
 // errNotPlain is for changes that PEM decoders ignore. If a key file is not exactly as
 // this package writes it, it was damaged, or contains more than the key.
-var errNotPlain = errors.New("there is more in the file than one plain PEM block in lines of 64 characters: it was edited, or is damaged")
+var errNotPlain = errors.New("the file must contain exactly one plain PEM block in lines of 64 characters: it was edited, or is damaged")
 
 // tidy undoes what editors, shells and secret stores do to a text file.
 func tidy(data []byte) (plain []byte) {
@@ -154,7 +154,7 @@ func parsePEM(kind string, data []byte) ([]byte, error) {
 		return nil, fmt.Errorf("no PEM block %q: it is damaged, or not a key file", kind)
 	}
 	if block.Type != kind {
-		return nil, fmt.Errorf("a PEM block %.60q where %q belongs", block.Type, kind)
+		return nil, fmt.Errorf("found PEM block %.60q, expected %q", block.Type, kind)
 	}
 	return block.Bytes, nil
 }

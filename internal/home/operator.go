@@ -217,7 +217,7 @@ func (c *cluster) secure(i int) ([]file, error) {
 	}
 	certificate, key, err := newCertificate(host, port)
 	if err != nil {
-		return nil, fmt.Errorf("make a certificate for %s: %w", host, err)
+		return nil, fmt.Errorf("create a TLS certificate for %s: %w", host, err)
 	}
 	c.certificates = append(c.certificates, certificate...)
 	return []file{

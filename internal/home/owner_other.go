@@ -21,7 +21,7 @@ func ownerFile(dir string) (fs.FileInfo, error) { return os.Stat(dir) }
 func (h *Home) ChownStore() error { return nil }
 
 // ErrOwner is not used on this system.
-var ErrOwner = errors.New("a node runs as the owner of its home")
+var ErrOwner = errors.New("a node must run as the owner of its home")
 
 // CheckUser does nothing on this system.
 func (h *Home) CheckUser() error { return nil }

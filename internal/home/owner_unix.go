@@ -66,7 +66,7 @@ func checkLink(path string) error {
 		return nil
 	}
 	name, _ := OwnerOf(link)
-	return fmt.Errorf("%s is a link of %s, and leads to %s, which is not theirs: run this as %[2]s", path, name, to)
+	return fmt.Errorf("%s is a symbolic link owned by %s and points to %s, which they do not own: run this as %[2]s", path, name, to)
 }
 
 // ownerFile returns the file whose owner should also own new files in dir. This is the
@@ -104,7 +104,7 @@ func (h *Home) ChownStore() error {
 
 // ErrOwner says that a home belongs to another user than the one who wants to run its
 // node.
-var ErrOwner = errors.New("a node runs as the owner of its home")
+var ErrOwner = errors.New("a node must run as the owner of its home")
 
 // CheckUser returns [ErrOwner] if root wants to run a node in another user's home. That
 // user could not start the node any more.
@@ -114,5 +114,5 @@ func (h *Home) CheckUser() error {
 		return err
 	}
 	name, _ := OwnerOf(to)
-	return fmt.Errorf("%s belongs to %s, and this is root: %w", h.Dir, name, ErrOwner)
+	return fmt.Errorf("%s belongs to %s, but this process runs as root: %w", h.Dir, name, ErrOwner)
 }

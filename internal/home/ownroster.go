@@ -71,7 +71,7 @@ func (r Roster) CheckRules(file string) error {
 	if !r.stripped {
 		return nil
 	}
-	return fmt.Errorf("%s has lost its comments, and with them the rules of the log: copy it from a node again, or add the key rules_since before all tables, "+
+	return fmt.Errorf("%s has lost its comments, which record the protocol version: copy it from a node again, or add the key rules_since before all tables, "+
 		"with the numbers of all lines #rules_since there, like rules_since = [1, 1], or [] if there are none", file)
 }
 
@@ -97,7 +97,7 @@ func (h *Home) KeepRoster() error {
 	path, own := filepath.Join(h.Dir, ClusterFile), filepath.Join(h.Dir, OwnClusterFile)
 	switch {
 	case h.stale:
-		return fmt.Errorf("%s is of another era than this home, so %s counts until they agree: edit addresses there, or delete it if the other one is right", path, own)
+		return fmt.Errorf("%s is from a different era than this home, so %s is used until they agree: edit addresses there, or delete it if the other one is correct", path, own)
 	case !ours(path):
 		return replaceFile(own, h.Roster.Encode(), modeOf(ClusterFile))
 	case exists(own):

@@ -191,7 +191,7 @@ func (m members) operator(dir string) (o Operator, known []Card, err error) {
 		entries, err := os.ReadDir(dir)
 		foreign := func(e fs.DirEntry) bool { return !stray(e) }
 		if err == nil && slices.ContainsFunc(entries, foreign) {
-			return o, nil, fmt.Errorf("%s has other files, and no %s for clients", dir, EnvFile)
+			return o, nil, fmt.Errorf("%s contains other files, but no %s for clients", dir, EnvFile)
 		}
 		return Operator{Token: string(access.NewToken()), CA: filepath.Join(dir, caFile)}, nil, nil
 	}
@@ -205,7 +205,7 @@ func (m members) operator(dir string) (o Operator, known []Card, err error) {
 			return o, nil, fmt.Errorf("%s is for clients of another cluster", dir)
 		}
 		if m.roster != nil && r.Ended.Era() > m.roster.Ended.Era() {
-			return o, nil, fmt.Errorf("%s knows later members than this home: start the node, and try again when it has caught up", dir)
+			return o, nil, fmt.Errorf("%s has a newer membership than this home: start the node, and try again when it has caught up", dir)
 		}
 		known = r.Cards()
 	}
@@ -427,7 +427,7 @@ func publicConfig(dir string, before []byte, conf Config, api string) ([]byte, e
 	}
 	after, err := ParseConfig(path, text)
 	if err != nil || after.Access.Certificate == "" || after.API != "" && after.API != api && after.API != conf.API {
-		return nil, fmt.Errorf("%s has a form of its own: set api = %q there, and in [access] certificate = %q and key = %q", path, api, certificateFile, certificateKeyFile)
+		return nil, fmt.Errorf("%s cannot be edited automatically: set api = %q there, and in [access] certificate = %q and key = %q", path, api, certificateFile, certificateKeyFile)
 	}
 	return text, nil
 }

@@ -469,7 +469,7 @@ func TestPublishRefuses(t *testing.T) {
 	}
 	for _, c := range []struct{ dir, operator, want string }{
 		{other[0], operator, "is for clients of another cluster"},
-		{homes[0], full, "has other files, and no env for clients"},
+		{homes[0], full, "contains other files, but no env for clients"},
 		{card, operator, "has no cluster yet"},
 		{full, operator, "is not the home of a node"},
 	} {

@@ -102,8 +102,8 @@ func TestEndedErrors(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ old, text, want string }{
-		{"era = 2", "era = 3", `"era": it is 3, and must be 2`},
-		{"812:", "813:", `"roster_hash": it says `},
+		{"era = 2", "era = 3", `"era": it is 3, but must be 2`},
+		{"812:", "813:", `"roster_hash": it is `},
 		{`"812:`, `"x`, `"ended": "x`},
 		{"812:", "0:", `is not the height and the hash of a block`},
 	} {

@@ -149,7 +149,7 @@ func ParseRoster(file string, data []byte) (Roster, error) {
 		d.wrong("cluster", 0, "it is missing or zero")
 	}
 	if f.Era != r.Ended.Era() {
-		d.wrong("era", 0, "it is %d, and must be %d after %d ended eras", f.Era, r.Ended.Era(), len(r.Ended))
+		d.wrong("era", 0, "it is %d, but must be %d after %d ended eras", f.Era, r.Ended.Era(), len(r.Ended))
 	}
 	d.between("window", 0, f.Window, 1, MaxWindow)
 	f.former(d, &r)
@@ -163,14 +163,14 @@ func ParseRoster(file string, data []byte) (Roster, error) {
 	case err != nil:
 		d.wrong("node", 0, "%w", err)
 	case group.Threshold != q.Amplify():
-		d.wrong("group.threshold", 0, "it is %d, and %d nodes need f+1 = %d", group.Threshold, q.All(), q.Amplify())
+		d.wrong("group.threshold", 0, "it is %d, but %d nodes need f+1 = %d", group.Threshold, q.All(), q.Amplify())
 	case len(group.Commitments) != group.Threshold:
-		d.wrong("group.commitments", 0, "there are %d, and a threshold of %d needs as many", len(group.Commitments), group.Threshold)
+		d.wrong("group.commitments", 0, "there are %d, but a threshold of %d needs that many", len(group.Commitments), group.Threshold)
 	default:
 		if r.Group, err = coin.ParseGroup(q.All(), group.Commitments); err != nil {
 			d.wrong("group.commitments", 0, "%w", err)
 		} else if is := r.Hash(); is != f.Hash {
-			d.wrong("roster_hash", 0, "it says %s, but this roster's is %s: the file was damaged, or edited where all nodes must agree", f.Hash.Short(), is.Short())
+			d.wrong("roster_hash", 0, "it is %s, but the membership hashes to %s: the file is damaged, or a field that all nodes must agree on was edited", f.Hash.Short(), is.Short())
 		} else {
 			d.keptEras(&r, f.Kept)
 		}
@@ -185,7 +185,7 @@ func (f rosterFile) nodes(d *document, r *Roster) {
 	keys, places := make(map[string]int), make(map[string]int)
 	for i, n := range f.Node {
 		if n.Index != i {
-			d.wrong("node.index", i, "it is %d where %d comes: nodes are listed in order", n.Index, i)
+			d.wrong("node.index", i, "it is %d, expected %d: nodes must be listed in order", n.Index, i)
 		}
 		node := Node{Key: d.nodeKey("node.key", i, n.Key), Addr: n.Address, API: n.API}
 		if n.NewKey != "" {
@@ -197,13 +197,13 @@ func (f rosterFile) nodes(d *document, r *Roster) {
 		}
 		for _, key := range []ed25519.PublicKey{node.Key, node.named()} {
 			if first, taken := keys[string(key)]; taken && first != i {
-				d.wrong("node.key", i, "node %d has the key of node %d", i, first)
+				d.wrong("node.key", i, "node %d has the same key as node %d", i, first)
 			}
 			keys[string(key)] = i
 		}
 		at := addressKey(n.Address)
 		if first, taken := places[at]; taken {
-			d.wrong("node.address", i, "node %d has the address of node %d", i, first)
+			d.wrong("node.address", i, "node %d has the same address as node %d", i, first)
 		}
 		if d.err != nil {
 			return
@@ -237,7 +237,7 @@ func (f rosterFile) former(d *document, r *Roster) {
 		r.Former = append(r.Former, was)
 	}
 	if len(r.Former) > len(r.Ended) {
-		d.wrong("era_before", 0, "there are %d, and only %d eras have ended", len(r.Former), len(r.Ended))
+		d.wrong("era_before", 0, "there are %d, but only %d eras have ended", len(r.Former), len(r.Ended))
 	}
 }
 
@@ -337,7 +337,7 @@ func (d *document) list(comment *regexp.Regexp, name string, key []int) (numbers
 	}
 	given := strings.Fields(strings.Trim(fmt.Sprint(key), "[]"))
 	if numbers != nil && !slices.Equal(given, numbers) {
-		d.wrong(name, 0, "it is %v, and the lines #%s have %v", given, name, numbers)
+		d.wrong(name, 0, "it is %v, but the lines #%s have %v", given, name, numbers)
 	}
 	return given
 }
@@ -372,13 +372,13 @@ func (d *document) keptEras(r *Roster, key []int) {
 	for _, text := range d.list(keptComment, "key_kept_in", key) {
 		era, err := strconv.ParseUint(text, 10, 32)
 		if err != nil || era < 2 || era > uint64(len(r.Former))+1 || r.KeyIn(era-1) != r.KeyIn(era) {
-			d.wrong("key_kept_in", 0, "%q is not an era that began with a change, and with the key of the one before", text)
+			d.wrong("key_kept_in", 0, "%q is not an era that began with a membership change that kept the key", text)
 			return
 		}
 		r.Former[era-2].Kept = true
 	}
 	if last := len(r.Former) - 1; last >= 0 && r.Former[last].Key == present && r.Rules > 0 && !r.Former[last].Kept {
-		d.wrong("key_kept_in", 0, "era %d has kept the key, and is not listed: take this file from another node", last+2)
+		d.wrong("key_kept_in", 0, "era %d kept the key but is not listed: copy this file from another node", last+2)
 	}
 }
 
@@ -407,7 +407,7 @@ func (d *document) rules(r *Roster, key []int) {
 	// All releases write the first of these comments, and the second only with rules.
 	r.stripped = len(list) == 0 && key == nil && (!strings.Contains(d.text, "# How many epochs") || strings.Contains(d.text, "# The eras with which rules"))
 	if len(list) > int(bft.NewestRules) {
-		d.wrong("rules_since", 0, "the log follows rules %d, and this release of abad knows them up to %d: install a newer one", len(list), bft.NewestRules)
+		d.wrong("rules_since", 0, "the log uses protocol version %d, but this release of abad supports only up to %d: install a newer one", len(list), bft.NewestRules)
 		return
 	}
 	before := 1

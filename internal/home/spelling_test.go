@@ -87,9 +87,9 @@ func TestConfigErrorsNameTheCause(t *testing.T) {
 		"a\x00p\x00i\x00":                     "line 1 has NUL bytes, like UTF-16",
 		"\x1f\x8b\x08":                        "it is compressed with gzip",
 		`{"api": "127.0.0.1:1"}`:              "the file is JSON, not TOML",
-		"[store]\nretain = 1e+06":             `"store.retain": it is a number with a point or an exponent, and must be an integer in plain digits`,
+		"[store]\nretain = 1e+06":             `"store.retain": it is a floating-point number, and must be an integer in plain digits`,
 		"[store]\nprune_anyway = \"true\"":    "it is a string in quotes, and must be true or false, without quotes",
-		"[access]\ntokens = \"tokens.toml \"": "begins or ends with a blank",
+		"[access]\ntokens = \"tokens.toml \"": "has leading or trailing whitespace",
 	} {
 		if _, err := ParseConfig(ConfigFile, []byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v", text, err)
@@ -108,14 +108,14 @@ func TestCardsFromASpreadsheet(t *testing.T) {
 			t.Errorf("%q: %v, %v", form, cards, err)
 		}
 	}
-	if _, err := ParseCards("f", fmt.Appendf(nil, "%s,%s\n", a, b)); err == nil || !strings.Contains(err.Error(), "f:1: it has 2 columns") {
+	if _, err := ParseCards("f", fmt.Appendf(nil, "%s,%s\n", a, b)); err == nil || !strings.Contains(err.Error(), "f:1: found 2 columns") {
 		t.Errorf("two on a line: %v", err)
 	}
 }
 
 func TestNumbersAreNoHosts(t *testing.T) {
 	for _, host := range []string{"192.168.001.010", "10100100101", "10.0.0"} {
-		if _, err := bareHost(host); err == nil || !strings.Contains(err.Error(), "no IP address") {
+		if _, err := bareHost(host); err == nil || !strings.Contains(err.Error(), "not an IP address") {
 			t.Errorf("%s: %v", host, err)
 		}
 	}

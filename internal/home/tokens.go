@@ -41,10 +41,10 @@ func ParseTokens(file string, data []byte) (access.Grants, error) {
 		}
 		for _, other := range grants {
 			if other.Name == g.Name {
-				d.wrong("token.name", i, "%q is there twice", g.Name)
+				d.wrong("token.name", i, "%q appears twice", g.Name)
 			}
 			if other.Hash == g.Hash {
-				d.wrong("token.sha256", i, "is that of %q too", other.Name)
+				d.wrong("token.sha256", i, "is also the hash of %q", other.Name)
 			}
 		}
 		grants = append(grants, g)
@@ -111,7 +111,7 @@ func AcceptToken(path, name string, role access.Role, token access.Token) error 
 }
 
 // ErrTokenAsName keeps a secret out of files, logs and metrics, which all have the names.
-var ErrTokenAsName = errors.New("this is a token, and its NAME belongs here")
+var ErrTokenAsName = errors.New("expected a token's NAME, not the token itself")
 
 func addGrant(path, name string, role access.Role, token access.Token, before func() error) error {
 	if access.HasToken(name) {
@@ -135,9 +135,9 @@ func addGrant(path, name string, role access.Role, token access.Token, before fu
 		case other == g:
 			return nil
 		case other.Name == name:
-			return fmt.Errorf("%s has a token %q already", path, name)
+			return fmt.Errorf("%s already has a token %q", path, name)
 		case other.Hash == g.Hash:
-			return fmt.Errorf("%s has this token already: it is that of %q", path, other.Name)
+			return fmt.Errorf("%s already has this token, under the name %q", path, other.Name)
 		}
 	}
 	if len(grants) == access.MaxGrants {

@@ -64,15 +64,15 @@ func TestTokenErrors(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		one("a b", "read", hash):                                `f:2: "token.name": "a b" is not a name`,
-		one("a", "root", hash):                                  `f:3: "token.role": "root" is none of read, submit, app, operate`,
+		one("a", "root", hash):                                  `f:3: "token.role": "root" is not one of read, submit, app, operate`,
 		one("a", "read", hash[1:]):                              `f:4: "token.sha256": "` + hash[1:] + `" is not 64 hexadecimal digits`,
 		one("a", "read", "zz"+hash[2:]):                         `f:4: "token.sha256"`,
-		one("a", "read", hash) + one("a", "read", hash[1:]+"0"): `f:6: "token.name": "a" is there twice`,
-		one("a", "read", hash) + one("b", "read", hash):         `f:8: "token.sha256": is that of "a" too`,
-		"[[token]]\nname = \"a\"\nsha256 = \"" + hash + "\"\n":  `"token.role": "" is none of`,
-		"[[tokens]]\n":                                          `f:1: "tokens": unknown key; did you mean token, or is it of a newer release?`,
+		one("a", "read", hash) + one("a", "read", hash[1:]+"0"): `f:6: "token.name": "a" appears twice`,
+		one("a", "read", hash) + one("b", "read", hash):         `f:8: "token.sha256": is also the hash of "a"`,
+		"[[token]]\nname = \"a\"\nsha256 = \"" + hash + "\"\n":  `"token.role": "" is not one of`,
+		"[[tokens]]\n":                                          `f:1: "tokens": unknown key; did you mean token, or is it from a newer release?`,
 		"token = 1\n":                                           `f: "token": it is an integer, and must be an array`,
-		one("a", "read", hash) + "secret = 1\n":                 `f:5: "token.secret": unknown key; is it of a newer release?`,
+		one("a", "read", hash) + "secret = 1\n":                 `f:5: "token.secret": unknown key; is it from a newer release?`,
 	} {
 		if _, err := ParseTokens("f", []byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s\n%v\nwant %s", text, err, want)
@@ -114,8 +114,8 @@ func TestAccessErrors(t *testing.T) {
 		"[access]\norigins = [\"https://a/\"]\n":      `is not an origin`,
 		"[access]\norigins = [\"*\"]\n":               `is not an origin`,
 		"[access]\norigins = [1]\n":                   `"access.origins": it is an integer, and must be a string`,
-		"[access]\ntoken = \"x\"\n":                   `f:2: "access.token": unknown key; did you mean access.tokens, or is it of a newer release?`,
-		"[access]\norigins = [" + strings.Repeat(`"https://a",`, maxOrigins+1) + "]\n": `are more than 64`,
+		"[access]\ntoken = \"x\"\n":                   `f:2: "access.token": unknown key; did you mean access.tokens, or is it from a newer release?`,
+		"[access]\norigins = [" + strings.Repeat(`"https://a",`, maxOrigins+1) + "]\n": `exceeds the maximum of 64`,
 	} {
 		if _, err := ParseConfig("f", []byte(text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s\n%v\nwant %s", text, err, want)

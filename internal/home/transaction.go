@@ -187,7 +187,7 @@ func redo(dir string) error {
 		}
 	}
 	if err != nil {
-		return fmt.Errorf("finish a change that was interrupted: %w", err)
+		return fmt.Errorf("finish an interrupted change: %w", err)
 	}
 	return errors.Join(os.Remove(committed), system.SyncDir(dir))
 }

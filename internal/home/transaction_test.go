@@ -124,7 +124,7 @@ func TestOddDirectories(t *testing.T) {
 
 	dir = create(t, CreateOptions{Nodes: 1})[0]
 	do(t, os.Remove(filepath.Join(dir, DataDir)), os.Symlink("/not/mounted", filepath.Join(dir, DataDir)))
-	if _, err := Load(dir); err == nil || !strings.Contains(err.Error(), "data is a link to /not/mounted, where nothing is") {
+	if _, err := Load(dir); err == nil || !strings.Contains(err.Error(), "data is a link to /not/mounted, which does not exist") {
 		t.Error(err)
 	}
 }

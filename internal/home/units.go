@@ -51,7 +51,7 @@ func (s *Size) UnmarshalTOML(value any) error {
 func (d *Duration) UnmarshalTOML(value any) error {
 	n, err := parseAmount(fmt.Sprint(value), durationUnits)
 	if err != nil {
-		return fmt.Errorf(`%.60q %w: write a time like "12h" or "30d", in s, m (minutes), h, d, w or y`, fmt.Sprint(value), err)
+		return fmt.Errorf(`%.60q %w: write a duration like "12h" or "30d", in s, m (minutes), h, d, w or y`, fmt.Sprint(value), err)
 	}
 	*d = Duration(n)
 	return nil

@@ -33,15 +33,15 @@ func TestSizesAndTimes(t *testing.T) {
 		`retain_bytes = ""`:        "not a positive number",
 		`retain_bytes = true`:      "not a positive number",
 		`retain_bytes = "9999PB"`:  "too large",
-		`retain_bytes = 999_999`:   `config.toml:2: "store.retain_bytes": 999999 bytes are less than "1MB"`,
-		`retain_bytes = "0.1B"`:    "less than",
-		`retain_age = 30`:          `config.toml:2: "store.retain_age": "30" has no unit: write a time like`,
+		`retain_bytes = 999_999`:   `config.toml:2: "store.retain_bytes": 999999 bytes is below the minimum of "1MB"`,
+		`retain_bytes = "0.1B"`:    "below the minimum",
+		`retain_age = 30`:          `config.toml:2: "store.retain_age": "30" has no unit: write a duration like`,
 		`retain_age = "6M"`:        "unknown unit",
 		`retain_age = "6 months"`:  "unknown unit",
 		`retain_age = "59m"`:       "for months, write days",
 		`retain_age = "1000y"`:     "too large",
-		"[limits]\ntoken_bytes=5":  `"limits.token_bytes": 5 bytes are less`,
-		"[limits]\nmember_bytes=5": `"limits.member_bytes": 5 bytes are less`,
+		"[limits]\ntoken_bytes=5":  `"limits.token_bytes": 5 bytes is below`,
+		"[limits]\nmember_bytes=5": `"limits.member_bytes": 5 bytes is below`,
 	} {
 		if _, err := ParseConfig("config.toml", []byte("[store]\n"+text)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v, want %s", text, err, want)

@@ -190,7 +190,7 @@ func newParticipant(conf Config, s *store.Store, q bft.Quorum, sharing coin.Shar
 	p := &participant{conf: conf, journal: &journal{store: s}}
 	seed, calls, err := p.journal.read()
 	if err != nil {
-		return nil, nil, fmt.Errorf("journal of the founding: %w", err)
+		return nil, nil, fmt.Errorf("bootstrap journal: %w", err)
 	}
 	p.machine = dkg.New(dkg.Config{Quorum: q, Self: conf.Self, Seed: seed, Sharing: sharing, Keep: conf.Keep})
 	return p, calls, nil
@@ -280,7 +280,7 @@ func (p *participant) run(ctx context.Context) error {
 		case <-look.C:
 			if p.patience != nil && p.key == nil && !p.waits {
 				p.waits = true
-				p.conf.Log.Info("enough members are here, and wait for the others", "patience", p.conf.Patience)
+				p.conf.Log.Info("enough members are connected; waiting for the rest", "patience", p.conf.Patience)
 			}
 		}
 		if err != nil {
@@ -349,7 +349,7 @@ func (p *participant) absorb(step dkg.Step) {
 		if !p.blamed.Add(fault.Peer) {
 			continue // one line for each is enough, however much it sends
 		}
-		p.conf.Log.Warn("a member does what no correct one does", "peer", int(fault.Peer), "err", fault.Why)
+		p.conf.Log.Warn("a member violated the protocol", "peer", int(fault.Peer), "err", fault.Why)
 	}
 	for _, e := range step.Send {
 		if e.To == bft.Everyone || e.To == p.conf.Self {
@@ -480,7 +480,7 @@ func (j *journal) read() (seed []byte, calls []call, err error) {
 		}
 		var c call
 		if err := codec.Unmarshal(data, &c); err != nil {
-			return errors.New("a call cannot be read") // and no word about it
+			return errors.New("malformed key generation message") // and no word about it
 		}
 		calls = append(calls, c)
 		return nil

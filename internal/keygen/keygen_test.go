@@ -45,7 +45,7 @@ func members(t testing.TB, n int) []Config {
 type trusting struct{ t testing.TB }
 
 func (w trusting) Write(line []byte) (int, error) {
-	if bytes.Contains(line, []byte("no correct one does")) {
+	if bytes.Contains(line, []byte("violated the protocol")) {
 		w.t.Errorf("%s", line)
 	}
 	return w.t.Output().Write(line)

@@ -45,7 +45,7 @@ func ask(ctx context.Context, transport *net.Transport, id bft.ID, answers chan<
 }
 
 // ErrRefused says that so many nodes refuse to help that the others are too few.
-var ErrRefused = errors.New("too few nodes can help")
+var ErrRefused = errors.New("too few nodes can help to recover the share")
 
 // Recover gets the share of a node that has lost it from f+1 others, which have to run. The node itself
 // must not run. It takes the secret only if it belongs to this group.

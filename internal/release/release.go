@@ -29,7 +29,7 @@ type NewerError struct {
 }
 
 func (e *NewerError) Error() string {
-	return fmt.Sprintf("%s was written by a newer release (format %d, this program knows %d): start that one", e.What, e.Format, e.Known)
+	return fmt.Sprintf("%s was written by a newer release (format %d, this program supports %d): run that release", e.What, e.Format, e.Known)
 }
 
 func check(what string, format uint64) error {

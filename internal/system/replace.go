@@ -59,7 +59,7 @@ func Replaceable(path string) error {
 	}
 	switch err := writable(to); {
 	case mounted(to):
-		return refusal(path, to, "it is mounted by itself", err)
+		return refusal(path, to, "it is a mount point", err)
 	case errors.Is(err, syscall.EPERM):
 		return refusal(path, to, "it is immutable", err)
 	}
@@ -209,7 +209,7 @@ func Reachable(path string) error {
 			return nil
 		}
 		if to, err := os.Readlink(at); err == nil {
-			return fmt.Errorf("%s is a link to %s, where nothing is: mount it, or delete the link", at, to)
+			return fmt.Errorf("%s is a link to %s, which does not exist: mount it, or delete the link", at, to)
 		}
 	}
 }

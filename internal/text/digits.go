@@ -48,12 +48,12 @@ func Base64(text string) ([]byte, error) {
 	case strings.HasPrefix(text, "data:"):
 		return nil, errors.New("it is a data URL; only what follows the comma is base64")
 	case strings.ContainsAny(text, " \t"):
-		return nil, errors.New("it has blanks")
+		return nil, errors.New("it contains whitespace")
 	case strings.ContainsAny(text, "-_"):
 		return nil, errors.New("it has - or _ of base64url, in place of + and /")
 	}
 	if _, raw := base64.RawStdEncoding.DecodeString(text); raw == nil {
-		return nil, errors.New("it lacks its padding (=), or is cut off")
+		return nil, errors.New("it lacks its padding (=), or is truncated")
 	}
 	return nil, err
 }
@@ -77,7 +77,7 @@ func PEM(data []byte) (blocks []*pem.Block, err error) {
 		kind, rest, _ := strings.Cut(part, pemDashes)
 		body, _, ended := strings.Cut(rest, pemDashes+"END "+kind+pemDashes)
 		if !ended {
-			return nil, fmt.Errorf("the PEM block in line %d has no end: it is cut off or damaged", line)
+			return nil, fmt.Errorf("the PEM block in line %d has no END line: it is truncated or damaged", line)
 		}
 		if strings.HasPrefix(kind, "ENCRYPTED") || strings.Contains(body, "Proc-Type:") {
 			return nil, fmt.Errorf("the PEM block in line %d is encrypted: openssl pkey -in FILE prints it without the passphrase", line)
@@ -90,7 +90,7 @@ func PEM(data []byte) (blocks []*pem.Block, err error) {
 		blocks = append(blocks, block)
 	}
 	if len(parts) == 1 && bytes.HasPrefix(bytes.TrimSpace(data), []byte("LS0tLS1CRUdJTi")) {
-		return nil, errors.New("it is PEM in base64, as in a Secret of Kubernetes: base64 -d decodes it")
+		return nil, errors.New("it is base64-encoded PEM, as in a Kubernetes Secret: base64 -d decodes it")
 	}
 	return blocks, nil
 }

@@ -98,7 +98,7 @@ func TestHex(t *testing.T) {
 func TestBase64(t *testing.T) {
 	for text, want := range map[string]string{
 		"+/8=": "[251 255]", "+/\r\n8=\n": "[251 255]", "+/8": "error: it lacks its padding", "-_8=": "error: it has - or _ of base64url",
-		" /8=": "error: it has blanks", "data:;base64,+/8=": "error: it is a data URL", "+/8=+/8=": "error: illegal base64",
+		" /8=": "error: it contains whitespace", "data:;base64,+/8=": "error: it is a data URL", "+/8=+/8=": "error: illegal base64",
 	} {
 		expect(t, text, outcome(Base64(text)), want)
 	}
@@ -114,10 +114,10 @@ func TestPEM(t *testing.T) {
 		strings.ReplaceAll(both, "\n", " "):                           both,
 		strings.ReplaceAll(both, "\n", `\n`):                          both,
 		"# " + strings.ReplaceAll(block, "\n", "\n# ") + "\n" + block: block,
-		block[:40] + "\n" + block:                                     "error: the PEM block in line 1 has no end",
+		block[:40] + "\n" + block:                                     "error: the PEM block in line 1 has no END line",
 		block + strings.Replace(block, "eHh4", "eH*4", 1):             "error: the PEM block in line 6 is damaged",
 		strings.ReplaceAll(block, "A B", "ENCRYPTED KEY"):             "error: the PEM block in line 1 is encrypted",
-		"LS0tLS1CRUdJTiBB":                                            "error: it is PEM in base64",
+		"LS0tLS1CRUdJTiBB":                                            "error: it is base64-encoded PEM",
 	} {
 		blocks, err := PEM([]byte(data))
 		var plain []byte
@@ -142,8 +142,8 @@ func TestExportedColumn(t *testing.T) {
 		"host,10.0.0.2\n":                          "[host 10.0.0.2]",
 		"#TYPE x\n\"HostName\"\nalpha\nbeta\n":     `error: line 2, "HostName", looks like a header`,
 		"Rechner\na.example\n10.0.0.2\n":           `error: line 1, "Rechner", looks like a header`,
-		"ann;a.example\nbob;10.0.0.2\n":            "error: it has a table",
-		`[{"host":"a.example"}]`:                   "error: it has objects of JSON",
+		"ann;a.example\nbob;10.0.0.2\n":            "error: it contains a table",
+		`[{"host":"a.example"}]`:                   "error: it contains JSON objects",
 	} {
 		expect(t, data, outcome(Column([]byte(data))), want)
 	}

@@ -14,7 +14,7 @@ import (
 type LongLineError struct{ Size, Most int }
 
 func (e *LongLineError) Error() string {
-	return fmt.Sprintf("a line of %d bytes, and %d are possible", e.Size, e.Most)
+	return fmt.Sprintf("a line of %d bytes exceeds the limit of %d", e.Size, e.Most)
 }
 
 // Split iterates over the lines of a stream whose lines are data, as they arrive. It leaves out blank lines, line ends

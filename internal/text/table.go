@@ -41,7 +41,7 @@ func jsonList(data []byte) (list []string, ok bool) {
 // fails if the first line looks like a header, which could be the name of a host too.
 func Column(data []byte) (list []string, err error) {
 	if start := bytes.TrimSpace(bytes.TrimPrefix(bytes.TrimSpace(data), []byte("["))); bytes.HasPrefix(start, []byte("{")) {
-		return nil, errors.New("it has objects of JSON, and not one name on each line")
+		return nil, errors.New("it contains JSON objects, not one name per line")
 	}
 	if array, ok := jsonList(data); ok {
 		return array, nil
@@ -49,7 +49,7 @@ func Column(data []byte) (list []string, err error) {
 	lines, first, table := 0, 0, 0
 	for number, line := range Lines(data) {
 		if strings.Contains(line, " = ") {
-			return nil, fmt.Errorf("line %d is a setting as in TOML, and no address", number)
+			return nil, fmt.Errorf("line %d is a TOML setting, not an address", number)
 		}
 		elements := List(line)
 		if len(elements) == 0 {
@@ -62,7 +62,7 @@ func Column(data []byte) (list []string, err error) {
 	}
 	switch {
 	case lines > 1 && table > 1:
-		return nil, errors.New("it has a table, and not one name on each line")
+		return nil, errors.New("it contains a table, not one name per line")
 	case lines > 1 && isHeader(list[0], list[1:]):
 		return nil, fmt.Errorf("line %d, %.60q, looks like a header: delete it, or if it is an address, put all on one line with commas", first, list[0])
 	}
