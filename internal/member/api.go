@@ -29,7 +29,7 @@ func openAPI(conf *server.Config, settings home.Config, s *socket) (err error) {
 		return err
 	}
 	if a := settings.Access; a.Certificate != "" {
-		file, err := access.OpenCertificate(a.Certificate, a.Key, renewal(conf.Log, "api certificate", a.Certificate, "the old one is in use"))
+		file, err := access.OpenCertificate(a.Certificate, a.Key, renewal(conf.Log, "api certificate", a.Certificate, "the previous one stays in use"))
 		if err != nil {
 			return fmt.Errorf("%s: access: %w", home.ConfigFile, err)
 		}
@@ -42,12 +42,12 @@ func openAPI(conf *server.Config, settings home.Config, s *socket) (err error) {
 // policy returns the access rules. It reads the file of tokens again whenever that changes.
 func policy(path string, log *slog.Logger) (func() access.Policy, error) {
 	file, err := access.Open(func(old access.Policy) (access.Policy, error) { return home.ReadPolicy(path, old) },
-		renewal(log, "api tokens", path, "only those that it still has are accepted"), path)
+		renewal(log, "api tokens", path, "only previous tokens that are still in the file are accepted"), path)
 	if err != nil {
 		return nil, err
 	}
 	if p := file.Get(); p.Enforced && len(p.Grants) == 0 {
-		log.Warn("all tokens are revoked, so nobody can use the api: abad token new makes one", "file", path)
+		log.Warn("all tokens are revoked, so no client can use the api: abad token new creates one", "file", path)
 	}
 	return file.Get, nil
 }
@@ -56,10 +56,10 @@ func policy(path string, log *slog.Logger) (func() access.Policy, error) {
 func renewal(log *slog.Logger, what, path, meanwhile string) func(error) {
 	return func(err error) {
 		if err != nil {
-			log.Error(what+" could not be read again; "+meanwhile, "file", path, "err", err)
+			log.Error(what+" could not be reloaded; "+meanwhile, "file", path, "err", err)
 			return
 		}
-		log.Info(what+" read again", "file", path)
+		log.Info(what+" reloaded", "file", path)
 	}
 }
 

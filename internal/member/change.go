@@ -64,7 +64,7 @@ func Joiners(c home.Change, r home.Roster) (list []bft.ID) {
 	return list
 }
 
-var errTooMuch = errors.New("too much at once")
+var errTooMuch = errors.New("the membership change is too large")
 
 // check returns an error if the cluster cannot go from this roster to these members. Enough old members
 // must stay to want the change, and so many that the new ones, which do not have the log yet, are not
@@ -78,13 +78,13 @@ func check(c home.Change, r home.Roster) error {
 	stay := len(c.Members) - joiners
 	switch {
 	case c.After != r.Hash():
-		return errors.New("the change was made for other members than the present ones")
+		return errors.New("the change was prepared for a different membership than the current one")
 	case stay < old.Wait() && old.Faulty() == 0:
-		return fmt.Errorf("a cluster of %d can only grow: no member can leave or get another key. Add members until there are 4", old.All())
+		return fmt.Errorf("a cluster of %d can only grow: no member can leave or change its key. Add members until there are 4", old.All())
 	case stay < old.Wait():
-		return fmt.Errorf("%w: %d members would leave, and at most %d of %d can at a time. Change the members in several steps", errTooMuch, old.All()-stay, old.Faulty(), old.All())
+		return fmt.Errorf("%w: %d members would leave, but at most %d of %d can at a time. Change the membership in several steps", errTooMuch, old.All()-stay, old.Faulty(), old.All())
 	case joiners > max(next.Faulty(), 1):
-		return fmt.Errorf("%w: %d new members, and at most %d can join %d others. Change the members in several steps", errTooMuch, joiners, max(next.Faulty(), 1), stay)
+		return fmt.Errorf("%w: %d new members, but at most %d can join %d existing ones. Change the membership in several steps", errTooMuch, joiners, max(next.Faulty(), 1), stay)
 	}
 	return nil
 }
@@ -121,7 +121,7 @@ func (n *Node) prepare(ctx context.Context) {
 			err = home.CanEnter(n.Home.Dir) // the command may have seen other mounts
 		}
 		if err != nil && (broken == nil || broken.Error() != err.Error()) {
-			n.log.Error("this node cannot take part in the change of the members", "err", err)
+			n.log.Error("this node cannot take part in the membership change", "err", err)
 		}
 		broken = err
 		now := bft.Hash{}
@@ -159,7 +159,7 @@ func (n *Node) keepMaking(ctx context.Context, c home.Change) {
 		}
 		if said != err.Error() {
 			said = err.Error()
-			n.log.Error("the members cannot change", "err", err)
+			n.log.Error("the membership cannot change", "err", err)
 		}
 		n.wants.Store(&wanted{change: c.ID(), err: err})
 		if pause.Wait(ctx) != nil {
@@ -250,7 +250,7 @@ func (n *Node) awaitWanted(ctx context.Context, c home.Change) error {
 			return nil
 		}
 		if first {
-			n.log.Info("the key stays, so this node deals its share only when enough members want the change", "needed", n.quorum.Wait())
+			n.log.Info("resharing: this node deals its share only when enough members request the change", "needed", n.quorum.Wait())
 		}
 		if err := pace.Sleep(ctx, changePause); err != nil {
 			return err
@@ -285,10 +285,10 @@ func linksName(change bft.Hash) string { return "abad-" + change.String()[:32] }
 func (n *Node) nextConfig(c home.Change) (*keygen.Config, error) {
 	f := c.Founding(n.Home.Dir, n.Home.NodeKey, n.Home.Config)
 	if f == nil {
-		n.log.Info("this node leaves the cluster with the change")
+		n.log.Info("the membership change removes this node from the cluster")
 		return nil, nil
 	}
-	conf, err := keygenConfig(f, &progress{members: f.Members, log: n.log, what: "the next era is being prepared"})
+	conf, err := keygenConfig(f, &progress{members: f.Members, log: n.log, what: "preparing the next era"})
 	if c.KeepKey {
 		conf.Keep = keep(n.Home, c)
 	}
@@ -322,7 +322,7 @@ func (n *Node) ownNext(end *node.Over) news {
 	}
 	known, err := n.Home.Introduction()
 	if err != nil {
-		n.log.Warn("the proofs of earlier eras cannot be read, and the others have to go on first", "err", err)
+		n.log.Warn("cannot read the proofs of earlier eras; waiting for peers to enter the next era first", "err", err)
 		return news{}
 	}
 	known.Roster = next
@@ -336,7 +336,7 @@ func (n *Node) ownNext(end *node.Over) news {
 func (n *Node) madeKey(wanted func(home.Change, *key) bool) *key {
 	unread := func(err error) {
 		if err != nil {
-			n.log.Warn("a share of the next key cannot be read, and the others have to give it", "err", err)
+			n.log.Warn("cannot read this node's share of the next key; it must be recovered from peers", "err", err)
 		}
 	}
 	changes, err := home.StoredChanges(n.Home.Dir)

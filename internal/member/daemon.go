@@ -16,10 +16,10 @@ import (
 func reload(log *slog.Logger, level *slog.LevelVar, read func() (home.Config, error)) {
 	conf, err := read()
 	if err != nil {
-		log.Error("the home cannot be read again; all settings stay, and the next start would fail", "err", err)
+		log.Error("cannot reload the home; all settings are unchanged, and the next start would fail", "err", err)
 		return
 	}
-	log.Info("the level of the log is read again; other settings hold from the next start on", "level", conf.Log.Level)
+	log.Info("log level reloaded; other settings take effect at the next start", "level", conf.Log.Level)
 	level.Set(conf.Log.Level)
 }
 

@@ -44,12 +44,12 @@ func reopening(ctx context.Context, o Options, settings func() (home.Config, err
 		log, _ := o.logger(conf)
 		stop := func() {}
 		if again {
-			log.Warn("starting again", "why", why)
+			log.Warn("restarting", "why", why)
 		} else {
 			if !told {
-				log.Error("the disk is too full to open the store; waiting for room", "err", why)
+				log.Error("the disk is too full to open the store; waiting for free space", "err", why)
 			}
-			p := &progress{what: "the disk of this node is full", hint: "it goes on by itself when there is room", full: true}
+			p := &progress{what: "the disk of this node is full", hint: "it resumes automatically when there is free space", full: true}
 			if stop, err = p.serve(conf.API, o); err != nil {
 				return err
 			}
@@ -75,7 +75,7 @@ func (r *tileRoom) await(log *slog.Logger, publish func(context.Context) error) 
 				return err
 			}
 			if !r.full.Swap(true) {
-				log.Error("the disk is too full for the transparency log; waiting for room", "err", err)
+				log.Error("the disk is too full for the transparency log; waiting for free space", "err", err)
 			}
 			if pace.Sleep(ctx, longestReopenPause) != nil {
 				return nil
@@ -126,7 +126,7 @@ func replaceCopy(ctx context.Context, h *home.Home, q bft.Quorum, peers []follow
 		if whole >= needed {
 			return setAside(log, h.Data())
 		}
-		waits(fmt.Sprintf("%d nodes have all values of the log, and %d must", whole, needed))
+		waits(fmt.Sprintf("%d nodes have all values of the log, %d required", whole, needed))
 	}
 	return context.Cause(ctx)
 }
@@ -163,8 +163,8 @@ func lookWithoutNode(h *home.Home) *lookout {
 }
 
 func damageProgress(log *slog.Logger, damage error) *progress {
-	log.Error("the store is damaged, and is replaced when the others can give this node the whole log: check the disk", "err", damage)
-	return &progress{log: log, what: "the store of this node is damaged", hint: "the node replaces it by itself when the others can give it the whole log; otherwise see the runbook"}
+	log.Error("the store is damaged and will be replaced when peers can supply the whole log: check the disk", "err", damage)
+	return &progress{log: log, what: "the store of this node is damaged", hint: "the node replaces it automatically when peers can supply the whole log; otherwise see the runbook"}
 }
 
 // waitsForPeers returns a function that tells clients why a damaged store stays, and the log too if that lasts.
@@ -188,9 +188,9 @@ func setAside(log *slog.Logger, dir string) error {
 	}
 	aside, err := store.SetAside(dir)
 	if err == nil && aside == "" {
-		log.Warn("beginning with an empty store; the damaged one is deleted, because the disk has no room for both")
+		log.Warn("starting with an empty store; the damaged one is deleted, because the disk has no space for both")
 	} else if err == nil {
-		log.Warn("beginning with an empty store; the damaged one is kept until the node is ready", "dir", aside)
+		log.Warn("starting with an empty store; the damaged one is kept until the node is ready", "dir", aside)
 	}
 	return err
 }
@@ -214,7 +214,7 @@ func (r *replacement) finish(ctx context.Context, log *slog.Logger, status func(
 			continue
 		}
 		r.is.Store(false)
-		log.Info("the store is replaced")
+		log.Info("the store was replaced")
 		if err := store.DropSetAside(r.dir); err != nil {
 			log.Warn("the damaged store cannot be deleted", "err", err)
 		}

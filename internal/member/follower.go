@@ -43,7 +43,7 @@ type FollowerConfig struct {
 }
 
 // errMoved is the error of a follower that has found the next era.
-var errMoved = errors.New("the cluster is in its next era")
+var errMoved = errors.New("the cluster has entered its next era")
 
 // follower is what outlasts an era.
 type follower struct {
@@ -116,22 +116,22 @@ func loadFollower(c FollowerConfig, o Options) (_ *follower, err error) {
 // warnOfNodeSettings names the settings that mean nothing to a follower. They are no error: its config.toml may be a copy
 // of a node's, which every release has taken.
 func warnOfNodeSettings(log *slog.Logger, c home.Config) {
-	const noValues = "a follower takes no values from clients or members"
+	const noValues = "a follower accepts no values from clients or members"
 	for _, s := range []struct {
 		key, why string
 		set      bool
 	}{
-		{"listen", "a follower has no links to peers", c.Listen != ""},
-		{"peers.no_duplicates", "a follower has no links to peers", c.Peers.NoDuplicates},
+		{"listen", "a follower has no peer connections", c.Listen != ""},
+		{"peers.no_duplicates", "a follower has no peer connections", c.Peers.NoDuplicates},
 		{"limits.max_value", noValues, c.Limits.MaxValue != 0},
 		{"limits.batch_target", noValues, c.Limits.BatchTarget != 0},
 		{"limits.backlog", noValues, c.Limits.Backlog != 0},
 		{"limits.member_bytes", noValues, c.Limits.MemberBytes != 0},
 		{"limits.token_bytes", noValues, c.Limits.TokenBytes != 0},
-		{"store.prune_anyway", "a follower never keeps values for others", c.Store.PruneAnyway},
+		{"store.prune_anyway", "a follower never retains values for other nodes", c.Store.PruneAnyway},
 	} {
 		if s.set {
-			log.Warn("a setting in "+home.ConfigFile+" is only for nodes, and has no effect", "key", s.key, "why", s.why)
+			log.Warn("a setting in "+home.ConfigFile+" applies only to nodes and has no effect", "key", s.key, "why", s.why)
 		}
 	}
 }
@@ -205,7 +205,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 		if next == nil {
 			return nil
 		}
-		log.Info("the members or the key have changed", "era", next.Roster.Ended.Era())
+		log.Info("the membership or the key has changed", "era", next.Roster.Ended.Era())
 		if err := h.WriteFollowed(*next); err != nil {
 			return err
 		}
@@ -285,7 +285,7 @@ func tlogConfig(c FollowerConfig) (conf *transparency.Config, err error) {
 	case c.WitnessInterval < 0:
 		return nil, fmt.Errorf("the interval for witnesses, %v, is negative", c.WitnessInterval)
 	case within(c.Dir, c.Tiles):
-		return nil, fmt.Errorf("%s is for everybody to read, and would contain the keys in %s: choose another directory for the tiles", c.Tiles, c.Dir)
+		return nil, fmt.Errorf("%s is public and would contain the keys in %s: choose another directory for the tiles", c.Tiles, c.Dir)
 	case within(c.Tiles, filepath.Join(c.Dir, home.DataDir)) || within(c.Tiles, filepath.Join(c.Dir, home.TlogDir)):
 		return nil, fmt.Errorf("the follower needs %s for itself: choose another directory for the tiles", c.Tiles)
 	}

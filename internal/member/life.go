@@ -57,7 +57,7 @@ func (o Options) logger(conf home.Config) (*slog.Logger, *slog.LevelVar) {
 
 // Errors that end a node although nothing is broken.
 var (
-	ErrNextEra = errors.New("the cluster is in its next era: the node has to be opened again")
+	ErrNextEra = errors.New("the cluster has entered its next era: the node must be opened again")
 	ErrLeft    = home.ErrLeft
 	ErrReopen  = node.ErrReopen
 )
@@ -228,9 +228,9 @@ func (l *life) work(ctx context.Context, s state, before news) (news, error) {
 // leave deletes the member's share, and returns why its life ends. A correct member is in a later era by now, so nobody
 // needs the share any more. Until then the node must be able to start again: it may have the only last certificate.
 func (l *life) leave(end *node.Over) error {
-	why := fmt.Errorf("%w: the others are in a later era, and do not know its key", ErrLeft)
+	why := fmt.Errorf("%w: its peers are in a later era and do not know its key", ErrLeft)
 	if end != nil {
-		why = fmt.Errorf("%w since block %d. Its home has the log up to there", ErrLeft, end.Last.Height)
+		why = fmt.Errorf("%w since block %d. Its home has the log up to that block", ErrLeft, end.Last.Height)
 	}
 	var h *home.Home
 	var err error
@@ -267,7 +267,7 @@ func (l *life) help(ctx context.Context, end *node.Over) (news, error) {
 	if own := l.node.ownNext(end); own.event != "" {
 		return own, nil
 	}
-	l.node.log.Info("this node does not go on alone, and stays until the others have gone")
+	l.node.log.Info("this node does not enter the next era alone; waiting for its peers to enter it first")
 	return l.await(ctx, l.node.afterEnd(end, l.node.Node.Transport().LinksChanged).run)
 }
 
@@ -284,7 +284,7 @@ func (l *life) enter(ctx context.Context, to home.Introduction, made *key) (news
 		}
 	}
 	if err := l.stop(); err != nil && n != nil { // the making of a key ends only with an error
-		n.log.Warn("the node of the old era did not stop in order", "err", err)
+		n.log.Warn("the node of the old era did not shut down cleanly", "err", err)
 	}
 	l.node = nil
 	if made == nil && n != nil {

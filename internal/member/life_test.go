@@ -239,7 +239,7 @@ func TestNodeWithoutShareAnswersClients(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	ended := make(chan error)
 	go func() { ended <- Run(ctx, n.Home.Dir, Options{Output: io.Discard}, nil) }()
-	for says := ""; !strings.Contains(says, "waits for its share"); time.Sleep(20 * time.Millisecond) {
+	for says := ""; !strings.Contains(says, "is waiting for its key share"); time.Sleep(20 * time.Millisecond) {
 		if ctx.Err() != nil {
 			t.Fatalf("it says %q", says)
 		}
@@ -303,7 +303,7 @@ func TestChangeGoesOnAfterAnError(t *testing.T) {
 	era := uint64(0)
 	for lines := bufio.NewScanner(read); lines.Scan(); {
 		switch line := lines.Text(); {
-		case strings.Contains(line, "the members cannot change"):
+		case strings.Contains(line, "the membership cannot change"):
 			if err := os.Remove(wrong); err != nil {
 				t.Error(err)
 			}
@@ -431,7 +431,7 @@ func TestFewOperatorsCannotGiveTheKeyAway(t *testing.T) {
 	waited := false
 	for lines := bufio.NewScanner(read); lines.Scan(); {
 		switch line := lines.Text(); {
-		case strings.Contains(line, "only when enough members want"):
+		case strings.Contains(line, "only when enough members request"):
 			if _, err := os.Stat(filepath.Join(dirs[0], "next")); err == nil {
 				t.Error("it has begun to deal")
 			}

@@ -149,13 +149,13 @@ func (n *Node) whileRunning() *lookout {
 		}
 		said := askAfter(ctx, n.Home, inquiry{peers: n.missing, changed: o.changed, again: o.pause}, bft.IDSet{})
 		if said.era != nil && n.fits(said.era.Roster) {
-			n.log.Info("the cluster has gone on without this node", "era", said.era.Roster.Ended.Era())
+			n.log.Info("the cluster has entered a later era without this node", "era", said.era.Roster.Ended.Era())
 			return later(said.era)
 		}
 		out := said.dismissal(n.quorum, nil)
 		if out.event == "" && said.strangers.Len() >= n.quorum.Amplify() && !told && time.Since(began) > lookPause { // at first they may be behind
 			told = true
-			n.log.Error("the others do not know this node: it is no longer a member, or its key has changed and they have the old one", "nodes", said.strangers.Len())
+			n.log.Error("peers do not recognize this node: it is no longer a member, or its key has changed and they have the old one", "nodes", said.strangers.Len())
 		}
 		return out
 	}

@@ -121,11 +121,11 @@ func TestRunningNodeStays(t *testing.T) {
 		}
 	}
 	for name, peers := range map[string][]stance{
-		"all have a wrong key for it":          {stranger, stranger, stranger},
-		"f lie, and the rest have a wrong key": {gone, gone, stranger, stranger, stranger, stranger},
-		"f lie, and the rest are ahead":        {gone, ahead, ahead},
-		"they know its next key":               {rekeyed, rekeyed, gone},
-		"its next key cannot be read":          {rekeyed, rekeyed, damage},
+		"all have a wrong key for it":                   {stranger, stranger, stranger},
+		"f lie, and the rest have a wrong key":          {gone, gone, stranger, stranger, stranger, stranger},
+		"f lie, and the rest are ahead":                 {gone, ahead, ahead},
+		"they know its next key":                        {rekeyed, rekeyed, gone},
+		"cannot read this node's share of the next key": {rekeyed, rekeyed, damage},
 	} {
 		t.Run(name, func(t *testing.T) {
 			dirs := newCluster(t, len(peers)+1)

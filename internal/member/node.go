@@ -47,10 +47,10 @@ func Open(dir string, o Options) (*Node, error) {
 	}
 	n := newNode(h, o)
 	if err := h.KeepRoster(); err != nil {
-		n.log.Warn("the roster needs attention", "err", err)
+		n.log.Warn("the membership file needs attention", "err", err)
 	}
 	if err := home.CanEnter(dir); err != nil {
-		n.log.Warn("this node would stop if the others changed the members or the key", "err", err)
+		n.log.Warn("this node would stop if its peers changed the membership or the key", "err", err)
 	}
 	served := server.Config{Level: n.level, Profiles: o.Profiles, Log: n.log}
 	if !o.NoAPI {

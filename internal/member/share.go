@@ -24,8 +24,8 @@ import (
 // found makes the key of a new cluster. It ends when the others no longer need this member for their shares.
 func (l *life) found(ctx context.Context) (news, error) {
 	f := l.list
-	conf, p, err := l.keygen("the cluster is being founded",
-		"if a member is in another cluster, or shows a bad certificate, it has other cards, or other rules: compare what abad found prints")
+	conf, p, err := l.keygen("the cluster is bootstrapping",
+		"if a member is in another cluster or presents a bad TLS certificate, it has different node identities or another protocol version: compare the output of abad bootstrap")
 	if err != nil {
 		return news{}, err
 	}
@@ -35,7 +35,7 @@ func (l *life) found(ctx context.Context) (news, error) {
 		return news{}, err
 	}
 	defer stop()
-	p.log.Info("founding a cluster", "members", len(f.Members), "fingerprint", f.Fingerprint(), "node", int(f.Self))
+	p.log.Info("bootstrapping a cluster", "members", len(f.Members), "fingerprint", f.Fingerprint(), "node", int(f.Self))
 	makeKey := func(ctx context.Context) (news, error) {
 		group, share, err := keygen.Run(ctx, conf)
 		return news{event: gotShare, key: &key{group, share, conf.Key}}, err
@@ -48,18 +48,18 @@ func (l *life) found(ctx context.Context) (news, error) {
 		return said, err
 	}
 	if said.event == laterEra {
-		p.log.Info("the cluster was founded without this node, and has changed since", "era", said.era.Roster.Ended.Era())
+		p.log.Info("the cluster was bootstrapped without this node and has changed since", "era", said.era.Roster.Ended.Era())
 		return said, nil
 	}
-	p.log.Info("the cluster has its key, and this node its share", "key", said.key.group.PublicKey().String())
+	p.log.Info("the cluster key is generated, and this node has its share", "key", said.key.group.PublicKey().String())
 	return said, f.Finish(said.key.group, said.key.share)
 }
 
 // join makes the key of the next era together with the members of a running cluster. It goes on helping them after
 // it has its own share.
 func (l *life) join(ctx context.Context) (news, error) {
-	conf, p, err := l.keygen("this node joins a cluster",
-		"a member that shows a bad certificate does not want the new members yet, or wants other ones: compare what abad join and abad member print")
+	conf, p, err := l.keygen("this node is joining a cluster",
+		"a member that presents a bad TLS certificate has not requested this membership change yet, or requested another: compare the output of abad join and abad member list")
 	if err != nil {
 		return news{}, err
 	}
@@ -82,7 +82,7 @@ func (l *life) join(ctx context.Context) (news, error) {
 		}
 	}
 	conf.Ready = func(group coin.Group, share coin.Secret) {
-		p.log.Info("this node has its share, and waits for the next era", "key", group.PublicKey().String())
+		p.log.Info("this node has its key share and is waiting for the next era", "key", group.PublicKey().String())
 		made <- &key{group, share, conf.Key}
 	}
 	l.beside = newTask(ctx)
@@ -132,7 +132,7 @@ func (l *life) recover(ctx context.Context) (news, error) {
 		return news{}, err
 	}
 	log, _ := l.options.logger(h.Config)
-	log.Info("this node gets its share of the key from the others", "era", h.Roster.Ended.Era())
+	log.Info("recovering this node's key share from peers", "era", h.Roster.Ended.Era())
 	conf := h.Links()
 	if known, err := h.Introduction(); err == nil { // a new member may wait for this, and the others need it too
 		conf.Roster = known.Encode()
@@ -148,7 +148,7 @@ func (l *life) recover(ctx context.Context) (news, error) {
 		if pace.Sleep(ctx, lookPause) != nil {
 			return news{}, nil
 		}
-		p := &progress{what: "this node waits for its share of the key, which f+1 others give it once they run"}
+		p := &progress{what: "this node is waiting for its key share, which f+1 peers supply once they are running"}
 		stop, err := p.serve(h.Config.API, l.options)
 		if err == nil {
 			<-ctx.Done()
@@ -221,20 +221,20 @@ func (p *progress) update(members []keygen.Member) {
 		case m.Shared:
 			continue
 		case !m.Up:
-			says = " is not here"
+			says = " is not connected"
 			if m.Error != "" {
 				reason = " (" + m.Error + ")"
 			}
 		case !m.Dealt:
 			says = " has not dealt"
 		case !m.Held:
-			says = " has not given us a right row"
+			says = " has not sent a valid row"
 		default:
 			continue
 		}
 		missing, why = append(missing, p.members[i].Addr+says), append(why, p.members[i].Addr+says+reason)
 	}
-	text := fmt.Sprintf("%s: here %d of %d members, dealt %d, rows held %d, shares of the key %d", p.what, here, len(members), dealt, rows, shares)
+	text := fmt.Sprintf("%s: connected %d of %d members, dealt %d, rows held %d, key shares %d", p.what, here, len(members), dealt, rows, shares)
 	full := strings.Join(append([]string{text}, why...), "; ")
 	p.now.Store(&full)
 	if state := [...]int{p.met.Len(), dealt, rows, shares}; state != p.logged {

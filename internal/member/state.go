@@ -61,14 +61,14 @@ const (
 type event string
 
 const (
-	listed           event = "abad found has listed the founders"
+	listed           event = "abad bootstrap has listed the initial members"
 	invited          event = "abad join has listed the next members"
 	gotShare         event = "it has its share"
 	storeRefused     event = "its store is damaged"
 	replaced         event = "it has set its store aside"
 	eraEnded         event = "the last block of the era has its certificate"
 	laterEra         event = "there is a later era"
-	dismissed        event = "f+1 members have gone on without it"
+	dismissed        event = "f+1 members have entered a later era without it"
 	entered          event = "the home is in the era, with a share"
 	enteredShareless event = "the home is in the era, without a share"
 )
