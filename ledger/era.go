@@ -24,7 +24,7 @@ func (c Config) Check(h BlockHeader) error {
 	case h.Era != era:
 		return fmt.Errorf("%w: block %d is of era %d, and the log has one of era %d there", ErrEra, h.Epoch, h.Era, era)
 	case era == c.Ended.Era() && h.Roster != c.Roster:
-		return fmt.Errorf("%w: block %d is of roster %s", ErrEra, h.Epoch, h.Roster.Short())
+		return fmt.Errorf("%w: block %d belongs to membership %s", ErrEra, h.Epoch, h.Roster.Short())
 	case ended && h.Hash() != last.Hash:
 		return fmt.Errorf("%w: block %d is %s, and era %d ends with %s", ErrEra, h.Epoch, h.Hash(), era, last.Hash)
 	}

@@ -29,7 +29,7 @@ const (
 )
 
 // ErrUnsure means that blocks from before [Repeats] began may have the ids of skipped values.
-var ErrUnsure = errors.New("nobody can tell here which values the block skipped")
+var ErrUnsure = errors.New("this node cannot tell which values the block skipped")
 
 // Repeats knows the ids in the latest blocks of the first release. The zero value is ready for the first
 // block that somebody has. It takes some 60 bytes for each value.

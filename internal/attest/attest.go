@@ -45,8 +45,8 @@ const (
 // Errors of a statement.
 var (
 	ErrValue     = errors.New("a value has 1 to 1024 bytes")
-	ErrSaid      = errors.New("this node has said another value")
-	ErrUnknown   = errors.New("nobody is known to have said anything on this topic")
+	ErrSaid      = errors.New("this node has attested another value")
+	ErrUnknown   = errors.New("no node is known to have attested anything on this topic")
 	ErrMalformed = errors.New("attest: malformed message")
 )
 

@@ -11,7 +11,7 @@ import (
 )
 
 // ErrUnconfirmed is the error of a fresh read that could be stale.
-var ErrUnconfirmed = errors.New("cannot confirm that the log here is up to date")
+var ErrUnconfirmed = errors.New("cannot confirm that the local log is up to date")
 
 // Reply is what has come of a question. It is zero if nothing has yet.
 type Reply[A any] struct {

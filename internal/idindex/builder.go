@@ -21,7 +21,7 @@ func (x *Index) build(ctx context.Context) {
 		} else if ctx.Err() == nil {
 			again = time.After(pauses.Next())
 			if due, _ := lines.Allow(struct{}{}, time.Now()); due {
-				x.logger.Warn("the index of ids waits", "err", err)
+				x.logger.Warn("the id index is stalled", "err", err)
 			}
 		}
 		select {
@@ -179,7 +179,7 @@ func (x *Index) merge(ctx context.Context, runs []*run) error {
 		}
 	}
 	if free, err := system.FreeSpace(x.dir); err == nil && free < uint64(most)*entrySize+spareRoom {
-		return errors.New("the disk has no room to merge its files")
+		return errors.New("the disk has no space to merge its files")
 	}
 	merged, err := x.writeRun(s, most, func(yield func(entry) bool) error {
 		for n := 0; len(open) > 0 && (n%(1<<16) > 0 || ctx.Err() == nil); n++ {

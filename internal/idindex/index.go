@@ -156,7 +156,7 @@ func (x *Index) Lookup(from api.Position, vs ...batch.Value) (i int, candidates 
 // damaged leaves a run to the builder.
 func (x *Index) damaged(r *run, why error) {
 	if !r.damaged.Swap(true) {
-		x.logger.Warn("a part of the index of ids is damaged, and is built again", "err", why)
+		x.logger.Warn("a part of the id index is damaged and is being rebuilt", "err", why)
 		pace.Wake(x.work)
 	}
 }

@@ -175,7 +175,7 @@ func openRun(path string, log Log) (_ *run, err error) {
 		return nil, errChecksum
 	}
 	if hash, err := log.Hash(r.last); err != nil || hash != f.Block {
-		return nil, errors.Join(err, errors.New("it is of another log"))
+		return nil, errors.Join(err, errors.New("it belongs to another log"))
 	}
 	return r, nil
 }

@@ -72,7 +72,7 @@ func (l *lastRead) valueAt(s *store.Store, at api.Position) (v batch.Value, err 
 	}
 	digest, record, ok := recordAt(l.block, at.Index)
 	if !ok {
-		return v, fmt.Errorf("the index of ids names %s, and the block has %d values", at, l.block.Header.Values)
+		return v, fmt.Errorf("the id index points to %s, but the block has %d values", at, l.block.Header.Values)
 	}
 	if l.digest != digest {
 		data, err := ReadTaken(s, at.Block, digest)

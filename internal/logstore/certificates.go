@@ -46,7 +46,7 @@ func beaconName(height uint64) string { return fmt.Sprint("beacon-", height) }
 // ReadFormerBeacon reads the beacon of a block from before the present key. It is nil if the store does not have it.
 func ReadFormerBeacon(s *store.Store, keys Keys, height uint64) ([]byte, error) {
 	if height == 0 || height > s.Height() || keys.Of(height) == keys.Present {
-		return nil, fmt.Errorf("block %d is not from before the present key", height)
+		return nil, fmt.Errorf("block %d does not predate the current key", height)
 	}
 	if c, err := ReadCertificate(s, height); len(c.Beacon) > 0 || errors.Is(err, store.ErrCorrupt) {
 		return c.Beacon, err

@@ -26,7 +26,7 @@ type Receipt struct {
 type IndexingError struct{ Missing, Height uint64 }
 
 func (e *IndexingError) Error() string {
-	return fmt.Sprintf("the index of ids is being built: it has %d of %d blocks", e.Height-e.Missing, e.Height)
+	return fmt.Sprintf("the id index is being built: it has %d of %d blocks", e.Height-e.Missing, e.Height)
 }
 
 func (e *IndexingError) Unwrap() error { return ErrUnsure }

@@ -23,7 +23,7 @@ var (
 	// ErrUnsure: the value may be in blocks that are not indexed here.
 	ErrUnsure = errors.New("this node cannot tell whether the log has the value")
 	// ErrUncertified: too few nodes answer to make a certificate for this block.
-	ErrUncertified = errors.New("too few nodes answer for a certificate of the block's own")
+	ErrUncertified = errors.New("too few nodes respond to create a certificate for the block itself")
 )
 
 // ReadBlock reads a block. If there is none, the error is a [store.ErrNotFound].

@@ -194,7 +194,7 @@ func (p *Pruner) warnHeldBack() {
 		p.warnAt = now.Add(heldBackFor)
 	case now.After(p.warnAt):
 		p.warnAt = now.Add(heldBackPause)
-		p.conf.Log.Warn("more than retain_bytes stay, because a node that is away, sealed values or tiles still need them", "bytes", p.bytes, "block", p.pruned+1)
+		p.conf.Log.Warn("the store exceeds retain_bytes, because an offline node, sealed values or tiles still need old values", "bytes", p.bytes, "block", p.pruned+1)
 	}
 }
 

@@ -29,7 +29,7 @@ func Decode(rules ledger.Config, height uint64, record []byte) (*ledger.Block, e
 		return nil, err
 	}
 	if block.Header.Epoch != height {
-		return nil, fmt.Errorf("block %d where %d was asked for", block.Header.Epoch, height)
+		return nil, fmt.Errorf("received block %d, expected block %d", block.Header.Epoch, height)
 	}
 	for _, t := range block.Batches { // with such a list any block would pass for a [ledger.Block.Unproved] one
 		if len(t.Skip) > 0 && t.Kept() == int(t.Total) {

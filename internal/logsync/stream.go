@@ -111,7 +111,7 @@ func readHead(r io.Reader, era, from uint64) (Offer, error) {
 		return Offer{}, fmt.Errorf("offer of blocks: %w", err)
 	}
 	if next := from + uint64(len(h.Blocks)); h.Last >= next && !(Offer{Blocks: h.Blocks}).Full() {
-		return Offer{}, fmt.Errorf("it says that it has block %d, and does not offer block %d", h.Last, next)
+		return Offer{}, fmt.Errorf("it claims to have block %d, but does not offer block %d", h.Last, next)
 	}
 	for i, b := range h.Blocks { // what comes after the end of the era needs another roster
 		if block, err := ledger.DecodeBlock(b.Block); err == nil && block.Header.Last && block.Header.Era == era {
@@ -165,7 +165,7 @@ func (s unlessStalled) Read(p []byte) (int, error) {
 // CheckDigest checks that a batch from a peer is the one that was asked for.
 func CheckDigest(data []byte, want bft.Hash) error {
 	if batch.Digest(data) != want {
-		return fmt.Errorf("batch %s: the bytes have another digest", want.Short())
+		return fmt.Errorf("batch %s: digest mismatch", want.Short())
 	}
 	return nil
 }

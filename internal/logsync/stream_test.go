@@ -91,7 +91,7 @@ func TestStream(t *testing.T) {
 	}{
 		"in time":       {patience - 1, sent.Bytes()[last:], ""},
 		"too late":      {patience + 1, sent.Bytes()[last:], "too slow"},
-		"another value": {0, forged, "another digest"},
+		"another value": {0, forged, "digest mismatch"},
 		"no values":     {0, make([]byte, 4), "does not have the values"},
 	} {
 		synctest.Test(t, func(t *testing.T) {

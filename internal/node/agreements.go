@@ -112,7 +112,7 @@ func (n *Node) readAgreements(ctx context.Context) error {
 			return err
 		}
 		if err != nil {
-			n.config.Log.Error("agreements and votes cannot be told any more", "height", height, "err", err)
+			n.config.Log.Error("cannot report agreements and votes any more", "height", height, "err", err)
 			return nil
 		}
 		for _, o := range final {

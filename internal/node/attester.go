@@ -206,7 +206,7 @@ func (a *attester) addStatement(from bft.ID, name string, s attest.Statement) {
 		return nil
 	})
 	if err != nil {
-		a.log.Error("certificate not stored", "topic", name, "err", err)
+		a.log.Error("block certificate not stored", "topic", name, "err", err)
 	}
 	a.changed.Signal()
 }

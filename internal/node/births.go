@@ -16,7 +16,7 @@ import (
 
 // ErrEarly: the time or the height in the id is after the block that would have taken the value. This node has dropped
 // it. Another node can still put it into the log, once the log is there.
-var ErrEarly = errors.New("the id is from the future, so this node has not put the value into the log")
+var ErrEarly = errors.New("the id is from the future, so this node has not added the value to the log")
 
 // expiry says which values no block will take.
 type expiry struct {
@@ -44,29 +44,29 @@ func (e *expiry) has(birth uint64) bool {
 func (e *expiry) explain(birth uint64) error {
 	switch {
 	case e.heights.Has(birth):
-		return fmt.Errorf("%w: its id was made at height %d, and the log has forgotten the blocks up to %d",
+		return fmt.Errorf("%w: its id was created at height %d, and the log no longer tracks the ids of blocks up to %d",
 			ErrExpired, birth-batch.FirstHeight, e.heights.UpTo-batch.FirstHeight+1)
 	case !e.times.Has(birth):
-		return fmt.Errorf("%w: the log has forgotten where it is", ErrExpired)
+		return fmt.Errorf("%w: the log no longer tracks its position", ErrExpired)
 	case time.Since(millis(e.times.UpTo)) < -youngAge:
-		return fmt.Errorf("%w: it was born at %s, and the log refuses times up to %s: the clocks of the nodes were ahead, unless this node's is slow. "+
+		return fmt.Errorf("%w: its id was created at %s, and the log refuses times up to %s: the clocks of the nodes were ahead, unless this node's is slow. "+
 			"Ids with a height are not affected", ErrExpired, formatMillis(birth), formatMillis(e.times.UpTo))
 	}
-	return fmt.Errorf("%w: it was born at %s, and the log refuses times up to %s. If the id is new, the clock that made it is %s slow",
+	return fmt.Errorf("%w: its id was created at %s, and the log refuses times up to %s. If the id is new, the clock that generated it is %s slow",
 		ErrExpired, formatMillis(birth), formatMillis(e.times.UpTo), time.Since(millis(birth)).Round(time.Second))
 }
 
 // earlyError returns the error for a value that is too early for a block. now is this node's time.
 func earlyError(birth uint64, block *ledger.Block, now time.Time) error {
 	if birth >= batch.FirstHeight {
-		return fmt.Errorf("%w: it has the height %d, and the log was at %d", ErrEarly, birth-batch.FirstHeight, block.Header.Epoch-1)
+		return fmt.Errorf("%w: it has the height %d, but the log was at %d", ErrEarly, birth-batch.FirstHeight, block.Header.Epoch-1)
 	}
 	return fmt.Errorf("%w: %s", ErrEarly, aheadBy(birth, block, now))
 }
 
 // aheadBy says how far the time in an id is ahead of a block, and whose clock is the cause.
 func aheadBy(birth uint64, block *ledger.Block, now time.Time) string {
-	whose := "the clock that made the id is fast"
+	whose := "the clock that generated the id is fast"
 	if millis(birth).Sub(now) <= ledger.MaxSkew*time.Millisecond {
 		whose = "this node's clock agrees with the id, so either both are fast or those of other nodes are slow"
 	}
@@ -159,7 +159,7 @@ func (d *driver) retryBatch(block *ledger.Block, early []ledger.EarlyValue) (err
 		d.batcher.requeue(again)
 	}
 	if len(held.submitted) > 0 {
-		d.log.Warn("values that this node has accepted wait for the time in their ids", "values", len(held.submitted), "why", aheadBy(first, block, d.now()))
+		d.log.Warn("accepted values are held back until the time in their ids", "values", len(held.submitted), "why", aheadBy(first, block, d.now()))
 		d.batcher.hold(heldBatch{ownBatch: held, names: names, birth: first}, millis(first).Sub(millis(block.Wall())))
 	}
 	return nil

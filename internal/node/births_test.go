@@ -24,7 +24,7 @@ func TestIDsFromTheFuture(t *testing.T) {
 	c.startAll()
 	ctx := within(t)
 	fast, high := bornIn(8*time.Hour, "fast"), batch.Value{ID: batch.NewIDAfter(1000, [16]byte{}), Payload: []byte("high")}
-	for says, v := range map[string]batch.Value{"the clock that made the id is fast": fast, "height 1000": high} {
+	for says, v := range map[string]batch.Value{"the clock that generated the id is fast": fast, "height 1000": high} {
 		ticket, err := c.nodes[0].Enqueue(time.Now(), v)
 		if err == nil {
 			err = ticket.Stored(ctx)

@@ -32,9 +32,9 @@ const (
 
 var (
 	// ErrBudget is an [ErrBusy] that can last: the node's clients have used up what it may add to the disks of the cluster.
-	ErrBudget = fmt.Errorf("%w: this member has used up its budget of bytes", ErrBusy)
+	ErrBudget = fmt.Errorf("%w: this member has exhausted its byte quota", ErrBusy)
 
-	errOverdrawn = errors.New("the peer has used up its budget of bytes")
+	errOverdrawn = errors.New("the peer has exhausted its byte quota")
 )
 
 // Budget says how many bytes a member may add.

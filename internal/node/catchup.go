@@ -218,7 +218,7 @@ func (c *catchUp) blame(from bft.ID, err error) {
 	}
 	if c.witnesses.Add(from); c.witnesses.Len() >= c.peers.quorum.Amplify() {
 		c.told.Do(func() {
-			c.log.Warn("the other nodes no longer have old values that this node needs: stop it, move its data away, and restore a backup of another node", "block", c.certified()+1)
+			c.log.Warn("peers have pruned old values that this node needs: stop it, move its data away, and restore a backup of another node", "block", c.certified()+1)
 		})
 	}
 }
@@ -467,10 +467,10 @@ func (s linkSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (
 	o, err := logsync.DecodeMessage(answer)
 	if err == nil && len(o.Blocks) == 0 {
 		if s.positions.guessedWrong(peer); claimed {
-			err = logsync.Lie{Err: fmt.Errorf("it says that it can prove block %d, and does not offer it", r.From)}
+			err = logsync.Lie{Err: fmt.Errorf("it claims that it can prove block %d, but does not offer it", r.From)}
 		}
 	} else if err == nil && far && !o.Full() { // a short offer is faster than a full one, and would end the requests for those
-		err = fmt.Errorf("it offers %d blocks, and a correct node has many more", len(o.Blocks))
+		err = fmt.Errorf("it offers only %d blocks, far fewer than a correct node would", len(o.Blocks))
 	}
 	return o, err
 }

@@ -130,7 +130,7 @@ var (
 	ErrBusy = errors.New("too many values are waiting")
 	// ErrExpired: the value is older than what the log remembers, so no block will take it. An
 	// earlier submission of it may be in the log.
-	ErrExpired = errors.New("the value has expired: no block will take it any more")
+	ErrExpired = errors.New("the value has expired: it can no longer be included in a block")
 	// ErrStopped: the node is stopping or has failed. The value may still get into the log.
 	ErrStopped = errors.New("the node has stopped")
 )
@@ -141,17 +141,17 @@ func (c Config) validate() (bft.Quorum, error) {
 	case err != nil:
 		return q, err
 	case !q.Valid(c.Self):
-		return q, fmt.Errorf("node %d is not in a roster of %d", c.Self, len(c.Peers))
+		return q, fmt.Errorf("node %d is not in a membership of %d nodes", c.Self, len(c.Peers))
 	case c.CoinKey == nil || c.CoinKey.ID() != c.Self || c.CoinKey.Threshold() != q.Amplify() || c.CoinKey.Group().Nodes() != q.All():
-		return q, fmt.Errorf("the coin key is not that of node %d of %d with threshold %d", c.Self, q.All(), q.Amplify())
+		return q, fmt.Errorf("the coin key does not belong to node %d of %d with threshold %d", c.Self, q.All(), q.Amplify())
 	case c.Limits.MaxValue < 1 || c.Limits.MaxValue > batch.MaxPayload:
-		return q, fmt.Errorf("the value limit is %d, and must be 1 to %d bytes", c.Limits.MaxValue, batch.MaxPayload)
+		return q, fmt.Errorf("the value limit is %d, but must be 1 to %d bytes", c.Limits.MaxValue, batch.MaxPayload)
 	case c.Limits.BatchTarget < 1 || c.Limits.BatchTarget > batch.MaxSize:
-		return q, fmt.Errorf("the batch target is %d, and must be 1 to %d bytes", c.Limits.BatchTarget, batch.MaxSize)
+		return q, fmt.Errorf("the batch target is %d, but must be 1 to %d bytes", c.Limits.BatchTarget, batch.MaxSize)
 	case c.Limits.Backlog < 4*batch.MaxSize:
-		return q, fmt.Errorf("the backlog limit is %d, and must be at least %d bytes", c.Limits.Backlog, 4*batch.MaxSize)
+		return q, fmt.Errorf("the backlog limit is %d, but must be at least %d bytes", c.Limits.Backlog, 4*batch.MaxSize)
 	case c.Epochs < 1 || c.Epochs > 64:
-		return q, fmt.Errorf("%d epochs at once, and 1 to 64 are possible", c.Epochs)
+		return q, fmt.Errorf("the window is %d epochs, but must be 1 to 64", c.Epochs)
 	}
 	return q, nil
 }

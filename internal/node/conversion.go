@@ -21,7 +21,7 @@ import (
 // like one from a backup, and its node is silent until the log is reopened. The votes on open decisions stay,
 // because the next era needs them (see [Node.keepBacked]).
 
-const convertedText = "the store is that of the first release, which had another protocol: once all nodes run this one, abad reopen --cluster says how the log goes on"
+const convertedText = "the store is from the first release, which used another protocol: once all nodes run this release, abad reopen --cluster shows how to continue the log"
 
 const (
 	// convertedMeta marks a converted store. It has the last block that was pruned before: nobody can tell the

@@ -133,7 +133,7 @@ func TestConvertALie(t *testing.T) {
 func TestLostValuesNeedWitnesses(t *testing.T) {
 	n := unstarted(t)
 	said := false
-	n.driver.catchUp.log = slog.New(hears{n.driver.log.Handler(), "no longer have old values", func() { said = true }})
+	n.driver.catchUp.log = slog.New(hears{n.driver.log.Handler(), "peers have pruned old values", func() { said = true }})
 	for i, from := range []bft.ID{1, 1, 2} {
 		n.driver.catchUp.blame(from, errGone)
 		if said != (i == 2) {

@@ -211,7 +211,7 @@ func (n *Node) keepBacked(ended bft.Ended) error {
 		}
 		name, v, vote, err := n.readBacked(topic, ended.Era())
 		if err != nil { // the next era must begin all the same
-			n.config.Log.Warn("a vote of the last era is lost", "name", name, "err", err)
+			n.config.Log.Warn("a vote from the previous era is lost", "name", name, "err", err)
 		} else if v, some := v.Single(); some {
 			if err := n.store.SetMeta(backedMeta+name, codec.Marshal(v)); err != nil {
 				return err

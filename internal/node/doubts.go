@@ -23,7 +23,7 @@ import (
 //   - if n-f have not backed the other one, that was not decided, and the node endorses its own.
 
 // ErrInDoubt refuses a vote on a name that was being decided when rules 2 came.
-var ErrInDoubt = errors.New("the name may have been decided before rules 2, and too few members say how")
+var ErrInDoubt = errors.New("the name may have been decided before protocol version 2, and too few members report the outcome")
 
 // claim is what a member knows of a vote.
 type claim struct {

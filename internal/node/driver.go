@@ -290,7 +290,7 @@ func (d *driver) restore() error {
 		}
 		sealed := countSealed(data)
 		if d.intake.sealed.never(sealed) { // from an era with rules 0, and by no node of this release
-			d.log.Warn("a waiting batch has too many sealed values for any block, and is left out", "batch", p.Digest.Short())
+			d.log.Warn("a pending batch has too many sealed values for any block and is skipped", "batch", p.Digest.Short())
 			continue
 		}
 		d.intake.charge(p.Digest, pendingBatch{account: account{id: p.Author}, size: int64(p.Size), sealed: sealed, listed: true}) // as far as is known

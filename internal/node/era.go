@@ -91,14 +91,14 @@ func (n *Node) enterEra(p past, known bool) (past, error) {
 	}
 	p = past{Ended: n.config.Ended, New: n.config.First && n.quorum.All() > 1}
 	if !n.config.First {
-		n.config.Log.Warn("the store is new but the node is not: silent until it is sure not to contradict itself")
+		n.config.Log.Warn("the store is empty but the node has run before: recovering, not voting until it cannot contradict its earlier votes")
 		p.Silent = replica.Forgotten
 	}
 	return p, p.write(n.store)
 }
 
 // ErrLaterEra: the store has been in a later era than cluster.toml.
-var ErrLaterEra = errors.New("the store is of a later era than cluster.toml")
+var ErrLaterEra = errors.New("the store is from a later era than cluster.toml")
 
 // StoreState describes the store of a node that is not running.
 type StoreState struct {
@@ -150,9 +150,9 @@ func checkEntry(s *store.Store, p past, rules ledger.Config) error {
 	if len(p.Ended) > len(rules.Ended) {
 		way := p.Ended.Command("DIR")
 		if endedByChange(s, p.Ended[len(rules.Ended):]) {
-			way = "the cluster.toml of another node, and then abad recover --home DIR"
+			way = "the cluster.toml of another node, and then abad recover-share --home DIR"
 		}
-		return fmt.Errorf("%w: %d, not %d. What takes the home there: %s", ErrLaterEra, p.Ended.Era(), rules.Ended.Era(), way)
+		return fmt.Errorf("%w: %d, not %d. To update the home, use: %s", ErrLaterEra, p.Ended.Era(), rules.Ended.Era(), way)
 	}
 	return logstore.CheckLog(s, rules)
 }

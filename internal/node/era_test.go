@@ -461,7 +461,7 @@ func TestTheLastBlockIsGone(t *testing.T) {
 			s, err = n.Status(within(t))
 			return err != nil || s.Checks[0].OK && s.Checks[1].OK
 		})
-		if err != nil || s.Ready || !strings.Contains(s.Checks[2].Text, "the log goes on after block 20") {
+		if err != nil || s.Ready || !strings.Contains(s.Checks[2].Text, "the log continues after block 20") {
 			t.Errorf("node %d: %+v, %v", i, s, err)
 		}
 	}

@@ -34,7 +34,7 @@ func (c *catchUp) shunForger(ctx context.Context, from bft.ID, err error) {
 	ctx, cancel := context.WithTimeout(ctx, c.peers.patience())
 	defer cancel()
 	if right, err := c.corroborate(ctx, from, m.block); err == nil && !bytes.Equal(right.Encode(), m.block.Encode()) {
-		c.log.Warn("a peer offers a forged block", "peer", from, "block", right.Header.Epoch)
+		c.log.Warn("a peer offered a forged block", "peer", from, "block", right.Header.Epoch)
 		c.copier.Peers.Shun(from, forgerPause)
 	}
 }
@@ -59,7 +59,7 @@ func (c *catchUp) corroborate(ctx context.Context, from bft.ID, b *ledger.Block)
 		}, err
 	})
 	if !enough() {
-		return nil, errors.Join(errors.New("too few peers give the same block"), err)
+		return nil, errors.Join(errors.New("too few peers return the same block"), err)
 	}
 	return ledger.DecodeBlock(record)
 }

@@ -44,7 +44,7 @@ func (n *Node) Fresh(ctx context.Context) (height uint64, err error) {
 	case ended == nil:
 		return height, nil
 	case count < n.quorum.Wait():
-		return 0, fmt.Errorf("%w: %d of %d nodes have answered, and it takes %d: %w", fresh.ErrUnconfirmed, count, n.quorum.All(), n.quorum.Wait(), ended)
+		return 0, fmt.Errorf("%w: %d of %d nodes responded, %d required: %w", fresh.ErrUnconfirmed, count, n.quorum.All(), n.quorum.Wait(), ended)
 	}
 	return 0, fmt.Errorf("%w: this node has block %d, and there may be later ones: %w", fresh.ErrUnconfirmed, height, ended)
 }
@@ -84,7 +84,7 @@ func (n *Node) cannotConfirm(height uint64, replies frontiers) error {
 		}
 	}
 	if n.quorum.All()-len(refusers) < n.quorum.Wait() {
-		return fmt.Errorf("%w: nodes %v refuse to say how far they are: they are halted, or their release has no fresh reads", fresh.ErrUnconfirmed, refusers)
+		return fmt.Errorf("%w: nodes %v refuse to report their height: they are halted, or their release does not support linearizable reads", fresh.ErrUnconfirmed, refusers)
 	}
 	return nil
 }
@@ -153,7 +153,7 @@ func (n *Node) serveFrontier(ctx context.Context) ([]byte, error) {
 // not have their outcomes, and the error is a [fresh.ErrUnconfirmed].
 func (n *Node) WaitOutcomes(ctx context.Context, height uint64) error {
 	if n.keys.Rules < outcome.Rules {
-		return fmt.Errorf("%w: under rules %d it does not have the outcomes of decisions and agreements; abad member renew brings rules %d",
+		return fmt.Errorf("%w: under protocol version %d it does not contain the outcomes of decisions and agreements; abad member renew activates protocol version %d",
 			fresh.ErrUnconfirmed, n.keys.Rules, outcome.Rules)
 	}
 	return n.agreer.wait(ctx, n.driver.stopped, func(*agree.Book) bool { return n.agreer.height >= height })

@@ -161,7 +161,7 @@ func TestFreshAtANodeThatIsBehind(t *testing.T) {
 	withFreshReads(t, func(t *testing.T, s freshScene) {
 		s.set(cutOff, 2)
 		block := s.submit(0, nil)
-		s.refuses(2, "1 of 4 nodes have answered, and it takes 3")
+		s.refuses(2, "1 of 4 nodes responded, 3 required")
 		s.lies(3, claims(replica.Frontier{}))
 		read := background(within(t), s.confirms(2, block))
 		s.set(present, 2)
@@ -244,8 +244,8 @@ func TestFreshBesideANodeThatHasForgotten(t *testing.T) {
 				s.start(0)
 				s.set(present, 2)
 				s.rest()
-				s.refuses(2, "2 of 4 nodes have answered")
-				s.refuses(0, "2 of 4 nodes have answered")
+				s.refuses(2, "2 of 4 nodes responded")
+				s.refuses(0, "2 of 4 nodes responded")
 			})
 		})
 	}
@@ -341,7 +341,7 @@ func TestFreshAcrossEras(t *testing.T) {
 		s.set(present, 1, 2, 3)
 		s.startAll()
 		block := s.submit(0, nil)
-		s.refuses(3, "0 of 4 nodes have answered")
+		s.refuses(3, "0 of 4 nodes responded")
 
 		s.killAll()
 		s.confs[3] = later

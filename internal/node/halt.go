@@ -20,13 +20,13 @@ import (
 // may be ahead of the disk, so it does not go on from there: when the cause is gone, the node is opened again, as after a crash.
 
 // ErrReopen says that the node has stopped for a cause that a new start overcomes.
-var ErrReopen = errors.New("the node has to be opened again")
+var ErrReopen = errors.New("the node must be opened again")
 
 // Causes of a halt, see [Node.Halted].
 var (
 	ErrDiskFull = errors.New("the disk is full")
 	// ErrTwoLogs is also why the node serves no readers.
-	ErrTwoLogs = errors.New("two logs: this node's blocks differ from those that the cluster has certified")
+	ErrTwoLogs = errors.New("fork detected: this node's blocks differ from those that the cluster has certified")
 )
 
 // twoLogsMeta has the evidence for [ErrTwoLogs], as text.
@@ -107,7 +107,7 @@ func (n *Node) watchDisk(ctx context.Context) error {
 // sitOut waits until the cause of the halt is gone, and returns it with [ErrReopen]. It returns nil if ctx ends before.
 func (n *Node) sitOut(ctx context.Context) error {
 	why := n.Halted()
-	n.config.Log.Error("this node does not vote: "+haltTexts[haltOf(why)], "err", why)
+	n.config.Log.Error("this node is not voting: "+haltTexts[haltOf(why)], "err", why)
 	look := time.NewTicker(roomPause)
 	defer look.Stop()
 	for ctx.Err() == nil {
@@ -173,9 +173,9 @@ func haltOf(why error) api.Halt {
 
 // haltTexts say what a halt means, and what ends it.
 var haltTexts = map[api.Halt]string{
-	api.HaltDiskFull: "the disk is full. The node serves readers, and goes on by itself when there is room",
-	api.HaltTwoLogs:  "two logs: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook",
-	api.HaltCorrupt:  "records that it needs are corrupt. It goes on by itself when peers have given it good copies",
+	api.HaltDiskFull: "the disk is full. The node serves reads, and resumes automatically when there is free space",
+	api.HaltTwoLogs:  "fork detected: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook",
+	api.HaltCorrupt:  "records that it needs are corrupt. It resumes automatically once peers have supplied intact copies",
 }
 
 // haltedStatus is the status without the driver. There is none while the last block cannot be read: fresh reads and

@@ -65,7 +65,7 @@ func (n *Node) handOver(ctx context.Context) error {
 		return err
 	}
 	if len(list) > 0 {
-		n.config.Log.Info("putting outcomes from before rules 2 into the log; a change of the members waits for that", "outcomes", len(list))
+		n.config.Log.Info("writing outcomes from before protocol version 2 to the log; a membership change waits for this", "outcomes", len(list))
 	}
 	backoff := n.recordPauses()
 	for {
@@ -85,7 +85,7 @@ func (n *Node) handOver(ctx context.Context) error {
 		left := slices.Concat(list, doubts)
 		if weighed && answered && n.handing.Swap(false) && len(left) > 0 {
 			backoff.Max = maxHandOverPause
-			n.config.Log.Warn("too few members have some outcomes from before rules 2, so the log lacks them: start all members", "outcomes", len(left), "first", left[0].Topic.Name)
+			n.config.Log.Warn("too few members have some outcomes from before protocol version 2, so the log lacks them: start all members", "outcomes", len(left), "first", left[0].Topic.Name)
 		}
 		if len(left) == 0 {
 			return nil

@@ -208,7 +208,7 @@ func (s *clockSkew) add(timestamp, now time.Time, log *slog.Logger) {
 	s.next++
 	off := s.value()
 	if off != 0 && !s.told {
-		log.Warn("this node's clock differs from the others': set it, with NTP for instance", "ahead", off.Round(time.Second))
+		log.Warn("this node's clock differs from its peers' clocks: synchronize it, for example with NTP", "ahead", off.Round(time.Second))
 	}
 	s.told = off != 0
 }

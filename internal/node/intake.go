@@ -19,7 +19,7 @@ import (
 )
 
 // errHave ends a push of a batch that is already here.
-var errHave = errors.New("have it")
+var errHave = errors.New("batch already stored")
 
 // intake takes in the batches of peers. It checks them, stores them and tells the driver. If an
 // author has too much that is in no block or in none of its headers, the node stops reading from

@@ -104,7 +104,7 @@ type linkViews struct {
 
 // Why a peer's view is missing.
 var (
-	errNoLink   = errors.New("no link to this node")
+	errNoLink   = errors.New("no connection to this node")
 	errNoAnswer = errors.New("no answer")
 )
 
@@ -148,7 +148,7 @@ type report struct {
 }
 
 // errReport: the answer does not fit the roster.
-var errReport = errors.New("its answer is malformed")
+var errReport = errors.New("its response is malformed")
 
 // decodeLinks decodes a peer's answer. nodes is the size of the roster.
 func decodeLinks(data []byte, from bft.ID, nodes int) (links []Link, wants []byte, err error) {
@@ -157,7 +157,7 @@ func decodeLinks(data []byte, from bft.ID, nodes int) (links []Link, wants []byt
 		return nil, nil, fmt.Errorf("%w: %w", errReport, err)
 	}
 	if len(r.Links) != nodes {
-		return nil, nil, fmt.Errorf("%w: %d links in a roster of %d", errReport, len(r.Links), nodes)
+		return nil, nil, fmt.Errorf("%w: %d connections in a membership of %d nodes", errReport, len(r.Links), nodes)
 	}
 	r.Links[from] = Link{}
 	for i := range r.Links {

@@ -314,7 +314,7 @@ func (n *Node) vote(ctx context.Context) error {
 	part("attester", quiet(n.attester.run))
 	part("catch-up", quiet(n.driver.catchUp.run))
 	part("budget", quiet(n.treasurer.run))
-	part("fresh reads", quiet(n.askForFrontiers))
+	part("linearizable reads", quiet(n.askForFrontiers))
 	part("tracker", quiet(n.driver.tracker.run))
 	for id := range n.quorum.IDs() {
 		for range pullsPerProposer {
@@ -384,11 +384,11 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 	case wire.AskKey:
 		if msg, ok := dkg.Answer(n.config.CoinKey.Secret(), from); ok {
 			if due, _ := n.helped.Allow(from, time.Now()); due {
-				n.config.Log.Info("a node gets its share of the key again, or is late for the founding", "peer", int(from))
+				n.config.Log.Info("a peer is recovering its key share, or is late for the bootstrap", "peer", int(from))
 			}
 			return msg.Encode(), nil
 		}
-		return nil, errors.New("this node has only its own share of the key, and cannot help others to theirs")
+		return nil, errors.New("this node has only its own key share and cannot help peers recover theirs")
 	case wire.AskAttested:
 		return n.attester.serve(body)
 	case wire.AwaitAttested:

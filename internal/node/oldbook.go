@@ -133,7 +133,7 @@ func (n *Node) finishBook(ctx context.Context) error {
 			return err
 		}
 		if err != nil {
-			n.config.Log.Error("agreements from before rules 2 cannot be read from here on", "height", height, "err", err)
+			n.config.Log.Error("cannot read agreements from before protocol version 2 beyond this height", "height", height, "err", err)
 			break
 		}
 		book.Block(height, found)

@@ -46,7 +46,7 @@ func (n *Node) logged(t outcome.Topic) bool {
 // tellOutcome tells the decisions of an outcome that is stored.
 func (n *Node) tellOutcome(ctx context.Context, o outcome.Outcome) {
 	if own, has := n.earlier(o.Topic); has && len(own.Value) > 0 && len(o.Value) > 0 && !slices.Equal(own.Value, o.Value) {
-		n.config.Log.Error("this node had another outcome from before rules 2, which too few members knew: that of the log holds",
+		n.config.Log.Error("this node had a different outcome from before protocol version 2, which too few members knew: the outcome in the log prevails",
 			"name", o.Topic.Name, "had", fmt.Sprintf("%x", own.Value))
 	}
 	if o.Topic.Kind == outcome.Vote {
@@ -220,7 +220,7 @@ func (n *Node) serveOutcome(ctx context.Context, body []byte) ([]byte, error) {
 		return nil, err
 	}
 	if !n.agreer.inLog || r.Certificate && (t.Kind != outcome.Vote || len(r.Outcome.Value) == 0) {
-		return nil, fmt.Errorf("no such signature is made under rules %d", n.keys.Rules)
+		return nil, fmt.Errorf("protocol version %d has no such signature", n.keys.Rules)
 	}
 	if !n.sureOfEarlierEras() {
 		return nil, errors.New("this node lacks blocks of earlier eras")

@@ -59,7 +59,7 @@ func (n *Node) recallPast() error {
 	case known && len(n.config.Ended) == 0:
 		n.driver.converted = &converted
 	case converted > n.config.Ended.Forgotten() && converted >= n.driver.replica.Log().RestoreFrom(n.store.Height()):
-		return fmt.Errorf("the store comes from a backup without the values of blocks up to %d, which the others remember: move %s away, and the node fetches them", converted, n.config.Dir)
+		return fmt.Errorf("the store comes from a backup without the values of blocks up to %d, which its peers still track: move %s away, and the node fetches them", converted, n.config.Dir)
 	}
 	n.driver.replica.Recall(time.Now(), replica.Past{New: p.New, Silent: p.Silent, Met: met})
 	n.witnesses.begin(n.driver.replica.Past())
@@ -69,7 +69,7 @@ func (n *Node) recallPast() error {
 // ErrForgotten says that the log has headers of this node, or a peer has a stamp of it, that its
 // store does not know. So the node has run with another store, or with a later state of this one.
 // After a restart it is silent at first.
-var ErrForgotten = errors.New("the store is not the one that this node has run with: start it again, and it will be silent until it cannot contradict itself")
+var ErrForgotten = errors.New("the store is not the one that this node last ran with: restart the node, and it will not vote until it cannot contradict its earlier votes")
 
 // markForgotten records that the store does not know what the node has said.
 func markForgotten(s *store.Store) error {
@@ -120,7 +120,7 @@ func (d *driver) persistPast(now *replica.Past) error {
 		return err
 	}
 	if p.Silent != now.Silent {
-		d.log.Warn("silent until the others have made this block, because this node may have spoken about those before", "block", now.Silent, "height", d.store.Height())
+		d.log.Warn("recovering: not voting until peers have committed this block, because this node may already have voted on the blocks up to it", "block", now.Silent, "height", d.store.Height())
 	}
 	p.Silent, p.New = now.Silent, now.New
 	return errors.Join(p.write(d.store), d.store.SetMeta(metMeta, codec.Marshal(now.Met)))
@@ -181,7 +181,7 @@ func (d *driver) warnStuck() {
 		if d.stuck = stuck; stuck && d.converted != nil {
 			d.log.Warn(convertedText)
 		} else if stuck {
-			d.log.Error("more nodes have lost their stores than may fail: this node would be silent for ever. Run abad reopen", "may_fail", d.quorum.Faulty())
+			d.log.Error("more nodes have lost their stores than the cluster tolerates: this node would never vote again. Run abad reopen", "may_fail", d.quorum.Faulty())
 		}
 	}
 }

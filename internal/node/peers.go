@@ -61,7 +61,7 @@ func (p peers) trips(count int) time.Duration { return retry.Trips(p.transport, 
 type question func(context.Context, bft.ID) (use func() (enough bool), err error)
 
 // errNotYet is the error of a [question] whose answer the peer will have later.
-var errNotYet = errors.New("the peer is not that far")
+var errNotYet = errors.New("the peer has not reached that point yet")
 
 // askUntil asks all peers at once, and each again until it answers or refuses (see [retry.Ask]). Answers are used one at
 // a time, on this goroutine. It returns when one is enough, when [peers.heardAll], or when ctx ends, with the last

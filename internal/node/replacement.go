@@ -55,9 +55,9 @@ func AwaitReplacement(ctx context.Context, links net.Config, waits func(why stri
 		voting, whole := askHoldings(ctx, peers{self: links.Self, quorum: quorum, transport: transport})
 		switch {
 		case voting < quorum.Wait():
-			waits(fmt.Sprintf("%d other nodes take part, and %d must", voting, quorum.Wait()))
+			waits(fmt.Sprintf("%d other nodes are voting, %d required", voting, quorum.Wait()))
 		case whole < quorum.Amplify():
-			waits(fmt.Sprintf("%d other nodes have all values of the log, and %d must", whole, quorum.Amplify()))
+			waits(fmt.Sprintf("%d other nodes have all values of the log, %d required", whole, quorum.Amplify()))
 		default:
 			return nil
 		}

@@ -238,14 +238,14 @@ func TestBusyWithoutQuorum(t *testing.T) {
 func TestConfigErrors(t *testing.T) {
 	c := newCluster(t, 4)
 	for want, change := range map[string]func(*Config){
-		"node 4 is not in a roster of 4":     func(c *Config) { c.Self = 4 },
-		"the coin key is not that of node 1": func(c *Config) { c.Self = 1 },
-		"the value limit":                    func(c *Config) { c.Limits.MaxValue = batch.MaxPayload + 1 },
-		"the batch target":                   func(c *Config) { c.Limits.BatchTarget = -1 },
-		"the backlog limit":                  func(c *Config) { c.Limits.Backlog = 1 },
-		"65 epochs at once":                  func(c *Config) { c.Epochs = 65 },
-		"is not the key of Peers[0]":         func(d *Config) { d.NodeKey = c.confs[1].NodeKey },
-		"a roster has 1 to 256 nodes, not 0": func(c *Config) { c.Peers = nil },
+		"node 4 is not in a membership of 4":     func(c *Config) { c.Self = 4 },
+		"the coin key does not belong to node 1": func(c *Config) { c.Self = 1 },
+		"the value limit":                        func(c *Config) { c.Limits.MaxValue = batch.MaxPayload + 1 },
+		"the batch target":                       func(c *Config) { c.Limits.BatchTarget = -1 },
+		"the backlog limit":                      func(c *Config) { c.Limits.Backlog = 1 },
+		"the window is 65 epochs":                func(c *Config) { c.Epochs = 65 },
+		"is not the key of Peers[0]":             func(d *Config) { d.NodeKey = c.confs[1].NodeKey },
+		"a membership has 1 to 256 nodes, not 0": func(c *Config) { c.Peers = nil },
 	} {
 		conf := c.confs[0]
 		change(&conf)

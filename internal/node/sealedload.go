@@ -27,7 +27,7 @@ const (
 	trickleRate = 512
 )
 
-var errSealed = errors.New("too many sealed values of this peer wait")
+var errSealed = errors.New("too many sealed values from this peer are pending")
 
 // countSealed returns how many values of a checked batch claim to be sealed.
 func countSealed(data []byte) (count int) {

@@ -86,37 +86,37 @@ func countDecided(slots []acs.Slot) (count int) {
 // enough peers, and it is not far behind. up counts the linked nodes, this one included. begun says
 // whether the node takes part, and over whether its era has ended.
 func (n *Node) checks(s api.Status, up int, begun, over bool) []api.ReadyCheck {
-	memory := api.ReadyCheck{Name: "memory", OK: s.Silent == 0, Text: "the node knows what it has said"}
+	memory := api.ReadyCheck{Name: "memory", OK: s.Silent == 0, Text: "the node has a record of its own votes"}
 	if up >= n.quorum.Wait() && !n.witnesses.cleared.Load() {
-		memory.OK, memory.Text = false, "the node asks the others whether its store is an old copy, before it says anything"
+		memory.OK, memory.Text = false, "before voting, the node is checking with its peers whether its store was rolled back"
 	}
 	if !begun {
-		memory.OK, memory.Text = false, fmt.Sprintf("the node is new: %d of the others must confirm that before it says anything", n.quorum.Amplify())
+		memory.OK, memory.Text = false, fmt.Sprintf("the node is new: %d of its peers must confirm that before it votes", n.quorum.Amplify())
 	}
 	if s.Silent > 0 {
-		memory.Text = fmt.Sprintf("the store was lost: so as not to contradict itself, the node is silent until it has block %d. The others make these blocks by themselves, and it has %d", s.Silent, s.Height)
+		memory.Text = fmt.Sprintf("the store was lost: the node is recovering and does not vote until it has block %d. Its peers commit these blocks automatically, and it has %d", s.Silent, s.Height)
 	}
 	if s.Silent == replica.Forgotten {
-		memory.Text = fmt.Sprintf("the store was lost: so as not to contradict itself, the node is silent until %d of the others have said how far they are", n.quorum.Wait()-1)
+		memory.Text = fmt.Sprintf("the store was lost: the node is recovering and does not vote until %d of its peers have reported their progress", n.quorum.Wait()-1)
 	}
 	if s.Stuck {
-		memory.Text = fmt.Sprintf("more nodes have lost their stores than the %d that may fail, so their silence cannot end by itself: run abad reopen", s.Faulty)
+		memory.Text = fmt.Sprintf("more nodes have lost their stores than the %d that may fail, so they cannot recover automatically: run abad reopen", s.Faulty)
 	}
 	if s.Stuck && s.Converted != nil {
 		memory.Text = convertedText
 	}
 	allowed := uint64(n.config.Epochs) // a node that keeps up may lack this many
 	last := n.config.Ended.Last().Height
-	caughtUp := api.ReadyCheck{Name: "caught_up", OK: s.Behind <= allowed && s.Height >= last, Text: fmt.Sprintf("the node is %d blocks behind, and may be %d", s.Behind, allowed)}
+	caughtUp := api.ReadyCheck{Name: "caught_up", OK: s.Behind <= allowed && s.Height >= last, Text: fmt.Sprintf("the node is %d blocks behind, at most %d allowed", s.Behind, allowed)}
 	if s.Height < last {
-		caughtUp.Text = fmt.Sprintf("the log goes on after block %d, and the node has block %d: it looks for a node that has them all", last, s.Height)
+		caughtUp.Text = fmt.Sprintf("the log continues after block %d, but the node has only block %d: it is looking for a peer that has them all", last, s.Height)
 	}
 	if over {
-		caughtUp.OK, caughtUp.Text = false, fmt.Sprintf("the era has ended with block %d, and the node is on its way to the next one", s.Height)
+		caughtUp.OK, caughtUp.Text = false, fmt.Sprintf("the era has ended with block %d, and the node is moving to the next one", s.Height)
 	}
 	return []api.ReadyCheck{
 		memory,
-		{Name: "peers", OK: up >= n.quorum.Wait(), Text: fmt.Sprintf("the node sees %d of %d nodes, itself among them, and needs %d", up, s.Nodes, n.quorum.Wait())},
+		{Name: "peers", OK: up >= n.quorum.Wait(), Text: fmt.Sprintf("the node reaches %d of %d nodes, including itself, and needs %d", up, s.Nodes, n.quorum.Wait())},
 		caughtUp,
 	}
 }

@@ -196,7 +196,7 @@ func (d *driver) publish(last *ledger.Block) {
 		d.head.next.Store(next)
 	}
 	if d.head.end.Swap(end) == 0 && end > 0 {
-		d.log.Info("the log says when the era ends", "block", end)
+		d.log.Info("the end of the era is scheduled", "block", end)
 	}
 	d.head.logTime.Store(last.Wall())
 	d.head.height.Store(last.Header.Epoch)

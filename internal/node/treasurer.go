@@ -149,7 +149,7 @@ func (t *treasurer) logRefusals() {
 		}
 		t.refused[id] = a.Refused
 		if due, _ := t.lines.Allow(bft.ID(id), time.Now()); due {
-			t.conf.Log.Warn("a peer is over its budget of bytes, and its batches have to wait", "peer", id, "budget", all.Size, "sent", a.Sent, "pulled", a.Pulled)
+			t.conf.Log.Warn("a peer has exceeded its byte quota; its batches are delayed", "peer", id, "budget", all.Size, "sent", a.Sent, "pulled", a.Pulled)
 		}
 	}
 }

@@ -82,7 +82,7 @@ func TestNewNodeWhereValuesArePruned(t *testing.T) {
 		})
 	}
 	said := make(chan struct{})
-	c.confs[3].Log = slog.New(hears{c.confs[3].Log.Handler(), "no longer have old values", sync.OnceFunc(func() { close(said) })})
+	c.confs[3].Log = slog.New(hears{c.confs[3].Log.Handler(), "peers have pruned old values", sync.OnceFunc(func() { close(said) })})
 	c.start(3)
 	select {
 	case <-said:

@@ -191,7 +191,7 @@ func (n *Node) swapStamp(ctx context.Context, id bft.ID, give bool) (kept keptSt
 // of these, the loss is an old one.
 func (d *driver) wentBack(witness bft.ID, last uint64) {
 	if last > d.replica.Past().Silent {
-		d.log.Warn("the store went back: a peer has heard this node say more than the store knows", "peer", witness)
+		d.log.Warn("the store was rolled back: a peer has seen messages from this node that the store has no record of", "peer", witness)
 		d.failed = errors.Join(ErrForgotten, markForgotten(d.store))
 	}
 }

@@ -48,8 +48,8 @@ const (
 
 var (
 	// ErrWrongCopy is what [Source].Lied hears.
-	ErrWrongCopy = errors.New("wrong copy of a record")
-	errNoCopy    = errors.New("no peer has given a good copy")
+	ErrWrongCopy = errors.New("invalid copy of a record")
+	errNoCopy    = errors.New("no peer has supplied an intact copy")
 )
 
 // answer is what came of asking a peer.
@@ -135,7 +135,7 @@ func (r *Repairer) batch(ctx context.Context, c store.Corruption) (data []byte, 
 	if r.conf.Voter.Started() {
 		return nil, err
 	}
-	r.conf.Log.Error("a batch that is in no block is corrupt, and the others do not have it: its values are lost", "batch", c.Digest.Short())
+	r.conf.Log.Error("an uncommitted batch is corrupt, and no peer has it: its values are lost", "batch", c.Digest.Short())
 	return nil, s.DropBatch(c.Digest)
 }
 

@@ -176,7 +176,7 @@ func (r *Repairer) try(ctx context.Context, c store.Corruption, a *attempt) {
 		r.changed.Signal()
 	} else if !a.told && time.Since(a.since) >= lostAfter && ctx.Err() == nil {
 		a.told = true
-		r.conf.Log.Error("a record is corrupt, and no good copy was found so far", "record", c.String(), "err", err)
+		r.conf.Log.Error("a record is corrupt, and no intact copy has been found yet", "record", c.String(), "err", err)
 	}
 }
 

@@ -54,7 +54,7 @@ func (u *Unsealer) gather(ctx context.Context, run []due) []logstore.Opening {
 		return t.openings
 	}
 	stuck := time.AfterFunc(longRun, func() {
-		u.conf.Log.Warn("sealed values wait for their openings: too few peers answer", "block", run[0].height)
+		u.conf.Log.Warn("sealed values are waiting for their openings: too few peers respond", "block", run[0].height)
 	})
 	defer stuck.Stop()
 	ctx, done := context.WithCancel(ctx)
@@ -70,7 +70,7 @@ func (u *Unsealer) gather(ctx context.Context, run []due) []logstore.Opening {
 	}
 	asking.Wait()
 	if slices.ContainsFunc(t.openings, func(o logstore.Opening) bool { return o.Lost }) {
-		u.conf.Log.Error("no peer has the openings of sealed values from before the present key", "block", run[0].height)
+		u.conf.Log.Error("no peer has the openings of sealed values from before the current key", "block", run[0].height)
 	}
 	return t.openings
 }
