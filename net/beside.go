@@ -74,7 +74,7 @@ func (t *Transport) runBeside(ctx context.Context) error {
 	h.mu.Lock()
 	if h.guests[t.conf.Name] != nil {
 		h.mu.Unlock()
-		return fmt.Errorf("net: there are links with the name %q already", t.conf.Name)
+		return fmt.Errorf("net: connections with the name %q already exist", t.conf.Name)
 	}
 	h.guests[t.conf.Name] = g
 	h.mu.Unlock()
@@ -142,7 +142,7 @@ func (t *Transport) tellRoster(ctx context.Context, conn *quic.Conn) {
 }
 
 // ErrStranger says that the peer does not know this node's key, so this node is not in its roster.
-var ErrStranger = errors.New("the peer does not know this node")
+var ErrStranger = errors.New("the peer does not recognize this node")
 
 // ErrGoneOn is the [ErrStranger] of a peer that says that it is in a later era than [Config].Ended. Any other one may
 // be behind, or have a wrong key in its roster. Peers of release 112e69c never say so.

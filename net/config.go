@@ -166,7 +166,7 @@ func (c Config) validate() error {
 		return fieldError("Peers", "%w", err)
 	}
 	if !q.Valid(c.Self) {
-		return fieldError("Self", "node %d is not in a roster of %d", c.Self, len(c.Peers))
+		return fieldError("Self", "node %d is not in a membership of %d nodes", c.Self, len(c.Peers))
 	}
 	if len(c.Key) != ed25519.PrivateKeySize {
 		return fieldError("Key", "an Ed25519 private key has %d bytes, not %d", ed25519.PrivateKeySize, len(c.Key))

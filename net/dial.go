@@ -198,7 +198,7 @@ func (t *Transport) family() string {
 const WireFormat = alpn
 
 // ErrOtherWire says that a peer answers, but uses another wire format.
-var ErrOtherWire = errors.New("it uses another wire format than " + alpn)
+var ErrOtherWire = errors.New("it uses a wire format other than " + alpn)
 
 // Probe makes a QUIC handshake with a peer, closes the connection, and returns the
 // duration of the handshake. This shows that packets get through, that the peer owns
@@ -214,7 +214,7 @@ func Probe(ctx context.Context, conf Config, peer bft.ID) (time.Duration, error)
 		return 0, err
 	}
 	if peer == conf.Self || int(peer) >= len(conf.Peers) {
-		return 0, fmt.Errorf("probe: node %d is no peer", peer)
+		return 0, fmt.Errorf("probe: node %d is not a peer", peer)
 	}
 	if err := silenceBufferWarning(); err != nil {
 		return 0, err
@@ -253,7 +253,7 @@ func probeError(err error) error {
 	var idle *quic.IdleTimeoutError
 	var shake *quic.HandshakeTimeoutError
 	if errors.As(err, &idle) || errors.As(err, &shake) {
-		return errors.New("nothing answers")
+		return errors.New("no response")
 	}
 	return err
 }

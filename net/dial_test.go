@@ -83,7 +83,7 @@ func TestProbe(t *testing.T) {
 
 func TestProbeFinds(t *testing.T) {
 	c := newCluster(t, 3, func(conf *Config) { conf.Timing.Handshake = 50 * time.Millisecond })
-	if err := c.probe(1, 0); err == nil || err.Error() != "nothing answers" {
+	if err := c.probe(1, 0); err == nil || err.Error() != "no response" {
 		t.Errorf("nobody is there: %v", err)
 	}
 	ctx, cancel := context.WithCancel(context.Background())

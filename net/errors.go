@@ -17,7 +17,7 @@ var (
 	// ErrTooLarge means that the request or its answer exceeds its limit.
 	ErrTooLarge = errors.New("too large")
 	// ErrSlow means that the answer did not begin or continue in time.
-	ErrSlow = errors.New("no answer in time")
+	ErrSlow = errors.New("timed out waiting for a response")
 )
 
 // Code says why a peer refuses a request. It is the first byte of the answer, where all releases take
@@ -63,7 +63,7 @@ var (
 	errReplaced = errors.New("replaced by a newer connection of the same peer")
 	errProbe    = errors.New("a probe")
 	errSilent   = errors.New("the peer does not answer")
-	errStale    = errors.New("the way to the peer was cut, and is open again")
+	errStale    = errors.New("the network path to the peer was interrupted and is back")
 	errEnded    = errors.New("control stream ended")
 )
 

@@ -138,7 +138,7 @@ func (e *exactly) Read(p []byte) (int, error) {
 	if err == io.EOF {
 		e.ended = true
 		if err = nil; e.left > 0 {
-			e.broken = violationf("body cut off %d bytes before its end: %w", e.left, io.ErrUnexpectedEOF)
+			e.broken = violationf("body truncated %d bytes before its end: %w", e.left, io.ErrUnexpectedEOF)
 			err = e.broken
 		} else if n == 0 {
 			err = io.EOF
@@ -154,7 +154,7 @@ func (e *exactly) end() error {
 	var one [1]byte
 	n, err := io.ReadFull(e.r, one[:])
 	if n > 0 {
-		e.broken = violationf("body goes on after its end")
+		e.broken = violationf("trailing data after the body")
 		return e.broken
 	}
 	e.ended = err == io.EOF

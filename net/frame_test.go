@@ -33,7 +33,7 @@ func TestFrameLimits(t *testing.T) {
 		"one too long":   appendFrame(nil, make([]byte, maxFrame+1)),
 		"empty":          appendFrame(nil, nil),
 		"length cut off": {0, 0, 0},
-		"body cut off":   {0, 0, 0, 2, 1},
+		"body truncated": {0, 0, 0, 2, 1},
 		"no body":        {0, 0, 0, 2},
 	} {
 		if _, err := readFrame(readerOf(data), nil, maxFrame); !errors.As(err, &bad) {

@@ -72,7 +72,7 @@ func (h *hello) decode(body []byte) error {
 	const array, most = 0x80, 0x97 // the first byte of an array with up to 23 items (RFC 8949, section 3)
 	const required = 6
 	if body[0] < array || body[0] > most {
-		return errors.New("it is no short array")
+		return errors.New("it is not a short array")
 	}
 	items, rest := int(body[0]-array), body[1:]
 	for i, field := range []any{&h.Version, &h.Cluster, &h.Node, &h.Committed, &h.Certified, &h.Ended, &h.Rules} {
@@ -109,10 +109,10 @@ func (h hello) check(own hello, peer bft.ID) error {
 	case !slices.Equal(h.Ended, own.Ended):
 		return &refusal{CauseEra, short(eras(own, h, peer))}
 	case h.Rules != own.Rules:
-		return &refusal{CauseEra, fmt.Sprintf("the log has rules %d for node %d, and rules %d for node %d: compare the lines rules_since in their cluster.toml",
+		return &refusal{CauseEra, fmt.Sprintf("the log has protocol version %d for node %d, and %d for node %d: compare the lines rules_since in their cluster.toml",
 			own.Rules, own.Node, h.Rules, peer)}
 	case h.Node != uint64(peer):
-		return &refusal{CauseNode, fmt.Sprintf("the key is of node %d, HELLO says %d", peer, h.Node)}
+		return &refusal{CauseNode, fmt.Sprintf("the key belongs to node %d, but HELLO says %d", peer, h.Node)}
 	}
 	return nil
 }
@@ -126,14 +126,14 @@ func eras(own, their hello, peer bft.ID) string {
 		old, now = now, old
 	}
 	if len(now.Ended) == bft.MaxEnded { // the older ones may be a hash
-		return fmt.Sprintf("nodes %d and %d are in different eras, after blocks %s and %s. The one that is behind follows by itself. If it does not, abad reopen --cluster says what to do",
+		return fmt.Sprintf("nodes %d and %d are in different eras, after blocks %s and %s. The one that is behind follows automatically. If it does not, abad reopen --cluster shows what to do",
 			old.Node, now.Node, old.Ended.Last(), now.Ended.Last())
 	}
 	if !now.Ended.Extends(old.Ended) {
 		return fmt.Sprintf("nodes %d and %d continue after different blocks, %s and %s: their operators must choose one",
 			old.Node, now.Node, old.Ended.Last(), now.Ended.Last())
 	}
-	return fmt.Sprintf("node %d is in era %d, node %d in %d. It follows by itself. If it does not, abad reopen --cluster says what to do",
+	return fmt.Sprintf("node %d is in era %d, node %d in %d. It follows automatically. If it does not, abad reopen --cluster shows what to do",
 		old.Node, old.Ended.Era(), now.Node, now.Ended.Era())
 }
 

@@ -71,7 +71,7 @@ func TestHostileIsLoggedOnce(t *testing.T) {
 		r.closed()
 	}
 	eventually(t, "all counted", func() bool { return node.Stats().Peers[1].Violations == 5 })
-	const line = "level=WARN msg=\"no link to peer\""
+	const line = "level=WARN msg=\"no connection to peer\""
 	eventually(t, "a line", func() bool { return node.log.count(line) > 0 })
 	node.stop()
 	if n := node.log.count(line); n != 1 {
@@ -168,7 +168,7 @@ func TestHostileAnswers(t *testing.T) {
 				served <- err
 			}()
 			eventually(t, "the link is up", func() bool { return node.Stats().Peers[1].Up })
-			if _, err := node.Request(t.Context(), 1, 1, nil, 100, nil); err == nil || !strings.Contains(err.Error(), "unexpected EOF") && !strings.Contains(err.Error(), "goes on") {
+			if _, err := node.Request(t.Context(), 1, 1, nil, 100, nil); err == nil || !strings.Contains(err.Error(), "unexpected EOF") && !strings.Contains(err.Error(), "trailing data") {
 				t.Errorf("error %v", err)
 			}
 			if err := <-served; err != nil {

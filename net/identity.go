@@ -88,7 +88,7 @@ func certificate(key ed25519.PrivateKey, era uint64) (tls.Certificate, error) {
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
-		return tls.Certificate{}, fmt.Errorf("sign a certificate: %w", err)
+		return tls.Certificate{}, fmt.Errorf("sign a TLS certificate: %w", err)
 	}
 	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: key}, nil
 }
@@ -150,7 +150,7 @@ func (i *identity) peer(state tls.ConnectionState) (bft.ID, error) {
 		return 0, &refusal{CauseHandshake, fmt.Sprintf("protocol %q", state.NegotiatedProtocol)}
 	}
 	if len(state.PeerCertificates) == 0 {
-		return 0, errors.New("no certificate")
+		return 0, errors.New("no TLS certificate")
 	}
 	key, ok := state.PeerCertificates[0].PublicKey.(ed25519.PublicKey)
 	if !ok {
@@ -158,7 +158,7 @@ func (i *identity) peer(state tls.ConnectionState) (bft.ID, error) {
 	}
 	id, ok := i.ids[string(key)]
 	if !ok {
-		return 0, &refusal{CauseKey, fmt.Sprintf("key %x is not in the roster", []byte(key))}
+		return 0, &refusal{CauseKey, fmt.Sprintf("key %x is not in the membership", []byte(key))}
 	}
 	return id, nil
 }

@@ -60,8 +60,8 @@ func TestHelloMismatch(t *testing.T) {
 		reason string
 	}{
 		"cluster": {func(c *Config) { c.Cluster = bft.Sum([]byte("other")) }, CauseCluster, "node 0 is in cluster " + bft.Sum([]byte("cluster")).Short() + ", node 1 in " + bft.Sum([]byte("other")).Short()},
-		"era":     {func(c *Config) { c.Ended = bft.Ended{{}} }, CauseEra, "node 0 is in era 1, node 1 in 2. It follows by itself."},
-		"rules":   {func(c *Config) { c.Rules = 1 }, CauseEra, "the log has rules 0 for node 0, and rules 1 for node 1: compare the lines rules_since"},
+		"era":     {func(c *Config) { c.Ended = bft.Ended{{}} }, CauseEra, "node 0 is in era 1, node 1 in 2. It follows automatically."},
+		"rules":   {func(c *Config) { c.Rules = 1 }, CauseEra, "the log has protocol version 0 for node 0, and 1 for node 1: compare the lines rules_since"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newCluster(t, 2, nil)
@@ -96,10 +96,10 @@ func TestErasDiffer(t *testing.T) {
 		{bft.Ended{a}, bft.Ended{a}, ""},
 		{bft.Ended{a}, bft.Ended{b}, "nodes 3 and 5 continue after different blocks, " + a.String() + " and " + b.String()},
 		{bft.Ended{a}, bft.Ended{b, b}, "nodes 3 and 5 continue after different blocks"},
-		{bft.Ended{a}, bft.Ended{a, b}, "node 3 is in era 2, node 5 in 3. It follows by itself."},
+		{bft.Ended{a}, bft.Ended{a, b}, "node 3 is in era 2, node 5 in 3. It follows automatically."},
 		{many.Short(), slices.Clone(many).Short(), ""},
 		{many.Short(), append(many, a).Short(), "nodes 3 and 5 are in different eras, after blocks " + a.String()},
-		{bft.Ended{a}, nil, "node 5 is in era 1, node 3 in 2. It follows by itself."},
+		{bft.Ended{a}, nil, "node 5 is in era 1, node 3 in 2. It follows automatically."},
 	} {
 		err := hello{Node: 5, Ended: c.their}.check(hello{Node: 3, Ended: c.own}, 5)
 		if c.want == "" && err == nil {

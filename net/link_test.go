@@ -431,7 +431,7 @@ func TestDeadPeerIsNoticed(t *testing.T) {
 				time.Sleep(5 * time.Second)
 				node := c.nodes[left]
 				lines := strings.Split(strings.TrimSpace(node.log.String()), "\n")
-				if node.Stats().Peers[1-left].Up || strings.Contains(lines[len(lines)-1], "link up") {
+				if node.Stats().Peers[1-left].Up || strings.Contains(lines[len(lines)-1], "peer connected") {
 					t.Errorf("after 5 s the link counts as up:\n%s", node.log)
 				}
 			})

@@ -39,7 +39,7 @@ func (l *linkLog) linkUp(p *peer, addr net.Addr, now time.Time) {
 	p.word.Lock()
 	defer p.word.Unlock()
 	if due, skipped := l.lines.AllowBurst(linkKind(p), often, now); due {
-		l.Info("link up", "peer", int(p.id), "addr", addr.String(), leftOut(skipped))
+		l.Info("peer connected", "peer", int(p.id), "addr", addr.String(), leftOut(skipped))
 		p.saidUp = true
 	}
 }
@@ -73,11 +73,11 @@ func (l *linkLog) linkLost(p *peer, err error, now time.Time) {
 	case !due && !p.saidUp:
 		return
 	case benign(err) || !due: // there was already a line with the reason
-		l.Info("link down", "peer", int(p.id), "err", err, leftOut(skipped))
+		l.Info("peer disconnected", "peer", int(p.id), "err", err, leftOut(skipped))
 	case stolen:
 		l.Error("another process uses this node's key", "peer", int(p.id), "err", err, leftOut(skipped))
 	default:
-		l.Warn("no link to peer", "peer", int(p.id), "err", err, leftOut(skipped))
+		l.Warn("no connection to peer", "peer", int(p.id), "err", err, leftOut(skipped))
 	}
 	p.saidUp = false
 }
@@ -90,7 +90,7 @@ func (l *linkLog) refused(addr net.Addr, cause Cause, err error) {
 	}
 	level, what := slog.LevelWarn, "connection refused"
 	if gaveUp(err) {
-		level, what = slog.LevelInfo, "connection given up by the other side"
+		level, what = slog.LevelInfo, "connection abandoned by the remote side"
 	}
 	if due, skipped := l.lines.Allow(what+" "+string(cause)+" "+host, time.Now()); due {
 		l.Log(context.Background(), level, what, "cause", string(cause), "addr", addr.String(), "err", ending(err), leftOut(skipped))

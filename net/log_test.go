@@ -18,7 +18,7 @@ func TestLastLineAboutAPeerIsTrue(t *testing.T) {
 	p, addr, now := &peer{id: 1}, &net.UDPAddr{}, time.Unix(1000, 0)
 	lastSaysUp := func() bool {
 		lines := strings.Split(strings.TrimSpace(log.String()), "\n")
-		return strings.Contains(lines[len(lines)-1], "link up")
+		return strings.Contains(lines[len(lines)-1], "peer connected")
 	}
 	reasons := []error{errors.New("timeout"), errShutdown, errors.New("timeout"), errors.New("no route")}
 	const flaps = 40

@@ -41,7 +41,7 @@ const (
 )
 
 var (
-	errNarrow = errors.New("large packets do not get through any more")
+	errNarrow = errors.New("large packets no longer get through")
 	errWiden  = errors.New("trying larger packets again")
 )
 
