@@ -24,7 +24,7 @@ import (
 const backupHeader = "abad-backup 1\n"
 
 // ErrBackup marks a file that is not a complete backup.
-var ErrBackup = errors.New("not a whole backup")
+var ErrBackup = errors.New("not a complete backup")
 
 // maxBackupKey limits the length of a key in a backup. The keys of the store are
 // shorter.
@@ -107,7 +107,7 @@ func Restore(dir string, o Options, backup io.ReadSeeker, amend ...func(*Store) 
 		return err
 	}
 	if there, err := exists(dir); there || err != nil {
-		return errors.Join(fmt.Errorf("restore into %q: a store is there: %w", dir, fs.ErrExist), err)
+		return errors.Join(fmt.Errorf("restore into %q: it already contains a store: %w", dir, fs.ErrExist), err)
 	}
 	err := o.checkBackup(backup)
 	if o.Convert != nil && errors.Is(err, errOldFormat) {
@@ -136,7 +136,7 @@ func (o Options) create(dir string, steps ...func(*Store) error) error {
 		return err
 	}
 	if !making { // another process has just made it
-		return errors.Join(fmt.Errorf("restore into %q: a store is there: %w", dir, fs.ErrExist), s.Close())
+		return errors.Join(fmt.Errorf("restore into %q: it already contains a store: %w", dir, fs.ErrExist), s.Close())
 	}
 	for _, step := range steps {
 		if err == nil {
@@ -163,7 +163,7 @@ func (s *Store) compare(backup io.ReadSeeker) error {
 		return s.findOne(keys, func(key []byte, r record) error {
 			return s.asInBackup(key, r, func(_, got []byte) error {
 				if !bytes.Equal(got, want) {
-					return s.failure.setUnreadable(damaged("badger's files", "a record is not what was written"))
+					return s.failure.setUnreadable(damaged("badger's files", "a record differs from what was written"))
 				}
 				return nil
 			})
@@ -226,7 +226,7 @@ func (o Options) checkBackup(r io.Reader) error {
 			return fmt.Errorf("%w: it has a malformed key", ErrBackup)
 		case len(refused) > 0:
 		case key[0] == batchKey && batch.Digest(value) != bft.Hash(key[1:]):
-			refused = append(refused, fmt.Errorf("%w: the store was damaged when it was made, and batch %s is not in it", ErrBackup, bft.Hash(key[1:]).Short()))
+			refused = append(refused, fmt.Errorf("%w: the store was damaged when the backup was taken, and batch %s is not in it", ErrBackup, bft.Hash(key[1:]).Short()))
 		case string(key) == string(namedKey(formatName)):
 			known = true
 			if _, err := o.decodeFormat("the backup", value); err != nil {
@@ -246,7 +246,7 @@ func (o Options) checkBackup(r io.Reader) error {
 		return fmt.Errorf("%w: there is more data after its end", ErrBackup)
 	}
 	if len(refused) == 0 && !known {
-		return fmt.Errorf("%w: it does not say which format it has", ErrBackup)
+		return fmt.Errorf("%w: it does not specify its format", ErrBackup)
 	}
 	return errors.Join(refused...)
 }
@@ -305,14 +305,14 @@ func readBackup(r *hashing, fn func(key, value []byte) error) error {
 func getBytes(r *hashing, buf []byte, limit uint64) ([]byte, error) {
 	n, err := binary.ReadUvarint(r)
 	if err != nil || n > limit {
-		return nil, fmt.Errorf("%w: it is cut off or damaged", ErrBackup)
+		return nil, fmt.Errorf("%w: it is truncated or damaged", ErrBackup)
 	}
 	if uint64(cap(buf)) < n {
 		buf = make([]byte, n)
 	}
 	buf = buf[:n]
 	if _, err := io.ReadFull(r, buf); err != nil {
-		return nil, fmt.Errorf("%w: it is cut off", ErrBackup)
+		return nil, fmt.Errorf("%w: it is truncated", ErrBackup)
 	}
 	return buf, nil
 }

@@ -166,9 +166,9 @@ func TestRestoreRefusesWhatOpenWould(t *testing.T) {
 		says   string
 	}{
 		{"an older format", of(format - 1), "me", ErrVersion, "no release has written format 7"},
-		{"a newer format", of(format + 1), "me", ErrVersion, "the backup was written by a newer release (format 9, this program knows 8): start that one"},
+		{"a newer format", of(format + 1), "me", ErrVersion, "the backup was written by a newer release (format 9, this program supports 8): run that release"},
 		{"another node", of(format), "you", ErrIdentity, ""},
-		{"a hole", hole, "me", ErrBackup, "damaged when it was made"},
+		{"a hole", hole, "me", ErrBackup, "damaged when the backup was taken"},
 		{"the right one", of(format), "me", nil, ""},
 	} {
 		dir := t.TempDir()

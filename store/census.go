@@ -90,7 +90,7 @@ func (s *Store) walkSpan(txn *badger.Txn, of span, visit func(*badger.Item) erro
 
 var (
 	errBeyond = errors.New("beyond the span")
-	errCensus = damaged("the tables", "records that only this node has are missing, or are older ones")
+	errCensus = damaged("the tables", "records that only this node has are missing or out of date")
 )
 
 // addToRuns adds the next meta record to the last run, or begins a new one.

@@ -94,7 +94,7 @@ func (s *Store) loadFolded() (folded uint64, err error) {
 		})
 	})
 	if errors.Is(err, ErrNotFound) && s.durable.Load() > 0 {
-		err = damaged("the tables", "they have transactions, and not the number of the last write")
+		err = damaged("the tables", "they contain transactions, but not the number of the last write")
 	}
 	return folded, err
 }

@@ -69,13 +69,13 @@ func (o Options) convert(dir string) error {
 		}
 		err := move(dir, old)
 		if errors.Is(err, syscall.EBUSY) {
-			return fmt.Errorf("%s is a mount point, and the new store cannot take its place: mount the disk elsewhere, and make a link to a directory on it: %w", dir, err)
+			return fmt.Errorf("%s is a mount point, so the new store cannot replace it: mount the disk elsewhere, and create a symbolic link to a directory on it: %w", dir, err)
 		}
 		if err != nil {
 			return err
 		}
 	}
-	o.Log.Info("converting the store of the first release; it stays as it is", "old", old)
+	o.Log.Info("converting the store of the first release; the original is kept", "old", old)
 	return o.copyOld(dir, old)
 }
 
@@ -101,7 +101,7 @@ func roomFor(dir string, spare uint64) error {
 	}
 	free, err := system.FreeSpace(dir)
 	if need := uint64(u.Total()) + spare; err == nil && free != math.MaxUint64 && free < need {
-		return fmt.Errorf("to convert the store takes %d MiB, and %d are free: %w", need>>20, free>>20, syscall.ENOSPC)
+		return fmt.Errorf("converting the store requires %d MiB, but only %d are free: %w", need>>20, free>>20, syscall.ENOSPC)
 	}
 	return err
 }

@@ -108,7 +108,7 @@ func TestConvertBehindALink(t *testing.T) {
 func TestConvertAMountPoint(t *testing.T) {
 	dir := oldStore(t)
 	t.Chdir(dir)
-	if _, err := Open(".", Options{Log: quiet, Convert: copySteps}); err == nil || !strings.Contains(err.Error(), "make a link") {
+	if _, err := Open(".", Options{Log: quiet, Convert: copySteps}); err == nil || !strings.Contains(err.Error(), "create a symbolic link") {
 		t.Error(err)
 	}
 	verifySteps(t, open(t, dir, Options{format: oldFormat}), oldSteps)

@@ -212,7 +212,7 @@ func inspectManifest(path string, whole int64) error {
 		return err
 	}
 	if int64(len(data)) < whole {
-		return damaged(filepath.Base(path), "it has %d bytes and had %d", len(data), whole)
+		return damaged(filepath.Base(path), "it has %d bytes, expected %d", len(data), whole)
 	}
 	const head = 8
 	for at := head; len(data)-at >= head; {
@@ -272,7 +272,7 @@ func inspectLog(path string) (some bool, err error) {
 		if k >= 5 {
 			if size, fin, ts := entryAt(rest[k-5:]); size > 0 && fin {
 				if known && ts > last+1 {
-					return some, damaged(filepath.Base(path), "what follows transaction %d cannot be read, and transaction %d is there", last, ts)
+					return some, damaged(filepath.Base(path), "the data after transaction %d is unreadable, but transaction %d exists", last, ts)
 				}
 				if !known {
 					last, known = ts, true // of the first two transactions, one may be torn
@@ -387,7 +387,7 @@ func inspectTable(path string, inUse bool) (last uint64, err error) {
 	}
 	defer func() {
 		if recover() != nil {
-			err = damaged(name, "it does not end like a table")
+			err = damaged(name, "it has no valid table footer")
 		}
 	}()
 	var t *table.Table

@@ -126,7 +126,7 @@ func (f *files) load(places []place) error {
 		end = max(end, p.at+int64(p.size))
 	}
 	if end > info.Size() {
-		return damaged(f.name(number), "it has %d bytes and had %d", info.Size(), end)
+		return damaged(f.name(number), "it has %d bytes, expected %d", info.Size(), end)
 	}
 	return nil
 }
@@ -262,7 +262,7 @@ func (f *files) get(p place, digest bft.Hash) ([]byte, error) {
 	case err != nil:
 		return nil, err
 	case batch.Digest(data) != digest:
-		return nil, damaged(f.name(p.file), "what is at %d has another digest", p.at)
+		return nil, damaged(f.name(p.file), "digest mismatch at offset %d", p.at)
 	}
 	return data, nil
 }

@@ -136,7 +136,7 @@ func (s *Store) Journal(epoch uint64, fn func(data []byte) error) error {
 		})
 	})
 	if err == nil && len(stream) > 0 {
-		err = s.failure.setUnreadable(errors.New("a record is cut off"))
+		err = s.failure.setUnreadable(errors.New("a record is truncated"))
 	}
 	if err != nil {
 		return fmt.Errorf("journal of epoch %d: %w", epoch, err)

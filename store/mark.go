@@ -44,7 +44,7 @@ func readMark(dir string) (m mark, err error) {
 		return m, err
 	}
 	if len(data) != markSize || crc32.Checksum(data[:markSize-4], castagnoli) != binary.BigEndian.Uint32(data[markSize-4:]) {
-		return m, damaged(markFile, "it has a wrong checksum")
+		return m, damaged(markFile, "it fails its checksum")
 	}
 	return mark{exists: true, Version: binary.BigEndian.Uint64(data), Log: binary.BigEndian.Uint64(data[8:])}, nil
 }
@@ -68,7 +68,7 @@ func (m mark) write(dir string) (err error) {
 func (s *Store) markOpen(before mark) error {
 	version := s.db.MaxVersion()
 	if version < before.Version {
-		return damaged("the tables", "transaction %d was there, and %d is the last one", before.Version, version)
+		return damaged("the tables", "transaction %d was written, but the last one found is %d", before.Version, version)
 	}
 	logs, err := system.WithSuffix(s.dir, ".mem")
 	if err != nil {
@@ -269,7 +269,7 @@ func inspectValues(dir string, had extent) error {
 			return err // badger had made room for more
 		}
 	}
-	return damaged(name, "what is at %d cannot be read, and there was more", whole)
+	return damaged(name, "the data at offset %d is unreadable, but more was written", whole)
 }
 
 // readable returns where the first entry begins that cannot be read, or an offset from until on.

@@ -125,7 +125,7 @@ func openRedo(dir string, last uint64, sync bool) (*redo, []redoRecord, error) {
 			continue // most pages do not begin a record, and this check is fast
 		}
 		if _, _, size := r.read(data[at:]); size > 0 {
-			return nil, nil, damaged(redoFile, "what follows write %d cannot be read, and write %d is there", last, later)
+			return nil, nil, damaged(redoFile, "the data after write %d is unreadable, but write %d exists", last, later)
 		}
 	}
 	if r.file, err = openPages(path, sync); err != nil {

@@ -190,7 +190,7 @@ func salvagedTables(dir string) ([]string, error) {
 func (s *Store) checkSalvaged() error {
 	tables, err := salvagedTables(s.dir)
 	if len(tables) > 0 && !s.checked {
-		return damaged(filepath.Base(tables[0]), "a release without checksums has written it")
+		return damaged(filepath.Base(tables[0]), "it was written by a release without checksums")
 	}
 	return err
 }
@@ -200,7 +200,7 @@ func (s *Store) endSalvage() error {
 	tables, err := salvagedTables(s.dir)
 	for _, path := range tables {
 		s.salvaged = true
-		s.options.Log.Warn("store: a table was damaged, and what could be read of it was kept", "file", filepath.Base(path))
+		s.options.Log.Warn("store: a table was damaged; its readable records were kept", "file", filepath.Base(path))
 		if err := os.Remove(path); err != nil {
 			return fmt.Errorf("delete a damaged table: %w", err)
 		}

@@ -18,10 +18,10 @@ func (o Options) leastFree() uint64 { return min(o.reserve(), 8*memTable) }
 func checkFreeSpace(dir string, keep uint64, all size) error {
 	free, err := system.FreeSpace(dir)
 	if err != nil {
-		return fmt.Errorf("ask for the free space: %w", err)
+		return fmt.Errorf("query free space: %w", err)
 	}
 	if free < keep+uint64(all.inline+all.payload+all.files) {
-		return fmt.Errorf("%w: %d MiB are free, and %d MiB must stay so", syscall.ENOSPC, free>>20, keep>>20)
+		return fmt.Errorf("%w: %d MiB are free, and %d MiB must stay free", syscall.ENOSPC, free>>20, keep>>20)
 	}
 	return nil
 }
@@ -48,7 +48,7 @@ func (s *Store) Room() (Room, error) {
 	o := s.options
 	switch {
 	case err != nil:
-		return RoomNone, fmt.Errorf("ask for the free space: %w", err)
+		return RoomNone, fmt.Errorf("query free space: %w", err)
 	case free < o.reserve()+o.reserve()/2: // with a margin, so that Open does not refuse a moment later
 		return RoomNone, nil
 	case free < o.MinFree:

@@ -187,7 +187,7 @@ func (s *Store) loadRedo() error {
 	s.redo, s.replayedFrom = redo, s.census.Height+1
 	s.writes.Store(folded)
 	if without && len(records) > 0 {
-		return damaged("badger's files", "they know of no write, and %s of %d", redoFile, records[len(records)-1].number)
+		return damaged("badger's files", "they record no write, but %s records %d", redoFile, records[len(records)-1].number)
 	}
 	for _, r := range records {
 		var w write
@@ -289,7 +289,7 @@ func (s *Store) bind() error {
 			return err
 		}
 		if !empty {
-			return damaged(badger.ManifestFilename, "there is data, but no format, which is written first")
+			return damaged(badger.ManifestFilename, "it has data but no format record, which is written first")
 		}
 	case err != nil:
 		return err
@@ -366,7 +366,7 @@ func (s *Store) shut(version uint64) error {
 		return err
 	}
 	if err := writeEnd(s.dir, version, s.failure.get() != nil); err != nil {
-		s.options.Log.Warn("store: the next start will find less of the damage that may happen until then", "err", err)
+		s.options.Log.Warn("store: cannot record the shutdown; the next start will detect less damage", "err", err)
 	}
 	return nil
 }

@@ -313,7 +313,7 @@ func TestNewerStore(t *testing.T) {
 		}
 	}
 	_, err := Open(dir, Options{Log: quiet})
-	if !errors.Is(err, ErrVersion) || !strings.HasSuffix(err.Error(), " was written by a newer release (format 9, this program knows 8): start that one") {
+	if !errors.Is(err, ErrVersion) || !strings.HasSuffix(err.Error(), " was written by a newer release (format 9, this program supports 8): run that release") {
 		t.Error(err)
 	}
 	if left := filesOf(t, dir); len(left) != 2 {

@@ -75,7 +75,7 @@ func (s *Store) maintain(ctx context.Context) {
 		s.options.Log.Warn("store: resident memory will grow", "err", err)
 	}
 	if err := s.reap(); err != nil {
-		s.options.Log.Warn("store: the room of dropped batches stays", "err", err)
+		s.options.Log.Warn("store: cannot reclaim the space of dropped batches", "err", err)
 	}
 	for ctx.Err() == nil && s.collectGarbage() {
 	}
@@ -99,7 +99,7 @@ func (s *Store) collectGarbage() bool {
 		}
 	}
 	if err != nil && !errors.Is(err, badger.ErrNoRewrite) && !errors.Is(err, badger.ErrRejected) {
-		s.options.Log.Warn("store: garbage stays", "err", err)
+		s.options.Log.Warn("store: garbage collection failed", "err", err)
 	}
 	return ready && err == nil
 }
