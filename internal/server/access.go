@@ -61,22 +61,22 @@ func (s *Server) grant(r *http.Request, policy access.Policy, role access.Role) 
 	if len(r.Header["Authorization"]) > 0 {
 		grant, known = bearer(r, policy.Grants)
 	} else if grant, known = s.sessions.find(r, policy.Grants); !known {
-		return grant, problemf(http.StatusUnauthorized, "a token is needed here").withChallenge(`Bearer realm="abad"`).
-			withHint(`send "Authorization: Bearer TOKEN" with one of role %s; whoever runs the node makes it: abad token new NAME --role %s`, role, role)
+		return grant, problemf(http.StatusUnauthorized, "a token is required").withChallenge(`Bearer realm="abad"`).
+			withHint(`send "Authorization: Bearer TOKEN" with a token of role %s; the node's operator creates it: abad token new NAME --role %s`, role, role)
 	}
 	switch {
 	case !known && policy.Broken:
 		return access.Grant{}, problemf(http.StatusUnauthorized, "this node cannot read its tokens").withChallenge(`Bearer realm="abad", error="invalid_token"`).
-			withHint("its log says why, and so does abad token list --home DIR").
+			withHint("the node's log shows why, and so does abad token list --home DIR").
 			because("token")
 	case !known:
-		return access.Grant{}, problemf(http.StatusUnauthorized, "the token is not one of this node's").withChallenge(`Bearer realm="abad", error="invalid_token"`).
-			withHint("each node has tokens of its own, unless their hashes were copied; abad token list --home DIR shows whose there are").
+		return access.Grant{}, problemf(http.StatusUnauthorized, "the token is not valid on this node").withChallenge(`Bearer realm="abad", error="invalid_token"`).
+			withHint("each node has its own tokens, unless their hashes were copied; abad token list --home DIR lists them").
 			because("token")
 	case grant.Role < role:
-		return grant, problemf(http.StatusForbidden, "token %q has the role %s, and this needs %s", grant.Name, grant.Role, role).
+		return grant, problemf(http.StatusForbidden, "token %q has the role %s, but this request requires %s", grant.Name, grant.Role, role).
 			withChallenge(`Bearer realm="abad", error="insufficient_scope", scope="`+role.String()+`"`).
-			withHint("use a token with that role; whoever runs the node makes it: abad token new --home DIR --role %s NAME", role)
+			withHint("use a token with that role; the node's operator creates it: abad token new --home DIR --role %s NAME", role)
 	}
 	return grant, nil
 }
@@ -94,12 +94,12 @@ func (s *Server) checkCluster(r *http.Request) error {
 	for _, given := range r.Header[api.ClusterHeader] {
 		var wanted bft.Hash
 		if wanted.UnmarshalText([]byte(given)) != nil {
-			return problemf(http.StatusBadRequest, "the header %s: %q is not the id of a cluster", api.ClusterHeader, short(given)).
+			return problemf(http.StatusBadRequest, "the header %s: %q is not a cluster id", api.ClusterHeader, short(given)).
 				withHint("it has 64 hexadecimal digits, as cluster in /v1/status")
 		}
 		if own := s.source.Cluster(); wanted != own {
 			return problemf(http.StatusPreconditionFailed, "this node is in cluster %s, and the request is for cluster %s", own.Short(), wanted.Short()).
-				withHint("another cluster has this address now: turn to a node of yours")
+				withHint("this address belongs to another cluster: use a node of your cluster")
 		}
 	}
 	return nil
@@ -130,20 +130,20 @@ func (s *Server) admit(r *http.Request, policy access.Policy) error {
 		return nil
 	}
 	if name := forwarding(r.Header); open && name != "" {
-		return problemf(http.StatusForbidden, "a proxy sent this for somebody else (%s), and this API asks nobody for a token", name).
-			withHint("anybody behind the proxy could vote and read backups: make a token first, abad token new --home DIR --role ROLE NAME, and show it").
+		return problemf(http.StatusForbidden, "the request came through a proxy (%s), but this API does not require tokens", name).
+			withHint("anyone behind the proxy could vote and read backups: create a token first, abad token new --home DIR --role ROLE NAME, and send it").
 			because("proxy")
 	}
 	// HTTP/1.0 requests may have no host, but browsers do not use it. If a token is needed, DNS
 	// rebinding is useless, because the browser has none to send.
 	if open && r.Host != "" && !access.Loopback(r.Host) {
-		return problemf(http.StatusMisdirectedRequest, "the host %q is not this API's", short(r.Host)).
-			withHint("call it by 127.0.0.1, [::1] or localhost; other names are refused because a web page could use one to reach you (DNS rebinding)").
+		return problemf(http.StatusMisdirectedRequest, "the host %q is not allowed for this API", short(r.Host)).
+			withHint("use 127.0.0.1, [::1] or localhost; other names are refused because a web page could use one to reach the API (DNS rebinding)").
 			because("host")
 	}
 	if !anyOrigin(r.URL.Path) && s.crossOrigin(r) {
-		return problemf(http.StatusForbidden, "a browser sent this for a page of another origin").
-			withHint("type the address yourself, or use a program; an origin that may call is listed in [access] of config.toml").
+		return problemf(http.StatusForbidden, "cross-origin browser request refused").
+			withHint("type the address yourself, or use a program; allowed origins are listed in [access] of config.toml").
 			because("origin")
 	}
 	return nil

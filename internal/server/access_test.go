@@ -58,9 +58,9 @@ func TestRoles(t *testing.T) {
 			case refused == (role >= c.role):
 				t.Errorf("%s %s with the role %s: %d %s", c.method, c.path, role, w.Code, w.Body)
 			case refused && role == access.Nobody:
-				s.want(w, 401, "not one of this node's")
+				s.want(w, 401, "not valid on this node")
 			case refused:
-				s.want(w, 403, "has the role "+role.String()+", and this needs "+c.role.String())
+				s.want(w, 403, "has the role "+role.String()+", but this request requires "+c.role.String())
 			}
 		}
 		if w := s.call(c.method, c.path, ""); (w.Code == 401) != (c.role != access.Nobody) {
@@ -100,7 +100,7 @@ func TestBadTokens(t *testing.T) {
 	if w := s.do(r); w.Code != 200 {
 		t.Errorf("by a name: %d %s", w.Code, w.Body)
 	}
-	s.want(s.call("POST", "/v1/values", "x", "Authorization", "Bearer "+tokens[access.Submit], "Origin", "https://evil.example"), 403, "another origin")
+	s.want(s.call("POST", "/v1/values", "x", "Authorization", "Bearer "+tokens[access.Submit], "Origin", "https://evil.example"), 403, "cross-origin")
 }
 
 // A revoked token stops working. Without any tokens left, nobody gets in.
@@ -272,7 +272,7 @@ func TestForeignPages(t *testing.T) {
 					{"Sec-Fetch-Site", "cross-site"}, {"Sec-Fetch-Site", "same-site"}, {"Origin", "https://evil.example"}, {"Origin", "null"},
 				} {
 					auth := "Bearer " + tokens[access.Operate]
-					if w := s.call(method, path, "", sign[0], sign[1], "Authorization", auth); w.Code != 403 || !strings.Contains(w.Body.String(), "another origin") {
+					if w := s.call(method, path, "", sign[0], sign[1], "Authorization", auth); w.Code != 403 || !strings.Contains(w.Body.String(), "cross-origin") {
 						t.Errorf("%s %s with %v: %d %.100s", method, path, sign, w.Code, w.Body)
 					}
 				}

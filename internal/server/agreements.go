@@ -38,7 +38,7 @@ func (s *Server) postProposal(w *reply, r *http.Request) error {
 	}
 	if len(body.payload) > agree.MaxValue {
 		return problemf(http.StatusRequestEntityTooLarge, "the proposed value is over %d bytes", agree.MaxValue).
-			withHint("submit what is longer, and propose its hash")
+			withHint("submit the longer value to the log, and propose its hash")
 	}
 	ctx, cancel := context.WithTimeoutCause(r.Context(), defaultWait, errUndecided)
 	defer cancel()
@@ -52,32 +52,32 @@ func (s *Server) postProposal(w *reply, r *http.Request) error {
 }
 
 var errUndecided = problemf(http.StatusServiceUnavailable, "the proposal is not in the log after %s", defaultWait).
-	withHint("it may come all the same; ask again, or send the same one again")
+	withHint("it may still be committed; check again, or resend the same proposal")
 
 // refusedProposal translates the errors of package agree for the API.
 func refusedProposal(name string, err error) error {
 	switch {
 	case errors.Is(err, decision.ErrName):
-		return problemf(http.StatusBadRequest, "no agreement can be named %q", short(name)).
+		return problemf(http.StatusBadRequest, "invalid agreement name %q", short(name)).
 			withHint("a name has 1 to %d bytes of printable characters; type it instead of pasting it", decision.MaxName)
 	case errors.Is(err, agree.ErrValue):
 		return problemf(http.StatusUnprocessableEntity, "the value is empty").withHint("a value has at least one byte")
 	case errors.Is(err, agree.ErrUnknown):
 		return problemf(http.StatusNotFound, "no agreement %q is known here", short(name)).
-			withHint("a proposal opens it; the last %d are remembered", agree.MaxKept)
+			withHint("a proposal opens it; the last %d are retained", agree.MaxKept)
 	case errors.Is(err, agree.ErrProposed):
 		return problemf(http.StatusConflict, "this node has proposed another value on %q", short(name)).withCode(api.CodeAlreadySaid).
 			withHint("a proposal is final")
 	case errors.Is(err, agree.ErrAgreed):
-		return problemf(http.StatusConflict, "agreement %q is reached", short(name)).withCode(api.CodeAlreadyDecided).
-			withHint("take another name for another agreement")
+		return problemf(http.StatusConflict, "agreement %q is already reached", short(name)).withCode(api.CodeAlreadyDecided).
+			withHint("use a new name for a new agreement")
 	case errors.Is(err, agree.ErrTooMany):
 		p := problemf(http.StatusTooManyRequests, "too many agreements are open").
-			withHint("a node counts in %d that are not reached", agree.MaxOpen)
+			withHint("a node can take part in %d open agreements", agree.MaxOpen)
 		p.retry = true
 		return p
 	case errors.Is(err, logstore.ErrPruned):
-		return problemf(http.StatusServiceUnavailable, "this node could not read the whole log, and tells no agreements").withCode(api.CodeUnsure).
+		return problemf(http.StatusServiceUnavailable, "this node could not read the whole log and cannot report agreements").withCode(api.CodeUnsure).
 			withHint("ask another node")
 	}
 	return err

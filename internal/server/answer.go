@@ -69,20 +69,20 @@ func (p *problem) because(reason string) *problem {
 // under load, and short enough for people.
 func busy(what string) *problem {
 	p := problemf(http.StatusTooManyRequests, "%s", what).
-		withHint("send again after the seconds in Retry-After, a value under the same id")
+		withHint("retry after the seconds in Retry-After; resend a value under the same id")
 	p.retry = true
 	return p
 }
 
 func stopping() *problem {
 	p := problemf(http.StatusServiceUnavailable, "the node is stopping").withCode(api.CodeStopping).
-		withHint("a value that was sent may be decided all the same: send it again under the same id, here later or to another node now")
+		withHint("a value that was sent may still be decided: send it again under the same id, here later or to another node now")
 	p.retry = true
 	return p
 }
 
 // whenNewID says when a value is surely not in the log, and never will be. One node's word is not enough.
-const whenNewID = "take a new id only if f+1 nodes refuse this one (410) and then say that it is not in the log (404)"
+const whenNewID = "use a new id only if f+1 nodes refuse this one (410) and then report that it is not in the log (404)"
 
 // explain returns the answer for an error of the node, or nil if the error is not for clients.
 func (s *Server) explain(err error) *problem {
@@ -93,12 +93,12 @@ func (s *Server) explain(err error) *problem {
 	switch {
 	case errors.Is(err, node.ErrDiskFull), node.OutOfSpace(err):
 		return problemf(http.StatusInsufficientStorage, "the disk of this node is full").
-			withHint("a value that was sent may be decided all the same: send it to another node under the same id, or here once there is room")
+			withHint("a value that was sent may still be decided: send it to another node under the same id, or here once there is free space")
 	case errors.Is(err, node.ErrTwoLogs):
 		return problemf(http.StatusServiceUnavailable, "%s", node.ErrTwoLogs).withCode(api.CodeTwoLogs).withHint("ask another node")
 	case errors.Is(err, store.ErrDamaged):
 		p := problemf(http.StatusServiceUnavailable, "%s", damageText(err)).withCode(api.CodeCorrupt).
-			withHint("the node gets a good copy from its peers: try again in a moment, or ask another node")
+			withHint("the node is fetching an intact copy from its peers: try again in a moment, or ask another node")
 		p.retry = true
 		return p
 	case errors.Is(err, logstore.ErrUnsure):
@@ -107,10 +107,10 @@ func (s *Server) explain(err error) *problem {
 		p.retry = true
 		return p
 	case errors.Is(err, node.ErrIDTaken):
-		return problemf(http.StatusConflict, "%s", err).withCode(api.CodeIDTaken).withHint("take a new id for a new value")
+		return problemf(http.StatusConflict, "%s", err).withCode(api.CodeIDTaken).withHint("use a new id for a new value")
 	case errors.Is(err, fresh.ErrUnconfirmed):
 		p := problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withCode(api.CodeNotFresh).
-			withHint("ask again or at another node; a read that need not be fresh gets the log as far as it is here")
+			withHint("retry, or ask another node; without fresh, a read returns this node's log, which may be stale")
 		p.retry = true
 		return p
 	case errors.As(err, &known):
@@ -125,18 +125,18 @@ func (s *Server) explain(err error) *problem {
 		return busy("too many values are waiting on this node")
 	case errors.Is(err, node.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
 		return problemf(http.StatusGone, "%s", err).withCode(api.CodeIDExpired).
-			withHint("an earlier submission of it may be in the log: abad proof ID or GET /v1/values/ID tells; %s", whenNewID)
+			withHint("an earlier submission of it may be in the log: check with abad proof ID or GET /v1/values/ID; %s", whenNewID)
 	case errors.Is(err, node.ErrEarly):
 		return problemf(http.StatusTooEarly, "%s", err).
 			withHint("other nodes have seen the value, so it can still get into the log: send it again later under the same id; " +
-				"for new values leave the id out, and the node makes one that needs no clock")
+				"for new values omit the id, and the node generates one that does not depend on a clock")
 	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
 		return stopping()
 	case errors.Is(err, logstore.ErrPruned):
 		return s.pruned("the values of this block were").withHint("ask a node that keeps more blocks")
 	case errors.Is(err, logstore.ErrUncertified):
-		return problemf(http.StatusServiceUnavailable, "too few nodes answer for a certificate of this block's own").withCode(api.CodeUncertified).
-			withHint("it takes the shares of f+1 nodes; a later block's certificate proves this one too")
+		return problemf(http.StatusServiceUnavailable, "too few nodes respond to create a certificate for this block itself").withCode(api.CodeUncertified).
+			withHint("it requires the shares of f+1 nodes; a later block's certificate also proves this block")
 	case errors.Is(err, logstore.ErrNotFound):
 		return problemf(http.StatusNotFound, "no such block")
 	}
@@ -175,13 +175,13 @@ func (s *Server) cannotRead(err error) error {
 		return err
 	}
 	p := s.pruned("the values of this block were")
-	return p.withHint("go on from there, ?from=%d, or ask a node that keeps more blocks", p.first)
+	return p.withHint("continue from there, ?from=%d, or ask a node that keeps more blocks", p.first)
 }
 
 // pruned begins with what was pruned, and its verb.
 func (s *Server) pruned(what string) *problem {
 	first := s.source.First()
-	p := problemf(http.StatusGone, "%s pruned on this node; the first block that is here is %d", what, first).withCode(api.CodePruned)
+	p := problemf(http.StatusGone, "%s pruned on this node; the first available block is %d", what, first).withCode(api.CodePruned)
 	p.first = first
 	return p
 }

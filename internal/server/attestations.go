@@ -25,12 +25,12 @@ func (s *Server) postStatement(w *reply, r *http.Request) error {
 	switch {
 	case !strings.HasPrefix(name, w.topics):
 		return problemf(http.StatusForbidden, "token %q attests only topics that begin with %q", w.who, w.topics).
-			withHint("the role operate attests all")
+			withHint("the role operate can attest any topic")
 	case body.id != nil:
-		return problemf(http.StatusBadRequest, `a statement has no "id"`).withHint("a node says one value on each topic")
+		return problemf(http.StatusBadRequest, `a statement has no "id"`).withHint("a node attests one value per topic")
 	case len(body.payload) > attest.MaxValue:
 		return problemf(http.StatusRequestEntityTooLarge, "the value is over %d bytes", attest.MaxValue).
-			withHint("say the hash of what is longer")
+			withHint("attest the hash of a longer value")
 	}
 	if _, err := queryWait(r); err != nil {
 		return err
@@ -45,16 +45,16 @@ func (s *Server) postStatement(w *reply, r *http.Request) error {
 func refusedStatement(name string, err error) error {
 	switch {
 	case errors.Is(err, decision.ErrName):
-		return problemf(http.StatusBadRequest, "no topic can be named %q", short(name)).
+		return problemf(http.StatusBadRequest, "invalid topic name %q", short(name)).
 			withHint("a topic has 1 to %d bytes of printable characters; type it instead of pasting it", decision.MaxName)
 	case errors.Is(err, attest.ErrValue):
 		return problemf(http.StatusUnprocessableEntity, "the value is empty").withHint("a value has at least one byte")
 	case errors.Is(err, attest.ErrSaid):
-		return problemf(http.StatusConflict, "this node has said another value on %q", short(name)).withCode(api.CodeAlreadySaid).
-			withHint("what a node has said is final")
+		return problemf(http.StatusConflict, "this node has attested another value on %q", short(name)).withCode(api.CodeAlreadySaid).
+			withHint("an attestation is final")
 	case errors.Is(err, attest.ErrUnknown):
-		return problemf(http.StatusNotFound, "no node that answers has said anything on %q", short(name)).
-			withHint("the first node that says a value on a topic opens it")
+		return problemf(http.StatusNotFound, "no reachable node has attested anything on %q", short(name)).
+			withHint("the first node that attests a value on a topic opens it")
 	}
 	return err
 }

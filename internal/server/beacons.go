@@ -39,7 +39,7 @@ func (s *Server) newestBeacon(r *http.Request, st node.Status) uint64 {
 // beacon returns the beacon of a block.
 func (s *Server) beacon(r *http.Request, height uint64) (any, error) {
 	if height == 0 {
-		return nil, problemf(http.StatusNotFound, "there is no beacon yet").withHint("every block brings one; submit a value")
+		return nil, problemf(http.StatusNotFound, "there is no beacon yet").withHint("every block produces one; submit a value")
 	}
 	c, err := s.source.Certificate(r.Context(), height)
 	if errors.Is(err, logstore.ErrNotFound) {
@@ -49,7 +49,7 @@ func (s *Server) beacon(r *http.Request, height uint64) (any, error) {
 		return nil, err
 	}
 	if len(c.Beacon) == 0 {
-		return nil, problemf(http.StatusNotFound, "block %d is from before the present key, and has no beacon by it", height)
+		return nil, problemf(http.StatusNotFound, "block %d predates the current key and has no beacon under it", height)
 	}
 	randomness := coin.Randomness(c.Beacon)
 	return api.Beacon{
@@ -179,7 +179,7 @@ func (s *Server) getRound(w *reply, r *http.Request) error {
 	if round == 0 { // drand clients use 0 for the latest round
 		height = s.newestBeacon(r, st)
 	} else if !known {
-		return problemf(http.StatusNotFound, "no block has round %d", round).withHint("the numbers jump where the log was reopened: begin again with the latest round")
+		return problemf(http.StatusNotFound, "no block has round %d", round).withHint("round numbers jump at a forced restart: start again from the latest round")
 	}
 	if last := s.source.Height(); r.PathValue("chain") == thisChain && height > last && height <= last+uint64(roundWait.Seconds())/clockPeriod {
 		err := s.waitAtMost(w, r, roundWait, func(ctx context.Context) error { return s.source.WaitHeight(ctx, height) })

@@ -35,7 +35,7 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 	b, err := s.source.Block(height)
 	if errors.Is(err, logstore.ErrNotFound) {
 		return problemf(http.StatusNotFound, "there is no block %d", height).
-			withHint("blocks go from 1 to %d now", s.source.Height())
+			withHint("the log currently has blocks 1 to %d", s.source.Height())
 	}
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func (s *Server) getCertificate(r *http.Request) (any, error) {
 
 func uncertified(height uint64) error {
 	return problemf(http.StatusNotFound, "block %d has no certificate yet", height).withCode(api.CodeUncertified).
-		withHint("it follows the block within moments, if enough nodes are up; ask again")
+		withHint("it follows the block within moments, if enough nodes are up; retry")
 }
 
 // maxFollowers is how many followers can be sent blocks at once. Each answer has a batch in memory,
@@ -135,7 +135,7 @@ func (s *Server) getBlocks(w *reply, r *http.Request) error {
 	}
 	reserved := s.followers.reserve(w)
 	if !reserved.acquire(1) {
-		return s.followers.full("too many followers are on this node's log")
+		return s.followers.full("too many followers are reading this node's log")
 	}
 	defer reserved.release()
 	setStreamHeaders(w, "application/octet-stream")

@@ -80,7 +80,7 @@ func overLimit(maxValue int) error {
 
 const largeHint = "split it; the limit is max_value in /v1/status"
 
-const manyBytes = "too many bytes are on their way into this node"
+const manyBytes = "too many request bytes are in flight on this node"
 
 // contentType reports whether a body is JSON. It refuses types whose bytes the sender surely does
 // not want in the log as they are. A form with its default type counts as raw, because `curl -d`
@@ -100,7 +100,7 @@ func contentType(h http.Header) (isJSON bool, err error) {
 	}
 	if strings.HasPrefix(kind, "multipart/") {
 		return false, problemf(http.StatusUnsupportedMediaType, "a multipart form is not a value").
-			withHint("send the bytes alone: curl --data-binary @file")
+			withHint("send the raw bytes: curl --data-binary @file")
 	}
 	if kind != "application/json" && !strings.HasSuffix(kind, "+json") {
 		return false, nil
@@ -163,9 +163,9 @@ func (s *Server) readBody(w *reply, r *http.Request, size int64, over func() err
 // cutOff explains why a body is incomplete.
 func cutOff(err error) error {
 	if errors.Is(err, os.ErrDeadlineExceeded) {
-		return problemf(http.StatusRequestTimeout, "the body did not come within %s", readTimeout)
+		return problemf(http.StatusRequestTimeout, "the body did not arrive within %s", readTimeout)
 	}
-	return problemf(http.StatusBadRequest, "the body is cut off or malformed: %s", short(err.Error())).
+	return problemf(http.StatusBadRequest, "the body is truncated or malformed: %s", short(err.Error())).
 		withHint("nothing was submitted; send it again")
 }
 

@@ -19,15 +19,15 @@ import (
 const tokenPart = 2
 
 // errTokenBudget is a [node.ErrBusy], so that a stream waits.
-var errTokenBudget = fmt.Errorf("%w: the token has used up its budget of bytes", node.ErrBusy)
+var errTokenBudget = fmt.Errorf("%w: the token has exhausted its byte quota", node.ErrBusy)
 
 // overBudget explains that a budget is used up.
 func overBudget(err error) *problem {
-	p := busy("this member has used up its budget of bytes").withCode(api.CodeOverBudget).
-		withHint("it comes back within a day, and when nodes prune or get more room; other members have budgets of their own")
+	p := busy("this member has exhausted its byte quota").withCode(api.CodeOverBudget).
+		withHint("it refills within a day, and when nodes prune or get more disk space; other members have their own quotas")
 	if errors.Is(err, errTokenBudget) {
-		p.text = "this token has used up its budget of bytes"
-		p.withHint("it comes back within a day, and when the node prunes; token_bytes in its config.toml sets it").because("budget")
+		p.text = "this token has exhausted its byte quota"
+		p.withHint("it refills within a day, and when the node prunes; token_bytes in its config.toml sets it").because("budget")
 	}
 	return p
 }

@@ -28,7 +28,7 @@ func TestTokenBudget(t *testing.T) {
 					for range values {
 						p.want(p.dial(request), 200, "")
 					}
-					p.want(p.dial(request), 429, "this token has used up its budget")
+					p.want(p.dial(request), 429, "this token has exhausted its byte")
 				}
 				takes(access.Submit, 4)
 				time.Sleep(12 * time.Hour)
@@ -50,7 +50,7 @@ func TestMemberBudget(t *testing.T) {
 		s.want(s.call("POST", "/v1/values", value), 200, "")
 	}
 	w := s.call("POST", "/v1/values", value)
-	if s.want(w, 429, "this member has used up its budget"); failure(t, w.Body.Bytes()).Code != api.CodeOverBudget || w.Header().Get("Retry-After") == "" {
+	if s.want(w, 429, "this member has exhausted its byte"); failure(t, w.Body.Bytes()).Code != api.CodeOverBudget || w.Header().Get("Retry-After") == "" {
 		t.Errorf("%v %s", w.Header(), w.Body)
 	}
 }

@@ -164,7 +164,7 @@ func (s *Server) explainLine(w *reply, r *http.Request, err error) (*problem, er
 	case cause != nil:
 		return nil, cause
 	case errors.Is(err, context.DeadlineExceeded):
-		return busy("this node had no room for the value in time"), nil
+		return busy("timed out waiting for capacity for the value on this node"), nil
 	}
 	if why := s.explain(err); why != nil {
 		return why, nil

@@ -215,7 +215,7 @@ func TestBulkClientThatReadsLate(t *testing.T) {
 			t.Errorf("%d %.200s", status, got)
 		}
 		height := p.log.Height()
-		p.want(p.dial(head("POST", "/v1/bulk", fmt.Sprint("Content-Length: ", len(body)+1))+body), 408, "did not come")
+		p.want(p.dial(head("POST", "/v1/bulk", fmt.Sprint("Content-Length: ", len(body)+1))+body), 408, "did not arrive")
 		if p.log.Height() != height {
 			t.Error("a body that was cut off has submitted values")
 		}

@@ -105,7 +105,7 @@ func (in *bulkReader) add(line text.Line) error {
 		v.ID, kept.own = in.name(id, payload)
 		kept.id, kept.hasID = v.ID, true
 		if in.bytes > 0 && in.bytes+len(payload) > api.MaxBulkBytes {
-			return problemf(http.StatusRequestEntityTooLarge, "the values up to line %d have more than %d bytes together", line.Number, api.MaxBulkBytes).withHint(splitHint)
+			return problemf(http.StatusRequestEntityTooLarge, "the values up to line %d exceed %d bytes in total", line.Number, api.MaxBulkBytes).withHint(splitHint)
 		}
 		in.bytes += len(payload)
 	}

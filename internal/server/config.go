@@ -118,7 +118,7 @@ var ErrNotLoopback = errors.New("is not a loopback address; other machines can r
 	"so it needs TLS and a token (or use 127.0.0.1, [::1] or localhost)")
 
 // ErrNoToken: other machines can reach this address, and nobody has a token yet.
-var ErrNoToken = errors.New("can be reached from other machines, and no token keeps them out")
+var ErrNoToken = errors.New("is reachable from other machines, but no token protects it")
 
 // Listen opens the socket of the API. It returns [ErrNotLoopback] if other machines can reach the
 // address.

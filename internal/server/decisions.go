@@ -50,14 +50,14 @@ func (s *Server) refusedVote(ctx context.Context, name string, err error) error 
 		}
 		vote, _ := st.Vote.Single()
 		return problemf(http.StatusConflict, "this node has voted %s on %q", yesNo(vote), name).withCode(api.CodeAlreadySaid).
-			withHint("a vote is final: others may have it already")
+			withHint("a vote is final: peers may already have it")
 	case errors.Is(err, decision.ErrDecided):
 		st, known := s.conf.Node.Decision(ctx, name)
 		if known != nil {
 			return known
 		}
-		return problemf(http.StatusConflict, "decision %q is made: %s", name, yesNo(st.Value)).withCode(api.CodeAlreadyDecided).
-			withHint("the others were enough; take another name for another decision")
+		return problemf(http.StatusConflict, "decision %q is already made: %s", name, yesNo(st.Value)).withCode(api.CodeAlreadyDecided).
+			withHint("the votes of other nodes sufficed; use a new name for a new decision")
 	}
 	return refusedDecision(name, err)
 }
@@ -66,25 +66,25 @@ func (s *Server) refusedVote(ctx context.Context, name string, err error) error 
 func refusedDecision(name string, err error) error {
 	switch {
 	case errors.Is(err, decision.ErrName):
-		return problemf(http.StatusBadRequest, "no decision can be named %q", short(name)).
+		return problemf(http.StatusBadRequest, "invalid decision name %q", short(name)).
 			withHint("a name has 1 to %d bytes of printable characters; type it instead of pasting it", decision.MaxName)
 	case errors.Is(err, decision.ErrUnknown):
 		return problemf(http.StatusNotFound, "no decision %q is known here", short(name)).
 			withHint("a vote opens it")
 	case errors.Is(err, decision.ErrPruned):
 		return problemf(http.StatusGone, "decision %q was made, and pruned on this node", short(name)).withCode(api.CodePruned).
-			withHint("another node may have it; take another name for another decision")
+			withHint("another node may have it; use a new name for a new decision")
 	case errors.Is(err, decision.ErrTooMany):
 		p := problemf(http.StatusTooManyRequests, "too many decisions are open").
-			withHint("a node may have voted in %d that are not decided; their list shows what they wait for", decision.MaxVotes)
+			withHint("a node can have votes in %d open decisions; the list of decisions shows what they wait for", decision.MaxVotes)
 		p.retry = true
 		return p
 	case errors.Is(err, node.ErrInDoubt):
-		return problemf(http.StatusServiceUnavailable, "%q may have been decided before rules 2, and too few members say how", short(name)).withCode(api.CodeUnsure).
-			withHint("start all members and vote again, or take another name")
+		return problemf(http.StatusServiceUnavailable, "%q may have been decided before protocol version 2, and too few members report the outcome", short(name)).withCode(api.CodeUnsure).
+			withHint("start all members and vote again, or use another name")
 	case errors.Is(err, decision.ErrSilent):
 		return problemf(http.StatusServiceUnavailable, "the node has lost its store and may have voted on %q before", short(name)).withCode(api.CodeUnsure).
-			withHint("the others decide without it; it follows what they decide, and never votes again")
+			withHint("its peers decide without it; it adopts their decision and never votes on it again")
 	}
 	return err
 }
@@ -176,8 +176,8 @@ func (s *Server) pruneDecision(w *reply, r *http.Request) error {
 	}
 	st, err := s.conf.Node.Decision(r.Context(), name)
 	if err == nil && len(st.Certificate) == 0 {
-		return problemf(http.StatusConflict, "decision %q is not made and certified here", name).withCode(api.CodeUncertified).
-			withHint("what is open cannot be forgotten: this node may have to finish it")
+		return problemf(http.StatusConflict, "decision %q is not yet made and certified on this node", name).withCode(api.CodeUncertified).
+			withHint("an open decision cannot be pruned: this node may have to finish it")
 	}
 	if err == nil {
 		err = s.conf.Node.PruneDecision(r.Context(), name)

@@ -117,7 +117,7 @@ func TestVote(t *testing.T) {
 	s.want(s.call("GET", "/v1/decisions/stay", ""), 404, `no decision "stay"`)
 	s.want(s.call("GET", "/v1/decisions/stay?wait=1ms", ""), 404, "a vote opens it")
 	s.want(s.call("DELETE", "/v1/decisions/stay", ""), 404, "no decision")
-	s.want(s.call("DELETE", "/v1/decisions/move", ""), 409, "not made and certified")
+	s.want(s.call("DELETE", "/v1/decisions/move", ""), 409, "not yet made and certified")
 }
 
 func TestVoteRefusals(t *testing.T) {
@@ -138,7 +138,7 @@ func TestVoteRefusals(t *testing.T) {
 	s.want(s.call("POST", "/v1/decisions/x", yes+strings.Repeat(" ", 1024-len(yes))), 200, "")
 	for _, name := range []string{strings.Repeat("x", decision.MaxName+1), "a%00b", "%FF"} {
 		for _, method := range []string{"POST", "GET", "DELETE"} {
-			s.want(s.call(method, "/v1/decisions/"+name, yes), 400, "no decision can be named")
+			s.want(s.call(method, "/v1/decisions/"+name, yes), 400, "invalid decision name")
 		}
 	}
 	s.want(s.call("POST", "/v1/decisions/"+strings.Repeat("x", decision.MaxName), yes), 200, "")
@@ -146,7 +146,7 @@ func TestVoteRefusals(t *testing.T) {
 		s.want(s.call("GET", "/v1/decisions/x"+query, ""), 400, "")
 	}
 	s.want(s.call("PUT", "/v1/decisions/x", yes), 405, "DELETE or GET or POST")
-	s.want(s.call("POST", "/v1/decisions/x", yes, "Sec-Fetch-Site", "cross-site"), 403, "another origin")
+	s.want(s.call("POST", "/v1/decisions/x", yes, "Sec-Fetch-Site", "cross-site"), 403, "cross-origin")
 }
 
 // The number of names from one node is limited, and the list comes in pages.

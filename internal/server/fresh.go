@@ -14,7 +14,7 @@ import (
 // here is behind. Then the client is better off elsewhere.
 const freshTimeout = 5 * time.Second
 
-var errFreshTimeout = fmt.Errorf("gave up after %s", freshTimeout)
+var errFreshTimeout = fmt.Errorf("timed out after %s", freshTimeout)
 
 // catchUp waits until something that lags behind the blocks has reached a height.
 type catchUp func(s *Server, ctx context.Context, height uint64) error
@@ -81,7 +81,7 @@ func (s *Server) freshen(w *reply, r *http.Request) (*http.Request, error) {
 	height, err := s.source.Fresh(ctx)
 	if rest := freshPaths[r.Pattern]; err == nil && rest != nil {
 		if err = rest(s, ctx, height); errors.Is(err, errFreshTimeout) {
-			err = fmt.Errorf("%w: block %d is here, but not yet its certificate or its outcomes: %w", fresh.ErrUnconfirmed, height, err)
+			err = fmt.Errorf("%w: this node has block %d, but not yet its certificate or its outcomes: %w", fresh.ErrUnconfirmed, height, err)
 		}
 	}
 	if err != nil {

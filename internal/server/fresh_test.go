@@ -77,7 +77,7 @@ func TestFreshPathsAreDescribed(t *testing.T) {
 			}
 			described++
 			w := s.call("GET", strings.NewReplacer("{", "", "}", "").Replace(path)+"?fresh=true", "")
-			s.want(w, 503, "gave up after 5s")
+			s.want(w, 503, "timed out after 5s")
 			if e := failure(t, w.Body.Bytes()); e.Code != api.CodeNotFresh || e.Hint == "" || w.Header().Get("Retry-After") == "" {
 				t.Errorf("%s: %+v", path, e)
 			}
@@ -92,7 +92,7 @@ func TestFreshReadWaitsForWhatFollowsTheBlocks(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := serveUnsure(t, server.Limits{}, func(context.Context, *apitest.Log) (uint64, error) { return 7, nil })
 		for _, path := range []string{"/v1/beacon/latest", "/v1/decisions/x", "/v1/agreements/x"} {
-			s.want(s.call("GET", path+"?fresh=true", ""), 503, "block 7 is here, but not yet")
+			s.want(s.call("GET", path+"?fresh=true", ""), 503, "block 7, but not yet")
 		}
 	})
 }

@@ -67,7 +67,7 @@ func offerHTTP2(secure *tls.Config) *tls.Config {
 // preface is how a client begins that speaks HTTP/2 without TLS (RFC 9113, section 3.4).
 const preface = "PRI * HTTP/2.0"
 
-var errNotShared = errors.New("too many connections of HTTP/2")
+var errNotShared = errors.New("too many HTTP/2 connections")
 
 // Read ends a connection that begins with the preface, unless its address may share another one.
 func (c *conn) Read(p []byte) (int, error) {

@@ -143,7 +143,7 @@ func TestStreamsWait(t *testing.T) {
 func TestSlowStream(t *testing.T) {
 	inBubble(t, nil, func(t *testing.T, p *piped, c shared) {
 		began := time.Now()
-		c.want("POST", "/v1/values", stalled(), 408, "did not come")
+		c.want("POST", "/v1/values", stalled(), 408, "did not arrive")
 		c.want("POST", "/v1/values?wrong=1", stalled(), 400, "no parameter")
 		if took := time.Since(began); took != server.ReadTimeout+server.SharedLingerPause {
 			t.Errorf("after %v", took)
@@ -163,7 +163,7 @@ func TestSlowestStreamIsCut(t *testing.T) {
 			go c.send(t.Context(), "POST", "/v1/values", stalled())
 		}
 		synctest.Wait()
-		c.want("POST", "/v1/values", io.MultiReader(strings.NewReader("x")), 429, "too many bytes")
+		c.want("POST", "/v1/values", io.MultiReader(strings.NewReader("x")), 429, "too many request bytes")
 		time.Sleep(2 * time.Second)
 		c.want("POST", "/v1/values", io.MultiReader(strings.NewReader("x")), 200, "")
 	})

@@ -40,7 +40,7 @@ func (l *lease) holds() error {
 	}
 	grant, err := l.grant(l.request)
 	if now := topicsOf(grant); err == nil && now != "" && now != l.topics {
-		err = problemf(http.StatusForbidden, "token %q has other rights than when this request began", grant.Name).withHint("send it again")
+		err = problemf(http.StatusForbidden, "the permissions of token %q changed during this request", grant.Name).withHint("send it again")
 	}
 	p, lost := errors.AsType[*problem](err)
 	if !lost {

@@ -40,7 +40,7 @@ func TestBodyCutOff(t *testing.T) {
 		}
 		conn.(*net.TCPConn).CloseWrite()
 		all, err := io.ReadAll(conn)
-		if err != nil || !strings.HasPrefix(string(all), "HTTP/1.1 400 ") || !strings.Contains(string(all), "cut off") {
+		if err != nil || !strings.HasPrefix(string(all), "HTTP/1.1 400 ") || !strings.Contains(string(all), "truncated") {
 			t.Errorf("%q: %q %v", text, all, err)
 		}
 		conn.Close()
@@ -165,7 +165,7 @@ func TestTooManyBytes(t *testing.T) {
 		}
 		synctest.Wait()
 		busy := p.dial(head("POST", "/v1/values", "Content-Length: 1000") + "x")
-		p.want(busy, 429, "too many bytes")
+		p.want(busy, 429, "too many request bytes")
 		for _, conn := range slow {
 			conn.Close()
 		}

@@ -32,7 +32,7 @@ const (
 	pageSealed = 1000
 )
 
-const manyReaders = "too many readers are on this node's log"
+const manyReaders = "too many concurrent readers of this node's log"
 
 func (s *Server) getLog(w *reply, r *http.Request) error {
 	q, err := query(r, "from", "limit", "records")
@@ -211,7 +211,7 @@ func streamFrom(r *http.Request) (from api.Position, with extras, err error) {
 	pos, err := api.ParsePosition(last)
 	if err != nil {
 		return pos, with, problemf(http.StatusBadRequest, "the header Last-Event-ID: %q is not a position", short(last)).
-			withHint("repeat the id of the last event as it came, like 12.3")
+			withHint("send the id of the last event unchanged, like 12.3")
 	}
 	return pos.Next(), with, nil
 }
@@ -221,7 +221,7 @@ func streamFrom(r *http.Request) (from api.Position, with extras, err error) {
 func (s *Server) canStream(from api.Position) error {
 	height, first := s.source.Height(), s.source.First()
 	if next := (api.Position{Block: height + 1}); next.Before(from) {
-		return problemf(http.StatusNotFound, "there is no block %d yet; the first block that is here is %d, the last one %d", from.Block, first, height).
+		return problemf(http.StatusNotFound, "there is no block %d yet; the first available block is %d, the last one %d", from.Block, first, height).
 			withHint("from=%d waits for the next one", next.Block)
 	}
 	for from.Block = max(from.Block, 1); from.Block < first; from = (api.Position{Block: from.Block + 1}) {

@@ -328,10 +328,10 @@ func TestStreamFromNowhere(t *testing.T) {
 			{"?from=6", "", 404}, {"?from=5.1", "", 404}, {"?from=1000000", "", 404}, {"", "7.0", 404},
 		} {
 			conn := p.dial(head("GET", "/v1/log/stream"+c.path, "Last-Event-ID: "+c.last))
-			p.want(conn, c.status, "the first block that is here is 3")
+			p.want(conn, c.status, "the first available block is 3")
 			conn.Close()
 		}
-		p.want(p.dial(head("GET", "/v1/log")), 410, "the first block that is here is 3")
+		p.want(p.dial(head("GET", "/v1/log")), 410, "the first available block is 3")
 		for _, c := range []struct{ path, last, first string }{{"?from=3", "", "3.0"}, {"", "2.1", "3.0"}, {"?from=2.2", "", "3.0"}, {"", "4.0", "4.1"}} {
 			s := p.stream("/v1/log/stream"+c.path, "Last-Event-ID: "+c.last)
 			s.block()

@@ -135,6 +135,6 @@ func (r refusals) count(reason, client string) {
 	}
 	r.counts.WithLabelValues(reason, label).Inc()
 	if due, skipped := r.lines.Allow(reason, time.Now()); due {
-		r.log.Warn("api refuses a client", "client", client, "limit", reason, "times", skipped+1)
+		r.log.Warn("api refused a client", "client", client, "limit", reason, "times", skipped+1)
 	}
 }

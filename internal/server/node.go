@@ -155,8 +155,8 @@ func (a nodeAdapter) Recall(ctx context.Context, own bool, vs ...batch.Value) (i
 // node that takes longer has a problem.
 const statusTimeout = 5 * time.Second
 
-var errNoStatus = problemf(http.StatusServiceUnavailable, "the node does not answer within %s", statusTimeout).
-	withHint("it is overloaded or stuck; look into its log")
+var errNoStatus = problemf(http.StatusServiceUnavailable, "the node did not respond within %s", statusTimeout).
+	withHint("it is overloaded or stuck; check its log")
 
 // inTime gets an answer from the node, within [statusTimeout].
 func inTime[T any](ctx context.Context, question func(context.Context) (T, error)) (T, error) {

@@ -70,8 +70,8 @@ func commandLine(w http.ResponseWriter, _ *http.Request) {
 
 func (s *Server) getProfile(w *reply, r *http.Request) error {
 	if !s.conf.Profiles && !w.policy.Enforced {
-		return problemf(http.StatusNotFound, "profiles are off").
-			withHint("make a token of role operate with abad token new, or start the node with --pprof")
+		return problemf(http.StatusNotFound, "profiling is disabled").
+			withHint("create a token with role operate (abad token new), or start the node with --pprof")
 	}
 	q, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
@@ -106,7 +106,7 @@ func checkSeconds(q url.Values, name string) error {
 		return nil
 	}
 	if name != "profile" && name != "trace" {
-		return problemf(http.StatusBadRequest, "seconds=%s: is for profile and trace alone", short(q.Get("seconds")))
+		return problemf(http.StatusBadRequest, "seconds=%s: applies only to profile and trace", short(q.Get("seconds")))
 	}
 	seconds, err := strconv.Atoi(q.Get("seconds"))
 	if err != nil || seconds < 1 || seconds > int(maxProfile.Seconds()) {

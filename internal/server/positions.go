@@ -17,7 +17,7 @@ func (s *Server) pathPosition(r *http.Request) (api.Position, error) {
 			withHint("write a height and an index, like 12.3")
 	}
 	if height := s.source.Height(); pos.Block == 0 || pos.Block > height {
-		return pos, problemf(http.StatusNotFound, "there is no block %d", pos.Block).withHint("blocks go from 1 to %d now", height)
+		return pos, problemf(http.StatusNotFound, "there is no block %d", pos.Block).withHint("the log currently has blocks 1 to %d", height)
 	}
 	b, err := s.source.Block(pos.Block)
 	if err == nil && pos.Index >= b.Header.Values {

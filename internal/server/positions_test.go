@@ -46,7 +46,7 @@ func TestByPosition(t *testing.T) {
 
 		s.want(s.call("GET", "/v1/values/other"+suffix+"?fresh=true", ""), 404, "is not in the log")
 		w := s.call("GET", "/v1/values/other"+suffix, "")
-		if s.want(w, 404, "is in no block up to 1"); *decode[api.Error](t, w.Body.Bytes()).Height != 1 {
+		if s.want(w, 404, "is not in any block up to 1"); *decode[api.Error](t, w.Body.Bytes()).Height != 1 {
 			t.Error(w.Body)
 		}
 	}

@@ -30,7 +30,7 @@ func query(r *http.Request, names ...string) (url.Values, error) {
 				withHint("the parameters of %s are: %s", r.URL.Path, cmp.Or(strings.Join(names, ", "), "none"))
 		}
 		if len(given) > 1 {
-			return nil, problemf(http.StatusBadRequest, "the parameter %q is there %d times", name, len(given))
+			return nil, problemf(http.StatusBadRequest, "the parameter %q is given %d times", name, len(given))
 		}
 	}
 	return values, nil
@@ -104,7 +104,7 @@ func parseLimit(q url.Values) (int, error) {
 	}
 	limit, err := strconv.Atoi(q.Get("limit"))
 	if err != nil || limit < 1 {
-		return 0, problemf(http.StatusBadRequest, "limit=%s: is not a number of values over 0", short(q.Get("limit"))).
+		return 0, problemf(http.StatusBadRequest, "limit=%s: is not a positive number", short(q.Get("limit"))).
 			withHint("write it in plain digits; a page has at most %d", maxPageValues)
 	}
 	return min(limit, maxPageValues), nil

@@ -118,7 +118,7 @@ func TestBadReads(t *testing.T) {
 	} {
 		s.want(s.call("GET", path, ""), 400, text)
 	}
-	s.want(s.call("GET", "/v1/blocks/0", ""), 404, "from 1 to 1")
+	s.want(s.call("GET", "/v1/blocks/0", ""), 404, "blocks 1 to 1")
 	s.want(s.call("GET", "/v1/blocks/2", ""), 404, "no block 2")
 	s.want(s.call("GET", "/v1/log/stream", "", "Last-Event-ID", "x"), 400, "Last-Event-ID")
 }

@@ -134,7 +134,7 @@ func (s *Server) memberPaths() map[string]methods {
 
 // onlyMembers takes the place of these on a follower.
 func onlyMembers(*reply, *http.Request) error {
-	return problemf(http.StatusForbidden, "this is a read-only follower, and no node of the cluster").withCode(api.CodeReadOnly).
+	return problemf(http.StatusForbidden, "this is a read-only follower, not a node of the cluster").withCode(api.CodeReadOnly).
 		withHint("send this to a node")
 }
 
@@ -196,7 +196,7 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 		i := slices.Index(allowed, r.Method)
 		if i < 0 {
 			w.Header().Set("Allow", strings.Join(allowed, ", "))
-			s.fail(w, r, problemf(http.StatusMethodNotAllowed, "%q does not work on %s", short(r.Method), r.URL.Path).
+			s.fail(w, r, problemf(http.StatusMethodNotAllowed, "method %q is not allowed on %s", short(r.Method), r.URL.Path).
 				withHint("use %s", strings.Join(allowed, " or ")))
 			return
 		}
@@ -242,7 +242,7 @@ func (s *Server) counted(path string, h handle) handle {
 	return func(w *reply, r *http.Request) error {
 		reserved := s.others.reserve(w)
 		if !reserved.acquire(1) {
-			return s.others.full("too many requests are under way on this node")
+			return s.others.full("too many requests are in progress on this node")
 		}
 		defer reserved.release()
 		return h(w, r)

@@ -65,7 +65,7 @@ func (s *sealers) await(ctx context.Context, client string, vs ...batch.Value) (
 	}
 	wait, ok := s.charge(client, count, time.Now())
 	if !ok {
-		return 0, busy("too many sealed values of this client are waiting").because("sealed")
+		return 0, busy("too many sealed values from this client are waiting").because("sealed")
 	}
 	if wait > 0 {
 		err = pace.Sleep(ctx, wait)
@@ -113,7 +113,7 @@ func (s *Server) getOpenings(w *reply, r *http.Request) error {
 	names, err := parseOpeningNames(q.Get("of"))
 	if err != nil {
 		return problemf(http.StatusBadRequest, "of=%s: %s", short(q.Get("of")), err).
-			withHint("write up to %d names with commas between them: each is the key id and the sender's key of a sealed value", unseal.MaxRun)
+			withHint("give up to %d comma-separated names: each is the key id and the sender's key of a sealed value", unseal.MaxRun)
 	}
 	if err := s.awaitOpening(r.Context(), names[0], time.Now().Add(unseal.Patience)); err != nil {
 		return err
@@ -137,7 +137,7 @@ func parseOpeningNames(list string) (names []logstore.OpeningName, err error) {
 			return nil, errors.New("a name has 80 hexadecimal digits")
 		}
 		if names = append(names, logstore.OpeningName(data)); len(names) > unseal.MaxRun {
-			return nil, errors.New("these are too many")
+			return nil, errors.New("too many names")
 		}
 	}
 	return names, nil

@@ -144,7 +144,7 @@ func (s *Server) Run(ctx context.Context) error {
 	s.log.Info("api is listening", "addr", ln.Addr().String())
 	err := serveConns(ctx, srv, clients, s.conf.TLS, func() { stop(errStopping) })
 	if pace.Within(base.Done(), stopTimeout, s.drain) != nil {
-		s.log.Warn("api ends with requests that hang")
+		s.log.Warn("api stopped with requests still in progress")
 	}
 	return err
 }

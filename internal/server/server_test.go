@@ -165,7 +165,7 @@ func TestOrigins(t *testing.T) {
 	} {
 		w := s.call("POST", "/v1/values", "x", c.name, c.value)
 		if !c.ok {
-			s.want(w, 403, "another origin")
+			s.want(w, 403, "cross-origin")
 		} else if w.Code != 200 {
 			t.Errorf("%s %s: %d", c.name, c.value, w.Code)
 		}

@@ -103,7 +103,7 @@ func (s *Server) postSession(w *reply, r *http.Request) error {
 	if w.policy.Enforced {
 		grant, known := bearer(r, w.policy.Grants)
 		if !known {
-			return problemf(http.StatusUnauthorized, "a session is made of a token").withHint(`send "Authorization: Bearer TOKEN"`)
+			return problemf(http.StatusUnauthorized, "creating a session requires a token").withHint(`send "Authorization: Bearer TOKEN"`)
 		}
 		s.setSession(w, r, s.sessions.begin(grant), int(sessionAge.Seconds()))
 	}

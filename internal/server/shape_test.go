@@ -115,7 +115,7 @@ func TestCORS(t *testing.T) {
 	if w.Header().Get("Access-Control-Allow-Origin") != "" {
 		t.Error("any origin may read")
 	}
-	open.want(open.call("POST", "/v1/values", "x", "Origin", "https://evil.example", "Authorization", "Bearer "+tokens[access.Submit]), 403, "another origin")
+	open.want(open.call("POST", "/v1/values", "x", "Origin", "https://evil.example", "Authorization", "Bearer "+tokens[access.Submit]), 403, "cross-origin")
 	if _, err := server.New(server.Config{Node: apitest.New(), Origins: []string{"*"}}); err == nil || !strings.Contains(err.Error(), "Origins") {
 		t.Error(err)
 	}

@@ -72,7 +72,7 @@ func (s *Server) getReady(w *reply, r *http.Request) error {
 		return nil
 	}
 	answerUnready(w, document, problemf(http.StatusServiceUnavailable, "not ready: %s", strings.Join(st.Unready, "; ")).withCode(api.CodeNotReady).
-		withHint("it becomes ready by itself once enough nodes see each other; abad status says who is missing"))
+		withHint("it becomes ready automatically once enough nodes are connected; abad status shows which are missing"))
 	return nil
 }
 
@@ -101,8 +101,8 @@ func (s *Server) getEpoch(r *http.Request) (any, error) {
 	}
 	view, err := s.conf.Node.Epoch(epoch)
 	if errors.Is(err, logstore.ErrNotFound) {
-		return nil, problemf(http.StatusNotFound, "the votes of epoch %d are not remembered", epoch).
-			withHint("a node remembers those of its newest blocks, since it started; /v1/epochs has the epochs under way")
+		return nil, problemf(http.StatusNotFound, "the votes of epoch %d are not retained", epoch).
+			withHint("a node retains those of its newest blocks since it started; /v1/epochs lists the epochs in progress")
 	}
 	return view, err
 }

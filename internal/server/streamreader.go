@@ -46,10 +46,10 @@ func (s *Server) readList(w *reply, r *http.Request) ([]batch.Value, *incomingBo
 // the wrong byte order, announce more than any value has.
 func incomplete(head []byte) error {
 	if len(head) >= 4 && binary.BigEndian.Uint32(head) > batch.MaxSize {
-		return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value, or is not in the binary format: %q is no big-endian length of a value", head[:4]).
+		return problemf(http.StatusBadRequest, "the stream is truncated in the middle of a value, or is not in the binary format: %q is not a valid big-endian value length", head[:4]).
 			withHint("post JSON Lines to /v1/bulk or values one by one to /v1/values, or pipe lines into abad submit -")
 	}
-	return problemf(http.StatusBadRequest, "the stream is cut off in the middle of a value")
+	return problemf(http.StatusBadRequest, "the stream is truncated in the middle of a value")
 }
 
 // timedReader remembers when the last bytes of a body arrived, and how it ended.
@@ -226,7 +226,7 @@ func (st *valueStream) whyIncomplete(head []byte, err error) error {
 	case st.body.err == io.EOF:
 		return incomplete(head)
 	case errors.Is(st.body.err, os.ErrDeadlineExceeded):
-		return problemf(http.StatusRequestTimeout, "a value did not come within %s", readTimeout)
+		return problemf(http.StatusRequestTimeout, "a value did not arrive within %s", readTimeout)
 	}
 	return errors.Join(errGone, err)
 }

@@ -26,9 +26,9 @@ type jsonForm struct {
 
 var (
 	bodyForm = jsonForm{"the JSON body", "the body's",
-		`send {"value": "<base64>"} or {"text": "..."}, with "id" if you like; for raw bytes take Content-Type application/octet-stream`, text.StrictJSON}
+		`send {"value": "<base64>"} or {"text": "..."}, with an optional "id"; for raw bytes use Content-Type application/octet-stream`, text.StrictJSON}
 	lineForm = jsonForm{"the line", "the line's",
-		`each line is {"value": "BASE64"} or {"text": "..."}, with "id" if you like; curl keeps lines apart with --data-binary, not with -d`, text.StrictJSONLine}
+		`each line is {"value": "BASE64"} or {"text": "..."}, with an optional "id"; curl preserves newlines with --data-binary, not with -d`, text.StrictJSONLine}
 )
 
 // parse returns a copy of the payload, and the id if there is one. An error is a *problem.

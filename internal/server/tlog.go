@@ -99,7 +99,7 @@ func (s *Server) tlogFile(name string) handle {
 
 func noCheckpoint(format string, args ...any) *problem {
 	p := problemf(http.StatusServiceUnavailable, format, args...).
-		withHint("a checkpoint needs the cosignatures that the policy names; the follower's log says whose are missing")
+		withHint("a checkpoint needs the cosignatures that the policy requires; the follower's log shows which are missing")
 	p.retry = true
 	return p
 }
@@ -142,9 +142,9 @@ func (s *Server) tlogError(err error) error {
 		return err
 	}
 	if due, _ := s.refused.lines.Allow("damage", time.Now()); due {
-		s.log.Error("a request has found damage", "err", err)
+		s.log.Error("damage was detected while serving a request", "err", err)
 	}
-	return problemf(http.StatusInternalServerError, "%s", transparency.ErrDamaged).withHint("ask another member's follower; the log of this one says how to repair it")
+	return problemf(http.StatusInternalServerError, "%s", transparency.ErrDamaged).withHint("ask another member's follower; this follower's log shows how to repair it")
 }
 
 func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
@@ -158,7 +158,7 @@ func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
 	}
 	reserved := s.watchers.reserve(w)
 	if !reserved.acquire(1) {
-		return s.watchers.full("too many requests wait for cosignatures")
+		return s.watchers.full("too many requests are waiting for cosignatures")
 	}
 	defer reserved.release()
 	line, err := s.conf.Tlog.Cosign(r.Context(), request.payload)
@@ -186,7 +186,7 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 	}
 	reserved := s.waiting.reserve(w) // not watchers: proofs wait for the cosignatures, which need that quota
 	if !reserved.acquire(1) {
-		return s.waiting.full("too many requests wait for a checkpoint")
+		return s.waiting.full("too many requests are waiting for a checkpoint")
 	}
 	defer reserved.release()
 	ctx, cancel := context.WithTimeoutCause(r.Context(), checkpointPatience, errNoStatus)
@@ -201,7 +201,7 @@ func (s *Server) getTlogProof(w *reply, r *http.Request) error {
 	}
 	proof, err := s.conf.Tlog.Prove(ctx, block.Header, place.Index)
 	if errors.Is(err, errNoStatus) {
-		return noCheckpoint("value %s is in block %d, and in no checkpoint yet", id, place.Block)
+		return noCheckpoint("value %s is in block %d, but not in a checkpoint yet", id, place.Block)
 	}
 	if err == nil {
 		answerText(w, http.StatusOK, plainText, proof)
@@ -236,7 +236,7 @@ func (s *Server) notFoundSoon(r *http.Request, id batch.ValueID, height uint64, 
 		return s.cannotRead(err)
 	}
 	if status, err := s.source.Status(ctx); err != nil || !status.Ready {
-		p := problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withCode(api.CodeUnsure).withHint("abad status says why; ask again")
+		p := problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withCode(api.CodeUnsure).withHint("abad status shows why; retry")
 		p.retry = true
 		return p
 	}

@@ -49,7 +49,7 @@ func queryPatience(r *http.Request) (time.Duration, error) {
 	}
 	d, err := time.ParseDuration(q.Get("timeout"))
 	if err != nil || d <= 0 || d > maxWait {
-		return 0, problemf(http.StatusBadRequest, "timeout=%s: is not a duration over 0 and up to %s", short(q.Get("timeout")), maxWait).
+		return 0, problemf(http.StatusBadRequest, "timeout=%s: is not a positive duration up to %s", short(q.Get("timeout")), maxWait).
 			withHint("write it like 30s, 500ms or 2m")
 	}
 	return d, nil
@@ -135,7 +135,7 @@ func headerID(r *http.Request) (*batch.ValueID, error) {
 		return nil, nil
 	}
 	if len(given) > 1 {
-		return nil, problemf(http.StatusBadRequest, "the header %s is there %d times", api.IDHeader, len(given))
+		return nil, problemf(http.StatusBadRequest, "the header %s is given %d times", api.IDHeader, len(given))
 	}
 	return parseID("the header "+api.IDHeader, given[0])
 }
@@ -144,7 +144,7 @@ func parseID(where, text string) (*batch.ValueID, error) {
 	id, err := batch.ParseID(text)
 	if err != nil {
 		return nil, problemf(http.StatusBadRequest, "%s: %s", where, err).
-			withHint("a UUID of version 7 is best; leave it out to get one")
+			withHint("a version 7 UUID is best; omit it to have one generated")
 	}
 	return &id, nil
 }
@@ -299,17 +299,17 @@ func (s *Server) find(r *http.Request, id batch.ValueID) (logstore.Receipt, erro
 
 func pathID(r *http.Request) (id batch.ValueID, err error) {
 	if id, err = batch.ParseID(r.PathValue("id")); err != nil {
-		return id, problemf(http.StatusBadRequest, "%q is not the id of a value: %s", short(r.PathValue("id")), err)
+		return id, problemf(http.StatusBadRequest, "%q is not a value id: %s", short(r.PathValue("id")), err)
 	}
 	return id, nil
 }
 
 // notInLog says that no block up to a height has a value. That it will never be there takes a 410 too.
 func notInLog(r *http.Request, id batch.ValueID, height uint64) error {
-	p := problemf(http.StatusNotFound, "value %s is not in the log", id).withHint("it can still get in: send it again under its id; %s", whenNewID)
+	p := problemf(http.StatusNotFound, "value %s is not in the log", id).withHint("it can still be committed: send it again under its id; %s", whenNewID)
 	if _, fresh := freshAt(r); !fresh {
-		p.text = fmt.Sprintf("value %s is in no block up to %d", id, height)
-		p.hint = "other nodes may have later blocks, which a fresh read includes; " + p.hint
+		p.text = fmt.Sprintf("value %s is not in any block up to %d", id, height)
+		p.hint = "other nodes may have later blocks, which a linearizable read (fresh) includes; " + p.hint
 	}
 	p.height = &height
 	return p

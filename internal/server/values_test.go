@@ -248,7 +248,7 @@ func TestStopsWhileWaiting(t *testing.T) {
 	s.log.Hold()
 	queued := s.log.Changed()
 	go func() { <-queued; s.log.Stop() }()
-	s.want(s.call("POST", "/v1/values", "x"), 503, "may be decided")
+	s.want(s.call("POST", "/v1/values", "x"), 503, "may still be decided")
 }
 
 func TestManyAtOnce(t *testing.T) {
@@ -321,7 +321,7 @@ func TestValueByID(t *testing.T) {
 	log := s.log
 	log.Hold()
 	path := "/v1/values/" + valueID(1).String()
-	s.want(s.call("GET", path, ""), 404, "is in no block up to")
+	s.want(s.call("GET", path, ""), 404, "is not in any block up to")
 	ask := func(path string) api.Value {
 		t.Helper()
 		w := s.call("GET", path, "")

@@ -174,7 +174,7 @@ func (st *valueStream) run(ctx context.Context, send func([]byte) error) error {
 }
 
 // errGone: the connection is broken and nobody waits for answers.
-var errGone = errors.New("the client has gone")
+var errGone = errors.New("the client disconnected")
 
 // enqueue gives values to the node as soon as it has room.
 func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
