@@ -24,7 +24,7 @@ func (n *Node) Seal(text []byte) (batch.Value, error) {
 	case len(text) == 0:
 		return batch.Value{}, ErrEmpty
 	case size > most:
-		return batch.Value{}, fmt.Errorf("a text of %d bytes has %d once padded and sealed, and %d are possible: %w", len(text), size, most, ErrTooLarge)
+		return batch.Value{}, fmt.Errorf("a text of %d bytes has %d once padded and sealed, but the limit is %d: %w", len(text), size, most, ErrTooLarge)
 	}
 	id := n.NewID()
 	return batch.Value{ID: id, Payload: seal.New(roster.Group.PublicKey(), id, text)}, nil

@@ -50,7 +50,7 @@ func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 			b, err = node.beaconOf(ctx, round)
 		}
 		if err == nil && proof.HeightOf(b.Round) < least {
-			err = node.protocol("the beacon of block %d as the latest, and the log has %d", proof.HeightOf(b.Round), least)
+			err = node.protocol("the beacon of block %d was returned as the latest, but the log height is %d", proof.HeightOf(b.Round), least)
 		}
 		if err != nil || c.trusted() == nil {
 			return b, err

@@ -121,7 +121,7 @@ func New(conf Config) (*Client, error) {
 	c.token, c.notices.to, c.notices.told = conf.Token, conf.Notify, map[string]time.Time{}
 	for _, url := range append([]string{conf.URL}, conf.Others...) {
 		if shown := hide(url, conf.Token); shown != url { // it would be in each error, and go to a name server
-			return nil, fmt.Errorf("api url %q: has a token in it, which does not belong in an address", shownURL(shown))
+			return nil, fmt.Errorf("api url %q: must not contain a token", shownURL(shown))
 		}
 		base, err := parseURL(text.Trim(url))
 		if err != nil {
@@ -187,7 +187,7 @@ func (c *Client) Close() {
 
 func parseURL(text string) (string, error) {
 	if shown := shownURL(text); strings.ContainsAny(text, "?#") || shown != text && !atInPath(text) {
-		return "", fmt.Errorf("api url %q: has more than a scheme, a host and a path", shown)
+		return "", fmt.Errorf("api url %q: must contain only a scheme, a host and a path", shown)
 	}
 	full := text
 	if _, err := strconv.ParseUint(strings.TrimPrefix(text, ":"), 10, 16); err == nil {
@@ -195,7 +195,7 @@ func parseURL(text string) (string, error) {
 	}
 	if !strings.Contains(full, "://") {
 		if start, _, more := strings.Cut(full, "/"); more && slices.Contains([]string{"http", "http:", "https", "https:"}, start) {
-			return "", fmt.Errorf("api url %q: after http or https comes ://", text)
+			return "", fmt.Errorf("api url %q: missing :// after the scheme", text)
 		}
 		full = "http://" + full
 	}
@@ -204,7 +204,7 @@ func parseURL(text string) (string, error) {
 	case err != nil:
 		return "", fmt.Errorf("api url %q: %w", text, err)
 	case u.Scheme != "http" && u.Scheme != "https":
-		return "", fmt.Errorf("api url %q: the scheme is http or https, not %q", text, u.Scheme)
+		return "", fmt.Errorf("api url %q: the scheme must be http or https, not %q", text, u.Scheme)
 	case u.Hostname() == "":
 		return "", fmt.Errorf("api url %q: has no host", text)
 	}
@@ -217,7 +217,7 @@ func atInPath(address string) bool {
 	return err == nil && u.User == nil && u.Hostname() != "" && (u.Scheme == "http" || u.Scheme == "https")
 }
 
-var errToken = errors.New("client config: Token has a character that cannot be in a header")
+var errToken = errors.New("client config: Token contains a character that is invalid in an HTTP header")
 
 // checkToken refuses addresses to which the token would travel unencrypted.
 func (c Config) checkToken(base string) error {
@@ -236,7 +236,7 @@ func (c Config) checkToken(base string) error {
 	if ip, err := netip.ParseAddr(u.Hostname()); u.Hostname() == "localhost" || err == nil && ip.IsLoopback() {
 		return nil
 	}
-	return fmt.Errorf("api url %q: a token goes over https only: everybody on the way could read it", base)
+	return fmt.Errorf("api url %q: a token requires https: over http, anyone on the network path could read it", base)
 }
 
 // bearer adds the token to each request (RFC 6750, section 2.1).

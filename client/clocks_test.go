@@ -128,12 +128,12 @@ func TestRefusalsOfIDs(t *testing.T) {
 			}
 		}
 	}
-	const never, later = "will never take it under this id: submit it under a new one", "can still get into the log: send it again later under the same id"
+	const never, later = "will never be accepted under this id: submit it under a new id", "can still get into the log: send it again later under the same id"
 	forget(born(0))
 	for _, c := range []*client.Client{one, all} {
-		refused(c, born(8*time.Hour), http.StatusTooEarly, true, "the clock that made the id is fast", later)
-		refused(c, born(-8*time.Hour), http.StatusGone, false, "the clock that made it is 8h0m", never)
-		refused(c, batch.NewIDAfter(1, [16]byte{}), http.StatusGone, false, "made at height 1,", never)
+		refused(c, born(8*time.Hour), http.StatusTooEarly, true, "the clock that generated the id is fast", later)
+		refused(c, born(-8*time.Hour), http.StatusGone, false, "the clock that generated it is 8h0m", never)
+		refused(c, batch.NewIDAfter(1, [16]byte{}), http.StatusGone, false, "created at height 1,", never)
 	}
 	ahead.Store(int64(8 * time.Hour))
 	for range 4 {

@@ -66,7 +66,7 @@ func (b *binding) check(cluster bft.Hash) error {
 		Status:  http.StatusPreconditionFailed,
 		Code:    api.CodeOtherCluster,
 		Message: fmt.Sprintf("this node is in cluster %s, and the request is for cluster %s", cluster.Short(), b.cluster.Short()),
-		Hint:    "another cluster has this address now: turn to a node of yours",
+		Hint:    "this address belongs to another cluster: use a node of your cluster",
 	}
 }
 

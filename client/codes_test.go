@@ -65,7 +65,7 @@ func TestCodesOfANode(t *testing.T) {
 	log := apitest.New()
 	url, _ := apitest.Serve(t, server.Config{Node: log})
 	_, err := connect(t, client.Config{URL: url + "/v1"}).Status(t.Context())
-	if codeOf(err) != api.CodeWrongAddress || !strings.Contains(client.Hint(err), "ends before /v1") {
+	if codeOf(err) != api.CodeWrongAddress || !strings.Contains(client.Hint(err), "without /v1") {
 		t.Errorf("%q: %v (%s)", codeOf(err), err, client.Hint(err))
 	}
 	answers, err := connect(t, client.Config{URL: url}).SubmitOrdered(t.Context(), []batch.Value{{ID: client.NewID()}, {ID: client.NewID()}})

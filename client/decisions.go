@@ -115,7 +115,7 @@ func (c *Client) Decisions(ctx context.Context, from, limit int) (Decisions, err
 	return read(ctx, c, job{home: true}, func(ctx context.Context, node *Client) (page Decisions, err error) {
 		err = node.get(ctx, path, decisionsBounds, &page)
 		if err == nil && (page.Next != from+len(page.Decisions) || len(page.Decisions) == 0 && from < page.Total) {
-			err = node.protocol("the page from %d goes on at %d", from, page.Next)
+			err = node.protocol("the page from %d continues at %d", from, page.Next)
 		}
 		for i := range page.Decisions {
 			if node.index > 0 {

@@ -227,7 +227,7 @@ func (d *delivery) lookUp(ctx, looking context.Context, node int, p *parcel) {
 	}
 }
 
-const neverInLog = "the log does not have the value, and will never take it under this id: submit it under a new one"
+const neverInLog = "the value is not in the log and will never be accepted under this id: submit it under a new id"
 
 // checkConflict ends a submission whose id the caller has used before. Only the node that took the other value
 // refuses this one, so the rest are asked what their logs have.
@@ -360,7 +360,7 @@ func (p *parcel) giveUp(cause error) {
 	if err == nil { // no node was asked
 		err = cause
 	} else if cause != nil && !errors.Is(err, cause) {
-		err = fmt.Errorf("%w, and last: %w", cause, err)
+		err = fmt.Errorf("%w; last error: %w", cause, err)
 	}
 	if p.sent {
 		err = &Unsettled{ID: p.ID, Err: err}

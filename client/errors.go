@@ -24,10 +24,10 @@ var (
 	// broke, or that no answer came.
 	ErrUnreachable = errors.New("no answer")
 	// ErrProtocol means that the answer does not follow the API.
-	ErrProtocol = errors.New("not an answer of this API")
+	ErrProtocol = errors.New("invalid API response")
 	// ErrOtherLog means that the log has changed since the stream began, or since [Client.Bind]: the cluster
 	// went on from an older backup, or another cluster answers now. What was read of it does not hold any more.
-	ErrOtherLog = errors.New("this is another log")
+	ErrOtherLog = errors.New("this is a different log")
 )
 
 // Error is an error that the server reported.
@@ -90,15 +90,15 @@ func Hint(err error) string {
 		if hint := localHint(err); hint != "" {
 			return hint
 		}
-		return "is the node running, and is its address right?"
+		return "is the node running, and is its address correct?"
 	case errors.Is(err, ErrOtherLog):
 		return "the cluster was restored from a backup, or another one answers here: read the log again from its beginning"
 	case errors.Is(err, ErrOldRules):
-		return "when all nodes run a release that knows sealed values, abad member renew brings the rules for them"
+		return "once all nodes run a release that supports sealed values, abad member renew activates the protocol version for them"
 	case errors.Is(err, ErrNoKey) && errors.Is(err, proof.ErrInvalid):
 		return "the key is another cluster's, or the node is behind or faulty"
 	case errors.Is(err, ErrNoKey):
-		return "name all nodes of one cluster, or give its key from somebody you trust"
+		return "list all nodes of one cluster, or supply its key from a source that you trust"
 	case errors.Is(err, ErrProtocol):
 		return "is another service at this address?"
 	}
@@ -182,9 +182,9 @@ func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *E
 	if json.Unmarshal(body, &e) == nil && e.Error != "" {
 		out.Code, out.Message, out.Hint = cmp.Or(e.Code, codeOfReleasedText(e.Error)), short(hide(e.Error, token)), short(hide(e.Hint, token))
 		if out.Code == api.CodeWrongAddress && strings.Contains(req.URL.Path, "/v1/v1/") {
-			out.Hint = "the address of a node ends before /v1"
+			out.Hint = "give the node's address without /v1"
 		} else if olderNode(out) {
-			out.Message, out.Hint = "this node's release does not know the request: "+out.Message, "ask a node with a newer release"
+			out.Message, out.Hint = "this node's release does not support the request: "+out.Message, "ask a node with a newer release"
 		}
 	} else if to, err := resp.Location(); err == nil && resp.StatusCode/100 == 3 {
 		// Following it would hand values and the token to an address that the user has not named.
@@ -193,11 +193,11 @@ func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *E
 		out.kind, out.Message = foreign, fmt.Sprintf("%s redirects to %s", c.nodes.own(), address)
 		out.Hint = fmt.Sprintf("redirects are not followed: if %s is your node, give that as its address", address)
 	} else if bytes.Contains(body, []byte("HTTP request to an HTTPS server")) { // from package http
-		out.kind, out.Message, out.Hint = foreign, "the node speaks https here", "write https:// before its address"
+		out.kind, out.Message, out.Hint = foreign, "the node serves https at this address", "write https:// before its address"
 	} else {
 		out.kind, out.Message, out.Hint = foreign, http.StatusText(resp.StatusCode), "is another service at this address?"
 		if proxy, err := http.ProxyFromEnvironment(req); err == nil && proxy != nil {
-			out.Message, out.Hint = fmt.Sprintf("the proxy %s, or what is behind it, says: %s", proxy.Scheme+"://"+proxy.Host, out.Message), aroundProxy(req)
+			out.Message, out.Hint = fmt.Sprintf("the proxy %s or its upstream reports: %s", proxy.Scheme+"://"+proxy.Host, out.Message), aroundProxy(req)
 		}
 	}
 	if seconds, err := strconv.ParseUint(resp.Header.Get("Retry-After"), 10, 32); err == nil {
@@ -262,7 +262,7 @@ func (p *proxied) Unwrap() error { return p.error }
 func nameProxy(req *http.Request, err error) error {
 	proxy, bad := http.ProxyFromEnvironment(req)
 	if bad != nil {
-		return &proxied{errors.New("invalid proxy address"), "HTTP_PROXY or HTTPS_PROXY in the environment of this command is no URL"}
+		return &proxied{errors.New("invalid proxy address"), "HTTP_PROXY or HTTPS_PROXY in the environment is not a valid URL"}
 	}
 	if proxy == nil {
 		return err
@@ -279,7 +279,7 @@ func nameProxy(req *http.Request, err error) error {
 }
 
 func aroundProxy(req *http.Request) string {
-	return fmt.Sprintf("the environment of this command names that proxy: NO_PROXY=%s goes to the node without it", req.URL.Hostname())
+	return fmt.Sprintf("the proxy is set in the environment: NO_PROXY=%s bypasses it", req.URL.Hostname())
 }
 
 // localHint returns what to do about an error whose cause is on this machine, or "".
@@ -290,19 +290,19 @@ func localHint(err error) string {
 	case errors.As(err, &proxy):
 		return proxy.hint
 	case errors.Is(err, http.ErrSchemeMismatch):
-		return "the node speaks http here: write http:// before its address"
+		return "the node serves plain http at this address: write http:// before its address"
 	case errors.As(err, &name) && name.IsNotFound:
-		return fmt.Sprintf("this machine does not know the name %s: is it right?", name.Name)
+		return fmt.Sprintf("cannot resolve the host name %s: is it correct?", name.Name)
 	case errors.As(err, &name):
-		return "this machine cannot look up names now: its DNS server does not answer, or is not set up"
+		return "cannot resolve host names: this machine's DNS server does not respond or is not configured"
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
-		return "the node may be well: this machine allows no more open files here (ulimit -n)"
+		return "the node may be healthy: this process has reached its limit of open files (ulimit -n)"
 	case errors.Is(err, syscall.ENETUNREACH), errors.Is(err, syscall.EHOSTUNREACH):
-		return "the node may be well: there is no way from this machine to its address. Is the network up, or a VPN missing?"
+		return "the node may be healthy: there is no route from this machine to its address. Is the network up, or a VPN missing?"
 	case errors.Is(err, syscall.EADDRNOTAVAIL), errors.Is(err, syscall.ENOBUFS):
-		return "the node may be well: this machine has no port or memory left for another connection"
+		return "the node may be healthy: this machine has no port or memory left for another connection"
 	case errors.Is(err, syscall.EACCES), errors.Is(err, syscall.EPERM):
-		return "the node may be well: this machine does not let the command connect. Look at its firewall, or the sandbox of the service"
+		return "the node may be healthy: this machine blocks the connection. Check its firewall, or the sandbox of the service"
 	}
 	return ""
 }

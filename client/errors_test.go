@@ -23,13 +23,13 @@ func TestHintNamesTheSide(t *testing.T) {
 		want  string
 	}{
 		{syscall.ECONNREFUSED, "is the node running"},
-		{syscall.EMFILE, "this machine allows no more open files"},
-		{syscall.ENETUNREACH, "no way from this machine"},
-		{syscall.EHOSTUNREACH, "no way from this machine"},
+		{syscall.EMFILE, "this process has reached its limit of open files"},
+		{syscall.ENETUNREACH, "no route from this machine"},
+		{syscall.EHOSTUNREACH, "no route from this machine"},
 		{syscall.EADDRNOTAVAIL, "this machine has no port"},
-		{syscall.EPERM, "this machine does not let the command connect"},
-		{&net.DNSError{Name: "node.example", IsNotFound: true}, "this machine does not know the name node.example"},
-		{&net.DNSError{Name: "node.example", IsTimeout: true}, "cannot look up names"},
+		{syscall.EPERM, "this machine blocks the connection"},
+		{&net.DNSError{Name: "node.example", IsNotFound: true}, "cannot resolve the host name node.example"},
+		{&net.DNSError{Name: "node.example", IsTimeout: true}, "cannot resolve host names"},
 	} {
 		err := c.connectionError(t.Context(), &url.Error{Op: "Get", Err: &net.OpError{Op: "dial", Err: test.cause}})
 		if hint := Hint(err); !errors.Is(err, ErrUnreachable) || !strings.Contains(hint, test.want) {
@@ -65,7 +65,7 @@ func TestMisspeltAddress(t *testing.T) {
 	defer node.Close()
 	for address, want := range map[string]string{
 		strings.Replace(node.URL, "http:", "https:", 1): "write http://",
-		node.URL + "/v1": "ends before /v1",
+		node.URL + "/v1": "without /v1",
 		node.URL:         "newer release",
 	} {
 		c, err := New(Config{URL: address})

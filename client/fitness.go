@@ -50,7 +50,7 @@ func standingOf(s Status) standing {
 }
 
 func notReady(why string) error {
-	return &Error{Status: http.StatusServiceUnavailable, Code: api.CodeNotReady, Message: why, Hint: "name more nodes of the cluster, or ask again later"}
+	return &Error{Status: http.StatusServiceUnavailable, Code: api.CodeNotReady, Message: why, Hint: "list more nodes of the cluster, or retry later"}
 }
 
 var errUnconfirmed = notReady("no other node answers, and it cannot confirm that it is up to date")
@@ -102,7 +102,7 @@ func (c *Client) vet(ctx context.Context, node int, since uint64, needs need) er
 	claim := ahead[len(ahead)-1]
 	lag := &Error{
 		Status: http.StatusServiceUnavailable, Code: api.CodeNotFresh, kind: behind,
-		Message: fmt.Sprintf("it is behind: it has block %d, and another node has %d", own.tip, claim), Hint: "abad status says why",
+		Message: fmt.Sprintf("it is behind: it has block %d, and another node has %d", own.tip, claim), Hint: "abad status shows why",
 	}
 	if err != nil {
 		return lag
@@ -147,7 +147,7 @@ func (c *Client) fit(ctx context.Context, heard []report, node int, needs need) 
 	case own.err != nil:
 		return own.err
 	case own.nodes == 0:
-		return c.each[node].protocol("its status is not that of a node")
+		return c.each[node].protocol("its status is not a valid node status")
 	}
 	if err := c.belongs(ctx, heard, node); err != nil {
 		return err
@@ -188,8 +188,8 @@ func (c *Client) belongs(ctx context.Context, heard []report, node int) error {
 	}
 	return &Error{
 		Status: http.StatusPreconditionFailed, Code: api.CodeOtherCluster,
-		Message: fmt.Sprintf("the addresses are not of one cluster: %s is in %s, and others are in %s", c.nodes.urls[node], own.Short(), rival.Short()),
-		Hint:    "name only nodes of your cluster; abad status shows that of an address",
+		Message: fmt.Sprintf("the addresses belong to different clusters: %s is in %s, and others are in %s", c.nodes.urls[node], own.Short(), rival.Short()),
+		Hint:    "list only nodes of your cluster; abad status shows the cluster of an address",
 	}
 }
 

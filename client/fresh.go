@@ -67,7 +67,7 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 		return context.Cause(ctx)
 	}
 	if needed > len(c.each) {
-		return notFresh("it takes %d nodes to confirm a read, and the client knows %d", needed, len(c.each))
+		return notFresh("confirming a read requires %d nodes, but the client knows %d", needed, len(c.each))
 	}
 	var asking sync.WaitGroup
 	defer asking.Wait()
@@ -125,7 +125,7 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 			idle = nil
 		}
 	}
-	return notFresh("it takes %d nodes that say the same to confirm a read, and those that answer differ", needed)
+	return notFresh("confirming a read requires %d matching responses, but the nodes that respond disagree", needed)
 }
 
 // mayWitness returns why the word of an address does not count: it is no node or follower, or of another cluster. Any status
@@ -142,7 +142,7 @@ func (c *Client) mayWitness(ctx context.Context, node int) (err error) {
 func notFresh(format string, args ...any) error {
 	return &Error{
 		Status: http.StatusServiceUnavailable, Code: api.CodeNotFresh, Message: fmt.Sprintf(format, args...),
-		Hint: "ask again, or name more nodes of the cluster",
+		Hint: "retry, or list more nodes of the cluster",
 	}
 }
 

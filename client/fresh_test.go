@@ -91,12 +91,12 @@ func TestFreshReadsBesideALiar(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		log := logOf(t, "a", "b", "c")
 		for name, liar := range map[string]http.HandlerFunc{
-			"hides the end": serving(t, logOf(t, "a"), 0),
-			"invents":       serving(t, logOf(t, "a", "x", "y", "z", "z"), 0),
-			"boasts":        replying(200, api.Status{Nodes: 4, Height: math.MaxUint64}),
-			"denies":        replying(404, api.Error{Error: "no", Code: api.CodeUncertified}),
-			"refuses":       replying(400, api.Error{Error: "no", Code: api.CodeUnknownParameter}),
-			"is silent":     silent,
+			"hides the end":                   serving(t, logOf(t, "a"), 0),
+			"invents":                         serving(t, logOf(t, "a", "x", "y", "z", "z"), 0),
+			"boasts":                          replying(200, api.Status{Nodes: 4, Height: math.MaxUint64}),
+			"denies":                          replying(404, api.Error{Error: "no", Code: api.CodeUncertified}),
+			"refuses":                         replying(400, api.Error{Error: "no", Code: api.CodeUnknownParameter}),
+			"is recovering and does not vote": silent,
 		} {
 			c := freshOf(t, liar, upToDate(t, log), upToDate(t, log), upToDate(t, log))
 			if height, err := c.Fresh(t.Context()); err != nil || height != 3 {

@@ -169,14 +169,14 @@ func TestHostilePages(t *testing.T) {
 		return saying(200, fmt.Sprintf(`{"values":[%s],"next":"%s","height":%d}`, strings.Join(list, ","), next, height))
 	}
 	for name, handler := range map[string]http.HandlerFunc{
-		"no progress":                page("1.2", 9),
-		"backwards":                  page("1.1", 9, "1.2"),
-		"before":                     page("1.2", 9, "1.1"),
-		"1.2 came where 1.1 was due": page("2.0", 9, "1.2", "1.4"),
-		"gap at start":               page("2.0", 9, "1.3"),
-		"mid-block":                  page("3.0", 9, "1.2", "2.1"),
-		"twice":                      page("2.0", 9, "1.2", "1.2"),
-		"bad next":                   page("x", 9, "1.2"),
+		"no progress":       page("1.2", 9),
+		"backwards":         page("1.1", 9, "1.2"),
+		"before":            page("1.2", 9, "1.1"),
+		"1.2, expected 1.1": page("2.0", 9, "1.2", "1.4"),
+		"gap at start":      page("2.0", 9, "1.3"),
+		"mid-block":         page("3.0", 9, "1.2", "2.1"),
+		"twice":             page("2.0", 9, "1.2", "1.2"),
+		"bad next":          page("x", 9, "1.2"),
 	} {
 		c := answering(t, handler)
 		var err error
@@ -216,12 +216,12 @@ func TestHostileStreams(t *testing.T) {
 		}
 	}
 	for name, handler := range map[string]http.HandlerFunc{
-		"has the type":               saying(200, event(1, 0)),
-		"invalid character":          streaming("event: value\ndata: <html>\n\n"),
-		"1.2 came where 1.1 was due": streaming(event(1, 0), event(1, 2)),
-		"1.0 came where 2.1 was due": streaming(event(2, 0), event(1, 0)),
-		"too large":                  streaming("data: ", strings.Repeat("x", client.MaxEvent), "\n\n"),
-		"cannot unmarshal":           streaming("event: value\ndata: {\"block\":\"1\"}\n\n"),
+		"has the type":      saying(200, event(1, 0)),
+		"invalid character": streaming("event: value\ndata: <html>\n\n"),
+		"1.2, expected 1.1": streaming(event(1, 0), event(1, 2)),
+		"1.0, expected 2.1": streaming(event(2, 0), event(1, 0)),
+		"too large":         streaming("data: ", strings.Repeat("x", client.MaxEvent), "\n\n"),
+		"cannot unmarshal":  streaming("event: value\ndata: {\"block\":\"1\"}\n\n"),
 	} {
 		c := answering(t, handler)
 		var err error

@@ -72,7 +72,7 @@ func (c *Client) awaitBirth(ctx context.Context) (birth, error) {
 			c.notify(Notice{URL: c.nodes.urls[node], Err: err, Waiting: true})
 		}
 		if ended := sleepJittered(ctx, pause); ended != nil {
-			return b, fmt.Errorf("%w, and last: %w", ended, err)
+			return b, fmt.Errorf("%w; last error: %w", ended, err)
 		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 // Errors of [Client.SealingKey]. Nothing was sealed or sent.
 var (
 	// ErrOldRules means that the cluster would take a sealed value for plain bytes, and never open it.
-	ErrOldRules = errors.New("this cluster opens no sealed values: its log has rules 0")
+	ErrOldRules = errors.New("this cluster does not support sealed values: its log uses protocol version 0")
 	// ErrNoKey means that the nodes' word is not enough to trust a key, or does not fit [Config].Key.
 	ErrNoKey = errors.New("no key to seal to")
 )
@@ -146,7 +146,7 @@ func (c *Client) settleKey(ctx context.Context, from *coin.PublicKey, rules bft.
 			return nil, err
 		}
 		if ended := sleepJittered(ctx, pause); ended != nil {
-			return nil, fmt.Errorf("%w, and last: %w", ended, err)
+			return nil, fmt.Errorf("%w; last error: %w", ended, err)
 		}
 	}
 }
@@ -222,9 +222,9 @@ func whyNoKey(heard []voice) error {
 		return heard[i].err
 	}
 	if first.among(heard) < len(heard) {
-		return fmt.Errorf("%w: the nodes do not have the same", ErrNoKey)
+		return fmt.Errorf("%w: the nodes report different keys", ErrNoKey)
 	}
-	return fmt.Errorf("%w: it takes the word of %d nodes, and the client has %d", ErrNoKey, first.quorum.Amplify(), len(heard))
+	return fmt.Errorf("%w: %d nodes must confirm it, but the client has %d", ErrNoKey, first.quorum.Amplify(), len(heard))
 }
 
 // voice is what a node says about the key.

@@ -64,7 +64,7 @@ func (c *Client) checkPage(from Position, p Page) error {
 		}
 	}
 	if p.Next.Before(at.next) || p.Next == from && !p.End() {
-		return c.protocol("the page from %s goes on at %s", from, p.Next)
+		return c.protocol("the page from %s continues at %s", from, p.Next)
 	}
 	return nil
 }
@@ -107,7 +107,7 @@ type seen struct {
 
 func (c *cursor) step(p Position) error {
 	if p != c.next && (p.Block <= c.next.Block || p.Index != 0) {
-		return fmt.Errorf("the value at %s came where %s was due", p, c.next)
+		return fmt.Errorf("received the value at %s, expected %s", p, c.next)
 	}
 	c.next = p.Next()
 	return nil

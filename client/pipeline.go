@@ -167,7 +167,7 @@ func (p *Pipeline) Next() (Answer, error) {
 	case err == io.EOF && p.out.allAnswered():
 		return Answer{}, io.EOF
 	case err == io.EOF:
-		return Answer{}, p.broken(node.protocol("the stream ended before its last answer"))
+		return Answer{}, p.broken(node.protocol("the stream ended before its last response"))
 	case err != nil && p.out.closed():
 		return Answer{}, ErrClosed
 	case errors.Is(err, io.ErrUnexpectedEOF) && p.ctx.Err() == nil:
@@ -179,7 +179,7 @@ func (p *Pipeline) Next() (Answer, error) {
 	}
 	id, ok := p.out.answered()
 	if !ok {
-		return Answer{}, p.broken(node.protocol("an answer to no value"))
+		return Answer{}, p.broken(node.protocol("a response that matches no submitted value"))
 	}
 	answer := node.answerTo(id, a, p.answers.came)
 	if answer.Err != nil && len(p.client.each) > 1 {
@@ -289,7 +289,7 @@ func (o *outflow) Read(p []byte) (int, error) {
 }
 
 // errLetGo means that the connection takes no more values. Next returns the reason.
-var errLetGo = errors.New("the connection takes no more values")
+var errLetGo = errors.New("the connection accepts no more values")
 
 // Close is called by package http when the request has ended.
 func (o *outflow) Close() error {

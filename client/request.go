@@ -75,9 +75,9 @@ func (c *Client) do(ctx context.Context, via *http.Client, req *http.Request, mo
 	case err != nil:
 		return nil, nil, c.connectionError(ctx, err)
 	case len(body) > most.bytes:
-		return nil, nil, c.protocol("the answer has more than %d bytes", most.bytes)
+		return nil, nil, c.protocol("the response exceeds %d bytes", most.bytes)
 	case bytes.Count(body, []byte{','}) > most.commas:
-		return nil, nil, c.protocol("the answer has too many elements")
+		return nil, nil, c.protocol("the response has too many elements")
 	}
 	return resp, body, nil
 }
@@ -88,7 +88,7 @@ func (c *Client) connectionError(ctx context.Context, err error) error {
 		return context.Cause(ctx)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		err = errors.New("it took too long")
+		err = errors.New("timed out")
 	}
 	return c.unreachable(err)
 }

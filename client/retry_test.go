@@ -108,7 +108,7 @@ func TestUnreachable(t *testing.T) {
 	if !errors.Is(err, client.ErrUnreachable) || !strings.Contains(err.Error(), addr) || errors.As(err, &u) {
 		t.Errorf("a value that was never sent: %v", err)
 	}
-	if client.Hint(err) != "is the node running, and is its address right?" {
+	if client.Hint(err) != "is the node running, and is its address correct?" {
 		t.Errorf("hint %q", client.Hint(err))
 	}
 	if _, err = c.Status(t.Context()); !errors.Is(err, client.ErrUnreachable) {

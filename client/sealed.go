@@ -19,7 +19,7 @@ var (
 	// ErrText means that a text is empty, or too large for any node once it is sealed.
 	ErrText = errors.New("this text cannot be sealed")
 	// ErrShut means that a sealed value is in the log, and that nobody will read it.
-	ErrShut = errors.New("the value is in the log, and stays shut")
+	ErrShut = errors.New("the value is in the log, but cannot be opened")
 )
 
 // maxSealings limits how often a text is sealed. Each further time takes a change of the key while the value is under way.
@@ -54,7 +54,7 @@ func checkText(text []byte) error {
 	case len(text) == 0:
 		return fmt.Errorf("%w: it is empty", ErrText)
 	case size > batch.MaxPayload:
-		return fmt.Errorf("%w: its %d bytes are %d once padded and sealed, and no node takes more than %d", ErrText, len(text), size, batch.MaxPayload)
+		return fmt.Errorf("%w: its %d bytes are %d once padded and sealed, and no node accepts more than %d", ErrText, len(text), size, batch.MaxPayload)
 	}
 	return nil
 }
@@ -156,7 +156,7 @@ func (c *Client) learnFate(ctx context.Context, key *coin.PublicKey, l *letter) 
 		// On a node's word alone, a text that everybody has read could get into the log again.
 		then, err := c.keyAt(ctx, key, l.value, Position{Block: l.Receipt.Block, Index: l.Receipt.Index})
 		if err != nil {
-			return &Unsettled{ID: l.ID, Err: fmt.Errorf("a node says that it stays shut, and that is not proved: %w", err)}
+			return &Unsettled{ID: l.ID, Err: fmt.Errorf("a node reports that it cannot be opened, but does not prove it: %w", err)}
 		}
 		if l.again = !sameKey(then, key); l.again {
 			c.sealing.replace(key, then)
@@ -210,7 +210,7 @@ func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value, 
 			return nil, err
 		}
 		if ended := sleepJittered(ctx, pause); ended != nil {
-			return nil, fmt.Errorf("%w, and last: %w", ended, err)
+			return nil, fmt.Errorf("%w; last error: %w", ended, err)
 		}
 	}
 }

@@ -36,7 +36,7 @@ const (
 )
 
 // errPending means that the value is not in a block yet.
-var errPending = errors.New("the value is in no block yet")
+var errPending = errors.New("the value is not in a block yet")
 
 // Submit puts a value into the log under a new id, and waits until it is there. It retries under that id until ctx
 // ends. See the package comment for the meaning of the errors. payload must not change
@@ -193,7 +193,7 @@ func (c *Client) submitOrdered(ctx context.Context, values []batch.Value, wait t
 		case err != nil && ctx.Err() == nil && attempt.Err() != nil:
 			return answers, errPending
 		case err != nil:
-			return answers, c.connectionError(ctx, fmt.Errorf("the answers broke off: %w", err))
+			return answers, c.connectionError(ctx, fmt.Errorf("the response stream was interrupted: %w", err))
 		case a.Kind == api.Ended:
 			return answers, c.streamRefusal(a)
 		case a.Kind != api.Alive:

@@ -317,7 +317,7 @@ func find[T any](ctx context.Context, c *Client, ask func(context.Context, *Clie
 	}
 	return document, &Error{
 		Status: http.StatusServiceUnavailable, Code: api.CodeUnsure,
-		Message: fmt.Sprintf("the value may be in the log: it takes %d nodes to deny that, and %d did", needed, denials),
-		Hint:    "ask again later, or name more nodes of the cluster",
+		Message: fmt.Sprintf("the value may be in the log: %d nodes must confirm its absence, but only %d did", needed, denials),
+		Hint:    "retry later, or list more nodes of the cluster",
 	}
 }

@@ -25,7 +25,7 @@ func (c *Client) Find(ctx context.Context, id batch.ValueID) (api.Value, error) 
 	v, err := find(ctx, c, func(ctx context.Context, node *Client) (api.Value, error) {
 		v, err := node.stateOf(ctx, id)
 		if err == nil && v.State != api.Decided && len(c.each) > 1 {
-			pending, err = &v, &Error{Status: http.StatusNotFound, Message: "the value is in no block"}
+			pending, err = &v, &Error{Status: http.StatusNotFound, Message: "the value is not in any block"}
 		}
 		return v, err
 	})
@@ -140,7 +140,7 @@ func (c *Client) checkText(p api.Proof, shown Entry) error {
 	opening, _ := hex.DecodeString(shown.Opening) // what is left of a bad one does not hold
 	text, err := proof.CheckText(c.trusted(), p, opening)
 	if err == nil && !bytes.Equal(text, shown.Text) {
-		err = c.protocol("another text than that of sealed value %s", p.ID)
+		err = c.protocol("the text does not match sealed value %s", p.ID)
 	}
 	return err
 }

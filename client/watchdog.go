@@ -30,7 +30,7 @@ func withIdling(ctx context.Context, limit time.Duration) context.Context {
 type stalled time.Duration
 
 func (s stalled) Error() string {
-	return fmt.Sprintf("nothing came for %s", time.Duration(s).Round(100*time.Millisecond))
+	return fmt.Sprintf("no data received for %s", time.Duration(s).Round(100*time.Millisecond))
 }
 
 // watchdog is the body of an answer. It ends a request that hangs at any point from the dial to the last byte. Only the time
