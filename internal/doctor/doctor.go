@@ -98,13 +98,13 @@ func (e *examination) secrets() {
 		}
 		bad = true
 		if f.name == "." {
-			e.fail("secrets", "chmod go-w "+text.Word(e.Dir), "%s can be changed by others (mode %04o): they could replace the keys", e.Dir, mode)
+			e.fail("secrets", "chmod go-w "+text.Word(e.Dir), "%s is writable by other users (mode %04o): they could replace the keys", e.Dir, mode)
 		} else {
-			e.fail("secrets", "chmod go= "+text.Word(path), "%s is open to others (mode %04o)", path, mode)
+			e.fail("secrets", "chmod go= "+text.Word(path), "%s is accessible to other users (mode %04o)", path, mode)
 		}
 	}
 	if !bad && there {
-		e.ok("secrets", "the keys and the store are open to their owner alone")
+		e.ok("secrets", "the keys and the store are accessible only to their owner")
 	}
 }
 
@@ -116,17 +116,17 @@ func (e *examination) files() bool {
 		return false
 	}
 	if err != nil {
-		do := "name the directory from which abad start runs the node; if a file in it is damaged, restore it from your copy of the home"
+		do := "specify the directory from which abad start runs the node; if a file in it is damaged, restore it from your copy of the home"
 		if _, newer := errors.AsType[*release.NewerError](err); newer {
-			do = "abad version says which release this is"
+			do = "abad version shows which release this is"
 		}
 		e.fail("home", do, "%v", err)
 		return false
 	}
 	e.home = h
-	e.ok("home", "node %d of %d, %v; node.key and coin.key fit the roster", h.Self, len(h.Roster.Nodes), h.Roster)
+	e.ok("home", "node %d of %d, %v; node.key and coin.key match the membership file", h.Self, len(h.Roster.Nodes), h.Roster)
 	if _, err := os.Stat(h.Data()); errors.Is(err, fs.ErrNotExist) && h.First {
-		e.ok("home", "the first start will make the store's directory")
+		e.ok("home", "the first start will create the store's directory")
 	} else if err != nil {
 		e.fail("home", "mkdir -m 700 "+text.Word(h.Data()), "the store's directory is missing: %v", err)
 	}
@@ -144,23 +144,23 @@ func (e *examination) access() {
 		e.fail("api", do, "%v", err)
 	}
 	if _, err := home.ReadTokens(a.Tokens); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		broken(err, "mend it, or take it from your copy of the home")
+		broken(err, "fix it, or restore it from your copy of the home")
 	}
 	if a.Certificate == "" {
 		return
 	}
 	c, err := access.LoadCertificate(a.Certificate, a.Key)
 	if err != nil {
-		broken(err, "abad access --home "+text.Word(e.Dir)+" makes a new one; get one of your own from where it came")
+		broken(err, "abad access --home "+text.Word(e.Dir)+" generates a new one; if you supplied your own, get it again from its issuer")
 		return
 	}
-	e.ok("api", "its certificate is good until %s", c.Leaf.NotAfter.UTC().Format(time.DateOnly))
+	e.ok("api", "its TLS certificate is valid until %s", c.Leaf.NotAfter.UTC().Format(time.DateOnly))
 }
 
 // store reads the whole store if no process uses it.
 func (e *examination) store() {
 	if e.running || e.locked {
-		e.ok("store", "the node uses it, scrubs it and repairs what it finds; abad inspect reads all of it while the node is stopped")
+		e.ok("store", "in use by the node, which scrubs and repairs it; abad inspect checks all of it while the node is stopped")
 		return
 	}
 	found, do, err := e.Store(e.home)

@@ -11,9 +11,9 @@ import (
 // that runs can tell of them.
 func (e *examination) follower(ctx context.Context) Report {
 	if conf, err := home.ReadConfig(e.Dir); err != nil {
-		e.fail("home", "mend it, or move it away: abad follow writes a new one", "%v", err)
+		e.fail("home", "fix it, or move it away: abad follow writes a new one", "%v", err)
 	} else {
-		e.ok("home", "that of a follower: it has no keys of a member")
+		e.ok("home", "a follower's home: it has no member keys")
 		e.home = &home.Home{Dir: e.Dir, Self: -1, Config: conf}
 		_, err := os.Stat(e.home.Data())
 		e.home.First = err != nil
@@ -25,7 +25,7 @@ func (e *examination) follower(ctx context.Context) Report {
 		if p.Up {
 			e.ok("peers", "%s has block %d", p.Addr, p.Height)
 		} else {
-			e.warn("peers", "see AbadFollowerSourceDown in docs/runbook.md", "%s is of no use: %q", p.Addr, p.Error)
+			e.warn("peers", "see AbadFollowerSourceDown in docs/runbook.md", "%s is unusable: %q", p.Addr, p.Error)
 		}
 	}
 	e.clock()

@@ -34,7 +34,7 @@ func (e *examination) clock() {
 	skew := time.Duration(e.status.Skew * float64(time.Second)).Round(time.Second)
 	switch {
 	case now.Year() < 2025:
-		e.warn("clock", do, "it says %s", now.Format(time.RFC3339))
+		e.warn("clock", do, "the system time is %s", now.Format(time.RFC3339))
 	case skew != 0:
 		e.warn("clock", do, "it is %v ahead of the other nodes' clocks", skew)
 	default:
@@ -48,8 +48,8 @@ func (e *examination) buffers() {
 	case err != nil:
 		e.warn("buffers", "", "the sizes of UDP buffers are unknown: %v", err)
 	case min(receive, send) < wanted:
-		e.warn("buffers", fmt.Sprintf("sysctl -w net.core.rmem_max=%d net.core.wmem_max=%d, and in /etc/sysctl.d for ever", wanted, wanted),
-			"UDP buffers of %d KiB in and %d KiB out, and %d KiB are wanted: packets get lost under load", receive>>10, send>>10, wanted>>10)
+		e.warn("buffers", fmt.Sprintf("sysctl -w net.core.rmem_max=%d net.core.wmem_max=%d, and add them to /etc/sysctl.d to persist", wanted, wanted),
+			"UDP buffers of %d KiB in and %d KiB out, below the recommended %d KiB: packets get lost under load", receive>>10, send>>10, wanted>>10)
 	default:
 		e.ok("buffers", "UDP buffers of %d KiB in and %d KiB out", receive>>10, send>>10)
 	}
@@ -59,9 +59,9 @@ func (e *examination) descriptors() {
 	limit := system.OpenFiles()
 	if limit < manyFiles {
 		e.warn("limits", fmt.Sprintf("LimitNOFILE=%d in the unit, or ulimit -n %d", manyFiles, manyFiles),
-			"%d files may be open at once: many clients at once will be refused", limit)
+			"the open file limit is %d: many concurrent clients will be refused", limit)
 	} else if limit < math.MaxUint64 {
-		e.ok("limits", "%d files may be open at once", limit)
+		e.ok("limits", "the open file limit is %d", limit)
 	}
 }
 
@@ -76,20 +76,20 @@ func (e *examination) disk() {
 	took, err := timeSync(dir)
 	switch {
 	case err != nil:
-		e.fail("disk", "run the doctor as the user of the node, and look at the mount", "cannot write there: %v", err)
+		e.fail("disk", "run abad doctor as the node's user, and check the mount", "cannot write there: %v", err)
 	case took > slowSync:
-		e.warn("disk", "put the store on an SSD of its own; every vote waits for a sync", "a sync takes %v", took.Round(10*time.Microsecond))
+		e.warn("disk", "put the store on a dedicated SSD; every vote waits for an fsync", "an fsync takes %v", took.Round(10*time.Microsecond))
 	default:
-		e.ok("disk", "a sync takes %v", took.Round(10*time.Microsecond))
+		e.ok("disk", "an fsync takes %v", took.Round(10*time.Microsecond))
 	}
 	free, err := system.FreeSpace(dir)
 	switch {
 	case err != nil:
 		e.warn("disk", "", "the free space is unknown: %v", err)
 	case free < leastFree:
-		e.fail("disk", "make room, or set retain in config.toml", "%d MiB are free: the node does not vote below %d", free>>20, leastFree>>20)
+		e.fail("disk", "free up disk space, or set retain in config.toml", "%d MiB are free: the node does not vote below %d", free>>20, leastFree>>20)
 	case free < littleFree:
-		e.warn("disk", "make room, or set retain in config.toml", "%d MiB are free", free>>20)
+		e.warn("disk", "free up disk space, or set retain in config.toml", "%d MiB are free", free>>20)
 	case free < math.MaxUint64:
 		e.ok("disk", "%d GiB are free", free>>30)
 	}

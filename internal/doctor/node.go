@@ -24,7 +24,7 @@ const patience = 6 * time.Second
 func (e *examination) askNode(ctx context.Context) {
 	api, err := e.Client(e.home)
 	if err != nil {
-		e.fail("node", "mend api in config.toml", "%v", err)
+		e.fail("node", "fix api in config.toml", "%v", err)
 		return
 	}
 	defer api.Close()
@@ -35,13 +35,13 @@ func (e *examination) askNode(ctx context.Context) {
 	switch {
 	case errors.As(err, &refused) && (refused.Status == http.StatusUnauthorized || refused.Status == http.StatusForbidden):
 		e.locked = true
-		e.warn("node", "give a token of role read: ABAD_TOKEN=... or --token; abad token new makes one", "its API answers and wants a token")
+		e.warn("node", "supply a token with role read: ABAD_TOKEN=... or --token; abad token new creates one", "its API responds and requires a token")
 	case errors.Is(err, syscall.ECONNREFUSED):
-		e.ok("node", "it does not run")
+		e.ok("node", "it is not running")
 	case err != nil:
-		e.fail("node", "is something else at the address in api of config.toml?", "no status from %s: %v", e.home.Config.API, err)
+		e.fail("node", "is another service listening on the api address of config.toml?", "no status from %s: %v", e.home.Config.API, err)
 	case e.home.Self >= 0 && st.Cluster != e.home.Roster.Cluster || st.Node != e.home.Self:
-		e.fail("node", "change api in config.toml, or stop who has it", "node %d of cluster %s answers at %s", st.Node, st.Cluster.Short(), e.home.Config.API)
+		e.fail("node", "change api in config.toml, or stop the process that uses the address", "node %d of cluster %s answers at %s", st.Node, st.Cluster.Short(), e.home.Config.API)
 	default:
 		e.running, e.status = true, st
 		e.state()
@@ -54,7 +54,7 @@ func (e *examination) state() {
 	why := strings.Join(st.Unready, "; ")
 	switch {
 	case st.Ready:
-		e.ok("node", "it runs and is ready: height %d, since %s", st.Height, st.Started.UTC().Format(time.RFC3339))
+		e.ok("node", "it is running and ready: height %d, since %s", st.Height, st.Started.UTC().Format(time.RFC3339))
 	case st.Halted != "":
 		e.fail("node", "see AbadHalted in docs/runbook.md", "it is not ready: %s", why)
 	case st.Node < 0:
@@ -62,9 +62,9 @@ func (e *examination) state() {
 	case st.Stuck:
 		e.fail("node", "run abad reopen", "it is not ready: %s", why)
 	case st.Silent > 0 || st.Behind > 0:
-		e.warn("node", "wait: it comes back by itself while the cluster decides; see docs/recovery.md", "it is not ready: %s", why)
+		e.warn("node", "wait: it recovers automatically while the cluster makes progress; see docs/recovery.md", "it is not ready: %s", why)
 	default:
-		e.fail("node", fmt.Sprintf("bring peers back until %d nodes see each other", st.Nodes-st.Faulty),
+		e.fail("node", fmt.Sprintf("bring peers back until %d nodes are connected to each other", st.Nodes-st.Faulty),
 			"it is not ready: %s", why)
 	}
 }
@@ -100,11 +100,11 @@ func (e *examination) bind(name, key string, err error) {
 	case held && (e.running || e.locked):
 		e.ok("ports", "%s is held by this node", name)
 	case held:
-		e.fail("ports", fmt.Sprintf("change %s in config.toml, or stop who has it (ss -lunpt names it)", key), "%s is in use, and not by this node", name)
+		e.fail("ports", fmt.Sprintf("change %s in config.toml, or stop the process that uses it (ss -lunpt shows which)", key), "%s is in use by another process", name)
 	case err != nil:
-		e.fail("ports", fmt.Sprintf("change %s in config.toml", key), "%s cannot be had: %v", name, err)
+		e.fail("ports", fmt.Sprintf("change %s in config.toml", key), "cannot bind %s: %v", name, err)
 	case e.running:
-		e.fail("ports", fmt.Sprintf("restart the node: %s in config.toml has changed since it started", key), "%s is free although the node runs", name)
+		e.fail("ports", fmt.Sprintf("restart the node: %s in config.toml has changed since it started", key), "%s is free although the node is running", name)
 	default:
 		e.ok("ports", "%s is free", name)
 	}
@@ -117,7 +117,7 @@ func (e *examination) peers(ctx context.Context) {
 	case e.running:
 		e.links()
 	case e.bound:
-		e.warn("peers", "stop it first", "not looked at: a process holds this node's UDP port, and may be using its key")
+		e.warn("peers", "stop it first", "not checked: a process holds this node's UDP port, and may be using its key")
 	default:
 		e.probeAll(ctx)
 	}
@@ -127,11 +127,11 @@ func (e *examination) links() {
 	for _, p := range e.status.Peers {
 		switch {
 		case !p.Up && p.Error != "":
-			e.warn("peers", e.wayTo(p.Node), "no link to node %d at %s: %q", p.Node, p.Addr, p.Error)
+			e.warn("peers", e.wayTo(p.Node), "no connection to node %d at %s: %q", p.Node, p.Addr, p.Error)
 		case !p.Up:
-			e.warn("peers", e.wayTo(p.Node), "no link to node %d at %s", p.Node, p.Addr)
+			e.warn("peers", e.wayTo(p.Node), "no connection to node %d at %s", p.Node, p.Addr)
 		case p.Faults > 0:
-			e.warn("peers", "ask its operator; its messages are in this node's log", "node %d sent %d messages that no correct node sends", p.Node, p.Faults)
+			e.warn("peers", "contact its operator; the messages are in this node's log", "node %d sent %d messages that violate the protocol", p.Node, p.Faults)
 		default:
 			e.ok("peers", "node %d at %s: %s, height %d, %.1f ms", p.Node, p.Addr, net.WireFormat, p.Height, p.RTT)
 		}
@@ -143,12 +143,12 @@ func (e *examination) wayTo(peer bft.ID) string {
 	if peer < e.home.Self {
 		return "this node dials it: " + e.seek(peer)
 	}
-	return fmt.Sprintf("it dials this node: does it run, is this node's address right in cluster.toml there, and is UDP port %s open here?", port(e.home.Config.Listen))
+	return fmt.Sprintf("it dials this node: is it running, is this node's address correct in cluster.toml there, and is UDP port %s open here?", port(e.home.Config.Listen))
 }
 
 // seek says what to check if a peer does not answer.
 func (e *examination) seek(peer bft.ID) string {
-	return fmt.Sprintf("does it run, is its address right in cluster.toml here, and is UDP port %s open there?", port(e.home.Roster.Nodes[peer].Addr))
+	return fmt.Sprintf("is it running, is its address correct in cluster.toml here, and is UDP port %s open there?", port(e.home.Roster.Nodes[peer].Addr))
 }
 
 func port(addr string) string {
@@ -172,7 +172,7 @@ func (e *examination) probeAll(ctx context.Context) {
 	probing.Wait()
 	silent := func(r Report) bool { return r.Count(Warn) == len(r) }
 	if e.home.First && !slices.ContainsFunc(found, func(r Report) bool { return !silent(r) }) {
-		e.ok("peers", "none of the %d others answers: they may not have started yet either", len(found)-1)
+		e.ok("peers", "none of the %d peers responds: they may not have started yet either", len(found)-1)
 		return
 	}
 	for _, r := range found {
@@ -185,12 +185,12 @@ func (e *examination) probe(ctx context.Context, conf net.Config, id bft.ID, r *
 	addr := conf.Peers[id].Addr
 	switch {
 	case errors.Is(err, net.ErrOtherWire):
-		r.fail("peers", "run releases that understand each other on all nodes", "node %d at %s: %v", id, addr, err)
+		r.fail("peers", "run compatible releases on all nodes", "node %d at %s: %v", id, addr, err)
 	case errors.Is(err, context.DeadlineExceeded):
-		r.warn("peers", e.seek(id), "node %d at %s: nothing answers", id, addr)
+		r.warn("peers", e.seek(id), "node %d at %s: no response", id, addr)
 	case err != nil:
 		r.warn("peers", e.seek(id), "node %d at %s: %v", id, addr, err)
 	default:
-		r.ok("peers", "node %d at %s: %s, its key, %.1f ms to shake hands", id, addr, net.WireFormat, float64(took.Microseconds())/1000)
+		r.ok("peers", "node %d at %s: %s, key verified, handshake in %.1f ms", id, addr, net.WireFormat, float64(took.Microseconds())/1000)
 	}
 }

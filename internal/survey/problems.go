@@ -67,9 +67,9 @@ func (s *Survey) barriers() (list []Problem) {
 		at[reason] = append(at[reason], a.who())
 	}
 	for _, reason := range reasons {
-		text := "%s answers, and says nothing to this command: %s"
+		text := "%s responds, but denies access: %s"
 		if len(at[reason]) > 1 {
-			text = "%s answer, and say nothing to this command: %s"
+			text = "%s respond, but deny access: %s"
 		}
 		list = append(list, Problem{nil, fmt.Sprintf(text, strings.Join(at[reason], ", "), reason)})
 	}
@@ -126,7 +126,7 @@ func (s *Survey) fork() []Problem {
 			first = i
 		case h != s.Hashes[first]:
 			return []Problem{{nodes(s.Answers[first].Node, s.Answers[i].Node), fmt.Sprintf(
-				"two logs: block %d is %s at node %d and %s at node %d; more than f nodes are faulty, or one of these two lies",
+				"fork detected: block %d is %s at node %d and %s at node %d; more than f nodes are faulty, or one of these two reports a false hash",
 				s.Common, s.Hashes[first].Short(), s.Answers[first].Node, h.Short(), s.Answers[i].Node)}}
 		}
 	}
@@ -181,9 +181,9 @@ func (s *Survey) unheard(a Answer) string {
 	case of == 0:
 		return text
 	case up > 0:
-		return text + fmt.Sprintf(" (%d of %d nodes have a link to it: only its API is out of reach, or it has just gone)", up, of)
+		return text + fmt.Sprintf(" (%d of %d nodes are connected to it: only its API is unreachable, or it has just gone down)", up, of)
 	}
-	return text + ", and no node has a link to it"
+	return text + ", and no node is connected to it"
 }
 
 // linksTo counts the answering nodes that have a link to this node.
@@ -218,7 +218,7 @@ func (s *Survey) missing() (list []Problem) {
 	for n := range s.Nodes() {
 		asked := slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Node == n })
 		if up, of := s.linksTo(n); !asked && of > 0 && up == 0 {
-			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d was not asked, and no node has a link to it", n)})
+			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d was not queried, and no node is connected to it", n)})
 		}
 	}
 	if len(list) <= s.nameless() {
@@ -242,9 +242,9 @@ func (s *Survey) liars() (list []Problem) {
 		switch {
 		case len(by) == 0:
 		case len(by) > faulty:
-			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d sent what no correct node sends: %s counted %d such messages", n, nodeList(by), count)})
+			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d violated the protocol: %s counted %d invalid messages", n, nodeList(by), count)})
 		default:
-			list = append(list, Problem{append(nodes(n), by...), fmt.Sprintf("node %d sent what no correct node sends, or who says so lies: %s counted %d such messages", n, nodeList(by), count)})
+			list = append(list, Problem{append(nodes(n), by...), fmt.Sprintf("node %d violated the protocol, or is falsely accused: %s counted %d invalid messages", n, nodeList(by), count)})
 		}
 	}
 	return list
@@ -264,7 +264,7 @@ func (s *Survey) unwell(st api.Status) (list []Problem) {
 		}
 	}
 	if i := st.Integrity; i != nil && i.Corrupt > 0 {
-		say("has %d corrupt records, and no good copy so far: blocks %v", i.Corrupt, i.Blocks[:min(len(i.Blocks), 10)])
+		say("has %d corrupt records, and no intact copy so far: blocks %v", i.Corrupt, i.Blocks[:min(len(i.Blocks), 10)])
 	}
 	if st.Height > st.Certified+MaxUncertified {
 		say("has %d blocks without a certificate", st.Height-st.Certified)
@@ -300,7 +300,7 @@ func (s *Survey) links() (list []Problem) {
 			if !ok1 || !ok2 || there.Up && back.Up {
 				continue
 			}
-			text := fmt.Sprintf("no link between nodes %d and %d", a.Node, b.Node)
+			text := fmt.Sprintf("no connection between nodes %d and %d", a.Node, b.Node)
 			if why := cmp.Or(there.Error, back.Error); why != "" {
 				text += fmt.Sprintf(": %q", why)
 			}

@@ -81,7 +81,7 @@ func (s *Survey) fillIndexes() {
 }
 
 // ErrStranger says that the address of a node belongs to another one.
-var ErrStranger = errors.New("another node answers there")
+var ErrStranger = errors.New("a different node responds at that address")
 
 // Check compares who answers with who is expected. The error is an [ErrStranger].
 func (t Target) Check(st api.Status) error {
@@ -116,9 +116,9 @@ func ask(ctx context.Context, t Target) Answer {
 	case t.Check(status) != nil:
 		a.Err = t.Check(status)
 	case status.Node == -1:
-		a.Err = errors.New("it is a read-only follower, and no node of the cluster")
+		a.Err = errors.New("it is a read-only follower, not a node of the cluster")
 	case !plausible(status):
-		a.Err = errors.New("its status makes no sense: node, number of nodes and peers do not fit")
+		a.Err = errors.New("its status is inconsistent: node, number of nodes and peers do not match")
 	default:
 		a.Node, a.Status = int(status.Node), status
 	}

@@ -57,13 +57,13 @@ func TestProblems(t *testing.T) {
 		verdict string
 	}{
 		{"healthy", func(s *Survey) {}, "", 0, "healthy: 1 more node may fail"},
-		{"one down", func(s *Survey) { s.silence(3) }, "node 3 does not answer: no answer, and no node has a link to it", 1, "degraded, 1 problem: no further node may fail"},
-		{"two down", func(s *Survey) { s.silence(3); s.silence(1) }, "node 1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are bad, and the cluster survives 1"},
-		{"API away", func(s *Survey) { s.Answers[2].Err = errors.New("x") }, "node 2 does not answer: x (3 of 3 nodes have a link to it: only its API", 1, "degraded, 1 problem: no further node may fail"},
+		{"one down", func(s *Survey) { s.silence(3) }, "node 3 does not answer: no answer, and no node is connected to it", 1, "degraded, 1 problem: no further node may fail"},
+		{"two down", func(s *Survey) { s.silence(3); s.silence(1) }, "node 1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are unhealthy, and the cluster tolerates 1"},
+		{"API away", func(s *Survey) { s.Answers[2].Err = errors.New("x") }, "node 2 does not answer: x (3 of 3 nodes are connected to it: only its API", 1, "degraded, 1 problem: no further node may fail"},
 		{"cut link", func(s *Survey) {
 			s.setPeer(0, 2, func(p *api.Peer) { p.Up, p.Error = false, "time\nout" })
-		}, `no link between nodes 0 and 2: "time\nout"`, 1, "degraded, 1 problem: 1 more node may fail"},
-		{"fork", func(s *Survey) { s.Hashes[2] = bft.Hash{8} }, "two logs: block 7 is 09000000 at node 0 and 08000000 at node 2", 1, "degraded, 1 problem: 1 more node may fail"},
+		}, `no connection between nodes 0 and 2: "time\nout"`, 1, "degraded, 1 problem: 1 more node may fail"},
+		{"fork", func(s *Survey) { s.Hashes[2] = bft.Hash{8} }, "fork detected: block 7 is 09000000 at node 0 and 08000000 at node 2", 1, "degraded, 1 problem: 1 more node may fail"},
 		{"other cluster", func(s *Survey) { s.Answers[3].Status.Cluster = bft.Hash{2} }, "http://node3 is in cluster 02000000, and http://node0 in 01000000", 1, ""},
 		{"other era", func(s *Survey) { s.Answers[3].Status.Era = 2 }, "node 3 is in era 2, and node 0 in 1", 1, ""},
 		{"twice", func(s *Survey) { s.Answers[3] = s.Answers[0] }, "node 0 answers twice", 1, ""},
@@ -74,40 +74,40 @@ func TestProblems(t *testing.T) {
 			for i := range 2 {
 				s.Answers[i].Status.Ready, s.Answers[i].Status.Silent, s.Answers[i].Status.Stuck = false, 12, true
 			}
-		}, "node 0 is not ready", 2, "broken, 2 problems: 2 of 4 nodes are bad, and the cluster survives 1"},
+		}, "node 0 is not ready", 2, "broken, 2 problems: 2 of 4 nodes are unhealthy, and the cluster tolerates 1"},
 		{"uncertified", func(s *Survey) { s.Answers[0].Status.Height += MaxUncertified + 1 }, "node 0 has 129 blocks without a certificate", 1, ""},
 		{"uncertified at the limit", func(s *Survey) { s.Answers[0].Status.Height += MaxUncertified }, "", 0, ""},
 		{"liar seen by f+1", func(s *Survey) {
 			for _, by := range []int{0, 2} {
 				s.setPeer(by, 3, func(p *api.Peer) { p.Faults = 5 })
 			}
-		}, "node 3 sent what no correct node sends: nodes 0, 2 counted 10 such messages", 1, "degraded, 1 problem: no further node may fail"},
+		}, "node 3 violated the protocol: nodes 0, 2 counted 10 invalid messages", 1, "degraded, 1 problem: no further node may fail"},
 		{"liar seen by f", func(s *Survey) {
 			s.setPeer(0, 3, func(p *api.Peer) { p.Faults = 5 })
-		}, "node 3 sent what no correct node sends, or who says so lies: node 0 counted 5 such messages", 1, "degraded, 1 problem: 1 more node may fail"},
+		}, "node 3 violated the protocol, or is falsely accused: node 0 counted 5 invalid messages", 1, "degraded, 1 problem: 1 more node may fail"},
 		{"not asked and gone", func(s *Survey) {
 			s.silence(3)
 			s.Answers, s.Hashes = s.Answers[:3], s.Hashes[:3]
-		}, "node 3 was not asked, and no node has a link to it", 1, "degraded, 1 problem: no further node may fail"},
+		}, "node 3 was not queried, and no node is connected to it", 1, "degraded, 1 problem: no further node may fail"},
 		{"not asked and there", func(s *Survey) { s.Answers, s.Hashes = s.Answers[:3], s.Hashes[:3] }, "", 0, "healthy: 1 more node may fail"},
 		{"two down by URLs", func(s *Survey) {
 			s.silence(3)
 			s.silence(1)
 			s.Answers[1].Node, s.Answers[3].Node = -1, -1
 			s.fillIndexes()
-		}, "node 1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are bad, and the cluster survives 1"},
+		}, "node 1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are unhealthy, and the cluster tolerates 1"},
 		{"two down by URLs in no order", func(s *Survey) {
 			s.silence(3)
 			s.silence(1)
 			s.Answers[1].Node, s.Answers[3].Node = -1, -1
 			s.Answers[0], s.Answers[2] = s.Answers[2], s.Answers[0]
 			s.fillIndexes()
-		}, "http://node1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are bad, and the cluster survives 1"},
+		}, "http://node1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are unhealthy, and the cluster tolerates 1"},
 		{"the others are short of them", func(s *Survey) {
 			s.silence(3)
 			s.silence(1)
 			s.Answers[0].Status.Ready, s.Answers[2].Status.Ready = false, false
-		}, "node 1 does not answer", 4, "broken, 4 problems: 2 of 4 nodes are bad, and the cluster survives 1"},
+		}, "node 1 does not answer", 4, "broken, 4 problems: 2 of 4 nodes are unhealthy, and the cluster tolerates 1"},
 		{"cut off", func(s *Survey) {
 			for i := range 3 {
 				s.setPeer(i, 3, func(p *api.Peer) { p.Up = false })
@@ -116,21 +116,21 @@ func TestProblems(t *testing.T) {
 			s.Answers[3].Status.Ready = false
 		}, "node 3 is not ready", 4, "degraded, 4 problems: no further node may fail"},
 		{"no token", func(s *Survey) {
-			s.Answers[2].Err = &client.Error{Status: 401, Message: "a token is needed here"}
-		}, "node 2 answers, and says nothing to this command", 1, "not all known, as 1 of 4 nodes did not let this command in: 1 more node may fail"},
+			s.Answers[2].Err = &client.Error{Status: 401, Message: "a token is required"}
+		}, "node 2 responds, but denies access", 1, "partly unknown: 1 of 4 nodes denied access: 1 more node may fail"},
 		{"no tokens", func(s *Survey) {
 			for i := range s.Answers {
-				s.Answers[i].Err = &client.Error{Status: 401, Message: "a token is needed here"}
+				s.Answers[i].Err = &client.Error{Status: 401, Message: "a token is required"}
 			}
-		}, "node 0, node 1, node 2, node 3 answer, and say nothing to this command: ", 1, "not known: no node lets this command in"},
+		}, "node 0, node 1, node 2, node 3 respond, but deny access: ", 1, "unknown: all nodes deny access"},
 		{"no tokens at two", func(s *Survey) {
 			for i := range 2 {
-				s.Answers[i].Err = &client.Error{Status: 401, Message: "a token is needed here"}
+				s.Answers[i].Err = &client.Error{Status: 401, Message: "a token is required"}
 			}
-		}, "node 0, node 1 answer", 1, "not all known, as 2 of 4 nodes did not let this command in: 1 more node may fail"},
+		}, "node 0, node 1 respond", 1, "partly unknown: 2 of 4 nodes denied access: 1 more node may fail"},
 		{"no trust", func(s *Survey) {
 			s.Answers[2].Err = fmt.Errorf("get: %w", &tls.CertificateVerificationError{Err: errors.New("x")})
-		}, "node 2 answers, and says nothing to this command: x", 1, "not all known, as 1 of 4 nodes did not let this command in: 1 more node may fail"},
+		}, "node 2 responds, but denies access: x", 1, "partly unknown: 1 of 4 nodes denied access: 1 more node may fail"},
 		{"busy", func(s *Survey) {
 			s.Answers[2].Err = &client.Error{Status: 429, Message: "busy"}
 		}, "node 2 answers with an error", 1, "degraded, 1 problem: no further node may fail"},

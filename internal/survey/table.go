@@ -34,7 +34,7 @@ func (s *Survey) row(a Answer) Row {
 	}
 	r.Sees = s.Sees(a)
 	if a.Barred() {
-		r.State = "not let in"
+		r.State = "access denied"
 	}
 	if errors.Is(a.Err, ErrStranger) {
 		r.State = "another node"
@@ -64,7 +64,7 @@ func State(s api.Status) string {
 	case s.Halted != "":
 		return "halted"
 	case s.Silent > 0:
-		return "silent"
+		return "recovering"
 	case s.Behind > 0:
 		return fmt.Sprintf("%d behind", s.Behind)
 	}
@@ -137,7 +137,7 @@ func (s *Survey) Print(out io.Writer) error {
 func (s *Survey) Verdict() string {
 	n, barred := s.Nodes(), s.barred()
 	if n == 0 && barred > 0 {
-		return "not known: no node lets this command in"
+		return "unknown: all nodes deny access"
 	}
 	if n == 0 {
 		return "no node answers"
@@ -148,11 +148,11 @@ func (s *Survey) Verdict() string {
 	case problems > 0:
 		text = fmt.Sprintf("%s, %d %s", s.State(), problems, plural("problem", problems))
 	case barred > 0:
-		text = fmt.Sprintf("not all known, as %d of %d nodes did not let this command in", barred, n)
+		text = fmt.Sprintf("partly unknown: %d of %d nodes denied access", barred, n)
 	}
 	switch spare := s.Spare(); {
 	case spare < 0:
-		return text + fmt.Sprintf(": %d of %d nodes are bad, and the cluster survives %d", s.Bad(), n, spare+s.Bad())
+		return text + fmt.Sprintf(": %d of %d nodes are unhealthy, and the cluster tolerates %d", s.Bad(), n, spare+s.Bad())
 	case spare == 0:
 		return text + ": no further node may fail"
 	default:

@@ -206,7 +206,7 @@ func (m Model) activity(s *Sample) []string {
 		lines = append(lines, name+m.slots(slotSigns(e, s.Epochs.Thresholds))+"  "+progress(e))
 	}
 	if len(s.Epochs.Open) == 0 {
-		lines = append(lines, faint.Render("none under way: the cluster is idle"))
+		lines = append(lines, faint.Render("none in progress: the cluster is idle"))
 	}
 	return lines
 }

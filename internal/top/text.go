@@ -102,9 +102,9 @@ func (s Sample) latencyLine() string {
 	_, mean, most := s.series()
 	m, worst, ok := latency(mean, most)
 	if !ok {
-		return "no block lately"
+		return "no recent block"
 	}
-	return fmt.Sprintf("%s mean, %s most", survey.Milliseconds(m), survey.Milliseconds(worst))
+	return fmt.Sprintf("%s mean, %s max", survey.Milliseconds(m), survey.Milliseconds(worst))
 }
 
 // Print writes the sample as text without colors, for a pipe or a file.

@@ -111,9 +111,9 @@ node  state      height  certified  open  rtt    faults  sees 0123  api
 1     ready      12      11         0     1.0ms  0            +.+-  http://n
 2     ready      12      11         0     1.0ms  0            ++.-  http://n
 3     no answer  -       -          -     -      -            ???.  http://n
-problem: node 3 does not answer: no answer, and no node has a link to it
+problem: node 3 does not answer: no answer, and no node is connected to it
 
-node 0, last 10 seconds: 10.0 values/s, block latency 30.0ms mean, 50.0ms most
+node 0, last 10 seconds: 10.0 values/s, block latency 30.0ms mean, 50.0ms max
 epoch 13  VER·A01  2 of 7 decided, 1 in, up to 3 rounds, 2.5ms
 `
 	if out.String() != want {
