@@ -69,9 +69,9 @@ func TestQuorums(t *testing.T) {
 		{twoOfThree, []Signer{log1, a, b, signer("stranger", CosignerKey, "s")}, ""},
 		{twoOfThree, []Signer{log1}, "cosigned by nobody, and the policy needs 2 of A, B, C"},
 		{twoOfThree, []Signer{log1, a, a, w}, "cosigned by A, W, and"},
-		{twoOfThree, []Signer{a, b, c}, "no good signature by a log"},
-		{twoOfThree, []Signer{otherLog, a, b}, "no good signature by a log"},
-		{twoOfThree, []Signer{log1, a, b, {c.Key, a.Private}}, `no good signature by "c"`},
+		{twoOfThree, []Signer{a, b, c}, "no valid signature by a log"},
+		{twoOfThree, []Signer{otherLog, a, b}, "no valid signature by a log"},
+		{twoOfThree, []Signer{log1, a, b, {c.Key, a.Private}}, `no valid signature by "c"`},
 		{nested, []Signer{log1, a, b, w}, ""},
 		{nested, []Signer{log1, a, b, c}, "needs 2 of members, W"},
 		{nested, []Signer{log1, a, w}, "needs 2 of members, W"},
@@ -97,7 +97,7 @@ func TestWrongPolicies(t *testing.T) {
 	}
 	for lines, want := range map[string]string{
 		"":                             "no line that begins with quorum",
-		"quorum A\nquorum B":           "line 9: there is a quorum already",
+		"quorum A\nquorum B":           "line 9: the quorum is already defined",
 		"quorum g\ngroup g any A":      `no earlier line has a witness or a group "g"`,
 		"group g any g":                "no earlier line",
 		"group g any none":             "no earlier line",
@@ -110,15 +110,15 @@ func TestWrongPolicies(t *testing.T) {
 		"group g any":                  "write group",
 		"log":                          "write log",
 		"witness X":                    "write witness",
-		"Log " + log1.String():         "is none of",
-		"log " + log1.String():         "is there already",
+		"Log " + log1.String():         "is not one of",
+		"log " + log1.String():         "is already listed",
 		"log " + a.String():            "has type 4, and a log needs type 1",
-		"log " + log1.String()[1:]:     "its id does not fit",
+		"log " + log1.String()[1:]:     "its id does not match",
 		"log " + log1.String()[:53]:    "has 29 bytes",
 		"log x":                        "is not a key",
 		"witness X " + log1.String():   "has type 1, and a witness needs type 4",
 		many + "witness X " + signer("x", CosignerKey, "x").String(): "at most 96",
-		"witness X " + signer("x", CosignerKey, "a").String():        "is there already",
+		"witness X " + signer("x", CosignerKey, "a").String():        "is already listed",
 	} {
 		if _, err := ParsePolicy([]byte(parties + lines)); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.80q: %v, and not %q", lines, err, want)

@@ -95,7 +95,7 @@ func (s Signed) By(k Key) (note.Signature, bool) {
 }
 
 // ErrSignature says that a note has no signature by a known key, or a wrong one.
-var ErrSignature = errors.New("the checkpoint has no good signature")
+var ErrSignature = errors.New("the checkpoint has no valid signature")
 
 // Unsigned returns the checkpoint in a note, and checks no signature.
 func Unsigned(data []byte) (Checkpoint, error) {
@@ -117,7 +117,7 @@ func Open(data []byte, keys ...Key) (Signed, error) {
 	var unknown *note.UnverifiedNoteError
 	switch {
 	case errors.As(err, &wrong):
-		return Signed{}, fmt.Errorf("%w by %q: it is not what that key has signed", ErrSignature, wrong.Name)
+		return Signed{}, fmt.Errorf("%w by %q: the content differs from what that key signed", ErrSignature, wrong.Name)
 	case errors.As(err, &unknown), err != nil && bytes.HasSuffix(data, []byte("\n\n")) && bytes.Count(data, []byte("\n\n")) == 1:
 		return Signed{}, fmt.Errorf("%w by a key of the policy", ErrSignature)
 	case err != nil:

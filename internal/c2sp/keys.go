@@ -45,7 +45,7 @@ type Key struct {
 func CheckName(name string) error {
 	unfit := func(r rune) bool { return r == '+' || r == '#' || unicode.IsSpace(r) || !unicode.IsGraphic(r) }
 	if name == "" || len(name) > maxName || !utf8.ValidString(name) || strings.ContainsFunc(name, unfit) {
-		return fmt.Errorf("%.60q is not a name: that has 1 to %d bytes, and no blank, + or #", name, maxName)
+		return fmt.Errorf("%.60q is not a valid name: use 1 to %d bytes, without spaces, + or #", name, maxName)
 	}
 	return nil
 }
@@ -73,7 +73,7 @@ func ParseKey(text string, kind Kind) (Key, error) {
 	}
 	k, err := NewKey(parts[0], kind, data[1:])
 	if err == nil && k.String() != text {
-		err = fmt.Errorf("the key of %q is not as it was made: its id does not fit its name and its bytes", k.name)
+		err = fmt.Errorf("the key of %q is corrupt: its id does not match its name and its bytes", k.name)
 	}
 	return k, err
 }

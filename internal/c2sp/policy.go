@@ -93,14 +93,14 @@ func (p *Policy) addLine(words []string) error {
 		case len(rest) != 1:
 			return errors.New("write quorum NAME")
 		case p.Quorum != "":
-			return errors.New("there is a quorum already")
+			return errors.New("the quorum is already defined")
 		case rest[0] != none && !p.defined(rest[0]):
 			return fmt.Errorf("no earlier line has a witness or a group %.60q", rest[0])
 		}
 		p.Quorum = rest[0]
 		return nil
 	default:
-		return fmt.Errorf("%.60q is none of log, witness, group and quorum", keyword)
+		return fmt.Errorf("%.60q is not one of log, witness, group and quorum", keyword)
 	}
 }
 
@@ -111,7 +111,7 @@ func addParty(list *[]Party, name string, kind Kind, words []string) error {
 	}
 	// Under two names, one signature would count twice.
 	if slices.ContainsFunc(*list, func(o Party) bool { return o.Key.public == key.public || o.Key.name == key.name && o.Key.id == key.id }) {
-		return fmt.Errorf("the key of %s %q is there already", kind, key.name)
+		return fmt.Errorf("the key of %s %q is already listed", kind, key.name)
 	}
 	*list = append(*list, Party{Name: name, Key: key, URL: strings.Join(words[1:], "")})
 	return nil

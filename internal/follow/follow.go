@@ -142,7 +142,7 @@ func New(conf Config) (*Follower, error) {
 func (f *Follower) checkLog() error {
 	err := logstore.CheckLog(f.store, f.conf.Rules)
 	if errors.Is(err, ledger.ErrEra) {
-		err = fmt.Errorf("%w: the log was reopened, and this copy has blocks that it dropped; begin with another directory", err)
+		err = fmt.Errorf("%w: a forced restart dropped blocks that this copy has; start again with another directory", err)
 	}
 	return err
 }

@@ -268,7 +268,7 @@ func TestLiars(t *testing.T) {
 		tell  lie
 		found string // what the follower says about it
 	}{
-		"another value":        {changed(func(body []byte) int { return first(body) + 4 + 16 + 16 }), "another digest"},
+		"another value":        {changed(func(body []byte) int { return first(body) + 4 + 16 + 16 }), "digest mismatch"},
 		"a forged certificate": {changed(func(body []byte) int { return first(body) - 10 }), "certificates of blocks"},
 		"another header":       {changed(func(body []byte) int { return first(body) / 2 }), ""},
 		"no values": {func(w http.ResponseWriter, _ *http.Request, body []byte) {

@@ -20,7 +20,7 @@ import (
 func (f *Follower) Fresh(ctx context.Context) (height uint64, err error) {
 	needed := f.conf.Quorum.Amplify()
 	if known := len(f.conf.Peers); known < needed {
-		return 0, fmt.Errorf("%w: it takes the word of %d nodes, and this follower knows %d", fresh.ErrUnconfirmed, needed, known)
+		return 0, fmt.Errorf("%w: %d nodes must confirm it, but this follower knows %d", fresh.ErrUnconfirmed, needed, known)
 	}
 	reached := 0
 	ended := f.heights.Read(ctx, &f.changed, func(replies []fresh.Reply[freshHeight]) bool {
@@ -42,13 +42,13 @@ func (f *Follower) Fresh(ctx context.Context) (height uint64, err error) {
 		}
 		reached = len(had)
 		if len(replies)-len(failures) < needed {
-			err = fmt.Errorf("%w: it takes the word of %d nodes, and %d of this follower's %d fail, the first with: %v",
+			err = fmt.Errorf("%w: %d nodes must confirm it, but %d of this follower's %d failed, the first with: %v",
 				fresh.ErrUnconfirmed, needed, len(failures), len(replies), failures[0])
 		}
 		return err != nil || reached >= needed
 	})
 	if ended != nil {
-		err = fmt.Errorf("%w: it takes %d nodes that have no block after %d, and %d have said so: %w", fresh.ErrUnconfirmed, needed, height, reached, ended)
+		err = fmt.Errorf("%w: %d nodes must confirm that they have no block after %d, but only %d did: %w", fresh.ErrUnconfirmed, needed, height, reached, ended)
 	}
 	if err != nil {
 		return 0, err
@@ -80,7 +80,7 @@ func (f *Follower) askForHeights(ctx context.Context, peer int) {
 	}
 }
 
-var errNoNode = errors.New("it is no member of this cluster in this era")
+var errNoNode = errors.New("it is not a member of this cluster in this era")
 
 // askHeight gets a fresh height that a member has signed. Followers and former members do not count: any number of them can be
 // faulty.

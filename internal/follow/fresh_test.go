@@ -71,7 +71,7 @@ func TestFreshAtAFollower(t *testing.T) {
 		"another cluster": {liar, member(t, c, api.Status{Cluster: bft.Hash{1}, Node: 1})},
 	} {
 		f, _, stop := run(t, config(t, c, urls...))
-		if height, err := f.Fresh(t.Context()); !errors.Is(err, fresh.ErrUnconfirmed) || !strings.Contains(err.Error(), "the word of 2 nodes") {
+		if height, err := f.Fresh(t.Context()); !errors.Is(err, fresh.ErrUnconfirmed) || !strings.Contains(err.Error(), "2 nodes must confirm it") {
 			t.Errorf("%s: height %d, %v", why, height, err)
 		}
 		stop()

@@ -112,7 +112,7 @@ func (f *Follower) copyNext(ctx context.Context) error {
 	}
 	f.stalls = max(f.stalls-1, 0)
 	if f.view.good(r.Peer) {
-		f.conf.Log.Info("a node gives us the log again", "peer", f.conf.Peers[r.Peer].Name)
+		f.conf.Log.Info("a node is serving the log again", "peer", f.conf.Peers[r.Peer].Name)
 	}
 	if len(r.Blocks) > 0 {
 		f.source.patience = max(shortestPatience, f.source.patience*3/4)
@@ -189,7 +189,7 @@ func (f *Follower) skipPruned(ctx context.Context, values uint64) error {
 		return nil
 	}
 	r.Close()
-	f.conf.Log.Warn("the nodes have pruned old values: we have only the headers and certificates of these blocks", "from", values, "to", first-1)
+	f.conf.Log.Warn("the nodes have pruned old values: only the headers and certificates of these blocks are copied", "from", values, "to", first-1)
 	return logstore.SetPruned(f.store, first-1)
 }
 

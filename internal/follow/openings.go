@@ -18,7 +18,7 @@ func (f *Follower) unsealing() unseal.Config {
 		Plain:     func(bft.Hash) bool { return false },
 		Lied: func(peer bft.ID, why error) {
 			if f.view.failed(peer, why, true) {
-				f.conf.Log.Warn("a node gives us wrong openings", "peer", f.conf.Peers[peer].Name, "err", why)
+				f.conf.Log.Warn("a node returned invalid openings", "peer", f.conf.Peers[peer].Name, "err", why)
 			}
 		},
 		Passed: func(_ context.Context, _ uint64, opened int) {

@@ -72,7 +72,7 @@ func (c copies) Batch(ctx context.Context, peer bft.ID, of store.Corruption) (da
 
 func (c copies) Lied(peer bft.ID, why error) {
 	if c.view.failed(peer, why, true) {
-		c.conf.Log.Warn("a node gives us a wrong copy of a record", "peer", c.conf.Peers[peer].Name, "err", why)
+		c.conf.Log.Warn("a node returned an invalid copy of a record", "peer", c.conf.Peers[peer].Name, "err", why)
 	}
 }
 
@@ -94,4 +94,4 @@ func (f *Follower) awaitRoom(ctx context.Context) error {
 	return nil
 }
 
-const fullText = "the disk is full. The follower serves what it has, and goes on by itself when there is room"
+const fullText = "the disk is full. The follower serves what it has, and resumes automatically when there is free space"

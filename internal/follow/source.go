@@ -55,12 +55,12 @@ func (s *source) Failed(peer bft.ID, err error) time.Duration {
 	}
 	if errors.Is(err, ledger.ErrEra) {
 		s.moved = true
-		err = fmt.Errorf("%w; the cluster has other members, another key or a reopened log now: start again with the present cluster.toml", err)
+		err = fmt.Errorf("%w; the cluster has changed its membership or key, or had a forced restart: start again with the current cluster.toml", err)
 	}
 	var refused *client.Error
 	lied := !errors.Is(err, client.ErrUnreachable) && !errors.As(err, &refused)
 	if s.view.failed(peer, err, lied) {
-		s.conf.Log.Warn("a node does not give us the log", "peer", s.conf.Peers[peer].Name, "err", err)
+		s.conf.Log.Warn("cannot fetch the log from a node", "peer", s.conf.Peers[peer].Name, "err", err)
 	}
 	if lied {
 		return longestPause

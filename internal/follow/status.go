@@ -13,7 +13,7 @@ import (
 )
 
 // nextEra says what to do at the end of an era.
-const nextEra = "the members or the key have changed, and no node proves what comes next. Start the follower again with the new cluster.toml"
+const nextEra = "the membership or the key has changed, and no node proves the next era. Restart the follower with the new cluster.toml"
 
 // eraOver reports whether the copy ends with its era.
 func (f *Follower) eraOver() (bool, error) {

@@ -50,7 +50,7 @@ func (f *Follower) watch(ctx context.Context, peer bft.ID) {
 			}
 			well, said = time.Now(), false
 		case !said && (time.Since(well) >= longTrouble || errors.Is(trouble, errStranger)):
-			f.conf.Log.Warn("a node cannot tell how far the log is", "peer", p.Name, "err", trouble)
+			f.conf.Log.Warn("a node cannot confirm the height of the log", "peer", p.Name, "err", trouble)
 			said = true
 		}
 		if pauses.Wait(ctx) != nil {
@@ -59,7 +59,7 @@ func (f *Follower) watch(ctx context.Context, peer bft.ID) {
 	}
 }
 
-var errStranger = errors.New("another node answers there")
+var errStranger = errors.New("a different node responds at that address")
 
 // judge returns why a status says nothing about the end of the log, or nil.
 func (f *Follower) judge(s api.Status) error {

@@ -148,7 +148,7 @@ func (d *Dir) complete(size int64) error {
 
 // ErrDiffers says that a directory has another tile than the one to be written, and that no known root says which is
 // right. That is never replaced: readers keep it for ever, and it may be the last trace of another log.
-var ErrDiffers = errors.New("is damaged, or of another log")
+var ErrDiffers = errors.New("is damaged, or belongs to another log")
 
 // put writes a tile, unless it is there. The directory is known to have had our tree of the size flushed.
 func (d *Dir) put(t tlog.Tile, data []byte, flushed int64) error {

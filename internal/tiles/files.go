@@ -38,7 +38,7 @@ func (d *Dir) write(path string, data []byte) error {
 func makeDirs(path string) error {
 	info, err := os.Stat(path)
 	if err == nil && !info.IsDir() {
-		return fmt.Errorf("%s is no directory", path)
+		return fmt.Errorf("%s is not a directory", path)
 	}
 	if above := filepath.Dir(filepath.Clean(path)); !errors.Is(err, fs.ErrNotExist) || above == path {
 		return err

@@ -79,7 +79,7 @@ func (m *Mender) compute(t tlog.Tile) (data []byte, err error) {
 			return nil, err
 		}
 		if int64(len(hashes)) != MaxBytes(below) {
-			return nil, fmt.Errorf("%s is cut short", Path(below))
+			return nil, fmt.Errorf("%s is truncated", Path(below))
 		}
 		root := rootOf(hashes)
 		data = append(data, root[:]...)
@@ -212,7 +212,7 @@ func (m *Mender) openBundle(t tlog.Tile, hashes []tlog.Hash) (*Content, error) {
 		err = m.restore(t, data)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%w, and cannot be computed again: %w", wrong, err)
+		return nil, fmt.Errorf("%w, and cannot be recomputed: %w", wrong, err)
 	}
 	return m.storedBundle(t, hashes)
 }

@@ -88,13 +88,13 @@ func Cut(t tlog.Tile, wider io.ReaderAt, size int64) (*io.SectionReader, error) 
 		for range t.W {
 			var length [2]byte
 			if _, err := wider.ReadAt(length[:], end); err != nil {
-				return nil, fmt.Errorf("%s is cut short: %w", Path(t), err)
+				return nil, fmt.Errorf("%s is truncated: %w", Path(t), err)
 			}
 			end += 2 + int64(binary.BigEndian.Uint16(length[:]))
 		}
 	}
 	if end > size {
-		return nil, fmt.Errorf("%s is cut short", Path(t))
+		return nil, fmt.Errorf("%s is truncated", Path(t))
 	}
 	return io.NewSectionReader(wider, 0, end), nil
 }
@@ -153,7 +153,7 @@ func (r *Reader) Leaves(from int64) ([][]byte, error) {
 	leaves := make([][]byte, t.W)
 	for i := range leaves {
 		if len(data) < 2 || len(data) < 2+int(binary.BigEndian.Uint16(data)) {
-			return nil, fmt.Errorf("%s is cut short", Path(t))
+			return nil, fmt.Errorf("%s is truncated", Path(t))
 		}
 		end := 2 + int(binary.BigEndian.Uint16(data))
 		if leaves[i], data = data[2:end], data[end:]; tlog.RecordHash(leaves[i]) != hashes[i] {

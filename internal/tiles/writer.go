@@ -41,7 +41,7 @@ func (d *Dir) Resume(tree tlog.Tree) (*Writer, error) {
 		}
 		if t.L != bundles {
 			if w.levels[t.L] = data; int64(len(data)) != MaxBytes(t) {
-				return nil, fmt.Errorf("%s is cut short", d.File(Path(t)))
+				return nil, fmt.Errorf("%s is truncated", d.File(Path(t)))
 			}
 			continue
 		}

@@ -110,7 +110,7 @@ func (b *builder) resume(ctx context.Context) (err error) {
 			return b.state.goOnAfter(b.height)
 		}
 		b.earlier = append(slices.Clip(b.earlier), last.Tree)
-		b.conf.Log.Warn("the tree is computed again", "because", err)
+		b.conf.Log.Warn("recomputing the tree", "because", err)
 	}
 	if b.tree, err = b.dir.Resume(tlog.Tree{}); err != nil {
 		return err
@@ -122,14 +122,14 @@ func (b *builder) resume(ctx context.Context) (err error) {
 func (b *builder) checkBlock(last *mark) error {
 	block, err := b.blocks.Block(last.height)
 	if err == nil && block.Hash() != last.block {
-		err = fmt.Errorf("%w: block %d is another one", ErrOtherLog, last.height)
+		err = fmt.Errorf("%w: block %d differs", ErrOtherLog, last.height)
 	}
 	return err
 }
 
 func (b *builder) reopen(last *mark) (*tiles.Writer, error) {
 	if size, err := b.state.sizeAfter(last.height); err != nil || size != last.N {
-		return nil, fmt.Errorf("%s does not fit what was signed", b.state.sizes.Name())
+		return nil, fmt.Errorf("%s does not match what was signed", b.state.sizes.Name())
 	}
 	return b.cosigner.tiles.Resume(last.Tree)
 }

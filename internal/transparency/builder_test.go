@@ -238,7 +238,7 @@ func TestPruned(t *testing.T) {
 			m.copy.pruned = 1
 			w.start(liar, m)
 			time.Sleep(time.Minute)
-			if m.log.cosigner.head.get() != nil || m.logged("cosigned by 1 of the group members, and it takes 2") == 0 || m.logged("needs too few") != 1 {
+			if m.log.cosigner.head.get() != nil || m.logged("cosigned by 1 of the group members, 2 required") == 0 || m.logged("needs too few") != 1 {
 				w.Error("it believes him")
 			}
 		})

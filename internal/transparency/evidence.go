@@ -59,7 +59,7 @@ func (e *evidence) compare(c *claim, ours tlog.Hash) bool {
 	case err != nil:
 		about = append(about, "not_kept", err, "request", string(c.request))
 	}
-	e.log.Error("evidence: a member has signed a root that is not ours", about...)
+	e.log.Error("evidence: a member has signed a root that differs from this follower's", about...)
 	return false
 }
 

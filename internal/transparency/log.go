@@ -152,7 +152,7 @@ func (l *Log) readCheckpoint(self identity) (*c2sp.Signed, error) {
 		return nil, fmt.Errorf("%s: %w: remove it, or choose another directory", path, err)
 	}
 	if c.Origin != self.origin() {
-		return nil, fmt.Errorf("%s is of the log %.60q, and this is %q: choose another directory", path, c.Origin, self.origin())
+		return nil, fmt.Errorf("%s belongs to the log %.60q, not to %q: choose another directory", path, c.Origin, self.origin())
 	}
 	if s, err := self.policy.Open(data); err == nil {
 		l.earlier = append(l.earlier, c.Tree)

@@ -28,7 +28,7 @@ type original struct {
 }
 
 func (o *original) mended(path string) {
-	o.log.Warn("a file of the transparency log was damaged, and is mended", "file", path)
+	o.log.Warn("a file of the transparency log was damaged and has been repaired", "file", path)
 }
 
 // leaves is that of a [tiles.Mender], which checks them.

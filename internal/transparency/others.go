@@ -154,7 +154,7 @@ func (o *others) cosignature(ctx context.Context, w *witness, s c2sp.Signed, our
 		r.Hashes = nil
 		if r.Old > 0 {
 			if r.Hashes, err = tlog.ProveTree(s.N, r.Old, ours); err != nil {
-				return none, requests, fmt.Errorf("our tiles give no proof: %w", err)
+				return none, requests, fmt.Errorf("the local tiles yield no proof: %w", err)
 			}
 		}
 		requests++
@@ -162,7 +162,7 @@ func (o *others) cosignature(ctx context.Context, w *witness, s c2sp.Signed, our
 		if err == nil {
 			cosigned, err := c2sp.Open(append([]byte(s.String()+"\n"), lines...), w.Key)
 			if err != nil {
-				return none, requests, fmt.Errorf("its answer is no good cosignature by the key in the policy: %.200q", lines)
+				return none, requests, fmt.Errorf("its response is not a valid cosignature by the key in the policy: %.200q", lines)
 			}
 			w.size.Store(s.N)
 			return cosigned.Signatures[0], requests, nil
@@ -178,5 +178,5 @@ func (o *others) cosignature(ctx context.Context, w *witness, s c2sp.Signed, our
 			return none, requests, errAhead
 		}
 	}
-	return none, requests, errors.New("it names another old size each time")
+	return none, requests, errors.New("it reports a different old size each time")
 }

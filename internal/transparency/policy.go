@@ -74,20 +74,20 @@ func parseURL(address string) (*url.URL, error) {
 func NewPolicy(cards *c2sp.Policy, q bft.Quorum) (*c2sp.Policy, error) {
 	switch n := len(cards.Witnesses); {
 	case len(cards.Groups) > 0 || cards.Quorum != "":
-		return nil, errors.New("this is a policy already: cards have only the lines log and witness")
+		return nil, errors.New("this is already a policy: a witness identity has only the lines log and witness")
 	case len(cards.Logs) != n:
-		return nil, fmt.Errorf("a card has two lines, and here %d begin with log and %d with witness", len(cards.Logs), n)
+		return nil, fmt.Errorf("a witness identity has two lines, but here %d begin with log and %d with witness", len(cards.Logs), n)
 	case n < q.Amplify():
-		return nil, fmt.Errorf("a cluster of %d nodes needs the cards of %d members at least, and here are %d", q.All(), q.Amplify(), n)
+		return nil, fmt.Errorf("a cluster of %d nodes needs the witness identities of at least %d members, but got %d", q.All(), q.Amplify(), n)
 	case n > q.All():
-		return nil, fmt.Errorf("there are %d cards for %d nodes: a member with two could vouch for a log alone", n, q.All())
+		return nil, fmt.Errorf("there are %d witness identities for %d nodes: a member with two could cosign a log alone", n, q.All())
 	}
 	for i, w := range cards.Witnesses {
 		if origin, first := cards.Logs[i].Key.Name(), cards.Logs[0].Key.Name(); origin != first {
-			return nil, fmt.Errorf("the cards are for different logs, %q and %q", first, origin)
+			return nil, fmt.Errorf("the witness identities are for different logs, %q and %q", first, origin)
 		}
 		if _, err := parseURL(w.URL); err != nil {
-			return nil, fmt.Errorf("the card of %q: %w", w.Name, err)
+			return nil, fmt.Errorf("the witness identity of %q: %w", w.Name, err)
 		}
 		if j := slices.IndexFunc(cards.Witnesses, func(o c2sp.Party) bool { return o.URL == w.URL }); j < i {
 			return nil, fmt.Errorf("%q and %q have the same address, %s", cards.Witnesses[j].Name, w.Name, w.URL)
@@ -106,7 +106,7 @@ func policyOf(cards *c2sp.Policy, needed int) (*c2sp.Policy, error) {
 	}
 	for _, w := range p.Witnesses {
 		if w.Name == Members || w.Name == "none" {
-			return nil, fmt.Errorf("a member cannot be called %q: policies use that word", w.Name)
+			return nil, fmt.Errorf("a member cannot be called %q: the word is reserved in policies", w.Name)
 		}
 		p.Groups[0].Members = append(p.Groups[0].Members, w.Name)
 	}
@@ -127,7 +127,7 @@ func (i identity) checkpoint(tree tlog.Tree) c2sp.Checkpoint {
 }
 
 // ErrNoCard says that a policy lacks the keys of this follower.
-var ErrNoCard = errors.New("the policy does not have the card of this follower")
+var ErrNoCard = errors.New("the policy does not contain the witness identity of this follower")
 
 // identify finds the keys of a follower in its policy.
 func identify(conf Config) (self identity, err error) {

@@ -55,7 +55,7 @@ func (b *builder) copyTiles(ctx context.Context, size int64) error {
 			}
 			if lie != nil {
 				if due, _ := b.reports.Allow("member "+m.Name, time.Now()); due {
-					b.conf.Log.Warn("a member does not give us the tiles", "member", m.Name, "url", m.URL, "values", b.tree.Size(), "err", lie)
+					b.conf.Log.Warn("cannot fetch the tiles from a member", "member", m.Name, "url", m.URL, "values", b.tree.Size(), "err", lie)
 				}
 			}
 			if b.tree.Size() >= size {
@@ -63,7 +63,7 @@ func (b *builder) copyTiles(ctx context.Context, size int64) error {
 			}
 		}
 		if due, _ := b.reports.Allow("nobody", time.Now()); due {
-			b.conf.Log.Error("no member gives us the tiles. If too few have the values to cosign them: move the directory data of this follower away, " +
+			b.conf.Log.Error("cannot fetch the tiles from any member. If too few have the values to cosign them: move the directory data of this follower away, " +
 				"and start it with --api of a follower that has them")
 		}
 		if err := retry.Wait(ctx); err != nil {
@@ -81,13 +81,13 @@ func (b *builder) copyFromDir(ctx context.Context) (err error) {
 		lie, err = b.copyFrom(ctx, note, b.dir.Read)
 	}
 	if lie != nil && ctx.Err() == nil {
-		b.conf.Log.Warn("the tiles in the directory are of no use", "dir", b.conf.Tiles, "err", lie)
+		b.conf.Log.Warn("the tiles in the directory are unusable", "dir", b.conf.Tiles, "err", lie)
 	}
 	return cmp.Or(err, ctx.Err())
 }
 
 func (b *builder) copyFromMember(ctx context.Context, m c2sp.Party) (lie, err error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, turn, errors.New("it is the next one's turn"))
+	ctx, cancel := context.WithTimeoutCause(ctx, turn, errors.New("trying the next member"))
 	defer cancel()
 	note, lie := b.others.checkpoint(ctx, m)
 	if lie != nil {
@@ -143,7 +143,7 @@ func (b *builder) vouched(note []byte) (c2sp.Signed, error) {
 	members, _ := self.policy.Group(Members)
 	count, needed := members.Count(self.policy.Cosigners(s)), b.conf.Quorum.Amplify()
 	if _, own := s.By(self.cosigner.Key); !own && count < needed {
-		return s, fmt.Errorf("its checkpoint is cosigned by %d of the group %s, and it takes %d", count, Members, needed)
+		return s, fmt.Errorf("its checkpoint is cosigned by %d of the group %s, %d required", count, Members, needed)
 	}
 	return s, nil
 }

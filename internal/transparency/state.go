@@ -60,9 +60,9 @@ func openState(dir, origin string, log *slog.Logger) (s *state, err error) {
 		return nil, err
 	default:
 		if last, err := parseMark(string(data)); err != nil {
-			log.Warn("a file of the transparency log is damaged, and is computed again", "file", path, "err", err)
+			log.Warn("a file of the transparency log is damaged and is being recomputed", "file", path, "err", err)
 		} else if s.last = last; last.Origin != origin {
-			return nil, fmt.Errorf("this follower has signed the log %q, and not %q: if that name is of no more use, remove %s", s.last.Origin, origin, path)
+			return nil, fmt.Errorf("this follower has signed the log %q, not %q: if that name is no longer needed, remove %s", s.last.Origin, origin, path)
 		}
 	}
 	if err := errors.Join(os.MkdirAll(dir, 0o700), system.SyncDir(filepath.Dir(dir))); err != nil {
