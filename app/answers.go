@@ -70,7 +70,7 @@ func (h *Host) getAnswer(w http.ResponseWriter, r *http.Request) error {
 		}
 		from := access.Origin(r.RemoteAddr)
 		if !h.late.Acquire(from, 1) {
-			return crowded("questions that wait for a block", maxLate)
+			return crowded("queries waiting for a block", maxLate)
 		}
 		ctx, cancel := context.WithTimeout(r.Context(), commandWait)
 		err = h.reach(ctx, height)
@@ -115,14 +115,14 @@ func (h *Host) answer(r *http.Request, args url.Values) (answer json.RawMessage,
 	}
 	from, size := access.Origin(r.RemoteAddr), int64(len(answer))
 	if !h.sending.Acquire(from, size) {
-		return nil, 0, nil, crowded("MiB of answers on their way", maxSending>>20)
+		return nil, 0, nil, crowded("MiB of responses in flight", maxSending>>20)
 	}
 	return answer, height, func() { h.sending.Release(from, size) }, nil
 }
 
 // crowded says that all places are taken.
 func crowded(what string, most int) error {
-	return problem{http.StatusTooManyRequests, fmt.Sprintf("too many %s: this host takes %d, and half of them from one address", what, most), "try another host"}
+	return problem{http.StatusTooManyRequests, fmt.Sprintf("too many %s: this host allows %d, and half of them from one address", what, most), "try another host"}
 }
 
 func questionError(err error) error {
@@ -240,7 +240,7 @@ func (h *Host) getSnapshot(w http.ResponseWriter, r *http.Request) error {
 		return problem{http.StatusNotFound, err.Error(), fmt.Sprintf("there is one every %d blocks", attestEvery)}
 	}
 	if err != nil {
-		h.options.Log.Warn("a snapshot was not sent to its end", "err", err)
+		h.options.Log.Warn("a snapshot was not sent completely", "err", err)
 		panic(http.ErrAbortHandler) // so that the reader notices
 	}
 	return nil

@@ -33,7 +33,7 @@ func (h *Host) attest(ctx context.Context) error {
 				return err
 			}
 			if err != nil && !strings.HasPrefix(s.topic, stateTopics) { // nothing will change it; states are compared, too
-				h.options.Log.Error("the node does not attest what the application says", "topic", h.topic(s.topic), "err", err, "hint", client.Hint(err))
+				h.options.Log.Error("the node does not attest the application's statement", "topic", h.topic(s.topic), "err", err, "hint", client.Hint(err))
 			}
 			h.machine.markSaid()
 		}
@@ -191,10 +191,10 @@ func (h *Host) attested(block uint64, a api.Attestation, hash bft.Hash) error {
 		h.compared.same(block, a)
 		return nil
 	}
-	err := fmt.Errorf("%w after block %d: %.8s, and this host has %s: run the same version of the application at all hosts, remove %s, and let this one begin again",
+	err := fmt.Errorf("%w after block %d: %.8s, but this host has %s: run the same version of the application on all hosts, remove %s, and restart this one",
 		ErrDiffers, block, a.Value, hash.Short(), h.options.Dir)
 	if h.options.Inspect {
-		h.options.Log.Error("this host goes on, to be inspected", "err", err)
+		h.options.Log.Error("this host keeps running so that it can be inspected", "err", err)
 		return nil
 	}
 	return err
@@ -274,11 +274,11 @@ func (h *Host) hear(block uint64, a api.Attestation, hash bft.Hash) {
 	switch {
 	case d.Nodes != nil:
 		if h.compared.setDifference(&d) {
-			h.options.Log.Error("other hosts have another state, and too few say who is right", "block", block, "nodes", d.Nodes, "hint", differHint)
+			h.options.Log.Error("other hosts have another state, and too few attest either to tell which is correct", "block", block, "nodes", d.Nodes, "hint", differHint)
 		}
 	case agree:
 		h.compared.setDifference(nil)
 	}
 }
 
-const differHint = "run the same version of the application at all hosts, remove the state of those that are wrong, and let them begin again"
+const differHint = "run the same version of the application on all hosts, remove the state of those that are wrong, and restart them"

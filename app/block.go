@@ -121,12 +121,12 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 	}
 	tx := &Tx{view: view{state: m.state, inline: !m.exits, reopenings: m.reopened}, command: c, random: random, app: m.config.Name, era: m.era, key: m.key}
 	slow := time.AfterFunc(slowAfter, func() {
-		m.config.Log.Warn("a command takes long; until it ends, the application stands still", "at", c.At.String())
+		m.config.Log.Warn("a command is slow; the application is blocked until it returns", "at", c.At.String())
 	})
 	defer slow.Stop()
 	result, err = tx.call(m.app, func(cause any) {
 		if m.state.err == nil {
-			m.complain(slog.LevelError, "a command failed, and changes nothing", "at", c.At.String(), "cause", fmt.Sprint(cause))
+			m.complain(slog.LevelError, "a command failed and had no effect", "at", c.At.String(), "cause", fmt.Sprint(cause))
 		}
 	})
 	if m.state.err != nil {
@@ -158,7 +158,7 @@ func (m *Machine) execute(c Command, random func() ([32]byte, error)) (result js
 // checkLoops warns of what iter.Pull keeps until the process ends.
 func (m *Machine) checkLoops(v *view, where ...any) {
 	if v.unfinished > 0 {
-		m.complain(slog.LevelWarn, "the application has not stopped a loop over the state, which costs memory each time", where...)
+		m.complain(slog.LevelWarn, "the application did not stop an iterator over the state, which leaks memory each time", where...)
 	}
 }
 

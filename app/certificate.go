@@ -115,9 +115,9 @@ func (h *Host) certifyAll(ctx context.Context, list []Reveal, hopeless *sync.Map
 			err := h.certifyOne(ctx, r)
 			if errors.Is(err, errNoUse) {
 				hopeless.Store(r.ID, true)
-				h.options.Log.Error("envelopes stay shut", "topic", r.Statement.Topic, "err", err, "hint", "give each call of Tx.Reveal a topic of its own")
+				h.options.Log.Error("envelopes cannot be opened", "topic", r.Statement.Topic, "err", err, "hint", "give each call of Tx.Reveal a topic of its own")
 			} else if err != nil && ctx.Err() == nil {
-				h.machine.complain(slog.LevelWarn, "envelopes wait for their certificate", "topic", r.Statement.Topic, "err", err, "hint", cmp.Or(client.Hint(err), "it takes f+1 hosts"))
+				h.machine.complain(slog.LevelWarn, "envelopes are waiting for their certificate", "topic", r.Statement.Topic, "err", err, "hint", cmp.Or(client.Hint(err), "it requires f+1 hosts"))
 			}
 			return err
 		})

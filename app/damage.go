@@ -129,7 +129,7 @@ func (d *database) audit() (err error) {
 	}
 	var p progress
 	if err := codec.Unmarshal(last.progress, &p); err != nil || p.Version == 0 {
-		return fmt.Errorf("%w: it does not say which blocks were applied", ErrDamaged)
+		return fmt.Errorf("%w: it does not record which blocks were applied", ErrDamaged)
 	}
 	var accounts []*account
 	for _, version := range []uint64{p.Version, p.Whole, p.Points[0].Version, p.Points[1].Version} {

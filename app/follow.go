@@ -37,7 +37,7 @@ func (h *Host) follow(ctx context.Context) error {
 
 // errAway ends a stream whose node does not answer a question about it. The node that answers next can have another
 // log than what is left of the stream.
-var errAway = errors.New("the node is away")
+var errAway = errors.New("the node is unreachable")
 
 // awayPause is short, because the new stream waits for the node by itself.
 const awayPause = 50 * time.Millisecond
@@ -59,7 +59,7 @@ func (h *Host) applyStream(ctx context.Context) error {
 	var b incoming
 	for e, err := range h.node.Stream(ctx, api.Position{Block: h.machine.Next()}) {
 		if hasStatus(err, http.StatusGone) {
-			return fmt.Errorf("the node no longer has block %d; remove %s, and begin with the state of another host (restore): %w", h.machine.Next(), h.options.Dir, err)
+			return fmt.Errorf("the node no longer has block %d; remove %s, and start from the state of another host (restore): %w", h.machine.Next(), h.options.Dir, err)
 		}
 		if err != nil {
 			return err
@@ -135,7 +135,7 @@ func (h *Host) beacon(ctx context.Context, of mark) (random [32]byte, err error)
 		if err == nil {
 			data, err := hex.DecodeString(c.Randomness)
 			if copy(random[:], data) < len(random) || err != nil {
-				return random, fmt.Errorf("%w; remove %s, and begin with the state of another host (restore)", ErrNoBeacon, h.options.Dir)
+				return random, fmt.Errorf("%w; remove %s, and start from the state of another host (restore)", ErrNoBeacon, h.options.Dir)
 			}
 			return random, nil
 		}
@@ -160,8 +160,8 @@ type nodeLink struct {
 }
 
 var (
-	errNoNode   = errors.New("the host does not reach its node")
-	errNotReady = errors.New("the host is not ready: it waits for its node, or gets the state of another host")
+	errNoNode   = errors.New("the host cannot reach its node")
+	errNotReady = errors.New("the host is not ready: it is waiting for its node, or fetching the state of another host")
 )
 
 func (l *nodeLink) set(up bool) {
@@ -204,7 +204,7 @@ var minFree uint64 = 64 << 20
 var freeSpace = system.FreeSpace
 
 // ErrFull means that the disk is nearly full.
-var ErrFull = errors.New("the disk is nearly full; nothing is lost: start the host when there is room")
+var ErrFull = errors.New("the disk is nearly full; nothing is lost: start the host when there is free space")
 
 // checkFreeSpace looks whether there is room for so many bytes, and minFree besides.
 func checkFreeSpace(dir string, more uint64) error {

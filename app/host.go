@@ -88,7 +88,7 @@ func NewHost(a App, o Options) (*Host, error) {
 	conf := Config{Name: o.Name, Dir: o.Dir, RulesFrom: o.RulesFrom, Log: o.Log}
 	m, err := Open(a, conf)
 	if errors.Is(err, ErrDamaged) {
-		o.Log.Error("the host begins again", "because", err, "kept_in", filepath.Join(o.Dir, damagedDir))
+		o.Log.Error("the host is restarting", "because", err, "kept_in", filepath.Join(o.Dir, damagedDir))
 		if err = setAside(o.Dir); err == nil {
 			m, err = Open(a, conf)
 		}
@@ -178,12 +178,12 @@ func (h *Host) begin(ctx context.Context) error {
 			return failed
 		}
 		if !back {
-			return fmt.Errorf("%w; remove %s, and let the host begin again", ErrDropped, h.options.Dir)
+			return fmt.Errorf("%w; remove %s, and restart the host", ErrDropped, h.options.Dir)
 		}
-		h.options.Log.Warn("the log was reopened, and has dropped blocks that were in this state: it goes back", "block", h.machine.Height())
+		h.options.Log.Warn("a forced restart dropped blocks that were in this state: rolling back", "block", h.machine.Height())
 	}
 	if at := h.machine.written(); at.RulesFrom == 0 && h.options.RulesFrom == 0 && !at.empty() {
-		h.options.Log.Warn("the application has the rules of release 112e69c, under which one command can make hosts differ", "hint", rulesHint)
+		h.options.Log.Warn("the application runs application version 0 (release 112e69c), under which one command can make hosts diverge", "hint", rulesHint)
 	}
 	if err := h.patiently(ctx, func() error { return h.checkLog(ctx) }); err != nil && !notYet(err) {
 		return h.explain(ctx, err)

@@ -103,7 +103,7 @@ func Open(a App, c Config) (*Machine, error) {
 
 func checkName(name string) error {
 	if name == "" || len(name) > 32 || strings.Trim(name, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" {
-		return fmt.Errorf("%q is no name for an application: it has 1 to 32 lower-case letters, digits and dashes", name)
+		return fmt.Errorf("invalid application name %q: use 1 to 32 lower-case letters, digits and dashes", name)
 	}
 	return nil
 }
@@ -144,7 +144,7 @@ func (m *Machine) reload() error {
 // bind says which cluster's log this is. The state of another one is refused.
 func (m *Machine) bind(cluster string) error {
 	if m.at.Cluster != "" && m.at.Cluster != cluster {
-		return fmt.Errorf("state in %q: it is from cluster %.8s, and the node is in %.8s; give the host a node of its cluster, or remove the state, and let it begin again in the new one", m.config.Dir, m.at.Cluster, cluster)
+		return fmt.Errorf("state in %q: it is from cluster %.8s, but the node is in %.8s; give the host a node of its cluster, or remove the state to start over in the new one", m.config.Dir, m.at.Cluster, cluster)
 	}
 	m.at.Cluster = cluster
 	m.mu.Lock()

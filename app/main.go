@@ -40,7 +40,7 @@ func Main(name string, a App) {
 	ended := make(chan int, 1)
 	err := pace.Within(ctx.Done(), stopLimit, func() error { ended <- p.main(ctx, os.Args[1:]); return nil })
 	if err != nil {
-		fmt.Fprintf(p.errs, "%s: error: it had not ended %v after the request to stop, and was cut off\n", name, stopLimit)
+		fmt.Fprintf(p.errs, "%s: error: it had not exited %v after the request to stop, and was terminated\n", name, stopLimit)
 		os.Exit(1)
 	}
 	os.Exit(<-ended)
@@ -87,7 +87,7 @@ func (p *program) main(ctx context.Context, args []string) (code int) {
 		hint = hinted.hint
 	}
 	if errors.Is(err, ErrDiffers) {
-		hint = "if the program no longer has the rules of old blocks, let it begin with the state of a host that goes on: -restore URL. " +
+		hint = "if the program no longer has the application version of old blocks, start it from the state of a running host: -restore URL. " +
 			"If other hosts have -rules-from, this one needs the same; if they are of release 112e69c, it needs one far ahead"
 	}
 	if hint != "" {
@@ -140,9 +140,9 @@ func (p *program) host(ctx context.Context, args []string) error {
 	ca := f.String("ca", os.Getenv("ABAD_CA"), "`FILE` with certificates to trust for https, besides the system's (ABAD_CA)")
 	listen := f.String("listen", defaultListen, "`ADDRESS` for users")
 	dir := f.String("dir", p.name+".state", "`DIRECTORY` of the state")
-	restore := f.String("restore", "", "`URL` of another host, or several with commas; if there is no state yet, begin with its state")
-	rulesFrom := f.Uint64("rules-from", 0, "for an application that began under release 112e69c: the `BLOCK` from which all its hosts have today's rules")
-	inspect := f.Bool("inspect", false, "go on with another state than the cluster has, to find out since when")
+	restore := f.String("restore", "", "`URL` of another host, or several separated by commas; if there is no state yet, start from its state")
+	rulesFrom := f.Uint64("rules-from", 0, "for an application that began under release 112e69c: the `BLOCK` from which all its hosts use the current application version")
+	inspect := f.Bool("inspect", false, "keep running with a state that differs from the cluster's, to find where it diverged")
 	if err := parseFlags(f, args, 0); err != nil {
 		return err
 	}

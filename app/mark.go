@@ -72,7 +72,7 @@ func (h *Host) adoptLast(ctx context.Context) error {
 }
 
 // ErrDropped means that the log was reopened, and no longer has what this host has applied.
-var ErrDropped = errors.New("the log was reopened, and has dropped blocks that are in this state")
+var ErrDropped = errors.New("a forced restart dropped blocks that are in this state")
 
 // checkEra checks that the last block of this state is still in the log, whose earlier eras have
 // ended there. If it was dropped, a later era has its height. Era 0 is not known.
@@ -81,7 +81,7 @@ func (h *Host) checkEra(ended bft.Ended) error {
 	if err != nil || last.Era == 0 || last.Era >= ended.Of(last.Height) {
 		return err
 	}
-	return fmt.Errorf("%w, such as block %d; start the host again, and it goes back", ErrDropped, last.Height)
+	return fmt.Errorf("%w, such as block %d; restart the host to roll it back", ErrDropped, last.Height)
 }
 
 // replacedBy is the error if the node has another block in the place of this one.
@@ -181,9 +181,9 @@ func (h *Host) explain(ctx context.Context, err error) error {
 		return dropped
 	}
 	if refused, ok := errors.AsType[*client.Error](err); ok {
-		return fmt.Errorf("%w: %s; give the host a node of its cluster, or remove %s, and let it begin again in the new one",
+		return fmt.Errorf("%w: %s; give the host a node of its cluster, or remove %s to start over in the new one",
 			client.ErrOtherLog, refused.Message, h.options.Dir)
 	}
-	return fmt.Errorf("the node no longer has what this state was computed from: %w; the data of the nodes was removed, or put back from an old copy: bring back the newest data, or remove %s, and let the host begin again",
+	return fmt.Errorf("the node no longer has the blocks that this state was computed from: %w; the data of the nodes was removed, or restored from an old copy: restore the newest data, or remove %s and restart the host",
 		err, h.options.Dir)
 }

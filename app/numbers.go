@@ -35,7 +35,7 @@ func (n *numbers) take(ctx context.Context) (slot uint64, err error) {
 	case slot = <-n.free:
 		return slot, nil
 	case <-ctx.Done():
-		return 0, fmt.Errorf("%d others were under way: %w", slots, ctx.Err())
+		return 0, fmt.Errorf("%d others were in progress: %w", slots, ctx.Err())
 	}
 }
 

@@ -54,7 +54,7 @@ func hostURL(typed string) string {
 func sameMachine(to *http.Request, before []*http.Request) error {
 	from := before[0].URL
 	if len(before) > 3 || to.URL.Hostname() != from.Hostname() || to.URL.Port() != from.Port() && to.URL.Scheme != "https" {
-		return errors.New("the host redirects to another address; name that one if you trust it")
+		return errors.New("the host redirects to another address; use that address if you trust it")
 	}
 	return nil
 }
@@ -217,7 +217,7 @@ func (p *panel) ask(ctx context.Context, host string, r request) (voice, error) 
 	defer resp.Body.Close()
 	data, err := io.ReadAll(io.LimitReader(resp.Body, int64(r.most)+1))
 	if err == nil && len(data) > r.most {
-		err = fmt.Errorf("the answer has over %d bytes", r.most)
+		err = fmt.Errorf("the response exceeds %d bytes", r.most)
 	}
 	if err != nil {
 		return v, err
@@ -332,7 +332,7 @@ func (h hearing) explain(ended error, needed int) error {
 	}
 	err := errors.New("no host has answered")
 	if parts != nil {
-		err = fmt.Errorf("%d hosts have to say the same, and %s", needed, strings.Join(parts, "; "))
+		err = fmt.Errorf("%d hosts must agree, but %s", needed, strings.Join(parts, "; "))
 	}
 	if ended != nil {
 		err = fmt.Errorf("%w: %w", ended, err)

@@ -97,7 +97,7 @@ func TestOneOfTwoLies(t *testing.T) {
 		first, _ := lying(t, hosts[0], way)
 		key := t.TempDir() + "/key"
 		code, _, errs := run(t, "do", "-key", key, "-host", first+","+first+"/,"+hosts[1], `{"Add":1}`) // twice is one voice
-		again := regexp.MustCompile(`(?s)error: it is not known whether the command counts: .*hint: .* -number (\d+)\n`).FindStringSubmatch(errs)
+		again := regexp.MustCompile(`(?s)error: it is not known whether the command was executed: .*hint: .* -number (\d+)\n`).FindStringSubmatch(errs)
 		if code != 1 || again == nil {
 			t.Fatalf("%s: %d %s", way, code, errs)
 		}
@@ -114,7 +114,7 @@ func TestOneOfTwoLies(t *testing.T) {
 	})
 	t.Run("alone", func(t *testing.T) {
 		code, out, errs := run(t, "do", "-key", t.TempDir()+"/key", "-host", "127.0.0.1:1,"+hosts[1], `{"Add":1}`)
-		if code != 0 || out != "1\n" || !strings.Contains(errs, "the word of one host") {
+		if code != 0 || out != "1\n" || !strings.Contains(errs, "only one host") {
 			t.Errorf("%d %s %s", code, out, errs)
 		}
 	})

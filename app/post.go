@@ -91,8 +91,8 @@ func fateOf(err error) fate {
 	if !ok {
 		p = problem{status: http.StatusServiceUnavailable, text: err.Error()}
 	}
-	p.text += "; the command may still count"
-	p.hint = strings.TrimPrefix(p.hint+"; send the same again, here or at another host: it counts once", "; ")
+	p.text += "; the command may still be executed"
+	p.hint = strings.TrimPrefix(p.hint+"; resend the same command, here or to another host: it is executed only once", "; ")
 	return fate{problem: p, outcome: outcomeUnknown}
 }
 
@@ -106,11 +106,11 @@ func (h *Host) verify(text []byte, preview bool) (signed, error) {
 	cluster := h.machine.cluster()
 	switch {
 	case err != nil:
-		return c, refuseCommand(http.StatusBadRequest, err.Error(), "docs/users.md shows how to make one")
+		return c, refuseCommand(http.StatusBadRequest, err.Error(), "docs/users.md shows how to create one")
 	case c.app != h.options.Name:
 		return c, refuseCommand(http.StatusNotFound, fmt.Sprintf("this is %q, not %q", h.options.Name, c.app), "")
 	case smallOrder(c.From):
-		return c, refuseCommand(http.StatusForbidden, "anybody can sign with this key, which is a point of small order", "make a key from a random seed")
+		return c, refuseCommand(http.StatusForbidden, "anybody can sign with this key, which is a point of small order", "generate a key from a random seed")
 	case !c.genuine(cluster):
 		return c, refuseCommand(http.StatusForbidden, "the signature is not the user's", "the cluster is part of what is signed: "+cluster)
 	}
@@ -150,8 +150,8 @@ func (h *Host) carryOut(ctx context.Context, c Command, text []byte, after uint6
 		return done, h.conflict(c, err)
 	}
 	if !h.waiting.Acquire(c.From, 1) {
-		return done, problem{http.StatusTooManyRequests, "too many commands are under way at this host",
-			fmt.Sprintf("a user can have %d here, and all together %d", maxOfUser, maxWaiting)}
+		return done, problem{http.StatusTooManyRequests, "too many commands are in progress on this host",
+			fmt.Sprintf("the limit is %d per user and %d in total", maxOfUser, maxWaiting)}
 	}
 	defer h.waiting.Release(c.From, 1)
 	if logged := h.height.Load(); logged > height+heightSlack { // the log may have had the command, and forgotten its id
@@ -199,7 +199,7 @@ func (h *Host) conflict(c Command, err error) error {
 	if failed != nil {
 		return failed
 	}
-	f.problem = problem{http.StatusConflict, err.Error(), fmt.Sprintf("the next one that is free is %d", next)}
+	f.problem = problem{http.StatusConflict, err.Error(), fmt.Sprintf("the next free number is %d", next)}
 	if ahead := time.Until(time.UnixMilli(int64(next / slots))); ahead > clocksDiffer {
 		f.text += fmt.Sprintf("; the user's last number is from a clock that is %v ahead of this host's", ahead.Round(time.Minute))
 	}

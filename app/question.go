@@ -49,7 +49,7 @@ func (s *Session) Ask(ctx context.Context, question string, v any) error {
 func (s *Session) ask(ctx context.Context, question string, into any) (hosts int, err error) {
 	return s.read(ctx, s.request(http.MethodGet, "/ask/"+question, MaxAnswer+1, func(v *voice) (string, error) {
 		if v.status == http.StatusOK && !json.Valid(v.body) {
-			return "", errors.New("the answer is no JSON")
+			return "", errors.New("the response is not JSON")
 		}
 		return fmt.Sprint(v.status, " ", bft.Sum(bytes.TrimSpace(v.body))), nil
 	}), into)

@@ -153,7 +153,7 @@ func (d *database) survive(err *error) {
 
 // damaged ends the host. Its next start finds out which of the two databases is wrong.
 func (d *database) damaged(why string) error {
-	err := fmt.Errorf("%w: in %q, %s; start the host again, and it repairs that", ErrDamaged, d.dir, why)
+	err := fmt.Errorf("%w: in %q, %s; restart the host to repair it", ErrDamaged, d.dir, why)
 	d.fail(err)
 	return err
 }

@@ -74,7 +74,7 @@ func (h *Host) restoreFrom(ctx context.Context, from string, ended bft.Ended) er
 		return err
 	}
 	if _, err := h.node.Page(ctx, api.Position{Block: head.Block + 1}, 1); hasStatus(err, http.StatusGone) {
-		return fmt.Errorf("it is of block %d, and the node no longer has the next one", head.Block)
+		return fmt.Errorf("it is at block %d, and the node no longer has the next one", head.Block)
 	}
 	attested := func(block uint64, got bft.Hash) error {
 		if got.String() != hash {
@@ -125,7 +125,7 @@ func (h *Host) vouched(ctx context.Context, era, block uint64) (hash string, siz
 		return "", 0, err
 	}
 	if sizes.State != "attested" {
-		h.options.Log.Warn("too few hosts are of a release that attests the size of a snapshot: only the disk limits it")
+		h.options.Log.Warn("too few hosts run a release that attests the size of a snapshot: only the disk limits it")
 		return string(state.Value), 0, nil
 	}
 	said, err := h.node.WaitAttestation(ctx, h.topic(sizeTopic(era, block)))

@@ -58,11 +58,11 @@ func (m *Machine) checkRules(p progress) error {
 	switch from := m.config.RulesFrom; {
 	case from == 0:
 	case p.RulesFrom == 0 && p.Last >= from:
-		return fmt.Errorf("the rules cannot change with block %d, since block %d was applied under the old ones: name a later block at all hosts, or, if others have changed theirs, remove this state", from, p.Last)
+		return fmt.Errorf("the application version cannot change at block %d, since block %d was applied under the old one: specify a later block on all hosts, or, if other hosts have already changed, remove this state", from, p.Last)
 	case p.RulesFrom > 0 && p.RulesFrom < from:
-		return fmt.Errorf("the rules cannot change with block %d, since they have changed with block %d: name that one", from, p.RulesFrom)
+		return fmt.Errorf("the application version cannot change at block %d, since it changed at block %d: specify that block", from, p.RulesFrom)
 	}
 	return nil
 }
 
-const rulesHint = "when all hosts run this release, start each with -rules-from and the same block, which must not have come yet"
+const rulesHint = "when all hosts run this release, start each with -rules-from and the same future block"

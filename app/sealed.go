@@ -39,16 +39,16 @@ func (h *Host) checkOpened(e api.Entry) error {
 	if !h.machine.rulesDue(h.machine.written(), e.Block, true) { // then it would not count
 		return nil
 	}
-	return fmt.Errorf("%w: %s: %s; remove %s, and begin with the state of another host (restore)", ErrNoOpening, e.Position(), e.Sealed.Reason(), h.options.Dir)
+	return fmt.Errorf("%w: %s: %s; remove %s, and start from the state of another host (restore)", ErrNoOpening, e.Position(), e.Sealed.Reason(), h.options.Dir)
 }
 
 // cannotSeal says why sealed commands do not count under these rules of the log and of the application, or returns nil.
 func cannotSeal(log bft.Rules, app int) *problem {
 	switch {
 	case log < 1:
-		return &problem{http.StatusNotImplemented, "the cluster opens no sealed values, because its log has rules 0", "its operators get rules 1 with abad member renew"}
+		return &problem{http.StatusNotImplemented, "the cluster does not support sealed values, because its log uses protocol version 0", "its operators activate protocol version 1 with abad member renew"}
 	case app < 1:
-		return &problem{http.StatusNotImplemented, "sealed commands do not count, because the application has rules 0", rulesHint}
+		return &problem{http.StatusNotImplemented, "sealed commands are ignored, because the application version is 0", rulesHint}
 	}
 	return nil
 }
@@ -71,8 +71,8 @@ func (h *Host) carryOutSealed(ctx context.Context, payload []byte, from string, 
 	}
 	defer leave()
 	if !h.sealed.Acquire(from, 1) {
-		return Outcome{}, problem{http.StatusTooManyRequests, "too many sealed commands come to this host",
-			fmt.Sprintf("it takes %d a second, and %d from one address", maxSealed, maxSealedFrom)}
+		return Outcome{}, problem{http.StatusTooManyRequests, "too many sealed commands are arriving at this host",
+			fmt.Sprintf("it accepts %d per second, and %d from one address", maxSealed, maxSealedFrom)}
 	}
 	free := time.Now().Add(sealedFor)
 	defer func() { time.AfterFunc(time.Until(free), func() { h.sealed.Release(from, 1) }) }()
@@ -117,8 +117,8 @@ func (h *Host) place(ctx context.Context, id batch.ValueID, payload []byte) ([]b
 }
 
 const (
-	sealAgain      = "if f+1 hosts say so, seal the same command again, with the key in /status and a new id: it counts once"
-	sealWithHeight = "send the same again later, or seal the same command again with the height from /status in its id, which needs no clock: it counts once"
+	sealAgain      = "if f+1 hosts report this, seal the same command again, with the key in /status and a new id: it is executed only once"
+	sealWithHeight = "resend it later, or seal the same command again with the height from /status in its id, which needs no clock: it is executed only once"
 )
 
 var errOldID = fate{problem: problem{http.StatusGone, "the id of the sealed value is too old, and the log does not have it", sealAgain}, code: api.CodeIDExpired, outcome: outcomeUnknown}

@@ -199,7 +199,7 @@ func TestSealedRequests(t *testing.T) {
 		{sealed(key, command(1, "another")), "409", `"outcome":"refused"`},
 		{sealed(old, command(3, "three")), "410", `"outcome":"unknown","sealed":"expired"`},
 		{seal.New(key, batch.NewIDAfter(1<<20, [16]byte{}), command(3, "three")), "425", `"code":"id_early"`},
-		{seal.New(key, batch.NewID(uint64(time.Now().Add(8*time.Hour).UnixMilli()), [16]byte{}), command(3, "three")), "425", "the clock that made the id is fast"},
+		{seal.New(key, batch.NewID(uint64(time.Now().Add(8*time.Hour).UnixMilli()), [16]byte{}), command(3, "three")), "425", "the clock that generated the id is fast"},
 		{sealed(someKey(t), command(4, "four")), "400", `"outcome":"refused","sealed":"foreign"`},
 		{sealed(key, []byte("no command")), "400", "not a command"},
 		{sealed(key, Sign(user, "another", "tally", 5, nil)), "403", "signature"},
@@ -234,7 +234,7 @@ func TestSealedRequests(t *testing.T) {
 				t.Error(code, out, errs)
 			}
 		}
-		if code, _, errs := run(t, append(args, "-preview", "secret")...); code != 2 || !strings.Contains(errs, "does not go with") {
+		if code, _, errs := run(t, append(args, "-preview", "secret")...); code != 2 || !strings.Contains(errs, "cannot be combined with") {
 			t.Error(code, errs)
 		}
 	})
@@ -301,11 +301,11 @@ func TestSealedUnderRules0(t *testing.T) {
 		}
 	}
 	got := answer(t)(http.Post(host+"/commands", "", bytes.NewReader(seal.New(c.key(t), client.NewID(), command(3)))))
-	if !strings.HasPrefix(got, "501 ") || !strings.Contains(got, "the application has rules 0") {
+	if !strings.HasPrefix(got, "501 ") || !strings.Contains(got, "the application version is 0") {
 		t.Error(got)
 	}
 	_, err = NewSession(user, watching(t, host, func([]byte) { t.Error("it is sent") })).DoSealed(t.Context(), []byte("secret"))
-	if refused, ok := errors.AsType[*Refused](err); !ok || !strings.Contains(refused.Text, "the application has rules 0") {
+	if refused, ok := errors.AsType[*Refused](err); !ok || !strings.Contains(refused.Text, "the application version is 0") {
 		t.Error(err)
 	}
 }
@@ -402,7 +402,7 @@ func TestKeyOfHosts(t *testing.T) {
 			cancel()
 		}
 		_, err := hosts.session(t, "rules0").DoSealed(t.Context(), []byte("secret"))
-		if refused, ok := errors.AsType[*Refused](err); !ok || !strings.Contains(refused.Text, "not sent: the cluster opens no sealed values, because its log has rules 0") {
+		if refused, ok := errors.AsType[*Refused](err); !ok || !strings.Contains(refused.Text, "not sent: the cluster does not support sealed values, because its log uses protocol version 0") {
 			t.Error(err)
 		}
 	})

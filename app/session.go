@@ -74,7 +74,7 @@ type Unknown struct {
 }
 
 func (u *Unknown) Error() string {
-	return fmt.Sprint("it is not known whether the command counts: ", u.Err)
+	return fmt.Sprint("it is not known whether the command was executed: ", u.Err)
 }
 
 func (u *Unknown) Unwrap() error { return u.Err }
@@ -164,7 +164,7 @@ func (s *Session) request(method, path string, most int, meaning func(*voice) (s
 
 func (s *Session) enoughHosts(r request) error {
 	if n := len(s.panel.hosts()); n < r.needed {
-		return &Refused{Text: fmt.Sprintf("%d hosts have to say the same, and there are %d", r.needed, n)}
+		return &Refused{Text: fmt.Sprintf("%d hosts must agree, but there are only %d", r.needed, n)}
 	}
 	return nil
 }
@@ -260,7 +260,7 @@ func meaningOfOutcome(v *voice) (string, error) {
 	}
 	var done Done
 	if err := json.Unmarshal(v.body, &done); err != nil || done.Result == nil {
-		return "", errors.New("the answer is no result")
+		return "", errors.New("the response is not a result")
 	}
 	return fmt.Sprint(done.Block, " ", done.Index, " ", bft.Sum(done.Result)), nil
 }

@@ -81,13 +81,13 @@ func (s *Session) prepare(ctx context.Context) (target, error) {
 // targetOf reads a host's status. One that lies here could get the signature on something else.
 func (s *Session) targetOf(v voice) (target, error) {
 	if v.status != http.StatusOK {
-		return target{}, &Refused{Status: v.status, Text: v.host + " is no host: " + v.refusal.Error}
+		return target{}, &Refused{Status: v.status, Text: v.host + " is not a host: " + v.refusal.Error}
 	}
 	var status HostStatus
 	err := json.Unmarshal(v.body, &status)
 	_, wrong := unhex(status.Cluster, len(bft.Hash{}))
 	if errors.Join(err, wrong, checkName(status.App)) != nil || cmp.Or(s.App, status.App) != status.App || cmp.Or(s.Cluster, status.Cluster) != status.Cluster {
-		return target{}, &Refused{Text: fmt.Sprintf("%s is no host of this application: it has %.40q of cluster %.70q", v.host, status.App, status.Cluster)}
+		return target{}, &Refused{Text: fmt.Sprintf("%s is not a host of this application: it has %.40q of cluster %.70q", v.host, status.App, status.Cluster)}
 	}
 	return target{app: status.App, cluster: status.Cluster, host: v.host, block: status.Block, next: status.Next}, nil
 }

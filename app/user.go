@@ -27,8 +27,8 @@ const patience = time.Minute
 
 // sessionFlags describes the hosts, and returns what makes a session of them.
 func (p *program) sessionFlags(f *flag.FlagSet) func(ed25519.PrivateKey) *Session {
-	hosts := f.String("host", cmp.Or(os.Getenv("ABAD_HOST"), defaultListen), "`URL` of a host, or several with commas, of which four outvote one that lies (ABAD_HOST)")
-	needed := f.Uint("needed", 0, "believe only what this `NUMBER` of hosts say (default: f+1 of 3f+1; of two or three hosts, two if they answer)")
+	hosts := f.String("host", cmp.Or(os.Getenv("ABAD_HOST"), defaultListen), "`URL` of a host, or several separated by commas; four tolerate one Byzantine host (ABAD_HOST)")
+	needed := f.Uint("needed", 0, "require this `NUMBER` of hosts to agree (default: f+1 of 3f+1; of two or three hosts, two if they respond)")
 	return func(key ed25519.PrivateKey) *Session {
 		s := NewSession(key, hostsOf(*hosts)...)
 		s.App, s.Needed = p.name, int(min(*needed, math.MaxInt32))
@@ -47,8 +47,8 @@ func hostsOf(flag string) []string {
 func (p *program) do(ctx context.Context, args []string) error {
 	f := p.flags(`do [flags] COMMAND        sends a command, like '{"add":1}'`)
 	session := p.sessionFlags(f)
-	file := f.String("key", p.name+".key", "`FILE` with the user's private key; it is made if there is none; - is standard input")
-	cluster := f.String("cluster", "", "sign only for the cluster with this `ID`, whatever hosts say")
+	file := f.String("key", p.name+".key", "`FILE` with the user's private key, created if missing; - is standard input")
+	cluster := f.String("cluster", "", "sign only for the cluster with this `ID`, whatever hosts report")
 	number := f.Uint64("number", 0, "send the command with this `NUMBER` again, to find out what became of it")
 	preview := f.Bool("preview", false, "only print what the command would do")
 	sealed := f.Bool("sealed", false, "let no host or node read the command before its place in the log is final")
@@ -56,7 +56,7 @@ func (p *program) do(ctx context.Context, args []string) error {
 		return err
 	}
 	if *sealed && *preview {
-		p.say("error", "a preview shows the command to the hosts, so -preview does not go with -sealed")
+		p.say("error", "a preview shows the command to the hosts, so -preview cannot be combined with -sealed")
 		return errUsage
 	}
 	ctx, cancel := context.WithTimeout(ctx, patience)
@@ -87,7 +87,7 @@ func (p *program) do(ctx context.Context, args []string) error {
 		done, err = s.do(ctx, body, *sealed)
 	}
 	if unknown, ok := errors.AsType[*Unknown](err); ok {
-		return hinted{err, fmt.Sprintf("a new command could do it twice; to find out, run the same with -number %d", unknown.Number)}
+		return hinted{err, fmt.Sprintf("a new command could be executed twice; to find out, run the same with -number %d", unknown.Number)}
 	}
 	if refused, ok := errors.AsType[*Refused](err); ok {
 		err = hinted{err, strings.TrimSuffix("the command was refused, and has changed nothing; "+refused.Hint, "; ")}
@@ -135,7 +135,7 @@ func (p *program) warn(ctx context.Context, s *Session, voices int) {
 		return
 	}
 	if voices == 1 && len(hosts) > 1 && s.Needed == 0 {
-		p.say("warning", "this is the word of one host: the others do not answer, or not the same")
+		p.say("warning", "only one host confirms this: the other hosts do not respond, or disagree")
 	}
 	ctx, cancel := context.WithTimeout(ctx, turnWait)
 	defer cancel()
@@ -144,7 +144,7 @@ func (p *program) warn(ctx context.Context, s *Session, voices int) {
 	if err != nil || json.Unmarshal(v.body, &status) != nil || status.Differs == nil {
 		return
 	}
-	p.say("warning", fmt.Sprintf("after block %d, node %.200s attests another state than %s has, and too few say who is right",
+	p.say("warning", fmt.Sprintf("after block %d, node %.200s attests another state than %s has, and too few attest either to tell which is correct",
 		status.Differs.Block, strings.Trim(strings.ReplaceAll(fmt.Sprint(status.Differs.Nodes), " ", ", "), "[]"), hosts[0]))
 	p.say("hint", differHint)
 }

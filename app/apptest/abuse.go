@@ -47,7 +47,7 @@ var _ probe.Watcher = (*watched)(nil)
 
 func (w *watched) Decoded(v any) { w.wide = w.wide || wide(reflect.ValueOf(v), 0) }
 
-const leftOpen = "leaves an iterator over the state open, which costs each host memory for ever: call the stop of iter.Pull"
+const leftOpen = "leaves an iterator over the state open, which leaks memory on each host: call the stop function of iter.Pull"
 
 func (w *watched) Asked(path string, unfinished int) {
 	if w.fault == nil && unfinished > 0 {
@@ -74,7 +74,7 @@ func (w *watched) Watch(call probe.Call) {
 	case w.bred > maxBred:
 		w.fault = fmt.Errorf("wake-ups multiply: they have become %d more by themselves, and %.200s asks for %d", w.bred, c.Body, call.Wakes)
 	case call.Refusal == nil && w.wide:
-		w.fault = fmt.Errorf("%.200s is carried out, and a 32-bit host would refuse it, since a number does not fit into its int: use int64", c.Body)
+		w.fault = fmt.Errorf("%.200s is executed, but a 32-bit host would refuse it, since a number does not fit into its int: use int64", c.Body)
 	}
 }
 

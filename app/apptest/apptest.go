@@ -139,7 +139,7 @@ func (l *ledger) command(t testing.TB, from string, body any) app.Command {
 		}
 	}
 	if from == "" || len(data) > app.MaxBody {
-		t.Fatalf("no host takes a command of %d bytes from %q", len(data), from)
+		t.Fatalf("no host accepts a command of %d bytes from %q", len(data), from)
 	}
 	l.numbers[from]++
 	return app.Command{From: from, Number: l.numbers[from], Body: data, Sealed: isSealed}

@@ -191,7 +191,7 @@ func (h *Host) falseOutcome(w http.ResponseWriter, r *http.Request, way Way) {
 	case Forbidden:
 		reply(http.StatusForbidden, object{"error": "the signature is not the user's", "outcome": "refused"})
 	case Unavailable:
-		reply(http.StatusServiceUnavailable, object{"error": "the host does not reach its node", "outcome": "unknown"})
+		reply(http.StatusServiceUnavailable, object{"error": "the host cannot reach its node", "outcome": "unknown"})
 	case Silent:
 		<-r.Context().Done()
 		fallthrough
