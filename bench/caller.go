@@ -328,7 +328,7 @@ func (l *sharedLine) post(ctx context.Context, id batch.ValueID, payload []byte)
 		err = l.readAnswer(&l.body, resp)
 	}
 	if err != nil {
-		return 0, nil, unreachable(l.url, fmt.Errorf("over HTTP/2, which nodes of older releases do not speak: %w", err))
+		return 0, nil, unreachable(l.url, fmt.Errorf("over HTTP/2, which nodes of older releases do not support: %w", err))
 	}
 	return resp.StatusCode, l.body.Bytes(), nil
 }

@@ -111,8 +111,8 @@ func TestRequestsThatFail(t *testing.T) {
 		shared int
 		want   string
 	}{
-		{guarded, 0, "a token is needed"}, {refuses, 0, "expired"}, {stranger.URL, 0, "no value got in"},
-		{other.URL, 0, "not an answer of this API"}, {other.URL, 1, "over HTTP/2"},
+		{guarded, 0, "a token is required"}, {refuses, 0, "expired"}, {stranger.URL, 0, "no value was committed"},
+		{other.URL, 0, "invalid API response"}, {other.URL, 1, "over HTTP/2"},
 	} {
 		_, err := Run(t.Context(), Config{Nodes: []Node{{URL: c.url}}, Size: 50, Seconds: 0.2, Clients: 2, Requests: true, HTTP2: c.shared})
 		if err == nil || !strings.Contains(err.Error(), c.want) {

@@ -30,7 +30,7 @@ func Ceiling(ctx context.Context, commands []*exec.Cmd) (float64, error) {
 	defer cancel()
 	n := len(commands)
 	if n < 2 {
-		return 0, errors.New("one process alone has nobody to send to")
+		return 0, errors.New("a single process has no peer to send to")
 	}
 	results, errs := make([]WireResult, n), make([]error, n)
 	var ready, all sync.WaitGroup

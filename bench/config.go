@@ -160,11 +160,11 @@ func (c Config) Validate() (Config, error) {
 	case len(c.Nodes) == 0:
 		return c, errors.New("there is no node to load")
 	case c.Size < 1 || c.Size > batch.MaxPayload:
-		return c, fmt.Errorf("values of %d bytes: 1 to %d are possible", c.Size, batch.MaxPayload)
+		return c, fmt.Errorf("values of %d bytes: the size must be 1 to %d", c.Size, batch.MaxPayload)
 	case !(c.Rate >= 0 && c.Rate <= maxRate):
 		return c, fmt.Errorf("a rate of %v values per second is not from 0 to %d", c.Rate, maxRate)
 	case !(c.Seconds > 0 && c.Seconds <= 24*3600):
-		return c, fmt.Errorf("%v seconds are not up to a day", c.Seconds)
+		return c, fmt.Errorf("a duration of %v seconds is out of range: the maximum is a day", c.Seconds)
 	case c.Clients < 0 || c.Clients > most || c.Depth < 0 || c.HTTP2 < 0 || c.Warmup < 0 || c.Patience < 0:
 		return c, fmt.Errorf("a number is negative, or there are more than %d clients", most)
 	case c.Requests && (c.Alone || c.Depth > 1):
@@ -269,7 +269,7 @@ func (f Fault) check(c Config) error {
 	case f.Node >= len(c.Nodes):
 		return fmt.Errorf("%s %d@%gs: there are %d nodes", f.Kind, f.Node, f.At, len(c.Nodes))
 	case c.Nodes[f.Node].Process == nil:
-		return fmt.Errorf("%s %d@%gs: the node is not ours", f.Kind, f.Node, f.At)
+		return fmt.Errorf("%s %d@%gs: the benchmark does not control that node", f.Kind, f.Node, f.At)
 	case f.At >= c.Seconds || f.At < -c.Warmup.Seconds():
 		return fmt.Errorf("%s %d@%gs: the run has %g seconds", f.Kind, f.Node, f.At, c.Seconds)
 	}

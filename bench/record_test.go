@@ -163,19 +163,19 @@ func TestValidate(t *testing.T) {
 		t.Errorf("%d values of a megabyte are in flight on each of %d connections: %v", c.Depth, c.Clients, err)
 	}
 	for name, change := range map[string]func(*Config){
-		"nodes":       func(c *Config) { c.Nodes = nil },
-		"size":        func(c *Config) { c.Size = 0 },
-		"large":       func(c *Config) { c.Size = 9 << 20 },
-		"rate":        func(c *Config) { c.Rate = -1 },
-		"not a rate":  func(c *Config) { c.Rate = math.NaN() },
-		"seconds":     func(c *Config) { c.Seconds = 0 },
-		"clients":     func(c *Config) { c.Clients = maxClients + 1 },
-		"alone":       func(c *Config) { c.Alone, c.Rate = true, 5 },
-		"fault":       func(c *Config) { c.Faults = []Fault{{"kill", 1, 0}} },
-		"not ours":    func(c *Config) { c.Faults = []Fault{{"kill", 0, 0}} },
-		"too early":   func(c *Config) { c.Nodes = []Node{{Process: dummy{}}}; c.Faults = []Fault{{"kill", 0, -1}} },
-		"late fault":  func(c *Config) { c.Nodes = []Node{{Process: dummy{}}}; c.Faults = []Fault{{"kill", 0, 1}} },
-		"no patience": func(c *Config) { c.Patience = -1 },
+		"nodes":                 func(c *Config) { c.Nodes = nil },
+		"size":                  func(c *Config) { c.Size = 0 },
+		"large":                 func(c *Config) { c.Size = 9 << 20 },
+		"rate":                  func(c *Config) { c.Rate = -1 },
+		"not a rate":            func(c *Config) { c.Rate = math.NaN() },
+		"seconds":               func(c *Config) { c.Seconds = 0 },
+		"clients":               func(c *Config) { c.Clients = maxClients + 1 },
+		"alone":                 func(c *Config) { c.Alone, c.Rate = true, 5 },
+		"fault":                 func(c *Config) { c.Faults = []Fault{{"kill", 1, 0}} },
+		"not control that node": func(c *Config) { c.Faults = []Fault{{"kill", 0, 0}} },
+		"too early":             func(c *Config) { c.Nodes = []Node{{Process: dummy{}}}; c.Faults = []Fault{{"kill", 0, -1}} },
+		"late fault":            func(c *Config) { c.Nodes = []Node{{Process: dummy{}}}; c.Faults = []Fault{{"kill", 0, 1}} },
+		"no patience":           func(c *Config) { c.Patience = -1 },
 	} {
 		bad := good
 		if change(&bad); func() error { _, err := bad.Validate(); return err }() == nil {

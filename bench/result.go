@@ -211,12 +211,12 @@ func (r Result) Print(out io.Writer) error {
 		row("unanswered / refused / moves", "%d / %d / %d", r.Missing, r.Refused, r.Moves)
 	}
 	if r.Refusal != "" {
-		row("refused, for example because", "%s", r.Refusal)
+		row("refused, sample reason", "%s", r.Refusal)
 	}
 	row("CPU per payload byte / value", "%.1f ns / %.1f µs", r.CPUPerByte, r.CPUPerValue/1000)
 	row("CPU per node", "%.1f %% of a core", 100*r.CPU)
 	if r.Others >= muchOfOthers {
-		row("other programs had", "%.0f %% of all processors, so this cluster can do more", 100*r.Others)
+		row("other programs used", "%.0f %% of all processors, so this cluster can do more", 100*r.Others)
 	}
 	row("sent per payload byte and receiver", "%.3f, of it frames %.3f, pulled %.3f", r.Sent, r.SentFrames, r.Pulled)
 	row("blocks/s", "%.1f", r.Blocks)
@@ -224,7 +224,7 @@ func (r Result) Print(out io.Writer) error {
 	row("ABA rounds per slot", "%.2f", r.Rounds)
 	row("coins", "%d", r.Coins)
 	row("fsyncs/s per node", "%.0f", r.Fsyncs)
-	row("RSS per node, mean / most", "%.0f / %.0f MB", r.RSSMean, r.RSS)
+	row("RSS per node, mean / max", "%.0f / %.0f MB", r.RSSMean, r.RSS)
 	row("allocations per value", "%.1f, %.1f B per payload byte", r.AllocationsPerVal, r.AllocatedPerByte)
 	return w.Flush()
 }
@@ -248,10 +248,10 @@ func PrintBeside(out io.Writer, plain, sealed Result) error {
 		row("unanswered / refused / unread", func(r Result) string { return fmt.Sprintf("%d / %d / %d", r.Missing, r.Refused, r.Read.Missing) })
 	}
 	if refusal := cmp.Or(sealed.Refusal, plain.Refusal); refusal != "" {
-		fmt.Fprintf(w, "  refused, for example because %s\n", refusal)
+		fmt.Fprintf(w, "  refused, sample reason: %s\n", refusal)
 	}
 	if max(plain.Others, sealed.Others) >= muchOfOthers {
-		row("other programs had, of all processors", func(r Result) string { return fmt.Sprintf("%.0f %%", 100*r.Others) })
+		row("other programs used, of all processors", func(r Result) string { return fmt.Sprintf("%.0f %%", 100*r.Others) })
 	}
 	return w.Flush()
 }

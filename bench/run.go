@@ -73,7 +73,7 @@ func Run(ctx context.Context, c Config) (Result, error) {
 	var refused error
 	for _, w := range sources {
 		if err := cmp.Or(w.lost, w.refused); done.Load() == 0 && err != nil {
-			return Result{}, fmt.Errorf("no value got in: %w", err)
+			return Result{}, fmt.Errorf("no value was committed: %w", err)
 		}
 		refused = cmp.Or(refused, w.refused)
 		moves += w.moves
@@ -190,7 +190,7 @@ func Idle(ctx context.Context, c Config) (Result, error) {
 	s.askAll(ctx)
 	t := s.total()
 	if t.nodes == 0 {
-		return Result{}, fmt.Errorf("no node says what it does: %w", s.err)
+		return Result{}, fmt.Errorf("no node reports its metrics: %w", s.err)
 	}
 	return c.result(newRecord(time.Now(), seconds(c.Seconds)), t, 0), nil
 }

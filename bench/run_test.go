@@ -198,7 +198,7 @@ func TestRunWithoutAccess(t *testing.T) {
 	defer func() { drainTime = before }()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	for url, want := range map[string]string{guarded: "a token is needed", "http://127.0.0.1:1": "no value got in"} {
+	for url, want := range map[string]string{guarded: "a token is required", "http://127.0.0.1:1": "no value was committed"} {
 		_, err := Run(ctx, Config{Nodes: []Node{{URL: url}}, Size: 50, Seconds: 0.2, Clients: 2})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", url, err)

@@ -110,7 +110,7 @@ func (r *Receipts) Check(ctx context.Context, node *client.Client) (lost, twice 
 			break
 		}
 		if pace.Sleep(ctx, 50*time.Millisecond); ctx.Err() != nil {
-			return 0, 0, fmt.Errorf("a node does not come to block %d: %w", last, context.Cause(ctx))
+			return 0, 0, fmt.Errorf("a node did not reach block %d: %w", last, context.Cause(ctx))
 		}
 	}
 	places := map[client.Position]batch.ValueID{}

@@ -40,7 +40,7 @@ type army struct {
 
 // Generals plays on a temporary cluster of processes, and returns what happened.
 func Generals(ctx context.Context, o generals.Options, t *Teller) (*generals.Report, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, realTime, fmt.Errorf("not done after %v", realTime))
+	ctx, cancel := context.WithTimeoutCause(ctx, realTime, fmt.Errorf("timed out after %v", realTime))
 	defer cancel()
 	q, err := bft.NewQuorum(o.Generals)
 	if err != nil {
@@ -96,7 +96,7 @@ func (a *army) parade(ctx context.Context) error {
 	if err := a.connect(ctx, ""); err != nil {
 		return err
 	}
-	lines := []generals.Line{{Tone: generals.Title, Text: "every loyal general is a process of his own"}}
+	lines := []generals.Line{{Tone: generals.Title, Text: "every loyal general is a separate process"}}
 	for i, p := range a.nodes {
 		lines = append(lines, generals.Line{Text: fmt.Sprintf("  general %d: pid %d, %s", i+1, p.pid(), a.homes[i].API)})
 	}

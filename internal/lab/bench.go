@@ -382,7 +382,7 @@ func (a *Attacked) measure(ctx context.Context, f *fleet, deed attack.Deed, conf
 		target := attack.Target{Member: member, API: api.Host, Reader: tokens["reader"], Writer: tokens["writer"]}
 		deed.Do(doing, target, func() { close(ready) })
 	})
-	begun, giveUp := context.WithTimeoutCause(ctx, fleetReady, fmt.Errorf("the deed is not under way after %v", fleetReady))
+	begun, giveUp := context.WithTimeoutCause(ctx, fleetReady, fmt.Errorf("the attack scenario has not started after %v", fleetReady))
 	defer giveUp()
 	select {
 	case <-ready:

@@ -28,10 +28,10 @@ const (
 // Demo lets four nodes agree, while one crashes and then lies, and tells that to out. It fails unless all honest
 // nodes have the same log, with every value exactly once. With bold, headings are so on a terminal.
 func Demo(ctx context.Context, out, errs io.Writer, verbose, bold bool) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, demoTime, fmt.Errorf("not done after %v", demoTime))
+	ctx, cancel := context.WithTimeoutCause(ctx, demoTime, fmt.Errorf("timed out after %v", demoTime))
 	defer cancel()
 	s := &story{out: out, verbose: verbose, bold: bold}
-	s.say("Four nodes, each a process of its own, agree on one log. Any one of them may crash, or lie.")
+	s.say("Four nodes, each a separate process, agree on one log. Any one of them may crash or act maliciously.")
 	return withFleet(ctx, "demo", demoNodes, Founded, errs, func(ctx context.Context, f *fleet) error {
 		s.fleet = f
 		return s.tell(ctx)
@@ -105,7 +105,7 @@ func (s *story) tell(ctx context.Context) error {
 	if err := s.connect(ctx, ""); err != nil {
 		return err
 	}
-	s.heading("1. All four run.")
+	s.heading("1. All four are running.")
 	s.detail(func(w io.Writer) {
 		for _, p := range s.nodes {
 			fmt.Fprintf(w, "   node %d\tpid %d\t%s\n", p.node, p.pid(), s.homes[p.node].API)
@@ -122,7 +122,7 @@ func (s *story) tell(ctx context.Context) error {
 		return err
 	}
 
-	s.heading("3. Node %d comes back, and lies: it tells every other node something else.", victim.node)
+	s.heading("3. Node %d comes back as a Byzantine node: it tells every other node something different.", victim.node)
 	liar, err := attack.NewMember(s.homes[victim.node].Dir)
 	if err != nil {
 		return err
@@ -152,7 +152,7 @@ func (s *story) lie(ctx context.Context, liar *attack.Member) error {
 	}
 	for _, node := range s.live() {
 		if _, err := awaitStatus(ctx, s.apis[node], heard); err != nil {
-			return fmt.Errorf("node %d has not caught the liar: %w", node, err)
+			return fmt.Errorf("node %d has not detected the Byzantine node: %w", node, err)
 		}
 	}
 	if err := s.act(ctx, lieWords); err != nil {

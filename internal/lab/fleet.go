@@ -74,7 +74,7 @@ func withFleet(ctx context.Context, name string, nodes int, key Key, errs io.Wri
 	ctx, fail := context.WithCancelCause(ctx)
 	f := &fleet{dir: dir, homes: homes}
 	f.output = f.openLog
-	f.lost = func(p *process) { fail(fmt.Errorf("node %d has ended: %s", p.node, p.ending())) }
+	f.lost = func(p *process) { fail(fmt.Errorf("node %d exited: %s", p.node, p.ending())) }
 	defer func() {
 		f.stop()
 		fail(nil)
@@ -128,7 +128,7 @@ func (f *fleet) spawn(node int, args ...string) (*process, error) {
 
 // connect waits until the nodes that were started are ready, and have links to all members.
 func (f *fleet) connect(ctx context.Context, token string) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, fleetReady, fmt.Errorf("the nodes do not see each other after %v", fleetReady))
+	ctx, cancel := context.WithTimeoutCause(ctx, fleetReady, fmt.Errorf("the nodes are not connected to each other after %v", fleetReady))
 	defer cancel()
 	linked := func(st api.Status) bool {
 		return st.Ready && !slices.ContainsFunc(st.Peers, func(p api.Peer) bool { return !p.Up })

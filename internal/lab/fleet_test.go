@@ -83,7 +83,7 @@ func TestFleetFailsIfANodeEnds(t *testing.T) {
 		}
 		return errors.New("a mere consequence")
 	})
-	if err == nil || err.Error() != "node 1 has ended: exit status 1" || !strings.Contains(logs.String(), "node1 | cannot run: ") {
+	if err == nil || err.Error() != "node 1 exited: exit status 1" || !strings.Contains(logs.String(), "node1 | cannot run: ") {
 		t.Errorf("%v\n%s", err, logs.String())
 	}
 }

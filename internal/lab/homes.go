@@ -136,12 +136,12 @@ func (h Home) occupant(ctx context.Context) string {
 	if api, err := h.client(); err == nil {
 		defer api.Close()
 		if st, err := api.Status(ctx); err == nil && h.target().Check(st) == nil {
-			return "it runs already"
+			return "it is already running"
 		} else if err == nil {
-			return fmt.Sprintf("node %d of cluster %s has %s", st.Node, st.Cluster.Short(), taken)
+			return fmt.Sprintf("node %d of cluster %s is using %s", st.Node, st.Cluster.Short(), taken)
 		}
 	}
-	return "another program has " + taken
+	return "another program is using " + taken
 }
 
 // target says who should answer at the API of a home.

@@ -42,7 +42,7 @@ func (l Local) Run(ctx context.Context) error {
 	}
 	f.lost = func(p *process) {
 		if ctx.Err() == nil { // on some systems, ctrl-C reaches the nodes too
-			say("node %d has ended (%s); abad start --home %s starts it again", p.node, p.ending(), text.Word(l.Homes[p.node].Dir))
+			say("node %d exited (%s); abad start --home %s restarts it", p.node, p.ending(), text.Word(l.Homes[p.node].Dir))
 		}
 	}
 	var announcing sync.WaitGroup
@@ -69,7 +69,7 @@ func (l Local) Run(ctx context.Context) error {
 		}
 	}
 	if ctx.Err() == nil {
-		return fmt.Errorf("all %d nodes have ended", len(f.nodes))
+		return fmt.Errorf("all %d nodes have exited", len(f.nodes))
 	}
 	say("stopping %d nodes", len(f.nodes))
 	return nil

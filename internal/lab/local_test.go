@@ -31,10 +31,10 @@ func TestLocalEndsWithItsLastNode(t *testing.T) {
 	var out, errs strings.Builder
 	homes := []Home{{Dir: filepath.Join(t.TempDir(), "gone"), API: "a"}, {Dir: filepath.Join(t.TempDir(), "gone"), API: "b"}}
 	err := Local{Homes: homes, Out: &out, Errs: &errs, Banner: func(bool) string { return "" }}.Run(t.Context())
-	if err == nil || err.Error() != "all 2 nodes have ended" || out.String() != "node0 a\nnode1 b\n" {
+	if err == nil || err.Error() != "all 2 nodes have exited" || out.String() != "node0 a\nnode1 b\n" {
 		t.Errorf("%v, after %q", err, out.String())
 	}
-	for _, want := range []string{"node0 | ", "abad: node 0 has ended (exit status 1)", "abad: node 1 has ended (exit status 1)"} {
+	for _, want := range []string{"node0 | ", "abad: node 0 exited (exit status 1)", "abad: node 1 exited (exit status 1)"} {
 		if !strings.Contains(errs.String(), want) {
 			t.Errorf("no %q in:\n%s", want, errs.String())
 		}

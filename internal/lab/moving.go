@@ -53,7 +53,7 @@ func (f *fleet) restart(ctx context.Context, node int, flags []string) error {
 		return err
 	}
 	f.nodes[node] = p
-	ctx, cancel := context.WithTimeoutCause(ctx, fleetReady, fmt.Errorf("its API does not answer after %v", fleetReady))
+	ctx, cancel := context.WithTimeoutCause(ctx, fleetReady, fmt.Errorf("its API does not respond after %v", fleetReady))
 	defer cancel()
 	_, err = awaitStatus(ctx, f.apis[node], func(api.Status) bool { return true })
 	return err

@@ -258,11 +258,11 @@ func (w *world) concluded() {
 			return
 		}
 		if n.m.Height() != uint64(len(w.facts.log)) {
-			w.fail(Liveness, "totality", "node %d has come to rest at block %d of %d", n.id, n.m.Height(), len(w.facts.log))
+			w.fail(Liveness, "totality", "node %d is idle at block %d of %d", n.id, n.m.Height(), len(w.facts.log))
 		} else if n.m.Muted() > n.m.Height() {
-			w.fail(Liveness, "every silence ends", "node %d has lost its disk, and is silent up to epoch %d of %d", n.id, n.m.Muted(), n.m.Height())
+			w.fail(Liveness, "every silence ends", "node %d has lost its disk, and is not voting through epoch %d of %d", n.id, n.m.Muted(), n.m.Height())
 		} else if n.disk.certified != n.m.Height() {
-			w.fail(Liveness, "certificates", "node %d has come to rest with certificates up to %d of %d", n.id, n.disk.certified, n.m.Height())
+			w.fail(Liveness, "certificates", "node %d is idle with certificates up to %d of %d", n.id, n.disk.certified, n.m.Height())
 		}
 	}
 	for number, b := range w.batches {

@@ -410,7 +410,7 @@ func (w *world) validNext(h ledger.BlockHeader) {
 func (w *world) changed() {
 	for _, n := range w.nodes {
 		if n.correct() && n.stays() && int(n.disk.ended.Era()) != w.plan.eras {
-			w.fail(Liveness, "eras end", "node %d has come to rest in era %d of %d, at block %d", n.id, n.disk.ended.Era(), w.plan.eras, n.disk.height())
+			w.fail(Liveness, "eras end", "node %d is idle in era %d of %d, at block %d", n.id, n.disk.ended.Era(), w.plan.eras, n.disk.height())
 		}
 	}
 }

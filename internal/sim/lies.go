@@ -25,7 +25,7 @@ const (
 // behaviours, in the order in which the help shows them.
 var behaviours = []behaviour{
 	{name: silent, says: "sends nothing", begin: func(l *liar) { l.mute = true }},
-	{name: "crash", says: "stops for ever in the middle of a broadcast", begin: beginCrash, change: crashed},
+	{name: "crash", says: "stops forever in the middle of a broadcast", begin: beginCrash, change: crashed},
 	{name: "equivocate", says: "sends one half of the nodes another header than the other half", change: equivocate},
 	{name: "few", says: "sends its header only to f+1 nodes", change: toFew},
 	{name: "withhold", says: "sends its batches only to f+1 nodes, even if others ask", begin: func(l *liar) { l.hides = true }},

@@ -38,7 +38,7 @@ func (w *world) reopen(longest int) {
 	}
 	last := keeper.disk.height()
 	ended := append(slices.Clone(keeper.disk.ended), bft.Tip{Height: last, Hash: w.facts.log[last-1].hash})
-	w.remark("the log is reopened after block %d of %d", last, len(w.facts.log))
+	w.remark("forced restart after block %d of %d", last, len(w.facts.log))
 	w.stats.GivenUp += len(w.facts.log) - int(last)
 	w.giveUp(last)
 	w.plan.eras++

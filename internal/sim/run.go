@@ -54,7 +54,7 @@ var ErrOptions = errors.New("sim: impossible options")
 // Check returns an [ErrOptions] if o cannot work.
 func (o Options) Check() error {
 	if o.Nodes != Drawn && (o.Nodes < 1 || o.Nodes > bft.MaxNodes) {
-		return fmt.Errorf("%w: %d nodes, and a roster has 1 to %d", ErrOptions, o.Nodes, bft.MaxNodes)
+		return fmt.Errorf("%w: %d nodes, but a membership has 1 to %d", ErrOptions, o.Nodes, bft.MaxNodes)
 	}
 	if o.Faulty < Drawn {
 		return fmt.Errorf("%w: %d faulty nodes", ErrOptions, o.Faulty)
@@ -64,7 +64,7 @@ func (o Options) Check() error {
 			ErrOptions, o.Faulty, o.Nodes, 3*o.Faulty+1, o.Faulty)
 	}
 	if o.Faulty > (bft.MaxNodes-1)/3 {
-		return fmt.Errorf("%w: %d faulty nodes, and a roster of %d nodes survives %d", ErrOptions, o.Faulty, bft.MaxNodes, (bft.MaxNodes-1)/3)
+		return fmt.Errorf("%w: %d faulty nodes, but a cluster of %d nodes tolerates %d", ErrOptions, o.Faulty, bft.MaxNodes, (bft.MaxNodes-1)/3)
 	}
 	if o.Epochs != Drawn && o.Epochs < 1 || o.Steps < 0 || o.Eras < 0 || o.Eras > maxEras {
 		return fmt.Errorf("%w: %d epochs in %d steps and %d eras", ErrOptions, o.Epochs, o.Steps, o.Eras)
@@ -76,7 +76,7 @@ func (o Options) Check() error {
 		return fmt.Errorf("%w: the adversary %s runs one era, not %d", ErrOptions, outage, o.Eras)
 	}
 	for _, name := range o.Byzantine {
-		if err := known("Byzantine behaviour", name, Behaviours()); err != nil {
+		if err := known("Byzantine behavior", name, Behaviours()); err != nil {
 			return err
 		}
 	}

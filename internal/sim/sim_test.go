@@ -164,7 +164,7 @@ func TestOptions(t *testing.T) {
 		"3f >= n":           {func(o *Options) { o.Nodes, o.Faulty = 6, 2 }, "7 nodes or more"},
 		"no node":           {func(o *Options) { o.Nodes = 0 }, "1 to 256"},
 		"too many nodes":    {func(o *Options) { o.Nodes = 257 }, "1 to 256"},
-		"too many faulty":   {func(o *Options) { o.Faulty = 86 }, "survives 85"},
+		"too many faulty":   {func(o *Options) { o.Faulty = 86 }, "tolerates 85"},
 		"unknown adversary": {func(o *Options) { o.Adversary = "nobody" }, "coin-aware"},
 		"unknown behaviour": {func(o *Options) { o.Byzantine = []string{"nice"} }, "two-faced"},
 		"unknown coin":      {func(o *Options) { o.Coin = "gold" }, "common, local, none"},

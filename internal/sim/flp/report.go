@@ -23,7 +23,7 @@ func (r Report) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(w, "coin\tn\tliars\truns\tdecided\tcut off\trandom rounds\t95 % interval\ttheory\tall rounds\tlongest\t")
 	for _, c := range r.Cells {
-		mean, interval, theory := "-", "-", "for ever"
+		mean, interval, theory := "-", "-", "forever"
 		if c.Mean != nil {
 			mean, interval = short(c.Mean.Value), short(c.Mean.Low)+" to "+short(c.Mean.High)
 		}

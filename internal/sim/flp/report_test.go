@@ -24,7 +24,7 @@ func TestOutputs(t *testing.T) {
 	if err := report.Print(&table); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"none", "local", "common", "for ever", "95 % interval", "0.5000"} {
+	for _, want := range []string{"none", "local", "common", "forever", "95 % interval", "0.5000"} {
 		if !strings.Contains(table.String(), want) {
 			t.Errorf("the table has no %q:\n%s", want, table.String())
 		}

@@ -151,7 +151,7 @@ func newWorld(cfg Config, guard bool) (*world, error) {
 		return nil, fmt.Errorf("the adversary plays against 3f+1 nodes (4, 7, 10, ...), not %d", cfg.Nodes)
 	}
 	if cfg.Liars < 0 || cfg.Liars > q.Faulty() {
-		return nil, fmt.Errorf("%d nodes survive at most %d faulty ones, not %d", cfg.Nodes, q.Faulty(), cfg.Liars)
+		return nil, fmt.Errorf("%d nodes tolerate at most %d faulty ones, not %d", cfg.Nodes, q.Faulty(), cfg.Liars)
 	}
 	correct := cfg.Nodes - cfg.Liars
 	signers := cfg.Coin.signers(q, cfg.Seed)
