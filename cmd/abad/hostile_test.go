@@ -96,7 +96,7 @@ type transcript struct {
 func (t *transcript) Write(data []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if bytes.Contains(data, []byte("does not give us the log")) {
+	if bytes.Contains(data, []byte("cannot fetch the log")) {
 		t.stop()
 	}
 	return t.text.Write(data)

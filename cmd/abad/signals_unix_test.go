@@ -95,7 +95,7 @@ func TestSignalsToANode(t *testing.T) {
 	d := startDaemon(t)
 	d.setLevel(t, "nonsense")
 	lines := bufio.NewScanner(d.log)
-	for lines.Scan() && !strings.Contains(lines.Text(), "read again") {
+	for lines.Scan() && !strings.Contains(lines.Text(), "cannot reload") {
 	}
 	if !strings.Contains(lines.Text(), "level=ERROR") || !strings.Contains(lines.Text(), "nonsense") {
 		t.Errorf("the last line is %q", lines.Text())
@@ -175,7 +175,7 @@ func TestInterruptedMeasurement(t *testing.T) {
 		last = lines.Text()
 	}
 	cmd.Wait()
-	if code := cmd.ProcessState.ExitCode(); code != exitFailure || last != "abad: error: interrupted" || !strings.Contains(out.String(), "for ever") {
+	if code := cmd.ProcessState.ExitCode(); code != exitFailure || last != "abad: error: interrupted" || !strings.Contains(out.String(), "forever") {
 		t.Errorf("exit code %d, %q, and it printed:\n%s", code, last, out.String())
 	}
 }

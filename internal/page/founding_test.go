@@ -57,7 +57,7 @@ func TestFounding(t *testing.T) {
 	}
 	go io.Copy(io.Discard, log)
 	p := browser.Open(t, "http://"+freeport.Addr(api))
-	p.Until("who is missing", fmt.Sprintf(`document.querySelector("#verdict").textContent.includes("here 1 of 4 members") && document.querySelector("#verdict").textContent.includes("%s is not here")`, freeport.Addr(first+3)))
+	p.Until("who is missing", fmt.Sprintf(`document.querySelector("#verdict").textContent.includes("connected 1 of 4 members") && document.querySelector("#verdict").textContent.includes("%s is not connected")`, freeport.Addr(first+3)))
 	for _, width := range []int64{1280, 390} {
 		p.Size(width, 800)
 		p.Screenshot(fmt.Sprintf("founding-%d.png", width))

@@ -346,7 +346,7 @@ func (f *trouble) twins() {
 		mend()
 		mend = next
 		f.supervise()
-		for late := time.Now().Add(5 * time.Second); time.Now().Before(late) && !logSays(f.t, pairs[0][1].daemon, "link up"); {
+		for late := time.Now().Add(5 * time.Second); time.Now().Before(late) && !logSays(f.t, pairs[0][1].daemon, "peer connected"); {
 			f.sleep(short)
 		}
 		f.pause(short, time.Second)

@@ -58,7 +58,7 @@ func TestFoundingWithALiar(t *testing.T) {
 	ended := make(chan error, 1)
 	go func() { ended <- lie(ctx, c.nodes[3].home) }()
 	c.start(1)
-	c.said(1, "no correct one does") // before the others are there, who could do without the liar
+	c.said(1, "violated the protocol") // before the others are there, who could do without the liar
 	c.start(0)
 	c.start(2)
 	c.ready(0, 1, 2)
@@ -117,7 +117,7 @@ func TestFoundersAreKilled(t *testing.T) {
 		c.noFaults()
 		for _, d := range c.nodes {
 			log, err := os.ReadFile(d.log)
-			if err != nil || bytes.Contains(log, []byte("no correct one does")) {
+			if err != nil || bytes.Contains(log, []byte("violated the protocol")) {
 				t.Errorf("%s blames a founder: %v", d.log, err)
 			}
 		}

@@ -32,7 +32,7 @@ func TestEverybodyGivesUpTooLate(t *testing.T) {
 	}
 	m.poll("the end of the era", func() error {
 		for _, d := range m.nodes { // a slow one follows the others without ever seeing it
-			if log, err := os.ReadFile(d.log); err != nil || bytes.Contains(log, []byte("the log says when the era ends")) {
+			if log, err := os.ReadFile(d.log); err != nil || bytes.Contains(log, []byte("the end of the era is scheduled")) {
 				return err
 			}
 		}
@@ -121,7 +121,7 @@ func TestNewMemberMissesItsEra(t *testing.T) {
 	}
 	command(t, "join", "--home", m.nodes[3].home, filepath.Join(m.nodes[0].home, home.ChangeFile))
 	m.start(3)
-	m.said(0, "the log says when the era ends") // if the new member dies before that, the others may wait for it
+	m.said(0, "the end of the era is scheduled") // if the new member dies before that, the others may wait for it
 	m.kill(3)
 	stay := &members{cluster: &cluster{t: t, nodes: m.nodes[:3]}}
 	stay.inEra(2)

@@ -194,7 +194,7 @@ func (t *trial) leaveFree(p *process, free int64) {
 }
 
 var (
-	blame = regexp.MustCompile(`(?m)^.*(?:peer misbehaves|a member does what no correct one does).* peer=(\d+).*$`)
+	blame = regexp.MustCompile(`(?m)^.*(?:peer misbehaves|a member violated the protocol|a member does what no correct one does).* peer=(\d+).*$`)
 	crash = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*$`)
 )
 

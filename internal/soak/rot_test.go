@@ -415,7 +415,7 @@ func TestADamagedStoreWaitsForTheOthers(t *testing.T) {
 	}
 	files := filesByKind(t, data)["*.sst"]
 	c.start(0)
-	c.said(0, "2 other nodes take part, and 3 must")
+	c.said(0, "2 other nodes are voting, 3 required")
 	if status, body := get(c.nodes[0].url + "/v1/values/" + r.ID.String()); status != http.StatusServiceUnavailable || !strings.Contains(body, "damaged") {
 		t.Errorf("%d %s", status, body)
 	}
@@ -425,7 +425,7 @@ func TestADamagedStoreWaitsForTheOthers(t *testing.T) {
 		}
 	}
 	c.start(3)
-	c.said(0, "the store is replaced")
+	c.said(0, "the store was replaced")
 	c.submit(0, "again")
 	c.oneLog()
 	c.noFaults()
