@@ -28,7 +28,7 @@ func TestFollowerHasNoVote(t *testing.T) {
 			switch {
 			case w.Code >= 500 && path != "/readyz":
 				t.Errorf("%s %s: %d %s", method, path, w.Code, w.Body)
-			case strings.Contains(w.Body.String(), "read-only follower"):
+			case w.Code != http.StatusOK && strings.Contains(w.Body.String(), "read-only follower"): // openapi.json has these words too
 				refused++
 			case method == http.MethodPost && path != "/v1/session" && !strings.Contains(w.Body.String(), "no transparency log"):
 				t.Errorf("%s %s: %d %s", method, path, w.Code, w.Body)
