@@ -51,7 +51,7 @@ func benchFloodCommand() *cli.Command {
 		Name: "flood", Usage: "deprecated: abad bench attack --only client:", Hidden: true,
 		Flags: []cli.Flag{
 			&cli.StringFlag{Name: "only", Value: "client:", Hidden: true},
-			&cli.Float64Flag{Name: "seconds", Value: 5, Usage: "how long to measure, before and during each deed"},
+			&cli.Float64Flag{Name: "seconds", Value: 5, Usage: "how long to measure, before and during each scenario"},
 			&cli.Float64Flag{Name: "rate", Value: 200, Usage: "values per second in all"},
 			&cli.IntFlag{Name: "rounds", Usage: "deprecated: no effect"},
 			&cli.IntFlag{Name: "streams", Usage: "deprecated: no effect"},

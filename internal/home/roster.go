@@ -244,14 +244,14 @@ func (f rosterFile) former(d *document, r *Roster) {
 // Encode returns cluster.toml.
 func (r Roster) Encode() []byte {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, `# The roster of a cluster: its nodes, and everything that they must agree on. This file
-# is the same on all nodes. You can edit address and api; do so on every node.
+	fmt.Fprintf(&b, `# The membership of a cluster: its nodes, and everything that they must agree on. This
+# file is the same on all nodes. You can edit address and api; do so on every node.
 # Everything else is fixed for the era and protected by roster_hash.
 
 # The name of the cluster: 32 random bytes.
 cluster = %q
 
-# The era of the log. It is 1 until the log is reopened.
+# The era of the log. A membership change or a forced restart begins the next one.
 era = %d
 %s
 # How many epochs can be open at once.
@@ -261,10 +261,10 @@ window = %d
 # nodes with different hashes cannot agree.
 roster_hash = %q
 
-# The public part of the cluster's threshold key. If the nodes made the key themselves
-# (abad found), nobody ever knew the secret key. If abad init made it, that command knew
-# the secret key for a moment, gave each node its share, and kept nothing. Then whoever
-# does not trust its machine must not rely on this cluster.
+# The public part of the cluster's threshold key. After distributed key generation
+# (abad bootstrap), no one ever knew the secret key. With abad init, that command was the
+# dealer: it briefly knew the secret key, gave each node its share, and kept nothing.
+# Rely on such a cluster only if you trust the machine that ran it.
 [group]
 # How many nodes together can sign for the cluster: f+1.
 threshold = %d
@@ -350,7 +350,7 @@ func keptLines(r Roster) (text string) {
 	if text == "" {
 		return ""
 	}
-	return "\n# The eras that began with new shares of the same key. What follows counts too.\n" + text
+	return "\n# The eras that began by resharing the same key. The following lines are settings too.\n" + text
 }
 
 func (r Roster) keptIn() (eras []string) {
@@ -387,8 +387,8 @@ func rulesLines(r Roster) string {
 	if r.Rules == 0 {
 		return ""
 	}
-	return "\n# The eras with which rules 1 of the log began, rules 2, and so on. New ones come with a change of\n" +
-		"# the members. What follows counts, although it is a comment for programs that only read the log.\n" +
+	return "\n# The eras with which rules (protocol versions) 1, 2 and so on began, one per line. Do not remove\n" +
+		"# the following lines: they are settings, written as comments for the sake of older clients.\n" +
 		"#rules_since = [" + strings.Join(r.rulesSince(), "]\n#rules_since = [") + "]\n"
 }
 
