@@ -199,7 +199,7 @@ func (h *Host) conflict(c Command, err error) error {
 	if failed != nil {
 		return failed
 	}
-	f.problem = problem{http.StatusConflict, err.Error(), fmt.Sprintf("the next free number is %d", next)}
+	f.problem = problem{http.StatusConflict, err.Error(), fmt.Sprintf("the next one that is free is %d", next)} // clients of release 112e69c may parse this
 	if ahead := time.Until(time.UnixMilli(int64(next / slots))); ahead > clocksDiffer {
 		f.text += fmt.Sprintf("; the user's last number is from a clock that is %v ahead of this host's", ahead.Round(time.Minute))
 	}
