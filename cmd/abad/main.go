@@ -8,6 +8,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -95,7 +96,7 @@ func dispatch(ctx context.Context, app *cli.App, args []string) error {
 		}
 		return nil
 	}
-	if err := refuseAutocorrected(app, args); err != nil {
+	if err := cmp.Or(refuseAutocorrected(app, args), checkSubcommand(app, args)); err != nil {
 		return err
 	}
 	err := app.RunContext(ctx, flagsFirst(app, args))

@@ -17,11 +17,12 @@ var foreignCommands = map[string]string{
 	"abad txn":            "abad submit --id KEY VALUE appends a value only if no other has that id",
 	"abad del":            "the log is append-only; store.retain in config.toml prunes old values",
 	"abad compaction":     "store.retain in config.toml prunes old values",
+	"abad compact":        "store.retain in config.toml prunes old values",
 	"abad defrag":         "the store compacts itself; store.retain in config.toml prunes old values",
 	"abad watch":          "abad log --follow prints values as they are decided",
 	"abad snapshot":       "abad backup saves a node's store, and abad restore restores it",
-	"abad endpoint":       "abad status shows one node, and abad status --cluster all of them",
-	"abad alarm":          "abad status --cluster lists the cluster's problems",
+	"abad endpoint":       "abad status shows one node, and abad status --cluster URL,URL,... all of them",
+	"abad alarm":          "abad status --cluster URL,URL,... lists the cluster's problems",
 	"abad check":          "abad bench measures performance, and abad doctor checks a node",
 	"abad auth":           "abad token manages access to the API",
 	"abad user":           "abad token manages access to the API",
@@ -52,14 +53,14 @@ var foreignCommands = map[string]string{
 	"abad logproof": "abad proof ID prints an inclusion proof",
 }
 
-// foreignFlags lists, for each of our flags, its names in etcd, etcdctl, drand and rekor-cli.
+// foreignFlags lists, for each of our flags, what people type in its place: mostly its names in etcd, etcdctl, drand and rekor-cli.
 var foreignFlags = map[string][]string{
-	"api":      {"endpoints", "endpoint", "url", "rekor_server", "control", "connect", "sync-nodes"},
+	"api":      {"endpoints", "endpoint", "url", "rekor_server", "control", "connect", "sync-nodes", "home"},
 	"ca":       {"cacert", "trusted-ca-file", "tls-cert", "insecure-skip-tls-verify", "insecure"},
 	"token":    {"user", "password", "cert"},
 	"json":     {"w", "write-out", "o", "output", "format"},
 	"timeout":  {"command-timeout", "dial-timeout"},
-	"home":     {"data-dir", "folder", "config", "config-file"},
+	"home":     {"data-dir", "folder", "config", "config-file", "api"},
 	"file":     {"artifact", "entry"},
 	"key":      {"chain-hash", "public-key"},
 	"follow":   {"watch"},
@@ -75,6 +76,8 @@ var foreignArguments = map[string]string{
 	"uuid":               "the id is an argument, as in abad get ID",
 	"log-index":          "the position is an argument, as in abad get BLOCK.INDEX",
 	"round":              "the round is an argument, as in abad beacon ROUND",
+	"print-value-only":   "abad get prints only the value",
+	"json":               "this command has no JSON output",
 	"prefix":             "values have no keys; abad log lists them",
 	"peer-urls":          "the address is part of the line from abad identity, as in abad member add IDENTITY",
 	"learner":            "abad follow runs a read-only copy of the log",
@@ -123,24 +126,37 @@ func unknownCommand(parent *cli.Command, name string) error {
 	return hintf(err, "the commands are %s", strings.Join(names, ", "))
 }
 
+// checkSubcommand reports a misspelt subcommand. The library would first complain of the flags after it.
+func checkSubcommand(app *cli.App, args []string) error {
+	command, names, args := commandOf(app, args)
+	if command == nil || len(command.Subcommands) == 0 || names == len(args) || strings.HasPrefix(args[names], "-") {
+		return nil
+	}
+	return unknownCommand(&cli.Command{HelpName: app.Name + " " + strings.Join(args[1:names], " "), Subcommands: command.Subcommands}, args[names])
+}
+
 func unknownFlag(command *cli.Command, name string) error {
 	err := usagef("unknown flag %s", dashed(name))
-	ours := name
-	for flag, theirs := range foreignFlags {
-		if slices.Contains(theirs, name) {
-			ours = flag
+	meant := []string{name}
+	for _, ours := range slices.Sorted(maps.Keys(foreignFlags)) {
+		if slices.Contains(foreignFlags[ours], name) {
+			meant = append(meant, ours)
 		}
 	}
-	if hasFlag(command, ours) {
-		return hintf(err, "use --%s: %s", ours, flagHelp(command, ours))
+	for _, ours := range meant {
+		if hasFlag(command, ours) {
+			return hintf(err, "use --%s: %s", ours, flagHelp(command, ours))
+		}
+	}
+	for _, ours := range meant {
+		for _, below := range command.VisibleCommands() {
+			if hasFlag(below, ours) {
+				return hintf(err, "it belongs to a command, as in %s %s %s", command.HelpName, below.Name, dashed(ours))
+			}
+		}
 	}
 	if hint := foreignArguments[name]; hint != "" {
 		return hintf(err, "%s", hint)
-	}
-	for _, below := range command.VisibleCommands() {
-		if hasFlag(below, ours) {
-			return hintf(err, "it belongs to a command, as in %s %s %s", command.HelpName, below.Name, dashed(ours))
-		}
 	}
 	names := []string{"help"}
 	for _, flag := range command.VisibleFlags() {

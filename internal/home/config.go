@@ -126,6 +126,9 @@ func (c Config) withDefaults(own Node) Config {
 func ParseConfig(file string, data []byte) (Config, error) {
 	var c Config
 	d := decode(file, data, &c)
+	if d.err != nil && strings.Contains(d.err.Error(), "slog: level string") {
+		d.err = fmt.Errorf("%w; the levels are debug, info, warn and error", d.err)
+	}
 	if c.Listen != "" {
 		d.address("listen", 0, c.Listen, true)
 	}

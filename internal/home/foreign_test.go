@@ -14,6 +14,7 @@ func TestSettingsOfOtherPrograms(t *testing.T) {
 		"[consensus]\ntimeout_commit = \"1s\"":         "unknown key; consensus has no timeouts",
 		`LOG_LEVEL = "info"`:                           "unknown key; use log.level",
 		"[store]\nretain-age = \"1d\"":                 "did you mean store.retain_age",
+		"[log]\nlevel = \"warning\"":                   "the levels are debug, info, warn and error",
 		"retain = 600":                                 "did you mean store.retain",
 	} {
 		if _, err := ParseConfig(ConfigFile, []byte(file)); err == nil || !strings.Contains(err.Error(), want) {

@@ -331,7 +331,11 @@ func Nearest(given string, names []string) string {
 	given = strings.ToLower(given)
 	for _, name := range names {
 		last := name[strings.LastIndexByte(name, '.')+1:]
-		if n := smetrics.WagnerFischer(given, last, 1, 1, 1); n < bestEdits {
+		n := smetrics.WagnerFischer(given, last, 1, 1, 1)
+		if n == 2 && slices.Equal(slices.Sorted(slices.Values([]byte(given))), slices.Sorted(slices.Values([]byte(last)))) {
+			n = 1 // two letters are swapped
+		}
+		if n < bestEdits {
 			best, bestEdits = name, n
 		} else if best == "" && given != "" && strings.HasPrefix(last, given) {
 			best = name

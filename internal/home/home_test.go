@@ -433,7 +433,7 @@ func TestFirstStart(t *testing.T) {
 func TestNearest(t *testing.T) {
 	names := []string{"init", "start", "submit", "log", "status"}
 	for given, want := range map[string]string{
-		"statsu": "status", "Submit": "submit", "sub": "submit", "lg": "log", "int": "init",
+		"statsu": "status", "stauts": "status", "Submit": "submit", "sub": "submit", "lg": "log", "int": "init",
 		"frobnicate": "", "logarithm": "", "xyz": "", "x": "", "l": "log",
 	} {
 		if got := Nearest(given, names); got != want {

@@ -180,6 +180,8 @@ func (s *Survey) unheard(a Answer) string {
 	switch {
 	case of == 0:
 		return text
+	case up > 0 && slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Status.Era > 1 }):
+		return text + fmt.Sprintf(" (%d of %d nodes are connected to it: only its API is unreachable, it has just gone down, or it was replaced and this is its old address)", up, of)
 	case up > 0:
 		return text + fmt.Sprintf(" (%d of %d nodes are connected to it: only its API is unreachable, or it has just gone down)", up, of)
 	}

@@ -60,6 +60,12 @@ func TestProblems(t *testing.T) {
 		{"one down", func(s *Survey) { s.silence(3) }, "node 3 does not answer: no answer, and no node is connected to it", 1, "degraded, 1 problem: no further node may fail"},
 		{"two down", func(s *Survey) { s.silence(3); s.silence(1) }, "node 1 does not answer", 2, "broken, 2 problems: 2 of 4 nodes are unhealthy, and the cluster tolerates 1"},
 		{"API away", func(s *Survey) { s.Answers[2].Err = errors.New("x") }, "node 2 does not answer: x (3 of 3 nodes are connected to it: only its API", 1, "degraded, 1 problem: no further node may fail"},
+		{"replaced", func(s *Survey) {
+			for i := range s.Answers {
+				s.Answers[i].Status.Era = 2
+			}
+			s.Answers[2].Err = errors.New("x")
+		}, "node 2 does not answer: x (3 of 3 nodes are connected to it: only its API is unreachable, it has just gone down, or it was replaced", 1, ""},
 		{"cut link", func(s *Survey) {
 			s.setPeer(0, 2, func(p *api.Peer) { p.Up, p.Error = false, "time\nout" })
 		}, `no connection between nodes 0 and 2: "time\nout"`, 1, "degraded, 1 problem: 1 more node may fail"},
