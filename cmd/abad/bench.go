@@ -424,7 +424,7 @@ func runAttack(c *cli.Context) error {
 		return usageError{err}
 	}
 	const row = "%-42s %9s %9s %6s %11v %5v %6v %11s %15s %11s\n"
-	bad, heading := 0, fmt.Sprintf(row, "deed", "before", "during", "ratio", "unanswered", "lost", "twice", "CPU, %", "kB/s", "requests/s")
+	bad, heading := 0, fmt.Sprintf(row, "scenario", "before", "during", "ratio", "unanswered", "lost", "twice", "CPU, %", "kB/s", "requests/s")
 	change := func(before, during float64) string { return fmt.Sprintf("%.0f to %.0f", before, during) }
 	for _, deed := range attack.Deeds() {
 		if !strings.Contains(deed.Name, c.String("only")) {
