@@ -104,7 +104,7 @@ func TestBenchOfTooManyFaults(t *testing.T) {
 func TestBenchAttack(t *testing.T) {
 	tier.Slow(t)
 	text := abad(t, "bench", "attack", "--only", "behind", "--seconds", "0.2")
-	if !regexp.MustCompile(`^deed .* CPU, % +kB/s +requests/s\nmember: claims to be behind .* 0 +0( +\d+ to \d+){3}\n$`).MatchString(text) {
+	if !regexp.MustCompile(`^scenario .* CPU, % +kB/s +requests/s\nmember: claims to be behind .* 0 +0( +\d+ to \d+){3}\n$`).MatchString(text) {
 		t.Error(text)
 	}
 }
