@@ -32,6 +32,7 @@ var unserved = map[string][]string{
 	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt"},
 	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt"},
 	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt"},
+	"9eec08b": {},
 }
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,

@@ -27,7 +27,7 @@ func TestReleasedDescriptions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, release := range []string{"fb49bce", "112e69c", "34f4a9c"} {
+	for _, release := range []string{"fb49bce", "112e69c", "34f4a9c", "9eec08b"} {
 		then, err := os.ReadFile("../../testdata/releases/" + release + "/openapi.json")
 		if err != nil {
 			t.Fatal(err)

@@ -29,7 +29,7 @@ type release struct {
 }
 
 // releases begins with the one before this.
-var releases = []release{newRelease("34f4a9c", 1), newRelease("112e69c", 0)}
+var releases = []release{newRelease("9eec08b", 2), newRelease("34f4a9c", 1), newRelease("112e69c", 0)}
 
 var errNoCommit = errors.New("this clone does not have the commit")
 

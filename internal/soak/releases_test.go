@@ -34,8 +34,9 @@ import (
 // What users stored with a release opens whole in every later one: the homes of a cluster, also of a node that
 // was killed and of one that has pruned its log, a backup, a follower, and the state of an application. It
 // says what it said, and goes on. So do sealed values, a kept key, a transparency log and a poker table, which
-// releases have since 34f4a9c. scripts/golden makes what is in testdata/releases. The store of fb49bce has to be
-// converted, which upgrade.txtar in cmd/abad does.
+// releases have since 34f4a9c, and checksums, an id index and outcomes in the log, which they have since 9eec08b.
+// scripts/golden makes what is in testdata/releases. The store of fb49bce has to be converted, which upgrade.txtar in
+// cmd/abad does.
 func TestWhatReleasesStored(t *testing.T) {
 	tier.Slow(t)
 	archives, err := filepath.Glob("../../testdata/releases/*/homes.tar.zst")
@@ -63,7 +64,11 @@ func TestWhatReleasesStored(t *testing.T) {
 			s.proofs()
 			s.copies()
 			s.backup()
-			s.nodes()
+			if s.later && release != "34f4a9c" {
+				s.nodesOfVersion2()
+			} else {
+				s.nodes()
+			}
 			s.goesOn()
 		})
 	}
@@ -340,6 +345,18 @@ func (s *stored) backup() {
 	fail(os.Rename(own, data))
 }
 
+// backupGoesOn replaces the store of node 1 with its backup for good. The node catches up, and takes values again.
+func (s *stored) backupGoesOn() {
+	s.t.Helper()
+	node := s.m.nodes[1].home
+	s.m.kill(1)
+	s.must(os.RemoveAll(filepath.Join(node, home.DataDir)))
+	command(s.t, "restore", "--home", node, filepath.Join(s.dir, "node1.backup"))
+	s.m.start(1)
+	s.m.ready(1)
+	s.m.submit(1, "after the restore")
+}
+
 // nodes starts all nodes.
 func (s *stored) nodes() {
 	s.t.Helper()
@@ -381,7 +398,7 @@ func (s *stored) nodes() {
 	}
 }
 
-// provesAll finds every value by its id, in an index that the release did not have, and proves its position.
+// provesAll finds every value by its id, even if the release had no index, and proves its position.
 func (s *stored) provesAll() {
 	s.t.Helper()
 	c, err := client.New(client.Config{URL: s.url(0), Key: s.key(1)})
@@ -480,6 +497,7 @@ func (s *stored) goesOn() {
 	if s.later {
 		s.transparency()
 	}
+	s.backupGoesOn()
 	c.kill(3) // it has pruned the log
 	c.nodes = append(c.nodes[:3:3], s.follower("copy", copyPort, 0))
 	c.start(3)
