@@ -2,7 +2,6 @@ package spec
 
 import (
 	"encoding/json"
-	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -11,8 +10,6 @@ import (
 
 	"abad/internal/tier"
 )
-
-var everyPlant = flag.Bool("all", false, "try all planted changes, not only those whose turn it is")
 
 // plant replaces text that occurs exactly once in a file.
 type plant struct{ name, file, old, changed string }
@@ -90,12 +87,8 @@ func TestPlantsFit(t *testing.T) {
 
 // With any of these changes in the code, the kept traces fail.
 func TestDriftIsNoticed(t *testing.T) {
-	tier.Slow(t)
-	chosen := drifts
-	if !*everyPlant {
-		chosen = tier.Share(t, drifts, len(drifts))
-	}
-	for _, p := range chosen {
+	tier.Long(t)
+	for _, p := range drifts {
 		t.Run(p.name, func(t *testing.T) {
 			original, err := filepath.Abs(p.file)
 			if err != nil {

@@ -102,7 +102,7 @@ func spread(seed uint64) uint64 { return seed * 0x9e3779b97f4a7c15 }
 
 // The invariants hold in new samples of the specification, and the real code does the same in each step.
 func TestSamples(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	q := install(t)
 	if *update {
 		keep(t, q)
@@ -112,23 +112,15 @@ func TestSamples(t *testing.T) {
 		_, err := q.run(t, 100*time.Millisecond, readFile(t, specFile), 1, 1e6)
 		wantError(t, "a million samples", err, "time limit")
 	})
-	// Quint takes ten seconds to start, so a turn has one run: in one of four, that of a planted bug.
-	share, of := tier.Turn(t, 4*len(bugs))
-	all := of == 1 || *everyPlant
-	if all || share >= len(bugs) {
-		t.Run("new", func(t *testing.T) { replayNew(t, q) })
-	}
-	for i, b := range bugs {
-		if all || share == i {
-			t.Run(b.name, func(t *testing.T) { findBug(t, q, b) })
-		}
+	t.Run("new", func(t *testing.T) { replayNew(t, q) })
+	for _, b := range bugs {
+		t.Run(b.name, func(t *testing.T) { findBug(t, q, b) })
 	}
 }
 
 func replayNew(t *testing.T, q quint) {
-	turn, _ := tier.Turn(t, 1<<30)
-	seed, samples := tier.Seed(t, uint64(turn)), 2
-	if tier.Hunt(t) > 0 {
+	seed, samples := tier.Seed(t, maxBatches+1), 2 // the seeds before it are those of the kept traces
+	if tier.Hunt(t) >= time.Minute {
 		samples = batch
 	}
 	traces, steps := 0, 0

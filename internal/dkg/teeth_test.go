@@ -21,7 +21,7 @@ func plant(name, file, old, changed string) mutants.Bug {
 
 // The simulated foundings find each of these bugs.
 func TestPlantedBugsAreFound(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	bugs := []mutants.Bug{
 		plant("echo-without-row", settleFile, "err != nil || !d.commitments.Fits(m.cfg.Self, row)", "err != nil"),
 		plant("row-of-another-dealing", dkgFile, "accepted: d.accepted, vouched: true}", "accepted: d.accepted, vouched: true, row: d.row, checked: true}"),
@@ -40,18 +40,13 @@ func TestPlantedBugsAreFound(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, bug := range bugs { // a patch that no longer fits must not wait for its turn
-		if _, err := bug.Overlay(root, t.TempDir()); err != nil {
-			t.Error(err)
-		}
-	}
-	for _, bug := range tier.Share(t, bugs, 6) {
+	for _, bug := range bugs {
 		t.Run(bug.Name, func(t *testing.T) {
 			overlay, err := bug.Overlay(root, t.TempDir())
 			if err != nil {
 				t.Fatal(err)
 			}
-			test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-count=1", "-timeout=5m", "-run=^(TestFoundings|TestLateLieIsIgnored)$", ".")
+			test := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlay, "-count=1", "-failfast", "-timeout=5m", "-run=^(TestFoundings|TestLateLieIsIgnored)$", ".")
 			test.Env = append(os.Environ(), "ABAD_HUNT=")
 			out, err := test.CombinedOutput()
 			if err == nil || !strings.Contains(string(out), "_test.go:") {

@@ -178,20 +178,20 @@ func reopen(t *testing.T, homes []string) (era uint64) {
 	return era
 }
 
+// A single node stops at every moment. So do larger clusters in a hunt, which takes many minutes; otherwise they skip some.
 func TestStopAtEveryMoment(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	for name, next := range map[string]func(*testing.T, []string) uint64{"change": renew, "keep the key": reshare, "reopen": reopen} {
-		for _, c := range []struct{ nodes, doomed, step int }{{1, 1, 1}, {3, 3, 17}, {4, 1, 19}} {
+		for _, c := range []struct{ nodes, doomed, step int }{{1, 1, 1}, {3, 3, 11}, {4, 1, 7}} {
 			t.Run(fmt.Sprintf("%s/%d of %d", name, c.doomed, c.nodes), func(t *testing.T) {
 				t.Parallel()
-				if name == "keep the key" { // most of its moments are those of any change
-					c.step = 3*c.step + 2
+				if tier.Hunt(t) > 0 {
+					c.step = 1
 				}
 				homes := smallCluster(t, c.nodes)
 				doomed := []int{0, 1, 2, 3}[:c.doomed]
-				share, step := tier.Turn(t, c.step)
-				moment := 1 + share
-				for ; stopAt(t, homes, next(t, homes), moment, doomed...); moment += step {
+				moment := 1
+				for ; stopAt(t, homes, next(t, homes), moment, doomed...); moment += c.step {
 				}
 				t.Logf("%d moments", moment)
 			})
@@ -200,10 +200,9 @@ func TestStopAtEveryMoment(t *testing.T) {
 }
 
 func TestStopAtEveryMomentOfAFounding(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	t.Parallel()
-	share, step := tier.Turn(t, 11)
-	for moment := 1 + share; ; moment += step {
+	for moment := 1; ; moment++ {
 		first, err := freeport.Reserve(2)
 		if err != nil {
 			t.Fatal(err)

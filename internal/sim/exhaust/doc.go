@@ -133,8 +133,8 @@
 //	round2,decide,suspected                    325272    32137  1195524   46 s
 //	random,2shares                            1050048    36650     8139  132 s
 //
-// make test runs the first group. Of the second, make test-slow runs one search or one planted
-// bug for each commit, and one more planted bug of the first group. make hunt runs all. So does
+// make test runs the first group. make test-long runs the second, and finds all planted bugs.
+// make hunt runs all three. So does
 //
 //	ABAD_HUNT=1s go test ./internal/sim/exhaust -v -timeout 2h -run .
 package exhaust

@@ -8,7 +8,7 @@ import (
 	"abad/internal/tier"
 )
 
-// large is a search that is too long for each commit.
+// large is a search that is too long for the quick tier.
 type large struct {
 	name string
 	run  func(*testing.T)
@@ -35,10 +35,9 @@ func bothBiases(models ...slotModel) (list []large) {
 	return list
 }
 
-// One search, or one planted bug, has its turn. Those that are too long even for that run in a hunt only. To
-// run one by its name, set ABAD_HUNT=1s.
+// The largest searches run in a hunt only. To run one of those by its name, set ABAD_HUNT=1s.
 func TestLargeSearches(t *testing.T) {
-	tier.Slow(t)
+	tier.Long(t)
 	list := slices.Concat(
 		slots(
 			slotModel{proposer: slotFaulty, round: noRound, headers: 2, retrieval: true},
@@ -54,10 +53,9 @@ func TestLargeSearches(t *testing.T) {
 			slotModel{proposer: slotFaulty, round: 2, lateSelf: true},
 		),
 		[]large{randomRound(0), randomRound(1), {"tossed", testTossedRound}},
-		bugs(true),
 	)
 	if tier.Hunt(t) > 0 {
-		list = slices.Concat(list, []large{randomRound(2), {longBug.name, longBug.find}}, slots(
+		list = slices.Concat(list, []large{randomRound(2)}, slots(
 			slotModel{proposer: slotFaulty, round: 1, decides: true, suspected: true},
 		), bothBiases(
 			slotModel{proposer: slotFaulty, plain: true, decides: true},
@@ -66,7 +64,7 @@ func TestLargeSearches(t *testing.T) {
 			slotModel{proposer: 0, headers: 1, plain: true},
 		))
 	}
-	for _, search := range tier.Share(t, list, len(list)) {
+	for _, search := range list {
 		t.Run(search.name, search.run)
 	}
 }

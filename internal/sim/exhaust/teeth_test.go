@@ -102,32 +102,17 @@ var plantedBugs = []planted{
 		"f+1 DECIDE halt", "aba/settle.go",
 		"if n >= m.cfg.Quorum.Wait() {", "if n >= m.cfg.Quorum.Amplify() {",
 		"TestLargeSearches/round1,decide", "a node halts before f+1 correct nodes have decided",
+	}, {
+		"f DECIDE are believed", "aba/settle.go",
+		"if n >= m.cfg.Quorum.Amplify() {", "if n >= m.cfg.Quorum.Faulty() {",
+		"TestLargeSearches/round1,decide", "the slot is in at one node and out at another",
 	},
 }
 
-// longBug doubles the states of its search, so only a hunt plants it.
-var longBug = planted{
-	"f DECIDE are believed", "aba/settle.go",
-	"if n >= m.cfg.Quorum.Amplify() {", "if n >= m.cfg.Quorum.Faulty() {",
-	"TestLargeSearches/round1,decide", "the slot is in at one node and out at another",
-}
-
-// bugs returns the planted bugs that a large search finds, or those that a small one does.
-func bugs(ofLarge bool) (list []large) {
-	for _, bug := range plantedBugs {
-		if strings.HasPrefix(bug.test, "TestLargeSearches/") == ofLarge {
-			list = append(list, large{bug.name, bug.find})
-		}
-	}
-	return list
-}
-
-// The other bugs take turns with the large searches.
 func TestSearchFindsWhatADefenceKeepsOut(t *testing.T) {
-	tier.Slow(t)
-	list := bugs(false)
-	for _, bug := range tier.Share(t, list, len(list)) {
-		t.Run(bug.name, bug.run)
+	tier.Long(t)
+	for _, bug := range plantedBugs {
+		t.Run(bug.name, bug.find)
 	}
 }
 
@@ -138,9 +123,9 @@ func (bug planted) find(t *testing.T) {
 	}
 }
 
-// A line that has changed is noticed at once, and not when its bug has its turn.
+// A line that has changed is noticed in the quick tier.
 func TestBugsCanBePlanted(t *testing.T) {
-	for _, bug := range append([]planted{longBug}, plantedBugs...) {
+	for _, bug := range plantedBugs {
 		source(t, bug.file, bug.old)
 	}
 }
@@ -182,7 +167,6 @@ func runWith(t *testing.T, file, old, changed, test string) string {
 	// The child ends by itself or with this test, and never later than its own limit.
 	cmd := exec.CommandContext(t.Context(), "go", "test", "-vet=off", "-overlay", overlayFile, "-count=1", "-timeout=20m",
 		"-run=^"+strings.ReplaceAll(regexp.QuoteMeta(test), "/", "$/^")+"$", ".")
-	cmd.Env = append(os.Environ(), "ABAD_HUNT=1s") // so that it is the turn of every search
 	out, err := cmd.CombinedOutput()
 	if err == nil {
 		t.Fatalf("the test passes without the defence:\n%s", out)
