@@ -4,11 +4,6 @@ GO       ?= go
 HUNTTIME ?= 600
 HUNTSEED ?= $(shell date +%s)000000
 
-# What is too long for each commit takes turns. A commit always gets the same one.
-ifndef ABAD_TURN
-export ABAD_TURN := $(shell git log -1 --format=%ct 2>/dev/null || echo 0)
-endif
-
 # The Go of releases, also where the go command is told to keep to the installed one.
 TOOLCHAIN = GOTOOLCHAIN=$(shell sed -n 's/^toolchain //p' go.mod)
 
@@ -16,7 +11,8 @@ TOOLCHAIN = GOTOOLCHAIN=$(shell sed -n 's/^toolchain //p' go.mod)
 ADVISORIES = v0.0.0-20261105234957-e22db6528018
 
 # Many tests wait for other processes, so there are more test programs than processors. make lint has run vet.
-TESTFLAGS = -count=1 -vet=off -timeout 1h -p $(shell echo $$((1 + $$(getconf _NPROCESSORS_ONLN))))
+export JOBS ?= $(shell echo $$((1 + $$(getconf _NPROCESSORS_ONLN))))
+TESTFLAGS = -count=1 -vet=off -timeout 1h -p $(JOBS)
 
 # What has goroutines. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
@@ -25,6 +21,9 @@ CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./inte
 # The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
 RACE = -race -exec 'env CGO_ENABLED=$(shell $(GO) env CGO_ENABLED)'
 
+# With the race detector, signatures take five times as long. make race-slow has it in their library too.
+PLAIN_PAIRINGS = '-gcflags=github.com/consensys/...=-race=false -dwarf=false'
+
 # The longest tests of these packages. They build other programs, or open many stores or start many nodes, one
 # after another, and shorter tests do the same things at once.
 ONE_BY_ONE = TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|TestAFlippedByte|TestCatchUpFromNothing|TestCatchUpOverSlowLinks|TestCrashAtEveryWrite|TestCrashBeforeTheStoreIsFinished|TestRecentAndFolded|TestRedoLogWrapsAround|TestRefusedAccessIsNotDamage|TestStoresLost
@@ -32,25 +31,29 @@ ONE_BY_ONE = TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|Te
 # The commands that have goroutines of their own.
 COMMANDS = ^Test(Bench|BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|MembersComeAndGo|RealGenerals|SignalsToANode)$$|^TestScripts$$/^single$$
 
-# What searches, or takes turns.
-HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed|Share|Turn)\b' .)))
+# What searches.
+HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed)\b' .)))
 
 # What is tested in a browser.
 BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./internal/site
 
-.PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy hunt lint module race reference release screenshots site test test-slow
+.PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy hunt lint lint-tools module race race-slow reference release screenshots site test test-long test-slow
 
 ## test: the quick tests of every package, the README and the quickstart. It installs nothing.
 test:
 	$(GO) test -parallel 4 $(TESTFLAGS) ./...
 
-## test-slow: all other tests, with the pages in Chromium. With ABAD_ONE_IN=N the longest take turns.
+## test-slow: the tests that take seconds, with the pages in Chromium. Here and below, IN="./DIR ..." chooses packages.
 test-slow:
-	scripts/tests slow | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS)
+	scripts/tests slow $(IN) | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS)
 
-## benchmarks: runs each benchmark once, to see that it works. With ONE_IN=N they take turns.
+## test-long: the tests that take half a minute or more, like the planted bugs and the exhaustive searches
+test-long:
+	scripts/tests long $(IN) | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS)
+
+## benchmarks: runs each benchmark once, to see that it works
 benchmarks:
-	scripts/tests benchmark | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS) -benchtime 1x
+	scripts/tests benchmark $(IN) | GO="$(GO)" scripts/browser scripts/run-tests -tags browser $(TESTFLAGS) -benchtime 1x
 
 ## check: what every change has to pass before anything slower is tried
 check: lint test
@@ -63,14 +66,17 @@ lint:
 	$(GO) tool staticcheck -tags browser ./...
 	GOOS=js GOARCH=wasm $(GO) vet ./internal/sim/play/site
 	staticcheck=$$($(GO) tool -n staticcheck) && GOOS=js GOARCH=wasm "$$staticcheck" ./internal/sim/play/site
+	tools/eslint/run
+	scripts/bundle --check
+
+## lint-tools: go vet and staticcheck for the modules in tools
+lint-tools:
 	$(GO) -C tools/tlog vet ./...
 	cd tools/tlog && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
 	$(GO) -C tools/compare vet ./...
 	cd tools/compare && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
 	$(GO) -C tools/lanes vet ./...
 	cd tools/lanes && "$$($(GO) -C ../.. tool -n staticcheck)" ./...
-	tools/eslint/run
-	scripts/bundle --check
 
 ## bundle: js/abad-proof.js and the page's copy of it, from js/src (needs npm)
 bundle:
@@ -88,14 +94,18 @@ audit:
 browser:
 	scripts/browser $(GO) test -tags browser $(TESTFLAGS) $(BROWSER)
 
-## race: the tests of what has goroutines under the race detector (needs a C compiler). With ONE_IN=N they take turns.
+## race: the quick tests of what has goroutines, under the race detector (needs a C compiler)
 race:
-	scripts/tests all $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
-	[ $$((ABAD_TURN % $(or $(ONE_IN),1))) != 0 ] || CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
+	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) $(CONCURRENT)
+	CGO_ENABLED=1 $(GO) test $(RACE) $(PLAIN_PAIRINGS) $(TESTFLAGS) -run '$(COMMANDS)' ./cmd/abad
 
-## hunt: new seeds of the simulator, trials of real daemons, and fuzz targets, each of these for
-## HUNTTIME seconds, and all that takes turns in test-slow, like the planted bugs and the long tests
-hunt: test-slow
+## race-slow: their slow and long tests too
+race-slow:
+	scripts/tests all $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
+
+## hunt: all slow and long tests, the largest searches, and then new seeds of the simulator, trials of real
+## daemons, and fuzz targets, each of these for HUNTTIME seconds
+hunt: test-slow test-long
 	$(GO) run ./cmd/abad sim --seed $(HUNTSEED) --for $(HUNTTIME)s
 	scripts/tests all $(HUNTED) | ABAD_HUNT=$(HUNTTIME)s ABAD_HUNT_SEED=$(HUNTSEED) GO="$(GO)" scripts/run-tests -v $(TESTFLAGS) -timeout 12h
 	GO="$(GO)" scripts/fuzz $(HUNTTIME)

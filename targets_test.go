@@ -79,13 +79,11 @@ func readFile(t *testing.T, name string) string {
 	return string(data)
 }
 
-// Every test, benchmark and fuzz target is run by a target that CI calls. Planted bugs have TestEveryBugIsHunted.
+// Every test, benchmark and fuzz target is run by a target that CI calls.
 func TestEveryCheckIsInATarget(t *testing.T) {
 	listed := map[string][]string{}
-	for _, kind := range []string{"slow", "benchmark", "fuzz"} {
-		list := exec.Command("scripts/tests", kind)
-		list.Env = append(os.Environ(), "ONE_IN=1")
-		out, err := list.Output()
+	for _, kind := range []string{"slow", "long", "benchmark", "fuzz"} {
+		out, err := exec.Command("scripts/tests", kind).Output()
 		if err != nil {
 			t.Fatalf("scripts/tests %s: %v", kind, err)
 		}
@@ -102,7 +100,8 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 			if slices.ContainsFunc(called, skip.MatchString) {
 				t.Errorf("%s skips a test: use tier.Slow or tier.Lacks, so that CI runs it", s)
 			}
-			slow := slices.Contains(called, "tier.Slow") || slices.Contains(called, "tier.Long")
+			long := slices.Contains(called, "tier.Long")
+			slow := long || slices.Contains(called, "tier.Slow")
 			f, ok := d.(*ast.FuncDecl)
 			if !ok || f.Recv != nil || !check.MatchString(f.Name.Name) || f.Name.Name == "TestMain" {
 				if slow {
@@ -119,7 +118,7 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 			}
 			kind := strings.ToLower(check.FindString(f.Name.Name))
 			for kind, needed := range map[string]bool{
-				"slow": kind != "benchmark" && (slow || !s.builtInCI(t)), "benchmark": kind == "benchmark", "fuzz": kind == "fuzz",
+				"slow": kind != "benchmark" && !long && (slow || !s.builtInCI(t)), "long": long, "benchmark": kind == "benchmark", "fuzz": kind == "fuzz",
 			} {
 				if needed && !slices.Contains(listed[kind], s.dir+" "+f.Name.Name) {
 					t.Errorf("%s: scripts/tests %s does not find %s", s, kind, f.Name)
@@ -131,10 +130,9 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 		t.Errorf("only %d checks were found", checks)
 	}
 	for file, lines := range map[string][]string{
-		".ci/run":     {"step make test", "step make test-slow", "step make benchmarks", "step make race", "step .ci/hunt", "step .ci/compare"},
+		".ci/run":     {"test) make test", "every_commit=(lint advisories test test-slow race demo)", "make test-long", "make benchmarks", "scripts/fuzz"},
 		".ci/compare": {"-C tools/compare test"},
-		".ci/hunt":    {"scripts/fuzz"},
-		"Makefile":    {"$(TESTFLAGS) ./...", "scripts/tests slow", "scripts/tests benchmark"},
+		"Makefile":    {"$(TESTFLAGS) ./...", "scripts/tests slow", "scripts/tests long", "scripts/tests benchmark"},
 	} {
 		for _, line := range lines {
 			if !regexp.MustCompile(`(?m)^[^#]*` + regexp.QuoteMeta(line) + `( |$)`).MatchString(readFile(t, file)) {

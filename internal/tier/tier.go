@@ -1,14 +1,11 @@
 // Package tier says when a test runs, and how far it goes. It is the only way to skip a test.
 //
 //   - make test runs every test that does not call [Slow] or [Long].
-//   - make test-slow runs the others. Of work that is too long for each commit, it does one share: see [Turn] and [Long].
-//   - make hunt does all shares, and lets open-ended searches go on with new seeds: see [Hunt].
+//   - make test-slow runs those that call [Slow], and make test-long those that call [Long].
+//   - make hunt lets open-ended searches go on with new seeds: see [Hunt].
 package tier
 
 import (
-	"cmp"
-	"crypto/sha256"
-	"encoding/binary"
 	"flag"
 	"os"
 	"strconv"
@@ -20,29 +17,12 @@ import (
 // Such a test runs only if -run selects it.
 func Slow(t testing.TB) {
 	if flag.Lookup("test.run").Value.String() == "" {
-		t.Skip("make test-slow runs this test, and so does -run")
+		t.Skip("make test-slow or make test-long runs this test, and so does -run")
 	}
 }
 
-// longOneIn is ABAD_ONE_IN. Child processes do not get that: a test that runs another one relies on it.
-var longOneIn = os.Getenv("ABAD_ONE_IN")
-
-func init() { os.Unsetenv("ABAD_ONE_IN") }
-
-// Long is [Slow] for a test that takes half a minute or more. With ABAD_ONE_IN=N, as in CI, it runs in one of N turns.
-func Long(t testing.TB) {
-	t.Helper()
-	Slow(t)
-	oneIn, err := number(cmp.Or(longOneIn, "1"))
-	if err != nil {
-		t.Fatalf("ABAD_ONE_IN: %v", err)
-	}
-	// A hash, so that the turns that the test gets say nothing about its own [Turn].
-	lot := sha256.Sum256([]byte(t.Name() + os.Getenv("ABAD_TURN")))
-	if Hunt(t) == 0 && binary.BigEndian.Uint64(lot[:])%max(oneIn, 1) != 0 {
-		t.Skipf("it is not its turn: ABAD_ONE_IN=%d", oneIn)
-	}
-}
+// Long is [Slow] for a test that takes half a minute or more. CI runs it when something that it depends on has changed.
+func Long(t testing.TB) { Slow(t) }
 
 // Lacks skips a test for which this machine lacks something. In CI the test fails.
 func Lacks(t testing.TB, what string) {

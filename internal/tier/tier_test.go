@@ -1,7 +1,6 @@
 package tier
 
 import (
-	"flag"
 	"fmt"
 	"slices"
 	"testing"
@@ -46,28 +45,6 @@ func TestWhatIsLackingFailsInCI(t *testing.T) {
 		o := &outcome{TB: t}
 		if Lacks(o, "a tool"); len(o.said) == 0 || o.said[0] != want {
 			t.Errorf("CI=%s: %v, want %s", ci, o.said, want)
-		}
-	}
-}
-
-func TestLongTestsTakeTurns(t *testing.T) {
-	choice := flag.Lookup("test.run").Value
-	defer choice.Set(choice.String())
-	choice.Set("Long")
-	defer func(was string) { longOneIn = was }(longOneIn)
-	for _, c := range []struct {
-		oneIn, hunt string
-		least, most int
-	}{{"", "", 600, 600}, {"1", "", 600, 600}, {"6", "", 70, 130}, {"6", "1s", 600, 600}} {
-		longOneIn = c.oneIn
-		t.Setenv("ABAD_HUNT", c.hunt)
-		o := &outcome{TB: t}
-		for turn := range 600 {
-			t.Setenv("ABAD_TURN", fmt.Sprint(turn))
-			Long(o)
-		}
-		if runs := 600 - len(o.said); runs < c.least || runs > c.most {
-			t.Errorf("%+v: it runs in %d of 600 turns", c, runs)
 		}
 	}
 }

@@ -103,11 +103,11 @@ func (c *cluster) close() error {
 }
 
 // freePorts returns the first of n successive ports that are free for TCP and UDP. They are below those that
-// outgoing connections get, which could take one before its node listens.
+// outgoing connections get, which could take one before its node listens, and below those that abad's tests reserve.
 func freePorts(n int) (int, error) {
 search:
 	for range 100 {
-		first := 10000 + rand.IntN(20000)
+		first := 2000 + rand.IntN(5000)
 		for port := first; port < first+n; port++ {
 			if !isFree(loopback(port)) {
 				continue search
