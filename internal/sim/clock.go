@@ -86,11 +86,11 @@ const (
 	hour   = 60 * minute
 )
 
-// drawClocks lets clocks be hours ahead for a while, or up to f of them minutes slow, beside the liars. The
-// oldest rules cannot cope with that.
+// drawClocks draws the rules of the first era: mostly the newest, which new clusters run. Under rules 1 it lets clocks be
+// hours ahead for a while, or up to f of them minutes slow, beside the liars. The oldest rules cannot cope with that.
 func (p *plan) drawClocks(d, newest *dice) {
-	if p.rules = bft.Rules(pick(d, 0, 1, 1, 1)); newest.oneIn(3) {
-		p.rules = 2
+	old, now := bft.Rules(pick(d, 0, 1, 1, 1)), bft.NewestRules
+	if p.rules = pick(newest, now, now, now, now, old, old, old, now, now, now); p.rules == now {
 		p.drawAnyClocks(newest)
 	}
 	if p.rules != 1 {

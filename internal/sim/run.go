@@ -109,6 +109,9 @@ func (o Options) Command() string {
 	return strings.Join(args, " ")
 }
 
+// Rules returns the protocol version under which the run begins. The options must pass [Options.Check].
+func (o Options) Rules() bft.Rules { return draw(o, newDice(o.Seed)).rules }
+
 // Named is the name of an option, and what it means.
 type Named struct{ Name, Says string }
 

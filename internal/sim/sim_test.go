@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/internal/tier"
 	"abad/ledger"
 )
@@ -36,6 +37,26 @@ func TestSeeds(t *testing.T) {
 		t.Errorf("the seeds are too tame: %+v", total.Stats)
 	}
 	t.Logf("%+v", total.Stats)
+}
+
+// Most seeds begin under the rules that new clusters run. The others begin under each earlier one, and some upgrade.
+func TestMostSeedsBeginUnderTheNewestRules(t *testing.T) {
+	const seeds = 3000
+	var begin, upgrade [bft.NewestRules + 1]int
+	for seed := range uint64(seeds) {
+		p := draw(Defaults(seed), newDice(seed))
+		if begin[p.rules]++; p.eras > 1 {
+			upgrade[p.rules]++
+		}
+	}
+	if 3*begin[bft.NewestRules] < 2*seeds {
+		t.Errorf("of %d seeds, so many begin under each version: %v", seeds, begin)
+	}
+	for rules := range bft.NewestRules {
+		if begin[rules] < seeds/20 || upgrade[rules] < seeds/500 {
+			t.Errorf("of %d seeds, %d begin under version %d, and %d of them upgrade", seeds, begin[rules], rules, upgrade[rules])
+		}
+	}
 }
 
 // A batch that does not fit beside the carried names waits for hours. No real one is that large, so no simulated one is.
@@ -195,4 +216,10 @@ func TestFortyNodes(t *testing.T) {
 
 // Clocks jump hours ahead and back, and a memory of 13 blocks forgets values that are two seconds old. The log
 // does not promise to refuse those.
-func TestClocksJumpAndComeBack(t *testing.T) { clean(t, new(Runner), Defaults(4928)) }
+func TestClocksJumpAndComeBack(t *testing.T) {
+	o := Defaults(4928)
+	if p := draw(o, newDice(o.Seed)); !p.ahead || p.limits.Blocks != 13 {
+		t.Fatalf("the seed now draws %v", p)
+	}
+	clean(t, new(Runner), o)
+}
