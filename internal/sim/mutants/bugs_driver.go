@@ -32,20 +32,19 @@ var driverBugs = []Bug{
 	{
 		Name: "rest-again", Says: "a driver that is late hears that a pause begins, and not that it is over: values wait for nothing",
 		Patches: []Patch{
-			{"internal/replica/pacer.go", "	next   time.Time //", "	told   uint64\n	said   time.Time\n	next   time.Time //"},
 			{"internal/replica/ready.go", "	r.expire(now)\n", "	resting := !r.pacer.next.IsZero()\n	r.expire(now)\n"},
-			{"internal/replica/ready.go", "	out.Opens = r.opens()\n", `	if r.last != r.pacer.told {
-		r.pacer.told, r.pacer.said = r.last, now.Add(longestEpoch)
+			{"internal/replica/ready.go", "	out.Opens = r.opens()\n", `	if r.last != r.grown[r.self].to { // which is unused
+		r.grown[r.self].to, r.grown[r.self].since = r.last, now.Add(longestEpoch)
 	} else if resting && r.pacer.next.IsZero() {
-		r.pacer.said = time.Time{}
+		r.grown[r.self].since = time.Time{}
 	}
-	out.Opens = r.pacer.said
+	out.Opens = r.grown[r.self].since
 `},
 		},
 	},
 	{
 		Name: "long-memory", Says: "each epoch that was open in a partition counts when the node estimates how long epochs take",
-		Patches: patch("internal/replica/pacer.go", "if now.Add(-sample).Before(m.ended) {", "if false {"), Seeds: 20000,
+		Patches: patch("internal/replica/pacer.go", "if now.Add(-sample).Before(m.ended) {", "if false {"), Adversary: "outage",
 	},
 	{
 		Name: "no-timeout", Says: "a proposer that has died is waited for until it is back",

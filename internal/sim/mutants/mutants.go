@@ -1,5 +1,5 @@
 // Package mutants measures how good the simulator is at finding bugs. It plants known
-// bugs, one at a time, and counts the seeds that the simulator needs to find each of
+// bugs, one at a time, and looks for a seed with which the simulator finds each of
 // them.
 //
 // A bug is a replacement of text in a source file. The patched copy is in a temporary
@@ -12,17 +12,13 @@
 package mutants
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
-
-	"abad/internal/sim/mutants/found"
 )
 
 // Bug is one planted bug.
@@ -31,11 +27,20 @@ type Bug struct {
 	Says    string // what is wrong, for the reader of the table
 	Patches []Patch
 	Seeds   int // number of seeds within which the simulator must find it
-	Eras    int // how many eras a run has; 0: one
+
+	// These direct the search. The seed draws what is zero.
+	Eras      int
+	Nodes     int
+	Adversary string
+	Old       bool // only runs that begin under an earlier protocol version
 }
 
 // usualSeeds are enough for most bugs.
 const usualSeeds = 1000
+
+// modelBugs break the simulator's own disks, links or scheduling, so they test only its checkers. All others are in code
+// that the daemon runs.
+var modelBugs = []string{"no-catch-up", "torn-store", "share-on-arrival", "share-before-sync", "unproved-result", "outcomes-end"}
 
 // Patch replaces text that occurs exactly once in a file of the module.
 type Patch struct{ File, Old, New string }
@@ -94,9 +99,13 @@ func (b Bug) Overlay(root, dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	return writeOverlay(dir, b.Name, texts)
+}
+
+func writeOverlay(dir, name string, texts map[string]string) (string, error) {
 	overlay := struct{ Replace map[string]string }{map[string]string{}}
 	for path, text := range texts {
-		copied := filepath.Join(dir, fmt.Sprintf("%s-%d.go", b.Name, len(overlay.Replace)))
+		copied := filepath.Join(dir, fmt.Sprintf("%s-%d.go", name, len(overlay.Replace)))
 		if err := os.WriteFile(copied, []byte(text), 0o600); err != nil {
 			return "", err
 		}
@@ -106,34 +115,6 @@ func (b Bug) Overlay(root, dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	list := filepath.Join(dir, b.Name+".json")
+	list := filepath.Join(dir, name+".json")
 	return list, os.WriteFile(list, data, 0o600)
-}
-
-// Build compiles the hunter with this bug into dir, and returns its path.
-func (b Bug) Build(ctx context.Context, root, dir string) (string, error) {
-	list, err := b.Overlay(root, dir)
-	if err != nil {
-		return "", err
-	}
-	binary := filepath.Join(dir, b.Name)
-	build := exec.CommandContext(ctx, "go", "build", "-overlay", list, "-ldflags", "-s -w", "-o", binary, "./internal/sim/mutants/hunt")
-	build.Dir = root
-	if out, err := build.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("bug %s does not compile: %w\n%s", b.Name, err, out)
-	}
-	return binary, nil
-}
-
-// Hunt runs a hunter for at most b.Seeds seeds. binary is the result of [Bug.Build].
-func (b Bug) Hunt(ctx context.Context, binary string, first uint64) (found.Found, error) {
-	var f found.Found
-	hunt := exec.CommandContext(ctx, binary, "-seed", strconv.FormatUint(first, 10), "-seeds", strconv.Itoa(b.Seeds), "-eras", strconv.Itoa(b.Eras))
-	var stderr bytes.Buffer
-	hunt.Stderr = &stderr
-	out, err := hunt.Output()
-	if err != nil {
-		return f, fmt.Errorf("hunt: %w: %s", err, stderr.Bytes())
-	}
-	return f, json.Unmarshal(out, &f)
 }

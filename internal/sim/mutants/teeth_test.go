@@ -4,7 +4,9 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -12,126 +14,124 @@ import (
 	"abad/internal/tier"
 )
 
-var (
-	only  = flag.String("teeth.only", "", "hunt the bugs with these names, separated by commas")
-	table = flag.String("teeth.table", "", "hunt every planted bug, and write the table of the documentation to this file")
-)
+var record = flag.Bool("record", false, "write the seeds that find the planted bugs into README.md")
 
-// chosen returns the bugs to hunt.
-func chosen(t *testing.T) []Bug {
-	switch {
-	case *only != "":
-		return slices.DeleteFunc(Bugs(), func(b Bug) bool { return !slices.Contains(strings.Split(*only, ","), b.Name) })
-	case *table != "" || tier.Hunt(t) > 0:
-		return Bugs()
-	}
-	return tier.Share(t, slices.DeleteFunc(Bugs(), func(b Bug) bool { return b.Seeds > usualSeeds }), 25) // the others can take ten minutes each
-}
+// tableRow is a bug in the README, with its seed.
+var tableRow = regexp.MustCompile("(?m)^\\| `([^`]+)` \\| [^|]+ \\| (\\d+) \\| [^|]+ \\|\n")
 
-// Each bug has its turn, or else takes many seeds and is in a hunt.
-func TestEveryBugIsHunted(t *testing.T) {
-	t.Setenv("ABAD_HUNT", "1s")
-	if hunted := chosen(t); len(hunted) != len(Bugs()) {
-		t.Errorf("a hunt has %d of %d bugs", len(hunted), len(Bugs()))
-	}
-	t.Setenv("ABAD_HUNT", "")
-	hunted := map[string]bool{}
-	for turn := range len(Bugs()) {
-		t.Setenv("ABAD_TURN", fmt.Sprint(turn))
-		for _, b := range chosen(t) {
-			hunted[b.Name] = true
-		}
-	}
-	for _, b := range Bugs() {
-		if !hunted[b.Name] && b.Seeds <= usualSeeds {
-			t.Errorf("no turn hunts %s", b.Name)
-		}
-	}
-}
+// tableRows are all rows of one table.
+var tableRows = regexp.MustCompile("(\\| bug \\| what is wrong \\| seed \\| found as \\|\n.*\n)(\\|.*\n)*")
 
-// Every planted bug is found within its number of seeds, by a seed that passes without it.
-func TestTeeth(t *testing.T) {
-	tier.Long(t)
+func build(t *testing.T) Hunter {
+	t.Helper()
 	root, err := Root(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	var rows []string
-	bugs := chosen(t)
-	if len(bugs) == 0 {
-		t.Fatalf("there is no bug %q", *only)
-	}
-	control, err := Bug{Name: "none"}.Build(t.Context(), root, t.TempDir())
+	h, err := Build(t.Context(), root, t.TempDir(), Bugs())
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, b := range bugs {
-		t.Run(b.Name, func(t *testing.T) {
-			f := hunt(t, root, b)
-			if f.Failure == nil {
-				t.Fatalf("not found in %d seeds: %s", f.Seeds, b.Says)
-			}
-			same, err := Bug{Seeds: 1, Eras: b.Eras}.Hunt(t.Context(), control, uint64(f.Seeds-1))
-			if err != nil {
-				t.Fatal(err)
-			}
-			if same.Failure != nil {
-				t.Fatalf("%s fails without the bug too: %v", same.Command, same.Failure)
-			}
-			t.Logf("%d seeds: %v\n%s\n%s", f.Seeds, f.Failure, f.Plan, f.Command)
-			rows = append(rows, fmt.Sprintf("| `%s` | %s | %d | %s: %s |", b.Name, b.Says, f.Seeds, f.Failure.Class, f.Failure.Property))
-		})
-	}
-	if *table != "" {
-		head := "| bug | what is wrong | seeds | found as |\n|---|---|---|---|\n"
-		if err := os.WriteFile(*table, []byte(head+strings.Join(rows, "\n")+"\n"), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
+	return h
 }
 
-func hunt(t *testing.T, root string, b Bug) found.Found {
+func hunt(t *testing.T, h Hunter, b Bug, first uint64, seeds int) found.Found {
 	t.Helper()
-	binary, err := b.Build(t.Context(), root, t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	f, err := b.Hunt(t.Context(), binary, 0)
+	f, err := h.Hunt(t.Context(), b, first, seeds)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return f
 }
 
-// The control: without a bug the hunter finds nothing.
-func TestNothingPlanted(t *testing.T) {
-	tier.Slow(t)
-	root, err := Root(t.Context())
+// Every planted bug is found, by a seed that passes without it. The seed in the README only saves the search.
+func TestTeeth(t *testing.T) {
+	tier.Long(t)
+	readme, err := os.ReadFile("README.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if f := hunt(t, root, Bug{Name: "none", Seeds: 50}); f.Failure != nil {
-		t.Fatalf("%v\n%s\n%s", f.Failure, f.Plan, f.Command)
+	h, bugs := build(t), Bugs()
+	recorded := map[string][]string{}
+	for _, row := range tableRow.FindAllStringSubmatch(string(readme), -1) {
+		recorded[row[1]] = row
+	}
+	rows := make([]string, len(bugs))
+	if *record {
+		t.Cleanup(func() { writeTables(t, string(readme), rows) })
+	}
+	for i, b := range bugs {
+		var seed uint64
+		if row := recorded[b.Name]; row != nil {
+			rows[i] = row[0]
+			seed, _ = strconv.ParseUint(row[2], 10, 64) // it is all digits
+		}
+		t.Run(b.Name, func(t *testing.T) {
+			t.Parallel()
+			f := hunt(t, h, b, seed, 1)
+			if f.Failure == nil {
+				t.Logf("seed %d does not find it: -record saves the search", seed)
+				f = hunt(t, h, b, 0, b.Seeds)
+			}
+			if f.Failure == nil {
+				t.Fatalf("not found in %d seeds: %s", f.Seeds, b.Says)
+			}
+			without := b
+			without.Name = ""
+			if same := hunt(t, h, without, f.Seed, 1); same.Failure != nil {
+				t.Fatalf("%s fails without the bug too: %v", same.Command, same.Failure)
+			}
+			t.Logf("%d seeds: %v\n%s\n%s", f.Seeds, f.Failure, f.Plan, f.Command)
+			rows[i] = fmt.Sprintf("| `%s` | %s | %d | %s: %s |\n", b.Name, b.Says, f.Seed, f.Failure.Class, f.Failure.Property)
+		})
 	}
 }
 
-// Every patch fits its file, including those that this run does not hunt.
+// writeTables replaces the README's tables: first that of the product, then that of the model.
+func writeTables(t *testing.T, readme string, rows []string) {
+	model := false
+	readme = tableRows.ReplaceAllStringFunc(readme, func(old string) string {
+		table := tableRows.FindStringSubmatch(old)[1]
+		for i, b := range Bugs() {
+			if slices.Contains(modelBugs, b.Name) == model {
+				table += rows[i]
+			}
+		}
+		model = true
+		return table
+	})
+	if err := os.WriteFile("README.md", []byte(readme), 0o600); err != nil {
+		t.Error(err)
+	}
+}
+
+// The control: all bugs compile, and with none switched on the hunter finds nothing.
+func TestNothingPlanted(t *testing.T) {
+	tier.Slow(t)
+	if f := hunt(t, build(t), Bug{}, 0, 50); f.Failure != nil || f.Seeds != 50 {
+		t.Fatalf("%d seeds: %v\n%s\n%s", f.Seeds, f.Failure, f.Plan, f.Command)
+	}
+}
+
+// Every patch fits its file.
 func TestPatchesFit(t *testing.T) {
 	root, err := Root(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+	if _, err := switched(root, Bugs()); err != nil {
+		t.Error(err)
+	}
 	names := map[string]bool{}
 	for _, b := range Bugs() {
-		if _, err := b.apply(root); err != nil {
-			t.Error(err)
-		}
 		if names[b.Name] {
 			t.Errorf("two bugs are called %s", b.Name)
 		}
 		names[b.Name] = true
 	}
-	if _, err := (Bug{Name: "x", Patches: patch(quorumFile, "no such text", "")}).apply(root); err == nil {
-		t.Error("a patch that does not fit is applied")
+	for old, want := range map[string]string{"no such text": "occurs 0 times", "type Quorum ": "outside the body"} {
+		if _, err := switched(root, []Bug{{Patches: patch(quorumFile, old, "type Other ")}}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("a patch of %q: %v", old, err)
+		}
 	}
 }

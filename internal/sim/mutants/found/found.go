@@ -6,7 +6,8 @@ import "abad/internal/sim"
 // Found is the outcome of a hunt.
 type Found struct {
 	Seeds   int          // number of seeds run, with the failing one
+	Seed    uint64       // the last one
 	Failure *sim.Failure // nil if no seed failed
-	Plan    string       // of the failing seed
+	Plan    string       // of the last seed
 	Command string       // the command that runs it
 }
