@@ -50,12 +50,14 @@ var house = []room{
 	{"agree", "codec bft coin decision"},
 	{"outcome", "codec bft coin ledger decision agree"},
 	{"attest", "codec bft coin decision"},
+	{"chain", "bft coin ledger"},
+	{"outbox", "bft"},
 	{"replica", "bft batch rbc aba acs ledger decision"},
 
 	// Disks and links.
 	{"store", "codec pace system badgerdir release bft batch"},
 	{"retry", "pace bft"},
-	{"net", "codec pace bft"},
+	{"net", "codec pace bft outbox"},
 	{"wire", "bft decision net"},
 
 	// What strangers use.
@@ -71,16 +73,16 @@ var house = []room{
 	{"health", "bft api"},
 	{"fresh", "pace api"},
 	{"idindex", "pace system bft batch api"},
-	{"logstore", "codec bft batch coin seal ledger store api proof idindex"},
+	{"logstore", "codec bft batch coin seal ledger chain store api proof idindex"},
 	{"unseal", "pace retry bft batch coin seal store api logstore"},
-	{"logsync", "codec pace bft batch ledger store logstore"},
-	{"repair", "codec pace bft batch ledger store api logstore logsync"},
+	{"logsync", "codec pace bft batch ledger chain store logstore"},
+	{"repair", "codec pace bft batch ledger chain store api logstore logsync"},
 	{"follow", "codec pace bft batch ledger store api proof client health fresh logstore unseal logsync repair"},
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
-	{"node", "text codec system pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest replica store net wire api proof health fresh logstore unseal logsync repair"},
+	{"node", "text codec system pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest chain replica store net wire api proof health fresh logstore unseal logsync repair"},
 	{"metrics", "store net api health node"},
 	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof fresh logstore unseal transparency node"},
-	{"member", "text pace retry access page bft coin ledger dkg store net api proof client health home keygen logstore follow transparency node metrics server"},
+	{"member", "text pace retry access page bft coin ledger dkg replica store net api proof client health home keygen logstore follow transparency node metrics server"},
 	{".", "system freeport bft batch seal decision agree outcome api client home fresh logstore node member"},
 
 	// What looks at a cluster.
@@ -117,14 +119,14 @@ var apart = []room{
 	{"soak", ""},
 	{"soak/knobs", "ledger"},
 	{"spec", ""},
-	{"sim", "text codec bft batch coin rbc aba acs ledger decision agree outcome replica coin/cointest"},
+	{"sim", "text codec bft batch coin rbc aba acs ledger decision agree outcome chain outbox replica coin/cointest"},
 	{"sim/exhaust", ""},
 	{"sim/play", "bft aba acs sim"},
 	{"sim/play/web", "access page sim/play"},
 	{"sim/flp", "bft coin aba coin/cointest"},
 	{"sim/mutants/found", "sim"},
 	{"sim/mutants", "sim/mutants/found"},
-	{"sim/mutants/hunt", "sim sim/mutants/found"},
+	{"sim/mutants/hunt", "bft sim sim/mutants/found"},
 	{"generals", "text bft coin aba decision coin/cointest"},
 	{"netem", "text"},
 	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home"},
@@ -135,7 +137,7 @@ var apart = []room{
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate
 // over maps.
-var pure = []string{"bft", "internal/codec", "batch", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/agree", "internal/outcome", "internal/attest", "internal/replica", "internal/dkg"}
+var pure = []string{"bft", "internal/codec", "batch", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/agree", "internal/outcome", "internal/attest", "internal/chain", "internal/outbox", "internal/replica", "internal/dkg"}
 
 // forbidden lists the imports that pure packages must not have.
 var forbidden = []string{

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"abad/bft"
+	retained "abad/internal/outbox"
 	"abad/internal/pace"
 )
 
@@ -29,15 +30,13 @@ type Outgoing struct {
 // them went to the current connection. It starts no goroutines and never blocks. add
 // and nextFrame are called from different goroutines.
 type outbox struct {
-	self   bft.ID
-	window uint64
+	self bft.ID
 
 	mu       sync.Mutex
 	own      Position // the position of this node
-	released uint64
 	withheld bool
-	topics   []*shelf // in the order of their first messages
-	epochs   []*shelf // ascending
+	topics   []topicShelf // in the order of their first messages
+	epochs   retained.Epochs[[]byte]
 	size     Size
 	peers    []recipient
 }
@@ -62,7 +61,7 @@ func (r *recipient) lacks(own Position) bool {
 }
 
 func newOutbox(self bft.ID, n int, window uint64) *outbox {
-	o := &outbox{self: self, window: window, peers: make([]recipient, n)}
+	o := &outbox{self: self, epochs: retained.Epochs[[]byte]{Nodes: n, Window: window}, peers: make([]recipient, n)}
 	for i := range o.peers {
 		o.peers[i].wake = make(chan struct{}, 1)
 	}
@@ -112,12 +111,11 @@ func (o *outbox) check(m *Outgoing) {
 }
 
 func (o *outbox) put(m *Outgoing) {
-	if m.Epoch > 0 && m.Epoch <= o.released {
-		return // certified here; a peer that is behind fetches the block
+	if m.Epoch == 0 {
+		o.topic(m.Topic).Add(m.To, m.Msg)
+	} else if o.epochs.Add(m.Epoch, m.To, m.Msg) == nil {
+		return
 	}
-	s := o.shelf(m.Epoch, m.Topic)
-	s.msgs = append(s.msgs, addressed{m.To, m.Msg})
-	s.bytes += len(m.Msg)
 	o.size.Messages++
 	o.size.Bytes += len(m.Msg)
 }
@@ -127,30 +125,26 @@ func (o *outbox) put(m *Outgoing) {
 func (o *outbox) release(certified uint64) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.released = max(o.released, certified)
-	keep := 0
-	for keep < len(o.epochs) && o.epochs[keep].epoch <= certified {
-		o.drop(o.epochs[keep])
-		keep++
-	}
-	o.epochs = slices.Delete(o.epochs, 0, keep)
+	o.epochs.Release(certified, o.drop)
 }
 
 // releaseTopic drops the messages of one topic, which belong to no epoch.
 func (o *outbox) releaseTopic(topic string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	o.topics = slices.DeleteFunc(o.topics, func(s *shelf) bool {
+	o.topics = slices.DeleteFunc(o.topics, func(s topicShelf) bool {
 		if s.topic == topic {
-			o.drop(s)
+			o.drop(s.shelf)
 		}
 		return s.topic == topic
 	})
 }
 
 func (o *outbox) drop(s *shelf) {
-	o.size.Messages -= len(s.msgs)
-	o.size.Bytes -= s.bytes
+	o.size.Messages -= len(s.Msgs)
+	for _, m := range s.Msgs {
+		o.size.Bytes -= len(m.Msg)
+	}
 }
 
 func (o *outbox) withhold(yes bool) {
@@ -175,11 +169,9 @@ func (o *outbox) connect(peer bft.ID, at, told Position) {
 	defer o.mu.Unlock()
 	o.peers[peer].at, o.peers[peer].told = at, told
 	for _, s := range o.topics {
-		s.next[peer] = 0
+		s.Rewind(peer)
 	}
-	for _, s := range o.epochs {
-		s.next[peer] = 0
-	}
+	o.epochs.Rewind(peer)
 }
 
 // setPeerPosition sets a peer's position. It can be lower than before, if the peer has lost its
@@ -190,17 +182,12 @@ func (o *outbox) setPeerPosition(peer bft.ID, at Position) {
 	before := r.at
 	r.at = at
 	// Usually the peer has only got further, and no message has waited for that.
-	waited := len(o.epochs) > 0 && o.beyond(o.epochs[len(o.epochs)-1].epoch, before)
+	waited := o.epochs.Waits(before.Committed)
 	more := at != before && (waited || at.Certified < before.Certified || r.lacks(o.own))
 	o.mu.Unlock()
 	if more {
 		o.wake(peer)
 	}
-}
-
-// beyond reports whether a peer at this position would have to drop the messages of an epoch.
-func (o *outbox) beyond(epoch uint64, at Position) bool {
-	return epoch > o.window && epoch-o.window > at.Committed
 }
 
 func (o *outbox) wake(peer bft.ID) {
@@ -228,18 +215,12 @@ func (o *outbox) nextFrame(peer bft.ID, msgs [][]byte) ([][]byte, Position, bool
 func (o *outbox) fill(c *cargo, peer bft.ID) {
 	at := o.peers[peer].at
 	for _, s := range o.topics {
-		if !c.fillFrom(s, peer) {
+		if !s.Send(peer, c.add) {
 			return
 		}
 	}
-	for _, s := range o.epochs {
-		if o.beyond(s.epoch, at) {
-			return // so are all later ones
-		}
-		if s.epoch <= at.Certified {
-			continue // the peer has the block and its certificate
-		}
-		if !c.fillFrom(s, peer) {
+	for s := range o.epochs.Usable(at.Committed, at.Certified) {
+		if !s.Send(peer, c.add) {
 			return
 		}
 	}
@@ -259,53 +240,30 @@ func (o *outbox) backlog(peer bft.ID) int {
 	defer o.mu.Unlock()
 	n := 0
 	for _, s := range o.topics {
-		n += len(s.msgs) - s.next[peer]
+		n += s.Backlog(peer)
 	}
-	for _, s := range o.epochs {
-		if s.epoch > o.peers[peer].at.Certified {
-			n += len(s.msgs) - s.next[peer]
+	for _, s := range o.epochs.Shelves {
+		if s.Epoch > o.peers[peer].at.Certified {
+			n += s.Backlog(peer)
 		}
 	}
 	return n
 }
 
-// shelf has the messages of one epoch or topic.
-type shelf struct {
-	epoch uint64
+type shelf = retained.Shelf[[]byte]
+
+// topicShelf has the messages of one topic.
+type topicShelf struct {
 	topic string
-	msgs  []addressed
-	next  []int // by peer: the first message that was not sent yet
-	bytes int
+	*shelf
 }
 
-type addressed struct {
-	to  bft.ID
-	msg []byte
-}
-
-func (o *outbox) shelf(epoch uint64, topic string) *shelf {
-	list, i, found := &o.topics, len(o.topics), false
-	if epoch > 0 {
-		topic, list = "", &o.epochs
-		i, found = slices.BinarySearchFunc(o.epochs, epoch, byEpoch)
-	} else if at := slices.IndexFunc(o.topics, func(s *shelf) bool { return s.topic == topic }); at >= 0 {
-		i, found = at, true
+func (o *outbox) topic(topic string) *shelf {
+	i := slices.IndexFunc(o.topics, func(s topicShelf) bool { return s.topic == topic })
+	if i < 0 {
+		i, o.topics = len(o.topics), append(o.topics, topicShelf{topic, retained.NewShelf[[]byte](0, len(o.peers))})
 	}
-	if !found {
-		s := &shelf{epoch: epoch, topic: topic, next: make([]int, len(o.peers))}
-		*list = slices.Insert(*list, i, s)
-	}
-	return (*list)[i]
-}
-
-func byEpoch(s *shelf, epoch uint64) int {
-	switch {
-	case s.epoch < epoch:
-		return -1
-	case s.epoch > epoch:
-		return 1
-	}
-	return 0
+	return o.topics[i].shelf
 }
 
 // cargo is a frame that is being filled.
@@ -314,19 +272,12 @@ type cargo struct {
 	bytes int
 }
 
-// fillFrom adds the messages in s that peer has not got yet. It reports whether there is
-// room for more.
-func (c *cargo) fillFrom(s *shelf, peer bft.ID) bool {
-	for s.next[peer] < len(s.msgs) {
-		m := s.msgs[s.next[peer]]
-		if m.to == bft.Everyone || m.to == peer {
-			if len(c.msgs) == frameMessages || len(c.msgs) > 0 && c.bytes+len(m.msg) > frameTarget {
-				return false
-			}
-			c.msgs = append(c.msgs, m.msg)
-			c.bytes += len(m.msg)
-		}
-		s.next[peer]++
+// add adds a message, and reports whether there was room for it.
+func (c *cargo) add(msg []byte) bool {
+	if len(c.msgs) == frameMessages || len(c.msgs) > 0 && c.bytes+len(msg) > frameTarget {
+		return false
 	}
+	c.msgs = append(c.msgs, msg)
+	c.bytes += len(msg)
 	return true
 }

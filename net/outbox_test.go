@@ -128,7 +128,7 @@ func TestOutboxRelease(t *testing.T) {
 	o.release(3) // it never goes back
 	send(o, 7, 1, "too late")
 	o.releaseTopic("y")
-	if s := o.held(); s != (Size{}) || len(o.epochs)+len(o.topics) != 0 {
+	if s := o.held(); s != (Size{}) || len(o.epochs.Shelves)+len(o.topics) != 0 {
 		t.Errorf("holds %+v", s)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/internal/idindex"
 	"abad/ledger"
 	"abad/proof"
@@ -124,10 +125,7 @@ func (r *Reader) Scan(height uint64, plain func(bft.Hash) bool, wanted func(payl
 	if err != nil {
 		return err
 	}
-	first := uint64(0)
-	for number, t := range block.Batches {
-		index := first
-		first += uint64(t.Kept())
+	for number, t := range chain.Batches(block) {
 		if plain(t.Digest) {
 			continue
 		}
@@ -142,16 +140,12 @@ func (r *Reader) Scan(height uint64, plain func(bft.Hash) bool, wanted func(payl
 		if err != nil {
 			return r.Missing(height, err)
 		}
-		for i, v := range batch.Values(data) {
-			if t.Skipped(i) {
-				continue
-			}
+		for index, v := range chain.Kept(t, batch.Values(data)) {
 			if wanted(v.Payload) {
 				if err := visit(number, index, v); err != nil {
 					return err
 				}
 			}
-			index++
 		}
 	}
 	return nil

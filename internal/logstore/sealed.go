@@ -9,12 +9,13 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
+	"abad/internal/chain"
 	"abad/seal"
 	"abad/store"
 )
 
-// Opens reports whether the sealed values of a block are opened. Under rules 0 some members may not know how.
-func (k Keys) Opens(height uint64) bool { return k.rules(k.Ended.Of(height)) >= 1 }
+// Opens reports whether the sealed values of a block are opened.
+func (k Keys) Opens(height uint64) bool { return chain.Opens(k.rulesAt(height)) }
 
 // Sealed says what becomes of a sealed value in a block, from the results of [seal.Parse]. Only the block and the
 // eras up to it matter, so all nodes say the same, for ever.

@@ -80,7 +80,7 @@ type Copier struct {
 	verifier verifier
 
 	mu        sync.Mutex
-	chain     chain         // of an earlier key
+	chain     hashChain     // of an earlier key
 	chainTime time.Duration // how long a peer may take for it
 	chainSlow bool          // some peer has taken longer
 }

@@ -58,7 +58,7 @@ func forge(t *testing.T, blocks int, story byte) *forged {
 		previous = b.Hash()
 		msgs := l.keys.Messages(b.Height(), previous)
 		b.Certificate = ledger.Certificate{Block: key.Sign(msgs[0]), Beacon: key.Sign(msgs[1])}
-		l.blocks, l.raw, l.batches = append(l.blocks, b), append(l.raw, RawBlock{b.Encode(), b.Certificate}), append(l.batches, data)
+		l.blocks, l.raw, l.batches = append(l.blocks, b), append(l.raw, RawBlock{Block: b.Encode(), Certificate: b.Certificate}), append(l.batches, data)
 	}
 	return l
 }
@@ -79,7 +79,7 @@ func (l *forged) honest(_ context.Context, r Request) (Offer, error) {
 
 // liar offers blocks with the certificate of another one.
 func (l *forged) liar(_ context.Context, r Request) (Offer, error) {
-	return Offer{Blocks: []RawBlock{{l.raw[r.From-1].Block, l.raw[r.From].Certificate}}}, nil
+	return Offer{Blocks: []RawBlock{{Block: l.raw[r.From-1].Block, Certificate: l.raw[r.From].Certificate}}}, nil
 }
 
 func silent(ctx context.Context, _ Request) (Offer, error) {

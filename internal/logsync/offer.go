@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/ledger"
@@ -54,10 +55,7 @@ func (o Offer) Full() bool {
 }
 
 // RawBlock is how a block is sent to peers.
-type RawBlock struct {
-	Block       []byte             `cbor:"0,keyasint"`
-	Certificate ledger.Certificate `cbor:"1,keyasint,omitzero"` // zero: a later block's certificate proves it
-}
+type RawBlock = chain.RawBlock
 
 // ReadRaw reads a block for a peer, with its certificate if it has one.
 func ReadRaw(s *store.Store, height uint64) (RawBlock, error) {

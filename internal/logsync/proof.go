@@ -7,37 +7,13 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/internal/logstore"
 	"abad/ledger"
 )
 
-// Block is a block whose header is in the log of the cluster. That does not prove [ledger.Taken].Total, and a liar can pass
-// any leaf off as the digest of a batch. Only the batches show that, or the word of f+1 peers.
-type Block struct {
-	*ledger.Block
-	Certificate ledger.Certificate // zero: a later block's certificate proves it
-}
-
-// Height is the place of the block in the log.
-func (b Block) Height() uint64 { return b.Header.Epoch }
-
-// Decode decodes a peer's block, and checks that the log can have it at this height. The error is [ledger.ErrEra] if it
-// is of another era than that of rules.
-func Decode(rules ledger.Config, height uint64, record []byte) (*ledger.Block, error) {
-	block, err := ledger.DecodeBlock(record)
-	if err != nil {
-		return nil, err
-	}
-	if block.Header.Epoch != height {
-		return nil, fmt.Errorf("received block %d, expected block %d", block.Header.Epoch, height)
-	}
-	for _, t := range block.Batches { // with such a list any block would pass for a [ledger.Block.Unproved] one
-		if len(t.Skip) > 0 && t.Kept() == int(t.Total) {
-			return nil, fmt.Errorf("%w: the skip list of batch %s is empty", ledger.ErrBlock, t.Digest.Short())
-		}
-	}
-	return block, rules.Check(block.Header)
-}
+// Block is a block whose header is in the log of the cluster.
+type Block = chain.Block
 
 // Verify decodes the blocks of an offer, and checks that they are those from a height on and that the last one is
 // proved. There must be at least one. The error is [ledger.ErrEra] if they are of other eras than those of rules.
@@ -49,36 +25,16 @@ func (v *verifier) verify(rules ledger.Config, from uint64, raw []RawBlock) ([]B
 	if len(raw) > maxOfferBlocks {
 		return nil, fmt.Errorf("answer with %d blocks", len(raw))
 	}
-	blocks := make([]Block, len(raw))
-	unproved := 0
-	for i, r := range raw {
-		block, err := Decode(rules, from+uint64(i), r.Block)
-		if err != nil {
-			return nil, err
-		}
-		if i > 0 && block.Header.Previous != blocks[i-1].Hash() {
-			return nil, fmt.Errorf("block %d does not follow the one before it", block.Header.Epoch)
-		}
-		if _, known := rules.Ended.At(block.Header.Epoch); known || !r.Certificate.IsZero() {
-			unproved = 0
-		} else if unproved++; unproved > ledger.MaxUncertified { // whoever took them could not offer them in turn
-			return nil, fmt.Errorf("%d blocks in a row without a certificate", unproved)
-		}
-		blocks[i] = Block{block, r.Certificate}
-	}
-	if unproved > 0 {
-		return nil, fmt.Errorf("answer with %d blocks, and nothing that proves the last one", len(raw))
-	}
-	return blocks, v.certificates(blocks)
+	return chain.Verify(rules, from, raw, v.certificates)
 }
 
 // Confirm makes sure that a block of an earlier key is in the log. Its certificate does not prove it any
-// more: former members may have kept their shares of that key, or lost them to a thief. So the present key
+// more, see [chain.NeedsConfirmation]. So the present key
 // has to sign it, or the peer's blocks have to lead from it to the end of its era, whose hash is known. That takes
 // longer, but one correct peer with the old blocks is enough.
 func (c *Copier) Confirm(ctx context.Context, peer bft.ID, b Block) error {
 	keys := c.conf.Keys
-	if _, known := c.conf.Rules.Ended.At(b.Height()); known || keys.Of(b.Height()) == keys.Present {
+	if !chain.NeedsConfirmation(c.conf.Rules.Ended, b.Height(), keys.Of(b.Height()) != keys.Present) {
 		return nil
 	}
 	c.mu.Lock()
@@ -112,36 +68,36 @@ const (
 	firstChainTime = 10 * time.Second
 )
 
-// chain has the hashes of consecutive blocks that lead to the end of their era.
-type chain struct {
+// hashChain has the hashes of consecutive blocks that lead to the end of their era.
+type hashChain struct {
 	from   uint64 // the height of the first one
 	hashes []bft.Hash
 }
 
-func (c chain) has(b Block) bool {
+func (c hashChain) has(b Block) bool {
 	return b.Height() >= c.from && b.Height()-c.from < uint64(len(c.hashes)) && c.hashes[b.Height()-c.from] == b.Hash()
 }
 
 // askChain reads the log of a peer from a block to the end of its era.
-func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (chain, error) {
-	found, previous := chain{b.Height(), []bft.Hash{b.Hash()}}, b.Hash()
+func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (hashChain, error) {
+	found, previous := hashChain{b.Height(), []bft.Hash{b.Hash()}}, b.Hash()
 	for height := b.Height() + 1; ; {
 		o, err := c.conf.Source.Offer(ctx, peer, Request{From: height, Values: NoValues})
 		if o.Stream != nil {
 			o.Stream.Close()
 		}
 		if err != nil {
-			return chain{}, err
+			return hashChain{}, err
 		}
 		if len(o.Blocks) == 0 {
-			return chain{}, fmt.Errorf("it does not have block %d", height)
+			return hashChain{}, fmt.Errorf("it does not have block %d", height)
 		}
 		blocks, err := c.verifier.verify(c.conf.Rules, height, o.Blocks)
 		if err != nil {
-			return chain{}, err
+			return hashChain{}, err
 		}
 		if blocks[0].Header.Previous != previous {
-			return chain{}, fmt.Errorf("block %d does not follow", height)
+			return hashChain{}, fmt.Errorf("block %d does not follow", height)
 		}
 		for _, b := range blocks {
 			previous = b.Hash()

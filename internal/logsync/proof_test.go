@@ -14,7 +14,7 @@ func TestEmptySkipList(t *testing.T) {
 	b := *l.blocks[0].Block
 	b.Batches = slices.Clone(b.Batches)
 	b.Batches[0].Skip = []byte{0}
-	if _, err := Verify(l.rules, l.keys, 1, []RawBlock{{b.Encode(), l.raw[0].Certificate}}); !errors.Is(err, ledger.ErrBlock) {
+	if _, err := Verify(l.rules, l.keys, 1, []RawBlock{{Block: b.Encode(), Certificate: l.raw[0].Certificate}}); !errors.Is(err, ledger.ErrBlock) {
 		t.Errorf("%v, want ErrBlock", err)
 	}
 }

@@ -34,9 +34,9 @@ func TestVerifiedCertificatesProveNothingElse(t *testing.T) {
 	}
 	own, next := l.blocks[0].Certificate, l.blocks[1].Certificate
 	for name, b := range map[string]Block{
-		"another block":           {other.blocks[0].Block, own},
-		"another block signature": {l.blocks[0].Block, ledger.Certificate{Block: next.Block, Beacon: own.Beacon}},
-		"another beacon":          {l.blocks[0].Block, ledger.Certificate{Block: own.Block, Beacon: next.Beacon}},
+		"another block":           {Block: other.blocks[0].Block, Certificate: own},
+		"another block signature": {Block: l.blocks[0].Block, Certificate: ledger.Certificate{Block: next.Block, Beacon: own.Beacon}},
+		"another beacon":          {Block: l.blocks[0].Block, Certificate: ledger.Certificate{Block: own.Block, Beacon: next.Beacon}},
 	} {
 		for range 2 {
 			if v.certificates([]Block{b}) == nil {
@@ -50,7 +50,7 @@ func TestVerifierStopsAtALie(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	l := forge(t, 2, 0)
 	v := verifier{keys: l.keys}
-	lies := slices.Repeat([]Block{{l.blocks[0].Block, l.blocks[1].Certificate}}, 10*verifyPart)
+	lies := slices.Repeat([]Block{{Block: l.blocks[0].Block, Certificate: l.blocks[1].Certificate}}, 10*verifyPart)
 	if err := v.certificates(lies); err == nil || v.work > 2*verifyPart {
 		t.Errorf("%d certificates were checked: %v", v.work, err)
 	}

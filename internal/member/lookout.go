@@ -9,6 +9,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/node"
 	"abad/internal/pace"
+	"abad/internal/replica"
 	"abad/ledger"
 )
 
@@ -87,10 +88,9 @@ type replies struct {
 	gone      bft.IDSet          // those of them that are in a later era
 }
 
-// dismissal returns the news that this member is out, if f+1 peers have gone on without it. One of them is correct,
-// and can prove the end of the era to the rest, so nobody needs this member any more.
+// dismissal returns the news that this member is out, if enough peers have gone on without it.
 func (r replies) dismissal(q bft.Quorum, end *node.Over) news {
-	if r.gone.Len() < q.Amplify() {
+	if !replica.Dismissed(q, r.gone.Len()) {
 		return news{}
 	}
 	return news{event: dismissed, end: end}

@@ -14,6 +14,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/replica"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
@@ -24,13 +25,8 @@ import (
 // leaves the era, and keeps these signatures. A node without a beacon asks the others: it needs one that has the beacon,
 // or f+1 that have signed it.
 
-const (
-	// lastBeacons is how many beacons a node signs before it leaves an era: those of the last minute of a busy
-	// log. It takes a fifth of a millisecond and 48 bytes for each.
-	lastBeacons = 2048
-	// lastSigned begins the name of these signatures in the store.
-	lastSigned = "beacons-signed-"
-)
+// lastSigned begins the name of these signatures in the store.
+const lastSigned = "beacons-signed-"
 
 // signedBeacons has the last beacons that a node has signed with its share of a key.
 type signedBeacons struct {
@@ -56,7 +52,7 @@ func signedName(key *coin.PublicKey) string { return lastSigned + bft.Sum(key.By
 // Leave signs what the others may still need from this node after the end of the era with this block.
 func (n *Node) Leave(last uint64) error {
 	key := n.config.CoinKey
-	s := signedBeacons{From: key.ID(), Nodes: key.Group().Nodes(), Commitments: key.Group().Commitments(), First: last - min(last, lastBeacons) + 1}
+	s := signedBeacons{From: key.ID(), Nodes: key.Group().Nodes(), Commitments: key.Group().Commitments(), First: replica.FirstBeacon(last)}
 	s.Shares = make([]byte, ledger.ShareSize*(last+1-s.First))
 	var work errgroup.Group
 	work.SetLimit(runtime.GOMAXPROCS(0))

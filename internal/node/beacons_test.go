@@ -14,6 +14,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/replica"
 	"abad/ledger"
 )
 
@@ -159,7 +160,7 @@ func TestBeaconThatNobodyHas(t *testing.T) {
 // A node signs the last beacons of an era, and no others.
 func TestLastBeacons(t *testing.T) {
 	n := unstarted(t)
-	const last = lastBeacons + 2
+	const last = replica.LastBeacons + 2
 	if err := n.Leave(last); err != nil {
 		t.Fatal(err)
 	}

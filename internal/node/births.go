@@ -20,40 +20,29 @@ var ErrEarly = errors.New("the id is from the future, so this node has not added
 
 // expiry says which values no block will take.
 type expiry struct {
-	times, heights ledger.Births
-	newer          ledger.Newer
-	final          bool // under rules 2 what has expired stays so
+	replica.Expiry
+	newer ledger.Newer
 }
 
-func expiryOf(log *ledger.Machine) *expiry {
-	heights := log.ExpiredHeights()
-	return &expiry{log.ExpiredBirths(), heights, log.Newer(), heights != ledger.Births{}}
-}
+func expiryOf(log *ledger.Machine) *expiry { return &expiry{replica.ExpiryOf(log), log.Newer()} }
 
-// youngAge is the age up to which earlier rules refuse no value at once. Only a block can show that the log's time was
-// ahead, and so that new values have not expired.
-const youngAge = (ledger.MemorySpan - ledger.MaxSkew) * time.Millisecond
-
-// has reports whether a value is refused at once, because the log may have forgotten it and so could take it twice.
-// If a value expires while it waits, [receipts.resolve] says so.
-func (e *expiry) has(birth uint64) bool {
-	return e != nil && (e.heights.Has(birth) || e.times.Has(birth) && (e.final || time.Since(millis(birth)).Abs() > youngAge))
-}
+// has reports whether a value is refused at once. If a value expires while it waits, [receipts.resolve] says so.
+func (e *expiry) has(birth uint64) bool { return e != nil && e.Refuses(birth, time.Now) }
 
 // explain returns the error for a value that no block takes any more.
 func (e *expiry) explain(birth uint64) error {
 	switch {
-	case e.heights.Has(birth):
+	case e.Heights.Has(birth):
 		return fmt.Errorf("%w: its id was created at height %d, and the log no longer tracks the ids of blocks up to %d",
-			ErrExpired, birth-batch.FirstHeight, e.heights.UpTo-batch.FirstHeight+1)
-	case !e.times.Has(birth):
+			ErrExpired, birth-batch.FirstHeight, e.Heights.UpTo-batch.FirstHeight+1)
+	case !e.Times.Has(birth):
 		return fmt.Errorf("%w: the log no longer tracks its position", ErrExpired)
-	case time.Since(millis(e.times.UpTo)) < -youngAge:
+	case time.Since(millis(e.Times.UpTo)) < -replica.YoungAge:
 		return fmt.Errorf("%w: its id was created at %s, and the log refuses times up to %s: the clocks of the nodes were ahead, unless this node's is slow. "+
-			"Ids with a height are not affected", ErrExpired, formatMillis(birth), formatMillis(e.times.UpTo))
+			"Ids with a height are not affected", ErrExpired, formatMillis(birth), formatMillis(e.Times.UpTo))
 	}
 	return fmt.Errorf("%w: its id was created at %s, and the log refuses times up to %s. If the id is new, the clock that generated it is %s slow",
-		ErrExpired, formatMillis(birth), formatMillis(e.times.UpTo), time.Since(millis(birth)).Round(time.Second))
+		ErrExpired, formatMillis(birth), formatMillis(e.Times.UpTo), time.Since(millis(birth)).Round(time.Second))
 }
 
 // earlyError returns the error for a value that is too early for a block. now is this node's time.
@@ -78,21 +67,15 @@ func millis(ms uint64) time.Time { return time.UnixMilli(int64(ms)) }
 
 func formatMillis(ms uint64) string { return millis(ms).UTC().Format("2006-01-02T15:04:05.000Z") }
 
-// retryEarly puts own values that were too early for these blocks into new batches, or refuses them. It runs before the
-// blocks are stored: a client may have been told that the value is on disk, and no restart would look at it again.
+// retryEarly puts own values that were too early for these blocks into new batches, or refuses them.
 func (d *driver) retryEarly(blocks []replica.Block) error {
 	for _, b := range blocks {
 		d.batcher.lastBlock.Store(new(time.Now()))
 		d.batcher.release(b.Block.Wall())
-		for early := b.Early; len(early) > 0; {
-			count := 1
-			for count < len(early) && early[count].Batch == early[0].Batch {
-				count++
-			}
-			if err := d.retryBatch(b.Block, early[:count]); err != nil {
+		for early := range b.EarlyByBatch() {
+			if err := d.retryBatch(b.Block, early); err != nil {
 				return fmt.Errorf("early values of block %d: %w", b.Block.Header.Epoch, err)
 			}
-			early = early[count:]
 		}
 	}
 	return nil

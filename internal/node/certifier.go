@@ -8,6 +8,7 @@ import (
 
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/chain"
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
@@ -108,15 +109,7 @@ func (c *certifier) combineShares(msgs [][]byte, shares ...[]coin.Share) (sigs [
 	if sigs, err := c.key.CombineAll(msgs, shares); err == nil {
 		return sigs, nil
 	}
-	for i, s := range shares[0] {
-		for k, msg := range msgs {
-			if c.key.VerifyShare(s.From, msg, shares[k][i].Sig) != nil {
-				bad = append(bad, s.From)
-				break
-			}
-		}
-	}
-	return nil, bad
+	return nil, chain.BadShares(c.key, msgs, shares...)
 }
 
 func (c *certifier) decidedMessage(name string, value bool) []byte {

@@ -333,34 +333,25 @@ func (d *driver) resume() error {
 }
 
 func (d *driver) restoreBlocks() error {
-	height, certified := d.store.Height(), d.store.Certified()
-	if height > 0 {
-		first, err := logstore.ReadBlock(d.store, 1)
-		if err != nil {
-			return err
-		}
-		d.replica.Log().Began(first.Header.Time)
-	}
 	last := new(ledger.Block)
-	for h := d.replica.Log().RestoreFrom(height); h <= height; h++ {
-		block, err := logstore.ReadBlock(d.store, h)
-		if err != nil {
-			return err
-		}
-		names, err := logstore.ReadNames(d.store, block.Header)
-		if err != nil {
-			return err
-		}
-		if err := d.replica.Restore(block, names, h <= certified); err != nil {
-			if last.Header.Epoch > 0 && last.Hash() != block.Header.Previous { // either can be the wrong one
-				err = errors.Join(
-					d.store.Corrupt(store.Corruption{Kind: store.KindBlock, Height: h}, err),
-					d.store.Corrupt(store.Corruption{Kind: store.KindBlock, Height: h - 1}, err))
+	err := d.replica.RestoreLog(replica.Stored{
+		Height: d.store.Height(), Certified: d.store.Certified(),
+		Block: func(height uint64) (*ledger.Block, error) { return logstore.ReadBlock(d.store, height) },
+		Names: func(b *ledger.Block) ([]batch.Name, error) { return logstore.ReadNames(d.store, b.Header) },
+		Restored: func(b *ledger.Block, misfit error) error {
+			if misfit == nil {
+				d.history.restored(b)
+				last = b
+			} else if h := last.Header.Epoch; h > 0 && last.Hash() != b.Header.Previous { // either can be the wrong one
+				return errors.Join(
+					d.store.Corrupt(store.Corruption{Kind: store.KindBlock, Height: h + 1}, misfit),
+					d.store.Corrupt(store.Corruption{Kind: store.KindBlock, Height: h}, misfit))
 			}
-			return err
-		}
-		d.history.restored(block)
-		last = block
+			return misfit
+		},
+	})
+	if err != nil {
+		return err
 	}
 	d.publish(last)
 	return nil
@@ -394,8 +385,7 @@ func (h *head) leaving() bool { return h.end.Load() > 0 && h.next.Load() != h.ow
 
 // over reports whether the era has ended: its last block has a certificate.
 func (h *head) over() bool {
-	end := h.end.Load()
-	return end > 0 && h.certified.Load() >= end
+	return replica.StageOf(h.end.Load(), h.height.Load(), h.certified.Load()) == replica.EndProved
 }
 
 // position is what this node tells its peers: how many durable blocks and certificates it has.

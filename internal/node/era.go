@@ -89,10 +89,10 @@ func (n *Node) enterEra(p past, known bool) (past, error) {
 			}
 		}
 	}
-	p = past{Ended: n.config.Ended, New: n.config.First && n.quorum.All() > 1}
+	entry := replica.PastAtEntry(n.quorum, n.config.First)
+	p = past{Ended: n.config.Ended, New: entry.New, Silent: entry.Silent}
 	if !n.config.First {
 		n.config.Log.Warn("the store is empty but the node has run before: recovering, not voting until it cannot contradict its earlier votes")
-		p.Silent = replica.Forgotten
 	}
 	return p, p.write(n.store)
 }

@@ -11,6 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/internal/replica"
@@ -236,11 +237,12 @@ func (in *intake) has(d bft.Hash) bool {
 	if in.isPending(d) {
 		return true
 	}
-	has, err := in.store.HasBatch(d)
-	if !has && err == nil {
-		has, err = in.store.WasTaken(d)
+	var p chain.Presence
+	var err error
+	if p.Stored, err = in.store.HasBatch(d); !p.Stored && err == nil {
+		p.Taken, err = in.store.WasTaken(d)
 	}
-	return err == nil && has
+	return err == nil && !p.Wanted()
 }
 
 // isPending reports whether the ledger knows the batch and no block has it.

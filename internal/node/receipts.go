@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/chain"
 	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/internal/replica"
@@ -100,8 +101,7 @@ func (t *Ticket) Wait(ctx context.Context, i int) (Receipt, error) {
 		if err := awaitClosed(ctx, result.known); err != nil {
 			return Receipt{}, err
 		}
-		at, err := logPosition{result.block, result.first}, result.err
-		at.index += uint64(index - result.taken.SkippedBefore(index))
+		at, err := logPosition{result.block, result.taken.Index(index)}, result.err
 		if v, skipped := result.skipped[index]; skipped && v.again != nil {
 			result, index = v.again, v.index
 			continue
@@ -160,10 +160,10 @@ type batchResult struct {
 
 	err error // why there are no receipts
 
-	when         time.Time
-	block, first uint64 // position of the first value that the block took
-	taken        ledger.Taken
-	ahead        bool
+	when  time.Time
+	block uint64
+	taken chain.Batch
+	ahead bool
 
 	mu       sync.Mutex           // after known, skipped can be read without it
 	skipped  map[int]skippedValue // by index in the batch: the values that the block skipped
@@ -233,12 +233,11 @@ type receipts struct {
 // give gives receipts to the clients whose batches are in these blocks.
 func (r receipts) give(blocks []replica.Block, log *ledger.Machine) {
 	for _, c := range blocks {
-		height, index := c.Block.Header.Epoch, uint64(0)
-		for _, taken := range c.Block.Batches {
+		height := c.Block.Header.Epoch
+		for _, taken := range chain.Batches(c.Block) {
 			if own, ok := r.batcher.landed(taken.Digest, height); ok {
-				r.resolve(own, taken, height, index, log)
+				r.resolve(own, taken, height, log)
 			}
-			index += uint64(taken.Kept())
 		}
 	}
 }
@@ -246,24 +245,22 @@ func (r receipts) give(blocks []replica.Block, log *ledger.Machine) {
 // giveAhead gives receipts for a block that this node does not have yet (see [batchTracker]). If
 // the block skipped a value, the client has to wait, because the answer needs the log.
 func (r receipts) giveAhead(b *ledger.Block) {
-	index := uint64(0)
-	for _, taken := range b.Batches {
+	for _, taken := range chain.Batches(b) {
 		if taken.Kept() == int(taken.Total) {
 			if own, ok := r.batcher.landed(taken.Digest, b.Header.Epoch); ok {
-				r.resolve(own, taken, b.Header.Epoch, index, nil)
+				r.resolve(own, taken, b.Header.Epoch, nil)
 			}
 		}
-		index += uint64(taken.Kept())
 	}
 }
 
 // resolve sets the result of a batch. A skipped value gets the receipt of its first occurrence.
 // log is nil if this node does not have the block yet; then the block has skipped none.
-func (r receipts) resolve(own *ownBatch, taken ledger.Taken, height, first uint64, log *ledger.Machine) {
+func (r receipts) resolve(own *ownBatch, taken chain.Batch, height uint64, log *ledger.Machine) {
 	result := own.result
 	result.mu.Lock()
 	defer result.mu.Unlock()
-	result.when, result.block, result.first, result.taken, result.ahead = time.Now(), height, first, taken, log == nil
+	result.when, result.block, result.taken, result.ahead = time.Now(), height, taken, log == nil
 	for i, came := range own.submitted {
 		if !taken.Skipped(i) {
 			r.commit.Observe(result.when.Sub(came).Seconds())

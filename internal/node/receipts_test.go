@@ -11,6 +11,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/internal/replica"
 	"abad/ledger"
 )
@@ -42,7 +43,7 @@ func resolvedBatch(t *testing.T) (tickets []*Ticket) {
 	if err := log.Restore(&ledger.Block{Header: header}, []batch.Name{value(77).Name(), value(1).Name()}, true); err != nil {
 		t.Fatal(err)
 	}
-	receipts{b, noObserver{}}.resolve(b.takeOpen(), ledger.Taken{Total: 5, Skip: []byte{0b01010}}, 7, 100, log)
+	receipts{b, noObserver{}}.resolve(b.takeOpen(), chain.Batch{Taken: ledger.Taken{Total: 5, Skip: []byte{0b01010}}, First: 100}, 7, log)
 	return tickets
 }
 

@@ -82,7 +82,7 @@ func (n *Node) heightToRecall(vs []batch.Value) uint64 {
 // knownTicket returns the ticket of a value that is in the log.
 func knownTicket(r Receipt) *Ticket {
 	result := newBatchResult()
-	result.block, result.first = r.Block, r.Index
+	result.block, result.taken.First = r.Block, r.Index
 	close(result.known)
 	return &Ticket{result: result, count: 1, doubtful: true}
 }

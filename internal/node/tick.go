@@ -29,15 +29,16 @@ func (d *driver) finishTick() error {
 		return err
 	}
 	if r.Sync {
-		if err := d.retryEarly(r.Blocks); err != nil {
+		err := replica.Sync{
+			RetryEarly: func() error { return d.retryEarly(r.Blocks) },
+			Persist:    func() error { return d.persist(r) },
+			Announce:   func() { d.announce(r.Blocks) },
+			Send:       func() { d.send(r) },
+			Receipts:   func() { d.receipts.give(r.Blocks, d.replica.Log()) },
+		}.Do()
+		if err != nil {
 			return err
 		}
-		if err := d.persist(r); err != nil {
-			return err
-		}
-		d.announce(r.Blocks)
-		d.send(r)
-		d.receipts.give(r.Blocks, d.replica.Log())
 		d.offerLeftOut(r.Blocks)
 	}
 	d.catchUp.ticked()
@@ -94,21 +95,24 @@ func (d *driver) persist(r replica.Ready) error {
 	}
 	records := make([]store.Record, 0, len(r.Journal)+len(r.Votes))
 	encoded := d.scratch
-	for _, j := range r.Journal {
-		at := len(encoded)
-		encoded = j.Entry.Append(encoded)
-		records = append(records, store.Record{Epoch: j.Epoch, Data: encoded[at:]})
+	encode := func(journal []replica.Record) []store.Record {
+		first := len(records)
+		for _, j := range journal {
+			at := len(encoded)
+			encoded = j.Entry.Append(encoded)
+			records = append(records, store.Record{Epoch: j.Epoch, Data: encoded[at:]})
+		}
+		return records[first:]
 	}
-	blocks, before := make([]store.Block, len(r.Blocks)), 0
+	blocks := make([]store.Block, len(r.Blocks))
 	for i, b := range r.Blocks {
 		if b.Forgotten {
 			// The node was taken for new and is not. It has not reached yet what the others vote on.
 			return errors.Join(ErrForgotten, markForgotten(d.store))
 		}
-		blocks[i] = store.Block{Height: b.Block.Header.Epoch, Record: b.Block.Encode(), Names: logstore.JoinNames(slices.Concat(b.Values, b.Carried)), Taken: logstore.Digests(b.Block), Before: records[before:b.After]}
-		before = b.After
+		blocks[i] = store.Block{Height: b.Block.Header.Epoch, Record: b.Block.Encode(), Names: logstore.JoinNames(slices.Concat(b.Values, b.Carried)), Taken: logstore.Digests(b.Block), Before: encode(r.Before(i))}
 	}
-	records = records[before:]
+	records = encode(r.Before(len(r.Blocks)))
 	for _, e := range r.Votes {
 		records = append(records, store.Record{Epoch: d.decider.journal(e.Name), Data: e.Encode()})
 	}

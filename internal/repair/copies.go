@@ -9,6 +9,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/pace"
@@ -179,7 +180,7 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 			if c.RawBlock, err = r.conf.Source.Block(ctx, peer, height); err != nil {
 				return c, err
 			}
-			if block, err := logsync.Decode(r.conf.Rules, height, c.Block); err == nil {
+			if block, err := chain.Decode(r.conf.Rules, height, c.Block); err == nil {
 				c.hash = block.Hash()
 				c.proved = c.hash == want || want.IsZero() && (proves(own, c.hash) || proves(c.Certificate, c.hash))
 				c.fits = c.proved && r.fitsBatches(ctx, peer, block)

@@ -1,6 +1,10 @@
 package replica
 
-import "time"
+import (
+	"time"
+
+	"abad/bft"
+)
 
 // signs reports whether this node may sign a block of its log. The last block of an era waits until n-f
 // members say that they have it. Its certificate takes members to the next era, even those that do not
@@ -51,3 +55,39 @@ func (r *Replica) Claimed(durable uint64) uint64 {
 	}
 	return durable
 }
+
+// Stage is how far a node is with the end of its era.
+type Stage uint8
+
+// The stages. Only at the last one may the node go on to the next era.
+const (
+	EndOpen   Stage = iota // its log does not say yet when the era ends
+	EndKnown               // its log does
+	EndHere                // it has the last block
+	EndProved              // it has the certificate of that block
+)
+
+// StageOf returns the stage of a node with so many durable blocks and certificates. last is from [ledger.Machine.End].
+func StageOf(last, height, certified uint64) Stage {
+	switch {
+	case last == 0:
+		return EndOpen
+	case certified >= last:
+		return EndProved
+	case height >= last:
+		return EndHere
+	}
+	return EndKnown
+}
+
+// Dismissed reports whether a member that is not in the next era may stop, when so many peers have gone on without it. One
+// of f+1 is correct, and can prove the end of the era to the rest. Until then this member may have the only last certificate.
+func Dismissed(q bft.Quorum, gone int) bool { return gone >= q.Amplify() }
+
+// LastBeacons is how many beacons a node signs before it leaves an era: those of the last minute of a busy
+// log. It takes a fifth of a millisecond and 48 bytes for each.
+const LastBeacons = 2048
+
+// FirstBeacon returns the block from which on a node signs the beacons before it deletes its share of an era's key.
+// Applications may still need them, and nobody can make them later.
+func FirstBeacon(last uint64) uint64 { return last - min(last, LastBeacons) + 1 }

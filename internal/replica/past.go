@@ -27,6 +27,15 @@ type Past struct {
 // in its place.
 const Forgotten = math.MaxUint64
 
+// PastAtEntry returns the past of a node whose store has nothing of the present era. first says that the node has never
+// run in that era. A single node has nobody to ask.
+func PastAtEntry(q bft.Quorum, first bool) Past {
+	if !first {
+		return Past{Silent: Forgotten}
+	}
+	return Past{New: q.All() > 1}
+}
+
 // Answer is what a peer answers to a node that [Replica.Asks].
 type Answer struct {
 	Height uint64 // its last block

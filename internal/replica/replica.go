@@ -110,7 +110,7 @@ type Trip struct {
 }
 
 // New returns a replica for an empty log. After a restart, the driver first restores
-// the past ([Replica.Recall]), the blocks ([Replica.Restore]), the batches ([ledger.Hold])
+// the past ([Replica.Recall]), the blocks ([Replica.RestoreLog]), the batches ([ledger.Hold])
 // and the journal ([Replica.Replay]). Then it calls [Replica.Resume]. A new node needs only
 // that.
 func New(c Config) *Replica {

@@ -7,6 +7,7 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/internal/replica"
 	"abad/ledger"
 )
@@ -267,21 +268,15 @@ func (n *node) tellExpired(v batch.Name) {
 	}
 }
 
-// refuses reports whether the node tells clients that values born then have expired. It does not say so of
-// new ones, because only a block can show that the log's time was ahead.
+// refuses reports whether the node tells clients that values born then have expired.
 func (n *node) refuses(born uint64) bool {
-	if heights := n.m.ExpiredHeights(); heights != (ledger.Births{}) {
-		return heights.Has(born) || n.m.ExpiredBirths().Has(born)
-	}
-	const fresh = ledger.MemorySpan - ledger.MaxSkew
-	age := int64(n.w.clock(n) - born)
-	return n.m.ExpiredBirths().Has(born) && (n.w.plan.rules < 1 || max(age, -age) > fresh)
+	return replica.ExpiryOf(n.m).Refuses(born, func() time.Time { return time.UnixMilli(int64(n.w.clock(n))) })
 }
 
 // holdBatch stores a batch and then gives it to the replica, so that it is durable before it
 // has any effect.
 func (n *node) holdBatch(number int) {
-	if b := n.w.batches[number]; n.storeBatch(number) || b.skippedBy > 0 && b.author == n.id && !n.disk.batch(number).taken { // see retryEarly
+	if b := n.w.batches[number]; n.storeBatch(number) || b.skippedBy > 0 && b.author == n.id && !n.disk.batch(number).Taken { // see retryEarly
 		n.w.inside = n
 		n.r.Hold(n.now(), n.batch(number))
 		n.w.inside = nil
@@ -325,7 +320,7 @@ func (n *node) pull(ref int32) {
 		return
 	}
 	number, exists := n.w.numbers[p.Digest]
-	if exists && n.disk.batch(number).taken {
+	if exists && !n.disk.batch(number).Wanted() && !pending(*n.disk.batch(number)) {
 		return // the log has taken and forgotten it, and no node vouches for it again
 	}
 	if exists && n.disk.holds(number) { // a catch-up may have fetched it and then stopped
@@ -388,13 +383,12 @@ func (n *node) giveReceipts(blocks []replica.Block) {
 		if h := b.Block.Header.Epoch; h > n.disk.height() && n.correct() {
 			n.w.fail(Safety, "receipts hold", "node %d gives receipts for block %d, and has %d on disk", n.id, h, n.disk.height())
 		}
-		first := uint64(0)
-		for _, t := range b.Block.Batches {
+		for _, t := range chain.Batches(b.Block) {
 			number := n.w.numbers[t.Digest]
 			if n.waited[number] {
 				delete(n.waited, number)
 				for i, v := range n.w.batches[number].values {
-					r := receipt{n.id, v, b.Block.Header.Epoch, first + uint64(i-t.SkippedBefore(i))}
+					r := receipt{n.id, v, b.Block.Header.Epoch, t.Index(i)}
 					if t.Skipped(i) {
 						var logged bool
 						if r.block, r.index, logged = n.m.Place(v); !logged {
@@ -407,7 +401,6 @@ func (n *node) giveReceipts(blocks []replica.Block) {
 					n.w.facts.receipts = append(n.w.facts.receipts, r)
 				}
 			}
-			first += uint64(t.Kept())
 		}
 	}
 }

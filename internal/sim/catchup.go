@@ -1,22 +1,17 @@
 package sim
 
 import (
+	"errors"
 	"slices"
 
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/ledger"
 )
 
 // servedBlocks is the number of blocks in an answer. More follow if the last one has no
 // certificate.
 const servedBlocks = 3
-
-// certifiedBlock is a block with its certificate, as nodes send it to each other.
-type certifiedBlock struct {
-	block   *ledger.Block
-	cert    ledger.Certificate // zero if the certificate of a later block proves this one
-	suspect bool               // from a faulty node
-}
 
 // follow makes the node ask its peers for certified blocks. The adversary chooses when,
 // and the node may count the votes itself before that.
@@ -48,7 +43,7 @@ func (n *node) fetch() {
 	from := n.w.nodes[ahead[n.asked]]
 	n.asked++
 	before := n.disk.certified
-	if span, ok := n.verifyBlocks(before+1, from.blocks(before+1, n.id)); ok && n.confirmed(from, span[len(span)-1].block) {
+	if span, ok := n.verifyBlocks(before+1, from.blocks(before+1, n.id)); ok && n.confirmed(from, span[len(span)-1].Block) {
 		for _, b := range span {
 			if !n.adopt(b) {
 				break
@@ -65,7 +60,7 @@ func (n *node) fetch() {
 }
 
 // blocks answers a request for the blocks from a height on.
-func (n *node) blocks(from uint64, to bft.ID) []certifiedBlock {
+func (n *node) blocks(from uint64, to bft.ID) []chain.Block {
 	if n.r == nil {
 		return nil
 	}
@@ -74,51 +69,48 @@ func (n *node) blocks(from uint64, to bft.ID) []certifiedBlock {
 			return forged
 		}
 	}
-	var list []certifiedBlock
+	var list []chain.Block
 	proved := true
 	for h := from; h <= n.disk.certified && (!proved || len(list) < servedBlocks); h++ {
-		list = append(list, certifiedBlock{n.disk.blocks[h-1].Block, n.disk.certs[h-1], false})
+		list = append(list, n.disk.served(h))
 		_, last := n.disk.ended.At(h)
 		proved = last || !n.disk.certs[h-1].IsZero()
 	}
 	return list
 }
 
-// verifyBlocks decodes an answer with the blocks from a height on, and reports whether its
-// last certificate proves them all. The last block of an earlier era needs none.
-func (n *node) verifyBlocks(from uint64, list []certifiedBlock) ([]certifiedBlock, bool) {
+func (d *disk) served(height uint64) chain.Block {
+	return chain.Block{Block: d.blocks[height-1].Block, Certificate: d.certs[height-1]}
+}
+
+// verifyBlocks sends the node an answer with the blocks from a height on, and reports whether they are proved.
+func (n *node) verifyBlocks(from uint64, list []chain.Block) ([]chain.Block, bool) {
+	raw := make([]chain.RawBlock, len(list))
+	for i, b := range list {
+		raw[i] = chain.RawBlock{Block: b.Encode(), Certificate: b.Certificate}
+	}
 	rules := ledger.Config{Cluster: n.w.cluster, Roster: n.w.roster, Ended: n.disk.ended}
-	for i := range list {
-		b := &list[i]
-		if b.suspect { // correct nodes' blocks survive their encoding, which package ledger tests
-			block, err := ledger.DecodeBlock(b.block.Encode())
-			if err != nil {
-				return nil, false
+	blocks, err := chain.Verify(rules, from, raw, func(blocks []chain.Block) error {
+		for _, b := range blocks {
+			if !b.Certificate.IsZero() && !n.w.proved(b.Height(), b.Hash(), b.Certificate) {
+				return errors.New("a wrong certificate")
 			}
-			b.block = block
 		}
-		h := b.block.Header
-		if h.Epoch != from+uint64(i) || i > 0 && h.Previous != list[i-1].block.Hash() {
-			return nil, false
-		}
-		if rules.Check(h) != nil || !b.cert.IsZero() && !n.w.proved(h.Epoch, b.block.Hash(), b.cert) {
-			return nil, false
-		}
-	}
-	if len(list) == 0 {
-		return nil, false
-	}
-	last := list[len(list)-1]
-	_, ended := n.disk.ended.At(last.block.Header.Epoch)
-	return list, !last.cert.IsZero() || ended
+		return nil
+	})
+	return blocks, err == nil && len(blocks) > 0
+}
+
+// retired reports whether the key of a block is another than that of the node's era.
+func (n *node) retired(height uint64) bool {
+	return n.w.eras[n.disk.ended.Of(height)-1].verifier != n.era().verifier
 }
 
 // confirmed reports whether f+1 present members sign a block, or the peer has all blocks from there to the
-// end of the era, whose hash is known. Blocks of an earlier era need that, because others may have the old
-// key. Faulty members sign everything.
+// end of the era, whose hash is known. Faulty members sign everything.
 func (n *node) confirmed(by *node, b *ledger.Block) bool {
 	h, last := b.Header.Epoch, n.disk.ended.Last().Height
-	if h > last || by.disk.height() >= last && b.Hash() == n.w.facts.log[h-1].hash {
+	if !chain.NeedsConfirmation(n.disk.ended, h, n.retired(h)) || by.disk.height() >= last && b.Hash() == n.w.facts.log[h-1].hash {
 		return true
 	}
 	signed := 0
@@ -133,11 +125,11 @@ func (n *node) confirmed(by *node, b *ledger.Block) bool {
 
 // adopt gives a proved block to the ledger. If the block is new, its batches come with
 // it.
-func (n *node) adopt(b certifiedBlock) bool {
-	adopt := ledger.Adopt{Block: b.block, Certificate: b.cert}
-	h := b.block.Header.Epoch
+func (n *node) adopt(b chain.Block) bool {
+	adopt := ledger.Adopt{Block: b.Block, Certificate: b.Certificate}
+	h := b.Block.Header.Epoch
 	if h > n.m.Height() {
-		for _, t := range b.block.Batches {
+		for _, t := range b.Block.Batches {
 			number, exists := n.w.numbers[t.Digest]
 			if !exists || !n.fetchBatch(number) {
 				return false

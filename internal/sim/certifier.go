@@ -3,6 +3,7 @@ package sim
 import (
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/chain"
 	"abad/internal/decision"
 	"abad/internal/replica"
 	"abad/ledger"
@@ -60,14 +61,8 @@ func (n *node) certifierDone(j job) {
 		n.input(ledger.Certified{Epoch: c.Epoch, Certificate: ledger.Certificate{Block: block, Beacon: beacon}})
 		return
 	}
-	bad := ledger.BadShares{Epoch: c.Epoch}
-	for i, s := range c.Block {
-		if signer.VerifyShare(s.From, coin.BlockMessage(c.Hash), s.Sig) != nil ||
-			signer.VerifyShare(s.From, coin.BeaconMessage(c.Epoch), c.Beacon[i].Sig) != nil {
-			bad.Peers = append(bad.Peers, s.From)
-		}
-	}
-	n.input(bad)
+	msgs := [][]byte{coin.BlockMessage(c.Hash), coin.BeaconMessage(c.Epoch)}
+	n.input(ledger.BadShares{Epoch: c.Epoch, Peers: chain.BadShares(signer, msgs, c.Block, c.Beacon)})
 }
 
 // proved reports whether a certificate proves a block.
@@ -136,15 +131,16 @@ func (d *disk) hasBeacon(height uint64) bool {
 
 // signsBeacon reports whether the node still has its share of the key, or has signed the beacon before.
 func (d *disk) signsBeacon(era, height uint64) bool {
-	return d.signed[era] || era == d.ended.Era() && height <= d.certified
+	first, left := d.signed[era]
+	return left && height >= first || era == d.ended.Era() && height <= d.certified
 }
 
-// keepForOthers keeps what others may need from this node after its era.
-func (d *disk) keepForOthers() {
+// keepForOthers keeps what others may need from this node after its era, which ends with this block.
+func (d *disk) keepForOthers(last uint64) {
 	if d.signed == nil {
-		d.signed = map[uint64]bool{}
+		d.signed = map[uint64]uint64{}
 	}
-	d.signed[d.ended.Era()] = true
+	d.signed[d.ended.Era()] = replica.FirstBeacon(last)
 }
 
 // skip moves the host to a snapshot if it is more than one change behind, because so many members may have

@@ -228,8 +228,8 @@ func (w *world) bounded(n *node) {
 	if far := n.m.Height() + uint64(w.plan.window) + 1; n.m.Slots(far) != nil {
 		w.fail(Safety, "bounded state", "node %d at height %d keeps state of epoch %d", n.id, n.m.Height(), far)
 	}
-	if most := w.n * (8 + 2*w.n + 5*maxRounds); n.out.peak > most {
-		w.fail(Safety, "bounded state", "node %d retains %d messages of one epoch, more than %d", n.id, n.out.peak, most)
+	if most := w.n * (8 + 2*w.n + 5*maxRounds); n.peak > most {
+		w.fail(Safety, "bounded state", "node %d retains %d messages of one epoch, more than %d", n.id, n.peak, most)
 	}
 }
 

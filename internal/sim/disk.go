@@ -3,6 +3,7 @@ package sim
 import (
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/internal/decision"
 	"abad/internal/outcome"
 	"abad/internal/replica"
@@ -17,14 +18,14 @@ type disk struct {
 	certified uint64               // the last block with a certificate, which also proves the blocks before it
 	journal   []replica.Record
 
-	beacons map[uint64]bool // those that the node's host has needed
-	signed  map[uint64]bool // the eras whose beacons the node signed before it left them
+	beacons map[uint64]bool   // those that the node's host has needed
+	signed  map[uint64]uint64 // by era: the first block whose beacon the node signed before it left
 
 	openings map[batch.Name]bool // of sealed values
 
 	ended   bft.Ended        // the eras before the one in which the node is
 	numbers map[bft.Hash]int // the same map as the world's
-	batches []batchState     // by number
+	batches []chain.Presence // by number
 	pruned  uint64           // the last block whose batches are deleted
 
 	past    replica.Past
@@ -48,23 +49,19 @@ func (d *disk) recall(p *replica.Past) {
 
 // persist writes blocks and journal entries in their order. It stops after this many of
 // them, and returns the blocks that are on disk.
-func (d *disk) persist(blocks []replica.Block, journal []replica.Record, most int) []replica.Block {
-	wrote := 0 // entries
-	for i, c := range blocks {
-		if c.After+i >= most {
-			blocks = blocks[:i]
-			break
+func (d *disk) persist(out *replica.Ready, most int) []replica.Block {
+	for i := 0; ; i++ {
+		entries := out.Before(i)
+		d.journal = append(d.journal, entries[:min(most, len(entries))]...)
+		if most -= len(entries) + 1; most < 0 || i == len(out.Blocks) {
+			return out.Blocks[:i]
 		}
-		d.journal = append(d.journal, journal[wrote:c.After]...)
-		wrote = c.After
-		d.blocks = append(d.blocks, c.Committed)
+		d.blocks = append(d.blocks, out.Blocks[i].Committed)
 		d.certs = append(d.certs, ledger.Certificate{})
-		for _, b := range c.Block.Batches {
-			d.batch(d.numbers[b.Digest]).taken = true
+		for _, b := range out.Blocks[i].Block.Batches {
+			d.batch(d.numbers[b.Digest]).Taken = true
 		}
 	}
-	d.journal = append(d.journal, journal[wrote:min(most-len(blocks), len(journal))]...)
-	return blocks
 }
 
 func (d *disk) certify(c ledger.Certified) {
@@ -84,35 +81,31 @@ func (d *disk) trim() {
 	d.journal = keep
 }
 
-// batchState is the state of a batch on a disk.
-type batchState struct {
-	here  bool // its bytes are stored
-	taken bool // it was in a block, so it is refused from then on
-}
-
-func (d *disk) batch(number int) *batchState {
+func (d *disk) batch(number int) *chain.Presence {
 	for len(d.batches) <= number {
-		d.batches = append(d.batches, batchState{})
+		d.batches = append(d.batches, chain.Presence{})
 	}
 	return &d.batches[number]
 }
 
-func (d *disk) holds(number int) bool { return d.batch(number).here }
+func (d *disk) holds(number int) bool { return d.batch(number).Stored }
 
 // put stores a batch and reports whether it is new.
 func (d *disk) put(number int) bool {
 	b := d.batch(number)
-	if b.here || b.taken {
+	if !b.Wanted() {
 		return false
 	}
-	b.here = true
+	b.Stored = true
 	return true
 }
+
+func pending(b chain.Presence) bool { return b.Stored && !b.Taken }
 
 // pending returns the stored batches that are in no block on this disk.
 func (d *disk) pending() (numbers []int) {
 	for number, b := range d.batches {
-		if b.here && !b.taken {
+		if pending(b) {
 			numbers = append(numbers, number)
 		}
 	}
@@ -133,7 +126,7 @@ func (n *node) prune() {
 	}
 	for ; n.disk.pruned < until; n.disk.pruned++ {
 		for _, t := range n.disk.blocks[n.disk.pruned].Block.Batches {
-			n.disk.batch(n.disk.numbers[t.Digest]).here = false
+			n.disk.batch(n.disk.numbers[t.Digest]).Stored = false
 		}
 	}
 }

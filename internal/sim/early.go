@@ -14,24 +14,24 @@ import (
 func (n *node) retryEarly(blocks []replica.Block) {
 	w := n.w
 	for _, b := range blocks {
-		var from bft.Hash
-		for _, v := range b.Early {
-			old := w.batches[w.numbers[v.Batch]]
+		for early := range b.EarlyByBatch() {
+			old := w.batches[w.numbers[early[0].Batch]]
 			first := cmp.Or(old.skippedBy, b.Block.Header.Epoch)
-			if !n.m.Retries(v, b.Block, first) {
-				w.refusedEarly(n, v.Name, old.made)
-				continue
+			var again []batch.Name
+			for _, v := range early {
+				if n.m.Retries(v, b.Block, first) {
+					again = append(again, v.Name)
+				} else {
+					w.refusedEarly(n, v.Name, old.made)
+				}
 			}
-			if v.Batch != from {
-				from = v.Batch
-				number := n.addBatch(nil)
+			if len(again) > 0 {
+				number := n.addBatch(again)
 				w.batches[number].made, w.batches[number].skippedBy = old.made, first
 				n.storeBatch(number)
 				n.open = append(n.open, number)
 				n.packSoon()
 			}
-			again := &w.batches[len(w.batches)-1]
-			again.values = append(again.values, v.Name)
 		}
 	}
 }

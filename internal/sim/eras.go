@@ -36,31 +36,13 @@ type era struct {
 	told  []bool // by node: its operator wants a change
 }
 
-// stage is how far a node is with the end of its era.
-type stage uint8
-
-const (
-	endOpen   stage = iota // its log does not say yet when the era ends
-	endKnown               // its log does
-	endHere                // it has the last block
-	endProved              // it has the certificate of that block
-)
-
-func (n *node) stage() stage {
+func (n *node) stage() replica.Stage {
 	last, _ := n.m.End()
-	switch {
-	case last == 0:
-		return endOpen
-	case n.disk.height() < last:
-		return endKnown
-	case n.disk.certified < last:
-		return endHere
-	}
-	return endProved
+	return replica.StageOf(last, n.disk.height(), n.disk.certified)
 }
 
 // reached reports whether all correct nodes that are up are at this stage of the latest era.
-func (w *world) reached(at stage) bool {
+func (w *world) reached(at replica.Stage) bool {
 	some := false
 	for _, n := range w.nodes {
 		if n.correct() && n.r != nil && n.stays() {
@@ -208,9 +190,14 @@ func (n *node) stays() bool { return n.w.latest().places[n.id] >= 0 }
 // parts reports whether the adversary delays the node, which has the last block of its last era. It may then be the only
 // one that gets the certificate.
 func (n *node) parts() bool {
-	if !n.w.plan.parting || n.m == nil || n.stage() < endHere {
+	if !n.w.plan.parting || n.m == nil || n.stage() < replica.EndHere {
 		return false
 	}
+	return n.removed()
+}
+
+// removed reports whether the log names a next era without this node.
+func (n *node) removed() bool {
 	_, next := n.m.End()
 	return slices.ContainsFunc(n.era().next, func(e *era) bool { return e.name == next && e.places[n.id] < 0 })
 }
@@ -275,17 +262,16 @@ func (n *node) goOver(peer int32) {
 		if from := w.nodes[peer]; n.learns(from) {
 			ended = from.disk.ended
 		}
-	} else if last, next := n.m.End(); n.m.Done() && n.disk.certified >= last && slices.Contains(n.keys, next) && w.follows(n, next) {
+	} else if last, next := n.m.End(); slices.Contains(n.keys, next) && w.follows(n, next) {
 		ended = append(slices.Clone(ended), bft.Tip{Height: last, Hash: n.disk.blocks[last-1].Block.Hash()})
+	} else if n.removed() {
+		n.leave()
 	}
 	if len(ended) == len(n.disk.ended) {
 		return
 	}
 	if w.eras[len(ended)].places[n.id] < 0 { // it is no longer a member
-		if !n.outside() && n.correct() && w.gone(n) && w.dice.flip() {
-			n.left = true
-			n.crash()
-		}
+		n.leave()
 		return
 	}
 	if n.outside() {
@@ -293,11 +279,11 @@ func (n *node) goOver(peer int32) {
 	} else if len(ended) > len(n.disk.ended)+1 {
 		w.stats.Away++
 	}
-	n.disk.keepForOthers()
+	n.disk.keepForOthers(ended[len(n.disk.ended)].Height)
 	n.keepStances()
-	past := replica.Past{New: w.eras[len(ended)].quorum.All() > 1 && n.correct()}
+	past := n.pastAtEntry(w.eras[len(ended)])
 	if n.outside() && w.plan.retain > 0 {
-		past = replica.Past{Silent: replica.Forgotten}
+		past = replica.PastAtEntry(w.eras[len(ended)].quorum, false)
 		n.disk = *w.backup(ended)
 	}
 	n.host.skip(ended, n.outside())
@@ -321,15 +307,31 @@ func (n *node) learns(from *node) bool {
 	return n.place(from.id) >= 0
 }
 
-// gone reports whether so many members of a node's era are in later ones that a correct one is.
-func (w *world) gone(n *node) bool {
+// pastAtEntry returns the past with which the node begins an era. A faulty one asks nobody.
+func (n *node) pastAtEntry(e *era) replica.Past {
+	if !n.correct() {
+		return replica.Past{}
+	}
+	return replica.PastAtEntry(e.quorum, true)
+}
+
+// leave lets a node that is not in the next era stop for good, if it may. Some stay on.
+func (n *node) leave() {
+	if !n.outside() && n.correct() && replica.Dismissed(n.era().quorum, n.w.gone(n)) && n.w.dice.flip() {
+		n.left = true
+		n.crash()
+	}
+}
+
+// gone returns how many members of a node's era are in later ones.
+func (w *world) gone(n *node) int {
 	count := 0
 	for _, id := range n.era().members {
 		if len(w.nodes[id].disk.ended) > len(n.disk.ended) {
 			count++
 		}
 	}
-	return count >= n.era().quorum.Amplify()
+	return count
 }
 
 // inEra reports whether so many nodes are in the era after these that a new member believes it.

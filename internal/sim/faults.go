@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"abad/batch"
 	"abad/bft"
 	"abad/internal/replica"
 	"abad/ledger"
@@ -33,7 +34,7 @@ func (w *world) disturb(idle bool) bool {
 		if x.does == reopens {
 			return (idle || x.step <= w.step) && w.keeper() != nil && (!x.torn || w.keeper().disk.height() < uint64(len(w.facts.log)))
 		}
-		if x.at != endOpen {
+		if x.at != replica.EndOpen {
 			return w.reached(x.at)
 		}
 		return idle || x.step <= w.step && (w.ripe(x) || w.step > x.step+tornWait*w.epochEvents())
@@ -132,7 +133,7 @@ func (w *world) connect(a, b bft.ID) {
 // attach sets up one side of a new link.
 func (w *world) attach(at, to bft.ID) {
 	n := w.nodes[at]
-	n.out.rewind(to)
+	n.out.Rewind(to)
 	for _, e := range n.spoken {
 		n.sendDecision(to, e)
 	}
@@ -177,12 +178,10 @@ func (n *node) halt() {
 		if blocks > 0 && n.w.dice.flip() {
 			wrote = out.Blocks[blocks-1].After + blocks
 		}
-		n.disk.recall(out.Past)
-		n.retryEarly(out.Blocks)
-		n.committed(n.disk.persist(out.Blocks, out.Journal, wrote))
 		if wrote == blocks+entries && n.w.dice.flip() {
-			n.disk.votes = append(n.disk.votes, out.Votes...)
+			wrote = lastWrite
 		}
+		n.sync(&out, wrote)
 	}
 	n.w.noteRejections(n)
 	n.r, n.m, n.certs, n.open = nil, nil, nil, nil
@@ -190,7 +189,7 @@ func (n *node) halt() {
 	n.writing, n.waking, n.following, n.begun, n.decided, n.leaving = false, false, false, false, false, false
 	n.resting, n.packing, n.host.reading = false, false, false
 	n.inbox, n.spoken, n.wants, n.unsealer = nil, nil, bft.Hash{}, unsealer{}
-	n.out.clear()
+	n.emptyOutbox()
 	n.w.remark("node %d crashes with %d blocks on disk", n.id, n.disk.height())
 }
 
@@ -209,7 +208,7 @@ func (n *node) restart() {
 	}
 	n.w.remark("node %d restarts with %d blocks and %d journal entries", n.id, n.disk.height(), len(n.disk.journal))
 	n.restore()
-	n.out.released = n.disk.certified
+	n.release()
 	n.unsealSoon()
 	n.takePart()
 	for id := range n.peers {
@@ -239,14 +238,17 @@ func (n *node) resume() {
 }
 
 func (n *node) restoreBlocks() {
-	height := n.disk.height()
-	if height > 0 {
-		n.m.Began(n.disk.blocks[0].Block.Header.Time)
-	}
-	for h := n.m.RestoreFrom(height); h <= height; h++ {
-		c := n.disk.blocks[h-1]
-		n.sound(n.r.Restore(c.Block, slices.Concat(c.Values, c.Carried), h <= n.disk.certified), "restoring block %d", h)
-	}
+	stored := n.disk.blocks
+	err := n.r.RestoreLog(replica.Stored{
+		Height: n.disk.height(), Certified: n.disk.certified,
+		Block: func(height uint64) (*ledger.Block, error) { return stored[height-1].Block, nil },
+		Names: func(b *ledger.Block) ([]batch.Name, error) {
+			c := stored[b.Header.Epoch-1]
+			return slices.Concat(c.Values, c.Carried), nil
+		},
+		Restored: func(_ *ledger.Block, misfit error) error { return misfit },
+	})
+	n.sound(err, "restoring its blocks")
 	n.disk.certified = max(n.disk.certified, n.m.CertifiedHeight()) // the end of an era proves its blocks
 	n.w.sameState(n)
 }

@@ -81,10 +81,7 @@ func (h *Hand) Kill(id int, written bool) {
 		if written {
 			n.ahead += time.Second // beyond every wait for other votes
 			out := n.ready()
-			n.disk.recall(out.Past)
-			n.retryEarly(out.Blocks)
-			n.committed(n.disk.persist(out.Blocks, out.Journal, len(out.Blocks)+len(out.Journal)))
-			n.disk.votes = append(n.disk.votes, out.Votes...)
+			n.sync(&out, lastWrite)
 			h.book.synced(id)
 		}
 		h.book.crashed(id)

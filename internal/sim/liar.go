@@ -2,6 +2,7 @@ package sim
 
 import (
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/ledger"
 )
 
@@ -174,8 +175,8 @@ func (l *liar) hide() []bool {
 
 // answer returns a false answer to a request for blocks, and whether the node lies
 // about them.
-func (l *liar) answer(from uint64) ([]certifiedBlock, bool) {
-	if from < l.n.disk.ended.Last().Height && from <= l.n.disk.height() && !l.mute && l.n.w.dice.oneIn(3) {
+func (l *liar) answer(from uint64) ([]chain.Block, bool) {
+	if from < l.n.disk.ended.Last().Height && from <= l.n.disk.height() && !l.mute && l.n.w.dice.oneIn(3) && l.n.retired(from) {
 		return l.rewrite(from), true
 	}
 	if l.boast > 0 {

@@ -7,6 +7,7 @@ import (
 	"abad/acs"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/chain"
 	"abad/internal/codec"
 	"abad/ledger"
 	"abad/rbc"
@@ -163,31 +164,31 @@ func relist(l *liar, _ bft.ID, msg *ledger.Msg) bool {
 
 // rewrite forges a block of an earlier era. Its certificate is good: former members have kept their
 // shares of the old key, or lost them to a thief.
-func (l *liar) rewrite(height uint64) []certifiedBlock {
+func (l *liar) rewrite(height uint64) []chain.Block {
 	forged := *l.n.disk.blocks[height-1].Block
 	forged.Header.Time++
 	sign := l.n.w.eraOf(height).sign
 	cert := ledger.Certificate{Block: sign(coin.BlockMessage(forged.Hash())), Beacon: sign(coin.BeaconMessage(height))}
-	return []certifiedBlock{{&forged, cert, true}}
+	return []chain.Block{{Block: &forged, Certificate: cert}}
 }
 
 // stale answers a request for blocks with nothing, with old blocks, or with the right
 // blocks after forging or cutting them.
-func (l *liar) stale(from uint64) []certifiedBlock {
+func (l *liar) stale(from uint64) []chain.Block {
 	d, disk := l.n.w.dice, &l.n.disk
-	var list []certifiedBlock
+	var list []chain.Block
 	start := from
 	if d.flip() && from > 1 {
 		start = from - 1
 	}
 	for h := start; h <= disk.height() && len(list) < servedBlocks; h++ {
-		list = append(list, certifiedBlock{disk.blocks[h-1].Block, disk.certs[h-1], true})
+		list = append(list, disk.served(h))
 	}
 	if len(list) == 0 {
 		return nil
 	}
 	at := &list[d.below(len(list))]
-	forged := *at.block
+	forged := *at.Block
 	switch d.below(4) {
 	case 0:
 		forged.Batches = nil
@@ -198,7 +199,7 @@ func (l *liar) stale(from uint64) []certifiedBlock {
 	case 3:
 		return list[len(list)-1:]
 	}
-	at.block = &forged
+	at.Block = &forged
 	return list
 }
 

@@ -52,7 +52,7 @@ func (d *disk) clone() *disk {
 func (d *disk) tear(dice *dice) {
 	if d.height() > d.ended.Last().Height && dice.flip() { // the journal after the last block goes with it
 		for _, t := range d.blocks[d.height()-1].Block.Batches {
-			d.batch(d.numbers[t.Digest]).taken = false
+			d.batch(d.numbers[t.Digest]).Taken = false
 		}
 		d.blocks, d.certs, d.journal = d.blocks[:d.height()-1], d.certs[:d.height()-1], nil
 		for d.certified > d.height() || d.certified > d.ended.Last().Height && d.certs[d.certified-1].IsZero() {

@@ -1,11 +1,13 @@
 package sim
 
 import (
-	"slices"
+	"errors"
+	"math"
 	"time"
 
 	"abad/bft"
 	"abad/internal/decision"
+	"abad/internal/outbox"
 	"abad/internal/outcome"
 	"abad/internal/replica"
 	"abad/ledger"
@@ -24,7 +26,8 @@ type node struct {
 	disk    disk
 	saved   *disk              // the last backup
 	certs   []ledger.Certified // those whose blocks are not durable yet
-	out     outbox
+	out     outbox.Epochs[parcel]
+	peak    int // the most messages that it has had of one epoch
 	peers   []peer
 	spoken  []bft.Envelope[decision.Msg] // of one-shot decisions without a result
 	open    []int                        // batches whose values wait for the next epoch
@@ -67,7 +70,7 @@ type position struct{ committed, certified uint64 }
 
 func newNode(w *world, id bft.ID) *node {
 	n := &node{w: w, id: id, peers: make([]peer, w.n)}
-	n.out.next = w.n
+	n.emptyOutbox()
 	n.disk.numbers = w.numbers
 	n.disk.past.New = w.plan.newborn && !w.plan.faulty(id)
 	n.host.behind = uint64(w.plan.behind)
@@ -207,10 +210,56 @@ func (n *node) carryOut() {
 		n.w.startJob(n, job{prove: c})
 	}
 	n.finishQuestions(out.Outcomes)
-	n.disk.recall(out.Past)
-	n.retryEarly(out.Blocks)
-	n.committed(n.disk.persist(out.Blocks, out.Journal, len(out.Blocks)+len(out.Journal)))
-	n.disk.votes = append(n.disk.votes, out.Votes...)
+	n.sync(&out, everything)
+	for _, s := range out.Sign {
+		n.sign(s)
+	}
+	if out.Sync && n.w.synced != nil {
+		n.w.synced(n)
+	}
+	if n.stage() == replica.EndProved && !n.leaving {
+		n.leaving = true
+		n.w.later(n, event{kind: evOver, ref: -1})
+	}
+}
+
+// How much of a sync reaches the disk, unless it is a number of blocks and journal entries.
+const (
+	everything = math.MaxInt
+	lastWrite  = everything - 1 // all, and then the node crashes
+)
+
+var errCrash = errors.New("the node crashes")
+
+// sync writes what the replica wants on disk, and does what has waited for that. The node crashes unless it writes everything.
+func (n *node) sync(out *replica.Ready, wrote int) {
+	_ = replica.Sync{ // the caller knows of the crash
+		RetryEarly: func() error { n.retryEarly(out.Blocks); return nil },
+		Persist: func() error {
+			n.disk.recall(out.Past)
+			n.committed(n.disk.persist(out, wrote))
+			if wrote >= lastWrite {
+				n.disk.votes = append(n.disk.votes, out.Votes...)
+			}
+			if wrote != everything {
+				return errCrash
+			}
+			return nil
+		},
+		Announce: func() { n.publish(out) },
+		Send: func() {
+			for _, b := range out.Batches {
+				n.push(numberOf(b.Data))
+			}
+			n.send(out.Messages)
+			n.sendDecisions(out.Decisions)
+		},
+		Receipts: func() { n.giveReceipts(out.Blocks) },
+	}.Do()
+}
+
+// publish starts what follows from new blocks and certificates on the disk.
+func (n *node) publish(out *replica.Ready) {
 	if len(out.Blocks) > 0 {
 		n.unsealSoon()
 		n.wantCertificate()
@@ -221,26 +270,10 @@ func (n *node) carryOut() {
 		n.announce()
 	}
 	if n.w.meter != nil {
-		n.w.meter.carriedOut(n, &out)
+		n.w.meter.carriedOut(n, out)
 	}
 	if archived {
 		n.hostReads()
-	}
-	for _, b := range out.Batches {
-		n.push(numberOf(b.Data))
-	}
-	n.send(out.Messages)
-	n.sendDecisions(out.Decisions)
-	n.giveReceipts(out.Blocks)
-	for _, s := range out.Sign {
-		n.sign(s)
-	}
-	if out.Sync && n.w.synced != nil {
-		n.w.synced(n)
-	}
-	if last, _ := n.m.End(); last > 0 && n.disk.certified >= last && !n.leaving {
-		n.leaving = true
-		n.w.later(n, event{kind: evOver, ref: -1})
 	}
 }
 
@@ -263,7 +296,7 @@ func (n *node) archive() (moved bool) {
 	if moved {
 		n.disk.trim()
 		n.prune()
-		n.out.release(n.disk.certified)
+		n.release()
 	}
 	return moved
 }
@@ -301,63 +334,17 @@ func (n *node) hearPosition(from bft.ID, at position) {
 	}
 }
 
-// outbox keeps the messages of each epoch until the epoch is certified. For each peer
-// it knows how many of them went to the current link.
-type outbox struct {
-	next     int // the number of nodes, so the number of cursors per shelf
-	released uint64
-	shelves  []*shelf // ascending epochs
-	free     []*shelf
-	peak     int // the largest number of parcels in one epoch
-}
-
-type shelf struct {
-	epoch   uint64
-	parcels []parcel
-	next    []int32
-}
-
 // parcel is a message for one peer or for all.
 type parcel struct {
 	ref int32
 	to  int16
 }
 
-func (o *outbox) shelf(epoch uint64) *shelf {
-	for i := len(o.shelves) - 1; i >= 0; i-- {
-		if o.shelves[i].epoch == epoch {
-			return o.shelves[i]
-		}
-	}
-	s := &shelf{next: make([]int32, o.next)}
-	if last := len(o.free) - 1; last >= 0 {
-		s, o.free = o.free[last], o.free[:last]
-		s.parcels = s.parcels[:0]
-		clear(s.next)
-	}
-	s.epoch = epoch
-	i, _ := slices.BinarySearchFunc(o.shelves, epoch, func(s *shelf, e uint64) int { return int(int64(s.epoch - e)) })
-	o.shelves = slices.Insert(o.shelves, i, s)
-	return s
+func (n *node) emptyOutbox() {
+	n.out = outbox.Epochs[parcel]{Nodes: n.w.n, Window: uint64(n.w.plan.window)}
 }
 
-// release deletes the epochs up to certified.
-func (o *outbox) release(certified uint64) {
-	o.released = max(o.released, certified)
-	for len(o.shelves) > 0 && o.shelves[0].epoch <= certified {
-		o.free = append(o.free, o.shelves[0])
-		o.shelves = slices.Delete(o.shelves, 0, 1)
-	}
-}
-
-func (o *outbox) clear() { *o = outbox{next: o.next, peak: o.peak} }
-
-// rewind makes the node send everything to peer again that the peer can still use.
-func (o *outbox) rewind(peer bft.ID) {
-	for _, s := range o.shelves {
-		s.next[peer] = 0
-	}
-}
+func (n *node) release() { n.out.Release(n.disk.certified, func(*outbox.Shelf[parcel]) {}) }
 
 // send puts messages into the outbox and sends them.
 func (n *node) send(list []bft.Envelope[ledger.Msg]) {
@@ -374,10 +361,8 @@ func (n *node) send(list []bft.Envelope[ledger.Msg]) {
 		if n.correct() {
 			n.w.said(n, msg)
 		}
-		if msg.Epoch > n.out.released {
-			s := n.out.shelf(msg.Epoch)
-			s.parcels = append(s.parcels, p)
-			n.out.peak = max(n.out.peak, len(s.parcels))
+		if s := n.out.Add(msg.Epoch, bft.ID(p.to), p); s != nil {
+			n.peak = max(n.peak, len(s.Msgs))
 		}
 	}
 	if len(list) > 0 && !n.lies() {
@@ -387,9 +372,7 @@ func (n *node) send(list []bft.Envelope[ledger.Msg]) {
 	}
 }
 
-// pump sends a peer the messages that it can use. Messages beyond the peer's window
-// have to wait, because the peer would drop them. Messages of epochs that the peer has
-// certified are not needed.
+// pump sends a peer the messages that it can use.
 func (n *node) pump(id bft.ID) {
 	p := &n.peers[id]
 	if !p.up {
@@ -398,17 +381,10 @@ func (n *node) pump(id bft.ID) {
 	if n.w.meter != nil {
 		n.w.meter.frame()
 	}
-	for _, s := range n.out.shelves {
-		if s.epoch > p.at.committed+uint64(n.w.plan.window) {
-			return
-		}
-		if s.epoch <= p.at.certified {
-			continue
-		}
-		for next := &s.next[id]; int(*next) < len(s.parcels); *next++ {
-			if parcel := s.parcels[*next]; parcel.to == int16(bft.Everyone) || parcel.to == int16(id) {
-				n.w.post(n.id, id, parcel, s.epoch)
-			}
-		}
+	for s := range n.out.Usable(p.at.committed, p.at.certified) {
+		s.Send(id, func(m parcel) bool {
+			n.w.post(n.id, id, m, s.Epoch)
+			return true
+		})
 	}
 }

@@ -69,7 +69,7 @@ type disturbance struct {
 	torn  bool // a crash that waits until the node has a block that is not synced, or if it loses its disk, one that no other node has; a reopening that waits until it gives one up
 	away  bool // a crash that lasts although nothing else can happen, so that the node can miss whole eras
 	does  mishap
-	at    stage // if set, it happens only where an era ends
+	at    replica.Stage // if set, it happens only where an era ends
 }
 
 // mishap is what happens to a node's disk in a disturbance.
@@ -176,10 +176,10 @@ func (p *plan) drawJoiners(o Options) {
 	}
 	for range p.eras - 1 {
 		if d.flip() {
-			p.disturb = append(p.disturb, disturbance{after: 1 + d.below(epochEvents(n)), torn: d.flip(), does: stopsAll, at: pick(d, endKnown, endHere, endHere, endProved)})
+			p.disturb = append(p.disturb, disturbance{after: 1 + d.below(epochEvents(n)), torn: d.flip(), does: stopsAll, at: pick(d, replica.EndKnown, replica.EndHere, replica.EndHere, replica.EndProved)})
 		}
 		if at := d.below(n); d.flip() { // a member sleeps through the end
-			p.disturb = append(p.disturb, disturbance{node: at, peer: at, after: 2 * p.window * epochEvents(n), at: endKnown})
+			p.disturb = append(p.disturb, disturbance{node: at, peer: at, after: 2 * p.window * epochEvents(n), at: replica.EndKnown})
 		}
 	}
 	for id := n; id < min(n+2+2*p.quorum.Faulty(), bft.MaxNodes); id++ {

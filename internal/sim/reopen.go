@@ -7,7 +7,6 @@ import (
 	"abad/aba"
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/replica"
 )
 
 // In some runs all nodes stop, and any number of them lose their disks. The operators reopen the log after the last
@@ -51,7 +50,7 @@ func (w *world) reopen(longest int) {
 		}
 		n.saved = nil
 		n.host.skip(ended, true)
-		n.disk.switchEra(ended, replica.Past{New: e.quorum.All() > 1 && n.correct()})
+		n.disk.switchEra(ended, n.pastAtEntry(&e))
 		w.entered(n)
 	}
 	w.forgive()

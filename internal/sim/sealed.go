@@ -1,8 +1,11 @@
 package sim
 
 import (
+	"slices"
+
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/chain"
 	"abad/ledger"
 )
 
@@ -27,9 +30,9 @@ func (w *world) sealValue(v batch.Name) {
 	}
 }
 
-// opens reports whether a value is to be opened if a block of this era takes it. The oldest rules open none.
+// opens reports whether a value is to be opened if a block of this era takes it.
 func (w *world) opens(v batch.Name, era uint64) bool {
-	return w.sealedTo(v, era) && w.eras[era-1].rules >= 1
+	return w.sealedTo(v, era) && chain.Opens(w.eras[era-1].rules)
 }
 
 // unsealSoon lets the unsealer go on at some time, if it has work.
@@ -64,9 +67,9 @@ func (n *node) unseal() {
 
 // openBlock reports whether the node has all openings of a block now.
 func (n *node) openBlock(b *ledger.Block) bool {
-	for _, t := range b.Batches {
-		for i, v := range n.w.batches[n.w.numbers[t.Digest]].values {
-			if !t.Skipped(i) && n.w.opens(v, b.Header.Era) && !n.openValue(v) {
+	for _, t := range chain.Batches(b) {
+		for _, v := range chain.Kept(t, slices.All(n.w.batches[n.w.numbers[t.Digest]].values)) {
+			if n.w.opens(v, b.Header.Era) && !n.openValue(v) {
 				return false
 			}
 		}

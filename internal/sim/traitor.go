@@ -98,7 +98,7 @@ func (h *Hand) Treat(from, to int, m Manner) {
 		n := h.w.nodes[from]
 		h.behave(n)
 		if h.manners[from][to] = m; m == Honest {
-			n.out.rewind(bft.ID(to))
+			n.out.Rewind(bft.ID(to))
 			n.pump(bft.ID(to))
 			for _, e := range n.spoken {
 				n.sendDecision(bft.ID(to), e)
@@ -210,9 +210,9 @@ func (h *Hand) flatter() bool {
 			if m != Flattering || !n.correct() || !n.peers[from].up {
 				continue
 			}
-			for _, s := range n.out.shelves {
-				for _, p := range s.parcels {
-					if msg := h.w.msgs.at(p.ref); msg.Cert.IsZero() {
+			for _, s := range n.out.Shelves {
+				for _, p := range s.Msgs {
+					if msg := h.w.msgs.at(p.Msg.ref); msg.Cert.IsZero() {
 						h.agree(from, to, msg)
 					}
 				}

@@ -1,9 +1,13 @@
 package mutants
 
-const pastFile = "internal/replica/past.go"
+const (
+	pastFile   = "internal/replica/past.go"
+	driverFile = "internal/replica/driver.go"
+	outboxFile = "internal/outbox/outbox.go"
+	chainFile  = "internal/chain/chain.go"
+	valuesFile = "internal/chain/values.go"
+)
 
-// driverBugs are in package replica, which the daemon runs, and in the simulator's
-// disks and links. Their real counterparts are in packages store, net and node.
 var driverBugs = []Bug{
 	{
 		Name: "words-before-journal", Says: "messages leave while the journal that led to them waits for the next sync",
@@ -11,7 +15,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "half-a-journal", Says: "a sync leaves out half of the journal",
-		Patches: patch("internal/sim/disk.go", "journal[wrote:min(most-len(blocks), len(journal))]", "journal[wrote:(wrote+min(most-len(blocks), len(journal)))/2]"),
+		Patches: patch(driverFile, "r.Journal[from:to]", "r.Journal[from:(from+to)/2]"),
 	},
 	{
 		Name: "journal-first", Says: "the journal is on disk before the blocks that it goes on from",
@@ -64,19 +68,19 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "no-resend", Says: "after a reconnect nothing is sent again",
-		Patches: patch("internal/sim/faults.go", "	n.out.rewind(to)\n", ""),
+		Patches: patch(outboxFile, "{ s.next[peer] = 0 }", "{}"),
 	},
 	{
 		Name: "send-ahead", Says: "messages are sent to peers that must drop them",
-		Patches: patch("internal/sim/node.go", "if s.epoch > p.at.committed+uint64(n.w.plan.window) {", "if s.epoch > p.at.committed+1000 {"),
+		Patches: patch(outboxFile, "epoch-e.Window > committed", "epoch-e.Window > committed+1000"),
 	},
 	{
 		Name: "blind-catch-up", Says: "blocks are adopted without a look at their certificates",
-		Patches: patch("internal/sim/catchup.go", "!b.cert.IsZero() && !n.w.proved(h.Epoch, b.block.Hash(), b.cert)", "false"),
+		Patches: patch(chainFile, "return blocks, certificates(blocks)", "return blocks, nil"),
 	},
 	{
 		Name: "loose-chain", Says: "blocks that a later one's certificate should prove are adopted without a look at the hashes between",
-		Patches: patch("internal/sim/catchup.go", " || i > 0 && h.Previous != list[i-1].block.Hash()", ""),
+		Patches: patch(chainFile, "i > 0 && block.Header.Previous != blocks[i-1].Hash()", "false"),
 	},
 	{
 		Name: "no-catch-up", Says: "nobody fetches the blocks whose votes peers have forgotten",
@@ -84,10 +88,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "pruned-again", Says: "a node takes in old batches again that it has pruned, and lists them to those that still have them",
-		Patches: []Patch{
-			{"internal/sim/disk.go", "if b.here || b.taken {", "if b.here {"},
-			{"internal/sim/batches.go", "if exists && n.disk.batch(number).taken {", "if exists && n.disk.batch(number).taken && n.disk.holds(number) {"},
-		},
+		Patches: patch(valuesFile, "!p.Stored && !p.Taken", "!p.Stored"),
 	},
 	{
 		Name: "no-silence", Says: "a node that has lost its disk votes at once",
@@ -120,8 +121,8 @@ var driverBugs = []Bug{
 	{
 		Name: "receipt-before-sync", Says: "clients get receipts for blocks that are not on disk yet",
 		Patches: []Patch{
-			{"internal/sim/node.go", "	n.giveReceipts(out.Blocks)\n", ""},
-			{"internal/sim/node.go", "	for _, b := range out.Blocks {\n", "	n.giveReceipts(out.Blocks)\n	for _, b := range out.Blocks {\n"},
+			{driverFile, "	s.Receipts()\n", ""},
+			{driverFile, "	if err := s.Persist()", "	s.Receipts()\n	if err := s.Persist()"},
 		},
 	},
 	{

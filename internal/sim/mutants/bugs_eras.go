@@ -19,12 +19,12 @@ var eraBugs = []Bug{
 		Patches: patch("ledger/journal.go", "	m.extend(block)\n	ep.cert", "	m.advance(block, m.cfg.Quorum)\n	ep.cert"),
 	},
 	{
-		Name: "end-missed", Says: "a node that restarts between the last block of its era and the certificate does not notice the end", Eras: 3,
-		Patches: patch("internal/sim/faults.go", "	n.restoreBlocks()\n	n.told", "	n.restoreBlocks()\n	n.leaving = n.stage() == endHere\n	n.told"),
+		Name: "end-missed", Says: "a node that restarts between the last block of its era and the certificate does not sign that block again", Eras: 3,
+		Patches: patch("internal/replica/replica.go", "height > max(r.log.CertifiedHeight(), r.begin) {", "height > max(r.log.CertifiedHeight(), r.begin) && !r.log.Done() {"),
 	},
 	{
 		Name: "lost-beacons", Says: "a node deletes its share of the old key before the applications have the randomness of all blocks", Eras: 3,
-		Patches: patch("internal/sim/eras.go", "	n.disk.keepForOthers()\n", ""),
+		Patches: patch(endFile, "last - min(last, LastBeacons) + 1", "last + 1"),
 	},
 	{
 		Name: "one-is-enough", Says: "a single header names the next era", Eras: 3,
@@ -36,7 +36,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "leaves-early", Says: "a node leaves its era when it has the last block, without a certificate", Eras: 3,
-		Patches: patch("internal/sim/node.go", "n.disk.certified >= last && !n.leaving", "n.disk.height() >= last && !n.leaving"),
+		Patches: patch(endFile, "case certified >= last:", "case height >= last:"),
 	},
 	{
 		Name: "old-quorum", Says: "what the members of an earlier era have said still counts", Eras: 3,
@@ -48,10 +48,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "gone-too-soon", Says: "a member that leaves goes as soon as it has the last certificate", Eras: 3,
-		Patches: []Patch{
-			{"internal/sim/eras.go", " && slices.Contains(n.keys, next)", ""},
-			{"internal/sim/eras.go", " && w.gone(n)", ""},
-		},
+		Patches: patch(endFile, "gone >= q.Amplify()", "true"),
 	},
 	{
 		Name: "end-moves", Says: "an era that has an end gets another one", Eras: 3,
@@ -63,7 +60,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "another-past", Says: "a new member believes a block that former members have signed with the old key", Eras: 3,
-		Patches: patch("internal/sim/catchup.go", " && n.confirmed(from, span[len(span)-1].block)", ""),
+		Patches: patch(chainFile, "retired && !known", "retired && !known && false"),
 	},
 	{
 		Name: "new-key-old-blocks", Says: "nodes sign blocks of an earlier era with the new key", Eras: 3,

@@ -1,9 +1,5 @@
 package mutants
 
-const sealedFile = "internal/sim/sealed.go"
-
-// sealedBugs are in the simulator's unsealer, whose real counterpart is package unseal, and in the replica's wait
-// for the openings at the end of an era.
 var sealedBugs = []Bug{
 	{
 		Name: "share-on-arrival", Says: "a node signs a sealed value when its batch arrives", Eras: 3,
@@ -15,7 +11,8 @@ var sealedBugs = []Bug{
 	},
 	{
 		Name: "share-before-sync", Says: "a node signs the sealed values of a block that is decided, and not on disk yet", Eras: 3,
-		Patches: patch("internal/sim/node.go", "	for _, b := range out.Blocks {\n", `	for _, b := range out.Blocks {
+		Patches: patch("internal/sim/node.go", "	n.w.sameState(n)\n	for _, b := range out.Blocks {\n", `	n.w.sameState(n)
+	for _, b := range out.Blocks {
 		for _, v := range b.Values {
 			n.share(v)
 		}
@@ -23,7 +20,7 @@ var sealedBugs = []Bug{
 	},
 	{
 		Name: "share-skipped", Says: "a node signs all sealed values in the batches of a block, also those that it has skipped", Eras: 3,
-		Patches: patch(sealedFile, "!t.Skipped(i) && ", "i >= 0 && "),
+		Patches: patch(valuesFile, "if b.Skipped(i) {", "if b.Skipped(i) && false {"),
 	},
 	{
 		Name: "claim-unopened", Says: "a node claims the last block of an era without the openings", Eras: 3,

@@ -4,6 +4,8 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"os/exec"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -110,6 +112,30 @@ func TestNothingPlanted(t *testing.T) {
 	tier.Slow(t)
 	if f := hunt(t, build(t), Bug{}, 0, 50); f.Failure != nil || f.Seeds != 50 {
 		t.Fatalf("%d seeds: %v\n%s\n%s", f.Seeds, f.Failure, f.Plan, f.Command)
+	}
+}
+
+// A bug in the simulator's copy of a rule says nothing about the daemon. So only those of the model patch the simulator, and
+// all others patch packages that the daemon imports.
+func TestBugsAreInTheDaemon(t *testing.T) {
+	daemon, err := exec.Command("go", "list", "-deps", "abad/internal/member").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	model := 0
+	for _, b := range Bugs() {
+		ofModel := slices.Contains(modelBugs, b.Name)
+		if ofModel {
+			model++
+		}
+		for _, p := range b.Patches {
+			if inDaemon := slices.Contains(strings.Fields(string(daemon)), "abad/"+path.Dir(p.File)); inDaemon == ofModel {
+				t.Errorf("bug %s patches %s; listed as a bug of the model: %v", b.Name, p.File, ofModel)
+			}
+		}
+	}
+	if model != len(modelBugs) {
+		t.Errorf("only %d of these bugs exist: %v", model, modelBugs)
 	}
 }
 
