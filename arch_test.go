@@ -126,7 +126,7 @@ var apart = []room{
 	{"sim/flp", "bft coin aba coin/cointest"},
 	{"sim/mutants/found", "sim"},
 	{"sim/mutants", "sim/mutants/found"},
-	{"sim/mutants/hunt", "bft sim sim/mutants/found"},
+	{"sim/mutants/hunt", "sim sim/mutants/found"},
 	{"generals", "text bft coin aba decision coin/cointest"},
 	{"netem", "text"},
 	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home"},

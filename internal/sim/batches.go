@@ -16,6 +16,8 @@ import (
 type bundle struct {
 	made      uint64 // when its values were submitted
 	skippedBy uint64 // the first block for which they were too early; 0: none
+	since     uint64 // the height of the log when its author's replica got it
+	held      bool   // whether that has happened
 	digest    bft.Hash
 	author    bft.ID
 	values    []batch.Name
@@ -127,6 +129,7 @@ func (n *node) pack() (b replica.Batch, some bool) {
 	number := n.open[0]
 	n.open = n.open[1:]
 	n.storeBatch(number)
+	n.held(number)
 	if b = n.batch(number); b.Data == nil {
 		n.push(number)
 	}
@@ -277,10 +280,18 @@ func (n *node) refuses(born uint64) bool {
 // has any effect.
 func (n *node) holdBatch(number int) {
 	if b := n.w.batches[number]; n.storeBatch(number) || b.skippedBy > 0 && b.author == n.id && !n.disk.batch(number).Taken { // see retryEarly
+		n.held(number)
 		n.w.inside = n
 		n.r.Hold(n.now(), n.batch(number))
 		n.w.inside = nil
 		n.w.sameState(n)
+	}
+}
+
+// held records that the node's replica gets a batch.
+func (n *node) held(number int) {
+	if b := &n.w.batches[number]; b.author == n.id && !b.held {
+		b.since, b.held = max(n.m.Height(), uint64(len(n.w.facts.log))), true
 	}
 }
 

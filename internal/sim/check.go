@@ -52,8 +52,7 @@ type facts struct {
 	taken   map[bft.Hash]uint64   // the block that has the batch
 	clock   uint64                // the latest time on the clock of a correct node so far
 	owed    map[batch.Name]bool   // whether a correct node took it from a client
-	expired map[batch.Name]uint64 // the block with rules 2 that has skipped it as too old
-	dropped map[batch.Name]bool   // earlier rules have skipped it
+	expired map[batch.Name]uint64 // the block that has skipped it as too old
 	// refused is the height at which a client was first told that a value has expired.
 	refused map[batch.Name]uint64
 	shares  map[string]tossed // the coin that a share is for
@@ -67,7 +66,9 @@ type logged struct {
 	hash    bft.Hash
 	rules   bft.Rules
 	time    uint64
-	wall    uint64 // the same by the clocks of the nodes
+	wall    uint64    // the same by the clocks of the nodes
+	headers bft.IDSet // the nodes whose headers it has
+	full    bool      // these are 2f+1
 	batches []bft.Hash
 	values  []batch.Name
 }
@@ -91,7 +92,7 @@ type slotFacts struct {
 }
 
 func (f *facts) init(w *world) {
-	*f = facts{w: w, states: map[[2]int]bft.Hash{}, values: map[batch.Name]uint64{}, taken: map[bft.Hash]uint64{}, owed: map[batch.Name]bool{}, expired: map[batch.Name]uint64{}, dropped: map[batch.Name]bool{}, refused: map[batch.Name]uint64{}, shares: map[string]tossed{}, words: map[word]bft.Hash{}, eras: eraFacts{spoken: map[uint64]uint64{}}}
+	*f = facts{w: w, states: map[[2]int]bft.Hash{}, values: map[batch.Name]uint64{}, taken: map[bft.Hash]uint64{}, owed: map[batch.Name]bool{}, expired: map[batch.Name]uint64{}, refused: map[batch.Name]uint64{}, shares: map[string]tossed{}, words: map[word]bft.Hash{}, eras: eraFacts{spoken: map[uint64]uint64{}}}
 }
 
 // slot returns the facts about a slot, and makes room for its epoch if necessary.
@@ -145,6 +146,11 @@ func (w *world) committed(n *node, c ledger.Committed, want uint64) {
 	}
 	w.validBlock(n, c)
 	block := logged{hash: hash, rules: w.eras[c.Block.Header.Era-1].rules, time: c.Block.Header.Time, wall: c.Block.Wall(), values: c.Values}
+	era := w.eras[c.Block.Header.Era-1]
+	for _, place := range c.Block.Header.Accepted {
+		block.headers.Add(era.members[place])
+	}
+	block.full = block.headers.Len() >= era.quorum.Deliver()
 	w.validValues(c, block)
 	for _, t := range c.Block.Batches {
 		block.batches = append(block.batches, t.Digest)
@@ -291,13 +297,6 @@ func (w *world) owes(number int) bool {
 	return author.correct() && slices.ContainsFunc(w.nodes, func(n *node) bool {
 		return (n == author || !author.stays()) && n.correct() && n.stays() && n.disk.holds(number)
 	})
-}
-
-// expired reports whether a value has expired for the correct nodes, which are all at
-// the same height.
-func (w *world) expired(v batch.Name) bool {
-	i := slices.IndexFunc(w.nodes, func(n *node) bool { return n.correct() && n.stays() })
-	return w.nodes[i].m.Expired(v)
 }
 
 // keptBatches checks that a node has the payload of every block that it has not pruned.

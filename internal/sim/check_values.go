@@ -3,8 +3,10 @@ package sim
 import (
 	"cmp"
 	"encoding/binary"
+	"slices"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/ledger"
 )
 
@@ -27,9 +29,10 @@ func (w *world) validValues(c ledger.Committed, block logged) {
 		}
 	}
 	for _, t := range c.Block.Batches {
-		for i, v := range w.batches[w.numbers[t.Digest]].values {
+		b := &w.batches[w.numbers[t.Digest]]
+		for i, v := range b.values {
 			if _, has := f.values[v]; t.Skipped(i) && !has {
-				w.leftOut(v, c.Block)
+				w.leftOut(v, b, block, c.Block.Horizon)
 			}
 		}
 	}
@@ -69,49 +72,116 @@ func (f *facts) underOldRules() int {
 	return height
 }
 
-// leftOut checks why the next block skips a value that the log lacks.
-func (w *world) leftOut(v batch.Name, next *ledger.Block) {
+// leftOut checks why the next block skips a value of a batch, although the log lacks it.
+func (w *world) leftOut(v batch.Name, b *bundle, next logged, horizon uint64) {
 	f, height := &w.facts, uint64(len(w.facts.log))
+	beyond := next.rules >= 2 && v.Birth() > horizon && v.Birth() < endOfTimes // the block itself says that this time has not expired
+	overdue := !beyond && f.overdue(v, next.rules)
 	switch {
-	case w.eras[next.Header.Era-1].rules < 2:
-		f.dropped[v] = true
-	case ledger.TimeOf(v.Birth()) <= next.Horizon && f.overdue(v):
-		f.expired[v] = cmp.Or(f.expired[v], height+1)
-	case ledger.Early(v.Birth(), height, next.Wall()): // its node tries again, or see refusedEarly
-	default:
+	case !overdue && next.rules >= 2 && fromTheFuture(v, height, next.wall): // its node tries again, or see refusedEarly
+	case !overdue:
 		w.fail(Liveness, "every value ends in a block", "block %d skips value %s, which is neither early nor older than the log's memory", height+1, short(v))
+	case f.inTouch(b):
+		w.fail(Liveness, "accepted values do not expire", "value %s has expired in block %d, and node %d has had it since block %d and was not cut off", short(v), height+1, b.author, b.since)
+	default:
+		f.expired[v] = cmp.Or(f.expired[v], height+1)
 	}
 }
 
-// overdue reports whether the log may have forgotten a value that was born no earlier than this one. Only then may it be
-// lost: "unless that node is cut off until the value's id has expired".
-func (f *facts) overdue(v batch.Name) bool {
-	forgotten := len(f.log)
-	for forgotten > 0 && f.remembered(uint64(forgotten), len(f.log)) {
-		forgotten--
-	}
-	if forgotten == 0 || !hasBirth(v) {
+// inTouch reports whether the author of a batch has had its turn since it took the values. A value is lost only if "that node
+// is cut off until the value's id has expired". Its headers for the next K epochs may have been made already, and it lists a
+// batch again only when the last header with it is out, up to K epochs later. So K headers in a row are a turn. A node that is
+// cut off gets none, and neither does an id that has too few blocks left for a 202.
+func (f *facts) inTouch(b *bundle) bool {
+	if author := f.w.nodes[b.author]; !b.held || !author.correct() || author.emptied {
 		return false
 	}
-	if ledger.TimeOf(v.Birth()) == 0 {
-		return v.Birth()-batch.FirstHeight < uint64(forgotten)
-	}
-	if old := f.underOldRules(); old > 0 && v.Birth() <= f.log[old-1].time+ledger.MaxSkew {
-		return true // nobody knows what those rules have forgotten
-	}
-	for _, block := range f.log[:forgotten] {
-		for _, other := range block.values {
-			if ledger.TimeOf(other.Birth()) >= v.Birth() {
-				return true
-			}
+	row := 0
+	for h := b.since + 2; h <= uint64(len(f.log)); h++ {
+		if row++; !f.log[h-1].headers.Has(b.author) || f.crowded(int(h), len(b.values)) {
+			row = 0
+		}
+		if row >= f.w.plan.window {
+			return true
 		}
 	}
 	return false
 }
 
+// crowded reports whether a block may have had no room for so many more values, because the log must remember those of
+// the K blocks before a full one that is older than the span. Such a block postpones a batch, and its values can expire
+// meanwhile. No guarantee allows for that, see "Known gap" in README.md.
+func (f *facts) crowded(height, values int) bool {
+	limits := f.w.plan.limits
+	if limits.Values == 0 {
+		return false
+	}
+	settled, age := height, uint64(0)
+	for settled > 1 && (age < cmp.Or(limits.Span, ledger.MemorySpan) || !f.log[settled-1].full) {
+		settled--
+		age += max(f.log[settled].wall, f.log[settled-1].wall+1) - f.log[settled-1].wall
+	}
+	for _, block := range f.log[max(0, settled-f.w.plan.window) : height-1] {
+		values += len(block.values)
+	}
+	for _, digest := range f.log[height-1].batches {
+		values += len(f.w.batches[f.w.numbers[digest]].values)
+	}
+	if f.log[height-1].rules == 1 {
+		values += limits.Values / 2 // carried names
+	}
+	return values > limits.Values
+}
+
+// overdue reports whether a block with these rules may take a value's id for expired. Under rules 2 the log must have
+// forgotten a value that was born no earlier, unless "the old version still remembers or refuses [it] at the upgrade".
+func (f *facts) overdue(v batch.Name, rules bft.Rules) bool {
+	born := v.Birth()
+	if born > 0 && born <= f.oldHorizon() {
+		return true
+	}
+	if rules < 2 || !hasBirth(v) {
+		return false
+	}
+	forgotten := f.forgotten(len(f.log))
+	if born >= batch.FirstHeight {
+		return born-batch.FirstHeight < uint64(forgotten)
+	}
+	return slices.ContainsFunc(f.log[:forgotten], func(block logged) bool {
+		return slices.ContainsFunc(block.values, func(other batch.Name) bool { return other.Birth() >= born && other.Birth() < endOfTimes })
+	})
+}
+
+// oldHorizon returns the latest time that rules 0 and 1 may refuse: that of the first full block at least K after the
+// last forgotten one. It is 0 if they have forgotten none.
+func (f *facts) oldHorizon() uint64 {
+	old := f.underOldRules()
+	forgotten := f.forgotten(old)
+	if forgotten == 0 {
+		return 0
+	}
+	h := forgotten + f.w.plan.window
+	for h < old && !f.log[h-1].full {
+		h++
+	}
+	return f.log[h-1].time + ledger.MaxSkew
+}
+
+// forgotten returns how many blocks a log of this height may have forgotten.
+func (f *facts) forgotten(height int) int {
+	blocks := height
+	for blocks > 0 && f.fits(uint64(blocks), height, !f.tame() || f.w.plan.fast > 0) {
+		blocks--
+	}
+	return blocks
+}
+
 // remembered reports whether a log of this height still remembers the values of a
 // block.
-func (f *facts) remembered(block uint64, height int) bool {
+func (f *facts) remembered(block uint64, height int) bool { return f.fits(block, height, !f.tame()) }
+
+// fits reports whether the memory has room for the blocks from one to a height. fast says that ids may be from fast clocks.
+func (f *facts) fits(block uint64, height int, fast bool) bool {
 	limits := f.w.plan.limits
 	if height-int(block) <= f.w.plan.window {
 		return true
@@ -123,7 +193,7 @@ func (f *facts) remembered(block uint64, height int) bool {
 	for h := int(block); h <= height; h++ {
 		values += len(f.log[h-1].values)
 	}
-	if f.log[block-1].rules == 1 && !f.tame() {
+	if f.log[block-1].rules == 1 && fast {
 		values *= 2 // these rules give up to half of the memory to ids from fast clocks
 	}
 	return limits.Values == 0 || values <= limits.Values
@@ -133,11 +203,7 @@ func (f *facts) remembered(block uint64, height int) bool {
 func (w *world) keptValues() {
 	f := &w.facts
 	for _, v := range w.values {
-		if _, in := f.values[v]; in || !f.owed[v] || f.expired[v] > 0 {
-			continue
-		}
-		// Under rules 0 and 1, what had expired while clocks were wrong may not have expired now.
-		if !f.dropped[v] || !w.expired(v) && !w.plan.ahead && f.tame() {
+		if _, in := f.values[v]; !in && f.owed[v] && f.expired[v] == 0 {
 			w.fail(Liveness, "every value ends in a block", "value %s is in none, and has not expired", short(v))
 		}
 	}

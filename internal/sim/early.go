@@ -48,10 +48,18 @@ func (w *world) refusedEarly(n *node, v batch.Name, submitted uint64) {
 // skippedEarly reports whether the log has a batch, and one of its values was too early for that block.
 func (f *facts) skippedEarly(digest bft.Hash, v batch.Name) bool {
 	h := f.taken[digest]
-	return h > 0 && f.log[h-1].rules >= 2 && ledger.Early(v.Birth(), h-1, f.log[h-1].wall)
+	return h > 0 && f.log[h-1].rules >= 2 && fromTheFuture(v, h-1, f.log[h-1].wall)
+}
+
+// endOfTimes is in the year 2109. Later times in an id are no births.
+const endOfTimes = 1 << 42
+
+// fromTheFuture reports whether a value was born after this height, or after this time by more than clocks may differ.
+func fromTheFuture(v batch.Name, height, now uint64) bool {
+	return v.Birth() > batch.FirstHeight+height || v.Birth() > now+ledger.MaxSkew && v.Birth() < endOfTimes
 }
 
 // hasBirth reports whether rules 2 promise that a value is in the log once, however late it is submitted again.
 func hasBirth(v batch.Name) bool {
-	return v.Birth() > 0 && v.Birth() < 1<<42 || v.Birth() >= batch.FirstHeight
+	return v.Birth() > 0 && v.Birth() < endOfTimes || v.Birth() >= batch.FirstHeight
 }

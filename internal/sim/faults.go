@@ -223,6 +223,7 @@ func (n *node) restore() {
 	n.told, n.compared = 0, 0
 	n.tellTime()
 	for _, number := range n.disk.pending() {
+		n.held(number)
 		b := &n.w.batches[number]
 		n.input(ledger.Hold{Digest: b.digest, Author: n.author(number), Values: b.values})
 	}

@@ -402,8 +402,8 @@ func (p *plan) String() string {
 	for _, x := range p.drifts {
 		memory += fmt.Sprintf(", clocks off by %v", time.Duration(x.by)*time.Millisecond)
 	}
-	return fmt.Sprintf("%d nodes, %d faulty (%s), K=%d%s, %d epochs, adversary %s, %d crashes, %d lost disks, %d link resets",
-		p.quorum.All(), p.liarCount, strings.Join(liars, "; "), p.window, memory, p.epochs, p.adversary, crashed, lost, resets)
+	return fmt.Sprintf("%d nodes, %d faulty (%s), version %d, K=%d%s, %d epochs, adversary %s, %d crashes, %d lost disks, %d link resets",
+		p.quorum.All(), p.liarCount, strings.Join(liars, "; "), p.rules, p.window, memory, p.epochs, p.adversary, crashed, lost, resets)
 }
 
 // dice is the only source of randomness in a run.

@@ -109,8 +109,8 @@ func (o Options) Command() string {
 	return strings.Join(args, " ")
 }
 
-// Rules returns the protocol version under which the run begins. The options must pass [Options.Check].
-func (o Options) Rules() bft.Rules { return draw(o, newDice(o.Seed)).rules }
+// Plan describes what the seed draws, without running it. The options must pass [Options.Check].
+func (o Options) Plan() string { return draw(o, newDice(o.Seed)).String() }
 
 // Named is the name of an option, and what it means.
 type Named struct{ Name, Says string }

@@ -16,6 +16,7 @@ var agreementBugs = []Bug{
 	{
 		Name: "driven-by-one", Says: "a decided node goes on as soon as any node votes in a later round",
 		Patches: patch(settleFile, "m.ahead().Len() < m.cfg.Quorum.Amplify()", "m.ahead().Len() == 0"), Seeds: 20000,
+		Plan: `^[4-7] nodes, [12] faulty.*adversary (split|coin-aware)`,
 	},
 	{
 		Name: "stop-at-decision", Says: "[1] a node stops when it has decided",
@@ -24,6 +25,7 @@ var agreementBugs = []Bug{
 	{
 		Name: "no-last-coin", Says: "a node that was told the decision never asks for the coin of the round that it is in",
 		Patches: patch(settleFile, "if _, single := r.confirmed.Single(); !single || m.decided == None {", "if m.decided == None {"), Seeds: 5000,
+		Plan: `^[4-7] nodes, [12] faulty.*adversary (split|coin-aware)`,
 	},
 	{
 		Name: "conf-carries-bin", Says: "[2] CONF carries bin instead of what AUX said",
@@ -86,6 +88,7 @@ var agreementBugs = []Bug{
 		Patches: patch(settleFile, "		if r.confirmed = r.conf.quorum(m.cfg.Quorum, r.bin); r.confirmed == None {\n			return false\n		}\n",
 			"		v := r.conf.quorum(m.cfg.Quorum, r.bin)\n		if v == None {\n			return false\n		}\n		if _, known := m.coin(m.current).Value(); known {\n			r.confirmed = v\n		}\n"),
 		Seeds: 20000,
+		Plan:  `^[4-7] nodes, [12] faulty.*adversary (split|coin-aware)`,
 	},
 }
 

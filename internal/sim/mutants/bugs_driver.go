@@ -24,6 +24,7 @@ var driverBugs = []Bug{
 	{
 		Name: "blocks-first", Says: "a block is on disk before the votes of this node that have decided it",
 		Patches: patch("internal/replica/replica.go", "After: len(r.synced.journal)", "After: 0"), Seeds: 20000,
+		Plan: `^4 nodes, 1 faulty.*two-faced.*adversary (split|coin-aware), 1\d crashes`,
 	},
 	{
 		Name: "deaf-replay", Says: "a restart makes all calls of the journal before the node hears what it said to itself",
@@ -48,7 +49,8 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "long-memory", Says: "each epoch that was open in a partition counts when the node estimates how long epochs take",
-		Patches: patch("internal/replica/pacer.go", "if now.Add(-sample).Before(m.ended) {", "if false {"), Adversary: "outage",
+		Patches: patch("internal/replica/pacer.go", "if now.Add(-sample).Before(m.ended) {", "if false {"),
+		Plan:    `adversary outage`,
 	},
 	{
 		Name: "no-timeout", Says: "a proposer that has died is waited for until it is back",
@@ -97,14 +99,17 @@ var driverBugs = []Bug{
 	{
 		Name: "torn-store", Says: "a store that has lost its newest records, though they were synced, does not notice",
 		Patches: patch("internal/sim/loss.go", "past.Met = n.disk.past.Met", "past = n.disk.past"),
+		Plan:    `^[45] nodes.* [12] lost disks`,
 	},
 	{
 		Name: "short-silence", Says: "a node that has lost its disk does not vote for K epochs instead of 2K",
 		Patches: patch(pastFile, "+ 2*r.window", "+ r.window"),
+		Plan:    `^[45] nodes.* [12] lost disks`,
 	},
 	{
 		Name: "one-answer", Says: "a node that has lost its disk believes the first peer that says how far it is",
 		Patches: patch(pastFile, "s.came.Len() >= r.quorum.Wait()-1", "s.came.Len() >= 1"), Seeds: 20000,
+		Plan: `^[45] nodes.* [12] lost disks`,
 	},
 	{
 		Name: "endless-silence", Says: "a node that has lost its disk believes how far peers say they are, without proof",
@@ -113,6 +118,7 @@ var driverBugs = []Bug{
 	{
 		Name: "believes-its-home", Says: "a node whose home is from before its first start believes one peer that it is new",
 		Patches: patch(pastFile, "s.unheard.Len() >= r.quorum.Amplify()", "s.unheard.Len() >= 1"), Seeds: 20000,
+		Plan: `^[45] nodes.* [12] lost disks`,
 	},
 	{
 		Name: "silenced", Says: "a new node believes one peer that it is not new",
@@ -132,6 +138,7 @@ var driverBugs = []Bug{
 	{
 		Name: "votes-again", Says: "a node that has lost its disk takes part in one-shot decisions again",
 		Patches: patch(pastFile, "_ = r.Decide(now, decision.Mute{})", "_ = decision.Mute{}"),
+		Plan:    `^[45] nodes.* [12] lost disks`,
 	},
 	{
 		Name: "unwritten-vote", Says: "a node's own vote in a one-shot decision is not in the journal",

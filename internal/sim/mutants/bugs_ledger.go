@@ -44,12 +44,17 @@ var ledgerBugs = []Bug{
 		Patches: patch(proposalFile, "!orphan || m.orphaned(b)", "!orphan || false"),
 	},
 	{
+		Name: "listed-late", Says: "a node lists its own batches 16 blocks late, when their values may have expired",
+		Patches: patch(proposalFile, "!orphan || m.orphaned(b)", "!orphan && m.height >= b.since+16 || orphan && m.orphaned(b)"),
+	},
+	{
 		Name: "half-a-set", Says: "the journal keeps only the first vote of a set",
 		Patches: patch("ledger/epoch.go", "	if !step.Stale && !own {\n", "	if e.Set = e.Set[:min(1, len(e.Set))]; !step.Stale && !own {\n"),
 	},
 	{
 		Name: "sorted-journal", Says: "the journal loses the order of the votes in a set", Seeds: 5000,
 		Patches: patch("ledger/epoch.go", "	if !step.Stale && !own {\n", "	if e.Set = slices.SortedFunc(slices.Values(e.Set), func(a, b acs.Msg) int { return b.Compare(a) }); !step.Stale && !own {\n"),
+		Plan:    `^[4-7] nodes.* 1\d crashes`,
 	},
 	{
 		Name: "two-proposals", Says: "a replay forgets that the node has proposed",
@@ -58,6 +63,7 @@ var ledgerBugs = []Bug{
 	{
 		Name: "restart-forgets-more", Says: "a restart counts carried names against the limit of values too early",
 		Patches: patch(memoryFile, "limit := m.limits.Values + m.again", "limit := m.limits.Values"), Seeds: 5000,
+		Plan: `^4 nodes.*version 1, K=\d and a memory.* 1\d crashes`,
 	},
 	{
 		Name: "uncovered-ignored", Says: "an epoch is opened only for a node's own batches",
@@ -74,6 +80,7 @@ var ledgerBugs = []Bug{
 	{
 		Name: "endless-absences", Says: "absences count forever, so that a restart cannot know them",
 		Patches: patch("ledger/state.go", "min(s.absences[id]+1, maxAbsences)", "s.absences[id] + 1"), Seeds: 20000,
+		Plan: `^4 nodes.* \d\d\d? epochs.* [1-9]\d* crashes`,
 	},
 	{
 		Name: "no-expiry", Says: "values that the log may have forgotten are taken again",
@@ -93,10 +100,12 @@ var ledgerBugs = []Bug{
 			{memoryFile, "		*oldest = taken{}\n", "		own := oldest.wall\n		*oldest = taken{}\n"},
 			{memoryFile, "m.afterForgotten().wall + m.limits.Skew", "own + m.limits.Skew"},
 		}, Seeds: 20000,
+		Plan: `^4 nodes.*version 0, K=[2-4] and a memory`,
 	},
 	{
 		Name: "early-values", Says: "a value that seems to be born later than its block is forgotten before its time has come",
 		Patches: patch(memoryFile, "			m.carry(t.values)\n", "			_ = t\n"),
+		Plan:    `version 1.* a memory`,
 	},
 	{
 		Name: "time-ahead", Says: "after clocks were ahead, new values are refused until the others get there",

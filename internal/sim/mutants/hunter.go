@@ -135,8 +135,7 @@ func switched(root string, bugs []Bug) (map[string]string, error) {
 // Hunt runs so many seeds of a bug's plan, or until one fails. The bug is planted if the hunter has one of that name.
 func (h Hunter) Hunt(ctx context.Context, b Bug, first uint64, seeds int) (found.Found, error) {
 	var f found.Found
-	hunt := exec.CommandContext(ctx, h.binary, "-seed", strconv.FormatUint(first, 10), "-seeds", strconv.Itoa(seeds), "-eras", strconv.Itoa(b.Eras),
-		"-nodes", strconv.Itoa(b.Nodes), "-adversary", b.Adversary, "-old="+strconv.FormatBool(b.Old))
+	hunt := exec.CommandContext(ctx, h.binary, "-seed", strconv.FormatUint(first, 10), "-seeds", strconv.Itoa(seeds), "-eras", strconv.Itoa(b.Eras), "-plan", b.Plan)
 	number := 1 + slices.IndexFunc(h.bugs, func(has Bug) bool { return has.Name == b.Name })
 	hunt.Env = append(os.Environ(), "PLANTED_BUG="+strconv.Itoa(number))
 	var stderr bytes.Buffer

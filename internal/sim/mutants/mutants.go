@@ -27,12 +27,9 @@ type Bug struct {
 	Says    string // what is wrong, for the reader of the table
 	Patches []Patch
 	Seeds   int // number of seeds within which the simulator must find it
-
-	// These direct the search. The seed draws what is zero.
-	Eras      int
-	Nodes     int
-	Adversary string
-	Old       bool // only runs that begin under an earlier protocol version
+	Eras    int // how many eras a run has; 0: one in most seeds
+	// Plan directs the search: it runs only the seeds whose plan matches this regular expression. A failure prints its plan.
+	Plan string
 }
 
 // usualSeeds are enough for most bugs.

@@ -3,14 +3,14 @@
 package main
 
 import (
-	"cmp"
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
+	"regexp"
 	"runtime/debug"
 
-	"abad/bft"
 	"abad/internal/sim"
 	"abad/internal/sim/mutants/found"
 )
@@ -20,27 +20,28 @@ func main() {
 	flag.Uint64Var(&o.Seed, "seed", 0, "the first seed")
 	flag.IntVar(&o.Eras, "eras", 0, "the number of eras in a run")
 	seeds := flag.Int("seeds", 1000, "the most seeds to run")
-	nodes := flag.Int("nodes", 0, "the size of the cluster")
-	adversary := flag.String("adversary", "", "the scheduler")
-	old := flag.Bool("old", false, "leave out the seeds that begin under the newest protocol version")
+	plan := flag.String("plan", "", "run only the seeds whose plan matches this regular expression")
 	flag.Parse()
-	o.Nodes, o.Adversary = cmp.Or(*nodes, o.Nodes), cmp.Or(*adversary, o.Adversary)
 	debug.SetGCPercent(400) // seeds are short and leave mostly garbage
-	if err := hunt(o, *seeds, *old); err != nil {
+	if err := hunt(o, *seeds, *plan); err != nil {
 		fmt.Fprintln(os.Stderr, "hunt: error:", err)
 		os.Exit(1)
 	}
 }
 
+// rarestPlan is N if a plan has to match one seed in N. So the search ends if none does.
+const rarestPlan = 1000
+
 // hunt prints what it found as JSON.
-func hunt(o sim.Options, seeds int, old bool) error {
-	if err := o.Check(); err != nil {
+func hunt(o sim.Options, seeds int, plan string) error {
+	wanted, err := regexp.Compile(plan)
+	if err = errors.Join(err, o.Check()); err != nil {
 		return err
 	}
 	var runner sim.Runner
 	var f found.Found
-	for ; f.Seeds < seeds && f.Failure == nil; o.Seed++ {
-		if old && o.Rules() == bft.NewestRules {
+	for end := o.Seed + rarestPlan*uint64(seeds); f.Seeds < seeds && f.Failure == nil && o.Seed < end; o.Seed++ {
+		if !wanted.MatchString(o.Plan()) {
 			continue
 		}
 		r, err := runner.Run(o)
