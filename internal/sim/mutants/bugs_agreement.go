@@ -49,6 +49,7 @@ var agreementBugs = []Bug{
 	{
 		Name: "unanimity-n-f", Says: "[5] unanimity at n-f first votes instead of n",
 		Patches: patch(settleFile, "m.first[bit(v)].Len() < m.cfg.Quorum.All()", "m.first[bit(v)].Len() < m.cfg.Quorum.Wait()"),
+		Plan:    `^4 nodes, 1 faulty.*adversary (split|coin-aware)`,
 	},
 	{
 		Name: "unanimity-any", Says: "[5] unanimity counts votes that were not their sender's first",

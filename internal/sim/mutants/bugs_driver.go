@@ -114,6 +114,7 @@ var driverBugs = []Bug{
 	{
 		Name: "endless-silence", Says: "a node that has lost its disk believes how far peers say they are, without proof",
 		Patches: patch(pastFile, " || a.Height > a.Proved+ledger.MaxUncertified", ""),
+		Plan:    `^7 nodes, 1 faulty.* [12] lost disks`,
 	},
 	{
 		Name: "believes-its-home", Says: "a node whose home is from before its first start believes one peer that it is new",

@@ -19,8 +19,8 @@ var eraBugs = []Bug{
 		Patches: patch("ledger/journal.go", "	m.extend(block)\n	ep.cert", "	m.advance(block, m.cfg.Quorum)\n	ep.cert"),
 	},
 	{
-		Name: "end-missed", Says: "a node that restarts between the last block of its era and the certificate does not sign that block again", Eras: 3,
-		Patches: patch("internal/replica/replica.go", "height > max(r.log.CertifiedHeight(), r.begin) {", "height > max(r.log.CertifiedHeight(), r.begin) && !r.log.Done() {"),
+		Name: "end-presumed", Says: "a node that restarts between the last block of its era and the certificate takes the block for certified", Eras: 3,
+		Patches: patch(driverFile, "h <= s.Certified", "h <= s.Certified || block.Header.Last"),
 	},
 	{
 		Name: "lost-beacons", Says: "a node deletes its share of the old key before the applications have the randomness of all blocks", Eras: 3,
@@ -49,6 +49,7 @@ var eraBugs = []Bug{
 	{
 		Name: "gone-too-soon", Says: "a member that leaves goes as soon as it has the last certificate", Eras: 3,
 		Patches: patch(endFile, "gone >= q.Amplify()", "true"),
+		Plan:    `^4 nodes, 1 faulty`,
 	},
 	{
 		Name: "end-moves", Says: "an era that has an end gets another one", Eras: 3,

@@ -89,6 +89,7 @@ var ledgerBugs = []Bug{
 	{
 		Name: "horizon-follows-clocks", Says: "under protocol version 2 the horizon goes back with the clocks, which one faulty node and a stall can set back",
 		Patches: patch(memoryFile, "		m.horizon = max(m.horizon, b.Horizon)\n", "		m.horizon = max(m.horizon, b.Horizon)\n		m.limitHorizon(b.Wall())\n"), Seeds: 20000,
+		Plan: `^4 nodes, 1 faulty.*clock.*version 2, K=\d and a memory`,
 	},
 	{
 		Name: "horizon-too-far", Says: "under protocol version 2 times expire that are later than every forgotten value",
