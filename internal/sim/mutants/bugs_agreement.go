@@ -16,7 +16,7 @@ var agreementBugs = []Bug{
 	{
 		Name: "driven-by-one", Says: "a decided node goes on as soon as any node votes in a later round",
 		Patches: patch(settleFile, "m.ahead().Len() < m.cfg.Quorum.Amplify()", "m.ahead().Len() == 0"), Seeds: 20000,
-		Plan: `^[4-7] nodes, [12] faulty.*adversary (split|coin-aware)`,
+		Plan: `^7 nodes, 2 faulty.*(random|far|decide)`,
 	},
 	{
 		Name: "stop-at-decision", Says: "[1] a node stops when it has decided",

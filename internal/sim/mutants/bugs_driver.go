@@ -109,7 +109,7 @@ var driverBugs = []Bug{
 	{
 		Name: "one-answer", Says: "a node that has lost its disk believes the first peer that says how far it is",
 		Patches: patch(pastFile, "s.came.Len() >= r.quorum.Wait()-1", "s.came.Len() >= 1"), Seeds: 20000,
-		Plan: `^[45] nodes.* [12] lost disks`,
+		Plan: `^4 nodes.*K=[12][ ,].* [12] lost disks`,
 	},
 	{
 		Name: "endless-silence", Says: "a node that has lost its disk believes how far peers say they are, without proof",
