@@ -88,7 +88,7 @@ var house = []room{
 	// What looks at a cluster.
 	{"survey", "text bft api client"},
 	{"top", "api survey"},
-	{"doctor", "text system release access bft net api client home"},
+	{"doctor", "text system badgerdir release access bft net api client home"},
 
 	// Applications.
 	{"liar", ""}, // abad play lets people make a host lie

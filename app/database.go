@@ -141,6 +141,9 @@ func (d *database) open(log badgerLog) (err error) {
 		d.records, err = openBadger("", log)
 		return err
 	}
+	if err := checkInodes(d.dir); errors.Is(err, ErrFull) { // badger begins to merge at once
+		return err
+	}
 	if err := prepare(d.dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}

@@ -11,6 +11,7 @@ import (
 
 	"abad/api"
 	"abad/client"
+	"abad/internal/badgerdir"
 	"abad/internal/pace"
 	"abad/internal/system"
 )
@@ -203,10 +204,10 @@ var minFree uint64 = 64 << 20
 // freeSpace is changed by tests.
 var freeSpace = system.FreeSpace
 
-// ErrFull means that the disk is nearly full.
-var ErrFull = errors.New("the disk is nearly full; nothing is lost: start the host when there is free space")
+// ErrFull means that the disk is nearly out of bytes or inodes.
+var ErrFull = errors.New("the disk is nearly full: start the host when there is free space")
 
-// checkFreeSpace looks whether there is room for so many bytes, and minFree besides.
+// checkFreeSpace looks whether there is room for so many bytes, and minFree besides, and whether there are enough inodes.
 func checkFreeSpace(dir string, more uint64) error {
 	if dir == "" {
 		return nil
@@ -214,6 +215,17 @@ func checkFreeSpace(dir string, more uint64) error {
 	free, err := freeSpace(dir)
 	if err == nil && (free < minFree || free-minFree < more) {
 		err = fmt.Errorf("%w: %s has %d MiB, and needs %d", ErrFull, dir, free>>20, minFree>>20+more>>20)
+	}
+	if err != nil {
+		return err
+	}
+	return checkInodes(dir)
+}
+
+func checkInodes(dir string) error {
+	free, err := system.FreeInodes(dir)
+	if err == nil && free < badgerdir.MinInodes {
+		err = fmt.Errorf("%w: %s has %d free inodes, and needs %d", ErrFull, dir, free, badgerdir.MinInodes)
 	}
 	return err
 }

@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -49,7 +50,7 @@ func inspect(dir string, o Options) (m mark, err error) {
 		return m, err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	if err := checkFreeSpace(dir, o.leastFree(), size{}); err != nil {
+	if err := cmp.Or(system.CheckInodes(dir, openInodes), checkFreeSpace(dir, o.leastFree(), size{})); err != nil {
 		return m, err
 	}
 	making, err := beginMaking(dir)

@@ -36,6 +36,10 @@
 // Badger writes through memory maps, where a full disk kills the process instead of
 // returning an error. So the store fails while there is still free space.
 //
+// If a merge cannot create, map or sync a table, badger reports nothing and deletes the
+// tables that it was merging. So the store also fails while there are still free inodes.
+// That does not help if another program takes them all during a merge, or after an I/O error.
+//
 // # Damage
 //
 // Each record has a checksum (checksum.go). A block, a certificate, a batch or a list of names that is damaged or missing is an

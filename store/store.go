@@ -323,7 +323,7 @@ func (s *Store) Guard(run func() error) error {
 
 // Close waits for running calls and closes the store. Later calls return [ErrClosed]. If the
 // store has failed, and cannot be closed for that reason, Close returns the reason. Then only
-// the end of the process unlocks the directory. Nothing is lost.
+// the end of the process unlocks the directory, which is then as after a crash.
 func (s *Store) Close() error { return s.Guard(s.close) }
 
 func (s *Store) close() error {
@@ -353,7 +353,7 @@ func (s *Store) shut(version uint64) error {
 		return err // badger would write into what is there now, which can be another store
 	}
 	if err := checkFreeSpace(s.dir, s.options.leastFree(), size{}); errors.Is(err, syscall.ENOSPC) {
-		return err // badger would write tables through memory maps, and kill the process
+		return err // badger would write tables through memory maps, and kill the process, or lose tables in a merge
 	}
 	if err := (mark{Version: version}).write(s.dir); err != nil {
 		// Badger must keep its logs in this case. Without the mark, missing logs would

@@ -153,6 +153,8 @@ type Usage struct {
 	// Free is the free space of the file system; 0 if it is not known. If it is less
 	// than MinFree, the store fails.
 	Free, MinFree uint64
+	// FreeInodes is the number of free inodes of the file system; 0 if it is not known.
+	FreeInodes uint64
 }
 
 // Total returns the size of all files together.
@@ -194,6 +196,12 @@ func (s *Store) Usage() (Usage, error) {
 	}
 	if free != math.MaxUint64 {
 		u.Free = free
+	}
+	if free, err = system.FreeInodes(s.dir); err != nil {
+		return u, fmt.Errorf("free inodes: %w", err)
+	}
+	if free != math.MaxUint64 {
+		u.FreeInodes = free
 	}
 	return u, nil
 }

@@ -72,7 +72,7 @@ func run(args []string) int {
 	case err == nil:
 		return 0
 	case errors.Is(err, pace.ErrStuck):
-		err = hintf(fmt.Errorf("the command was still running %v after the request to stop, and was aborted", stopLimit), "if this was a node, its disk may be unresponsive: check dmesg. No data is lost")
+		err = hintf(fmt.Errorf("the command was still running %v after the request to stop, and was aborted", stopLimit), "if this was a node, its disk may be unresponsive: check dmesg")
 	case ctx.Err() != nil && errors.Is(err, context.Canceled):
 		err = interrupted(err)
 	}

@@ -118,7 +118,7 @@ func wayOut(err error) string {
 	case errors.Is(err, syscall.EROFS):
 		return "remount the file system read-write; if the kernel made it read-only, dmesg shows why. Nothing has to be deleted"
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
-		return "free some disk space, and try again. No data is lost. If df shows free space, check for exhausted inodes with df -i"
+		return "free some disk space, and try again. If df shows free space, check for exhausted inodes with df -i"
 	case errors.Is(err, syscall.EMFILE), errors.Is(err, syscall.ENFILE):
 		return "allow more open files (ulimit -n, or LimitNOFILE= of the service)"
 	case errors.Is(err, syscall.ENOMEM):

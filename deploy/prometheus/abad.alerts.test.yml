@@ -831,6 +831,28 @@ tests:
               summary: "the disk of a:1 is nearly full"
               description: "Free space is 384MiB. At 256 MiB, a node stops voting and a follower stops copying."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abaddiskfull
+  # The file system of b:1 counts no inodes.
+  - interval: 1m
+    input_series:
+      - series: 'abad_store_free_inodes{job="abad",instance="a:1"}'
+        values: '1024x5 1023x10'
+      - series: 'abad_store_free_inodes{job="abad",instance="b:1"}'
+        values: '0x20'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: AbadInodesLow
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: AbadInodesLow
+        exp_alerts:
+          - exp_labels:
+              severity: "critical"
+              job: "abad"
+              instance: "a:1"
+            exp_annotations:
+              summary: "the disk of a:1 is nearly out of inodes"
+              description: "1023 inodes are free. Below 512, a node stops voting and a follower stops copying."
+              runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadinodeslow
   - interval: 1m
     input_series:
       - series: 'abad_halted{job="abad",instance="a:1",cause="disk_full"}'

@@ -271,6 +271,15 @@ groups:
           summary: "the disk of {{ $labels.instance }} is nearly full"
           description: "Free space is {{ $value | humanize1024 }}B. At 256 MiB, a node stops voting and a follower stops copying."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abaddiskfull'
+      - alert: AbadInodesLow
+        expr: abad_store_free_inodes > 0 and abad_store_free_inodes < 1024
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "the disk of {{ $labels.instance }} is nearly out of inodes"
+          description: "{{ $value }} inodes are free. Below 512, a node stops voting and a follower stops copying."
+          runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadinodeslow'
       # A node's first hours do not predict its long-term disk usage.
       - alert: AbadDiskFills
         expr: |

@@ -1,4 +1,4 @@
-// Package badgerdir prepares a directory of badger that a crash has left.
+// Package badgerdir prepares a directory of badger that a crash has left, and says how many inodes badger needs.
 package badgerdir
 
 import (

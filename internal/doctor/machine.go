@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"abad/internal/badgerdir"
 	"abad/internal/system"
 	"abad/net"
 )
@@ -25,6 +26,8 @@ const (
 	// act.
 	leastFree  = 256 << 20
 	littleFree = 4 << 30
+	// fewInodes is where the alert AbadInodesLow fires.
+	fewInodes = 2 * badgerdir.MinInodes
 )
 
 // clock shows the time. A running node compares its clock with the time of the log.
@@ -65,7 +68,7 @@ func (e *examination) descriptors() {
 	}
 }
 
-// disk measures the time of a sync and the free space.
+// disk measures the time of a sync, the free space and the free inodes.
 func (e *examination) disk() {
 	dir := e.Dir
 	if e.home != nil {
@@ -92,6 +95,14 @@ func (e *examination) disk() {
 		e.warn("disk", "free up disk space, or set retain in config.toml", "%d MiB are free", free>>20)
 	case free < math.MaxUint64:
 		e.ok("disk", "%d GiB are free", free>>30)
+	}
+	const do = "delete other files from this file system, or enlarge it"
+	switch inodes, err := system.FreeInodes(dir); {
+	case err != nil: // reported with the free space
+	case inodes < badgerdir.MinInodes:
+		e.fail("disk", do, "%d inodes are free: the node does not vote below %d", inodes, badgerdir.MinInodes)
+	case inodes < fewInodes:
+		e.warn("disk", do, "%d inodes are free", inodes)
 	}
 }
 

@@ -94,4 +94,4 @@ func (f *Follower) awaitRoom(ctx context.Context) error {
 	return nil
 }
 
-const fullText = "the disk is full. The follower serves what it has, and resumes automatically when there is free space"
+const fullText = "the disk is full or low on inodes. The follower serves what it has, and resumes automatically when there is free space"

@@ -49,7 +49,7 @@ func reopening(ctx context.Context, o Options, settings func() (home.Config, err
 			if !told {
 				log.Error("the disk is too full to open the store; waiting for free space", "err", why)
 			}
-			p := &progress{what: "the disk of this node is full", hint: "it resumes automatically when there is free space", full: true}
+			p := &progress{what: "the disk of this node is full or low on inodes", hint: "it resumes automatically when there is free space", full: true}
 			if stop, err = p.serve(conf.API, o); err != nil {
 				return err
 			}

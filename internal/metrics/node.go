@@ -129,6 +129,8 @@ var (
 	storeSize = gauge("store_size_bytes", "Disk space used by the store in bytes, by part: tree (journal, blocks and block certificates), values (batches), recent (redo log, memtables and their write-ahead logs) or other.", "part")
 	storeFree = gauge("store_free_bytes", "Free space on the store's file system in bytes; 0 if the operating system does not report it.")
 	storeMin  = gauge("store_min_free_bytes", "Minimum free disk space in bytes. Below it, the node refuses values and stops voting.")
+
+	storeInodes = gauge("store_free_inodes", "Free inodes on the store's file system; 0 if it does not count them. Below 512, the node refuses values and stops voting.")
 )
 
 func (s scrape) disk(u store.Usage) {
@@ -138,4 +140,5 @@ func (s scrape) disk(u store.Usage) {
 	s.put(storeSize, float64(u.Other), "other")
 	s.putCount(storeFree, u.Free)
 	s.putCount(storeMin, u.MinFree)
+	s.putCount(storeInodes, u.FreeInodes)
 }

@@ -173,7 +173,7 @@ func haltOf(why error) api.Halt {
 
 // haltTexts say what a halt means, and what ends it.
 var haltTexts = map[api.Halt]string{
-	api.HaltDiskFull: "the disk is full. The node serves reads, and resumes automatically when there is free space",
+	api.HaltDiskFull: "the disk is full or low on inodes. The node serves reads, and resumes automatically when there is free space",
 	api.HaltTwoLogs:  "fork detected: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook",
 	api.HaltCorrupt:  "records that it needs are corrupt. It resumes automatically once peers have supplied intact copies",
 }

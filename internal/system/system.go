@@ -31,6 +31,15 @@ func FreeSpace(dir string) (uint64, error) {
 
 func freeSpace(s *unix.Statfs_t) uint64 { return s.Bavail * blockSize(s) }
 
+// FreeInodes returns how many more files the file system of dir can have, or [math.MaxUint64] if it counts none, like btrfs.
+func FreeInodes(dir string) (uint64, error) {
+	var s unix.Statfs_t
+	if err := unix.Statfs(dir, &s); err != nil || s.Files == 0 {
+		return math.MaxUint64, err
+	}
+	return s.Ffree, nil
+}
+
 // TryLock keeps a directory for this process, until it ends at the latest. If another has it, the error is an [ErrLocked].
 func TryLock(dir string) (unlock func() error, err error) {
 	f, err := os.Open(dir)

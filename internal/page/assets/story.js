@@ -86,5 +86,5 @@ function committed({ epoch, block }) {
 // waiting tells of an epoch that hangs.
 export function waiting({ epoch, thresholds }) {
   return [`Block ${count(epoch.epoch)} is waiting for more votes`,
-    `It needs ${thresholds.wait} of ${epoch.slots.length} nodes, and continues automatically as soon as they respond. Nothing is lost.`];
+    `It needs ${thresholds.wait} of ${epoch.slots.length} nodes, and continues automatically as soon as they respond.`];
 }
