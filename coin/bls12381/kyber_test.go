@@ -33,6 +33,7 @@ func drawScalar(t *rapid.T, name string) kyber.Scalar {
 // The laws of a field and of its modules, also where the result is written over
 // an operand, and no operation touches an operand that it is not called on.
 func TestLaws(t *testing.T) {
+	tier.Slow(t)
 	for _, g := range groups {
 		t.Run(g.String(), func(t *testing.T) {
 			rapid.Check(t, func(t *rapid.T) {

@@ -93,6 +93,7 @@ func TestSilence(t *testing.T) {
 }
 
 func TestShowdown(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, test := range []struct {
 		name, want string

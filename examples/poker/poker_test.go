@@ -15,6 +15,7 @@ import (
 
 // The hosts show the cards that were dealt, each street only when its bets are in, and the best hand gets the pot.
 func TestAHand(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for _, players := range []string{"a b", "a b c", "a b c d e f g h i"} {
 		c := newClub(t, players)
@@ -115,6 +116,7 @@ func TestSplitPot(t *testing.T) {
 }
 
 func TestSeats(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newClub(t, "ann bob:30 cid")
 	c.refused("ann", command{Do: "sit"}, "already")
@@ -132,6 +134,7 @@ func TestSeats(t *testing.T) {
 }
 
 func TestThreeBecomeTwo(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	for leaver, big := range map[string]string{"ann": "cid", "bob": "cid", "cid": "ann"} {
 		c := newClub(t, "ann bob cid")

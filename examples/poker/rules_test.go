@@ -13,6 +13,7 @@ import (
 	"abad/app"
 	"abad/app/apptest"
 	"abad/coin"
+	"abad/internal/tier"
 )
 
 // The file has what a club did with the code of release 34f4a9c, and the state after each step. Its hands are void for a bad envelope, a
@@ -80,6 +81,7 @@ func TestATableGetsNewRules(t *testing.T) {
 
 // The blocks that a reopened log has dropped may have shown the cards, and have certificates for the names of later hands.
 func TestReopenedLog(t *testing.T) {
+	tier.Slow(t)
 	t.Parallel()
 	c := newClub(t, "ann bob")
 	c.bets("bob:90")
