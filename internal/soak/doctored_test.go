@@ -3,6 +3,8 @@ package soak
 import (
 	"errors"
 	"net/http"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -66,9 +68,127 @@ func TestDoctoredHistories(t *testing.T) {
 			h.entry("node 3", e)
 		}
 		h.conclude(final)
-		found := slices.ContainsFunc(h.violations, func(v string) bool { return strings.HasPrefix(v, c.broken+":") })
-		if c.broken == "" && len(h.violations) > 0 || c.broken != "" && !found {
-			t.Errorf("%s: %q, want %q", name, h.violations, c.broken)
+		wantViolation(t, name, h, c.broken)
+	}
+}
+
+// wantViolation fails unless a history breaks this promise, or none if that is "".
+func wantViolation(t *testing.T, name string, h *history, broken string) {
+	t.Helper()
+	found := slices.ContainsFunc(h.violations, func(v string) bool { return strings.HasPrefix(v, broken+":") })
+	if broken == "" && len(h.violations) > 0 || broken != "" && !found {
+		t.Errorf("%s: %q, want %q", name, h.violations, broken)
+	}
+}
+
+func TestDoctoredAcceptances(t *testing.T) {
+	for name, c := range map[string]struct {
+		broken                             string
+		logged, probed, expired, lostStore bool
+	}{
+		"it is in the log":                         {logged: true, probed: true},
+		"its node is cut off until it has expired": {expired: true},
+		"its node loses the store":                 {probed: true, lostStore: true},
+		"it vanishes":                              {broken: "liveness"},
+		"it expires at a node that is in touch":    {broken: "liveness", probed: true, expired: true},
+	} {
+		h := newHistory()
+		a := &acceptance{value: h.newValue(nil), by: &target{store: "first"}, store: "first", probes: []*value{h.newValue(nil)}, expired: c.expired}
+		if h.accepted = append(h.accepted, a); c.lostStore {
+			a.by.store = "second"
 		}
+		var final []client.Entry
+		for v, logged := range map[*value]bool{a.value: c.logged, a.probes[0]: c.probed} {
+			if v.possible = true; logged {
+				final = append(final, client.Entry{Block: 1, Index: uint64(len(final)), Value: v.text})
+				h.entry("node 3", final[len(final)-1])
+			}
+		}
+		h.conclude(final)
+		wantViolation(t, name, h, c.broken)
+	}
+}
+
+func TestDoctoredVotes(t *testing.T) {
+	q, node := voteOn(1), request{by: "node 0", store: "first"}
+	vote := func(h *history, r request, told, cast, beforeUpgrade bool) {
+		h.voted(r, q, told, api.Decision{Vote: &cast}, beforeUpgrade)
+	}
+	// Each case follows an offer of yes.
+	for name, c := range map[string]struct {
+		broken string
+		goOn   func(h *history)
+	}{
+		"a vote is repeated":             {"", func(h *history) { vote(h, node, true, true, true); vote(h, node, true, true, false) }},
+		"a later vote ends with its era": {"", func(h *history) { vote(h, node, true, true, false); vote(h, node, false, false, false) }},
+		"a vote is lost with the store": {"", func(h *history) {
+			vote(h, node, true, true, true)
+			vote(h, request{by: "node 0", store: "second"}, false, false, false)
+		}},
+		"a vote is turned around":          {"final votes", func(h *history) { vote(h, node, false, true, false) }},
+		"another vote after the upgrade":   {"final votes", func(h *history) { vote(h, node, true, true, true); vote(h, node, false, false, false) }},
+		"a status with another vote":       {"final votes", func(h *history) { vote(h, node, true, true, true); h.ballot(node, q, false, false) }},
+		"an outcome that was offered":      {"", func(h *history) { h.outcome("node 0", q, "true") }},
+		"an outcome that nobody voted for": {"validity", func(h *history) { h.outcome("node 0", q, "false") }},
+		"two outcomes": {"one outcome", func(h *history) {
+			h.offers[offer{q, "false"}]++
+			h.outcome("node 0", q, "true")
+			h.outcome("node 1", q, "false")
+		}},
+	} {
+		h := newHistory()
+		h.offers[offer{q, "true"}]++
+		c.goOn(h)
+		wantViolation(t, name, h, c.broken)
+	}
+}
+
+// withLog returns a process that has written something.
+func withLog(t *testing.T, log string) *process {
+	p := &process{daemon: &daemon{log: filepath.Join(t.TempDir(), "log")}, target: &target{}, role: fragile}
+	if err := os.WriteFile(p.log, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+func TestDoctoredExits(t *testing.T) {
+	stack := func(creator string) string {
+		return "\ngoroutine 7 [running]:\ngithub.com/dgraph-io/badger/v4/table.(*blockIterator).setIdx()\n\titerator.go:86\ncreated by " + creator + " in goroutine 1\n\tfile.go:1\n"
+	}
+	merge, own := stack("github.com/dgraph-io/badger/v4.(*levelsController).compactBuildTables"), stack("abad/internal/node.(*Node).Run")
+	for name, c := range map[string]struct {
+		broken, log string
+		damaged     bool
+	}{
+		"badger merges a damaged table":  {"", "panic: ==== Recovered====\n\nTable ID: 3\n" + merge, true},
+		"badger panics without damage":   {"limits", "panic: index\n" + merge, false},
+		"the node panics":                {"limits", "panic: index\n" + own, true},
+		"the node panics during a merge": {"limits", "panic: index\n" + own + merge, true},
+		"a fatal error in a merge":       {"limits", "fatal error: fault\n" + merge, true},
+		"the node gives up":              {"recovery", "abad: error: the store is damaged\n", true},
+	} {
+		trial, p := &trial{h: newHistory()}, withLog(t, c.log)
+		p.damaged = c.damaged
+		trial.ended(p, errors.New("exit status 2"))
+		wantViolation(t, name, trial.h, c.broken)
+	}
+}
+
+func TestDoctoredContradictions(t *testing.T) {
+	for name, c := range map[string]struct {
+		broken              string
+		rolledBack, wasAway bool
+	}{
+		"a rollback while the witness is away": {"", true, true},
+		"a rollback before its eyes":           {"recovery", true, false},
+		"no rollback since all were back":      {"recovery", false, true},
+	} {
+		blamed, witness := withLog(t, ""), withLog(t, "WARN peer misbehaves peer=0\n")
+		blamed.rolledBack, witness.wasAway = c.rolledBack, c.wasAway
+		both := []*process{blamed, witness}
+		trial := &trial{h: newHistory(), processes: both, members: both}
+		trial.checkLogs()
+		wantViolation(t, name, trial.h, c.broken)
 	}
 }

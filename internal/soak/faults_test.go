@@ -101,8 +101,10 @@ func (f *trouble) stopInOrder(list []*process) {
 		}
 		p.cmd.Process.Signal(syscall.SIGTERM)
 		select {
-		case <-p.ended:
-			p.cmd = nil
+		case err := <-p.ended:
+			if p.cmd = nil; err != nil && err.Error() != "signal: terminated" { // that is before it handles signals
+				f.ended(p, err)
+			}
 		case <-time.After(time.Until(late)):
 			f.kill(p.index)
 		}
@@ -140,8 +142,10 @@ func (f *trouble) partition() {
 			for _, b := range f.plugged() {
 				if oneWay && f.r.IntN(4) == 0 {
 					links = append(links, link{a.plug, b.plug})
+					a.wasAway, b.wasAway = true, true
 				} else if !oneWay && slices.Contains(side, a) && !slices.Contains(side, b) {
 					links = append(links, both(a, b)...)
+					a.wasAway, b.wasAway = true, true
 				}
 			}
 		}
@@ -161,7 +165,7 @@ func (f *trouble) slowLinks() {
 	set := func(delay time.Duration, loss float64) {
 		f.network.change(func() {
 			for _, p := range victims {
-				p.plug.delay, p.plug.loss = delay, loss
+				p.plug.delay, p.plug.loss, p.wasAway = delay, loss, true
 			}
 		})
 	}
@@ -190,7 +194,7 @@ func (f *trouble) wrongClocks() {
 func (f *trouble) fillDisk() {
 	p, free := oneOf(f.r, append(f.with(plain, fragile), f.follower)...), oneOf[int64](f.r, 0, 20<<20, 200<<20)
 	f.note("the disk of %s has %d MiB left", p.name, free>>20)
-	p.mayEnd = true
+	p.wasAway = true
 	f.leaveFree(p, free)
 	f.pause(time.Second, 4*time.Second)
 	f.leaveFree(p, diskSize)
@@ -204,7 +208,8 @@ func (f *trouble) rot() {
 			f.supervise()
 			f.pause(5*short, time.Second)
 		}
-		p.rotten = true
+		p.rotten, p.damaged = true, true
+		f.changeStore(p)
 		kinds := filesByKind(f.t, p.data())
 		for range 1 + f.r.IntN(6) {
 			files := kinds[oneOf(f.r, kindsOfFiles...)]
@@ -217,7 +222,7 @@ func (f *trouble) rot() {
 				path, at = findIn(kinds, f.landmark(), path, at)
 			}
 			if filepath.Base(path) == "REDO" { // damage to the last write looks like a crash, and the store goes back
-				p.faulty.Store(true)
+				p.rolledBack = true
 			}
 			if changeByte(path, int64(at), 1<<f.r.IntN(8)) == nil { // otherwise the file is gone
 				f.note("change byte %d of %s at %s", at, filepath.Base(path), p.name)
@@ -264,7 +269,7 @@ func (f *trouble) putBack() {
 	p := oneOf(f.r, f.with(fragile)...)
 	restore := f.backUp(p)
 	f.pause(0, time.Second)
-	p.faulty.Store(true) // only peers that have heard more of it can tell, and those may be away
+	p.rolledBack = true
 	restore()
 }
 
@@ -300,6 +305,7 @@ func (f *trouble) backUp(p *process) (restore func()) {
 		defer f.hold(down, p)()
 		f.must(os.RemoveAll(p.data()))
 		f.must(os.Rename(old, p.data()))
+		f.changeStore(p)
 	}
 }
 
@@ -308,7 +314,10 @@ func (f *trouble) loseStore() {
 	f.note("delete the store of %s", names(victims))
 	defer f.hold(down, victims...)()
 	for _, p := range victims {
+		f.checkRun(p, nil)
 		f.must(os.RemoveAll(p.data()))
+		p.damaged = false
+		f.changeStore(p)
 	}
 	f.pause(0, time.Second)
 }
@@ -362,6 +371,9 @@ func (f *trouble) twins() {
 
 // changeMembers makes the operators want a change. It comes whenever the cluster gets to it, at the latest in [trial.awaitAll].
 func (f *trouble) changeMembers() {
+	if f.workload.oldRules.Load() {
+		f.beginUpgrade(f.r)
+	}
 	args, operators := []string{oneOf(f.r, "renew", "replace", "add")}, slices.Clone(f.members)
 	var leaver, newcomer *process
 	switch last := len(f.members) - 1; {

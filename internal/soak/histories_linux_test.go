@@ -14,18 +14,24 @@ import (
 	"abad/internal/tier"
 )
 
-// Trials with all faults. A commit gets a short one of each size. A hunt goes on with seed after seed.
+// Trials with all faults. The usual seeds have four rounds each. A hunt goes on with seed after seed.
 func TestHistoriesOfFourNodes(t *testing.T) {
 	tier.Slow(t)
-	histories(t, 4, 7, 103) // one has a Byzantine node, one a fragile node
+	want := []string{refusedTurns, liarsUpgrade, acceptedValues}
+	for _, f := range faults {
+		want = append(want, f.name)
+	}
+	// A Byzantine node, a fragile one, and two upgrades with a Byzantine node: of a log that forgets, and of one that does not.
+	histories(t, 4, []uint64{1946, 1758, 310, 2745}, want)
 }
 
 func TestHistoriesOfSevenNodes(t *testing.T) {
 	tier.Long(t)
-	histories(t, 7, 21) // it has both
+	histories(t, 7, []uint64{929}, []string{refusedTurns, liarsUpgrade, acceptedValues, "twins", "rot"})
 }
 
-func histories(t *testing.T, n int, usual ...uint64) {
+// histories runs trials. want is what the usual ones must have between them, see [tally].
+func histories(t *testing.T, n int, usual []uint64, want []string) {
 	if os.Getenv(programEnv) == "" {
 		t.Parallel()
 		inOwn(t, buildWithKnobs(t), syscall.CLONE_NEWNS|syscall.CLONE_NEWNET, "file systems and a network")
@@ -33,12 +39,20 @@ func histories(t *testing.T, n int, usual ...uint64) {
 	}
 	setLoopback(t, 65536)
 	total, began := tally{}, time.Now()
-	for seed := tier.Seed(t, tier.Share(t, usual, len(usual))[0]); total["trials"] == 0 || time.Since(began) < tier.Hunt(t) && !t.Failed(); seed++ {
-		p := drawPlan(seed, n)
-		if tier.Hunt(t) == 0 {
-			p.rounds = 4
+	run := func(p plan) { t.Run(fmt.Sprint(p.seed), func(t *testing.T) { runTrial(t, p, true, total) }) }
+	if tier.Hunt(t) > 0 {
+		for seed := tier.Seed(t, 0); total["trials"] == 0 || time.Since(began) < tier.Hunt(t) && !t.Failed(); seed++ {
+			run(drawPlan(seed, n))
 		}
-		t.Run(fmt.Sprint(seed), func(t *testing.T) { runTrial(t, p, true, total) })
+	} else {
+		for _, seed := range usual {
+			p := drawPlan(seed, n)
+			p.rounds = 4
+			run(p)
+		}
+		if lacking := slices.DeleteFunc(want, func(what string) bool { return total[what] > 0 }); len(lacking) > 0 {
+			t.Errorf("no trial had %q", lacking)
+		}
 	}
 	t.Logf("%d nodes, after %v: %v", n, time.Since(began).Round(time.Second), total)
 }
@@ -48,9 +62,9 @@ var knobPatches = []mutants.Patch{
 	withKnobs("internal/node/node.go"),
 	{File: "internal/node/node.go", Old: "conf.hooks.now = time.Now\n", New: "conf.hooks.now, conf.hooks.limits = knobs.Now, knobs.Read().Limits\n"},
 	withKnobs("internal/node/retries.go"),
-	{File: "internal/node/retries.go", Old: "if len(vs[0].Payload) == 0 {", New: "if len(vs[0].Payload) == 0 || knobs.Read().Byzantine {"},
+	{File: "internal/node/retries.go", Old: "if len(vs[0].Payload) == 0 {", New: "if len(vs[0].Payload) == 0 || knobs.Read().Repeats {"},
 	withKnobs("internal/node/batcher.go"),
-	{File: "internal/node/batcher.go", Old: "case b.expiry.Load().has(v.ID.Birth()):", New: "case b.expiry.Load().has(v.ID.Birth()) && !knobs.Read().Byzantine:"},
+	{File: "internal/node/batcher.go", Old: "case b.expiry.Load().has(v.ID.Birth()):", New: "case b.expiry.Load().has(v.ID.Birth()) && !knobs.Read().Repeats:"},
 	withKnobs("internal/node/witnesses.go"),
 	{File: "internal/node/witnesses.go", Old: "w.cleared.Store(w.peers", New: "w.cleared.Store(knobs.Read().Byzantine || w.peers"},
 	{File: "internal/node/witnesses.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -22,6 +23,8 @@ import (
 //   - Nothing is before the end of the log as anybody had seen it when a request began: neither the position of a new value, nor the
 //     end that a fresh read gives. Every answer says where in the log it belongs, so this is all of linearizability, and needs no search.
 //     Plain reads are held to what the same store has shown.
+//
+// [history.checkAccepted] and questions_test.go add the rules for values without a receipt, and for votes.
 type history struct {
 	began time.Time
 
@@ -32,6 +35,9 @@ type history struct {
 	ends       map[string]sighting // by store
 	pages      []pageRead
 	hashes     [][]byte // of blocks
+	accepted   []*acceptance
+	offers     map[offer]int       // those under way, and those that may have counted
+	ballots    map[string]*ballots // by store and name
 	violations []string
 }
 
@@ -57,6 +63,17 @@ type value struct {
 	possible bool          // some submission was not refused for certain
 }
 
+// acceptance is a 202 for a value that nobody submits again.
+type acceptance struct {
+	*value
+	by    *target
+	store string // which had it on disk
+	// probes have ids of the same age, and went to the same node afterwards. One in the log shows that the node was not
+	// cut off until the id expired.
+	probes  []*value
+	expired bool // a probe got 410, or the node has left and so is cut off for good
+}
+
 // pageRead says how many values a node has shown between two positions.
 type pageRead struct {
 	by       string
@@ -67,7 +84,7 @@ type pageRead struct {
 // request is the moment at which a client begins to ask.
 type request struct {
 	by    string
-	store string // "" if its reads may go back
+	store string // "" if it can be lost at any time
 	end   sighting
 	own   sighting // the end that the store had shown
 }
@@ -75,7 +92,10 @@ type request struct {
 const nowhere = "nowhere"
 
 func newHistory() *history {
-	return &history{began: time.Now(), facts: map[string]claim{}, values: map[string]*value{}, ends: map[string]sighting{}, hashes: [][]byte{make([]byte, 32)}}
+	return &history{
+		began: time.Now(), facts: map[string]claim{}, values: map[string]*value{}, ends: map[string]sighting{}, hashes: [][]byte{make([]byte, 32)},
+		offers: map[offer]int{}, ballots: map[string]*ballots{},
+	}
 }
 
 func (h *history) now() time.Duration { return time.Since(h.began).Round(time.Millisecond) }
@@ -209,6 +229,14 @@ func (h *history) page(r request, from client.Position, p client.Page, fresh boo
 	h.height(r, p.Height, fresh)
 }
 
+// checkAccepted wants an accepted value in the log, unless its node has lost the store or was cut off until the id expired.
+func (h *history) checkAccepted(a *acceptance, has map[string]bool) {
+	inTouch := slices.ContainsFunc(a.probes, func(v *value) bool { return has[v.label] })
+	if !has[a.label] && a.by.store == a.store && (inTouch || !a.expired) {
+		h.violate("liveness", "%s has accepted %s and was not cut off until its id expired, but the final log lacks it", a.by.name, a.label)
+	}
+}
+
 // conclude compares everything with the whole log, whose entries have been recorded. No request may be under way.
 func (h *history) conclude(log []client.Entry) {
 	has := map[string]bool{}
@@ -221,6 +249,9 @@ func (h *history) conclude(log []client.Entry) {
 		} else if !v.possible {
 			h.violate("exactly once", "%s is at %v, and was refused by %v", v.label, h.facts[v.place()], v.refusal)
 		}
+	}
+	for _, a := range h.accepted {
+		h.checkAccepted(a, has)
 	}
 	for _, p := range h.pages {
 		count := 0

@@ -40,13 +40,12 @@ func drawPlan(seed uint64, n int) plan {
 		}
 		p.limits.Skew = p.limits.Span * ledger.MaxSkew / ledger.MemorySpan
 	}
-	special := []role{fragile, byzantine}
 	if r.IntN(4) == 0 { // the first change of members brings the newest rules
-		p.rules, special = 1, []role{fragile} // under these a faulty node can repeat a value
+		p.rules = 1
 	}
 	p.roles = plainRoles(n)
 	for _, i := range r.Perm(n)[:(n-1)/3] {
-		p.roles[i] = oneOf(r, special...)
+		p.roles[i] = oneOf(r, fragile, byzantine)
 	}
 	return p
 }

@@ -2,7 +2,9 @@ package soak
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -31,9 +33,17 @@ type process struct {
 
 	down, frozen int
 	stopped      bool // it has got SIGSTOP
-	mayEnd       bool // its disk has failed since all were last back
-	rotten       bool // likewise
 	leaves       bool
+	stores       int  // how many it has lost
+	damaged      bool // bytes of its store were changed
+
+	// Since all were last back:
+	rotten     bool // bytes were changed
+	rolledBack bool
+	wasAway    bool // peers may not have heard it
+
+	// How much of its log [trial.checkRun] and [trial.checkLogs] have read.
+	runsRead, blamesRead int
 }
 
 // adopt makes a process of a daemon, which is not started yet.
@@ -47,9 +57,7 @@ func (t *trial) adopt(d *daemon, name string, role role) *process {
 		url = p.liar.url
 	}
 	p.target = t.newTarget(name, url)
-	if p.faulty.Store(role == byzantine); role != fragile {
-		p.store = name
-	}
+	p.faulty, p.store = role == byzantine, name
 	t.setClock(p, 0)
 	t.processes = append(t.processes, p)
 	return p
@@ -78,10 +86,11 @@ func (p *process) knobsFile() string { return p.home + ".knobs" }
 func (p *process) data() string      { return filepath.Join(p.home, home.DataDir) }
 
 func (t *trial) setClock(p *process, ahead time.Duration) {
-	if p.role == byzantine && t.seed%2 == 0 { // with stale headers of others, that sets a block's clock back
+	repeats := p.role == byzantine && !t.workload.oldRules.Load() // rules 1 do not prevent it
+	if repeats && t.seed%2 == 0 {                                 // with stale headers of others, that sets a block's clock back
 		ahead -= time.Hour
 	}
-	data, _ := json.Marshal(knobs.Knobs{Limits: t.limits, Clock: ahead, Byzantine: p.role == byzantine})
+	data, _ := json.Marshal(knobs.Knobs{Limits: t.limits, Clock: ahead, Byzantine: p.role == byzantine, Repeats: repeats})
 	t.must(os.WriteFile(p.knobsFile()+".new", data, 0o600))
 	t.must(os.Rename(p.knobsFile()+".new", p.knobsFile()))
 }
@@ -103,7 +112,8 @@ func (t *trial) shell(args ...string) {
 // supervise does what a service manager does, and what the faults want.
 func (t *trial) supervise() {
 	for _, p := range t.processes {
-		if p.cmd != nil && p.down == 0 {
+		p.wasAway = p.wasAway || p.down > 0 || p.frozen > 0
+		if p.cmd != nil {
 			select {
 			case err := <-p.ended:
 				p.cmd = nil
@@ -116,6 +126,7 @@ func (t *trial) supervise() {
 			continue
 		}
 		if p.cmd == nil {
+			t.checkRun(p, nil)
 			t.start(p.index)
 			p.stopped = false
 		}
@@ -128,14 +139,23 @@ func (t *trial) supervise() {
 
 // ended judges a process that has ended by itself.
 func (t *trial) ended(p *process, err error) {
-	switch {
-	case p.leaves && logSays(t.t, p.daemon, "this node is no longer a member"):
+	if p.leaves && logSays(t.t, p.daemon, "this node is no longer a member") {
 		p.down++
-	case !p.mayEnd && p.role == plain, !p.mayEnd && p.role == follower:
-		t.h.locked(func() { t.h.violate("recovery", "%s has ended by itself: %v", p.name, err) })
-	default:
-		t.note("%s has ended, and is started again: %v", p.name, err)
+		return
 	}
+	t.note("%s has ended: %v", p.name, err)
+	p.wasAway = true
+	t.checkRun(p, cmp.Or(err, errors.New("exit status 0")))
+}
+
+// changeStore tells the history that a process has another store from now on, or may get one at any time.
+func (t *trial) changeStore(p *process) {
+	p.stores++
+	t.h.locked(func() {
+		if p.store = ""; !p.damaged {
+			p.store = fmt.Sprint(p.name, ", store ", p.stores)
+		}
+	})
 }
 
 // hold raises a counter of processes until release is called.
@@ -196,20 +216,51 @@ func (t *trial) leaveFree(p *process, free int64) {
 var (
 	blame = regexp.MustCompile(`(?m)^.*(?:peer misbehaves|a member violated the protocol|a member does what no correct one does).* peer=(\d+).*$`)
 	crash = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*$`)
+	// mergePanic matches if the goroutine that panics is one in which badger merges tables.
+	mergePanic = regexp.MustCompile(`\Apanic: (?s:.*?)\ngoroutine \d+ .*\n(?:.+\n)*?created by github.com/dgraph-io/badger/v4\.\(\*levelsController\)`)
 )
 
-// checkLogs looks for correct nodes that have crashed, or that others have caught in a contradiction. A process that is
-// not plain keeps its number in all eras.
+// unread returns the whole lines of the log after so many bytes, and counts them too.
+func (p *process) unread(read *int) []byte {
+	log, _ := os.ReadFile(p.log) // there is none before the first start
+	log = log[*read : bytes.LastIndexByte(log, '\n')+1]
+	*read += len(log)
+	return log
+}
+
+// checkRun judges the last run of a process. exit is nil unless that has ended by itself. A correct one may end in a single
+// way: badger panics when it merges a table that the trial has damaged.
+func (t *trial) checkRun(p *process, exit error) {
+	log := p.unread(&p.runsRead)
+	at := crash.FindIndex(log)
+	t.h.locked(func() {
+		switch {
+		case p.faulty, at != nil && p.damaged && mergePanic.Match(firstStack(log[at[0]:])):
+		case at != nil:
+			t.h.violate("limits", "%s: %s", p.name, log[at[0]:at[1]])
+		case exit != nil:
+			t.h.violate("recovery", "%s has ended by itself: %v\n%s", p.name, exit, log[max(0, len(log)-500):])
+		}
+	})
+}
+
+// firstStack cuts the output of a crash before its second goroutine.
+func firstStack(output []byte) []byte {
+	parts := bytes.SplitAfterN(output, []byte("\ngoroutine "), 3)
+	return slices.Concat(parts[:min(2, len(parts))]...)
+}
+
+// checkLogs looks for correct nodes that others have caught in a contradiction. A node that was rolled back may contradict
+// only what it has told a peer that was away: any other would have shown it its stamp. A process that is not plain keeps its
+// number in all eras.
 func (t *trial) checkLogs() {
 	for _, p := range t.processes {
-		log, _ := os.ReadFile(p.log)
-		if line := crash.Find(log); line != nil && p.role != byzantine {
-			t.h.violate("limits", "%s: %s", p.name, line)
-		}
-		for _, found := range blame.FindAllSubmatch(log, -1) {
-			if peer, _ := strconv.Atoi(string(found[1])); !p.faulty.Load() && (peer >= len(t.members) || !t.members[peer].faulty.Load()) {
-				t.h.violate("recovery", "%s blames a correct node: %s", p.name, found[0])
+		for _, found := range blame.FindAllSubmatch(p.unread(&p.blamesRead), -1) {
+			peer, _ := strconv.Atoi(string(found[1]))
+			if p.faulty || peer < len(t.members) && (t.members[peer].faulty || t.members[peer].rolledBack && p.wasAway) {
+				continue
 			}
+			t.h.locked(func() { t.h.violate("recovery", "%s blames a correct node: %s", p.name, found[0]) })
 		}
 	}
 }

@@ -45,9 +45,11 @@ type trial struct {
 	processes []*process // all that there have been
 	members   []*process // in the order of the roster, of the next era if that is wanted
 	follower  *process
-	era       uint64 // that the cluster is in, or on its way to
-	keys      []*coin.PublicKey
+	era       uint64            // that the cluster is in, or on its way to
+	keys      []*coin.PublicKey // by era
+	open      []openVote
 
+	total tally
 	spans []span
 	notes bytes.Buffer
 }
@@ -55,18 +57,26 @@ type trial struct {
 // tally counts what trials have done.
 type tally map[string]int
 
+// A tally has these, and the names of the faults.
+const (
+	acceptedValues = "accepted values"
+	refusedTurns   = "votes that stayed open and final through an upgrade"
+	liarsUpgrade   = "upgrades with a Byzantine node"
+)
+
 // runTrial fails the test if a promise is broken. ownDisks gives each home a file system that can be filled.
 func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 	test.Log(p)
-	t := &trial{cluster: newCluster(test, len(p.roles)), plan: p, h: newHistory(), network: newNetwork(test), era: 1}
-	t.workload = &workload{h: t.h, early: cmp.Or(p.limits.Values, 300) / 3, offered: map[string]bool{}, decisions: map[string]api.Decision{}}
+	t := &trial{cluster: newCluster(test, len(p.roles)), plan: p, h: newHistory(), network: newNetwork(test), era: 1, total: total}
+	t.workload = &workload{h: t.h, early: cmp.Or(p.limits.Values, 300) / 3, decisions: map[string]api.Decision{}}
 	if keep := os.Getenv(keepEnv); keep != "" {
 		t.must(os.MkdirAll(keep, 0o700))
 	}
 	var err error
 	t.dir, err = os.MkdirTemp(os.Getenv(keepEnv), fmt.Sprintf("abad-soak-%d-nodes-seed-%d-", len(p.roles), p.seed))
 	t.must(err)
-	defer t.report(total)
+	defer t.report()
+	t.workload.oldRules.Store(p.rules < bft.NewestRules)
 	t.setUp(ownDisks)
 	t.awaitAll()
 
@@ -86,6 +96,10 @@ func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 		if calm = changes || r.IntN(3) > 0 || round == p.rounds-1; calm {
 			t.awaitAll()
 		}
+	}
+	if t.workload.oldRules.Load() {
+		t.round(r, []fault{changeFault})
+		t.awaitAll()
 	}
 	if len(t.with(fragile)) > 0 { // a node that has lost its store votes on names only in the next era
 		t.want(t.members, "renew")
@@ -151,7 +165,6 @@ func (t *trial) tellAddresses() {
 	}
 	to.all, to.readers = t.newTarget(everybody, urls...), append(slices.Clone(to.members), t.follower.target)
 	t.workload.targets.Store(&to)
-	t.workload.oldRules.Store(t.era == 1 && t.rules < 2)
 }
 
 // drawRound returns one to four faults. A change of members comes first.
@@ -286,39 +299,42 @@ func (t *trial) awaitAll() {
 	})
 	roster, err := home.ReadRoster(filepath.Join(t.with(plain)[0].home, home.ClusterFile))
 	t.must(err)
-	if key := roster.Group.PublicKey(); key.String() != t.keys[len(t.keys)-1].String() {
-		t.keys = append(t.keys, key)
+	if uint64(len(t.keys)) < t.era {
+		t.keys = append(t.keys, roster.Group.PublicKey())
 	}
-	t.workload.oldRules.Store(roster.Rules < bft.NewestRules)
+	if t.workload.upgrade.Load() {
+		t.endUpgrade()
+	}
 	t.tellAddresses()
 	t.supervise()
 	t.try("fresh read at the follower", func(ctx context.Context) error {
 		_, err := t.follower.fresh.Fresh(ctx)
 		return err
 	})
+	t.checkLogs()
 	for _, p := range t.processes {
-		p.mayEnd, p.rotten = false, false
+		p.rotten, p.rolledBack, p.wasAway = false, false, false
 	}
-	t.h.locked(t.checkLogs)
 }
 
 // conclude asks everybody for everything, when the clients have stopped.
 func (t *trial) conclude(r *rand.Rand) {
 	w, correct := t.workload, t.with(plain, fragile)
-	if !w.oldRules.Load() {
-		w.names++
-		for _, q := range []question{voteOn(w.names), agreementOn(w.names)} {
-			t.putQuestion(r, q, correct...)
+	for _, q := range w.questions {
+		t.putQuestion(r, q, someOf(r, 2, correct)...)
+	}
+	for _, q := range []question{voteOn(0), agreementOn(0)} { // these are new
+		t.putQuestion(r, q, correct...)
+	}
+	for _, a := range t.h.accepted {
+		a.expired = a.expired || !slices.Contains(w.targets.Load().members, a.by)
+		if !a.expired && !t.h.logged(a.value) && !slices.ContainsFunc(a.probes, t.h.logged) {
+			t.try("probe for "+a.label, func(ctx context.Context) error { return w.probe(ctx, a) })
 		}
 	}
-	for number := range w.names + 1 {
-		for _, q := range []question{voteOn(number), agreementOn(number)} {
-			if _, known := t.h.facts[q.outcome()]; known {
-				t.putQuestion(r, q, someOf(r, 2, correct)...)
-			}
-		}
+	for _, p := range correct { // what it has accepted comes before
+		t.submitAt(p)
 	}
-	t.submitAt(t.with(plain)[0])
 	var log []client.Entry
 	end := t.h.end.end
 	for _, p := range slices.Concat(t.with(fragile), []*process{t.follower}, t.with(plain)) {
@@ -331,21 +347,10 @@ func (t *trial) conclude(r *rand.Rand) {
 	}
 	t.h.conclude(log)
 	w.checkDecisions(t.keys)
+	t.supervise()
 	t.checkLogs()
-}
-
-// putQuestion makes the members answer a question, perhaps once more, and waits for its outcome at some of them.
-func (t *trial) putQuestion(r *rand.Rand, q question, at ...*process) {
-	offered := false
-	for _, p := range at {
-		t.try(q.outcome()+" at "+p.name, func(ctx context.Context) error {
-			if !offered {
-				t.workload.offer(ctx, r, q)
-			}
-			err := t.workload.outcomeAt(ctx, p.target, q)
-			offered = err == nil
-			return err
-		})
+	for _, p := range t.processes {
+		t.checkRun(p, nil)
 	}
 }
 
@@ -386,13 +391,19 @@ func (t *trial) note(format string, args ...any) {
 }
 
 // report ends a trial. It keeps the logs, the story and the timeline if anybody may want them, and after a failure the homes too.
-func (t *trial) report(total tally) {
+func (t *trial) report() {
+	total := t.total
 	t.kill(t.all()...)
 	for _, v := range t.h.violations[:min(5, len(t.h.violations))] {
 		t.t.Error(violation + v)
 		t.note("%s", violation+v)
 	}
 	total["trials"]++
+	for _, a := range t.h.accepted {
+		if total[acceptedValues]++; !t.h.logged(a.value) {
+			total[acceptedValues+" that are not in the log"]++
+		}
+	}
 	for _, s := range t.spans {
 		total[s.name]++
 	}

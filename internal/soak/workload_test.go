@@ -1,9 +1,11 @@
 package soak
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"net/http"
 	"slices"
@@ -14,8 +16,8 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
-	"abad/coin"
 	"abad/internal/pace"
+	"abad/ledger"
 	"abad/proof"
 )
 
@@ -23,8 +25,8 @@ import (
 type target struct {
 	name         string
 	plain, fresh *client.Client
-	store        string      // see [request]
-	faulty       atomic.Bool // from now on nothing is promised about its answers
+	store        string // see [request]; it has the lock of the history
+	faulty       bool   // nothing is promised about its answers
 }
 
 // targets are the addresses that clients know at some time.
@@ -39,13 +41,14 @@ type targets struct {
 type workload struct {
 	h        *history
 	targets  atomic.Pointer[targets]
-	oldRules atomic.Bool // rules 1 promise nothing about outcomes in later eras
+	oldRules atomic.Bool // some members may still have rules 1
+	upgrade  atomic.Bool // it is under way
 
 	// These have the lock of the history.
 	values    []*value
-	early     int // how many more values rules 1 can remember until their time has come
-	names     int // of votes, and of agreements
-	offered   map[string]bool
+	early     int                     // how many more values rules 1 can remember until their time has come
+	names     int                     // of votes, and of agreements
+	questions []question              // all that have been asked
 	decisions map[string]api.Decision // by node and certificate
 	samples   []sample
 }
@@ -76,6 +79,7 @@ var operations = []operation{
 	{submitKind, 24, (*workload).submit},
 	{"submit with an id", 16, (*workload).submitWithID},
 	{"submit again", 12, (*workload).submitAgain},
+	{"submit without waiting", 6, (*workload).submitWithoutWaiting},
 	{"replay", 3, (*workload).replay},
 	{"submit in order", 2, (*workload).submitInOrder},
 	{"submit sealed", 3, (*workload).submitSealed},
@@ -86,9 +90,11 @@ var operations = []operation{
 	{"fresh lookup", 4, (*workload).lookUp},
 	{"proof", 2, (*workload).prove},
 	{"beacon", 1, (*workload).beacon},
-	{"vote", 1, (*workload).vote},
+	voting,
 	{"agree", 1, (*workload).agree},
 }
+
+var voting = operation{"vote", 1, (*workload).vote}
 
 // errIdle says that an operation had nothing to ask.
 var errIdle = errors.New("nothing to do")
@@ -110,6 +116,9 @@ func (w *workload) run(ctx context.Context, seed uint64) {
 			defer func() { <-places }()
 			r := rand.New(rand.NewPCG(seed, 1<<32+count))
 			o, call := oneOf(r, weighted...), w.h.now()
+			if w.upgrade.Load() && r.IntN(4) == 0 { // so that the era ends in the middle of some votes
+				o = voting
+			}
 			within, cancel := context.WithTimeout(ctx, oneOf(r, 20*time.Millisecond, time.Second, 2*time.Second, 3*time.Second, 8*time.Second))
 			defer cancel()
 			err := o.do(w, within, r)
@@ -129,10 +138,13 @@ func (w *workload) ask(to *target, ask func() (record func(request), err error))
 	var r request
 	w.h.locked(func() { r = w.h.begin(to.name, to.store) })
 	record, err := ask()
-	if to.faulty.Load() {
+	if to.faulty {
 		return err
 	}
 	w.h.locked(func() {
+		if to.store != r.store { // either store may have answered
+			r.store, r.own = "", sighting{}
+		}
 		// The client of all members passes on what a liar has said, if no other answers.
 		if to.name != everybody && (errors.Is(err, proof.ErrInvalid) || errors.Is(err, client.ErrProtocol)) {
 			w.h.violate("integrity", "%s answers: %v", to.name, err)
@@ -193,7 +205,7 @@ func (w *workload) send(to *target, values []*value, submit func() []client.Answ
 			}
 		}, answers[0].Err
 	})
-	if to.faulty.Load() {
+	if to.faulty {
 		w.h.locked(func() {
 			for _, v := range values {
 				v.possible = true
@@ -212,7 +224,7 @@ func (w *workload) sendNew(ctx context.Context, to *target, values ...*value) er
 		answers := to.plain.SubmitAll(ctx, texts)
 		w.h.locked(func() {
 			for i, a := range answers {
-				if !to.faulty.Load() { // a liar's height may be no birth at all
+				if !to.faulty { // a liar's height may be no birth at all
 					values[i].id = a.ID
 				}
 			}
@@ -249,6 +261,61 @@ func (w *workload) submitWithID(ctx context.Context, r *rand.Rand) error {
 		both.Go(func() { w.sendAs(ctx, other, v, v.id) })
 	}
 	return w.sendAs(ctx, w.writer(r), v, v.id)
+}
+
+// submitWithoutWaiting leaves a value to one node. It is not among the old values, so only that node can get it into the log.
+func (w *workload) submitWithoutWaiting(ctx context.Context, r *rand.Rand) error {
+	a := &acceptance{by: oneOf(r, w.targets.Load().members...)}
+	if a.by.faulty {
+		return errIdle
+	}
+	id := a.by.plain.NewID()
+	if ledger.TimeOf(id.Birth()) > uint64(time.Now().UnixMilli()) { // from wrong clocks. The node would hold the value for up to two days
+		id = bornIn(0)
+	}
+	w.h.locked(func() { a.value = w.h.newValue(nil); a.id, a.possible = id, true })
+	err := w.ask(a.by, func() (func(request), error) {
+		return unless(postWithoutWaiting(ctx, a.by.plain.URL(), a.value), func(r request) {
+			if a.store = r.store; a.store != "" {
+				w.h.accepted = append(w.h.accepted, a)
+			}
+		})
+	})
+	if err == nil {
+		w.probe(ctx, a)
+	}
+	return err
+}
+
+// postWithoutWaiting returns nil for a 202, which package client does not pass on.
+func postWithoutWaiting(ctx context.Context, url string, v *value) error {
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, url+"/v1/values?wait=false", bytes.NewReader(v.text))
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Content-Type", "application/octet-stream")
+	req.Header.Set(api.IDHeader, v.id.String())
+	resp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return err
+	}
+	defer resp.Body.Close()
+	if body, _ := io.ReadAll(resp.Body); resp.StatusCode != http.StatusAccepted {
+		return fmt.Errorf("%s: %s", resp.Status, body)
+	}
+	return nil
+}
+
+// probe adds one to [acceptance.probes]. It returns nil if that is in the log or has expired.
+func (w *workload) probe(ctx context.Context, a *acceptance) error {
+	var v *value
+	w.h.locked(func() { v = w.h.newValue(nil); a.probes = append(a.probes, v) })
+	err := w.sendAs(ctx, a.by, v, batch.NewID(a.id.Birth(), randomID()))
+	if refusal, is := errors.AsType[*client.Error](err); is && refusal.Status == http.StatusGone {
+		w.h.locked(func() { a.expired = true })
+		return nil
+	}
+	return err
 }
 
 func (w *workload) submitAgain(ctx context.Context, r *rand.Rand) error {
@@ -388,89 +455,4 @@ func (w *workload) beacon(ctx context.Context, r *rand.Rand) error {
 		b, err := to.plain.Beacon(ctx, round)
 		return unless(err, func(r request) { w.h.claim("randomness", fmt.Sprint("beacon ", round), b.Randomness, r.by) })
 	})
-}
-
-// question is a vote or an agreement.
-type question struct {
-	name  string
-	offer func(ctx context.Context, node *client.Client, answer string)
-	// await returns the outcome, and for a vote the document with its certificate.
-	await func(ctx context.Context, node *client.Client) (string, api.Decision, error)
-}
-
-func voteOn(number int) question {
-	name := fmt.Sprint("vote ", number)
-	return question{
-		name,
-		func(ctx context.Context, node *client.Client, answer string) { node.Vote(ctx, name, answer == "true") },
-		func(ctx context.Context, node *client.Client) (string, api.Decision, error) {
-			d, err := node.WaitDecision(ctx, name)
-			return fmt.Sprint(d.Value != nil && *d.Value), d, err
-		},
-	}
-}
-
-func agreementOn(number int) question {
-	name := fmt.Sprint("agreement ", number)
-	return question{
-		name,
-		func(ctx context.Context, node *client.Client, answer string) { node.Propose(ctx, name, []byte(answer)) },
-		func(ctx context.Context, node *client.Client) (string, api.Decision, error) {
-			a, err := node.WaitAgreement(ctx, name)
-			return string(a.Value), api.Decision{}, err
-		},
-	}
-}
-
-func (q question) outcome() string { return "the outcome of " + q.name }
-
-func (w *workload) vote(ctx context.Context, r *rand.Rand) error  { return w.poll(ctx, r, voteOn) }
-func (w *workload) agree(ctx context.Context, r *rand.Rand) error { return w.poll(ctx, r, agreementOn) }
-
-// poll asks a new question, or half the time an old one again, perhaps in a later era and with other answers.
-func (w *workload) poll(ctx context.Context, r *rand.Rand, kind func(int) question) error {
-	if w.oldRules.Load() {
-		return errIdle
-	}
-	var number int
-	w.h.locked(func() { w.names++; number = oneOf(r, w.names, 1+r.IntN(w.names)) })
-	q := kind(number)
-	w.offer(ctx, r, q)
-	return w.outcomeAt(ctx, oneOf(r, w.targets.Load().members...), q)
-}
-
-// offer makes all members answer a question, half the time alike.
-func (w *workload) offer(ctx context.Context, r *rand.Rand, q question) {
-	answers := oneOf(r, []string{"true"}, []string{"false"}, []string{"true", "false"}, []string{"true", "false"})
-	var offering sync.WaitGroup
-	defer offering.Wait()
-	for _, member := range w.targets.Load().members {
-		answer := oneOf(r, answers...)
-		w.h.locked(func() { w.offered[q.name+answer] = true })
-		offering.Go(func() { q.offer(ctx, member.plain, answer) })
-	}
-}
-
-func (w *workload) outcomeAt(ctx context.Context, to *target, q question) error {
-	return w.ask(to, func() (func(request), error) {
-		outcome, d, err := q.await(ctx, to.plain)
-		return unless(err, func(r request) {
-			w.h.claim("one outcome", q.outcome(), outcome, r.by)
-			if !w.offered[q.name+outcome] {
-				w.h.violate("one outcome", "%s says %q for %s, which nobody has offered", r.by, outcome, q.name)
-			}
-			if d.Proof != nil {
-				w.decisions[fmt.Sprintf("%s, %+v", r.by, *d.Proof)] = d
-			}
-		})
-	})
-}
-
-// checkDecisions checks the certificates of votes, when the keys of all eras are known.
-func (w *workload) checkDecisions(keys []*coin.PublicKey) {
-	for from, d := range w.decisions {
-		if !slices.ContainsFunc(keys, func(key *coin.PublicKey) bool { return proof.CheckDecision(key, d) == nil }) {
-			w.h.violate("proof", "the certificate of %s does not hold: %s", d.Name, from)
-		}
-	}
 }

@@ -17,8 +17,10 @@ const Env = "ABAD_SOAK_KNOBS"
 type Knobs struct {
 	Limits ledger.Limits
 	Clock  time.Duration // how far it is ahead
-	// Byzantine makes a node propose values that the log has or has forgotten, and vote whatever its peers have heard from a twin.
+	// Byzantine makes a node vote whatever its peers have heard from a twin.
 	Byzantine bool
+	// Repeats makes it propose values that the log has or has forgotten.
+	Repeats bool
 }
 
 // Read returns the knobs as they are now.
