@@ -266,14 +266,14 @@ func (n *node) accepts(v batch.Name) bool {
 // tellExpired tells a client that its value has expired. It may submit the same under another id now, so no
 // later block may have this one. Rules 0 and 1 cannot promise that once clocks were hours ahead.
 func (n *node) tellExpired(v batch.Name) {
-	if at, before := n.w.facts.refused[v]; (!before || !n.w.facts.once(v, at)) && n.correct() && v.Birth() != 0 && (!n.w.plan.ahead || n.w.facts.underOldRules() < int(n.m.Height())) {
-		n.w.facts.refused[v] = n.m.Height()
+	if at, before := n.w.facts.refused[v]; (!before || !n.w.facts.once(v, at)) && n.correct() && v.Birth() != 0 && (!n.w.plan.ahead || n.w.facts.underOldRules() < int(n.disk.height())) {
+		n.w.facts.refused[v] = n.disk.height()
 	}
 }
 
 // refuses reports whether the node tells clients that values born then have expired.
 func (n *node) refuses(born uint64) bool {
-	return replica.ExpiryOf(n.m).Refuses(born, func() time.Time { return time.UnixMilli(int64(n.w.clock(n))) })
+	return n.expiry.Refuses(born, func() time.Time { return time.UnixMilli(int64(n.w.clock(n))) })
 }
 
 // holdBatch stores a batch and then gives it to the replica, so that it is durable before it

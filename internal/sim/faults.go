@@ -250,6 +250,7 @@ func (n *node) restoreBlocks() {
 		Restored: func(_ *ledger.Block, misfit error) error { return misfit },
 	})
 	n.sound(err, "restoring its blocks")
+	n.expiry = replica.ExpiryOf(n.m)
 	n.disk.certified = max(n.disk.certified, n.m.CertifiedHeight()) // the end of an era proves its blocks
 	n.w.sameState(n)
 }

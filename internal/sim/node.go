@@ -37,6 +37,7 @@ type node struct {
 	begun   bool                         // it takes part
 	inbox   []event                      // what waits for that
 
+	expiry    replica.Expiry // as of the last durable block
 	host      host
 	unsealer  unsealer
 	reader    reader
@@ -261,6 +262,7 @@ func (n *node) sync(out *replica.Ready, wrote int) {
 // publish starts what follows from new blocks and certificates on the disk.
 func (n *node) publish(out *replica.Ready) {
 	if len(out.Blocks) > 0 {
+		n.expiry = replica.ExpiryOf(n.m)
 		n.unsealSoon()
 		n.wantCertificate()
 	}

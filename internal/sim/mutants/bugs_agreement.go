@@ -25,7 +25,7 @@ var agreementBugs = []Bug{
 	{
 		Name: "no-last-coin", Says: "a node that was told the decision never asks for the coin of the round that it is in",
 		Patches: patch(settleFile, "if _, single := r.confirmed.Single(); !single || m.decided == None {", "if m.decided == None {"), Seeds: 5000,
-		Plan: `^[4-7] nodes, [12] faulty.*adversary (split|coin-aware)`,
+		Plan: `^[47] nodes.*(confidant|accomplice).*adversary (split|coin-aware)`,
 	},
 	{
 		Name: "conf-carries-bin", Says: "[2] CONF carries bin instead of what AUX said",
@@ -89,7 +89,7 @@ var agreementBugs = []Bug{
 		Patches: patch(settleFile, "		if r.confirmed = r.conf.quorum(m.cfg.Quorum, r.bin); r.confirmed == None {\n			return false\n		}\n",
 			"		v := r.conf.quorum(m.cfg.Quorum, r.bin)\n		if v == None {\n			return false\n		}\n		if _, known := m.coin(m.current).Value(); known {\n			r.confirmed = v\n		}\n"),
 		Seeds: 20000,
-		Plan:  `^[4-7] nodes, [12] faulty.*adversary (split|coin-aware)`,
+		Plan:  `^4 nodes, 1 faulty.*two-faced.*adversary coin-aware`,
 	},
 }
 

@@ -119,7 +119,7 @@ var driverBugs = []Bug{
 	{
 		Name: "believes-its-home", Says: "a node whose home is from before its first start believes one peer that it is new",
 		Patches: patch(pastFile, "s.unheard.Len() >= r.quorum.Amplify()", "s.unheard.Len() >= 1"), Seeds: 20000,
-		Plan: `^[45] nodes.* [12] lost disks`,
+		Plan: `^7 nodes, 1 faulty.* [12] lost disks`,
 	},
 	{
 		Name: "silenced", Says: "a new node believes one peer that it is not new",
@@ -152,6 +152,7 @@ var driverBugs = []Bug{
 	{
 		Name: "unasked-result", Says: "a node that was away does not ask for the results of one-shot decisions",
 		Patches: patch("internal/decision/instance.go", "heard := i.vote != aba.None || m.muted ||", "heard :="),
+		Plan:    `^4 nodes.*version [01].* [12] lost disks`,
 	},
 	{
 		Name: "biased-vote", Says: "a node that has voted no in a one-shot decision tells the others yes",

@@ -54,7 +54,7 @@ var ledgerBugs = []Bug{
 	{
 		Name: "sorted-journal", Says: "the journal loses the order of the votes in a set", Seeds: 5000,
 		Patches: patch("ledger/epoch.go", "	if !step.Stale && !own {\n", "	if e.Set = slices.SortedFunc(slices.Values(e.Set), func(a, b acs.Msg) int { return b.Compare(a) }); !step.Stale && !own {\n"),
-		Plan:    `^[4-7] nodes.* 1\d crashes`,
+		Plan:    `^4 nodes, 1 faulty.*(equivocate|random|flip).* 1\d crashes`,
 	},
 	{
 		Name: "two-proposals", Says: "a replay forgets that the node has proposed",
@@ -80,7 +80,7 @@ var ledgerBugs = []Bug{
 	{
 		Name: "endless-absences", Says: "absences count forever, so that a restart cannot know them",
 		Patches: patch("ledger/state.go", "min(s.absences[id]+1, maxAbsences)", "s.absences[id] + 1"), Seeds: 20000,
-		Plan: `^4 nodes.* \d\d\d? epochs.* [1-9]\d* crashes`,
+		Plan: `^4 nodes.*(silent|crash\b).*a memory.* (\d\d\d|[5-9]\d) epochs.* [1-9]\d* crashes`,
 	},
 	{
 		Name: "no-expiry", Says: "values that the log may have forgotten are taken again",
