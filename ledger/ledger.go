@@ -65,6 +65,8 @@ type Hold struct {
 	// Shelved says that this node only vouches for the batch. It neither opens an epoch for
 	// it nor lists it as an orphan, because its author has sent more than it may.
 	Shelved bool
+	// Urgent says that this node has made the batch, and that its header lists it before the others.
+	Urgent bool
 }
 
 // Unshelve makes the shelved batches of an author ordinary ones.

@@ -108,3 +108,24 @@ func TestShelvedBatches(t *testing.T) {
 		}
 	}
 }
+
+// The faulty node 3 has pushed many batches, and has hung up. They take no turn away from node 0, whose first batches
+// package outcome always reads.
+func TestOrphansAreListedLast(t *testing.T) {
+	q, err := bft.NewQuorum(4)
+	if err != nil {
+		t.Fatal(err)
+	}
+	m, own, urgent := New(Config{Quorum: q, Rules: bft.NewestRules}), bft.Hash{0xfe}, bft.Hash{0xff}
+	for i := range 100 {
+		m.hold(new(Step), Hold{Digest: bft.Hash{1, byte(i)}, Author: 3})
+	}
+	m.height, m.certified = OrphanAge, OrphanAge
+	m.hold(new(Step), Hold{Digest: own, Author: 0})
+	m.hold(new(Step), Hold{Digest: urgent, Author: 0, Urgent: true})
+	ep := m.epoch(m.height + 1)
+	m.proposed(ep, m.propose(ep.number))
+	if order := m.order(ep, []bft.ID{0, 1, 2}); len(order) != 102 || order[0] != urgent || order[1] != own {
+		t.Errorf("of %d batches, the first are %.1x", len(order), order[:2])
+	}
+}

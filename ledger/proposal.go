@@ -66,7 +66,19 @@ func (m *Machine) propose(epoch uint64) Header {
 			}
 		}
 	}
+	slices.SortStableFunc(h.Batches, func(a, b bft.Hash) int { return m.pool.held[a].rank() - m.pool.held[b].rank() })
 	return h
+}
+
+// rank orders the batches of a header. A faulty node can make any number of orphans, so they come last.
+func (b *held) rank() int {
+	switch {
+	case b.urgent:
+		return 0
+	case b.own:
+		return 1
+	}
+	return 2
 }
 
 // orphaned reports whether blocks keep leaving out a batch that this node may list.
@@ -176,7 +188,7 @@ type held struct {
 	sealed int
 	since  uint64 // the height when it arrived
 
-	shelved bool // see [Hold]
+	shelved, urgent bool // see [Hold]
 }
 
 // ref is a slot that waits for a batch.
@@ -240,11 +252,11 @@ func (m *Machine) listedBy(s *Step, author bft.ID, h Header) {
 func (m *Machine) hold(s *Step, in Hold) {
 	if m.here(in.Digest) {
 		if h := m.pool.held[in.Digest]; h != nil && in.Author == m.cfg.Self {
-			h.own, h.shelved = true, false // a peer has sent it back faster
+			h.own, h.shelved, h.urgent = true, false, h.urgent || in.Urgent // a peer has sent it back faster
 		}
 		return
 	}
-	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height, shelved: in.Shelved}
+	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height, shelved: in.Shelved, urgent: in.Urgent}
 	m.pool.held[in.Digest] = h
 	m.pool.waiting = append(m.pool.waiting, h)
 	m.pool.changed = true

@@ -329,7 +329,11 @@ func (n *Node) proposal(name string, value []byte) (p agree.Proposal, counts boo
 // submitAndRead submits a proposal or a record, and waits until the agreer has read its block. The caller checks
 // whether it has counted: a block can have more than is read.
 func (n *Node) submitAndRead(ctx context.Context, v batch.Value) error {
-	receipt, err := n.Submit(ctx, v)
+	ticket, err := n.batcher.enqueueRecord(time.Now(), v)
+	if err != nil {
+		return err
+	}
+	receipt, err := ticket.Wait(ctx, 0)
 	if errors.Is(err, ErrExpired) {
 		return pace.Sleep(ctx, n.peers.trips(2))
 	}

@@ -57,6 +57,9 @@ type ownBatch struct {
 	sealed    int    // values
 	skippedBy uint64 // the first block for which its values were too early; 0: none
 
+	urgent    bool // it has a record or a proposal of this node
+	lookalike bool // it has a client's value that looks like one
+
 	reofferAfter time.Duration // see overdue
 	given        bft.IDSet     // peers that got the batch over their current links
 	leftOut      bool          // see onlyFramed
@@ -86,9 +89,19 @@ func newBatcher(l Limits, load *sealedLoad, self bft.ID) *batcher {
 // enqueue adds the first value to the open batch, and as many of the others as fit. It copies the
 // payloads. An error is about the first value.
 func (b *batcher) enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
+	return b.submit(came, vs, false)
+}
+
+// enqueueRecord adds a record or a proposal of this node. A forged one ends the reading of its batch (see package
+// outcome), so it never follows one of a client.
+func (b *batcher) enqueueRecord(came time.Time, v batch.Value) (*Ticket, error) {
+	return b.submit(came, []batch.Value{v}, true)
+}
+
+func (b *batcher) submit(came time.Time, vs []batch.Value, record bool) (*Ticket, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	t, err := b.add(came, vs)
+	t, err := b.add(came, vs, record)
 	if err == nil {
 		b.submissions[OutcomeAccepted] += uint64(t.count)
 		return t, nil
@@ -101,12 +114,12 @@ func (b *batcher) enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 	return nil, err
 }
 
-func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
+func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, error) {
 	allowance, spent := b.budget.allowance(), int64(0)
 	if err := b.check(vs[0], allowance); err != nil {
 		return nil, err
 	}
-	if b.open != nil && !b.fits(vs[0]) {
+	if b.open != nil && (!b.fits(vs[0]) || record && b.open.lookalike) {
 		b.full, b.open = append(b.full, b.open), nil
 	}
 	if b.open == nil {
@@ -121,6 +134,8 @@ func (b *batcher) add(came time.Time, vs []batch.Value) (*Ticket, error) {
 			break
 		}
 		b.open.add(v, came)
+		b.open.urgent = b.open.urgent || record
+		b.open.lookalike = b.open.lookalike || !record && outcome.May(v.Payload)
 		b.queued += sizeInBatch(v)
 		spent += sizeInBatch(v)
 		if seal.Is(v.Payload) {

@@ -9,6 +9,8 @@ import (
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/decision"
+	"abad/internal/outcome"
 )
 
 // A batch that no epoch takes is packed after a while, even if epochs keep opening.
@@ -243,4 +245,20 @@ func BenchmarkEnqueue(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(b.Elapsed())/float64(b.N*20*len(piece)), "ns/value")
+}
+
+// A client can submit a forged record, which ends the reading of its batch.
+func TestARecordNeverFollowsALookalike(t *testing.T) {
+	b := newBatcher(Limits{}.withDefaults(), newSealedLoad(true), 0)
+	record := recordValue(outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x"})})
+	_, forged := b.enqueue(time.Now(), record)
+	_, first := b.enqueueRecord(time.Now(), record)
+	_, plain := b.enqueue(time.Now(), batch.Value{Payload: []byte("value")})
+	_, second := b.enqueueRecord(time.Now(), record)
+	if err := errors.Join(forged, first, plain, second); err != nil {
+		t.Fatal(err)
+	}
+	if len(b.full) != 1 || b.full[0].urgent || !b.open.urgent || len(b.open.submitted) != 3 {
+		t.Errorf("the client's batch is %+v, and the open one %+v", b.full, b.open)
+	}
 }

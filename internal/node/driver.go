@@ -12,6 +12,7 @@ import (
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/logstore"
+	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
@@ -294,7 +295,8 @@ func (d *driver) restore() error {
 			continue
 		}
 		d.intake.charge(p.Digest, pendingBatch{account: account{id: p.Author}, size: int64(p.Size), sealed: sealed, listed: true}) // as far as is known
-		d.input(ledger.Hold{Digest: p.Digest, Author: p.Author, Values: names, Sealed: sealed})
+		urgent := p.Author == d.self && logstore.HasAny(data, outcome.May)
+		d.input(ledger.Hold{Digest: p.Digest, Author: p.Author, Values: names, Sealed: sealed, Urgent: urgent})
 	}
 	if err := d.decider.restore(); err != nil {
 		return err

@@ -72,7 +72,7 @@ func (d *driver) launch(b *ownBatch) (queuedBatch, error) {
 	d.tracker.launching()
 	d.batcher.launched(digest, b)
 	d.tracker.launched()
-	out := queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: d.self, Values: names}}, stored}
+	out := queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: d.self, Values: names, Urgent: b.urgent}}, stored}
 	if len(b.data) <= maxSmall {
 		out.Data = b.data
 	} else {

@@ -166,11 +166,18 @@ func (n *node) push(number int) {
 // node are small, otherwise every second one. A small one travels with the header that lists it.
 func (n *node) batch(number int) replica.Batch {
 	b := &n.w.batches[number]
-	out := replica.Batch{Hold: ledger.Hold{Digest: b.digest, Author: n.author(number), Values: b.values}}
+	out := replica.Batch{Hold: n.holdOf(number)}
 	if b.author == n.id && (number%2 == 0 || n.w.cores != nil) {
 		out.Data = binary.BigEndian.AppendUint32(nil, uint32(number))
 	}
 	return out
+}
+
+// holdOf returns what the log knows of a batch. One with a record or a proposal of this node is urgent.
+func (n *node) holdOf(number int) ledger.Hold {
+	b := &n.w.batches[number]
+	urgent := b.author == n.id && slices.ContainsFunc(b.values, func(v batch.Name) bool { return n.w.payloads[v] != nil })
+	return ledger.Hold{Digest: b.digest, Author: n.author(number), Values: b.values, Urgent: urgent}
 }
 
 // author returns the place of a batch's author. If that was a member once, this node is the author.
@@ -335,8 +342,7 @@ func (n *node) pull(ref int32) {
 		return // the log has taken and forgotten it, and no node vouches for it again
 	}
 	if exists && n.disk.holds(number) { // a catch-up may have fetched it and then stopped
-		b := &n.w.batches[number]
-		n.input(ledger.Hold{Digest: b.digest, Author: n.author(number), Values: b.values})
+		n.input(n.holdOf(number))
 		return
 	}
 	if p.asked%n.w.n == 0 {

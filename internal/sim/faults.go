@@ -224,8 +224,7 @@ func (n *node) restore() {
 	n.tellTime()
 	for _, number := range n.disk.pending() {
 		n.held(number)
-		b := &n.w.batches[number]
-		n.input(ledger.Hold{Digest: b.digest, Author: n.author(number), Values: b.values})
+		n.input(n.holdOf(number))
 	}
 	n.restoreQuestions()
 	n.replay()
