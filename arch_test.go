@@ -49,6 +49,7 @@ var house = []room{
 	{"decision", "codec bft coin aba"},
 	{"agree", "codec bft coin decision"},
 	{"outcome", "codec bft coin ledger decision agree"},
+	{"handover", "bft coin aba decision outcome"},
 	{"attest", "codec bft coin decision"},
 	{"chain", "bft coin ledger"},
 	{"outbox", "bft"},
@@ -79,9 +80,9 @@ var house = []room{
 	{"repair", "codec pace bft batch ledger chain store api logstore logsync"},
 	{"follow", "codec pace bft batch ledger store api proof client health fresh logstore unseal logsync repair"},
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
-	{"node", "text codec system pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome attest chain replica store net wire api proof health fresh logstore unseal logsync repair"},
+	{"node", "text codec system pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome handover attest chain replica store net wire api proof health fresh logstore unseal logsync repair"},
 	{"metrics", "store net api health node"},
-	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome attest store api proof fresh logstore unseal transparency node"},
+	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore unseal transparency node"},
 	{"member", "text pace retry access page bft coin ledger dkg replica store net api proof client health home keygen logstore follow transparency node metrics server"},
 	{".", "system freeport bft batch seal decision agree outcome api client home fresh logstore node member"},
 
@@ -119,7 +120,7 @@ var apart = []room{
 	{"soak", ""},
 	{"soak/knobs", "ledger"},
 	{"spec", ""},
-	{"sim", "text codec bft batch coin rbc aba acs ledger decision agree outcome chain outbox replica coin/cointest"},
+	{"sim", "text codec bft batch coin rbc aba acs ledger decision agree outcome handover chain outbox replica coin/cointest"},
 	{"sim/exhaust", ""},
 	{"sim/play", "bft aba acs sim"},
 	{"sim/play/web", "access page sim/play"},
@@ -137,7 +138,7 @@ var apart = []room{
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate
 // over maps.
-var pure = []string{"bft", "internal/codec", "batch", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/agree", "internal/outcome", "internal/attest", "internal/chain", "internal/outbox", "internal/replica", "internal/dkg"}
+var pure = []string{"bft", "internal/codec", "batch", "rbc", "aba", "acs", "ledger", "internal/decision", "internal/agree", "internal/outcome", "internal/handover", "internal/attest", "internal/chain", "internal/outbox", "internal/replica", "internal/dkg"}
 
 // forbidden lists the imports that pure packages must not have.
 var forbidden = []string{

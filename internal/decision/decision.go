@@ -16,6 +16,9 @@ const (
 	MaxKept  = 1 << 16
 )
 
+// Bias is the bias of every decision, see [aba.Config].
+const Bias = true
+
 // Config says whose decisions these are.
 type Config struct {
 	Quorum  bft.Quorum
@@ -208,7 +211,9 @@ func (m *Machine) Handle(from bft.ID, msg Msg) Step {
 		return s
 	}
 	step := i.agreement.Handle(from, msg.ABA)
-	if from != m.cfg.Self && !step.Stale {
+	// A replay repeats the node's own messages. But package handover needs its coin shares when the key is gone.
+	ownShare := msg.ABA.Kind == aba.Share && !m.inLog && !m.replaying
+	if (from != m.cfg.Self || ownShare) && !step.Stale {
 		s.Emit(Journal{Entry{Name: msg.Name, From: from, Msg: msg.ABA}})
 	}
 	m.absorb(&s, i, step)

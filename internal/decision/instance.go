@@ -2,6 +2,7 @@ package decision
 
 import (
 	"bytes"
+	"fmt"
 
 	"abad/aba"
 	"abad/bft"
@@ -75,7 +76,7 @@ func (m *Machine) newInstance(name string) *instance {
 	return &instance{
 		name: name,
 		agreement: aba.New(aba.Config{
-			Quorum: m.cfg.Quorum, Signer: m.cfg.Signer, Bias: true, VoteFirst: true,
+			Quorum: m.cfg.Quorum, Signer: m.cfg.Signer, Bias: Bias, VoteFirst: true,
 			CoinName: func(round uint32) []byte {
 				return coin.DecisionMessage(m.cfg.Cluster, m.cfg.Era, name, round)
 			},
@@ -240,9 +241,20 @@ func (m *Machine) Unfinished() []string {
 // is correct. Name, value and certificate are checked. The number of rounds is not: for
 // that, trust whoever gave you the result. The error is [ErrName] or a
 // [coin.ErrBadSignature].
-func Verify(key *coin.PublicKey, cluster bft.Hash, era uint64, r Result) error {
+func Verify(key coin.Verifier, cluster bft.Hash, era uint64, r Result) error {
 	if err := CheckName(r.Name); err != nil {
 		return err
 	}
 	return key.Verify(coin.DecidedMessage(cluster, era, r.Name, r.Value), r.Certificate)
+}
+
+// Proved returns what a node may believe of a peer's result on a name, under rules 0 and 1. key is that of the result's era.
+func Proved(key coin.Verifier, cluster bft.Hash, name string, r Result) (Result, error) {
+	if r.Name != name {
+		return Result{}, fmt.Errorf("an answer about %q", r.Name)
+	}
+	if err := Verify(key, cluster, r.Era, r); err != nil {
+		return Result{}, err
+	}
+	return Result{Name: name, Value: r.Value, Certificate: r.Certificate, Era: r.Era}, nil // the rest describes the peer, not this node
 }

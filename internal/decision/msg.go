@@ -92,8 +92,8 @@ func Decode(data []byte) (Msg, error) {
 	return m, m.Check()
 }
 
-// Entry is one call of a decision's machine in the journal: this node's vote, or a message
-// from a peer.
+// Entry is one call of a decision's machine in the journal: this node's vote, a message
+// from a peer, or under rules 0 and 1 this node's share of a coin.
 type Entry struct {
 	Name string  `cbor:"0,keyasint"`
 	Vote aba.Set `cbor:"1,keyasint,omitempty"` // this node's; then there is no message

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -167,16 +166,15 @@ func (n *Node) readBlock(height uint64) (final []outcome.Outcome, err error) {
 	return final, err
 }
 
-// readProposals returns the values of a block that may be proposals or outcomes. One that the block has skipped gets the index of
-// the next value.
+// readProposals returns the values of a block that may be proposals or outcomes.
 func (n *Node) readProposals(height uint64) (found []agree.Payload, err error) {
 	block, err := n.Block(height)
 	if err != nil {
 		return nil, err
 	}
-	rereads, first := n.rulesOf(block.Header.Era) >= outcome.Rules, uint64(0)
+	rules, first := n.rulesOf(block.Header.Era), uint64(0)
 	for number, t := range block.Batches {
-		index := first
+		taken := outcome.Batch{Taken: t, Rules: rules, Number: number, First: first}
 		if first += uint64(t.Kept()); n.driver.intake.plain.has(t.Digest) {
 			continue
 		}
@@ -192,12 +190,7 @@ func (n *Node) readProposals(height uint64) (found []agree.Payload, err error) {
 			continue
 		}
 		for i, v := range batch.Values(data) {
-			if (!t.Skipped(i) || rereads && outcome.Rereads(v.ID.Birth())) && (agree.Is(v.Payload) || outcome.Is(v.Payload)) {
-				found = append(found, agree.Payload{Index: index, Batch: number, Data: bytes.Clone(v.Payload)})
-			}
-			if !t.Skipped(i) {
-				index++
-			}
+			found = taken.Select(found, i, v.ID.Birth(), v.Payload)
 		}
 	}
 	return found, nil

@@ -19,7 +19,7 @@ import (
 // A store of the first release has the same blocks, batches, certificates and decisions as one of today. What
 // its node said of open epochs is worth nothing any more: the protocol was another one. So a converted store is
 // like one from a backup, and its node is silent until the log is reopened. The votes on open decisions stay,
-// because the next era needs them (see [Node.keepBacked]).
+// because the next era needs them (see [Node.keepStances]).
 
 const convertedText = "the store is from the first release, which used another protocol: once all nodes run this release, abad reopen --cluster shows how to continue the log"
 

@@ -91,16 +91,11 @@ func (d *decider) storedResult(name string) (decision.Result, bool) {
 		return r, known
 	}
 	o, logged, err := readOutcome(d.store, outcome.Topic{Kind: outcome.Vote, Name: name})
-	switch {
-	case err != nil:
+	if err != nil {
 		d.fail(err)
 		return decision.Result{Name: name, Pruned: true}, true // so that it stays closed
-	case logged && known:
-		return outcome.Prevailing(r, o.Result()), true
-	case logged:
-		return o.Result(), true
 	}
-	return r, known
+	return outcome.Prevailing(r, known, o, logged)
 }
 
 // ownResult returns a result that this node has stored with its certificate, or has pruned.
@@ -430,13 +425,7 @@ func (d *decider) askCertified(ctx context.Context, id bft.ID, name string) (r d
 	if err := codec.Unmarshal(answer, &r); err != nil {
 		return r, err
 	}
-	if r.Name != name {
-		return r, fmt.Errorf("an answer about %q", r.Name)
-	}
-	if err := decision.Verify(d.keys.In(r.Era), d.cluster, r.Era, r); err != nil {
-		return r, err
-	}
-	return decision.Result{Name: name, Value: r.Value, Certificate: r.Certificate, Era: r.Era}, nil // the rest describes the peer, not this node
+	return decision.Proved(d.keys.In(r.Era), d.cluster, name, r)
 }
 
 func serveDecided(s *store.Store, name string) ([]byte, error) {

@@ -9,17 +9,15 @@ import (
 
 	"abad/aba"
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/outcome"
 	"abad/internal/text"
 )
 
 // Vote casts this node's vote on a name. When it returns, the vote is durable. A new node first
-// waits until f+1 others confirm that it is new. If the name may have been decided before rules 2,
-// the node repeats what it said then, and its status shows that vote. The errors are
-// [decision.ErrName], [decision.ErrVoted], [decision.ErrDecided], [decision.ErrPruned],
-// [decision.ErrTooMany], [decision.ErrSilent], [ErrInDoubt] and [ErrStopped].
+// waits until f+1 others confirm that it is new. A vote from an era with rules 0 or 1
+// can only be repeated. The errors are [decision.ErrName], [decision.ErrVoted], [decision.ErrDecided],
+// [decision.ErrPruned], [decision.ErrTooMany], [decision.ErrSilent], [DoubtError] and [ErrStopped].
 func (n *Node) Vote(ctx context.Context, name string, value bool) error {
 	d := n.driver
 	err := d.waitStarted(ctx)
@@ -27,9 +25,9 @@ func (n *Node) Vote(ctx context.Context, name string, value bool) error {
 		return err
 	}
 	name = n.decisionName(ctx, name)
-	earlier, value, err := n.askEarlierEras(ctx, name, value)
-	if err == nil && n.keys.Rules >= outcome.Rules {
-		err = n.settleDoubt(ctx, name)
+	earlier, err := n.askEarlierEras(ctx, name)
+	if err == nil {
+		err = n.mayVote(ctx, name, value, earlier != nil)
 	}
 	if err != nil {
 		return err
@@ -133,55 +131,38 @@ func (n *Node) DecidedMessage(name string, value bool) []byte {
 	return n.driver.certifier.decidedMessage(name, value)
 }
 
-// Under rules 0 and 1, a decision can end with its era: some node has the outcome, and the others have votes. If they
-// began anew on that name, there could be a second, different outcome, and nobody at fault. So a node
-// asks for the outcome before its first vote on a name, and keeps the value that it helped to win.
-// If any node has decided v, then at most f correct ones have not helped v. They are too few for 1-v,
-// unless faulty nodes join them, and nobody who has the outcome answers.
-//
-// Under rules 2 those who have such an outcome put it into the log (see [Node.handOver]), and faulty nodes cannot help
-// the other value to win (see [Node.settleDoubt]).
+// Under rules 0 and 1, a decision can end with its era: some node has the outcome, and the others have votes. So a node
+// asks for the outcome before its first vote on a name. Package handover has the rules for when nobody answers.
 
-const (
-	// backedMeta is the prefix of those values.
-	backedMeta = "backed/"
-	// votedMeta is the prefix of this node's votes where it has backed nothing. If all have voted alike, some node may
-	// have decided on that alone. They count under rules 2.
-	votedMeta = "voted/"
-	// awaitLinks is how long after its start a node waits for links to its peers, because one of
-	// them may have the outcome. Later, those without a link are down.
-	awaitLinks = 10 * time.Second
-)
+// awaitLinks is how long after its start a node waits for links to its peers, because one of
+// them may have the outcome. Later, those without a link are down.
+const awaitLinks = 10 * time.Second
 
-// askEarlierEras returns what earlier eras say about a name: its outcome, or nil; and the vote that this node
-// may cast now.
-func (n *Node) askEarlierEras(ctx context.Context, name string, vote bool) (earlier *decision.Result, now bool, err error) {
-	if len(n.config.Ended) == 0 || decision.CheckName(name) != nil {
-		return nil, vote, nil
+// askEarlierEras returns the outcome of a name in an earlier era, or nil. Under rules 2 it comes through the log instead.
+func (n *Node) askEarlierEras(ctx context.Context, name string) (earlier *decision.Result, err error) {
+	if len(n.config.Ended) == 0 || n.keys.Rules >= outcome.Rules || decision.CheckName(name) != nil {
+		return nil, nil
 	}
-	d := n.driver
-	begun := false
-	if err := d.do(ctx, func() {
-		m := d.replica.Decisions()
+	if voted, closed, err := n.progress(ctx, name); err != nil || voted || closed {
+		return nil, err
+	}
+	n.awaitLinks(ctx)
+	// An error only means that a peer does not know the outcome, or does not answer.
+	_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		r, err := n.driver.decider.askResult(ctx, id, name)
+		return func() bool { earlier = &r; return true }, err
+	})
+	return earlier, context.Cause(ctx)
+}
+
+// progress reports whether this node knows its vote on a name, apart from its stance, and whether it knows an outcome.
+func (n *Node) progress(ctx context.Context, name string) (voted, closed bool, err error) {
+	err = n.driver.do(ctx, func() {
+		m := n.driver.replica.Decisions()
 		st, _ := m.Lookup(name)
-		begun = st.Vote != aba.None || st.State == decision.Done || m.Pruned(name)
-	}); err != nil || begun {
-		return nil, vote, err
-	}
-	if n.keys.Rules < outcome.Rules {
-		n.awaitLinks(ctx)
-		// An error only means that a peer does not know the outcome, or does not answer.
-		_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-			r, err := d.decider.askResult(ctx, id, name)
-			return func() bool { earlier = &r; return true }, err
-		})
-	} else if _, err := readMeta(n.store, votedMeta+name, &vote); err != nil {
-		return nil, vote, err
-	}
-	if _, err := readMeta(n.store, backedMeta+name, &vote); err != nil {
-		return nil, vote, err
-	}
-	return earlier, vote, context.Cause(ctx)
+		voted, closed = st.Vote != aba.None, st.State == decision.Done || m.Pruned(name)
+	})
+	return voted, closed, err
 }
 
 // linksDue is when peers without a link count as down.
@@ -197,70 +178,6 @@ func (n *Node) awaitLinks(ctx context.Context) {
 	for id := range n.peers.others() {
 		_ = n.transport.AwaitLink(ctx, id)
 	}
-}
-
-// keepBacked stores which values this node has helped to win in the era that ends here.
-// Under rules 2 none is needed: what the log does not have was not decided.
-func (n *Node) keepBacked(ended bft.Ended) error {
-	if n.rulesOf(ended.Era()) >= outcome.Rules {
-		return nil
-	}
-	for _, topic := range n.store.Epochs() {
-		if topic < firstTopic {
-			continue
-		}
-		name, v, vote, err := n.readBacked(topic, ended.Era())
-		if err != nil { // the next era must begin all the same
-			n.config.Log.Warn("a vote from the previous era is lost", "name", name, "err", err)
-		} else if v, some := v.Single(); some {
-			if err := n.store.SetMeta(backedMeta+name, codec.Marshal(v)); err != nil {
-				return err
-			}
-		} else if vote, some := vote.Single(); some {
-			if err := n.store.SetMeta(votedMeta+name, codec.Marshal(vote)); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// readBacked reads the journal of an open decision of an earlier era, and returns the value that this node
-// has helped to win, and its vote.
-func (n *Node) readBacked(topic, era uint64) (name string, v, vote aba.Set, err error) {
-	quorum, sameKey := n.quorum, true
-	if era <= uint64(len(n.config.Former)) {
-		quorum, sameKey = n.config.Former[era-1].Quorum, false
-	}
-	var entries []decision.Entry
-	var self bft.ID // in that era
-	err = n.store.Journal(topic, func(data []byte) error {
-		e, err := decision.DecodeEntry(quorum, data)
-		if e.Vote != aba.None {
-			self, vote = e.From, e.Vote
-		}
-		if sameKey || e.Msg.Kind != aba.Share { // nobody can check a share without its key
-			entries = append(entries, e)
-		}
-		name = e.Name
-		return err
-	})
-	if err != nil {
-		return name, aba.None, vote, err
-	}
-	m := decision.New(decision.Config{Quorum: quorum, Self: self, Cluster: n.config.Cluster, Era: era, Signer: n.config.CoinKey})
-	for _, e := range entries {
-		step, err := m.Replay(e)
-		if err != nil {
-			return name, aba.None, vote, err
-		}
-		for todo := step.Send; len(todo) > 0; todo = todo[1:] {
-			if msg := todo[0].Msg; sameKey || msg.ABA.Kind != aba.Share {
-				todo = append(todo, m.Handle(self, msg).Send...)
-			}
-		}
-	}
-	return name, m.Backed(name), vote, nil
 }
 
 // People type the names of decisions, agreements and topics, each with another keyboard. What look like one name to them
@@ -299,7 +216,7 @@ func (n *Node) decisionName(ctx context.Context, name string) string {
 		if done || other {
 			return done
 		}
-		earlier, _, _ := n.askEarlierEras(ctx, name, false) // this node may be new, or was away when it was decided
+		earlier, _ := n.askEarlierEras(ctx, name) // this node may be new, or was away when it was decided
 		return earlier != nil
 	})
 }

@@ -256,7 +256,7 @@ func TestManyDecisions(t *testing.T) {
 
 // Under rules 1, all nodes have voted yes, and only node 0 has stored the outcome when the era ends. In the next one
 // the others say no. There is still one outcome: if node 0 is up, because they ask it; and if it is
-// down, because their journals tell what they have said.
+// down, because their journals tell what they have said, and they can only repeat that.
 func TestADecisionOutlivesItsEra(t *testing.T) {
 	for what, up := range map[string]bool{"node 0 is up": true, "node 0 is down": false} {
 		t.Run(what, func(t *testing.T) {
@@ -285,11 +285,12 @@ func TestADecisionOutlivesItsEra(t *testing.T) {
 				c.start(i)
 			}
 			for _, i := range others {
-				if err := c.nodes[i].Vote(within(t), "attack", false); err != nil {
-					t.Fatal(err)
+				if err := c.nodes[i].Vote(within(t), "attack", false); up && err != nil || !up && !errors.Is(err, decision.ErrVoted) {
+					t.Fatalf("node %d votes no: %v", i, err)
 				}
 			}
 			if !up {
+				c.vote("attack", true, others...)
 				for _, i := range others {
 					if st, err := c.nodes[i].WaitDecision(within(t), "attack"); err != nil || !st.Value {
 						t.Fatalf("node %d: %+v, %v", i, st, err)

@@ -33,5 +33,6 @@
 //
 // fresh.go has linearizable reads. past.go has what a node does if it is new or has lost its store, and era.go the end of an era and the
 // beginning of the next. halt.go has a node that runs and cannot vote, and replacement.go one whose store is damaged. Package
-// logstore reads and proves the stored log, and package repair keeps it whole (repair.go).
+// logstore reads and proves the stored log, and package repair keeps it whole (repair.go). stances.go and doubts.go run
+// package handover.
 package node

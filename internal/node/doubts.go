@@ -4,150 +4,158 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strconv"
+	"strings"
+	"sync"
 	"time"
 
-	"abad/aba"
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/handover"
 	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/wire"
 )
 
-// A single node may have the outcome of a vote from before rules 2, and be slow. But f+1 correct nodes have backed its
-// value then, or all have voted for it. So a node repeats such a vote, and one that has backed a value is in doubt: it
-// stays out of the decision, which leaves too few for the other value. Any n-f members include one of the f+1. So:
-//
-//   - if n-f members have not backed the value, it was not decided, and the node votes;
-//   - if n-f have not backed the other one, that was not decided, and the node endorses its own.
+// Package handover has the rules for votes that were open when an era with rules 0 or 1 ended. Here the node asks its
+// peers for the claims that these rules weigh.
 
-// ErrInDoubt refuses a vote on a name that was being decided when rules 2 came.
-var ErrInDoubt = errors.New("the name may have been decided before protocol version 2, and too few members report the outcome")
+// ErrInDoubt refuses a vote on a name that may have been decided in such an era.
+var ErrInDoubt = errors.New("the name may have been decided before protocol version 2")
 
-// claim is what a member knows of a vote.
-type claim struct {
-	Backs aba.Set `cbor:"0,keyasint,omitempty"` // what it has backed or stored; both values if it has pruned the outcome
-	Voted bool    `cbor:"1,keyasint,omitempty"`
+// DoubtError is an [ErrInDoubt] with the members whose answers or votes would settle it.
+type DoubtError struct{ Awaited []bft.ID }
+
+func (e DoubtError) Error() string { return ErrInDoubt.Error() + ", and waits for " + e.Members() }
+func (e DoubtError) Unwrap() error { return ErrInDoubt }
+
+// Members returns a text like "members 1, 3".
+func (e DoubtError) Members() string {
+	var ids []string
+	for _, id := range e.Awaited {
+		ids = append(ids, strconv.Itoa(int(id)))
+	}
+	if len(ids) == 1 {
+		return "member " + ids[0]
+	}
+	return "members " + strings.Join(ids, ", ")
 }
 
-func (n *Node) claim(ctx context.Context, name string) (c claim, err error) {
-	r, stored, err := readResult(n.store, name)
-	switch {
-	case err != nil:
-		return c, err
-	case r.Pruned:
-		return claim{aba.Both, true}, nil
-	case stored:
-		return claim{aba.Of(r.Value), true}, nil
-	}
-	var v bool
-	if backed, err := readMeta(n.store, backedMeta+name, &v); backed || err != nil {
-		return claim{aba.Of(v), true}, err
-	}
-	if c.Voted, err = readMeta(n.store, votedMeta+name, &v); c.Voted || err != nil {
-		return c, err
-	}
-	err = n.driver.do(ctx, func() {
-		st, _ := n.driver.replica.Decisions().Lookup(name)
-		c.Voted = st.Vote != aba.None
-	})
-	return c, err
+// verdictCache keeps what polls have shown, so that a faulty member cannot take it back. Only names with a stance get one.
+type verdictCache struct {
+	mu    sync.Mutex
+	named map[string]handover.Verdict
 }
 
-func (n *Node) serveClaim(ctx context.Context, name string) ([]byte, error) {
+func (v *verdictCache) of(name string) handover.Verdict {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return v.named[name]
+}
+
+func (v *verdictCache) add(name string, news handover.Verdict) handover.Verdict {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if v.named == nil {
+		v.named = map[string]handover.Verdict{}
+	}
+	v.named[name] = v.named[name].Union(news)
+	return v.named[name]
+}
+
+func (n *Node) claim(ctx context.Context, name string) (handover.Claim, error) {
+	s, broken := n.stance(name)
+	voted, _, stopped := n.progress(ctx, name)
+	r, _, err := readResult(n.store, name)
+	return s.Report(r, voted), errors.Join(broken, stopped, err)
+}
+
+func (n *Node) serveClaim(ctx context.Context, kind byte, name string) ([]byte, error) {
 	if err := decision.CheckName(name); err != nil {
 		return nil, err
 	}
 	c, err := n.claim(ctx, name)
+	if kind == wire.AskLocks {
+		c = handover.Claim{Locks: c.Locks, Voted: c.Voted}
+	}
 	return codec.Marshal(c), err
 }
 
-// verdict is what the claims of the members say about a value that this node has backed.
-type verdict struct {
-	undecided bool // it was not decided
-	unopposed bool // the other value was not decided, and enough members have voted for a decision
-	answered  bool // n-f members have answered
+func (n *Node) askClaim(ctx context.Context, id bft.ID, name string) (c handover.Claim, err error) {
+	answer, err := n.transport.Request(ctx, id, wire.AskClaim, []byte(name), handover.MaxClaim, nil)
+	if refused(err) {
+		answer, err = n.transport.Request(ctx, id, wire.AskLocks, []byte(name), handover.MaxClaim, nil)
+	}
+	if err == nil {
+		err = codec.Unmarshal(answer, &c)
+	}
+	return c, err
 }
 
-// weigh asks the members for their claims. If the value is unopposed, this node endorses it from then on.
-func (n *Node) weigh(ctx context.Context, o outcome.Outcome) (v verdict) {
-	name, backed, enough := o.Topic.Name, o.Result().Value, n.quorum.Wait()
-	answers, voters, notFor, notAgainst := 1, 1, 0, 1 // with this node
-	settle := func() bool {
-		// A value is backed only when Deliver nodes have voted.
-		v = verdict{notFor >= enough, notAgainst >= enough && max(voters, n.quorum.Deliver()) >= enough, answers >= enough}
-		return v.undecided || v.unopposed && answers-notFor >= n.quorum.Amplify() // no more answers can change it
+// weigh asks the members for their claims, until what is known is enough or no more will answer.
+func (n *Node) weigh(ctx context.Context, name string, enough func(handover.Verdict) bool) (*handover.Poll, handover.Verdict) {
+	own, err := n.claim(ctx, name)
+	poll := handover.NewPoll(n.quorum, n.config.Self, own)
+	if err != nil { // the node is stopping
+		return poll, handover.Verdict{}
 	}
-	settle()
+	if known := n.verdicts.add(name, poll.Verdict()); enough(known) {
+		return poll, known
+	}
 	_ = n.peers.patient().askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		var c claim
-		answer, err := n.transport.Request(ctx, id, wire.AskClaim, []byte(name), 16, nil)
-		if err == nil {
-			err = codec.Unmarshal(answer, &c)
-		}
+		c, err := n.askClaim(ctx, id, name)
 		return func() bool {
-			if answers++; c.Voted {
-				voters++
-			}
-			if !c.Backs.Has(backed) {
-				notFor++
-			}
-			if !c.Backs.Has(!backed) {
-				notAgainst++
-			}
-			return settle()
+			poll.Add(id, c)
+			return enough(n.verdicts.add(name, poll.Verdict()))
 		}, err
 	})
-	if v.unopposed && !v.undecided {
-		n.unopposed.Store(name, nil)
-	}
-	return v
+	return poll, n.verdicts.of(name)
 }
 
-// doubted returns the value of a vote that this node has backed before rules 2, unless it has an outcome.
-func (n *Node) doubted(name string) (o outcome.Outcome, inDoubt bool, err error) {
-	r := decision.Result{Name: name}
-	backed, err := readMeta(n.store, backedMeta+name, &r.Value)
-	o = outcome.OfVote(r)
-	if !backed {
-		return o, false, err
+// endorses reports whether this node endorses the outcome of a vote that it has not stored.
+func (n *Node) endorses(ctx context.Context, o outcome.Outcome) bool {
+	r := o.Result()
+	s, broken := n.stance(r.Name)
+	voted, _, stopped := n.progress(ctx, r.Name)
+	if errors.Join(broken, stopped) != nil || r.Pruned || !s.MayEndorse(r.Value, voted) {
+		return false
 	}
-	_, stored := n.earlier(o.Topic)
-	return o, !stored && !n.logged(o.Topic), nil
+	endorses := func(known handover.Verdict) bool { return s.Endorses(r.Value, voted, known) }
+	_, known := n.weigh(ctx, r.Name, endorses)
+	return endorses(known)
 }
 
-// endorsable returns the value of a vote that this node has backed, if it is unopposed.
-func (n *Node) endorsable(ctx context.Context, name string) (outcome.Outcome, bool) {
-	o, inDoubt, _ := n.doubted(name)
-	if !inDoubt {
-		return o, false
-	}
-	if _, known := n.unopposed.Load(name); !known {
-		n.weigh(ctx, o)
-	}
-	_, known := n.unopposed.Load(name)
-	return o, known
-}
-
-// settleDoubt returns [ErrInDoubt] if this node has to stay out of a decision that has no outcome yet.
-func (n *Node) settleDoubt(ctx context.Context, name string) error {
-	o, inDoubt, err := n.doubted(name)
-	if !inDoubt {
-		return err
-	}
-	v := n.weigh(ctx, o)
-	for !v.answered && time.Now().Before(n.linksDue()) && pace.Sleep(ctx, n.peers.trips(2)) == nil {
-		v = n.weigh(ctx, o)
-	}
-	if v.undecided {
+// mayVote returns why this node must not cast a vote: it differs from an earlier one, or the node has to stay out of a
+// decision that has no outcome yet. known says that a peer has told the outcome.
+func (n *Node) mayVote(ctx context.Context, name string, vote, known bool) error {
+	if len(n.config.Ended) == 0 || decision.CheckName(name) != nil {
 		return nil
 	}
-	if v.unopposed {
-		n.record(ctx, []outcome.Outcome{o}, false)
+	s, err := n.stance(name)
+	if err != nil || s == (handover.Stance{}) {
+		return err
 	}
-	if !n.logged(o.Topic) {
-		return fmt.Errorf("%w: %q", ErrInDoubt, name)
+	voted, closed, err := n.progress(ctx, name)
+	if err != nil || voted {
+		return err
+	}
+	if err := s.Repeats(name, vote); err != nil || closed || known {
+		return err
+	}
+	may := func(known handover.Verdict) bool { return s.MayVote(vote, n.keys.Rules, known) }
+	poll, verdict := n.weigh(ctx, name, may)
+	for !may(verdict) && !poll.Answered() && time.Now().Before(n.linksDue()) && pace.Sleep(ctx, n.peers.trips(2)) == nil {
+		poll, verdict = n.weigh(ctx, name, may)
+	}
+	if may(verdict) {
+		return nil
+	}
+	if v, some := s.Submits(verdict); some && n.keys.Rules >= outcome.Rules {
+		n.record(ctx, []outcome.Outcome{outcome.OfVote(decision.Result{Name: name, Value: v})}, false)
+	}
+	if !n.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) {
+		return fmt.Errorf("%q: %w", name, DoubtError{poll.Awaited(n.config.Self)})
 	}
 	return nil
 }

@@ -72,7 +72,7 @@ func (n *Node) enterEra(p past, known bool) (past, error) {
 		if err := p.write(n.store); err != nil {
 			return p, err
 		}
-		if err := n.keepBacked(p.Ended); err != nil {
+		if err := n.keepStances(p.Ended.Era()); err != nil {
 			return p, err
 		}
 		for _, epoch := range n.store.Epochs() {

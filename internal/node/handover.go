@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/decision"
+	"abad/internal/handover"
 	"abad/internal/outcome"
 )
 
@@ -14,7 +16,7 @@ import (
 // proposal on that name, so f+1 such nodes leave too few for another outcome. The same f+1 put it into the log, where it
 // outlives them. A certificate by an old key would not do in their place: former members can make one for any name.
 //
-// Where fewer have stored an outcome, the others make up for it: see [Node.settleDoubt] and [Node.finishBook].
+// Where fewer have stored an outcome, the others make up for it: see package handover and [Node.finishBook].
 
 const (
 	// earlierMeta is the prefix of the agreements from before rules 2.
@@ -70,22 +72,30 @@ func (n *Node) handOver(ctx context.Context) error {
 	backoff := n.recordPauses()
 	for {
 		weighed, changed := true, n.transport.LinksChanged()
-		doubts = slices.DeleteFunc(doubts, func(o outcome.Outcome) bool {
-			if n.logged(o.Topic) {
-				return true
+		var unopposed []outcome.Outcome
+		doubts = slices.DeleteFunc(doubts, func(name string) bool {
+			s, err := n.stance(name)
+			if err != nil || !s.InDoubt(n.verdicts.of(name)) || n.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) {
+				return err == nil // a store that cannot be read stops the node
 			}
-			v := n.weigh(ctx, o)
-			if weighed = weighed && v.answered; v.unopposed && !v.undecided {
-				list = append(list, o)
+			poll, known := n.weigh(ctx, name, func(known handover.Verdict) bool { return !s.InDoubt(known) })
+			if v, some := s.Submits(known); some {
+				unopposed = append(unopposed, outcome.OfVote(decision.Result{Name: name, Value: v}))
 			}
-			return v.unopposed || v.undecided
+			weighed = weighed && (poll.Answered() || !s.InDoubt(known))
+			return !s.InDoubt(known)
 		})
+		_, endorsed := n.record(ctx, unopposed, false)
 		var answered bool
 		list, answered = n.record(ctx, list, false)
-		left := slices.Concat(list, doubts)
-		if weighed && answered && n.handing.Swap(false) && len(left) > 0 {
+		doubts = slices.DeleteFunc(doubts, func(name string) bool { return n.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) })
+		left := slices.Clone(doubts)
+		for _, o := range list {
+			left = append(left, o.Topic.Name)
+		}
+		if weighed && endorsed && answered && n.handing.Swap(false) && len(left) > 0 {
 			backoff.Max = maxHandOverPause
-			n.config.Log.Warn("too few members have some outcomes from before protocol version 2, so the log lacks them: start all members", "outcomes", len(left), "first", left[0].Topic.Name)
+			n.config.Log.Warn("too few members have some outcomes from before protocol version 2, so the log lacks them: start all members", "outcomes", len(left), "first", left[0])
 		}
 		if len(left) == 0 {
 			return nil
@@ -102,10 +112,10 @@ func (n *Node) handOver(ctx context.Context) error {
 	}
 }
 
-// unlogged returns the outcomes from before rules 2 that the log lacks: those that this node has stored, and those of
-// which it is in doubt.
-func (n *Node) unlogged(ctx context.Context) (stored, doubts []outcome.Outcome, err error) {
-	for prefix, kind := range map[string]outcome.Kind{decidedMeta: outcome.Vote, closedMeta: outcome.Vote, backedMeta: outcome.Vote, earlierMeta: outcome.Agreement} {
+// unlogged returns the outcomes from before rules 2 that this node has stored and the log lacks, and the names of the
+// other votes of that time that have no outcome.
+func (n *Node) unlogged(ctx context.Context) (stored []outcome.Outcome, open []string, err error) {
+	for prefix, kind := range map[string]outcome.Kind{decidedMeta: outcome.Vote, closedMeta: outcome.Vote, stanceMeta: outcome.Vote, backedMeta: outcome.Vote, earlierMeta: outcome.Agreement} {
 		var names []string
 		err := n.store.Metas(prefix, func(meta string, _ []byte) error {
 			names = append(names, strings.TrimPrefix(meta, prefix))
@@ -115,18 +125,18 @@ func (n *Node) unlogged(ctx context.Context) (stored, doubts []outcome.Outcome, 
 			return nil, nil, err
 		}
 		for _, name := range names {
-			if prefix == backedMeta {
-				if o, inDoubt, err := n.doubted(name); err != nil {
-					return nil, nil, err
-				} else if inDoubt {
-					doubts = append(doubts, o)
-				}
-			} else if t := (outcome.Topic{Kind: kind, Name: name}); !n.logged(t) {
-				if o, has := n.earlier(t); has {
-					stored = append(stored, o)
-				}
+			t := outcome.Topic{Kind: kind, Name: name}
+			if n.logged(t) {
+				continue
+			}
+			switch o, has := n.earlier(t); {
+			case !has:
+				open = append(open, name)
+			case prefix != stanceMeta && prefix != backedMeta:
+				stored = append(stored, o)
 			}
 		}
 	}
-	return stored, doubts, nil
+	slices.Sort(open)
+	return stored, slices.Compact(open), nil
 }

@@ -8,10 +8,13 @@ import (
 
 	"abad/aba"
 	"abad/bft"
+	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/handover"
 	"abad/internal/outcome"
 	"abad/internal/retry"
 	"abad/internal/tier"
+	"abad/internal/wire"
 	"abad/store"
 )
 
@@ -30,9 +33,17 @@ func (c *cluster) change(i int, change func(*store.Store) error) {
 // giveVotes gives a stopped node the journal of an open decision: its own vote, and the same vote of these peers.
 func (c *cluster) giveVotes(i int, name string, vote bool, peers ...bft.ID) {
 	c.t.Helper()
-	records := []store.Record{{Epoch: firstTopic, Data: decision.Entry{Name: name, Vote: aba.Of(vote), From: bft.ID(i)}.Encode()}}
+	journal := []decision.Entry{{Name: name, Vote: aba.Of(vote), From: bft.ID(i)}}
 	for _, from := range peers {
-		e := decision.Entry{Name: name, From: from, Msg: aba.Msg{Kind: aba.BVal, Values: aba.Of(vote), First: true}}
+		journal = append(journal, decision.Entry{Name: name, From: from, Msg: aba.Msg{Kind: aba.BVal, Values: aba.Of(vote), First: true}})
+	}
+	c.giveJournal(i, journal...)
+}
+
+func (c *cluster) giveJournal(i int, journal ...decision.Entry) {
+	c.t.Helper()
+	var records []store.Record
+	for _, e := range journal {
 		records = append(records, store.Record{Epoch: firstTopic, Data: e.Encode()})
 	}
 	c.change(i, func(s *store.Store) error { return s.Commit(nil, records) })
@@ -63,6 +74,11 @@ func (c *cluster) enterRules2(nodes ...int) {
 	c.t.Helper()
 	c.renew()
 	c.setRules(2)
+	c.startLinked(nodes...)
+}
+
+func (c *cluster) startLinked(nodes ...int) {
+	c.t.Helper()
 	for _, i := range nodes {
 		c.start(i)
 	}
@@ -90,9 +106,7 @@ func TestAnOutcomeOfOneNodeHolds(t *testing.T) {
 	c.giveVotes(1, "x", true, 0, 3)
 	c.enterRules2(1, 2, 3)
 	c.vote("x", false, 2, 3)
-	if err := c.nodes[1].Vote(within(t), "x", false); !errors.Is(err, ErrInDoubt) {
-		t.Errorf("the vote of node 1: %v", err)
-	}
+	c.inDoubt(1, true, "member 0")
 	c.start(0)
 	if !c.outcome(within(t), "x", 1, 2, 3).Value {
 		t.Error("the outcome was yes, and is no")
@@ -106,21 +120,33 @@ func TestAUnanimousVoteIsRepeated(t *testing.T) {
 		c.giveVotes(i, "x", true)
 	}
 	c.enterRules2(1, 2, 3)
-	c.vote("x", false, 1, 2, 3)
+	for i := 1; i < 4; i++ {
+		c.hasVoted(i, true)
+	}
+	c.vote("x", true, 1, 2, 3)
 	if !c.outcome(within(t), "x", 1, 2, 3).Value {
 		t.Error("the outcome may have been yes, and is no")
 	}
 }
 
-func TestDoubts(t *testing.T) {
-	inDoubt := func(c *cluster, nodes ...int) {
-		t.Helper()
-		for _, i := range nodes {
-			if err := c.nodes[i].Vote(within(t), "x", true); !errors.Is(err, ErrInDoubt) {
-				t.Errorf("the vote of node %d: %v", i, err)
-			}
-		}
+// inDoubt checks that a node refuses its operator's vote on x, and which members it waits for.
+func (c *cluster) inDoubt(i int, vote bool, awaited string) {
+	c.t.Helper()
+	err := c.nodes[i].Vote(within(c.t), "x", vote)
+	if doubt, _ := errors.AsType[DoubtError](err); !errors.Is(err, ErrInDoubt) || doubt.Members() != awaited {
+		c.t.Errorf("the vote of node %d: %v, want it to wait for %s", i, err, awaited)
 	}
+}
+
+// hasVoted checks that a node refuses to change its earlier vote on x.
+func (c *cluster) hasVoted(i int, earlier bool) {
+	c.t.Helper()
+	if err := c.nodes[i].Vote(within(c.t), "x", !earlier); !errors.Is(err, handover.VotedError{Earlier: earlier}) {
+		c.t.Errorf("node %d has voted %v, and now the other way: %v", i, earlier, err)
+	}
+}
+
+func TestDoubts(t *testing.T) {
 	t.Run("nobody else has backed it", func(t *testing.T) {
 		c := underRules1(t, 4, nil)
 		c.giveVotes(1, "x", true, 0, 3)
@@ -128,13 +154,54 @@ func TestDoubts(t *testing.T) {
 		c.vote("x", true, 1, 2, 3)
 		c.outcome(within(t), "x", 0, 1, 2, 3)
 	})
-	t.Run("a slow node may have decided the other value", func(t *testing.T) {
+	t.Run("an earlier release has kept the locks, and a slow node may have decided either value", func(t *testing.T) {
 		c := underRules1(t, 4, nil)
-		c.giveVotes(1, "x", false, 2, 3)
-		c.giveVotes(2, "x", true, 0, 3)
-		c.giveVotes(3, "x", false, 1, 2) // the faulty one
+		for i := 1; i < 4; i++ {
+			c.change(i, func(s *store.Store) error { return s.SetMeta(backedMeta+"x", codec.Marshal(i == 2)) })
+		}
 		c.enterRules2(1, 2, 3)
-		inDoubt(c, 1, 3, 2)
+		for i := 1; i < 4; i++ {
+			c.inDoubt(i, i == 2, "member 0")
+		}
+		c.start(0)
+		if c.outcome(within(t), "x", 0, 1, 2, 3).Value {
+			t.Error("only no can have been decided, and the outcome is yes")
+		}
+	})
+	t.Run("one lock, and a faulty member is silent", func(t *testing.T) {
+		c := underRules1(t, 4, nil)
+		c.giveVotes(0, "x", true, 1, 3)
+		c.giveVotes(1, "x", true)
+		c.enterRules2(0, 1, 2)
+		c.vote("x", false, 2)
+		c.inDoubt(0, true, "member 3")
+		c.vote("x", true, 1, 0)
+		if !c.outcome(within(t), "x", 0, 1, 2).Value {
+			t.Error("node 3 may have decided yes, and the outcome is no")
+		}
+	})
+	t.Run("the peers are of release 9eec08bf", func(t *testing.T) {
+		c := underRules1(t, 4, nil)
+		c.giveVotes(1, "x", true, 0, 3)
+		for _, i := range []int{0, 2, 3} {
+			c.confs[i].hooks.answer = func(_ context.Context, kind byte, answer func() ([]byte, error)) ([]byte, error) {
+				if kind == wire.AskClaim {
+					return nil, errKind
+				}
+				return answer()
+			}
+		}
+		c.enterRules2(0, 1, 2, 3)
+		c.vote("x", true, 1, 2, 3)
+		c.outcome(within(t), "x", 0, 1, 2, 3)
+		var released struct {
+			Backs aba.Set `cbor:"0,keyasint,omitempty"`
+			Voted bool    `cbor:"1,keyasint,omitempty"`
+		}
+		answer, err := c.nodes[1].serveClaim(within(t), wire.AskLocks, "x")
+		if err = errors.Join(err, codec.Unmarshal(answer, &released)); err != nil || released.Backs != aba.One || !released.Voted {
+			t.Errorf("that release reads %+v, %v", released, err)
+		}
 	})
 	t.Run("fewer than n-f have voted", func(t *testing.T) {
 		c := underRules1(t, 5, nil)
@@ -142,13 +209,49 @@ func TestDoubts(t *testing.T) {
 		c.giveVotes(1, "x", true, 0, 2)
 		c.giveVotes(2, "x", true, 0, 1)
 		c.enterRules2(0, 1, 2, 3, 4)
-		inDoubt(c, 0, 1, 2)
+		for i := range 3 {
+			c.inDoubt(i, true, "members 3, 4")
+		}
 		c.vote("x", false, 3)
-		c.vote("x", false, 0, 1)
+		c.vote("x", true, 0, 1)
 		if !c.outcome(within(t), "x", 0, 3, 4).Value {
 			t.Error("three have backed yes, and the outcome is no")
 		}
 	})
+}
+
+// Node 1 has voted no under rules 1, and has only passed on the yes of nodes 0 and 3. All members confirm that yes was not
+// decided. Then one yes of three cannot win.
+func TestAVoteIsNotTurnedAround(t *testing.T) {
+	for what, next := range map[string]func(*cluster){
+		"an upgrade":       func(c *cluster) { c.enterRules2(0, 1, 2, 3) },
+		"a forced restart": func(c *cluster) { c.reopen(); c.startLinked(0, 1, 2, 3) },
+		"an upgrade and a further era": func(c *cluster) {
+			c.enterRules2(0, 1, 2, 3)
+			c.submitAll(1, 2, 0)
+			c.quiet()
+			c.killAll()
+			c.enterRules2(0, 1, 2, 3)
+		},
+	} {
+		t.Run(what, func(t *testing.T) {
+			c := underRules1(t, 4, nil)
+			yes := aba.Msg{Kind: aba.BVal, Values: aba.One, First: true}
+			c.giveJournal(1, decision.Entry{Name: "x", Vote: aba.Zero, From: 1}, decision.Entry{Name: "x", From: 0, Msg: yes}, decision.Entry{Name: "x", From: 3, Msg: yes})
+			c.giveVotes(0, "x", true)
+			c.giveVotes(3, "x", true)
+			next(c)
+			c.hasVoted(1, false)
+			c.vote("x", false, 1, 2)
+			if st, err := c.nodes[1].Decision(within(t), "x"); err != nil || st.Vote != aba.Zero {
+				t.Errorf("the operator of node 1 has voted no in both eras, and the node %v: %v", st.Vote, err)
+			}
+			c.vote("x", true, 0)
+			if c.outcome(within(t), "x", 0, 1, 2).Value {
+				t.Error("the votes were yes, no and no, and the outcome is yes")
+			}
+		})
+	}
 }
 
 // The vote that ends a doubt is that of a peer whose link is quiet for a moment.
@@ -164,7 +267,7 @@ func TestADoubtWaitsForAQuietPeer(t *testing.T) {
 		c.vote("x", false, 3)
 		network.set(3, frozen)
 		defer time.AfterFunc(retry.Hold/2, func() { network.set(3, present) }).Stop()
-		c.vote("x", false, 0)
+		c.vote("x", true, 0)
 	})
 }
 

@@ -58,7 +58,7 @@ type Node struct {
 	links     linkViews
 	wants     atomic.Pointer[[]byte] // see [Node.Want]
 	handing   atomic.Bool            // see [Node.handOver]
-	unopposed sync.Map               // names of votes, see [Node.weigh]
+	verdicts  verdictCache
 	started   time.Time
 	helped    pace.Throttle[bft.ID] // a node that keeps asking for its share of the key must not fill the log
 }
@@ -395,8 +395,8 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 		return n.attester.hold(ctx, body)
 	case wire.AskOutcome:
 		return n.serveOutcome(ctx, body)
-	case wire.AskClaim:
-		return n.serveClaim(ctx, string(body))
+	case wire.AskClaim, wire.AskLocks:
+		return n.serveClaim(ctx, kind, string(body))
 	case wire.AskOpenings:
 		return n.serveOpenings(ctx, body)
 	}
@@ -422,7 +422,7 @@ func requestCost(kind byte) time.Duration {
 		return 4 * time.Millisecond
 	case wire.AskAttested, wire.AwaitAttested:
 		return time.Millisecond
-	case wire.AskOpenings, wire.AskClaim, wire.AskBlock, wire.AskNames, wire.AskHoldings:
+	case wire.AskOpenings, wire.AskClaim, wire.AskLocks, wire.AskBlock, wire.AskNames, wire.AskHoldings:
 		return 200 * time.Microsecond
 	}
 	return 0

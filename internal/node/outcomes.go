@@ -208,8 +208,7 @@ func (n *Node) gatherSignature(ctx context.Context, r outcomeRequest, expected b
 	return signature, answers
 }
 
-// serveOutcome answers an [outcomeRequest]. This node signs a certificate only for what its log has, and endorses only
-// what it has found itself.
+// serveOutcome answers an [outcomeRequest].
 func (n *Node) serveOutcome(ctx context.Context, body []byte) ([]byte, error) {
 	var r outcomeRequest
 	if err := codec.Unmarshal(body, &r); err != nil {
@@ -230,19 +229,23 @@ func (n *Node) serveOutcome(ctx context.Context, body []byte) ([]byte, error) {
 	if r.Certificate { // the peer has read it in the log
 		_ = n.agreer.wait(ctx, nil, func(*agree.Book) bool { return n.logged(t) })
 	}
-	own, has, err := readOutcome(n.store, t)
-	if !has && !r.Certificate {
-		own, has = n.earlier(t)
+	var err error
+	found := outcome.Findings{
+		Logged: func(t outcome.Topic) (outcome.Outcome, bool) {
+			o, logged, broken := readOutcome(n.store, t)
+			err = errors.Join(err, broken)
+			return o, logged
+		},
+		Stored: n.earlier,
+		Reached: func(o outcome.Outcome) bool {
+			if t.Kind == outcome.Vote {
+				return n.endorses(ctx, o)
+			}
+			own, reached := n.nominated(ctx, t.Name, o.At.Block)
+			return reached && own.Equal(o)
+		},
 	}
-	if !has && !r.Certificate && t.Kind == outcome.Vote {
-		own, has = n.endorsable(ctx, t.Name)
-	}
-	if !has && t.Kind == outcome.Agreement {
-		if own, has = n.nominated(ctx, t.Name, r.Outcome.At.Block); !has {
-			own, has, err = readOutcome(n.store, t) // meanwhile it may have read the record too
-		}
-	}
-	if err != nil || !has || !own.Equal(r.Outcome) {
+	if !found.Signs(r.Outcome, r.Certificate) || err != nil {
 		return nil, err
 	}
 	return n.config.CoinKey.Sign(n.requestedMessage(r)), nil

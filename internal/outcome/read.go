@@ -1,6 +1,7 @@
 package outcome
 
 import (
+	"bytes"
 	"encoding/binary"
 	"slices"
 
@@ -19,6 +20,23 @@ const (
 
 // MaxPerBlock is how many outcomes a block can make final. So many fit into one write of a store.
 const MaxPerBlock = 512
+
+// Batch selects what [Config.Read] gets of one batch of a block.
+type Batch struct {
+	ledger.Taken
+	Rules  bft.Rules // of the block
+	Number int       // in the block
+	First  uint64    // the index of its first value
+}
+
+// Select appends value i of the batch if it is a record or a proposal that counts, and copies it. One that the block has
+// skipped gets the index of the next value.
+func (b Batch) Select(found []agree.Payload, i int, birth uint64, payload []byte) []agree.Payload {
+	if b.Skipped(i) && !(b.Rules >= Rules && Rereads(birth)) || !agree.Is(payload) && !Is(payload) {
+		return found
+	}
+	return append(found, agree.Payload{Index: b.First + uint64(i-b.SkippedBefore(i)), Batch: b.Number, Data: bytes.Clone(payload)})
+}
 
 // Rereads reports whether a record or a proposal is read although its block has skipped it. Otherwise a faulty node could copy
 // each one behind a forged one, where it is not read, and the true batch would only repeat it. A value without a birth is
@@ -64,9 +82,9 @@ func (c Config) Read(book *agree.Book, h ledger.BlockHeader, payloads []agree.Pa
 	return final
 }
 
-// sample returns the payloads that are read. The first batches always are: a block takes those of its slots in turn, so
-// they include the first ones of each correct node. The others have the same chance, unless a faulty node that has seen
-// all other headers chooses the block's hash.
+// sample returns the payloads that are read. The first batches always are: a block takes those of its slots in turn, and
+// a correct node lists those with its records first (see [ledger.Hold]). The others have the same chance, unless a faulty
+// node that has seen all other headers chooses the block's hash.
 func sample(h ledger.BlockHeader, payloads []agree.Payload) (read []agree.Payload) {
 	var batches []int
 	for _, p := range payloads {

@@ -66,13 +66,13 @@ func (o Outcome) Result() decision.Result {
 	return decision.Result{Name: o.Topic.Name, Value: bytes.Equal(o.Value, []byte{1}), Pruned: len(o.Value) == 0}
 }
 
-// Prevailing returns the result of a vote at a node that has stored one and has read one in the log. They can differ
-// only if the stored one is from before rules 2, and too few members had it to put it into the log.
-func Prevailing(stored, logged decision.Result) decision.Result {
-	if stored.Pruned || logged.Pruned || stored.Value == logged.Value {
-		return stored
+// Prevailing returns the result of a vote from what a node has stored and what it has read in the log, if it has either.
+// They can differ only if the stored one is from before rules 2, and too few members had it to put it into the log.
+func Prevailing(stored decision.Result, isStored bool, logged Outcome, isLogged bool) (r decision.Result, known bool) {
+	if r = logged.Result(); !isLogged || isStored && (stored.Pruned || r.Pruned || stored.Value == r.Value) {
+		return stored, isStored
 	}
-	return logged
+	return r, true
 }
 
 // OfAgreement returns the outcome of an agreement that is reached.
@@ -147,4 +147,25 @@ func Is(payload []byte) bool {
 	}
 	_, err := Decode(payload)
 	return err == nil
+}
+
+// Findings are what a node knows about a topic. It looks only as far as it has to, because the later ones ask peers or wait.
+type Findings struct {
+	Logged  func(Topic) (Outcome, bool) // what it has read in the log
+	Stored  func(Topic) (Outcome, bool) // what it has stored before rules 2
+	Reached func(Outcome) bool          // whether the proposals, or the hand-over of a vote, lead to this outcome
+}
+
+// Signs reports whether the node signs the certificate of an outcome, or else endorses its record. It certifies only what
+// its log has, and endorses only what it has found itself.
+func (f Findings) Signs(o Outcome, certificate bool) bool {
+	own, has := f.Logged(o.Topic)
+	if !has && !certificate {
+		if own, has = f.Stored(o.Topic); !has && f.Reached(o) {
+			return true
+		} else if !has {
+			own, has = f.Logged(o.Topic) // meanwhile it may have read the record
+		}
+	}
+	return has && own.Equal(o)
 }

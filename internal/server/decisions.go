@@ -12,6 +12,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/internal/decision"
+	"abad/internal/handover"
 	"abad/internal/node"
 )
 
@@ -42,6 +43,14 @@ func readVote(w *reply, r *http.Request) (bool, error) {
 
 // refusedVote explains why a vote does not count, and which vote does.
 func (s *Server) refusedVote(ctx context.Context, name string, err error) error {
+	if voted, is := errors.AsType[handover.VotedError](err); is {
+		return problemf(http.StatusConflict, "this node has voted %s on %q in an earlier era", yesNo(voted.Earlier), name).withCode(api.CodeAlreadySaid).
+			withHint("a vote is final: vote %s again, or use another name", yesNo(voted.Earlier))
+	}
+	if doubt, is := errors.AsType[node.DoubtError](err); is {
+		return problemf(http.StatusServiceUnavailable, "%q may have been decided before protocol version 2, and waits for %s", short(name), doubt.Members()).withCode(api.CodeUnsure).
+			withHint("start them and let their operators vote, then vote again; or use another name")
+	}
 	switch {
 	case errors.Is(err, decision.ErrVoted):
 		st, known := s.conf.Node.Decision(ctx, name)
@@ -79,9 +88,6 @@ func refusedDecision(name string, err error) error {
 			withHint("a node can have votes in %d open decisions; the list of decisions shows what they wait for", decision.MaxVotes)
 		p.retry = true
 		return p
-	case errors.Is(err, node.ErrInDoubt):
-		return problemf(http.StatusServiceUnavailable, "%q may have been decided before protocol version 2, and too few members report the outcome", short(name)).withCode(api.CodeUnsure).
-			withHint("start all members and vote again, or use another name")
 	case errors.Is(err, decision.ErrSilent):
 		return problemf(http.StatusServiceUnavailable, "the node has lost its store and may have voted on %q before", short(name)).withCode(api.CodeUnsure).
 			withHint("its peers decide without it; it adopts their decision and never votes on it again")

@@ -17,6 +17,7 @@ import (
 	"abad/coin/cointest"
 	"abad/internal/agree"
 	"abad/internal/decision"
+	"abad/internal/handover"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
@@ -299,4 +300,19 @@ func TestNamesForReleasedClients(t *testing.T) {
 			}
 		}
 	}
+}
+
+// upgraded is a node whose votes were open when protocol version 2 came.
+type upgraded struct{ server.Node }
+
+func (upgraded) Vote(_ context.Context, name string, _ bool) error {
+	return fmt.Errorf("%q: %w", name, map[string]error{
+		"voted": handover.VotedError{Earlier: false}, "unsure": node.DoubtError{Awaited: []bft.ID{1, 3}},
+	}[name])
+}
+
+func TestVotesFromBeforeAnUpgrade(t *testing.T) {
+	s := serve(t, func(c *server.Config) { c.Node = upgraded{c.Node} })
+	s.want(s.call("POST", "/v1/decisions/voted", `{"vote": true}`, "Content-Type", "application/json"), 409, "has voted no on")
+	s.want(s.call("POST", "/v1/decisions/unsure", `{"vote": true}`, "Content-Type", "application/json"), 503, "waits for members 1, 3")
 }

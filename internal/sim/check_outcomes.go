@@ -19,18 +19,50 @@ type question struct {
 	decided aba.Set
 	agreed  *outcome.Outcome
 
+	delay delay
+	said  []said // by node
+
 	decidedIn, agreedIn uint64 // the blocks with the records
 }
+
+// said is what a node has sent on a name under rules 0 and 1.
+type said struct{ vote, decided aba.Set }
 
 // saidOfQuestion checks that a node does not contradict itself within an era.
 func (w *world) saidOfQuestion(n *node, msg *decision.Msg) {
 	if len(msg.Cert) == 0 {
 		w.saidOnce(n, msg.Name, &ledger.Msg{Epoch: n.disk.ended.Era(), ACS: acs.Msg{ABA: msg.ABA}})
+		w.saidAcrossEras(n, &w.questions[w.question(msg.Name)], msg.ABA)
 	}
 	if w.tracer != nil {
 		r := Record{Do: doSays, Node: int(n.id)}
 		w.describeDecision(&r, msg)
 		w.tracer.write(r)
+	}
+}
+
+// saidAcrossEras checks that a node repeats its vote from rules 0 and 1. Under those rules, clients hear of a decision
+// before it has a certificate.
+func (w *world) saidAcrossEras(n *node, q *question, msg aba.Msg) {
+	said := &q.said[n.id]
+	if msg.First && said.vote|msg.Values == aba.Both && !n.emptied {
+		w.fail(Safety, "a vote is final", "node %d has voted %v on %q, and votes %v in era %d", n.id, said.vote, q.name, msg.Values, n.disk.ended.Era())
+	}
+	switch v, _ := msg.Values.Single(); {
+	case n.rules() >= outcome.Rules:
+	case msg.First:
+		said.vote = msg.Values
+	case msg.Kind == aba.Decide:
+		said.decided = msg.Values
+		w.oneResult(n, decision.Result{Name: q.name, Value: v}, n.era())
+	}
+}
+
+// handedOver checks that a node which leaves its era still stands by what it has decided.
+func (w *world) handedOver(n *node, q *question) {
+	_, stored := n.disk.result(q.name)
+	if decided := q.said[n.id].decided; !stored && !n.emptied && !decided.Within(n.disk.stances[q.name].Claim.Locks) {
+		w.fail(Safety, "a decision outlives its era", "node %d has decided %v on %q, and takes %+v into the next era", n.id, decided, q.name, n.disk.stances[q.name])
 	}
 }
 
@@ -75,6 +107,10 @@ func (w *world) holders(q *question, e *era) (count int) {
 // inherited reports whether an era has to keep an outcome of rules 0 or 1. The promise, in "Guarantees" of
 // docs/security.md: "if at most f members are faulty, have lost their stores or are replaced before the log has it".
 func (w *world) inherited(q *question, e *era) bool {
+	return w.fewFailures(e) || w.holders(q, e) >= e.quorum.Amplify()
+}
+
+func (w *world) fewFailures(e *era) bool {
 	first, failed, joined, left := w.eras[0], 0, 0, 0
 	for _, n := range w.nodes {
 		switch was, is := first.places[n.id] >= 0, e.places[n.id] >= 0; {
@@ -86,19 +122,17 @@ func (w *world) inherited(q *question, e *era) bool {
 			failed++
 		}
 	}
-	return failed+max(joined, left) <= min(first.quorum.Faulty(), e.quorum.Faulty()) || w.holders(q, e) >= e.quorum.Amplify()
+	return failed+max(joined, left) <= min(first.quorum.Faulty(), e.quorum.Faulty())
 }
 
-// disputed reports whether a correct member refuses to vote, because the name may have been decided under rules 0 or 1. Then it
-// can stay undecided until more members answer: see "Protocol versions" in docs/protocol.md.
-func (w *world) disputed(q *question, e *era) bool {
-	if e.rules < outcome.Rules || q.decided != aba.None || w.holders(q, e) >= e.quorum.Amplify() {
+// beyondRepair reports whether a vote from before rules 2 may stay undecided. That takes more failures than the promise
+// of [world.inherited] allows, and a member that lies or does not take part.
+func (w *world) beyondRepair(q *question, e *era) bool {
+	if e.rules < outcome.Rules || q.decided != aba.None || w.inherited(q, e) {
 		return false
 	}
-	return w.holders(q, e) > 0 || slices.ContainsFunc(e.members, func(id bft.ID) bool {
-		_, may := w.nodes[id].mayVote(q.name, true)
-		return w.nodes[id].correct() && !may
-	})
+	begun := slices.ContainsFunc(w.nodes, func(n *node) bool { return q.said[n.id].vote != aba.None })
+	return begun && slices.ContainsFunc(e.members, func(id bft.ID) bool { return !w.nodes[id].correct() || w.nodes[id].disk.past.Silent > 0 })
 }
 
 // readOutcome checks an outcome that a node has read in the log. A name has one, whatever members and keys follow.
@@ -128,13 +162,13 @@ func (w *world) readOutcome(n *node, o outcome.Outcome, h ledger.BlockHeader) {
 func (w *world) answeredQuestions() {
 	e := w.latest()
 	for _, q := range w.questions {
-		disputed := w.disputed(&q, e)
+		excused := w.beyondRepair(&q, e)
 		for _, id := range e.members {
 			n := w.nodes[id]
 			if !n.correct() {
 				continue
 			}
-			if st, _ := n.r.Decisions().Lookup(q.name); !disputed && (st.State != decision.Done || len(st.Certificate) == 0) {
+			if st, _ := n.r.Decisions().Lookup(q.name); !excused && (st.State != decision.Done || len(st.Certificate) == 0) {
 				w.fail(Liveness, "every question is decided", "node %d has no result of %q", n.id, q.name)
 			}
 			if e.rules >= outcome.Rules && !n.disk.hasOutcome(outcome.Topic{Kind: outcome.Agreement, Name: q.name}) {

@@ -5,6 +5,7 @@ import (
 	"abad/bft"
 	"abad/internal/chain"
 	"abad/internal/decision"
+	"abad/internal/handover"
 	"abad/internal/outcome"
 	"abad/internal/replica"
 	"abad/ledger"
@@ -32,10 +33,10 @@ type disk struct {
 	results []decision.Result
 	votes   []decision.Entry // the journal of the one-shot decisions
 
-	stances  map[string]stance // never changed, once stored
-	outcomes []outcome.Outcome // from the log
-	book     []byte            // of agreements
-	read     uint64            // the last block whose outcomes these are
+	stances  map[string]handover.Stance // never changed, once stored
+	outcomes []outcome.Outcome          // from the log
+	book     []byte                     // of agreements
+	read     uint64                     // the last block whose outcomes these are
 }
 
 func (d *disk) height() uint64 { return uint64(len(d.blocks)) }

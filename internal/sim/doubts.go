@@ -1,78 +1,76 @@
 package sim
 
 import (
+	"maps"
+	"math"
+	"slices"
+
 	"abad/aba"
 	"abad/internal/decision"
+	"abad/internal/handover"
 	"abad/internal/outcome"
 )
 
-// A vote that is open when rules 2 come may have been decided at a single node. The others repeat their votes, or stay out
-// while the value that they have backed may have won. This stands in for internal/node/doubts.go, which has the reasons.
+// Package handover has the rules for votes that are open when rules 2 come. A request to the peers is one step here.
 
-// stance is what a node has said on a name under rules 0 or 1.
-type stance struct{ backed, vote aba.Set }
-
-// keepStances stores them when the node leaves an era with such rules.
+// keepStances reads the journals of the open votes, when the disk leaves an era with rules 0 or 1.
 func (n *node) keepStances() {
-	if n.r == nil || n.rules() >= outcome.Rules {
+	if n.outside() || n.rules() >= outcome.Rules {
 		return
 	}
-	n.disk.stances = map[string]stance{}
-	for _, q := range n.w.questions {
-		if st, _ := n.r.Decisions().Lookup(q.name); len(st.Certificate) == 0 {
-			n.disk.stances[q.name] = stance{n.r.Decisions().Backed(q.name), st.Vote}
+	ended := handover.Era{Cluster: n.w.cluster, Number: n.disk.ended.Era(), Quorum: n.era().quorum, Group: n.signer()}
+	stances := map[string]handover.Stance{}
+	maps.Copy(stances, n.disk.stances)
+	n.disk.stances = stances
+	for i, q := range n.w.questions {
+		journal := slices.DeleteFunc(slices.Clone(n.disk.votes), func(e decision.Entry) bool { return e.Name != q.name })
+		n.w.inside = n
+		stances[q.name] = ended.Read(journal).After(stances[q.name])
+		if n.w.inside = nil; n.correct() {
+			n.w.handedOver(n, &n.w.questions[i])
 		}
 	}
 }
 
-// mayVote returns the vote that the node casts for its operator's, and whether it casts one.
-func (n *node) mayVote(name string, v bool) (vote, may bool) {
-	s := n.disk.stances[name]
-	if backed, inDoubt := s.backed.Single(); inDoubt {
-		undecided, _ := n.weigh(name, backed)
-		return backed, undecided
-	}
-	if before, voted := s.vote.Single(); voted {
-		return before, true
-	}
-	return v, true
+func (n *node) hasVoted(name string) bool {
+	st, _ := n.r.Decisions().Lookup(name)
+	return st.Vote != aba.None
 }
 
-// unopposed returns the outcome that the node has backed, if the other one cannot have been decided.
-func (n *node) unopposed(name string) (o outcome.Outcome, is bool) {
-	backed, inDoubt := n.disk.stances[name].backed.Single()
-	if !inDoubt {
-		return o, false
+// claim returns what the node tells a peer. A faulty one helps half of the nodes to rule out both values, and the others
+// to rule out none.
+func (n *node) claim(to *node, name string) handover.Claim {
+	s := to.disk.stances[name]
+	switch {
+	case n == to || n.correct():
+		stored, _ := n.disk.result(name)
+		return n.disk.stances[name].Report(stored, n.hasVoted(name))
+	case n.liar.half[to.id]:
+		return handover.Claim{Voted: true, Supports: [2]uint32{math.MaxUint32, math.MaxUint32}, Era: s.Claim.Era}
 	}
-	undecided, unopposed := n.weigh(name, backed)
-	return outcome.OfVote(decision.Result{Name: name, Value: backed}), unopposed && !undecided
+	return handover.Claim{Locks: aba.Both}
 }
 
-// weigh asks the linked members what they have backed.
-func (n *node) weigh(name string, backed bool) (undecided, unopposed bool) {
-	q, voters, notFor, notAgainst := n.era().quorum, 0, 0, 0
+// weigh asks the linked members for their claims, if the node has a stance.
+func (n *node) weigh(name string) handover.Verdict {
+	if n.disk.stances[name] == (handover.Stance{}) {
+		return handover.Verdict{}
+	}
+	poll := handover.NewPoll(n.era().quorum, n.place(n.id), n.claim(n, name))
 	for _, id := range n.era().members {
-		from := n.w.nodes[id]
-		if from != n && (!n.peers[id].up || !from.correct() && from.liar.mute) {
-			continue
-		}
-		s := from.disk.stances[name]
-		st, _ := from.r.Decisions().Lookup(name)
-		if r, stored := from.disk.result(name); stored {
-			s.backed = aba.Of(r.Value)
-		}
-		if from != n && !from.correct() { // what helps the other value
-			s = stance{vote: aba.One}
-		}
-		if s.backed|s.vote|st.Vote != aba.None {
-			voters++
-		}
-		if !s.backed.Has(backed) {
-			notFor++
-		}
-		if !s.backed.Has(!backed) {
-			notAgainst++
+		if from := n.w.nodes[id]; n.peers[id].up && (from.correct() || !from.liar.mute) {
+			poll.Add(n.place(id), from.claim(n, name))
 		}
 	}
-	return notFor >= q.Wait(), notAgainst >= q.Wait() && max(voters, q.Deliver()) >= q.Wait()
+	return poll.Verdict()
+}
+
+// handOver submits the value of the node's lock, if nothing else can end the vote.
+func (n *node) handOver(name string) {
+	if n.disk.hasOutcome(outcome.Topic{Kind: outcome.Vote, Name: name}) {
+		return
+	}
+	if v, some := n.disk.stances[name].Submits(n.weigh(name)); some {
+		n.gatherRecord(outcome.OfVote(decision.Result{Name: name, Value: v}))
+	}
 }

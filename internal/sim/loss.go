@@ -98,7 +98,8 @@ func (n *node) lose() {
 		}
 	}
 	if len(n.disk.ended) != len(ended) { // the backup is from an earlier era
-		past.Met = bft.IDSet{}
+		past.Met, n.emptied = bft.IDSet{}, true
+		n.keepStances()
 		n.disk.switchEra(ended, past)
 	}
 	n.disk.past, n.emptied = past, true

@@ -84,16 +84,15 @@ func (n *node) readBlock() {
 
 // payloadsOf returns the records and proposals that are read in a block.
 func (w *world) payloadsOf(b *ledger.Block) (list []agree.Payload) {
-	index := uint64(0)
+	first := uint64(0)
 	for number, t := range b.Batches {
+		taken := outcome.Batch{Taken: t, Rules: w.eras[b.Header.Era-1].rules, Number: number, First: first}
 		for i, v := range w.batches[w.numbers[t.Digest]].values {
-			if data := w.payloads[v]; data != nil && (!t.Skipped(i) || outcome.Rereads(v.Birth())) {
-				list = append(list, agree.Payload{Index: index, Batch: number, Data: data})
-			}
-			if !t.Skipped(i) {
-				index++
+			if data := w.payloads[v]; data != nil {
+				list = taken.Select(list, i, v.Birth(), data)
 			}
 		}
+		first += uint64(t.Kept())
 	}
 	return list
 }
@@ -138,9 +137,7 @@ func (n *node) runErrands() (some bool) {
 		n.gatherRecord(outcome.OfVote(r))
 	}
 	for _, q := range w.questions {
-		if o, is := n.unopposed(q.name); is {
-			n.gatherRecord(o)
-		}
+		n.handOver(q.name)
 		p, err := agree.Domain{Cluster: w.cluster}.Propose(n.signer(), n.place(n.id), book.Reached(), q.name, n.reader.proposals[q.name])
 		if counts, refused := book.May(p); err == nil && refused == nil && !counts {
 			n.submitErrand(errand{outcome.Topic{Kind: outcome.Agreement, Name: q.name}, true}, p.Encode())
@@ -155,25 +152,26 @@ func (n *node) gatherRecord(o outcome.Outcome) {
 		return
 	}
 	r := outcome.Record{Outcome: o, Era: n.disk.ended.Era()}
-	if r.Signature = n.gatherSignature(o.Message(n.w.cluster, r.Era), func(peer *node) bool { return peer.endorses(o) }); r.Signature != nil {
+	if r.Signature = n.gatherSignature(o.Message(n.w.cluster, r.Era), func(peer *node) bool { return peer.findings().Signs(o, false) }); r.Signature != nil {
 		n.submitRecord(r)
 	}
 }
 
-// endorses reports whether the node has found an outcome itself.
-func (n *node) endorses(o outcome.Outcome) bool {
-	if logged, has := n.disk.outcome(o.Topic); has {
-		return logged.Equal(o)
+func (n *node) findings() outcome.Findings {
+	return outcome.Findings{
+		Logged: n.disk.outcome,
+		Stored: func(t outcome.Topic) (outcome.Outcome, bool) {
+			r, has := n.disk.result(t.Name)
+			return outcome.OfVote(r), has && t.Kind == outcome.Vote
+		},
+		Reached: func(o outcome.Outcome) bool {
+			if r := o.Result(); o.Topic.Kind == outcome.Vote {
+				return n.disk.stances[r.Name].Endorses(r.Value, n.hasVoted(r.Name), n.weigh(r.Name))
+			}
+			a, _ := n.reader.book.Lookup(o.Topic.Name)
+			return a.Agreed && outcome.OfAgreement(a).Equal(o)
+		},
 	}
-	if o.Topic.Kind == outcome.Vote {
-		if r, has := n.disk.result(o.Topic.Name); has {
-			return outcome.OfVote(r).Equal(o)
-		}
-		own, is := n.unopposed(o.Topic.Name)
-		return is && own.Equal(o)
-	}
-	a, _ := n.reader.book.Lookup(o.Topic.Name)
-	return a.Agreed && outcome.OfAgreement(a).Equal(o)
 }
 
 // gatherResult returns the outcome of a vote with a certificate, if f+1 members have read it.
@@ -184,7 +182,7 @@ func (n *node) gatherResult(name string) (r decision.Result, proved bool) {
 	}
 	r = o.Result()
 	r.Era = n.disk.ended.Era()
-	r.Certificate = n.gatherSignature(n.w.resultMessage(r), func(peer *node) bool { return peer.disk.hasOutcome(o.Topic) && peer.endorses(o) })
+	r.Certificate = n.gatherSignature(n.w.resultMessage(r), func(peer *node) bool { return peer.findings().Signs(o, true) })
 	return r, r.Certificate != nil
 }
 

@@ -9,13 +9,15 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/decision"
+	"abad/internal/handover"
 	"abad/internal/outcome"
 )
 
 // drawQuestions draws the names on which the nodes vote, if they do.
 func (w *world) drawQuestions() {
+	d := newDice(w.seed ^ 0x4a2d)
 	for i := range w.plan.questions {
-		w.questions = append(w.questions, question{name: fmt.Sprint("question ", i)})
+		w.questions = append(w.questions, question{name: fmt.Sprint("question ", i), delay: w.drawDelay(d), said: make([]said, w.n)})
 	}
 }
 
@@ -48,7 +50,14 @@ func (n *node) vote(number int) {
 	}
 	n.propose(number)
 	q := &n.w.questions[number]
-	if v, may := n.mayVote(q.name, number%3 == 1 || number%3 == 0 && n.w.dice.flip()); may || !n.correct() {
+	v := number%3 == 1 || number%3 == 0 && n.w.dice.flip()
+	if number%3 == 0 && q.delay.divides {
+		v = n.id%2 == 0
+	}
+	if refusal, is := errors.AsType[handover.VotedError](n.disk.stances[q.name].Repeats(q.name, v)); is {
+		v = refusal.Earlier // the operator does as told
+	}
+	if !n.correct() || n.disk.stances[q.name].MayVote(v, n.rules(), n.weigh(q.name)) {
 		n.voteFor(q, v)
 	} else {
 		n.step()
@@ -86,10 +95,9 @@ func (n *node) voteOnAll() {
 // voteAgain repeats the votes that the node has refused while it was in doubt, and reports whether it casts any.
 func (n *node) voteAgain() (some bool) {
 	for number, q := range n.w.questions {
-		if st, _ := n.r.Decisions().Lookup(q.name); st.Vote == aba.None && n.disk.stances[q.name].backed != aba.None {
+		if !n.hasVoted(q.name) && n.disk.stances[q.name].InDoubt(handover.Verdict{}) {
 			n.vote(number)
-			st, _ = n.r.Decisions().Lookup(q.name)
-			some = some || st.Vote != aba.None
+			some = some || n.hasVoted(q.name)
 		}
 	}
 	return some
@@ -114,13 +122,14 @@ func (n *node) sendDecisions(list []bft.Envelope[decision.Msg]) {
 		for id := range n.peers {
 			n.sendDecision(bft.ID(id), e)
 		}
+		n.releaseHeld(e.Msg)
 	}
 }
 
 // sendDecision sends a peer a message of a one-shot decision. A faulty node tells one half of the
 // nodes the opposite, and gives them bad shares.
 func (n *node) sendDecision(to bft.ID, e bft.Envelope[decision.Msg]) {
-	if to == n.id || e.To != bft.Everyone && e.To != to || !n.peers[to].up {
+	if to == n.id || e.To != bft.Everyone && e.To != to || !n.peers[to].up || n.late(to, e.Msg) || n.holdsBack(to, e) {
 		return
 	}
 	if n.liar != nil {
@@ -169,13 +178,7 @@ func (d *disk) result(name string) (r decision.Result, known bool) {
 func (n *node) storedResult(name string) (decision.Result, bool) {
 	r, known := n.disk.result(name)
 	o, logged := n.disk.outcome(outcome.Topic{Kind: outcome.Vote, Name: name})
-	switch {
-	case logged && known:
-		return outcome.Prevailing(r, o.Result()), true
-	case logged:
-		return o.Result(), true
-	}
-	return r, known
+	return outcome.Prevailing(r, known, o, logged)
 }
 
 // restoreQuestions brings back results and votes.
@@ -237,7 +240,10 @@ func (n *node) askResult(name string) (decision.Result, bool) {
 	for _, peer := range n.w.nodes {
 		stored, known := peer.disk.result(name)
 		r := decision.Result{Name: name, Value: stored.Value != (peer.liar != nil), Certificate: stored.Certificate, Era: n.disk.ended.Era()}
-		if known && n.peers[peer.id].up && n.era().verifier.Verify(n.w.resultMessage(r), r.Certificate) == nil {
+		if !known || !n.peers[peer.id].up || n.late(n.id, decision.Msg{Name: name, Cert: r.Certificate}) {
+			continue
+		}
+		if r, err := decision.Proved(n.era().verifier, n.w.cluster, name, r); err == nil {
 			return r, true
 		}
 	}

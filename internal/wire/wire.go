@@ -25,7 +25,7 @@ const (
 	AskDecided    byte = 4  // the name of a decision
 	AskLinks      byte = 5  // nothing
 	AskShares     byte = 6  // the height of a block to sign
-	AskClaim      byte = 12 // the name of a vote that was open when rules 2 came
+	AskLocks      byte = 12 // as AskClaim, with the answer of release 9eec08bf
 	AskKey        byte = 7  // nothing; the answer helps the asking member to its share of the key
 	AskAttested   byte = 8  // topics
 	AskBeacon     byte = 9  // the height of a block of an earlier key
@@ -38,6 +38,7 @@ const (
 	SwapStamp     byte = 17 // a stamp of the asking node's store, or nothing; the answer has the one before
 	AskBudget     byte = 18 // nothing; the answer says how many bytes the asking member may add
 	AskFrontier   byte = 19 // nothing; the answer is for fresh reads, and empty while the peer is not sure of its past
+	AskClaim      byte = 20 // the name of a vote that was open when an era with rules 0 or 1 ended
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -147,7 +147,7 @@ var driverBugs = []Bug{
 	},
 	{
 		Name: "unproved-result", Says: "a node believes the result of a one-shot decision without its certificate",
-		Patches: patch("internal/sim/questions.go", " && n.era().verifier.Verify(n.w.resultMessage(r), r.Certificate) == nil", ""),
+		Patches: patch(instanceFile, "r.Era, r); err != nil {", "r.Era, r); err != nil && false {"),
 	},
 	{
 		Name: "unasked-result", Says: "a node that was away does not ask for the results of one-shot decisions",

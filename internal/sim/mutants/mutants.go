@@ -37,7 +37,7 @@ const usualSeeds = 1000
 
 // modelBugs break the simulator's own disks, links or scheduling, so they test only its checkers. All others are in code
 // that the daemon runs.
-var modelBugs = []string{"no-catch-up", "torn-store", "share-on-arrival", "share-before-sync", "unproved-result", "outcomes-end"}
+var modelBugs = []string{"no-catch-up", "torn-store", "share-on-arrival", "share-before-sync", "outcomes-end"}
 
 // Patch replaces text that occurs exactly once in a file of the module.
 type Patch struct{ File, Old, New string }
