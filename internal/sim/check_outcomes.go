@@ -19,7 +19,7 @@ type question struct {
 	decided aba.Set
 	agreed  *outcome.Outcome
 
-	delay delay
+	delay voteDelay
 	said  []said // by node
 
 	decidedIn, agreedIn uint64 // the blocks with the records

@@ -9,9 +9,9 @@ import (
 	"abad/internal/outcome"
 )
 
-// delay is how the adversary keeps a vote open until an upgrade. The era ends without the vote, so any message can wait
+// voteDelay is how the adversary keeps a vote open until an upgrade. The era ends without the vote, so any message can wait
 // that long.
-type delay struct {
+type voteDelay struct {
 	cuts   bool // only one node gets past a round, or hears of an outcome
 	round  uint32
 	except bft.ID
@@ -29,14 +29,14 @@ type heldBack struct {
 // progress counts the rounds in which a node has sent its AUX, and those in which it has heard enough of them.
 type progress struct{ sent, heard uint32 }
 
-func (w *world) drawDelay(d *dice) delay {
-	x := delay{cuts: !d.oneIn(3), round: pick[uint32](d, 0, 1, 2, 4, 5, 6), except: bft.ID(d.below(w.plan.quorum.All()))}
+func (w *world) drawDelay(d *dice) voteDelay {
+	x := voteDelay{cuts: !d.oneIn(3), round: pick[uint32](d, 0, 1, 2, 4, 5, 6), except: bft.ID(d.below(w.plan.quorum.All()))}
 	x.divides, x.reached = w.plan.eras > 1 && w.plan.rules < outcome.Rules && d.flip(), make([]progress, w.n)
 	return x
 }
 
 // delayOf returns the delay of a vote, or nil unless an upgrade will end the node's era.
-func (n *node) delayOf(name string) *delay {
+func (n *node) delayOf(name string) *voteDelay {
 	if n.rules() >= outcome.Rules || len(n.era().next) == 0 {
 		return nil
 	}
