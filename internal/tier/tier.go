@@ -50,28 +50,6 @@ func Seed(t testing.TB, usual uint64) uint64 {
 	return seed
 }
 
-// Turn returns which of so many shares of its work a test does now, counted from 0, and the number of shares.
-// ABAD_TURN chooses the share, and the Makefile takes that from the commit. A hunt makes one share of all the work.
-func Turn(t testing.TB, shares int) (share, of int) {
-	t.Helper()
-	if Hunt(t) > 0 {
-		return 0, 1
-	}
-	turn := setting(t, "ABAD_TURN", 0, number)
-	t.Logf("ABAD_TURN=%d", turn)
-	return int(turn % uint64(shares)), shares
-}
-
-// Share returns the elements whose [Turn] it is: about one in so many, and at least one.
-func Share[T any](t testing.TB, list []T, oneIn int) (some []T) {
-	t.Helper()
-	share, of := Turn(t, min(oneIn, len(list)))
-	for i := share; i < len(list); i += of {
-		some = append(some, list[i])
-	}
-	return some
-}
-
 func number(text string) (uint64, error) { return strconv.ParseUint(text, 10, 64) }
 
 func setting[T any](t testing.TB, name string, unset T, parse func(string) (T, error)) T {
