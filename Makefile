@@ -28,8 +28,9 @@ PLAIN_PAIRINGS = '-gcflags=github.com/consensys/...=-race=false -dwarf=false'
 # after another, and shorter tests do the same things at once.
 ONE_BY_ONE = TestModuleCanBeRenamed|TestOtherModulesCanUseIt|TestADeletedFile|TestAFlippedByte|TestCatchUpFromNothing|TestCatchUpOverSlowLinks|TestCrashAtEveryWrite|TestCrashBeforeTheStoreIsFinished|TestRecentAndFolded|TestRedoLogWrapsAround|TestRefusedAccessIsNotDamage|TestStoresLost
 
-# The commands that have goroutines of their own.
-COMMANDS = ^Test(Bench|BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|MembersComeAndGo|RealGenerals|SignalsToANode)$$|^TestScripts$$/^single$$
+# The quick and the slow tests of the commands that have goroutines of their own.
+COMMANDS      = ^Test(BlockedLogDoesNotStopTheNode|LocalOnBusyPorts|RealGenerals|SignalsToANode)$$|^TestScripts$$/^single$$
+SLOW_COMMANDS = ^Test(Bench|MembersComeAndGo)$$
 
 # What searches.
 HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed)\b' .)))
@@ -102,6 +103,7 @@ race:
 ## race-slow: their slow and long tests too
 race-slow:
 	scripts/tests all $(CONCURRENT) | CGO_ENABLED=1 GO="$(GO)" scripts/run-tests $(RACE) $(TESTFLAGS) -skip '^($(ONE_BY_ONE))$$'
+	CGO_ENABLED=1 $(GO) test $(RACE) $(TESTFLAGS) -run '$(SLOW_COMMANDS)' ./cmd/abad
 
 ## hunt: all slow and long tests, the largest searches, and then new seeds of the simulator, trials of real
 ## daemons, and fuzz targets, each of these for HUNTTIME seconds
