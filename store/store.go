@@ -69,6 +69,11 @@ func Open(dir string, o Options) (*Store, error) {
 	if err := system.CheckNode(); err != nil {
 		return nil, err
 	}
+	if shut, is := unshut.LoadAndDelete(dir); is {
+		if err := shut.(func() error)(); errors.Is(err, syscall.ENOSPC) { // after another error the lock tells
+			return nil, fmt.Errorf("open store %q: %w", dir, err)
+		}
+	}
 	begun, err := halfway(dir)
 	if err != nil {
 		return nil, fmt.Errorf("open store %q: %w", dir, err)
@@ -323,7 +328,8 @@ func (s *Store) Guard(run func() error) error {
 
 // Close waits for running calls and closes the store. Later calls return [ErrClosed]. If the
 // store has failed, and cannot be closed for that reason, Close returns the reason. Then only
-// the end of the process unlocks the directory, which is then as after a crash.
+// the end of the process unlocks the directory, which is then as after a crash. If the reason is
+// a full disk, a later [Open] does so too, once there is room.
 func (s *Store) Close() error { return s.Guard(s.close) }
 
 func (s *Store) close() error {
@@ -343,6 +349,9 @@ func (s *Store) close() error {
 	return nil
 }
 
+// unshut has the stores of this process that had no room to close, by directory: a function that tries again.
+var unshut sync.Map
+
 // shut closes the database. Before that it records that the logs may be missing,
 // because badger removes them.
 func (s *Store) shut(version uint64) error {
@@ -353,6 +362,7 @@ func (s *Store) shut(version uint64) error {
 		return err // badger would write into what is there now, which can be another store
 	}
 	if err := checkFreeSpace(s.dir, s.options.leastFree(), size{}); errors.Is(err, syscall.ENOSPC) {
+		unshut.Store(s.dir, func() error { return s.Guard(func() error { return s.shut(version) }) })
 		return err // badger would write tables through memory maps, and kill the process, or lose tables in a merge
 	}
 	if err := (mark{Version: version}).write(s.dir); err != nil {

@@ -14,6 +14,7 @@ import (
 	"abad/client"
 	"abad/internal/home"
 	"abad/internal/tier"
+	"abad/store"
 )
 
 // A node on a full disk serves readers and refuses values, and goes on by itself when there is room. So does one that is
@@ -79,4 +80,44 @@ func TestAFullDisk(t *testing.T) {
 	goesOn()
 	c.oneLog()
 	c.noFaults()
+}
+
+// A store cannot be closed on a full disk. The process must get it back when there is room: the journal of a membership
+// change is closed and opened again after each error.
+func TestAStoreThatWasClosedOnAFullDisk(t *testing.T) {
+	tier.Slow(t)
+	if os.Getenv(programEnv) == "" {
+		inOwn(t, program, syscall.CLONE_NEWNS, "file systems")
+		return
+	}
+	disk := t.TempDir()
+	if err := syscall.Mount("none", disk, "tmpfs", 0, "size=1g,mode=700"); err != nil {
+		tier.Lacks(t, fmt.Sprintf("a file system of its own (%v)", err))
+	}
+	t.Cleanup(func() { syscall.Unmount(disk, syscall.MNT_DETACH) })
+	resize := func(size string) error { return syscall.Mount("none", disk, "tmpfs", syscall.MS_REMOUNT, "size="+size) }
+	dir := filepath.Join(disk, "store")
+	s, err := store.Open(dir, store.Options{})
+	if err == nil {
+		err = errors.Join(s.SetMeta("name", []byte("data")), resize("60m"))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.Close(); !errors.Is(err, syscall.ENOSPC) {
+		t.Fatalf("close on a full disk: %v", err)
+	}
+	if _, err := store.Open(dir, store.Options{}); !errors.Is(err, syscall.ENOSPC) {
+		t.Errorf("open on a full disk: %v", err)
+	}
+	if err = resize("1g"); err == nil {
+		s, err = store.Open(dir, store.Options{})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	data, err := s.Meta("name")
+	if err = errors.Join(err, s.Close()); err != nil || string(data) != "data" {
+		t.Errorf("%q, %v", data, err)
+	}
 }
