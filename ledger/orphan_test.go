@@ -128,4 +128,11 @@ func TestOrphansAreListedLast(t *testing.T) {
 	if order := m.order(ep, []bft.ID{0, 1, 2}); len(order) != 102 || order[0] != urgent || order[1] != own {
 		t.Errorf("of %d batches, the first are %.1x", len(order), order[:2])
 	}
+	for i := range MaxListed {
+		m.hold(new(Step), Hold{Digest: bft.Hash{2, byte(i), byte(i >> 8)}, Author: 0})
+	}
+	m.hold(new(Step), Hold{Digest: bft.Hash{0xfd}, Author: 0, Urgent: true})
+	if h := m.propose(ep.number + 1); len(h.Batches) != MaxListed || h.Batches[0] != (bft.Hash{0xfd}) {
+		t.Errorf("a full header has %d batches, and begins with %.1x", len(h.Batches), h.Batches[0])
+	}
 }

@@ -53,6 +53,9 @@ func (m *Machine) propose(epoch uint64) Header {
 		if b.sealed > 0 && b.author != m.cfg.Self && m.listed(m.cfg.Self, b.digest) {
 			room -= b.sealed
 		}
+		if b.urgent && len(h.Batches) < MaxListed && !m.listed(m.cfg.Self, b.digest) {
+			h.Batches = append(h.Batches, b.digest)
+		}
 	}
 	for _, b := range m.pool.waiting {
 		if len(h.Batches) == MaxListed {
@@ -60,7 +63,7 @@ func (m *Machine) propose(epoch uint64) Header {
 		}
 		orphan := b.author != m.cfg.Self
 		ours := !orphan || m.orphaned(b) && m.adopts(b.author, epoch) && b.sealed <= max(room, 0)
-		if ours && !m.listed(m.cfg.Self, b.digest) {
+		if ours && !b.urgent && !m.listed(m.cfg.Self, b.digest) {
 			if h.Batches = append(h.Batches, b.digest); orphan {
 				room -= b.sealed
 			}
