@@ -309,6 +309,32 @@ func TestALockWithoutItsVote(t *testing.T) {
 	}
 }
 
+// cancelling is a group in which the bad shares of nodes 5 and 6 cancel out, as they can with real keys.
+type cancelling struct{ coin.Signer }
+
+func (c cancelling) Combine(msg []byte, shares []coin.Share) ([]byte, error) {
+	if slices.EqualFunc(shares, []bft.ID{5, 6, 0}, func(s coin.Share, id bft.ID) bool { return s.From == id }) {
+		return c.Sign(msg), nil
+	}
+	return c.Signer.Combine(msg, shares)
+}
+
+func TestBadSharesThatCancelOut(t *testing.T) {
+	v := newVote(t, 7, 0)
+	msg, bad := coin.DecisionMessage(bft.Hash{}, 1, name, 3), v.signers[1].Sign(nil)
+	v.era.Group = cancelling{v.signers[0]}
+	for _, journaled := range []bool{true, false} {
+		r := replay{Era: v.era, journal: []decision.Entry{{Name: name, Vote: aba.One}}}
+		if journaled {
+			r.journal = append(r.journal, decision.Entry{Name: name, Msg: aba.Msg{Kind: aba.Share, Round: 3, Share: v.signers[0].Sign(msg)}})
+		}
+		_, err := r.Combine(msg, []coin.Share{{From: 5, Sig: bad}, {From: 6, Sig: bad}, {From: 0, Sig: r.Sign(msg)}})
+		if err != nil || (r.lost == 0) != journaled {
+			t.Errorf("own share journaled: %v. The replay gets %v, and has lost the coin of round %d", journaled, err, r.lost)
+		}
+	}
+}
+
 func TestTheLargestClaim(t *testing.T) {
 	c := Claim{aba.Both, true, [2]uint32{always, always}, [2]uint32{always, always}, math.MaxUint64}
 	if size := len(codec.Marshal(c)); size != MaxClaim {

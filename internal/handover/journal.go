@@ -137,28 +137,40 @@ func (r *replay) VerifyShare(from bft.ID, msg, share []byte) error {
 	return r.Group.VerifyShare(from, msg, share)
 }
 
-// Combine succeeds exactly when it did for the node, or else the replay would take another course. It makes the coin
-// from any good shares in the journal. Releases up to 9eec08bf left out the node's own, so there can be too few.
+// Combine succeeds exactly when it did for the node, or else the replay would take another course. Releases up to 9eec08bf
+// left the node's own share out of the journal. Then other shares stand in for it, and without enough of them the coin is lost.
 func (r *replay) Combine(msg []byte, used []coin.Share) ([]byte, error) {
-	if slices.ContainsFunc(used, func(s coin.Share) bool { return r.VerifyShare(s.From, msg, s.Sig) != nil }) {
-		return nil, coin.ErrBadShares
-	}
 	round := uint32(0)
 	for !bytes.Equal(msg, coin.DecisionMessage(r.Cluster, r.Number, r.journal[0].Name, round)) {
 		round++
 	}
-	var shares []coin.Share
-	var from bft.IDSet
-	for _, e := range r.journal {
-		if r.Group == nil || e.Msg.Kind != aba.Share || e.Msg.Round != round || r.Group.VerifyShare(e.From, msg, e.Msg.Share) != nil || !from.Add(e.From) {
-			continue
-		}
-		if shares = append(shares, coin.Share{From: e.From, Sig: e.Msg.Share}); len(shares) == r.Threshold() {
-			return r.Group.Combine(msg, shares)
-		}
+	good := r.goodShares(msg, round)
+	isOwn := func(s coin.Share) bool { return s.From == r.self }
+	used, at, own := slices.Clone(used), slices.IndexFunc(used, isOwn), slices.IndexFunc(good, isOwn)
+	if at >= 0 && own >= 0 {
+		used[at] = good[own]
 	}
-	if r.lost == 0 || round < r.lost {
+	if r.Group != nil && (at < 0 || own >= 0) {
+		return r.Group.Combine(msg, used)
+	}
+	switch bad := slices.DeleteFunc(used, func(s coin.Share) bool { return r.VerifyShare(s.From, msg, s.Sig) == nil }); {
+	case len(bad) == 1: // several can cancel out
+		return nil, coin.ErrBadShares
+	case len(bad) == 0 && len(good) >= r.Threshold():
+		return r.Group.Combine(msg, good[:r.Threshold()])
+	case r.lost == 0 || round < r.lost:
 		r.lost = round
 	}
 	return r.Sign(nil), nil
+}
+
+// goodShares returns the shares of a round's coin that the journal has, and that verify.
+func (r *replay) goodShares(msg []byte, round uint32) (good []coin.Share) {
+	var from bft.IDSet
+	for _, e := range r.journal {
+		if r.Group != nil && e.Msg.Kind == aba.Share && e.Msg.Round == round && r.Group.VerifyShare(e.From, msg, e.Msg.Share) == nil && from.Add(e.From) {
+			good = append(good, coin.Share{From: e.From, Sig: e.Msg.Share})
+		}
+	}
+	return good
 }

@@ -24,7 +24,16 @@ func (n *Node) Vote(ctx context.Context, name string, value bool) error {
 	if err != nil {
 		return err
 	}
-	name = n.decisionName(ctx, name)
+	spelled := name
+	if name = n.decisionName(ctx, spelled); name != spelled { // rules 0 took it literally, and that vote binds this one
+		if err := n.mayVote(ctx, spelled, value, false); err != nil {
+			return err
+		}
+		name = n.normalName(spelled, func(literal string) bool {
+			_, closed, _ := n.progress(ctx, literal) // the caller will meet the same error
+			return closed
+		})
+	}
 	earlier, err := n.askEarlierEras(ctx, name)
 	if err == nil {
 		err = n.mayVote(ctx, name, value, earlier != nil)

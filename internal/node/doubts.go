@@ -24,14 +24,17 @@ import (
 // ErrInDoubt refuses a vote on a name that may have been decided in such an era.
 var ErrInDoubt = errors.New("the name may have been decided before protocol version 2")
 
-// DoubtError is an [ErrInDoubt] with the members whose answers or votes would settle it.
+// DoubtError is an [ErrInDoubt] with the members whose answers or votes would settle it. There are none if only an upgrade can.
 type DoubtError struct{ Awaited []bft.ID }
 
-func (e DoubtError) Error() string { return ErrInDoubt.Error() + ", and waits for " + e.Members() }
+func (e DoubtError) Error() string { return ErrInDoubt.Error() + ", and waits for " + e.Awaits() }
 func (e DoubtError) Unwrap() error { return ErrInDoubt }
 
-// Members returns a text like "members 1, 3".
-func (e DoubtError) Members() string {
+// Awaits returns a text like "members 1, 3".
+func (e DoubtError) Awaits() string {
+	if len(e.Awaited) == 0 {
+		return "the upgrade to that version"
+	}
 	var ids []string
 	for _, id := range e.Awaited {
 		ids = append(ids, strconv.Itoa(int(id)))
@@ -151,7 +154,9 @@ func (n *Node) mayVote(ctx context.Context, name string, vote, known bool) error
 	if may(verdict) {
 		return nil
 	}
-	if v, some := s.Submits(verdict); some && n.keys.Rules >= outcome.Rules {
+	if v, some := s.Submits(verdict); some && n.keys.Rules < outcome.Rules {
+		return fmt.Errorf("%q: %w", name, DoubtError{})
+	} else if some {
 		n.record(ctx, []outcome.Outcome{outcome.OfVote(decision.Result{Name: name, Value: v})}, false)
 	}
 	if !n.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) {

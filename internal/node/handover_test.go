@@ -133,7 +133,7 @@ func TestAUnanimousVoteIsRepeated(t *testing.T) {
 func (c *cluster) inDoubt(i int, vote bool, awaited string) {
 	c.t.Helper()
 	err := c.nodes[i].Vote(within(c.t), "x", vote)
-	if doubt, _ := errors.AsType[DoubtError](err); !errors.Is(err, ErrInDoubt) || doubt.Members() != awaited {
+	if doubt, _ := errors.AsType[DoubtError](err); !errors.Is(err, ErrInDoubt) || doubt.Awaits() != awaited {
 		c.t.Errorf("the vote of node %d: %v, want it to wait for %s", i, err, awaited)
 	}
 }
@@ -251,6 +251,43 @@ func TestAVoteIsNotTurnedAround(t *testing.T) {
 				t.Error("the votes were yes, no and no, and the outcome is yes")
 			}
 		})
+	}
+}
+
+// Under rules 0 a name was taken literally. Its normal spelling is no way around the votes on it.
+func TestAnOpenVoteOnAnotherSpelling(t *testing.T) {
+	const literal = "cafe\u0301"
+	c := underRules1(t, 4, nil)
+	c.giveVotes(1, literal, true, 0, 3)
+	c.giveVotes(2, literal, true)
+	c.enterRules2(1, 2, 3)
+	if err := c.nodes[2].Vote(within(t), literal, false); !errors.Is(err, decision.ErrVoted) {
+		t.Errorf("node 2 changes its vote: %v", err)
+	}
+	if err := c.nodes[1].Vote(within(t), literal, true); !errors.Is(err, ErrInDoubt) {
+		t.Errorf("node 1 votes, although node 0 may have decided: %v", err)
+	}
+}
+
+// Nodes 2 and 3 have voted no, and all have locked yes. Under rules 1 nothing could put yes into the log.
+func TestADoubtThatOnlyAnUpgradeSettles(t *testing.T) {
+	c := underRules1(t, 4, nil)
+	yes := aba.Msg{Kind: aba.BVal, Values: aba.One, First: true}
+	c.giveVotes(0, "x", true, 1, 2)
+	c.giveVotes(1, "x", true, 0, 2)
+	for i := 2; i < 4; i++ {
+		c.giveJournal(i, decision.Entry{Name: "x", Vote: aba.Zero, From: bft.ID(i)}, decision.Entry{Name: "x", From: 0, Msg: yes}, decision.Entry{Name: "x", From: 1, Msg: yes})
+	}
+	c.reopen()
+	c.startLinked(0, 1, 2, 3)
+	c.vote("x", true, 0, 1)
+	c.inDoubt(2, false, "the upgrade to that version")
+	c.submitAll(1, 2, 0)
+	c.quiet()
+	c.killAll()
+	c.enterRules2(0, 1, 2, 3)
+	if !c.outcome(within(t), "x", 0, 1, 2, 3).Value {
+		t.Error("all have locked yes, and the outcome is no")
 	}
 }
 

@@ -48,8 +48,12 @@ func (s *Server) refusedVote(ctx context.Context, name string, err error) error 
 			withHint("a vote is final: vote %s again, or use another name", yesNo(voted.Earlier))
 	}
 	if doubt, is := errors.AsType[node.DoubtError](err); is {
-		return problemf(http.StatusServiceUnavailable, "%q may have been decided before protocol version 2, and waits for %s", short(name), doubt.Members()).withCode(api.CodeUnsure).
-			withHint("start them and let their operators vote, then vote again; or use another name")
+		hint := "start them and let their operators vote, then vote again; or use another name"
+		if len(doubt.Awaited) == 0 {
+			hint = "run abad member renew at the members, or use another name"
+		}
+		return problemf(http.StatusServiceUnavailable, "%q may have been decided before protocol version 2, and waits for %s", short(name), doubt.Awaits()).withCode(api.CodeUnsure).
+			withHint("%s", hint)
 	}
 	switch {
 	case errors.Is(err, decision.ErrVoted):
