@@ -48,6 +48,9 @@ func (w *world) saidAcrossEras(n *node, q *question, msg aba.Msg) {
 	if msg.First && said.vote|msg.Values == aba.Both && !n.emptied {
 		w.fail(Safety, "a vote is final", "node %d has voted %v on %q, and votes %v in era %d", n.id, said.vote, q.name, msg.Values, n.disk.ended.Era())
 	}
+	if msg.First && n.rules() >= outcome.Rules && said.decided|msg.Values == aba.Both && !n.emptied && w.fewFailures(n.era()) {
+		w.fail(Safety, "a decision outlives its era", "node %d has decided %v on %q, and votes %v in era %d", n.id, said.decided, q.name, msg.Values, n.disk.ended.Era())
+	}
 	switch v, _ := msg.Values.Single(); {
 	case n.rules() >= outcome.Rules:
 	case msg.First:

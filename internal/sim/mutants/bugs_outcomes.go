@@ -44,7 +44,7 @@ var outcomeBugs = []Bug{
 		Patches: patch("internal/outcome/record.go", "own, has = f.Stored(o.Topic); !has", "_, has = f.Stored(o.Topic); !has"),
 	},
 	{
-		Name: "no-doubt", Says: "after an upgrade, a node votes although its lock may have been decided", Eras: 2, Plan: upgrades, Seeds: 5000,
+		Name: "no-doubt", Says: "after an upgrade, a node votes although its lock may have been decided", Eras: 2, Plan: upgrades,
 		Patches: patch(stanceFile, "	return !s.InDoubt(known)\n", "	return true\n"),
 	},
 	{
