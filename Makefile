@@ -14,9 +14,12 @@ ADVISORIES = v0.0.0-20261105234957-e22db6528018
 export JOBS ?= $(shell echo $$((1 + $$(getconf _NPROCESSORS_ONLN))))
 TESTFLAGS = -count=1 -vet=off -timeout 1h -p $(JOBS)
 
-# What has goroutines. The race detector makes tests several times as slow, and finds nothing in
+# These start first, so that no processor waits for them at the end.
+LONGEST = ./internal/node ./cmd/abad
+
+# What has goroutines, the longest first. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
-CONCURRENT = . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/fresh ./internal/idindex ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node ./internal/pace ./internal/repair ./internal/retry ./internal/server ./internal/survey ./internal/tiles ./internal/top ./internal/transparency ./internal/unseal ./net ./store
+CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/fresh ./internal/idindex ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/pace ./internal/repair ./internal/retry ./internal/server ./internal/survey ./internal/tiles ./internal/top ./internal/transparency ./internal/unseal ./net ./store
 
 # The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
 RACE = -race -exec 'env CGO_ENABLED=$(shell $(GO) env CGO_ENABLED)'
@@ -42,7 +45,7 @@ BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/are
 
 ## test: the quick tests of every package, the README and the quickstart. It installs nothing.
 test:
-	$(GO) test -parallel 4 $(TESTFLAGS) ./...
+	$(GO) test -parallel 4 $(TESTFLAGS) $(LONGEST) ./...
 
 ## test-slow: the tests that take seconds, with the pages in Chromium. Here and below, IN="./DIR ..." chooses packages.
 test-slow:

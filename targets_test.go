@@ -132,7 +132,7 @@ func TestEveryCheckIsInATarget(t *testing.T) {
 	for file, lines := range map[string][]string{
 		".ci/run":     {"test) make test", "every_commit=(lint advisories test test-slow race demo)", "make test-long", "make benchmarks", "scripts/fuzz"},
 		".ci/compare": {"-C tools/compare test"},
-		"Makefile":    {"$(TESTFLAGS) ./...", "scripts/tests slow", "scripts/tests long", "scripts/tests benchmark"},
+		"Makefile":    {"$(LONGEST) ./...", "scripts/tests slow", "scripts/tests long", "scripts/tests benchmark"},
 	} {
 		for _, line := range lines {
 			if !regexp.MustCompile(`(?m)^[^#]*` + regexp.QuoteMeta(line) + `( |$)`).MatchString(readFile(t, file)) {
