@@ -303,6 +303,9 @@ func (t *trial) awaitAll() {
 		t.keys = append(t.keys, roster.Group.PublicKey())
 	}
 	if t.workload.upgrade.Load() {
+		if roster.Rules < bft.NewestRules {
+			t.t.Fatalf("%sprogress: era %d still has protocol version %d", violation, t.era, roster.Rules)
+		}
 		t.endUpgrade()
 	}
 	t.tellAddresses()
