@@ -22,7 +22,7 @@ func TestHistoriesOfFourNodes(t *testing.T) {
 		want = append(want, f.name)
 	}
 	// A Byzantine node, a fragile one, and two upgrades with a Byzantine node: of a log that forgets, and of one that does not.
-	histories(t, 4, []uint64{1946, 1758, 310, 2745}, want)
+	histories(t, 4, []uint64{240, 1758, 310, 2745}, want)
 }
 
 func TestHistoriesOfSevenNodes(t *testing.T) {
