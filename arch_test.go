@@ -110,6 +110,7 @@ var apart = []room{
 	{"bft/bfttest", "bft"},
 	{"coin/cointest", "bft coin/bls12381 coin"},
 	{"net/nettest", "freeport"},
+	{"testnet", "pace bft coin net net/nettest"},
 	{"access/certtest", ""},
 	{"site", ""},
 	{"app/apptest", "probe bft coin seal api app"},

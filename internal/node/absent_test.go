@@ -114,7 +114,7 @@ func (s scene) opened(node int, height uint64) func(context.Context) error {
 
 func TestNothingWaitsForAFrozenPeer(t *testing.T) {
 	inDelays(t, "node 3", func(t *testing.T, s scene) {
-		s.network.set(3, frozen)
+		s.network.Set(3, frozen)
 		n := s.nodes[0]
 		s.takes(30, "a topic that nobody knows", func(ctx context.Context) error {
 			if _, err := n.Attestation(ctx, "x"); !errors.Is(err, attest.ErrUnknown) {
@@ -155,14 +155,14 @@ func TestPeerThatComesBackIsAsked(t *testing.T) {
 		inDelays(t, string(how), func(t *testing.T, s scene) {
 			s.says("x", "v", 0, 1)
 			for i := 1; i < 4; i++ {
-				s.network.set(i, how)
+				s.network.Set(i, how)
 			}
 			attested := background(within(t), s.awaitAttested(0))
 			time.Sleep(long)
 			if _, err := s.nodes[0].gatherCertificate(within(t), 1); !errors.Is(err, logstore.ErrUncertified) {
 				t.Errorf("a certificate without anybody else: %v", err)
 			}
-			s.network.set(1, present)
+			s.network.Set(1, present)
 			certified := background(within(t), func(ctx context.Context) error {
 				time.Sleep(s.delay)
 				_, err := s.nodes[0].gatherCertificate(ctx, 1)
@@ -181,12 +181,12 @@ func TestPeerThatComesBackIsAsked(t *testing.T) {
 // Node 3 has missed a vote and a sealed value. When it comes back, another node freezes.
 func TestNodeThatComesBackGetsWhatItMissed(t *testing.T) {
 	inDelays(t, "node 3", func(t *testing.T, s scene) {
-		s.network.set(3, cutOff)
+		s.network.Set(3, cutOff)
 		s.takes(40, "the vote", s.vote("x", 0, 1, 2))
 		height := s.submit(0, []byte("text"))
 		time.Sleep(long)
-		s.network.set(3, present)
-		s.network.set(0, frozen)
+		s.network.Set(3, present)
+		s.network.Set(0, frozen)
 		if err := s.nodes[3].WaitHeight(within(t), height); err != nil {
 			t.Fatal(err)
 		}

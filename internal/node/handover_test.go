@@ -302,8 +302,8 @@ func TestADoubtWaitsForAQuietPeer(t *testing.T) {
 		c.giveVotes(2, "x", true, 0, 1)
 		c.enterRules2(0, 1, 2, 3, 4)
 		c.vote("x", false, 3)
-		network.set(3, frozen)
-		defer time.AfterFunc(retry.Hold/2, func() { network.set(3, present) }).Stop()
+		network.Set(3, frozen)
+		defer time.AfterFunc(retry.Hold/2, func() { network.Set(3, present) }).Stop()
 		c.vote("x", true, 0)
 	})
 }

@@ -26,7 +26,7 @@ func TestAProposalCannotBeHiddenForEver(t *testing.T) {
 				switch p, err := agree.Decode(v.Payload); {
 				case err != nil || p.Node != 0:
 				case n.config.Self == 0:
-					network.partition(func(from, to int) bool { return from == 0 && to != 3 })
+					network.Partition(func(from, to int) bool { return from == 0 && to != 3 })
 				case n.config.Self == 3:
 					seen <- v
 				}
@@ -59,7 +59,7 @@ func TestAProposalCannotBeHiddenForEver(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				network.partition(nil)
+				network.Partition(nil)
 			}
 		}
 		t.Error("the log has five proposals of node 0, and none counts")

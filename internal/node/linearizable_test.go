@@ -122,7 +122,7 @@ func underPartitions(t *testing.T, nodes int, seed uint64) {
 			side.Add(bft.ID(dice.IntN(len(correct))))
 		}
 		liar := func(node int) bool { return node >= len(correct) }
-		s.network.partition([]func(from, to int) bool{
+		s.network.Partition([]func(from, to int) bool{
 			nil,
 			func(from, to int) bool { return side.Has(bft.ID(from)) != side.Has(bft.ID(to)) },
 			func(from, to int) bool {
@@ -138,7 +138,7 @@ func underPartitions(t *testing.T, nodes int, seed uint64) {
 		}
 		time.Sleep(time.Duration(5+dice.IntN(40)) * s.delay)
 	}
-	s.network.partition(nil)
+	s.network.Partition(nil)
 	stop()
 	clients.Wait()
 	s.rest()

@@ -54,7 +54,7 @@ func (m moving) pauses(t *testing.T) (pauses []float64) {
 		var away []int
 		for first := 0; first <= m.nodes+f; first += f {
 			for _, i := range away {
-				if network.set(i, present); m.how == restarted {
+				if network.Set(i, present); m.how == restarted {
 					c.start(i)
 				}
 			}
@@ -67,10 +67,10 @@ func (m moving) pauses(t *testing.T) (pauses []float64) {
 					there = append(there, n)
 					continue
 				case m.how == restarted:
-					network.set(i, cutOff) // it says no goodbye
+					network.Set(i, cutOff) // it says no goodbye
 					c.kill(i)
 				default:
-					network.set(i, m.how)
+					network.Set(i, m.how)
 				}
 				away = append(away, i)
 			}

@@ -2,12 +2,11 @@ package node
 
 import (
 	"context"
-	"crypto/ed25519"
-	"crypto/rand"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"log/slog"
+	stdnet "net"
 	"slices"
 	"sync"
 	"testing"
@@ -16,12 +15,11 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
-	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/outcome"
+	"abad/internal/testnet"
 	"abad/internal/wire"
 	"abad/net"
-	"abad/net/nettest"
 )
 
 // cluster runs real nodes in one process, over loopback.
@@ -36,32 +34,12 @@ type cluster struct {
 
 func newCluster(t testing.TB, n int) *cluster {
 	t.Helper()
-	q, err := bft.NewQuorum(n)
-	if err != nil {
-		t.Fatal(err)
-	}
-	group, secrets, err := coin.Deal(n, q.Amplify(), rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
+	m := testnet.NewMembers(t, n)
 	c := &cluster{t: t, nodes: make([]*Node, n), stop: make([]func(), n)}
-	var peers []net.Peer
-	var keys []ed25519.PrivateKey
-	for _, addr := range nettest.FreeAddrs(t, n) {
-		pub, key, err := ed25519.GenerateKey(rand.Reader)
-		if err != nil {
-			t.Fatal(err)
-		}
-		peers, keys = append(peers, net.Peer{Key: pub, Addr: addr}), append(keys, key)
-	}
 	for i := range n {
-		key, err := coin.NewKey(group, secrets[i])
-		if err != nil {
-			t.Fatal(err)
-		}
 		c.confs = append(c.confs, Config{
-			Self: bft.ID(i), Cluster: bft.Sum([]byte(t.Name())), Roster: bft.Sum([]byte("roster")), Rules: bft.NewestRules,
-			NodeKey: keys[i], CoinKey: key, Peers: peers, Dir: t.TempDir(), First: true,
+			Self: bft.ID(i), Cluster: m.Cluster, Roster: m.Roster, Rules: bft.NewestRules,
+			NodeKey: m.NodeKeys[i], CoinKey: m.CoinKeys[i], Peers: m.Peers, Dir: t.TempDir(), First: true,
 			Log:   slog.New(slog.NewTextHandler(testWriter{t, i}, &slog.HandlerOptions{Level: slog.LevelInfo})),
 			hooks: hooks{grace: time.Minute}, // the process does not end with the node
 		})
@@ -73,6 +51,26 @@ func newCluster(t testing.TB, n int) *cluster {
 	})
 	return c
 }
+
+// newSimCluster returns a cluster on a network in memory. It must be called in a bubble.
+func newSimCluster(t testing.TB, n int, delay time.Duration) (*cluster, *simnet) {
+	c := newCluster(t, n)
+	network := testnet.NewNetwork(c.confs[0].Peers, delay)
+	for i := range c.confs {
+		c.confs[i].hooks.socket = func() stdnet.PacketConn { return network.Listen(i) }
+	}
+	return c, network
+}
+
+// Short names for what most tests here use.
+type (
+	simnet  = testnet.Network
+	absence = testnet.Absence
+)
+
+const present, frozen, cutOff = testnet.Present, testnet.Frozen, testnet.CutOff
+
+var eventually, inBubble = testnet.Eventually, testnet.Bubble
 
 type testWriter struct {
 	t    testing.TB
@@ -186,19 +184,6 @@ func within(t testing.TB) context.Context {
 	ctx, cancel := context.WithTimeout(context.Background(), 60*time.Second)
 	t.Cleanup(cancel)
 	return ctx
-}
-
-// eventually waits until a condition holds.
-func eventually(t testing.TB, what string, holds func() bool) {
-	t.Helper()
-	ctx := within(t)
-	for !holds() {
-		select {
-		case <-time.After(5 * time.Millisecond):
-		case <-ctx.Done():
-			t.Fatal("waited in vain: ", what)
-		}
-	}
 }
 
 // sameLogs waits until these nodes have the same height, and compares their logs.

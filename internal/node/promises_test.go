@@ -28,7 +28,7 @@ func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
 			s.put(0, bornIn(0, fmt.Sprint(i)))
 		}
 		s.quiet()
-		s.network.set(0, frozen)
+		s.network.Set(0, frozen)
 		tickets := map[batch.ValueID]*Ticket{}
 		for _, id := range append(ids, s.nodes[0].NewID(), bornIn(0, "").ID) {
 			if ticket, err := s.nodes[0].Enqueue(time.Now(), batch.Value{ID: id, Payload: []byte("late")}); err == nil {
@@ -46,7 +46,7 @@ func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
 		for range 2 {
 			s.submit(1, nil)
 		}
-		s.network.set(0, present)
+		s.network.Set(0, present)
 		for id, ticket := range tickets {
 			if _, err := ticket.Wait(within(s.t), 0); err != nil {
 				s.t.Errorf("value %s was accepted: %v", id, err)
@@ -101,7 +101,7 @@ func TestNoPromiseOnceTheEndIsKnown(t *testing.T) {
 		s.submit(3, nil)
 		s.quiet()
 		n := s.nodes[3]
-		s.network.partition(func(from, _ int) bool { return from == 3 })
+		s.network.Partition(func(from, _ int) bool { return from == 3 })
 		ticket, err := n.Enqueue(time.Now(), batch.Value{ID: n.NewID(), Payload: []byte("last")})
 		for _, stays := range s.nodes[:3] {
 			err = errors.Join(err, stays.Succeed(within(s.t), [32]byte{1}))

@@ -46,7 +46,7 @@ func (s scene) rest() {
 
 func (s scene) set(how absence, nodes ...int) {
 	for _, i := range nodes {
-		s.network.set(i, how)
+		s.network.Set(i, how)
 	}
 }
 
