@@ -120,8 +120,8 @@ func New(conf Config) (*Client, error) {
 	conf.Token = text.Trim(conf.Token) // from a file, it may end with its line
 	c.token, c.notices.to, c.notices.told = conf.Token, conf.Notify, map[string]time.Time{}
 	for _, url := range append([]string{conf.URL}, conf.Others...) {
-		if shown := hide(url, conf.Token); shown != url { // it would be in each error, and go to a name server
-			return nil, fmt.Errorf("api url %q: must not contain a token", shownURL(shown))
+		if shown := text.Hide(url, conf.Token); shown != url { // it would be in each error, and go to a name server
+			return nil, fmt.Errorf("api url %q: must not contain a token", text.HideInURL(shown))
 		}
 		base, err := parseURL(text.Trim(url))
 		if err != nil {
@@ -185,28 +185,28 @@ func (c *Client) Close() {
 	c.reads.CloseIdleConnections()
 }
 
-func parseURL(text string) (string, error) {
-	if shown := shownURL(text); strings.ContainsAny(text, "?#") || shown != text && !atInPath(text) {
+func parseURL(given string) (string, error) {
+	if shown := text.HideInURL(given); strings.ContainsAny(given, "?#") || shown != given && !atInPath(given) {
 		return "", fmt.Errorf("api url %q: must contain only a scheme, a host and a path", shown)
 	}
-	full := text
-	if _, err := strconv.ParseUint(strings.TrimPrefix(text, ":"), 10, 16); err == nil {
-		full = "127.0.0.1:" + strings.TrimPrefix(text, ":")
+	full := given
+	if _, err := strconv.ParseUint(strings.TrimPrefix(given, ":"), 10, 16); err == nil {
+		full = "127.0.0.1:" + strings.TrimPrefix(given, ":")
 	}
 	if !strings.Contains(full, "://") {
 		if start, _, more := strings.Cut(full, "/"); more && slices.Contains([]string{"http", "http:", "https", "https:"}, start) {
-			return "", fmt.Errorf("api url %q: missing :// after the scheme", text)
+			return "", fmt.Errorf("api url %q: missing :// after the scheme", given)
 		}
 		full = "http://" + full
 	}
 	u, err := url.Parse(full)
 	switch {
 	case err != nil:
-		return "", fmt.Errorf("api url %q: %w", text, err)
+		return "", fmt.Errorf("api url %q: %w", given, err)
 	case u.Scheme != "http" && u.Scheme != "https":
-		return "", fmt.Errorf("api url %q: the scheme must be http or https, not %q", text, u.Scheme)
+		return "", fmt.Errorf("api url %q: the scheme must be http or https, not %q", given, u.Scheme)
 	case u.Hostname() == "":
-		return "", fmt.Errorf("api url %q: has no host", text)
+		return "", fmt.Errorf("api url %q: has no host", given)
 	}
 	return strings.TrimRight(u.String(), "/"), nil
 }

@@ -16,6 +16,7 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/internal/text"
 	"abad/proof"
 )
 
@@ -180,7 +181,7 @@ func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *E
 	var e api.Error
 	out := &Error{Status: resp.StatusCode}
 	if json.Unmarshal(body, &e) == nil && e.Error != "" {
-		out.Code, out.Message, out.Hint = cmp.Or(e.Code, codeOfReleasedText(e.Error)), short(hide(e.Error, token)), short(hide(e.Hint, token))
+		out.Code, out.Message, out.Hint = cmp.Or(e.Code, codeOfReleasedText(e.Error)), short(text.Hide(e.Error, token)), short(text.Hide(e.Hint, token))
 		if out.Code == api.CodeWrongAddress && strings.Contains(req.URL.Path, "/v1/v1/") {
 			out.Hint = "give the node's address without /v1"
 		} else if olderNode(out) {
@@ -189,7 +190,7 @@ func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *E
 	} else if to, err := resp.Location(); err == nil && resp.StatusCode/100 == 3 {
 		// Following it would hand values and the token to an address that the user has not named.
 		to.Path = strings.TrimSuffix(to.Path, strings.TrimPrefix(req.URL.Path, c.basePath()))
-		address := short(hide((&url.URL{Scheme: to.Scheme, Host: to.Host, Path: to.Path}).String(), token))
+		address := short(text.Hide((&url.URL{Scheme: to.Scheme, Host: to.Host, Path: to.Path}).String(), token))
 		out.kind, out.Message = foreign, fmt.Sprintf("%s redirects to %s", c.nodes.own(), address)
 		out.Hint = fmt.Sprintf("redirects are not followed: if %s is your node, give that as its address", address)
 	} else if bytes.Contains(body, []byte("HTTP request to an HTTPS server")) { // from package http
@@ -214,7 +215,7 @@ func (c *Client) basePath() string {
 
 // streamRefusal returns the error in an answer of a stream of values.
 func (c *Client) streamRefusal(a api.Answer) *Error {
-	return &Error{Status: int(a.Status), Code: a.Code, Message: short(hide(a.Reason, c.whole().token)), Hint: streamHints[a.Status]}
+	return &Error{Status: int(a.Status), Code: a.Code, Message: short(text.Hide(a.Reason, c.whole().token)), Hint: streamHints[a.Status]}
 }
 
 // streamHints stand in for those of the node, which the answers of a stream do not have.
@@ -242,6 +243,24 @@ func (c *Client) unreachable(err error) error {
 
 func (c *Client) protocol(format string, args ...any) error {
 	return fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrProtocol, c.discreet(fmt.Errorf(format, args...)))
+}
+
+// hidden is an error whose text has lost a secret.
+type hidden struct {
+	error
+	text string
+}
+
+func (h hidden) Error() string { return h.text }
+
+func (h hidden) Unwrap() error { return h.error }
+
+// discreet hides tokens in an error that repeats what a server has said.
+func (c *Client) discreet(err error) error {
+	if shown := text.Hide(err.Error(), c.whole().token); shown != err.Error() {
+		return hidden{err, shown}
+	}
+	return err
 }
 
 // neverSent reports whether the server cannot have received any part of the request.

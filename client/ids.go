@@ -15,6 +15,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/pace"
+	"abad/internal/text"
 )
 
 const (
@@ -270,7 +271,7 @@ func (c *Client) report(ctx context.Context, now func() time.Time) (report, erro
 	}
 	const most = 1 << 40 // far more than an id has room for, and far from an overflow
 	r := report{faulty: (s.Nodes - 1) / 3, standing: standingOf(s)}
-	r.unready = hide(r.unready, c.whole().token)
+	r.unready = text.Hide(r.unready, c.whole().token)
 	r.byHeight, r.height = s.Rules >= 2 && s.IDTime == 0, min(s.Height, most)+min(s.Behind, most)
 	r.cutOff = s.Rules >= 2 && cutOff(s)
 	if s.IDTime > 0 {

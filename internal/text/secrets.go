@@ -38,3 +38,36 @@ func Redact(message string) string {
 	}
 	return message
 }
+
+// tokenForm matches what abad token new prints, and most of it.
+var tokenForm = regexp.MustCompile(`abad_[A-Za-z0-9_-]{32,}`)
+
+// minSecret is the length from which a token is hidden. A shorter one is a part of many words.
+const minSecret = 8
+
+// Hide removes a token, and whatever looks like one, from a text for an error.
+func Hide(text, token string) string {
+	if len(token) >= minSecret {
+		text = strings.ReplaceAll(text, token, "xxxxx")
+	}
+	return tokenForm.ReplaceAllLiteralString(text, "xxxxx")
+}
+
+// HideInURL returns an address without the parts in which people put secrets. It need not be valid: a password can have any character.
+func HideInURL(address string) string {
+	scheme, rest, found := strings.Cut(address, "://")
+	if scheme += "://"; !found || strings.ContainsAny(scheme, "@?#") {
+		scheme, rest = "", address
+	}
+	user, query := strings.LastIndex(rest, "@"), strings.IndexAny(rest, "?#")
+	switch {
+	case query >= 0 && query < user: // either is a part of the other
+		return scheme + "xxxxx"
+	case query >= 0:
+		rest = rest[:query+1] + "xxxxx"
+	}
+	if user >= 0 {
+		rest = "xxxxx" + rest[user:]
+	}
+	return scheme + rest
+}
