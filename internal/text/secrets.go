@@ -39,18 +39,20 @@ func Redact(message string) string {
 	return message
 }
 
-// tokenForm matches what abad token new prints, and most of it.
-var tokenForm = regexp.MustCompile(`abad_[A-Za-z0-9_-]{32,}`)
-
-// minSecret is the length from which a token is hidden. A shorter one is a part of many words.
+// minSecret is the length from which a known token is hidden. A shorter one is a part of many words.
 const minSecret = 8
 
-// Hide removes a token, and whatever looks like one, from a text for an error.
-func Hide(text, token string) string {
-	if len(token) >= minSecret {
-		text = strings.ReplaceAll(text, token, "xxxxx")
+// Hide removes a known token, and whatever has most of one, from an error of the client. Unlike [Redact], it leaves the rest.
+func Hide(message, known string) string {
+	if len(known) >= minSecret {
+		message = strings.ReplaceAll(message, known, "xxxxx")
 	}
-	return tokenForm.ReplaceAllLiteralString(text, "xxxxx")
+	return token.ReplaceAllStringFunc(message, func(word string) string {
+		if len(word) < len("abad_")+32 {
+			return word
+		}
+		return "xxxxx"
+	})
 }
 
 // HideInURL returns an address without the parts in which people put secrets. It need not be valid: a password can have any character.

@@ -40,3 +40,17 @@ func TestRedact(t *testing.T) {
 		}
 	}
 }
+
+func TestHide(t *testing.T) {
+	most := "abad_" + strings.Repeat("a", 32)
+	for _, c := range [][2]string{
+		{text.Hide("is hunter22 or "+most+"?", "hunter22"), "is xxxxx or xxxxx?"},
+		{text.Hide("hunter2 "+most[:36], "hunter2"), "hunter2 " + most[:36]},
+		{text.HideInURL("https://me:hunter2@a:1/b?token=x"), "https://xxxxx@a:1/b?xxxxx"},
+		{text.HideInURL("https://me:hun?ter2@a"), "https://xxxxx"},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("got %s, want %s", c[0], c[1])
+		}
+	}
+}
