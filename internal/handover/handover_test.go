@@ -247,6 +247,7 @@ func (v *vote) checkReplay(i int, s Stance) error {
 	return nil
 }
 
+// Of four members, three must be free of a lock to rule its value out. A lock yields to later support for the other value.
 func TestPoll(t *testing.T) {
 	q, err := bft.NewQuorum(4)
 	if err != nil {
@@ -298,14 +299,31 @@ func TestAStanceOutlastsSeveralEras(t *testing.T) {
 	}
 }
 
-// A lock that an earlier release has stored hides the vote. If all have voted alike, one node may have decided on that.
-func TestALockWithoutItsVote(t *testing.T) {
-	s, known := Legacy(aba.One, aba.None), Verdict{Supported: aba.One, RuledOut: aba.Both}
-	if !s.MayVote(true, 2, known) || s.MayVote(false, 2, known) {
-		t.Error("it must vote yes, and only that")
-	}
-	if known.Supported = aba.Both; !s.MayVote(false, 2, known) {
-		t.Error("a correct node has voted no, and it may not")
+// A node locks a value before that can be decided. Until its peers rule the value out, the vote is in doubt: a new vote
+// could decide the opposite. TestPoll shows what their claims rule out.
+func TestInDoubt(t *testing.T) {
+	const none, no, yes, both = aba.None, aba.Zero, aba.One, aba.Both
+	for what, c := range map[string]struct {
+		voted, locked aba.Set // what the node has said in earlier eras
+		known         Verdict
+		rules         bft.Rules // the protocol version now
+		inDoubt       bool
+		mayVote       aba.Set // unless Repeats refuses it
+	}{
+		"a vote without a lock":                  {yes, none, Verdict{}, 2, false, both},
+		"a lock that may have been decided":      {yes, yes, Verdict{}, 2, true, none},
+		"only the other value is ruled out":      {yes, yes, Verdict{RuledOut: no}, 2, true, none},
+		"the lock is ruled out":                  {yes, yes, Verdict{RuledOut: yes}, 2, false, both},
+		"one of two locks is ruled out":          {yes, both, Verdict{RuledOut: yes}, 2, true, none},
+		"in version 1 only a vote can end it":    {yes, yes, Verdict{}, 1, true, yes},
+		"the vote is lost, and all may be alike": {none, yes, Verdict{Supported: yes, RuledOut: both}, 2, false, yes},
+		"the vote is lost, and votes differed":   {none, yes, Verdict{Supported: both, RuledOut: both}, 2, false, both},
+	} {
+		s := Legacy(c.locked, c.voted)
+		inDoubt, mayNo, mayYes := s.InDoubt(c.known), s.MayVote(false, c.rules, c.known), s.MayVote(true, c.rules, c.known)
+		if inDoubt != c.inDoubt || mayNo != c.mayVote.Has(false) || mayYes != c.mayVote.Has(true) {
+			t.Errorf("%s: in doubt: %v, may vote no: %v, may vote yes: %v", what, inDoubt, mayNo, mayYes)
+		}
 	}
 }
 
