@@ -12,6 +12,30 @@ import (
 	"testing"
 )
 
+func TestMayBeStale(t *testing.T) {
+	unready, missing, failed := notReady("it has no quorum"), &Error{Status: http.StatusNotFound}, &Error{Status: http.StatusBadGateway}
+	for name, c := range map[string]struct {
+		needs         need
+		doubt, answer error // why the node is not fit, and its error
+		stale         bool
+	}{
+		"the end of the log, from a fit node":       {latest, nil, nil, false},
+		"the end of the log, from an unready node":  {latest, unready, nil, true},
+		"a block never changes":                     {lasting, unready, nil, false},
+		"a 404 from a fit node":                     {lasting, nil, missing, false},
+		"a 404 for a block that may exist by now":   {lasting, unready, missing, true},
+		"a 404 for a write, which is no read":       {writing, unready, missing, false},
+		"a failure is no answer":                    {latest, unready, failed, false},
+		"a status that admits the trouble":          {itself, unready, nil, false},
+		"a status of a node that may be cut off":    {itself, errUnconfirmed, nil, true},
+		"a block that arrives while a reader waits": {news, unready, nil, false},
+	} {
+		if got := mayBeStale(c.needs, c.doubt, c.answer); got != c.stale {
+			t.Errorf("%s: stale is %v", name, got)
+		}
+	}
+}
+
 // Trouble on this machine is not taken for a node that is down.
 func TestHintNamesTheSide(t *testing.T) {
 	c, err := New(Config{URL: "http://node.example:7500"})

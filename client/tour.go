@@ -47,6 +47,14 @@ const (
 	writing             // a member that can decide
 )
 
+// mayBeStale reports whether a node's answer may be out of date. doubt is why the node is not fit, and err is its answer.
+func mayBeStale(needs need, doubt, err error) bool {
+	if err != nil {
+		return doubt != nil && needs != writing && isDenial(err)
+	}
+	return needs == latest && doubt != nil || needs == itself && doubt == errUnconfirmed
+}
+
 // job is work that any node can do.
 type job struct {
 	need need
@@ -193,7 +201,7 @@ func (t *trip) visit(ctx context.Context, s stop) (done bool, err error) {
 	if time.Since(began) > reportAge {
 		t.since = t.reports.mark()
 	}
-	stale := doubt != nil && (denied || err == nil && (t.need == latest || t.need == itself && doubt == errUnconfirmed))
+	stale := mayBeStale(t.need, doubt, err)
 	switch {
 	case stale && !alone && (err != nil || t.notices.to == nil && (t.final == nil || !t.final())): // nobody would know
 		t.fail(s.node, doubt)
