@@ -271,16 +271,16 @@ func (h hearing) believed(oneWillDo, sure bool) []voice {
 	if h.agreed != nil && (sure || !h.agreed[0].foreign()) || !oneWillDo {
 		return h.agreed
 	}
-	witnesses := slices.DeleteFunc(slices.Clone(h.voices), func(v voice) bool {
+	informed := slices.DeleteFunc(slices.Clone(h.voices), func(v voice) bool {
 		return v.status != http.StatusOK && v.status != http.StatusUnprocessableEntity
 	})
-	if len(witnesses) == 0 && h.reached == 1 && len(h.voices) == 1 && h.voices[0].status != http.StatusConflict {
-		witnesses = h.voices
+	if len(informed) == 0 && h.reached == 1 && len(h.voices) == 1 && h.voices[0].status != http.StatusConflict {
+		informed = h.voices
 	}
-	if len(witnesses) != 1 {
+	if len(informed) != 1 {
 		return nil
 	}
-	return witnesses
+	return informed
 }
 
 // conclude makes the answer of voices that agree.

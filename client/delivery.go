@@ -221,7 +221,7 @@ func (d *delivery) lookUp(ctx, looking context.Context, node int, p *parcel) {
 		return
 	}
 	p.heard[node].denies = errors.Is(err, errNotInLog)
-	if denials := p.count(func(r reply) bool { return r.denies }); denials > d.nodes.liars() && denials >= d.witnesses(ctx) {
+	if denials := p.count(func(r reply) bool { return r.denies }); denials > d.nodes.liars() && denials >= d.weakQuorum(ctx) {
 		told, _ := errors.AsType[*Error](p.err)
 		p.refuse(&Error{Status: told.Status, Code: told.Code, Message: told.Message, Hint: neverInLog}) // the node's hint says to find that out
 	}
@@ -332,7 +332,7 @@ func (d *delivery) believed(ctx context.Context, p *parcel) error {
 	switch {
 	case !p.sent, len(p.Payload) == 0 && voices > 0: // no block has an empty value
 		return err
-	case expired(err), forged, p.count(func(r reply) bool { return r.holds }) > 0, voices < d.witnesses(ctx):
+	case expired(err), forged, p.count(func(r reply) bool { return r.holds }) > 0, voices < d.weakQuorum(ctx):
 		return &Unsettled{ID: p.ID, Err: err}
 	}
 	return err

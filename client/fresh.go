@@ -62,7 +62,7 @@ func (c *Client) Fresh(ctx context.Context) (height uint64, err error) {
 // canvass asks all nodes at once, and passes each answer to enough, with the number of nodes among which one is correct. While
 // that many have answered and it is not enough, they are asked again. A node that fails is not.
 func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *Client) (T, error), enough func(node *Client, answer T, needed int) bool) error {
-	needed := c.witnesses(ctx)
+	needed := c.weakQuorum(ctx)
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
@@ -89,7 +89,7 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 			slow := time.AfterFunc(lookEvery, func() { c.notify(Notice{URL: node.URL(), Err: stalled(lookEvery), Waiting: true}) })
 			answer, err := ask(ctx, node)
 			if err == nil {
-				err = c.mayWitness(ctx, node.index)
+				err = c.mayConfirm(ctx, node.index)
 			}
 			slow.Stop()
 			replies <- reply{node, try, answer, err}
@@ -128,9 +128,9 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 	return notFresh("confirming a read requires %d matching responses, but the nodes that respond disagree", needed)
 }
 
-// mayWitness returns why the word of an address does not count: it is no node or follower, or of another cluster. Any status
+// mayConfirm returns why the word of an address does not count: it is no node or follower, or of another cluster. Any status
 // that the client has will do to accept it, so that a read takes no further round trip.
-func (c *Client) mayWitness(ctx context.Context, node int) (err error) {
+func (c *Client) mayConfirm(ctx context.Context, node int) (err error) {
 	for _, since := range []uint64{0, c.reports.mark()} {
 		if err = c.fit(ctx, c.census(ctx, node, since), node, lasting); err == nil || isUnready(err) {
 			return nil

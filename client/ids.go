@@ -330,9 +330,9 @@ func (r *reports) stop() {
 	}
 }
 
-// witnesses returns how many nodes have to deny a value, so that a correct one is among them: f+1 of the cluster,
+// weakQuorum returns how many nodes have to deny a value, so that a correct one is among them: f+1 of the cluster,
 // which can have more nodes than the client knows. A client with one node trusts it.
-func (c *Client) witnesses(ctx context.Context) int {
+func (c *Client) weakQuorum(ctx context.Context) int {
 	if len(c.each) < 2 {
 		return 1
 	}

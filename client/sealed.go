@@ -196,7 +196,7 @@ func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value, 
 			if err != nil || sameKey(then, key) {
 				return then, err
 			}
-			needed = c.witnesses(ctx)
+			needed = c.weakQuorum(ctx)
 			if proved[then.String()]++; proved[then.String()] < needed {
 				return nil, errOneProof
 			}

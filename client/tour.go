@@ -314,12 +314,12 @@ func find[T any](ctx context.Context, c *Client, ask func(context.Context, *Clie
 	denials := 0
 	document, err := read(ctx, c, job{need: lasting, denied: func(err error) bool {
 		denial, denials = err, denials+1
-		return denials >= c.nodes.most() && denials >= c.witnesses(ctx)
+		return denials >= c.nodes.most() && denials >= c.weakQuorum(ctx)
 	}}, ask)
 	if err == nil || denials == 0 || ctx.Err() != nil {
 		return document, err
 	}
-	needed := c.witnesses(ctx)
+	needed := c.weakQuorum(ctx)
 	if denials >= needed {
 		return document, denial
 	}

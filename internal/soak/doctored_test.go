@@ -180,13 +180,13 @@ func TestDoctoredContradictions(t *testing.T) {
 		broken              string
 		rolledBack, wasAway bool
 	}{
-		"a rollback while the witness is away": {"", true, true},
+		"a rollback while the accuser is away": {"", true, true},
 		"a rollback before its eyes":           {"recovery", true, false},
 		"no rollback since all were back":      {"recovery", false, true},
 	} {
-		blamed, witness := withLog(t, ""), withLog(t, "WARN peer misbehaves peer=0\n")
-		blamed.rolledBack, witness.wasAway = c.rolledBack, c.wasAway
-		both := []*process{blamed, witness}
+		blamed, accuser := withLog(t, ""), withLog(t, "WARN peer misbehaves peer=0\n")
+		blamed.rolledBack, accuser.wasAway = c.rolledBack, c.wasAway
+		both := []*process{blamed, accuser}
 		trial := &trial{h: newHistory(), processes: both, members: both}
 		trial.checkLogs()
 		wantViolation(t, name, trial.h, c.broken)

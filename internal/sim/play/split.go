@@ -19,7 +19,7 @@ type standoff struct {
 	round   uint32
 	most    aba.Set // the answer of the two
 	scout   int     // one of the two: it sees both answers first, and follows the coin
-	witness int     // the other one
+	partner int     // the other one
 	lone    int     // the third: it sends its AUX last, so it can be steered either way
 }
 
@@ -41,8 +41,8 @@ func (g *Game) standoff() (s standoff, ok bool) {
 	if len(one) == 0 {
 		return s, false
 	}
-	s.most, s.scout, s.witness, s.lone = aba.Of(most), two[0], two[1], one[0]
-	return s, !s.named(s.lone, aba.Zero) && !s.named(s.lone, aba.One) && !s.named(s.scout, s.most) && !s.named(s.witness, aba.Both&^s.most)
+	s.most, s.scout, s.partner, s.lone = aba.Of(most), two[0], two[1], one[0]
+	return s, !s.named(s.lone, aba.Zero) && !s.named(s.lone, aba.One) && !s.named(s.scout, s.most) && !s.named(s.partner, aba.Both&^s.most)
 }
 
 // hindered reports whether a node cannot hear or answer at once.
@@ -86,24 +86,24 @@ func (s standoff) deliver(wanted func(sim.Record) bool) bool {
 	return len(frames) > 0 && s.g.hand.Stopped() == nil
 }
 
-// lure makes the scout and the witness send different AUX, and the scout see both. So the scout gets to the
+// lure makes the scout and the partner send different AUX, and the scout see both. So the scout gets to the
 // coin, and the lone node has not heard a thing.
 func (s standoff) lure() {
 	other := aba.Both &^ s.most
 	s.hear(s.scout, "BVAL", other)
-	s.hear(s.witness, "BVAL", s.most)
+	s.hear(s.partner, "BVAL", s.most)
 	s.hear(s.scout, "BVAL", s.most)
 	s.hear(s.scout, "AUX", s.most)
 }
 
 // keep leaves the lone node with v alone. With its AUX, the traitor's and one of the others, there are three for v.
-// They must be at the witness before v is in its bin, or it would count its own for the other answer.
+// They must be at the partner before v is in its bin, or it would count its own for the other answer.
 func (s standoff) keep(v aba.Set) {
 	s.hear(s.lone, "BVAL", v)
 	s.hear(s.lone, "AUX", v)
 	if aba.Random(s.round) {
-		s.hear(s.witness, "AUX", v)
-		s.hear(s.witness, "BVAL", v)
+		s.hear(s.partner, "AUX", v)
+		s.hear(s.partner, "BVAL", v)
 		s.hear(s.lone, "CONF", v)
 	}
 	// Nothing is lost: all that was held back in this round arrives now.
@@ -137,7 +137,7 @@ func lureMove(g *Game, a *args) (string, func()) {
 func (s standoff) lureWords() string {
 	g, most := s.g, bit(s.most == aba.One)
 	return fmt.Sprintf("Round %d: you let %s hear the support for %s first, and %s that for %s, so they name different answers. %s hears both, and will follow the coin. %s hears nothing yet.",
-		s.round, g.name(s.scout), answers[1-most], g.name(s.witness), answers[most], upper(g.name(s.scout)), upper(g.name(s.lone)))
+		s.round, g.name(s.scout), answers[1-most], g.name(s.partner), answers[most], upper(g.name(s.scout)), upper(g.name(s.lone)))
 }
 
 func keepMove(g *Game, a *args) (string, func()) {
