@@ -110,6 +110,9 @@ func TestRun(t *testing.T) {
 	if PlotRates(filepath.Join(dir, "c.png"), nil) == nil || PlotTimeline(filepath.Join(dir, "c.png"), Result{}) == nil {
 		t.Error("a plot of nothing")
 	}
+	if PlotTimeline(filepath.Join(dir, "d.svg"), r) == nil {
+		t.Error("a PNG file with the name of another format")
+	}
 }
 
 // values counts the values in a log.

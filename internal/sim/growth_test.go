@@ -2,12 +2,11 @@ package sim
 
 import (
 	"flag"
+	"io"
 	"testing"
 
-	"gonum.org/v1/plot"
-	"gonum.org/v1/plot/plotter"
-	"gonum.org/v1/plot/plotutil"
-	"gonum.org/v1/plot/vg"
+	"abad/internal/chart"
+	"abad/internal/system"
 )
 
 var growth = flag.String("growth.png", "", "draw how the cost of a block grows with the number of nodes, as in the documentation")
@@ -18,7 +17,7 @@ func TestGrowth(t *testing.T) {
 	if *growth != "" {
 		sizes = []int{4, 7, 10, 16, 25, 32, 49, 64, 100}
 	}
-	var messages, frames, bytes plotter.XYs
+	p := chart.Chart{Title: "what a node sends for a block", X: chart.Axis{Label: "nodes", Log: true}, Y: chart.Axis{Log: true}}
 	for _, n := range sizes {
 		c, err := Measure(n, 0, 1)
 		if err != nil {
@@ -26,8 +25,9 @@ func TestGrowth(t *testing.T) {
 		}
 		x, share := float64(n), 1/float64(n)
 		t.Logf("%3d nodes: %4.0f messages, %4.0f frames and %4.0f KB for each node and block", n, c.Messages*share, c.Frames*share, c.Bytes*share/1000)
-		messages, frames = append(messages, plotter.XY{X: x, Y: c.Messages * share}), append(frames, plotter.XY{X: x, Y: c.Frames * share})
-		bytes = append(bytes, plotter.XY{X: x, Y: c.Bytes * share / 1000})
+		p.Add("messages", x, c.Messages*share)
+		p.Add("frames", x, c.Frames*share)
+		p.Add("KB", x, c.Bytes*share/1000)
 		if most := 8 * x; c.Messages*share > most {
 			t.Errorf("%d nodes: %.0f messages for each node and block, want %.0f at most", n, c.Messages*share, most)
 		}
@@ -35,17 +35,7 @@ func TestGrowth(t *testing.T) {
 	if *growth == "" {
 		return
 	}
-	p := plot.New()
-	p.Title.Text = "what a node sends for a block"
-	p.X.Label.Text = "nodes"
-	p.X.Scale, p.X.Tick.Marker = plot.LogScale{}, plot.LogTicks{Prec: -1}
-	p.Y.Scale, p.Y.Tick.Marker = plot.LogScale{}, plot.LogTicks{Prec: -1}
-	p.Add(plotter.NewGrid())
-	if err := plotutil.AddLinePoints(p, "messages", messages, "frames", frames, "KB", bytes); err != nil {
-		t.Fatal(err)
-	}
-	p.Legend.Top, p.Legend.Left = true, true
-	if err := p.Save(8*vg.Inch, 4.5*vg.Inch, *growth); err != nil {
+	if err := system.WriteFile(*growth, func(w io.Writer) error { return chart.PNG(w, 1200, 675, p) }); err != nil {
 		t.Fatal(err)
 	}
 }
