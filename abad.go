@@ -28,7 +28,6 @@ import (
 	"time"
 
 	"abad/client"
-	"abad/internal/freeport"
 	"abad/internal/home"
 	"abad/internal/member"
 	"abad/internal/node"
@@ -180,9 +179,5 @@ func NewCluster(dir string, nodes int) (homes []string, err error) {
 	if err := system.CheckNode(); err != nil {
 		return nil, err
 	}
-	first, err := freeport.Reserve(2 * nodes)
-	if err != nil {
-		return nil, err
-	}
-	return home.Create(home.CreateOptions{Dir: dir, Nodes: nodes, Port: first, APIPort: first + nodes})
+	return home.CreateOnFreePorts(dir, nodes)
 }

@@ -69,7 +69,7 @@ var house = []room{
 	{"app", "text probe codec pace system badgerdir release access bft batch coin seal api client"},
 
 	// The daemon.
-	{"home", "text codec system release access bft batch coin ledger net api proof"},
+	{"home", "text codec system freeport release access bft batch coin ledger net api proof"},
 	{"keygen", "codec pace retry bft coin dkg store net wire"},
 	{"health", "bft api"},
 	{"fresh", "pace api"},
@@ -84,7 +84,7 @@ var house = []room{
 	{"metrics", "store net api health node"},
 	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore unseal transparency node"},
 	{"member", "text pace retry access page bft coin ledger dkg replica store net api proof client health home keygen logstore follow transparency node metrics server"},
-	{".", "system freeport bft batch seal decision agree outcome api client home fresh logstore node member"},
+	{".", "system bft batch seal decision agree outcome api client home fresh logstore node member"},
 
 	// What looks at a cluster.
 	{"survey", "text bft api client"},
@@ -114,7 +114,7 @@ var apart = []room{
 	{"access/certtest", ""},
 	{"site", ""},
 	{"app/apptest", "probe bft coin seal api app"},
-	{"server/apitest", "bft batch coin ledger net api logstore node server net/nettest"},
+	{"server/apitest", "bft batch ledger api logstore node server testnet"},
 	{"statetest", ""},
 	{"tier", ""},
 	{"browser", "tier"},

@@ -1,16 +1,15 @@
 package abad_test
 
 import (
-	"context"
 	"errors"
 	"io"
 	"slices"
-	"sync"
 	"testing"
 
 	"abad"
 	"abad/api"
 	"abad/batch"
+	"abad/internal/testnet"
 )
 
 func TestSealed(t *testing.T) {
@@ -22,11 +21,8 @@ func TestSealed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := context.WithCancel(t.Context())
-	var running sync.WaitGroup
-	defer running.Wait()
-	defer stop()
-	running.Go(func() { n.Run(ctx) })
+	ctx := t.Context()
+	testnet.Go(t, n.Run)
 
 	for size, want := range map[int]error{0: abad.ErrEmpty, batch.MaxValue/2 - 1: nil, batch.MaxValue / 2: abad.ErrTooLarge} {
 		if _, err := n.Seal(make([]byte, size)); !errors.Is(err, want) {

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"abad/client"
+	"abad/internal/testnet"
 )
 
 // doubled is the tally with another rule.
@@ -41,7 +42,7 @@ func ask(t *testing.T, host string) (out, errs string) {
 // awaitStatus waits until the status of a host has this text.
 func awaitStatus(t *testing.T, host, want string) {
 	t.Helper()
-	eventually(t, "a status with "+want, func() bool { return strings.Contains(get(t, host+"/status"), want) })
+	testnet.Eventually(t, "a status with "+want, func() bool { return strings.Contains(get(t, host+"/status"), want) })
 }
 
 // Somebody changes the rules at one of two hosts. Both say so after the first command, and stop when
@@ -76,7 +77,7 @@ func TestChangedRules(t *testing.T) {
 	}
 	startHost(t, tally{}, Options{Node: client.Config{URL: nodes[1]}}) // with the right rules, from the first block on
 	do(t, alice, add{"Add": 1})
-	eventually(t, "the warning ends", func() bool { return !strings.Contains(get(t, first+"/status"), `"differs"`) })
+	testnet.Eventually(t, "the warning ends", func() bool { return !strings.Contains(get(t, first+"/status"), `"differs"`) })
 }
 
 // A host with other rules than most stops after the first command that shows it, also when it reads
@@ -110,7 +111,7 @@ func TestStatesComparedAfterOtherValues(t *testing.T) {
 	defer node.Close()
 	first, _ := startHost(t, tally{}, Options{Node: client.Config{URL: nodes[0]}})
 	done := do(t, NewSession(newKey(t), first), add{"Add": 1})
-	eventually(t, "the first host attests its state", func() bool {
+	testnet.Eventually(t, "the first host attests its state", func() bool {
 		a, err := node.Attestation(t.Context(), "tally/"+stateTopic(1, done.Block))
 		return err == nil && a.Said != nil
 	})

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"strconv"
@@ -12,6 +11,7 @@ import (
 
 	"abad/api"
 	"abad/client"
+	"abad/internal/testnet"
 )
 
 // The time to check and carry out a command, without the log.
@@ -125,16 +125,11 @@ func BenchmarkReadAgain(b *testing.B) {
 				if h.node, err = client.New(h.options.Node); err != nil {
 					b.Fatal(err)
 				}
-				ctx, cancel := context.WithCancel(b.Context())
-				ended := make(chan error, 1)
-				go func() { ended <- h.Run(ctx) }()
+				stop := testnet.Go(b, h.Run)
 				for moved := h.moved.Next(); h.machine.Height() < last.Block; moved = h.moved.Next() {
 					<-moved
 				}
-				cancel()
-				if err := <-ended; err != nil {
-					b.Fatal(err)
-				}
+				stop()
 			}
 			b.ReportMetric(float64(last.Block)*float64(b.N)/b.Elapsed().Seconds(), "blocks/s")
 			b.ReportMetric(0, "ns/op")

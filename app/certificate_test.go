@@ -3,18 +3,15 @@ package app
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -23,6 +20,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/home"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/seal"
 )
@@ -60,31 +58,15 @@ type renewable struct {
 	client      *client.Client // of the first node
 }
 
-func newRenewable(t *testing.T, nodes int) *renewable {
+func newRenewable(t testing.TB, nodes int) *renewable {
 	t.Helper()
 	homes, err := abad.NewCluster(t.TempDir(), nodes)
 	if err != nil {
 		t.Fatal(err)
 	}
 	c := &renewable{homes: homes}
-	ctx, stop := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	t.Cleanup(func() { stop(); running.Wait() })
 	for _, home := range homes {
-		first := make(chan string, 1)
-		running.Go(func() {
-			defer close(first)
-			err := abad.Run(ctx, home, 0, abad.Options{Output: io.Discard}, func(_ context.Context, n *abad.Node) {
-				select {
-				case first <- n.URL():
-				default:
-				}
-			})
-			if err != nil {
-				t.Error(err)
-			}
-		})
-		c.urls = append(c.urls, <-first)
+		c.urls = append(c.urls, runNode(t, home))
 	}
 	if c.client, err = client.New(client.Config{URL: c.urls[0]}); err != nil {
 		t.Fatal(err)
@@ -108,7 +90,7 @@ func (c *renewable) renew(t *testing.T) {
 		era = h.Roster.Ended.Era() + 1
 	}
 	for _, node := range c.urls {
-		eventually(t, "the next era", func() bool {
+		testnet.Eventually(t, "the next era", func() bool {
 			resp, err := http.Get(node + "/v1/eras")
 			return err == nil && strings.HasPrefix(answer(t)(resp, nil), fmt.Sprintf(`200 {"era":%d,`, era))
 		})
@@ -163,7 +145,7 @@ func opened(t *testing.T, topic, want string, hosts ...string) {
 	var first string
 	for _, host := range hosts {
 		var got string
-		eventually(t, "the call with the certificate", func() bool { got = get(t, host+"/ask/"+topic); return got != "200 \"\"\n" })
+		testnet.Eventually(t, "the call with the certificate", func() bool { got = get(t, host+"/ask/"+topic); return got != "200 \"\"\n" })
 		if first = cmp.Or(first, got); got != first || !strings.HasPrefix(got, `200 "`+want) || strings.Count(got, ";") != 1 {
 			t.Errorf("%s: %s, want %s, and first %s", host, got, want, first)
 		}
@@ -210,7 +192,7 @@ func TestCertificatesOfNodes(t *testing.T) {
 
 	fourth, _ := startHost(t, letters{}, Options{Node: client.Config{URL: c.urls[3]}}) // its node has none, and makes one with the new key
 	for _, host := range []string{first, late, fourth} {
-		eventually(t, "the second call", func() bool { return strings.Contains(get(t, host+"/ask/1"), "; "+ErrOtherKey.Error()) })
+		testnet.Eventually(t, "the second call", func() bool { return strings.Contains(get(t, host+"/ask/1"), "; "+ErrOtherKey.Error()) })
 	}
 }
 
@@ -224,7 +206,7 @@ func TestCertificateOfTheEraBefore(t *testing.T) {
 	alice := NewSession(newKey(t), host)
 	leave(t, alice, c.key(t), "1")
 	do(t, alice, post{Topic: "1"})
-	eventually(t, "the certificate is made", func() bool { return g.held.Load() > 0 })
+	testnet.Eventually(t, "the certificate is made", func() bool { return g.held.Load() > 0 })
 	r.cancel()
 	if err := r.wait(); err != nil {
 		t.Fatal(err)

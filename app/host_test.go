@@ -25,8 +25,8 @@ import (
 
 	"abad"
 	"abad/client"
-	"abad/internal/pace"
 	"abad/internal/release"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 )
 
@@ -70,28 +70,21 @@ func (tally) Ask(v View, path string, _ url.Values) (any, error) {
 }
 
 // cluster runs nodes in this process.
-func cluster(t testing.TB, nodes int) (urls []string) {
-	t.Helper()
-	homes, err := abad.NewCluster(t.TempDir(), nodes)
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, stop := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	t.Cleanup(func() { stop(); running.Wait() })
-	for _, home := range homes {
-		n, err := abad.Open(home, abad.Options{Output: io.Discard})
-		if err != nil {
-			t.Fatal(err)
-		}
-		urls = append(urls, n.URL())
-		running.Go(func() {
-			if err := n.Run(ctx); err != nil {
-				t.Error(err)
+func cluster(t testing.TB, nodes int) (urls []string) { return newRenewable(t, nodes).urls }
+
+// runNode runs the node of a home, in all its eras, until the test ends. It returns the URL.
+func runNode(t testing.TB, dir string) string {
+	first := make(chan string, 1)
+	testnet.Go(t, func(ctx context.Context) error {
+		defer close(first)
+		return abad.Run(ctx, dir, 0, abad.Options{Output: io.Discard}, func(_ context.Context, n *abad.Node) {
+			select {
+			case first <- n.URL():
+			default:
 			}
 		})
-	}
-	return urls
+	})
+	return <-first
 }
 
 // running is a host under way.
@@ -139,18 +132,6 @@ func newKey(t testing.TB) ed25519.PrivateKey {
 	return key
 }
 
-// eventually waits until a condition holds.
-func eventually(t *testing.T, what string, holds func() bool) {
-	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
-	defer cancel()
-	for !holds() {
-		if pace.Sleep(ctx, 5*time.Millisecond) != nil {
-			t.Fatal("waited in vain: ", what)
-		}
-	}
-}
-
 // get returns what a host answers, with the status.
 func get(t *testing.T, url string) string {
 	t.Helper()
@@ -160,7 +141,7 @@ func get(t *testing.T, url string) string {
 // patiently asks again while a host does not reach its node, which can be busy.
 func patiently(t *testing.T, ask func() (*http.Response, error)) (text string) {
 	t.Helper()
-	eventually(t, "the host reaches its node", func() bool {
+	testnet.Eventually(t, "the host reaches its node", func() bool {
 		text = answer(t)(ask())
 		return !strings.HasPrefix(text, "503 ")
 	})
@@ -221,7 +202,7 @@ func TestHostWithoutNode(t *testing.T) {
 	if text, err := io.ReadAll(live.Body); err != nil || !strings.Contains(string(text), "data: 1") { // until the host ends it
 		t.Errorf("%q %v", text, err)
 	}
-	eventually(t, "the host refuses questions", func() bool { return strings.HasPrefix(answer(t)(http.Get(host+"/ask/all")), "503 ") })
+	testnet.Eventually(t, "the host refuses questions", func() bool { return strings.HasPrefix(answer(t)(http.Get(host+"/ask/all")), "503 ") })
 	command := Sign(alice.key, alice.target.cluster, "tally", alice.numbers.next(0, time.Now()), []byte(`{"Add":1}`))
 	if got := answer(t)(http.Post(host+"/commands", "", bytes.NewReader(command))); !strings.HasPrefix(got, "503 ") {
 		t.Error(got)

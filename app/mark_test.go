@@ -19,6 +19,7 @@ import (
 	"abad/client"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 )
 
@@ -114,7 +115,7 @@ func (s *seat) start(t *testing.T) (h *Host, end func() error, stop func()) {
 
 func reaches(t *testing.T, h *Host, height uint64) {
 	t.Helper()
-	eventually(t, fmt.Sprint("block ", height), func() bool { return h.machine.Height() == height })
+	testnet.Eventually(t, fmt.Sprint("block ", height), func() bool { return h.machine.Height() == height })
 }
 
 // rests waits until the host has said all that it has to say after block 3. A seat changes its node in no time, which
@@ -122,7 +123,7 @@ func reaches(t *testing.T, h *Host, height uint64) {
 func rests(t *testing.T, n *standIn) {
 	t.Helper()
 	for _, topic := range []string{sizesTopic, stateTopic(1, 3)} {
-		eventually(t, topic, func() bool { _, said := n.topics.Load(topic); return said })
+		testnet.Eventually(t, topic, func() bool { _, said := n.topics.Load(topic); return said })
 	}
 }
 
@@ -189,12 +190,12 @@ func TestNodeWithTheSameLog(t *testing.T) {
 		stop()
 		s.replace(behind)
 		_, _, stop = s.start(t)
-		eventually(t, "the host waits", func() bool { return behind.headers.Load() > 6 })
+		testnet.Eventually(t, "the host waits", func() bool { return behind.headers.Load() > 6 })
 		if behind.said.Load() > 0 {
 			t.Error("the node was to attest a state whose block it lacks")
 		}
 		behind.grow(t, "bc")
-		eventually(t, "the host attests", func() bool { return behind.said.Load() > 0 })
+		testnet.Eventually(t, "the host attests", func() bool { return behind.said.Load() > 0 })
 		stop()
 		behind.grow(t, "  d e")
 		behind.Prune(3)
@@ -220,7 +221,7 @@ func TestStateWithoutMark(t *testing.T) {
 		}
 		s.replace(newStandIn(t, "ours", "abc"))
 		h, _, stop = s.start(t)
-		eventually(t, "a mark", func() bool { last, _ := h.machine.mark(); return last.Height == 3 && !last.Hash.IsZero() })
+		testnet.Eventually(t, "a mark", func() bool { last, _ := h.machine.mark(); return last.Height == 3 && !last.Hash.IsZero() })
 		stop()
 		s.replace(newStandIn(t, "ours", "abxy"))
 		if _, end, _ := s.start(t); !errors.Is(end(), client.ErrOtherLog) {

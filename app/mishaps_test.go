@@ -2,7 +2,6 @@ package app
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"log/slog"
 	"math"
@@ -18,6 +17,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 )
 
@@ -228,15 +228,10 @@ func TestWakeUpsOfAClockThatIsAhead(t *testing.T) {
 	h.now = func() time.Time { return time.Now().Add(8 * time.Hour) }
 	served := httptest.NewServer(h)
 	defer served.Close()
-	ctx, stop := context.WithCancel(t.Context())
-	ended := make(chan error)
-	go func() { ended <- h.Run(ctx) }()
+	stop := testnet.Go(t, h.Run)
 	do(t, NewSession(newKey(t), served.URL), add{"Add": 1})
-	eventually(t, "the wake-up", func() bool { return get(t, served.URL+"/ask/all") == "200 2\n" })
+	testnet.Eventually(t, "the wake-up", func() bool { return get(t, served.URL+"/ask/all") == "200 2\n" })
 	stop()
-	if err := <-ended; err != nil {
-		t.Error(err)
-	}
 	c, err := client.New(node)
 	if err != nil {
 		t.Fatal(err)

@@ -1,18 +1,16 @@
 package app
 
 import (
-	"context"
 	"fmt"
-	"io"
 	"net/url"
 	"os"
-	"sync"
 	"testing"
 
 	"abad"
 	"abad/bft"
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/testnet"
 )
 
 // stamps counts its commands, and says who has sent each one.
@@ -50,7 +48,7 @@ func TestTopicsOfAReopenedLog(t *testing.T) {
 			host, _ := startHost(t, stamps{}, Options{Node: conf})
 			sees := func(want string) {
 				t.Helper()
-				eventually(t, want, func() bool { return get(t, host+"/ask/") == fmt.Sprintf("200 %q\n", want) })
+				testnet.Eventually(t, want, func() bool { return get(t, host+"/ask/") == fmt.Sprintf("200 %q\n", want) })
 			}
 			sees(era.before)
 			do(t, NewSession(newKey(t), host), i)
@@ -75,22 +73,4 @@ func TestTopicsOfAReopenedLog(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-}
-
-// runNode runs the node of a home until the test ends, and returns its URL.
-func runNode(t *testing.T, dir string) string {
-	t.Helper()
-	n, err := abad.Open(dir, abad.Options{Output: io.Discard})
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, stop := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	t.Cleanup(func() { stop(); running.Wait() })
-	running.Go(func() {
-		if err := n.Run(ctx); err != nil {
-			t.Error(err)
-		}
-	})
-	return n.URL()
 }

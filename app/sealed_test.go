@@ -24,6 +24,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/liar"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/seal"
 )
@@ -251,13 +252,10 @@ func TestSealedLimits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := context.WithCancel(t.Context())
-	var running sync.WaitGroup
-	running.Go(func() { h.Run(ctx) })
-	defer func() { stop(); running.Wait() }()
+	testnet.Go(t, h.Run)
 	junk := seal.New(c.key(t), client.NewID(), nil)
 	send := func(address int) (status int) {
-		eventually(t, "the host reaches its node", func() bool {
+		testnet.Eventually(t, "the host reaches its node", func() bool {
 			r, w := httptest.NewRequest(http.MethodPost, "/commands", bytes.NewReader(junk)), httptest.NewRecorder()
 			r.RemoteAddr = fmt.Sprintf("192.0.2.%d:1", address)
 			h.ServeHTTP(w, r)

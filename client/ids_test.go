@@ -1,12 +1,10 @@
 package client_test
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"math"
 	"net/http"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -17,6 +15,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/testnet"
 )
 
 // dated gives a node a clock that is ahead by so much.
@@ -169,15 +168,12 @@ func TestIDWaitsForANode(t *testing.T) {
 }
 
 func TestWrongClockWithRealNodes(t *testing.T) {
-	ctx, stop := context.WithCancel(t.Context())
-	var running sync.WaitGroup
-	defer running.Wait()
-	defer stop()
+	ctx := t.Context()
 	var urls []string
 	for _, home := range must(abad.NewCluster(t.TempDir(), 4)) {
 		n := must(abad.Open(home, abad.Options{Output: io.Discard}))
 		urls = append(urls, n.URL())
-		running.Go(func() { n.Run(ctx) })
+		testnet.Go(t, n.Run)
 	}
 	must(connect(t, client.Config{URL: urls[0], Others: urls[1:]}).Submit(ctx, []byte("the first block")))
 	for _, clock := range []time.Duration{8 * time.Hour, -8 * time.Hour} {

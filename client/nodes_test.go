@@ -12,6 +12,7 @@ import (
 	"abad/client"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 	"abad/net/nettest"
 )
 
@@ -49,9 +50,9 @@ func TestFailOverUnderOneID(t *testing.T) {
 		receipt, err := c.SubmitID(t.Context(), id, []byte("hello"))
 		done <- result{receipt, err}
 	}()
-	await(t, "the first node has it", func() bool { return log.Queued() > 0 })
+	testnet.Eventually(t, "the first node has it", func() bool { return log.Queued() > 0 })
 	stop()
-	await(t, "it was sent again", func() bool { return log.Asked() >= 2 })
+	testnet.Eventually(t, "it was sent again", func() bool { return log.Asked() >= 2 })
 	log.Commit()
 	r := <-done
 	if r.err != nil || r.receipt.ID != id {
@@ -190,21 +191,6 @@ func TestTokenNeedsHTTPS(t *testing.T) {
 	}
 }
 
-// await waits for a condition.
-func await(t *testing.T, what string, done func() bool) {
-	t.Helper()
-	deadline := time.After(time.Minute)
-	tick := time.NewTicker(time.Millisecond)
-	defer tick.Stop()
-	for !done() {
-		select {
-		case <-tick.C:
-		case <-deadline:
-			t.Fatalf("never: %s", what)
-		}
-	}
-}
-
 // Ordered values go to the next node all together, and are in the log only once.
 func TestFailOverInOrder(t *testing.T) {
 	log := apitest.New()
@@ -225,11 +211,11 @@ func TestFailOverInOrder(t *testing.T) {
 		answers, err := c.SubmitOrdered(t.Context(), values)
 		done <- result{answers, err}
 	}()
-	await(t, "the first node has two", func() bool { return log.Queued() == 2 })
+	testnet.Eventually(t, "the first node has two", func() bool { return log.Queued() == 2 })
 	stop()
-	await(t, "they were sent again", func() bool { return log.Queued() == 4 })
+	testnet.Eventually(t, "they were sent again", func() bool { return log.Queued() == 4 })
 	log.Commit()
-	await(t, "the rest is there", func() bool { return log.Queued() > 0 })
+	testnet.Eventually(t, "the rest is there", func() bool { return log.Queued() > 0 })
 	log.Commit()
 	r := <-done
 	if r.err != nil || len(r.answers) != len(values) {

@@ -19,6 +19,7 @@ import (
 	"abad/client"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 )
 
 // wires is [hosts] with answers that arrive piece by piece.
@@ -447,7 +448,7 @@ func TestPipelineMovesOn(t *testing.T) {
 	p := must(several(t, nowhere(t), cut.URL, good).Pipeline(t.Context()))
 	defer p.Close()
 	p.Send(batch.ValueID{1}, []byte("x"))
-	await(t, "the node that is ready has it", func() bool { return log.Asked() > 0 })
+	testnet.Eventually(t, "the node that is ready has it", func() bool { return log.Asked() > 0 })
 }
 
 func TestNoSecretsInErrors(t *testing.T) {

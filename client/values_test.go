@@ -2,8 +2,6 @@ package client_test
 
 import (
 	"context"
-	"crypto/ed25519"
-	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"net/http"
@@ -15,14 +13,12 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/bft"
 	"abad/client"
 	"abad/coin"
 	"abad/internal/codec"
-	"abad/internal/node"
 	"abad/internal/server"
-	"abad/net"
-	"abad/net/nettest"
+	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 	"abad/proof"
 )
 
@@ -107,22 +103,9 @@ func altering(honest http.Handler, path, instead string, changes ...string) http
 
 // realNode returns the API of a node that is a cluster of its own, and its key.
 func realNode(t *testing.T) (http.Handler, *coin.PublicKey) {
-	group, secrets, err := coin.Deal(1, 1, rand.Reader)
-	public, private, err2 := ed25519.GenerateKey(rand.Reader)
-	if err := errors.Join(err, err2); err != nil {
-		t.Fatal(err)
-	}
-	n := must(node.New(node.Config{
-		First: true, Rules: bft.NewestRules, Cluster: bft.Sum([]byte(t.Name())), NodeKey: private, CoinKey: must(coin.NewKey(group, secrets[0])),
-		Peers: []net.Peer{{Key: public, Addr: nettest.FreeAddrs(t, 1)[0]}}, Dir: t.TempDir(),
-	}))
-	done := make(chan error, 1)
-	go func() { done <- n.Run(t.Context()) }()
-	t.Cleanup(func() {
-		if err := <-done; err != nil {
-			t.Error(err)
-		}
-	})
+	m := testnet.NewMembers(t, 1)
+	n, group := apitest.OpenNode(t, m, 0, nil), m.CoinKeys[0].Group()
+	testnet.Go(t, n.Run)
 	eras := func() (api.Eras, error) {
 		return api.Eras{Key: group.PublicKey().String(), Links: codec.Marshal([]proof.Link{})}, nil
 	}

@@ -24,6 +24,7 @@ import (
 	"abad/internal/logsync"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/ledger"
 	"abad/proof"
@@ -75,24 +76,9 @@ func run(t testing.TB, conf Config) (f *Follower, api *client.Client, stop func(
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	ended := make(chan error, 1)
-	go func() { ended <- f.Run(ctx) }()
+	stopFollower := testnet.Go(t, f.Run)
 	url, stopAPI := apitest.Serve(t, server.Config{Follower: f})
-	done := false
-	stop = func() {
-		if done {
-			return
-		}
-		done = true
-		stopAPI()
-		cancel()
-		if err := <-ended; err != nil {
-			t.Error(err)
-		}
-	}
-	t.Cleanup(stop)
-	return f, connect(t, url), stop
+	return f, connect(t, url), func() { stopAPI(); stopFollower() }
 }
 
 // submit puts values into the log, and returns the height afterwards.
@@ -583,9 +569,7 @@ func TestWaitsAtSeveralNodes(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.usual = time.Hour // no turn ends
-	var running sync.WaitGroup
-	t.Cleanup(running.Wait)
-	running.Go(func() { f.Run(t.Context()) })
+	testnet.Go(t, f.Run)
 	for waiting := map[int]bool{}; len(waiting) < conf.Quorum.Amplify(); {
 		select {
 		case i := <-asked:

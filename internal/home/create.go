@@ -18,6 +18,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/access"
+	"abad/internal/freeport"
 	"abad/internal/system"
 )
 
@@ -46,6 +47,15 @@ const (
 	defaultPort    = 7400
 	defaultAPIPort = 7500
 )
+
+// CreateOnFreePorts is [Create] for a cluster on this machine. Its ports are reserved until the process ends.
+func CreateOnFreePorts(dir string, nodes int) ([]string, error) {
+	first, err := freeport.Reserve(2 * nodes)
+	if err != nil {
+		return nil, err
+	}
+	return Create(CreateOptions{Dir: dir, Nodes: nodes, Port: first, APIPort: first + nodes})
+}
 
 // Create makes the homes of a new cluster and returns their directories. Each is
 // complete. Move it to its machine, and delete it here. Without Found, Create is the trusted

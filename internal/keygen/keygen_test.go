@@ -19,6 +19,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/dkg"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/net"
@@ -180,16 +181,8 @@ func TestFloodStopsNobody(t *testing.T) {
 		t.Fatal(err)
 	}
 	links.Send(slices.Repeat([]net.Outgoing{said}, 1_000_000)...)
-	ctx, stop := context.WithCancel(t.Context())
-	var running sync.WaitGroup
-	running.Go(func() {
-		if err := links.Run(ctx); err != nil {
-			t.Error(err)
-		}
-	})
+	testnet.Go(t, links.Run)
 	check(t, found(t, list[:3], 0))
-	stop()
-	running.Wait()
 }
 
 // A member loses its journal when the others already have its secret, and begins anew. It contradicts

@@ -210,7 +210,7 @@ func TestEveryChangeCanKeepTheKey(t *testing.T) {
 
 // A cluster from before there were numbers for the rules gets the newest ones with its next key.
 func TestNewRulesComeWithANewKey(t *testing.T) {
-	dirs := newCluster(t, 1)
+	dirs := newHomes(t, 1)
 	dir := dirs[0]
 	h, err := home.Load(dir)
 	if err != nil {

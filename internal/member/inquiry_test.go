@@ -15,7 +15,7 @@ import (
 // Node 3 asks, in simulated time. Each peer tells one history, from some time on.
 func TestInquiry(t *testing.T) {
 	var first history
-	for _, dir := range newCluster(t, 4) {
+	for _, dir := range newHomes(t, 4) {
 		first.holders = append(first.holders, load(t, dir))
 	}
 	first.Roster = first.holders[0].Roster

@@ -49,7 +49,7 @@ func copyShare(t *testing.T, dir string, names ...string) {
 
 // The member has dealt its share for a change that was given up, and crashes have left copies.
 func TestLeaverDeletesItsShare(t *testing.T) {
-	dirs := newCluster(t, 4)
+	dirs := newHomes(t, 4)
 	makeKeyIn(t, dirs, func(c *home.Change) { c.KeepKey = true })
 	for i, end := range []*node.Over{{Last: bft.Tip{Height: 30}}, nil} {
 		dir := dirs[i]
@@ -71,7 +71,7 @@ func TestLeaverDeletesItsShare(t *testing.T) {
 
 // After a crash on the way out, the next start deletes the rest. It needs no peer for that.
 func TestLeavingGoesOnAfterACrash(t *testing.T) {
-	dir := newCluster(t, 4)[0]
+	dir := newHomes(t, 4)[0]
 	h := load(t, dir)
 	path := filepath.Join(dir, home.CoinKeyFile)
 	share, err := os.ReadFile(path)
@@ -84,7 +84,7 @@ func TestLeavingGoesOnAfterACrash(t *testing.T) {
 
 // An orchestrator copies the first files into the home before each start.
 func TestBundleBringsNoShareBack(t *testing.T) {
-	bundle, dir := newCluster(t, 4)[0], filepath.Join(t.TempDir(), "home")
+	bundle, dir := newHomes(t, 4)[0], filepath.Join(t.TempDir(), "home")
 	if _, err := home.Adopt(bundle, dir); err != nil {
 		t.Fatal(err)
 	}

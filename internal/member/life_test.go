@@ -20,7 +20,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/keygen"
 	"abad/internal/node"
-	"abad/internal/pace"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/ledger"
 	"abad/net"
@@ -46,14 +46,10 @@ func (c changed) enter(t *testing.T, n *Node) {
 	}
 }
 
-// newCluster makes the homes of a cluster with a dealer's key.
-func newCluster(t *testing.T, nodes int) []string {
+// newHomes makes the homes of a cluster with a dealer's key.
+func newHomes(t *testing.T, nodes int) []string {
 	t.Helper()
-	first, err := freeport.Reserve(2 * nodes)
-	if err != nil {
-		t.Fatal(err)
-	}
-	homes, err := home.Create(home.CreateOptions{Dir: t.TempDir(), Nodes: nodes, Port: first, APIPort: first + nodes})
+	homes, err := home.CreateOnFreePorts(t.TempDir(), nodes)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +59,7 @@ func newCluster(t *testing.T, nodes int) []string {
 // makeKey lets four nodes make a new key.
 func makeKey(t *testing.T) changed {
 	t.Helper()
-	return makeKeyIn(t, newCluster(t, 4), func(*home.Change) {})
+	return makeKeyIn(t, newHomes(t, 4), func(*home.Change) {})
 }
 
 // makeKeyIn lets the nodes of these homes make the key for a change. All of them stay.
@@ -139,7 +135,7 @@ func TestLateNodeKeepsItsShare(t *testing.T) {
 func TestLateNodeTakesTheRightShare(t *testing.T) {
 	tier.Slow(t)
 	for _, nodes := range []int{2, 4} { // with 2, only the places tell the shares apart
-		dirs := newCluster(t, nodes)
+		dirs := newHomes(t, nodes)
 		attempts := []changed{
 			makeKeyIn(t, dirs, func(c *home.Change) { c.KeepKey = true }),
 			makeKeyIn(t, dirs, func(c *home.Change) { c.KeepKey, c.Members[0], c.Members[1] = true, c.Members[1], c.Members[0] }),
@@ -283,7 +279,7 @@ func TestRecoverAfterAChange(t *testing.T) {
 
 // An error on the way to the next key, such as that of a full disk, does not end the change.
 func TestChangeGoesOnAfterAnError(t *testing.T) {
-	dirs := newCluster(t, 1)
+	dirs := newHomes(t, 1)
 	h, err := home.Load(dirs[0])
 	if err != nil {
 		t.Fatal(err)
@@ -353,7 +349,7 @@ func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft
 		}
 		cards, dirs = append(cards, card), append(dirs, dir)
 	}
-	other := newCluster(t, 4) // only for a key
+	other := newHomes(t, 4) // only for a key
 	h, err := home.Load(other[0])
 	if err != nil {
 		t.Fatal(err)
@@ -392,14 +388,10 @@ func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft
 		<-peer.Listening()
 	}
 	running.Go(func() { _ = Ready(ctx, dirs[3], Options{NoAPI: true, Output: io.Discard}) }) // nobody gives it its share
-	for {
-		if now, err := home.LoadWithoutShare(dirs[3]); err == nil && now.Roster.Ended.Era() == 2 {
-			return
-		}
-		if pace.Sleep(ctx, 20*time.Millisecond) != nil {
-			t.Fatal("it waits for ever")
-		}
-	}
+	testnet.Eventually(t, "the next era", func() bool {
+		now, err := home.LoadWithoutShare(dirs[3])
+		return err == nil && now.Roster.Ended.Era() == 2
+	})
 }
 
 // A node deals its share of the present key only when n-f members want that. Three members have f = 0, so here

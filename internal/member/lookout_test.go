@@ -52,7 +52,7 @@ func rekeyed(t *testing.T, peer *net.Config, h *home.Home) {
 // withPeers returns the last node of a cluster, which is not open. Of the others, only the links run.
 func withPeers(t *testing.T, peers ...stance) *Node {
 	t.Helper()
-	dirs := newCluster(t, len(peers)+1)
+	dirs := newHomes(t, len(peers)+1)
 	h := load(t, dirs[len(peers)])
 	runPeers(t, dirs, h, peers...)
 	return newNode(h, Options{Output: io.Discard})
@@ -99,7 +99,7 @@ func TestRemovedNodeThatIsBehindLeaves(t *testing.T) {
 func TestRemovedNodeWithoutShareLeaves(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	dirs := newCluster(t, 4)
+	dirs := newHomes(t, 4)
 	r := load(t, dirs[3]).Roster
 	next := r.Next(home.Change{Members: r.Cards()}, r.Group, bft.Tip{Height: 30, Hash: r.Cluster})
 	if err := errors.Join(home.Enter(dirs[3], home.Introduction{Roster: next}, nil), os.Remove(filepath.Join(dirs[3], home.CoinKeyFile))); err != nil {
@@ -128,7 +128,7 @@ func TestRunningNodeStays(t *testing.T) {
 		"cannot read this node's share of the next key": {rekeyed, rekeyed, damage},
 	} {
 		t.Run(name, func(t *testing.T) {
-			dirs := newCluster(t, len(peers)+1)
+			dirs := newHomes(t, len(peers)+1)
 			n, err := Open(dirs[len(peers)], Options{NoAPI: true, Output: io.Discard})
 			if err != nil {
 				t.Fatal(err)

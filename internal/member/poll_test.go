@@ -34,7 +34,7 @@ func (h history) next(t *testing.T, height uint64) history {
 
 // A member and a follower have missed a change, and former members have signed other eras with the retired key.
 func TestRetiredKeyLeadsToNoOtherEra(t *testing.T) {
-	dirs := newCluster(t, 4)
+	dirs := newHomes(t, 4)
 	var first history
 	for _, dir := range dirs {
 		first.holders = append(first.holders, load(t, dir))

@@ -112,7 +112,7 @@ func stopAt(t *testing.T, homes []string, era uint64, moment int, doomed ...int)
 // smallCluster makes a cluster whose eras end soon.
 func smallCluster(t *testing.T, nodes int) []string {
 	t.Helper()
-	homes := newCluster(t, nodes)
+	homes := newHomes(t, nodes)
 	for _, dir := range homes {
 		h, err := home.Load(dir)
 		if err != nil {

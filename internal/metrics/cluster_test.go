@@ -3,11 +3,8 @@ package metrics_test
 import (
 	"bytes"
 	"context"
-	"crypto/ed25519"
-	"crypto/rand"
 	"io"
 	"net/http"
-	"sync"
 	"testing"
 	"time"
 
@@ -16,85 +13,32 @@ import (
 	"github.com/prometheus/common/model"
 
 	"abad/batch"
-	"abad/bft"
-	"abad/coin"
 	"abad/internal/metrics"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
-	"abad/net"
-	"abad/net/nettest"
+	"abad/internal/testnet"
 )
 
 // generous ends a test that hangs. No test depends on timing.
 const generous = 2 * time.Minute
 
-// member is a node of a real cluster in this process, with its metrics.
-type member struct {
-	*node.Node
-	metrics *metrics.Metrics
-	run     func()
-}
-
-// newCluster returns four nodes, which are not running yet.
-func newCluster(t *testing.T) []member {
+// startCluster runs four nodes that serve their metrics, and waits until all are ready.
+func startCluster(t *testing.T) *apitest.Cluster {
 	t.Helper()
-	const n = 4
-	group, secrets, err := coin.Deal(n, 2, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var peers []net.Peer
-	var keys []ed25519.PrivateKey
-	for _, addr := range nettest.FreeAddrs(t, n) {
-		public, private, err := ed25519.GenerateKey(rand.Reader)
-		if err != nil {
-			t.Fatal(err)
-		}
-		peers, keys = append(peers, net.Peer{Key: public, Addr: addr}), append(keys, private)
-	}
-	members := make([]member, n)
-	for i := range members {
-		key, err := coin.NewKey(group, secrets[i])
-		if err != nil {
-			t.Fatal(err)
-		}
-		m := metrics.New("1.2.3", "0123456789ab")
-		it, err := node.New(node.Config{
-			Self: bft.ID(i), First: true, Cluster: bft.Sum([]byte(t.Name())), NodeKey: keys[i], CoinKey: key,
-			Peers: peers, Dir: t.TempDir(), Observers: m.Observers(),
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		m.Watch(it)
-		ctx, cancel := context.WithCancel(context.Background())
-		done := make(chan error, 1)
-		run := sync.OnceFunc(func() { go func() { done <- it.Run(ctx) }() })
-		members[i] = member{it, m, run}
-		t.Cleanup(func() {
-			cancel()
-			run() // a node that never ran must still close its store
-			if err := <-done; err != nil {
-				t.Error(err)
-			}
+	var all []*metrics.Metrics
+	c := apitest.StartClusterWith(t, 4, func(conf *node.Config) {
+		all = append(all, metrics.New("1.2.3", "0123456789ab"))
+		conf.Observers = all[conf.Self].Observers()
+	}, func(i int, conf *server.Config) { conf.Metrics = all[i].Registry })
+	for i, n := range c.Nodes {
+		all[i].Watch(n)
+		testnet.Eventually(t, "ready", func() bool {
+			st, err := n.Status(t.Context())
+			return err == nil && st.Ready && up(st) == len(c.Nodes)-1
 		})
 	}
-	return members
-}
-
-// runAll starts the nodes and waits until all are ready.
-func runAll(t *testing.T, members []member) {
-	t.Helper()
-	for _, m := range members {
-		m.run()
-	}
-	for _, m := range members {
-		await(t, "ready", func() bool {
-			st, err := m.Status(t.Context())
-			return err == nil && st.Ready && up(st) == len(members)-1
-		})
-	}
+	return c
 }
 
 func up(st node.Status) (count int) {
@@ -106,27 +50,11 @@ func up(st node.Status) (count int) {
 	return count
 }
 
-func await(t *testing.T, what string, holds func() bool) {
-	t.Helper()
-	tick := time.NewTicker(5 * time.Millisecond)
-	defer tick.Stop()
-	timeout := time.After(generous)
-	for !holds() {
-		select {
-		case <-tick.C:
-		case <-timeout:
-			t.Fatalf("never: %s", what)
-		}
-	}
-}
-
-func submit(t *testing.T, m member, text string) {
+func submit(t *testing.T, n *node.Node, text string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), generous)
 	defer cancel()
-	v := batch.Value{Payload: []byte(text)}
-	copy(v.ID[:], text)
-	if _, err := m.Submit(ctx, v); err != nil {
+	if _, err := n.Submit(ctx, batch.Value{ID: n.NewID(), Payload: []byte(text)}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -160,17 +88,11 @@ func scrape(t *testing.T, url string) page {
 // answered scrapes until the driver of the node answers.
 func answered(t *testing.T, url string) (p page) {
 	t.Helper()
-	await(t, "an answer of the driver", func() bool {
+	testnet.Eventually(t, "an answer of the driver", func() bool {
 		p = scrape(t, url)
 		return p.sum(t, "abad_driver_answers") == 1
 	})
 	return p
-}
-
-func serve(t *testing.T, m member) (url string) {
-	t.Helper()
-	url, _ = apitest.Serve(t, server.Config{Node: server.Of(m.Node), Metrics: m.metrics.Registry})
-	return url
 }
 
 // sum adds up all series of a metric that have these labels: name, value, ...

@@ -92,10 +92,8 @@ var names = regexp.MustCompile(`\b(?:abad_|go_|process_|job:|instance:)[a-zA-Z0-
 // All metrics in rules and panels exist: a real node or follower exports them, or a rule records
 // them.
 func TestNamesExist(t *testing.T) {
-	members := newCluster(t)
-	runAll(t, members)
 	known := map[string]bool{}
-	for name, family := range answered(t, serve(t, members[0])).families {
+	for name, family := range answered(t, startCluster(t).URLs[0]).families {
 		known[name] = true
 		if family.GetType().String() == "HISTOGRAM" {
 			known[name+"_bucket"], known[name+"_sum"], known[name+"_count"] = true, true, true

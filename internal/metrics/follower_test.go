@@ -6,12 +6,12 @@ import (
 	"io"
 	"net/http"
 	"path/filepath"
-	"sync"
 	"testing"
 
 	"abad"
 	"abad/client"
 	"abad/internal/freeport"
+	"abad/internal/testnet"
 )
 
 // startFollower returns the URL of a follower with tiles, once it is ready. Its cluster has one node, and one value.
@@ -30,26 +30,17 @@ func startFollower(t *testing.T) (url string) {
 	check(err)
 	n, err := abad.Open(homes[0], quiet)
 	check(err)
-	var running sync.WaitGroup
-	t.Cleanup(running.Wait)
-	run := func(part func(context.Context) error) {
-		running.Go(func() {
-			if err := part(t.Context()); err != nil {
-				t.Error(err)
-			}
-		})
-	}
-	run(n.Run)
+	testnet.Go(t, n.Run)
 	_, err = n.Submit(t.Context(), []byte("value"))
 	check(err)
-	run(func(ctx context.Context) error {
+	testnet.Go(t, func(ctx context.Context) error {
 		return abad.Follow(ctx, abad.FollowConfig{
 			Dir: filepath.Join(dir, "follower"), Port: port, Roster: filepath.Join(homes[0], "cluster.toml"),
 			Nodes: []client.Config{{URL: n.URL()}, {URL: n.URL() + "/"}}, Tiles: filepath.Join(dir, "www"), Origin: "logs.example",
 		}, quiet)
 	})
 	url = fmt.Sprint("http://127.0.0.1:", port)
-	await(t, "ready", func() bool {
+	testnet.Eventually(t, "ready", func() bool {
 		resp, err := http.Get(url + "/readyz")
 		return err == nil && resp.Body.Close() == nil && resp.StatusCode == http.StatusOK
 	})
@@ -59,7 +50,7 @@ func startFollower(t *testing.T) (url string) {
 func TestFollower(t *testing.T) {
 	url := startFollower(t)
 	var p page
-	await(t, "signed", func() bool {
+	testnet.Eventually(t, "signed", func() bool {
 		p = scrape(t, url)
 		return p.sum(t, "abad_tlog_checkpoint_size") == 1 && p.sum(t, "abad_tlog_height") == p.sum(t, "abad_height") &&
 			p.sum(t, "abad_ready") == 1 && p.sum(t, "abad_behind_blocks") == 0 && p.sum(t, "abad_follower_source_up") == 1

@@ -10,23 +10,24 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil/promlint"
 
 	"abad/internal/metrics"
+	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 )
 
 // Four nodes decide some values. Then the metrics of one of them, read over HTTP, are
 // correct.
 func TestMetrics(t *testing.T) {
 	const count = 10
-	members := newCluster(t)
-	runAll(t, members)
-	url := serve(t, members[0])
+	cluster := startCluster(t)
+	url := cluster.URLs[0]
 	for i := range count {
-		submit(t, members[0], fmt.Sprint("value ", i, strings.Repeat(".", i*10_000))) // small ones are sent in frames, large ones are pushed
+		submit(t, cluster.Nodes[0], fmt.Sprint("value ", i, strings.Repeat(".", i*10_000))) // small ones are sent in frames, large ones are pushed
 	}
 	var p page
 	var height float64
-	await(t, "quiet", func() bool { // epochs that opened beside the last value may end without one, and links can break on a busy machine
+	testnet.Eventually(t, "quiet", func() bool { // epochs that opened beside the last value may end without one, and links can break on a busy machine
 		p = answered(t, url)
 		height = p.sum(t, "abad_height")
 		return p.sum(t, "abad_open_epochs") == 0 && p.sum(t, "abad_slots_total") == 4*height && p.sum(t, "abad_own_values") == 0 &&
@@ -96,17 +97,21 @@ func above(want float64) func(float64) bool   { return func(v float64) bool { re
 // A node whose driver does not answer still exports all other metrics. They are
 // complete and follow the conventions, even before anything has happened.
 func TestStuckNode(t *testing.T) {
-	members := newCluster(t)
-	stuck := scrape(t, serve(t, members[0])) // the node is not running
+	m := metrics.New("1.2.3", "0123456789ab")
+	n := apitest.OpenNode(t, testnet.NewMembers(t, 4), 0, func(conf *node.Config) { conf.Observers = m.Observers() })
+	defer testnet.Go(t, n.Run) // it runs only at the end, to close its store
+	m.Watch(n)
+	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n), Metrics: m.Registry})
+	stuck := scrape(t, url)
 	if got := stuck.sum(t, "abad_driver_answers"); got != 0 {
 		t.Fatalf("a driver that does not run answers: %v", got)
 	}
 	if stuck.families["abad_ready"] != nil {
 		t.Error("nobody can know that")
 	}
-	runAll(t, members)
-	submit(t, members[1], "one value")
-	well := answered(t, serve(t, members[1]))
+	cluster := startCluster(t)
+	submit(t, cluster.Nodes[1], "one value")
+	well := answered(t, cluster.URLs[1])
 	late := map[string]bool{}
 	driven := []string{
 		"abad_ready", "abad_nodes_seen", "abad_behind_blocks", "abad_catch_up_left_seconds", "abad_silent_epochs", "abad_open_epochs",

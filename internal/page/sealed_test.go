@@ -12,7 +12,6 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -23,6 +22,7 @@ import (
 	"abad/client"
 	"abad/internal/browser"
 	"abad/internal/home"
+	"abad/internal/testnet"
 )
 
 // renewed runs a cluster of one node in its second era. It returns the node, and what GET /v1/eras said in the first.
@@ -32,15 +32,10 @@ func renewed(t *testing.T) (node *url.URL, before []byte) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := context.WithCancel(context.Background())
-	var running sync.WaitGroup
-	t.Cleanup(func() { stop(); running.Wait() })
 	opened := make(chan string, 2)
-	running.Go(func() {
+	testnet.Go(t, func(ctx context.Context) error {
 		defer close(opened)
-		if err := abad.Run(ctx, homes[0], 0, abad.Options{Output: io.Discard}, func(_ context.Context, n *abad.Node) { opened <- n.URL() }); err != nil {
-			t.Error(err)
-		}
+		return abad.Run(ctx, homes[0], 0, abad.Options{Output: io.Discard}, func(_ context.Context, n *abad.Node) { opened <- n.URL() })
 	})
 	resp, err := http.Get(<-opened + "/v1/eras")
 	if err != nil {

@@ -1,9 +1,6 @@
 package server_test
 
 import (
-	"context"
-	"crypto/ed25519"
-	"crypto/rand"
 	"fmt"
 	"io"
 	"net/http"
@@ -13,46 +10,17 @@ import (
 
 	"abad/api"
 	"abad/batch"
-	"abad/bft"
-	"abad/coin"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
-	"abad/net"
-	"abad/net/nettest"
+	"abad/internal/testnet"
 )
 
 // single returns a real node that is a cluster of its own.
 func single(t testing.TB) *node.Node {
 	t.Helper()
-	group, secrets, err := coin.Deal(1, 1, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
-	key, err := coin.NewKey(group, secrets[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	public, private, err := ed25519.GenerateKey(rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
-	n, err := node.New(node.Config{
-		First: true, Rules: bft.NewestRules, Cluster: bft.Sum([]byte(t.Name())), NodeKey: private, CoinKey: key,
-		Peers: []net.Peer{{Key: public, Addr: nettest.FreeAddrs(t, 1)[0]}}, Dir: t.TempDir(),
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan error, 1)
-	go func() { done <- n.Run(ctx) }()
-	t.Cleanup(func() {
-		cancel()
-		if err := <-done; err != nil {
-			t.Error(err)
-		}
-	})
+	n := apitest.OpenNode(t, testnet.NewMembers(t, 1), 0, nil)
+	testnet.Go(t, n.Run)
 	return n
 }
 

@@ -24,6 +24,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/internal/transparency"
 )
@@ -38,16 +39,8 @@ func runTlog(t *testing.T, n *node.Node) *transparency.Log {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	ended := make(chan error)
-	go func() { ended <- l.Run(ctx, n) }()
-	t.Cleanup(func() {
-		cancel()
-		if err := <-ended; err != nil {
-			t.Error(err)
-		}
-		l.Close()
-	})
+	t.Cleanup(func() { l.Close() })
+	testnet.Go(t, func(ctx context.Context) error { return l.Run(ctx, n) })
 	return l
 }
 

@@ -1,9 +1,11 @@
 package testnet
 
 import (
+	"context"
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -24,9 +26,33 @@ const patience = 2 * time.Minute
 // Eventually waits until a condition holds, in real or simulated time. It fails the test if it never does.
 func Eventually(t testing.TB, what string, holds func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(patience); !holds(); time.Sleep(5 * time.Millisecond) {
+	if !Poll(patience, 5*time.Millisecond, holds) {
+		t.Fatal("timed out waiting for: ", what)
+	}
+}
+
+// Poll is [Eventually] for a caller that has a time limit of its own, and reports the failure itself.
+func Poll(limit, pause time.Duration, holds func() bool) bool {
+	for deadline := time.Now().Add(limit); !holds(); time.Sleep(pause) {
 		if time.Now().After(deadline) {
-			t.Fatal("timed out waiting for: ", what)
+			return false
 		}
 	}
+	return true
+}
+
+// Go calls run in a goroutine. stop cancels its context, waits for it, and fails the test if it returned an error. The end
+// of the test calls stop too.
+func Go(t testing.TB, run func(context.Context) error) (stop func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan error, 1)
+	go func() { done <- run(ctx) }()
+	stop = sync.OnceFunc(func() {
+		cancel()
+		if err := <-done; err != nil {
+			t.Error(err)
+		}
+	})
+	t.Cleanup(stop)
+	return stop
 }

@@ -1,18 +1,13 @@
 package apitest
 
 import (
-	"context"
 	"crypto/ed25519"
-	"crypto/rand"
-	"sync"
 	"testing"
 
 	"abad/bft"
-	"abad/coin"
 	"abad/internal/node"
 	"abad/internal/server"
-	"abad/net"
-	"abad/net/nettest"
+	"abad/internal/testnet"
 )
 
 // Cluster is real nodes with their APIs, in one process on loopback.
@@ -27,68 +22,42 @@ type Cluster struct {
 // test's end. The configuration of each API may be changed before it starts.
 func StartCluster(t testing.TB, n int, change func(i int, conf *server.Config)) *Cluster {
 	t.Helper()
-	return StartClusterWith(t, n, func(*node.Config) {}, change)
+	return StartClusterWith(t, n, nil, change)
 }
 
 // StartClusterWith is [StartCluster] that can also change the configuration of each node.
 func StartClusterWith(t testing.TB, n int, changeNode func(*node.Config), change func(i int, conf *server.Config)) *Cluster {
 	t.Helper()
-	q, err := bft.NewQuorum(n)
-	if err != nil {
-		t.Fatal(err)
-	}
-	group, secrets, err := coin.Deal(n, q.Amplify(), rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var peers []net.Peer
-	var keys []ed25519.PrivateKey
-	for _, addr := range nettest.FreeAddrs(t, n) {
-		public, private, err := ed25519.GenerateKey(rand.Reader)
-		if err != nil {
-			t.Fatal(err)
-		}
-		peers, keys = append(peers, net.Peer{Key: public, Addr: addr}), append(keys, private)
-	}
-	c := &Cluster{Keys: keys}
+	m := testnet.NewMembers(t, n)
+	c := &Cluster{Keys: m.NodeKeys}
 	for i := range n {
-		key, err := coin.NewKey(group, secrets[i])
-		if err != nil {
-			t.Fatal(err)
+		opened := OpenNode(t, m, i, changeNode)
+		stopNode := testnet.Go(t, opened.Run)
+		served := server.Config{Node: server.Of(opened)}
+		if change != nil {
+			change(i, &served)
 		}
-		conf := node.Config{
-			Self: bft.ID(i), First: true, Cluster: bft.Sum([]byte(t.Name())), Roster: bft.Sum([]byte("roster")), Rules: bft.NewestRules,
-			NodeKey: keys[i], CoinKey: key, Peers: peers, Dir: t.TempDir(),
-		}
-		changeNode(&conf)
-		c.start(t, conf, change)
+		url, stopAPI := Serve(t, served)
+		c.Nodes, c.URLs, c.stop = append(c.Nodes, opened), append(c.URLs, url), append(c.stop, func() { stopAPI(); stopNode() })
 	}
 	return c
 }
 
-func (c *Cluster) start(t testing.TB, conf node.Config, change func(int, *server.Config)) {
+// OpenNode opens member i on an empty store. change may be nil. The caller must run the node, which closes the store.
+func OpenNode(t testing.TB, m testnet.Members, i int, change func(*node.Config)) *node.Node {
 	t.Helper()
+	conf := node.Config{
+		Self: bft.ID(i), First: true, Cluster: m.Cluster, Roster: m.Roster, Rules: bft.NewestRules,
+		NodeKey: m.NodeKeys[i], CoinKey: m.CoinKeys[i], Peers: m.Peers, Dir: t.TempDir(),
+	}
+	if change != nil {
+		change(&conf)
+	}
 	n, err := node.New(conf)
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan error, 1)
-	go func() { done <- n.Run(ctx) }()
-	served := server.Config{Node: server.Of(n)}
-	if change != nil {
-		change(int(conf.Self), &served)
-	}
-	url, stopAPI := Serve(t, served)
-	stop := sync.OnceFunc(func() {
-		stopAPI()
-		cancel()
-		if err := <-done; err != nil {
-			t.Errorf("node %d: %v", conf.Self, err)
-		}
-	})
-	t.Cleanup(stop)
-	c.Nodes, c.URLs, c.stop = append(c.Nodes, n), append(c.URLs, url), append(c.stop, stop)
+	return n
 }
 
 // Kill stops a node and its API.

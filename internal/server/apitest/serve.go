@@ -1,12 +1,11 @@
 package apitest
 
 import (
-	"context"
 	"net"
-	"sync"
 	"testing"
 
 	"abad/internal/server"
+	"abad/internal/testnet"
 )
 
 // Serve runs the API of conf.Node on a free port of loopback until stop or the
@@ -24,16 +23,7 @@ func Serve(t testing.TB, conf server.Config) (url string, stop func()) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan error, 1)
-	go func() { done <- s.Run(ctx) }()
-	stop = sync.OnceFunc(func() {
-		cancel()
-		if err := <-done; err != nil {
-			t.Errorf("api: %v", err)
-		}
-	})
-	t.Cleanup(stop)
+	stop = testnet.Go(t, s.Run)
 	if conf.TLS != nil {
 		return "https://" + conf.Listener.Addr().String(), stop
 	}
