@@ -111,6 +111,7 @@ var apart = []room{
 	{"coin/cointest", "bft coin/bls12381 coin"},
 	{"net/nettest", "freeport"},
 	{"testnet", "pace bft coin net net/nettest"},
+	{"proctest", "net/nettest"},
 	{"access/certtest", ""},
 	{"site", ""},
 	{"app/apptest", "probe bft coin seal api app"},

@@ -59,7 +59,7 @@ func TestBulkWithLittleMemory(t *testing.T) {
 		t.Errorf("%s: %s", resp.Status, got)
 	}
 
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", d.cmd.Process.Pid))
+	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", d.Pid))
 	_, line, _ := strings.Cut(string(status), "VmHWM:")
 	var peak int // in KiB
 	if n, _ := fmt.Sscan(line, &peak); n != 1 {

@@ -22,8 +22,7 @@ func TestDoctorFindsAFlippedByte(t *testing.T) {
 		}
 		abad(t, "submit", "--api", d.api, "--file", file)
 	}
-	d.cmd.Process.Kill()
-	d.cmd.Wait()
+	d.Kill()
 	doctor := func() string {
 		out, _ := program(t, "doctor", "--home", d.home).Output() // it returns an error if a check fails
 		return string(out)

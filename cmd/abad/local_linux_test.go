@@ -19,10 +19,7 @@ func TestLocalKilledLeavesNoOrphans(t *testing.T) {
 		t.Fatal(err)
 	}
 	r, children := runTwoNodes(t)
-	if err := r.cmd.Process.Kill(); err != nil {
-		t.Fatal(err)
-	}
-	r.cmd.Wait()
+	r.Kill()
 	for _, pid := range children {
 		var status syscall.WaitStatus
 		_, err := syscall.Wait4(pid, &status, 0, nil)
@@ -51,7 +48,7 @@ func runTwoNodes(t *testing.T) (r *running, children []int) {
 	for _, api := range r.apis {
 		abad(t, "status", "--wait", "60s", "--api", api)
 	}
-	children = childrenOf(t, r.cmd.Process.Pid)
+	children = childrenOf(t, r.Pid)
 	if len(children) != 2 {
 		t.Fatalf("local has the children %v", children)
 	}

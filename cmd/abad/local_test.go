@@ -13,6 +13,7 @@ import (
 
 	"abad/internal/freeport"
 	"abad/internal/lab"
+	"abad/internal/proctest"
 	"abad/internal/tier"
 	"abad/net/nettest"
 )
@@ -38,49 +39,22 @@ func reserve(t *testing.T, n int) lab.Ports {
 
 // running is a running `abad local` without --dir.
 type running struct {
-	cmd  *exec.Cmd
+	*proctest.Process
 	apis []string
 	log  *strings.Builder
 }
 
 func runLocalNodes(t *testing.T, nodes int) *running {
 	t.Helper()
-	r := &running{cmd: program(t, "local", "--verbose", "--nodes", fmt.Sprint(nodes)), log: &strings.Builder{}}
-	r.cmd.Stderr = r.log
-	out, err := r.cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := r.cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { // so that it deletes the files of its nodes
-		r.cmd.Process.Signal(syscall.SIGTERM)
-		r.cmd.Wait()
-	})
-	lines := bufio.NewScanner(out)
-	for i := range nodes {
-		if !lines.Scan() {
-			t.Fatalf("local told %d APIs of %d", i, nodes)
-		}
-		name, api, _ := strings.Cut(lines.Text(), " ")
-		if name != fmt.Sprintf("node%d", i) {
-			t.Fatalf("line %d of local is %q", i, lines.Text())
-		}
-		r.apis = append(r.apis, api)
-	}
+	cmd, r := program(t, "local", "--verbose", "--nodes", fmt.Sprint(nodes)), &running{log: &strings.Builder{}}
+	cmd.Stderr = r.log
+	r.Process, r.apis = proctest.StartCluster(t, cmd, "node", nodes)
 	return r
 }
 
 func abad(t *testing.T, args ...string) string {
 	t.Helper()
-	cmd := program(t, args...)
-	cmd.Stderr = os.Stderr
-	out, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("abad %s: %v", strings.Join(args, " "), err)
-	}
-	return string(out)
+	return proctest.Output(t, program(t, args...))
 }
 
 // After an interrupt, the demo ends at once with a message, and leaves no files.
@@ -146,10 +120,10 @@ func TestLocalOnBusyPorts(t *testing.T) {
 		}
 	}
 	abad(t, "submit", "--api", r.apis[1], "hello")
-	if err := r.cmd.Process.Signal(syscall.SIGHUP); err != nil {
+	if err := r.Signal(syscall.SIGHUP); err != nil {
 		t.Fatal(err)
 	}
-	if err := r.cmd.Wait(); err != nil {
+	if err := r.Wait(); err != nil {
 		t.Fatalf("local ended with %v:\n%s", err, r.log)
 	}
 	for _, line := range []string{"abad: some ports starting at 7400 and 7500 are in use", `node1 | `, `msg="node stopped"`} {
@@ -168,13 +142,7 @@ func TestLocalOnBusyPorts(t *testing.T) {
 // The traitor takes part, and the three loyal nodes still agree.
 func TestRealGenerals(t *testing.T) {
 	t.Parallel()
-	cmd := program(t, "generals", "--real", "--orders", "attack,attack,attack")
-	cmd.Stderr = os.Stderr
-	said, err := cmd.Output()
-	if err != nil {
-		t.Fatalf("%v:\n%s", err, said)
-	}
-	text := string(said)
+	text := abad(t, "generals", "--real", "--orders", "attack,attack,attack")
 	for _, line := range []string{
 		"  general 4 is a traitor: attack to some, retreat to the others, in everything he says\n",
 		"agreement: all 3 loyal generals attack\nvalidity: and that is what they all were for\n",

@@ -13,6 +13,7 @@ import (
 
 	"abad/internal/home"
 	"abad/internal/lab"
+	"abad/internal/proctest"
 	"abad/internal/tier"
 )
 
@@ -52,15 +53,12 @@ func TestRootLeavesAHomeToItsOwner(t *testing.T) {
 		}
 	}
 	// First make a backup, because the restore below needs one.
-	d := program(t, "start", "--home", node)
-	if err := d.Start(); err != nil {
-		t.Fatal(err)
-	}
+	d := proctest.Start(t, program(t, "start", "--home", node))
+	defer d.Kill()
 	abad(t, "status", "--wait", "60s", "--api", homes[0].API)
 	backup := filepath.Join(dir, "backup")
 	abad(t, "backup", "--api", homes[0].API, backup)
-	d.Process.Kill()
-	d.Wait()
+	d.Kill()
 
 	check("chown", true)
 	if err := os.Chmod(filepath.Join(node, home.ConfigFile), 0o640); err != nil {
@@ -88,9 +86,7 @@ func TestRootLeavesAHomeToItsOwner(t *testing.T) {
 		check("reopen --after", false)
 	}
 
-	var told []byte
-	d = program(t, "start", "--home", node)
-	if told, err = d.CombinedOutput(); err == nil {
+	if told, err := program(t, "start", "--home", node).CombinedOutput(); err == nil {
 		t.Errorf("root runs a node in the home of its user:\n%s", told)
 	}
 	check("start", false)

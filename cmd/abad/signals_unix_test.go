@@ -15,13 +15,15 @@ import (
 	"testing"
 	"time"
 
-	"abad/internal/lab"
+	"abad/internal/freeport"
+	"abad/internal/proctest"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 )
 
 // daemon is a cluster of one node, with its log.
 type daemon struct {
-	cmd       *exec.Cmd
+	*proctest.Process
 	home, api string
 	config    string   // contents of config.toml
 	log       *os.File // the reading end of the pipe
@@ -30,43 +32,24 @@ type daemon struct {
 // startDaemon starts a node. via can be a command that runs it.
 func startDaemon(t *testing.T, via ...string) *daemon {
 	t.Helper()
-	homes, _, err := lab.Create(t.TempDir(), 1, lab.Dealt, lab.Ports{})
+	dir, port := proctest.Init(t, "abad", 1)
+	d := &daemon{home: filepath.Join(dir, "node0"), api: "http://" + freeport.Addr(port)}
+	config, err := os.ReadFile(filepath.Join(d.home, "config.toml"))
 	if err != nil {
 		t.Fatal(err)
-	}
-	config, err := os.ReadFile(filepath.Join(homes[0].Dir, "config.toml"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	d := &daemon{home: homes[0].Dir, api: homes[0].API, config: string(config), cmd: program(t, "start", "--home", homes[0].Dir)}
-	if len(via) > 0 {
-		env := d.cmd.Env
-		d.cmd = exec.Command(via[0], append(via[1:], d.cmd.Args...)...)
-		d.cmd.Env = env
 	}
 	read, write, err := os.Pipe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	d.log, d.cmd.Stderr = read, write
-	if err := d.cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	write.Close()
-	t.Cleanup(func() {
-		d.cmd.Process.Kill()
-		d.cmd.Wait()
-		read.Close()
-	})
+	defer write.Close()
+	args := append(via, "abad", "start", "--home", d.home)
+	cmd := exec.Command(args[0], args[1:]...)
+	cmd.Env, cmd.Stderr = append(os.Environ(), "TMPDIR="+t.TempDir()), write
+	d.Process, d.config, d.log = proctest.Start(t, cmd), string(config), read
+	t.Cleanup(func() { d.Kill(); read.Close() })
 	abad(t, "status", "--wait", "60s", "--api", d.api)
 	return d
-}
-
-func (d *daemon) signal(t *testing.T, s os.Signal) {
-	t.Helper()
-	if err := d.cmd.Process.Signal(s); err != nil {
-		t.Fatalf("%v: %v", s, err)
-	}
 }
 
 // setLevel changes the log level in config.toml, and sends SIGHUP to the node.
@@ -76,17 +59,15 @@ func (d *daemon) setLevel(t *testing.T, level string) {
 	if err := os.WriteFile(filepath.Join(d.home, "config.toml"), []byte(config), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	d.signal(t, syscall.SIGHUP)
+	if err := d.Signal(syscall.SIGHUP); err != nil {
+		t.Fatal(err)
+	}
 }
 
 // until waits until the node has this log level.
 func (d *daemon) until(t *testing.T, level string) {
 	t.Helper()
-	for deadline := time.Now().Add(time.Minute); abad(t, "log-level", "--api", d.api) != level+"\n"; {
-		if time.Now().After(deadline) {
-			t.Fatalf("the level of the log is not %s", level)
-		}
-	}
+	testnet.Eventually(t, "log level "+level, func() bool { return abad(t, "log-level", "--api", d.api) == level+"\n" })
 }
 
 // After SIGHUP a node reads its configuration again, even if nobody reads its log. Many
@@ -111,10 +92,10 @@ func TestSignalsToANode(t *testing.T) {
 
 	var signals sync.WaitGroup
 	signals.Go(func() {
-		for d.cmd.Process.Signal(syscall.SIGTERM) == nil {
+		for d.Signal(syscall.SIGTERM) == nil {
 		}
 	})
-	if err := d.cmd.Wait(); err != nil {
+	if err := d.Wait(); err != nil {
 		t.Errorf("after many SIGTERM: %v", err)
 	}
 	signals.Wait()

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"abad/internal/browser"
+	"abad/internal/proctest"
 	"abad/internal/tier"
 )
 
@@ -87,9 +88,7 @@ func TestAuctionWithANewKey(t *testing.T) {
 	}
 	run(ann, `window.asked = new (await import("/web/live.js")).Application("auction"); window.old = await asked.key()`)
 	for _, home := range homes[1:] { // the first follows by itself
-		if out, err := exec.Command(program, "member", "renew", "--home", home).CombinedOutput(); err != nil {
-			t.Fatalf("%v\n%s", err, out)
-		}
+		proctest.Output(t, exec.Command(program, "member", "renew", "--home", home))
 	}
 	expect(t, ann, `while ((await asked.key()) === old) await new Promise((resolve) => setTimeout(resolve, 100)); return "new"`, "new")
 

@@ -3,40 +3,23 @@
 package play_test
 
 import (
-	"bufio"
-	"errors"
-	"fmt"
 	"net/http"
 	"os"
 	"os/exec"
-	"path/filepath"
-	"strings"
-	"syscall"
 	"testing"
 	"time"
 
 	"abad/examples/play"
 	"abad/internal/browser"
+	"abad/internal/proctest"
+	"abad/internal/testnet"
 )
 
 // program is abad, which is built once.
 var program string
 
-func TestMain(m *testing.M) { os.Exit(build(m)) }
-
-func build(m *testing.M) int {
-	dir, err := os.MkdirTemp("", "abad-play-")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		return 1
-	}
-	defer os.RemoveAll(dir)
-	program = filepath.Join(dir, "abad")
-	if out, err := exec.Command("go", "build", "-ldflags", "-s -w", "-o", program, "../../cmd/abad").CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "build abad: %v\n%s", err, out)
-		return 1
-	}
-	return browser.Run(m)
+func TestMain(m *testing.M) {
+	os.Exit(proctest.Main(func(path string) int { program = path; return browser.Run(m) }, "../../cmd/abad"))
 }
 
 // abadPlay runs the command with more variables in its environment, and returns the addresses of its hosts.
@@ -44,22 +27,12 @@ func abadPlay(t testing.TB, env ...string) (hosts []string) {
 	t.Helper()
 	cmd := exec.Command(program, "play", "--port", "0")
 	cmd.Env, cmd.Stderr = append(os.Environ(), env...), t.Output()
-	out, err := cmd.StdoutPipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
+	p, hosts := proctest.StartCluster(t, cmd, "host", 4)
 	t.Cleanup(func() {
-		cmd.Process.Signal(syscall.SIGTERM)
-		if err := cmd.Wait(); err != nil {
+		if err := p.Stop(); err != nil {
 			t.Error(err)
 		}
 	})
-	for lines := bufio.NewScanner(out); len(hosts) < 4 && lines.Scan(); {
-		hosts = append(hosts, strings.Fields(lines.Text())[1])
-	}
 	for _, host := range hosts {
 		for _, a := range play.Applications {
 			answers(t, host+"/"+a.Name+"/status")
@@ -71,19 +44,13 @@ func abadPlay(t testing.TB, env ...string) (hosts []string) {
 // answers waits until an application is ready.
 func answers(t testing.TB, url string) {
 	t.Helper()
-	late := time.Now().Add(browser.Patience)
-	for range time.Tick(50 * time.Millisecond) {
-		resp, err := http.Get(url)
-		if err == nil {
-			resp.Body.Close()
-			if resp.StatusCode == http.StatusOK {
-				return
-			}
-			err = errors.New(resp.Status)
-		}
-		if time.Now().After(late) {
-			t.Fatalf("%s: %v", url, err)
-		}
+	var resp *http.Response
+	var err error
+	if !testnet.Poll(browser.Patience, 50*time.Millisecond, func() bool {
+		resp, err = http.Get(url)
+		return err == nil && resp.Body.Close() == nil && resp.StatusCode == http.StatusOK
+	}) {
+		t.Fatalf("%s: %v, %v", url, resp, err)
 	}
 }
 

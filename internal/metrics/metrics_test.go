@@ -99,7 +99,7 @@ func above(want float64) func(float64) bool   { return func(v float64) bool { re
 func TestStuckNode(t *testing.T) {
 	m := metrics.New("1.2.3", "0123456789ab")
 	n := apitest.OpenNode(t, testnet.NewMembers(t, 4), 0, func(conf *node.Config) { conf.Observers = m.Observers() })
-	defer testnet.Go(t, n.Run) // it runs only at the end, to close its store
+	defer func() { testnet.Go(t, n.Run) }() // it runs only at the end, to close its store
 	m.Watch(n)
 	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n), Metrics: m.Registry})
 	stuck := scrape(t, url)

@@ -19,8 +19,9 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
+	"abad/internal/proctest"
+	"abad/internal/testnet"
 	"abad/internal/tier"
-	"abad/net/nettest"
 )
 
 // programEnv is the path of the daemon, for test processes that a test starts.
@@ -31,24 +32,11 @@ var program string
 
 var built = []string{"../../cmd/abad", "../../examples/counter"}
 
-func TestMain(m *testing.M) { os.Exit(run(m)) }
-
-func run(m *testing.M) int {
+func TestMain(m *testing.M) {
 	if program = os.Getenv(programEnv); program != "" {
-		return m.Run()
+		os.Exit(m.Run())
 	}
-	dir, err := os.MkdirTemp("", "abad-soak-")
-	if err != nil {
-		fmt.Fprintln(os.Stderr, err)
-		return 1
-	}
-	defer os.RemoveAll(dir)
-	program = filepath.Join(dir, "abad")
-	if out, err := exec.Command("go", append([]string{"build", "-ldflags", "-s -w", "-o", dir + "/"}, built...)...).CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "build the daemon: %v\n%s", err, out)
-		return 1
-	}
-	return m.Run()
+	os.Exit(proctest.Main(func(path string) int { program = path; return m.Run() }, built...))
 }
 
 // lookAtSources reads all source files of the daemon, so that the go command does not reuse cached
@@ -90,8 +78,7 @@ type daemon struct {
 	host   []string // the command line, if this is no node but the host of an application
 	url    string   // of the API
 	client *client.Client
-	cmd    *exec.Cmd // nil: not running
-	ended  chan error
+	proc   *proctest.Process // nil: not running
 }
 
 // newCluster creates homes with free ports. It starts nothing.
@@ -106,12 +93,7 @@ func newClusterBy(t *testing.T, program string, n int) *cluster {
 	if err := lookAtSources(); err != nil {
 		t.Fatal(err)
 	}
-	dir := filepath.Join(t.TempDir(), "cluster")
-	first := nettest.FreePorts(t, n)
-	init := exec.Command(program, "init", "--nodes", fmt.Sprint(n), "--dir", dir, "--port", fmt.Sprint(first), "--api-port", fmt.Sprint(first))
-	if out, err := init.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
+	dir, first := proctest.Init(t, program, n)
 	return clusterIn(t, dir, n, first)
 }
 
@@ -142,13 +124,7 @@ func clusterIn(t *testing.T, dir string, n, first int) *cluster {
 // command runs the program and returns its standard output.
 func command(t *testing.T, args ...string) string {
 	t.Helper()
-	var out, errs bytes.Buffer
-	cmd := exec.Command(program, args...)
-	cmd.Stdout, cmd.Stderr = &out, &errs
-	if err := cmd.Run(); err != nil {
-		t.Fatalf("abad %s: %v\n%s", strings.Join(args, " "), err, errs.String())
-	}
-	return out.String()
+	return proctest.Output(t, exec.Command(program, args...))
 }
 
 func (c *cluster) all() []int {
@@ -182,26 +158,20 @@ func (c *cluster) start(i int, via ...string) {
 	}
 	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Stdout, cmd.Stderr = out, out
-	cmd.SysProcAttr = childAttributes()
-	if err := cmd.Start(); err != nil {
-		c.t.Fatal(err)
-	}
-	ended := make(chan error, 1)
-	go func() { ended <- cmd.Wait() }()
-	d.cmd, d.ended = cmd, ended
+	d.proc = proctest.Start(c.t, cmd)
 }
 
 // kill sends SIGKILL and waits until the processes are gone.
 func (c *cluster) kill(nodes ...int) {
 	for _, i := range nodes {
-		if d := c.nodes[i]; d.cmd != nil {
-			d.cmd.Process.Kill()
+		if d := c.nodes[i]; d.proc != nil {
+			d.proc.Signal(os.Kill) // all at the same moment
 		}
 	}
 	for _, i := range nodes {
-		if d := c.nodes[i]; d.cmd != nil {
-			<-d.ended
-			d.cmd = nil
+		if d := c.nodes[i]; d.proc != nil {
+			d.proc.Wait()
+			d.proc = nil
 		}
 	}
 }
@@ -210,15 +180,15 @@ func (c *cluster) kill(nodes ...int) {
 func (c *cluster) stop(i int) {
 	c.t.Helper()
 	c.signal(i, syscall.SIGTERM)
-	if err := <-c.nodes[i].ended; err != nil {
+	if err := c.nodes[i].proc.Wait(); err != nil {
 		c.t.Errorf("daemon %d stopped with %v", i, err)
 	}
-	c.nodes[i].cmd = nil
+	c.nodes[i].proc = nil
 }
 
 func (c *cluster) signal(i int, s syscall.Signal) {
 	c.t.Helper()
-	if err := c.nodes[i].cmd.Process.Signal(s); err != nil {
+	if err := c.nodes[i].proc.Signal(s); err != nil {
 		c.t.Fatal(err)
 	}
 }
@@ -231,7 +201,7 @@ func (c *cluster) pause(nodes ...int) {
 	}
 	for _, i := range nodes {
 		c.poll("a stopped process", func() error {
-			stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", c.nodes[i].cmd.Process.Pid))
+			stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", c.nodes[i].proc.Pid))
 			if err != nil {
 				return err
 			}
@@ -264,21 +234,10 @@ func within(t *testing.T) context.Context {
 // poll repeats a call until it returns no error.
 func (c *cluster) poll(what string, ask func() error) {
 	c.t.Helper()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	late := time.NewTimer(patience)
-	defer late.Stop()
-	for {
-		err := ask()
-		if err == nil {
-			return
-		}
-		select {
-		case <-tick.C:
-		case <-late.C:
-			c.tellStatus()
-			c.t.Fatalf("wait for %s: %v", what, err)
-		}
+	var err error
+	if !testnet.Poll(patience, 20*time.Millisecond, func() bool { err = ask(); return err == nil }) {
+		c.tellStatus()
+		c.t.Fatalf("wait for %s: %v", what, err)
 	}
 }
 

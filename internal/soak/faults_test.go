@@ -96,13 +96,14 @@ func (f *trouble) stopInOrder(list []*process) {
 	f.note("stop %s", names(list))
 	late := time.Now().Add(time.Second)
 	for _, p := range list {
-		if p.cmd == nil || p.stopped {
+		if p.proc == nil || p.stopped {
 			continue
 		}
-		p.cmd.Process.Signal(syscall.SIGTERM)
+		p.proc.Signal(syscall.SIGTERM)
 		select {
-		case err := <-p.ended:
-			if p.cmd = nil; err != nil && err.Error() != "signal: terminated" { // that is before it handles signals
+		case <-p.proc.Ended:
+			err := p.proc.Wait()
+			if p.proc = nil; err != nil && err.Error() != "signal: terminated" { // that is before it handles signals
 				f.ended(p, err)
 			}
 		case <-time.After(time.Until(late)):

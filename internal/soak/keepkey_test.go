@@ -1,7 +1,6 @@
 package soak
 
 import (
-	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/binary"
@@ -26,6 +25,7 @@ import (
 	"abad/batch"
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/net/nettest"
 	"abad/proof"
@@ -237,17 +237,9 @@ func (c *cluster) dice(i int) *app.Session {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, stop := context.WithCancel(context.Background())
-	served, ended := httptest.NewServer(host), make(chan error, 1)
-	go func() { ended <- host.Run(ctx) }()
-	t.Cleanup(func() {
-		stop()
-		if err := <-ended; err != nil {
-			t.Error(err)
-		}
-		served.CloseClientConnections()
-		served.Close()
-	})
+	served := httptest.NewServer(host)
+	t.Cleanup(func() { served.CloseClientConnections(); served.Close() })
+	testnet.Go(t, host.Run)
 	_, user, err := ed25519.GenerateKey(nil)
 	if err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"abad/bft"
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/proctest"
 	"abad/internal/tier"
 	"abad/net/nettest"
 )
@@ -156,7 +157,7 @@ func oneOldNode(t *testing.T, earlier release) {
 	for deadline := time.Now().Add(length(t, 0)); kills < 4 || time.Now().Before(deadline) && !t.Failed(); kills++ {
 		m.kill(r.IntN(4))
 		for i, d := range m.nodes {
-			if d.cmd == nil {
+			if d.proc == nil {
 				m.start(i)
 			}
 		}
@@ -194,14 +195,9 @@ func (m *mixed) sealTogether() {
 	key := filepath.Join(m.nodes[3].home, home.ClusterFile)
 	run := func(program, input string, args ...string) string {
 		m.t.Helper()
-		var errs bytes.Buffer
 		cmd := exec.Command(program, args...)
-		cmd.Stdin, cmd.Stderr = strings.NewReader(input), &errs
-		out, err := cmd.Output()
-		if err != nil {
-			m.t.Fatalf("%s: %v\n%s", cmd, err, errs.String())
-		}
-		return string(out)
+		cmd.Stdin = strings.NewReader(input)
+		return proctest.Output(m.t, cmd)
 	}
 	type side struct{ program, url string }
 	old, now := side{m.old, m.nodes[3].url}, side{program, m.nodes[0].url}
@@ -264,10 +260,7 @@ func foundersOfTwoReleases(t *testing.T, earlier release) {
 	m := &mixed{&members{cluster: clusterIn(t, dir, 4, first)}, oldProgram(t, earlier)}
 	programs, list := []string{m.old, program, m.old, program}, []byte(nil)
 	for i, d := range m.nodes {
-		card, err := exec.Command(programs[i], "card", "--home", d.home, "--address", fmt.Sprint("127.0.0.1:", first+i), "--api-port", fmt.Sprint(first+i)).Output()
-		if err != nil {
-			t.Fatal(err)
-		}
+		card := proctest.Output(t, exec.Command(programs[i], "card", "--home", d.home, "--address", fmt.Sprint("127.0.0.1:", first+i), "--api-port", fmt.Sprint(first+i)))
 		list = append(list, card...)
 	}
 	if err := os.WriteFile(cards, list, 0o600); err != nil {
@@ -278,9 +271,7 @@ func foundersOfTwoReleases(t *testing.T, earlier release) {
 		if programs[i] == program && earlier.rules < bft.NewestRules {
 			args = append(args, "--rules", fmt.Sprint(int(earlier.rules)))
 		}
-		if out, err := exec.Command(programs[i], args...).CombinedOutput(); err != nil {
-			t.Fatalf("%v\n%s", err, out)
-		}
+		proctest.Output(t, exec.Command(programs[i], args...))
 		m.runs(i, programs[i])
 	}
 	m.startAll()

@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"abad/internal/proctest"
 	"abad/internal/tier"
 )
 
@@ -66,7 +67,7 @@ func inOwnNetwork(t *testing.T) { inOwn(t, program, syscall.CLONE_NEWNET, "a net
 func inOwn(t *testing.T, program string, namespace uintptr, what string) {
 	cmd := exec.Command(os.Args[0], "-test.run=^"+t.Name()+"$", "-test.v")
 	cmd.Env = append(os.Environ(), programEnv+"="+program)
-	cmd.SysProcAttr = childAttributes()
+	cmd.SysProcAttr = proctest.ChildAttributes()
 	cmd.SysProcAttr.Cloneflags = syscall.CLONE_NEWUSER | namespace
 	cmd.SysProcAttr.UidMappings = []syscall.SysProcIDMap{{HostID: os.Getuid(), Size: 1}}
 	cmd.SysProcAttr.GidMappings = []syscall.SysProcIDMap{{HostID: os.Getgid(), Size: 1}}

@@ -17,6 +17,7 @@ import (
 
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/proctest"
 	"abad/internal/soak/knobs"
 	"abad/net/nettest"
 )
@@ -104,19 +105,18 @@ func (t *trial) must(err error) {
 
 func (t *trial) shell(args ...string) {
 	t.t.Helper()
-	if out, err := exec.Command(args[0], args[1:]...).CombinedOutput(); err != nil {
-		t.t.Fatalf("%q: %v\n%s", args, err, out)
-	}
+	proctest.Output(t.t, exec.Command(args[0], args[1:]...))
 }
 
 // supervise does what a service manager does, and what the faults want.
 func (t *trial) supervise() {
 	for _, p := range t.processes {
 		p.wasAway = p.wasAway || p.down > 0 || p.frozen > 0
-		if p.cmd != nil {
+		if p.proc != nil {
 			select {
-			case err := <-p.ended:
-				p.cmd = nil
+			case <-p.proc.Ended:
+				err := p.proc.Wait()
+				p.proc = nil
 				t.ended(p, err)
 			default:
 			}
@@ -125,13 +125,13 @@ func (t *trial) supervise() {
 			t.kill(p.index)
 			continue
 		}
-		if p.cmd == nil {
+		if p.proc == nil {
 			t.checkRun(p, nil)
 			t.start(p.index)
 			p.stopped = false
 		}
 		if frozen := p.frozen > 0; frozen != p.stopped {
-			p.cmd.Process.Signal(map[bool]syscall.Signal{true: syscall.SIGSTOP, false: syscall.SIGCONT}[frozen]) // it may just have ended
+			p.proc.Signal(map[bool]syscall.Signal{true: syscall.SIGSTOP, false: syscall.SIGCONT}[frozen]) // it may just have ended
 			p.stopped = frozen
 		}
 	}
@@ -177,10 +177,10 @@ func frozen(p *process) *int { return &p.frozen }
 func (t *trial) snapshot(p *process, from, to string) {
 	defer t.hold(frozen, p)()
 	t.await("a frozen process", func() error {
-		if p.cmd == nil {
+		if p.proc == nil {
 			return nil
 		}
-		threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", p.cmd.Process.Pid))
+		threads, _ := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", p.proc.Pid))
 		for _, thread := range threads {
 			if stat, err := os.ReadFile(thread); err == nil && !bytes.Contains(stat, []byte(") T ")) {
 				return fmt.Errorf("%s runs", p.name)

@@ -116,8 +116,8 @@ func get(url string) (status int, body string) {
 // supervise starts the victim again if it has ended, as a service manager does.
 func (v *victim) supervise() {
 	select {
-	case err := <-v.daemon().ended:
-		v.t.Logf("the daemon has ended: %v", err)
+	case <-v.daemon().proc.Ended:
+		v.t.Logf("the daemon has ended: %v", v.daemon().proc.Wait())
 		v.start(0)
 	default:
 	}

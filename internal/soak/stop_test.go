@@ -117,14 +117,12 @@ func TestSecondProcess(t *testing.T) {
 	second := &daemon{home: copyHome(t, first.home), log: first.log + "2", client: first.client}
 	c.nodes = append(c.nodes, second)
 	c.start(1)
-	var ended error
 	select {
-	case ended = <-second.ended:
-		second.ended <- ended
+	case <-second.proc.Ended:
 	case <-within(t).Done():
 		t.Fatal("two processes run on one store")
 	}
-	if ended == nil {
+	if second.proc.Wait() == nil {
 		t.Error("the second process ended without an error")
 	}
 	if !logSays(t, second, "the store is in use by another process") {

@@ -1,5 +1,6 @@
 // Package testnet has what tests of real nodes share: the members of a cluster, a network in memory, simulated time,
-// and waiting for a condition. It must not import package node, whose own tests use it.
+// waiting for a condition, and running something until the test ends.
+// It must not import package node, whose own tests use it.
 package testnet
 
 import (
