@@ -88,17 +88,7 @@ func (h *Host) certify(ctx context.Context) error {
 
 // awaitReveal waits for a call of [Tx.Reveal] after a block. To look into the state after each block would take longer.
 func (h *Host) awaitReveal(ctx context.Context, after uint64) error {
-	for {
-		moved := h.moved.Next()
-		if h.machine.revealed.Load() > after && h.machine.Height() > after {
-			return nil
-		}
-		select {
-		case <-moved:
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
+	return h.moved.Wait(ctx, func() bool { return h.machine.revealed.Load() > after && h.machine.Height() > after })
 }
 
 // certifyAll tries each once, and reports whether all went well.

@@ -136,18 +136,7 @@ func (p *peer) swap(l *link) (older *link, ok bool) {
 
 // AwaitLink waits until there is a link to a peer. The error is the cause of ctx's end.
 func (t *Transport) AwaitLink(ctx context.Context, id bft.ID) error {
-	p := t.peers[id]
-	for {
-		linked := p.linked.Next()
-		if p.up() {
-			return nil
-		}
-		select {
-		case <-linked:
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		}
-	}
+	return t.peers[id].linked.Wait(ctx, t.peers[id].up)
 }
 
 // Trailer returns a function that sets the trailer of the present link to a peer: a message that is made anew for each frame

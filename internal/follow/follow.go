@@ -115,7 +115,7 @@ func New(conf Config) (*Follower, error) {
 	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: f.turn})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: s, Dir: conf.Dir, Log: conf.Log, Keys: conf.Keys, Links: conf.Links,
-		Height: s.Height, Certified: f.certified, Wait: f.waitFor, Certify: f.certify,
+		Height: s.Height, Certified: f.certified, Wait: f.changed.Wait, Certify: f.certify,
 	})
 	for i := range conf.Peers {
 		f.peers = append(f.peers, bft.ID(i))
@@ -177,21 +177,6 @@ func (f *Follower) certified() uint64 {
 		}
 	}
 	return height
-}
-
-// waitFor waits until a condition on the store holds.
-func (f *Follower) waitFor(ctx context.Context, holds func() bool) error {
-	for {
-		changed := f.changed.Next()
-		if holds() {
-			return nil
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		}
-	}
 }
 
 // certify asks the peers for a certificate of a block's own.

@@ -16,24 +16,32 @@ import (
 // batches can show that their lists of batches are true (see [logsync.Block]). So f+1 peers must give the same, or all.
 func (f *Follower) corroborate(ctx context.Context, r *logsync.Range, values uint64) (lie error) {
 	blocks := slices.DeleteFunc(slices.Clone(r.Blocks), func(b logsync.Block) bool { return b.Height() <= f.store.Height() || b.Height() >= values })
-	missing := min(f.conf.Quorum.Amplify(), len(f.peers)) - 1
-	if len(blocks) == 0 || missing == 0 {
+	enough := min(f.conf.Quorum.Amplify(), len(f.peers))
+	if len(blocks) == 0 {
+		return nil
+	}
+	said, digest := logsync.Tally{}, bft.Sum(blocks[len(blocks)-1].Encode()) // a peer counts if it gives all blocks up to this one
+	if said.Add(r.Peer, digest) >= enough {
 		return nil
 	}
 	var asking sync.WaitGroup
 	defer asking.Wait()
 	ctx, cancel := context.WithTimeoutCause(ctx, f.source.patience, logsync.ErrSlow)
 	defer cancel()
-	answers := make(chan error, len(f.peers))
+	type answer struct {
+		peer bft.ID
+		err  error
+	}
+	answers := make(chan answer, len(f.peers))
 	for _, peer := range f.peers {
 		if peer != r.Peer {
-			asking.Go(func() { answers <- f.compare(ctx, peer, blocks) })
+			asking.Go(func() { answers <- answer{peer, f.compare(ctx, peer, blocks)} })
 		}
 	}
 	for range len(f.peers) - 1 {
-		if err := <-answers; err != nil {
-			lie = err
-		} else if missing--; missing == 0 {
+		if a := <-answers; a.err != nil {
+			lie = a.err
+		} else if said.Add(a.peer, digest) >= enough {
 			return nil
 		}
 	}

@@ -50,17 +50,7 @@ func (p *Poll[A]) due(source int) (upTo uint64, due bool) {
 
 // Await waits until a source has to be asked, and returns false if ctx ends.
 func (p *Poll[A]) Await(ctx context.Context, source int) bool {
-	for ctx.Err() == nil {
-		wanted := p.wanted.Next()
-		if _, due := p.due(source); due {
-			return true
-		}
-		select {
-		case <-wanted:
-		case <-ctx.Done():
-		}
-	}
-	return false
+	return ctx.Err() == nil && p.wanted.Wait(ctx, func() bool { _, due := p.due(source); return due }) == nil
 }
 
 // Ask asks a source, unless no read needs that any more. It returns the error of ask.

@@ -216,19 +216,7 @@ func (x *Index) unsearched(yield func(span) bool) {
 
 // Await waits until the blocks from first to last are indexed, ctx ends, or [Index.Run] has returned.
 func (x *Index) Await(ctx context.Context, first, last uint64) {
-	for {
-		changed := x.changed.Next()
-		if x.Missing(first, last) == 0 {
-			return
-		}
-		select {
-		case <-changed:
-		case <-x.ended:
-			return
-		case <-ctx.Done():
-			return
-		}
-	}
+	_ = x.changed.WaitOrStop(ctx, x.ended, nil, func() bool { return x.Missing(first, last) == 0 })
 }
 
 // follow puts new blocks into the tail. One that cannot be read becomes a gap.

@@ -51,11 +51,7 @@ func ReadFormerBeacon(s *store.Store, keys Keys, height uint64) ([]byte, error) 
 	if c, err := ReadCertificate(s, height); len(c.Beacon) > 0 || errors.Is(err, store.ErrCorrupt) {
 		return c.Beacon, err
 	}
-	beacon, err := s.Meta(beaconName(height))
-	if errors.Is(err, store.ErrNotFound) {
-		return nil, nil
-	}
-	return beacon, err
+	return RawMeta(s, beaconName(height))
 }
 
 // PutFormerBeacon stores the beacon of a block from before the present key.

@@ -200,6 +200,24 @@ const prunedMeta = "pruned"
 // Pruned returns the last block whose values are not in the store; 0: all are there.
 func Pruned(s *store.Store) (uint64, error) { return readHeight(s, prunedMeta) }
 
+// ReadMeta decodes a meta record into value, if the store has it.
+func ReadMeta(s *store.Store, name string, value any) (known bool, err error) {
+	data, err := RawMeta(s, name)
+	if err == nil && data != nil {
+		err = codec.Unmarshal(data, value)
+	}
+	return err == nil && data != nil, err
+}
+
+// RawMeta returns a meta record, or nil if there is none.
+func RawMeta(s *store.Store, name string) ([]byte, error) {
+	data, err := s.Meta(name)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil, nil
+	}
+	return data, err
+}
+
 // readHeight reads a meta record that has a height; 0 if there is none.
 func readHeight(s *store.Store, meta string) (uint64, error) {
 	data, err := s.Meta(meta)

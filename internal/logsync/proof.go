@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"abad/bft"
@@ -14,6 +15,17 @@ import (
 
 // Block is a block whose header is in the log of the cluster.
 type Block = chain.Block
+
+// Tally counts the peers that give the same bytes, by their hash. Where no certificate covers a record, f+1 equal copies prove it.
+type Tally map[bft.Hash][]bft.ID
+
+// Add records what a peer has given, and returns how many peers have given that. A peer counts once.
+func (t Tally) Add(peer bft.ID, digest bft.Hash) int {
+	if !slices.Contains(t[digest], peer) {
+		t[digest] = append(t[digest], peer)
+	}
+	return len(t[digest])
+}
 
 // Verify decodes the blocks of an offer, and checks that they are those from a height on and that the last one is
 // proved. There must be at least one. The error is [ledger.ErrEra] if they are of other eras than those of rules.

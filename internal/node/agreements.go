@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -59,14 +60,14 @@ func (n *Node) newAgreer() (*agreer, error) {
 		c.After = n.config.Ended[keys-1].Height // when the present key came
 	}
 	a := &agreer{config: c, store: n.store, book: agree.New(c), inLog: n.keys.Rules >= outcome.Rules, finished: make(chan struct{})}
-	data, err := readRaw(n.store, formerMeta)
+	data, err := logstore.RawMeta(n.store, formerMeta)
 	if data != nil && len(n.config.Former) == 0 {
 		a.former, err = agree.Restore(c, data)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if data, err = readRaw(n.store, agreedMeta); data != nil {
+	if data, err = logstore.RawMeta(n.store, agreedMeta); data != nil {
 		a.book, err = agree.Restore(c, data)
 	}
 	if err != nil {
@@ -74,7 +75,7 @@ func (n *Node) newAgreer() (*agreer, error) {
 	}
 	if a.height = a.book.Height(); a.inLog && data == nil { // outcomes of earlier eras may still be unread
 		a.height = n.config.Ended[:n.firstWithOutcomes()-1].Last().Height
-		if _, err := readMeta(n.store, readToMeta, &a.height); err != nil {
+		if _, err := logstore.ReadMeta(n.store, readToMeta, &a.height); err != nil {
 			return nil, err
 		}
 	}
@@ -254,7 +255,7 @@ func (a *agreer) lookup(b *agree.Book, name string) (st agree.Agreement, known b
 	if a.inLog {
 		o, final, err := readOutcome(a.store, outcome.Topic{Kind: outcome.Agreement, Name: name})
 		if err == nil && !final {
-			final, err = readMeta(a.store, earlierMeta+name, &o)
+			final, err = logstore.ReadMeta(a.store, earlierMeta+name, &o)
 		}
 		if err != nil || final {
 			return o.Agreement(), final, err
@@ -369,17 +370,10 @@ func (n *Node) WaitAgreement(ctx context.Context, name string) (agree.Agreement,
 
 // wait waits until a condition on the book holds.
 func (a *agreer) wait(ctx context.Context, stopped <-chan struct{}, holds func(*agree.Book) bool) error {
-	for {
-		grown, held := a.changed.Next(), false
-		if err := a.withBook(func(b *agree.Book) error { held = holds(b); return nil }); err != nil || held {
-			return err
-		}
-		select {
-		case <-grown:
-		case <-stopped:
-			return ErrStopped
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		}
-	}
+	var lost error
+	ended := a.changed.WaitOrStop(ctx, stopped, ErrStopped, func() (held bool) {
+		lost = a.withBook(func(b *agree.Book) error { held = holds(b); return nil })
+		return held || lost != nil
+	})
+	return cmp.Or(lost, ended)
 }

@@ -16,6 +16,7 @@ import (
 	"abad/internal/attest"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/store"
 )
 
@@ -246,7 +247,7 @@ func shortHash(data []byte) []byte {
 
 // get returns a topic. If it is not in the store, it is zero.
 func (t *topics) get(name string) (found topic, err error) {
-	_, err = readMeta(t.store, topicMeta+name, &found)
+	_, err = logstore.ReadMeta(t.store, topicMeta+name, &found)
 	return found, err
 }
 
@@ -256,7 +257,7 @@ func (t *topics) change(name string, change func(*topic) error) error {
 	defer t.mu.Unlock()
 	found, err := t.get(name)
 	if err == nil && found.Said.Empty() {
-		found.before, err = readRaw(t.store, saidMeta+hex.EncodeToString(shortHash([]byte(name))))
+		found.before, err = logstore.RawMeta(t.store, saidMeta+hex.EncodeToString(shortHash([]byte(name))))
 	}
 	if err == nil {
 		err = change(&found)

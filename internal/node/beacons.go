@@ -83,7 +83,7 @@ func storedBeacon(s *store.Store, keys logstore.Keys, height uint64) (a beaconAn
 }
 
 func readSigned(s *store.Store, key *coin.PublicKey) (signed signedBeacons, err error) {
-	_, err = readMeta(s, signedName(key), &signed)
+	_, err = logstore.ReadMeta(s, signedName(key), &signed)
 	return signed, err
 }
 

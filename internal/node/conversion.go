@@ -184,7 +184,7 @@ func (c *conversion) copyMetas() error {
 	if err == nil {
 		err = errors.Join(logstore.SetPruned(c.to, c.pruned), c.to.SetMeta(convertedMeta, codec.Marshal(c.pruned)))
 	}
-	if book, broken := readRaw(c.from, agreedMeta); book != nil && err == nil {
+	if book, broken := logstore.RawMeta(c.from, agreedMeta); book != nil && err == nil {
 		err = c.to.SetMeta(formerMeta, book)
 	} else {
 		err = errors.Join(err, broken)

@@ -109,10 +109,10 @@ func (d *decider) ownResult(name string) (decision.Result, bool) {
 }
 
 func readResult(s *store.Store, name string) (r decision.Result, known bool, err error) {
-	if closed, err := readRaw(s, closedMeta+name); closed != nil || err != nil {
+	if closed, err := logstore.RawMeta(s, closedMeta+name); closed != nil || err != nil {
 		return decision.Result{Name: name, Pruned: true}, err == nil, err
 	}
-	known, err = readMeta(s, decidedMeta+name, &r)
+	known, err = logstore.ReadMeta(s, decidedMeta+name, &r)
 	return r, known, err
 }
 
@@ -199,7 +199,7 @@ func (d *decider) finishPruning() error {
 	var left []string
 	err := d.store.Metas(closedMeta, func(meta string, _ []byte) error {
 		result := decidedMeta + strings.TrimPrefix(meta, closedMeta)
-		data, err := readRaw(d.store, result)
+		data, err := logstore.RawMeta(d.store, result)
 		if data != nil {
 			left = append(left, result)
 		}
@@ -273,21 +273,15 @@ func (d *decider) updatePending() {
 
 // awaitWanted waits until names are wanted, and their shares have had the time to come unasked.
 func (d *decider) awaitWanted(ctx context.Context, wanted func() []string) ([]string, error) {
-	for {
-		more := d.more.Next()
-		if names := wanted(); len(names) > 0 {
-			if err := pace.Sleep(ctx, d.peers.trips(unaskedTrips)); err != nil {
-				return nil, err
-			}
-			still := wanted()
-			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !slices.Contains(still, name) }), nil
-		}
-		select {
-		case <-more:
-		case <-ctx.Done():
-			return nil, context.Cause(ctx)
-		}
+	var names []string
+	if err := d.more.Wait(ctx, func() bool { names = wanted(); return len(names) > 0 }); err != nil {
+		return nil, err
 	}
+	if err := pace.Sleep(ctx, d.peers.trips(unaskedTrips)); err != nil {
+		return nil, err
+	}
+	still := wanted()
+	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !slices.Contains(still, name) }), nil
 }
 
 // keepAsking asks a peer for the results of open decisions, under rules 0 or 1. Peers that have a certificate have
@@ -430,7 +424,7 @@ func (d *decider) askCertified(ctx context.Context, id bft.ID, name string) (r d
 
 func serveDecided(s *store.Store, name string) ([]byte, error) {
 	var r decision.Result
-	known, err := readMeta(s, decidedMeta+name, &r)
+	known, err := logstore.ReadMeta(s, decidedMeta+name, &r)
 	if err == nil && !known {
 		err = fmt.Errorf("decision %q: %w", name, store.ErrNotFound)
 	}

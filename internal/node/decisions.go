@@ -90,20 +90,15 @@ func (n *Node) WaitDecision(ctx context.Context, name string) (decision.Status, 
 		return decision.Status{}, err
 	}
 	defer n.driver.decider.await(name)()
-	for {
-		changed := n.head.changed.Next()
-		st, err := n.Decision(ctx, name)
-		if err != nil && !errors.Is(err, decision.ErrUnknown) || len(st.Certificate) > 0 {
-			return st, err
-		}
-		select {
-		case <-changed:
-		case <-n.driver.stopped:
-			return st, ErrStopped
-		case <-ctx.Done():
-			return st, context.Cause(ctx)
-		}
+	var st decision.Status
+	var err error
+	if ended := n.head.changed.WaitOrStop(ctx, n.driver.stopped, ErrStopped, func() bool {
+		st, err = n.Decision(ctx, name)
+		return err != nil && !errors.Is(err, decision.ErrUnknown) || len(st.Certificate) > 0
+	}); ended != nil {
+		return st, ended
 	}
+	return st, err
 }
 
 // Decisions returns up to limit decisions, open ones first, and how many there are in total. It

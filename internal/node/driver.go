@@ -397,17 +397,5 @@ func (h *head) position() net.Position {
 
 // waitFor waits until a condition on the store holds, or the node stops.
 func (h *head) waitFor(ctx context.Context, holds func() bool) error {
-	for {
-		changed := h.changed.Next()
-		if holds() {
-			return nil
-		}
-		select {
-		case <-changed:
-		case <-h.ended:
-			return ErrStopped
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		}
-	}
+	return h.changed.WaitOrStop(ctx, h.ended, ErrStopped, holds)
 }

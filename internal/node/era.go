@@ -136,7 +136,7 @@ func CheckStore(dir string, rules ledger.Config, first bool) (st StoreState, err
 	} else {
 		st.Silent = !first
 	}
-	if st.Converted, err = readMeta(s, convertedMeta, &st.Forgotten); err != nil {
+	if st.Converted, err = logstore.ReadMeta(s, convertedMeta, &st.Forgotten); err != nil {
 		return st, err
 	}
 	if len(p.Ended) < len(rules.Ended) {

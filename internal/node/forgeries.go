@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/logsync"
 	"abad/ledger"
 )
 
@@ -41,24 +42,23 @@ func (c *catchUp) shunForger(ctx context.Context, from bft.ID, err error) {
 
 // corroborate returns a block of one peer as f+1 peers have it.
 func (c *catchUp) corroborate(ctx context.Context, from bft.ID, b *ledger.Block) (*ledger.Block, error) {
-	record := b.Encode()
-	said := map[bft.Hash]int{bft.Sum(record): 1}
-	enough := func() bool { return said[bft.Sum(record)] >= c.peers.quorum.Amplify() }
-	if enough() {
+	var record []byte
+	said, enough := logsync.Tally{}, false
+	add := func(id bft.ID, got []byte) bool {
+		record, enough = got, said.Add(id, bft.Sum(got)) >= c.peers.quorum.Amplify()
+		return enough
+	}
+	if add(from, b.Encode()) {
 		return b, nil
 	}
 	err := c.peers.askUntil(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 		if id == from {
-			return enough, nil
+			return func() bool { return false }, nil
 		}
 		other, err := askBlock(ctx, c.peers.transport, id, b.Header.Epoch)
-		return func() bool {
-			record = other.Block
-			said[bft.Sum(record)]++
-			return enough()
-		}, err
+		return func() bool { return add(id, other.Block) }, err
 	})
-	if !enough() {
+	if !enough {
 		return nil, errors.Join(errors.New("too few peers return the same block"), err)
 	}
 	return ledger.DecodeBlock(record)

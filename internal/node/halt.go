@@ -70,7 +70,7 @@ func (n *Node) haltFor(err error) bool {
 // checkOneLog returns [ErrTwoLogs] if the node has found that before.
 func (n *Node) checkOneLog() error {
 	var evidence string
-	known, err := readMeta(n.store, twoLogsMeta, &evidence)
+	known, err := logstore.ReadMeta(n.store, twoLogsMeta, &evidence)
 	if known {
 		return fmt.Errorf("%w: %s", ErrTwoLogs, evidence)
 	}

@@ -9,6 +9,7 @@ import (
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/handover"
+	"abad/internal/logstore"
 	"abad/internal/outcome"
 )
 
@@ -46,7 +47,7 @@ func (n *Node) firstWithOutcomes() uint64 {
 // earlier returns an outcome that this node has stored, other than from the log.
 func (n *Node) earlier(t outcome.Topic) (o outcome.Outcome, has bool) {
 	if t.Kind == outcome.Agreement {
-		has, _ = readMeta(n.store, earlierMeta+t.Name, &o)
+		has, _ = logstore.ReadMeta(n.store, earlierMeta+t.Name, &o)
 		return o, has
 	}
 	r, has, _ := readResult(n.store, t.Name)

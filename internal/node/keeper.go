@@ -9,6 +9,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/internal/wire"
 	"abad/store"
@@ -44,7 +45,7 @@ type stampKeeper struct {
 func newStampKeeper(s *store.Store, nodes int) (*stampKeeper, error) {
 	k := &stampKeeper{store: s, wake: make(chan struct{}, 1), stamps: make([][]byte, nodes)}
 	var stored [][]byte
-	_, err := readMeta(s, keptMeta, &stored)
+	_, err := logstore.ReadMeta(s, keptMeta, &stored)
 	copy(k.stamps, stored)
 	return k, err
 }

@@ -9,6 +9,7 @@ import (
 	"abad/coin"
 	"abad/internal/agree"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/outcome"
 	"abad/store"
 )
@@ -28,7 +29,7 @@ type oldBook struct {
 // keepBookKey stores what checks the proposals of the present era.
 func (n *Node) keepBookKey(after uint64) error {
 	data := codec.Marshal(oldBook{Era: n.config.Ended.Era(), After: after, Commitments: n.config.CoinKey.Group().Commitments()})
-	if stored, err := readRaw(n.store, oldBookMeta); err != nil || bytes.Equal(stored, data) {
+	if stored, err := logstore.RawMeta(n.store, oldBookMeta); err != nil || bytes.Equal(stored, data) {
 		return err
 	}
 	return n.store.SetMeta(oldBookMeta, data)
@@ -37,7 +38,7 @@ func (n *Node) keepBookKey(after uint64) error {
 // readOldBook returns nil unless the store has a book whose outcomes have lasted until rules 2.
 func (n *Node) readOldBook() (*oldBook, error) {
 	old := new(oldBook)
-	if has, err := readMeta(n.store, oldBookMeta, old); !has || !n.lastsUntilOutcomes(old.Era) {
+	if has, err := logstore.ReadMeta(n.store, oldBookMeta, old); !has || !n.lastsUntilOutcomes(old.Era) {
 		return nil, err
 	}
 	return old, nil
@@ -50,7 +51,7 @@ func (n *Node) endBook(era uint64) error {
 		meta string
 		era  uint64
 	}{{agreedMeta, era}, {formerMeta, 1}} { // the outcomes of the first release prevail
-		data, err := readRaw(n.store, book.meta)
+		data, err := logstore.RawMeta(n.store, book.meta)
 		if data != nil && n.lastsUntilOutcomes(book.era) {
 			err = n.keepAgreements(data)
 		}
@@ -60,7 +61,7 @@ func (n *Node) endBook(era uint64) error {
 	}
 	old, err := n.readOldBook()
 	if old != nil && n.lastsUntilOutcomes(era) {
-		if old.Book, err = readRaw(n.store, agreedMeta); old.Book != nil {
+		if old.Book, err = logstore.RawMeta(n.store, agreedMeta); old.Book != nil {
 			err = n.store.SetMeta(oldBookMeta, codec.Marshal(old))
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"abad/internal/agree"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/logstore"
 	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/retry"
@@ -31,7 +32,7 @@ func (n *Node) recordPauses() pace.Backoff {
 func outcomeMeta(t outcome.Topic) string { return fmt.Sprintf("outcome/%d/%s", t.Kind, t.Name) }
 
 func readOutcome(s *store.Store, t outcome.Topic) (o outcome.Outcome, logged bool, err error) {
-	if logged, err = readMeta(s, outcomeMeta(t), &o); err != nil {
+	if logged, err = logstore.ReadMeta(s, outcomeMeta(t), &o); err != nil {
 		err = fmt.Errorf("outcome of %q: %w", t.Name, err)
 	}
 	return o, logged, err

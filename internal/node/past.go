@@ -10,6 +10,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/internal/replica"
@@ -53,7 +54,7 @@ func (n *Node) recallPast() error {
 	}
 	met, err := readMet(n.store)
 	converted := uint64(0)
-	switch known, broken := readMeta(n.store, convertedMeta, &converted); {
+	switch known, broken := logstore.ReadMeta(n.store, convertedMeta, &converted); {
 	case broken != nil:
 		return broken
 	case known && len(n.config.Ended) == 0:
@@ -82,30 +83,13 @@ func markForgotten(s *store.Store) error {
 }
 
 func readPast(s *store.Store) (p past, known bool, err error) {
-	known, err = readMeta(s, pastMeta, &p)
+	known, err = logstore.ReadMeta(s, pastMeta, &p)
 	return p, known, err
 }
 
 func readMet(s *store.Store) (met bft.IDSet, err error) {
-	_, err = readMeta(s, metMeta, &met)
+	_, err = logstore.ReadMeta(s, metMeta, &met)
 	return met, err
-}
-
-func readMeta(s *store.Store, name string, value any) (known bool, err error) {
-	data, err := readRaw(s, name)
-	if err == nil && data != nil {
-		err = codec.Unmarshal(data, value)
-	}
-	return err == nil && data != nil, err
-}
-
-// readRaw returns nil if there is no such record.
-func readRaw(s *store.Store, name string) ([]byte, error) {
-	data, err := s.Meta(name)
-	if errors.Is(err, store.ErrNotFound) {
-		return nil, nil
-	}
-	return data, err
 }
 
 func (p past) write(s *store.Store) error { return s.SetMeta(pastMeta, codec.Marshal(p)) }

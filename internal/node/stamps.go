@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"abad/internal/codec"
+	"abad/internal/logstore"
 	"abad/internal/wire"
 	"abad/store"
 )
@@ -52,7 +53,7 @@ type trailer struct {
 // newStamper begins a run. It must come before other writes, which would count for the run before.
 func newStamper(s *store.Store, c Config) (*stamper, error) {
 	var runs []run
-	if _, err := readMeta(s, runsMeta, &runs); err != nil {
+	if _, err := logstore.ReadMeta(s, runsMeta, &runs); err != nil {
 		return nil, err
 	}
 	var id [8]byte

@@ -6,6 +6,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/handover"
+	"abad/internal/logstore"
 	"abad/internal/outcome"
 	"abad/store"
 )
@@ -20,13 +21,13 @@ const (
 
 // stance returns what this node has said on a name under rules 0 and 1.
 func (n *Node) stance(name string) (s handover.Stance, err error) {
-	if known, err := readMeta(n.store, stanceMeta+name, &s); known || err != nil {
+	if known, err := logstore.ReadMeta(n.store, stanceMeta+name, &s); known || err != nil {
 		return s, err
 	}
 	var lock, vote aba.Set
 	for prefix, set := range map[string]*aba.Set{backedMeta: &lock, votedMeta: &vote} {
 		var v bool
-		if known, err := readMeta(n.store, prefix+name, &v); err != nil {
+		if known, err := logstore.ReadMeta(n.store, prefix+name, &v); err != nil {
 			return s, err
 		} else if known {
 			*set = aba.Of(v)
@@ -95,7 +96,7 @@ func (n *Node) endedEra(era uint64) (handover.Era, error) {
 	}
 	e.Quorum, e.Group = n.config.Former[era-1].Quorum, nil
 	var old oldBook
-	if _, err := readMeta(n.store, oldBookMeta, &old); err != nil || old.Era != era {
+	if _, err := logstore.ReadMeta(n.store, oldBookMeta, &old); err != nil || old.Era != era {
 		return e, err
 	}
 	group, err := coin.ParseGroup(e.Quorum.All(), old.Commitments)

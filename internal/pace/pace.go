@@ -78,6 +78,28 @@ func (b *Broadcast) Signal() {
 	}
 }
 
+// Wait waits until a condition holds, and tests it again after each signal. The error is the cause of ctx's end.
+func (b *Broadcast) Wait(ctx context.Context, holds func() bool) error {
+	return b.WaitOrStop(ctx, nil, nil, holds)
+}
+
+// WaitOrStop is [Broadcast.Wait], but returns stopErr if stop is closed first.
+func (b *Broadcast) WaitOrStop(ctx context.Context, stop <-chan struct{}, stopErr error, holds func() bool) error {
+	for {
+		changed := b.Next()
+		if holds() {
+			return nil
+		}
+		select {
+		case <-changed:
+		case <-stop:
+			return stopErr
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		}
+	}
+}
+
 // Backoff is the pause before the next attempt. It begins with Min, and doubles up to Max.
 type Backoff struct {
 	Min, Max time.Duration

@@ -171,7 +171,7 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 	if height <= pruned { // a follower may have fewer peers, and had only their word for such a block
 		enough = min(enough, len(r.conf.Peers))
 	}
-	said := map[bft.Hash]int{}
+	said := logsync.Tally{}
 	if r.offered[height] == nil {
 		r.offered[height] = map[bft.ID]bft.Hash{}
 	}
@@ -194,8 +194,8 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 			}
 			digest := bft.Sum(c.Block)
 			record, r.offered[height][peer] = c.Block, digest
-			said[digest]++
-			return c.fits || c.proved && said[digest] >= enough || want.IsZero() && said[digest] >= r.conf.Quorum.Amplify()
+			same := said.Add(peer, digest)
+			return c.fits || c.proved && same >= enough || want.IsZero() && same >= r.conf.Quorum.Amplify()
 		})
 	if err != nil {
 		return nil, err
@@ -226,7 +226,7 @@ func (r *Repairer) fitsBatches(ctx context.Context, peer bft.ID, block *ledger.B
 }
 
 // blameOthers blames those who have said something else than what was right.
-func (r *Repairer) blameOthers(said map[bft.Hash][]bft.ID, right bft.Hash, c store.Corruption) {
+func (r *Repairer) blameOthers(said logsync.Tally, right bft.Hash, c store.Corruption) {
 	for hash, peers := range said {
 		for _, peer := range peers {
 			if hash != right {
@@ -288,7 +288,7 @@ func (r *Repairer) names(ctx context.Context, height uint64) ([]byte, error) {
 		return names, err
 	}
 	var digest bft.Hash
-	said := map[bft.Hash][]bft.ID{}
+	said := logsync.Tally{}
 	failed, unagreed := askEach(ctx, r,
 		func(ctx context.Context, peer bft.ID) ([]byte, error) { return voter.Names(ctx, peer, height, false) },
 		func(peer bft.ID, got []byte) bool {
@@ -296,8 +296,7 @@ func (r *Repairer) names(ctx context.Context, height uint64) ([]byte, error) {
 				r.blame(peer, store.Corruption{Kind: store.KindNames, Height: height})
 				return false
 			}
-			said[digest] = append(said[digest], peer)
-			return len(said[digest]) >= r.conf.Quorum.Amplify()
+			return said.Add(peer, digest) >= r.conf.Quorum.Amplify()
 		})
 	if unagreed != nil && (err != nil || height >= voter.FirstRemembered() || !r.mostLack(failed)) {
 		return nil, unagreed

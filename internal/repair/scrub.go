@@ -9,7 +9,6 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/ledger"
-	"abad/store"
 )
 
 // A scrub reads the whole store, from the last block to the first. It rests between its steps. Damage seldom comes alone, so
@@ -39,13 +38,7 @@ type state struct {
 }
 
 func (r *Repairer) load() error {
-	data, err := r.conf.Store.Meta(stateMeta)
-	if err == nil {
-		return codec.Unmarshal(data, &r.state)
-	}
-	if errors.Is(err, store.ErrNotFound) {
-		return nil
-	}
+	_, err := logstore.ReadMeta(r.conf.Store, stateMeta, &r.state)
 	return err
 }
 

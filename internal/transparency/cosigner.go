@@ -220,15 +220,9 @@ func (n *newest[T]) set(v *T) {
 
 // wait waits for a value that is good enough.
 func (n *newest[T]) wait(ctx context.Context, enough func(*T) bool) (*T, error) {
-	for {
-		changed := n.changed.Next()
-		if v := n.get(); v != nil && enough(v) {
-			return v, nil
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return nil, context.Cause(ctx)
-		}
+	var v *T
+	if err := n.changed.Wait(ctx, func() bool { v = n.get(); return v != nil && enough(v) }); err != nil {
+		return nil, err
 	}
+	return v, nil
 }

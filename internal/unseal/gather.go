@@ -174,17 +174,12 @@ func (u *Unsealer) Answer(ctx context.Context, names []logstore.OpeningName) ([]
 	}
 	ctx, cancel := context.WithTimeout(ctx, Patience)
 	defer cancel()
-	for {
-		changed := u.changed.Next()
-		if answers, err := u.lookUp(names); err != nil || len(answers) > 0 {
-			return answers, err
-		}
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return nil, nil
-		}
+	var answers []Answer
+	var err error
+	if u.changed.Wait(ctx, func() bool { answers, err = u.lookUp(names); return err != nil || len(answers) > 0 }) != nil {
+		return nil, nil
 	}
+	return answers, err
 }
 
 // lookUp returns answers up to the first name for which there is none.
