@@ -84,7 +84,7 @@ func (n *Node) Submit(ctx context.Context, payload []byte) (Receipt, error) {
 // under it is another value, so nobody can use it up.
 func (n *Node) SubmitID(ctx context.Context, id batch.ValueID, payload []byte) (Receipt, error) {
 	v := batch.Value{ID: id, Payload: payload}
-	r, err := n.node.SubmitOnce(ctx, v)
+	r, err := n.node.Mempool.SubmitOnce(ctx, v)
 	if err != nil {
 		return Receipt{}, err
 	}
@@ -93,7 +93,7 @@ func (n *Node) SubmitID(ctx context.Context, id batch.ValueID, payload []byte) (
 
 // NewID returns an id for a value. It contains the log's height or the time, so that the log can refuse a
 // value that is too old to recognize a repetition.
-func (n *Node) NewID() batch.ValueID { return n.node.NewID() }
+func (n *Node) NewID() batch.ValueID { return n.node.Mempool.NewID() }
 
 // Height returns the height of the last block, or 0 if there is none.
 func (n *Node) Height() uint64 { return n.node.Height() }
@@ -155,10 +155,10 @@ func (n *Node) block(ctx context.Context, height uint64) (Block, error) {
 // vote alike, that is the decision. A node has one vote per name. Repeating it is not
 // an error, but a different vote is.
 func (n *Node) Decide(ctx context.Context, name string, vote bool) (bool, error) {
-	if err := n.node.Vote(ctx, name, vote); err != nil && !errors.Is(err, decision.ErrDecided) {
+	if err := n.node.Outcomes.Vote(ctx, name, vote); err != nil && !errors.Is(err, decision.ErrDecided) {
 		return false, err
 	}
-	d, err := n.node.WaitDecision(ctx, name)
+	d, err := n.node.Outcomes.WaitDecision(ctx, name)
 	return d.Value, err
 }
 
@@ -167,10 +167,10 @@ func (n *Node) Decide(ctx context.Context, name string, vote bool) (bool, error)
 // another one if they do not say what this node says. A node says one value on a topic.
 // Repeating it is not an error, but another value is. Package proof checks the signature.
 func (n *Node) Attest(ctx context.Context, topic string, value []byte) (attested, certificate []byte, err error) {
-	if err := n.node.Attest(topic, value); err != nil {
+	if err := n.node.Attester.Attest(topic, value); err != nil {
 		return nil, nil, err
 	}
-	a, err := n.node.WaitAttestation(ctx, topic)
+	a, err := n.node.Attester.WaitAttestation(ctx, topic)
 	return a.Value, a.Certificate, err
 }
 
@@ -178,9 +178,9 @@ func (n *Node) Attest(ctx context.Context, topic string, value []byte) (attested
 // on. It needs the proposals of n-f nodes, and chooses the most frequent value. A node
 // has one proposal per name. Repeating it is not an error, but a different value is.
 func (n *Node) Agree(ctx context.Context, name string, value []byte) ([]byte, error) {
-	if _, err := n.node.Propose(ctx, name, value); err != nil && !errors.Is(err, agree.ErrAgreed) {
+	if _, err := n.node.Outcomes.Propose(ctx, name, value); err != nil && !errors.Is(err, agree.ErrAgreed) {
 		return nil, err
 	}
-	a, err := n.node.WaitAgreement(ctx, name)
+	a, err := n.node.Outcomes.WaitAgreement(ctx, name)
 	return a.Value, err
 }

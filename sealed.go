@@ -18,7 +18,7 @@ var ErrOldRules = client.ErrOldRules
 // the same text. The errors are [ErrEmpty], [ErrTooLarge] and [ErrOldRules].
 func (n *Node) Seal(text []byte) (batch.Value, error) {
 	roster := n.member.Home.Roster
-	switch size, most := seal.Size(len(text)), n.node.Limits().MaxValue; {
+	switch size, most := seal.Size(len(text)), n.node.Mempool.Limits().MaxValue; {
 	case roster.Rules < 1:
 		return batch.Value{}, ErrOldRules
 	case len(text) == 0:

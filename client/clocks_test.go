@@ -69,7 +69,7 @@ func TestAllClocksWereAhead(t *testing.T) {
 	forgotten := func() func() bool {
 		probe := batch.Value{ID: batch.NewIDAfter(first.Height(), [16]byte{}), Payload: []byte("probe")}
 		return func() bool {
-			_, err := first.Enqueue(time.Now(), probe)
+			_, err := first.Mempool.Enqueue(time.Now(), probe)
 			return errors.Is(err, node.ErrExpired)
 		}
 	}
@@ -113,7 +113,7 @@ func TestRefusalsOfIDs(t *testing.T) {
 	forget := func(id batch.ValueID) {
 		must(one.SubmitID(ctx, id, []byte("forget me")))
 		for range 30 {
-			must(nodes.Nodes[0].Submit(ctx, batch.Value{ID: nodes.Nodes[0].NewID(), Payload: []byte("later")}))
+			must(nodes.Nodes[0].Mempool.Submit(ctx, batch.Value{ID: nodes.Nodes[0].Mempool.NewID(), Payload: []byte("later")}))
 		}
 	}
 	refused := func(c *client.Client, id batch.ValueID, status int, unsettled bool, says ...string) {
@@ -137,7 +137,7 @@ func TestRefusalsOfIDs(t *testing.T) {
 	}
 	ahead.Store(int64(8 * time.Hour))
 	for range 4 {
-		must(nodes.Nodes[0].Submit(ctx, batch.Value{ID: nodes.Nodes[0].NewID(), Payload: []byte("ahead")}))
+		must(nodes.Nodes[0].Mempool.Submit(ctx, batch.Value{ID: nodes.Nodes[0].Mempool.NewID(), Payload: []byte("ahead")}))
 	}
 	forget(born(8*time.Hour - time.Second))
 	ahead.Store(0)

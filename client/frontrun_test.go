@@ -101,9 +101,9 @@ func TestAnEarlyValueCanStillGetIn(t *testing.T) {
 	p.Send(v.ID, v.Payload)
 	piped := must(p.Next()).Err
 	for faulty.Height() < 20 {
-		must(faulty.Submit(ctx, batch.Value{ID: faulty.NewID(), Payload: []byte("other")}))
+		must(faulty.Mempool.Submit(ctx, batch.Value{ID: faulty.Mempool.NewID(), Payload: []byte("other")}))
 	}
-	r := must(faulty.Submit(ctx, v))
+	r := must(faulty.Mempool.Submit(ctx, v))
 	if statusOf(piped) != http.StatusTooEarly || !isUnsettled(piped) {
 		t.Errorf("the value is in block %d after: %v", r.Block, piped)
 	}

@@ -30,7 +30,7 @@ func TestWatch(t *testing.T) {
 	if err != nil || e.Last != nil || e.Open == nil || e.Thresholds != (api.Thresholds{Echo: 3, Deliver: 3, Wait: 3}) {
 		t.Fatalf("%+v, %v", e, err)
 	}
-	receipt, err := cluster.Nodes[0].Submit(ctx, batch.Value{ID: batch.ValueID{7}, Payload: []byte("hello")})
+	receipt, err := cluster.Nodes[0].Mempool.Submit(ctx, batch.Value{ID: batch.ValueID{7}, Payload: []byte("hello")})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +57,7 @@ func TestWatch(t *testing.T) {
 		if e.Last != nil {
 			break
 		}
-		if _, err := cluster.Nodes[0].Submit(ctx, batch.Value{ID: batch.ValueID{8, i}, Payload: []byte("more")}); err != nil {
+		if _, err := cluster.Nodes[0].Mempool.Submit(ctx, batch.Value{ID: batch.ValueID{8, i}, Payload: []byte("more")}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -127,7 +127,7 @@ func TestClientsInTheDocs(t *testing.T) {
 	}
 	submit := func(t *testing.T, cluster *apitest.Cluster, id batch.ValueID, payload string) uint64 {
 		t.Helper()
-		receipt, err := cluster.Nodes[0].Submit(t.Context(), batch.Value{ID: id, Payload: []byte(payload)})
+		receipt, err := cluster.Nodes[0].Mempool.Submit(t.Context(), batch.Value{ID: id, Payload: []byte(payload)})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -24,14 +24,14 @@ func TestVerifyProvesThePlaceOfTheReceipt(t *testing.T) {
 	}
 	defer c.Close()
 	put := func(id batch.ValueID, payload string) api.Receipt {
-		r, err := n.Submit(t.Context(), batch.Value{ID: id, Payload: []byte(payload)})
+		r, err := n.Mempool.Submit(t.Context(), batch.Value{ID: id, Payload: []byte(payload)})
 		if err != nil {
 			t.Fatal(err)
 		}
 		return api.Receipt{Block: r.Block, Index: r.Index, ID: id}
 	}
-	id, s := n.NewID(), &submitter{node: c, key: key}
-	first, second, copied := put(id, "theirs"), put(id, "mine"), put(n.NewID(), "theirs")
+	id, s := n.Mempool.NewID(), &submitter{node: c, key: key}
+	first, second, copied := put(id, "theirs"), put(id, "mine"), put(n.Mempool.NewID(), "theirs")
 	if err := s.verify(t.Context(), second, []byte("mine")); err != nil {
 		t.Errorf("the second value under an id: %v", err)
 	}

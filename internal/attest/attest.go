@@ -19,7 +19,6 @@
 package attest
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -146,23 +145,13 @@ func (t *Tally) Heard(node bft.ID) bool { return t.heard.Has(node) }
 // Said returns the statements in the order in which they came.
 func (t *Tally) Said() []Said { return slices.Clone(t.said) }
 
-// Add adds the statement of a node. Only its first one counts. If exactly so many nodes
-// now say this value, Add returns their shares.
-func (t *Tally) Add(node bft.ID, s Statement, threshold int) []coin.Share {
+// Add adds the statement of a node, and reports whether it counts: only the first one does.
+func (t *Tally) Add(node bft.ID, s Statement) bool {
 	if s.Empty() || !t.heard.Add(node) {
-		return nil
+		return false
 	}
 	t.said = append(t.said, Said{node, s})
-	var shares []coin.Share
-	for _, o := range t.said {
-		if bytes.Equal(o.Value, s.Value) {
-			shares = append(shares, coin.Share{From: o.Node, Sig: o.Share})
-		}
-	}
-	if len(shares) != threshold {
-		return nil
-	}
-	return shares
+	return true
 }
 
 // Drop removes the statements of nodes whose shares are bad. They are not heard again.

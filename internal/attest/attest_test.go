@@ -37,16 +37,15 @@ func TestTwoOfFour(t *testing.T) {
 	var tally Tally
 	var shares []coin.Share
 	for id, value := range []string{"right", "wrong", "right"} {
-		if shares != nil {
-			t.Fatal("one node was enough")
-		}
 		s, err := Say(keys[id], "topic", []byte(value))
 		if err != nil {
 			t.Fatal(err)
 		}
-		shares = tally.Add(bft.ID(id), s, 2)
-		if again := tally.Add(bft.ID(id), s, 2); again != nil {
-			t.Error("a node counts twice")
+		if !tally.Add(bft.ID(id), s) || tally.Add(bft.ID(id), s) {
+			t.Error("a node does not count once")
+		}
+		if value == "right" {
+			shares = append(shares, coin.Share{From: bft.ID(id), Sig: s.Share})
 		}
 	}
 	certificate, err := keys[3].Combine(coin.AttestedMessage("topic", []byte("right")), shares)
@@ -72,16 +71,11 @@ func TestTwoOfFour(t *testing.T) {
 func TestDrop(t *testing.T) {
 	var tally Tally
 	said := Statement{Value: []byte("v"), Share: make([]byte, coin.SignatureSize)}
-	tally.Add(0, said, 2)
-	if tally.Add(1, said, 2) == nil {
-		t.Fatal("two are not enough")
-	}
+	tally.Add(0, said)
+	tally.Add(1, said)
 	tally.Drop([]bft.ID{1})
-	if tally.Add(1, said, 2) != nil || !tally.Heard(1) || len(tally.Said()) != 1 {
+	if tally.Add(1, said) || !tally.Heard(1) || len(tally.Said()) != 1 {
 		t.Error("a dropped node is heard again")
-	}
-	if shares := tally.Add(2, said, 2); len(shares) != 2 || shares[0].From != 0 || shares[1].From != 2 {
-		t.Errorf("%v", shares)
 	}
 }
 

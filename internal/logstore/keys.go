@@ -41,7 +41,7 @@ const reopenedBit = 36
 // A change that keeps the key gives no blocks up, and the rounds go on.
 func (k Keys) Round(height uint64) uint64 {
 	reopened := uint64(0)
-	for era := k.Ended.Of(height); era > 1 && k.rules(era) >= 1 && k.In(era-1) == k.In(era); era-- {
+	for era := k.Ended.Of(height); era > 1 && k.RulesIn(era) >= 1 && k.In(era-1) == k.In(era); era-- {
 		if before := int(era) - 2; before >= len(k.Former) || !k.Former[before].Kept {
 			reopened++
 		}
@@ -55,14 +55,15 @@ func (k Keys) HeightOf(round uint64) (height uint64, known bool) {
 	return height, k.Round(height) == round
 }
 
-func (k Keys) rules(era uint64) bft.Rules {
+// RulesIn returns the rules of an era.
+func (k Keys) RulesIn(era uint64) bft.Rules {
 	if era > 0 && era <= uint64(len(k.Former)) {
 		return k.Former[era-1].Rules
 	}
 	return k.Rules
 }
 
-func (k Keys) rulesAt(height uint64) bft.Rules { return k.rules(k.Ended.Of(height)) }
+func (k Keys) rulesAt(height uint64) bft.Rules { return k.RulesIn(k.Ended.Of(height)) }
 
 // Quorums returns the quorums of the earlier eras, for [ledger.Config].
 func (k Keys) Quorums() (list []bft.Quorum) {

@@ -137,9 +137,9 @@ func (n *Node) prepare(ctx context.Context) {
 			running, cancel := context.WithCancel(ctx)
 			wants, stop = now, cancel
 			n.wants.Store(nil)
-			n.Node.Want(nil)
+			n.Node.Reports.Want(nil)
 			if c != nil && err == nil {
-				n.Node.Want(c.Encode())
+				n.Node.Reports.Want(c.Encode())
 				work.Go(func() { n.keepMaking(running, *c) })
 			}
 		}
@@ -389,7 +389,7 @@ func (n *Node) members(ctx context.Context) (m api.Members, err error) {
 
 // changes asks all members what their operators want.
 func (n *Node) changes(ctx context.Context) ([]api.Change, error) {
-	wants, err := n.Node.Wants(ctx)
+	wants, err := n.Node.Reports.Wants(ctx)
 	list, at := []api.Change{}, map[bft.Hash]int{}
 	for id, wanted := range wants {
 		change, wrong := home.ParseChange(fmt.Sprint("node ", id), wanted)

@@ -276,7 +276,7 @@ func (l *life) help(ctx context.Context, end *node.Over) (news, error) {
 func (l *life) enter(ctx context.Context, to home.Introduction, made *key) (news, error) {
 	n := l.node
 	if n != nil {
-		if err := n.Node.Leave(to.Roster.Ended[len(n.Home.Roster.Ended)].Height); err != nil {
+		if err := n.Node.Signer.Leave(to.Roster.Ended[len(n.Home.Roster.Ended)].Height); err != nil {
 			if ctx.Err() != nil {
 				err = context.Cause(ctx) // the store has closed meanwhile
 			}

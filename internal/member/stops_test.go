@@ -71,7 +71,7 @@ func stopAt(t *testing.T, homes []string, era uint64, moment int, doomed ...int)
 				if n.Home.Roster.Ended.Era() != era {
 					return
 				}
-				if _, err := n.Node.Submit(ctx, batch.Value{ID: n.Node.NewID(), Payload: fmt.Append(nil, "from ", i)}); err == nil {
+				if _, err := n.Node.Mempool.Submit(ctx, batch.Value{ID: n.Node.Mempool.NewID(), Payload: fmt.Append(nil, "from ", i)}); err == nil {
 					arrived.Do(func() {
 						if missing.Add(-1) == 0 {
 							done()

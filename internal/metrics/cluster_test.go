@@ -54,7 +54,7 @@ func submit(t *testing.T, n *node.Node, text string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), generous)
 	defer cancel()
-	if _, err := n.Submit(ctx, batch.Value{ID: n.NewID(), Payload: []byte(text)}); err != nil {
+	if _, err := n.Mempool.Submit(ctx, batch.Value{ID: n.Mempool.NewID(), Payload: []byte(text)}); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -50,11 +50,11 @@ func inDelays(t *testing.T, name string, play func(*testing.T, scene)) {
 func (s scene) submit(node int, text []byte) uint64 {
 	s.t.Helper()
 	n := s.nodes[node]
-	v := batch.Value{ID: n.NewID(), Payload: []byte("plain")}
+	v := batch.Value{ID: n.Mempool.NewID(), Payload: []byte("plain")}
 	if text != nil {
 		v.Payload = seal.New(n.keys.Present, v.ID, text)
 	}
-	r, err := n.Submit(within(s.t), v)
+	r, err := n.Mempool.Submit(within(s.t), v)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ const long = 7300 * time.Millisecond
 func (s scene) vote(name string, nodes ...int) func(context.Context) error {
 	return func(ctx context.Context) (err error) {
 		for _, i := range nodes {
-			err = errors.Join(err, s.nodes[i].Vote(ctx, name, true))
+			err = errors.Join(err, s.nodes[i].Outcomes.Vote(ctx, name, true))
 		}
 		return errors.Join(err, s.decided(name, nodes...)(ctx))
 	}
@@ -94,7 +94,7 @@ func (s scene) vote(name string, nodes ...int) func(context.Context) error {
 func (s scene) decided(name string, nodes ...int) func(context.Context) error {
 	return func(ctx context.Context) (err error) {
 		for _, i := range nodes {
-			_, failed := s.nodes[i].WaitDecision(ctx, name)
+			_, failed := s.nodes[i].Outcomes.WaitDecision(ctx, name)
 			err = errors.Join(err, failed)
 		}
 		return err
@@ -102,7 +102,10 @@ func (s scene) decided(name string, nodes ...int) func(context.Context) error {
 }
 
 func (s scene) awaitAttested(node int) func(context.Context) error {
-	return func(ctx context.Context) error { _, err := s.nodes[node].WaitAttestation(ctx, "x"); return err }
+	return func(ctx context.Context) error {
+		_, err := s.nodes[node].Attester.WaitAttestation(ctx, "x")
+		return err
+	}
 }
 
 func (s scene) opened(node int, height uint64) func(context.Context) error {
@@ -117,22 +120,22 @@ func TestNothingWaitsForAFrozenPeer(t *testing.T) {
 		s.network.Set(3, frozen)
 		n := s.nodes[0]
 		s.takes(30, "a topic that nobody knows", func(ctx context.Context) error {
-			if _, err := n.Attestation(ctx, "x"); !errors.Is(err, attest.ErrUnknown) {
+			if _, err := n.Attester.Attestation(ctx, "x"); !errors.Is(err, attest.ErrUnknown) {
 				return fmt.Errorf("error %v", err)
 			}
 			return nil
 		})
-		s.takes(4, "what the members want", func(ctx context.Context) error { _, err := n.Wants(ctx); return err })
-		s.takes(3, "a certificate", func(ctx context.Context) error { _, err := n.gatherCertificate(ctx, 1); return err })
+		s.takes(4, "what the members want", func(ctx context.Context) error { _, err := n.Reports.Wants(ctx); return err })
+		s.takes(3, "a certificate", func(ctx context.Context) error { _, err := n.Signer.gatherCertificate(ctx, 1); return err })
 		s.says("x", "v", 0, 1)
 		s.takes(3, "an attestation", s.awaitAttested(2))
 		s.takes(6, "an opening", s.opened(0, s.submit(0, []byte("text"))))
 		s.takes(30, "a vote", s.vote("x", 0, 1, 2))
 		s.takes(35, "an agreement", func(ctx context.Context) error {
 			for _, n := range s.nodes[:3] {
-				defer background(ctx, func(ctx context.Context) error { _, err := n.Propose(ctx, "x", []byte("v")); return err })(ctx)
+				defer background(ctx, func(ctx context.Context) error { _, err := n.Outcomes.Propose(ctx, "x", []byte("v")); return err })(ctx)
 			}
-			_, err := n.WaitAgreement(ctx, "x")
+			_, err := n.Outcomes.WaitAgreement(ctx, "x")
 			return err
 		})
 	})
@@ -159,16 +162,16 @@ func TestPeerThatComesBackIsAsked(t *testing.T) {
 			}
 			attested := background(within(t), s.awaitAttested(0))
 			time.Sleep(long)
-			if _, err := s.nodes[0].gatherCertificate(within(t), 1); !errors.Is(err, logstore.ErrUncertified) {
+			if _, err := s.nodes[0].Signer.gatherCertificate(within(t), 1); !errors.Is(err, logstore.ErrUncertified) {
 				t.Errorf("a certificate without anybody else: %v", err)
 			}
 			s.network.Set(1, present)
 			certified := background(within(t), func(ctx context.Context) error {
 				time.Sleep(s.delay)
-				_, err := s.nodes[0].gatherCertificate(ctx, 1)
+				_, err := s.nodes[0].Signer.gatherCertificate(ctx, 1)
 				return err
 			})
-			links := s.nodes[0].transport
+			links := s.nodes[0].peers
 			for changed := links.LinksChanged(); !links.Answers(1); changed = links.LinksChanged() {
 				<-changed
 			}
@@ -201,10 +204,10 @@ func TestRequestForAnOutcomeIsHeld(t *testing.T) {
 		decided := background(within(t), s.vote("x", 0, 1, 2))
 		time.Sleep(s.delay)
 		request := outcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: true}), Certificate: true}
-		if s.nodes[1].logged(request.Outcome.Topic) {
+		if s.nodes[1].Outcomes.logged(request.Outcome.Topic) {
 			t.Fatal("the request comes too late for this test")
 		}
-		if share, err := s.nodes[1].serveOutcome(within(t), codec.Marshal(request)); len(share) == 0 {
+		if share, err := s.nodes[1].answer(within(t), 0, wire.AskOutcome, codec.Marshal(request)); len(share) == 0 {
 			t.Errorf("no share: %v", err)
 		}
 		s.takes(30, "the vote", decided)
@@ -250,7 +253,7 @@ func TestPeerThatHoldsNoRequests(t *testing.T) {
 		attested := background(ctx, scene{cluster: c}.awaitAttested(0))
 		const busy = 4 * time.Second
 		for i := 0; time.Since(began) < busy; i++ {
-			done := c.nodes[0].attester.await(fmt.Sprint(i))
+			done := c.nodes[0].Attester.await(fmt.Sprint(i))
 			time.Sleep(5 * time.Millisecond)
 			done()
 		}

@@ -20,7 +20,7 @@ import (
 func (c *cluster) says(name, value string, nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
-		if err := c.nodes[i].Attest(name, []byte(value)); err != nil {
+		if err := c.nodes[i].Attester.Attest(name, []byte(value)); err != nil {
 			c.t.Fatalf("node %d: %v", i, err)
 		}
 	}
@@ -30,7 +30,7 @@ func (c *cluster) says(name, value string, nodes ...int) {
 func (c *cluster) attested(ctx context.Context, name, value string, nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
-		st, err := c.nodes[i].WaitAttestation(ctx, name)
+		st, err := c.nodes[i].Attester.WaitAttestation(ctx, name)
 		if err != nil || string(st.Value) != value {
 			c.t.Fatalf("node %d: %q is %q, not %q: %v", i, name, st.Value, value, err)
 		}
@@ -51,18 +51,18 @@ func TestAttestations(t *testing.T) {
 	c.says("x", "right", 0)
 	ctx := within(t)
 	eventually(t, "both statements, in the eyes of node 1", func() bool { // links may still come up
-		st, err := c.nodes[1].Attestation(ctx, "x")
+		st, err := c.nodes[1].Attester.Attestation(ctx, "x")
 		if err != nil && !errors.Is(err, attest.ErrUnknown) || st.Certificate != nil || st.Said != nil {
 			t.Fatalf("%+v, %v", st, err)
 		}
 		return len(st.Others) == 2
 	})
-	if _, err := c.nodes[0].Attestation(ctx, "y"); !errors.Is(err, attest.ErrUnknown) {
+	if _, err := c.nodes[0].Attester.Attestation(ctx, "y"); !errors.Is(err, attest.ErrUnknown) {
 		t.Errorf("a topic that is nobody's: %v", err)
 	}
 	waits := make(chan error, 1)
 	go func() {
-		_, err := c.nodes[3].WaitAttestation(ctx, "x")
+		_, err := c.nodes[3].Attester.WaitAttestation(ctx, "x")
 		waits <- err
 	}()
 	c.says("x", "right", 1)
@@ -75,7 +75,7 @@ func TestAttestations(t *testing.T) {
 		c.kill(i)
 	}
 	c.start(3)
-	if err := c.nodes[3].Attest("x", []byte("right")); !errors.Is(err, attest.ErrSaid) {
+	if err := c.nodes[3].Attester.Attest("x", []byte("right")); !errors.Is(err, attest.ErrSaid) {
 		t.Errorf("after a restart the node says another value: %v", err)
 	}
 	c.says("x", "wrong", 3)
@@ -104,7 +104,7 @@ func TestAttestationWithLiars(t *testing.T) {
 		5: {Value: []byte("v"), Share: share},
 		6: {Value: []byte("v"), Share: []byte("nonsense")},
 	} {
-		if err := c.nodes[liar].attester.topics.change("x", func(t *topic) error { t.Said = said; return nil }); err != nil {
+		if err := c.nodes[liar].Attester.topics.change("x", func(t *topic) error { t.Said = said; return nil }); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -112,10 +112,10 @@ func TestAttestationWithLiars(t *testing.T) {
 	ctx := within(t)
 	n := c.nodes[0]
 	eventually(t, "both liars are caught", func() bool {
-		if st, err := n.Attestation(ctx, "x"); err != nil || st.Certificate != nil {
+		if st, err := n.Attester.Attestation(ctx, "x"); err != nil || st.Certificate != nil {
 			t.Fatalf("%+v, %v", st, err)
 		}
-		kinds := n.driver.faults.kinds()
+		kinds := n.peers.faults.kinds()
 		return kinds[5][FaultBadShare] > 0 && kinds[6][FaultMalformed] > 0
 	})
 	c.says("x", "v", 2)
@@ -155,7 +155,7 @@ func TestAttestationWithSilentPeer(t *testing.T) {
 	c.says("x", "v", 0)
 	waiting, attested := within(t), make(chan error, 1)
 	go func() {
-		_, err := c.nodes[0].WaitAttestation(waiting, "x")
+		_, err := c.nodes[0].Attester.WaitAttestation(waiting, "x")
 		attested <- err
 	}()
 	select {
@@ -177,11 +177,11 @@ func TestAttestationWithSilentPeer(t *testing.T) {
 // A node remembers a limited number of topics, the newest, in the same order after a restart.
 func TestTopicsAreBounded(t *testing.T) {
 	n := unstarted(t)
-	topics := n.attester.topics
+	topics := n.Attester.topics
 	say := func(names ...string) {
 		t.Helper()
 		for _, name := range names {
-			if err := n.Attest(name, []byte("v")); err != nil {
+			if err := n.Attester.Attest(name, []byte("v")); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -204,7 +204,7 @@ func TestTopicsAreBounded(t *testing.T) {
 	if topics, err = newTopics(n.store); err != nil {
 		t.Fatal(err)
 	}
-	topics.limit, n.attester.topics = 3, topics
+	topics.limit, n.Attester.topics = 3, topics
 	say("e")
 	kept("a", "d", "e")
 }
@@ -213,9 +213,9 @@ func TestTopicsAreBounded(t *testing.T) {
 // nobody else's topics go. Of the states of an application the newest stay, whatever came last.
 func TestOldTopicsAreNotContradicted(t *testing.T) {
 	n := unstarted(t)
-	n.attester.topics.limit, n.attester.topics.states = 6, 2
+	n.Attester.topics.limit, n.Attester.topics.states = 6, 2
 	whole := func(name string) bool {
-		found, err := n.attester.topics.get(name)
+		found, err := n.Attester.topics.get(name)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -224,7 +224,7 @@ func TestOldTopicsAreNotContradicted(t *testing.T) {
 	say := func(value string, names ...string) {
 		t.Helper()
 		for _, name := range names {
-			if err := n.Attest(name, []byte(value)); err != nil {
+			if err := n.Attester.Attest(name, []byte(value)); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -243,7 +243,7 @@ func TestOldTopicsAreNotContradicted(t *testing.T) {
 			}
 		}
 		for _, name := range append(append(shop, states...), "release") {
-			if err := n.Attest(name, []byte("w")); !errors.Is(err, attest.ErrSaid) {
+			if err := n.Attester.Attest(name, []byte("w")); !errors.Is(err, attest.ErrSaid) {
 				t.Errorf("%s: the node says another value: %v", name, err)
 			}
 		}
@@ -251,14 +251,14 @@ func TestOldTopicsAreNotContradicted(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		topics.limit, topics.states, n.attester.topics = 6, 2, topics
+		topics.limit, topics.states, n.Attester.topics = 6, 2, topics
 	}
 }
 
 // Whoever waits for many topics does not keep the node from asking for the next one.
 func TestNewTopicsAreAskedFirst(t *testing.T) {
 	n := unstarted(t)
-	a := n.attester
+	a := n.Attester
 	for i := range 2*attest.MaxTopics - 1 {
 		a.await(fmt.Sprint(i))
 	}
@@ -275,7 +275,7 @@ func TestNewTopicsAreAskedFirst(t *testing.T) {
 // Requests of peers are refused unless they are well formed.
 func TestAttestationRequests(t *testing.T) {
 	n := unstarted(t)
-	if err := n.Attest("x", []byte("v")); err != nil {
+	if err := n.Attester.Attest("x", []byte("v")); err != nil {
 		t.Fatal(err)
 	}
 	for _, bad := range [][]byte{nil, []byte("x"), codec.Marshal([]string{""}), codec.Marshal(make([]string, attest.MaxTopics+1))} {

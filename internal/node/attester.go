@@ -13,7 +13,7 @@ import (
 	"abad/internal/attest"
 	"abad/internal/pace"
 	"abad/internal/retry"
-	"abad/internal/wire"
+	"abad/store"
 )
 
 // A peer gets one request in attestCost, and attestBurst at once, however many clients ask. More would use up what it
@@ -23,19 +23,27 @@ const (
 	attestBurst = 20
 )
 
-// attester asks peers for what they say on the topics that somebody waits for, and makes
+// attesterConfig is what an [Attester] needs.
+type attesterConfig struct {
+	Peers    peers
+	Head     *head
+	Store    *store.Store
+	Rollback *witnesses
+	Signer   *certifier
+	Key      *coin.Key
+	Former   int // how many keys the cluster had before this one
+	Log      *slog.Logger
+}
+
+// Attester asks peers for what they say on the topics that somebody waits for, and makes
 // certificates. Each peer has a goroutine of its own, so one that never answers delays nobody else.
-type attester struct {
-	peers     peers
-	certifier *certifier
-	keys      int         // how many the cluster had before the present one
-	unsure    func() bool // the store may be old; or the log may be forged, and so may what a program has concluded from it
-	faults    *faults
-	log       *slog.Logger
-	topics    *topics
-	sure      func(context.Context) error // waits until it is not unsure
-	wake      []chan struct{}             // by peer: there is a new topic
-	changed   pace.Broadcast
+type Attester struct {
+	conf    attesterConfig
+	peers   peers
+	spell   func(name string) string // see package spelling
+	topics  *topics
+	wake    []chan struct{} // by peer: there is a new topic
+	changed pace.Broadcast
 
 	hearing sync.Mutex // held while a statement is taken in, so that a tally sees one after the other
 
@@ -49,39 +57,47 @@ type awaitedTopic struct {
 	clients int
 	asked   bft.IDSet // the peers that have answered
 	tally   attest.Tally
+	shares  map[string]*Collector // by value; guarded by hearing
 }
 
-func (n *Node) newAttester() (*attester, error) {
-	t, err := newTopics(n.store)
-	a := &attester{
-		peers: n.peers, certifier: n.driver.certifier, keys: len(n.config.Former), faults: n.driver.faults, log: n.config.Log,
-		topics: t, awaited: map[string]*awaitedTopic{}, held: map[chan string][]string{},
-		unsure: func() bool { return !n.witnesses.mayAttest() || n.onRetiredKeyAlone(n.store.Height()) },
-	}
-	a.sure = func(ctx context.Context) error { return n.head.waitFor(ctx, func() bool { return !a.unsure() }) }
-	for range n.quorum.IDs() {
+// newAttester reads the stored topics, and serves [AskAttested] and [AwaitAttested].
+func newAttester(c attesterConfig) (*Attester, error) {
+	t, err := newTopics(c.Store)
+	a := &Attester{conf: c, peers: c.Peers, spell: NormalName, topics: t, awaited: map[string]*awaitedTopic{}, held: map[chan string][]string{}}
+	for range c.Peers.quorum.IDs() {
 		a.wake = append(a.wake, make(chan struct{}, 1))
 	}
+	AskAttested.Serve(c.Peers, a.serve)
+	AwaitAttested.Serve(c.Peers, a.hold)
 	return a, err
 }
 
-func (a *attester) run(ctx context.Context) {
+// unsure reports whether the store may be old; or the log may be forged, and so may what a program has concluded from it.
+func (a *Attester) unsure() bool {
+	return !a.conf.Rollback.mayAttest() || a.conf.Signer.onRetiredKeyAlone(a.conf.Store.Height())
+}
+
+// Run asks the peers until ctx ends.
+func (a *Attester) Run(ctx context.Context) {
 	var asking sync.WaitGroup
 	for id := range a.peers.others() {
 		asking.Go(func() { a.keepAsking(ctx, id) })
+	}
+	if a.conf.Head.Await(ctx, a.conf.Rollback.Cleared()) == nil {
+		a.refreshAwaited()
 	}
 	asking.Wait()
 }
 
 // keepAsking asks a peer as long as there are topics on which it has said nothing. It begins anew with each new topic.
-func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
+func (a *Attester) keepAsking(ctx context.Context, id bft.ID) {
 	var used pace.Bucket
 	for ctx.Err() == nil {
 		same, renew := context.WithCancel(ctx)
 		var asking sync.WaitGroup
 		asking.Go(func() {
 			holds := true // release 34f4a9c does not
-			retry.Ask(same, a.peers.transport, id, func() retry.Result {
+			retry.Ask(same, a.peers, id, func() retry.Result {
 				if pace.Sleep(same, used.Delay(attestBurst*attestCost, time.Now())) != nil {
 					return retry.Done
 				}
@@ -89,14 +105,14 @@ func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
 				if len(names) == 0 {
 					return retry.Done
 				}
-				if a.peers.transport.Answers(id) {
+				if a.peers.Answers(id) {
 					used.Add(attestCost, time.Now())
 				}
 				var news bool
 				var err error
 				if fresh || !holds {
-					news, _ = a.ask(ctx, id, wire.AskAttested, names) // new topics must not keep all answers from arriving
-				} else if news, err = a.ask(same, id, wire.AwaitAttested, names); refused(err) {
+					news, _ = a.ask(ctx, id, AskAttested, names) // new topics must not keep all answers from arriving
+				} else if news, err = a.ask(same, id, AwaitAttested, names); refused(err) {
 					holds = false
 				}
 				if news {
@@ -115,7 +131,7 @@ func (a *attester) keepAsking(ctx context.Context, id bft.ID) {
 }
 
 // refresh takes in what this node itself has said on a topic, and tells the peers that wait for it.
-func (a *attester) refresh(name string) {
+func (a *Attester) refresh(name string) {
 	said, err := a.ownStatement(name)
 	if err != nil || said.Empty() {
 		return
@@ -132,7 +148,7 @@ func (a *attester) refresh(name string) {
 }
 
 // refreshAwaited is refresh for all topics that somebody waits for.
-func (a *attester) refreshAwaited() {
+func (a *Attester) refreshAwaited() {
 	a.mu.Lock()
 	names := slices.Collect(maps.Keys(a.awaited))
 	a.mu.Unlock()
@@ -142,15 +158,15 @@ func (a *attester) refreshAwaited() {
 }
 
 // ask asks a peer once, and reports whether it has said anything new, if only that it has no statement.
-func (a *attester) ask(ctx context.Context, id bft.ID, kind byte, names []string) (news bool, err error) {
-	data, err := a.peers.transport.Request(ctx, id, kind, attest.EncodeRequest(names), attest.MaxAnswer, nil)
+func (a *Attester) ask(ctx context.Context, id bft.ID, request Request[[]byte, []byte], names []string) (news bool, err error) {
+	data, err := request.Ask(ctx, a.peers, id, attest.EncodeRequest(names))
 	if err != nil && !refused(err) {
 		return false, err
 	}
 	var said []attest.Statement
 	if err == nil {
 		if said, err = attest.DecodeAnswer(data, len(names)); err != nil {
-			a.faults.record(bft.Fault{Peer: id, Why: err})
+			a.peers.faults.record(bft.Fault{Peer: id, Why: err})
 		}
 	}
 	for i, s := range said {
@@ -161,7 +177,7 @@ func (a *attester) ask(ctx context.Context, id bft.ID, kind byte, names []string
 }
 
 // markAsked records that a peer has answered on some topics, and reports whether that is the first time for one.
-func (a *attester) markAsked(id bft.ID, names []string) (first bool) {
+func (a *Attester) markAsked(id bft.ID, names []string) (first bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for _, name := range names {
@@ -176,23 +192,23 @@ func (a *attester) markAsked(id bft.ID, names []string) (first bool) {
 }
 
 // addStatement takes in what a node says. If f+1 nodes now say the same, it makes their certificate.
-func (a *attester) addStatement(from bft.ID, name string, s attest.Statement) {
+func (a *Attester) addStatement(from bft.ID, name string, s attest.Statement) {
 	a.hearing.Lock()
 	defer a.hearing.Unlock()
-	var shares []coin.Share
 	a.mu.Lock()
 	t := a.awaited[name]
-	if t != nil {
-		shares = t.tally.Add(from, s, a.certifier.key.Threshold())
-	}
+	counts := t != nil && t.tally.Add(from, s)
 	a.mu.Unlock()
-	if shares == nil {
+	if !counts {
 		return
 	}
-	sigs, bad := a.certifier.combineShares([][]byte{coin.AttestedMessage(name, s.Value)}, shares)
+	if t.shares[string(s.Value)] == nil {
+		t.shares[string(s.Value)] = NewCollector(a.conf.Key, coin.AttestedMessage(name, s.Value))
+	}
+	sigs, bad := t.shares[string(s.Value)].Add(from, s.Share)
 	if sigs == nil {
 		for _, id := range bad {
-			a.faults.record(bft.Fault{Peer: id, Why: coin.ErrBadShare})
+			a.peers.faults.record(bft.Fault{Peer: id, Why: coin.ErrBadShare})
 		}
 		a.mu.Lock()
 		t.tally.Drop(bad)
@@ -206,22 +222,22 @@ func (a *attester) addStatement(from bft.ID, name string, s attest.Statement) {
 		return nil
 	})
 	if err != nil {
-		a.log.Error("block certificate not stored", "topic", name, "err", err)
+		a.conf.Log.Error("block certificate not stored", "topic", name, "err", err)
 	}
 	a.changed.Signal()
 }
 
 // ownStatement returns what this node has said on a topic. If the cluster has a new key, it signs that again.
 // While the node is unsure of its store or its log, it says nothing yet.
-func (a *attester) ownStatement(name string) (attest.Statement, error) {
+func (a *Attester) ownStatement(name string) (attest.Statement, error) {
 	if a.unsure() {
 		return attest.Statement{}, nil
 	}
 	t, err := a.topics.get(name)
-	if err == nil && !t.Said.Empty() && t.Keys != a.keys {
+	if err == nil && !t.Said.Empty() && t.Keys != a.conf.Former {
 		err = a.topics.change(name, func(now *topic) error {
-			now.Said, err = attest.Say(a.certifier.key, name, now.Said.Value)
-			now.Keys, t = a.keys, *now
+			now.Said, err = attest.Say(a.conf.Key, name, now.Said.Value)
+			now.Keys, t = a.conf.Former, *now
 			return err
 		})
 	}
@@ -229,7 +245,7 @@ func (a *attester) ownStatement(name string) (attest.Statement, error) {
 }
 
 // serve tells a peer what this node has said.
-func (a *attester) serve(request []byte) ([]byte, error) {
+func (a *Attester) serve(_ context.Context, _ bft.ID, request []byte) ([]byte, error) {
 	names, err := attest.DecodeRequest(request)
 	if err != nil {
 		return nil, err
@@ -239,14 +255,14 @@ func (a *attester) serve(request []byte) ([]byte, error) {
 }
 
 // hold is serve, but waits until this node has said something on one of the topics.
-func (a *attester) hold(ctx context.Context, request []byte) ([]byte, error) {
+func (a *Attester) hold(ctx context.Context, _ bft.ID, request []byte) ([]byte, error) {
 	names, err := attest.DecodeRequest(request)
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, retry.Hold)
 	defer cancel()
-	_ = a.sure(ctx)
+	_ = a.conf.Head.waitFor(ctx, func() bool { return !a.unsure() })
 	news := make(chan string, 1)
 	a.mu.Lock()
 	a.held[news] = names
@@ -269,7 +285,7 @@ func (a *attester) hold(ctx context.Context, request []byte) ([]byte, error) {
 
 // ownStatements returns what this node has said on some topics. The shares are in the store, because to sign takes a
 // millisecond.
-func (a *attester) ownStatements(names []string) (said []attest.Statement, err error) {
+func (a *Attester) ownStatements(names []string) (said []attest.Statement, err error) {
 	said = make([]attest.Statement, len(names))
 	for i, name := range names {
 		if said[i], err = a.ownStatement(name); err != nil {
@@ -280,11 +296,11 @@ func (a *attester) ownStatements(names []string) (said []attest.Statement, err e
 }
 
 // await records that somebody waits for a topic, until done is called.
-func (a *attester) await(name string) (done func()) {
+func (a *Attester) await(name string) (done func()) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.awaited[name] == nil {
-		a.awaited[name] = &awaitedTopic{}
+		a.awaited[name] = &awaitedTopic{shares: map[string]*Collector{}}
 		for _, wake := range a.wake {
 			pace.Wake(wake)
 		}
@@ -301,7 +317,7 @@ func (a *attester) await(name string) (done func()) {
 
 // unansweredTopics returns awaited topics on which a peer has said nothing yet, as many as fit a request. New
 // ones come first, so clients cannot delay each other by waiting for many.
-func (a *attester) unansweredTopics(id bft.ID) (names []string, someNew bool) {
+func (a *Attester) unansweredTopics(id bft.ID) (names []string, someNew bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	var fresh, asked []string
@@ -319,7 +335,7 @@ func (a *attester) unansweredTopics(id bft.ID) (names []string, someNew bool) {
 }
 
 // lookup returns what is known about a topic, and whether all peers that can have answered once.
-func (a *attester) lookup(name string) (st Attestation, asked bool, err error) {
+func (a *Attester) lookup(name string) (st Attestation, asked bool, err error) {
 	t, err := a.topics.get(name)
 	st = Attestation{Topic: name, Said: t.Said.Value, Value: t.Value, Certificate: t.Certificate}
 	if err != nil || st.Certificate != nil {

@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"errors"
-	"fmt"
 	"runtime"
 	"slices"
 	"strings"
@@ -15,7 +14,6 @@ import (
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/replica"
-	"abad/internal/wire"
 	"abad/ledger"
 	"abad/store"
 )
@@ -28,48 +26,24 @@ import (
 // lastSigned begins the name of these signatures in the store.
 const lastSigned = "beacons-signed-"
 
-// signedBeacons has the last beacons that a node has signed with its share of a key.
-type signedBeacons struct {
-	_           struct{} `cbor:",toarray"`
-	From        bft.ID   // the node's number in that era
-	Nodes       int      // of that era
-	Commitments []string // to the key, see [coin.ParseGroup]
-	First       uint64   // the height of the first one
-	Shares      []byte   // one after the other
-}
-
-// at returns the share for one block; nil: there is none.
-func (s signedBeacons) at(height uint64) []byte {
-	if i := (height - s.First) * ledger.ShareSize; height >= s.First && i+ledger.ShareSize <= uint64(len(s.Shares)) {
-		return s.Shares[i : i+ledger.ShareSize]
-	}
-	return nil
-}
-
 // signedName returns the name of what a node has signed with its share of a key.
 func signedName(key *coin.PublicKey) string { return lastSigned + bft.Sum(key.Bytes()).String() }
 
 // Leave signs what the others may still need from this node after the end of the era with this block.
-func (n *Node) Leave(last uint64) error {
-	key := n.config.CoinKey
+func (c *certifier) Leave(last uint64) error {
+	key := c.key
 	s := signedBeacons{From: key.ID(), Nodes: key.Group().Nodes(), Commitments: key.Group().Commitments(), First: replica.FirstBeacon(last)}
 	s.Shares = make([]byte, ledger.ShareSize*(last+1-s.First))
 	var work errgroup.Group
 	work.SetLimit(runtime.GOMAXPROCS(0))
 	for h := s.First; h <= last; h++ {
 		work.Go(func() error {
-			copy(s.at(h), key.Sign(coin.BeaconMessage(n.keys.Round(h))))
+			copy(s.at(h), key.Sign(coin.BeaconMessage(c.keys.Round(h))))
 			return nil
 		})
 	}
 	_ = work.Wait()
-	return n.store.SetMeta(signedName(key.Group().PublicKey()), codec.Marshal(s))
-}
-
-// beaconAnswer answers [wire.AskBeacon]: the beacon of a block from before the present key, or a share of it.
-type beaconAnswer struct {
-	Beacon []byte        `cbor:"0,keyasint,omitempty"`
-	Signed signedBeacons `cbor:"1,keyasint"` // only this one
+	return c.store.SetMeta(signedName(key.Group().PublicKey()), codec.Marshal(s))
 }
 
 // storedBeacon returns what the store has of a beacon.
@@ -87,47 +61,32 @@ func readSigned(s *store.Store, key *coin.PublicKey) (signed signedBeacons, err 
 	return signed, err
 }
 
-func serveBeacon(s *store.Store, keys logstore.Keys, body []byte) ([]byte, error) {
-	var height uint64
-	if err := codec.Unmarshal(body, &height); err != nil {
-		return nil, fmt.Errorf("request for a beacon: %w", err)
-	}
-	a, err := storedBeacon(s, keys, height)
-	return codec.Marshal(a), err
-}
-
-// maxBeaconAnswer is the largest [beaconAnswer]: the commitments to the key of 256 nodes take 17 KB.
-const maxBeaconAnswer = 32 << 10
-
 // formerBeacon gets the beacon of a block from before the present key. The certificate has nothing else, and not even
 // that if all nodes say that they do not have it. While some do not answer, the error is [logstore.ErrUncertified].
-func (n *Node) formerBeacon(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
-	keys := n.keys
-	own, err := storedBeacon(n.store, keys, height)
+func (c *certifier) formerBeacon(ctx context.Context, height uint64) (none ledger.Certificate, err error) {
+	keys := c.keys
+	own, err := storedBeacon(c.store, keys, height)
 	if err != nil || len(own.Beacon) > 0 {
 		return ledger.Certificate{Beacon: own.Beacon}, err
 	}
 	m := beaconMaker{key: keys.Of(height), msg: coin.BeaconMessage(keys.Round(height)), shares: map[string][]coin.Share{}}
 	said := 1
 	if !m.add(own) {
-		err = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-			var a beaconAnswer
-			answer, err := n.transport.Request(ctx, id, wire.AskBeacon, codec.Marshal(height), maxBeaconAnswer, nil)
+		err = c.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+			a, err := AskBeacon.Ask(ctx, c.peers, id, height)
 			if refused(err) {
 				err = nil // it has nothing
-			} else if err == nil {
-				err = codec.Unmarshal(answer, &a)
 			}
 			return func() bool { said++; return m.add(a) }, err
 		})
 	}
 	switch {
 	case m.beacon != nil:
-		return ledger.Certificate{Beacon: m.beacon}, logstore.PutFormerBeacon(n.store, height, m.beacon)
-	case said < n.quorum.All():
-		return c, errors.Join(logstore.ErrUncertified, err)
+		return ledger.Certificate{Beacon: m.beacon}, logstore.PutFormerBeacon(c.store, height, m.beacon)
+	case said < c.peers.quorum.All():
+		return none, errors.Join(logstore.ErrUncertified, err)
 	}
-	return c, nil
+	return none, nil
 }
 
 // beaconMaker makes a beacon from the answers of others. Only the public key is certain. A liar can invent

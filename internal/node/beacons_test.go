@@ -92,7 +92,7 @@ func TestBeaconsOutliveTheKey(t *testing.T) {
 	before.sameLogs(10, 0, 1, 2, 3)
 	last := before.nodes[0].Height()
 	for i, n := range before.nodes {
-		if err := n.Leave(last); err != nil {
+		if err := n.Signer.Leave(last); err != nil {
 			t.Fatal(err)
 		}
 		c.confs[i].Dir = before.confs[i].Dir
@@ -161,7 +161,7 @@ func TestBeaconThatNobodyHas(t *testing.T) {
 func TestLastBeacons(t *testing.T) {
 	n := unstarted(t)
 	const last = replica.LastBeacons + 2
-	if err := n.Leave(last); err != nil {
+	if err := n.Signer.Leave(last); err != nil {
 		t.Fatal(err)
 	}
 	signed, err := readSigned(n.store, n.config.CoinKey.Group().PublicKey())

@@ -68,12 +68,12 @@ func millis(ms uint64) time.Time { return time.UnixMilli(int64(ms)) }
 func formatMillis(ms uint64) string { return millis(ms).UTC().Format("2006-01-02T15:04:05.000Z") }
 
 // retryEarly puts own values that were too early for these blocks into new batches, or refuses them.
-func (d *driver) retryEarly(blocks []replica.Block) error {
+func (p *Pool) retryEarly(blocks []replica.Block, log *ledger.Machine) error {
 	for _, b := range blocks {
-		d.batcher.lastBlock.Store(new(time.Now()))
-		d.batcher.release(b.Block.Wall())
+		p.batcher.lastBlock.Store(new(time.Now()))
+		p.batcher.release(b.Block.Wall())
 		for early := range b.EarlyByBatch() {
-			if err := d.retryBatch(b.Block, early); err != nil {
+			if err := p.retryBatch(b.Block, early, log); err != nil {
 				return fmt.Errorf("early values of block %d: %w", b.Block.Header.Epoch, err)
 			}
 		}
@@ -86,14 +86,14 @@ func (d *driver) retryEarly(blocks []replica.Block) error {
 const maxHeld = 24 * time.Hour
 
 // retryBatch does that for the early values of one batch. They keep their order.
-func (d *driver) retryBatch(block *ledger.Block, early []ledger.EarlyValue) (err error) {
-	own := d.batcher.launchedAs(early[0].Batch)
+func (p *Pool) retryBatch(block *ledger.Block, early []ledger.EarlyValue, log *ledger.Machine) (err error) {
+	own := p.batcher.launchedAs(early[0].Batch)
 	if own == nil { // from before a restart, so no client waits, and any may have got a 202
 		own = &ownBatch{result: newBatchResult(), since: time.Now()}
-		if own.data, err = d.store.Batch(early[0].Batch); err != nil {
+		if own.data, err = p.conf.Store.Batch(early[0].Batch); err != nil {
 			return err
 		}
-		most := max(block.Wall()+uint64(maxHeld.Milliseconds()), uint64(max(0, d.now().UnixMilli()))+ledger.MaxSkew)
+		most := max(block.Wall()+uint64(maxHeld.Milliseconds()), uint64(max(0, p.conf.Now().UnixMilli()))+ledger.MaxSkew)
 		for _, v := range early {
 			if born := ledger.TimeOf(v.Name.Birth()); born > 0 && born <= most {
 				own.result.promise(v.Index)
@@ -108,13 +108,13 @@ func (d *driver) retryBatch(block *ledger.Block, early []ledger.EarlyValue) (err
 	own.result.mu.Lock()
 	for _, v := range early {
 		born, next, promised := v.Name.Birth(), again, own.result.promised[v.Index]
-		if same, is := d.batcher.heldAs(v.Name); is { // a refusal would not be true
+		if same, is := p.batcher.heldAs(v.Name); is { // a refusal would not be true
 			own.result.skip(v.Index, same)
 			continue
 		}
-		if !d.replica.Log().Retries(v, block, again.skippedBy) {
+		if !log.Retries(v, block, again.skippedBy) {
 			if !promised || ledger.TimeOf(born) == 0 {
-				own.result.skip(v.Index, skippedValue{err: earlyError(born, block, d.now())})
+				own.result.skip(v.Index, skippedValue{err: earlyError(born, block, p.conf.Now())})
 				continue
 			}
 			next, first, names[v.Name] = held, min(first, born), len(held.submitted)
@@ -133,17 +133,17 @@ func (d *driver) retryBatch(block *ledger.Block, early []ledger.EarlyValue) (err
 	for _, b := range []*ownBatch{again, held} {
 		if len(b.submitted) > 0 {
 			data := b.builder.Bytes()
-			if err := d.store.PutBatch(batch.Digest(data), ownBatches, data); err != nil {
+			if err := p.conf.Store.PutBatch(batch.Digest(data), ownBatches, data); err != nil {
 				return err
 			}
 		}
 	}
 	if len(again.submitted) > 0 {
-		d.batcher.requeue(again)
+		p.batcher.requeue(again)
 	}
 	if len(held.submitted) > 0 {
-		d.log.Warn("accepted values are held back until the time in their ids", "values", len(held.submitted), "why", aheadBy(first, block, d.now()))
-		d.batcher.hold(heldBatch{ownBatch: held, names: names, birth: first}, millis(first).Sub(millis(block.Wall())))
+		p.conf.Log.Warn("accepted values are held back until the time in their ids", "values", len(held.submitted), "why", aheadBy(first, block, p.conf.Now()))
+		p.batcher.hold(heldBatch{ownBatch: held, names: names, birth: first}, millis(first).Sub(millis(block.Wall())))
 	}
 	return nil
 }

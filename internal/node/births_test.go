@@ -25,7 +25,7 @@ func TestIDsFromTheFuture(t *testing.T) {
 	ctx := within(t)
 	fast, high := bornIn(8*time.Hour, "fast"), batch.Value{ID: batch.NewIDAfter(1000, [16]byte{}), Payload: []byte("high")}
 	for says, v := range map[string]batch.Value{"the clock that generated the id is fast": fast, "height 1000": high} {
-		ticket, err := c.nodes[0].Enqueue(time.Now(), v)
+		ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), v)
 		if err == nil {
 			err = ticket.Stored(ctx)
 		}
@@ -35,7 +35,7 @@ func TestIDsFromTheFuture(t *testing.T) {
 	}
 	// Nor does it help to share a ticket with timely values.
 	for _, v := range []batch.Value{fast, high} {
-		ticket, err := c.nodes[0].Enqueue(time.Now(), batch.Value{ID: c.nodes[0].NewID(), Payload: []byte("timely")}, v, bornIn(0, "now"))
+		ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), batch.Value{ID: c.nodes[0].Mempool.NewID(), Payload: []byte("timely")}, v, bornIn(0, "now"))
 		if err == nil {
 			err = ticket.StoredAt(ctx, 1)
 		}
@@ -44,8 +44,8 @@ func TestIDsFromTheFuture(t *testing.T) {
 		}
 	}
 	// This node takes the id for timely, and tries again until the clocks of the others cannot be stale.
-	eventually(t, "node 3 has its links", func() bool { return c.nodes[3].peersInTouch() == 3 })
-	ticket, err := c.nodes[3].Enqueue(time.Now(), fast)
+	eventually(t, "node 3 has its links", func() bool { return c.nodes[3].peers.positions.InTouch() == 3 })
+	ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), fast)
 	if err == nil {
 		err = ticket.Stored(ctx)
 	}
@@ -72,7 +72,7 @@ func TestAnEarlyValueGetsItsReceipt(t *testing.T) {
 	c.startAll()
 	first.Store(c.nodes[0])
 	v := bornIn(0, "right")
-	r, err := c.nodes[0].Submit(within(t), v)
+	r, err := c.nodes[0].Mempool.Submit(within(t), v)
 	if err != nil || r.Block < 2 {
 		t.Fatalf("block %d: %v", r.Block, err)
 	}
@@ -84,7 +84,7 @@ func TestAnEarlyValueGetsItsReceipt(t *testing.T) {
 // accept has a node say that a value is on its disk, as with a 202.
 func (c *cluster) accept(i int, v batch.Value) {
 	c.t.Helper()
-	ticket, err := c.nodes[i].Enqueue(time.Now(), v)
+	ticket, err := c.nodes[i].Mempool.Enqueue(time.Now(), v)
 	if err == nil {
 		err = ticket.Stored(within(c.t))
 	}
@@ -138,7 +138,7 @@ func TestAnAcceptedValueWaitsForItsTime(t *testing.T) {
 		fast.Store(int64(8 * time.Hour))
 		c.confs[0].hooks.now = func() time.Time { return time.Now().Add(time.Duration(passed.Load() + fast.Load())) }
 		held := func() bool {
-			b := c.nodes[0].batcher
+			b := c.nodes[0].Mempool.batcher
 			b.mu.Lock()
 			defer b.mu.Unlock()
 			return len(b.held) == 1
@@ -156,14 +156,14 @@ func TestAnAcceptedValueWaitsForItsTime(t *testing.T) {
 			c.start(0)
 			eventually(t, "the value is held again", held)
 		}
-		again, err := c.nodes[0].Enqueue(time.Now(), v) // a refusal would make the client take a new id
+		again, err := c.nodes[0].Mempool.Enqueue(time.Now(), v) // a refusal would make the client take a new id
 		if err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "the repetition has had its blocks", func() bool { return c.nodes[0].batcher.queuedBytes() == 0 })
+		eventually(t, "the repetition has had its blocks", func() bool { return c.nodes[0].Mempool.batcher.queuedBytes() == 0 })
 		passed.Store(int64(8*time.Hour + time.Minute))
 		for i := 0; held(); i++ {
-			if _, err := c.nodes[1].Submit(within(t), value(i)); err != nil {
+			if _, err := c.nodes[1].Mempool.Submit(within(t), value(i)); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -176,7 +176,7 @@ func TestAnAcceptedValueWaitsForItsTime(t *testing.T) {
 
 // In a log that is idle, a held value brings its own block.
 func TestAHeldValueNeedsNoOther(t *testing.T) {
-	b := unstarted(t).batcher
+	b := unstarted(t).Mempool.batcher
 	own := newOwnBatch()
 	own.add(value(1), time.Now())
 	b.hold(heldBatch{ownBatch: own, birth: 1}, time.Millisecond)
@@ -189,7 +189,7 @@ func TestAHeldValueNeedsNoOther(t *testing.T) {
 func TestNoPromiseForARefusedValue(t *testing.T) {
 	c := newCluster(t, 4)
 	c.startAll()
-	ticket, err := c.nodes[0].batcher.enqueue(time.Now(), bornIn(time.Hour, "fast"))
+	ticket, err := c.nodes[0].Mempool.batcher.enqueue(time.Now(), bornIn(time.Hour, "fast"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -204,16 +204,16 @@ func TestIDsOfANodeThatIsCutOff(t *testing.T) {
 	for _, off := range []time.Duration{8 * time.Hour, -8 * time.Hour} {
 		c := newCluster(t, 4)
 		c.confs[0].hooks.now = func() time.Time { return time.Now().Add(off) }
-		c.meddle = func(n *Node) { n.started = n.started.Add(-firstLinks) }
+		c.confs[0].hooks.age = firstLinks
 		for round := range 2 {
 			c.start(0)
-			v := batch.Value{ID: c.nodes[0].NewID(), Payload: []byte("alone")}
+			v := batch.Value{ID: c.nodes[0].Mempool.NewID(), Payload: []byte("alone")}
 			s, err := c.nodes[0].Status(within(t))
 			if _, isHeight := v.ID.Height(); err != nil || isHeight != (round == 0) || isHeight != (s.IDTime == 0) ||
 				!isHeight && time.Since(millis(v.ID.Birth())).Abs() > time.Hour {
 				t.Fatalf("a clock %s ahead, round %d: id %s, and %d in the status: %v", off, round, v.ID, s.IDTime, err)
 			}
-			ticket, err := c.nodes[0].Enqueue(time.Now(), v)
+			ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), v)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -239,14 +239,14 @@ func TestFirstIDAfterARestart(t *testing.T) {
 	}
 	c.startAll()
 	for i := range 30 {
-		if _, err := c.nodes[1].Submit(within(t), bornIn(0, fmt.Sprint(i))); err != nil {
+		if _, err := c.nodes[1].Mempool.Submit(within(t), bornIn(0, fmt.Sprint(i))); err != nil {
 			t.Fatal(err)
 		}
 		c.kill(0)
 	}
-	c.meddle = func(n *Node) { n.started = n.started.Add(time.Hour) } // a slow machine must not use up the wait
+	c.confs[0].hooks.age = -time.Hour // a slow machine must not use up the wait
 	c.start(0)
-	if _, err := c.nodes[0].Submit(within(t), batch.Value{ID: c.nodes[0].NewID(), Payload: []byte("back")}); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(within(t), batch.Value{ID: c.nodes[0].Mempool.NewID(), Payload: []byte("back")}); err != nil {
 		t.Error(err)
 	}
 }
@@ -267,8 +267,8 @@ func TestAllClocksWereAhead(t *testing.T) {
 	for i := range 45 {
 		ctx := within(t) // patience is for each step
 		off.Store(int64(i/15%2) * int64(8*time.Hour))
-		for _, v := range []batch.Value{{ID: n.NewID(), Payload: []byte("height")}, bornIn(0, "time")} {
-			r, err := n.Submit(ctx, v)
+		for _, v := range []batch.Value{{ID: n.Mempool.NewID(), Payload: []byte("height")}, bornIn(0, "time")} {
+			r, err := n.Mempool.Submit(ctx, v)
 			if err == nil {
 				err = n.WaitHeight(ctx, r.Block)
 			}
@@ -280,12 +280,12 @@ func TestAllClocksWereAhead(t *testing.T) {
 	}
 	ctx := within(t)
 	for _, v := range values[:60] {
-		if _, err := n.Submit(ctx, v); !errors.Is(err, ErrExpired) {
+		if _, err := n.Mempool.Submit(ctx, v); !errors.Is(err, ErrExpired) {
 			t.Errorf("a forgotten value with a %s: %v", v.Payload, err)
 		}
 	}
 	for i, v := range values {
-		if r, err := n.SubmitOnce(ctx, v); err != nil || r.Block != receipts[i].Block {
+		if r, err := n.Mempool.SubmitOnce(ctx, v); err != nil || r.Block != receipts[i].Block {
 			t.Errorf("value %d of block %d gets a receipt for %d: %v", i, receipts[i].Block, r.Block, err)
 		}
 		if r, err := n.Find(ctx, values[i].ID); err != nil || r.Block != receipts[i].Block {

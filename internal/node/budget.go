@@ -226,8 +226,8 @@ func (b *budget) spentSoFar() int64 {
 }
 
 // Budget returns what this node's clients may add, by its own disk and by those of its peers.
-func (n *Node) Budget() Budget {
-	b := n.budget
+func (p *Pool) Budget() Budget {
+	b := p.budget
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return Budget{Size: min(b.size, b.granted.size), Left: b.ownLeft(), Refunded: b.refunded}

@@ -9,6 +9,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/ledger"
 )
@@ -33,13 +34,15 @@ func withBudgets(t *testing.T, meddle func(*Node), budgets []int64, play func(sc
 	})
 }
 
-func bulk(n *Node) batch.Value { return batch.Value{ID: n.NewID(), Payload: make([]byte, bulkSize)} }
+func bulk(n *Node) batch.Value {
+	return batch.Value{ID: n.Mempool.NewID(), Payload: make([]byte, bulkSize)}
+}
 
 // fill submits large values one by one, and returns how many got into the log before one was refused.
 func (c *cluster) fill(node, most int) (count int) {
 	c.t.Helper()
 	for ; count < most; count++ {
-		if _, err := c.nodes[node].Submit(within(c.t), bulk(c.nodes[node])); errors.Is(err, ErrBudget) {
+		if _, err := c.nodes[node].Mempool.Submit(within(c.t), bulk(c.nodes[node])); errors.Is(err, ErrBudget) {
 			break
 		} else if err != nil {
 			c.t.Fatal(err)
@@ -49,7 +52,7 @@ func (c *cluster) fill(node, most int) (count int) {
 }
 
 // overdraw charges an account with more than it may have.
-func overdraw(n *Node, of account, bytes int) { _, _ = n.budget.take(of, bytes, true) }
+func overdraw(n *Node, of account, bytes int) { _, _ = n.Mempool.budget.take(of, bytes, true) }
 
 // A member with a large disk refuses its clients before its peers refuse it. Other members and votes go on.
 func TestClientsKeepToTheBudgetAtPeers(t *testing.T) {
@@ -57,18 +60,18 @@ func TestClientsKeepToTheBudgetAtPeers(t *testing.T) {
 		if count := s.fill(3, 50); count != smallBudget/bulkSize+1 {
 			s.t.Errorf("%d values were taken", count)
 		}
-		if b := s.nodes[3].Budget(); b.Size != smallBudget {
+		if b := s.nodes[3].Mempool.Budget(); b.Size != smallBudget {
 			s.t.Errorf("it says %+v", b)
 		}
-		if a := s.nodes[0].budget.describe().Members[3]; a.Refused > 0 {
+		if a := s.nodes[0].Mempool.budget.describe().Members[3]; a.Refused > 0 {
 			s.t.Errorf("a peer has refused a correct member: %+v", a)
 		}
 		s.submit(2, nil)
-		if _, err := s.nodes[3].Propose(within(s.t), "name", []byte("value")); err != nil {
+		if _, err := s.nodes[3].Outcomes.Propose(within(s.t), "name", []byte("value")); err != nil {
 			s.t.Errorf("a proposal: %v", err)
 		}
 		for i := range 3 {
-			s.nodes[i].budget.refund(smallBudget)
+			s.nodes[i].Mempool.budget.refund(smallBudget)
 		}
 		time.Sleep(2 * grantPause)
 		if s.fill(3, 1) != 1 {
@@ -104,12 +107,12 @@ func TestAMemberThatIgnoresItsBudget(t *testing.T) {
 	tier.Slow(t)
 	reckless := func(n *Node) {
 		if n.config.Self == 3 {
-			n.batcher.budget = new(budget)
+			n.Mempool.batcher.budget = new(budget)
 		}
 	}
 	withBudgets(t, reckless, []int64{smallBudget, smallBudget, smallBudget}, func(s scene) {
 		for range 70 {
-			if _, err := s.nodes[3].Enqueue(time.Now(), bulk(s.nodes[3])); err != nil {
+			if _, err := s.nodes[3].Mempool.Enqueue(time.Now(), bulk(s.nodes[3])); err != nil {
 				s.t.Fatal(err)
 			}
 			time.Sleep(100 * time.Millisecond)
@@ -120,10 +123,10 @@ func TestAMemberThatIgnoresItsBudget(t *testing.T) {
 		}
 		for i, n := range s.nodes[:3] {
 			const most = 2 * (smallBudget + minSlack + smallBudget/2) // the last batch of an account can have several values
-			if has := int64(n.store.CommittedBytes()) + n.driver.intake.held()[3]; has < smallBudget || has > most {
+			if has := int64(n.store.CommittedBytes()) + n.Mempool.intake.held()[3]; has < smallBudget || has > most {
 				s.t.Errorf("node %d has taken %d bytes", i, has)
 			}
-			if left := n.Budget().Left; left < smallBudget*9/10 {
+			if left := n.Mempool.Budget().Left; left < smallBudget*9/10 {
 				s.t.Errorf("node %d has %d bytes left for its own clients", i, left)
 			}
 		}
@@ -139,14 +142,14 @@ func TestOrphansCannotStallTheLog(t *testing.T) {
 			overdraw(n, account{0, true}, 10*smallBudget)
 		}
 		digest, data, _ := someBatch()
-		if err := s.nodes[0].driver.intake.push(s.t.Context(), 3, digest[:], int64(len(data)), bytes.NewReader(data)); err != nil {
+		if err := s.nodes[0].Mempool.intake.push(s.t.Context(), 3, digest[:], int64(len(data)), bytes.NewReader(data)); err != nil {
 			s.t.Fatal(err)
 		}
 		for range ledger.AbsentAge {
 			s.submit(0, nil)
 			time.Sleep(grantPause)
 		}
-		if in := s.nodes[1].driver.intake; !in.has(digest) || in.isPending(digest) {
+		if in := s.nodes[1].Mempool.intake; !in.has(digest) || in.isPending(digest) {
 			s.t.Error("the orphan is in no block")
 		}
 	})
@@ -155,10 +158,10 @@ func TestOrphansCannotStallTheLog(t *testing.T) {
 // Each way in is closed for a peer that is over its budget, except for what a block needs.
 func TestOverdrawnAccounts(t *testing.T) {
 	n := unstarted(t)
-	n.budget.refill(smallBudget, time.Now())
-	in, pushed, pulled := n.driver.intake, account{id: 1}, account{1, true}
+	n.Mempool.budget.refill(smallBudget, time.Now())
+	in, pushed, pulled := n.Mempool.intake, account{id: 1}, account{1, true}
 	overdraw(n, pushed, smallBudget+minSlack-batchOverhead-1)
-	if !n.budget.admits(pushed) {
+	if !n.Mempool.budget.admits(pushed) {
 		t.Error("a peer is refused within the slack")
 	}
 	overdraw(n, pushed, 1-batchOverhead)
@@ -168,7 +171,7 @@ func TestOverdrawnAccounts(t *testing.T) {
 	if err := in.push(t.Context(), 1, digest[:], int64(len(data)), unread); !errors.Is(err, errOverdrawn) {
 		t.Errorf("a push: %v", err)
 	}
-	if n.driver.handleBatch(1, data) {
+	if received(n, 1, data) {
 		t.Error("a frame is taken")
 	}
 	if err := in.accept(t.Context(), pulled, digest, data, false); !errors.Is(err, errOverdrawn) {
@@ -190,23 +193,23 @@ func TestOverdrawnAccounts(t *testing.T) {
 // In a stall the proposer that owes least comes first. What it gets is shelved until it has paid.
 func TestLoansInAStall(t *testing.T) {
 	n := unstarted(t)
-	n.budget.refill(smallBudget, time.Now())
+	n.Mempool.budget.refill(smallBudget, time.Now())
 	modest, greedy := account{1, true}, account{2, true}
 	overdraw(n, modest, 5*smallBudget)
 	overdraw(n, greedy, 6*smallBudget)
 	overdraw(n, account{id: 1}, 5*smallBudget)
 	for turns := range 3 {
-		n.budget.setStalled(turns)
-		if m, g, push := n.budget.admits(modest), n.budget.admits(greedy), n.budget.admits(account{id: 1}); m != (turns >= 1) || g != (turns >= 2) || push {
+		n.Mempool.budget.setStalled(turns)
+		if m, g, push := n.Mempool.budget.admits(modest), n.Mempool.budget.admits(greedy), n.Mempool.budget.admits(account{id: 1}); m != (turns >= 1) || g != (turns >= 2) || push {
 			t.Errorf("after %d turns: modest %v, greedy %v, a push %v", turns, m, g, push)
 		}
 	}
 	digest, data, names := someBatch()
-	if hold, err := n.driver.intake.enqueue(greedy, digest, data, names, false); err != nil || !hold.Shelved {
+	if hold, err := n.Mempool.intake.enqueue(greedy, digest, data, names, false); err != nil || !hold.Shelved {
 		t.Errorf("%+v, %v", hold, err)
 	}
-	n.budget.refund(100 * smallBudget)
-	n.treasurer.watchOverdrafts(t.Context())
+	n.Mempool.budget.refund(100 * smallBudget)
+	n.Mempool.treasurer.watchOverdrafts(t.Context())
 	if len(n.driver.inputs) != 1 || <-n.driver.inputs != ledger.In(ledger.Unshelve{Author: 2}) {
 		t.Error("the batch stays shelved")
 	}
@@ -216,9 +219,9 @@ func TestLoansInAStall(t *testing.T) {
 func TestBudgetFollowsTheDisk(t *testing.T) {
 	n := unstarted(t)
 	for room, want := range map[int64]int64{80 << 30: 10 << 30, 8 << 20: 1 << 20, -5: 1} {
-		n.treasurer.conf.hooks.freeSpace = func(string) (uint64, error) { return uint64(int64(n.treasurer.reserve) + room), nil }
-		if err := n.treasurer.refill(); err != nil || n.Budget().Size != want {
-			t.Errorf("with %d bytes of room: %+v, %v", room, n.Budget(), err)
+		n.Mempool.treasurer.conf.FreeSpace = func() (uint64, error) { return uint64(int64(n.Mempool.treasurer.reserve) + room), nil }
+		if err := n.Mempool.treasurer.refill(); err != nil || n.Mempool.Budget().Size != want {
+			t.Errorf("with %d bytes of room: %+v, %v", room, n.Mempool.Budget(), err)
 		}
 	}
 }
@@ -235,7 +238,7 @@ func TestPruningGivesTheBudgetBack(t *testing.T) {
 				count += c.fill(0, 1)
 				time.Sleep(prunePause)
 			}
-			if refunded := c.nodes[0].Budget().Refunded; count != want || refunded > 0 != (retain > 0) {
+			if refunded := c.nodes[0].Mempool.Budget().Refunded; count != want || refunded > 0 != (retain > 0) {
 				t.Errorf("retain %d: %d values were taken, want %d, and %d bytes came back", retain, count, want, refunded)
 			}
 		})
@@ -244,14 +247,14 @@ func TestPruningGivesTheBudgetBack(t *testing.T) {
 
 // Whatever a peer says, it is a grant that sums cannot overflow. Peers of earlier releases say nothing.
 func FuzzGrant(f *testing.F) {
-	if g := decodeGrant(nil, 7); g != noLimit {
+	if g, _ := askGrant(f.Context(), testnet.Always(nil, nil), 1, 7); g != noLimit {
 		f.Errorf("no answer grants %+v", g)
 	}
-	f.Add(serveGrant(&budget{size: smallBudget}, bft.ID(1)))
+	f.Add(codec.Marshal(grantAnswer{Size: smallBudget, Left: smallBudget}))
 	f.Add(codec.Marshal(grantAnswer{1<<64 - 1, 1<<64 - 1}))
 	f.Add(codec.Marshal(grantAnswer{}))
 	f.Fuzz(func(t *testing.T, answer []byte) {
-		if g := decodeGrant(answer, 7); g.size < 1 || g.size > unlimited || g.until < 7 || g.until > unlimited+7 {
+		if g, _ := askGrant(t.Context(), testnet.Always(answer, nil), 1, 7); g.size < 1 || g.size > unlimited || g.until < 7 || g.until > unlimited+7 {
 			t.Errorf("%+v", g)
 		}
 	})

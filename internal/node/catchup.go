@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -14,13 +13,11 @@ import (
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/internal/wire"
 	"abad/ledger"
-	"abad/net"
 	"abad/store"
 )
 
@@ -36,16 +33,40 @@ const (
 	longestPause = 8 * time.Second
 )
 
+// Batches is the way to batches, see [Pool].
+type Batches interface {
+	Pull(ctx context.Context, peer bft.ID, d bft.Hash, progress func()) ([]byte, error)
+	waitForArrival(context.Context, bft.Hash) ([]byte, error)
+	Turn() time.Duration
+	BlockWaits(height uint64) bool
+}
+
+// catchUpConfig is what a [catchUp] needs.
+type catchUpConfig struct {
+	Peers   peers
+	Head    *head
+	Store   *store.Store
+	Reader  *logstore.Reader
+	Signer  *certifier
+	Batches Batches
+	Rules   ledger.Config
+	Keys    logstore.Keys
+	Log     *slog.Logger
+
+	// Tell queues an input for the ledger.
+	Tell func(context.Context, ledger.In) error
+	// FirstRemembered returns the first block from which a start restores the ledger.
+	FirstRemembered func() uint64
+}
+
 // catchUp fetches certified blocks if peers have already deleted the votes that this node would
 // need, and gives them to the driver. Package logsync chooses the peers and checks what they say.
 type catchUp struct {
-	peers   peers
-	epochs  int // see [Config]
-	store   *store.Store
-	head    *head
-	fetcher *fetcher
-	tell    func(context.Context, ledger.In) error
-	log     *slog.Logger
+	conf  catchUpConfig
+	peers peers
+	store *store.Store
+	head  *head
+	log   *slog.Logger
 
 	positions *positions
 	seen      uint64        // by the driver, see [positions.changedSince]
@@ -54,29 +75,37 @@ type catchUp struct {
 	windows   *pullWindows
 	progress  logsync.Progress
 	skips     logstore.SkipCheck
-	witnesses bft.IDSet // peers whose blocks have values that are gone
+	lacking   bft.IDSet // peers whose blocks have values that are gone
 	told      sync.Once // that they are
 }
 
-func (n *Node) newCatchUp(d *driver) *catchUp {
-	nodes, known := n.quorum.All(), newPositions(n.peers)
-	source := linkSource{n.peers, known, d.certifier, n.config.Log}
-	return &catchUp{
-		peers: n.peers, epochs: n.config.Epochs, store: n.store, head: n.head, fetcher: d.fetcher, tell: d.tell, log: n.config.Log,
-		missed: make(chan struct{}, 1), positions: known, windows: newPullWindows(nodes, &known.changed), skips: logstore.SkipCheck{Store: n.store},
-		copier: logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: source, Peers: nodes, Turn: d.fetcher.turn}),
+// newCatchUp serves [AskBlocks], [AskBlock] and [AskNames].
+func newCatchUp(conf catchUpConfig) *catchUp {
+	nodes, known := conf.Peers.quorum.All(), conf.Peers.positions
+	c := &catchUp{
+		conf: conf, peers: conf.Peers, store: conf.Store, head: conf.Head, log: conf.Log,
+		missed: make(chan struct{}, 1), positions: known, windows: newPullWindows(nodes, &known.Changed), skips: logstore.SkipCheck{Store: conf.Store},
+		copier: logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: conf.Source(), Peers: nodes, Turn: conf.Batches.Turn}),
 	}
+	AskBlocks.Serve(c.peers, c.serveBlocks)
+	AskBlock.Serve(c.peers, c.serveBlock)
+	AskNames.Serve(c.peers, c.serveNames)
+	return c
 }
 
-// certified is the last block that is proved here.
-func (c *catchUp) certified() uint64 { return c.head.certified.Load() }
+// Left estimates how long it takes from one height to another.
+func (c *catchUp) Left(from, to uint64) time.Duration { return c.progress.Left(from, to) }
 
-func (c *catchUp) run(ctx context.Context) {
+// certified is the last block that is proved here.
+func (c *catchUp) certified() uint64 { return c.head.Certified() }
+
+// Run catches up whenever the node falls behind, until ctx ends.
+func (c *catchUp) Run(ctx context.Context) {
 	var watching sync.WaitGroup
 	defer watching.Wait()
 	watching.Go(func() { c.watchPeers(ctx) })
 	for turns := 0; ctx.Err() == nil; { // for which the log has stood still
-		changed := c.positions.changed.Next()
+		changed := c.positions.Changed.Next()
 		height, certified := c.store.Height(), c.certified()
 		if len(c.positions.proving(certified+1)) == 0 {
 			select {
@@ -92,7 +121,7 @@ func (c *catchUp) run(ctx context.Context) {
 			if c.missesVotes() {
 				c.fetch(ctx)
 			}
-		case <-time.After(c.fetcher.turn()): // the votes or shares may be on their way
+		case <-time.After(c.conf.Batches.Turn()): // the votes or shares may be on their way
 			if turns++; !c.standsAt(height, certified) {
 				turns = 0
 			}
@@ -114,12 +143,12 @@ func (c *catchUp) ticked() {
 // fetcher looks for its batches, and a second request would make a slow link slower.
 func (c *catchUp) missesVotes() bool {
 	next := c.store.Height() + 1
-	return c.positions.credible().Certified >= next && !c.fetcher.blockWaits(next) || c.farBehind()
+	return c.positions.credible().Certified >= next && !c.conf.Batches.BlockWaits(next) || c.farBehind()
 }
 
 // standsAt reports whether the log is still here, and does not just wait for batches.
 func (c *catchUp) standsAt(height, certified uint64) bool {
-	return c.store.Height() == height && c.certified() == certified && !c.fetcher.blockWaits(height+1)
+	return c.store.Height() == height && c.certified() == certified && !c.conf.Batches.BlockWaits(height+1)
 }
 
 // watchPeers notices what makes other peers worth asking, apart from their frames.
@@ -127,8 +156,8 @@ func (c *catchUp) watchPeers(ctx context.Context) {
 	look := time.NewTicker(guessAfter)
 	defer look.Stop()
 	for height, certified, still := c.store.Height(), c.certified(), 0; ; {
-		links := c.peers.transport.LinksChanged()
-		c.positions.changed.Signal()
+		links := c.peers.LinksChanged()
+		c.positions.Changed.Signal()
 		select {
 		case <-ctx.Done():
 			return
@@ -145,7 +174,7 @@ func (c *catchUp) watchPeers(ctx context.Context) {
 // farBehind reports whether a correct node has certified blocks whose votes are gone. The claim of
 // a single peer does not count here. That peer is asked if blocks stop coming.
 func (c *catchUp) farBehind() bool {
-	return c.positions.credible().Certified > c.store.Height()+uint64(c.epochs)
+	return c.positions.FarAheadOf(c.store.Height(), c.conf.Rules.Epochs)
 }
 
 const (
@@ -216,7 +245,7 @@ func (c *catchUp) blame(from bft.ID, err error) {
 	if !errors.Is(err, errGone) && !errors.Is(err, ledger.ErrUnsure) {
 		return
 	}
-	if c.witnesses.Add(from); c.witnesses.Len() >= c.peers.quorum.Amplify() {
+	if c.lacking.Add(from); c.lacking.Len() >= c.peers.quorum.Amplify() {
 		c.told.Do(func() {
 			c.log.Warn("peers have pruned old values that this node needs: stop it, move its data away, and restore a backup of another node", "block", c.certified()+1)
 		})
@@ -233,7 +262,7 @@ func (c *catchUp) askRanges(ctx context.Context, from uint64, next chan<- *logsy
 			r.Values = from
 		}
 		blocks := min(max(c.positions.credible().Certified, from)-from, logsync.NodeBlocks)
-		r.Work = 2 * requestCost(wire.AskBlocks) * time.Duration(blocks) / logsync.OfferBlocks
+		r.Work = 2 * AskBlocks.Cost * time.Duration(blocks) / logsync.OfferBlocks
 		s := c.askRange(ctx, r)
 		if s == nil {
 			return
@@ -264,7 +293,7 @@ func (c *catchUp) askRange(ctx context.Context, r logsync.Request) *logsync.Rang
 	candidates := func() [][]bft.ID { // a peer that is not up to date is behind too, or has just stopped
 		return [][]bft.ID{c.positions.proving(max(r.From, c.positions.credible().Certified)), c.positions.proving(r.From)}
 	}
-	s := c.copier.Await(ctx, candidates, c.positions.changed.Next, r)
+	s := c.copier.Await(ctx, candidates, c.positions.Changed.Next, r)
 	if s != nil {
 		s.Close() // it has no stream
 	}
@@ -294,7 +323,7 @@ func (c *catchUp) adopt(ctx context.Context, s *logsync.Range, applied uint64) (
 			return applied, err
 		}
 		for _, b := range blocks[:n] {
-			if err := c.tell(ctx, ledger.Adopt{Block: b.Block.Block, Certificate: b.Certificate, Batches: b.stored}); err != nil {
+			if err := c.conf.Tell(ctx, ledger.Adopt{Block: b.Block.Block, Certificate: b.Certificate, Batches: b.stored}); err != nil {
 				return applied, err
 			}
 			applied = b.Height()
@@ -352,7 +381,7 @@ func (c *catchUp) fetchBatches(ctx context.Context, s *logsync.Range, blocks []f
 func (c *catchUp) storeBatch(ctx context.Context, height uint64, from bft.ID, d bft.Hash, data []byte) (ledger.Hold, error) {
 	var err error
 	if data == nil {
-		if data, err = c.waitForArrival(ctx, d); errors.Is(err, store.ErrNotFound) {
+		if data, err = c.conf.Batches.waitForArrival(ctx, d); errors.Is(err, store.ErrNotFound) {
 			data, err = c.pull(ctx, height, d)
 		}
 		if err != nil {
@@ -366,25 +395,6 @@ func (c *catchUp) storeBatch(ctx context.Context, height uint64, from bft.ID, d 
 	return ledger.Hold{Digest: d, Author: from, Values: names}, err
 }
 
-// waitForArrival reads a batch from the store. If the batch is arriving by push or by another
-// request, it waits for that.
-func (c *catchUp) waitForArrival(ctx context.Context, d bft.Hash) ([]byte, error) {
-	in := c.fetcher.intake
-	for began := time.Now(); ; {
-		comes := time.Since(began) < c.fetcher.timeout() && in.isArriving(d, c.fetcher.urgentProgressTimeout)
-		if err := in.awaitStored(d); err != nil {
-			return nil, err
-		}
-		data, err := logstore.ReadBatch(c.store, d)
-		if !errors.Is(err, store.ErrNotFound) || !comes {
-			return data, err
-		}
-		if err := pace.Sleep(ctx, c.fetcher.grace()); err != nil {
-			return nil, err
-		}
-	}
-}
-
 // pull gets a batch from the peers that have its block. Each has a window of requests, so the quicker ones get more. What
 // one of them is late with, another is asked for as soon as it has nothing else to send.
 func (c *catchUp) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, error) {
@@ -394,12 +404,12 @@ func (c *catchUp) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, 
 		err  error
 	}
 	hedge := pace.Hedge[pullSlot, answer]{
-		Changed: c.positions.changed.Next,
+		Changed: c.positions.Changed.Next,
 		Pick: func(except []pullSlot, pending int) (pullSlot, bool) {
 			return c.windows.acquire(c.positions.having(height), except, pending > 0)
 		},
 		Turn: func(_ pullSlot, pending int) (turn, longest time.Duration) {
-			turn = c.fetcher.turn() << min(pending, maxHedge)
+			turn = c.conf.Batches.Turn() << min(pending, maxDoublings)
 			return turn, slowTurns * turn
 		},
 		Ask: func(ctx context.Context, slot pullSlot, progress func()) answer {
@@ -412,7 +422,7 @@ func (c *catchUp) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, 
 		if a.err == nil {
 			return a.data, nil
 		}
-		if no, ok := errors.AsType[*net.AnswerError](a.err); ok && codeOrReleasedText(no) == net.CodeNotFound {
+		if errors.Is(asNotFound(a.err), store.ErrNotFound) {
 			without.Add(a.peer)
 		}
 		if failed.Add(a.peer); slices.ContainsFunc(c.positions.having(height), func(id bft.ID) bool { return !failed.Has(id) }) {
@@ -426,27 +436,27 @@ func (c *catchUp) pull(ctx context.Context, height uint64, d bft.Hash) ([]byte, 
 	return nil, context.Cause(ctx)
 }
 
-// slowTurns is for how many turns a catch-up leaves a batch to a peer that keeps sending it.
-const slowTurns = 32
-
-// codeOrReleasedText returns the code of a refusal. Peers of release 34f4a9ca and earlier send none, so their text
-// stands in for it. Nothing else reads a peer's texts.
-func codeOrReleasedText(no *net.AnswerError) net.Code {
-	if no.Code == net.CodeNone && strings.Contains(no.Text, "not in the store") {
-		return net.CodeNotFound
-	}
-	return no.Code
-}
+const (
+	// slowTurns is for how many turns a catch-up leaves a batch to a peer that keeps sending it.
+	slowTurns = 32
+	// maxDoublings is how often a turn doubles with the peers that have not answered.
+	maxDoublings = 4
+)
 
 // pullFrom requests a batch from one peer, and releases the slot.
 func (c *catchUp) pullFrom(ctx context.Context, slot pullSlot, d bft.Hash, progress func()) ([]byte, error) {
 	began := time.Now()
-	data, err := c.fetcher.puller.pull(ctx, slot.peer, d, progress)
-	c.windows.release(slot, began, 2*c.peers.transport.RTT(slot.peer), err)
+	data, err := c.conf.Batches.Pull(ctx, slot.peer, d, progress)
+	c.windows.release(slot, began, 2*c.peers.RTT(slot.peer), err)
 	if err == nil {
 		err = logsync.CheckDigest(data, d)
 	}
 	return data, err
+}
+
+// Source returns the peers as a source of blocks.
+func (c catchUpConfig) Source() logsync.Source {
+	return linkSource{c.Peers, c.Peers.positions, c.Signer, c.Log}
 }
 
 // linkSource is the [logsync.Source] of a node.
@@ -459,8 +469,8 @@ type linkSource struct {
 
 func (s linkSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (logsync.Offer, error) {
 	claimed, far := s.positions.of(peer).Certified >= r.From, s.positions.credible().Certified >= r.From+logsync.OfferBlocks
-	body := codec.Marshal(wire.BlockRequest{From: r.From, Whole: r.Values != logsync.NoValues})
-	answer, err := s.peers.transport.Request(ctx, peer, wire.AskBlocks, body, logsync.MaxOfferBytes, r.Progress)
+	body := wire.BlockRequest{From: r.From, Whole: r.Values != logsync.NoValues}
+	answer, err := AskBlocks.Fetch(ctx, s.peers, peer, body, AskBlocks.Limit, r.Progress)
 	if err != nil {
 		return logsync.Offer{}, err
 	}
@@ -477,7 +487,7 @@ func (s linkSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (
 
 // Signed asks f+1 members to sign a block.
 func (s linkSource) Signed(ctx context.Context, height uint64, hash bft.Hash) error {
-	_, err := s.certifier.gather(ctx, s.peers, height, hash)
+	_, err := s.certifier.gather(ctx, height, hash)
 	return err
 }
 

@@ -61,11 +61,8 @@ func BenchmarkPullWindow(b *testing.B) {
 				c := newCluster(b, 3)
 				c.emulate(link.network)
 				c.meddle = func(n *Node) {
-					ws := n.driver.catchUp.windows
-					for i := range ws.list {
-						if fixed > 0 {
-							ws.list[i].size, ws.least, ws.most = fixed, fixed, fixed
-						}
+					if fixed > 0 {
+						n.catchUp.FixWindows(fixed)
 					}
 				}
 				f := c.forge(link.blocks, link.size)
@@ -139,7 +136,7 @@ func BenchmarkRestart(b *testing.B) {
 		c.kill(2)
 		b.StartTimer()
 		c.start(2)
-		if _, err := c.nodes[2].Submit(context.Background(), batch.Value{ID: c.nodes[2].NewID(), Payload: value(i).Payload}); err != nil {
+		if _, err := c.nodes[2].Mempool.Submit(context.Background(), batch.Value{ID: c.nodes[2].Mempool.NewID(), Payload: value(i).Payload}); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/netem"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -54,7 +55,7 @@ func TestCatchUpFromNothing(t *testing.T) {
 				t.Fatalf("certificate %d is not kept: %v", h, err)
 			}
 		}
-		if _, err := n.Submit(within(t), value(1_000_000)); err != nil {
+		if _, err := n.Mempool.Submit(within(t), value(1_000_000)); err != nil {
 			t.Fatal(err)
 		}
 		if s, err := n.Status(within(t)); err != nil || s.Behind != 0 || s.Left != 0 {
@@ -120,7 +121,7 @@ func TestCatchUpEnds(t *testing.T) {
 	}
 	for range 3 {
 		long := within(t)
-		if c.nodes[0].driver.catchUp.fetch(long); long.Err() != nil {
+		if c.nodes[0].catchUp.fetch(long); long.Err() != nil {
 			t.Error("it goes on while there are new blocks")
 		}
 	}
@@ -140,7 +141,7 @@ func TestServedBlocksAreProved(t *testing.T) {
 	last := uint64(len(f.blocks))
 	proved := uint64(logsync.NodeBlocks + proofEvery - logsync.NodeBlocks%proofEvery)
 	for _, c := range []struct{ from, certified, end uint64 }{{1, last, proved}, {3, last, proved}, {last, last, last}, {4, proofEvery, proofEvery}} {
-		answer, _, err := serveBlocks(logsync.Log{Store: s, Certified: c.certified}, 0, codec.Marshal(wire.BlockRequest{From: c.from}))
+		answer, _, err := offer(logsync.Log{Store: s, Certified: c.certified}, 0, wire.BlockRequest{From: c.from})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -166,7 +167,7 @@ func TestServeBlocks(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, whole := range []bool{true, false} {
-			answer, _, err := serveBlocks(logsync.Log{Store: s, Certified: 5}, 1, codec.Marshal(wire.BlockRequest{From: 1, Whole: whole}))
+			answer, _, err := offer(logsync.Log{Store: s, Certified: 5}, 1, wire.BlockRequest{From: 1, Whole: whole})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -190,8 +191,8 @@ func TestServeBlocks(t *testing.T) {
 
 // If one node claims to be far ahead, nobody believes it. If two of four do, it must be true.
 func TestFarBehind(t *testing.T) {
-	f := unstarted(t).driver.catchUp
-	epochs := uint64(f.epochs)
+	f := unstarted(t).catchUp
+	epochs := uint64(f.conf.Rules.Epochs)
 	for name, c := range map[string]struct {
 		certified []uint64 // what the peers claim
 		want      bool
@@ -234,13 +235,13 @@ func TestAnotherPast(t *testing.T) {
 		block := logsync.Block{Block: f.blocks[9], Certificate: f.certs[9]}
 		for _, i := range []int{1, 3} {
 			n := c.nodes[i]
-			confirm := func() error { return n.driver.catchUp.copier.Confirm(within(t), 0, block) }
+			confirm := func() error { return n.catchUp.copier.Confirm(within(t), 0, block) }
 			if f == past {
 				onDemand(t, func() (bool, error) { return true, confirm() })
 			} else if confirm() == nil {
 				t.Errorf("node %d believes in %s", i, name)
 			}
-			alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{linkSource{peers: n.peers, positions: n.driver.catchUp.positions}}, Peers: 4})
+			alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{catchUpConfig{Peers: n.peers}.Source()}, Peers: 4})
 			if err := alone.Confirm(within(t), 0, block); (err == nil) != (f == past) {
 				t.Errorf("nobody signs, and for node %d %s ends with %v", i, name, err)
 			}
@@ -269,13 +270,13 @@ func TestAnotherPastGetsNoShare(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer n.store.Close()
-		if _, err := n.serveShares(t.Context(), codec.Marshal(uint64(10))); !errors.Is(err, want) {
+		if _, err := n.answer(t.Context(), 0, wire.AskShares, codec.Marshal(uint64(10))); !errors.Is(err, want) {
 			t.Errorf("node %d: %v, want %v", i, err, want)
 		}
-		if err := n.Attest("app/block/10", []byte("what its host has read there")); err != nil {
+		if err := n.Attester.Attest("app/block/10", []byte("what its host has read there")); err != nil {
 			t.Fatal(err)
 		}
-		answer, err := n.attester.serve(attest.EncodeRequest([]string{"app/block/10"}))
+		answer, err := n.answer(t.Context(), 0, wire.AskAttested, attest.EncodeRequest([]string{"app/block/10"}))
 		said, wrong := attest.DecodeAnswer(answer, 1)
 		if err := errors.Join(err, wrong); err != nil || said[0].Empty() != (want != nil) {
 			t.Errorf("node %d says %q: %v", i, said, err)
@@ -284,7 +285,7 @@ func TestAnotherPastGetsNoShare(t *testing.T) {
 }
 
 // unsigned is a source whose members sign nothing.
-type unsigned struct{ linkSource }
+type unsigned struct{ logsync.Source }
 
 func (unsigned) Signed(context.Context, uint64, bft.Hash) error { return logstore.ErrUncertified }
 
@@ -300,7 +301,7 @@ func TestLargePullsAreFew(t *testing.T) {
 			var mu sync.Mutex
 			flying, most := 0, 0
 			p := newPuller(3, nil)
-			p.request = func(_ context.Context, _ bft.ID, kind byte, _ []byte, limit int, _ func()) ([]byte, error) {
+			p.via = testnet.Requester(func(_ context.Context, _ bft.ID, kind byte, _ []byte, limit int, _ func()) ([]byte, error) {
 				if kind != wire.AskBatch || limit > batch.MaxSize {
 					t.Errorf("request %d of up to %d bytes", kind, limit)
 				}
@@ -316,7 +317,7 @@ func TestLargePullsAreFew(t *testing.T) {
 				flying--
 				mu.Unlock()
 				return make([]byte, c.size), nil
-			}
+			})
 			var asking sync.WaitGroup
 			for i := range 2 * pulls { // from two peers
 				asking.Go(func() {
@@ -340,7 +341,7 @@ func TestCatchUpChecksBatches(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer n.store.Close()
-	f := n.driver.catchUp
+	f := n.catchUp
 	f.positions.answers = func(bft.ID) bool { return true }
 	for id := range bft.ID(3) {
 		f.positions.set(id, net.Position{Committed: 1, Certified: 1})
@@ -348,12 +349,12 @@ func TestCatchUpChecksBatches(t *testing.T) {
 	good, bad := []byte("the batch"), []byte("another")
 	d := batch.Digest(good)
 	for honest := range bft.ID(4) { // 3: nobody
-		f.fetcher.puller.request = func(_ context.Context, to bft.ID, _ byte, _ []byte, _ int, _ func()) ([]byte, error) {
+		f.conf.Batches.(*Pool).fetcher.puller.via = testnet.Requester(func(_ context.Context, to bft.ID, _ byte, _ []byte, _ int, _ func()) ([]byte, error) {
 			if to == honest {
 				return good, nil
 			}
 			return bad, nil
-		}
+		})
 		data, err := f.pull(t.Context(), 1, d)
 		if honest < 3 && (err != nil || string(data) != string(good)) || honest == 3 && err == nil {
 			t.Errorf("node %d is honest: %q, %v", honest, data, err)
@@ -364,7 +365,7 @@ func TestCatchUpChecksBatches(t *testing.T) {
 // A batch that is arriving is not requested as well, as long as it makes progress.
 func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 	n := unstarted(t)
-	f := n.driver.catchUp
+	f := n.catchUp
 	f.positions.answers = func(bft.ID) bool { return true }
 	for id := range bft.ID(4) {
 		f.positions.set(id, net.Position{Committed: 1, Certified: 1})
@@ -376,16 +377,16 @@ func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 	data := builder.Bytes()
 	d := batch.Digest(data)
 	pulled := false
-	f.fetcher.puller.request = func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) {
+	f.conf.Batches.(*Pool).fetcher.puller.via = testnet.Requester(func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) {
 		pulled = true
 		return data, nil
-	}
+	})
 	synctest.Test(t, func(t *testing.T) {
 		in, out := io.Pipe()
 		read := make(chan error)
-		go func() { read <- n.driver.intake.push(t.Context(), 2, d[:], int64(len(data)), in) }()
+		go func() { read <- n.Mempool.intake.push(t.Context(), 2, d[:], int64(len(data)), in) }()
 		out.Write(data[:1])
-		time.AfterFunc(f.fetcher.turn()/2, func() { out.Write(data[1:]) })
+		time.AfterFunc(n.Mempool.Turn()/2, func() { out.Write(data[1:]) })
 		hold, err := f.storeBatch(t.Context(), 1, 0, d, nil)
 		if err != nil || hold.Digest != d || len(hold.Values) != 1 {
 			t.Errorf("%+v, %v", hold, err)
@@ -403,12 +404,12 @@ func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
 // block.
 func TestCatchUpLeavesBatchesToTheFetcher(t *testing.T) {
 	n := unstarted(t)
-	f := n.driver.catchUp
-	f.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1})
+	f := n.catchUp
+	n.Mempool.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1})
 	if !f.standsAt(0, 0) {
 		t.Error("no block needs what a header lists")
 	}
-	f.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1, Decided: true})
+	n.Mempool.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1, Decided: true})
 	if f.standsAt(0, 0) {
 		t.Error("block 1 is decided here")
 	}

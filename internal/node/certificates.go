@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/internal/retry"
@@ -59,7 +58,7 @@ func (w *certificateWriter) run(ctx context.Context) error {
 		case <-w.wake:
 			err = w.write()
 		case <-look.C:
-			if certified := w.head.certified.Load(); certified > 0 {
+			if certified := w.head.Certified(); certified > 0 {
 				_, err = w.pruner.Prune(certified)
 			}
 		}
@@ -93,10 +92,10 @@ func (w *certificateWriter) write() error {
 	if err := w.store.Trim(certified); err != nil {
 		return fmt.Errorf("journal: %w", err)
 	}
-	w.head.certified.Store(certified)
+	w.head.SetCertified(certified)
 	w.transport.Release(certified)
 	w.transport.SetPosition(w.head.position())
-	w.head.changed.Signal()
+	w.head.Changed.Signal()
 	if err := w.reader.StoreEarly(); err != nil {
 		return err
 	}
@@ -107,58 +106,50 @@ func (w *certificateWriter) write() error {
 }
 
 // gatherCertificate makes a certificate for a block of the store.
-func (n *Node) gatherCertificate(ctx context.Context, height uint64) (c ledger.Certificate, err error) {
-	block, err := logstore.ReadBlock(n.store, height)
+func (c *certifier) gatherCertificate(ctx context.Context, height uint64) (cert ledger.Certificate, err error) {
+	block, err := logstore.ReadBlock(c.store, height)
 	if err != nil {
-		return c, err
+		return cert, err
 	}
-	if n.onRetiredKeyAlone(height) {
-		return n.driver.certifier.gather(ctx, n.peers, height, block.Hash())
+	if c.onRetiredKeyAlone(height) {
+		return c.gather(ctx, height, block.Hash())
 	}
-	own, err := n.signBlock(block.Header)
+	own, err := c.signBlock(block.Header)
 	if err != nil {
-		return c, err
+		return cert, err
 	}
-	return n.driver.certifier.gather(ctx, n.peers, height, block.Hash(), own)
+	return c.gather(ctx, height, block.Hash(), own)
 }
 
 // serveShares signs a block for a peer. If the block is not here yet, it waits a little.
-func (n *Node) serveShares(ctx context.Context, body []byte) ([]byte, error) {
-	var height uint64
-	if err := codec.Unmarshal(body, &height); err != nil {
-		return nil, fmt.Errorf("request for shares: %w", err)
-	}
+func (c *certifier) serveShares(ctx context.Context, _ bft.ID, height uint64) (ledger.Cert, error) {
 	ctx, cancel := context.WithTimeout(ctx, retry.Hold)
 	defer cancel()
-	if err := n.head.waitFor(ctx, func() bool { return n.store.Height() >= height }); err != nil {
-		return nil, err
+	if err := c.head.waitFor(ctx, func() bool { return c.store.Height() >= height }); err != nil {
+		return ledger.Cert{}, err
 	}
-	block, err := logstore.ReadBlock(n.store, height)
+	block, err := logstore.ReadBlock(c.store, height)
 	if err != nil {
-		return nil, err
+		return ledger.Cert{}, err
 	}
-	share, err := n.signBlock(block.Header)
-	if err != nil {
-		return nil, err
-	}
-	return codec.Marshal(share), nil
+	return c.signBlock(block.Header)
 }
 
 // signBlock signs a block of the store. The last one of an era has to wait for its certificate: the replica
 // knows when to sign it.
-func (n *Node) signBlock(h ledger.BlockHeader) (c ledger.Cert, err error) {
-	if h.Last && h.Epoch > n.head.certified.Load() || n.onRetiredKeyAlone(h.Epoch) {
-		return c, logstore.ErrUncertified
+func (c *certifier) signBlock(h ledger.BlockHeader) (cert ledger.Cert, err error) {
+	if h.Last && h.Epoch > c.head.Certified() || c.onRetiredKeyAlone(h.Epoch) {
+		return cert, logstore.ErrUncertified
 	}
-	return n.driver.certifier.shares(h.Epoch, h.Hash()), nil
+	return c.shares(h.Epoch, h.Hash()), nil
 }
 
 // onRetiredKeyAlone reports whether a block of the store is of an earlier key, and does not lead to a known end of an
 // era yet. This node may have taken it from former members while it was away, so it must not vouch for it.
-func (n *Node) onRetiredKeyAlone(block uint64) bool {
-	if block == 0 || n.keys.Of(block) == n.keys.Present {
+func (c *certifier) onRetiredKeyAlone(block uint64) bool {
+	if block == 0 || c.keys.Of(block) == c.keys.Present {
 		return false
 	}
-	height := n.store.Height()
-	return !slices.ContainsFunc(n.keys.Ended[n.keys.Ended.Of(block)-1:], func(end bft.Tip) bool { return end.Height <= height })
+	height := c.store.Height()
+	return !slices.ContainsFunc(c.keys.Ended[c.keys.Ended.Of(block)-1:], func(end bft.Tip) bool { return end.Height <= height })
 }

@@ -3,36 +3,76 @@ package node
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
+
+	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/chain"
-	"abad/internal/codec"
-	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/pace"
-	"abad/internal/wire"
 	"abad/ledger"
+	"abad/store"
 )
+
+// signerConfig is what a [certifier] needs.
+type signerConfig struct {
+	Peers  peers
+	Head   *head
+	Store  *store.Store
+	Reader *logstore.Reader
+	Key    *coin.Key
+	Keys   logstore.Keys
+	Pruner *logstore.Pruner
+	Prunes bool // there is a limit on what is retained
+
+	// Tell queues an input for the ledger.
+	Tell func(context.Context, ledger.In) error
+}
 
 // certifier signs and verifies for the driver. That takes a few milliseconds for each block, and
 // votes need not wait for it.
 type certifier struct {
-	key           *coin.Key
-	keys          logstore.Keys
-	tell          func(context.Context, ledger.In) error
-	tellDecisions func(context.Context, decision.In) error
-	cluster       bft.Hash
-	wake          chan struct{}
+	key          *coin.Key
+	keys         logstore.Keys
+	peers        peers
+	head         *head
+	store        *store.Store
+	tell         func(context.Context, ledger.In) error
+	certificates *certificateWriter
+	wake         chan struct{}
 
 	mu   sync.Mutex
 	jobs []job // at most two for each uncertified block or decision
 }
 
-// job does some work and sends the result to the driver.
+// job does some work and sends the result to the driver. An error means that the node is stopping.
 type job func(context.Context) error
+
+// newSigner serves [AskShares] and [AskBeacon].
+func newSigner(conf signerConfig) *certifier {
+	c := &certifier{key: conf.Key, keys: conf.Keys, peers: conf.Peers, head: conf.Head, store: conf.Store, tell: conf.Tell, wake: make(chan struct{}, 1)}
+	c.certificates = &certificateWriter{
+		store: conf.Store, transport: conf.Peers.Transport, head: conf.Head, reader: conf.Reader, pruner: conf.Pruner, prunes: conf.Prunes, wake: make(chan struct{}, 1),
+	}
+	AskShares.Serve(c.peers, c.serveShares)
+	AskBeacon.Serve(c.peers, func(_ context.Context, _ bft.ID, height uint64) (beaconAnswer, error) {
+		return storedBeacon(c.store, c.keys, height)
+	})
+	return c
+}
+
+// Run signs, and stores certificates, until ctx ends or the store fails.
+func (c *certifier) Run(ctx context.Context) error {
+	tasks, ctx := errgroup.WithContext(ctx)
+	tasks.Go(func() error { c.work(ctx); return nil })
+	tasks.Go(func() error { return c.certificates.run(ctx) })
+	return tasks.Wait()
+}
+
+// Store stores certificates as soon as their blocks are durable. Committed must be called when there are more of these.
+func (c *certifier) Store(certs []ledger.Certified) { c.certificates.add(certs) }
+func (c *certifier) Committed()                     { pace.Wake(c.certificates.wake) }
 
 // sign signs a block and its beacon. The ledger sends the shares once the block is durable.
 func (c *certifier) sign(epoch uint64, hash bft.Hash) {
@@ -48,46 +88,30 @@ func (c *certifier) shares(epoch uint64, hash bft.Hash) ledger.Cert {
 // combine makes a certificate from shares, or finds out which shares are bad.
 func (c *certifier) combine(in ledger.Combine) {
 	c.add(func(ctx context.Context) error {
-		cert, bad := c.certificate(in)
-		if cert.IsZero() {
+		sigs, bad := CombineShares(c.key, c.keys.Messages(in.Epoch, in.Hash), in.Block, in.Beacon)
+		if sigs == nil {
 			return c.tell(ctx, ledger.BadShares{Epoch: in.Epoch, Peers: bad})
 		}
-		return c.tell(ctx, ledger.Certified{Epoch: in.Epoch, Certificate: cert})
+		return c.tell(ctx, ledger.Certified{Epoch: in.Epoch, Certificate: ledger.Certificate{Block: sigs[0], Beacon: sigs[1]}})
 	})
 }
 
-// certificate combines the shares of f+1 nodes. If some are bad, it returns their nodes and no
-// certificate.
-func (c *certifier) certificate(in ledger.Combine) (ledger.Certificate, []bft.ID) {
-	sigs, bad := c.combineShares(c.keys.Messages(in.Epoch, in.Hash), in.Block, in.Beacon)
-	if sigs == nil {
-		return ledger.Certificate{}, bad
-	}
-	return ledger.Certificate{Block: sigs[0], Beacon: sigs[1]}, nil
-}
-
 // gather asks all peers for their shares and combines the first f+1 that are good.
-func (c *certifier) gather(ctx context.Context, p peers, height uint64, hash bft.Hash, own ...ledger.Cert) (cert ledger.Certificate, err error) {
-	in := ledger.Combine{Epoch: height, Hash: hash}
+func (c *certifier) gather(ctx context.Context, height uint64, hash bft.Hash, own ...ledger.Cert) (cert ledger.Certificate, err error) {
+	shares := NewCollector(c.key, c.keys.Messages(height, hash)...)
 	add := func(from bft.ID, share ledger.Cert) (done bool) {
-		in.Block = append(in.Block, coin.Share{From: from, Sig: share.Block})
-		in.Beacon = append(in.Beacon, coin.Share{From: from, Sig: share.Beacon})
-		if len(in.Block) < c.key.Threshold() {
-			return false
+		if sigs, _ := shares.Add(from, share.Block, share.Beacon); sigs != nil {
+			cert = ledger.Certificate{Block: sigs[0], Beacon: sigs[1]}
 		}
-		var bad []bft.ID
-		cert, bad = c.certificate(in)
-		of := func(s coin.Share) bool { return slices.Contains(bad, s.From) }
-		in.Block, in.Beacon = slices.DeleteFunc(in.Block, of), slices.DeleteFunc(in.Beacon, of)
 		return !cert.IsZero()
 	}
 	for _, share := range own {
-		if add(p.self, share) {
+		if add(c.peers.self, share) {
 			return cert, nil
 		}
 	}
-	err = p.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		share, err := p.askShare(ctx, id, height)
+	err = c.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		share, err := AskShares.Ask(ctx, c.peers, id, height)
 		return func() bool { return add(id, share) }, err
 	})
 	if cert.IsZero() {
@@ -96,49 +120,12 @@ func (c *certifier) gather(ctx context.Context, p peers, height uint64, hash bft
 	return cert, nil
 }
 
-func (p peers) askShare(ctx context.Context, peer bft.ID, height uint64) (c ledger.Cert, err error) {
-	answer, err := p.transport.Request(ctx, peer, wire.AskShares, codec.Marshal(height), 4*ledger.ShareSize, nil)
-	if err == nil {
-		err = codec.Unmarshal(answer, &c)
-	}
-	return c, err
-}
-
-// combineShares combines shares on each message. The nodes are the same for all messages.
-func (c *certifier) combineShares(msgs [][]byte, shares ...[]coin.Share) (sigs [][]byte, bad []bft.ID) {
-	if sigs, err := c.key.CombineAll(msgs, shares); err == nil {
-		return sigs, nil
-	}
-	return nil, chain.BadShares(c.key, msgs, shares...)
-}
-
-func (c *certifier) decidedMessage(name string, value bool) []byte {
-	return coin.DecidedMessage(c.cluster, c.keys.Ended.Era(), name, value)
-}
-
-// signDecision signs the result of a decision.
-func (c *certifier) signDecision(in decision.Decided) {
-	c.add(func(ctx context.Context) error {
-		return c.tellDecisions(ctx, decision.Signed{Name: in.Name, Share: c.key.Sign(c.decidedMessage(in.Name, in.Value))})
-	})
-}
-
-// combineDecision does for a decision what combine does for a block.
-func (c *certifier) combineDecision(in decision.Combine) {
-	c.add(func(ctx context.Context) error {
-		sigs, bad := c.combineShares([][]byte{c.decidedMessage(in.Name, in.Value)}, in.Shares)
-		if sigs == nil {
-			return c.tellDecisions(ctx, decision.BadShares{Name: in.Name, Peers: bad})
-		}
-		return c.tellDecisions(ctx, decision.Certified{Result: decision.Result{Name: in.Name, Value: in.Value, Certificate: sigs[0]}})
-	})
-}
-
 // verify checks the certificate of a block.
 func (c *certifier) verify(epoch uint64, hash bft.Hash, cert ledger.Certificate) error {
 	return c.keys.Of(epoch).VerifyAll(c.keys.Messages(epoch, hash), [][]byte{cert.Block, cert.Beacon})
 }
 
+// add queues a job. Jobs run one at a time, in order.
 func (c *certifier) add(j job) {
 	c.mu.Lock()
 	c.jobs = append(c.jobs, j)
@@ -146,18 +133,22 @@ func (c *certifier) add(j job) {
 	pace.Wake(c.wake)
 }
 
-func (c *certifier) run(ctx context.Context) {
+// TakeJobs empties the queue.
+func (c *certifier) TakeJobs() (jobs []job) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	jobs, c.jobs = c.jobs, nil
+	return jobs
+}
+
+func (c *certifier) work(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-c.wake:
 		}
-		c.mu.Lock()
-		jobs := c.jobs
-		c.jobs = nil
-		c.mu.Unlock()
-		for _, j := range jobs {
+		for _, j := range c.TakeJobs() {
 			if ctx.Err() != nil || j(ctx) != nil {
 				return
 			}

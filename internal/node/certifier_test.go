@@ -20,8 +20,8 @@ import (
 func TestWithheldShares(t *testing.T) {
 	c := newCluster(t, 4)
 	c.meddle = func(n *Node) {
-		if tell := n.driver.certifier.tell; n.driver.self == 0 {
-			n.driver.certifier.tell = func(ctx context.Context, in ledger.In) error {
+		if tell := n.Signer.tell; n.peers.self == 0 {
+			n.Signer.tell = func(ctx context.Context, in ledger.In) error {
 				if _, share := in.(ledger.Signed); share {
 					return nil
 				}
@@ -35,7 +35,7 @@ func TestWithheldShares(t *testing.T) {
 	}
 	for _, n := range c.nodes {
 		if err := n.WaitCertificate(within(t), n.Height()); err != nil {
-			t.Errorf("node %d: %v", n.driver.self, err)
+			t.Errorf("node %d: %v", n.peers.self, err)
 		}
 	}
 }
@@ -59,11 +59,11 @@ func onDemand[T any](t *testing.T, ask func() (T, error)) (answer T) {
 func TestCertificateOfABlocksOwn(t *testing.T) {
 	c := newCluster(t, 7)
 	c.meddle = func(n *Node) {
-		switch n.driver.self {
+		switch n.peers.self {
 		case 1:
-			n.driver.certifier.key = c.confs[2].CoinKey
+			n.Signer.key = c.confs[2].CoinKey
 		case 2:
-			n.driver.certifier.key = c.confs[1].CoinKey
+			n.Signer.key = c.confs[1].CoinKey
 		}
 	}
 	c.startAll()
@@ -77,7 +77,7 @@ func TestCertificateOfABlocksOwn(t *testing.T) {
 	c.kill(6)
 	key := c.confs[0].CoinKey.Group().PublicKey()
 	for h := uint64(1); h <= height; h++ {
-		cert := onDemand(t, func() (ledger.Certificate, error) { return n.gatherCertificate(ctx, h) })
+		cert := onDemand(t, func() (ledger.Certificate, error) { return n.Signer.gatherCertificate(ctx, h) })
 		block, err := n.Block(h)
 		if err != nil {
 			t.Fatal(err)
@@ -98,7 +98,7 @@ func TestCertificateOfABlocksOwn(t *testing.T) {
 	for i := 1; i < 6; i++ {
 		c.kill(i)
 	}
-	if _, err := n.gatherCertificate(ctx, 1); !errors.Is(err, logstore.ErrUncertified) {
+	if _, err := n.Signer.gatherCertificate(ctx, 1); !errors.Is(err, logstore.ErrUncertified) {
 		t.Errorf("a certificate without anybody else: %v", err)
 	}
 }
@@ -106,7 +106,7 @@ func TestCertificateOfABlocksOwn(t *testing.T) {
 // A malformed request for shares is refused. A request for a future block waits until its timeout.
 func TestServeShares(t *testing.T) {
 	n := unstarted(t)
-	if _, err := n.serveShares(t.Context(), []byte("x")); err == nil {
+	if _, err := n.answer(t.Context(), 0, wire.AskShares, []byte("x")); err == nil {
 		t.Error("bytes that ask for nothing")
 	}
 	ctx, cancel := context.WithCancel(t.Context())
@@ -141,7 +141,7 @@ func TestFewCertificatesIfNobodyAsks(t *testing.T) {
 		c.startAll()
 		tenASecond(c, func(Receipt) {})
 		for i, n := range c.nodes {
-			if count, certified := ownCertificates(n), n.head.certified.Load(); count > 3 || certified != n.Height() {
+			if count, certified := ownCertificates(n), n.head.Certified(); count > 3 || certified != n.Height() {
 				t.Errorf("node %d has %d certificates, which prove %d blocks of %d", i, count, certified, n.Height())
 			}
 		}

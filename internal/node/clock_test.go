@@ -22,15 +22,15 @@ func TestClocksJump(t *testing.T) {
 	}
 	c.startAll()
 	for i := range 4 {
-		eventually(t, "the peers have told their heights", func() bool { return !c.nodes[i].cutOff() })
+		eventually(t, "the peers have told their heights", func() bool { return !c.nodes[i].Mempool.cutOff() })
 	}
 	submitted := 0
 	for _, jump := range []int64{0, 5, -3, 24 * 365, -24 * 365 * 60, 0} {
 		hours.Store(jump)
 		each(20, 20, func(i int) {
 			n, v := c.nodes[i%4], value(submitted+i)
-			v.ID = n.NewID()
-			if _, err := n.Submit(within(t), v); err != nil {
+			v.ID = n.Mempool.NewID()
+			if _, err := n.Mempool.Submit(within(t), v); err != nil {
 				t.Errorf("value %d: %v", submitted+i, err)
 			}
 		})
@@ -61,7 +61,7 @@ func TestClocksJump(t *testing.T) {
 	}
 	after := value(submitted)
 	after.ID = batch.NewIDAfter(c.nodes[1].Height(), after.ID)
-	if _, err := c.nodes[1].Submit(within(t), after); err != nil {
+	if _, err := c.nodes[1].Mempool.Submit(within(t), after); err != nil {
 		t.Fatal(err)
 	}
 	c.sameLogs(submitted+1, 0, 1, 2, 3)
@@ -76,11 +76,11 @@ func TestNewIDOfASlowClock(t *testing.T) {
 	}
 	c.confs[0].hooks.now = func() time.Time { return time.Now().Add(-time.Hour) }
 	c.startAll()
-	if _, err := c.nodes[1].Submit(within(t), value(1)); err != nil {
+	if _, err := c.nodes[1].Mempool.Submit(within(t), value(1)); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, "node 0 has the block", func() bool { return c.nodes[0].Height() > 0 })
-	if late := time.Since(time.UnixMilli(int64(c.nodes[0].NewID().Birth()))); late > time.Minute {
+	if late := time.Since(time.UnixMilli(int64(c.nodes[0].Mempool.NewID().Birth()))); late > time.Minute {
 		t.Errorf("the id is %v old", late)
 	}
 }

@@ -1,12 +1,12 @@
 package node
 
 import (
-	"context"
 	"errors"
 	"strings"
 	"testing"
 
 	"abad/bft"
+	"abad/internal/testnet"
 	"abad/internal/wire"
 	"abad/net"
 )
@@ -17,7 +17,7 @@ func TestReleasedTexts(t *testing.T) {
 	c.startAll()
 	ask := func(body []byte) (no *net.AnswerError) {
 		eventually(t, "the peer refuses", func() bool {
-			_, err := c.nodes[0].transport.Request(t.Context(), 1, wire.AskBatch, body, usualSize, nil)
+			_, err := c.nodes[0].peers.Request(t.Context(), 1, wire.AskBatch, body, usualSize, nil)
 			return errors.As(err, &no)
 		})
 		return no
@@ -37,7 +37,7 @@ func TestWhichRefusalsSayThatABatchIsGone(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer n.store.Close()
-	c := n.driver.catchUp
+	c := n.catchUp
 	for id := range bft.ID(3) {
 		c.positions.set(id, net.Position{Committed: 1, Certified: 1})
 		c.positions.answers = func(bft.ID) bool { return true }
@@ -49,7 +49,7 @@ func TestWhichRefusalsSayThatABatchIsGone(t *testing.T) {
 		{Code: net.CodeOther, Text: "batch 00: not in the store"}: false,
 		{Code: 255, Text: "other words"}:                          false,
 	} {
-		c.fetcher.puller.request = func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) { return nil, &no }
+		c.conf.Batches.(*Pool).fetcher.puller.via = testnet.Always(nil, &no)
 		if _, err := c.pull(t.Context(), 1, bft.Hash{}); err == nil || errors.Is(err, errGone) != gone {
 			t.Errorf("%+v: %v", no, err)
 		}

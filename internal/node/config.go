@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"context"
 	"crypto/ed25519"
-	"errors"
 	"fmt"
+	"io"
 	"log/slog"
 	stdnet "net"
 	"time"
@@ -74,9 +74,8 @@ type hooks struct {
 	grace         time.Duration            // of the store, see [store.Options]
 	limits        ledger.Limits            // of what the log remembers; the same at all nodes
 	decisions     int                      // results in memory; 0: [decision.MaxKept]
+	age           time.Duration            // how long the node seems to have run when it is opened
 	awaitLinks    time.Duration            // 0: the constant awaitLinks
-
-	freeSpace func(dir string) (uint64, error) // nil: what the system says
 
 	// answer answers a peer's request in place of the node. honest does it for the node.
 	answer func(ctx context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error)
@@ -90,50 +89,6 @@ func (c *Config) SetClock(now func() time.Time) { c.hooks.now = now }
 
 // SetMemory sets what the log remembers, which must be the same at all nodes. It is for tests.
 func (c *Config) SetMemory(l ledger.Limits) { c.hooks.limits = l }
-
-// Limits of a node.
-type Limits struct {
-	// MaxValue is the largest payload of a value in bytes; 1 MiB.
-	MaxValue int
-	// BatchTarget is the size in bytes at which a batch is packed; 1 MiB.
-	BatchTarget int
-	// Backlog is how many bytes of one author's batches a node holds that are in no block yet; 64
-	// MiB. Clients of the author get [ErrBusy] before that.
-	Backlog int64
-	// MemberBytes is how many bytes each member may add at once, and again each day; a share of
-	// the free space.
-	MemberBytes int64
-}
-
-const defaultBatch = 1 << 20
-
-func (l Limits) withDefaults() Limits {
-	if l.MaxValue == 0 {
-		l.MaxValue = batch.MaxValue
-	}
-	if l.BatchTarget == 0 {
-		l.BatchTarget = defaultBatch
-	}
-	if l.Backlog == 0 {
-		l.Backlog = 64 << 20
-	}
-	return l
-}
-
-// Errors of a node.
-var (
-	// ErrEmpty: a value needs at least one byte.
-	ErrEmpty = errors.New("the value is empty")
-	// ErrTooLarge: the value is larger than [Limits.MaxValue].
-	ErrTooLarge = errors.New("the value is too large")
-	// ErrBusy: the node holds too many waiting values. Try again in a second.
-	ErrBusy = errors.New("too many values are waiting")
-	// ErrExpired: the value is older than what the log remembers, so no block will take it. An
-	// earlier submission of it may be in the log.
-	ErrExpired = errors.New("the value has expired: it can no longer be included in a block")
-	// ErrStopped: the node is stopping or has failed. The value may still get into the log.
-	ErrStopped = errors.New("the node has stopped")
-)
 
 func (c Config) validate() (bft.Quorum, error) {
 	q, err := bft.NewQuorum(len(c.Peers))
@@ -184,4 +139,10 @@ func (c Config) storeOptions(o store.Options) store.Options {
 		return codec.Unmarshal(identity, &first) == nil && first.Cluster == c.Cluster && (first.Self == c.Self || len(c.Former) > 0)
 	}
 	return o
+}
+
+// Restore creates the store of a node from a backup of it. A backup of another node is an
+// [store.ErrIdentity]. Only Self, Cluster, Former and Dir matter.
+func (c Config) Restore(backup io.ReadSeeker) error {
+	return Restore(c.Dir, c.storeOptions(store.Options{}), backup)
 }

@@ -4,13 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"strings"
 	"time"
 
-	"abad/bft"
-	"abad/internal/agree"
 	"abad/internal/codec"
-	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/ledger"
 	"abad/store"
@@ -19,9 +15,7 @@ import (
 // A store of the first release has the same blocks, batches, certificates and decisions as one of today. What
 // its node said of open epochs is worth nothing any more: the protocol was another one. So a converted store is
 // like one from a backup, and its node is silent until the log is reopened. The votes on open decisions stay,
-// because the next era needs them (see [Node.keepStances]).
-
-const convertedText = "the store is from the first release, which used another protocol: once all nodes run this release, abad reopen --cluster shows how to continue the log"
+// because the next era needs them.
 
 const (
 	// convertedMeta marks a converted store. It has the last block that was pruned before: nobody can tell the
@@ -34,6 +28,12 @@ const (
 	// convertPause is how often a conversion says how far it is.
 	convertPause = 5 * time.Second
 )
+
+// Converted reports whether the first release has made a store, and which block was pruned last by then.
+func Converted(s *store.Store) (pruned uint64, converted bool, err error) {
+	converted, err = logstore.ReadMeta(s, convertedMeta, &pruned)
+	return pruned, converted, err
+}
 
 // withConversion returns the options to open any store of a node.
 func withConversion(o store.Options) store.Options {
@@ -73,7 +73,7 @@ func convert(from, to *store.Store, log *slog.Logger) error {
 			return err
 		}
 	}
-	return errors.Join(c.copyDecisions(), c.copyMetas(), markForgotten(to))
+	return errors.Join(ConvertOutcomes(from, to), logstore.SetPruned(to, pruned), to.SetMeta(convertedMeta, codec.Marshal(pruned)), markForgotten(to))
 }
 
 // conversion collects blocks for the new store.
@@ -146,51 +146,5 @@ func (c *conversion) flush() error {
 		err = c.to.PutCertificates(c.certificates)
 	}
 	c.blocks, c.certificates, c.stored, c.size = nil, nil, nil, 0
-	return err
-}
-
-// copyDecisions copies the journals of open decisions.
-func (c *conversion) copyDecisions() error {
-	for _, topic := range c.from.Epochs() {
-		if topic < firstTopic {
-			continue
-		}
-		var records []store.Record
-		err := c.from.Journal(topic, func(data []byte) error {
-			records = append(records, store.Record{Epoch: topic, Data: append([]byte(nil), data...)})
-			return nil
-		})
-		if err == nil {
-			err = c.to.Commit(nil, records)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// copyMetas copies the results of decisions and agreements. The first release made all of them in the first era. Its
-// proposals mean nothing today, so the present book begins after the log.
-func (c *conversion) copyMetas() error {
-	err := c.from.Metas(decidedMeta, func(name string, data []byte) error {
-		var r decision.Result
-		if err := codec.Unmarshal(data, &r); err != nil {
-			return fmt.Errorf("stored result %q: %w", strings.TrimPrefix(name, decidedMeta), err)
-		}
-		r.Era = bft.Ended(nil).Era()
-		return c.to.SetMeta(name, codec.Marshal(r))
-	})
-	if err == nil {
-		err = errors.Join(logstore.SetPruned(c.to, c.pruned), c.to.SetMeta(convertedMeta, codec.Marshal(c.pruned)))
-	}
-	if book, broken := logstore.RawMeta(c.from, agreedMeta); book != nil && err == nil {
-		err = c.to.SetMeta(formerMeta, book)
-	} else {
-		err = errors.Join(err, broken)
-	}
-	if err == nil {
-		err = c.to.SetMeta(agreedMeta, agree.New(agree.Config{After: c.from.Height()}).Encode())
-	}
 	return err
 }

@@ -77,7 +77,7 @@ func (c *cluster) catchUpDespite(f, lie *forged, at, height uint64) {
 	c.start(1)
 	c.start(2)
 	n := c.nodes[2]
-	for ctx := within(t); !n.driver.catchUp.copier.Peers.Suspect(1); runtime.Gosched() {
+	for ctx := within(t); !n.catchUp.copier.Peers.Suspect(1); runtime.Gosched() {
 		if ctx.Err() != nil {
 			t.Fatal("nobody blames the liar")
 		}
@@ -133,9 +133,9 @@ func TestConvertALie(t *testing.T) {
 func TestLostValuesNeedWitnesses(t *testing.T) {
 	n := unstarted(t)
 	said := false
-	n.driver.catchUp.log = slog.New(hears{n.driver.log.Handler(), "peers have pruned old values", func() { said = true }})
+	n.catchUp.log = slog.New(hears{n.driver.log.Handler(), "peers have pruned old values", func() { said = true }})
 	for i, from := range []bft.ID{1, 1, 2} {
-		n.driver.catchUp.blame(from, errGone)
+		n.catchUp.blame(from, errGone)
 		if said != (i == 2) {
 			t.Errorf("after %d answers it was said: %v", i+1, said)
 		}

@@ -35,7 +35,7 @@ func TestCrashAtEveryWrite(t *testing.T) {
 	}
 	c.confs[3].hooks.disk = store.Options{}
 	c.start(3)
-	if _, err := c.nodes[3].Submit(within(t), value(900_000)); err != nil { // while the others are busy
+	if _, err := c.nodes[3].Mempool.Submit(within(t), value(900_000)); err != nil { // while the others are busy
 		c.tell(0, 1, 2, 3)
 		t.Fatal(err)
 	}
@@ -66,7 +66,7 @@ func (c *cluster) liveUntilWrite(i, k int) error {
 	var client sync.WaitGroup
 	client.Go(func() {
 		for v := 0; ctx.Err() == nil; v++ {
-			n.Submit(ctx, value(500_000+1000*k+v)) // it may fail, because the node is about to
+			n.Mempool.Submit(ctx, value(500_000+1000*k+v)) // it may fail, because the node is about to
 		}
 	})
 	c.nodes[i] = n
@@ -89,7 +89,7 @@ func (c *cluster) load(nodes ...int) *load {
 	for w, i := range nodes {
 		l.done.Go(func() {
 			for v := 0; ctx.Err() == nil; v++ {
-				ticket, err := c.nodes[i].Enqueue(time.Now(), value(100_000*w+v))
+				ticket, err := c.nodes[i].Mempool.Enqueue(time.Now(), value(100_000*w+v))
 				if err == nil {
 					_, err = ticket.Wait(within(c.t), 0)
 				}
@@ -164,7 +164,7 @@ func (c *cluster) tell(nodes ...int) {
 	for _, i := range nodes {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		s, err := c.nodes[i].Status(ctx)
-		c.t.Logf("node %d: %+v, %v; stored %d", i, s, err, c.nodes[i].head.certified.Load())
+		c.t.Logf("node %d: %+v, %v; stored %d", i, s, err, c.nodes[i].head.Certified())
 		for _, e := range s.Open {
 			slots := make(chan string, 1)
 			select {

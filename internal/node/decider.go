@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"sync"
@@ -15,11 +14,8 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
-	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/replica"
-	"abad/internal/retry"
-	"abad/internal/wire"
 	"abad/store"
 )
 
@@ -33,23 +29,17 @@ const (
 	// unaskedTrips is for how many round trips a node waits for the shares of a certificate before it asks. Usually
 	// they come unasked.
 	unaskedTrips = 4
-	// resultCost limits how often a peer is asked for results. Many decisions can stay open for ever, and must not use up
-	// what it allows for all requests of this node.
-	resultCost = 15 * time.Millisecond
 )
 
 // decider stores decisions for the driver. Everything but the asking of peers runs on the driver's goroutine.
 type decider struct {
-	peers   peers
-	replica *replica.Replica
-	store   *store.Store
-	keys    logstore.Keys
-	faults  *faults
-	changed *pace.Broadcast // signals new results
-	fail    func(error)     // stops the node
-	log     *slog.Logger
+	protocol protocol
+	peers    peers
+	replica  *replica.Replica
+	store    *store.Store
+	changed  *pace.Broadcast // signals new results
+	fail     func(error)     // stops the node
 
-	cluster  bft.Hash
 	journals map[string]uint64 // the journal of each open decision
 	next     uint64            // the next free journal
 	keep     int               // how many results are in memory
@@ -64,10 +54,11 @@ type decider struct {
 // input gives the decisions an input. An error is the caller's mistake.
 func (d *decider) input(in decision.In) error { return d.replica.Decide(time.Now(), in) }
 
+// handle handles a peer's message, and reports whether it was news.
 func (d *decider) handle(from bft.ID, raw []byte) (news bool) {
 	msg, err := decision.Decode(raw)
 	if err != nil {
-		d.faults.record(bft.Fault{Peer: from, Why: err})
+		d.peers.faults.record(bft.Fault{Peer: from, Why: err})
 		return false
 	}
 	return d.replica.HandleDecision(time.Now(), from, msg)
@@ -84,18 +75,14 @@ func (d *decider) journal(name string) uint64 {
 	return topic
 }
 
-// storedResult returns a result from the store. It has no certificate if only the log has it.
-func (d *decider) storedResult(name string) (decision.Result, bool) {
-	r, known := d.ownResult(name)
-	if d.keys.Rules < outcome.Rules {
-		return r, known
+// storedResult returns a result from the store, for [replica.Config].Archive.
+func (d *decider) storedResult(name string) (decision.Result, bool) { return d.protocol.result(name) }
+
+// Inform gives the decisions an input that is always valid.
+func (d *decider) Inform(in decision.In) {
+	if err := d.input(in); err != nil {
+		d.fail(fmt.Errorf("%T: %w", in, err))
 	}
-	o, logged, err := readOutcome(d.store, outcome.Topic{Kind: outcome.Vote, Name: name})
-	if err != nil {
-		d.fail(err)
-		return decision.Result{Name: name, Pruned: true}, true // so that it stays closed
-	}
-	return outcome.Prevailing(r, known, o, logged)
 }
 
 // ownResult returns a result that this node has stored with its certificate, or has pruned.
@@ -125,7 +112,7 @@ func (d *decider) persist(results []decision.Result) error {
 		if err := d.dropJournal(r.Name); err != nil {
 			return err
 		}
-		d.peers.transport.ReleaseTopic(r.Name)
+		d.peers.ReleaseTopic(r.Name)
 	}
 	if len(results) > 0 {
 		d.changed.Signal()
@@ -138,10 +125,8 @@ func (d *decider) storeResult(r decision.Result) error {
 		return nil
 	}
 	d.last++
-	if d.keys.Rules >= 1 { // until then, a node can go back to release 112e69c, which refuses results with a number
-		r.Number = d.last
-	}
-	record := store.Meta{Name: decidedMeta + r.Name, Data: codec.Marshal(r)}
+	r.Number = d.last
+	record := store.Meta{Name: decidedMeta + r.Name, Data: d.protocol.encode(r)}
 	if topic, open := d.journals[r.Name]; open {
 		delete(d.journals, r.Name)
 		return d.store.DropFor(topic, record)
@@ -216,9 +201,6 @@ func (d *decider) restore() error {
 	if err := d.finishPruning(); err != nil {
 		return err
 	}
-	if d.keys.Rules >= outcome.Rules {
-		_ = d.input(decision.UseLog{}) // cannot fail
-	}
 	names, err := d.newestResults()
 	if err != nil {
 		return err
@@ -260,7 +242,7 @@ func (d *decider) restore() error {
 	return nil
 }
 
-// updatePending tells [Node.askForResults] what to ask for.
+// updatePending tells [Service.askForResults] what to ask for.
 func (d *decider) updatePending() {
 	names := d.replica.Decisions().Unfinished()
 	d.mu.Lock()
@@ -284,54 +266,11 @@ func (d *decider) awaitWanted(ctx context.Context, wanted func() []string) ([]st
 	return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !slices.Contains(still, name) }), nil
 }
 
-// keepAsking asks a peer for the results of open decisions, under rules 0 or 1. Peers that have a certificate have
-// deleted the votes, so votes may never come. It calls known with each result.
-func (d *decider) keepAsking(ctx context.Context, id bft.ID, known func(decision.Result)) {
-	for {
-		if _, err := d.awaitWanted(ctx, d.wanted); err != nil {
-			return
-		}
-		retry.Ask(ctx, d.peers.transport, id, func() retry.Result {
-			names := d.wanted()
-			if len(names) == 0 {
-				return retry.Done
-			}
-			for _, name := range names {
-				r, err := d.askResult(ctx, id, name)
-				if err == nil {
-					known(r)
-					continue
-				}
-				d.log.Debug("outcome of a decision", "peer", id, "name", name, "err", err)
-				if ctx.Err() != nil || !d.peers.transport.Answers(id) {
-					break
-				}
-			}
-			_ = pace.Sleep(ctx, time.Duration(len(names)-1)*resultCost)
-			return retry.InVain
-		})
-	}
-}
-
 // unfinished returns the names without a result here.
 func (d *decider) unfinished() []string {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.pending
-}
-
-// wanted returns the names to ask for. It includes names that clients wait for, because this node
-// may never hear of those otherwise.
-func (d *decider) wanted() []string {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	names := d.pending
-	for name := range d.awaited {
-		if !slices.Contains(d.pending, name) {
-			names = append(names[:len(names):len(names)], name)
-		}
-	}
-	return names
 }
 
 // await records that a client waits for a name, until done is called.
@@ -350,35 +289,21 @@ func (d *decider) await(name string) (done func()) {
 }
 
 // askForResults gets the certificates that this node lacks, once it takes part.
-func (n *Node) askForResults(ctx context.Context) {
-	d := n.driver
-	if d.waitStarted(ctx) != nil {
-		return
-	}
-	known := func(r decision.Result) {
-		_ = d.do(ctx, func() { _ = d.decider.input(decision.Known{Result: r}) }) // an error means that the node is stopping
+func (s *Service) askForResults(ctx context.Context) error {
+	if s.head.WaitStarted(ctx) != nil || s.head.waitFor(ctx, s.sureOfEarlierEras) != nil {
+		return nil
 	}
 	var asking sync.WaitGroup
-	defer asking.Wait()
-	if n.keys.Rules < outcome.Rules {
-		for id := range n.peers.others() {
-			asking.Go(func() { d.decider.keepAsking(ctx, id, known) })
-		}
-		return
-	}
-	if n.head.waitFor(ctx, n.sureOfEarlierEras) != nil {
-		return
-	}
 	for {
-		names, err := d.decider.awaitWanted(ctx, d.decider.unfinished)
+		names, err := s.decider.awaitWanted(ctx, s.decider.unfinished)
 		if err != nil {
-			return
+			return nil
 		}
 		for some := range slices.Chunk(names, recordsAtOnce) {
 			for _, name := range some {
 				asking.Go(func() {
-					if r, err := n.gatherResult(ctx, name); err == nil {
-						known(r)
+					if r, err := s.gatherResult(ctx, name); err == nil {
+						s.tellResult(ctx, r)
 					}
 				})
 			}
@@ -387,47 +312,7 @@ func (n *Node) askForResults(ctx context.Context) {
 	}
 }
 
-// askResult asks a peer for a result, under rules 0 or 1. Former members can sign anything with their old shares, so a
-// result from their time counts only if f+1 present members have it.
-func (d *decider) askResult(ctx context.Context, id bft.ID, name string) (decision.Result, error) {
-	r, err := d.askCertified(ctx, id, name)
-	if err != nil || r.Era > uint64(len(d.keys.Former)) {
-		return r, err
-	}
-	have := 0
-	_ = d.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		other, err := d.askCertified(ctx, id, name)
-		return func() bool {
-			if other.Value == r.Value {
-				have++
-			}
-			return have >= d.peers.quorum.Amplify()
-		}, err
-	})
-	if have < d.peers.quorum.Amplify() {
-		return decision.Result{}, fmt.Errorf("only %d members have this outcome of era %d", have, r.Era)
-	}
-	return r, nil
-}
-
-// askCertified asks a peer for a result, and checks its certificate.
-func (d *decider) askCertified(ctx context.Context, id bft.ID, name string) (r decision.Result, err error) {
-	answer, err := d.peers.transport.Request(ctx, id, wire.AskDecided, []byte(name), 1<<10, nil)
-	if err != nil {
-		return r, err
-	}
-	if err := codec.Unmarshal(answer, &r); err != nil {
-		return r, err
-	}
-	return decision.Proved(d.keys.In(r.Era), d.cluster, name, r)
-}
-
-func serveDecided(s *store.Store, name string) ([]byte, error) {
-	var r decision.Result
-	known, err := logstore.ReadMeta(s, decidedMeta+name, &r)
-	if err == nil && !known {
-		err = fmt.Errorf("decision %q: %w", name, store.ErrNotFound)
-	}
-	r.Number = 0
-	return codec.Marshal(r), err
+// tellResult gives the decisions a result with its certificate.
+func (s *Service) tellResult(ctx context.Context, r decision.Result) {
+	_ = s.conf.Do(ctx, func() { _ = s.decider.input(decision.Known{Result: r}) }) // an error means that the node is stopping
 }

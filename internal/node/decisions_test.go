@@ -21,11 +21,11 @@ func TestDecisions(t *testing.T) {
 	c.startAll()
 	ctx := within(t)
 	for i, n := range c.nodes {
-		if err := n.Vote(ctx, "alike", true); err != nil && !errors.Is(err, decision.ErrDecided) {
+		if err := n.Outcomes.Vote(ctx, "alike", true); err != nil && !errors.Is(err, decision.ErrDecided) {
 			t.Fatal(err)
 		}
 		// Three votes may decide before the fourth is cast.
-		if err := n.Vote(ctx, "split", i < 2); err != nil && !errors.Is(err, decision.ErrDecided) {
+		if err := n.Outcomes.Vote(ctx, "split", i < 2); err != nil && !errors.Is(err, decision.ErrDecided) {
 			t.Fatal(err)
 		}
 	}
@@ -33,25 +33,25 @@ func TestDecisions(t *testing.T) {
 	if got := c.outcome(ctx, "alike", 0, 1, 2, 3); !got.Value {
 		t.Errorf("%+v", got)
 	}
-	if err := c.nodes[0].Vote(ctx, "half", true); err != nil {
+	if err := c.nodes[0].Outcomes.Vote(ctx, "half", true); err != nil {
 		t.Fatal(err)
 	}
-	if err := c.nodes[0].Vote(ctx, "half", false); !errors.Is(err, decision.ErrVoted) {
+	if err := c.nodes[0].Outcomes.Vote(ctx, "half", false); !errors.Is(err, decision.ErrVoted) {
 		t.Errorf("a second vote: %v", err)
 	}
-	if _, err := c.nodes[0].Decision(ctx, "nobody's"); !errors.Is(err, decision.ErrUnknown) {
+	if _, err := c.nodes[0].Outcomes.Decision(ctx, "nobody's"); !errors.Is(err, decision.ErrUnknown) {
 		t.Errorf("an unknown name: %v", err)
 	}
 
 	c.kill(3)
 	for i := range 3 {
-		if err := c.nodes[i].Vote(ctx, "without 3", true); err != nil {
+		if err := c.nodes[i].Outcomes.Vote(ctx, "without 3", true); err != nil {
 			t.Fatal(err)
 		}
 	}
 	c.outcome(ctx, "without 3", 0, 1, 2)
 	c.start(3)
-	if err := c.nodes[3].Vote(ctx, "without 3", false); err != nil && !errors.Is(err, decision.ErrDecided) {
+	if err := c.nodes[3].Outcomes.Vote(ctx, "without 3", false); err != nil && !errors.Is(err, decision.ErrDecided) {
 		t.Fatal(err)
 	}
 	if got := c.outcome(ctx, "without 3", 0, 1, 2, 3); !got.Value {
@@ -70,7 +70,7 @@ func TestDecisionsLeaveNoJournal(t *testing.T) {
 	for k := range 8 {
 		name := fmt.Sprint("x", k)
 		for i := range 4 {
-			if err := c.nodes[i].Vote(ctx, name, true); err != nil && !errors.Is(err, decision.ErrDecided) {
+			if err := c.nodes[i].Outcomes.Vote(ctx, name, true); err != nil && !errors.Is(err, decision.ErrDecided) {
 				t.Fatal(err)
 			}
 		}
@@ -96,7 +96,7 @@ func TestDecisionHeardOfLater(t *testing.T) {
 	}
 	ctx := within(t)
 	for i := range 3 {
-		if err := c.nodes[i].Vote(ctx, "x", true); err != nil {
+		if err := c.nodes[i].Outcomes.Vote(ctx, "x", true); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -115,7 +115,7 @@ func (c *cluster) outcome(ctx context.Context, name string, nodes ...int) decisi
 	var first decision.Status
 	for k, i := range nodes {
 		n := c.nodes[i]
-		st, err := n.WaitDecision(ctx, name)
+		st, err := n.Outcomes.WaitDecision(ctx, name)
 		if err != nil {
 			c.t.Fatalf("node %d, %q: %v, %+v", i, name, err, st)
 		}
@@ -140,7 +140,7 @@ func TestVoteSurvivesRestart(t *testing.T) {
 	c.startAll()
 	ctx := within(t)
 	for i := range 2 {
-		if err := c.nodes[i].Vote(ctx, "x", false); err != nil {
+		if err := c.nodes[i].Outcomes.Vote(ctx, "x", false); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -149,22 +149,22 @@ func TestVoteSurvivesRestart(t *testing.T) {
 	}
 	c.startAll()
 	for i := range 2 {
-		if err := c.nodes[i].Vote(ctx, "x", true); !errors.Is(err, decision.ErrVoted) {
+		if err := c.nodes[i].Outcomes.Vote(ctx, "x", true); !errors.Is(err, decision.ErrVoted) {
 			t.Errorf("node %d votes again: %v", i, err)
 		}
 	}
-	if err := c.nodes[2].Vote(ctx, "x", false); err != nil {
+	if err := c.nodes[2].Outcomes.Vote(ctx, "x", false); err != nil {
 		t.Fatal(err)
 	}
 	if got := c.outcome(ctx, "x", 0, 1, 2, 3); got.Value {
 		t.Error("three no, and it is decided yes")
 	}
-	eventually(t, "no message is kept after the certificates", func() bool { return c.nodes[0].transport.Held().Messages == 0 })
+	eventually(t, "no message is kept after the certificates", func() bool { return c.nodes[0].peers.Held().Messages == 0 })
 	for i := range 4 {
-		if err := c.nodes[i].PruneDecision(ctx, "x"); err != nil {
+		if err := c.nodes[i].Outcomes.PruneDecision(ctx, "x"); err != nil {
 			t.Error(err)
 		}
-		list, total, err := c.nodes[i].Decisions(ctx, 0, 10)
+		list, total, err := c.nodes[i].Outcomes.Decisions(ctx, 0, 10)
 		if err != nil || total != 0 {
 			t.Errorf("after pruning: %v, %d, %v", list, total, err)
 		}
@@ -177,18 +177,18 @@ func TestVoteErrors(t *testing.T) {
 		c.start(i)
 	}
 	ctx := within(t)
-	if err := c.nodes[0].Vote(ctx, "a\x1bb", true); !errors.Is(err, decision.ErrName) {
+	if err := c.nodes[0].Outcomes.Vote(ctx, "a\x1bb", true); !errors.Is(err, decision.ErrName) {
 		t.Errorf("a bad name: %v", err)
 	}
 	for i := range decision.MaxVotes {
-		if err := c.nodes[0].Vote(ctx, fmt.Sprint(i), true); err != nil {
+		if err := c.nodes[0].Outcomes.Vote(ctx, fmt.Sprint(i), true); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := c.nodes[0].Vote(ctx, "more", true); !errors.Is(err, decision.ErrTooMany) {
+	if err := c.nodes[0].Outcomes.Vote(ctx, "more", true); !errors.Is(err, decision.ErrTooMany) {
 		t.Errorf("vote %d: %v", decision.MaxVotes+1, err)
 	}
-	list, total, err := c.nodes[0].Decisions(ctx, 60, 10)
+	list, total, err := c.nodes[0].Outcomes.Decisions(ctx, 60, 10)
 	if err != nil || total != decision.MaxVotes || len(list) != 4 || list[0].Name != "60" {
 		t.Errorf("%+v, %d, %v", list, total, err)
 	}
@@ -199,7 +199,7 @@ func TestVoteErrors(t *testing.T) {
 func TestAPrunedDecisionStaysAway(t *testing.T) {
 	c := newCluster(t, 1)
 	c.startAll()
-	if err := c.nodes[0].Vote(within(t), "x", true); err != nil {
+	if err := c.nodes[0].Outcomes.Vote(within(t), "x", true); err != nil {
 		t.Fatal(err)
 	}
 	c.outcome(within(t), "x", 0)
@@ -213,15 +213,15 @@ func TestAPrunedDecisionStaysAway(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.start(0)
-	if err := c.nodes[0].PruneDecision(within(t), "x"); err != nil {
+	if err := c.nodes[0].Outcomes.PruneDecision(within(t), "x"); err != nil {
 		t.Fatal(err)
 	}
 	c.kill(0)
 	c.start(0)
-	if st, err := c.nodes[0].Decision(within(t), "x"); !errors.Is(err, decision.ErrPruned) {
+	if st, err := c.nodes[0].Outcomes.Decision(within(t), "x"); !errors.Is(err, decision.ErrPruned) {
 		t.Errorf("%+v, %v", st, err)
 	}
-	if err := c.nodes[0].Vote(within(t), "x", false); !errors.Is(err, decision.ErrPruned) {
+	if err := c.nodes[0].Outcomes.Vote(within(t), "x", false); !errors.Is(err, decision.ErrPruned) {
 		t.Errorf("a vote on what was pruned: %v", err)
 	}
 }
@@ -236,17 +236,17 @@ func TestManyDecisions(t *testing.T) {
 		c.startAll()
 		n, ctx := c.nodes[0], within(t)
 		for k := many - 1; k >= 0; k-- {
-			if err := n.Vote(ctx, fmt.Sprint("x", k), true); err != nil {
+			if err := n.Outcomes.Vote(ctx, fmt.Sprint("x", k), true); err != nil {
 				t.Fatal(err)
 			}
 			c.outcome(ctx, fmt.Sprint("x", k), 0)
 		}
 		for k := range many {
-			if err := n.Vote(ctx, fmt.Sprint("x", k), false); !errors.Is(err, decision.ErrVoted) {
+			if err := n.Outcomes.Vote(ctx, fmt.Sprint("x", k), false); !errors.Is(err, decision.ErrVoted) {
 				t.Errorf("another vote on %d: %v", k, err)
 			}
 		}
-		list, total, err := n.Decisions(ctx, 0, 10)
+		list, total, err := n.Outcomes.Decisions(ctx, 0, 10)
 		if err != nil || total != 3 || list[0].Name != "x2" || list[2].Name != "x0" {
 			t.Errorf("%+v, %d, %v", list, total, err)
 		}
@@ -264,7 +264,7 @@ func TestADecisionOutlivesItsEra(t *testing.T) {
 			c.setRules(1)
 			c.startAll()
 			for i := range 4 {
-				if err := c.nodes[i].Vote(within(t), "attack", true); err != nil && !errors.Is(err, decision.ErrDecided) {
+				if err := c.nodes[i].Outcomes.Vote(within(t), "attack", true); err != nil && !errors.Is(err, decision.ErrDecided) {
 					t.Fatal(err)
 				}
 			}
@@ -285,21 +285,21 @@ func TestADecisionOutlivesItsEra(t *testing.T) {
 				c.start(i)
 			}
 			for _, i := range others {
-				if err := c.nodes[i].Vote(within(t), "attack", false); up && err != nil || !up && !errors.Is(err, decision.ErrVoted) {
+				if err := c.nodes[i].Outcomes.Vote(within(t), "attack", false); up && err != nil || !up && !errors.Is(err, decision.ErrVoted) {
 					t.Fatalf("node %d votes no: %v", i, err)
 				}
 			}
 			if !up {
 				c.vote("attack", true, others...)
 				for _, i := range others {
-					if st, err := c.nodes[i].WaitDecision(within(t), "attack"); err != nil || !st.Value {
+					if st, err := c.nodes[i].Outcomes.WaitDecision(within(t), "attack"); err != nil || !st.Value {
 						t.Fatalf("node %d: %+v, %v", i, st, err)
 					}
 				}
 				c.start(0)
 			}
 			for i := range 4 {
-				if st, err := c.nodes[i].WaitDecision(within(t), "attack"); err != nil || !st.Value {
+				if st, err := c.nodes[i].Outcomes.WaitDecision(within(t), "attack"); err != nil || !st.Value {
 					t.Errorf("node %d: %+v, %v", i, st, err)
 				}
 			}
@@ -340,32 +340,32 @@ func TestNamesThatLookTheSame(t *testing.T) {
 	const name = "Café - it's now"
 	for i, typed := range []string{name, "Cafe\u0301  – it’s now ", "\u200bCａfé\u00a0-\u200f it's now\r\n"} {
 		n := c.nodes[i]
-		if err := n.Vote(ctx, typed, true); err != nil {
+		if err := n.Outcomes.Vote(ctx, typed, true); err != nil {
 			t.Fatal(err)
 		}
-		if _, err := n.Propose(ctx, typed, []byte("v")); err != nil {
+		if _, err := n.Outcomes.Propose(ctx, typed, []byte("v")); err != nil {
 			t.Fatal(err)
 		}
-		if err := n.Attest(typed, []byte("v")); err != nil {
+		if err := n.Attester.Attest(typed, []byte("v")); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for i, typed := range []string{name, " " + name} {
-		if st, err := c.nodes[i].WaitDecision(ctx, typed); err != nil || !st.Value || st.Name != name {
+		if st, err := c.nodes[i].Outcomes.WaitDecision(ctx, typed); err != nil || !st.Value || st.Name != name {
 			t.Errorf("%q is decided: %+v, %v", typed, st, err)
 		}
-		if st, err := c.nodes[i].WaitAgreement(ctx, typed); err != nil || string(st.Value) != "v" || st.Name != name {
+		if st, err := c.nodes[i].Outcomes.WaitAgreement(ctx, typed); err != nil || string(st.Value) != "v" || st.Name != name {
 			t.Errorf("%q is agreed: %+v, %v", typed, st, err)
 		}
-		if st, err := c.nodes[i].WaitAttestation(ctx, typed); err != nil || string(st.Value) != "v" || st.Topic != name {
+		if st, err := c.nodes[i].Attester.WaitAttestation(ctx, typed); err != nil || string(st.Value) != "v" || st.Topic != name {
 			t.Errorf("%q is attested: %+v, %v", typed, st, err)
 		}
 	}
-	if err := c.nodes[0].PruneDecision(ctx, name+" "); err != nil {
+	if err := c.nodes[0].Outcomes.PruneDecision(ctx, name+" "); err != nil {
 		t.Error(err)
 	}
 	for _, typed := range []string{"", "\u200b", "a\x00b", "Caf\xe9"} { // the last one is Latin-1
-		if err := c.nodes[0].Vote(ctx, typed, true); !errors.Is(err, decision.ErrName) {
+		if err := c.nodes[0].Outcomes.Vote(ctx, typed, true); !errors.Is(err, decision.ErrName) {
 			t.Errorf("a vote on %q: %v", typed, err)
 		}
 	}
@@ -381,11 +381,11 @@ func TestNamesOfOlderReleases(t *testing.T) {
 	ctx := within(t)
 	const name = " go  live"
 	for i := range 3 {
-		if err := c.nodes[i].Vote(ctx, name, true); err != nil {
+		if err := c.nodes[i].Outcomes.Vote(ctx, name, true); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if st, err := c.nodes[0].WaitDecision(ctx, name); err != nil || st.Name != name {
+	if st, err := c.nodes[0].Outcomes.WaitDecision(ctx, name); err != nil || st.Name != name {
 		t.Errorf("%+v, %v", st, err)
 	}
 	for i := range c.confs {
@@ -393,10 +393,10 @@ func TestNamesOfOlderReleases(t *testing.T) {
 		c.confs[i].Rules = 1
 	}
 	c.startAll()
-	if st, err := c.nodes[0].Decision(ctx, name); err != nil || st.Name != name || !st.Value {
+	if st, err := c.nodes[0].Outcomes.Decision(ctx, name); err != nil || st.Name != name || !st.Value {
 		t.Errorf("later: %+v, %v", st, err)
 	}
-	if _, err := c.nodes[0].Decision(ctx, "go live"); !errors.Is(err, decision.ErrUnknown) {
+	if _, err := c.nodes[0].Outcomes.Decision(ctx, "go live"); !errors.Is(err, decision.ErrUnknown) {
 		t.Errorf("the same in one spelling: %v", err)
 	}
 }
@@ -412,7 +412,7 @@ func TestNamesOfOlderReleasesAtANewNode(t *testing.T) {
 		c.start(i)
 	}
 	for i := range 3 {
-		if err := c.nodes[i].Vote(within(t), name, true); err != nil {
+		if err := c.nodes[i].Outcomes.Vote(within(t), name, true); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -425,10 +425,10 @@ func TestNamesOfOlderReleasesAtANewNode(t *testing.T) {
 		c.confs[i].Rules = 1
 	}
 	c.startAll()
-	if err := c.nodes[3].Vote(within(t), name, false); err != nil {
+	if err := c.nodes[3].Outcomes.Vote(within(t), name, false); err != nil {
 		t.Fatal(err)
 	}
-	if st, err := c.nodes[3].WaitDecision(within(t), name); err != nil || !st.Value || st.Name != name {
+	if st, err := c.nodes[3].Outcomes.WaitDecision(within(t), name); err != nil || !st.Value || st.Name != name {
 		t.Errorf("%+v, %v", st, err)
 	}
 }

@@ -51,7 +51,7 @@ func TestFullDisk(t *testing.T) {
 	for i := 0; ; i++ {
 		v := value(i)
 		v.Payload = append(v.Payload, make([]byte, 64<<10)...)
-		r, err := n.Submit(within(t), v)
+		r, err := n.Mempool.Submit(within(t), v)
 		if err != nil {
 			if !errors.Is(err, ErrStopped) {
 				t.Errorf("a value on a full disk: %v", err)
@@ -71,7 +71,7 @@ func TestFullDisk(t *testing.T) {
 
 	c.confs[3].hooks.disk = store.Options{}
 	c.start(3)
-	if _, err := c.nodes[3].Submit(within(t), value(200_000)); err != nil {
+	if _, err := c.nodes[3].Mempool.Submit(within(t), value(200_000)); err != nil {
 		t.Fatal(err)
 	}
 	log := strings.Join(c.oneLog(0, 1, 2, 3), "\n")
@@ -125,7 +125,7 @@ func TestAlmostFullDisk(t *testing.T) {
 	}
 	c.confs[0].hooks.disk = store.Options{}
 	c.start(0)
-	if _, err := c.nodes[0].Submit(within(t), value(1)); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(within(t), value(1)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -156,14 +156,14 @@ func TestDamagedStore(t *testing.T) {
 	}
 	c.start(3)
 	for i := 50; ; i++ { // epochs must pass
-		if _, err := c.nodes[0].Submit(within(t), value(i)); err != nil {
+		if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
 			t.Fatal(err)
 		}
 		if s, err := c.nodes[3].Status(within(t)); err != nil || s.Ready {
 			break
 		}
 	}
-	if _, err := c.nodes[3].Submit(within(t), value(1000)); err != nil {
+	if _, err := c.nodes[3].Mempool.Submit(within(t), value(1000)); err != nil {
 		t.Fatal(err)
 	}
 	c.oneLog(0, 1, 2, 3)
@@ -181,7 +181,7 @@ func TestANodeEndsWithoutItsDisk(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- n.Run(ctx) }()
-	if _, err := n.Submit(within(t), value(1)); err != nil {
+	if _, err := n.Mempool.Submit(within(t), value(1)); err != nil {
 		t.Fatal(err)
 	}
 	table := func(i int) string { return filepath.Join(c.confs[0].Dir, fmt.Sprintf("%06d.sst", i)) }
@@ -210,7 +210,7 @@ func TestOneProcessPerStore(t *testing.T) {
 	if _, err := New(c.confs[0]); !errors.Is(err, store.ErrLocked) {
 		t.Errorf("a second node on one store: %v", err)
 	}
-	if _, err := c.nodes[0].Submit(within(t), value(1)); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(within(t), value(1)); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -10,12 +10,10 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/handover"
 	"abad/internal/outcome"
 	"abad/internal/pace"
-	"abad/internal/wire"
 )
 
 // Package handover has the rules for votes that were open when an era with rules 0 or 1 ended. Here the node asks its
@@ -67,100 +65,93 @@ func (v *verdictCache) add(name string, news handover.Verdict) handover.Verdict 
 	return v.named[name]
 }
 
-func (n *Node) claim(ctx context.Context, name string) (handover.Claim, error) {
-	s, broken := n.stance(name)
-	voted, _, stopped := n.progress(ctx, name)
-	r, _, err := readResult(n.store, name)
-	return s.Report(r, voted), errors.Join(broken, stopped, err)
+func (s *Service) claim(ctx context.Context, name string) (handover.Claim, error) {
+	stance, broken := s.stance(name)
+	voted, _, stopped := s.voteState(ctx, name)
+	r, _, err := readResult(s.store, name)
+	return stance.Report(r, voted), errors.Join(broken, stopped, err)
 }
 
-func (n *Node) serveClaim(ctx context.Context, kind byte, name string) ([]byte, error) {
+func (s *Service) serveClaim(ctx context.Context, _ bft.ID, name string) (handover.Claim, error) {
 	if err := decision.CheckName(name); err != nil {
-		return nil, err
+		return handover.Claim{}, err
 	}
-	c, err := n.claim(ctx, name)
-	if kind == wire.AskLocks {
-		c = handover.Claim{Locks: c.Locks, Voted: c.Voted}
-	}
-	return codec.Marshal(c), err
+	return s.claim(ctx, name)
 }
 
-func (n *Node) askClaim(ctx context.Context, id bft.ID, name string) (c handover.Claim, err error) {
-	answer, err := n.transport.Request(ctx, id, wire.AskClaim, []byte(name), handover.MaxClaim, nil)
+func (s *Service) askClaim(ctx context.Context, id bft.ID, name string) (handover.Claim, error) {
+	c, err := AskClaim.Ask(ctx, s.peers, id, name)
 	if refused(err) {
-		answer, err = n.transport.Request(ctx, id, wire.AskLocks, []byte(name), handover.MaxClaim, nil)
-	}
-	if err == nil {
-		err = codec.Unmarshal(answer, &c)
+		return AskLocks.Ask(ctx, s.peers, id, name)
 	}
 	return c, err
 }
 
 // weigh asks the members for their claims, until what is known is enough or no more will answer.
-func (n *Node) weigh(ctx context.Context, name string, enough func(handover.Verdict) bool) (*handover.Poll, handover.Verdict) {
-	own, err := n.claim(ctx, name)
-	poll := handover.NewPoll(n.quorum, n.config.Self, own)
+func (e *earlierEras) weigh(ctx context.Context, name string, enough func(handover.Verdict) bool) (*handover.Poll, handover.Verdict) {
+	own, err := e.claim(ctx, name)
+	poll := handover.NewPoll(e.peers.quorum, e.peers.self, own)
 	if err != nil { // the node is stopping
 		return poll, handover.Verdict{}
 	}
-	if known := n.verdicts.add(name, poll.Verdict()); enough(known) {
+	if known := e.verdicts.add(name, poll.Verdict()); enough(known) {
 		return poll, known
 	}
-	_ = n.peers.patient().askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-		c, err := n.askClaim(ctx, id, name)
+	_ = e.peers.patient().askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		c, err := e.askClaim(ctx, id, name)
 		return func() bool {
 			poll.Add(id, c)
-			return enough(n.verdicts.add(name, poll.Verdict()))
+			return enough(e.verdicts.add(name, poll.Verdict()))
 		}, err
 	})
-	return poll, n.verdicts.of(name)
+	return poll, e.verdicts.of(name)
 }
 
 // endorses reports whether this node endorses the outcome of a vote that it has not stored.
-func (n *Node) endorses(ctx context.Context, o outcome.Outcome) bool {
+func (e *earlierEras) endorses(ctx context.Context, o outcome.Outcome) bool {
 	r := o.Result()
-	s, broken := n.stance(r.Name)
-	voted, _, stopped := n.progress(ctx, r.Name)
-	if errors.Join(broken, stopped) != nil || r.Pruned || !s.MayEndorse(r.Value, voted) {
+	stance, broken := e.stance(r.Name)
+	voted, _, stopped := e.voteState(ctx, r.Name)
+	if errors.Join(broken, stopped) != nil || r.Pruned || !stance.MayEndorse(r.Value, voted) {
 		return false
 	}
-	endorses := func(known handover.Verdict) bool { return s.Endorses(r.Value, voted, known) }
-	_, known := n.weigh(ctx, r.Name, endorses)
+	endorses := func(known handover.Verdict) bool { return stance.Endorses(r.Value, voted, known) }
+	_, known := e.weigh(ctx, r.Name, endorses)
 	return endorses(known)
 }
 
 // mayVote returns why this node must not cast a vote: it differs from an earlier one, or the node has to stay out of a
 // decision that has no outcome yet. known says that a peer has told the outcome.
-func (n *Node) mayVote(ctx context.Context, name string, vote, known bool) error {
-	if len(n.config.Ended) == 0 || decision.CheckName(name) != nil {
+func (e *earlierEras) mayVote(ctx context.Context, name string, vote, known bool) error {
+	if len(e.keys.Ended) == 0 || decision.CheckName(name) != nil {
 		return nil
 	}
-	s, err := n.stance(name)
-	if err != nil || s == (handover.Stance{}) {
+	stance, err := e.stance(name)
+	if err != nil || stance == (handover.Stance{}) {
 		return err
 	}
-	voted, closed, err := n.progress(ctx, name)
+	voted, closed, err := e.voteState(ctx, name)
 	if err != nil || voted {
 		return err
 	}
-	if err := s.Repeats(name, vote); err != nil || closed || known {
+	if err := stance.Repeats(name, vote); err != nil || closed || known {
 		return err
 	}
-	may := func(known handover.Verdict) bool { return s.MayVote(vote, n.keys.Rules, known) }
-	poll, verdict := n.weigh(ctx, name, may)
-	for !may(verdict) && !poll.Answered() && time.Now().Before(n.linksDue()) && pace.Sleep(ctx, n.peers.trips(2)) == nil {
-		poll, verdict = n.weigh(ctx, name, may)
+	may := func(known handover.Verdict) bool { return stance.MayVote(vote, e.keys.Rules, known) }
+	poll, verdict := e.weigh(ctx, name, may)
+	for !may(verdict) && !poll.Answered() && time.Now().Before(e.linksDue()) && pace.Sleep(ctx, e.peers.trips(2)) == nil {
+		poll, verdict = e.weigh(ctx, name, may)
 	}
 	if may(verdict) {
 		return nil
 	}
-	if v, some := s.Submits(verdict); some && n.keys.Rules < outcome.Rules {
+	if v, some := stance.Submits(verdict); some && e.keys.Rules < outcome.Rules {
 		return fmt.Errorf("%q: %w", name, DoubtError{})
 	} else if some {
-		n.record(ctx, []outcome.Outcome{outcome.OfVote(decision.Result{Name: name, Value: v})}, false)
+		e.record(ctx, []outcome.Outcome{outcome.OfVote(decision.Result{Name: name, Value: v})}, false)
 	}
-	if !n.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) {
-		return fmt.Errorf("%q: %w", name, DoubtError{poll.Awaited(n.config.Self)})
+	if !e.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) {
+		return fmt.Errorf("%q: %w", name, DoubtError{poll.Awaited(e.peers.self)})
 	}
 	return nil
 }

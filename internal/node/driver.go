@@ -5,18 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"sync/atomic"
 	"time"
 
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/logstore"
-	"abad/internal/outcome"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
-	"abad/net"
 	"abad/store"
 )
 
@@ -24,7 +21,7 @@ const (
 	// tickEvents limits what one tick takes in before it syncs and sends. It is enough for many
 	// messages to share a sync, and few enough to answer soon.
 	tickEvents = 256
-	// inputQueue is how far intake and certifier can run ahead of a tick.
+	// inputQueue is how far the parts can run ahead of a tick.
 	inputQueue = 256
 	// tripsPause is how often the round trips are measured. With many peers this takes longer than
 	// most messages.
@@ -36,34 +33,25 @@ const (
 // driver is the goroutine that owns the replica. It gives it all inputs and does what the replica's
 // Ready says.
 type driver struct {
-	self         bft.ID
-	quorum       bft.Quorum
-	replica      *replica.Replica
-	store        *store.Store
-	head         *head
-	transport    *net.Transport
-	batcher      *batcher
-	receipts     receipts
-	tracker      *batchTracker
-	intake       *intake
-	fetcher      *fetcher
-	certifier    *certifier
-	catchUp      *catchUp
-	certificates *certificateWriter
-	decider      *decider
-	witnesses    *witnesses
-	records      *recordQueue
-	faults       *faults
-	history      history
-	log          *slog.Logger
-	now          func() time.Time // for headers; nothing else depends on it
+	replica *replica.Replica
+	store   *store.Store
+	head    *head
+	peers   peers
+	history history
+	log     *slog.Logger
+	now     func() time.Time // for headers; nothing else depends on it
+
+	rollback *witnesses
+	signer   *certifier
+	mempool  *Pool
+	catchUp  *catchUp
+	outcomes *Service
+	decider  *decider
 
 	inputs         chan ledger.In
-	decisionInputs chan decision.In // from the certifier
+	decisionInputs chan decision.In // from package outcomes
 	calls          chan func()      // functions to run on the driver's goroutine
-	started        chan struct{}    // closed when the node takes part
 	ended          chan struct{}    // closed when run has ended and nobody takes inputs any more
-	stopped        chan struct{}    // closed when the node has stopped
 
 	observers Observers
 	skew      clockSkew
@@ -122,14 +110,14 @@ func (d *driver) run(ctx context.Context) error {
 		case look := <-d.calls:
 			look()
 		case in := <-d.decisionInputs:
-			d.inputDecision(in)
+			d.decider.Inform(in)
 		case in := <-d.inputs:
 			d.tellTime()
 			d.input(in)
-		case <-d.transport.Inbox().Ready():
+		case <-d.peers.Inbox().Ready():
 			d.tellTime()
-		case <-d.head.wants:
-			d.replica.Want(d.head.wanted.Load())
+		case <-d.head.Wants():
+			d.replica.Want(d.head.Wanted())
 		case <-timer.C:
 			d.tellTime()
 		}
@@ -151,7 +139,7 @@ func (d *driver) drain() {
 			continue
 		default:
 		}
-		event, ok := d.transport.Inbox().Take()
+		event, ok := d.peers.Inbox().Take()
 		if !ok {
 			return
 		}
@@ -163,9 +151,9 @@ func (d *driver) drain() {
 func (d *driver) tellTime() {
 	if now := time.Now(); now.Sub(d.measured) >= tripsPause {
 		d.measured = now
-		for id := range d.quorum.IDs() {
-			if id != d.self {
-				d.trips[id] = replica.Trip{Least: d.transport.MinRTT(id), Usual: d.transport.RTT(id)}
+		for id := range d.peers.quorum.IDs() {
+			if id != d.peers.self {
+				d.trips[id] = replica.Trip{Least: d.peers.MinRTT(id), Usual: d.peers.RTT(id)}
 			}
 		}
 		d.replica.Trips(d.trips)
@@ -187,7 +175,7 @@ func (d *driver) input(in ledger.In) {
 		d.stored = append(d.stored, s.stored)
 		d.replica.Hold(time.Now(), s.Batch)
 		if d.replica.Log().Logged(s.Digest) { // it arrived twice, the second time late
-			d.intake.committed(d.replica.Log().Height(), []bft.Hash{s.Digest}, true)
+			d.mempool.Committed(d.replica.Log().Height(), []bft.Hash{s.Digest}, true)
 		}
 		return
 	}
@@ -198,24 +186,13 @@ func (d *driver) input(in ledger.In) {
 
 // pack closes the open batch, if there is one, and sends it off.
 func (d *driver) pack() (replica.Batch, bool) {
-	b := d.batcher.takeOpen()
-	if b == nil {
-		return replica.Batch{}, false
-	}
-	s, err := d.launch(b)
+	b, some, err := d.mempool.Pack()
 	if err != nil {
 		d.failed = fmt.Errorf("batch: %w", err)
-		return replica.Batch{}, false
+	} else if some {
+		d.stored = append(d.stored, b.stored)
 	}
-	d.stored = append(d.stored, s.stored)
-	return s.Batch, true
-}
-
-// inputDecision gives the decisions an input from the certifier. Such an input is always valid.
-func (d *driver) inputDecision(in decision.In) {
-	if err := d.decider.input(in); err != nil {
-		d.failed = fmt.Errorf("%T: %w", in, err)
-	}
+	return b.Batch, some
 }
 
 // do runs a function on the driver's goroutine and waits for it.
@@ -225,11 +202,16 @@ func (d *driver) do(ctx context.Context, look func()) error {
 	case d.calls <- func() { look(); close(done) }:
 		<-done
 		return nil
-	case <-d.stopped:
+	case <-d.head.Stopped():
 		return ErrStopped
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
+}
+
+// look calls a function with the ledger, on the driver's goroutine.
+func (d *driver) look(ctx context.Context, at func(*ledger.Machine)) error {
+	return d.do(ctx, func() { at(d.replica.Log()) })
 }
 
 // A new node takes part only after its peers have confirmed that it is new (see [replica.Past]).
@@ -239,7 +221,7 @@ func (d *driver) do(ctx context.Context, look func()) error {
 func (d *driver) waitForStart(ctx context.Context) bool {
 	for d.failed == nil {
 		select {
-		case <-d.started:
+		case <-d.head.Started():
 			return true
 		case <-ctx.Done():
 			return false
@@ -250,53 +232,13 @@ func (d *driver) waitForStart(ctx context.Context) bool {
 	return false
 }
 
-// hasStarted reports whether the node takes part.
-func (d *driver) hasStarted() bool {
-	select {
-	case <-d.started:
-		return true
-	default:
-		return false
-	}
-}
-
-// waitStarted waits until the node takes part.
-func (d *driver) waitStarted(ctx context.Context) error {
-	select {
-	case <-d.started:
-		return nil
-	case <-d.ended:
-		return ErrStopped
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
-}
-
 // restore brings the ledger to where the store is: blocks, batches, journal.
 func (d *driver) restore() error {
 	if err := d.restoreBlocks(); err != nil {
 		return err
 	}
-	for p := range d.store.Pending() {
-		data, err := logstore.ReadBatch(d.store, p.Digest)
-		if err != nil {
-			return err
-		}
-		names, err := batch.Check(data)
-		if err != nil {
-			return fmt.Errorf("stored batch %s: %w", p.Digest.Short(), err)
-		}
-		if !d.quorum.Valid(p.Author) { // it is ownBatches, or was a member once
-			p.Author = d.self
-		}
-		sealed := countSealed(data)
-		if d.intake.sealed.never(sealed) { // from an era with rules 0, and by no node of this release
-			d.log.Warn("a pending batch has too many sealed values for any block and is skipped", "batch", p.Digest.Short())
-			continue
-		}
-		d.intake.charge(p.Digest, pendingBatch{account: account{id: p.Author}, size: int64(p.Size), sealed: sealed, listed: true}) // as far as is known
-		urgent := p.Author == d.self && logstore.HasAny(data, outcome.May)
-		d.input(ledger.Hold{Digest: p.Digest, Author: p.Author, Values: names, Sealed: sealed, Urgent: urgent})
+	if err := d.mempool.Restore(d.input); err != nil {
+		return err
 	}
 	if err := d.decider.restore(); err != nil {
 		return err
@@ -306,7 +248,7 @@ func (d *driver) restore() error {
 			continue
 		}
 		err := d.store.Journal(epoch, func(data []byte) error {
-			entry, err := ledger.DecodeEntry(d.quorum, data)
+			entry, err := ledger.DecodeEntry(d.peers.quorum, data)
 			if err != nil {
 				return err
 			}
@@ -317,9 +259,9 @@ func (d *driver) restore() error {
 		}
 	}
 	certified := d.replica.Log().CertifiedHeight()
-	d.head.certified.Store(certified)
-	d.transport.Release(certified)
-	d.transport.SetPosition(d.position())
+	d.head.SetCertified(certified)
+	d.peers.Release(certified)
+	d.peers.SetPosition(d.position())
 	return nil
 }
 
@@ -330,7 +272,7 @@ func (d *driver) resume() error {
 	if err := d.replica.Resume(time.Now()); err != nil {
 		return err
 	}
-	close(d.started)
+	d.head.Start()
 	return d.finishTick()
 }
 
@@ -357,45 +299,4 @@ func (d *driver) restoreBlocks() error {
 	}
 	d.publish(last)
 	return nil
-}
-
-// head is how far the log is, for all goroutines. The driver and the writer of certificates move it.
-type head struct {
-	height    atomic.Uint64  // the last block that is durable
-	claimed   atomic.Uint64  // the same for peers, see [replica.Replica.Claimed]
-	certified atomic.Uint64  // the last block with a stored certificate, which also proves all earlier blocks
-	end       atomic.Uint64  // the last block of the era; 0: the log does not say yet
-	next, own atomic.Value   // the era that follows by the log, and the last one that [Node.Succeed] has named
-	logTime   atomic.Uint64  // of the last block
-	wanted    atomic.Uint64  // the last block for whose certificate a reader has waited
-	wants     chan struct{}  // capacity 1: wanted has grown
-	changed   pace.Broadcast // signals new durable blocks, certificates and results of decisions
-	ended     chan struct{}  // closed when the node stops
-}
-
-// want asks the driver for a certificate that proves a block.
-func (h *head) want(height uint64) {
-	for old := h.wanted.Load(); old < height; old = h.wanted.Load() {
-		if h.wanted.CompareAndSwap(old, height) {
-			pace.Wake(h.wants)
-		}
-	}
-}
-
-// leaving reports whether the era ends, and this node has no part in the next one so far.
-func (h *head) leaving() bool { return h.end.Load() > 0 && h.next.Load() != h.own.Load() }
-
-// over reports whether the era has ended: its last block has a certificate.
-func (h *head) over() bool {
-	return replica.StageOf(h.end.Load(), h.height.Load(), h.certified.Load()) == replica.EndProved
-}
-
-// position is what this node tells its peers: how many durable blocks and certificates it has.
-func (h *head) position() net.Position {
-	return net.Position{Committed: h.claimed.Load(), Certified: h.certified.Load()}
-}
-
-// waitFor waits until a condition on the store holds, or the node stops.
-func (h *head) waitFor(ctx context.Context, holds func() bool) error {
-	return h.changed.WaitOrStop(ctx, h.ended, ErrStopped, holds)
 }

@@ -25,8 +25,8 @@ func TestNobodyTakesAnID(t *testing.T) {
 		if n.config.Self != 3 {
 			return
 		}
-		tell := n.driver.intake.tell
-		n.driver.intake.tell = func(at context.Context, in ledger.In) error {
+		tell := n.Mempool.intake.tell
+		n.Mempool.intake.tell = func(at context.Context, in ledger.In) error {
 			if s, ok := in.(queuedBatch); ok && s.Author != 3 {
 				data, err := n.store.Batch(s.Digest)
 				if s.stored() == nil && err != nil {
@@ -34,7 +34,7 @@ func TestNobodyTakesAnID(t *testing.T) {
 				}
 				if err == nil {
 					for _, v := range batch.Values(data) {
-						_, _ = n.Enqueue(time.Now(), batch.Value{ID: v.ID, Payload: []byte("stolen")})
+						_, _ = n.Mempool.Enqueue(time.Now(), batch.Value{ID: v.ID, Payload: []byte("stolen")})
 					}
 				}
 			}
@@ -55,7 +55,7 @@ func TestNobodyTakesAnID(t *testing.T) {
 		v := value(i)
 		v.Payload = bytes.Repeat([]byte{byte(i)}, maxSmall+1)
 		n := c.nodes[i%3]
-		r, err := n.Submit(ctx, v)
+		r, err := n.Mempool.Submit(ctx, v)
 		if err == nil {
 			err = n.WaitHeight(ctx, r.Block)
 		}
@@ -91,7 +91,7 @@ func TestALateRetryIsNoSecondValue(t *testing.T) {
 	}
 	c.start(3)
 	retried := value(1_000_000)
-	ticket, err := c.nodes[3].Enqueue(time.Now(), retried)
+	ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), retried)
 	if err == nil {
 		err = ticket.Stored(within(t))
 	}
@@ -104,23 +104,23 @@ func TestALateRetryIsNoSecondValue(t *testing.T) {
 		c.start(i)
 	}
 	ctx := within(t)
-	first, err := c.nodes[0].Submit(ctx, retried)
+	first, err := c.nodes[0].Mempool.Submit(ctx, retried)
 	if err != nil {
 		t.Fatal(err)
 	}
 	next := 0
 	// The log forgets by its own time, so that has to pass too.
 	for !c.expired(0, retried) {
-		if _, err := c.nodes[next%3].Submit(ctx, batch.Value{ID: c.nodes[0].NewID(), Payload: []byte("filler")}); err != nil {
+		if _, err := c.nodes[next%3].Mempool.Submit(ctx, batch.Value{ID: c.nodes[0].Mempool.NewID(), Payload: []byte("filler")}); err != nil {
 			t.Fatal(err)
 		}
 		next++
 	}
-	if _, err := c.nodes[1].Submit(ctx, retried); !errors.Is(err, ErrExpired) {
+	if _, err := c.nodes[1].Mempool.Submit(ctx, retried); !errors.Is(err, ErrExpired) {
 		t.Errorf("a client that tries again is told %v", err)
 	}
 	c.start(3)
-	last, err := c.nodes[3].Submit(ctx, batch.Value{ID: c.nodes[3].NewID(), Payload: []byte("last")})
+	last, err := c.nodes[3].Mempool.Submit(ctx, batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: []byte("last")})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -164,7 +164,7 @@ func TestPruneAnywayKeepsAgreements(t *testing.T) {
 	c.startAll()
 	n := c.nodes[0]
 	for next := 0; ; next++ {
-		if _, err := n.Submit(within(t), value(next)); err != nil {
+		if _, err := n.Mempool.Submit(within(t), value(next)); err != nil {
 			t.Fatal(err)
 		}
 		pruned, err := logstore.Pruned(n.store)
@@ -175,7 +175,7 @@ func TestPruneAnywayKeepsAgreements(t *testing.T) {
 		if pruned == 0 && err != nil {
 			continue
 		}
-		book, err := agree.Restore(n.agreer.config, data)
+		book, err := agree.Restore(n.Outcomes.agreer.config, data)
 		if err != nil || book.Height() < pruned {
 			t.Fatalf("blocks up to %d are pruned, and the book on the disk has %d: %v", pruned, book.Height(), err)
 		}
@@ -197,7 +197,7 @@ func TestTheSameValueAtAllNodes(t *testing.T) {
 		var asking sync.WaitGroup
 		for _, n := range c.nodes {
 			asking.Go(func() {
-				r, err := n.Submit(within(t), value(i))
+				r, err := n.Mempool.Submit(within(t), value(i))
 				if err != nil {
 					t.Errorf("value %d: %v", i, err)
 					return

@@ -36,7 +36,7 @@ func TestEndWithoutCertificate(t *testing.T) {
 	}
 	c.startAll()
 	for i := range 3 {
-		if _, err := c.nodes[i].Submit(within(t), value(1_000_000+i)); err != nil {
+		if _, err := c.nodes[i].Mempool.Submit(within(t), value(1_000_000+i)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -51,7 +51,7 @@ func TestEndWithoutCertificate(t *testing.T) {
 	}
 	c.killAll()
 	c.startAll() // once more from the store
-	if _, err := c.nodes[1].Submit(within(t), value(2_000_000)); err != nil {
+	if _, err := c.nodes[1].Mempool.Submit(within(t), value(2_000_000)); err != nil {
 		t.Fatal(err)
 	}
 	c.noFaults(0, 1, 2)
@@ -207,7 +207,7 @@ func TestCrashOnTheWayIntoAnEra(t *testing.T) {
 	}
 	c.confs[3].hooks.disk = store.Options{}
 	c.startAll()
-	if _, err := c.nodes[3].Submit(within(t), value(1_000_000)); err != nil {
+	if _, err := c.nodes[3].Mempool.Submit(within(t), value(1_000_000)); err != nil {
 		t.Fatal(err)
 	}
 	if s, err := c.nodes[3].Status(within(t)); err != nil || s.Silent > 0 || s.Era != 2 {
@@ -284,7 +284,7 @@ func (c *cluster) lose(i int, backup []byte) {
 	c.t.Helper()
 	c.confs[i].Dir, c.confs[i].First = c.t.TempDir(), false
 	if backup != nil {
-		if err := Restore(c.confs[i].Dir, bytes.NewReader(backup)); err != nil {
+		if err := Restore(c.confs[i].Dir, store.Options{}, bytes.NewReader(backup)); err != nil {
 			c.t.Fatal(err)
 		}
 	}
@@ -327,7 +327,7 @@ func testStoresLost(t *testing.T, nodes, lost int) {
 	}
 	c.submitAll(values, values+10, all...)
 	before := c.oneLog(all...)
-	if err := c.nodes[0].Vote(within(t), "half", true); err != nil {
+	if err := c.nodes[0].Outcomes.Vote(within(t), "half", true); err != nil {
 		t.Fatal(err)
 	}
 	c.killAll()
@@ -359,7 +359,7 @@ func testStoresLost(t *testing.T, nodes, lost int) {
 	}
 	c.startAll()
 	for i := range nodes {
-		if _, err := c.nodes[i].Submit(within(t), value(1_000_000+i)); err != nil {
+		if _, err := c.nodes[i].Mempool.Submit(within(t), value(1_000_000+i)); err != nil {
 			t.Fatalf("a new value at node %d: %v", i, err)
 		}
 	}
@@ -386,7 +386,7 @@ func TestStoresLostWhileTheBestNodeIsAway(t *testing.T) {
 	}
 	c.kill(3)
 	for i := 10; c.nodes[0].Height() < 4*ledger.DefaultEpochs; i++ {
-		if _, err := c.nodes[0].Submit(within(t), value(i)); err != nil {
+		if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -422,11 +422,11 @@ func (c *cluster) decideAll(nodes ...int) {
 	ctx := within(c.t)
 	for _, i := range nodes {
 		for _, name := range []string{"half", "new"} {
-			if err := c.nodes[i].Vote(ctx, name, false); err != nil && !errors.Is(err, decision.ErrDecided) {
+			if err := c.nodes[i].Outcomes.Vote(ctx, name, false); err != nil && !errors.Is(err, decision.ErrDecided) {
 				c.t.Fatalf("node %d votes on %q: %v", i, name, err)
 			}
 		}
-		if _, err := c.nodes[i].Propose(ctx, "place", []byte("here")); err != nil && !errors.Is(err, agree.ErrAgreed) {
+		if _, err := c.nodes[i].Outcomes.Propose(ctx, "place", []byte("here")); err != nil && !errors.Is(err, agree.ErrAgreed) {
 			c.t.Fatalf("node %d proposes: %v", i, err)
 		}
 	}
@@ -436,7 +436,7 @@ func (c *cluster) decideAll(nodes ...int) {
 		}
 	}
 	for _, i := range nodes {
-		if a, err := c.nodes[i].WaitAgreement(ctx, "place"); err != nil || string(a.Value) != "here" {
+		if a, err := c.nodes[i].Outcomes.WaitAgreement(ctx, "place"); err != nil || string(a.Value) != "here" {
 			c.t.Errorf("node %d: %+v, %v", i, a, err)
 		}
 	}
@@ -470,7 +470,7 @@ func TestTheLastBlockIsGone(t *testing.T) {
 		t.Fatalf("the last block is %d", last.Height)
 	}
 	c.startAll()
-	if _, err := c.nodes[0].Submit(within(t), value(1_000_000)); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(within(t), value(1_000_000)); err != nil {
 		t.Fatal(err)
 	}
 	if log := c.oneLog(0, 1, 2); len(log) != 17+1 {

@@ -1,12 +1,8 @@
 package node
 
 import (
-	"bytes"
-	"errors"
-	"fmt"
 	"time"
 
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/pace"
 	"abad/internal/wire"
@@ -17,17 +13,15 @@ import (
 // handleEvent handles one event of a peer.
 func (d *driver) handleEvent(e net.Event) {
 	if e.Kind == net.LinkUp {
-		defer d.head.changed.Signal() // see [Node.awaitTouch]
-		pace.Wake(d.witnesses.linked[e.From])
-		for _, digest := range d.batcher.resetGiven(e.From) {
-			d.tracker.offerTo(e.From, digest)
-		}
+		defer d.head.Changed.Signal() // a new id may wait for links
+		d.rollback.LinkUp(e.From)
+		d.mempool.LinkUp(e.From)
 	}
 	if e.Kind == net.LinkUp || e.Kind == net.Frame {
-		d.catchUp.positions.set(e.From, e.Position)
+		d.peers.positions.set(e.From, e.Position)
 		d.replica.Heard(e.From, e.Position.Committed)
 	}
-	idle, faults := 0, d.faults.count(e.From)
+	idle, faults := 0, d.peers.faults.count(e.From)
 	for _, raw := range e.Msgs {
 		news, votes := d.handleMessage(e.From, raw)
 		if news && raw[0] == wire.BatchMsg {
@@ -39,22 +33,20 @@ func (d *driver) handleEvent(e net.Event) {
 			idle++
 		}
 	}
-	idle += faultCost * int(d.faults.count(e.From)-faults)
+	idle += faultCost * int(d.peers.faults.count(e.From)-faults)
 	if wait := chargeRedundant(&d.redundant[e.From], idle, time.Now()); wait > 0 {
-		d.transport.Hold(e.From, wait)
+		d.peers.Hold(e.From, wait)
 	}
 }
 
 // lookAtLinks tells the ledger which peers answer. It returns a channel that is closed when that changes.
 func (d *driver) lookAtLinks() <-chan struct{} {
-	changed := d.transport.LinksChanged()
-	for id := range d.quorum.IDs() {
-		d.input(ledger.Link{Peer: id, Up: d.transport.Answers(id)})
+	changed := d.peers.LinksChanged()
+	for id := range d.peers.quorum.IDs() {
+		d.input(ledger.Link{Peer: id, Up: d.peers.Answers(id)})
 	}
 	return changed
 }
-
-var errKind = errors.New("message of an unknown kind")
 
 // handleMessage handles a message. It reports whether the message contained anything new, and how many
 // votes it had.
@@ -68,50 +60,23 @@ func (d *driver) handleMessage(from bft.ID, raw []byte) (news bool, votes int) {
 	case wire.DecisionMsg:
 		return d.decider.handle(from, raw[1:]), 0
 	case wire.BatchMsg:
-		return d.handleBatch(from, raw[1:]), 0
+		b, news := d.mempool.Receive(from, raw[1:])
+		if news {
+			d.input(b)
+		}
+		return news, 0
 	case wire.FoundingMsg:
 		return false, 0 // it will ask for the key
 	default:
-		d.faults.record(bft.Fault{Peer: from, Why: errKind})
+		d.peers.faults.record(bft.Fault{Peer: from, Why: errKind})
 		return false, 0
 	}
 	set, err := ledger.Decode(raw[1:])
 	if err != nil {
-		d.faults.record(bft.Fault{Peer: from, Why: err})
+		d.peers.faults.record(bft.Fault{Peer: from, Why: err})
 		return false, 0
 	}
 	return d.replica.Handle(time.Now(), from, set), len(set.ACS)
-}
-
-// maxSmall is the size up to which a batch travels in a frame, with the header that lists it. A
-// larger batch gets a stream of its own, so that it does not delay votes. For small ones a stream
-// costs more than the bytes.
-const maxSmall = 8 << 10
-
-// handleBatch takes in a small batch. It never waits: if the author has too much that is in no
-// block, the batch is dropped, and pulled when a header lists it.
-func (d *driver) handleBatch(from bft.ID, data []byte) (news bool) {
-	if len(data) > maxSmall {
-		d.faults.record(bft.Fault{Peer: from, Why: fmt.Errorf("%w: %d bytes in a frame", batch.ErrMalformed, len(data))})
-		return false
-	}
-	if d.intake.full(from) {
-		return false
-	}
-	digest := batch.Digest(data)
-	if d.intake.has(digest) {
-		return false
-	}
-	names, err := batch.Check(data)
-	if err != nil {
-		d.faults.record(bft.Fault{Peer: from, Why: err})
-		return false
-	}
-	hold, err := d.intake.enqueue(account{id: from}, digest, bytes.Clone(data), names, false) // the frame's buffer is reused
-	if err == nil {
-		d.input(hold)
-	}
-	return err == nil
 }
 
 const (

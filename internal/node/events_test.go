@@ -28,7 +28,7 @@ func TestSmallBatches(t *testing.T) {
 	raw := wire.Frame(wire.BatchMsg, data)
 	heard := func(raw []byte) (faults, held int) {
 		d.handleMessage(3, raw)
-		return int(d.faults.count(3)), int(d.intake.held()[3])
+		return int(d.peers.faults.count(3)), int(d.mempool.intake.held()[3])
 	}
 	for _, bad := range [][]byte{{wire.BatchMsg}, wire.Frame(wire.BatchMsg, []byte("no batch")), wire.Frame(wire.BatchMsg, data[:len(data)-1]), wire.Frame(wire.BatchMsg, large(t))} {
 		before, _ := heard(nil)
@@ -37,11 +37,11 @@ func TestSmallBatches(t *testing.T) {
 		}
 	}
 	before, _ := heard(nil)
-	d.intake.limit = 0
+	d.mempool.intake.limit = 0
 	if faults, held := heard(raw); faults != before || held != 0 {
 		t.Errorf("over the limit: %d faults, %d bytes held", faults-before, held)
 	}
-	d.intake.limit = 1 << 20
+	d.mempool.intake.limit = 1 << 20
 	for range 2 { // the second time it is known
 		if faults, held := heard(raw); faults != before || held != maxSmall || len(d.stored) != 1 {
 			t.Errorf("%d faults, %d bytes held, %d to be stored", faults-before, held, len(d.stored))
@@ -76,18 +76,18 @@ func TestWhenBatchesAreOfferedAgain(t *testing.T) {
 	small, _ := launchOne(t, n, value(1))
 	made, large := launchOne(t, n, largeValue(2))
 	made.since = small.since
-	after := func(d time.Duration) int { return len(n.batcher.overdue(small.since.Add(d))) }
+	after := func(d time.Duration) int { return len(n.Mempool.batcher.overdue(small.since.Add(d))) }
 	if got := after(reofferAfter / 2); got != 0 {
 		t.Errorf("%d are offered again at once", got)
 	}
-	if got := n.batcher.overdue(small.since.Add(2 * reofferAfter)); len(got) != 1 || got[0] != large.Digest {
+	if got := n.Mempool.batcher.overdue(small.since.Add(2 * reofferAfter)); len(got) != 1 || got[0] != large.Digest {
 		t.Errorf("after %v: %v, want the large one", 2*reofferAfter, got)
 	}
-	n.batcher.epochOpens(time.Now(), reofferSmallAfter)
+	n.Mempool.batcher.epochOpens(time.Now(), reofferSmallAfter)
 	if got := after(3 * reofferSmallAfter); got != 1 {
 		t.Errorf("%d are offered again after %v although epochs are slow, want the large one", got, 3*reofferSmallAfter)
 	}
-	n.batcher.epochOpens(time.Time{}, time.Millisecond/2)
+	n.Mempool.batcher.epochOpens(time.Time{}, time.Millisecond/2)
 	if got := after(7 * reofferSmallAfter); got != 2 {
 		t.Errorf("%d are offered again after %v, want both", got, 7*reofferSmallAfter)
 	}
@@ -149,7 +149,7 @@ func TestIdlePeersWait(t *testing.T) {
 			if id == 1 {
 				want = c.waits
 			}
-			if got := n.transport.Stats().Peers[id].Control.Delayed; got != want {
+			if got := n.peers.Stats().Peers[id].Control.Delayed; got != want {
 				t.Errorf("%s: node %d waits %d times, want %d", name, id, got, want)
 			}
 		}

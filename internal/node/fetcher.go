@@ -9,10 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/pace"
-	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 )
@@ -438,43 +436,4 @@ func (f *fetcher) release(w want) {
 	q := &f.queues[w.Proposer]
 	q.optional--
 	pace.Wake(q.wake)
-}
-
-const (
-	// usualSize is a size that few batches exceed: the default target. Up to this size many can be
-	// requested at once, to fill a link with a long round trip.
-	usualSize = defaultBatch
-	// largePulls is how many larger batches may come from one peer at once. A peer can claim that
-	// any answer has [batch.MaxSize].
-	largePulls = 2
-)
-
-// puller requests batches from peers.
-type puller struct {
-	request func(ctx context.Context, to bft.ID, kind byte, body []byte, limit int, gotOn func()) ([]byte, error)
-	large   []chan struct{} // per peer, capacity largePulls
-}
-
-func newPuller(nodes int, t *net.Transport) *puller {
-	p := &puller{request: t.Request, large: make([]chan struct{}, nodes)}
-	for i := range p.large {
-		p.large[i] = make(chan struct{}, largePulls)
-	}
-	return p
-}
-
-// pull requests a batch from a peer. It calls gotOn, unless nil, when more bytes have arrived. The
-// caller must check the digest.
-func (p *puller) pull(ctx context.Context, peer bft.ID, d bft.Hash, gotOn func()) ([]byte, error) {
-	data, err := p.request(ctx, peer, wire.AskBatch, d[:], usualSize, gotOn)
-	if errors.Is(err, net.ErrTooLarge) {
-		select {
-		case p.large[peer] <- struct{}{}:
-			defer func() { <-p.large[peer] }()
-		case <-ctx.Done():
-			return nil, context.Cause(ctx)
-		}
-		data, err = p.request(ctx, peer, wire.AskBatch, d[:], batch.MaxSize, gotOn)
-	}
-	return data, err
 }

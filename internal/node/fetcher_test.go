@@ -15,6 +15,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/pace"
+	"abad/internal/testnet"
 	"abad/ledger"
 	"abad/net"
 )
@@ -334,12 +335,12 @@ func TestPullOfHalfAPush(t *testing.T) {
 func TestEachBatchComesOnce(t *testing.T) {
 	f, steps := newFetcher(4), 1
 	f.intake = newIntake(4, 1<<20, openStore(t), newSealedLoad(true), nil)
-	f.puller = &puller{request: func(_ context.Context, _ bft.ID, _ byte, _ []byte, _ int, gotOn func()) ([]byte, error) {
+	f.puller = &puller{via: testnet.Requester(func(_ context.Context, _ bft.ID, _ byte, _ []byte, _ int, gotOn func()) ([]byte, error) {
 		for range steps {
 			gotOn()
 		}
 		return nil, net.ErrDown
-	}}
+	})}
 	if _ = f.askPeer(t.Context(), 2, want{}, func() {}); f.intake.isSending(2, time.Hour) {
 		t.Error("pushes seem to wait behind an answer of a single step")
 	}

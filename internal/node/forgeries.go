@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
 	"abad/internal/logsync"
@@ -40,6 +43,37 @@ func (c *catchUp) shunForger(ctx context.Context, from bft.ID, err error) {
 	}
 }
 
+// FetchAhead gets the next blocks that a peer can prove, without their payload, and returns their number. It passes those
+// with a wanted batch to use, as f+1 peers have them: the index of a value depends on how many the other batches have.
+func (c *catchUp) FetchAhead(ctx context.Context, from uint64, wanted func(bft.Hash) bool, use func(*ledger.Block)) int {
+	if len(c.positions.proving(from)) == 0 {
+		return 0
+	}
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	s := c.askRange(ctx, logsync.Request{From: from, Values: logsync.NoValues})
+	if s == nil {
+		return 0
+	}
+	var asking errgroup.Group
+	asking.SetLimit(maxPulls)
+	for _, b := range s.Blocks {
+		if slices.ContainsFunc(b.Batches, func(t ledger.Taken) bool { return wanted(t.Digest) }) {
+			asking.Go(func() error {
+				block, err := c.corroborate(ctx, s.Peer, b.Block)
+				if err == nil {
+					use(block)
+				}
+				return err
+			})
+		}
+	}
+	if asking.Wait() != nil {
+		return 0
+	}
+	return len(s.Blocks)
+}
+
 // corroborate returns a block of one peer as f+1 peers have it.
 func (c *catchUp) corroborate(ctx context.Context, from bft.ID, b *ledger.Block) (*ledger.Block, error) {
 	var record []byte
@@ -55,7 +89,7 @@ func (c *catchUp) corroborate(ctx context.Context, from bft.ID, b *ledger.Block)
 		if id == from {
 			return func() bool { return false }, nil
 		}
-		other, err := askBlock(ctx, c.peers.transport, id, b.Header.Epoch)
+		other, err := askBlock(ctx, c.peers, id, b.Header.Epoch)
 		return func() bool { return add(id, other.Block) }, err
 	})
 	if !enough {

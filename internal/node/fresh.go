@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -9,20 +10,14 @@ import (
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/agree"
-	"abad/internal/codec"
 	"abad/internal/fresh"
-	"abad/internal/outcome"
+	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/retry"
-	"abad/internal/wire"
 )
 
 // A fresh read asks all members, this one too, for their frontiers, and waits until these prove that the log here lacks
 // no block. [replica.NoneAfter] has the rule.
-
-// maxFrontier is the size of a [replica.Frontier] at most, in bytes: 64 open epochs, with 37 bytes for the slots of each.
-const maxFrontier = 64*37 + 16
 
 // frontiers are the replies of the members to a read, in roster order.
 type frontiers = []fresh.Reply[replica.Frontier]
@@ -33,7 +28,7 @@ type frontiers = []fresh.Reply[replica.Frontier]
 // The error is [ErrStopped], or a [fresh.ErrUnconfirmed] that says why. If ctx has ended, it is its cause too.
 func (n *Node) Fresh(ctx context.Context) (height uint64, err error) {
 	var heard frontiers
-	ended := n.frontiers.Read(ctx, &n.head.changed, func(replies frontiers) bool {
+	ended := n.frontiers.Read(ctx, &n.head.Changed, func(replies frontiers) bool {
 		height, heard = n.Height(), replies
 		err = n.cannotConfirm(height, replies)
 		return err != nil || replica.NoneAfter(n.quorum, height, answered(replies))
@@ -68,13 +63,11 @@ func (n *Node) cannotConfirm(height uint64, replies frontiers) error {
 	if why := n.Halted(); why != nil {
 		return fmt.Errorf("%w: this node is halted (%s)", fresh.ErrUnconfirmed, haltOf(why))
 	}
-	select {
-	case <-n.driver.stopped:
+	if n.head.HasStopped() {
 		return ErrStopped
-	default:
 	}
 	// The members of this era know nothing of the blocks of the next one.
-	if end := n.head.end.Load(); end > 0 && height >= end {
+	if end := n.head.EraEnd(); end > 0 && height >= end {
 		return fmt.Errorf("%w: the era has ended with block %d, and this node is not in the next one", fresh.ErrUnconfirmed, end)
 	}
 	var refusers []int
@@ -95,7 +88,7 @@ func (n *Node) askForFrontiers(ctx context.Context) {
 	for id := range n.quorum.IDs() {
 		asking.Go(func() {
 			for n.frontiers.Await(ctx, int(id)) {
-				retry.Ask(ctx, n.transport, id, func() retry.Result {
+				retry.Ask(ctx, n.peers, id, func() retry.Result {
 					if n.frontiers.Ask(int(id), func() (replica.Frontier, error) { return n.askFrontier(ctx, id) }) != nil {
 						return retry.InVain
 					}
@@ -111,19 +104,11 @@ func (n *Node) askFrontier(ctx context.Context, id bft.ID) (f replica.Frontier, 
 	if id == n.config.Self {
 		return n.frontier(ctx)
 	}
-	answer, err := n.transport.Request(ctx, id, wire.AskFrontier, nil, maxFrontier, nil)
-	if err != nil {
-		return f, err
+	answer, err := AskFrontier.Ask(ctx, n.peers, id, Nothing{})
+	if err != nil || answer == nil {
+		return f, cmp.Or(err, errNotYet)
 	}
-	return decodeFrontier(answer)
-}
-
-func decodeFrontier(answer []byte) (f replica.Frontier, err error) {
-	if len(answer) == 0 {
-		return f, errNotYet
-	}
-	err = codec.Unmarshal(answer, &f)
-	return f, err
+	return *answer, nil
 }
 
 // frontier returns this node's, or [errNotYet] while it may have said more than it knows: its home or its store may be an
@@ -132,7 +117,7 @@ func (n *Node) frontier(ctx context.Context) (f replica.Frontier, err error) {
 	sure := false
 	err = n.driver.do(ctx, func() {
 		f = n.driver.replica.Frontier()
-		sure = n.witnesses.cleared.Load() && f.Settled != replica.Forgotten
+		sure = pace.Closed(n.rollback.Cleared()) && f.Settled != replica.Forgotten
 	})
 	if err == nil && !sure {
 		err = errNotYet
@@ -140,21 +125,11 @@ func (n *Node) frontier(ctx context.Context) (f replica.Frontier, err error) {
 	return f, err
 }
 
-// serveFrontier answers [wire.AskFrontier].
-func (n *Node) serveFrontier(ctx context.Context) ([]byte, error) {
+// serveFrontier answers [AskFrontier].
+func (n *Node) serveFrontier(ctx context.Context, _ bft.ID, _ Nothing) (*replica.Frontier, error) {
 	f, err := n.frontier(ctx)
 	if errors.Is(err, errNotYet) {
 		return nil, nil
 	}
-	return codec.Marshal(f), err
-}
-
-// WaitOutcomes waits until decisions and agreements show all that the log has up to a height. Before rules 2 the log does
-// not have their outcomes, and the error is a [fresh.ErrUnconfirmed].
-func (n *Node) WaitOutcomes(ctx context.Context, height uint64) error {
-	if n.keys.Rules < outcome.Rules {
-		return fmt.Errorf("%w: under protocol version %d it does not contain the outcomes of decisions and agreements; abad member renew activates protocol version %d",
-			fresh.ErrUnconfirmed, n.keys.Rules, outcome.Rules)
-	}
-	return n.agreer.wait(ctx, n.driver.stopped, func(*agree.Book) bool { return n.agreer.height >= height })
+	return &f, err
 }

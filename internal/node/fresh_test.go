@@ -20,6 +20,7 @@ import (
 	"abad/internal/fresh"
 	"abad/internal/outcome"
 	"abad/internal/replica"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -45,7 +46,7 @@ func onFrontier(answer func(context.Context) ([]byte, error)) forgery {
 }
 
 // ofLastRelease answers like release 34f4a9c.
-var ofLastRelease = onFrontier(func(context.Context) ([]byte, error) { return serve(nil, wire.AskFrontier, nil) })
+var ofLastRelease = onFrontier(func(context.Context) ([]byte, error) { return peers{}.Answer(context.TODO(), 0, wire.AskFrontier, nil) })
 
 // freshScene is a scene whose nodes can be made to lie.
 type freshScene struct {
@@ -104,7 +105,7 @@ func (s scene) refuses(node int, text string) (waited bool) {
 func (s scene) deafen(pause time.Duration, nodes ...int) {
 	for _, i := range nodes {
 		for id := range s.nodes[i].peers.others() {
-			s.nodes[i].transport.Hold(id, pause)
+			s.nodes[i].peers.Hold(id, pause)
 		}
 	}
 }
@@ -209,7 +210,7 @@ func TestFreshBesideAnEpochThatNeverEnds(t *testing.T) {
 		height := s.nodes[0].Height()
 		s.lies(3, claims(replica.Frontier{Settled: math.MaxUint64}))
 		header := ledger.Msg{Epoch: height + 1, ACS: acs.Msg{Slot: 3, RBC: rbc.Msg{Kind: rbc.Val, Payload: ledger.Header{Time: 1}.Encode()}}}
-		s.nodes[3].transport.Send(net.Outgoing{Epoch: height + 1, To: bft.Everyone, Msg: wire.Frame(wire.LedgerMsg, header.Set().Encode())})
+		s.nodes[3].peers.Send(net.Outgoing{Epoch: height + 1, To: bft.Everyone, Msg: wire.Frame(wire.LedgerMsg, header.Set().Encode())})
 		s.rest()
 		if f, err := s.nodes[1].frontier(within(t)); err != nil || f.Settled != height || len(f.Spoken) != 1 {
 			t.Fatalf("the frontier is %+v, %v", f, err)
@@ -239,7 +240,7 @@ func TestFreshBesideANodeThatHasForgotten(t *testing.T) {
 					}
 					return codec.Marshal(replica.Frontier{}), ctx.Err()
 				})
-				s.nodes[3].transport.Withhold(true)
+				s.nodes[3].peers.Withhold(true)
 				forget(s, old)
 				s.start(0)
 				s.set(present, 2)
@@ -360,7 +361,7 @@ func TestFreshAcrossEras(t *testing.T) {
 func TestFreshOutcomes(t *testing.T) {
 	withFreshReads(t, func(t *testing.T, s freshScene) {
 		ctx, n := within(t), s.nodes[3]
-		if err := n.Vote(ctx, "x", true); err != nil {
+		if err := n.Outcomes.Vote(ctx, "x", true); err != nil {
 			t.Fatal(err)
 		}
 		s.set(cutOff, 3)
@@ -368,27 +369,27 @@ func TestFreshOutcomes(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, other := range s.nodes[:3] {
-			if _, err := other.Propose(ctx, "y", []byte("dawn")); err != nil {
+			if _, err := other.Outcomes.Propose(ctx, "y", []byte("dawn")); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if _, err := s.nodes[0].WaitAgreement(ctx, "y"); err != nil {
+		if _, err := s.nodes[0].Outcomes.WaitAgreement(ctx, "y"); err != nil {
 			t.Fatal(err)
 		}
 		s.set(present, 3)
 		height, err := n.Fresh(ctx)
-		if err = errors.Join(err, n.WaitOutcomes(ctx, height)); err != nil {
+		if err = errors.Join(err, n.Outcomes.WaitOutcomes(ctx, height)); err != nil {
 			t.Fatal(err)
 		}
-		if a, err := n.Agreement("y"); err != nil || !a.Agreed {
+		if a, err := n.Outcomes.Agreement("y"); err != nil || !a.Agreed {
 			t.Errorf("%+v, %v", a, err)
 		}
-		if d, err := n.Decision(ctx, "x"); err != nil || d.State != decision.Done || !d.Value {
+		if d, err := n.Outcomes.Decision(ctx, "x"); err != nil || d.State != decision.Done || !d.Value {
 			t.Errorf("%+v, %v", d, err)
 		}
 		soon, cancel := context.WithTimeout(ctx, time.Second)
 		defer cancel()
-		if err := n.WaitOutcomes(soon, height+100); !errors.Is(err, context.DeadlineExceeded) {
+		if err := n.Outcomes.WaitOutcomes(soon, height+100); !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("the outcomes of blocks that do not exist: %v", err)
 		}
 	})
@@ -398,10 +399,10 @@ func TestFreshOutcomes(t *testing.T) {
 func TestDecisionShowsWhatTheAgreerHasRead(t *testing.T) {
 	withFreshReads(t, func(t *testing.T, s freshScene) {
 		n, o := s.nodes[0], outcome.OfVote(decision.Result{Name: "x", Value: true})
-		if err := errors.Join(n.Vote(within(t), "x", true), n.store.SetMeta(outcomeMeta(o.Topic), codec.Marshal(o))); err != nil {
+		if err := errors.Join(n.Outcomes.Vote(within(t), "x", true), n.store.SetMeta(outcomeMeta(o.Topic), codec.Marshal(o))); err != nil {
 			t.Fatal(err)
 		}
-		if d, err := n.Decision(within(t), "x"); err != nil || d.State != decision.Done {
+		if d, err := n.Outcomes.Decision(within(t), "x"); err != nil || d.State != decision.Done {
 			t.Errorf("%+v, %v", d, err)
 		}
 	})
@@ -415,7 +416,7 @@ func TestNoFreshOutcomesBeforeRules2(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := c.nodes[0].WaitOutcomes(within(t), height); !errors.Is(err, fresh.ErrUnconfirmed) {
+	if err := c.nodes[0].Outcomes.WaitOutcomes(within(t), height); !errors.Is(err, fresh.ErrUnconfirmed) {
 		t.Error(err)
 	}
 }
@@ -437,7 +438,7 @@ func FuzzFrontier(f *testing.F) {
 	f.Add(codec.Marshal(largestFrontier()), uint64(math.MaxUint64))
 	q, _ := bft.NewQuorum(4)
 	f.Fuzz(func(t *testing.T, data []byte, height uint64) {
-		if heard, err := decodeFrontier(data); err == nil && replica.NoneAfter(q, height, []replica.Frontier{heard, {}}) {
+		if heard, err := AskFrontier.Ask(t.Context(), testnet.Always(data, nil), 1, Nothing{}); err == nil && heard != nil && replica.NoneAfter(q, height, []replica.Frontier{*heard, {}}) {
 			t.Errorf("%+v confirms %d", heard, height)
 		}
 	})

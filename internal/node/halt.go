@@ -36,12 +36,7 @@ const twoLogsMeta = "two-logs"
 const roomPause = 500 * time.Millisecond
 
 // Halted returns why the node does not vote although it runs, or nil: [ErrDiskFull], [ErrTwoLogs] or [store.ErrCorrupt].
-func (n *Node) Halted() error {
-	if why := n.halted.Load(); why != nil {
-		return *why
-	}
-	return nil
-}
+func (n *Node) Halted() error { return n.head.Halted() }
 
 // Entered reports whether the store is known to fit the era. If not, the node is halted, and has no log for readers.
 func (n *Node) Entered() bool { return n.entered }
@@ -63,7 +58,7 @@ func (n *Node) haltFor(err error) bool {
 	case !errors.Is(err, store.ErrCorrupt):
 		return false
 	}
-	n.halted.Store(&err)
+	n.head.Halt(err)
 	return true
 }
 
@@ -121,11 +116,11 @@ func (n *Node) sitOut(ctx context.Context) error {
 		select {
 		case <-ctx.Done():
 		case <-changed:
-		case <-n.transport.Inbox().Ready():
+		case <-n.peers.Inbox().Ready():
 			n.dropEvents()
 		case <-look.C:
-			if certified := n.head.certified.Load(); errors.Is(why, ErrDiskFull) && certified > 0 {
-				_, _ = n.driver.certificates.pruner.Prune(certified) // if the store fails, the next turn sees it
+			if certified := n.head.Certified(); errors.Is(why, ErrDiskFull) && certified > 0 {
+				_, _ = n.pruner.Prune(certified) // if the store fails, the next turn sees it
 			}
 		}
 	}
@@ -148,12 +143,12 @@ func (n *Node) canGoOn(why error) bool {
 // dropEvents reads what peers say, for their positions alone. They say it again on the next link.
 func (n *Node) dropEvents() {
 	for range tickEvents {
-		e, some := n.transport.Inbox().Take()
+		e, some := n.peers.Inbox().Take()
 		if !some {
 			return
 		}
 		if e.Kind == net.LinkUp || e.Kind == net.Frame {
-			n.driver.catchUp.positions.set(e.From, e.Position)
+			n.peers.positions.set(e.From, e.Position)
 		}
 	}
 }
@@ -182,12 +177,38 @@ var haltTexts = map[api.Halt]string{
 // abad reopen rely on its height and hash.
 func (n *Node) haltedStatus(why error) (s Status, err error) {
 	s = n.baseStatus()
-	s.Height, s.Certified = n.head.height.Load(), n.head.certified.Load()
+	s.Height, s.Certified = n.head.Height(), n.head.Certified()
 	if s.Hash, err = logstore.HashAt(n.store, s.Height); err != nil {
 		return Status{}, err
 	}
-	s.Behind = max(n.driver.catchUp.positions.credible().Certified, s.Height) - s.Height
+	s.Behind = max(n.peers.positions.credible().Certified, s.Height) - s.Height
 	s.Halted = haltOf(why)
 	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltTexts[s.Halted]})
 	return s, nil
+}
+
+// firstRemembered returns the first block from which a start restores the ledger. It does not need the driver.
+func (n *Node) firstRemembered() uint64 { return n.driver.replica.Log().RestoreFrom(n.store.Height()) }
+
+// neededToStart reports whether a start reads a record.
+func (n *Node) neededToStart(c store.Corruption) bool {
+	_, endsEra := n.keys.Ended.At(c.Height)
+	switch c.Kind {
+	case store.KindBatch:
+		return n.store.IsPending(c.Digest)
+	case store.KindCertificate:
+		return false
+	}
+	return c.Height >= n.firstRemembered() || c.Kind == store.KindBlock && (c.Height == 1 || endsEra)
+}
+
+// readForStart reads what a start needs, so that all that is corrupt is repaired together.
+func (n *Node) readForStart() {
+	for height := n.firstRemembered(); height <= n.store.Height(); height++ {
+		_, _ = logstore.ReadBlock(n.store, height)
+		_, _ = n.store.BlockNames(height)
+	}
+	for p := range n.store.Pending() {
+		_, _ = logstore.ReadBatch(n.store, p.Digest)
+	}
 }

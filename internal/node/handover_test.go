@@ -85,7 +85,7 @@ func (c *cluster) startLinked(nodes ...int) {
 	for _, i := range nodes {
 		for _, peer := range nodes {
 			if peer != i {
-				if err := c.nodes[i].transport.AwaitLink(within(c.t), bft.ID(peer)); err != nil {
+				if err := c.nodes[i].peers.AwaitLink(within(c.t), bft.ID(peer)); err != nil {
 					c.t.Fatal(err)
 				}
 			}
@@ -132,7 +132,7 @@ func TestAUnanimousVoteIsRepeated(t *testing.T) {
 // inDoubt checks that a node refuses its operator's vote on x, and which members it waits for.
 func (c *cluster) inDoubt(i int, vote bool, awaited string) {
 	c.t.Helper()
-	err := c.nodes[i].Vote(within(c.t), "x", vote)
+	err := c.nodes[i].Outcomes.Vote(within(c.t), "x", vote)
 	if doubt, _ := errors.AsType[DoubtError](err); !errors.Is(err, ErrInDoubt) || doubt.Awaits() != awaited {
 		c.t.Errorf("the vote of node %d: %v, want it to wait for %s", i, err, awaited)
 	}
@@ -141,7 +141,7 @@ func (c *cluster) inDoubt(i int, vote bool, awaited string) {
 // hasVoted checks that a node refuses to change its earlier vote on x.
 func (c *cluster) hasVoted(i int, earlier bool) {
 	c.t.Helper()
-	if err := c.nodes[i].Vote(within(c.t), "x", !earlier); !errors.Is(err, handover.VotedError{Earlier: earlier}) {
+	if err := c.nodes[i].Outcomes.Vote(within(c.t), "x", !earlier); !errors.Is(err, handover.VotedError{Earlier: earlier}) {
 		c.t.Errorf("node %d has voted %v, and now the other way: %v", i, earlier, err)
 	}
 }
@@ -198,7 +198,7 @@ func TestDoubts(t *testing.T) {
 			Backs aba.Set `cbor:"0,keyasint,omitempty"`
 			Voted bool    `cbor:"1,keyasint,omitempty"`
 		}
-		answer, err := c.nodes[1].serveClaim(within(t), wire.AskLocks, "x")
+		answer, err := c.nodes[1].answer(within(t), 0, wire.AskLocks, []byte("x"))
 		if err = errors.Join(err, codec.Unmarshal(answer, &released)); err != nil || released.Backs != aba.One || !released.Voted {
 			t.Errorf("that release reads %+v, %v", released, err)
 		}
@@ -243,7 +243,7 @@ func TestAVoteIsNotTurnedAround(t *testing.T) {
 			next(c)
 			c.hasVoted(1, false)
 			c.vote("x", false, 1, 2)
-			if st, err := c.nodes[1].Decision(within(t), "x"); err != nil || st.Vote != aba.Zero {
+			if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || st.Vote != aba.Zero {
 				t.Errorf("the operator of node 1 has voted no in both eras, and the node %v: %v", st.Vote, err)
 			}
 			c.vote("x", true, 0)
@@ -261,10 +261,10 @@ func TestAnOpenVoteOnAnotherSpelling(t *testing.T) {
 	c.giveVotes(1, literal, true, 0, 3)
 	c.giveVotes(2, literal, true)
 	c.enterRules2(1, 2, 3)
-	if err := c.nodes[2].Vote(within(t), literal, false); !errors.Is(err, decision.ErrVoted) {
+	if err := c.nodes[2].Outcomes.Vote(within(t), literal, false); !errors.Is(err, decision.ErrVoted) {
 		t.Errorf("node 2 changes its vote: %v", err)
 	}
-	if err := c.nodes[1].Vote(within(t), literal, true); !errors.Is(err, ErrInDoubt) {
+	if err := c.nodes[1].Outcomes.Vote(within(t), literal, true); !errors.Is(err, ErrInDoubt) {
 		t.Errorf("node 1 votes, although node 0 may have decided: %v", err)
 	}
 }
@@ -322,10 +322,10 @@ func TestAnAgreementOfOneNodeHolds(t *testing.T) {
 	c.enterRules2(2)
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := c.nodes[2].Propose(gone, "x", []byte("there")); err == nil || c.nodes[2].batcher.queuedBytes() > 0 {
+	if _, err := c.nodes[2].Outcomes.Propose(gone, "x", []byte("there")); err == nil || c.nodes[2].Mempool.batcher.queuedBytes() > 0 {
 		t.Errorf("node 2 proposes before it has read the old blocks: %v", err)
 	}
-	if height := c.nodes[2].agreer.prunable(1); height > 0 {
+	if height := c.nodes[2].Outcomes.Prunable(1); height > 0 {
 		t.Error("node 2 may prune before that")
 	}
 	c.start(1)

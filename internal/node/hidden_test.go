@@ -21,7 +21,7 @@ func TestAProposalCannotBeHiddenForEver(t *testing.T) {
 		c, network := newSimCluster(t, 4, time.Millisecond)
 		seen := make(chan batch.Value, 100)
 		c.meddle = func(n *Node) {
-			n.driver.intake.plain.other = func(data []byte) {
+			n.Mempool.intake.plain.other = func(data []byte) {
 				v := batch.At(data, 0)
 				switch p, err := agree.Decode(v.Payload); {
 				case err != nil || p.Node != 0:
@@ -40,7 +40,7 @@ func TestAProposalCannotBeHiddenForEver(t *testing.T) {
 		defer cancel()
 		proposed := make(chan error, 1)
 		go func() {
-			_, err := c.nodes[0].Propose(ctx, "x", []byte("here"))
+			_, err := c.nodes[0].Outcomes.Propose(ctx, "x", []byte("here"))
 			proposed <- err
 		}()
 		for range 5 {
@@ -52,7 +52,7 @@ func TestAProposalCannotBeHiddenForEver(t *testing.T) {
 				c.agreed("x", "here", 3, 0, 1, 2)
 				return
 			case v := <-seen:
-				ticket, err := c.nodes[3].Enqueue(time.Now(), batch.Value{ID: c.nodes[3].NewID(), Payload: forged.Encode()}, v)
+				ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: forged.Encode()}, v)
 				if err == nil {
 					_, err = ticket.Wait(ctx, 1)
 				}
@@ -88,15 +88,15 @@ func TestNoCertificateOnTheWordOfARetiredKey(t *testing.T) {
 		c.startAll()
 		n, forged := c.nodes[0], outcome.OfVote(decision.Result{Name: "x", Value: true})
 		c.vote("x", true, 3)
-		eventually(t, "node 0 has heard of the name", func() bool { _, err := n.Decision(within(t), "x"); return err == nil })
-		if err := n.store.SetMeta(outcomeMeta(forged.Topic), codec.Marshal(forged)); err != nil || n.sureOfEarlierEras() {
+		eventually(t, "node 0 has heard of the name", func() bool { _, err := n.Outcomes.Decision(within(t), "x"); return err == nil })
+		if err := n.store.SetMeta(outcomeMeta(forged.Topic), codec.Marshal(forged)); err != nil || n.Outcomes.sureOfEarlierEras() {
 			t.Fatal("node 0 has caught up, or: ", err)
 		}
-		n.tellOutcome(within(t), forged)
-		share := decision.Msg{Name: "x", Cert: c.confs[3].CoinKey.Sign(n.DecidedMessage("x", true))}
-		c.nodes[3].transport.Send(wire.Decision(0, share))
+		n.driver.tellDecisions(within(t), decision.Logged{Name: "x"})
+		share := decision.Msg{Name: "x", Cert: c.confs[3].CoinKey.Sign(n.Outcomes.DecidedMessage("x", true))}
+		c.nodes[3].peers.Send(wire.Decision(0, share))
 		time.Sleep(5 * time.Second)
-		if st, err := n.Decision(within(t), "x"); err != nil || st.Certificate != nil {
+		if st, err := n.Outcomes.Decision(within(t), "x"); err != nil || st.Certificate != nil {
 			t.Errorf("the present key has signed it: %+v, %v", st, err)
 		}
 	})

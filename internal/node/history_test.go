@@ -17,6 +17,7 @@ import (
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/testnet"
 	"abad/ledger"
 	"abad/net"
 )
@@ -82,7 +83,7 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 			views[2].Links[1].Up && views[2].Links[1].Micros > 0 && !views[2].Links[3].Up && views[2].Links[3].Micros == 0
 	})
 	eventually(t, "the document says so", func() bool {
-		l, err := c.nodes[0].Links(within(t))
+		l, err := c.nodes[0].Reports.Links(within(t))
 		return err == nil && l.Views[3].Error == errNoLink.Error() && l.Views[3].Links != nil && l.Views[2].Error == "" && l.Views[2].Links[1].RTT > 0
 	})
 	eventually(t, "nothing is under way", func() bool { // two nodes could not end it
@@ -98,7 +99,7 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 		return height[0] == height[1] && height[1] == height[2]
 	})
 	c.kill(2)
-	if _, err := c.nodes[0].Enqueue(time.Now(), value(1000)); err != nil {
+	if _, err := c.nodes[0].Mempool.Enqueue(time.Now(), value(1000)); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, "the epoch hangs for want of votes", func() bool {
@@ -112,7 +113,7 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 }
 
 // lookAtLinks asks the peers now, without the cache.
-func (n *Node) lookAtLinks(t *testing.T) ([]linkView, error) { return n.askForLinks(within(t)) }
+func (n *Node) lookAtLinks(t *testing.T) ([]linkView, error) { return n.Reports.askForLinks(within(t)) }
 
 func upLinks(views []linkView) (up int) {
 	for _, v := range views {
@@ -184,16 +185,16 @@ func TestLinksOnTheWire(t *testing.T) {
 	if len(data) > maxReport {
 		t.Errorf("%d bytes, at most %d", len(data), maxReport)
 	}
-	got, wants, err := decodeLinks(data, 5, bft.MaxNodes)
+	got, wants, err := askLinks(t.Context(), testnet.Always(data, nil), 5, bft.MaxNodes)
 	if err != nil || len(wants) != 64<<10 || got[5] != (Link{}) || got[6] != links[6] {
 		t.Errorf("%+v, %v", got, err)
 	}
 	for _, nodes := range []int{bft.MaxNodes - 1, bft.MaxNodes + 1, 0} {
-		if _, _, err := decodeLinks(data, 5, nodes); !errors.Is(err, errReport) {
+		if _, _, err := askLinks(t.Context(), testnet.Always(data, nil), 5, nodes); !errors.Is(err, errMalformed) {
 			t.Errorf("%d nodes: %v", nodes, err)
 		}
 	}
-	down, _, err := decodeLinks(codec.Marshal(report{Links: []Link{{Micros: 7}, {}}}), 1, 2)
+	down, _, err := askLinks(t.Context(), testnet.Always(codec.Marshal(report{Links: []Link{{Micros: 7}, {}}}), nil), 1, 2)
 	if err != nil || down[0].Micros != 0 {
 		t.Errorf("a link that is down has a round-trip time: %+v, %v", down, err)
 	}
@@ -204,14 +205,14 @@ func FuzzDecodeLinks(f *testing.F) {
 	f.Add(codec.Marshal(report{[]Link{{Up: true, Micros: 1000, Faults: 3}, {}, {}, {}}, []byte("a change")}))
 	f.Add(codec.Marshal([]int{1}))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		links, wants, err := decodeLinks(data, 1, 4)
+		links, wants, err := askLinks(t.Context(), testnet.Always(data, nil), 1, 4)
 		if (err == nil) != (len(links) == 4) {
 			t.Fatalf("%d links, %v", len(links), err)
 		}
 		if err != nil {
 			return
 		}
-		again, same, err := decodeLinks(codec.Marshal(report{links, wants}), 1, 4)
+		again, same, err := askLinks(t.Context(), testnet.Always(codec.Marshal(report{links, wants}), nil), 1, 4)
 		if err != nil || !bytes.Equal(wants, same) {
 			t.Fatal(err)
 		}
@@ -251,7 +252,7 @@ func TestAWrongClockInTheStatus(t *testing.T) {
 	c.confs[3].hooks.now = func() time.Time { return time.Now().Add(10 * time.Minute) }
 	c.startAll()
 	for i := 0; ; i++ {
-		if _, err := c.nodes[3].Submit(within(t), value(i)); err != nil {
+		if _, err := c.nodes[3].Mempool.Submit(within(t), value(i)); err != nil {
 			t.Fatal(err)
 		}
 		st, err := c.nodes[3].Status(within(t))
@@ -302,7 +303,7 @@ func TestNoSkewAfterCatchingUp(t *testing.T) {
 		c.start(i)
 	}
 	for i := range 10 { // one block after the other
-		if _, err := c.nodes[0].Submit(within(t), value(i)); err != nil {
+		if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
 			t.Fatal(err)
 		}
 	}

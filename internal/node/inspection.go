@@ -46,6 +46,7 @@ func Inspect(ctx context.Context, dir string, keys logstore.Keys, progress func(
 	return r, errors.Join(err, s.Close())
 }
 
+// inspect is [Inspect] for an open store.
 func inspect(ctx context.Context, s *store.Store, keys logstore.Keys, progress func(done, of uint64)) (r Report, err error) {
 	r.Height, r.Certified = s.Height(), s.Certified()
 	r.Uncertified = r.Height - r.Certified
@@ -106,16 +107,6 @@ func (r *Report) problem(format string, args ...any) {
 
 // Restore creates a store in dir from a backup. The backup does not contain what the node has said
 // since. So the node is silent at first, as after the loss of its store.
-func Restore(dir string, backup io.ReadSeeker) error {
-	return restoreStore(dir, store.Options{}, backup)
-}
-
-// Restore creates the store of a node from a backup of it. A backup of another node is an
-// [store.ErrIdentity]. Only Self, Cluster, Former and Dir matter.
-func (c Config) Restore(backup io.ReadSeeker) error {
-	return restoreStore(c.Dir, c.storeOptions(store.Options{}), backup)
-}
-
-func restoreStore(dir string, o store.Options, backup io.ReadSeeker) error {
+func Restore(dir string, o store.Options, backup io.ReadSeeker) error {
 	return store.Restore(dir, withConversion(o), backup, markForgotten, func(*store.Store) error { return logstore.DropIndex(dir) })
 }

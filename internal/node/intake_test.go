@@ -15,6 +15,7 @@ import (
 	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/replica"
+	"abad/internal/testnet"
 	"abad/ledger"
 	"abad/store"
 )
@@ -177,17 +178,17 @@ func TestASlowPeerBringsNoSecondBatch(t *testing.T) {
 	for name, bring := range map[string]func(n *Node, slowly func()) error{
 		"push": func(n *Node, slowly func()) error {
 			body := readerFunc(func(p []byte) (int, error) { slowly(); return copy(p, data), nil })
-			if err := n.driver.intake.push(within(t), 0, digest[:], int64(len(data)), body); !errors.Is(err, errHave) {
+			if err := n.Mempool.intake.push(within(t), 0, digest[:], int64(len(data)), body); !errors.Is(err, errHave) {
 				return fmt.Errorf("it ends with %v", err)
 			}
 			return nil
 		},
 		"answer": func(n *Node, slowly func()) error {
-			n.driver.fetcher.puller.request = func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) {
+			n.Mempool.fetcher.puller.via = testnet.Requester(func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) {
 				slowly()
 				return data, nil
-			}
-			return n.driver.fetcher.askPeer(within(t), 0, want{Want: ledger.Want{Epoch: 1, Digest: digest}}, func() {})
+			})
+			return n.Mempool.fetcher.askPeer(within(t), 0, want{Want: ledger.Want{Epoch: 1, Digest: digest}}, func() {})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -198,12 +199,12 @@ func TestASlowPeerBringsNoSecondBatch(t *testing.T) {
 			submit := func() {
 				t.Helper()
 				fillers++
-				if _, err := n.Submit(within(t), batch.Value{ID: batch.ValueID{byte(fillers)}, Payload: []byte("filler")}); err != nil {
+				if _, err := n.Mempool.Submit(within(t), batch.Value{ID: batch.ValueID{byte(fillers)}, Payload: []byte("filler")}); err != nil {
 					t.Fatal(err)
 				}
 			}
 			if err := bring(n, func() {
-				if err := n.driver.intake.accept(within(t), account{}, digest, data, false); err != nil {
+				if err := n.Mempool.intake.accept(within(t), account{}, digest, data, false); err != nil {
 					t.Error(err)
 				}
 				for seen, known := false, true; known || !seen; seen = seen || known {

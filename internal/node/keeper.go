@@ -18,19 +18,9 @@ import (
 const (
 	// keptMeta is the name of the peers' stamps in the store.
 	keptMeta = "stamps"
-	// maxStamp limits a peer's stamp, in bytes. That of this release has 56.
-	maxStamp = 128
 	// keepPause is the least time between two writes of the stamps, however many arrive.
 	keepPause = time.Second
 )
-
-// keptStamp answers [wire.SwapStamp].
-type keptStamp struct {
-	Stamp []byte `cbor:"0,keyasint,omitempty"` // the last one of the asking node
-	// Vouches says that the peer has been running ever since it got the stamp. So it has missed no later one, unless it
-	// was cut off.
-	Vouches bool `cbor:"1,keyasint,omitempty"`
-}
 
 // stampKeeper keeps the last stamp of each peer. It needs no driver.
 type stampKeeper struct {
@@ -48,15 +38,6 @@ func newStampKeeper(s *store.Store, nodes int) (*stampKeeper, error) {
 	_, err := logstore.ReadMeta(s, keptMeta, &stored)
 	copy(k.stamps, stored)
 	return k, err
-}
-
-// swap answers [wire.SwapStamp].
-func (k *stampKeeper) swap(from bft.ID, next []byte) ([]byte, error) {
-	last, err := k.keep(from, next)
-	if err != nil {
-		return nil, err
-	}
-	return codec.Marshal(last), nil
 }
 
 // trailer keeps the stamp at the end of a frame, if that message is one.

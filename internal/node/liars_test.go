@@ -45,7 +45,7 @@ func (c *cluster) forgeForFour(height int) *forged {
 // onlyLinks runs nothing of a node but its links, and waits for them. So the test says how far the peers are.
 func (c *cluster) onlyLinks(n *Node) context.Context {
 	ctx, stop := context.WithCancel(within(c.t))
-	ended := background(ctx, n.transport.Run)
+	ended := background(ctx, n.peers.Run)
 	c.t.Cleanup(func() { stop(); _ = ended(ctx); n.store.Close() })
 	time.Sleep(time.Second)
 	return ctx
@@ -69,11 +69,11 @@ func TestALiarMovesNoReceipt(t *testing.T) {
 				}
 				var last *Ticket
 				for i := range own {
-					if last, err = n.Enqueue(time.Now(), batch.Value{ID: batch.ValueID{15: byte(i)}, Payload: []byte("own")}); err != nil {
+					if last, err = n.Mempool.Enqueue(time.Now(), batch.Value{ID: batch.ValueID{15: byte(i)}, Payload: []byte("own")}); err != nil {
 						t.Fatal(err)
 					}
 				}
-				launched, err := n.driver.launch(n.batcher.takeOpen())
+				launched, err := n.Mempool.launch(n.Mempool.batcher.takeOpen())
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -99,10 +99,10 @@ func TestALiarMovesNoReceipt(t *testing.T) {
 					c.start(i)
 				}
 				ctx := c.onlyLinks(n)
-				n.driver.catchUp.positions.set(0, net.Position{Committed: 1, Certified: 1})
-				if n.driver.tracker.askAhead(ctx, 1) == 0 {
-					n.driver.catchUp.positions.set(1, net.Position{Committed: 1, Certified: 1})
-					n.driver.tracker.askAhead(ctx, 1)
+				n.peers.positions.set(0, net.Position{Committed: 1, Certified: 1})
+				if n.Mempool.tracker.askAhead(ctx, 1) == 0 {
+					n.peers.positions.set(1, net.Position{Committed: 1, Certified: 1})
+					n.Mempool.tracker.askAhead(ctx, 1)
 				}
 				if r, err := last.Wait(ctx, 0); err != nil || r.Block != 1 || r.Index != before+own-1 {
 					t.Errorf("receipt %+v, want index %d: %v", r, before+own-1, err)
@@ -142,9 +142,9 @@ func TestALiarFeedsNobodyBlockByBlock(t *testing.T) {
 		ctx := c.onlyLinks(n)
 		for _, claim := range []uint64{proofEvery, height} {
 			for id, certified := range []uint64{claim, height, height} {
-				n.driver.catchUp.positions.set(bft.ID(id), net.Position{Committed: certified, Certified: certified})
+				n.peers.positions.set(bft.ID(id), net.Position{Committed: certified, Certified: certified})
 			}
-			if r := n.driver.catchUp.askRange(ctx, logsync.Request{From: 1, Values: logsync.NoValues}); len(r.Blocks) != height {
+			if r := n.catchUp.askRange(ctx, logsync.Request{From: 1, Values: logsync.NoValues}); len(r.Blocks) != height {
 				t.Errorf("node 0 claims %d blocks, and the node takes %d from node %d", claim, len(r.Blocks), r.Peer)
 			}
 		}

@@ -96,7 +96,7 @@ func underPartitions(t *testing.T, nodes int, seed uint64) {
 	for i, n := range correct {
 		client(3*i, 40, func() {
 			err := c.record(&c.writes, func() (logPosition, error) {
-				r, err := n.Submit(within(t), batch.Value{ID: n.NewID(), Payload: []byte("plain")})
+				r, err := n.Mempool.Submit(within(t), batch.Value{ID: n.Mempool.NewID(), Payload: []byte("plain")})
 				return logPosition{r.Block, r.Index}, err
 			})
 			if err != nil {

@@ -5,16 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"sync/atomic"
 	"time"
 
 	"abad/api"
 	"abad/bft"
-	"abad/internal/codec"
-	"abad/internal/wire"
 )
 
 const (
-	// linksTTL is how old the answer of [Node.Links] can be. Round-trip times are averages over
+	// linksTTL is how old the answer of [Reports.Links] can be. Round-trip times are averages over
 	// longer periods, and it takes seconds to notice a lost link.
 	linksTTL = time.Second
 	// maxReport is the maximum size of a peer's answer: 255 links of at most 16 bytes each, and a change of
@@ -35,14 +34,34 @@ type linkView struct {
 	Node  bft.ID
 	Err   error  // why there is no answer; then Links is nil
 	Links []Link // in roster order; the node's own entry is zero
-	Wants []byte // the change of the members that its operator wants, see [Node.Want]; nil: none
+	Wants []byte // the change of the members that its operator wants, see [Reports.Want]; nil: none
+}
+
+// Reports exchanges what each node says about its links, and which change of the members its operator wants.
+type Reports struct {
+	// Withhold reports whether the wanted change must not be told yet. It must be set before the transport runs.
+	Withhold func() bool
+
+	peers peers
+	wants atomic.Pointer[[]byte]
+
+	turn    chan struct{} // capacity 1: held while somebody asks the peers
+	updated time.Time
+	list    []linkView // their last answers
+}
+
+// NewReports serves [AskLinks].
+func NewReports(p peers) *Reports {
+	r := &Reports{Withhold: func() bool { return false }, peers: p, turn: make(chan struct{}, 1)}
+	AskLinks.Serve(p, func(context.Context, bft.ID, Nothing) (report, error) { return report{r.ownLinks(), r.wanted()}, nil })
+	return r
 }
 
 // Want sets what this node tells the others that its operator wants.
-func (n *Node) Want(change []byte) { n.wants.Store(&change) }
+func (r *Reports) Want(change []byte) { r.wants.Store(&change) }
 
-func (n *Node) wanted() []byte {
-	if w := n.wants.Load(); w != nil && !n.handing.Load() {
+func (r *Reports) wanted() []byte {
+	if w := r.wants.Load(); w != nil && !r.Withhold() {
 		return *w
 	}
 	return nil
@@ -50,8 +69,8 @@ func (n *Node) wanted() []byte {
 
 // Wants returns what the operator of each node wants, in roster order: nil if nothing, or if the
 // node does not answer. Callers must not change the bytes.
-func (n *Node) Wants(ctx context.Context) ([][]byte, error) {
-	views, err := n.recentViews(ctx)
+func (r *Reports) Wants(ctx context.Context) ([][]byte, error) {
+	views, err := r.recentViews(ctx)
 	wants := make([][]byte, len(views))
 	for i, v := range views {
 		wants[i] = v.Wants
@@ -60,8 +79,8 @@ func (n *Node) Wants(ctx context.Context) ([][]byte, error) {
 }
 
 // Links returns what each node says about its links.
-func (n *Node) Links(ctx context.Context) (api.Links, error) {
-	views, err := n.recentViews(ctx)
+func (r *Reports) Links(ctx context.Context) (api.Links, error) {
+	views, err := r.recentViews(ctx)
 	all := api.Links{Views: make([]api.View, len(views))}
 	for i, v := range views {
 		view := api.View{Node: v.Node, Links: make([]api.Link, len(v.Links))}
@@ -78,28 +97,21 @@ func (n *Node) Links(ctx context.Context) (api.Links, error) {
 
 // recentViews asks all peers about their links, and returns the answers in roster order. They are at
 // most a second old. Callers must not change the result.
-func (n *Node) recentViews(ctx context.Context) ([]linkView, error) {
+func (r *Reports) recentViews(ctx context.Context) ([]linkView, error) {
 	select {
-	case n.links.turn <- struct{}{}:
-		defer func() { <-n.links.turn }()
+	case r.turn <- struct{}{}:
+		defer func() { <-r.turn }()
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
-	if time.Since(n.links.updated) < linksTTL {
-		return n.links.list, nil
+	if time.Since(r.updated) < linksTTL {
+		return r.list, nil
 	}
-	list, err := n.askForLinks(ctx)
+	list, err := r.askForLinks(ctx)
 	if err == nil {
-		n.links.list, n.links.updated = list, time.Now()
+		r.list, r.updated = list, time.Now()
 	}
 	return list, err
-}
-
-// linkViews has the last answers of the peers.
-type linkViews struct {
-	turn    chan struct{} // capacity 1: held while somebody asks the peers
-	updated time.Time
-	list    []linkView
 }
 
 // Why a peer's view is missing.
@@ -108,56 +120,45 @@ var (
 	errNoAnswer = errors.New("no answer")
 )
 
-func (n *Node) askForLinks(ctx context.Context) ([]linkView, error) {
-	views := make([]linkView, n.quorum.All())
-	own := n.ownLinks()
-	for id := range n.quorum.IDs() {
+func (r *Reports) askForLinks(ctx context.Context) ([]linkView, error) {
+	views := make([]linkView, r.peers.quorum.All())
+	own := r.ownLinks()
+	for id := range r.peers.quorum.IDs() {
 		views[id] = linkView{Node: id, Err: errNoAnswer}
 	}
-	views[n.config.Self] = linkView{Node: n.config.Self, Links: own, Wants: n.wanted()}
-	_ = n.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+	views[r.peers.self] = linkView{Node: r.peers.self, Links: own, Wants: r.wanted()}
+	_ = r.peers.askAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 		v := linkView{Node: id, Err: errNoLink}
 		if own[id].Up {
-			v.Links, v.Wants, v.Err = n.linksOf(ctx, id)
+			v.Links, v.Wants, v.Err = askLinks(ctx, r.peers, id, len(views))
 		}
 		return func() bool { views[id] = v; return false }, ctx.Err()
 	})
 	return views, context.Cause(ctx)
 }
 
-func (n *Node) ownLinks() []Link {
-	links := make([]Link, n.quorum.All())
-	for i, p := range n.transport.Stats().Peers {
-		links[i] = Link{Up: p.Up, Micros: uint32(min(p.RTT.Microseconds(), math.MaxUint32)), Faults: n.driver.faults.count(bft.ID(i))}
+func (r *Reports) ownLinks() []Link {
+	links := make([]Link, r.peers.quorum.All())
+	for i, p := range r.peers.Stats().Peers {
+		links[i] = Link{Up: p.Up, Micros: uint32(min(p.RTT.Microseconds(), math.MaxUint32)), Faults: r.peers.faults.count(bft.ID(i))}
 	}
 	return links
 }
 
-func (n *Node) linksOf(ctx context.Context, id bft.ID) (links []Link, wants []byte, err error) {
-	answer, err := n.transport.Request(ctx, id, wire.AskLinks, nil, maxReport, nil)
-	if err != nil {
-		return nil, nil, err
-	}
-	return decodeLinks(answer, id, n.quorum.All())
-}
-
-// report answers [wire.AskLinks].
+// report answers [AskLinks].
 type report struct {
 	Links []Link `cbor:"0,keyasint"`
 	Wants []byte `cbor:"1,keyasint,omitempty"`
 }
 
-// errReport: the answer does not fit the roster.
-var errReport = errors.New("its response is malformed")
-
-// decodeLinks decodes a peer's answer. nodes is the size of the roster.
-func decodeLinks(data []byte, from bft.ID, nodes int) (links []Link, wants []byte, err error) {
-	var r report
-	if err := codec.Unmarshal(data, &r); err != nil {
-		return nil, nil, fmt.Errorf("%w: %w", errReport, err)
+// askLinks asks a peer for its report. nodes is the size of the roster.
+func askLinks(ctx context.Context, via Requester, from bft.ID, nodes int) (links []Link, wants []byte, err error) {
+	r, err := AskLinks.Ask(ctx, via, from, Nothing{})
+	if err != nil {
+		return nil, nil, err
 	}
 	if len(r.Links) != nodes {
-		return nil, nil, fmt.Errorf("%w: %d connections in a membership of %d nodes", errReport, len(r.Links), nodes)
+		return nil, nil, fmt.Errorf("%w: %d connections in a membership of %d nodes", errMalformed, len(r.Links), nodes)
 	}
 	r.Links[from] = Link{}
 	for i := range r.Links {

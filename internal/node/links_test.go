@@ -45,7 +45,7 @@ func TestUnreachableForAWhile(t *testing.T) {
 	c.startAll()
 	c.submitAll(0, 20, 0, 1, 2, 3)
 	off.Store(true)
-	ticket, err := c.nodes[2].Enqueue(time.Now(), value(20))
+	ticket, err := c.nodes[2].Mempool.Enqueue(time.Now(), value(20))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -61,7 +61,7 @@ func TestUnreachableForAWhile(t *testing.T) {
 				gone++
 			}
 		}
-		if _, err := c.nodes[0].Submit(within(t), value(100)); err != nil {
+		if _, err := c.nodes[0].Mempool.Submit(within(t), value(100)); err != nil {
 			t.Fatal(err)
 		}
 	}

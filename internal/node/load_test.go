@@ -15,7 +15,7 @@ import (
 func BenchmarkSaturation(b *testing.B) {
 	c := newCluster(b, 4)
 	c.startAll()
-	if _, err := c.nodes[0].Submit(within(b), value(0)); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(within(b), value(0)); err != nil {
 		b.Fatal(err)
 	}
 	b.SetBytes(250)
@@ -33,9 +33,9 @@ func BenchmarkSaturation(b *testing.B) {
 				waiting = waiting[1:]
 			}
 			for given.Add(1) <= int64(b.N) && !b.Failed() {
-				v := batch.Value{ID: n.NewID(), Payload: make([]byte, 250)}
-				t, err := n.Enqueue(time.Now(), v)
-				for ; errors.Is(err, ErrBusy); t, err = n.Enqueue(time.Now(), v) {
+				v := batch.Value{ID: n.Mempool.NewID(), Payload: make([]byte, 250)}
+				t, err := n.Mempool.Enqueue(time.Now(), v)
+				for ; errors.Is(err, ErrBusy); t, err = n.Mempool.Enqueue(time.Now(), v) {
 					collect()
 				}
 				if err != nil {

@@ -32,12 +32,12 @@ type old struct {
 func (o *old) now() time.Time { return time.Now().Add(time.Duration(o.ahead.Load())) }
 
 func (o *old) fresh(i int, text string) batch.Value {
-	return batch.Value{ID: o.nodes[i].NewID(), Payload: []byte(text)}
+	return batch.Value{ID: o.nodes[i].Mempool.NewID(), Payload: []byte(text)}
 }
 
 func (o *old) submit(i int, v batch.Value) Receipt {
 	o.t.Helper()
-	r, err := o.nodes[i].Submit(within(o.t), v)
+	r, err := o.nodes[i].Mempool.Submit(within(o.t), v)
 	if err != nil {
 		o.t.Fatalf("node %d: %q: %v", i, v.Payload, err)
 	}
@@ -50,7 +50,7 @@ func (o *old) grow(blocks uint64, nodes ...int) {
 	for end := o.nodes[nodes[0]].Height() + blocks; o.nodes[nodes[0]].Height() < end; {
 		o.ahead.Add(int64(time.Second))
 		for _, i := range nodes {
-			ticket, err := o.nodes[i].Enqueue(time.Now(), o.fresh(i, "a"), o.fresh(i, "b"), o.fresh(i, "c"))
+			ticket, err := o.nodes[i].Mempool.Enqueue(time.Now(), o.fresh(i, "a"), o.fresh(i, "b"), o.fresh(i, "c"))
 			if err == nil {
 				_, err = ticket.Wait(within(o.t), ticket.Len()-1)
 			}
@@ -71,7 +71,7 @@ func (o *old) check(what string, nodes ...int) {
 		if again := o.submit(other, v); again.Block != r.Block || again.Index != r.Index {
 			o.t.Errorf("%s: a value is at %d.%d, and node %d says %d.%d", what, r.Block, r.Index, other, again.Block, again.Index)
 		}
-		if _, err := o.nodes[i].Submit(within(o.t), o.first); !errors.Is(err, ErrExpired) {
+		if _, err := o.nodes[i].Mempool.Submit(within(o.t), o.first); !errors.Is(err, ErrExpired) {
 			o.t.Errorf("%s: node %d says of a value that is too old: %v", what, i, err)
 		}
 		o.proves(what, i, r.Block, r.Index, v)

@@ -1,7 +1,6 @@
 package node
 
 import (
-	"maps"
 	"slices"
 	"time"
 
@@ -89,29 +88,14 @@ type Metrics struct {
 	Bytes     uint64 // of all batches in blocks
 	Counts
 
-	Own       Own
-	Held      []int64 // bytes of each peer's batches that are in no block
-	HeldLimit int64   // at this many bytes the node stops reading from a peer
-	Inputs    int     // waiting for the driver, apart from those in Net
-
-	Budget   Budget
-	Accounts Accounts
+	Backlog
+	Inputs int // waiting for the driver, apart from those in Net
 
 	Faults    []map[FaultKind]uint64 // per peer, with all kinds
 	Net       net.Stats
 	Disk      store.Usage
 	Integrity *api.Integrity
 	Halted    api.Halt
-	MaxQueue  int64 // submissions are refused above this many bytes of own values
-}
-
-// Own describes the values of this node's clients that are in no block.
-type Own struct {
-	Submissions map[Outcome]uint64 // since the start of the process
-
-	Values int
-	Bytes  int64
-	Oldest time.Time // when the oldest was submitted; zero: there are none
 }
 
 // Metrics takes a snapshot. An error comes from the file system.
@@ -119,12 +103,10 @@ func (n *Node) Metrics() (Metrics, error) {
 	d := n.driver
 	f := Metrics{
 		Nodes: n.quorum.All(), Needed: n.quorum.Wait(), Self: int(n.config.Self),
-		Height: d.head.height.Load(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
+		Height: d.head.Height(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
 		Unsealed: n.unsealer.Height(), Openings: n.unsealer.Opened(),
-		Counts: d.history.counted(), Own: n.batcher.backlogStats(),
-		Held: d.intake.held(), HeldLimit: n.config.Limits.Backlog, Inputs: len(d.inputs) + len(d.decisionInputs),
-		Budget: n.Budget(), Accounts: n.budget.describe(),
-		Faults: d.faults.kinds(), Net: n.transport.Stats(), MaxQueue: n.batcher.limit(),
+		Counts: d.history.counted(), Backlog: n.Mempool.Backlog(), Inputs: len(d.inputs) + len(d.decisionInputs),
+		Faults: d.peers.faults.kinds(), Net: n.peers.Stats(),
 	}
 	f.Integrity, f.Halted = n.repairer.Status(), haltOf(n.Halted())
 	var err error
@@ -137,10 +119,10 @@ func (n *Node) Metrics() (Metrics, error) {
 func (n *Node) Stats() api.Stats {
 	counts := n.driver.history.counted()
 	s := api.Stats{
-		Time: time.Now(), Height: n.head.height.Load(), Values: counts.Values, Coins: counts.Coins,
-		Transactions: n.store.Transactions(), Queued: n.batcher.queuedBytes(), Slots: counts.Voted, Rounds: counts.Rounds,
+		Time: time.Now(), Height: n.head.Height(), Values: counts.Values, Coins: counts.Coins,
+		Transactions: n.store.Transactions(), Queued: n.Mempool.QueuedBytes(), Slots: counts.Voted, Rounds: counts.Rounds,
 	}
-	for _, p := range n.transport.Stats().Peers {
+	for _, p := range n.peers.Stats().Peers {
 		s.MessagesIn += p.MessagesIn
 		s.MessagesOut += p.MessagesOut
 		addTraffic(&s.Wire, net.Traffic{In: p.Wire.PacketsIn, Out: p.Wire.PacketsOut, BytesIn: p.Wire.BytesIn, BytesOut: p.Wire.BytesOut})
@@ -156,31 +138,4 @@ func addTraffic(sum *api.Traffic, t net.Traffic) {
 	sum.Out += t.Out
 	sum.BytesIn += t.BytesIn
 	sum.BytesOut += t.BytesOut
-}
-
-// backlogStats describes what waits. The first value of a batch is its oldest.
-func (b *batcher) backlogStats() Own {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	o := Own{Bytes: b.queued, Submissions: maps.Clone(b.submissions)}
-	count := func(t *ownBatch) {
-		if t == nil {
-			return
-		}
-		o.Values += len(t.submitted)
-		if len(t.submitted) > 0 && (o.Oldest.IsZero() || t.submitted[0].Before(o.Oldest)) {
-			o.Oldest = t.submitted[0]
-		}
-	}
-	count(b.open)
-	for _, t := range b.packing {
-		count(t)
-	}
-	for _, t := range b.full {
-		count(t)
-	}
-	for _, t := range b.packed {
-		count(t)
-	}
-	return o
 }

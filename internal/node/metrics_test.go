@@ -36,13 +36,13 @@ func TestMetrics(t *testing.T) {
 	c.startAll()
 	before := time.Now()
 	for i := range count {
-		if _, err := c.nodes[0].Submit(within(t), value(i)); err != nil {
+		if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	took := time.Since(before).Seconds()
 	// The same value again gets the receipt of the first one and does not count as a commit.
-	if _, err := c.nodes[0].Submit(within(t), value(0)); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(within(t), value(0)); err != nil {
 		t.Fatal(err)
 	}
 	// The counters are ahead of the observers, because the node goes on.
@@ -72,8 +72,8 @@ func TestMetrics(t *testing.T) {
 			t.Errorf("proposer %d: %+v of %d blocks", i, s, f.Blocks)
 		}
 	}
-	if f.BlockTime.IsZero() || f.Committed.Before(f.BlockTime.Add(-time.Minute)) || c.nodes[0].started.After(f.Committed) {
-		t.Errorf("block of %s, committed %s, started %s", f.BlockTime, f.Committed, c.nodes[0].started)
+	if f.BlockTime.IsZero() || f.Committed.Before(f.BlockTime.Add(-time.Minute)) || c.nodes[0].head.Created().After(f.Committed) {
+		t.Errorf("block of %s, committed %s, started %s", f.BlockTime, f.Committed, c.nodes[0].head.Created())
 	}
 	latencies := commit.seen()
 	if len(latencies) != count {
@@ -105,20 +105,20 @@ func TestOutcomes(t *testing.T) {
 	c.start(0) // alone, so nothing can be decided
 	n := c.nodes[0]
 	before := time.Now()
-	if _, err := n.Enqueue(time.Now(), value(0)); err != nil {
+	if _, err := n.Mempool.Enqueue(time.Now(), value(0)); err != nil {
 		t.Fatal(err)
 	}
 	after := time.Now()
-	if _, err := n.Enqueue(time.Now(), batch.Value{}); !errors.Is(err, ErrEmpty) {
+	if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{}); !errors.Is(err, ErrEmpty) {
 		t.Fatal(err)
 	}
-	if _, err := n.Enqueue(time.Now(), batch.Value{Payload: make([]byte, 1<<20+1)}); !errors.Is(err, ErrTooLarge) {
+	if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{Payload: make([]byte, 1<<20+1)}); !errors.Is(err, ErrTooLarge) {
 		t.Fatal(err)
 	}
 	big, accepted := value(1), uint64(1)
 	big.Payload = make([]byte, 1<<20)
 	for {
-		if _, err := n.Enqueue(time.Now(), big); errors.Is(err, ErrBusy) {
+		if _, err := n.Mempool.Enqueue(time.Now(), big); errors.Is(err, ErrBusy) {
 			break
 		} else if err != nil {
 			t.Fatal(err)
@@ -145,7 +145,7 @@ func TestOutcomes(t *testing.T) {
 		t.Errorf("the oldest is of %s, and was submitted between %s and %s", f.Own.Oldest, before, after)
 	}
 	c.kill(0)
-	if _, err := n.Enqueue(time.Now(), value(2)); !errors.Is(err, ErrStopped) || n.batcher.backlogStats().Submissions[OutcomeStopped] != 1 {
-		t.Errorf("%v %v", err, n.batcher.backlogStats().Submissions)
+	if _, err := n.Mempool.Enqueue(time.Now(), value(2)); !errors.Is(err, ErrStopped) || n.Mempool.batcher.backlogStats().Submissions[OutcomeStopped] != 1 {
+		t.Errorf("%v %v", err, n.Mempool.batcher.backlogStats().Submissions)
 	}
 }

@@ -35,13 +35,13 @@ func (m moving) pauses(t *testing.T) (pauses []float64) {
 	inBubble(t, func(t *testing.T) {
 		c, network := newSimCluster(t, m.nodes, m.delay)
 		c.startAll()
-		value := func(n *Node) batch.Value { return batch.Value{ID: n.NewID(), Payload: make([]byte, m.size)} }
+		value := func(n *Node) batch.Value { return batch.Value{ID: n.Mempool.NewID(), Payload: make([]byte, m.size)} }
 		submit := func(nodes []*Node) float64 {
 			began := time.Now()
 			var all sync.WaitGroup
 			for _, n := range nodes {
 				all.Go(func() {
-					if _, err := n.Submit(within(t), value(n)); err != nil {
+					if _, err := n.Mempool.Submit(within(t), value(n)); err != nil {
 						t.Error(err)
 					}
 				})
@@ -78,7 +78,7 @@ func (m moving) pauses(t *testing.T) (pauses []float64) {
 			load.Go(func() {
 				for i := range m.values {
 					n := there[i%len(there)]
-					if _, err := n.Enqueue(time.Now(), value(n)); err != nil {
+					if _, err := n.Mempool.Enqueue(time.Now(), value(n)); err != nil {
 						t.Error(err)
 					}
 					time.Sleep(time.Duration(m.period) * m.delay / time.Duration(m.values))

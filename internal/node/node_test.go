@@ -121,11 +121,11 @@ func unstarted(t *testing.T) *Node {
 // launchOne launches a batch with one value.
 func launchOne(t *testing.T, n *Node, v batch.Value) (*ownBatch, queuedBatch) {
 	t.Helper()
-	if _, err := n.batcher.enqueue(time.Now(), v); err != nil {
+	if _, err := n.Mempool.batcher.enqueue(time.Now(), v); err != nil {
 		t.Fatal(err)
 	}
-	b := n.batcher.takeOpen()
-	hold, err := n.driver.launch(b)
+	b := n.Mempool.batcher.takeOpen()
+	hold, err := n.Mempool.launch(b)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -232,7 +232,7 @@ func (c *cluster) submitAll(from, to int, nodes ...int) {
 		wg.Go(func() {
 			for i := from + w; i < to; i += 64 {
 				for {
-					_, err := c.nodes[nodes[i%len(nodes)]].Submit(ctx, value(i))
+					_, err := c.nodes[nodes[i%len(nodes)]].Mempool.Submit(ctx, value(i))
 					if errors.Is(err, ErrBusy) {
 						continue
 					}
@@ -257,12 +257,12 @@ func TestClusterDecides(t *testing.T) {
 				all = append(all, i)
 			}
 			start := time.Now()
-			if _, err := c.nodes[0].Submit(within(t), value(0)); err != nil {
+			if _, err := c.nodes[0].Mempool.Submit(within(t), value(0)); err != nil {
 				t.Fatal(err)
 			}
 			t.Logf("first value after %v", time.Since(start))
 			start = time.Now()
-			if _, err := c.nodes[n-1].Submit(within(t), value(1)); err != nil {
+			if _, err := c.nodes[n-1].Mempool.Submit(within(t), value(1)); err != nil {
 				t.Fatal(err)
 			}
 			t.Logf("second value after %v", time.Since(start))
@@ -298,4 +298,10 @@ func TestRequestsAreCharged(t *testing.T) {
 	if took := time.Since(began); took < least {
 		t.Errorf("%d requests for blocks took %v, less than %v", requests, took, least)
 	}
+}
+
+// received gives a node a batch in a frame, and reports whether it has taken it.
+func received(n *Node, from bft.ID, data []byte) bool {
+	news, _ := n.driver.handleMessage(from, wire.Frame(wire.BatchMsg, data))
+	return news
 }

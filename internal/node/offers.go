@@ -1,12 +1,10 @@
 package node
 
 import (
+	"cmp"
 	"context"
-	"slices"
 	"sync"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"abad/batch"
 	"abad/bft"
@@ -14,28 +12,26 @@ import (
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
-	"abad/store"
 )
 
 // launchPacked launches the batches that do not wait for an epoch.
-func (d *driver) launchPacked(ctx context.Context) error {
+func (p *Pool) launchPacked(ctx context.Context) error {
 	for {
-		b, err := d.batcher.next(ctx)
+		b, err := p.batcher.next(ctx)
 		if err != nil {
 			return nil
 		}
-		hold, err := d.launch(b)
+		hold, err := p.launch(b)
 		if err != nil {
 			return err
 		}
-		if d.tell(ctx, hold) != nil {
+		if p.conf.Tell(ctx, hold) != nil {
 			return nil
 		}
 		// A small batch shares the driver's next sync, usually that of its header, which a sync of its own would delay.
-		if hold.Data != nil && d.hasStarted() && !b.result.awaited.Load() {
+		if hold.Data != nil && p.head.HasStarted() && !b.result.awaited.Load() {
 			select {
 			case <-b.result.stored:
-			case <-d.ended:
 			case <-ctx.Done():
 			}
 		}
@@ -52,16 +48,16 @@ func (d *driver) launchPacked(ctx context.Context) error {
 const ownBatches bft.ID = bft.MaxNodes
 
 // launch stores a batch and sends it to the peers.
-func (d *driver) launch(b *ownBatch) (queuedBatch, error) {
+func (p *Pool) launch(b *ownBatch) (queuedBatch, error) {
 	digest := batch.Digest(b.data)
 	names, err := batch.Check(b.data)
 	if err != nil {
 		b.fail(ErrStopped)
 		return queuedBatch{}, err
 	}
-	d.intake.plain.examine(digest, b.data)
-	d.intake.index(digest, b.data, len(names))
-	queued := d.store.QueueBatch(digest, ownBatches, b.data)
+	p.intake.plain.examine(digest, b.data)
+	p.intake.index(digest, b.data, len(names))
+	queued := p.conf.Store.QueueBatch(digest, ownBatches, b.data)
 	stored := func() error {
 		err := queued()
 		if err == nil {
@@ -69,14 +65,14 @@ func (d *driver) launch(b *ownBatch) (queuedBatch, error) {
 		}
 		return err
 	}
-	d.tracker.launching()
-	d.batcher.launched(digest, b)
-	d.tracker.launched()
-	out := queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: d.self, Values: names, Urgent: b.urgent}}, stored}
+	p.tracker.launching()
+	p.batcher.launched(digest, b)
+	p.tracker.launched()
+	out := queuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: p.peers.self, Values: names, Urgent: b.urgent}}, stored}
 	if len(b.data) <= maxSmall {
 		out.Data = b.data
 	} else {
-		d.tracker.offer(digest)
+		p.tracker.offer(digest)
 	}
 	return out, nil
 }
@@ -103,14 +99,11 @@ const (
 // all earlier blocks, which takes long on a slow link. But blocks without payload are small, and
 // they say where its values are.
 type batchTracker struct {
-	peers     peers
-	store     *store.Store
-	batcher   *batcher
-	receipts  receipts
-	catchUp   *catchUp
-	wake      chan struct{} // capacity 1: a batch was launched
-	behindFor time.Duration // normally the constant askAheadAfter
-	behind    time.Time     // since when the node is behind; zero: it is not
+	conf     poolConfig
+	batcher  *batcher
+	receipts receipts
+	wake     chan struct{} // capacity 1: a batch was launched
+	behind   time.Time     // since when the node is behind; zero: it is not
 
 	mu   sync.Mutex
 	next uint64 // the first block that may have an own batch
@@ -120,7 +113,7 @@ type batchTracker struct {
 // correct nodes already have cannot contain own batches.
 func (t *batchTracker) launching() {
 	if _, some := t.batcher.oldestInFlight(); !some {
-		t.advance(t.catchUp.positions.credible().Certified + 1)
+		t.advance(t.conf.Peers.positions.credible().Certified + 1)
 	}
 }
 
@@ -136,19 +129,20 @@ func (t *batchTracker) advance(to uint64) uint64 {
 }
 
 func (t *batchTracker) run(ctx context.Context) {
+	patience := cmp.Or(t.conf.AskAheadAfter, askAheadAfter)
 	for {
 		wake, timer := t.wake, (<-chan time.Time)(nil)
 		if since, some := t.batcher.oldestInFlight(); some {
 			for _, d := range t.batcher.overdue(time.Now()) {
 				t.offer(d)
 			}
-			from := t.advance(t.catchUp.certified() + 1)
-			if far := t.catchUp.farBehind(); !far {
+			from := t.advance(t.conf.Head.Certified() + 1)
+			if far := t.conf.Peers.positions.FarAheadOf(t.conf.Store.Height(), t.conf.Epochs); !far {
 				t.behind = time.Time{}
 			} else if t.behind.IsZero() {
 				t.behind = time.Now()
 			}
-			late := !t.behind.IsZero() && time.Since(t.behind) > t.behindFor || time.Since(since) > t.behindFor
+			late := !t.behind.IsZero() && time.Since(t.behind) > patience || time.Since(since) > patience
 			if late && t.askAhead(ctx, from) >= logsync.OfferBlocks {
 				continue // there may be more
 			}
@@ -165,46 +159,22 @@ func (t *batchTracker) run(ctx context.Context) {
 
 // askAhead gives receipts for the next blocks that a peer can prove, and returns their number.
 func (t *batchTracker) askAhead(ctx context.Context, from uint64) int {
-	if len(t.catchUp.positions.proving(from)) == 0 {
-		return 0
-	}
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
-	s := t.catchUp.askRange(ctx, logsync.Request{From: from, Values: logsync.NoValues})
-	if s == nil {
-		return 0
-	}
-	var asking errgroup.Group // an index depends on how many values the other batches have
-	asking.SetLimit(maxPulls)
-	for _, b := range s.Blocks {
-		if slices.ContainsFunc(b.Batches, func(own ledger.Taken) bool { return t.batcher.launchedAs(own.Digest) != nil }) {
-			asking.Go(func() error {
-				block, err := t.catchUp.corroborate(ctx, s.Peer, b.Block)
-				if err == nil {
-					t.receipts.giveAhead(block)
-				}
-				return err
-			})
-		}
-	}
-	if asking.Wait() != nil {
-		return 0
-	}
-	t.advance(from + uint64(len(s.Blocks)))
-	return len(s.Blocks)
+	blocks := t.conf.FetchAhead(ctx, from, func(d bft.Hash) bool { return t.batcher.launchedAs(d) != nil }, t.receipts.giveAhead)
+	t.advance(from + uint64(blocks))
+	return blocks
 }
 
 // offer pushes an own batch to all peers that may not have it. The batch is loaded when a push
 // starts, so waiting pushes need no memory. A peer that has requested the batch before that does not
 // get it twice.
 func (t *batchTracker) offer(digest bft.Hash) {
-	for id := range t.peers.others() {
+	for id := range t.conf.Peers.others() {
 		t.offerTo(id, digest)
 	}
 }
 
 func (t *batchTracker) offerTo(id bft.ID, digest bft.Hash) {
-	t.peers.transport.Push(id, digest[:], func() ([]byte, error) {
+	t.conf.Peers.Push(id, digest[:], func() ([]byte, error) {
 		if !t.batcher.markGiven(digest, id) {
 			return nil, errHave
 		}
@@ -217,5 +187,5 @@ func (t *batchTracker) load(digest bft.Hash) ([]byte, error) {
 	if data, some := t.batcher.inFlight(digest); some {
 		return data, nil
 	}
-	return t.store.Batch(digest)
+	return t.conf.Store.Batch(digest)
 }

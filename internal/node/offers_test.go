@@ -27,13 +27,13 @@ func TestEachPeerGetsABatchOnce(t *testing.T) {
 	if _, err := n.answer(t.Context(), 2, wire.AskBatch, first.Digest[:]); err != nil && !errors.Is(err, store.ErrNotFound) {
 		t.Fatal(err)
 	}
-	if n.batcher.markGiven(first.Digest, 2) || !n.batcher.markGiven(first.Digest, 1) || n.batcher.markGiven(first.Digest, 1) {
+	if n.Mempool.batcher.markGiven(first.Digest, 2) || !n.Mempool.batcher.markGiven(first.Digest, 1) || n.Mempool.batcher.markGiven(first.Digest, 1) {
 		t.Error("a peer gets a batch twice, or not at all")
 	}
-	if again := n.batcher.resetGiven(1); !slices.Equal(again, []bft.Hash{small.Digest, first.Digest, second.Digest}) {
+	if again := n.Mempool.batcher.resetGiven(1); !slices.Equal(again, []bft.Hash{small.Digest, first.Digest, second.Digest}) {
 		t.Errorf("over a new link %v go again", again)
 	}
-	if !n.batcher.markGiven(first.Digest, 1) || n.batcher.markGiven(first.Digest, 2) {
+	if !n.Mempool.batcher.markGiven(first.Digest, 1) || n.Mempool.batcher.markGiven(first.Digest, 2) {
 		t.Error("a lost link counts for another peer")
 	}
 	for _, size := range []int{0, 1, 31, 33} {
@@ -47,19 +47,19 @@ func TestEachPeerGetsABatchOnce(t *testing.T) {
 func TestABatchThatIsPushed(t *testing.T) {
 	n := unstarted(t)
 	b, hold := launchOne(t, n, value(1))
-	if data, err := n.driver.tracker.load(hold.Digest); err != nil || &data[0] != &b.data[0] {
+	if data, err := n.Mempool.tracker.load(hold.Digest); err != nil || &data[0] != &b.data[0] {
 		t.Errorf("on its way: %d bytes, %v", len(data), err)
 	}
 	if err := hold.stored(); err != nil {
 		t.Fatal(err)
 	}
-	if _, ours := n.batcher.landed(hold.Digest, 1); !ours {
+	if _, ours := n.Mempool.batcher.landed(hold.Digest, 1); !ours {
 		t.Fatal("it is not ours")
 	}
-	if data, err := n.driver.tracker.load(hold.Digest); err != nil || !bytes.Equal(data, b.data) || &data[0] == &b.data[0] {
+	if data, err := n.Mempool.tracker.load(hold.Digest); err != nil || !bytes.Equal(data, b.data) || &data[0] == &b.data[0] {
 		t.Errorf("in a block: %d bytes, %v", len(data), err)
 	}
-	if _, err := n.driver.tracker.load(bft.Sum(nil)); !errors.Is(err, store.ErrNotFound) {
+	if _, err := n.Mempool.tracker.load(bft.Sum(nil)); !errors.Is(err, store.ErrNotFound) {
 		t.Errorf("nobody's: %v", err)
 	}
 }
@@ -82,7 +82,7 @@ func TestReceiptsOfANodeThatIsBehind(t *testing.T) {
 		if err := c.nodes[i].WaitHeight(ctx, 1); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "node 3 is to be sent nothing more", func() bool { return c.nodes[i].transport.Held().Messages == 0 })
+		eventually(t, "node 3 is to be sent nothing more", func() bool { return c.nodes[i].peers.Held().Messages == 0 })
 		for _, taken := range first.Batches {
 			if err := c.nodes[i].store.DropBatch(taken.Digest); err != nil {
 				t.Fatal(err)
@@ -92,7 +92,7 @@ func TestReceiptsOfANodeThatIsBehind(t *testing.T) {
 	c.start(3)
 	for i := 30; i < 33; i++ {
 		want := value(i)
-		r, err := c.nodes[3].Submit(ctx, want)
+		r, err := c.nodes[3].Mempool.Submit(ctx, want)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -171,13 +171,13 @@ func TestTheTrackerIsWokenForABatch(t *testing.T) {
 	n := unstarted(t)
 	woken := func() bool {
 		select {
-		case <-n.driver.tracker.wake:
+		case <-n.Mempool.tracker.wake:
 			return true
 		default:
 			return false
 		}
 	}
-	if n.driver.tracker.launching(); woken() {
+	if n.Mempool.tracker.launching(); woken() {
 		t.Error("it is woken before there is a batch")
 	}
 	if launchOne(t, n, value(0)); !woken() {
@@ -190,7 +190,7 @@ func TestBatchesOfALeftOutHeaderArePushed(t *testing.T) {
 	n := unstarted(t)
 	own, _ := launchOne(t, n, value(1))
 	for _, accepted := range [][]bft.ID{{0, 1, 2}, {1, 2, 3}} {
-		n.driver.offerLeftOut([]replica.Block{{Committed: ledger.Committed{Block: &ledger.Block{Header: ledger.BlockHeader{Accepted: accepted}}}}})
+		n.Mempool.GiveReceipts([]replica.Block{{Committed: ledger.Committed{Block: &ledger.Block{Header: ledger.BlockHeader{Accepted: accepted}}}}}, nil)
 		if own.leftOut == slices.Contains(accepted, 0) {
 			t.Errorf("a block has the headers of %v, and the batch is pushed: %v", accepted, own.leftOut)
 		}

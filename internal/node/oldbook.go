@@ -27,65 +27,61 @@ type oldBook struct {
 }
 
 // keepBookKey stores what checks the proposals of the present era.
-func (n *Node) keepBookKey(after uint64) error {
-	data := codec.Marshal(oldBook{Era: n.config.Ended.Era(), After: after, Commitments: n.config.CoinKey.Group().Commitments()})
-	if stored, err := logstore.RawMeta(n.store, oldBookMeta); err != nil || bytes.Equal(stored, data) {
+func (s *Service) keepBookKey(after uint64) error {
+	data := codec.Marshal(oldBook{Era: s.keys.Ended.Era(), After: after, Commitments: s.conf.Key.Group().Commitments()})
+	if stored, err := logstore.RawMeta(s.store, oldBookMeta); err != nil || bytes.Equal(stored, data) {
 		return err
 	}
-	return n.store.SetMeta(oldBookMeta, data)
+	return s.store.SetMeta(oldBookMeta, data)
 }
 
 // readOldBook returns nil unless the store has a book whose outcomes have lasted until rules 2.
-func (n *Node) readOldBook() (*oldBook, error) {
+func (s *Service) readOldBook() (*oldBook, error) {
 	old := new(oldBook)
-	if has, err := logstore.ReadMeta(n.store, oldBookMeta, old); !has || !n.lastsUntilOutcomes(old.Era) {
+	if has, err := logstore.ReadMeta(s.store, oldBookMeta, old); !has || !s.lastsUntilOutcomes(old.Era) {
 		return nil, err
 	}
 	return old, nil
 }
 
-// endBook deletes the book of agreements, which the store has from an era with other shares. If its outcomes have
-// lasted until rules 2 came, they stay.
-func (n *Node) endBook(era uint64) error {
+// endBook comes before the book of an era with other shares is deleted. It keeps the outcomes that have lasted until rules 2 came.
+func (s *Service) endBook(era uint64) error {
 	for _, book := range []struct {
 		meta string
 		era  uint64
 	}{{agreedMeta, era}, {formerMeta, 1}} { // the outcomes of the first release prevail
-		data, err := logstore.RawMeta(n.store, book.meta)
-		if data != nil && n.lastsUntilOutcomes(book.era) {
-			err = n.keepAgreements(data)
+		data, err := logstore.RawMeta(s.store, book.meta)
+		if data != nil && s.lastsUntilOutcomes(book.era) {
+			err = s.keepAgreements(data)
 		}
 		if err != nil {
 			return err
 		}
 	}
-	old, err := n.readOldBook()
-	if old != nil && n.lastsUntilOutcomes(era) {
-		if old.Book, err = logstore.RawMeta(n.store, agreedMeta); old.Book != nil {
-			err = n.store.SetMeta(oldBookMeta, codec.Marshal(old))
+	old, err := s.readOldBook()
+	if old != nil && s.lastsUntilOutcomes(era) {
+		if old.Book, err = logstore.RawMeta(s.store, agreedMeta); old.Book != nil {
+			err = s.store.SetMeta(oldBookMeta, codec.Marshal(old))
 		}
 	}
-	if err != nil {
-		return err
-	}
-	return n.store.DropMeta(agreedMeta)
+	return err
 }
 
 // lastsUntilOutcomes reports whether an era has the shares of the last era before rules 2.
-func (n *Node) lastsUntilOutcomes(era uint64) bool {
-	first := n.firstWithOutcomes()
-	if n.config.Rules < outcome.Rules || era >= first {
+func (s *Service) lastsUntilOutcomes(era uint64) bool {
+	first := s.firstWithOutcomes()
+	if s.keys.Rules < outcome.Rules || era >= first {
 		return false
 	}
 	for ; era+1 < first; era++ {
-		if n.keys.In(era) != n.keys.In(era+1) || n.config.Former[era-1].Kept {
+		if s.keys.In(era) != s.keys.In(era+1) || s.keys.Former[era-1].Kept {
 			return false
 		}
 	}
 	return true
 }
 
-func (n *Node) keepAgreements(data []byte) error {
+func (s *Service) keepAgreements(data []byte) error {
 	book, err := agree.Restore(agree.Config{}, data)
 	if err != nil {
 		return err
@@ -95,7 +91,7 @@ func (n *Node) keepAgreements(data []byte) error {
 		for _, a := range some {
 			records = append(records, store.Meta{Name: earlierMeta + a.Name, Data: codec.Marshal(outcome.OfAgreement(a))})
 		}
-		if err := n.store.SetMetas(records); err != nil {
+		if err := s.store.SetMetas(records); err != nil {
 			return err
 		}
 	}
@@ -103,12 +99,12 @@ func (n *Node) keepAgreements(data []byte) error {
 }
 
 // finishBook reads the rest of the blocks from before rules 2, and keeps their agreements.
-func (n *Node) finishBook(ctx context.Context) error {
-	a, old := n.agreer, n.agreer.unread
+func (u *upgraded) finishBook(ctx context.Context) error {
+	a, old := u.agreer, u.unread
 	if old == nil {
 		return nil
 	}
-	quorum := n.config.Former[old.Era-1].Quorum
+	quorum := u.keys.Former[old.Era-1].Quorum
 	group, err := coin.ParseGroup(quorum.All(), old.Commitments)
 	if err != nil {
 		return err
@@ -121,12 +117,12 @@ func (n *Node) finishBook(ctx context.Context) error {
 		}
 	}
 	// With the last block here, the others do not rest on a retired key alone.
-	last := n.config.Ended[n.firstWithOutcomes()-2].Height
-	if err := n.WaitHeight(ctx, last); err != nil {
+	last := u.keys.Ended[u.firstWithOutcomes()-2].Height
+	if err := u.conf.Reader.WaitHeight(ctx, last); err != nil {
 		return err
 	}
 	for height := book.Height() + 1; height <= last; height++ {
-		found, err := n.readProposals(height)
+		found, err := u.readProposals(height)
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -134,31 +130,19 @@ func (n *Node) finishBook(ctx context.Context) error {
 			return err
 		}
 		if err != nil {
-			n.config.Log.Error("cannot read agreements from before protocol version 2 beyond this height", "height", height, "err", err)
+			u.conf.Log.Error("cannot read agreements from before protocol version 2 beyond this height", "height", height, "err", err)
 			break
 		}
 		book.Block(height, found)
 	}
-	if err := n.keepAgreements(book.Encode()); err != nil {
+	if err := u.keepAgreements(book.Encode()); err != nil {
 		return err
 	}
-	if err := n.store.DropMeta(oldBookMeta); err != nil {
+	if err := u.store.DropMeta(oldBookMeta); err != nil {
 		return err
 	}
-	a.unread = nil
-	close(a.finished)
+	u.unread = nil
+	close(u.finished)
 	a.changed.Signal()
 	return nil
-}
-
-// awaitOldBook waits until this node knows which names were agreed on before rules 2.
-func (n *Node) awaitOldBook(ctx context.Context) error {
-	select {
-	case <-n.agreer.finished:
-		return nil
-	case <-n.driver.stopped:
-		return ErrStopped
-	case <-ctx.Done():
-		return context.Cause(ctx)
-	}
 }

@@ -18,6 +18,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/outcome"
+	"abad/internal/wire"
 	"abad/store"
 )
 
@@ -47,7 +48,7 @@ func (c *cluster) renew() (old []*coin.Key) {
 func (c *cluster) vote(name string, value bool, nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
-		if err := c.nodes[i].Vote(within(c.t), name, value); err != nil && !errors.Is(err, decision.ErrDecided) {
+		if err := c.nodes[i].Outcomes.Vote(within(c.t), name, value); err != nil && !errors.Is(err, decision.ErrDecided) {
 			c.t.Fatal(err)
 		}
 	}
@@ -56,7 +57,7 @@ func (c *cluster) vote(name string, value bool, nodes ...int) {
 func (c *cluster) propose(name, value string, nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
-		if _, err := c.nodes[i].Propose(within(c.t), name, []byte(value)); err != nil && !errors.Is(err, agree.ErrAgreed) {
+		if _, err := c.nodes[i].Outcomes.Propose(within(c.t), name, []byte(value)); err != nil && !errors.Is(err, agree.ErrAgreed) {
 			c.t.Fatal(err)
 		}
 	}
@@ -72,7 +73,7 @@ func (c *cluster) setRules(rules bft.Rules) {
 func (c *cluster) awaitLogged(kind outcome.Kind, name string, nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
-		eventually(c.t, "the outcome of "+name, func() bool { return c.nodes[i].logged(outcome.Topic{Kind: kind, Name: name}) })
+		eventually(c.t, "the outcome of "+name, func() bool { return c.nodes[i].Outcomes.logged(outcome.Topic{Kind: kind, Name: name}) })
 	}
 }
 
@@ -106,7 +107,7 @@ func TestAnOldKeyDecidesNothingNew(t *testing.T) {
 			for era := uint64(1); era <= 2; era++ {
 				r := outcome.Record{Outcome: outcome.OfVote(forged), Era: era}
 				r.Signature = signWith(t, old, r.Outcome.Message(cluster, era))
-				if _, err := c.nodes[3].Submit(within(t), batch.Value{ID: c.nodes[3].NewID(), Payload: r.Encode()}); err != nil {
+				if _, err := c.nodes[3].Mempool.Submit(within(t), batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: r.Encode()}); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -136,7 +137,7 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 			c.propose("place", "here", 0, 1, 2)
 			c.agreed("place", "here", 3, 0, 1, 2)
 			for i := range 3 {
-				if err := c.nodes[i].PruneDecision(within(t), "pruned"); err != nil {
+				if err := c.nodes[i].Outcomes.PruneDecision(within(t), "pruned"); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -147,8 +148,8 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 			c.setRules(2)
 			c.confs[1].Dir = t.TempDir()
 			c.startAll()
-			c.nodes[0].Want([]byte("another change"))
-			eventually(t, "the handover", func() bool { return c.nodes[0].wanted() != nil })
+			c.nodes[0].Reports.Want([]byte("another change"))
+			eventually(t, "the handover", func() bool { return c.nodes[0].Reports.wanted() != nil })
 			c.outcome(within(t), "attack", 1) // node 3 may have a certificate of this era too, or not
 			c.quiet()
 			c.kill(0) // a repeated record may still make a block, which node 0 must not have alone
@@ -169,11 +170,11 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 			c.propose("place", "there", 1, 2, 3)
 			c.agreed("place", "here", 3, 1, 2, 3)
 			c.awaitLogged(outcome.Vote, "pruned", 2)
-			if err := c.nodes[2].Vote(within(t), "pruned", false); !errors.Is(err, decision.ErrDecided) && !errors.Is(err, decision.ErrPruned) {
+			if err := c.nodes[2].Outcomes.Vote(within(t), "pruned", false); !errors.Is(err, decision.ErrDecided) && !errors.Is(err, decision.ErrPruned) {
 				t.Errorf("a vote on what all had pruned: %v", err)
 			}
 			c.start(0)
-			if after, err := c.nodes[0].WaitDecision(within(t), "attack"); err != nil || !bytes.Equal(after.Certificate, before.Certificate) {
+			if after, err := c.nodes[0].Outcomes.WaitDecision(within(t), "attack"); err != nil || !bytes.Equal(after.Certificate, before.Certificate) {
 				t.Errorf("node 0 had %+v, and has %+v, %v", before, after, err)
 			}
 		})
@@ -197,13 +198,13 @@ func TestHandOverWaitsForASlowMember(t *testing.T) {
 	c.confs[1].Dir = t.TempDir()
 	c.start(0)
 	c.start(1)
-	if c.nodes[0].Want([]byte("a change")); c.nodes[0].wanted() != nil {
+	if c.nodes[0].Reports.Want([]byte("a change")); c.nodes[0].Reports.wanted() != nil {
 		t.Error("node 0 wants a change before n-f members have been asked")
 	}
 	c.start(3)
-	eventually(t, "the change is wanted", func() bool { return c.nodes[0].wanted() != nil })
+	eventually(t, "the change is wanted", func() bool { return c.nodes[0].Reports.wanted() != nil })
 	c.vote("x", false, 1, 3)
-	if st, err := c.nodes[1].Decision(within(t), "x"); err != nil || st.State == decision.Done {
+	if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || st.State == decision.Done {
 		t.Errorf("with one node that has it: %+v, %v", st, err)
 	}
 	c.start(2)
@@ -223,7 +224,7 @@ func TestTheLogPrevails(t *testing.T) {
 	c.start(0)
 	c.vote("x", false, 1, 2, 3)
 	eventually(t, "node 0 has no", func() bool {
-		st, err := c.nodes[0].Decision(within(t), "x")
+		st, err := c.nodes[0].Outcomes.Decision(within(t), "x")
 		return err == nil && !st.Value
 	})
 	c.outcome(within(t), "x", 0, 1, 2, 3)
@@ -235,21 +236,21 @@ func TestNoOutcomeWithoutTheLog(t *testing.T) {
 	c.startAll()
 	c.submitAll(0, 1, 0)
 	for _, n := range c.nodes {
-		n.batcher.stop()
+		n.Mempool.batcher.stop()
 	}
 	c.vote("x", true, 0, 1, 2, 3)
 	for i, n := range c.nodes {
 		eventually(t, "the record", func() bool {
-			n.batcher.mu.Lock()
-			defer n.batcher.mu.Unlock()
-			return n.batcher.submissions[OutcomeStopped] > 0
+			n.Mempool.batcher.mu.Lock()
+			defer n.Mempool.batcher.mu.Unlock()
+			return n.Mempool.batcher.submissions[OutcomeStopped] > 0
 		})
-		if st, err := n.Decision(within(t), "x"); err != nil || st.State != decision.Deciding || st.Certificate != nil {
+		if st, err := n.Outcomes.Decision(within(t), "x"); err != nil || st.State != decision.Deciding || st.Certificate != nil {
 			t.Errorf("node %d: %+v, %v", i, st, err)
 		}
 		for _, value := range []bool{false, true} {
 			ask := outcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: value}), Certificate: true}
-			if share, err := n.serveOutcome(within(t), codec.Marshal(ask)); share != nil || err != nil {
+			if share, err := n.answer(within(t), 0, wire.AskOutcome, codec.Marshal(ask)); share != nil || err != nil {
 				t.Errorf("node %d signs the certificate of %v: %x, %v", i, value, share, err)
 			}
 		}
@@ -300,7 +301,7 @@ func TestOutcomesAfterALostStore(t *testing.T) {
 	c.lose(1, backup.Bytes())
 	c.start(1)
 	c.agreed("x", "here", 3, 1)
-	if st, err := c.nodes[1].Decision(within(t), "x"); err != nil || !st.Value {
+	if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || !st.Value {
 		t.Errorf("%+v, %v", st, err)
 	}
 }
@@ -316,7 +317,7 @@ func TestAHiddenRecordIsSubmittedAgain(t *testing.T) {
 	r := outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: true}), Era: 1}
 	r.Signature = signWith(t, keys, r.Outcome.Message(c.confs[0].Cluster, 1))
 	forged := outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x"}), Era: 1, Signature: r.Signature}
-	ticket, err := c.nodes[3].Enqueue(time.Now(), batch.Value{ID: c.nodes[3].NewID(), Payload: forged.Encode()}, recordValue(r))
+	ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: forged.Encode()}, recordValue(r))
 	if err == nil {
 		_, err = ticket.Wait(within(t), 1)
 	}
@@ -331,7 +332,7 @@ func TestAHiddenRecordIsSubmittedAgain(t *testing.T) {
 
 // signs reports whether a node gives a peer its share.
 func (c *cluster) signs(i int, o outcome.Outcome, certificate bool) bool {
-	share, _ := c.nodes[i].serveOutcome(within(c.t), codec.Marshal(outcomeRequest{o, certificate}))
+	share, _ := c.nodes[i].answer(within(c.t), 0, wire.AskOutcome, codec.Marshal(outcomeRequest{o, certificate}))
 	return share != nil
 }
 
@@ -353,7 +354,7 @@ func TestWhatANodeSigns(t *testing.T) {
 	c.enterRules2(0, 1, 2, 3)
 	c.awaitLogged(outcome.Vote, "x", 0)
 	c.propose("y", "\x01", 0, 1, 2)
-	agreed, err := c.nodes[0].WaitAgreement(within(t), "y")
+	agreed, err := c.nodes[0].Outcomes.WaitAgreement(within(t), "y")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -395,7 +396,7 @@ func TestABadShareOfAnOutcome(t *testing.T) {
 	c.outcome(within(t), "x", 0, 3)
 	c.awaitLogged(outcome.Vote, "x", 1, 2)
 	for range 10 {
-		if _, err := c.nodes[0].gatherResult(within(t), "x"); err != nil {
+		if _, err := c.nodes[0].Outcomes.gatherResult(within(t), "x"); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -422,7 +423,7 @@ func BenchmarkVote(b *testing.B) {
 				for i := range c.nodes {
 					voting.Go(func() { c.vote(name, true, i) })
 				}
-				if _, err := c.nodes[0].WaitDecision(within(b), name); err != nil {
+				if _, err := c.nodes[0].Outcomes.WaitDecision(within(b), name); err != nil {
 					b.Fatal(err)
 				}
 				votes = append(votes, time.Since(began))

@@ -14,17 +14,17 @@ import (
 type positions struct {
 	peers   peers
 	answers func(bft.ID) bool // see [net.Transport.Answers]
-	changed pace.Broadcast    // signals that other peers may be worth asking
+	Changed pace.Broadcast    // signals that other peers may be worth asking
 	changes atomic.Uint64
 
 	mu       sync.Mutex
 	list     []net.Position
 	reported bft.IDSet // the peers that have told theirs
-	guessed  bft.IDSet // those that may have a certificate of their last block, see guessAfter
+	guessed  bft.IDSet // those that may have a certificate of their last block
 }
 
 func newPositions(p peers) *positions {
-	return &positions{peers: p, answers: p.transport.Answers, list: make([]net.Position, p.quorum.All())}
+	return &positions{peers: p, answers: p.Answers, list: make([]net.Position, p.quorum.All())}
 }
 
 func (p *positions) set(id bft.ID, at net.Position) {
@@ -35,7 +35,7 @@ func (p *positions) set(id bft.ID, at net.Position) {
 	p.mu.Unlock()
 	if certified {
 		p.changes.Add(1)
-		p.changed.Signal()
+		p.Changed.Signal()
 	}
 }
 
@@ -72,6 +72,12 @@ func (p *positions) credible() net.Position {
 	slices.Sort(certified)
 	i := len(p.list) - p.peers.quorum.Amplify()
 	return net.Position{Committed: committed[i], Certified: certified[i]}
+}
+
+// FarAheadOf reports whether a correct node has certified more than a window of epochs after a height, so that their votes
+// are gone. The claim of a single peer does not count.
+func (p *positions) FarAheadOf(height uint64, window int) bool {
+	return p.credible().Certified > height+uint64(window)
 }
 
 // guess sets whether peers count as having a certificate of their last block.
@@ -111,4 +117,14 @@ func (p *positions) answering(fits func(bft.ID, net.Position) bool) (ids []bft.I
 		}
 	}
 	return ids
+}
+
+// InTouch returns how many peers have a link, and have told their heights.
+func (p *positions) InTouch() (count int) {
+	for id := range p.peers.others() {
+		if p.peers.RTT(id) > 0 && p.has(id) {
+			count++
+		}
+	}
+	return count
 }

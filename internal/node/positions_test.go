@@ -10,7 +10,7 @@ import (
 
 // A peer that has stopped answering is not asked for blocks, whatever it has reported.
 func TestOnlyPeersThatAnswerAreAsked(t *testing.T) {
-	p := unstarted(t).driver.catchUp.positions
+	p := unstarted(t).peers.positions
 	p.answers = func(id bft.ID) bool { return id != 2 }
 	p.set(1, net.Position{Committed: 9, Certified: 8})
 	p.set(2, net.Position{Committed: 9, Certified: 9})
@@ -24,7 +24,7 @@ func TestOnlyPeersThatAnswerAreAsked(t *testing.T) {
 func TestMissedVotesWakeTheCatchUp(t *testing.T) {
 	d := unstarted(t).driver
 	for peer, want := range []int{0, 1} {
-		d.catchUp.positions.set(bft.ID(peer+1), net.Position{Committed: 1, Certified: 1})
+		d.peers.positions.set(bft.ID(peer+1), net.Position{Committed: 1, Certified: 1})
 		if err := d.finishTick(); err != nil || len(d.catchUp.missed) != want {
 			t.Errorf("%d peers have a certificate: woken %d times, want %d (%v)", peer+1, len(d.catchUp.missed), want, err)
 		}

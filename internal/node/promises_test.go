@@ -24,14 +24,14 @@ func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
 		var ids []batch.ValueID
 		for i := range 30 {
 			time.Sleep(2 * time.Second)
-			ids = append(ids, s.nodes[0].NewID(), bornIn(0, "").ID)
+			ids = append(ids, s.nodes[0].Mempool.NewID(), bornIn(0, "").ID)
 			s.put(0, bornIn(0, fmt.Sprint(i)))
 		}
 		s.quiet()
 		s.network.Set(0, frozen)
 		tickets := map[batch.ValueID]*Ticket{}
-		for _, id := range append(ids, s.nodes[0].NewID(), bornIn(0, "").ID) {
-			if ticket, err := s.nodes[0].Enqueue(time.Now(), batch.Value{ID: id, Payload: []byte("late")}); err == nil {
+		for _, id := range append(ids, s.nodes[0].Mempool.NewID(), bornIn(0, "").ID) {
+			if ticket, err := s.nodes[0].Mempool.Enqueue(time.Now(), batch.Value{ID: id, Payload: []byte("late")}); err == nil {
 				tickets[id] = ticket
 			}
 		}
@@ -59,7 +59,7 @@ func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
 func TestNoPromiseFromFarBehind(t *testing.T) {
 	forgetful(t, 2, func(s scene) {
 		s.submit(3, nil)
-		old := []batch.Value{{ID: s.nodes[3].NewID(), Payload: []byte("height")}, bornIn(0, "time")}
+		old := []batch.Value{{ID: s.nodes[3].Mempool.NewID(), Payload: []byte("height")}, bornIn(0, "time")}
 		s.kill(3)
 		s.put(0, bornIn(time.Second, "moves the horizon"))
 		s.forget()
@@ -75,10 +75,10 @@ func TestNoPromiseFromFarBehind(t *testing.T) {
 		}
 		s.startAll()
 		n := s.nodes[3]
-		eventually(s.t, "node 3 knows that it is behind", func() bool { return n.knownHeight() > 40 })
+		eventually(s.t, "node 3 knows that it is behind", func() bool { return n.Mempool.knownHeight() > 40 })
 		var tickets []*Ticket
-		for _, v := range append(old, batch.Value{ID: n.NewID(), Payload: []byte("new")}) {
-			ticket, err := n.Enqueue(time.Now(), v)
+		for _, v := range append(old, batch.Value{ID: n.Mempool.NewID(), Payload: []byte("new")}) {
+			ticket, err := n.Mempool.Enqueue(time.Now(), v)
 			if err != nil {
 				s.t.Fatal(err)
 			}
@@ -102,7 +102,7 @@ func TestNoPromiseOnceTheEndIsKnown(t *testing.T) {
 		s.quiet()
 		n := s.nodes[3]
 		s.network.Partition(func(from, _ int) bool { return from == 3 })
-		ticket, err := n.Enqueue(time.Now(), batch.Value{ID: n.NewID(), Payload: []byte("last")})
+		ticket, err := n.Mempool.Enqueue(time.Now(), batch.Value{ID: n.Mempool.NewID(), Payload: []byte("last")})
 		for _, stays := range s.nodes[:3] {
 			err = errors.Join(err, stays.Succeed(within(s.t), [32]byte{1}))
 		}

@@ -100,7 +100,7 @@ func pruning(conf Config) Config {
 // prune prunes the log of a node that does not run.
 func prune(t *testing.T, n *Node) {
 	height := n.Height()
-	n.agreer.stored.Store(height)
+	n.Outcomes.agreer.stored.Store(height)
 	running, stop := context.WithCancel(t.Context())
 	unsealing := make(chan error)
 	go func() { unsealing <- n.unsealer.Run(running) }()
@@ -108,7 +108,7 @@ func prune(t *testing.T, n *Node) {
 	if stop(); <-unsealing != nil {
 		t.Fatal("the unsealer has failed")
 	}
-	if _, err := n.driver.certificates.pruner.Prune(height); err != nil {
+	if _, err := n.pruner.Prune(height); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -186,7 +186,7 @@ func TestProve(t *testing.T) {
 	c.startAll()
 	c.submitAll(0, 100, 0, 1, 2, 3)
 	ctx := within(t)
-	again, err := c.nodes[2].Submit(ctx, value(7))
+	again, err := c.nodes[2].Mempool.Submit(ctx, value(7))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,16 +23,21 @@ type Receipt = logstore.Receipt
 // says how many. It copies the payloads and returns at once. [Receipt.Took] counts from came. The
 // errors are those of the first value: [ErrEmpty], [ErrTooLarge], [ErrBusy], [ErrStopped] and
 // [ErrExpired].
-func (n *Node) Enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
-	t, err := n.batcher.enqueue(came, vs...)
+func (p *Pool) Enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
+	t, err := p.batcher.enqueue(came, vs...)
 	if err == nil {
-		t.doubtful, t.head = n.anyDoubtful(vs[:t.count]), n.head
+		t.doubtful, t.head = p.anyDoubtful(vs[:t.count]), p.head
 	}
 	return t, err
 }
 
+// EnqueueRecord submits a record or a proposal of this node, which no client's value can hide.
+func (p *Pool) EnqueueRecord(v batch.Value) (*Ticket, error) {
+	return p.batcher.enqueueRecord(time.Now(), v)
+}
+
 // anyDoubtful reports whether a block may refuse one of the values for its birth. It looks only at the extremes.
-func (n *Node) anyDoubtful(vs []batch.Value) bool {
+func (p *Pool) anyDoubtful(vs []batch.Value) bool {
 	var times, heights birthSpan
 	for i := range vs {
 		if born := vs[i].ID.Birth(); born >= batch.FirstHeight {
@@ -41,7 +46,7 @@ func (n *Node) anyDoubtful(vs []batch.Value) bool {
 			times.add(born)
 		}
 	}
-	doubtful := func(s birthSpan) bool { return s.last > 0 && (n.maySoonExpire(s.first) || n.seemsEarly(s.last)) }
+	doubtful := func(s birthSpan) bool { return s.last > 0 && p.ids.doubtful(s) }
 	return doubtful(times) || doubtful(heights)
 }
 
@@ -53,8 +58,8 @@ func (s *birthSpan) add(birth uint64) {
 }
 
 // Submit enqueues a value and waits for its receipt.
-func (n *Node) Submit(ctx context.Context, v batch.Value) (Receipt, error) {
-	t, err := n.Enqueue(time.Now(), v)
+func (p *Pool) Submit(ctx context.Context, v batch.Value) (Receipt, error) {
+	t, err := p.Enqueue(time.Now(), v)
 	if err != nil {
 		return Receipt{}, err
 	}
@@ -266,7 +271,7 @@ func (r receipts) resolve(own *ownBatch, taken chain.Batch, height uint64, log *
 			r.commit.Observe(result.when.Sub(came).Seconds())
 			continue
 		}
-		if _, early := result.skipped[i]; early { // see driver.retryEarly
+		if _, early := result.skipped[i]; early { // see Pool.retryEarly
 			continue
 		}
 		name := batch.At(own.data, i).Name()

@@ -72,7 +72,7 @@ func TestStoredValuesOutliveAStop(t *testing.T) {
 	c.start(0) // alone
 	const values = 10
 	for i := range values {
-		ticket, err := c.nodes[0].Enqueue(time.Now(), value(i))
+		ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), value(i))
 		if err == nil {
 			err = ticket.Stored(within(t))
 		}
@@ -150,7 +150,7 @@ func TestALeaverPromisesNothing(t *testing.T) {
 	}
 	for id, n := range c.nodes {
 		eventually(t, "the end of the era", n.head.over)
-		ticket, err := n.Enqueue(time.Now(), batch.Value{ID: n.NewID(), Payload: []byte("late")})
+		ticket, err := n.Mempool.Enqueue(time.Now(), batch.Value{ID: n.Mempool.NewID(), Payload: []byte("late")})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -170,7 +170,7 @@ func TestALeaverPromisesNothing(t *testing.T) {
 func TestStoredAfterTheContextHasEnded(t *testing.T) {
 	c := newCluster(t, 1)
 	c.startAll()
-	ticket, err := c.nodes[0].Enqueue(time.Now(), keyed("a", "text"))
+	ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), keyed("a", "text"))
 	if err == nil {
 		err = ticket.Stored(within(t))
 	}
@@ -196,14 +196,14 @@ func TestHeightIsPublishedBeforeTheExpiry(t *testing.T) {
 	defer done.Store(true)
 	reading.Go(func() {
 		for !done.Load() {
-			if d := current.Load(); d != nil && d.batcher.expiry.Load() != nil && d.head.height.Load() == 0 {
+			if d := current.Load(); d != nil && d.mempool.batcher.expiry.Load() != nil && d.head.Height() == 0 {
 				t.Error("ids have expired by a block that no lookup reads")
 				return
 			}
 		}
 	})
 	for range 100_000 {
-		d := &driver{replica: r, head: new(head), batcher: new(batcher)}
+		d := &driver{replica: r, head: new(head), mempool: &Pool{batcher: new(batcher)}}
 		current.Store(d)
 		d.publish(last)
 	}

@@ -19,7 +19,7 @@ import (
 // and cause another.
 const underWayTrips = 4
 
-// recordQueue has the records of votes that wait for [Node.submitRecords], at most one for each open decision.
+// recordQueue has the records of votes that wait for [Service.submitRecords], at most one for each open decision.
 type recordQueue struct {
 	wake chan struct{}
 
@@ -81,17 +81,17 @@ func (q *recordQueue) underWay(payload []byte) bool {
 }
 
 // submitRecords submits the records of votes until ctx ends.
-func (n *Node) submitRecords(ctx context.Context) {
+func (s *Service) submitRecords(ctx context.Context) error {
 	var submitting sync.WaitGroup
 	defer submitting.Wait()
 	for {
 		select {
 		case <-ctx.Done():
-			return
-		case <-n.driver.records.wake:
+			return nil
+		case <-s.records.wake:
 		}
-		for _, r := range n.driver.records.take() {
-			submitting.Go(func() { n.submitRecord(ctx, r) })
+		for _, r := range s.records.take() {
+			submitting.Go(func() { s.submitRecord(ctx, r) })
 		}
 	}
 }
@@ -116,19 +116,19 @@ func withoutBirth(id batch.ValueID) batch.ValueID {
 }
 
 // submitRecord submits a verified record until the log has an outcome of its topic, or ctx ends.
-func (n *Node) submitRecord(ctx context.Context, r outcome.Record) {
-	made := signed{string(r.Outcome.Message(n.config.Cluster, r.Era)), string(r.Signature)}
-	n.driver.records.made.Store(made, nil)
-	defer n.driver.records.made.Delete(made)
+func (s *Service) submitRecord(ctx context.Context, r outcome.Record) {
+	made := signed{string(r.Outcome.Message(s.conf.Cluster, r.Era)), string(r.Signature)}
+	s.records.made.Store(made, nil)
+	defer s.records.made.Delete(made)
 	v := recordValue(r)
-	if n.driver.records.underWay(v.Payload) {
-		soon, cancel := context.WithTimeout(ctx, n.peers.trips(underWayTrips))
-		_ = n.agreer.wait(soon, nil, func(*agree.Book) bool { return n.logged(r.Outcome.Topic) })
+	if s.records.underWay(v.Payload) {
+		soon, cancel := context.WithTimeout(ctx, s.peers.trips(underWayTrips))
+		_ = s.agreer.wait(soon, nil, func(*agree.Book) bool { return s.logged(r.Outcome.Topic) })
 		cancel()
 	}
-	backoff := n.recordPauses()
-	for !n.logged(r.Outcome.Topic) && ctx.Err() == nil {
-		if n.submitAndRead(ctx, v) != nil {
+	backoff := s.recordPauses()
+	for !s.logged(r.Outcome.Topic) && ctx.Err() == nil {
+		if s.submitAndRead(ctx, v) != nil {
 			_ = backoff.Wait(ctx)
 			continue
 		}

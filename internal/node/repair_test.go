@@ -22,7 +22,7 @@ func certifiedCluster(t *testing.T) (c *cluster, heights []uint64) {
 	c = newCluster(t, 4)
 	c.startAll()
 	for i := range 5 {
-		r, err := c.nodes[0].Submit(within(t), value(i))
+		r, err := c.nodes[0].Mempool.Submit(within(t), value(i))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -201,7 +201,7 @@ func TestWrongCopies(t *testing.T) {
 			plant(t, c.nodes[1].store, kind, heights[1])
 			n := c.nodes[0]
 			what, right := plant(t, n.store, kind, heights[1])
-			asked := func() uint64 { return n.transport.Stats().Peers[1].Request.Out }
+			asked := func() uint64 { return n.peers.Stats().Peers[1].Request.Out }
 			before := asked()
 			_ = n.store.Corrupt(what, errors.New("a test says so"))
 			if kind != store.KindCertificate { // two nodes can sign again
@@ -218,8 +218,8 @@ func TestWrongCopies(t *testing.T) {
 			if _, got, _ := record(t, n.store, kind, heights[1]); !bytes.Equal(got, right) {
 				t.Error("the record is wrong")
 			}
-			faults := n.driver.faults.kinds()
-			if faults[1][FaultForged] == 0 && kind != store.KindNames || n.driver.faults.count(2)+n.driver.faults.count(3) > 0 {
+			faults := n.peers.faults.kinds()
+			if faults[1][FaultForged] == 0 && kind != store.KindNames || n.peers.faults.count(2)+n.peers.faults.count(3) > 0 {
 				t.Errorf("blamed: %v", faults)
 			}
 		})
@@ -266,7 +266,7 @@ func TestTwoLogs(t *testing.T) {
 			s, err := c.nodes[0].Status(within(t))
 			return err == nil && s.Halted == api.HaltTwoLogs && !s.Ready
 		})
-		if _, err := c.nodes[0].Submit(within(t), value(100)); !errors.Is(err, ErrStopped) {
+		if _, err := c.nodes[0].Mempool.Submit(within(t), value(100)); !errors.Is(err, ErrStopped) {
 			t.Errorf("a value: %v", err)
 		}
 		for i := range c.confs {

@@ -48,7 +48,7 @@ func TestBytesOfRequests(t *testing.T) {
 			wire.AskClaim:      []byte("v"),
 		}
 		for kind := range wire.AskClaim + 2 {
-			fmt.Fprintf(&got, "%d costs %v", kind, requestCost(kind))
+			fmt.Fprintf(&got, "%d costs %v", kind, n.peers.Cost(kind))
 			for _, body := range [][]byte{good[kind], nil, {0xff}} {
 				if answer, err := n.answer(t.Context(), 0, kind, body); err != nil {
 					fmt.Fprintf(&got, " | %x: refusal %d %q", body, refusalCode(err), err)
@@ -87,15 +87,15 @@ func withFixedHistory(t *testing.T) (*Node, bft.Hash) {
 	c.confs[0].Limits.MemberBytes = 1 << 30
 	c.start(0)
 	n := c.nodes[0]
-	n.Want([]byte("change"))
+	n.Reports.Want([]byte("change"))
 	time.Sleep(time.Minute)
 	cryptotest.SetGlobalRandom(t, 1)
-	must(n.Submit(t.Context(), batch.Value{ID: n.NewID(), Payload: []byte("value")}))
+	must(n.Mempool.Submit(t.Context(), batch.Value{ID: n.Mempool.NewID(), Payload: []byte("value")}))
 	time.Sleep(time.Minute)
-	must(nil, n.Vote(t.Context(), "v", true))
+	must(nil, n.Outcomes.Vote(t.Context(), "v", true))
 	time.Sleep(time.Minute)
-	must(nil, n.Attest("t", []byte("said")))
-	must(nil, n.Leave(1))
+	must(nil, n.Attester.Attest("t", []byte("said")))
+	must(nil, n.Signer.Leave(1))
 	block, err := n.Block(1)
 	must(nil, err)
 	return n, block.Batches[0].Digest

@@ -30,7 +30,7 @@ func TestOneOfFourKilledHalfWay(t *testing.T) {
 	c.submitAll(1000, 2000, 0, 1, 2)
 	c.sameLogs(2000, 0, 1, 2)
 	c.start(3)
-	if _, err := c.nodes[3].Submit(within(t), value(2000)); err != nil {
+	if _, err := c.nodes[3].Mempool.Submit(within(t), value(2000)); err != nil {
 		t.Fatal(err)
 	}
 	c.sameLogs(2001, 0, 1, 2, 3)
@@ -52,7 +52,7 @@ func TestAllRestartAgainAndAgain(t *testing.T) {
 				n := 0
 				for i := 0; ; i++ {
 					id := (round*4+node)*10_000 + i
-					if _, err := c.nodes[node].Submit(ctx, value(id)); err != nil {
+					if _, err := c.nodes[node].Mempool.Submit(ctx, value(id)); err != nil {
 						break
 					}
 					n++
@@ -72,7 +72,7 @@ func TestAllRestartAgainAndAgain(t *testing.T) {
 		}
 	}
 	c.startAll()
-	if _, err := c.nodes[0].Submit(within(t), value(999_999)); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(within(t), value(999_999)); err != nil {
 		t.Fatal(err)
 	}
 	height := c.nodes[0].Height()
@@ -135,7 +135,7 @@ func (c *cluster) busy() (list []string) {
 	c.t.Helper()
 	ctx := within(c.t)
 	for _, n := range c.nodes {
-		if err := n.head.waitFor(ctx, func() bool { return n.head.certified.Load() >= c.nodes[0].Height() }); err != nil {
+		if err := n.head.waitFor(ctx, func() bool { return n.head.Certified() >= c.nodes[0].Height() }); err != nil {
 			c.t.Fatal(err)
 		}
 	}
@@ -147,7 +147,7 @@ func (c *cluster) busy() (list []string) {
 		if len(s.Open) > 0 || s.Waiting > 0 || s.Queued > 0 {
 			list = append(list, fmt.Sprintf("node %d is not idle: %+v", i, s))
 		}
-		if held := n.transport.Held(); held.Messages > 0 {
+		if held := n.peers.Held(); held.Messages > 0 {
 			list = append(list, fmt.Sprintf("node %d keeps %d messages", i, held.Messages))
 		}
 		if epochs := n.store.Epochs(); len(epochs) > 0 {
@@ -163,34 +163,34 @@ func TestSubmitErrors(t *testing.T) {
 	c.startAll()
 	n := c.nodes[0]
 	ctx := within(t)
-	if _, err := n.Submit(ctx, batch.Value{}); !errors.Is(err, ErrEmpty) {
+	if _, err := n.Mempool.Submit(ctx, batch.Value{}); !errors.Is(err, ErrEmpty) {
 		t.Errorf("empty: %v", err)
 	}
-	if _, err := n.Submit(ctx, batch.Value{Payload: make([]byte, 101)}); !errors.Is(err, ErrTooLarge) {
+	if _, err := n.Mempool.Submit(ctx, batch.Value{Payload: make([]byte, 101)}); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("101 of 100 bytes: %v", err)
 	}
-	if _, err := n.Submit(ctx, batch.Value{Payload: make([]byte, 100)}); err != nil {
+	if _, err := n.Mempool.Submit(ctx, batch.Value{Payload: make([]byte, 100)}); err != nil {
 		t.Errorf("100 of 100 bytes: %v", err)
 	}
-	first, err := n.Submit(ctx, value(1))
+	first, err := n.Mempool.Submit(ctx, value(1))
 	if err != nil {
 		t.Fatal(err)
 	}
-	again, err := n.Submit(ctx, value(1))
+	again, err := n.Mempool.Submit(ctx, value(1))
 	again.Took = first.Took
 	if err != nil || again != first {
 		t.Errorf("a retry: %+v, %v, want %+v", again, err, first)
 	}
 	other := value(1)
 	other.Payload = []byte("something else")
-	if second, err := n.Submit(ctx, other); err != nil || second.Block == first.Block && second.Index == first.Index {
+	if second, err := n.Mempool.Submit(ctx, other); err != nil || second.Block == first.Block && second.Index == first.Index {
 		t.Errorf("another value under the same id: %+v, %v", second, err)
 	}
 	if _, err := n.Block(n.Height() + 1); !errors.Is(err, logstore.ErrNotFound) {
 		t.Errorf("a block to come: %v", err)
 	}
 	c.kill(0)
-	if _, err := n.Submit(ctx, value(2)); !errors.Is(err, ErrStopped) {
+	if _, err := n.Mempool.Submit(ctx, value(2)); !errors.Is(err, ErrStopped) {
 		t.Errorf("after the end: %v", err)
 	}
 	if _, err := n.Status(ctx); !errors.Is(err, ErrStopped) {
@@ -210,7 +210,7 @@ func TestBusyWithoutQuorum(t *testing.T) {
 	for i := 0; ; i++ {
 		v := value(i)
 		v.Payload = make([]byte, 1<<20)
-		ticket, err := c.nodes[0].Enqueue(time.Now(), v)
+		ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), v)
 		if errors.Is(err, ErrBusy) {
 			break
 		}
@@ -230,7 +230,7 @@ func TestBusyWithoutQuorum(t *testing.T) {
 			t.Fatalf("value %d: %v", i, err)
 		}
 	}
-	if _, err := c.nodes[0].Submit(within(t), value(100)); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(within(t), value(100)); err != nil {
 		t.Errorf("after the jam: %v", err)
 	}
 }
@@ -261,12 +261,12 @@ func BenchmarkSubmit(b *testing.B) {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			c := newCluster(b, n)
 			c.startAll()
-			if _, err := c.nodes[0].Submit(within(b), value(0)); err != nil {
+			if _, err := c.nodes[0].Mempool.Submit(within(b), value(0)); err != nil {
 				b.Fatal(err)
 			}
 			b.ReportAllocs()
 			for i := 1; b.Loop(); i++ {
-				if _, err := c.nodes[0].Submit(within(b), value(i)); err != nil {
+				if _, err := c.nodes[0].Mempool.Submit(within(b), value(i)); err != nil {
 					b.Fatal(err)
 				}
 			}
@@ -305,11 +305,11 @@ func TestLostStore(t *testing.T) {
 		if len(s.Open) > 0 && (s.Open[0].Epoch <= silent || s.Silent == math.MaxUint64) {
 			t.Fatalf("it takes part in epoch %d and is silent up to %d", s.Open[0].Epoch, silent)
 		}
-		if _, err := c.nodes[0].Submit(ctx, value(i)); err != nil {
+		if _, err := c.nodes[0].Mempool.Submit(ctx, value(i)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, err := c.nodes[3].Submit(ctx, value(100_000)); err != nil {
+	if _, err := c.nodes[3].Mempool.Submit(ctx, value(100_000)); err != nil {
 		t.Fatal(err)
 	}
 	height := c.nodes[3].Height()
@@ -344,11 +344,11 @@ func TestCertifiedHeightSurvivesARestart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	stored := n.head.certified.Load()
-	if err := n.driver.certificates.write(); err != nil { // as after a block
+	stored := n.head.Certified()
+	if err := n.Signer.certificates.write(); err != nil { // as after a block
 		t.Fatal(err)
 	}
-	if got := n.head.certified.Load(); got != stored || stored == 0 {
+	if got := n.head.Certified(); got != stored || stored == 0 {
 		t.Errorf("certified up to %d, and up to %d after a round without news", stored, got)
 	}
 	if err := n.store.Close(); err != nil {
@@ -365,7 +365,7 @@ func TestNotItsFirstStart(t *testing.T) {
 	c.startAll()
 	ctx := within(t)
 	for i, spoke := 0, false; !spoke; i++ {
-		r, err := c.nodes[3].Submit(ctx, value(i))
+		r, err := c.nodes[3].Mempool.Submit(ctx, value(i))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -388,7 +388,7 @@ func TestNotItsFirstStart(t *testing.T) {
 		s, err := c.nodes[3].Status(ctx)
 		return err == nil && s.Silent > 0 && !s.Ready
 	})
-	if err := c.nodes[3].Vote(ctx, "x", true); !errors.Is(err, decision.ErrSilent) {
+	if err := c.nodes[3].Outcomes.Vote(ctx, "x", true); !errors.Is(err, decision.ErrSilent) {
 		t.Errorf("it votes: %v", err)
 	}
 	var silent uint64
@@ -434,7 +434,7 @@ func TestALiarSilencesNobody(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.start(3)
-	if err := c.nodes[3].Vote(within(t), "x", true); err != nil {
+	if err := c.nodes[3].Outcomes.Vote(within(t), "x", true); err != nil {
 		t.Error(err)
 	}
 }

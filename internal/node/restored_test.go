@@ -17,6 +17,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/replica"
 	"abad/internal/statetest"
+	"abad/internal/wire"
 )
 
 // voter is a node that does not run. The test plays its driver and its certifier.
@@ -94,20 +95,20 @@ func (v *voter) call(method func(context.Context) error) bool {
 
 // settle ends the tick, and does the work of the certifier.
 func (v *voter) settle() error {
-	for d := v.driver; ; {
-		if err := cmp.Or(d.finishTick(), v.store.Err()); err != nil || len(d.certifier.jobs) == 0 {
+	var jobs []job
+	for d := v.driver; ; jobs = jobs[1:] {
+		err := cmp.Or(d.finishTick(), v.store.Err())
+		if jobs = append(jobs, d.signer.TakeJobs()...); err != nil || len(jobs) == 0 {
 			return err
 		}
-		next := d.certifier.jobs[0]
-		d.certifier.jobs = d.certifier.jobs[1:]
-		if err := next(v.t.Context()); err != nil {
+		if err := jobs[0](v.t.Context()); err != nil {
 			return err
 		}
 		in := <-d.decisionInputs
 		if _, bad := in.(decision.BadShares); bad {
 			v.badShares++
 		}
-		d.inputDecision(in)
+		d.decider.Inform(in)
 	}
 }
 
@@ -126,7 +127,7 @@ func (v *voter) verdicts(names []string) verdicts {
 	for _, name := range names {
 		o.status[name], _ = m.Lookup(name)
 		o.stored[name], _ = d.storedResult(name)
-		o.served[name], _ = serveDecided(v.store, name)
+		o.served[name], _ = v.answer(v.t.Context(), 0, wire.AskDecided, []byte(name))
 	}
 	list, _ := m.List(0, 2*decision.MaxNames)
 	for _, st := range list {
@@ -161,7 +162,7 @@ func (v *voter) verdicts(names []string) verdicts {
 
 // diffVoters compares all that two nodes know of decisions.
 func diffVoters(ran, restored *voter, names []string, pruned bool) string {
-	ignore := []string{
+	ignore := []string{"node.decider.protocol",
 		// These belong to others, or to one process.
 		"node.decider.peers", "node.decider.replica", "node.decider.store", "node.decider.faults", "node.decider.changed",
 		// Numbers that are free are used again. [voter.verdicts] checks them against the store.
@@ -259,7 +260,7 @@ func restoreDecisions(t *testing.T, conf Config, keys []*coin.Key, seed uint64, 
 		name := names[max(0, len(names)-1-r.IntN(2)*r.IntN(4))]
 		st, _ := m.Lookup(name)
 		value := name[0]%2 == 0 != (r.IntN(8) == 0)
-		decided := ran.DecidedMessage(name, value)
+		decided := ran.Outcomes.DecidedMessage(name, value)
 		if crashes < 2 && r.IntN(60) == 0 {
 			restored.writes, crashes = 1+r.IntN(3), crashes+1
 		}
@@ -267,7 +268,7 @@ func restoreDecisions(t *testing.T, conf Config, keys []*coin.Key, seed uint64, 
 		switch what := r.IntN(16); {
 		case (what < 2 || what < 8 && st.Vote == aba.None && st.Certificate == nil) && (!late || st.State == decision.Done):
 			do := func(v *voter) bool {
-				return v.call(func(ctx context.Context) error { return v.Vote(ctx, name, value) })
+				return v.call(func(ctx context.Context) error { return v.Outcomes.Vote(ctx, name, value) })
 			}
 			happen(do, nil)
 		case what == 2:
@@ -283,7 +284,7 @@ func restoreDecisions(t *testing.T, conf Config, keys []*coin.Key, seed uint64, 
 				restored.writes, pruned = 2, true
 			}
 			crashed := happen(func(v *voter) bool {
-				return v.call(func(ctx context.Context) error { return v.PruneDecision(ctx, name) })
+				return v.call(func(ctx context.Context) error { return v.Outcomes.PruneDecision(ctx, name) })
 			}, nil)
 			reached["a crash while pruning"] = reached["a crash while pruning"] || crashed && m.Pruned(name)
 		default:

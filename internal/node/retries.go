@@ -4,12 +4,10 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"abad/batch"
 	"abad/internal/logstore"
 	"abad/internal/pace"
-	"abad/ledger"
 	"abad/seal"
 )
 
@@ -20,16 +18,16 @@ var ErrIDTaken = errors.New("the id belongs to another value")
 // many, from the first on, are to be enqueued. If that is none, the ticket has the receipt of the first one. own says that
 // the client has made the ids for these values, so that nobody else can use them up. The errors are [ErrIDTaken] and
 // those of [logstore.Reader.Recall].
-func (n *Node) Recall(ctx context.Context, own bool, vs ...batch.Value) (unused int, _ *Ticket, err error) {
+func (p *Pool) Recall(ctx context.Context, own bool, vs ...batch.Value) (unused int, _ *Ticket, err error) {
 	if len(vs[0].Payload) == 0 {
 		return 1, nil, nil // Enqueue refuses it
 	}
-	unused, got, err := n.Reader.Recall(ctx, n.heightToRecall(vs), vs...)
+	unused, got, err := p.conf.Reader.Recall(ctx, p.heightToRecall(vs), vs...)
 	switch unsure := errors.Is(err, logstore.ErrUnsure); {
-	case unsure && n.hasEnded():
+	case unsure && p.head.IsClosed():
 		return 0, nil, ErrStopped
-	case unsure && own && n.isLive(vs[0].ID): // the log itself tells a repeat
-		if unused = slices.IndexFunc(vs, func(v batch.Value) bool { return !n.isLive(v.ID) }); unused < 0 {
+	case unsure && own && p.isLive(vs[0].ID): // the log itself tells a repeat
+		if unused = slices.IndexFunc(vs, func(v batch.Value) bool { return !p.isLive(v.ID) }); unused < 0 {
 			unused = len(vs)
 		}
 		return unused, nil, nil
@@ -44,39 +42,21 @@ func (n *Node) Recall(ctx context.Context, own bool, vs ...batch.Value) (unused 
 	return 0, nil, ErrIDTaken
 }
 
-func (n *Node) hasEnded() bool {
-	select {
-	case <-n.head.ended:
-		return true
-	default:
-		return false
-	}
-}
-
 // isLive reports whether an id has a birth that has not expired.
-func (n *Node) isLive(id batch.ValueID) bool {
-	return n.hasBirth(id) && !n.batcher.expiry.Load().has(id.Birth())
-}
-
-// hasBirth reports whether the log refuses an id once it has forgotten it. Rules 0 and 1 do so only for times of its own life.
-func (n *Node) hasBirth(id batch.ValueID) bool {
-	born := ledger.TimeOf(id.Birth())
-	if n.config.Rules < 2 {
-		return born > 0 && n.config.hooks.now().Sub(millis(born)).Abs() < time.Minute
-	}
-	return born > 0 || id.Birth() >= batch.FirstHeight
+func (p *Pool) isLive(id batch.ValueID) bool {
+	return p.ids.hasBirth(id) && !p.batcher.expiry.Load().has(id.Birth())
 }
 
 // heightToRecall returns up to which block values have to be looked up. An id without a birth has to wait while this
 // node is far behind, or has just started and cannot tell: the log may have taken the value since, and have forgotten it.
-func (n *Node) heightToRecall(vs []batch.Value) uint64 {
-	if slices.ContainsFunc(vs, func(v batch.Value) bool { return !n.hasBirth(v.ID) }) {
-		n.awaitTouch()
-		if known := n.knownHeight(); known > n.Height()+2*uint64(n.config.Epochs) {
+func (p *Pool) heightToRecall(vs []batch.Value) uint64 {
+	if slices.ContainsFunc(vs, func(v batch.Value) bool { return !p.ids.hasBirth(v.ID) }) {
+		p.awaitTouch()
+		if known := p.knownHeight(); known > p.head.Height()+2*uint64(p.conf.Epochs) {
 			return known
 		}
 	}
-	return n.Height()
+	return p.head.Height()
 }
 
 // knownTicket returns the ticket of a value that is in the log.
@@ -87,18 +67,18 @@ func knownTicket(r Receipt) *Ticket {
 	return &Ticket{result: result, count: 1, doubtful: true}
 }
 
-// SubmitOnce is [Node.Submit] for a client's own id, which may be in the log since long ago. It waits for the index of ids.
-func (n *Node) SubmitOnce(ctx context.Context, v batch.Value) (Receipt, error) {
+// SubmitOnce is [Pool.Submit] for a client's own id, which may be in the log since long ago. It waits for the index of ids.
+func (p *Pool) SubmitOnce(ctx context.Context, v batch.Value) (Receipt, error) {
 	for {
-		switch _, known, err := n.Recall(ctx, true, v); {
+		switch _, known, err := p.Recall(ctx, true, v); {
 		case known != nil:
 			return known.Wait(ctx, 0)
 		case err == nil:
-			return n.Submit(ctx, v)
+			return p.Submit(ctx, v)
 		case !errors.Is(err, logstore.ErrUnsure):
 			return Receipt{}, err
 		}
-		if err := pace.Sleep(ctx, n.peers.trips(1)); err != nil {
+		if err := pace.Sleep(ctx, p.peers.trips(1)); err != nil {
 			return Receipt{}, err
 		}
 	}

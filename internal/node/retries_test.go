@@ -43,7 +43,7 @@ func forgetful(t *testing.T, rules bft.Rules, play func(scene)) {
 // put submits a value as a client does, and returns its position.
 func (s scene) put(node int, v batch.Value) Receipt {
 	s.t.Helper()
-	r, err := s.nodes[node].SubmitOnce(within(s.t), v)
+	r, err := s.nodes[node].Mempool.SubmitOnce(within(s.t), v)
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -60,7 +60,7 @@ func (s scene) forget() {
 func TestALateRetryGetsTheFirstReceipt(t *testing.T) {
 	tier.Slow(t)
 	forgetful(t, 2, func(s scene) {
-		values := []batch.Value{keyed("order-17", "pay 10"), {ID: s.nodes[0].NewID(), Payload: []byte("pay 10")}, bornIn(0, "pay 10")}
+		values := []batch.Value{keyed("order-17", "pay 10"), {ID: s.nodes[0].Mempool.NewID(), Payload: []byte("pay 10")}, bornIn(0, "pay 10")}
 		var first []Receipt
 		for _, v := range values {
 			first = append(first, s.put(0, v))
@@ -79,7 +79,7 @@ func TestALateRetryGetsTheFirstReceipt(t *testing.T) {
 					s.t.Errorf("node %d, value %d: %+v, and at first %+v", node, i, got, first[i])
 				}
 				v.Payload = []byte("pay 99")
-				if _, _, err := n.Recall(within(s.t), false, v); !errors.Is(err, ErrIDTaken) {
+				if _, _, err := n.Mempool.Recall(within(s.t), false, v); !errors.Is(err, ErrIDTaken) {
 					s.t.Errorf("node %d, other content under id %d: %v", node, i, err)
 				}
 			}
@@ -112,7 +112,7 @@ func TestFindInALargeBatch(t *testing.T) {
 		c.startAll()
 		large := strings.Repeat("x", 20<<10)
 		values := []batch.Value{keyed("a", large), keyed("a", large), keyed("b", large)}
-		ticket, err := c.nodes[0].Enqueue(time.Now(), values...)
+		ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), values...)
 		if err != nil || ticket.Len() != len(values) {
 			t.Fatal(ticket, err)
 		}
@@ -193,15 +193,15 @@ func TestWhileTheIndexIsBuilt(t *testing.T) {
 		}
 		_, notFirst := n.Find(ctx, keyed("9", "").ID) // block 5 may have an earlier value under this id
 		_, notFound := n.Find(ctx, keyed("lost", "").ID)
-		_, _, notFirstReceipt := n.Recall(ctx, true, keyed("9", "pay"))
-		_, _, notTaken := n.Recall(ctx, true, keyed("lost", "pay"))
+		_, _, notFirstReceipt := n.Mempool.Recall(ctx, true, keyed("9", "pay"))
+		_, _, notTaken := n.Mempool.Recall(ctx, true, keyed("lost", "pay"))
 		for _, err := range []error{notFirst, notFirstReceipt, notFound, notTaken} {
 			if e, is := errors.AsType[*logstore.IndexingError](err); !is || *e != (logstore.IndexingError{Missing: 1, Height: 20}) {
 				t.Errorf("a value of that block: %v", err)
 			}
 		}
 		for _, id := range []batch.ValueID{batch.NewIDAfter(5, [16]byte{}), batch.NewIDAfter(21, [16]byte{}), batch.NewID(bornAt(10), [16]byte{})} {
-			if unused, _, err := n.Recall(ctx, false, batch.Value{ID: id}); unused != 1 {
+			if unused, _, err := n.Mempool.Recall(ctx, false, batch.Value{ID: id}); unused != 1 {
 				t.Errorf("an id that is younger than that block: %v", err)
 			}
 		}

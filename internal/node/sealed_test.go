@@ -49,7 +49,7 @@ func openingOf(t testing.TB, v batch.Value) logstore.OpeningName {
 
 func (c *cluster) submit(i int, v batch.Value) Receipt {
 	c.t.Helper()
-	r, err := c.nodes[i].Submit(within(c.t), v)
+	r, err := c.nodes[i].Mempool.Submit(within(c.t), v)
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -92,7 +92,7 @@ func (c *cluster) givesNothing(asker int, name logstore.OpeningName, nodes ...in
 		asking.Go(func() {
 			ctx := within(c.t)
 			ask := func() ([]unseal.Answer, error) {
-				return c.nodes[asker].peers.askOpenings(ctx, bft.ID(i), []logstore.OpeningName{name})
+				return AskOpenings.Ask(ctx, c.nodes[asker].peers, bft.ID(i), []logstore.OpeningName{name})
 			}
 			answers, err := ask()
 			for err != nil && pace.Sleep(ctx, c.nodes[asker].peers.trips(2)) == nil { // until there is a link
@@ -193,15 +193,15 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 			c.confs[i].hooks.limits, c.confs[i].Epochs = ledger.Limits{Blocks: 20, Span: ledger.MaxSkew + 1000}, 4
 		}
 		c.startAll()
-		id := c.nodes[0].NewID()
+		id := c.nodes[0].Mempool.NewID()
 		bid := batch.Value{ID: id, Payload: seal.New(c.key(), id, []byte("too late"))}
 		for !c.expired(3, bid) {
-			c.submit(3, batch.Value{ID: c.nodes[3].NewID(), Payload: []byte("filler")})
+			c.submit(3, batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: []byte("filler")})
 		}
 		if _, err := force(c.nodes[3], bid).Wait(within(t), 0); !errors.Is(err, ErrExpired) {
 			t.Fatal(err)
 		}
-		id = c.nodes[3].NewID()
+		id = c.nodes[3].Mempool.NewID()
 		c.shows(c.submit(3, batch.Value{ID: id, Payload: seal.New(c.key(), id, []byte("later"))}), api.SealedOpen, "later", 0, 1, 2)
 		c.givesNothing(3, openingOf(t, bid), 0, 1, 2)
 	})
@@ -211,7 +211,7 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 		c.sameLogs(1, 0, 1, 2, 3)
 		c.kill(1)
 		c.kill(2)
-		ticket, err := c.nodes[0].Enqueue(time.Now(), bid)
+		ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), bid)
 		if err != nil || ticket.Stored(within(t)) != nil {
 			t.Fatal(err)
 		}
@@ -285,9 +285,9 @@ func TestRestartBeforeTheOpening(t *testing.T) {
 	c.meddle = deaf(nil)
 	c.startAll()
 	r := c.submit(0, c.sealed(0))
-	for i := 1; c.nodes[0].agreer.stored.Load() <= r.Block || c.nodes[0].head.certified.Load() <= r.Block+1; i++ {
+	for i := 1; c.nodes[0].Outcomes.agreer.stored.Load() <= r.Block || c.nodes[0].head.Certified() <= r.Block+1; i++ {
 		c.submit(0, value(i))
-		if err := c.nodes[0].agreer.save(); err != nil {
+		if err := c.nodes[0].Outcomes.agreer.save(); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -321,12 +321,12 @@ func TestOpeningsOutliveTheKey(t *testing.T) {
 		}
 	}
 	for _, n := range c.nodes {
-		eventually(t, "the last block", func() bool { return n.head.end.Load() > 0 && n.Height() == n.head.end.Load() })
+		eventually(t, "the last block", func() bool { return n.head.EraEnd() > 0 && n.Height() == n.head.EraEnd() })
 	}
 	last := c.nodes[0].Height()
 	for _, n := range c.nodes[2:] {
 		for _, open := range []bft.ID{0, 1} {
-			eventually(t, "the claims", func() bool { return n.driver.catchUp.positions.of(open).Committed == last })
+			eventually(t, "the claims", func() bool { return n.peers.positions.of(open).Committed == last })
 		}
 		var claimed uint64
 		if err := n.driver.do(within(t), func() { claimed = n.driver.position().Committed }); err != nil || claimed >= last || n.head.over() {

@@ -30,10 +30,10 @@ func force(n *Node, vs ...batch.Value) *Ticket {
 		b.builder.Add(v)
 		b.submitted = append(b.submitted, time.Now())
 	}
-	n.batcher.mu.Lock()
-	defer n.batcher.mu.Unlock()
-	n.batcher.full = append(n.batcher.full, b)
-	pace.Wake(n.batcher.wake)
+	n.Mempool.batcher.mu.Lock()
+	defer n.Mempool.batcher.mu.Unlock()
+	n.Mempool.batcher.full = append(n.Mempool.batcher.full, b)
+	pace.Wake(n.Mempool.batcher.wake)
 	return &Ticket{result: b.result}
 }
 
@@ -44,19 +44,19 @@ func TestOwnSealedValuesAreLimited(t *testing.T) {
 	c.startAll()
 	vs := c.flood(0, ownSealed+1)
 	for taken := 0; taken < ownSealed; taken += maxSealed {
-		if ticket, err := c.nodes[0].Enqueue(time.Now(), vs[taken:]...); err != nil || ticket.Len() != maxSealed {
+		if ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), vs[taken:]...); err != nil || ticket.Len() != maxSealed {
 			t.Fatalf("a batch takes %+v, %v", ticket, err)
 		} else if _, err := ticket.Wait(within(t), 0); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, err := c.nodes[0].Enqueue(time.Now(), vs[ownSealed]); !errors.Is(err, ErrBusy) {
+	if _, err := c.nodes[0].Mempool.Enqueue(time.Now(), vs[ownSealed]); !errors.Is(err, ErrBusy) {
 		t.Errorf("one too many: %v", err)
 	}
 	c.submit(0, value(1000)) // plain values go on, and so do the sealed ones of other nodes
 	c.submit(1, c.sealed(1001))
 	close(hears)
-	eventually(t, "room", func() bool { return c.nodes[0].batcher.load.of(account{}) == 0 })
+	eventually(t, "room", func() bool { return c.nodes[0].Mempool.batcher.load.of(account{}) == 0 })
 	c.shows(c.submit(0, vs[ownSealed]), api.SealedGarbled, "", 0)
 }
 
@@ -91,13 +91,13 @@ func TestPushesOfSealedValuesAreLimited(t *testing.T) {
 	var pushing sync.WaitGroup
 	for _, data := range batches {
 		pushing.Go(func() {
-			if err := n.driver.intake.accept(within(t), account{id: 3}, batch.Digest(data), data, false); err != nil && !errors.Is(err, errSealed) {
+			if err := n.Mempool.intake.accept(within(t), account{id: 3}, batch.Digest(data), data, false); err != nil && !errors.Is(err, errSealed) {
 				t.Error(err)
 			}
 		})
 	}
-	if pushing.Wait(); n.batcher.load.of(account{id: 3}) != peerSealed {
-		t.Errorf("%d are taken", n.batcher.load.of(account{id: 3}))
+	if pushing.Wait(); n.Mempool.batcher.load.of(account{id: 3}) != peerSealed {
+		t.Errorf("%d are taken", n.Mempool.batcher.load.of(account{id: 3}))
 	}
 }
 
@@ -154,7 +154,7 @@ func TestSealedOrphansHoldNobodyUp(t *testing.T) {
 	c := newCluster(t, 4)
 	c.meddle = func(n *Node) {
 		if n.config.Self > 0 { // only the limit on a header's orphans is left
-			n.batcher.load.trickle[account{0, true}] = func() (never pace.Bucket) { never.Add(time.Hour, time.Now()); return }()
+			n.Mempool.batcher.load.trickle[account{0, true}] = func() (never pace.Bucket) { never.Add(time.Hour, time.Now()); return }()
 		}
 	}
 	for i := range 3 {
@@ -171,7 +171,7 @@ func TestSealedOrphansHoldNobodyUp(t *testing.T) {
 		given = append(given, batchOfAll(vs))
 	}
 	for i, data := range given {
-		if err := c.nodes[0].driver.intake.accept(within(t), account{3, i%2 == 0}, batch.Digest(data), data, false); err != nil {
+		if err := c.nodes[0].Mempool.intake.accept(within(t), account{3, i%2 == 0}, batch.Digest(data), data, false); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -200,15 +200,15 @@ func TestSealedValuesInFramesAreLimited(t *testing.T) {
 	n, flooder := unstarted(t), newCluster(t, 4)
 	const perBatch = 16
 	for i := range peerSealed/perBatch + 1 {
-		if taken := n.driver.handleBatch(3, batchOfAll(flooder.flood(i*perBatch, perBatch))); taken != (i < peerSealed/perBatch) {
+		if taken := received(n, 3, batchOfAll(flooder.flood(i*perBatch, perBatch))); taken != (i < peerSealed/perBatch) {
 			t.Errorf("batch %d is taken: %v", i, taken)
 		}
 	}
-	if !n.driver.handleBatch(3, batchOfAll([]batch.Value{value(0)})) {
+	if !received(n, 3, batchOfAll([]batch.Value{value(0)})) {
 		t.Error("a plain batch is not taken")
 	}
 	needed := batchOfAll(flooder.flood(10_000, maxSealed))
-	if err := n.driver.intake.accept(within(t), account{id: 3}, batch.Digest(needed), needed, true); err != nil {
+	if err := n.Mempool.intake.accept(within(t), account{id: 3}, batch.Digest(needed), needed, true); err != nil {
 		t.Errorf("a batch that a block needs: %v", err)
 	}
 }
@@ -223,7 +223,7 @@ func TestTooManySealedValuesOfAnEarlierEra(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if n.store.IsPending(batch.Digest(data)) && n.driver.intake.isPending(batch.Digest(data)) != listed {
+			if n.store.IsPending(batch.Digest(data)) && n.Mempool.intake.isPending(batch.Digest(data)) != listed {
 				t.Errorf("a batch of %d is listed: %v", count, !listed)
 			}
 			if err := errors.Join(n.store.PutBatch(batch.Digest(data), 3, data), n.store.Close()); err != nil {

@@ -15,7 +15,7 @@ import (
 )
 
 // A store cannot tell that it is an old copy. So a node leaves stamps with its peers, and compares them with its
-// store. Here stamps are made and checked; witnesses.go exchanges them, and keeper.go keeps those of others.
+// store. Here stamps are made and checked; guard.go exchanges them, and keeper.go keeps those of others.
 
 const (
 	// runsMeta is the name of the last runs in the store.
@@ -51,7 +51,7 @@ type trailer struct {
 }
 
 // newStamper begins a run. It must come before other writes, which would count for the run before.
-func newStamper(s *store.Store, c Config) (*stamper, error) {
+func newStamper(s *store.Store, key []byte) (*stamper, error) {
 	var runs []run
 	if _, err := logstore.ReadMeta(s, runsMeta, &runs); err != nil {
 		return nil, err
@@ -60,12 +60,12 @@ func newStamper(s *store.Store, c Config) (*stamper, error) {
 	rand.Read(id[:])
 	runs = append(runs, run{ID: binary.BigEndian.Uint64(id[:]), Writes: s.Transactions(), Height: s.Height()})
 	runs = runs[max(0, len(runs)-maxRuns):]
-	return &stamper{store: s, key: stampKey(c), runs: runs}, s.SetMeta(runsMeta, codec.Marshal(runs))
+	return &stamper{store: s, key: key, runs: runs}, s.SetMeta(runsMeta, codec.Marshal(runs))
 }
 
 // stampKey is known to this node alone, so one stamp is proof. It changes with the era, because what a node has said
 // in an earlier one does not bind it.
-func stampKey(c Config) []byte {
+func stampKey(c guardConfig) []byte {
 	return mac(c.NodeKey.Seed(), codec.Marshal([]any{"abad stamp", c.Cluster, c.Ended.Era(), c.Ended.Last().Hash}))
 }
 

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/store"
 )
 
@@ -28,7 +27,7 @@ func newStampedStore(t testing.TB) stampedStore {
 
 func (s stampedStore) start() *stamper {
 	s.t.Helper()
-	made, err := newStamper(s.store, s.conf)
+	made, err := newStamper(s.store, stampKey(guardConfig{NodeKey: s.conf.NodeKey, Cluster: s.conf.Cluster, Ended: s.conf.Ended}))
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -110,21 +109,21 @@ func TestKeeperLimitsStamps(t *testing.T) {
 		t.Fatal(err)
 	}
 	largest := make([]byte, maxStamp)
-	if _, err := k.swap(1, largest); err != nil {
+	if _, err := k.keep(1, largest); err != nil {
 		t.Error(err)
 	}
-	if _, err := k.swap(1, make([]byte, maxStamp+1)); err == nil {
+	if _, err := k.keep(1, make([]byte, maxStamp+1)); err == nil {
 		t.Error("it keeps a stamp that is too large")
 	}
 	for range 2 { // asking changes nothing
-		if got, err := k.swap(1, nil); err != nil || !bytes.Equal(got, codec.Marshal(keptStamp{largest, true})) {
-			t.Errorf("%x, %v", got, err)
+		if got, err := k.keep(1, nil); err != nil || !bytes.Equal(got.Stamp, largest) || !got.Vouches {
+			t.Errorf("%+v, %v", got, err)
 		}
 	}
 }
 
 func TestKeeperKeepsTheNewerStamp(t *testing.T) {
-	w := unstarted(t).witnesses
+	w := unstarted(t).rollback
 	for _, step := range []struct{ given, kept stamp }{
 		{stamp{run: 1, writes: 5}, stamp{run: 1, writes: 5}},
 		{stamp{run: 1, writes: 4}, stamp{run: 1, writes: 5}},

@@ -20,15 +20,15 @@ const (
 )
 
 // stance returns what this node has said on a name under rules 0 and 1.
-func (n *Node) stance(name string) (s handover.Stance, err error) {
-	if known, err := logstore.ReadMeta(n.store, stanceMeta+name, &s); known || err != nil {
-		return s, err
+func (s *Service) stance(name string) (stance handover.Stance, err error) {
+	if known, err := logstore.ReadMeta(s.store, stanceMeta+name, &stance); known || err != nil {
+		return stance, err
 	}
 	var lock, vote aba.Set
 	for prefix, set := range map[string]*aba.Set{backedMeta: &lock, votedMeta: &vote} {
 		var v bool
-		if known, err := logstore.ReadMeta(n.store, prefix+name, &v); err != nil {
-			return s, err
+		if known, err := logstore.ReadMeta(s.store, prefix+name, &v); err != nil {
+			return stance, err
 		} else if known {
 			*set = aba.Of(v)
 		}
@@ -38,33 +38,33 @@ func (n *Node) stance(name string) (s handover.Stance, err error) {
 
 // keepStances stores what this node has said in the open votes of the era that ends here. Under rules 2 none is needed:
 // what the log does not have was not decided.
-func (n *Node) keepStances(era uint64) error {
-	if n.rulesOf(era) >= outcome.Rules {
+func (s *Service) keepStances(era uint64) error {
+	if s.keys.RulesIn(era) >= outcome.Rules {
 		return nil
 	}
-	ended, err := n.endedEra(era)
+	ended, err := s.endedEra(era)
 	if err != nil {
 		return err
 	}
-	for _, topic := range n.store.Epochs() {
+	for _, topic := range s.store.Epochs() {
 		if topic < firstTopic {
 			continue
 		}
 		var journal []decision.Entry
-		broken := n.store.Journal(topic, func(data []byte) error {
+		broken := s.store.Journal(topic, func(data []byte) error {
 			e, err := decision.DecodeEntry(ended.Quorum, data)
 			if err == nil {
 				journal = append(journal, e)
 			}
 			return err
 		})
-		s := ended.Read(journal)
+		stance := ended.Read(journal)
 		if broken != nil { // the next era must begin all the same
-			n.config.Log.Warn("a vote from the previous era is lost", "err", broken)
-			s = ended.Unreadable(journal)
+			s.conf.Log.Warn("a vote from the previous era is lost", "err", broken)
+			stance = ended.Unreadable(journal)
 		}
-		if len(journal) > 0 && s != (handover.Stance{}) {
-			if err := n.keepStance(journal[0].Name, s); err != nil {
+		if len(journal) > 0 && stance != (handover.Stance{}) {
+			if err := s.keepStance(journal[0].Name, stance); err != nil {
 				return err
 			}
 		}
@@ -73,30 +73,30 @@ func (n *Node) keepStances(era uint64) error {
 }
 
 // keepStance also writes what earlier releases read, because an operator can go back to them.
-func (n *Node) keepStance(name string, s handover.Stance) error {
-	earlier, err := n.stance(name)
+func (s *Service) keepStance(name string, stance handover.Stance) error {
+	earlier, err := s.stance(name)
 	if err != nil {
 		return err
 	}
-	s = s.After(earlier)
-	records := []store.Meta{{Name: stanceMeta + name, Data: codec.Marshal(s)}}
-	for prefix, set := range map[string]aba.Set{backedMeta: s.Claim.Locks, votedMeta: s.Vote} {
+	stance = stance.After(earlier)
+	records := []store.Meta{{Name: stanceMeta + name, Data: codec.Marshal(stance)}}
+	for prefix, set := range map[string]aba.Set{backedMeta: stance.Claim.Locks, votedMeta: stance.Vote} {
 		if v, single := set.Single(); single {
 			records = append(records, store.Meta{Name: prefix + name, Data: codec.Marshal(v)})
 		}
 	}
-	return n.store.SetMetas(records)
+	return s.store.SetMetas(records)
 }
 
-// endedEra describes the era that ends here. If the shares have changed, [Node.keepBookKey] has kept what checks them.
-func (n *Node) endedEra(era uint64) (handover.Era, error) {
-	e := handover.Era{Cluster: n.config.Cluster, Number: era, Quorum: n.quorum, Group: n.config.CoinKey.Group()}
-	if era > uint64(len(n.config.Former)) {
+// endedEra describes the era that ends here. If the shares have changed, [Service.keepBookKey] has kept what checks them.
+func (s *Service) endedEra(era uint64) (handover.Era, error) {
+	e := handover.Era{Cluster: s.conf.Cluster, Number: era, Quorum: s.peers.quorum, Group: s.conf.Key.Group()}
+	if era > uint64(len(s.keys.Former)) {
 		return e, nil
 	}
-	e.Quorum, e.Group = n.config.Former[era-1].Quorum, nil
+	e.Quorum, e.Group = s.keys.Former[era-1].Quorum, nil
 	var old oldBook
-	if _, err := logstore.ReadMeta(n.store, oldBookMeta, &old); err != nil || old.Era != era {
+	if _, err := logstore.ReadMeta(s.store, oldBookMeta, &old); err != nil || old.Era != era {
 		return e, err
 	}
 	group, err := coin.ParseGroup(e.Quorum.All(), old.Commitments)

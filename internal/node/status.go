@@ -7,7 +7,9 @@ import (
 
 	"abad/acs"
 	"abad/api"
+	"abad/bft"
 	"abad/internal/health"
+	"abad/internal/pace"
 	"abad/internal/replica"
 )
 
@@ -31,15 +33,15 @@ func (n *Node) Status(ctx context.Context) (s Status, err error) {
 // status runs on the driver's goroutine.
 func (n *Node) status() Status {
 	d, log, s := n.driver, n.driver.replica.Log(), n.baseStatus()
-	s.Height, s.Hash, s.Certified = log.Height(), log.Hash(), d.head.certified.Load()
-	s.Waiting, s.Orphans, s.Queued = log.Waiting(), log.Orphans(), n.batcher.queuedBytes()
-	s.Skew, s.IDTime = d.skew.value().Seconds(), n.idTime()
+	s.Height, s.Hash, s.Certified = log.Height(), log.Hash(), d.head.Certified()
+	s.Waiting, s.Orphans, s.Queued = log.Waiting(), log.Orphans(), n.Mempool.QueuedBytes()
+	s.Skew, s.IDTime = d.skew.value().Seconds(), n.Mempool.IDTime()
 	if muted := log.Muted(); muted > max(s.Height, n.config.Ended.Last().Height) {
 		s.Silent, s.Stuck, s.Converted = muted, d.replica.Stuck(), d.converted
 	}
-	if claimed := max(d.catchUp.positions.credible().Certified, n.config.Ended.Last().Height); claimed > s.Height {
+	if claimed := max(d.peers.positions.credible().Certified, n.config.Ended.Last().Height); claimed > s.Height {
 		s.Behind = claimed - s.Height
-		s.Left = d.catchUp.progress.Left(s.Height, claimed)
+		s.Left = n.catchUp.Left(s.Height, claimed)
 	}
 	for _, e := range log.Open() {
 		s.Open = append(s.Open, api.Epoch{Epoch: e, Decided: countDecided(log.Slots(e))})
@@ -50,7 +52,7 @@ func (n *Node) status() Status {
 			up++
 		}
 	}
-	s.SetChecks(n.checks(s.Status, up, d.hasStarted(), d.head.over())...)
+	s.SetChecks(n.checks(s.Status, up, d.head.HasStarted(), pace.Closed(n.rollback.Cleared()), d.head.over())...)
 	return s
 }
 
@@ -58,16 +60,16 @@ func (n *Node) status() Status {
 func (n *Node) baseStatus() Status {
 	d, counts := n.driver, n.driver.history.counted()
 	s := health.New(n.quorum, n.config.Cluster, n.config.Ended, n.config.Rules)
-	s.Node, s.Started, s.MaxValue = n.config.Self, n.started, n.config.Limits.MaxValue
+	s.Node, s.Started, s.MaxValue = n.config.Self, n.head.Created(), n.config.Limits.MaxValue
 	s.Values, s.Coins = counts.Values, counts.Coins
-	stats := n.transport.Stats()
+	stats := n.peers.Stats()
 	s.Since = make([]time.Time, n.quorum.All())
 	for id := range n.peers.others() {
-		p, position := stats.Peers[id], d.catchUp.positions.of(id)
+		p, position := stats.Peers[id], d.peers.positions.of(id)
 		s.Since[id] = p.Since
 		s.Peers = append(s.Peers, api.Peer{
 			Node: id, Addr: n.config.Peers[id].Addr, Up: p.Up, RTT: milliseconds(p.RTT), Error: p.LastError,
-			Height: position.Committed, Certified: position.Certified, Faults: d.faults.count(id),
+			Height: position.Committed, Certified: position.Certified, Faults: d.peers.faults.count(id),
 		})
 	}
 	return s
@@ -84,10 +86,10 @@ func countDecided(slots []acs.Slot) (count int) {
 
 // checks returns the conditions for this node to decide: it knows what it has said, it has links to
 // enough peers, and it is not far behind. up counts the linked nodes, this one included. begun says
-// whether the node takes part, and over whether its era has ended.
-func (n *Node) checks(s api.Status, up int, begun, over bool) []api.ReadyCheck {
+// whether the node takes part, cleared whether its peers have found no rollback, and over whether its era has ended.
+func (n *Node) checks(s api.Status, up int, begun, cleared, over bool) []api.ReadyCheck {
 	memory := api.ReadyCheck{Name: "memory", OK: s.Silent == 0, Text: "the node has a record of its own votes"}
-	if up >= n.quorum.Wait() && !n.witnesses.cleared.Load() {
+	if up >= n.quorum.Wait() && !cleared {
 		memory.OK, memory.Text = false, "before voting, the node is checking with its peers whether its store was rolled back"
 	}
 	if !begun {
@@ -123,3 +125,12 @@ func (n *Node) checks(s api.Status, up int, begun, over bool) []api.ReadyCheck {
 
 // milliseconds is how the API gives a duration.
 func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
+
+const convertedText = "the store is from the first release, which used another protocol: once all nodes run this release, abad reopen --cluster shows how to continue the log"
+
+// serveHoldings tells a peer with a damaged store whether this node can help to replace it, see [AwaitReplacement].
+func (n *Node) serveHoldings(ctx context.Context, _ bft.ID, _ Nothing) (holdings, error) {
+	s, err := n.Status(ctx)
+	votes := s.Halted == "" && s.Silent == 0
+	return holdings{Votes: votes, Whole: votes && s.Ready && s.First == 1 && s.Integrity.Corrupt == 0}, err
+}

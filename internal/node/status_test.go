@@ -14,7 +14,7 @@ func TestReadiness(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n := &Node{quorum: q, config: Config{Epochs: 4}, witnesses: new(witnesses)}
+	n := &Node{quorum: q, config: Config{Epochs: 4}}
 	for _, c := range []struct {
 		up             int
 		behind, silent uint64
@@ -34,8 +34,7 @@ func TestReadiness(t *testing.T) {
 		{up: 1, behind: 100, silent: 1, missing: []string{"memory", "peers", "caught_up"}},
 	} {
 		var s Status
-		n.witnesses.cleared.Store(!c.asking)
-		s.SetChecks(n.checks(api.Status{Nodes: 7, Behind: c.behind, Silent: c.silent}, c.up, !c.new, c.over)...)
+		s.SetChecks(n.checks(api.Status{Nodes: 7, Behind: c.behind, Silent: c.silent}, c.up, !c.new, !c.asking, c.over)...)
 		var missing []string
 		for _, k := range s.Checks {
 			if !k.OK {

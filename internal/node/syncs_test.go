@@ -22,7 +22,7 @@ func TestASmallBatchSharesTheSyncOfItsHeader(t *testing.T) {
 		var ticket *Ticket
 		var err error
 		stopped := n.driver.do(t.Context(), func() { // so the driver is the last to see the batch
-			ticket, err = n.Enqueue(time.Now(), batch.Value{ID: n.NewID(), Payload: []byte("small")})
+			ticket, err = n.Mempool.Enqueue(time.Now(), batch.Value{ID: n.Mempool.NewID(), Payload: []byte("small")})
 			time.Sleep(time.Microsecond)
 		})
 		if err != nil || stopped != nil {

@@ -7,7 +7,6 @@ import (
 
 	"abad/bft"
 	"abad/internal/logstore"
-	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -23,69 +22,46 @@ func (d *driver) finishTick() error {
 		return d.failed
 	}
 	d.wake = r.Wake
-	d.startJobs(r)
+	d.startJobs(&r)
 	defer d.decider.updatePending()
 	if err := d.decider.persist(r.Outcomes); err != nil {
 		return err
 	}
 	if r.Sync {
 		err := replica.Sync{
-			RetryEarly: func() error { return d.retryEarly(r.Blocks) },
+			RetryEarly: func() error { return d.mempool.retryEarly(r.Blocks, d.replica.Log()) },
 			Persist:    func() error { return d.persist(r) },
 			Announce:   func() { d.announce(r.Blocks) },
 			Send:       func() { d.send(r) },
-			Receipts:   func() { d.receipts.give(r.Blocks, d.replica.Log()) },
+			Receipts:   func() { d.mempool.GiveReceipts(r.Blocks, d.replica.Log()) },
 		}.Do()
 		if err != nil {
 			return err
 		}
-		d.offerLeftOut(r.Blocks)
 	}
 	d.catchUp.ticked()
 	if r.Announce {
-		d.transport.SetPosition(d.position())
+		d.peers.SetPosition(d.position())
 	}
 	for _, s := range r.Sign {
-		d.certifier.sign(s.Epoch, s.Hash)
+		d.signer.sign(s.Epoch, s.Hash)
 	}
 	return nil
 }
 
 // startJobs starts what does not have to wait for the disk.
-func (d *driver) startJobs(r replica.Ready) {
+func (d *driver) startJobs(r *replica.Ready) {
 	for _, f := range r.Faults {
-		d.faults.record(f)
+		d.peers.faults.record(f)
 	}
-	for _, want := range r.Fetch {
-		d.fetcher.want(want)
-	}
-	if len(r.Listed) > 0 {
-		d.intake.listed(r.Listed)
-	}
-	for _, digest := range r.Offer {
-		d.tracker.offer(digest)
-	}
+	d.mempool.StartJobs(r, d.replica.Rest())
+	d.outcomes.StartJobs(r)
 	for _, c := range r.Combine {
-		d.certifier.combine(c)
+		d.signer.combine(c)
 	}
 	if len(r.Certified) > 0 {
-		d.certificates.add(r.Certified)
+		d.signer.Store(r.Certified)
 	}
-	for _, out := range r.Decided {
-		if out.Endorse {
-			d.certifier.endorse(out)
-		} else if d.vouchesForOutcomes() { // otherwise [Node.askForResults] gets the certificate later
-			d.certifier.signDecision(out)
-		}
-	}
-	for _, c := range r.Prove {
-		if c.Endorse {
-			d.certifier.combineRecord(c, d.records.add)
-		} else {
-			d.certifier.combineDecision(c)
-		}
-	}
-	d.batcher.epochOpens(r.Opens, d.replica.Rest())
 }
 
 // persist writes what the replica wants on disk, in its order.
@@ -146,23 +122,13 @@ func (d *driver) send(r replica.Ready) {
 		out = append(out, wire.Decision(e.To, e.Msg))
 	}
 	if len(out) > 0 {
-		d.transport.SendAt(d.position(), out...)
-	}
-}
-
-// offerLeftOut pushes this node's small batches if a block has left out its header. Their frames go only to peers
-// that still need the epoch, so if this node was behind, nobody has them.
-func (d *driver) offerLeftOut(blocks []replica.Block) {
-	if slices.ContainsFunc(blocks, func(b replica.Block) bool { return !slices.Contains(b.Block.Header.Accepted, d.self) }) {
-		for _, digest := range d.batcher.onlyFramed() {
-			d.tracker.offer(digest)
-		}
+		d.peers.SendAt(d.position(), out...)
 	}
 }
 
 // position returns what the node tells its peers now.
 func (d *driver) position() net.Position {
-	d.head.claimed.Store(d.replica.Claimed(d.store.Height()))
+	d.head.SetClaimed(d.replica.Claimed(d.store.Height()))
 	return d.head.position()
 }
 
@@ -181,30 +147,28 @@ func (d *driver) announce(blocks []replica.Block) {
 			}
 		}
 		var then time.Time
-		if !b.Began.IsZero() && slices.Contains(header.Accepted, d.self) {
+		if !b.Began.IsZero() && slices.Contains(header.Accepted, d.peers.self) {
 			then = d.now().Add(-now.Round(0).Sub(b.Began.Round(0)))
 		}
 		d.skew.addBlock(b.Block, then, d.log)
-		d.intake.committed(header.Epoch, logstore.Digests(b.Block), len(b.Slots) == 0)
+		d.mempool.Committed(header.Epoch, logstore.Digests(b.Block), len(b.Slots) == 0)
 	}
-	d.fetcher.adaptTimeouts(d.replica.Typical())
+	d.mempool.AdaptTimeouts(d.replica.Typical())
 	d.publish(blocks[len(blocks)-1].Block)
-	pace.Wake(d.certificates.wake)
+	d.signer.Committed()
 }
 
 // publish tells the other goroutines what follows from the log up to its last block. They learn it only
 // here, so after a restart they know the same.
 func (d *driver) publish(last *ledger.Block) {
-	end, next := d.replica.Log().End()
-	if end > 0 {
-		d.head.next.Store(next)
+	if end, next := d.replica.Log().End(); end > 0 {
+		if d.head.EraEnd() == 0 {
+			d.log.Info("the end of the era is scheduled", "block", end)
+		}
+		d.head.SetEraEnd(end, next)
 	}
-	if d.head.end.Swap(end) == 0 && end > 0 {
-		d.log.Info("the end of the era is scheduled", "block", end)
-	}
-	d.head.logTime.Store(last.Wall())
-	d.head.height.Store(last.Header.Epoch)
+	d.head.SetHeight(last.Header.Epoch, last.Wall())
 	// Last: a client that hears that its id has expired looks it up, and must be able to find it.
-	d.batcher.expiry.Store(expiryOf(d.replica.Log()))
-	d.head.changed.Signal()
+	d.mempool.SetExpiry(d.replica.Log())
+	d.head.Changed.Signal()
 }

@@ -6,11 +6,8 @@ import (
 	"time"
 
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/pace"
 	"abad/internal/retry"
-	"abad/internal/system"
-	"abad/internal/wire"
 	"abad/ledger"
 )
 
@@ -25,8 +22,6 @@ const (
 	grantCost     = 50 * time.Millisecond
 	fewNodes      = 10
 	maxGrantPause = 2 * time.Minute
-	// maxGrant is enough for the two numbers of an answer.
-	maxGrant = 32
 	// A turn of a stall takes stallTrips round trips, and minStallTurn at least. Headers that are on their way take less.
 	stallTrips   = 8
 	minStallTurn = time.Second
@@ -40,11 +35,8 @@ type treasurer struct {
 	peers   peers
 	batcher *batcher
 	intake  *intake
-	conf    Config
+	conf    poolConfig
 	reserve uint64 // of the disk, see [store.Options].MinFree
-
-	tell    func(context.Context, ledger.In) error
-	stalled func(context.Context) uint64 // see [lacksHeaders]
 
 	waitsFor uint64 // the epoch that lacks headers; 0: none
 	since    time.Time
@@ -53,20 +45,12 @@ type treasurer struct {
 }
 
 // newTreasurer also measures the disk for the first time.
-func (n *Node) newTreasurer() (*treasurer, error) {
-	usage, err := n.store.Usage()
+func newTreasurer(c poolConfig, b *batcher, in *intake) (*treasurer, error) {
+	usage, err := c.Store.Usage()
 	if err != nil {
 		return nil, err
 	}
-	d := n.driver
-	t := &treasurer{
-		budget: n.budget, peers: n.peers, batcher: n.batcher, intake: d.intake, conf: n.config, reserve: usage.MinFree,
-		tell: d.tell, refused: make([]uint64, n.quorum.All()),
-	}
-	t.stalled = func(ctx context.Context) (epoch uint64) {
-		_ = d.do(ctx, func() { epoch = lacksHeaders(d.replica.Log(), n.quorum) }) // an error means that the node is stopping
-		return epoch
-	}
+	t := &treasurer{budget: b.budget, peers: c.Peers, batcher: b, intake: in, conf: c, reserve: usage.MinFree, refused: make([]uint64, c.Peers.quorum.All())}
 	t.lines.Period = refusalLogPause
 	return t, t.refill()
 }
@@ -89,11 +73,7 @@ func (t *treasurer) run(ctx context.Context) {
 func (t *treasurer) refill() error {
 	size := t.conf.Limits.MemberBytes
 	if size == 0 {
-		measure := t.conf.hooks.freeSpace
-		if measure == nil {
-			measure = system.FreeSpace
-		}
-		free, err := measure(t.conf.Dir)
+		free, err := t.conf.FreeSpace()
 		if err != nil {
 			return err
 		}
@@ -110,12 +90,12 @@ func (t *treasurer) watchOverdrafts(ctx context.Context) {
 		if t.intake.held()[id] == 0 {
 			t.budget.settled(id)
 		} else {
-			_ = t.tell(ctx, ledger.Unshelve{Author: id}) // again each time: a batch may be on its way to the driver
+			_ = t.conf.Tell(ctx, ledger.Unshelve{Author: id}) // again each time: a batch may be on its way to the driver
 		}
 	}
 	var epoch uint64
 	if overdrawn.Len() > 0 {
-		epoch = t.stalled(ctx)
+		_ = t.conf.Look(ctx, func(log *ledger.Machine) { epoch = lacksHeaders(log, t.peers.quorum) }) // an error means that the node is stopping
 	}
 	if epoch == 0 || epoch != t.waitsFor {
 		t.waitsFor, t.since = epoch, time.Now()
@@ -154,15 +134,9 @@ func (t *treasurer) logRefusals() {
 	}
 }
 
-// grantAnswer answers [wire.AskBudget].
-type grantAnswer struct {
-	Size uint64 `cbor:"0,keyasint"`
-	Left uint64 `cbor:"1,keyasint"`
-}
-
-func serveGrant(b *budget, to bft.ID) []byte {
+func (b *budget) serveGrant(_ context.Context, to bft.ID, _ Nothing) (grantAnswer, error) {
 	offer := b.offer(to)
-	return codec.Marshal(grantAnswer{uint64(offer.Size), uint64(offer.Left)})
+	return grantAnswer{Size: uint64(offer.Size), Left: uint64(offer.Left)}, nil
 }
 
 // followGrants keeps asking a peer what this node may add.
@@ -170,13 +144,12 @@ func (t *treasurer) followGrants(ctx context.Context, peer bft.ID) {
 	for ctx.Err() == nil {
 		demand := t.budget.demand.Next()
 		var half int64
-		retry.Ask(ctx, t.peers.transport, peer, func() retry.Result {
+		retry.Ask(ctx, t.peers, peer, func() retry.Result {
 			counted := t.budget.spentSoFar() - t.batcher.queuedBytes() // the peer may not have the rest yet
-			answer, err := t.peers.transport.Request(ctx, peer, wire.AskBudget, nil, maxGrant, nil)
-			if err != nil && !refused(err) {
+			g, answered := askGrant(ctx, t.peers, peer, counted)
+			if !answered {
 				return retry.InVain
 			}
-			g := decodeGrant(answer, counted)
 			t.budget.setGrant(peer, g)
 			half = counted + (g.until-counted)/2
 			return retry.Done
@@ -198,12 +171,11 @@ func awaitStaleGrant(ctx context.Context, b *budget, half int64) {
 	}
 }
 
-// decodeGrant reads the answer of a peer that has counted so many bytes of this node. Those of release 34f4a9ca give
-// none, and have no limit.
-func decodeGrant(answer []byte, counted int64) grant {
-	var a grantAnswer
-	if codec.Unmarshal(answer, &a) != nil {
-		return noLimit
+// askGrant asks a peer that has counted so many bytes of this node. Those of release 34f4a9ca refuse, and have no limit.
+func askGrant(ctx context.Context, via Requester, peer bft.ID, counted int64) (g grant, answered bool) {
+	a, err := AskBudget.Ask(ctx, via, peer, Nothing{})
+	if err != nil {
+		return noLimit, Answered(err)
 	}
-	return grant{size: int64(min(max(a.Size, 1), unlimited)), until: counted + int64(min(a.Left, unlimited))}
+	return grant{size: int64(min(max(a.Size, 1), unlimited)), until: counted + int64(min(a.Left, unlimited))}, true
 }

@@ -53,7 +53,7 @@ func TestPrune(t *testing.T) {
 	})
 	if b, err := c.nodes[1].Block(1); err != nil {
 		t.Errorf("header of a pruned block: %v", err)
-	} else if !c.nodes[1].driver.intake.has(b.Batches[0].Digest) {
+	} else if !c.nodes[1].Mempool.intake.has(b.Batches[0].Digest) {
 		t.Error("a batch that was pruned would be taken in again")
 	}
 	height := max(c.nodes[0].Height(), c.nodes[1].Height(), c.nodes[2].Height()) // the block with the last submitted value
@@ -95,13 +95,13 @@ func TestNewNodeWhereValuesArePruned(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	if err := Restore(dir, bytes.NewReader(backup.Bytes())); err != nil {
+	if err := Restore(dir, store.Options{}, bytes.NewReader(backup.Bytes())); err != nil {
 		t.Fatal(err)
 	}
 	c.confs[3].Dir, c.confs[3].First = dir, false
 	c.confs[3].hooks.disk.Formerly = func([]byte) bool { return true } // as after a change of the members
 	c.start(3)
-	receipt, err := c.nodes[1].Submit(within(t), value(100))
+	receipt, err := c.nodes[1].Mempool.Submit(within(t), value(100))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,7 +141,7 @@ func TestBackupAndRestore(t *testing.T) {
 	c.submitAll(200, 400, 0, 1, 2, 3)
 	c.kill(3)
 	dir := t.TempDir()
-	if err := Restore(dir, bytes.NewReader(backup.Bytes())); err != nil {
+	if err := Restore(dir, store.Options{}, bytes.NewReader(backup.Bytes())); err != nil {
 		t.Fatal(err)
 	}
 	c.confs[3].Dir, c.confs[3].First = dir, false
@@ -155,7 +155,7 @@ func TestBackupAndRestore(t *testing.T) {
 		t.Errorf("a restored node speaks at once: %+v", first)
 	}
 	for i := 400; ; i++ {
-		if _, err := c.nodes[i%3].Submit(ctx, value(i)); err != nil {
+		if _, err := c.nodes[i%3].Mempool.Submit(ctx, value(i)); err != nil {
 			t.Fatal(err)
 		}
 		s, err := c.nodes[3].Status(ctx)
@@ -166,7 +166,7 @@ func TestBackupAndRestore(t *testing.T) {
 			break
 		}
 	}
-	if _, err := c.nodes[3].Submit(ctx, value(100_000)); err != nil {
+	if _, err := c.nodes[3].Mempool.Submit(ctx, value(100_000)); err != nil {
 		t.Fatal(err)
 	}
 	height := c.nodes[3].Height()
@@ -192,7 +192,7 @@ func TestInspect(t *testing.T) {
 	ctx := within(t)
 	large := value(199)
 	large.Payload = bytes.Repeat(large.Payload, 5000)
-	if _, err := c.nodes[0].Submit(ctx, large); err != nil {
+	if _, err := c.nodes[0].Mempool.Submit(ctx, large); err != nil {
 		t.Fatal(err)
 	}
 	if err := c.nodes[1].WaitHeight(ctx, c.nodes[0].Height()); err != nil {

@@ -50,6 +50,14 @@ func newPullWindows(n int, freed *pace.Broadcast) *pullWindows {
 	return &pullWindows{freed: freed, least: 1, most: maxPulls, list: slices.Repeat([]pullWindow{{size: startPulls}}, n)}
 }
 
+// FixWindows gives all windows one size for good. It is for benchmarks.
+func (c *catchUp) FixWindows(size int) {
+	c.windows.least, c.windows.most = size, size
+	for i := range c.windows.list {
+		c.windows.list[i].size = size
+	}
+}
+
 // acquire takes a slot of the peer with the most room. A spare request, for a batch that is being pulled already,
 // gets one only on a link that carries nothing else.
 func (ws *pullWindows) acquire(peers []bft.ID, except []pullSlot, spare bool) (slot pullSlot, ok bool) {

@@ -2,17 +2,17 @@ package node
 
 import (
 	"context"
-	"errors"
+	"crypto/ed25519"
 	"sync"
-	"sync/atomic"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/retry"
-	"abad/internal/wire"
+	"abad/store"
 )
 
 const (
@@ -27,40 +27,80 @@ const (
 	stampBurst = time.Second
 )
 
-// witnesses are the peers as keepers of this node's stamps (see [stamper]). After each start the node's messages are
-// withheld until enough of them have shown no stamp that the store does not know.
+// guardConfig is what a [witnesses] needs.
+type guardConfig struct {
+	Peers   peers
+	Head    *head
+	Store   *store.Store
+	NodeKey ed25519.PrivateKey
+	Cluster bft.Hash
+	Ended   bft.Ended
+	Epochs  int // open at once
+
+	// Do runs a function on the driver's goroutine, unless the driver has failed.
+	Do func(context.Context, func()) error
+	// RolledBack is called there if a peer proves that the node has said more than the store knows, in epochs up to last.
+	RolledBack func(peer bft.ID, last uint64)
+}
+
+// witnesses withholds the node's messages after each start, until enough peers have shown no stamp (see [stamper]) that the
+// store does not know.
 type witnesses struct {
+	conf    guardConfig
 	peers   peers
 	stamper *stamper
 	keeper  *stampKeeper
 	linked  []chan struct{} // by peer: there is a new link
 	spoke   pace.Broadcast  // signals that the node has said something outside of frames
-	cleared atomic.Bool     // the node may speak
+	cleared chan struct{}   // closed when the node may speak
 
 	past replica.Past // at the start
 }
 
-func (n *Node) newWitnesses() (*witnesses, error) {
-	w := &witnesses{peers: n.peers}
-	for range n.quorum.IDs() {
+// newGuard serves [SwapStamp]. It must come before other writes to the store, see [newStamper].
+func newGuard(c guardConfig) (w *witnesses, err error) {
+	w = &witnesses{conf: c, peers: c.Peers, cleared: make(chan struct{})}
+	for range c.Peers.quorum.IDs() {
 		w.linked = append(w.linked, make(chan struct{}, 1))
 	}
-	var err error
-	if w.stamper, err = newStamper(n.store, n.config); err == nil {
-		w.keeper, err = newStampKeeper(n.store, n.quorum.All())
+	if w.stamper, err = newStamper(c.Store, stampKey(c)); err == nil {
+		w.keeper, err = newStampKeeper(c.Store, c.Peers.quorum.All())
+		SwapStamp.Serve(c.Peers, func(_ context.Context, from bft.ID, next []byte) (keptStamp, error) { return w.keeper.keep(from, next) })
 	}
 	return w, err
 }
 
+// Run exchanges stamps until ctx ends, or the store fails.
+func (w *witnesses) Run(ctx context.Context) error {
+	tasks, ctx := errgroup.WithContext(ctx)
+	tasks.Go(func() error { w.consult(ctx); return nil })
+	tasks.Go(func() error { return w.keeper.run(ctx) })
+	return tasks.Wait()
+}
+
+// Cleared returns a channel that is closed when the node may speak.
+func (w *witnesses) Cleared() <-chan struct{} { return w.cleared }
+
+// Spoke must be called when the node has said something outside of frames.
+func (w *witnesses) Spoke() { w.spoke.Signal() }
+
+// LinkUp must be called for each new link.
+func (w *witnesses) LinkUp(peer bft.ID) { pace.Wake(w.linked[peer]) }
+
+// Trailer is for [net.Config].OnTrailer.
+func (w *witnesses) Trailer(from bft.ID, msg []byte) bool { return w.keeper.trailer(from, msg) }
+
 // begin withholds the node's messages, unless it has no peers or knows already that it has lost its store.
 func (w *witnesses) begin(p replica.Past) {
 	w.past = p
-	w.cleared.Store(w.peers.quorum.All() == 1 || p.Silent == replica.Forgotten)
-	w.peers.transport.Withhold(!w.cleared.Load())
+	if w.peers.quorum.All() == 1 || p.Silent == replica.Forgotten {
+		close(w.cleared)
+	}
+	w.peers.Withhold(!pace.Closed(w.cleared))
 }
 
 // mayAttest reports whether statements may leave the node. A new one has made none that it could contradict.
-func (w *witnesses) mayAttest() bool { return w.past.New || w.cleared.Load() }
+func (w *witnesses) mayAttest() bool { return w.past.New || pace.Closed(w.cleared) }
 
 // testimony is the first answer of a peer, if it has nothing against the store.
 type testimony struct {
@@ -68,26 +108,24 @@ type testimony struct {
 	vouches bool
 }
 
-// consultWitnesses lets the node speak when the peers have answered, and from then on gives them its stamps.
-func (n *Node) consultWitnesses(ctx context.Context) {
-	w, d := n.witnesses, n.driver
-	if d.waitStarted(ctx) != nil { // a new node that f+1 peers have heard is silent by then
+// consult lets the node speak when the peers have answered, and from then on gives them its stamps.
+func (w *witnesses) consult(ctx context.Context) {
+	if w.conf.Head.WaitStarted(ctx) != nil { // a new node that f+1 peers have heard is silent by then
 		return
 	}
 	var asking sync.WaitGroup
 	defer asking.Wait()
-	answers := make(chan testimony, n.quorum.All())
-	for id := range n.peers.others() {
-		asking.Go(func() { n.keepStamping(ctx, id, answers) })
+	answers := make(chan testimony, w.peers.quorum.All())
+	for id := range w.peers.others() {
+		asking.Go(func() { w.keepStamping(ctx, id, answers) })
 	}
 	// A driver that has seen a stamp against the store runs no more functions.
-	if w.cleared.Load() || w.awaitEnough(ctx, answers) != nil || d.do(ctx, func() { n.transport.Withhold(false) }) != nil {
+	if pace.Closed(w.cleared) || w.awaitEnough(ctx, answers) != nil || w.conf.Do(ctx, func() { w.peers.Withhold(false) }) != nil {
 		return
 	}
-	w.cleared.Store(true)
+	close(w.cleared)
 	w.spoke.Signal()
-	n.attester.refreshAwaited()
-	n.head.changed.Signal()
+	w.conf.Head.Changed.Signal()
 }
 
 // awaitEnough waits for n-1-f peers, without which the node could not decide anything, and a while for the others.
@@ -95,7 +133,7 @@ func (w *witnesses) awaitEnough(ctx context.Context, answers <-chan testimony) e
 	var answered bft.IDSet
 	var enough time.Time
 	for vouched := w.past.New; answered.Len() < w.peers.quorum.All()-1; {
-		changed := w.peers.transport.LinksChanged()
+		changed := w.peers.LinksChanged()
 		var over <-chan time.Time
 		if answered.Len() >= w.peers.quorum.Wait()-1 {
 			if enough.IsZero() {
@@ -130,13 +168,12 @@ func (w *witnesses) patience(answered bft.IDSet, vouched bool) time.Duration {
 
 // keepStamping asks a peer for this node's last stamp on each new link. From then on every frame with votes has a new one, and
 // a request brings one whenever the node has spoken in another way.
-func (n *Node) keepStamping(ctx context.Context, id bft.ID, answers chan<- testimony) {
-	w := n.witnesses
+func (w *witnesses) keepStamping(ctx context.Context, id bft.ID, answers chan<- testimony) {
 	var used pace.Bucket
-	for first := true; n.transport.AwaitLink(ctx, id) == nil; first = false {
-		setTrailer := n.transport.Trailer(id)
+	for first := true; w.peers.AwaitLink(ctx, id) == nil; first = false {
+		setTrailer := w.peers.Trailer(id)
 		// This request has no stamp, which would replace the proof even if the answer is lost.
-		kept, keeps := n.swapStamp(ctx, id, false)
+		kept, keeps := w.swapStamp(ctx, id, false)
 		if ctx.Err() != nil { // that is no answer
 			return
 		}
@@ -148,10 +185,10 @@ func (n *Node) keepStamping(ctx context.Context, id bft.ID, answers chan<- testi
 		}
 		for relinked := false; !relinked && ctx.Err() == nil; {
 			spoke := w.spoke.Next()
-			if keeps && w.cleared.Load() {
-				n.swapStamp(ctx, id, true)
+			if keeps && pace.Closed(w.cleared) {
+				w.swapStamp(ctx, id, true)
 			}
-			used.Add(time.Duration(n.quorum.All())*stampCost, time.Now())
+			used.Add(time.Duration(w.peers.quorum.All())*stampCost, time.Now())
 			select {
 			case <-spoke:
 			case <-w.linked[id]:
@@ -164,34 +201,25 @@ func (n *Node) keepStamping(ctx context.Context, id bft.ID, answers chan<- testi
 }
 
 // swapStamp asks a peer until it answers, and checks the stamp that it has kept. Release 34f4a9c keeps none.
-func (n *Node) swapStamp(ctx context.Context, id bft.ID, give bool) (kept keptStamp, keeps bool) {
-	s := n.witnesses.stamper
-	retry.Ask(ctx, n.transport, id, func() retry.Result {
-		if n.transport.AwaitLink(ctx, id) != nil {
+func (w *witnesses) swapStamp(ctx context.Context, id bft.ID, give bool) (kept keptStamp, keeps bool) {
+	s := w.stamper
+	retry.Ask(ctx, w.peers, id, func() retry.Result {
+		if w.peers.AwaitLink(ctx, id) != nil {
 			return retry.Done
 		}
 		var next []byte
 		if give {
 			next = s.seal(s.now())
 		}
-		answer, err := n.transport.Request(ctx, id, wire.SwapStamp, next, 2*maxStamp, nil)
-		if err != nil && !refused(err) {
+		answer, err := SwapStamp.Ask(ctx, w.peers, id, next)
+		if !Answered(err) {
 			return retry.InVain
 		}
-		keeps = err == nil && codec.Unmarshal(answer, &kept) == nil
+		kept, keeps = answer, err == nil
 		return retry.Done
 	})
 	if t, own := s.open(kept.Stamp); own && !s.knows(t) {
-		_ = n.driver.do(ctx, func() { n.driver.wentBack(id, t.height+uint64(n.config.Epochs)) }) // an error means that the node is stopping
+		_ = w.conf.Do(ctx, func() { w.conf.RolledBack(id, t.height+uint64(w.conf.Epochs)) }) // an error means that the node is stopping
 	}
 	return kept, keeps
-}
-
-// wentBack ends the node, whose store does not know what it has said in epochs up to last. If it is or was silent in all
-// of these, the loss is an old one.
-func (d *driver) wentBack(witness bft.ID, last uint64) {
-	if last > d.replica.Past().Silent {
-		d.log.Warn("the store was rolled back: a peer has seen messages from this node that the store has no record of", "peer", witness)
-		d.failed = errors.Join(ErrForgotten, markForgotten(d.store))
-	}
 }

@@ -51,7 +51,9 @@ func (s scene) set(how absence, nodes ...int) {
 }
 
 // offer gives node 0 a new value, which it proposes at once.
-func (s scene) offer() { s.accept(0, batch.Value{ID: s.nodes[0].NewID(), Payload: []byte("plain")}) }
+func (s scene) offer() {
+	s.accept(0, batch.Value{ID: s.nodes[0].Mempool.NewID(), Payload: []byte("plain")})
+}
 
 // snapshot copies the store of a node, which may be running.
 func (s scene) snapshot(i int) string {
@@ -112,7 +114,7 @@ func (s scene) putBack(dir string) (noticed func()) {
 	}
 	ctx, cancel := context.WithCancel(within(s.t))
 	ended := background(ctx, n.Run)
-	s.nodes[0], s.stop[0] = n, func() { cancel(); <-n.driver.stopped }
+	s.nodes[0], s.stop[0] = n, func() { cancel(); <-n.head.Stopped() }
 	return func() {
 		s.t.Helper()
 		if err := ended(ctx); !errors.Is(err, ErrForgotten) {
@@ -124,7 +126,7 @@ func (s scene) putBack(dir string) (noticed func()) {
 // saidNothing fails if node 0 has sent a message since its start.
 func (s scene) saidNothing() {
 	s.t.Helper()
-	for id, p := range s.nodes[0].transport.Stats().Peers {
+	for id, p := range s.nodes[0].peers.Stats().Peers {
 		if p.MessagesOut > 0 {
 			s.t.Errorf("node 0 has sent %d messages to node %d", p.MessagesOut, id)
 		}
@@ -149,7 +151,7 @@ func (s scene) takesPart() {
 
 // show makes a node answer a peer with this stamp, and returns the one that it had.
 func show(n *Node, peer bft.ID, stamp []byte) (had []byte) {
-	k := n.witnesses.keeper
+	k := n.rollback.keeper
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	had, k.stamps[peer] = k.stamps[peer], stamp
@@ -164,7 +166,7 @@ func TestStoreThatWentBack(t *testing.T) {
 		"a vote":   func(s scene, yes bool) { s.cluster.vote("x", yes, 0) },
 		"a statement": func(s scene, yes bool) {
 			s.says("x", fmt.Sprint(yes), 0)
-			if st, err := s.nodes[2].Attestation(within(s.t), "x"); !errors.Is(err, attest.ErrUnknown) {
+			if st, err := s.nodes[2].Attester.Attestation(within(s.t), "x"); !errors.Is(err, attest.ErrUnknown) {
 				s.t.Errorf("node 2 hears %+v, %v", st, err)
 			}
 		},
@@ -187,7 +189,7 @@ func TestStoreThatWentBack(t *testing.T) {
 				s.saidNothing()
 
 				s.start(0)
-				if err := s.nodes[0].Vote(within(s.t), "y", true); !errors.Is(err, decision.ErrSilent) {
+				if err := s.nodes[0].Outcomes.Vote(within(s.t), "y", true); !errors.Is(err, decision.ErrSilent) {
 					s.t.Errorf("it votes: %v", err)
 				}
 				s.set(present, 3)
@@ -397,7 +399,7 @@ func TestNoPeerHoldsUpARestart(t *testing.T) {
 				s.kill(0)
 				s.start(0)
 				s.takes(16, "the restart", func(ctx context.Context) error {
-					return s.nodes[0].head.waitFor(ctx, s.nodes[0].witnesses.cleared.Load)
+					return s.nodes[0].head.Await(ctx, s.nodes[0].rollback.Cleared())
 				})
 			})
 		})
@@ -457,7 +459,7 @@ func TestStampsAreRare(t *testing.T) {
 // that holds even if its driver stands still.
 func TestStampsComeWithTheVotes(t *testing.T) {
 	withStamps(t, func(s scene) {
-		stamper, keeper := s.nodes[0].witnesses.stamper, s.nodes[1].witnesses.keeper
+		stamper, keeper := s.nodes[0].rollback.stamper, s.nodes[1].rollback.keeper
 		stalled := make(chan struct{})
 		defer close(stalled)
 		for i := range 40 {

@@ -29,6 +29,16 @@ func Wake(c chan struct{}) {
 	}
 }
 
+// Closed reports whether a channel that carries no values is closed.
+func Closed(c <-chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}
+
 // ErrStuck says that something did not end in time. It goes on until the process ends.
 var ErrStuck = errors.New("it did not stop in time")
 

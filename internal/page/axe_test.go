@@ -16,11 +16,11 @@ func TestAccessible(t *testing.T) {
 	t.Parallel()
 	c := four(t)
 	p := browser.Open(t, c.URLs[0])
-	receipt, err := c.Nodes[0].Submit(t.Context(), batch.Value{ID: batch.ValueID{1}, Payload: []byte("hello")})
+	receipt, err := c.Nodes[0].Mempool.Submit(t.Context(), batch.Value{ID: batch.ValueID{1}, Payload: []byte("hello")})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := c.Nodes[0].Vote(t.Context(), "is this readable", true); err != nil {
+	if err := c.Nodes[0].Outcomes.Vote(t.Context(), "is this readable", true); err != nil {
 		t.Fatal(err)
 	}
 	if err := c.Nodes[0].WaitCertificate(t.Context(), receipt.Block); err != nil {

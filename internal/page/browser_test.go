@@ -122,7 +122,7 @@ func load(t *testing.T, c *apitest.Cluster) (stop func()) {
 			defer pace.Stop()
 			for k := 0; ctx.Err() == nil; k++ {
 				<-pace.C
-				_, err := n.Submit(ctx, batch.Value{ID: batch.ValueID{byte(i), byte(k), byte(k >> 8), byte(k >> 16), 1}, Payload: fmt.Appendf(nil, "value %d of client %d", k, i)})
+				_, err := n.Mempool.Submit(ctx, batch.Value{ID: batch.ValueID{byte(i), byte(k), byte(k >> 8), byte(k >> 16), 1}, Payload: fmt.Appendf(nil, "value %d of client %d", k, i)})
 				if err != nil && ctx.Err() == nil && !errors.Is(err, node.ErrStopped) {
 					t.Error(err)
 					return
@@ -234,7 +234,7 @@ func TestVote(t *testing.T) {
 	p.Until("a question", `document.querySelector(".ask")?.textContent.includes("Node 0 votes no")`)
 	p.Click(`.ask button[value="no"]`)
 	p.Until("nothing happens", `!document.querySelector(".ask")`)
-	if _, err := c.Nodes[0].Decision(t.Context(), name); err == nil {
+	if _, err := c.Nodes[0].Outcomes.Decision(t.Context(), name); err == nil {
 		t.Fatal("a vote was cast that was taken back")
 	}
 	p.Click(`#vote button[value="yes"]`)
@@ -243,7 +243,7 @@ func TestVote(t *testing.T) {
 	p.Until("the vote is in", `document.querySelector("#vote-said").textContent.includes("has voted yes")`)
 	p.Until("the list has it", `document.querySelector("#decisions td:last-child")?.textContent === "yes"`)
 	for _, n := range c.Nodes[1:] {
-		if err := n.Vote(t.Context(), name, true); err != nil && !errors.Is(err, decision.ErrDecided) {
+		if err := n.Outcomes.Vote(t.Context(), name, true); err != nil && !errors.Is(err, decision.ErrDecided) {
 			t.Error(err)
 		}
 	}
@@ -276,7 +276,7 @@ func TestSteps(t *testing.T) {
 	c := four(t)
 	p := browser.Open(t, c.URLs[0])
 	submit := func(text string) {
-		if _, err := c.Nodes[0].Submit(t.Context(), batch.Value{ID: batch.ValueID{1}, Payload: []byte(text)}); err != nil {
+		if _, err := c.Nodes[0].Mempool.Submit(t.Context(), batch.Value{ID: batch.ValueID{1}, Payload: []byte(text)}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -48,7 +48,7 @@ func TestCertificatesAreMadeForWhoeverAsks(t *testing.T) {
 		return body
 	}
 	id := batch.ValueID{1}
-	r, err := n.Submit(t.Context(), batch.Value{ID: id, Payload: []byte("hello")})
+	r, err := n.Mempool.Submit(t.Context(), batch.Value{ID: id, Payload: []byte("hello")})
 	if err != nil {
 		t.Fatal(err)
 	}

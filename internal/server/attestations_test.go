@@ -94,7 +94,7 @@ func TestAttestationOnARealNode(t *testing.T) {
 func TestAttestationBesideASilentNode(t *testing.T) {
 	cluster := apitest.StartCluster(t, 4, nil)
 	for _, n := range cluster.Nodes[:2] {
-		if err := n.Attest("release", []byte("v")); err != nil {
+		if err := n.Attester.Attest("release", []byte("v")); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -33,7 +33,7 @@ func TestRoundsByTheClock(t *testing.T) {
 	}
 	submit := func(i int) {
 		t.Helper()
-		r, err := n.Submit(t.Context(), batch.Value{ID: valueID(i), Payload: []byte("x")})
+		r, err := n.Mempool.Submit(t.Context(), batch.Value{ID: valueID(i), Payload: []byte("x")})
 		if err == nil {
 			err = n.WaitCertificate(t.Context(), r.Block)
 		}

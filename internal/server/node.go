@@ -130,13 +130,19 @@ type Ticket interface {
 }
 
 // Of converts a node for the API.
-func Of(n *node.Node) Node { return nodeAdapter{n} }
+func Of(n *node.Node) Node { return nodeAdapter{n, n.Mempool, n.Outcomes, n.Attester, n.Reports} }
 
-// nodeAdapter adapts the result types with a ticket, because Go needs exactly the same type.
-type nodeAdapter struct{ *node.Node }
+// nodeAdapter joins the parts of a node. It adapts the result types with a ticket, because Go needs exactly the same type.
+type nodeAdapter struct {
+	*node.Node
+	*node.Pool
+	*node.Service
+	*node.Attester
+	*node.Reports
+}
 
 func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (Ticket, error) {
-	t, err := a.Node.Enqueue(came, vs...)
+	t, err := a.Pool.Enqueue(came, vs...)
 	if err != nil {
 		return nil, err // a nil *node.Ticket would make a non-nil interface
 	}
@@ -144,7 +150,7 @@ func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (Ticket, error) 
 }
 
 func (a nodeAdapter) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, Ticket, error) {
-	unused, known, err := a.Node.Recall(ctx, own, vs...)
+	unused, known, err := a.Pool.Recall(ctx, own, vs...)
 	if known == nil {
 		return unused, nil, err
 	}

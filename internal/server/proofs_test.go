@@ -44,7 +44,7 @@ func TestProofsOverHTTP(t *testing.T) {
 	call("/v1/beacon/latest", 404)
 	id := batch.ValueID{1}
 	call("/v1/values/"+id.String()+"/proof", 404)
-	r, err := n.Submit(t.Context(), batch.Value{ID: id, Payload: []byte("hello")})
+	r, err := n.Mempool.Submit(t.Context(), batch.Value{ID: id, Payload: []byte("hello")})
 	if err == nil {
 		err = n.WaitCertificate(t.Context(), r.Block)
 	}
@@ -118,7 +118,7 @@ func TestProofsOverHTTP(t *testing.T) {
 	}
 
 	dir := t.TempDir()
-	if err := node.Restore(dir, bytes.NewReader(call("/v1/backup", 200))); err != nil {
+	if err := node.Restore(dir, store.Options{}, bytes.NewReader(call("/v1/backup", 200))); err != nil {
 		t.Fatal(err)
 	}
 	s, err := store.Open(dir, store.Options{})

@@ -32,7 +32,7 @@ func sealedValue(t *testing.T, n *node.Node, text string) batch.Value {
 	if err != nil {
 		t.Fatal(err)
 	}
-	id := n.NewID()
+	id := n.Mempool.NewID()
 	return batch.Value{ID: id, Payload: seal.New(key, id, []byte(text))}
 }
 
@@ -93,7 +93,7 @@ func TestSealedValuesInReceiptsPagesAndStreams(t *testing.T) {
 		state   api.Sealed
 		text    string
 	}{
-		{good.Payload, n.NewID().String(), api.SealedForged, ""},
+		{good.Payload, n.Mempool.NewID().String(), api.SealedForged, ""},
 		{[]byte("its id is taken"), good.ID.String(), "", ""},
 		{good.Payload, "", api.SealedOpen, record},
 		{foreign.Payload, "", api.SealedForeign, ""},
@@ -166,8 +166,8 @@ func TestReadersOfAValueThatIsNotOpenYet(t *testing.T) {
 	n := single(t)
 	slow := late{server.Of(n), make(chan struct{})}
 	url, _ := apitest.Serve(t, server.Config{Node: slow})
-	for _, v := range []batch.Value{{ID: n.NewID(), Payload: []byte("before")}, sealedValue(t, n, "one"), sealedValue(t, n, "two")} {
-		if _, err := n.Submit(t.Context(), v); err != nil {
+	for _, v := range []batch.Value{{ID: n.Mempool.NewID(), Payload: []byte("before")}, sealedValue(t, n, "one"), sealedValue(t, n, "two")} {
+		if _, err := n.Mempool.Submit(t.Context(), v); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -198,7 +198,7 @@ func TestOpeningsForFollowers(t *testing.T) {
 	n := single(t)
 	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n)})
 	placed, unplaced := sealedValue(t, n, "placed"), openingName(t, sealedValue(t, n, "not placed"))
-	if _, err := n.Submit(t.Context(), placed); err != nil {
+	if _, err := n.Mempool.Submit(t.Context(), placed); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := clientOf(t, url).Page(t.Context(), api.Position{}, 0); err != nil {

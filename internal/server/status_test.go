@@ -78,7 +78,7 @@ func (f forger) Prove(ctx context.Context, height, index uint64) (batch.Value, *
 // The check accepts a correct proof, and says what is wrong with the store or with a bad proof.
 func TestCheck(t *testing.T) {
 	n := single(t)
-	if _, err := n.Submit(t.Context(), batch.Value{ID: batch.ValueID{1}, Payload: []byte("hello")}); err != nil {
+	if _, err := n.Mempool.Submit(t.Context(), batch.Value{ID: batch.ValueID{1}, Payload: []byte("hello")}); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.WaitCertificate(t.Context(), 1); err != nil {

@@ -313,7 +313,7 @@ func (f finder) Find(ctx context.Context, id batch.ValueID) (node.Receipt, error
 // unknown.
 func TestValueByID(t *testing.T) {
 	n := single(t)
-	r, err := n.Submit(t.Context(), batch.Value{ID: valueID(9), Payload: []byte("by another way")})
+	r, err := n.Mempool.Submit(t.Context(), batch.Value{ID: valueID(9), Payload: []byte("by another way")})
 	if err != nil {
 		t.Fatal(err)
 	}

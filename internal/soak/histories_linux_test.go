@@ -66,7 +66,7 @@ var knobPatches = []mutants.Patch{
 	withKnobs("internal/node/batcher.go"),
 	{File: "internal/node/batcher.go", Old: "case b.expiry.Load().has(v.ID.Birth()):", New: "case b.expiry.Load().has(v.ID.Birth()) && !knobs.Read().Repeats:"},
 	withKnobs("internal/node/witnesses.go"),
-	{File: "internal/node/witnesses.go", Old: "w.cleared.Store(w.peers", New: "w.cleared.Store(knobs.Read().Byzantine || w.peers"},
+	{File: "internal/node/witnesses.go", Old: "if w.peers.quorum.All() == 1", New: "if knobs.Read().Byzantine || w.peers.quorum.All() == 1"},
 	{File: "internal/node/witnesses.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},
 }
 

@@ -29,7 +29,7 @@ var pastBugs = map[string][]mutants.Patch{
 		New: "if d.ownIDs { p.ID, p.heard = d.NewID(), make([]reply, len(d.each)) } else { d.lookUp(ctx, looking, node, p) }\n",
 	}},
 	"unchecked-rot":   {{File: "store/checksum.go", Old: "return sum == checksum(key, data, r.item.Version())", New: "return true"}},
-	"store-went-back": {{File: "internal/node/witnesses.go", Old: "if last > d.replica.Past().Silent {", New: "if false {"}},
+	"store-went-back": {{File: "internal/node/past.go", Old: "if last > d.replica.Past().Silent {", New: "if false {"}},
 }
 
 // The trials find each past bug again. That takes minutes, so outside of a hunt this checks only that the patches fit the code.

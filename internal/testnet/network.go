@@ -2,12 +2,14 @@ package testnet
 
 import (
 	"bytes"
+	"context"
 	stdnet "net"
 	"net/netip"
 	"os"
 	"sync"
 	"time"
 
+	"abad/bft"
 	"abad/internal/pace"
 	"abad/net"
 )
@@ -182,3 +184,16 @@ func (c *socket) SetReadDeadline(t time.Time) error {
 func (c *socket) LocalAddr() stdnet.Addr         { return stdnet.UDPAddrFromAddrPort(c.host.addr) }
 func (*socket) SetDeadline(time.Time) error      { return nil }
 func (*socket) SetWriteDeadline(time.Time) error { return nil }
+
+// Requester answers the requests of a node in place of its transport.
+type Requester func(ctx context.Context, to bft.ID, kind byte, body []byte, limit int, progress func()) ([]byte, error)
+
+// Request calls r.
+func (r Requester) Request(ctx context.Context, to bft.ID, kind byte, body []byte, limit int, progress func()) ([]byte, error) {
+	return r(ctx, to, kind, body, limit, progress)
+}
+
+// Always returns a [Requester] that gives the same answer to all requests.
+func Always(answer []byte, err error) Requester {
+	return func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) { return answer, err }
+}

@@ -1,0 +1,24 @@
+package node
+
+import (
+	"slices"
+
+	"abad/internal/logstore"
+	"abad/internal/outcome"
+)
+
+// chooseProtocol is the one place where the protocol version chooses code. The parts run version 2, unless they are
+// given what is in their files legacy*.go.
+func (n *Node) chooseProtocol() {
+	c := n.config
+	switch {
+	case c.Rules < outcome.Rules:
+		n.Mempool.UseLegacy(c.Rules)
+		n.Outcomes.UseLegacy(c.hooks.awaitLinks)
+	case slices.ContainsFunc(c.Former, func(era logstore.Former) bool { return era.Rules < outcome.Rules }):
+		n.Reports.Withhold = n.Outcomes.UseUpgraded(c.hooks.awaitLinks)
+	default:
+		return
+	}
+	n.Attester.UseLegacyNames(c.Rules)
+}

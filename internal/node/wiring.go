@@ -1,0 +1,200 @@
+package node
+
+import (
+	"context"
+	"io"
+	"slices"
+	"time"
+
+	"abad/bft"
+	"abad/coin"
+	"abad/internal/decision"
+	"abad/internal/fresh"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/internal/replica"
+	"abad/internal/system"
+	"abad/internal/unseal"
+	"abad/ledger"
+	"abad/net"
+)
+
+// wire makes the parts. Each gets those before it, and functions for the few calls that go the other way.
+func (n *Node) wire() (err error) {
+	c := n.config
+	n.head = newHead(time.Now().Add(-c.hooks.age))
+	n.keys = logstore.Keys{Present: c.CoinKey.Group().PublicKey(), Former: c.Former, Ended: c.Ended, Rules: c.Rules}
+	n.rules = ledger.Config{
+		Quorum: n.quorum, Self: c.Self, Cluster: c.Cluster, Ended: c.Ended, Quorums: n.keys.Quorums(), Roster: c.Roster,
+		Rules: c.Rules, FormerRules: n.keys.FormerRules(),
+		Epochs: c.Epochs, Limits: c.hooks.limits, Signer: coin.Signer(c.CoinKey),
+	}
+	if n.peers, err = newPeers(n.linking()); err != nil {
+		return err
+	}
+	n.Reports, n.frontiers = NewReports(n.peers), fresh.NewPoll[replica.Frontier](n.quorum.All())
+	n.Reader = logstore.NewReader(logstore.ReaderConfig{
+		Store: n.store, Dir: c.Dir, Log: c.Log, Keys: n.keys, Links: c.Links,
+		Height: n.head.Height, Certified: n.head.Certified, Wait: n.head.waitFor, Want: n.head.want,
+		Certify: func(ctx context.Context, h uint64) (ledger.Certificate, error) {
+			return n.Signer.gatherCertificate(ctx, h)
+		},
+		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Signer.formerBeacon(ctx, h) },
+	})
+	n.driver = n.newDriver()
+	if err := n.wireParts(n.driver); err != nil {
+		return err
+	}
+	n.chooseProtocol()
+	AskTip.Serve(n.peers, n.serveTip)
+	AskFrontier.Serve(n.peers, n.serveFrontier)
+	AskHoldings.Serve(n.peers, n.serveHoldings)
+	AskKey.Serve(n.peers, n.serveKey)
+	AskOpenings.Serve(n.peers, func(ctx context.Context, _ bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
+		return n.unsealer.Answer(ctx, names)
+	})
+	return nil
+}
+
+// wireParts makes the parts that work with the driver, and gives the driver those that it calls.
+func (n *Node) wireParts(d *driver) (err error) {
+	c := n.config
+	if n.rollback, err = newGuard(guardConfig{
+		Peers: n.peers, Head: n.head, Store: n.store, NodeKey: c.NodeKey, Cluster: c.Cluster, Ended: c.Ended, Epochs: c.Epochs,
+		Do: d.do, RolledBack: d.wentBack,
+	}); err != nil {
+		return err
+	}
+	if n.pruner, err = n.newPruner(); err != nil {
+		return err
+	}
+	n.Signer = newSigner(signerConfig{
+		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Key: c.CoinKey, Keys: n.keys, Pruner: n.pruner, Prunes: !c.Retain.All(), Tell: d.tell,
+	})
+	if n.Mempool, err = newPool(poolConfig{
+		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Limits: c.Limits, Epochs: c.Epochs, Log: c.Log, Now: c.hooks.now,
+		Commit: c.Observers.Commit, FreeSpace: func() (uint64, error) { return system.FreeSpace(c.Dir) }, AskAheadAfter: c.hooks.askAheadAfter,
+		Tell: d.tell, Look: d.look, Examine: func(data []byte) { n.Outcomes.Examine(data) },
+		FetchAhead: func(ctx context.Context, from uint64, wanted func(bft.Hash) bool, use func(*ledger.Block)) int {
+			return n.catchUp.FetchAhead(ctx, from, wanted, use)
+		},
+	}); err != nil {
+		return err
+	}
+	n.catchUp = newCatchUp(catchUpConfig{
+		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
+		Tell: d.tell, FirstRemembered: n.firstRemembered,
+	})
+	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, c.Scrub); err != nil {
+		return err
+	}
+	if n.Attester, err = newAttester(attesterConfig{
+		Peers: n.peers, Head: n.head, Store: n.store, Rollback: n.rollback, Signer: n.Signer, Key: c.CoinKey, Former: len(c.Former), Log: c.Log,
+	}); err != nil {
+		return err
+	}
+	n.Outcomes = newService(serviceConfig{
+		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Mempool: n.Mempool,
+		Cluster: c.Cluster, Key: c.CoinKey, Keys: n.keys, Log: c.Log, Keep: c.hooks.decisions, Retry: n.repairer.Retry,
+		Do: d.do, Tell: d.tellDecisions, Replica: d.replica, Flush: d.finishTick, Fail: func(err error) { d.failed = err },
+	})
+	d.rollback, d.signer, d.mempool, d.catchUp, d.outcomes, d.decider = n.rollback, n.Signer, n.Mempool, n.catchUp, n.Outcomes, n.Outcomes.Decider()
+	n.unsealer, err = unseal.New(n.unsealing())
+	return err
+}
+
+// linking ties the transport to the parts.
+func (n *Node) linking() net.Config {
+	c := n.config
+	conf := net.Config{
+		Self: c.Self, Key: c.NodeKey, Peers: c.Peers, Cluster: c.Cluster, Ended: c.Ended, Rules: c.Rules, Roster: c.Introduction,
+		Window: uint64(c.Epochs), Listen: c.Listen, Wrap: c.Wrap, NoDuplicates: c.NoDuplicates, Log: c.Log, Timing: c.hooks.timing,
+		OnPush: func(ctx context.Context, from bft.ID, head []byte, size int64, body io.Reader) error {
+			if why := n.Halted(); why != nil {
+				return why
+			}
+			return n.Mempool.Push(ctx, from, head, size, body)
+		},
+		OnPushBegins: func(from bft.ID, head []byte) func() { return n.Mempool.PushBegins(from, head) },
+		OnTrailer:    func(from bft.ID, msg []byte) bool { return n.rollback.Trailer(from, msg) },
+		OnRequest:    n.answer,
+		RefusalCode:  refusalCode,
+	}
+	if c.hooks.socket != nil {
+		conf.Conn = c.hooks.socket()
+	}
+	if c.hooks.answer != nil {
+		conf.OnRequest = func(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
+			return c.hooks.answer(ctx, kind, func() ([]byte, error) { return n.answer(ctx, from, kind, body) })
+		}
+	}
+	return conf
+}
+
+// newDriver makes the driver and its replica, without the parts.
+func (n *Node) newDriver() *driver {
+	c, nodes := n.config, n.quorum.All()
+	d := &driver{
+		peers: n.peers, store: n.store, head: n.head, log: c.Log, now: c.hooks.now,
+		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()), ended: make(chan struct{}),
+		observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
+		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes), scratch: make([]byte, 0, scratchSize),
+	}
+	archive := func(name string) (decision.Result, bool) { return d.decider.storedResult(name) }
+	d.replica = replica.New(replica.Config{Pack: d.pack, Config: n.rules, Archive: archive, KeepDecisions: c.hooks.decisions})
+	return d
+}
+
+// unsealing ties the unsealer to this node's links and driver.
+func (n *Node) unsealing() unseal.Config {
+	d := n.driver
+	return unseal.Config{
+		Reader: n.Reader, Store: n.store, Keys: n.keys, Key: n.config.CoinKey, Log: n.config.Log,
+		Peers: slices.Collect(n.peers.others()), Witnesses: n.quorum.All() - 1, Links: n.peers, Plain: n.Mempool.IsPlain,
+		Ask: func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
+			return AskOpenings.Ask(ctx, n.peers, peer, names)
+		},
+		Lied: func(peer bft.ID, why error) { d.peers.faults.record(bft.Fault{Peer: peer, Why: why}) },
+		Passed: func(ctx context.Context, height uint64, opened int) {
+			n.Mempool.Unsealed(height, opened)
+			if opened > 0 {
+				n.head.Changed.Signal()
+			}
+			if height > 0 && height == n.head.EraEnd() { // other blocks are no news for the replica
+				_ = d.do(ctx, func() { d.replica.Unsealed(time.Now(), height) }) // an error means that the node is stopping
+			}
+		},
+	}
+}
+
+// newPruner makes the pruner of a node. It keeps a block until every node of the roster has reported a certificate for
+// it, because otherwise a peer that was away for long could not catch up from here. The operator can turn this off.
+func (n *Node) newPruner() (*logstore.Pruner, error) {
+	c := n.config
+	conf := logstore.PrunerConfig{
+		Store: n.store, Retain: c.Retain, Log: c.Log, Now: c.hooks.now,
+		Unneeded: n.lastUnneeded, RestoreFrom: n.driver.replica.Log().RestoreFrom, Freed: func(bytes int64) { n.Mempool.Refund(bytes) },
+	}
+	if len(c.Ended) > 0 {
+		conf.Old = c.Ended[0].Height
+	}
+	return logstore.NewPruner(conf)
+}
+
+// lastUnneeded is the last block whose values nobody needs: neither the agreements and the unsealer of this node, nor a
+// peer. With PruneAnyway peers do not count.
+func (n *Node) lastUnneeded() uint64 {
+	if n.config.PruneAnyway {
+		return n.Outcomes.Prunable(n.unsealer.Height())
+	}
+	return n.Outcomes.Prunable(min(n.unsealer.Height(), n.lastCertifiedByAll()))
+}
+
+// lastCertifiedByAll is the last block that all other nodes have certified, as far as this node knows.
+func (n *Node) lastCertifiedByAll() uint64 {
+	least := n.Height()
+	for id := range n.peers.others() {
+		least = min(least, n.peers.positions.of(id).Certified)
+	}
+	return least
+}
