@@ -8,6 +8,7 @@ import (
 	"go/types"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -80,11 +81,21 @@ var house = []room{
 	{"repair", "codec pace bft batch ledger chain store api logstore logsync"},
 	{"follow", "codec pace bft batch ledger store api proof client health fresh logstore unseal logsync repair"},
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
-	{"node", "text codec system pace retry bft batch coin seal rbc aba acs ledger dkg decision agree outcome handover attest chain replica store net wire api proof health fresh logstore unseal logsync repair"},
-	{"metrics", "store net api health node"},
-	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore unseal transparency node"},
-	{"member", "text pace retry access page bft coin ledger dkg replica store net api proof client health home keygen logstore follow transparency node metrics server"},
-	{".", "system bft batch seal decision agree outcome api client home fresh logstore node member"},
+	{"node/head", "pace bft replica net"},
+	{"node/peers", "codec pace bft batch coin rbc aba acs ledger decision outcome handover attest replica store retry net wire api logstore unseal logsync repair"},
+	{"node/spelling", "text bft decision"},
+	{"node/rollback", "codec pace bft replica store retry wire logstore node/head node/peers"},
+	{"node/signer", "codec pace bft coin ledger chain replica store retry net logstore node/head node/peers"},
+	{"node/attester", "codec pace bft coin decision attest store retry logstore node/head node/peers node/spelling node/rollback node/signer"},
+	{"node/mempool", "pace bft batch seal ledger agree outcome chain replica store retry net logstore logsync node/head node/peers"},
+	{"node/catchup", "pace bft batch ledger store net wire logstore logsync repair node/head node/peers node/signer"},
+	{"node/outcomes", "text codec pace bft batch coin aba ledger decision agree outcome handover replica store retry fresh logstore node/head node/peers node/spelling node/signer node/mempool"},
+	{"node/offline", "codec pace bft ledger store net logstore repair node/head node/peers node/rollback node/outcomes"},
+	{"node", "codec pace system bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/outcomes node/offline"},
+	{"metrics", "store net api health node/peers node/mempool node"},
+	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore unseal transparency node/peers node/spelling node/attester node/mempool node/outcomes node"},
+	{"member", "text pace access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore follow transparency node/mempool node/offline node metrics server"},
+	{".", "system bft batch seal decision agree outcome api client home fresh logstore node/mempool node member"},
 
 	// What looks at a cluster.
 	{"survey", "text bft api client"},
@@ -110,12 +121,12 @@ var apart = []room{
 	{"bft/bfttest", "bft"},
 	{"coin/cointest", "bft coin/bls12381 coin"},
 	{"net/nettest", "freeport"},
-	{"testnet", "pace bft coin net net/nettest"},
+	{"testnet", "pace bft batch coin store net net/nettest"},
 	{"proctest", "net/nettest"},
 	{"access/certtest", ""},
 	{"site", ""},
 	{"app/apptest", "probe bft coin seal api app"},
-	{"server/apitest", "bft batch ledger api logstore node server testnet"},
+	{"server/apitest", "bft batch ledger api logstore node/mempool node server testnet"},
 	{"statetest", ""},
 	{"tier", ""},
 	{"browser", "tier"},
@@ -136,7 +147,7 @@ var apart = []room{
 	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home"},
 	{"bench", "text pace system bft batch coin seal net api client netem chart"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench"},
-	{"cmd/abad", "text pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab"},
+	{"cmd/abad", "text pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab"},
 }
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate
@@ -243,6 +254,26 @@ func TestPartsDoNotHoldTheirOwner(t *testing.T) {
 	}
 }
 
+// In the node, only the files legacy*.go compare protocol versions.
+func TestOnlyLegacyFilesChooseByVersion(t *testing.T) {
+	found := false
+	for _, p := range load(t, read, []string{"internal/node/..."}) {
+		for _, file := range p.Syntax {
+			for n := range ast.Preorder(file) {
+				if e, ok := n.(*ast.BinaryExpr); ok && p.TypesInfo.TypeOf(e.X).String() == "abad/bft.Rules" {
+					at := p.Fset.Position(n.Pos())
+					if found = true; !strings.HasPrefix(filepath.Base(at.Filename), "legacy") {
+						t.Errorf("%s compares protocol versions", at)
+					}
+				}
+			}
+		}
+	}
+	if !found {
+		t.Error("not even those files compare any")
+	}
+}
+
 func TestProtocolsArePure(t *testing.T) {
 	found := map[string]bool{}
 	for name, p := range load(t, read, pure) {
@@ -271,7 +302,7 @@ func TestProtocolsArePure(t *testing.T) {
 // The check finds each of these in packages that may have them.
 func TestImpureIsFound(t *testing.T) {
 	found := map[string]bool{}
-	for _, p := range load(t, read, []string{"net", "internal/node", "internal/pace"}) {
+	for _, p := range load(t, read, []string{"net", "internal/node/mempool", "internal/pace"}) {
 		for _, file := range p.Syntax {
 			ast.Inspect(file, func(n ast.Node) bool {
 				found[impure(p.TypesInfo, n)] = true

@@ -6,6 +6,8 @@ import (
 	"iter"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
@@ -21,19 +23,19 @@ import (
 // Errors of a submission. Except for [ErrBusy], [ErrEarly] and [ErrStopped], they are permanent.
 var (
 	// ErrEmpty means that the value is empty.
-	ErrEmpty = node.ErrEmpty
+	ErrEmpty = mempool.ErrEmpty
 	// ErrTooLarge means that the value exceeds the limit in config.toml, which is 1 MiB
 	// by default.
-	ErrTooLarge = node.ErrTooLarge
+	ErrTooLarge = mempool.ErrTooLarge
 	// ErrBusy means that too many values are waiting at this node, or that it has used
 	// up its budget of bytes. Try again in a second.
-	ErrBusy = node.ErrBusy
+	ErrBusy = mempool.ErrBusy
 	// ErrExpired means that the id is too old for the log to recognize a repetition.
 	// The value is in the log only if an earlier submission succeeded.
-	ErrExpired = node.ErrExpired
+	ErrExpired = mempool.ErrExpired
 	// ErrEarly means that the time or the height in the id is ahead of the log. This node has dropped the
 	// value. It can be submitted again under its id when the log is there.
-	ErrEarly = node.ErrEarly
+	ErrEarly = mempool.ErrEarly
 	// ErrStopped means that the node is stopping. The value may still get into the log.
 	ErrStopped = node.ErrStopped
 	// ErrPruned means that the node has deleted the values of this block, because it

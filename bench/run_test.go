@@ -20,6 +20,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"github.com/quic-go/quic-go/testutils/simnet"
 
 	"abad/batch"
@@ -186,9 +188,9 @@ func (m mute) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, error) 
 
 type endless struct{ server.Ticket }
 
-func (endless) Wait(ctx context.Context, _ int) (node.Receipt, error) {
+func (endless) Wait(ctx context.Context, _ int) (mempool.Receipt, error) {
 	<-ctx.Done()
-	return node.Receipt{}, context.Cause(ctx)
+	return mempool.Receipt{}, context.Cause(ctx)
 }
 
 // If no node accepts a value, the run returns the reason instead of zeros.
@@ -433,7 +435,9 @@ func TestRefusedValues(t *testing.T) {
 // picky is a node that finds all values too old.
 type picky struct{ *apitest.Log }
 
-func (picky) Enqueue(time.Time, ...batch.Value) (server.Ticket, error) { return nil, node.ErrExpired }
+func (picky) Enqueue(time.Time, ...batch.Value) (server.Ticket, error) {
+	return nil, mempool.ErrExpired
+}
 
 // Whoever ends a run early gets the figures so far.
 func TestInterruptedRun(t *testing.T) {

@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/batch"
 	"abad/client"
 	"abad/internal/node"
@@ -70,7 +72,7 @@ func TestAllClocksWereAhead(t *testing.T) {
 		probe := batch.Value{ID: batch.NewIDAfter(first.Height(), [16]byte{}), Payload: []byte("probe")}
 		return func() bool {
 			_, err := first.Mempool.Enqueue(time.Now(), probe)
-			return errors.Is(err, node.ErrExpired)
+			return errors.Is(err, mempool.ErrExpired)
 		}
 	}
 

@@ -4,8 +4,9 @@ import (
 	"context"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/batch"
-	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 )
@@ -24,4 +25,6 @@ func (p placed) Len() int { return int(p) }
 
 func (p placed) StoredAt(context.Context, int) error { return nil }
 
-func (p placed) Wait(context.Context, int) (node.Receipt, error) { return node.Receipt{Block: 1}, nil }
+func (p placed) Wait(context.Context, int) (mempool.Receipt, error) {
+	return mempool.Receipt{Block: 1}, nil
+}

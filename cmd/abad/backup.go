@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"text/tabwriter"
 
+	"abad/internal/node/offline"
+
 	"github.com/charmbracelet/x/term"
 	"github.com/urfave/cli/v2"
 
@@ -253,7 +255,7 @@ func inspect(c *cli.Context) error {
 	if there, err := store.Exists(h.Data()); !there || err != nil {
 		return errors.Join(err, fmt.Errorf("%s has no store: the node has never run, or its store was moved", h.Data()))
 	}
-	r, err := node.Inspect(c.Context, h.Data(), member.Keys(h.Roster), func(done, of uint64) {
+	r, err := offline.Inspect(c.Context, h.Data(), member.Keys(h.Roster), func(done, of uint64) {
 		if done%1000 == 0 {
 			fmt.Fprintf(c.App.ErrWriter, "%d of %d blocks\n", done, of)
 		}
@@ -272,7 +274,7 @@ func inspect(c *cli.Context) error {
 	return err
 }
 
-func printReport(c *cli.Context, r node.Report) error {
+func printReport(c *cli.Context, r offline.Report) error {
 	w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "height\t%d\n", r.Height)
 	fmt.Fprintf(w, "hash\t%s\n", r.Hash)

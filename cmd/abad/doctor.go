@@ -12,6 +12,8 @@ import (
 	"syscall"
 	"time"
 
+	"abad/internal/node/offline"
+
 	"github.com/urfave/cli/v2"
 
 	"abad/api"
@@ -20,7 +22,6 @@ import (
 	"abad/internal/doctor"
 	"abad/internal/home"
 	"abad/internal/member"
-	"abad/internal/node"
 	"abad/internal/survey"
 	"abad/internal/text"
 	"abad/store"
@@ -101,7 +102,7 @@ func readStore(ctx context.Context, h *home.Home) (found, do string, err error) 
 		return "", "put it back, or start the node: it fetches everything from its peers, and does not vote until that is safe",
 			errors.New("it is missing, although the node has run before")
 	}
-	r, err := node.Inspect(ctx, h.Data(), member.Keys(h.Roster), nil)
+	r, err := offline.Inspect(ctx, h.Data(), member.Keys(h.Roster), nil)
 	err = errors.Join(err, h.ChownStore())
 	if err == nil && len(r.Problems) > 0 {
 		err = fmt.Errorf("%w: %s", store.ErrDamaged, r.Problems[0])

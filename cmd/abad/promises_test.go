@@ -14,6 +14,8 @@ import (
 	"strings"
 	"testing"
 
+	"abad/internal/node/offline"
+
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/urfave/cli/v2"
 	"golang.org/x/tools/go/packages"
@@ -21,7 +23,6 @@ import (
 	"abad/api"
 	"abad/internal/doctor"
 	"abad/internal/metrics"
-	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/internal/sim/flp"
@@ -217,7 +218,7 @@ func commandLine(t *testing.T) (lines []string) {
 		lines = append(lines, fmt.Sprintf("exit %d %s", code, name))
 	}
 	for command, document := range map[string]any{
-		"status --cluster --json": clusterDocument{}, "doctor --json": doctor.Finding{}, "inspect --json": node.Report{}, "sim flp --json": flp.Report{},
+		"status --cluster --json": clusterDocument{}, "doctor --json": doctor.Finding{}, "inspect --json": offline.Report{}, "sim flp --json": flp.Report{},
 		"version --json": versionDocument{}, "token list --json": tokenList{}, "member list --home --json": homeMembers{}, "sim --json": simDocument{},
 		"bench attack --json": attackDocument{},
 	} {

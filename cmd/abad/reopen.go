@@ -8,13 +8,14 @@ import (
 	"slices"
 	"strings"
 
+	"abad/internal/node/offline"
+
 	"github.com/urfave/cli/v2"
 
 	"abad/api"
 	"abad/bft"
 	"abad/internal/home"
 	"abad/internal/lab"
-	"abad/internal/node"
 	"abad/internal/survey"
 	"abad/internal/text"
 	"abad/ledger"
@@ -59,7 +60,7 @@ func reopen(c *cli.Context) error {
 
 // standing is the state of a node, which may be running or stopped.
 type standing struct {
-	node.StoreState
+	offline.StoreState
 	name  string
 	home  string // "" if unknown
 	ended bft.Ended
@@ -149,12 +150,12 @@ func unasked(s survey.Survey) (names []string) {
 
 // lookAtStore returns the state of a stopped node. It checks that the store fits a log
 // with these ended eras.
-func lookAtStore(h *home.Home, ended bft.Ended) (node.StoreState, error) {
+func lookAtStore(h *home.Home, ended bft.Ended) (offline.StoreState, error) {
 	there, err := store.Exists(h.Data())
 	if !there || err != nil {
-		return node.StoreState{Silent: !h.First}, err
+		return offline.StoreState{Silent: !h.First}, err
 	}
-	st, err := node.CheckStore(h.Data(), ledger.Config{Cluster: h.Roster.Cluster, Roster: h.Roster.Hash(), Ended: ended}, h.First)
+	st, err := offline.CheckStore(h.Data(), ledger.Config{Cluster: h.Roster.Cluster, Roster: h.Roster.Hash(), Ended: ended}, h.First)
 	return st, errors.Join(err, h.ChownStore())
 }
 

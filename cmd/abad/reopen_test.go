@@ -7,10 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"abad/internal/node/offline"
+
 	"github.com/urfave/cli/v2"
 
 	"abad/bft"
-	"abad/internal/node"
 )
 
 // The advice to operators depends on the state of all nodes.
@@ -20,7 +21,7 @@ func TestOutlook(t *testing.T) {
 	}
 	at := func(height uint64, silent bool, ended ...bft.Tip) standing {
 		st := standing{ended: ended}
-		st.StoreState = node.StoreState{Silent: silent}
+		st.StoreState = offline.StoreState{Silent: silent}
 		if height > 0 {
 			st.Last = tip(height)
 		}

@@ -21,7 +21,7 @@ func TestOpenings(t *testing.T) {
 	c := apitest.StartCluster(t, 4, nil)
 	key, height := config(t, c).Keys.Present, uint64(0)
 	for _, text := range texts("bid", 3) {
-		id := c.Nodes[0].NewID()
+		id := c.Nodes[0].Mempool.NewID()
 		r, err := connect(t, c.URLs[0]).SubmitID(t.Context(), id, seal.New(key, id, []byte(text)))
 		if err != nil {
 			t.Fatal(err)
@@ -86,7 +86,7 @@ func TestOneNodeCannotLoseAnOpening(t *testing.T) {
 	c := apitest.StartCluster(t, 4, nil)
 	for peers, want := range map[int]int{1: 2, 2: 2, 4: 4} {
 		f := Follower{conf: config(t, c), peers: make([]bft.ID, peers)}
-		if got := f.unsealing().Witnesses; got != want {
+		if got := f.unsealing().LossQuorum; got != want {
 			t.Errorf("of %d peers, %d have to say so", peers, got)
 		}
 	}

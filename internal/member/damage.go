@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"abad/internal/node/offline"
+
 	"abad/bft"
 	"abad/internal/follow"
 	"abad/internal/home"
@@ -103,7 +105,7 @@ func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
 	links := h.Links()
 	links.Wrap = l.options.Wrap
 	replace := func(ctx context.Context) (news, error) {
-		if err := node.AwaitReplacement(ctx, links, p.waitsForPeers()); err != nil {
+		if err := offline.AwaitReplacement(ctx, links, p.waitsForPeers()); err != nil {
 			return news{}, err
 		}
 		return news{event: replaced}, setAside(log, h.Data())

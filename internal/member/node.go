@@ -6,6 +6,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"golang.org/x/sync/errgroup"
 
 	"abad/bft"
@@ -117,7 +119,7 @@ func nodeConfig(h *home.Home) node.Config {
 		Scrub:   time.Duration(h.Config.Store.Scrub),
 		Retain:  retention(h.Config.Store), PruneAnyway: h.Config.Store.PruneAnyway,
 		NoDuplicates: h.Config.Peers.NoDuplicates,
-		Limits: node.Limits{
+		Limits: mempool.Limits{
 			MaxValue:    h.Config.Limits.MaxValue,
 			BatchTarget: h.Config.Limits.BatchTarget,
 			Backlog:     h.Config.Limits.Backlog,

@@ -14,11 +14,12 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/node/offline"
+
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/freeport"
 	"abad/internal/home"
-	"abad/internal/node"
 	"abad/internal/tier"
 	"abad/ledger"
 )
@@ -160,7 +161,7 @@ func reopen(t *testing.T, homes []string) (era uint64) {
 	for _, dir := range homes {
 		h := load(t, dir)
 		r := h.Roster
-		st, err := node.CheckStore(h.Data(), ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Roster: r.Hash()}, h.First)
+		st, err := offline.CheckStore(h.Data(), ledger.Config{Cluster: r.Cluster, Ended: r.Ended, Roster: r.Hash()}, h.First)
 		if err != nil {
 			t.Fatal(err)
 		}

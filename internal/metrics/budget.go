@@ -3,7 +3,7 @@ package metrics
 import (
 	"strconv"
 
-	"abad/internal/node"
+	"abad/internal/node/mempool"
 )
 
 // Metrics of the budgets of bytes.
@@ -15,7 +15,7 @@ var (
 	ownBudgetLeft = gauge("own_budget_left_bytes", "Bytes left in the quota of this node's clients. At 0, submissions are refused.")
 )
 
-func (s scrape) budgets(own node.Budget, all node.Accounts) {
+func (s scrape) budgets(own mempool.Budget, all mempool.Accounts) {
 	s.put(ownBudget, float64(own.Size))
 	s.put(ownBudgetLeft, float64(own.Left))
 	s.put(budgetSize, float64(all.Size))

@@ -3,7 +3,8 @@ package metrics
 import (
 	"strings"
 
-	"abad/internal/node"
+	"abad/internal/node/peers"
+
 	"abad/net"
 )
 
@@ -69,7 +70,7 @@ func (s scrape) link(peer string, p net.PeerStats) {
 	s.put(backlog, float64(p.Backlog), peer)
 }
 
-func (s scrape) faults(peer string, kinds map[node.FaultKind]uint64, violations uint64) {
+func (s scrape) faults(peer string, kinds map[peers.FaultKind]uint64, violations uint64) {
 	for kind, count := range kinds {
 		s.putCount(peerFaults, count, peer, string(kind))
 	}

@@ -15,6 +15,8 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
+	"abad/internal/node/attester"
+	"abad/internal/node/peers"
 	"abad/internal/outcome"
 	"abad/internal/wire"
 	"abad/net"
@@ -111,7 +113,7 @@ func (s scene) awaitAttested(node int) func(context.Context) error {
 func (s scene) opened(node int, height uint64) func(context.Context) error {
 	n := s.nodes[node]
 	return func(ctx context.Context) error {
-		return n.head.waitFor(ctx, func() bool { return n.unsealer.Height() >= height })
+		return n.head.Wait(ctx, func() bool { return n.unsealer.Height() >= height })
 	}
 }
 
@@ -126,7 +128,7 @@ func TestNothingWaitsForAFrozenPeer(t *testing.T) {
 			return nil
 		})
 		s.takes(4, "what the members want", func(ctx context.Context) error { _, err := n.Reports.Wants(ctx); return err })
-		s.takes(3, "a certificate", func(ctx context.Context) error { _, err := n.Signer.gatherCertificate(ctx, 1); return err })
+		s.takes(3, "a certificate", func(ctx context.Context) error { _, err := n.Signer.Certify(ctx, 1); return err })
 		s.says("x", "v", 0, 1)
 		s.takes(3, "an attestation", s.awaitAttested(2))
 		s.takes(6, "an opening", s.opened(0, s.submit(0, []byte("text"))))
@@ -162,13 +164,13 @@ func TestPeerThatComesBackIsAsked(t *testing.T) {
 			}
 			attested := background(within(t), s.awaitAttested(0))
 			time.Sleep(long)
-			if _, err := s.nodes[0].Signer.gatherCertificate(within(t), 1); !errors.Is(err, logstore.ErrUncertified) {
+			if _, err := s.nodes[0].Signer.Certify(within(t), 1); !errors.Is(err, logstore.ErrUncertified) {
 				t.Errorf("a certificate without anybody else: %v", err)
 			}
 			s.network.Set(1, present)
 			certified := background(within(t), func(ctx context.Context) error {
 				time.Sleep(s.delay)
-				_, err := s.nodes[0].Signer.gatherCertificate(ctx, 1)
+				_, err := s.nodes[0].Signer.Certify(ctx, 1)
 				return err
 			})
 			links := s.nodes[0].peers
@@ -203,8 +205,8 @@ func TestRequestForAnOutcomeIsHeld(t *testing.T) {
 	inDelays(t, "node 1", func(t *testing.T, s scene) {
 		decided := background(within(t), s.vote("x", 0, 1, 2))
 		time.Sleep(s.delay)
-		request := outcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: true}), Certificate: true}
-		if s.nodes[1].Outcomes.logged(request.Outcome.Topic) {
+		request := peers.OutcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: true}), Certificate: true}
+		if logged(s.nodes[1], request.Outcome.Topic) {
 			t.Fatal("the request comes too late for this test")
 		}
 		if share, err := s.nodes[1].answer(within(t), 0, wire.AskOutcome, codec.Marshal(request)); len(share) == 0 {
@@ -253,11 +255,11 @@ func TestPeerThatHoldsNoRequests(t *testing.T) {
 		attested := background(ctx, scene{cluster: c}.awaitAttested(0))
 		const busy = 4 * time.Second
 		for i := 0; time.Since(began) < busy; i++ {
-			done := c.nodes[0].Attester.await(fmt.Sprint(i))
-			time.Sleep(5 * time.Millisecond)
+			brief, done := context.WithTimeout(ctx, 5*time.Millisecond)
+			_, _ = c.nodes[0].Attester.WaitAttestation(brief, fmt.Sprint(i))
 			done()
 		}
-		if most := int64(busy/attestCost) + attestBurst + 1; requests.Load() > most {
+		if most := int64(busy/attester.RequestCost) + attester.RequestBurst + 1; requests.Load() > most {
 			t.Errorf("%d requests, want at most %d", requests.Load(), most)
 		}
 		if err := attested(ctx); err != nil {

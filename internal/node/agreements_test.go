@@ -1,14 +1,11 @@
 package node
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"sync"
 	"testing"
 
-	"abad/batch"
-	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/codec"
 	"abad/store"
@@ -129,7 +126,7 @@ func TestFormerAgreements(t *testing.T) {
 	s, err := store.Open(c.confs[0].Dir, store.Options{Log: c.confs[0].Log})
 	if err == nil {
 		book := map[int]any{0: 7, 2: []agree.Agreement{{Name: "colour", Agreed: true, Value: []byte("blue")}}}
-		err = errors.Join(s.SetMeta(formerMeta, codec.Marshal(book)), s.Close())
+		err = errors.Join(s.SetMeta("former-agreements", codec.Marshal(book)), s.Close())
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -140,40 +137,5 @@ func TestFormerAgreements(t *testing.T) {
 	}
 	if _, err := c.nodes[0].Outcomes.Propose(within(t), "colour", []byte("red")); !errors.Is(err, agree.ErrAgreed) {
 		t.Errorf("somebody proposes again: %v", err)
-	}
-}
-
-// Only batches without proposals are remembered, and only recent ones.
-func TestPlainBatches(t *testing.T) {
-	p := newPlainBatches()
-	name := func(i int) bft.Hash { return bft.Sum(binary.BigEndian.AppendUint64(nil, uint64(i))) }
-	of := func(payloads ...[]byte) []byte {
-		b := batch.NewBuilder([16]byte{})
-		for i, payload := range payloads {
-			b.Add(batch.Value{ID: batch.ValueID{byte(i)}, Payload: payload})
-		}
-		return b.Bytes()
-	}
-	proposal := agree.Proposal{}.Encode()
-	p.examine(name(0), of([]byte("a value"), proposal, []byte("another")))
-	if p.has(name(0)) {
-		t.Error("a batch with a proposal is known to have none")
-	}
-	p.examine(name(0), of(append([]byte("not at the beginning: "), proposal...)))
-	if !p.has(name(0)) {
-		t.Error("a batch without a proposal is not known")
-	}
-	const more = 10
-	for i := 1; i <= plainRemembered+more; i++ {
-		p.examine(name(i), of([]byte("value")))
-		p.examine(name(i), of([]byte("value"))) // again, from another peer
-	}
-	for i := 1; i <= plainRemembered+more; i++ {
-		if p.has(name(i)) != (i > more) {
-			t.Fatalf("batch %d of %d is known: %t", i, plainRemembered+more, p.has(name(i)))
-		}
-	}
-	if len(p.set) != plainRemembered {
-		t.Errorf("%d batches are remembered, at most %d", len(p.set), plainRemembered)
 	}
 }

@@ -1,10 +1,8 @@
 package node
 
 import (
-	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"testing"
 	"time"
 
@@ -12,6 +10,7 @@ import (
 	"abad/coin"
 	"abad/internal/attest"
 	"abad/internal/codec"
+	"abad/internal/node/peers"
 	"abad/internal/wire"
 	"abad/net"
 )
@@ -104,7 +103,7 @@ func TestAttestationWithLiars(t *testing.T) {
 		5: {Value: []byte("v"), Share: share},
 		6: {Value: []byte("v"), Share: []byte("nonsense")},
 	} {
-		if err := c.nodes[liar].Attester.topics.change("x", func(t *topic) error { t.Said = said; return nil }); err != nil {
+		if err := c.nodes[liar].store.SetMeta("topic/x", codec.Marshal(map[int]any{0: 1, 1: said})); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -115,8 +114,8 @@ func TestAttestationWithLiars(t *testing.T) {
 		if st, err := n.Attester.Attestation(ctx, "x"); err != nil || st.Certificate != nil {
 			t.Fatalf("%+v, %v", st, err)
 		}
-		kinds := n.peers.faults.kinds()
-		return kinds[5][FaultBadShare] > 0 && kinds[6][FaultMalformed] > 0
+		kinds := n.peers.Faults.Kinds()
+		return kinds[5][peers.FaultBadShare] > 0 && kinds[6][peers.FaultMalformed] > 0
 	})
 	c.says("x", "v", 2)
 	c.attested(ctx, "x", "v", 0, 1, 2, 3, 4, 5, 6)
@@ -171,104 +170,6 @@ func TestAttestationWithSilentPeer(t *testing.T) {
 	case <-gaveUp:
 		t.Error("the silent node was given up first")
 	default:
-	}
-}
-
-// A node remembers a limited number of topics, the newest, in the same order after a restart.
-func TestTopicsAreBounded(t *testing.T) {
-	n := unstarted(t)
-	topics := n.Attester.topics
-	say := func(names ...string) {
-		t.Helper()
-		for _, name := range names {
-			if err := n.Attester.Attest(name, []byte("v")); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	kept := func(want ...string) {
-		t.Helper()
-		for _, name := range []string{"a", "b", "c", "d", "e"} {
-			found, err := topics.get(name)
-			if held := fmt.Sprint(want); err != nil || found.Said.Empty() == bytes.Contains([]byte(held), []byte(name)) {
-				t.Errorf("%s: %+v, %v, want %s", name, found, err, held)
-			}
-		}
-	}
-	topics.limit = 3
-	say("c", "b", "a", "c")
-	kept("a", "b", "c")
-	say("d")
-	kept("a", "b", "d")
-	var err error
-	if topics, err = newTopics(n.store); err != nil {
-		t.Fatal(err)
-	}
-	topics.limit, n.Attester.topics = 3, topics
-	say("e")
-	kept("a", "d", "e")
-}
-
-// A node never says the opposite of what it has said, however long ago that was. Who says much makes
-// nobody else's topics go. Of the states of an application the newest stay, whatever came last.
-func TestOldTopicsAreNotContradicted(t *testing.T) {
-	n := unstarted(t)
-	n.Attester.topics.limit, n.Attester.topics.states = 6, 2
-	whole := func(name string) bool {
-		found, err := n.Attester.topics.get(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return !found.Said.Empty()
-	}
-	say := func(value string, names ...string) {
-		t.Helper()
-		for _, name := range names {
-			if err := n.Attester.Attest(name, []byte(value)); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-	shop := []string{"shop/a", "shop/b", "shop/c", "shop/d", "shop/e"}
-	states := []string{"shop/state/1/64", "shop/state/1/128", "shop/state/1/1024/size", "shop/state/2/64"}
-	say("v", "release")
-	for range 2 { // after a restart the host says some again
-		say("v", shop...)
-		say("v", states...)
-		for name, want := range map[string]bool{
-			"release": true, "shop/a": false, "shop/e": true, states[0]: false, states[1]: false, states[2]: true, states[3]: true,
-		} {
-			if whole(name) != want {
-				t.Errorf("%s is here: %v", name, !want)
-			}
-		}
-		for _, name := range append(append(shop, states...), "release") {
-			if err := n.Attester.Attest(name, []byte("w")); !errors.Is(err, attest.ErrSaid) {
-				t.Errorf("%s: the node says another value: %v", name, err)
-			}
-		}
-		topics, err := newTopics(n.store)
-		if err != nil {
-			t.Fatal(err)
-		}
-		topics.limit, topics.states, n.Attester.topics = 6, 2, topics
-	}
-}
-
-// Whoever waits for many topics does not keep the node from asking for the next one.
-func TestNewTopicsAreAskedFirst(t *testing.T) {
-	n := unstarted(t)
-	a := n.Attester
-	for i := range 2*attest.MaxTopics - 1 {
-		a.await(fmt.Sprint(i))
-	}
-	for range 2 {
-		names, _ := a.unansweredTopics(1)
-		a.markAsked(1, names)
-	}
-	a.await("new")
-	if open, _ := a.unansweredTopics(1); len(open) != attest.MaxTopics || open[0] != "new" {
-		t.Errorf("%d topics, the first is %q", len(open), open[0])
 	}
 }
 

@@ -14,7 +14,6 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
-	"abad/internal/replica"
 	"abad/ledger"
 )
 
@@ -103,7 +102,7 @@ func TestBeaconsOutliveTheKey(t *testing.T) {
 		t.Fatal(err)
 	}
 	clear(lie.Shares)
-	if err := before.nodes[0].store.SetMeta(signedName(key), codec.Marshal(lie)); err != nil {
+	if err := before.nodes[0].store.SetMeta(signedKey(key), codec.Marshal(lie)); err != nil {
 		t.Fatal(err)
 	}
 	before.killAll()
@@ -154,23 +153,5 @@ func TestBeaconThatNobodyHas(t *testing.T) {
 	c.start(2)
 	if beacon := onDemand(t, func() ([]byte, error) { return c.nodes[0].FormerBeacon(t.Context(), 2) }); beacon != nil {
 		t.Errorf("%x", beacon)
-	}
-}
-
-// A node signs the last beacons of an era, and no others.
-func TestLastBeacons(t *testing.T) {
-	n := unstarted(t)
-	const last = replica.LastBeacons + 2
-	if err := n.Signer.Leave(last); err != nil {
-		t.Fatal(err)
-	}
-	signed, err := readSigned(n.store, n.config.CoinKey.Group().PublicKey())
-	if err != nil {
-		t.Fatal(err)
-	}
-	for height, want := range map[uint64]bool{0: false, 2: false, 3: true, last: true, last + 1: false} {
-		if share := signed.at(height); (share != nil) != want || want && n.config.CoinKey.VerifyShare(0, coin.BeaconMessage(height), share) != nil {
-			t.Errorf("block %d: %x", height, share)
-		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/node/mempool"
 	"abad/internal/tier"
 	"abad/ledger"
 )
@@ -29,7 +30,7 @@ func TestIDsFromTheFuture(t *testing.T) {
 		if err == nil {
 			err = ticket.Stored(ctx)
 		}
-		if !errors.Is(err, ErrEarly) || !strings.Contains(err.Error(), says) {
+		if !errors.Is(err, mempool.ErrEarly) || !strings.Contains(err.Error(), says) {
 			t.Errorf("%s: %v", v.Payload, err)
 		}
 	}
@@ -39,17 +40,17 @@ func TestIDsFromTheFuture(t *testing.T) {
 		if err == nil {
 			err = ticket.StoredAt(ctx, 1)
 		}
-		if !errors.Is(err, ErrEarly) {
+		if !errors.Is(err, mempool.ErrEarly) {
 			t.Errorf("%s among others: %v", v.Payload, err)
 		}
 	}
 	// This node takes the id for timely, and tries again until the clocks of the others cannot be stale.
-	eventually(t, "node 3 has its links", func() bool { return c.nodes[3].peers.positions.InTouch() == 3 })
+	eventually(t, "node 3 has its links", func() bool { return c.nodes[3].peers.Positions.InTouch() == 3 })
 	ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), fast)
 	if err == nil {
 		err = ticket.Stored(ctx)
 	}
-	if !errors.Is(err, ErrEarly) || !strings.Contains(err.Error(), "this node's clock agrees") {
+	if !errors.Is(err, mempool.ErrEarly) || !strings.Contains(err.Error(), "this node's clock agrees") {
 		t.Errorf("at a node with a fast clock: %v", err)
 	}
 	if h := c.nodes[3].Height(); h < ledger.DefaultEpochs {
@@ -138,10 +139,8 @@ func TestAnAcceptedValueWaitsForItsTime(t *testing.T) {
 		fast.Store(int64(8 * time.Hour))
 		c.confs[0].hooks.now = func() time.Time { return time.Now().Add(time.Duration(passed.Load() + fast.Load())) }
 		held := func() bool {
-			b := c.nodes[0].Mempool.batcher
-			b.mu.Lock()
-			defer b.mu.Unlock()
-			return len(b.held) == 1
+			p := c.nodes[0].Mempool
+			return locked(p, "batcher.mu", field(p, "batcher.held").Len) == 1
 		}
 		c.start(0)
 		v := bornIn(8*time.Hour, "fast")
@@ -160,7 +159,7 @@ func TestAnAcceptedValueWaitsForItsTime(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "the repetition has had its blocks", func() bool { return c.nodes[0].Mempool.batcher.queuedBytes() == 0 })
+		eventually(t, "the repetition has had its blocks", func() bool { return c.nodes[0].Mempool.QueuedBytes() == 0 })
 		passed.Store(int64(8*time.Hour + time.Minute))
 		for i := 0; held(); i++ {
 			if _, err := c.nodes[1].Mempool.Submit(within(t), value(i)); err != nil {
@@ -174,27 +173,16 @@ func TestAnAcceptedValueWaitsForItsTime(t *testing.T) {
 	}
 }
 
-// In a log that is idle, a held value brings its own block.
-func TestAHeldValueNeedsNoOther(t *testing.T) {
-	b := unstarted(t).Mempool.batcher
-	own := newOwnBatch()
-	own.add(value(1), time.Now())
-	b.hold(heldBatch{ownBatch: own, birth: 1}, time.Millisecond)
-	if next, err := b.next(within(t)); err != nil || next != own {
-		t.Errorf("the batch does not come: %v", err)
-	}
-}
-
 // A block was faster than the client's question whether the value is on disk.
 func TestNoPromiseForARefusedValue(t *testing.T) {
 	c := newCluster(t, 4)
 	c.startAll()
-	ticket, err := c.nodes[0].Mempool.batcher.enqueue(time.Now(), bornIn(time.Hour, "fast"))
+	ticket, err := c.nodes[0].Mempool.EnqueueRecord(bornIn(time.Hour, "fast"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	_, refused := ticket.Wait(within(t), 0)
-	if err := ticket.Stored(within(t)); !errors.Is(refused, ErrEarly) || err != refused {
+	if err := ticket.Stored(within(t)); !errors.Is(refused, mempool.ErrEarly) || err != refused {
 		t.Errorf("after %v: %v", refused, err)
 	}
 }
@@ -204,13 +192,13 @@ func TestIDsOfANodeThatIsCutOff(t *testing.T) {
 	for _, off := range []time.Duration{8 * time.Hour, -8 * time.Hour} {
 		c := newCluster(t, 4)
 		c.confs[0].hooks.now = func() time.Time { return time.Now().Add(off) }
-		c.confs[0].hooks.age = firstLinks
+		c.confs[0].hooks.age = mempool.FirstLinks
 		for round := range 2 {
 			c.start(0)
 			v := batch.Value{ID: c.nodes[0].Mempool.NewID(), Payload: []byte("alone")}
 			s, err := c.nodes[0].Status(within(t))
 			if _, isHeight := v.ID.Height(); err != nil || isHeight != (round == 0) || isHeight != (s.IDTime == 0) ||
-				!isHeight && time.Since(millis(v.ID.Birth())).Abs() > time.Hour {
+				!isHeight && time.Since(time.UnixMilli(int64(v.ID.Birth()))).Abs() > time.Hour {
 				t.Fatalf("a clock %s ahead, round %d: id %s, and %d in the status: %v", off, round, v.ID, s.IDTime, err)
 			}
 			ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), v)
@@ -263,7 +251,7 @@ func TestAllClocksWereAhead(t *testing.T) {
 	c.startAll()
 	n := c.nodes[0]
 	var values []batch.Value
-	var receipts []Receipt
+	var receipts []mempool.Receipt
 	for i := range 45 {
 		ctx := within(t) // patience is for each step
 		off.Store(int64(i/15%2) * int64(8*time.Hour))
@@ -280,7 +268,7 @@ func TestAllClocksWereAhead(t *testing.T) {
 	}
 	ctx := within(t)
 	for _, v := range values[:60] {
-		if _, err := n.Mempool.Submit(ctx, v); !errors.Is(err, ErrExpired) {
+		if _, err := n.Mempool.Submit(ctx, v); !errors.Is(err, mempool.ErrExpired) {
 			t.Errorf("a forgotten value with a %s: %v", v.Payload, err)
 		}
 	}

@@ -1,15 +1,16 @@
 package node
 
 import (
-	"bytes"
 	"errors"
+	"reflect"
 	"testing"
 	"time"
 
-	"abad/batch"
-	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/testnet"
+
+	"abad/batch"
+	"abad/internal/node/mempool"
+	"abad/internal/node/signer"
 	"abad/internal/tier"
 	"abad/ledger"
 )
@@ -42,7 +43,7 @@ func bulk(n *Node) batch.Value {
 func (c *cluster) fill(node, most int) (count int) {
 	c.t.Helper()
 	for ; count < most; count++ {
-		if _, err := c.nodes[node].Mempool.Submit(within(c.t), bulk(c.nodes[node])); errors.Is(err, ErrBudget) {
+		if _, err := c.nodes[node].Mempool.Submit(within(c.t), bulk(c.nodes[node])); errors.Is(err, mempool.ErrBudget) {
 			break
 		} else if err != nil {
 			c.t.Fatal(err)
@@ -50,9 +51,6 @@ func (c *cluster) fill(node, most int) (count int) {
 	}
 	return count
 }
-
-// overdraw charges an account with more than it may have.
-func overdraw(n *Node, of account, bytes int) { _, _ = n.Mempool.budget.take(of, bytes, true) }
 
 // A member with a large disk refuses its clients before its peers refuse it. Other members and votes go on.
 func TestClientsKeepToTheBudgetAtPeers(t *testing.T) {
@@ -63,7 +61,7 @@ func TestClientsKeepToTheBudgetAtPeers(t *testing.T) {
 		if b := s.nodes[3].Mempool.Budget(); b.Size != smallBudget {
 			s.t.Errorf("it says %+v", b)
 		}
-		if a := s.nodes[0].Mempool.budget.describe().Members[3]; a.Refused > 0 {
+		if a := s.nodes[0].Mempool.Backlog().Accounts.Members[3]; a.Refused > 0 {
 			s.t.Errorf("a peer has refused a correct member: %+v", a)
 		}
 		s.submit(2, nil)
@@ -71,9 +69,9 @@ func TestClientsKeepToTheBudgetAtPeers(t *testing.T) {
 			s.t.Errorf("a proposal: %v", err)
 		}
 		for i := range 3 {
-			s.nodes[i].Mempool.budget.refund(smallBudget)
+			s.nodes[i].Mempool.Refund(smallBudget)
 		}
-		time.Sleep(2 * grantPause)
+		time.Sleep(2 * mempool.GrantPause)
 		if s.fill(3, 1) != 1 {
 			s.t.Error("it does not notice that there is room again")
 		}
@@ -107,7 +105,8 @@ func TestAMemberThatIgnoresItsBudget(t *testing.T) {
 	tier.Slow(t)
 	reckless := func(n *Node) {
 		if n.config.Self == 3 {
-			n.Mempool.batcher.budget = new(budget)
+			budget := field(n.Mempool, "batcher.budget")
+			budget.Set(reflect.New(budget.Type().Elem())) // it has no limit
 		}
 	}
 	withBudgets(t, reckless, []int64{smallBudget, smallBudget, smallBudget}, func(s scene) {
@@ -118,12 +117,12 @@ func TestAMemberThatIgnoresItsBudget(t *testing.T) {
 			time.Sleep(100 * time.Millisecond)
 		}
 		for range 2 {
-			time.Sleep(10 * minStallTurn) // its own open epoch is no stall
+			time.Sleep(10 * mempool.MinStallTurn) // its own open epoch is no stall
 			s.submit(0, nil)
 		}
 		for i, n := range s.nodes[:3] {
-			const most = 2 * (smallBudget + minSlack + smallBudget/2) // the last batch of an account can have several values
-			if has := int64(n.store.CommittedBytes()) + n.Mempool.intake.held()[3]; has < smallBudget || has > most {
+			const most = 2 * (smallBudget + mempool.MinSlack + smallBudget/2) // the last batch of an account can have several values
+			if has := int64(n.store.CommittedBytes()) + n.Mempool.Backlog().Held[3]; has < smallBudget || has > most {
 				s.t.Errorf("node %d has taken %d bytes", i, has)
 			}
 			if left := n.Mempool.Budget().Left; left < smallBudget*9/10 {
@@ -139,91 +138,20 @@ func TestOrphansCannotStallTheLog(t *testing.T) {
 	withBudgets(t, nil, []int64{smallBudget, smallBudget, smallBudget}, func(s scene) {
 		s.kill(3)
 		for _, n := range s.nodes[1:3] {
-			overdraw(n, account{0, true}, 10*smallBudget)
+			n.Mempool.Overdraw(0, 10*smallBudget)
 		}
-		digest, data, _ := someBatch()
-		if err := s.nodes[0].Mempool.intake.push(s.t.Context(), 3, digest[:], int64(len(data)), bytes.NewReader(data)); err != nil {
+		data := testnet.Batch([]batch.Value{value(-7)})
+		if err := s.nodes[0].Mempool.Inject(s.t.Context(), 3, false, data); err != nil {
 			s.t.Fatal(err)
 		}
 		for range ledger.AbsentAge {
 			s.submit(0, nil)
-			time.Sleep(grantPause)
+			time.Sleep(mempool.GrantPause)
 		}
-		if in := s.nodes[1].Mempool.intake; !in.has(digest) || in.isPending(digest) {
-			s.t.Error("the orphan is in no block")
+		if _, err := s.nodes[1].Find(s.t.Context(), value(-7).ID); err != nil {
+			s.t.Error("the orphan is in no block: ", err)
 		}
 	})
-}
-
-// Each way in is closed for a peer that is over its budget, except for what a block needs.
-func TestOverdrawnAccounts(t *testing.T) {
-	n := unstarted(t)
-	n.Mempool.budget.refill(smallBudget, time.Now())
-	in, pushed, pulled := n.Mempool.intake, account{id: 1}, account{1, true}
-	overdraw(n, pushed, smallBudget+minSlack-batchOverhead-1)
-	if !n.Mempool.budget.admits(pushed) {
-		t.Error("a peer is refused within the slack")
-	}
-	overdraw(n, pushed, 1-batchOverhead)
-	overdraw(n, pulled, 10*smallBudget)
-	digest, data, names := someBatch()
-	unread := readerFunc(func([]byte) (int, error) { return 0, errors.New("the push is read") })
-	if err := in.push(t.Context(), 1, digest[:], int64(len(data)), unread); !errors.Is(err, errOverdrawn) {
-		t.Errorf("a push: %v", err)
-	}
-	if received(n, 1, data) {
-		t.Error("a frame is taken")
-	}
-	if err := in.accept(t.Context(), pulled, digest, data, false); !errors.Is(err, errOverdrawn) {
-		t.Errorf("an answer: %v", err)
-	}
-	f := askedFetcher(nil)
-	f.intake, f.height = in, func() uint64 { return 1 }
-	for epoch := range uint64(2) {
-		f.fetch(t.Context(), want{Want: ledger.Want{Proposer: 1, Digest: digest, Epoch: epoch + 1}}) // it would panic if it asked
-	}
-	if queue := f.queues[1].list; len(queue) != 1 || queue[0].Epoch != 2 {
-		t.Errorf("the fetcher still wants %v", queue)
-	}
-	if hold, err := in.enqueue(pulled, digest, data, names, true); err != nil || hold.Shelved {
-		t.Errorf("a batch that a block needs: %+v, %v", hold, err)
-	}
-}
-
-// In a stall the proposer that owes least comes first. What it gets is shelved until it has paid.
-func TestLoansInAStall(t *testing.T) {
-	n := unstarted(t)
-	n.Mempool.budget.refill(smallBudget, time.Now())
-	modest, greedy := account{1, true}, account{2, true}
-	overdraw(n, modest, 5*smallBudget)
-	overdraw(n, greedy, 6*smallBudget)
-	overdraw(n, account{id: 1}, 5*smallBudget)
-	for turns := range 3 {
-		n.Mempool.budget.setStalled(turns)
-		if m, g, push := n.Mempool.budget.admits(modest), n.Mempool.budget.admits(greedy), n.Mempool.budget.admits(account{id: 1}); m != (turns >= 1) || g != (turns >= 2) || push {
-			t.Errorf("after %d turns: modest %v, greedy %v, a push %v", turns, m, g, push)
-		}
-	}
-	digest, data, names := someBatch()
-	if hold, err := n.Mempool.intake.enqueue(greedy, digest, data, names, false); err != nil || !hold.Shelved {
-		t.Errorf("%+v, %v", hold, err)
-	}
-	n.Mempool.budget.refund(100 * smallBudget)
-	n.Mempool.treasurer.watchOverdrafts(t.Context())
-	if len(n.driver.inputs) != 1 || <-n.driver.inputs != ledger.In(ledger.Unshelve{Author: 2}) {
-		t.Error("the batch stays shelved")
-	}
-}
-
-// The default is a share of the room that is left.
-func TestBudgetFollowsTheDisk(t *testing.T) {
-	n := unstarted(t)
-	for room, want := range map[int64]int64{80 << 30: 10 << 30, 8 << 20: 1 << 20, -5: 1} {
-		n.Mempool.treasurer.conf.FreeSpace = func() (uint64, error) { return uint64(int64(n.Mempool.treasurer.reserve) + room), nil }
-		if err := n.Mempool.treasurer.refill(); err != nil || n.Mempool.Budget().Size != want {
-			t.Errorf("with %d bytes of room: %+v, %v", room, n.Mempool.Budget(), err)
-		}
-	}
 }
 
 // A node keeps to its own budget too, unless pruning gives it back.
@@ -236,53 +164,10 @@ func TestPruningGivesTheBudgetBack(t *testing.T) {
 			count := 0
 			for range 30 {
 				count += c.fill(0, 1)
-				time.Sleep(prunePause)
+				time.Sleep(signer.PrunePause)
 			}
 			if refunded := c.nodes[0].Mempool.Budget().Refunded; count != want || refunded > 0 != (retain > 0) {
 				t.Errorf("retain %d: %d values were taken, want %d, and %d bytes came back", retain, count, want, refunded)
-			}
-		})
-	}
-}
-
-// Whatever a peer says, it is a grant that sums cannot overflow. Peers of earlier releases say nothing.
-func FuzzGrant(f *testing.F) {
-	if g, _ := askGrant(f.Context(), testnet.Always(nil, nil), 1, 7); g != noLimit {
-		f.Errorf("no answer grants %+v", g)
-	}
-	f.Add(codec.Marshal(grantAnswer{Size: smallBudget, Left: smallBudget}))
-	f.Add(codec.Marshal(grantAnswer{1<<64 - 1, 1<<64 - 1}))
-	f.Add(codec.Marshal(grantAnswer{}))
-	f.Fuzz(func(t *testing.T, answer []byte) {
-		if g, _ := askGrant(t.Context(), testnet.Always(answer, nil), 1, 7); g.size < 1 || g.size > unlimited || g.until < 7 || g.until > unlimited+7 {
-			t.Errorf("%+v", g)
-		}
-	})
-}
-
-// A large cluster asks rarely, but its clients must not wait for that when the grant runs low.
-func TestWhenAGrantIsStale(t *testing.T) {
-	for _, c := range []struct {
-		nodes       int
-		spent, half int64
-		want        time.Duration
-	}{
-		{4, 0, 100, time.Second},
-		{10, 0, 100, time.Second},
-		{32, 99, 100, 47 * time.Second},
-		{32, 100, 100, time.Second},
-		{32, 0, 0, time.Second},
-		{100, 0, 100, 2 * time.Minute},
-	} {
-		inBubble(t, func(t *testing.T) {
-			quorum, err := bft.NewQuorum(c.nodes)
-			if err != nil {
-				t.Fatal(err)
-			}
-			b, began := newBudget(0, quorum), time.Now()
-			b.spend(c.spent)
-			if awaitStaleGrant(t.Context(), b, c.half); time.Since(began) != c.want {
-				t.Errorf("%+v: after %v", c, time.Since(began))
 			}
 		})
 	}

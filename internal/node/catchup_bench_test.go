@@ -9,6 +9,8 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/netem"
+	"abad/internal/node/catchup"
+	"abad/internal/node/mempool"
 	"abad/internal/wire"
 	"abad/net"
 )
@@ -53,10 +55,10 @@ func BenchmarkPullWindow(b *testing.B) {
 		network      netem.Network
 		blocks, size int
 	}{
-		{"slow", netem.Network{Bandwidth: 1}, 64, usualSize - 1<<10},
+		{"slow", netem.Network{Bandwidth: 1}, 64, mempool.UsualSize - 1<<10},
 		{"far", netem.Uniform(3, 300*time.Millisecond), 600, 64 << 10},
 	} {
-		for _, fixed := range []int{0, startPulls, maxPulls} {
+		for _, fixed := range []int{0, catchup.StartPulls, catchup.MaxPulls} {
 			b.Run(fmt.Sprintf("%s/fixed=%d", link.name, fixed), func(b *testing.B) {
 				c := newCluster(b, 3)
 				c.emulate(link.network)

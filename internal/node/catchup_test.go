@@ -5,25 +5,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
-	"sync"
 	"testing"
-	"testing/synctest"
 	"time"
 
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/attest"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/netem"
-	"abad/internal/testnet"
+	"abad/internal/node/catchup"
+	"abad/internal/node/mempool"
 	"abad/internal/tier"
 	"abad/internal/wire"
-	"abad/ledger"
-	"abad/net"
 	"abad/store"
 )
 
@@ -31,7 +26,7 @@ import (
 // it takes part.
 func TestCatchUpFromNothing(t *testing.T) {
 	tier.Slow(t)
-	for _, shape := range []struct{ blocks, size int }{{2*logsync.NodeBlocks + 7, 100}, {20, 2 * logsync.SmallBatch}, {3, 2 * usualSize}} {
+	for _, shape := range []struct{ blocks, size int }{{2*logsync.NodeBlocks + 7, 100}, {20, 2 * logsync.SmallBatch}, {3, 2 * mempool.UsualSize}} {
 		c := newCluster(t, 3)
 		f := c.forge(shape.blocks, shape.size)
 		for i := range 2 {
@@ -73,7 +68,7 @@ func TestCatchUpFromNothing(t *testing.T) {
 func TestCatchUpOverSlowLinks(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel() // it mostly waits
-	for _, shape := range []struct{ blocks, size int }{{12, usualSize - 1<<10}, {1, 7 * usualSize}} {
+	for _, shape := range []struct{ blocks, size int }{{12, mempool.UsualSize - 1<<10}, {1, 7 * mempool.UsualSize}} {
 		t.Run(fmt.Sprint(shape.blocks, " blocks"), func(t *testing.T) {
 			t.Parallel()
 			c := newCluster(t, 3)
@@ -121,7 +116,7 @@ func TestCatchUpEnds(t *testing.T) {
 	}
 	for range 3 {
 		long := within(t)
-		if c.nodes[0].catchUp.fetch(long); long.Err() != nil {
+		if c.nodes[0].catchUp.Fetch(long); long.Err() != nil {
 			t.Error("it goes on while there are new blocks")
 		}
 	}
@@ -141,7 +136,7 @@ func TestServedBlocksAreProved(t *testing.T) {
 	last := uint64(len(f.blocks))
 	proved := uint64(logsync.NodeBlocks + proofEvery - logsync.NodeBlocks%proofEvery)
 	for _, c := range []struct{ from, certified, end uint64 }{{1, last, proved}, {3, last, proved}, {last, last, last}, {4, proofEvery, proofEvery}} {
-		answer, _, err := offer(logsync.Log{Store: s, Certified: c.certified}, 0, wire.BlockRequest{From: c.from})
+		answer, _, err := catchup.Offer(logsync.Log{Store: s, Certified: c.certified}, 0, wire.BlockRequest{From: c.from})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -167,7 +162,7 @@ func TestServeBlocks(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, whole := range []bool{true, false} {
-			answer, _, err := offer(logsync.Log{Store: s, Certified: 5}, 1, wire.BlockRequest{From: 1, Whole: whole})
+			answer, _, err := catchup.Offer(logsync.Log{Store: s, Certified: 5}, 1, wire.BlockRequest{From: 1, Whole: whole})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -185,28 +180,6 @@ func TestServeBlocks(t *testing.T) {
 		}
 		if err := s.Close(); err != nil {
 			t.Fatal(err)
-		}
-	}
-}
-
-// If one node claims to be far ahead, nobody believes it. If two of four do, it must be true.
-func TestFarBehind(t *testing.T) {
-	f := unstarted(t).catchUp
-	epochs := uint64(f.conf.Rules.Epochs)
-	for name, c := range map[string]struct {
-		certified []uint64 // what the peers claim
-		want      bool
-	}{
-		"nobody":     {[]uint64{0, 0, 0}, false},
-		"one boasts": {[]uint64{0, 0, 1 << 40}, false},
-		"two":        {[]uint64{0, epochs + 1, 1 << 40}, true},
-		"not far":    {[]uint64{epochs, epochs, 1 << 40}, false},
-	} {
-		for i, height := range c.certified {
-			f.positions.set(bft.ID(i+1), net.Position{Certified: height})
-		}
-		if got := f.farBehind(); got != c.want {
-			t.Errorf("%s: %v", name, got)
 		}
 	}
 }
@@ -235,13 +208,13 @@ func TestAnotherPast(t *testing.T) {
 		block := logsync.Block{Block: f.blocks[9], Certificate: f.certs[9]}
 		for _, i := range []int{1, 3} {
 			n := c.nodes[i]
-			confirm := func() error { return n.catchUp.copier.Confirm(within(t), 0, block) }
+			confirm := func() error { return n.catchUp.Copier.Confirm(within(t), 0, block) }
 			if f == past {
 				onDemand(t, func() (bool, error) { return true, confirm() })
 			} else if confirm() == nil {
 				t.Errorf("node %d believes in %s", i, name)
 			}
-			alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{catchUpConfig{Peers: n.peers}.Source()}, Peers: 4})
+			alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{catchup.Config{Peers: n.peers}.Source()}, Peers: 4})
 			if err := alone.Confirm(within(t), 0, block); (err == nil) != (f == past) {
 				t.Errorf("nobody signs, and for node %d %s ends with %v", i, name, err)
 			}
@@ -288,129 +261,3 @@ func TestAnotherPastGetsNoShare(t *testing.T) {
 type unsigned struct{ logsync.Source }
 
 func (unsigned) Signed(context.Context, uint64, bft.Hash) error { return logstore.ErrUncertified }
-
-// One peer can send many batches of usual size at once, but only a few large ones. The peer chooses
-// the size of its answer, and all answers together need memory.
-func TestLargePullsAreFew(t *testing.T) {
-	const pulls = 20
-	for name, c := range map[string]struct{ size, atOnce int }{
-		"usual": {usualSize, 2 * pulls},
-		"large": {usualSize + 1, 2 * largePulls},
-	} {
-		synctest.Test(t, func(t *testing.T) {
-			var mu sync.Mutex
-			flying, most := 0, 0
-			p := newPuller(3, nil)
-			p.via = testnet.Requester(func(_ context.Context, _ bft.ID, kind byte, _ []byte, limit int, _ func()) ([]byte, error) {
-				if kind != wire.AskBatch || limit > batch.MaxSize {
-					t.Errorf("request %d of up to %d bytes", kind, limit)
-				}
-				if c.size > limit {
-					return nil, net.ErrTooLarge
-				}
-				mu.Lock()
-				flying++
-				most = max(most, flying)
-				mu.Unlock()
-				time.Sleep(time.Millisecond)
-				mu.Lock()
-				flying--
-				mu.Unlock()
-				return make([]byte, c.size), nil
-			})
-			var asking sync.WaitGroup
-			for i := range 2 * pulls { // from two peers
-				asking.Go(func() {
-					if data, err := p.pull(t.Context(), bft.ID(1+i%2), bft.Hash{}, nil); err != nil || len(data) != c.size {
-						t.Errorf("%s: %d bytes, %v", name, len(data), err)
-					}
-				})
-			}
-			asking.Wait()
-			if most != c.atOnce {
-				t.Errorf("%s: %d at once, want %d", name, most, c.atOnce)
-			}
-		})
-	}
-}
-
-// A catch-up accepts a batch only if it matches its digest.
-func TestCatchUpChecksBatches(t *testing.T) {
-	n, err := New(newCluster(t, 4).confs[3])
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer n.store.Close()
-	f := n.catchUp
-	f.positions.answers = func(bft.ID) bool { return true }
-	for id := range bft.ID(3) {
-		f.positions.set(id, net.Position{Committed: 1, Certified: 1})
-	}
-	good, bad := []byte("the batch"), []byte("another")
-	d := batch.Digest(good)
-	for honest := range bft.ID(4) { // 3: nobody
-		f.conf.Batches.(*Pool).fetcher.puller.via = testnet.Requester(func(_ context.Context, to bft.ID, _ byte, _ []byte, _ int, _ func()) ([]byte, error) {
-			if to == honest {
-				return good, nil
-			}
-			return bad, nil
-		})
-		data, err := f.pull(t.Context(), 1, d)
-		if honest < 3 && (err != nil || string(data) != string(good)) || honest == 3 && err == nil {
-			t.Errorf("node %d is honest: %q, %v", honest, data, err)
-		}
-	}
-}
-
-// A batch that is arriving is not requested as well, as long as it makes progress.
-func TestCatchUpWaitsForWhatIsOnItsWay(t *testing.T) {
-	n := unstarted(t)
-	f := n.catchUp
-	f.positions.answers = func(bft.ID) bool { return true }
-	for id := range bft.ID(4) {
-		f.positions.set(id, net.Position{Committed: 1, Certified: 1})
-	}
-	builder := batch.NewBuilder([16]byte{1})
-	v := value(1)
-	v.Payload = make([]byte, store.LargeBatch) // the driver would write small ones, but it does not run
-	builder.Add(v)
-	data := builder.Bytes()
-	d := batch.Digest(data)
-	pulled := false
-	f.conf.Batches.(*Pool).fetcher.puller.via = testnet.Requester(func(context.Context, bft.ID, byte, []byte, int, func()) ([]byte, error) {
-		pulled = true
-		return data, nil
-	})
-	synctest.Test(t, func(t *testing.T) {
-		in, out := io.Pipe()
-		read := make(chan error)
-		go func() { read <- n.Mempool.intake.push(t.Context(), 2, d[:], int64(len(data)), in) }()
-		out.Write(data[:1])
-		time.AfterFunc(n.Mempool.Turn()/2, func() { out.Write(data[1:]) })
-		hold, err := f.storeBatch(t.Context(), 1, 0, d, nil)
-		if err != nil || hold.Digest != d || len(hold.Values) != 1 {
-			t.Errorf("%+v, %v", hold, err)
-		}
-		if pulled {
-			t.Error("it was pulled while it was pushed")
-		}
-		if err := <-read; err != nil {
-			t.Error(err)
-		}
-	})
-}
-
-// If a node knows the next block from votes and only lacks its batches, it does not request the
-// block.
-func TestCatchUpLeavesBatchesToTheFetcher(t *testing.T) {
-	n := unstarted(t)
-	f := n.catchUp
-	n.Mempool.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1})
-	if !f.standsAt(0, 0) {
-		t.Error("no block needs what a header lists")
-	}
-	n.Mempool.fetcher.want(ledger.Want{Proposer: 1, Epoch: 1, Decided: true})
-	if f.standsAt(0, 0) {
-		t.Error("block 1 is decided here")
-	}
-}

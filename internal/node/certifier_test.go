@@ -12,6 +12,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/node/mempool"
 	"abad/internal/wire"
 	"abad/ledger"
 )
@@ -20,12 +21,12 @@ import (
 func TestWithheldShares(t *testing.T) {
 	c := newCluster(t, 4)
 	c.meddle = func(n *Node) {
-		if tell := n.Signer.tell; n.peers.self == 0 {
-			n.Signer.tell = func(ctx context.Context, in ledger.In) error {
+		if n.peers.Self == 0 {
+			*inside[func(context.Context, ledger.In) error](n.Signer, "tell") = func(ctx context.Context, in ledger.In) error {
 				if _, share := in.(ledger.Signed); share {
 					return nil
 				}
-				return tell(ctx, in)
+				return n.driver.tell(ctx, in)
 			}
 		}
 	}
@@ -35,7 +36,7 @@ func TestWithheldShares(t *testing.T) {
 	}
 	for _, n := range c.nodes {
 		if err := n.WaitCertificate(within(t), n.Height()); err != nil {
-			t.Errorf("node %d: %v", n.peers.self, err)
+			t.Errorf("node %d: %v", n.peers.Self, err)
 		}
 	}
 }
@@ -59,11 +60,11 @@ func onDemand[T any](t *testing.T, ask func() (T, error)) (answer T) {
 func TestCertificateOfABlocksOwn(t *testing.T) {
 	c := newCluster(t, 7)
 	c.meddle = func(n *Node) {
-		switch n.peers.self {
+		switch n.peers.Self {
 		case 1:
-			n.Signer.key = c.confs[2].CoinKey
+			*inside[*coin.Key](n.Signer, "key") = c.confs[2].CoinKey
 		case 2:
-			n.Signer.key = c.confs[1].CoinKey
+			*inside[*coin.Key](n.Signer, "key") = c.confs[1].CoinKey
 		}
 	}
 	c.startAll()
@@ -77,7 +78,7 @@ func TestCertificateOfABlocksOwn(t *testing.T) {
 	c.kill(6)
 	key := c.confs[0].CoinKey.Group().PublicKey()
 	for h := uint64(1); h <= height; h++ {
-		cert := onDemand(t, func() (ledger.Certificate, error) { return n.Signer.gatherCertificate(ctx, h) })
+		cert := onDemand(t, func() (ledger.Certificate, error) { return n.Signer.Certify(ctx, h) })
 		block, err := n.Block(h)
 		if err != nil {
 			t.Fatal(err)
@@ -98,7 +99,7 @@ func TestCertificateOfABlocksOwn(t *testing.T) {
 	for i := 1; i < 6; i++ {
 		c.kill(i)
 	}
-	if _, err := n.Signer.gatherCertificate(ctx, 1); !errors.Is(err, logstore.ErrUncertified) {
+	if _, err := n.Signer.Certify(ctx, 1); !errors.Is(err, logstore.ErrUncertified) {
 		t.Errorf("a certificate without anybody else: %v", err)
 	}
 }
@@ -127,7 +128,7 @@ func ownCertificates(n *Node) (count int) {
 }
 
 // tenASecond submits 30 values at node 0, each in a block of its own.
-func tenASecond(c *cluster, after func(Receipt)) {
+func tenASecond(c *cluster, after func(mempool.Receipt)) {
 	for i := range 30 {
 		after(c.submit(0, keyed(fmt.Sprint(i), "text")))
 		time.Sleep(100 * time.Millisecond)
@@ -139,7 +140,7 @@ func TestFewCertificatesIfNobodyAsks(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		c, _ := newSimCluster(t, 4, time.Millisecond)
 		c.startAll()
-		tenASecond(c, func(Receipt) {})
+		tenASecond(c, func(mempool.Receipt) {})
 		for i, n := range c.nodes {
 			if count, certified := ownCertificates(n), n.head.Certified(); count > 3 || certified != n.Height() {
 				t.Errorf("node %d has %d certificates, which prove %d blocks of %d", i, count, certified, n.Height())
@@ -153,7 +154,7 @@ func TestCertificatesForAReaderThatWaits(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		c, _ := newSimCluster(t, 4, time.Millisecond)
 		c.startAll()
-		tenASecond(c, func(r Receipt) {
+		tenASecond(c, func(r mempool.Receipt) {
 			began := time.Now()
 			if err := c.nodes[0].WaitCertificate(within(t), r.Block); err != nil || time.Since(began) > 100*time.Millisecond {
 				t.Errorf("block %d: %v after %v", r.Block, err, time.Since(began))
@@ -167,8 +168,8 @@ func TestProofsAtOnceAndAgain(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		c, _ := newSimCluster(t, 4, time.Millisecond)
 		c.startAll()
-		var receipts []Receipt
-		prove := func(r Receipt) {
+		var receipts []mempool.Receipt
+		prove := func(r mempool.Receipt) {
 			began := time.Now()
 			v, p, err := c.nodes[0].Prove(within(t), r.Block, r.Index)
 			if err == nil {
@@ -178,7 +179,7 @@ func TestProofsAtOnceAndAgain(t *testing.T) {
 				t.Errorf("block %d: %v after %v", r.Block, err, time.Since(began))
 			}
 		}
-		tenASecond(c, func(r Receipt) { prove(r); receipts = append(receipts, r) })
+		tenASecond(c, func(r mempool.Receipt) { prove(r); receipts = append(receipts, r) })
 		if count := ownCertificates(c.nodes[1]); count > 3 {
 			t.Errorf("a node that nobody has asked has %d certificates", count)
 		}

@@ -22,7 +22,7 @@ func TestClocksJump(t *testing.T) {
 	}
 	c.startAll()
 	for i := range 4 {
-		eventually(t, "the peers have told their heights", func() bool { return !c.nodes[i].Mempool.cutOff() })
+		eventually(t, "the peers have told their heights", func() bool { return c.nodes[i].peers.Positions.InTouch() >= c.nodes[i].quorum.Amplify() })
 	}
 	submitted := 0
 	for _, jump := range []int64{0, 5, -3, 24 * 365, -24 * 365 * 60, 0} {

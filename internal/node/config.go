@@ -15,6 +15,8 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/node/mempool"
+	"abad/internal/node/offline"
 	"abad/ledger"
 	"abad/net"
 	"abad/proof"
@@ -53,7 +55,7 @@ type Config struct {
 	// Scrub is how often the whole store is checked; 0: [repair.DefaultPeriod].
 	Scrub time.Duration
 
-	Limits    Limits
+	Limits    mempool.Limits
 	Observers Observers
 	Log       *slog.Logger
 	// NoDuplicates is that of [net.Config].
@@ -144,5 +146,5 @@ func (c Config) storeOptions(o store.Options) store.Options {
 // Restore creates the store of a node from a backup of it. A backup of another node is an
 // [store.ErrIdentity]. Only Self, Cluster, Former and Dir matter.
 func (c Config) Restore(backup io.ReadSeeker) error {
-	return Restore(c.Dir, c.storeOptions(store.Options{}), backup)
+	return offline.Restore(c.Dir, c.storeOptions(store.Options{}), backup)
 }

@@ -2,7 +2,6 @@ package node
 
 import (
 	"errors"
-	"log/slog"
 	"runtime"
 	"slices"
 	"testing"
@@ -10,6 +9,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/node/offline"
 	"abad/ledger"
 	"abad/store"
 )
@@ -77,7 +77,7 @@ func (c *cluster) catchUpDespite(f, lie *forged, at, height uint64) {
 	c.start(1)
 	c.start(2)
 	n := c.nodes[2]
-	for ctx := within(t); !n.catchUp.copier.Peers.Suspect(1); runtime.Gosched() {
+	for ctx := within(t); !n.catchUp.Copier.Peers.Suspect(1); runtime.Gosched() {
 		if ctx.Err() != nil {
 			t.Fatal("nobody blames the liar")
 		}
@@ -120,24 +120,11 @@ func TestConvertALie(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := convert(from, to, c.confs[0].Log); errors.Is(err, ledger.ErrBlock) != lies || err != nil && !lies {
+		if err := offline.WithConversion(store.Options{Log: c.confs[0].Log}).Convert(from, to); errors.Is(err, ledger.ErrBlock) != lies || err != nil && !lies {
 			t.Errorf("a lie is %v: %v", lies, err)
 		}
 		if err := errors.Join(from.Close(), to.Close()); err != nil {
 			t.Error(err)
-		}
-	}
-}
-
-// A single peer cannot make the operator believe that values are lost.
-func TestLostValuesNeedWitnesses(t *testing.T) {
-	n := unstarted(t)
-	said := false
-	n.catchUp.log = slog.New(hears{n.driver.log.Handler(), "peers have pruned old values", func() { said = true }})
-	for i, from := range []bft.ID{1, 1, 2} {
-		n.catchUp.blame(from, errGone)
-		if said != (i == 2) {
-			t.Errorf("after %d answers it was said: %v", i+1, said)
 		}
 	}
 }
@@ -149,7 +136,7 @@ func TestConvertedWithoutNames(t *testing.T) {
 	c.give(0, f)
 	s, err := store.Open(c.confs[0].Dir, store.Options{Log: c.confs[0].Log})
 	if err == nil {
-		err = errors.Join(s.SetMeta(convertedMeta, codec.Marshal(uint64(2))), s.Close())
+		err = errors.Join(s.SetMeta("converted", codec.Marshal(uint64(2))), s.Close())
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/decision"
+	"abad/internal/node/outcomes"
 	"abad/store"
 )
 
@@ -80,8 +81,8 @@ func TestDecisionsLeaveNoJournal(t *testing.T) {
 		c.kill(i)
 		c.start(i)
 		for _, topic := range c.nodes[i].store.Epochs() {
-			if topic >= firstTopic {
-				t.Errorf("node %d: journal %d is left", i, topic-firstTopic)
+			if topic >= outcomes.FirstJournal {
+				t.Errorf("node %d: journal %d is left", i, topic-outcomes.FirstJournal)
 			}
 		}
 	}
@@ -103,7 +104,7 @@ func TestDecisionHeardOfLater(t *testing.T) {
 	c.outcome(ctx, "x", 0, 1, 2)
 	c.start(3)
 	c.outcome(ctx, "x", 3)
-	if names := c.nodes[3].driver.decider.wanted(); len(names) > 0 {
+	if names := c.nodes[3].driver.decider.Wanted(); len(names) > 0 {
 		t.Errorf("peers are still asked for %q", names)
 	}
 }
@@ -208,7 +209,7 @@ func TestAPrunedDecisionStaysAway(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	left := store.Record{Epoch: firstTopic + 7, Data: decision.Entry{Name: "x", Vote: aba.One}.Encode()}
+	left := store.Record{Epoch: outcomes.FirstJournal + 7, Data: decision.Entry{Name: "x", Vote: aba.One}.Encode()}
 	if err := errors.Join(s.store.Commit(nil, []store.Record{left}), s.store.Close()); err != nil {
 		t.Fatal(err)
 	}
@@ -315,7 +316,7 @@ func (c *cluster) forgetOutcome(i int, name string, journal bool) {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	err = s.DropMeta(decidedMeta + name)
+	err = s.DropMeta("decided/" + name)
 	if journal {
 		entries := []decision.Entry{{Name: name, Vote: aba.One, From: bft.ID(i)}}
 		for _, from := range []int{0, i%3 + 1} {
@@ -323,7 +324,7 @@ func (c *cluster) forgetOutcome(i int, name string, journal bool) {
 		}
 		var records []store.Record
 		for _, e := range entries {
-			records = append(records, store.Record{Epoch: firstTopic, Data: e.Encode()})
+			records = append(records, store.Record{Epoch: outcomes.FirstJournal, Data: e.Encode()})
 		}
 		err = errors.Join(err, s.Commit(nil, records))
 	}

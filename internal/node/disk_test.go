@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/node/mempool"
 	"abad/store"
 )
 
@@ -47,7 +48,7 @@ func TestFullDisk(t *testing.T) {
 	}
 	ended := make(chan error, 1)
 	go func() { ended <- n.Run(context.Background()) }()
-	acknowledged := map[int]Receipt{}
+	acknowledged := map[int]mempool.Receipt{}
 	for i := 0; ; i++ {
 		v := value(i)
 		v.Payload = append(v.Payload, make([]byte, 64<<10)...)
@@ -76,7 +77,7 @@ func TestFullDisk(t *testing.T) {
 	}
 	log := strings.Join(c.oneLog(0, 1, 2, 3), "\n")
 	for i, r := range acknowledged {
-		if got, err := c.nodes[3].Find(within(t), value(i).ID); err != nil || got != (Receipt{Block: r.Block, Index: r.Index}) {
+		if got, err := c.nodes[3].Find(within(t), value(i).ID); err != nil || got != (mempool.Receipt{Block: r.Block, Index: r.Index}) {
 			t.Errorf("value %d was acknowledged at %+v and is at %+v, %v", i, r, got, err)
 		}
 		if !strings.Contains(log, value(i).ID.String()) {
@@ -96,21 +97,18 @@ func TestReceiptsFollowTheSync(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		own, hold := launchOne(t, n, value(1))
+		ticket, refused := n.Mempool.Enqueue(time.Now(), value(1))
+		hold, _, err := n.Mempool.Pack()
+		if refused != nil || err != nil {
+			t.Fatal(refused, err)
+		}
 		n.driver.input(hold) // a single node decides at once
 		full = write
 		if err := n.driver.finishTick(); !errors.Is(err, write) {
 			t.Errorf("the tick ended with %v, want %v", err, write)
 		}
-		select {
-		case <-own.result.known:
-			if write != nil {
-				t.Error("there is a receipt for a block that is not on the disk")
-			}
-		default:
-			if write == nil {
-				t.Error("there is no receipt, so the test shows nothing")
-			}
+		if resolved(ticket) != (write == nil) {
+			t.Errorf("the write ends with %v, and there is a receipt: %v", write, resolved(ticket))
 		}
 		n.store.Close()
 	}

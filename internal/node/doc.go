@@ -1,38 +1,31 @@
-// Package node runs a replica (package replica) on real disks and links. Only one goroutine, the
-// driver, touches the replica.
+// Package node runs a replica (package replica) on real disks and links. Only one goroutine, the driver, touches the replica.
 //
-//	clients -> batcher -> store -> PUSH to peers            own values; small batches go in a frame
-//	peers   -> intake  -> store                             their batches
-//	            both -> driver: receive -> replica -> journal, one sync -> send -> receipts
-//	driver  -> certifier, fetcher, catchUp -> driver        what takes too long for a tick
+//	clients -> mempool -> store -> peers                     own batches; small ones go in a frame
+//	peers   -> mempool -> store                              their batches
+//	           both -> driver: receive -> replica -> journal, one sync -> send -> receipts
+//	driver  -> signer, mempool, catchup -> driver            what takes too long for a tick
 //
-// In each tick the driver gives the replica everything that has arrived. It writes blocks and
-// journal with one sync. Only then does it send messages and receipts.
+// In each tick (tick.go) the driver gives the replica everything that has arrived. It writes blocks and journal with one sync.
+// Only then does it send messages and receipts.
 //
 // # Parts
 //
-// [Node] makes the parts and runs them. None of them holds the node or the driver. They read how far the log is
-// in a shared head, and reach the driver only through functions that they are given.
+// [Node] wires the parts (wiring.go) and runs them. Each is a package below this one, owns its state and its goroutines, and
+// imports only parts above it in this list. None imports node: the few calls to the driver are functions in its Config.
 //
-//	batcher            batcher.go       collects own values, and refuses those that are too large, too many or too old
-//	batchTracker       offers.go        pushes own batches until a block has them
-//	receipts           receipts.go      tells clients where their values are
-//	intake             intake.go        receives the batches of others, within each author's limits
-//	fetcher            fetcher.go       pulls listed batches that did not come
-//	catchUp            catchup.go       fetches blocks whose votes are gone, with package logsync
-//	positions          positions.go     knows how far the peers are, and which of them answer
-//	certifier          certifier.go     signs, and combines shares
-//	certificateWriter  certificates.go  stores certificates, and prunes behind them
-//	decider            decider.go       stores one-shot decisions
-//	agreer             agreements.go    reads proposals and outcomes from the log
-//	recordQueue        outcomes.go      puts outcomes into the log
-//	attester           attester.go      asks peers what they say on a topic
-//	witnesses          witnesses.go     leaves stamps (stamps.go) with the peers, to notice a store that went back
-//	stampKeeper        keeper.go        keeps the stamps of the peers
-//	sealedLoad         sealedload.go    limits the sealed values of each author; package unseal opens them (sealed.go)
+//	head      how far the log and the node are
+//	peers     the transport, the peers' positions and faults, and the table of requests
+//	spelling  the names in clients' requests
+//	rollback  keeps the node silent if its store was lost or rolled back
+//	signer    signs blocks, and stores their certificates
+//	attester  attestations
+//	mempool   every batch that is in no block yet, tickets and quotas
+//	catchup   gets blocks from peers, for the log, for receipts and for repairs
+//	outcomes  votes and agreements
+//	offline   the store of a node that does not run
 //
-// fresh.go has linearizable reads. past.go has what a node does if it is new or has lost its store, and era.go the end of an era and the
-// beginning of the next. halt.go has a node that runs and cannot vote, and replacement.go one whose store is damaged. Package
-// logstore reads and proves the stored log, and package repair keeps it whole (repair.go). stances.go and doubts.go run
-// package handover.
+// This package owns the replica, the store's lifetime, and the status. fresh.go has linearizable reads, past.go the questions of a
+// node that is new or has lost its store, era.go the change of era, and halt.go a node that runs and cannot vote. legacy.go is the one
+// place where the protocol version chooses code. Package logstore reads the stored log, repair keeps it whole, and unseal opens
+// its sealed values.
 package node

@@ -11,6 +11,13 @@ import (
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/logstore"
+	"abad/internal/node/catchup"
+	"abad/internal/node/head"
+	"abad/internal/node/mempool"
+	"abad/internal/node/outcomes"
+	"abad/internal/node/peers"
+	"abad/internal/node/rollback"
+	"abad/internal/node/signer"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
@@ -35,18 +42,18 @@ const (
 type driver struct {
 	replica *replica.Replica
 	store   *store.Store
-	head    *head
-	peers   peers
+	head    *head.Head
+	peers   peers.Peers
 	history history
 	log     *slog.Logger
 	now     func() time.Time // for headers; nothing else depends on it
 
-	rollback *witnesses
-	signer   *certifier
-	mempool  *Pool
-	catchUp  *catchUp
-	outcomes *Service
-	decider  *decider
+	rollback *rollback.Guard
+	signer   *signer.Signer
+	mempool  *mempool.Pool
+	catchUp  *catchup.Syncer
+	outcomes *outcomes.Service
+	decider  *outcomes.Decider
 
 	inputs         chan ledger.In
 	decisionInputs chan decision.In // from package outcomes
@@ -151,8 +158,8 @@ func (d *driver) drain() {
 func (d *driver) tellTime() {
 	if now := time.Now(); now.Sub(d.measured) >= tripsPause {
 		d.measured = now
-		for id := range d.peers.quorum.IDs() {
-			if id != d.peers.self {
+		for id := range d.peers.Quorum.IDs() {
+			if id != d.peers.Self {
 				d.trips[id] = replica.Trip{Least: d.peers.MinRTT(id), Usual: d.peers.RTT(id)}
 			}
 		}
@@ -171,8 +178,8 @@ func (d *driver) untilWake() time.Duration {
 
 // input gives the ledger an input.
 func (d *driver) input(in ledger.In) {
-	if s, ok := in.(queuedBatch); ok {
-		d.stored = append(d.stored, s.stored)
+	if s, ok := in.(mempool.QueuedBatch); ok {
+		d.stored = append(d.stored, s.Stored)
 		d.replica.Hold(time.Now(), s.Batch)
 		if d.replica.Log().Logged(s.Digest) { // it arrived twice, the second time late
 			d.mempool.Committed(d.replica.Log().Height(), []bft.Hash{s.Digest}, true)
@@ -190,7 +197,7 @@ func (d *driver) pack() (replica.Batch, bool) {
 	if err != nil {
 		d.failed = fmt.Errorf("batch: %w", err)
 	} else if some {
-		d.stored = append(d.stored, b.stored)
+		d.stored = append(d.stored, b.Stored)
 	}
 	return b.Batch, some
 }
@@ -240,15 +247,15 @@ func (d *driver) restore() error {
 	if err := d.mempool.Restore(d.input); err != nil {
 		return err
 	}
-	if err := d.decider.restore(); err != nil {
+	if err := d.decider.Restore(); err != nil {
 		return err
 	}
 	for _, epoch := range d.store.Epochs() {
-		if epoch >= firstTopic {
+		if epoch >= outcomes.FirstJournal {
 			continue
 		}
 		err := d.store.Journal(epoch, func(data []byte) error {
-			entry, err := ledger.DecodeEntry(d.peers.quorum, data)
+			entry, err := ledger.DecodeEntry(d.peers.Quorum, data)
 			if err != nil {
 				return err
 			}

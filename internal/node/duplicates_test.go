@@ -12,6 +12,7 @@ import (
 	"abad/internal/agree"
 	"abad/internal/logstore"
 	"abad/internal/netem"
+	"abad/internal/node/mempool"
 	"abad/internal/tier"
 	"abad/ledger"
 )
@@ -25,11 +26,10 @@ func TestNobodyTakesAnID(t *testing.T) {
 		if n.config.Self != 3 {
 			return
 		}
-		tell := n.Mempool.intake.tell
-		n.Mempool.intake.tell = func(at context.Context, in ledger.In) error {
-			if s, ok := in.(queuedBatch); ok && s.Author != 3 {
+		*inside[func(context.Context, ledger.In) error](n.Mempool, "intake.tell") = func(at context.Context, in ledger.In) error {
+			if s, ok := in.(mempool.QueuedBatch); ok && s.Author != 3 {
 				data, err := n.store.Batch(s.Digest)
-				if s.stored() == nil && err != nil {
+				if s.Stored() == nil && err != nil {
 					data, err = n.store.Batch(s.Digest)
 				}
 				if err == nil {
@@ -38,7 +38,7 @@ func TestNobodyTakesAnID(t *testing.T) {
 					}
 				}
 			}
-			return tell(at, in)
+			return n.driver.tell(at, in)
 		}
 	}
 	network := netem.Uniform(4, 10*time.Millisecond) // the faulty node is close to everybody
@@ -53,7 +53,7 @@ func TestNobodyTakesAnID(t *testing.T) {
 	stolen := 0
 	for i, read := 0, uint64(0); i < 30 || stolen == 0; i++ { // the faulty node may need more time
 		v := value(i)
-		v.Payload = bytes.Repeat([]byte{byte(i)}, maxSmall+1)
+		v.Payload = bytes.Repeat([]byte{byte(i)}, mempool.MaxSmall+1)
 		n := c.nodes[i%3]
 		r, err := n.Mempool.Submit(ctx, v)
 		if err == nil {
@@ -116,7 +116,7 @@ func TestALateRetryIsNoSecondValue(t *testing.T) {
 		}
 		next++
 	}
-	if _, err := c.nodes[1].Mempool.Submit(ctx, retried); !errors.Is(err, ErrExpired) {
+	if _, err := c.nodes[1].Mempool.Submit(ctx, retried); !errors.Is(err, mempool.ErrExpired) {
 		t.Errorf("a client that tries again is told %v", err)
 	}
 	c.start(3)
@@ -171,11 +171,11 @@ func TestPruneAnywayKeepsAgreements(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		data, err := n.store.Meta(agreedMeta)
+		data, err := n.store.Meta("agreements")
 		if pruned == 0 && err != nil {
 			continue
 		}
-		book, err := agree.Restore(n.Outcomes.agreer.config, data)
+		book, err := agree.Restore(*inside[agree.Config](n.Outcomes, "agreer.config"), data)
 		if err != nil || book.Height() < pruned {
 			t.Fatalf("blocks up to %d are pruned, and the book on the disk has %d: %v", pruned, book.Height(), err)
 		}

@@ -5,6 +5,8 @@ import (
 
 	"abad/bft"
 	"abad/internal/logstore"
+	"abad/internal/node/offline"
+	"abad/internal/node/rollback"
 	"abad/internal/replica"
 	"abad/ledger"
 	"abad/net"
@@ -37,7 +39,7 @@ func (n *Node) Transport() *net.Transport { return n.peers.Transport }
 // node stops. It goes on running, and helps the others to the same.
 func (n *Node) AwaitEnd(ctx context.Context) (*Over, error) {
 	over := new(Over)
-	if n.head.waitFor(ctx, n.head.over) != nil || n.driver.do(ctx, func() { over.Met = n.driver.replica.Past().Met }) != nil {
+	if n.head.Wait(ctx, n.head.Over) != nil || n.driver.do(ctx, func() { over.Met = n.driver.replica.Past().Met }) != nil {
 		return nil, nil
 	}
 	over.Last.Height = n.head.EraEnd()
@@ -59,13 +61,13 @@ func (n *Node) AwaitEnd(ctx context.Context) (*Over, error) {
 // enterEra begins an era. Blocks and batches stay. The journal goes, because what a node said in an
 // earlier era does not bind it in this one, but for decisions that may have been made. After a crash,
 // it runs again.
-func (n *Node) enterEra(p past, known bool) (past, error) {
+func (n *Node) enterEra(p rollback.Past, known bool) (rollback.Past, error) {
 	if known {
-		if err := checkEntry(n.store, p, n.rules); err != nil {
+		if err := offline.CheckEntry(n.store, p, n.rules); err != nil {
 			return p, err
 		}
 		p.Silent = replica.Forgotten // in case somebody takes the home back to the old era
-		if err := p.write(n.store); err != nil {
+		if err := p.Write(n.store); err != nil {
 			return p, err
 		}
 		if err := n.Outcomes.EndEra(p.Ended.Era()); err != nil {
@@ -76,14 +78,14 @@ func (n *Node) enterEra(p past, known bool) (past, error) {
 				return p, err
 			}
 		}
-		if err := DropMet(n.store); err != nil {
+		if err := rollback.DropMet(n.store); err != nil {
 			return p, err
 		}
 	}
 	entry := replica.PastAtEntry(n.quorum, n.config.First)
-	p = past{Ended: n.config.Ended, New: entry.New, Silent: entry.Silent}
+	p = rollback.Past{Ended: n.config.Ended, New: entry.New, Silent: entry.Silent}
 	if !n.config.First {
 		n.config.Log.Warn("the store is empty but the node has run before: recovering, not voting until it cannot contradict its earlier votes")
 	}
-	return p, p.write(n.store)
+	return p, p.Write(n.store)
 }

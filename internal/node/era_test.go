@@ -9,12 +9,14 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"abad/bft"
 	"abad/internal/agree"
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
+	"abad/internal/node/offline"
 	"abad/internal/replica"
 	"abad/internal/tier"
 	"abad/ledger"
@@ -137,7 +139,7 @@ func TestStoresThatDoNotFit(t *testing.T) {
 	if err := n.store.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := New(old); !errors.Is(err, ErrLaterEra) || !strings.Contains(err.Error(), "abad reopen --home DIR --after 20:") {
+	if _, err := New(old); !errors.Is(err, offline.ErrLaterEra) || !strings.Contains(err.Error(), "abad reopen --home DIR --after 20:") {
 		t.Errorf("back in the first era: %v", err)
 	}
 }
@@ -155,7 +157,7 @@ func TestStoreKnowsAChange(t *testing.T) {
 	c.give(1, f)
 	for i, next := range []bool{true, false} {
 		rules := ledger.Config{Cluster: c.confs[i].Cluster, Ended: bft.Ended{{Height: 20, Hash: last.Hash()}}}
-		if st, err := CheckStore(c.confs[i].Dir, rules, true); err != nil || st.Next != next {
+		if st, err := offline.CheckStore(c.confs[i].Dir, rules, true); err != nil || st.Next != next {
 			t.Errorf("node %d: %+v, %v", i, st, err)
 		}
 	}
@@ -195,7 +197,7 @@ func TestCrashOnTheWayIntoAnEra(t *testing.T) {
 			t.Fatal(err)
 		}
 		back, err := New(old)
-		if err != nil && !errors.Is(err, ErrLaterEra) {
+		if err != nil && !errors.Is(err, offline.ErrLaterEra) {
 			t.Fatal(err)
 		}
 		if err == nil {
@@ -227,8 +229,9 @@ func TestOwnBatchesOfAnotherNumber(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, waiting := launchOne(t, n, value(10))
-	if err := errors.Join(waiting.stored(), n.store.Close()); err != nil {
+	_, refused := n.Mempool.Enqueue(time.Now(), value(10))
+	waiting, _, err := n.Mempool.Pack()
+	if err := errors.Join(refused, err, waiting.Stored(), n.store.Close()); err != nil {
 		t.Fatal(err)
 	}
 	end := c.reopen()
@@ -269,10 +272,10 @@ func (c *cluster) reopenAfter(last bft.Tip) {
 	}
 }
 
-func (c *cluster) look(i int) StoreState {
+func (c *cluster) look(i int) offline.StoreState {
 	c.t.Helper()
 	conf := c.confs[i]
-	st, err := CheckStore(conf.Dir, ledger.Config{Cluster: conf.Cluster, Ended: conf.Ended, Roster: conf.Roster}, conf.First)
+	st, err := offline.CheckStore(conf.Dir, ledger.Config{Cluster: conf.Cluster, Ended: conf.Ended, Roster: conf.Roster}, conf.First)
 	if err != nil {
 		c.t.Fatalf("node %d: %v", i, err)
 	}
@@ -284,7 +287,7 @@ func (c *cluster) lose(i int, backup []byte) {
 	c.t.Helper()
 	c.confs[i].Dir, c.confs[i].First = c.t.TempDir(), false
 	if backup != nil {
-		if err := Restore(c.confs[i].Dir, store.Options{}, bytes.NewReader(backup)); err != nil {
+		if err := offline.Restore(c.confs[i].Dir, store.Options{}, bytes.NewReader(backup)); err != nil {
 			c.t.Fatal(err)
 		}
 	}

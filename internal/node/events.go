@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/node/peers"
 	"abad/internal/pace"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -18,10 +19,10 @@ func (d *driver) handleEvent(e net.Event) {
 		d.mempool.LinkUp(e.From)
 	}
 	if e.Kind == net.LinkUp || e.Kind == net.Frame {
-		d.peers.positions.set(e.From, e.Position)
+		d.peers.Positions.Set(e.From, e.Position)
 		d.replica.Heard(e.From, e.Position.Committed)
 	}
-	idle, faults := 0, d.peers.faults.count(e.From)
+	idle, faults := 0, d.peers.Faults.Count(e.From)
 	for _, raw := range e.Msgs {
 		news, votes := d.handleMessage(e.From, raw)
 		if news && raw[0] == wire.BatchMsg {
@@ -33,7 +34,7 @@ func (d *driver) handleEvent(e net.Event) {
 			idle++
 		}
 	}
-	idle += faultCost * int(d.peers.faults.count(e.From)-faults)
+	idle += faultCost * int(d.peers.Faults.Count(e.From)-faults)
 	if wait := chargeRedundant(&d.redundant[e.From], idle, time.Now()); wait > 0 {
 		d.peers.Hold(e.From, wait)
 	}
@@ -42,7 +43,7 @@ func (d *driver) handleEvent(e net.Event) {
 // lookAtLinks tells the ledger which peers answer. It returns a channel that is closed when that changes.
 func (d *driver) lookAtLinks() <-chan struct{} {
 	changed := d.peers.LinksChanged()
-	for id := range d.peers.quorum.IDs() {
+	for id := range d.peers.Quorum.IDs() {
 		d.input(ledger.Link{Peer: id, Up: d.peers.Answers(id)})
 	}
 	return changed
@@ -58,7 +59,7 @@ func (d *driver) handleMessage(from bft.ID, raw []byte) (news bool, votes int) {
 	switch kind {
 	case wire.LedgerMsg:
 	case wire.DecisionMsg:
-		return d.decider.handle(from, raw[1:]), 0
+		return d.decider.Handle(from, raw[1:]), 0
 	case wire.BatchMsg:
 		b, news := d.mempool.Receive(from, raw[1:])
 		if news {
@@ -68,12 +69,12 @@ func (d *driver) handleMessage(from bft.ID, raw []byte) (news bool, votes int) {
 	case wire.FoundingMsg:
 		return false, 0 // it will ask for the key
 	default:
-		d.peers.faults.record(bft.Fault{Peer: from, Why: errKind})
+		d.peers.Faults.Record(bft.Fault{Peer: from, Why: peers.ErrKind})
 		return false, 0
 	}
 	set, err := ledger.Decode(raw[1:])
 	if err != nil {
-		d.peers.faults.record(bft.Fault{Peer: from, Why: err})
+		d.peers.Faults.Record(bft.Fault{Peer: from, Why: err})
 		return false, 0
 	}
 	return d.replica.Handle(time.Now(), from, set), len(set.ACS)

@@ -12,6 +12,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/logstore"
+	"abad/internal/node/rollback"
 	"abad/ledger"
 	"abad/store"
 )
@@ -91,7 +92,7 @@ func (c *cluster) give(i int, f *forged) {
 			c.t.Error(err)
 		}
 	}
-	must(past{}.write(s))
+	must(rollback.Past{}.Write(s))
 	each(len(f.blocks), 64, func(k int) { must(s.PutBatch(f.blocks[k].Batches[0].Digest, 0, f.data[k])) })
 	for k, b := range f.blocks {
 		must(s.Commit([]store.Block{{Height: uint64(k) + 1, Record: b.Encode(), Names: f.names[k], Taken: []bft.Hash{b.Batches[0].Digest}}}, nil))

@@ -11,6 +11,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/internal/fresh"
+	"abad/internal/node/peers"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/retry"
@@ -72,7 +73,7 @@ func (n *Node) cannotConfirm(height uint64, replies frontiers) error {
 	}
 	var refusers []int
 	for id, r := range replies {
-		if refused(r.Err) {
+		if peers.Refused(r.Err) {
 			refusers = append(refusers, id)
 		}
 	}
@@ -104,14 +105,14 @@ func (n *Node) askFrontier(ctx context.Context, id bft.ID) (f replica.Frontier, 
 	if id == n.config.Self {
 		return n.frontier(ctx)
 	}
-	answer, err := AskFrontier.Ask(ctx, n.peers, id, Nothing{})
+	answer, err := peers.AskFrontier.Ask(ctx, n.peers, id, peers.Nothing{})
 	if err != nil || answer == nil {
-		return f, cmp.Or(err, errNotYet)
+		return f, cmp.Or(err, peers.ErrNotYet)
 	}
 	return *answer, nil
 }
 
-// frontier returns this node's, or [errNotYet] while it may have said more than it knows: its home or its store may be an
+// frontier returns this node's, or [peers.ErrNotYet] while it may have said more than it knows: its home or its store may be an
 // old copy, or it has lost the store and does not know yet how long it is silent.
 func (n *Node) frontier(ctx context.Context) (f replica.Frontier, err error) {
 	sure := false
@@ -120,15 +121,15 @@ func (n *Node) frontier(ctx context.Context) (f replica.Frontier, err error) {
 		sure = pace.Closed(n.rollback.Cleared()) && f.Settled != replica.Forgotten
 	})
 	if err == nil && !sure {
-		err = errNotYet
+		err = peers.ErrNotYet
 	}
 	return f, err
 }
 
-// serveFrontier answers [AskFrontier].
-func (n *Node) serveFrontier(ctx context.Context, _ bft.ID, _ Nothing) (*replica.Frontier, error) {
+// serveFrontier answers [peers.AskFrontier].
+func (n *Node) serveFrontier(ctx context.Context, _ bft.ID, _ peers.Nothing) (*replica.Frontier, error) {
 	f, err := n.frontier(ctx)
-	if errors.Is(err, errNotYet) {
+	if errors.Is(err, peers.ErrNotYet) {
 		return nil, nil
 	}
 	return &f, err

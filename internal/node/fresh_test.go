@@ -18,6 +18,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/fresh"
+	"abad/internal/node/peers"
 	"abad/internal/outcome"
 	"abad/internal/replica"
 	"abad/internal/testnet"
@@ -46,7 +47,9 @@ func onFrontier(answer func(context.Context) ([]byte, error)) forgery {
 }
 
 // ofLastRelease answers like release 34f4a9c.
-var ofLastRelease = onFrontier(func(context.Context) ([]byte, error) { return peers{}.Answer(context.TODO(), 0, wire.AskFrontier, nil) })
+var ofLastRelease = onFrontier(func(context.Context) ([]byte, error) {
+	return peers.Peers{}.Answer(context.TODO(), 0, wire.AskFrontier, nil)
+})
 
 // freshScene is a scene whose nodes can be made to lie.
 type freshScene struct {
@@ -104,7 +107,7 @@ func (s scene) refuses(node int, text string) (waited bool) {
 // deafen keeps the votes of all peers from some nodes. They still answer requests.
 func (s scene) deafen(pause time.Duration, nodes ...int) {
 	for _, i := range nodes {
-		for id := range s.nodes[i].peers.others() {
+		for id := range s.nodes[i].peers.Others() {
 			s.nodes[i].peers.Hold(id, pause)
 		}
 	}
@@ -120,7 +123,7 @@ func TestFreshOnAnIdleCluster(t *testing.T) {
 			"a large height": claims(replica.Frontier{Settled: math.MaxUint64}),
 			"votes":          claims(replica.Frontier{Settled: height, Spoken: []bft.IDSet{everything}}),
 			"nonsense":       onFrontier(func(context.Context) ([]byte, error) { return []byte("nonsense"), nil }),
-			"too much":       onFrontier(func(context.Context) ([]byte, error) { return make([]byte, maxFrontier+1), nil }),
+			"too much":       onFrontier(func(context.Context) ([]byte, error) { return make([]byte, peers.AskFrontier.Limit+1), nil }),
 			"silence":        onFrontier(func(ctx context.Context) ([]byte, error) { <-ctx.Done(); return nil, ctx.Err() }),
 			"an old release": ofLastRelease,
 		} {
@@ -399,7 +402,7 @@ func TestFreshOutcomes(t *testing.T) {
 func TestDecisionShowsWhatTheAgreerHasRead(t *testing.T) {
 	withFreshReads(t, func(t *testing.T, s freshScene) {
 		n, o := s.nodes[0], outcome.OfVote(decision.Result{Name: "x", Value: true})
-		if err := errors.Join(n.Outcomes.Vote(within(t), "x", true), n.store.SetMeta(outcomeMeta(o.Topic), codec.Marshal(o))); err != nil {
+		if err := errors.Join(n.Outcomes.Vote(within(t), "x", true), n.store.SetMeta(outcomeKey(o.Topic), codec.Marshal(o))); err != nil {
 			t.Fatal(err)
 		}
 		if d, err := n.Outcomes.Decision(within(t), "x"); err != nil || d.State != decision.Done {
@@ -427,8 +430,8 @@ func largestFrontier() replica.Frontier {
 }
 
 func TestLargestFrontierFits(t *testing.T) {
-	if size := len(codec.Marshal(largestFrontier())); size > maxFrontier {
-		t.Errorf("it has %d bytes, and the limit is %d", size, maxFrontier)
+	if size := len(codec.Marshal(largestFrontier())); size > peers.AskFrontier.Limit {
+		t.Errorf("it has %d bytes, and the limit is %d", size, peers.AskFrontier.Limit)
 	}
 }
 
@@ -438,7 +441,7 @@ func FuzzFrontier(f *testing.F) {
 	f.Add(codec.Marshal(largestFrontier()), uint64(math.MaxUint64))
 	q, _ := bft.NewQuorum(4)
 	f.Fuzz(func(t *testing.T, data []byte, height uint64) {
-		if heard, err := AskFrontier.Ask(t.Context(), testnet.Always(data, nil), 1, Nothing{}); err == nil && heard != nil && replica.NoneAfter(q, height, []replica.Frontier{*heard, {}}) {
+		if heard, err := peers.AskFrontier.Ask(t.Context(), testnet.Always(data, nil), 1, peers.Nothing{}); err == nil && heard != nil && replica.NoneAfter(q, height, []replica.Frontier{*heard, {}}) {
 			t.Errorf("%+v confirms %d", heard, height)
 		}
 	})

@@ -148,7 +148,7 @@ func (n *Node) dropEvents() {
 			return
 		}
 		if e.Kind == net.LinkUp || e.Kind == net.Frame {
-			n.peers.positions.set(e.From, e.Position)
+			n.peers.Positions.Set(e.From, e.Position)
 		}
 	}
 }
@@ -181,7 +181,7 @@ func (n *Node) haltedStatus(why error) (s Status, err error) {
 	if s.Hash, err = logstore.HashAt(n.store, s.Height); err != nil {
 		return Status{}, err
 	}
-	s.Behind = max(n.peers.positions.credible().Certified, s.Height) - s.Height
+	s.Behind = max(n.peers.Positions.Credible().Certified, s.Height) - s.Height
 	s.Halted = haltOf(why)
 	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltTexts[s.Halted]})
 	return s, nil

@@ -11,6 +11,8 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/handover"
+	"abad/internal/node/outcomes"
+	"abad/internal/node/peers"
 	"abad/internal/outcome"
 	"abad/internal/retry"
 	"abad/internal/tier"
@@ -44,7 +46,7 @@ func (c *cluster) giveJournal(i int, journal ...decision.Entry) {
 	c.t.Helper()
 	var records []store.Record
 	for _, e := range journal {
-		records = append(records, store.Record{Epoch: firstTopic, Data: e.Encode()})
+		records = append(records, store.Record{Epoch: outcomes.FirstJournal, Data: e.Encode()})
 	}
 	c.change(i, func(s *store.Store) error { return s.Commit(nil, records) })
 }
@@ -133,7 +135,7 @@ func TestAUnanimousVoteIsRepeated(t *testing.T) {
 func (c *cluster) inDoubt(i int, vote bool, awaited string) {
 	c.t.Helper()
 	err := c.nodes[i].Outcomes.Vote(within(c.t), "x", vote)
-	if doubt, _ := errors.AsType[DoubtError](err); !errors.Is(err, ErrInDoubt) || doubt.Awaits() != awaited {
+	if doubt, _ := errors.AsType[outcomes.DoubtError](err); !errors.Is(err, outcomes.ErrInDoubt) || doubt.Awaits() != awaited {
 		c.t.Errorf("the vote of node %d: %v, want it to wait for %s", i, err, awaited)
 	}
 }
@@ -157,7 +159,7 @@ func TestDoubts(t *testing.T) {
 	t.Run("an earlier release has kept the locks, and a slow node may have decided either value", func(t *testing.T) {
 		c := underRules1(t, 4, nil)
 		for i := 1; i < 4; i++ {
-			c.change(i, func(s *store.Store) error { return s.SetMeta(backedMeta+"x", codec.Marshal(i == 2)) })
+			c.change(i, func(s *store.Store) error { return s.SetMeta("backed/x", codec.Marshal(i == 2)) })
 		}
 		c.enterRules2(1, 2, 3)
 		for i := 1; i < 4; i++ {
@@ -186,7 +188,7 @@ func TestDoubts(t *testing.T) {
 		for _, i := range []int{0, 2, 3} {
 			c.confs[i].hooks.answer = func(_ context.Context, kind byte, answer func() ([]byte, error)) ([]byte, error) {
 				if kind == wire.AskClaim {
-					return nil, errKind
+					return nil, peers.ErrKind
 				}
 				return answer()
 			}
@@ -264,7 +266,7 @@ func TestAnOpenVoteOnAnotherSpelling(t *testing.T) {
 	if err := c.nodes[2].Outcomes.Vote(within(t), literal, false); !errors.Is(err, decision.ErrVoted) {
 		t.Errorf("node 2 changes its vote: %v", err)
 	}
-	if err := c.nodes[1].Outcomes.Vote(within(t), literal, true); !errors.Is(err, ErrInDoubt) {
+	if err := c.nodes[1].Outcomes.Vote(within(t), literal, true); !errors.Is(err, outcomes.ErrInDoubt) {
 		t.Errorf("node 1 votes, although node 0 may have decided: %v", err)
 	}
 }
@@ -317,12 +319,12 @@ func TestAnAgreementOfOneNodeHolds(t *testing.T) {
 		c.propose("x", "here", 3)
 		c.agreed("x", "here", 3, 0, 1)
 	})
-	c.change(1, func(s *store.Store) error { return s.DropMeta(agreedMeta) })
+	c.change(1, func(s *store.Store) error { return s.DropMeta("agreements") })
 	c.confs[3].Dir = t.TempDir()
 	c.enterRules2(2)
 	gone, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := c.nodes[2].Outcomes.Propose(gone, "x", []byte("there")); err == nil || c.nodes[2].Mempool.batcher.queuedBytes() > 0 {
+	if _, err := c.nodes[2].Outcomes.Propose(gone, "x", []byte("there")); err == nil || c.nodes[2].Mempool.QueuedBytes() > 0 {
 		t.Errorf("node 2 proposes before it has read the old blocks: %v", err)
 	}
 	if height := c.nodes[2].Outcomes.Prunable(1); height > 0 {

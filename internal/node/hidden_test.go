@@ -10,6 +10,7 @@ import (
 	"abad/internal/agree"
 	"abad/internal/codec"
 	"abad/internal/decision"
+	"abad/internal/node/peers"
 	"abad/internal/outcome"
 	"abad/internal/wire"
 )
@@ -21,7 +22,7 @@ func TestAProposalCannotBeHiddenForEver(t *testing.T) {
 		c, network := newSimCluster(t, 4, time.Millisecond)
 		seen := make(chan batch.Value, 100)
 		c.meddle = func(n *Node) {
-			n.Mempool.intake.plain.other = func(data []byte) {
+			*inside[func([]byte)](n.Mempool, "intake.plain.other") = func(data []byte) {
 				v := batch.At(data, 0)
 				switch p, err := agree.Decode(v.Payload); {
 				case err != nil || p.Node != 0:
@@ -80,7 +81,7 @@ func TestNoCertificateOnTheWordOfARetiredKey(t *testing.T) {
 		for i := 1; i < 4; i++ {
 			c.confs[i].hooks.answer = func(_ context.Context, kind byte, answer func() ([]byte, error)) ([]byte, error) {
 				if kind == wire.AskBlocks || kind == wire.AskBlock {
-					return nil, errNotYet
+					return nil, peers.ErrNotYet
 				}
 				return answer()
 			}
@@ -89,7 +90,7 @@ func TestNoCertificateOnTheWordOfARetiredKey(t *testing.T) {
 		n, forged := c.nodes[0], outcome.OfVote(decision.Result{Name: "x", Value: true})
 		c.vote("x", true, 3)
 		eventually(t, "node 0 has heard of the name", func() bool { _, err := n.Outcomes.Decision(within(t), "x"); return err == nil })
-		if err := n.store.SetMeta(outcomeMeta(forged.Topic), codec.Marshal(forged)); err != nil || n.Outcomes.sureOfEarlierEras() {
+		if err := n.store.SetMeta(outcomeKey(forged.Topic), codec.Marshal(forged)); err != nil || n.Height() >= n.keys.Ended.Last().Height {
 			t.Fatal("node 0 has caught up, or: ", err)
 		}
 		n.driver.tellDecisions(within(t), decision.Logged{Name: "x"})

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"log/slog"
-	"math"
 	"reflect"
 	"slices"
 	"strings"
@@ -15,9 +14,7 @@ import (
 	"abad/acs"
 	"abad/api"
 	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/logstore"
-	"abad/internal/testnet"
 	"abad/ledger"
 	"abad/net"
 )
@@ -79,12 +76,12 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 	c.kill(3)
 	eventually(t, "the three see each other and not node 3", func() bool {
 		views, err := c.nodes[0].lookAtLinks(t)
-		return err == nil && upLinks(views) == 6 && errors.Is(views[3].Err, errNoLink) && views[3].Links == nil &&
-			views[2].Links[1].Up && views[2].Links[1].Micros > 0 && !views[2].Links[3].Up && views[2].Links[3].Micros == 0
+		return err == nil && upLinks(views) == 6 && views[3].Error == "no connection to this node" && len(views[3].Links) == 0 &&
+			views[2].Links[1].Up && views[2].Links[1].RTT > 0 && !views[2].Links[3].Up && views[2].Links[3].RTT == 0
 	})
 	eventually(t, "the document says so", func() bool {
 		l, err := c.nodes[0].Reports.Links(within(t))
-		return err == nil && l.Views[3].Error == errNoLink.Error() && l.Views[3].Links != nil && l.Views[2].Error == "" && l.Views[2].Links[1].RTT > 0
+		return err == nil && l.Views[3].Error == "no connection to this node" && l.Views[3].Links != nil && l.Views[2].Error == "" && l.Views[2].Links[1].RTT > 0
 	})
 	eventually(t, "nothing is under way", func() bool { // two nodes could not end it
 		c.submitAll(next, next+1, 0)
@@ -113,9 +110,13 @@ func TestActivityEpochsAndLinks(t *testing.T) {
 }
 
 // lookAtLinks asks the peers now, without the cache.
-func (n *Node) lookAtLinks(t *testing.T) ([]linkView, error) { return n.Reports.askForLinks(within(t)) }
+func (n *Node) lookAtLinks(t *testing.T) ([]api.View, error) {
+	*inside[time.Time](n.Reports, "updated") = time.Time{}
+	all, err := n.Reports.Links(within(t))
+	return all.Views, err
+}
 
-func upLinks(views []linkView) (up int) {
+func upLinks(views []api.View) (up int) {
 	for _, v := range views {
 		for _, l := range v.Links {
 			if l.Up {
@@ -173,55 +174,6 @@ func TestHistoryIsBounded(t *testing.T) {
 	if a := h.activity(end.Add(historySeconds*time.Second), 1); len(a.Seconds) != 0 {
 		t.Errorf("%+v", a.Seconds)
 	}
-}
-
-// A peer's answer about its links is checked and has a maximum size.
-func TestLinksOnTheWire(t *testing.T) {
-	links := make([]Link, bft.MaxNodes)
-	for i := range links {
-		links[i] = Link{Up: true, Micros: math.MaxUint32, Faults: math.MaxUint64}
-	}
-	data := codec.Marshal(report{links, make([]byte, 64<<10)})
-	if len(data) > maxReport {
-		t.Errorf("%d bytes, at most %d", len(data), maxReport)
-	}
-	got, wants, err := askLinks(t.Context(), testnet.Always(data, nil), 5, bft.MaxNodes)
-	if err != nil || len(wants) != 64<<10 || got[5] != (Link{}) || got[6] != links[6] {
-		t.Errorf("%+v, %v", got, err)
-	}
-	for _, nodes := range []int{bft.MaxNodes - 1, bft.MaxNodes + 1, 0} {
-		if _, _, err := askLinks(t.Context(), testnet.Always(data, nil), 5, nodes); !errors.Is(err, errMalformed) {
-			t.Errorf("%d nodes: %v", nodes, err)
-		}
-	}
-	down, _, err := askLinks(t.Context(), testnet.Always(codec.Marshal(report{Links: []Link{{Micros: 7}, {}}}), nil), 1, 2)
-	if err != nil || down[0].Micros != 0 {
-		t.Errorf("a link that is down has a round-trip time: %+v, %v", down, err)
-	}
-}
-
-func FuzzDecodeLinks(f *testing.F) {
-	f.Add(codec.Marshal(report{Links: make([]Link, 4)}))
-	f.Add(codec.Marshal(report{[]Link{{Up: true, Micros: 1000, Faults: 3}, {}, {}, {}}, []byte("a change")}))
-	f.Add(codec.Marshal([]int{1}))
-	f.Fuzz(func(t *testing.T, data []byte) {
-		links, wants, err := askLinks(t.Context(), testnet.Always(data, nil), 1, 4)
-		if (err == nil) != (len(links) == 4) {
-			t.Fatalf("%d links, %v", len(links), err)
-		}
-		if err != nil {
-			return
-		}
-		again, same, err := askLinks(t.Context(), testnet.Always(codec.Marshal(report{links, wants}), nil), 1, 4)
-		if err != nil || !bytes.Equal(wants, same) {
-			t.Fatal(err)
-		}
-		for i := range links {
-			if links[i] != again[i] {
-				t.Errorf("link %d: %+v, then %+v", i, links[i], again[i])
-			}
-		}
-	})
 }
 
 // A clock that is minutes off causes one warning, and the status shows it until it is right.

@@ -12,6 +12,7 @@ import (
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logsync"
+	"abad/internal/node/catchup"
 	"abad/internal/pace"
 	"abad/internal/tier"
 	"abad/internal/wire"
@@ -67,13 +68,12 @@ func TestALiarMovesNoReceipt(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				var last *Ticket
 				for i := range own {
-					if last, err = n.Mempool.Enqueue(time.Now(), batch.Value{ID: batch.ValueID{15: byte(i)}, Payload: []byte("own")}); err != nil {
+					if _, err = n.Mempool.Enqueue(time.Now(), batch.Value{ID: batch.ValueID{15: byte(i)}, Payload: []byte("own")}); err != nil {
 						t.Fatal(err)
 					}
 				}
-				launched, err := n.Mempool.launch(n.Mempool.batcher.takeOpen())
+				launched, _, err := n.Mempool.Pack()
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -99,13 +99,17 @@ func TestALiarMovesNoReceipt(t *testing.T) {
 					c.start(i)
 				}
 				ctx := c.onlyLinks(n)
-				n.peers.positions.set(0, net.Position{Committed: 1, Certified: 1})
-				if n.Mempool.tracker.askAhead(ctx, 1) == 0 {
-					n.peers.positions.set(1, net.Position{Committed: 1, Certified: 1})
-					n.Mempool.tracker.askAhead(ctx, 1)
+				n.peers.Positions.Set(0, net.Position{Committed: 1, Certified: 1})
+				var got []byte
+				ahead := func() int {
+					return n.catchUp.FetchAhead(ctx, 1, func(d bft.Hash) bool { return d == launched.Digest }, func(b *ledger.Block) { got = b.Encode() })
 				}
-				if r, err := last.Wait(ctx, 0); err != nil || r.Block != 1 || r.Index != before+own-1 {
-					t.Errorf("receipt %+v, want index %d: %v", r, before+own-1, err)
+				if ahead() == 0 {
+					n.peers.Positions.Set(1, net.Position{Committed: 1, Certified: 1})
+					ahead()
+				}
+				if !bytes.Equal(got, block.Encode()) {
+					t.Errorf("receipts follow from the block %x, want %x", got, block.Encode())
 				}
 			})
 		})
@@ -142,9 +146,9 @@ func TestALiarFeedsNobodyBlockByBlock(t *testing.T) {
 		ctx := c.onlyLinks(n)
 		for _, claim := range []uint64{proofEvery, height} {
 			for id, certified := range []uint64{claim, height, height} {
-				n.peers.positions.set(bft.ID(id), net.Position{Committed: certified, Certified: certified})
+				n.peers.Positions.Set(bft.ID(id), net.Position{Committed: certified, Certified: certified})
 			}
-			if r := n.catchUp.askRange(ctx, logsync.Request{From: 1, Values: logsync.NoValues}); len(r.Blocks) != height {
+			if r := n.catchUp.AskRange(ctx, logsync.Request{From: 1, Values: logsync.NoValues}); len(r.Blocks) != height {
 				t.Errorf("node 0 claims %d blocks, and the node takes %d from node %d", claim, len(r.Blocks), r.Peer)
 			}
 		}
@@ -155,7 +159,7 @@ func TestALiarFeedsNobodyBlockByBlock(t *testing.T) {
 // Only the batches show that they are forged.
 func TestAForgerKeepsNobodyBehind(t *testing.T) {
 	tier.Slow(t)
-	const slow = 3 * longestPause
+	const slow = 3 * catchup.LongestPause
 	inBubble(t, func(t *testing.T) {
 		c, _ := newSimCluster(t, 4, 10*time.Millisecond)
 		whole := c.forgeForFour(proofEvery)

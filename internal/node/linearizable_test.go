@@ -164,3 +164,6 @@ func TestFreshReadsAreLinearizable(t *testing.T) {
 		})
 	}
 }
+
+// logPosition is where in the log a value is.
+type logPosition struct{ block, index uint64 }

@@ -65,10 +65,8 @@ func TestUnreachableForAWhile(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	select {
-	case <-ticket.result.known:
+	if resolved(ticket) {
 		t.Error("a value was decided at a node that reaches nobody")
-	default:
 	}
 	off.Store(false)
 	if _, err := ticket.Wait(within(t), 0); err != nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/node/mempool"
 )
 
 // BenchmarkSaturation measures how many values of 250 bytes four nodes in one process can decide.
@@ -25,7 +26,7 @@ func BenchmarkSaturation(b *testing.B) {
 	var wg sync.WaitGroup
 	for _, n := range c.nodes {
 		wg.Go(func() {
-			var waiting []*Ticket // oldest first
+			var waiting []*mempool.Ticket // oldest first
 			collect := func() {
 				if _, err := waiting[0].Wait(within(b), 0); err != nil {
 					b.Error(err)
@@ -35,7 +36,7 @@ func BenchmarkSaturation(b *testing.B) {
 			for given.Add(1) <= int64(b.N) && !b.Failed() {
 				v := batch.Value{ID: n.Mempool.NewID(), Payload: make([]byte, 250)}
 				t, err := n.Mempool.Enqueue(time.Now(), v)
-				for ; errors.Is(err, ErrBusy); t, err = n.Mempool.Enqueue(time.Now(), v) {
+				for ; errors.Is(err, mempool.ErrBusy); t, err = n.Mempool.Enqueue(time.Now(), v) {
 					collect()
 				}
 				if err != nil {

@@ -12,6 +12,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/logstore"
+	"abad/internal/node/mempool"
 	"abad/internal/replica"
 	"abad/internal/tier"
 	"abad/ledger"
@@ -35,7 +36,7 @@ func (o *old) fresh(i int, text string) batch.Value {
 	return batch.Value{ID: o.nodes[i].Mempool.NewID(), Payload: []byte(text)}
 }
 
-func (o *old) submit(i int, v batch.Value) Receipt {
+func (o *old) submit(i int, v batch.Value) mempool.Receipt {
 	o.t.Helper()
 	r, err := o.nodes[i].Mempool.Submit(within(o.t), v)
 	if err != nil {
@@ -71,7 +72,7 @@ func (o *old) check(what string, nodes ...int) {
 		if again := o.submit(other, v); again.Block != r.Block || again.Index != r.Index {
 			o.t.Errorf("%s: a value is at %d.%d, and node %d says %d.%d", what, r.Block, r.Index, other, again.Block, again.Index)
 		}
-		if _, err := o.nodes[i].Mempool.Submit(within(o.t), o.first); !errors.Is(err, ErrExpired) {
+		if _, err := o.nodes[i].Mempool.Submit(within(o.t), o.first); !errors.Is(err, mempool.ErrExpired) {
 			o.t.Errorf("%s: node %d says of a value that is too old: %v", what, i, err)
 		}
 		o.proves(what, i, r.Block, r.Index, v)

@@ -7,6 +7,8 @@ import (
 	"abad/acs"
 	"abad/api"
 	"abad/bft"
+	"abad/internal/node/mempool"
+	"abad/internal/node/peers"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -88,10 +90,10 @@ type Metrics struct {
 	Bytes     uint64 // of all batches in blocks
 	Counts
 
-	Backlog
+	mempool.Backlog
 	Inputs int // waiting for the driver, apart from those in Net
 
-	Faults    []map[FaultKind]uint64 // per peer, with all kinds
+	Faults    []map[peers.FaultKind]uint64 // per peer, with all kinds
 	Net       net.Stats
 	Disk      store.Usage
 	Integrity *api.Integrity
@@ -106,7 +108,7 @@ func (n *Node) Metrics() (Metrics, error) {
 		Height: d.head.Height(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
 		Unsealed: n.unsealer.Height(), Openings: n.unsealer.Opened(),
 		Counts: d.history.counted(), Backlog: n.Mempool.Backlog(), Inputs: len(d.inputs) + len(d.decisionInputs),
-		Faults: d.peers.faults.kinds(), Net: n.peers.Stats(),
+		Faults: d.peers.Faults.Kinds(), Net: n.peers.Stats(),
 	}
 	f.Integrity, f.Halted = n.repairer.Status(), haltOf(n.Halted())
 	var err error

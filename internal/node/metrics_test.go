@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/node/mempool"
 )
 
 // recorder is an observer that records everything.
@@ -58,7 +59,7 @@ func TestMetrics(t *testing.T) {
 	if f.Nodes != 4 || f.Needed != 3 || f.Values != count || f.Blocks < count || f.Height < f.Blocks {
 		t.Errorf("%+v", f)
 	}
-	if f.Own.Submissions[OutcomeAccepted] != count+1 || f.Own.Values != 0 || f.Own.Bytes != 0 || !f.Own.Oldest.IsZero() {
+	if f.Own.Submissions[mempool.OutcomeAccepted] != count+1 || f.Own.Values != 0 || f.Own.Bytes != 0 || !f.Own.Oldest.IsZero() {
 		t.Errorf("%v %+v", f.Own.Submissions, f.Own)
 	}
 	if f.Bytes < count*uint64(batch.Overhead) {
@@ -109,16 +110,16 @@ func TestOutcomes(t *testing.T) {
 		t.Fatal(err)
 	}
 	after := time.Now()
-	if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{}); !errors.Is(err, ErrEmpty) {
+	if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{}); !errors.Is(err, mempool.ErrEmpty) {
 		t.Fatal(err)
 	}
-	if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{Payload: make([]byte, 1<<20+1)}); !errors.Is(err, ErrTooLarge) {
+	if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{Payload: make([]byte, 1<<20+1)}); !errors.Is(err, mempool.ErrTooLarge) {
 		t.Fatal(err)
 	}
 	big, accepted := value(1), uint64(1)
 	big.Payload = make([]byte, 1<<20)
 	for {
-		if _, err := n.Mempool.Enqueue(time.Now(), big); errors.Is(err, ErrBusy) {
+		if _, err := n.Mempool.Enqueue(time.Now(), big); errors.Is(err, mempool.ErrBusy) {
 			break
 		} else if err != nil {
 			t.Fatal(err)
@@ -129,7 +130,7 @@ func TestOutcomes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := map[Outcome]uint64{OutcomeAccepted: accepted, OutcomeBusy: 1, OutcomeEmpty: 1, OutcomeTooLarge: 1, OutcomeStopped: 0}
+	want := map[mempool.Outcome]uint64{mempool.OutcomeAccepted: accepted, mempool.OutcomeBusy: 1, mempool.OutcomeEmpty: 1, mempool.OutcomeTooLarge: 1, mempool.OutcomeStopped: 0}
 	for outcome, count := range want {
 		if f.Own.Submissions[outcome] != count {
 			t.Errorf("%s: %d, want %d", outcome, f.Own.Submissions[outcome], count)
@@ -145,7 +146,7 @@ func TestOutcomes(t *testing.T) {
 		t.Errorf("the oldest is of %s, and was submitted between %s and %s", f.Own.Oldest, before, after)
 	}
 	c.kill(0)
-	if _, err := n.Mempool.Enqueue(time.Now(), value(2)); !errors.Is(err, ErrStopped) || n.Mempool.batcher.backlogStats().Submissions[OutcomeStopped] != 1 {
-		t.Errorf("%v %v", err, n.Mempool.batcher.backlogStats().Submissions)
+	if _, err := n.Mempool.Enqueue(time.Now(), value(2)); !errors.Is(err, ErrStopped) || n.Mempool.Backlog().Own.Submissions[mempool.OutcomeStopped] != 1 {
+		t.Errorf("%v %v", err, n.Mempool.Backlog().Own.Submissions)
 	}
 }

@@ -17,6 +17,15 @@ import (
 	"abad/internal/dkg"
 	"abad/internal/fresh"
 	"abad/internal/logstore"
+	"abad/internal/node/attester"
+	"abad/internal/node/catchup"
+	"abad/internal/node/head"
+	"abad/internal/node/mempool"
+	"abad/internal/node/offline"
+	"abad/internal/node/outcomes"
+	"abad/internal/node/peers"
+	"abad/internal/node/rollback"
+	"abad/internal/node/signer"
 	"abad/internal/pace"
 	"abad/internal/repair"
 	"abad/internal/replica"
@@ -26,14 +35,17 @@ import (
 	"abad/store"
 )
 
+// ErrStopped says that the node is stopping or has failed. A submitted value may still get into the log.
+var ErrStopped = head.ErrStopped
+
 // Node is a running member of a cluster. It wires the parts, and clients call those that are exported.
 type Node struct {
 	*logstore.Reader
-	Mempool  *Pool
-	Outcomes *Service
-	Attester *Attester
-	Signer   *certifier
-	Reports  *Reports
+	Mempool  *mempool.Pool
+	Outcomes *outcomes.Service
+	Attester *attester.Attester
+	Signer   *signer.Signer
+	Reports  *peers.Reports
 
 	config Config
 	quorum bft.Quorum
@@ -41,11 +53,11 @@ type Node struct {
 	rules  ledger.Config
 	store  *store.Store
 
-	head      *head
-	peers     peers
+	head      *head.Head
+	peers     peers.Peers
 	driver    *driver
-	rollback  *witnesses
-	catchUp   *catchUp
+	rollback  *rollback.Guard
+	catchUp   *catchup.Syncer
 	unsealer  *unseal.Unsealer
 	repairer  *repair.Repairer
 	pruner    *logstore.Pruner
@@ -59,7 +71,7 @@ type Node struct {
 // New opens the store and restores the ledger from it. It sends nothing and starts no goroutine.
 // [Node.Run] does that, and closes the store at the end.
 func New(conf Config) (*Node, error) {
-	conf.Limits = conf.Limits.withDefaults()
+	conf.Limits = conf.Limits.WithDefaults()
 	if conf.Epochs == 0 {
 		conf.Epochs = ledger.DefaultEpochs
 	}
@@ -78,7 +90,7 @@ func New(conf Config) (*Node, error) {
 	options := conf.storeOptions(conf.hooks.disk)
 	options.Log, options.Synced, options.Patience = conf.Log, conf.Observers.Sync, conf.hooks.grace
 	options.Salvage = true
-	s, err := store.Open(conf.Dir, withConversion(options))
+	s, err := store.Open(conf.Dir, offline.WithConversion(options))
 	if err != nil {
 		return nil, err
 	}
@@ -147,7 +159,7 @@ func (n *Node) Run(ctx context.Context) error {
 	switch {
 	case closed != nil && errors.Is(err, closed):
 		return err
-	case closed == nil && (errors.Is(err, store.ErrDamaged) || errors.Is(err, ErrForgotten)) && !errors.Is(err, ErrReopen):
+	case closed == nil && (errors.Is(err, store.ErrDamaged) || errors.Is(err, rollback.ErrForgotten)) && !errors.Is(err, ErrReopen):
 		return fmt.Errorf("%w: %w", ErrReopen, err) // which salvages the store, or refuses it
 	}
 	return errors.Join(err, closed)
@@ -229,7 +241,7 @@ func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) 
 }
 
 // serveKey helps a member to its share of the key.
-func (n *Node) serveKey(_ context.Context, from bft.ID, _ Nothing) ([]byte, error) {
+func (n *Node) serveKey(_ context.Context, from bft.ID, _ peers.Nothing) ([]byte, error) {
 	msg, ok := dkg.Answer(n.config.CoinKey.Secret(), from)
 	if !ok {
 		return nil, errors.New("this node has only its own key share and cannot help peers recover theirs")

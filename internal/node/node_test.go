@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -13,9 +12,9 @@ import (
 	"time"
 
 	"abad/api"
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
+	"abad/internal/node/mempool"
 	"abad/internal/outcome"
 	"abad/internal/testnet"
 	"abad/internal/wire"
@@ -70,7 +69,7 @@ type (
 
 const present, frozen, cutOff = testnet.Present, testnet.Frozen, testnet.CutOff
 
-var eventually, inBubble = testnet.Eventually, testnet.Bubble
+var eventually, inBubble, value = testnet.Eventually, testnet.Bubble, testnet.Value
 
 type testWriter struct {
 	t    testing.TB
@@ -118,20 +117,6 @@ func unstarted(t *testing.T) *Node {
 	return n
 }
 
-// launchOne launches a batch with one value.
-func launchOne(t *testing.T, n *Node, v batch.Value) (*ownBatch, queuedBatch) {
-	t.Helper()
-	if _, err := n.Mempool.batcher.enqueue(time.Now(), v); err != nil {
-		t.Fatal(err)
-	}
-	b := n.Mempool.batcher.takeOpen()
-	hold, err := n.Mempool.launch(b)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return b, hold
-}
-
 func (c *cluster) kill(i int) {
 	if c.stop[i] != nil {
 		c.stop[i]()
@@ -152,15 +137,6 @@ func (c *cluster) startAll() {
 		c.start(i)
 	}
 }
-
-func value(i int) batch.Value {
-	var number [16]byte
-	binary.BigEndian.PutUint64(number[8:], uint64(i)+1)
-	return batch.Value{ID: batch.NewID(uint64(born.UnixMilli()), number), Payload: fmt.Append(nil, "value ", i)}
-}
-
-// born is the creation time of all test values.
-var born = time.Now()
 
 // log returns the values of a node's log up to a height.
 func (c *cluster) log(i int, height uint64) []string {
@@ -233,7 +209,7 @@ func (c *cluster) submitAll(from, to int, nodes ...int) {
 			for i := from + w; i < to; i += 64 {
 				for {
 					_, err := c.nodes[nodes[i%len(nodes)]].Mempool.Submit(ctx, value(i))
-					if errors.Is(err, ErrBusy) {
+					if errors.Is(err, mempool.ErrBusy) {
 						continue
 					}
 					if err != nil {
@@ -298,10 +274,4 @@ func TestRequestsAreCharged(t *testing.T) {
 	if took := time.Since(began); took < least {
 		t.Errorf("%d requests for blocks took %v, less than %v", requests, took, least)
 	}
-}
-
-// received gives a node a batch in a frame, and reports whether it has taken it.
-func received(n *Node, from bft.ID, data []byte) bool {
-	news, _ := n.driver.handleMessage(from, wire.Frame(wire.BatchMsg, data))
-	return news
 }

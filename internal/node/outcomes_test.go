@@ -17,6 +17,9 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
+	"abad/internal/node/mempool"
+	"abad/internal/node/outcomes"
+	"abad/internal/node/peers"
 	"abad/internal/outcome"
 	"abad/internal/wire"
 	"abad/store"
@@ -73,7 +76,7 @@ func (c *cluster) setRules(rules bft.Rules) {
 func (c *cluster) awaitLogged(kind outcome.Kind, name string, nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
-		eventually(c.t, "the outcome of "+name, func() bool { return c.nodes[i].Outcomes.logged(outcome.Topic{Kind: kind, Name: name}) })
+		eventually(c.t, "the outcome of "+name, func() bool { return logged(c.nodes[i], outcome.Topic{Kind: kind, Name: name}) })
 	}
 }
 
@@ -101,7 +104,7 @@ func TestAnOldKeyDecidesNothingNew(t *testing.T) {
 			forged := decision.Result{Name: "a new name", Value: true, Era: 1}
 			forged.Certificate = signWith(t, old, coin.DecidedMessage(cluster, 1, forged.Name, true))
 			c.startAll()
-			if err := c.nodes[3].store.SetMeta(decidedMeta+forged.Name, codec.Marshal(forged)); err != nil {
+			if err := c.nodes[3].store.SetMeta("decided/"+forged.Name, codec.Marshal(forged)); err != nil {
 				t.Fatal(err)
 			}
 			for era := uint64(1); era <= 2; era++ {
@@ -149,7 +152,7 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 			c.confs[1].Dir = t.TempDir()
 			c.startAll()
 			c.nodes[0].Reports.Want([]byte("another change"))
-			eventually(t, "the handover", func() bool { return c.nodes[0].Reports.wanted() != nil })
+			eventually(t, "the handover", func() bool { return c.nodes[0].Reports.Wanted() != nil })
 			c.outcome(within(t), "attack", 1) // node 3 may have a certificate of this era too, or not
 			c.quiet()
 			c.kill(0) // a repeated record may still make a block, which node 0 must not have alone
@@ -198,11 +201,11 @@ func TestHandOverWaitsForASlowMember(t *testing.T) {
 	c.confs[1].Dir = t.TempDir()
 	c.start(0)
 	c.start(1)
-	if c.nodes[0].Reports.Want([]byte("a change")); c.nodes[0].Reports.wanted() != nil {
+	if c.nodes[0].Reports.Want([]byte("a change")); c.nodes[0].Reports.Wanted() != nil {
 		t.Error("node 0 wants a change before n-f members have been asked")
 	}
 	c.start(3)
-	eventually(t, "the change is wanted", func() bool { return c.nodes[0].Reports.wanted() != nil })
+	eventually(t, "the change is wanted", func() bool { return c.nodes[0].Reports.Wanted() != nil })
 	c.vote("x", false, 1, 3)
 	if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || st.State == decision.Done {
 		t.Errorf("with one node that has it: %+v, %v", st, err)
@@ -217,7 +220,7 @@ func TestHandOverWaitsForASlowMember(t *testing.T) {
 func TestTheLogPrevails(t *testing.T) {
 	c := newCluster(t, 4)
 	c.startAll()
-	if err := c.nodes[0].store.SetMeta(decidedMeta+"x", codec.Marshal(decision.Result{Name: "x", Value: true, Certificate: []byte{1}, Era: 1})); err != nil {
+	if err := c.nodes[0].store.SetMeta("decided/x", codec.Marshal(decision.Result{Name: "x", Value: true, Certificate: []byte{1}, Era: 1})); err != nil {
 		t.Fatal(err)
 	}
 	c.kill(0)
@@ -236,20 +239,18 @@ func TestNoOutcomeWithoutTheLog(t *testing.T) {
 	c.startAll()
 	c.submitAll(0, 1, 0)
 	for _, n := range c.nodes {
-		n.Mempool.batcher.stop()
+		n.Mempool.Stop()
 	}
 	c.vote("x", true, 0, 1, 2, 3)
 	for i, n := range c.nodes {
 		eventually(t, "the record", func() bool {
-			n.Mempool.batcher.mu.Lock()
-			defer n.Mempool.batcher.mu.Unlock()
-			return n.Mempool.batcher.submissions[OutcomeStopped] > 0
+			return n.Mempool.Backlog().Own.Submissions[mempool.OutcomeStopped] > 0
 		})
 		if st, err := n.Outcomes.Decision(within(t), "x"); err != nil || st.State != decision.Deciding || st.Certificate != nil {
 			t.Errorf("node %d: %+v, %v", i, st, err)
 		}
 		for _, value := range []bool{false, true} {
-			ask := outcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: value}), Certificate: true}
+			ask := peers.OutcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: value}), Certificate: true}
 			if share, err := n.answer(within(t), 0, wire.AskOutcome, codec.Marshal(ask)); share != nil || err != nil {
 				t.Errorf("node %d signs the certificate of %v: %x, %v", i, value, share, err)
 			}
@@ -317,7 +318,7 @@ func TestAHiddenRecordIsSubmittedAgain(t *testing.T) {
 	r := outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: true}), Era: 1}
 	r.Signature = signWith(t, keys, r.Outcome.Message(c.confs[0].Cluster, 1))
 	forged := outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x"}), Era: 1, Signature: r.Signature}
-	ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: forged.Encode()}, recordValue(r))
+	ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: forged.Encode()}, outcomes.RecordValue(r))
 	if err == nil {
 		_, err = ticket.Wait(within(t), 1)
 	}
@@ -332,7 +333,7 @@ func TestAHiddenRecordIsSubmittedAgain(t *testing.T) {
 
 // signs reports whether a node gives a peer its share.
 func (c *cluster) signs(i int, o outcome.Outcome, certificate bool) bool {
-	share, _ := c.nodes[i].answer(within(c.t), 0, wire.AskOutcome, codec.Marshal(outcomeRequest{o, certificate}))
+	share, _ := c.nodes[i].answer(within(c.t), 0, wire.AskOutcome, codec.Marshal(peers.OutcomeRequest{Outcome: o, Certificate: certificate}))
 	return share != nil
 }
 
@@ -349,7 +350,7 @@ func TestWhatANodeSigns(t *testing.T) {
 		}
 	})
 	c.change(0, func(s *store.Store) error {
-		return s.SetMeta(decidedMeta+"alone", codec.Marshal(decision.Result{Name: "alone", Certificate: []byte{1}, Era: 1}))
+		return s.SetMeta("decided/alone", codec.Marshal(decision.Result{Name: "alone", Certificate: []byte{1}, Era: 1}))
 	})
 	c.enterRules2(0, 1, 2, 3)
 	c.awaitLogged(outcome.Vote, "x", 0)
@@ -396,7 +397,7 @@ func TestABadShareOfAnOutcome(t *testing.T) {
 	c.outcome(within(t), "x", 0, 3)
 	c.awaitLogged(outcome.Vote, "x", 1, 2)
 	for range 10 {
-		if _, err := c.nodes[0].Outcomes.gatherResult(within(t), "x"); err != nil {
+		if _, err := c.nodes[0].Outcomes.GatherResult(within(t), "x"); err != nil {
 			t.Fatal(err)
 		}
 	}

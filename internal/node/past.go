@@ -10,6 +10,9 @@ import (
 
 	"abad/bft"
 	"abad/internal/logsync"
+	"abad/internal/node/offline"
+	"abad/internal/node/peers"
+	"abad/internal/node/rollback"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/retry"
@@ -30,15 +33,15 @@ const (
 // recallPast gives the replica its past. If the store is empty or of another era, the past begins
 // now.
 func (n *Node) recallPast() error {
-	p, known, err := readPast(n.store)
+	p, known, err := rollback.ReadPast(n.store)
 	if err == nil && (!known || !slices.Equal(p.Ended, n.config.Ended)) {
 		p, err = n.enterEra(p, known)
 	}
 	if err != nil {
 		return err
 	}
-	met, err := readMet(n.store)
-	switch converted, known, broken := Converted(n.store); {
+	met, err := rollback.ReadMet(n.store)
+	switch converted, known, broken := offline.Converted(n.store); {
 	case broken != nil:
 		return broken
 	case known && len(n.config.Ended) == 0:
@@ -47,7 +50,7 @@ func (n *Node) recallPast() error {
 		return fmt.Errorf("the store comes from a backup without the values of blocks up to %d, which its peers still track: move %s away, and the node fetches them", converted, n.config.Dir)
 	}
 	n.driver.replica.Recall(time.Now(), replica.Past{New: p.New, Silent: p.Silent, Met: met})
-	n.rollback.begin(n.driver.replica.Past())
+	n.rollback.Begin(n.driver.replica.Past())
 	return err
 }
 
@@ -56,7 +59,7 @@ func (d *driver) persistPast(now *replica.Past) error {
 	if now == nil {
 		return nil
 	}
-	p, _, err := readPast(d.store)
+	p, _, err := rollback.ReadPast(d.store)
 	if err != nil {
 		return err
 	}
@@ -64,7 +67,7 @@ func (d *driver) persistPast(now *replica.Past) error {
 		d.log.Warn("recovering: not voting until peers have committed this block, because this node may already have voted on the blocks up to it", "block", now.Silent, "height", d.store.Height())
 	}
 	p.Silent, p.New = now.Silent, now.New
-	return errors.Join(p.write(d.store), WriteMet(d.store, now.Met))
+	return errors.Join(p.Write(d.store), rollback.WriteMet(d.store, now.Met))
 }
 
 // askPeersForPast asks the peers for as long as the replica needs their answers.
@@ -74,7 +77,7 @@ func (n *Node) askPeersForPast(ctx context.Context) error {
 		return nil
 	}
 	var asking sync.WaitGroup
-	for id := range n.peers.others() {
+	for id := range n.peers.Others() {
 		asking.Go(func() { n.askPast(ctx, id) })
 	}
 	asking.Wait()
@@ -122,14 +125,14 @@ func (d *driver) warnStuck() {
 		if d.stuck = stuck; stuck && d.converted != nil {
 			d.log.Warn(convertedText)
 		} else if stuck {
-			d.log.Error("more nodes have lost their stores than the cluster tolerates: this node would never vote again. Run abad reopen", "may_fail", d.peers.quorum.Faulty())
+			d.log.Error("more nodes have lost their stores than the cluster tolerates: this node would never vote again. Run abad reopen", "may_fail", d.peers.Quorum.Faulty())
 		}
 	}
 }
 
 // askTip asks a peer how far it is, and checks its proof.
 func (n *Node) askTip(ctx context.Context, id bft.ID, silent uint64) (a replica.Answer, err error) {
-	t, err := AskTip.Ask(ctx, n.peers, id, tipRequest{Silent: silent})
+	t, err := peers.AskTip.Ask(ctx, n.peers, id, peers.TipRequest{Silent: silent})
 	if err != nil {
 		return a, err
 	}
@@ -142,7 +145,7 @@ func (n *Node) askTip(ctx context.Context, id bft.ID, silent uint64) (a replica.
 		return a, err
 	}
 	if h := block.Header; h.Epoch > a.Proved {
-		if err := errors.Join(n.rules.Check(h), n.Signer.verify(h.Epoch, h.Hash(), t.Block.Certificate)); err != nil {
+		if err := errors.Join(n.rules.Check(h), n.Signer.Verify(h.Epoch, h.Hash(), t.Block.Certificate)); err != nil {
 			return a, fmt.Errorf("proof of block %d: %w", h.Epoch, err)
 		}
 		a.Proved = h.Epoch
@@ -151,17 +154,17 @@ func (n *Node) askTip(ctx context.Context, id bft.ID, silent uint64) (a replica.
 }
 
 // serveTip answers a peer that does not know its past, and lets the log grow if the peer waits for that.
-func (n *Node) serveTip(ctx context.Context, from bft.ID, r tipRequest) (t tipAnswer, err error) {
+func (n *Node) serveTip(ctx context.Context, from bft.ID, r peers.TipRequest) (t peers.TipAnswer, err error) {
 	if err := n.driver.do(ctx, func() { n.driver.replica.Asked(time.Now(), from, r.Silent) }); err != nil {
 		return t, err
 	}
 	certified := n.head.Certified()
-	p, _, err := readPast(n.store)
+	p, _, err := rollback.ReadPast(n.store)
 	if err != nil {
 		return t, err
 	}
-	met, err := readMet(n.store)
-	t = tipAnswer{Height: n.store.Height(), Silent: p.Silent, Met: met.Has(from)}
+	met, err := rollback.ReadMet(n.store)
+	t = peers.TipAnswer{Height: n.store.Height(), Silent: p.Silent, Met: met.Has(from)}
 	if err == nil && certified > 0 {
 		t.Block, err = logsync.ReadRaw(n.store, certified)
 	}
@@ -173,6 +176,6 @@ func (n *Node) serveTip(ctx context.Context, from bft.ID, r tipRequest) (t tipAn
 func (d *driver) wentBack(peer bft.ID, last uint64) {
 	if last > d.replica.Past().Silent {
 		d.log.Warn("the store was rolled back: a peer has seen messages from this node that the store has no record of", "peer", peer)
-		d.failed = errors.Join(ErrForgotten, markForgotten(d.store))
+		d.failed = errors.Join(rollback.ErrForgotten, rollback.MarkForgotten(d.store))
 	}
 }

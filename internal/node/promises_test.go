@@ -7,11 +7,14 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/node/head"
+
 	"abad/batch"
+	"abad/internal/node/mempool"
 )
 
 // promised reports whether a node says within a moment that a value is on its disk, as with a 202.
-func (s scene) promised(t *Ticket) bool {
+func (s scene) promised(t *mempool.Ticket) bool {
 	ctx, cancel := context.WithTimeout(within(s.t), time.Second)
 	defer cancel()
 	return t.Stored(ctx) == nil
@@ -29,7 +32,7 @@ func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
 		}
 		s.quiet()
 		s.network.Set(0, frozen)
-		tickets := map[batch.ValueID]*Ticket{}
+		tickets := map[batch.ValueID]*mempool.Ticket{}
 		for _, id := range append(ids, s.nodes[0].Mempool.NewID(), bornIn(0, "").ID) {
 			if ticket, err := s.nodes[0].Mempool.Enqueue(time.Now(), batch.Value{ID: id, Payload: []byte("late")}); err == nil {
 				tickets[id] = ticket
@@ -75,8 +78,8 @@ func TestNoPromiseFromFarBehind(t *testing.T) {
 		}
 		s.startAll()
 		n := s.nodes[3]
-		eventually(s.t, "node 3 knows that it is behind", func() bool { return n.Mempool.knownHeight() > 40 })
-		var tickets []*Ticket
+		eventually(s.t, "node 3 knows that it is behind", func() bool { return n.peers.Positions.Credible().Committed > 40 })
+		var tickets []*mempool.Ticket
 		for _, v := range append(old, batch.Value{ID: n.Mempool.NewID(), Payload: []byte("new")}) {
 			ticket, err := n.Mempool.Enqueue(time.Now(), v)
 			if err != nil {
@@ -88,7 +91,7 @@ func TestNoPromiseFromFarBehind(t *testing.T) {
 		}
 		close(release)
 		for _, ticket := range tickets[:len(old)] {
-			if _, err := ticket.Wait(within(s.t), 0); !errors.Is(err, ErrExpired) {
+			if _, err := ticket.Wait(within(s.t), 0); !errors.Is(err, mempool.ErrExpired) {
 				s.t.Errorf("an old id: %v", err)
 			}
 		}
@@ -109,9 +112,13 @@ func TestNoPromiseOnceTheEndIsKnown(t *testing.T) {
 		if err != nil {
 			s.t.Fatal(err)
 		}
-		eventually(s.t, "node 3 knows that it leaves", n.head.leaving)
+		eventually(s.t, "node 3 knows that it leaves", n.head.Leaving)
 		if s.promised(ticket) {
 			s.t.Error("the node accepts a value that no other one has")
 		}
 	})
+}
+
+func awaitClosed(ctx context.Context, closed <-chan struct{}) error {
+	return head.New(time.Time{}).Await(ctx, closed)
 }

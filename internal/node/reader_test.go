@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"testing"
+
+	"abad/internal/testnet"
 
 	"abad/batch"
 	"abad/bft"
@@ -39,7 +42,7 @@ func (c *cluster) onceASecond(f *forged, at func(height int) batch.Value) {
 }
 
 // bornAt is the time of a block, and of an id that is made then.
-func bornAt(height int) uint64 { return uint64(born.UnixMilli() + int64(height)*1000) }
+func bornAt(height int) uint64 { return uint64(testnet.Born.UnixMilli() + int64(height)*1000) }
 
 // A search has three answers: where the value is, that no block has it, and that this node cannot
 // tell. Only who hears the second may take a new id.
@@ -100,7 +103,7 @@ func pruning(conf Config) Config {
 // prune prunes the log of a node that does not run.
 func prune(t *testing.T, n *Node) {
 	height := n.Height()
-	n.Outcomes.agreer.stored.Store(height)
+	inside[atomic.Uint64](n.Outcomes, "agreer.stored").Store(height)
 	running, stop := context.WithCancel(t.Context())
 	unsealing := make(chan error)
 	go func() { unsealing <- n.unsealer.Run(running) }()

@@ -13,6 +13,9 @@ import (
 
 	"abad/api"
 	"abad/internal/logstore"
+	"abad/internal/node/offline"
+	"abad/internal/node/peers"
+	"abad/internal/node/rollback"
 	"abad/internal/tier"
 	"abad/store"
 )
@@ -130,7 +133,7 @@ func TestOneGoodCopyIsEnough(t *testing.T) {
 		c.kill(i)
 		c.confs[i].Scrub = 100 * time.Millisecond
 	}
-	r, err := Inspect(within(t), c.confs[1].Dir, c.nodes[1].keys, nil)
+	r, err := offline.Inspect(within(t), c.confs[1].Dir, c.nodes[1].keys, nil)
 	found := strings.Join(r.Problems, "\n")
 	for _, want := range []string{fmt.Sprint("corrupt block ", heights[3]), "corrupt batch", fmt.Sprint("corrupt names of block ", heights[2])} {
 		if err != nil || !strings.Contains(found, want) {
@@ -218,8 +221,8 @@ func TestWrongCopies(t *testing.T) {
 			if _, got, _ := record(t, n.store, kind, heights[1]); !bytes.Equal(got, right) {
 				t.Error("the record is wrong")
 			}
-			faults := n.peers.faults.kinds()
-			if faults[1][FaultForged] == 0 && kind != store.KindNames || n.peers.faults.count(2)+n.peers.faults.count(3) > 0 {
+			faults := n.peers.Faults.Kinds()
+			if faults[1][peers.FaultForged] == 0 && kind != store.KindNames || n.peers.Faults.Count(2)+n.peers.Faults.Count(3) > 0 {
 				t.Errorf("blamed: %v", faults)
 			}
 		})
@@ -255,7 +258,7 @@ func TestTwoLogs(t *testing.T) {
 	c.confs[0].Dir, c.confs[0].First = other, false
 	s, err := store.Open(other, store.Options{})
 	if err == nil {
-		err = errors.Join(markForgotten(s), s.DropMeta(keptMeta), s.Close()) // with these the others would notice their own loss
+		err = errors.Join(rollback.MarkForgotten(s), s.DropMeta("stamps"), s.Close()) // with these the others would notice their own loss
 	}
 	if err != nil {
 		t.Fatal(err)

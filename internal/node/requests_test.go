@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -10,6 +11,8 @@ import (
 	"testing/cryptotest"
 	"time"
 
+	"abad/internal/testnet"
+
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
@@ -17,6 +20,7 @@ import (
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
+	"abad/internal/node/peers"
 	"abad/internal/outcome"
 	"abad/internal/wire"
 )
@@ -30,28 +34,33 @@ func TestBytesOfRequests(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		n, digest := withFixedHistory(t)
 		topics := attest.EncodeRequest([]string{"t"})
-		good := map[byte][]byte{
-			wire.AskBatch:      digest[:],
-			wire.AskBlocks:     codec.Marshal(wire.BlockRequest{From: 1, Whole: true}),
-			wire.AskTip:        codec.Marshal(tipRequest{Silent: 1}),
-			wire.AskDecided:    []byte("v"),
-			wire.AskShares:     codec.Marshal(1),
-			wire.AskAttested:   topics,
-			wire.AskBeacon:     codec.Marshal(1),
-			wire.AskOpenings:   codec.Marshal([]logstore.OpeningName{{1}}),
-			wire.AskOutcome:    codec.Marshal(outcomeRequest{outcome.OfVote(decision.Result{Name: "v", Value: true}), true}),
-			wire.AskLocks:      []byte("v"),
-			wire.AwaitAttested: topics,
-			wire.AskBlock:      codec.Marshal(1),
-			wire.AskNames:      codec.Marshal(namesRequest{Height: 1, Whole: true}),
-			wire.SwapStamp:     []byte("stamp"),
-			wire.AskClaim:      []byte("v"),
-		}
+		good := map[byte][]byte{} // as the table encodes them
+		record := testnet.Requester(func(_ context.Context, _ bft.ID, kind byte, body []byte, _ int, _ func()) ([]byte, error) {
+			good[kind] = body
+			return nil, nil
+		})
+		ctx := t.Context()
+		peers.AskBatch.Ask(ctx, record, 0, digest)
+		peers.AskBlocks.Ask(ctx, record, 0, wire.BlockRequest{From: 1, Whole: true})
+		peers.AskTip.Ask(ctx, record, 0, peers.TipRequest{Silent: 1})
+		peers.AskDecided.Ask(ctx, record, 0, "v")
+		peers.AskShares.Ask(ctx, record, 0, 1)
+		peers.AskAttested.Ask(ctx, record, 0, topics)
+		peers.AskBeacon.Ask(ctx, record, 0, 1)
+		peers.AskOpenings.Ask(ctx, record, 0, []logstore.OpeningName{{1}})
+		peers.AskOutcome.Ask(ctx, record, 0, peers.OutcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "v", Value: true}), Certificate: true})
+		peers.AskLocks.Ask(ctx, record, 0, "v")
+		peers.AwaitAttested.Ask(ctx, record, 0, topics)
+		peers.AskBlock.Ask(ctx, record, 0, 1)
+		peers.AskNames.Ask(ctx, record, 0, peers.NamesRequest{Height: 1, Whole: true})
+		peers.SwapStamp.Ask(ctx, record, 0, []byte("stamp"))
+		peers.AskClaim.Ask(ctx, record, 0, "v")
+		peers.AskLinks.Ask(ctx, record, 0, peers.Nothing{})
 		for kind := range wire.AskClaim + 2 {
 			fmt.Fprintf(&got, "%d costs %v", kind, n.peers.Cost(kind))
 			for _, body := range [][]byte{good[kind], nil, {0xff}} {
 				if answer, err := n.answer(t.Context(), 0, kind, body); err != nil {
-					fmt.Fprintf(&got, " | %x: refusal %d %q", body, refusalCode(err), err)
+					fmt.Fprintf(&got, " | %x: refusal %d %q", body, peers.RefusalCode(err), err)
 				} else {
 					fmt.Fprintf(&got, " | %x: %x", body, answer)
 				}
@@ -59,7 +68,7 @@ func TestBytesOfRequests(t *testing.T) {
 			got.WriteByte('\n')
 		}
 		signed, _ := readSigned(n.store, n.keys.Present)
-		fmt.Fprintf(&got, "a beacon of an earlier key: %x\n", codec.Marshal(beaconAnswer{Beacon: []byte{1}, Signed: signed}))
+		fmt.Fprintf(&got, "a beacon of an earlier key: %x\n", codec.Marshal(peers.BeaconAnswer{Beacon: []byte{1}, Signed: signed}))
 	})
 	const file = "testdata/requests.txt"
 	if *update {
@@ -99,4 +108,11 @@ func withFixedHistory(t *testing.T) (*Node, bft.Hash) {
 	block, err := n.Block(1)
 	must(nil, err)
 	return n, block.Batches[0].Digest
+}
+
+// loopback gives requests to a node as those of node 0.
+func loopback(n *Node) testnet.Requester {
+	return func(ctx context.Context, _ bft.ID, kind byte, body []byte, _ int, _ func()) ([]byte, error) {
+		return n.answer(ctx, 0, kind, body)
+	}
 }

@@ -11,11 +11,15 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/testnet"
+
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/logstore"
+	"abad/internal/node/mempool"
+	"abad/internal/node/rollback"
 	"abad/internal/replica"
 	"abad/internal/tier"
 )
@@ -135,7 +139,7 @@ func (c *cluster) busy() (list []string) {
 	c.t.Helper()
 	ctx := within(c.t)
 	for _, n := range c.nodes {
-		if err := n.head.waitFor(ctx, func() bool { return n.head.Certified() >= c.nodes[0].Height() }); err != nil {
+		if err := n.head.Wait(ctx, func() bool { return n.head.Certified() >= c.nodes[0].Height() }); err != nil {
 			c.t.Fatal(err)
 		}
 	}
@@ -163,10 +167,10 @@ func TestSubmitErrors(t *testing.T) {
 	c.startAll()
 	n := c.nodes[0]
 	ctx := within(t)
-	if _, err := n.Mempool.Submit(ctx, batch.Value{}); !errors.Is(err, ErrEmpty) {
+	if _, err := n.Mempool.Submit(ctx, batch.Value{}); !errors.Is(err, mempool.ErrEmpty) {
 		t.Errorf("empty: %v", err)
 	}
-	if _, err := n.Mempool.Submit(ctx, batch.Value{Payload: make([]byte, 101)}); !errors.Is(err, ErrTooLarge) {
+	if _, err := n.Mempool.Submit(ctx, batch.Value{Payload: make([]byte, 101)}); !errors.Is(err, mempool.ErrTooLarge) {
 		t.Errorf("101 of 100 bytes: %v", err)
 	}
 	if _, err := n.Mempool.Submit(ctx, batch.Value{Payload: make([]byte, 100)}); err != nil {
@@ -203,15 +207,15 @@ func TestSubmitErrors(t *testing.T) {
 func TestBusyWithoutQuorum(t *testing.T) {
 	c := newCluster(t, 4)
 	for i := range c.confs {
-		c.confs[i].Limits = Limits{Backlog: 4 * batch.MaxSize, MaxValue: 1 << 20}
+		c.confs[i].Limits = mempool.Limits{Backlog: 4 * batch.MaxSize, MaxValue: 1 << 20}
 	}
 	c.start(0)
-	var tickets []*Ticket
+	var tickets []*mempool.Ticket
 	for i := 0; ; i++ {
 		v := value(i)
 		v.Payload = make([]byte, 1<<20)
 		ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), v)
-		if errors.Is(err, ErrBusy) {
+		if errors.Is(err, mempool.ErrBusy) {
 			break
 		}
 		if err != nil {
@@ -345,9 +349,10 @@ func TestCertifiedHeightSurvivesARestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	stored := n.head.Certified()
-	if err := n.Signer.certificates.write(); err != nil { // as after a block
-		t.Fatal(err)
-	}
+	n.Signer.Committed() // as after a block
+	stop := testnet.Go(t, n.Signer.Run)
+	eventually(t, "the round", func() bool { return len(*inside[chan struct{}](n.Signer, "certificates.wake")) == 0 })
+	stop()
 	if got := n.head.Certified(); got != stored || stored == 0 {
 		t.Errorf("certified up to %d, and up to %d after a round without news", stored, got)
 	}
@@ -393,7 +398,7 @@ func TestNotItsFirstStart(t *testing.T) {
 	}
 	var silent uint64
 	eventually(t, "it knows for how long", func() bool {
-		p, _, err := readPast(c.nodes[3].store)
+		p, _, err := rollback.ReadPast(c.nodes[3].store)
 		silent = p.Silent
 		return err == nil && silent > 0 && silent < replica.Forgotten
 	})
@@ -405,7 +410,7 @@ func TestNotItsFirstStart(t *testing.T) {
 	c.kill(3)
 
 	for _, n := range c.nodes[:3] {
-		if err := n.store.DropMeta(metMeta); err != nil {
+		if err := n.store.DropMeta("met"); err != nil {
 			t.Fatal(err)
 		}
 		show(n, 3, nil)
@@ -415,7 +420,7 @@ func TestNotItsFirstStart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := n.Run(ctx); !errors.Is(err, ErrForgotten) {
+	if err := n.Run(ctx); !errors.Is(err, rollback.ErrForgotten) {
 		t.Fatalf("it ends with %v", err)
 	}
 	c.start(3)
@@ -430,7 +435,7 @@ func TestALiarSilencesNobody(t *testing.T) {
 	for i := range 3 {
 		c.start(i)
 	}
-	if err := c.nodes[0].store.SetMeta(metMeta, codec.Marshal(bft.IDSet{1 << 3})); err != nil {
+	if err := c.nodes[0].store.SetMeta("met", codec.Marshal(bft.IDSet{1 << 3})); err != nil {
 		t.Fatal(err)
 	}
 	c.start(3)

@@ -15,6 +15,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/decision"
+	"abad/internal/node/signer"
 	"abad/internal/replica"
 	"abad/internal/statetest"
 	"abad/internal/wire"
@@ -47,7 +48,7 @@ func newVoter(t *testing.T, conf Config) *voter {
 	})
 	v.restart()
 	t.Cleanup(func() { v.store.Close() })
-	for id := range v.peers.others() {
+	for id := range v.peers.Others() {
 		v.driver.answered(id, replica.Answer{})
 	}
 	return v
@@ -95,7 +96,7 @@ func (v *voter) call(method func(context.Context) error) bool {
 
 // settle ends the tick, and does the work of the certifier.
 func (v *voter) settle() error {
-	var jobs []job
+	var jobs []signer.Job
 	for d := v.driver; ; jobs = jobs[1:] {
 		err := cmp.Or(d.finishTick(), v.store.Err())
 		if jobs = append(jobs, d.signer.TakeJobs()...); err != nil || len(jobs) == 0 {
@@ -126,7 +127,7 @@ func (v *voter) verdicts(names []string) verdicts {
 	o := verdicts{status: map[string]decision.Status{}, stored: map[string]decision.Result{}, served: map[string][]byte{}}
 	for _, name := range names {
 		o.status[name], _ = m.Lookup(name)
-		o.stored[name], _ = d.storedResult(name)
+		o.stored[name], _ = d.StoredResult(name)
 		o.served[name], _ = v.answer(v.t.Context(), 0, wire.AskDecided, []byte(name))
 	}
 	list, _ := m.List(0, 2*decision.MaxNames)
@@ -138,14 +139,15 @@ func (v *voter) verdicts(names []string) verdicts {
 		}
 	}
 	slices.Sort(o.open)
-	o.asked = slices.Sorted(slices.Values(d.wanted()))
+	o.asked = slices.Sorted(slices.Values(d.Wanted()))
 
-	journals, last := map[string]uint64{}, d.last
+	next, now, open := *inside[uint64](d, "next"), inside[uint64](d, "last"), *inside[map[string]uint64](d, "journals")
+	journals, last := map[string]uint64{}, *now
 	for _, topic := range v.store.Epochs() {
 		err := v.store.Journal(topic, func(data []byte) error {
 			e, err := decision.DecodeEntry(v.quorum, data)
-			if journals[e.Name] = topic; topic >= d.next || !slices.Contains(o.open, e.Name) {
-				v.t.Fatalf("%q has journal %d, the next is %d, and %q are open", e.Name, topic, d.next, o.open)
+			if journals[e.Name] = topic; topic >= next || !slices.Contains(o.open, e.Name) {
+				v.t.Fatalf("%q has journal %d, the next is %d, and %q are open", e.Name, topic, next, o.open)
 			}
 			return err
 		})
@@ -154,21 +156,21 @@ func (v *voter) verdicts(names []string) verdicts {
 		}
 	}
 	var err error
-	if o.newest, err = d.newestResults(); err != nil || d.last != last || !maps.Equal(journals, d.journals) {
-		v.t.Fatalf("the store has journals %v and result %d, the node %v and %d: %v", journals, d.last, d.journals, last, err)
+	if o.newest, err = d.NewestResults(); err != nil || *now != last || !maps.Equal(journals, open) {
+		v.t.Fatalf("the store has journals %v and result %d, the node %v and %d: %v", journals, *now, open, last, err)
 	}
 	return o
 }
 
 // diffVoters compares all that two nodes know of decisions.
 func diffVoters(ran, restored *voter, names []string, pruned bool) string {
-	ignore := []string{"node.decider.protocol",
+	ignore := []string{"outcomes.Decider.protocol",
 		// These belong to others, or to one process.
-		"node.decider.peers", "node.decider.replica", "node.decider.store", "node.decider.faults", "node.decider.changed",
+		"outcomes.Decider.peers", "outcomes.Decider.replica", "outcomes.Decider.store", "outcomes.Decider.changed",
 		// Numbers that are free are used again. [voter.verdicts] checks them against the store.
-		"node.decider.journals", "node.decider.next", "node.decider.last", "decision.Result.Number",
+		"outcomes.Decider.journals", "outcomes.Decider.next", "outcomes.Decider.last", "decision.Result.Number",
 		// The order of these depends on what came first. They are compared in verdicts, named and from.
-		"node.decider.pending", "decision.Machine.open", "decision.tally.shares",
+		"outcomes.Decider.pending", "decision.Machine.open", "decision.tally.shares",
 	}
 	a, b := ran.verdicts(names), restored.verdicts(names)
 	switch {
@@ -239,7 +241,7 @@ func restoreDecisions(t *testing.T, conf Config, keys []*coin.Key, seed uint64, 
 		return crashed
 	}
 	say := func(from bft.ID, msg decision.Msg) {
-		do := func(v *voter) bool { return v.driver.decider.handle(from, msg.Encode()) }
+		do := func(v *voter) bool { return v.driver.decider.Handle(from, msg.Encode()) }
 		happen(do, func(news bool) (incident, bool) {
 			_, taken := m.Lookup(msg.Name)
 			key := fmt.Sprint(from, msg)
@@ -277,7 +279,7 @@ func restoreDecisions(t *testing.T, conf Config, keys []*coin.Key, seed uint64, 
 			}
 		case what == 3 && r.IntN(2) == 0:
 			result := decision.Result{Name: name, Value: value, Certificate: []byte("from a peer"), Era: 1}
-			happen(func(v *voter) bool { return v.driver.decider.input(decision.Known{Result: result}) == nil }, nil)
+			happen(func(v *voter) bool { return v.driver.decider.Input(decision.Known{Result: result}) == nil }, nil)
 		case what == 3:
 			name := names[r.IntN(len(names))]
 			if st, _ := m.Lookup(name); st.Certificate != nil && !pruned {

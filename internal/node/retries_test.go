@@ -17,6 +17,8 @@ import (
 	"abad/bft"
 	"abad/internal/idindex"
 	"abad/internal/logstore"
+	"abad/internal/node/mempool"
+	"abad/internal/node/rollback"
 	"abad/internal/tier"
 	"abad/ledger"
 	"abad/store"
@@ -41,13 +43,13 @@ func forgetful(t *testing.T, rules bft.Rules, play func(scene)) {
 }
 
 // put submits a value as a client does, and returns its position.
-func (s scene) put(node int, v batch.Value) Receipt {
+func (s scene) put(node int, v batch.Value) mempool.Receipt {
 	s.t.Helper()
 	r, err := s.nodes[node].Mempool.SubmitOnce(within(s.t), v)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	return Receipt{Block: r.Block, Index: r.Index}
+	return mempool.Receipt{Block: r.Block, Index: r.Index}
 }
 
 // forget makes more blocks than the log remembers.
@@ -61,7 +63,7 @@ func TestALateRetryGetsTheFirstReceipt(t *testing.T) {
 	tier.Slow(t)
 	forgetful(t, 2, func(s scene) {
 		values := []batch.Value{keyed("order-17", "pay 10"), {ID: s.nodes[0].Mempool.NewID(), Payload: []byte("pay 10")}, bornIn(0, "pay 10")}
-		var first []Receipt
+		var first []mempool.Receipt
 		for _, v := range values {
 			first = append(first, s.put(0, v))
 		}
@@ -79,7 +81,7 @@ func TestALateRetryGetsTheFirstReceipt(t *testing.T) {
 					s.t.Errorf("node %d, value %d: %+v, and at first %+v", node, i, got, first[i])
 				}
 				v.Payload = []byte("pay 99")
-				if _, _, err := n.Mempool.Recall(within(s.t), false, v); !errors.Is(err, ErrIDTaken) {
+				if _, _, err := n.Mempool.Recall(within(s.t), false, v); !errors.Is(err, mempool.ErrIDTaken) {
 					s.t.Errorf("node %d, other content under id %d: %v", node, i, err)
 				}
 			}
@@ -120,7 +122,7 @@ func TestFindInALargeBatch(t *testing.T) {
 			r, err := ticket.Wait(within(t), i)
 			for node, n := range c.nodes {
 				err = errors.Join(err, n.WaitHeight(within(t), r.Block))
-				if got, failed := n.Find(within(t), values[i].ID); err != nil || failed != nil || got != (Receipt{Block: r.Block, Index: index}) {
+				if got, failed := n.Find(within(t), values[i].ID); err != nil || failed != nil || got != (mempool.Receipt{Block: r.Block, Index: index}) {
 					t.Errorf("node %d finds value %d at %+v: %v, %v", node, i, got, err, failed)
 				}
 			}
@@ -336,7 +338,7 @@ func BenchmarkFind(b *testing.B) {
 					s.Commit([]store.Block{{Height: uint64(h) + 1, Record: block.Encode(), Names: logstore.JoinNames(names[h]), Taken: logstore.Digests(block)}}, nil),
 					s.PutCertificate(uint64(h)+1, f.certs[h].Encode()))
 			}
-			return errors.Join(err, past{}.write(s))
+			return errors.Join(err, rollback.Past{}.Write(s))
 		})
 		n, err := New(c.confs[0])
 		if err != nil {
@@ -348,12 +350,12 @@ func BenchmarkFind(b *testing.B) {
 			_, err = n.Find(b.Context(), batch.ValueID{})
 		}
 		rate, heap := float64(size)/time.Since(began).Seconds(), heapInUse()-heap
-		find := func(b *testing.B, then func(context.Context, Receipt) error) {
+		find := func(b *testing.B, then func(context.Context, mempool.Receipt) error) {
 			dice, slowest := rand.New(rand.NewPCG(1, 0)), time.Duration(0)
 			for b.Loop() {
 				number, began := dice.IntN(size), time.Now()
 				r, err := n.Find(b.Context(), idOf(number))
-				if err = errors.Join(err, then(b.Context(), r)); err != nil || r != (Receipt{Block: uint64(number/perBlock + 1), Index: uint64(number % perBlock)}) {
+				if err = errors.Join(err, then(b.Context(), r)); err != nil || r != (mempool.Receipt{Block: uint64(number/perBlock + 1), Index: uint64(number % perBlock)}) {
 					b.Fatalf("value %d: %+v, %v", number, r, err)
 				}
 				slowest = max(slowest, time.Since(began))
@@ -361,14 +363,14 @@ func BenchmarkFind(b *testing.B) {
 			b.ReportMetric(slowest.Seconds()*1000, "slowest-ms")
 		}
 		b.Run(fmt.Sprint("prove/", size), func(b *testing.B) {
-			find(b, func(ctx context.Context, r Receipt) error {
+			find(b, func(ctx context.Context, r mempool.Receipt) error {
 				_, _, err := n.Prove(ctx, r.Block, r.Index)
 				_, err2 := n.ProveIndex(r.Block)
 				return errors.Join(err, err2)
 			})
 		})
 		b.Run(fmt.Sprint("find/", size), func(b *testing.B) {
-			find(b, func(context.Context, Receipt) error { return nil })
+			find(b, func(context.Context, mempool.Receipt) error { return nil })
 			files, _ := filepath.Glob(filepath.Join(c.confs[0].Dir, "ids", "*"))
 			bytes := int64(0)
 			for _, path := range files {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
+	"math"
 	"slices"
 	"sync"
 	"testing"
@@ -14,7 +15,10 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/logstore"
+	"abad/internal/node/mempool"
+	"abad/internal/node/peers"
 	"abad/internal/pace"
+	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/internal/unseal"
 	"abad/ledger"
@@ -47,7 +51,7 @@ func openingOf(t testing.TB, v batch.Value) logstore.OpeningName {
 	return logstore.NameOf(s)
 }
 
-func (c *cluster) submit(i int, v batch.Value) Receipt {
+func (c *cluster) submit(i int, v batch.Value) mempool.Receipt {
 	c.t.Helper()
 	r, err := c.nodes[i].Mempool.Submit(within(c.t), v)
 	if err != nil {
@@ -57,7 +61,7 @@ func (c *cluster) submit(i int, v batch.Value) Receipt {
 }
 
 // shows checks what nodes show at the place of a receipt.
-func (c *cluster) shows(r Receipt, state api.Sealed, text string, nodes ...int) {
+func (c *cluster) shows(r mempool.Receipt, state api.Sealed, text string, nodes ...int) {
 	c.t.Helper()
 	for _, i := range nodes {
 		if err := c.nodes[i].WaitHeight(within(c.t), r.Block); err != nil {
@@ -92,10 +96,10 @@ func (c *cluster) givesNothing(asker int, name logstore.OpeningName, nodes ...in
 		asking.Go(func() {
 			ctx := within(c.t)
 			ask := func() ([]unseal.Answer, error) {
-				return AskOpenings.Ask(ctx, c.nodes[asker].peers, bft.ID(i), []logstore.OpeningName{name})
+				return peers.AskOpenings.Ask(ctx, c.nodes[asker].peers, bft.ID(i), []logstore.OpeningName{name})
 			}
 			answers, err := ask()
-			for err != nil && pace.Sleep(ctx, c.nodes[asker].peers.trips(2)) == nil { // until there is a link
+			for err != nil && pace.Sleep(ctx, c.nodes[asker].peers.Trips(2)) == nil { // until there is a link
 				answers, err = ask()
 			}
 			if err != nil || slices.ContainsFunc(answers, func(a unseal.Answer) bool { return a.Share != nil || a.Opening != nil }) {
@@ -198,9 +202,8 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 		for !c.expired(3, bid) {
 			c.submit(3, batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: []byte("filler")})
 		}
-		if _, err := force(c.nodes[3], bid).Wait(within(t), 0); !errors.Is(err, ErrExpired) {
-			t.Fatal(err)
-		}
+		force(t, c.nodes[3], bid)
+		eventually(t, "a block has its batch", func() bool { return !c.nodes[3].store.IsPending(batch.Digest(testnet.Batch([]batch.Value{bid}))) })
 		id = c.nodes[3].Mempool.NewID()
 		c.shows(c.submit(3, batch.Value{ID: id, Payload: seal.New(c.key(), id, []byte("later"))}), api.SealedOpen, "later", 0, 1, 2)
 		c.givesNothing(3, openingOf(t, bid), 0, 1, 2)
@@ -285,11 +288,8 @@ func TestRestartBeforeTheOpening(t *testing.T) {
 	c.meddle = deaf(nil)
 	c.startAll()
 	r := c.submit(0, c.sealed(0))
-	for i := 1; c.nodes[0].Outcomes.agreer.stored.Load() <= r.Block || c.nodes[0].head.Certified() <= r.Block+1; i++ {
+	for i := 1; c.nodes[0].Outcomes.Prunable(math.MaxUint64) <= r.Block || c.nodes[0].head.Certified() <= r.Block+1; i++ {
 		c.submit(0, value(i))
-		if err := c.nodes[0].Outcomes.agreer.save(); err != nil {
-			t.Fatal(err)
-		}
 	}
 	if unneeded := c.nodes[0].lastUnneeded(); unneeded >= r.Block {
 		t.Errorf("block %d is not open, and those up to %d may be pruned", r.Block, unneeded)
@@ -326,10 +326,10 @@ func TestOpeningsOutliveTheKey(t *testing.T) {
 	last := c.nodes[0].Height()
 	for _, n := range c.nodes[2:] {
 		for _, open := range []bft.ID{0, 1} {
-			eventually(t, "the claims", func() bool { return n.peers.positions.of(open).Committed == last })
+			eventually(t, "the claims", func() bool { return n.peers.Positions.Of(open).Committed == last })
 		}
 		var claimed uint64
-		if err := n.driver.do(within(t), func() { claimed = n.driver.position().Committed }); err != nil || claimed >= last || n.head.over() {
+		if err := n.driver.do(within(t), func() { claimed = n.driver.position().Committed }); err != nil || claimed >= last || n.head.Over() {
 			t.Fatalf("a node without the opening claims block %d of %d", claimed, last)
 		}
 	}
@@ -355,7 +355,7 @@ func TestOpeningsOutliveTheKey(t *testing.T) {
 	next.shows(r, api.SealedOpen, "value 0", 3)
 }
 
-func openingAt(t *testing.T, n *Node, r Receipt) logstore.OpeningName {
+func openingAt(t *testing.T, n *Node, r mempool.Receipt) logstore.OpeningName {
 	values, err := n.Values(r.Block)
 	if err != nil {
 		t.Fatal(err)

@@ -128,13 +128,13 @@ func TestAnOutcomeAfterTheCoinHolds(t *testing.T) {
 			v.decideAfterTheCoin(kept.shares)
 			keys := []*coin.Key{c.confs[0].CoinKey, nil, c.confs[2].CoinKey, c.confs[3].CoinKey}
 			first := decision.Result{Name: v.name, Value: true, Era: 1, Certificate: signWith(t, keys, coin.DecidedMessage(c.confs[0].Cluster, 1, v.name, true))}
-			c.change(0, func(s *store.Store) error { return s.SetMeta(decidedMeta+v.name, codec.Marshal(first)) })
+			c.change(0, func(s *store.Store) error { return s.SetMeta("decided/"+v.name, codec.Marshal(first)) })
 			for i := 1; i < 4; i++ {
 				c.giveJournal(i, slices.DeleteFunc(v.journals[i], func(e decision.Entry) bool {
 					return !kept.ownShares && int(e.From) == i && e.Msg.Kind == aba.Share
 				})...)
 				if !kept.key {
-					c.change(i, func(s *store.Store) error { return s.DropMeta(oldBookMeta) })
+					c.change(i, func(s *store.Store) error { return s.DropMeta("old-book") })
 				}
 			}
 			c.enterRules2(1, 2, 3)

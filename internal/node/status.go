@@ -9,6 +9,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/internal/health"
+	"abad/internal/node/peers"
 	"abad/internal/pace"
 	"abad/internal/replica"
 )
@@ -39,7 +40,7 @@ func (n *Node) status() Status {
 	if muted := log.Muted(); muted > max(s.Height, n.config.Ended.Last().Height) {
 		s.Silent, s.Stuck, s.Converted = muted, d.replica.Stuck(), d.converted
 	}
-	if claimed := max(d.peers.positions.credible().Certified, n.config.Ended.Last().Height); claimed > s.Height {
+	if claimed := max(d.peers.Positions.Credible().Certified, n.config.Ended.Last().Height); claimed > s.Height {
 		s.Behind = claimed - s.Height
 		s.Left = n.catchUp.Left(s.Height, claimed)
 	}
@@ -52,7 +53,7 @@ func (n *Node) status() Status {
 			up++
 		}
 	}
-	s.SetChecks(n.checks(s.Status, up, d.head.HasStarted(), pace.Closed(n.rollback.Cleared()), d.head.over())...)
+	s.SetChecks(n.checks(s.Status, up, d.head.HasStarted(), pace.Closed(n.rollback.Cleared()), d.head.Over())...)
 	return s
 }
 
@@ -64,12 +65,12 @@ func (n *Node) baseStatus() Status {
 	s.Values, s.Coins = counts.Values, counts.Coins
 	stats := n.peers.Stats()
 	s.Since = make([]time.Time, n.quorum.All())
-	for id := range n.peers.others() {
-		p, position := stats.Peers[id], d.peers.positions.of(id)
+	for id := range n.peers.Others() {
+		p, position := stats.Peers[id], d.peers.Positions.Of(id)
 		s.Since[id] = p.Since
 		s.Peers = append(s.Peers, api.Peer{
 			Node: id, Addr: n.config.Peers[id].Addr, Up: p.Up, RTT: milliseconds(p.RTT), Error: p.LastError,
-			Height: position.Committed, Certified: position.Certified, Faults: d.peers.faults.count(id),
+			Height: position.Committed, Certified: position.Certified, Faults: d.peers.Faults.Count(id),
 		})
 	}
 	return s
@@ -128,9 +129,9 @@ func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 
 
 const convertedText = "the store is from the first release, which used another protocol: once all nodes run this release, abad reopen --cluster shows how to continue the log"
 
-// serveHoldings tells a peer with a damaged store whether this node can help to replace it, see [AwaitReplacement].
-func (n *Node) serveHoldings(ctx context.Context, _ bft.ID, _ Nothing) (holdings, error) {
+// serveHoldings tells a peer with a damaged store whether this node can help to replace it, see [offline.AwaitReplacement].
+func (n *Node) serveHoldings(ctx context.Context, _ bft.ID, _ peers.Nothing) (peers.Holdings, error) {
 	s, err := n.Status(ctx)
 	votes := s.Halted == "" && s.Silent == 0
-	return holdings{Votes: votes, Whole: votes && s.Ready && s.First == 1 && s.Integrity.Corrupt == 0}, err
+	return peers.Holdings{Votes: votes, Whole: votes && s.Ready && s.First == 1 && s.Integrity.Corrupt == 0}, err
 }

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/internal/node/mempool"
+	"abad/internal/pace"
 )
 
 // The replica's tests count the syncs for a block. The daemon must add none for a small batch.
@@ -19,7 +21,7 @@ func TestASmallBatchSharesTheSyncOfItsHeader(t *testing.T) {
 		synctest.Wait()
 		n := c.nodes[0]
 		before := n.store.Transactions()
-		var ticket *Ticket
+		var ticket *mempool.Ticket
 		var err error
 		stopped := n.driver.do(t.Context(), func() { // so the driver is the last to see the batch
 			ticket, err = n.Mempool.Enqueue(time.Now(), batch.Value{ID: n.Mempool.NewID(), Payload: []byte("small")})
@@ -29,9 +31,7 @@ func TestASmallBatchSharesTheSyncOfItsHeader(t *testing.T) {
 			t.Fatal(err, stopped)
 		}
 		synctest.Wait()
-		select {
-		case <-ticket.result.stored:
-		default:
+		if !pace.Closed(*inside[chan struct{}](ticket, "result.stored")) {
 			t.Error("the batch is not on disk")
 		}
 		if syncs := n.store.Transactions() - before; syncs != 1 {

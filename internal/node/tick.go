@@ -7,6 +7,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/logstore"
+	"abad/internal/node/rollback"
 	"abad/internal/replica"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -23,13 +24,13 @@ func (d *driver) finishTick() error {
 	}
 	d.wake = r.Wake
 	d.startJobs(&r)
-	defer d.decider.updatePending()
-	if err := d.decider.persist(r.Outcomes); err != nil {
+	defer d.decider.UpdatePending()
+	if err := d.decider.Persist(r.Outcomes); err != nil {
 		return err
 	}
 	if r.Sync {
 		err := replica.Sync{
-			RetryEarly: func() error { return d.mempool.retryEarly(r.Blocks, d.replica.Log()) },
+			RetryEarly: func() error { return d.mempool.RetryEarly(r.Blocks, d.replica.Log()) },
 			Persist:    func() error { return d.persist(r) },
 			Announce:   func() { d.announce(r.Blocks) },
 			Send:       func() { d.send(r) },
@@ -39,12 +40,12 @@ func (d *driver) finishTick() error {
 			return err
 		}
 	}
-	d.catchUp.ticked()
+	d.catchUp.Ticked()
 	if r.Announce {
 		d.peers.SetPosition(d.position())
 	}
 	for _, s := range r.Sign {
-		d.signer.sign(s.Epoch, s.Hash)
+		d.signer.Sign(s.Epoch, s.Hash)
 	}
 	return nil
 }
@@ -52,12 +53,12 @@ func (d *driver) finishTick() error {
 // startJobs starts what does not have to wait for the disk.
 func (d *driver) startJobs(r *replica.Ready) {
 	for _, f := range r.Faults {
-		d.peers.faults.record(f)
+		d.peers.Faults.Record(f)
 	}
 	d.mempool.StartJobs(r, d.replica.Rest())
 	d.outcomes.StartJobs(r)
 	for _, c := range r.Combine {
-		d.signer.combine(c)
+		d.signer.Combine(c)
 	}
 	if len(r.Certified) > 0 {
 		d.signer.Store(r.Certified)
@@ -84,13 +85,13 @@ func (d *driver) persist(r replica.Ready) error {
 	for i, b := range r.Blocks {
 		if b.Forgotten {
 			// The node was taken for new and is not. It has not reached yet what the others vote on.
-			return errors.Join(ErrForgotten, markForgotten(d.store))
+			return errors.Join(rollback.ErrForgotten, rollback.MarkForgotten(d.store))
 		}
 		blocks[i] = store.Block{Height: b.Block.Header.Epoch, Record: b.Block.Encode(), Names: logstore.JoinNames(slices.Concat(b.Values, b.Carried)), Taken: logstore.Digests(b.Block), Before: encode(r.Before(i))}
 	}
 	records = encode(r.Before(len(r.Blocks)))
 	for _, e := range r.Votes {
-		records = append(records, store.Record{Epoch: d.decider.journal(e.Name), Data: e.Encode()})
+		records = append(records, store.Record{Epoch: d.decider.Journal(e.Name), Data: e.Encode()})
 	}
 	if len(blocks)+len(records) > 0 {
 		began := time.Now()
@@ -129,7 +130,7 @@ func (d *driver) send(r replica.Ready) {
 // position returns what the node tells its peers now.
 func (d *driver) position() net.Position {
 	d.head.SetClaimed(d.replica.Claimed(d.store.Height()))
-	return d.head.position()
+	return d.head.Position()
 }
 
 // announce updates everything that depends on durable blocks.
@@ -147,7 +148,7 @@ func (d *driver) announce(blocks []replica.Block) {
 			}
 		}
 		var then time.Time
-		if !b.Began.IsZero() && slices.Contains(header.Accepted, d.peers.self) {
+		if !b.Began.IsZero() && slices.Contains(header.Accepted, d.peers.Self) {
 			then = d.now().Add(-now.Round(0).Sub(b.Began.Round(0)))
 		}
 		d.skew.addBlock(b.Block, then, d.log)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/logstore"
+	"abad/internal/node/offline"
 	"abad/internal/tier"
 	"abad/store"
 )
@@ -53,7 +55,7 @@ func TestPrune(t *testing.T) {
 	})
 	if b, err := c.nodes[1].Block(1); err != nil {
 		t.Errorf("header of a pruned block: %v", err)
-	} else if !c.nodes[1].Mempool.intake.has(b.Batches[0].Digest) {
+	} else if err := c.nodes[1].Mempool.Push(t.Context(), 3, b.Batches[0].Digest[:], 1, strings.NewReader("")); !strings.Contains(fmt.Sprint(err), "already stored") {
 		t.Error("a batch that was pruned would be taken in again")
 	}
 	height := max(c.nodes[0].Height(), c.nodes[1].Height(), c.nodes[2].Height()) // the block with the last submitted value
@@ -95,7 +97,7 @@ func TestNewNodeWhereValuesArePruned(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	if err := Restore(dir, store.Options{}, bytes.NewReader(backup.Bytes())); err != nil {
+	if err := offline.Restore(dir, store.Options{}, bytes.NewReader(backup.Bytes())); err != nil {
 		t.Fatal(err)
 	}
 	c.confs[3].Dir, c.confs[3].First = dir, false
@@ -141,7 +143,7 @@ func TestBackupAndRestore(t *testing.T) {
 	c.submitAll(200, 400, 0, 1, 2, 3)
 	c.kill(3)
 	dir := t.TempDir()
-	if err := Restore(dir, store.Options{}, bytes.NewReader(backup.Bytes())); err != nil {
+	if err := offline.Restore(dir, store.Options{}, bytes.NewReader(backup.Bytes())); err != nil {
 		t.Fatal(err)
 	}
 	c.confs[3].Dir, c.confs[3].First = dir, false
@@ -202,19 +204,19 @@ func TestInspect(t *testing.T) {
 		t.Fatal(err)
 	}
 	key := c.confs[0].CoinKey.Group().PublicKey()
-	if _, err := Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil || !strings.Contains(err.Error(), "in use") {
+	if _, err := offline.Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil || !strings.Contains(err.Error(), "in use") {
 		t.Errorf("a node that runs: %v", err)
 	}
 	for i := range 4 {
 		c.kill(i)
 	}
 	blocks := uint64(0)
-	r, err := Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, func(done, of uint64) { blocks++ })
+	r, err := offline.Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, func(done, of uint64) { blocks++ })
 	if err != nil || len(r.Problems) > 0 || r.Values < 200 || r.Height == 0 || blocks != r.Height || r.Silent {
 		t.Errorf("%+v, %v after %d blocks", r, err, blocks)
 	}
 	other := newCluster(t, 1).confs[0].CoinKey.Group().PublicKey()
-	if r, err := Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: other, Rules: bft.NewestRules}, nil); err != nil || len(r.Problems) == 0 || !strings.Contains(r.Problems[0], "certificate of block ") {
+	if r, err := offline.Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: other, Rules: bft.NewestRules}, nil); err != nil || len(r.Problems) == 0 || !strings.Contains(r.Problems[0], "certificate of block ") {
 		t.Errorf("with another key: %+v, %v", r.Problems, err)
 	}
 	logs, err := filepath.Glob(filepath.Join(c.confs[1].Dir, "*.vlog"))
@@ -224,7 +226,7 @@ func TestInspect(t *testing.T) {
 	if err := os.Truncate(logs[0], 100); err != nil {
 		t.Fatal(err)
 	}
-	if r, err := Inspect(t.Context(), c.confs[1].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil && len(r.Problems) == 0 {
+	if r, err := offline.Inspect(t.Context(), c.confs[1].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil && len(r.Problems) == 0 {
 		t.Errorf("a value log of 100 bytes is found sound: %+v", r)
 	}
 }
@@ -236,14 +238,14 @@ func TestInspectUncertified(t *testing.T) {
 	f.certs[18] = f.certs[17]
 	c.give(0, f)
 	key := c.confs[0].CoinKey.Group().PublicKey()
-	r, err := Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil)
+	r, err := offline.Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil)
 	if err != nil || r.Certified != 20 || r.Uncertified != 0 || len(r.Problems) > 0 {
 		t.Errorf("%+v, %v", r, err)
 	}
 	c.confs[0].Dir = t.TempDir()
 	f.blocks = f.blocks[:19]
 	c.give(0, f)
-	r, err = Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil)
+	r, err = offline.Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil)
 	if err != nil || len(r.Problems) != 1 || !strings.Contains(r.Problems[0], "certificate of block 19") {
 		t.Errorf("a certificate of another block: %+v, %v", r, err)
 	}
@@ -260,7 +262,7 @@ func TestInspectUncertified(t *testing.T) {
 	if err := s.PutCertificate(3, f.certs[2].Encode()); err != nil {
 		t.Fatal(err)
 	}
-	if r, err := inspect(t.Context(), s, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err != nil || r.Certified != 3 || r.Uncertified != 2 || len(r.Problems) > 0 {
+	if r, err := offline.InspectStore(t.Context(), s, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err != nil || r.Certified != 3 || r.Uncertified != 2 || len(r.Problems) > 0 {
 		t.Errorf("%+v, %v", r, err)
 	}
 }

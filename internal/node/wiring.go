@@ -11,6 +11,14 @@ import (
 	"abad/internal/decision"
 	"abad/internal/fresh"
 	"abad/internal/logstore"
+	"abad/internal/node/attester"
+	"abad/internal/node/catchup"
+	"abad/internal/node/head"
+	"abad/internal/node/mempool"
+	"abad/internal/node/outcomes"
+	"abad/internal/node/peers"
+	"abad/internal/node/rollback"
+	"abad/internal/node/signer"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/system"
@@ -22,35 +30,35 @@ import (
 // wire makes the parts. Each gets those before it, and functions for the few calls that go the other way.
 func (n *Node) wire() (err error) {
 	c := n.config
-	n.head = newHead(time.Now().Add(-c.hooks.age))
+	n.head = head.New(time.Now().Add(-c.hooks.age))
 	n.keys = logstore.Keys{Present: c.CoinKey.Group().PublicKey(), Former: c.Former, Ended: c.Ended, Rules: c.Rules}
 	n.rules = ledger.Config{
 		Quorum: n.quorum, Self: c.Self, Cluster: c.Cluster, Ended: c.Ended, Quorums: n.keys.Quorums(), Roster: c.Roster,
 		Rules: c.Rules, FormerRules: n.keys.FormerRules(),
 		Epochs: c.Epochs, Limits: c.hooks.limits, Signer: coin.Signer(c.CoinKey),
 	}
-	if n.peers, err = newPeers(n.linking()); err != nil {
+	if n.peers, err = peers.New(n.linking()); err != nil {
 		return err
 	}
-	n.Reports, n.frontiers = NewReports(n.peers), fresh.NewPoll[replica.Frontier](n.quorum.All())
+	n.Reports, n.frontiers = peers.NewReports(n.peers), fresh.NewPoll[replica.Frontier](n.quorum.All())
 	n.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: n.store, Dir: c.Dir, Log: c.Log, Keys: n.keys, Links: c.Links,
-		Height: n.head.Height, Certified: n.head.Certified, Wait: n.head.waitFor, Want: n.head.want,
+		Height: n.head.Height, Certified: n.head.Certified, Wait: n.head.Wait, Want: n.head.Want,
 		Certify: func(ctx context.Context, h uint64) (ledger.Certificate, error) {
-			return n.Signer.gatherCertificate(ctx, h)
+			return n.Signer.Certify(ctx, h)
 		},
-		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Signer.formerBeacon(ctx, h) },
+		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Signer.FormerBeacon(ctx, h) },
 	})
 	n.driver = n.newDriver()
 	if err := n.wireParts(n.driver); err != nil {
 		return err
 	}
 	n.chooseProtocol()
-	AskTip.Serve(n.peers, n.serveTip)
-	AskFrontier.Serve(n.peers, n.serveFrontier)
-	AskHoldings.Serve(n.peers, n.serveHoldings)
-	AskKey.Serve(n.peers, n.serveKey)
-	AskOpenings.Serve(n.peers, func(ctx context.Context, _ bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
+	peers.AskTip.Serve(n.peers, n.serveTip)
+	peers.AskFrontier.Serve(n.peers, n.serveFrontier)
+	peers.AskHoldings.Serve(n.peers, n.serveHoldings)
+	peers.AskKey.Serve(n.peers, n.serveKey)
+	peers.AskOpenings.Serve(n.peers, func(ctx context.Context, _ bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
 		return n.unsealer.Answer(ctx, names)
 	})
 	return nil
@@ -59,7 +67,7 @@ func (n *Node) wire() (err error) {
 // wireParts makes the parts that work with the driver, and gives the driver those that it calls.
 func (n *Node) wireParts(d *driver) (err error) {
 	c := n.config
-	if n.rollback, err = newGuard(guardConfig{
+	if n.rollback, err = rollback.New(rollback.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, NodeKey: c.NodeKey, Cluster: c.Cluster, Ended: c.Ended, Epochs: c.Epochs,
 		Do: d.do, RolledBack: d.wentBack,
 	}); err != nil {
@@ -68,10 +76,10 @@ func (n *Node) wireParts(d *driver) (err error) {
 	if n.pruner, err = n.newPruner(); err != nil {
 		return err
 	}
-	n.Signer = newSigner(signerConfig{
+	n.Signer = signer.New(signer.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Key: c.CoinKey, Keys: n.keys, Pruner: n.pruner, Prunes: !c.Retain.All(), Tell: d.tell,
 	})
-	if n.Mempool, err = newPool(poolConfig{
+	if n.Mempool, err = mempool.New(mempool.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Limits: c.Limits, Epochs: c.Epochs, Log: c.Log, Now: c.hooks.now,
 		Commit: c.Observers.Commit, FreeSpace: func() (uint64, error) { return system.FreeSpace(c.Dir) }, AskAheadAfter: c.hooks.askAheadAfter,
 		Tell: d.tell, Look: d.look, Examine: func(data []byte) { n.Outcomes.Examine(data) },
@@ -81,19 +89,19 @@ func (n *Node) wireParts(d *driver) (err error) {
 	}); err != nil {
 		return err
 	}
-	n.catchUp = newCatchUp(catchUpConfig{
+	n.catchUp = catchup.New(catchup.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
 		Tell: d.tell, FirstRemembered: n.firstRemembered,
 	})
 	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, c.Scrub); err != nil {
 		return err
 	}
-	if n.Attester, err = newAttester(attesterConfig{
+	if n.Attester, err = attester.New(attester.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Rollback: n.rollback, Signer: n.Signer, Key: c.CoinKey, Former: len(c.Former), Log: c.Log,
 	}); err != nil {
 		return err
 	}
-	n.Outcomes = newService(serviceConfig{
+	n.Outcomes = outcomes.New(outcomes.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Mempool: n.Mempool,
 		Cluster: c.Cluster, Key: c.CoinKey, Keys: n.keys, Log: c.Log, Keep: c.hooks.decisions, Retry: n.repairer.Retry,
 		Do: d.do, Tell: d.tellDecisions, Replica: d.replica, Flush: d.finishTick, Fail: func(err error) { d.failed = err },
@@ -118,7 +126,7 @@ func (n *Node) linking() net.Config {
 		OnPushBegins: func(from bft.ID, head []byte) func() { return n.Mempool.PushBegins(from, head) },
 		OnTrailer:    func(from bft.ID, msg []byte) bool { return n.rollback.Trailer(from, msg) },
 		OnRequest:    n.answer,
-		RefusalCode:  refusalCode,
+		RefusalCode:  peers.RefusalCode,
 	}
 	if c.hooks.socket != nil {
 		conf.Conn = c.hooks.socket()
@@ -140,7 +148,7 @@ func (n *Node) newDriver() *driver {
 		observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
 		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes), scratch: make([]byte, 0, scratchSize),
 	}
-	archive := func(name string) (decision.Result, bool) { return d.decider.storedResult(name) }
+	archive := func(name string) (decision.Result, bool) { return d.decider.StoredResult(name) }
 	d.replica = replica.New(replica.Config{Pack: d.pack, Config: n.rules, Archive: archive, KeepDecisions: c.hooks.decisions})
 	return d
 }
@@ -150,11 +158,11 @@ func (n *Node) unsealing() unseal.Config {
 	d := n.driver
 	return unseal.Config{
 		Reader: n.Reader, Store: n.store, Keys: n.keys, Key: n.config.CoinKey, Log: n.config.Log,
-		Peers: slices.Collect(n.peers.others()), Witnesses: n.quorum.All() - 1, Links: n.peers, Plain: n.Mempool.IsPlain,
+		Peers: slices.Collect(n.peers.Others()), LossQuorum: n.quorum.All() - 1, Links: n.peers, Plain: n.Mempool.IsPlain,
 		Ask: func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
-			return AskOpenings.Ask(ctx, n.peers, peer, names)
+			return peers.AskOpenings.Ask(ctx, n.peers, peer, names)
 		},
-		Lied: func(peer bft.ID, why error) { d.peers.faults.record(bft.Fault{Peer: peer, Why: why}) },
+		Lied: func(peer bft.ID, why error) { d.peers.Faults.Record(bft.Fault{Peer: peer, Why: why}) },
 		Passed: func(ctx context.Context, height uint64, opened int) {
 			n.Mempool.Unsealed(height, opened)
 			if opened > 0 {
@@ -193,8 +201,8 @@ func (n *Node) lastUnneeded() uint64 {
 // lastCertifiedByAll is the last block that all other nodes have certified, as far as this node knows.
 func (n *Node) lastCertifiedByAll() uint64 {
 	least := n.Height()
-	for id := range n.peers.others() {
-		least = min(least, n.peers.positions.of(id).Certified)
+	for id := range n.peers.Others() {
+		least = min(least, n.peers.Positions.Of(id).Certified)
 	}
 	return least
 }

@@ -6,11 +6,12 @@ import (
 	"net/http"
 	"time"
 
+	"abad/internal/node/spelling"
+
 	"abad/api"
 	"abad/internal/agree"
 	"abad/internal/decision"
 	"abad/internal/logstore"
-	"abad/internal/node"
 )
 
 // postProposal takes a value like postValue, and answers when the proposal is in the log.
@@ -20,7 +21,7 @@ func (s *Server) postProposal(w *reply, r *http.Request) error {
 		return err
 	}
 	name := r.PathValue("name")
-	if err := node.CheckName(name); err != nil {
+	if err := spelling.Check(name); err != nil {
 		return refusedProposal(name, err)
 	}
 	body, err := s.readValue(w, r)
@@ -89,7 +90,7 @@ func (s *Server) getAgreement(w *reply, r *http.Request) error {
 		return err
 	}
 	name := r.PathValue("name")
-	if err := node.CheckName(name); err != nil {
+	if err := spelling.Check(name); err != nil {
 		return refusedProposal(name, err)
 	}
 	return s.answerAgreement(w, r, name, wait)

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/internal/fresh"
 	"abad/internal/logstore"
@@ -106,7 +108,7 @@ func (s *Server) explain(err error) *problem {
 			withHint("try again later under the same id, or ask another node; abad status shows the progress")
 		p.retry = true
 		return p
-	case errors.Is(err, node.ErrIDTaken):
+	case errors.Is(err, mempool.ErrIDTaken):
 		return problemf(http.StatusConflict, "%s", err).withCode(api.CodeIDTaken).withHint("use a new id for a new value")
 	case errors.Is(err, fresh.ErrUnconfirmed):
 		p := problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withCode(api.CodeNotFresh).
@@ -115,18 +117,18 @@ func (s *Server) explain(err error) *problem {
 		return p
 	case errors.As(err, &known):
 		return known
-	case errors.Is(err, node.ErrEmpty):
+	case errors.Is(err, mempool.ErrEmpty):
 		return problemf(http.StatusUnprocessableEntity, "the value is empty").withHint("a value has at least one byte")
-	case errors.Is(err, node.ErrTooLarge):
+	case errors.Is(err, mempool.ErrTooLarge):
 		return problemf(http.StatusRequestEntityTooLarge, "the value is too large")
-	case errors.Is(err, node.ErrBudget), errors.Is(err, errTokenBudget):
+	case errors.Is(err, mempool.ErrBudget), errors.Is(err, errTokenBudget):
 		return overBudget(err)
-	case errors.Is(err, node.ErrBusy):
+	case errors.Is(err, mempool.ErrBusy):
 		return busy("too many values are waiting on this node")
-	case errors.Is(err, node.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
+	case errors.Is(err, mempool.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
 		return problemf(http.StatusGone, "%s", err).withCode(api.CodeIDExpired).
 			withHint("an earlier submission of it may be in the log: check with abad proof ID or GET /v1/values/ID; %s", whenNewID)
-	case errors.Is(err, node.ErrEarly):
+	case errors.Is(err, mempool.ErrEarly):
 		return problemf(http.StatusTooEarly, "%s", err).
 			withHint("other nodes have seen the value, so it can still get into the log: send it again later under the same id; " +
 				"for new values omit the id, and the node generates one that does not depend on a clock")

@@ -8,10 +8,11 @@ import (
 	"net/http"
 	"strings"
 
+	"abad/internal/node/attester"
+
 	"abad/api"
 	"abad/internal/attest"
 	"abad/internal/decision"
-	"abad/internal/node"
 )
 
 // postStatement takes a value like postValue, and says for this node that the topic is this value.
@@ -70,7 +71,7 @@ func (s *Server) getAttestation(w *reply, r *http.Request) error {
 	if wait > 0 {
 		look = s.conf.Node.WaitAttestation
 	}
-	var st node.Attestation
+	var st attester.Attestation
 	err = s.waitAtMost(w, r, cmp.Or(wait, maxWait), func(ctx context.Context) (err error) {
 		st, err = look(ctx, name)
 		return err
@@ -90,7 +91,7 @@ func (s *Server) getAttestation(w *reply, r *http.Request) error {
 	return nil
 }
 
-func attestationDocument(st node.Attestation, needed int) api.Attestation {
+func attestationDocument(st attester.Attestation, needed int) api.Attestation {
 	document := api.Attestation{
 		Topic: st.Topic, State: "open", Needed: needed, Said: st.Said, Value: st.Value, Certificate: hex.EncodeToString(st.Certificate),
 	}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"abad/internal/node/attester"
+
 	"abad/api"
 	"abad/client"
 	"abad/coin"
@@ -28,16 +30,16 @@ type doubtful struct {
 
 func (d *doubtful) Attest(topic string, _ []byte) error { return d.errors[topic] }
 
-func (d *doubtful) Attestation(_ context.Context, topic string) (node.Attestation, error) {
-	return node.Attestation{Topic: topic, Said: []byte("v"), Others: []attest.Said{{Node: 2, Statement: attest.Statement{Value: []byte("w")}}}}, d.errors[topic]
+func (d *doubtful) Attestation(_ context.Context, topic string) (attester.Attestation, error) {
+	return attester.Attestation{Topic: topic, Said: []byte("v"), Others: []attest.Said{{Node: 2, Statement: attest.Statement{Value: []byte("w")}}}}, d.errors[topic]
 }
 
-func (d *doubtful) WaitAttestation(ctx context.Context, topic string) (node.Attestation, error) {
+func (d *doubtful) WaitAttestation(ctx context.Context, topic string) (attester.Attestation, error) {
 	<-ctx.Done()
 	if topic == "silent" {
-		return node.Attestation{Topic: topic}, context.Cause(ctx)
+		return attester.Attestation{Topic: topic}, context.Cause(ctx)
 	}
-	return node.Attestation{Topic: topic, Said: []byte("v")}, context.Cause(ctx)
+	return attester.Attestation{Topic: topic, Said: []byte("v")}, context.Cause(ctx)
 }
 
 func TestStatementRefusals(t *testing.T) {

@@ -8,9 +8,10 @@ import (
 	"sync"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
-	"abad/internal/node"
 	"abad/internal/pace"
 )
 
@@ -18,8 +19,8 @@ import (
 // node's other clients.
 const tokenPart = 2
 
-// errTokenBudget is a [node.ErrBusy], so that a stream waits.
-var errTokenBudget = fmt.Errorf("%w: the token has exhausted its byte quota", node.ErrBusy)
+// errTokenBudget is a [mempool.ErrBusy], so that a stream waits.
+var errTokenBudget = fmt.Errorf("%w: the token has exhausted its byte quota", mempool.ErrBusy)
 
 // overBudget explains that a budget is used up.
 func overBudget(err error) *problem {
@@ -38,7 +39,7 @@ type tokenBudgets struct {
 
 	mu       sync.Mutex
 	accounts pace.Budget[string]
-	refunded int64 // see [node.Budget]
+	refunded int64 // see [mempool.Budget]
 }
 
 // enqueue gives the node as many values as the client's budget allows. Like the node's, it may end in the last of them.

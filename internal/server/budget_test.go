@@ -6,6 +6,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/internal/access"
 	"abad/internal/node"
@@ -21,7 +23,7 @@ func TestTokenBudget(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := servePipes(t, func(conf *server.Config) { conf.Policy, conf.Limits.TokenBytes = policy, c.token })
 				defer p.end()
-				p.log.SetBudget(node.Budget{Size: c.member})
+				p.log.SetBudget(mempool.Budget{Size: c.member})
 				takes := func(role access.Role, values int) {
 					t.Helper()
 					request := head("POST", "/v1/values", "Content-Length: 500", "Authorization: Bearer "+tokens[role]) + strings.Repeat("x", 500)
@@ -33,7 +35,7 @@ func TestTokenBudget(t *testing.T) {
 				takes(access.Submit, 4)
 				time.Sleep(12 * time.Hour)
 				takes(access.Submit, 2)
-				p.log.SetBudget(node.Budget{Size: c.member, Refunded: 500})
+				p.log.SetBudget(mempool.Budget{Size: c.member, Refunded: 500})
 				takes(access.Submit, 1)
 				takes(access.Operate, 4)
 			})

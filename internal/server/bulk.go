@@ -8,9 +8,10 @@ import (
 	"strconv"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
-	"abad/internal/node"
 	"abad/internal/pace"
 	"abad/internal/text"
 )
@@ -133,7 +134,7 @@ func (b *bulk) alike(i int) []batch.Value {
 func (s *Server) submitPatiently(patient context.Context, w *reply, r *http.Request, came time.Time, own bool, vs []batch.Value) (Ticket, error) {
 	for {
 		ticket, err := s.submit(r.Context(), w.client, came, own, vs...)
-		if !errors.Is(err, node.ErrBusy) || errors.Is(err, node.ErrBudget) || errors.Is(err, errTokenBudget) {
+		if !errors.Is(err, mempool.ErrBusy) || errors.Is(err, mempool.ErrBudget) || errors.Is(err, errTokenBudget) {
 			return ticket, err
 		}
 		if err := pace.Sleep(patient, busyPause); err != nil {
@@ -180,7 +181,7 @@ func (s *Server) answerBulk(patient context.Context, w *reply, r *http.Request, 
 	out := make([]byte, 0, min(len(b.lines)*receiptSize, bulkPiece+receiptSize))
 	for i := range b.lines {
 		line := &b.lines[i]
-		var receipt node.Receipt
+		var receipt mempool.Receipt
 		var err error
 		pending := line.why == nil
 		if pending && patient != nil {
@@ -215,7 +216,7 @@ func (s *Server) answerBulk(patient context.Context, w *reply, r *http.Request, 
 }
 
 // appendLine appends an [api.LineAnswer].
-func (s *Server) appendLine(out []byte, line *bulkLine, receipt node.Receipt, pending bool) []byte {
+func (s *Server) appendLine(out []byte, line *bulkLine, receipt mempool.Receipt, pending bool) []byte {
 	if line.why == nil && !pending {
 		out = append(strconv.AppendInt(append(out, `{"line":`...), int64(line.number), 10), ',')
 		return append(appendReceiptMembers(out, line.id, receipt, s.sealedState(receipt, line.sealed)), '}', '\n')

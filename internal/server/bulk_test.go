@@ -16,6 +16,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"golang.org/x/text/encoding/unicode"
 
 	"abad/api"
@@ -265,7 +267,7 @@ func (f filling) Enqueue(came time.Time, vs ...batch.Value) (server.Ticket, erro
 }
 
 func TestBulkAtAFullNode(t *testing.T) {
-	for code, err := range map[string]error{"busy": node.ErrBusy, "over_budget": node.ErrBudget, "disk_full": node.ErrDiskFull, "id_expired": node.ErrExpired} {
+	for code, err := range map[string]error{"busy": mempool.ErrBusy, "over_budget": mempool.ErrBudget, "disk_full": node.ErrDiskFull, "id_expired": mempool.ErrExpired} {
 		synctest.Test(t, func(t *testing.T) {
 			s, began := serve(t, func(c *server.Config) { c.Node = filling{apitest.New(), err} }), time.Now()
 			wantLines(t, s.bulk("", textLines("a", "b", "c", `"`, "d")), fmt.Sprintf("1:1.0 2:2.0 3:%s 4:bad_request 5:%s", code, code))
@@ -380,6 +382,6 @@ type placed int
 
 func (p placed) Len() int                            { return int(p) }
 func (p placed) StoredAt(context.Context, int) error { return nil }
-func (p placed) Wait(_ context.Context, i int) (node.Receipt, error) {
-	return node.Receipt{Block: 1, Index: uint64(i), Took: 12345 * time.Microsecond}, nil
+func (p placed) Wait(_ context.Context, i int) (mempool.Receipt, error) {
+	return mempool.Receipt{Block: 1, Index: uint64(i), Took: 12345 * time.Microsecond}, nil
 }

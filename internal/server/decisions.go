@@ -8,12 +8,14 @@ import (
 	"strings"
 	"time"
 
+	"abad/internal/node/outcomes"
+	"abad/internal/node/spelling"
+
 	"abad/aba"
 	"abad/api"
 	"abad/bft"
 	"abad/internal/decision"
 	"abad/internal/handover"
-	"abad/internal/node"
 )
 
 // postVote casts this node's vote. The vote is durable before the answer.
@@ -47,7 +49,7 @@ func (s *Server) refusedVote(ctx context.Context, name string, err error) error 
 		return problemf(http.StatusConflict, "this node has voted %s on %q in an earlier era", yesNo(voted.Earlier), name).withCode(api.CodeAlreadySaid).
 			withHint("a vote is final: vote %s again, or use another name", yesNo(voted.Earlier))
 	}
-	if doubt, is := errors.AsType[node.DoubtError](err); is {
+	if doubt, is := errors.AsType[outcomes.DoubtError](err); is {
 		hint := "start them and let their operators vote, then vote again; or use another name"
 		if len(doubt.Awaited) == 0 {
 			hint = "run abad member renew at the members, or use another name"
@@ -110,7 +112,7 @@ func (s *Server) getDecision(w *reply, r *http.Request) error {
 // answerDecision returns the state of a decision. If the request asks for it, it first waits for
 // the decision.
 func (s *Server) answerDecision(w *reply, r *http.Request, name string, wait time.Duration) error {
-	if err := node.CheckName(name); err != nil {
+	if err := spelling.Check(name); err != nil {
 		return refusedDecision(name, err)
 	}
 	err := s.waitAtMost(w, r, wait, func(ctx context.Context) error {
@@ -181,7 +183,7 @@ func (s *Server) pruneDecision(w *reply, r *http.Request) error {
 		return err
 	}
 	name := r.PathValue("name")
-	if err := node.CheckName(name); err != nil {
+	if err := spelling.Check(name); err != nil {
 		return refusedDecision(name, err)
 	}
 	st, err := s.conf.Node.Decision(r.Context(), name)

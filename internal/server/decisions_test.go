@@ -10,6 +10,9 @@ import (
 	"sync"
 	"testing"
 
+	"abad/internal/node/attester"
+	"abad/internal/node/outcomes"
+
 	"abad/api"
 	"abad/bft"
 	"abad/client"
@@ -286,8 +289,8 @@ func (speller) Agreement(name string) (agree.Agreement, error) {
 	return agree.Agreement{Name: text.Normal(name)}, nil
 }
 
-func (speller) Attestation(_ context.Context, name string) (node.Attestation, error) {
-	return node.Attestation{Topic: text.Normal(name), Said: []byte("v")}, nil
+func (speller) Attestation(_ context.Context, name string) (attester.Attestation, error) {
+	return attester.Attestation{Topic: text.Normal(name), Said: []byte("v")}, nil
 }
 
 // Released clients in Go refuse an answer about another name than their own. Everybody else gets the name that is signed.
@@ -307,7 +310,7 @@ type upgraded struct{ server.Node }
 
 func (upgraded) Vote(_ context.Context, name string, _ bool) error {
 	return fmt.Errorf("%q: %w", name, map[string]error{
-		"voted": handover.VotedError{Earlier: false}, "unsure": node.DoubtError{Awaited: []bft.ID{1, 3}},
+		"voted": handover.VotedError{Earlier: false}, "unsure": outcomes.DoubtError{Awaited: []bft.ID{1, 3}},
 	}[name])
 }
 

@@ -4,9 +4,10 @@ import (
 	"context"
 	"testing"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
-	"abad/internal/node"
 	"abad/internal/server"
 )
 
@@ -18,7 +19,7 @@ type frontRun struct {
 
 func (f *frontRun) Recall(ctx context.Context, own bool, vs ...batch.Value) (int, server.Ticket, error) {
 	if f.taken && !own {
-		return 0, nil, node.ErrIDTaken
+		return 0, nil, mempool.ErrIDTaken
 	}
 	return f.Node.Recall(ctx, own, vs...)
 }

@@ -6,6 +6,11 @@ import (
 	"net/http"
 	"time"
 
+	"abad/internal/node/attester"
+	"abad/internal/node/mempool"
+	"abad/internal/node/outcomes"
+	"abad/internal/node/peers"
+
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
@@ -50,7 +55,7 @@ type Source interface {
 	// Find returns where a value is in the log, see [logstore.Reader.Find]. Prove returns
 	// the value at a position with its proof. While no certificate proves the block, the errors are
 	// those of Certificate.
-	Find(ctx context.Context, id batch.ValueID) (node.Receipt, error)
+	Find(ctx context.Context, id batch.ValueID) (mempool.Receipt, error)
 	Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error)
 	// ProveIndex returns the proof of the indexes in a block, or nil if it has none.
 	ProveIndex(height uint64) ([]byte, error)
@@ -77,10 +82,10 @@ type Node interface {
 	Recall(ctx context.Context, own bool, vs ...batch.Value) (unused int, known Ticket, err error)
 	// Enqueue submits values, at least one, that came at this time. It copies the payloads. The
 	// ticket is for the first ones; its Len says how many. An error is about the first value:
-	// [node.ErrEmpty], [node.ErrTooLarge], [node.ErrExpired], [node.ErrBusy] or [node.ErrStopped].
+	// [mempool.ErrEmpty], [mempool.ErrTooLarge], [mempool.ErrExpired], [mempool.ErrBusy] or [node.ErrStopped].
 	Enqueue(came time.Time, vs ...batch.Value) (Ticket, error)
-	Limits() node.Limits
-	Budget() node.Budget
+	Limits() mempool.Limits
+	Budget() mempool.Budget
 
 	// These are the node's own votes on one-shot decisions, see [node.Node]. The errors are those of
 	// package decision.
@@ -103,8 +108,8 @@ type Node interface {
 	// These are what the node itself says on topics, and what f+1 nodes do. The errors are those of
 	// package attest.
 	Attest(topic string, value []byte) error
-	Attestation(ctx context.Context, topic string) (node.Attestation, error)
-	WaitAttestation(ctx context.Context, topic string) (node.Attestation, error)
+	Attestation(ctx context.Context, topic string) (attester.Attestation, error)
+	WaitAttestation(ctx context.Context, topic string) (attester.Attestation, error)
 
 	// These show what the node does.
 	Stats() api.Stats
@@ -124,9 +129,9 @@ type Ticket interface {
 	// StoredAt waits until value i is on this node's disk. The errors are [node.ErrStopped] and
 	// those of the context, and those of Wait for a value that seems to be from the future.
 	StoredAt(ctx context.Context, i int) error
-	// Wait waits until value i is in a block, counted from 0. The errors are [node.ErrExpired], [node.ErrEarly],
+	// Wait waits until value i is in a block, counted from 0. The errors are [mempool.ErrExpired], [mempool.ErrEarly],
 	// [node.ErrStopped] and those of the context.
-	Wait(ctx context.Context, i int) (node.Receipt, error)
+	Wait(ctx context.Context, i int) (mempool.Receipt, error)
 }
 
 // Of converts a node for the API.
@@ -135,16 +140,16 @@ func Of(n *node.Node) Node { return nodeAdapter{n, n.Mempool, n.Outcomes, n.Atte
 // nodeAdapter joins the parts of a node. It adapts the result types with a ticket, because Go needs exactly the same type.
 type nodeAdapter struct {
 	*node.Node
-	*node.Pool
-	*node.Service
-	*node.Attester
-	*node.Reports
+	*mempool.Pool
+	*outcomes.Service
+	*attester.Attester
+	*peers.Reports
 }
 
 func (a nodeAdapter) Enqueue(came time.Time, vs ...batch.Value) (Ticket, error) {
 	t, err := a.Pool.Enqueue(came, vs...)
 	if err != nil {
-		return nil, err // a nil *node.Ticket would make a non-nil interface
+		return nil, err // a nil *mempool.Ticket would make a non-nil interface
 	}
 	return t, nil
 }

@@ -12,10 +12,11 @@ import (
 	"testing"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
 	"abad/coin"
-	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/proof"
@@ -149,7 +150,7 @@ type knowing struct {
 
 func (k knowing) Recall(_ context.Context, _ bool, vs ...batch.Value) (int, server.Ticket, error) {
 	*k.shown += len(vs)
-	return 0, nil, node.ErrIDTaken
+	return 0, nil, mempool.ErrIDTaken
 }
 
 func TestTheWorkForAKnownListIsLinear(t *testing.T) {

@@ -8,12 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"abad/internal/node/offline"
+
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
-	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 	"abad/proof"
@@ -118,7 +119,7 @@ func TestProofsOverHTTP(t *testing.T) {
 	}
 
 	dir := t.TempDir()
-	if err := node.Restore(dir, store.Options{}, bytes.NewReader(call("/v1/backup", 200))); err != nil {
+	if err := offline.Restore(dir, store.Options{}, bytes.NewReader(call("/v1/backup", 200))); err != nil {
 		t.Fatal(err)
 	}
 	s, err := store.Open(dir, store.Options{})

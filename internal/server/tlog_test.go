@@ -16,6 +16,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"abad/internal/node/mempool"
+
 	"abad/batch"
 	"abad/client"
 	"abad/internal/access"
@@ -181,9 +183,9 @@ type lagging struct {
 
 func (l *lagging) Height() uint64 { return l.Source.Height() - 1 }
 
-func (l *lagging) Find(ctx context.Context, id batch.ValueID) (node.Receipt, error) {
+func (l *lagging) Find(ctx context.Context, id batch.ValueID) (mempool.Receipt, error) {
 	if l.misses.Add(-1) >= 0 {
-		return node.Receipt{}, logstore.ErrNotFound
+		return mempool.Receipt{}, logstore.ErrNotFound
 	}
 	return l.Source.Find(ctx, id)
 }

@@ -5,9 +5,10 @@ import (
 	"net/http"
 	"testing"
 
+	"abad/internal/node/mempool"
+
 	"abad/batch"
 	"abad/internal/logstore"
-	"abad/internal/node"
 	"abad/internal/server"
 )
 
@@ -17,7 +18,7 @@ type asked struct {
 	client *string
 }
 
-func (a asked) Find(ctx context.Context, id batch.ValueID) (node.Receipt, error) {
+func (a asked) Find(ctx context.Context, id batch.ValueID) (mempool.Receipt, error) {
 	*a.client = logstore.ClientOf(ctx)
 	return a.Node.Find(ctx, id)
 }

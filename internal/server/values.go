@@ -11,10 +11,11 @@ import (
 	"strings"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
 	"abad/internal/logstore"
-	"abad/internal/node"
 	"abad/seal"
 )
 
@@ -180,7 +181,7 @@ func (s *Server) answerReceipt(w *reply, r *http.Request, sent enqueued, wait ti
 }
 
 // awaitReceipt waits for the receipt of the first value. late says that the time is up.
-func awaitReceipt(ctx context.Context, ticket Ticket, wait time.Duration) (_ node.Receipt, late bool, _ error) {
+func awaitReceipt(ctx context.Context, ticket Ticket, wait time.Duration) (_ mempool.Receipt, late bool, _ error) {
 	patient, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	receipt, err := ticket.Wait(patient, 0)
@@ -188,7 +189,7 @@ func awaitReceipt(ctx context.Context, ticket Ticket, wait time.Duration) (_ nod
 }
 
 // sealedState returns what a receipt says of a value with this claim, which is nil for a plain one.
-func (s *Server) sealedState(receipt node.Receipt, c *claim) api.Sealed {
+func (s *Server) sealedState(receipt mempool.Receipt, c *claim) api.Sealed {
 	if c == nil {
 		return ""
 	}
@@ -199,11 +200,11 @@ func (s *Server) sealedState(receipt node.Receipt, c *claim) api.Sealed {
 const receiptSize = 128
 
 // appendReceipt appends an [api.Receipt] as encoding/json does, without its reflection.
-func appendReceipt(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Sealed) []byte {
+func appendReceipt(buf []byte, id batch.ValueID, r mempool.Receipt, sealed api.Sealed) []byte {
 	return append(appendReceiptMembers(append(buf, '{'), id, r, sealed), '}')
 }
 
-func appendReceiptMembers(buf []byte, id batch.ValueID, r node.Receipt, sealed api.Sealed) []byte {
+func appendReceiptMembers(buf []byte, id batch.ValueID, r mempool.Receipt, sealed api.Sealed) []byte {
 	buf = strconv.AppendUint(append(buf, `"block":`...), r.Block, 10)
 	buf = strconv.AppendUint(append(buf, `,"index":`...), r.Index, 10)
 	buf = hex.AppendEncode(append(buf, `,"id":"`...), id[:])
@@ -235,7 +236,7 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 		vs = vs[:s.recent.countUnambiguous(vs)]
 	}
 	alike, known, err := s.conf.Node.Recall(logstore.ForClient(ctx, client), ownIDs, vs...)
-	if errors.Is(err, node.ErrIDTaken) && s.recent.has(vs[0]) { // the other value came later, and this one may still get in
+	if errors.Is(err, mempool.ErrIDTaken) && s.recent.has(vs[0]) { // the other value came later, and this one may still get in
 		alike, err = 1, nil
 	}
 	if alike == 0 {
@@ -247,7 +248,7 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 		alike = s.recent.countUnchanged(vs[:alike])
 	}
 	if alike == 0 {
-		return nil, node.ErrIDTaken
+		return nil, mempool.ErrIDTaken
 	}
 	ticket, err := s.budgets.enqueue(s.conf.Node, client, came, vs[:alike])
 	if err == nil {

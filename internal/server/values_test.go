@@ -11,6 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
 	"abad/client"
@@ -305,7 +307,7 @@ type finder struct {
 	log *node.Node
 }
 
-func (f finder) Find(ctx context.Context, id batch.ValueID) (node.Receipt, error) {
+func (f finder) Find(ctx context.Context, id batch.ValueID) (mempool.Receipt, error) {
 	return f.log.Find(ctx, id)
 }
 
@@ -347,8 +349,8 @@ func TestValueByID(t *testing.T) {
 // lost is a node that no longer has the blocks that could have a value.
 type lost struct{ server.Node }
 
-func (lost) Find(context.Context, batch.ValueID) (node.Receipt, error) {
-	return node.Receipt{}, logstore.ErrUnsure
+func (lost) Find(context.Context, batch.ValueID) (mempool.Receipt, error) {
+	return mempool.Receipt{}, logstore.ErrUnsure
 }
 
 // Whoever cannot tell whether the log has a value does not say that it has not.

@@ -11,9 +11,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
-	"abad/internal/node"
 	"abad/ledger"
 )
 
@@ -186,14 +187,14 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 			}
 		}
 		ticket, err := st.submit(ctx, st.client, st.body.came, st.ownIDs, vs[:min(due, most)]...)
-		if errors.Is(err, node.ErrBusy) {
+		if errors.Is(err, mempool.ErrBusy) {
 			ticket, err = st.enqueueLater(ctx, vs[:min(due, most)])
 		}
-		if errors.Is(err, node.ErrBusy) { // to the end
+		if errors.Is(err, mempool.ErrBusy) { // to the end
 			return context.Cause(ctx)
 		}
 		p := promise{ticket: ticket}
-		if errors.Is(err, node.ErrTooLarge) {
+		if errors.Is(err, mempool.ErrTooLarge) {
 			err = st.tooLarge()
 		}
 		if err != nil {
@@ -237,7 +238,7 @@ func (st *valueStream) tooLarge() *problem {
 func (st *valueStream) enqueueLater(ctx context.Context, vs []batch.Value) (ticket Ticket, err error) {
 	_ = st.retry(ctx, func() bool {
 		ticket, err = st.submit(ctx, st.client, st.body.came, st.ownIDs, vs...)
-		return !errors.Is(err, node.ErrBusy)
+		return !errors.Is(err, mempool.ErrBusy)
 	})
 	return ticket, err
 }

@@ -61,13 +61,13 @@ func histories(t *testing.T, n int, usual []uint64, want []string) {
 var knobPatches = []mutants.Patch{
 	withKnobs("internal/node/node.go"),
 	{File: "internal/node/node.go", Old: "conf.hooks.now = time.Now\n", New: "conf.hooks.now, conf.hooks.limits = knobs.Now, knobs.Read().Limits\n"},
-	withKnobs("internal/node/retries.go"),
-	{File: "internal/node/retries.go", Old: "if len(vs[0].Payload) == 0 {", New: "if len(vs[0].Payload) == 0 || knobs.Read().Repeats {"},
-	withKnobs("internal/node/batcher.go"),
-	{File: "internal/node/batcher.go", Old: "case b.expiry.Load().has(v.ID.Birth()):", New: "case b.expiry.Load().has(v.ID.Birth()) && !knobs.Read().Repeats:"},
-	withKnobs("internal/node/witnesses.go"),
-	{File: "internal/node/witnesses.go", Old: "if w.peers.quorum.All() == 1", New: "if knobs.Read().Byzantine || w.peers.quorum.All() == 1"},
-	{File: "internal/node/witnesses.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},
+	withKnobs("internal/node/mempool/retries.go"),
+	{File: "internal/node/mempool/retries.go", Old: "if len(vs[0].Payload) == 0 {", New: "if len(vs[0].Payload) == 0 || knobs.Read().Repeats {"},
+	withKnobs("internal/node/mempool/batcher.go"),
+	{File: "internal/node/mempool/batcher.go", Old: "case b.expiry.Load().has(v.ID.Birth()):", New: "case b.expiry.Load().has(v.ID.Birth()) && !knobs.Read().Repeats:"},
+	withKnobs("internal/node/rollback/guard.go"),
+	{File: "internal/node/rollback/guard.go", Old: "if w.peers.Quorum.All() == 1", New: "if knobs.Read().Byzantine || w.peers.Quorum.All() == 1"},
+	{File: "internal/node/rollback/guard.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},
 }
 
 func withKnobs(file string) mutants.Patch {

@@ -6,12 +6,18 @@ package testnet
 import (
 	"crypto/ed25519"
 	"crypto/rand"
+	"encoding/binary"
+	"fmt"
+	"log/slog"
 	"testing"
+	"time"
 
+	"abad/batch"
 	"abad/bft"
 	"abad/coin"
 	"abad/net"
 	"abad/net/nettest"
+	"abad/store"
 )
 
 // Members has the keys and addresses of a cluster's nodes, indexed by their ids.
@@ -20,6 +26,22 @@ type Members struct {
 	Peers           []net.Peer // on loopback; the ports are reserved until the test ends
 	NodeKeys        []ed25519.PrivateKey
 	CoinKeys        []*coin.Key
+}
+
+// Links returns what a member needs for its transport.
+func (m Members) Links(id bft.ID) net.Config {
+	return net.Config{Self: id, Key: m.NodeKeys[id], Peers: m.Peers, Cluster: m.Cluster, Rules: bft.NewestRules, Log: slog.New(slog.DiscardHandler)}
+}
+
+// OpenStore returns an empty store, which is closed when the test ends.
+func OpenStore(t testing.TB) *store.Store {
+	t.Helper()
+	s, err := store.Open(t.TempDir(), store.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { s.Close() })
+	return s
 }
 
 // NewMembers deals new keys to n nodes.
@@ -47,4 +69,23 @@ func NewMembers(t testing.TB, n int) Members {
 		m.NodeKeys, m.CoinKeys = append(m.NodeKeys, private), append(m.CoinKeys, key)
 	}
 	return m
+}
+
+// Value returns a value whose id and payload follow from i.
+func Value(i int) batch.Value {
+	var number [16]byte
+	binary.BigEndian.PutUint64(number[8:], uint64(i)+1)
+	return batch.Value{ID: batch.NewID(uint64(Born.UnixMilli()), number), Payload: fmt.Append(nil, "value ", i)}
+}
+
+// Born is the creation time of all test values.
+var Born = time.Now()
+
+// Batch returns the bytes of a batch with these values.
+func Batch(vs []batch.Value) []byte {
+	b := batch.NewBuilder([16]byte{})
+	for _, v := range vs {
+		b.Add(v)
+	}
+	return b.Bytes()
 }

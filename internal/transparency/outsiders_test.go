@@ -161,7 +161,7 @@ func TestQuotaIsNotWasted(t *testing.T) {
 	})
 }
 
-func TestWitnessThatRefuses(t *testing.T) {
+func TestKeeperThatRefuses(t *testing.T) {
 	for name, c := range map[string]struct {
 		status      int
 		retry       func() string

@@ -42,12 +42,12 @@ func (u *Unsealer) gather(ctx context.Context, run []due) []logstore.Opening {
 	if len(run) == 0 {
 		return nil
 	}
-	t := newTally(u.conf.Keys.Of(run[0].height), u.conf.Witnesses, run)
+	t := newTally(u.conf.Keys.Of(run[0].height), u.conf.LossQuorum, run)
 	if t.former = !u.isPresent(run[0].name); !t.former && u.conf.Key != nil {
 		t.key = u.conf.Key
 		t.add(t.key.ID(), t.lacks(t.key.ID()), u.sign(run))
 	}
-	if t.former && u.conf.Witnesses == 0 { // a cluster of one node
+	if t.former && u.conf.LossQuorum == 0 { // a cluster of one node
 		return slices.Repeat([]logstore.Opening{{Lost: true}}, len(run))
 	}
 	if t.done() {

@@ -97,7 +97,7 @@ func (s *stock) config(t *testing.T, keys logstore.Keys, key *coin.Key, idle fun
 	}
 	return Config{
 		Reader: logstore.NewReader(logstore.ReaderConfig{Store: disk, Keys: keys, Height: disk.Height, Wait: wait}),
-		Store:  disk, Keys: keys, Key: key, Log: slog.New(slog.DiscardHandler), Peers: []bft.ID{1, 2, 3}, Witnesses: 3, Ask: s.ask,
+		Store:  disk, Keys: keys, Key: key, Log: slog.New(slog.DiscardHandler), Peers: []bft.ID{1, 2, 3}, LossQuorum: 3, Ask: s.ask,
 		Lied: func(bft.ID, error) {}, Plain: func(bft.Hash) bool { return false }, Passed: func(context.Context, uint64, int) {},
 	}
 }

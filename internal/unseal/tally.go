@@ -11,10 +11,10 @@ import (
 
 // tally makes the openings of a run from what peers say. It checks signatures together, and one by one only to find a liar.
 type tally struct {
-	public    *coin.PublicKey
-	key       *coin.Key // nil: shares are of no use
-	former    bool      // the key is an earlier one, so openings can be lost
-	witnesses int       // see [Config]
+	public     *coin.PublicKey
+	key        *coin.Key // nil: shares are of no use
+	former     bool      // the key is an earlier one, so openings can be lost
+	lossQuorum int       // see [Config]
 
 	// By value.
 	messages [][]byte
@@ -23,9 +23,9 @@ type tally struct {
 	without  []bft.IDSet // peers that say that it is lost
 }
 
-func newTally(public *coin.PublicKey, witnesses int, run []due) *tally {
+func newTally(public *coin.PublicKey, lossQuorum int, run []due) *tally {
 	t := &tally{
-		public: public, witnesses: witnesses,
+		public: public, lossQuorum: lossQuorum,
 		openings: make([]logstore.Opening, len(run)), shares: make([][]coin.Share, len(run)), without: make([]bft.IDSet, len(run)),
 	}
 	for _, d := range run {
@@ -65,7 +65,7 @@ func (t *tally) add(peer bft.ID, asked []int, answers []Answer) []bft.Fault {
 			t.shares[i] = append(t.shares[i], coin.Share{From: peer, Sig: a.Share})
 		case a.Lost && t.former:
 			t.without[i].Add(peer)
-			t.openings[i].Lost = t.without[i].Len() >= t.witnesses
+			t.openings[i].Lost = t.without[i].Len() >= t.lossQuorum
 		}
 	}
 	var faults []bft.Fault

@@ -53,9 +53,9 @@ type Config struct {
 	Log    *slog.Logger
 
 	Peers []bft.ID
-	// Witnesses is how many peers have to say that an opening by an earlier key is lost. After each change of the key,
+	// LossQuorum is how many peers have to say that an opening by an earlier key is lost. After each change of the key,
 	// one correct member has them all.
-	Witnesses int
+	LossQuorum int
 	// Ask asks a peer for up to [MaxRun] openings. It need not check the answers, and there may be fewer.
 	Ask func(ctx context.Context, peer bft.ID, names []logstore.OpeningName) ([]Answer, error)
 	// Links leads to the peers. Nil: nothing is known of them, so they are asked in turns, which the answers measure.

@@ -17,28 +17,28 @@ const (
 	StampMsg    byte = 5 // only for peers that have answered SwapStamp
 )
 
-// Kinds of requests, with what the body has.
+// Kinds of requests. Package node/peers has the table of their bodies and answers.
 const (
-	AskBatch      byte = 1  // its digest
-	AskBlocks     byte = 2  // a [BlockRequest]
-	AskTip        byte = 3  // how long the asking node is silent
-	AskDecided    byte = 4  // the name of a decision
-	AskLinks      byte = 5  // nothing
-	AskShares     byte = 6  // the height of a block to sign
-	AskLocks      byte = 12 // as AskClaim, with the answer of release 9eec08bf
-	AskKey        byte = 7  // nothing; the answer helps the asking member to its share of the key
-	AskAttested   byte = 8  // topics
-	AskBeacon     byte = 9  // the height of a block of an earlier key
-	AskOpenings   byte = 10 // the names of openings of sealed values
-	AskOutcome    byte = 11 // the outcome of a vote or an agreement to sign
-	AwaitAttested byte = 13 // topics, as for AskAttested; the peer answers when it has said something on one of them
-	AskBlock      byte = 14 // its height; for a repair
-	AskNames      byte = 15 // the height of a block whose names of values need a repair
-	AskHoldings   byte = 16 // nothing; the asking node has a damaged store
-	SwapStamp     byte = 17 // a stamp of the asking node's store, or nothing; the answer has the one before
-	AskBudget     byte = 18 // nothing; the answer says how many bytes the asking member may add
-	AskFrontier   byte = 19 // nothing; the answer is for fresh reads, and empty while the peer is not sure of its past
-	AskClaim      byte = 20 // the name of a vote that was open when an era with rules 0 or 1 ended
+	AskBatch      byte = 1
+	AskBlocks     byte = 2
+	AskTip        byte = 3
+	AskDecided    byte = 4
+	AskLinks      byte = 5
+	AskShares     byte = 6
+	AskLocks      byte = 12
+	AskKey        byte = 7
+	AskAttested   byte = 8
+	AskBeacon     byte = 9
+	AskOpenings   byte = 10
+	AskOutcome    byte = 11
+	AwaitAttested byte = 13
+	AskBlock      byte = 14
+	AskNames      byte = 15
+	AskHoldings   byte = 16
+	SwapStamp     byte = 17
+	AskBudget     byte = 18
+	AskFrontier   byte = 19
+	AskClaim      byte = 20
 )
 
 // BlockRequest asks for certified blocks from a height on.

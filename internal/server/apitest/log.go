@@ -12,6 +12,8 @@ import (
 	"sync"
 	"time"
 
+	"abad/internal/node/mempool"
+
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
@@ -32,7 +34,7 @@ type Log struct {
 	blocks  []*ledger.Block
 	values  [][]batch.Value
 	certs   map[uint64]ledger.Certificate
-	placed  map[batch.Name]node.Receipt
+	placed  map[batch.Name]mempool.Receipt
 	queue   []batch.Value
 
 	held     bool // values stay in the queue until Commit
@@ -42,7 +44,7 @@ type Log struct {
 	notReady bool
 	silent   uint64
 	maxValue int
-	budget   node.Budget
+	budget   mempool.Budget
 	pruned   uint64 // blocks up to here have no values
 	asked    int
 	later    uint64 // milliseconds that the time of blocks has jumped
@@ -55,8 +57,8 @@ func New() *Log { return NewIn(bft.Sum([]byte("apitest"))) }
 func NewIn(cluster bft.Hash) *Log {
 	return &Log{
 		cluster: cluster,
-		changed: make(chan struct{}), maxValue: batch.MaxValue, budget: node.Budget{Size: 1 << 50},
-		certs: map[uint64]ledger.Certificate{}, placed: map[batch.Name]node.Receipt{},
+		changed: make(chan struct{}), maxValue: batch.MaxValue, budget: mempool.Budget{Size: 1 << 50},
+		certs: map[uint64]ledger.Certificate{}, placed: map[batch.Name]mempool.Receipt{},
 	}
 }
 
@@ -131,7 +133,7 @@ func (l *Log) commit() {
 		if _, known := l.placed[v.Name()]; known {
 			continue
 		}
-		l.placed[v.Name()] = node.Receipt{Block: height, Index: uint64(len(kept)), Ahead: l.behind}
+		l.placed[v.Name()] = mempool.Receipt{Block: height, Index: uint64(len(kept)), Ahead: l.behind}
 		kept = append(kept, v)
 		bytes.Add(v)
 	}
@@ -189,12 +191,12 @@ func (l *Log) validate(v batch.Value) error {
 	case l.stopped:
 		return node.ErrStopped
 	case len(v.Payload) == 0:
-		return node.ErrEmpty
+		return mempool.ErrEmpty
 	case len(v.Payload) > l.maxValue:
-		return fmt.Errorf("%w: %d bytes", node.ErrTooLarge, len(v.Payload))
+		return fmt.Errorf("%w: %d bytes", mempool.ErrTooLarge, len(v.Payload))
 	case l.busy > 0:
 		l.busy--
-		return node.ErrBusy
+		return mempool.ErrBusy
 	}
 	return nil
 }
@@ -212,7 +214,7 @@ func (t *ticket) Len() int { return len(t.values) }
 func (t *ticket) StoredAt(context.Context, int) error { return nil }
 
 // Wait waits for the block of one of them.
-func (t *ticket) Wait(ctx context.Context, i int) (receipt node.Receipt, err error) {
+func (t *ticket) Wait(ctx context.Context, i int) (receipt mempool.Receipt, err error) {
 	v := t.values[i]
 	err = t.log.wait(ctx, func() bool {
 		var ok bool
@@ -221,7 +223,7 @@ func (t *ticket) Wait(ctx context.Context, i int) (receipt node.Receipt, err err
 		return ok
 	})
 	if err != nil {
-		return node.Receipt{}, err
+		return mempool.Receipt{}, err
 	}
 	return receipt, nil
 }
@@ -334,10 +336,10 @@ func (l *Log) Status(context.Context) (node.Status, error) {
 }
 
 // Limits are the limits.
-func (l *Log) Limits() node.Limits { defer l.lock()(); return node.Limits{MaxValue: l.maxValue} }
+func (l *Log) Limits() mempool.Limits { defer l.lock()(); return mempool.Limits{MaxValue: l.maxValue} }
 
 // Budget returns what SetBudget has set. The log itself does not keep to it.
-func (l *Log) Budget() node.Budget { defer l.lock()(); return l.budget }
+func (l *Log) Budget() mempool.Budget { defer l.lock()(); return l.budget }
 
 // SetBudget sets what the log says of its budget.
-func (l *Log) SetBudget(b node.Budget) { defer l.lock()(); l.budget = b }
+func (l *Log) SetBudget(b mempool.Budget) { defer l.lock()(); l.budget = b }

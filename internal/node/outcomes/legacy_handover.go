@@ -1,0 +1,221 @@
+package outcomes
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"abad/internal/agree"
+	"abad/internal/decision"
+	"abad/internal/handover"
+	"abad/internal/logstore"
+	"abad/internal/node/head"
+	"abad/internal/node/peers"
+	"abad/internal/outcome"
+	"abad/internal/pace"
+	"abad/ledger"
+)
+
+// Outcomes from before rules 2 are only in the stores of the members. A node that has one takes no vote and no
+// proposal on that name, so f+1 such nodes leave too few for another outcome. The same f+1 put it into the log, where it
+// outlives them. A certificate by an old key would not do in their place: former members can make one for any name.
+//
+// Where fewer have stored an outcome, the others make up for it: see package handover and [upgraded.finishBook].
+
+const (
+	// earlierMeta is the prefix of the agreements from before rules 2.
+	earlierMeta = "agreed/"
+	// maxHandOverPause is how often peers are asked at least for what too few of them have endorsed. A peer that comes
+	// back and has it asks by itself.
+	maxHandOverPause = time.Minute
+)
+
+// upgraded is protocol version 2 in a cluster that has run an earlier one.
+type upgraded struct {
+	earlierEras
+	handing  atomic.Bool   // see [upgraded.handOver]
+	unread   *oldBook      // nil: there is none
+	finished chan struct{} // closed when [upgraded.finishBook] has read it
+}
+
+// UseUpgraded is for a cluster that has left protocol version 0 or 1. It must come before all other calls. Tests set
+// linksWait. The members must not change while handingOver reports true.
+func (s *Service) UseUpgraded(linksWait time.Duration) (handingOver func() bool) {
+	first := s.keys.Ended[:s.firstWithOutcomes()-1].Last().Height
+	u := &upgraded{earlierEras: earlierEras{current: current{s, first}, linksWait: linksWait}, finished: make(chan struct{})}
+	u.handing.Store(true)
+	s.use(u)
+	return u.handing.Load
+}
+
+func (u *upgraded) open(bookStored bool) (height uint64, err error) {
+	if height, err = u.current.open(bookStored); err == nil {
+		u.unread, err = u.readOldBook()
+	}
+	if err == nil && u.unread == nil {
+		close(u.finished)
+	}
+	return height, err
+}
+
+func (u *upgraded) tasks() []func(context.Context) error {
+	return append(u.current.tasks(), func(ctx context.Context) error { return u.conf.Retry(ctx, u.handOver) })
+}
+
+func (u *upgraded) sign(ctx context.Context, r peers.OutcomeRequest) ([]byte, error) {
+	return u.signIfFound(ctx, r, u.earlier, func(ctx context.Context, o outcome.Outcome) bool {
+		return o.Topic.Kind == outcome.Vote && u.endorses(ctx, o) || u.nominated(ctx, o)
+	})
+}
+
+func (u *upgraded) readAgreements(ctx context.Context) error {
+	if err := u.finishBook(ctx); errors.Is(err, head.ErrStopped) {
+		return nil // the driver says why
+	} else if err != nil {
+		return err
+	}
+	return u.current.readAgreements(ctx)
+}
+
+// admitProposal waits until this node knows which names were agreed on before rules 2.
+func (u *upgraded) admitProposal(ctx context.Context) error { return u.head.Await(ctx, u.finished) }
+
+func (u *upgraded) apply(h ledger.BlockHeader, found []agree.Payload) ([]outcome.Outcome, error) {
+	final, err := u.current.apply(h, found)
+	for _, o := range final {
+		if own, has := u.earlier(o.Topic); has && err == nil && len(own.Value) > 0 && len(o.Value) > 0 && !slices.Equal(own.Value, o.Value) {
+			u.conf.Log.Error("this node had a different outcome from before protocol version 2, which too few members knew: the outcome in the log prevails",
+				"name", o.Topic.Name, "had", fmt.Sprintf("%x", own.Value))
+		}
+	}
+	return final, err
+}
+
+func (u *upgraded) lookup(b *agree.Book, name string) (agree.Agreement, bool, error) {
+	st, known, err := u.current.lookup(b, name)
+	if err == nil && !st.Agreed {
+		var o outcome.Outcome
+		if final, err := logstore.ReadMeta(u.store, earlierMeta+name, &o); err != nil || final {
+			return o.Agreement(), final, err
+		}
+	}
+	return st, known, err
+}
+
+func (u *upgraded) prunable(height uint64) uint64 {
+	if !pace.Closed(u.finished) {
+		return 0
+	}
+	return u.current.prunable(height)
+}
+
+// firstWithOutcomes returns the first era whose log has outcomes, if the present one has.
+func (s *Service) firstWithOutcomes() uint64 {
+	era := s.keys.Ended.Era()
+	for era > 1 && s.keys.RulesIn(era-1) >= outcome.Rules {
+		era--
+	}
+	return era
+}
+
+// earlier returns an outcome that this node has stored, other than from the log.
+func (s *Service) earlier(t outcome.Topic) (o outcome.Outcome, has bool) {
+	if t.Kind == outcome.Agreement {
+		has, _ = logstore.ReadMeta(s.store, earlierMeta+t.Name, &o)
+		return o, has
+	}
+	r, has, _ := readResult(s.store, t.Name)
+	return outcome.OfVote(r), has
+}
+
+// handOver puts the outcomes from before rules 2 into the log. Until each is there, or n-f members have been asked for
+// it, this node wants no change of the members: those who have it might leave.
+func (u *upgraded) handOver(ctx context.Context) error {
+	if !u.handing.Load() {
+		return nil
+	}
+	if err := u.admitProposal(ctx); err != nil {
+		return err
+	}
+	list, doubts, err := u.unlogged(ctx)
+	if err != nil {
+		return err
+	}
+	if len(list) > 0 {
+		u.conf.Log.Info("writing outcomes from before protocol version 2 to the log; a membership change waits for this", "outcomes", len(list))
+	}
+	backoff := u.recordPauses()
+	for {
+		weighed, changed := true, u.peers.LinksChanged()
+		var unopposed []outcome.Outcome
+		doubts = slices.DeleteFunc(doubts, func(name string) bool {
+			stance, err := u.stance(name)
+			if err != nil || !stance.InDoubt(u.verdicts.of(name)) || u.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) {
+				return err == nil // a store that cannot be read stops the node
+			}
+			poll, known := u.weigh(ctx, name, func(known handover.Verdict) bool { return !stance.InDoubt(known) })
+			if v, some := stance.Submits(known); some {
+				unopposed = append(unopposed, outcome.OfVote(decision.Result{Name: name, Value: v}))
+			}
+			weighed = weighed && (poll.Answered() || !stance.InDoubt(known))
+			return !stance.InDoubt(known)
+		})
+		_, endorsed := u.record(ctx, unopposed, false)
+		var answered bool
+		list, answered = u.record(ctx, list, false)
+		doubts = slices.DeleteFunc(doubts, func(name string) bool { return u.logged(outcome.Topic{Kind: outcome.Vote, Name: name}) })
+		left := slices.Clone(doubts)
+		for _, o := range list {
+			left = append(left, o.Topic.Name)
+		}
+		if weighed && endorsed && answered && u.handing.Swap(false) && len(left) > 0 {
+			backoff.Max = maxHandOverPause
+			u.conf.Log.Warn("too few members have some outcomes from before protocol version 2, so the log lacks them: start all members", "outcomes", len(left), "first", left[0])
+		}
+		if len(left) == 0 {
+			return nil
+		}
+		if !u.handing.Load() {
+			changed = nil
+		}
+		select {
+		case <-changed:
+		case <-time.After(backoff.Next()):
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+// unlogged returns the outcomes from before rules 2 that this node has stored and the log lacks, and the names of the
+// other votes of that time that have no outcome.
+func (s *Service) unlogged(ctx context.Context) (stored []outcome.Outcome, open []string, err error) {
+	for prefix, kind := range map[string]outcome.Kind{decidedMeta: outcome.Vote, closedMeta: outcome.Vote, stanceMeta: outcome.Vote, backedMeta: outcome.Vote, earlierMeta: outcome.Agreement} {
+		var names []string
+		err := s.store.Metas(prefix, func(meta string, _ []byte) error {
+			names = append(names, strings.TrimPrefix(meta, prefix))
+			return ctx.Err()
+		})
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, name := range names {
+			t := outcome.Topic{Kind: kind, Name: name}
+			if s.logged(t) {
+				continue
+			}
+			switch o, has := s.earlier(t); {
+			case !has:
+				open = append(open, name)
+			case prefix != stanceMeta && prefix != backedMeta:
+				stored = append(stored, o)
+			}
+		}
+	}
+	slices.Sort(open)
+	return stored, slices.Compact(open), nil
+}

@@ -1,0 +1,120 @@
+package peers
+
+import (
+	"errors"
+	"log/slog"
+	"maps"
+	"sync"
+	"time"
+
+	"abad/aba"
+	"abad/acs"
+	"abad/batch"
+	"abad/bft"
+	"abad/coin"
+	"abad/internal/attest"
+	"abad/internal/codec"
+	"abad/internal/decision"
+	"abad/internal/pace"
+	"abad/internal/repair"
+	"abad/ledger"
+	"abad/rbc"
+)
+
+// faultLogPause is the least time between two log lines about a peer's faults. A faulty peer must
+// not fill the disk.
+const faultLogPause = time.Minute
+
+// Faults counts what peers did wrong.
+type Faults struct {
+	log   *slog.Logger
+	lines pace.Throttle[bft.ID]
+
+	mu     sync.Mutex
+	counts []uint64
+	byKind []map[FaultKind]uint64
+}
+
+func newFaults(nodes int, log *slog.Logger) *Faults {
+	f := &Faults{log: log, counts: make([]uint64, nodes), lines: pace.Throttle[bft.ID]{Period: faultLogPause}}
+	for range nodes {
+		kinds := make(map[FaultKind]uint64, len(faultKinds))
+		for _, k := range faultKinds {
+			kinds[k.kind] = 0
+		}
+		f.byKind = append(f.byKind, kinds)
+	}
+	return f
+}
+
+func (f *Faults) Record(fault bft.Fault) {
+	kind := kindOf(fault)
+	f.mu.Lock()
+	f.counts[fault.Peer]++
+	f.byKind[fault.Peer][kind]++
+	count := f.counts[fault.Peer]
+	f.mu.Unlock()
+	if due, _ := f.lines.Allow(fault.Peer, time.Now()); due {
+		f.log.Warn("peer misbehaves", "peer", fault.Peer, "err", fault.Why, "count", count)
+	}
+}
+
+// Kinds returns the counts of each peer. Kinds that did not occur are 0.
+func (f *Faults) Kinds() []map[FaultKind]uint64 {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	list := make([]map[FaultKind]uint64, len(f.byKind))
+	for i, kinds := range f.byKind {
+		list[i] = maps.Clone(kinds)
+	}
+	return list
+}
+
+func (f *Faults) Count(id bft.ID) uint64 {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.counts[id]
+}
+
+// FaultKind classifies what peers do wrong.
+type FaultKind string
+
+// The kinds, the worst first.
+const (
+	FaultConflict  FaultKind = "conflict"  // two contradicting messages: the peer lies or has lost its store
+	FaultBadShare  FaultKind = "bad_share" // an invalid signature share
+	FaultForged    FaultKind = "forged"    // a message in another node's name, or bytes that do not match their hash
+	FaultMalformed FaultKind = "malformed" // cannot be decoded, or makes no sense
+	FaultAhead     FaultKind = "ahead"     // an epoch that the peer cannot have reached yet
+	FaultOther     FaultKind = "other"
+)
+
+// faultKinds lists the errors of each kind. The first match counts.
+var faultKinds = []struct {
+	kind FaultKind
+	why  []error
+}{
+	{FaultConflict, []error{rbc.ErrConflict, aba.ErrConflict, coin.ErrConflict, ledger.ErrConflict, decision.ErrConflict}},
+	{FaultBadShare, []error{coin.ErrBadShare, coin.ErrBadShares, ledger.ErrBadShare, decision.ErrBadShare}},
+	{FaultForged, []error{rbc.ErrImpostor, rbc.ErrWrongPayload, repair.ErrWrongCopy}},
+	{FaultAhead, []error{ledger.ErrAhead}},
+	{FaultMalformed, []error{
+		rbc.ErrMalformed, aba.ErrMalformed, acs.ErrMalformed, ledger.ErrMalformed, decision.ErrMalformed, attest.ErrMalformed,
+		ledger.ErrHeader, codec.ErrNotCanonical, decision.ErrName, ErrKind, batch.ErrMalformed,
+	}},
+	{FaultOther, nil},
+}
+
+func kindOf(f bft.Fault) FaultKind {
+	for _, k := range faultKinds {
+		for _, why := range k.why {
+			if errors.Is(f.Why, why) {
+				return k.kind
+			}
+		}
+	}
+	return FaultOther
+}
+
+// ErrKind is the fault of a message whose first byte is unknown.
+var ErrKind = errors.New("message of an unknown kind")

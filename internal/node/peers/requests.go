@@ -1,0 +1,145 @@
+package peers
+
+import (
+	"time"
+
+	"abad/batch"
+	"abad/bft"
+	"abad/coin"
+	"abad/internal/attest"
+	"abad/internal/decision"
+	"abad/internal/handover"
+	"abad/internal/logstore"
+	"abad/internal/logsync"
+	"abad/internal/outcome"
+	"abad/internal/replica"
+	"abad/internal/unseal"
+	"abad/internal/wire"
+	"abad/ledger"
+)
+
+// The requests between nodes. Each has its body and its answer, its kind, the largest answer in bytes, the processor time
+// of an answer, and the words with which a malformed body is refused.
+var (
+	// Package mempool sends and serves these.
+	AskBatch  = Request[bft.Hash, []byte]{wire.AskBatch, batch.MaxSize, 0, ""}
+	AskBudget = Request[Nothing, GrantAnswer]{wire.AskBudget, 32, 0, ""}
+
+	// Package catchup sends and serves these. The answer to AskBlocks is a [logsync.Offer], and its cost that of about sixty blocks.
+	AskBlocks = Request[wire.BlockRequest, []byte]{wire.AskBlocks, logsync.MaxOfferBytes, 4 * time.Millisecond, "request for blocks: "}
+	AskBlock  = Request[uint64, logsync.RawBlock]{wire.AskBlock, logsync.OfferBytes, readCost, "request for a block: "}
+	AskNames  = Request[NamesRequest, []byte]{wire.AskNames, maxNames, readCost, "request for names: "}
+
+	// Package signer sends and serves these, for a height. The commitments to the key of 256 nodes take 17 KB.
+	AskShares = Request[uint64, ledger.Cert]{wire.AskShares, 4 * ledger.ShareSize, signCost, "request for shares: "}
+	AskBeacon = Request[uint64, BeaconAnswer]{wire.AskBeacon, 32 << 10, 0, "request for a beacon: "}
+
+	// Package rollback sends and serves this. The body is a new stamp, or empty.
+	SwapStamp = Request[[]byte, KeptStamp]{wire.SwapStamp, 2 * MaxStamp, 0, ""}
+
+	// Package attester sends and serves these, and attest encodes them. AwaitAttested is held until the peer has said something.
+	AskAttested   = Request[[]byte, []byte]{wire.AskAttested, attest.MaxAnswer, time.Millisecond, ""}
+	AwaitAttested = Request[[]byte, []byte]{wire.AwaitAttested, attest.MaxAnswer, time.Millisecond, ""}
+
+	// Package outcomes sends and serves these. Those with the name of a vote are for protocol versions 0 and 1, and the upgrade from them.
+	AskOutcome = Request[OutcomeRequest, []byte]{wire.AskOutcome, coin.SignatureSize, signCost, "request to sign an outcome: "}
+	AskDecided = Request[string, decision.Result]{wire.AskDecided, 1 << 10, 0, ""}
+	AskClaim   = Request[string, handover.Claim]{wire.AskClaim, handover.MaxClaim, readCost, ""}
+	AskLocks   = Request[string, handover.Claim]{wire.AskLocks, handover.MaxClaim, readCost, ""} // as release 9eec08bf answers
+
+	// [Reports] sends and serves this.
+	AskLinks = Request[Nothing, report]{wire.AskLinks, maxReport, 0, ""}
+
+	// Package node serves these. Package offline sends AskHoldings, keygen AskKey, and node the others. The frontier is nil
+	// while the peer is not sure of its past.
+	AskTip      = Request[TipRequest, TipAnswer]{wire.AskTip, logsync.OfferBytes, 0, "request for the last block: "}
+	AskFrontier = Request[Nothing, *replica.Frontier]{wire.AskFrontier, maxFrontier, 0, ""}
+	AskOpenings = Request[[]logstore.OpeningName, []unseal.Answer]{wire.AskOpenings, unseal.MaxAnswer, readCost, "request for openings: "}
+	AskHoldings = Request[Nothing, Holdings]{wire.AskHoldings, 64, readCost, ""}
+	AskKey      = Request[Nothing, []byte]{wire.AskKey, 0, signCost, ""}
+)
+
+const (
+	readCost = 200 * time.Microsecond
+	signCost = 1500 * time.Microsecond // two signatures, or the commitments of a large cluster's key
+
+	// MaxStamp limits a peer's stamp, in bytes. That of this release has 56.
+	MaxStamp = 128
+	// maxNames is the size of the most names that a block can have, its own and carried ones.
+	maxNames = (ledger.MaxValues + ledger.MemoryValues) * len(batch.Name{})
+	// maxFrontier is the size of a [replica.Frontier] at most: 64 open epochs, with 37 bytes for the slots of each.
+	maxFrontier = 64*37 + 16
+)
+
+// Nothing is the body of a request that needs none. Whatever a peer sends in its place is ignored.
+type Nothing struct{}
+
+// TipRequest asks for a [TipAnswer]. Release 112e69c sends nothing in its place, and ignores it.
+type TipRequest struct {
+	Silent uint64 `cbor:"0,keyasint,omitempty"` // see [replica.Past]
+}
+
+// TipAnswer is a node's height, and the last block that it can prove.
+type TipAnswer struct {
+	Height uint64           `cbor:"0,keyasint"`
+	Block  logsync.RawBlock `cbor:"1,keyasint,omitzero"`
+	Silent uint64           `cbor:"2,keyasint,omitempty"` // see [replica.Past]
+	Met    bool             `cbor:"3,keyasint,omitempty"` // it has heard the asking node speak in this era
+}
+
+// KeptStamp answers [SwapStamp].
+type KeptStamp struct {
+	Stamp []byte `cbor:"0,keyasint,omitempty"` // the last one of the asking node
+	// Vouches says that the peer has been running ever since it got the stamp. So it has missed no later one, unless it
+	// was cut off.
+	Vouches bool `cbor:"1,keyasint,omitempty"`
+}
+
+// BeaconAnswer answers [AskBeacon]: the beacon of a block from before the present key, or a share of it.
+type BeaconAnswer struct {
+	Beacon []byte        `cbor:"0,keyasint,omitempty"`
+	Signed SignedBeacons `cbor:"1,keyasint"` // only this one
+}
+
+// SignedBeacons has the last beacons that a node has signed with its share of a key.
+type SignedBeacons struct {
+	_           struct{} `cbor:",toarray"`
+	From        bft.ID   // the node's number in that era
+	Nodes       int      // of that era
+	Commitments []string // to the key, see [coin.ParseGroup]
+	First       uint64   // the height of the first one
+	Shares      []byte   // one after the other
+}
+
+// At returns the share for one block; nil: there is none.
+func (s SignedBeacons) At(height uint64) []byte {
+	if i := (height - s.First) * ledger.ShareSize; height >= s.First && i+ledger.ShareSize <= uint64(len(s.Shares)) {
+		return s.Shares[i : i+ledger.ShareSize]
+	}
+	return nil
+}
+
+// NamesRequest asks for the digest of a block's stored names, or for all of them.
+type NamesRequest struct {
+	Height uint64 `cbor:"0,keyasint"`
+	Whole  bool   `cbor:"1,keyasint,omitempty"`
+}
+
+// OutcomeRequest asks for a share of the signature of a record, or of the certificate of a vote. The answer is the
+// share, or empty if the peer does not have that outcome.
+type OutcomeRequest struct {
+	Outcome     outcome.Outcome `cbor:"0,keyasint"`
+	Certificate bool            `cbor:"1,keyasint,omitempty"`
+}
+
+// GrantAnswer answers [AskBudget].
+type GrantAnswer struct {
+	Size uint64 `cbor:"0,keyasint"`
+	Left uint64 `cbor:"1,keyasint"`
+}
+
+// Holdings answers [AskHoldings].
+type Holdings struct {
+	Votes bool `cbor:"0,keyasint,omitempty"` // it is not silent
+	Whole bool `cbor:"1,keyasint,omitempty"` // it has pruned nothing, is not far behind, and knows of no corrupt record
+}
