@@ -35,7 +35,8 @@ func inDelays(t *testing.T, name string, play func(*testing.T, scene)) {
 	for _, delay := range []time.Duration{3 * time.Millisecond, 80 * time.Millisecond} {
 		t.Run(fmt.Sprint(name, "/", delay), func(t *testing.T) {
 			inBubble(t, func(t *testing.T) {
-				c, network := newSimCluster(t, 4, delay)
+				c := newClusterWithDelay(t, 4, delay)
+				network := c.network
 				c.startAll()
 				s := scene{c, network, delay}
 				for i := range c.nodes {
@@ -220,7 +221,7 @@ func TestRequestForAnOutcomeIsHeld(t *testing.T) {
 // however many clients come.
 func TestPeerThatHoldsNoRequests(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
 		c.start(0)
 		said, err := attest.Say(c.confs[1].CoinKey, "x", []byte("v"))
 		if err != nil {

@@ -42,83 +42,89 @@ func (c *cluster) attested(ctx context.Context, name, value string, nodes ...int
 // Node 2 is down and node 3 says something else. Nodes 0 and 1 are enough. What a node has said
 // holds after a restart, and so does the certificate.
 func TestAttestations(t *testing.T) {
-	c := newCluster(t, 4)
-	for _, i := range []int{0, 1, 3} {
-		c.start(i)
-	}
-	c.says("x", "wrong", 3)
-	c.says("x", "right", 0)
-	ctx := within(t)
-	eventually(t, "both statements, in the eyes of node 1", func() bool { // links may still come up
-		st, err := c.nodes[1].Attester.Attestation(ctx, "x")
-		if err != nil && !errors.Is(err, attest.ErrUnknown) || st.Certificate != nil || st.Said != nil {
-			t.Fatalf("%+v, %v", st, err)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		for _, i := range []int{0, 1, 3} {
+			c.start(i)
 		}
-		return len(st.Others) == 2
-	})
-	if _, err := c.nodes[0].Attester.Attestation(ctx, "y"); !errors.Is(err, attest.ErrUnknown) {
-		t.Errorf("a topic that is nobody's: %v", err)
-	}
-	waits := make(chan error, 1)
-	go func() {
-		_, err := c.nodes[3].Attester.WaitAttestation(ctx, "x")
-		waits <- err
-	}()
-	c.says("x", "right", 1)
-	if err := <-waits; err != nil {
-		t.Fatal(err)
-	}
-	c.attested(ctx, "x", "right", 0, 1, 3)
+		c.says("x", "wrong", 3)
+		c.says("x", "right", 0)
+		ctx := within(t)
+		eventually(t, "both statements, in the eyes of node 1", func() bool { // links may still come up
+			st, err := c.nodes[1].Attester.Attestation(ctx, "x")
+			if err != nil && !errors.Is(err, attest.ErrUnknown) || st.Certificate != nil || st.Said != nil {
+				t.Fatalf("%+v, %v", st, err)
+			}
+			return len(st.Others) == 2
+		})
+		if _, err := c.nodes[0].Attester.Attestation(ctx, "y"); !errors.Is(err, attest.ErrUnknown) {
+			t.Errorf("a topic that is nobody's: %v", err)
+		}
+		waits := make(chan error, 1)
+		go func() {
+			_, err := c.nodes[3].Attester.WaitAttestation(ctx, "x")
+			waits <- err
+		}()
+		c.says("x", "right", 1)
+		if err := <-waits; err != nil {
+			t.Fatal(err)
+		}
+		c.attested(ctx, "x", "right", 0, 1, 3)
 
-	for _, i := range []int{0, 1, 3} {
-		c.kill(i)
-	}
-	c.start(3)
-	if err := c.nodes[3].Attester.Attest("x", []byte("right")); !errors.Is(err, attest.ErrSaid) {
-		t.Errorf("after a restart the node says another value: %v", err)
-	}
-	c.says("x", "wrong", 3)
-	c.attested(ctx, "x", "right", 3) // nobody else is there
-	c.start(0)
-	c.start(1)
-	c.start(2)
-	c.attested(ctx, "x", "right", 2)
+		for _, i := range []int{0, 1, 3} {
+			c.kill(i)
+		}
+		c.start(3)
+		if err := c.nodes[3].Attester.Attest("x", []byte("right")); !errors.Is(err, attest.ErrSaid) {
+			t.Errorf("after a restart the node says another value: %v", err)
+		}
+		c.says("x", "wrong", 3)
+		c.attested(ctx, "x", "right", 3) // nobody else is there
+		c.start(0)
+		c.start(1)
+		c.start(2)
+		c.attested(ctx, "x", "right", 2)
+	})
 }
 
 // A cluster of one attests what its node says.
 func TestAttestationAlone(t *testing.T) {
-	c := newCluster(t, 1)
-	c.startAll()
-	c.says("x", "v", 0)
-	c.attested(within(t), "x", "v", 0)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 1)
+		c.startAll()
+		c.says("x", "v", 0)
+		c.attested(within(t), "x", "v", 0)
+	})
 }
 
 // One liar answers with shares that are not his, another with nonsense. That costs them a fault, and
 // the others nothing.
 func TestAttestationWithLiars(t *testing.T) {
-	c := newCluster(t, 7)
-	c.startAll()
-	share := c.confs[0].CoinKey.Sign(coin.AttestedMessage("x", []byte("v")))
-	for liar, said := range map[int]attest.Statement{
-		5: {Value: []byte("v"), Share: share},
-		6: {Value: []byte("v"), Share: []byte("nonsense")},
-	} {
-		if err := c.nodes[liar].store.SetMeta("topic/x", codec.Marshal(map[int]any{0: 1, 1: said})); err != nil {
-			t.Fatal(err)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 7)
+		c.startAll()
+		share := c.confs[0].CoinKey.Sign(coin.AttestedMessage("x", []byte("v")))
+		for liar, said := range map[int]attest.Statement{
+			5: {Value: []byte("v"), Share: share},
+			6: {Value: []byte("v"), Share: []byte("nonsense")},
+		} {
+			if err := c.nodes[liar].store.SetMeta("topic/x", codec.Marshal(map[int]any{0: 1, 1: said})); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	c.says("x", "v", 0, 1)
-	ctx := within(t)
-	n := c.nodes[0]
-	eventually(t, "both liars are caught", func() bool {
-		if st, err := n.Attester.Attestation(ctx, "x"); err != nil || st.Certificate != nil {
-			t.Fatalf("%+v, %v", st, err)
-		}
-		kinds := n.peers.Faults.Kinds()
-		return kinds[5][peers.FaultBadShare] > 0 && kinds[6][peers.FaultMalformed] > 0
+		c.says("x", "v", 0, 1)
+		ctx := within(t)
+		n := c.nodes[0]
+		eventually(t, "both liars are caught", func() bool {
+			if st, err := n.Attester.Attestation(ctx, "x"); err != nil || st.Certificate != nil {
+				t.Fatalf("%+v, %v", st, err)
+			}
+			kinds := n.peers.Faults.Kinds()
+			return kinds[5][peers.FaultBadShare] > 0 && kinds[6][peers.FaultMalformed] > 0
+		})
+		c.says("x", "v", 2)
+		c.attested(ctx, "x", "v", 0, 1, 2, 3, 4, 5, 6)
 	})
-	c.says("x", "v", 2)
-	c.attested(ctx, "x", "v", 0, 1, 2, 3, 4, 5, 6)
 }
 
 // A peer that never answers delays nobody who waits for the others.

@@ -24,7 +24,8 @@ const (
 func withBudgets(t *testing.T, meddle func(*Node), budgets []int64, play func(scene)) {
 	inBubble(t, func(t *testing.T) {
 		const delay = 3 * time.Millisecond
-		c, network := newSimCluster(t, 4, delay)
+		c := newClusterWithDelay(t, 4, delay)
+		network := c.network
 		for i, size := range budgets {
 			c.confs[i].Limits.MemberBytes = size
 		}
@@ -158,7 +159,7 @@ func TestOrphansCannotStallTheLog(t *testing.T) {
 func TestPruningGivesTheBudgetBack(t *testing.T) {
 	for retain, want := range map[uint64]int{0: smallBudget/bulkSize + 1, 1: 30} {
 		inBubble(t, func(t *testing.T) {
-			c, _ := newSimCluster(t, 1, time.Millisecond)
+			c := newCluster(t, 1)
 			c.confs[0].Limits.MemberBytes, c.confs[0].Retain.Blocks = smallBudget, retain
 			c.startAll()
 			count := 0

@@ -26,41 +26,43 @@ import (
 // it takes part.
 func TestCatchUpFromNothing(t *testing.T) {
 	tier.Slow(t)
-	for _, shape := range []struct{ blocks, size int }{{2*logsync.NodeBlocks + 7, 100}, {20, 2 * logsync.SmallBatch}, {3, 2 * mempool.UsualSize}} {
-		c := newCluster(t, 3)
-		f := c.forge(shape.blocks, shape.size)
-		for i := range 2 {
-			c.give(i, f)
-			c.start(i)
-		}
-		c.start(2)
-		n := c.nodes[2]
-		if err := n.WaitCertificate(within(t), uint64(shape.blocks)); err != nil {
-			t.Fatal(err)
-		}
-		if got := c.oneLog(0, 2); len(got) != shape.blocks {
-			t.Errorf("%d values, want %d", len(got), shape.blocks)
-		}
-		for h := 1; h <= shape.blocks; h++ {
-			cert, err := n.Certificate(t.Context(), uint64(h))
-			if err != nil || !bytes.Equal(cert.Encode(), f.certs[h-1].Encode()) {
-				t.Fatalf("certificate %d: %v", h, err)
+	inBubble(t, func(t *testing.T) {
+		for _, shape := range []struct{ blocks, size int }{{2*logsync.NodeBlocks + 7, 100}, {20, 2 * logsync.SmallBatch}, {3, 2 * mempool.UsualSize}} {
+			c := newCluster(t, 3)
+			f := c.forge(shape.blocks, shape.size)
+			for i := range 2 {
+				c.give(i, f)
+				c.start(i)
 			}
-			if stored, err := n.store.Certificate(uint64(h)); err != nil || !bytes.Equal(stored, cert.Encode()) {
-				t.Fatalf("certificate %d is not kept: %v", h, err)
+			c.start(2)
+			n := c.nodes[2]
+			if err := n.WaitCertificate(within(t), uint64(shape.blocks)); err != nil {
+				t.Fatal(err)
+			}
+			if got := c.oneLog(0, 2); len(got) != shape.blocks {
+				t.Errorf("%d values, want %d", len(got), shape.blocks)
+			}
+			for h := 1; h <= shape.blocks; h++ {
+				cert, err := n.Certificate(t.Context(), uint64(h))
+				if err != nil || !bytes.Equal(cert.Encode(), f.certs[h-1].Encode()) {
+					t.Fatalf("certificate %d: %v", h, err)
+				}
+				if stored, err := n.store.Certificate(uint64(h)); err != nil || !bytes.Equal(stored, cert.Encode()) {
+					t.Fatalf("certificate %d is not kept: %v", h, err)
+				}
+			}
+			if _, err := n.Mempool.Submit(within(t), value(1_000_000)); err != nil {
+				t.Fatal(err)
+			}
+			if s, err := n.Status(within(t)); err != nil || s.Behind != 0 || s.Left != 0 {
+				t.Errorf("%+v, %v", s, err)
+			}
+			c.noFaults(0, 1, 2)
+			for i := range 3 {
+				c.kill(i)
 			}
 		}
-		if _, err := n.Mempool.Submit(within(t), value(1_000_000)); err != nil {
-			t.Fatal(err)
-		}
-		if s, err := n.Status(within(t)); err != nil || s.Behind != 0 || s.Left != 0 {
-			t.Errorf("%+v, %v", s, err)
-		}
-		c.noFaults(0, 1, 2)
-		for i := range 3 {
-			c.kill(i)
-		}
-	}
+	})
 }
 
 // All batches arrive over links that carry fewer than ten of them within the timeout for an answer,
@@ -188,38 +190,40 @@ func TestServeBlocks(t *testing.T) {
 // member that is faulty can offer it to a new one. But f+1 present members have to sign it, or it has to
 // lead to the end of the era.
 func TestAnotherPast(t *testing.T) {
-	before, c := newCluster(t, 3), newCluster(t, 4)
-	past, other := before.forge(logsync.OfferBlocks+40, 10), before.forge(logsync.OfferBlocks+40, 10)
-	q, err := bft.NewQuorum(3)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i := range c.confs {
-		c.confs[i].Former = []logstore.Former{{Quorum: q, Key: before.confs[0].CoinKey.Group().PublicKey()}}
-		if i < 3 {
-			c.give(i, past)
+	inBubble(t, func(t *testing.T) {
+		before, c := newCluster(t, 3), newCluster(t, 4)
+		past, other := before.forge(logsync.OfferBlocks+40, 10), before.forge(logsync.OfferBlocks+40, 10)
+		q, err := bft.NewQuorum(3)
+		if err != nil {
+			t.Fatal(err)
 		}
-	}
-	c.reopenAfter(bft.Tip{Height: uint64(len(past.blocks)), Hash: past.blocks[len(past.blocks)-1].Hash()})
-	c.startAll()
-	c.submitAll(100, 110, 0, 1, 2)
-	c.sameLogs(len(past.blocks)+10, 0, 1, 2, 3)
-	for name, f := range map[string]*forged{"the log": past, "another past": other} {
-		block := logsync.Block{Block: f.blocks[9], Certificate: f.certs[9]}
-		for _, i := range []int{1, 3} {
-			n := c.nodes[i]
-			confirm := func() error { return n.catchUp.Copier.Confirm(within(t), 0, block) }
-			if f == past {
-				onDemand(t, func() (bool, error) { return true, confirm() })
-			} else if confirm() == nil {
-				t.Errorf("node %d believes in %s", i, name)
-			}
-			alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{catchup.Config{Peers: n.peers}.Source()}, Peers: 4})
-			if err := alone.Confirm(within(t), 0, block); (err == nil) != (f == past) {
-				t.Errorf("nobody signs, and for node %d %s ends with %v", i, name, err)
+		for i := range c.confs {
+			c.confs[i].Former = []logstore.Former{{Quorum: q, Key: before.confs[0].CoinKey.Group().PublicKey()}}
+			if i < 3 {
+				c.give(i, past)
 			}
 		}
-	}
+		c.reopenAfter(bft.Tip{Height: uint64(len(past.blocks)), Hash: past.blocks[len(past.blocks)-1].Hash()})
+		c.startAll()
+		c.submitAll(100, 110, 0, 1, 2)
+		c.sameLogs(len(past.blocks)+10, 0, 1, 2, 3)
+		for name, f := range map[string]*forged{"the log": past, "another past": other} {
+			block := logsync.Block{Block: f.blocks[9], Certificate: f.certs[9]}
+			for _, i := range []int{1, 3} {
+				n := c.nodes[i]
+				confirm := func() error { return n.catchUp.Copier.Confirm(within(t), 0, block) }
+				if f == past {
+					onDemand(t, func() (bool, error) { return true, confirm() })
+				} else if confirm() == nil {
+					t.Errorf("node %d believes in %s", i, name)
+				}
+				alone := logsync.New(logsync.Config{Rules: n.rules, Keys: n.keys, Source: unsigned{catchup.Config{Peers: n.peers}.Source()}, Peers: 4})
+				if err := alone.Confirm(within(t), 0, block); (err == nil) != (f == past) {
+					t.Errorf("nobody signs, and for node %d %s ends with %v", i, name, err)
+				}
+			}
+		}
+	})
 }
 
 // A member that was away has taken another past while the old key was the latest that it knew. In the next era it

@@ -19,26 +19,28 @@ import (
 
 // Blocks get their certificates even if a linked node sends no shares.
 func TestWithheldShares(t *testing.T) {
-	c := newCluster(t, 4)
-	c.meddle = func(n *Node) {
-		if n.peers.Self == 0 {
-			*inside[func(context.Context, ledger.In) error](n.Signer, "tell") = func(ctx context.Context, in ledger.In) error {
-				if _, share := in.(ledger.Signed); share {
-					return nil
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.meddle = func(n *Node) {
+			if n.peers.Self == 0 {
+				*inside[func(context.Context, ledger.In) error](n.Signer, "tell") = func(ctx context.Context, in ledger.In) error {
+					if _, share := in.(ledger.Signed); share {
+						return nil
+					}
+					return n.driver.tell(ctx, in)
 				}
-				return n.driver.tell(ctx, in)
 			}
 		}
-	}
-	c.startAll()
-	for i := 0; c.nodes[1].Height() < 8; i++ {
-		c.submitAll(i, i+1, 1)
-	}
-	for _, n := range c.nodes {
-		if err := n.WaitCertificate(within(t), n.Height()); err != nil {
-			t.Errorf("node %d: %v", n.peers.Self, err)
+		c.startAll()
+		for i := 0; c.nodes[1].Height() < 8; i++ {
+			c.submitAll(i, i+1, 1)
 		}
-	}
+		for _, n := range c.nodes {
+			if err := n.WaitCertificate(within(t), n.Height()); err != nil {
+				t.Errorf("node %d: %v", n.peers.Self, err)
+			}
+		}
+	})
 }
 
 // onDemand returns what needs the signatures of other nodes. As clients do, it asks again if too few
@@ -58,50 +60,52 @@ func onDemand[T any](t *testing.T, ask func() (T, error)) (answer T) {
 // A certificate on demand works even if one peer sends bad shares and another none. It is the same
 // certificate that the cluster would make.
 func TestCertificateOfABlocksOwn(t *testing.T) {
-	c := newCluster(t, 7)
-	c.meddle = func(n *Node) {
-		switch n.peers.Self {
-		case 1:
-			*inside[*coin.Key](n.Signer, "key") = c.confs[2].CoinKey
-		case 2:
-			*inside[*coin.Key](n.Signer, "key") = c.confs[1].CoinKey
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 7)
+		c.meddle = func(n *Node) {
+			switch n.peers.Self {
+			case 1:
+				*inside[*coin.Key](n.Signer, "key") = c.confs[2].CoinKey
+			case 2:
+				*inside[*coin.Key](n.Signer, "key") = c.confs[1].CoinKey
+			}
 		}
-	}
-	c.startAll()
-	c.submitAll(0, 20, 0, 3, 4, 5, 6)
-	n := c.nodes[0]
-	ctx := within(t)
-	height := n.Height()
-	if err := n.WaitCertificate(ctx, height); err != nil {
-		t.Fatal(err)
-	}
-	c.kill(6)
-	key := c.confs[0].CoinKey.Group().PublicKey()
-	for h := uint64(1); h <= height; h++ {
-		cert := onDemand(t, func() (ledger.Certificate, error) { return n.Signer.Certify(ctx, h) })
-		block, err := n.Block(h)
-		if err != nil {
+		c.startAll()
+		c.submitAll(0, 20, 0, 3, 4, 5, 6)
+		n := c.nodes[0]
+		ctx := within(t)
+		height := n.Height()
+		if err := n.WaitCertificate(ctx, height); err != nil {
 			t.Fatal(err)
 		}
-		if err := key.Verify(coin.BlockMessage(block.Hash()), cert.Block); err != nil {
-			t.Errorf("block %d: %v", h, err)
+		c.kill(6)
+		key := c.confs[0].CoinKey.Group().PublicKey()
+		for h := uint64(1); h <= height; h++ {
+			cert := onDemand(t, func() (ledger.Certificate, error) { return n.Signer.Certify(ctx, h) })
+			block, err := n.Block(h)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if err := key.Verify(coin.BlockMessage(block.Hash()), cert.Block); err != nil {
+				t.Errorf("block %d: %v", h, err)
+			}
+			if err := key.Verify(coin.BeaconMessage(h), cert.Beacon); err != nil {
+				t.Errorf("beacon %d: %v", h, err)
+			}
+			if got := onDemand(t, func() (ledger.Certificate, error) { return n.Certificate(ctx, h) }); !bytes.Equal(got.Encode(), cert.Encode()) {
+				t.Errorf("block %d has another certificate", h)
+			}
 		}
-		if err := key.Verify(coin.BeaconMessage(h), cert.Beacon); err != nil {
-			t.Errorf("beacon %d: %v", h, err)
+		if _, err := n.Certificate(ctx, height+1000); !errors.Is(err, logstore.ErrNotFound) {
+			t.Errorf("a block to come: %v", err)
 		}
-		if got := onDemand(t, func() (ledger.Certificate, error) { return n.Certificate(ctx, h) }); !bytes.Equal(got.Encode(), cert.Encode()) {
-			t.Errorf("block %d has another certificate", h)
+		for i := 1; i < 6; i++ {
+			c.kill(i)
 		}
-	}
-	if _, err := n.Certificate(ctx, height+1000); !errors.Is(err, logstore.ErrNotFound) {
-		t.Errorf("a block to come: %v", err)
-	}
-	for i := 1; i < 6; i++ {
-		c.kill(i)
-	}
-	if _, err := n.Signer.Certify(ctx, 1); !errors.Is(err, logstore.ErrUncertified) {
-		t.Errorf("a certificate without anybody else: %v", err)
-	}
+		if _, err := n.Signer.Certify(ctx, 1); !errors.Is(err, logstore.ErrUncertified) {
+			t.Errorf("a certificate without anybody else: %v", err)
+		}
+	})
 }
 
 // A malformed request for shares is refused. A request for a future block waits until its timeout.
@@ -138,7 +142,7 @@ func tenASecond(c *cluster, after func(mempool.Receipt)) {
 
 func TestFewCertificatesIfNobodyAsks(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
 		c.startAll()
 		tenASecond(c, func(mempool.Receipt) {})
 		for i, n := range c.nodes {
@@ -152,7 +156,7 @@ func TestFewCertificatesIfNobodyAsks(t *testing.T) {
 // A reader at one node is enough: the others sign with that node.
 func TestCertificatesForAReaderThatWaits(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
 		c.startAll()
 		tenASecond(c, func(r mempool.Receipt) {
 			began := time.Now()
@@ -166,7 +170,7 @@ func TestCertificatesForAReaderThatWaits(t *testing.T) {
 // A proof right after the receipt takes a round trip. The node keeps its certificate, and needs no other node for it again.
 func TestProofsAtOnceAndAgain(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
 		c.startAll()
 		var receipts []mempool.Receipt
 		prove := func(r mempool.Receipt) {

@@ -131,41 +131,43 @@ func TestAlmostFullDisk(t *testing.T) {
 // A store that cannot be salvaged is refused. When it is removed, the node follows the rules for a lost store,
 // fetches the log and takes part again.
 func TestDamagedStore(t *testing.T) {
-	c := newCluster(t, 4)
-	c.startAll()
-	c.submitAll(0, 50, 0, 1, 2, 3)
-	c.sameLogs(50, 0, 1, 2, 3)
-	c.kill(3)
-	c.confs[3].First = false
-	manifest := filepath.Join(c.confs[3].Dir, "MANIFEST")
-	data, err := os.ReadFile(manifest)
-	if err != nil {
-		t.Fatal(err)
-	}
-	data[len(data)-1] ^= 1
-	if err := os.WriteFile(manifest, data, 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := New(c.confs[3]); !errors.Is(err, store.ErrDamaged) {
-		t.Fatalf("a damaged store: %v", err)
-	}
-	if err := os.RemoveAll(c.confs[3].Dir); err != nil {
-		t.Fatal(err)
-	}
-	c.start(3)
-	for i := 50; ; i++ { // epochs must pass
-		if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		c.submitAll(0, 50, 0, 1, 2, 3)
+		c.sameLogs(50, 0, 1, 2, 3)
+		c.kill(3)
+		c.confs[3].First = false
+		manifest := filepath.Join(c.confs[3].Dir, "MANIFEST")
+		data, err := os.ReadFile(manifest)
+		if err != nil {
 			t.Fatal(err)
 		}
-		if s, err := c.nodes[3].Status(within(t)); err != nil || s.Ready {
-			break
+		data[len(data)-1] ^= 1
+		if err := os.WriteFile(manifest, data, 0o600); err != nil {
+			t.Fatal(err)
 		}
-	}
-	if _, err := c.nodes[3].Mempool.Submit(within(t), value(1000)); err != nil {
-		t.Fatal(err)
-	}
-	c.oneLog(0, 1, 2, 3)
-	c.noFaults(0, 1, 2)
+		if _, err := New(c.confs[3]); !errors.Is(err, store.ErrDamaged) {
+			t.Fatalf("a damaged store: %v", err)
+		}
+		if err := os.RemoveAll(c.confs[3].Dir); err != nil {
+			t.Fatal(err)
+		}
+		c.start(3)
+		for i := 50; ; i++ { // epochs must pass
+			if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
+				t.Fatal(err)
+			}
+			if s, err := c.nodes[3].Status(within(t)); err != nil || s.Ready {
+				break
+			}
+		}
+		if _, err := c.nodes[3].Mempool.Submit(within(t), value(1000)); err != nil {
+			t.Fatal(err)
+		}
+		c.oneLog(0, 1, 2, 3)
+		c.noFaults(0, 1, 2)
+	})
 }
 
 // A node ends although its store cannot be closed, because there is no room for another file.
@@ -203,12 +205,14 @@ func TestANodeEndsWithoutItsDisk(t *testing.T) {
 
 // Only one process can open a store.
 func TestOneProcessPerStore(t *testing.T) {
-	c := newCluster(t, 1)
-	c.start(0)
-	if _, err := New(c.confs[0]); !errors.Is(err, store.ErrLocked) {
-		t.Errorf("a second node on one store: %v", err)
-	}
-	if _, err := c.nodes[0].Mempool.Submit(within(t), value(1)); err != nil {
-		t.Fatal(err)
-	}
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 1)
+		c.start(0)
+		if _, err := New(c.confs[0]); !errors.Is(err, store.ErrLocked) {
+			t.Errorf("a second node on one store: %v", err)
+		}
+		if _, err := c.nodes[0].Mempool.Submit(within(t), value(1)); err != nil {
+			t.Fatal(err)
+		}
+	})
 }

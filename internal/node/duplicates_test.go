@@ -159,62 +159,66 @@ func (c *cluster) expired(i int, v batch.Value) (is bool) {
 // With PruneAnyway a node prunes what peers may need, but not the blocks that its stored agreements
 // do not cover yet.
 func TestPruneAnywayKeepsAgreements(t *testing.T) {
-	c := newCluster(t, 1)
-	c.confs[0].Retain.Blocks, c.confs[0].PruneAnyway = 3, true
-	c.startAll()
-	n := c.nodes[0]
-	for next := 0; ; next++ {
-		if _, err := n.Mempool.Submit(within(t), value(next)); err != nil {
-			t.Fatal(err)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 1)
+		c.confs[0].Retain.Blocks, c.confs[0].PruneAnyway = 3, true
+		c.startAll()
+		n := c.nodes[0]
+		for next := 0; ; next++ {
+			if _, err := n.Mempool.Submit(within(t), value(next)); err != nil {
+				t.Fatal(err)
+			}
+			pruned, err := logstore.Pruned(n.store)
+			if err != nil {
+				t.Fatal(err)
+			}
+			data, err := n.store.Meta("agreements")
+			if pruned == 0 && err != nil {
+				continue
+			}
+			book, err := agree.Restore(*inside[agree.Config](n.Outcomes, "agreer.config"), data)
+			if err != nil || book.Height() < pruned {
+				t.Fatalf("blocks up to %d are pruned, and the book on the disk has %d: %v", pruned, book.Height(), err)
+			}
+			if pruned > 20 {
+				return
+			}
 		}
-		pruned, err := logstore.Pruned(n.store)
-		if err != nil {
-			t.Fatal(err)
-		}
-		data, err := n.store.Meta("agreements")
-		if pruned == 0 && err != nil {
-			continue
-		}
-		book, err := agree.Restore(*inside[agree.Config](n.Outcomes, "agreer.config"), data)
-		if err != nil || book.Height() < pruned {
-			t.Fatalf("blocks up to %d are pruned, and the book on the disk has %d: %v", pruned, book.Height(), err)
-		}
-		if pruned > 20 {
-			return
-		}
-	}
+	})
 }
 
 // A client that submits a value to all nodes at once gets the same receipt from each, even if the
 // block is not yet on the disk of every node.
 func TestTheSameValueAtAllNodes(t *testing.T) {
-	c := newCluster(t, 4)
-	c.startAll()
-	const values = 100
-	var mu sync.Mutex
-	places := map[int]map[logPosition]int{}
-	each(values, 8, func(i int) {
-		var asking sync.WaitGroup
-		for _, n := range c.nodes {
-			asking.Go(func() {
-				r, err := n.Mempool.Submit(within(t), value(i))
-				if err != nil {
-					t.Errorf("value %d: %v", i, err)
-					return
-				}
-				mu.Lock()
-				defer mu.Unlock()
-				if places[i] == nil {
-					places[i] = map[logPosition]int{}
-				}
-				places[i][logPosition{r.Block, r.Index}]++
-			})
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		const values = 100
+		var mu sync.Mutex
+		places := map[int]map[logPosition]int{}
+		each(values, 8, func(i int) {
+			var asking sync.WaitGroup
+			for _, n := range c.nodes {
+				asking.Go(func() {
+					r, err := n.Mempool.Submit(within(t), value(i))
+					if err != nil {
+						t.Errorf("value %d: %v", i, err)
+						return
+					}
+					mu.Lock()
+					defer mu.Unlock()
+					if places[i] == nil {
+						places[i] = map[logPosition]int{}
+					}
+					places[i][logPosition{r.Block, r.Index}]++
+				})
+			}
+			asking.Wait()
+		})
+		for i, at := range places {
+			if len(at) != 1 {
+				t.Errorf("value %d is at %v", i, at)
+			}
 		}
-		asking.Wait()
 	})
-	for i, at := range places {
-		if len(at) != 1 {
-			t.Errorf("value %d is at %v", i, at)
-		}
-	}
 }

@@ -26,62 +26,66 @@ import (
 // The last blocks of an ended era may have no certificate and be at only one node. The others still
 // get them, and waiting values get into the log.
 func TestEndWithoutCertificate(t *testing.T) {
-	c := newCluster(t, 3)
-	f := c.forge(logsync.OfferBlocks+20, 10)
-	for k := 9; k < len(f.certs); k++ {
-		f.certs[k] = ledger.Certificate{}
-	}
-	c.give(0, f)
-	c.give(1, &forged{blocks: f.blocks[:15], certs: f.certs, data: f.data, names: f.names})
-	if last := c.reopen(); last.Height != uint64(len(f.blocks)) {
-		t.Fatalf("the last block is %d", last.Height)
-	}
-	c.startAll()
-	for i := range 3 {
-		if _, err := c.nodes[i].Mempool.Submit(within(t), value(1_000_000+i)); err != nil {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 3)
+		f := c.forge(logsync.OfferBlocks+20, 10)
+		for k := 9; k < len(f.certs); k++ {
+			f.certs[k] = ledger.Certificate{}
+		}
+		c.give(0, f)
+		c.give(1, &forged{blocks: f.blocks[:15], certs: f.certs, data: f.data, names: f.names})
+		if last := c.reopen(); last.Height != uint64(len(f.blocks)) {
+			t.Fatalf("the last block is %d", last.Height)
+		}
+		c.startAll()
+		for i := range 3 {
+			if _, err := c.nodes[i].Mempool.Submit(within(t), value(1_000_000+i)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if log := c.oneLog(0, 1, 2); len(log) != len(f.blocks)+3 {
+			t.Errorf("%d values", len(log))
+		}
+		for i := range 3 {
+			// Such a block gets a certificate when somebody asks for it.
+			if _, err := c.nodes[i].Certificate(within(t), uint64(len(f.blocks))-3); err != nil {
+				t.Errorf("node %d: %v", i, err)
+			}
+		}
+		c.killAll()
+		c.startAll() // once more from the store
+		if _, err := c.nodes[1].Mempool.Submit(within(t), value(2_000_000)); err != nil {
 			t.Fatal(err)
 		}
-	}
-	if log := c.oneLog(0, 1, 2); len(log) != len(f.blocks)+3 {
-		t.Errorf("%d values", len(log))
-	}
-	for i := range 3 {
-		// Such a block gets a certificate when somebody asks for it.
-		if _, err := c.nodes[i].Certificate(within(t), uint64(len(f.blocks))-3); err != nil {
-			t.Errorf("node %d: %v", i, err)
-		}
-	}
-	c.killAll()
-	c.startAll() // once more from the store
-	if _, err := c.nodes[1].Mempool.Submit(within(t), value(2_000_000)); err != nil {
-		t.Fatal(err)
-	}
-	c.noFaults(0, 1, 2)
+		c.noFaults(0, 1, 2)
+	})
 }
 
 // All nodes stop when the last block of an era is on their disks and its certificate is not. They make it after
 // the restart, and notice that the era is over.
 func TestRestartBeforeTheLastCertificate(t *testing.T) {
-	c := newCluster(t, 3)
-	const window, fixes = 4, 8
-	f := c.forge(fixes+window, 10)
-	next := bft.Sum([]byte("the next era"))
-	f.blocks[fixes-1].Header.Next = next
-	last := f.blocks[fixes+window-1]
-	last.Header.Next, last.Header.Last = next, true
-	c.chain(f)
-	clear(f.certs[fixes-1:])
-	for i := range c.confs {
-		c.confs[i].Epochs = window
-		c.give(i, f)
-	}
-	c.startAll()
-	for i, n := range c.nodes {
-		over, err := n.AwaitEnd(within(t))
-		if err != nil || over == nil || over.Last != (bft.Tip{Height: last.Header.Epoch, Hash: last.Hash()}) || over.Header.Next != next {
-			t.Errorf("node %d: %+v, %v", i, over, err)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 3)
+		const window, fixes = 4, 8
+		f := c.forge(fixes+window, 10)
+		next := bft.Sum([]byte("the next era"))
+		f.blocks[fixes-1].Header.Next = next
+		last := f.blocks[fixes+window-1]
+		last.Header.Next, last.Header.Last = next, true
+		c.chain(f)
+		clear(f.certs[fixes-1:])
+		for i := range c.confs {
+			c.confs[i].Epochs = window
+			c.give(i, f)
 		}
-	}
+		c.startAll()
+		for i, n := range c.nodes {
+			over, err := n.AwaitEnd(within(t))
+			if err != nil || over == nil || over.Last != (bft.Tip{Height: last.Header.Epoch, Hash: last.Hash()}) || over.Header.Next != next {
+				t.Errorf("node %d: %+v, %v", i, over, err)
+			}
+		}
+	})
 }
 
 // Blocks that were given up when the log was reopened have valid certificates, and a node that kept
@@ -221,33 +225,35 @@ func TestCrashOnTheWayIntoAnEra(t *testing.T) {
 // A node can have another number after its members have changed. It still proposes the values that
 // waited before.
 func TestOwnBatchesOfAnotherNumber(t *testing.T) {
-	c := newCluster(t, 4)
-	c.startAll()
-	c.submitAll(0, 10, 0, 1, 2, 3)
-	c.killAll()
-	n, err := New(c.confs[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, refused := n.Mempool.Enqueue(time.Now(), value(10))
-	waiting, _, err := n.Mempool.Pack()
-	if err := errors.Join(refused, err, waiting.Stored(), n.store.Close()); err != nil {
-		t.Fatal(err)
-	}
-	end := c.reopen()
-	for i := range c.confs {
-		c.confs[i].Former = []logstore.Former{{Quorum: n.quorum, Key: c.confs[i].CoinKey.Group().PublicKey()}}
-	}
-	c.confs[1].Dir = c.confs[0].Dir
-	for i := 1; i < 4; i++ {
-		c.start(i)
-	}
-	if err := c.nodes[2].WaitHeight(within(t), end.Height+1); err != nil {
-		t.Fatal(err)
-	}
-	if log := c.oneLog(1, 2, 3); len(log) != 11 {
-		t.Errorf("%d values, want 11", len(log))
-	}
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		c.submitAll(0, 10, 0, 1, 2, 3)
+		c.killAll()
+		n, err := New(c.confs[0])
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, refused := n.Mempool.Enqueue(time.Now(), value(10))
+		waiting, _, err := n.Mempool.Pack()
+		if err := errors.Join(refused, err, waiting.Stored(), n.store.Close()); err != nil {
+			t.Fatal(err)
+		}
+		end := c.reopen()
+		for i := range c.confs {
+			c.confs[i].Former = []logstore.Former{{Quorum: n.quorum, Key: c.confs[i].CoinKey.Group().PublicKey()}}
+		}
+		c.confs[1].Dir = c.confs[0].Dir
+		for i := 1; i < 4; i++ {
+			c.start(i)
+		}
+		if err := c.nodes[2].WaitHeight(within(t), end.Height+1); err != nil {
+			t.Fatal(err)
+		}
+		if log := c.oneLog(1, 2, 3); len(log) != 11 {
+			t.Errorf("%d values, want 11", len(log))
+		}
+	})
 }
 
 // reopen moves all nodes, which are stopped, into a new era after the highest block that any of
@@ -381,41 +387,43 @@ func testStoresLost(t *testing.T, nodes, lost int) {
 // Otherwise the log would continue by itself, with other votes than before.
 func TestStoresLostWhileTheBestNodeIsAway(t *testing.T) {
 	tier.Slow(t)
-	c := newCluster(t, 4)
-	c.startAll()
-	c.submitAll(0, 10, 0, 1, 2, 3)
-	if err := c.nodes[3].WaitCertificate(within(t), 1); err != nil {
-		t.Fatal(err)
-	}
-	c.kill(3)
-	for i := 10; c.nodes[0].Height() < 4*ledger.DefaultEpochs; i++ {
-		if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		c.submitAll(0, 10, 0, 1, 2, 3)
+		if err := c.nodes[3].WaitCertificate(within(t), 1); err != nil {
 			t.Fatal(err)
 		}
-	}
-	c.killAll()
-	c.lose(0, nil)
-	c.lose(1, nil)
-	for _, i := range []int{0, 1, 3} {
-		c.start(i)
-	}
-	for _, i := range []int{0, 1} {
-		if err := c.nodes[i].WaitHeight(within(t), 1); err != nil { // it has had answers
-			t.Fatal(err)
+		c.kill(3)
+		for i := 10; c.nodes[0].Height() < 4*ledger.DefaultEpochs; i++ {
+			if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	c.start(2)
-	for _, i := range []int{0, 1} {
-		var s Status
-		eventually(t, "a node that knows how long to be silent", func() bool {
-			var err error
-			s, err = c.nodes[i].Status(within(t))
-			return err == nil && s.Silent < math.MaxUint64
-		})
-		if !s.Stuck || s.Silent < 5*ledger.DefaultEpochs {
-			t.Errorf("node %d is silent up to epoch %d, and may have voted in %d; for ever: %v", i, s.Silent, 5*ledger.DefaultEpochs, s.Stuck)
+		c.killAll()
+		c.lose(0, nil)
+		c.lose(1, nil)
+		for _, i := range []int{0, 1, 3} {
+			c.start(i)
 		}
-	}
+		for _, i := range []int{0, 1} {
+			if err := c.nodes[i].WaitHeight(within(t), 1); err != nil { // it has had answers
+				t.Fatal(err)
+			}
+		}
+		c.start(2)
+		for _, i := range []int{0, 1} {
+			var s Status
+			eventually(t, "a node that knows how long to be silent", func() bool {
+				var err error
+				s, err = c.nodes[i].Status(within(t))
+				return err == nil && s.Silent < math.MaxUint64
+			})
+			if !s.Stuck || s.Silent < 5*ledger.DefaultEpochs {
+				t.Errorf("node %d is silent up to epoch %d, and may have voted in %d; for ever: %v", i, s.Silent, 5*ledger.DefaultEpochs, s.Stuck)
+			}
+		}
+	})
 }
 
 // decideAll lets all nodes vote and propose, also on names that were open at the end of the last
@@ -448,36 +456,38 @@ func (c *cluster) decideAll(nodes ...int) {
 // The only node with the last blocks loses them before the others have them. The nodes say what
 // they look for, and the log continues after the remaining blocks.
 func TestTheLastBlockIsGone(t *testing.T) {
-	c := newCluster(t, 3)
-	f := c.forge(20, 10)
-	c.give(0, f)
-	for i := 1; i < 3; i++ {
-		c.give(i, &forged{blocks: f.blocks[:15+i], certs: f.certs, data: f.data, names: f.names})
-	}
-	c.reopen()
-	c.confs[0].Dir = t.TempDir()
-	c.startAll()
-	for i, n := range c.nodes {
-		var s Status
-		var err error
-		eventually(t, "a node that takes part and sees the others", func() bool {
-			s, err = n.Status(within(t))
-			return err != nil || s.Checks[0].OK && s.Checks[1].OK
-		})
-		if err != nil || s.Ready || !strings.Contains(s.Checks[2].Text, "the log continues after block 20") {
-			t.Errorf("node %d: %+v, %v", i, s, err)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 3)
+		f := c.forge(20, 10)
+		c.give(0, f)
+		for i := 1; i < 3; i++ {
+			c.give(i, &forged{blocks: f.blocks[:15+i], certs: f.certs, data: f.data, names: f.names})
 		}
-	}
-	c.killAll()
-	if last := c.reopen(); last.Height != 17 {
-		t.Fatalf("the last block is %d", last.Height)
-	}
-	c.startAll()
-	if _, err := c.nodes[0].Mempool.Submit(within(t), value(1_000_000)); err != nil {
-		t.Fatal(err)
-	}
-	if log := c.oneLog(0, 1, 2); len(log) != 17+1 {
-		t.Errorf("%d values", len(log))
-	}
-	c.noFaults(0, 1, 2)
+		c.reopen()
+		c.confs[0].Dir = t.TempDir()
+		c.startAll()
+		for i, n := range c.nodes {
+			var s Status
+			var err error
+			eventually(t, "a node that takes part and sees the others", func() bool {
+				s, err = n.Status(within(t))
+				return err != nil || s.Checks[0].OK && s.Checks[1].OK
+			})
+			if err != nil || s.Ready || !strings.Contains(s.Checks[2].Text, "the log continues after block 20") {
+				t.Errorf("node %d: %+v, %v", i, s, err)
+			}
+		}
+		c.killAll()
+		if last := c.reopen(); last.Height != 17 {
+			t.Fatalf("the last block is %d", last.Height)
+		}
+		c.startAll()
+		if _, err := c.nodes[0].Mempool.Submit(within(t), value(1_000_000)); err != nil {
+			t.Fatal(err)
+		}
+		if log := c.oneLog(0, 1, 2); len(log) != 17+1 {
+			t.Errorf("%d values", len(log))
+		}
+		c.noFaults(0, 1, 2)
+	})
 }

@@ -59,7 +59,8 @@ type freshScene struct {
 
 func newFreshScene(t *testing.T, nodes int) freshScene {
 	const delay = 5 * time.Millisecond
-	c, network := newSimCluster(t, nodes, delay)
+	c := newClusterWithDelay(t, nodes, delay)
+	network := c.network
 	s := freshScene{scene{c, network, delay}, make([]atomic.Pointer[forgery], nodes)}
 	for i := range c.confs {
 		c.confs[i].hooks.answer = func(ctx context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
@@ -312,21 +313,23 @@ func TestFreshAtAHaltedOrStoppedNode(t *testing.T) {
 
 // All members have the last block of their era, and agree that there is none after it. But the next era may have some.
 func TestFreshAtTheEndOfAnEra(t *testing.T) {
-	c := newCluster(t, 3)
-	const window, fixes = 4, 8
-	f := c.forge(fixes+window, 10)
-	next, last := bft.Sum([]byte("the next era")), f.blocks[fixes+window-1]
-	f.blocks[fixes-1].Header.Next = next
-	last.Header.Next, last.Header.Last = next, true
-	c.chain(f)
-	for i := range c.confs {
-		c.confs[i].Epochs = window
-		c.give(i, f)
-	}
-	c.startAll()
-	if height, err := c.nodes[0].Fresh(within(t)); !errors.Is(err, fresh.ErrUnconfirmed) || !strings.Contains(err.Error(), "the era has ended") {
-		t.Errorf("height %d, %v", height, err)
-	}
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 3)
+		const window, fixes = 4, 8
+		f := c.forge(fixes+window, 10)
+		next, last := bft.Sum([]byte("the next era")), f.blocks[fixes+window-1]
+		f.blocks[fixes-1].Header.Next = next
+		last.Header.Next, last.Header.Last = next, true
+		c.chain(f)
+		for i := range c.confs {
+			c.confs[i].Epochs = window
+			c.give(i, f)
+		}
+		c.startAll()
+		if height, err := c.nodes[0].Fresh(within(t)); !errors.Is(err, fresh.ErrUnconfirmed) || !strings.Contains(err.Error(), "the era has ended") {
+			t.Errorf("height %d, %v", height, err)
+		}
+	})
 }
 
 // A node that is still in the era before confirms nothing. In the new one, nodes that lack its first blocks do not either.
@@ -412,16 +415,18 @@ func TestDecisionShowsWhatTheAgreerHasRead(t *testing.T) {
 }
 
 func TestNoFreshOutcomesBeforeRules2(t *testing.T) {
-	c := newCluster(t, 1)
-	c.confs[0].Rules = 1
-	c.startAll()
-	height, err := c.nodes[0].Fresh(within(t))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := c.nodes[0].Outcomes.WaitOutcomes(within(t), height); !errors.Is(err, fresh.ErrUnconfirmed) {
-		t.Error(err)
-	}
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 1)
+		c.confs[0].Rules = 1
+		c.startAll()
+		height, err := c.nodes[0].Fresh(within(t))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := c.nodes[0].Outcomes.WaitOutcomes(within(t), height); !errors.Is(err, fresh.ErrUnconfirmed) {
+			t.Error(err)
+		}
+	})
 }
 
 func largestFrontier() replica.Frontier {

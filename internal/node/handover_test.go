@@ -297,7 +297,8 @@ func TestADoubtThatOnlyAnUpgradeSettles(t *testing.T) {
 func TestADoubtWaitsForAQuietPeer(t *testing.T) {
 	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
-		c, network := newSimCluster(t, 5, time.Millisecond)
+		c := newCluster(t, 5)
+		network := c.network
 		c.runUnderRules1(nil)
 		c.giveVotes(0, "x", true, 1, 2)
 		c.giveVotes(1, "x", true, 0, 2)

@@ -19,7 +19,8 @@ import (
 // the log first.
 func TestAProposalCannotBeHiddenForEver(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, network := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
+		network := c.network
 		seen := make(chan batch.Value, 100)
 		c.meddle = func(n *Node) {
 			*inside[func([]byte)](n.Mempool, "intake.plain.other") = func(data []byte) {
@@ -71,7 +72,7 @@ func TestAProposalCannotBeHiddenForEver(t *testing.T) {
 // them, on a name that a faulty member has spoken of.
 func TestNoCertificateOnTheWordOfARetiredKey(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
 		c.startAll()
 		c.submit(0, keyed("a", "first"))
 		c.kill(0)

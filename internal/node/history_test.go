@@ -135,21 +135,23 @@ func TestCountDecided(t *testing.T) {
 
 // After a restart the earlier blocks are still shown, but without their times.
 func TestHistorySurvivesARestart(t *testing.T) {
-	c := newCluster(t, 1)
-	c.startAll()
-	c.submitAll(0, 20, 0)
-	before := c.nodes[0].Activity().Blocks
-	c.kill(0)
-	c.start(0)
-	after := c.nodes[0].Activity()
-	if len(after.Blocks) != len(before) || len(after.Seconds) != 0 {
-		t.Fatalf("%d blocks, then %d and %+v", len(before), len(after.Blocks), after.Seconds)
-	}
-	for i, b := range after.Blocks {
-		if b.Height != before[i].Height || b.Values != before[i].Values || b.Took != 0 {
-			t.Errorf("%+v was %+v", b, before[i])
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 1)
+		c.startAll()
+		c.submitAll(0, 20, 0)
+		before := c.nodes[0].Activity().Blocks
+		c.kill(0)
+		c.start(0)
+		after := c.nodes[0].Activity()
+		if len(after.Blocks) != len(before) || len(after.Seconds) != 0 {
+			t.Fatalf("%d blocks, then %d and %+v", len(before), len(after.Blocks), after.Seconds)
 		}
-	}
+		for i, b := range after.Blocks {
+			if b.Height != before[i].Height || b.Values != before[i].Values || b.Took != 0 {
+				t.Errorf("%+v was %+v", b, before[i])
+			}
+		}
+	})
 }
 
 // The history is bounded, and old seconds do not show up as new ones.
@@ -200,24 +202,26 @@ func TestAWrongClockIsTold(t *testing.T) {
 
 // The status of a node shows that its clock is ten minutes fast.
 func TestAWrongClockInTheStatus(t *testing.T) {
-	c := newCluster(t, 4)
-	c.confs[3].hooks.now = func() time.Time { return time.Now().Add(10 * time.Minute) }
-	c.startAll()
-	for i := 0; ; i++ {
-		if _, err := c.nodes[3].Mempool.Submit(within(t), value(i)); err != nil {
-			t.Fatal(err)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.confs[3].hooks.now = func() time.Time { return time.Now().Add(10 * time.Minute) }
+		c.startAll()
+		for i := 0; ; i++ {
+			if _, err := c.nodes[3].Mempool.Submit(within(t), value(i)); err != nil {
+				t.Fatal(err)
+			}
+			st, err := c.nodes[3].Status(within(t))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if st.Skew > MaxSkew.Seconds() {
+				break
+			}
 		}
-		st, err := c.nodes[3].Status(within(t))
-		if err != nil {
-			t.Fatal(err)
+		if st, err := c.nodes[0].Status(within(t)); err != nil || st.Skew != 0 {
+			t.Errorf("a right clock is off by %v, %v", st.Skew, err)
 		}
-		if st.Skew > MaxSkew.Seconds() {
-			break
-		}
-	}
-	if st, err := c.nodes[0].Status(within(t)); err != nil || st.Skew != 0 {
-		t.Errorf("a right clock is off by %v, %v", st.Skew, err)
-	}
+	})
 }
 
 // After the clocks were ahead, the log's time stands still until they are there again. That says nothing of
@@ -244,28 +248,30 @@ func TestATimeThatWaitsIsNoClock(t *testing.T) {
 
 // A node that was away gets blocks that are hours old. That says nothing about its clock.
 func TestNoSkewAfterCatchingUp(t *testing.T) {
-	c := newCluster(t, 4)
-	var hours atomic.Int64
-	for i := range c.confs {
-		c.confs[i].hooks.now = func() time.Time { return time.Now().Add(time.Duration(hours.Load()) * time.Hour) }
-	}
-	var said bytes.Buffer
-	c.confs[3].Log = slog.New(slog.NewTextHandler(&said, nil))
-	for i := range 3 {
-		c.start(i)
-	}
-	for i := range 10 { // one block after the other
-		if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		var hours atomic.Int64
+		for i := range c.confs {
+			c.confs[i].hooks.now = func() time.Time { return time.Now().Add(time.Duration(hours.Load()) * time.Hour) }
+		}
+		var said bytes.Buffer
+		c.confs[3].Log = slog.New(slog.NewTextHandler(&said, nil))
+		for i := range 3 {
+			c.start(i)
+		}
+		for i := range 10 { // one block after the other
+			if _, err := c.nodes[0].Mempool.Submit(within(t), value(i)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		hours.Add(5)
+		c.start(3)
+		if err := c.nodes[3].WaitHeight(within(t), c.nodes[0].Height()); err != nil {
 			t.Fatal(err)
 		}
-	}
-	hours.Add(5)
-	c.start(3)
-	if err := c.nodes[3].WaitHeight(within(t), c.nodes[0].Height()); err != nil {
-		t.Fatal(err)
-	}
-	c.killAll()
-	if strings.Contains(said.String(), "clock differs") {
-		t.Error(said.String())
-	}
+		c.killAll()
+		if strings.Contains(said.String(), "clock differs") {
+			t.Error(said.String())
+		}
+	})
 }

@@ -63,7 +63,7 @@ func TestALiarMovesNoReceipt(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBubble(t, func(t *testing.T) {
-				c, _ := newSimCluster(t, 4, time.Millisecond)
+				c := newCluster(t, 4)
 				n, err := New(c.confs[3])
 				if err != nil {
 					t.Fatal(err)
@@ -122,7 +122,7 @@ func TestALiarFeedsNobodyBlockByBlock(t *testing.T) {
 	tier.Slow(t)
 	const height = 8 * proofEvery
 	inBubble(t, func(t *testing.T) {
-		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
 		whole := c.forgeForFour(height)
 		for i := range 3 {
 			c.give(i, whole)
@@ -161,7 +161,7 @@ func TestAForgerKeepsNobodyBehind(t *testing.T) {
 	tier.Slow(t)
 	const slow = 3 * catchup.LongestPause
 	inBubble(t, func(t *testing.T) {
-		c, _ := newSimCluster(t, 4, 10*time.Millisecond)
+		c := newClusterWithDelay(t, 4, 10*time.Millisecond)
 		whole := c.forgeForFour(proofEvery)
 		var forgery struct {
 			Blocks []logsync.RawBlock `cbor:"0,keyasint"`

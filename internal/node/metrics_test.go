@@ -101,52 +101,54 @@ func TestMetrics(t *testing.T) {
 // Each submission counts under its outcome. Waiting values show up with their age, even if no block
 // can come.
 func TestOutcomes(t *testing.T) {
-	c := newCluster(t, 4)
-	c.confs[0].Limits.MaxValue = 1 << 20
-	c.start(0) // alone, so nothing can be decided
-	n := c.nodes[0]
-	before := time.Now()
-	if _, err := n.Mempool.Enqueue(time.Now(), value(0)); err != nil {
-		t.Fatal(err)
-	}
-	after := time.Now()
-	if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{}); !errors.Is(err, mempool.ErrEmpty) {
-		t.Fatal(err)
-	}
-	if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{Payload: make([]byte, 1<<20+1)}); !errors.Is(err, mempool.ErrTooLarge) {
-		t.Fatal(err)
-	}
-	big, accepted := value(1), uint64(1)
-	big.Payload = make([]byte, 1<<20)
-	for {
-		if _, err := n.Mempool.Enqueue(time.Now(), big); errors.Is(err, mempool.ErrBusy) {
-			break
-		} else if err != nil {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.confs[0].Limits.MaxValue = 1 << 20
+		c.start(0) // alone, so nothing can be decided
+		n := c.nodes[0]
+		before := time.Now()
+		if _, err := n.Mempool.Enqueue(time.Now(), value(0)); err != nil {
 			t.Fatal(err)
 		}
-		accepted++
-	}
-	f, err := n.Metrics()
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := map[mempool.Outcome]uint64{mempool.OutcomeAccepted: accepted, mempool.OutcomeBusy: 1, mempool.OutcomeEmpty: 1, mempool.OutcomeTooLarge: 1, mempool.OutcomeStopped: 0}
-	for outcome, count := range want {
-		if f.Own.Submissions[outcome] != count {
-			t.Errorf("%s: %d, want %d", outcome, f.Own.Submissions[outcome], count)
+		after := time.Now()
+		if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{}); !errors.Is(err, mempool.ErrEmpty) {
+			t.Fatal(err)
 		}
-	}
-	if len(f.Own.Submissions) != len(want) || accepted < 2 {
-		t.Errorf("%v", f.Own.Submissions)
-	}
-	if f.Own.Values != int(accepted) || f.Own.Bytes > f.MaxQueue || f.Own.Bytes < f.MaxQueue-(2<<20) {
-		t.Errorf("%+v of %d", f.Own, f.MaxQueue)
-	}
-	if f.Own.Oldest.Before(before) || f.Own.Oldest.After(after) {
-		t.Errorf("the oldest is of %s, and was submitted between %s and %s", f.Own.Oldest, before, after)
-	}
-	c.kill(0)
-	if _, err := n.Mempool.Enqueue(time.Now(), value(2)); !errors.Is(err, ErrStopped) || n.Mempool.Backlog().Own.Submissions[mempool.OutcomeStopped] != 1 {
-		t.Errorf("%v %v", err, n.Mempool.Backlog().Own.Submissions)
-	}
+		if _, err := n.Mempool.Enqueue(time.Now(), batch.Value{Payload: make([]byte, 1<<20+1)}); !errors.Is(err, mempool.ErrTooLarge) {
+			t.Fatal(err)
+		}
+		big, accepted := value(1), uint64(1)
+		big.Payload = make([]byte, 1<<20)
+		for {
+			if _, err := n.Mempool.Enqueue(time.Now(), big); errors.Is(err, mempool.ErrBusy) {
+				break
+			} else if err != nil {
+				t.Fatal(err)
+			}
+			accepted++
+		}
+		f, err := n.Metrics()
+		if err != nil {
+			t.Fatal(err)
+		}
+		want := map[mempool.Outcome]uint64{mempool.OutcomeAccepted: accepted, mempool.OutcomeBusy: 1, mempool.OutcomeEmpty: 1, mempool.OutcomeTooLarge: 1, mempool.OutcomeStopped: 0}
+		for outcome, count := range want {
+			if f.Own.Submissions[outcome] != count {
+				t.Errorf("%s: %d, want %d", outcome, f.Own.Submissions[outcome], count)
+			}
+		}
+		if len(f.Own.Submissions) != len(want) || accepted < 2 {
+			t.Errorf("%v", f.Own.Submissions)
+		}
+		if f.Own.Values != int(accepted) || f.Own.Bytes > f.MaxQueue || f.Own.Bytes < f.MaxQueue-(2<<20) {
+			t.Errorf("%+v of %d", f.Own, f.MaxQueue)
+		}
+		if f.Own.Oldest.Before(before) || f.Own.Oldest.After(after) {
+			t.Errorf("the oldest is of %s, and was submitted between %s and %s", f.Own.Oldest, before, after)
+		}
+		c.kill(0)
+		if _, err := n.Mempool.Enqueue(time.Now(), value(2)); !errors.Is(err, ErrStopped) || n.Mempool.Backlog().Own.Submissions[mempool.OutcomeStopped] != 1 {
+			t.Errorf("%v %v", err, n.Mempool.Backlog().Own.Submissions)
+		}
+	})
 }

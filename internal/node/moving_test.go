@@ -33,7 +33,8 @@ func (m moving) String() string {
 // last of these has its receipt. Each node is away once, so every quorum needs a node that has just come back.
 func (m moving) pauses(t *testing.T) (pauses []float64) {
 	inBubble(t, func(t *testing.T) {
-		c, network := newSimCluster(t, m.nodes, m.delay)
+		c := newClusterWithDelay(t, m.nodes, m.delay)
+		network := c.network
 		c.startAll()
 		value := func(n *Node) batch.Value { return batch.Value{ID: n.Mempool.NewID(), Payload: make([]byte, m.size)} }
 		submit := func(nodes []*Node) float64 {

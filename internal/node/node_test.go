@@ -21,17 +21,22 @@ import (
 	"abad/net"
 )
 
-// cluster runs real nodes in one process, over loopback.
+// cluster runs real nodes in one process.
 type cluster struct {
-	t     testing.TB
-	confs []Config
-	nodes []*Node
-	stop  []func()
+	t       testing.TB
+	confs   []Config
+	nodes   []*Node
+	stop    []func()
+	network *simnet // nil: loopback
 
 	meddle func(*Node) // changes a node before it runs
 }
 
-func newCluster(t testing.TB, n int) *cluster {
+// newCluster returns a cluster whose nodes do not run yet. In a bubble, where tests belong unless they need real sockets or real
+// time, its network is in memory. Otherwise it is on loopback.
+func newCluster(t testing.TB, n int) *cluster { return newClusterWithDelay(t, n, time.Millisecond) }
+
+func newClusterWithDelay(t testing.TB, n int, delay time.Duration) *cluster {
 	t.Helper()
 	m := testnet.NewMembers(t, n)
 	c := &cluster{t: t, nodes: make([]*Node, n), stop: make([]func(), n)}
@@ -43,22 +48,18 @@ func newCluster(t testing.TB, n int) *cluster {
 			hooks: hooks{grace: time.Minute}, // the process does not end with the node
 		})
 	}
+	if testnet.InBubble() {
+		c.network = testnet.NewNetwork(m.Peers, delay)
+		for i := range c.confs {
+			c.confs[i].hooks.socket = func() stdnet.PacketConn { return c.network.Listen(i) }
+		}
+	}
 	t.Cleanup(func() {
 		for i := range c.stop {
 			c.kill(i)
 		}
 	})
 	return c
-}
-
-// newSimCluster returns a cluster on a network in memory. It must be called in a bubble.
-func newSimCluster(t testing.TB, n int, delay time.Duration) (*cluster, *simnet) {
-	c := newCluster(t, n)
-	network := testnet.NewNetwork(c.confs[0].Peers, delay)
-	for i := range c.confs {
-		c.confs[i].hooks.socket = func() stdnet.PacketConn { return network.Listen(i) }
-	}
-	return c, network
 }
 
 // Short names for what most tests here use.

@@ -187,148 +187,158 @@ func TestOneOutcomeAcrossEras(t *testing.T) {
 // Only node 0 has an outcome from before rules 2 and is up. It wants no change until enough members have answered, and
 // the outcome gets into the log when a second node with it comes.
 func TestHandOverWaitsForASlowMember(t *testing.T) {
-	c := newCluster(t, 4)
-	c.setRules(1)
-	for i := range 3 {
-		c.start(i)
-	}
-	c.submitAll(0, 1, 0)
-	c.vote("x", true, 0, 1, 2)
-	c.outcome(within(t), "x", 0, 1, 2)
-	c.killAll()
-	c.renew()
-	c.setRules(2)
-	c.confs[1].Dir = t.TempDir()
-	c.start(0)
-	c.start(1)
-	if c.nodes[0].Reports.Want([]byte("a change")); c.nodes[0].Reports.Wanted() != nil {
-		t.Error("node 0 wants a change before n-f members have been asked")
-	}
-	c.start(3)
-	eventually(t, "the change is wanted", func() bool { return c.nodes[0].Reports.Wanted() != nil })
-	c.vote("x", false, 1, 3)
-	if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || st.State == decision.Done {
-		t.Errorf("with one node that has it: %+v, %v", st, err)
-	}
-	c.start(2)
-	if !c.outcome(within(t), "x", 1, 3).Value {
-		t.Error("the outcome was yes, and is no")
-	}
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.setRules(1)
+		for i := range 3 {
+			c.start(i)
+		}
+		c.submitAll(0, 1, 0)
+		c.vote("x", true, 0, 1, 2)
+		c.outcome(within(t), "x", 0, 1, 2)
+		c.killAll()
+		c.renew()
+		c.setRules(2)
+		c.confs[1].Dir = t.TempDir()
+		c.start(0)
+		c.start(1)
+		if c.nodes[0].Reports.Want([]byte("a change")); c.nodes[0].Reports.Wanted() != nil {
+			t.Error("node 0 wants a change before n-f members have been asked")
+		}
+		c.start(3)
+		eventually(t, "the change is wanted", func() bool { return c.nodes[0].Reports.Wanted() != nil })
+		c.vote("x", false, 1, 3)
+		if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || st.State == decision.Done {
+			t.Errorf("with one node that has it: %+v, %v", st, err)
+		}
+		c.start(2)
+		if !c.outcome(within(t), "x", 1, 3).Value {
+			t.Error("the outcome was yes, and is no")
+		}
+	})
 }
 
 // A node whose outcome from before rules 2 nobody else had follows the log.
 func TestTheLogPrevails(t *testing.T) {
-	c := newCluster(t, 4)
-	c.startAll()
-	if err := c.nodes[0].store.SetMeta("decided/x", codec.Marshal(decision.Result{Name: "x", Value: true, Certificate: []byte{1}, Era: 1})); err != nil {
-		t.Fatal(err)
-	}
-	c.kill(0)
-	c.start(0)
-	c.vote("x", false, 1, 2, 3)
-	eventually(t, "node 0 has no", func() bool {
-		st, err := c.nodes[0].Outcomes.Decision(within(t), "x")
-		return err == nil && !st.Value
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		if err := c.nodes[0].store.SetMeta("decided/x", codec.Marshal(decision.Result{Name: "x", Value: true, Certificate: []byte{1}, Era: 1})); err != nil {
+			t.Fatal(err)
+		}
+		c.kill(0)
+		c.start(0)
+		c.vote("x", false, 1, 2, 3)
+		eventually(t, "node 0 has no", func() bool {
+			st, err := c.nodes[0].Outcomes.Decision(within(t), "x")
+			return err == nil && !st.Value
+		})
+		c.outcome(within(t), "x", 0, 1, 2, 3)
 	})
-	c.outcome(within(t), "x", 0, 1, 2, 3)
 }
 
 // A vote that is decided but not in the log has no outcome and no certificate, and ends with its era.
 func TestNoOutcomeWithoutTheLog(t *testing.T) {
-	c := newCluster(t, 4)
-	c.startAll()
-	c.submitAll(0, 1, 0)
-	for _, n := range c.nodes {
-		n.Mempool.Stop()
-	}
-	c.vote("x", true, 0, 1, 2, 3)
-	for i, n := range c.nodes {
-		eventually(t, "the record", func() bool {
-			return n.Mempool.Backlog().Own.Submissions[mempool.OutcomeStopped] > 0
-		})
-		if st, err := n.Outcomes.Decision(within(t), "x"); err != nil || st.State != decision.Deciding || st.Certificate != nil {
-			t.Errorf("node %d: %+v, %v", i, st, err)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		c.submitAll(0, 1, 0)
+		for _, n := range c.nodes {
+			n.Mempool.Stop()
 		}
-		for _, value := range []bool{false, true} {
-			ask := peers.OutcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: value}), Certificate: true}
-			if share, err := n.answer(within(t), 0, wire.AskOutcome, codec.Marshal(ask)); share != nil || err != nil {
-				t.Errorf("node %d signs the certificate of %v: %x, %v", i, value, share, err)
+		c.vote("x", true, 0, 1, 2, 3)
+		for i, n := range c.nodes {
+			eventually(t, "the record", func() bool {
+				return n.Mempool.Backlog().Own.Submissions[mempool.OutcomeStopped] > 0
+			})
+			if st, err := n.Outcomes.Decision(within(t), "x"); err != nil || st.State != decision.Deciding || st.Certificate != nil {
+				t.Errorf("node %d: %+v, %v", i, st, err)
+			}
+			for _, value := range []bool{false, true} {
+				ask := peers.OutcomeRequest{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: value}), Certificate: true}
+				if share, err := n.answer(within(t), 0, wire.AskOutcome, codec.Marshal(ask)); share != nil || err != nil {
+					t.Errorf("node %d signs the certificate of %v: %x, %v", i, value, share, err)
+				}
 			}
 		}
-	}
-	c.killAll()
-	c.renew()
-	c.startAll()
-	c.vote("x", false, 0, 1, 2, 3)
-	if c.outcome(within(t), "x", 0, 1, 2, 3).Value {
-		t.Error("all have voted no in this era, and the outcome is yes")
-	}
+		c.killAll()
+		c.renew()
+		c.startAll()
+		c.vote("x", false, 0, 1, 2, 3)
+		if c.outcome(within(t), "x", 0, 1, 2, 3).Value {
+			t.Error("all have voted no in this era, and the outcome is yes")
+		}
+	})
 }
 
 // A node without its store gets the outcomes from the log. A new member of a pruned log gets them with a backup.
 func TestOutcomesAfterALostStore(t *testing.T) {
-	c := newCluster(t, 4)
-	c.confs[0].Retain.Blocks, c.confs[0].PruneAnyway = 1, true
-	c.startAll()
-	c.vote("x", true, 0, 1, 2)
-	c.propose("x", "here", 0, 1, 2)
-	c.outcome(within(t), "x", 0, 1, 2, 3)
-	has := func(i int) {
-		c.awaitLogged(outcome.Vote, "x", i)
-		if !c.outcome(within(t), "x", i).Value {
-			t.Errorf("node %d has no", i)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.confs[0].Retain.Blocks, c.confs[0].PruneAnyway = 1, true
+		c.startAll()
+		c.vote("x", true, 0, 1, 2)
+		c.propose("x", "here", 0, 1, 2)
+		c.outcome(within(t), "x", 0, 1, 2, 3)
+		has := func(i int) {
+			c.awaitLogged(outcome.Vote, "x", i)
+			if !c.outcome(within(t), "x", i).Value {
+				t.Errorf("node %d has no", i)
+			}
+			c.agreed("x", "here", 3, i)
 		}
-		c.agreed("x", "here", 3, i)
-	}
-	c.kill(3)
-	c.lose(3, nil)
-	c.start(3)
-	has(3)
+		c.kill(3)
+		c.lose(3, nil)
+		c.start(3)
+		has(3)
 
-	for last, next := c.nodes[3].Height(), 0; ; next++ {
-		c.submitAll(next, next+1, 0)
-		if pruned, err := logstore.Pruned(c.nodes[0].store); err != nil {
-			t.Fatal(err)
-		} else if pruned >= last {
-			break
+		for last, next := c.nodes[3].Height(), 0; ; next++ {
+			c.submitAll(next, next+1, 0)
+			if pruned, err := logstore.Pruned(c.nodes[0].store); err != nil {
+				t.Fatal(err)
+			} else if pruned >= last {
+				break
+			}
 		}
-	}
-	var backup bytes.Buffer
-	if err := c.nodes[0].Backup(&backup); err != nil {
-		t.Fatal(err)
-	}
-	c.killAll()
-	c.renew()
-	c.lose(1, backup.Bytes())
-	c.start(1)
-	c.agreed("x", "here", 3, 1)
-	if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || !st.Value {
-		t.Errorf("%+v, %v", st, err)
-	}
+		var backup bytes.Buffer
+		if err := c.nodes[0].Backup(&backup); err != nil {
+			t.Fatal(err)
+		}
+		c.killAll()
+		c.renew()
+		c.lose(1, backup.Bytes())
+		c.start(1)
+		c.agreed("x", "here", 3, 1)
+		if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || !st.Value {
+			t.Errorf("%+v, %v", st, err)
+		}
+	})
 }
 
 // A faulty node knows the first id of a record, and puts the record behind a forged one. The others submit it again.
 func TestAHiddenRecordIsSubmittedAgain(t *testing.T) {
-	c := newCluster(t, 4)
-	c.startAll()
-	var keys []*coin.Key
-	for _, conf := range c.confs {
-		keys = append(keys, conf.CoinKey)
-	}
-	r := outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: true}), Era: 1}
-	r.Signature = signWith(t, keys, r.Outcome.Message(c.confs[0].Cluster, 1))
-	forged := outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x"}), Era: 1, Signature: r.Signature}
-	ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: forged.Encode()}, outcomes.RecordValue(r))
-	if err == nil {
-		_, err = ticket.Wait(within(t), 1)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	c.vote("x", true, 0, 1, 2)
-	if !c.outcome(within(t), "x", 0, 1, 2).Value {
-		t.Error("the forged record counts")
-	}
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		var keys []*coin.Key
+		for _, conf := range c.confs {
+			keys = append(keys, conf.CoinKey)
+		}
+		r := outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x", Value: true}), Era: 1}
+		r.Signature = signWith(t, keys, r.Outcome.Message(c.confs[0].Cluster, 1))
+		forged := outcome.Record{Outcome: outcome.OfVote(decision.Result{Name: "x"}), Era: 1, Signature: r.Signature}
+		ticket, err := c.nodes[3].Mempool.Enqueue(time.Now(), batch.Value{ID: c.nodes[3].Mempool.NewID(), Payload: forged.Encode()}, outcomes.RecordValue(r))
+		if err == nil {
+			_, err = ticket.Wait(within(t), 1)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.vote("x", true, 0, 1, 2)
+		if !c.outcome(within(t), "x", 0, 1, 2).Value {
+			t.Error("the forged record counts")
+		}
+	})
 }
 
 // signs reports whether a node gives a peer its share.
@@ -386,21 +396,23 @@ func TestWhatANodeSigns(t *testing.T) {
 
 // A bad share does not keep the good ones from making a certificate, whichever comes first.
 func TestABadShareOfAnOutcome(t *testing.T) {
-	c := newCluster(t, 4)
-	c.meddle = func(n *Node) {
-		if n.config.Self == 1 || n.config.Self == 2 {
-			n.config.CoinKey = c.confs[0].CoinKey // only for what peers ask
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.meddle = func(n *Node) {
+			if n.config.Self == 1 || n.config.Self == 2 {
+				n.config.CoinKey = c.confs[0].CoinKey // only for what peers ask
+			}
 		}
-	}
-	c.startAll()
-	c.vote("x", true, 0, 1, 2, 3)
-	c.outcome(within(t), "x", 0, 3)
-	c.awaitLogged(outcome.Vote, "x", 1, 2)
-	for range 10 {
-		if _, err := c.nodes[0].Outcomes.GatherResult(within(t), "x"); err != nil {
-			t.Fatal(err)
+		c.startAll()
+		c.vote("x", true, 0, 1, 2, 3)
+		c.outcome(within(t), "x", 0, 3)
+		c.awaitLogged(outcome.Vote, "x", 1, 2)
+		for range 10 {
+			if _, err := c.nodes[0].Outcomes.GatherResult(within(t), "x"); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
+	})
 }
 
 // BenchmarkVote measures the time from the votes of four nodes until one has the certificate, and for comparison that

@@ -232,48 +232,50 @@ func TestWrongCopies(t *testing.T) {
 // A node whose blocks are not the certified ones stays up and says so, also after a restart.
 func TestTwoLogs(t *testing.T) {
 	tier.Slow(t)
-	c := newCluster(t, 4)
-	other := c.confs[0].Dir
-	for round := range 2 { // the same members make two logs
-		for i := range c.confs {
-			if round > 0 {
-				c.confs[i].Dir = t.TempDir()
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		other := c.confs[0].Dir
+		for round := range 2 { // the same members make two logs
+			for i := range c.confs {
+				if round > 0 {
+					c.confs[i].Dir = t.TempDir()
+				}
+				c.start(i)
 			}
-			c.start(i)
+			for i := range 1 + 3*round {
+				c.submitAll(10*round+i, 10*round+i+1, 0)
+			}
+			c.sameLogs(1+3*round, 0, 1, 2, 3)
+			if round == 0 {
+				for i := range c.confs {
+					c.kill(i)
+				}
+			}
 		}
-		for i := range 1 + 3*round {
-			c.submitAll(10*round+i, 10*round+i+1, 0)
+		c.kill(0)
+		if err := os.RemoveAll(c.confs[0].Dir); err != nil {
+			t.Fatal(err)
 		}
-		c.sameLogs(1+3*round, 0, 1, 2, 3)
-		if round == 0 {
+		c.confs[0].Dir, c.confs[0].First = other, false
+		s, err := store.Open(other, store.Options{})
+		if err == nil {
+			err = errors.Join(rollback.MarkForgotten(s), s.DropMeta("stamps"), s.Close()) // with these the others would notice their own loss
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		for range 2 {
+			c.start(0)
+			eventually(t, "two logs", func() bool {
+				s, err := c.nodes[0].Status(within(t))
+				return err == nil && s.Halted == api.HaltTwoLogs && !s.Ready
+			})
+			if _, err := c.nodes[0].Mempool.Submit(within(t), value(100)); !errors.Is(err, ErrStopped) {
+				t.Errorf("a value: %v", err)
+			}
 			for i := range c.confs {
 				c.kill(i)
 			}
 		}
-	}
-	c.kill(0)
-	if err := os.RemoveAll(c.confs[0].Dir); err != nil {
-		t.Fatal(err)
-	}
-	c.confs[0].Dir, c.confs[0].First = other, false
-	s, err := store.Open(other, store.Options{})
-	if err == nil {
-		err = errors.Join(rollback.MarkForgotten(s), s.DropMeta("stamps"), s.Close()) // with these the others would notice their own loss
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	for range 2 {
-		c.start(0)
-		eventually(t, "two logs", func() bool {
-			s, err := c.nodes[0].Status(within(t))
-			return err == nil && s.Halted == api.HaltTwoLogs && !s.Ready
-		})
-		if _, err := c.nodes[0].Mempool.Submit(within(t), value(100)); !errors.Is(err, ErrStopped) {
-			t.Errorf("a value: %v", err)
-		}
-		for i := range c.confs {
-			c.kill(i)
-		}
-	}
+	})
 }

@@ -88,7 +88,7 @@ func withFixedHistory(t *testing.T) (*Node, bft.Hash) {
 			t.Fatal(err)
 		}
 	}
-	c, _ := newSimCluster(t, 1, time.Millisecond)
+	c := newCluster(t, 1)
 	group, secrets, err := coin.Deal(1, 1, rand.NewChaCha8([32]byte{}))
 	must(nil, err)
 	c.confs[0].CoinKey, err = coin.NewKey(group, secrets[0])

@@ -32,7 +32,8 @@ func keyed(key, payload string) batch.Value {
 // forgetful plays a scene with a log that remembers only a few blocks.
 func forgetful(t *testing.T, rules bft.Rules, play func(scene)) {
 	inBubble(t, func(t *testing.T) {
-		c, network := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
+		network := c.network
 		for i := range c.confs {
 			c.confs[i].Rules = rules
 			c.confs[i].hooks.limits, c.confs[i].Epochs = ledger.Limits{Blocks: 12, Span: 1}, 4
@@ -110,7 +111,7 @@ func TestTwoValuesUnderOneID(t *testing.T) {
 // The index gets the ids of a large batch when that arrives. Its block skips a repeated value.
 func TestFindInALargeBatch(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		c, _ := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
 		c.startAll()
 		large := strings.Repeat("x", 20<<10)
 		values := []batch.Value{keyed("a", large), keyed("a", large), keyed("b", large)}

@@ -31,7 +31,8 @@ import (
 func withStamps(t *testing.T, play func(scene)) {
 	inBubble(t, func(t *testing.T) {
 		const delay = 5 * time.Millisecond
-		c, network := newSimCluster(t, 4, delay)
+		c := newClusterWithDelay(t, 4, delay)
+		network := c.network
 		s := scene{c, network, delay}
 		s.startAll()
 		for i := range s.nodes {
@@ -277,7 +278,8 @@ func TestKeeperThatComesBack(t *testing.T) {
 func TestNewStoreWithOneKeeper(t *testing.T) {
 	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
-		c, network := newSimCluster(t, 4, time.Millisecond)
+		c := newCluster(t, 4)
+		network := c.network
 		s := scene{c, network, time.Millisecond}
 		s.startAll()
 		s.rest()

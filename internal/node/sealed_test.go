@@ -122,38 +122,42 @@ func (c *cluster) newKey() *cluster {
 }
 
 func TestSealedValuesAreOpened(t *testing.T) {
-	for _, all := range [][]int{{0}, {0, 1, 2, 3}} {
-		c := newCluster(t, len(all))
-		c.startAll()
-		c.shows(c.submit(0, c.sealed(0)), api.SealedOpen, "value 0", all...)
-		c.shows(c.submit(0, value(1)), "", "", all...)
-		c.noFaults(all...)
-	}
+	inBubble(t, func(t *testing.T) {
+		for _, all := range [][]int{{0}, {0, 1, 2, 3}} {
+			c := newCluster(t, len(all))
+			c.startAll()
+			c.shows(c.submit(0, c.sealed(0)), api.SealedOpen, "value 0", all...)
+			c.shows(c.submit(0, value(1)), "", "", all...)
+			c.noFaults(all...)
+		}
+	})
 }
 
 func TestBadSealsCostNoSignature(t *testing.T) {
-	c := newCluster(t, 4)
-	c.startAll()
-	short, flipped := c.sealed(1), c.sealed(2)
-	short.Payload = short.Payload[:len(short.Payload)-1]
-	flipped.Payload[len(flipped.Payload)-1] ^= 1
-	for _, bad := range []struct {
-		batch.Value
-		want api.Sealed
-	}{
-		{newCluster(t, 4).sealed(0), api.SealedForeign},
-		{short, api.SealedMalformed},
-		{batch.Value{ID: value(3).ID, Payload: []byte("abad/sealed/v1")}, api.SealedMalformed},
-		{flipped, api.SealedForged},
-	} {
-		c.shows(c.submit(0, bad.Value), bad.want, "", 0, 1, 2, 3)
-	}
-	c.unsealed(c.nodes[0].Height(), 0, 1, 2, 3)
-	for i, n := range c.nodes {
-		if n.unsealer.Opened() > 0 {
-			t.Errorf("node %d has opened %d values", i, n.unsealer.Opened())
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		short, flipped := c.sealed(1), c.sealed(2)
+		short.Payload = short.Payload[:len(short.Payload)-1]
+		flipped.Payload[len(flipped.Payload)-1] ^= 1
+		for _, bad := range []struct {
+			batch.Value
+			want api.Sealed
+		}{
+			{newCluster(t, 4).sealed(0), api.SealedForeign},
+			{short, api.SealedMalformed},
+			{batch.Value{ID: value(3).ID, Payload: []byte("abad/sealed/v1")}, api.SealedMalformed},
+			{flipped, api.SealedForged},
+		} {
+			c.shows(c.submit(0, bad.Value), bad.want, "", 0, 1, 2, 3)
 		}
-	}
+		c.unsealed(c.nodes[0].Height(), 0, 1, 2, 3)
+		for i, n := range c.nodes {
+			if n.unsealer.Opened() > 0 {
+				t.Errorf("node %d has opened %d values", i, n.unsealer.Opened())
+			}
+		}
+	})
 }
 
 // Node 3 sees a bid, and wants to read it while it can still put its own in front.
@@ -243,24 +247,26 @@ func TestAFaultyNodeCannotReadABidEarly(t *testing.T) {
 // The shares of f nodes open nothing, and the others give none for a value that never gets into the log.
 func TestFNodesAskEarly(t *testing.T) {
 	tier.Slow(t)
-	c := newCluster(t, 7)
-	c.startAll()
-	bid := c.sealed(0)
-	s, _ := seal.Parse(bid)
-	c.shows(c.submit(5, c.sealed(1)), api.SealedOpen, "value 1", 0, 1, 2, 3, 4)
-	var shares []coin.Share
-	for _, faulty := range []int{5, 6} {
-		c.givesNothing(faulty, logstore.NameOf(s), 0, 1, 2, 3, 4)
-		shares = append(shares, coin.Share{From: bft.ID(faulty), Sig: c.confs[faulty].CoinKey.Sign(s.Message())})
-		if text, err := s.Open(shares[len(shares)-1].Sig); err == nil {
-			t.Errorf("a share opens %q", text)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 7)
+		c.startAll()
+		bid := c.sealed(0)
+		s, _ := seal.Parse(bid)
+		c.shows(c.submit(5, c.sealed(1)), api.SealedOpen, "value 1", 0, 1, 2, 3, 4)
+		var shares []coin.Share
+		for _, faulty := range []int{5, 6} {
+			c.givesNothing(faulty, logstore.NameOf(s), 0, 1, 2, 3, 4)
+			shares = append(shares, coin.Share{From: bft.ID(faulty), Sig: c.confs[faulty].CoinKey.Sign(s.Message())})
+			if text, err := s.Open(shares[len(shares)-1].Sig); err == nil {
+				t.Errorf("a share opens %q", text)
+			}
 		}
-	}
-	// One more is all that they lack.
-	opening, err := c.confs[0].CoinKey.Combine(s.Message(), append(shares, coin.Share{Sig: c.confs[0].CoinKey.Sign(s.Message())}))
-	if text, _ := s.Open(opening); err != nil || string(text) != "value 0" {
-		t.Errorf("f+1 shares open %q, %v", text, err)
-	}
+		// One more is all that they lack.
+		opening, err := c.confs[0].CoinKey.Combine(s.Message(), append(shares, coin.Share{Sig: c.confs[0].CoinKey.Sign(s.Message())}))
+		if text, _ := s.Open(opening); err != nil || string(text) != "value 0" {
+			t.Errorf("f+1 shares open %q, %v", text, err)
+		}
+	})
 }
 
 // deaf makes a node's unsealer hear nobody, until the channel is closed.
@@ -281,78 +287,82 @@ func deaf(until <-chan struct{}) func(*Node) {
 // All nodes stop between a block and its openings. They do not prune it before, and open it afterwards. Then each can
 // read it alone.
 func TestRestartBeforeTheOpening(t *testing.T) {
-	c := newCluster(t, 4)
-	for i := range c.confs {
-		c.confs[i].Retain.Blocks, c.confs[i].PruneAnyway = 1, true
-	}
-	c.meddle = deaf(nil)
-	c.startAll()
-	r := c.submit(0, c.sealed(0))
-	for i := 1; c.nodes[0].Outcomes.Prunable(math.MaxUint64) <= r.Block || c.nodes[0].head.Certified() <= r.Block+1; i++ {
-		c.submit(0, value(i))
-	}
-	if unneeded := c.nodes[0].lastUnneeded(); unneeded >= r.Block {
-		t.Errorf("block %d is not open, and those up to %d may be pruned", r.Block, unneeded)
-	}
-	c.killAll()
-	for i := range c.confs {
-		c.confs[i].Retain.Blocks = 0
-	}
-	c.meddle = nil
-	c.startAll()
-	c.shows(r, api.SealedOpen, "value 0", 0, 1, 2, 3)
-	c.killAll()
-	c.start(2)
-	c.shows(r, api.SealedOpen, "value 0", 2)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		for i := range c.confs {
+			c.confs[i].Retain.Blocks, c.confs[i].PruneAnyway = 1, true
+		}
+		c.meddle = deaf(nil)
+		c.startAll()
+		r := c.submit(0, c.sealed(0))
+		for i := 1; c.nodes[0].Outcomes.Prunable(math.MaxUint64) <= r.Block || c.nodes[0].head.Certified() <= r.Block+1; i++ {
+			c.submit(0, value(i))
+		}
+		if unneeded := c.nodes[0].lastUnneeded(); unneeded >= r.Block {
+			t.Errorf("block %d is not open, and those up to %d may be pruned", r.Block, unneeded)
+		}
+		c.killAll()
+		for i := range c.confs {
+			c.confs[i].Retain.Blocks = 0
+		}
+		c.meddle = nil
+		c.startAll()
+		c.shows(r, api.SealedOpen, "value 0", 0, 1, 2, 3)
+		c.killAll()
+		c.start(2)
+		c.shows(r, api.SealedOpen, "value 0", 2)
+	})
 }
 
 // The era does not end before n-f nodes have all openings. So a new member can get them, even from one node alone.
 func TestOpeningsOutliveTheKey(t *testing.T) {
-	c, hears := newCluster(t, 4), make(chan struct{})
-	c.start(0)
-	c.start(1)
-	c.meddle = deaf(hears)
-	c.start(2)
-	c.start(3)
-	r := c.submit(0, c.sealed(0))
-	for _, n := range c.nodes {
-		if err := n.Succeed(within(t), bft.Sum([]byte("the next era"))); err != nil {
-			t.Fatal(err)
+	inBubble(t, func(t *testing.T) {
+		c, hears := newCluster(t, 4), make(chan struct{})
+		c.start(0)
+		c.start(1)
+		c.meddle = deaf(hears)
+		c.start(2)
+		c.start(3)
+		r := c.submit(0, c.sealed(0))
+		for _, n := range c.nodes {
+			if err := n.Succeed(within(t), bft.Sum([]byte("the next era"))); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	for _, n := range c.nodes {
-		eventually(t, "the last block", func() bool { return n.head.EraEnd() > 0 && n.Height() == n.head.EraEnd() })
-	}
-	last := c.nodes[0].Height()
-	for _, n := range c.nodes[2:] {
-		for _, open := range []bft.ID{0, 1} {
-			eventually(t, "the claims", func() bool { return n.peers.Positions.Of(open).Committed == last })
+		for _, n := range c.nodes {
+			eventually(t, "the last block", func() bool { return n.head.EraEnd() > 0 && n.Height() == n.head.EraEnd() })
 		}
-		var claimed uint64
-		if err := n.driver.do(within(t), func() { claimed = n.driver.position().Committed }); err != nil || claimed >= last || n.head.Over() {
-			t.Fatalf("a node without the opening claims block %d of %d", claimed, last)
+		last := c.nodes[0].Height()
+		for _, n := range c.nodes[2:] {
+			for _, open := range []bft.ID{0, 1} {
+				eventually(t, "the claims", func() bool { return n.peers.Positions.Of(open).Committed == last })
+			}
+			var claimed uint64
+			if err := n.driver.do(within(t), func() { claimed = n.driver.position().Committed }); err != nil || claimed >= last || n.head.Over() {
+				t.Fatalf("a node without the opening claims block %d of %d", claimed, last)
+			}
 		}
-	}
-	close(hears)
-	for _, n := range c.nodes {
-		if over, err := n.AwaitEnd(within(t)); over == nil {
-			t.Fatal("the era does not end: ", err)
+		close(hears)
+		for _, n := range c.nodes {
+			if over, err := n.AwaitEnd(within(t)); over == nil {
+				t.Fatal("the era does not end: ", err)
+			}
 		}
-	}
-	c.unsealed(last, 0, 1, 2, 3)
-	c.killAll()
+		c.unsealed(last, 0, 1, 2, 3)
+		c.killAll()
 
-	next := c.newKey()
-	next.confs[3].Dir = t.TempDir()
-	for _, i := range []int{1, 2} {
-		next.start(i)
-		if err := next.nodes[i].store.DropMeta(logstore.Opening{}.Record(openingAt(t, next.nodes[i], r)).Name); err != nil {
-			t.Fatal(err)
+		next := c.newKey()
+		next.confs[3].Dir = t.TempDir()
+		for _, i := range []int{1, 2} {
+			next.start(i)
+			if err := next.nodes[i].store.DropMeta(logstore.Opening{}.Record(openingAt(t, next.nodes[i], r)).Name); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	next.start(0)
-	next.start(3)
-	next.shows(r, api.SealedOpen, "value 0", 3)
+		next.start(0)
+		next.start(3)
+		next.shows(r, api.SealedOpen, "value 0", 3)
+	})
 }
 
 func openingAt(t *testing.T, n *Node, r mempool.Receipt) logstore.OpeningName {
@@ -365,50 +375,56 @@ func openingAt(t *testing.T, n *Node, r mempool.Receipt) logstore.OpeningName {
 
 // If a log was reopened and nobody has an old opening, readers are told so, and later values are opened.
 func TestAnOpeningThatNobodyHas(t *testing.T) {
-	c := newCluster(t, 4)
-	c.meddle = deaf(nil)
-	c.startAll()
-	r := c.submit(0, c.sealed(0))
-	c.killAll()
-	next := c.newKey()
-	next.startAll()
-	next.shows(next.submit(0, next.sealed(1)), api.SealedOpen, "value 1", 0, 1, 2, 3)
-	next.shows(r, api.SealedLost, "", 0, 1, 2, 3)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.meddle = deaf(nil)
+		c.startAll()
+		r := c.submit(0, c.sealed(0))
+		c.killAll()
+		next := c.newKey()
+		next.startAll()
+		next.shows(next.submit(0, next.sealed(1)), api.SealedOpen, "value 1", 0, 1, 2, 3)
+		next.shows(r, api.SealedLost, "", 0, 1, 2, 3)
+	})
 }
 
 // A disk that gives a wrong opening must not make a value look garbled at one node.
 func TestADamagedOpening(t *testing.T) {
-	c := newCluster(t, 1)
-	c.startAll()
-	n, bid := c.nodes[0], c.sealed(0)
-	r := c.submit(0, bid)
-	c.shows(r, api.SealedOpen, "value 0", 0)
-	wrong := logstore.Opening{Signature: n.config.CoinKey.Sign([]byte("something else"))}.Record(openingOf(t, bid))
-	if err := n.store.SetMeta(wrong.Name, wrong.Data); err != nil {
-		t.Fatal(err)
-	}
-	if u, err := n.TryUnseal(r.Block, bid); !errors.Is(err, coin.ErrBadSignature) {
-		t.Errorf("%+v, %v", u, err)
-	}
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 1)
+		c.startAll()
+		n, bid := c.nodes[0], c.sealed(0)
+		r := c.submit(0, bid)
+		c.shows(r, api.SealedOpen, "value 0", 0)
+		wrong := logstore.Opening{Signature: n.config.CoinKey.Sign([]byte("something else"))}.Record(openingOf(t, bid))
+		if err := n.store.SetMeta(wrong.Name, wrong.Data); err != nil {
+			t.Fatal(err)
+		}
+		if u, err := n.TryUnseal(r.Block, bid); !errors.Is(err, coin.ErrBadSignature) {
+			t.Errorf("%+v, %v", u, err)
+		}
+	})
 }
 
 // Members of the released programs open nothing, so under their rules a sealed value is bytes like any.
 func TestNoOpeningsUnderRules0(t *testing.T) {
-	c := newCluster(t, 4)
-	for i := range c.confs {
-		c.confs[i].Rules = 0
-	}
-	c.startAll()
-	bid := c.sealed(0)
-	r := c.submit(0, bid)
-	c.shows(r, "", "", 0, 1, 2, 3)
-	c.unsealed(r.Block, 0, 1, 2, 3)
-	c.givesNothing(3, openingOf(t, bid), 0, 1, 2)
-	c.killAll()
-	next := c.newKey()
-	for i := range next.confs {
-		next.confs[i].Rules = 1
-	}
-	next.startAll()
-	next.shows(r, "", "", 0)
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		for i := range c.confs {
+			c.confs[i].Rules = 0
+		}
+		c.startAll()
+		bid := c.sealed(0)
+		r := c.submit(0, bid)
+		c.shows(r, "", "", 0, 1, 2, 3)
+		c.unsealed(r.Block, 0, 1, 2, 3)
+		c.givesNothing(3, openingOf(t, bid), 0, 1, 2)
+		c.killAll()
+		next := c.newKey()
+		for i := range next.confs {
+			next.confs[i].Rules = 1
+		}
+		next.startAll()
+		next.shows(r, "", "", 0)
+	})
 }

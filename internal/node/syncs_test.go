@@ -14,7 +14,8 @@ import (
 func TestASmallBatchSharesTheSyncOfItsHeader(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		const delay = 3 * time.Millisecond
-		c, network := newSimCluster(t, 4, delay)
+		c := newClusterWithDelay(t, 4, delay)
+		network := c.network
 		c.startAll()
 		scene{c, network, delay}.submit(0, nil)
 		time.Sleep(5 * time.Second)

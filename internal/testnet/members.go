@@ -75,11 +75,16 @@ func NewMembers(t testing.TB, n int) Members {
 func Value(i int) batch.Value {
 	var number [16]byte
 	binary.BigEndian.PutUint64(number[8:], uint64(i)+1)
-	return batch.Value{ID: batch.NewID(uint64(Born.UnixMilli()), number), Payload: fmt.Append(nil, "value ", i)}
+	return batch.Value{ID: batch.NewID(uint64(Born().UnixMilli()), number), Payload: fmt.Append(nil, "value ", i)}
 }
 
-// Born is the creation time of all test values.
-var Born = time.Now()
+// Born returns the creation time of all test values: when the process or the bubble began.
+func Born() time.Time {
+	if InBubble() {
+		return time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+	}
+	return began
+}
 
 // Batch returns the bytes of a batch with these values.
 func Batch(vs []batch.Value) []byte {

@@ -20,6 +20,11 @@ func Bubble(t *testing.T, test func(*testing.T)) {
 	synctest.Test(t, test)
 }
 
+// InBubble reports whether the time is simulated. It begins in the year 2000.
+func InBubble() bool { return time.Now().Before(began) }
+
+var began = time.Now()
+
 // patience ends a test that hangs. No test depends on it.
 const patience = 2 * time.Minute
 
