@@ -34,14 +34,11 @@ func accessCommand() *cli.Command {
 			&cli.StringFlag{Name: "host", Usage: "`HOST` name or address that clients use for this machine", DefaultText: "the host in the node's address"},
 			jsonFlag(),
 		},
-		Action: openAccess,
+		Action: maxArgs(0, openAccess),
 	}
 }
 
 func openAccess(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	dir, operator := c.String("home"), c.String("operator")
 	if dir == "" {
 		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
@@ -131,7 +128,7 @@ func tokenCommand() *cli.Command {
 				Description: "Prints the name, role and SHA-256 hash of each token. The hash is abbreviated unless you pass --json.\n\n" +
 					"Example:\n   abad token list --home cluster/node0",
 				Flags:  []cli.Flag{homeFlag(), jsonFlag()},
-				Action: listTokens,
+				Action: maxArgs(0, listTokens),
 			},
 			{
 				Name: "remove", Usage: "revoke a token", UsageText: "abad token remove --home DIR NAME",
@@ -232,9 +229,6 @@ type listedToken struct {
 }
 
 func listTokens(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	path, err := tokensFile(c)
 	if err != nil {
 		return err

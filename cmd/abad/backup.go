@@ -237,14 +237,11 @@ func inspectCommand() *cli.Command {
 			"The exit code is 1 if a problem is found.\n\n" +
 			"Example:\n   abad inspect --home cluster/node0",
 		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object"}},
-		Action: inspect,
+		Action: maxArgs(0, inspect),
 	}
 }
 
 func inspect(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	h, err := loadHome(c)
 	if errors.Is(err, home.ErrLeft) {
 		h, err = memberHome(c)

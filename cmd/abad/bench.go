@@ -86,7 +86,7 @@ func benchCommand() *cli.Command {
 			&cli.BoolFlag{Name: "log-cost", Hidden: true, Usage: "deprecated: no effect"},
 		},
 		Subcommands:  []*cli.Command{benchWireCommand(), benchAttackCommand(), benchFloodCommand()},
-		Action:       runBench,
+		Action:       maxArgs(0, runBench),
 		OnUsageError: badFlag,
 	}
 }
@@ -95,9 +95,6 @@ func benchCommand() *cli.Command {
 const sealedRate = 50
 
 func runBench(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	if c.Bool("sealed") && slices.ContainsFunc([]string{"suite", "idle", "ceiling", "kill", "stop"}, c.IsSet) {
 		return usagef("--sealed cannot be combined with --suite, --idle, --ceiling, --kill or --stop: it compares two runs on one cluster")
 	}
@@ -401,7 +398,7 @@ func benchAttackCommand() *cli.Command {
 			&cli.Float64Flag{Name: "rate", Value: 60, Usage: "values per second for the whole cluster"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each attack scenario"},
 		},
-		Action: runAttack,
+		Action: maxArgs(0, runAttack),
 	}
 }
 
@@ -416,9 +413,6 @@ type attackDocument struct {
 }
 
 func runAttack(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	conf := bench.Config{Nodes: make([]bench.Node, 3), Size: 250, Rate: c.Float64("rate"), Seconds: c.Float64("seconds"), Warmup: time.Second}
 	if _, err := conf.Validate(); err != nil {
 		return usageError{err}

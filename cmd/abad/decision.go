@@ -25,10 +25,7 @@ func voteCommand() *cli.Command {
 			"the same way, that is the outcome.\n\n" +
 			"Examples:\n   abad vote \"attack at dawn\" yes\n   abad vote --wait --api http://127.0.0.1:7501 \"attack at dawn\" no",
 		Flags: append([]cli.Flag{apiFlag()}, waitFlags()...),
-		Action: func(c *cli.Context) error {
-			if err := atMost(c, 2); err != nil {
-				return err
-			}
+		Action: maxArgs(2, func(c *cli.Context) error {
 			if c.NArg() < 2 {
 				return hintf(usagef("a name and a vote are missing"), "abad vote \"attack at dawn\" yes")
 			}
@@ -39,7 +36,7 @@ func voteCommand() *cli.Command {
 			return decisions.show(c, func(node *client.Client, ctx context.Context, name string) (client.Decision, error) {
 				return node.Vote(ctx, name, vote)
 			})
-		},
+		}),
 	}
 }
 
@@ -68,10 +65,7 @@ func decisionCommand() *cli.Command {
 			freshFlag(),
 			&cli.BoolFlag{Name: "prune", Usage: "delete a certified decision from the node; do not reuse its name"},
 		}, waitFlags()...),
-		Action: func(c *cli.Context) error {
-			if err := atMost(c, 1); err != nil {
-				return err
-			}
+		Action: maxArgs(1, func(c *cli.Context) error {
 			if c.NArg() == 0 {
 				return hintf(usagef("NAME is missing"), "abad decisions lists them")
 			}
@@ -79,7 +73,7 @@ func decisionCommand() *cli.Command {
 				return pruneDecision(c)
 			}
 			return decisions.show(c, nil)
-		},
+		}),
 	}
 }
 
@@ -94,7 +88,7 @@ func decisionsCommand() *cli.Command {
 			apiFlag(),
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each decision"},
 		},
-		Action: listDecisions,
+		Action: maxArgs(0, listDecisions),
 	}
 }
 
@@ -186,9 +180,6 @@ func pruneDecision(c *cli.Context) error {
 }
 
 func listDecisions(c *cli.Context) (err error) {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	node, err := newClient(c)
 	if err != nil {
 		return err
@@ -255,14 +246,11 @@ func agreeCommand() *cli.Command {
 			"Examples:\n   abad agree capital byzantium\n   abad agree --wait --api http://127.0.0.1:7501 capital athens\n" +
 			"   abad agree --json capital",
 		Flags:  append([]cli.Flag{apiFlag(), freshFlag()}, waitFlags()...),
-		Action: propose,
+		Action: maxArgs(2, propose),
 	}
 }
 
 func propose(c *cli.Context) error {
-	if err := atMost(c, 2); err != nil {
-		return err
-	}
 	if c.NArg() == 0 {
 		return hintf(usagef("NAME is missing"), "abad agree capital byzantium proposes a value")
 	}
@@ -309,14 +297,11 @@ func attestCommand() *cli.Command {
 			"input.\n\n" +
 			"Examples:\n   abad attest release/1.4 \"$(sha256sum <bin/abad)\"\n   abad attest --wait --json release/1.4",
 		Flags:  append([]cli.Flag{apiFlag()}, waitFlags()...),
-		Action: attest,
+		Action: maxArgs(2, attest),
 	}
 }
 
 func attest(c *cli.Context) error {
-	if err := atMost(c, 2); err != nil {
-		return err
-	}
 	if c.NArg() == 0 {
 		return hintf(usagef("TOPIC is missing"), "abad attest release/1.4 VALUE attests that release/1.4 is VALUE")
 	}

@@ -42,7 +42,7 @@ func flagOrFormer(c *cli.Context, name, former string) string {
 func rekeyCommand() *cli.Command {
 	return &cli.Command{
 		Name: "rekey", Usage: "deprecated: abad member rekey", Hidden: true,
-		Flags: []cli.Flag{homeFlag()}, Action: rekeyMember,
+		Flags: []cli.Flag{homeFlag()}, Action: maxArgs(0, rekeyMember),
 	}
 }
 
@@ -56,6 +56,6 @@ func benchFloodCommand() *cli.Command {
 			&cli.IntFlag{Name: "rounds", Usage: "deprecated: no effect"},
 			&cli.IntFlag{Name: "streams", Usage: "deprecated: no effect"},
 		},
-		Action: runAttack,
+		Action: maxArgs(0, runAttack),
 	}
 }

@@ -40,14 +40,11 @@ func doctorCommand() *cli.Command {
 			homeFlag(), tokenFlag(),
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each finding"},
 		},
-		Action: runDoctor,
+		Action: maxArgs(0, runDoctor),
 	}
 }
 
 func runDoctor(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	dir := c.String("home")
 	if dir == "" {
 		return hintf(usagef("--home is missing"), "it is the directory from which abad start runs the node")
@@ -127,14 +124,11 @@ func healthCommand() *cli.Command {
 			"peers are down. The command needs no token or keys.\n\n" +
 			"Example:\n   abad health --home /var/lib/abad",
 		Flags:  []cli.Flag{homeFlag(), &cli.BoolFlag{Name: "ready", Usage: "check readiness: whether the node can take part in consensus"}, &cli.BoolFlag{Name: "json", Usage: "print JSON (the default)"}},
-		Action: checkHealth,
+		Action: maxArgs(0, checkHealth),
 	}
 }
 
 func checkHealth(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	if c.String("home") == "" {
 		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}

@@ -44,14 +44,11 @@ func followCommand() *cli.Command {
 			},
 			pprofFlag(),
 		},
-		Action: follow,
+		Action: maxArgs(0, follow),
 	}
 }
 
 func follow(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	conf := node.FollowConfig{Dir: c.String("home"), Port: c.Int("port"), Roster: c.String("key"), Reload: hangups()}
 	conf.Tiles, conf.Origin, conf.Policy = c.String("tiles"), text.Trim(c.String("origin")), c.String("policy")
 	conf.WitnessInterval = c.Duration("witness-interval")

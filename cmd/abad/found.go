@@ -38,14 +38,11 @@ func cardCommand() *cli.Command {
 			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port of the API, for clients on the node's own machine"},
 			jsonFlag(),
 		},
-		Action: makeCard,
+		Action: maxArgs(0, makeCard),
 	}
 }
 
 func makeCard(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	dir := c.String("home")
 	if dir == "" {
 		return hintf(usagef("--home is missing"), "abad identity --home a --address alice.example:7400 creates the home in the directory a")
@@ -173,14 +170,11 @@ func recoverCommand() *cli.Command {
 			homeFlag(),
 			&cli.DurationFlag{Name: "timeout", Value: time.Minute, Usage: "how long to wait for the other nodes"},
 		},
-		Action: recoverShare,
+		Action: maxArgs(0, recoverShare),
 	}
 }
 
 func recoverShare(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	if c.String("home") == "" {
 		return hintf(usagef("--home is missing"), "pass --home DIR, or set ABAD_HOME")
 	}
@@ -214,14 +208,11 @@ func adoptCommand() *cli.Command {
 			&cli.BoolFlag{Name: "follower", Usage: "adopt a follower's bundle: config.toml, and any tokens and keys"},
 			jsonFlag(),
 		},
-		Action: adoptBundle,
+		Action: maxArgs(0, adoptBundle),
 	}
 }
 
 func adoptBundle(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	for _, name := range []string{"from", "home"} {
 		if c.String(name) == "" {
 			return usagef("--%s is missing", name)

@@ -188,7 +188,7 @@ func completionCommand() *cli.Command {
 			"Examples:\n   source <(abad completion bash)            # in ~/.bashrc\n" +
 			"   source <(abad completion zsh)             # in ~/.zshrc, after compinit\n" +
 			"   abad completion fish > ~/.config/fish/completions/abad.fish",
-		Action: showCompletion,
+		Action: maxArgs(1, showCompletion),
 	}
 }
 
@@ -235,9 +235,6 @@ func completions(app *cli.App, args []string) (words []string) {
 }
 
 func showCompletion(c *cli.Context) error {
-	if err := atMost(c, 1); err != nil {
-		return err
-	}
 	text := ""
 	switch shell := c.Args().First(); shell {
 	case "bash":
@@ -265,16 +262,13 @@ func versionCommand() *cli.Command {
 		UsageText:   "abad version [--json]",
 		Description: "Prints the release of abad, the Go version, the platform and, if known, the commit.\n\nExample:\n   abad version",
 		Flags:       []cli.Flag{jsonFlag()},
-		Action: func(c *cli.Context) error {
-			if err := atMost(c, 0); err != nil {
-				return err
-			}
+		Action: maxArgs(0, func(c *cli.Context) error {
 			if c.Bool("json") {
 				return printJSON(c, versionDocument{node.Version, runtime.Version(), runtime.GOOS, runtime.GOARCH, node.Revision(), node.RevisionTime()})
 			}
 			_, err := fmt.Fprintln(c.App.Writer, version())
 			return err
-		},
+		}),
 	}
 }
 

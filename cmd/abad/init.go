@@ -43,14 +43,11 @@ func initCommand() *cli.Command {
 			&cli.BoolFlag{Name: "tls", Usage: "enable remote access to the APIs: create TLS certificates and an operator token"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each home"},
 		},
-		Action: initCluster,
+		Action: maxArgs(0, initCluster),
 	}
 }
 
 func initCluster(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	options, err := initOptions(c)
 	if err != nil {
 		return err

@@ -30,10 +30,7 @@ func keyCommand() *cli.Command {
 			"--key, it trusts the nodes in --api, so list all of them.\n\n" +
 			"Examples:\n   abad key\n   abad key --key old/cluster.toml > key",
 		Flags: []cli.Flag{apiFlag(), keyFlag(), jsonFlag()},
-		Action: func(c *cli.Context) error {
-			if err := atMost(c, 0); err != nil {
-				return err
-			}
+		Action: maxArgs(0, func(c *cli.Context) error {
 			return withCheckingClient(c, func(node *client.Client) error {
 				if _, err := currentStatus(c, node); err != nil && !busy(err) {
 					return err
@@ -44,7 +41,7 @@ func keyCommand() *cli.Command {
 				}
 				return printFact(c, "key", key.String())
 			})
-		},
+		}),
 	}
 }
 

@@ -33,12 +33,9 @@ func demoCommand() *cli.Command {
 			"code is 0 if all correct nodes end up with the same log, containing every value exactly once.\n\n" +
 			"Example:\n   abad demo --verbose",
 		Flags: []cli.Flag{&cli.BoolFlag{Name: "verbose", Usage: "show every value and every block"}},
-		Action: func(c *cli.Context) error {
-			if err := atMost(c, 0); err != nil {
-				return err
-			}
+		Action: maxArgs(0, func(c *cli.Context) error {
 			return lab.Demo(c.Context, text.Raw(c.App.Writer), c.App.ErrWriter, c.Bool("verbose"), colourful(c.App.Writer))
-		},
+		}),
 	}
 }
 
@@ -58,14 +55,11 @@ func localCommand() *cli.Command {
 			&cli.StringFlag{Name: "dir", TakesFile: true, Usage: "directory of the cluster", DefaultText: "a temporary directory"},
 			&cli.BoolFlag{Name: "verbose", Usage: "print everything that the nodes log"},
 		},
-		Action: runLocal,
+		Action: maxArgs(0, runLocal),
 	}
 }
 
 func runLocal(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	dir, stop := c.String("dir"), "Ctrl-C"
 	if dir == "" {
 		temp, err := os.MkdirTemp("", "abad-local-")
@@ -191,7 +185,7 @@ func playCommand() *cli.Command {
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "port", Value: playPort, Usage: "port of the first host; 0 picks free ports"},
 		},
-		Action: runPlay,
+		Action: maxArgs(0, runPlay),
 		Subcommands: []*cli.Command{{
 			Name:      "host",
 			Hidden:    true, // abad play runs it
@@ -203,9 +197,6 @@ func playCommand() *cli.Command {
 }
 
 func runPlay(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	first := c.Int("port")
 	if first < 0 || first > 65536-lab.PlayPorts {
 		return usagef("--port: %d is not a valid port", first)
@@ -262,14 +253,11 @@ func generalsCommand() *cli.Command {
 			&cli.BoolFlag{Name: "slow", Usage: "print at reading speed"},
 			&cli.BoolFlag{Name: "real", Usage: "run each loyal general as a process"},
 		},
-		Action: playGenerals,
+		Action: maxArgs(0, playGenerals),
 	}
 }
 
 func playGenerals(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	o, err := generalsOptions(c)
 	if err != nil {
 		return err

@@ -42,14 +42,11 @@ func logCommand() *cli.Command {
 			&cli.BoolFlag{Name: "records", Usage: "also show the proposals and outcomes of abad agree and abad vote"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value, with the value in base64"},
 		},
-		Action: printLog,
+		Action: maxArgs(0, printLog),
 	}
 }
 
 func printLog(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	from, err := api.ParsePosition(c.String("from"))
 	if err != nil {
 		return usageError{fmt.Errorf("--from: %w", err)}

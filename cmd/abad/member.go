@@ -40,15 +40,12 @@ func memberCommand() *cli.Command {
 			Name: name, Usage: usage, UsageText: "abad member " + name + " --home DIR [--keep-key] [--json]" + args,
 			Description: about + " " + approvalHelp + keepKeyHelp + "Example:\n   " + example,
 			Flags:       []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
-			Action: func(c *cli.Context) error {
-				if err := atMost(c, most); err != nil {
-					return err
-				}
+			Action: maxArgs(most, func(c *cli.Context) error {
 				if c.NArg() < least {
 					return usagef("missing arguments: expected%s", args)
 				}
 				return wantMembers(c, func(cards []home.Card) ([]home.Card, error) { return change(c.Args().Slice(), cards) })
-			},
+			}),
 		}
 	}
 	return &cli.Command{
@@ -70,7 +67,7 @@ func memberCommand() *cli.Command {
 					"of abad member.\n\n" +
 					"Example:\n   abad member list --api http://127.0.0.1:7501",
 				Flags:  []cli.Flag{homeFlag(), apiFlag(), jsonFlag()},
-				Action: showMembers,
+				Action: maxArgs(0, showMembers),
 			},
 			edit("renew", "", "rotate or reshare the cluster's key",
 				"Starts a new era with the same members and new key shares.",
@@ -126,7 +123,7 @@ func memberCommand() *cli.Command {
 				Description: "Use this command if node.key may have been compromised. The node keeps its number, its home and its\n" +
 					"log. The output includes the command that the other members must run.\n\n" + keepKeyHelp + "Example:\n   abad member rekey --home alice",
 				Flags:  []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
-				Action: rekeyMember,
+				Action: maxArgs(0, rekeyMember),
 			},
 			{
 				Name: "abort", Usage: "withdraw this member's approval of a pending change", UsageText: "abad member abort --home DIR",
@@ -134,15 +131,12 @@ func memberCommand() *cli.Command {
 					"their approval by running the command on their own homes.\n\n" +
 					"Example:\n   abad member abort --home alice",
 				Flags: []cli.Flag{homeFlag()},
-				Action: func(c *cli.Context) error {
-					if err := atMost(c, 0); err != nil {
-						return err
-					}
+				Action: maxArgs(0, func(c *cli.Context) error {
 					if _, err := memberHome(c); err != nil {
 						return err
 					}
 					return home.WriteChange(c.String("home"), nil)
-				},
+				}),
 			},
 		},
 		Action: func(c *cli.Context) error {
@@ -172,9 +166,6 @@ func memberNumber(text string, cards []home.Card) (int, error) {
 
 // rekeyMember puts this node in its own place, with a new key.
 func rekeyMember(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	h, err := memberHome(c)
 	if err != nil {
 		return err
@@ -292,9 +283,6 @@ func (list homeMembers) print(c *cli.Context) error {
 }
 
 func showMembers(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	if c.String("home") == "" {
 		return askMembers(c)
 	}

@@ -39,14 +39,11 @@ func reopenCommand() *cli.Command {
 			&cli.StringSliceFlag{Name: "after", Usage: "last surviving `BLOCK`, as printed by abad reopen --cluster"},
 			&cli.BoolFlag{Name: "json", Usage: "with --cluster: print a JSON object for each command to run"},
 		},
-		Action: reopen,
+		Action: maxArgs(0, reopen),
 	}
 }
 
 func reopen(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	switch {
 	case c.IsSet("cluster") && c.IsSet("after"):
 		return usagef("--cluster and --after cannot be combined: --cluster only inspects, and --after applies the restart")

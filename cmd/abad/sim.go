@@ -62,7 +62,7 @@ func simCommand() *cli.Command {
 			&cli.BoolFlag{Name: "json", Usage: "print the summary as JSON"},
 		},
 		Subcommands:  []*cli.Command{simPlayCommand(), simReplayCommand(), simExplainCommand(), flpCommand()},
-		Action:       interruptible(simulate),
+		Action:       interruptible(maxArgs(0, simulate)),
 		OnUsageError: badFlag,
 	}
 }
@@ -81,9 +81,6 @@ func simNames() string {
 }
 
 func simulate(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	o := sim.Options{
 		Seed: c.Uint64("seed"), Nodes: c.Int("nodes"), Faulty: c.Int("faulty"), Epochs: c.Int("epochs"), Eras: c.Int("eras"),
 		Adversary: c.String("adversary"), Byzantine: c.StringSlice("byzantine"), Coin: c.String("coin"), Steps: c.Int("steps"),
@@ -221,15 +218,12 @@ func simExplainCommand() *cli.Command {
 			&cli.BoolFlag{Name: "heard", Usage: "also print what each node receives"},
 			&cli.StringFlag{Name: "svg", Usage: "write a diagram of all messages over time to `FILE`"},
 		},
-		Action:       interruptible(explain),
+		Action:       interruptible(maxArgs(1, explain)),
 		OnUsageError: badFlag,
 	}
 }
 
 func explain(c *cli.Context) error {
-	if err := atMost(c, 1); err != nil {
-		return err
-	}
 	if c.NArg() == 0 {
 		return hintf(usagef("FILE is missing"), "abad sim --seed 1 --trace FILE writes one")
 	}
@@ -288,14 +282,11 @@ func flpCommand() *cli.Command {
 			&cli.StringFlag{Name: "json", Usage: "write all results to `FILE`"},
 			&cli.StringFlag{Name: "png", Usage: "plot the results to `FILE`"},
 		},
-		Action: interruptible(showFLP),
+		Action: interruptible(maxArgs(0, showFLP)),
 	}
 }
 
 func showFLP(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	plan := flp.Plan{
 		Nodes: c.IntSlice("nodes"), Liars: c.Int("liars"),
 		First: c.Uint64("seed"), Seeds: c.Int("seeds"), MaxRounds: c.Int("rounds"),

@@ -41,15 +41,12 @@ func simPlayCommand() *cli.Command {
 			"Levels:\n" + levels +
 			"\nExamples:\n   abad sim play\n   abad sim play three-generals",
 		Flags:        []cli.Flag{&cli.IntFlag{Name: "port", Value: gamePort, Usage: "TCP port to serve the game on; 0 picks a free port"}},
-		Action:       simPlay,
+		Action:       maxArgs(1, simPlay),
 		OnUsageError: badFlag,
 	}
 }
 
 func simPlay(c *cli.Context) error {
-	if err := atMost(c, 1); err != nil {
-		return err
-	}
 	port := c.Int("port")
 	if port < 0 || port > 65535 {
 		return usagef("--port: %d is not a valid port", port)
@@ -105,15 +102,12 @@ func simReplayCommand() *cli.Command {
 			"had all their defenses enabled, the exit code is 3 or 4, as for abad sim.\n\n" +
 			"Examples:\n   abad sim replay game.txt\n   abad sim replay --votes game.txt",
 		Flags:        []cli.Flag{&cli.BoolFlag{Name: "votes", Usage: "also print what each node sends, and why"}},
-		Action:       interruptible(simReplay),
+		Action:       interruptible(maxArgs(1, simReplay)),
 		OnUsageError: badFlag,
 	}
 }
 
 func simReplay(c *cli.Context) error {
-	if err := atMost(c, 1); err != nil {
-		return err
-	}
 	if c.NArg() == 0 {
 		return hintf(usagef("TRACE is missing"), "play one with abad sim play, and copy the URL of the page")
 	}

@@ -40,14 +40,11 @@ func startCommand() *cli.Command {
 			pprofFlag(),
 			&cli.StringFlag{Name: lab.FlagNetwork, Hidden: true},
 		},
-		Action: startNode,
+		Action: maxArgs(0, startNode),
 	}
 }
 
 func startNode(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	hangups := hangups()
 	dir := c.String("home")
 	if dir == "" {
@@ -155,10 +152,7 @@ func logLevelCommand() *cli.Command {
 			"config.toml.\n\n" +
 			"Example:\n   abad log-level --api http://127.0.0.1:7501 debug",
 		Flags: []cli.Flag{apiFlag(), jsonFlag()},
-		Action: func(c *cli.Context) error {
-			if err := atMost(c, 1); err != nil {
-				return err
-			}
+		Action: maxArgs(1, func(c *cli.Context) error {
 			level := c.Args().First()
 			if level != "" && !slices.Contains(levels, level) {
 				return usagef("unknown log level %q: must be one of %s", level, strings.Join(levels, ", "))
@@ -177,6 +171,6 @@ func logLevelCommand() *cli.Command {
 				return apiError(c.String("api"), err)
 			}
 			return printFact(c, "level", level)
-		},
+		}),
 	}
 }

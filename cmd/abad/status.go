@@ -46,14 +46,11 @@ func statusCommand() *cli.Command {
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object"},
 			&cli.DurationFlag{Name: "wait", Usage: "wait up to this long for the node to be ready, or with --cluster for the cluster to be healthy; then fail", DefaultText: "do not wait"},
 		},
-		Action: showStatus,
+		Action: maxArgs(0, showStatus),
 	}
 }
 
 func showStatus(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	if c.IsSet("cluster") {
 		return showCluster(c)
 	}
@@ -334,14 +331,11 @@ func topCommand() *cli.Command {
 			"exits.\n\n" +
 			"Examples:\n   abad top --cluster cluster\n   abad top --cluster http://127.0.0.1:7500,http://127.0.0.1:7501",
 		Flags:  []cli.Flag{clusterFlag()},
-		Action: showTop,
+		Action: maxArgs(0, showTop),
 	}
 }
 
 func showTop(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	if !c.IsSet("cluster") {
 		return hintf(usagef("--cluster is missing"), "pass the directory of a local cluster, as printed by abad local, or comma-separated API URLs")
 	}

@@ -55,7 +55,7 @@ func tlogCommand() *cli.Command {
 				&cli.StringFlag{Name: "name", Usage: "`NAME` of this member in its cosignatures"},
 				&cli.StringFlag{Name: "url", Usage: "`URL` at which the other members reach the follower; /tlog is appended if it has no path"},
 			},
-			Action: tlogCard,
+			Action: maxArgs(0, tlogCard),
 		}, {
 			Name:      "policy",
 			Usage:     "build a witness policy from witness identities",
@@ -78,9 +78,6 @@ func checkName(flag, name string) error {
 }
 
 func tlogCard(c *cli.Context) error {
-	if err := atMost(c, 0); err != nil {
-		return err
-	}
 	for _, flag := range []string{"home", "origin", "name", "url"} {
 		if c.String(flag) == "" {
 			return hintf(usagef("--%s is missing", flag), "abad tlog identity --help has an example")

@@ -291,3 +291,13 @@ func notOne(c *cli.Context, name string) error {
 	}
 	return atMost(c, 1)
 }
+
+// maxArgs runs an action unless it has more than n arguments.
+func maxArgs(n int, action cli.ActionFunc) cli.ActionFunc {
+	return func(c *cli.Context) error {
+		if err := atMost(c, n); err != nil {
+			return err
+		}
+		return action(c)
+	}
+}

@@ -48,14 +48,11 @@ func verifyCommand() *cli.Command {
 			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "read the value from `FILE`, or from standard input if FILE is -"},
 			&cli.BoolFlag{Name: "json", Usage: "print the verified facts as JSON"},
 		},
-		Action: verify,
+		Action: maxArgs(1, verify),
 	}
 }
 
 func verify(c *cli.Context) error {
-	if err := atMost(c, 1); err != nil {
-		return err
-	}
 	name := c.String("proof")
 	switch {
 	case c.String("policy") != "" && name != "":
