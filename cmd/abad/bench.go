@@ -19,6 +19,7 @@ import (
 	"abad/internal/home"
 	"abad/internal/lab"
 	"abad/internal/netem"
+	"abad/internal/survey"
 	"abad/internal/text"
 )
 
@@ -85,9 +86,8 @@ func benchCommand() *cli.Command {
 			&cli.StringFlag{Name: "doc", TakesFile: true, Usage: "update the table of results in `FILE`"},
 			&cli.BoolFlag{Name: "log-cost", Hidden: true, Usage: "deprecated: no effect"},
 		},
-		Subcommands:  []*cli.Command{benchWireCommand(), benchAttackCommand(), benchFloodCommand()},
-		Action:       maxArgs(0, runBench),
-		OnUsageError: badFlag,
+		Subcommands: []*cli.Command{benchWireCommand(), benchAttackCommand(), benchFloodCommand()},
+		Action:      maxArgs(0, runBench),
 	}
 }
 
@@ -432,7 +432,7 @@ func runAttack(c *cli.Context) error {
 			err = printJSON(c, attackDocument{deed.Name, r.Before.P50, r.During.P50, r.Before.Missing + r.During.Missing, r.Lost, r.Twice})
 		} else {
 			fmt.Fprint(c.App.Writer, heading)
-			fmt.Fprintf(c.App.Writer, row, deed.Name, milliseconds(r.Before.P50), milliseconds(r.During.P50),
+			fmt.Fprintf(c.App.Writer, row, deed.Name, survey.Milliseconds(r.Before.P50), survey.Milliseconds(r.During.P50),
 				fmt.Sprintf("%.1f", r.During.P50/r.Before.P50), r.Before.Missing+r.During.Missing, r.Lost, r.Twice,
 				change(100*r.Before.CPU, 100*r.During.CPU), change(r.Before.Bytes/1000, r.During.Bytes/1000), change(r.Before.Requests, r.During.Requests))
 		}

@@ -73,8 +73,7 @@ func newOwnClient(c *cli.Context) (*client.Client, error) {
 func newClientWith(c *cli.Context, conf client.Config) (*client.Client, error) {
 	conf.Notify = func(n client.Notice) { fmt.Fprintln(c.App.ErrWriter, "abad:", n) }
 	api, err := clientAt(c, c.String("api"), conf)
-	var usage usageError
-	if err != nil && !errors.As(err, &usage) {
+	if err != nil && !errors.As(err, new(usageError)) {
 		return nil, usageError{fmt.Errorf("--api: %w", err)}
 	}
 	return api, err
@@ -254,12 +253,9 @@ type place struct {
 func clusterPlaces(spec string) ([]place, error) {
 	info, err := os.Stat(spec)
 	switch {
-	case spec == text.Dash:
-		urls, err := readURLs(spec)
-		return anybodys(urls), err
 	case err == nil && !info.IsDir() && strings.HasSuffix(spec, ".toml"):
 		return rosterPlaces(spec)
-	case err == nil && !info.IsDir():
+	case spec == text.Dash, err == nil && !info.IsDir():
 		urls, err := readURLs(spec)
 		return anybodys(urls), err
 	case errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(spec, ":,"):

@@ -12,6 +12,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/client"
+	"abad/internal/generals"
 	"abad/internal/text"
 )
 
@@ -156,6 +157,25 @@ func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Con
 	return errors.Join(err, t.print(c.App.Writer, state))
 }
 
+// action shows the topic that the first argument names. If a value follows, it sends that first.
+func (t topic[T]) action(arg, hint string, send func(*client.Client, context.Context, string, []byte) (T, error)) cli.ActionFunc {
+	return maxArgs(2, func(c *cli.Context) error {
+		if c.NArg() == 0 {
+			return hintf(usagef("%s is missing", arg), "%s", hint)
+		}
+		if c.NArg() == 1 {
+			return t.show(c, nil)
+		}
+		value, err := oneValue(c.Args().Get(1), c.App.ErrWriter)
+		if err != nil {
+			return err
+		}
+		return t.show(c, func(node *client.Client, ctx context.Context, name string) (T, error) {
+			return send(node, ctx, name, value)
+		})
+	})
+}
+
 func printDecision(out io.Writer, d client.Decision) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "name\t%s\nstate\t%s\n", plain([]byte(d.Name)), text.Printable(d.State))
@@ -163,7 +183,7 @@ func printDecision(out io.Writer, d client.Decision) error {
 		fmt.Fprintf(w, "value\t%s\n", shownBit(d.Value))
 	}
 	fmt.Fprintf(w, "own vote\t%s\nvotes\t%d heard, %d needed\n", shownBit(d.Vote), d.Votes, d.Needed)
-	fmt.Fprintf(w, "rounds\t%d entered, %s\n", d.Rounds, shownCoins(d.Coins))
+	fmt.Fprintf(w, "rounds\t%d entered, %s\n", d.Rounds, generals.Coins(d.Coins))
 	if d.Proof != nil {
 		fmt.Fprintf(w, "certificate\t%s\n", text.Printable(d.Proof.Certificate))
 	}
@@ -215,23 +235,10 @@ func listDecisions(c *cli.Context) (err error) {
 
 // shownBit returns "yes", "no", or "-" for nil.
 func shownBit(v *bool) string {
-	switch {
-	case v == nil:
+	if v == nil {
 		return "-"
-	case *v:
-		return "yes"
 	}
-	return "no"
-}
-
-func shownCoins(n int) string {
-	switch n {
-	case 0:
-		return "no coin"
-	case 1:
-		return "1 coin"
-	}
-	return fmt.Sprintf("%d coins", n)
+	return yesNo(*v)
 }
 
 func agreeCommand() *cli.Command {
@@ -246,24 +253,8 @@ func agreeCommand() *cli.Command {
 			"Examples:\n   abad agree capital byzantium\n   abad agree --wait --api http://127.0.0.1:7501 capital athens\n" +
 			"   abad agree --json capital",
 		Flags:  append([]cli.Flag{apiFlag(), freshFlag()}, waitFlags()...),
-		Action: maxArgs(2, propose),
+		Action: agreements.action("NAME", "abad agree capital byzantium proposes a value", (*client.Client).Propose),
 	}
-}
-
-func propose(c *cli.Context) error {
-	if c.NArg() == 0 {
-		return hintf(usagef("NAME is missing"), "abad agree capital byzantium proposes a value")
-	}
-	if c.NArg() == 1 {
-		return agreements.show(c, nil)
-	}
-	value, err := oneValue(c.Args().Get(1), c.App.ErrWriter)
-	if err != nil {
-		return err
-	}
-	return agreements.show(c, func(node *client.Client, ctx context.Context, name string) (client.Agreement, error) {
-		return node.Propose(ctx, name, value)
-	})
 }
 
 func printAgreement(out io.Writer, a client.Agreement) error {
@@ -297,24 +288,8 @@ func attestCommand() *cli.Command {
 			"input.\n\n" +
 			"Examples:\n   abad attest release/1.4 \"$(sha256sum <bin/abad)\"\n   abad attest --wait --json release/1.4",
 		Flags:  append([]cli.Flag{apiFlag()}, waitFlags()...),
-		Action: maxArgs(2, attest),
+		Action: attestations.action("TOPIC", "abad attest release/1.4 VALUE attests that release/1.4 is VALUE", (*client.Client).Attest),
 	}
-}
-
-func attest(c *cli.Context) error {
-	if c.NArg() == 0 {
-		return hintf(usagef("TOPIC is missing"), "abad attest release/1.4 VALUE attests that release/1.4 is VALUE")
-	}
-	if c.NArg() == 1 {
-		return attestations.show(c, nil)
-	}
-	value, err := oneValue(c.Args().Get(1), c.App.ErrWriter)
-	if err != nil {
-		return err
-	}
-	return attestations.show(c, func(node *client.Client, ctx context.Context, name string) (client.Attestation, error) {
-		return node.Attest(ctx, name, value)
-	})
 }
 
 func printAttestation(out io.Writer, a client.Attestation) error {

@@ -61,9 +61,8 @@ func simCommand() *cli.Command {
 			&cli.StringFlag{Name: "trace", TakesFile: true, Usage: "record the run in `FILE`, for abad sim explain"},
 			&cli.BoolFlag{Name: "json", Usage: "print the summary as JSON"},
 		},
-		Subcommands:  []*cli.Command{simPlayCommand(), simReplayCommand(), simExplainCommand(), flpCommand()},
-		Action:       interruptible(maxArgs(0, simulate)),
-		OnUsageError: badFlag,
+		Subcommands: []*cli.Command{simPlayCommand(), simReplayCommand(), simExplainCommand(), flpCommand()},
+		Action:      interruptible(maxArgs(0, simulate)),
 	}
 }
 
@@ -218,8 +217,7 @@ func simExplainCommand() *cli.Command {
 			&cli.BoolFlag{Name: "heard", Usage: "also print what each node receives"},
 			&cli.StringFlag{Name: "svg", Usage: "write a diagram of all messages over time to `FILE`"},
 		},
-		Action:       interruptible(maxArgs(1, explain)),
-		OnUsageError: badFlag,
+		Action: interruptible(maxArgs(1, explain)),
 	}
 }
 

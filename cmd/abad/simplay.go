@@ -40,9 +40,8 @@ func simPlayCommand() *cli.Command {
 			"accepts.\n\n" +
 			"Levels:\n" + levels +
 			"\nExamples:\n   abad sim play\n   abad sim play three-generals",
-		Flags:        []cli.Flag{&cli.IntFlag{Name: "port", Value: gamePort, Usage: "TCP port to serve the game on; 0 picks a free port"}},
-		Action:       maxArgs(1, simPlay),
-		OnUsageError: badFlag,
+		Flags:  []cli.Flag{&cli.IntFlag{Name: "port", Value: gamePort, Usage: "TCP port to serve the game on; 0 picks a free port"}},
+		Action: maxArgs(1, simPlay),
 	}
 }
 
@@ -101,9 +100,8 @@ func simReplayCommand() *cli.Command {
 			"prints the events, the nodes' logs and the result. If a guarantee was violated even though the nodes\n" +
 			"had all their defenses enabled, the exit code is 3 or 4, as for abad sim.\n\n" +
 			"Examples:\n   abad sim replay game.txt\n   abad sim replay --votes game.txt",
-		Flags:        []cli.Flag{&cli.BoolFlag{Name: "votes", Usage: "also print what each node sends, and why"}},
-		Action:       interruptible(maxArgs(1, simReplay)),
-		OnUsageError: badFlag,
+		Flags:  []cli.Flag{&cli.BoolFlag{Name: "votes", Usage: "also print what each node sends, and why"}},
+		Action: interruptible(maxArgs(1, simReplay)),
 	}
 }
 

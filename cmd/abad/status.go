@@ -182,7 +182,7 @@ func printStatus(out io.Writer, s api.Status) error {
 	for _, p := range s.Peers {
 		rtt, problem := "-", "-"
 		if p.Up {
-			rtt = milliseconds(p.RTT)
+			rtt = survey.Milliseconds(p.RTT)
 		} else if p.Error != "" {
 			problem = fmt.Sprintf("%q", p.Error) // the text may come from a faulty peer
 		}
@@ -208,9 +208,6 @@ func yesNo(b bool) string {
 	}
 	return "no"
 }
-
-// milliseconds formats a latency with one decimal.
-func milliseconds(ms float64) string { return survey.Milliseconds(ms) }
 
 // clusterDocument is the output of `abad status --cluster --json`.
 type clusterDocument struct {

@@ -21,6 +21,7 @@ import (
 	"abad/client"
 	"abad/coin"
 	"abad/internal/pace"
+	"abad/internal/survey"
 	"abad/internal/text"
 	"abad/proof"
 	"abad/seal"
@@ -397,8 +398,7 @@ func (s *submitter) printOutcome(o outcome) {
 // ofOneValue reports whether an error concerns a single value, so that the others can
 // still succeed.
 func ofOneValue(err error) bool {
-	var unsettled *client.Unsettled
-	return errors.Is(err, errLine) || !errors.As(err, &unsettled) && !errors.As(err, new(undecided))
+	return errors.Is(err, errLine) || !errors.As(err, new(*client.Unsettled)) && !errors.As(err, new(undecided))
 }
 
 func (s *submitter) print(r api.Receipt) error {
@@ -412,7 +412,7 @@ func (s *submitter) print(r api.Receipt) error {
 	if r.Sealed != "" {
 		note += " " + sealedNote(r.Sealed)
 	}
-	_, err := fmt.Fprintf(s.out, "%d %d %s %s%s\n", r.Block, r.Index, r.ID, milliseconds(r.MS), note)
+	_, err := fmt.Fprintf(s.out, "%d %d %s %s%s\n", r.Block, r.Index, r.ID, survey.Milliseconds(r.MS), note)
 	return err
 }
 

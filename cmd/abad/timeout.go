@@ -94,8 +94,7 @@ func troubleOf(ctx context.Context, node *client.Client) string {
 
 // withTrouble adds a node's trouble to the error of a wait that was in vain.
 func withTrouble(err error, trouble string) error {
-	var late undecided
-	if trouble == "" || !errors.As(err, &late) {
+	if trouble == "" || !errors.As(err, new(undecided)) {
 		return err
 	}
 	return fmt.Errorf("%w: %s", err, trouble)

@@ -150,18 +150,10 @@ func firstWord(command *cli.Command, args []string) int {
 // takesValue reports whether the next argument is the value of this flag.
 func takesValue(command *cli.Command, arg string) bool {
 	name := strings.TrimLeft(arg, "-")
-	for _, flag := range command.Flags {
-		documented, ok := flag.(cli.DocGenerationFlag)
-		if !ok || !documented.TakesValue() {
-			continue
-		}
-		for _, n := range flag.Names() {
-			if n == name {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(command.Flags, func(f cli.Flag) bool {
+		documented, ok := f.(cli.DocGenerationFlag)
+		return ok && documented.TakesValue() && slices.Contains(f.Names(), name)
+	})
 }
 
 // noCommand runs if there is no known command. Without arguments it shows the help.
@@ -217,9 +209,7 @@ func withUsageHint(action cli.ActionFunc) cli.ActionFunc {
 		if err == nil {
 			err = action(c)
 		}
-		var usage usageError
-		var has hintedError
-		if errors.As(err, &usage) && !errors.As(err, &has) {
+		if errors.As(err, new(usageError)) && !errors.As(err, new(hintedError)) {
 			return hintf(err, "%s --help explains the command", c.Command.HelpName)
 		}
 		return err

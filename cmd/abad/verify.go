@@ -243,10 +243,7 @@ func (v verifier) decision(d api.Decision) error {
 	if err := v.trust.check(func(key *coin.PublicKey) error { return proof.CheckDecision(key, d) }); err != nil {
 		return err
 	}
-	word := "no"
-	if *d.Value {
-		word = "yes"
-	}
+	word := yesNo(*d.Value)
 	if v.given {
 		if vote, err := parseVote(string(text.Clean(v.value))); err != nil {
 			return fmt.Errorf("the proved decision is %s, and %.40q is neither yes nor no", word, v.value)

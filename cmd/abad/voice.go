@@ -52,8 +52,7 @@ func hintf(err error, format string, args ...any) error {
 
 // interrupted replaces the text of an error that a signal caused. It keeps the hint.
 func interrupted(err error) error {
-	var hinted hintedError
-	if errors.As(err, &hinted) {
+	if hinted, ok := errors.AsType[hintedError](err); ok {
 		return hintedError{errors.New("interrupted"), hinted.hint}
 	}
 	return errors.New("interrupted")
@@ -70,9 +69,8 @@ func printError(w io.Writer, err error) int {
 	}
 	w = text.NewMessageScreen(w)
 	fmt.Fprintf(w, "abad: error: %s\n", message)
-	var hinted hintedError
 	hint := ""
-	if errors.As(err, &hinted) {
+	if hinted, ok := errors.AsType[hintedError](err); ok {
 		hint = hinted.hint
 	} else {
 		hint = wayOut(err)
@@ -80,10 +78,9 @@ func printError(w io.Writer, err error) int {
 	if hint != "" {
 		fmt.Fprintf(w, "abad: hint: %s\n", text.OneLine(hint))
 	}
-	var usage usageError
 	var coded cli.ExitCoder
 	switch {
-	case errors.As(err, &usage):
+	case errors.As(err, new(usageError)):
 		return exitUsage
 	case errors.As(err, &coded):
 		return coded.ExitCode()
@@ -95,8 +92,7 @@ func printError(w io.Writer, err error) int {
 // is unknown.
 func wayOut(err error) string {
 	path := ""
-	var file *fs.PathError
-	if errors.As(err, &file) {
+	if file, ok := errors.AsType[*fs.PathError](err); ok {
 		path = file.Path
 	}
 	_, newer := errors.AsType[*release.NewerError](err)
