@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -8,6 +9,7 @@ import (
 
 	"abad/batch"
 	"abad/client"
+	"abad/internal/pace"
 )
 
 // readers read the log at each node, and record when a value's content is there. A sealed value has its receipt
@@ -85,24 +87,15 @@ func (r *readers) saw(id batch.ValueID, now time.Time) {
 	if u.nodes--; u.nodes > 0 {
 		r.unread[id] = u
 	} else if delete(r.unread, id); len(r.unread) == 0 {
-		r.wake()
+		pace.Wake(r.news)
 	}
 }
 
 func (r *readers) fail(err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.err == nil {
-		r.err = err
-	}
-	r.wake()
-}
-
-func (r *readers) wake() {
-	select {
-	case r.news <- struct{}{}:
-	default:
-	}
+	r.err = cmp.Or(r.err, err)
+	pace.Wake(r.news)
 }
 
 func (r *readers) waiting() bool {

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/tls"
@@ -120,9 +121,7 @@ func (s *source) count(v sent, a client.Answer) {
 		s.conf.Answer(a)
 	}
 	if a.Err != nil {
-		if s.refused == nil {
-			s.refused = a.Err
-		}
+		s.refused = cmp.Or(s.refused, a.Err)
 		s.record.refuse()
 		if s.readers != nil {
 			s.readers.forget(v.id)
@@ -163,8 +162,7 @@ func itinerary[T any](nodes []T, index int) []T {
 // unwelcome reports whether the node will never accept values from this client.
 func unwelcome(err error) bool {
 	var refused *client.Error
-	var untrusted *tls.CertificateVerificationError
-	return errors.As(err, &untrusted) ||
+	return errors.As(err, new(*tls.CertificateVerificationError)) ||
 		errors.As(err, &refused) && (refused.Status == http.StatusUnauthorized || refused.Status == http.StatusForbidden)
 }
 

@@ -137,9 +137,7 @@ func New(conf Config) (*Client, error) {
 	if conf.Connections < 0 || conf.Attempts < 0 {
 		return nil, fmt.Errorf("client config: Connections or Attempts is negative")
 	}
-	if conf.Connections == 0 {
-		conf.Connections = 1024
-	}
+	conf.Connections = cmp.Or(conf.Connections, 1024)
 	c.submits, c.reads = pool(conf, conf.Connections, c.dial), pool(conf, 0, c.dial)
 	c.probes = pool(conf, 0, dialer.DialContext)
 	c.probes.Transport.(bearer).DisableKeepAlives = true

@@ -127,10 +127,7 @@ func codeOfReleasedText(text string) api.Code {
 	return ""
 }
 
-func hasStatus(err error, status int) bool {
-	var refused *Error
-	return errors.As(err, &refused) && refused.Status == status
-}
+func hasStatus(err error, status int) bool { return statusOf(err) == status }
 
 // statusOf returns the status of an [*Error], or 0.
 func statusOf(err error) int {
@@ -171,8 +168,7 @@ func passing(err error) bool {
 
 // olderNode reports whether a node has refused a request because it came from a later release.
 func olderNode(err error) bool {
-	var refused *Error
-	return errors.As(err, &refused) && (refused.Code == api.CodeUnknownParameter || refused.Code == api.CodeUnknownPath)
+	return codeOf(err) == api.CodeUnknownParameter || codeOf(err) == api.CodeUnknownPath
 }
 
 // refusal decodes an answer that reports an error.
@@ -234,8 +230,7 @@ func short(text string) string {
 // unreachable wraps an error of the connection. It removes the URL of package http's
 // error, whose query does not help anybody.
 func (c *Client) unreachable(err error) error {
-	var u *url.Error
-	if errors.As(err, &u) {
+	if u, ok := errors.AsType[*url.Error](err); ok {
 		err = u.Err
 	}
 	return fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrUnreachable, c.discreet(err))
@@ -286,12 +281,10 @@ func nameProxy(req *http.Request, err error) error {
 	if proxy == nil {
 		return err
 	}
-	var whole *url.Error
-	if errors.As(err, &whole) {
+	if whole, ok := errors.AsType[*url.Error](err); ok {
 		err = whole.Err
 	}
-	var op *net.OpError
-	if errors.As(err, &op) && op.Op == "proxyconnect" {
+	if op, ok := errors.AsType[*net.OpError](err); ok && op.Op == "proxyconnect" {
 		err = errors.New(op.Err.Error()) // a refused connection says nothing of the node's address
 	}
 	return &proxied{fmt.Errorf("through the proxy %s: %w", proxy.Scheme+"://"+proxy.Host, err), aroundProxy(req)}

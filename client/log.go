@@ -193,9 +193,7 @@ func (c *Client) FreshStatus(ctx context.Context, nonce string) (Status, error) 
 	if nonce != "" {
 		path += "&nonce=" + url.QueryEscape(nonce)
 	}
-	var s Status
-	err := c.get(ctx, path, statusBounds, &s)
-	return s, err
+	return getting[Status](path, statusBounds)(ctx, c)
 }
 
 var openingsBounds = bounds{16 << 10, 256}
@@ -203,9 +201,7 @@ var openingsBounds = bounds{16 << 10, 256}
 // Openings returns up to 64 openings of sealed values from the first node, as abad follow asks for them. A name is the key id and the
 // sender's key of a value, in hexadecimal. The caller must not trust the answer. Readers need none of this: entries have the text.
 func (c *Client) Openings(ctx context.Context, names []string) (api.Openings, error) {
-	var o api.Openings
-	err := c.get(ctx, "/v1/openings?of="+strings.Join(names, ","), openingsBounds, &o)
-	return o, err
+	return getting[api.Openings]("/v1/openings?of="+strings.Join(names, ","), openingsBounds)(ctx, c)
 }
 
 // download returns an answer of any size from the first node.

@@ -34,23 +34,17 @@ var watchBounds = bounds{4 << 20, 1 << 19}
 
 // Epochs returns the epochs in progress.
 func (c *Client) Epochs(ctx context.Context) (Epochs, error) {
-	var e Epochs
-	err := c.get(ctx, "/v1/epochs", watchBounds, &e)
-	return e, err
+	return getting[Epochs]("/v1/epochs", watchBounds)(ctx, c)
 }
 
 // Activity returns the recent activity of the node.
 func (c *Client) Activity(ctx context.Context) (Activity, error) {
-	var a Activity
-	err := c.get(ctx, "/v1/activity", watchBounds, &a)
-	return a, err
+	return getting[Activity]("/v1/activity", watchBounds)(ctx, c)
 }
 
 // Links returns the links between all nodes.
 func (c *Client) Links(ctx context.Context) (Links, error) {
-	var l Links
-	err := c.get(ctx, "/v1/links", watchBounds, &l)
-	return l, err
+	return getting[Links]("/v1/links", watchBounds)(ctx, c)
 }
 
 // Check makes the node prove and check a value. The result is only as trustworthy as
@@ -70,9 +64,7 @@ type Stats = api.Stats
 
 // Stats returns the counters of the node, for benchmarks.
 func (c *Client) Stats(ctx context.Context) (Stats, error) {
-	var s Stats
-	err := c.get(ctx, "/v1/stats", statusBounds, &s)
-	return s, err
+	return getting[Stats]("/v1/stats", statusBounds)(ctx, c)
 }
 
 // Documents of the API about the members, see package api.
