@@ -103,13 +103,11 @@ func (h Hash) String() string { return hex.EncodeToString(h[:]) }
 
 // ParseHash decodes 64 hexadecimal digits.
 func ParseHash(text string) (h Hash, err error) {
-	if len(text) != 2*len(h) {
+	sum, err := hex.DecodeString(text)
+	if err != nil || len(sum) != len(h) {
 		return h, fmt.Errorf("%.80q is not 64 hexadecimal digits, the SHA-256 of a token", text)
 	}
-	if _, err := hex.Decode(h[:], []byte(text)); err != nil {
-		return h, fmt.Errorf("%.80q is not 64 hexadecimal digits, the SHA-256 of a token", text)
-	}
-	return h, nil
+	return Hash(sum), nil
 }
 
 // Grant gives the holder of a token a role.

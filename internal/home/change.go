@@ -96,9 +96,9 @@ func ParseChange(file string, data []byte) (c Change, err error) {
 	return c, err
 }
 
-// place returns the place of a key among the members, or -1.
-func (c Change) place(key ed25519.PublicKey) bft.ID {
-	return bft.ID(slices.IndexFunc(c.Members, func(m Card) bool { return m.Key.Equal(key) }))
+// place returns the index of the card that belongs to a key, or -1.
+func place(cards []Card, key ed25519.PrivateKey) bft.ID {
+	return bft.ID(slices.IndexFunc(cards, func(c Card) bool { return c.Key.Equal(key.Public()) }))
 }
 
 // ReadChange reads the change that the operator of a home wants. It returns nil if there is none.
@@ -152,9 +152,9 @@ func StoredChanges(dir string) (list []Change, err error) {
 // Founding returns what this home needs to make the key of the next era, or nil if its node is not among
 // the members.
 func (c Change) Founding(dir string, key ed25519.PrivateKey, conf Config) *Founding {
-	self := c.place(key.Public().(ed25519.PublicKey))
+	self := place(c.Members, key)
 	if next, err := NextKey(dir); self < 0 && err == nil && next != nil {
-		key, self = next, c.place(next.Public().(ed25519.PublicKey))
+		key, self = next, place(c.Members, next)
 	}
 	if self < 0 {
 		return nil

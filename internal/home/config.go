@@ -109,15 +109,9 @@ func (c Config) OwnURL() string {
 }
 
 func (c Config) withDefaults(own Node) Config {
-	if c.Listen == "" {
-		c.Listen = own.Addr
-	}
-	if c.API == "" {
-		c.API = defaultAPI
-	}
-	if c.Log.Format == "" {
-		c.Log.Format = "text"
-	}
+	c.Listen = cmp.Or(c.Listen, own.Addr)
+	c.API = cmp.Or(c.API, defaultAPI)
+	c.Log.Format = cmp.Or(c.Log.Format, "text")
 	return c
 }
 
@@ -333,9 +327,7 @@ var errPlain = errors.New("other machines can reach this address, and values and
 // In returns a with absolute paths for the home in dir, and with the default for
 // Tokens.
 func (a Access) In(dir string) Access {
-	if a.Tokens == "" {
-		a.Tokens = TokensFile
-	}
+	a.Tokens = cmp.Or(a.Tokens, TokensFile)
 	for _, path := range []*string{&a.Certificate, &a.Key, &a.Tokens} {
 		if *path != "" && !filepath.IsAbs(*path) {
 			*path = filepath.Join(dir, *path)

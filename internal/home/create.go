@@ -1,6 +1,7 @@
 package home
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -83,9 +84,7 @@ func Create(o CreateOptions) ([]string, error) {
 		c.roster.Nodes[i] = Node{Key: c.keys[i].Public().(ed25519.PublicKey), Addr: spots[i].address, API: spots[i].publicAPI}
 	}
 	if o.Found {
-		for _, n := range c.roster.Nodes {
-			c.founders = append(c.founders, Card{Key: n.Key, Addr: n.Addr})
-		}
+		c.founders = c.roster.Cards()
 	} else if err := c.deal(q, o.Rand); err != nil {
 		return nil, fmt.Errorf("deal the threshold key: %w", err)
 	}
@@ -99,15 +98,9 @@ func (o CreateOptions) withDefaults() CreateOptions {
 	if len(o.Hosts) == 0 {
 		o.Hosts = []string{defaultHost}
 	}
-	if o.Port == 0 {
-		o.Port = defaultPort
-	}
-	if o.APIPort == 0 {
-		o.APIPort = defaultAPIPort
-	}
-	if o.Rand == nil {
-		o.Rand = rand.Reader
-	}
+	o.Port = cmp.Or(o.Port, defaultPort)
+	o.APIPort = cmp.Or(o.APIPort, defaultAPIPort)
+	o.Rand = cmp.Or(o.Rand, rand.Reader)
 	return o
 }
 

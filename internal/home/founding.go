@@ -312,12 +312,7 @@ func newFounding(dir string, cards []Card, rules bft.Rules) (*Founding, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &Founding{Dir: dir, Self: -1, Members: cards, Rules: rules, Cluster: clusterOf(cards, rules), NodeKey: key, journals: foundingDir}
-	for i, c := range cards {
-		if c.Key.Equal(f.NodeKey.Public()) {
-			f.Self = bft.ID(i)
-		}
-	}
+	f := &Founding{Dir: dir, Self: place(cards, key), Members: cards, Rules: rules, Cluster: clusterOf(cards, rules), NodeKey: key, journals: foundingDir}
 	if f.Self < 0 {
 		return nil, fmt.Errorf("%w: abad identity --home %s prints it", errNotListed, text.Word(dir))
 	}

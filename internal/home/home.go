@@ -147,8 +147,7 @@ func Load(dir string) (*Home, error) {
 			return nil, err
 		}
 	}
-	_, err := os.Stat(h.firstFile())
-	h.First = err == nil
+	h.First = exists(h.firstFile())
 	return h, nil
 }
 
@@ -289,7 +288,7 @@ type Identity struct {
 // read the keys do not learn the node's number.
 func Identify(dir string) Identity {
 	id := Identity{Node: -1}
-	var keys []ed25519.PublicKey
+	var members []Card
 	path := filepath.Join(dir, ClusterFile)
 	if exists(path) {
 		r, _, err := homeRoster(dir)
@@ -297,9 +296,7 @@ func Identify(dir string) Identity {
 			return id
 		}
 		id.Cluster = r.Cluster
-		for _, n := range r.Nodes {
-			keys = append(keys, n.Key)
-		}
+		members = r.Cards()
 	} else {
 		path = filepath.Join(dir, FoundersFile)
 		data, err := read(path, maxTOML, false)
@@ -311,12 +308,10 @@ func Identify(dir string) Identity {
 			return id
 		}
 		id.Cluster = clusterOf(cards, rules)
-		for _, c := range cards {
-			keys = append(keys, c.Key)
-		}
+		members = cards
 	}
 	if own, err := readNodeKey(filepath.Join(dir, NodeKeyFile)); err == nil {
-		id.Node = bft.ID(slices.IndexFunc(keys, func(k ed25519.PublicKey) bool { return k.Equal(own.Public()) }))
+		id.Node = place(members, own)
 	}
 	return id
 }

@@ -3,7 +3,6 @@ package home
 import (
 	"bytes"
 	"cmp"
-	"crypto/ed25519"
 	"crypto/x509"
 	"encoding/pem"
 	"errors"
@@ -178,7 +177,7 @@ func membersOf(dir string) (m members, err error) {
 	if err != nil {
 		return m, err
 	}
-	if m = (members{cards: list.Members, self: list.place(key.Public().(ed25519.PublicKey))}); m.self < 0 {
+	if m = (members{cards: list.Members, self: place(list.Members, key)}); m.self < 0 {
 		return m, errNotListed
 	}
 	return m, nil

@@ -45,6 +45,5 @@ func IsFollower(dir string) bool {
 			return false
 		}
 	}
-	_, err := os.Stat(filepath.Join(dir, ConfigFile))
-	return err == nil
+	return exists(filepath.Join(dir, ConfigFile))
 }

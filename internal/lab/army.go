@@ -141,8 +141,7 @@ func (a *army) fight(ctx context.Context) error {
 // which is not an error.
 func (a *army) vote(ctx context.Context, node int, name string, v bool) error {
 	_, err := a.apis[node].Vote(ctx, name, v)
-	var refused *client.Error
-	if errors.As(err, &refused) && refused.Status == http.StatusConflict {
+	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Status == http.StatusConflict {
 		return nil
 	}
 	if err != nil {

@@ -33,9 +33,7 @@ func (p Problem) String() string { return text.OneLine(p.Text) }
 
 // Problems lists all problems, the worst first.
 func (s *Survey) Problems() []Problem {
-	var list []Problem
-	list = append(list, s.differences()...)
-	list = append(list, s.barriers()...)
+	list := append(s.differences(), s.barriers()...)
 	for _, a := range s.Answers {
 		if a.Err != nil && !a.Barred() {
 			list = append(list, Problem{nodes(a.Node), s.unheard(a)})
@@ -137,8 +135,7 @@ func (s *Survey) fork() []Problem {
 // lacks a token, or does not trust the certificate. The node itself may be fine.
 func Barred(err error) bool {
 	var refused *client.Error
-	var untrusted *tls.CertificateVerificationError
-	return errors.As(err, &refused) && !refused.Passing() && refused.Status < http.StatusInternalServerError || errors.As(err, &untrusted)
+	return errors.As(err, &refused) && !refused.Passing() && refused.Status < http.StatusInternalServerError || errors.As(err, new(*tls.CertificateVerificationError))
 }
 
 // Barred calls [Barred] for the error of the answer.
@@ -169,8 +166,7 @@ func (s *Survey) unheard(a Answer) string {
 		why = "nothing listens at " + a.Name
 	}
 	text := fmt.Sprintf("%s does not answer: %s", what, why)
-	var refused *client.Error
-	if errors.As(a.Err, &refused) {
+	if errors.As(a.Err, new(*client.Error)) {
 		return fmt.Sprintf("%s answers with an error: %s", what, why)
 	}
 	if a.Node < 0 {
