@@ -49,10 +49,7 @@ func NewMember(dir string) (*Member, error) {
 	if err != nil {
 		return nil, err
 	}
-	quorum, err := bft.NewQuorum(len(h.Roster.Nodes))
-	if err != nil {
-		return nil, err
-	}
+	quorum := h.Roster.Quorum()
 	m := &Member{quorum: quorum, self: h.Self, key: h.Roster.Group.PublicKey()}
 	conf := h.Links()
 	conf.OnPush = func(context.Context, bft.ID, []byte, int64, io.Reader) error { return errMute }

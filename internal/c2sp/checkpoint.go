@@ -114,11 +114,10 @@ func Open(data []byte, keys ...Key) (Signed, error) {
 	}
 	n, err := note.Open(data, note.VerifierList(known...))
 	var wrong *note.InvalidSignatureError
-	var unknown *note.UnverifiedNoteError
 	switch {
 	case errors.As(err, &wrong):
 		return Signed{}, fmt.Errorf("%w by %q: the content differs from what that key signed", ErrSignature, wrong.Name)
-	case errors.As(err, &unknown), err != nil && bytes.HasSuffix(data, []byte("\n\n")) && bytes.Count(data, []byte("\n\n")) == 1:
+	case errors.As(err, new(*note.UnverifiedNoteError)), err != nil && bytes.HasSuffix(data, []byte("\n\n")) && bytes.Count(data, []byte("\n\n")) == 1:
 		return Signed{}, fmt.Errorf("%w by a key of the policy", ErrSignature)
 	case err != nil:
 		return Signed{}, fmt.Errorf("%w: a checkpoint is UTF-8, and ends with up to 100 whole lines like \"— NAME BASE64\"", err)

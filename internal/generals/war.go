@@ -4,6 +4,7 @@ import (
 	"container/heap"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 
 	"abad/aba"
 	"abad/bft"
@@ -236,10 +237,8 @@ func (r *Report) Outcome() Outcome {
 	if len(r.who(true)) > 0 && len(r.who(false)) > 0 {
 		return Disagreed
 	}
-	for _, a := range r.Actions {
-		if !a.Known {
-			return Blocked
-		}
+	if len(r.waiting()) > 0 {
+		return Blocked
 	}
 	return Agreed
 }
@@ -249,10 +248,8 @@ func (r *Report) Protected() bool { return r.Generals > 3*r.Traitors }
 
 // Unanimous reports whether all loyal generals had the same order, and which one.
 func (r *Report) Unanimous() (attack, all bool) {
-	for _, order := range r.Orders {
-		if order != r.Orders[0] {
-			return false, false
-		}
+	if slices.Contains(r.Orders, !r.Orders[0]) {
+		return false, false
 	}
 	return r.Orders[0], true
 }

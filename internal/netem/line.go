@@ -26,15 +26,7 @@ type packetConn struct {
 
 // WriteTo sends a packet over its emulated link.
 func (c *packetConn) WriteTo(data []byte, addr net.Addr) (int, error) {
-	line := c.lines.find(addr)
-	if line == nil {
-		return c.PacketConn.WriteTo(data, addr)
-	}
-	err := line.put(data, nil, len(data), func(data, _ []byte) error {
-		_, err := c.PacketConn.WriteTo(data, addr)
-		return err
-	})
-	return written(data, err)
+	return c.lines.writeTo(c.PacketConn, data, addr)
 }
 
 // Close closes the socket. Packets on their way are lost.
@@ -52,15 +44,7 @@ type udpConn struct {
 
 // WriteTo sends a packet over its emulated link.
 func (c *udpConn) WriteTo(data []byte, addr net.Addr) (int, error) {
-	line := c.lines.find(addr)
-	if line == nil {
-		return c.UDPConn.WriteTo(data, addr)
-	}
-	err := line.put(data, nil, len(data), func(data, _ []byte) error {
-		_, err := c.UDPConn.WriteTo(data, addr)
-		return err
-	})
-	return written(data, err)
+	return c.lines.writeTo(c.UDPConn, data, addr)
 }
 
 // WriteMsgUDP sends a packet or a burst of packets over its emulated link.
@@ -87,6 +71,18 @@ func (c *udpConn) WriteMsgUDP(data, oob []byte, addr *net.UDPAddr) (n, oobn int,
 func (c *udpConn) Close() error {
 	c.lines.close()
 	return c.UDPConn.Close()
+}
+
+func (l *lines) writeTo(c net.PacketConn, data []byte, addr net.Addr) (int, error) {
+	line := l.find(addr)
+	if line == nil {
+		return c.WriteTo(data, addr)
+	}
+	err := line.put(data, nil, len(data), func(data, _ []byte) error {
+		_, err := c.WriteTo(data, addr)
+		return err
+	})
+	return written(data, err)
 }
 
 func written(data []byte, err error) (int, error) {

@@ -61,11 +61,7 @@ const (
 func Uniform(nodes int, delay time.Duration) Network {
 	var n Network
 	for range nodes {
-		row := make([]float64, nodes)
-		for i := range row {
-			row[i] = milliseconds(delay)
-		}
-		n.Delay = append(n.Delay, row)
+		n.Delay = append(n.Delay, slices.Repeat([]float64{milliseconds(delay)}, nodes))
 	}
 	return n
 }
