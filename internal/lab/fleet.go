@@ -267,14 +267,7 @@ func (p *process) pid() int {
 	return p.cmd.Process.Pid
 }
 
-func (p *process) running() bool {
-	select {
-	case <-p.ended:
-		return false
-	default:
-		return true
-	}
-}
+func (p *process) running() bool { return !pace.Closed(p.ended) }
 
 // terminate asks the child to end.
 func (p *process) terminate() {
