@@ -73,10 +73,8 @@ func refusedProposal(name string, err error) error {
 		return problemf(http.StatusConflict, "agreement %q is already reached", short(name)).withCode(api.CodeAlreadyDecided).
 			withHint("use a new name for a new agreement")
 	case errors.Is(err, agree.ErrTooMany):
-		p := problemf(http.StatusTooManyRequests, "too many agreements are open").
-			withHint("a node can take part in %d open agreements", agree.MaxOpen)
-		p.retry = true
-		return p
+		return problemf(http.StatusTooManyRequests, "too many agreements are open").
+			withHint("a node can take part in %d open agreements", agree.MaxOpen).withRetry()
 	case errors.Is(err, logstore.ErrPruned):
 		return problemf(http.StatusServiceUnavailable, "this node could not read the whole log and cannot report agreements").withCode(api.CodeUnsure).
 			withHint("ask another node")

@@ -56,6 +56,11 @@ func (p *problem) withHint(format string, args ...any) *problem {
 	return p
 }
 
+func (p *problem) withRetry() *problem {
+	p.retry = true
+	return p
+}
+
 func (p *problem) withChallenge(challenge string) *problem {
 	p.challenge = challenge
 	return p
@@ -70,17 +75,13 @@ func (p *problem) because(reason string) *problem {
 // busy tells a client to slow down. It should try again in a second: longer than a block takes
 // under load, and short enough for people.
 func busy(what string) *problem {
-	p := problemf(http.StatusTooManyRequests, "%s", what).
-		withHint("retry after the seconds in Retry-After; resend a value under the same id")
-	p.retry = true
-	return p
+	return problemf(http.StatusTooManyRequests, "%s", what).
+		withHint("retry after the seconds in Retry-After; resend a value under the same id").withRetry()
 }
 
 func stopping() *problem {
-	p := problemf(http.StatusServiceUnavailable, "the node is stopping").withCode(api.CodeStopping).
-		withHint("a value that was sent may still be decided: send it again under the same id, here later or to another node now")
-	p.retry = true
-	return p
+	return problemf(http.StatusServiceUnavailable, "the node is stopping").withCode(api.CodeStopping).
+		withHint("a value that was sent may still be decided: send it again under the same id, here later or to another node now").withRetry()
 }
 
 // whenNewID says when a value is surely not in the log, and never will be. One node's word is not enough.
@@ -99,22 +100,16 @@ func (s *Server) explain(err error) *problem {
 	case errors.Is(err, node.ErrTwoLogs):
 		return problemf(http.StatusServiceUnavailable, "%s", node.ErrTwoLogs).withCode(api.CodeTwoLogs).withHint("ask another node")
 	case errors.Is(err, store.ErrDamaged):
-		p := problemf(http.StatusServiceUnavailable, "%s", damageText(err)).withCode(api.CodeCorrupt).
-			withHint("the node is fetching an intact copy from its peers: try again in a moment, or ask another node")
-		p.retry = true
-		return p
+		return problemf(http.StatusServiceUnavailable, "%s", damageText(err)).withCode(api.CodeCorrupt).
+			withHint("the node is fetching an intact copy from its peers: try again in a moment, or ask another node").withRetry()
 	case errors.Is(err, logstore.ErrUnsure):
-		p := problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
-			withHint("try again later under the same id, or ask another node; abad status shows the progress")
-		p.retry = true
-		return p
+		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUnsure).
+			withHint("try again later under the same id, or ask another node; abad status shows the progress").withRetry()
 	case errors.Is(err, mempool.ErrIDTaken):
 		return problemf(http.StatusConflict, "%s", err).withCode(api.CodeIDTaken).withHint("use a new id for a new value")
 	case errors.Is(err, fresh.ErrUnconfirmed):
-		p := problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withCode(api.CodeNotFresh).
-			withHint("retry, or ask another node; without fresh, a read returns this node's log, which may be stale")
-		p.retry = true
-		return p
+		return problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withCode(api.CodeNotFresh).
+			withHint("retry, or ask another node; without fresh, a read returns this node's log, which may be stale").withRetry()
 	case errors.As(err, &known):
 		return known
 	case errors.Is(err, mempool.ErrEmpty):

@@ -41,16 +41,13 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 		return err
 	}
 	document := blockDocument(b)
-	if !certified {
-		answer(w, http.StatusOK, document)
-		return nil
-	}
-	cert, err := s.source.Certificate(r.Context(), height)
-	if err != nil && !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUncertified) {
-		return err
-	}
-	if err == nil {
-		document.Certificate = certificateDocument(cert)
+	if certified {
+		cert, err := s.source.Certificate(r.Context(), height)
+		if err == nil {
+			document.Certificate = certificateDocument(cert)
+		} else if !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUncertified) {
+			return err
+		}
 	}
 	answer(w, http.StatusOK, document)
 	return nil

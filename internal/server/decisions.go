@@ -24,23 +24,15 @@ func (s *Server) postVote(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	vote, err := readVote(w, r)
-	if err != nil {
+	var in api.Vote
+	if err := readSmall(w, r, &in, func() bool { return in.Vote != nil }, "vote", `send {"vote": true} or {"vote": false}`); err != nil {
 		return err
 	}
 	name := r.PathValue("name")
-	if err := s.conf.Node.Vote(r.Context(), name, vote); err != nil {
+	if err := s.conf.Node.Vote(r.Context(), name, *in.Vote); err != nil {
 		return s.refusedVote(r.Context(), name, err)
 	}
 	return s.answerDecision(w, r, name, wait)
-}
-
-func readVote(w *reply, r *http.Request) (bool, error) {
-	var in api.Vote
-	if err := readSmall(w, r, &in, func() bool { return in.Vote != nil }, "vote", `send {"vote": true} or {"vote": false}`); err != nil {
-		return false, err
-	}
-	return *in.Vote, nil
 }
 
 // refusedVote explains why a vote does not count, and which vote does.
@@ -57,24 +49,20 @@ func (s *Server) refusedVote(ctx context.Context, name string, err error) error 
 		return problemf(http.StatusServiceUnavailable, "%q may have been decided before protocol version 2, and waits for %s", short(name), doubt.Awaits()).withCode(api.CodeUnsure).
 			withHint("%s", hint)
 	}
-	switch {
-	case errors.Is(err, decision.ErrVoted):
-		st, known := s.conf.Node.Decision(ctx, name)
-		if known != nil {
-			return known
-		}
+	if !errors.Is(err, decision.ErrVoted) && !errors.Is(err, decision.ErrDecided) {
+		return refusedDecision(name, err)
+	}
+	st, known := s.conf.Node.Decision(ctx, name)
+	if known != nil {
+		return known
+	}
+	if errors.Is(err, decision.ErrVoted) {
 		vote, _ := st.Vote.Single()
 		return problemf(http.StatusConflict, "this node has voted %s on %q", yesNo(vote), name).withCode(api.CodeAlreadySaid).
 			withHint("a vote is final: peers may already have it")
-	case errors.Is(err, decision.ErrDecided):
-		st, known := s.conf.Node.Decision(ctx, name)
-		if known != nil {
-			return known
-		}
-		return problemf(http.StatusConflict, "decision %q is already made: %s", name, yesNo(st.Value)).withCode(api.CodeAlreadyDecided).
-			withHint("the votes of other nodes sufficed; use a new name for a new decision")
 	}
-	return refusedDecision(name, err)
+	return problemf(http.StatusConflict, "decision %q is already made: %s", name, yesNo(st.Value)).withCode(api.CodeAlreadyDecided).
+		withHint("the votes of other nodes sufficed; use a new name for a new decision")
 }
 
 // refusedDecision translates the errors of package decision for the API.
@@ -90,10 +78,8 @@ func refusedDecision(name string, err error) error {
 		return problemf(http.StatusGone, "decision %q was made, and pruned on this node", short(name)).withCode(api.CodePruned).
 			withHint("another node may have it; use a new name for a new decision")
 	case errors.Is(err, decision.ErrTooMany):
-		p := problemf(http.StatusTooManyRequests, "too many decisions are open").
-			withHint("a node can have votes in %d open decisions; the list of decisions shows what they wait for", decision.MaxVotes)
-		p.retry = true
-		return p
+		return problemf(http.StatusTooManyRequests, "too many decisions are open").
+			withHint("a node can have votes in %d open decisions; the list of decisions shows what they wait for", decision.MaxVotes).withRetry()
 	case errors.Is(err, decision.ErrSilent):
 		return problemf(http.StatusServiceUnavailable, "the node has lost its store and may have voted on %q before", short(name)).withCode(api.CodeUnsure).
 			withHint("its peers decide without it; it adopts their decision and never votes on it again")

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"runtime/debug"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
@@ -45,11 +46,11 @@ func (l Limits) withDefaults() Limits {
 	if l.Connections == 0 {
 		l.Connections = connectionLimit()
 	}
-	setDefault(&l.Waiting, max(1, min(4096, l.Connections*2/5)))
-	setDefault(&l.Watching, max(1, min(409, l.Connections/25)))
-	setDefault(&l.Readers, max(1, min(256, l.Connections/40)))
-	setDefault(&l.Requests, max(1, min(256, l.Connections/40)))
-	setDefault(&l.Bodies, int64(min(32<<20, usableMemory()/32)))
+	l.Waiting = cmp.Or(l.Waiting, max(1, min(4096, l.Connections*2/5)))
+	l.Watching = cmp.Or(l.Watching, max(1, min(409, l.Connections/25)))
+	l.Readers = cmp.Or(l.Readers, max(1, min(256, l.Connections/40)))
+	l.Requests = cmp.Or(l.Requests, max(1, min(256, l.Connections/40)))
+	l.Bodies = cmp.Or(l.Bodies, int64(min(32<<20, usableMemory()/32)))
 	return l
 }
 

@@ -53,10 +53,8 @@ func (s *Server) awaitCertificate(r *http.Request, height uint64) error {
 	defer cancel()
 	err := s.source.WaitCertificate(ctx, height)
 	if err != nil && context.Cause(ctx) == errNoStatus {
-		p := problemf(http.StatusServiceUnavailable, "the value is in block %d, which has no certificate yet", height).withCode(api.CodeUncertified).
-			withHint("it follows the block within moments, if enough nodes are up; retry")
-		p.retry = true
-		return p
+		return problemf(http.StatusServiceUnavailable, "the value is in block %d, which has no certificate yet", height).withCode(api.CodeUncertified).
+			withHint("it follows the block within moments, if enough nodes are up; retry").withRetry()
 	}
 	return err
 }

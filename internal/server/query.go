@@ -3,7 +3,6 @@ package server
 import (
 	"cmp"
 	"context"
-	"errors"
 	"net/http"
 	"net/url"
 	"slices"
@@ -144,11 +143,5 @@ func (s *Server) waitAtMost(w *reply, r *http.Request, wait time.Duration, f fun
 		return s.watchers.full(manyWatch)
 	}
 	defer reserved.release()
-	ctx, cancel := context.WithTimeout(r.Context(), wait)
-	defer cancel()
-	err := f(ctx)
-	if r.Context().Err() == nil && errors.Is(err, context.DeadlineExceeded) {
-		return nil
-	}
-	return err
+	return waitUntil(r.Context(), time.Now().Add(wait), f)
 }

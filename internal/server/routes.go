@@ -80,22 +80,18 @@ func (s *Server) table() map[string]methods {
 		"/{chain}/info":           {http.MethodGet: document(s.getChain)},
 		"/{chain}/public/{round}": {http.MethodGet: bare(s.getRound)},
 	}
-	for path, m := range s.memberPaths() {
-		if s.conf.Node == nil {
-			for method := range m {
-				m[method] = onlyMembers
+	add := func(paths map[string]methods, served bool, refuse handle) {
+		for path, m := range paths {
+			if !served {
+				for method := range m {
+					m[method] = refuse
+				}
 			}
+			table[path] = m
 		}
-		table[path] = m
 	}
-	for path, m := range s.tlogPaths() {
-		if s.conf.Tlog == nil {
-			for method := range m {
-				m[method] = onlyWithTiles
-			}
-		}
-		table[path] = m
-	}
+	add(s.memberPaths(), s.conf.Node != nil, onlyMembers)
+	add(s.tlogPaths(), s.conf.Tlog != nil, onlyWithTiles)
 	if s.conf.Metrics != nil {
 		table["/metrics"] = methods{http.MethodGet: s.getMetrics}
 	}
@@ -280,9 +276,7 @@ func (s *Server) servePage(mux *http.ServeMux) {
 var description []byte
 
 func (s *Server) getDescription(w *reply, r *http.Request) error {
-	setHeaders(w, "application/json")
-	w.Header().Set("Content-Length", strconv.Itoa(len(description)))
-	_, _ = w.Write(description) // an error means that the client has gone
+	answerText(w, http.StatusOK, "application/json", description)
 	return nil
 }
 

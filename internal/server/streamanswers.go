@@ -117,11 +117,9 @@ func (st *valueStream) queueAnswers(ctx context.Context, answers []byte) {
 func (st *valueStream) write(ctx context.Context, send func([]byte) error) error {
 	var piece []byte
 	for {
-		quiet := time.NewTimer(heartbeat)
 		select {
 		case <-st.ready:
-			quiet.Stop()
-		case <-quiet.C:
+		case <-time.After(heartbeat):
 			if send(api.Answer{Kind: api.Alive}.Append(piece[:0])) != nil {
 				return errGone
 			}

@@ -98,10 +98,8 @@ func (s *Server) tlogFile(name string) handle {
 }
 
 func noCheckpoint(format string, args ...any) *problem {
-	p := problemf(http.StatusServiceUnavailable, format, args...).
-		withHint("a checkpoint needs the cosignatures that the policy requires; the follower's log shows which are missing")
-	p.retry = true
-	return p
+	return problemf(http.StatusServiceUnavailable, format, args...).
+		withHint("a checkpoint needs the cosignatures that the policy requires; the follower's log shows which are missing").withRetry()
 }
 
 func (s *Server) getTile(w *reply, r *http.Request) error {
@@ -119,9 +117,7 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 	case errors.Is(err, transparency.ErrNoTile):
 		return problemf(http.StatusNotFound, "the tree has no %s", tiles.Path(t))
 	case errors.Is(err, transparency.ErrStarting):
-		p := problemf(http.StatusServiceUnavailable, "%s", err)
-		p.retry = true
-		return p
+		return problemf(http.StatusServiceUnavailable, "%s", err).withRetry()
 	case err != nil:
 		return s.tlogError(err)
 	}
@@ -236,9 +232,7 @@ func (s *Server) notFoundSoon(r *http.Request, id batch.ValueID, height uint64, 
 		return s.cannotRead(err)
 	}
 	if status, err := s.source.Status(ctx); err != nil || !status.Ready {
-		p := problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withCode(api.CodeUnsure).withHint("abad status shows why; retry")
-		p.retry = true
-		return p
+		return problemf(http.StatusServiceUnavailable, "this follower does not have value %s, and is not up to date", id).withCode(api.CodeUnsure).withHint("abad status shows why; retry").withRetry()
 	}
 	return notInLog(r, id, height)
 }

@@ -64,12 +64,11 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	if isJSON, err := contentType(r.Header); err != nil || isJSON {
-		if err == nil {
-			err = problemf(http.StatusUnsupportedMediaType, "a stream of values is not JSON").
-				withHint("use %s, or post JSON Lines to /v1/bulk, or values one by one to /v1/values", api.StreamType)
-		}
+	if isJSON, err := contentType(r.Header); err != nil {
 		return err
+	} else if isJSON {
+		return problemf(http.StatusUnsupportedMediaType, "a stream of values is not JSON").
+			withHint("use %s, or post JSON Lines to /v1/bulk, or values one by one to /v1/values", api.StreamType)
 	}
 	reserved := s.waiting.reserve(w)
 	if !reserved.acquire(streamPlaces) {
@@ -252,15 +251,12 @@ func (st *valueStream) launch(p promise) {
 // retry tries again when a value has its result, or after a short pause.
 func (st *valueStream) retry(ctx context.Context, try func() bool) error {
 	for !try() {
-		timer := time.NewTimer(busyPause)
 		select {
 		case <-st.answered:
-		case <-timer.C:
+		case <-time.After(busyPause):
 		case <-ctx.Done():
-			timer.Stop()
 			return context.Cause(ctx)
 		}
-		timer.Stop()
 	}
 	return nil
 }
