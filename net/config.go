@@ -1,6 +1,7 @@
 package net
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"fmt"
@@ -131,33 +132,24 @@ const (
 
 func (c Config) withDefaults() Config {
 	patience := min(max(time.Second, time.Duration(len(c.Peers))*patiencePerNode), maxPatience)
-	setDefault(&c.Window, 4)
-	setDefault(&c.Name, defaultName)
-	setDefault(&c.Limits.MaxBody, 8<<20)
-	setDefault(&c.Limits.InboxFrames, 256)
-	setDefault(&c.Limits.InboxBytes, 2*maxFrame)
-	setDefault(&c.Limits.PushQueue, 128)
-	setDefault(&c.Timing.BackoffMin, 50*time.Millisecond)
-	setDefault(&c.Timing.BackoffMax, time.Second)
-	setDefault(&c.Timing.KeepAlive, patience)
-	setDefault(&c.Timing.IdleTimeout, 15*time.Second)
-	setDefault(&c.Timing.Silence, patience)
-	setDefault(&c.Timing.Handshake, 3*time.Second)
-	setDefault(&c.Timing.Answer, 5*time.Second)
-	if c.Log == nil {
-		c.Log = slog.New(slog.DiscardHandler)
-	}
+	c.Window = cmp.Or(c.Window, 4)
+	c.Name = cmp.Or(c.Name, defaultName)
+	c.Limits.MaxBody = cmp.Or(c.Limits.MaxBody, 8<<20)
+	c.Limits.InboxFrames = cmp.Or(c.Limits.InboxFrames, 256)
+	c.Limits.InboxBytes = cmp.Or(c.Limits.InboxBytes, 2*maxFrame)
+	c.Limits.PushQueue = cmp.Or(c.Limits.PushQueue, 128)
+	c.Timing.BackoffMin = cmp.Or(c.Timing.BackoffMin, 50*time.Millisecond)
+	c.Timing.BackoffMax = cmp.Or(c.Timing.BackoffMax, time.Second)
+	c.Timing.KeepAlive = cmp.Or(c.Timing.KeepAlive, patience)
+	c.Timing.IdleTimeout = cmp.Or(c.Timing.IdleTimeout, 15*time.Second)
+	c.Timing.Silence = cmp.Or(c.Timing.Silence, patience)
+	c.Timing.Handshake = cmp.Or(c.Timing.Handshake, 3*time.Second)
+	c.Timing.Answer = cmp.Or(c.Timing.Answer, 5*time.Second)
+	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
 	if c.Listen == "" && c.Conn == nil {
 		c.Listen = c.Peers[c.Self].Addr
 	}
 	return c
-}
-
-func setDefault[T comparable](field *T, value T) {
-	var zero T
-	if *field == zero {
-		*field = value
-	}
 }
 
 func (c Config) validate() error {

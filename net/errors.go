@@ -100,10 +100,7 @@ func closing(err error) (quic.ApplicationErrorCode, string) {
 const maxText = 400
 
 func short(text string) string {
-	if len(text) > maxText {
-		return text[:maxText]
-	}
-	return text
+	return text[:min(len(text), maxText)]
 }
 
 // farewell is the reason that a peer gave for closing a connection.
@@ -145,13 +142,12 @@ func benign(err error) bool {
 func kindOf(err error) string {
 	var app *quic.ApplicationError
 	var tr *quic.TransportError
-	var bad *violation
 	switch {
 	case errors.As(err, &app):
 		return fmt.Sprintf("application %d %t", app.ErrorCode, app.Remote)
 	case errors.As(err, &tr):
 		return fmt.Sprintf("transport %d %t", tr.ErrorCode, tr.Remote)
-	case errors.As(err, &bad):
+	case onlyViolation(err) != nil:
 		return "violation"
 	}
 	return err.Error()

@@ -94,10 +94,7 @@ func readFrame(r *bufio.Reader, buf []byte, limit int) ([]byte, error) {
 	}
 	buf = buf[:size]
 	if _, err := io.ReadFull(r, buf); err != nil {
-		if err == io.EOF {
-			err = io.ErrUnexpectedEOF
-		}
-		return nil, cutOff("frame body", err)
+		return nil, midway("frame body", err)
 	}
 	return buf, nil
 }
@@ -130,10 +127,7 @@ func (e *exactly) Read(p []byte) (int, error) {
 	if e.left == 0 {
 		return 0, e.end()
 	}
-	if int64(len(p)) > e.left {
-		p = p[:e.left]
-	}
-	n, err := e.r.Read(p)
+	n, err := e.r.Read(p[:min(int64(len(p)), e.left)])
 	e.left -= int64(n)
 	if err == io.EOF {
 		e.ended = true

@@ -220,8 +220,7 @@ func (l *link) exchangeHello(first bool) (hello, error) {
 
 // unheard turns the error for a missing or malformed HELLO into a refusal.
 func unheard(err error) error {
-	var bad *violation
-	if errors.As(err, &bad) || errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded) {
+	if onlyViolation(err) != nil || errors.Is(err, os.ErrDeadlineExceeded) || errors.Is(err, context.DeadlineExceeded) {
 		return &refusal{CauseHello, "no HELLO: " + err.Error()}
 	}
 	return err

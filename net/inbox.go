@@ -129,16 +129,14 @@ func (in *Inbox) hold(peer bft.ID, pause time.Duration) {
 // and only the reader of this peer is blocked. A frame that is larger than the limit is
 // accepted if no other frame waits.
 func (in *Inbox) put(ctx context.Context, e Event, bytes int) error {
-	for {
-		if in.offer(e, bytes) {
-			return nil
-		}
+	for !in.offer(e, bytes) {
 		select {
 		case <-in.queues[e.From].room:
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}
 	}
+	return nil
 }
 
 func (in *Inbox) offer(e Event, bytes int) bool {

@@ -3,7 +3,6 @@ package net
 import (
 	"bufio"
 	"context"
-	"errors"
 	"io"
 	"sync"
 	"sync/atomic"
@@ -187,8 +186,8 @@ func (l *link) run(ctx context.Context) error {
 		l.work.Go(func() { l.fail(l.writeFrames()) })
 		l.work.Go(func() { l.fail(l.watchSilence()) })
 		l.work.Go(func() { l.fail(l.watchAnswers()) })
-		l.work.Go(func() { l.fail(l.acceptPushes()) })
-		l.work.Go(func() { l.fail(l.acceptRequests()) })
+		l.work.Go(func() { l.fail(acceptEach(l, l.conn.AcceptUniStream, l.receivePush)) })
+		l.work.Go(func() { l.fail(acceptEach(l, l.conn.AcceptStream, l.serveRequest)) })
 		for range pushHandlers {
 			l.work.Go(func() { l.fail(l.sendPushes()) })
 		}
@@ -235,8 +234,7 @@ func (l *link) detach() {
 // fail ends the link. Only the first reason counts.
 func (l *link) fail(err error) {
 	l.failing.Do(func() {
-		var bad *violation
-		if errors.As(err, &bad) {
+		if onlyViolation(err) != nil {
 			l.peer.count.violations.Add(1)
 		}
 		l.err = conclude(l.conn, err)
@@ -245,9 +243,7 @@ func (l *link) fail(err error) {
 
 // up reports whether there is a link to the peer.
 func (p *peer) up() bool {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.link != nil
+	return p.current() != nil
 }
 
 // readFrames reads frames from the control stream until it ends. It stops while the inbox has
@@ -435,4 +431,19 @@ func (w *watched) observe(now time.Time, patience time.Duration, received, sent 
 	}
 	w.silent = true
 	return PeerSilent
+}
+
+// acceptEach serves each stream that the peer opens in a goroutine of its own. QUIC limits their number.
+func acceptEach[S any](l *link, accept func(context.Context) (S, error), serve func(S) error) error {
+	for {
+		stream, err := accept(l.conn.Context())
+		if err != nil {
+			return err
+		}
+		l.work.Go(func() {
+			if err := serve(stream); err != nil {
+				l.fail(err)
+			}
+		})
+	}
 }

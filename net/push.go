@@ -86,33 +86,17 @@ func (l *link) sendPush(ctx context.Context, p push) error {
 	head := binary.BigEndian.AppendUint16(make([]byte, 0, len(p.head)+6), uint16(len(p.head)))
 	head = append(head, p.head...)
 	head = binary.BigEndian.AppendUint32(head, uint32(len(body)))
-	if _, err := stream.Write(head); err != nil {
-		stream.CancelWrite(streamGone)
-		return err
-	}
-	if _, err := stream.Write(body); err != nil {
-		stream.CancelWrite(streamGone)
-		return err
+	for _, part := range [][]byte{head, body} {
+		if _, err := stream.Write(part); err != nil {
+			stream.CancelWrite(streamGone)
+			return err
+		}
 	}
 	if err := stream.Close(); err != nil {
 		return err
 	}
 	l.peer.count.push.countOut(len(head)+len(body), 1)
 	return nil
-}
-
-func (l *link) acceptPushes() error {
-	for {
-		stream, err := l.conn.AcceptUniStream(l.conn.Context())
-		if err != nil {
-			return err
-		}
-		l.work.Go(func() {
-			if err := l.receivePush(stream); err != nil {
-				l.fail(err)
-			}
-		})
-	}
 }
 
 // receivePush gives one push to its handler. It returns an error only for a violation.

@@ -141,20 +141,6 @@ func readBlock(r io.Reader, limit int, gotOn func(bytes int)) (first byte, body 
 	return first, body, nil
 }
 
-func (l *link) acceptRequests() error {
-	for {
-		stream, err := l.conn.AcceptStream(l.conn.Context())
-		if err != nil {
-			return err
-		}
-		l.work.Go(func() {
-			if err := l.serveRequest(stream); err != nil {
-				l.fail(err)
-			}
-		})
-	}
-}
-
 // serveRequest answers one request as soon as the peer's budget allows it. Until then the
 // stream counts, even if the peer has cancelled it. So a peer cannot bypass the limit
 // by cancelling. It returns an error only for a violation. Other errors end only the
