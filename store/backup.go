@@ -9,6 +9,7 @@ import (
 	"hash"
 	"io"
 	"io/fs"
+	"slices"
 
 	"github.com/zeebo/blake3"
 
@@ -90,10 +91,8 @@ func (s *Store) asInBackup(key []byte, r record, fn func(key, value []byte) erro
 }
 
 func putBytes(w *bufio.Writer, data []byte) error {
-	_, err := w.Write(binary.AppendUvarint(nil, uint64(len(data))))
-	if err == nil {
-		_, err = w.Write(data)
-	}
+	_, _ = w.Write(binary.AppendUvarint(nil, uint64(len(data)))) // the next write repeats an error
+	_, err := w.Write(data)
 	return err
 }
 
@@ -307,10 +306,7 @@ func getBytes(r *hashing, buf []byte, limit uint64) ([]byte, error) {
 	if err != nil || n > limit {
 		return nil, fmt.Errorf("%w: it is truncated or damaged", ErrBackup)
 	}
-	if uint64(cap(buf)) < n {
-		buf = make([]byte, n)
-	}
-	buf = buf[:n]
+	buf = slices.Grow(buf[:0], int(n))[:n]
 	if _, err := io.ReadFull(r, buf); err != nil {
 		return nil, fmt.Errorf("%w: it is truncated", ErrBackup)
 	}

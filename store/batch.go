@@ -205,11 +205,7 @@ func (s *Store) findBatch(digest bft.Hash, fn func(r record, inFile bool) error)
 }
 
 func (s *Store) hasBatch(digest bft.Hash) (bool, error) {
-	err := s.findBatch(digest, func(record, bool) error { return nil })
-	if errors.Is(err, ErrNotFound) {
-		return false, nil
-	}
-	return err == nil, err
+	return s.has(placeOf(digest), digestKey(digest))
 }
 
 // BatchSize returns the approximate size of a batch in bytes, without reading it. It is
@@ -288,7 +284,11 @@ func (s *Store) DropBatch(digest bft.Hash) error {
 
 // WasTaken reports whether a block had taken a batch that was dropped.
 func (s *Store) WasTaken(digest bft.Hash) (bool, error) {
-	err := s.find(takenOf(digest), func(record) error { return nil })
+	return s.has(takenOf(digest))
+}
+
+func (s *Store) has(keys ...[]byte) (bool, error) {
+	err := s.findOne(keys, func([]byte, record) error { return nil })
 	if errors.Is(err, ErrNotFound) {
 		return false, nil
 	}

@@ -84,13 +84,17 @@ func (s *Store) Height() uint64 { return s.height.Load() }
 
 // Block returns the record of a block. The error can be [ErrNotFound] or [ErrCorrupt].
 func (s *Store) Block(height uint64) ([]byte, error) {
-	stored := height > 0 && height <= s.Height()
-	data, err := s.get(numberKey(blockKey, height))
-	if stored && errors.Is(err, ErrNotFound) {
-		err = s.Corrupt(Corruption{Kind: KindBlock, Height: height}, errMissing)
+	return s.getAt(blockKey, KindBlock, height, height <= s.Height())
+}
+
+// getAt reads the record of a height. If it is known to be stored, a missing one is corrupt.
+func (s *Store) getAt(family byte, kind Kind, height uint64, stored bool) ([]byte, error) {
+	data, err := s.get(numberKey(family, height))
+	if stored && height > 0 && errors.Is(err, ErrNotFound) {
+		err = s.Corrupt(Corruption{Kind: kind, Height: height}, errMissing)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("block %d: %w", height, err)
+		return nil, fmt.Errorf("%s %d: %w", kind, height, err)
 	}
 	return data, nil
 }
@@ -130,15 +134,7 @@ func (s *Store) PutCertificates(certs []Certificate) error {
 
 // Certificate returns the certificate of a block. The error can be [ErrNotFound] or [ErrCorrupt].
 func (s *Store) Certificate(height uint64) ([]byte, error) {
-	stored := height > 0 && height == s.Certified()
-	data, err := s.get(numberKey(certificateKey, height))
-	if stored && errors.Is(err, ErrNotFound) {
-		err = s.Corrupt(Corruption{Kind: KindCertificate, Height: height}, errMissing)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("certificate %d: %w", height, err)
-	}
-	return data, nil
+	return s.getAt(certificateKey, KindCertificate, height, height == s.Certified())
 }
 
 // Certified returns the highest height with a certificate; 0 if there is none.

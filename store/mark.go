@@ -70,15 +70,11 @@ func (s *Store) markOpen(before mark) error {
 	if version < before.Version {
 		return damaged("the tables", "transaction %d was written, but the last one found is %d", before.Version, version)
 	}
-	logs, err := system.WithSuffix(s.dir, ".mem")
+	newest, err := newestLog(s.dir, ".mem")
 	if err != nil {
 		return err
 	}
-	m := mark{Version: version}
-	for _, path := range logs {
-		m.Log = max(m.Log, logNumber(path))
-	}
-	if err := m.write(s.dir); err != nil {
+	if err := (mark{Version: version, Log: newest}).write(s.dir); err != nil {
 		return fmt.Errorf("%s: %w", markFile, err)
 	}
 	s.dirInfo, err = os.Stat(s.dir)
@@ -210,8 +206,10 @@ func forgetEnd(dir string) error {
 func valuesName(number uint64) string { return fmt.Sprintf("%06d.vlog", number) }
 
 // newestValues returns the number of the newest value log file, or 0.
-func newestValues(dir string) (newest uint64, err error) {
-	logs, err := system.WithSuffix(dir, ".vlog")
+func newestValues(dir string) (uint64, error) { return newestLog(dir, ".vlog") }
+
+func newestLog(dir, extension string) (newest uint64, err error) {
+	logs, err := system.WithSuffix(dir, extension)
 	for _, path := range logs {
 		newest = max(newest, logNumber(path))
 	}

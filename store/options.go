@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -58,21 +59,13 @@ type Options struct {
 }
 
 func (o Options) withDefaults() Options {
-	if o.format == 0 {
-		o.format = format
-	}
-	if o.MinFree == 0 {
-		o.MinFree = 256 << 20
-	}
-	if o.Patience == 0 {
-		o.Patience = 5 * time.Second
-	}
+	o.format = cmp.Or(o.format, format)
+	o.MinFree = cmp.Or(o.MinFree, 256<<20)
+	o.Patience = cmp.Or(o.Patience, 5*time.Second)
 	if o.fullSync == nil && !syncsReachMedium && !o.unsynced {
 		o.fullSync = (*os.File).Sync
 	}
-	if o.Log == nil {
-		o.Log = slog.Default()
-	}
+	o.Log = cmp.Or(o.Log, slog.Default())
 	return o
 }
 
