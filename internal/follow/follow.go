@@ -1,6 +1,7 @@
 package follow
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -94,14 +95,8 @@ func New(conf Config) (*Follower, error) {
 	if len(conf.Peers) == 0 {
 		return nil, errors.New("a follower needs at least one node to follow")
 	}
-	for _, d := range []struct {
-		field *time.Duration
-		value time.Duration
-	}{{&conf.wait, waitForBlock}, {&conf.hedge, hedge}, {&conf.prunedPatience, prunedPatience}, {&conf.certifyTimeout, certifyTimeout}} {
-		if *d.field == 0 {
-			*d.field = d.value
-		}
-	}
+	conf.wait, conf.hedge = cmp.Or(conf.wait, waitForBlock), cmp.Or(conf.hedge, hedge)
+	conf.prunedPatience, conf.certifyTimeout = cmp.Or(conf.prunedPatience, prunedPatience), cmp.Or(conf.certifyTimeout, certifyTimeout)
 	conf.Keys.Ended = conf.Rules.Ended
 	conf.disk.Log, conf.disk.Identity = conf.Log, codec.Marshal([]any{"follower", conf.Rules.Cluster[:]})
 	conf.disk.Salvage = true

@@ -11,6 +11,7 @@
 package keygen
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
@@ -166,12 +167,8 @@ func open(conf Config) (*participant, []call, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	if conf.Patience == 0 {
-		conf.Patience = DefaultPatience
-	}
-	if conf.Log == nil {
-		conf.Log = slog.New(slog.DiscardHandler)
-	}
+	conf.Patience = cmp.Or(conf.Patience, DefaultPatience)
+	conf.Log = cmp.Or(conf.Log, slog.New(slog.DiscardHandler))
 	conf.disk.Log = conf.Log
 	conf.disk.Identity = codec.Marshal([]any{"founding", conf.Cluster[:], int(conf.Self)})
 	s, err := store.Open(conf.Dir, conf.disk)
@@ -263,9 +260,7 @@ func (p *participant) run(ctx context.Context) error {
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		case err = <-broken:
-			if err == nil {
-				err = context.Cause(ctx)
-			}
+			err = cmp.Or(err, context.Cause(ctx))
 		case <-p.leave:
 			return nil
 		case <-p.patience:

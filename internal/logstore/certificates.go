@@ -154,7 +154,6 @@ func (o *onDemandCertifier) gatherUnlessPaused(ctx context.Context, height uint6
 		if errors.Is(err, ErrUncertified) && ctx.Err() == nil { // not because the client has gone
 			o.pause = time.Now().Add(min(time.Since(began), maxPause))
 		}
-		return c, err
 	}
-	return c, nil
+	return c, err
 }

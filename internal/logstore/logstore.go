@@ -198,7 +198,7 @@ func Digests(b *ledger.Block) []bft.Hash {
 const prunedMeta = "pruned"
 
 // Pruned returns the last block whose values are not in the store; 0: all are there.
-func Pruned(s *store.Store) (uint64, error) { return readHeight(s, prunedMeta) }
+func Pruned(s *store.Store) (uint64, error) { return ReadHeight(s, prunedMeta) }
 
 // ReadMeta decodes a meta record into value, if the store has it.
 func ReadMeta(s *store.Store, name string, value any) (known bool, err error) {
@@ -218,8 +218,8 @@ func RawMeta(s *store.Store, name string) ([]byte, error) {
 	return data, err
 }
 
-// readHeight reads a meta record that has a height; 0 if there is none.
-func readHeight(s *store.Store, meta string) (uint64, error) {
+// ReadHeight reads a meta record that has a height; 0 if there is none.
+func ReadHeight(s *store.Store, meta string) (uint64, error) {
 	data, err := s.Meta(meta)
 	switch {
 	case errors.Is(err, store.ErrNotFound):

@@ -80,7 +80,7 @@ func NewPruner(conf PrunerConfig) (*Pruner, error) {
 	if conf.Gaps {
 		meta = droppedMeta
 	}
-	pruned, err := readHeight(conf.Store, meta)
+	pruned, err := ReadHeight(conf.Store, meta)
 	return &Pruner{conf: conf, pruned: pruned, counted: pruned}, err
 }
 

@@ -105,7 +105,7 @@ func (q inquiry) run(ctx context.Context) (said replies) {
 	var asked, heard bft.IDSet
 	var overdue <-chan time.Time
 	for late := false; ctx.Err() == nil; {
-		changed, peers := q.nextChange(), others(q.quorum.All(), q.self)
+		changed, peers := nextChange(q.changed), others(q.quorum.All(), q.self)
 		if q.peers != nil && len(answers.claims) == 0 {
 			peers = q.peers()
 		}
@@ -137,11 +137,11 @@ func (q inquiry) run(ctx context.Context) (said replies) {
 	return said
 }
 
-func (q inquiry) nextChange() <-chan struct{} {
-	if q.changed == nil {
+func nextChange(changed func() <-chan struct{}) <-chan struct{} {
+	if changed == nil {
 		return nil
 	}
-	return q.changed()
+	return changed()
 }
 
 // keepAsking asks a peer until it tells of a later era.

@@ -41,10 +41,7 @@ type Options struct {
 func (o Options) logger(conf home.Config) (*slog.Logger, *slog.LevelVar) {
 	level := new(slog.LevelVar)
 	level.Set(conf.Log.Level)
-	out, options := o.Output, &slog.HandlerOptions{Level: level}
-	if out == nil {
-		out = os.Stderr
-	}
+	out, options := cmp.Or[io.Writer](o.Output, os.Stderr), &slog.HandlerOptions{Level: level}
 	out = text.NewMessageScreen(out) // slog lets DEL pass, and in JSON also C1 controls and what turns the direction
 	switch {
 	case o.Log != nil:

@@ -42,10 +42,7 @@ type lookout struct {
 // run is a [job]. A pause counts from the start of the look before it.
 func (o *lookout) run(ctx context.Context) (news, error) {
 	for now := o.atOnce; ; now = true {
-		var changed <-chan struct{}
-		if o.changed != nil {
-			changed = o.changed()
-		}
+		changed := nextChange(o.changed)
 		began := time.Now()
 		if now {
 			if said := o.look(ctx); said.event != "" {

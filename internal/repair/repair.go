@@ -12,6 +12,7 @@
 package repair
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -99,9 +100,7 @@ type attempt struct {
 
 // New returns a repairer that goes on where the store says.
 func New(conf Config) (*Repairer, error) {
-	if conf.Period == 0 {
-		conf.Period = DefaultPeriod
-	}
+	conf.Period = cmp.Or(conf.Period, DefaultPeriod)
 	r := &Repairer{conf: conf, offered: map[uint64]map[bft.ID]bft.Hash{}, alarm: make(chan struct{}, 1)}
 	err := r.load()
 	if conf.Store.Salvaged() {

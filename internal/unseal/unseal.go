@@ -88,16 +88,11 @@ type Unsealer struct {
 
 // New continues where the store says.
 func New(conf Config) (*Unsealer, error) {
-	u := &Unsealer{conf: conf, distrust: map[bft.ID]time.Time{}}
-	switch data, err := conf.Store.Meta(markMeta); {
-	case errors.Is(err, store.ErrNotFound):
-	case err != nil:
+	marked, err := logstore.ReadHeight(conf.Store, markMeta)
+	if err != nil {
 		return nil, err
-	case len(data) != 8:
-		return nil, fmt.Errorf("meta %q has %d bytes", markMeta, len(data))
-	default:
-		u.marked = binary.BigEndian.Uint64(data)
 	}
+	u := &Unsealer{conf: conf, marked: marked, distrust: map[bft.ID]time.Time{}}
 	u.passed.Store(u.marked)
 	return u, nil
 }
