@@ -30,12 +30,9 @@ func (tab *Tab) Accessible(what string, widths ...int64) {
 	}
 	if tab.Eval("typeof axe") == "undefined" {
 		axe, err := os.ReadFile(name)
-		if err != nil {
-			tab.t.Fatal(err)
-		}
-		if _, err := chromedp.Run(tab.Ctx, chromedp.Evaluate[bool](string(axe)+"\n;true")); err != nil {
-			tab.t.Fatal(err)
-		}
+		tab.check(err)
+		_, err = chromedp.Run(tab.Ctx, chromedp.Evaluate[bool](string(axe)+"\n;true"))
+		tab.check(err)
 	}
 	for _, width := range widths {
 		for _, scheme := range []string{"light", "dark"} {
@@ -43,9 +40,7 @@ func (tab *Tab) Accessible(what string, widths ...int64) {
 			tab.Scheme(scheme)
 			answer := tab.Await(`axe.run({runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]}).then((r) => JSON.stringify(r.violations))`)
 			var violations []violation
-			if err := json.Unmarshal([]byte(answer), &violations); err != nil {
-				tab.t.Fatal(err)
-			}
+			tab.check(json.Unmarshal([]byte(answer), &violations))
 			for _, v := range violations {
 				for _, n := range v.Nodes {
 					tab.t.Errorf("%s, %s at %d: %s: %s: %s\n%s", what, scheme, width, v.ID, v.Help, n.HTML, n.FailureSummary)

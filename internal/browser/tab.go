@@ -78,9 +78,7 @@ func Open(t testing.TB, home string) *Tab {
 // Close closes the window, as its user would.
 func (tab *Tab) Close() {
 	tab.t.Helper()
-	if err := chromedp.Cancel(tab.Ctx); err != nil {
-		tab.t.Fatal(err)
-	}
+	tab.check(chromedp.Cancel(tab.Ctx))
 }
 
 // event takes in what the browser tells.
@@ -105,9 +103,7 @@ func (tab *Tab) event(e any) {
 
 func (tab *Tab) do(steps ...chromedp.Action[chromedp.Void]) {
 	tab.t.Helper()
-	if err := chromedp.Do(tab.Ctx, steps...); err != nil {
-		tab.t.Fatal(err)
-	}
+	tab.check(chromedp.Do(tab.Ctx, steps...))
 }
 
 // Until waits until an expression is true in the page.
@@ -214,13 +210,9 @@ func (tab *Tab) Window(name string) {
 func (tab *Tab) keep(name string, picture chromedp.Action[[]byte]) {
 	tab.t.Helper()
 	data, err := chromedp.Run(tab.Ctx, picture)
-	if err != nil {
-		tab.t.Fatal(err)
-	}
+	tab.check(err)
 	where := filepath.Join(tab.t.ArtifactDir(), name)
-	if err := os.WriteFile(where, data, 0o644); err != nil {
-		tab.t.Fatal(err)
-	}
+	tab.check(os.WriteFile(where, data, 0o644))
 	tab.t.Log(where)
 }
 
@@ -241,9 +233,7 @@ func (tab *Tab) AtHome() {
 	tab.mu.Lock()
 	defer tab.mu.Unlock()
 	home, err := url.Parse(tab.home)
-	if err != nil {
-		tab.t.Fatal(err)
-	}
+	tab.check(err)
 	for _, r := range tab.requests {
 		if u, err := url.Parse(r); err != nil || u.Host != home.Host || u.Scheme != home.Scheme {
 			tab.t.Errorf("the page asks %s", r)
@@ -251,5 +241,12 @@ func (tab *Tab) AtHome() {
 	}
 	if len(tab.requests) < 10 {
 		tab.t.Errorf("only %d requests were seen: %s", len(tab.requests), strings.Join(tab.requests, " "))
+	}
+}
+
+func (tab *Tab) check(err error) {
+	tab.t.Helper()
+	if err != nil {
+		tab.t.Fatal(err)
 	}
 }
