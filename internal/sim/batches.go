@@ -288,9 +288,7 @@ func (n *node) refuses(born uint64) bool {
 func (n *node) holdBatch(number int) {
 	if b := n.w.batches[number]; n.storeBatch(number) || b.skippedBy > 0 && b.author == n.id && !n.disk.batch(number).Taken { // see retryEarly
 		n.held(number)
-		n.w.inside = n
-		n.r.Hold(n.now(), n.batch(number))
-		n.w.inside = nil
+		n.call(func() { n.r.Hold(n.now(), n.batch(number)) })
 		n.w.sameState(n)
 	}
 }

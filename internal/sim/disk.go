@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/chain"
@@ -72,14 +74,7 @@ func (d *disk) certify(c ledger.Certified) {
 
 // trim deletes the journal of certified epochs.
 func (d *disk) trim() {
-	keep := d.journal[:0]
-	for _, r := range d.journal {
-		if r.Epoch > d.certified {
-			keep = append(keep, r)
-		}
-	}
-	clear(d.journal[len(keep):])
-	d.journal = keep
+	d.journal = slices.DeleteFunc(d.journal, func(r replica.Record) bool { return r.Epoch <= d.certified })
 }
 
 func (d *disk) batch(number int) *chain.Presence {

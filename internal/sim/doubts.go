@@ -24,9 +24,8 @@ func (n *node) keepStances() {
 	n.disk.stances = stances
 	for i, q := range n.w.questions {
 		journal := slices.DeleteFunc(slices.Clone(n.disk.votes), func(e decision.Entry) bool { return e.Name != q.name })
-		n.w.inside = n
-		stances[q.name] = ended.Read(journal).After(stances[q.name])
-		if n.w.inside = nil; n.correct() {
+		n.call(func() { stances[q.name] = ended.Read(journal).After(stances[q.name]) })
+		if n.correct() {
 			n.w.handedOver(n, &n.w.questions[i])
 		}
 	}

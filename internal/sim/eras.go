@@ -63,10 +63,7 @@ type eraFacts struct {
 
 // newEra makes the keys of an era.
 func (w *world) newEra(members []bft.ID) *era {
-	q, err := bft.NewQuorum(len(members))
-	if err != nil {
-		panic("sim: internal error: " + err.Error())
-	}
+	q := must(bft.NewQuorum(len(members)))
 	w.keys++
 	rules := bft.NewestRules // a change brings them
 	if len(w.eras) == 0 {

@@ -231,9 +231,7 @@ func (n *node) restore() {
 }
 
 func (n *node) resume() {
-	n.w.inside = n
-	err := n.r.Resume(n.now())
-	n.w.inside = nil
+	err := n.try(func() error { return n.r.Resume(n.now()) })
 	n.sound(err, "resume")
 }
 
@@ -267,9 +265,7 @@ func (n *node) replay() {
 				return
 			}
 		}
-		n.w.inside = n
-		err := n.r.Replay(n.now(), j.Epoch, entry)
-		n.w.inside = nil
+		err := n.try(func() error { return n.r.Replay(n.now(), j.Epoch, entry) })
 		n.sound(err, "replay of epoch %d", j.Epoch)
 	}
 }

@@ -76,10 +76,7 @@ const (
 
 // NewHand starts a cluster of 1 to [bft.MaxNodes] correct nodes.
 func NewHand(s Setup) *Hand {
-	q, err := bft.NewQuorum(s.Nodes)
-	if err != nil {
-		panic("sim: internal error: " + err.Error())
-	}
+	q := must(bft.NewQuorum(s.Nodes))
 	p := &plan{
 		quorum: q, window: ledger.DefaultEpochs, epochs: handEpochs, eras: 1, rules: bft.NewestRules, adversary: fair, coin: CommonCoin,
 		liars: make([][]string, s.Nodes), skews: make([]int, s.Nodes), trips: make([]replica.Trip, s.Nodes),

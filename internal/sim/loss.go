@@ -133,9 +133,7 @@ func (n *node) ask(peer bft.ID) {
 
 // answer answers the question of a peer, which says how long it is silent.
 func (n *node) answer(to bft.ID, silent uint64) {
-	n.w.inside = n
-	n.r.Asked(n.now(), n.place(to), silent)
-	n.w.inside = nil
+	n.call(func() { n.r.Asked(n.now(), n.place(to), silent) })
 	a := replica.Answer{Height: n.disk.height(), Proved: n.disk.certified, Silent: n.disk.past.Silent, Met: n.disk.past.Met.Has(n.place(to))}
 	if d := n.w.dice; n.liar != nil {
 		if n.liar.mute {
@@ -152,9 +150,7 @@ func (n *node) answer(to bft.ID, silent uint64) {
 // knows that it is new.
 func (n *node) hearAnswer(from bft.ID, a replica.Answer) {
 	silent := n.r.Past().Silent
-	n.w.inside = n
-	n.r.Answered(n.now(), n.place(from), a)
-	n.w.inside = nil
+	n.call(func() { n.r.Answered(n.now(), n.place(from), a) })
 	if n.r.Past().Silent != silent {
 		for id := range n.peers {
 			if n.peers[id].up {

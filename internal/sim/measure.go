@@ -182,12 +182,7 @@ type cores []time.Duration
 
 // run takes a processor for an event, and returns when the event can begin.
 func (c cores) run(at, work time.Duration) time.Duration {
-	first := 0
-	for i := range c {
-		if c[i] < c[first] {
-			first = i
-		}
-	}
+	first := slices.Index(c, slices.Min(c))
 	begin := max(at, c[first])
 	c[first] = begin + work
 	return begin

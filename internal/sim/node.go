@@ -121,9 +121,7 @@ func (n *node) input(in ledger.In) {
 	case ledger.Certified, ledger.Adopt:
 		n.w.noteRejections(n)
 	}
-	n.w.inside = n
-	err := n.r.Input(n.now(), in)
-	n.w.inside = nil
+	err := n.try(func() error { return n.r.Input(n.now(), in) })
 	n.sound(err, "%T", in)
 	n.w.sameState(n)
 }
@@ -140,9 +138,7 @@ func (n *node) receive(from bft.ID, set ledger.Set) {
 	for _, m := range set.ACS {
 		n.w.heardAux(n, &ledger.Msg{Epoch: set.Epoch, ACS: m})
 	}
-	n.w.inside = n
-	n.r.Handle(n.now(), n.place(from), set)
-	n.w.inside = nil
+	n.call(func() { n.r.Handle(n.now(), n.place(from), set) })
 	n.w.sameState(n)
 }
 
@@ -161,10 +157,8 @@ func (n *node) step() {
 }
 
 // ready asks the replica for instructions.
-func (n *node) ready() replica.Ready {
-	n.w.inside = n
-	out := n.r.Ready(n.now())
-	n.w.inside = nil
+func (n *node) ready() (out replica.Ready) {
+	n.call(func() { out = n.r.Ready(n.now()) })
 	n.w.sameState(n)
 	for _, b := range out.Blocks {
 		if b.Forgotten && n.w.durable && n.correct() {
@@ -389,4 +383,16 @@ func (n *node) pump(id bft.ID) {
 			return true
 		})
 	}
+}
+
+// call runs code of the product. If that panics, the node stays marked, see [world.caught].
+func (n *node) call(product func()) {
+	n.w.inside = n
+	product()
+	n.w.inside = nil
+}
+
+func (n *node) try(product func() error) (err error) {
+	n.call(func() { err = product() })
+	return err
 }

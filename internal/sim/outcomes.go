@@ -268,9 +268,5 @@ func (e *era) sign(msg []byte) []byte {
 	for id := range bft.ID(e.quorum.Amplify()) {
 		shares = append(shares, coin.Share{From: id, Sig: e.signers[id].Sign(msg)})
 	}
-	sig, err := e.signers[0].Combine(msg, shares)
-	if err != nil {
-		panic("sim: internal error: " + err.Error())
-	}
-	return sig
+	return must(e.signers[0].Combine(msg, shares))
 }

@@ -88,10 +88,7 @@ func (p *plan) faulty(id bft.ID) bool { return p.liars[id] != nil }
 // draw makes the plan for options that were checked.
 func draw(o Options, d *dice) *plan {
 	n, f := drawSize(o, d)
-	quorum, err := bft.NewQuorum(n)
-	if err != nil {
-		panic("sim: internal error: " + err.Error())
-	}
+	quorum := must(bft.NewQuorum(n))
 	p := &plan{
 		quorum: quorum, liarCount: f, liars: make([][]string, n),
 		window: pick(d, 1, 2, 3, ledger.DefaultEpochs, ledger.DefaultEpochs, ledger.DefaultEpochs),
@@ -286,10 +283,7 @@ func (w *world) epochEvents() int { return epochEvents(w.latest().quorum.All()) 
 func epochEvents(n int) int { return 6*n*n*n + 50*n }
 
 func (p *plan) drawLiars(o Options, d *dice) {
-	ids := make([]int, p.quorum.All())
-	for i := range ids {
-		ids[i] = i
-	}
+	ids := slices.Collect(p.quorum.IDs())
 	shuffle(d, ids)
 	gang, names := d.flip() || p.splits(), o.Byzantine
 	for _, id := range ids[:p.liarCount] {

@@ -8,6 +8,7 @@ import (
 	"abad/aba"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/chain"
 	"abad/internal/decision"
 	"abad/internal/handover"
 	"abad/internal/outcome"
@@ -65,9 +66,7 @@ func (n *node) vote(number int) {
 }
 
 func (n *node) voteFor(q *question, v bool) {
-	n.w.inside = n
-	err := n.r.Decide(n.now(), decision.Vote{Name: q.name, Value: v})
-	n.w.inside = nil
+	err := n.try(func() error { return n.r.Decide(n.now(), decision.Vote{Name: q.name, Value: v}) })
 	switch {
 	case err == nil && n.correct():
 		q.votes |= aba.Of(v)
@@ -105,9 +104,7 @@ func (n *node) voteAgain() (some bool) {
 
 // decide gives the one-shot decisions an input that cannot be wrong.
 func (n *node) decide(in decision.In) {
-	n.w.inside = n
-	err := n.r.Decide(n.now(), in)
-	n.w.inside = nil
+	err := n.try(func() error { return n.r.Decide(n.now(), in) })
 	n.sound(err, "%T", in)
 }
 
@@ -149,9 +146,7 @@ func (n *node) sendDecision(to bft.ID, e bft.Envelope[decision.Msg]) {
 
 // hearDecision handles a peer's message about a one-shot decision.
 func (n *node) hearDecision(from bft.ID, msg decision.Msg) {
-	n.w.inside = n
-	n.r.HandleDecision(n.now(), n.place(from), msg)
-	n.w.inside = nil
+	n.call(func() { n.r.HandleDecision(n.now(), n.place(from), msg) })
 }
 
 // finishQuestions stores results, and deletes what led to them.
@@ -189,9 +184,7 @@ func (n *node) restoreQuestions() {
 		}
 	}
 	for _, e := range n.disk.votes {
-		n.w.inside = n
-		err := n.r.ReplayVote(n.now(), e)
-		n.w.inside = nil
+		err := n.try(func() error { return n.r.ReplayVote(n.now(), e) })
 		n.sound(err, "replay of a vote on %q", e.Name)
 	}
 }
@@ -274,13 +267,7 @@ func (n *node) proveResult(c decision.Combine) {
 	r := decision.Result{Name: c.Name, Value: c.Value, Certificate: sig}
 	switch {
 	case err != nil:
-		bad := decision.BadShares{Name: c.Name, Endorse: c.Endorse}
-		for _, s := range c.Shares {
-			if signer.VerifyShare(s.From, msg, s.Sig) != nil {
-				bad.Peers = append(bad.Peers, s.From)
-			}
-		}
-		n.decide(bad)
+		n.decide(decision.BadShares{Name: c.Name, Endorse: c.Endorse, Peers: chain.BadShares(signer, [][]byte{msg}, c.Shares)})
 	case c.Endorse:
 		n.reader.records = append(n.reader.records, outcome.Record{Outcome: outcome.OfVote(r), Era: n.disk.ended.Era(), Signature: sig})
 		n.runErrands()

@@ -293,11 +293,7 @@ func (w *world) relent() {
 		}
 		n.restart()
 	}
-	for a := range w.n {
-		for b := range a {
-			w.connect(bft.ID(a), bft.ID(b))
-		}
-	}
+	w.connectAll()
 	for _, n := range w.nodes {
 		n.offer()
 		if w.plan.eras > 1 {
@@ -417,4 +413,11 @@ func (m *many) nextRun() (Options, bool) {
 	m.left--
 	m.next.Seed++
 	return o, true
+}
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic("sim: internal error: " + err.Error())
+	}
+	return v
 }

@@ -160,15 +160,8 @@ func (d *diagram) column(step int) int {
 	if c, known := d.columns[step]; known {
 		return c
 	}
-	low, high := 0, len(d.steps)
-	for low < high {
-		if mid := (low + high) / 2; d.steps[mid] < step {
-			low = mid + 1
-		} else {
-			high = mid
-		}
-	}
-	return low
+	c, _ := slices.BinarySearch(d.steps, step)
+	return c
 }
 
 func y(node int) int { return diagramMargin + diagramLane*node }
@@ -179,10 +172,8 @@ func (d *diagram) frame(cast *Cast) {
 	fmt.Fprintf(&d.text, `<rect width="100%%" height="100%%" fill="white"/><text x="10" y="20">%s</text>`+"\n", escape(cast.Command))
 	for id := range cast.Nodes {
 		colour := "#444"
-		for _, faulty := range cast.Faulty {
-			if faulty == id {
-				colour = "#c00"
-			}
+		if slices.Contains(cast.Faulty, id) {
+			colour = "#c00"
 		}
 		fmt.Fprintf(&d.text, `<text x="10" y="%d" fill="%s">node %d</text><line x1="%d" y1="%d" x2="%d" y2="%d" stroke="%s"/>`+"\n",
 			y(id)+4, colour, id, diagramMargin, y(id), d.width()-diagramMargin/2, y(id), colour)

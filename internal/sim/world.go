@@ -93,11 +93,7 @@ func worldOf(p *plan, o Options, d *dice, msgs *letters) *world {
 	}
 	w.faults.queue = slices.Clone(p.disturb)
 	w.facts.init(w)
-	first := make([]bft.ID, p.quorum.All())
-	for id := range first {
-		first[id] = bft.ID(id)
-	}
-	w.beginEra(w.newEra(first))
+	w.beginEra(w.newEra(slices.Collect(p.quorum.IDs())))
 	w.sets.init(n)
 	w.tracer = newTracer(w, o)
 	w.build()
@@ -128,9 +124,13 @@ func (w *world) start() {
 			n.takePart()
 		}
 	}
-	for a := range w.n {
+	w.connectAll()
+}
+
+func (w *world) connectAll() {
+	for a := range bft.ID(w.n) {
 		for b := range a {
-			w.connect(bft.ID(a), bft.ID(b))
+			w.connect(a, b)
 		}
 	}
 }

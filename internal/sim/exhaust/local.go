@@ -49,12 +49,7 @@ func (o OneOf) rivals(events []Event) []uint64 {
 
 // broken reports whether said violates a rule.
 func (o OneOf) broken(said Said) bool {
-	for _, set := range o {
-		if bits.OnesCount64(uint64(said&set)) > 1 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(o, func(set Said) bool { return bits.OnesCount64(uint64(said&set)) > 1 })
 }
 
 // Faulty is the source of the faulty node's events.

@@ -1,6 +1,9 @@
 package exhaust
 
-import "slices"
+import (
+	"encoding/binary"
+	"slices"
+)
 
 // Quotient is a graph with all indistinguishable states merged: states that have said
 // the same, and will say the same whatever arrives later (bisimulation). Nobody outside
@@ -76,10 +79,7 @@ func classify(g *Graph, class []int32, s int, own int32) (moves []move) {
 }
 
 func signature(said Said, moves []move) string {
-	buffer := make([]byte, 0, 8+8*len(moves))
-	for x := range 8 {
-		buffer = append(buffer, byte(said>>(8*x)))
-	}
+	buffer := binary.LittleEndian.AppendUint64(make([]byte, 0, 8+8*len(moves)), uint64(said))
 	for _, m := range moves {
 		// There are at most 64 events.
 		buffer = append(buffer, byte(m.event), byte(m.to), byte(m.to>>8), byte(m.to>>16), byte(m.to>>24))

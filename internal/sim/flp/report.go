@@ -5,6 +5,7 @@ import (
 	"image/color"
 	"io"
 	"math"
+	"slices"
 	"text/tabwriter"
 
 	"abad/internal/chart"
@@ -58,13 +59,8 @@ func (r Report) printTail(out io.Writer) error {
 }
 
 // of returns the cells with one kind of coin.
-func (r Report) of(coin Coin) (cells []Cell) {
-	for _, c := range r.Cells {
-		if c.Coin == coin {
-			cells = append(cells, c)
-		}
-	}
-	return cells
+func (r Report) of(coin Coin) []Cell {
+	return slices.DeleteFunc(slices.Clone(r.Cells), func(c Cell) bool { return c.Coin != coin })
 }
 
 // short prints x with three digits, or with all digits before the point.

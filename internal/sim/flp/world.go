@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"abad/aba"
 	"abad/bft"
@@ -196,9 +197,7 @@ func (w *world) step(at bft.ID, step aba.Step) {
 	for _, out := range step.Out {
 		w.decided[at] |= aba.Of(out.Value)
 		if w.rounds == 0 {
-			for _, r := range w.began {
-				w.rounds = max(w.rounds, int(r)+1)
-			}
+			w.rounds = int(slices.Max(w.began)) + 1
 		}
 	}
 	for _, e := range step.Send {

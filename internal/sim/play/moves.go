@@ -1,6 +1,7 @@
 package play
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -220,10 +221,7 @@ func (l *Level) storyWords() []string {
 
 // story returns the value of proposal A or B.
 func (l *Level) story(i int) string {
-	if l.stories[i] == "" {
-		return usualStories[i]
-	}
-	return l.stories[i]
+	return cmp.Or(l.stories[i], usualStories[i])
 }
 
 // tellMove sends a proposal, or in a decision all votes for one answer.

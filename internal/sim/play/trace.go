@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -132,9 +133,7 @@ func read(text string) (s script, err error) {
 		if most := maxMoves + 1 + maxEnding; times < 1 || times > most-len(s.moves) {
 			return s, fmt.Errorf("%w: a game has at most %d moves", ErrTrace, most)
 		}
-		for range times {
-			s.moves = append(s.moves, move)
-		}
+		s.moves = append(s.moves, slices.Repeat([]string{move}, times)...)
 	}
 	return s, nil
 }
