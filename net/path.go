@@ -6,6 +6,8 @@ import (
 	"io"
 	"time"
 
+	"abad/internal/pace"
+
 	"github.com/quic-go/quic-go"
 )
 
@@ -76,10 +78,8 @@ func (l *link) lookAtPath(p *path, now time.Time, s quic.ConnectionStats, silent
 	lost := s.BytesLost > p.last.BytesLost+smallPacket
 	unanswered := s.BytesSent > p.last.BytesSent+smallPacket && s.LatestRTT == p.last.LatestRTT
 	p.last, p.doubt = s, p.doubt || lost || unanswered
-	select {
-	case <-p.probing:
+	if pace.Closed(p.probing) {
 		p.probing = nil
-	default:
 	}
 	size := packetSize(l.conn)
 	switch {

@@ -112,12 +112,10 @@ func (t *Transport) Listening() <-chan struct{} { return t.listening }
 
 // Addr returns the bound UDP address. It is nil before [Transport.Listening] is closed.
 func (t *Transport) Addr() net.Addr {
-	select {
-	case <-t.listening:
+	if pace.Closed(t.listening) {
 		return t.addr
-	default:
-		return nil
 	}
+	return nil
 }
 
 // Run binds the socket, dials, accepts and serves until ctx ends. Then it waits for

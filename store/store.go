@@ -403,12 +403,10 @@ func (f *failure) set(cause error) {
 }
 
 func (f *failure) get() error {
-	select {
-	case <-f.broken:
+	if pace.Closed(f.broken) {
 		return f.err
-	default:
-		return nil
 	}
+	return nil
 }
 
 // setUnreadable makes the store fail because of an error when reading.

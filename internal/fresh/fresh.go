@@ -50,7 +50,11 @@ func (p *Poll[A]) due(source int) (upTo uint64, due bool) {
 
 // Await waits until a source has to be asked, and returns false if ctx ends.
 func (p *Poll[A]) Await(ctx context.Context, source int) bool {
-	return ctx.Err() == nil && p.wanted.Wait(ctx, func() bool { _, due := p.due(source); return due }) == nil
+	_ = p.wanted.Wait(ctx, func() bool {
+		_, due := p.due(source)
+		return due
+	})
+	return ctx.Err() == nil
 }
 
 // Ask asks a source, unless no read needs that any more. It returns the error of ask.
