@@ -10,8 +10,8 @@
 //
 // # Parts
 //
-// [Node] wires the parts (wiring.go) and runs them. Each is a package below this one, owns its state and its goroutines, and
-// imports only parts above it in this list. None imports node: the few calls to the driver are functions in its Config.
+// [Node] wires the parts (wiring.go) and runs them. Each is a subpackage, owns its state and its goroutines, and imports
+// only parts that come before it in this list. None imports node: the few calls to the driver are functions in its Config.
 //
 //	head      how far the log and the node are
 //	peers     the transport, the peers' positions and faults, and the table of requests
@@ -26,6 +26,6 @@
 //
 // This package owns the replica, the store's lifetime, and the status. fresh.go has linearizable reads, past.go the questions of a
 // node that is new or has lost its store, era.go the change of era, and halt.go a node that runs and cannot vote. legacy.go is the one
-// place where the protocol version chooses code. Package logstore reads the stored log, repair keeps it whole, and unseal opens
-// its sealed values.
+// place that chooses between today's protocol and the parts' files legacy*.go. Package logstore reads the stored log, repair keeps
+// it whole, and unseal opens its sealed values.
 package node

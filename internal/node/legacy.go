@@ -7,8 +7,7 @@ import (
 	"abad/internal/outcome"
 )
 
-// chooseProtocol is the one place where the protocol version chooses code. The parts run version 2, unless they are
-// given what is in their files legacy*.go.
+// chooseProtocol is the one place that gives the parts what is in their files legacy*.go. Otherwise they run version 2.
 func (n *Node) chooseProtocol() {
 	c := n.config
 	switch {

@@ -1,6 +1,6 @@
 // Package attester certifies what f+1 nodes say on a topic, outside of the log (see package attest). It owns the stored topics, and
-// those that clients wait for. [Attester.Run] has a goroutine for each peer. It may call head, peers, spelling and signer, and
-// says nothing until package rollback allows it. It needs no driver.
+// those that clients wait for. [Attester.Run] has a goroutine for each peer. It may call head, peers, spelling, signer and
+// rollback, and says nothing until that allows it. It needs no driver.
 package attester
 
 import (

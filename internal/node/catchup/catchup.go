@@ -1,5 +1,5 @@
-// Package catchup gets blocks from peers. No other part of a node asks for blocks, though package node checks the last one that a
-// peer offers as proof of its height. There are three occasions:
+// Package catchup is the only part of a node that asks peers for blocks to store or to use. (Package node asks for their heights,
+// and each answer has one block as its proof.) It does so on three occasions:
 //
 //   - [Syncer.Run] fetches certified blocks whose votes are gone, with their batches, and gives them to the driver;
 //   - [Syncer.FetchAhead] gets blocks without payload for package mempool, whose clients wait for receipts;

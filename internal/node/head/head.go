@@ -57,7 +57,7 @@ func (h *Head) LogTime() uint64 { return h.logTime.Load() }
 // EraEnd returns the last block of the era, or 0 while the log does not say.
 func (h *Head) EraEnd() uint64 { return h.end.Load() }
 
-// SetHeight records the last durable block and its time. Only the driver calls it.
+// SetHeight records the last durable block and its time.
 func (h *Head) SetHeight(height, logTime uint64) {
 	h.logTime.Store(logTime)
 	h.height.Store(height)

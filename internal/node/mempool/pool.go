@@ -1,5 +1,5 @@
-// Package mempool owns every batch that is in no block yet. A batch waits here for its block, in memory if it is this node's own
-// (batcher.go), and as a pending batch in the store in any case (intake.go counts those of peers).
+// Package mempool owns every batch that is in no block yet. While a batch waits for its block, it is a pending batch in the
+// store. The batcher also keeps the node's own batches in memory, and the intake counts those of peers.
 //
 //	batcher.go    collects the values of this node's clients, and keeps each batch until a block has it
 //	offers.go     stores and pushes own batches, and offers them again

@@ -1,6 +1,6 @@
 // Package offline works on the store of a node that does not run: it inspects, restores and converts it, checks that it fits an
 // era, and asks the peers whether they can replace it. Package node also uses it to open a store. It keeps no state and no
-// goroutine between calls. It may call peers, and reads and writes the records of rollback and outcomes through these.
+// goroutine between calls. It may call head and peers, and rollback and outcomes for the records that these own.
 package offline
 
 import (

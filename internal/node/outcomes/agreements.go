@@ -36,6 +36,7 @@ type agreer struct {
 	config   agree.Config
 	store    *store.Store
 	protocol protocol
+	opened   bool // false if the node was halted before [Service.Open]
 
 	stored atomic.Uint64 // the height that is on disk
 

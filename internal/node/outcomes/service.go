@@ -5,7 +5,7 @@
 //	agreements.go  proposals, and the reading of the log
 //	signatures.go  signs records and certificates; records.go submits the records
 //	protocol.go    the steps that depend on the protocol version, as they are today
-//	legacy*.go     versions 0 and 1, and the upgrade from them; a cluster that began with version 2 only answers their requests
+//	legacy*.go     versions 0 and 1, and the upgrade from them; a cluster that began with version 2 runs none of it but the request handlers
 //
 // [Service.Run] has goroutines that read the log, submit records and ask for certificates. It may call head, peers, spelling, signer
 // and mempool, and reaches the driver and the replica only through its [Config].
@@ -115,7 +115,7 @@ func (s *Service) Open() error {
 	}
 	height, err := s.protocol.open(data != nil)
 	if err == nil {
-		a.height, a.lost = height, nil
+		a.height, a.lost, a.opened = height, nil, true
 		a.stored.Store(height)
 	}
 	return err

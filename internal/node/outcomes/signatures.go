@@ -207,7 +207,7 @@ func (s *Service) noSuchSignature() error {
 // signIfFound returns this node's share, or nil unless it has found the outcome itself. See [outcome.Findings] for stored and reached.
 func (s *Service) signIfFound(ctx context.Context, r peers.OutcomeRequest, stored func(outcome.Topic) (outcome.Outcome, bool), reached func(context.Context, outcome.Outcome) bool) ([]byte, error) {
 	t := r.Outcome.Topic
-	if r.Certificate && (t.Kind != outcome.Vote || len(r.Outcome.Value) == 0) {
+	if !s.agreer.opened || r.Certificate && (t.Kind != outcome.Vote || len(r.Outcome.Value) == 0) {
 		return nil, s.noSuchSignature()
 	}
 	if !s.sureOfEarlierEras() {

@@ -1,6 +1,6 @@
 // Package peers is a node's way to the other members. It owns the transport, what they report of their logs ([Positions]) and
 // of their links ([Reports]), and the count of their faults. requests.go is the table of all requests between nodes, and says
-// which package sends and serves each. It calls no other part, and has no goroutine: package node runs the transport.
+// which package sends and serves each. It calls no other part, and no goroutine outlives a call: package node runs the transport.
 package peers
 
 import (

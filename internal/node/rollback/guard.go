@@ -1,7 +1,8 @@
 // Package rollback keeps a node silent whose store was lost, or is an old copy: it could contradict votes that it has forgotten.
 //
-//   - After each start the [Guard] makes the transport withhold the node's messages, and asks the peers for the stamps that the
-//     node has left with them. It lets the node speak when enough have answered, and no stamp is ahead of the store.
+//   - A node keeps leaving stamps with its peers: authenticated counts of the writes to its store.
+//   - After each start the [Guard] makes the transport withhold the node's messages, and asks the peers for these stamps. It lets
+//     the node speak when n-1-f have answered, the others have had a while, and no stamp is ahead of the store.
 //   - If one is ahead, the driver calls [MarkForgotten], and the node stops and is opened again. A restored backup gets the same mark.
 //   - That mark, and an empty store at a node that has run before, give a silent [Past]. The replica then casts no vote up to the
 //     block that package node learns from the peers (past.go there, and [replica.Past]).
