@@ -43,7 +43,7 @@
 // the log contains it once, and all get the same receipt. So a client in doubt should send again. A
 // UUID of version 7 contains its creation time. If that is before everything that the log
 // remembers, the answer is 410, and no block will take the value any more. The server only
-// translates [node.ErrExpired], in explain; the rule is [ledger.Machine.ExpiredBirths].
+// translates [mempool.ErrExpired], in explain; the rule is [ledger.Machine.ExpiredBirths].
 //
 //	200  {"block":12,"index":0,"id":"...","ms":3.1}   the value is in that block
 //	202  {"id":"...","pending":true}                  accepted, but in no block yet

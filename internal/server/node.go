@@ -78,7 +78,7 @@ type Node interface {
 	Source
 	// NewID makes an id for a value.
 	NewID() batch.ValueID
-	// Recall returns how many values are to be enqueued, see [node.Node.Recall].
+	// Recall returns how many values are to be enqueued, see [mempool.Pool.Recall].
 	Recall(ctx context.Context, own bool, vs ...batch.Value) (unused int, known Ticket, err error)
 	// Enqueue submits values, at least one, that came at this time. It copies the payloads. The
 	// ticket is for the first ones; its Len says how many. An error is about the first value:
@@ -87,7 +87,7 @@ type Node interface {
 	Limits() mempool.Limits
 	Budget() mempool.Budget
 
-	// These are the node's own votes on one-shot decisions, see [node.Node]. The errors are those of
+	// These are the node's own votes on one-shot decisions, see [outcomes.Service]. The errors are those of
 	// package decision.
 	Vote(ctx context.Context, name string, value bool) error
 	Decision(ctx context.Context, name string) (decision.Status, error)
