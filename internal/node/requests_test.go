@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 	"testing/cryptotest"
+	"testing/synctest"
 	"time"
 
 	"abad/internal/testnet"
@@ -98,6 +99,7 @@ func withFixedHistory(t *testing.T) (*Node, bft.Hash) {
 	n := c.nodes[0]
 	n.Reports.Want([]byte("change"))
 	time.Sleep(time.Minute)
+	synctest.Wait() // nothing draws random bytes now
 	cryptotest.SetGlobalRandom(t, 1)
 	must(n.Mempool.Submit(t.Context(), batch.Value{ID: n.Mempool.NewID(), Payload: []byte("value")}))
 	time.Sleep(time.Minute)

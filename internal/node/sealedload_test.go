@@ -127,6 +127,7 @@ func TestTooManySealedValuesOfAnEarlierEra(t *testing.T) {
 	c := newCluster(t, 4)
 	for count, listed := range map[int]bool{mempool.MaxSealed: true, mempool.MaxSealed + 1: false} {
 		data := testnet.Batch(c.flood(0, count))
+		c.confs[0].Dir = t.TempDir()
 		for range 2 {
 			n, err := New(c.confs[0])
 			if err != nil {
