@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"github.com/dgraph-io/badger/v4"
@@ -117,6 +118,9 @@ type database struct {
 
 	total uint64   // of the checksums of the last version, but for that of the progress
 	lost  []uint64 // versions of points that cannot be read
+
+	merging   sync.Mutex // see merges.go
+	tableLost atomic.Bool
 }
 
 func openDatabase(dir string, log *slog.Logger, fail func(error)) (d *database, err error) {
@@ -147,14 +151,14 @@ func (d *database) open(log badgerLog) (err error) {
 	if err := prepare(d.dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	if d.records, err = openBadger(d.dir, log); err != nil {
+	if d.records, err = d.openWatched(d.dir, log); err != nil {
 		return err
 	}
 	dir := filepath.Join(d.dir, checksumsDir)
 	if err := os.RemoveAll(dir); err != nil {
 		return err
 	}
-	if d.checksums, err = openBadger(dir, log); err != nil {
+	if d.checksums, err = d.openWatched(dir, log); err != nil {
 		return err
 	}
 	return d.audit()
@@ -186,7 +190,7 @@ func (d *database) dropAll() error {
 	return errors.Join(d.records.DropAll(), d.checksums.DropAll())
 }
 
-func openBadger(dir string, log badgerLog) (*badger.DB, error) {
+func openBadger(dir string, log badger.Logger) (*badger.DB, error) {
 	o := badger.DefaultOptions(dir).WithInMemory(dir == "")
 	o.Logger = log
 	o.SyncWrites = false // what a power cut takes back is in the log

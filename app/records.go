@@ -144,10 +144,12 @@ func (d *database) mismatch(key []byte) error {
 }
 
 // survive turns a panic of badger over a damaged table into an error. It would pass for one of the application, and
-// so change the state.
+// so change the state. It also fails a read that ends after a table was lost.
 func (d *database) survive(err *error) {
 	if cause := recover(); cause != nil {
 		*err = d.damaged(fmt.Sprintf("a table cannot be read: %.100q", fmt.Sprint(cause)))
+	} else if d.tableLost.Load() {
+		*err = d.damaged(lostTable)
 	}
 }
 
