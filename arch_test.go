@@ -57,7 +57,7 @@ var house = []room{
 	{"replica", "bft batch rbc aba acs ledger decision"},
 
 	// Disks and links.
-	{"store", "codec pace system badgerdir release bft batch"},
+	{"store", "codec pace system badgerdir release bft batch ledger"},
 	{"retry", "pace bft"},
 	{"net", "codec pace bft outbox"},
 	{"wire", "bft decision net"},

@@ -3,19 +3,20 @@ package store
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"hash"
 	"io"
-	"io/fs"
 	"slices"
+	"strings"
 
 	"github.com/zeebo/blake3"
 
 	"abad/batch"
 	"abad/bft"
-	"abad/internal/system"
+	"abad/internal/codec"
+	"abad/internal/pace"
 )
 
 // A backup begins with a header. Then come the key and the value of every record, each
@@ -31,25 +32,23 @@ var ErrBackup = errors.New("not a complete backup")
 // shorter.
 const maxBackupKey = 1 << 10
 
+// namesPart is the size of a record with names in a backup. The last one of a block is smaller, so a missing one is noticed.
+const namesPart = 4 << 20
+
 // Backup writes everything that is durable now, as a consistent snapshot. The store can
-// be used in the meantime.
+// be used in the meantime, but frees no space.
 func (s *Store) Backup(w io.Writer) error {
 	digest := blake3.New()
 	out := bufio.NewWriterSize(io.MultiWriter(w, digest), 1<<20)
-	if _, err := out.WriteString(backupHeader); err != nil {
-		return err
-	}
-	err := s.scan(nil, nil, func(key []byte, r record) error {
-		if len(key) == 0 || key[0] == ownKey {
-			return nil
-		}
-		return s.asInBackup(key, r, func(key, value []byte) error {
-			return errors.Join(putBytes(out, key), putBytes(out, value))
+	_, _ = out.WriteString(backupHeader) // the next write repeats an error
+	err := s.calls.do(func() error {
+		defer pace.Wake(s.upkeep)
+		s.keeping.RLock()
+		defer s.keeping.RUnlock()
+		return s.export(func(key, value []byte) error {
+			return errors.Join(putBytes(out, key), putBytes(out, value), s.calls.closing())
 		})
 	})
-	if err == nil && s.checked { // the scan does not notice what is hidden
-		err = s.Verify(noRest)
-	}
 	if err == nil {
 		err = s.failure.get()
 	}
@@ -65,139 +64,117 @@ func (s *Store) Backup(w io.Writer) error {
 	return nil
 }
 
-// asInBackup calls fn with a record as a backup has it, which does not depend on what is in
-// files. A batch must be what its name says. fn can be nil.
-func (s *Store) asInBackup(key []byte, r record, fn func(key, value []byte) error) error {
-	if fn == nil {
-		fn = func(_, _ []byte) error { return nil }
+// export gives all records as format 8 had them. So the releases with that format can restore a backup that has all blocks.
+func (s *Store) export(put func(key, value []byte) error) error {
+	v, err := s.view(nil)
+	if err != nil {
+		return err
 	}
-	if inFiles(key[0]) {
-		data, err := s.readFile(key, r)
-		if err != nil {
-			return err
-		}
-		plain := append([]byte{batchKey}, key[1:]...)
-		if key[0] == namesPlaceKey {
-			plain[0] = namesKey
-		}
-		return fn(plain, data)
+	defer v.close()
+	if err := s.eachNote(0, func(_ uint64, e entry) error { return s.exportNote(e.key, put) }); err != nil {
+		return err
 	}
-	return r.value(func(value []byte) error {
-		if key[0] == batchKey && batch.Digest(value) != bft.Hash(key[1:]) {
-			return s.badRecord(key, errDigest)
+	err = v.each(func(key, value []byte) (err error) {
+		switch {
+		case key[0] == placeKey:
+			key = digestKey(digestIn(key))
+			value, err = s.readStored(stored{digest: digestIn(key), place: decodePlace(value)})
+		case string(key) == string(namedKey(formatName)) && v.marks.headless == 0 && s.options.format == format:
+			var r formatRecord
+			err = codec.Unmarshal(value, &r)
+			value = codec.Marshal(formatRecord{badgerFormat, r.Identity})
+		case string(key) == string(namedKey(progressName)), strings.IndexByte(ownFamilies, key[0]) < 0:
+			return nil
 		}
-		return fn(key, value)
+		if key[0] == batchKey {
+			return s.exportBatch(Corruption{Kind: KindBatch, Digest: digestIn(key)}, value, err, put)
+		}
+		return cmp.Or(err, put(key, value))
 	})
+	for h := v.marks.headless + 1; h <= v.marks.height && err == nil; h++ {
+		err = s.exportBlock(h, v.marks, put)
+	}
+	if old := s.old.Load(); old != nil && err == nil {
+		err = s.eachUnsettled(old, func(key []byte, value func() ([]byte, error)) error {
+			data, err := value()
+			if key[0] == batchKey {
+				return s.exportBatch(Corruption{Kind: KindBatch, Digest: digestIn(key)}, data, err, put)
+			}
+			return put(key, nil)
+		})
+	}
+	return err
 }
+
+// exportNote gives the present data of a note.
+func (s *Store) exportNote(key []byte, put func(key, value []byte) error) error {
+	data, err := s.note(key)
+	if err != nil {
+		return unlessNotFound(err)
+	}
+	return put(key, data)
+}
+
+// exportBatch gives a batch that was read, which must be what its name says.
+func (s *Store) exportBatch(c Corruption, data []byte, err error, put func(key, value []byte) error) error {
+	if err == nil && batch.Digest(data) != c.Digest {
+		return s.Corrupt(c, errors.New("digest mismatch"))
+	}
+	if err != nil {
+		return s.corruptIf(c, unlessNotFound(err))
+	}
+	return put(digestKey(c.Digest), data)
+}
+
+func (s *Store) exportBlock(h uint64, at marks, put func(key, value []byte) error) error {
+	got, err := s.readAt(blockKey, h)
+	if err != nil {
+		return s.corruptIf(Corruption{Kind: KindBlock, Height: h}, err)
+	}
+	b := decodeBlock(got.data)
+	err = put(numberKey(blockKey, h), b.record)
+	for _, d := range b.taken {
+		switch {
+		case err != nil:
+			return err
+		case h <= at.pruned:
+			err = put(takenOf(d), nil)
+		default:
+			var data []byte
+			one, unread := s.storedAt(h, d)
+			if unread == nil {
+				data, unread = s.readStored(one)
+			}
+			if s.has(takenOf(d)) && !s.IsPending(d) { // it was dropped on its own, before the snapshot or since
+				err = put(takenOf(d), nil)
+				continue
+			}
+			err = s.exportBatch(Corruption{Kind: KindBatch, Height: h, Digest: d}, data, unread, put)
+		}
+	}
+	if err == nil && h <= at.certified {
+		if got, err = s.readAt(certificateKey, h); err == nil {
+			err = put(numberKey(certificateKey, h), got.data)
+		}
+		err = s.corruptIf(Corruption{Kind: KindCertificate, Height: h}, unlessNotFound(err))
+	}
+	if err != nil || h <= at.nameless {
+		return err
+	}
+	got, err = s.readAt(namesKey, h)
+	err = s.corruptIf(Corruption{Kind: KindNames, Height: h}, unlessNotFound(err))
+	for part := 0; part <= len(got.data)/namesPart && err == nil; part++ {
+		err = put(pairKey(namesKey, h, uint64(part)), got.data[part*namesPart:min(len(got.data), (part+1)*namesPart)])
+	}
+	return err
+}
+
+// keySizes has the families in a backup, with the sizes of their keys; 0: any.
+var keySizes = map[byte]int{metaKey: 0, batchKey: 33, takenKey: 33, pendingKey: 9, blockKey: 9, certificateKey: 9, journalKey: 17, namesKey: 17}
 
 func putBytes(w *bufio.Writer, data []byte) error {
 	_, _ = w.Write(binary.AppendUvarint(nil, uint64(len(data)))) // the next write repeats an error
 	_, err := w.Write(data)
-	return err
-}
-
-// Restore makes a store in dir from a backup. It first checks that the backup is complete,
-// and that [Open] with the same options will take the store. The amend functions can change
-// the store before anybody else can open it. After a crash the store is unfinished, and the
-// next Restore or [Open] replaces it. If dir already has a store, the error is an
-// [fs.ErrExist]. If the backup is damaged, it is an [ErrBackup].
-func Restore(dir string, o Options, backup io.ReadSeeker, amend ...func(*Store) error) error {
-	if err := system.CheckNode(); err != nil {
-		return err
-	}
-	if there, err := exists(dir); there || err != nil {
-		return errors.Join(fmt.Errorf("restore into %q: it already contains a store: %w", dir, fs.ErrExist), err)
-	}
-	err := o.checkBackup(backup)
-	if o.Convert != nil && errors.Is(err, errOldFormat) {
-		return o.withDefaults().restoreOld(dir, backup, amend)
-	}
-	if err != nil {
-		return err
-	}
-	return o.create(dir, append([]func(*Store) error{
-		func(s *Store) error { return s.fill(backup) },
-		func(s *Store) error { return s.compare(backup) },
-		func(s *Store) error {
-			if err := s.loadHeights(); err != nil || !s.checked {
-				return err
-			}
-			return s.endNames(1, s.Height())
-		},
-	}, amend...)...)
-}
-
-// create makes a store in dir, in these steps. Nobody can open it before the last one.
-func (o Options) create(dir string, steps ...func(*Store) error) error {
-	o.Identity = nil // a backup has it
-	s, making, err := openStore(dir, o)
-	if err != nil {
-		return err
-	}
-	if !making { // another process has just made it
-		return errors.Join(fmt.Errorf("restore into %q: it already contains a store: %w", dir, fs.ErrExist), s.Close())
-	}
-	for _, step := range steps {
-		if err == nil {
-			err = step(s)
-		}
-	}
-	if err = errors.Join(err, s.Close(), s.Err()); err != nil {
-		_, left := beginMaking(dir) // removes the files
-		return fmt.Errorf("restore into %q: %w", dir, errors.Join(err, left))
-	}
-	return finishMaking(dir)
-}
-
-// compare checks that the store has everything that the backup has.
-func (s *Store) compare(backup io.ReadSeeker) error {
-	return eachBackup(backup, func(key, want []byte) error {
-		keys := [][]byte{key}
-		switch key[0] {
-		case batchKey:
-			keys = append(keys, append([]byte{placeKey}, key[1:]...))
-		case namesKey:
-			keys = append(keys, append([]byte{namesPlaceKey}, key[1:]...))
-		}
-		return s.findOne(keys, func(key []byte, r record) error {
-			return s.asInBackup(key, r, func(_, got []byte) error {
-				if !bytes.Equal(got, want) {
-					return s.failure.setUnreadable(damaged("badger's files", "a record differs from what was written"))
-				}
-				return nil
-			})
-		})
-	})
-}
-
-// fill writes the records of a backup, in transactions of limited size.
-func (s *Store) fill(backup io.ReadSeeker) error {
-	var w write
-	flush := func() error {
-		if len(w.entries) == 0 {
-			return nil
-		}
-		err := s.write(&w)
-		w = write{}
-		return err
-	}
-	err := eachBackup(backup, func(key, value []byte) error {
-		switch {
-		case key[0] == batchKey:
-			w.batch(bft.Hash(key[1:]), bytes.Clone(value))
-		case key[0] == namesKey:
-			w.names(number(key, 0), number(key, 1), bytes.Clone(value))
-		default:
-			w.set(bytes.Clone(key), bytes.Clone(value))
-		}
-		if w.halfFull() {
-			return flush()
-		}
-		return nil
-	})
-	if err == nil {
-		err = flush()
-	}
 	return err
 }
 
@@ -214,14 +191,14 @@ func CheckBackup(backup io.Reader) error {
 func (o Options) checkBackup(r io.Reader) error {
 	digest := blake3.New()
 	in := bufio.NewReaderSize(r, 1<<20)
-	tee := &hashing{in, digest}
+	tee := &hashing{in: in, digest: digest}
 	var refused []error // for what a complete backup says
 	known := false
-	err := readBackup(tee, func(key, value []byte) error {
-		switch {
-		case inFiles(key[0]) || key[0] == ownKey:
+	err := readBackup(tee, func(_ int64, key, value []byte) error {
+		switch size, allowed := keySizes[key[0]]; {
+		case !allowed, string(key) == string(namedKey(progressName)):
 			return fmt.Errorf("%w: it has a record that only a store itself can write", ErrBackup)
-		case key[0] == namesKey && len(key) != len(pairKey(namesKey, 0, 0)), key[0] == batchKey && len(key) != len(digestKey(bft.Hash{})):
+		case size > 0 && len(key) != size, len(key) < 2:
 			return fmt.Errorf("%w: it has a malformed key", ErrBackup)
 		case len(refused) > 0:
 		case key[0] == batchKey && batch.Digest(value) != bft.Hash(key[1:]):
@@ -250,22 +227,24 @@ func (o Options) checkBackup(r io.Reader) error {
 	return errors.Join(refused...)
 }
 
-func eachBackup(r io.ReadSeeker, fn func(key, value []byte) error) error {
+func eachBackup(r io.ReadSeeker, fn func(at int64, key, value []byte) error) error {
 	if _, err := r.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
-	return readBackup(&hashing{bufio.NewReaderSize(r, 1<<20), blake3.New()}, fn)
+	return readBackup(&hashing{in: bufio.NewReaderSize(r, 1<<20), digest: io.Discard}, fn)
 }
 
 // hashing is a reader that also computes the digest of the data.
 type hashing struct {
 	in     *bufio.Reader
-	digest hash.Hash
+	digest io.Writer
+	at     int64
 }
 
 func (h *hashing) Read(p []byte) (int, error) {
 	n, err := h.in.Read(p)
 	h.digest.Write(p[:n])
+	h.at += int64(n)
 	return n, err
 }
 
@@ -273,12 +252,13 @@ func (h *hashing) ReadByte() (byte, error) {
 	b, err := h.in.ReadByte()
 	if err == nil {
 		h.digest.Write([]byte{b})
+		h.at++
 	}
 	return b, err
 }
 
-// readBackup calls fn for every record. The slices are valid during the call.
-func readBackup(r *hashing, fn func(key, value []byte) error) error {
+// readBackup calls fn for every record, with its offset. The slices are valid during the call.
+func readBackup(r *hashing, fn func(at int64, key, value []byte) error) error {
 	header := make([]byte, len(backupHeader))
 	if _, err := io.ReadFull(r, header); err != nil || string(header) != backupHeader {
 		return fmt.Errorf("%w: it has no backup header", ErrBackup)
@@ -286,6 +266,7 @@ func readBackup(r *hashing, fn func(key, value []byte) error) error {
 	var key, value []byte
 	var err error
 	for {
+		at := r.at
 		if key, err = getBytes(r, key, maxBackupKey); err != nil {
 			return err
 		}
@@ -295,13 +276,16 @@ func readBackup(r *hashing, fn func(key, value []byte) error) error {
 		if value, err = getBytes(r, value, MaxRecord); err != nil {
 			return err
 		}
-		if err := fn(key, value); err != nil {
+		if err := fn(at, key, value); err != nil {
 			return err
 		}
 	}
 }
 
-func getBytes(r *hashing, buf []byte, limit uint64) ([]byte, error) {
+func getBytes(r interface {
+	io.Reader
+	io.ByteReader
+}, buf []byte, limit uint64) ([]byte, error) {
 	n, err := binary.ReadUvarint(r)
 	if err != nil || n > limit {
 		return nil, fmt.Errorf("%w: it is truncated or damaged", ErrBackup)

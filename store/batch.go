@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -157,88 +156,12 @@ func (h *held) forget(gone []*pending) {
 	}
 }
 
-// Batch returns the bytes of a batch. The caller may change them. The error can be
-// [ErrNotFound] or [ErrCorrupt].
-func (s *Store) Batch(digest bft.Hash) (data []byte, err error) {
-	err = s.lookBatch(digest, func(shown []byte, own bool) {
-		if data = shown; !own {
-			data = bytes.Clone(shown)
-		}
-	})
-	return data, err
-}
-
-// LookBatch calls look with the bytes of a batch, which are valid during the call. This
-// saves a copy if they are in memory. The error can be [ErrNotFound].
-func (s *Store) LookBatch(digest bft.Hash, look func(data []byte)) error {
-	return s.lookBatch(digest, func(data []byte, _ bool) { look(data) })
-}
-
-// lookBatch calls look with the bytes of a batch, and says whether they belong to the caller
-// alone.
-func (s *Store) lookBatch(digest bft.Hash, lookBatch func(data []byte, own bool)) error {
-	pending := s.IsPending(digest)
-	err := s.findBatch(digest, func(r record, inFile bool) error {
-		if !inFile {
-			return r.value(func(data []byte) error { lookBatch(data, false); return nil })
-		}
-		data, err := s.readFile(placeOf(digest), r)
-		if err == nil {
-			lookBatch(data, true)
-		}
-		return err
-	})
-	if pending && errors.Is(err, ErrNotFound) && s.IsPending(digest) {
-		err = s.Corrupt(Corruption{Kind: KindBatch, Digest: digest}, errMissing)
-	}
-	if err != nil {
-		return fmt.Errorf("batch %s: %w", digest.Short(), err)
-	}
-	return nil
-}
-
-// findBatch is find for a batch. It also says whether the batch is in a file.
-func (s *Store) findBatch(digest bft.Hash, fn func(r record, inFile bool) error) error {
-	return s.findOne([][]byte{placeOf(digest), digestKey(digest)}, func(found []byte, r record) error {
-		return fn(r, found[0] == placeKey)
-	})
-}
-
-func (s *Store) hasBatch(digest bft.Hash) (bool, error) {
-	return s.has(placeOf(digest), digestKey(digest))
-}
-
-// BatchSize returns the approximate size of a batch in bytes, without reading it. It is
-// only a few bytes off. The error can be [ErrNotFound].
-func (s *Store) BatchSize(digest bft.Hash) (size int, err error) {
-	err = s.findBatch(digest, func(r record, inFile bool) error {
-		if size = r.size(); !inFile {
-			return nil
-		}
-		p, _, err := r.place(placeOf(digest))
-		size = p.size
-		return err
-	})
-	if err != nil {
-		return 0, fmt.Errorf("batch %s: %w", digest.Short(), err)
-	}
-	return size, nil
-}
-
 // IsPending reports whether a batch is on disk and in no block. It does not wait.
 func (s *Store) IsPending(digest bft.Hash) bool {
 	s.held.mu.Lock()
 	defer s.held.mu.Unlock()
 	p := s.held.pending[digest]
 	return p != nil && p.durable
-}
-
-// HasBatch reports whether a batch is on disk. It never waits for a write.
-func (s *Store) HasBatch(digest bft.Hash) (bool, error) {
-	if s.IsPending(digest) {
-		return true, nil
-	}
-	return s.hasBatch(digest)
 }
 
 // Pending returns the pending batches in order of arrival. The sequence has those that
@@ -262,45 +185,11 @@ func (s *Store) Pending() iter.Seq[Pending] {
 	}
 }
 
-// DropBatch deletes a batch, pending or not. If a block had taken it, the store
-// remembers that. Run frees its disk space later.
-func (s *Store) DropBatch(digest bft.Hash) error {
-	var w write
-	w.remove(digestKey(digest))
-	w.remove(placeOf(digest))
-	gone := s.held.release(&w, []bft.Hash{digest})
-	if len(gone) == 0 {
-		if has, err := s.hasBatch(digest); !has || err != nil {
-			return err
-		}
-		w.set(takenOf(digest), nil)
-	}
-	w.applied = func() { s.held.forget(gone) }
-	if err := s.write(&w); err != nil {
-		return fmt.Errorf("drop batch %s: %w", digest.Short(), err)
-	}
-	return nil
-}
-
-// WasTaken reports whether a block had taken a batch that was dropped.
-func (s *Store) WasTaken(digest bft.Hash) (bool, error) {
-	return s.has(takenOf(digest))
-}
-
-func (s *Store) has(keys ...[]byte) (bool, error) {
-	err := s.findOne(keys, func([]byte, record) error { return nil })
-	if errors.Is(err, ErrNotFound) {
-		return false, nil
-	}
-	return err == nil, err
-}
-
 func (s *Store) loadPending() error {
 	s.held.pending = make(map[bft.Hash]*pending)
-	family := []byte{pendingKey}
-	return s.scan(family, family, func(key []byte, found record) error {
+	return s.scan([]byte{pendingKey}, func(key, data []byte) error {
 		var r pendingRecord
-		if err := found.value(func(data []byte) error { return codec.Unmarshal(data, &r) }); err != nil {
+		if err := codec.Unmarshal(data, &r); err != nil {
 			return fmt.Errorf("pending batch: %w", err)
 		}
 		p := durablePending(Pending{Digest: r.Digest, Author: bft.ID(r.Author), Size: int(r.Size)}, number(key, 0))

@@ -1,14 +1,14 @@
 package store
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 
 	"abad/bft"
 )
 
-// MaxTaken is the maximum number of pending batches that a block can take. The removal
-// of their marks must fit into the block's transaction (maxEntries).
+// MaxTaken is the maximum number of pending batches that a block can take.
 const MaxTaken = 8 << 10
 
 // Block is a block for [Store.Commit].
@@ -32,8 +32,8 @@ type Block struct {
 // replay them.
 func (s *Store) Commit(blocks []Block, records []Record) error {
 	if len(blocks) > 0 {
-		s.blocks.Lock()
-		defer s.blocks.Unlock()
+		s.committing.Lock()
+		defer s.committing.Unlock()
 	}
 	var all []*write
 	for i, b := range blocks {
@@ -59,9 +59,12 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 }
 
 func (s *Store) blockWrite(b Block) (*write, error) {
+	if len(b.Record) > MaxRecord {
+		return nil, tooLarge(len(b.Record))
+	}
 	w := new(write)
-	w.set(numberKey(blockKey, b.Height), b.Record)
-	w.allNames(b.Height, b.Names)
+	w.set(numberKey(blockKey, b.Height), blockEntry{b.Taken, s.files.inUse(), b.Record}.encode())
+	w.set(numberKey(namesKey, b.Height), b.Names)
 	for _, d := range b.Gone {
 		w.set(takenOf(d), nil)
 	}
@@ -69,12 +72,14 @@ func (s *Store) blockWrite(b Block) (*write, error) {
 	if len(gone) > MaxTaken {
 		return nil, fmt.Errorf("%w: block %d takes %d pending batches, at most %d", ErrTooLarge, b.Height, len(gone), MaxTaken)
 	}
+	for _, p := range gone {
+		w.set(batchOf(moveKey, b.Height, p.Digest), nil)
+	}
 	w.applied = func() {
 		for _, p := range gone {
 			s.taken.Add(uint64(p.Size))
 		}
 		s.held.forget(gone)
-		s.height.Store(b.Height)
 	}
 	return w, nil
 }
@@ -84,15 +89,27 @@ func (s *Store) Height() uint64 { return s.height.Load() }
 
 // Block returns the record of a block. The error can be [ErrNotFound] or [ErrCorrupt].
 func (s *Store) Block(height uint64) ([]byte, error) {
-	return s.getAt(blockKey, KindBlock, height, height <= s.Height())
+	data, err := s.getAt(blockKey, KindBlock, height)
+	return decodeBlock(data).record, err
 }
 
-// getAt reads the record of a height. If it is known to be stored, a missing one is corrupt.
-func (s *Store) getAt(family byte, kind Kind, height uint64, stored bool) ([]byte, error) {
-	data, err := s.get(numberKey(family, height))
-	if stored && height > 0 && errors.Is(err, ErrNotFound) {
-		err = s.Corrupt(Corruption{Kind: kind, Height: height}, errMissing)
-	}
+// getAt returns a copy of the record of a height. One that is damaged, or is missing although it must exist, is corrupt.
+func (s *Store) getAt(family byte, kind Kind, height uint64) (data []byte, err error) {
+	err = s.calls.do(func() error {
+		if height == 0 || height > s.Height() {
+			return ErrNotFound
+		}
+		got, err := s.readAt(family, height)
+		if data = got.data; height <= s.headless.Load() { // it may have been freed meanwhile
+			data, err = s.get(keptKey(family, height))
+			data = bytes.Clone(data)
+			return err
+		}
+		if errors.Is(err, ErrNotFound) && (family == blockKey || height == s.Certified()) {
+			err = damaged(s.blocks.fileName(segmentOf(height)), "it has lost a record")
+		}
+		return s.corruptIf(Corruption{Kind: kind, Height: height}, err)
+	})
 	if err != nil {
 		return nil, fmt.Errorf("%s %d: %w", kind, height, err)
 	}
@@ -110,8 +127,8 @@ func (s *Store) PutCertificate(height uint64, data []byte) error {
 	return s.PutCertificates([]Certificate{{height, data}})
 }
 
-// PutCertificates stores certificates in order. Those that fit together are written in
-// one transaction. If the store does not have the block of each certificate, nothing is
+// PutCertificates stores certificates in order. Those that fit together are written
+// at once. If the store does not have the block of each certificate, nothing is
 // written, and the error is an [ErrHeight].
 func (s *Store) PutCertificates(certs []Certificate) error {
 	for _, c := range certs {
@@ -123,7 +140,6 @@ func (s *Store) PutCertificates(certs []Certificate) error {
 	for _, c := range certs {
 		w := new(write)
 		w.set(numberKey(certificateKey, c.Height), c.Data)
-		w.applied = func() { s.certified.Store(max(c.Height, s.certified.Load())) }
 		all = append(all, w)
 	}
 	if err := s.write(all...); err != nil {
@@ -134,23 +150,8 @@ func (s *Store) PutCertificates(certs []Certificate) error {
 
 // Certificate returns the certificate of a block. The error can be [ErrNotFound] or [ErrCorrupt].
 func (s *Store) Certificate(height uint64) ([]byte, error) {
-	return s.getAt(certificateKey, KindCertificate, height, height == s.Certified())
+	return s.getAt(certificateKey, KindCertificate, height)
 }
 
 // Certified returns the highest height with a certificate; 0 if there is none.
 func (s *Store) Certified() uint64 { return s.certified.Load() }
-
-func (s *Store) loadHeights() (err error) {
-	last := s.census.summary
-	for _, e := range s.recent.from(nil, nil, func() {}) {
-		last.add(e)
-	}
-	if !s.checked {
-		if last, err = s.withHeights(last); err != nil {
-			return err
-		}
-	}
-	s.height.Store(last.Height)
-	s.certified.Store(last.Certified)
-	return s.loadNameless()
-}

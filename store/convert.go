@@ -24,7 +24,7 @@ import (
 //
 // The old one stays. Until the new one is complete, the next Open begins step 2 again.
 
-// oldFormat has the same files and the same families of keys as the present one. What is in some of them is
+// oldFormat has the same files and the same families of keys as [badgerFormat]. What is in some of them is
 // different, and so are the rules that made the blocks.
 const oldFormat = 5
 
@@ -67,7 +67,7 @@ func (o Options) convert(dir string) error {
 		if err := roomFor(dir, o.withDefaults().MinFree); err != nil {
 			return err
 		}
-		err := move(dir, old)
+		err := moveDir(dir, old)
 		if errors.Is(err, syscall.EBUSY) {
 			return fmt.Errorf("%s is a mount point, so the new store cannot replace it: mount the disk elsewhere, and create a symbolic link to a directory on it: %w", dir, err)
 		}
@@ -79,23 +79,31 @@ func (o Options) convert(dir string) error {
 	return o.copyOld(dir, old)
 }
 
-// copyOld makes a new store in dir from the old one in another directory.
-func (o Options) copyOld(dir, old string, amend ...func(*Store) error) error {
-	reads := o
-	reads.format, reads.Salvage = oldFormat, false
-	from, _, err := openStore(old, reads)
+// copyOld makes a new store in dir from the old one in another directory, which it reads through a store beside that.
+func (o Options) copyOld(dir, old string) error {
+	unlock, err := tryLock(old)
 	if err != nil {
 		return err
 	}
-	if err = from.keepEarly(); err == nil {
-		err = o.create(dir, append([]func(*Store) error{func(s *Store) error { return o.Convert(from, s) }}, amend...)...)
+	reads, beside := o, old+".reading"
+	reads.format, reads.reads = oldFormat, old
+	from, _, err := openStore(beside, reads) // it is never finished, so the next one begins anew
+	if err == nil {
+		if err = from.keepEarly(); err == nil {
+			err = o.convertFrom(from, dir, nil)
+		}
+		err = errors.Join(err, from.Close())
 	}
-	return errors.Join(err, from.Close())
+	return errors.Join(err, os.RemoveAll(beside), unlock())
+}
+
+func (o Options) convertFrom(from *Store, dir string, amend []func(*Store) error) error {
+	return o.create(dir, append([]func(*Store) error{func(s *Store) error { return o.Convert(from, s) }}, amend...)...)
 }
 
 // roomFor checks that the file system has room for a copy of a store.
 func roomFor(dir string, spare uint64) error {
-	u, err := (&Store{dir: dir}).Usage()
+	u, err := (&Store{disk: disk{dir: dir}}).Usage()
 	if err != nil {
 		return err
 	}
@@ -106,7 +114,7 @@ func roomFor(dir string, spare uint64) error {
 	return err
 }
 
-func move(from, to string) error {
+func moveDir(from, to string) error {
 	return errors.Join(os.Rename(from, to), system.SyncDir(filepath.Dir(to)))
 }
 
@@ -122,8 +130,12 @@ func (o Options) restoreOld(dir string, backup io.ReadSeeker, amend []func(*Stor
 	if err == nil {
 		err = Restore(old, reads, backup)
 	}
+	var from *Store
 	if err == nil {
-		err = o.copyOld(dir, old, amend...)
+		from, _, err = openStore(old, reads)
+	}
+	if err == nil {
+		err = errors.Join(o.convertFrom(from, dir, amend), from.Close())
 	}
 	return errors.Join(err, os.RemoveAll(old))
 }
@@ -134,7 +146,7 @@ const earlyFile = "EARLY"
 
 // keepEarly makes them durable, as that release does when it starts.
 func (s *Store) keepEarly() error {
-	data, err := os.ReadFile(filepath.Join(s.dir, earlyFile))
+	data, err := os.ReadFile(filepath.Join(s.options.reads, earlyFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -144,7 +156,7 @@ func (s *Store) keepEarly() error {
 		if size > len(data)-head {
 			return nil
 		}
-		mac := s.redo.mac.Clone()
+		mac := s.old.Load().mac.Clone()
 		mac.Reset()
 		mac.WriteString("\xff\xff\xff\xff\xff\xff\xff\xff" + earlyFile)
 		mac.Write(data[macLen : head+size])

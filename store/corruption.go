@@ -2,11 +2,13 @@ package store
 
 import (
 	"cmp"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"abad/bft"
 	"abad/internal/pace"
@@ -25,19 +27,23 @@ const (
 	KindCertificate Kind = "certificate"
 	KindBatch       Kind = "batch"
 	KindNames       Kind = "names"
+	// KindNote is a meta record with an opening or a beacon. Its name is lost with it, so it counts as never written.
+	KindNote Kind = "note"
 )
 
 // Corruption names a corrupt record.
 type Corruption struct {
 	Kind   Kind
 	Height uint64   // for a batch, a block that has it; 0: none is known
-	Digest bft.Hash // of a batch
+	Digest bft.Hash // of a batch; for a note, it begins with its number
 }
 
 func (c Corruption) String() string {
 	switch {
 	case c.Kind == KindBlock:
 		return fmt.Sprintf("block %d", c.Height)
+	case c.Kind == KindNote:
+		return "an opening or a beacon"
 	case c.Kind != KindBatch:
 		return fmt.Sprintf("%s of block %d", c.Kind, c.Height)
 	case c.Height > 0:
@@ -59,7 +65,13 @@ type corruptError struct {
 	why error
 }
 
-func (e corruptError) Error() string        { return fmt.Sprintf("corrupt %s: %v", e.Corruption, e.why) }
+func (e corruptError) Error() string {
+	if d, is := e.why.(damage); is {
+		return fmt.Sprintf("corrupt %s: %s: %s", e.Corruption, d.file, d.what)
+	}
+	return fmt.Sprintf("corrupt %s: %v", e.Corruption, e.why)
+}
+
 func (e corruptError) Is(target error) bool { return target == ErrCorrupt || target == ErrDamaged }
 
 // CorruptionOf returns the record that an [ErrCorrupt] is about.
@@ -68,128 +80,166 @@ func CorruptionOf(err error) (Corruption, bool) {
 	return e.Corruption, is
 }
 
-func unlessCorrupt(err error) error {
-	if errors.Is(err, ErrCorrupt) {
-		return nil
-	}
-	return err
-}
-
-var errMissing = errors.New("it is missing")
-
 // maxCorruptions is how many are listed at once. Others are found again when they are read.
 const maxCorruptions = 1 << 16
 
 // corruptions has those that are known.
 type corruptions struct {
 	mu    sync.Mutex
-	known map[Corruption]finding // by id
-	found chan struct{}          // capacity 1
-}
-
-type finding struct {
-	Corruption
-	key []byte // of the damaged record, which may itself be wrong; nil: it is not known
+	known map[Corruption]Corruption // by id
+	found chan struct{}             // capacity 1
+	named pace.Throttle[string]     // the files that the log has named
 }
 
 // Corrupt lists a record that is wrong or missing by what the caller knows, and returns the [ErrCorrupt] for it.
-func (s *Store) Corrupt(c Corruption, why error) error { return s.list(finding{Corruption: c}, why) }
-
-func (s *Store) list(f finding, why error) error {
+func (s *Store) Corrupt(c Corruption, why error) error {
+	s.name(why)
 	all := &s.corruptions
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	old, known := all.known[f.id()]
-	if f.Height = max(f.Height, old.Height); f.key == nil {
-		f.key = old.key
-	}
-	if known || len(all.known) < maxCorruptions {
-		all.known[f.id()] = f
+	old, known := all.known[c.id()]
+	if c.Height = max(c.Height, old.Height); known || len(all.known) < maxCorruptions {
+		all.known[c.id()] = c
 	}
 	if !known {
 		pace.Wake(all.found)
 	}
-	return corruptError{f.Corruption, why}
+	return corruptError{c, why}
 }
 
-// badRecord returns the error for a record that is not what was written. If only this node had it, the store fails.
-func (s *Store) badRecord(key []byte, why error) error {
-	whole := make([]byte, len(digestKey(bft.Hash{}))) // the key may be cut off
-	copy(whole, key)
-	c := Corruption{Height: number(whole, 0)}
-	switch whole[0] {
-	case metaKey, journalKey, pendingKey, ownKey:
-		return s.failure.setUnreadable(damaged("badger's files", "record %q, which only this node has: %v", key, why))
-	case blockKey:
-		c.Kind = KindBlock
-	case certificateKey:
-		c.Kind = KindCertificate
-	case namesKey, namesPlaceKey:
-		c.Kind = KindNames
-	default:
-		c = Corruption{Kind: KindBatch, Digest: bft.Hash(whole[1:])}
+// corruptIf lists a record if a read has found it damaged.
+func (s *Store) corruptIf(c Corruption, err error) error {
+	if _, is := err.(damage); is {
+		return s.Corrupt(c, err)
 	}
-	return s.list(finding{c, slices.Clone(key)}, why)
+	return err
+}
+
+// name logs the file with some damage.
+func (s *Store) name(err error) {
+	d, is := err.(damage)
+	if !is {
+		return
+	}
+	s.corruptions.mu.Lock()
+	due, _ := s.corruptions.named.Allow(d.file, time.Now())
+	if s.corruptions.mu.Unlock(); due {
+		s.options.Log.Warn("store: a file is damaged", "file", d.file, "why", d.what)
+	}
 }
 
 // Corruptions returns the corrupt records that were found since Open and are not resolved, the latest blocks first.
 func (s *Store) Corruptions() (list []Corruption) {
 	s.corruptions.mu.Lock()
 	defer s.corruptions.mu.Unlock()
-	for f := range maps.Values(s.corruptions.known) {
-		list = append(list, f.Corruption)
-	}
+	list = slices.Collect(maps.Values(s.corruptions.known))
 	slices.SortFunc(list, func(a, b Corruption) int {
 		return cmp.Or(cmp.Compare(b.Height, a.Height), cmp.Compare(a.Kind, b.Kind), slices.Compare(a.Digest[:], b.Digest[:]))
 	})
 	return list
 }
 
-// CorruptionFound returns a channel that gets a token when [Store.Corruptions] has a new one. It is for one receiver.
+// CorruptionFound returns a channel that gets a token when [Store.Corruptions] has a new one, or when a whole file is found damaged,
+// so that records are corrupt that nobody has read yet. It is for one receiver.
 func (s *Store) CorruptionFound() <-chan struct{} { return s.corruptions.found }
 
 // Repair replaces a record by data that the caller has checked, and resolves the corruption. A batch stays as pending as it was.
 func (s *Store) Repair(c Corruption, data []byte) error {
 	var w write
-	switch {
-	case c.Kind == KindBatch:
-		w.remove(digestKey(c.Digest))
-		w.remove(placeOf(c.Digest))
-		w.batch(c.Digest, data)
-	case c.Height == 0 || c.Height > s.Height():
-		return fmt.Errorf("%w: repair %s of %d", ErrHeight, c, s.Height())
-	case c.Kind == KindBlock:
-		w.set(numberKey(blockKey, c.Height), data)
-	case c.Kind == KindCertificate:
-		w.set(numberKey(certificateKey, c.Height), data)
-	default:
-		for part := range uint64(len(data)/namesPart + 1) {
-			w.remove(pairKey(namesKey, c.Height, part))
-			w.remove(pairKey(namesPlaceKey, c.Height, part))
+	err := s.calls.do(func() (err error) {
+		switch {
+		case c.Kind == KindBatch:
+			err = s.repairBatch(&w, c, data)
+		case c.Height == 0 || c.Height > s.Height():
+			return fmt.Errorf("%w: the store has %d blocks", ErrHeight, s.Height())
+		case c.Height <= s.headless.Load():
+		case c.Kind == KindBlock:
+			b := blockEntry{taken: takenBy(data), record: data}
+			if b.taken == nil {
+				b.taken, err = s.listed(c.Height)
+			}
+			w.set(numberKey(blockKey, c.Height), b.encode())
+		case c.Kind == KindCertificate:
+			w.set(numberKey(certificateKey, c.Height), data)
+		case c.Height > s.nameless.Load():
+			w.set(numberKey(namesKey, c.Height), data)
 		}
-		w.allNames(c.Height, data)
+		return err
+	})
+	if err == nil {
+		err = s.write(&w)
 	}
-	if err := s.write(&w); err != nil {
+	if err != nil {
 		return fmt.Errorf("repair %s: %w", c, err)
 	}
 	return s.Resolve(c)
 }
 
-// Resolve takes a corruption off the list, because the record is sound by now or not needed. What is still damaged is deleted.
-func (s *Store) Resolve(c Corruption) error {
-	all := &s.corruptions
-	all.mu.Lock()
-	key := all.known[c.id()].key
-	all.mu.Unlock()
-	if len(key) > 0 && errors.Is(s.find(key, func(r record) error { return s.asInBackup(key, r, nil) }), ErrCorrupt) {
-		var w write
-		w.remove(key)
-		if err := s.write(&w); err != nil {
-			return fmt.Errorf("delete %s: %w", c, err)
+// repairBatch gives a batch to its block, or else a record of its own.
+func (s *Store) repairBatch(w *write, c Corruption, data []byte) error {
+	d := c.Digest
+	w.remove(digestKey(d))
+	w.remove(placeOf(d))
+	w.remove(takenOf(d))
+	heights, err := s.hashes.find(d[:])
+	if b, err := s.locateConverted(d); err == nil && b.file > 0 {
+		if _, err := s.checkLabel(fileName(b.file)); errors.Is(err, ErrDamaged) {
+			_ = s.relabel(fileName(b.file)) // or each start would report it again
 		}
 	}
+	for _, h := range append([]uint64{c.Height}, heights...) {
+		if h == 0 || h > s.Height() || s.IsPending(d) {
+			continue
+		}
+		if h > s.pruned.Load() {
+			w.set(batchOf(valueKey, h, d), data)
+		}
+		return nil
+	}
+	w.batch(d, data)
+	return err
+}
+
+// Resolve takes a corruption off the list, because the record is sound by now or not needed. What is still damaged is deleted.
+func (s *Store) Resolve(c Corruption) error {
+	var w write
+	err := s.calls.do(func() error { s.dropDamaged(&w, c); return nil })
+	if err == nil && len(w.entries) > 0 {
+		err = s.write(&w)
+	}
+	if err != nil {
+		return fmt.Errorf("delete %s: %w", c, err)
+	}
+	all := &s.corruptions
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	delete(all.known, c.id())
 	return nil
+}
+
+// dropDamaged removes a record that may be missing, if it is damaged.
+func (s *Store) dropDamaged(w *write, c Corruption) {
+	isDamaged := func(b stored, err error) bool {
+		if err == nil {
+			_, err = s.readStored(b)
+		}
+		return errors.Is(err, ErrDamaged)
+	}
+	switch inLog := c.Height > s.headless.Load() && c.Height <= s.Height(); {
+	case c.Kind == KindNote:
+		w.remove(numberKey(noteKey, binary.BigEndian.Uint64(c.Digest[:])))
+	case c.Kind == KindCertificate && inLog:
+		if _, err := s.readAt(certificateKey, c.Height); errors.Is(err, ErrDamaged) {
+			w.remove(numberKey(certificateKey, c.Height))
+		}
+	case c.Kind == KindBatch && inLog && c.Height > s.pruned.Load():
+		if isDamaged(s.storedAt(c.Height, c.Digest)) {
+			w.remove(batchOf(valueKey, c.Height, c.Digest))
+		}
+	case c.Kind == KindBatch && !s.IsPending(c.Digest):
+		if b, err := s.locateConverted(c.Digest); b.height == 0 && b.digest == c.Digest && isDamaged(b, err) {
+			w.remove(digestKey(c.Digest))
+			w.remove(placeOf(c.Digest))
+		}
+	}
 }

@@ -1,13 +1,9 @@
 package store
 
 import (
-	"bufio"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
-	"strings"
 	"syscall"
 
 	"golang.org/x/sys/unix"
@@ -17,7 +13,7 @@ import (
 // necessary to read it.
 const dsync = unix.O_DSYNC
 
-// syncsReachMedium says that dsync and msync(2) also empty the drive's cache.
+// syncsReachMedium says that dsync also empties the drive's cache.
 const syncsReachMedium = true
 
 // direct makes reads and writes bypass the system's cache (open(2)). Their offsets,
@@ -49,7 +45,7 @@ func writev(f *os.File, pieces [][]byte, at int64) (n int, err error) {
 	}
 }
 
-// allocated returns the disk space that a file uses. Badger's newest files are sparse.
+// allocated returns the disk space that a file uses. Many have holes.
 func allocated(info fs.FileInfo) int64 {
 	if st, ok := info.Sys().(*syscall.Stat_t); ok {
 		return st.Blocks * 512 // stat(2): always in units of 512 bytes
@@ -57,63 +53,10 @@ func allocated(info fs.FileInfo) int64 {
 	return info.Size()
 }
 
-// pageOut removes all value log files in dir except the newest from the resident memory
-// of this process. MADV_PAGEOUT (madvise(2)) changes only where pages are. So it does no
-// harm if badger unmaps a file at the same time and the address gets another use. Linux
-// before 5.4 does not know it, and takes the pages when it needs the memory.
-func pageOut(dir string) error {
-	dir, err := filepath.EvalSymlinks(dir)
-	if err != nil {
-		return err
-	}
-	if dir, err = filepath.Abs(dir); err != nil {
-		return err
-	}
-	files, err := os.ReadDir(dir) // sorted by name, which is also badger's order
-	if err != nil {
-		return err
-	}
-	newest := ""
-	for _, f := range files {
-		if strings.HasSuffix(f.Name(), ".vlog") {
-			newest = filepath.Join(dir, f.Name())
-		}
-	}
-	maps, err := os.Open("/proc/self/maps")
-	if err != nil {
-		return err
-	}
-	defer maps.Close()
-	lines := bufio.NewScanner(maps)
-	for lines.Scan() {
-		var from, to uintptr
-		at := strings.Index(lines.Text(), dir+"/")
-		if at < 0 || !strings.HasSuffix(lines.Text(), ".vlog") || lines.Text()[at:] == newest {
-			continue
-		}
-		if _, err := fmt.Sscanf(lines.Text(), "%x-%x ", &from, &to); err != nil {
-			return fmt.Errorf("/proc/self/maps: %w", err)
-		}
-		switch _, _, errno := unix.Syscall(unix.SYS_MADVISE, from, to-from, unix.MADV_PAGEOUT); errno {
-		case 0, unix.ENOMEM: // ENOMEM: unmapped in the meantime
-		case unix.EINVAL: // not known, or not for these pages
-			return nil
-		default:
-			return fmt.Errorf("madvise: %w", errno)
-		}
-	}
-	return lines.Err()
-}
-
 // punch makes a hole in a file to free its disk space. Some file systems do not support
 // this, and then the space is free when the file is deleted.
-func punch(path string, at, size int64) error {
-	f, err := os.OpenFile(path, os.O_WRONLY, 0)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	err = unix.Fallocate(int(f.Fd()), unix.FALLOC_FL_PUNCH_HOLE|unix.FALLOC_FL_KEEP_SIZE, at, size)
+func punch(f *os.File, at, size int64) error {
+	err := unix.Fallocate(int(f.Fd()), unix.FALLOC_FL_PUNCH_HOLE|unix.FALLOC_FL_KEEP_SIZE, at, size)
 	if errors.Is(err, unix.EOPNOTSUPP) {
 		return nil
 	}

@@ -8,13 +8,11 @@ import (
 	"os"
 )
 
-// On other systems, the store does not return resident memory.
-
 const (
 	dsync  = os.O_SYNC
 	direct = 0
 
-	syncsReachMedium = false // see driveCache
+	syncsReachMedium = false // see [Store.writePages]
 )
 
 func setDirect(*os.File, bool) error { return errors.ErrUnsupported }
@@ -24,8 +22,6 @@ func writev(*os.File, [][]byte, int64) (int, error) { return 0, errors.ErrUnsupp
 
 func allocated(info fs.FileInfo) int64 { return info.Size() }
 
-func pageOut(string) error { return nil }
-
-func punch(string, int64, int64) error { return nil } // the space is free when the file is deleted
+func punch(*os.File, int64, int64) error { return nil } // the space is free when the file is deleted
 
 func dropFromCache(string) {}

@@ -22,14 +22,7 @@ type Record struct {
 // piece is written completely or not at all, so the parts of an epoch in the order of
 // their keys always give complete records.
 const (
-	// smallPart keeps the parts of an ordinary append in badger's tree. Journals live
-	// only for seconds, and would leave garbage between the batches in the value log.
-	smallPart = valueThreshold - 1
-	// largePart sends an append that is too large for the tree to the value log.
-	largePart = 1 << 20
-	// maxSmall is the size of an append from which parts are large. It leaves room for
-	// other writes in the same transaction.
-	maxSmall = maxInline / 4
+	journalPart = 1 << 20
 	// trimStep is the number of parts that are removed at once.
 	trimStep = 4 << 10
 )
@@ -60,7 +53,6 @@ func (s *Store) journalWrite(records []Record) *write {
 	s.journal.mu.Unlock()
 	var pieces []piece
 	index := make(map[uint64]int) // by epoch
-	size := 0
 	for _, r := range records {
 		if r.Epoch < kept {
 			continue
@@ -69,7 +61,6 @@ func (s *Store) journalWrite(records []Record) *write {
 			index[r.Epoch], pieces = len(pieces), append(pieces, piece{epoch: r.Epoch})
 		}
 		pieces[index[r.Epoch]].size += binary.MaxVarintLen32 + len(r.Data)
-		size += len(r.Data)
 	}
 	if len(pieces) == 0 {
 		return nil
@@ -83,24 +74,20 @@ func (s *Store) journalWrite(records []Record) *write {
 			p.data = append(binary.AppendUvarint(p.data, uint64(len(r.Data))), r.Data...)
 		}
 	}
-	part := smallPart
-	if size > maxSmall {
-		part = largePart
-	}
 	w := new(write)
 	for i := range pieces {
-		s.journal.add(w, &pieces[i], part)
+		s.journal.add(w, &pieces[i])
 	}
 	w.applied = func() { s.journal.keepParts(pieces) }
 	return w
 }
 
 // add cuts a piece into parts, and numbers them.
-func (j *journal) add(w *write, p *piece, part int) {
+func (j *journal) add(w *write, p *piece) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	p.first = j.next
-	for data := range slices.Chunk(p.data, part) {
+	for data := range slices.Chunk(p.data, journalPart) {
 		w.set(pairKey(journalKey, p.epoch, j.next), data)
 		j.next++
 	}
@@ -128,12 +115,9 @@ func (s *Store) Journal(epoch uint64, fn func(data []byte) error) error {
 		return nil
 	}
 	var stream []byte
-	prefix := numberKey(journalKey, epoch)
-	err := s.scan(prefix, prefix, func(_ []byte, r record) error {
-		return r.value(func(data []byte) (err error) {
-			stream, err = eachRecord(append(stream, data...), fn)
-			return err
-		})
+	err := s.scan(numberKey(journalKey, epoch), func(_, data []byte) (err error) {
+		stream, err = eachRecord(append(stream, data...), fn)
+		return err
 	})
 	if err == nil && len(stream) > 0 {
 		err = s.failure.setUnreadable(errors.New("a record is truncated"))
@@ -251,8 +235,7 @@ func (s *Store) loadJournal() error {
 	case !errors.Is(err, ErrNotFound):
 		return err
 	}
-	family := []byte{journalKey}
-	err := s.scan(family, family, func(key []byte, _ record) error {
+	err := s.scan([]byte{journalKey}, func(key, _ []byte) error {
 		epoch, part := number(key, 0), number(key, 1)
 		j.epochs[epoch] = append(j.epochs[epoch], part)
 		j.next = max(j.next, part+1)

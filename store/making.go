@@ -1,6 +1,8 @@
 package store
 
 import (
+	"crypto/rand"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -8,9 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"syscall"
-
-	"github.com/dgraph-io/badger/v4"
 
 	"abad/internal/badgerdir"
 	"abad/internal/system"
@@ -21,28 +20,16 @@ import (
 // whatever a crash has left, and makes a new store.
 const unfinishedFile = "UNFINISHED"
 
-// ownNames are the names of the store's files in its directory, except for the numbered
-// ones.
+// ownNames are the names of the store's files and directories, except for badger's and the numbered ones.
 var ownNames = []string{
-	badger.ManifestFilename, "MANIFEST-REWRITE", badger.KeyRegistryFileName, badger.KeyRegistryRewriteFileName, discardFile, lockFile,
-	markFile, endFile, redoFile, redoFile + ".new", filesDir,
+	headFile, redoFile, redoFile + ".new", filesDir, blocksDir, namesDir, valuesDir, notesDir, hashesDir,
+	oldDir, oldDir + movingSuffix, oldDir + stagedSuffix, oldMarkFile, "CLOSED",
 }
-
-// lockFile has the id of the process that uses the store. The lock itself is on the
-// directory.
-const lockFile = "LOCK"
-
-// probeFile exists for a moment, to find out whether files can be made.
-const probeFile = "PROBE"
 
 // ownsFile reports whether a file in the directory belongs to the store. Others are left
 // alone: a file system has a lost+found, for example.
 func ownsFile(name string) bool {
-	switch filepath.Ext(name) {
-	case ".mem", ".vlog", ".sst":
-		return true
-	}
-	return slices.Contains(ownNames, name)
+	return isBadgers(name) || strings.HasPrefix(name, recordsPrefix) || slices.Contains(ownNames, name)
 }
 
 // Exists reports whether dir has a complete store, even if it is damaged now, or one that [Open] is to convert.
@@ -65,13 +52,12 @@ func exists(dir string) (bool, error) {
 		if e.Name() == unfinishedFile {
 			return false, err
 		}
-		found = found || ownsFile(e.Name()) && e.Name() != lockFile
+		found = found || ownsFile(e.Name())
 	}
 	return found, err
 }
 
-// Free returns [ErrLocked] while a process uses the store in dir. This works only on
-// Linux. On other systems only [Open] can tell.
+// Free returns [ErrLocked] while a process uses the store in dir.
 func Free(dir string) error {
 	unlock, err := tryLock(dir)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -83,7 +69,7 @@ func Free(dir string) error {
 	return unlock()
 }
 
-// tryLock keeps others from writing while the files are checked.
+// tryLock keeps others out of a store.
 func tryLock(dir string) (unlock func() error, err error) {
 	unlock, err = badgerdir.Lock(dir)
 	if errors.Is(err, badgerdir.ErrLocked) {
@@ -107,13 +93,18 @@ func beginMaking(dir string) (making bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	return true, removeOwn(dir, "")
+}
+
+// removeOwn deletes the files of a store, except for one.
+func removeOwn(dir, except string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
-		if ownsFile(e.Name()) {
+		if ownsFile(e.Name()) && e.Name() != except {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, e.Name())))
 		}
 	}
-	return true, err
+	return err
 }
 
 // finishMaking marks a new store as complete.
@@ -131,98 +122,20 @@ func finishMaking(dir string) error {
 	return err
 }
 
-// spareFiles is more than the number of files that badger opens in addition to the
-// existing ones. Links and clients need some too.
-const spareFiles = 32
-
-// usable opens the store's files for writing, as badger will do, and creates a file in
-// each of its directories. If the system refused this to badger, it would end the
-// process, report damage, or try again for ever.
-func usable(dir string) error {
-	var opened []*os.File
-	defer func() {
-		for _, f := range opened {
-			f.Close()
-		}
-	}()
-	try := func(path string, flag int) error {
-		f, err := os.OpenFile(path, flag, 0o600)
-		if err == nil {
-			opened = append(opened, f)
-		}
-		return err
-	}
-	last := func() error { // closes the last file already
-		f := opened[len(opened)-1]
-		opened = opened[:len(opened)-1]
-		return f.Close()
-	}
-	for _, d := range []string{filepath.Join(dir, filesDir), dir} {
-		probe := filepath.Join(d, probeFile)
-		err := try(probe, os.O_RDWR|os.O_CREATE)
-		if errors.Is(err, fs.ErrNotExist) {
-			continue // a new store does not have this directory
-		}
-		if err == nil {
-			err = errors.Join(last(), os.Remove(probe))
-		}
-		if err != nil {
+// create makes the files of an empty store, which begins with a head.
+func (s *Store) create(h head) error {
+	var id [8]byte
+	rand.Read(id[:]) // never fails
+	h.ID, h.Version, h.Indexed.Height = binary.BigEndian.Uint64(id[:]), 1, h.Height
+	for _, step := range []func() error{
+		func() error { return writeFormat(s.dir) },
+		func() error { return createRedo(s.dir) },
+		func() error { return os.WriteFile(filepath.Join(s.dir, recordsName(0)), nil, 0o600) },
+		func() error { return system.WriteAtomically(filepath.Join(s.dir, headFile), s.dir, h.pages(), 0o600) },
+		func() error { return system.SyncDir(s.dir) },
+	} {
+		if err := step(); err != nil {
 			return err
-		}
-		entries, err := os.ReadDir(d)
-		if err != nil {
-			return err
-		}
-		for _, e := range entries {
-			if e.IsDir() || d == dir && !ownsFile(e.Name()) {
-				continue
-			}
-			if err := try(filepath.Join(d, e.Name()), os.O_RDWR); err != nil {
-				return err
-			}
-			if d != dir { // badger does not open these, and the store reads one at a time
-				if err := last(); err != nil {
-					return err
-				}
-			}
-		}
-	}
-	for range spareFiles {
-		if err := try(dir, os.O_RDONLY); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// refusals are errors of the system that are not a sign of damage. One text can be the
-// beginning of another, so the longer ones come first.
-var refusals = []syscall.Errno{
-	syscall.EACCES, syscall.EPERM, syscall.EROFS, syscall.ENOSPC, syscall.EDQUOT,
-	syscall.ENFILE, syscall.EMFILE, syscall.ENOMEM, syscall.EIO,
-}
-
-// openError returns the real error if badger could not open the database. Badger keeps
-// the texts of causes, but not their values. If the system has not refused anything,
-// the store is damaged.
-func openError(err error) error {
-	if errors.Is(err, ErrDamaged) {
-		return err
-	}
-	if refused := systemError(err); refused != nil {
-		return refused
-	}
-	return damaged("badger's files", "%v", err)
-}
-
-// systemError returns an error of badger with the [syscall.Errno] that its text names, or nil.
-func systemError(err error) error {
-	for _, refusal := range refusals {
-		if errors.Is(err, refusal) {
-			return err
-		}
-		if strings.Contains(err.Error(), refusal.Error()) {
-			return fmt.Errorf("%w: %w", refusal, err)
 		}
 	}
 	return nil

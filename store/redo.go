@@ -8,23 +8,17 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
-	"sync"
 
 	"github.com/zeebo/blake3"
 
 	"abad/internal/system"
 )
 
-// The redo log makes small writes cheap. A badger transaction syncs two growing
-// memory-mapped files, and so the journal of the file system too. The redo log is one
-// file with a fixed size that is written in place, with one system call and one request
-// to the disk. fdatasync(2) of badger's files is no faster than its msync(2).
+// The redo log makes small writes cheap. It is one file with a fixed size that is written in place, with one system call and
+// one request to the disk. So it also works on a full disk.
 //
-// Its records are also in memory ([recent]), until there are enough of them for a
-// badger transaction. The transaction includes the number of the last write in it. The
-// log has two halves: while badger writes the contents of one half, which takes tens of
-// milliseconds, new writes go to the other.
+// Its records are also in memory ([recent]), until a fold moves them to the other files. The log has two halves: while the
+// contents of one are folded, which takes tens of milliseconds, new writes go to the other.
 //
 // The file begins with a page that has a key. Then come the records. Each begins at a
 // page boundary, so that a torn write cannot damage another record:
@@ -38,17 +32,13 @@ const (
 	redoFile   = "REDO"
 	redoSize   = 4 << 20
 	redoMiddle = redoSize / 2
-	redoMagic  = "abad-redo 1\n"
+	redoMagic  = "abad-redo 2\n"
 	redoKeyLen = 32
 	macLen     = 16
 	redoHead   = macLen + 8 + 4
 
-	// maxRedo is the payload above which a write goes directly to badger. So large
-	// values are written once, and small ones twice.
-	maxRedo = 64 << 10
-	// maxRedoInline limits the other data of a small write, so that it fits into one
-	// record.
-	maxRedoInline = maxInline / 4
+	// maxRedo is the size above which a group of writes is folded at once, and so is written only once.
+	maxRedo = 1 << 20
 )
 
 // halves has the first and last offsets of the two halves.
@@ -100,8 +90,8 @@ type redoRecord struct {
 	turned  bool    // whether the previous record is in the other half
 }
 
-// openRedo opens the log, and returns the records after number last, in order.
-func openRedo(dir string, last uint64, sync bool) (*redo, []redoRecord, error) {
+// readRedo reads the log, and returns the records after number last, in order.
+func readRedo(dir, magic string, last uint64) (*redo, []redoRecord, error) {
 	path := filepath.Join(dir, redoFile)
 	data, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -110,7 +100,7 @@ func openRedo(dir string, last uint64, sync bool) (*redo, []redoRecord, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	r, err := headed(data)
+	r, err := headed(data, magic)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -121,15 +111,12 @@ func openRedo(dir string, last uint64, sync bool) (*redo, []redoRecord, error) {
 	// A record is written only when the previous one is on disk.
 	for at := int64(pageSize); at < redoSize; at += pageSize {
 		later, body := binary.BigEndian.Uint64(data[at+macLen:]), binary.BigEndian.Uint32(data[at+macLen+8:])
-		if later <= last+1 || body > maxRedo+maxRedoInline {
+		if later <= last+1 || body > maxRedo {
 			continue // most pages do not begin a record, and this check is fast
 		}
 		if _, _, size := r.read(data[at:]); size > 0 {
 			return nil, nil, damaged(redoFile, "the data after write %d is unreadable, but write %d exists", last, later)
 		}
-	}
-	if r.file, err = openPages(path, sync); err != nil {
-		return nil, nil, err
 	}
 	return r, records, nil
 }
@@ -154,9 +141,9 @@ func (r *redo) recordsAfter(data []byte, last uint64) (records []redoRecord) {
 }
 
 // headed checks the first page.
-func headed(data []byte) (*redo, error) {
+func headed(data []byte, magic string) (*redo, error) {
 	key := len(redoMagic)
-	if len(data) != redoSize || string(data[:key]) != redoMagic || !bytes.Equal(data[key+redoKeyLen:][:macLen], headSum(data)) {
+	if len(data) != redoSize || string(data[:key]) != magic || !bytes.Equal(data[key+redoKeyLen:][:macLen], headSum(data)) {
 		return nil, damaged(redoFile, "it has no valid header")
 	}
 	mac, err := blake3.NewKeyed(data[key : key+redoKeyLen])
@@ -210,7 +197,7 @@ func (r *redo) sum(data []byte) []byte {
 func pages(size int) int64 { return int64(size+pageSize-1) / pageSize * pageSize }
 
 // append writes a record. It returns a copy of the entries.
-func (r *redo) append(number uint64, entries []entry) ([]entry, error) {
+func (r *redo) append(number uint64, entries []entry, write func(*os.File, []byte, int64) error) ([]entry, error) {
 	if most := int(pages(redoHead + encodedSize(entries))); most > len(r.scratch) {
 		r.scratch = wholePages(most)
 	}
@@ -222,7 +209,7 @@ func (r *redo) append(number uint64, entries []entry) ([]entry, error) {
 	copy(data, r.sum(data[macLen:]))
 	data = data[:pages(end)]
 	clear(data[end:])
-	if _, err := r.file.WriteAt(data, r.at); err != nil {
+	if err := write(r.file, data, r.at); err != nil {
 		return nil, err
 	}
 	r.at += int64(len(data))
@@ -234,14 +221,14 @@ func (r *redo) fits(entries []entry) bool {
 	return r.at+pages(redoHead+encodedSize(entries)) <= halves[r.half].end
 }
 
-// switchHalf begins the other half. Badger has everything in it, and will have the contents
-// of the current half before the next turn.
+// switchHalf begins the other half. Everything in it is folded, and the contents
+// of the current half will be before the next turn.
 func (r *redo) switchHalf() {
 	r.half = 1 - r.half
 	r.restart()
 }
 
-// restart begins the current half again, because badger has everything in the log.
+// restart begins the current half again, because everything in the log is folded.
 func (r *redo) restart() { r.at = halves[r.half].begin }
 
 // An entry has the length of the key, the key, the length of the value, and the value.
@@ -288,121 +275,4 @@ func decodeEntries(data []byte) (entries []entry, err error) {
 		}
 	}
 	return entries, err
-}
-
-// recent has the writes that are in the redo log and not yet in badger. Reads look here
-// first.
-type recent struct {
-	mu     sync.RWMutex
-	latest layer
-	older  layer // writes that are on their way to badger, older than latest; nil: none
-	size         // of all entries added to latest, including overwritten ones
-}
-
-// layer has entries by the first byte of their key, and then by key.
-type layer map[byte]map[string]entry
-
-// then returns the last entry for each key, of a layer and later entries.
-func (l layer) then(later []entry) (all []entry) {
-	seen := make(map[string]bool, len(later))
-	for _, e := range slices.Backward(later) {
-		if !seen[string(e.key)] {
-			seen[string(e.key)], all = true, append(all, e)
-		}
-	}
-	for _, family := range l {
-		for key, e := range family {
-			if !seen[key] {
-				all = append(all, e)
-			}
-		}
-	}
-	return all
-}
-
-// size is the size of entries in a transaction.
-type size struct {
-	count   int
-	inline  int // bytes for the tree
-	payload int // bytes for the value log
-	files   int // bytes for files
-}
-
-func (s size) plus(o size) size {
-	return size{s.count + o.count, s.inline + o.inline, s.payload + o.payload, s.files + o.files}
-}
-
-// bytes returns the size of the payload.
-func (s size) bytes() int { return s.payload + s.files }
-
-// fits reports whether entries of this size fit into one transaction.
-func (s size) fits() bool { return s.count <= maxEntries && s.inline <= maxInline }
-
-// add adds entries. Their slices must not change afterwards.
-func (r *recent) add(entries []entry, taken size) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for _, e := range entries {
-		family := r.latest[e.key[0]]
-		if family == nil {
-			family = map[string]entry{}
-			r.latest[e.key[0]] = family
-		}
-		family[string(e.key)] = e
-	}
-	r.size = r.size.plus(taken)
-}
-
-// age makes the latest layer the older one, which does not change any more.
-func (r *recent) age() (older layer, taken size) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.older, r.latest = r.latest, layer{}
-	taken, r.size = r.size, size{}
-	return r.older, taken
-}
-
-// forget drops the older layer. In the same step it calls visible, which makes the data
-// visible in badger.
-func (r *recent) forget(visible func()) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	visible()
-	r.older = nil
-}
-
-// get returns the entry of a key.
-func (r *recent) get(key []byte) (e entry, ok bool) {
-	r.mu.RLock()
-	defer r.mu.RUnlock()
-	if e, ok = r.latest[key[0]][string(key)]; !ok {
-		e, ok = r.older[key[0]][string(key)]
-	}
-	return e, ok
-}
-
-// from returns the entries whose keys begin with prefix, in order, beginning with
-// start. An empty prefix selects all entries. It calls beside while no entries can be
-// added.
-func (r *recent) from(prefix, start []byte, beside func()) (list []entry) {
-	r.mu.RLock()
-	for i, l := range []layer{r.latest, r.older} {
-		for family, entries := range l {
-			if len(prefix) > 0 && family != prefix[0] {
-				continue
-			}
-			for key, e := range entries {
-				if !bytes.HasPrefix(e.key, prefix) || bytes.Compare(e.key, start) < 0 {
-					continue
-				}
-				if _, newer := r.latest[family][key]; i == 0 || !newer {
-					list = append(list, e)
-				}
-			}
-		}
-	}
-	beside()
-	r.mu.RUnlock()
-	slices.SortFunc(list, func(a, b entry) int { return bytes.Compare(a.key, b.key) })
-	return list
 }

@@ -34,14 +34,14 @@ func SetAside(dir string) (aside string, err error) {
 	if aside, err = os.MkdirTemp(dir, replacedPrefix); err != nil {
 		return "", err
 	}
-	// The manifest goes first and the mark last. So what a crash leaves is damaged, and not an older store.
-	names := []string{badger.ManifestFilename}
+	// The head goes first, or the manifest of an earlier format, and the redo log last. So what a crash leaves is damaged, and not an older store.
+	names := []string{oldDir + movingSuffix, oldDir + stagedSuffix, headFile, badger.ManifestFilename}
 	for _, e := range entries {
-		if name := e.Name(); name != markFile && (ownsFile(name) || filepath.Ext(name) == damagedSuffix) {
+		if name := e.Name(); name != redoFile && ownsFile(name) {
 			names = append(names, name)
 		}
 	}
-	for _, name := range slices.Concat(names, []string{markFile}) {
+	for _, name := range slices.Concat(names, []string{redoFile}) {
 		if err := os.Rename(filepath.Join(dir, name), filepath.Join(aside, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return "", fmt.Errorf("set the store aside: %w", err)
 		}

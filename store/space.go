@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"fmt"
 	"syscall"
 
@@ -9,39 +8,35 @@ import (
 	"abad/internal/system"
 )
 
-// reserve is the part of MinFree that no write may use.
+// reserve is the part of MinFree that no large write may use.
 func (o Options) reserve() uint64 { return o.MinFree / 4 }
 
-// leastFree is what badger needs to open or close: it writes tables then.
-func (o Options) leastFree() uint64 { return min(o.reserve(), 8*memTable) }
-
-// openInodes must be free for Open, which creates files. If that left too few for a merge, the store could not be closed again.
-const openInodes = badgerdir.MergeInodes + 64
-
-// checkFreeSpace returns a [syscall.ENOSPC] if a write would leave less than keep bytes, or if a merge could run out of inodes.
-// The redo log has its space reserved.
-func checkFreeSpace(dir string, keep uint64, all size) error {
+// checkFreeSpace returns a [syscall.ENOSPC] if fewer bytes are free.
+func checkFreeSpace(dir string, keep uint64) error {
 	free, err := system.FreeSpace(dir)
 	if err != nil {
 		return fmt.Errorf("query free space: %w", err)
 	}
-	if free < keep+uint64(all.inline+all.payload+all.files) {
+	if free < keep {
 		return fmt.Errorf("%w: %d MiB are free, and %d MiB must stay free", syscall.ENOSPC, free>>20, keep>>20)
 	}
-	return system.CheckInodes(dir, badgerdir.MergeInodes)
+	return nil
 }
 
 // checkRoomFor checks the free space for a large write. That fails only below MinFree, so [Store.Room] shows why.
-func (s *Store) checkRoomFor(all size) error {
-	return cmp.Or(checkFreeSpace(s.dir, s.options.MinFree, size{}), checkFreeSpace(s.dir, s.options.reserve(), all))
+func (s *Store) checkRoomFor(bytes int) error {
+	return checkFreeSpace(s.dir, max(s.options.MinFree, s.options.reserve()+uint64(bytes)))
 }
+
+// MinFree returns [Options].MinFree, or its default.
+func (s *Store) MinFree() uint64 { return s.options.MinFree }
 
 // Room is how much of the disk is left for a store.
 type Room int
 
 // The levels, the worst first.
 const (
-	RoomNone   Room = iota // the store can be read, but not written, closed or opened
+	RoomNone   Room = iota // next to nothing: the store can be opened, read and pruned, and other writes may fail
 	RoomLow                // less than [Options].MinFree or 512 inodes: it is for small writes only, such as deletions
 	RoomEnough             // little more than that
 	RoomAmple              // a quarter more, or above
@@ -62,7 +57,7 @@ func (s *Store) Room() (Room, error) {
 
 func roomOf(free, reserve, minFree uint64) Room {
 	switch {
-	case free < reserve+reserve/2: // with a margin, so that Open does not refuse a moment later
+	case free < reserve+reserve/2:
 		return RoomNone
 	case free < minFree:
 		return RoomLow

@@ -3,64 +3,65 @@ package store
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
-	"github.com/dgraph-io/badger/v4"
-
-	"abad/bft"
-	"abad/internal/codec"
 	"abad/internal/pace"
-	"abad/internal/release"
 	"abad/internal/system"
 )
 
-// format is the version of everything in keys.go, and of the rules that made the
-// blocks. These rules cannot change in the middle of a log.
-const format = 8
-
 // Store is an open store. It is safe for concurrent use.
 type Store struct {
-	dir     string
-	options Options
-	db      *badger.DB
-	calls   calls
-	queue   queue
-	failure failure
-	dirInfo fs.FileInfo // the directory, once the mark is in it
+	disk
+	options     Options
+	unlock      func() error
+	calls       calls
+	queue       queue
+	failure     failure
+	corruptions corruptions
+	salvaged    bool
 
-	checked      bool   // all records have checksums, and there is a census; only Open changes it
-	replayedFrom uint64 // blocks from here on were only in the redo log at Open
-	salvaged     bool
-	census       census
-	corruptions  corruptions
+	redo     *redo
+	recent   recent
+	folding  func() error  // returns once the older layer of recent is folded; nil: there is none
+	writes   atomic.Uint64 // number of writes on disk since the store was made
+	headFile *os.File
+	head     atomic.Pointer[head]
+	records  records
+	rewrite  atomic.Bool // the file of the records is damaged
 
-	files   *files
-	redo    *redo
-	cache   driveCache
-	recent  recent
-	folding chan error    // the result of a fold that runs in parallel with the writes; nil: none
-	writes  atomic.Uint64 // number of writes on disk since the store was made
-	durable atomic.Uint64 // timestamp of badger's last durable transaction, which reads use
-	written atomic.Int64  // bytes for the value log since the last upkeep
-	taken   atomic.Uint64 // bytes in the batches that blocks have taken since Open
-	upkeep  chan struct{} // has a token if there is work for the upkeep
-	values  values
-	pause   func() // between two looks whether readers have left
+	blocks, names, values, notes *series
+	directories                  sync.Mutex // held while those in values change
+	files                        files
+	hashes                       hashes
+	old                          atomic.Pointer[oldStore] // nil: nothing is left to convert
 
-	held      held
-	journal   journal
-	blocks    sync.Mutex // held while blocks are stored
-	height    atomic.Uint64
-	certified atomic.Uint64
-	nameless  atomic.Uint64 // up to this block, names may have been dropped
+	held       held
+	journal    journal
+	committing sync.Mutex    // held while blocks are stored
+	taken      atomic.Uint64 // bytes in the batches that blocks have taken since Open
+
+	height, certified, noted   atomic.Uint64
+	pruned, nameless, headless atomic.Uint64 // see [prunedName]
+
+	upkeep, merges chan struct{} // these have a token if there is work
+	keeping        sync.RWMutex  // a backup holds it, so that nothing is freed or converted
+	dropped        dropped
+	freed          atomic.Pointer[freed]
+	punched        uint64 // the large batches are freed up to this block
 }
+
+// The directories of a store, besides [filesDir].
+const (
+	blocksDir = "blocks"
+	namesDir  = "names"
+	valuesDir = "values"
+	notesDir  = "notes"
+	hashesDir = "digests"
+)
 
 // Open opens the store in dir, and creates it if it does not exist. If the system
 // refuses something, the error has a [syscall.Errno]. [ErrDamaged] always means damage.
@@ -68,11 +69,6 @@ type Store struct {
 func Open(dir string, o Options) (*Store, error) {
 	if err := system.CheckNode(); err != nil {
 		return nil, err
-	}
-	if shut, is := unshut.LoadAndDelete(dir); is {
-		if err := shut.(func() error)(); errors.Is(err, syscall.ENOSPC) { // after another error the lock tells
-			return nil, fmt.Errorf("open store %q: %w", dir, err)
-		}
 	}
 	begun, err := halfway(dir)
 	if err != nil {
@@ -99,225 +95,146 @@ func Open(dir string, o Options) (*Store, error) {
 
 // openStore also reports whether the store is new and needs [finishMaking].
 func openStore(dir string, o Options) (s *Store, making bool, err error) {
-	s = &Store{dir: dir, options: o.withDefaults(), upkeep: make(chan struct{}, 1), pause: func() { time.Sleep(time.Millisecond) }}
+	s = &Store{disk: disk{dir: dir, sync: !o.unsynced}, options: o.withDefaults(), upkeep: make(chan struct{}, 1), merges: make(chan struct{}, 1)}
 	s.failure.broken = make(chan struct{})
-	s.corruptions.known, s.corruptions.found = map[Corruption]finding{}, make(chan struct{}, 1)
+	s.corruptions.known, s.corruptions.found, s.corruptions.named.Period = map[Corruption]Corruption{}, make(chan struct{}, 1), time.Hour
 	s.queue.ended.L = &s.queue.mu
-	s.cache.dir, s.cache.sync, s.cache.from = dir, s.options.fullSync, map[string]uint64{}
-	tuned := badgerOptions(dir, barrierLog{badgerLog{s.options.Log, s.failure.set}, &s.cache})
-	tuned.SyncWrites = !s.options.unsynced
-	if o.tune != nil {
-		o.tune(&tuned)
+	if err = checkFormat(dir); err == nil {
+		err = os.MkdirAll(dir, 0o700)
 	}
-	before, err := mark{}, checkFormat(dir)
 	if err == nil {
-		before, err = inspect(dir, s.options)
+		s.unlock, err = tryLock(dir)
 	}
 	if err != nil {
 		return nil, false, fmt.Errorf("open store %q: %w", dir, err)
 	}
-	db, err := openBadger(tuned)
+	if making, err = beginMaking(dir); err == nil {
+		err = s.load(making)
+	}
 	if err != nil {
-		// Badger hides the cause of this error. A test checks that the text is still
-		// the same.
-		if strings.Contains(err.Error(), "Cannot acquire directory lock") {
-			return nil, false, fmt.Errorf("open %q: %w by another process", dir, ErrLocked)
-		}
-		return nil, false, fmt.Errorf("open store %q: %w", dir, openError(err))
+		return nil, false, errors.Join(fmt.Errorf("open store %q: %w", dir, err), s.shut())
 	}
-	s.db, s.salvaged = db, before.salvaged
-	s.durable.Store(db.MaxVersion())
-	if err := s.load(before); err != nil {
-		return nil, false, errors.Join(fmt.Errorf("open store %q: %w", dir, err), s.shut(before.Version))
-	}
-	return s, before.making, nil
+	return s, making, nil
 }
 
-// openBadger opens the database. For some damage badger panics, which becomes an error.
-func openBadger(o badger.Options) (db *badger.DB, err error) {
-	defer func() {
-		if r := recover(); r != nil {
-			db, err = nil, damaged("badger's files", "%v", r)
-		}
-	}()
-	return badger.OpenManaged(o)
-}
-
-// load checks whose database this is, and loads the data that the store keeps in
-// memory.
-func (s *Store) load(before mark) error {
-	if err := s.failure.get(); err != nil {
-		return err // a damaged table, which badger would ignore
+// load opens the files, checks whose they are, and loads what the store keeps in memory.
+func (s *Store) load(making bool) (err error) {
+	begin := s.openFiles
+	switch {
+	case s.options.reads != "":
+		begin = func() error { return s.takeOver(s.options.reads) }
+	case making:
+		begin = func() error { return s.createAndOpen(head{}) }
+	case isOld(s.dir):
+		begin = s.beginConversion
 	}
-	if err := s.markOpen(before); err != nil {
-		return err
-	}
-	for _, step := range []func() error{s.loadRedo, s.loadFiles, s.bind, s.upgrade, s.loadPending, s.loadJournal, s.loadHeights, s.endReplayed, s.endSalvage} {
+	for _, step := range []func() error{begin, func() error { return s.bind(making) }, s.loadOld, s.loadPending, s.loadJournal} {
 		if err := step(); err != nil {
 			return err
 		}
 	}
-	s.db.SetDiscardTs(s.durable.Load()) // there are no readers yet that could need an old version
 	return nil
 }
 
-// loadRedo opens the redo log, and creates it for a new store.
-func (s *Store) loadRedo() error {
-	s.recent.latest = layer{}
-	folded, err := s.loadFolded()
-	without := errors.Is(err, ErrNotFound)
-	switch {
-	case without:
-		_, err := os.Stat(filepath.Join(s.dir, redoFile))
-		if errors.Is(err, fs.ErrNotExist) {
-			err = createRedo(s.dir)
-		}
-		if err != nil {
-			return fmt.Errorf("%s: %w", redoFile, err)
-		}
-	case err != nil:
+func (s *Store) createAndOpen(h head) error {
+	if err := s.create(h); err != nil {
 		return err
-	case s.checked:
-		if err := s.loadCensus(); err != nil {
+	}
+	return s.openFiles()
+}
+
+// openFiles reads the head, the records and the redo log. None of them grows with the log.
+func (s *Store) openFiles() (err error) {
+	var h head
+	if s.headFile, h, err = openHead(s.dir, s.sync); err != nil {
+		return err
+	}
+	s.wire(h)
+	if s.salvaged, err = s.records.load(h.Records, h.Badger); err != nil {
+		return err
+	}
+	s.rewrite.Store(s.salvaged)
+	if err := s.scan(namedKey("\x00"), func(key, data []byte) error { s.noteMark(entry{key: key, value: data}); return nil }); err != nil {
+		return err
+	}
+	for _, step := range []func() error{
+		func() error { return s.hashes.load(h.Indexed.Flushes) },
+		func() error { return s.reindex(h.Indexed, s.hashes.add) },
+		s.loadRedo,
+		s.loadFiles,
+	} {
+		if err := step(); err != nil {
 			return err
 		}
 	}
-	if err := s.checkSalvaged(); err != nil {
-		return err
+	_ = writeFormat(s.dir) // if it is damaged, a later start tries again
+	h.Folded, h.Badger = false, 0
+	return s.setHead(h)
+}
+
+// wire sets up the parts for the files with a head.
+func (s *Store) wire(h head) {
+	s.id = h.ID
+	s.head.Store(&h)
+	s.freed.Store(&h.Freed)
+	s.writes.Store(h.Writes)
+	s.height.Store(h.Height)
+	s.certified.Store(h.Certified)
+	s.noted.Store(h.Notes)
+	s.recent.latest = layer{}
+	newSeries := func(name string, kinds ...byte) *series {
+		return &series{disk: s.disk, name: name, kinds: string(kinds), scanned: map[uint64]bool{}}
 	}
-	redo, records, err := openRedo(s.dir, folded, !s.options.unsynced)
+	s.blocks, s.names = newSeries(blocksDir, blockKey, certificateKey), newSeries(namesDir, namesKey)
+	s.values, s.notes = newSeries(valuesDir, directoryKind), newSeries(notesDir, noteKey)
+	s.files.disk, s.files.live = s.disk, map[uint64]int{}
+	s.records.disk, s.records.log, s.records.fail = s.disk, s.options.Log, s.failure.setUnreadable
+	x := &s.hashes
+	x.disk, x.name, x.stop = s.disk, hashesDir, s.calls.closing
+	x.wanted = func(number uint64) bool { return number > s.headless.Load() }
+	x.source = func(visit func([]byte, uint64)) error {
+		s.options.Log.Warn("store: rebuilding the damaged index of digests", "blocks", s.Height())
+		return s.reindex(indexed{}, visit)
+	}
+}
+
+// loadRedo reads the writes that are not folded. It writes nothing, so it works on a full disk.
+func (s *Store) loadRedo() error {
+	h := s.folded()
+	redo, records, err := readRedo(s.dir, redoMagic, h.Writes)
+	if errors.Is(err, ErrDamaged) && h.Folded {
+		s.name(err)
+		if err = createRedo(s.dir); err == nil {
+			redo, records, err = readRedo(s.dir, redoMagic, h.Writes)
+		}
+	}
+	if err == nil {
+		redo.file, err = openPages(filepath.Join(s.dir, redoFile), s.sync)
+	}
 	if err != nil {
 		return err
 	}
-	s.redo, s.replayedFrom = redo, s.census.Height+1
-	s.writes.Store(folded)
-	if without && len(records) > 0 {
-		return damaged("badger's files", "they record no write, but %s records %d", redoFile, records[len(records)-1].number)
-	}
+	s.redo = redo
 	for _, r := range records {
-		var w write
-		for _, e := range r.entries {
-			w.put(e)
+		if r.turned {
+			older, writes := s.recent.age(), s.writes.Load()
+			s.folding = func() error { return s.fold(older.sorted(), writes, func() {}) }
 		}
-		if r.turned { // badger must have everything in the half that is not being written
-			older, taken := s.recent.age()
-			if err := s.transact(older, nil, taken, s.writes.Load()); err != nil {
-				return err
-			}
+		entries, _, err := s.expand(r.entries)
+		if err != nil {
+			return err
 		}
-		s.recent.add(r.entries, w.size())
-		s.writes.Store(r.number)
-	}
-	if without {
-		return s.fold(nil, size{}) // from now on the log must exist
+		s.show(entries, r.number)
 	}
 	return nil
 }
 
-// upgrade adds checksums if the store is new, or an earlier release has written to it.
-func (s *Store) upgrade() error {
-	if s.checked || s.options.format != format {
-		return nil
-	}
-	return s.addChecksums()
-}
-
-// endReplayed completes the names in the redo log, where an earlier release may have left its only writes.
-func (s *Store) endReplayed() error {
-	if !s.checked {
-		return nil
-	}
-	return s.endNames(s.replayedFrom, s.Height())
-}
-
-// formatFile is in the directory of a store with a later format. That release writes it before anything else there,
-// like "format 9", and it is read before badger changes any file.
-const formatFile = "format"
-
-func newer(what string, found uint64) error {
-	return fmt.Errorf("%w: %w", ErrVersion, &release.NewerError{What: what, Format: found, Known: format})
-}
-
-// checkFormat refuses a store of a newer release.
-func checkFormat(dir string) error {
-	text, err := os.ReadFile(filepath.Join(dir, formatFile))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	found := uint64(0)
-	if _, broken := fmt.Sscanf(string(text), "format %d", &found); broken == nil && found > format {
-		err = newer(dir, found)
-	}
-	return err
-}
-
-// formatRecord is the first record of a new database.
-type formatRecord struct {
-	Format   uint64 `cbor:"0,keyasint"`
-	Identity []byte `cbor:"1,keyasint,omitempty"`
-}
-
-// decodeFormat decodes the format record of a store or a backup, and checks that this version can
-// read its format, and that it belongs to this node. what names it in errors.
-func (o Options) decodeFormat(what string, data []byte) (r formatRecord, err error) {
-	o = o.withDefaults()
-	var fields map[uint64]any // a later format can have more of them
-	if err := codec.Unmarshal(data, &fields); err != nil {
-		return r, fmt.Errorf("%w: %w", ErrVersion, err)
-	}
-	switch found, _ := fields[0].(uint64); {
-	case found > format:
-		return r, newer(what, found)
-	case found != format && found != oldFormat:
-		return r, fmt.Errorf("%w: no release has written format %d, and this program knows %d", ErrVersion, found, format)
-	}
-	if err := codec.Unmarshal(data, &r); err != nil {
-		return r, fmt.Errorf("%w: %w", ErrVersion, err)
-	}
-	formerly := o.Formerly != nil && o.Formerly(r.Identity)
-	if len(r.Identity) > 0 && len(o.Identity) > 0 && string(r.Identity) != string(o.Identity) && !formerly {
-		return r, fmt.Errorf("%w: it is bound to %x, not to %x", ErrIdentity, bft.Sum(r.Identity).Short(), bft.Sum(o.Identity).Short())
-	}
-	if r.Format != o.format {
-		return r, errOldFormat
-	}
-	return r, nil
-}
-
-func (s *Store) bind() error {
-	var r formatRecord
-	data, err := s.get(namedKey(formatName))
-	switch {
-	case errors.Is(err, ErrNotFound):
-		empty, err := s.empty()
-		if err != nil {
-			return err
-		}
-		if !empty {
-			return damaged(badger.ManifestFilename, "it has data but no format record, which is written first")
-		}
-	case err != nil:
-		return err
-	default:
-		if r, err = s.options.decodeFormat(s.dir, data); err != nil {
-			return err
-		}
-	}
-	mine := s.options.Identity
-	if len(r.Identity) > 0 {
-		mine = r.Identity
-	}
-	if r.Format == s.options.format && len(mine) == len(r.Identity) {
-		return nil
-	}
-	w := write{}
-	w.set(namedKey(formatName), codec.Marshal(formatRecord{Format: s.options.format, Identity: mine}))
-	return s.write(&w)
-}
+// Salvaged reports whether Open has found damaged files, and has done without them.
+func (s *Store) Salvaged() bool { return s.salvaged }
 
 // Guard calls run, which uses the store, and returns its error. If the store fails, run has
 // [Options].Patience to end. Then Guard returns the reason alone: calls can hang for ever on a
-// disk that does not answer, or that has no room for another file.
+// disk that does not answer.
 func (s *Store) Guard(run func() error) error {
 	err := pace.Within(s.failure.broken, s.options.Patience, run)
 	if errors.Is(err, pace.ErrStuck) {
@@ -328,57 +245,47 @@ func (s *Store) Guard(run func() error) error {
 
 // Close waits for running calls and closes the store. Later calls return [ErrClosed]. If the
 // store has failed, and cannot be closed for that reason, Close returns the reason. Then only
-// the end of the process unlocks the directory, which is then as after a crash. If the reason is
-// a full disk, a later [Open] does so too, once there is room.
+// the end of the process unlocks the directory, which is then as after a crash.
 func (s *Store) Close() error { return s.Guard(s.close) }
 
 func (s *Store) close() error {
 	if !s.calls.close() {
 		return nil
 	}
-	err := errors.Join(s.awaitFold(), s.redo.mendHead())
-	if err == nil && s.failure.get() == nil && s.recent.count > 0 {
-		err = s.fold(nil, size{})
+	err := errors.Join(s.awaitFold(), s.redo.mendHead(), s.files.close())
+	if err == nil && s.failure.get() == nil {
+		err = s.foldAll(nil)
+	}
+	if h := *s.folded(); err == nil && s.failure.get() == nil && s.flushHashes(&h, nil) == nil { // or the next start reads more blocks
+		s.head.Store(&h)
 	}
 	if err != nil {
 		s.failure.set(err) // the data is in the redo log
 	}
-	if err := errors.Join(s.files.close(), s.shut(s.durable.Load())); err != nil {
+	if err := s.shut(); err != nil {
 		return fmt.Errorf("close store %q: %w", s.dir, err)
 	}
 	return nil
 }
 
-// unshut has the stores of this process that had no room to close, by directory: a function that tries again.
-var unshut sync.Map
-
-// shut closes the database. Before that it records that the logs may be missing,
-// because badger removes them.
-func (s *Store) shut(version uint64) error {
+// shut closes the files that are open, and records in the head what the next start can rely on.
+func (s *Store) shut() (err error) {
+	if s.headFile != nil {
+		err = s.checkInPlace()
+	}
+	if s.records.file.File != nil && err == nil { // badger would write into what is there now, which can be another store
+		h := *s.folded()
+		h.Folded = h.Folded || s.redo != nil && h.Writes == s.writes.Load() && s.failure.get() == nil
+		h.Badger = s.records.close()
+		err = s.setHead(h)
+	}
 	if s.redo != nil {
-		defer s.redo.file.Close()
+		s.redo.file.Close()
 	}
-	if err := s.checkInPlace(); err != nil {
-		return err // badger would write into what is there now, which can be another store
-	}
-	if err := checkFreeSpace(s.dir, s.options.leastFree(), size{}); errors.Is(err, syscall.ENOSPC) {
-		unshut.Store(s.dir, func() error { return s.Guard(func() error { return s.shut(version) }) })
-		return err // badger would write tables through memory maps, and kill the process, or lose tables in a merge
-	}
-	if err := (mark{Version: version}).write(s.dir); err != nil {
-		// Badger must keep its logs in this case. Without the mark, missing logs would
-		// look like damage. So the database stays open, and the directory is as after a
-		// crash.
-		return fmt.Errorf("%s: %w", markFile, err)
-	}
-	s.values.end()
-	if err := s.db.Close(); err != nil {
-		return err
-	}
-	if err := writeEnd(s.dir, version, s.failure.get() != nil); err != nil {
-		s.options.Log.Warn("store: cannot record the shutdown; the next start will detect less damage", "err", err)
-	}
-	return nil
+	s.old.Load().close()
+	s.hashes.close()
+	s.headFile.Close()
+	return errors.Join(err, s.unlock())
 }
 
 // Failed returns a channel that is closed when the store fails. Err then returns the

@@ -1,111 +1,81 @@
 package store
 
 import (
-	"errors"
+	"cmp"
 	"io/fs"
 	"path/filepath"
 	"slices"
 
-	"github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/table"
+	"abad/internal/pace"
 )
 
-// Verify checks badger's tables and their list, and the records that only this node has. Damage makes the store fail with [ErrDamaged]. Verify
-// also drops the files from the system's cache, so that the next reads come from the disk. It calls rest after each step,
-// and ends if that returns an error.
+// Verify checks what no read of the log would: the indexes, the notes, and the records that only this node has. It
+// mends what it can. Other damage to those records makes the store fail with [ErrDamaged]. Verify also drops the files from the
+// system's cache, so that the next reads come from the disk. It calls rest after each step, and ends if that returns an error.
 func (s *Store) Verify(rest func() error) error {
-	in, err := s.calls.acquire(reads)
-	if err != nil {
-		return err
-	}
-	tables := s.db.Tables()
-	err = errors.Join(s.redo.mendHead(), s.verifyManifest())
-	if s.calls.release(in); err != nil {
-		return err
-	}
-	_ = filepath.WalkDir(s.dir, func(path string, _ fs.DirEntry, _ error) error { dropFromCache(path); return nil })
-	for _, t := range tables {
-		if err := errors.Join(s.verifyTable(t.ID), rest()); err != nil {
+	step := func() error { return cmp.Or(rest(), s.calls.closing()) }
+	return s.calls.do(func() error {
+		_ = filepath.WalkDir(s.dir, func(path string, _ fs.DirEntry, _ error) error { dropFromCache(path); return nil })
+		for _, r := range s.allSeries() {
+			r.mu.Lock()
+			clear(r.scanned)
+			r.mu.Unlock()
+		}
+		whole, err := s.records.verify()
+		if err := cmp.Or(s.checkOwn([]byte{metaKey}, err), s.redo.mendHead()); err != nil {
 			return err
 		}
-	}
-	// In short steps, because the upkeep waits for readers.
-	for from := []byte{metaKey}; from != nil; {
-		if from, err = s.verifyRun(from); err == nil {
-			err = rest()
+		if !whole {
+			s.name(damaged(recordsName(s.folded().Records.Generation), "it is written anew from badger's copy"))
+			s.rewrite.Store(true)
+			pace.Wake(s.upkeep)
 		}
-		if err != nil {
+		if err := s.hashes.verify(step); err != nil {
 			return err
 		}
-	}
-	for _, family := range []byte{journalKey, pendingKey} {
-		err := s.scan([]byte{family}, []byte{family}, func(_ []byte, r record) error { return r.value(func([]byte) error { return nil }) })
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// verifyManifest finds damage that would keep the store from being opened again. Badger may be adding to the file.
-func (s *Store) verifyManifest() error {
-	err := inspectManifest(filepath.Join(s.dir, badger.ManifestFilename), 0)
-	if err == nil {
-		_, err = readManifest(s.dir)
-	}
-	if errors.Is(err, ErrDamaged) {
-		return s.failure.setUnreadable(err)
-	}
-	return err
-}
-
-// verifyRun checks the run of meta records with this key, and returns where the next one begins, or nil.
-func (s *Store) verifyRun(key []byte) (next []byte, err error) {
-	in, err := s.calls.acquire(reads)
-	if err != nil {
-		return nil, err
-	}
-	defer s.calls.release(in)
-	return s.visitRun(key, func(item *badger.Item) error {
-		return record{store: s, item: item}.value(func([]byte) error { return nil })
+		return s.eachNote(0, func(uint64, entry) error { return step() })
 	})
 }
 
-// verifyTable checks a table of the open database.
-func (s *Store) verifyTable(id uint64) error {
-	in, err := s.calls.acquire(reads)
-	if err != nil {
-		return err
-	}
-	defer s.calls.release(in)
-	_, err = inspectTable(table.NewFilename(id, s.dir), true)
-	if err == nil || !slices.ContainsFunc(s.db.Tables(), func(t badger.TableInfo) bool { return t.ID == id }) {
-		return nil
-	}
-	if errors.Is(err, ErrDamaged) {
-		return s.failure.setUnreadable(err)
-	}
-	return err
-}
+func (s *Store) allSeries() []*series { return []*series{s.blocks, s.names, s.values, s.notes} }
 
-// verifyTables checks all tables of the open database.
-func (s *Store) verifyTables() error {
-	for _, t := range s.db.Tables() {
-		if err := s.verifyTable(t.ID); err != nil {
-			return err
+// checkFiles reads the labels of the segments and batch files, the newest first. It names those that are missing, cut short or
+// not what they should be, and asks for a scrub, which finds their records.
+func (s *Store) checkFiles(rest func() error) error {
+	h := s.folded()
+	for _, c := range []struct {
+		name    func(uint64) string
+		of      func(uint64) uint64
+		dropped func() uint64
+		last    uint64
+	}{
+		{s.blocks.fileName, segmentOf, s.headless.Load, h.Height},
+		{s.values.fileName, segmentOf, s.pruned.Load, h.Height},
+		{s.names.fileName, segmentOf, s.nameless.Load, h.Height},
+		{s.notes.fileName, segmentOf, func() uint64 { return 0 }, h.Notes},
+		{fileName, func(n uint64) uint64 { return n }, s.lastFreedFile, h.Files},
+	} {
+		for n := c.of(c.last); c.last > c.dropped() && n+1 > c.of(c.dropped()+1); n-- {
+			garbled, err := s.checkLabel(c.name(n))
+			if _, is := err.(damage); is && n >= c.of(c.dropped()+1) { // or it was pruned meanwhile
+				s.name(err)
+				pace.Wake(s.corruptions.found)
+			}
+			if garbled {
+				_ = s.relabel(c.name(n)) // or each start would report it again
+			}
+			if err := cmp.Or(unlessDamaged(err), rest(), s.calls.closing()); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
 }
 
-// blameTables is deferred around reads of badger, which panics if a table is damaged in some ways. Then the store fails. Any
-// other panic goes on.
-func (s *Store) blameTables(err *error) {
-	if cause := recover(); cause != nil {
-		if *err = s.verifyTables(); *err == nil {
-			panic(cause)
-		}
-	}
+// lastFreedFile returns the newest batch file that pruning may have deleted.
+func (s *Store) lastFreedFile() uint64 {
+	s.keeping.RLock()
+	defer s.keeping.RUnlock()
+	got, _ := s.readAt(blockKey, s.pruned.Load())
+	return slices.Max(append(decodeBlock(got.data).inUse, s.freed.Load().Files, 1)) - 1
 }
-
-func noRest() error { return nil }

@@ -1,24 +1,22 @@
 package store
 
 import (
-	"encoding/binary"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/dgraph-io/badger/v4"
-
-	"abad/batch"
 	"abad/bft"
 )
 
 // write is one atomic and durable change.
 type write struct {
 	entries []entry
-	inline  int      // bytes for the tree
-	payload int      // bytes for the value log
 	files   []inFile // durable before the entries
+	bytes   int      // of both
+	fold    bool     // it is folded at once, with all earlier writes
+	reserve bool     // it may use the space that must stay free, because more will be freed
 	applied func()   // updates the state in memory; called in the order of the writes
 
 	done bool // it is on disk, or err says why not
@@ -30,69 +28,30 @@ type entry struct {
 	remove     bool
 }
 
-func (w *write) size() size {
-	all := size{count: len(w.entries), inline: w.inline, payload: w.payload}
-	for _, f := range w.files {
-		all.files += len(f.data)
+func (e entry) found() ([]byte, error) {
+	if e.remove {
+		return nil, ErrNotFound
 	}
-	return all
+	return e.value, nil
 }
-
-// entryOverhead is the maximum that badger adds to the size of an entry, in a
-// transaction or in a log.
-const entryOverhead = 48
 
 func (w *write) set(key, value []byte) { w.put(entry{key: key, value: value}) }
 
 func (w *write) remove(key []byte) { w.put(entry{key: key, remove: true}) }
 
-// batch sets a batch. If it is large, it goes to a file.
+func (w *write) put(e entry) {
+	w.entries, w.bytes = append(w.entries, e), w.bytes+encodedSize([]entry{e})
+}
+
+// batch sets a batch that no block has. If it is large, it goes to a file.
 func (w *write) batch(digest bft.Hash, data []byte) {
 	if len(data) < LargeBatch {
 		w.set(digestKey(digest), data)
 		return
 	}
-	w.file(placeOf(digest), data, make([]byte, placeSize))
-}
-
-// allNames sets the names of a block's values. The last part is not full, so a missing one is noticed.
-func (w *write) allNames(height uint64, names []byte) {
-	for part := range uint64(len(names)/namesPart + 1) {
-		n := min(len(names), namesPart)
-		w.names(height, part, names[:n])
-		names = names[n:]
-	}
-}
-
-// halfFull reports whether it is time to write what was collected.
-func (w *write) halfFull() bool {
-	return len(w.entries) >= maxEntries/2 || w.inline >= maxInline/2 || w.size().bytes() >= maxGroupPayload
-}
-
-// names sets the names of values. If they are many, they go to a file.
-func (w *write) names(height, part uint64, data []byte) {
-	if len(data) < LargeBatch {
-		w.set(pairKey(namesKey, height, part), data)
-		return
-	}
-	digest := batch.Digest(data)
-	w.file(pairKey(namesPlaceKey, height, part), data, append(make([]byte, placeSize), digest[:]...))
-}
-
-// file stores data in a file. Its place will be at the beginning of the record.
-func (w *write) file(key, data, record []byte) {
-	w.files = append(w.files, inFile{data, record})
-	w.set(key, record)
-}
-
-func (w *write) put(e entry) {
-	w.entries = append(w.entries, e)
-	w.inline += len(e.key) + entryOverhead
-	if len(e.value) < valueThreshold {
-		w.inline += len(e.value)
-	} else {
-		w.payload += len(e.value)
-	}
+	record := make([]byte, placeSize)
+	w.files, w.bytes = append(w.files, inFile{data, record}), w.bytes+len(data)
+	w.set(placeOf(digest), record)
 }
 
 // queue has the writes that wait for the disk. One of the callers that wait for them is
@@ -104,14 +63,13 @@ type queue struct {
 	ended   sync.Cond // a group has ended
 }
 
-// maxGroupPayload limits the payload that is committed together. So a small write never
+// maxGroup limits the bytes that are committed together. So a small write never
 // waits for much more than this and the running group.
-const maxGroupPayload = 4 << 20
+const maxGroup = 4 << 20
 
 // MaxRecord is the maximum size of a batch, a block record, a certificate or a meta
-// record, in bytes. It is half of a value log file, which is badger's limit for a
-// value, and four times the largest batch.
-const MaxRecord = valueLogFile / 2
+// record, in bytes. It is four times the largest batch.
+const MaxRecord = 32 << 20
 
 // write makes all of ws durable, in order, together with other queued writes. Every
 // write goes through here or through enqueue. The slices in ws must not change until it
@@ -141,59 +99,54 @@ func (s *Store) enqueue(ws ...*write) error {
 	return nil
 }
 
-// check returns [ErrTooLarge] if a write does not fit into a transaction.
+// check returns [ErrTooLarge] for a record that is. [Store.Commit] checks blocks.
 func (w *write) check() error {
-	if len(w.entries) > maxEntries || w.inline > maxInline {
-		return fmt.Errorf("%w: %d records with %d bytes besides payload, at most %d with %d",
-			ErrTooLarge, len(w.entries), w.inline, maxEntries, maxInline)
-	}
 	for _, e := range w.entries {
-		if len(e.value) > MaxRecord {
-			return fmt.Errorf("%w: a record of %d bytes, at most %d", ErrTooLarge, len(e.value), MaxRecord)
+		if len(e.value) > MaxRecord && e.key[0] != blockKey && e.key[0] != namesKey {
+			return tooLarge(len(e.value))
 		}
 	}
 	for _, f := range w.files {
 		if len(f.data) > MaxRecord {
-			return fmt.Errorf("%w: a batch of %d bytes, at most %d", ErrTooLarge, len(f.data), MaxRecord)
+			return tooLarge(len(f.data))
 		}
 	}
 	return nil
 }
 
+func tooLarge(size int) error {
+	return fmt.Errorf("%w: a record of %d bytes, at most %d", ErrTooLarge, size, MaxRecord)
+}
+
 // await makes w durable, with all earlier writes, or waits until another caller has
 // done so.
 func (s *Store) await(w *write) error {
-	in, err := s.calls.acquire(writes)
-	if err != nil {
-		return err
-	}
-	defer s.calls.release(in)
-	q := &s.queue
-	q.mu.Lock()
-	defer q.mu.Unlock()
-	for !w.done {
-		if q.led {
-			q.ended.Wait()
-			continue
-		}
-		group := q.take()
-		q.led = true
-		q.mu.Unlock()
-		err := s.commit(group)
+	return s.calls.do(func() error {
+		q := &s.queue
 		q.mu.Lock()
-		q.led = false
-		q.finish(group, err)
-	}
-	return w.err
+		defer q.mu.Unlock()
+		for !w.done {
+			if q.led {
+				q.ended.Wait()
+				continue
+			}
+			group := q.take()
+			q.led = true
+			q.mu.Unlock()
+			err := s.commit(group)
+			q.mu.Lock()
+			q.led = false
+			q.finish(group, err)
+		}
+		return w.err
+	})
 }
 
-// take removes the first writes from the queue, as many as fit into one transaction.
+// take removes the first writes from the queue, as many as make one group.
 func (q *queue) take() []*write {
-	var all size
 	n := 0
-	for ; n < len(q.waiting); n++ {
-		all = all.plus(q.waiting[n].size())
-		if n > 0 && (!all.fits() || all.bytes() > maxGroupPayload) {
+	for bytes := 0; n < len(q.waiting); n++ {
+		if bytes += q.waiting[n].bytes; n > 0 && bytes > maxGroup {
 			break
 		}
 	}
@@ -219,16 +172,13 @@ func (s *Store) commit(group []*write) error {
 	if err := s.failure.get(); err != nil {
 		return err
 	}
-	var all size
-	var entries []entry
-	var files []inFile
+	var all write
 	for _, w := range group {
-		all = all.plus(w.size())
-		entries = append(entries, w.entries...)
-		files = append(files, w.files...)
+		all.entries, all.files = append(all.entries, w.entries...), append(all.files, w.files...)
+		all.bytes, all.fold, all.reserve = all.bytes+w.bytes, all.fold || w.fold, all.reserve || w.reserve
 	}
 	began := time.Now()
-	err := s.putAll(files, entries, all)
+	err := s.put(&all)
 	if err == nil && s.options.Synced != nil {
 		s.options.Synced.Observe(time.Since(began).Seconds())
 	}
@@ -238,166 +188,104 @@ func (s *Store) commit(group []*write) error {
 	return s.failure.get()
 }
 
-// putAll writes large data to files, and then the entries.
-func (s *Store) putAll(files []inFile, entries []entry, all size) error {
-	if s.options.BeforeWrite != nil {
-		if err := s.options.BeforeWrite(); err != nil {
+// put writes large batches to files. Then it writes the entries to the redo log, or folds them if they are many.
+func (s *Store) put(w *write) error {
+	if err := s.options.beforeWrite(); err != nil {
+		return err
+	}
+	large := encodedSize(w.entries) > maxRedo
+	if (large || len(w.files) > 0) && !w.reserve {
+		if err := s.checkRoomFor(w.bytes); err != nil {
 			return err
 		}
 	}
-	if len(files) > 0 {
-		if err := s.checkRoomFor(all); err != nil {
+	if err := s.files.put(w.files); err != nil {
+		return fmt.Errorf("%s: %w", filesDir, err)
+	}
+	if large || w.fold {
+		return s.foldAll(w.entries)
+	}
+	if !s.redo.fits(w.entries) {
+		if err := s.foldHalf(); err != nil {
 			return err
 		}
-		if err := s.files.put(files); err != nil {
-			return fmt.Errorf("%s: %w", filesDir, err)
-		}
 	}
-	gone, err := s.freedPlaces(entries)
-	if err == nil {
-		err = s.put(entries, all)
-	}
-	if err == nil {
-		s.files.drop(gone)
-	}
-	return err
-}
-
-// put writes small groups to the redo log, and others to badger.
-func (s *Store) put(entries []entry, all size) error {
-	small := all.payload <= maxRedo && all.inline <= maxRedoInline
-	fits := s.recent.size.plus(all).fits()
-	var err error
-	switch {
-	case small && fits && s.redo.fits(entries):
-		err = s.appendRedo(entries, all)
-	case small:
-		if err = s.foldHalf(); err == nil {
-			err = s.appendRedo(entries, all)
-		}
-	default:
-		if err = s.awaitFold(); err == nil && !fits {
-			err = s.fold(nil, size{})
-		}
-		if err == nil {
-			err = s.fold(entries, all)
-		}
-	}
-	return err
-}
-
-// appendRedo writes a group to the redo log.
-func (s *Store) appendRedo(entries []entry, all size) error {
-	number := s.writes.Load() + 1
-	kept, err := s.redo.append(number, entries)
-	if err == nil {
-		err = s.cache.flush(s.redo.file)
-	}
+	kept, err := s.redo.append(s.writes.Load()+1, w.entries, s.writePages)
 	if err != nil {
 		return fmt.Errorf("%s: %w", redoFile, err)
 	}
-	s.recent.add(kept, all)
-	s.writes.Store(number)
-	return nil
-}
-
-// foldHalf continues in the other half of the redo log. In the meantime, badger gets the
-// contents of the first half, so votes need not wait for that.
-func (s *Store) foldHalf() error {
-	if err := s.awaitFold(); err != nil {
-		return err
-	}
-	older, taken := s.recent.age()
-	number, folding := s.writes.Load(), make(chan error, 1)
-	s.redo.switchHalf()
-	s.folding = folding
-	go func() {
-		err := s.transact(older, nil, taken, number)
-		if err != nil {
-			s.failure.set(fmt.Errorf("write: %w", err)) // the data is in the redo log
-		}
-		folding <- err
-	}()
-	return nil
-}
-
-// awaitFold waits until badger has the older layer of recent.
-func (s *Store) awaitFold() (err error) {
-	if s.folding != nil {
-		err = <-s.folding
-		s.folding = nil
+	kept, left, err := s.expand(kept)
+	if err == nil {
+		s.show(kept, s.writes.Load()+1)
+		s.files.release(left)
 	}
 	return err
 }
 
-// fold writes everything recent and these entries to badger in one transaction. No
-// other fold may be running.
-func (s *Store) fold(entries []entry, all size) error {
-	number := s.writes.Load()
-	if len(entries) > 0 {
-		number++
-	}
-	older, taken := s.recent.age()
-	if err := s.transact(older, entries, taken.plus(all), number); err != nil {
-		return err
-	}
-	s.redo.restart()
-	s.writes.Store(number)
-	return nil
-}
-
-// transact writes the older layer and these entries in one badger transaction.
-// Afterwards badger has all writes up to number.
-func (s *Store) transact(older layer, entries []entry, all size, number uint64) error {
-	err := checkFreeSpace(s.dir, s.options.reserve(), all)
-	if len(entries) > 0 {
-		err = s.checkRoomFor(all)
-	}
-	if err != nil {
-		return err
-	}
-	version := s.durable.Load() + 1
-	entries = older.then(entries)
-	var census recount
-	if s.checked {
-		if census, err = s.recount(entries, version); err != nil {
-			return err
+// expand replaces the moves among some entries by what they do. It also returns the places that no longer have a record of their own.
+func (s *Store) expand(entries []entry) (all []entry, left []place, err error) {
+	group := layer{}
+	get := func(key []byte) ([]byte, error) {
+		if e, there := group[key[0]][string(key)]; there {
+			return e.found()
 		}
-		entries = append(entries, census.entry())
+		return s.get(key)
 	}
-	entries = append(entries, entry{key: foldedKey, value: binary.BigEndian.AppendUint64(nil, number)}, entry{key: endKey, value: make([]byte, valueThreshold)})
-	txn := s.db.NewTransactionAt(version-1, true)
-	defer txn.Discard()
+	put := func(e entry) error {
+		if all = append(all, e); e.key[0] == placeKey {
+			old, err := get(e.key)
+			if err == nil {
+				left = append(left, decodePlace(old))
+			} else if !errors.Is(err, ErrNotFound) {
+				return err
+			}
+		}
+		if e.key[0] == placeKey || e.key[0] == batchKey {
+			group.put(e)
+		}
+		return nil
+	}
 	for _, e := range entries {
-		if err := s.applyEntry(txn, e, version); err != nil {
-			return err
+		does := []entry{e}
+		if e.key[0] == moveKey {
+			if does, err = move(number(e.key, 0), digestIn(e.key), get); err != nil {
+				return nil, nil, err
+			}
+		}
+		for _, e := range does {
+			if err := put(e); err != nil {
+				return nil, nil, err
+			}
 		}
 	}
-	if err := txn.CommitAt(version, nil); err != nil {
-		return err
-	}
-	if err := s.cache.flushLogs(); err != nil {
-		return err
-	}
-	s.wrote(all.payload)
-	// If a value log file cannot be synced, badger only logs it. It does so before the
-	// transaction returns.
-	if err := s.failure.get(); err != nil {
-		return err
-	}
-	s.recent.forget(func() {
-		s.durable.Store(version)
-		s.census.apply(census)
-	})
-	return s.splitRuns(census)
+	return all, left, nil
 }
 
-func (s *Store) applyEntry(txn *badger.Txn, e entry, version uint64) error {
-	switch {
-	case e.remove:
-		return txn.Delete(e.key)
-	case !s.checked && e.key[0] == ownKey: // see loadFolded
-		return txn.Set(e.key, e.value)
+// move returns the entries that give a pending batch to a block. One that is damaged stays missing there, until it is repaired.
+func move(height uint64, d bft.Hash, get func([]byte) ([]byte, error)) ([]entry, error) {
+	from, to := digestKey(d), byte(valueKey)
+	data, err := get(from)
+	if errors.Is(err, ErrNotFound) {
+		from, to = placeOf(d), valuePlaceKey
+		data, err = get(from)
 	}
-	return txn.SetEntry(&badger.Entry{Key: e.key, Value: e.value, ExpiresAt: checksum(e.key, e.value, version)})
+	does := []entry{{key: from, remove: true}}
+	if _, err := get(takenOf(d)); err == nil { // it has come again
+		does = append(does, entry{key: takenOf(d), remove: true})
+	}
+	if err == nil {
+		does = append(does, entry{key: batchOf(to, height, d), value: data})
+	}
+	return does, unlessDamaged(unlessNotFound(err))
+}
+
+// show lets readers see durable entries, which are those of a write with this number.
+func (s *Store) show(entries []entry, write uint64) {
+	s.index(entries)
+	s.recent.add(entries, func() {
+		for _, e := range entries {
+			s.noteMark(e)
+		}
+	})
+	s.writes.Store(write)
 }

@@ -99,7 +99,6 @@ func New(conf Config) (*Follower, error) {
 	conf.prunedPatience, conf.certifyTimeout = cmp.Or(conf.prunedPatience, prunedPatience), cmp.Or(conf.certifyTimeout, certifyTimeout)
 	conf.Keys.Ended = conf.Rules.Ended
 	conf.disk.Log, conf.disk.Identity = conf.Log, codec.Marshal([]any{"follower", conf.Rules.Cluster[:]})
-	conf.disk.Salvage = true
 	s, err := store.Open(conf.Dir, conf.disk)
 	if err != nil {
 		return nil, err

@@ -56,8 +56,10 @@ func HashAt(s *store.Store, height uint64) (h bft.Hash, err error) {
 
 // ReadBatch reads a batch and checks that it is the one: a disk may give a whole
 // record that is another.
-func ReadBatch(s *store.Store, d bft.Hash) ([]byte, error) {
-	data, err := s.Batch(d)
+func ReadBatch(s *store.Store, d bft.Hash) ([]byte, error) { return readBatch(s, 0, d) }
+
+func readBatch(s *store.Store, height uint64, d bft.Hash) ([]byte, error) {
+	data, err := s.TakenBatch(height, d)
 	if err == nil && batch.Digest(data) != d {
 		return nil, s.Corrupt(store.Corruption{Kind: store.KindBatch, Digest: d}, errors.New("the store gives bytes with another digest"))
 	}
@@ -66,13 +68,13 @@ func ReadBatch(s *store.Store, d bft.Hash) ([]byte, error) {
 
 // ReadTaken reads a batch of a stored block. The error is a [store.ErrNotFound] only if it was pruned.
 func ReadTaken(s *store.Store, height uint64, d bft.Hash) ([]byte, error) {
-	data, err := ReadBatch(s, d)
+	data, err := readBatch(s, height, d)
 	return data, ofBlock(s, height, d, err)
 }
 
 // LookTaken is [ReadTaken] with [store.Store.LookBatch].
 func LookTaken(s *store.Store, height uint64, d bft.Hash, look func([]byte)) error {
-	return ofBlock(s, height, d, s.LookBatch(d, look))
+	return ofBlock(s, height, d, s.LookTakenBatch(height, d, look))
 }
 
 // ofBlock returns the error for a batch of a stored block that cannot be read. Unless it was pruned, missing means corrupt.

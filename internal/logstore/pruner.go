@@ -7,8 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"abad/ledger"
 	"abad/store"
 )
@@ -29,8 +27,6 @@ const (
 	// does not hold up the caller.
 	pruneStep = 256
 	countStep = 1024
-	// dropsAtOnce is how many batches can share a sync when they are deleted.
-	dropsAtOnce = 64
 	// heldBackFor is how long too many bytes have to stay until the log says so. It does so again after heldBackPause.
 	heldBackFor   = time.Minute
 	heldBackPause = time.Hour
@@ -63,7 +59,6 @@ type Pruner struct {
 	conf PrunerConfig
 
 	mu       sync.Mutex
-	checked  bool      // set once the batches that a crash may have left are gone
 	pruned   uint64    // the batches are deleted up to this block
 	nameless uint64    // and the names of values up to this one
 	counted  uint64    // the batches after pruned are measured up to this one
@@ -90,11 +85,8 @@ func NewPruner(conf PrunerConfig) (*Pruner, error) {
 func (p *Pruner) Prune(certified uint64) (more bool, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if !p.checked {
-		if _, err := p.dropBatches(p.pruned-min(p.pruned, pruneStep), p.pruned); err != nil {
-			return false, err
-		}
-		p.checked = true
+	if err := p.conf.Store.DropBatches(p.pruned); err != nil { // what a crash or an earlier release has left
+		return false, err
 	}
 	if err := p.count(certified); err != nil {
 		return false, err
@@ -111,7 +103,7 @@ func (p *Pruner) Prune(certified uint64) (more bool, err error) {
 	if err := p.mark(until); err != nil {
 		return false, err
 	}
-	freed, err := p.dropBatches(p.pruned, until)
+	freed, err := p.dropBatches(until)
 	if err != nil {
 		return false, err
 	}
@@ -213,26 +205,16 @@ func (p *Pruner) mark(until uint64) error {
 	})
 }
 
-// dropBatches deletes the batches of blocks after+1 to until, and returns their size.
-func (p *Pruner) dropBatches(after, until uint64) (freed int64, err error) {
-	var drops errgroup.Group
-	drops.SetLimit(dropsAtOnce)
-	for h := after + 1; h <= until; h++ {
-		block, size, err := p.measure(h)
+// dropBatches deletes the batches up to a block, and returns their size.
+func (p *Pruner) dropBatches(until uint64) (freed int64, err error) {
+	for h := p.pruned + 1; h <= until; h++ {
+		_, size, err := p.measure(h)
 		if err != nil {
-			return 0, errors.Join(err, drops.Wait())
+			return 0, err
 		}
 		freed += size
-		for _, t := range block.Batches {
-			drops.Go(func() error {
-				if err := p.conf.Store.DropBatch(t.Digest); !errors.Is(err, store.ErrNotFound) {
-					return err
-				}
-				return nil
-			})
-		}
 	}
-	return freed, drops.Wait()
+	return freed, p.conf.Store.DropBatches(until)
 }
 
 // dropNames deletes names of values that the ledger will not need again.

@@ -89,7 +89,6 @@ func New(conf Config) (*Node, error) {
 	conf.Observers = conf.Observers.withDefaults()
 	options := conf.storeOptions(conf.hooks.disk)
 	options.Log, options.Synced, options.Patience = conf.Log, conf.Observers.Sync, conf.hooks.grace
-	options.Salvage = true
 	s, err := store.Open(conf.Dir, offline.WithConversion(options))
 	if err != nil {
 		return nil, err

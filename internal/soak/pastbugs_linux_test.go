@@ -28,7 +28,7 @@ var pastBugs = map[string][]mutants.Patch{
 		File: "client/delivery.go", Old: "			d.lookUp(ctx, looking, node, p)\n",
 		New: "if d.ownIDs { p.ID, p.heard = d.NewID(), make([]reply, len(d.each)) } else { d.lookUp(ctx, looking, node, p) }\n",
 	}},
-	"unchecked-rot":   {{File: "store/checksum.go", Old: "return sum == checksum(key, data, r.item.Version())", New: "return true"}},
+	"unchecked-rot":   {{File: "store/frame.go", Old: "return len(data) == h.size && crc32.Checksum(data, castagnoli) == h.sum", New: "return true"}},
 	"store-went-back": {{File: "internal/node/past.go", Old: "if last > d.replica.Past().Silent {", New: "if false {"}},
 }
 

@@ -47,11 +47,7 @@ type treasurer struct {
 
 // newTreasurer also measures the disk for the first time.
 func newTreasurer(c Config, b *batcher, in *intake) (*treasurer, error) {
-	usage, err := c.Store.Usage()
-	if err != nil {
-		return nil, err
-	}
-	t := &treasurer{budget: b.budget, peers: c.Peers, batcher: b, intake: in, conf: c, reserve: usage.MinFree, refused: make([]uint64, c.Peers.Quorum.All())}
+	t := &treasurer{budget: b.budget, peers: c.Peers, batcher: b, intake: in, conf: c, reserve: c.Store.MinFree(), refused: make([]uint64, c.Peers.Quorum.All())}
 	t.lines.Period = refusalLogPause
 	return t, t.refill()
 }

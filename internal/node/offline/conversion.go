@@ -75,7 +75,7 @@ func convert(from, to *store.Store, log *slog.Logger) error {
 			return err
 		}
 	}
-	return errors.Join(outcomes.Convert(from, to), logstore.SetPruned(to, pruned), to.SetMeta(convertedMeta, codec.Marshal(pruned)), rollback.MarkForgotten(to))
+	return errors.Join(outcomes.Convert(from, to), logstore.SetPruned(to, pruned), to.DropBatches(pruned), to.SetMeta(convertedMeta, codec.Marshal(pruned)), rollback.MarkForgotten(to))
 }
 
 // conversion collects blocks for the new store.
@@ -96,10 +96,10 @@ func (c *conversion) copyBlock(height uint64) error {
 		return err
 	}
 	b := store.Block{Height: height, Record: block.Encode(), Taken: logstore.Digests(block)}
-	if height <= c.pruned {
-		b.Gone = b.Taken
-	} else if b.Names, err = c.copyBatches(block); err == nil {
-		err = c.skips.Check(block)
+	if height > c.pruned {
+		if b.Names, err = c.copyBatches(block); err == nil {
+			err = c.skips.Check(block)
+		}
 		if c.pruned > 0 && errors.Is(err, ledger.ErrUnsure) {
 			err = nil // our own disk has to do
 		}

@@ -1,0 +1,333 @@
+package store
+
+import (
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// A series keeps numbered records in segments. A segment has a fixed range of numbers, so nothing has to be listed or loaded
+// to find one. It consists of a label, a table of slots, and frames:
+//
+//	slot = offset of a frame (6) | check (2)
+//
+// Frames are only appended. A repaired or late record is appended to the segment of its number, and the slot then points to it.
+// The table is an index: it is rebuilt from the frames when it is damaged.
+type series struct {
+	disk
+	name  string // of its directory
+	kinds string // each number has a slot for each of these kinds of frames
+
+	mu      sync.Mutex      // held while a table changes
+	scanned map[uint64]bool // segments whose tables were rebuilt since the last scrub
+}
+
+const (
+	segmentNumbers = 1 << 14
+	slotSize       = 8
+	// noFrame is the offset in the slot of a record that does not exist. So a slot that is empty has been lost.
+	noFrame = 1
+)
+
+func segmentOf(number uint64) uint64 { return number / segmentNumbers }
+
+func (r *series) fileName(segment uint64) string {
+	return fmt.Sprintf("%s/%012d.seg", r.name, segment*segmentNumbers)
+}
+
+func (r *series) slotOf(kind byte, number uint64) int64 {
+	return pageSize + slotSize*(int64(number%segmentNumbers)*int64(len(r.kinds))+int64(strings.IndexByte(r.kinds, kind)))
+}
+
+// firstFrame is the offset after the table.
+func (r *series) firstFrame() int64 { return pageSize + slotSize*segmentNumbers*int64(len(r.kinds)) }
+
+// encodeSlot returns the contents of the slot at an offset, which point to another.
+func (f file) encodeSlot(slot, to int64) uint64 {
+	sum := crc32.Update(f.seed^uint32(slot), castagnoli, binary.BigEndian.AppendUint64(nil, uint64(to)))
+	return uint64(to)<<16 | uint64(uint16(sum))
+}
+
+// decodeSlot returns 0 if the slot is empty or damaged.
+func (f file) decodeSlot(slot int64, data []byte) (to int64) {
+	word := binary.BigEndian.Uint64(data)
+	if to = int64(word >> 16); word != f.encodeSlot(slot, to) {
+		return 0
+	}
+	return to
+}
+
+// readSlots reads a part of the table. What a file that is cut short lacks is empty.
+func (f file) readSlots(from, end int64) ([]byte, error) {
+	data := make([]byte, end-from)
+	if _, err := f.ReadAt(data, from); err != nil && !errors.Is(err, io.EOF) {
+		return nil, err
+	}
+	return data, nil
+}
+
+// found is a record in a segment.
+type found struct {
+	frame
+	data []byte
+	end  int64 // of its frame
+}
+
+// peek reads a record, or returns [ErrNotFound] if it does not exist, or damage.
+func (r *series) peek(kind byte, number uint64) (got found, err error) {
+	f, err := r.open(r.fileName(segmentOf(number)), os.O_RDONLY)
+	if err != nil {
+		return got, err
+	}
+	defer f.Close()
+	slot, data := r.slotOf(kind, number), make([]byte, slotSize)
+	if err := f.readAt(data, slot); err != nil {
+		return got, err
+	}
+	switch at := f.decodeSlot(slot, data); at {
+	case 0:
+		return got, damaged(f.name, "it has lost a record")
+	case noFrame:
+		return got, ErrNotFound
+	default:
+		got.frame, got.data, err = f.readFrame(at, kind, number)
+		got.end = at + frameHead + int64(got.size)
+		return got, err
+	}
+}
+
+// get is peek for a number that was written. It mends the table if that helps.
+func (r *series) get(kind byte, number uint64) (found, error) {
+	got, err := r.peek(kind, number)
+	if errors.Is(err, ErrDamaged) && got.kind == 0 {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.rebuildTable(segmentOf(number))
+		got, err = r.peek(kind, number)
+	}
+	if errors.Is(err, ErrDamaged) {
+		err = r.explain(r.fileName(segmentOf(number)), err)
+	}
+	return got, err
+}
+
+// rebuildTable points each slot to the last frame for it. It does so once, and holds mu. If it fails, the records stay damaged.
+func (r *series) rebuildTable(segment uint64) {
+	if r.scanned[segment] {
+		return
+	}
+	f, err := r.open(r.fileName(segment), os.O_RDWR)
+	if err != nil {
+		return
+	}
+	defer f.Close()
+	r.scanned[segment] = true
+	size, _ := f.size()
+	last := map[int64]int64{}
+	_, _ = f.scan(r.firstFrame(), size, func(at int64, h frame, _ []byte) error {
+		if strings.IndexByte(r.kinds, h.kind) >= 0 {
+			last[r.slotOf(h.kind, h.number)] = at
+		}
+		return nil
+	})
+	table, err := f.readSlots(0, r.firstFrame())
+	if err != nil {
+		return
+	}
+	maps.DeleteFunc(last, func(slot, at int64) bool {
+		now := f.decodeSlot(slot, table[slot:])
+		return now == at || now == noFrame
+	})
+	_ = f.writeSlots(last, false)
+}
+
+// writeSlots points slots to frames. If it is careful, no frame loses its slot before the new one is durable.
+func (f file) writeSlots(slots map[int64]int64, careful bool) error {
+	if len(slots) == 0 {
+		return nil
+	}
+	all := slices.Collect(maps.Keys(slots))
+	first := slices.Min(all)
+	table, err := f.readSlots(first, slices.Max(all)+slotSize)
+	if err != nil {
+		return err
+	}
+	replaces := false
+	for slot, to := range slots {
+		replaces = replaces || f.decodeSlot(slot, table[slot-first:]) > noFrame
+		binary.BigEndian.PutUint64(table[slot-first:], f.encodeSlot(slot, to))
+	}
+	if careful && replaces {
+		if err := f.flush(); err != nil {
+			return err
+		}
+	}
+	_, err = f.WriteAt(table, first)
+	return err
+}
+
+// item is a frame to append. Without data, it marks a record as not existing.
+type item struct {
+	kind   byte
+	number uint64
+	data   []byte
+}
+
+// append makes items durable. Those of one number stay together, in their order.
+func (r *series) append(items []item) error { return r.appendItems(items, false) }
+
+// appendMissing is append for the items whose slots are empty.
+func (r *series) appendMissing(items []item) error { return r.appendItems(items, true) }
+
+func (r *series) appendItems(items []item, onlyMissing bool) error {
+	slices.SortStableFunc(items, func(a, b item) int { return cmp.Compare(a.number, b.number) })
+	for len(items) > 0 {
+		segment := segmentOf(items[0].number)
+		n, _ := slices.BinarySearchFunc(items, segment+1, func(i item, next uint64) int { return cmp.Compare(segmentOf(i.number), next) })
+		if err := r.appendTo(segment, items[:n], onlyMissing); err != nil {
+			return err
+		}
+		items = items[n:]
+	}
+	return nil
+}
+
+func (r *series) appendTo(segment uint64, items []item, onlyMissing bool) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	f, err := r.open(r.fileName(segment), os.O_RDWR|os.O_CREATE)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	size, err := f.size()
+	if err == nil && size < pageSize { // the label shows that the name is durable
+		if err = r.syncName(f.name); err == nil {
+			err = f.label(0)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if onlyMissing {
+		table, err := f.readSlots(0, r.firstFrame())
+		if err != nil {
+			return err
+		}
+		items = slices.DeleteFunc(slices.Clone(items), func(i item) bool {
+			slot := r.slotOf(i.kind, i.number)
+			return f.decodeSlot(slot, table[slot:]) != 0
+		})
+	}
+	at, slots := max(size, r.firstFrame()), map[int64]int64{}
+	var frames []byte
+	for _, i := range items {
+		to := int64(noFrame)
+		if i.data != nil {
+			to = at + int64(len(frames))
+			frames = f.appendFrame(frames, at, i.kind, i.number, i.data)
+		}
+		if strings.IndexByte(r.kinds, i.kind) >= 0 {
+			slots[r.slotOf(i.kind, i.number)] = to
+		}
+	}
+	if _, err = f.WriteAt(frames, at); err == nil {
+		err = f.writeSlots(slots, true)
+	}
+	if err == nil {
+		err = f.flush()
+	}
+	if err == nil {
+		size, err = f.size()
+	}
+	if err != nil {
+		return err
+	}
+	return f.label(size)
+}
+
+// free gives back the space of the numbers after one and up to another. It needs no free space. written is the last number in the series.
+func (r *series) free(after, last, written uint64) error {
+	for segment := segmentOf(after + 1); after < last && segment <= segmentOf(last); segment++ {
+		if err := r.freeIn(segment, last, written); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// freeIn deletes a segment, or makes holes in it. What a slot points to ends where the next one's begins.
+func (r *series) freeIn(segment, last, written uint64) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if segment < segmentOf(last+1) {
+		delete(r.scanned, segment)
+		return r.remove(r.fileName(segment))
+	}
+	f, err := r.open(r.fileName(segment), os.O_RDWR)
+	if err != nil {
+		return unlessDamaged(err)
+	}
+	defer f.Close()
+	starts, whole, err := r.starts(f, last, written)
+	if err == nil && !whole { // or a hole could take a frame that has only lost its slot
+		r.rebuildTable(segment)
+		starts, _, err = r.starts(f, last, written)
+	}
+	size, broken := f.size()
+	if err := cmp.Or(err, broken); err != nil {
+		return err
+	}
+	hole := r.firstFrame() // where the present one begins; 0: there is none
+	for _, s := range append(starts, start{at: size, kept: true}) {
+		switch {
+		case !s.kept && hole == 0:
+			hole = s.at
+		case s.kept && hole > 0:
+			err, hole = errors.Join(err, f.punch(hole, s.at)), 0
+		}
+	}
+	return err
+}
+
+// start is where a slot points to.
+type start struct {
+	at   int64
+	kept bool
+}
+
+// starts returns those of a segment in order, and whether the numbers after last all have their slots.
+func (r *series) starts(f file, last, written uint64) (list []start, whole bool, err error) {
+	table, err := f.readSlots(0, r.firstFrame())
+	if err != nil {
+		return nil, false, err
+	}
+	whole = true
+	for number := segmentOf(last) * segmentNumbers; segmentOf(number) == segmentOf(last); number++ {
+		for _, kind := range []byte(r.kinds) {
+			slot := r.slotOf(kind, number)
+			if at := f.decodeSlot(slot, table[slot:]); at > noFrame {
+				list = append(list, start{at, number > last})
+			} else if at == 0 && number > last && number <= written {
+				whole = false
+			}
+		}
+	}
+	slices.SortFunc(list, func(a, b start) int { return cmp.Compare(a.at, b.at) })
+	return list, whole, nil
+}
+
+func unlessDamaged(err error) error {
+	if errors.Is(err, ErrDamaged) {
+		return nil
+	}
+	return err
+}
