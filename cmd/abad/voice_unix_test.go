@@ -53,7 +53,7 @@ func TestWhoseFile(t *testing.T) {
 	if err := os.Mkdir(locked, 0); err != nil {
 		t.Fatal(err)
 	}
-	for path, home := range map[string]bool{"new": false, "locked/backup": false, "node0/node.key": true, "node0/data/MANIFEST": true} {
+	for path, home := range map[string]bool{"new": false, "locked/backup": false, "node0/node.key": true, "node0/data/HEAD": true} {
 		hint := wayOut(&fs.PathError{Op: "open", Path: filepath.Join(dir, path), Err: syscall.EACCES})
 		if strings.Contains(hint, "chown") != home {
 			t.Errorf("%s: %q", path, hint)

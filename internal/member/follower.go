@@ -270,7 +270,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	}
 	parts.Go(func() error { replacing.finishCopy(ctx, log, f, r.Quorum(), peers); return nil })
 	if err = parts.Wait(); errors.Is(err, store.ErrDamaged) {
-		return fmt.Errorf("%w: %w", ErrReopen, err) // which salvages the store, or refuses it
+		return fmt.Errorf("%w: %w", ErrReopen, err) // which mends the store, or finds that it must be replaced
 	}
 	return err
 }

@@ -159,7 +159,7 @@ func (n *Node) Run(ctx context.Context) error {
 	case closed != nil && errors.Is(err, closed):
 		return err
 	case closed == nil && (errors.Is(err, store.ErrDamaged) || errors.Is(err, rollback.ErrForgotten)) && !errors.Is(err, ErrReopen):
-		return fmt.Errorf("%w: %w", ErrReopen, err) // which salvages the store, or refuses it
+		return fmt.Errorf("%w: %w", ErrReopen, err) // which mends the store, or finds that it must be replaced
 	}
 	return errors.Join(err, closed)
 }

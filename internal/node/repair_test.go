@@ -73,7 +73,7 @@ func record(t *testing.T, s *store.Store, kind store.Kind, height uint64) (c sto
 	return c, right, wrong
 }
 
-// plant gives a record a wrong byte under a good checksum, as a compaction did in releases without checksums.
+// plant gives a record a wrong byte under a good checksum, as releases without checksums could.
 func plant(t *testing.T, s *store.Store, kind store.Kind, height uint64) (c store.Corruption, right []byte) {
 	t.Helper()
 	c, right, wrong := record(t, s, kind, height)

@@ -152,24 +152,15 @@ func withLog(t *testing.T, log string) *process {
 	return p
 }
 
+// A damaged store is no excuse.
 func TestDoctoredExits(t *testing.T) {
-	stack := func(creator string) string {
-		return "\ngoroutine 7 [running]:\ngithub.com/dgraph-io/badger/v4/table.(*blockIterator).setIdx()\n\titerator.go:86\ncreated by " + creator + " in goroutine 1\n\tfile.go:1\n"
-	}
-	merge, own := stack("github.com/dgraph-io/badger/v4.(*levelsController).compactBuildTables"), stack("abad/internal/node.(*Node).Run")
-	for name, c := range map[string]struct {
-		broken, log string
-		damaged     bool
-	}{
-		"badger merges a damaged table":  {"", "panic: ==== Recovered====\n\nTable ID: 3\n" + merge, true},
-		"badger panics without damage":   {"limits", "panic: index\n" + merge, false},
-		"the node panics":                {"limits", "panic: index\n" + own, true},
-		"the node panics during a merge": {"limits", "panic: index\n" + own + merge, true},
-		"a fatal error in a merge":       {"limits", "fatal error: fault\n" + merge, true},
-		"the node gives up":              {"recovery", "abad: error: the store is damaged\n", true},
+	for name, c := range map[string]struct{ broken, log string }{
+		"a panic":           {"limits", "panic: index\n"},
+		"a fatal error":     {"limits", "fatal error: fault\n"},
+		"the node gives up": {"recovery", "abad: error: the store is damaged\n"},
 	} {
 		trial, p := &trial{h: newHistory()}, withLog(t, c.log)
-		p.damaged = c.damaged
+		p.damaged = true
 		trial.ended(p, errors.New("exit status 2"))
 		wantViolation(t, name, trial.h, c.broken)
 	}

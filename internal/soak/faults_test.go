@@ -204,7 +204,7 @@ func (f *trouble) fillDisk() {
 // rot changes bytes in a store: anywhere in a file, or where it has a [trouble.landmark].
 func (f *trouble) rot() {
 	for _, p := range f.some(f.with(fragile)) {
-		if f.r.IntN(2) == 0 { // it leaves a table
+		if f.r.IntN(2) == 0 { // that moves its recent writes to the segments
 			f.stopInOrder([]*process{p})
 			f.supervise()
 			f.pause(5*short, time.Second)
@@ -218,7 +218,7 @@ func (f *trouble) rot() {
 				continue
 			}
 			path := oneOf(f.r, slices.Sorted(maps.Keys(files))...)
-			at := f.r.IntN(files[path])
+			at := someByte(f.r, path, files[path])
 			if f.r.IntN(3) > 0 {
 				path, at = findIn(kinds, f.landmark(), path, at)
 			}
@@ -244,9 +244,9 @@ func (f *trouble) landmark() (some []byte) {
 	return oneOf(f.r, name[len(name)-8:], []byte(v.label+"\n"), id[:])
 }
 
-// findIn returns where tables, value logs or batch files have some bytes, or else the given place.
+// findIn returns where segments or batch files have some bytes, or else the given place.
 func findIn(kinds map[string]map[string]int, what []byte, path string, at int) (string, int) {
-	for _, kind := range []string{"*.sst", "*.vlog", "batches"} {
+	for _, kind := range []string{"blocks", "values", "names", "batches"} {
 		for file, used := range kinds[kind] {
 			if i := bytes.Index(readStart(file, used), what); i >= 0 {
 				return file, i + len(what)/2

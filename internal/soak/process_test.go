@@ -216,8 +216,6 @@ func (t *trial) leaveFree(p *process, free int64) {
 var (
 	blame = regexp.MustCompile(`(?m)^.*(?:peer misbehaves|a member violated the protocol|a member does what no correct one does).* peer=(\d+).*$`)
 	crash = regexp.MustCompile(`(?m)^(?:panic|fatal error): .*$`)
-	// mergePanic matches if the goroutine that panics is one in which badger merges tables.
-	mergePanic = regexp.MustCompile(`\Apanic: (?s:.*?)\ngoroutine \d+ .*\n(?:.+\n)*?created by github.com/dgraph-io/badger/v4\.\(\*levelsController\)`)
 )
 
 // unread returns the whole lines of the log after so many bytes, and counts them too.
@@ -228,26 +226,19 @@ func (p *process) unread(read *int) []byte {
 	return log
 }
 
-// checkRun judges the last run of a process. exit is nil unless that has ended by itself. A correct one may end in a single
-// way: badger panics when it merges a table that the trial has damaged.
+// checkRun judges the last run of a process. exit is nil unless that has ended by itself.
 func (t *trial) checkRun(p *process, exit error) {
 	log := p.unread(&p.runsRead)
 	at := crash.FindIndex(log)
 	t.h.locked(func() {
 		switch {
-		case p.faulty, at != nil && p.damaged && mergePanic.Match(firstStack(log[at[0]:])):
+		case p.faulty:
 		case at != nil:
 			t.h.violate("limits", "%s: %s", p.name, log[at[0]:at[1]])
 		case exit != nil:
 			t.h.violate("recovery", "%s has ended by itself: %v\n%s", p.name, exit, log[max(0, len(log)-500):])
 		}
 	})
-}
-
-// firstStack cuts the output of a crash before its second goroutine.
-func firstStack(output []byte) []byte {
-	parts := bytes.SplitAfterN(output, []byte("\ngoroutine "), 3)
-	return slices.Concat(parts[:min(2, len(parts))]...)
 }
 
 // checkLogs looks for correct nodes that others have caught in a contradiction. A node that was rolled back may contradict

@@ -23,6 +23,7 @@ import (
 	"abad/api"
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/pace"
 	"abad/internal/tier"
 	"abad/net/nettest"
 )
@@ -71,7 +72,11 @@ func newVictim(t *testing.T, follower bool) *victim {
 	if c.ready(c.all()...); follower {
 		v.start(0)
 	}
-	var paths []string
+	sealed, err := c.nodes[1].client.SubmitSealed(within(t), []byte("sealed"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	paths := []string{"/v1/values/" + sealed.ID.String()}
 	for i, size := range []int{20, 3000, 100_000, 20, 3000, 100_000, 20, 20} {
 		r := c.submit(i%4, noise(size))
 		paths = append(paths, fmt.Sprint("/v1/blocks/", r.Block, "?certificate=false"), fmt.Sprint("/v1/blocks/", r.Block, "/certificate"), "/v1/values/"+r.ID.String(), "/v1/values/"+r.ID.String()+"/proof")
@@ -91,7 +96,7 @@ func newVictim(t *testing.T, follower bool) *victim {
 			return nil
 		})
 	}
-	v.stop(0) // so that it has a table
+	v.stop(0) // so that it has segments, and badger a table
 	v.start(0)
 	v.whole("at first")
 	return v
@@ -113,22 +118,14 @@ func get(url string) (status int, body string) {
 	return resp.StatusCode, string(data)
 }
 
-// supervise starts the victim again if it has ended, as a service manager does.
-func (v *victim) supervise() {
-	select {
-	case <-v.daemon().proc.Ended:
-		v.t.Logf("the daemon has ended: %v", v.daemon().proc.Wait())
-		v.start(0)
-	default:
-	}
-}
-
 // whole waits until the victim is ready, has scrubbed its store from now on, and gives all answers. None may be wrong meanwhile.
 func (v *victim) whole(what string) {
 	v.t.Helper()
 	scrubs, last := 0, time.Now()
 	v.poll("a whole store, "+what, func() (missing error) {
-		v.supervise()
+		if pace.Closed(v.daemon().proc.Ended) {
+			v.t.Fatalf("%s: the daemon has ended: %v", what, v.daemon().proc.Wait())
+		}
 		var s api.Status
 		if status, body := get(v.daemon().url + "/v1/status"); status != http.StatusOK || json.Unmarshal([]byte(body), &s) != nil {
 			missing = errors.New(body)
@@ -163,11 +160,12 @@ func filesByKind(t *testing.T, dir string) map[string]map[string]int {
 		}
 		defer f.Close()
 		data, _ := io.ReadAll(io.LimitReader(f, 8<<20))
-		kind := e.Name()
+		name, _ := filepath.Rel(dir, path)
+		kind, _, _ := strings.Cut(filepath.ToSlash(name), "/")
 		if ext := filepath.Ext(kind); ext != "" {
 			kind = "*" + ext
-		} else if filepath.Dir(path) != dir {
-			kind = "batches"
+		} else if strings.HasPrefix(kind, "records-") {
+			kind = "records"
 		}
 		if used := len(bytes.TrimRight(data, "\x00")); used > 0 {
 			if kinds[kind] == nil {
@@ -192,32 +190,43 @@ func changeByte(path string, at int64, by byte) error {
 	return errors.Join(err, f.Close())
 }
 
-// kindsOfFiles has those with records more often.
+// kindsOfFiles has those with records more often. Their number is no multiple of 3, so that each meets every state of a daemon.
 var kindsOfFiles = []string{
-	"*.sst", "*.vlog", "batches", "REDO", "*.sst", "MANIFEST", "*.mem", "*.sst", "OPENED", "*.vlog", "KEYREGISTRY", "*.sst", "CLOSED", "batches", "DISCARD", "*.sst", "LOCK",
+	"blocks", "*.sst", "values", "REDO", "records", "MANIFEST", "batches", "*.mem", "names", "HEAD", "notes",
+	"*.vlog", "digests", "KEYREGISTRY", "blocks", "format", "values", "DISCARD", "records", "*.sst",
 }
 
-// rot changes one byte in a file of some kind, or in a table if there is no such file now.
+// someByte returns an offset in a file. Most are of bytes that are not zero, because a short segment is mostly an empty table.
+func someByte(r *mathrand.Rand, path string, used int) int {
+	var set []int
+	for at, b := range readStart(path, used) {
+		if b != 0 {
+			set = append(set, at)
+		}
+	}
+	if len(set) == 0 || r.IntN(8) == 0 {
+		return r.IntN(used)
+	}
+	return oneOf(r, set...)
+}
+
+// rot changes one byte in a file of some kind, or of another if there is no such file now.
 func (v *victim) rot(r *mathrand.Rand, kind string) (what string) {
-	for {
-		kinds := filesByKind(v.t, filepath.Join(v.daemon().home, home.DataDir))
-		if kinds[kind] == nil {
-			kind = "*.sst"
+	data := filepath.Join(v.daemon().home, home.DataDir)
+	for ; ; kind = oneOf(r, kindsOfFiles...) {
+		files := filesByKind(v.t, data)[kind]
+		if files == nil {
+			continue
 		}
-		if kinds[kind] == nil {
-			kind = "REDO" // a new store
-		}
-		paths := slices.Sorted(maps.Keys(kinds[kind]))
-		path := paths[r.IntN(len(paths))]
-		at, by := r.IntN(kinds[kind][path]), byte(1+r.IntN(255))
-		if changeByte(path, int64(at), by) == nil { // otherwise a compaction was faster
-			return fmt.Sprintf("byte %d of %s", at, filepath.Base(path))
+		path := oneOf(r, slices.Sorted(maps.Keys(files))...)
+		if at := someByte(r, path, files[path]); changeByte(path, int64(at), byte(1+r.IntN(255))) == nil { // otherwise the file is gone
+			return fmt.Sprintf("byte %d of %s", at, path[len(data)+1:])
 		}
 	}
 }
 
-// One byte changes in some file of a node or follower that runs, was stopped or was killed. No answer is ever wrong, and
-// the store becomes whole without a person.
+// One byte changes in some file of a node or follower that runs, was stopped or was killed. The daemon does not end, no answer
+// is ever wrong, and the store becomes whole without a person.
 func TestAChangedByte(t *testing.T) {
 	tier.Slow(t)
 	const perCluster = 9 // each lost store costs blocks, of which peers make only so many in an hour
@@ -410,19 +419,17 @@ func TestADamagedStoreWaitsForTheOthers(t *testing.T) {
 	c.stop(0)
 	c.stop(3)
 	data := filepath.Join(c.nodes[0].home, home.DataDir)
-	if err := changeByte(filepath.Join(data, "REDO"), 20, 1); err != nil {
+	head := filepath.Join(data, "HEAD")
+	if err := errors.Join(changeByte(head, 20, 1), changeByte(head, 4096+20, 1)); err != nil { // both copies
 		t.Fatal(err)
 	}
-	files := filesByKind(t, data)["*.sst"]
 	c.start(0)
 	c.said(0, "2 other nodes are voting, 3 required")
 	if status, body := get(c.nodes[0].url + "/v1/values/" + r.ID.String()); status != http.StatusServiceUnavailable || !strings.Contains(body, "damaged") {
 		t.Errorf("%d %s", status, body)
 	}
-	for path := range files {
-		if _, err := os.Stat(path); err != nil {
-			t.Error(err)
-		}
+	if filesByKind(t, data)["blocks"] == nil {
+		t.Error("the blocks are gone")
 	}
 	c.start(3)
 	c.said(0, "the store was replaced")
