@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/bft"
@@ -89,6 +90,8 @@ type corruptions struct {
 	known map[Corruption]Corruption // by id
 	found chan struct{}             // capacity 1
 	named pace.Throttle[string]     // the files that the log has named
+
+	inFiles atomic.Bool // a label has shown damage
 }
 
 // Corrupt lists a record that is wrong or missing by what the caller knows, and returns the [ErrCorrupt] for it.
@@ -131,8 +134,8 @@ func (s *Store) name(err error) {
 // Corruptions returns the corrupt records that were found since Open and are not resolved, the latest blocks first.
 func (s *Store) Corruptions() (list []Corruption) {
 	s.corruptions.mu.Lock()
-	defer s.corruptions.mu.Unlock()
 	list = slices.Collect(maps.Values(s.corruptions.known))
+	s.corruptions.mu.Unlock()
 	slices.SortFunc(list, func(a, b Corruption) int {
 		return cmp.Or(cmp.Compare(b.Height, a.Height), cmp.Compare(a.Kind, b.Kind), slices.Compare(a.Digest[:], b.Digest[:]))
 	})
@@ -212,8 +215,13 @@ func (s *Store) Resolve(c Corruption) error {
 	}
 	all := &s.corruptions
 	all.mu.Lock()
-	defer all.mu.Unlock()
 	delete(all.known, c.id())
+	last := len(all.known) == 0
+	if all.mu.Unlock(); last && all.inFiles.Swap(false) {
+		if room, _ := s.Room(); room > RoomLow { // a file is whole only when the repairs have left the redo log
+			return s.write(&write{fold: true})
+		}
+	}
 	return nil
 }
 

@@ -129,7 +129,7 @@ func (f *files) put(list []inFile) error {
 		return nil
 	}
 	for _, b := range list {
-		if f.out.File == nil || f.end >= fullFile || !inPlace(f.out.File) {
+		if f.out.File == nil || f.end >= fullFile || !f.intact() {
 			if err := f.beginFile(); err != nil {
 				return err
 			}
@@ -143,7 +143,22 @@ func (f *files) put(list []inFile) error {
 		}
 		f.end = wholePage(f.end + int64(len(b.data)))
 	}
-	return f.out.flush()
+	return f.flush()
+}
+
+// flush makes the current file durable, and then says so in its label.
+func (f *files) flush() error {
+	err := f.out.flush()
+	if size, unknown := f.out.size(); err == nil && unknown == nil {
+		_ = f.out.label(size) // it only helps to notice damage
+	}
+	return err
+}
+
+// intact reports whether the current file can be continued. A damaged one keeps the label that shows it.
+func (f *files) intact() bool {
+	_, err := f.checkLabel(f.out.name)
+	return err == nil && inPlace(f.out.File)
 }
 
 // inPlace reports whether an open file still has its name.
@@ -193,11 +208,11 @@ func (f *files) close() error {
 	if f.out.File == nil {
 		return nil
 	}
-	err := f.out.flush()
-	if size, unknown := f.out.size(); err == nil && unknown == nil {
-		_ = f.out.label(size) // it only helps to notice damage
+	flush := f.out.flush
+	if f.intact() {
+		flush = f.flush
 	}
-	err = errors.Join(err, f.out.Close())
+	err := errors.Join(flush(), f.out.Close())
 	f.out = file{}
 	return err
 }

@@ -69,6 +69,7 @@ func (s *Store) fold(entries []entry, writes uint64, durable func()) error {
 	if err := s.checkInPlace(); err != nil {
 		return err
 	}
+	s.checkNewest()
 	before := s.folded()
 	next := *before
 	next.Writes, next.Files, next.Freed = writes, s.files.newest(), *s.freed.Load()

@@ -253,10 +253,11 @@ func (s *Store) close() error {
 		return nil
 	}
 	err := errors.Join(s.awaitFold(), s.redo.mendHead(), s.files.close())
-	if err == nil && s.failure.get() == nil {
+	folds := err == nil && s.failure.get() == nil && s.checkNewest() // otherwise the next start has to see the damage
+	if folds {
 		err = s.foldAll(nil)
 	}
-	if h := *s.folded(); err == nil && s.failure.get() == nil && s.flushHashes(&h, nil) == nil { // or the next start reads more blocks
+	if h := *s.folded(); folds && err == nil && s.failure.get() == nil && s.flushHashes(&h, nil) == nil { // or the next start reads more blocks
 		s.head.Store(&h)
 	}
 	if err != nil {

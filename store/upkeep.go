@@ -17,7 +17,7 @@ const (
 	upkeepPause = 200 * time.Millisecond
 )
 
-// Run does the upkeep of the store until ctx ends. It frees the disk space of what was dropped, merges the index, looks once
+// Run does the upkeep of the store until ctx ends. It frees the disk space of what was dropped, merges the index, watches
 // whether all files are there, and converts the store of an earlier release. It returns nil when ctx ends, or the error if
 // the store fails.
 func (s *Store) Run(ctx context.Context) error {
@@ -65,7 +65,7 @@ func (s *Store) tend(ctx context.Context) {
 	if s.convert(ctx); s.old.Load() != nil {
 		return
 	}
-	s.warn("cannot check its files", s.calls.do(func() error { return s.checkFiles(ctx.Err) }))
+	go s.watchFiles(ctx)
 	for ctx.Err() == nil {
 		err := s.calls.do(func() error { return s.hashes.merge(math.MaxInt64) })
 		if s.warn("cannot merge its index", err); err != nil {

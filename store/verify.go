@@ -2,9 +2,13 @@ package store
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"io/fs"
+	"math/bits"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"abad/internal/pace"
 )
@@ -39,37 +43,85 @@ func (s *Store) Verify(rest func() error) error {
 
 func (s *Store) allSeries() []*series { return []*series{s.blocks, s.names, s.values, s.notes} }
 
-// checkFiles reads the labels of the segments and batch files, the newest first. It names those that are missing, cut short or
-// not what they should be, and asks for a scrub, which finds their records.
-func (s *Store) checkFiles(rest func() error) error {
+// fileRange is the segments or batch files that the store must have.
+type fileRange struct {
+	name    func(uint64) string
+	of      func(uint64) uint64 // the file of a number
+	dropped func() uint64
+	last    uint64
+}
+
+func (r fileRange) has(file uint64) bool {
+	dropped := r.dropped()
+	return r.last > dropped && file >= r.of(dropped+1) && file <= r.of(r.last)
+}
+
+func (s *Store) fileRanges() []fileRange {
 	h := s.folded()
-	for _, c := range []struct {
-		name    func(uint64) string
-		of      func(uint64) uint64
-		dropped func() uint64
-		last    uint64
-	}{
+	return []fileRange{
 		{s.blocks.fileName, segmentOf, s.headless.Load, h.Height},
 		{s.values.fileName, segmentOf, s.pruned.Load, h.Height},
 		{s.names.fileName, segmentOf, s.nameless.Load, h.Height},
 		{s.notes.fileName, segmentOf, func() uint64 { return 0 }, h.Notes},
-		{fileName, func(n uint64) uint64 { return n }, s.lastFreedFile, h.Files},
-	} {
-		for n := c.of(c.last); c.last > c.dropped() && n+1 > c.of(c.dropped()+1); n-- {
-			garbled, err := s.checkLabel(c.name(n))
-			if _, is := err.(damage); is && n >= c.of(c.dropped()+1) { // or it was pruned meanwhile
-				s.name(err)
-				pace.Wake(s.corruptions.found)
+	}
+}
+
+// watchFiles reads the labels of the segments and batch files again and again, in a hundredth of the time at most.
+func (s *Store) watchFiles(ctx context.Context) {
+	for rounds := map[string]uint{}; ctx.Err() == nil; {
+		began := time.Now()
+		s.warn("cannot check its files", s.calls.do(func() error { return s.checkFiles(ctx, rounds) }))
+		_ = pace.Sleep(ctx, max(upkeepInterval, 100*time.Since(began)))
+	}
+}
+
+// checkFiles names the files that are missing, cut short or not what they should be, and asks for a scrub, which finds their
+// records. rounds counts how often each was found so. It asks less and less often, because there may be no peer to repair from.
+func (s *Store) checkFiles(ctx context.Context, rounds map[string]uint) error {
+	freed := s.lastFreedFile()
+	batches := fileRange{fileName, func(n uint64) uint64 { return n }, func() uint64 { return freed }, s.folded().Files}
+	for _, r := range append(s.fileRanges(), batches) {
+		for n := r.of(r.last); r.has(n); n-- {
+			name := r.name(n)
+			garbled, err := s.checkLabel(name)
+			if err != nil { // the label may just have been written, or the file pruned
+				garbled, err = s.checkLabel(name)
+				freed = s.lastFreedFile()
+			}
+			if !errors.Is(err, ErrDamaged) || !r.has(n) {
+				delete(rounds, name)
+			} else if rounds[name]++; bits.OnesCount(rounds[name]) == 1 {
+				s.fileDamaged(err)
 			}
 			if garbled {
-				_ = s.relabel(c.name(n)) // or each start would report it again
+				_ = s.relabel(name) // or it would be reported for ever
 			}
-			if err := cmp.Or(unlessDamaged(err), rest(), s.calls.closing()); err != nil {
+			if err := cmp.Or(unlessDamaged(err), ctx.Err(), s.calls.closing()); err != nil {
 				return err
 			}
 		}
 	}
 	return nil
+}
+
+// checkNewest reports whether the segments that a fold appends to are sound. The fold gives them new labels, which show no damage.
+func (s *Store) checkNewest() (sound bool) {
+	sound = true
+	for _, r := range s.fileRanges() {
+		if n := r.of(r.last); s.old.Load() == nil && r.has(n) {
+			if _, err := s.checkLabel(r.name(n)); errors.Is(err, ErrDamaged) && r.has(n) {
+				s.fileDamaged(err)
+				sound = false
+			}
+		}
+	}
+	return sound
+}
+
+func (s *Store) fileDamaged(err error) {
+	s.name(err)
+	s.corruptions.inFiles.Store(true)
+	pace.Wake(s.corruptions.found)
 }
 
 // lastFreedFile returns the newest batch file that pruning may have deleted.
