@@ -196,7 +196,7 @@ func (n *Node) neededToStart(c store.Corruption) bool {
 	switch c.Kind {
 	case store.KindBatch:
 		return n.store.IsPending(c.Digest)
-	case store.KindCertificate:
+	case store.KindCertificate, store.KindNote:
 		return false
 	}
 	return c.Height >= n.firstRemembered() || c.Kind == store.KindBlock && (c.Height == 1 || endsEra)

@@ -93,7 +93,7 @@ func (n *Node) wireParts(d *driver) (err error) {
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
 		Tell: d.tell, FirstRemembered: n.firstRemembered,
 	})
-	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, c.Scrub); err != nil {
+	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, func() error { return n.unsealer.Rewind() }, c.Scrub); err != nil {
 		return err
 	}
 	if n.Attester, err = attester.New(attester.Config{

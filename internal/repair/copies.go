@@ -22,6 +22,11 @@ func (r *Repairer) repair(ctx context.Context, c store.Corruption) (written bool
 	s := r.conf.Store
 	var data []byte // nil: there is nothing to write
 	switch {
+	case c.Kind == store.KindNote: // nobody knows which it was
+		if err := r.conf.Rewind(); err != nil {
+			return false, err
+		}
+		return true, s.Resolve(c)
 	case c.Kind == store.KindBatch:
 		data, err = r.batch(ctx, c)
 	case c.Height == 0 || c.Height > s.Height(): // the damage is in its key
@@ -38,13 +43,21 @@ func (r *Repairer) repair(ctx context.Context, c store.Corruption) (written bool
 	case data == nil:
 		return false, s.Resolve(c)
 	}
-	return true, s.Repair(c, data)
+	if err := s.Repair(c, data); err != nil {
+		return false, err
+	}
+	if c.Kind == store.KindBlock { // the rest could not be checked without it
+		Check(s, r.conf.Keys, c.Height, nil)
+	}
+	return true, nil
 }
 
 const (
 	// turn is how long a peer has before the next one is asked too, and roundTimeout how long all have.
 	turn         = 250 * time.Millisecond
 	roundTimeout = time.Minute
+	// slowFor is how long a peer that has not answered is asked last, and not waited for beyond its turn.
+	slowFor = time.Minute
 )
 
 var (
@@ -64,14 +77,16 @@ type answer[T any] struct {
 func askEach[T any](ctx context.Context, r *Repairer, ask func(context.Context, bft.ID) (T, error), take func(bft.ID, T) bool) (failed []error, err error) {
 	ctx, cancel := context.WithTimeout(ctx, roundTimeout)
 	defer cancel()
-	peers, first, asked := r.conf.Peers, int(r.turn.Add(1)%(1<<30)), 0
+	peers, quick := r.order()
+	asked, heard := 0, map[bft.ID]bool{}
+	defer func() { r.noteSlow(peers[:asked], heard) }()
 	hedge := pace.Hedge[bft.ID, answer[T]]{
 		Pick: func([]bft.ID, int) (bft.ID, bool) {
 			if asked == len(peers) {
 				return 0, false
 			}
 			asked++
-			return peers[(first+asked)%len(peers)], true
+			return peers[asked-1], true
 		},
 		Turn: func(bft.ID, int) (_, longest time.Duration) { return turn, turn },
 		Ask: func(ctx context.Context, peer bft.ID, _ func()) answer[T] {
@@ -79,18 +94,48 @@ func askEach[T any](ctx context.Context, r *Repairer, ask func(context.Context, 
 			return answer[T]{peer, got, err}
 		},
 	}
-	heard := 0
 	for a := range hedge.Answers(ctx) {
-		if a.err != nil {
+		if heard[a.peer] = true; a.err != nil {
 			failed = append(failed, fmt.Errorf("peer %d: %w", a.peer, a.err))
 		} else if take(a.peer, a.got) {
 			return nil, nil
 		}
-		if heard++; heard == len(peers)-r.conf.Quorum.Faulty() { // the others may never answer, and the next round is soon
-			defer time.AfterFunc(longestPause, cancel).Stop()
+		if len(heard) >= len(peers)-r.conf.Quorum.Faulty() { // the others may never answer, and the next round is soon
+			wait := turn
+			if slices.ContainsFunc(peers[:quick], func(peer bft.ID) bool { return !heard[peer] }) {
+				wait = longestPause
+			}
+			defer time.AfterFunc(wait, cancel).Stop()
 		}
 	}
 	return failed, errors.Join(errNoCopy, errors.Join(failed...))
+}
+
+// order returns the peers, beginning with another one each time, and how many come before the slow ones.
+func (r *Repairer) order() (peers []bft.ID, quick int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	var slow []bft.ID
+	first := int(r.turn.Add(1) % (1 << 30))
+	for i := range r.conf.Peers {
+		if peer := r.conf.Peers[(first+i)%len(r.conf.Peers)]; time.Now().Before(r.slow[peer]) {
+			slow = append(slow, peer)
+		} else {
+			peers = append(peers, peer)
+		}
+	}
+	return append(peers, slow...), len(peers)
+}
+
+// noteSlow does not prolong a peer's time as a slow one: it may have the only copy.
+func (r *Repairer) noteSlow(asked []bft.ID, heard map[bft.ID]bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, peer := range asked {
+		if now := time.Now(); !heard[peer] && now.After(r.slow[peer]) {
+			r.slow[peer] = now.Add(slowFor)
+		}
+	}
 }
 
 // mostLack reports whether all peers but f say that they do not have a record.
@@ -263,12 +308,15 @@ func (r *Repairer) certificate(ctx context.Context, height uint64) ([]byte, erro
 			}
 			return false
 		})
+	// With a damaged file, the store does not know whether the block had one. Those of the milestones keep the log provable.
+	_, unread := s.Certificate(height)
+	present, spare := keys.Of(height) == keys.Present, errors.Is(unread, store.ErrCorrupt) && height%ledger.MilestoneBlocks != 0
 	switch {
 	case err == nil:
-	case keys.Of(height) == keys.Present:
-		c, err = r.conf.Certify(ctx, height)
-	case height < s.Certified() && r.mostLack(failed): // nobody can sign with that key, and a later certificate proves the block
+	case (spare || !present) && height < s.Certified() && r.mostLack(failed): // a later certificate proves the block
 		return nil, nil
+	case present: // nobody can sign with an earlier key
+		c, err = r.conf.Certify(ctx, height)
 	}
 	return c.Encode(), err
 }

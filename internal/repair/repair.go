@@ -7,6 +7,7 @@
 //	block        the hash in the next block, for the last one its certificate; and its batches. Or the word of f+1 peers
 //	certificate  the cluster's key
 //	names        they follow from the batches; those that the log has carried on take the word of f+1 peers
+//	opening      package unseal fetches and checks it. A beacon is fetched when somebody asks for it
 //
 // Only this machine's own reads begin a repair, so peers cannot cause one.
 package repair
@@ -63,8 +64,10 @@ type Config struct {
 	Voter  Voter // nil for a follower
 	// Certify has the cluster sign a block again, see [logstore.ReaderConfig].
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
-	Period  time.Duration // of the scrub; 0: [DefaultPeriod]
-	Log     *slog.Logger
+	// Rewind makes the unsealer look for missing openings in all blocks that have their values, also after a restart.
+	Rewind func() error
+	Period time.Duration // of the scrub; 0: [DefaultPeriod]
+	Log    *slog.Logger
 }
 
 const (
@@ -72,6 +75,11 @@ const (
 	firstPause, longestPause = 20 * time.Millisecond, 10 * time.Second
 	// lostAfter is how long that goes on before the log says so.
 	lostAfter = 10 * time.Second
+	// logPeriod is how often the log names a record of each kind, and tellPause how often waiters are woken within
+	// a round. A lost file has thousands of records.
+	logPeriod, tellPause = time.Minute, time.Second
+	// listPause is the least time between two rounds for each corrupt record, because a round goes through them all.
+	listPause = 50 * time.Microsecond
 	// atOnce is how many records are fetched at once.
 	atOnce = 8
 	// maxListed is how many blocks a status names.
@@ -87,8 +95,13 @@ type Repairer struct {
 	changed  pace.Broadcast                 // something was repaired
 	alarm    chan struct{}                  // capacity 1: damage was found, so the scrub has to hurry
 
+	repairedLines, lostLines pace.Throttle[store.Kind]
+	tells                    pace.Throttle[struct{}]
+	untold                   atomic.Bool // changed has yet to be signaled
+
 	mu    sync.Mutex
 	state state
+	slow  map[bft.ID]time.Time // peers that have left a request unanswered, and until when that counts
 }
 
 // attempt is the repair of a record that has not succeeded yet.
@@ -101,8 +114,13 @@ type attempt struct {
 // New returns a repairer that goes on where the store says.
 func New(conf Config) (*Repairer, error) {
 	conf.Period = cmp.Or(conf.Period, DefaultPeriod)
-	r := &Repairer{conf: conf, offered: map[uint64]map[bft.ID]bft.Hash{}, alarm: make(chan struct{}, 1)}
+	r := &Repairer{conf: conf, offered: map[uint64]map[bft.ID]bft.Hash{}, alarm: make(chan struct{}, 1), slow: map[bft.ID]time.Time{}}
+	r.repairedLines.Period, r.lostLines.Period, r.tells.Period = logPeriod, logPeriod, tellPause
 	err := r.load()
+	if r.state.Unrepaired { // the list is gone, so a scrub has to begin anew
+		r.state.Hurries, r.state.Unrepaired = false, false
+		pace.Wake(r.alarm)
+	}
 	if conf.Store.Salvaged() {
 		r.state.Repaired++
 		pace.Wake(r.alarm)
@@ -135,7 +153,11 @@ func (r *Repairer) repairAll(ctx context.Context) (next time.Time) {
 	var work errgroup.Group
 	work.SetLimit(atOnce)
 	attempts := map[store.Corruption]*attempt{}
-	for _, c := range r.conf.Store.Corruptions() {
+	list, before := r.conf.Store.Corruptions(), r.current()
+	if len(list) > 0 && !before.Unrepaired {
+		r.update(func(s *state) { s.Unrepaired = true })
+	}
+	for _, c := range list {
 		a := r.attempts[c]
 		if a == nil {
 			a = &attempt{since: time.Now(), pauses: pace.Backoff{Min: firstPause, Max: longestPause}}
@@ -150,12 +172,22 @@ func (r *Repairer) repairAll(ctx context.Context) (next time.Time) {
 	}
 	_ = work.Wait()
 	r.attempts = attempts
-	for _, c := range r.conf.Store.Corruptions() {
+	left := r.conf.Store.Corruptions()
+	if len(left) == 0 && len(list) > 0 || r.current().Repaired != before.Repaired {
+		r.update(func(s *state) { s.Unrepaired = len(left) > 0 })
+	}
+	if r.untold.Swap(false) {
+		r.changed.Signal()
+	}
+	for _, c := range left {
 		if a := attempts[c]; a == nil || a.next.IsZero() {
 			return time.Now().Add(firstPause)
 		} else if next.IsZero() || a.next.Before(next) {
 			next = a.next
 		}
+	}
+	if soonest := time.Now().Add(time.Duration(len(left)) * listPause); len(left) > 0 && next.Before(soonest) {
+		return soonest
 	}
 	return next
 }
@@ -167,15 +199,26 @@ func (r *Repairer) try(ctx context.Context, c store.Corruption, a *attempt) {
 	if room, _ := r.conf.Store.Room(); room > store.RoomLow {
 		written, err = r.repair(ctx, c)
 	}
-	if a.next = time.Now().Add(a.pauses.Next()); err == nil {
-		if written {
-			r.conf.Log.Warn("repaired a corrupt record: check the disk", "record", c.String())
-			r.update(func(s *state) { s.Repaired++ })
+	now := time.Now()
+	if a.next = now.Add(a.pauses.Next()); err != nil {
+		if now.Sub(a.since) >= lostAfter && !a.told && ctx.Err() == nil {
+			a.told = true
+			if due, more := r.lostLines.Allow(c.Kind, now); due {
+				r.conf.Log.Error("a record is corrupt, and no intact copy has been found yet", "record", c.String(), "more", more, "err", err)
+			}
 		}
+		return
+	}
+	if written {
+		r.change(func(s *state) { s.Repaired++ })
+		if due, more := r.repairedLines.Allow(c.Kind, now); due {
+			r.conf.Log.Warn("repaired a corrupt record: check the disk", "record", c.String(), "more", more)
+		}
+	}
+	if due, _ := r.tells.Allow(struct{}{}, now); due {
 		r.changed.Signal()
-	} else if !a.told && time.Since(a.since) >= lostAfter && ctx.Err() == nil {
-		a.told = true
-		r.conf.Log.Error("a record is corrupt, and no intact copy has been found yet", "record", c.String(), "err", err)
+	} else {
+		r.untold.Store(true)
 	}
 }
 

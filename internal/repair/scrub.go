@@ -30,11 +30,12 @@ const (
 
 // state is what outlasts a restart. Times are Unix milliseconds.
 type state struct {
-	Left     uint64 `cbor:"0,keyasint,omitempty"` // blocks in the scrub that is under way
-	Hurries  bool   `cbor:"1,keyasint,omitempty"`
-	Began    int64  `cbor:"2,keyasint,omitempty"`
-	Ended    int64  `cbor:"3,keyasint,omitempty"` // the last complete one
-	Repaired uint64 `cbor:"4,keyasint,omitempty"`
+	Left       uint64 `cbor:"0,keyasint,omitempty"` // blocks in the scrub that is under way
+	Hurries    bool   `cbor:"1,keyasint,omitempty"`
+	Began      int64  `cbor:"2,keyasint,omitempty"`
+	Ended      int64  `cbor:"3,keyasint,omitempty"` // the last complete one
+	Repaired   uint64 `cbor:"4,keyasint,omitempty"`
+	Unrepaired bool   `cbor:"5,keyasint,omitempty"` // corrupt records are listed
 }
 
 func (r *Repairer) load() error {

@@ -75,8 +75,11 @@ type Unsealer struct {
 	passed atomic.Uint64
 	opened atomic.Uint64
 
-	// Only Run uses these.
+	progress sync.Mutex // held while passed and these change
 	marked   uint64
+	restart  context.CancelCauseFunc // ends what Run is doing; nil: it does not run
+
+	// Only Run uses these.
 	best     int                  // in Peers: whom to ask first
 	took     time.Duration        // how long a good answer takes
 	distrust map[bft.ID]time.Time // until when
@@ -111,6 +114,47 @@ type due struct {
 
 // Run follows the log until ctx ends or the log stops. An error is about the store.
 func (u *Unsealer) Run(ctx context.Context) error {
+	for {
+		pass, end := context.WithCancelCause(ctx)
+		u.setRestart(end)
+		err := u.follow(pass)
+		u.setRestart(nil)
+		if end(nil); err != nil || context.Cause(pass) != errRewound {
+			return err
+		}
+	}
+}
+
+var errRewound = errors.New("the unsealer was rewound")
+
+func (u *Unsealer) setRestart(restart context.CancelCauseFunc) {
+	u.progress.Lock()
+	defer u.progress.Unlock()
+	u.restart = restart
+}
+
+// Rewind is for a store that has lost an opening. The unsealer goes back to the first block that has its values, also if it is
+// restarted. It drops the present run, for which peers may give no shares until they have the same opening again.
+func (u *Unsealer) Rewind() error {
+	u.progress.Lock()
+	defer u.progress.Unlock()
+	pruned, err := logstore.Pruned(u.conf.Store)
+	if err != nil {
+		return err
+	}
+	if u.marked > pruned {
+		if err := u.conf.Store.SetMeta(markMeta, binary.BigEndian.AppendUint64(nil, pruned)); err != nil {
+			return err
+		}
+		u.marked = pruned
+	}
+	if u.passed.Store(min(u.Height(), pruned)); u.restart != nil {
+		u.restart(errRewound)
+	}
+	return nil
+}
+
+func (u *Unsealer) follow(ctx context.Context) error {
 	var queue []due
 	read := u.Height()
 	u.conf.Passed(ctx, read, 0)
@@ -133,7 +177,7 @@ func (u *Unsealer) Run(ctx context.Context) error {
 		if len(queue) > 0 {
 			passed = queue[0].height - 1
 		}
-		if err := u.save(run, openings, passed); err != nil {
+		if err := u.save(ctx, run, openings, passed); err != nil || context.Cause(ctx) == errRewound {
 			return err
 		}
 		u.conf.Passed(ctx, passed, len(run))
@@ -176,7 +220,12 @@ func (u *Unsealer) find(height uint64) (found []due, err error) {
 }
 
 // save stores the openings of a run, and how far the log is unsealed with them.
-func (u *Unsealer) save(run []due, openings []logstore.Opening, passed uint64) error {
+func (u *Unsealer) save(ctx context.Context, run []due, openings []logstore.Opening, passed uint64) error {
+	u.progress.Lock()
+	defer u.progress.Unlock()
+	if context.Cause(ctx) == errRewound {
+		return nil
+	}
 	if len(run) > 0 || passed >= u.marked+markStep && u.conf.Keys.Opens(passed) {
 		records := []store.Meta{{Name: markMeta, Data: binary.BigEndian.AppendUint64(nil, passed)}}
 		for i, o := range openings {

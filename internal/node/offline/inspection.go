@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"abad/bft"
@@ -65,6 +66,9 @@ func InspectStore(ctx context.Context, s *store.Store, keys logstore.Keys, progr
 		return r, context.Cause(ctx)
 	} else if err != nil {
 		r.problem("%v", err)
+	}
+	if notes := len(slices.DeleteFunc(s.Corruptions(), func(c store.Corruption) bool { return c.Kind != store.KindNote })); notes > 0 {
+		r.problem("corrupt openings or beacons in the directory notes: %d", notes)
 	}
 	p, known, err := rollback.ReadPast(s)
 	if err != nil {
