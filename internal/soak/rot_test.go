@@ -36,14 +36,17 @@ type victim struct {
 }
 
 // scrubOften makes a daemon scrub its store every second.
-func scrubOften(t *testing.T, dir string) {
+func scrubOften(t *testing.T, dir string) { setStore(t, dir, `scrub = "1s"`) }
+
+// setStore adds a line to the settings of a store.
+func setStore(t *testing.T, dir, line string) {
 	t.Helper()
 	path := filepath.Join(dir, home.ConfigFile)
 	data, err := os.ReadFile(path)
 	if !bytes.Contains(data, []byte("[store]\n")) {
 		data = append(data, "[store]\n"...)
 	}
-	if err := errors.Join(err, os.WriteFile(path, bytes.Replace(data, []byte("[store]\n"), []byte("[store]\nscrub = \"1s\"\n"), 1), 0o600)); err != nil {
+	if err := errors.Join(err, os.WriteFile(path, bytes.Replace(data, []byte("[store]\n"), []byte("[store]\n"+line+"\n"), 1), 0o600)); err != nil {
 		t.Fatal(err)
 	}
 }
