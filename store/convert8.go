@@ -39,7 +39,10 @@ func isThere(path ...string) bool {
 
 // isOld reports whether an existing store is in an earlier format, or has only begun to leave it.
 func isOld(dir string) bool {
-	return isThere(dir, oldDir+movingSuffix) || isThere(dir, oldDir+stagedSuffix) || !isThere(dir, headFile) && !isThere(dir, formatFile)
+	if isThere(dir, oldDir+movingSuffix) || isThere(dir, oldDir+stagedSuffix) {
+		return true
+	}
+	return !isThere(dir, headFile) && (!isThere(dir, formatFile) || isThere(dir, oldMarkFile))
 }
 
 // beginConversion makes the new store, and opens its files. It changes nothing in an old one that it refuses.
@@ -51,7 +54,7 @@ func (s *Store) beginConversion() error {
 		if old.close(); err != nil {
 			return err
 		}
-		if err := cmp.Or(checkFreeSpace(s.dir, databaseBytes), system.CheckInodes(s.dir, 2*databaseInodes)); err != nil {
+		if err := cmp.Or(checkFreeSpace(s.dir, databaseBytes+old.ownBytes), system.CheckInodes(s.dir, 2*databaseInodes)); err != nil {
 			return err
 		}
 		s.options.Log.Info("converting the store to format 9, which earlier releases cannot open")
@@ -161,7 +164,7 @@ func (s *Store) convert(ctx context.Context) {
 	if old == nil {
 		return
 	}
-	c := converter{Store: s, from: old, progress: old.progress}
+	c := s.newConverter()
 	lines := pace.Throttle[bool]{Period: time.Minute}
 	for s.old.Load() != nil && s.Err() == nil && s.calls.closing() == nil && ctx.Err() == nil {
 		began := time.Now()
@@ -187,7 +190,12 @@ type converter struct {
 	needs map[string]int // by old file: how many of its records are not converted; nil: they are not counted yet
 }
 
-func (c *converter) next() (err error) {
+func (s *Store) newConverter() *converter {
+	old := s.old.Load()
+	return &converter{Store: s, from: old, progress: old.progress}
+}
+
+func (c *converter) next() error {
 	if c.needs == nil {
 		if err := c.count(); err != nil {
 			return err

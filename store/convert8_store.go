@@ -20,6 +20,7 @@ import (
 	"github.com/zeebo/blake3"
 
 	"abad/bft"
+	"abad/internal/codec"
 )
 
 // oldStore reads a store that has everything in badger, without badger: that would verify all of it first, and begin to merge.
@@ -27,6 +28,7 @@ type oldStore struct {
 	disk
 	progress          // when it was opened
 	writes, certified uint64
+	ownBytes          uint64         // of the records that are not part of the log, and the pending batches
 	mac               *blake3.Hasher // of its redo log
 	done              atomic.Uint64  // the blocks up to this one are converted
 	flawed            atomic.Bool    // something was passed over as damaged
@@ -117,10 +119,14 @@ func (o *oldStore) checkOwn() error {
 	sum := uint64(0)
 	for _, family := range []byte{journalKey, metaKey, pendingKey} {
 		for e := range o.entries([]byte{family}, false) {
-			if _, err := o.value(e); unlessNotFound(err) != nil {
+			var p pendingRecord
+			if data, err := o.value(e); unlessNotFound(err) != nil {
 				return err
 			} else if err == nil {
-				sum += oldChecksum(e.key, nil, e.Version)
+				if family == pendingKey {
+					_ = codec.Unmarshal(data, &p) // loadPending reports it
+				}
+				sum, o.ownBytes = sum+oldChecksum(e.key, nil, e.Version), o.ownBytes+p.Size+uint64(2*(frameHead+len(e.key)+len(data)))
 			}
 		}
 	}

@@ -91,17 +91,12 @@ func sumOfDatabase(dir string) (uint64, error) {
 	return 1<<32 | uint64(sum.Sum32()), nil
 }
 
-// reopenDatabase returns nil unless badger's files have this checksum and are worth keeping for live bytes of records.
-func reopenDatabase(dir string, sum uint64, live int64) (d *database, changed bool) {
-	if sum == 0 {
-		return nil, false
+// reopenDatabase returns nil unless badger's files have this checksum.
+func reopenDatabase(dir string, sum uint64) (d *database, changed bool) {
+	if now, err := sumOfDatabase(dir); err != nil || now != sum {
+		return nil, sum != 0 && err == nil
 	}
-	if now, err := sumOfDatabase(dir); now != sum {
-		return nil, err == nil
-	}
-	if tables, _ := system.WithSuffix(dir, ".sst"); len(tables) <= spareTables+int(live/(memTable/8)) {
-		d, _ = openDatabase(dir)
-	}
+	d, _ = openDatabase(dir)
 	return d, false
 }
 

@@ -197,12 +197,12 @@ func (s *Store) importBatches(from source, t *step) error {
 	t.values[h] = nil
 	var gone []bft.Hash
 	for _, d := range t.listed[h] {
-		settled, err := s.settled(d)
-		if err != nil {
+		_, err := s.locateConverted(d)
+		if unlessDamaged(unlessNotFound(err)) != nil {
 			return err
 		}
-		if settled || t.settles[d] {
-			t.Kept = t.Kept || h > t.pruned && !t.settles[d] // by a step that a crash has interrupted
+		if err != ErrNotFound || t.settles[d] {
+			t.Kept = t.Kept || !errors.Is(err, ErrNotFound) // by a step that a crash has interrupted
 			continue
 		}
 		if h <= t.pruned {
@@ -213,8 +213,8 @@ func (s *Store) importBatches(from source, t *step) error {
 		if errors.Is(err, ErrNotFound) {
 			_, err = from.get(takenOf(d))
 			dropped, gone = dropped || err == nil, append(gone, d)
-		} else if t.Kept = true; err == nil {
-			t.values[h], t.settles[d], t.bytes = append(t.values[h], inMemory(d, data)), true, t.bytes+len(data)
+		} else {
+			t.values[h], t.settles[d], t.bytes, t.Kept = append(t.values[h], inMemory(d, data)), true, t.bytes+len(data), true
 		}
 		if err := unlessDamaged(unlessNotFound(err)); err != nil {
 			return err

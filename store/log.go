@@ -105,7 +105,7 @@ func (s *Store) listed(height uint64) (digests []bft.Hash, err error) {
 	return digests, unlessDamaged(err)
 }
 
-// stored is a batch, in memory or at a place. A place in file 0 is a frame in the segment of its block.
+// stored is a batch, in memory or at a place. A place in file 0 is a frame in the segment of its block. One without a size is lost.
 type stored struct {
 	digest bft.Hash
 	height uint64
@@ -134,7 +134,7 @@ func (s *Store) directory(height uint64, get func(byte, uint64) (found, error)) 
 func directoryItems(height uint64, list []stored) []item {
 	items, at := []item{{kind: directoryKind, number: height}}, int64(0)
 	for _, b := range list {
-		if b.data != nil {
+		if len(b.data) > 0 {
 			b.place = place{at: at, size: len(b.data)}
 			items, at = append(items, item{batchKind, height, b.data}), at+int64(frameHead+len(b.data))
 		}
@@ -148,7 +148,7 @@ func directoryItems(height uint64, list []stored) []item {
 func (s *Store) storedAt(height uint64, d bft.Hash) (stored, error) {
 	if e, there := s.recent.get(batchOf(valueKey, height, d)); there {
 		data, err := e.found()
-		return inMemory(d, data), err
+		return stored{d, height, place{size: len(data)}, data}, err
 	}
 	if e, there := s.recent.get(batchOf(valuePlaceKey, height, d)); there {
 		return stored{digest: d, place: decodePlace(e.value)}, nil
@@ -156,17 +156,9 @@ func (s *Store) storedAt(height uint64, d bft.Hash) (stored, error) {
 	if height > s.folded().Height {
 		return stored{}, ErrNotFound
 	}
-	get := s.values.get
-	unconverted := s.unconverted(height) != nil
-	if unconverted {
-		get = s.values.peek
-	}
-	list, err := s.directory(height, get)
+	list, err := s.batchesAt(height)
 	if i := slices.IndexFunc(list, func(b stored) bool { return b.digest == d }); i >= 0 {
 		return list[i], nil
-	}
-	if unconverted {
-		err = unlessDamaged(err)
 	}
 	return stored{}, cmp.Or(err, ErrNotFound)
 }
@@ -174,6 +166,8 @@ func (s *Store) storedAt(height uint64, d bft.Hash) (stored, error) {
 // readStored returns the bytes of a batch, or damage.
 func (s *Store) readStored(b stored) ([]byte, error) {
 	switch {
+	case b.size == 0:
+		return nil, damaged(s.values.fileName(segmentOf(b.height)), "it has lost a record")
 	case b.data != nil:
 		return b.data, nil
 	case b.file > 0:
@@ -236,7 +230,7 @@ func (s *Store) writeValues(entries []entry, height uint64) error {
 		case valueKey:
 			b := inMemory(digestIn(e.key), e.value)
 			if e.remove {
-				b.data = nil
+				b.size = removed
 			}
 			changes[number(e.key, 0)] = append(changes[number(e.key, 0)], b)
 		case valuePlaceKey:
@@ -246,39 +240,54 @@ func (s *Store) writeValues(entries []entry, height uint64) error {
 	return s.changeValues(changes, func(h uint64) bool { return h <= height })
 }
 
-// changeValues gives blocks new directories. Of two changes for a batch the first counts, and one without a size removes it.
-// A block that has a directory keeps its other batches. They are copied, so that its frames stay together for [series.free].
+// removed is the size of a change that removes a batch.
+const removed = -2
+
+// changeValues gives blocks new directories. Of two changes for a batch the first counts. A block that has a directory keeps its other
+// batches. They are copied, so that its frames stay together for [series.free].
 func (s *Store) changeValues(changes map[uint64][]stored, hasDirectory func(uint64) bool) error {
 	s.directories.Lock()
 	defer s.directories.Unlock()
 	var items []item
 	for height, list := range changes {
-		var had, kept []stored
 		if hasDirectory(height) {
-			get := s.values.get
-			if s.unconverted(height) != nil {
-				get = s.values.peek
+			had, err := s.batchesAt(height)
+			if errors.Is(err, ErrDamaged) { // all are lost
+				var digests []bft.Hash
+				digests, err = s.listed(height)
+				for _, d := range digests {
+					had = append(had, stored{digest: d})
+				}
 			}
-			var err error
-			if had, err = s.directory(height, get); unlessDamaged(err) != nil {
+			if list = append(list, had...); err != nil {
 				return err
 			}
 		}
+		var kept []stored
 		seen := map[bft.Hash]bool{}
-		for _, b := range append(list, had...) {
-			var err error
-			if !seen[b.digest] && b.size > 0 && b.file == 0 {
-				b.data, err = s.readStored(b)
+		for _, b := range list {
+			skip, err := seen[b.digest] || b.size == removed, error(nil)
+			if seen[b.digest] = true; skip {
+				continue
 			}
-			if unlessDamaged(err) != nil {
+			if b.file == 0 {
+				b.data, err = s.readStored(b)
+				b.place = place{}
+			}
+			if kept = append(kept, b); unlessDamaged(err) != nil {
 				return err
 			}
-			if !seen[b.digest] && b.size > 0 && err == nil {
-				kept = append(kept, b)
-			}
-			seen[b.digest] = true
 		}
 		items = append(items, directoryItems(height, kept)...)
 	}
 	return s.values.append(items)
+}
+
+// batchesAt returns the directory of a folded block. One that is not converted has none, unless it was repaired.
+func (s *Store) batchesAt(height uint64) ([]stored, error) {
+	if s.unconverted(height) == nil {
+		return s.directory(height, s.values.get)
+	}
+	list, err := s.directory(height, s.values.peek)
+	return list, unlessDamaged(err)
 }

@@ -52,7 +52,10 @@ func (s *Store) readBatch(height uint64, d bft.Hash) (data []byte, shared bool, 
 	}
 	err = s.calls.do(func() error {
 		var there error // what is wrong with the block's own copy
-		if height > s.pruned.Load() && !s.has(takenOf(d)) {
+		if height > 0 && height <= s.pruned.Load() {
+			return ErrNotFound
+		}
+		if height > 0 && !s.has(takenOf(d)) {
 			if there = read(s.storedAt(height, d)); there == nil {
 				return nil
 			}
@@ -76,8 +79,13 @@ func (s *Store) readBatch(height uint64, d bft.Hash) (data []byte, shared bool, 
 	return data, shared, nil
 }
 
-// errDropped is the [ErrNotFound] for a batch that a block had taken.
-var errDropped = fmt.Errorf("%w", ErrNotFound)
+var (
+	// errDropped is the [ErrNotFound] for a batch that a block had taken.
+	errDropped = fmt.Errorf("%w", ErrNotFound)
+	// errHidden is for a pending batch that was dropped during a conversion. It has neverTaken in its record, which hides the old one.
+	errHidden  = fmt.Errorf("%w", ErrNotFound)
+	neverTaken = []byte{0}
+)
 
 // locate finds a batch by its digest. The error can be [ErrNotFound], errDropped or damage.
 func (s *Store) locate(d bft.Hash) (stored, error) {
@@ -100,7 +108,9 @@ func (s *Store) locateConverted(d bft.Hash) (stored, error) {
 	if data, err := s.get(placeOf(d)); !errors.Is(err, ErrNotFound) {
 		return stored{digest: d, place: decodePlace(data)}, err
 	}
-	if s.has(takenOf(d)) {
+	if data, err := s.get(takenOf(d)); len(data) > 0 {
+		return stored{}, errHidden
+	} else if err == nil {
 		return stored{}, errDropped
 	}
 	heights, err := s.hashes.find(d[:])

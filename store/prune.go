@@ -57,6 +57,7 @@ func (s *Store) writeAndFree(w *write) error {
 }
 
 // DropBatches deletes the batches of all blocks up to a height. [Store.Run] frees their disk space at once, even on a full disk.
+// Those of blocks that are not converted yet go when the conversion reaches them.
 func (s *Store) DropBatches(last uint64) error {
 	var w write
 	if last = min(last, s.Height()); last > s.pruned.Load() {
@@ -116,6 +117,8 @@ func (s *Store) DropBatch(digest bft.Hash) error {
 			return unlessNotFound(err)
 		}
 		w.set(takenOf(digest), nil)
+	} else if s.old.Load() != nil {
+		w.set(takenOf(digest), neverTaken)
 	}
 	w.applied = func() {
 		s.held.forget(gone)

@@ -12,6 +12,8 @@ import (
 	"sort"
 	"strings"
 	"sync"
+
+	"abad/internal/system"
 )
 
 // records has what is small and changes: the journal, pending batches and meta records. Each fold appends its changes to a
@@ -182,13 +184,30 @@ func (t *records) load(e extent, sum uint64) (flawed bool, err error) {
 			_ = t.remove(other.Name()) // a crash has left it
 		}
 	}
-	if t.db, flawed = reopenDatabase(t.dir, sum, e.Live); t.db == nil || t.takeCensus() != nil {
-		if err := t.refill(nil); err != nil {
-			return false, err
-		}
+	whole, err := t.isWhole()
+	if err != nil {
+		return false, err
 	}
-	whole, err := t.verify()
+	tables, _ := system.WithSuffix(t.dir, ".sst")
+	if !whole || len(tables) <= spareTables+int(e.Live/(memTable/8)) {
+		t.db, flawed = reopenDatabase(t.dir, sum)
+	}
+	if t.db == nil || t.takeCensus() != nil {
+		err = t.refill(nil)
+	}
+	if err == nil && !whole {
+		err = t.each(func(_, _ []byte) error { return nil })
+	}
 	return flawed || !whole, err
+}
+
+// isWhole reads the file.
+func (t *records) isWhole() (bool, error) {
+	t.mu.RLock()
+	defer t.mu.RUnlock()
+	sound := true
+	whole, err := t.file.scan(0, t.extent.End, func(_ int64, h frame, data []byte) error { sound = sound && h.holds(data); return nil })
+	return whole && sound, err
 }
 
 // refill replaces badger's database by one with what the file has. why is what was wrong with it, if anything.
@@ -229,25 +248,12 @@ func (t *records) replay(set func(record) error) error {
 	return err
 }
 
-// verify reads the file and badger, and reports whether the file is whole. If not, it checks that a rewrite would lose no record
-// but a batch, which peers have too.
+// verify reads badger and the file, and reports whether the file is whole. An error says that a rewrite would lose a record.
 func (t *records) verify() (whole bool, err error) {
-	err = t.view(func() (err error) {
-		for i := 0; i < len(t.spans) && err == nil; i++ {
-			_, err = t.readSpan(i)
-		}
-		return err
-	})
-	if err != nil {
+	if err := t.each(func(_, _ []byte) error { return nil }); err != nil {
 		return false, err
 	}
-	t.mu.RLock()
-	sound := true
-	whole, err = t.file.scan(0, t.extent.End, func(_ int64, h frame, data []byte) error { sound = sound && h.holds(data); return nil })
-	if t.mu.RUnlock(); whole && sound || err != nil {
-		return true, err
-	}
-	return false, t.each(func(_, _ []byte) error { return nil })
+	return t.isWhole()
 }
 
 // each calls fn for all records but damaged batches.

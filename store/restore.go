@@ -1,15 +1,10 @@
 package store
 
 import (
-	"bufio"
-	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"strings"
-	"time"
 
 	"abad/internal/system"
 )
@@ -56,92 +51,4 @@ func (o Options) create(dir string, steps ...func(*Store) error) error {
 		return fmt.Errorf("restore into %q: %w", dir, errors.Join(err, left))
 	}
 	return finishMaking(dir)
-}
-
-// fill gives an empty store the records of a backup. Those are in any order, so it first makes an index of them.
-func (s *Store) fill(backup io.ReadSeeker) error {
-	b := backupSource{backup, s.hashes.scratch("restoring")}
-	defer b.index.discard()
-	h := *s.folded()
-	err := eachBackup(backup, func(at int64, key, _ []byte) error {
-		switch key[0] {
-		case blockKey:
-			h.Height = max(h.Height, number(key, 0))
-		case certificateKey:
-			h.Certified = max(h.Certified, number(key, 0))
-		}
-		b.index.add(key, uint64(at))
-		return b.index.flushIfFull()
-	})
-	if err == nil {
-		err = s.importOwn(b)
-	}
-	if err != nil {
-		return err
-	}
-	next := *s.folded()
-	next.Height, next.Certified, next.Indexed.Height = h.Height, h.Certified, h.Height
-	if err := s.setHead(next); err != nil {
-		return err
-	}
-	s.height.Store(h.Height)
-	s.certified.Store(h.Certified)
-	said := time.Now()
-	for p := (progress{Height: h.Height, Done: s.headless.Load()}); p.Done < p.Height && err == nil; {
-		if p, _, err = s.importBlocks(b, p); time.Since(said) > progressPause {
-			said = time.Now()
-			s.options.Log.Info("restoring the store", "blocks", p.Done, "of", p.Height)
-		}
-	}
-	if err == nil {
-		err = s.importRest(b)
-	}
-	return cmp.Or(err, s.bind(false))
-}
-
-// backupSource is a backup as a [source].
-type backupSource struct {
-	backup io.ReadSeeker
-	index  *hashes // the offsets of the records
-}
-
-func (b backupSource) get(key []byte) ([]byte, error) {
-	offsets, err := b.index.find(key)
-	for _, at := range offsets {
-		if _, err := b.backup.Seek(int64(at), io.SeekStart); err != nil {
-			return nil, err
-		}
-		in := bufio.NewReaderSize(b.backup, 1<<10)
-		if found, err := getBytes(in, nil, maxBackupKey); err != nil {
-			return nil, err
-		} else if bytes.Equal(found, key) {
-			return getBytes(in, []byte{}, MaxRecord)
-		}
-	}
-	return nil, cmp.Or(err, ErrNotFound)
-}
-
-func (b backupSource) each(families string, fn func(key []byte, value func() ([]byte, error)) error) error {
-	return eachBackup(&resuming{b.backup, 0}, func(_ int64, key, value []byte) error {
-		if strings.IndexByte(families, key[0]) < 0 {
-			return nil
-		}
-		return fn(bytes.Clone(key), func() ([]byte, error) { return bytes.Clone(value), nil })
-	})
-}
-
-func (backupSource) hasAllNames(uint64) bool { return false }
-
-// resuming goes on reading where it was, although others seek in between.
-type resuming struct {
-	io.ReadSeeker
-	at int64
-}
-
-func (r *resuming) Read(p []byte) (n int, err error) {
-	if _, err = r.Seek(r.at, io.SeekStart); err == nil {
-		n, err = r.ReadSeeker.Read(p)
-	}
-	r.at += int64(n)
-	return n, err
 }

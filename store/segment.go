@@ -65,10 +65,10 @@ func (f file) decodeSlot(slot int64, data []byte) (to int64) {
 	return to
 }
 
-// readSlots reads a part of the table. What a file that is cut short lacks is empty.
-func (f file) readSlots(from, end int64) ([]byte, error) {
-	data := make([]byte, end-from)
-	if _, err := f.ReadAt(data, from); err != nil && !errors.Is(err, io.EOF) {
+// readTable reads a segment up to its first frame. What a file that is cut short lacks is empty.
+func (r *series) readTable(f file) ([]byte, error) {
+	data := make([]byte, r.firstFrame())
+	if _, err := f.ReadAt(data, 0); err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
 	return data, nil
@@ -138,7 +138,7 @@ func (r *series) rebuildTable(segment uint64) {
 		}
 		return nil
 	})
-	table, err := f.readSlots(0, r.firstFrame())
+	table, err := r.readTable(f)
 	if err != nil {
 		return
 	}
@@ -146,31 +146,17 @@ func (r *series) rebuildTable(segment uint64) {
 		now := f.decodeSlot(slot, table[slot:])
 		return now == at || now == noFrame
 	})
-	_ = f.writeSlots(last, false)
+	_ = f.writeSlots(table, last)
 }
 
-// writeSlots points slots to frames. If it is careful, no frame loses its slot before the new one is durable.
-func (f file) writeSlots(slots map[int64]int64, careful bool) error {
-	if len(slots) == 0 {
-		return nil
-	}
-	all := slices.Collect(maps.Keys(slots))
-	first := slices.Min(all)
-	table, err := f.readSlots(first, slices.Max(all)+slotSize)
-	if err != nil {
-		return err
-	}
-	replaces := false
+// writeSlots points slots to frames. table has the beginning of the file.
+func (f file) writeSlots(table []byte, slots map[int64]int64) error {
+	first, end := int64(len(table)), int64(0)
 	for slot, to := range slots {
-		replaces = replaces || f.decodeSlot(slot, table[slot-first:]) > noFrame
-		binary.BigEndian.PutUint64(table[slot-first:], f.encodeSlot(slot, to))
+		binary.BigEndian.PutUint64(table[slot:], f.encodeSlot(slot, to))
+		first, end = min(first, slot), max(end, slot+slotSize)
 	}
-	if careful && replaces {
-		if err := f.flush(); err != nil {
-			return err
-		}
-	}
-	_, err = f.WriteAt(table, first)
+	_, err := f.WriteAt(table[first:max(first, end)], first)
 	return err
 }
 
@@ -217,30 +203,40 @@ func (r *series) appendTo(segment uint64, items []item, onlyMissing bool) error 
 	if err != nil {
 		return err
 	}
-	if onlyMissing {
-		table, err := f.readSlots(0, r.firstFrame())
-		if err != nil {
-			return err
-		}
-		items = slices.DeleteFunc(slices.Clone(items), func(i item) bool {
-			slot := r.slotOf(i.kind, i.number)
-			return f.decodeSlot(slot, table[slot:]) != 0
-		})
+	table, err := r.readTable(f)
+	if err != nil {
+		return err
 	}
 	at, slots := max(size, r.firstFrame()), map[int64]int64{}
+	for slot := int64(pageSize); slot < r.firstFrame(); slot += slotSize { // if it was cut short, no slot may point into new frames
+		if int64(binary.BigEndian.Uint64(table[slot:])>>16) >= at {
+			at = max(at, f.decodeSlot(slot, table[slot:])+1)
+		}
+	}
+	careful := onlyMissing // a slot that is there counts as done
 	var frames []byte
 	for _, i := range items {
-		to := int64(noFrame)
+		to, slot, had := int64(noFrame), r.slotOf(i.kind, i.number), int64(0)
+		hasSlot := strings.IndexByte(r.kinds, i.kind) >= 0
+		if hasSlot {
+			had = f.decodeSlot(slot, table[slot:])
+		}
+		if onlyMissing && had != 0 {
+			continue
+		}
 		if i.data != nil {
 			to = at + int64(len(frames))
 			frames = f.appendFrame(frames, at, i.kind, i.number, i.data)
 		}
-		if strings.IndexByte(r.kinds, i.kind) >= 0 {
-			slots[r.slotOf(i.kind, i.number)] = to
+		if careful = careful || had > noFrame; hasSlot {
+			slots[slot] = to
 		}
 	}
-	if _, err = f.WriteAt(frames, at); err == nil {
-		err = f.writeSlots(slots, true)
+	if _, err = f.WriteAt(frames, at); err == nil && careful { // no frame loses its slot before the new one is durable
+		err = f.flush()
+	}
+	if err == nil {
+		err = f.writeSlots(table, slots)
 	}
 	if err == nil {
 		err = f.flush()
@@ -306,7 +302,7 @@ type start struct {
 
 // starts returns those of a segment in order, and whether the numbers after last all have their slots.
 func (r *series) starts(f file, last, written uint64) (list []start, whole bool, err error) {
-	table, err := f.readSlots(0, r.firstFrame())
+	table, err := r.readTable(f)
 	if err != nil {
 		return nil, false, err
 	}

@@ -56,11 +56,12 @@ type Store struct {
 
 // The directories of a store, besides [filesDir].
 const (
-	blocksDir = "blocks"
-	namesDir  = "names"
-	valuesDir = "values"
-	notesDir  = "notes"
-	hashesDir = "digests"
+	blocksDir    = "blocks"
+	namesDir     = "names"
+	valuesDir    = "values"
+	notesDir     = "notes"
+	hashesDir    = "digests"
+	restoringDir = "restoring"
 )
 
 // Open opens the store in dir, and creates it if it does not exist. If the system

@@ -105,6 +105,8 @@ func (v *view) each(fn func(key, data []byte) error) (err error) {
 			data, broken := folded[0].data(v.file)
 			if err = v.store.checkOwn(folded[0].key, broken); err == nil {
 				err = fn(folded[0].key, data)
+			} else if folded[0].key[0] == batchKey {
+				err = v.store.corruptIf(Corruption{Kind: KindBatch, Digest: digestIn(folded[0].key)}, err)
 			}
 			folded = folded[1:]
 			continue

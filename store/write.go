@@ -261,7 +261,7 @@ func (s *Store) expand(entries []entry) (all []entry, left []place, err error) {
 	return all, left, nil
 }
 
-// move returns the entries that give a pending batch to a block. One that is damaged stays missing there, until it is repaired.
+// move returns the entries that give a pending batch to a block. One that is damaged stays lost there, until it is repaired.
 func move(height uint64, d bft.Hash, get func([]byte) ([]byte, error)) ([]entry, error) {
 	from, to := digestKey(d), byte(valueKey)
 	data, err := get(from)
@@ -273,10 +273,10 @@ func move(height uint64, d bft.Hash, get func([]byte) ([]byte, error)) ([]entry,
 	if _, err := get(takenOf(d)); err == nil { // it has come again
 		does = append(does, entry{key: takenOf(d), remove: true})
 	}
-	if err == nil {
-		does = append(does, entry{key: batchOf(to, height, d), value: data})
+	if err != nil {
+		to = valueKey
 	}
-	return does, unlessDamaged(unlessNotFound(err))
+	return append(does, entry{key: batchOf(to, height, d), value: data}), unlessDamaged(unlessNotFound(err))
 }
 
 // show lets readers see durable entries, which are those of a write with this number.
