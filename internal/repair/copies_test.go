@@ -173,3 +173,23 @@ func TestBlockFromOnePeer(t *testing.T) {
 	s.conf.Peers = []bft.ID{1}
 	s.repairs(true)
 }
+
+// The store forgets its list at a restart, and the file may have a sound label by then.
+func TestARestartBeforeTheRepair(t *testing.T) {
+	s := newScene(t, plain)
+	scrubsAtOnce := func() bool {
+		again, err := New(s.conf)
+		must(t, err)
+		return len(again.alarm) > 0
+	}
+	Check(s.conf.Store, s.conf.Keys, 1, nil)
+	if s.repairAll(t.Context()); !scrubsAtOnce() {
+		t.Error("a corrupt block is forgotten")
+	}
+	s.gives(1, plain)
+	for !s.repairAll(t.Context()).IsZero() {
+	}
+	if scrubsAtOnce() {
+		t.Error("a whole store is scrubbed")
+	}
+}
