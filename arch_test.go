@@ -89,12 +89,12 @@ var house = []room{
 	{"node/attester", "codec pace bft coin decision attest store retry logstore node/head node/peers node/spelling node/rollback node/signer"},
 	{"node/mempool", "pace bft batch seal ledger agree outcome chain replica store retry net logstore logsync node/head node/peers"},
 	{"node/catchup", "pace bft batch ledger store net wire logstore logsync repair node/head node/peers node/signer"},
-	{"node/outcomes", "text codec pace bft batch coin aba ledger decision agree outcome handover replica store retry fresh logstore node/head node/peers node/spelling node/signer node/mempool"},
+	{"node/outcomes", "text codec pace system bft batch coin aba ledger decision agree outcome handover replica store retry fresh logstore node/head node/peers node/spelling node/signer node/mempool"},
 	{"node/offline", "codec pace bft ledger store net logstore repair node/head node/peers node/rollback node/outcomes"},
 	{"node", "codec pace system bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/outcomes node/offline"},
 	{"metrics", "store net api health node/peers node/mempool node"},
 	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore unseal transparency node/peers node/spelling node/attester node/mempool node/outcomes node"},
-	{"member", "text pace access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore follow transparency node/mempool node/offline node metrics server"},
+	{"member", "text pace system access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore follow transparency node/mempool node/offline node metrics server"},
 	{".", "system bft batch seal decision agree outcome api client home fresh logstore node/mempool node member"},
 
 	// What looks at a cluster.

@@ -55,7 +55,7 @@ type Halt string
 
 // The reasons. Later releases may add some.
 const (
-	HaltDiskFull Halt = "disk_full" // it goes on when there is room
+	HaltDiskFull Halt = "disk_full" // or out of inodes or file descriptors; it goes on when there is room
 	HaltCorrupt  Halt = "corrupt"   // it goes on when peers have repaired the records that it needs
 	HaltTwoLogs  Halt = "two_logs"  // its blocks differ from the certified ones
 )

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -78,6 +79,8 @@ type Follower struct {
 	repairer *repair.Repairer
 	heights  *fresh.Poll[freshHeight]
 	full     atomic.Bool // the disk is
+	pruner   *logstore.Pruner
+	pruning  sync.Mutex // see [logstore.PrunerConfig].Gaps
 
 	// Only mirror uses these.
 	peers    []bft.ID      // their places in conf
@@ -86,7 +89,6 @@ type Follower struct {
 	stalls   int           // how many more peers have stalled than not, lately
 	progress logsync.Progress
 	skips    logstore.SkipCheck
-	pruner   *logstore.Pruner
 	pruned   time.Time // since when values are missing that peers have pruned; zero: none are
 }
 
@@ -147,6 +149,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return f.Retry(ctx, f.mirror) })
 	parts.Go(func() error { return f.Retry(ctx, f.unsealer.Run) })
+	parts.Go(func() error { return f.keepPruning(ctx) })
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
 	parts.Go(func() error { f.Index(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })

@@ -190,7 +190,7 @@ func (f *Follower) skipPruned(ctx context.Context, values uint64) error {
 	}
 	r.Close()
 	f.conf.Log.Warn("the nodes have pruned old values: only the headers and certificates of these blocks are copied", "from", values, "to", first-1)
-	return logstore.SetPruned(f.store, first-1)
+	return f.skipValues(first - 1)
 }
 
 // writeBytes is how many bytes of batches wait for the disk. Small blocks share its syncs.
@@ -224,7 +224,7 @@ func (f *Follower) write(blocks []logsync.Block, batches *logsync.Stream, values
 					break
 				}
 				if errors.Is(err, ledger.ErrUnsure) { // so we begin after this block
-					names, err = nil, logstore.SetPruned(f.store, b.Height())
+					names, err = nil, f.skipValues(b.Height())
 				}
 				if err != nil {
 					return nil, err

@@ -76,7 +76,7 @@ func (c copies) Lied(peer bft.ID, why error) {
 	}
 }
 
-// awaitRoom prunes and waits while the disk is full.
+// awaitRoom waits while the disk is full.
 func (f *Follower) awaitRoom(ctx context.Context) error {
 	defer f.full.Store(false)
 	for enough := store.RoomEnough; ctx.Err() == nil; enough = store.RoomAmple {
@@ -85,9 +85,6 @@ func (f *Follower) awaitRoom(ctx context.Context) error {
 		}
 		if !f.full.Swap(true) {
 			f.conf.Log.Error(fullText)
-		}
-		if err := f.prune(ctx); err != nil {
-			return err
 		}
 		_ = pace.Sleep(ctx, prunedPause)
 	}

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"abad/internal/logstore"
+	"abad/internal/pace"
 	"abad/store"
 )
 
@@ -24,9 +26,23 @@ func (f *Follower) newPruner() (*logstore.Pruner, error) {
 	return logstore.NewPruner(conf)
 }
 
-// prune deletes all values that are due. Only mirror calls it, so new blocks cannot outrun it, and it never meets
-// [Follower.skipPruned].
+// prunePause is how often a follower prunes when it gets no blocks.
+const prunePause = time.Second
+
+// keepPruning prunes until ctx ends, also while the log is quiet, the nodes are away or the disk is full.
+func (f *Follower) keepPruning(ctx context.Context) error {
+	for !f.conf.Retain.All() && pace.Sleep(ctx, prunePause) == nil {
+		if err := f.prune(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// prune deletes all values that are due. Mirror calls it too, so new blocks cannot outrun it.
 func (f *Follower) prune(ctx context.Context) (err error) {
+	f.pruning.Lock()
+	defer f.pruning.Unlock()
 	for more := true; more && ctx.Err() == nil; {
 		if more, err = f.pruner.Prune(f.certified()); errors.Is(err, store.ErrCorrupt) {
 			return nil // it goes on after the repair
@@ -35,4 +51,11 @@ func (f *Follower) prune(ctx context.Context) (err error) {
 		}
 	}
 	return nil
+}
+
+// skipValues records that the copy does without the values up to a block.
+func (f *Follower) skipValues(last uint64) error {
+	f.pruning.Lock()
+	defer f.pruning.Unlock()
+	return logstore.SetPruned(f.store, last)
 }

@@ -2,10 +2,12 @@ package follow
 
 import (
 	"errors"
+	"sync/atomic"
 	"testing"
 
 	"abad/internal/logstore"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 )
 
 // A follower deletes old values, but none that its unsealer or its tiles have yet to read.
@@ -29,18 +31,18 @@ func TestRetain(t *testing.T) {
 		t.Fatal(err)
 	}
 
+	var tiles atomic.Uint64
+	conf.Unneeded = tiles.Load
 	f, _, _ = run(t, conf)
-	for i := 0; f.First() == 1; i++ { // it prunes between blocks
-		if err := f.WaitCertificate(t.Context(), submit(t, c, "more")); err != nil || i == 100 {
-			t.Fatalf("nothing is pruned: %v", err)
-		}
-	}
 	if err := f.WaitCertificate(t.Context(), submit(t, c, "last")); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := f.Values(1); !errors.Is(err, logstore.ErrPruned) {
-		t.Errorf("block 1: %v", err)
-	}
+	c.Kill(0)
+	tiles.Store(5)
+	testnet.Eventually(t, "it prunes without a block or a node", func() bool {
+		_, err := f.Values(1)
+		return errors.Is(err, logstore.ErrPruned)
+	})
 	if _, err := f.Values(6); err != nil {
 		t.Errorf("a block that the tiles need: %v", err)
 	}

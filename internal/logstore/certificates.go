@@ -127,7 +127,7 @@ func (o *onDemandCertifier) storeProved() error {
 			proved = append(proved, store.Certificate{Height: height, Data: c.Encode()})
 		}
 	}
-	if len(proved) == 0 {
+	if len(proved) == 0 || !HasRoom(o.store) {
 		return nil
 	}
 	return o.store.PutCertificates(proved)

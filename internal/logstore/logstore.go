@@ -54,6 +54,13 @@ func HashAt(s *store.Store, height uint64) (h bft.Hash, err error) {
 	return block.Hash(), nil
 }
 
+// HasRoom reports whether a record that can be made again is worth storing. A disk without free space takes only so many small
+// writes, and pruning needs them.
+func HasRoom(s *store.Store) bool {
+	room, _ := s.Room()
+	return room > store.RoomNone
+}
+
 // ReadBatch reads a batch and checks that it is the one: a disk may give a whole
 // record that is another.
 func ReadBatch(s *store.Store, d bft.Hash) ([]byte, error) { return readBatch(s, 0, d) }

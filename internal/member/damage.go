@@ -18,6 +18,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/pace"
+	"abad/internal/system"
 	"abad/store"
 )
 
@@ -29,39 +30,55 @@ const (
 	longestReopenPause = 5 * time.Second
 )
 
-// reopening calls run again and again while it ends for a cause that a new start overcomes. api is told of a full disk meanwhile.
+// reopening calls run again and again while it ends for a cause that a new start overcomes. Meanwhile the API says what is lacking.
 func reopening(ctx context.Context, o Options, settings func() (home.Config, error), run func() error) error {
-	pauses, told := pace.Backoff{Min: firstReopenPause, Max: longestReopenPause}, false
+	pauses, told := pace.Backoff{Min: firstReopenPause, Max: longestReopenPause}, ""
+	conf, unread := settings()
 	for {
 		began := time.Now()
 		why := run()
-		again, full := errors.Is(why, node.ErrReopen), node.OutOfSpace(why)
-		conf, err := settings()
-		if !again && !full || ctx.Err() != nil || err != nil {
+		if now, err := settings(); !system.OutOfDescriptors(err) {
+			conf, unread = now, err
+		}
+		again, p := errors.Is(why, node.ErrReopen), shortage(why)
+		if !again && p == nil || ctx.Err() != nil || unread != nil {
 			return why
 		}
 		if time.Since(began) > longestReopenPause {
 			pauses.Reset()
+			told = ""
 		}
 		log, _ := o.logger(conf)
 		stop := func() {}
 		if again {
 			log.Warn("restarting", "why", why)
 		} else {
-			if !told {
-				log.Error("the disk is too full to open the store; waiting for free space", "err", why)
+			if told != why.Error() {
+				log.Error(p.what+"; "+p.hint, "err", why)
 			}
-			p := &progress{what: "the disk of this node is full or low on inodes", hint: "it resumes automatically when there is free space", full: true}
-			if stop, err = p.serve(conf.API, o); err != nil {
+			if end, err := p.serve(conf.API, o); err == nil {
+				stop = end
+			} else if !system.OutOfDescriptors(err) {
 				return err
 			}
 		}
-		told = !again
-		err = pauses.Wait(ctx)
+		told = why.Error()
+		err := pauses.Wait(ctx)
 		if stop(); err != nil {
 			return nil
 		}
 	}
+}
+
+// shortage returns what clients are told if an error is for lack of disk space, inodes or file descriptors, and otherwise nil.
+func shortage(err error) *progress {
+	switch {
+	case node.OutOfSpace(err):
+		return &progress{what: "the disk of this node is full or low on inodes", hint: "it resumes automatically when there is free space", full: true}
+	case system.OutOfDescriptors(err):
+		return &progress{what: "this node is out of file descriptors", hint: "it resumes automatically when it can open files again", full: true}
+	}
+	return nil
 }
 
 // tileRoom knows whether a follower has room for its tiles. They may have a disk of their own, which the store does not watch.

@@ -3,10 +3,8 @@ package node
 import (
 	"context"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"syscall"
 	"testing"
@@ -114,17 +112,90 @@ func TestReceiptsFollowTheSync(t *testing.T) {
 	}
 }
 
-// With less than MinFree free bytes, a node does not write at all.
-func TestAlmostFullDisk(t *testing.T) {
-	c := newCluster(t, 1)
-	c.confs[0].hooks.disk.MinFree = 1 << 62
-	if _, err := New(c.confs[0]); !errors.Is(err, syscall.ENOSPC) {
-		t.Errorf("it starts, or not because of that: %v", err)
+// Nodes that start on full disks prune, though not before they have opened the sealed values and read the proposals, and
+// their peers have the blocks.
+func TestHaltedNodesPrune(t *testing.T) {
+	for _, nodes := range []int{1, 4} {
+		inBubble(t, func(t *testing.T) {
+			c := newCluster(t, nodes)
+			c.meddle = deaf(nil)
+			c.startAll()
+			c.propose("port", "piraeus", 0)
+			bid := c.sealed(0)
+			sealed := c.submit(0, bid)
+			for i := range 5 {
+				c.submit(0, value(1+i))
+			}
+			time.Sleep(time.Minute) // until all have all certificates
+			last := c.nodes[0].head.Certified() - 1
+			c.killAll()
+			for i := range c.confs {
+				s, err := store.Open(c.confs[i].Dir, store.Options{})
+				if err == nil { // a crash loses the marks of the agreer
+					err = errors.Join(s.DropMeta("agreements"), s.DropMeta("outcomes-read"), s.Close())
+				}
+				if err != nil {
+					t.Fatal(err)
+				}
+				c.confs[i].Retain.Blocks, c.confs[i].hooks.disk.MinFree = 1, 1<<62
+			}
+			keepsFrom := func(first uint64, why string) {
+				t.Helper()
+				time.Sleep(time.Minute)
+				if n := c.nodes[0]; n.First() != first || !errors.Is(n.Halted(), ErrDiskFull) {
+					t.Fatalf("%d nodes, %s: the values begin with block %d, want %d; halted: %v", nodes, why, n.First(), first, n.Halted())
+				}
+			}
+			if nodes > 1 {
+				c.start(0)
+				keepsFrom(1, "the peers are away")
+				for i := 1; i < nodes; i++ {
+					c.start(i)
+				}
+				keepsFrom(sealed.Block, "a value is still sealed")
+				c.killAll()
+			}
+			c.meddle = nil
+			c.startAll()
+			keepsFrom(last+1, "nothing is needed")
+
+			c.killAll()
+			for i := range c.confs {
+				c.confs[i].hooks.disk.MinFree = 0
+			}
+			c.startAll()
+			if o, err := c.nodes[0].Opening(openingOf(t, bid)); err != nil || !o.Known() {
+				t.Errorf("the opening is lost: %v", err)
+			}
+			if a, err := c.nodes[0].Outcomes.Agreement("port"); err != nil || !a.Agreed && len(a.Proposals) != 1 {
+				t.Errorf("the proposal is lost: %+v, %v", a, err)
+			}
+		})
 	}
-	c.confs[0].hooks.disk = store.Options{}
-	c.start(0)
-	if _, err := c.nodes[0].Mempool.Submit(within(t), value(1)); err != nil {
-		t.Fatal(err)
+}
+
+// A failed store cannot be pruned. So it is opened again although the disk is still full, unless nothing is to be pruned.
+func TestAFailedStoreIsReopenedForPruning(t *testing.T) {
+	for _, retain := range []uint64{0, 1} {
+		inBubble(t, func(t *testing.T) {
+			c := newCluster(t, 1)
+			var full error
+			c.confs[0].Retain.Blocks = retain
+			c.confs[0].hooks.disk = store.Options{MinFree: 1 << 62, BeforeWrite: func() error { return full }}
+			n, err := New(c.confs[0])
+			if err != nil {
+				t.Fatal(err)
+			}
+			full = syscall.ENOSPC
+			if err := n.store.SetMeta("name", []byte{1}); !errors.Is(err, store.ErrFailed) {
+				t.Fatal(err)
+			}
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+			if err := n.Run(ctx); errors.Is(err, ErrReopen) != (retain > 0) {
+				t.Errorf("with retain = %d it ends with %v", retain, err)
+			}
+		})
 	}
 }
 
@@ -138,13 +209,7 @@ func TestDamagedStore(t *testing.T) {
 		c.sameLogs(50, 0, 1, 2, 3)
 		c.kill(3)
 		c.confs[3].First = false
-		manifest := filepath.Join(c.confs[3].Dir, "MANIFEST")
-		data, err := os.ReadFile(manifest)
-		if err != nil {
-			t.Fatal(err)
-		}
-		data[len(data)-1] ^= 1
-		if err := os.WriteFile(manifest, data, 0o600); err != nil {
+		if err := os.Truncate(filepath.Join(c.confs[3].Dir, "HEAD"), 0); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := New(c.confs[3]); !errors.Is(err, store.ErrDamaged) {
@@ -168,39 +233,6 @@ func TestDamagedStore(t *testing.T) {
 		c.oneLog(0, 1, 2, 3)
 		c.noFaults(0, 1, 2)
 	})
-}
-
-// A node ends although its store cannot be closed, because there is no room for another file.
-func TestANodeEndsWithoutItsDisk(t *testing.T) {
-	c := newCluster(t, 1)
-	c.confs[0].hooks.grace = time.Millisecond
-	n, err := New(c.confs[0])
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithCancel(context.Background())
-	ended := make(chan error, 1)
-	go func() { ended <- n.Run(ctx) }()
-	if _, err := n.Mempool.Submit(within(t), value(1)); err != nil {
-		t.Fatal(err)
-	}
-	table := func(i int) string { return filepath.Join(c.confs[0].Dir, fmt.Sprintf("%06d.sst", i)) }
-	for i := range 100 {
-		if err := os.Mkdir(table(i), 0o700); err != nil {
-			t.Fatal(err)
-		}
-	}
-	cancel()
-	if err := <-ended; !errors.Is(err, store.ErrFailed) {
-		t.Errorf("it ended with %v", err)
-	}
-	for i := range 100 {
-		os.Remove(table(i))
-	}
-	closed := func() bool { _, err := os.Stat(filepath.Join(c.confs[0].Dir, "CLOSED")); return err == nil }
-	for !closed() || store.Free(c.confs[0].Dir) != nil { // otherwise the process would have to end
-		runtime.Gosched()
-	}
 }
 
 // Only one process can open a store.

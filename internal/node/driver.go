@@ -91,6 +91,8 @@ func (d *driver) tellDecisions(ctx context.Context, in decision.In) error {
 	select {
 	case d.decisionInputs <- in:
 		return nil
+	case <-d.ended:
+		return ErrStopped
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}

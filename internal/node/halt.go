@@ -5,12 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 	"syscall"
 	"time"
 
 	"abad/api"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/internal/system"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -24,7 +27,8 @@ var ErrReopen = errors.New("the node must be opened again")
 
 // Causes of a halt, see [Node.Halted].
 var (
-	ErrDiskFull = errors.New("the disk is full")
+	ErrDiskFull      = errors.New("the disk is full")
+	ErrNoDescriptors = errors.New("out of file descriptors")
 	// ErrTwoLogs is also why the node serves no readers.
 	ErrTwoLogs = errors.New("fork detected: this node's blocks differ from those that the cluster has certified")
 )
@@ -32,10 +36,16 @@ var (
 // twoLogsMeta has the evidence for [ErrTwoLogs], as text.
 const twoLogsMeta = "two-logs"
 
-// roomPause is how often the free space is measured.
-const roomPause = 500 * time.Millisecond
+const (
+	// roomPause is how often the free space is measured.
+	roomPause = 500 * time.Millisecond
+	// reopenPause is how long a node serves readers at least, before it opens a failed store again only to prune it.
+	reopenPause = 5 * time.Second
+	// spareDescriptors is how many more files a node must be able to open before it resumes. A fold opens about ten.
+	spareDescriptors = 32
+)
 
-// Halted returns why the node does not vote although it runs, or nil: [ErrDiskFull], [ErrTwoLogs] or [store.ErrCorrupt].
+// Halted returns why the node does not vote although it runs, or nil: [ErrDiskFull], [ErrNoDescriptors], [ErrTwoLogs] or [store.ErrCorrupt].
 func (n *Node) Halted() error { return n.head.Halted() }
 
 // Entered reports whether the store is known to fit the era. If not, the node is halted, and has no log for readers.
@@ -55,6 +65,8 @@ func (n *Node) haltFor(err error) bool {
 		err = fmt.Errorf("%w: %v", ErrTwoLogs, err)
 	case OutOfSpace(err):
 		err = fmt.Errorf("%w: %w", ErrDiskFull, err)
+	case system.OutOfDescriptors(err):
+		err = fmt.Errorf("%w: %w", ErrNoDescriptors, err)
 	case !errors.Is(err, store.ErrCorrupt):
 		return false
 	}
@@ -102,12 +114,13 @@ func (n *Node) watchDisk(ctx context.Context) error {
 // sitOut waits until the cause of the halt is gone, and returns it with [ErrReopen]. It returns nil if ctx ends before.
 func (n *Node) sitOut(ctx context.Context) error {
 	why := n.Halted()
-	n.config.Log.Error("this node is not voting: "+haltTexts[haltOf(why)], "err", why)
+	n.config.Log.Error("this node is not voting: "+haltText(why), "err", why)
+	defer n.makeRoom(ctx, why)()
 	look := time.NewTicker(roomPause)
 	defer look.Stop()
 	for ctx.Err() == nil {
 		changed := n.repairer.Changed()
-		if err := n.store.Err(); err != nil && !OutOfSpace(err) {
+		if err := n.store.Err(); err != nil && !OutOfSpace(err) && !system.OutOfDescriptors(err) {
 			return err
 		}
 		if n.canGoOn(why) {
@@ -119,12 +132,33 @@ func (n *Node) sitOut(ctx context.Context) error {
 		case <-n.peers.Inbox().Ready():
 			n.dropEvents()
 		case <-look.C:
-			if certified := n.head.Certified(); errors.Is(why, ErrDiskFull) && certified > 0 {
-				_, _ = n.pruner.Prune(certified) // if the store fails, the next turn sees it
-			}
 		}
 	}
 	return nil
+}
+
+// makeRoom prunes in the background until stop is called. A repair needs room too. On a full disk it also runs the parts that
+// read values before these may go.
+func (n *Node) makeRoom(ctx context.Context, why error) (stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	var parts sync.WaitGroup
+	keep := func(run func(context.Context) error) {
+		parts.Go(func() {
+			for n.store.Err() == nil && run(ctx) != nil && pace.Sleep(ctx, roomPause) == nil {
+			}
+		})
+	}
+	if n.entered && !n.config.Retain.All() && !errors.Is(why, ErrTwoLogs) {
+		keep(n.Signer.KeepPruning)
+		if n.restored.Load() && errors.Is(why, ErrDiskFull) {
+			keep(n.unsealer.Run)
+			keep(n.Outcomes.ReadLog)
+		}
+	}
+	return func() {
+		cancel()
+		_ = n.store.Guard(func() error { parts.Wait(); return nil })
+	}
 }
 
 func (n *Node) canGoOn(why error) bool {
@@ -132,8 +166,10 @@ func (n *Node) canGoOn(why error) bool {
 	switch {
 	case errors.Is(why, ErrTwoLogs):
 		return false
-	case n.store.Err() != nil: // it cannot even prune
-		return room > store.RoomNone
+	case errors.Is(why, ErrNoDescriptors), system.OutOfDescriptors(n.store.Err()):
+		return system.HasDescriptors(spareDescriptors)
+	case n.store.Err() != nil: // it cannot even prune, but opening it again needs no room
+		return room > store.RoomNone || !n.config.Retain.All() && time.Since(n.head.Created()) > reopenPause
 	case errors.Is(why, ErrDiskFull):
 		return room == store.RoomAmple
 	}
@@ -158,7 +194,7 @@ func haltOf(why error) api.Halt {
 	switch {
 	case why == nil:
 		return ""
-	case errors.Is(why, ErrDiskFull):
+	case errors.Is(why, ErrDiskFull), errors.Is(why, ErrNoDescriptors):
 		return api.HaltDiskFull
 	case errors.Is(why, ErrTwoLogs):
 		return api.HaltTwoLogs
@@ -166,11 +202,17 @@ func haltOf(why error) api.Halt {
 	return api.HaltCorrupt
 }
 
-// haltTexts say what a halt means, and what ends it.
-var haltTexts = map[api.Halt]string{
-	api.HaltDiskFull: "the disk is full or low on inodes. The node serves reads, and resumes automatically when there is free space",
-	api.HaltTwoLogs:  "fork detected: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook",
-	api.HaltCorrupt:  "records that it needs are corrupt. It resumes automatically once peers have supplied intact copies",
+// haltText says what a halt means, and what ends it.
+func haltText(why error) string {
+	switch {
+	case errors.Is(why, ErrDiskFull):
+		return "the disk is full or low on inodes. The node serves reads, and resumes automatically when there is free space"
+	case errors.Is(why, ErrNoDescriptors):
+		return "it is out of file descriptors. It resumes automatically when it can open files again"
+	case errors.Is(why, ErrTwoLogs):
+		return "fork detected: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook"
+	}
+	return "records that it needs are corrupt. It resumes automatically once peers have supplied intact copies"
 }
 
 // haltedStatus is the status without the driver. There is none while the last block cannot be read: fresh reads and
@@ -183,7 +225,7 @@ func (n *Node) haltedStatus(why error) (s Status, err error) {
 	}
 	s.Behind = max(n.peers.Positions.Credible().Certified, s.Height) - s.Height
 	s.Halted = haltOf(why)
-	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltTexts[s.Halted]})
+	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltText(why)})
 	return s, nil
 }
 

@@ -224,7 +224,7 @@ func TestInspect(t *testing.T) {
 		if r, err := offline.Inspect(t.Context(), c.confs[0].Dir, logstore.Keys{Present: other, Rules: bft.NewestRules}, nil); err != nil || len(r.Problems) == 0 || !strings.Contains(r.Problems[0], "certificate of block ") {
 			t.Errorf("with another key: %+v, %v", r.Problems, err)
 		}
-		logs, err := filepath.Glob(filepath.Join(c.confs[1].Dir, "*.vlog"))
+		logs, err := filepath.Glob(filepath.Join(c.confs[1].Dir, "values", "*.seg"))
 		if err != nil || len(logs) == 0 {
 			t.Fatal(logs, err)
 		}
@@ -232,7 +232,7 @@ func TestInspect(t *testing.T) {
 			t.Fatal(err)
 		}
 		if r, err := offline.Inspect(t.Context(), c.confs[1].Dir, logstore.Keys{Present: key, Rules: bft.NewestRules}, nil); err == nil && len(r.Problems) == 0 {
-			t.Errorf("a value log of 100 bytes is found sound: %+v", r)
+			t.Errorf("a segment of 100 bytes is found sound: %+v", r)
 		}
 	})
 }

@@ -192,10 +192,13 @@ func (n *Node) newPruner() (*logstore.Pruner, error) {
 // lastUnneeded is the last block whose values nobody needs: neither the agreements and the unsealer of this node, nor a
 // peer. With PruneAnyway peers do not count.
 func (n *Node) lastUnneeded() uint64 {
-	if n.config.PruneAnyway {
-		return n.Outcomes.Prunable(n.unsealer.Height())
+	// Asking for more than retention can give up would store the book of agreements, which a full disk may not take.
+	height := n.Height()
+	last := min(n.unsealer.Height(), height-min(height, n.config.Retain.Least))
+	if !n.config.PruneAnyway {
+		last = min(last, n.lastCertifiedByAll())
 	}
-	return n.Outcomes.Prunable(min(n.unsealer.Height(), n.lastCertifiedByAll()))
+	return n.Outcomes.Prunable(last)
 }
 
 // lastCertifiedByAll is the last block that all other nodes have certified, as far as this node knows.

@@ -53,7 +53,9 @@ func (r *Repairer) change(change func(*state)) state {
 
 // update also stores it. If that fails, so has the store.
 func (r *Repairer) update(change func(*state)) {
-	_ = r.conf.Store.SetMeta(stateMeta, codec.Marshal(r.change(change)))
+	if s := r.change(change); logstore.HasRoom(r.conf.Store) {
+		_ = r.conf.Store.SetMeta(stateMeta, codec.Marshal(s))
+	}
 }
 
 func (r *Repairer) current() state { return r.change(func(*state) {}) }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"abad/internal/node/mempool"
+	"abad/internal/system"
 
 	"abad/api"
 	"abad/internal/fresh"
@@ -97,6 +98,9 @@ func (s *Server) explain(err error) *problem {
 	case errors.Is(err, node.ErrDiskFull), node.OutOfSpace(err):
 		return problemf(http.StatusInsufficientStorage, "the disk of this node is full").
 			withHint("a value that was sent may still be decided: send it to another node under the same id, or here once there is free space")
+	case system.OutOfDescriptors(err):
+		return problemf(http.StatusInsufficientStorage, "this node is out of file descriptors").
+			withHint("a value that was sent may still be decided: send it to another node under the same id, or here later")
 	case errors.Is(err, node.ErrTwoLogs):
 		return problemf(http.StatusServiceUnavailable, "%s", node.ErrTwoLogs).withCode(api.CodeTwoLogs).withHint("ask another node")
 	case errors.Is(err, store.ErrDamaged):

@@ -3,15 +3,14 @@ package server
 import (
 	"container/list"
 	"context"
-	"errors"
 	"net"
 	"net/http"
 	"sync"
 	"sync/atomic"
-	"syscall"
 
 	"abad/internal/access"
 	"abad/internal/pace"
+	"abad/internal/system"
 )
 
 // conns holds the open connections of a listener. It refuses none. If there are too many, it closes
@@ -43,7 +42,7 @@ func newConns(ln net.Listener, limit int, lost func(string)) *conns {
 func (cs *conns) Accept() (net.Conn, error) {
 	inner, err := cs.Listener.Accept()
 	if err != nil {
-		if errors.Is(err, syscall.EMFILE) || errors.Is(err, syscall.ENFILE) {
+		if system.OutOfDescriptors(err) {
 			cs.evict() // net/http will try again in a moment
 		}
 		return nil, err

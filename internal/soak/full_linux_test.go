@@ -1,24 +1,34 @@
 package soak
 
 import (
+	"bytes"
+	"context"
 	"errors"
 	"fmt"
+	"math"
+	"math/rand/v2"
 	"net/http"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
+	"time"
+
+	"golang.org/x/sys/unix"
 
 	"abad/api"
 	"abad/client"
 	"abad/internal/home"
+	"abad/internal/pace"
 	"abad/internal/tier"
-	"abad/store"
 )
 
 // A node on a full disk serves readers and refuses values, and goes on by itself when there is room. So does one that is
-// started on a disk without a byte left, except that it has nothing to serve.
+// started on a disk without a byte left.
 func TestAFullDisk(t *testing.T) {
 	tier.Slow(t)
 	if os.Getenv(programEnv) == "" {
@@ -26,22 +36,7 @@ func TestAFullDisk(t *testing.T) {
 		return
 	}
 	c := newCluster(t, 4)
-	data := filepath.Join(c.nodes[0].home, home.DataDir)
-	if err := errors.Join(os.MkdirAll(data, 0o700), syscall.Mount("none", data, "tmpfs", 0, "size=400m,mode=700")); err != nil {
-		tier.Lacks(t, fmt.Sprintf("a file system of its own (%v)", err))
-	}
-	t.Cleanup(func() { c.kill(0); syscall.Unmount(data, syscall.MNT_DETACH) })
-	other := filepath.Join(data, "other")
-	leave := func(free int64) {
-		var disk syscall.Statfs_t
-		f, err := os.Create(other)
-		if err == nil {
-			err = errors.Join(syscall.Statfs(data, &disk), syscall.Fallocate(int(f.Fd()), 0, 0, int64(disk.Bavail)*disk.Bsize-free), f.Close())
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
+	disk := mountDisk(t, filepath.Join(c.nodes[0].home, home.DataDir), 1000)
 	refuses := func() {
 		c.poll("507", func() error {
 			resp, err := http.Post(c.nodes[0].url+"/v1/values", "application/octet-stream", strings.NewReader(noise(100_000)))
@@ -52,9 +47,7 @@ func TestAFullDisk(t *testing.T) {
 		})
 	}
 	goesOn := func() client.Receipt {
-		if err := os.Remove(other); err != nil {
-			t.Fatal(err)
-		}
+		disk.enlarge()
 		c.ready(0)
 		return c.submit(0, "there is room")
 	}
@@ -62,7 +55,7 @@ func TestAFullDisk(t *testing.T) {
 	c.ready(c.all()...)
 	r := c.submit(0, "before")
 	for _, free := range []int64{200 << 20, 20 << 20} {
-		leave(free)
+		disk.leaveBytes(free)
 		refuses()
 		c.submit(1, noise(100_000))
 		c.poll("a halted node that serves readers", func() error {
@@ -74,50 +67,183 @@ func TestAFullDisk(t *testing.T) {
 		r = goesOn()
 	}
 	c.kill(0)
-	leave(0)
+	disk.leaveBytes(0)
 	c.start(0)
 	refuses()
+	c.logUpTo(0, r.Block)
 	goesOn()
 	c.oneLog()
 	c.noFaults()
 }
 
-// A store cannot be closed on a full disk. The process must get it back when there is room: the journal of a membership
-// change is closed and opened again after each error.
-func TestAStoreThatWasClosedOnAFullDisk(t *testing.T) {
+// A node and a follower that start on disks without a free byte get the space of the values that they prune.
+func TestPruningNeedsNoFreeByte(t *testing.T) {
 	tier.Slow(t)
 	if os.Getenv(programEnv) == "" {
 		inOwn(t, program, syscall.CLONE_NEWNS, "file systems")
 		return
 	}
-	disk := t.TempDir()
-	if err := syscall.Mount("none", disk, "tmpfs", 0, "size=1g,mode=700"); err != nil {
-		tier.Lacks(t, fmt.Sprintf("a file system of its own (%v)", err))
+	const values, small, large = 40, 50_000, 200_000 // these are in segments, and in batch files
+	m := &members{cluster: newCluster(t, 1)}
+	f := m.follower()
+	both := []*cluster{m.cluster, f}
+	var disks []testDisk
+	for _, c := range both {
+		disks = append(disks, mountDisk(t, filepath.Join(c.nodes[0].home, home.DataDir), 1000))
+		c.start(0)
 	}
-	t.Cleanup(func() { syscall.Unmount(disk, syscall.MNT_DETACH) })
-	resize := func(size string) error { return syscall.Mount("none", disk, "tmpfs", syscall.MS_REMOUNT, "size="+size) }
-	dir := filepath.Join(disk, "store")
-	s, err := store.Open(dir, store.Options{})
-	if err == nil {
-		err = errors.Join(s.SetMeta("name", []byte("data")), resize("60m"))
+	m.ready(0)
+	for range values {
+		m.submit(0, noise(small))
+		m.submit(0, noise(large))
 	}
+	var last client.Receipt
+	for range home.MinRetain + 10 {
+		last = m.submit(0, "a block")
+	}
+	f.logUpTo(0, last.Block)
+	for i, c := range both {
+		c.kill(0)
+		disks[i].leaveBytes(0)
+		if err := retainLeast(c.nodes[0].home); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i, c := range slices.Backward(both) { // the follower does not need its node for it
+		c.start(0)
+		c.poll("the space of pruned values", func() error {
+			if free := disks[i].freeBytes(); free < values*(small+large)*9/10 {
+				return fmt.Errorf("%d bytes are free", free)
+			}
+			return nil
+		})
+		if status, body := get(fmt.Sprint(c.nodes[0].url, "/v1/log/", last.Block, ".0")); status != http.StatusOK || c.status(0).Halted != api.HaltDiskFull {
+			t.Errorf("after pruning: %d %s, %+v", status, body, c.status(0))
+		}
+		disks[i].enlarge()
+	}
+	m.ready(0)
+	last = m.submit(0, "there is room")
+	f.poll("the follower goes on", func() error {
+		if height := f.height(0); height < last.Block {
+			return fmt.Errorf("it is at block %d", height)
+		}
+		return nil
+	})
+}
+
+// retainLeast makes a home keep as few values as it can.
+func retainLeast(dir string) error {
+	path := filepath.Join(dir, "config.toml")
+	data, err := os.ReadFile(path)
 	if err != nil {
-		t.Fatal(err)
+		return err
 	}
-	if err := s.Close(); !errors.Is(err, syscall.ENOSPC) {
-		t.Fatalf("close on a full disk: %v", err)
+	return os.WriteFile(path, regexp.MustCompile(`(?m)^#? ?retain = .*$`).ReplaceAll(data, fmt.Append(nil, "retain = ", home.MinRetain)), 0o600)
+}
+
+// Under load, all nodes and a follower run out of file descriptors, inodes or bytes at once. None exits, they say why, and they
+// go on by themselves with every value that has a receipt.
+func TestShortages(t *testing.T) {
+	tier.Slow(t)
+	if os.Getenv(programEnv) == "" {
+		inOwn(t, program, syscall.CLONE_NEWNS, "file systems")
+		return
 	}
-	if _, err := store.Open(dir, store.Options{}); !errors.Is(err, syscall.ENOSPC) {
-		t.Errorf("open on a full disk: %v", err)
+	const inodes = 2000
+	m := &members{cluster: newCluster(t, 4)}
+	all := &cluster{t: t, nodes: append(m.follower().nodes[:1:1], m.nodes...)}
+	var disks []testDisk
+	for i, d := range all.nodes {
+		disks = append(disks, mountDisk(t, filepath.Join(d.home, home.DataDir), inodes))
+		all.start(i)
 	}
-	if err = resize("1g"); err == nil {
-		s, err = store.Open(dir, store.Options{})
+	all.ready(all.all()...)
+
+	var mu sync.Mutex
+	var receipts []client.Receipt
+	count := func() int {
+		mu.Lock()
+		defer mu.Unlock()
+		return len(receipts)
 	}
-	if err != nil {
-		t.Fatal(err)
+	ctx, stop := context.WithCancel(t.Context())
+	var load sync.WaitGroup
+	defer load.Wait()
+	defer stop()
+	for i, d := range m.nodes {
+		load.Go(func() {
+			for ctx.Err() == nil {
+				r, err := d.client.Submit(ctx, []byte(noise(100<<(i*10/3)))) // up to one for a batch file
+				if err != nil {
+					_ = pace.Sleep(ctx, 20*time.Millisecond)
+					continue
+				}
+				mu.Lock()
+				receipts = append(receipts, r)
+				mu.Unlock()
+			}
+		})
 	}
-	data, err := s.Meta("name")
-	if err = errors.Join(err, s.Close()); err != nil || string(data) != "data" {
-		t.Errorf("%q, %v", data, err)
+
+	random := rand.New(rand.NewPCG(seed(t), 0))
+	limit := func(i int, files uint64) {
+		var limit unix.Rlimit
+		err := unix.Prlimit(all.nodes[i].proc.Pid, unix.RLIMIT_NOFILE, nil, &limit)
+		if limit.Cur = min(files, limit.Max); err == nil {
+			err = unix.Prlimit(all.nodes[i].proc.Pid, unix.RLIMIT_NOFILE, &limit, nil)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
 	}
+	noFiles, haveFiles := func(i int) { limit(i, random.Uint64N(12)) }, func(i int) { limit(i, math.MaxUint64) }
+	shortages := []struct {
+		who        []int
+		says       string
+		begin, end func(i int)
+	}{
+		{all.all()[:1], "open files", noFiles, haveFiles}, // the follower alone, so that it gets blocks
+		{all.all(), "out of file descriptors", noFiles, haveFiles},
+		{all.all(), "low on inodes", func(i int) { disks[i].leaveInodes(0) }, func(i int) { disks[i].leaveInodes(inodes) }},
+		{all.all(), "disk is full", func(i int) { disks[i].leaveBytes(0) }, func(i int) { disks[i].enlarge() }},
+	}
+	for round, end := 0, time.Now().Add(length(t, 0)); round < len(shortages) || time.Now().Before(end); round++ {
+		s := shortages[round%len(shortages)]
+		said := func() (times int) {
+			for _, i := range s.who {
+				log, _ := os.ReadFile(all.nodes[i].log)
+				times += bytes.Count(log, []byte(s.says))
+			}
+			return times
+		}
+		waitFor := func(what string, count func() int, enough int) {
+			all.poll(what, func() error {
+				if now := count(); now < enough {
+					return fmt.Errorf("round %d: %d of %d", round, now, enough)
+				}
+				return nil
+			})
+		}
+		waitFor("receipts", count, count()+1+random.IntN(100))
+		before := said()
+		for _, i := range s.who {
+			s.begin(i)
+		}
+		waitFor(s.says, said, before+1)
+		for _, i := range s.who {
+			s.end(i)
+		}
+		all.ready(all.all()...)
+	}
+	stop()
+	load.Wait()
+	m.submit(0, "all is back")
+	places := all.oneLog()
+	for _, r := range receipts {
+		if e := places[r.ID]; e.Block != r.Block || e.Index != r.Index {
+			t.Errorf("value %s has a receipt for %d.%d, and is at %d.%d", r.ID, r.Block, r.Index, e.Block, e.Index)
+		}
+	}
+	m.noFaults()
 }

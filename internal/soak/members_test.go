@@ -223,6 +223,6 @@ func (m *members) follower() *cluster {
 		m.t.Fatal(err)
 	}
 	f := clusterIn(m.t, dir, 1, port)
-	f.nodes[0].host = []string{program, "follow", "--home", f.nodes[0].home, "--port", fmt.Sprint(port), "--key", key, "--api", m.nodes[0].url + "," + m.nodes[1].url}
+	f.nodes[0].host = []string{program, "follow", "--home", f.nodes[0].home, "--port", fmt.Sprint(port), "--key", key, "--api", m.nodes[0].url + "," + m.nodes[min(1, len(m.nodes)-1)].url}
 	return f
 }

@@ -69,7 +69,7 @@ type Config struct {
 	Passed func(ctx context.Context, height uint64, opened int)
 }
 
-// Unsealer follows one log. It is safe for concurrent use. Run it once.
+// Unsealer follows one log. It is safe for concurrent use. Only one call of Run may be under way.
 type Unsealer struct {
 	conf   Config
 	passed atomic.Uint64
@@ -166,6 +166,9 @@ func (u *Unsealer) follow(ctx context.Context) error {
 				return fmt.Errorf("block %d: %w", read+1, err)
 			}
 			queue = append(queue, found...)
+		}
+		if len(queue) > 0 { // pruning need not wait for the peers
+			u.passed.Store(max(u.Height(), queue[0].height-1))
 		}
 		run := firstRun(queue)
 		queue = queue[len(run):]

@@ -17,6 +17,7 @@ import (
 	"abad/internal/node/mempool"
 	"abad/internal/outcome"
 	"abad/internal/pace"
+	"abad/internal/system"
 	"abad/ledger"
 	"abad/store"
 )
@@ -48,12 +49,17 @@ type agreer struct {
 	changed pace.Broadcast
 }
 
+// temporary reports whether a block can be read later: after a repair, or when there are file descriptors again.
+func temporary(err error) bool {
+	return errors.Is(err, store.ErrCorrupt) || system.OutOfDescriptors(err)
+}
+
 // readNext reads the next block of the log. If that cannot be read, the node goes on without agreements.
 func (s *Service) readNext(ctx context.Context) (more bool, err error) {
 	a, height := s.agreer, s.agreer.height+1
 	final, err := s.readBlock(height)
 	a.changed.Signal()
-	if errors.Is(err, store.ErrCorrupt) {
+	if temporary(err) {
 		return false, err
 	}
 	if err != nil {
@@ -79,8 +85,8 @@ func (s *Service) readBlock(height uint64) (final []outcome.Outcome, err error) 
 	if err == nil && len(found) > 0 {
 		block, err = s.conf.Reader.Block(height)
 	}
-	if errors.Is(err, store.ErrCorrupt) {
-		return nil, err // it is read again after the repair
+	if temporary(err) {
+		return nil, err
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -3,7 +3,6 @@ package outcomes
 import (
 	"bytes"
 	"context"
-	"errors"
 	"slices"
 
 	"abad/coin"
@@ -126,7 +125,7 @@ func (u *upgraded) finishBook(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		if errors.Is(err, store.ErrCorrupt) {
+		if temporary(err) {
 			return err
 		}
 		if err != nil {

@@ -124,12 +124,15 @@ func (s *Service) Open() error {
 // Run follows the log, and gets outcomes into it and certified, until ctx ends or the store fails.
 func (s *Service) Run(ctx context.Context) error {
 	tasks, ctx := errgroup.WithContext(ctx)
-	tasks.Go(func() error { return s.conf.Retry(ctx, s.protocol.readAgreements) })
+	tasks.Go(func() error { return s.conf.Retry(ctx, s.ReadLog) })
 	for _, task := range s.protocol.tasks() {
 		tasks.Go(func() error { return task(ctx) })
 	}
 	return tasks.Wait()
 }
+
+// ReadLog is the part of [Service.Run] that [Service.Prunable] waits for. It does not need the driver.
+func (s *Service) ReadLog(ctx context.Context) error { return s.protocol.readAgreements(ctx) }
 
 // Decider returns what the driver calls.
 func (s *Service) Decider() *Decider { return s.decider }

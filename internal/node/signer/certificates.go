@@ -46,27 +46,32 @@ func (w *certificateWriter) add(certs []ledger.Certified) {
 const PrunePause = time.Second
 
 func (w *certificateWriter) run(ctx context.Context) error {
-	look := time.NewTicker(PrunePause)
-	defer look.Stop()
-	if !w.prunes {
-		look.Stop()
-	}
 	for {
-		var err error
 		select {
 		case <-ctx.Done():
 			return nil
 		case <-w.wake:
-			err = w.write()
-		case <-look.C:
-			if certified := w.head.Certified(); certified > 0 {
-				_, err = w.pruner.Prune(certified)
-			}
 		}
-		if err != nil && !errors.Is(err, store.ErrCorrupt) { // pruning goes on after the repair
+		if err := w.write(); err != nil && !errors.Is(err, store.ErrCorrupt) { // pruning goes on after the repair
 			return err
 		}
 	}
+}
+
+// KeepPruning deletes all values that are due, again and again until ctx ends. [Signer.Run] includes it.
+func (c *Signer) KeepPruning(ctx context.Context) error {
+	for more := false; ctx.Err() == nil && (more || pace.Sleep(ctx, PrunePause) == nil); {
+		var err error
+		if certified := c.head.Certified(); certified > 0 {
+			more, err = c.certificates.pruner.Prune(certified)
+		}
+		if errors.Is(err, store.ErrCorrupt) { // it goes on after the repair
+			more = false
+		} else if err != nil {
+			return fmt.Errorf("prune: %w", err)
+		}
+	}
+	return nil
 }
 
 // write stores the certificates that are ready. If the block of a certificate is not durable yet,

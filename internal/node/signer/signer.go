@@ -1,6 +1,6 @@
 // Package signer makes threshold signatures away from the driver, so that votes never wait for them. It owns the queue of signing
-// jobs, the certificates that are not stored yet, and the beacons of retired keys. [Signer.Run] has one goroutine for the queue, and
-// one that stores certificates, trims the journal and prunes. [Collector] combines shares, for other parts too.
+// jobs, the certificates that are not stored yet, and the beacons of retired keys. [Signer.Run] has one goroutine for the queue,
+// one that stores certificates and trims the journal, and one that prunes. [Collector] combines shares, for other parts too.
 //
 // It may call head and peers, which it asks for shares and beacons, and reaches the driver only through its [Config].
 package signer
@@ -74,6 +74,9 @@ func (c *Signer) Run(ctx context.Context) error {
 	tasks, ctx := errgroup.WithContext(ctx)
 	tasks.Go(func() error { c.work(ctx); return nil })
 	tasks.Go(func() error { return c.certificates.run(ctx) })
+	if c.certificates.prunes {
+		tasks.Go(func() error { return c.KeepPruning(ctx) })
+	}
 	return tasks.Wait()
 }
 
