@@ -3,6 +3,8 @@ package store
 import (
 	"encoding/binary"
 	"fmt"
+	"math"
+	"path/filepath"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -10,6 +12,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/tier"
 )
 
 // BenchmarkAppend measures the cost of a tick of the node: 20 votes of 100 bytes, made
@@ -156,4 +159,43 @@ func spread(writers, n int, do func(writer, i int)) {
 		})
 	}
 	all.Wait()
+}
+
+// BenchmarkOldLog opens a long log with a cold cache, and reads old batches by their digests. A hunt has longer logs.
+func BenchmarkOldLog(b *testing.B) {
+	lengths := []int{5000}
+	if tier.Hunt(b) > 0 {
+		lengths = []int{500_000, 5_000_000}
+	}
+	for _, length := range lengths {
+		dir := b.TempDir()
+		s := open(b, dir, Options{})
+		for int(s.Height()) < length {
+			var blocks []Block
+			for h := s.Height() + 1; len(blocks) < 1000; h++ {
+				d, data := payload(int(h), 250)
+				s.QueueBatch(d, 0, data)
+				blocks = append(blocks, Block{Height: h, Record: data, Names: d[:16], Taken: []bft.Hash{d}})
+			}
+			must(b, s.Commit(blocks, nil), s.hashes.merge(math.MaxInt64))
+		}
+		b.Run(fmt.Sprint("batch/blocks=", length), func(b *testing.B) {
+			for i := 0; b.Loop(); i++ {
+				d, _ := payload(1+i*7919%length, 250)
+				must(b, s.LookBatch(d, func([]byte) {}))
+			}
+		})
+		must(b, s.Close())
+		b.Run(fmt.Sprint("open/blocks=", length), func(b *testing.B) {
+			for b.Loop() {
+				b.StopTimer()
+				s.Close()
+				for _, name := range filesOf(b, dir) {
+					dropFromCache(filepath.Join(dir, name))
+				}
+				b.StartTimer()
+				s = open(b, dir, Options{})
+			}
+		})
+	}
 }

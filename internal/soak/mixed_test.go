@@ -105,6 +105,27 @@ func (m *mixed) replace(i int, program string) {
 	m.ready(i)
 }
 
+// goBack gives a node the old program again. That refuses a converted store, and restores its backup.
+func (m *mixed) goBack(i int) {
+	m.t.Helper()
+	dir, backup := m.nodes[i].home, filepath.Join(m.t.TempDir(), "backup")
+	command(m.t, "backup", "--api", m.nodes[i].url, backup)
+	m.stop(i)
+	if out, err := exec.Command(m.old, "inspect", "--home", dir).CombinedOutput(); err == nil {
+		m.t.Fatalf("the old program opens the store: %s", out)
+	}
+	command(m.t, "inspect", "--home", dir)
+	if err := os.RemoveAll(filepath.Join(dir, home.DataDir)); err != nil {
+		m.t.Fatal(err)
+	}
+	if out, err := exec.Command(m.old, "restore", "--home", dir, backup).CombinedOutput(); err != nil {
+		m.t.Fatalf("restore: %v: %s", err, out)
+	}
+	m.runs(i, m.old)
+	m.start(i)
+	m.ready(i)
+}
+
 // oldClient submits with the program of the old release until the load ends. It repeats a value until it
 // has a receipt.
 func (l *load) oldClient(old string, node int) {
@@ -297,11 +318,11 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	load := m.load(1)
 	load.oldClient(m.old, 1)
 	for step, i := range []int{0, 0, 0, 1, 2, 3} {
-		next := program
 		if step == 1 {
-			next = m.old
+			m.goBack(i)
+		} else {
+			m.replace(i, program)
 		}
-		m.replace(i, next)
 		m.together(fmt.Sprint("step ", step))
 		if step == 0 { // the old program has to cope with what the new one keeps
 			if err := m.nodes[0].client.PruneDecision(within(t), "step 0"); err != nil {

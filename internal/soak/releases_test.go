@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -366,6 +367,14 @@ func (s *stored) nodes() {
 	}
 	s.m.startAll()
 	s.m.ready(s.m.all()...)
+	for _, d := range s.m.nodes {
+		s.m.poll("the end of the conversion", func() error {
+			if _, err := os.Stat(filepath.Join(d.home, home.DataDir, "format8")); err == nil {
+				return errors.New("the old files are there")
+			}
+			return nil
+		})
+	}
 	if s.m.status(3).First == 1 {
 		s.t.Error("node 3 has pruned nothing")
 	}
