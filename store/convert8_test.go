@@ -121,7 +121,7 @@ func finishes(t *testing.T, dir string, m *model, what string) {
 	kill(s)
 	s = open(t, dir, Options{unsynced: true})
 	m.check(t, s, what+", after")
-	if must(t, s.checkFiles(noRest), s.Close()); isThere(dir, oldDir) || len(s.CorruptionFound()) > 0 || s.pruned.Load() == 0 {
+	if must(t, s.checkFiles(t.Context(), map[string]uint{}), s.Close()); isThere(dir, oldDir) || len(s.CorruptionFound()) > 0 || s.pruned.Load() == 0 {
 		t.Errorf("%s: pruned up to %d, and there are %v", what, s.pruned.Load(), filesOf(t, dir))
 	}
 }

@@ -200,7 +200,7 @@ func TestAWrongSegment(t *testing.T) {
 			must(t, harm(dir))
 			s := open(t, dir, Options{unsynced: true})
 			s.options.Log = slog.New(slog.NewTextHandler(&log, nil))
-			if must(t, s.checkFiles(noRest)); len(s.CorruptionFound()) == 0 || !strings.Contains(log.String(), fmt.Sprintf("file=%s why=\"%s", name, why)) {
+			if must(t, s.checkFiles(t.Context(), map[string]uint{})); len(s.CorruptionFound()) == 0 || !strings.Contains(log.String(), fmt.Sprintf("file=%s why=\"%s", name, why)) {
 				t.Fatalf("%s, %s: the log says %s", name, why, &log)
 			}
 			if repaired, err := m.compare(s, true); repaired == 0 || err != nil {
@@ -208,7 +208,7 @@ func TestAWrongSegment(t *testing.T) {
 			}
 			fold(t, s)
 			<-s.CorruptionFound()
-			if must(t, s.checkFiles(noRest)); len(s.CorruptionFound()) > 0 {
+			if must(t, s.checkFiles(t.Context(), map[string]uint{})); len(s.CorruptionFound()) > 0 {
 				t.Errorf("%s, %s: it is still reported", name, why)
 			}
 			s.Close()

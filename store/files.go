@@ -43,9 +43,10 @@ type files struct {
 	disk
 
 	// Only the leader of the queue uses these.
-	out    file  // not open: the next batch begins a new file
-	direct bool  // writes to out bypass the cache
-	end    int64 // the end of the data in out
+	out     file  // not open: the next batch begins a new file
+	direct  bool  // writes to out bypass the cache
+	end     int64 // the end of the data in out
+	labeled int64 // the length in its label
 
 	mu   sync.Mutex
 	last uint64         // the number of the newest file
@@ -143,22 +144,28 @@ func (f *files) put(list []inFile) error {
 		}
 		f.end = wholePage(f.end + int64(len(b.data)))
 	}
-	return f.flush()
-}
-
-// flush makes the current file durable, and then says so in its label.
-func (f *files) flush() error {
 	err := f.out.flush()
-	if size, unknown := f.out.size(); err == nil && unknown == nil {
-		_ = f.out.label(size) // it only helps to notice damage
+	if err == nil && f.end > f.labeled+f.labeled/4 { // seldom, because it is another request to the disk
+		f.label()
 	}
 	return err
 }
 
-// intact reports whether the current file can be continued. A damaged one keeps the label that shows it.
+// label says in the label of the current file how much is durable. A damaged file keeps the label that shows it, and gets no more.
+func (f *files) label() {
+	size, err := f.out.size()
+	if _, damage := f.checkLabel(f.out.name); err != nil || damage != nil {
+		f.end = fullFile
+		return
+	}
+	_ = f.out.label(size) // it only helps to notice damage
+	f.labeled = size
+}
+
+// intact reports whether the current file still has its name and its length.
 func (f *files) intact() bool {
-	_, err := f.checkLabel(f.out.name)
-	return err == nil && inPlace(f.out.File)
+	size, err := f.out.size()
+	return err == nil && size+pageSize > f.end && inPlace(f.out.File)
 }
 
 // inPlace reports whether an open file still has its name.
@@ -179,7 +186,7 @@ func (f *files) beginFile() (err error) {
 	if err := errors.Join(f.out.label(0), f.syncName(f.out.name)); err != nil {
 		return err
 	}
-	f.end, f.direct = pageSize, f.sync && setDirect(f.out.File, true) == nil
+	f.end, f.labeled, f.direct = pageSize, 0, f.sync && setDirect(f.out.File, true) == nil
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.last++
@@ -208,11 +215,11 @@ func (f *files) close() error {
 	if f.out.File == nil {
 		return nil
 	}
-	flush := f.out.flush
-	if f.intact() {
-		flush = f.flush
+	err := f.out.flush()
+	if err == nil {
+		f.label()
 	}
-	err := errors.Join(flush(), f.out.Close())
+	err = errors.Join(err, f.out.Close())
 	f.out = file{}
 	return err
 }

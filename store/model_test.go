@@ -277,7 +277,7 @@ func TestLongLife(t *testing.T) {
 			}
 			m.check(t, s, fmt.Sprintf("seed %d, round %d, event %d", seed, round, event))
 		}
-		must(t, s.Verify(noRest), s.checkFiles(noRest), s.Close())
+		must(t, s.Verify(noRest), s.checkFiles(t.Context(), map[string]uint{}), s.Close())
 		if len(s.CorruptionFound()) > 0 {
 			t.Errorf("seed %d: a false alarm", seed)
 		}

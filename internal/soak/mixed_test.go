@@ -317,12 +317,8 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	m.ready(m.all()...)
 	load := m.load(1)
 	load.oldClient(m.old, 1)
-	for step, i := range []int{0, 0, 0, 1, 2, 3} {
-		if step == 1 {
-			m.goBack(i)
-		} else {
-			m.replace(i, program)
-		}
+	for step, i := range []int{0, 1, 2, 3} {
+		m.replace(i, program)
 		m.together(fmt.Sprint("step ", step))
 		if step == 0 { // the old program has to cope with what the new one keeps
 			if err := m.nodes[0].client.PruneDecision(within(t), "step 0"); err != nil {
@@ -331,6 +327,9 @@ func rollingUpgrade(t *testing.T, earlier release) {
 		}
 		load.reach(load.count()+100, time.Now().Add(patience))
 	}
+	m.goBack(0) // last, because a restored node abstains from votes for the rest of its era
+	load.reach(load.count()+100, time.Now().Add(patience))
+	m.replace(0, program)
 	for _, d := range m.nodes {
 		command(t, "member", "renew", "--home", d.home)
 	}
