@@ -9,7 +9,7 @@
 // Integers are big-endian.
 //
 // The name of a batch is the BLAKE3-256 digest of its bytes. So any node can serve it,
-// and a wrong one is recognised. The salt is random. It gives every batch of a correct
+// and a wrong one is recognised. The salt has random bytes. They give every batch of a correct
 // node a new name, even if clients repeat themselves, so the log can refuse a name that
 // it has had before. The ends let a node prove one value without sending the others.
 package batch

@@ -36,7 +36,7 @@
 // that [OrphanAge] blocks have left out. So a batch survives a slow author. If the author is
 // linked, only a few epochs list its orphans ([AbsentAge], [PresentAge]). Orphans with sealed values
 // come a few at a time ([MaxSealedOrphans]). A batch that the driver has shelved is no orphan, and
-// opens no epoch ([Hold]). Urgent batches come first in a header, then the node's other ones, then orphans.
+// opens no epoch. A stale one is never listed ([Hold]). Urgent batches come first in a header, then the node's other ones, then orphans.
 //
 // # What a block contains
 //

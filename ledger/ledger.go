@@ -67,6 +67,9 @@ type Hold struct {
 	Shelved bool
 	// Urgent says that this node has made the batch, and that its header lists it before the others.
 	Urgent bool
+	// Stale says that the batch may be in a block that the log has forgotten, so that peers may refuse to vouch for it. This
+	// node never lists it, and opens an epoch for it only if a peer lists it there.
+	Stale bool
 }
 
 // Unshelve makes the shelved batches of an author ordinary ones.

@@ -136,3 +136,20 @@ func TestOrphansAreListedLast(t *testing.T) {
 		t.Errorf("a full header has %d batches, and begins with %.1x", len(h.Batches), h.Batches[0])
 	}
 }
+
+// A stale batch gets into the log if its author lists it. Otherwise it leaves the cluster idle.
+func TestStaleBatchNeedsItsAuthor(t *testing.T) {
+	w := newWorld(t, 4, 1)
+	d := w.batch(3, 7)
+	for id := range bft.ID(3) {
+		w.held[id][d] = true
+		w.input(id, 0, Hold{Digest: d, Author: 3, Values: w.batches[d], Stale: true})
+	}
+	if w.Run(); w.ledger(0).Height() > 0 {
+		t.Fatal("a batch that nobody lists has opened an epoch")
+	}
+	w.push(d, 3)
+	if w.Run(); len(w.check()) != 1 {
+		t.Error("the batch is in no block")
+	}
+}

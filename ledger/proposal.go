@@ -53,7 +53,7 @@ func (m *Machine) propose(epoch uint64) Header {
 		if b.sealed > 0 && b.author != m.cfg.Self && m.listed(m.cfg.Self, b.digest) {
 			room -= b.sealed
 		}
-		if b.urgent && len(h.Batches) < MaxListed && !m.listed(m.cfg.Self, b.digest) {
+		if b.urgent && !b.stale && len(h.Batches) < MaxListed && !m.listed(m.cfg.Self, b.digest) {
 			h.Batches = append(h.Batches, b.digest)
 		}
 	}
@@ -63,7 +63,7 @@ func (m *Machine) propose(epoch uint64) Header {
 		}
 		orphan := b.author != m.cfg.Self
 		ours := !orphan || m.orphaned(b) && m.adopts(b.author, epoch) && b.sealed <= max(room, 0)
-		if ours && !b.urgent && !m.listed(m.cfg.Self, b.digest) {
+		if ours && !b.stale && !b.urgent && !m.listed(m.cfg.Self, b.digest) {
 			if h.Batches = append(h.Batches, b.digest); orphan {
 				room -= b.sealed
 			}
@@ -85,7 +85,9 @@ func (b *held) rank() int {
 }
 
 // orphaned reports whether blocks keep leaving out a batch that this node may list.
-func (m *Machine) orphaned(b *held) bool { return !b.shelved && m.height >= b.since+OrphanAge }
+func (m *Machine) orphaned(b *held) bool {
+	return !b.shelved && !b.stale && m.height >= b.since+OrphanAge
+}
 
 // adopts reports whether the header of an epoch lists orphans of this author. Peers may lack
 // these batches, and echo the header only when they have fetched them. So an author that pushes
@@ -160,8 +162,23 @@ func (m *Machine) uncovered(next uint64) bool {
 		}
 	}
 	return slices.ContainsFunc(m.pool.waiting, func(b *held) bool {
+		if b.stale && !m.listedFrom(next, b.digest) {
+			return false
+		}
 		return !awaited.Has(b.author) && !b.shelved && !slices.ContainsFunc(seen, func(sl *slot) bool { return sl.lists(b.digest) })
 	})
+}
+
+// listedFrom reports whether a header of epoch next or a later one lists a batch.
+func (m *Machine) listedFrom(next uint64, d bft.Hash) bool {
+	for e := next; e <= m.certified+uint64(len(m.epochs)); e++ {
+		for id := range m.cfg.Quorum.IDs() {
+			if m.known(e).slots[id].lists(d) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // link records whether a peer seems to be reachable. The rules look at it when an epoch
@@ -191,7 +208,7 @@ type held struct {
 	sealed int
 	since  uint64 // the height when it arrived
 
-	shelved, urgent bool // see [Hold]
+	shelved, urgent, stale bool // see [Hold]
 }
 
 // ref is a slot that waits for a batch.
@@ -256,10 +273,11 @@ func (m *Machine) hold(s *Step, in Hold) {
 	if m.here(in.Digest) {
 		if h := m.pool.held[in.Digest]; h != nil && in.Author == m.cfg.Self {
 			h.own, h.shelved, h.urgent = true, false, h.urgent || in.Urgent // a peer has sent it back faster
+			h.stale = h.stale && in.Stale
 		}
 		return
 	}
-	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height, shelved: in.Shelved, urgent: in.Urgent}
+	h := &held{digest: in.Digest, author: in.Author, values: in.Values, own: in.Author == m.cfg.Self, sealed: in.Sealed, since: m.height, shelved: in.Shelved, urgent: in.Urgent, stale: in.Stale}
 	m.pool.held[in.Digest] = h
 	m.pool.waiting = append(m.pool.waiting, h)
 	m.pool.changed = true

@@ -279,6 +279,9 @@ func printReport(c *cli.Context, r offline.Report) error {
 	fmt.Fprintf(w, "without certificate\t%d\n", r.Uncertified)
 	fmt.Fprintf(w, "values\t%d\n", r.Values)
 	fmt.Fprintf(w, "payload pruned up to\t%d\n", r.Pruned)
+	if r.PrunedHeaders > 0 {
+		fmt.Fprintf(w, "headers pruned up to\t%d\n", r.PrunedHeaders)
+	}
 	fmt.Fprintf(w, "epochs under way\t%v\n", r.Journals)
 	fmt.Fprintf(w, "open decisions\t%d\n", r.Decisions)
 	fmt.Fprintf(w, "batches in no block\t%d, %d bytes\n", r.Pending, r.PendingSize)

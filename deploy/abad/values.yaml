@@ -39,6 +39,8 @@ log:
 
 # Number of recent blocks whose values are retained. 0: all.
 retain: 0
+# The same for their headers: at least 20000, and only with retain. 0: all.
+retainHeaders: 0
 
 peers:
   # Disable the duplicate packets that lossy peer connections send outside congestion control.
@@ -52,6 +54,7 @@ follower:
   tlsSecret: ""
   from: []
   retain: 0
+  retainHeaders: 0
   storageSize: "" # default: storage.size
   # To publish a transparency log under /tlog/: its name if the follower signs alone, or the
   # text of its policy (--set-file follower.policy=FILE).

@@ -14,7 +14,7 @@ import (
 // newPruner makes the pruner of a follower. Values stay until the unsealer has been through them, and others who read
 // the copy. Followers of this one do not count: nothing is known of them.
 func (f *Follower) newPruner() (*logstore.Pruner, error) {
-	conf := logstore.PrunerConfig{Store: f.store, Retain: f.conf.Retain, Log: f.conf.Log, Gaps: true, Unneeded: func() uint64 {
+	conf := logstore.PrunerConfig{Store: f.store, Retain: f.conf.Retain, Ended: f.conf.Rules.Ended, Log: f.conf.Log, Gaps: true, Unneeded: func() uint64 {
 		if f.conf.Unneeded == nil {
 			return f.unsealer.Height()
 		}

@@ -1,13 +1,19 @@
 package follow
 
 import (
+	"bytes"
 	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"strings"
 	"sync/atomic"
 	"testing"
 
 	"abad/internal/logstore"
 	"abad/internal/server/apitest"
 	"abad/internal/testnet"
+	"abad/internal/tier"
 )
 
 // A follower deletes old values, but none that its unsealer or its tiles have yet to read.
@@ -45,5 +51,56 @@ func TestRetain(t *testing.T) {
 	})
 	if _, err := f.Values(6); err != nil {
 		t.Errorf("a block that the tiles need: %v", err)
+	}
+}
+
+// Readers of pruned headers get 410. A follower that needs them says so, and blames nobody.
+func TestRetainHeaders(t *testing.T) {
+	tier.Slow(t)
+	c := apitest.StartCluster(t, 1, nil)
+	conf := config(t, c, c.URLs...)
+	conf.Retain = logstore.Retention{Blocks: 5, Headers: 10}
+	f, _, stop := run(t, conf)
+	submit(t, c, texts("value ", 200)...)
+	for i := 0; f.store.FirstBlock() == 1; i++ { // it prunes between blocks
+		if err := f.WaitCertificate(t.Context(), submit(t, c, "more")); err != nil || i == 100 {
+			t.Fatalf("no header is pruned: %v", err)
+		}
+	}
+	stop()
+	conf.Retain.Headers = 0 // so that the first block stays the same
+	f, source, _ := run(t, conf)
+	if err := f.WaitCertificate(t.Context(), submit(t, c, "after a restart")); err != nil {
+		t.Fatal(err)
+	}
+	first := f.store.FirstBlock()
+	for path, want := range map[string]int{
+		"/v1/blocks/1": http.StatusOK, fmt.Sprint("/v1/blocks/", first): http.StatusOK, "/v1/blocks/9999": http.StatusNotFound,
+		fmt.Sprint("/v1/blocks/", first-1): http.StatusGone, "/v1/blocks/2/certificate": http.StatusGone, "/public/2": http.StatusGone,
+		"/v1/blocks?from=1": http.StatusGone, "/v1/log?from=2": http.StatusGone, "/v1/log/2.0": http.StatusGone, "/v1/log/2.0/proof": http.StatusGone,
+	} {
+		answer, err := http.Get(source.URL() + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if answer.Body.Close(); answer.StatusCode != want {
+			t.Errorf("%s: status %d, want %d", path, answer.StatusCode, want)
+		}
+	}
+
+	var lines bytes.Buffer
+	conf = config(t, c, source.URL())
+	conf.Log = slog.New(slog.NewTextHandler(&lines, nil))
+	late, err := New(conf)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer late.store.Close()
+	if err := late.copyNext(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if s, err := late.Status(t.Context()); err != nil || s.Peers[0].Faults > 0 || !strings.Contains(lines.String(), "the header of block 1 was pruned") ||
+		!strings.Contains(lines.String(), "copy the data of another follower") {
+		t.Errorf("%+v, %v, and the log says: %s", s.Peers, err, &lines)
 	}
 }

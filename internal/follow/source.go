@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"time"
 
 	"abad/bft"
@@ -59,6 +60,9 @@ func (s *source) Failed(peer bft.ID, err error) time.Duration {
 	}
 	var refused *client.Error
 	lied := !errors.Is(err, client.ErrUnreachable) && !errors.As(err, &refused)
+	if refused != nil && refused.Status == http.StatusGone {
+		err = fmt.Errorf("%w; a follower needs every header after its last block: use sources that retain them, or copy the data of another follower", err)
+	}
 	if s.view.failed(peer, err, lied) {
 		s.conf.Log.Warn("cannot fetch the log from a node", "peer", s.conf.Peers[peer].Name, "err", err)
 	}

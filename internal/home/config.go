@@ -53,6 +53,9 @@ type Store struct {
 	// may be together. The last [MinRetain] blocks always do. Default: 0, no limit.
 	RetainAge   Duration `toml:"retain_age"`
 	RetainBytes Size     `toml:"retain_bytes"`
+	// RetainHeaders is the number of blocks that keep their headers and certificates. Blocks
+	// with values always do. Default: 0, which means all.
+	RetainHeaders uint64 `toml:"retain_headers"`
 	// PruneAnyway deletes the values of older blocks even if some node of the cluster
 	// may still need them. Default: false.
 	PruneAnyway bool `toml:"prune_anyway"`
@@ -92,6 +95,8 @@ const (
 	// Less than these is a mistake: a missing unit, or minutes that were meant as months.
 	minSize      = 1e6
 	minRetainAge = Duration(time.Hour)
+	// minRetainHeaders is more than twice the blocks that a start reads.
+	minRetainHeaders = 20000
 )
 
 // OwnURL returns the URL of the node's API on the same machine.
@@ -161,6 +166,13 @@ func ParseConfig(file string, data []byte) (Config, error) {
 	} else if retain > 0 {
 		c.Store.Retain = max(c.Store.Retain, MinRetain) // the first release took less
 	}
+	switch s, headers := c.Store, int64(c.Store.RetainHeaders); {
+	case headers == 0:
+	case headers < minRetainHeaders:
+		d.wrong("store.retain_headers", 0, "%d is below the minimum of %d blocks; 0 retains all", headers, minRetainHeaders)
+	case s.Retain == 0 && s.RetainAge == 0 && s.RetainBytes == 0:
+		d.wrong("store.retain_headers", 0, "blocks with values keep their headers, so also set retain, retain_age or retain_bytes")
+	}
 	if d.err != nil {
 		return Config{}, d.err
 	}
@@ -227,6 +239,11 @@ api = %[3]q
 # Maximum total size of the retained values: a size such as "50GB", at least "1MB". The
 # last 512 blocks always keep their values. Default: 0, which means no limit.
 # retain_bytes = 0
+
+# Number of recent blocks whose headers and block certificates are retained, at least
+# 20000. Blocks that have their values always keep them. A new follower cannot copy the
+# log from a node that has pruned headers. Default: 0, which means all.
+# retain_headers = 0
 
 # Prune the values of older blocks even if another node does not have them yet. A node
 # that was down for a long time then cannot catch up from this one. Default: false.
@@ -471,6 +488,10 @@ api = %q
 # retain = 0
 # retain_age = 0
 # retain_bytes = 0
+
+# Number of recent blocks whose headers and block certificates are retained, at least 20000. Blocks that
+# have their values always keep them. Not with --tiles. Default: 0, which means all.
+# retain_headers = 0
 
 [access]
 # certificate = "api.crt"

@@ -251,6 +251,22 @@ func TestFormAtItsLimits(t *testing.T) {
 	}
 }
 
+func TestRetainHeaders(t *testing.T) {
+	for text, want := range map[string]string{
+		"retain_headers = 0":                          "",
+		"retain_headers = 20000\nretain = 512":        "",
+		"retain_headers = 20000\nretain_age = \"1d\"": "",
+		"retain_headers = 19999\nretain = 512":        "minimum of 20000",
+		"retain_headers = -1\nretain = 512":           "store.retain_headers",
+		"retain_headers = \"30d\"\nretain = 512":      "retain_headers",
+		"retain_headers = 20000":                      "also set retain",
+	} {
+		if _, err := ParseConfig("config.toml", []byte("[store]\n"+text)); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: %v", text, err)
+		}
+	}
+}
+
 // The first release took a smaller number, which endangered peers that are a little behind.
 func TestRetainHasALeast(t *testing.T) {
 	for retain, want := range map[string]uint64{"0": 0, "1": MinRetain, "512": 512, "513": 513} {

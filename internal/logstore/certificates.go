@@ -23,7 +23,7 @@ func (r *Reader) Certificate(ctx context.Context, height uint64) (ledger.Certifi
 		return c, err
 	}
 	c, err := ReadCertificate(r.conf.Store, height)
-	if !errors.Is(err, store.ErrNotFound) || height == 0 || height > r.conf.Store.Height() {
+	if !errors.Is(err, store.ErrNotFound) || errors.Is(err, ErrPruned) || height == 0 || height > r.conf.Store.Height() {
 		return c, notFound(err)
 	}
 	return r.onDemand.certify(ctx, height)
@@ -123,7 +123,7 @@ func (o *onDemandCertifier) storeProved() error {
 			continue
 		}
 		delete(o.early, height)
-		if _, err := o.store.Certificate(height); errors.Is(err, store.ErrNotFound) {
+		if _, err := o.store.Certificate(height); errors.Is(err, store.ErrNotFound) && height >= o.store.FirstBlock() {
 			proved = append(proved, store.Certificate{Height: height, Data: c.Encode()})
 		}
 	}

@@ -3,6 +3,7 @@
 package logstore
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -18,7 +19,7 @@ import (
 var (
 	// ErrNotFound: there is no such block yet.
 	ErrNotFound = errors.New("no such block")
-	// ErrPruned: the payload of the block was deleted. Its header and certificate are still here.
+	// ErrPruned: the payload of the block was deleted. Its header and certificate are still here, unless it is a [*HeaderError].
 	ErrPruned = errors.New("the block's values were pruned")
 	// ErrUnsure: the value may be in blocks that are not indexed here.
 	ErrUnsure = errors.New("this node cannot tell whether the log has the value")
@@ -26,11 +27,36 @@ var (
 	ErrUncertified = errors.New("too few nodes respond to create a certificate for the block itself")
 )
 
+// HeaderError says that the header of a block was pruned, and its certificate. It is an [ErrPruned] and a [store.ErrNotFound].
+type HeaderError struct{ Height, First uint64 }
+
+func (e *HeaderError) Error() string {
+	return fmt.Sprintf("the header of block %d was pruned; headers begin with block %d", e.Height, e.First)
+}
+
+func (e *HeaderError) Unwrap() []error { return []error{ErrPruned, store.ErrNotFound} }
+
+// CheckRetained returns a [*HeaderError] if a block is before those whose headers are retained.
+func CheckRetained(s *store.Store, height uint64) error {
+	if first := s.FirstBlock(); height > 0 && height < first {
+		return &HeaderError{height, first}
+	}
+	return nil
+}
+
+// unlessPruned returns the error of a read, or a [*HeaderError] if that is the reason.
+func unlessPruned(s *store.Store, height uint64, err error) error {
+	if errors.Is(err, store.ErrNotFound) {
+		return cmp.Or(CheckRetained(s, height), err)
+	}
+	return err
+}
+
 // ReadBlock reads a block. If there is none, the error is a [store.ErrNotFound].
 func ReadBlock(s *store.Store, height uint64) (*ledger.Block, error) {
 	record, err := s.Block(height)
 	if err != nil {
-		return nil, fmt.Errorf("block %d: %w", height, err)
+		return nil, unlessPruned(s, height, fmt.Errorf("block %d: %w", height, err))
 	}
 	block, err := ledger.DecodeBlock(record)
 	if err == nil && block.Header.Epoch != height {
@@ -129,7 +155,7 @@ func ReadCertificate(s *store.Store, height uint64) (ledger.Certificate, error) 
 	var c ledger.Certificate
 	data, err := s.Certificate(height)
 	if err != nil {
-		return c, fmt.Errorf("certificate of block %d: %w", height, err)
+		return c, unlessPruned(s, height, fmt.Errorf("certificate of block %d: %w", height, err))
 	}
 	if err := codec.Unmarshal(data, &c); err != nil {
 		return c, s.Corrupt(store.Corruption{Kind: store.KindCertificate, Height: height}, err)

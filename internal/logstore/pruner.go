@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"abad/bft"
 	"abad/ledger"
 	"abad/store"
 )
@@ -17,6 +18,8 @@ type Retention struct {
 	Age    time.Duration
 	Bytes  int64  // of batches
 	Least  uint64 // so many blocks keep their values, whatever Age and Bytes say
+	// Headers is how many blocks keep their headers and certificates. Blocks with values or names always do.
+	Headers uint64
 }
 
 // All reports whether all blocks keep their values.
@@ -27,6 +30,11 @@ const (
 	// does not hold up the caller.
 	pruneStep = 256
 	countStep = 1024
+	// headerMargin is how many headers stay before the first values. Lookups read the last pruned block, readers continue after
+	// it, and the batches of a peer that is still there name an earlier one (see package mempool).
+	headerMargin = 128
+	// headerStep is how many headers are pruned at once, to save writes.
+	headerStep = 64
 	// heldBackFor is how long too many bytes have to stay until the log says so. It does so again after heldBackPause.
 	heldBackFor   = time.Minute
 	heldBackPause = time.Hour
@@ -43,6 +51,8 @@ type PrunerConfig struct {
 	Unneeded func() uint64
 	// RestoreFrom is [ledger.Machine.RestoreFrom]: names of values stay from there on. Nil: they go with the values.
 	RestoreFrom func(height uint64) uint64
+	// Ended has the blocks that keep their headers for ever, besides the first one: a start checks them.
+	Ended bft.Ended
 	// Old is the last block that can be of the first release, see [SkipCheck].
 	Old uint64
 	// Gaps says that the store may have values from before [Pruned], because later ones were skipped. That must not
@@ -54,7 +64,7 @@ type PrunerConfig struct {
 	Now func() time.Time
 }
 
-// Pruner deletes the values of old blocks. Headers and certificates stay. It is safe for concurrent use.
+// Pruner deletes the values of old blocks, and later their headers and certificates. It is safe for concurrent use.
 type Pruner struct {
 	conf PrunerConfig
 
@@ -86,6 +96,9 @@ func (p *Pruner) Prune(certified uint64) (more bool, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if err := p.conf.Store.DropBatches(p.pruned); err != nil { // what a crash or an earlier release has left
+		return false, err
+	}
+	if err := p.dropHeaders(certified); err != nil {
 		return false, err
 	}
 	if err := p.count(certified); err != nil {
@@ -229,4 +242,21 @@ func (p *Pruner) dropNames() error {
 	next, err := p.conf.Store.DropNames(p.nameless+1, last)
 	p.nameless = next - 1
 	return err
+}
+
+// dropHeaders deletes the headers that are due.
+func (p *Pruner) dropHeaders(certified uint64) error {
+	headers := p.conf.Retain.Headers
+	if headers == 0 || certified <= headers || p.pruned <= headerMargin {
+		return nil
+	}
+	last := min(certified-headers, p.pruned-headerMargin)
+	if last -= last % headerStep; last < p.conf.Store.FirstBlock() {
+		return nil
+	}
+	keep := []uint64{1}
+	for _, end := range p.conf.Ended {
+		keep = append(keep, end.Height)
+	}
+	return p.conf.Store.DropBlocks(last, keep)
 }

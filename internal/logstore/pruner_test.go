@@ -2,13 +2,20 @@ package logstore
 
 import (
 	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
 	"log/slog"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"abad/batch"
 	"abad/bft"
+	"abad/internal/testnet"
+	"abad/internal/tier"
 	"abad/ledger"
 	"abad/store"
 )
@@ -180,6 +187,55 @@ func TestPruneForgetsNames(t *testing.T) {
 			if names, err := s.BlockNames(h); err != nil || (len(names) > 0) != (h >= c.first) {
 				t.Errorf("%d is needed, and block %d has %d bytes of names, %v", c.needed, h, len(names), err)
 			}
+		}
+	}
+}
+
+// Without a limit on headers, their files would be five times as large at the end as after the first round.
+func TestHeadersStayBounded(t *testing.T) {
+	tier.Slow(t)
+	const round, rounds, headers, eraEnd = 1 << 14, 5, 1000, 700
+	dir := t.TempDir()
+	s, err := store.Open(dir, store.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	defer testnet.Go(t, s.Run)()
+	size := func() (bytes int64) {
+		names, _ := filepath.Glob(filepath.Join(dir, "*", "*"))
+		for _, name := range names {
+			if info, err := os.Stat(name); err == nil {
+				bytes += info.Size()
+			}
+		}
+		return bytes
+	}
+	var first int64
+	for range rounds {
+		blocks := make([]store.Block, round)
+		for i := range blocks {
+			h := s.Height() + 1 + uint64(i)
+			b := &ledger.Block{Header: ledger.BlockHeader{Version: ledger.BlockVersion, Epoch: h, Values: 1}, Batches: []ledger.Taken{{Digest: bft.Sum(fmt.Append(nil, h)), Total: 1}}}
+			b.Header.Root = ledger.MerkleRoot(b.Leaves())
+			blocks[i] = store.Block{Height: h, Record: b.Encode(), Taken: Digests(b)}
+		}
+		err := errors.Join(s.Commit(blocks, nil), s.PutCertificate(s.Height(), []byte("certificate")), SetPruned(s, s.Height()-10))
+		first = cmp.Or(first, size())
+		p, broken := NewPruner(PrunerConfig{Store: s, Retain: Retention{Blocks: 5, Headers: headers}, Unneeded: s.Height, Ended: bft.Ended{{Height: eraEnd}}})
+		err = errors.Join(err, broken)
+		for i := 0; i < 2 && err == nil; i++ { // headers go after the names
+			_, err = p.Prune(s.Height())
+		}
+		if kept := s.Height() - s.FirstBlock() + 1; err != nil || kept < headers || kept >= headers+headerStep {
+			t.Fatalf("%d headers are left: %v", kept, err)
+		}
+	}
+	testnet.Eventually(t, "the space is free", func() bool { return size() < 3*first })
+	t.Logf("%d bytes after the first round, and %d after the last", first, size())
+	for height, want := range map[uint64]error{1: nil, 2: ErrPruned, eraEnd: nil, s.FirstBlock() - 1: ErrPruned, s.FirstBlock(): nil} {
+		if _, err := ReadBlock(s, height); !errors.Is(err, want) {
+			t.Errorf("block %d: %v", height, err)
 		}
 	}
 }

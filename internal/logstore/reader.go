@@ -104,7 +104,7 @@ func (r *Reader) HeightOf(round uint64) (height uint64, known bool) {
 	return r.conf.Keys.HeightOf(round)
 }
 
-// Block returns a block, or [ErrNotFound].
+// Block returns a block, [ErrNotFound] or a [*HeaderError].
 func (r *Reader) Block(height uint64) (*ledger.Block, error) {
 	b, err := ReadBlock(r.conf.Store, height)
 	return b, notFound(err)
@@ -173,7 +173,7 @@ func (r *Reader) Missing(height uint64, err error) error {
 }
 
 func notFound(err error) error {
-	if errors.Is(err, store.ErrNotFound) {
+	if errors.Is(err, store.ErrNotFound) && !errors.Is(err, ErrPruned) {
 		return errors.Join(ErrNotFound, err)
 	}
 	return err

@@ -1,6 +1,7 @@
 package logsync
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -107,7 +108,7 @@ func (l Log) read(from, values uint64, blocks int) (m message, err error) {
 			return upToProof, nil
 		}
 		b, err := ReadRaw(l.Store, h)
-		if err != nil {
+		if err := cmp.Or(logstore.CheckRetained(l.Store, h), err); err != nil {
 			return m, err
 		}
 		m.Blocks = append(m.Blocks, b)

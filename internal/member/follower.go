@@ -104,6 +104,9 @@ func loadFollower(c FollowerConfig, o Options) (_ *follower, err error) {
 	if h.Config, err = home.NewFollower(c.Dir, c.Port); err != nil {
 		return nil, err
 	}
+	if l.published != nil && h.Config.Store.RetainHeaders > 0 {
+		return nil, errors.New("a transparency log needs all headers to check and rebuild its tiles: remove store.retain_headers from config.toml")
+	}
 	if err := store.Free(h.Data()); err != nil {
 		return nil, err
 	}

@@ -135,7 +135,7 @@ func nodeConfig(h *home.Home) node.Config {
 
 // retention returns which blocks of a node or a follower keep their values.
 func retention(s home.Store) logstore.Retention {
-	return logstore.Retention{Blocks: s.Retain, Age: time.Duration(s.RetainAge), Bytes: int64(s.RetainBytes), Least: home.MinRetain}
+	return logstore.Retention{Blocks: s.Retain, Age: time.Duration(s.RetainAge), Bytes: int64(s.RetainBytes), Least: home.MinRetain, Headers: s.RetainHeaders}
 }
 
 // Keys returns the keys that a cluster has had.

@@ -180,7 +180,7 @@ func (n *Node) unsealing() unseal.Config {
 func (n *Node) newPruner() (*logstore.Pruner, error) {
 	c := n.config
 	conf := logstore.PrunerConfig{
-		Store: n.store, Retain: c.Retain, Log: c.Log, Now: c.hooks.now,
+		Store: n.store, Retain: c.Retain, Ended: c.Ended, Log: c.Log, Now: c.hooks.now,
 		Unneeded: n.lastUnneeded, RestoreFrom: n.driver.replica.Log().RestoreFrom, Freed: func(bytes int64) { n.Mempool.Refund(bytes) },
 	}
 	if len(c.Ended) > 0 {

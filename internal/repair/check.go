@@ -88,7 +88,7 @@ func checkCertificate(s *store.Store, keys logstore.Keys, block *ledger.Block) e
 
 // inGap reports whether a milestone ends more blocks without a certificate than a log can have. Peers could not copy those.
 func inGap(s *store.Store, keys logstore.Keys, height uint64) bool {
-	if height%ledger.MilestoneBlocks != 0 || height <= ledger.MaxUncertified || height > s.Certified() {
+	if height%ledger.MilestoneBlocks != 0 || height < s.FirstBlock()+ledger.MaxUncertified || height > s.Certified() {
 		return false
 	}
 	for h := height; h >= height-ledger.MaxUncertified; h-- {

@@ -30,6 +30,7 @@ func (r *Repairer) repair(ctx context.Context, c store.Corruption) (written bool
 	case c.Kind == store.KindBatch:
 		data, err = r.batch(ctx, c)
 	case c.Height == 0 || c.Height > s.Height(): // the damage is in its key
+	case c.Height < s.FirstBlock(): // it was pruned meanwhile
 	case c.Kind == store.KindBlock:
 		data, err = r.block(ctx, c.Height)
 	case c.Kind == store.KindCertificate:

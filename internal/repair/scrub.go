@@ -103,7 +103,7 @@ func (r *Repairer) pass(ctx context.Context) error {
 		_, _ = logstore.ReadBatch(s, pending.Digest) // the store lists it if it is corrupt
 	}
 	var next *ledger.Block
-	for height, saved := min(r.current().Left, s.Height()), time.Now(); height > 0; height-- {
+	for height, saved := min(r.current().Left, s.Height()), time.Now(); height >= s.FirstBlock(); height-- {
 		next, _ = Check(s, r.conf.Keys, height, next)
 		if err := errors.Join(s.Err(), p.rest(ctx, height)); err != nil {
 			return err

@@ -134,6 +134,11 @@ func (s *Server) explain(err error) *problem {
 	case errors.Is(err, node.ErrStopped), errors.Is(err, store.ErrClosed): // the store may close before the last request ends
 		return stopping()
 	case errors.Is(err, logstore.ErrPruned):
+		if header, is := errors.AsType[*logstore.HeaderError](err); is {
+			p := problemf(http.StatusGone, "%s", header).withCode(api.CodePruned).withHint("ask a node that keeps more headers")
+			p.first = s.source.First()
+			return p
+		}
 		return s.pruned("the values of this block were").withHint("ask a node that keeps more blocks")
 	case errors.Is(err, logstore.ErrUncertified):
 		return problemf(http.StatusServiceUnavailable, "too few nodes respond to create a certificate for this block itself").withCode(api.CodeUncertified).

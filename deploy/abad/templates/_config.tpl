@@ -1,4 +1,4 @@
-{{/* What nodes and the follower have in config.toml. It takes root, port, tls and retain. */}}
+{{/* What nodes and the follower have in config.toml. It takes root, port, tls, retain and headers. */}}
 {{- define "abad.config" -}}
 api = "{{ if not .tls }}127.0.0.1{{ end }}:{{ .port }}"
 
@@ -9,6 +9,9 @@ format = {{ .root.Values.log.format | quote }}
 [store]
 {{- /* A number from a file is a float, and would be printed like 1e+06. */}}
 retain = {{ int64 .retain }}
+{{- if .headers }}
+retain_headers = {{ int64 .headers }}
+{{- end }}
 {{- if .tls }}
 
 [access]

@@ -6,7 +6,7 @@ metadata:
 data:
   config.toml: |
     listen = ":7400"
-    {{- include "abad.config" (dict "root" . "port" 7500 "tls" .Values.api.tlsSecret "retain" .Values.retain) | nindent 4 }}
+    {{- include "abad.config" (dict "root" . "port" 7500 "tls" .Values.api.tlsSecret "retain" .Values.retain "headers" .Values.retainHeaders) | nindent 4 }}
     {{- if (.Values.peers).noDuplicates }}
 
     [peers]

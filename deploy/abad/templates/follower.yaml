@@ -25,7 +25,7 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 data:
   config.toml: |
-    {{- include "abad.config" (dict "root" . "port" 7700 "tls" $follower.tlsSecret "retain" $follower.retain) | nindent 4 }}
+    {{- include "abad.config" (dict "root" . "port" 7700 "tls" $follower.tlsSecret "retain" $follower.retain "headers" $follower.retainHeaders) | nindent 4 }}
   {{- with $follower.policy }}
   policy: {{ toJson . }}
   {{- end }}

@@ -87,8 +87,10 @@ type Syncer struct {
 	windows   *pullWindows
 	progress  logsync.Progress
 	skips     logstore.SkipCheck
-	lacking   bft.IDSet // peers whose blocks have values that are gone
-	told      sync.Once // that they are
+
+	mu      sync.Mutex
+	lacking bft.IDSet // peers that lack the next blocks or their values
+	told    sync.Once // that they do
 }
 
 // New serves [peers.AskBlocks], [peers.AskBlock] and [peers.AskNames].
@@ -97,8 +99,8 @@ func New(conf Config) *Syncer {
 	c := &Syncer{
 		conf: conf, peers: conf.Peers, store: conf.Store, head: conf.Head, log: conf.Log,
 		missed: make(chan struct{}, 1), positions: known, windows: newPullWindows(nodes, &known.Changed), skips: logstore.SkipCheck{Store: conf.Store},
-		Copier: logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: conf.Source(), Peers: nodes, Turn: conf.Batches.Turn}),
 	}
+	c.Copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: watchedSource{conf.Source(), c}, Peers: nodes, Turn: conf.Batches.Turn})
 	peers.AskBlocks.Serve(c.peers, c.serveBlocks)
 	peers.AskBlock.Serve(c.peers, c.serveBlock)
 	peers.AskNames.Serve(c.peers, c.serveNames)
@@ -254,14 +256,34 @@ func (c *Syncer) Fetch(ctx context.Context) {
 // than all others. So another peer is next, and the operator hears of lost values only if f+1 peers agree.
 func (c *Syncer) blame(from bft.ID, err error) {
 	c.Copier.Judge(from, err)
-	if !errors.Is(err, errGone) && !errors.Is(err, ledger.ErrUnsure) {
-		return
+	if errors.Is(err, errGone) || errors.Is(err, ledger.ErrUnsure) {
+		c.notePruned(from)
 	}
+}
+
+// notePruned records that a peer has pruned what this node needs next.
+func (c *Syncer) notePruned(from bft.ID) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if c.lacking.Add(from); c.lacking.Len() >= c.peers.Quorum.Amplify() {
 		c.told.Do(func() {
 			c.log.Warn("peers have pruned old values that this node needs: stop it, move its data away, and restore a backup of another node", "block", c.certified()+1)
 		})
 	}
+}
+
+// watchedSource notices peers that have pruned the headers that are asked for.
+type watchedSource struct {
+	logsync.Source
+	syncer *Syncer
+}
+
+func (s watchedSource) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (logsync.Offer, error) {
+	o, err := s.Source.Offer(ctx, peer, r)
+	if errors.Is(peers.AsNotFound(err), store.ErrNotFound) {
+		s.syncer.notePruned(peer)
+	}
+	return o, err
 }
 
 // askRanges requests one range after the other. It stops after a range whose blocks are all here: from

@@ -28,6 +28,7 @@ func (p *Pool) Restore(hold func(ledger.In)) error {
 		if err != nil {
 			return fmt.Errorf("stored batch %s: %w", b.Digest.Short(), err)
 		}
+		stale := b.Author != ownBatches && p.intake.stamp.mayBeForgotten(data)
 		if !p.peers.Quorum.Valid(b.Author) { // it is ownBatches, or was a member once
 			b.Author = self
 		}
@@ -38,7 +39,7 @@ func (p *Pool) Restore(hold func(ledger.In)) error {
 		}
 		p.intake.charge(b.Digest, pendingBatch{account: account{id: b.Author}, size: int64(b.Size), sealed: sealed, listed: true}) // as far as is known
 		urgent := b.Author == self && logstore.HasAny(data, outcome.May)
-		hold(ledger.Hold{Digest: b.Digest, Author: b.Author, Values: names, Sealed: sealed, Urgent: urgent})
+		hold(ledger.Hold{Digest: b.Digest, Author: b.Author, Values: names, Sealed: sealed, Urgent: urgent, Stale: stale})
 	}
 	return nil
 }

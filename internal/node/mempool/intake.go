@@ -30,6 +30,7 @@ type intake struct {
 	tell  func(context.Context, ledger.In) error
 	limit int64
 	plain *plainBatches
+	stamp stamps
 
 	index func(digest bft.Hash, data []byte, values int) // see [logstore.Reader.Arrived]
 
@@ -60,7 +61,7 @@ const pushStep = 16 << 10
 
 func newIntake(nodes int, limit int64, s *store.Store, sealed *sealedLoad, tell func(context.Context, ledger.In) error) *intake {
 	return &intake{
-		store: s, tell: tell, limit: limit, plain: newPlainBatches(), sealed: sealed, budget: new(budget),
+		store: s, tell: tell, limit: limit, plain: newPlainBatches(), stamp: stamps{store: s}, sealed: sealed, budget: new(budget),
 		index:    func(bft.Hash, []byte, int) {},
 		arriving: map[arrival]time.Time{}, lastPart: make([]time.Time, nodes), pending: map[bft.Hash]pendingBatch{},
 		backlog: make([]int64, nodes), unlisted: make([]pace.Bucket, nodes), pulled: make([]int64, nodes), freed: make(chan struct{}),
@@ -157,11 +158,12 @@ func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []ba
 	if err != nil {
 		return QueuedBatch{}, fmt.Errorf("batch %s: %w", digest.Short(), err)
 	}
+	stale := in.stamp.mayBeForgotten(data) || needed && !in.store.IsPending(digest) && in.has(digest)
 	in.plain.examine(digest, data)
 	in.index(digest, data, len(names))
 	stored := in.store.QueueBatch(digest, from.id, data)
 	in.charge(digest, pendingBatch{account: from, size: int64(len(data)), sealed: sealed, stored: stored})
-	return QueuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed, Shelved: lent}}, stored}, nil
+	return QueuedBatch{replica.Batch{Hold: ledger.Hold{Digest: digest, Author: from.id, Values: names, Sealed: sealed, Shelved: lent, Stale: stale}}, stored}, nil
 }
 
 // QueuedBatch is a batch on its way to disk. Messages that depend on it wait until it is stored.

@@ -50,6 +50,7 @@ const ownBatches bft.ID = bft.MaxNodes
 
 // launch stores a batch and sends it to the peers.
 func (p *Pool) launch(b *ownBatch) (QueuedBatch, error) {
+	p.intake.stamp.put(b.data)
 	digest := batch.Digest(b.data)
 	names, err := batch.Check(b.data)
 	if err != nil {

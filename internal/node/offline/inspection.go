@@ -35,6 +35,8 @@ type Report struct {
 	Silent      bool     `json:"silent"` // the store was lost once, and the node still has to be silent
 	Values      uint64   `json:"values"`
 	Problems    []string `json:"problems"`
+
+	PrunedHeaders uint64 `json:"pruned_headers,omitempty"` // the headers of blocks up to here were deleted, and Values leaves them out
 }
 
 // maxProblems is when to stop.
@@ -55,7 +57,7 @@ func Inspect(ctx context.Context, dir string, keys logstore.Keys, progress func(
 // InspectStore is [Inspect] for an open store.
 func InspectStore(ctx context.Context, s *store.Store, keys logstore.Keys, progress func(done, of uint64)) (r Report, err error) {
 	r.Height, r.Certified = s.Height(), s.Certified()
-	r.Uncertified = r.Height - r.Certified
+	r.Uncertified, r.PrunedHeaders = r.Height-r.Certified, s.FirstBlock()-1
 	if r.Pruned, err = logstore.Pruned(s); err != nil {
 		return r, err
 	}
@@ -90,7 +92,7 @@ func InspectStore(ctx context.Context, s *store.Store, keys logstore.Keys, progr
 		}
 	}
 	var block *ledger.Block
-	for h := r.Height; h > 0 && len(r.Problems) < maxProblems; h-- {
+	for h := r.Height; h >= s.FirstBlock() && len(r.Problems) < maxProblems; h-- {
 		if ctx.Err() != nil {
 			return r, context.Cause(ctx)
 		}
@@ -104,7 +106,7 @@ func InspectStore(ctx context.Context, s *store.Store, keys logstore.Keys, progr
 			r.Problems = append(r.Problems, strings.Split(err.Error(), "\n")...)
 		}
 		if progress != nil {
-			progress(r.Height-h+1, r.Height)
+			progress(r.Height-h+1, r.Height-r.PrunedHeaders)
 		}
 	}
 	return r, nil

@@ -1,0 +1,183 @@
+package node
+
+import (
+	"bytes"
+	"errors"
+	"log/slog"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"abad/batch"
+	"abad/internal/logstore"
+	"abad/internal/node/offline"
+	"abad/internal/testnet"
+	"abad/internal/tier"
+	"abad/ledger"
+)
+
+// withoutHeaders starts a cluster in which these nodes prune headers, and submits values until they have. old is a batch of block 2.
+func withoutHeaders(t *testing.T, nodes int, pruning ...int) (c *cluster, old []byte) {
+	c = newCluster(t, nodes)
+	for i := range c.confs {
+		c.confs[i].hooks.limits = ledger.Limits{Blocks: 16, Span: 1, Uncertified: 2 * ledger.MilestoneBlocks}
+	}
+	for _, i := range pruning {
+		c.confs[i].Retain, c.confs[i].PruneAnyway = logstore.Retention{Blocks: 20, Headers: 30}, true
+	}
+	c.startAll()
+	c.submitEach(0, 0, 2)
+	block, err := c.nodes[0].Block(2)
+	if err == nil {
+		old, err = c.nodes[0].store.Batch(block.Batches[0].Digest)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	next := 2
+	for _, i := range pruning {
+		for ; c.nodes[i].store.FirstBlock() == 1; next++ {
+			if c.submitEach(0, next, next+1); next == 2000 {
+				t.Fatal("no header is pruned")
+			}
+		}
+	}
+	return c, old
+}
+
+// timeless returns a value whose id never expires.
+func timeless(i int) batch.Value {
+	return batch.Value{ID: batch.ValueID{byte(i >> 8), byte(i), 1}, Payload: value(i).Payload}
+}
+
+// submitEach submits values from to to-1 to a node, one at a time, and returns the last receipt.
+func (c *cluster) submitEach(node, from, to int) (r logstore.Receipt) {
+	c.t.Helper()
+	for i := from; i < to; i++ {
+		var err error
+		if r, err = c.nodes[node].Mempool.Submit(within(c.t), timeless(i)); err != nil {
+			c.t.Fatalf("value %d: %v", i, err)
+		}
+	}
+	return r
+}
+
+// A faulty member pushes a batch of a block that only one node has forgotten, and falls silent. The log needs that node's headers.
+func TestAForgottenBatchCannotStallTheLog(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c, old := withoutHeaders(t, 4, 0)
+		c.kill(3)
+		n := c.nodes[0]
+		if taken, err := n.store.WasTaken(batch.Digest(old)); taken || err != nil {
+			t.Fatalf("the node remembers the batch: %v", err)
+		}
+		if err := n.Mempool.Inject(t.Context(), 3, false, old); err != nil {
+			t.Fatal(err)
+		}
+		c.submitEach(1, 3000, 3000+2*ledger.AbsentAge)
+		c.kill(0)
+		c.start(0)
+		last := c.submitEach(1, 4000, 4000+2*ledger.AbsentAge)
+		if time.Sleep(time.Second); c.nodes[1].Height() > last.Block+ledger.DefaultEpochs {
+			t.Errorf("the idle log has grown from %d to %d blocks", last.Block, c.nodes[1].Height())
+		}
+
+		// The node still adopts an orphan with the stamp of a correct node, and no other.
+		block, err := c.nodes[1].Block(last.Block)
+		if err != nil {
+			t.Fatal(err)
+		}
+		recent, err := c.nodes[1].store.Batch(block.Batches[0].Digest)
+		if err != nil {
+			t.Fatal(err)
+		}
+		stamped, forged := testnet.Batch([]batch.Value{timeless(-1)}), testnet.Batch([]batch.Value{timeless(-2)})
+		copy(stamped, recent[:16])
+		copy(forged, recent[:10])
+		forged[10] = ^recent[10]
+		if err := errors.Join(c.nodes[0].Mempool.Inject(t.Context(), 3, false, stamped), c.nodes[0].Mempool.Inject(t.Context(), 3, false, forged)); err != nil {
+			t.Fatal(err)
+		}
+		c.submitEach(1, 5000, 5000+2*ledger.AbsentAge)
+		if _, err := c.nodes[1].Find(t.Context(), timeless(-1).ID); err != nil {
+			t.Error("the orphan is in no block: ", err)
+		}
+		if _, err := c.nodes[1].Find(t.Context(), timeless(-2).ID); !errors.Is(err, logstore.ErrNotFound) {
+			t.Error("the orphan with a forged stamp: ", err)
+		}
+	})
+}
+
+// phrase notices a text in a node's log.
+type phrase struct {
+	text string
+	seen atomic.Bool
+}
+
+func (p *phrase) Write(line []byte) (int, error) {
+	if strings.Contains(string(line), p.text) {
+		p.seen.Store(true)
+	}
+	return len(line), nil
+}
+
+func TestLifeWithoutOldHeaders(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c, _ := withoutHeaders(t, 4, 0, 1, 2, 3)
+		proves := func(node int, r logstore.Receipt) {
+			t.Helper()
+			n := c.nodes[node]
+			if err := n.WaitCertificate(within(t), r.Block); err != nil {
+				t.Fatal(err)
+			}
+			v, p, err := n.Prove(within(t), r.Block, r.Index)
+			if err == nil {
+				err = p.Verify(n.keys.Present, v)
+			}
+			if found, unfound := n.Find(within(t), v.ID); err != nil || unfound != nil || found.Block != r.Block {
+				t.Fatalf("node %d, block %d: %v, %v", node, r.Block, err, unfound)
+			}
+			if _, _, err := n.Prove(within(t), 2, 0); !errors.Is(err, logstore.ErrPruned) || errors.Is(err, logstore.ErrNotFound) {
+				t.Fatalf("node %d, block 2: %v", node, err)
+			}
+		}
+		kept := c.submitEach(0, 3000, 3001)
+		proves(0, kept)
+		var backup bytes.Buffer
+		if err := c.nodes[0].store.Backup(&backup); err != nil {
+			t.Fatal(err)
+		}
+
+		// A node with an empty store cannot catch up, and says so. A backup helps.
+		c.kill(3)
+		c.lose(3, nil)
+		advice := &phrase{text: "restore a backup of another node"}
+		c.confs[3].Log = slog.New(slog.NewTextHandler(advice, nil))
+		c.start(3)
+		eventually(t, "the advice", advice.seen.Load)
+		c.killAll()
+		c.lose(3, backup.Bytes())
+		c.renew()
+		c.startAll()
+		for i := range c.nodes {
+			proves(i, kept)
+		}
+
+		// The end of the era outlasts its neighbours.
+		end := c.confs[0].Ended.Last().Height
+		for next := 4000; c.nodes[0].store.FirstBlock() <= end; next++ {
+			if kept = c.submitEach(0, next, next+1); next == 6000 {
+				t.Fatal("the headers of the first era stay")
+			}
+		}
+		c.kill(0)
+		if r, err := offline.Inspect(t.Context(), c.confs[0].Dir, c.nodes[0].keys, nil); err != nil || len(r.Problems) > 0 || r.PrunedHeaders < end {
+			t.Errorf("%+v, %v", r, err)
+		}
+		c.start(0)
+		proves(0, kept)
+	})
+}
