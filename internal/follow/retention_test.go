@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"abad/internal/logstore"
 	"abad/internal/server/apitest"
@@ -37,15 +38,15 @@ func TestRetain(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	var tiles atomic.Uint64
-	conf.Unneeded = tiles.Load
-	f, _, _ = run(t, conf)
-	if err := f.WaitCertificate(t.Context(), submit(t, c, "last")); err != nil {
-		t.Fatal(err)
+	var asked atomic.Bool
+	conf.wait, conf.Unneeded = 5*time.Minute, func() uint64 {
+		if !asked.Swap(true) { // the tiles are still behind when it begins to wait for a block
+			return 0
+		}
+		return 5
 	}
-	c.Kill(0)
-	tiles.Store(5)
-	testnet.Eventually(t, "it prunes without a block or a node", func() bool {
+	f, _, _ = run(t, conf)
+	testnet.Eventually(t, "it prunes while the log is quiet", func() bool {
 		_, err := f.Values(1)
 		return errors.Is(err, logstore.ErrPruned)
 	})
