@@ -66,7 +66,8 @@ func TestPruningDeletesFiles(t *testing.T) {
 	want(fileName(1), fileName(4), s.blocks.fileName(0), s.blocks.fileName(1), s.names.fileName(1), s.values.fileName(1))
 	m.prune(t, s, s.Height())
 	m.headless = s.Height() - 1
-	must(t, s.DropBlocks(s.Height(), nil), s.free())
+	must(t, s.PutCertificate(1, []byte("late")), s.DropBlocks(s.Height(), nil), s.free())
+	fold(t, s)
 	want(fileName(4), s.blocks.fileName(1), s.names.fileName(1), s.values.fileName(1))
 }
 

@@ -28,6 +28,7 @@ type series struct {
 
 	mu      sync.Mutex      // held while a table changes
 	scanned map[uint64]bool // segments whose tables were rebuilt since the last scrub
+	first   uint64          // the segments before this one are deleted
 }
 
 const (
@@ -189,6 +190,9 @@ func (r *series) appendItems(items []item, onlyMissing bool) error {
 func (r *series) appendTo(segment uint64, items []item, onlyMissing bool) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+	if segment < r.first { // a late certificate or repair must not bring it back
+		return nil
+	}
 	f, err := r.open(r.fileName(segment), os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return err
@@ -266,6 +270,7 @@ func (r *series) freeIn(segment, last, written uint64) error {
 	defer r.mu.Unlock()
 	if segment < segmentOf(last+1) {
 		delete(r.scanned, segment)
+		r.first = max(r.first, segment+1)
 		return r.remove(r.fileName(segment))
 	}
 	f, err := r.open(r.fileName(segment), os.O_RDWR)
