@@ -140,9 +140,9 @@ func TestADamagedFile(t *testing.T) {
 		{"values", "missing", "about to stop"},
 		{"names", "cut short", "stopped"},
 		{"notes", "missing", "stopped"},
-		{"notes", "foreign", "running"},
+		{"notes", "foreign", "killed"},
 		{"batches", "swapped", "stopped"},
-		{"batches", "cut short", "killed"},
+		{"batches", "cut short", "running"},
 	} {
 		t.Log(c)
 		victims.startAll()
