@@ -214,6 +214,22 @@ func (f file) label(length int64) error {
 	return err
 }
 
+type label struct {
+	id     uint64
+	length int64
+	name   string
+}
+
+// parseLabel reads the beginning of a file.
+func parseLabel(page []byte) (l label, valid bool) {
+	h, valid := file{}.parseHead(page, 0)
+	data := page[frameHead:]
+	if !valid || h.size > len(data) || h.size < 8 || !h.holds(data[:h.size]) {
+		return l, false
+	}
+	return label{h.number, int64(binary.BigEndian.Uint64(data)), string(data[8:h.size])}, true
+}
+
 // checkLabel returns the damage that the label of a file shows. garbled says that the label itself is all that is known to be wrong.
 func (d disk) checkLabel(name string) (garbled bool, err error) {
 	f, err := d.open(name, os.O_RDONLY)
@@ -225,20 +241,19 @@ func (d disk) checkLabel(name string) (garbled bool, err error) {
 	if err := f.readAt(page, 0); err != nil {
 		return false, err
 	}
-	h, valid := file{}.parseHead(page, 0)
-	if data := page[frameHead:]; !valid || h.size > len(data) || h.size < 8 || !h.holds(data[:h.size]) {
+	l, valid := parseLabel(page)
+	if !valid {
 		return true, damaged(name, "it has no valid label")
 	}
-	length, labeled := int64(binary.BigEndian.Uint64(page[frameHead:])), string(page[frameHead+8:frameHead+h.size])
 	switch size, err := f.size(); {
 	case err != nil:
 		return false, err
-	case h.number != d.id:
+	case l.id != d.id:
 		return false, damaged(name, "it belongs to another node or cluster")
-	case labeled != name:
-		return false, damaged(name, "it has the contents of %q", labeled)
-	case size < length:
-		return false, damaged(name, "it is cut short: %d of %d bytes are left", size, length)
+	case l.name != name:
+		return false, damaged(name, "it has the contents of %q", l.name)
+	case size < l.length:
+		return false, damaged(name, "it is cut short: %d of %d bytes are left", size, l.length)
 	}
 	return false, nil
 }

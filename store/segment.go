@@ -212,10 +212,11 @@ func (r *series) appendTo(segment uint64, items []item, onlyMissing bool) error 
 		return err
 	}
 	at, slots := max(size, r.firstFrame()), map[int64]int64{}
-	for slot := int64(pageSize); slot < r.firstFrame(); slot += slotSize { // if it was cut short, no slot may point into new frames
-		if int64(binary.BigEndian.Uint64(table[slot:])>>16) >= at {
-			at = max(at, f.decodeSlot(slot, table[slot:])+1)
+	if l, valid := parseLabel(table); valid && l.id == r.id && l.name == f.name && l.length > size { // no slot may point into new frames
+		if err := f.Truncate(l.length); err != nil {
+			return err
 		}
+		at = max(at, l.length)
 	}
 	careful := onlyMissing // a slot that is there counts as done
 	var frames []byte
