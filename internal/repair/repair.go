@@ -130,6 +130,11 @@ func New(conf Config) (*Repairer, error) {
 
 // Run repairs and scrubs until ctx ends. If the store fails meanwhile, that is for its owner to notice.
 func (r *Repairer) Run(ctx context.Context) {
+	defer func() {
+		if len(r.alarm)+len(r.conf.Store.CorruptionFound()) > 0 { // a halted node can restart before its scrub begins
+			r.update(func(s *state) { s.Unrepaired = true })
+		}
+	}()
 	var scrubbing sync.WaitGroup
 	defer scrubbing.Wait()
 	scrubbing.Go(func() { r.scrub(ctx) })

@@ -35,7 +35,7 @@ type state struct {
 	Began      int64  `cbor:"2,keyasint,omitempty"`
 	Ended      int64  `cbor:"3,keyasint,omitempty"` // the last complete one
 	Repaired   uint64 `cbor:"4,keyasint,omitempty"`
-	Unrepaired bool   `cbor:"5,keyasint,omitempty"` // corrupt records are listed
+	Unrepaired bool   `cbor:"5,keyasint,omitempty"` // corrupt records are listed, or a scrub for them has yet to begin
 }
 
 func (r *Repairer) load() error {
@@ -86,6 +86,8 @@ func (r *Repairer) scrub(ctx context.Context) {
 		if alarmed, wait = errors.Is(err, errAlarm), 0; err != nil && !alarmed {
 			r.conf.Log.Debug("scrub", "err", err)
 			_ = pace.Sleep(ctx, startPause)
+		} else if alarmed && ctx.Err() != nil {
+			pace.Wake(r.alarm) // for the next start
 		}
 	}
 }
