@@ -66,12 +66,13 @@ func (s *Store) fileRanges() []fileRange {
 	}
 }
 
-// watchFiles reads the labels of the segments and batch files again and again, in a hundredth of the time at most.
+// watchFiles reads the labels of the segments and batch files again and again, the more rarely the more there are.
 func (s *Store) watchFiles(ctx context.Context) {
 	for rounds := map[string]uint{}; ctx.Err() == nil; {
-		began := time.Now()
 		s.warn("cannot check its files", s.calls.do(func() error { return s.checkFiles(ctx, rounds) }))
-		_ = pace.Sleep(ctx, max(upkeepInterval, 100*time.Since(began)))
+		newest := s.files.newest()
+		files := 4*segmentOf(s.Height()) + newest - min(newest, s.freed.Load().Files)
+		_ = pace.Sleep(ctx, upkeepInterval+time.Duration(files)*10*time.Millisecond)
 	}
 }
 
@@ -79,7 +80,7 @@ func (s *Store) watchFiles(ctx context.Context) {
 // records. rounds counts how often each was found so. It asks less and less often, because there may be no peer to repair from.
 func (s *Store) checkFiles(ctx context.Context, rounds map[string]uint) error {
 	freed := s.lastFreedFile()
-	batches := fileRange{fileName, func(n uint64) uint64 { return n }, func() uint64 { return freed }, s.folded().Files}
+	batches := fileRange{fileName, func(n uint64) uint64 { return n }, func() uint64 { return freed }, s.files.newest()}
 	for _, r := range append(s.fileRanges(), batches) {
 		for n := r.of(r.last); r.has(n); n-- {
 			name := r.name(n)
