@@ -199,7 +199,7 @@ func TestAFailedStoreIsReopenedForPruning(t *testing.T) {
 	}
 }
 
-// A store that cannot be salvaged is refused. When it is removed, the node follows the rules for a lost store,
+// A store that has lost its own records is refused. When it is removed, the node follows the rules for a lost store,
 // fetches the log and takes part again.
 func TestDamagedStore(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
