@@ -54,7 +54,8 @@ func TestConvert(t *testing.T) {
 	var crashed []string // copies of the directories as they were then
 	writes := 0
 	o := Options{Identity: []byte("me"), Convert: copySteps, BeforeWrite: func() error {
-		if writes++; writes%5 != 1 {
+		finished, _ := exists(dir) // then Open binds it to the identity
+		if writes++; writes%5 != 1 || finished {
 			return nil
 		}
 		at := t.TempDir()
