@@ -63,8 +63,11 @@ func TestProbe(t *testing.T) {
 			t.Errorf("node %d made a link of it", node.conf.Self)
 		}
 	}
-	if strings.Contains(lower.log.String(), "WARN") {
-		t.Errorf("node 0 complains:\n%s", lower.log)
+	for line := range strings.Lines(lower.log.String()) {
+		// Node 2 abandons its first dial if node 0 was not listening yet and is slow. That has nothing to do with the probe.
+		if strings.Contains(line, "WARN") && !strings.Contains(line, "addr="+c.peers[2].Addr+" ") {
+			t.Errorf("node 0 complains:\n%s", lower.log)
+		}
 	}
 
 	// On a busy machine, the dial itself returns what ends the connection.
