@@ -79,7 +79,7 @@ func (s *Store) export(put func(key, value []byte) error) error {
 		case key[0] == placeKey:
 			key = digestKey(digestIn(key))
 			value, err = s.readStored(stored{digest: digestIn(key), place: decodePlace(value)})
-		case string(key) == string(namedKey(formatName)) && v.marks.headless == 0 && s.options.format == format:
+		case string(key) == string(namedKey(formatName)) && v.marks.headless == 0 && len(v.marks.gaps) == 0 && s.options.format == format:
 			var r formatRecord
 			err = codec.Unmarshal(value, &r)
 			value = codec.Marshal(formatRecord{badgerFormat, r.Identity})
@@ -91,7 +91,7 @@ func (s *Store) export(put func(key, value []byte) error) error {
 		}
 		return cmp.Or(err, put(key, value))
 	})
-	for h := v.marks.headless + 1; h <= v.marks.height && err == nil; h++ {
+	for h := v.marks.gaps.after(v.marks.headless); h <= v.marks.height && err == nil; h = v.marks.gaps.after(h) {
 		err = s.exportBlock(h, v.marks, put)
 	}
 	if old := s.old.Load(); old != nil && err == nil {

@@ -4,12 +4,16 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 
 	"abad/bft"
 )
 
 // MaxTaken is the maximum number of pending batches that a block can take.
 const MaxTaken = 8 << 10
+
+// maxHeight is beyond all logs.
+const maxHeight = 1 << 48
 
 // Block is a block for [Store.Commit].
 type Block struct {
@@ -19,6 +23,9 @@ type Block struct {
 	Taken  []bft.Hash // the batches that are no longer pending
 	Before []Record   // these are on disk before the block
 	Gone   []bft.Hash // batches that it took and that are not in the store, see [Store.WasTaken]
+
+	// AfterGap allows the block to be higher than the next one. The store does without those in between, see [Store.Gaps].
+	AfterGap bool
 }
 
 // Commit stores blocks, with the names of their values, and marks the batches in Taken as no longer
@@ -36,14 +43,20 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 		defer s.committing.Unlock()
 	}
 	var all []*write
-	for i, b := range blocks {
-		if next := s.height.Load() + 1 + uint64(i); b.Height != next {
+	next, skipped := s.height.Load()+1, s.skipped()
+	for _, b := range blocks {
+		if b.Height != next && (!b.AfterGap || b.Height < next || b.Height >= maxHeight) {
 			return fmt.Errorf("%w: put block %d where %d is next", ErrHeight, b.Height, next)
 		}
 		w, err := s.blockWrite(b)
 		if err != nil {
 			return err
 		}
+		if b.Height > next {
+			skipped = append(slices.Clip(skipped), Range{next, b.Height - 1})
+			w.setGaps(skipped)
+		}
+		next = b.Height + 1
 		if before := s.journalWrite(b.Before); before != nil {
 			all = append(all, before)
 		}
@@ -68,20 +81,28 @@ func (s *Store) blockWrite(b Block) (*write, error) {
 	for _, d := range b.Gone {
 		w.set(takenOf(d), nil)
 	}
-	gone := s.held.release(w, b.Taken)
+	gone := s.take(w, b)
 	if len(gone) > MaxTaken {
 		return nil, fmt.Errorf("%w: block %d takes %d pending batches, at most %d", ErrTooLarge, b.Height, len(gone), MaxTaken)
 	}
+	w.applied = func() { s.noteTaken(gone) }
+	return w, nil
+}
+
+// take adds to w that a block takes its pending batches, and returns these.
+func (s *Store) take(w *write, b Block) []*pending {
+	gone := s.held.release(w, b.Taken)
 	for _, p := range gone {
 		w.set(batchOf(moveKey, b.Height, p.Digest), nil)
 	}
-	w.applied = func() {
-		for _, p := range gone {
-			s.taken.Add(uint64(p.Size))
-		}
-		s.held.forget(gone)
+	return gone
+}
+
+func (s *Store) noteTaken(gone []*pending) {
+	for _, p := range gone {
+		s.taken.Add(uint64(p.Size))
 	}
-	return w, nil
+	s.held.forget(gone)
 }
 
 // Height returns the height of the last block; 0 if there is none.
@@ -96,7 +117,7 @@ func (s *Store) Block(height uint64) ([]byte, error) {
 // getAt returns a copy of the record of a height. One that is damaged, or is missing although it must exist, is corrupt.
 func (s *Store) getAt(family byte, kind Kind, height uint64) (data []byte, err error) {
 	err = s.calls.do(func() error {
-		if height == 0 || height > s.Height() {
+		if height == 0 || height > s.Height() || s.inGap(height) {
 			return ErrNotFound
 		}
 		got, err := s.readAt(family, height)
@@ -132,7 +153,7 @@ func (s *Store) PutCertificate(height uint64, data []byte) error {
 // written, and the error is an [ErrHeight].
 func (s *Store) PutCertificates(certs []Certificate) error {
 	for _, c := range certs {
-		if last := s.Height(); c.Height == 0 || c.Height > last {
+		if last := s.Height(); c.Height == 0 || c.Height > last || s.inGap(c.Height) {
 			return fmt.Errorf("%w: a certificate for block %d of %d", ErrHeight, c.Height, last)
 		}
 	}

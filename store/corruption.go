@@ -155,7 +155,7 @@ func (s *Store) Repair(c Corruption, data []byte) error {
 			err = s.repairBatch(&w, c, data)
 		case c.Height == 0 || c.Height > s.Height():
 			return fmt.Errorf("%w: the store has %d blocks", ErrHeight, s.Height())
-		case c.Height <= s.headless.Load():
+		case !s.HasBlock(c.Height):
 		case c.Kind == KindBlock:
 			b := blockEntry{taken: takenBy(data), record: data}
 			if b.taken == nil {
@@ -191,7 +191,7 @@ func (s *Store) repairBatch(w *write, c Corruption, data []byte) error {
 		}
 	}
 	for _, h := range append([]uint64{c.Height}, heights...) {
-		if h == 0 || h > s.Height() || s.IsPending(d) {
+		if h == 0 || h > s.Height() || s.inGap(h) || s.IsPending(d) {
 			continue
 		}
 		if h > s.pruned.Load() {
@@ -233,7 +233,7 @@ func (s *Store) dropDamaged(w *write, c Corruption) {
 		}
 		return errors.Is(err, ErrDamaged)
 	}
-	switch inLog := c.Height > s.headless.Load() && c.Height <= s.Height(); {
+	switch inLog := s.HasBlock(c.Height); {
 	case c.Kind == KindNote:
 		w.remove(numberKey(noteKey, binary.BigEndian.Uint64(c.Digest[:])))
 	case c.Kind == KindCertificate && inLog:

@@ -145,7 +145,7 @@ func (s *Store) index(entries []entry) {
 
 // reindex visits the entries of [hashes] that come after some.
 func (s *Store) reindex(after indexed, visit func(key []byte, number uint64)) error {
-	for h := max(after.Height, s.headless.Load()) + 1; h <= max(s.Height(), s.folded().Height); h++ {
+	for h := s.skipped().after(max(after.Height, s.headless.Load())); h <= max(s.Height(), s.folded().Height); h = s.skipped().after(h) {
 		digests, err := s.listed(h)
 		if err := cmp.Or(err, s.calls.closing()); err != nil {
 			return err

@@ -125,8 +125,8 @@ type step struct {
 // returns the batches that are settled by this.
 func (s *Store) importBlocks(from source, p progress) (progress, map[bft.Hash]bool, error) {
 	t := step{progress: p, pruned: s.pruned.Load(), values: map[uint64][]stored{}, listed: map[uint64][]bft.Hash{}, settles: map[bft.Hash]bool{}}
-	for t.Done < min(p.Height, p.Done+stepBlocks) && t.bytes < stepBytes {
-		t.Done++
+	for t.Done < p.Height && len(t.listed) < stepBlocks && t.bytes < stepBytes {
+		t.Done = s.skipped().after(t.Done)
 		if err := s.importBlock(from, &t); err != nil {
 			return p, nil, err
 		}

@@ -33,7 +33,9 @@ func (s *Store) fill(backup io.ReadSeeker) error {
 	}
 	// The store that it is from may have lacked a few blocks until their repair.
 	gone := freed{Values: s.pruned.Load(), Names: s.nameless.Load(), Blocks: s.headless.Load()}
-	if max(h.Certified, gone.Values, gone.Names) > h.Height || gone.Blocks > min(gone.Values, gone.Names) || (h.Height-gone.Blocks)/2 > blocks || h.Height >= 1<<48 {
+	_, valid := s.skipped().size(h.Height)
+	missing, _ := gaps(s.Gaps()).size(h.Height)
+	if !valid || max(h.Certified, gone.Values, gone.Names) > h.Height || gone.Blocks > min(gone.Values, gone.Names) || (h.Height-gone.Blocks-missing)/2 > blocks || h.Height >= maxHeight {
 		return fmt.Errorf("%w: it has %d blocks, and heights that do not fit these", ErrBackup, blocks)
 	}
 	s.freed.Store(&gone)

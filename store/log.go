@@ -74,7 +74,7 @@ func (s *Store) readAt(family byte, height uint64) (got found, err error) {
 		got.data = bytes.Clone(got.data)
 		return got, err
 	}
-	if height > s.folded().Height {
+	if height > s.folded().Height || s.inGap(height) {
 		return got, ErrNotFound
 	}
 	in := s.blocks
@@ -153,7 +153,7 @@ func (s *Store) storedAt(height uint64, d bft.Hash) (stored, error) {
 	if e, there := s.recent.get(batchOf(valuePlaceKey, height, d)); there {
 		return stored{digest: d, place: decodePlace(e.value)}, nil
 	}
-	if height > s.folded().Height {
+	if height > s.folded().Height || s.inGap(height) {
 		return stored{}, ErrNotFound
 	}
 	list, err := s.batchesAt(height)
@@ -183,13 +183,13 @@ func (s *Store) readStored(b stored) ([]byte, error) {
 	return data, s.explain(f.name, err)
 }
 
-// writeBlocks appends the blocks and certificates among some entries. The blocks after a height are new.
+// writeBlocks appends the blocks and certificates among some entries. The blocks after a height are new, like those in a gap.
 func (s *Store) writeBlocks(entries []entry, height uint64) error {
 	var items []item
 	for _, e := range entries { // blocks come first, so a certificate takes the place of none
 		switch {
 		case e.key[0] == blockKey:
-			if items = append(items, item{blockKey, number(e.key, 0), e.value}); number(e.key, 0) > height {
+			if items = append(items, item{blockKey, number(e.key, 0), e.value}); number(e.key, 0) > height || s.inGap(number(e.key, 0)) {
 				items = append(items, item{kind: certificateKey, number: number(e.key, 0)})
 			}
 		case e.key[0] == certificateKey && e.remove:
@@ -218,13 +218,13 @@ func namesItem(height uint64, names []byte) item {
 	return item{namesKey, height, names}
 }
 
-// writeValues appends the batches among some entries. The blocks after a height are new, and the others are being repaired.
+// writeValues appends the batches among some entries. The blocks after a height are new, like those in a gap. The others are being repaired.
 func (s *Store) writeValues(entries []entry, height uint64) error {
 	changes := map[uint64][]stored{}
 	for _, e := range entries {
 		switch e.key[0] {
 		case blockKey:
-			if h := number(e.key, 0); h > height {
+			if h := number(e.key, 0); h > height || s.inGap(h) && h > s.pruned.Load() {
 				changes[h] = nil
 			}
 		case valueKey:
@@ -237,7 +237,7 @@ func (s *Store) writeValues(entries []entry, height uint64) error {
 			changes[number(e.key, 0)] = append(changes[number(e.key, 0)], stored{digest: digestIn(e.key), place: decodePlace(e.value)})
 		}
 	}
-	return s.changeValues(changes, func(h uint64) bool { return h <= height })
+	return s.changeValues(changes, func(h uint64) bool { return h <= height && !s.inGap(h) })
 }
 
 // removed is the size of a change that removes a batch.

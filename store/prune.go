@@ -32,6 +32,8 @@ func (w *write) mark(name string, height uint64) {
 func (s *Store) noteMark(e entry) {
 	raise := func(mark *atomic.Uint64, to []byte) { mark.Store(max(mark.Load(), binary.BigEndian.Uint64(to))) }
 	switch family := e.key[0]; {
+	case family == metaKey && string(e.key[1:]) == gapsName:
+		s.gaps.Store(new(decodeGaps(e.value)))
 	case e.remove:
 	case family == blockKey:
 		raise(&s.height, e.key[1:])
@@ -100,9 +102,6 @@ func (s *Store) DropBlocks(last uint64, keep []uint64) error {
 func keptKey(family byte, height uint64) []byte {
 	return namedKey(fmt.Sprintf("\x00%c%d", family, height))
 }
-
-// FirstBlock returns the height from which the store has all blocks, or will have.
-func (s *Store) FirstBlock() uint64 { return s.headless.Load() + 1 }
 
 // DropBatch deletes a batch, pending or not. If a block had taken it, the store remembers that. Run frees its disk space later.
 // [Store.DropBatches] is cheaper.
@@ -191,7 +190,7 @@ func (s *Store) freeFiles(after, last uint64) (newest uint64, err error) {
 			err = errors.Join(err, s.punch(stored{place: decodePlace(e.value)}))
 		}
 	}
-	for h := after + 1; h <= min(last, s.folded().Height) && err == nil; h++ {
+	for h := s.skipped().after(after); h <= min(last, s.folded().Height) && err == nil; h = s.skipped().after(h) {
 		list, broken := s.directory(h, s.values.peek)
 		err = cmp.Or(unlessDamaged(broken), s.calls.closing())
 		for _, b := range list {
@@ -231,7 +230,7 @@ func (s *Store) freeDropped() (err error) {
 	}
 	var w write
 	pruned := s.pruned.Load()
-	for h := pruned + 1; h <= s.Height(); h++ {
+	for h := s.skipped().after(pruned); h <= s.Height(); h = s.skipped().after(h) {
 		got, err := s.readAt(blockKey, h)
 		taken := decodeBlock(got.data).taken
 		if err != nil || slices.ContainsFunc(taken, func(d bft.Hash) bool { return !s.has(takenOf(d)) }) || s.unconverted(h) != nil {

@@ -46,6 +46,7 @@ type Store struct {
 
 	height, certified, noted   atomic.Uint64
 	pruned, nameless, headless atomic.Uint64 // see [prunedName]
+	gaps                       atomic.Pointer[gaps]
 
 	upkeep, merges chan struct{} // these have a token if there is work
 	keeping        sync.RWMutex  // a backup holds it, so that nothing is freed or converted

@@ -49,20 +49,24 @@ type fileRange struct {
 	of      func(uint64) uint64 // the file of a number
 	dropped func() uint64
 	last    uint64
+	gaps    gaps // of its numbers
 }
 
 func (r fileRange) has(file uint64) bool {
 	dropped := r.dropped()
-	return r.last > dropped && file >= r.of(dropped+1) && file <= r.of(r.last)
+	if r.last <= dropped || file < r.of(dropped+1) || file > r.of(r.last) {
+		return false
+	}
+	return len(r.gaps) == 0 || segmentOf(r.gaps.after(max(dropped, max(file*segmentNumbers, 1)-1))) == file
 }
 
 func (s *Store) fileRanges() []fileRange {
-	h := s.folded()
+	skipped, h := s.skipped(), s.folded()
 	return []fileRange{
-		{s.blocks.fileName, segmentOf, s.headless.Load, h.Height},
-		{s.values.fileName, segmentOf, s.pruned.Load, h.Height},
-		{s.names.fileName, segmentOf, s.nameless.Load, h.Height},
-		{s.notes.fileName, segmentOf, func() uint64 { return 0 }, h.Notes},
+		{s.blocks.fileName, segmentOf, s.headless.Load, h.Height, skipped},
+		{s.values.fileName, segmentOf, s.pruned.Load, h.Height, skipped},
+		{s.names.fileName, segmentOf, s.nameless.Load, h.Height, skipped},
+		{s.notes.fileName, segmentOf, func() uint64 { return 0 }, h.Notes, nil},
 	}
 }
 
@@ -80,9 +84,12 @@ func (s *Store) watchFiles(ctx context.Context) {
 // records. rounds counts how often each was found so. It asks less and less often, because there may be no peer to repair from.
 func (s *Store) checkFiles(ctx context.Context, rounds map[string]uint) error {
 	freed := s.lastFreedFile()
-	batches := fileRange{fileName, func(n uint64) uint64 { return n }, func() uint64 { return freed }, s.files.newest()}
+	batches := fileRange{fileName, func(n uint64) uint64 { return n }, func() uint64 { return freed }, s.files.newest(), nil}
 	for _, r := range append(s.fileRanges(), batches) {
-		for n := r.of(r.last); r.has(n); n-- {
+		for n := r.of(r.dropped() + 1); n <= r.of(r.last); n++ {
+			if !r.has(n) {
+				continue
+			}
 			name := r.name(n)
 			garbled, err := s.checkLabel(name)
 			if err != nil { // the label may just have been written, or the file pruned

@@ -84,13 +84,16 @@ type view struct {
 }
 
 // marks is how far the log goes, and how much of it is pruned.
-type marks struct{ height, certified, pruned, nameless, headless uint64 }
+type marks struct {
+	height, certified, pruned, nameless, headless uint64
+	gaps                                          gaps
+}
 
 func (s *Store) view(prefix []byte) (v *view, err error) {
 	v = &view{store: s}
 	v.file, v.folded, err = s.records.list(prefix, func() {
 		v.recent = s.recent.from(prefix, func() {
-			v.marks = marks{s.Height(), s.Certified(), s.pruned.Load(), s.nameless.Load(), s.headless.Load()}
+			v.marks = marks{s.Height(), s.Certified(), s.pruned.Load(), s.nameless.Load(), s.headless.Load(), s.skipped()}
 		})
 	})
 	return v, s.checkOwn([]byte{metaKey}, err)

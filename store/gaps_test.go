@@ -1,0 +1,79 @@
+package store
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"abad/batch"
+	"abad/bft"
+)
+
+// A gap is stepped over and filled in any order, after a crash and in a backup too.
+func TestGaps(t *testing.T) {
+	const far = 10_000_000
+	m, batches := newModel(1), map[uint64][]byte{}
+	s := open(t, t.TempDir(), Options{unsynced: true})
+	block := func(height uint64, size int) Block {
+		data := m.batch(size)
+		must(t, s.PutBatch(batch.Digest(data), 0, data))
+		batches[height] = data
+		return Block{Height: height, Record: fmt.Append(nil, height), Names: fmt.Append(nil, "names ", height), Taken: []bft.Hash{batch.Digest(data)}, AfterGap: true}
+	}
+	check := func(want ...Range) {
+		t.Helper()
+		for _, s := range []*Store{s, open(t, crash(t, s.dir), Options{unsynced: true}), restored(t, s)} {
+			if got := s.Gaps(); !slices.Equal(got, want) || s.FirstBlock() != want[len(want)-1].Last+1 {
+				t.Fatalf("gaps %v, first block %d", got, s.FirstBlock())
+			}
+			for _, r := range want {
+				if _, err := s.Block(r.Last); !errors.Is(err, ErrNotFound) || s.HasBlock(r.First) {
+					t.Errorf("block %d: %v", r.Last, err)
+				}
+			}
+			for height, data := range batches {
+				record, err := s.Block(height)
+				names, err2 := s.BlockNames(height)
+				got, err3 := s.Batch(batch.Digest(data))
+				_, err4 := s.Certificate(height)
+				must(t, err, err2, err3, unlessNotFound(err4))
+				if string(record) != fmt.Sprint(height) || string(names) != fmt.Sprint("names ", height) || !bytes.Equal(got, data) || s.IsPending(batch.Digest(data)) {
+					t.Errorf("block %d is %q with %q", height, record, names)
+				}
+			}
+			must(t, s.checkFiles(t.Context(), map[string]uint{}))
+			if len(s.Corruptions())+len(s.CorruptionFound()) > 0 {
+				t.Errorf("damage was found: %v", s.Corruptions())
+			}
+		}
+	}
+	must(t, s.Commit([]Block{block(1, 10), block(far, LargeBatch)}, nil), s.PutCertificate(far, []byte("last")))
+	check(Range{2, far - 1})
+	must(t, s.Fill([]Block{block(far-1, 10), block(50_000, LargeBatch), block(2, 10)}, []Certificate{{50_000, []byte("late")}}))
+	check(Range{3, 49_999}, Range{50_001, far - 2})
+
+	header := block(3, 10)
+	must(t, s.Fill([]Block{{Height: 3, Record: header.Record, Gone: header.Taken}}, nil))
+	if !s.IsPending(header.Taken[0]) {
+		t.Error("a header has taken a batch")
+	}
+	must(t, s.Fill([]Block{header}, nil))
+	check(Range{4, 49_999}, Range{50_001, far - 2})
+	if c, err := s.Certificate(50_000); string(c) != "late" || s.Certified() != far {
+		t.Errorf("certificate %q: %v", c, err)
+	}
+	for _, err := range []error{s.PutCertificate(4, []byte("x")), s.Fill(nil, []Certificate{{4, []byte("x")}}), s.Fill([]Block{{Height: far + 1}}, nil), s.Commit([]Block{{Height: 4, AfterGap: true}}, nil)} {
+		if !errors.Is(err, ErrHeight) {
+			t.Errorf("got %v", err)
+		}
+	}
+
+	_, err := s.DropNames(1, 60_000)
+	must(t, err, s.DropBatches(60_000), s.DropBlocks(60_000, nil), s.free())
+	for _, height := range []uint64{1, 2, 3, 50_000} {
+		delete(batches, height)
+	}
+	check(Range{60_001, far - 2})
+}
