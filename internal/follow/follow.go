@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -80,7 +79,6 @@ type Follower struct {
 	heights  *fresh.Poll[freshHeight]
 	full     atomic.Bool // the disk is
 	pruner   *logstore.Pruner
-	pruning  sync.Mutex // see [logstore.PrunerConfig].Gaps
 
 	// Only mirror uses these.
 	peers    []bft.ID      // their places in conf
@@ -104,6 +102,9 @@ func New(conf Config) (*Follower, error) {
 	s, err := store.Open(conf.Dir, conf.disk)
 	if err != nil {
 		return nil, err
+	}
+	if err := logstore.FindGaps(s, conf.Dir); err != nil {
+		return nil, errors.Join(err, s.Close())
 	}
 	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: newView(conf.Peers, time.Now())}
 	f.heights = fresh.NewPoll[freshHeight](len(conf.Peers))

@@ -157,8 +157,8 @@ func TestPrunedBeyondTheLog(t *testing.T) {
 		f := piped(t, keys, 1, func(_ context.Context, _ bft.ID, r logsync.Request, w io.Writer) error {
 			return logsync.Log{Store: log, Certified: height}.Send(w, r.From, r.Values)
 		})
-		for _, pruned := range []uint64{1 << 40, 0} {
-			if err := errors.Join(logstore.SetPruned(log, pruned), f.copyNext(t.Context()), f.copyNext(t.Context())); err != nil {
+		for _, change := range []func(*store.Store, uint64, uint64) error{logstore.SkipValues, logstore.Filled} {
+			if err := errors.Join(change(log, 1, 1<<40), f.copyNext(t.Context()), f.copyNext(t.Context())); err != nil {
 				t.Fatal(err)
 			}
 		}

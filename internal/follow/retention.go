@@ -14,7 +14,7 @@ import (
 // newPruner makes the pruner of a follower. Values stay until the unsealer has been through them, and others who read
 // the copy. Followers of this one do not count: nothing is known of them.
 func (f *Follower) newPruner() (*logstore.Pruner, error) {
-	conf := logstore.PrunerConfig{Store: f.store, Retain: f.conf.Retain, Ended: f.conf.Rules.Ended, Log: f.conf.Log, Gaps: true, Unneeded: func() uint64 {
+	conf := logstore.PrunerConfig{Store: f.store, Retain: f.conf.Retain, Ended: f.conf.Rules.Ended, Log: f.conf.Log, Unneeded: func() uint64 {
 		if f.conf.Unneeded == nil {
 			return f.unsealer.Height()
 		}
@@ -41,8 +41,6 @@ func (f *Follower) keepPruning(ctx context.Context) error {
 
 // prune deletes all values that are due. Mirror calls it too, so new blocks cannot outrun it.
 func (f *Follower) prune(ctx context.Context) (err error) {
-	f.pruning.Lock()
-	defer f.pruning.Unlock()
 	for more := true; more && ctx.Err() == nil; {
 		if more, err = f.pruner.Prune(f.certified()); errors.Is(err, store.ErrCorrupt) {
 			return nil // it goes on after the repair
@@ -55,7 +53,5 @@ func (f *Follower) prune(ctx context.Context) (err error) {
 
 // skipValues records that the copy does without the values up to a block.
 func (f *Follower) skipValues(last uint64) error {
-	f.pruning.Lock()
-	defer f.pruning.Unlock()
-	return logstore.SetPruned(f.store, last)
+	return logstore.SkipValues(f.store, f.store.Height()+1, last)
 }

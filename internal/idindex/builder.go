@@ -72,11 +72,11 @@ func (x *Index) verify(ctx context.Context) error {
 	return nil
 }
 
-// prune deletes the runs that are damaged, or whose values are pruned.
-func (x *Index) prune() {
-	first := x.log.First()
-	x.update(func() { x.first = first })
+// prune deletes the runs that are damaged, or whose values are pruned. It returns the first block with values.
+func (x *Index) prune() (first uint64) {
+	first = firstWithValues(x.readSkipped())
 	x.swap(slices.DeleteFunc(x.snapshot(), func(r *run) bool { return r.last >= first && !r.damaged.Load() }), nil)
+	return first
 }
 
 // fillGaps indexes the blocks that no run has. It passes over those that cannot be read, and returns the last error.
@@ -134,12 +134,12 @@ func (x *Index) writeRun(s span, most int, entries source) (*run, error) {
 // tidy merges runs until there are few.
 func (x *Index) tidy(ctx context.Context) error {
 	for {
-		x.prune()
-		some := mergeable(x.snapshot(), x.first, x.limits.values/32)
+		first := x.prune()
+		some := mergeable(x.snapshot(), first, x.limits.values/32)
 		if some == nil {
 			return nil
 		}
-		if err := x.merge(ctx, some); err != nil {
+		if err := x.merge(ctx, some, first); err != nil {
 			return err
 		}
 	}
@@ -168,10 +168,10 @@ func mergeable(runs []*run, first uint64, least int) (some []*run) {
 // spareRoom is what a merge leaves free, so that it does not halt the node.
 const spareRoom = 256 << 20
 
-// merge replaces adjoining runs by one, without what is pruned.
-func (x *Index) merge(ctx context.Context, runs []*run) error {
+// merge replaces adjoining runs by one, without the blocks before first.
+func (x *Index) merge(ctx context.Context, runs []*run, first uint64) error {
 	var all, open []*cursor
-	most, s := 0, span{max(runs[0].first, x.first), runs[len(runs)-1].last}
+	most, s := 0, span{max(runs[0].first, first), runs[len(runs)-1].last}
 	for _, r := range runs {
 		c := newCursor(r)
 		if all, most = append(all, c), most+r.entries; c.advance() {

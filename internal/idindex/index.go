@@ -12,6 +12,7 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"log/slog"
+	"math"
 	"slices"
 	"sync"
 
@@ -23,9 +24,10 @@ import (
 
 // Log is what is indexed.
 type Log interface {
-	// Height is the last block, and First the first one that has its values.
+	// Height is the last block.
 	Height() uint64
-	First() uint64
+	// Skipped returns the first and last block of each range without values, in ascending order. They may get them later.
+	Skipped() [][2]uint64
 	WaitHeight(ctx context.Context, height uint64) error
 	Hash(height uint64) (bft.Hash, error)
 	// IDs visits the values of a block that are not pruned. It returns how many bytes it has read.
@@ -49,10 +51,13 @@ type Index struct {
 	key    [16]byte // clients choose the ids, and must not be able to choose their hashes
 	cipher cipher.Block
 
-	mu    sync.RWMutex
-	runs  []*run // ascending and disjoint, and before tail
-	tail  *table // nil unless the index runs
-	first uint64 // what [Log.First] was lately
+	mu   sync.RWMutex
+	runs []*run // ascending and disjoint, and before tail
+	tail *table // nil unless the index runs
+	// No run is made of a block without values, so one that gets them is a gap.
+	skipped []span     // what [Log.Skipped] was lately
+	first   uint64     // the first block with values
+	refresh sync.Mutex // held while these are read and set
 }
 
 // limits say when a table is full. They bound its memory, and what is read again after a crash.
@@ -90,11 +95,57 @@ func (x *Index) open() {
 		x.key = runs[0].key
 	}
 	x.cipher, _ = aes.NewCipher(x.key[:]) // the size is right
-	next, first := x.log.Height()+1, x.log.First()
+	next := x.log.Height() + 1
 	if len(runs) > 0 {
 		next = max(next, runs[len(runs)-1].last+1)
 	}
-	x.update(func() { x.runs, x.tail, x.first = runs, newTable(next), first })
+	x.readSkipped()
+	x.update(func() { x.runs, x.tail = runs, newTable(next) })
+}
+
+// Refresh makes the index look for blocks that have got their values.
+func (x *Index) Refresh() { x.readSkipped() }
+
+func (x *Index) readSkipped() (skipped []span) {
+	x.refresh.Lock()
+	defer x.refresh.Unlock()
+	for _, s := range x.log.Skipped() {
+		skipped = append(skipped, span{s[0], s[1]})
+	}
+	if first := firstWithValues(skipped); !slices.Equal(skipped, x.skipped) || first != x.first {
+		if x.update(func() { x.skipped, x.first = skipped, first }); x.LastGap() > 0 {
+			pace.Wake(x.work)
+		}
+	}
+	return skipped
+}
+
+func firstWithValues(skipped []span) uint64 {
+	if len(skipped) > 0 && skipped[0].first == 1 {
+		return skipped[0].last + 1
+	}
+	return 1
+}
+
+// LastSkipped returns the last block that the index takes to be without values; 0 if there is none.
+func (x *Index) LastSkipped() (height uint64) {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	for _, s := range x.skipped {
+		height = s.last
+	}
+	return height
+}
+
+// withValues yields the parts of a span that are not skipped, and reports whether to go on. The caller holds the lock.
+func (x *Index) withValues(s span, yield func(span) bool) bool {
+	for _, skipped := range x.skipped {
+		if before := s.within(span{1, skipped.first - 1}); before.len() > 0 && !yield(before) {
+			return false
+		}
+		s.first = max(s.first, skipped.last+1)
+	}
+	return s.len() == 0 || yield(s)
 }
 
 func (x *Index) update(change func()) {
@@ -144,7 +195,7 @@ func (x *Index) Lookup(from api.Position, vs ...batch.Value) (i int, candidates 
 	for _, e := range found[:min(len(found), MaxCandidates)] {
 		candidates = append(candidates, e.position())
 	}
-	gap = max(x.tail.last+1, from.Block)
+	x.withValues(span{max(x.tail.last+1, from.Block), math.MaxUint64 - 1}, func(s span) bool { gap = s.first; return false })
 	for s := range x.unsearched {
 		if s.last >= from.Block {
 			gap = min(gap, max(s.first, from.Block))
@@ -175,7 +226,8 @@ func (x *Index) missing(s span) (blocks uint64) {
 	for gap := range x.unsearched {
 		blocks += gap.within(s).len()
 	}
-	return blocks + span{x.tail.last + 1, s.last}.within(s).len()
+	x.withValues(span{x.tail.last + 1, s.last}.within(s), func(part span) bool { blocks += part.len(); return true })
+	return blocks
 }
 
 // LastGap returns the last block that has to be indexed although later ones are; 0 if there is none.
@@ -194,13 +246,13 @@ func (x *Index) LastGap() (height uint64) {
 func (x *Index) gaps(yield func(span) bool) {
 	next := x.first
 	for _, r := range x.runs {
-		if next < r.first && !yield(span{next, r.first - 1}) {
+		if next < r.first && !x.withValues(span{next, r.first - 1}, yield) {
 			return
 		}
 		next = max(next, r.last+1)
 	}
 	if next < x.tail.first {
-		yield(span{next, x.tail.first - 1})
+		x.withValues(span{next, x.tail.first - 1}, yield)
 	}
 }
 
@@ -224,9 +276,15 @@ func (x *Index) follow(ctx context.Context) {
 	var entries []entry
 	h := &hasher{cipher: x.cipher}
 	for ctx.Err() == nil && x.log.WaitHeight(ctx, x.tail.last+1) == nil {
+		next, height := x.tail.last+1, x.log.Height() // a block is skipped before it is stored
+		skipped := x.readSkipped()
+		if i := slices.IndexFunc(skipped, func(s span) bool { return s.first <= next && next <= s.last }); i >= 0 {
+			x.flush(min(skipped[i].last, height) - x.tail.last)
+			continue
+		}
 		var bytes int
 		var err error
-		if entries, bytes, err = x.read(h, x.tail.last+1, entries[:0]); err != nil {
+		if entries, bytes, err = x.read(h, next, entries[:0]); err != nil {
 			x.flush(1)
 			continue
 		}

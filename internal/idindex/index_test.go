@@ -40,7 +40,15 @@ func (l *memoryLog) with(do func()) {
 }
 
 func (l *memoryLog) Height() (h uint64) { l.with(func() { h = uint64(len(l.blocks)) }); return h }
-func (l *memoryLog) First() (h uint64)  { l.with(func() { h = l.pruned + 1 }); return h }
+
+func (l *memoryLog) Skipped() (spans [][2]uint64) {
+	l.with(func() {
+		if l.pruned > 0 {
+			spans = append(spans, [2]uint64{1, l.pruned})
+		}
+	})
+	return spans
+}
 
 func (l *memoryLog) WaitHeight(ctx context.Context, height uint64) error {
 	for grown := l.grown.Next(); l.Height() < height; grown = l.grown.Next() {
@@ -146,7 +154,7 @@ func (r *rig) find(id batch.ValueID) (candidates []api.Position, whole bool) {
 // findsAll checks every value that is kept, and some that are not there.
 func (r *rig) findsAll(when string) {
 	r.t.Helper()
-	for h := r.log.First(); h <= r.log.Height(); h++ {
+	for h := r.log.pruned + 1; h <= r.log.Height(); h++ {
 		for i, id := range r.log.blocks[h-1] {
 			if got, whole := r.find(id); !whole || !slices.Contains(got, api.Position{Block: h, Index: uint64(i)}) {
 				r.t.Fatalf("%s: value %d.%d is at %v, whole: %v", when, h, i, got, whole)

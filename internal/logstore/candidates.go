@@ -105,6 +105,13 @@ func recordAt(b *ledger.Block, index uint64) (digest bft.Hash, record int, ok bo
 // indexed is the log as the index of ids reads it.
 type indexed struct{ *Reader }
 
+func (l indexed) Skipped() (spans [][2]uint64) {
+	for _, r := range l.Lacking() {
+		spans = append(spans, [2]uint64{r.First, r.Last})
+	}
+	return spans
+}
+
 func (l indexed) Hash(height uint64) (bft.Hash, error) { return HashAt(l.conf.Store, height) }
 
 func (l indexed) IDs(height uint64, visit func(index uint64, id batch.ValueID)) (bytes int, err error) {

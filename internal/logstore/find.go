@@ -37,6 +37,9 @@ const indexPatience = 3 * time.Second
 // Index keeps the index of ids up to date until ctx ends. The store must stay open until it has returned.
 func (r *Reader) Index(ctx context.Context) { r.ids.Run(ctx) }
 
+// IndexFilled tells the index of ids that values were [Filled] in. Otherwise it notices with the next block.
+func (r *Reader) IndexFilled() { r.ids.Refresh() }
+
 // Unindexed returns how many blocks the index of ids lacks, but for the newest ones, which it is about to get.
 func (r *Reader) Unindexed() uint64 { return r.ids.Missing(1, r.ids.LastGap()) }
 
@@ -55,7 +58,7 @@ func (r *Reader) Find(ctx context.Context, id batch.ValueID) (Receipt, error) {
 
 func (r *Reader) find(ctx context.Context, id batch.ValueID, height uint64) (first Receipt, _ error) {
 	v := batch.Value{ID: id}
-	gap := r.ids.LastGap()
+	skipped, gap := r.ids.LastSkipped(), r.ids.LastGap()
 	from, whole := r.earliest(gap, v), true
 	// Rules 0 and 1 took ids before their time or height. So a miss needs all blocks. A hit does not wait for older ones.
 	if r.conf.Keys.rulesAt(1) < 2 {
@@ -77,6 +80,7 @@ func (r *Reader) find(ctx context.Context, id batch.ValueID, height uint64) (fir
 		return Receipt{}, r.indexing(height)
 	}
 	pruned, err := Pruned(r.conf.Store)
+	pruned = min(max(pruned, skipped), height) // the index may not know yet that a gap is filled
 	maybe := pruned > 0 && r.earliest(pruned, v) <= pruned
 	if err == nil && pruned > 0 && !maybe {
 		maybe, err = r.carriedOn(ctx, id, pruned)
@@ -162,7 +166,7 @@ func (r *Reader) earliest(try uint64, vs ...batch.Value) uint64 {
 	if born == math.MaxUint64 {
 		return block
 	}
-	if b, err := ReadBlock(r.conf.Store, try); err != nil || born <= b.Header.Time+ledger.MaxSkew {
+	if b, err := ReadBlock(r.conf.Store, Headless(r.conf.Store).Next(try)); err != nil || born <= b.Header.Time+ledger.MaxSkew {
 		return 1
 	}
 	return min(block, try+1)

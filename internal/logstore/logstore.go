@@ -28,18 +28,27 @@ var (
 )
 
 // HeaderError says that the header of a block was pruned, and its certificate. It is an [ErrPruned] and a [store.ErrNotFound].
-type HeaderError struct{ Height, First uint64 }
+type HeaderError struct {
+	Height      uint64
+	From, First uint64 // the first block of those without headers, and the first one after them
+}
 
 func (e *HeaderError) Error() string {
+	if e.From > 1 {
+		return fmt.Sprintf("the headers of blocks %d to %d are missing here; headers continue with block %d", e.From, e.First-1, e.First)
+	}
 	return fmt.Sprintf("the header of block %d was pruned; headers begin with block %d", e.Height, e.First)
 }
 
 func (e *HeaderError) Unwrap() []error { return []error{ErrPruned, store.ErrNotFound} }
 
-// CheckRetained returns a [*HeaderError] if a block is before those whose headers are retained.
+// CheckRetained returns a [*HeaderError] if the header of a block was pruned or skipped.
 func CheckRetained(s *store.Store, height uint64) error {
-	if first := s.FirstBlock(); height > 0 && height < first {
-		return &HeaderError{height, first}
+	if height >= s.FirstBlock() {
+		return nil
+	}
+	if gap, in := Headless(s).Around(height); in {
+		return &HeaderError{Height: height, From: gap.First, First: gap.Last + 1}
 	}
 	return nil
 }
@@ -120,12 +129,12 @@ func ofBlock(s *store.Store, height uint64, d bft.Hash, err error) error {
 	if !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
-	pruned, broken := Pruned(s)
+	lacks, broken := Lacks(s, height)
 	dropped, broken2 := s.WasTaken(d) // with an earlier block
 	if broken := errors.Join(broken, broken2); broken != nil {
 		return broken
 	}
-	if height <= pruned || dropped {
+	if lacks || dropped {
 		return err
 	}
 	return s.Corrupt(c, errors.New("it is missing"))
@@ -139,7 +148,7 @@ func ReadNames(s *store.Store, block ledger.BlockHeader) ([]batch.Name, error) {
 	}
 	names, err := SplitNames(raw)
 	if err == nil && uint64(len(names)) < block.Values {
-		if pruned, broken := Pruned(s); broken != nil || block.Epoch <= pruned {
+		if lacks, broken := Lacks(s, block.Epoch); broken != nil || lacks {
 			return names, broken
 		}
 		err = fmt.Errorf("there are %d for %d values", len(names), block.Values)
@@ -229,12 +238,6 @@ func Digests(b *ledger.Block) []bft.Hash {
 	return list
 }
 
-// prunedMeta stores the last block whose payload was deleted.
-const prunedMeta = "pruned"
-
-// Pruned returns the last block whose values are not in the store; 0: all are there.
-func Pruned(s *store.Store) (uint64, error) { return ReadHeight(s, prunedMeta) }
-
 // ReadMeta decodes a meta record into value, if the store has it.
 func ReadMeta(s *store.Store, name string, value any) (known bool, err error) {
 	data, err := RawMeta(s, name)
@@ -267,11 +270,6 @@ func ReadHeight(s *store.Store, meta string) (uint64, error) {
 	return binary.BigEndian.Uint64(data), nil
 }
 
-// SetPruned records that the values of the blocks up to a height are not in the store.
-func SetPruned(s *store.Store, height uint64) error {
-	return s.SetMeta(prunedMeta, binary.BigEndian.AppendUint64(nil, height))
-}
-
 // CheckLog checks that all blocks of a store are in the log. It checks the last block, which proves
 // those before it, and the last block of each era.
 func CheckLog(s *store.Store, rules ledger.Config) error {
@@ -286,6 +284,8 @@ func CheckLog(s *store.Store, rules ledger.Config) error {
 		block, err := ReadBlock(s, h)
 		if err == nil {
 			err = rules.Check(block.Header)
+		} else if errors.Is(err, ErrPruned) { // it is in a gap, and the last block is of a later era
+			continue
 		}
 		if err != nil {
 			return err

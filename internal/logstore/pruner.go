@@ -1,7 +1,6 @@
 package logstore
 
 import (
-	"encoding/binary"
 	"errors"
 	"log/slog"
 	"sync"
@@ -38,8 +37,6 @@ const (
 	// heldBackFor is how long too many bytes have to stay until the log says so. It does so again after heldBackPause.
 	heldBackFor   = time.Minute
 	heldBackPause = time.Hour
-	// droppedMeta stores how far a pruner has come in a store with gaps.
-	droppedMeta = "dropped"
 )
 
 // PrunerConfig describes a pruner.
@@ -55,9 +52,6 @@ type PrunerConfig struct {
 	Ended bft.Ended
 	// Old is the last block that can be of the first release, see [SkipCheck].
 	Old uint64
-	// Gaps says that the store may have values from before [Pruned], because later ones were skipped. That must not
-	// happen during [Pruner.Prune].
-	Gaps bool
 	// Freed hears how many bytes of batches were deleted. It can be nil.
 	Freed func(bytes int64)
 	// Now is the clock. Nil: [time.Now].
@@ -73,6 +67,7 @@ type Pruner struct {
 	nameless uint64    // and the names of values up to this one
 	counted  uint64    // the batches after pruned are measured up to this one
 	bytes    int64     // of those
+	lacking  Ranges    // blocks without values, which are not measured
 	warnAt   time.Time // see warnHeldBack; zero: nothing is held back
 }
 
@@ -81,12 +76,11 @@ func NewPruner(conf PrunerConfig) (*Pruner, error) {
 	if conf.Now == nil {
 		conf.Now = time.Now
 	}
-	meta := prunedMeta
-	if conf.Gaps {
-		meta = droppedMeta
+	if err := forgetStaleGaps(conf.Store); err != nil {
+		return nil, err
 	}
-	pruned, err := ReadHeight(conf.Store, meta)
-	return &Pruner{conf: conf, pruned: pruned, counted: pruned}, err
+	g, err := readGaps(conf.Store)
+	return &Pruner{conf: conf, pruned: g.Dropped, counted: g.Dropped, lacking: g.Lacking}, err
 }
 
 // Prune deletes the values of some old blocks, and reports whether another call may delete more at once. certified is the
@@ -113,7 +107,7 @@ func (p *Pruner) Prune(certified uint64) (more bool, err error) {
 		p.warnHeldBack()
 		return more, nil
 	}
-	if err := p.mark(until); err != nil {
+	if err := SetPruned(p.conf.Store, until); err != nil {
 		return false, err
 	}
 	freed, err := p.dropBatches(until)
@@ -126,21 +120,51 @@ func (p *Pruner) Prune(certified uint64) (more bool, err error) {
 	if p.bytes -= freed; until >= p.counted {
 		p.counted, p.bytes = until, 0
 	}
-	more = more || until == p.pruned+pruneStep
+	more = more || until == p.stepEnd()
 	p.pruned, p.warnAt = until, time.Time{}
 	return more, p.dropNames()
 }
 
 // count measures more blocks. After a start the sum is too low for a while, so nothing is deleted too early.
 func (p *Pruner) count(certified uint64) error {
-	for last := min(certified, p.counted+countStep); p.conf.Retain.Bytes > 0 && p.counted < last; p.counted++ {
-		_, size, err := p.measure(p.counted + 1)
+	lacking, err := Lacking(p.conf.Store)
+	if err != nil || p.conf.Retain.Bytes == 0 {
+		p.lacking = lacking
+		return err
+	}
+	for _, filled := range p.lacking.Minus(lacking).Within(p.pruned+1, p.counted) {
+		size, err := p.measureAll(filled)
 		if err != nil {
 			return err
 		}
-		p.bytes += size
+		p.bytes, p.lacking = p.bytes+size, p.lacking.Without(filled.First, filled.Last)
+	}
+	p.lacking = lacking
+	for range countStep {
+		next := lacking.Next(p.counted + 1)
+		if next > certified {
+			p.counted = max(p.counted, certified)
+			break
+		}
+		_, size, err := p.measure(next)
+		if err != nil {
+			return err
+		}
+		p.counted, p.bytes = next, p.bytes+size
 	}
 	return nil
+}
+
+// measureAll adds up the sizes of the batches of some blocks.
+func (p *Pruner) measureAll(blocks store.Range) (bytes int64, err error) {
+	for h := blocks.First; h <= blocks.Last; h++ {
+		_, size, err := p.measure(h)
+		if err != nil {
+			return 0, err
+		}
+		bytes += size
+	}
+	return bytes, nil
 }
 
 // measure reads a block, and adds up the sizes of its batches that are here.
@@ -158,9 +182,12 @@ func (p *Pruner) measure(height uint64) (block *ledger.Block, bytes int64, err e
 	return block, bytes, nil
 }
 
+// stepEnd returns the last block of this step. A gap costs nothing, however long it is.
+func (p *Pruner) stepEnd() uint64 { return p.lacking.Next(p.pruned+1) - 1 + pruneStep }
+
 // lastDue returns the last block of this step that the retention gives up.
 func (p *Pruner) lastDue(certified uint64) (until uint64, err error) {
-	r, last := p.conf.Retain, p.pruned+pruneStep
+	r, last := p.conf.Retain, p.stepEnd()
 	before := func(blocks uint64) uint64 { return certified - min(certified, blocks) }
 	if certified < p.conf.Old {
 		last = min(last, before(ledger.RepeatBlocks)) // the next ones may have skipped their values
@@ -178,9 +205,13 @@ func (p *Pruner) lastDue(certified uint64) (until uint64, err error) {
 	// Both clocks have to agree, so that a wrong one deletes nothing.
 	oldest := min(p.conf.Now().UnixMilli(), int64(newest.Wall())) - r.Age.Milliseconds()
 	for h, left := p.pruned+1, p.bytes; h <= last; h++ {
-		block, size, err := p.measure(h)
+		next := min(p.lacking.Next(h), certified) // a gap is due with the block after it
+		block, size, err := p.measure(next)
 		if err != nil {
 			return 0, err
+		}
+		if next > h {
+			h, size = min(next-1, last), 0
 		}
 		aged, surplus := r.Age > 0 && int64(block.Wall()) < oldest, r.Bytes > 0 && left > r.Bytes
 		if h > until && !aged && !surplus {
@@ -203,25 +234,10 @@ func (p *Pruner) warnHeldBack() {
 	}
 }
 
-// mark records that the values up to a block are gone.
-func (p *Pruner) mark(until uint64) error {
-	if !p.conf.Gaps {
-		return SetPruned(p.conf.Store, until)
-	}
-	skipped, err := Pruned(p.conf.Store)
-	if err != nil {
-		return err
-	}
-	return p.conf.Store.SetMetas([]store.Meta{
-		{Name: prunedMeta, Data: binary.BigEndian.AppendUint64(nil, max(until, skipped))},
-		{Name: droppedMeta, Data: binary.BigEndian.AppendUint64(nil, until)},
-	})
-}
-
 // dropBatches deletes the batches up to a block, and returns their size.
 func (p *Pruner) dropBatches(until uint64) (freed int64, err error) {
-	for h := p.pruned + 1; h <= until; h++ {
-		_, size, err := p.measure(h)
+	for _, blocks := range (Ranges{{First: p.pruned + 1, Last: until}}).Minus(p.lacking) {
+		size, err := p.measureAll(blocks)
 		if err != nil {
 			return 0, err
 		}
@@ -251,9 +267,7 @@ func (p *Pruner) dropHeaders(certified uint64) error {
 		return nil
 	}
 	last := min(certified-headers, p.pruned-headerMargin)
-	if last -= last % headerStep; last < p.conf.Store.FirstBlock() {
-		return nil
-	}
+	last -= last % headerStep
 	keep := []uint64{1}
 	for _, end := range p.conf.Ended {
 		keep = append(keep, end.Height)

@@ -124,11 +124,11 @@ func TestRetainBytesOfALongLog(t *testing.T) {
 // A follower can have values from before those that it had to skip. They go when their time has come, and not before.
 func TestPruneBeforeAGap(t *testing.T) {
 	s := hourlyLog(t, 40)
-	if err := SetPruned(s, 30); err != nil {
+	if err := SkipValues(s, 20, 30); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ blocks, gone, marked uint64 }{{0, 0, 30}, {25, 15, 30}, {5, 35, 35}} {
-		gone := pruneAll(t, PrunerConfig{Store: s, Retain: Retention{Blocks: c.blocks}, Gaps: true})
+		gone := pruneAll(t, PrunerConfig{Store: s, Retain: Retention{Blocks: c.blocks}})
 		if marked, err := Pruned(s); err != nil || gone != c.gone || marked != c.marked {
 			t.Errorf("%d blocks are gone and %d marked, want %+v: %v", gone, marked, c, err)
 		}

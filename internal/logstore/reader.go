@@ -166,7 +166,7 @@ func (r *Reader) Missing(height uint64, err error) error {
 	if !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
-	if pruned, broken := Pruned(r.conf.Store); broken == nil && height <= pruned {
+	if lacks, broken := Lacks(r.conf.Store, height); broken == nil && lacks {
 		return fmt.Errorf("%w: block %d of %d", ErrPruned, height, r.Height())
 	}
 	return notFound(err)
@@ -179,13 +179,19 @@ func notFound(err error) error {
 	return err
 }
 
-// First is the first block that still has its values, or will have them.
+// First is the block from which all have their values, or will have them. Earlier ones may too, see [Reader.Lacking].
 func (r *Reader) First() uint64 {
 	pruned, err := Pruned(r.conf.Store)
 	if err != nil {
 		return 1 // reading the blocks will show what is wrong
 	}
 	return pruned + 1
+}
+
+// Lacking returns the blocks whose values are not here.
+func (r *Reader) Lacking() Ranges {
+	lacking, _ := Lacking(r.conf.Store) // reading the blocks will show what is wrong
+	return lacking
 }
 
 // Prove returns the value at a position in the log, with its proof. The error is [ErrNotFound] if
@@ -223,7 +229,7 @@ func (r *Reader) ProveIndex(height uint64) ([]byte, error) {
 		return nil, err
 	}
 	indexProof, err := proof.NewIndex(block, func(d bft.Hash, look func([]byte)) error { return LookTaken(r.conf.Store, height, d, look) })
-	if errors.Is(err, store.ErrNotFound) && height >= r.First() { // an earlier block had the same batch, and is pruned
+	if errors.Is(err, store.ErrNotFound) && !r.Lacking().Has(height) { // an earlier block had the same batch, and is pruned
 		return nil, nil
 	}
 	if err == nil {

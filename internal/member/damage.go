@@ -3,17 +3,13 @@ package member
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
-	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"abad/internal/node/offline"
 
 	"abad/bft"
-	"abad/internal/follow"
 	"abad/internal/home"
 	"abad/internal/logstore"
 	"abad/internal/node"
@@ -130,46 +126,6 @@ func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
 	return l.await(ctx, replace, lookWithoutNode(h).run)
 }
 
-// replaceCopy is [life.replaceStore] for a follower. It waits until f+1 of its peers, or all, have the whole log.
-func replaceCopy(ctx context.Context, h *home.Home, q bft.Quorum, peers []follow.Peer, o Options, damage error) error {
-	log, _ := o.logger(h.Config)
-	p := damageProgress(log, damage)
-	stop, err := p.serve(h.Config.API, o)
-	if err != nil {
-		return err
-	}
-	defer stop()
-	waits, needed := p.waitsForPeers(), min(q.Amplify(), len(peers))
-	for pauses := soon(); pauses.Wait(ctx) == nil; {
-		whole := len(wholeHeights(ctx, peers))
-		if whole >= needed {
-			return setAside(log, h.Data())
-		}
-		waits(fmt.Sprintf("%d nodes have all values of the log, %d required", whole, needed))
-	}
-	return context.Cause(ctx)
-}
-
-// wholeHeights returns the heights of the peers that say that they have all values, in ascending order.
-func wholeHeights(ctx context.Context, peers []follow.Peer) (heights []uint64) {
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
-	var asking sync.WaitGroup
-	var mu sync.Mutex
-	for _, p := range peers {
-		asking.Go(func() {
-			if s, err := p.API.Status(ctx); err == nil && s.Ready && s.First <= 1 && (s.Integrity == nil || s.Integrity.Corrupt == 0) {
-				mu.Lock()
-				defer mu.Unlock()
-				heights = append(heights, s.Certified)
-			}
-		})
-	}
-	asking.Wait()
-	slices.Sort(heights)
-	return heights
-}
-
 // lookWithoutNode looks whether the others have gone on to a later era.
 func lookWithoutNode(h *home.Home) *lookout {
 	return &lookout{pause: pace.Backoff{Min: 10 * firstLookPause, Max: lookPause}, look: func(ctx context.Context) news {
@@ -236,16 +192,6 @@ func (r *replacement) finish(ctx context.Context, log *slog.Logger, status func(
 		log.Info("the store was replaced")
 		if err := store.DropSetAside(r.dir); err != nil {
 			log.Warn("the damaged store cannot be deleted", "err", err)
-		}
-	}
-}
-
-// finishCopy is finish for a follower. That is ready on the word of one peer, so it must also be as far as f+1 are, or all.
-func (r *replacement) finishCopy(ctx context.Context, log *slog.Logger, f *follow.Follower, q bft.Quorum, peers []follow.Peer) {
-	needed := min(q.Amplify(), len(peers))
-	for pauses := soon(); r.is.Load() && pauses.Wait(ctx) == nil; {
-		if heights := wholeHeights(ctx, peers); len(heights) >= needed && f.WaitHeight(ctx, heights[len(heights)-needed]) == nil {
-			r.finish(ctx, log, f.Status)
 		}
 	}
 }

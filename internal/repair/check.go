@@ -11,11 +11,11 @@ import (
 	"abad/store"
 )
 
-// Check reads a block with its certificate, batches and names, and checks that they fit together. next is the block after it,
+// Check reads a block with its certificate, batches and names, and checks that they fit together. next is a later block,
 // or nil. It returns the block, or nil if that is corrupt, and an error for each defect. The store lists them for repair.
 func Check(s *store.Store, keys logstore.Keys, height uint64, next *ledger.Block) (block *ledger.Block, defects []error) {
 	block, err := logstore.ReadBlock(s, height)
-	if err == nil && next != nil && next.Header.Previous != block.Hash() {
+	if err == nil && next != nil && next.Header.Epoch == height+1 && next.Header.Previous != block.Hash() {
 		err = s.Corrupt(store.Corruption{Kind: store.KindBlock, Height: height}, fmt.Errorf("block %d does not follow it", height+1))
 	}
 	if err != nil {
@@ -30,7 +30,7 @@ func Check(s *store.Store, keys logstore.Keys, height uint64, next *ledger.Block
 	}
 	stored, err := s.BlockNames(height)
 	if err == nil && unread == nil && !bytes.HasPrefix(stored, own) {
-		if pruned, broken := logstore.Pruned(s); broken == nil && height > pruned { // or it was, a moment ago
+		if lacks, broken := logstore.Lacks(s, height); broken == nil && !lacks { // or it was, a moment ago
 			err = s.Corrupt(store.Corruption{Kind: store.KindNames, Height: height}, errors.New("they are not those of its values"))
 		}
 	}
@@ -44,9 +44,9 @@ func Check(s *store.Store, keys logstore.Keys, height uint64, next *ledger.Block
 // [store.ErrNotFound] if they were pruned.
 func takenNames(s *store.Store, block *ledger.Block) (all []byte, failed error) {
 	height := block.Header.Epoch
-	if pruned, err := logstore.Pruned(s); err != nil {
+	if lacks, err := logstore.Lacks(s, height); err != nil {
 		return nil, err
-	} else if height <= pruned {
+	} else if lacks {
 		return nil, store.ErrNotFound
 	}
 	all = []byte{}
@@ -88,12 +88,12 @@ func checkCertificate(s *store.Store, keys logstore.Keys, block *ledger.Block) e
 
 // inGap reports whether a milestone ends more blocks without a certificate than a log can have. Peers could not copy those.
 func inGap(s *store.Store, keys logstore.Keys, height uint64) bool {
-	if height%ledger.MilestoneBlocks != 0 || height < s.FirstBlock()+ledger.MaxUncertified || height > s.Certified() {
+	if height%ledger.MilestoneBlocks != 0 || height <= ledger.MaxUncertified || height > s.Certified() {
 		return false
 	}
 	for h := height; h >= height-ledger.MaxUncertified; h-- {
 		_, end := keys.Ended.At(h)
-		if _, err := s.Certificate(h); end || !errors.Is(err, store.ErrNotFound) {
+		if _, err := s.Certificate(h); end || !s.HasBlock(h) || !errors.Is(err, store.ErrNotFound) {
 			return false
 		}
 	}

@@ -30,7 +30,7 @@ func (r *Repairer) repair(ctx context.Context, c store.Corruption) (written bool
 	case c.Kind == store.KindBatch:
 		data, err = r.batch(ctx, c)
 	case c.Height == 0 || c.Height > s.Height(): // the damage is in its key
-	case c.Height < s.FirstBlock(): // it was pruned meanwhile
+	case !s.HasBlock(c.Height): // it was pruned meanwhile
 	case c.Kind == store.KindBlock:
 		data, err = r.block(ctx, c.Height)
 	case c.Kind == store.KindCertificate:
@@ -157,7 +157,7 @@ func (r *Repairer) batch(ctx context.Context, c store.Corruption) (data []byte, 
 	if pruned, err := s.WasTaken(c.Digest); pruned || err != nil {
 		return nil, err
 	}
-	if pruned, err := logstore.Pruned(s); c.Height > 0 && c.Height <= pruned || err != nil {
+	if lacks, err := logstore.Lacks(s, c.Height); lacks || err != nil {
 		return nil, err
 	}
 	if c.Height == 0 && r.conf.Voter == nil { // peers are asked by height, and the scrub will find that
@@ -209,12 +209,12 @@ func (r *Repairer) block(ctx context.Context, height uint64) (record []byte, err
 	proves := func(c ledger.Certificate, hash bft.Hash) bool { // an earlier key may be in other hands by now
 		return keys.Of(height) == keys.Present && verify(keys, height, hash, c) == nil
 	}
-	pruned, err := logstore.Pruned(s)
+	lacks, err := logstore.Lacks(s, height)
 	if err != nil {
 		return nil, err
 	}
 	enough := r.conf.Quorum.Amplify()
-	if height <= pruned { // a follower may have fewer peers, and had only their word for such a block
+	if lacks { // a follower may have fewer peers, and had only their word for such a block
 		enough = min(enough, len(r.conf.Peers))
 	}
 	said := logsync.Tally{}

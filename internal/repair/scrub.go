@@ -105,7 +105,10 @@ func (r *Repairer) pass(ctx context.Context) error {
 		_, _ = logstore.ReadBatch(s, pending.Digest) // the store lists it if it is corrupt
 	}
 	var next *ledger.Block
-	for height, saved := min(r.current().Left, s.Height()), time.Now(); height >= s.FirstBlock(); height-- {
+	for height, saved := min(r.current().Left, s.Height()), time.Now(); height > 0; height-- {
+		if height = logstore.Headless(s).Previous(height); height == 0 {
+			break
+		}
 		next, _ = Check(s, r.conf.Keys, height, next)
 		if err := errors.Join(s.Err(), p.rest(ctx, height)); err != nil {
 			return err

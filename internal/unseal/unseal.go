@@ -138,10 +138,11 @@ func (u *Unsealer) setRestart(restart context.CancelCauseFunc) {
 func (u *Unsealer) Rewind() error {
 	u.progress.Lock()
 	defer u.progress.Unlock()
-	pruned, err := logstore.Pruned(u.conf.Store)
+	lacking, err := logstore.Lacking(u.conf.Store)
 	if err != nil {
 		return err
 	}
+	pruned := min(lacking.Next(1)-1, u.conf.Store.Height())
 	if u.marked > pruned {
 		if err := u.conf.Store.SetMeta(markMeta, binary.BigEndian.AppendUint64(nil, pruned)); err != nil {
 			return err
@@ -160,7 +161,11 @@ func (u *Unsealer) follow(ctx context.Context) error {
 	u.conf.Passed(ctx, read, 0)
 	for len(queue) > 0 || u.conf.Reader.WaitHeight(ctx, read+1) == nil {
 		began := time.Now()
-		for last := min(u.conf.Reader.Height(), read+markStep); read < last && len(queue) < MaxRun; read++ {
+		height := u.conf.Reader.Height()
+		if read+1 < height { // most steps have one block, and need not look
+			read = min(u.conf.Reader.Lacking().Next(read+1)-1, height)
+		}
+		for last := min(height, read+markStep); read < last && len(queue) < MaxRun; read++ {
 			found, err := u.find(read + 1)
 			if err != nil {
 				return fmt.Errorf("block %d: %w", read+1, err)

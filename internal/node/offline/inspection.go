@@ -92,7 +92,8 @@ func InspectStore(ctx context.Context, s *store.Store, keys logstore.Keys, progr
 		}
 	}
 	var block *ledger.Block
-	for h := r.Height; h >= s.FirstBlock() && len(r.Problems) < maxProblems; h-- {
+	headless, done := logstore.Headless(s), uint64(0)
+	for h := r.Height; h > 0 && len(r.Problems) < maxProblems; h = headless.Previous(h - 1) {
 		if ctx.Err() != nil {
 			return r, context.Cause(ctx)
 		}
@@ -105,8 +106,8 @@ func InspectStore(ctx context.Context, s *store.Store, keys logstore.Keys, progr
 		for _, err := range defects {
 			r.Problems = append(r.Problems, strings.Split(err.Error(), "\n")...)
 		}
-		if progress != nil {
-			progress(r.Height-h+1, r.Height-r.PrunedHeaders)
+		if done++; progress != nil {
+			progress(done, r.Height-headless.Count())
 		}
 	}
 	return r, nil
