@@ -75,7 +75,7 @@ var house = []room{
 	{"health", "bft api"},
 	{"fresh", "pace api"},
 	{"idindex", "pace system bft batch api"},
-	{"logstore", "codec bft batch coin seal ledger chain store api proof idindex"},
+	{"logstore", "codec pace bft batch coin seal ledger chain store api proof idindex"},
 	{"unseal", "pace retry bft batch coin seal store api logstore"},
 	{"logsync", "codec pace bft batch ledger chain store logstore"},
 	{"repair", "codec pace bft batch ledger chain store api logstore logsync"},

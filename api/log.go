@@ -80,6 +80,7 @@ type Block struct {
 
 	Batches     []Batch      `json:"batches"`
 	Certificate *Certificate `json:"certificate,omitempty"` // missing if too few nodes answer to make it
+	Endorsement []byte       `json:"endorsement,omitempty"` // base64; then proves the header by a stored certificate, see proof.CheckBlock
 }
 
 // Batch is a batch in a block.
@@ -112,10 +113,12 @@ type Proof struct {
 	Index uint64        `json:"index"`
 	ID    batch.ValueID `json:"id"`
 	Value []byte        `json:"value"` // base64
-	Key   string        `json:"key"`   // public key of the cluster, according to this node; compare it with the one you know
+	Key   string        `json:"key"`   // the cluster's key that has signed, according to this node; verify with the one you know
 	Proof []byte        `json:"proof"` // base64; docs/proofs.md has the format
 	// IndexProof proves Index, in base64. Older releases send none, and some blocks of the first release have none.
 	IndexProof []byte `json:"index_proof,omitempty"`
+	// Endorsement proves the block by a later key, in base64, if Key is a retired one. That happens where too few nodes answer.
+	Endorsement []byte `json:"endorsement,omitempty"`
 }
 
 // Beacon is public randomness, in the format of drand's HTTP API for unchained schemes.

@@ -10,15 +10,18 @@ import (
 )
 
 // CertifiedBlock returns the header of a block with its certificate, and neither batches nor beacon. With [Config].Key all of it is checked,
-// and a node with a bad one is passed over. A block that has no certificate yet gives an [*Error] with status 404.
+// and a node with a bad one is passed over. A block that has no certificate yet gives an [*Error] with status 404. If too few nodes
+// answer to sign the block itself, the certificate is empty, and the block's Endorsement proves it.
 func (c *Client) CertifiedBlock(ctx context.Context, height uint64) (Block, error) {
 	return find(ctx, c, func(ctx context.Context, node *Client) (Block, error) {
-		b, err := node.Header(ctx, height)
-		if err != nil {
+		b, err := node.certifiedHeader(ctx, height)
+		if err != nil || c.trusted() == nil {
 			return b, err
 		}
-		cert, err := node.Certificate(ctx, height)
-		if b.Batches, b.Certificate = nil, &(api.Certificate{Block: cert.Block}); err != nil || c.trusted() == nil {
+		if b.Certificate.Block == "" {
+			if err = proof.CheckBlock(c.trusted(), b); err != nil {
+				err = fmt.Errorf("too few nodes respond to sign the block, and the stored certificate is invalid or by an earlier key than yours: %w", err)
+			}
 			return b, err
 		}
 		eras, err := node.Eras(ctx)
@@ -31,6 +34,24 @@ func (c *Client) CertifiedBlock(ctx context.Context, height uint64) (Block, erro
 		}
 		return b, proof.CheckBlock(key, b)
 	})
+}
+
+// certifiedHeader asks the client's only node for a header, and for its certificate or else its endorsement.
+func (c *Client) certifiedHeader(ctx context.Context, height uint64) (Block, error) {
+	b, err := c.Block(ctx, height)
+	if err != nil {
+		return b, err
+	}
+	cert := new(api.Certificate)
+	if b.Certificate != nil {
+		cert.Block, b.Endorsement = b.Certificate.Block, nil
+	} else if len(b.Endorsement) == 0 { // the other route says why
+		var own api.Certified
+		own, err = c.Certificate(ctx, height)
+		cert.Block = own.Block
+	}
+	b.Batches, b.Certificate = nil, cert
+	return b, err
 }
 
 // Beacon returns the public randomness of a round, or the latest for round 0. It is signed by the key that the cluster had

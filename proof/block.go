@@ -9,14 +9,12 @@ import (
 )
 
 // CheckBlock checks the header, the hash and the certificate of a block from the API, with the cluster's present key.
+// A block that has an endorsement instead is checked by that, with the present key or an earlier one.
 // Its batches and its beacon are not checked. The error is an [ErrInvalid].
 func CheckBlock(key *coin.PublicKey, b api.Block) error {
-	if b.Certificate == nil {
-		return StepEncoding.failf("block %d has no certificate", b.Height)
-	}
-	certificate, err := hex.DecodeString(b.Certificate.Block)
+	e, err := endorsementOf(b)
 	if err != nil {
-		return StepEncoding.failf("block %d: %w", b.Height, err)
+		return err
 	}
 	header := ledger.BlockHeader{
 		Version: b.Version, Cluster: b.Cluster, Era: b.Era, Epoch: b.Height, Previous: b.Previous, Time: b.Time,
@@ -25,10 +23,23 @@ func CheckBlock(key *coin.PublicKey, b api.Block) error {
 	if header.Hash() != b.Hash {
 		return StepBlock.failf("the header of block %d has another hash", b.Height)
 	}
-	if err := key.Verify(coin.BlockMessage(b.Hash), certificate); err != nil {
-		return StepCertificate.failf("block %d is not certified by this key: %w", b.Height, err)
+	_, err = e.verify(key, "", header)
+	return err
+}
+
+// endorsementOf returns what proves a block: its certificate, if it has one.
+func endorsementOf(b api.Block) (*Endorsement, error) {
+	if len(b.Endorsement) > 0 && (b.Certificate == nil || b.Certificate.Block == "") {
+		return decodeEndorsement(b.Endorsement)
 	}
-	return nil
+	if b.Certificate == nil {
+		return nil, StepEncoding.failf("block %d has no certificate", b.Height)
+	}
+	certificate, err := hex.DecodeString(b.Certificate.Block)
+	if err != nil {
+		return nil, StepEncoding.failf("block %d: %w", b.Height, err)
+	}
+	return &Endorsement{Certificate: certificate}, nil
 }
 
 // KeyOfBlock returns the key that the cluster had at a height, to which the old key leads. A key of a later era is returned

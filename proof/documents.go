@@ -30,6 +30,9 @@ func KeyAt(key *coin.PublicKey, document api.Proof) (*coin.PublicKey, error) {
 	if err != nil {
 		return nil, err
 	}
+	if p.Endorsement, err = decodeEndorsement(document.Endorsement); err != nil {
+		return nil, err
+	}
 	if p.Header.Epoch != document.Block {
 		return nil, StepBlock.failf("it is of block %d, not %d", p.Header.Epoch, document.Block)
 	}

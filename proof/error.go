@@ -24,6 +24,7 @@ const (
 	StepRecord      Step = "record"
 	StepValue       Step = "value"
 	StepIndex       Step = "index"
+	StepHeaders     Step = "headers"
 	StepKey         Step = "key"
 	StepCertificate Step = "certificate"
 	StepOpening     Step = "opening"

@@ -8,12 +8,12 @@
 //	the batch is in a block            a Merkle path (RFC 6962) to the root in the block's header
 //	the block took the value           the root also covers which records of a batch were skipped
 //	it has this index there            a slice with the number of records of each batch in the block
-//	the block is the cluster's         a threshold signature on the header's hash, by f+1 nodes
+//	the block is the cluster's         a threshold signature on the header's hash, by f+1 nodes,
+//	                                   or the headers up to a later block that has one
 package proof
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -39,6 +39,14 @@ type Proof struct {
 	Bytes       []byte             `cbor:"10,keyasint"`           // slice with the record
 	Skip        []byte             `cbor:"11,keyasint,omitempty"` // which records of the batch the block did not take, see [ledger.Taken]
 	Links       []Link             `cbor:"12,keyasint,omitempty"` // from each earlier key of the cluster to the next one
+
+	// Headers are those of the next blocks, if Certificate is of the last of them. Releases up to 9eec08b refuse such a proof.
+	Headers []ledger.BlockHeader `cbor:"13,keyasint,omitempty"`
+	Format  uint8                `cbor:"-1,keyasint,omitzero"` // Encode sets it
+
+	// A document has these beside the encoded proof, see [api.Proof].
+	Key         []byte       `cbor:"-"` // that has signed
+	Endorsement *Endorsement `cbor:"-"` // by a later key than that; nil: there is none
 }
 
 // New proves that a value is in a block: the value at index record of the batch data.
@@ -78,22 +86,16 @@ func (p *Proof) Verify(key *coin.PublicKey, v batch.Value) error {
 	return err
 }
 
-// verifyBlock checks the certificate. named is the key that the document names, or "".
+// verifyBlock checks the certificate, or else the endorsement. named is the key that the document names, or "".
 func (p *Proof) verifyBlock(trusted *coin.PublicKey, named string) (chain, error) {
-	signs := func(key *coin.PublicKey) error {
-		if err := key.Verify(coin.BlockMessage(p.Header.Hash()), p.Certificate); err != nil {
-			return fmt.Errorf("block %d is not certified by this key: %w", p.Header.Epoch, err)
+	own := Endorsement{p.Headers, p.Certificate, p.Links}
+	c, err := own.verify(trusted, named, p.Header)
+	if err != nil && p.Endorsement != nil {
+		if later, failed := p.Endorsement.verify(trusted, "", p.Header); failed == nil {
+			return later, nil
 		}
-		return nil
 	}
-	c, err := follow(trusted, p.Links)
-	if len(c.keys) == 1 && errors.Is(err, coin.ErrBadSignature) && signedByOther(trusted, named, signs) {
-		err = StepKey.failf("%w", ErrOtherSigner)
-	}
-	if err != nil {
-		return c, err
-	}
-	return c, checkSigner(c.last(), named, signs)
+	return c, err
 }
 
 // verifyValue checks that the header's block took the value.
@@ -138,13 +140,30 @@ func (p *Proof) record() ([]byte, error) {
 }
 
 // Encode returns the bytes of the proof.
-func (p *Proof) Encode() []byte { return codec.Marshal(p) }
+func (p *Proof) Encode() []byte {
+	marked := *p
+	marked.Format = p.format()
+	return codec.Marshal(&marked)
+}
+
+func (p *Proof) format() uint8 {
+	if len(p.Headers) > 0 {
+		return headersFormat
+	}
+	return 0
+}
 
 // Decode reads a proof. Only Verify says whether it holds.
 func Decode(data []byte) (*Proof, error) {
 	p := new(Proof)
 	if err := decode("the proof", data, p); err != nil {
 		return nil, StepEncoding.failf("%w", err)
+	}
+	if p.Format != p.format() {
+		return nil, StepEncoding.failf("a proof of format %d with %d headers", p.Format, len(p.Headers))
+	}
+	if err := checkLength(p.Headers); err != nil {
+		return nil, err
 	}
 	return p, nil
 }

@@ -96,9 +96,11 @@ func (v vector) judge() (got verdict) {
 // vectorsDigest freezes the vectors: checkers elsewhere rely on them.
 const vectorsDigest = "8298bdd608ece48c3216805c57f9ff3b40cd690baef0754700faab6ff988e9b7"
 
-func readVectors(t testing.TB) (list []vector) {
-	data := must(os.ReadFile("testdata/vectors.json"))
-	if digest := bft.Sum(bytes.ReplaceAll(data, []byte("\r"), nil)).String(); digest != vectorsDigest {
+func readVectors(t testing.TB) []vector { return readFrozen(t, "testdata/vectors.json", vectorsDigest) }
+
+func readFrozen(t testing.TB, path, frozen string) (list []vector) {
+	data := must(os.ReadFile(path))
+	if digest := bft.Sum(bytes.ReplaceAll(data, []byte("\r"), nil)).String(); digest != frozen {
 		t.Fatalf("the vectors have changed, to %s: put new ones into a new file", digest)
 	}
 	if err := json.Unmarshal(data, &list); err != nil {

@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// Notes are meta records of which a long log has many: the openings of sealed values, and the beacons of earlier keys. They do not
-// change, and peers have them too. So they are in segments, numbered as they come, and a start does not read them.
-var notePrefixes = []string{"opening-", "beacon-"}
+// Notes are meta records of which a long log has many: the openings of sealed values, the beacons of earlier keys, and certificates by later ones.
+// They do not change, and peers have them too. So they are in segments, numbered as they come, and a start does not read them.
+var notePrefixes = []string{"opening-", "beacon-", "resigned-"}
 
 // noteBit marks the number of a note in [hashes].
 const noteBit = 1 << 63

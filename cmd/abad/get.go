@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -147,7 +148,7 @@ func printBlock(c *cli.Context) error {
 		fmt.Fprintf(w, "height\t%d\nhash\t%v\nprevious\t%v\n", b.Height, b.Hash, b.Previous)
 		fmt.Fprintf(w, "time\t%s\n", time.UnixMilli(int64(b.Time)).UTC().Format("2006-01-02T15:04:05.000Z"))
 		fmt.Fprintf(w, "cluster\t%s, era %d\nvalues\t%d\nproposers\t%v\n", b.Cluster.Short(), b.Era, b.Values, b.Accepted)
-		fmt.Fprintf(w, "root\t%v\ncertificate\t%s\n", b.Root, text.Printable(b.Certificate.Block))
+		fmt.Fprintf(w, "root\t%v\ncertificate\t%s\n", b.Root, cmp.Or(text.Printable(b.Certificate.Block), "that of a later block or an earlier key: too few nodes respond to sign this one"))
 		return w.Flush()
 	})
 }

@@ -153,6 +153,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { return f.keepPruning(ctx) })
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
 	parts.Go(func() error { f.Index(ctx); return nil })
+	parts.Go(func() error { f.Anchor(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })
 	for peer := range f.conf.Peers {
 		parts.Go(func() error { f.watch(ctx, bft.ID(peer)); return nil })

@@ -18,9 +18,7 @@ import (
 // answers from f+1 nodes, or it fails with [ErrUncertified].
 func (r *Reader) Certificate(ctx context.Context, height uint64) (ledger.Certificate, error) {
 	if height > 0 && height <= r.conf.Store.Height() && r.conf.Keys.Of(height) != r.conf.Keys.Present {
-		c, err := r.onDemand.certifyOld(ctx, height)
-		c.Beacon = nil
-		return c, err
+		return r.resigned(ctx, height)
 	}
 	c, err := ReadCertificate(r.conf.Store, height)
 	if !errors.Is(err, store.ErrNotFound) || errors.Is(err, ErrPruned) || height == 0 || height > r.conf.Store.Height() {
@@ -133,8 +131,7 @@ func (o *onDemandCertifier) storeProved() error {
 	return o.store.PutCertificates(proved)
 }
 
-// certifyOld makes a certificate by the present key for a block of an earlier one. It is not stored,
-// because peers expect one by the old key there.
+// certifyOld makes a certificate by the present key for a block of an earlier one.
 func (o *onDemandCertifier) certifyOld(ctx context.Context, height uint64) (ledger.Certificate, error) {
 	end, err := o.turn.await(ctx)
 	if err != nil {

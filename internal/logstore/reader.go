@@ -24,6 +24,7 @@ type Reader struct {
 	conf     ReaderConfig
 	onDemand onDemandCertifier
 	former   onDemandCertifier // for the beacons of earlier keys
+	absence  absence
 	ids      *idindex.Index
 	arrived  arrived
 	carried  carried
@@ -66,9 +67,10 @@ func DropIndex(dir string) error { return os.RemoveAll(filepath.Join(dir, indexD
 func NewReader(conf ReaderConfig) *Reader {
 	r := &Reader{
 		conf: conf, arrived: arrived{ids: map[bft.Hash]batchIDs{}},
-		onDemand: onDemandCertifier{store: conf.Store, gather: conf.Certify, certified: conf.Certified, early: map[uint64]ledger.Certificate{}},
+		onDemand: onDemandCertifier{store: conf.Store, certified: conf.Certified, early: map[uint64]ledger.Certificate{}},
 		former:   onDemandCertifier{gather: conf.FormerBeacon},
 	}
+	r.onDemand.gather = r.absence.watching(conf.Certify)
 	r.ids = idindex.New(filepath.Join(conf.Dir, indexDir), indexed{r}, conf.Log)
 	return r
 }
@@ -195,14 +197,14 @@ func (r *Reader) Lacking() Ranges {
 }
 
 // Prove returns the value at a position in the log, with its proof. The error is [ErrNotFound] if
-// there is no such value. The other errors are those of
+// there is no such value. It needs no peer once a certificate proves the block. Until then, the other errors are those of
 // [Reader.Certificate].
 func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error) {
 	block, err := r.Block(height)
 	if err != nil {
 		return batch.Value{}, nil, err
 	}
-	cert, err := r.Certificate(ctx, height)
+	e, later, err := r.endorse(ctx, height)
 	if err != nil {
 		return batch.Value{}, nil, err
 	}
@@ -214,8 +216,8 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	if err != nil {
 		return batch.Value{}, nil, r.Missing(height, err)
 	}
-	p, err := proof.New(block, cert.Block, data, record)
-	p.Links = r.conf.Links
+	p, err := proof.New(block, e.Certificate, data, record)
+	p.Headers, p.Links, p.Key, p.Endorsement = e.Headers, e.Links, e.key.Bytes(), later
 	return batch.At(data, record), &p, err
 }
 

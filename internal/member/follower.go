@@ -26,6 +26,7 @@ import (
 	"abad/internal/server"
 	"abad/internal/transparency"
 	"abad/ledger"
+	"abad/proof"
 	"abad/store"
 )
 
@@ -42,7 +43,7 @@ type FollowerConfig struct {
 	WitnessInterval       time.Duration
 }
 
-// errMoved is the error of a follower that has found the next era.
+// errMoved is the error of a follower that has found the next era, or links from earlier ones.
 var errMoved = errors.New("the cluster has entered its next era")
 
 // follower is what outlasts an era.
@@ -52,6 +53,7 @@ type follower struct {
 	published *transparency.Config // nil without tiles
 	options   Options              // with the log
 	level     *slog.LevelVar
+	links     []proof.Link // the most that it has had, stored or not
 }
 
 // Follow runs a follower until ctx ends. It goes from era to era like a member, but has no key and no share, so it needs
@@ -170,7 +172,7 @@ func (l *follower) run(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		switch err := l.followEra(ctx, known); {
+		switch err := l.followEra(ctx, l.completeLinks(ctx, known)); {
 		case errors.Is(err, errMoved):
 		case errors.Is(err, store.ErrDamaged) && !errors.Is(err, ErrReopen):
 			if err := replaceCopy(ctx, l.home, known.Roster.Quorum(), l.peers, l.options, err); err != nil {
@@ -188,7 +190,11 @@ func latest(h *home.Home) (home.Introduction, error) {
 	if i != nil && (i.Roster.Hash() == h.Roster.Hash() || follows(*i, h.Roster)) {
 		return *i, nil
 	}
-	return home.Introduction{Roster: h.Roster}, err // the operator may have another cluster now
+	given := home.Introduction{Roster: h.Roster} // the operator may have a later era now, or another cluster
+	if i != nil {
+		given = withLinks(given, i.Links)
+	}
+	return given, err
 }
 
 // followEra follows until the end of an era. Then the error is [errMoved].
@@ -209,7 +215,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 			return nil
 		}
 		log.Info("the membership or the key has changed", "era", next.Roster.Ended.Era())
-		if err := h.WriteFollowed(*next); err != nil {
+		if err := h.WriteFollowed(withLinks(*next, known.Links)); err != nil {
 			return err
 		}
 		return errMoved
@@ -254,6 +260,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	log.Info("following", "height", f.Height(), "nodes", len(peers), "api", url)
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return f.Run(ctx) })
+	parts.Go(func() error { return l.awaitLinks(ctx, known) })
 	if !o.NoAPI {
 		parts.Go(func() error { return api.Run(ctx) })
 	}

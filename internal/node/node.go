@@ -151,6 +151,7 @@ func (n *Node) Run(ctx context.Context) error {
 	serving.Go(func() { _ = n.store.Run(ctx) }) // see watchDisk
 	serving.Go(func() { n.repairer.Run(ctx) })
 	serving.Go(func() { n.Index(ctx) })
+	serving.Go(func() { n.Anchor(ctx) })
 	err := n.run(ctx)
 	cancel(nil)
 	n.head.Close()

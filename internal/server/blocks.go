@@ -45,7 +45,13 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 		cert, err := s.source.Certificate(r.Context(), height)
 		if err == nil {
 			document.Certificate = certificateDocument(cert)
-		} else if !errors.Is(err, logstore.ErrNotFound) && !errors.Is(err, logstore.ErrUncertified) {
+		} else if errors.Is(err, logstore.ErrUncertified) {
+			e, err := s.source.Endorsement(height)
+			if err != nil {
+				return err
+			}
+			document.Endorsement = e.Encode()
+		} else if !errors.Is(err, logstore.ErrNotFound) {
 			return err
 		}
 	}

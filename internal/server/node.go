@@ -57,6 +57,8 @@ type Source interface {
 	// those of Certificate.
 	Find(ctx context.Context, id batch.ValueID) (mempool.Receipt, error)
 	Prove(ctx context.Context, height, index uint64) (batch.Value, *proof.Proof, error)
+	// Endorsement proves a block without other nodes, or returns nil.
+	Endorsement(height uint64) (*proof.Endorsement, error)
 	// ProveIndex returns the proof of the indexes in a block, or nil if it has none.
 	ProveIndex(height uint64) ([]byte, error)
 	// WaitCertificate waits until a certificate proves the blocks up to height.

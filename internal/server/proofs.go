@@ -72,7 +72,7 @@ func (s *Server) prove(w *reply, r *http.Request, pos api.Position) (api.Proof, 
 	indexProof, err := s.proveIndex(r.Context(), pos.Block)
 	return api.Proof{
 		Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload,
-		Key: hex.EncodeToString(s.source.PublicKey()), Proof: p.Encode(), IndexProof: indexProof,
+		Key: hex.EncodeToString(p.Key), Proof: p.Encode(), IndexProof: indexProof, Endorsement: p.Endorsement.Encode(),
 	}, err
 }
 
@@ -106,7 +106,7 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 	if err != nil {
 		return s.cannotRead(err)
 	}
-	key, err := coin.ParsePublicKey(s.source.PublicKey())
+	key, err := coin.ParsePublicKey(p.Key)
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 	}
 	document := api.Check{
 		Entry: withUnsealed(api.Entry{Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload, Type: recordType(v.Payload)}, u),
-		Key:   hex.EncodeToString(s.source.PublicKey()), Hash: p.Header.Hash(), Batch: p.Batch,
+		Key:   hex.EncodeToString(p.Key), Hash: p.Header.Hash(), Batch: p.Batch,
 		Record: p.Record, Path: len(p.Path), Bytes: len(p.Encode()), Valid: true,
 	}
 	if err := p.Verify(key, v); err != nil {

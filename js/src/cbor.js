@@ -9,6 +9,8 @@ const unsigned = 0, negative = 1, byteString = 2, list = 4, dictionary = 5; // m
 const cborFalse = 0xf4, cborTrue = 0xf5, cborNull = 0xf6;
 const formatKey = 0x20; // -1
 
+export const laterFormat = "a later format, which needs a newer checker";
+
 /**
  * @template T
  * @typedef {(input: Input) => T} Type
@@ -146,7 +148,7 @@ export function integers(input) {
 const isEmpty = (value) => !value || (typeof value === "object" && "length" in value && value.length === 0);
 
 /**
- * A map whose keys count from 0 in the order of the fields. Its own bytes are in "encoded".
+ * A map whose keys count from 0 in the order of the fields, but a last field "format" has the key -1. Its own bytes are in "encoded".
  * @template {Record<string, Type<unknown>>} Fields
  * @param {Fields} fields
  * @param {{[Name in keyof Fields]?: ReturnType<Fields[Name]>}} [optional] what stands for those that may be left out
@@ -158,7 +160,7 @@ export function map(fields, optional = {}) {
     const from = input.at, /** @type {any} */ value = {};
     let left = Number(input.head(dictionary));
     entries.forEach(([name, type], key) => {
-      if (left > 0 && input.accept(key)) {
+      if (left > 0 && input.accept(name === "format" ? formatKey : key)) {
         left--;
         value[name] = type(input);
         if (name in optional) input.need(!isEmpty(value[name]), `${name} is empty and not left out`);
@@ -167,7 +169,7 @@ export function map(fields, optional = {}) {
         value[name] = optional[name];
       }
     });
-    input.need(left === 0, input.data[input.at] === formatKey ? "a later format, which needs a newer checker" : "unknown key");
+    input.need(left === 0, input.data[input.at] === formatKey ? laterFormat : "unknown key");
     value.encoded = input.data.subarray(from, input.at);
     return value;
   };

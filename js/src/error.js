@@ -1,4 +1,4 @@
-/** @typedef {"encoding" | "block" | "batch" | "taken" | "record" | "value" | "index" | "key" | "certificate" | "opening"} Step */
+/** @typedef {"encoding" | "block" | "batch" | "taken" | "record" | "value" | "index" | "headers" | "key" | "certificate" | "opening"} Step */
 
 /** ProofError says that a document does not hold. */
 export class ProofError extends Error {

@@ -1,12 +1,13 @@
 // The proof of a value: docs/proofs.md, "A value" and "The text of a sealed value".
 
 import { idSize, recordOf } from "./batch.js";
-import { blockMessage, climb, header, leafOf, maxLeaves } from "./block.js";
+import { climb, header, leafOf, maxLeaves } from "./block.js";
 import { trustedKey } from "./bls.js";
 import { hash, none, same, toHex } from "./bytes.js";
 import * as cbor from "./cbor.js";
 import { need, ProofError } from "./error.js";
-import { follow, links, unreached } from "./keys.js";
+import { checkBlock, endorsementMap, headers, headersFormat } from "./headers.js";
+import { links } from "./keys.js";
 import { Members } from "./members.js";
 import { indexOf, isSkipped } from "./position.js";
 import { keyID, parseValue, Shut } from "./seal.js";
@@ -14,8 +15,8 @@ import { keyID, parseValue, Shut } from "./seal.js";
 const uint32 = cbor.uint(32);
 const proofMap = cbor.map({
   header, certificate: cbor.bytes, digest: cbor.hash, place: uint32, leaves: uint32, path: cbor.array(cbor.hash), record: uint32, begin: uint32,
-  countSlice: cbor.bytes, endsSlice: cbor.bytes, recordSlice: cbor.bytes, skip: cbor.bytes, links,
-}, { path: [], skip: none, links: [] });
+  countSlice: cbor.bytes, endsSlice: cbor.bytes, recordSlice: cbor.bytes, skip: cbor.bytes, links, headers, format: uint32,
+}, { path: [], skip: none, links: [], headers: [], format: 0 });
 
 /** @typedef {ReturnType<typeof proofMap>} Proof */
 
@@ -29,6 +30,7 @@ const proofMap = cbor.map({
  * @property {Date} time of the block
  * @property {string} hash of the block, in hexadecimal
  * @property {string} key that has signed: the trusted one, or a later one that follows from it
+ * @property {number} signed the block that it has signed: this one, or a later one that leads back to it by hashes
  */
 
 /**
@@ -38,7 +40,9 @@ const proofMap = cbor.map({
 function check(trusted, members) {
   const block = members.integer("block"), index = members.integer("index"), id = members.hex("id", idSize), value = members.base64("value");
   const named = members.string("key"), indexProof = members.base64("index_proof");
-  const proof = cbor.decode(proofMap, members.base64("proof"), "encoding"), { header, certificate } = proof;
+  const proof = cbor.decode(proofMap, members.base64("proof"), "encoding"), { header } = proof;
+  need(proof.format === (proof.headers.length > 0 ? headersFormat : 0), "encoding", proof.format > headersFormat ? cbor.laterFormat : "the wrong format");
+  const endorsed = members.base64("endorsement"), endorsement = endorsed.length > 0 ? cbor.decode(endorsementMap, endorsed, "encoding") : null;
 
   need(header.height === BigInt(block), "block", "the proof is of another block");
 
@@ -55,13 +59,10 @@ function check(trusted, members) {
   need(index < header.values, "index", "the block has fewer values");
   need(!indexProved || indexOf(proof, indexProof) === index, "index", "the value has another index");
 
-  const message = blockMessage(header), signed = { named, message, certificate }, { key, earlier } = follow(trusted, proof.links, signed);
-  if (named !== "" && named !== key.hex) throw unreached("the proof names a key that does not follow from the trusted one", key, signed);
-
-  need(key.signed(message, certificate), "certificate", "the block is not signed by this key");
+  const { key, earlier, signed } = checkBlock(trusted, named, header, proof, endorsement);
 
   /** @type {Proved} */
-  const proved = { block, index, indexProved, id: toHex(id), value, time: new Date(Number(header.time)), hash: toHex(hash(header.encoded)), key: key.hex };
+  const proved = { block, index, indexProved, id: toHex(id), value, time: new Date(Number(header.time)), hash: toHex(hash(header.encoded)), key: key.hex, signed };
   return { proved, keyOfEra: earlier.find(({ era }) => era >= header.era)?.key ?? key };
 }
 

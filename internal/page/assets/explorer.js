@@ -57,7 +57,8 @@ function blockView(block, values, chosen) {
       fact("Time", clock(block.time, true) + " (the median of the proposers’ clocks)"),
       fact("Proposers", nodes(block.accepted)),
       fact("Batches", block.batches.length === 0 ? "none" : block.batches.map((b) => short(b.digest)).join(" ")),
-      fact("Block certificate", block.certificate ? el("code", {}, block.certificate.block) : "not yet"),
+      fact("Block certificate", block.certificate ? el("code", {}, block.certificate.block)
+        : block.endorsement ? "that of a later block or an earlier key: too few nodes respond to sign this one" : "not yet"),
       block.certificate ? fact("Beacon", el("code", {}, block.certificate.randomness)) : null),
     el("h4", {}, plural(block.values, "value")),
     valueList(block, values, chosen));

@@ -45,14 +45,15 @@ async function judge(entry, pasted) {
   return holds(proved, pasted);
 }
 
-function holds({ block, index, indexProved, hash, time, key, text }, pasted) {
+function holds({ block, index, indexProved, hash, time, key, signed, text }, pasted) {
   return [
     pasted
       ? verdict("good", "✓ the proof is valid under your key")
       : verdict("warn", "the proof is valid, but only under the key that this node reports.", " To confirm that it is the cluster’s key, paste a trusted key above."),
     el("ol", {},
       el("li", {}, `the value is in block ${count(block)}`, indexProved ? `, at index ${index}` : "; its index is not proved"),
-      el("li", {}, "the block’s header ", el("code", {}, short(hash)), ` of ${clock(time, true)} is signed with the key `, el("code", {}, short(key)),
+      el("li", {}, "the block’s header ", el("code", {}, short(hash)), ` of ${clock(time, true)} `,
+        signed === block ? null : `leads by hashes to block ${count(signed)}, which `, "is signed with the key ", el("code", {}, short(key)),
         pasted && pasted !== key ? ", which follows from yours" : null),
       text && el("li", {}, "the proof covers the sealed bytes, and the cluster’s signature decrypts them to this text"),
       text === null ? el("li", {}, "the proof covers the sealed bytes. Their text is not checked: that requires the key of their era, or an older one") : null),
