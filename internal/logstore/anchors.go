@@ -17,8 +17,8 @@ import (
 // A retired key proves nothing to those who trust a later one, and the end of an era that was reopened may have no certificate
 // at all. So each copy has the present key sign a few blocks of earlier eras, its anchors, while the nodes are there.
 
-// anchorBlocks is the distance between anchors. It costs a copy 2,000 certificates for a million blocks of a retired key, and
-// a proof has several anchors within [proof.MaxHeaders].
+// anchorBlocks is the distance between anchors, from block 1 on. It costs a copy 2,000 certificates for a million blocks of a
+// retired key, and a proof has several anchors within [proof.MaxHeaders].
 const anchorBlocks = proof.MaxHeaders / 8
 
 // The pause after a failure to get an anchor's certificate doubles between these.
@@ -30,7 +30,16 @@ const (
 // isAnchor reports whether a block is an anchor.
 func (k Keys) isAnchor(height uint64) bool {
 	_, last := k.Ended.At(height)
-	return last || height%anchorBlocks == 0 && k.Of(height) != k.Present
+	return last || height%anchorBlocks == 1 && k.Of(height) != k.Present
+}
+
+// anchorsIn returns the blocks of a range that are anchors once their key is retired, besides the ends of eras. Their headers are never
+// pruned, or no later key could sign them for an archive.
+func anchorsIn(first, last uint64) (heights []uint64) {
+	for height := (first+anchorBlocks-2)/anchorBlocks*anchorBlocks + 1; height <= last; height += anchorBlocks {
+		heights = append(heights, height)
+	}
+	return heights
 }
 
 // resignedName is the name in the store of a block's certificate by a later key than its own. Peers expect one by its own key

@@ -30,6 +30,9 @@ type history struct {
 	answers bool // the nodes do
 }
 
+// certifiedEvery is the longest distance between two certificates of a log.
+const certifiedEvery = ledger.MaxUncertified + 1
+
 func (h *history) must(err error) {
 	if h.t.Helper(); err != nil {
 		h.t.Fatal(err)
@@ -77,7 +80,7 @@ func (h *history) grow(count int, next bft.Hash) {
 		}
 		h.last = b.Header
 		blocks = append(blocks, store.Block{Height: h.last.Epoch, Record: b.Encode(), Taken: Digests(&b)})
-		if i%(ledger.MaxUncertified+1) == 0 || h.last.Last {
+		if i%certifiedEvery == 0 || h.last.Last {
 			certificates = append(certificates, store.Certificate{Height: h.last.Epoch, Data: h.sign(b.Hash()).Encode()})
 		}
 	}
@@ -135,7 +138,7 @@ func (h *history) prove(height uint64, keys ...*coin.PublicKey) *proof.Proof {
 
 // The first era is longer than a proof can be, so its blocks cannot rely on the certificates of later eras.
 func TestACopyProvesAloneAcrossKeys(t *testing.T) {
-	const certified, asked = ledger.MaxUncertified + 1, 7
+	const certified, asked = certifiedEvery, 7
 	h := newHistory(t)
 	first := h.keys.Present
 	h.renew(proof.MaxHeaders + 2*certified)
@@ -154,7 +157,7 @@ func TestACopyProvesAloneAcrossKeys(t *testing.T) {
 	}
 
 	h.anchor()
-	for _, height := range []uint64{1, anchorBlocks, anchorBlocks + 1, end - 1, end, end + 1, end + 3} {
+	for _, height := range []uint64{1, anchorBlocks + 1, anchorBlocks + 2, end - 1, end, end + 1, end + 3} {
 		if p := h.prove(height, first, second, third); len(p.Headers) >= anchorBlocks {
 			t.Errorf("block %d has %d headers", height, len(p.Headers))
 		}
@@ -188,10 +191,28 @@ func TestACopyProvesAloneAfterAReopening(t *testing.T) {
 func TestAForgedAnchorIsPassedOver(t *testing.T) {
 	h := newHistory(t)
 	first := h.keys.Present
-	h.renew(anchorBlocks + 1)
+	h.renew(anchorBlocks + 2)
 	h.anchor()
-	h.must(h.store.SetMeta(resignedName(h.keys.Present, anchorBlocks), h.sign(bft.Hash{}).Block))
-	h.prove(1, first, h.keys.Present)
+	h.must(h.store.SetMeta(resignedName(h.keys.Present, anchorBlocks+1), h.sign(bft.Hash{}).Block))
+	h.prove(2, first, h.keys.Present)
+}
+
+// A node that has pruned its headers can still sign what an archive needs after the next change of the key.
+func TestAnchorsOutlastPruning(t *testing.T) {
+	h := newHistory(t)
+	h.grow(5*certifiedEvery, bft.Hash{})
+	p, err := NewPruner(PrunerConfig{
+		Store: h.store, Retain: Retention{Blocks: 1, Headers: 1}, Log: slog.New(slog.DiscardHandler), Unneeded: h.store.Height,
+	})
+	for more := true; more && err == nil; {
+		more, err = p.Prune(h.store.Height())
+	}
+	h.must(err)
+	for height := uint64(1); height <= 2*anchorBlocks+2; height++ {
+		if _, err := ReadBlock(h.store, height); (err == nil) != (height%anchorBlocks == 1) {
+			t.Errorf("block %d: %v", height, err)
+		}
+	}
 }
 
 func TestProofsDoNotWaitForAbsentPeers(t *testing.T) {
