@@ -19,7 +19,7 @@ LONGEST = ./internal/node ./cmd/abad
 
 # What has goroutines, the longest first. The race detector makes tests several times as slow, and finds nothing in
 # protocols that are values, nor in daemons that a test builds and starts.
-CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/doctor ./internal/follow ./internal/fresh ./internal/idindex ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node/attester ./internal/node/catchup ./internal/node/head ./internal/node/mempool ./internal/node/offline ./internal/node/outcomes ./internal/node/peers ./internal/node/rollback ./internal/node/signer ./internal/pace ./internal/proctest ./internal/repair ./internal/retry ./internal/server ./internal/survey ./internal/testnet ./internal/tiles ./internal/top ./internal/transparency ./internal/unseal ./net ./store
+CONCURRENT = ./internal/node . ./app ./bench ./client ./internal/beacons ./internal/doctor ./internal/follow ./internal/fresh ./internal/idindex ./internal/keygen ./internal/lab ./internal/logstore ./internal/logsync ./internal/member ./internal/metrics ./internal/node/attester ./internal/node/catchup ./internal/node/head ./internal/node/mempool ./internal/node/offline ./internal/node/outcomes ./internal/node/peers ./internal/node/rollback ./internal/node/signer ./internal/pace ./internal/proctest ./internal/repair ./internal/retry ./internal/server ./internal/survey ./internal/testnet ./internal/tiles ./internal/top ./internal/transparency ./internal/unseal ./net ./store
 
 # The race detector needs cgo. What the tests themselves build is built as usual, and so is in the cache.
 RACE = -race -exec 'env CGO_ENABLED=$(shell $(GO) env CGO_ENABLED)'

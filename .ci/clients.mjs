@@ -3,7 +3,7 @@
 //   node clients.mjs open API PROXY   a node without tokens
 //   node clients.mjs kept PROXY TOKEN the same, once it has one
 import assert from "node:assert/strict";
-import { fetchBeacon, HttpCachingChain, HttpChainClient, MultiBeaconNode, watch } from "drand-client";
+import { fetchBeacon, fetchBeaconByTime, HttpCachingChain, HttpChainClient, MultiBeaconNode, watch } from "drand-client";
 import { EventSource } from "eventsource";
 
 // answered asks until the status is the one that is waited for, a minute at most.
@@ -27,19 +27,20 @@ async function open(api, proxy) {
   await answered(200, api + "/v1/beacon/latest");
   const client = new HttpChainClient(new HttpCachingChain(api));
   assert.equal((await fetchBeacon(client, 1)).round, 1);
-  assert.ok((await fetchBeacon(client)).round >= 1);
   assert.ok((await client.latest()).round >= 1);
   const fresh = new HttpChainClient(new HttpCachingChain(api), { disableBeaconVerification: false, noCache: true });
   assert.equal((await fetchBeacon(fresh, 1)).round, 1);
   const node = new MultiBeaconNode(api);
   assert.equal((await node.health()).status, 200);
   for (const chain of await node.chains()) assert.ok((await new HttpChainClient(chain).latest()).round >= 1);
-  let last = 0;
-  for await (const beacon of watch(client, new AbortController())) {
-    assert.ok(last === 0 || beacon.round === last + 1);
-    if (last !== 0) break;
-    last = beacon.round;
+
+  console.log("== drand-client cannot compute a round from a time");
+  for (const each of [client, ...(await node.chains()).map((chain) => new HttpChainClient(chain))]) {
+    await assert.rejects(fetchBeacon(each), /public\/(NaN|\d{10}) - got 400/);
+    await assert.rejects(fetchBeaconByTime(each, Date.now() + 600_000), /public\/(NaN|\d{10}) - got 400/);
+    await assert.rejects(watch(each, new AbortController()).next(), /NaN|public\/\d{10} - got 400/);
   }
+  assert.match(await (await answered(400, api + "/public/NaN")).text(), /rounds follow blocks/);
 
   console.log("== nginx in front of a node without tokens is refused");
   const refused = await answered(403, proxy + "/v1/status");

@@ -94,7 +94,7 @@ type Batch struct {
 // are hexadecimal.
 type Certificate struct {
 	Block      string `json:"block"`      // threshold signature of the header's hash
-	Beacon     string `json:"beacon"`     // threshold signature of the round, by the key of the block's time; "" if nobody made it then
+	Beacon     string `json:"beacon"`     // threshold signature of the round, by the key of the block's time; "" if the node does not have it
 	Randomness string `json:"randomness"` // SHA-256 of the beacon's bytes; "" if there is none
 }
 
@@ -128,6 +128,12 @@ type Beacon struct {
 	Signature  string `json:"signature"`
 }
 
+// Beacons has the beacons that a node has stored for some blocks, in order.
+type Beacons struct {
+	Beacons []Beacon `json:"beacons"`
+	Lost    []uint64 `json:"lost,omitempty"` // blocks whose key an earlier release has retired without their beacons
+}
+
 // BeaconHealth has the newest round and the expected one, in the format of drand's HTTP
 // API.
 type BeaconHealth struct {
@@ -138,8 +144,8 @@ type BeaconHealth struct {
 // Chain describes a source of beacons, in the format of drand's HTTP API.
 type Chain struct {
 	PublicKey string        `json:"public_key"`
-	Period    uint32        `json:"period"` // in seconds; a formality, because each block has a beacon and blocks have no fixed period
-	Genesis   int64         `json:"genesis_time"`
+	Period    uint32        `json:"period"`                 // in seconds; a formality, because each block has a beacon and blocks have no fixed period
+	Genesis   int64         `json:"genesis_time"` // 0, and absent at /info: no round follows from a time
 	Hash      string        `json:"hash"`
 	GroupHash string        `json:"groupHash"`
 	Scheme    string        `json:"schemeID"`

@@ -118,8 +118,8 @@ func (h *Host) beginBlock(ctx context.Context, first api.Entry) (b incoming, err
 	return b, h.checkFollows(ctx, of)
 }
 
-// ErrNoBeacon means that a command needs the randomness of a block, and nobody made that before
-// the key of the cluster changed.
+// ErrNoBeacon means that a command needs the randomness of a block, and an earlier release
+// retired the key of the cluster without making it.
 var ErrNoBeacon = errors.New("the randomness of this block was lost when the cluster got a new key")
 
 // beacon returns the randomness of a block, which f+1 nodes make on request.
@@ -127,7 +127,9 @@ func (h *Host) beacon(ctx context.Context, of mark) (random [32]byte, err error)
 	for {
 		var c api.Certified
 		err := h.patiently(ctx, func() (err error) {
-			c, err = h.node.Certificate(ctx, of.Height)
+			if c, err = h.node.Certificate(ctx, of.Height); away(err) {
+				c, err = h.storedBeacon(ctx, of.Height, err)
+			}
 			return err
 		})
 		if err == nil && c.Hash != of.Hash {
@@ -147,6 +149,16 @@ func (h *Host) beacon(ctx context.Context, of mark) (random [32]byte, err error)
 			return random, err
 		}
 	}
+}
+
+// storedBeacon returns the hash and the randomness of a block from a node that cannot make its certificate, or else why it cannot.
+func (h *Host) storedBeacon(ctx context.Context, height uint64, why error) (api.Certified, error) {
+	stored, err := h.node.Beacons(ctx, height, height, 0)
+	if err != nil || len(stored.Beacons) != 1 {
+		return api.Certified{}, why
+	}
+	block, err := h.node.Header(ctx, height)
+	return api.Certified{Hash: block.Hash, Certificate: api.Certificate{Randomness: stored.Beacons[0].Randomness}}, err
 }
 
 // beaconPause is how often to ask for a beacon that is not there yet.

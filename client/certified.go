@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"time"
 
 	"abad/api"
 	"abad/proof"
@@ -54,19 +55,22 @@ func (c *Client) certifiedHeader(ctx context.Context, height uint64) (Block, err
 	return b, err
 }
 
-// Beacon returns the public randomness of a round, or the latest for round 0. It is signed by the key that the cluster had
+// Beacon returns the public randomness of a round, or the latest for round 0 (always a linearizable read). It is signed by the key that the cluster had
 // then. With [Config].Key it is checked, which takes that key or an older one.
 func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 	var least uint64 // or one node could choose among all old beacons
-	if round == 0 && c.whole().fresh {
+	latest := "/v1/beacon/latest"
+	if round == 0 {
 		var err error
-		if least, err = c.Fresh(ctx); err != nil {
+		if least, err = c.Fresh(ctx); err == nil {
+			latest += "?fresh=true"
+		} else if c.whole().fresh || !hasStatus(err, http.StatusBadRequest) { // the first releases have no such reads
 			return api.Beacon{}, err
 		}
 	}
 	ask := func(ctx context.Context, node *Client) (b api.Beacon, err error) {
 		if round == 0 {
-			err = node.get(ctx, node.freshly("/v1/beacon/latest"), statusBounds, &b)
+			err = node.get(ctx, latest, statusBounds, &b)
 		} else {
 			b, err = node.beaconOf(ctx, round)
 		}
@@ -92,11 +96,31 @@ func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 	return find(ctx, c, ask)
 }
 
-// beaconOf asks for the block's certificate, which has the beacons of earlier keys too.
+// beaconOf asks for the stored beacon, and then for the block's certificate, with which any release makes it.
 func (c *Client) beaconOf(ctx context.Context, round uint64) (api.Beacon, error) {
-	cert, err := c.Certificate(ctx, proof.HeightOf(round))
+	height := proof.HeightOf(round)
+	if stored, err := c.Beacons(ctx, height, height, 0); err == nil && len(stored.Beacons) == 1 && stored.Beacons[0].Round == round {
+		return stored.Beacons[0], nil
+	}
+	cert, err := c.Certificate(ctx, height)
+	if hasStatus(err, http.StatusNotFound) { // a node that lags must not pass off a public beacon as yet to come
+		switch last, unsure := c.Fresh(ctx); {
+		case hasStatus(unsure, http.StatusServiceUnavailable):
+			err = unsure
+		case last >= height:
+			cert, err = c.Certificate(ctx, height)
+		}
+	}
 	if err == nil && (cert.Beacon == "" || cert.Round != round) {
 		err = &Error{Status: http.StatusNotFound, Code: api.CodeNotFound, Message: fmt.Sprintf("there is no beacon of round %d", round)}
 	}
 	return api.Beacon{Round: round, Randomness: cert.Randomness, Signature: cert.Beacon}, err
+}
+
+var beaconsBounds = bounds{128 << 10, 2048}
+
+// Beacons returns the beacons that a node has stored for the blocks from one to another, at most 256, without checking them. The
+// node waits up to wait for the last one. Releases up to 9eec08b answer with status 404.
+func (c *Client) Beacons(ctx context.Context, from, to uint64, wait time.Duration) (api.Beacons, error) {
+	return getting[api.Beacons](fmt.Sprintf("/v1/beacons?from=%d&to=%d&wait=%s", from, to, wait), beaconsBounds)(ctx, c)
 }

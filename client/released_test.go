@@ -29,10 +29,10 @@ import (
 
 // unserved has the releases, and which of the client's methods their nodes cannot serve.
 var unserved = map[string][]string{
-	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt"},
-	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt"},
-	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt"},
-	"9eec08b": {},
+	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt", "Beacons"},
+	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt", "Beacons"},
+	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt", "Beacons"},
+	"9eec08b": {"Beacons"},
 }
 
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,

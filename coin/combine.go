@@ -175,27 +175,5 @@ func (k *PublicKey) madeAll(hashes, points []*bls12381.PointG1) bool {
 // shares[i] make the signature on msgs[i]. If it fails with [ErrBadShares], Combine
 // tells which message is to blame.
 func (k *Key) CombineAll(msgs [][]byte, shares [][]Share) ([][]byte, error) {
-	if len(msgs) != len(shares) {
-		return nil, fmt.Errorf("coin: shares for %d of %d messages", len(shares), len(msgs))
-	}
-	if len(msgs) == 0 {
-		return nil, nil
-	}
-	hashes := make([]*bls12381.PointG1, len(shares))
-	points := make([]*bls12381.PointG1, len(shares))
-	sigs := make([][]byte, len(shares))
-	for i := range shares {
-		var err error
-		if points[i], err = k.group.interpolate(shares[i]); err != nil {
-			return nil, err
-		}
-		if points[i].IsNull() {
-			return nil, ErrBadShares
-		}
-		hashes[i], sigs[i] = hash(msgs[i]), encode(points[i])
-	}
-	if !k.group.key.madeAll(hashes, points) {
-		return nil, ErrBadShares
-	}
-	return sigs, nil
+	return k.NewBatch(msgs).Combine(shares)
 }

@@ -92,7 +92,7 @@ func (s *Store) export(put func(key, value []byte) error) error {
 		return cmp.Or(err, put(key, value))
 	})
 	for h := v.marks.gaps.after(v.marks.headless); h <= v.marks.height && err == nil; h = v.marks.gaps.after(h) {
-		err = s.exportBlock(h, v.marks, put)
+		err = cmp.Or(s.exportBlock(h, v.marks, put), s.exportBeacon(h, put))
 	}
 	if old := s.old.Load(); old != nil && err == nil {
 		err = s.eachUnsettled(old, func(key []byte, value func() ([]byte, error)) error {

@@ -91,6 +91,7 @@ func (s *Store) fold(entries []entry, writes uint64, durable func()) error {
 	files.Go(func() error { return s.writeBlocks(entries, before.Height) })
 	files.Go(func() error { return s.writeValues(entries, before.Height) })
 	files.Go(func() error { return s.writeNames(entries) })
+	files.Go(func() error { return s.writeBeacons(entries) })
 	files.Go(func() (err error) { next.Notes, err = s.writeNotes(entries, before.Notes); return err })
 	files.Go(func() (err error) { changes, next.Records, err = s.records.write(own); return err })
 	if err := files.Wait(); err != nil {

@@ -91,6 +91,9 @@ func (s *Store) HasBlock(height uint64) bool {
 	return height > s.headless.Load() && height <= s.Height() && !s.inGap(height)
 }
 
+// Dropped returns the height up to which [Store.DropBlocks] has dropped the blocks.
+func (s *Store) Dropped() uint64 { return s.headless.Load() }
+
 // FirstBlock returns the height from which the store has all blocks, or will have.
 func (s *Store) FirstBlock() uint64 {
 	first := s.headless.Load() + 1

@@ -18,9 +18,10 @@ const (
 
 	ownFamilies = "bfjmpt"
 
-	// These go to segments, where the first four are also the kinds of their frames.
+	// These go to segments, where the first five are also the kinds of their frames.
 	blockKey       = 'B' // height         -> blockEntry
 	certificateKey = 'c' // height         -> certificate
+	beaconKey      = 'r' // height         -> beacon
 	namesKey       = 'i' // height         -> names of values
 	noteKey        = 'n' // number         -> only removed; see notes.go
 	valueKey       = 'v' // height, digest -> a batch of the block

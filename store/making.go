@@ -22,7 +22,7 @@ const unfinishedFile = "UNFINISHED"
 
 // ownNames are the names of the store's files and directories, except for badger's and the numbered ones.
 var ownNames = []string{
-	headFile, redoFile, redoFile + ".new", filesDir, blocksDir, namesDir, valuesDir, notesDir, hashesDir, restoringDir,
+	headFile, redoFile, redoFile + ".new", filesDir, blocksDir, namesDir, valuesDir, notesDir, beaconsDir, hashesDir, restoringDir,
 	oldDir, oldDir + movingSuffix, oldDir + stagedSuffix, oldMarkFile, "CLOSED",
 }
 

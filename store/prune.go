@@ -169,6 +169,7 @@ func (s *Store) free() error {
 	}
 	s.punched = pruned
 	err = errors.Join(s.values.free(done.Values, pruned, written), s.names.free(done.Names, nameless, written), s.blocks.free(done.Blocks, headless, written))
+	err = errors.Join(err, s.beacons.free(done.Blocks, headless, written))
 	if err == nil { // a fold may still write what is pruned already
 		s.freed.Store(&freed{min(pruned, written), min(nameless, written), min(headless, written), max(done.Files, files)})
 	}

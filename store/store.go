@@ -33,11 +33,11 @@ type Store struct {
 	records  records
 	rewrite  atomic.Bool // the file of the records is damaged
 
-	blocks, names, values, notes *series
-	directories                  sync.Mutex // held while those in values change
-	files                        files
-	hashes                       hashes
-	old                          atomic.Pointer[oldStore] // nil: nothing is left to convert
+	blocks, names, values, notes, beacons *series
+	directories                           sync.Mutex // held while those in values change
+	files                                 files
+	hashes                                hashes
+	old                                   atomic.Pointer[oldStore] // nil: nothing is left to convert
 
 	held       held
 	journal    journal
@@ -60,6 +60,7 @@ const (
 	blocksDir    = "blocks"
 	namesDir     = "names"
 	valuesDir    = "values"
+	beaconsDir   = "beacons"
 	notesDir     = "notes"
 	hashesDir    = "digests"
 	restoringDir = "restoring"
@@ -189,6 +190,7 @@ func (s *Store) wire(h head) {
 	}
 	s.blocks, s.names = newSeries(blocksDir, blockKey, certificateKey), newSeries(namesDir, namesKey)
 	s.values, s.notes = newSeries(valuesDir, directoryKind), newSeries(notesDir, noteKey)
+	s.beacons = newSeries(beaconsDir, beaconKey)
 	s.files.disk, s.files.live = s.disk, map[uint64]int{}
 	s.records.disk, s.records.log, s.records.fail = s.disk, s.options.Log, s.failure.setUnreadable
 	x := &s.hashes

@@ -181,8 +181,9 @@ func beaconCommand() *cli.Command {
 		Usage:     "print a round of the public randomness beacon",
 		UsageText: "abad beacon [OPTIONS] [ROUND]",
 		Description: "Each block yields 32 random bytes that no one can predict or choose. The command prints the round\n" +
-			"number and these bytes. ROUND defaults to the latest round. With --key, the beacon's signature is\n" +
-			"verified; this requires the key of that round or an earlier one.\n\n" +
+			"number and these bytes. ROUND defaults to the latest round, which is public already: for a draw,\n" +
+			"use the round of the block that has the last bet. With --key, the beacon's signature is verified;\n" +
+			"this requires the key of that round or an earlier one.\n\n" +
 			"Examples:\n   abad beacon\n   abad beacon --key cluster.toml --json 12",
 		Flags: []cli.Flag{apiFlag(), keyFlag(), freshFlag(), jsonFlag()},
 		Action: func(c *cli.Context) error {

@@ -11,7 +11,8 @@
 //
 // It also asks each peer for its status every two seconds, to know whether the copy is up to date.
 //
-// The openings of sealed values come apart from their blocks, by GET /v1/openings (package unseal).
+// The openings of sealed values come apart from their blocks, by GET /v1/openings (package unseal), and beacons by
+// GET /v1/beacons (package beacons).
 //
 // Peers may have pruned old values. If all have, or if f+1 say so and the others do not answer, the
 // follower begins where the first of them does. It has the headers and certificates of all blocks. What blocks say of

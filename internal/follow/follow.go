@@ -15,6 +15,7 @@ import (
 
 	"abad/bft"
 	"abad/client"
+	"abad/internal/beacons"
 	"abad/internal/codec"
 	"abad/internal/fresh"
 	"abad/internal/logstore"
@@ -76,9 +77,12 @@ type Follower struct {
 	copier   *logsync.Copier
 	unsealer *unseal.Unsealer
 	repairer *repair.Repairer
+	beacons  *beacons.Keeper
 	heights  *fresh.Poll[freshHeight]
 	full     atomic.Bool // the disk is
 	pruner   *logstore.Pruner
+
+	beaconPeer atomic.Int64 // see [Follower.fetchBeacons]
 
 	// Only mirror uses these.
 	peers    []bft.ID      // their places in conf
@@ -113,7 +117,9 @@ func New(conf Config) (*Follower, error) {
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
 		Store: s, Dir: conf.Dir, Log: conf.Log, Keys: conf.Keys, Links: conf.Links,
 		Height: s.Height, Certified: f.certified, Wait: f.changed.Wait, Certify: f.certify,
+		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return f.beacons.Get(ctx, h) },
 	})
+	f.beacons = f.newKeeper()
 	for i := range conf.Peers {
 		f.peers = append(f.peers, bft.ID(i))
 	}
@@ -152,6 +158,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { return f.Retry(ctx, f.unsealer.Run) })
 	parts.Go(func() error { return f.keepPruning(ctx) })
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
+	parts.Go(func() error { f.beacons.Run(ctx); return nil })
 	parts.Go(func() error { f.Index(ctx); return nil })
 	parts.Go(func() error { f.Anchor(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })

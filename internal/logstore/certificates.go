@@ -3,7 +3,6 @@ package logstore
 import (
 	"context"
 	"errors"
-	"fmt"
 	"sync"
 	"time"
 
@@ -25,36 +24,6 @@ func (r *Reader) Certificate(ctx context.Context, height uint64) (ledger.Certifi
 		return c, notFound(err)
 	}
 	return r.onDemand.certify(ctx, height)
-}
-
-// FormerBeacon returns the beacon of a block from before the present key, by the key of that time. It may ask other
-// nodes, and fail with [ErrUncertified]. It is nil if nobody has it any more.
-func (r *Reader) FormerBeacon(ctx context.Context, height uint64) ([]byte, error) {
-	beacon, err := ReadFormerBeacon(r.conf.Store, r.conf.Keys, height)
-	if err != nil || len(beacon) > 0 || r.conf.FormerBeacon == nil {
-		return beacon, err
-	}
-	c, err := r.former.certifyOld(ctx, height)
-	return c.Beacon, err
-}
-
-// beaconName is the name in the store of a beacon that was made after the key had changed.
-func beaconName(height uint64) string { return fmt.Sprint("beacon-", height) }
-
-// ReadFormerBeacon reads the beacon of a block from before the present key. It is nil if the store does not have it.
-func ReadFormerBeacon(s *store.Store, keys Keys, height uint64) ([]byte, error) {
-	if height == 0 || height > s.Height() || keys.Of(height) == keys.Present {
-		return nil, fmt.Errorf("block %d does not predate the current key", height)
-	}
-	if c, err := ReadCertificate(s, height); len(c.Beacon) > 0 || errors.Is(err, store.ErrCorrupt) {
-		return c.Beacon, err
-	}
-	return RawMeta(s, beaconName(height))
-}
-
-// PutFormerBeacon stores the beacon of a block from before the present key.
-func PutFormerBeacon(s *store.Store, height uint64, beacon []byte) error {
-	return s.SetMeta(beaconName(height), beacon)
 }
 
 // maxPause limits the pause after too few peers have answered. They are not asked again for as long as they were

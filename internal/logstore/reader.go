@@ -37,7 +37,7 @@ type provedIndex struct {
 	proof  []byte
 }
 
-// ReaderConfig describes a log. All fields are required, except for Want and FormerBeacon.
+// ReaderConfig describes a log. All fields are required, except for Want.
 type ReaderConfig struct {
 	Store *store.Store
 	Dir   string // of the store
@@ -53,7 +53,7 @@ type ReaderConfig struct {
 	// Certify returns a certificate for a block that only a later block's certificate proves. If that
 	// is not possible now, the error is [ErrUncertified].
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
-	// FormerBeacon gets the beacon of a block of an earlier key from others. Nil: that is not possible.
+	// FormerBeacon gets the beacon of a block of an earlier key from others. The certificate has nothing else.
 	FormerBeacon func(ctx context.Context, height uint64) (ledger.Certificate, error)
 }
 

@@ -12,6 +12,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/beacons"
 	"abad/internal/dkg"
 	"abad/internal/home"
 	"abad/internal/keygen"
@@ -172,6 +173,14 @@ func (n *Node) keepMaking(ctx context.Context, c home.Change) {
 func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 	roster := n.Home.Roster
 	if err := check(c, roster); err != nil {
+		return err
+	}
+	// The era cannot end without its beacons, and takes no more values then. So old blocks get theirs first.
+	height := n.Node.Height()
+	if !n.Node.Beacons.Has(height - min(height, beacons.MaxGroup)) {
+		n.log.Info("the membership change waits until this node has the beacons of all blocks")
+	}
+	if err := n.Node.Beacons.Await(ctx, height); err != nil {
 		return err
 	}
 	if c.KeepKey {

@@ -215,7 +215,7 @@ func (l *life) work(ctx context.Context, s state, before news) (news, error) {
 	case over:
 		return l.help(ctx, before.end)
 	case entering:
-		return l.enter(ctx, before.era, before.key)
+		return l.enter(before.era, before.key)
 	case left:
 		return news{}, l.leave(before.end)
 	}
@@ -270,16 +270,8 @@ func (l *life) help(ctx context.Context, end *node.Over) (news, error) {
 
 // enter moves the home to a later era. If the process ends before that, the member stays in the old one, and its next
 // start comes here again.
-func (l *life) enter(ctx context.Context, to home.Introduction, made *key) (news, error) {
+func (l *life) enter(to home.Introduction, made *key) (news, error) {
 	n := l.node
-	if n != nil {
-		if err := n.Node.Signer.Leave(to.Roster.Ended[len(n.Home.Roster.Ended)].Height); err != nil {
-			if ctx.Err() != nil {
-				err = context.Cause(ctx) // the store has closed meanwhile
-			}
-			return news{}, err
-		}
-	}
 	if err := l.stop(); err != nil && n != nil { // the making of a key ends only with an error
 		n.log.Warn("the node of the old era did not shut down cleanly", "err", err)
 	}

@@ -32,7 +32,7 @@ type changed struct {
 	next  home.Introduction
 }
 
-// enter takes a node to the next era, as if others had told it. It opens the store, to sign the last beacons.
+// enter takes a node to the next era, as if others had told it.
 func (c changed) enter(t *testing.T, n *Node) {
 	t.Helper()
 	n, err := Open(n.Home.Dir, Options{NoAPI: true, Output: io.Discard})
@@ -41,7 +41,7 @@ func (c changed) enter(t *testing.T, n *Node) {
 	}
 	l := &life{dir: n.Home.Dir, node: n, beside: newTask(t.Context())}
 	l.beside.start(n.runParts)
-	if _, err := l.enter(t.Context(), c.next, nil); err != nil {
+	if _, err := l.enter(c.next, nil); err != nil {
 		t.Fatal(errors.Join(err, l.stop()))
 	}
 }

@@ -230,22 +230,3 @@ func TestStopAtEveryMomentOfAFounding(t *testing.T) {
 		}
 	}
 }
-
-// A stop while a node goes to the next era is no failure.
-func TestStopWhileLeaving(t *testing.T) {
-	dir := smallCluster(t, 1)[0]
-	n, err := Open(dir, Options{NoAPI: true, Log: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	if err := n.Run(ctx); err != nil {
-		t.Fatal(err)
-	}
-	next := n.Home.Roster
-	next.Ended = bft.Ended{{Height: 1}}
-	if _, err := (&life{dir: dir, node: n}).enter(ctx, home.Introduction{Roster: next}, nil); unlessStopped(ctx, err) != nil {
-		t.Errorf("it says: %v", err)
-	}
-}

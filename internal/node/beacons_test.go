@@ -1,20 +1,29 @@
 package node
 
 import (
+	"bytes"
+	"context"
 	"crypto/sha256"
 	"encoding/binary"
 	"errors"
+	"math"
+	"sync/atomic"
 	"testing"
 
 	drand "github.com/drand/kyber-bls12381"
 	//lint:ignore SA1019 its aggregation is deprecated, which nobody uses here
 	"github.com/drand/kyber/sign/bls"
 
+	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/beacons"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/node/peers"
+	"abad/internal/wire"
 	"abad/ledger"
+	"abad/store"
 )
 
 // drand's own code accepts the beacons of a running cluster (scheme bls-unchained-g1-rfc9380), and
@@ -86,54 +95,243 @@ func TestBeaconsAreNewAfterReopen(t *testing.T) {
 	})
 }
 
-// After a change of the key nobody can make the beacons of earlier blocks, but the nodes have signed them before. A
-// new member gets them from the others, and f of these can lie.
+// makeBlocks makes a block for each of so many values, and returns the last one.
+func (c *cluster) makeBlocks(count, node int) (height uint64) {
+	c.t.Helper()
+	for range count {
+		n := c.nodes[node]
+		height = c.submit(node, batch.Value{ID: n.Mempool.NewID(), Payload: []byte("throw")}).Block
+	}
+	return height
+}
+
+// haveBeacons waits until nodes have stored the beacons up to a block, although no reader asks for them.
+func (c *cluster) haveBeacons(height uint64, nodes ...int) {
+	c.t.Helper()
+	for _, i := range nodes {
+		n := c.nodes[i]
+		for h := uint64(1); h <= height; h++ {
+			err := n.WaitBeacon(within(c.t), h)
+			beacon, _ := n.StoredBeacon(h)
+			if err := errors.Join(err, n.keys.Of(h).Verify(coin.BeaconMessage(n.Round(h)), beacon)); err != nil {
+				c.t.Fatalf("node %d, block %d: %v", i, h, err)
+			}
+		}
+	}
+}
+
+// onBeaconRequests makes nodes answer the requests for groups of beacons in another way.
+func (c *cluster) onBeaconRequests(answer func(ctx context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error), nodes ...int) {
+	for _, i := range nodes {
+		c.confs[i].hooks.answer = func(ctx context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			if kind == wire.AskBeacons || kind == wire.AskBeaconShares {
+				return answer(ctx, kind, honest)
+			}
+			return honest()
+		}
+	}
+}
+
+func asReleased(context.Context, byte, func() ([]byte, error)) ([]byte, error) {
+	return nil, peers.ErrKind
+}
+
+func never(ctx context.Context, _ byte, _ func() ([]byte, error)) ([]byte, error) {
+	<-ctx.Done()
+	return nil, ctx.Err()
+}
+
+// shifted gives each block the signature of the next one.
+func shifted(_ context.Context, _ byte, honest func() ([]byte, error)) ([]byte, error) {
+	var sigs [][]byte
+	data, err := honest()
+	if err != nil || codec.Unmarshal(data, &sigs) != nil || len(sigs) == 0 {
+		return data, err
+	}
+	return codec.Marshal(append(sigs[1:], sigs[0])), nil
+}
+
+// Only f+1 nodes sign a beacon, and a group takes one request for shares.
+func TestBeaconsAreMadeInGroups(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		var signings atomic.Int32
+		c.onBeaconRequests(func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			if kind == wire.AskBeaconShares {
+				signings.Add(1)
+			}
+			return honest()
+		}, 0, 1, 2, 3)
+		c.startAll()
+		for i := range 4 {
+			c.linked(i)
+		}
+		c.haveBeacons(c.makeBlocks(20, 0), 0, 1, 2, 3)
+		if got := signings.Load(); got != 1 {
+			t.Errorf("%d requests for shares", got)
+		}
+		c.noFaults(0, 1, 2, 3)
+	})
+}
+
+// Wherever a faulty node is in the line, the others get the true beacons.
+func TestBeaconsBesideAFaultyNode(t *testing.T) {
+	for name, tt := range map[string]struct {
+		answer func(context.Context, byte, func() ([]byte, error)) ([]byte, error)
+		faulty int
+		blamer int // -1: none
+		kind   peers.FaultKind
+	}{
+		"false beacons":         {shifted, 0, 1, peers.FaultForged},
+		"false shares":          {shifted, 1, 0, peers.FaultBadShare},
+		"the first is silent":   {never, 0, -1, ""},
+		"the second is silent":  {never, 1, -1, ""},
+		"of an earlier release": {asReleased, 0, -1, ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T) {
+				c := newCluster(t, 4)
+				c.onBeaconRequests(tt.answer, tt.faulty)
+				c.startAll()
+				c.haveBeacons(c.makeBlocks(5, 2), 0, 1, 2, 3)
+				if tt.blamer >= 0 && c.nodes[tt.blamer].peers.Faults.Kinds()[tt.faulty][tt.kind] == 0 {
+					t.Error("the lie is not counted")
+				}
+			})
+		})
+	}
+}
+
+// Peers of an earlier release give shares only for one block at a time.
+func TestBeaconsAmongReleasedPeers(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.onBeaconRequests(asReleased, 0, 1, 2, 3)
+		c.startAll()
+		c.haveBeacons(c.makeBlocks(5, 0), 3)
+	})
+}
+
+// A node signs no beacon before it has the block, and no group that is too large.
+func TestBeaconSharesOnlyForDurableBlocks(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 1)
+		c.startAll()
+		height := c.makeBlocks(2, 0)
+		for _, tt := range []struct {
+			from, to uint64
+			shares   int // -1: refused
+		}{{1, height, int(height)}, {1, height + 1, 0}, {1, beacons.MaxGroup, 0}, {1, beacons.MaxGroup + 1, -1}, {0, 1, -1}, {2, 1, -1}, {math.MaxUint64, math.MaxUint64, 0}} {
+			shares, err := peers.AskBeaconShares.Ask(t.Context(), loopback(c.nodes[0]), 0, peers.BeaconsRequest{From: tt.from, To: tt.to})
+			if (err != nil) != (tt.shares < 0) || len(shares) != max(tt.shares, 0) {
+				t.Errorf("blocks %d to %d: %d shares, %v", tt.from, tt.to, len(shares), err)
+			}
+		}
+	})
+}
+
+// All nodes stop before they have made the beacons, and make them after the restart.
+func TestBeaconsAfterAllHaveStopped(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		height := c.makeBlocks(5, 0)
+		if _, known := c.nodes[0].StoredBeacon(height); known {
+			t.Fatal("the beacon is there already")
+		}
+		c.killAll()
+		c.startAll()
+		c.haveBeacons(height, 0, 1, 2, 3)
+	})
+}
+
+// An era ends only when its beacons are stored. So they outlive the key, however soon it is given up, and a node that has lost
+// its store gets them.
 func TestBeaconsOutliveTheKey(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
-		before, c := newCluster(t, 4), newCluster(t, 4)
+		before := newCluster(t, 4)
 		before.startAll()
-		before.submitAll(0, 10, 0, 1, 2, 3)
-		before.sameLogs(10, 0, 1, 2, 3)
-		last := before.nodes[0].Height()
-		for i, n := range before.nodes {
-			if err := n.Signer.Leave(last); err != nil {
+		before.makeBlocks(5, 0)
+		for _, n := range before.nodes {
+			if err := n.Succeed(within(t), bft.Hash{1}); err != nil {
 				t.Fatal(err)
 			}
-			c.confs[i].Dir = before.confs[i].Dir
 		}
-		key := before.confs[0].CoinKey.Group().PublicKey()
-		lie, err := readSigned(before.nodes[0].store, key)
+		for _, n := range before.nodes {
+			eventually(t, "the end of the era", n.head.Over)
+		}
+		last := before.nodes[0].Height()
+		before.killAll()
+		c := before.newKey()
+		c.lose(3, nil)
+		c.onBeaconRequests(shifted, 0)
+		c.startAll()
+		c.haveBeacons(last, 0, 1, 2, 3)
+	})
+}
+
+// A backup brings the beacons along, but a node takes only those that are true.
+func TestBeaconsInABackup(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		height := c.makeBlocks(5, 0)
+		c.haveBeacons(height, 0, 1, 2, 3)
+		n := c.nodes[0]
+		other, _ := n.StoredBeacon(1)
+		var backup bytes.Buffer
+		err := errors.Join(n.store.PutBeacons([]store.Beacon{{Height: 2, Data: other}}), n.Backup(&backup))
 		if err != nil {
 			t.Fatal(err)
 		}
-		clear(lie.Shares)
-		if err := before.nodes[0].store.SetMeta(signedKey(key), codec.Marshal(lie)); err != nil {
-			t.Fatal(err)
-		}
-		before.killAll()
-		c.confs[3].Dir = t.TempDir()
-		for i := range c.confs {
-			c.confs[i].Former = []logstore.Former{{Quorum: before.nodes[0].quorum, Key: key}}
-		}
-		c.reopen()
+		c.killAll()
+		c.lose(0, backup.Bytes())
+		c.change(0, func(s *store.Store) error {
+			if !bytes.Equal(logstore.UnverifiedBeacon(s, 1), other) {
+				t.Error("the backup lacks a beacon")
+			}
+			return nil
+		})
 		c.startAll()
-		if err := c.nodes[3].WaitHeight(within(t), last); err != nil {
-			t.Fatal(err)
-		}
-		for h := uint64(1); h <= last; h++ {
-			for _, i := range []int{3, 1} {
-				beacon := onDemand(t, func() ([]byte, error) { return c.nodes[i].FormerBeacon(t.Context(), h) })
-				if err := key.Verify(coin.BeaconMessage(h), beacon); err != nil {
-					t.Errorf("node %d, block %d: %v", i, h, err)
-				}
+		c.haveBeacons(height, 0)
+	})
+}
+
+// signedAsReleased returns what an earlier release signs before it deletes its share of a key.
+func signedAsReleased(key *coin.Key, last uint64) peers.SignedBeacons {
+	s := peers.SignedBeacons{From: key.ID(), Nodes: key.Group().Nodes(), Commitments: key.Group().Commitments(), First: 1}
+	for h := range last {
+		s.Shares = append(s.Shares, key.Sign(coin.BeaconMessage(h+1))...)
+	}
+	return s
+}
+
+// An earlier release has left only shares of the beacons of a retired key. A new member gets the beacons from these, and f of the
+// others can lie.
+func TestBeaconsFromSharesOfARelease(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		before := newCluster(t, 4)
+		before.startAll()
+		before.makeBlocks(5, 0)
+		before.sameLogs(5, 0, 1, 2, 3)
+		last := before.nodes[0].Height()
+		for i, n := range before.nodes {
+			signed := signedAsReleased(before.confs[i].CoinKey, last)
+			if i == 0 {
+				clear(signed.Shares)
+			}
+			if _, known := n.StoredBeacon(1); known {
+				t.Fatal("the beacon is there already")
+			}
+			if err := n.store.SetMeta(signedKey(before.key()), codec.Marshal(signed)); err != nil {
+				t.Fatal(err)
 			}
 		}
-		for _, i := range []int{0, 1, 2} { // a beacon that a node has made is here for good
-			c.kill(i)
-		}
-		if beacon, err := c.nodes[3].FormerBeacon(t.Context(), 1); len(beacon) == 0 || err != nil {
-			t.Error(err)
-		}
+		before.killAll()
+		c := before.newKey()
+		c.confs[3].Dir = t.TempDir()
+		c.startAll()
+		c.haveBeacons(last, 3, 1)
 	})
 }
 
@@ -154,11 +352,11 @@ func TestBeaconThatNobodyHas(t *testing.T) {
 		c.reopen()
 		c.start(0)
 		c.start(1)
-		if beacon, err := c.nodes[0].FormerBeacon(t.Context(), 2); !errors.Is(err, logstore.ErrUncertified) {
+		if beacon, err := c.nodes[0].Beacon(t.Context(), 2); !errors.Is(err, logstore.ErrUncertified) {
 			t.Errorf("one node is away: %x, %v", beacon, err)
 		}
 		c.start(2)
-		if beacon := onDemand(t, func() ([]byte, error) { return c.nodes[0].FormerBeacon(t.Context(), 2) }); beacon != nil {
+		if beacon := onDemand(t, func() ([]byte, error) { return c.nodes[0].Beacon(t.Context(), 2) }); beacon != nil {
 			t.Errorf("%x", beacon)
 		}
 	})

@@ -9,12 +9,9 @@ import (
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/logstore"
 	"abad/internal/node/mempool"
-	"abad/internal/node/peers"
 	"abad/internal/outcome"
 	"abad/internal/pace"
-	"abad/store"
 )
 
 // inside returns a field of a part by its path, for a test that injects a fault there or watches what no client can see.
@@ -47,11 +44,6 @@ func signedKey(key *coin.PublicKey) string { return "beacons-signed-" + bft.Sum(
 func logged(n *Node, t outcome.Topic) bool {
 	_, err := n.store.Meta(outcomeKey(t))
 	return err == nil
-}
-
-func readSigned(s *store.Store, key *coin.PublicKey) (signed peers.SignedBeacons, err error) {
-	_, err = logstore.ReadMeta(s, signedKey(key), &signed)
-	return signed, err
 }
 
 // resolved reports whether a ticket has its result.

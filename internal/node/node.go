@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"abad/bft"
+	"abad/internal/beacons"
 	"abad/internal/decision"
 	"abad/internal/dkg"
 	"abad/internal/fresh"
@@ -45,6 +46,7 @@ type Node struct {
 	Outcomes *outcomes.Service
 	Attester *attester.Attester
 	Signer   *signer.Signer
+	Beacons  *beacons.Keeper
 	Reports  *peers.Reports
 
 	config Config
@@ -205,6 +207,7 @@ func (n *Node) vote(ctx context.Context) error {
 	part("unsealer", func(ctx context.Context) error { return n.repairer.Retry(ctx, n.unsealer.Run) })
 	part("stamps", n.rollback.Run)
 	part("certificates", n.Signer.Run)
+	part("beacons", quiet(n.Beacons.Run))
 	part("batcher", n.Mempool.Run)
 	part("catch-up", quiet(n.catchUp.Run))
 	part("attester", quiet(n.Attester.Run))

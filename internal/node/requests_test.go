@@ -24,6 +24,7 @@ import (
 	"abad/internal/node/peers"
 	"abad/internal/outcome"
 	"abad/internal/wire"
+	"abad/store"
 )
 
 var update = flag.Bool("update", false, "write testdata/requests.txt")
@@ -56,8 +57,10 @@ func TestBytesOfRequests(t *testing.T) {
 		peers.AskNames.Ask(ctx, record, 0, peers.NamesRequest{Height: 1, Whole: true})
 		peers.SwapStamp.Ask(ctx, record, 0, []byte("stamp"))
 		peers.AskClaim.Ask(ctx, record, 0, "v")
+		peers.AskBeacons.Ask(ctx, record, 0, peers.BeaconsRequest{From: 1, To: 1, Await: 1})
+		peers.AskBeaconShares.Ask(ctx, record, 0, peers.BeaconsRequest{From: 1, To: 1})
 		peers.AskLinks.Ask(ctx, record, 0, peers.Nothing{})
-		for kind := range wire.AskClaim + 2 {
+		for kind := range wire.AskBeaconShares + 2 {
 			fmt.Fprintf(&got, "%d costs %v", kind, n.peers.Cost(kind))
 			for _, body := range [][]byte{good[kind], nil, {0xff}} {
 				if answer, err := n.answer(t.Context(), 0, kind, body); err != nil {
@@ -68,7 +71,7 @@ func TestBytesOfRequests(t *testing.T) {
 			}
 			got.WriteByte('\n')
 		}
-		signed, _ := readSigned(n.store, n.keys.Present)
+		signed := signedAsReleased(n.config.CoinKey, 1)
 		fmt.Fprintf(&got, "a beacon of an earlier key: %x\n", codec.Marshal(peers.BeaconAnswer{Beacon: []byte{1}, Signed: signed}))
 	})
 	const file = "testdata/requests.txt"
@@ -99,14 +102,15 @@ func withFixedHistory(t *testing.T) (*Node, bft.Hash) {
 	n := c.nodes[0]
 	n.Reports.Want([]byte("change"))
 	time.Sleep(time.Minute)
+	beacon := c.confs[0].CoinKey.Sign(coin.BeaconMessage(1))
 	synctest.Wait() // nothing draws random bytes now
 	cryptotest.SetGlobalRandom(t, 1)
 	must(n.Mempool.Submit(t.Context(), batch.Value{ID: n.Mempool.NewID(), Payload: []byte("value")}))
+	must(nil, n.store.PutBeacons([]store.Beacon{{Height: 1, Data: beacon}})) // making it would draw some
 	time.Sleep(time.Minute)
 	must(nil, n.Outcomes.Vote(t.Context(), "v", true))
 	time.Sleep(time.Minute)
 	must(nil, n.Attester.Attest("t", []byte("said")))
-	must(nil, n.Signer.Leave(1))
 	block, err := n.Block(1)
 	must(nil, err)
 	return n, block.Batches[0].Digest

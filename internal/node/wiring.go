@@ -8,6 +8,7 @@ import (
 
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/beacons"
 	"abad/internal/decision"
 	"abad/internal/fresh"
 	"abad/internal/logstore"
@@ -47,7 +48,7 @@ func (n *Node) wire() (err error) {
 		Certify: func(ctx context.Context, h uint64) (ledger.Certificate, error) {
 			return n.Signer.Certify(ctx, h)
 		},
-		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Signer.FormerBeacon(ctx, h) },
+		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Beacons.Get(ctx, h) },
 	})
 	n.driver = n.newDriver()
 	if err := n.wireParts(n.driver); err != nil {
@@ -79,6 +80,9 @@ func (n *Node) wireParts(d *driver) (err error) {
 	n.Signer = signer.New(signer.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Key: c.CoinKey, Keys: n.keys, Pruner: n.pruner, Prunes: !c.Retain.All(), Tell: d.tell,
 	})
+	n.Beacons = beacons.New(beacons.Config{
+		Store: n.store, Keys: n.keys, Reader: n.Reader, Changed: &n.head.Changed, Pause: signer.BeaconPause, Fetch: n.Signer.FetchBeacons,
+	})
 	if n.Mempool, err = mempool.New(mempool.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Limits: c.Limits, Epochs: c.Epochs, Log: c.Log, Now: c.hooks.now,
 		Commit: c.Observers.Commit, FreeSpace: func() (uint64, error) { return system.FreeSpace(c.Dir) }, AskAheadAfter: c.hooks.askAheadAfter,
@@ -93,7 +97,7 @@ func (n *Node) wireParts(d *driver) (err error) {
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
 		Tell: d.tell, FirstRemembered: n.firstRemembered,
 	})
-	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, func() error { return n.unsealer.Rewind() }, c.Scrub); err != nil {
+	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, func() error { return n.unsealer.Rewind() }, n.Beacons.Scrub, c.Scrub); err != nil {
 		return err
 	}
 	if n.Attester, err = attester.New(attester.Config{
@@ -168,7 +172,8 @@ func (n *Node) unsealing() unseal.Config {
 			if opened > 0 {
 				n.head.Changed.Signal()
 			}
-			if height > 0 && height == n.head.EraEnd() { // other blocks are no news for the replica
+			// Other blocks are no news for the replica.
+			if height > 0 && height == n.head.EraEnd() && n.Beacons.Await(ctx, replica.BeaconsDue(height)) == nil {
 				_ = d.do(ctx, func() { d.replica.Unsealed(time.Now(), height) }) // an error means that the node is stopping
 			}
 		},

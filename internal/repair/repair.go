@@ -7,7 +7,7 @@
 //	block        the hash in the next block, for the last one its certificate; and its batches. Or the word of f+1 peers
 //	certificate  the cluster's key
 //	names        they follow from the batches; those that the log has carried on take the word of f+1 peers
-//	opening      package unseal fetches and checks it. A beacon is fetched when somebody asks for it
+//	opening      package unseal fetches and checks it. Package beacons does that for a beacon
 //
 // Only this machine's own reads begin a repair, so peers cannot cause one.
 package repair
@@ -66,8 +66,10 @@ type Config struct {
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
 	// Rewind makes the unsealer look for missing openings in all blocks that have their values, also after a restart.
 	Rewind func() error
-	Period time.Duration // of the scrub; 0: [DefaultPeriod]
-	Log    *slog.Logger
+	// Scrubbed, unless nil, is called for each block that the scrub has checked.
+	Scrubbed func(height uint64)
+	Period   time.Duration // of the scrub; 0: [DefaultPeriod]
+	Log      *slog.Logger
 }
 
 const (

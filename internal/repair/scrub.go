@@ -110,6 +110,9 @@ func (r *Repairer) pass(ctx context.Context) error {
 			break
 		}
 		next, _ = Check(s, r.conf.Keys, height, next)
+		if r.conf.Scrubbed != nil {
+			r.conf.Scrubbed(height)
+		}
 		if err := errors.Join(s.Err(), p.rest(ctx, height)); err != nil {
 			return err
 		}

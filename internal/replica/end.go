@@ -9,7 +9,7 @@ import (
 // signs reports whether this node may sign a block of its log. The last block of an era waits until n-f
 // members say that they have it. Its certificate takes members to the next era, even those that do not
 // have the block yet. They have to get it from each other there. Of the n-f, up to f can be faulty, and
-// up to f others can leave with the change. So one is correct and stays. It also has all openings, see Claimed.
+// up to f others can leave with the change. So one is correct and stays. It also has all openings and beacons, see Claimed.
 func (r *Replica) signs(epoch uint64) bool {
 	if last, _ := r.log.End(); epoch != last || epoch <= r.log.CertifiedHeight() {
 		return true
@@ -47,7 +47,7 @@ func (r *Replica) claim(now time.Time, height uint64) {
 }
 
 // Claimed returns the last block that this node tells its peers it has, given the last durable one. The last block of
-// an era counts only with the openings of all sealed values: after the era, nobody may be able to make them.
+// an era counts only with the openings of all sealed values, and the [BeaconsDue]: after the era, nobody may be able to make them.
 // Its certificate shows that enough nodes have them, so from then on it counts anyway.
 func (r *Replica) Claimed(durable uint64) uint64 {
 	if last, _ := r.log.End(); durable == last && r.unsealed < last && r.log.CertifiedHeight() < last {
@@ -84,10 +84,6 @@ func StageOf(last, height, certified uint64) Stage {
 // of f+1 is correct, and can prove the end of the era to the rest. Until then this member may have the only last certificate.
 func Dismissed(q bft.Quorum, gone int) bool { return gone >= q.Amplify() }
 
-// LastBeacons is how many beacons a node signs before it leaves an era: those of the last minute of a busy
-// log. It takes a fifth of a millisecond and 48 bytes for each.
-const LastBeacons = 2048
-
-// FirstBeacon returns the block from which on a node signs the beacons before it deletes its share of an era's key.
-// Applications may still need them, and nobody can make them later.
-func FirstBeacon(last uint64) uint64 { return last - min(last, LastBeacons) + 1 }
+// BeaconsDue returns up to which block a driver must have stored all beacons before it calls [Replica.Unsealed] for the last block
+// of an era. After the era nobody may be able to make them. That of the last block comes with its certificate.
+func BeaconsDue(last uint64) uint64 { return last - 1 }

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"encoding/hex"
 	"errors"
+	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
@@ -13,27 +14,73 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/beacons"
 	"abad/internal/logstore"
-	"abad/internal/node"
 )
+
+// getBeacons returns stored beacons. It asks no other node, so it also works where these are gone.
+func (s *Server) getBeacons(w *reply, r *http.Request) error {
+	q, err := query(r, "from", "to", "wait")
+	if err != nil {
+		return err
+	}
+	from, err := parseHeight(q, "from", 1)
+	if err != nil {
+		return err
+	}
+	to, err := parseHeight(q, "to", from)
+	if err != nil {
+		return err
+	}
+	if to < from || to-from >= beacons.MaxGroup {
+		return problemf(http.StatusBadRequest, "blocks %d to %d are not 1 to %d blocks", from, to, beacons.MaxGroup)
+	}
+	wait, err := parseWait(q)
+	if err != nil {
+		return err
+	}
+	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return s.source.WaitBeacon(ctx, to) }); err != nil {
+		return err
+	}
+	reserved := s.others.reserve(w)
+	if !reserved.acquire(1) {
+		return s.others.full("too many requests are in progress on this node")
+	}
+	defer reserved.release()
+	list := api.Beacons{Beacons: []api.Beacon{}}
+	for i := range to - from + 1 {
+		if sig, known := s.source.StoredBeacon(from + i); sig != nil {
+			list.Beacons = append(list.Beacons, s.beaconDocument(from+i, sig))
+		} else if known {
+			list.Lost = append(list.Lost, from+i)
+		}
+	}
+	answer(w, http.StatusOK, list)
+	return nil
+}
 
 // getBeacon returns the newest public randomness.
 func (s *Server) getBeacon(r *http.Request) (any, error) {
-	st, err := s.status(r.Context())
+	height, err := s.newestHeight(r)
 	if err != nil {
 		return nil, err
 	}
-	return s.beacon(r, s.newestBeacon(r, st))
+	return s.beacon(r, height)
 }
 
-// newestBeacon returns the last block if its beacon can be made now, and otherwise the last one that is proved.
-func (s *Server) newestBeacon(r *http.Request, st node.Status) uint64 {
-	if height := s.source.Height(); height > st.Certified {
-		if _, err := s.source.Certificate(r.Context(), height); err == nil {
-			return height
-		}
+// newestHeight returns a block after which no beacon was public when the request came. A copy that lags would otherwise pass off
+// an old beacon as the latest, and a public one as yet to come.
+func (s *Server) newestHeight(r *http.Request) (uint64, error) {
+	if height, is := freshAt(r); is {
+		return height, nil
 	}
-	return st.Certified
+	ctx, cancel := context.WithTimeoutCause(r.Context(), freshTimeout, errFreshTimeout)
+	defer cancel()
+	height, err := s.source.Fresh(ctx)
+	if err != nil {
+		return 0, fmt.Errorf("cannot tell which beacon is the latest: %w", err)
+	}
+	return height, nil
 }
 
 // beacon returns the beacon of a block.
@@ -41,41 +88,39 @@ func (s *Server) beacon(r *http.Request, height uint64) (any, error) {
 	if height == 0 {
 		return nil, problemf(http.StatusNotFound, "there is no beacon yet").withHint("every block produces one; submit a value")
 	}
-	c, err := s.source.Certificate(r.Context(), height)
+	sig, err := s.source.Beacon(r.Context(), height)
 	if errors.Is(err, logstore.ErrNotFound) {
 		return nil, uncertified(height)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if len(c.Beacon) == 0 {
-		return nil, problemf(http.StatusNotFound, "block %d predates the current key and has no beacon under it", height)
+	if len(sig) == 0 {
+		return nil, problemf(http.StatusNotFound, "block %d has no beacon: an earlier release retired its key without signing it", height)
 	}
-	randomness := coin.Randomness(c.Beacon)
-	return api.Beacon{
-		Round: s.source.Round(height), Randomness: randomness.String(), Signature: hex.EncodeToString(c.Beacon),
-	}, nil
+	return s.beaconDocument(height, sig), nil
+}
+
+func (s *Server) beaconDocument(height uint64, sig []byte) api.Beacon {
+	return api.Beacon{Round: s.source.Round(height), Randomness: coin.Randomness(sig).String(), Signature: hex.EncodeToString(sig)}
 }
 
 // Beacons in the format of drand, for its clients.
 //
-// In drand, rounds follow the clock. Here they follow blocks. drand's JavaScript client computes
-// the current round from the clock in some calls (fetchBeacon, watch). For this client, /info has a
-// second description, without the hash of the chain. Its genesis is shifted so that the newest
-// round is due now, and the next ones every three seconds. This client then asks for rounds below
-// /public, and the server waits for them. Clients that check the hash, such as the Go client, use
-// the description at /{hash}/info.
+// In drand, rounds follow the clock. Here they follow blocks, so a round that a client computes from a time may be public long
+// before that time. Such clients must fail. /{hash}/info has the genesis time 0, which the hash covers, so they compute the Unix
+// time as their round. /info has none, and JavaScript computes NaN. Both rounds are refused with the reason.
 
-// The scheme of the beacons, and a period, because drand's format requires one.
+// The scheme of the beacons, and a period, because drand's hash of a chain has one.
 const (
 	drandScheme = "bls-unchained-g1-rfc9380"
 	drandPeriod = 1
 	drandBeacon = "default"
-	// clockPeriod is the period of drand's fast network in seconds.
-	clockPeriod = 3
-	// roundWait is how late a round may be that is due by the clock. The server does not wait
-	// longer, because an idle cluster makes no new rounds.
-	roundWait = time.Minute
+	// The rounds from firstClockRound to lastClockRound are the Unix times from 2020 to beyond 4000. Those of a reopened log are higher.
+	firstClockRound, lastClockRound = 1_577_836_800, 1<<36 - 1
+	// A request for one of the next nearRounds rounds waits for it, up to roundWait: an idle cluster makes no new rounds.
+	nearRounds = 20
+	roundWait  = time.Minute
 )
 
 // thisChain replaces the hash in paths that have none.
@@ -96,18 +141,10 @@ func withChain(r *http.Request) *http.Request {
 func (s *Server) chain(seed bft.Hash) api.Chain {
 	key := s.source.PublicKey()
 	return api.Chain{
-		PublicKey: hex.EncodeToString(key), Period: drandPeriod, Genesis: 0,
+		PublicKey: hex.EncodeToString(key), Period: drandPeriod,
 		Hash: chainHash(drandPeriod, 0, key, seed, drandBeacon).String(), GroupHash: seed.String(), Scheme: drandScheme,
 		Metadata: api.ChainMetadata{BeaconID: drandBeacon},
 	}
-}
-
-// byClock shifts the genesis so that this round is the newest one for a client whose clock is up to
-// a second behind.
-func byClock(c api.Chain, newest uint64, now time.Time) api.Chain {
-	c.Period = clockPeriod
-	c.Genesis = now.Unix() - 1 - int64(max(newest, 1)-1)*clockPeriod
-	return c
 }
 
 // chainHash computes drand's hash of a chain (chain.Info.Hash).
@@ -122,21 +159,21 @@ func chainHash(period uint32, genesis uint64, key []byte, seed bft.Hash, beacon 
 }
 
 // ownChain returns 404 if the path names another chain. The cluster's id is the seed of the chain.
-func (s *Server) ownChain(r *http.Request) (api.Chain, node.Status, error) {
+func (s *Server) ownChain(r *http.Request) (api.Chain, error) {
 	st, err := s.status(r.Context())
 	if err != nil {
-		return api.Chain{}, st, err
+		return api.Chain{}, err
 	}
 	c := s.chain(st.Cluster)
 	if name := r.PathValue("chain"); name != c.Hash && name != thisChain && name != "" {
-		return c, st, nothingAt(r.URL.Path).withHint("the beacons of this cluster are at /%s/info", c.Hash)
+		return c, nothingAt(r.URL.Path).withHint("the beacons of this cluster are at /%s/info", c.Hash)
 	}
-	return c, st, nil
+	return c, nil
 }
 
 // getChains lists the only chain.
 func (s *Server) getChains(r *http.Request) (any, error) {
-	c, _, err := s.ownChain(r)
+	c, err := s.ownChain(r)
 	if err != nil {
 		return nil, err
 	}
@@ -146,50 +183,75 @@ func (s *Server) getChains(r *http.Request) (any, error) {
 // getBeaconHealth returns the current round. It is never late, because no round is due by the
 // clock.
 func (s *Server) getBeaconHealth(r *http.Request) (any, error) {
-	_, st, err := s.ownChain(r)
+	if _, err := s.ownChain(r); err != nil {
+		return nil, err
+	}
+	height, err := s.newestHeight(r)
 	if err != nil {
 		return nil, err
 	}
-	newest := s.source.Round(st.Height)
+	newest := s.source.Round(height)
 	return api.BeaconHealth{Current: newest, Expected: newest}, nil
 }
 
 func (s *Server) getChain(r *http.Request) (any, error) {
-	c, st, err := s.ownChain(r)
-	if err != nil {
-		return nil, err
+	c, err := s.ownChain(r)
+	if r.PathValue("chain") != thisChain {
+		return c, err
 	}
-	if r.PathValue("chain") == thisChain {
-		c = byClock(c, s.source.Round(st.Height), time.Now())
-	}
-	return c, nil
+	return struct {
+		api.Chain
+		Genesis int64 `json:"genesis_time,omitempty"` // hides that of the chain
+	}{Chain: c}, err
 }
 
 func (s *Server) getRound(w *reply, r *http.Request) error {
-	_, st, err := s.ownChain(r)
+	if _, err := s.ownChain(r); err != nil {
+		return err
+	}
+	round, err := parseRound(r.PathValue("round"))
 	if err != nil {
 		return err
 	}
-	name := r.PathValue("round")
-	round, err := strconv.ParseUint(name, 10, 64)
-	if err != nil && name != "latest" {
-		return problemf(http.StatusBadRequest, "%q is not a round", short(name)).withHint("rounds are numbers from 1, or latest")
-	}
 	height, known := s.source.HeightOf(round)
-	if round == 0 { // drand clients use 0 for the latest round
-		height = s.newestBeacon(r, st)
-	} else if !known {
+	if round > 0 && !known {
 		return problemf(http.StatusNotFound, "no block has round %d", round).withHint("round numbers jump at a forced restart: start again from the latest round")
 	}
-	if last := s.source.Height(); r.PathValue("chain") == thisChain && height > last && height <= last+uint64(roundWait.Seconds())/clockPeriod {
+	if last := s.source.Height(); r.PathValue("chain") == thisChain && height > last && height <= last+nearRounds {
 		err := s.waitAtMost(w, r, roundWait, func(ctx context.Context) error { return s.source.WaitHeight(ctx, height) })
 		if err != nil {
 			return err
 		}
 	}
-	document, err := s.beacon(r, height)
-	if err == nil {
-		answer(w, http.StatusOK, document)
+	return s.counted("", func(w *reply, r *http.Request) error {
+		if round == 0 || height > s.source.Height() {
+			newest, err := s.newestHeight(r)
+			if err != nil {
+				return err
+			}
+			if round == 0 {
+				height = newest
+			}
+		}
+		document, err := s.beacon(r, height)
+		if err == nil {
+			answer(w, http.StatusOK, document)
+		}
+		return err
+	})(w, r)
+}
+
+// parseRound returns 0 for the latest round, as drand's clients do.
+func parseRound(name string) (uint64, error) {
+	round, err := strconv.ParseUint(name, 10, 64)
+	switch {
+	case name == "latest":
+		return 0, nil
+	case name == "NaN", err == nil && round >= firstClockRound && round <= lastClockRound:
+		return 0, problemf(http.StatusBadRequest, "round %s was computed from a time, but rounds follow blocks, not the clock", name).
+			withHint("name the round of a block, such as that of your own receipt; /v1/beacons serves any block by its height")
+	case err != nil:
+		return 0, problemf(http.StatusBadRequest, "%q is not a round", short(name)).withHint("rounds are numbers from 1, or latest")
 	}
-	return err
+	return round, nil
 }

@@ -1,21 +1,25 @@
 package server_test
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
 	"abad/api"
 	"abad/batch"
+	"abad/client"
+	"abad/internal/fresh"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
 )
 
-// drand's JavaScript client computes rounds from the clock and /info by default. It asks for the
-// next round before it exists.
-func TestRoundsByTheClock(t *testing.T) {
+// drand's clients can fetch a round by its number, also the next one before it exists. They cannot compute one from a time.
+func TestRoundsByNumberOnly(t *testing.T) {
 	n := single(t)
 	url, _ := apitest.Serve(t, server.Config{Node: server.Of(n)})
 	get := func(path string) []byte {
@@ -59,6 +63,16 @@ func TestRoundsByTheClock(t *testing.T) {
 	if health := decode[api.BeaconHealth](t, get("/health")); health.Current < latest.Round || health.Current != health.Expected {
 		t.Errorf("%+v", health)
 	}
+	if info := get("/info"); strings.Contains(string(info), "genesis_time") || named.Genesis != 0 || named.Period != 1 {
+		t.Errorf("%s and %+v", info, named)
+	}
+	for _, chain := range []string{"", "/" + hash} {
+		for _, round := range []any{"NaN", time.Now().Unix() + 1} { // what JavaScript and Go compute
+			if status, body := fetch(t, fmt.Sprint(url, chain, "/public/", round), nil); status != 400 || !strings.Contains(string(body), "not the clock") {
+				t.Errorf("round %v: %d %s", round, status, body)
+			}
+		}
+	}
 	next := make(chan api.Beacon)
 	go func() { next <- decode[api.Beacon](t, get(fmt.Sprint("/public/", latest.Round+1))) }()
 	submit(3)
@@ -67,19 +81,37 @@ func TestRoundsByTheClock(t *testing.T) {
 	}
 }
 
-// The newest round is always due when the client asks.
-func TestGenesisByTheClock(t *testing.T) {
-	for _, newest := range []uint64{0, 1, 2, 1000, 1e9} {
-		for now := t0; now.Before(t0.Add(4 * time.Second)); now = now.Add(100 * time.Millisecond) {
-			c := server.ByClock(api.Chain{}, newest, now)
-			for _, skew := range []time.Duration{-time.Second, 0, time.Second} { // like roundAt in drand-client
-				round := now.Add(skew).Sub(time.Unix(c.Genesis, 0))/(time.Duration(c.Period)*time.Second) + 1
-				if now.Add(skew).Before(time.Unix(c.Genesis, 0)) || uint64(round) != max(newest, 1) {
-					t.Fatalf("newest %d at %s%+v: round %d of %+v", newest, now, skew, round, c)
-				}
-			}
+// A copy that cannot tell whether it lags names no latest round, and calls none a future one. It serves the rounds that it has.
+func TestNoLatestBeaconAtACopyThatMayLag(t *testing.T) {
+	n := single(t)
+	r, err := n.Mempool.Submit(t.Context(), batch.Value{ID: valueID(1), Payload: []byte("x")})
+	if err := errors.Join(err, n.WaitBeacon(t.Context(), r.Block)); err != nil {
+		t.Fatal(err)
+	}
+	url, _ := apitest.Serve(t, server.Config{Node: unconfirmed{server.Of(n)}})
+	for path, want := range map[string]int{
+		"/v1/beacon/latest": 503, "/public/latest": 503, "/public/0": 503, "/health": 503, "/public/1000": 503, "/public/1": 200,
+		"/v1/beacons?from=1&to=256": 200, "/v1/beacons?from=1&to=257": 400, "/v1/beacons?from=2&to=1": 400,
+	} {
+		if status, body := fetch(t, url+path, nil); status != want {
+			t.Errorf("%s: %d %s", path, status, body)
+		}
+	}
+	c, err := client.New(client.Config{URL: url})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer c.Close()
+	for _, round := range []uint64{0, 1000} {
+		if b, err := c.Beacon(t.Context(), round); err == nil || !strings.Contains(err.Error(), fresh.ErrUnconfirmed.Error()) {
+			t.Errorf("round %d: %+v, %v", round, b, err)
 		}
 	}
 }
+
+// unconfirmed is a node whose peers do not tell it how far the log is.
+type unconfirmed struct{ server.Node }
+
+func (unconfirmed) Fresh(context.Context) (uint64, error) { return 0, fresh.ErrUnconfirmed }
 
 var t0 = time.Date(2026, 12, 1, 0, 0, 0, 0, time.UTC)

@@ -43,6 +43,9 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 	document := blockDocument(b)
 	if certified {
 		cert, err := s.source.Certificate(r.Context(), height)
+		if err == nil && len(cert.Beacon) == 0 {
+			cert.Beacon, _ = s.source.StoredBeacon(height)
+		}
 		if err == nil {
 			document.Certificate = certificateDocument(cert)
 		} else if errors.Is(err, logstore.ErrUncertified) {
@@ -95,7 +98,7 @@ func (s *Server) getCertificate(r *http.Request) (any, error) {
 		return nil, uncertified(height)
 	}
 	if err == nil && len(c.Beacon) == 0 {
-		c.Beacon, err = s.source.FormerBeacon(r.Context(), height)
+		c.Beacon, err = s.source.Beacon(r.Context(), height)
 	}
 	if err != nil {
 		return nil, err

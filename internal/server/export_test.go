@@ -66,9 +66,6 @@ func Needed(path, method string) access.Role { return needed(path, method) }
 // Short returns the number of short requests in progress.
 func (s *Server) Short() int64 { return s.others.Used() }
 
-// ByClock describes a chain for clients that compute rounds from the clock.
-var ByClock = byClock
-
 // ConnectionsFor returns how many connections this many files and bytes of memory allow.
 var ConnectionsFor = connectionsFor
 

@@ -39,9 +39,10 @@ type Source interface {
 	Block(height uint64) (*ledger.Block, error)
 	Values(height uint64) ([]batch.Value, error)
 	Certificate(ctx context.Context, height uint64) (ledger.Certificate, error)
-	// FormerBeacon returns the beacon of a block whose certificate has none, or nil if nobody has it. The
-	// errors are those of Certificate.
-	FormerBeacon(ctx context.Context, height uint64) ([]byte, error)
+	// These are about beacons, see [logstore.Reader].
+	Beacon(ctx context.Context, height uint64) ([]byte, error)
+	StoredBeacon(height uint64) (beacon []byte, known bool)
+	WaitBeacon(ctx context.Context, height uint64) error
 	// Round returns the number that the beacon of a block signs, and HeightOf the block of a round.
 	Round(height uint64) uint64
 	HeightOf(round uint64) (height uint64, known bool)

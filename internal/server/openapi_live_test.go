@@ -162,6 +162,8 @@ func TestDescriptionIsTrue(t *testing.T) {
 	l.ask("GET", "/v1/attestations/sum", "", 200)
 	l.ask("GET", "/v1/attestations/product", "", 404)
 	l.ask("GET", "/v1/beacon/latest", "", 200)
+	l.ask("GET", "/v1/beacons?from=1&to=1&wait=30s", "", 200)
+	l.ask("GET", "/v1/beacons?from=2&to=1", "", 400)
 	hint := decode[api.Error](t, l.ask("GET", "/"+strings.Repeat("0", 64)+"/info", "", 404)).Hint
 	chain := decode[api.Chain](t, l.ask("GET", hint[strings.Index(hint, "/"):], "", 200))
 	l.ask("GET", "/"+chain.Hash+"/public/latest", "", 200)

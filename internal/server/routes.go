@@ -61,6 +61,7 @@ func (s *Server) table() map[string]methods {
 		"/v1/blocks/{height}":             {http.MethodGet: s.getBlock},
 		"/v1/blocks/{height}/certificate": {http.MethodGet: document(s.getCertificate)},
 		"/v1/openings":                    {http.MethodGet: s.getOpenings},
+		"/v1/beacons":                     {http.MethodGet: s.getBeacons},
 		"/v1/log":                         {http.MethodGet: s.getLog},
 		"/v1/log/stream":                  {http.MethodGet: s.getStream},
 		"/v1/log/{position}":              {http.MethodGet: bare(s.getEntry)},
@@ -226,7 +227,7 @@ func aboutTheNode(path string) bool {
 // ownLimit paths have their own limits. All others share one.
 var ownLimit = map[string]bool{
 	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/bulk": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true,
-	"/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
+	"/v1/beacons": true, "/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
 	"/tlog/tile/{path...}": true, "/tlog/add-checkpoint": true, "/v1/values/{id}/tlog-proof": true,
 }
 

@@ -73,8 +73,8 @@ func (w *world) proved(epoch uint64, hash bft.Hash, c ledger.Certificate) bool {
 }
 
 // Beside each correct node runs a host: an application that reads the log, some way behind the node. It needs
-// the beacon of each block with values, even if the key has changed since. So before a node deletes its share
-// of a key, it signs the beacons that somebody may still need, and keeps these signatures.
+// the beacon of each block with values, even if the key has changed since. A real node gets all beacons in the
+// background. Here that is as slow as it may be: a node gets only those that its host needs, and those that are due at the end of an era.
 
 // host is how far the host of a node has read.
 type host struct {
@@ -129,18 +129,22 @@ func (d *disk) hasBeacon(height uint64) bool {
 	return d.beacons[height] || height <= d.height() && len(d.certs[height-1].Beacon) > 0
 }
 
-// signsBeacon reports whether the node still has its share of the key, or has signed the beacon before.
+// signsBeacon reports whether the node has the block, and still has its share of the key.
 func (d *disk) signsBeacon(era, height uint64) bool {
-	first, left := d.signed[era]
-	return left && height >= first || era == d.ended.Era() && height <= d.certified
+	return era == d.ended.Era() && height <= d.height()
 }
 
-// keepForOthers keeps what others may need from this node after its era, which ends with this block.
-func (d *disk) keepForOthers(last uint64) {
-	if d.signed == nil {
-		d.signed = map[uint64]uint64{}
+// getDueBeacons reports whether the node has the beacons that are due with a block, after it has asked for them.
+func (n *node) getDueBeacons(b ledger.BlockHeader) bool {
+	if !b.Last || b.Era != n.disk.ended.Era() {
+		return true
 	}
-	d.signed[d.ended.Era()] = replica.FirstBeacon(last)
+	for h := n.disk.ended.Last().Height + 1; h <= replica.BeaconsDue(b.Epoch); h++ {
+		if !n.disk.hasBeacon(h) && !n.getBeacon(h) {
+			return false
+		}
+	}
+	return true
 }
 
 // skip moves the host to a snapshot if it is more than one change behind, because so many members may have

@@ -21,8 +21,7 @@ type disk struct {
 	certified uint64               // the last block with a certificate, which also proves the blocks before it
 	journal   []replica.Record
 
-	beacons map[uint64]bool   // those that the node's host has needed
-	signed  map[uint64]uint64 // by era: the first block whose beacon the node signed before it left
+	beacons map[uint64]bool // those that the node has got apart from certificates
 
 	openings map[batch.Name]bool // of sealed values
 

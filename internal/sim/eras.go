@@ -276,7 +276,6 @@ func (n *node) goOver(peer int32) {
 	} else if len(ended) > len(n.disk.ended)+1 {
 		w.stats.Away++
 	}
-	n.disk.keepForOthers(ended[len(n.disk.ended)].Height)
 	n.keepStances()
 	past := n.pastAtEntry(w.eras[len(ended)])
 	if n.outside() && w.plan.retain > 0 {

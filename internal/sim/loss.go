@@ -42,7 +42,7 @@ func (d *disk) clone() *disk {
 	c := *d
 	c.blocks, c.certs = slices.Clone(d.blocks), slices.Clone(d.certs)
 	c.journal, c.batches = slices.Clone(d.journal), slices.Clone(d.batches)
-	c.beacons, c.signed, c.openings = maps.Clone(d.beacons), maps.Clone(d.signed), maps.Clone(d.openings)
+	c.beacons, c.openings = maps.Clone(d.beacons), maps.Clone(d.openings)
 	c.results, c.votes, c.outcomes = slices.Clone(d.results), slices.Clone(d.votes), slices.Clone(d.outcomes)
 	return &c
 }

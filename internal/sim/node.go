@@ -258,6 +258,7 @@ func (n *node) publish(out *replica.Ready) {
 	if len(out.Blocks) > 0 {
 		n.expiry = replica.ExpiryOf(n.m)
 		n.unsealSoon()
+		n.offerBeacons()
 		n.wantCertificate()
 	}
 	n.readSoon()

@@ -21,6 +21,8 @@ type unsealer struct {
 	height uint64              // the last block whose openings it has
 	shares map[batch.Name]bool // the values that it has signed
 	soon   bool                // evUnseal is on its way
+
+	lacksBeacons bool // it waits for these before the last block of the era
 }
 
 // sealValue seals a new value, if it is its turn.
@@ -55,13 +57,29 @@ func (n *node) lags() bool {
 func (n *node) unseal() {
 	u := &n.unsealer
 	u.soon = false
-	for u.height < n.disk.height() && (!n.correct() || n.openBlock(n.disk.blocks[u.height].Block)) {
+	for u.height < n.disk.height() && (!n.correct() || n.passBlock(n.disk.blocks[u.height].Block)) {
 		u.height++
 	}
 	if n.correct() || !n.liar.mute || !n.liar.quits {
 		before := n.position()
 		n.r.Unsealed(n.now(), u.height)
 		n.news = n.news || n.position() != before
+	}
+}
+
+// passBlock reports whether the node has the openings of a block now, and the beacons that are due with it.
+func (n *node) passBlock(b *ledger.Block) bool {
+	opened := n.openBlock(b)
+	n.unsealer.lacksBeacons = opened && !n.getDueBeacons(b.Header)
+	return opened && !n.unsealer.lacksBeacons
+}
+
+// offerBeacons lets the peers that lack beacons ask again, when this node has a new block.
+func (n *node) offerBeacons() {
+	for id, peer := range n.w.nodes {
+		if peer.unsealer.lacksBeacons && n.peers[id].up {
+			peer.unsealSoon()
+		}
 	}
 }
 

@@ -39,6 +39,9 @@ const (
 	AskBudget     byte = 18
 	AskFrontier   byte = 19
 	AskClaim      byte = 20
+
+	AskBeacons      byte = 23
+	AskBeaconShares byte = 24
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -13,6 +13,8 @@ import (
 	"log"
 	"net/http"
 	"os"
+	"strings"
+	"time"
 
 	"github.com/drand/drand/v2/common"
 	"github.com/drand/drand/v2/common/chain"
@@ -64,6 +66,10 @@ func check(url, hash string) error {
 		if hex.EncodeToString(beacon.Randomness()) != answer.Randomness {
 			return fmt.Errorf("round %s: not the randomness of its signature", round)
 		}
+	}
+	now := common.CurrentRound(time.Now().Unix(), info.Period, info.GenesisTime)
+	if _, err := get(fmt.Sprint(url, "/", hash, "/public/", now)); err == nil || !strings.Contains(err.Error(), "rounds follow blocks") {
+		return fmt.Errorf("the round that is due by the clock is not refused as such: %v", err)
 	}
 	return nil
 }

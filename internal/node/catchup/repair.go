@@ -24,12 +24,12 @@ type copies struct {
 }
 
 // NewRepairer makes the repairer of the node's store. started reports whether the driver has all that the store has, and
-// rewind and period are those of [repair.Config].
-func (c *Syncer) NewRepairer(started func() bool, rewind func() error, period time.Duration) (*repair.Repairer, error) {
+// rewind, scrubbed and period are those of [repair.Config].
+func (c *Syncer) NewRepairer(started func() bool, rewind func() error, scrubbed func(uint64), period time.Duration) (*repair.Repairer, error) {
 	source := copies{c.conf, started}
 	return repair.New(repair.Config{
 		Store: c.store, Keys: c.conf.Keys, Rules: c.conf.Rules, Quorum: c.peers.Quorum, Peers: slices.Collect(c.peers.Others()), Source: source, Voter: source,
-		Certify: c.conf.Signer.Certify, Rewind: rewind, Period: period, Log: c.log,
+		Certify: c.conf.Signer.Certify, Rewind: rewind, Scrubbed: scrubbed, Period: period, Log: c.log,
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"abad/bft"
+	"abad/internal/beacons"
 	"abad/internal/logstore"
 	"abad/internal/node/outcomes"
 	"abad/internal/node/rollback"
@@ -120,5 +121,5 @@ func (r *Report) problem(format string, args ...any) {
 // Restore creates a store in dir from a backup. The backup does not contain what the node has said
 // since. So the node is silent at first, as after the loss of its store.
 func Restore(dir string, o store.Options, backup io.ReadSeeker) error {
-	return store.Restore(dir, WithConversion(o), backup, rollback.MarkForgotten, func(*store.Store) error { return logstore.DropIndex(dir) })
+	return store.Restore(dir, WithConversion(o), backup, rollback.MarkForgotten, beacons.Forget, func(*store.Store) error { return logstore.DropIndex(dir) })
 }

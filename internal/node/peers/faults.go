@@ -96,7 +96,7 @@ var faultKinds = []struct {
 }{
 	{FaultConflict, []error{rbc.ErrConflict, aba.ErrConflict, coin.ErrConflict, ledger.ErrConflict, decision.ErrConflict}},
 	{FaultBadShare, []error{coin.ErrBadShare, coin.ErrBadShares, ledger.ErrBadShare, decision.ErrBadShare}},
-	{FaultForged, []error{rbc.ErrImpostor, rbc.ErrWrongPayload, repair.ErrWrongCopy}},
+	{FaultForged, []error{rbc.ErrImpostor, rbc.ErrWrongPayload, repair.ErrWrongCopy, coin.ErrBadSignature}},
 	{FaultAhead, []error{ledger.ErrAhead}},
 	{FaultMalformed, []error{
 		rbc.ErrMalformed, aba.ErrMalformed, acs.ErrMalformed, ledger.ErrMalformed, decision.ErrMalformed, attest.ErrMalformed,

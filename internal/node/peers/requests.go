@@ -7,6 +7,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/attest"
+	"abad/internal/beacons"
 	"abad/internal/decision"
 	"abad/internal/handover"
 	"abad/internal/logstore"
@@ -33,6 +34,10 @@ var (
 	// Package signer sends and serves these, for a height. The commitments to the key of 256 nodes take 17 KB.
 	AskShares = Request[uint64, ledger.Cert]{wire.AskShares, 4 * ledger.ShareSize, signCost, "request for shares: "}
 	AskBeacon = Request[uint64, BeaconAnswer]{wire.AskBeacon, 32 << 10, 0, "request for a beacon: "}
+
+	// Package signer sends and serves these too. The answer has a signature for each block, which is empty if the peer has none.
+	AskBeacons      = Request[BeaconsRequest, [][]byte]{wire.AskBeacons, maxBeacons, 2 * time.Millisecond, "request for beacons: "}
+	AskBeaconShares = Request[BeaconsRequest, [][]byte]{wire.AskBeaconShares, maxBeacons, 0, "request for shares of beacons: "}
 
 	// Package rollback sends and serves this. The body is a new stamp, or empty.
 	SwapStamp = Request[[]byte, KeptStamp]{wire.SwapStamp, 2 * MaxStamp, 0, ""}
@@ -67,6 +72,8 @@ const (
 	MaxStamp = 128
 	// maxNames is the size of the most names that a block can have, its own and carried ones.
 	maxNames = (ledger.MaxValues + ledger.MemoryValues) * len(batch.Name{})
+	// maxBeacons is the size of the signatures of a group, with their lengths.
+	maxBeacons = beacons.MaxGroup*(coin.SignatureSize+2) + 3
 	// maxFrontier is the size of a [replica.Frontier] at most: 64 open epochs, with 37 bytes for the slots of each.
 	maxFrontier = 64*37 + 16
 )
@@ -95,13 +102,21 @@ type KeptStamp struct {
 	Vouches bool `cbor:"1,keyasint,omitempty"`
 }
 
+// BeaconsRequest names at most [beacons.MaxGroup] blocks, both ends included.
+type BeaconsRequest struct {
+	From uint64 `cbor:"0,keyasint"`
+	To   uint64 `cbor:"1,keyasint"`
+	// Await makes [AskBeacons] wait a little for the beacon of this block, and leave out those that the peer has not verified.
+	Await uint64 `cbor:"2,keyasint,omitempty"`
+}
+
 // BeaconAnswer answers [AskBeacon]: the beacon of a block from before the present key, or a share of it.
 type BeaconAnswer struct {
 	Beacon []byte        `cbor:"0,keyasint,omitempty"`
 	Signed SignedBeacons `cbor:"1,keyasint"` // only this one
 }
 
-// SignedBeacons has the last beacons that a node has signed with its share of a key.
+// SignedBeacons has the last beacons that a node of an earlier release has signed with its share of a key.
 type SignedBeacons struct {
 	_           struct{} `cbor:",toarray"`
 	From        bft.ID   // the node's number in that era

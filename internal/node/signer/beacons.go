@@ -1,125 +1,335 @@
 package signer
 
 import (
+	"bytes"
 	"context"
 	"errors"
-	"runtime"
+	"fmt"
+	"maps"
 	"slices"
-	"strings"
-
-	"golang.org/x/sync/errgroup"
+	"sync"
+	"time"
 
 	"abad/bft"
 	"abad/coin"
-	"abad/internal/codec"
+	"abad/internal/beacons"
 	"abad/internal/logstore"
 	"abad/internal/node/peers"
-	"abad/internal/replica"
-	"abad/ledger"
-	"abad/store"
+	"abad/internal/pace"
 )
 
-// When the key of the cluster changes, each node deletes its share of the old one. Then nobody can make the
-// beacons of earlier blocks any more, and applications may still need them. So a node signs the last ones before it
-// leaves the era, and keeps these signatures. A node without a beacon asks the others: it needs one that has the beacon,
-// or f+1 that have signed it.
+// If every node signed, combined and verified every beacon, that would cost a fifth of a small block. So the nodes form a line, by
+// their numbers. The first one makes a group of beacons with the shares of the next f. These copy and verify it. The others copy it
+// from those f+1, and need not verify what all of them agree on. A node that gets nothing from those before it passes them over, and
+// so makes the beacons itself.
 
-// lastSigned begins the name of these signatures in the store.
-const lastSigned = "beacons-signed-"
+const (
+	// BeaconPause is how long new blocks wait for more, to share a group with them.
+	BeaconPause = time.Second
+	// beaconHold is how long a request waits for a block or its beacon.
+	beaconHold = 2 * BeaconPause
+	// passOverTime is how long a peer that has failed has no place in the line.
+	passOverTime = time.Minute
+	// shareCost is the processor time of a share, and sharePause the time per share in which a peer's budget allows that.
+	shareCost, sharePause = 250 * time.Microsecond, 3 * time.Millisecond
+)
 
-// signedName returns the name of what a node has signed with its share of a key.
-func signedName(key *coin.PublicKey) string { return lastSigned + bft.Sum(key.Bytes()).String() }
+var errGroup = fmt.Errorf("a group has 1 to %d blocks, from block 1 on", beacons.MaxGroup)
 
-// Leave signs what the others may still need from this node after the end of the era with this block.
-func (c *Signer) Leave(last uint64) error {
-	key := c.key
-	s := peers.SignedBeacons{From: key.ID(), Nodes: key.Group().Nodes(), Commitments: key.Group().Commitments(), First: replica.FirstBeacon(last)}
-	s.Shares = make([]byte, ledger.ShareSize*(last+1-s.First))
-	var work errgroup.Group
-	work.SetLimit(runtime.GOMAXPROCS(0))
-	for h := s.First; h <= last; h++ {
-		work.Go(func() error {
-			copy(s.At(h), key.Sign(coin.BeaconMessage(c.keys.Round(h))))
-			return nil
-		})
-	}
-	_ = work.Wait()
-	return c.store.SetMeta(signedName(key.Group().PublicKey()), codec.Marshal(s))
+// line is what a node remembers of its peers' part in making beacons.
+type line struct {
+	mu     sync.Mutex
+	failed map[bft.ID]time.Time // when it last did
+	signed map[bft.ID]uint64    // the last block for which it has got a share
 }
 
-// storedBeacon returns what the store has of a beacon.
-func storedBeacon(s *store.Store, keys logstore.Keys, height uint64) (a peers.BeaconAnswer, err error) {
-	if a.Beacon, err = logstore.ReadFormerBeacon(s, keys, height); err != nil || len(a.Beacon) > 0 {
-		return a, err
-	}
-	a.Signed, err = readSigned(s, keys.Of(height))
-	a.Signed.Shares, a.Signed.First = a.Signed.At(height), height
-	return a, err
+func (l *line) passOver(id bft.ID) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.failed[id] = time.Now()
 }
 
-func readSigned(s *store.Store, key *coin.PublicKey) (signed peers.SignedBeacons, err error) {
-	_, err = logstore.ReadMeta(s, signedName(key), &signed)
-	return signed, err
+// firstTime reports whether a peer asks only for shares that it has not got before.
+func (l *line) firstTime(id bft.ID, r peers.BeaconsRequest) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	last, asked := l.signed[id]
+	l.signed[id] = max(last, r.To)
+	return asked && r.From > last
 }
 
-// FormerBeacon gets the beacon of a block from before the present key. The certificate has nothing else, and not even
-// that if all nodes say that they do not have it. While some do not answer, the error is [logstore.ErrUncertified].
-func (c *Signer) FormerBeacon(ctx context.Context, height uint64) (none ledger.Certificate, err error) {
-	keys := c.keys
-	own, err := storedBeacon(c.store, keys, height)
-	if err != nil || len(own.Beacon) > 0 {
-		return ledger.Certificate{Beacon: own.Beacon}, err
+// neighbors returns the peers before this node in the line, and those after it.
+func (c *Signer) neighbors() (before, after []bft.ID) {
+	c.line.mu.Lock()
+	defer c.line.mu.Unlock()
+	for id := range c.peers.Others() {
+		switch {
+		case !c.peers.Answers(id) || time.Since(c.line.failed[id]) < passOverTime:
+		case id < c.peers.Self:
+			before = append(before, id)
+		default:
+			after = append(after, id)
+		}
 	}
-	m := beaconMaker{key: keys.Of(height), msg: coin.BeaconMessage(keys.Round(height)), shares: map[string][]coin.Share{}}
-	said := 1
-	if !m.add(own) {
-		err = c.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
-			a, err := peers.AskBeacon.Ask(ctx, c.peers, id, height)
-			if peers.Refused(err) {
-				err = nil // it has nothing
-			}
-			return func() bool { said++; return m.add(a) }, err
-		})
+	return before, after
+}
+
+// FetchBeacons is the Fetch of a node's [beacons.Config].
+func (c *Signer) FetchBeacons(ctx context.Context, g *beacons.Group) {
+	present := g.Key == c.keys.Present
+	if present && !g.Urgent {
+		c.copyInLine(ctx, g)
+	}
+	var heard, released bft.IDSet
+	if !g.Done() && !(present && g.New) {
+		heard, released = c.copyFromAll(ctx, g)
 	}
 	switch {
-	case m.beacon != nil:
-		return ledger.Certificate{Beacon: m.beacon}, logstore.PutFormerBeacon(c.store, height, m.beacon)
-	case said < c.peers.Quorum.All():
-		return none, errors.Join(logstore.ErrUncertified, err)
+	case g.Done():
+	case present:
+		c.makeBeacons(ctx, g)
+	default:
+		c.recoverBeacons(ctx, g, heard.Len()+1 >= c.peers.Quorum.All(), released.Len() > 0)
 	}
-	return none, nil
 }
 
-// beaconMaker makes a beacon from the answers of others. Only the public key is certain. A liar can invent
-// commitments that fit it, so only shares with the same commitments count together.
-type beaconMaker struct {
-	key    *coin.PublicKey
-	msg    []byte
-	shares map[string][]coin.Share // by commitments
-	beacon []byte
+// request returns the request for all that a group lacks.
+func request(g *beacons.Group) peers.BeaconsRequest {
+	missing := g.Missing()
+	return peers.BeaconsRequest{From: missing[0], To: missing[len(missing)-1]}
 }
 
-// add takes in an answer, and reports whether the beacon is there.
-func (m *beaconMaker) add(a peers.BeaconAnswer) bool {
-	if m.key.Verify(m.msg, a.Beacon) == nil {
-		m.beacon = a.Beacon
-		return true
+// byHeight returns the signatures in the answer to a request.
+func byHeight(r peers.BeaconsRequest, answer [][]byte) map[uint64][]byte {
+	found := map[uint64][]byte{}
+	for i, sig := range answer {
+		if h := r.From + uint64(i); len(sig) > 0 && h <= r.To {
+			found[h] = sig
+		}
 	}
-	group, err := coin.ParseGroup(a.Signed.Nodes, a.Signed.Commitments)
-	if err != nil || group.VerifyShare(a.Signed.From, m.msg, a.Signed.Shares) != nil {
+	return found
+}
+
+// askEach asks some peers at once, and returns their answers. One that fails has an empty one.
+func (c *Signer) askEach(ctx context.Context, kind peers.Request[peers.BeaconsRequest, [][]byte], ids []bft.ID, r peers.BeaconsRequest) []map[uint64][]byte {
+	ctx, cancel := context.WithTimeout(ctx, beaconHold+c.peers.Patience())
+	defer cancel()
+	answers := make([]map[uint64][]byte, len(ids))
+	var asking sync.WaitGroup
+	for i, id := range ids {
+		asking.Go(func() {
+			answer, _ := kind.Ask(ctx, c.peers, id, r)
+			answers[i] = byHeight(r, answer)
+		})
+	}
+	asking.Wait()
+	return answers
+}
+
+// copyInLine waits for the beacons at the first peers before this node.
+func (c *Signer) copyInLine(ctx context.Context, g *beacons.Group) {
+	before, _ := c.neighbors()
+	before = before[:min(len(before), c.peers.Quorum.Amplify())]
+	r := request(g)
+	r.Await = min(g.Due, r.To)
+	answers := c.askEach(ctx, peers.AskBeacons, before, r)
+	if len(answers) >= c.peers.Quorum.Amplify() { // one of them is correct, and has only true beacons
+		agreed := maps.Clone(answers[0])
+		for _, other := range answers[1:] {
+			maps.DeleteFunc(agreed, func(h uint64, sig []byte) bool { return !bytes.Equal(sig, other[h]) })
+		}
+		g.Accept(agreed)
+	}
+	for i, id := range before {
+		if answers[i][r.Await] == nil || !g.Done() && !c.offer(g, id, answers[i]) {
+			c.line.passOver(id)
+		}
+	}
+}
+
+// offer gives a group a peer's beacons, and reports whether they are true.
+func (c *Signer) offer(g *beacons.Group, from bft.ID, found map[uint64][]byte) bool {
+	err := g.Offer(found)
+	if err != nil {
+		c.peers.Faults.Record(bft.Fault{Peer: from, Why: err})
+	}
+	return err == nil
+}
+
+// copyFromAll takes the beacons that any peer has. It returns the peers that have answered, and those of them that do not know
+// the request.
+func (c *Signer) copyFromAll(ctx context.Context, g *beacons.Group) (heard, released bft.IDSet) {
+	r := request(g)
+	_ = c.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		answer, err := peers.AskBeacons.Ask(ctx, c.peers, id, r)
+		if err != nil && !peers.Refused(err) {
+			return nil, err
+		}
+		return func() bool {
+			if err != nil {
+				released.Add(id)
+			}
+			// A correct peer may pass on false ones from a backup. It has the true ones, if any, once it has verified these.
+			if g.Offer(byHeight(r, answer)) == nil {
+				heard.Add(id)
+			}
+			return g.Done()
+		}, nil
+	})
+	return heard, released
+}
+
+// makeBeacons signs what a group lacks, and combines that with the shares of f peers.
+func (c *Signer) makeBeacons(ctx context.Context, g *beacons.Group) {
+	r := request(g)
+	m := &groupMaker{signer: c, heights: g.Missing(), shares: map[bft.ID]map[uint64][]byte{}}
+	if !g.New && !g.Urgent && pace.Sleep(ctx, time.Duration(r.To-r.From)*sharePause) != nil {
+		return
+	}
+	before, after := c.neighbors()
+	next := slices.Concat(after, before)
+	next = next[:min(len(next), c.peers.Quorum.Faulty())]
+	if g.Urgent {
+		next = nil // one of them may hang
+	}
+	for i, shares := range c.askEach(ctx, peers.AskBeaconShares, next, r) {
+		if !m.add(next[i], shares) {
+			c.line.passOver(next[i])
+		}
+	}
+	released := 0
+	if !m.combine() {
+		_ = c.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+			answer, err := peers.AskBeaconShares.Ask(ctx, c.peers, id, r)
+			if peers.Refused(err) {
+				return func() bool { released++; return false }, nil
+			}
+			return func() bool { return m.add(id, byHeight(r, answer)) && m.combine() }, err
+		})
+	}
+	if g.Accept(m.beacons); m.beacons == nil && released > 0 {
+		c.certifyEach(ctx, g)
+	}
+}
+
+// groupMaker makes the beacons of some blocks from the shares of this node and of f peers.
+type groupMaker struct {
+	signer  *Signer
+	heights []uint64
+	msgs    [][]byte // these three are set when there are enough peers
+	batch   coin.Batch
+	own     [][]byte
+	from    []bft.ID // peers whose shares are not known to be bad
+	shares  map[bft.ID]map[uint64][]byte
+	beacons map[uint64][]byte
+}
+
+// add takes a peer's shares, if it has one for each block and has given none before.
+func (m *groupMaker) add(from bft.ID, shares map[uint64][]byte) bool {
+	if m.shares[from] != nil || slices.ContainsFunc(m.heights, func(h uint64) bool { return shares[h] == nil }) {
 		return false
 	}
-	name := strings.Join(a.Signed.Commitments, " ")
-	if slices.ContainsFunc(m.shares[name], func(s coin.Share) bool { return s.From == a.Signed.From }) {
-		return false // a store can be a copy of another one
+	m.from, m.shares[from] = append(m.from, from), shares
+	return true
+}
+
+// combine reports whether the beacons are made. It drops the shares of peers that have a bad one.
+func (m *groupMaker) combine() bool {
+	c := m.signer
+	for m.beacons == nil && len(m.from)+1 >= c.key.Threshold() {
+		if m.own == nil {
+			m.msgs = c.beaconMessages(m.heights)
+			m.batch = c.key.NewBatch(m.msgs)
+			m.own = m.batch.Sign()
+		}
+		used := m.from[:c.key.Threshold()-1]
+		shares := make([][]coin.Share, len(m.heights))
+		for i, h := range m.heights {
+			shares[i] = []coin.Share{{From: c.key.ID(), Sig: m.own[i]}}
+			for _, id := range used {
+				shares[i] = append(shares[i], coin.Share{From: id, Sig: m.shares[id][h]})
+			}
+		}
+		sigs, err := m.batch.Combine(shares)
+		if err != nil {
+			had := len(m.from)
+			if m.from = slices.DeleteFunc(m.from, m.lies); len(m.from) == had {
+				return false
+			}
+			continue
+		}
+		m.beacons = map[uint64][]byte{}
+		for i, h := range m.heights {
+			m.beacons[h] = sigs[i]
+		}
 	}
-	m.shares[name] = append(m.shares[name], coin.Share{From: a.Signed.From, Sig: a.Signed.Shares})
-	if len(m.shares[name]) != group.Threshold() {
-		return false
+	return m.beacons != nil
+}
+
+// lies reports whether a peer has given a bad share, and counts that against it.
+func (m *groupMaker) lies(id bft.ID) bool {
+	c := m.signer
+	var shares [][]byte
+	for _, h := range m.heights {
+		shares = append(shares, m.shares[id][h])
 	}
-	beacon, err := group.Combine(m.msg, m.shares[name])
-	if err == nil && m.key.Verify(m.msg, beacon) == nil {
-		m.beacon = beacon
+	err := c.key.Group().ShareKey(id).VerifyAll(m.msgs, shares)
+	if err != nil {
+		c.peers.Faults.Record(bft.Fault{Peer: id, Why: errors.Join(coin.ErrBadShare, err)})
+		c.line.passOver(id)
 	}
-	return m.beacon != nil
+	return err != nil
+}
+
+func (c *Signer) beaconMessages(heights []uint64) (msgs [][]byte) {
+	for _, h := range heights {
+		msgs = append(msgs, coin.BeaconMessage(c.keys.Round(h)))
+	}
+	return msgs
+}
+
+// heightsOf returns the blocks that a peer asks for.
+func heightsOf(r peers.BeaconsRequest) (heights []uint64, err error) {
+	if r.From == 0 || r.To < r.From || r.To-r.From >= beacons.MaxGroup {
+		return nil, errGroup
+	}
+	for i := range r.To - r.From + 1 {
+		heights = append(heights, r.From+i)
+	}
+	return heights, nil
+}
+
+// serveBeacons gives a peer the beacons that this node has. A peer that waits in the line gets only verified ones.
+func (c *Signer) serveBeacons(ctx context.Context, _ bft.ID, r peers.BeaconsRequest) (found [][]byte, err error) {
+	heights, err := heightsOf(r)
+	if err == nil && r.Await > 0 {
+		ctx, cancel := context.WithTimeout(ctx, beaconHold)
+		defer cancel()
+		_ = c.reader.WaitBeacon(ctx, r.Await)
+	}
+	for _, h := range heights {
+		beacon, known := c.reader.StoredBeacon(h)
+		if !known && r.Await == 0 {
+			beacon = logstore.UnverifiedBeacon(c.store, h)
+		}
+		found = append(found, beacon)
+	}
+	return found, err
+}
+
+// serveBeaconShares signs the beacons of durable blocks for a peer: all that it asks for, or none.
+func (c *Signer) serveBeaconShares(ctx context.Context, from bft.ID, r peers.BeaconsRequest) ([][]byte, error) {
+	heights, err := heightsOf(r)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, beaconHold)
+	defer cancel()
+	if c.keys.Of(r.From) != c.keys.Present || c.reader.WaitHeight(ctx, r.To) != nil {
+		return nil, nil
+	}
+	if !c.line.firstTime(from, r) { // the growth of the log limits the rest
+		c.peers.Charge(from, time.Duration(len(heights))*shareCost)
+	}
+	return c.key.NewBatch(c.beaconMessages(heights)).Sign(), nil
 }

@@ -1,5 +1,5 @@
 // Package signer makes threshold signatures away from the driver, so that votes never wait for them. It owns the queue of signing
-// jobs, the certificates that are not stored yet, and the beacons of retired keys. [Signer.Run] has one goroutine for the queue,
+// jobs, the certificates that are not stored yet, and a node's part in making beacons. [Signer.Run] has one goroutine for the queue,
 // one that stores certificates and trims the journal, and one that prunes. [Collector] combines shares, for other parts too.
 //
 // It may call head and peers, which it asks for shares and beacons, and reaches the driver only through its [Config].
@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
@@ -45,6 +46,8 @@ type Signer struct {
 	peers        peers.Peers
 	head         *head.Head
 	store        *store.Store
+	reader       *logstore.Reader
+	line         line
 	tell         func(context.Context, ledger.In) error
 	certificates *certificateWriter
 	wake         chan struct{}
@@ -56,16 +59,17 @@ type Signer struct {
 // Job does some work and sends the result to the driver. An error means that the node is stopping.
 type Job func(context.Context) error
 
-// New serves [peers.AskShares] and [peers.AskBeacon].
+// New serves [peers.AskShares] and the requests for beacons.
 func New(conf Config) *Signer {
-	c := &Signer{key: conf.Key, keys: conf.Keys, peers: conf.Peers, head: conf.Head, store: conf.Store, tell: conf.Tell, wake: make(chan struct{}, 1)}
+	c := &Signer{key: conf.Key, keys: conf.Keys, peers: conf.Peers, head: conf.Head, store: conf.Store, reader: conf.Reader, tell: conf.Tell, wake: make(chan struct{}, 1)}
 	c.certificates = &certificateWriter{
 		store: conf.Store, transport: conf.Peers.Transport, head: conf.Head, reader: conf.Reader, pruner: conf.Pruner, prunes: conf.Prunes, wake: make(chan struct{}, 1),
 	}
+	c.line.failed, c.line.signed = map[bft.ID]time.Time{}, map[bft.ID]uint64{}
 	peers.AskShares.Serve(c.peers, c.serveShares)
-	peers.AskBeacon.Serve(c.peers, func(_ context.Context, _ bft.ID, height uint64) (peers.BeaconAnswer, error) {
-		return storedBeacon(c.store, c.keys, height)
-	})
+	peers.AskBeacons.Serve(c.peers, c.serveBeacons)
+	peers.AskBeaconShares.Serve(c.peers, c.serveBeaconShares)
+	peers.AskBeacon.Serve(c.peers, c.serveFormerBeacon)
 	return c
 }
 

@@ -292,8 +292,13 @@ func (l *Log) Round(height uint64) uint64 { return height }
 // HeightOf does the same.
 func (l *Log) HeightOf(round uint64) (uint64, bool) { return round, true }
 
-// FormerBeacon has none.
-func (l *Log) FormerBeacon(context.Context, uint64) ([]byte, error) { return nil, nil }
+// Beacon returns the one in the certificate. None is stored apart from these.
+func (l *Log) Beacon(ctx context.Context, height uint64) ([]byte, error) {
+	c, err := l.Certificate(ctx, height)
+	return c.Beacon, err
+}
+func (l *Log) StoredBeacon(uint64) ([]byte, bool)                  { return nil, false }
+func (l *Log) WaitBeacon(ctx context.Context, height uint64) error { return l.WaitHeight(ctx, height) }
 
 // Certificate gives what Certify was given.
 func (l *Log) Certificate(_ context.Context, height uint64) (ledger.Certificate, error) {

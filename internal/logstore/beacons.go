@@ -1,0 +1,52 @@
+package logstore
+
+import (
+	"context"
+
+	"abad/store"
+)
+
+// Beacon returns the beacon of a block, by the key of the block's time. If it is not stored yet, other nodes are asked; the errors
+// are those of [Reader.Certificate]. It is nil if an earlier release has retired the key without it.
+func (r *Reader) Beacon(ctx context.Context, height uint64) ([]byte, error) {
+	if beacon, _ := r.StoredBeacon(height); beacon != nil {
+		return beacon, nil
+	}
+	if err := CheckRetained(r.conf.Store, height); err != nil {
+		return nil, err
+	}
+	if height == 0 || height > r.conf.Store.Height() || r.conf.Keys.Of(height) == r.conf.Keys.Present {
+		c, err := r.Certificate(ctx, height)
+		return c.Beacon, err
+	}
+	c, err := r.former.certifyOld(ctx, height)
+	return c.Beacon, err
+}
+
+// StoredBeacon returns the beacon that package beacons has stored for a block. If it has found that nobody has it, it is nil but known.
+func (r *Reader) StoredBeacon(height uint64) (beacon []byte, known bool) {
+	beacon, err := r.conf.Store.Beacon(height)
+	if len(beacon) == 0 {
+		return nil, err == nil
+	}
+	return beacon, true
+}
+
+// WaitBeacon waits until [Reader.StoredBeacon] knows of a block, or the block is pruned.
+func (r *Reader) WaitBeacon(ctx context.Context, height uint64) error {
+	return r.conf.Wait(ctx, func() bool {
+		_, known := r.StoredBeacon(height)
+		return known || height <= r.conf.Store.Dropped()
+	})
+}
+
+// UnverifiedBeacon returns the beacon in the certificate of a block, or one that a backup or an earlier release has left; or nil.
+func UnverifiedBeacon(s *store.Store, height uint64) []byte {
+	if c, _ := ReadCertificate(s, height); len(c.Beacon) > 0 {
+		return c.Beacon
+	}
+	if beacon, _ := RawMeta(s, store.BeaconNote(height)); len(beacon) > 0 {
+		return beacon
+	}
+	return nil
+}
