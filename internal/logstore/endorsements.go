@@ -27,8 +27,14 @@ func (r *Reader) endorse(ctx context.Context, height uint64) (main endorsement, 
 		return endorsement{proof.Endorsement{Certificate: c.Block, Links: r.conf.Links}, r.conf.Keys.Present}
 	}
 	if height <= max(r.conf.Certified(), r.conf.Store.Certified()) {
-		c, err := r.absence.ask(ctx, func(ctx context.Context) (ledger.Certificate, error) { return r.Certificate(ctx, height) })
-		if !errors.Is(err, ErrUncertified) && !errors.Is(err, store.ErrCorrupt) {
+		c, err := r.absence.ask(ctx, func(ctx context.Context) (ledger.Certificate, error) {
+			c, err := r.Certificate(ctx, height)
+			if errors.Is(err, store.ErrCorrupt) { // the proof need not wait for the repair
+				return r.onDemand.certifyOld(ctx, height)
+			}
+			return c, err
+		})
+		if !errors.Is(err, ErrUncertified) {
 			return own(c), nil, err
 		}
 		if main, later, err = r.storedEndorsements(height); err != nil || main.key != nil {

@@ -187,6 +187,17 @@ func TestACopyProvesAloneAfterAReopening(t *testing.T) {
 	h.prove(1, h.keys.Present)
 }
 
+func TestADamagedCertificateIsReplacedOrPassedOver(t *testing.T) {
+	h := newHistory(t)
+	h.grow(2*certifiedEvery, bft.Hash{})
+	h.must(h.store.PutCertificate(certifiedEvery, []byte("no certificate")))
+	for answers, headers := range map[bool]int{true: 0, false: certifiedEvery} {
+		if h.answers = answers; len(h.prove(certifiedEvery, h.keys.Present).Headers) != headers {
+			t.Errorf("the nodes answer: %v; the proof does not have %d headers", answers, headers)
+		}
+	}
+}
+
 // Another member's backup can have anything under the name of a certificate.
 func TestAForgedAnchorIsPassedOver(t *testing.T) {
 	h := newHistory(t)

@@ -14,6 +14,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -26,6 +27,7 @@ import (
 	"abad/internal/pace"
 	"abad/internal/tier"
 	"abad/net/nettest"
+	"abad/proof"
 )
 
 // victim is a daemon whose disk rots, with the right answers to some requests.
@@ -139,6 +141,8 @@ func (v *victim) whole(what string) {
 			switch status, body := get(v.daemon().url + path); {
 			case status == 0 || status >= http.StatusInternalServerError:
 				missing = fmt.Errorf("%s: %d %s", path, status, body)
+			case body != right && v.provesByHeaders(body, right):
+				missing = fmt.Errorf("%s: the block has no certificate of its own yet", path)
 			case body != right:
 				v.t.Fatalf("%s: %s gives %d %.300s\nin place of %.300s", what, path, status, body, right)
 			}
@@ -151,6 +155,19 @@ func (v *victim) whole(what string) {
 		}
 		return missing
 	})
+}
+
+// provesByHeaders reports whether an answer is a valid proof with headers, of the same value as the right one. A daemon gives it
+// while it lacks both the block's certificate and its peers.
+func (v *victim) provesByHeaders(body, right string) bool {
+	var got, want api.Proof
+	roster, err := home.ReadRoster(filepath.Join(v.nodes.nodes[1].home, home.ClusterFile))
+	if errors.Join(err, json.Unmarshal([]byte(body), &got), json.Unmarshal([]byte(right), &want)) != nil {
+		return false
+	}
+	want.Proof = got.Proof
+	p, err := proof.Decode(got.Proof)
+	return err == nil && len(p.Headers) > 0 && reflect.DeepEqual(got, want) && proof.CheckValue(roster.Group.PublicKey(), got) == nil
 }
 
 // filesByKind returns the files of a store that have something in them, and how many bytes of each are in use.
