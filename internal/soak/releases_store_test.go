@@ -98,7 +98,7 @@ func (s *stored) indexHasAll(dir string, db *store.Store) {
 // withoutValues is a log from which no index can be rebuilt.
 type withoutValues struct{ *store.Store }
 
-func (withoutValues) First() uint64 { return 1 }
+func (withoutValues) Skipped() [][2]uint64 { return nil }
 
 func (withoutValues) WaitHeight(ctx context.Context, _ uint64) error {
 	<-ctx.Done()
