@@ -76,7 +76,7 @@ var house = []room{
 	{"fresh", "pace api"},
 	{"idindex", "pace system bft batch api"},
 	{"logstore", "codec pace bft batch coin seal ledger chain store api proof idindex"},
-	{"unseal", "pace retry bft batch coin seal store api logstore"},
+	{"unseal", "codec pace retry bft batch coin seal store api logstore"},
 	{"beacons", "codec pace coin ledger store logstore"},
 	{"logsync", "codec pace bft batch ledger chain store logstore"},
 	{"repair", "codec pace bft batch ledger chain store api logstore logsync"},
@@ -101,7 +101,7 @@ var house = []room{
 	// What looks at a cluster.
 	{"survey", "text bft api client"},
 	{"top", "api survey"},
-	{"doctor", "text system badgerdir release access bft net api client home"},
+	{"doctor", "text system badgerdir release access bft store net api client home"},
 
 	// Applications.
 	{"liar", ""}, // abad play lets people make a host lie

@@ -32,8 +32,13 @@ type Status struct {
 	Values    uint64    `json:"values"`              // number of values in blocks since the process started
 	Coins     uint64    `json:"coins"`               // number of common coins used since the process started
 	MaxValue  int       `json:"max_value"`           // limit for a payload at this node, in bytes
-	First     uint64    `json:"first"`               // first block whose values are still here; earlier ones were pruned
+	First     uint64    `json:"first"`               // block from which all values are here; earlier ones were pruned, unless Gaps says otherwise
 	Unindexed uint64    `json:"unindexed,omitempty"` // number of blocks that the index of ids still lacks, while it is being built
+
+	// Gaps has all blocks whose values are not here. A member omits it if these are just the blocks before First.
+	Gaps []Range `json:"gaps,omitempty"`
+	// HeaderGaps has those of them whose headers are not here either.
+	HeaderGaps []Range `json:"header_gaps,omitempty"`
 
 	Started time.Time `json:"started"`
 	Skew    float64   `json:"skew_s,omitempty"` // seconds by which the node's clock is ahead of the others; only if this is a minute or more
@@ -141,4 +146,10 @@ type Traffic struct {
 // LogLevel is the lowest level of the lines that a node logs.
 type LogLevel struct {
 	Level string `json:"level"` // "debug", "info", "warn" or "error"
+}
+
+// Range is the blocks from First to Last.
+type Range struct {
+	First uint64 `json:"first"`
+	Last  uint64 `json:"last"`
 }

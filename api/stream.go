@@ -38,6 +38,7 @@ const StreamType = "application/octet-stream"
 
 // CodesHeader, with the value "true", asks for the codes of errors in the answers. Clients of earlier releases
 // could not read them. It is no parameter, because nodes of those releases would refuse one.
+// For a stream of the log, it says that the client understands the event of a gap.
 const CodesHeader = "Abad-Codes"
 
 const (

@@ -168,7 +168,7 @@ type Error struct {
 	Hint  string `json:"hint,omitempty"` // what to do about it
 	// Height is the last block that was searched for a value that was not found.
 	Height *uint64 `json:"height,omitempty"`
-	// First is the first block that has its values, if some that were asked for are pruned.
+	// First is the next block that has its values, if some that were asked for are pruned.
 	First uint64 `json:"first,omitempty"`
 
 	RequestID string `json:"request_id,omitempty"` // also in the node's log

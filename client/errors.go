@@ -38,6 +38,7 @@ type Error struct {
 	Message    string   // what went wrong, for people
 	Hint       string   // what to do about it; can be empty
 	RetryAfter time.Duration
+	First      uint64 // with [api.CodePruned]: the next block whose values the node has; 0 if it does not say
 
 	kind errorKind
 }
@@ -171,13 +172,19 @@ func olderNode(err error) bool {
 	return codeOf(err) == api.CodeUnknownParameter || codeOf(err) == api.CodeUnknownPath
 }
 
+// reported returns the error that a node has described.
+func (c *Client) reported(status int, e api.Error) *Error {
+	token := c.whole().token
+	return &Error{Status: status, Code: cmp.Or(e.Code, codeOfReleasedText(e.Error)), Message: short(text.Hide(e.Error, token)), Hint: short(text.Hide(e.Hint, token)), First: e.First}
+}
+
 // refusal decodes an answer that reports an error.
 func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *Error {
 	token := c.whole().token
 	var e api.Error
 	out := &Error{Status: resp.StatusCode}
 	if json.Unmarshal(body, &e) == nil && e.Error != "" {
-		out.Code, out.Message, out.Hint = cmp.Or(e.Code, codeOfReleasedText(e.Error)), short(text.Hide(e.Error, token)), short(text.Hide(e.Hint, token))
+		out = c.reported(resp.StatusCode, e)
 		if out.Code == api.CodeWrongAddress && strings.Contains(req.URL.Path, "/v1/v1/") {
 			out.Hint = "give the node's address without /v1"
 		} else if olderNode(out) {

@@ -123,7 +123,7 @@ func (s *stream) readConnection(ctx context.Context, node *Client) (answered boo
 	}
 	s.body = resp.Body
 	err = node.readEvents(newEvents(s, maxEvent), at, again, func(e Entry) bool { return s.yield(e, nil) })
-	if errors.Is(err, ErrProtocol) || errors.Is(err, ErrOtherLog) || errors.Is(err, errEnough) {
+	if errors.Is(err, ErrProtocol) || errors.Is(err, ErrOtherLog) || errors.Is(err, errEnough) || hasStatus(err, http.StatusGone) {
 		return true, err
 	}
 	return true, node.connectionError(ctx, err)
@@ -146,6 +146,12 @@ func (c *Client) readEvents(in *events, at *cursor, again bool, yield func(Entry
 				return c.protocol("the stream at %s: %w", at.next, err)
 			}
 			continue
+		case ev.name == "gap":
+			var e api.Error
+			if err := json.Unmarshal(ev.data, &e); err != nil {
+				return c.protocol("the stream at %s: %w", at.next, err)
+			}
+			return c.reported(http.StatusGone, e)
 		case ev.name != "value":
 			continue // an event of a later version
 		}
@@ -197,6 +203,7 @@ func (c *Client) openEvents(ctx context.Context, url string, cluster bft.Hash) (
 		return nil, err
 	}
 	req.Header.Set("Accept", "text/event-stream")
+	req.Header.Set(api.CodesHeader, "true")
 	if !cluster.IsZero() {
 		req.Header.Set(api.ClusterHeader, cluster.String())
 	}

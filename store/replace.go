@@ -26,7 +26,7 @@ func SetAside(dir string) (aside string, err error) {
 		return "", err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	full := errors.Is(roomFor(dir, Options{}.withDefaults().MinFree), syscall.ENOSPC)
+	full := !RoomToSetAside(dir)
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return "", err
@@ -53,6 +53,11 @@ func SetAside(dir string) (aside string, err error) {
 		return "", errors.Join(os.RemoveAll(aside), os.Mkdir(aside, 0o700))
 	}
 	return aside, nil
+}
+
+// RoomToSetAside reports whether the disk has room for a second store, so that [SetAside] keeps the files.
+func RoomToSetAside(dir string) bool {
+	return !errors.Is(roomFor(dir, Options{}.withDefaults().MinFree), syscall.ENOSPC)
 }
 
 func setAside(dir string) (paths []string) {

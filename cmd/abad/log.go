@@ -158,6 +158,9 @@ func findNewest(c *cli.Context, node *client.Client, n int) (api.Position, int, 
 	switch {
 	case len(found) >= n:
 		return found[len(found)-n], n, nil
+	case first.Block > 1 && len(status.Gaps) > 0 && status.Gaps[len(status.Gaps)-1].First > 1:
+		gap := status.Gaps[len(status.Gaps)-1]
+		fmt.Fprintf(c.App.ErrWriter, "abad: this node has %d values after blocks %d to %d, which it lacks; --from reads earlier ones\n", len(found), gap.First, gap.Last)
 	case first.Block > 1:
 		fmt.Fprintf(c.App.ErrWriter, "abad: this node has %d values: those before block %d were pruned\n", len(found), status.First)
 	case len(found) == 0:

@@ -126,8 +126,18 @@ func printStatus(out io.Writer, s api.Status) error {
 	fmt.Fprintf(w, "cluster\t%s, era %d\n", s.Cluster.Short(), s.Era)
 	fmt.Fprintf(w, "ready\t%s\n", yesNo(s.Ready))
 	fmt.Fprintf(w, "height\t%d\n", s.Height)
-	if s.First > 1 {
+	if s.First > 1 && len(s.Gaps) == 0 {
 		fmt.Fprintf(w, "pruned\tup to %d\n", s.First-1)
+	}
+	for _, gap := range s.Gaps {
+		if gap.First == 1 {
+			fmt.Fprintf(w, "pruned\tup to %d\n", gap.Last)
+		} else {
+			fmt.Fprintf(w, "gap\tno values of blocks %d to %d\n", gap.First, gap.Last)
+		}
+	}
+	for _, gap := range s.HeaderGaps {
+		fmt.Fprintf(w, "gap\tno headers of blocks %d to %d\n", gap.First, gap.Last)
 	}
 	if s.Unindexed > 0 {
 		fmt.Fprintf(w, "index\tbeing built, %d blocks left\n", s.Unindexed)

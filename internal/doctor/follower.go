@@ -5,6 +5,7 @@ import (
 	"os"
 
 	"abad/internal/home"
+	"abad/store"
 )
 
 // follower runs the checks that a follower's home allows. Its cluster and its nodes are on its command line, so only one
@@ -27,6 +28,14 @@ func (e *examination) follower(ctx context.Context) Report {
 		} else {
 			e.warn("peers", "see AbadFollowerSourceDown in docs/runbook.md", "%s is unusable: %q", p.Addr, p.Error)
 		}
+	}
+	if n := len(e.status.Gaps); n > 0 && e.status.Gaps[n-1].First > 1 {
+		gap := e.status.Gaps[n-1]
+		e.warn("store", "add a source that has them to --api", "it lacks the values of blocks %d to %d; abad status lists all gaps", gap.First, gap.Last)
+	}
+	if e.home != nil && store.Replacing(e.home.Data()) {
+		e.warn("store", "add a source that has all blocks to --api, or delete data/replaced-* to give up what the new store lacks",
+			"a damaged store is kept in %s, because it may be the only copy of some blocks", e.home.Data())
 	}
 	e.clock()
 	e.descriptors()

@@ -15,8 +15,9 @@
 // GET /v1/beacons (package beacons).
 //
 // Peers may have pruned old values. If all have, or if f+1 say so and the others do not answer, the
-// follower begins where the first of them does. It has the headers and certificates of all blocks. What blocks say of
-// their pruned batches takes the word of f+1 peers.
+// follower continues where the first of them does, and keeps what it has. It copies the headers and certificates in between, unless
+// those are gone too. What blocks say of their pruned batches takes the word of f+1 peers. A filler fetches what was skipped from
+// any peer whose status says that it has some of it.
 //
 // # Memory
 //

@@ -47,6 +47,9 @@ type Config struct {
 	Retain   logstore.Retention
 	Unneeded func() uint64
 
+	// AllHeaders keeps the follower from going on after headers that its sources have dropped.
+	AllHeaders bool
+
 	// Full reports whether one who reads the copy waits for room on a disk. Nil: nobody does.
 	Full func() bool
 
@@ -75,12 +78,15 @@ type Follower struct {
 
 	source   source
 	copier   *logsync.Copier
+	filler   *filler
 	unsealer *unseal.Unsealer
+	late     *unseal.Late
 	repairer *repair.Repairer
 	beacons  *beacons.Keeper
 	heights  *fresh.Poll[freshHeight]
 	full     atomic.Bool // the disk is
 	pruner   *logstore.Pruner
+	stuck    atomic.Pointer[string] // why the copy cannot go on, with the way out
 
 	beaconPeer atomic.Int64 // see [Follower.fetchBeacons]
 
@@ -92,6 +98,8 @@ type Follower struct {
 	progress logsync.Progress
 	skips    logstore.SkipCheck
 	pruned   time.Time // since when values are missing that peers have pruned; zero: none are
+	futile   int       // how often values were skipped since the last ones came
+	headless bool      // the copy goes on without the headers of the blocks whose values it has skipped
 }
 
 // New opens the store. It starts nothing.
@@ -133,6 +141,10 @@ func New(conf Config) (*Follower, error) {
 		f.unsealer, err = unseal.New(f.unsealing())
 	}
 	if err == nil {
+		f.late, err = unseal.NewLate(f.unsealing())
+	}
+	if err == nil {
+		f.filler = newFiller(f)
 		f.pruner, err = f.newPruner()
 	}
 	if err != nil {
@@ -156,6 +168,8 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts, ctx := errgroup.WithContext(ctx)
 	parts.Go(func() error { return f.Retry(ctx, f.mirror) })
 	parts.Go(func() error { return f.Retry(ctx, f.unsealer.Run) })
+	parts.Go(func() error { return f.Retry(ctx, f.fill) })
+	parts.Go(func() error { return f.Retry(ctx, f.late.Run) })
 	parts.Go(func() error { return f.keepPruning(ctx) })
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
 	parts.Go(func() error { f.beacons.Run(ctx); return nil })

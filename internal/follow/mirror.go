@@ -3,15 +3,13 @@ package follow
 import (
 	"context"
 	"errors"
-	"fmt"
+	"slices"
 	"time"
 
 	"abad/batch"
-	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/pace"
-	"abad/ledger"
 	"abad/store"
 )
 
@@ -77,19 +75,33 @@ func (f *Follower) mirror(ctx context.Context) error {
 
 // copyNext stores the next offer that is proved, if there is one.
 func (f *Follower) copyNext(ctx context.Context) error {
-	pruned, err := logstore.Pruned(f.store)
+	lacking, err := logstore.Lacking(f.store)
 	if err != nil {
 		return err
 	}
-	values := max(pruned, f.store.Height()) + 1
-	r := f.nextRange(ctx, values)
-	if r == nil {
-		if ctx.Err() != nil {
-			return nil
+	from, values := max(f.certified()+1, f.store.FirstBlock()), lacking.Next(f.store.Height()+1)
+	if f.headless {
+		from = values
+	}
+	r := f.nextRange(ctx, from, values)
+	if ctx.Err() == nil && (r == nil || len(r.Blocks) == 0 && f.copier.Peers.Headless(from) > 0) { // the peer that has none may be behind
+		again, err := f.skipPruned(ctx, from, values)
+		if r == nil && again {
+			_ = pace.Sleep(ctx, prunedPause)
 		}
-		return f.skipPruned(ctx, values)
+		if r != nil {
+			r.Close()
+		}
+		return err
+	}
+	if r == nil {
+		return nil
 	}
 	lie := f.corroborate(ctx, r, values)
+	if _, gone := errors.AsType[logsync.Gone](lie); gone && f.skipHeaders(values) {
+		r.Close()
+		return nil
+	}
 	if lie == nil && len(r.Blocks) > 0 {
 		r.Stream.Silence = stallTurns * f.turn() << f.stalls
 		began := time.Now()
@@ -99,6 +111,10 @@ func (f *Follower) copyNext(ctx context.Context) error {
 	}
 	if r.Close(); err != nil || lie != nil && ctx.Err() != nil {
 		return err
+	}
+	if next := max(f.store.Height()+1, values); errors.Is(lie, logsync.ErrLacks) && next < r.First { // its gap begins here
+		f.copier.Peers.Lacks(r.Peer, next, r.First)
+		return nil
 	}
 	f.copier.Judge(r.Peer, lie)
 	if errors.Is(lie, logsync.ErrSlow) {
@@ -127,8 +143,7 @@ const maxStalls = 12
 
 // nextRange returns the next blocks with their batches, or none if there was no new block for a while. To wait at one peer
 // would be to wait for that peer. So it waits at f+1, for blocks alone, and then asks one for the batches too.
-func (f *Follower) nextRange(ctx context.Context, values uint64) *logsync.Range {
-	from := f.certified() + 1
+func (f *Follower) nextRange(ctx context.Context, from, values uint64) *logsync.Range {
 	if f.last < from {
 		r := f.copier.Next(ctx, f.peers, logsync.Request{From: from, Values: logsync.NoValues, Wait: f.conf.wait, AtOnce: f.conf.Quorum.Amplify()})
 		if r == nil {
@@ -169,72 +184,30 @@ func (f *Follower) turn() time.Duration {
 	return min(max(turnOffers*f.usual, shortestTurn), f.conf.hedge)
 }
 
-// skipPruned gives up values that no peer has any more. Those that do not answer get some time, and a peer
-// that lies does not count.
-func (f *Follower) skipPruned(ctx context.Context, values uint64) error {
-	count, first := f.copier.Peers.Pruned(values)
-	if count == 0 {
-		return nil // they have failed, and the copier waits for them
-	}
-	if f.pruned.IsZero() {
-		f.pruned = time.Now()
-	}
-	if count < len(f.peers) && (count < f.conf.Quorum.Amplify() || time.Since(f.pruned) < f.conf.prunedPatience) {
-		_ = pace.Sleep(ctx, prunedPause)
-		return nil
-	}
-	r := f.copier.Next(ctx, f.peers, logsync.Request{From: first - 1, Values: logsync.NoValues})
-	if r == nil { // nobody proves that the log has come so far
-		_ = pace.Sleep(ctx, prunedPause)
-		return nil
-	}
-	r.Close()
-	f.conf.Log.Warn("the nodes have pruned old values: only the headers and certificates of these blocks are copied", "from", values, "to", first-1)
-	return f.skipValues(first - 1)
-}
-
-// writeBytes is how many bytes of batches wait for the disk. Small blocks share its syncs.
-const writeBytes = batch.MaxSize
-
-// ErrTwoLogs says that certificates prove two different blocks of the same height. So more than f nodes
-// lie, or somebody has f+1 shares of the key.
-var ErrTwoLogs = errors.New("the cluster has certified two different logs")
-
 // write stores proved blocks, and from height values on their batches. lie is what is wrong with the peer. The blocks
 // before that are stored. err is about this machine, or [ErrTwoLogs]. If the batches take long, it leaves the rest to another peer.
 func (f *Follower) write(blocks []logsync.Block, batches *logsync.Stream, values uint64) (lie, err error) {
-	if err := f.checkContinues(blocks); err != nil {
+	if err := f.checkFits(blocks); err != nil {
 		return nil, err
 	}
-	w, began := writer{store: f.store, changed: &f.changed}, time.Now()
+	w, began := f.newWriter(f.commit), time.Now()
 	for _, b := range blocks {
 		var names []batch.Name
 		if b.Height() >= values {
-			if names, lie = w.addBatches(batches, b.Batches); lie != nil {
-				break
+			checked := false
+			if names, checked, lie, err = w.readValues(batches, b, &f.skips); err == nil && lie == nil && !checked {
+				err = logstore.SkipValues(f.store, b.Height(), b.Height())
 			}
-			f.pruned = time.Time{}
-			if b.Unproved() { // only our own copy of the blocks before it can tell
-				if err := w.flush(); err != nil {
-					return nil, err
-				}
-				err := f.skips.Check(b.Block)
-				if errors.Is(err, ledger.ErrBlock) {
-					lie = err
-					break
-				}
-				if errors.Is(err, ledger.ErrUnsure) { // so we begin after this block
-					names, err = nil, f.skipValues(b.Height())
-				}
-				if err != nil {
-					return nil, err
-				}
-			}
-		}
-		if w.addBlock(b, names); w.size >= writeBytes {
-			if err := w.flush(); err != nil {
+			if err != nil {
 				return nil, err
 			}
+			if lie != nil {
+				break
+			}
+			f.pruned, f.futile = time.Time{}, 0
+		}
+		if err := w.add(b, names); err != nil {
+			return nil, err
 		}
 		if b.Height() >= values && len(f.peers) > 1 && time.Since(began) > f.source.patience {
 			break
@@ -243,78 +216,15 @@ func (f *Follower) write(blocks []logsync.Block, batches *logsync.Stream, values
 	return lie, w.flush()
 }
 
-// writer collects blocks for the disk.
-type writer struct {
-	store   *store.Store
-	changed *pace.Broadcast // signals new blocks
-
-	blocks       []store.Block
-	certificates []store.Certificate
-	stored       []func() error // wait for the batches
-	size         int            // of these, in bytes
-}
-
-// addBatches reads the batches of a block, and returns the names of the values that it took.
-func (w *writer) addBatches(from *logsync.Stream, list []ledger.Taken) (names []batch.Name, lie error) {
-	for _, t := range list {
-		data, taken, err := from.Batch(t)
-		if err != nil {
-			return nil, err
-		}
-		names, w.size = append(names, taken...), w.size+len(data)
-		w.stored = append(w.stored, w.store.QueueBatch(t.Digest, 0, data))
+// commit appends blocks to the copy. Of those that it has already, only the certificates are new.
+func (f *Follower) commit(blocks []store.Block, certificates []store.Certificate) error {
+	blocks = slices.DeleteFunc(blocks, func(b store.Block) bool { return b.Height <= f.store.Height() })
+	if len(blocks) > 0 {
+		blocks[0].AfterGap, f.headless = f.headless, false
+		f.stuck.Store(nil)
 	}
-	return names, nil
-}
-
-// addBlock adds a block, or only its certificate if the store has it already. names is nil if its values were pruned.
-func (w *writer) addBlock(b logsync.Block, names []batch.Name) {
-	if b.Height() > w.store.Height() {
-		w.blocks = append(w.blocks, store.Block{Height: b.Height(), Record: b.Encode(), Names: logstore.JoinNames(names), Taken: logstore.Digests(b.Block)})
-	}
-	if !b.Certificate.IsZero() {
-		w.certificates = append(w.certificates, store.Certificate{Height: b.Height(), Data: b.Certificate.Encode()})
-	}
-}
-
-// flush makes the blocks durable, and shows them to readers.
-func (w *writer) flush() error {
-	for _, stored := range w.stored {
-		if err := stored(); err != nil {
-			return err
-		}
-	}
-	if err := w.store.Commit(w.blocks, nil); err != nil {
+	if err := f.store.Commit(blocks, nil); err != nil {
 		return err
 	}
-	if err := w.store.PutCertificates(w.certificates); err != nil {
-		return err
-	}
-	w.changed.Signal()
-	*w = writer{store: w.store, changed: w.changed}
-	return nil
-}
-
-// checkContinues checks that the blocks go on from ours.
-func (f *Follower) checkContinues(blocks []logsync.Block) error {
-	height := f.store.Height()
-	check := func(at uint64, hash bft.Hash) error {
-		ours, err := logstore.HashAt(f.store, at)
-		if err == nil && ours != hash {
-			err = fmt.Errorf("%w: block %d is %s here, and %s at a node", ErrTwoLogs, at, ours, hash)
-		}
-		return err
-	}
-	first := blocks[0].Header
-	if err := check(first.Epoch-1, first.Previous); err != nil {
-		return err
-	}
-	for _, b := range blocks {
-		if b.Header.Epoch <= height {
-			if err := check(b.Header.Epoch, b.Hash()); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
+	return f.store.PutCertificates(certificates)
 }

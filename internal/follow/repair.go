@@ -34,7 +34,7 @@ func (f *Follower) Retry(ctx context.Context, run func(context.Context) error) e
 // offer gets an offer that begins with a block, and gives it to use.
 func (c copies) offer(ctx context.Context, peer bft.ID, r logsync.Request, use func(logsync.Offer) error) error {
 	o, err := logsync.Receive(ctx, r, 0, longestPatience, func(ctx context.Context) (io.ReadCloser, error) {
-		return c.conf.Peers[peer].API.RawBlocks(ctx, r.From, r.Values, 0)
+		return c.conf.Peers[peer].blocks(ctx, r)
 	})
 	if err != nil {
 		return err

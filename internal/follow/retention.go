@@ -50,8 +50,3 @@ func (f *Follower) prune(ctx context.Context) (err error) {
 	}
 	return nil
 }
-
-// skipValues records that the copy does without the values up to a block.
-func (f *Follower) skipValues(last uint64) error {
-	return logstore.SkipValues(f.store, f.store.Height()+1, last)
-}

@@ -1,12 +1,9 @@
 package follow
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net/http"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -55,7 +52,7 @@ func TestRetain(t *testing.T) {
 	}
 }
 
-// Readers of pruned headers get 410. A follower that needs them says so, and blames nobody.
+// Readers of pruned headers get 410.
 func TestRetainHeaders(t *testing.T) {
 	tier.Slow(t)
 	c := apitest.StartCluster(t, 1, nil)
@@ -87,21 +84,5 @@ func TestRetainHeaders(t *testing.T) {
 		if answer.Body.Close(); answer.StatusCode != want {
 			t.Errorf("%s: status %d, want %d", path, answer.StatusCode, want)
 		}
-	}
-
-	var lines bytes.Buffer
-	conf = config(t, c, source.URL())
-	conf.Log = slog.New(slog.NewTextHandler(&lines, nil))
-	late, err := New(conf)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer late.store.Close()
-	if err := late.copyNext(t.Context()); err != nil {
-		t.Fatal(err)
-	}
-	if s, err := late.Status(t.Context()); err != nil || s.Peers[0].Faults > 0 || !strings.Contains(lines.String(), "the header of block 1 was pruned") ||
-		!strings.Contains(lines.String(), "copy the data of another follower") {
-		t.Errorf("%+v, %v, and the log says: %s", s.Peers, err, &lines)
 	}
 }

@@ -32,15 +32,24 @@ type source struct {
 	conf *Config
 	view *view
 
-	// Only the goroutine of [Follower.mirror] changes these.
+	// Only the goroutine that copies from it changes these.
 	patience time.Duration // for each part of an answer
 	moved    bool          // the cluster may be in another era
 }
 
 func (s *source) Offer(ctx context.Context, peer bft.ID, r logsync.Request) (logsync.Offer, error) {
 	return logsync.Receive(ctx, r, s.conf.Rules.Ended.Era(), s.patience, func(ctx context.Context) (io.ReadCloser, error) {
-		return s.conf.Peers[peer].API.RawBlocks(ctx, r.From, r.Values, r.Wait)
+		return s.conf.Peers[peer].blocks(ctx, r)
 	})
+}
+
+// blocks opens the stream of an offer. The error can be a [logsync.Gone].
+func (p Peer) blocks(ctx context.Context, r logsync.Request) (io.ReadCloser, error) {
+	body, err := p.API.RawBlocks(ctx, r.From, r.Values, r.Wait)
+	if refused, is := errors.AsType[*client.Error](err); is && refused.Status == http.StatusGone {
+		err = logsync.Gone{First: refused.First, Err: err}
+	}
+	return body, err
 }
 
 func (s *source) Signed(ctx context.Context, height uint64, hash bft.Hash) error {
@@ -60,9 +69,6 @@ func (s *source) Failed(peer bft.ID, err error) time.Duration {
 	}
 	var refused *client.Error
 	lied := !errors.Is(err, client.ErrUnreachable) && !errors.As(err, &refused)
-	if refused != nil && refused.Status == http.StatusGone {
-		err = fmt.Errorf("%w; a follower needs every header after its last block: use sources that retain them, or copy the data of another follower", err)
-	}
 	if s.view.failed(peer, err, lied) {
 		s.conf.Log.Warn("cannot fetch the log from a node", "peer", s.conf.Peers[peer].Name, "err", err)
 	}

@@ -33,7 +33,8 @@ func (f *Follower) Cluster() bft.Hash { return f.conf.Rules.Cluster }
 func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s = health.New(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
 	s.Node, s.Started, s.Integrity = -1, f.view.started, f.repairer.Status()
-	s.First, s.Height, s.Certified, s.Unindexed = f.First(), f.Height(), f.certified(), f.Unindexed()
+	s.Height, s.Certified = f.Height(), f.certified()
+	f.Describe(&s.Status)
 	over := false
 	if s.Hash, err = logstore.HashAt(f.store, s.Height); err == nil {
 		over, err = f.eraOver()
@@ -45,6 +46,9 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s.Peers, s.Behind, s.Left = standing.peers, standing.last-s.Height, f.progress.Left(s.Height, standing.last)
 	s.Lag = standing.lag.Round(time.Millisecond).Seconds()
 	checks := standing.checks(s.Behind)
+	if why := f.stuck.Load(); why != nil && !standing.caughtUp {
+		checks[len(checks)-1].Text = *why
+	}
 	if f.full.Load() || f.conf.Full != nil && f.conf.Full() {
 		s.Halted, checks = api.HaltDiskFull, append(checks, api.ReadyCheck{Name: "store", Text: fullText})
 	}
@@ -66,6 +70,22 @@ func (s standing) checks(behind uint64) []api.ReadyCheck {
 		caughtUp.Text = "the follower does not know how far behind it is"
 	}
 	return []api.ReadyCheck{peers, caughtUp}
+}
+
+// Whole reports whether the copy lacks no block that its retention keeps.
+func (f *Follower) Whole() bool {
+	skipped, err := logstore.Skipped(f.store)
+	return err == nil && len(skipped)+len(f.store.Gaps()) == 0
+}
+
+// caughtUpMeta marks a store that has replaced a damaged one, and has reached the end of the log since.
+const caughtUpMeta = "caught-up"
+
+// SetCaughtUp marks the store, and HasCaughtUp reports whether that was done.
+func (f *Follower) SetCaughtUp() error { return f.store.SetMeta(caughtUpMeta, []byte{1}) }
+func (f *Follower) HasCaughtUp() bool {
+	_, err := f.store.Meta(caughtUpMeta)
+	return err == nil
 }
 
 // Unsealed returns the last block up to which the follower has the openings of all sealed values.

@@ -45,6 +45,8 @@ type peerView struct {
 	failed   time.Time // when that was
 	status   error     // why its last status was no good
 	claims   []claim   // of the last maxLag
+	has      holdings
+	asked    bool // for its status
 }
 
 func newView(peers []Peer, now time.Time) *view {

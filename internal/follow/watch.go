@@ -43,6 +43,10 @@ func (f *Follower) watch(ctx context.Context, peer bft.ID) {
 		}
 		f.view.heard(peer, s, trouble, asked, time.Now())
 		f.view.reach(f.Height())
+		if s.Cluster != f.Cluster() {
+			s = api.Status{}
+		}
+		f.view.holds(peer, holdingsOf(s))
 		switch {
 		case trouble == nil:
 			if said {

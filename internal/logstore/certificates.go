@@ -90,7 +90,7 @@ func (o *onDemandCertifier) storeProved() error {
 			continue
 		}
 		delete(o.early, height)
-		if _, err := o.store.Certificate(height); errors.Is(err, store.ErrNotFound) && height >= o.store.FirstBlock() {
+		if _, err := o.store.Certificate(height); errors.Is(err, store.ErrNotFound) && o.store.HasBlock(height) {
 			proved = append(proved, store.Certificate{Height: height, Data: c.Encode()})
 		}
 	}

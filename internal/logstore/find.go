@@ -89,7 +89,11 @@ func (r *Reader) find(ctx context.Context, id batch.ValueID, height uint64) (fir
 	case err != nil:
 		return first, err
 	case maybe:
-		return first, fmt.Errorf("%w, and no later one has value %s", ErrPruned, id)
+		why := ErrPruned
+		if gap, in := r.Lacking().Around(pruned); in {
+			why = GapError(gap)
+		}
+		return first, fmt.Errorf("%w, and no other block has value %s", why, id)
 	}
 	return first, fmt.Errorf("%w: value %s", ErrNotFound, id)
 }

@@ -27,10 +27,20 @@ var (
 	ErrUncertified = errors.New("too few nodes respond to create a certificate for the block itself")
 )
 
+// GapError is the [ErrPruned] that names the blocks without values.
+type GapError store.Range
+
+func (e GapError) Error() string {
+	return fmt.Sprintf("%v: blocks %d to %d", ErrPruned, e.First, e.Last)
+}
+
+func (e GapError) Unwrap() error { return ErrPruned }
+
 // HeaderError says that the header of a block was pruned, and its certificate. It is an [ErrPruned] and a [store.ErrNotFound].
 type HeaderError struct {
 	Height      uint64
-	From, First uint64 // the first block of those without headers, and the first one after them
+	From, First uint64   // the first block of those without headers, and the first one after them
+	Values      GapError // the blocks around it without values
 }
 
 func (e *HeaderError) Error() string {
@@ -40,7 +50,7 @@ func (e *HeaderError) Error() string {
 	return fmt.Sprintf("the header of block %d was pruned; headers begin with block %d", e.Height, e.First)
 }
 
-func (e *HeaderError) Unwrap() []error { return []error{ErrPruned, store.ErrNotFound} }
+func (e *HeaderError) Unwrap() []error { return []error{e.Values, store.ErrNotFound} }
 
 // CheckRetained returns a [*HeaderError] if the header of a block was pruned or skipped.
 func CheckRetained(s *store.Store, height uint64) error {
@@ -48,7 +58,9 @@ func CheckRetained(s *store.Store, height uint64) error {
 		return nil
 	}
 	if gap, in := Headless(s).Around(height); in {
-		return &HeaderError{Height: height, From: gap.First, First: gap.Last + 1}
+		lacking, _ := Lacking(s) // the next read will show what is wrong
+		values, _ := lacking.With(gap.First, gap.Last).Around(height)
+		return &HeaderError{Height: height, From: gap.First, First: gap.Last + 1, Values: GapError(values)}
 	}
 	return nil
 }

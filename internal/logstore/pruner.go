@@ -268,7 +268,7 @@ func (p *Pruner) dropHeaders(certified uint64) error {
 	}
 	last := min(certified-headers, p.pruned-headerMargin)
 	last -= last % headerStep
-	keep := append(anchorsIn(p.conf.Store.FirstBlock(), last), 1)
+	keep := append(anchorsIn(Headless(p.conf.Store).Next(1), last), 1)
 	for _, end := range p.conf.Ended {
 		keep = append(keep, end.Height)
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"sync/atomic"
 
+	"abad/api"
 	"abad/batch"
 	"abad/bft"
 	"abad/internal/chain"
@@ -168,8 +169,8 @@ func (r *Reader) Missing(height uint64, err error) error {
 	if !errors.Is(err, store.ErrNotFound) {
 		return err
 	}
-	if lacks, broken := Lacks(r.conf.Store, height); broken == nil && lacks {
-		return fmt.Errorf("%w: block %d of %d", ErrPruned, height, r.Height())
+	if gap, in := r.Lacking().Around(height); in {
+		return GapError(gap)
 	}
 	return notFound(err)
 }
@@ -194,6 +195,24 @@ func (r *Reader) First() uint64 {
 func (r *Reader) Lacking() Ranges {
 	lacking, _ := Lacking(r.conf.Store) // reading the blocks will show what is wrong
 	return lacking
+}
+
+// Lacks reports whether a block is one of those.
+func (r *Reader) Lacks(height uint64) bool { return r.Lacking().Has(height) }
+
+// Describe sets what a status says about the blocks that are here. Node must be set.
+func (r *Reader) Describe(s *api.Status) {
+	list := func(set Ranges) (list []api.Range) {
+		for _, r := range set {
+			list = append(list, api.Range(r))
+		}
+		return list
+	}
+	lacking := r.Lacking()
+	s.First, s.Unindexed, s.HeaderGaps = lacking.Last()+1, r.Unindexed(), list(Headless(r.conf.Store))
+	if s.Node < 0 || lacking.Count() < lacking.Last() {
+		s.Gaps = list(lacking)
+	}
 }
 
 // Prove returns the value at a position in the log, with its proof. The error is [ErrNotFound] if
@@ -231,7 +250,7 @@ func (r *Reader) ProveIndex(height uint64) ([]byte, error) {
 		return nil, err
 	}
 	indexProof, err := proof.NewIndex(block, func(d bft.Hash, look func([]byte)) error { return LookTaken(r.conf.Store, height, d, look) })
-	if errors.Is(err, store.ErrNotFound) && !r.Lacking().Has(height) { // an earlier block had the same batch, and is pruned
+	if errors.Is(err, store.ErrNotFound) && !r.Lacks(height) { // an earlier block had the same batch, and is pruned
 		return nil, nil
 	}
 	if err == nil {

@@ -70,6 +70,8 @@ type Config struct {
 	// Turn returns how long a peer may send nothing of its offer before the next one is asked too. It is also the
 	// first pause of a peer that has failed.
 	Turn func() time.Duration
+	// Has reports whether the copy itself proves a block. It can be nil.
+	Has func(Block) bool
 }
 
 // Copier gets proved blocks from peers. It is safe for concurrent use.
@@ -98,8 +100,9 @@ type Range struct {
 	Batches map[bft.Hash][]byte // those that the peer has sent along, by digest
 	Stream  *Stream             // has the batches that were asked for; nil: the source has no streams
 
-	first uint64 // see [Offer].First
-	end   context.CancelFunc
+	First uint64 // see [Offer].First
+
+	end context.CancelFunc
 }
 
 // Close ends the stream, if there is one.
@@ -113,8 +116,9 @@ func (r *Range) Close() {
 // answer is what came of asking a peer.
 type answer struct {
 	*Range
-	err  error
-	keep func() bool // lets the stream go on when the other answers end
+	err   error
+	lacks bool        // it has not the first values that were asked for
+	keep  func() bool // lets the stream go on when the other answers end
 }
 
 // Next asks each candidate once, the best first, and returns the first offer that is proved. The caller must close it.
@@ -136,6 +140,18 @@ func (c *Copier) Next(ctx context.Context, candidates []bft.ID, r Request) *Rang
 		}
 		return peer, ok
 	})
+}
+
+// Ask asks one peer, whatever it has done before, and returns its offer if that is proved. The caller must close it.
+func (c *Copier) Ask(ctx context.Context, peer bft.ID, r Request) (*Range, error) {
+	c.Peers.Pick([]bft.ID{peer}, nil)
+	a := c.ask(ctx, ctx, peer, r)
+	if a.keep(); a.err != nil {
+		a.Close()
+		c.extendChainTime()
+		return nil, a.err
+	}
+	return a.Range, nil
 }
 
 // Await is like Next, but goes on asking until it has an offer or ctx ends. The candidates come in groups, the
@@ -173,7 +189,9 @@ func (c *Copier) first(ctx context.Context, r Request, changed func() <-chan str
 	}
 	for a := range hedge.Answers(ctx) {
 		asked = slices.DeleteFunc(asked, func(peer bft.ID) bool { return peer == a.Peer })
-		switch {
+		switch gone, headless := errors.AsType[Gone](a.err); {
+		case headless:
+			c.Peers.setGone(a.Peer, r.From, gone.First)
 		case a.err != nil:
 			c.Judge(a.Peer, a.err)
 		case len(a.Blocks) == 0 && r.Wait == 0: // it has no certificate yet, and the next peer may
@@ -181,8 +199,8 @@ func (c *Copier) first(ctx context.Context, r Request, changed func() <-chan str
 			c.Peers.Demote(a.Peer) // it may be hiding blocks
 			a.keep()
 			return a.Range
-		case a.first > r.Values && a.Blocks[len(a.Blocks)-1].Height() >= r.Values:
-			c.Peers.setFirst(a.Peer, a.first) // another peer may have the values still
+		case a.lacks:
+			c.Peers.setFirst(a.Peer, a.First) // another peer may have the values still
 		default:
 			c.Peers.setFirst(a.Peer, 0)
 			c.Peers.Demote(asked...)
@@ -200,7 +218,7 @@ func (c *Copier) ask(ctx, asking context.Context, peer bft.ID, r Request) answer
 	defer context.AfterFunc(asking, end)()
 	began := time.Now()
 	o, err := c.conf.Source.Offer(ctx, peer, r)
-	a.Last, a.first, a.Stream = o.Last, o.First, o.Stream
+	a.Last, a.First, a.Stream = o.Last, o.First, o.Stream
 	switch {
 	case err != nil:
 	case len(o.Blocks) > 0:
@@ -215,7 +233,9 @@ func (c *Copier) ask(ctx, asking context.Context, peer bft.ID, r Request) answer
 	case time.Since(began) < r.Wait/2:
 		err = errors.New("it does not wait for the next block")
 	}
-	a.err = err
+	if a.err = err; err == nil && len(a.Blocks) > 0 && a.First > r.Values && a.Blocks[len(a.Blocks)-1].Height() >= r.Values {
+		a.lacks = a.Stream == nil || c.Peers.lacks(peer, r.Values) || !a.Stream.hasBatch() // they may end before its gap
+	}
 	took := time.Since(began)
 	if r.Wait > 0 {
 		took = 0 // it is the time until the log had the next block, and says nothing about the peer
@@ -246,6 +266,14 @@ func byDigest(blocks []Block, list [][]byte) (map[bft.Hash][]byte, error) {
 	}
 	return batches, nil
 }
+
+// Gone is the error of a [Source] for a peer that says it does not have the headers.
+type Gone struct {
+	First uint64 // the next block whose values it has
+	Err   error
+}
+
+func (g Gone) Error() string { return g.Err.Error() }
 
 // Lie is an error that no correct peer causes. So nothing is lost if that peer is left alone for long.
 type Lie struct{ Err error }

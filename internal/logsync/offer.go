@@ -38,8 +38,8 @@ type Offer struct {
 	Blocks  []RawBlock
 	Batches [][]byte // some of those of the blocks, in any order
 	// Only a stream says these.
-	First  uint64 // the first block whose values the peer has
-	Last   uint64 // the last block that it can prove
+	First  uint64 // the block from which the peer has the values of those offered; it may have earlier ones too
+	Last   uint64 // the last block that it can prove, or the last one before a gap
 	Stream *Stream
 }
 
@@ -108,7 +108,9 @@ func (l Log) read(from, values uint64, blocks int) (m message, err error) {
 			return upToProof, nil
 		}
 		b, err := ReadRaw(l.Store, h)
-		if err := cmp.Or(logstore.CheckRetained(l.Store, h), err); err != nil {
+		if err := cmp.Or(logstore.CheckRetained(l.Store, h), err); errors.Is(err, logstore.ErrPruned) && len(upToProof.Blocks) > 0 {
+			return upToProof, nil
+		} else if err != nil {
 			return m, err
 		}
 		m.Blocks = append(m.Blocks, b)

@@ -32,6 +32,8 @@ type standing struct {
 	pause    time.Duration // after the last failure; 0: the last answer was good
 	until    time.Time     // it is not asked before this
 	first    uint64        // the first block whose values it has, if it has pruned those that come next; else 0
+	gone     uint64        // the last block whose header it said it does not have
+	lacking  uint64        // the last block of whose batches it has left one out
 	demoted  time.Time     // when it last had no new block, or another peer was faster
 	cost     time.Duration // smoothed time of a request
 	answered bool          // cost is more than a guess
@@ -98,16 +100,47 @@ func (p *Peers) Suspect(id bft.ID) bool {
 }
 
 // Pruned returns how many peers say that they have pruned the values of a block, and the first block whose values
-// one of them has. Those that are left alone do not count.
+// one of them has. Those that have failed since do not count.
 func (p *Peers) Pruned(height uint64) (count int, first uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range p.list {
-		if s.first > height && s.pause == 0 {
+		if s.first > height {
 			count, first = count+1, min(cmp.Or(first, s.first), s.first)
 		}
 	}
 	return count, first
+}
+
+// Headless returns how many peers say that they do not have the header of a block.
+func (p *Peers) Headless(height uint64) (count int) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, s := range p.list {
+		if s.gone == height && s.first > 0 {
+			count++
+		}
+	}
+	return count
+}
+
+// Lacks records that a peer has left out a batch of a block before its [Offer].First, which is no fault.
+func (p *Peers) Lacks(id bft.ID, height, first uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.list[id].lacking, p.list[id].first = height, first
+}
+
+func (p *Peers) lacks(id bft.ID, height uint64) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.list[id].lacking == height
+}
+
+func (p *Peers) setGone(id bft.ID, height, first uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.list[id].gone, p.list[id].first = height, max(first, height+1)
 }
 
 // ready returns the candidates that are not left alone. If there are none, later is when there will be one.
@@ -130,7 +163,7 @@ func (p *Peers) blame(id bft.ID, firstPause, longestPause time.Duration) {
 	defer p.mu.Unlock()
 	s := &p.list[id]
 	s.cost, s.backoff.Min, s.backoff.Max = max(s.cost, failureCost), firstPause, longestPause
-	s.pause = s.backoff.Next()
+	s.pause, s.first = s.backoff.Next(), 0
 	s.leaveAlone(s.pause)
 }
 

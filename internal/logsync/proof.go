@@ -52,7 +52,7 @@ func (c *Copier) Confirm(ctx context.Context, peer bft.ID, b Block) error {
 	c.mu.Lock()
 	known, patience := c.chain.has(b), c.chainTime
 	c.mu.Unlock()
-	if known {
+	if known || c.has(b) {
 		return nil
 	}
 	few := c.conf.Source.Signed(ctx, b.Height(), b.Hash())
@@ -71,6 +71,8 @@ func (c *Copier) Confirm(ctx context.Context, peer bft.ID, b Block) error {
 	c.chain = found
 	return nil
 }
+
+func (c *Copier) has(b Block) bool { return c.conf.Has != nil && c.conf.Has(b) }
 
 const (
 	// maxChain is how many hashes a copier keeps: 8 MiB.
@@ -116,7 +118,7 @@ func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (hashChain,
 			if len(found.hashes) < maxChain {
 				found.hashes = append(found.hashes, previous)
 			}
-			if _, end := c.conf.Rules.Ended.At(b.Height()); end { // Verify has compared the hash
+			if _, end := c.conf.Rules.Ended.At(b.Height()); end || c.has(b) { // Verify has compared the hash of an end
 				return found, nil
 			}
 		}

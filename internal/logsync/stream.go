@@ -1,6 +1,7 @@
 package logsync
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/binary"
@@ -30,18 +31,20 @@ type head struct {
 
 // Send writes an offer for a follower: the blocks from a height on, and the batches of those from height values on.
 func (l Log) Send(w io.Writer, from, values uint64) error {
-	pruned, err := logstore.Pruned(l.Store)
+	lacking, err := logstore.Lacking(l.Store)
 	if err != nil {
 		return err
 	}
+	from = max(from, 1)
 	m, err := l.read(from, NoValues, OfferBlocks)
 	if err != nil {
 		return err
 	}
-	if err := writeFrame(w, codec.Marshal(head{First: pruned + 1, Last: l.Certified, Blocks: m.Blocks})); err != nil {
+	h := l.headOf(m.Blocks, from, max(from, values), lacking)
+	if err := writeFrame(w, codec.Marshal(h)); err != nil {
 		return err
 	}
-	for _, b := range m.Blocks {
+	for _, b := range h.Blocks {
 		block, err := ledger.DecodeBlock(b.Block)
 		if err != nil {
 			return err
@@ -62,6 +65,28 @@ func (l Log) Send(w io.Writer, from, values uint64) error {
 	return nil
 }
 
+// headOf returns the first frame for the blocks from a height on. Earlier releases take a missing batch from First on for a
+// lie. So the offer ends before a gap if a certificate allows that, and otherwise First is after the gap.
+func (l Log) headOf(blocks []RawBlock, from, values uint64, lacking logstore.Ranges) head {
+	h, last := head{Last: l.Certified, Blocks: blocks}, from+uint64(len(blocks))-1
+	if gaps := lacking.Within(values, last); len(gaps) > 0 {
+		for end := gaps[0].First - 1; end >= values; end-- {
+			if _, ends := l.Ended.At(end); ends || !blocks[end-from].Certificate.IsZero() {
+				h.Blocks, last = blocks[:end-from+1], end
+				break
+			}
+		}
+	}
+	if len(blocks) > 0 && !(Offer{Blocks: h.Blocks}).Full() {
+		h.Last = last
+	}
+	h.First = lacking.Next(max(lacking.Within(1, last).Last(), 1))
+	return h
+}
+
+// ErrLacks says that a peer has sent an empty frame for a batch.
+var ErrLacks = errors.New("it does not have the values that it has offered")
+
 // ErrSlow says that a peer did not send the next part in time.
 var ErrSlow = errors.New("it is too slow")
 
@@ -74,6 +99,7 @@ type Stream struct {
 	Silence time.Duration
 
 	body     io.ReadCloser
+	ahead    bytes.Reader  // was read from body, and comes first
 	patience time.Duration // for each frame
 	slow     *time.Timer   // ends the stream
 	end      context.CancelCauseFunc
@@ -141,15 +167,25 @@ func (s *Stream) Batch(want ledger.Taken) (data []byte, names []batch.Name, err 
 // Unchecked reads the next batch, whatever it is.
 func (s *Stream) Unchecked() ([]byte, error) {
 	s.slow.Reset(s.patience)
-	data, err := readFrame(unlessStalled{s}, batch.MaxSize)
+	data, err := readFrame(io.MultiReader(&s.ahead, unlessStalled{s}), batch.MaxSize)
 	s.slow.Stop() // the caller's disk may take its time
 	if err != nil {
 		return nil, cmp.Or(s.cause(), err)
 	}
 	if len(data) == 0 {
-		return nil, errors.New("it does not have the values that it has offered")
+		return nil, ErrLacks
 	}
 	return data, nil
+}
+
+// hasBatch reports whether the next frame has a batch.
+func (s *Stream) hasBatch() bool {
+	s.slow.Reset(s.patience)
+	defer s.slow.Stop()
+	var size [4]byte
+	n, err := io.ReadFull(s.body, size[:])
+	s.ahead.Reset(size[:n])
+	return err == nil && size != [4]byte{}
 }
 
 // unlessStalled reads a stream, and ends it if the peer is silent.

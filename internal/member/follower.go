@@ -175,7 +175,7 @@ func (l *follower) run(ctx context.Context) error {
 		switch err := l.followEra(ctx, l.completeLinks(ctx, known)); {
 		case errors.Is(err, errMoved):
 		case errors.Is(err, store.ErrDamaged) && !errors.Is(err, ErrReopen):
-			if err := replaceCopy(ctx, l.home, known.Roster.Quorum(), l.peers, l.options, err); err != nil {
+			if err := replaceCopy(ctx, l.home, known.Roster, l.peers, l.options, err); err != nil {
 				return unlessStopped(ctx, err)
 			}
 		default:
@@ -233,7 +233,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 			return err
 		}
 		defer tlog.Close()
-		served.Tlog, conf.Unneeded, conf.Full = tlog, tlog.Height, room.full.Load
+		served.Tlog, conf.Unneeded, conf.Full, conf.AllHeaders = tlog, tlog.Height, room.full.Load, true
 		served.Metrics.MustRegister(tlog.Metrics()...)
 	}
 	url := ""
@@ -248,8 +248,8 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	if err != nil {
 		return err
 	}
-	replacing := newReplacement(h.Data())
-	served.Follower, served.Incomplete = f, replacing.is.Load
+	replacing := watchCopy(f, h.Data())
+	served.Follower, served.Incomplete = f, replacing.behind.Load
 	meters.WatchFollower(f)
 	api, err := server.New(served)
 	if err != nil {
@@ -271,14 +271,16 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	if served.Tlog != nil {
 		log.Info("publishing all values as a transparency log, which needs no token", "origin", served.Tlog.Origin(), "dir", published.Tiles, "url", url+"/tlog/")
 		parts.Go(func() error {
-			publish := func(ctx context.Context) error { return served.Tlog.Run(ctx, f) }
+			publish := func(ctx context.Context) error {
+				return f.RetryAfterFill(ctx, transparency.ErrPruned, func(ctx context.Context) error { return served.Tlog.Run(ctx, f) })
+			}
 			if err := f.Retry(ctx, room.await(log, publish)); !errors.Is(err, store.ErrClosed) { // then the follower has the reason
 				return err
 			}
 			return nil
 		})
 	}
-	parts.Go(func() error { replacing.finishCopy(ctx, log, f, r.Quorum(), peers); return nil })
+	parts.Go(func() error { return replacing.finish(ctx, log, r, peers) })
 	if err = parts.Wait(); errors.Is(err, store.ErrDamaged) {
 		return fmt.Errorf("%w: %w", ErrReopen, err) // which mends the store, or finds that it must be replaced
 	}

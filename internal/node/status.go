@@ -26,7 +26,7 @@ func (n *Node) Status(ctx context.Context) (s Status, err error) {
 	if err != nil {
 		return s, err
 	}
-	s.First, s.Unindexed = n.First(), n.Unindexed() // reads the store, for which the driver should not wait
+	n.Describe(&s.Status) // reads the store, for which the driver should not wait
 	s.Integrity = n.repairer.Status()
 	return s, nil
 }

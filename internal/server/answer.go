@@ -136,10 +136,10 @@ func (s *Server) explain(err error) *problem {
 	case errors.Is(err, logstore.ErrPruned):
 		if header, is := errors.AsType[*logstore.HeaderError](err); is {
 			p := problemf(http.StatusGone, "%s", header).withCode(api.CodePruned).withHint("ask a node that keeps more headers")
-			p.first = s.source.First()
+			p.first = header.Values.Last + 1
 			return p
 		}
-		return s.pruned("the values of this block were").withHint("ask a node that keeps more blocks")
+		return s.pruned(err, "the values of this block were").withHint("ask a node that keeps more blocks")
 	case errors.Is(err, logstore.ErrUncertified):
 		return problemf(http.StatusServiceUnavailable, "too few nodes respond to create a certificate for this block itself").withCode(api.CodeUncertified).
 			withHint("it requires the shares of f+1 nodes; a later block's certificate also proves this block")
@@ -175,21 +175,27 @@ func (s *Server) unreadable() error {
 	return nil
 }
 
-// cannotRead explains why a reader cannot begin, and where the log of this node begins.
+// cannotRead explains why a reader cannot begin, and where the log of this node continues.
 func (s *Server) cannotRead(err error) error {
 	if !errors.Is(err, logstore.ErrPruned) {
 		return err
 	}
-	p := s.pruned("the values of this block were")
+	p := s.pruned(err, "the values of this block were")
 	return p.withHint("continue from there, ?from=%d, or ask a node that keeps more blocks", p.first)
 }
 
 // pruned begins with what was pruned, and its verb.
-func (s *Server) pruned(what string) *problem {
-	first := s.source.First()
-	p := problemf(http.StatusGone, "%s pruned on this node; the first available block is %d", what, first).withCode(api.CodePruned)
-	p.first = first
-	return p
+func (s *Server) pruned(err error, what string) *problem {
+	gap, named := errors.AsType[logstore.GapError](err)
+	if !named {
+		gap.Last = s.source.First() - 1
+	}
+	p := problemf(http.StatusGone, "%s pruned on this node; the first available block is %d", what, gap.Last+1)
+	if gap.First > 1 {
+		p = problemf(http.StatusGone, "%s pruned before this node could copy blocks %d to %d; its log continues with block %d", what, gap.First, gap.Last, gap.Last+1)
+	}
+	p.first = gap.Last + 1
+	return p.withCode(api.CodePruned)
 }
 
 // fail answers a request with an error. If the client has gone, it does nothing.

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -158,7 +159,7 @@ const (
 )
 
 // getStream sends each value from a position on as a server-sent event (HTML standard, section
-// 9.2). It ends when the client leaves or is too slow, or when the server stops.
+// 9.2). It ends when the client leaves or is too slow, when the server stops, or with an event that names a gap.
 func (s *Server) getStream(w *reply, r *http.Request) error {
 	from, with, err := streamFrom(r)
 	if err != nil {
@@ -169,7 +170,7 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 		return s.readers.full(manyReaders)
 	}
 	defer reserved.release()
-	if err := s.canStream(from); err != nil {
+	if err := s.canStream(r, from, with); err != nil {
 		return err
 	}
 	w.Header().Set(api.ClusterHeader, s.source.Cluster().String())
@@ -179,6 +180,11 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 	err = s.streamValues(r.Context(), w, from, with)
 	if r.Context().Err() != nil || errors.Is(err, node.ErrStopped) {
 		return nil // the client has gone or the server stops, and the stream ended between two events
+	}
+	if errors.Is(err, logstore.ErrPruned) {
+		document, _ := json.Marshal(s.explain(s.cannotRead(err)).document(w)) // it has only texts and numbers
+		_ = sendEvents(w, fmt.Appendf(nil, "event: gap\ndata: %s\n\n", document))
+		return nil
 	}
 	return err
 }
@@ -218,16 +224,28 @@ func streamFrom(r *http.Request) (from api.Position, with extras, err error) {
 
 // canStream returns why a stream cannot begin. This must come before the answer begins. Otherwise a
 // browser would reconnect for ever, or wait for ever.
-func (s *Server) canStream(from api.Position) error {
+func (s *Server) canStream(r *http.Request, from api.Position, with extras) error {
 	height, first := s.source.Height(), s.source.First()
 	if next := (api.Position{Block: height + 1}); next.Before(from) {
 		return problemf(http.StatusNotFound, "there is no block %d yet; the first available block is %d, the last one %d", from.Block, first, height).
 			withHint("from=%d waits for the next one", next.Block)
 	}
-	for from.Block = max(from.Block, 1); from.Block < first; from = (api.Position{Block: from.Block + 1}) {
-		if !s.reader.pastEnd(from) {
-			return s.cannotRead(logstore.ErrPruned)
+	// A client of an earlier release ignores the event of a gap. It connects again, names the cluster, and asks for its last value
+	// once more. It would do so for ever, unless that is refused.
+	repeats := r.Header.Get(api.ClusterHeader) != "" && r.Header.Get(api.CodesHeader) == "" && r.Header.Get("Last-Event-ID") == ""
+	with.pending = true
+	for pos, found := from, false; !found && max(pos.Block, 1) < first; { // it can begin if a value comes before the next gap
+		next, err := s.reader.walk(r.Context(), pos, with, func(e api.Entry) bool {
+			found = !repeats || e.Position() != from
+			return !found
+		})
+		if errors.Is(err, logstore.ErrPruned) {
+			return s.cannotRead(err)
 		}
+		if err != nil || next == pos {
+			break
+		}
+		pos = next
 	}
 	return nil
 }

@@ -25,7 +25,7 @@ import (
 
 // Source is what the API needs to serve a log. Nodes have it, and so do followers (package follow).
 type Source interface {
-	// Height is the last block. First is the first block whose values are here.
+	// Height is the last block. First is the block from which all values are here.
 	Height() uint64
 	First() uint64
 	// WaitHeight waits until Height is at least height.

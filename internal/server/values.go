@@ -293,7 +293,7 @@ func (s *Server) find(r *http.Request, id batch.ValueID) (logstore.Receipt, erro
 	case errors.Is(err, logstore.ErrNotFound):
 		return place, notInLog(r, id, height)
 	case errors.Is(err, logstore.ErrPruned):
-		return place, s.pruned(fmt.Sprintf("value %s may have been", id)).withHint("ask a node or follower that keeps all blocks")
+		return place, s.pruned(err, fmt.Sprintf("value %s may have been", id)).withHint("ask a node or follower that keeps all blocks")
 	}
 	return place, err
 }

@@ -143,7 +143,7 @@ func (b *builder) add(ctx context.Context) error {
 	}
 	end := b.values + int64(block.Header.Values)
 	// The copy may have some values of such a block, but could not check which of them count.
-	if b.tree.Size() < end && height < b.blocks.First() {
+	if b.tree.Size() < end && b.blocks.Lacks(height) {
 		if err := b.copyTiles(ctx, end); err != nil {
 			return err
 		}

@@ -51,7 +51,7 @@ const (
 // Blocks is a verified copy of the log, see logstore.Reader.
 type Blocks interface {
 	Height() uint64
-	First() uint64
+	Lacks(height uint64) bool // its values
 	WaitHeight(ctx context.Context, height uint64) error
 	Block(height uint64) (*ledger.Block, error)
 	Values(height uint64) ([]batch.Value, error)

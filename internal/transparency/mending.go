@@ -43,7 +43,7 @@ func (o *original) leaves(from int64, count int) (leaves [][]byte, err error) {
 			size, err := o.state.sizeAfter(uint64(i + 1))
 			return err != nil || size > index // later blocks are not saved yet
 		}))
-		if height < blocks.First() || height > blocks.Height() {
+		if blocks.Lacks(height) || height > blocks.Height() {
 			return nil, fmt.Errorf("the copy does not have the values of block %d", height)
 		}
 		before, err := o.state.sizeAfter(height - 1)

@@ -67,7 +67,7 @@ func (c *copyOfLog) Height() uint64 {
 	return uint64(len(c.blocks))
 }
 
-func (c *copyOfLog) First() uint64 { return c.pruned + 1 }
+func (c *copyOfLog) Lacks(height uint64) bool { return height <= c.pruned }
 
 func (c *copyOfLog) WaitHeight(ctx context.Context, height uint64) error {
 	for changed := c.changed.Next(); c.Height() < height; changed = c.changed.Next() {
