@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Notes are meta records of which a long log has many: the openings of sealed values, each [BeaconNote], and certificates by later ones.
+// Notes are meta records of which a long log has many: the openings of sealed values, each [BeaconNote], and certificates by later keys.
 // They do not change, and peers have them too. So they are in segments, numbered as they come, and a start does not read them.
 var notePrefixes = []string{"opening-", "beacon-", "resigned-"}
 
