@@ -88,8 +88,17 @@ func (f *Follower) wantedFrom(peer bft.ID) (values, headers logstore.Ranges, err
 	}
 	last := min(f.store.Height(), has.last)
 	values, err = logstore.Skipped(f.store)
-	values = values.Within(1, last).Minus(has.values).Minus(s.values)
-	return values, logstore.Ranges(f.store.Gaps()).Within(1, last).Minus(has.headers).Minus(s.headers), err
+	return fillable(values, last, has.values, s.values), fillable(f.store.Gaps(), last, has.headers, s.headers), err
+}
+
+// fillable returns the parts of some gaps that a source may have. A part in the middle splits its gap. So once there are many,
+// only their beginnings count, or a source could make any number of them.
+func fillable(gaps logstore.Ranges, last uint64, lacks, refused logstore.Ranges) logstore.Ranges {
+	parts := gaps.Within(1, last).Minus(lacks).Minus(refused)
+	if len(gaps) < logstore.MaxGaps/2 {
+		return parts
+	}
+	return slices.DeleteFunc(parts, func(part store.Range) bool { return gaps.Has(part.First - 1) })
 }
 
 // fillFrom asks a source for one offer, if it may have something that the copy lacks.
@@ -221,12 +230,21 @@ func unlessNotFound(err error) error {
 	return err
 }
 
+// commitHeaders stores consecutive blocks below the last one, and has their beacons fetched.
+func (f *Follower) commitHeaders(blocks []store.Block, certificates []store.Certificate) error {
+	err := f.store.Fill(blocks, certificates)
+	if err == nil && len(blocks) > 0 {
+		f.beacons.BlocksStored(blocks[0].Height, blocks[len(blocks)-1].Height)
+	}
+	return err
+}
+
 // commitValues stores consecutive blocks whose batches are pending, and shows them to readers.
 func (f *Follower) commitValues(blocks []store.Block, certificates []store.Certificate) error {
 	if len(blocks) == 0 {
 		return nil
 	}
-	if err := f.store.Fill(blocks, certificates); err != nil {
+	if err := f.commitHeaders(blocks, certificates); err != nil {
 		return err
 	}
 	first, last := blocks[0].Height, blocks[len(blocks)-1].Height
@@ -252,7 +270,7 @@ func (f *Follower) fillHeaders(ctx context.Context, peer bft.ID, want store.Rang
 	if f.confirmed(ctx, peer, blocks, f.filler.source.patience) != nil { // nothing shows whose fault that is
 		return false, f.view.moreHeaders(want), nil, nil
 	}
-	w := f.newWriter(f.store.Fill)
+	w := f.newWriter(f.commitHeaders)
 	for _, b := range blocks {
 		if err := w.add(b, nil); err != nil {
 			return false, 0, nil, err

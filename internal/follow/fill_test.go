@@ -45,6 +45,7 @@ func newHistory(t *testing.T, heights ...uint64) *history {
 		conf := config(t, h.Cluster, h.URLs...)
 		f, api, stop := run(t, conf)
 		same(t, h.Cluster, f, api, h.height)
+		testnet.Eventually(t, "it has the beacons", func() bool { return f.beacons.Has(h.height) })
 		stop()
 		h.dirs[height] = conf.Dir
 	}
@@ -93,7 +94,7 @@ func (h *history) awaitGaps(of *client.Client, values, headers string) {
 	})
 }
 
-// serves checks that a follower has the values of some blocks: by position, by id and opened.
+// serves checks that a follower has the values of some blocks: by position, by id and opened, and their beacons.
 func (h *history) serves(f *Follower, first, last uint64) {
 	h.t.Helper()
 	for block := first; block <= last; block++ {
@@ -107,7 +108,8 @@ func (h *history) serves(f *Follower, first, last uint64) {
 			if errors.Is(err, logstore.ErrNotFound) {
 				h.t.Fatal(err)
 			}
-			return err == nil && at.Block == block && opened.State == want.Sealed && string(opened.Text) == string(want.Text)
+			_, beacon := f.StoredBeacon(block)
+			return err == nil && beacon && at.Block == block && opened.State == want.Sealed && string(opened.Text) == string(want.Text)
 		})
 	}
 }
@@ -208,5 +210,19 @@ func TestStuckFollowerSaysWhy(t *testing.T) {
 			s, err := f.Status(t.Context())
 			return err == nil && s.Height == 0 && strings.Contains(strings.Join(s.Unready, ""), want)
 		})
+	}
+}
+
+func TestASourceCannotSplitGapsWithoutEnd(t *testing.T) {
+	var gaps logstore.Ranges
+	for i := range uint64(logstore.MaxGaps / 2) {
+		gaps = gaps.With(10*i+1, 10*i+5)
+	}
+	lacks := logstore.Ranges{{First: 1, Last: 2}}
+	if got := fillable(gaps[:len(gaps)-1], 15, lacks, nil); fmt.Sprint(got) != "[{3 5} {11 15}]" {
+		t.Errorf("below the limit: %v", got)
+	}
+	if got := fillable(gaps, 15, lacks, nil); fmt.Sprint(got) != "[{11 15}]" {
+		t.Errorf("at the limit: %v", got)
 	}
 }
