@@ -48,6 +48,8 @@ type Status struct {
 	// Lag is the age of a follower's copy in seconds: it has every block that a ready node had so long ago. While it does not know
 	// such a moment, this is the time since its start.
 	Lag float64 `json:"lag_s,omitempty"`
+	// Blocked says why a node cannot recover as things are, and what its operator can do; "" if it can, or need not.
+	Blocked string `json:"blocked,omitempty"`
 	// Halted says why a node that runs does not vote, or a follower does not copy; "" if it does.
 	Halted    Halt       `json:"halted,omitempty"`
 	Integrity *Integrity `json:"integrity,omitempty"` // nil from releases that do not check their store
@@ -60,9 +62,10 @@ type Halt string
 
 // The reasons. Later releases may add some.
 const (
-	HaltDiskFull Halt = "disk_full" // or out of inodes or file descriptors; it goes on when there is room
-	HaltCorrupt  Halt = "corrupt"   // it goes on when peers have repaired the records that it needs
-	HaltTwoLogs  Halt = "two_logs"  // its blocks differ from the certified ones
+	HaltDiskFull Halt = "disk_full"      // or out of inodes or file descriptors; it goes on when there is room
+	HaltCorrupt  Halt = "corrupt"        // it goes on when peers have repaired the records that it needs
+	HaltTwoLogs  Halt = "two_logs"       // its blocks differ from the certified ones
+	HaltTransfer Halt = "state_transfer" // it goes on when it has the state of its peers, which have pruned or must confirm its backup
 )
 
 // Integrity says what checks of the store have found.

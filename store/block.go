@@ -117,11 +117,12 @@ func (s *Store) Block(height uint64) ([]byte, error) {
 // getAt returns a copy of the record of a height. One that is damaged, or is missing although it must exist, is corrupt.
 func (s *Store) getAt(family byte, kind Kind, height uint64) (data []byte, err error) {
 	err = s.calls.do(func() error {
-		if height == 0 || height > s.Height() || s.inGap(height) {
+		if height == 0 || height > s.Height() {
 			return ErrNotFound
 		}
+		skipped := s.inGap(height)
 		got, err := s.readAt(family, height)
-		if data = got.data; height <= s.headless.Load() { // it may have been freed meanwhile
+		if data = got.data; skipped || height <= s.headless.Load() { // it may have been freed meanwhile
 			data, err = s.get(keptKey(family, height))
 			data = bytes.Clone(data)
 			return err

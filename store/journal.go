@@ -153,6 +153,13 @@ func (s *Store) Epochs() []uint64 {
 	return list[first:]
 }
 
+// Trimmed returns the last epoch that [Store.Trim] has deleted. Records up to there are not stored any more.
+func (s *Store) Trimmed() uint64 {
+	s.journal.mu.Lock()
+	defer s.journal.mu.Unlock()
+	return max(s.journal.kept, 1) - 1
+}
+
 // Trim deletes the records of all epochs up to and including upTo. It first stores that
 // they are trimmed, so a crash cannot leave an incomplete journal.
 func (s *Store) Trim(upTo uint64) error {

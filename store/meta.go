@@ -1,6 +1,8 @@
 package store
 
 import (
+	"bytes"
+	"cmp"
 	"fmt"
 	"strings"
 )
@@ -86,4 +88,26 @@ func (s *Store) DropMeta(name string) error {
 		return fmt.Errorf("drop meta %q: %w", name, err)
 	}
 	return nil
+}
+
+// FilterMetas deletes the records that keep rejects. It takes several writes, and ends if keep returns an error.
+func (s *Store) FilterMetas(keep func(name string, data []byte) (bool, error)) error {
+	i := importing{store: s}
+	visit := func(key, data []byte) error {
+		if key[1] == 0 {
+			return nil // a record of the store itself
+		}
+		kept, err := keep(string(key[1:]), data)
+		if !kept && err == nil {
+			i.remove(bytes.Clone(key))
+		}
+		return cmp.Or(err, i.flush(false))
+	}
+	err := s.calls.do(func() error {
+		return s.eachNote(0, func(_ uint64, e entry) error { return s.exportNote(e.key, visit) })
+	})
+	if err == nil {
+		err = s.scan([]byte{metaKey}, visit)
+	}
+	return cmp.Or(err, i.flush(true))
 }

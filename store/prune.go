@@ -1,12 +1,14 @@
 package store
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"os"
 	"slices"
+	"strconv"
 	"sync"
 	"sync/atomic"
 
@@ -96,6 +98,30 @@ func (s *Store) DropBlocks(last uint64, keep []uint64) error {
 		return fmt.Errorf("drop the blocks up to %d: %w", last, err)
 	}
 	return nil
+}
+
+// Keep stores a single block among those that are dropped or skipped, as if [Store.DropBlocks] had kept it.
+func (s *Store) Keep(height uint64, record []byte) error {
+	var w write
+	w.set(keptKey(blockKey, height), blockEntry{record: record}.encode())
+	return s.write(&w)
+}
+
+// DropKept deletes the blocks and certificates that were kept, except for some.
+func (s *Store) DropKept(except []uint64) error {
+	i := importing{store: s}
+	for _, family := range []byte{blockKey, certificateKey} {
+		err := s.scan(namedKey(string([]byte{0, family})), func(key, _ []byte) error {
+			if height, err := strconv.ParseUint(string(key[3:]), 10, 64); err == nil && !slices.Contains(except, height) {
+				i.remove(bytes.Clone(key))
+			}
+			return i.flush(false)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return i.flush(true)
 }
 
 // keptKey is the key of a block or certificate that [Store.DropBlocks] has kept.

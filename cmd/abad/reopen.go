@@ -29,7 +29,7 @@ func reopenCommand() *cli.Command {
 		UsageText: "abad reopen --cluster DIR [--json]\nabad reopen --home DIR --after BLOCK",
 		Description: "Use this command only if abad status reports that too many nodes have lost their stores for them to\n" +
 			"recover. A forced restart discards the votes on open decisions and every block that survives on no\n" +
-			"node, even if clients hold receipts for it.\n\n" +
+			"node, even if clients hold receipts for it. A restored backup is believed without confirmation by peers.\n\n" +
 			"With --cluster, the command changes nothing. It queries all nodes, or reads the stores of stopped\n" +
 			"ones, reports whether a forced restart is needed, and prints the commands to run, which use --after.\n" +
 			"Stop all nodes, run the command for each home, and start the nodes again.\n\n" +
@@ -172,7 +172,11 @@ func reopenHome(c *cli.Context) error {
 		return err
 	}
 	w, old, last := c.App.ErrWriter, h.Roster.Ended, ended.Last()
+	accept := func() error { return errors.Join(offline.AcceptBackup(h.Data()), h.ChownStore()) }
 	if slices.Equal(old, ended) {
+		if err := accept(); err != nil {
+			return err
+		}
 		fmt.Fprintf(w, "%s already continues after block %d: start the node\n", h.Dir, last.Height)
 		return nil
 	}
@@ -202,6 +206,9 @@ func reopenHome(c *cli.Context) error {
 			"run this for every home, ending in the highest number that any of them asks for: %s", ended.Command("DIR"))
 	}
 	if err := h.Reopen(ended); err != nil {
+		return err
+	}
+	if err := accept(); err != nil {
 		return err
 	}
 	fmt.Fprintf(w, "%s continues after block %d, in era %d: start the node once this has been run for every home\n", h.Dir, last.Height, ended.Era())

@@ -155,6 +155,7 @@ func printStatus(out io.Writer, s api.Status) error {
 		fmt.Fprintln(w, "silent\tnot voting until a forced restart (abad reopen), because the store is from the first release")
 	case s.Stuck:
 		fmt.Fprintf(w, "silent\tcannot recover, because more nodes have lost their stores than the %d that may fail: see abad reopen\n", s.Faulty)
+	case s.Blocked != "" || s.Halted != "": // the next line says more
 	case s.Silent == math.MaxUint64:
 		fmt.Fprintln(w, "silent\trecovering: not voting until enough peers have reported their progress, because its store was lost")
 	case s.Silent > 0:
@@ -162,7 +163,7 @@ func printStatus(out io.Writer, s api.Status) error {
 	}
 	if s.Halted != "" {
 		fmt.Fprintf(w, "halted\t%s\n", text.Printable(strings.Join(s.Unready, "; ")))
-	} else if s.Node < 0 && !s.Ready {
+	} else if s.Node < 0 && !s.Ready || s.Blocked != "" {
 		fmt.Fprintf(w, "unready\t%s\n", text.Printable(strings.Join(s.Unready, "; ")))
 	}
 	if i := s.Integrity; i != nil && i.Corrupt > 0 {

@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"abad/api"
 	"abad/bft"
 	"abad/client"
 	"abad/net"
@@ -22,15 +23,15 @@ const patience = 6 * time.Second
 
 // askNode finds out whether the node is running.
 func (e *examination) askNode(ctx context.Context) {
-	api, err := e.Client(e.home)
+	node, err := e.Client(e.home)
 	if err != nil {
 		e.fail("node", "fix api in config.toml", "%v", err)
 		return
 	}
-	defer api.Close()
+	defer node.Close()
 	limited, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	st, err := api.Status(limited)
+	st, err := node.Status(limited)
 	var refused *client.Error
 	switch {
 	case errors.As(err, &refused) && (refused.Status == http.StatusUnauthorized || refused.Status == http.StatusForbidden):
@@ -38,6 +39,9 @@ func (e *examination) askNode(ctx context.Context) {
 		e.warn("node", "supply a token with role read: ABAD_TOKEN=... or --token; abad token new creates one", "its API responds and requires a token")
 	case errors.Is(err, syscall.ECONNREFUSED):
 		e.ok("node", "it is not running")
+	case errors.As(err, &refused) && refused.Status == http.StatusServiceUnavailable && refused.Hint != "":
+		e.locked = true
+		e.fail("node", refused.Hint, "it is not ready: %s", refused.Message)
 	case err != nil:
 		e.fail("node", "is another service listening on the api address of config.toml?", "no status from %s: %v", e.home.Config.API, err)
 	case e.home.Self >= 0 && st.Cluster != e.home.Roster.Cluster || st.Node != e.home.Self:
@@ -55,6 +59,10 @@ func (e *examination) state() {
 	switch {
 	case st.Ready:
 		e.ok("node", "it is running and ready: height %d, since %s", st.Height, st.Started.UTC().Format(time.RFC3339))
+	case st.Blocked != "":
+		e.fail("node", "see \"State transfer\" in docs/recovery.md", "it is not ready: %s", why)
+	case st.Halted == api.HaltTransfer:
+		e.warn("node", "abad status shows the progress; see docs/recovery.md", "it is not ready: %s", why)
 	case st.Halted != "":
 		e.fail("node", "see AbadHalted in docs/runbook.md", "it is not ready: %s", why)
 	case st.Node < 0:

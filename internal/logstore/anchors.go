@@ -33,9 +33,9 @@ func (k Keys) isAnchor(height uint64) bool {
 	return last || height%anchorBlocks == 1 && k.Of(height) != k.Present
 }
 
-// anchorsIn returns the blocks of a range that are anchors once their key is retired, besides the ends of eras. Their headers are never
+// AnchorsIn returns the blocks of a range that are anchors once their key is retired, besides the ends of eras. Their headers are never
 // pruned, or no later key could sign them for an archive.
-func anchorsIn(first, last uint64) (heights []uint64) {
+func AnchorsIn(first, last uint64) (heights []uint64) {
 	for height := (first+anchorBlocks-2)/anchorBlocks*anchorBlocks + 1; height <= last; height += anchorBlocks {
 		heights = append(heights, height)
 	}

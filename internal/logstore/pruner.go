@@ -3,6 +3,7 @@ package logstore
 import (
 	"errors"
 	"log/slog"
+	"math"
 	"sync"
 	"time"
 
@@ -24,7 +25,19 @@ type Retention struct {
 // All reports whether all blocks keep their values.
 func (r Retention) All() bool { return r.Blocks == 0 && r.Age == 0 && r.Bytes == 0 }
 
+// twice returns how much a node keeps at most for a peer that is behind.
+func (r Retention) twice() Retention {
+	double := func(n uint64) uint64 { return 2 * min(n, math.MaxInt64/2) }
+	if r.Blocks > 0 {
+		r.Blocks = max(double(r.Blocks), leastWait)
+	}
+	r.Age, r.Bytes, r.Least = time.Duration(double(uint64(r.Age))), int64(double(uint64(r.Bytes))), max(double(r.Least), leastWait)
+	return r
+}
+
 const (
+	// leastWait is for how many blocks a peer can be behind, however small the retention is.
+	leastWait = 2 * ledger.MaxUncertified
 	// pruneStep is how many blocks are pruned at once, and countStep how many are measured, so that a large backlog
 	// does not hold up the caller.
 	pruneStep = 256
@@ -46,6 +59,9 @@ type PrunerConfig struct {
 	Log    *slog.Logger
 	// Unneeded returns the last block whose values nobody needs any more.
 	Unneeded func() uint64
+	// Fetched returns the last block that all peers have which can still catch up from here, because they have the one that it gets.
+	// The pruner waits for them until it holds twice its retention. Nil: it does not wait.
+	Fetched func(pruned uint64) uint64
 	// RestoreFrom is [ledger.Machine.RestoreFrom]: names of values stay from there on. Nil: they go with the values.
 	RestoreFrom func(height uint64) uint64
 	// Ended has the blocks that keep their headers for ever, besides the first one: a start checks them.
@@ -99,11 +115,14 @@ func (p *Pruner) Prune(certified uint64) (more bool, err error) {
 		return false, err
 	}
 	more = p.conf.Retain.Bytes > 0 && p.counted < certified
-	until, err := p.lastDue(certified)
+	until, err := p.lastDue(p.conf.Retain, certified)
 	if err != nil || until <= p.pruned {
 		return more, err
 	}
-	if until = min(until, p.conf.Unneeded()); until <= p.pruned {
+	if until, err = p.waitForPeers(min(until, p.conf.Unneeded()), certified); err != nil {
+		return false, err
+	}
+	if until <= p.pruned {
 		p.warnHeldBack()
 		return more, nil
 	}
@@ -185,9 +204,22 @@ func (p *Pruner) measure(height uint64) (block *ledger.Block, bytes int64, err e
 // stepEnd returns the last block of this step. A gap costs nothing, however long it is.
 func (p *Pruner) stepEnd() uint64 { return p.lacking.Next(p.pruned+1) - 1 + pruneStep }
 
-// lastDue returns the last block of this step that the retention gives up.
-func (p *Pruner) lastDue(certified uint64) (until uint64, err error) {
-	r, last := p.conf.Retain, p.stepEnd()
+// waitForPeers returns how many of the blocks up to one may go. A peer that is further behind needs a state transfer.
+func (p *Pruner) waitForPeers(until, certified uint64) (uint64, error) {
+	if p.conf.Fetched == nil {
+		return until, nil
+	}
+	fetched := p.conf.Fetched(p.pruned)
+	if fetched >= until {
+		return until, nil
+	}
+	overdue, err := p.lastDue(p.conf.Retain.twice(), certified)
+	return min(until, max(fetched, overdue)), err
+}
+
+// lastDue returns the last block of this step that a retention gives up.
+func (p *Pruner) lastDue(r Retention, certified uint64) (until uint64, err error) {
+	last := p.stepEnd()
 	before := func(blocks uint64) uint64 { return certified - min(certified, blocks) }
 	if certified < p.conf.Old {
 		last = min(last, before(ledger.RepeatBlocks)) // the next ones may have skipped their values
@@ -268,7 +300,7 @@ func (p *Pruner) dropHeaders(certified uint64) error {
 	}
 	last := min(certified-headers, p.pruned-headerMargin)
 	last -= last % headerStep
-	keep := append(anchorsIn(Headless(p.conf.Store).Next(1), last), 1)
+	keep := append(AnchorsIn(Headless(p.conf.Store).Next(1), last), 1)
 	for _, end := range p.conf.Ended {
 		keep = append(keep, end.Height)
 	}

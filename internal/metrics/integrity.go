@@ -8,7 +8,7 @@ var (
 	repaired  = counter("store_repairs_total", "Records and files repaired since the store was created.")
 	scrubLeft = gauge("store_scrub_left_blocks", "Blocks that the current scrub (integrity check of the store) has not read yet; 0 if no scrub is running.")
 	scrubbed  = gauge("store_scrubbed_timestamp_seconds", "Unix time in seconds at which the last scrub of the store finished; 0 if none has.")
-	halted    = gauge("halted", "1 if the node has stopped voting, or the follower has stopped copying, for this cause (disk_full, corrupt or two_logs); otherwise 0.", "cause")
+	halted    = gauge("halted", "1 if the node has stopped voting, or the follower has stopped copying, for this cause (disk_full, corrupt, two_logs or state_transfer); otherwise 0.", "cause")
 )
 
 func (s scrape) integrity(st *api.Integrity, halt api.Halt) {
@@ -16,7 +16,7 @@ func (s scrape) integrity(st *api.Integrity, halt api.Halt) {
 	s.putCount(repaired, st.Repaired)
 	s.putCount(scrubLeft, st.ScrubLeft)
 	s.put(scrubbed, unixSeconds(st.Scrubbed))
-	for _, cause := range []api.Halt{api.HaltDiskFull, api.HaltCorrupt, api.HaltTwoLogs} {
+	for _, cause := range []api.Halt{api.HaltDiskFull, api.HaltCorrupt, api.HaltTwoLogs, api.HaltTransfer} {
 		s.put(halted, truth(halt == cause), string(cause))
 	}
 }

@@ -21,6 +21,7 @@
 //	attester  attestations
 //	mempool   every batch that is in no block yet, tickets and quotas
 //	catchup   gets blocks from peers, for the log, for receipts and for repairs
+//	transfer  snapshots, for a node that cannot replay the log or has a backup
 //	outcomes  votes and agreements
 //	offline   the store of a node that does not run
 //

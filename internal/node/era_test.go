@@ -270,6 +270,16 @@ func (c *cluster) reopen() bft.Tip {
 	return last
 }
 
+// acceptBackups is the other thing that abad reopen does.
+func (c *cluster) acceptBackups() {
+	c.t.Helper()
+	for _, conf := range c.confs {
+		if err := offline.AcceptBackup(conf.Dir); err != nil {
+			c.t.Fatal(err)
+		}
+	}
+}
+
 func (c *cluster) reopenAfter(last bft.Tip) {
 	for i := range c.confs {
 		conf := &c.confs[i]
@@ -348,12 +358,16 @@ func testStoresLost(t *testing.T, nodes, lost int) {
 		c.startAll()
 		for i := range lost {
 			eventually(t, "a node that says that its silence cannot end", func() bool {
+				if c.nodes[i].head.IsClosed() { // enough peers are left to confirm its backup
+					c.transferred(i)
+				}
 				s, err := c.nodes[i].Status(within(t))
 				return err == nil && s.Stuck && !s.Ready && strings.Contains(s.Checks[0].Text, "abad reopen")
 			})
 		}
 		c.killAll()
 		last := c.reopen()
+		c.acceptBackups()
 		kept = slices.IndexFunc(before, func(line string) bool {
 			var height uint64
 			fmt.Sscan(line, &height)
@@ -368,6 +382,9 @@ func testStoresLost(t *testing.T, nodes, lost int) {
 	}
 	c.startAll()
 	for i := range nodes {
+		if c.nodes[i].Halted() != nil {
+			c.transferred(i)
+		}
 		if _, err := c.nodes[i].Mempool.Submit(within(t), value(1_000_000+i)); err != nil {
 			t.Fatalf("a new value at node %d: %v", i, err)
 		}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -12,6 +13,8 @@ import (
 	"abad/api"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/node/rollback"
+	"abad/internal/node/transfer"
 	"abad/internal/pace"
 	"abad/internal/system"
 	"abad/ledger"
@@ -45,7 +48,8 @@ const (
 	spareDescriptors = 32
 )
 
-// Halted returns why the node does not vote although it runs, or nil: [ErrDiskFull], [ErrNoDescriptors], [ErrTwoLogs] or [store.ErrCorrupt].
+// Halted returns why the node does not vote although it runs, or nil: [ErrDiskFull], [ErrNoDescriptors], [ErrTwoLogs],
+// [store.ErrCorrupt], [transfer.ErrPruned] or [transfer.ErrUnconfirmed].
 func (n *Node) Halted() error { return n.head.Halted() }
 
 // Entered reports whether the store is known to fit the era. If not, the node is halted, and has no log for readers.
@@ -67,11 +71,15 @@ func (n *Node) haltFor(err error) bool {
 		err = fmt.Errorf("%w: %w", ErrDiskFull, err)
 	case system.OutOfDescriptors(err):
 		err = fmt.Errorf("%w: %w", ErrNoDescriptors, err)
-	case !errors.Is(err, store.ErrCorrupt):
+	case !errors.Is(err, store.ErrCorrupt) && !needsTransfer(err):
 		return false
 	}
 	n.head.Halt(err)
 	return true
+}
+
+func needsTransfer(why error) bool {
+	return errors.Is(why, transfer.ErrPruned) || errors.Is(why, transfer.ErrUnconfirmed)
 }
 
 // checkOneLog returns [ErrTwoLogs] if the node has found that before.
@@ -114,6 +122,9 @@ func (n *Node) watchDisk(ctx context.Context) error {
 // sitOut waits until the cause of the halt is gone, and returns it with [ErrReopen]. It returns nil if ctx ends before.
 func (n *Node) sitOut(ctx context.Context) error {
 	why := n.Halted()
+	if needsTransfer(why) {
+		return n.sitOutTransfer(ctx, why)
+	}
 	n.config.Log.Error("this node is not voting: "+haltText(why), "err", why)
 	defer n.makeRoom(ctx, why)()
 	look := time.NewTicker(roomPause)
@@ -135,6 +146,27 @@ func (n *Node) sitOut(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// sitOutTransfer is sitOut for a node that gets its state from its peers.
+func (n *Node) sitOutTransfer(ctx context.Context, why error) error {
+	n.config.Log.Warn("this node is not voting: " + haltText(why))
+	done := make(chan error, 1)
+	go func() { done <- n.store.Guard(func() error { return n.transfer.Complete(ctx) }) }()
+	for {
+		select {
+		case <-n.peers.Inbox().Ready():
+			n.dropEvents()
+		case err := <-done:
+			switch {
+			case ctx.Err() != nil:
+				return nil
+			case err == nil:
+				return fmt.Errorf("%w: the state transfer has ended", ErrReopen)
+			}
+			return fmt.Errorf("state transfer: %w", err)
+		}
+	}
 }
 
 // makeRoom prunes in the background until stop is called. A repair needs room too. On a full disk it also runs the parts that
@@ -198,6 +230,8 @@ func haltOf(why error) api.Halt {
 		return api.HaltDiskFull
 	case errors.Is(why, ErrTwoLogs):
 		return api.HaltTwoLogs
+	case needsTransfer(why):
+		return api.HaltTransfer
 	}
 	return api.HaltCorrupt
 }
@@ -211,6 +245,10 @@ func haltText(why error) string {
 		return "it is out of file descriptors. It resumes automatically when it can open files again"
 	case errors.Is(why, ErrTwoLogs):
 		return "fork detected: its blocks differ from those that the cluster has certified. Keep its data, and see the runbook"
+	case errors.Is(why, transfer.ErrPruned):
+		return transfer.ErrPruned.Error() + ", so it needs a snapshot of their state"
+	case errors.Is(why, transfer.ErrUnconfirmed):
+		return transfer.ErrUnconfirmed.Error()
 	}
 	return "records that it needs are corrupt. It resumes automatically once peers have supplied intact copies"
 }
@@ -225,8 +263,25 @@ func (n *Node) haltedStatus(why error) (s Status, err error) {
 	}
 	s.Behind = max(n.peers.Positions.Credible().Certified, s.Height) - s.Height
 	s.Halted = haltOf(why)
-	s.SetChecks(api.ReadyCheck{Name: "store", Text: haltText(why)})
-	return s, nil
+	check := api.ReadyCheck{Name: "store", Text: haltText(why)}
+	if needsTransfer(why) {
+		check.Text, err = n.transferStatus(&s, check.Text)
+	}
+	s.SetChecks(check)
+	return s, err
+}
+
+// transferStatus adds what a transfer knows to a status, and to the text about its cause.
+func (n *Node) transferStatus(s *Status, text string) (string, error) {
+	progress := n.transfer.Progress()
+	past, _, err := rollback.ReadPast(n.store)
+	if past.Silent > s.Height {
+		s.Silent, s.Stuck, s.Converted = past.Silent, progress.Stuck, n.driver.converted
+	}
+	if s.Blocked = progress.Blocked; s.Blocked != "" {
+		return text + ". It cannot recover, because " + s.Blocked, err
+	}
+	return text + ". It is " + cmp.Or(progress.Doing, "asking its peers"), err
 }
 
 // firstRemembered returns the first block from which a start restores the ledger. It does not need the driver.

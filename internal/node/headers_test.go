@@ -3,7 +3,6 @@ package node
 import (
 	"bytes"
 	"errors"
-	"log/slog"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -151,17 +150,17 @@ func TestLifeWithoutOldHeaders(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		// A node with an empty store cannot catch up, and says so. A backup helps.
+		// Neither an empty store nor a backup needs the old headers.
 		c.kill(3)
 		c.lose(3, nil)
-		advice := &phrase{text: "restore a backup of another node"}
-		c.confs[3].Log = slog.New(slog.NewTextHandler(advice, nil))
 		c.start(3)
-		eventually(t, "the advice", advice.seen.Load)
+		c.transferred(3)
+		proves(3, kept)
 		c.killAll()
 		c.lose(3, backup.Bytes())
 		c.renew()
 		c.startAll()
+		c.transferred(3)
 		for i := range c.nodes {
 			proves(i, kept)
 		}

@@ -27,6 +27,7 @@ import (
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
 	"abad/internal/node/signer"
+	"abad/internal/node/transfer"
 	"abad/internal/pace"
 	"abad/internal/repair"
 	"abad/internal/replica"
@@ -60,6 +61,7 @@ type Node struct {
 	driver    *driver
 	rollback  *rollback.Guard
 	catchUp   *catchup.Syncer
+	transfer  *transfer.Transfer
 	unsealer  *unseal.Unsealer
 	repairer  *repair.Repairer
 	pruner    *logstore.Pruner
@@ -120,12 +122,24 @@ func (n *Node) build() error {
 
 // restore brings the node to where its store is. Whatever fails, readers get what is known to be in the log.
 func (n *Node) restore() error {
+	if n.quorum.All() == 1 { // it is the whole cluster
+		if err := transfer.Accept(n.store); err != nil {
+			return err
+		}
+	}
+	needed := transfer.Needed(n.store)
+	if needed != nil && !needsTransfer(needed) {
+		return needed
+	}
 	if err := cmp.Or(n.checkOneLog(), n.recallPast()); err != nil {
 		return err
 	}
 	n.entered = true
 	n.head.SetHeight(n.store.Height(), 0)
 	n.head.SetCertified(n.store.Certified())
+	if needed != nil {
+		return needed
+	}
 	err := n.Outcomes.Open() // the book may have begun anew with this era
 	if err != nil {
 		return err
@@ -154,6 +168,7 @@ func (n *Node) Run(ctx context.Context) error {
 	serving.Go(func() { n.repairer.Run(ctx) })
 	serving.Go(func() { n.Index(ctx) })
 	serving.Go(func() { n.Anchor(ctx) })
+	serving.Go(func() { n.transfer.Run(ctx) })
 	err := n.run(ctx)
 	cancel(nil)
 	n.head.Close()
@@ -210,6 +225,8 @@ func (n *Node) vote(ctx context.Context) error {
 	part("beacons", quiet(n.Beacons.Run))
 	part("batcher", n.Mempool.Run)
 	part("catch-up", quiet(n.catchUp.Run))
+	part("state transfer", n.transfer.Watch)
+	part("older headers", func(ctx context.Context) error { return n.catchUp.Backfill(ctx, n.config.Retain.Headers) })
 	part("attester", quiet(n.Attester.Run))
 	part("agreements", n.Outcomes.Run)
 	<-ctx.Done()
@@ -237,7 +254,9 @@ func (n *Node) Backup(w io.Writer) error { return n.store.Backup(w) }
 
 // answer answers a peer's request.
 func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
-	if why := n.Halted(); errors.Is(why, ErrTwoLogs) && kind != wire.AskLinks {
+	switch why := n.Halted(); {
+	case kind == wire.AskLinks, kind == wire.AskHoldings, kind == wire.AskSnapshot: // they say that it cannot help
+	case errors.Is(why, ErrTwoLogs), errors.Is(why, transfer.ErrUnconfirmed) && kind != wire.AskTip:
 		return nil, why
 	}
 	return n.peers.Answer(ctx, from, kind, body)

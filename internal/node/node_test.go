@@ -98,10 +98,18 @@ func (c *cluster) start(i int) {
 	c.nodes[i] = n
 	c.stop[i] = sync.OnceFunc(func() {
 		cancel()
-		if err := <-done; err != nil {
+		if err := <-done; err != nil && !(errors.Is(err, ErrReopen) && needsTransfer(n.Halted())) {
 			c.t.Errorf("node %d: %v", i, err)
 		}
 	})
+}
+
+// transferred waits until a running node has ended a state transfer, and opens it again as its member would.
+func (c *cluster) transferred(i int) {
+	c.t.Helper()
+	eventually(c.t, "the end of a state transfer", c.nodes[i].head.IsClosed)
+	c.kill(i)
+	c.start(i)
 }
 
 // unstarted returns a node that does not run. The test plays the driver.

@@ -307,6 +307,7 @@ func TestOutcomesAfterALostStore(t *testing.T) {
 		c.killAll()
 		c.renew()
 		c.lose(1, backup.Bytes())
+		c.acceptBackups()
 		c.start(1)
 		c.agreed("x", "here", 3, 1)
 		if st, err := c.nodes[1].Outcomes.Decision(within(t), "x"); err != nil || !st.Value {
@@ -456,6 +457,9 @@ func BenchmarkVote(b *testing.B) {
 // quiet waits until all nodes have the certificate of the last block.
 func (c *cluster) quiet() {
 	for _, n := range c.nodes {
+		if n.head.IsClosed() {
+			continue
+		}
 		if err := n.WaitCertificate(within(c.t), c.nodes[0].Height()); err != nil {
 			c.t.Fatal(err)
 		}

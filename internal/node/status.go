@@ -10,6 +10,7 @@ import (
 	"abad/bft"
 	"abad/internal/health"
 	"abad/internal/node/peers"
+	"abad/internal/node/transfer"
 	"abad/internal/pace"
 	"abad/internal/replica"
 )
@@ -53,6 +54,7 @@ func (n *Node) status() Status {
 			up++
 		}
 	}
+	s.Blocked = n.transfer.Progress().Blocked
 	s.SetChecks(n.checks(s.Status, up, d.head.HasStarted(), pace.Closed(n.rollback.Cleared()), d.head.Over())...)
 	return s
 }
@@ -102,6 +104,9 @@ func (n *Node) checks(s api.Status, up int, begun, cleared, over bool) []api.Rea
 	if s.Silent == replica.Forgotten {
 		memory.Text = fmt.Sprintf("the store was lost: the node is recovering and does not vote until %d of its peers have reported their progress", n.quorum.Wait()-1)
 	}
+	if s.Silent > 0 && s.Blocked != "" {
+		memory.Text = "the store was lost"
+	}
 	if s.Stuck {
 		memory.Text = fmt.Sprintf("more nodes have lost their stores than the %d that may fail, so they cannot recover automatically: run abad reopen", s.Faulty)
 	}
@@ -113,6 +118,9 @@ func (n *Node) checks(s api.Status, up int, begun, cleared, over bool) []api.Rea
 	caughtUp := api.ReadyCheck{Name: "caught_up", OK: s.Behind <= allowed && s.Height >= last, Text: fmt.Sprintf("the node is %d blocks behind, at most %d allowed", s.Behind, allowed)}
 	if s.Height < last {
 		caughtUp.Text = fmt.Sprintf("the log continues after block %d, but the node has only block %d: it is looking for a peer that has them all", last, s.Height)
+	}
+	if s.Blocked != "" {
+		caughtUp.OK, caughtUp.Text = false, haltText(transfer.ErrPruned)+". It cannot recover, because "+s.Blocked
 	}
 	if over {
 		caughtUp.OK, caughtUp.Text = false, fmt.Sprintf("the era has ended with block %d, and the node is moving to the next one", s.Height)
@@ -131,6 +139,9 @@ const convertedText = "the store is from the first release, which used another p
 
 // serveHoldings tells a peer with a damaged store whether this node can help to replace it, see [offline.AwaitReplacement].
 func (n *Node) serveHoldings(ctx context.Context, _ bft.ID, _ peers.Nothing) (peers.Holdings, error) {
+	if n.Halted() != nil {
+		return peers.Holdings{}, nil
+	}
 	s, err := n.Status(ctx)
 	votes := s.Halted == "" && s.Silent == 0
 	return peers.Holdings{Votes: votes, Whole: votes && s.Ready && s.First == 1 && s.Integrity.Corrupt == 0}, err

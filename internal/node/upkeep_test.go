@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 
 	"abad/bft"
@@ -20,7 +19,7 @@ import (
 )
 
 // Pruning deletes old payload, but not headers and certificates. Payload that an absent node may
-// need stays until that node has it, or the operator decides otherwise.
+// need stays for a while, unless the operator decides otherwise.
 func TestPrune(t *testing.T) {
 	tier.Slow(t)
 	inBubble(t, func(t *testing.T) {
@@ -69,54 +68,6 @@ func TestPrune(t *testing.T) {
 	})
 }
 
-// A new node cannot get values that all others have deleted. It says so, and a backup of any of them helps.
-func TestNewNodeWhereValuesArePruned(t *testing.T) {
-	c := newCluster(t, 4)
-	for i := range 3 {
-		c.confs[i].Retain.Blocks, c.confs[i].PruneAnyway = 3, true
-		c.start(i)
-	}
-	for i := range 10 {
-		c.submitAll(i*10, i*10+10, 0, 1, 2)
-	}
-	for i := range 3 {
-		eventually(t, "block 1 is pruned", func() bool {
-			_, err := c.nodes[i].Values(1)
-			return errors.Is(err, logstore.ErrPruned)
-		})
-	}
-	said := make(chan struct{})
-	c.confs[3].Log = slog.New(hears{c.confs[3].Log.Handler(), "peers have pruned old values", sync.OnceFunc(func() { close(said) })})
-	c.start(3)
-	select {
-	case <-said:
-	case <-within(t).Done():
-		t.Fatal("the node does not say what it lacks")
-	}
-	c.kill(3)
-	var backup bytes.Buffer
-	if err := c.nodes[0].Backup(&backup); err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	if err := offline.Restore(dir, store.Options{}, bytes.NewReader(backup.Bytes())); err != nil {
-		t.Fatal(err)
-	}
-	c.confs[3].Dir, c.confs[3].First = dir, false
-	c.confs[3].hooks.disk.Formerly = func([]byte) bool { return true } // as after a change of the members
-	c.start(3)
-	receipt, err := c.nodes[1].Mempool.Submit(within(t), value(100))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := c.nodes[3].WaitHeight(within(t), receipt.Block); err != nil {
-		t.Fatal(err)
-	}
-	if v, err := c.nodes[3].Values(receipt.Block); err != nil || len(v) == 0 {
-		t.Errorf("%d values, %v", len(v), err)
-	}
-}
-
 // hears calls heard for a line of the log.
 type hears struct {
 	slog.Handler
@@ -159,6 +110,7 @@ func TestBackupAndRestore(t *testing.T) {
 		if first.Silent == 0 || first.Ready {
 			t.Errorf("a restored node speaks at once: %+v", first)
 		}
+		c.transferred(3)
 		for i := 400; ; i++ {
 			if _, err := c.nodes[i%3].Mempool.Submit(ctx, value(i)); err != nil {
 				t.Fatal(err)

@@ -20,12 +20,14 @@ import (
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
 	"abad/internal/node/signer"
+	"abad/internal/node/transfer"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/system"
 	"abad/internal/unseal"
 	"abad/ledger"
 	"abad/net"
+	"abad/store"
 )
 
 // wire makes the parts. Each gets those before it, and functions for the few calls that go the other way.
@@ -83,9 +85,13 @@ func (n *Node) wireParts(d *driver) (err error) {
 	n.Beacons = beacons.New(beacons.Config{
 		Store: n.store, Keys: n.keys, Reader: n.Reader, Changed: &n.head.Changed, Pause: signer.BeaconPause, Fetch: n.Signer.FetchBeacons,
 	})
+	unseen, err := transfer.Unseen(n.store)
+	if err != nil {
+		return err
+	}
 	if n.Mempool, err = mempool.New(mempool.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Limits: c.Limits, Epochs: c.Epochs, Log: c.Log, Now: c.hooks.now,
-		Commit: c.Observers.Commit, FreeSpace: func() (uint64, error) { return system.FreeSpace(c.Dir) }, AskAheadAfter: c.hooks.askAheadAfter,
+		Commit: c.Observers.Commit, FreeSpace: func() (uint64, error) { return system.FreeSpace(c.Dir) }, AskAheadAfter: c.hooks.askAheadAfter, Unseen: unseen,
 		Tell: d.tell, Look: d.look, Examine: func(data []byte) { n.Outcomes.Examine(data) },
 		FetchAhead: func(ctx context.Context, from uint64, wanted func(bft.Hash) bool, use func(*ledger.Block)) int {
 			return n.catchUp.FetchAhead(ctx, from, wanted, use)
@@ -109,6 +115,10 @@ func (n *Node) wireParts(d *driver) (err error) {
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Mempool: n.Mempool,
 		Cluster: c.Cluster, Key: c.CoinKey, Keys: n.keys, Log: c.Log, Keep: c.hooks.decisions, Retry: n.repairer.Retry,
 		Do: d.do, Tell: d.tellDecisions, Replica: d.replica, Flush: d.finishTick, Fail: func(err error) { d.failed = err },
+	})
+	n.transfer = transfer.New(transfer.Config{
+		Peers: n.peers, Head: n.head, Store: n.store, CatchUp: n.catchUp, Keys: n.keys, Retain: c.Retain, Epochs: c.Epochs, Dir: c.Dir, Log: c.Log,
+		Parts: map[string]transfer.Part{"outcomes": n.Outcomes}, RestoreFrom: d.replica.Log().RestoreFrom,
 	})
 	d.rollback, d.signer, d.mempool, d.catchUp, d.outcomes, d.decider = n.rollback, n.Signer, n.Mempool, n.catchUp, n.Outcomes, n.Outcomes.Decider()
 	n.unsealer, err = unseal.New(n.unsealing())
@@ -180,13 +190,18 @@ func (n *Node) unsealing() unseal.Config {
 	}
 }
 
-// newPruner makes the pruner of a node. It keeps a block until every node of the roster has reported a certificate for
-// it, because otherwise a peer that was away for long could not catch up from here. The operator can turn this off.
+// newPruner makes the pruner of a node. It waits for peers that are behind, unless the operator has turned that off.
 func (n *Node) newPruner() (*logstore.Pruner, error) {
 	c := n.config
 	conf := logstore.PrunerConfig{
 		Store: n.store, Retain: c.Retain, Ended: c.Ended, Log: c.Log, Now: c.hooks.now,
-		Unneeded: n.lastUnneeded, RestoreFrom: n.driver.replica.Log().RestoreFrom, Freed: func(bytes int64) { n.Mempool.Refund(bytes) },
+		Unneeded: n.lastUnneeded, Freed: func(bytes int64) { n.Mempool.Refund(bytes) },
+		RestoreFrom: func(height uint64) uint64 {
+			return n.driver.replica.Log().RestoreFrom(min(height, n.transfer.Oldest()))
+		},
+	}
+	if !c.PruneAnyway {
+		conf.Fetched = n.lastFetched
 	}
 	if len(c.Ended) > 0 {
 		conf.Old = c.Ended[0].Height
@@ -195,22 +210,33 @@ func (n *Node) newPruner() (*logstore.Pruner, error) {
 }
 
 // lastUnneeded is the last block whose values nobody needs: neither the agreements and the unsealer of this node, nor a
-// peer. With PruneAnyway peers do not count.
+// peer that continues from a snapshot.
 func (n *Node) lastUnneeded() uint64 {
 	// Asking for more than retention can give up would store the book of agreements, which a full disk may not take.
 	height := n.Height()
 	last := min(n.unsealer.Height(), height-min(height, n.config.Retain.Least))
-	if !n.config.PruneAnyway {
-		last = min(last, n.lastCertifiedByAll())
+	if n.canWaitForPeers() {
+		last = min(last, n.transfer.Oldest())
 	}
 	return n.Outcomes.Prunable(last)
 }
 
-// lastCertifiedByAll is the last block that all other nodes have certified, as far as this node knows.
-func (n *Node) lastCertifiedByAll() uint64 {
+// lastFetched is [logstore.PrunerConfig].Fetched. A peer that has not reported yet may be anywhere.
+func (n *Node) lastFetched(pruned uint64) uint64 {
 	least := n.Height()
 	for id := range n.peers.Others() {
-		least = min(least, n.peers.Positions.Of(id).Certified)
+		if at := n.peers.Positions.Of(id).Certified; at >= pruned || !n.peers.Positions.Reported(id) {
+			least = min(least, at)
+		}
+	}
+	if least < n.Height() && !n.canWaitForPeers() {
+		return n.Height()
 	}
 	return least
+}
+
+// canWaitForPeers reports whether the disk has room for values that only a peer needs.
+func (n *Node) canWaitForPeers() bool {
+	room, _ := n.store.Room()
+	return room == store.RoomAmple
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"abad/internal/node/mempool"
+	"abad/internal/node/transfer"
 	"abad/internal/system"
 
 	"abad/api"
@@ -103,6 +104,9 @@ func (s *Server) explain(err error) *problem {
 			withHint("a value that was sent may still be decided: send it to another node under the same id, or here later")
 	case errors.Is(err, node.ErrTwoLogs):
 		return problemf(http.StatusServiceUnavailable, "%s", node.ErrTwoLogs).withCode(api.CodeTwoLogs).withHint("ask another node")
+	case errors.Is(err, transfer.ErrPruned), errors.Is(err, transfer.ErrUnconfirmed):
+		return problemf(http.StatusServiceUnavailable, "this node is getting its state from its peers").
+			withHint("ask another node, under the same id if it is a value; abad status shows the progress").withRetry()
 	case errors.Is(err, store.ErrDamaged):
 		return problemf(http.StatusServiceUnavailable, "%s", damageText(err)).withCode(api.CodeCorrupt).
 			withHint("the node is fetching an intact copy from its peers: try again in a moment, or ask another node").withRetry()

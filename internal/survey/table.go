@@ -61,6 +61,10 @@ func State(s api.Status) string {
 	switch {
 	case s.Ready:
 		return "ready"
+	case s.Blocked != "":
+		return "blocked"
+	case s.Halted == api.HaltTransfer:
+		return "recovering"
 	case s.Halted != "":
 		return "halted"
 	case s.Silent > 0:

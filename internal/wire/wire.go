@@ -19,29 +19,31 @@ const (
 
 // Kinds of requests. Package node/peers has the table of their bodies and answers.
 const (
-	AskBatch      byte = 1
-	AskBlocks     byte = 2
-	AskTip        byte = 3
-	AskDecided    byte = 4
-	AskLinks      byte = 5
-	AskShares     byte = 6
-	AskLocks      byte = 12
-	AskKey        byte = 7
-	AskAttested   byte = 8
-	AskBeacon     byte = 9
-	AskOpenings   byte = 10
-	AskOutcome    byte = 11
-	AwaitAttested byte = 13
-	AskBlock      byte = 14
-	AskNames      byte = 15
-	AskHoldings   byte = 16
-	SwapStamp     byte = 17
-	AskBudget     byte = 18
-	AskFrontier   byte = 19
-	AskClaim      byte = 20
-
+	AskBatch        byte = 1
+	AskBlocks       byte = 2
+	AskTip          byte = 3
+	AskDecided      byte = 4
+	AskLinks        byte = 5
+	AskShares       byte = 6
+	AskLocks        byte = 12
+	AskKey          byte = 7
+	AskAttested     byte = 8
+	AskBeacon       byte = 9
+	AskOpenings     byte = 10
+	AskOutcome      byte = 11
+	AwaitAttested   byte = 13
+	AskBlock        byte = 14
+	AskNames        byte = 15
+	AskHoldings     byte = 16
+	SwapStamp       byte = 17
+	AskBudget       byte = 18
+	AskFrontier     byte = 19
+	AskClaim        byte = 20
+	AskSnapshot     byte = 21
+	AskChunk        byte = 22
 	AskBeacons      byte = 23
 	AskBeaconShares byte = 24
+	AskOlder        byte = 25
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -1,9 +1,10 @@
 // Package catchup is the only part of a node that asks peers for blocks to store or to use. (Package node asks for their heights,
-// and each answer has one block as its proof.) It does so on three occasions:
+// and each answer has one block as its proof.) It does so on four occasions:
 //
 //   - [Syncer.Run] fetches certified blocks whose votes are gone, with their batches, and gives them to the driver;
 //   - [Syncer.FetchAhead] gets blocks without payload for package mempool, whose clients wait for receipts;
-//   - [Syncer.NewRepairer] lets package repair replace corrupt records.
+//   - [Syncer.NewRepairer] lets package repair replace corrupt records;
+//   - older.go and retained.go get the blocks and values before a snapshot, for package transfer.
 //
 // It also serves such requests. It owns the copier of package logsync, the windows of its pulls, and the goroutines of Run. It may call
 // head, peers and signer, and reaches the driver and the batches of package mempool only through its [Config].
@@ -87,13 +88,14 @@ type Syncer struct {
 	windows   *pullWindows
 	progress  logsync.Progress
 	skips     logstore.SkipCheck
+	supplier  int // see [Syncer.nextSupplier]
 
 	mu      sync.Mutex
 	lacking bft.IDSet // peers that lack the next blocks or their values
-	told    sync.Once // that they do
+	lackAt  uint64    // the height of the store when they did
 }
 
-// New serves [peers.AskBlocks], [peers.AskBlock] and [peers.AskNames].
+// New serves [peers.AskBlocks], [peers.AskBlock], [peers.AskOlder] and [peers.AskNames].
 func New(conf Config) *Syncer {
 	nodes, known := conf.Peers.Quorum.All(), conf.Peers.Positions
 	c := &Syncer{
@@ -103,6 +105,7 @@ func New(conf Config) *Syncer {
 	c.Copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: watchedSource{conf.Source(), c}, Peers: nodes, Turn: conf.Batches.Turn})
 	peers.AskBlocks.Serve(c.peers, c.serveBlocks)
 	peers.AskBlock.Serve(c.peers, c.serveBlock)
+	peers.AskOlder.Serve(c.peers, c.serveOlder)
 	peers.AskNames.Serve(c.peers, c.serveNames)
 	return c
 }
@@ -253,7 +256,7 @@ func (c *Syncer) Fetch(ctx context.Context) {
 }
 
 // blame records that blocks of a peer did not help. A liar can name batches that do not exist, and answer faster
-// than all others. So another peer is next, and the operator hears of lost values only if f+1 peers agree.
+// than all others. So another peer is next, and values count as gone only if f+1 peers agree.
 func (c *Syncer) blame(from bft.ID, err error) {
 	c.Copier.Judge(from, err)
 	if errors.Is(err, errGone) || errors.Is(err, ledger.ErrUnsure) {
@@ -265,11 +268,17 @@ func (c *Syncer) blame(from bft.ID, err error) {
 func (c *Syncer) notePruned(from bft.ID) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.lacking.Add(from); c.lacking.Len() >= c.peers.Quorum.Amplify() {
-		c.told.Do(func() {
-			c.log.Warn("peers have pruned old values that this node needs: stop it, move its data away, and restore a backup of another node", "block", c.certified()+1)
-		})
+	if height := c.store.Height(); height != c.lackAt {
+		c.lacking, c.lackAt = bft.IDSet{}, height
 	}
+	c.lacking.Add(from)
+}
+
+// Gone reports whether f+1 peers have failed to supply the next blocks, because they are pruned.
+func (c *Syncer) Gone() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.lackAt == c.store.Height() && c.lacking.Len() >= c.peers.Quorum.Amplify()
 }
 
 // watchedSource notices peers that have pruned the headers that are asked for.

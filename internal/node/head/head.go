@@ -18,6 +18,9 @@ import (
 // ErrStopped says that the node is stopping or has failed. A submitted value may still get into the log.
 var ErrStopped = errors.New("the node has stopped")
 
+// ErrUnconfirmed is the cause of a halt in which the node must vouch for nothing.
+var ErrUnconfirmed = errors.New("its store is a backup that its peers have not confirmed yet")
+
 // Head is how far the log and the node are. It is safe for concurrent use.
 type Head struct {
 	// Changed signals new durable blocks, certificates, results of decisions, links, and the end of voting.

@@ -87,6 +87,9 @@ type Config struct {
 	Log    *slog.Logger
 	Now    func() time.Time
 
+	// Unseen is the last block whose batches a state transfer has left out.
+	Unseen uint64
+
 	Commit    store.Observer         // seconds from the submission of an own value to its block
 	FreeSpace func() (uint64, error) // on the disk of the store
 	// AskAheadAfter is for tests; 0: the constant askAheadAfter.
@@ -124,6 +127,7 @@ func New(c Config) (p *Pool, err error) {
 	p = &Pool{conf: c, peers: c.Peers, head: c.Head, budget: newBudget(self, c.Peers.Quorum), batcher: newBatcher(c.Limits, newSealedLoad(true), self)}
 	p.ids, p.receipts = heightIDs{p}, receipts{p.batcher, c.Commit}
 	p.intake = newIntake(nodes, c.Limits.Backlog, c.Store, p.batcher.load, c.Tell)
+	p.intake.stamp.unseen = c.Unseen
 	p.intake.budget, p.batcher.budget = p.budget, p.budget
 	p.intake.plain.other, p.intake.index = c.Examine, c.Reader.Arrived
 	p.fetcher = newFetcher(nodes)

@@ -22,8 +22,9 @@ const (
 
 // stamps makes and checks stamps. It is safe for concurrent use.
 type stamps struct {
-	store *store.Store
-	last  atomic.Pointer[stamp] // most batches have the same
+	store  *store.Store
+	unseen uint64                // see [Config]
+	last   atomic.Pointer[stamp] // most batches have the same
 }
 
 type stamp struct {
@@ -48,9 +49,9 @@ func (s *stamps) at(step uint64) []byte {
 // put stamps an own batch.
 func (s *stamps) put(data []byte) { copy(data, s.at(max(s.store.Height()/stampStep, 1)-1)) }
 
-// mayBeForgotten reports whether a checked batch can be in a block whose header is pruned.
+// mayBeForgotten reports whether a checked batch can be in a block whose batches the store does not know.
 func (s *stamps) mayBeForgotten(data []byte) bool {
-	first, newest := s.store.FirstBlock(), s.store.Height()/stampStep
+	first, newest := max(s.store.FirstBlock(), s.unseen+1), s.store.Height()/stampStep
 	if first == 1 {
 		return false
 	}

@@ -1,6 +1,6 @@
 // Package offline works on the store of a node that does not run: it inspects, restores and converts it, checks that it fits an
 // era, and asks the peers whether they can replace it. Package node also uses it to open a store. It keeps no state and no
-// goroutine between calls. It may call head and peers, and rollback and outcomes for the records that these own.
+// goroutine between calls. It may call head and peers, and rollback, transfer and outcomes for the records that these own.
 package offline
 
 import (
@@ -16,6 +16,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/node/outcomes"
 	"abad/internal/node/rollback"
+	"abad/internal/node/transfer"
 	"abad/internal/repair"
 	"abad/ledger"
 	"abad/store"
@@ -119,7 +120,19 @@ func (r *Report) problem(format string, args ...any) {
 }
 
 // Restore creates a store in dir from a backup. The backup does not contain what the node has said
-// since. So the node is silent at first, as after the loss of its store.
+// since. So the node is silent at first, as after the loss of its store. It believes the backup when its peers have confirmed it.
 func Restore(dir string, o store.Options, backup io.ReadSeeker) error {
-	return store.Restore(dir, WithConversion(o), backup, rollback.MarkForgotten, beacons.Forget, func(*store.Store) error { return logstore.DropIndex(dir) })
+	return store.Restore(dir, WithConversion(o), backup, rollback.MarkForgotten, transfer.MarkRestored, beacons.Forget, func(*store.Store) error { return logstore.DropIndex(dir) })
+}
+
+// AcceptBackup makes a node believe its store without its peers, if that is a restored backup.
+func AcceptBackup(dir string) error {
+	if there, err := store.Exists(dir); !there || err != nil {
+		return err
+	}
+	s, err := store.Open(dir, WithConversion(store.Options{}))
+	if err != nil {
+		return err
+	}
+	return errors.Join(transfer.Accept(s), s.Close())
 }

@@ -41,10 +41,11 @@ type agreer struct {
 
 	stored atomic.Uint64 // the height that is on disk
 
-	mu     sync.Mutex
-	height uint64 // the last block that was read. The book can begin later
-	book   *agree.Book
-	lost   error // why the log cannot be read any further
+	mu       sync.Mutex
+	height   uint64 // the last block that was read. The book can begin later
+	book     *agree.Book
+	lost     error // why the log cannot be read any further
+	captures map[*capture]bool
 
 	changed pace.Broadcast
 }
@@ -93,8 +94,16 @@ func (s *Service) readBlock(height uint64) (final []outcome.Outcome, err error) 
 	if err == nil {
 		final, err = s.protocol.apply(block.Header, found)
 	}
-	if a.height = height; err == nil && len(final) > 0 {
-		err = a.write(final)
+	var records []store.Meta
+	for _, o := range final {
+		records = append(records, store.Meta{Name: outcomeMeta(o.Topic), Data: codec.Marshal(o)})
+	}
+	a.height = height
+	for c := range a.captures {
+		c.note(records)
+	}
+	if err == nil && len(final) > 0 {
+		err = a.write(records)
 	}
 	if err != nil {
 		a.lost = fmt.Errorf("agreements: %w", err)
@@ -143,11 +152,7 @@ func (a *agreer) save() error {
 }
 
 // write stores new outcomes, the book and the height, all or nothing.
-func (a *agreer) write(final []outcome.Outcome) error {
-	var records []store.Meta
-	for _, o := range final {
-		records = append(records, store.Meta{Name: outcomeMeta(o.Topic), Data: codec.Marshal(o)})
-	}
+func (a *agreer) write(records []store.Meta) error {
 	if a.height == a.book.Height() {
 		records = append(records, store.Meta{Name: agreedMeta, Data: a.book.Encode()})
 	}

@@ -4,11 +4,12 @@
 //	decisions.go   what clients ask about votes; decider.go stores these, on the driver's goroutine
 //	agreements.go  proposals, and the reading of the log
 //	signatures.go  signs records and certificates; records.go submits the records
+//	snapshot.go    what a node that cannot read the whole log gets from its peers
 //	protocol.go    the steps that depend on the protocol version, as they are today
 //	legacy*.go     versions 0 and 1, and the upgrade from them; a cluster that began with version 2 runs none of it but the request handlers
 //
-// [Service.Run] has goroutines that read the log, submit records and ask for certificates. It may call head, peers, spelling, signer
-// and mempool, and reaches the driver and the replica only through its [Config].
+// [Service.Run] has goroutines that read the log, submit records and ask for certificates. It may call head, peers, spelling, signer,
+// mempool and transfer, and reaches the driver and the replica only through its [Config].
 package outcomes
 
 import (
@@ -81,7 +82,7 @@ func New(c Config) *Service {
 		peers: c.Peers, replica: c.Replica, store: c.Store, changed: &c.Head.Changed, fail: c.Fail,
 		keep: c.Keep, journals: map[string]uint64{}, next: FirstJournal, awaited: map[string]int{},
 	}
-	s.agreer = &agreer{store: c.Store, lost: head.ErrStopped}
+	s.agreer = &agreer{store: c.Store, lost: head.ErrStopped, captures: map[*capture]bool{}}
 	s.use(current{Service: s})
 	peers.AskOutcome.Serve(c.Peers, s.serveOutcome)
 	s.serveLegacy()

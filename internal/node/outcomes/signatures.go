@@ -28,8 +28,12 @@ func (s *Service) recordPauses() pace.Backoff {
 	return pace.Backoff{Min: s.peers.Trips(2), Max: retry.Hold}
 }
 
+const outcomePrefix = "outcome/"
+
 // outcomeMeta is where the store has an outcome from the log. It is never deleted.
-func outcomeMeta(t outcome.Topic) string { return fmt.Sprintf("outcome/%d/%s", t.Kind, t.Name) }
+func outcomeMeta(t outcome.Topic) string {
+	return fmt.Sprintf("%s%d/%s", outcomePrefix, t.Kind, t.Name)
+}
 
 func readOutcome(s *store.Store, t outcome.Topic) (o outcome.Outcome, logged bool, err error) {
 	if logged, err = logstore.ReadMeta(s, outcomeMeta(t), &o); err != nil {

@@ -53,8 +53,8 @@ func (p *Positions) Of(id bft.ID) net.Position {
 	return p.list[id]
 }
 
-// has reports whether a peer has reported at all.
-func (p *Positions) has(id bft.ID) bool {
+// Reported reports whether a peer has told its heights at all.
+func (p *Positions) Reported(id bft.ID) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.reported.Has(id)
@@ -122,7 +122,7 @@ func (p *Positions) answering(fits func(bft.ID, net.Position) bool) (ids []bft.I
 // InTouch returns how many peers have a link, and have told their heights.
 func (p *Positions) InTouch() (count int) {
 	for id := range p.peers.Others() {
-		if p.peers.RTT(id) > 0 && p.has(id) {
+		if p.peers.RTT(id) > 0 && p.Reported(id) {
 			count++
 		}
 	}

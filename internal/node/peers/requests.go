@@ -30,6 +30,11 @@ var (
 	AskBlocks = Request[wire.BlockRequest, []byte]{wire.AskBlocks, logsync.MaxOfferBytes, 4 * time.Millisecond, "request for blocks: "}
 	AskBlock  = Request[uint64, logsync.RawBlock]{wire.AskBlock, logsync.OfferBytes, readCost, "request for a block: "}
 	AskNames  = Request[NamesRequest, []byte]{wire.AskNames, maxNames, readCost, "request for names: "}
+	AskOlder  = Request[OlderRequest, []logsync.RawBlock]{wire.AskOlder, 2 * logsync.OfferBytes, readCost, "request for older blocks: "}
+
+	// Package transfer sends and serves these. Only a release without them refuses AskSnapshot.
+	AskSnapshot = Request[SnapshotRequest, SnapshotAnswer]{wire.AskSnapshot, maxDigests, readCost, "request for a snapshot: "}
+	AskChunk    = Request[ChunkRequest, []byte]{wire.AskChunk, ChunkSize, readCost, "request for a chunk: "}
 
 	// Package signer sends and serves these, for a height. The commitments to the key of 256 nodes take 17 KB.
 	AskShares = Request[uint64, ledger.Cert]{wire.AskShares, 4 * ledger.ShareSize, signCost, "request for shares: "}
@@ -67,6 +72,11 @@ var (
 const (
 	readCost = 200 * time.Microsecond
 	signCost = 1500 * time.Microsecond // two signatures, or the commitments of a large cluster's key
+
+	// ChunkSize is the size of a snapshot's chunks in bytes, but for the last one.
+	ChunkSize = 1 << 20
+	// maxDigests is the room for the digests of a snapshot of 64 GiB.
+	maxDigests = 2<<20 + 64
 
 	// MaxStamp limits a peer's stamp, in bytes. That of this release has 56.
 	MaxStamp = 128
@@ -138,6 +148,35 @@ func (s SignedBeacons) At(height uint64) []byte {
 type NamesRequest struct {
 	Height uint64 `cbor:"0,keyasint"`
 	Whole  bool   `cbor:"1,keyasint,omitempty"`
+}
+
+// OlderRequest asks for the blocks from Last down to First. The answer may end sooner.
+type OlderRequest struct {
+	First uint64 `cbor:"0,keyasint"`
+	Last  uint64 `cbor:"1,keyasint"`
+}
+
+// SnapshotRequest asks for the digests of the derived state after a block.
+type SnapshotRequest struct {
+	Height uint64   `cbor:"0,keyasint,omitempty"` // 0: it only asks whether the peer can make snapshots
+	Parts  []string `cbor:"1,keyasint,omitempty"` // sorted
+	Next   uint64   `cbor:"2,keyasint,omitempty"` // the first block that the asking node lacks
+}
+
+// SnapshotAnswer answers [AskSnapshot]. If it has neither Digests nor Pending, the peer has passed that height.
+type SnapshotAnswer struct {
+	Height  uint64 `cbor:"0,keyasint,omitempty"` // of its last block
+	Lacks   bool   `cbor:"1,keyasint,omitempty"` // it lacks values from block Next on
+	Able    bool   `cbor:"2,keyasint,omitempty"` // it can make snapshots
+	Sound   bool   `cbor:"3,keyasint,omitempty"` // it also knows of no corrupt record
+	Pending bool   `cbor:"4,keyasint,omitempty"` // it is making this one
+	Digests []byte `cbor:"5,keyasint,omitempty"` // of the chunks, one after the other
+}
+
+// ChunkRequest asks for a chunk of the snapshot that the peer has made for the asking node.
+type ChunkRequest struct {
+	Height uint64 `cbor:"0,keyasint"`
+	Index  uint64 `cbor:"1,keyasint,omitempty"`
 }
 
 // OutcomeRequest asks for a share of the signature of a record, or of the certificate of a vote. The answer is the

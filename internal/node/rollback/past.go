@@ -59,3 +59,8 @@ func WriteMet(s *store.Store, met bft.IDSet) error { return s.SetMeta(metMeta, c
 
 // DropMet forgets that, for the next era.
 func DropMet(s *store.Store) error { return s.DropMeta(metMeta) }
+
+// OwnsMeta reports whether a meta record is one of this package. After [MarkForgotten] none of them can make a node speak.
+func OwnsMeta(name string) bool {
+	return name == pastMeta || name == metMeta || name == runsMeta || name == keptMeta
+}

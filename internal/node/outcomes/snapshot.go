@@ -1,0 +1,87 @@
+package outcomes
+
+import (
+	"context"
+	"errors"
+
+	"abad/internal/agree"
+	"abad/internal/node/transfer"
+	"abad/store"
+)
+
+// The outcomes in the log and the book of agreements are a [transfer.Part]. Their records are those of the store.
+
+// installBytes is how much is written at once.
+const installBytes = 4 << 20
+
+// capture is the state after one block. The agreer's mutex guards it.
+type capture struct {
+	agreer *agreer
+	height uint64
+	book   []byte          // nil until the block is read
+	later  map[string]bool // outcomes are never deleted or changed, so the store has all others of that time
+}
+
+// Capture implements [transfer.Part].
+func (s *Service) Capture(height uint64) (transfer.Capture, error) {
+	a := s.agreer
+	c := &capture{agreer: a, height: height, later: map[string]bool{}}
+	return c, a.withBook(func(*agree.Book) error {
+		if a.height > height {
+			return transfer.ErrPassed
+		}
+		a.captures[c] = true
+		c.note(nil)
+		return nil
+	})
+}
+
+// note takes in the block that the agreer has just read, before its outcomes are stored.
+func (c *capture) note(outcomes []store.Meta) {
+	switch a := c.agreer; {
+	case a.height == c.height:
+		c.book = a.book.Encode()
+	case a.height > c.height:
+		for _, record := range outcomes {
+			c.later[record.Name] = true
+		}
+	}
+}
+
+func (c *capture) Close() {
+	c.agreer.mu.Lock()
+	defer c.agreer.mu.Unlock()
+	delete(c.agreer.captures, c)
+}
+
+func (c *capture) Export(ctx context.Context, put transfer.Put) error {
+	a := c.agreer
+	if err := a.wait(ctx, nil, func(*agree.Book) bool { return c.book != nil }); err != nil {
+		return err
+	}
+	err := a.store.Metas(outcomePrefix, func(name string, data []byte) error {
+		a.mu.Lock()
+		later := c.later[name]
+		if a.mu.Unlock(); later {
+			return nil
+		}
+		return put(name, data)
+	})
+	return errors.Join(err, put(agreedMeta, c.book))
+}
+
+// Install implements [transfer.Part]. The outcomes that the store has are among the records.
+func (s *Service) Install(height uint64, records transfer.Records) error {
+	var some []store.Meta
+	size := 0
+	err := records(func(name string, data []byte) (err error) {
+		if some, size = append(some, store.Meta{Name: name, Data: data}), size+len(name)+len(data); size >= installBytes {
+			some, size, err = nil, 0, s.store.SetMetas(some)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return s.store.SetMetas(append(some, s.protocol.progress(height)...))
+}

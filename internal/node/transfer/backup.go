@@ -1,0 +1,101 @@
+package transfer
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"abad/internal/logstore"
+	"abad/internal/node/catchup"
+	"abad/internal/node/rollback"
+	"abad/internal/repair"
+	"abad/ledger"
+	"abad/store"
+)
+
+// A backup is one node's word. Of all that it has, only what the peers or the cluster's key confirm is kept: the blocks, their
+// values and certificates, and openings. The derived state is replaced by a snapshot, and the rest is forgotten, as with a lost store.
+
+// MarkRestored records that a store is a backup.
+func MarkRestored(s *store.Store) error {
+	err := Needed(s)
+	if errors.Is(err, ErrPruned) || errors.Is(err, store.ErrDamaged) {
+		return fmt.Errorf("%w: it was taken during a state transfer", store.ErrBackup)
+	}
+	return mark{From: s.Height()}.write(s)
+}
+
+// Accept records that the operator answers for a restored backup, because no peers are left to confirm it.
+func Accept(s *store.Store) error {
+	if !errors.Is(Needed(s), ErrUnconfirmed) {
+		return nil
+	}
+	return s.DropMeta(markMeta)
+}
+
+// confirmBackup checks the blocks of a backup, and drops what cannot be checked.
+func (t *Transfer) confirmBackup(ctx context.Context) error {
+	if err := t.confirmBlocks(ctx); err != nil {
+		return err
+	}
+	t.report("checking the other records of the backup")
+	if pruned, err := logstore.Pruned(t.store); err != nil || max(pruned, t.store.Trimmed()) > t.store.Height() {
+		return fmt.Errorf("%w: it claims to have pruned values or votes beyond its last block", errFalseStore)
+	}
+	err := t.store.FilterMetas(func(name string, data []byte) (keep bool, err error) {
+		return name == markMeta || name == unseenMeta || rollback.OwnsMeta(name) || logstore.Believable(t.conf.Keys, name, data), ctx.Err()
+	})
+	for _, epoch := range t.store.Epochs() {
+		err = errors.Join(err, t.store.Drop(epoch))
+	}
+	return errors.Join(err, dropPending(t.store), t.store.DropKept(t.conf.CatchUp.Landmarks(t.store.Height())))
+}
+
+// confirmBlocks has the peers confirm the last block of each range, which proves those before it. Certificates, batches and names that
+// do not fit their blocks are left to the repairer.
+func (t *Transfer) confirmBlocks(ctx context.Context) error {
+	for _, height := range t.conf.CatchUp.Landmarks(t.store.Height()) {
+		if err := t.confirmBlock(ctx, height); err != nil {
+			return err
+		}
+	}
+	gaps := t.store.Gaps()
+	var next *ledger.Block
+	for height := t.store.Height(); ; height-- {
+		if i := slices.IndexFunc(gaps, func(gap store.Range) bool { return gap.Last == height }); i >= 0 {
+			height, next = gaps[i].First-1, nil
+		}
+		if !t.store.HasBlock(height) {
+			return nil
+		}
+		if next == nil {
+			if err := t.confirmBlock(ctx, height); err != nil {
+				return err
+			}
+		}
+		t.report("checking the backup: at block %d", height)
+		var defects []error
+		if next, defects = repair.Check(t.store, t.conf.Keys, height, next); next == nil {
+			return fmt.Errorf("%w: %v", errFalseStore, errors.Join(defects...))
+		}
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+	}
+}
+
+func (t *Transfer) confirmBlock(ctx context.Context, height uint64) error {
+	theirs, err := t.conf.CatchUp.Confirmed(ctx, height, height)
+	if errors.Is(err, catchup.ErrDropped) {
+		return fmt.Errorf("%w: the peers no longer have the header of block %d to confirm it", errFalseStore, height)
+	}
+	if err != nil {
+		return err
+	}
+	if own, err := logstore.ReadBlock(t.store, height); err != nil || !bytes.Equal(own.Encode(), theirs[0].Encode()) {
+		return fmt.Errorf("%w: block %d differs from that of the peers", errFalseStore, height)
+	}
+	return nil
+}

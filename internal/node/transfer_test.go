@@ -1,0 +1,436 @@
+package node
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"abad/api"
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/decision"
+	"abad/internal/logstore"
+	"abad/internal/node/offline"
+	"abad/internal/node/peers"
+	"abad/internal/outcome"
+	"abad/internal/tier"
+	"abad/internal/wire"
+	"abad/ledger"
+	"abad/net"
+	"abad/store"
+)
+
+const retained = 20 // blocks, in an [oldCluster]
+
+// oldCluster returns four nodes that do not run yet. These ones prune without waiting, and a start reads about 170 blocks.
+func oldCluster(t *testing.T, pruning ...int) *cluster {
+	c := newCluster(t, 4)
+	for i := range c.confs {
+		c.confs[i].Epochs, c.confs[i].hooks.limits = 4, ledger.Limits{Blocks: 8, Span: 1, Uncertified: ledger.MilestoneBlocks + 8}
+	}
+	for _, i := range pruning {
+		c.confs[i].Retain.Blocks, c.confs[i].PruneAnyway = retained, true
+	}
+	return c
+}
+
+// age gives the log a vote, an agreement and an open proposal, and then so many blocks. It returns when node 0 has pruned those three.
+func (c *cluster) age(blocks int) {
+	c.t.Helper()
+	c.vote("x", true, 0, 1, 2)
+	c.propose("y", "here", 0, 1, 2)
+	c.propose("open", "there", 0, 1)
+	c.outcome(within(c.t), "x", 0, 1, 2)
+	c.agreed("y", "here", 3, 0, 1, 2)
+	last := c.nodes[0].Height()
+	c.submitEach(0, 1000, 1000+blocks)
+	eventually(c.t, "pruning", func() bool { return c.nodes[0].First() > last })
+	c.quiet()
+}
+
+func (c *cluster) status(i int) Status {
+	c.t.Helper()
+	s, err := c.nodes[i].Status(within(c.t))
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	return s
+}
+
+func (c *cluster) backup(i int) []byte {
+	c.t.Helper()
+	var backup bytes.Buffer
+	if err := c.nodes[i].Backup(&backup); err != nil {
+		c.t.Fatal(err)
+	}
+	return backup.Bytes()
+}
+
+// isWhole checks that node 3 of an aged cluster has the state of node 0, and can stand in for node 1.
+func (c *cluster) isWhole() {
+	c.t.Helper()
+	eventually(c.t, "node 3 is ready", func() bool { return c.status(3).Ready })
+	c.kill(1)
+	r := c.submitEach(3, 5000, 5002)
+	c.propose("open", "there", 3) // the third proposal, after two pruned ones
+	c.agreed("open", "there", 3, 0, 3)
+	c.agreed("y", "here", 3, 3)
+	if !c.outcome(within(c.t), "x", 3).Value {
+		c.t.Error("the vote has another outcome")
+	}
+	c.quiet()
+	var digests [4]bft.Hash
+	for _, i := range []int{0, 3} {
+		_ = c.nodes[i].driver.look(within(c.t), func(m *ledger.Machine) { digests[i] = m.StateDigest() })
+	}
+	if digests[0] != digests[3] {
+		c.t.Error("the ledgers differ")
+	}
+	if _, _, err := c.nodes[3].Prove(within(c.t), r.Block, 0); err != nil {
+		c.t.Error(err)
+	}
+	eventually(c.t, "all headers", func() bool { return c.nodes[3].store.FirstBlock() == 1 })
+	c.kill(3)
+	if r, err := offline.Inspect(c.t.Context(), c.confs[3].Dir, c.nodes[3].keys, nil); err != nil || len(r.Problems) > 0 {
+		c.t.Errorf("%v, %v", r.Problems, err)
+	}
+}
+
+// hasValues checks the values of node 3 against those of another node, from a block on.
+func (c *cluster) hasValues(from uint64, like int) {
+	c.t.Helper()
+	for h := from; h <= c.nodes[3].Height(); h++ {
+		got, err := c.nodes[3].Values(h)
+		if want, pruned := c.nodes[like].Values(h); pruned == nil && (err != nil || fmt.Sprint(got) != fmt.Sprint(want)) {
+			c.t.Fatalf("block %d: %v, %v", h, got, err)
+		}
+	}
+}
+
+func TestStateTransfer(t *testing.T) {
+	for name, test := range map[string]struct {
+		pruning    []int
+		lost, slow bool
+	}{
+		"a lost store, and all prune": {pruning: []int{0, 1, 2}, lost: true},
+		"a lost store, and two prune": {pruning: []int{0, 1}, lost: true, slow: true},
+		"a long absence":              {pruning: []int{0, 1, 2}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if test.slow {
+				tier.Slow(t)
+			}
+			inBubble(t, func(t *testing.T) {
+				c := oldCluster(t, test.pruning...)
+				c.confs[2].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+					if kind == wire.AskBlocks || kind == wire.AskBatch { // or the node could replay its log
+						time.Sleep(time.Second)
+					}
+					return honest()
+				}
+				c.startAll()
+				early := c.submitEach(3, 0, 3)
+				c.kill(3)
+				c.age(200)
+				if test.lost {
+					c.lose(3, nil)
+				}
+				c.start(3)
+				c.transferred(3)
+				c.hasValues(1, 2)
+				if _, err := c.nodes[3].Values(early.Block); (err == nil) != (!test.lost || len(test.pruning) == 2) {
+					t.Errorf("an early block: %v", err)
+				}
+				c.noFaults(0, 1, 2, 3)
+				c.isWhole()
+			})
+		})
+	}
+}
+
+// Peers that are at different heights, and moving, capture their state at the same one.
+func TestStateTransferUnderLoad(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := oldCluster(t, 0, 1, 2)
+		c.startAll()
+		c.kill(3)
+		c.age(30)
+		c.lose(3, nil)
+		ctx, stop := context.WithCancel(t.Context())
+		var load sync.WaitGroup
+		for i := range 3 {
+			load.Go(func() {
+				for v := 10_000 + i; ctx.Err() == nil; v += 3 {
+					_, _ = c.nodes[i].Mempool.Submit(ctx, timeless(v))
+				}
+			})
+		}
+		defer stop()
+		c.start(3)
+		c.transferred(3)
+		height := c.nodes[0].Height()
+		if err := c.nodes[3].WaitHeight(within(t), height); err != nil {
+			t.Fatal(err)
+		}
+		stop()
+		load.Wait()
+		c.noFaults(0, 1, 2, 3)
+		c.isWhole()
+	})
+}
+
+// A crash at any write of a transfer leaves a store from which the next one succeeds.
+func TestStateTransferIsInterrupted(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := oldCluster(t, 0, 1, 2)
+		c.startAll()
+		c.submitEach(3, 0, 3)
+		backup := c.backup(3)
+		c.kill(3)
+		c.age(200)
+		for k := 1; ; k++ {
+			c.lose(3, backup)
+			conf, writes := c.confs[3], atomic.Int64{}
+			conf.hooks.disk.BeforeWrite = func() error {
+				if writes.Add(1) >= int64(k) {
+					return errTorn
+				}
+				return nil
+			}
+			if n, err := New(conf); err == nil && n.Run(within(t)) != nil && writes.Load() < int64(k) {
+				break
+			}
+			c.submitEach(0, 2000+k, 2001+k) // the next snapshot is another one
+			if c.start(3); c.nodes[3].Halted() != nil {
+				c.transferred(3)
+			}
+			c.hasValues(1, 0)
+			c.agreed("y", "here", 3, 3)
+			c.kill(3)
+		}
+		c.start(3)
+		c.isWhole()
+	})
+}
+
+func TestLiarsAboutSnapshots(t *testing.T) {
+	changed := func(change func(*peers.SnapshotAnswer)) func([]byte) []byte {
+		return func(data []byte) []byte {
+			var a peers.SnapshotAnswer
+			_ = codec.Unmarshal(data, &a)
+			if len(a.Digests) > 0 {
+				change(&a)
+			}
+			return codec.Marshal(a)
+		}
+	}
+	for name, test := range map[string]struct {
+		kind    byte
+		lie     func([]byte) []byte
+		counted bool
+	}{
+		"false digests": {wire.AskSnapshot, changed(func(a *peers.SnapshotAnswer) { a.Digests = make([]byte, 32) }), true},
+		"endless":       {wire.AskSnapshot, changed(func(a *peers.SnapshotAnswer) { a.Digests = make([]byte, 3<<20) }), true},
+		"never ready":   {wire.AskSnapshot, changed(func(a *peers.SnapshotAnswer) { a.Digests, a.Pending = nil, true }), false},
+		"far ahead": {wire.AskSnapshot, func([]byte) []byte {
+			return codec.Marshal(peers.SnapshotAnswer{Height: 1 << 60, Able: true})
+		}, false},
+		"stale": {wire.AskSnapshot, func([]byte) []byte {
+			return codec.Marshal(peers.SnapshotAnswer{Height: 2, Able: true, Digests: make([]byte, 32)})
+		}, true},
+		"false chunk":   {wire.AskChunk, func(data []byte) []byte { data[0]++; return data }, true},
+		"endless chunk": {wire.AskChunk, func([]byte) []byte { return make([]byte, 8<<20) }, true},
+		"false blocks":  {wire.AskOlder, func(data []byte) []byte { data[len(data)/2]++; return data }, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			if name != "false chunk" && name != "false digests" {
+				tier.Slow(t)
+			}
+			inBubble(t, func(t *testing.T) {
+				c := oldCluster(t, 0, 1, 2)
+				var lied atomic.Bool
+				for _, i := range []int{0, 1, 2} {
+					c.confs[i].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+						data, err := honest()
+						switch {
+						case i == 1 && kind == test.kind && err == nil:
+							lied.Store(true)
+							return test.lie(data), nil
+						case kind == wire.AskChunk && !lied.Load(): // the liar is heard first
+							return nil, errors.New("not now")
+						case i == 2 && kind == wire.AskSnapshot, i != 1 && kind == test.kind:
+							time.Sleep(200 * time.Millisecond)
+						}
+						return data, err
+					}
+				}
+				c.startAll()
+				c.kill(3)
+				c.age(30)
+				c.lose(3, nil)
+				c.start(3)
+				asker := c.nodes[3]
+				c.transferred(3)
+				if !lied.Load() || test.counted && asker.peers.Faults.Count(1) == 0 || asker.peers.Faults.Count(0)+asker.peers.Faults.Count(2) > 0 {
+					t.Errorf("lied: %v; faults: %v", lied.Load(), asker.peers.Faults.Kinds())
+				}
+				c.isWhole()
+			})
+		})
+	}
+}
+
+// A faulty member edits its backup, and a correct one restores it.
+func TestAnEditedBackupIsNotBelieved(t *testing.T) {
+	no := outcome.OfVote(decision.Result{Name: "x"})
+	invented := outcome.OfVote(decision.Result{Name: "invented", Value: true})
+	forgeBlock := func(s *store.Store, height uint64) error {
+		b, err := logstore.ReadBlock(s, height)
+		if err != nil {
+			return err
+		}
+		b.Header.Time++
+		return s.Repair(store.Corruption{Kind: store.KindBlock, Height: height}, b.Encode())
+	}
+	opening := logstore.Opening{Lost: true}.Record(logstore.OpeningName{1})
+	for name, test := range map[string]struct {
+		edit    func(*store.Store) error
+		refused bool
+	}{
+		"outcomes and other records": {edit: func(s *store.Store) error {
+			return errors.Join(s.DropMeta("decided/x"), s.DropMeta(outcomeKey(outcome.Topic{Kind: outcome.Agreement, Name: "y"})), s.SetMetas([]store.Meta{
+				{Name: outcomeKey(no.Topic), Data: codec.Marshal(no)}, {Name: outcomeKey(invented.Topic), Data: codec.Marshal(invented)},
+				{Name: "said/00", Data: []byte{1}}, opening,
+			}), s.Repair(store.Corruption{Kind: store.KindNames, Height: s.Height() - 25}, make([]byte, 16)))
+		}},
+		"the last block":     {func(s *store.Store) error { return forgeBlock(s, s.Height()) }, true},
+		"the journal's mark": {func(s *store.Store) error { return s.Trim(1 << 40) }, true},
+		"an old block":       {func(s *store.Store) error { return forgeBlock(s, 5) }, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T) {
+				c := oldCluster(t, 0, 1, 2, 3)
+				c.startAll()
+				c.age(30)
+				backup, height := c.backup(1), c.nodes[1].Height()
+				c.killAll()
+				if !test.refused { // or the membership file would name the last block
+					c.renew()
+				}
+				c.lose(3, backup)
+				c.confs[3].hooks.disk.Formerly = func([]byte) bool { return true }
+				s, err := store.Open(c.confs[3].Dir, store.Options{})
+				if err != nil {
+					t.Fatal(err)
+				}
+				if err := errors.Join(test.edit(s), s.Close()); err != nil {
+					t.Fatal(err)
+				}
+
+				c.start(3)
+				c.start(0) // one peer is not enough
+				eventually(t, "the reason", func() bool { return strings.Contains(c.status(3).Blocked, "1 peers can supply a snapshot") })
+				_, unsigned := c.nodes[3].answer(within(t), 0, wire.AskShares, codec.Marshal(height))
+				if _, err := c.nodes[3].Outcomes.Decision(within(t), "x"); err == nil || unsigned == nil || c.signs(3, no, true) || c.status(3).Halted != api.HaltTransfer {
+					t.Errorf("the node speaks for its backup: %v, %v", err, unsigned)
+				}
+				c.start(1)
+				c.start(2)
+				if test.refused {
+					eventually(t, "the end of the transfer", c.nodes[3].head.IsClosed)
+					c.kill(3)
+					if _, err := New(c.confs[3]); !errors.Is(err, store.ErrDamaged) {
+						t.Errorf("a start gives %v", err)
+					}
+					return
+				}
+				c.transferred(3)
+				if c.signs(3, no, true) || c.signs(3, invented, true) || logged(c.nodes[3], invented.Topic) {
+					t.Error("the node has an outcome of the backup")
+				}
+				for _, name := range []string{"said/00", opening.Name} {
+					if _, err := c.nodes[3].store.Meta(name); !errors.Is(err, store.ErrNotFound) {
+						t.Errorf("%s: %v", name, err)
+					}
+				}
+				c.propose("open", "there", 0, 1) // the book has begun anew with the key
+				c.isWhole()
+			})
+		})
+	}
+}
+
+// A node whose peers cannot help names their release, whether its store is empty or damaged.
+func TestPeersOfAnEarlierRelease(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := oldCluster(t, 0, 1, 2)
+		var unknown atomic.Value
+		unknown.Store([]byte{wire.AskSnapshot})
+		for i := range 3 {
+			c.confs[i].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+				if slices.Contains(unknown.Load().([]byte), kind) {
+					return nil, fmt.Errorf("unknown request %d", kind)
+				}
+				return honest()
+			}
+		}
+		c.startAll()
+		c.kill(3)
+		c.age(30)
+		c.lose(3, nil)
+		c.start(3)
+		eventually(t, "the release in the status", func() bool { return strings.Contains(c.status(3).Blocked, "9eec08b") })
+		if why := strings.Join(c.status(3).Unready, "; "); !strings.Contains(why, "pruned") || strings.Contains(why, "automatically") {
+			t.Errorf("the node says: %s", why)
+		}
+		c.kill(3)
+
+		conf := c.confs[3]
+		for release, kinds := range map[string][]byte{"9eec08b": {wire.AskSnapshot}, "34f4a9c": {wire.AskSnapshot, wire.AskHoldings}, "": {}} {
+			unknown.Store(kinds)
+			ctx, cancel := context.WithCancel(within(t))
+			links := net.Config{Self: 3, Key: conf.NodeKey, Peers: conf.Peers, Cluster: conf.Cluster, Rules: conf.Rules, Window: 4, Log: conf.Log, Conn: conf.hooks.socket()}
+			err := offline.AwaitReplacement(ctx, links, func(why string) {
+				if release != "" && strings.Contains(why, release) {
+					cancel()
+				}
+			})
+			if cancel(); release == "" && err != nil || release != "" && !errors.Is(err, context.Canceled) {
+				t.Errorf("release %q: %v", release, err)
+			}
+		}
+	})
+}
+
+// A member that is down, or says that it has no block, holds up pruning for a bounded number of blocks.
+func TestPruningGoesOnWithoutAPeer(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := oldCluster(t)
+		for i := range 3 {
+			c.confs[i].Retain.Blocks = retained
+		}
+		c.startAll()
+		c.submitEach(3, 0, 3)
+		c.quiet()
+		c.kill(3)
+		c.submitEach(0, 3, 400)
+		if first := c.nodes[0].First(); first > 4 {
+			t.Errorf("values begin with block %d, and a peer needs earlier ones", first)
+		}
+		c.age(150)
+		eventually(t, "the usual retention", func() bool { return c.nodes[0].First()+retained > c.nodes[0].Height() })
+		c.start(3)
+		c.transferred(3)
+		c.isWhole()
+	})
+}
