@@ -118,9 +118,9 @@ func restoreCommand() *cli.Command {
 		Name:      "restore",
 		Usage:     "restore a node's store from a backup",
 		UsageText: "abad restore --home DIR FILE|-",
-		Description: "Stop the node and move its data directory aside first. On its next start the node catches up. It\n" +
-			"stays in recovery, without voting, until it cannot contradict any message that it sent after the\n" +
-			"backup was taken. If FILE is -, the backup is read from standard input.\n\n" +
+		Description: "Stop the node and move its data directory aside first. On its next start the node has its peers\n" +
+			"confirm the backup, and catches up. It stays in recovery, without voting, until it cannot contradict\n" +
+			"any message that it sent after the backup was taken. If FILE is -, the backup is read from standard input.\n\n" +
 			"Examples:\n   mv node1/data node1/data.old && abad restore --home node1 node1.backup\n" +
 			"   gunzip <node1.backup.gz | abad restore --home node1 -",
 		Flags:  []cli.Flag{homeFlag()},
@@ -158,7 +158,7 @@ func restore(c *cli.Context) error {
 		return hintf(fmt.Errorf("%s is not empty and will not be overwritten", h.Data()), "move it away first")
 	}
 	if errors.Is(err, store.ErrIdentity) {
-		return hintf(err, "use a backup of this node. If there is none, another member's backup will work after the next membership change, such as abad member renew")
+		return hintf(err, "use a backup of this node, or none: a node with an empty store gets the log or a snapshot from its peers")
 	}
 	if err != nil {
 		return err

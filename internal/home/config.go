@@ -245,8 +245,8 @@ api = %[3]q
 # log from a node that has pruned headers. Default: 0, which means all.
 # retain_headers = 0
 
-# Prune the values of older blocks even if another node does not have them yet. A node
-# that was down for a long time then cannot catch up from this one. Default: false.
+# Prune the values of older blocks even if another node does not have them yet, instead
+# of keeping up to twice the retention for it. Default: false.
 # prune_anyway = false
 
 # How often the whole store is read and checked for corruption, such as "7d" or "36h".

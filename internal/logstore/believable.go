@@ -13,7 +13,8 @@ import (
 func Believable(keys Keys, name string, data []byte) bool {
 	text, isOpening := strings.CutPrefix(name, openingMeta)
 	if !isOpening {
-		return name == prunedMeta || name == droppedMeta || name == gapsMeta || strings.HasPrefix(name, "beacon-") || strings.HasPrefix(name, "resigned-")
+		again := strings.HasPrefix(name, strings.TrimSuffix(resignedName(keys.Present, 0), "0")) // the nodes sign these once more
+		return name == prunedMeta || name == droppedMeta || name == gapsMeta || strings.HasPrefix(name, "beacon-") || strings.HasPrefix(name, "resigned-") && !again
 	}
 	raw, err := hex.DecodeString(text)
 	if err != nil || len(raw) != len(OpeningName{}) {

@@ -293,6 +293,7 @@ func TestBeaconsInABackup(t *testing.T) {
 			return nil
 		})
 		c.startAll()
+		c.transferred(0)
 		c.haveBeacons(height, 0)
 	})
 }

@@ -155,6 +155,8 @@ func TestLifeWithoutOldHeaders(t *testing.T) {
 		c.lose(3, nil)
 		c.start(3)
 		c.transferred(3)
+		eventually(t, "node 3 is ready", func() bool { return c.status(3).Ready })
+		kept = c.submitEach(3, 3001, 3002)
 		proves(3, kept)
 		c.killAll()
 		c.lose(3, backup.Bytes())

@@ -256,7 +256,7 @@ func (n *Node) Backup(w io.Writer) error { return n.store.Backup(w) }
 func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
 	switch why := n.Halted(); {
 	case kind == wire.AskLinks, kind == wire.AskHoldings, kind == wire.AskSnapshot: // they say that it cannot help
-	case errors.Is(why, ErrTwoLogs), errors.Is(why, transfer.ErrUnconfirmed) && kind != wire.AskTip:
+	case errors.Is(why, ErrTwoLogs), n.head.Unconfirmed() && kind != wire.AskTip && kind != wire.AskBatch: // a batch proves itself
 		return nil, why
 	}
 	return n.peers.Answer(ctx, from, kind, body)

@@ -13,7 +13,6 @@ import (
 	"abad/internal/node/offline"
 	"abad/internal/node/peers"
 	"abad/internal/node/rollback"
-	"abad/internal/node/transfer"
 	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/internal/retry"
@@ -156,7 +155,7 @@ func (n *Node) askTip(ctx context.Context, id bft.ID, silent uint64) (a replica.
 
 // serveTip answers a peer that does not know its past, and lets the log grow if the peer waits for that.
 func (n *Node) serveTip(ctx context.Context, from bft.ID, r peers.TipRequest) (t peers.TipAnswer, err error) {
-	if errors.Is(n.Halted(), transfer.ErrUnconfirmed) {
+	if n.head.Unconfirmed() {
 		return peers.TipAnswer{Silent: replica.Forgotten}, nil
 	}
 	if err := n.driver.do(ctx, func() { n.driver.replica.Asked(time.Now(), from, r.Silent) }); err != nil {

@@ -60,7 +60,10 @@ func TestBytesOfRequests(t *testing.T) {
 		peers.AskBeacons.Ask(ctx, record, 0, peers.BeaconsRequest{From: 1, To: 1, Await: 1})
 		peers.AskBeaconShares.Ask(ctx, record, 0, peers.BeaconsRequest{From: 1, To: 1})
 		peers.AskLinks.Ask(ctx, record, 0, peers.Nothing{})
-		for kind := range wire.AskBeaconShares + 2 {
+		peers.AskSnapshot.Ask(ctx, record, 0, peers.SnapshotRequest{Height: n.Height(), Parts: []string{"ledger", "outcomes"}, Next: 1})
+		peers.AskChunk.Ask(ctx, record, 0, peers.ChunkRequest{Height: n.Height()})
+		peers.AskOlder.Ask(ctx, record, 0, peers.OlderRequest{First: 1, Last: 2})
+		for kind := range wire.AskOlder + 2 {
 			fmt.Fprintf(&got, "%d costs %v", kind, n.peers.Cost(kind))
 			for _, body := range [][]byte{good[kind], nil, {0xff}} {
 				if answer, err := n.answer(t.Context(), 0, kind, body); err != nil {

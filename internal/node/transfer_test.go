@@ -97,6 +97,7 @@ func (c *cluster) isWhole() {
 		c.t.Error(err)
 	}
 	eventually(c.t, "all headers", func() bool { return c.nodes[3].store.FirstBlock() == 1 })
+	eventually(c.t, "all beacons", func() bool { _, has := c.nodes[3].StoredBeacon(2); return has })
 	c.kill(3)
 	if r, err := offline.Inspect(c.t.Context(), c.confs[3].Dir, c.nodes[3].keys, nil); err != nil || len(r.Problems) > 0 {
 		c.t.Errorf("%v, %v", r.Problems, err)
@@ -265,7 +266,7 @@ func TestLiarsAboutSnapshots(t *testing.T) {
 						case i == 1 && kind == test.kind && err == nil:
 							lied.Store(true)
 							return test.lie(data), nil
-						case kind == wire.AskChunk && !lied.Load(): // the liar is heard first
+						case kind == wire.AskChunk && kind == test.kind && !lied.Load(): // the liar is heard first
 							return nil, errors.New("not now")
 						case i == 2 && kind == wire.AskSnapshot, i != 1 && kind == test.kind:
 							time.Sleep(200 * time.Millisecond)

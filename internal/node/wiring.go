@@ -101,7 +101,7 @@ func (n *Node) wireParts(d *driver) (err error) {
 	}
 	n.catchUp = catchup.New(catchup.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
-		Tell: d.tell, FirstRemembered: n.firstRemembered,
+		Tell: d.tell, FirstRemembered: n.firstRemembered, Filled: n.Beacons.BlocksStored,
 	})
 	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, func() error { return n.unsealer.Rewind() }, n.Beacons.Scrub, c.Scrub); err != nil {
 		return err

@@ -70,6 +70,8 @@ type Config struct {
 	Tell func(context.Context, ledger.In) error
 	// FirstRemembered returns the first block from which a start restores the ledger.
 	FirstRemembered func() uint64
+	// Filled hears of blocks that were stored below the last one.
+	Filled func(first, last uint64)
 }
 
 // Syncer fetches certified blocks if peers have already deleted the votes that this node would

@@ -224,6 +224,7 @@ func (c *Syncer) storeHeaders(blocks []logsync.Block) error {
 			certificates = append(certificates, store.Certificate{Height: b.Height(), Data: b.Certificate.Encode()})
 		}
 	}
+	defer c.conf.Filled(blocks[len(blocks)-1].Height(), blocks[0].Height())
 	return c.store.Fill(headers, certificates)
 }
 

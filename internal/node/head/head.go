@@ -159,3 +159,6 @@ func (h *Head) Halted() error {
 	}
 	return nil
 }
+
+// Unconfirmed reports whether the node is halted for [ErrUnconfirmed].
+func (h *Head) Unconfirmed() bool { return errors.Is(h.Halted(), ErrUnconfirmed) }

@@ -86,6 +86,7 @@ func (c *Signer) FetchBeacons(ctx context.Context, g *beacons.Group) {
 	}
 	switch {
 	case g.Done():
+	case c.head.Unconfirmed(): // a backup may have blocks that the log has yet to reach
 	case present:
 		c.makeBeacons(ctx, g)
 	default:

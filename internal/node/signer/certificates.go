@@ -154,7 +154,7 @@ func (c *Signer) signBlock(h ledger.BlockHeader) (cert ledger.Cert, err error) {
 // era yet. This node may have taken it from former members while it was away, so it must not vouch for it. The same holds for
 // all blocks of a backup that is not confirmed.
 func (c *Signer) RestsOnRetiredKey(block uint64) bool {
-	if errors.Is(c.head.Halted(), head.ErrUnconfirmed) {
+	if c.head.Unconfirmed() {
 		return true
 	}
 	if block == 0 || c.keys.Of(block) == c.keys.Present {

@@ -153,7 +153,7 @@ func (t *Transfer) fetch(ctx context.Context, least uint64) (*snapshot, error) {
 // whyNot explains a poll in which too few peers can make a snapshot.
 func (t *Transfer) whyNot(ctx context.Context, p poll, least uint64) error {
 	enough, lost := t.peers.Quorum.Amplify(), 0
-	if t.unconfirmed() {
+	if t.conf.Head.Unconfirmed() {
 		_ = t.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 			tip, err := peers.AskTip.Ask(ctx, t.peers, id, peers.TipRequest{})
 			return func() bool {
@@ -166,11 +166,11 @@ func (t *Transfer) whyNot(ctx context.Context, p poll, least uint64) error {
 	}
 	able := p.count(func(a peers.SnapshotAnswer) bool { return a.Able && a.Height >= least })
 	switch height, known := p.reached(enough); {
-	case t.unconfirmed() && lost >= t.peers.Quorum.Faulty():
+	case t.conf.Head.Unconfirmed() && lost >= t.peers.Quorum.Faulty():
 		return blocked{fmt.Sprintf("more nodes have lost their stores than the %d that may fail: run abad reopen", t.peers.Quorum.Faulty()), true}
 	case len(p.older) > 0:
 		return blocked{text: fmt.Sprintf("nodes %v run release 9eec08b or an earlier one, which cannot supply a snapshot: upgrade at least %d of the other nodes", p.older, enough)}
-	case known && t.unconfirmed():
+	case known && t.conf.Head.Unconfirmed():
 		return blocked{text: fmt.Sprintf("the backup has %d blocks, and its peers only %d: stop this node, and move its data away", least, height)}
 	}
 	return blocked{text: fmt.Sprintf("%d peers can supply a snapshot, and %d are required: start the other nodes. If their stores are lost, "+

@@ -156,7 +156,6 @@ func (t *Transfer) failed(err error) (again bool) {
 		errors.Is(err, logstore.ErrUncertified) || errors.Is(err, store.ErrCorrupt)
 }
 
-func (t *Transfer) unconfirmed() bool { return errors.Is(t.conf.Head.Halted(), ErrUnconfirmed) }
 
 // Watch returns [ErrPruned] when the node needs a transfer, and has the snapshot for it. Until then the node goes on, because
 // some peer may yet supply the blocks.
