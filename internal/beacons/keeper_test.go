@@ -2,6 +2,7 @@ package beacons
 
 import (
 	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"abad/coin"
+	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/pace"
 	"abad/internal/testnet"
@@ -95,7 +97,14 @@ func TestKeeperFindsTheBlocksWithoutABeacon(t *testing.T) {
 		want(nil)
 		stop()
 		err = s.Fill(block(3), nil) // nobody is told, as after a crash
-		start()
+		_, stop = start()
 		want(err, 3)
+		stop()
+		// A start does not look at blocks that are done. So only the scrub finds that the disk has lost a beacon.
+		err = errors.Join(s.Fill(block(5), nil), s.SetMeta(progressName, codec.Marshal(spans{{From: 1, To: 9}})))
+		k, _ = start()
+		want(err)
+		k.Scrub(5)
+		want(nil, 5)
 	})
 }

@@ -280,7 +280,8 @@ func TestBeaconsInABackup(t *testing.T) {
 		n := c.nodes[0]
 		other, _ := n.StoredBeacon(1)
 		var backup bytes.Buffer
-		err := errors.Join(n.store.PutBeacons([]store.Beacon{{Height: 2, Data: other}}), n.Backup(&backup))
+		done := codec.Marshal([][]uint64{{1, height}}) // it says that no block needs a look
+		err := errors.Join(n.store.PutBeacons([]store.Beacon{{Height: 2, Data: other}}), n.store.SetMeta("beacons-done", done), n.Backup(&backup))
 		if err != nil {
 			t.Fatal(err)
 		}
