@@ -86,4 +86,4 @@ func Dismissed(q bft.Quorum, gone int) bool { return gone >= q.Amplify() }
 
 // BeaconsDue returns up to which block a driver must have stored all beacons before it calls [Replica.Unsealed] for the last block
 // of an era. After the era nobody may be able to make them. That of the last block comes with its certificate.
-func BeaconsDue(last uint64) uint64 { return last - 1 }
+func BeaconsDue(last uint64) uint64 { return max(last, 1) - 1 }
