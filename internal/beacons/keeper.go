@@ -85,13 +85,14 @@ func (k *Keeper) Scrub(height uint64) {
 	}
 }
 
-// Await waits until the blocks of the present key up to a height have their beacons on disk.
-func (k *Keeper) Await(ctx context.Context, height uint64) error {
+// Await waits until the blocks of the present key up to a height have their beacons on disk. It asks for the height again
+// after each group.
+func (k *Keeper) Await(ctx context.Context, height func() uint64) error {
 	k.waiting.Add(1)
 	defer k.waiting.Add(-1)
 	pace.Wake(k.hurry)
 	pace.Wake(k.wake)
-	return k.progress.Wait(ctx, func() bool { return k.Has(height) })
+	return k.progress.Wait(ctx, func() bool { return k.Has(height()) })
 }
 
 // Has reports whether [Keeper.Await] would return at once.

@@ -180,7 +180,7 @@ func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 	if !n.Node.Beacons.Has(height - min(height, beacons.MaxGroup)) {
 		n.log.Info("the membership change waits until this node has the beacons of all blocks")
 	}
-	if err := n.Node.Beacons.Await(ctx, height); err != nil {
+	if err := n.Node.Beacons.Await(ctx, func() uint64 { return height }); err != nil {
 		return err
 	}
 	if c.KeepKey {

@@ -105,6 +105,22 @@ func (c *cluster) makeBlocks(count, node int) (height uint64) {
 	return height
 }
 
+// endEra lets all nodes end their era, and returns its last block.
+func (c *cluster) endEra() uint64 {
+	c.t.Helper()
+	for _, n := range c.nodes {
+		if err := n.Succeed(within(c.t), bft.Hash{1}); err != nil {
+			c.t.Fatal(err)
+		}
+	}
+	for _, n := range c.nodes {
+		if over, err := n.AwaitEnd(within(c.t)); over == nil {
+			c.t.Fatal("the era does not end: ", err)
+		}
+	}
+	return c.nodes[0].Height()
+}
+
 // haveBeacons waits until nodes have stored the beacons up to a block, although no reader asks for them.
 func (c *cluster) haveBeacons(height uint64, nodes ...int) {
 	c.t.Helper()
@@ -202,13 +218,14 @@ func TestBeaconsBesideAFaultyNode(t *testing.T) {
 	}
 }
 
-// Peers of an earlier release give shares only for one block at a time.
+// Peers of an earlier release give shares only for one block at a time, and none for the last one of an era. It ends all the same.
 func TestBeaconsAmongReleasedPeers(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		c.onBeaconRequests(asReleased, 0, 1, 2, 3)
 		c.startAll()
 		c.haveBeacons(c.makeBlocks(5, 0), 3)
+		c.haveBeacons(c.endEra(), 3)
 	})
 }
 
@@ -252,15 +269,7 @@ func TestBeaconsOutliveTheKey(t *testing.T) {
 		before := newCluster(t, 4)
 		before.startAll()
 		before.makeBlocks(5, 0)
-		for _, n := range before.nodes {
-			if err := n.Succeed(within(t), bft.Hash{1}); err != nil {
-				t.Fatal(err)
-			}
-		}
-		for _, n := range before.nodes {
-			eventually(t, "the end of the era", n.head.Over)
-		}
-		last := before.nodes[0].Height()
+		last := before.endEra()
 		before.killAll()
 		c := before.newKey()
 		c.lose(3, nil)

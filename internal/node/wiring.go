@@ -182,8 +182,9 @@ func (n *Node) unsealing() unseal.Config {
 			if opened > 0 {
 				n.head.Changed.Signal()
 			}
+			due := func() uint64 { return replica.BeaconsDue(n.quorum, height, n.Signer.Released()) }
 			// Other blocks are no news for the replica.
-			if height > 0 && height == n.head.EraEnd() && n.Beacons.Await(ctx, replica.BeaconsDue(height)) == nil {
+			if height > 0 && height == n.head.EraEnd() && n.Beacons.Await(ctx, due) == nil {
 				_ = d.do(ctx, func() { d.replica.Unsealed(time.Now(), height) }) // an error means that the node is stopping
 			}
 		},

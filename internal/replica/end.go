@@ -85,5 +85,14 @@ func StageOf(last, height, certified uint64) Stage {
 func Dismissed(q bft.Quorum, gone int) bool { return gone >= q.Amplify() }
 
 // BeaconsDue returns up to which block a driver must have stored all beacons before it calls [Replica.Unsealed] for the last block
-// of an era. After the era nobody may be able to make them. That of the last block comes with its certificate.
-func BeaconsDue(last uint64) uint64 { return max(last, 1) - 1 }
+// of an era. After the era nobody may be able to make them. That holds for the last block too: a faulty member may be the only
+// one with its certificate, and show the others only the half that ends the era.
+//
+// Nodes of earlier releases give no share for the last block before it is certified. So if f+1 peers are such nodes, its beacon
+// cannot be waited for. They sign it when they leave the era.
+func BeaconsDue(q bft.Quorum, last uint64, released int) uint64 {
+	if released >= q.Amplify() {
+		return max(last, 1) - 1
+	}
+	return last
+}

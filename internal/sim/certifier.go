@@ -139,7 +139,7 @@ func (n *node) getDueBeacons(b ledger.BlockHeader) bool {
 	if !b.Last || b.Era != n.disk.ended.Era() {
 		return true
 	}
-	for h := n.disk.ended.Last().Height + 1; h <= replica.BeaconsDue(b.Epoch); h++ {
+	for h := n.disk.ended.Last().Height + 1; h <= replica.BeaconsDue(n.era().quorum, b.Epoch, 0); h++ {
 		if !n.disk.hasBeacon(h) && !n.getBeacon(h) {
 			return false
 		}

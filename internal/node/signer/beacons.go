@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/bft"
@@ -38,6 +39,8 @@ var errGroup = fmt.Errorf("a group has 1 to %d blocks, from block 1 on", beacons
 
 // line is what a node remembers of its peers' part in making beacons.
 type line struct {
+	released atomic.Int32 // see [Signer.Released]
+
 	mu     sync.Mutex
 	failed map[bft.ID]time.Time // when it last did
 	signed map[bft.ID]uint64    // the last block for which it has got a share
@@ -57,6 +60,9 @@ func (l *line) firstTime(id bft.ID, r peers.BeaconsRequest) bool {
 	l.signed[id] = max(last, r.To)
 	return asked && r.From > last
 }
+
+// Released returns how many peers did not know the request for shares when this node last tried to make beacons.
+func (c *Signer) Released() int { return int(c.line.released.Load()) }
 
 // neighbors returns the peers before this node in the line, and those after it.
 func (c *Signer) neighbors() (before, after []bft.ID) {
@@ -208,6 +214,7 @@ func (c *Signer) makeBeacons(ctx context.Context, g *beacons.Group) {
 			return func() bool { return m.add(id, byHeight(r, answer)) && m.combine() }, err
 		})
 	}
+	c.line.released.Store(int32(released))
 	if g.Accept(m.beacons); m.beacons == nil && released > 0 {
 		c.certifyEach(ctx, g)
 	}

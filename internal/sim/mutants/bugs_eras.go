@@ -24,7 +24,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "lost-beacons", Says: "a node deletes its share of the old key before the applications have the randomness of all blocks", Eras: 3,
-		Patches: patch(endFile, "max(last, 1) - 1", "0"),
+		Patches: patch(endFile, "if released >= q.Amplify() {", "if last = 0; released >= q.Amplify() {"),
 	},
 	{
 		Name: "one-is-enough", Says: "a single header names the next era", Eras: 3,
