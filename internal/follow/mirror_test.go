@@ -167,3 +167,28 @@ func TestPrunedBeyondTheLog(t *testing.T) {
 		}
 	})
 }
+
+// The only source is away at first, and has pruned when it is back. Its failure must not count against it for ever.
+func TestPrunedAfterAFailure(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const height = 3
+		log, keys := longLog(t, height)
+		away := true
+		f := piped(t, keys, 1, func(_ context.Context, _ bft.ID, r logsync.Request, w io.Writer) error {
+			if away {
+				return errors.New("away")
+			}
+			return logsync.Log{Store: log, Certified: height}.Send(w, r.From, r.Values)
+		})
+		err := errors.Join(f.copyNext(t.Context()), logstore.SetPruned(log, 1), log.DropBatches(1))
+		away = false
+		for range 5 {
+			if f.Height() < height {
+				err = errors.Join(err, f.copyNext(t.Context()))
+			}
+		}
+		if err != nil || f.Height() != height || f.First() != 2 {
+			t.Errorf("it has blocks %d to %d: %v", f.First(), f.Height(), err)
+		}
+	})
+}

@@ -241,8 +241,8 @@ api = %[3]q
 # retain_bytes = 0
 
 # Number of recent blocks whose headers and block certificates are retained, at least
-# 20000. Blocks that have their values always keep them. A new follower cannot copy the
-# log from a node that has pruned headers. Default: 0, which means all.
+# 20000. Blocks that have their values always keep them. A follower with --tiles needs
+# sources with all headers. Default: 0, which means all.
 # retain_headers = 0
 
 # Prune the values of older blocks even if another node does not have them yet, instead

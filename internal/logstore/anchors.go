@@ -27,8 +27,8 @@ const (
 	lastAnchorPause  = 5 * time.Second
 )
 
-// isAnchor reports whether a block is an anchor.
-func (k Keys) isAnchor(height uint64) bool {
+// IsAnchor reports whether a block is an anchor.
+func (k Keys) IsAnchor(height uint64) bool {
 	_, last := k.Ended.At(height)
 	return last || height%anchorBlocks == 1 && k.Of(height) != k.Present
 }
@@ -83,7 +83,7 @@ func (r *Reader) Anchor(ctx context.Context) {
 	}
 	var lacking []uint64
 	for height := end; height > 0; height-- {
-		if keys.isAnchor(height) {
+		if keys.IsAnchor(height) {
 			lacking = append(lacking, height)
 		}
 	}

@@ -95,7 +95,7 @@ func (r *Reader) nearest(key *coin.PublicKey, height, reach uint64) (*proof.Endo
 		switch {
 		case r.conf.Keys.Of(signed) == key:
 			c, err = ReadCertificate(r.conf.Store, signed)
-		case signed == height || r.conf.Keys.isAnchor(signed):
+		case signed == height || r.conf.Keys.IsAnchor(signed):
 			c.Block, err = r.readResigned(key, signed)
 		}
 		if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrCorrupt) {

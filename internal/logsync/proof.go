@@ -82,7 +82,7 @@ const (
 	firstChainTime = 10 * time.Second
 )
 
-// hashChain has the hashes of consecutive blocks that lead to the end of their era.
+// hashChain has the hashes of consecutive blocks that lead to the end of their era, or to another block that is proved.
 type hashChain struct {
 	from   uint64 // the height of the first one
 	hashes []bft.Hash
@@ -99,6 +99,11 @@ func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (hashChain,
 		o, err := c.conf.Source.Offer(ctx, peer, Request{From: height, Values: NoValues})
 		if o.Stream != nil {
 			o.Stream.Close()
+		}
+		if _, gone := errors.AsType[Gone](err); gone {
+			if signed, ok := c.upToAnchor(ctx, found); ok {
+				return signed, nil
+			}
 		}
 		if err != nil {
 			return hashChain{}, err
@@ -124,6 +129,16 @@ func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (hashChain,
 		}
 		height += uint64(len(blocks))
 	}
+}
+
+// upToAnchor returns a chain that breaks off at a gap, up to its last anchor, if the present key signs that.
+func (c *Copier) upToAnchor(ctx context.Context, found hashChain) (signed hashChain, ok bool) {
+	for i := len(found.hashes) - 1; i > 0; i-- {
+		if height := found.from + uint64(i); c.conf.Keys.IsAnchor(height) {
+			return hashChain{found.from, found.hashes[:i+1]}, c.conf.Source.Signed(ctx, height, found.hashes[i]) == nil
+		}
+	}
+	return signed, false
 }
 
 // extendChainTime doubles the time for a chain, if that was too short. All peers have had their turn.

@@ -1,10 +1,14 @@
 package logsync
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"testing"
 
+	"abad/bft"
+	"abad/coin"
+	"abad/internal/logstore"
 	"abad/ledger"
 )
 
@@ -29,5 +33,30 @@ func TestCertificatesAreLeftOut(t *testing.T) {
 		if _, err := Verify(l.rules, l.keys, 1, l.raw); (err == nil) != (gap == ledger.MaxUncertified) {
 			t.Errorf("%d blocks without a certificate: %v", gap, err)
 		}
+	}
+}
+
+// An archive has the first blocks of a retired key, and then a gap. Only the present key can vouch for them.
+func TestRetiredKeyBeforeAGap(t *testing.T) {
+	const anchor, last = 513, 520
+	l := forge(t, last, 0)
+	l.rules.Ended = bft.Ended{{Height: 9000}}
+	l.keys = logstore.Keys{Present: new(coin.PublicKey), Former: []logstore.Former{{Key: l.keys.Present}}, Ended: l.rules.Ended}
+	s := newSource(func(ctx context.Context, r Request) (Offer, error) {
+		if r.From > last {
+			return Offer{}, Gone{First: 8000, Err: errors.New("pruned")}
+		}
+		return l.honest(ctx, r)
+	})
+	c := l.copier(s, 0)
+	if err := c.Confirm(t.Context(), 0, l.blocks[anchor-9]); err == nil {
+		t.Error("the retired key is believed")
+	}
+	s.signed = l.blocks[anchor-1].Hash()
+	if err := c.Confirm(t.Context(), 0, l.blocks[anchor-9]); err != nil {
+		t.Errorf("before the anchor: %v", err)
+	}
+	if err := c.Confirm(t.Context(), 0, l.blocks[anchor]); err == nil {
+		t.Error("the retired key is believed after the anchor")
 	}
 }
