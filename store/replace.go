@@ -80,3 +80,11 @@ func DropSetAside(dir string) (err error) {
 	}
 	return err
 }
+
+// KeepSetAside leaves what [SetAside] has kept to the operator, in directories named damaged-*.
+func KeepSetAside(dir string) (err error) {
+	for _, path := range setAside(dir) {
+		err = errors.Join(err, os.Rename(path, filepath.Join(dir, "damaged-"+strings.TrimPrefix(filepath.Base(path), replacedPrefix))))
+	}
+	return err
+}

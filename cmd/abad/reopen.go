@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -172,9 +173,8 @@ func reopenHome(c *cli.Context) error {
 		return err
 	}
 	w, old, last := c.App.ErrWriter, h.Roster.Ended, ended.Last()
-	accept := func() error { return errors.Join(offline.AcceptBackup(h.Data()), h.ChownStore()) }
 	if slices.Equal(old, ended) {
-		if err := accept(); err != nil {
+		if err := acceptBackup(w, h); err != nil {
 			return err
 		}
 		fmt.Fprintf(w, "%s already continues after block %d: start the node\n", h.Dir, last.Height)
@@ -208,11 +208,20 @@ func reopenHome(c *cli.Context) error {
 	if err := h.Reopen(ended); err != nil {
 		return err
 	}
-	if err := accept(); err != nil {
+	if err := acceptBackup(w, h); err != nil {
 		return err
 	}
 	fmt.Fprintf(w, "%s continues after block %d, in era %d: start the node once this has been run for every home\n", h.Dir, last.Height, ended.Era())
 	return nil
+}
+
+// acceptBackup makes a node believe a restored backup, which no peers may be left to confirm.
+func acceptBackup(w io.Writer, h *home.Home) error {
+	was, err := offline.AcceptBackup(h.Data())
+	if was && err == nil {
+		fmt.Fprintf(w, "%s now believes its restored backup without confirmation: if you do not trust the backup's source, move it away\n", h.Data())
+	}
+	return errors.Join(err, h.ChownStore())
 }
 
 // outlook describes what remains of a log, and whether the nodes can continue it.

@@ -62,6 +62,9 @@ func readGaps(s *store.Store) (g gaps, err error) {
 		}
 		previous = r.Last + 1
 	}
+	if g.Dropped >= g.Lacking.Next(1) {
+		return gaps{}, fmt.Errorf("meta %q says that block %d is pruned, but not that it is lacking", gapsMeta, g.Dropped)
+	}
 	return g, nil
 }
 

@@ -118,7 +118,13 @@ func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
 	links := h.Links()
 	links.Wrap = l.options.Wrap
 	replace := func(ctx context.Context) (news, error) {
-		if err := offline.AwaitReplacement(ctx, links, p.waitsForPeers()); err != nil {
+		var err error
+		if retention(h.Config.Store).All() {
+			err = offline.AwaitWholeLog(ctx, links, func() bool { return !store.RoomToSetAside(h.Data()) }, p.waitsForPeers())
+		} else {
+			err = offline.AwaitReplacement(ctx, links, p.waitsForPeers())
+		}
+		if err != nil {
 			return news{}, err
 		}
 		return news{event: replaced}, setAside(log, h.Data())
@@ -182,16 +188,23 @@ func newReplacement(dir string) *replacement {
 	return r
 }
 
-// finish deletes the damaged store once the new one has caught up.
-func (r *replacement) finish(ctx context.Context, log *slog.Logger, status func(context.Context) (node.Status, error)) {
+// finish deletes the damaged store once the new one has caught up, unless that lacks values which the node keeps.
+func (r *replacement) finish(ctx context.Context, log *slog.Logger, keepsAll bool, status func(context.Context) (node.Status, error)) {
 	for r.is.Load() && pace.Sleep(ctx, readyPoll) == nil {
-		if s, err := status(ctx); err != nil || !s.Ready {
+		s, err := status(ctx)
+		if err != nil || !s.Ready {
 			continue
 		}
 		r.is.Store(false)
 		log.Info("the store was replaced")
-		if err := store.DropSetAside(r.dir); err != nil {
-			log.Warn("the damaged store cannot be deleted", "err", err)
+		if keepsAll && s.First > 1 {
+			log.Warn("the damaged store is kept as damaged-*, because it may be the only copy of values that the peers have pruned", "dir", r.dir)
+			err = store.KeepSetAside(r.dir)
+		} else {
+			err = store.DropSetAside(r.dir)
+		}
+		if err != nil {
+			log.Warn("the damaged store cannot be put away", "err", err)
 		}
 	}
 }

@@ -156,7 +156,10 @@ func (n *Node) runParts(ctx context.Context) error {
 		parts.Go(func() error { return n.api.Run(ctx) })
 	}
 	parts.Go(func() error { n.announce(ctx); return nil })
-	parts.Go(func() error { n.replacing.finish(ctx, n.log, n.Node.Status); return nil })
+	parts.Go(func() error {
+		n.replacing.finish(ctx, n.log, retention(n.Home.Config.Store).All(), n.Node.Status)
+		return nil
+	})
 	return parts.Wait()
 }
 

@@ -274,7 +274,7 @@ func (c *cluster) reopen() bft.Tip {
 func (c *cluster) acceptBackups() {
 	c.t.Helper()
 	for _, conf := range c.confs {
-		if err := offline.AcceptBackup(conf.Dir); err != nil {
+		if _, err := offline.AcceptBackup(conf.Dir); err != nil {
 			c.t.Fatal(err)
 		}
 	}

@@ -131,7 +131,14 @@ func (n *Node) restore() error {
 	if needed != nil && !needsTransfer(needed) {
 		return needed
 	}
-	if err := cmp.Or(n.checkOneLog(), n.recallPast()); err != nil {
+	if errors.Is(needed, transfer.ErrUnconfirmed) {
+		n.head.SetUnconfirmed()
+		if err := n.recallPast(); errors.Is(err, store.ErrCorrupt) { // a repair would take the backup's word for the rest
+			return fmt.Errorf("%w: the backup lacks a block that a start needs (%v)", store.ErrDamaged, err)
+		} else if err != nil {
+			return err
+		}
+	} else if err := cmp.Or(n.checkOneLog(), n.recallPast()); err != nil {
 		return err
 	}
 	n.entered = true

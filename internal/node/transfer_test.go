@@ -116,18 +116,16 @@ func (c *cluster) hasValues(from uint64, like int) {
 }
 
 func TestStateTransfer(t *testing.T) {
+	tier.Slow(t)
 	for name, test := range map[string]struct {
-		pruning    []int
-		lost, slow bool
+		pruning []int
+		lost    bool
 	}{
 		"a lost store, and all prune": {pruning: []int{0, 1, 2}, lost: true},
-		"a lost store, and two prune": {pruning: []int{0, 1}, lost: true, slow: true},
+		"a lost store, and two prune": {pruning: []int{0, 1}, lost: true},
 		"a long absence":              {pruning: []int{0, 1, 2}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if test.slow {
-				tier.Slow(t)
-			}
 			inBubble(t, func(t *testing.T) {
 				c := oldCluster(t, test.pruning...)
 				c.confs[2].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
@@ -156,11 +154,23 @@ func TestStateTransfer(t *testing.T) {
 	}
 }
 
-// Peers that are at different heights, and moving, capture their state at the same one.
+// Peers that are at different heights, and moving, capture their state at the same one, although one of them is silent.
 func TestStateTransferUnderLoad(t *testing.T) {
 	tier.Slow(t)
+	for _, pause := range []time.Duration{0, 100 * time.Millisecond} {
+		t.Run(fmt.Sprint(pause), func(t *testing.T) { testStateTransferUnderLoad(t, pause) })
+	}
+}
+
+func testStateTransferUnderLoad(t *testing.T, pause time.Duration) {
 	inBubble(t, func(t *testing.T) {
 		c := oldCluster(t, 0, 1, 2)
+		c.confs[2].hooks.answer = func(ctx context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			if kind == wire.AskSnapshot {
+				<-ctx.Done()
+			}
+			return honest()
+		}
 		c.startAll()
 		c.kill(3)
 		c.age(30)
@@ -171,6 +181,7 @@ func TestStateTransferUnderLoad(t *testing.T) {
 			load.Go(func() {
 				for v := 10_000 + i; ctx.Err() == nil; v += 3 {
 					_, _ = c.nodes[i].Mempool.Submit(ctx, timeless(v))
+					time.Sleep(pause)
 				}
 			})
 		}
@@ -224,6 +235,7 @@ func TestStateTransferIsInterrupted(t *testing.T) {
 }
 
 func TestLiarsAboutSnapshots(t *testing.T) {
+	tier.Slow(t)
 	changed := func(change func(*peers.SnapshotAnswer)) func([]byte) []byte {
 		return func(data []byte) []byte {
 			var a peers.SnapshotAnswer
@@ -253,9 +265,6 @@ func TestLiarsAboutSnapshots(t *testing.T) {
 		"false blocks":  {wire.AskOlder, func(data []byte) []byte { data[len(data)/2]++; return data }, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if name != "false chunk" && name != "false digests" {
-				tier.Slow(t)
-			}
 			inBubble(t, func(t *testing.T) {
 				c := oldCluster(t, 0, 1, 2)
 				var lied atomic.Bool
@@ -368,6 +377,32 @@ func TestAnEditedBackupIsNotBelieved(t *testing.T) {
 			})
 		})
 	}
+}
+
+// Whatever else halts a node with a backup, it signs nothing.
+func TestABackupCannotChooseItsHalt(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		height := c.submitEach(0, 0, 2).Block
+		c.quiet()
+		backup := c.backup(3)
+		c.killAll()
+		c.lose(3, backup)
+		c.change(3, func(s *store.Store) error { return s.SetMeta(twoLogsMeta, codec.Marshal("planted")) })
+		c.start(3)
+		if _, err := c.nodes[3].answer(within(t), 0, wire.AskShares, codec.Marshal(height)); err == nil || c.status(3).Halted != api.HaltTransfer {
+			t.Errorf("%v, halted for %s", err, c.status(3).Halted)
+		}
+		c.kill(3)
+		c.renew()
+		c.change(3, func(s *store.Store) error {
+			return s.Commit([]store.Block{{Height: 1 << 20, Record: []byte("no block"), AfterGap: true}}, nil)
+		})
+		if _, err := New(c.confs[3]); !errors.Is(err, store.ErrDamaged) {
+			t.Errorf("a start gives %v", err)
+		}
+	})
 }
 
 // A node whose peers cannot help names their release, whether its store is empty or damaged.

@@ -18,9 +18,6 @@ import (
 // ErrStopped says that the node is stopping or has failed. A submitted value may still get into the log.
 var ErrStopped = errors.New("the node has stopped")
 
-// ErrUnconfirmed is the cause of a halt in which the node must vouch for nothing.
-var ErrUnconfirmed = errors.New("its store is a backup that its peers have not confirmed yet")
-
 // Head is how far the log and the node are. It is safe for concurrent use.
 type Head struct {
 	// Changed signals new durable blocks, certificates, results of decisions, links, and the end of voting.
@@ -38,6 +35,7 @@ type Head struct {
 	created                  time.Time
 	started, stopped, closed chan struct{}
 	halted                   atomic.Pointer[error]
+	unconfirmed              atomic.Bool
 }
 
 // New returns the head of a node that is restoring an empty log.
@@ -160,5 +158,7 @@ func (h *Head) Halted() error {
 	return nil
 }
 
-// Unconfirmed reports whether the node is halted for [ErrUnconfirmed].
-func (h *Head) Unconfirmed() bool { return errors.Is(h.Halted(), ErrUnconfirmed) }
+// SetUnconfirmed records that the store is a backup which the peers have not confirmed. Such a node is halted, for whatever cause, and
+// vouches for nothing. Unconfirmed reports whether it was called.
+func (h *Head) SetUnconfirmed()   { h.unconfirmed.Store(true) }
+func (h *Head) Unconfirmed() bool { return h.unconfirmed.Load() }

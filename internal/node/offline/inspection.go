@@ -125,14 +125,15 @@ func Restore(dir string, o store.Options, backup io.ReadSeeker) error {
 	return store.Restore(dir, WithConversion(o), backup, rollback.MarkForgotten, transfer.MarkRestored, beacons.Forget, func(*store.Store) error { return logstore.DropIndex(dir) })
 }
 
-// AcceptBackup makes a node believe its store without its peers, if that is a restored backup.
-func AcceptBackup(dir string) error {
+// AcceptBackup makes a node believe its store without its peers, and reports whether that was an unconfirmed backup.
+func AcceptBackup(dir string) (was bool, err error) {
 	if there, err := store.Exists(dir); !there || err != nil {
-		return err
+		return false, err
 	}
 	s, err := store.Open(dir, WithConversion(store.Options{}))
 	if err != nil {
-		return err
+		return false, err
 	}
-	return errors.Join(transfer.Accept(s), s.Close())
+	was = errors.Is(transfer.Needed(s), transfer.ErrUnconfirmed)
+	return was, errors.Join(transfer.Accept(s), s.Close())
 }

@@ -24,6 +24,21 @@ import (
 // AwaitReplacement returns nil when the peers can replace the store of a node that does not run. Until then it tells waits why they
 // cannot, and what the operator can do.
 func AwaitReplacement(ctx context.Context, links net.Config, waits func(why string)) error {
+	return await(ctx, links, waits, holdings.obstacle)
+}
+
+// AwaitWholeLog is [AwaitReplacement] for a node that keeps all values. While mustDelete says that its disk has no room for two stores,
+// a snapshot will not do: the damaged store may be the only copy of old values.
+func AwaitWholeLog(ctx context.Context, links net.Config, mustDelete func() bool, waits func(why string)) error {
+	return await(ctx, links, waits, func(h holdings, q bft.Quorum) string {
+		if why := h.obstacle(q); why != "" || h.whole >= q.Amplify() || !mustDelete() {
+			return why
+		}
+		return "its peers have pruned values that it may have, and the disk has no space for a second store: free some space, or stop this node and move its data elsewhere"
+	})
+}
+
+func await(ctx context.Context, links net.Config, waits func(why string), obstacle func(holdings, bft.Quorum) string) error {
 	links.OnPush = func(context.Context, bft.ID, []byte, int64, io.Reader) error { return head.ErrStopped }
 	links.OnRequest = func(_ context.Context, _ bft.ID, kind byte, _ []byte) ([]byte, error) {
 		if kind == wire.AskHoldings || kind == wire.AskSnapshot { // a refusal would mean an earlier release
@@ -41,7 +56,7 @@ func AwaitReplacement(ctx context.Context, links net.Config, waits func(why stri
 	defer cancel(nil)
 	running.Go(func() { cancel(p.Run(ctx)) })
 	for pauses := (pace.Backoff{Min: 30 * time.Millisecond, Max: 3 * time.Second}); pauses.Wait(ctx) == nil; {
-		why := askHoldings(ctx, p).obstacle(p.Quorum)
+		why := obstacle(askHoldings(ctx, p, obstacle), p.Quorum)
 		if why == "" {
 			return nil
 		}
@@ -56,7 +71,7 @@ type holdings struct {
 	oldest, older            []bft.ID // of releases that do not know [peers.AskHoldings], and [peers.AskSnapshot]
 }
 
-func askHoldings(ctx context.Context, p peers.Peers) (all holdings) {
+func askHoldings(ctx context.Context, p peers.Peers, obstacle func(holdings, bft.Quorum) string) (all holdings) {
 	_ = p.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 		h, err := peers.AskHoldings.Ask(ctx, p, id, peers.Nothing{})
 		if peers.Refused(err) {
@@ -81,7 +96,7 @@ func askHoldings(ctx context.Context, p peers.Peers) (all holdings) {
 			if h.Votes && s.Sound {
 				all.snapshots++
 			}
-			return all.obstacle(p.Quorum) == ""
+			return obstacle(all, p.Quorum) == ""
 		}, nil
 	})
 	slices.Sort(all.oldest)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/node/catchup"
 	"abad/internal/node/rollback"
@@ -41,10 +42,14 @@ func (t *Transfer) confirmBackup(ctx context.Context) error {
 		return err
 	}
 	t.report("checking the other records of the backup")
-	if pruned, err := logstore.Pruned(t.store); err != nil || max(pruned, t.store.Trimmed()) > t.store.Height() {
+	lacking, err := logstore.Lacking(t.store)
+	if err != nil || max(lacking.Last(), t.store.Trimmed()) > t.store.Height() {
 		return fmt.Errorf("%w: it claims to have pruned values or votes beyond its last block", errFalseStore)
 	}
-	err := t.store.FilterMetas(func(name string, data []byte) (keep bool, err error) {
+	if err := t.store.SetMeta(unseenMeta, codec.Marshal(lacking.Last())); err != nil {
+		return err
+	}
+	err = t.store.FilterMetas(func(name string, data []byte) (keep bool, err error) {
 		return name == markMeta || name == unseenMeta || rollback.OwnsMeta(name) || logstore.Believable(t.conf.Keys, name, data), ctx.Err()
 	})
 	for _, epoch := range t.store.Epochs() {

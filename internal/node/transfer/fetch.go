@@ -35,7 +35,7 @@ type blocked struct {
 func (b blocked) Error() string { return b.text }
 
 // errAgain marks what the next attempt may overcome.
-var errAgain = errors.New("the peers did not supply everything")
+var errAgain = errors.New("too few peers supply the same snapshot")
 
 // poll is what the peers answer to one request.
 type poll struct {
@@ -115,35 +115,47 @@ type search struct {
 // fetch makes one attempt to get a snapshot of this height or a later one. The error can be [blocked] or [errAgain].
 func (t *Transfer) fetch(ctx context.Context, least uint64) (*snapshot, error) {
 	enough := t.peers.Quorum.Amplify()
-	p := t.poll(ctx, 0, func(p poll) bool { height, _ := p.reached(enough); return height >= least && len(p.answers) > enough })
-	height, known := p.reached(enough)
-	if !known || height < least {
+	ready := func(p poll) bool { height, known := p.reached(enough); return known && height >= least }
+	p := t.poll(ctx, 0, ready)
+	if !ready(p) {
 		return nil, t.whyNot(ctx, p, least)
 	}
+	// A correct peer has this block. The answers alone may be old, or include a liar's low one.
+	current := func(p poll) uint64 {
+		height, _ := p.reached(enough)
+		return max(height, t.peers.Positions.Credible().Committed)
+	}
+	made := func(a peers.SnapshotAnswer) bool { return len(a.Digests) > 0 }
+	useless := func(p poll) bool {
+		return t.peers.Quorum.All()-1-p.count(func(a peers.SnapshotAnswer) bool { return !made(a) && !a.Pending }) < enough
+	}
 	t.search.patience = max(t.search.patience, firstPatience)
-	for target, began := height+t.search.margin, time.Now(); ctx.Err() == nil; {
-		p = t.poll(ctx, target, func(p poll) bool { digests, _ := p.agreed(enough); return digests != nil })
+	first := current(p)
+	for target, height, began := first+t.search.margin, first, time.Now(); ctx.Err() == nil; {
+		p = t.poll(ctx, target, func(p poll) bool { digests, _ := p.agreed(enough); return digests != nil || useless(p) })
 		if digests, from := p.agreed(enough); digests != nil {
 			for id, a := range p.answers {
-				if len(a.Digests) > 0 && !bytes.Equal(a.Digests, digests) {
+				if made(a) && !bytes.Equal(a.Digests, digests) {
 					t.lied(id, fmt.Sprintf("its state after block %d differs from that of %d other nodes", target, len(from)))
 				}
 			}
 			return t.download(ctx, target, digests, from)
 		}
-		height, _ = p.reached(enough)
-		pending := p.count(func(a peers.SnapshotAnswer) bool { return a.Pending })
-		made := p.count(func(a peers.SnapshotAnswer) bool { return len(a.Digests) > 0 })
-		switch {
-		case height < target: // the log stands still
+		before, pending := height, p.count(func(a peers.SnapshotAnswer) bool { return a.Pending })
+		switch height = current(p); {
+		case height < target && height == before: // the log stands still
 			t.search.margin = 0
-		case pending == 0 || pending+made < enough:
-			t.search.margin = min(2*t.search.margin+1, maxAhead/2)
-		case time.Since(began) < t.search.patience:
+		case height < target:
+			began = time.Now()
+			continue
+		case pending > 0 && pending+p.count(made) >= enough && time.Since(began) < t.search.patience:
 			_ = pace.Sleep(ctx, t.peers.Trips(1))
 			continue
+		case time.Since(began) >= t.search.patience:
+			t.search.patience *= 2
+			fallthrough
 		default:
-			t.search.patience, t.search.margin = 2*t.search.patience, 2*t.search.margin+1
+			t.search.margin = min(max(2*t.search.margin, height-first)+1, maxAhead/2)
 		}
 		break
 	}
@@ -152,13 +164,14 @@ func (t *Transfer) fetch(ctx context.Context, least uint64) (*snapshot, error) {
 
 // whyNot explains a poll in which too few peers can make a snapshot.
 func (t *Transfer) whyNot(ctx context.Context, p poll, least uint64) error {
-	enough, lost := t.peers.Quorum.Amplify(), 0
+	enough, faulty, lost := t.peers.Quorum.Amplify(), t.peers.Quorum.Faulty(), 0
 	if t.conf.Head.Unconfirmed() {
 		_ = t.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
 			tip, err := peers.AskTip.Ask(ctx, t.peers, id, peers.TipRequest{})
 			return func() bool {
 				if tip.Silent == replica.Forgotten {
 					lost++
+					delete(p.answers, id)
 				}
 				return false
 			}, err
@@ -166,8 +179,8 @@ func (t *Transfer) whyNot(ctx context.Context, p poll, least uint64) error {
 	}
 	able := p.count(func(a peers.SnapshotAnswer) bool { return a.Able && a.Height >= least })
 	switch height, known := p.reached(enough); {
-	case t.conf.Head.Unconfirmed() && lost >= t.peers.Quorum.Faulty():
-		return blocked{fmt.Sprintf("more nodes have lost their stores than the %d that may fail: run abad reopen", t.peers.Quorum.Faulty()), true}
+	case t.conf.Head.Unconfirmed() && (lost > faulty || lost == faulty && !known): // f peers can lie, to have a false backup accepted
+		return blocked{fmt.Sprintf("more nodes have lost their stores than the %d that may fail: run abad reopen", faulty), true}
 	case len(p.older) > 0:
 		return blocked{text: fmt.Sprintf("nodes %v run release 9eec08b or an earlier one, which cannot supply a snapshot: upgrade at least %d of the other nodes", p.older, enough)}
 	case known && t.conf.Head.Unconfirmed():
@@ -179,7 +192,7 @@ func (t *Transfer) whyNot(ctx context.Context, p poll, least uint64) error {
 
 // download gets the chunks with these digests.
 func (t *Transfer) download(ctx context.Context, height uint64, digests []byte, from []bft.ID) (*snapshot, error) {
-	s, err := newSnapshot(t.conf.Dir, height)
+	s, err := newSnapshot(t.conf, height)
 	if err != nil {
 		return nil, err
 	}
@@ -191,6 +204,9 @@ func (t *Transfer) download(ctx context.Context, height uint64, digests []byte, 
 			for index := first; index < len(chunks); index += chunksAtOnce {
 				t.report("fetching the state after block %d: %d of %d MiB", height, index, len(chunks))
 				data, err := t.chunk(ctx, sources, peers.ChunkRequest{Height: height, Index: uint64(index)}, bft.Hash(chunks[index]))
+				if err == nil && !hasRoom(t.store) {
+					err = errNoRoom
+				}
 				if err == nil {
 					_, err = s.file.WriteAt(data, int64(index)*chunkSize)
 				}

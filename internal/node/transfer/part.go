@@ -25,6 +25,7 @@ import (
 
 	"abad/bft"
 	"abad/internal/node/peers"
+	"abad/store"
 )
 
 // ErrPassed says that a part is already beyond the height that was asked for.
@@ -62,17 +63,34 @@ const chunkSize = peers.ChunkSize
 type snapshot struct {
 	height uint64
 	file   *os.File
+	store  *store.Store // on the same disk
 }
 
-func newSnapshot(dir string, height uint64) (*snapshot, error) {
-	f, err := os.CreateTemp(dir, "snapshot-")
+// errNoRoom ends a snapshot before the disk is so full that the node halts.
+var errNoRoom = blocked{text: "its disk has no room for a snapshot: free some space"}
+
+func hasRoom(s *store.Store) bool {
+	room, _ := s.Room()
+	return room == store.RoomAmple
+}
+
+// Write appends to the file.
+func (s *snapshot) Write(data []byte) (int, error) {
+	if !hasRoom(s.store) {
+		return 0, errNoRoom
+	}
+	return s.file.Write(data)
+}
+
+func newSnapshot(conf Config, height uint64) (*snapshot, error) {
+	f, err := os.CreateTemp(conf.Dir, "snapshot-")
 	if err != nil {
 		return nil, err
 	}
 	if err := os.Remove(f.Name()); err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
-	return &snapshot{height, f}, nil
+	return &snapshot{height, f, conf.Store}, nil
 }
 
 func (s *snapshot) close() {
@@ -83,7 +101,7 @@ func (s *snapshot) close() {
 
 // write exports the parts, and returns the digests of the chunks, one after the other.
 func (s *snapshot) write(ctx context.Context, parts []Capture) (digests []byte, err error) {
-	out := bufio.NewWriterSize(s.file, chunkSize)
+	out := bufio.NewWriterSize(s, chunkSize)
 	field := func(data []byte) error {
 		_, _ = out.Write(binary.AppendUvarint(nil, uint64(len(data)))) // the next write repeats an error
 		_, err := out.Write(data)

@@ -80,7 +80,7 @@ func (s *Server) serveSnapshot(ctx context.Context, from bft.ID, r peers.Snapsho
 		}
 	}
 	height, halted := s.conf.Store.Height(), s.conf.Head.Halted()
-	if errors.Is(halted, ErrUnconfirmed) {
+	if s.conf.Head.Unconfirmed() {
 		return a, nil
 	}
 	pruned, _ := logstore.Pruned(s.conf.Store) // if it cannot be read, the node is about to stop
@@ -167,7 +167,8 @@ func (s *Server) Run(ctx context.Context) {
 		var look <-chan time.Time
 		s.mu.Lock()
 		for peer, l := range s.leases {
-			if look = time.After(idleLease / 10); time.Since(l.used) > idleLease && (time.Since(l.began) > longestHold || !s.conf.Peers.Answers(peer)) {
+			over := time.Since(l.used) > idleLease && (time.Since(l.began) > longestHold || !s.conf.Peers.Answers(peer))
+			if look = time.After(time.Second); over || !hasRoom(s.conf.Store) {
 				s.end(peer)
 			} else if captures := l.captures; captures != nil {
 				leased, cancel := context.WithCancel(ctx)
@@ -198,7 +199,7 @@ func (s *Server) export(ctx context.Context, l *lease, captures []Capture, t *tu
 		err = pace.Sleep(ctx, t.worked.Delay(exportShare*exportBurst, time.Now()))
 	}
 	if err == nil {
-		l.snapshot, err = newSnapshot(s.conf.Dir, l.height)
+		l.snapshot, err = newSnapshot(s.conf, l.height)
 	}
 	if began := time.Now(); err == nil {
 		defer l.snapshot.close()

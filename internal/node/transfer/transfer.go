@@ -25,7 +25,7 @@ import (
 // Causes of a halt that [Transfer.Complete] ends.
 var (
 	ErrPruned      = errors.New("its peers have pruned the blocks that it lacks")
-	ErrUnconfirmed = head.ErrUnconfirmed
+	ErrUnconfirmed = errors.New("its store is a backup that its peers have not confirmed yet")
 )
 
 // errFalseStore says that a store has what its peers contradict.
@@ -40,6 +40,8 @@ const (
 	lookPause = 500 * time.Millisecond
 	// progressPause is how often the log says how far a transfer is.
 	progressPause = 5 * time.Second
+	// longFailure is for how long attempts fail until the node counts as blocked.
+	longFailure = time.Minute
 	// linksDue is how long after its start a node has its links. Until then the log does not complain of too few peers.
 	linksDue = 5 * time.Second
 )
@@ -105,6 +107,7 @@ type Transfer struct {
 	mu         sync.Mutex
 	progress   Progress
 	logged     time.Time
+	failing    time.Time // since when all attempts have failed; zero: the last one has not
 	complaints pace.Throttle[string]
 }
 
@@ -135,7 +138,10 @@ func (t *Transfer) Progress() Progress {
 func (t *Transfer) report(format string, args ...any) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.progress = (Progress{Doing: fmt.Sprintf(format, args...)}); time.Since(t.logged) > progressPause {
+	if t.failing.IsZero() {
+		t.progress = Progress{}
+	}
+	if t.progress.Doing = fmt.Sprintf(format, args...); time.Since(t.logged) > progressPause {
 		t.logged = time.Now()
 		t.conf.Log.Info("state transfer: " + t.progress.Doing)
 	}
@@ -144,18 +150,26 @@ func (t *Transfer) report(format string, args ...any) {
 // failed takes the error of an attempt, and reports whether the next one may succeed.
 func (t *Transfer) failed(err error) (again bool) {
 	why, is := errors.AsType[blocked](err)
+	again = is || errors.Is(err, errAgain) || errors.Is(err, catchup.ErrUnconfirmed) || errors.Is(err, catchup.ErrDropped) ||
+		errors.Is(err, logstore.ErrUncertified) || errors.Is(err, store.ErrCorrupt)
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	switch {
+	case !again || is:
+		t.failing = time.Time{}
+	case t.failing.IsZero():
+		t.failing = time.Now()
+	case time.Since(t.failing) > longFailure:
+		why, is = blocked{text: fmt.Sprintf("its attempts keep failing (%v): check the logs of its peers, and the connections to them", err)}, true
+	}
 	if is && time.Since(t.conf.Head.Created()) > linksDue {
 		if due, _ := t.complaints.Allow(why.text, time.Now()); due {
 			t.conf.Log.Error("this node cannot recover", "why", why.text)
 		}
 	}
 	t.progress.Blocked, t.progress.Stuck = why.text, why.stuck
-	return is || errors.Is(err, errAgain) || errors.Is(err, catchup.ErrUnconfirmed) || errors.Is(err, catchup.ErrDropped) ||
-		errors.Is(err, logstore.ErrUncertified) || errors.Is(err, store.ErrCorrupt)
+	return again
 }
-
 
 // Watch returns [ErrPruned] when the node needs a transfer, and has the snapshot for it. Until then the node goes on, because
 // some peer may yet supply the blocks.
@@ -215,6 +229,11 @@ func (t *Transfer) attempt(ctx context.Context) (err error) {
 	marked, err := logstore.ReadMeta(t.store, markMeta, &m)
 	if err != nil {
 		return err
+	}
+	if m.Begun && !t.conf.Retain.All() && !hasRoom(t.store) { // the pruner does not run, and these are the oldest values
+		if err := cmp.Or(logstore.SetPruned(t.store, m.From), t.store.DropBatches(m.From)); err != nil {
+			return err
+		}
 	}
 	if t.fetched == nil && t.store.Height() > 0 {
 		if t.fetched, err = t.fetch(ctx, t.store.Height()); err != nil {
