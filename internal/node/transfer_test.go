@@ -379,6 +379,30 @@ func TestAnEditedBackupIsNotBelieved(t *testing.T) {
 	}
 }
 
+// What is signed stays in a backup, unless another node has said it.
+func TestABackupKeepsWhatIsSigned(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		c.vote("x", true, 0, 1, 2, 3)
+		c.outcome(within(t), "x", 0, 1, 2, 3)
+		c.says("topic", "mine", 3)
+		c.says("topic", "theirs", 2)
+		c.quiet()
+		c.confs[3].hooks.disk.Formerly = func([]byte) bool { return true }
+		for said, backup := range map[string][]byte{"mine": c.backup(3), "": c.backup(2)} {
+			c.kill(3)
+			c.lose(3, backup)
+			c.start(3)
+			c.transferred(3)
+			_, kept := c.nodes[3].store.Meta("topic/topic")
+			if list, _, err := c.nodes[3].Outcomes.Decisions(within(t), 0, 10); err != nil || len(list) != 1 || (kept == nil) != (said != "") {
+				t.Errorf("decisions %v, %v; the statement %q: %v", list, err, said, kept)
+			}
+		}
+	})
+}
+
 // Whatever else halts a node with a backup, it signs nothing.
 func TestABackupCannotChooseItsHalt(t *testing.T) {
 	inBubble(t, func(t *testing.T) {

@@ -119,6 +119,9 @@ func (n *Node) wireParts(d *driver) (err error) {
 	n.transfer = transfer.New(transfer.Config{
 		Peers: n.peers, Head: n.head, Store: n.store, CatchUp: n.catchUp, Keys: n.keys, Retain: c.Retain, Epochs: c.Epochs, Dir: c.Dir, Log: c.Log,
 		Parts: map[string]transfer.Part{"outcomes": n.Outcomes}, RestoreFrom: d.replica.Log().RestoreFrom,
+		Believable: func(name string, data []byte) bool {
+			return n.Outcomes.Believable(name, data) || n.Attester.Believable(name, data)
+		},
 	})
 	d.rollback, d.signer, d.mempool, d.catchUp, d.outcomes, d.decider = n.rollback, n.Signer, n.Mempool, n.catchUp, n.Outcomes, n.Outcomes.Decider()
 	n.unsealer, err = unseal.New(n.unsealing())
@@ -222,18 +225,19 @@ func (n *Node) lastUnneeded() uint64 {
 	return n.Outcomes.Prunable(last)
 }
 
-// lastFetched is [logstore.PrunerConfig].Fetched. A peer that has not reported yet may be anywhere.
+// lastFetched is [logstore.PrunerConfig].Fetched. A peer that has not reported yet may be anywhere. If the disk runs low, the
+// f peers that are furthest behind do not count.
 func (n *Node) lastFetched(pruned uint64) uint64 {
-	least := n.Height()
+	heights := []uint64{n.Height()}
 	for id := range n.peers.Others() {
 		if at := n.peers.Positions.Of(id).Certified; at >= pruned || !n.peers.Positions.Reported(id) {
-			least = min(least, at)
+			heights = append(heights, at)
 		}
 	}
-	if least < n.Height() && !n.canWaitForPeers() {
-		return n.Height()
+	if slices.Sort(heights); n.canWaitForPeers() {
+		return heights[0]
 	}
-	return least
+	return heights[max(len(heights)-n.quorum.Wait(), 0)]
 }
 
 // canWaitForPeers reports whether the disk has room for values that only a peer needs.

@@ -3,9 +3,12 @@ package attester
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
+	"abad/coin"
 	"abad/internal/attest"
+	"abad/internal/codec"
 	"abad/internal/decision"
 	"abad/internal/node/head"
 )
@@ -93,4 +96,16 @@ func (a *Attester) attestation(ctx context.Context, name string, wait bool) (Att
 			return st, context.Cause(ctx)
 		}
 	}
+}
+
+// Believable reports whether a meta record of a backup is a topic whose signatures are true: this node's share, and the certificate.
+func (a *Attester) Believable(meta string, data []byte) bool {
+	var t topic
+	name, is := strings.CutPrefix(meta, topicMeta)
+	if !is || codec.Unmarshal(data, &t) != nil {
+		return false
+	}
+	key := a.conf.Key
+	return (t.Said.Empty() || key.VerifyShare(key.ID(), coin.AttestedMessage(name, t.Said.Value), t.Said.Share) == nil) &&
+		(t.Certificate == nil || attest.Verify(key.Group().PublicKey(), name, t.Value, t.Certificate) == nil)
 }

@@ -3,8 +3,11 @@ package outcomes
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"abad/internal/agree"
+	"abad/internal/codec"
+	"abad/internal/decision"
 	"abad/internal/node/transfer"
 	"abad/store"
 )
@@ -84,4 +87,16 @@ func (s *Service) Install(height uint64, records transfer.Records) error {
 		return err
 	}
 	return s.store.SetMetas(append(some, s.protocol.progress(height)...))
+}
+
+// Believable reports whether a meta record of a backup is a result with its certificate. It must be of the present era: former
+// members can sign for earlier ones.
+func (s *Service) Believable(meta string, data []byte) bool {
+	var r decision.Result
+	name, is := strings.CutPrefix(meta, decidedMeta)
+	if !is || codec.Unmarshal(data, &r) != nil || r.Era != s.keys.Ended.Era() {
+		return false
+	}
+	_, err := decision.Proved(s.keys.Present, s.conf.Cluster, name, r)
+	return err == nil
 }

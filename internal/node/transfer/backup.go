@@ -17,7 +17,7 @@ import (
 )
 
 // A backup is one node's word. Of all that it has, only what the peers or the cluster's key confirm is kept: the blocks, their
-// values and certificates, and openings. The derived state is replaced by a snapshot, and the rest is forgotten, as with a lost store.
+// values and certificates, and signed records. The derived state is replaced by a snapshot, and the rest is forgotten, as with a lost store.
 
 // MarkRestored records that a store is a backup.
 func MarkRestored(s *store.Store) error {
@@ -50,7 +50,8 @@ func (t *Transfer) confirmBackup(ctx context.Context) error {
 		return err
 	}
 	err = t.store.FilterMetas(func(name string, data []byte) (keep bool, err error) {
-		return name == markMeta || name == unseenMeta || rollback.OwnsMeta(name) || logstore.Believable(t.conf.Keys, name, data), ctx.Err()
+		harmless := name == markMeta || name == unseenMeta || rollback.OwnsMeta(name)
+		return harmless || logstore.Believable(t.conf.Keys, name, data) || t.conf.Believable(name, data), ctx.Err()
 	})
 	for _, epoch := range t.store.Epochs() {
 		err = errors.Join(err, t.store.Drop(epoch))

@@ -89,6 +89,8 @@ type Config struct {
 
 	// Parts has the derived state besides the ledger's, by names that never change.
 	Parts map[string]Part
+	// Believable reports whether a meta record of a backup proves itself, see [logstore.Believable].
+	Believable func(name string, data []byte) bool
 	// RestoreFrom is [ledger.Machine.RestoreFrom].
 	RestoreFrom func(height uint64) uint64
 }
