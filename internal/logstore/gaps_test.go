@@ -1,11 +1,13 @@
 package logstore
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
 	"log/slog"
 	"math/rand/v2"
+	"path/filepath"
 	"slices"
 	"testing"
 	"time"
@@ -169,5 +171,31 @@ func TestGapsOfAnEarlierRelease(t *testing.T) {
 	for range 2 {
 		must(t, FindGaps(s, t.TempDir()))
 		wantLacking(t, s, 1, 1, 4, 5, 7, 9)
+	}
+}
+
+func TestBackupHasTheGaps(t *testing.T) {
+	s := hourlyLog(t, 0)
+	commitAt(t, s, true, 1)
+	must(t, SkipValues(s, 2, 999))
+	commitAt(t, s, false, 2, 3)
+	commitAt(t, s, true, 1000)
+	var backup bytes.Buffer
+	dir := filepath.Join(t.TempDir(), "data")
+	must(t, s.Backup(&backup))
+	must(t, store.Restore(dir, store.Options{}, bytes.NewReader(backup.Bytes())))
+	s, err := store.Open(dir, store.Options{})
+	must(t, err)
+	defer s.Close()
+	wantLacking(t, s, 2, 999)
+	b, _ := valueAt(t, s, 2, true)
+	must(t, s.Fill([]store.Block{b}, nil), Filled(s, 2, 2))
+	for height, want := range map[uint64]error{1: nil, 2: nil, 3: store.ErrNotFound, 4: ErrPruned, 1000: nil} {
+		if _, err := readValues(s, height); !errors.Is(err, want) {
+			t.Errorf("block %d: %v", height, err)
+		}
+	}
+	if corrupt := s.Corruptions(); len(corrupt) > 0 {
+		t.Errorf("corrupt: %v", corrupt)
 	}
 }
