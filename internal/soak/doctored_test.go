@@ -44,6 +44,11 @@ func TestDoctoredHistories(t *testing.T) {
 			h.page(request{}, client.Position{Block: 1}, client.Page{Next: client.Position{Block: 3}, Height: 2}, false)
 			return nil
 		}},
+		"a copy forgets what it has shown": {"durability", func(h *history, a, _ *value) log {
+			h.page(request{by: "follower"}, client.Position{Block: 1}, client.Page{Values: log{at(2, a)}, Next: client.Position{Block: 3}, Height: 2}, false)
+			h.checkKept("follower", nil)
+			return nil
+		}},
 		"a receipt for nothing":   {"durability", func(h *history, _, b *value) log { receipt(h, b, 3); return nil }},
 		"a node goes back":        {"durability", func(h *history, _, _ *value) log { h.height(h.begin("node 0", "node 0"), 1, false); return nil }},
 		"a stale fresh read":      {"fresh reads", func(h *history, _, _ *value) log { h.height(h.begin("node 1", "node 1"), 1, true); return nil }},

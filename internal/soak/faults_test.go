@@ -19,11 +19,11 @@ import (
 
 // fault is a kind of trouble. It undoes what it has done before it returns, but for the damage.
 type fault struct {
-	name   string
-	weight int
-	needs  role   // a member must have it; "": none
-	part   string // what it works on: a round has one fault for each part
-	inject func(*trouble)
+	name     string
+	weight   int
+	possible func(*trial) bool
+	part     string // what it works on: a round has one fault for each part
+	inject   func(*trouble)
 }
 
 // trouble is a fault under way. The faults of a round take turns in one goroutine, and each runs until it sleeps.
@@ -39,24 +39,34 @@ const everything = "everything"
 const short = 100 * time.Millisecond
 
 var (
-	killFault   = fault{"kill", 4, "", "processes", (*trouble).crash}
-	changeFault = fault{"change of members", 2, "", "members", (*trouble).changeMembers}
+	killFault   = fault{"kill", 4, always, "processes", (*trouble).crash}
+	changeFault = fault{"change of members", 2, always, "members", (*trouble).changeMembers}
 )
 
 var faults = []fault{
 	killFault,
 	changeFault,
-	{"moving freeze", 2, "", "scheduler", (*trouble).freeze},
-	{"partition", 3, "", "links", (*trouble).partition},
-	{"slow links", 1, "", "delays", (*trouble).slowLinks},
-	{"wrong clocks", 2, "", "clocks", (*trouble).wrongClocks},
-	{"full disk", 1, "", "disks", (*trouble).fillDisk},
-	{"rot", 5, fragile, "disks", (*trouble).rot},
-	{"old store", 1, fragile, "disks", (*trouble).putBack},
-	{"old store in a stall", 1, fragile, everything, (*trouble).putBackInAStall},
-	{"lost store", 1, fragile, "disks", (*trouble).loseStore},
-	{"twins", 5, byzantine, "twins", (*trouble).twins},
+	{"moving freeze", 2, always, "scheduler", (*trouble).freeze},
+	{"partition", 3, always, "links", (*trouble).partition},
+	{"slow links", 1, always, "delays", (*trouble).slowLinks},
+	{"wrong clocks", 2, newRules, "clocks", (*trouble).wrongClocks},
+	{"full disk", 1, always, "disks", (*trouble).fillDisk},
+	{"rot", 5, has(fragile), "disks", (*trouble).rot},
+	{"old store", 1, has(fragile), "disks", (*trouble).putBack},
+	{"old store in a stall", 1, has(fragile), everything, (*trouble).putBackInAStall},
+	{"lost store", 1, has(fragile), "disks", (*trouble).loseStore},
+	{"twins", 5, has(byzantine), "twins", (*trouble).twins},
+	{"own backup", 1, has(fragile), "disks", (*trouble).restoreOwnBackup},
+	{"foreign backup", 4, func(t *trial) bool { return has(fragile)(t) && t.era > 1 }, "disks", (*trouble).restoreForeignBackup}, // see docs/members.md
+	{"long outage", 1, func(t *trial) bool { return t.retain > 0 }, everything, (*trouble).outage},
+	{"gap", 2, (*trial).allPrune, "follower", (*trouble).gap},
 }
+
+func always(*trial) bool { return true }
+
+func newRules(t *trial) bool { return t.era > 1 || t.rules >= 2 }
+
+func has(r role) func(*trial) bool { return func(t *trial) bool { return len(t.with(r)) > 0 } }
 
 func (f *trouble) pause(least, most time.Duration) { f.sleep(between(f.r, least, most)) }
 
@@ -315,12 +325,16 @@ func (f *trouble) loseStore() {
 	f.note("delete the store of %s", names(victims))
 	defer f.hold(down, victims...)()
 	for _, p := range victims {
-		f.checkRun(p, nil)
-		f.must(os.RemoveAll(p.data()))
-		p.damaged = false
-		f.changeStore(p)
+		f.deleteStore(p)
 	}
 	f.pause(0, time.Second)
+}
+
+func (t *trial) deleteStore(p *process) {
+	t.checkRun(p, nil)
+	t.must(os.RemoveAll(p.data()))
+	p.damaged = false
+	t.changeStore(p)
 }
 
 // twins runs a second process with the home of each Byzantine node (Bano et al., 2020). Each other node hears one of the two,
@@ -425,5 +439,6 @@ func (t *trial) newcomer(args *[]string) *process {
 	p := t.adopt(d, fmt.Sprint("new", len(t.nodes)), plain)
 	public, _, _ := strings.Cut(card, "/")
 	t.plugIn(p, public)
+	t.configureRetention(p)
 	return p
 }

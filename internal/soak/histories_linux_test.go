@@ -17,17 +17,18 @@ import (
 // Trials with all faults. The usual seeds have four rounds each. A hunt goes on with seed after seed.
 func TestHistoriesOfFourNodes(t *testing.T) {
 	tier.Slow(t)
-	want := []string{refusedTurns, liarsUpgrade, acceptedValues}
+	want := []string{refusedTurns, liarsUpgrade, acceptedValues, leftBehind, gaps, filledGaps, editedOutcomes, loneProofs, loneBeacons}
 	for _, f := range faults {
 		want = append(want, f.name)
 	}
-	// A Byzantine node, a fragile one, and two upgrades with a Byzantine node: of a log that forgets, and of one that does not.
-	histories(t, 4, []uint64{240, 1758, 310, 2745}, want)
+	// Two fragile nodes among nodes that all prune, once also headers. Two upgrades with a Byzantine node: of a log that forgets,
+	// and of one that does not, where one node prunes.
+	histories(t, 4, []uint64{1457, 2279, 2767, 4543}, want)
 }
 
 func TestHistoriesOfSevenNodes(t *testing.T) {
 	tier.Long(t)
-	histories(t, 7, []uint64{929}, []string{refusedTurns, liarsUpgrade, acceptedValues, "twins", "rot"})
+	histories(t, 7, []uint64{908}, []string{refusedTurns, liarsUpgrade, acceptedValues, "twins", "rot"})
 }
 
 // histories runs trials. want is what the usual ones must have between them, see [tally].
@@ -68,6 +69,10 @@ var knobPatches = []mutants.Patch{
 	withKnobs("internal/node/rollback/guard.go"),
 	{File: "internal/node/rollback/guard.go", Old: "if w.peers.Quorum.All() == 1", New: "if knobs.Read().Byzantine || w.peers.Quorum.All() == 1"},
 	{File: "internal/node/rollback/guard.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},
+	{File: "internal/home/config.go", Old: "const MinRetain = 512", New: fmt.Sprint("const MinRetain = ", leastRetain)},
+	{File: "internal/home/config.go", Old: "minRetainHeaders = 20000", New: fmt.Sprint("minRetainHeaders = ", leastHeaders)},
+	withKnobs("internal/logstore/pruner.go"),
+	{File: "internal/logstore/pruner.go", Old: "p.conf.Unneeded()", New: "min(p.conf.Unneeded(), knobs.Archived())"},
 }
 
 func withKnobs(file string) mutants.Patch {

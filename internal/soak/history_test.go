@@ -254,14 +254,27 @@ func (h *history) conclude(log []client.Entry) {
 		h.checkAccepted(a, has)
 	}
 	for _, p := range h.pages {
-		count := 0
-		for _, e := range log {
-			if !e.Position().Before(p.from) && e.Position().Before(p.to) {
-				count++
-			}
-		}
-		if count != p.count {
+		if count := p.countIn(log); count != p.count {
 			h.violate("agreement", "%s has shown %d values from %s to %s, and the final log has %d", p.by, p.count, p.from, p.to, count)
 		}
 	}
+}
+
+// checkKept wants a copy that neither prunes nor loses its store to hold all that it has ever shown.
+func (h *history) checkKept(by string, held []client.Entry) {
+	for _, p := range h.pages {
+		if p.by == by && p.countIn(held) < p.count {
+			h.violate("durability", "%s has shown %d values from %s to %s, and now holds %d", by, p.count, p.from, p.to, p.countIn(held))
+		}
+	}
+}
+
+// countIn returns how many entries of a log lie within the page.
+func (p pageRead) countIn(log []client.Entry) (count int) {
+	for _, e := range log {
+		if !e.Position().Before(p.from) && e.Position().Before(p.to) {
+			count++
+		}
+	}
+	return count
 }

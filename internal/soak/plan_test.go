@@ -3,6 +3,7 @@ package soak
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"abad/bft"
@@ -22,13 +23,15 @@ const (
 
 // plan is what a seed decides before a trial begins. The faults of each round follow from the seed too.
 type plan struct {
-	seed   uint64
-	roles  []role // of the first members
-	rules  bft.Rules
-	window int // K
-	limits ledger.Limits
-	rounds int
-	faults []fault // to draw from
+	seed            uint64
+	roles           []role // of the first members
+	rules           bft.Rules
+	window          int // K
+	limits          ledger.Limits
+	retain, headers uint64 // the settings retain and retain_headers of the nodes that prune; 0: none does
+	pruners         []bool // which of the first members do
+	rounds          int
+	faults          []fault // to draw from
 }
 
 func drawPlan(seed uint64, n int) plan {
@@ -47,8 +50,19 @@ func drawPlan(seed uint64, n int) plan {
 	for _, i := range r.Perm(n)[:(n-1)/3] {
 		p.roles[i] = oneOf(r, fragile, byzantine)
 	}
+	if count := oneOf(r, 0, 1+r.IntN(n-1), n, n); count > 0 {
+		p.retain, p.headers, p.pruners = oneOf[uint64](r, leastRetain, 2*leastRetain), oneOf[uint64](r, 0, 0, leastHeaders), make([]bool, n)
+		for _, i := range r.Perm(n)[:count] {
+			p.pruners[i] = true
+		}
+	}
 	return p
 }
+
+// The daemon of a trial accepts these for retain and retain_headers, so that it grows old in seconds.
+const leastRetain, leastHeaders = 64, 256
+
+func (p plan) allPrune() bool { return p.retain > 0 && !slices.Contains(p.pruners, false) }
 
 func plainRoles(n int) (roles []role) {
 	for range n {
@@ -58,7 +72,8 @@ func plainRoles(n int) (roles []role) {
 }
 
 func (p plan) String() string {
-	return fmt.Sprintf("seed %d: %v, rules %d, K = %d, limits %+v, %d rounds", p.seed, p.roles, p.rules, p.window, p.limits, p.rounds)
+	return fmt.Sprintf("seed %d: %v, rules %d, K = %d, limits %+v, retain %d and %d headers at %v, %d rounds",
+		p.seed, p.roles, p.rules, p.window, p.limits, p.retain, p.headers, p.pruners, p.rounds)
 }
 
 func oneOf[T any](r *rand.Rand, list ...T) T { return list[r.IntN(len(list))] }

@@ -35,13 +35,15 @@ type process struct {
 	down, frozen int
 	stopped      bool // it has got SIGSTOP
 	leaves       bool
+	prunes       bool
 	stores       int  // how many it has lost
 	damaged      bool // bytes of its store were changed
 
 	// Since all were last back:
 	rotten     bool // bytes were changed
 	rolledBack bool
-	wasAway    bool // peers may not have heard it
+	edited     []question // in a backup that it has restored
+	wasAway    bool       // peers may not have heard it
 
 	// How much of its log [trial.checkRun] and [trial.checkLogs] have read.
 	runsRead, blamesRead int
@@ -51,7 +53,7 @@ type process struct {
 func (t *trial) adopt(d *daemon, name string, role role) *process {
 	p := &process{daemon: d, index: slices.Index(t.nodes, d), role: role}
 	d.log = filepath.Join(t.dir, name+".log")
-	d.host = []string{"env", knobs.Env + "=" + p.knobsFile(), program, "start", "--home", d.home}
+	d.host = p.commandLine("start")
 	url := d.url
 	if role == byzantine {
 		p.liar = newLiar(t.t, d.url)
@@ -62,6 +64,10 @@ func (t *trial) adopt(d *daemon, name string, role role) *process {
 	t.setClock(p, 0)
 	t.processes = append(t.processes, p)
 	return p
+}
+
+func (p *process) commandLine(verb string, flags ...string) []string {
+	return append([]string{"env", knobs.Env + "=" + p.knobsFile(), program, verb, "--home", p.home}, flags...)
 }
 
 func (t *trial) newTarget(name string, urls ...string) *target {
@@ -91,7 +97,7 @@ func (t *trial) setClock(p *process, ahead time.Duration) {
 	if repeats && t.seed%2 == 0 {                                 // with stale headers of others, that sets a block's clock back
 		ahead -= time.Hour
 	}
-	data, _ := json.Marshal(knobs.Knobs{Limits: t.limits, Clock: ahead, Byzantine: p.role == byzantine, Repeats: repeats})
+	data, _ := json.Marshal(knobs.Knobs{Limits: t.limits, Clock: ahead, Byzantine: p.role == byzantine, Repeats: repeats, Archived: t.archivedFile()})
 	t.must(os.WriteFile(p.knobsFile()+".new", data, 0o600))
 	t.must(os.Rename(p.knobsFile()+".new", p.knobsFile()))
 }

@@ -14,11 +14,11 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"abad/api"
-	"abad/batch"
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
@@ -45,6 +45,8 @@ type trial struct {
 	processes []*process // all that there have been
 	members   []*process // in the order of the roster, of the next era if that is wanted
 	follower  *process
+	archive   *process          // a follower without faults, which has the whole log; the follower itself if no node prunes
+	fills     bool              // the follower has the archive among its sources
 	era       uint64            // that the cluster is in, or on its way to
 	keys      []*coin.PublicKey // by era
 	open      []openVote
@@ -81,10 +83,14 @@ func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 	t.awaitAll()
 
 	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan struct{})
-	go func() { t.workload.run(ctx, p.seed); close(done) }()
-	stop := func() { cancel(); <-done }
+	var running sync.WaitGroup
+	running.Go(func() { t.workload.run(ctx, p.seed) })
+	stop := func() { cancel(); running.Wait() }
 	defer stop()
+	if p.retain > 0 {
+		running.Go(func() { t.watchArchive(ctx) })
+		t.await("the first pruning", func() error { return prunedPast(1, t.members) })
+	}
 	r := rand.New(rand.NewPCG(p.seed, 1))
 	for round, calm := 0, true; round < p.rounds; round++ {
 		drawn := t.drawRound(r)
@@ -93,7 +99,7 @@ func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 			t.awaitAll()
 		}
 		t.round(r, drawn)
-		if calm = changes || r.IntN(3) > 0 || round == p.rounds-1; calm {
+		if calm = r.IntN(3) > 0 || uint64(len(t.keys)) < t.era || round == p.rounds-1; calm {
 			t.awaitAll()
 		}
 	}
@@ -127,36 +133,70 @@ func (t *trial) setUp(ownDisks bool) {
 		}
 		p := t.adopt(d, fmt.Sprint("node", i), role)
 		t.plugIn(p, first.Nodes[i].Addr)
+		t.configureRetention(p)
 		if role == fragile && r.IntN(2) == 0 {
 			scrubOften(t.t, d.home)
 		}
 		t.members = append(t.members, p)
 	}
-	dir, port := filepath.Join(t.t.TempDir(), "follower"), nettest.FreePorts(t.t, 1)
-	_, err = home.NewFollower(dir, port)
-	t.must(err)
-	if ownDisks {
-		t.mountDisk(dir)
+	t.follower = t.newFollower("follower", first, ownDisks)
+	if t.archive = t.follower; t.retain > 0 {
+		t.archive = t.newFollower("archive", first, ownDisks)
 	}
-	t.must(os.WriteFile(dir+".toml", first.Encode(), 0o600))
-	t.nodes = append(t.nodes, &daemon{home: dir, url: fmt.Sprint("http://127.0.0.1:", port)})
-	t.follower = t.adopt(t.nodes[len(t.nodes)-1], "follower", follower)
 	t.tellAddresses()
 }
 
-// tellAddresses gives the addresses of the members to the clients and the follower.
-func (t *trial) tellAddresses() {
-	var to targets
-	var urls []string
-	for _, p := range t.members {
-		to.members, urls = append(to.members, p.target), append(urls, p.plain.URL())
+func (t *trial) newFollower(name string, first home.Roster, ownDisk bool) *process {
+	dir, port := filepath.Join(t.t.TempDir(), name), nettest.FreePorts(t.t, 1)
+	_, err := home.NewFollower(dir, port)
+	t.must(err)
+	if ownDisk {
+		t.mountDisk(dir)
 	}
-	host := []string{program, "follow", "--home", t.follower.home, "--key", t.follower.home + ".toml", "--api", strings.Join(urls, ",")}
-	if slices.Equal(host, t.follower.host) {
+	t.must(os.WriteFile(dir+".toml", first.Encode(), 0o600))
+	d := &daemon{home: dir, url: fmt.Sprint("http://127.0.0.1:", port)}
+	d.client, err = client.New(client.Config{URL: d.url})
+	t.must(err)
+	t.nodes = append(t.nodes, d)
+	return t.adopt(d, name, follower)
+}
+
+// followers returns the follower, and then the archive if that is another process.
+func (t *trial) followers() []*process { return slices.Compact([]*process{t.follower, t.archive}) }
+
+func (t *trial) memberURLs() (urls []string) {
+	for _, p := range t.members {
+		urls = append(urls, p.plain.URL())
+	}
+	return urls
+}
+
+// tellSources restarts the followers whose sources have changed.
+func (t *trial) tellSources() {
+	for _, p := range t.followers() {
+		urls := t.memberURLs()
+		if p == t.follower && t.fills {
+			urls = append(urls, t.archive.url)
+		}
+		host := p.commandLine("follow", "--key", p.home+".toml", "--api", strings.Join(urls, ","))
+		if !slices.Equal(host, p.host) {
+			p.host = host
+			t.kill(p.index)
+		}
+	}
+}
+
+// tellAddresses gives the addresses of the members to the clients and the followers.
+func (t *trial) tellAddresses() {
+	t.tellSources()
+	var to targets
+	for _, p := range t.members {
+		to.members = append(to.members, p.target)
+	}
+	if old := t.workload.targets.Load(); old != nil && slices.Equal(old.members, to.members) {
 		return
 	}
-	t.follower.host = host
-	t.kill(t.follower.index)
+	urls := t.memberURLs()
 	for i, p := range t.members { // a client begins with its first address
 		if p.role == byzantine {
 			urls[0], urls[i] = urls[i], urls[0]
@@ -171,7 +211,7 @@ func (t *trial) tellAddresses() {
 func (t *trial) drawRound(r *rand.Rand) (drawn []fault) {
 	var weighted []fault
 	for _, f := range t.faults {
-		if (f.needs == "" || len(t.with(f.needs)) > 0) && (f.part != "clocks" || t.era > 1 || t.rules >= 2) {
+		if f.possible(t) {
 			weighted = append(weighted, slices.Repeat([]fault{f}, f.weight)...)
 		}
 	}
@@ -231,7 +271,14 @@ func (t *trial) tick(most time.Duration) {
 }
 
 // await waits for something that must happen without a person.
-func (t *trial) await(what string, check func() error) {
+func (t *trial) await(what string, check func() error) { t.awaitWith(t.tick, what, check) }
+
+// until is await for a fault. The other faults of the round go on meanwhile.
+func (f *trouble) until(what string, check func() error) {
+	f.awaitWith(func(pause time.Duration) { f.sleep(min(pause, short)) }, what, check)
+}
+
+func (t *trial) awaitWith(sleep func(time.Duration), what string, check func() error) {
 	for late, pause := time.Now().Add(2*patience), time.Millisecond; ; pause *= 2 {
 		err := check()
 		if err == nil {
@@ -242,7 +289,7 @@ func (t *trial) await(what string, check func() error) {
 			t.tellStatus()
 		}
 		pause = min(pause, time.Second)
-		t.tick(pause)
+		sleep(pause)
 	}
 }
 
@@ -290,6 +337,7 @@ func (t *trial) awaitAll() {
 		if p.rotten {
 			t.readHeaders(p)
 		}
+		t.checkEdited(p)
 	}
 	t.await("end of the members that leave", func() error {
 		if i := slices.IndexFunc(t.processes, func(p *process) bool { return p.leaves && p.down == 0 }); i >= 0 {
@@ -338,54 +386,18 @@ func (t *trial) conclude(r *rand.Rand) {
 	for _, p := range correct { // what it has accepted comes before
 		t.submitAt(p)
 	}
-	var log []client.Entry
-	end := t.h.end.end
-	for _, p := range slices.Concat(t.with(fragile), []*process{t.follower}, t.with(plain)) {
-		log = t.readLog(p, end)
-		for _, e := range append(someOf(r, 10, log), log[0]) {
-			if e.Type == "" && e.ID != (batch.ValueID{}) {
-				t.try(fmt.Sprint("proof of ", e.Position(), " at ", p.name), func(ctx context.Context) error { return w.proveAt(ctx, p.target, e.ID) })
-			}
-		}
-	}
-	t.h.conclude(log)
+	held, end := t.checkCopies(r), t.end().Block
+	t.h.conclude(held[t.archive])
 	w.checkDecisions(t.keys)
+	for _, p := range append(correct, t.followers()...) {
+		t.checkBeacons(p, end)
+	}
 	t.supervise()
 	t.checkLogs()
+	t.retire(r, held)
 	for _, p := range t.processes {
 		t.checkRun(p, nil)
 	}
-}
-
-// readHeaders reads the header of each block. A start would find the damage first, and clients seldom meet it.
-func (t *trial) readHeaders(p *process) {
-	var end uint64
-	t.h.locked(func() { end = t.h.end.end.Block })
-	for height := uint64(1); height < end; height++ {
-		t.try(fmt.Sprint("block ", height, " at ", p.name), func(ctx context.Context) error { return t.workload.headerAt(ctx, p.target, height) })
-	}
-}
-
-// readLog reads the log of a process up to a position at least, with all sealed values opened.
-func (t *trial) readLog(p *process, end client.Position) (log []client.Entry) {
-	for from := (client.Position{Block: 1}); from.Before(end); {
-		t.try(fmt.Sprint("log from ", from, " at ", p.name), func(ctx context.Context) error {
-			var page client.Page
-			err := t.workload.ask(p.target, func() (_ func(request), err error) {
-				page, err = p.plain.Page(ctx, from, 1000)
-				return unless(err, func(r request) { t.h.page(r, from, page, false) })
-			})
-			switch {
-			case err != nil:
-				return err
-			case page.Next == from || slices.ContainsFunc(page.Values, func(e client.Entry) bool { return e.Sealed == api.SealedPending }):
-				return fmt.Errorf("it has block %d, and not all openings or not %s", page.Height, end)
-			}
-			log, from = append(log, page.Values...), page.Next
-			return nil
-		})
-	}
-	return log
 }
 
 // note adds a line to the story of the trial.

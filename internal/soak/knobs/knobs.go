@@ -1,10 +1,11 @@
-// Package knobs sets in a daemon what no operator can: its clock, the limits of the log, and whether it cheats. The
-// tests of package soak compile it in with go build -overlay. No released program has it.
+// Package knobs sets in a daemon what no operator can: its clock, the limits of the log, how far it may prune, and
+// whether it cheats. The tests of package soak compile it in with go build -overlay. No released program has it.
 package knobs
 
 import (
 	"encoding/json"
 	"os"
+	"strconv"
 	"time"
 
 	"abad/ledger"
@@ -21,6 +22,8 @@ type Knobs struct {
 	Byzantine bool
 	// Repeats makes it propose values that the log has or has forgotten.
 	Repeats bool
+	// Archived names a file with the last block that the archive has.
+	Archived string
 }
 
 // Read returns the knobs as they are now.
@@ -33,6 +36,13 @@ func Read() (k Knobs) {
 		panic("knobs: " + err.Error())
 	}
 	return k
+}
+
+// Archived returns the last block that the daemon may prune, or 0 while that is not known.
+func Archived() uint64 {
+	data, _ := os.ReadFile(Read().Archived)
+	height, _ := strconv.ParseUint(string(data), 10, 64)
+	return height
 }
 
 // Now is the daemon's clock.

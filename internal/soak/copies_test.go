@@ -1,0 +1,196 @@
+package soak
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"abad/api"
+	"abad/batch"
+	"abad/client"
+	"abad/proof"
+)
+
+// A tally has these.
+const (
+	loneProofs  = "proofs by a copy that is alone"
+	loneBeacons = "beacons at a copy that is alone"
+)
+
+// readHeaders reads the header of each block. A start would find the damage first, and clients seldom meet it.
+func (t *trial) readHeaders(p *process) {
+	for height, end := uint64(1), t.end().Block; height < end; height++ {
+		t.try(fmt.Sprint("block ", height, " at ", p.name), func(ctx context.Context) error {
+			if err := t.workload.headerAt(ctx, p.target, height); !t.mayLackHeader(p, height, t.end().Block, err) {
+				return err
+			}
+			return nil
+		})
+	}
+}
+
+// end is the end of the log as far as anybody has seen it.
+func (t *trial) end() (end client.Position) {
+	t.h.locked(func() { end = t.h.end.end })
+	return end
+}
+
+// readLog reads what a copy holds of the log up to its end, with all sealed values opened.
+func (t *trial) readLog(p *process) (log []client.Entry) {
+	end, afterGap := t.end(), true
+	for from := (client.Position{Block: 1}); from.Before(end); {
+		t.try(fmt.Sprint("log from ", from, " at ", p.name), func(ctx context.Context) error {
+			var page client.Page
+			err := t.workload.ask(p.target, func() (_ func(request), err error) {
+				page, err = p.plain.Page(ctx, from, 1000)
+				return unless(err, func(r request) { t.h.page(r, from, page, false) })
+			})
+			switch {
+			case t.mayLack(p, from.Block, t.end(), err):
+				from, afterGap = client.Position{Block: from.Block + 1}, true
+				return nil
+			case err != nil:
+				return err
+			case page.Next == from || slices.ContainsFunc(page.Values, func(e client.Entry) bool { return e.Sealed == api.SealedPending }):
+				return fmt.Errorf("it has block %d, and not all openings or not %s", page.Height, end)
+			case afterGap && len(page.Values) > 0:
+				if err := t.streamBegins(ctx, p, page.Values[0]); err != nil {
+					return err
+				}
+				afterGap = false
+			}
+			log, from = append(log, page.Values...), page.Next
+			return nil
+		})
+	}
+	return log
+}
+
+// streamBegins returns nil if a copy can stream its log from an entry on.
+func (t *trial) streamBegins(ctx context.Context, p *process, first client.Entry) error {
+	for e, err := range p.plain.Stream(ctx, first.Position()) {
+		if err == nil && !sameEntry(e, first) {
+			t.h.locked(func() {
+				t.h.violate("agreement", "%s streams another value than it has at %s", p.name, first.Position())
+			})
+		}
+		return err
+	}
+	return ctx.Err()
+}
+
+// checkCopies reads all correct copies, and returns what each holds. The archive comes last, so it has all that the others have.
+func (t *trial) checkCopies(r *rand.Rand) map[*process][]client.Entry {
+	held := map[*process][]client.Entry{}
+	for _, p := range append(t.with(plain, fragile), t.followers()...) {
+		log := t.readLog(p)
+		for _, e := range append(someOf(r, 10, log), log[0]) {
+			if e.Type != "" || e.ID == (batch.ValueID{}) {
+				continue
+			}
+			t.try(fmt.Sprint("proof of ", e.Position(), " at ", p.name), func(ctx context.Context) error {
+				if err := t.workload.proveAt(ctx, p.target, e.ID); !p.prunes || !t.mayLack(p, e.Block, t.end(), err) {
+					return err
+				}
+				return nil
+			})
+		}
+		if held[p] = log; !p.prunes && p.stores == 0 {
+			t.h.checkKept(p.name, log)
+		}
+	}
+	if t.fills {
+		t.total[filledGaps]++
+	}
+	return held
+}
+
+// alone runs a function while all other processes are frozen, so that a copy can neither ask for what it lacks nor have it signed.
+func (t *trial) alone(p *process, do func() error) error {
+	defer t.hold(frozen, slices.DeleteFunc(slices.Clone(t.processes), func(other *process) bool { return other == p })...)()
+	return do()
+}
+
+// checkBeacons wants the beacon of each block that a copy holds. Between two attempts, it can copy what it lacks.
+func (t *trial) checkBeacons(p *process, end uint64) {
+	next := uint64(1)
+	t.await("the beacons at "+p.name, func() error {
+		return t.alone(p, func() error {
+			for ; next < end; next++ {
+				if err := briefly(func(ctx context.Context) error { return t.beaconAt(ctx, p, next) }); err != nil {
+					return fmt.Errorf("block %d has none: %w", next, err)
+				}
+			}
+			return nil
+		})
+	})
+}
+
+// beaconAt verifies a beacon only at the archive. The other copies must have the same.
+func (t *trial) beaconAt(ctx context.Context, p *process, block uint64) error {
+	b, err := p.client.Beacon(ctx, block)
+	if err != nil {
+		if _, missing := p.client.Header(ctx, block); t.mayLackHeader(p, block, t.end().Block, missing) {
+			return nil
+		}
+		return err
+	}
+	if p == t.archive {
+		header, err := p.client.Header(ctx, block)
+		if err != nil {
+			return err
+		}
+		if err := proof.CheckBeacon(t.keys[header.Era-1], b); err != nil {
+			t.h.violate("randomness", "beacon %d of %s: %v", block, p.name, err)
+		}
+	}
+	t.h.claim("randomness", fmt.Sprint("beacon ", block), b.Randomness, p.name)
+	t.h.claim("randomness", fmt.Sprint("the signature of beacon ", block), b.Signature, p.name)
+	t.total[loneBeacons]++
+	return nil
+}
+
+// retire switches off all processes. Then the follower starts again and proves every value that it holds, and the archive and
+// one node prove some.
+func (t *trial) retire(r *rand.Rand, held map[*process][]client.Entry) {
+	t.hold(down, t.processes...)
+	for _, p := range append(t.followers(), oneOf(r, t.with(plain, fragile)...)) {
+		values := held[p]
+		if p != t.follower {
+			values = someOf(r, 20, values)
+		}
+		p.down--
+		t.try("a start of "+p.name+" alone", func(ctx context.Context) error {
+			_, err := p.client.Status(ctx)
+			return err
+		})
+		proving, ctx := errgroup.WithContext(context.Background())
+		proving.SetLimit(4)
+		for _, e := range values {
+			proving.Go(func() error { return t.proveAlone(ctx, p, e) })
+		}
+		if err := proving.Wait(); err != nil {
+			t.h.violate("proof", "%v", err)
+		}
+		t.total[loneProofs] += len(values)
+		t.hold(down, p)
+	}
+}
+
+// proveAlone gets a proof, which the client checks with the cluster's first key.
+func (t *trial) proveAlone(ctx context.Context, p *process, e client.Entry) error {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	switch got, err := p.plain.ProofAt(ctx, e.Position()); {
+	case p.prunes && t.mayLack(p, e.Block, t.end(), err):
+	case err != nil:
+		return fmt.Errorf("%s holds the value at %s, and cannot prove it alone: %w", p.name, e.Position(), err)
+	case got.ID != e.ID || !bytes.Equal(got.Value, e.Value):
+		return fmt.Errorf("%s holds value %s at %s, and proves value %s", p.name, e.ID, e.Position(), got.ID)
+	}
+	return nil
+}
