@@ -9,6 +9,7 @@ import (
 
 	"abad/internal/fresh"
 	"abad/internal/logstore"
+	"abad/internal/wire"
 )
 
 // A node cannot get the blocks, because nobody has the payload of the first one any more. It still
@@ -17,6 +18,12 @@ func TestReceiptsOfANodeThatIsBehind(t *testing.T) {
 	inBubble(t, func(t *testing.T) {
 		c := newCluster(t, 4)
 		for i := range 3 {
+			c.confs[i].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+				if kind == wire.AskSnapshot { // node 3 has to stay behind
+					return nil, errors.New("unknown request")
+				}
+				return honest()
+			}
 			c.start(i)
 		}
 		c.confs[3].hooks.askAheadAfter = 100 * time.Millisecond

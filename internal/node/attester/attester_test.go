@@ -120,7 +120,7 @@ func newAttester(t *testing.T) *Attester {
 	m, s := testnet.NewMembers(t, 4), testnet.OpenStore(t)
 	others, first := peers.New(m.Links(0))
 	guard, second := rollback.New(rollback.Config{Peers: others, Store: s, NodeKey: m.NodeKeys[0]})
-	a, third := New(Config{Peers: others, Head: head.New(time.Now()), Store: s, Rollback: guard, Signer: signer.New(signer.Config{Peers: others}), Key: m.CoinKeys[0]})
+	a, third := New(Config{Peers: others, Head: head.New(time.Now()), Store: s, Rollback: guard, Signer: signer.New(signer.Config{Peers: others, Head: head.New(time.Now())}), Key: m.CoinKeys[0]})
 	if err := errors.Join(first, second, third); err != nil {
 		t.Fatal(err)
 	}

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"log/slog"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -138,15 +136,13 @@ func TestWhichRefusalsSayThatABatchIsGone(t *testing.T) {
 	}
 }
 
-// A single peer cannot make the operator believe that values are lost.
+// A single peer cannot make a node believe that values are lost.
 func TestLostValuesNeedSeveralPeers(t *testing.T) {
 	c, _ := newSyncer(t, 0)
-	var log strings.Builder
-	c.log = slog.New(slog.NewTextHandler(&log, nil))
 	for i, from := range []bft.ID{1, 1, 2} {
 		c.blame(from, errGone)
-		if said := strings.Contains(log.String(), "peers have pruned old values"); said != (i == 2) {
-			t.Errorf("after %d answers it was said: %v", i+1, said)
+		if c.Gone() != (i == 2) {
+			t.Errorf("after %d answers they are gone: %v", i+1, c.Gone())
 		}
 	}
 }
