@@ -55,7 +55,12 @@ func (e *examination) askNode(ctx context.Context) {
 // state reports on the status of the running node.
 func (e *examination) state() {
 	st := e.status
-	why := strings.Join(st.Unready, "; ")
+	why, up := strings.Join(st.Unready, "; "), 1
+	for _, p := range st.Peers {
+		if p.Up {
+			up++
+		}
+	}
 	switch {
 	case st.Ready:
 		e.ok("node", "it is running and ready: height %d, since %s", st.Height, st.Started.UTC().Format(time.RFC3339))
@@ -69,7 +74,7 @@ func (e *examination) state() {
 		e.fail("node", "see AbadFollowerNotReady in docs/runbook.md", "it is not ready: %s", why)
 	case st.Stuck:
 		e.fail("node", "run abad reopen", "it is not ready: %s", why)
-	case st.Silent > 0 || st.Behind > 0:
+	case (st.Silent > 0 || st.Behind > 0) && up >= st.Nodes-st.Faulty:
 		e.warn("node", "wait: it recovers automatically while the cluster makes progress; see docs/recovery.md", "it is not ready: %s", why)
 	default:
 		e.fail("node", fmt.Sprintf("bring peers back until %d nodes are connected to each other", st.Nodes-st.Faulty),
