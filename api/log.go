@@ -144,7 +144,7 @@ type BeaconHealth struct {
 // Chain describes a source of beacons, in the format of drand's HTTP API.
 type Chain struct {
 	PublicKey string        `json:"public_key"`
-	Period    uint32        `json:"period"`                 // in seconds; a formality, because each block has a beacon and blocks have no fixed period
+	Period    uint32        `json:"period"`       // in seconds; a formality, because each block has a beacon and blocks have no fixed period
 	Genesis   int64         `json:"genesis_time"` // 0, and absent at /info: no round follows from a time
 	Hash      string        `json:"hash"`
 	GroupHash string        `json:"groupHash"`
