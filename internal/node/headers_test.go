@@ -3,8 +3,6 @@ package node
 import (
 	"bytes"
 	"errors"
-	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -107,19 +105,6 @@ func TestAForgottenBatchCannotStallTheLog(t *testing.T) {
 			t.Error("the orphan with a forged stamp: ", err)
 		}
 	})
-}
-
-// phrase notices a text in a node's log.
-type phrase struct {
-	text string
-	seen atomic.Bool
-}
-
-func (p *phrase) Write(line []byte) (int, error) {
-	if strings.Contains(string(line), p.text) {
-		p.seen.Store(true)
-	}
-	return len(line), nil
 }
 
 func TestLifeWithoutOldHeaders(t *testing.T) {

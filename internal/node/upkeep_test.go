@@ -2,10 +2,8 @@ package node
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
@@ -66,20 +64,6 @@ func TestPrune(t *testing.T) {
 		c.sameLogs(100, 3)                                                                                         // the others may prune as soon as node 3 has it
 		eventually(t, "node 0 learns that node 3 has caught up, and prunes", func() bool { return pruned(0) > 0 }) // without another block
 	})
-}
-
-// hears calls heard for a line of the log.
-type hears struct {
-	slog.Handler
-	line  string
-	heard func()
-}
-
-func (h hears) Handle(ctx context.Context, r slog.Record) error {
-	if strings.Contains(r.Message, h.line) {
-		h.heard()
-	}
-	return h.Handler.Handle(ctx, r)
 }
 
 // A backup of a running node can be restored. Its node starts, catches up and takes part again,
