@@ -17,7 +17,7 @@ import (
 // bugEnv names one of the pastBugs for the daemon of a trial.
 const bugEnv = "ABAD_SOAK_BUG"
 
-// pastBugs are faults that release 34f4a9c had. Each takes one mend out again.
+// pastBugs are faults that release 34f4a9c or 9eec08b had. Each takes one mend out again.
 var pastBugs = map[string][]mutants.Patch{
 	"split-after-restart": {{File: "ledger/memory.go", Old: "limit := m.limits.Values + m.again", New: "limit := m.limits.Values"}},
 	"repeat-by-faulty-node": {{
@@ -28,8 +28,11 @@ var pastBugs = map[string][]mutants.Patch{
 		File: "client/delivery.go", Old: "			d.lookUp(ctx, looking, node, p)\n",
 		New: "if d.ownIDs { p.ID, p.heard = d.NewID(), make([]reply, len(d.each)) } else { d.lookUp(ctx, looking, node, p) }\n",
 	}},
-	"unchecked-rot":   {{File: "store/frame.go", Old: "return len(data) == h.size && crc32.Checksum(data, castagnoli) == h.sum", New: "return true"}},
-	"store-went-back": {{File: "internal/node/past.go", Old: "if last > d.replica.Past().Silent {", New: "if false {"}},
+	"unchecked-rot":     {{File: "store/frame.go", Old: "return len(data) == h.size && crc32.Checksum(data, castagnoli) == h.sum", New: "return true"}},
+	"store-went-back":   {{File: "internal/node/past.go", Old: "if last > d.replica.Past().Silent {", New: "if false {"}},
+	"trusted-backup":    {{File: "internal/node/transfer/backup.go", Old: "return mark{From: s.Height()}.write(s)", New: "return nil"}},
+	"no-proof-alone":    {{File: "internal/logstore/endorsements.go", Old: "		if !errors.Is(err, ErrUncertified) {\n			return own(c), nil, err", New: "if true { return own(c), nil, err"}},
+	"beacons-on-demand": {{File: "internal/follow/beacons.go", Old: "first := int(f.beaconPeer.Load())", New: "if !g.Urgent { return }\nfirst := int(f.beaconPeer.Load())"}},
 }
 
 // The trials find each past bug again. That takes minutes, so outside of a hunt this checks only that the patches fit the code.
