@@ -123,7 +123,7 @@ func New(conf Config) (*Follower, error) {
 	f.source = source{conf: &f.conf, view: f.view, patience: shortestPatience, moved: true} // the key may be a retired one
 	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: f.turn})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{
-		Store: s, Dir: conf.Dir, Log: conf.Log, Keys: conf.Keys, Links: conf.Links,
+		Store: s, Dir: conf.Dir, Log: conf.Log, Keys: conf.Keys, Links: conf.Links, Nameless: true,
 		Height: s.Height, Certified: f.certified, Wait: f.changed.Wait, Certify: f.certify,
 		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return f.beacons.Get(ctx, h) },
 	})

@@ -56,6 +56,8 @@ type ReaderConfig struct {
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
 	// FormerBeacon gets the beacon of a block of an earlier key from others. The certificate has nothing else.
 	FormerBeacon func(ctx context.Context, height uint64) (ledger.Certificate, error)
+	// Nameless says that the store keeps no names of the values that it lacks, like that of a follower.
+	Nameless bool
 }
 
 // indexDir has the index of ids, within the directory of the store.
