@@ -145,7 +145,7 @@ func lookWithoutNode(h *home.Home) *lookout {
 
 func damageProgress(log *slog.Logger, damage error) *progress {
 	log.Error("the store is damaged and will be replaced when peers can supply the log: check the disk", "err", damage)
-	return &progress{log: log, what: "the store of this node is damaged", hint: "the node replaces it automatically when peers can supply the log; otherwise see the runbook"}
+	return &progress{log: log, what: "the store of this node is damaged", hint: "see \"Disk corruption\" in docs/recovery.md"}
 }
 
 // waitsForPeers returns a function that tells clients why a damaged store stays, and the log too if that lasts.
