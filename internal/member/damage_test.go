@@ -4,11 +4,16 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"path/filepath"
 	"sync/atomic"
 	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"abad/api"
+	"abad/internal/node"
+	"abad/store"
 )
 
 // The follower is halted for as long as the disk of its tiles is full, and not only between two attempts.
@@ -40,4 +45,24 @@ func TestNoRoomForTiles(t *testing.T) {
 			t.Error("it ends with an error")
 		}
 	})
+}
+
+// A damaged store is deleted when its node is ready, unless it may be the only copy of some values.
+func TestWhenADamagedStoreIsKept(t *testing.T) {
+	for _, c := range []struct {
+		keepsAll bool
+		first    uint64
+		kept     int
+	}{{true, 1, 0}, {true, 600, 1}, {false, 600, 0}} {
+		dir := t.TempDir()
+		if _, err := store.SetAside(dir); err != nil {
+			t.Fatal(err)
+		}
+		newReplacement(dir).finish(t.Context(), slog.New(slog.DiscardHandler), c.keepsAll, func(context.Context) (node.Status, error) {
+			return node.Status{Status: api.Status{Ready: true, First: c.first}}, nil
+		})
+		if kept, _ := filepath.Glob(filepath.Join(dir, "damaged-*")); len(kept) != c.kept || store.Replacing(dir) {
+			t.Errorf("%+v: %v are left", c, kept)
+		}
+	}
 }
