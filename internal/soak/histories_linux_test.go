@@ -28,7 +28,7 @@ func TestHistoriesOfFourNodes(t *testing.T) {
 
 func TestHistoriesOfSevenNodes(t *testing.T) {
 	tier.Long(t)
-	histories(t, 7, []uint64{908}, []string{refusedTurns, liarsUpgrade, acceptedValues, "twins", "rot"})
+	histories(t, 7, []uint64{1777}, []string{refusedTurns, liarsUpgrade, acceptedValues, "twins", "rot"})
 }
 
 // histories runs trials. want is what the usual ones must have between them, see [tally].
