@@ -257,7 +257,12 @@ func (n *Node) Addr() stdnet.Addr { return n.peers.Addr() }
 func (n *Node) Listening() <-chan struct{} { return n.peers.Listening() }
 
 // Backup writes a consistent copy of the store while the node runs.
-func (n *Node) Backup(w io.Writer) error { return n.store.Backup(w) }
+func (n *Node) Backup(w io.Writer) error {
+	if why := n.Halted(); errors.Is(why, transfer.ErrPruned) { // the store is incomplete, and nobody could restore it
+		return why
+	}
+	return n.store.Backup(w)
+}
 
 // answer answers a peer's request.
 func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
