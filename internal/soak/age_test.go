@@ -72,6 +72,20 @@ func prunedPast(block uint64, nodes []*process) error {
 // futureBlock returns a block that no process has yet: the clients have seen all but the last few.
 func (t *trial) futureBlock() uint64 { return t.end().Block + uint64(t.window) + 16 }
 
+// awaitBlock waits until the clients have seen a block. On a busy machine that takes long, so each step has its own deadline.
+func (f *trouble) awaitBlock(height uint64) {
+	const step = 32
+	for f.end().Block < height {
+		next := min(f.end().Block+step, height)
+		f.until(fmt.Sprint("block ", next), func() error {
+			if end := f.end().Block; end < next {
+				return fmt.Errorf("the log ends with block %d", end)
+			}
+			return nil
+		})
+	}
+}
+
 // outage keeps a node down until the others have pruned what it needs next. Sometimes it also misses a new key.
 func (f *trouble) outage() {
 	candidates := f.members
@@ -86,6 +100,7 @@ func (f *trouble) outage() {
 		f.want(f.members, "renew")
 	}
 	others := slices.DeleteFunc(slices.Clone(f.members), func(other *process) bool { return other == p })
+	f.awaitBlock(missed + 2*f.retain) // so long they wait for it
 	f.until(fmt.Sprint("pruning of block ", missed, " without ", p.name), func() error { return prunedPast(missed, others) })
 	if !p.faulty && f.allPrune() {
 		f.total[leftBehind]++
@@ -99,6 +114,7 @@ func (f *trouble) gap() {
 	f.fills = false
 	f.tellSources()
 	missed := f.futureBlock()
+	f.awaitBlock(missed + f.retain)
 	f.until(fmt.Sprint("pruning of block ", missed), func() error { return prunedPast(missed, f.members) })
 	f.note("the follower comes back, and has missed block %d", missed)
 	start()

@@ -71,6 +71,7 @@ var knobPatches = []mutants.Patch{
 	{File: "internal/node/rollback/guard.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},
 	{File: "internal/home/config.go", Old: "const MinRetain = 512", New: fmt.Sprint("const MinRetain = ", leastRetain)},
 	{File: "internal/home/config.go", Old: "minRetainHeaders = 20000", New: fmt.Sprint("minRetainHeaders = ", leastHeaders)},
+	{File: "internal/logstore/pruner.go", Old: "leastWait = 2 * ledger.MaxUncertified", New: fmt.Sprint("leastWait = ", 2*leastRetain)},
 	withKnobs("internal/logstore/pruner.go"),
 	{File: "internal/logstore/pruner.go", Old: "p.conf.Unneeded()", New: "min(p.conf.Unneeded(), knobs.Archived())"},
 }
