@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"sync/atomic"
@@ -15,6 +16,7 @@ import (
 	"abad/internal/node/mempool"
 	"abad/internal/replica"
 	"abad/internal/tier"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/proof"
 )
@@ -150,8 +152,15 @@ func (o *old) change() {
 func TestPastEveryWindow(t *testing.T) {
 	tier.Slow(t)
 	o := &old{cluster: newCluster(t, 4)}
+	var snapshots atomic.Bool // otherwise nodes replay the log, however slow they are
 	for i := range o.confs {
 		conf := &o.confs[i]
+		conf.hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			if kind == wire.AskSnapshot && !snapshots.Load() {
+				return nil, errors.New("unknown request")
+			}
+			return honest()
+		}
 		conf.Epochs = 4
 		conf.hooks.now = o.now
 		conf.hooks.limits = ledger.Limits{Blocks: 12, Values: 60, Span: ledger.MaxSkew + 1000, Uncertified: 8}
@@ -188,7 +197,10 @@ func TestPastEveryWindow(t *testing.T) {
 	}
 	o.kill(0)
 	o.lose(0, backup.Bytes())
+	snapshots.Store(true)
 	o.start(0)
+	o.transferred(0)
+	snapshots.Store(false)
 	status := func() Status {
 		st, err := o.nodes[0].Status(within(t))
 		if err != nil {

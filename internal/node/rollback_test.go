@@ -325,7 +325,9 @@ func TestOldStampsSilenceNobody(t *testing.T) {
 				replace(s, old, backup.Bytes())
 				for range 2 {
 					show(s.nodes[1], 0, last)
-					s.start(0)
+					if s.start(0); s.nodes[0].Halted() != nil {
+						s.transferred(0)
+					}
 					s.takesPart()
 					s.kill(0)
 				}

@@ -107,11 +107,26 @@ func (f *trouble) outage() {
 	}
 }
 
-// gap keeps the follower down until the nodes have pruned what it needs next. Half the time it then gets the archive as a source.
+// gap gives the follower a gap. Half the time it then gets the archive as a source.
 func (f *trouble) gap() {
+	f.fills = false
+	for range 3 { // a node may still have the values: a Byzantine one, or one that another fault has given an old store
+		if f.outageOfFollower() {
+			f.total[gaps]++
+			break
+		}
+	}
+	if f.fills = f.r.IntN(2) == 0; f.fills {
+		f.pause(0, time.Second)
+		f.note("the follower gets the archive as a source")
+		f.tellSources()
+	}
+}
+
+// outageOfFollower keeps it down until the nodes have pruned what it needs next, and reports whether it then lacks that.
+func (f *trouble) outageOfFollower() (lacks bool) {
 	p := f.follower
 	start := f.hold(down, p)
-	f.fills = false
 	f.tellSources()
 	missed := f.futureBlock()
 	f.awaitBlock(missed + f.retain)
@@ -121,21 +136,16 @@ func (f *trouble) gap() {
 	f.until("the follower to pass its gap", func() error {
 		return briefly(func(ctx context.Context) error {
 			page, err := p.client.Page(ctx, client.Position{Block: missed}, 1)
-			switch {
-			case hasCode(err, api.CodePruned):
-				f.total[gaps]++
+			switch lacks = hasCode(err, api.CodePruned); {
+			case lacks:
 				return nil
 			case err == nil && page.Height < missed:
 				return fmt.Errorf("it is at block %d", page.Height)
 			}
-			return err // a Byzantine node may still have had the values
+			return err
 		})
 	})
-	if f.fills = f.r.IntN(2) == 0; f.fills {
-		f.pause(0, time.Second)
-		f.note("the follower gets the archive as a source")
-		f.tellSources()
-	}
+	return lacks
 }
 
 // mayLack reports whether an error says that a copy lacks the values of a block, and it has an excuse. Where nodes prune, any
