@@ -83,6 +83,8 @@ func (s *Store) export(put func(key, value []byte) error) error {
 			var r formatRecord
 			err = codec.Unmarshal(value, &r)
 			value = codec.Marshal(formatRecord{badgerFormat, r.Identity})
+		case bytes.HasPrefix(key, keptPrefix(beaconKey)):
+			return exportKeptBeacon(key, value, put)
 		case string(key) == string(namedKey(progressName)), key[0] == takenKey && len(value) > 0, strings.IndexByte(ownFamilies, key[0]) < 0:
 			return nil
 		}

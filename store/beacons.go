@@ -7,7 +7,7 @@ import (
 )
 
 // Beacons have a series of their own. They come after their blocks and in any order, and go when these are dropped. Peers have
-// them too, so one that is damaged counts as never written.
+// them too, so one that is damaged counts as never written. That of a kept block is kept with it.
 
 // Beacon is the beacon of a block, for [Store.PutBeacons].
 type Beacon struct {
@@ -25,7 +25,11 @@ func (s *Store) PutBeacons(beacons []Beacon) error {
 		if last := s.Height(); b.Height == 0 || b.Height > last {
 			return fmt.Errorf("%w: a beacon for block %d of %d", ErrHeight, b.Height, last)
 		}
-		w.set(numberKey(beaconKey, b.Height), b.Data)
+		if s.IsKept(b.Height) {
+			w.set(keptKey(beaconKey, b.Height), b.Data)
+		} else {
+			w.set(numberKey(beaconKey, b.Height), b.Data)
+		}
 	}
 	if err := s.write(&w); err != nil {
 		return fmt.Errorf("put %d beacons: %w", len(beacons), err)
@@ -44,7 +48,8 @@ func (s *Store) Beacon(height uint64) (data []byte, err error) {
 
 func (s *Store) beacon(height uint64) ([]byte, error) {
 	if !s.HasBlock(height) {
-		return nil, ErrNotFound
+		data, err := s.get(keptKey(beaconKey, height))
+		return bytes.Clone(data), err
 	}
 	if e, there := s.recent.get(numberKey(beaconKey, height)); there {
 		return bytes.Clone(e.value), nil
@@ -66,6 +71,14 @@ func (s *Store) exportBeacon(height uint64, put func(key, value []byte) error) e
 		return unlessNotFound(err)
 	}
 	return put(namedKey(BeaconNote(height)), data)
+}
+
+// exportKeptBeacon gives the record of a kept block's beacon as a note, so that it is verified like the others.
+func exportKeptBeacon(key, data []byte, put func(key, value []byte) error) error {
+	if height, valid := keptHeight(key); valid && len(data) > 0 {
+		return put(namedKey(BeaconNote(height)), data)
+	}
+	return nil
 }
 
 func (s *Store) writeBeacons(entries []entry) error {

@@ -1,14 +1,12 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"os"
 	"slices"
-	"strconv"
 	"sync"
 	"sync/atomic"
 
@@ -73,7 +71,7 @@ func (s *Store) DropBatches(last uint64) error {
 	return nil
 }
 
-// DropBlocks deletes the blocks up to a height with their certificates, except for a few to keep. It stops at the first block that has
+// DropBlocks deletes the blocks up to a height with their certificates and beacons, except for a few to keep. It stops at the first block that has
 // its batches or names, and before the last certificate. It waits for the end of a conversion.
 func (s *Store) DropBlocks(last uint64, keep []uint64) error {
 	last = min(last, s.pruned.Load(), s.nameless.Load(), max(s.Certified(), 1)-1)
@@ -82,10 +80,13 @@ func (s *Store) DropBlocks(last uint64, keep []uint64) error {
 	}
 	var w write
 	for _, h := range keep {
+		if h <= s.headless.Load() || h > last {
+			continue
+		}
+		if beacon, err := s.Beacon(h); err == nil {
+			w.set(keptKey(beaconKey, h), beacon)
+		}
 		for family, kind := range map[byte]Kind{blockKey: KindBlock, certificateKey: KindCertificate} {
-			if h <= s.headless.Load() || h > last {
-				continue
-			}
 			if data, err := s.getAt(family, kind, h); err == nil {
 				w.set(keptKey(family, h), data)
 			} else if !errors.Is(err, ErrNotFound) {
@@ -98,35 +99,6 @@ func (s *Store) DropBlocks(last uint64, keep []uint64) error {
 		return fmt.Errorf("drop the blocks up to %d: %w", last, err)
 	}
 	return nil
-}
-
-// Keep stores a single block among those that are dropped or skipped, as if [Store.DropBlocks] had kept it.
-func (s *Store) Keep(height uint64, record []byte) error {
-	var w write
-	w.set(keptKey(blockKey, height), blockEntry{record: record}.encode())
-	return s.write(&w)
-}
-
-// DropKept deletes the blocks and certificates that were kept, except for some.
-func (s *Store) DropKept(except []uint64) error {
-	i := importing{store: s}
-	for _, family := range []byte{blockKey, certificateKey} {
-		err := s.scan(namedKey(string([]byte{0, family})), func(key, _ []byte) error {
-			if height, err := strconv.ParseUint(string(key[3:]), 10, 64); err == nil && !slices.Contains(except, height) {
-				i.remove(bytes.Clone(key))
-			}
-			return i.flush(false)
-		})
-		if err != nil {
-			return err
-		}
-	}
-	return i.flush(true)
-}
-
-// keptKey is the key of a block or certificate that [Store.DropBlocks] has kept.
-func keptKey(family byte, height uint64) []byte {
-	return namedKey(fmt.Sprintf("\x00%c%d", family, height))
 }
 
 // DropBatch deletes a batch, pending or not. If a block had taken it, the store remembers that. Run frees its disk space later.

@@ -76,7 +76,15 @@ func TestDropBlocksKeepsSome(t *testing.T) {
 	m.extend(t, s, 10, 10)
 	m.certify(t, s, 3)
 	m.prune(t, s, 8)
-	must(t, s.DropBlocks(10, []uint64{3}))
+	must(t, s.PutBeacons([]Beacon{{3, []byte("c")}, {4, []byte("d")}}), s.DropBlocks(10, []uint64{3}))
+	beacon, err := s.Beacon(3)
+	if _, gone := s.Beacon(4); string(beacon) != "c" || !errors.Is(gone, ErrNotFound) {
+		t.Errorf("the beacons: %v, %v", err, gone)
+	}
+	note, err := restored(t, s).Meta(BeaconNote(3))
+	if _, unverified := restored(t, s).Beacon(3); string(note) != "c" || !errors.Is(unverified, ErrNotFound) {
+		t.Errorf("the beacon in a backup: %v, %v", err, unverified)
+	}
 	for _, s := range []*Store{s, restored(t, s)} {
 		block, err := s.Block(3)
 		certificate, err2 := s.Certificate(3)

@@ -52,6 +52,7 @@ type Keeper struct {
 	mu      sync.Mutex
 	done    spans // have their beacons, or have been given up
 	unsaved uint64
+	checked spans // by fillKept
 }
 
 // New returns a keeper that continues where the last one in this store stopped.
@@ -70,7 +71,7 @@ func Forget(s *store.Store) error { return s.DropMeta(progressName) }
 // one, in any order: the keeper then gets their beacons. It finds blocks at the end of the log by itself. It does not wait.
 func (k *Keeper) BlocksStored(from, to uint64) {
 	k.mu.Lock()
-	k.done = k.done.without(from, to)
+	k.done, k.checked = k.done.without(from, to), k.checked.without(from, to)
 	k.mu.Unlock()
 	pace.Wake(k.wake)
 }
@@ -103,15 +104,21 @@ func (k *Keeper) Has(height uint64) bool {
 
 // Get fetches the beacon of one block for a reader, see [logstore.ReaderConfig].
 func (k *Keeper) Get(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	g := &Group{Key: k.conf.Keys.Of(height), Urgent: true, Due: height, keeper: k, missing: []uint64{height}}
-	if g.takeUnverified(); !g.Done() {
-		k.conf.Fetch(ctx, g)
-	}
+	k.fillOne(ctx, height, true)
 	sig, known := k.conf.Reader.StoredBeacon(height)
 	if !known {
 		return ledger.Certificate{}, logstore.ErrUncertified
 	}
 	return ledger.Certificate{Beacon: sig}, nil
+}
+
+// fillOne tries once to get the beacon of a block, and reports whether it needs no more work.
+func (k *Keeper) fillOne(ctx context.Context, height uint64, urgent bool) bool {
+	g := &Group{Key: k.conf.Keys.Of(height), Urgent: urgent, Due: height, keeper: k, missing: []uint64{height}}
+	if g.takeUnverified(); !g.Done() {
+		k.conf.Fetch(ctx, g)
+	}
+	return g.Done()
 }
 
 // Run works until ctx ends. New blocks do not wait for old ones.
@@ -177,6 +184,8 @@ func (k *Keeper) fillOld(ctx context.Context) {
 				continue
 			}
 			pause = time.After(pauses.Next())
+		} else if !k.fillKept(ctx) {
+			below, pause = math.MaxUint64, time.After(pauses.Next())
 		} else if below != math.MaxUint64 {
 			below = math.MaxUint64
 			continue

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"abad/bft"
 	"abad/coin"
 	"abad/internal/pace"
 	"abad/ledger"
@@ -38,6 +39,17 @@ func (k Keys) IsAnchor(height uint64) bool {
 func AnchorsIn(first, last uint64) (heights []uint64) {
 	for height := (first+anchorBlocks-2)/anchorBlocks*anchorBlocks + 1; height <= last; height += anchorBlocks {
 		heights = append(heights, height)
+	}
+	return heights
+}
+
+// KeptIn returns the blocks of a range whose headers are never pruned.
+func KeptIn(first, last uint64, ended bft.Ended) []uint64 {
+	heights := AnchorsIn(first, last)
+	for _, end := range ended {
+		if first <= end.Height && end.Height <= last {
+			heights = append(heights, end.Height)
+		}
 	}
 	return heights
 }

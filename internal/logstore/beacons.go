@@ -12,10 +12,10 @@ func (r *Reader) Beacon(ctx context.Context, height uint64) ([]byte, error) {
 	if beacon, _ := r.StoredBeacon(height); beacon != nil {
 		return beacon, nil
 	}
-	if err := CheckRetained(r.conf.Store, height); err != nil {
+	if err := CheckRetained(r.conf.Store, height); err != nil && !r.conf.Store.IsKept(height) {
 		return nil, err
 	}
-	if height == 0 || height > r.conf.Store.Height() || r.conf.Keys.Of(height) == r.conf.Keys.Present {
+	if height == 0 || height > r.conf.Store.Height() || r.conf.Store.HasBlock(height) && r.conf.Keys.Of(height) == r.conf.Keys.Present {
 		c, err := r.Certificate(ctx, height)
 		return c.Beacon, err
 	}

@@ -300,9 +300,5 @@ func (p *Pruner) dropHeaders(certified uint64) error {
 	}
 	last := min(certified-headers, p.pruned-headerMargin)
 	last -= last % headerStep
-	keep := append(AnchorsIn(Headless(p.conf.Store).Next(1), last), 1)
-	for _, end := range p.conf.Ended {
-		keep = append(keep, end.Height)
-	}
-	return p.conf.Store.DropBlocks(last, keep)
+	return p.conf.Store.DropBlocks(last, KeptIn(p.conf.Store.Dropped()+1, last, p.conf.Ended))
 }

@@ -54,7 +54,7 @@ type ReaderConfig struct {
 	// Certify returns a certificate for a block that only a later block's certificate proves. If that
 	// is not possible now, the error is [ErrUncertified].
 	Certify func(ctx context.Context, height uint64) (ledger.Certificate, error)
-	// FormerBeacon gets the beacon of a block of an earlier key from others. The certificate has nothing else.
+	// FormerBeacon gets the beacon of a kept block, or one of an earlier key, from others. The certificate has nothing else.
 	FormerBeacon func(ctx context.Context, height uint64) (ledger.Certificate, error)
 	// Nameless says that the store keeps no names of the values that it lacks, like that of a follower.
 	Nameless bool

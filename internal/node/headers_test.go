@@ -3,15 +3,18 @@ package node
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"testing"
 	"time"
 
 	"abad/batch"
+	"abad/coin"
 	"abad/internal/logstore"
 	"abad/internal/node/offline"
 	"abad/internal/testnet"
 	"abad/internal/tier"
 	"abad/ledger"
+	"abad/store"
 )
 
 // withoutHeaders starts a cluster in which these nodes prune headers, and submits values until they have. old is a batch of block 2.
@@ -165,5 +168,53 @@ func TestLifeWithoutOldHeaders(t *testing.T) {
 		}
 		c.start(0)
 		proves(0, kept)
+	})
+}
+
+// The few blocks that outlive their neighbors' headers keep their beacons, and a rebuilt node gets them although their key is gone.
+func TestKeptBlocksHaveBeacons(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c := oldCluster(t, 0, 1, 2, 3)
+		for i := range c.confs {
+			c.confs[i].Retain.Headers = 200
+		}
+		c.startAll()
+		c.age(900)
+		kept, key := []uint64{1, 513}, c.nodes[0].keys.Present
+		haveThem := func(nodes ...int) {
+			t.Helper()
+			for _, i := range nodes {
+				for _, h := range kept {
+					eventually(t, fmt.Sprint("beacon ", h, " at node ", i), func() bool {
+						beacon, _ := c.nodes[i].StoredBeacon(h)
+						return c.nodes[i].store.IsKept(h) && beacon != nil
+					})
+					if beacon, err := c.nodes[i].Beacon(within(t), h); err != nil || key.Verify(coin.BeaconMessage(h), beacon) != nil {
+						t.Fatalf("node %d has a false beacon %d: %v", i, h, err)
+					}
+				}
+			}
+		}
+		haveThem(0, 1, 2, 3)
+		other, _ := c.nodes[3].StoredBeacon(1)
+		if err := c.nodes[3].store.PutBeacons([]store.Beacon{{Height: 513, Data: other}}); err != nil {
+			t.Fatal(err)
+		}
+		edited := c.backup(3)
+		c.killAll()
+		c.renew()
+		c.startAll()
+		c.submitEach(0, 3000, 3002)
+		for _, backup := range [][]byte{nil, edited} {
+			c.kill(3)
+			c.lose(3, backup)
+			c.start(3)
+			c.transferred(3)
+			haveThem(3)
+		}
+		if _, err := c.nodes[3].Beacon(within(t), 2); !errors.Is(err, logstore.ErrPruned) {
+			t.Errorf("the beacon of a pruned header: %v", err)
+		}
 	})
 }

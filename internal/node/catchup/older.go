@@ -273,6 +273,7 @@ func (c *Syncer) fillAnchors(ctx context.Context) error {
 				if err := c.store.Keep(anchors[0], blocks[0].Encode()); err != nil {
 					return err
 				}
+				c.conf.Filled(anchors[0], anchors[0])
 			}
 			_ = pace.Sleep(ctx, backfillRest/10)
 		}

@@ -103,5 +103,15 @@ func (t *Transfer) confirmBlock(ctx context.Context, height uint64) error {
 	if own, err := logstore.ReadBlock(t.store, height); err != nil || !bytes.Equal(own.Encode(), theirs[0].Encode()) {
 		return fmt.Errorf("%w: block %d differs from that of the peers", errFalseStore, height)
 	}
+	if !t.store.IsKept(height) { // the repairer sees to the certificates of the others
+		return nil
+	}
+	c, err := logstore.ReadCertificate(t.store, height)
+	if keys := t.conf.Keys; err == nil {
+		err = keys.Of(height).VerifyAll(keys.Messages(height, theirs[0].Hash()), [][]byte{c.Block, c.Beacon})
+	}
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return fmt.Errorf("%w: the certificate of block %d: %v", errFalseStore, height, err)
+	}
 	return nil
 }
