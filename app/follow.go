@@ -60,7 +60,7 @@ func (h *Host) applyStream(ctx context.Context) error {
 	var b incoming
 	for e, err := range h.node.Stream(ctx, api.Position{Block: h.machine.Next()}) {
 		if hasStatus(err, http.StatusGone) {
-			return fmt.Errorf("the node no longer has block %d; remove %s, and start from the state of another host (restore): %w", h.machine.Next(), h.options.Dir, err)
+			return fmt.Errorf("the node does not have block %d; use a node or follower that has it, or remove %s and start from the state of another host (restore): %w", h.machine.Next(), h.options.Dir, err)
 		}
 		if err != nil {
 			return err

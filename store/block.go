@@ -42,15 +42,51 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 		s.committing.Lock()
 		defer s.committing.Unlock()
 	}
-	var all []*write
+	all, err := s.blockWrites(blocks)
+	if err != nil {
+		return err
+	}
+	if w := s.journalWrite(records); w != nil {
+		all = append(all, w)
+	}
+	if err := s.write(all...); err != nil {
+		return fmt.Errorf("put %d blocks and %d records: %w", len(blocks), len(records), err)
+	}
+	return nil
+}
+
+// CommitCertified is [Store.Commit] and then [Store.PutCertificates], all or nothing.
+func (s *Store) CommitCertified(blocks []Block, certificates []Certificate) error {
+	s.committing.Lock()
+	defer s.committing.Unlock()
+	all, err := s.blockWrites(blocks)
+	if err != nil {
+		return err
+	}
+	for _, c := range certificates {
+		if !s.canCertify(c.Height) && !slices.ContainsFunc(blocks, func(b Block) bool { return b.Height == c.Height }) {
+			return fmt.Errorf("%w: a certificate for block %d, which is not here", ErrHeight, c.Height)
+		}
+		all = append(all, certificateWrite(c))
+	}
+	for _, w := range all[min(1, len(all)):] {
+		w.joined = true
+	}
+	if err := s.write(all...); err != nil {
+		return fmt.Errorf("put %d blocks and %d certificates: %w", len(blocks), len(certificates), err)
+	}
+	return nil
+}
+
+func (s *Store) blockWrites(blocks []Block) (all []*write, err error) {
 	next, skipped := s.height.Load()+1, s.skipped()
 	for _, b := range blocks {
 		if b.Height != next && (!b.AfterGap || b.Height < next || b.Height >= maxHeight) {
-			return fmt.Errorf("%w: put block %d where %d is next", ErrHeight, b.Height, next)
+			return nil, fmt.Errorf("%w: put block %d where %d is next", ErrHeight, b.Height, next)
 		}
 		w, err := s.blockWrite(b)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if b.Height > next {
 			skipped = append(slices.Clip(skipped), Range{next, b.Height - 1})
@@ -62,13 +98,7 @@ func (s *Store) Commit(blocks []Block, records []Record) error {
 		}
 		all = append(all, w)
 	}
-	if w := s.journalWrite(records); w != nil {
-		all = append(all, w)
-	}
-	if err := s.write(all...); err != nil {
-		return fmt.Errorf("put %d blocks and %d records: %w", len(blocks), len(records), err)
-	}
-	return nil
+	return all, nil
 }
 
 func (s *Store) blockWrite(b Block) (*write, error) {
@@ -153,21 +183,27 @@ func (s *Store) PutCertificate(height uint64, data []byte) error {
 // at once. If the store does not have the block of each certificate, nothing is
 // written, and the error is an [ErrHeight].
 func (s *Store) PutCertificates(certs []Certificate) error {
-	for _, c := range certs {
-		if last := s.Height(); c.Height == 0 || c.Height > last || s.inGap(c.Height) {
-			return fmt.Errorf("%w: a certificate for block %d of %d", ErrHeight, c.Height, last)
-		}
-	}
 	var all []*write
 	for _, c := range certs {
-		w := new(write)
-		w.set(numberKey(certificateKey, c.Height), c.Data)
-		all = append(all, w)
+		if !s.canCertify(c.Height) {
+			return fmt.Errorf("%w: a certificate for block %d of %d", ErrHeight, c.Height, s.Height())
+		}
+		all = append(all, certificateWrite(c))
 	}
 	if err := s.write(all...); err != nil {
 		return fmt.Errorf("put %d certificates: %w", len(certs), err)
 	}
 	return nil
+}
+
+func (s *Store) canCertify(height uint64) bool {
+	return height > 0 && height <= s.Height() && !s.inGap(height)
+}
+
+func certificateWrite(c Certificate) *write {
+	w := new(write)
+	w.set(numberKey(certificateKey, c.Height), c.Data)
+	return w
 }
 
 // Certificate returns the certificate of a block. The error can be [ErrNotFound] or [ErrCorrupt].

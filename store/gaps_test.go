@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"testing"
 
 	"abad/batch"
@@ -76,4 +77,19 @@ func TestGaps(t *testing.T) {
 		delete(batches, height)
 	}
 	check(Range{60_001, far - 2})
+}
+
+// A crash must not leave the blocks without the certificate that proves them, however large they are.
+func TestCommitCertifiedIsOneWrite(t *testing.T) {
+	var writes atomic.Int32
+	s := open(t, t.TempDir(), Options{unsynced: true, BeforeWrite: func() error { writes.Add(1); return nil }})
+	blocks := []Block{{Height: 1, Record: []byte{1}, Names: make([]byte, maxGroup)}, {Height: 2, Record: []byte{2}, Names: make([]byte, maxGroup)}}
+	if err := s.CommitCertified(blocks, []Certificate{{3, []byte{3}}}); !errors.Is(err, ErrHeight) || s.Height() != 0 {
+		t.Errorf("a certificate without its block: %v", err)
+	}
+	before := writes.Load()
+	must(t, s.CommitCertified(blocks, []Certificate{{2, []byte{3}}}))
+	if got := writes.Load() - before; got != 1 || s.Height() != 2 || s.Certified() != 2 {
+		t.Errorf("%d writes, for %d blocks of which %d are certified", got, s.Height(), s.Certified())
+	}
 }

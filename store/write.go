@@ -17,6 +17,7 @@ type write struct {
 	bytes   int      // of both
 	fold    bool     // it is folded at once, with all earlier writes
 	reserve bool     // it may use the space that must stay free, because more will be freed
+	joined  bool     // it is in one group with the write before it
 	applied func()   // updates the state in memory; called in the order of the writes
 
 	done bool // it is on disk, or err says why not
@@ -146,7 +147,7 @@ func (s *Store) await(w *write) error {
 func (q *queue) take() []*write {
 	n := 0
 	for bytes := 0; n < len(q.waiting); n++ {
-		if bytes += q.waiting[n].bytes; n > 0 && bytes > maxGroup {
+		if bytes += q.waiting[n].bytes; n > 0 && bytes > maxGroup && !q.waiting[n].joined {
 			break
 		}
 	}

@@ -37,7 +37,9 @@ type filler struct {
 type fillStanding struct {
 	next   time.Time // it is not asked before
 	pauses pace.Backoff
-	// It has not delivered these values and headers. That is forgotten at some time.
+	// promising says that it has just delivered, or failed only a few times. So it is worth waiting for.
+	promising bool
+	// It has not delivered these values and headers. That is forgotten at some time, once it has been asked for all others.
 	values, headers logstore.Ranges
 	forget          time.Time
 }
@@ -62,15 +64,15 @@ func (f *Follower) vouchesFor(b logsync.Block) bool {
 // oldest blocks that it says it has. An error is about this machine, or [ErrTwoLogs].
 func (f *Follower) fill(ctx context.Context) error {
 	for ctx.Err() == nil {
-		heard, asked, got := f.view.heardAll(), false, false
+		heard, busy, got := f.view.heardAll(), false, false
 		for _, peer := range f.peers {
 			tried, stored, err := f.fillFrom(ctx, peer)
 			if err != nil {
 				return err
 			}
-			asked, got = asked || tried, got || stored
+			busy, got = busy || tried, got || stored
 		}
-		if heard && !asked {
+		if heard && !busy {
 			f.filler.idle.Signal()
 		}
 		if !got {
@@ -83,12 +85,16 @@ func (f *Follower) fill(ctx context.Context) error {
 // wantedFrom returns the blocks whose values to ask a source for, and those of which it has only the headers.
 func (f *Follower) wantedFrom(peer bft.ID) (values, headers logstore.Ranges, err error) {
 	has, s := f.view.holdings(peer), &f.filler.standing[peer]
-	if time.Now().After(s.forget) {
-		s.values, s.headers = nil, nil
-	}
 	last := min(f.store.Height(), has.last)
-	values, err = logstore.Skipped(f.store)
-	return fillable(values, last, has.values, s.values), fillable(f.store.Gaps(), last, has.headers, s.headers), err
+	skipped, err := logstore.Skipped(f.store)
+	wanted := func() {
+		values, headers = fillable(skipped, last, has.values, s.values), fillable(f.store.Gaps(), last, has.headers, s.headers)
+	}
+	if wanted(); len(values)+len(headers) == 0 && time.Now().After(s.forget) {
+		s.values, s.headers = nil, nil
+		wanted()
+	}
+	return values, headers, err
 }
 
 // fillable returns the parts of some gaps that a source may have. A part in the middle splits its gap. So once there are many,
@@ -101,12 +107,15 @@ func fillable(gaps logstore.Ranges, last uint64, lacks, refused logstore.Ranges)
 	return slices.DeleteFunc(parts, func(part store.Range) bool { return gaps.Has(part.First - 1) })
 }
 
-// fillFrom asks a source for one offer, if it may have something that the copy lacks.
-func (f *Follower) fillFrom(ctx context.Context, peer bft.ID) (asked, stored bool, err error) {
+// fillFrom asks a source for one offer, if it may have something that the copy lacks. busy says that it was asked, or soon will be.
+func (f *Follower) fillFrom(ctx context.Context, peer bft.ID) (busy, stored bool, err error) {
 	s, began := &f.filler.standing[peer], time.Now()
 	values, headers, err := f.wantedFrom(peer)
-	if err != nil || len(values)+len(headers) == 0 || began.Before(s.next) {
+	if err != nil || len(values)+len(headers) == 0 {
 		return false, false, err
+	}
+	if began.Before(s.next) {
+		return s.promising, false, nil
 	}
 	if room, err := f.store.Room(); err != nil || room < store.RoomAmple { // the newest blocks come first
 		return false, false, err
@@ -127,6 +136,7 @@ func (f *Follower) fillFrom(ctx context.Context, peer bft.ID) (asked, stored boo
 		stored, next, lie, err = f.fillHeaders(ctx, peer, want)
 		s.headers = s.headers.With(want.First, min(max(next, 1)-1, want.Last))
 	}
+	s.promising = stored
 	switch took := time.Since(began); {
 	case err != nil || ctx.Err() != nil:
 	case lie != nil:
@@ -134,7 +144,8 @@ func (f *Follower) fillFrom(ctx context.Context, peer bft.ID) (asked, stored boo
 			f.filler.source.patience = min(2*f.filler.source.patience, longestPatience)
 		}
 		f.filler.source.Failed(peer, lie)
-		s.next = time.Now().Add(took + s.pauses.Next())
+		pause := s.pauses.Next()
+		s.next, s.promising = time.Now().Add(took+pause), stored || pause < shortestPatience
 	case !stored:
 		if time.Now().After(s.forget) {
 			s.forget = time.Now().Add(shortestPatience + s.pauses.Next())
@@ -146,17 +157,20 @@ func (f *Follower) fillFrom(ctx context.Context, peer bft.ID) (asked, stored boo
 	return true, stored, err
 }
 
-// askForGap gets proved blocks from the first of a range on. If there are none, next is where the source says that they continue.
+// askForGap gets proved blocks from the first of a range on. If there are none, next is where to ask next.
 func (f *Follower) askForGap(ctx context.Context, peer bft.ID, want store.Range, values uint64) (r *logsync.Range, next uint64, lie error) {
 	r, lie = f.filler.copier.Ask(ctx, peer, logsync.Request{From: want.First, Values: values})
 	if gone, is := errors.AsType[logsync.Gone](lie); is {
 		return nil, max(gone.First, want.First+1), nil
 	}
-	if lie == nil && len(r.Blocks) == 0 {
+	if lie != nil { // nothing shows which block is the cause, and the others must not wait for it
+		return nil, want.First + max(logsync.OfferBlocks, (want.Last-want.First)/2), lie
+	}
+	if len(r.Blocks) == 0 {
 		r.Close()
 		return nil, want.Last + 1, nil
 	}
-	return r, 0, lie
+	return r, 0, nil
 }
 
 // upTo returns the blocks up to a height.
@@ -174,7 +188,7 @@ func (f *Follower) fillValues(ctx context.Context, peer bft.ID, want store.Range
 	if err := f.checkFits(r.Blocks); err != nil {
 		return false, 0, nil, err
 	}
-	w, began, before := f.newWriter(f.commitValues), time.Now(), f.filler.filled.Load()
+	w, began, before := f.newWriter(r.Blocks, f.commitValues), time.Now(), f.filler.filled.Load()
 	for _, b := range upTo(r.Blocks, want.Last) {
 		names, checked, bad, err := w.readValues(r.Stream, b, &f.filler.skips)
 		if err != nil {
@@ -184,10 +198,7 @@ func (f *Follower) fillValues(ctx context.Context, peer bft.ID, want store.Range
 			next = r.First
 			break
 		}
-		if lie = bad; lie != nil {
-			break
-		}
-		if !checked { // perhaps later, when the blocks before it are here
+		if lie = bad; lie != nil || !checked { // perhaps later, when it is repaired or the blocks before it are here
 			next = b.Height() + 1
 			break
 		}
@@ -270,7 +281,7 @@ func (f *Follower) fillHeaders(ctx context.Context, peer bft.ID, want store.Rang
 	if f.confirmed(ctx, peer, blocks, f.filler.source.patience) != nil { // nothing shows whose fault that is
 		return false, f.view.moreHeaders(want), nil, nil
 	}
-	w := f.newWriter(f.commitHeaders)
+	w := f.newWriter(r.Blocks, f.commitHeaders)
 	for _, b := range blocks {
 		if err := w.add(b, nil); err != nil {
 			return false, 0, nil, err

@@ -2,19 +2,24 @@ package follow
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"abad/api"
 	"abad/bft"
 	"abad/client"
 	"abad/internal/logstore"
+	"abad/internal/logsync"
 	"abad/internal/server/apitest"
 	"abad/internal/testnet"
+	"abad/internal/tier"
+	"abad/ledger"
 	"abad/seal"
 	"abad/store"
 )
@@ -178,6 +183,82 @@ func TestGap(t *testing.T) {
 			same(t, h.Cluster, f, archive, h.height)
 		})
 	}
+}
+
+// spoiling returns a source with the whole log that cannot deliver the value of one block.
+func (h *history) spoiling(block uint64) string {
+	return liar(h.t, h.URLs[0], func(w http.ResponseWriter, _ *http.Request, honest []byte) {
+		w.Write(bytes.ReplaceAll(honest, fmt.Append(nil, "value ", block), fmt.Append(nil, "VALUE ", block)))
+	})
+}
+
+// provesAlone checks the proofs of a stopped follower up to a block.
+func (h *history) provesAlone(dir string, last uint64) {
+	h.t.Helper()
+	f, _, stop := h.follow(dir, nowhere)
+	defer stop()
+	for block := uint64(1); block <= last; block++ {
+		v, p, err := f.Prove(h.t.Context(), block, 0)
+		h.must(err)
+		h.must(p.Verify(f.conf.Keys.Present, v))
+	}
+}
+
+// A follower has stored a part of an offer, without the certificate at its end. The blocks after that part may never come.
+func TestBlocksBeforeTheirCertificate(t *testing.T) {
+	h := newHistory(t, 24)
+	conf := config(t, h.Cluster, h.spoiling(14))
+	f, err := New(conf)
+	h.must(err)
+	r, err := f.copier.Ask(t.Context(), 0, logsync.Request{From: 1, Values: 1})
+	h.must(err)
+	for i := range r.Blocks[:len(r.Blocks)-1] {
+		r.Blocks[i].Certificate = ledger.Certificate{}
+	}
+	lie, err := f.write(r.Blocks, r.Stream, 1)
+	if r.Close(); lie == nil || f.Height() != 13 {
+		t.Fatalf("it has %d blocks: %v", f.Height(), lie)
+	}
+	stopped, stop := context.WithCancel(t.Context())
+	stop()
+	h.must(err, f.Run(stopped))
+	h.provesAlone(conf.Dir, 13)
+
+	_, archive, stop := h.follow(conf.Dir, h.pruned(24, 20, 20))
+	h.awaitGaps(archive, "[{14 20}]", "[{14 20}]")
+	g, second, stopSecond := h.follow("", archive.URL())
+	h.awaitGaps(second, "[{14 20}]", "[{14 20}]")
+	stop()
+	stopSecond()
+	h.provesAlone(conf.Dir, 13)
+	h.provesAlone(g.conf.Dir, 13)
+
+	f, archive, _ = h.follow(conf.Dir, h.URLs[0])
+	h.awaitGaps(archive, "[]", "[]")
+	if bridge, err := logstore.ReadBridge(f.store, 14); err != nil || len(bridge.Blocks) > 0 {
+		t.Errorf("the bridge is still there: %v", err)
+	}
+}
+
+// One block that the only source cannot deliver does not hold up the others. Who waits for them, waits through the source's pauses.
+func TestFillPassesOverABlock(t *testing.T) {
+	tier.Slow(t)
+	h := newHistory(t, 6, 24)
+	_, archive, stop := h.follow(h.dirs[6], h.pruned(24, 20, 0))
+	h.awaitGaps(archive, "[{7 20}]", "[]")
+	stop()
+	var failed atomic.Int32
+	flaky := liar(t, h.spoiling(10), func(w http.ResponseWriter, r *http.Request, body []byte) {
+		if r.URL.Query().Get("from") != "11" || failed.Add(1) > 1 {
+			w.Write(body)
+		}
+	})
+	f, archive, _ := h.follow(h.dirs[6], flaky)
+	h.must(f.RetryAfterFill(t.Context(), logstore.ErrPruned, func(context.Context) error {
+		_, err := f.Values(20)
+		return err
+	}))
+	h.awaitGaps(archive, "[{10 10}]", "[]")
 }
 
 // An empty follower begins where its source does, and gets the rest from a source that comes later, within its own retention.

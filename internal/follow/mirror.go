@@ -190,7 +190,7 @@ func (f *Follower) write(blocks []logsync.Block, batches *logsync.Stream, values
 	if err := f.checkFits(blocks); err != nil {
 		return nil, err
 	}
-	w, began := f.newWriter(f.commit), time.Now()
+	w, began := f.newWriter(blocks, f.commit), time.Now()
 	for _, b := range blocks {
 		var names []batch.Name
 		if b.Height() >= values {
@@ -223,8 +223,5 @@ func (f *Follower) commit(blocks []store.Block, certificates []store.Certificate
 		blocks[0].AfterGap, f.headless = f.headless, false
 		f.stuck.Store(nil)
 	}
-	if err := f.store.Commit(blocks, nil); err != nil {
-		return err
-	}
-	return f.store.PutCertificates(certificates)
+	return f.store.CommitCertified(blocks, certificates)
 }

@@ -3,6 +3,7 @@ package follow
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"abad/batch"
 	"abad/bft"
@@ -25,6 +26,7 @@ type writer struct {
 	store   *store.Store
 	commit  func([]store.Block, []store.Certificate) error
 	changed *pace.Broadcast // signals new blocks
+	offer   []logsync.Block // of which these are some
 
 	blocks       []store.Block
 	certificates []store.Certificate
@@ -32,8 +34,8 @@ type writer struct {
 	size         int            // of these, in bytes
 }
 
-func (f *Follower) newWriter(commit func([]store.Block, []store.Certificate) error) *writer {
-	return &writer{store: f.store, commit: commit, changed: &f.changed}
+func (f *Follower) newWriter(offer []logsync.Block, commit func([]store.Block, []store.Certificate) error) *writer {
+	return &writer{store: f.store, commit: commit, changed: &f.changed, offer: offer}
 }
 
 // readValues reads the batches of a block, and returns the names of the values that it took. checked is false if the copy lacks
@@ -82,12 +84,44 @@ func (w *writer) flush() error {
 			return err
 		}
 	}
+	var continuing []uint64 // new blocks after old ones
+	for _, b := range w.blocks {
+		if w.store.HasBlock(b.Height-1) && !w.store.HasBlock(b.Height) {
+			continuing = append(continuing, b.Height)
+		}
+	}
+	if err := w.bridge(); err != nil {
+		return err
+	}
 	if err := w.commit(w.blocks, w.certificates); err != nil {
 		return err
 	}
 	w.changed.Signal()
-	*w = writer{store: w.store, commit: w.commit, changed: w.changed}
+	w.blocks, w.certificates, w.stored, w.size = nil, nil, nil, 0
+	for _, height := range continuing {
+		if err := logstore.DropBridge(w.store, height); err != nil {
+			return err
+		}
+	}
 	return nil
+}
+
+// bridge stores what proves the collected blocks, unless they end with a certificate or the copy has the next one.
+func (w *writer) bridge() error {
+	if len(w.blocks) == 0 {
+		return nil
+	}
+	last := w.blocks[len(w.blocks)-1].Height
+	rest := w.offer[last-w.offer[0].Height():]
+	end := slices.IndexFunc(rest, func(b logsync.Block) bool { return !b.Certificate.IsZero() })
+	if end <= 0 || w.store.HasBlock(last+1) {
+		return nil
+	}
+	bridge := logstore.Bridge{Certificate: rest[end].Certificate}
+	for _, b := range rest[1 : end+1] {
+		bridge.Blocks = append(bridge.Blocks, b.Encode())
+	}
+	return logstore.PutBridge(w.store, last+1, bridge)
 }
 
 // checkFits checks consecutive blocks against those of the copy: the same ones, and their neighbors.

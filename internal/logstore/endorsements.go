@@ -26,7 +26,7 @@ func (r *Reader) endorse(ctx context.Context, height uint64) (main endorsement, 
 	own := func(c ledger.Certificate) endorsement {
 		return endorsement{proof.Endorsement{Certificate: c.Block, Links: r.conf.Links}, r.conf.Keys.Present}
 	}
-	if height <= max(r.conf.Certified(), r.conf.Store.Certified()) {
+	if r.isProved(height) {
 		c, err := r.absence.ask(ctx, func(ctx context.Context) (ledger.Certificate, error) {
 			c, err := r.Certificate(ctx, height)
 			if errors.Is(err, store.ErrCorrupt) { // the proof need not wait for the repair
@@ -43,6 +43,17 @@ func (r *Reader) endorse(ctx context.Context, height uint64) (main endorsement, 
 	}
 	c, err := r.Certificate(ctx, height)
 	return own(c), nil, err
+}
+
+// isProved reports whether the store has a certificate that proves a block.
+func (r *Reader) isProved(height uint64) bool {
+	s := r.conf.Store
+	last := s.Height()
+	if height <= max(r.conf.Certified(), s.Certified()) {
+		return true
+	}
+	bridge, _ := ReadBridge(s, last+1) // the search for the certificate will show what is wrong
+	return len(bridge.Blocks) > 0 && height <= last
 }
 
 // Endorsement proves a block from the store alone, by the newest key that it can. It is nil if no certificate is within reach.
@@ -89,10 +100,12 @@ func (r *Reader) storedEndorsements(height uint64) (main endorsement, later *pro
 // nearest returns the first stored certificate by a key, of a block or of one of so many after it, with the headers up to
 // there. It returns nil if there is none. A damaged certificate is passed over.
 func (r *Reader) nearest(key *coin.PublicKey, height, reach uint64) (*proof.Endorsement, error) {
-	for signed := height; signed <= min(height+reach, r.conf.Store.Height()); signed++ {
+	for signed := height; signed <= height+reach; signed++ {
 		var c ledger.Certificate
 		var err error
 		switch {
+		case signed > height && !r.conf.Store.HasBlock(signed):
+			return r.acrossBridge(key, height, signed, reach)
 		case r.conf.Keys.Of(signed) == key:
 			c, err = ReadCertificate(r.conf.Store, signed)
 		case signed == height || r.conf.Keys.IsAnchor(signed):
@@ -101,23 +114,47 @@ func (r *Reader) nearest(key *coin.PublicKey, height, reach uint64) (*proof.Endo
 		if err != nil && !errors.Is(err, store.ErrNotFound) && !errors.Is(err, store.ErrCorrupt) {
 			return nil, err
 		}
-		if err != nil || c.IsZero() {
-			continue
+		if err == nil && !c.IsZero() {
+			return r.withHeaders(c.Block, height, signed)
 		}
-		e := &proof.Endorsement{Certificate: c.Block}
-		for h := height + 1; h <= signed; h++ {
-			block, err := ReadBlock(r.conf.Store, h)
-			if errors.Is(err, store.ErrNotFound) { // the copy has a gap
-				return nil, nil
-			}
-			if err != nil {
-				return nil, err
-			}
-			e.Headers = append(e.Headers, block.Header)
-		}
-		return e, nil
 	}
 	return nil, nil
+}
+
+// acrossBridge is [Reader.nearest] from the first block on that the store lacks.
+func (r *Reader) acrossBridge(key *coin.PublicKey, height, first, reach uint64) (*proof.Endorsement, error) {
+	bridge, err := ReadBridge(r.conf.Store, first)
+	if signed := first - 1 + uint64(len(bridge.Blocks)); err != nil || signed < first || signed > height+reach || r.conf.Keys.Of(signed) != key {
+		return nil, err
+	}
+	e, err := r.withHeaders(bridge.Certificate.Block, height, first-1)
+	if e == nil {
+		return nil, err
+	}
+	for _, record := range bridge.Blocks {
+		block, err := ledger.DecodeBlock(record)
+		if err != nil {
+			return nil, err
+		}
+		e.Headers = append(e.Headers, block.Header)
+	}
+	return e, nil
+}
+
+// withHeaders returns a certificate with the headers after one block up to another, or nil if they were pruned meanwhile.
+func (r *Reader) withHeaders(certificate []byte, after, last uint64) (*proof.Endorsement, error) {
+	e := &proof.Endorsement{Certificate: certificate}
+	for h := after + 1; h <= last; h++ {
+		block, err := ReadBlock(r.conf.Store, h)
+		if errors.Is(err, store.ErrNotFound) {
+			return nil, nil
+		}
+		if err != nil {
+			return nil, err
+		}
+		e.Headers = append(e.Headers, block.Header)
+	}
+	return e, nil
 }
 
 // A proof that the store can make does not wait long for a shorter one from the peers.

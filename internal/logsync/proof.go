@@ -100,7 +100,7 @@ func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (hashChain,
 		if o.Stream != nil {
 			o.Stream.Close()
 		}
-		if _, gone := errors.AsType[Gone](err); gone {
+		if _, gone := errors.AsType[Gone](err); gone || err == nil && len(o.Blocks) == 0 {
 			if signed, ok := c.upToAnchor(ctx, found); ok {
 				return signed, nil
 			}
@@ -131,7 +131,7 @@ func (c *Copier) askChain(ctx context.Context, peer bft.ID, b Block) (hashChain,
 	}
 }
 
-// upToAnchor returns a chain that breaks off at a gap, up to its last anchor, if the present key signs that.
+// upToAnchor returns a chain that breaks off at a gap or at the end of a copy, up to its last anchor, if the present key signs that.
 func (c *Copier) upToAnchor(ctx context.Context, found hashChain) (signed hashChain, ok bool) {
 	for i := len(found.hashes) - 1; i > 0; i-- {
 		if height := found.from + uint64(i); c.conf.Keys.IsAnchor(height) {

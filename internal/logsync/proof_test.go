@@ -36,15 +36,20 @@ func TestCertificatesAreLeftOut(t *testing.T) {
 	}
 }
 
-// An archive has the first blocks of a retired key, and then a gap. Only the present key can vouch for them.
+// An archive has the first blocks of a retired key, and then a gap or its end. Only the present key can vouch for them.
 func TestRetiredKeyBeforeAGap(t *testing.T) {
+	testRetiredKey(t, Gone{First: 8000, Err: errors.New("pruned")})
+	testRetiredKey(t, nil)
+}
+
+func testRetiredKey(t *testing.T, afterLast error) {
 	const anchor, last = 513, 520
 	l := forge(t, last, 0)
 	l.rules.Ended = bft.Ended{{Height: 9000}}
 	l.keys = logstore.Keys{Present: new(coin.PublicKey), Former: []logstore.Former{{Key: l.keys.Present}}, Ended: l.rules.Ended}
 	s := newSource(func(ctx context.Context, r Request) (Offer, error) {
 		if r.From > last {
-			return Offer{}, Gone{First: 8000, Err: errors.New("pruned")}
+			return Offer{}, afterLast
 		}
 		return l.honest(ctx, r)
 	})

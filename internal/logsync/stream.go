@@ -37,6 +37,9 @@ func (l Log) Send(w io.Writer, from, values uint64) error {
 	}
 	from = max(from, 1)
 	m, err := l.read(from, NoValues, OfferBlocks)
+	if next := from + uint64(len(m.Blocks)); errors.Is(err, logstore.ErrPruned) && max(from, values) < next {
+		m.Blocks, err = l.bridged(m.Blocks, next, err)
+	}
 	if err != nil {
 		return err
 	}
@@ -63,6 +66,20 @@ func (l Log) Send(w io.Writer, from, values uint64) error {
 		}
 	}
 	return nil
+}
+
+// bridged adds a bridge to the last blocks before a gap, or returns gone if there is none. It is only for those who take the
+// values of these blocks: others would take this copy's word for the bridge's lists of batches.
+func (l Log) bridged(blocks []RawBlock, next uint64, gone error) ([]RawBlock, error) {
+	bridge, err := logstore.ReadBridge(l.Store, next)
+	if len(bridge.Blocks) == 0 {
+		return nil, cmp.Or(err, gone)
+	}
+	for _, record := range bridge.Blocks {
+		blocks = append(blocks, RawBlock{Block: record})
+	}
+	blocks[len(blocks)-1].Certificate = bridge.Certificate
+	return blocks, nil
 }
 
 // headOf returns the first frame for the blocks from a height on. Earlier releases take a missing batch from First on for a
