@@ -1,7 +1,9 @@
 package client
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"time"
@@ -64,7 +66,7 @@ func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 		var err error
 		if least, err = c.Fresh(ctx); err == nil {
 			latest += "?fresh=true"
-		} else if c.whole().fresh || !hasStatus(err, http.StatusBadRequest) { // the first releases have no such reads
+		} else if c.whole().fresh || !hasStatus(err, http.StatusBadRequest) || !c.predatesFresh(ctx) {
 			return api.Beacon{}, err
 		}
 	}
@@ -76,6 +78,11 @@ func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 		}
 		if err == nil && proof.HeightOf(b.Round) < least {
 			err = node.protocol("the beacon of block %d was returned as the latest, but the log height is %d", proof.HeightOf(b.Round), least)
+		}
+		if err == nil && least > 0 && len(c.each) > 1 {
+			if err = c.confirmBeacon(ctx, b); err != nil && ctx.Err() == nil {
+				err = node.protocol("too few nodes confirm its latest beacon, of round %d: %v", b.Round, err)
+			}
 		}
 		if err != nil || c.trusted() == nil {
 			return b, err
@@ -94,6 +101,34 @@ func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 		return read(ctx, c, job{}, ask)
 	}
 	return find(ctx, c, ask)
+}
+
+// predatesFresh reports whether a correct node refuses linearizable reads, as the first releases do.
+func (c *Client) predatesFresh(ctx context.Context) bool {
+	return len(c.each) < 2 || c.confirm(ctx, func(ctx context.Context, node *Client) error {
+		if _, err := node.Fresh(ctx); !hasStatus(err, http.StatusBadRequest) {
+			return cmp.Or(err, errors.New("it has linearizable reads"))
+		}
+		return nil
+	}) == nil
+}
+
+// confirmBeacon returns nil if a correct node has a beacon. That of a block which a forced restart has discarded still verifies.
+func (c *Client) confirmBeacon(ctx context.Context, b api.Beacon) error {
+	return c.confirm(ctx, func(ctx context.Context, node *Client) error {
+		own, err := node.beaconOf(ctx, b.Round)
+		if err == nil && own != b {
+			err = errors.New("another node has another one")
+		}
+		return err
+	})
+}
+
+// confirm returns nil if a check passes at so many nodes that one of them is correct.
+func (c *Client) confirm(ctx context.Context, check func(context.Context, *Client) error) error {
+	passed := 0
+	return canvass(ctx, c, func(ctx context.Context, node *Client) (struct{}, error) { return struct{}{}, check(ctx, node) },
+		func(_ *Client, _ struct{}, needed int) bool { passed++; return passed >= needed })
 }
 
 // beaconOf asks for the stored beacon, and then for the block's certificate, with which any release makes it.

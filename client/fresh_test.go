@@ -19,7 +19,11 @@ import (
 
 // freshOf returns a client with fresh reads of nodes that have no sockets.
 func freshOf(t *testing.T, nodes ...http.HandlerFunc) *client.Client {
-	conf := client.Config{URL: "node0", Fresh: true}
+	return clientOf(t, client.Config{Fresh: true}, nodes...)
+}
+
+func clientOf(t *testing.T, conf client.Config, nodes ...http.HandlerFunc) *client.Client {
+	conf.URL = "node0"
 	for i := range nodes[1:] {
 		conf.Others = append(conf.Others, fmt.Sprint("node", i+1))
 	}

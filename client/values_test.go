@@ -82,6 +82,24 @@ func TestCheckedReadsBesideALiar(t *testing.T) {
 	if b, err := freshOf(t, stale, honest.ServeHTTP).Beacon(ctx, 0); err != nil || b.Round != bid.Block {
 		t.Errorf("beside a node that gives an old beacon as the latest: %+v, %v", b, err)
 	}
+	discarded := altering(honest, "", "", `{"round":\d+`, `{"round":1000`)
+	if b, err := freshOf(t, discarded, honest.ServeHTTP, honest.ServeHTTP).Beacon(ctx, 0); err != nil || b.Round != bid.Block {
+		t.Errorf("beside a node that gives the beacon of a discarded block: %+v, %v", b, err)
+	}
+	early := func(next http.HandlerFunc) http.HandlerFunc { // like the first releases
+		return func(w http.ResponseWriter, r *http.Request) {
+			if r.URL.Query().Has("fresh") {
+				r.URL.RawQuery = "unknown=true"
+			}
+			next(w, r)
+		}
+	}
+	if b, err := clientOf(t, client.Config{}, early(stale), honest.ServeHTTP).Beacon(ctx, 0); err == nil && b.Round != bid.Block {
+		t.Errorf("beside a node that feigns an earlier release: %+v", b)
+	}
+	if b, err := clientOf(t, client.Config{}, early(honest.ServeHTTP), early(honest.ServeHTTP)).Beacon(ctx, 0); err != nil || b.Round != bid.Block {
+		t.Errorf("at nodes of an earlier release: %+v, %v", b, err)
+	}
 }
 
 // altering answers a path like another one, unless that is "". changes has patterns, each with its replacement.
