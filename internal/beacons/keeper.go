@@ -52,7 +52,7 @@ type Keeper struct {
 	mu      sync.Mutex
 	done    spans // have their beacons, or have been given up
 	unsaved uint64
-	checked spans // by fillKept
+	checked spans // pruned headers among which no kept block lacks its beacon
 }
 
 // New returns a keeper that continues where the last one in this store stopped.
@@ -104,21 +104,15 @@ func (k *Keeper) Has(height uint64) bool {
 
 // Get fetches the beacon of one block for a reader, see [logstore.ReaderConfig].
 func (k *Keeper) Get(ctx context.Context, height uint64) (ledger.Certificate, error) {
-	k.fillOne(ctx, height, true)
+	g := &Group{Key: k.conf.Keys.Of(height), Urgent: true, Due: height, keeper: k, missing: []uint64{height}}
+	if g.takeUnverified(); !g.Done() {
+		k.conf.Fetch(ctx, g)
+	}
 	sig, known := k.conf.Reader.StoredBeacon(height)
 	if !known {
 		return ledger.Certificate{}, logstore.ErrUncertified
 	}
 	return ledger.Certificate{Beacon: sig}, nil
-}
-
-// fillOne tries once to get the beacon of a block, and reports whether it needs no more work.
-func (k *Keeper) fillOne(ctx context.Context, height uint64, urgent bool) bool {
-	g := &Group{Key: k.conf.Keys.Of(height), Urgent: urgent, Due: height, keeper: k, missing: []uint64{height}}
-	if g.takeUnverified(); !g.Done() {
-		k.conf.Fetch(ctx, g)
-	}
-	return g.Done()
 }
 
 // Run works until ctx ends. New blocks do not wait for old ones.
@@ -130,7 +124,7 @@ func (k *Keeper) Run(ctx context.Context) {
 	old.Wait()
 }
 
-// fillNew follows the end of the log. What it cannot get, it leaves to fillOld.
+// fillNew follows the end of the log. What it cannot get, or is lost later, it leaves to fillOld.
 func (k *Keeper) fillNew(ctx context.Context) {
 	reader := k.conf.Reader
 	for last := k.old.Load(); reader.WaitHeight(ctx, last+1) == nil && ctx.Err() == nil; {
@@ -153,17 +147,19 @@ func (k *Keeper) fillNew(ctx context.Context) {
 			to--
 		}
 		g := k.fill(ctx, last+1, to, &Group{New: true, Due: min(max(due, last+1), to)})
-		if last = to; !g.Done() {
-			k.leave(to)
-		} else if len(g.missing) > 0 {
+		if last = to; g.Done() && len(g.missing) > 0 {
 			last = g.missing[0] - 1
 		}
+		k.leave(last)
 	}
 }
 
+// leave hands the blocks up to one over to fillOld.
 func (k *Keeper) leave(last uint64) {
-	k.old.Store(last)
-	pace.Wake(k.wake)
+	before := k.old.Swap(last)
+	if gap, found := k.lastGap(last); found && gap.To > before {
+		pace.Wake(k.wake)
+	}
 }
 
 // fillOld goes backwards through the blocks that fillNew has passed, again and again while beacons are missing.
@@ -171,6 +167,9 @@ func (k *Keeper) fillOld(ctx context.Context) {
 	pauses := pace.Backoff{Min: firstPause, Max: longestPause}
 	for below := uint64(math.MaxUint64); ctx.Err() == nil; {
 		var pause <-chan time.Time // nil: until it is woken
+		if k.waiting.Load() > 0 && k.Has(min(below, k.old.Load())) && !k.Has(k.old.Load()) {
+			below = math.MaxUint64 // the end of an era does not wait for the beacons of earlier keys
+		}
 		if gap, found := k.lastGap(min(below, k.old.Load())); found {
 			from := max(gap.From, gap.To-min(gap.To, MaxGroup-1))
 			for k.conf.Keys.Of(from) != k.conf.Keys.Of(gap.To) {
@@ -184,8 +183,6 @@ func (k *Keeper) fillOld(ctx context.Context) {
 				continue
 			}
 			pause = time.After(pauses.Next())
-		} else if !k.fillKept(ctx) {
-			below, pause = math.MaxUint64, time.After(pauses.Next())
 		} else if below != math.MaxUint64 {
 			below = math.MaxUint64
 			continue
@@ -206,25 +203,16 @@ func (k *Keeper) rest(ctx context.Context, d time.Duration) {
 	}
 }
 
-// lastGap returns the last run of held blocks up to a height that needs work.
-func (k *Keeper) lastGap(height uint64) (span, bool) {
-	k.mu.Lock()
-	needless := k.done
-	k.mu.Unlock()
-	for _, absent := range k.conf.Store.Gaps() {
-		needless = needless.with(absent.First, absent.Last)
-	}
-	return needless.lastGap(k.conf.Store.Dropped()+1, height)
-}
-
 // fill makes a group of those blocks from one to another that lack their beacons, and tries once to get these.
 func (k *Keeper) fill(ctx context.Context, from, to uint64, g *Group) *Group {
 	g.keeper, g.Key, g.Urgent = k, k.conf.Keys.Of(from), k.waiting.Load() > 0
 	var absent []uint64
 	for h := from; h <= to; h++ {
-		if !k.conf.Store.HasBlock(h) {
+		held := k.conf.Store.HasBlock(h)
+		if !held {
 			absent = append(absent, h)
-		} else if _, known := k.conf.Reader.StoredBeacon(h); !known {
+		}
+		if _, known := k.conf.Reader.StoredBeacon(h); !known && (held || k.conf.Store.IsKept(h)) {
 			g.missing = append(g.missing, h)
 		}
 	}

@@ -6,10 +6,12 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
 	"abad/internal/logstore"
@@ -89,10 +91,20 @@ func TestKeeperFindsTheBlocksWithoutABeacon(t *testing.T) {
 		k, stop := start()
 		want(nil, 1)
 		want(s.Commit(block(9), nil), 9)
-		want(s.Commit(block(1<<30), nil), 1<<30)
 		err := s.Fill(slices.Concat(block(7), block(8)), nil)
 		k.BlocksStored(7, 8)
 		want(err, 7, 8)
+		want(s.Commit(block(1<<20), nil), 1<<20)
+		err = s.Keep(513, []byte{1})
+		if !k.Has(1 << 20) {
+			t.Error("it lacks a beacon")
+		}
+		stop()
+		if k.BlocksStored(513, 513); k.Has(1 << 20) {
+			t.Error("an era could end without the beacon of a kept block")
+		}
+		k, stop = start()
+		want(err, 513)
 		k.Scrub(8)
 		want(nil)
 		stop()
@@ -106,5 +118,39 @@ func TestKeeperFindsTheBlocksWithoutABeacon(t *testing.T) {
 		want(err)
 		k.Scrub(5)
 		want(nil, 5)
+	})
+}
+
+// The beacons of an earlier key may be out of reach for hours. Those of the present one are tried again meanwhile.
+func TestTheEndOfAnEraDoesNotWaitForOldBeacons(t *testing.T) {
+	const end = 20 * MaxGroup
+	key := testnet.NewMembers(t, 1).CoinKeys[0]
+	testnet.Bubble(t, func(t *testing.T) {
+		s := testnet.OpenStore(t)
+		keys := logstore.Keys{Present: key.Group().PublicKey(), Former: []logstore.Former{{Key: new(coin.PublicKey)}}, Ended: bft.Ended{{Height: end}}}
+		var blocks []store.Block
+		for h := range uint64(end + 1) {
+			blocks = append(blocks, store.Block{Height: h + 1, Record: []byte{1}})
+		}
+		if err := s.Commit(blocks, nil); err != nil {
+			t.Fatal(err)
+		}
+		var changed pace.Broadcast
+		var tries atomic.Int32
+		k := New(Config{
+			Store: s, Keys: keys, Changed: &changed,
+			Reader: logstore.NewReader(logstore.ReaderConfig{Store: s, Dir: t.TempDir(), Keys: keys, Height: s.Height, Wait: changed.Wait}),
+			Fetch: func(_ context.Context, g *Group) {
+				if g.Key == keys.Present && tries.Add(1) > 3 {
+					g.Accept(map[uint64][]byte{end + 1: {1}})
+				}
+			},
+		})
+		defer testnet.Go(t, func(ctx context.Context) error { k.Run(ctx); return nil })()
+		ctx, cancel := context.WithTimeout(t.Context(), 2*longestPause)
+		defer cancel()
+		if err := k.Await(ctx, s.Height); err != nil {
+			t.Errorf("after %d tries: %v", tries.Load(), err)
+		}
 	})
 }

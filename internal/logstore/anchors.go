@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"abad/bft"
@@ -43,7 +44,7 @@ func AnchorsIn(first, last uint64) (heights []uint64) {
 	return heights
 }
 
-// KeptIn returns the blocks of a range whose headers are never pruned.
+// KeptIn returns the blocks of a range whose headers are never pruned, in order.
 func KeptIn(first, last uint64, ended bft.Ended) []uint64 {
 	heights := AnchorsIn(first, last)
 	for _, end := range ended {
@@ -51,6 +52,7 @@ func KeptIn(first, last uint64, ended bft.Ended) []uint64 {
 			heights = append(heights, end.Height)
 		}
 	}
+	slices.Sort(heights)
 	return heights
 }
 

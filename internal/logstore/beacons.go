@@ -3,6 +3,7 @@ package logstore
 import (
 	"context"
 
+	"abad/coin"
 	"abad/store"
 )
 
@@ -15,7 +16,11 @@ func (r *Reader) Beacon(ctx context.Context, height uint64) ([]byte, error) {
 	if err := CheckRetained(r.conf.Store, height); err != nil && !r.conf.Store.IsKept(height) {
 		return nil, err
 	}
-	if height == 0 || height > r.conf.Store.Height() || r.conf.Store.HasBlock(height) && r.conf.Keys.Of(height) == r.conf.Keys.Present {
+	key, unverified := r.conf.Keys.Of(height), UnverifiedBeacon(r.conf.Store, height)
+	if unverified != nil && height <= r.conf.Store.Height() && key.Verify(coin.BeaconMessage(r.Round(height)), unverified) == nil {
+		return unverified, nil
+	}
+	if height == 0 || height > r.conf.Store.Height() || unverified == nil && r.conf.Store.HasBlock(height) && key == r.conf.Keys.Present {
 		c, err := r.Certificate(ctx, height)
 		return c.Beacon, err
 	}

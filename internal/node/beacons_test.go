@@ -302,7 +302,22 @@ func TestBeaconsInABackup(t *testing.T) {
 			}
 			return nil
 		})
-		c.startAll()
+		c.change(0, func(s *store.Store) error {
+			return s.PutCertificate(3, ledger.Certificate{Block: other, Beacon: other}.Encode())
+		})
+		c.start(0)
+		for h := uint64(1); h <= 4; h++ {
+			beacon, err := c.nodes[0].Beacon(within(t), h)
+			if err == nil && n.keys.Present.Verify(coin.BeaconMessage(h), beacon) != nil || err != nil && h != 2 && h != 3 {
+				t.Errorf("alone, it has a false beacon %d or none: %v", h, err)
+			}
+		}
+		if _, err := c.nodes[0].answer(within(t), 1, wire.AskBeacons, codec.Marshal(peers.BeaconsRequest{From: 1, To: 1})); err != nil {
+			t.Errorf("a peer would take the beacon for lost: %v", err)
+		}
+		for i := 1; i < 4; i++ {
+			c.start(i)
+		}
 		c.transferred(0)
 		c.haveBeacons(height, 0)
 	})

@@ -212,6 +212,7 @@ func TestKeptBlocksHaveBeacons(t *testing.T) {
 			c.start(3)
 			c.transferred(3)
 			haveThem(3)
+			c.confs[3].Retain.Headers = 0 // it wants more than its peers have
 		}
 		if _, err := c.nodes[3].Beacon(within(t), 2); !errors.Is(err, logstore.ErrPruned) {
 			t.Errorf("the beacon of a pruned header: %v", err)

@@ -268,7 +268,10 @@ func (n *Node) Backup(w io.Writer) error {
 func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
 	switch why := n.Halted(); {
 	case kind == wire.AskLinks, kind == wire.AskHoldings, kind == wire.AskSnapshot: // they say that it cannot help
-	case errors.Is(why, ErrTwoLogs), n.head.Unconfirmed() && kind != wire.AskTip && kind != wire.AskBatch: // a batch proves itself
+	case errors.Is(why, ErrTwoLogs):
+		return nil, why
+	case kind == wire.AskTip, kind == wire.AskBatch, kind == wire.AskBeacon, kind == wire.AskBeacons: // batches and beacons prove themselves
+	case n.head.Unconfirmed():
 		return nil, why
 	}
 	return n.peers.Answer(ctx, from, kind, body)

@@ -45,6 +45,8 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 		cert, err := s.source.Certificate(r.Context(), height)
 		if err == nil && len(cert.Beacon) == 0 {
 			cert.Beacon, _ = s.source.StoredBeacon(height)
+		} else if err == nil {
+			cert.Beacon, _ = s.source.Beacon(r.Context(), height) // which verifies it
 		}
 		if err == nil {
 			document.Certificate = certificateDocument(cert)
@@ -97,7 +99,7 @@ func (s *Server) getCertificate(r *http.Request) (any, error) {
 	if errors.Is(err, logstore.ErrNotFound) {
 		return nil, uncertified(height)
 	}
-	if err == nil && len(c.Beacon) == 0 {
+	if err == nil { // that of a stored certificate may be from a backup, and not verified yet
 		c.Beacon, err = s.source.Beacon(r.Context(), height)
 	}
 	if err != nil {

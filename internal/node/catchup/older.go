@@ -247,7 +247,12 @@ func (c *Syncer) Backfill(ctx context.Context, retained uint64) error {
 		switch {
 		case errors.Is(err, ErrFork):
 			return fmt.Errorf("%w: %w", ledger.ErrDiverged, err)
-		case errors.Is(err, ErrUnconfirmed), errors.Is(err, ErrDropped), errors.Is(err, store.ErrCorrupt):
+		case errors.Is(err, ErrDropped): // the peers retain fewer headers than this node
+			if err := c.fillAnchors(ctx); err != nil {
+				return err
+			}
+			_ = pauses.Wait(ctx)
+		case errors.Is(err, ErrUnconfirmed), errors.Is(err, store.ErrCorrupt):
 			_ = pauses.Wait(ctx)
 		case err != nil:
 			return err
