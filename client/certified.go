@@ -81,7 +81,7 @@ func (c *Client) Beacon(ctx context.Context, round uint64) (api.Beacon, error) {
 		}
 		if err == nil && least > 0 && len(c.each) > 1 {
 			if err = c.confirmBeacon(ctx, b); err != nil && ctx.Err() == nil {
-				err = node.protocol("too few nodes confirm its latest beacon, of round %d: %v", b.Round, err)
+				err = notFresh("too few nodes confirm that the beacon of round %d is the latest: %v", b.Round, err)
 			}
 		}
 		if err != nil || c.trusted() == nil {

@@ -108,6 +108,7 @@ func (k *Keeper) Get(ctx context.Context, height uint64) (ledger.Certificate, er
 	if g.takeUnverified(); !g.Done() {
 		k.conf.Fetch(ctx, g)
 	}
+	k.progress.Signal() // a kept block needs no more than this
 	sig, known := k.conf.Reader.StoredBeacon(height)
 	if !known {
 		return ledger.Certificate{}, logstore.ErrUncertified

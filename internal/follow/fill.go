@@ -4,11 +4,13 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"net/http"
 	"slices"
 	"sync/atomic"
 	"time"
 
 	"abad/bft"
+	"abad/client"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
 	"abad/internal/pace"
@@ -20,6 +22,8 @@ const (
 	fillPause = 500 * time.Millisecond
 	// A source that does not deliver what it says it has is tried again after a pause that doubles up to longestFillPause.
 	longestFillPause = 5 * time.Minute
+	// passOverPause is that after the third failure in a row. From then on, the source is asked for other blocks first.
+	passOverPause = 4 * fillPause
 )
 
 // filler is the state of [Follower.fill]. It has a copier of its own, so that the newest blocks never wait for it.
@@ -128,13 +132,12 @@ func (f *Follower) fillFrom(ctx context.Context, peer bft.ID) (busy, stored bool
 	}
 	var next uint64 // the first block that it may have, if it has not the one that was asked for
 	var lie error
-	want := slices.Concat(values, headers)[0]
+	want, refused := slices.Concat(values, headers)[0], &s.values
 	if len(values) > 0 {
 		stored, next, lie, err = f.fillValues(ctx, peer, want)
-		s.values = s.values.With(want.First, min(max(next, 1)-1, want.Last))
 	} else {
+		refused = &s.headers
 		stored, next, lie, err = f.fillHeaders(ctx, peer, want)
-		s.headers = s.headers.With(want.First, min(max(next, 1)-1, want.Last))
 	}
 	s.promising = stored
 	switch took := time.Since(began); {
@@ -146,6 +149,9 @@ func (f *Follower) fillFrom(ctx context.Context, peer bft.ID) (busy, stored bool
 		f.filler.source.Failed(peer, lie)
 		pause := s.pauses.Next()
 		s.next, s.promising = time.Now().Add(took+pause), stored || pause < shortestPatience
+		if stored || pause < passOverPause || isAway(lie) { // the oldest blocks stay first, since the source may soon prune them
+			next = 0
+		}
 	case !stored:
 		if time.Now().After(s.forget) {
 			s.forget = time.Now().Add(shortestPatience + s.pauses.Next())
@@ -154,7 +160,14 @@ func (f *Follower) fillFrom(ctx context.Context, peer bft.ID) (busy, stored bool
 	case took > f.conf.hedge && len(f.peers) > 1: // a slow one gets half of the time at most
 		s.next = time.Now().Add(took)
 	}
+	*refused = refused.With(want.First, min(max(next, 1)-1, want.Last))
 	return true, stored, err
+}
+
+// isAway reports whether an error is about a source as a whole, and not about a block.
+func isAway(err error) bool {
+	refusal, is := errors.AsType[*client.Error](err)
+	return is && refusal.Status == http.StatusTooManyRequests || errors.Is(err, client.ErrUnreachable)
 }
 
 // askForGap gets proved blocks from the first of a range on. If there are none, next is where to ask next.
@@ -164,7 +177,7 @@ func (f *Follower) askForGap(ctx context.Context, peer bft.ID, want store.Range,
 		return nil, max(gone.First, want.First+1), nil
 	}
 	if lie != nil { // nothing shows which block is the cause, and the others must not wait for it
-		return nil, want.First + max(logsync.OfferBlocks, (want.Last-want.First)/2), lie
+		return nil, want.First + max(1, (want.Last-want.First+1)/2), lie
 	}
 	if len(r.Blocks) == 0 {
 		r.Close()

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"slices"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"abad/api"
@@ -243,22 +242,31 @@ func TestBlocksBeforeTheirCertificate(t *testing.T) {
 // One block that the only source cannot deliver does not hold up the others. Who waits for them, waits through the source's pauses.
 func TestFillPassesOverABlock(t *testing.T) {
 	tier.Slow(t)
-	h := newHistory(t, 6, 24)
-	_, archive, stop := h.follow(h.dirs[6], h.pruned(24, 20, 0))
-	h.awaitGaps(archive, "[{7 20}]", "[]")
-	stop()
-	var failed atomic.Int32
-	flaky := liar(t, h.spoiling(10), func(w http.ResponseWriter, r *http.Request, body []byte) {
-		if r.URL.Query().Get("from") != "11" || failed.Add(1) > 1 {
-			w.Write(body)
-		}
-	})
-	f, archive, _ := h.follow(h.dirs[6], flaky)
+	h := newHistory(t, 4, 6, 24)
+	short := h.pruned(24, 20, 0)
+	for _, height := range []uint64{4, 6} {
+		_, archive, stop := h.follow(h.dirs[height], short)
+		h.awaitGaps(archive, fmt.Sprintf("[{%d 20}]", height+1), "[]")
+		stop()
+	}
+	f, archive, stop := h.follow(h.dirs[6], h.spoiling(10))
 	h.must(f.RetryAfterFill(t.Context(), logstore.ErrPruned, func(context.Context) error {
 		_, err := f.Values(20)
 		return err
 	}))
 	h.awaitGaps(archive, "[{10 10}]", "[]")
+	stop()
+
+	// This source fails as a whole on any offer with block 5.
+	damaged := liar(t, h.URLs[0], func(w http.ResponseWriter, r *http.Request, body []byte) {
+		if r.URL.Path == "/v1/blocks" && r.URL.Query().Get("from") == "5" {
+			w.WriteHeader(http.StatusInternalServerError)
+			return
+		}
+		w.Write(body)
+	})
+	f, _, _ = h.follow(h.dirs[4], damaged)
+	testnet.Eventually(t, "the blocks after it", func() bool { return !f.Lacks(9) && !f.Lacks(20) })
 }
 
 // An empty follower begins where its source does, and gets the rest from a source that comes later, within its own retention.
