@@ -421,7 +421,7 @@ func TestCrashes(t *testing.T) {
 	height := submit(t, c, texts("value ", 10)...)
 	conf := config(t, c, c.URLs...)
 	crashes := 0
-	for left := 1; ; left++ {
+	for left := 0; ; left++ {
 		conf.Dir = t.TempDir()
 		broken := conf
 		writes := 0
