@@ -72,6 +72,7 @@ func (m *memory) expire(forgotten taken) {
 // Newer describes the newer half of what the log remembers. Older births can expire with any block.
 type Newer struct {
 	Blocks uint64 // how many it has, or can have
+	Values int    // how many it can have
 	After  uint64 // times up to this one are older
 }
 
@@ -82,9 +83,9 @@ func (m *Machine) Newer() Newer {
 		return len(mem.epochs)-i <= mem.limits.Blocks/2 && mem.counted(i) <= mem.limits.Values/2
 	})
 	if older == 0 {
-		return Newer{Blocks: uint64(mem.limits.Blocks / 2)}
+		return Newer{Blocks: uint64(mem.limits.Blocks / 2), Values: mem.limits.Values / 2}
 	}
-	return Newer{Blocks: uint64(len(mem.epochs) - older), After: mem.epochs[older-1].wall + mem.limits.Skew}
+	return Newer{Blocks: uint64(len(mem.epochs) - older), Values: mem.limits.Values / 2, After: mem.epochs[older-1].wall + mem.limits.Skew}
 }
 
 // nextHorizon returns the horizon for the next block under rules 2. Earlier rules let theirs follow the clocks back, so

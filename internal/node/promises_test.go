@@ -4,10 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
 	"abad/internal/node/head"
+	"abad/ledger"
 
 	"abad/batch"
 	"abad/internal/node/mempool"
@@ -54,6 +56,47 @@ func TestAnAcceptedValueDoesNotExpireAtOnce(t *testing.T) {
 			if _, err := ticket.Wait(within(s.t), 0); err != nil {
 				s.t.Errorf("value %s was accepted: %v", id, err)
 			}
+		}
+	})
+}
+
+// During a stall, the nodes get more values than the log can remember. Some of them expire, but none that was accepted.
+func TestNoPromiseBehindALongQueue(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		s := scene{c, c.network, time.Millisecond}
+		for i := range s.confs {
+			s.confs[i].Epochs, s.confs[i].hooks.limits = 2, ledger.Limits{Blocks: 1000, Values: 80, Span: 100}
+		}
+		s.startAll()
+		s.submitEach(0, 0, 3)
+		s.quiet()
+		for i := range s.nodes {
+			s.network.Set(i, frozen)
+		}
+		var accepted, others []*mempool.Ticket
+		for range 40 {
+			for _, n := range s.nodes {
+				ticket, err := n.Mempool.Enqueue(time.Now(), batch.Value{ID: batch.NewIDAfter(n.Height(), [16]byte{14: byte(len(others)), 15: byte(len(accepted))}), Payload: []byte("v")})
+				if err != nil {
+					t.Fatal(err)
+				}
+				if s.promised(ticket) {
+					accepted = append(accepted, ticket)
+				} else {
+					others = append(others, ticket)
+				}
+			}
+		}
+		for i := range s.nodes {
+			s.network.Set(i, present)
+		}
+		expired := func(ticket *mempool.Ticket) bool {
+			_, err := ticket.Wait(within(t), 0)
+			return errors.Is(err, mempool.ErrExpired)
+		}
+		if len(accepted) != 40 || slices.ContainsFunc(accepted, expired) || !slices.ContainsFunc(others, expired) {
+			t.Errorf("%d values are accepted. One of them has expired: %t", len(accepted), slices.ContainsFunc(accepted, expired))
 		}
 	})
 }

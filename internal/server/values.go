@@ -161,7 +161,7 @@ func answerPending(w *reply, r *http.Request, ticket Ticket, id batch.ValueID) e
 	return nil
 }
 
-var errNotKept = problemf(http.StatusServiceUnavailable, "after %s the value is not on this node's disk, its id is old or still ahead of this node, or this node is leaving the cluster", statusTimeout).
+var errNotKept = problemf(http.StatusServiceUnavailable, "after %s the value is not on this node's disk, its id is old or still ahead of this node, too many values wait before it, or this node is leaving the cluster", statusTimeout).
 	withHint("submit it again under the same id, here or at another node")
 
 // answerReceipt answers when the value is in a block, or with 202 when the time is up.

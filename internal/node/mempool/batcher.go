@@ -32,6 +32,7 @@ type batcher struct {
 
 	expiry    atomic.Pointer[expiry]
 	lastBlock atomic.Pointer[time.Time] // when this process has got one
+	waiting   atomic.Int64              // how many values queued counts
 
 	mu      sync.Mutex
 	open    *ownBatch   // takes new values; may be nil
@@ -144,6 +145,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, e
 		}
 		t.count++
 	}
+	b.waiting.Add(int64(t.count))
 	b.budget.spend(spent)
 	return t, nil
 }
@@ -158,6 +160,7 @@ func (b *batcher) requeue(own *ownBatch) {
 	}
 	b.full = append(b.full, own)
 	b.queued += int64(own.builder.Size())
+	b.waiting.Add(int64(len(own.submitted)))
 	b.load.add(b.self, own.sealed)
 	pace.Wake(b.wake)
 }
@@ -311,6 +314,7 @@ func (b *batcher) landed(d bft.Hash, height uint64) (*ownBatch, bool) {
 	}
 	delete(b.packed, d)
 	b.queued -= int64(len(own.data))
+	b.waiting.Add(-int64(len(own.submitted)))
 	b.load.place(b.self, own.sealed, height)
 	if len(b.packed) == stalledBatches-1 {
 		pace.Wake(b.wake)

@@ -47,7 +47,7 @@ func (p *Pool) anyDoubtful(vs []batch.Value) bool {
 			times.add(born)
 		}
 	}
-	doubtful := func(s birthSpan) bool { return s.last > 0 && p.ids.doubtful(s) }
+	doubtful := func(s birthSpan) bool { return s.last > 0 && (p.ids.doubtful(s) || p.backlogged()) }
 	return doubtful(times) || doubtful(heights)
 }
 
