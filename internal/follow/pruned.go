@@ -68,6 +68,14 @@ func (f *Follower) skipPruned(ctx context.Context, from, values uint64) (later b
 		}
 		return true, nil
 	}
+	// The nodes may prune on, and be ahead each time. So the follower jumps ever further, and leaves the rest to the filler.
+	if late := f.futile - f.conf.Quorum.Faulty() - 2; late > 0 {
+		if ahead := first + 1<<min(late, 20); f.reaches(ctx, ahead) {
+			first = ahead
+		} else {
+			f.futile -= 2
+		}
+	}
 	f.conf.Log.Warn("the nodes have pruned old values: these blocks are skipped until a source has them", "from", values, "to", first-1)
 	return false, logstore.SkipValues(f.store, values, first-1)
 }

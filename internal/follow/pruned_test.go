@@ -3,6 +3,7 @@ package follow
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"net/http"
 	"slices"
 	"sync/atomic"
@@ -73,5 +74,37 @@ func TestPrunedBlocksTakeSeveralPeers(t *testing.T) {
 	}
 	if got, err := g.Block(block.Header.Epoch); err != nil || !bytes.Equal(got.Encode(), block.Encode()) {
 		t.Errorf("the follower has %+v, and the log %+v: %v", got, block, err)
+	}
+}
+
+// A source prunes a few more blocks whenever it is asked. A follower that only asks for the oldest one never gets a value.
+func TestFollowerOvertakesPruning(t *testing.T) {
+	c := apitest.StartCluster(t, 1, nil)
+	var height uint64
+	for i := 0; height < 200; i++ {
+		height = submit(t, c, fmt.Sprint("value ", i))
+	}
+	source, api, _ := run(t, config(t, c, c.URLs...))
+	same(t, c, source, api, height)
+	var pruned atomic.Uint64
+	pruning := liar(t, api.URL(), func(w http.ResponseWriter, _ *http.Request, honest []byte) {
+		last := min(pruned.Add(2), height-1)
+		if err := errors.Join(logstore.SetPruned(source.store, last), source.store.DropBatches(last)); err != nil {
+			t.Error(err)
+		}
+		w.Write(honest)
+	})
+	f, err := New(config(t, c, pruning))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.store.Close()
+	for f.Height() < height {
+		if err := f.copyNext(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if lacking := f.Lacking(); lacking.Last() > height*2/3 {
+		t.Errorf("it lacks the blocks %v", lacking)
 	}
 }
