@@ -43,6 +43,7 @@ type fillStanding struct {
 	pauses pace.Backoff
 	// promising says that it has just delivered, or failed only a few times. So it is worth waiting for.
 	promising bool
+	late      int // how often in a row it had just pruned what it was asked for
 	// It has not delivered these values and headers. That is forgotten at some time, once it has been asked for all others.
 	values, headers logstore.Ranges
 	forget          time.Time
@@ -95,7 +96,7 @@ func (f *Follower) wantedFrom(peer bft.ID) (values, headers logstore.Ranges, err
 		values, headers = fillable(skipped, last, has.values, s.values), fillable(f.store.Gaps(), last, has.headers, s.headers)
 	}
 	if wanted(); len(values)+len(headers) == 0 && time.Now().After(s.forget) {
-		s.values, s.headers = nil, nil
+		s.values, s.headers, s.late = nil, nil, 0
 		wanted()
 	}
 	return values, headers, err
@@ -201,6 +202,7 @@ func (f *Follower) fillValues(ctx context.Context, peer bft.ID, want store.Range
 	if err := f.checkFits(r.Blocks); err != nil {
 		return false, 0, nil, err
 	}
+	s := &f.filler.standing[peer]
 	w, began, before := f.newWriter(r.Blocks, f.commitValues), time.Now(), f.filler.filled.Load()
 	for _, b := range upTo(r.Blocks, want.Last) {
 		names, checked, bad, err := w.readValues(r.Stream, b, &f.filler.skips)
@@ -208,7 +210,8 @@ func (f *Follower) fillValues(ctx context.Context, peer bft.ID, want store.Range
 			return false, 0, nil, err
 		}
 		if errors.Is(bad, logsync.ErrLacks) && b.Height() < r.First {
-			next = r.First
+			next = r.First + 1<<min(s.late, 20) - 1 // or it could prune ahead of each request
+			s.late++
 			break
 		}
 		if lie = bad; lie != nil || !checked { // perhaps later, when it is repaired or the blocks before it are here
@@ -227,7 +230,8 @@ func (f *Follower) fillValues(ctx context.Context, peer bft.ID, want store.Range
 	}
 	err = w.flush()
 	if stored = f.filler.filled.Load() > before; stored && lie == nil {
-		f.filler.standing[peer].pauses.Reset()
+		s.pauses.Reset()
+		s.late = 0
 	}
 	if stored && !f.Lacks(want.Last) {
 		f.conf.Log.Info("filled in missing values", "to", want.Last, "peer", f.conf.Peers[peer].Name)

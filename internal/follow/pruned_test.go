@@ -8,9 +8,11 @@ import (
 	"slices"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"abad/internal/logstore"
 	"abad/internal/server/apitest"
+	"abad/internal/tier"
 	"abad/ledger"
 )
 
@@ -79,18 +81,55 @@ func TestPrunedBlocksTakeSeveralPeers(t *testing.T) {
 
 // A source prunes a few more blocks whenever it is asked. A follower that only asks for the oldest one never gets a value.
 func TestFollowerOvertakesPruning(t *testing.T) {
+	tier.Slow(t)
 	c := apitest.StartCluster(t, 1, nil)
 	var height uint64
 	for i := 0; height < 200; i++ {
 		height = submit(t, c, fmt.Sprint("value ", i))
 	}
+	t.Run("at the end of its copy", func(t *testing.T) {
+		f := beforePruning(t, c, height, new(atomic.Bool))
+		for f.Height() < height {
+			if err := f.copyNext(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if lacking := f.Lacking(); lacking.Last() > height*2/3 {
+			t.Errorf("it lacks the blocks %v", lacking)
+		}
+	})
+	t.Run("in a gap", func(t *testing.T) {
+		var paused atomic.Bool
+		f := beforePruning(t, c, height, &paused)
+		paused.Store(true)
+		err := logstore.SkipValues(f.store, 1, height-1)
+		for err == nil && f.Height() < height {
+			err = f.copyNext(t.Context())
+		}
+		f.view.holds(0, holdings{last: height})
+		paused.Store(false)
+		_ = f.reaches(t.Context(), 1) // so the first request is late too
+		for i := 0; i < 30 && err == nil; i++ {
+			f.filler.standing[0].next = time.Time{}
+			_, _, err = f.fillFrom(t.Context(), 0)
+		}
+		if lacking := f.Lacking(); err != nil || lacking.Last() > height*2/3 {
+			t.Errorf("it lacks the blocks %v: %v", lacking, err)
+		}
+	})
+}
+
+// beforePruning returns a follower that does not run. Its source prunes after each request, unless that is paused.
+func beforePruning(t *testing.T, c *apitest.Cluster, height uint64, paused *atomic.Bool) *Follower {
 	source, api, _ := run(t, config(t, c, c.URLs...))
 	same(t, c, source, api, height)
 	var pruned atomic.Uint64
 	pruning := liar(t, api.URL(), func(w http.ResponseWriter, _ *http.Request, honest []byte) {
-		last := min(pruned.Add(2), height-1)
-		if err := errors.Join(logstore.SetPruned(source.store, last), source.store.DropBatches(last)); err != nil {
-			t.Error(err)
+		if !paused.Load() {
+			last := min(pruned.Add(2), height-1)
+			if err := errors.Join(logstore.SetPruned(source.store, last), source.store.DropBatches(last)); err != nil {
+				t.Error(err)
+			}
 		}
 		w.Write(honest)
 	})
@@ -98,13 +137,6 @@ func TestFollowerOvertakesPruning(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer f.store.Close()
-	for f.Height() < height {
-		if err := f.copyNext(t.Context()); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if lacking := f.Lacking(); lacking.Last() > height*2/3 {
-		t.Errorf("it lacks the blocks %v", lacking)
-	}
+	t.Cleanup(func() { f.store.Close() })
+	return f
 }
