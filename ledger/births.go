@@ -74,6 +74,8 @@ type Newer struct {
 	Blocks uint64 // how many it has, or can have
 	Values int    // how many it can have
 	After  uint64 // times up to this one are older
+	// Crowded says that more values than that are too recent to be forgotten. So blocks may postpone batches.
+	Crowded bool
 }
 
 // Newer returns the newer half of the memory.
@@ -82,10 +84,11 @@ func (m *Machine) Newer() Newer {
 	older := sort.Search(len(mem.epochs), func(i int) bool {
 		return len(mem.epochs)-i <= mem.limits.Blocks/2 && mem.counted(i) <= mem.limits.Values/2
 	})
-	if older == 0 {
-		return Newer{Blocks: uint64(mem.limits.Blocks / 2), Values: mem.limits.Values / 2}
+	newer := Newer{Blocks: uint64(mem.limits.Blocks / 2), Values: mem.limits.Values / 2}
+	if newer.Crowded = mem.counted(mem.settled(mem.age)) > newer.Values; older > 0 {
+		newer.Blocks, newer.After = uint64(len(mem.epochs)-older), mem.epochs[older-1].wall+mem.limits.Skew
 	}
-	return Newer{Blocks: uint64(len(mem.epochs) - older), Values: mem.limits.Values / 2, After: mem.epochs[older-1].wall + mem.limits.Skew}
+	return newer
 }
 
 // nextHorizon returns the horizon for the next block under rules 2. Earlier rules let theirs follow the clocks back, so

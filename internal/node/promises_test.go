@@ -98,6 +98,19 @@ func TestNoPromiseBehindALongQueue(t *testing.T) {
 		if len(accepted) != 40 || slices.ContainsFunc(accepted, expired) || !slices.ContainsFunc(others, expired) {
 			t.Errorf("%d values are accepted. One of them has expired: %t", len(accepted), slices.ContainsFunc(accepted, expired))
 		}
+		// The log has just taken a burst, so the next batch may have to wait.
+		burst := make([]batch.Value, 60)
+		for i := range burst {
+			burst[i] = timeless(1000 + i)
+		}
+		ticket, err := s.nodes[1].Mempool.Enqueue(time.Now(), burst...)
+		if err != nil || expired(ticket) {
+			t.Fatal(err)
+		}
+		s.network.Set(1, frozen)
+		if ticket, err = s.nodes[1].Mempool.Enqueue(time.Now(), batch.Value{ID: s.nodes[1].Mempool.NewID(), Payload: []byte("v")}); err != nil || s.promised(ticket) {
+			t.Errorf("a value is accepted while the log is crowded: %v", err)
+		}
 	})
 }
 

@@ -112,11 +112,11 @@ func (p *Pool) maySoonExpire(birth uint64) bool {
 	return ledger.TimeOf(birth) > 0 && (birth <= e.newer.After || p.head.Height()+e.newer.Blocks/2 < p.knownHeight())
 }
 
-// backlogged reports whether more values wait here than this node's share of half the log's memory. If the others have as many,
-// the log may forget an id before its turn comes.
+// backlogged reports whether the log may forget an id before its turn comes. That is so if the log's memory is crowded, or if more
+// values wait here than this node's share of half of it: the others may have as many.
 func (p *Pool) backlogged() bool {
 	e := p.batcher.expiry.Load()
-	return e != nil && p.batcher.waiting.Load() > int64(max(1, e.newer.Values/p.peers.Quorum.All()))
+	return e != nil && (e.newer.Crowded || p.batcher.waiting.Load() > int64(max(1, e.newer.Values/p.peers.Quorum.All())))
 }
 
 // seemsEarly reports whether a birth is in the future as far as this node knows. It may be behind, or its clock slow, so
