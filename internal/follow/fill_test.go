@@ -234,9 +234,10 @@ func TestBlocksBeforeTheirCertificate(t *testing.T) {
 
 	f, archive, _ = h.follow(conf.Dir, h.URLs[0])
 	h.awaitGaps(archive, "[]", "[]")
-	if bridge, err := logstore.ReadBridge(f.store, 14); err != nil || len(bridge.Blocks) > 0 {
-		t.Errorf("the bridge is still there: %v", err)
-	}
+	testnet.Eventually(t, "the bridge is deleted", func() bool {
+		bridge, err := logstore.ReadBridge(f.store, 14)
+		return err == nil && len(bridge.Blocks) == 0
+	})
 }
 
 // One block that the only source cannot deliver does not hold up the others. Who waits for them, waits through the source's pauses.
