@@ -57,9 +57,9 @@ func TestSlowReader(t *testing.T) {
 	c.nodes[1].Send(Outgoing{Epoch: 1, To: 2, Msg: []byte("past it")})
 	c.nodes[2].until(t, "a message of the stopped node", func(e Event) bool { return len(e.Msgs) == 1 })
 	c.nodes[2].Send(Outgoing{Epoch: 1, To: 0, Msg: []byte("third")})
-	eventually(t, "the third node's frame", func() bool { return slow.Stats().Peers[2].InboxFrames == 2 })
-	// A LinkUp, and one frame that is larger than the limit.
-	if s := slow.Stats().Peers[1]; s.InboxFrames != 2 {
+	eventually(t, "the third node's frame", func() bool { s := slow.Stats().Peers[2]; return s.MessagesIn == 1 && s.InboxFrames >= 2 })
+	// One frame that is larger than the limit. Frames without messages may come too.
+	if s := slow.Stats().Peers[1]; s.InboxBytes < big || s.InboxBytes >= 2*big {
 		t.Errorf("the inbox holds %d bytes in %d frames", s.InboxBytes, s.InboxFrames)
 	}
 	if n := c.nodes[1].Stats().Peers[0].Backlog; n < flood/2 {
