@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"abad/internal/node/head"
+	"abad/internal/wire"
 	"abad/ledger"
 
 	"abad/batch"
@@ -111,6 +112,31 @@ func TestNoPromiseBehindALongQueue(t *testing.T) {
 		if ticket, err = s.nodes[1].Mempool.Enqueue(time.Now(), batch.Value{ID: s.nodes[1].Mempool.NewID(), Payload: []byte("v")}); err != nil || s.promised(ticket) {
 			t.Errorf("a value is accepted while the log is crowded: %v", err)
 		}
+	})
+}
+
+// After a restart a node may be in no block for a while. Its peers can list its batches only if they get them unasked.
+func TestAcceptedValuesArePushedAfterARestart(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := newCluster(t, 4)
+		c.startAll()
+		c.submitEach(0, 0, 1)
+		c.killAll()
+		c.start(0)
+		ticket, err := c.nodes[0].Mempool.Enqueue(time.Now(), timeless(1))
+		if err != nil || ticket.Stored(within(t)) != nil {
+			t.Fatal("the value is not accepted", err)
+		}
+		c.kill(0)
+		c.confs[0].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+			if kind == wire.AskBatch {
+				return nil, errors.New("not now")
+			}
+			return honest()
+		}
+		c.start(0)
+		c.start(1)
+		eventually(t, "node 1 has the batch", func() bool { return len(slices.Collect(c.nodes[1].store.Pending())) > 0 })
 	})
 }
 

@@ -29,6 +29,9 @@ func (p *Pool) Restore(hold func(ledger.In)) error {
 			return fmt.Errorf("stored batch %s: %w", b.Digest.Short(), err)
 		}
 		stale := b.Author != ownBatches && p.intake.stamp.mayBeForgotten(data)
+		if b.Author == ownBatches {
+			p.restored = append(p.restored, b.Digest)
+		}
 		if !p.peers.Quorum.Valid(b.Author) { // it is ownBatches, or was a member once
 			b.Author = self
 		}
@@ -84,7 +87,8 @@ func (p *Pool) Receive(from bft.ID, data []byte) (b QueuedBatch, news bool) {
 
 // LinkUp offers the own batches to a peer that has a new link.
 func (p *Pool) LinkUp(peer bft.ID) {
-	for _, digest := range p.batcher.resetGiven(peer) {
+	p.restored = slices.DeleteFunc(p.restored, func(digest bft.Hash) bool { return !p.intake.isPending(digest) })
+	for _, digest := range slices.Concat(p.restored, p.batcher.resetGiven(peer)) {
 		p.tracker.offerTo(peer, digest)
 	}
 }

@@ -119,6 +119,8 @@ type Pool struct {
 	fetcher   *fetcher
 	budget    *budget
 	treasurer *treasurer
+
+	restored []bft.Hash // own batches from before the start, which the batcher does not know
 }
 
 // New measures the disk, and serves [peers.AskBatch] and [peers.AskBudget].
