@@ -228,7 +228,7 @@ func (c *Copier) ask(ctx, asking context.Context, peer bft.ID, r Request) answer
 		if err != nil {
 			err = Lie{err}
 		} else {
-			err = c.Confirm(ctx, peer, a.Blocks[len(a.Blocks)-1])
+			a.Blocks, err = c.confirmed(ctx, peer, a.Blocks)
 		}
 	case time.Since(began) < r.Wait/2:
 		err = errors.New("it does not wait for the next block")

@@ -72,6 +72,18 @@ func (c *Copier) Confirm(ctx context.Context, peer bft.ID, b Block) error {
 	return nil
 }
 
+// confirmed returns an offer's blocks if they are in the log. Nothing confirms those after the last anchor of an archive, so the
+// offer may end with that.
+func (c *Copier) confirmed(ctx context.Context, peer bft.ID, blocks []Block) ([]Block, error) {
+	err := c.Confirm(ctx, peer, blocks[len(blocks)-1])
+	for i := len(blocks) - 2; i >= 0 && err != nil; i-- {
+		if b := blocks[i]; c.conf.Keys.IsAnchor(b.Height()) && !b.Certificate.IsZero() && c.conf.Source.Signed(ctx, b.Height(), b.Hash()) == nil {
+			return blocks[:i+1], nil
+		}
+	}
+	return blocks, err
+}
+
 func (c *Copier) has(b Block) bool { return c.conf.Has != nil && c.conf.Has(b) }
 
 const (

@@ -64,4 +64,7 @@ func testRetiredKey(t *testing.T, afterLast error) {
 	if err := c.Confirm(t.Context(), 0, l.blocks[anchor]); err == nil {
 		t.Error("the retired key is believed after the anchor")
 	}
+	if r, err := c.Ask(t.Context(), 0, Request{From: anchor - 1, Values: NoValues}); err != nil || len(r.Blocks) != 2 {
+		t.Errorf("an offer around the anchor: %v, %v", r, err)
+	}
 }
