@@ -90,7 +90,7 @@ var house = []room{
 	{"node/attester", "codec pace bft coin decision attest store retry logstore node/head node/peers node/spelling node/rollback node/signer"},
 	{"node/mempool", "pace bft batch seal ledger agree outcome chain replica store retry net logstore logsync node/head node/peers"},
 	{"node/catchup", "pace bft batch ledger chain store net wire logstore logsync repair node/head node/peers node/signer"},
-	{"node/transfer", "codec pace bft ledger replica store retry net logstore repair node/head node/peers node/rollback node/catchup"},
+	{"node/transfer", "codec pace bft ledger replica store retry net logstore logsync repair node/head node/peers node/rollback node/catchup"},
 	{"node/outcomes", "text codec pace system bft batch coin aba ledger decision agree outcome handover replica store retry fresh logstore node/head node/peers node/spelling node/signer node/mempool node/transfer"},
 	{"node/offline", "codec pace bft ledger store net wire logstore beacons repair node/head node/peers node/rollback node/transfer node/outcomes"},
 	{"node", "codec pace system bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore beacons unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/transfer node/outcomes node/offline"},

@@ -379,6 +379,53 @@ func TestAnEditedBackupIsNotBelieved(t *testing.T) {
 	}
 }
 
+// Neither its header nor the derived state shows the list of batches of an old block.
+func TestOldBlocksOfABackup(t *testing.T) {
+	tier.Slow(t)
+	moveCount := func(s *store.Store, b *ledger.Block) error {
+		b.Batches[0].Total, b.Batches[1].Total = 0, b.Batches[0].Total+b.Batches[1].Total
+		return s.Repair(store.Corruption{Kind: store.KindBlock, Height: b.Header.Epoch}, b.Encode())
+	}
+	for name, test := range map[string]struct {
+		pruning []int
+		edit    func(s *store.Store, old *ledger.Block) error
+		refusal string
+	}{
+		"a pruned block":      {[]int{0, 1, 2, 3}, moveCount, "lists other batches"},
+		"a block with values": {[]int{0}, moveCount, "lists other batches"},
+		"a kept certificate": {[]int{0, 1, 2, 3}, func(s *store.Store, old *ledger.Block) error {
+			other, err := s.Certificate(s.Certified())
+			return errors.Join(err, s.Repair(store.Corruption{Kind: store.KindCertificate, Height: 1}, other), s.DropBlocks(old.Header.Epoch+1, []uint64{1}))
+		}, "the certificate of block 1"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T) {
+				c := oldCluster(t, test.pruning...)
+				c.startAll()
+				old := &ledger.Block{}
+				for i := 0; len(old.Batches) < 2; i += 8 {
+					c.submitAll(i, i+8, 0, 1, 2, 3)
+					c.quiet()
+					for h := c.nodes[3].Height(); h > 0 && len(old.Batches) < 2; h-- {
+						old, _ = logstore.ReadBlock(c.nodes[3].store, h)
+					}
+				}
+				c.age(250)
+				backup := c.backup(3)
+				c.kill(3)
+				c.lose(3, backup)
+				c.change(3, func(s *store.Store) error { return test.edit(s, old) })
+				c.start(3)
+				eventually(t, "the end of the transfer", c.nodes[3].head.IsClosed)
+				c.kill(3)
+				if _, err := New(c.confs[3]); !errors.Is(err, store.ErrDamaged) || !strings.Contains(err.Error(), test.refusal) {
+					t.Errorf("a start gives %v", err)
+				}
+			})
+		})
+	}
+}
+
 // What is signed stays in a backup, unless another node has said it.
 func TestABackupKeepsWhatIsSigned(t *testing.T) {
 	inBubble(t, func(t *testing.T) {

@@ -26,6 +26,8 @@ import (
 var (
 	ErrUnconfirmed = errors.New("too few peers give the same block")
 	ErrDropped     = errors.New("too few peers retain the header")
+	// ErrScarce is an [ErrUnconfirmed] that may last: a correct peer has dropped the header, and the silent ones may be faulty.
+	ErrScarce = fmt.Errorf("%w, and some have dropped its header", ErrUnconfirmed)
 	// ErrFork says that the blocks of the peers do not continue those of the store.
 	ErrFork = errors.New("the log of the peers does not continue that of the store")
 )
@@ -84,9 +86,13 @@ func (c *Syncer) Confirmed(ctx context.Context, first, last uint64) (blocks []lo
 			return fullAnswer(r, len(agreed), size) || c.peers.Quorum.All()-1-without < enough
 		}, err
 	})
-	if len(agreed) == 0 && c.peers.Quorum.All()-1-without < enough {
+	switch {
+	case len(agreed) > 0:
+	case c.peers.Quorum.All()-1-without < enough:
 		return nil, fmt.Errorf("block %d: %w", last, ErrDropped)
-	} else if len(agreed) == 0 {
+	case without >= enough:
+		return nil, fmt.Errorf("block %d: %w", last, ErrScarce)
+	default:
 		return nil, fmt.Errorf("block %d: %w", last, ErrUnconfirmed)
 	}
 	for i, record := range agreed {

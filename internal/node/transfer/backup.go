@@ -9,6 +9,7 @@ import (
 
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/logsync"
 	"abad/internal/node/catchup"
 	"abad/internal/node/rollback"
 	"abad/internal/repair"
@@ -67,7 +68,7 @@ func (t *Transfer) confirmBlocks(ctx context.Context) error {
 			return err
 		}
 	}
-	gaps := t.store.Gaps()
+	gaps, lists := t.store.Gaps(), batchLists{peers: t.conf.CatchUp}
 	var next *ledger.Block
 	for height := t.store.Height(); ; height-- {
 		if i := slices.IndexFunc(gaps, func(gap store.Range) bool { return gap.Last == height }); i >= 0 {
@@ -86,10 +87,48 @@ func (t *Transfer) confirmBlocks(ctx context.Context) error {
 		if next, defects = repair.Check(t.store, t.conf.Keys, height, next); next == nil {
 			return fmt.Errorf("%w: %v", errFalseStore, errors.Join(defects...))
 		}
+		if len(defects) > 0 || !t.hasBatches(next) {
+			if err := lists.confirm(ctx, next); err != nil {
+				return err
+			}
+		}
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
 	}
+}
+
+func (t *Transfer) hasBatches(b *ledger.Block) bool {
+	return !slices.ContainsFunc(b.Batches, func(taken ledger.Taken) bool {
+		has, _ := t.store.HasBatch(taken.Digest)
+		return !has
+	})
+}
+
+// batchLists compares blocks with those of the peers, in descending order. A header does not prove a list of batches, see
+// [logsync.Block].
+type batchLists struct {
+	peers   *catchup.Syncer
+	theirs  []logsync.Block
+	dropped bool // so they have no earlier headers either
+}
+
+func (l *batchLists) confirm(ctx context.Context, b *ledger.Block) (err error) {
+	height := b.Header.Epoch
+	for len(l.theirs) > 0 && l.theirs[0].Height() > height {
+		l.theirs = l.theirs[1:]
+	}
+	if len(l.theirs) == 0 && !l.dropped {
+		l.theirs, err = l.peers.Confirmed(ctx, 1, height)
+		l.dropped = errors.Is(err, catchup.ErrDropped) || errors.Is(err, catchup.ErrScarce)
+	}
+	if l.dropped {
+		return nil
+	}
+	if err == nil && !bytes.Equal(b.Encode(), l.theirs[0].Encode()) {
+		return fmt.Errorf("%w: block %d lists other batches than that of the peers", errFalseStore, height)
+	}
+	return err
 }
 
 func (t *Transfer) confirmBlock(ctx context.Context, height uint64) error {
