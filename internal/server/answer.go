@@ -202,7 +202,7 @@ func (s *Server) pruned(err error, what string) *problem {
 	return p.withCode(api.CodePruned)
 }
 
-// fail answers a request with an error. If the client has gone, it does nothing.
+// fail answers a request with an error. If the client seems to have gone, it does nothing.
 func (s *Server) fail(w *reply, r *http.Request, err error) {
 	p := s.explain(err)
 	switch {

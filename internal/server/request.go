@@ -11,6 +11,7 @@ import (
 	"runtime/debug"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"abad/api"
@@ -37,11 +38,12 @@ type exchange struct {
 }
 
 // SetReadDeadline may be called by any goroutine at any time. That of net/http must not be called after the
-// handler has returned: it would hit the next request, or with HTTP/2 panic.
+// handler has returned: it would hit the next request, or with HTTP/2 panic. Nor after the body: net/http then
+// reads to notice a disconnect, and after a timeout it cancels all requests of the connection.
 func (e *exchange) SetReadDeadline(deadline time.Time) error {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.under == nil {
+	if e.under == nil || e.body.whole.Load() {
 		return nil
 	}
 	return http.NewResponseController(e.under).SetReadDeadline(deadline)
@@ -78,7 +80,7 @@ func (r *reply) WriteHeader(status int) {
 	if r.status == 0 {
 		r.status = status
 	}
-	if !r.body.ended() && !r.shared {
+	if r.body.err != io.EOF && !r.shared {
 		r.Header().Set("Connection", "close") // otherwise the rest of the body could be read as a request
 	}
 	r.ResponseWriter.WriteHeader(status)
@@ -126,6 +128,9 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err == nil && s.stopped {
 		err = stopping()
 	}
+	if r.Context().Err() != nil && !out.shared {
+		out.Header().Set("Connection", "close") // all its later requests would be cancelled too
+	}
 	if err != nil {
 		s.fail(out, r, err)
 		s.requests.count(refusedRoute, out.status)
@@ -135,6 +140,9 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	out.linger(r)
 	if s.log.Enabled(r.Context(), slog.LevelDebug) {
 		s.log.Debug("api request", "request", out.id, "token", out.who, "method", r.Method, "path", short(r.URL.Path), "status", out.status, "ms", time.Since(began).Milliseconds())
+	}
+	if out.status == 0 && out.conn != nil && r.Context().Err() != nil {
+		panic(http.ErrAbortHandler) // the client may still read, and net/http would answer 200
 	}
 }
 
@@ -195,7 +203,8 @@ const (
 type requestBody struct {
 	in    io.Reader
 	err   error
-	lease *lease // while a handler runs that needs a role
+	whole atomic.Bool // err is io.EOF
+	lease *lease      // while a handler runs that needs a role
 
 	// For the first read: the connection, and its count of reads when the request was authorized.
 	from  *conn
@@ -206,6 +215,7 @@ func (b *requestBody) Read(p []byte) (int, error) {
 	n, err := b.in.Read(p)
 	if err != nil {
 		b.err = err
+		b.whole.Store(err == io.EOF)
 	}
 	// A short body has usually come with its header, so it was sent while the right held.
 	early := b.from != nil && b.from.reads.Load() == b.reads

@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"strings"
 	"testing"
@@ -69,4 +70,26 @@ func TestRestIsNoRequest(t *testing.T) {
 			t.Error("a piece of a body was submitted")
 		}
 	})
+}
+
+// A client that has closed only its side of the connection still reads. It must not get the empty 200 of a handler that has given up.
+func TestACancelledRequestIsNoSuccess(t *testing.T) {
+	s := serveTCP(t)
+	s.log.Hold()
+	for _, request := range []string{head("POST", "/v1/values", "Content-Length: 3") + "one", head("GET", "/v1/beacons?from=1&to=1&wait=10s", "Accept-Encoding: gzip")} {
+		conn, err := net.Dial("tcp", strings.TrimPrefix(s.addr, "http://"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer conn.Close()
+		if _, err := io.WriteString(conn, request); err != nil {
+			t.Fatal(err)
+		}
+		if err := conn.(*net.TCPConn).CloseWrite(); err != nil {
+			t.Fatal(err)
+		}
+		if answer, _ := io.ReadAll(conn); len(answer) > 0 {
+			t.Errorf("%.20q gets %q", request, answer)
+		}
+	}
 }
