@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -413,7 +414,8 @@ func (f *trouble) changeMembers() {
 	}
 	f.want(operators, args...)
 	if newcomer != nil {
-		command(f.t, "join", "--home", newcomer.home, filepath.Join(operators[0].home, home.ChangeFile))
+		correct := operators[slices.IndexFunc(operators, func(p *process) bool { return p.role != byzantine })]
+		command(f.t, "join", "--home", newcomer.home, filepath.Join(correct.home, home.ChangeFile))
 	}
 	if leaver != nil {
 		leaver.leaves = true
@@ -421,11 +423,16 @@ func (f *trouble) changeMembers() {
 	f.supervise()
 }
 
-// want runs abad member for some operators.
+// want runs abad member for some operators. No trial waits for a Byzantine member, so that may still be in an earlier era.
 func (t *trial) want(operators []*process, args ...string) {
 	t.note("abad member %.40s, by %s", strings.Join(args, " "), names(operators))
 	for _, p := range operators {
-		command(t.t, slices.Concat([]string{"member", args[0], "--home", p.home}, args[1:])...)
+		line := slices.Concat([]string{"member", args[0], "--home", p.home}, args[1:])
+		if p.role != byzantine {
+			command(t.t, line...)
+		} else if out, err := exec.Command(program, line...).CombinedOutput(); err != nil {
+			t.note("%s refuses: %s", p.name, out)
+		}
 	}
 	t.era++
 }
