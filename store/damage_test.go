@@ -125,6 +125,30 @@ func TestAChangedByteInTheIndexOfATable(t *testing.T) {
 	}
 }
 
+// Readers that each tried to rebuild the records would keep the store from closing in time, and its node from replacing it.
+func TestLostRecordsAreRebuiltOnce(t *testing.T) {
+	dir, data := t.TempDir(), []byte("only this node has it")
+	s := open(t, dir, Options{unsynced: true})
+	must(t, s.SetMeta("name", data), s.Close())
+	var log bytes.Buffer
+	s, err := Open(dir, Options{Log: slog.New(slog.NewTextHandler(&log, nil)), unsynced: true})
+	must(t, err)
+	file, err := os.ReadFile(filepath.Join(dir, recordsName(0)))
+	must(t, err)
+	changeByte(t, filepath.Join(dir, recordsName(0)), bytes.Index(file, data), 1)
+	s.records.db.close()
+	s.records.db = nil
+	for range 5 {
+		if _, err := s.Meta("name"); !errors.Is(err, ErrDamaged) {
+			t.Errorf("%v, want ErrDamaged", err)
+		}
+	}
+	must(t, s.Close())
+	if count := strings.Count(log.String(), "rebuilding"); count != 1 {
+		t.Errorf("%d attempts to rebuild the records", count)
+	}
+}
+
 func TestADeletedFile(t *testing.T) {
 	from, m := stocked(t)
 	for _, name := range filesOf(t, from) {

@@ -31,6 +31,7 @@ type records struct {
 	file   file
 	extent extent
 	db     *database // nil: it could not be filled
+	lost   error     // why it never can be
 	spans  []span    // in order; each family begins one
 }
 
@@ -212,6 +213,9 @@ func (t *records) isWhole() (bool, error) {
 
 // refill replaces badger's database by one with what the file has. why is what was wrong with it, if anything.
 func (t *records) refill(why error) (err error) {
+	if t.lost != nil { // or each reader would try again, and keep the store from closing
+		return t.lost
+	}
 	if why != nil && !errors.Is(why, errLittleRoom) {
 		t.log.Warn("store: rebuilding badger's files", "why", why)
 	}
@@ -229,7 +233,8 @@ func (t *records) refill(why error) (err error) {
 	}
 	t.db.close()
 	if t.db = nil; errors.Is(err, errCensus) {
-		err = damaged(t.file.name, "records that only this node has are unreadable")
+		t.lost = damaged(t.file.name, "records that only this node has are unreadable")
+		return t.lost
 	}
 	return err
 }
