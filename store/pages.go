@@ -1,7 +1,6 @@
 package store
 
 import (
-	"io"
 	"os"
 	"unsafe"
 )
@@ -54,8 +53,11 @@ func writeDirect(f *os.File, data []byte, at int64) error {
 		pieces = append(pieces, last)
 	}
 	n, err := writev(f, pieces, at)
-	if err == nil && int64(n) != wholePage(int64(len(data))) {
-		err = io.ErrShortWrite
+	for _, piece := range pieces { // a short write has no error: only the next one tells that the disk is full
+		if done := min(n, len(piece)); err == nil && done < len(piece) {
+			_, err = f.WriteAt(piece[done:], at+int64(done))
+		}
+		n, at = max(n-len(piece), 0), at+int64(len(piece))
 	}
 	return err
 }

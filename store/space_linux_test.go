@@ -48,6 +48,22 @@ func leave(t *testing.T, dir string, pages, inodes uint64) {
 
 const plenty = 1 << 18
 
+// A disk that fills up during a write must count as full, or its node would exit instead of waiting for space.
+func TestAWriteThatFitsInPart(t *testing.T) {
+	dir := ownDisk(t, "size=16k")
+	if dir == "" {
+		return
+	}
+	f, err := os.Create(filepath.Join(dir, "file"))
+	must(t, err)
+	defer f.Close()
+	for _, size := range []int{16<<10 + 1, 64 << 10} {
+		if err := writeDirect(f, make([]byte, size), 0); !errors.Is(err, syscall.ENOSPC) {
+			t.Errorf("%d bytes: %v, want ENOSPC", size, err)
+		}
+	}
+}
+
 // A store opens and prunes on a disk without a free byte or inode, also after a crash.
 func TestPruningOnAFullDisk(t *testing.T) {
 	tier.Slow(t)
