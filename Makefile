@@ -122,12 +122,16 @@ bench: build
 bench-full: build
 	bin/abad bench --suite full --results bench/results --doc docs/performance.md
 
-## compare: abad beside etcd and CometBFT, for docs/performance.md, about ten minutes of measuring. With
-## COMPARE=OPTIONS it only prints; COMPARE=-help lists them.
-COMPARE ?= -doc docs/performance.md -picture docs/img/freeze.svg
+## compare: abad beside etcd and CometBFT, with 50 ms between nodes (needs Linux) and on loopback, for docs/performance.md:
+## half an hour of measuring. With COMPARE=OPTIONS it only prints; COMPARE=-help lists them.
 compare: build
 	$(GO) -C tools/compare build -o ../../bin/compare .
+ifdef COMPARE
 	bin/compare $(COMPARE)
+else
+	bin/compare -doc docs/performance.md -delay 50ms -picture docs/img/freeze.svg
+	bin/compare -doc docs/performance.md
+endif
 
 ## attack: what hostile clients and one hostile member cost the others, deed by deed
 attack: build

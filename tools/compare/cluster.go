@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"sync/atomic"
 )
 
@@ -18,6 +19,8 @@ type cluster struct {
 	peerPort, apiPort int // of node 0; the next node has the next ones
 	nodes             []*process
 	fail              func(error) // is told of a node that ends by itself
+	line              *line       // nil: the nodes talk over loopback
+	owners            sync.Map    // by socket, see owner
 }
 
 type process struct {
@@ -27,17 +30,30 @@ type process struct {
 }
 
 func newCluster(nodes int, fail func(error)) (*cluster, error) {
-	port, err := freePorts(2 * nodes)
+	port, err := freePorts(nodes)
 	if err != nil {
 		return nil, err
 	}
 	dir, err := os.MkdirTemp("", "compare")
-	return &cluster{dir: dir, peerPort: port, apiPort: port + nodes, fail: fail}, err
+	return &cluster{dir: dir, peerPort: port, apiPort: port + apiOffset, fail: fail}, err
 }
 
 func (c *cluster) home(node int) string { return filepath.Join(c.dir, fmt.Sprint("node", node)) }
 func (c *cluster) peer(node int) string { return loopback(c.peerPort + node) }
 func (c *cluster) api(node int) string  { return loopback(c.apiPort + node) }
+
+// owner returns the node that has a port, or -1. The port from which a node has dialled is looked up once, in the background,
+// because that can take longer than a packet may wait.
+func (c *cluster) owner(s socket) int {
+	if node := int(s.port) - c.peerPort; node >= 0 && node < len(c.nodes) {
+		return node
+	}
+	node, asked := c.owners.LoadOrStore(s, -1)
+	if !asked {
+		go func() { c.owners.Store(s, s.holder(c.nodes)) }()
+	}
+	return node.(int)
+}
 
 func loopback(port int) string { return fmt.Sprint("127.0.0.1:", port) }
 
@@ -102,14 +118,17 @@ func (c *cluster) close() error {
 	return os.RemoveAll(c.dir)
 }
 
-// freePorts returns the first of n successive ports that are free for TCP and UDP. They are below those that
+// apiOffset is the distance from a node's peer port to that of its API.
+const apiOffset = lastPeerPort + 1 - firstPort
+
+// freePorts returns the first of n successive peer ports that are free for TCP and UDP, like their API ports. They are below those that
 // outgoing connections get, which could take one before its node listens, and below those that abad's tests reserve.
 func freePorts(n int) (int, error) {
 search:
 	for range 100 {
-		first := 2000 + rand.IntN(5000)
+		first := firstPort + rand.IntN(apiOffset-n)
 		for port := first; port < first+n; port++ {
-			if !isFree(loopback(port)) {
+			if !isFree(loopback(port)) || !isFree(loopback(port+apiOffset)) {
 				continue search
 			}
 		}

@@ -25,7 +25,7 @@ func TestInterruptEndsAllNodes(t *testing.T) {
 			return ctx.Err()
 		}), c.nodes[0].Signal(syscall.SIGSTOP)
 	}}
-	if _, err := (row{}).measure(ctx, s); !errors.Is(err, context.Canceled) {
+	if _, err := (row{}).measure(ctx, s, nil); !errors.Is(err, context.Canceled) {
 		t.Fatal(err)
 	}
 	for node, p := range started.nodes {
@@ -42,7 +42,7 @@ func TestNodeThatEndsFailsTheRun(t *testing.T) {
 	s := &system{nodes: 1, start: func(_ context.Context, _ *system, c *cluster) (service, error) {
 		return scripted(func(context.Context, int) error { return errors.New("refused") }), c.start("sh", "-c", "echo disk full; exit 3")
 	}}
-	_, err := (row{}).measure(t.Context(), s)
+	_, err := (row{}).measure(t.Context(), s, nil)
 	if err == nil || !strings.Contains(err.Error(), "node 0 ended by itself (exit status 3); its log:\ndisk full") {
 		t.Error(err)
 	}

@@ -18,6 +18,10 @@ func newEtcd() *system {
 		pinned: "etcd", module: "go.etcd.io/etcd/server/v3", program: "go.etcd.io/etcd/server/v3",
 		settings: map[string]string{"log-level": "error"},
 		timeouts: map[string]string{"heartbeat-interval": "5", "election-timeout": "25"},
+		shortest: func(delay time.Duration) map[string]string {
+			ms := max(delay.Milliseconds(), 5)
+			return map[string]string{"heartbeat-interval": fmt.Sprint(ms), "election-timeout": fmt.Sprint(5 * ms)}
+		},
 	}
 }
 

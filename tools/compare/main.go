@@ -5,6 +5,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -23,8 +24,13 @@ type plan struct {
 	systems      []*system
 	rows         []row
 	rounds       int
+	delay        time.Duration
+	line         *line // nil: loopback
 	doc, picture string
 }
+
+// errReported ends the program without a word, because its copy has said why.
+var errReported = errors.New("reported")
 
 func main() {
 	p, err := parse(os.Args[1:], os.Stderr)
@@ -39,23 +45,33 @@ func main() {
 	defer stop()
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE) // a reader that goes away must not leave stores behind
 	if err := p.run(ctx, os.Stdout, os.Stderr); err != nil {
+		reported := errors.Is(err, errReported)
 		if ctx.Err() != nil {
 			err = errors.New("interrupted; nothing was written")
 		}
-		fmt.Fprintln(os.Stderr, "compare: error:", err)
+		if !reported {
+			fmt.Fprintln(os.Stderr, "compare: error:", err)
+		}
 		os.Exit(1)
 	}
 }
+
+const (
+	nearRows = "10,200,1000,clients,kill,freeze"
+	farRows  = "200,kill,freeze,cut,clients,tripled"
+	maxDelay = 300 * time.Millisecond // a receipt must come within calmPatience
+)
 
 func parse(args []string, help io.Writer) (*plan, error) {
 	var p plan
 	var programs, changes []string
 	f := flag.NewFlagSet("compare", flag.ContinueOnError)
 	systems := f.String("systems", "abad,etcd,cometbft", "the `systems` to run")
-	rows := f.String("rows", "10,200,1000,clients,kill,freeze", "the `rows` to measure; a number is values/s without a fault")
+	rows := f.String("rows", "", "the `rows` to measure; a number is values/s without a fault (default "+nearRows+"; with -delay "+farRows+")")
 	seconds := f.Int("seconds", 8, "length of each run, after a second of warm-up")
-	period := f.Duration("period", time.Second, "how long a node stays frozen")
-	patience := f.Duration("patience", 100*time.Millisecond, "under a fault, how long the client waits before it also asks another node")
+	period := f.Duration("period", 0, "how long a node stays frozen or cut off (default 1s; with -delay 2s frozen, and 3s cut off)")
+	patience := f.Duration("patience", 0, "under a fault, how long the client waits before it also asks another node (default 100ms, or 20 delays)")
+	f.DurationVar(&p.delay, "delay", 0, "delay all packets between nodes by this `time`, one way; each peer then runs with default and with short timeouts")
 	f.IntVar(&p.rounds, "rounds", 3, "runs of each system in each row; the table has their medians")
 	f.StringVar(&p.doc, "doc", "", "write the table between the marks in this Markdown `file`")
 	f.StringVar(&p.picture, "picture", "", "draw latency under the moving freeze into this SVG `file`")
@@ -72,6 +88,8 @@ func parse(args []string, help io.Writer) (*plan, error) {
 		}
 		return nil, err
 	}
+	given := map[string]bool{}
+	f.Visit(func(option *flag.Flag) { given[option.Name] = true })
 	switch {
 	case f.NArg() > 0:
 		return nil, fmt.Errorf("unexpected argument %q", f.Arg(0))
@@ -79,11 +97,16 @@ func parse(args []string, help io.Writer) (*plan, error) {
 		return nil, errors.New("-rounds must be at least 1")
 	case *seconds < 1 || *seconds > maxSeconds:
 		return nil, fmt.Errorf("-seconds must be from 1 to %d", maxSeconds)
-	case *period < time.Millisecond || *patience < time.Millisecond:
+	case p.delay < 0 || p.delay > maxDelay:
+		return nil, fmt.Errorf("-delay must be from 0 to %s", maxDelay)
+	case given["period"] && *period < time.Millisecond || given["patience"] && *patience < time.Millisecond:
 		return nil, errors.New("-period and -patience must be at least 1ms")
 	}
-	for name := range strings.SplitSeq(*rows, ",") {
-		r, err := newRow(name, time.Duration(*seconds)*time.Second, *period, *patience)
+	if *rows == "" && p.delay > 0 {
+		*rows = farRows
+	}
+	for name := range strings.SplitSeq(cmp.Or(*rows, nearRows), ",") {
+		r, err := newRow(name, time.Duration(*seconds)*time.Second, *period, cmp.Or(*patience, max(100*time.Millisecond, 20*p.delay)), p.delay)
 		if err != nil {
 			return nil, err
 		}
@@ -93,7 +116,7 @@ func parse(args []string, help io.Writer) (*plan, error) {
 		return nil, errors.New("-picture needs freeze in -rows")
 	}
 	var err error
-	p.systems, err = newSystems(strings.Split(*systems, ","), programs, changes)
+	p.systems, err = newSystems(strings.Split(*systems, ","), programs, changes, p.delay)
 	return &p, err
 }
 
@@ -103,13 +126,21 @@ func (p *plan) freezeRow() int {
 
 func (p *plan) run(ctx context.Context, out, progress io.Writer) error {
 	if p.doc != "" { // before the minutes of measuring
-		if _, _, err := readDoc(p.doc); err != nil {
+		if _, _, err := p.readDoc(); err != nil {
 			return err
 		}
 	}
 	for _, s := range p.systems {
 		if err := s.prepare(ctx, progress); err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
+		}
+	}
+	if p.delay > 0 && !isInside() { // only now, because building a peer may need the network
+		return runInside(ctx)
+	} else if p.delay > 0 {
+		var err error
+		if p.line, err = openLine(ctx); err != nil {
+			return err
 		}
 	}
 	before := readUsage()
@@ -120,7 +151,7 @@ func (p *plan) run(ctx context.Context, out, progress io.Writer) error {
 	text := p.table(all, crowded(before, readUsage()))
 	fmt.Fprint(out, text)
 	if p.doc != "" {
-		if err := writeDoc(p.doc, text); err != nil {
+		if err := p.writeDoc(text); err != nil {
 			return err
 		}
 	}
@@ -143,7 +174,7 @@ func (p *plan) measure(ctx context.Context, progress io.Writer) (map[cell][]resu
 				s := p.systems[j]
 				fmt.Fprintf(progress, "[%d/%d] %s, %s: ", done+1, total, s.name, r.title)
 				before := readUsage()
-				got, err := r.measure(ctx, s)
+				got, err := r.measure(ctx, s, p.line)
 				if err != nil {
 					fmt.Fprintln(progress, "stopped")
 					return nil, fmt.Errorf("%s, %s: %w", s.name, r.title, err)

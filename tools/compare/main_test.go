@@ -28,6 +28,8 @@ func TestWrongCommandLines(t *testing.T) {
 		"-seconds 601":                "-seconds",
 		"-rounds 0":                   "-rounds",
 		"-period 0s":                  "-period",
+		"-rows cut":                   "needs -delay",
+		"-delay 1h":                   "-delay",
 		"-patience -1s":               "-patience",
 		"-rows 10 -picture a.svg":     "needs freeze",
 		"-set etcd.log-level":         "KEY=VALUE",
@@ -45,6 +47,17 @@ func TestTimeoutsAreShortOnlyUnderAFault(t *testing.T) {
 	faulty, calm := s.tuned(freeze).settings, s.tuned(none).settings
 	if faulty["heartbeat-interval"] == "" || calm["heartbeat-interval"] != "" || faulty["election-timeout"] != "77" || calm["election-timeout"] != "77" {
 		t.Errorf("under a fault %v, without one %v", faulty, calm)
+	}
+}
+
+func TestADistantPeerRunsTwice(t *testing.T) {
+	all := mustParse(t, "-systems abad,etcd -delay 50ms -set etcd.log-level=warn").systems
+	if len(all) != 3 {
+		t.Fatalf("%d systems", len(all))
+	}
+	usual, short := all[1].tuned(freeze).settings, all[2].tuned(none).settings
+	if usual["election-timeout"] != "" || short["election-timeout"] != "250" || usual["log-level"] != "warn" || short["log-level"] != "warn" {
+		t.Errorf("with default timeouts %v, with short ones %v", usual, short)
 	}
 }
 
@@ -73,6 +86,8 @@ func TestTableSaysWhoWins(t *testing.T) {
 
 func TestOnlyMarkedLinesAreWritten(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "page.md")
+	p := &plan{doc: file}
+	beginMark, endMark := p.marks()
 	for page, want := range map[string]string{
 		"a\n" + beginMark + "old\n" + endMark + "b\n": "a\n" + beginMark + "new\n" + endMark + "b\n",
 		"a\n" + beginMark + "b\n":                     "",
@@ -81,7 +96,7 @@ func TestOnlyMarkedLinesAreWritten(t *testing.T) {
 		if err := os.WriteFile(file, []byte(page), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		err := writeDoc(file, "new\n")
+		err := p.writeDoc("new\n")
 		got, _ := os.ReadFile(file)
 		if want == "" && (err == nil || string(got) != page) || want != "" && (err != nil || string(got) != want) {
 			t.Errorf("%q became %q: %v", page, got, err)

@@ -13,7 +13,7 @@ import (
 // The picture has no background, so its colours must stand out from both white and black.
 const ink = "#768390"
 
-var colours = []string{"#2f81f7", "#d9730d", "#a371f7", "#2da44e"}
+var colours = []string{"#2f81f7", "#d9730d", "#a371f7", "#2da44e", "#cf4f8b"}
 
 const (
 	panelWidth, panelHeight, panelGap = 250, 240, 24
@@ -32,6 +32,9 @@ func (p *plan) draw(all map[cell][]result) []byte {
 	r := p.rows[p.freezeRow()]
 	w, h := left+max(3, len(p.systems))*(panelWidth+panelGap), top+panelHeight+bottom
 	title := fmt.Sprintf("Latency of each value while one node is always frozen, another one every %g s", r.period.Seconds())
+	if r.delay > 0 {
+		title += fmt.Sprintf(", with %d ms between nodes", r.delay.Milliseconds())
+	}
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %[1]d %[2]d" role="img" font-family="system-ui, sans-serif" font-size="13" fill="%s">`+"\n", w, h, ink)
 	fmt.Fprintf(&b, `<title>%s</title>`+"\n"+`<text x="%d" y="20" font-size="15" font-weight="bold">%[1]s</text>`+"\n", title, left)
 	for i, label := range []string{"1 ms", "10 ms", "100 ms", "1 s", "10 s"} {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,6 +33,8 @@ const (
 	none fault = iota
 	kill
 	freeze
+	cut
+	slowdown // the delay triples
 )
 
 // row is a load and a fault.
@@ -40,29 +43,48 @@ type row struct {
 	rate                     int // values/s; 0 is the closed loop
 	fault                    fault
 	length, period, patience time.Duration
+	delay                    time.Duration // between nodes, one way
 }
 
-func newRow(name string, length, period, patience time.Duration) (row, error) {
-	r := row{length: length, period: period, patience: calmPatience}
+// newRow returns a row. A period of 0 is the usual one.
+func newRow(name string, length, period, patience, delay time.Duration) (row, error) {
+	r := row{length: length, period: cmp.Or(period, usualPeriod(name, delay)), patience: calmPatience, delay: delay}
+	if delay == 0 && (name == "cut" || name == "tripled") {
+		return r, fmt.Errorf("row %s needs -delay", name)
+	}
 	switch name {
 	case "clients":
 		r.title = thousands(clients) + " clients"
 	case "kill":
 		r.title, r.rate, r.fault, r.patience = "a node is killed", faultRate, kill, patience
 	case "freeze":
-		r.title, r.rate, r.fault, r.patience = fmt.Sprintf("a freeze moves every %g s", period.Seconds()), faultRate, freeze, patience
+		r.title, r.rate, r.fault, r.patience = fmt.Sprintf("a freeze moves every %g s", r.period.Seconds()), faultRate, freeze, patience
+	case "cut":
+		r.title, r.rate, r.fault, r.patience = fmt.Sprintf("a cut moves every %g s", r.period.Seconds()), faultRate, cut, patience
+	case "tripled":
+		r.title, r.rate, r.fault = "the delay triples", faultRate, slowdown
 	default:
 		var err error
 		if r.rate, err = strconv.Atoi(name); err != nil || r.rate < 1 || r.rate > maxRate {
-			return r, fmt.Errorf("unknown row %q: there are clients, kill, freeze, and rates from 1 to %d", name, maxRate)
+			return r, fmt.Errorf("unknown row %q: there are clients, kill, freeze, cut, tripled, and rates from 1 to %d", name, maxRate)
 		}
 		r.title = thousands(r.rate) + " values/s"
 	}
 	return r, nil
 }
 
-// measure makes one run on a new cluster.
-func (r row) measure(ctx context.Context, s *system) (got result, err error) {
+func usualPeriod(name string, delay time.Duration) time.Duration {
+	switch {
+	case delay == 0:
+		return time.Second
+	case name == "cut":
+		return 3 * time.Second
+	}
+	return 2 * time.Second
+}
+
+// measure makes one run on a new cluster. The line is nil on loopback.
+func (r row) measure(ctx context.Context, s *system, l *line) (got result, err error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	c, err := newCluster(s.nodes, fail)
 	if err != nil {
@@ -77,6 +99,10 @@ func (r row) measure(ctx context.Context, s *system) (got result, err error) {
 		err = errors.Join(err, c.close())
 	}()
 
+	if c.line = l; l != nil {
+		l.cut.Store(0)
+		l.delay.Store(int64(r.delay))
+	}
 	late := time.AfterFunc(startLimit, func() {
 		fail(fmt.Errorf("the cluster took no value within %s; the log of node 0:\n%s", startLimit, c.log(0)))
 	})
@@ -92,7 +118,9 @@ func (r row) measure(ctx context.Context, s *system) (got result, err error) {
 			}
 		}
 	}
-	late.Stop()
+	if late.Stop(); l != nil {
+		l.cluster.Store(c)
+	}
 
 	began := time.Now().Add(warmUp)
 	running, stop := context.WithDeadline(ctx, began.Add(r.length+grace))
@@ -160,20 +188,28 @@ func (r row) disturb(ctx context.Context, c *cluster, api service, began time.Ti
 		at = r.length / 3
 	}
 	for frozen := -1; r.fault != none && sleep(ctx, at-time.Since(began)); at += r.period {
+		if r.fault == slowdown {
+			c.line.delay.Store(int64(3 * r.delay))
+			return []time.Duration{at}, nil
+		}
 		next, ok := victim(ctx, api, len(c.nodes), frozen)
 		if !ok {
 			break
 		}
 		at = time.Since(began) // an election may have held it up
 		times = append(times, at)
-		if r.fault == kill {
+		switch r.fault {
+		case kill:
 			return times, c.nodes[next].kill()
-		}
-		if frozen >= 0 { // first, so that two are never frozen at once
-			err = c.nodes[frozen].Signal(syscall.SIGCONT)
-		}
-		if err = errors.Join(err, c.nodes[next].Signal(syscall.SIGSTOP)); err != nil {
-			return times, err
+		case cut:
+			c.line.cut.Store(int64(1 + next))
+		case freeze:
+			if frozen >= 0 { // first, so that two are never frozen at once
+				err = c.nodes[frozen].Signal(syscall.SIGCONT)
+			}
+			if err = errors.Join(err, c.nodes[next].Signal(syscall.SIGSTOP)); err != nil {
+				return times, err
+			}
 		}
 		frozen = next
 	}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 )
 
 // system is a program that keeps a replicated log.
@@ -21,6 +22,8 @@ type system struct {
 
 	// timeouts are further settings, for the rows with a fault. Elsewhere they would fire only because a node is busy.
 	timeouts map[string]string
+	// shortest returns the shortest timeouts that are stable at a delay, without a fault. Its defaults are those that its manual advises.
+	shortest func(delay time.Duration) map[string]string
 
 	// pinned is the directory of the module that pins the program, module the path that it requires.
 	pinned, module string
@@ -40,7 +43,7 @@ type led interface {
 	leads(ctx context.Context, node int) bool
 }
 
-func newSystems(names, programs, changes []string) ([]*system, error) {
+func newSystems(names, programs, changes []string, delay time.Duration) ([]*system, error) {
 	if len(programs) == 0 {
 		programs = []string{"bin/abad"}
 	}
@@ -62,17 +65,40 @@ func newSystems(names, programs, changes []string) ([]*system, error) {
 			return nil, fmt.Errorf("unknown system %q: there are abad, etcd and cometbft", name)
 		}
 	}
+	if delay > 0 {
+		all = atDistance(all, delay)
+	}
 	for _, change := range changes {
 		name, rest, _ := strings.Cut(change, ".")
 		key, value, ok := strings.Cut(rest, "=")
-		i := slices.IndexFunc(all, func(s *system) bool { return s.isPeer() && s.pinned == name })
-		if !ok || i < 0 {
+		named := func(s *system) bool { return s.isPeer() && s.pinned == name }
+		if !ok || !slices.ContainsFunc(all, named) {
 			return nil, fmt.Errorf("-set %q: want etcd.KEY=VALUE or cometbft.KEY=VALUE, for a system in -systems", change)
 		}
-		all[i].settings[key] = value
-		delete(all[i].timeouts, key)
+		for _, s := range all {
+			if named(s) {
+				s.settings[key] = value
+				delete(s.timeouts, key)
+			}
+		}
 	}
 	return all, nil
+}
+
+const shortName = ", short timeouts"
+
+// atDistance returns each peer twice: with its default timeouts, and with short ones. Both keep them in all rows.
+func atDistance(systems []*system, delay time.Duration) (all []*system) {
+	for _, s := range systems {
+		if all = append(all, s); s.isPeer() {
+			s.timeouts = nil
+			short := *s
+			short.name, short.settings = s.name+shortName, maps.Clone(s.settings)
+			maps.Copy(short.settings, s.shortest(delay))
+			all = append(all, &short)
+		}
+	}
+	return all
 }
 
 // tuned returns the system with the settings for a fault.
@@ -98,7 +124,9 @@ func (s *system) prepare(ctx context.Context, progress io.Writer) (err error) {
 	if s.version, err = output(exec.CommandContext(ctx, "go", "-C", dir, "list", "-m", "-f", "{{.Version}}", s.module)); err != nil {
 		return fmt.Errorf("is this the root of abad's repository? %w", err)
 	}
-	fmt.Fprintf(progress, "building %s %s, which takes minutes the first time\n", s.name, s.version)
+	if !isInside() && !strings.HasSuffix(s.name, shortName) {
+		fmt.Fprintf(progress, "building %s %s, which takes minutes the first time\n", s.name, s.version)
+	}
 	s.program, err = output(exec.CommandContext(ctx, "go", "-C", dir, "tool", "-n", s.program))
 	return err
 }

@@ -12,7 +12,14 @@ import (
 	"strings"
 )
 
-const beginMark, endMark = "<!-- compare: begin -->\n", "<!-- compare: end -->"
+// marks returns the lines around the table. A document can have one with a delay, and one without.
+func (p *plan) marks() (begin, end string) {
+	name := "compare"
+	if p.delay > 0 {
+		name = "compare -delay"
+	}
+	return "<!-- " + name + ": begin -->\n", "<!-- " + name + ": end -->"
+}
 
 type column struct {
 	name, unit   string
@@ -48,6 +55,9 @@ func (p *plan) table(all map[cell][]result, caveat string) string {
 	rounds := fmt.Sprintf("Medians of %d rounds", p.rounds)
 	if p.rounds == 1 {
 		rounds = "One round"
+	}
+	if p.delay > 0 {
+		caveat = fmt.Sprintf(", with %s between nodes, one way%s", p.delay, caveat)
 	}
 	fmt.Fprintf(&b, "%s of %g s, on %d cores (%s/%s, %s)%s. The best figure of each row is bold.\n\n| row | system |",
 		rounds, p.rows[0].length.Seconds(), runtime.NumCPU(), runtime.GOOS, runtime.GOARCH, runtime.Version(), caveat)
@@ -119,7 +129,9 @@ func thousands(n int) string {
 }
 
 // readDoc returns what stands before and after the marks.
-func readDoc(file string) (before, after string, err error) {
+func (p *plan) readDoc() (before, after string, err error) {
+	file := p.doc
+	beginMark, endMark := p.marks()
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return "", "", err
@@ -132,10 +144,11 @@ func readDoc(file string) (before, after string, err error) {
 	return before, after, nil
 }
 
-func writeDoc(file, table string) error {
-	before, after, err := readDoc(file)
+func (p *plan) writeDoc(table string) error {
+	beginMark, endMark := p.marks()
+	before, after, err := p.readDoc()
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(file, []byte(before+beginMark+table+endMark+after), 0o644)
+	return os.WriteFile(p.doc, []byte(before+beginMark+table+endMark+after), 0o644)
 }
