@@ -136,6 +136,7 @@ var apart = []room{
 	{"soak/knobs", "ledger"},
 	{"spec", ""},
 	{"sim", "text codec bft batch coin rbc aba acs ledger decision agree outcome handover chain outbox replica coin/cointest"},
+	{"spec/record", "bft rbc aba acs ledger sim"},
 	{"sim/exhaust", ""},
 	{"chart", ""},
 	{"sim/play", "bft aba acs sim"},

@@ -135,6 +135,13 @@ func (m *Machine) Handle(from bft.ID, msg Msg) Step {
 	return s
 }
 
+// Exclude decides 0. The caller must know that no correct node ever inputs 1.
+func (m *Machine) Exclude() Step {
+	var s Step
+	m.decide(&s, false)
+	return s
+}
+
 // Done reports that the instance has halted: so many nodes have decided that their
 // DECIDE messages are enough for everybody else.
 func (m *Machine) Done() bool { return m.halted }

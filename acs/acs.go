@@ -1,6 +1,7 @@
 package acs
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -13,7 +14,9 @@ import (
 type Config struct {
 	Quorum bft.Quorum
 	Self   bft.ID
-	Bench  bft.IDSet // suspected slots, the same at every correct node
+	// Rules is the protocol version, the same at every node. New code wants [bft.NewestRules].
+	Rules  bft.Rules
+	Bench  bft.IDSet // only for versions 0 to 2, see [Reject]
 	Signer coin.Signer
 	// CoinName names the coin of a round in a slot. No other coin may have the same
 	// name.
@@ -22,7 +25,7 @@ type Config struct {
 	Toss func(slot bft.ID, round uint32) bool
 }
 
-// In is an input from the owner: [Propose], [Held], [Reject] or [TimedOut].
+// In is an input from the owner: [Propose], [Held] or [TimedOut].
 type In interface{ in() }
 
 // Propose proposes this node's header.
@@ -35,17 +38,11 @@ type Held struct {
 	Hash bft.Hash
 }
 
-// Reject votes against a suspected slot, because its proposer seems to be down. It does
-// nothing if this node has already sent READY.
-type Reject struct{ Slot bft.ID }
-
-// TimedOut answers [StartTimeout]. This node then rejects every slot for which it has not
-// sent READY.
+// TimedOut answers [StartTimeout]. This node then gives up on the slots that are late.
 type TimedOut struct{}
 
 func (Propose) in()  {}
 func (Held) in()     {}
-func (Reject) in()   {}
 func (TimedOut) in() {}
 
 // Out is an output to the owner: [Seen], [StartTimeout], [Decided], [Delivered] or
@@ -59,7 +56,7 @@ type Seen struct {
 	Header []byte
 }
 
-// StartTimeout says that enough slots are settled. The owner answers with [TimedOut] when it
+// StartTimeout says that enough headers are accepted. The owner answers with [TimedOut] when it
 // thinks that the other proposers have had their chance.
 type StartTimeout struct{}
 
@@ -96,8 +93,9 @@ type Machine struct {
 	cfg   Config
 	slots []*slot
 
-	enough   bool // Wait slots are settled
+	enough   bool // [StartTimeout] was output
 	timedOut bool // the owner has sent [TimedOut]
+	gaveUp   bool
 	complete bool
 }
 
@@ -124,13 +122,12 @@ func (m *Machine) Input(in In) (Step, error) {
 			return s, ErrSlot
 		}
 		err = m.slots[in.Slot].inputBroadcast(&s, rbc.Held{Hash: in.Hash})
-	case Reject:
-		if !m.cfg.Quorum.Valid(in.Slot) {
-			return s, ErrSlot
-		}
-		m.slots[in.Slot].reject(&s)
 	case TimedOut:
 		m.timedOut = true
+	default:
+		if err := m.inputFrozen(&s, in); err != nil {
+			return s, err
+		}
 	}
 	m.settle(&s)
 	return s, err
@@ -157,7 +154,7 @@ func (m *Machine) HandleSet(from bft.ID, set Set) (s Step, news Set) {
 
 // record gives a message to its slot, and reports whether it was news.
 func (m *Machine) record(s *Step, from bft.ID, msg Msg) (news bool) {
-	if err := msg.Check(m.cfg.Quorum); err != nil {
+	if err := cmp.Or(msg.Check(m.cfg.Quorum), m.cfg.checkFrozen(msg)); err != nil {
 		s.Blame(from, err)
 		return false
 	}
@@ -178,16 +175,18 @@ func (m *Machine) Done() bool {
 }
 
 // Slot returns a snapshot of a slot.
-func (m *Machine) Slot(id bft.ID) Slot { return m.slots[id].snapshot() }
+func (m *Machine) Slot(id bft.ID) Slot {
+	s := m.slots[id].snapshot()
+	s.Benched = m.cfg.suspects(id)
+	return s
+}
 
 // settle applies the rules of the epoch.
 func (m *Machine) settle(s *Step) {
-	if !m.enough && m.settled() >= m.cfg.Quorum.Wait() {
-		m.enough = true
-		s.Emit(StartTimeout{})
-	}
-	if m.enough {
-		m.rejectRest(s)
+	if m.cfg.frozen() {
+		m.settleFrozen(s)
+	} else {
+		m.leaveOutLate(s)
 	}
 	if !m.complete && m.finished() {
 		m.complete = true
@@ -195,24 +194,34 @@ func (m *Machine) settle(s *Step) {
 	}
 }
 
-// settled counts the settled slots, as the package comment defines them.
-func (m *Machine) settled() int {
-	n := 0
+// leaveOutLate ends the slots that the epoch can do without.
+func (m *Machine) leaveOutLate(s *Step) {
+	if !m.enough && m.count(func(sl *slot) bool { return sl.accepted }) >= m.cfg.Quorum.Wait() {
+		m.enough = true
+		s.Emit(StartTimeout{})
+	}
+	if m.enough && m.timedOut && !m.gaveUp {
+		m.gaveUp = true
+		for _, sl := range m.slots {
+			sl.giveUp(s)
+		}
+	}
+	if m.gaveUp && m.count((*slot).in) >= m.cfg.Quorum.Wait() {
+		for _, sl := range m.slots {
+			if _, decided := sl.agreement.Decided(); !decided {
+				sl.reject(s)
+			}
+		}
+	}
+}
+
+func (m *Machine) count(is func(*slot) bool) (n int) {
 	for _, sl := range m.slots {
-		if v, ok := sl.agreement.Decided(); ok && (v || sl.suspected) {
+		if is(sl) {
 			n++
 		}
 	}
 	return n
-}
-
-// rejectRest rejects the slots that nobody need wait for any longer.
-func (m *Machine) rejectRest(s *Step) {
-	for _, sl := range m.slots {
-		if m.timedOut || sl.suspected {
-			sl.reject(s)
-		}
-	}
 }
 
 func (m *Machine) finished() bool {

@@ -19,6 +19,7 @@ type setup struct {
 	n     int
 	seed  uint64
 	down  bft.IDSet
+	rules bft.Rules
 	bench bft.IDSet
 }
 
@@ -36,7 +37,7 @@ func (c setup) net() *network {
 			return nil
 		}
 		return New(Config{
-			Quorum: q, Self: id, Bench: c.bench, Signer: signers[id],
+			Quorum: q, Self: id, Rules: c.rules, Bench: c.bench, Signer: signers[id],
 			CoinName: func(slot bft.ID, round uint32) []byte { return fmt.Append(nil, slot, "/", round) },
 		})
 	})
@@ -104,8 +105,8 @@ func resultOf(net *network, at bft.ID) result {
 	return r
 }
 
-// The message delays of the package comment, in lock-step.
-func TestDelays(t *testing.T) {
+// The message delays of versions 0 to 2, in lock-step.
+func TestDelaysWithSuspects(t *testing.T) {
 	for _, n := range []int{4, 7, 16} {
 		f := (n - 1) / 3
 		crash := 4 // until the slots of the others are in
@@ -167,14 +168,17 @@ func TestDelays(t *testing.T) {
 
 // Random order, duplicates, random votes, and faulty proposers that send two headers,
 // or theirs to a few nodes only. Every node must get the same slots and headers, at
-// least n-2f of them, and no header that its correct proposer did not send.
+// least n-f of them (n-2f with suspects), and no header that its correct proposer did not send.
 func TestRandomRuns(t *testing.T) {
 	smallest, equivocated := 0, 0
-	for seed := range uint64(400) {
+	for seed := range uint64(800) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		n := []int{1, 2, 3, 4, 4, 5, 7, 7, 8, 10}[r.IntN(10)]
 		f := (n - 1) / 3
-		s := setup{n: n, seed: seed}
+		s, least := setup{n: n, seed: seed}, n-2*f
+		if seed >= 400 {
+			s.rules, least = 3, n-f
+		}
 		for range f {
 			s.down.Add(bft.ID(r.IntN(n)))
 			if r.IntN(2) == 0 {
@@ -203,8 +207,8 @@ func TestRandomRuns(t *testing.T) {
 			if res.accepted != first.accepted {
 				t.Fatalf("seed %d: node %d has %s, others %s", seed, id, res.accepted, first.accepted)
 			}
-			if res.count < n-2*f {
-				t.Fatalf("seed %d: %d slots in, want at least n-2f = %d", seed, res.count, n-2*f)
+			if res.count < least {
+				t.Fatalf("seed %d: %d slots in, want at least %d", seed, res.count, least)
 			}
 			if res.count < n-f {
 				smallest++
@@ -257,6 +261,8 @@ func lie(net *network, r *rand.Rand, from bft.ID) {
 			if in {
 				send(Msg{Slot: bft.ID(slot), RBC: rbc.Msg{Kind: rbc.Echo, Hash: bft.Sum(h)}})
 				send(Msg{Slot: bft.ID(slot), RBC: rbc.Msg{Kind: rbc.Ready, Hash: bft.Sum(h)}, First: r.IntN(2) == 0})
+			} else {
+				send(Msg{Slot: bft.ID(slot), RBC: rbc.Msg{Kind: rbc.Nothing}})
 			}
 			for round := range uint32(5) {
 				set := aba.Of(in)

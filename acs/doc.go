@@ -19,34 +19,29 @@
 // nodes have sent READY. Correct nodes send READY for one hash only, so everybody will
 // accept it.
 //
-// When to reject a slot:
+// A silent proposer must not hold up the epoch:
 //
-//   - Slots that were out in earlier epochs are suspected ([Config].Bench): their agreements
-//     have bias 0. The owner may [Reject] them from the start.
-//   - A slot is settled when it is decided 1, or suspected and decided 0. Once Wait slots are
-//     settled, a node rejects every slot for which it has not sent READY: the suspected ones
-//     at once, the others after the timeout, see [StartTimeout].
+//  1. Once a node has accepted Wait headers and the timeout is over ([StartTimeout]), it gives
+//     up: it echoes nothing on every other node's slot on which it has sent neither ECHO nor READY.
+//  2. Wait such echoes decide a slot out, because no correct node will ever send READY for it.
+//     A proposer that finds Amplify of them before it has proposed passes, which counts as one more.
+//  3. Once a node has given up and Wait slots are in, it rejects the undecided slots.
 //
 // The timeout can have any length, as if [TimedOut] were a message. Its length can
 // change how many message delays an epoch takes, and nothing else.
 //
-// Guarantees: at least n-2f slots are in, and n-f if none is suspected. Every epoch
-// ends: until a correct node has counted Wait settled slots, no correct node rejects a
-// slot that is not suspected, so the slots of correct proposers get settled.
+// Every epoch ends, with at least n-f slots in. While no correct node gives up, the headers of
+// all correct proposers get accepted. The first that gives up has accepted Wait headers, so every
+// correct node sends READY for these. No correct node inputs 0 before Wait slots are in, and
+// afterwards each has an input or a decision for every slot.
 //
 // Message delays until all slots are decided (tested):
 //
-//	3    all nodes are up, or n <= 6 and one suspected node is down
-//	4    f > 1 suspected nodes are down
-//	+4   nodes are down that nobody suspected
+//	3    all nodes are up
+//	4    up to f nodes are silent, whichever they are
+//	8    a header has reached too few nodes for an Echo quorum, but too many for rule 2
 //
-// A suspected slot that everybody rejects from the start is out after 2.
-//
-// If f = 1, AUX(0,1) goes out with READY, because 1 is then sure to join every bin. The
-// first correct node that sends READY(h) has an Echo quorum for h. If the proposer is
-// faulty, all other nodes in the quorum are correct, so everybody hears from the same
-// quorum. If the proposer is correct, everybody gets its header and echoes it. So the owner
-// must say [Held] even for a slot that this node has rejected.
+// Protocol versions 0 to 2 have another rule for silent proposers, see frozen.go.
 //
 // Departures from HoneyBadgerBFT: the broadcast carries a header that lists batches by
 // their hashes, instead of erasure-coded payload; broadcast and agreement are fused;

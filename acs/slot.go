@@ -9,12 +9,12 @@ import (
 // slot joins the broadcast of one proposer's header with the agreement on it.
 type slot struct {
 	id        bft.ID
-	suspected bool
 	broadcast *rbc.Machine
 	agreement *aba.Machine
 
 	readies   bft.IDSet // nodes whose READY has counted as BVAL(0,1)
 	rejected  bool      // this node has input 0
+	accepted  bool      // the broadcast has accepted a header, so every correct node will input 1
 	delivered bool
 }
 
@@ -30,31 +30,29 @@ type Slot struct {
 	Echo, Ready, Aux bft.IDSet
 	AuxRound         int // the latest round with an AUX, counted from 0
 
+	Backers int       // how many nodes vouch for the header that was seen, the proposer included
+	GivenUp bft.IDSet // the nodes that were heard with an ECHO of nothing, or with PASS
+
 	// Conflicting has the nodes of Echo that echoed another header than the majority. If there
 	// are any, the proposer lies, or they do.
 	Conflicting bft.IDSet
 }
 
 func newSlot(cfg Config, id bft.ID) *slot {
-	suspected := cfg.Bench.Has(id)
-	var toss func(round uint32) bool
+	agreement := aba.Config{
+		Quorum:    cfg.Quorum,
+		Signer:    cfg.Signer,
+		CoinName:  func(round uint32) []byte { return cfg.CoinName(id, round) },
+		Bias:      true,
+		Repropose: true,
+	}
 	if cfg.Toss != nil {
-		toss = func(round uint32) bool { return cfg.Toss(id, round) }
+		agreement.Toss = func(round uint32) bool { return cfg.Toss(id, round) }
 	}
-	return &slot{
-		id:        id,
-		suspected: suspected,
-		broadcast: rbc.New(cfg.Quorum, cfg.Self, id),
-		agreement: aba.New(aba.Config{
-			Quorum:    cfg.Quorum,
-			Signer:    cfg.Signer,
-			CoinName:  func(round uint32) []byte { return cfg.CoinName(id, round) },
-			Toss:      toss,
-			Bias:      !suspected,
-			Proven:    cfg.Quorum.Faulty() < 2, // see the package comment
-			Repropose: true,
-		}),
+	if cfg.frozen() {
+		agreement = cfg.frozenAgreement(id, agreement)
 	}
+	return &slot{id: id, broadcast: rbc.New(cfg.Quorum, cfg.Self, id), agreement: aba.New(agreement)}
 }
 
 // handle gives a message to the broadcast or the agreement, and a node's first READY to
@@ -102,6 +100,10 @@ func (sl *slot) absorbBroadcast(s *Step, step rbc.Step) {
 		switch out := out.(type) {
 		case rbc.Seen:
 			s.Emit(Seen{Slot: sl.id, Hash: out.Hash, Header: out.Payload})
+		case rbc.Accepted:
+			sl.accepted = true
+		case rbc.Skipped:
+			sl.absorbAgreement(s, sl.agreement.Exclude())
 		case rbc.Delivered:
 			sl.delivered = true
 			s.Emit(Delivered{Slot: sl.id, Header: out.Payload})
@@ -125,6 +127,18 @@ func (sl *slot) absorbAgreement(s *Step, step aba.Step) {
 
 // voted reports whether the agreement has this node's input.
 func (sl *slot) voted() bool { return sl.rejected || sl.broadcast.Readied() }
+
+// in reports whether the slot is decided 1.
+func (sl *slot) in() bool {
+	v, decided := sl.agreement.Decided()
+	return decided && v
+}
+
+func (sl *slot) giveUp(s *Step) {
+	if err := sl.inputBroadcast(s, rbc.GiveUp{}); err != nil {
+		panic("acs: internal error: " + err.Error())
+	}
+}
 
 func (sl *slot) reject(s *Step) {
 	if !sl.voted() {
@@ -153,7 +167,7 @@ func (sl *slot) snapshot() Slot {
 	round, aux := sl.agreement.Auxes()
 	return Slot{
 		Echo: sl.broadcast.Echoes(), Conflicting: sl.broadcast.Conflicting(), Ready: sl.broadcast.Readies(), Aux: aux, AuxRound: round,
-		Benched: sl.suspected, Seen: sl.broadcast.SeenVal(), Readied: sl.broadcast.Readied(),
+		Backers: sl.broadcast.Backers(), GivenUp: sl.broadcast.GivenUp(), Seen: sl.broadcast.SeenVal(), Readied: sl.broadcast.Readied(),
 		Rejected: sl.rejected, Delivered: sl.delivered,
 		Decided: decided, Accepted: accepted, Unanimous: sl.agreement.Unanimous(),
 		Rounds: sl.agreement.Rounds(), Coins: sl.agreement.Coins(),

@@ -93,7 +93,7 @@ func Suite(full bool) []Scenario {
 		delayed(with(func(s *Scenario) {
 			s.Name, s.What, s.Target = "delay50-dead", "50 ms one way, one node dead: p50 in delays", "5"
 			s.Rate, s.Warmup, s.Figure = 1000, 5*time.Second, inDelays
-			s.Faults = []Fault{{Kind: "kill", Node: 3, At: -4}} // nodes are suspected only once they have been dead for K epochs
+			s.Faults = []Fault{{Kind: "kill", Node: 3, At: -4}}
 		})),
 		with(func(s *Scenario) {
 			s.Name, s.What, s.Target = "stopped", "one node stopped (SIGSTOP): throughput of before", "0.7"

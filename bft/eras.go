@@ -150,4 +150,4 @@ type Rules uint8
 
 // NewestRules are those of new clusters. An older cluster gets them with its next change of members, once
 // the programs of all members know them. A roster without a number has rules 0.
-const NewestRules Rules = 2
+const NewestRules Rules = 3

@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"sort"
+	"time"
 
 	"abad/batch"
 	"abad/bft"
@@ -71,9 +72,11 @@ func (m *memory) expire(forgotten taken) {
 
 // Newer describes the newer half of what the log remembers. Older births can expire with any block.
 type Newer struct {
-	Blocks uint64 // how many it has, or can have
-	Values int    // how many it can have
-	After  uint64 // times up to this one are older
+	Blocks uint64        // how many it has, or can have
+	Values int           // how many it can have
+	Share  int           // a node's part of these, at least 1
+	Span   time.Duration // for how long the log remembers everything
+	After  uint64        // times up to this one are older
 	// Crowded says that more values than that are too recent to be forgotten. So blocks may postpone batches.
 	Crowded bool
 }
@@ -85,6 +88,7 @@ func (m *Machine) Newer() Newer {
 		return len(mem.epochs)-i <= mem.limits.Blocks/2 && mem.counted(i) <= mem.limits.Values/2
 	})
 	newer := Newer{Blocks: uint64(mem.limits.Blocks / 2), Values: mem.limits.Values / 2}
+	newer.Share, newer.Span = max(1, newer.Values/m.cfg.Quorum.All()), time.Duration(mem.limits.Span)*time.Millisecond
 	if newer.Crowded = mem.counted(mem.settled(mem.age)) > newer.Values; older > 0 {
 		newer.Blocks, newer.After = uint64(len(mem.epochs)-older), mem.epochs[older-1].wall+mem.limits.Skew
 	}

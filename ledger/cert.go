@@ -151,7 +151,7 @@ func (m *Machine) certify(s *Step, in Certified) error {
 
 // proved forgets all epochs up to this one.
 func (m *Machine) proved(epoch uint64) {
-	for ; m.certified < epoch && len(m.epochs) > 0; m.certified++ {
+	for len(m.epochs) > 0 && m.epochs[0].number <= epoch {
 		m.pool.giveUp(m.epochs[0])
 		m.epochs[0] = nil
 		m.epochs = m.epochs[1:]

@@ -136,10 +136,13 @@ func (m *Machine) append(s *Step, block *Block) {
 	ep.cert.hash = m.hash
 	m.pool.drop(block.digests())
 	m.pool.changed = true
-	forgotten := ep.number > m.muted && !ep.slots[m.cfg.Self].seen && slices.Contains(block.Header.Accepted, m.cfg.Self)
+	forgotten := ep.number > m.silent() && !ep.slots[m.cfg.Self].seen && slices.Contains(block.Header.Accepted, m.cfg.Self)
 	carried := m.memory.epochs[len(m.memory.epochs)-1].values[len(values):]
 	s.Emit(Committed{Block: block, Values: values, Carried: carried, Early: early, Milestone: milestone, Forgotten: forgotten})
 	m.combine(s, ep)
+	if near := m.known(m.height + uint64(m.cfg.Epochs)); near != nil {
+		m.reached(s, near)
+	}
 }
 
 // Adopt is a block from a peer: the next one, or one that is already here. The driver

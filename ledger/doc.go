@@ -23,6 +23,8 @@
 //     committed here;
 //   - or Amplify peers have opened epoch e or later ones, so one of them is correct.
 //
+// A node that is further behind can vote ahead, see [Join].
+//
 // So if a correct node has pushed a batch, every correct node opens epochs until the
 // batch is in a block. A single node can make the others open empty epochs in two ways: with a batch that
 // it does not list, until they do, and by saying that it is silent, which the driver limits. Otherwise
@@ -51,7 +53,7 @@
 // clocks could set the median, it is the highest time that they cannot set. It is
 // always later than the time of the previous block.
 //
-// A block with n-2f headers can have f stopped clocks, and then its time stands still.
+// Under rules 0 to 2 a block may have n-2f headers. f of these clocks can be stopped, and then its time stands still.
 // So the log forgets only by the time of full blocks, which have 2f+1 headers. If K
 // blocks were not full, an epoch without suspects makes the next one.
 //

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -27,6 +28,7 @@ type slot struct {
 	named     map[bft.Hash]bool // the batches that a long header lists; nil until needed
 	missing   int               // number of listed batches that are not here
 	awaited   []bft.Hash        // the batches that were missing when the header was seen
+	unchecked *Header           // the one seen, while the epoch is ahead
 	held      bool              // whether this node has vouched for the header
 	delivered bool
 	decided   bool
@@ -58,18 +60,36 @@ func (sl *slot) lists(d bft.Hash) bool {
 // epoch returns the state of an epoch, and creates it if necessary. The epoch must not
 // be certified.
 func (m *Machine) epoch(number uint64) *epoch {
-	for next := m.certified + 1 + uint64(len(m.epochs)); next <= number; next++ {
-		m.epochs = append(m.epochs, m.newEpoch(next))
+	i, found := m.find(number)
+	if !found {
+		m.epochs = slices.Insert(m.epochs, i, m.newEpoch(number))
 	}
-	return m.epochs[number-m.certified-1]
+	return m.epochs[i]
 }
 
 // known returns the state of an epoch, or nil if there is none.
 func (m *Machine) known(number uint64) *epoch {
-	if number <= m.certified || number-m.certified > uint64(len(m.epochs)) {
-		return nil
+	if i, found := m.find(number); found {
+		return m.epochs[i]
 	}
-	return m.epochs[number-m.certified-1]
+	return nil
+}
+
+// between returns the known epochs from one to another.
+func (m *Machine) between(first, last uint64) []*epoch {
+	from, _ := m.find(first)
+	to, found := m.find(last)
+	if found {
+		to++
+	}
+	return m.epochs[from:max(from, to)]
+}
+
+func (m *Machine) find(number uint64) (index int, found bool) {
+	if i := number - m.certified - 1; i < uint64(len(m.epochs)) && m.epochs[i].number == number {
+		return int(i), true
+	}
+	return slices.BinarySearchFunc(m.epochs, number, func(ep *epoch, number uint64) int { return cmp.Compare(ep.number, number) })
 }
 
 func (m *Machine) newEpoch(number uint64) *epoch {
@@ -79,6 +99,7 @@ func (m *Machine) newEpoch(number uint64) *epoch {
 		acs: acs.New(acs.Config{
 			Quorum:   m.cfg.Quorum,
 			Self:     m.cfg.Self,
+			Rules:    m.cfg.Rules,
 			Bench:    m.suspects.of(number),
 			Signer:   m.cfg.Signer,
 			CoinName: m.coinName(number),
@@ -163,15 +184,26 @@ func (m *Machine) seen(s *Step, ep *epoch, out acs.Seen) {
 		sl.list(header)
 	}
 	m.listedBy(s, out.Slot, header)
+	if m.isAhead(ep.number) {
+		sl.unchecked = &header
+		m.wantAhead(s, ep, out.Slot, header)
+		return
+	}
+	m.checkBatches(s, ep, out.Slot, header)
+}
+
+// checkBatches vouches for a header as soon as its batches are here.
+func (m *Machine) checkBatches(s *Step, ep *epoch, id bft.ID, header Header) {
+	sl := &ep.slots[id]
 	for _, d := range header.Batches {
 		if !m.here(d) {
 			sl.missing++
 			sl.awaited = append(sl.awaited, d)
-			m.pool.await(d, ref{ep.number, out.Slot})
-			s.Emit(Want{Epoch: ep.number, Digest: d, Proposer: out.Slot})
+			m.pool.await(d, ref{ep.number, id})
+			s.Emit(Want{Epoch: ep.number, Digest: d, Proposer: id})
 		}
 	}
-	m.vouch(s, ep, out.Slot)
+	m.vouch(s, ep, id)
 }
 
 // wantAhead asks for the batches of a header that has not come from its proposer. Otherwise a node that is behind
@@ -188,7 +220,7 @@ func (m *Machine) wantAhead(s *Step, ep *epoch, proposer bft.ID, h Header) {
 // the journal.
 func (m *Machine) vouch(s *Step, ep *epoch, id bft.ID) {
 	sl := &ep.slots[id]
-	if m.replaying || sl.held || sl.hash.IsZero() || sl.missing > 0 {
+	if m.replaying || sl.held || sl.hash.IsZero() || sl.unchecked != nil || sl.missing > 0 {
 		return
 	}
 	sl.held = true

@@ -79,7 +79,7 @@ func (m *Machine) Done() bool { return m.end.last > 0 && m.certified >= m.end.la
 
 // reach returns the last epoch that can be open.
 func (m *Machine) reach() uint64 {
-	reach := m.height + uint64(m.cfg.Epochs)
+	reach := m.Joined() + uint64(m.cfg.Epochs)
 	if m.end.last > 0 {
 		reach = min(reach, m.end.last)
 	}
@@ -91,6 +91,7 @@ func (m *Machine) reach() uint64 {
 func (m *Machine) extend(block *Block) {
 	h := block.Header
 	m.advance(block, m.cfg.quorum(h.Era))
+	m.ahead.tookPart = m.ahead.tookPart || h.Era == m.cfg.Ended.Era() && m.accepted.Has(m.cfg.Self)
 	if m.end.last == 0 && !h.Next.IsZero() && h.Era == m.cfg.Ended.Era() {
 		m.end.next, m.end.last = h.Next, h.Epoch+uint64(m.cfg.Epochs)
 	}

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 
@@ -148,10 +149,13 @@ func (m *Machine) Replay(epoch uint64, e Entry) (Step, error) {
 	if !m.replaying {
 		return s, fmt.Errorf("%w: replay after resume", ErrInput)
 	}
-	if epoch > m.reach() {
+	if m.cfg.Rules >= 3 && m.isAhead(epoch) {
+		m.advanceJoined(epoch - uint64(m.cfg.Epochs))
+		m.ahead.began = cmp.Or(m.ahead.began, m.ahead.joined)
+	} else if epoch > m.reach() {
 		return s, fmt.Errorf("%w: the journal speaks of epoch %d, and block %d is the last one", ErrInput, epoch, m.height)
 	}
-	if epoch <= m.certified || epoch <= m.muted {
+	if epoch <= m.certified || epoch <= m.silent() {
 		return s, nil // forgotten already
 	}
 	ep := m.epoch(epoch)
@@ -174,9 +178,12 @@ func (m *Machine) Replay(epoch uint64, e Entry) (Step, error) {
 func (m *Machine) resumed(s *Step) {
 	m.replaying = false
 	m.pool.changed = true
-	for e := m.certified + 1; e <= m.certified+uint64(len(m.epochs)); e++ {
+	for _, ep := range m.epochs {
 		for id := range m.cfg.Quorum.IDs() {
-			m.vouch(s, m.known(e), id)
+			m.vouch(s, ep, id)
+		}
+		if m.isAhead(ep.number) {
+			m.second(s, ep)
 		}
 	}
 }

@@ -47,8 +47,8 @@ type Config struct {
 	Signer      coin.Signer
 }
 
-// In is an input of the driver: [Clock], [Hold], [Link], [TimedOut], [MayOpen],
-// [Signed], [BadShares], [Certified], [Adopt], [Succeed], [Mute], [Grow], [Unshelve] or [Resume].
+// In is an input of the driver: [Clock], [Hold], [Link], [Lags], [TimedOut], [MayOpen],
+// [Signed], [BadShares], [Certified], [Adopt], [Succeed], [Mute], [Join], [Grow], [Unshelve] or [Resume].
 type In interface{ in() }
 
 // Clock sets the time, in Unix milliseconds. It is used only in headers.
@@ -81,8 +81,13 @@ type Link struct {
 	Up   bool
 }
 
-// TimedOut answers [StartTimeout]. This node then votes against the slots that are not
-// settled.
+// Lags says whether a peer claims to be so far behind that its headers list nothing, see [Join].
+type Lags struct {
+	Peer   bft.ID
+	Behind bool
+}
+
+// TimedOut answers [StartTimeout]. This node then gives up on the slots that are late.
 type TimedOut struct{ Epoch uint64 }
 
 // MayOpen answers [Opened]: the next epoch may be opened. The time of the answer only
@@ -109,6 +114,7 @@ type Resume struct{}
 func (Clock) in()     {}
 func (Hold) in()      {}
 func (Link) in()      {}
+func (Lags) in()      {}
 func (TimedOut) in()  {}
 func (MayOpen) in()   {}
 func (Signed) in()    {}
@@ -135,9 +141,8 @@ type Journal struct {
 // [MayOpen]. Until then, this node opens another epoch only after Amplify peers.
 type Opened struct{ Epoch uint64 }
 
-// StartTimeout says that enough slots of an epoch are settled. The driver answers with
-// [TimedOut] after a few times as long as that took. Until then, this node does not
-// vote against the other slots.
+// StartTimeout says that an epoch has enough headers. The driver answers with [TimedOut]
+// when the others have had their chance. Until then, this node waits for them.
 type StartTimeout struct{ Epoch uint64 }
 
 // Want asks for a batch that the header of Proposer lists. If Decided is set, a block
@@ -187,19 +192,21 @@ type Step = bft.Step[Msg, Out]
 
 // Machine is the ledger of one node.
 type Machine struct {
-	cfg Config
-	now uint64
-	up  bft.IDSet // peers whose link is up
+	cfg     Config
+	now     uint64
+	up      bft.IDSet // peers whose link is up
+	lagging bft.IDSet // see [Lags]
 
 	state
 	certified uint64 // the last block with a certificate, which also proves all earlier ones
 	muted     uint64 // this node stays out of the epochs up to here
 	needed    uint64 // the height that [Grow] asks for
 	end       ending
+	ahead     joining
 
 	leaders int      // how many peers must open the next epoch before this node does
 	opened  uint64   // the last epoch in which this node proposed
-	epochs  []*epoch // the epochs after certified, in order, as far as anything is known of them
+	epochs  []*epoch // the epochs after certified, in order, of which anything is known
 	pool    pool
 
 	replaying bool // from New to Resume: calls come from the journal, and no rule applies
@@ -219,7 +226,7 @@ func New(cfg Config) *Machine {
 		cfg: cfg,
 		state: state{
 			memory:   newMemory(cfg.Limits, uint64(cfg.Epochs)),
-			suspects: newSuspects(cfg.Quorum, uint64(cfg.Epochs)),
+			suspects: newSuspects(cfg.Quorum, uint64(cfg.Epochs), cfg.Rules),
 		},
 		muted: cfg.Ended.Last().Height,
 		end:   ending{names: make([]bft.Hash, cfg.Quorum.All()), epochs: make([]uint64, cfg.Quorum.All())},
@@ -243,8 +250,12 @@ func (m *Machine) Input(in In) (Step, error) {
 		m.pool.unshelve(in.Author)
 	case Link:
 		m.link(in)
+	case Lags:
+		if m.lagging.Remove(in.Peer); in.Behind {
+			m.lagging.Add(in.Peer)
+		}
 	case TimedOut:
-		if ep := m.known(in.Epoch); ep != nil {
+		if ep := m.known(in.Epoch); ep != nil && in.Epoch > m.silent() {
 			m.call(&s, ep, Entry{Kind: Timeout})
 		}
 	case MayOpen:
@@ -264,6 +275,8 @@ func (m *Machine) Input(in In) (Step, error) {
 		m.end.own, m.pool.changed = in.Next, true
 	case Mute:
 		m.muted, m.pool.changed = max(in.Until, m.cfg.Ended.Last().Height), true
+	case Join:
+		m.join(in.Height)
 	case Grow:
 		m.needed, m.pool.changed = max(m.needed, in.To), true
 	case Resume:
@@ -290,14 +303,17 @@ func (m *Machine) HandleSet(from bft.ID, set Set) Step {
 		s.Blame(from, fmt.Errorf("%w: %d with %d committed", ErrAhead, set.Epoch, m.height))
 		return s
 	}
-	ep := m.epoch(set.Epoch)
-	if set.Cert.IsZero() && set.Epoch <= m.muted {
+	if set.Epoch <= m.silent() && (set.Cert.IsZero() || m.isAhead(set.Epoch)) {
 		return s
 	}
+	ep := m.epoch(set.Epoch)
 	if set.Cert.IsZero() {
 		m.call(&s, ep, Entry{Kind: Messages, Node: from, Set: set.ACS})
 	} else {
 		m.recordCert(&s, ep, from, set.Cert)
+	}
+	if m.isAhead(ep.number) {
+		m.second(&s, ep)
 	}
 	m.settle(&s)
 	return s
@@ -339,7 +355,7 @@ func (m *Machine) CertifiedHeight() uint64 { return m.certified }
 // Open returns the epochs in which this node has proposed and that are not committed.
 func (m *Machine) Open() []uint64 {
 	var list []uint64
-	for e := max(m.height, m.muted) + 1; e <= m.opened; e++ {
+	for e := max(m.Joined(), m.muted) + 1; e <= m.opened; e++ {
 		list = append(list, e)
 	}
 	return list

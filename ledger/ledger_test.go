@@ -142,7 +142,7 @@ func TestNothingTwice(t *testing.T) {
 // If f nodes are down, their slots are suspected after K epochs. An epoch then costs
 // four message delays, as if only the other slots existed.
 func TestCrashedNodesAreBenched(t *testing.T) {
-	w := newWorld(t, 7, 1, 5, 6)
+	w := newWorld(t, 7, 1, 5, 6).under(2)
 	for i := range DefaultEpochs + 2 {
 		w.push(w.batch(0, uint64(i)), w.everyone()[:5]...)
 		w.Run()
@@ -164,7 +164,7 @@ func TestCrashedNodesAreBenched(t *testing.T) {
 // f suspects, and they count K epochs later.
 func TestBenchIsAFunctionOfTheLog(t *testing.T) {
 	q, _ := bft.NewQuorum(7)
-	b := newSuspects(q, 4)
+	b := newSuspects(q, 4, 2)
 	b.block(1, []bft.ID{0, 1, 2, 3, 4}, true)    // 5, 6 out
 	b.block(2, []bft.ID{0, 1, 2, 3, 6}, true)    // 4, 5 out
 	b.block(3, []bft.ID{0, 3, 6}, false)         // 1, 2, 4, 5 out
@@ -321,8 +321,8 @@ func TestMessagesOutsideTheWindow(t *testing.T) {
 	if s := w.ledger(0).Handle(2, Msg{Epoch: DefaultEpochs + 1, ACS: vote}); len(s.Faults) != 1 || !errors.Is(s.Faults[0].Why, ErrAhead) {
 		t.Errorf("beyond it: %v", s.Faults)
 	}
-	if got := len(w.ledger(0).epochs); got != DefaultEpochs {
-		t.Errorf("%d epochs kept, want %d", got, DefaultEpochs)
+	if got := len(w.ledger(0).epochs); got != 1 {
+		t.Errorf("%d epochs kept, want 1", got)
 	}
 	if s := w.ledger(0).Handle(2, Msg{ACS: vote}); len(s.Faults) != 1 || !errors.Is(s.Faults[0].Why, ErrMalformed) {
 		t.Errorf("epoch 0: %v", s.Faults)

@@ -16,7 +16,7 @@ func TestOrphansOfAMakerThatIsThere(t *testing.T) {
 	}
 	m := New(Config{Quorum: q})
 	m.hold(new(Step), Hold{Digest: bft.Hash{1}, Author: 3})
-	m.height = OrphanAge
+	m.height = PresentAge - 1
 	for _, c := range []struct {
 		epoch    uint64
 		up       bool
@@ -28,7 +28,9 @@ func TestOrphansOfAMakerThatIsThere(t *testing.T) {
 		{AbsentAge - 1, false, 1, 1}, {AbsentAge - 1, false, 0, 1},
 	} {
 		m.link(Link{Peer: 3, Up: c.up})
-		m.suspects.absences[3] = c.absences
+		if m.accepted = (bft.IDSet{}); c.absences == 0 {
+			m.accepted.Add(3)
+		}
 		if got := len(m.propose(c.epoch).Batches); got != c.listed {
 			t.Errorf("epoch %d, up %v, %d absences: %d batches listed, want %d", c.epoch, c.up, c.absences, got, c.listed)
 		}

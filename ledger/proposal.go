@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"math"
 	"slices"
 
 	"abad/batch"
@@ -9,18 +10,19 @@ import (
 
 // open opens the next epoch if a rule in the package comment says so.
 func (m *Machine) open(s *Step) bool {
-	if m.muted > m.height+uint64(m.cfg.Epochs) {
+	if m.muted >= m.reach() {
 		return false
 	}
-	next := max(m.opened, m.height, m.muted) + 1
-	if next > m.reach() || next > m.certified+uint64(m.cfg.Limits.Uncertified) {
+	next := max(m.opened, m.Joined(), m.muted) + 1
+	checked := !m.isAhead(next) && next <= m.certified+uint64(m.cfg.Limits.Uncertified)
+	if next > m.reach() || !checked && m.Joined() == m.height {
 		return false
 	}
 	if !m.pool.changed {
 		return false
 	}
 	peers := m.openers(next)
-	if peers < m.cfg.Quorum.Amplify() && (peers < m.leaders || !m.uncovered(next) && !m.endWaits() && !m.grows(next)) {
+	if peers < m.cfg.Quorum.Amplify() && (!checked || peers < m.leaders || !m.uncovered(next) && !m.endWaits() && !m.grows(next)) {
 		m.pool.changed = false
 		return false
 	}
@@ -30,11 +32,7 @@ func (m *Machine) open(s *Step) bool {
 	m.leaders = m.cfg.Quorum.Amplify()
 	s.Emit(Opened{Epoch: next})
 	m.call(s, ep, Entry{Kind: Propose, Header: h.Encode()})
-	for id := range m.suspects.of(next).All() {
-		if id != m.cfg.Self && !m.up.Has(id) {
-			m.call(s, ep, Entry{Kind: Reject, Node: id})
-		}
-	}
+	m.rejectSuspects(s, ep)
 	return true
 }
 
@@ -48,6 +46,9 @@ const MaxSealedOrphans = 256
 // propose returns this node's header for an epoch.
 func (m *Machine) propose(epoch uint64) Header {
 	h := Header{Time: min(m.now, MaxTime), Next: m.headerNext()}
+	if m.isAhead(epoch) {
+		return h
+	}
 	room := MaxSealedOrphans
 	for _, b := range m.pool.waiting {
 		if b.sealed > 0 && b.author != m.cfg.Self && m.listed(m.cfg.Self, b.digest) {
@@ -98,7 +99,7 @@ func (m *Machine) adopts(author bft.ID, epoch uint64) bool {
 	switch {
 	case !m.up.Has(author):
 		return true
-	case m.suspects.absences[author] > 0:
+	case m.height > 0 && !m.accepted.Has(author), m.lagging.Has(author):
 		return epoch%AbsentAge == 0
 	}
 	return epoch%PresentAge == 0
@@ -116,11 +117,9 @@ func (m *Machine) proposed(ep *epoch, h Header) {
 // listed reports whether a slot of this proposer lists a batch and can still get into a
 // block.
 func (m *Machine) listed(id bft.ID, d bft.Hash) bool {
-	for e := m.height + 1; e <= m.opened; e++ {
-		if ep := m.known(e); ep != nil {
-			if sl := &ep.slots[id]; sl.seen && !sl.out() && sl.lists(d) {
-				return true
-			}
+	for _, ep := range m.between(m.height+1, m.opened) {
+		if sl := &ep.slots[id]; sl.seen && !sl.out() && sl.lists(d) {
+			return true
 		}
 	}
 	return false
@@ -129,8 +128,7 @@ func (m *Machine) listed(id bft.ID, d bft.Hash) bool {
 // openers returns the number of peers that have opened epoch next or a later one.
 func (m *Machine) openers(next uint64) int {
 	var opened bft.IDSet
-	for e := next; e <= m.certified+uint64(len(m.epochs)); e++ {
-		ep := m.known(e)
+	for _, ep := range m.between(next, math.MaxUint64) {
 		for id := range m.cfg.Quorum.IDs() {
 			if ep.slots[id].seen {
 				opened.Add(id)
@@ -146,11 +144,7 @@ func (m *Machine) openers(next uint64) int {
 func (m *Machine) uncovered(next uint64) bool {
 	var awaited bft.IDSet // proposers whose header has not arrived
 	var seen []*slot
-	for e := max(m.height, m.muted) + 1; e < next; e++ {
-		ep := m.known(e)
-		if ep == nil {
-			continue
-		}
+	for _, ep := range m.between(max(m.height, m.muted)+1, next-1) {
 		for id := range m.cfg.Quorum.IDs() {
 			switch sl := &ep.slots[id]; {
 			case sl.out():
@@ -171,9 +165,9 @@ func (m *Machine) uncovered(next uint64) bool {
 
 // listedFrom reports whether a header of epoch next or a later one lists a batch.
 func (m *Machine) listedFrom(next uint64, d bft.Hash) bool {
-	for e := next; e <= m.certified+uint64(len(m.epochs)); e++ {
+	for _, ep := range m.between(next, math.MaxUint64) {
 		for id := range m.cfg.Quorum.IDs() {
-			if m.known(e).slots[id].lists(d) {
+			if ep.slots[id].lists(d) {
 				return true
 			}
 		}

@@ -30,7 +30,8 @@ func (w *world) under(rules bft.Rules) *world {
 	w.rules = rules
 	for _, node := range w.Nodes {
 		if node != nil {
-			node.(*Machine).cfg.Rules = rules
+			m := node.(*Machine)
+			m.cfg.Rules, m.suspects = rules, newSuspects(m.cfg.Quorum, uint64(m.cfg.Epochs), rules)
 		}
 	}
 	return w

@@ -46,7 +46,8 @@ func TestStateIsAFunctionOfTheLog(t *testing.T) {
 		w := newWindow(t, n, seed, Limits{Blocks: 6, Values: 90, Span: 20, Uncertified: 8}, window)
 		w.rules = bft.Rules(min(seed, uint64(bft.NewestRules)))
 		for id := range w.Nodes {
-			w.Nodes[id].(*Machine).cfg.Rules = w.rules
+			m := w.Nodes[id].(*Machine)
+			m.cfg.Rules, m.suspects = w.rules, newSuspects(m.cfg.Quorum, window, w.rules)
 		}
 		r := w.rand(seed)
 		adopts := New(w.config(0))
@@ -125,7 +126,7 @@ func TestStateIsAFunctionOfTheLog(t *testing.T) {
 // there are newer blocks.
 func TestARestartKnowsItsSuspects(t *testing.T) {
 	const certified, height = 1340, 1400
-	w := newWorld(t, 4, 1)
+	w := newWorld(t, 4, 1).under(2)
 	var blocks []*Block
 	for e := uint64(1); e <= height; e++ {
 		accepted := []bft.ID{0, 1}
@@ -246,7 +247,7 @@ func TestHeaderListsBatchThatIsBeingForgotten(t *testing.T) {
 
 // A single wrong clock cannot set the time of the log, even if another node is slow.
 func TestOneClockDoesNotSetTheTime(t *testing.T) {
-	w := newWorld(t, 4, 1)
+	w := newWorld(t, 4, 1).under(2) // later versions have no such blocks
 	window := w.Wait
 	w.Wait = func(p packet) bool {
 		late := p.Msg.ACS.RBC.Kind == rbc.Val && (p.From == 0 || p.From == 1 && p.Msg.Epoch >= DefaultEpochs+3)

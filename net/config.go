@@ -51,6 +51,10 @@ type Config struct {
 	// OnTrailer gets the last message of each frame as soon as that is read, and reports whether it is a trailer (see
 	// [Transport.Trailer]). These do not go to the inbox. It must be fast. Default: nil.
 	OnTrailer func(from bft.ID, msg []byte) bool
+	// Preview reports whether a message is worth sending twice. If a peer is far behind, such messages of the epochs after this
+	// node's last block follow the HELLO at once, up to [MaxPreview] bytes. Otherwise the peer would get them a round trip
+	// later, when it has announced [Position].Joined. It must be fast. Default: nil, none is.
+	Preview func(msg []byte) bool
 	// OnRequest answers one request. It runs in its own goroutine, at most 32 times at
 	// once per peer. It must return when ctx ends. If it returns an error, the peer
 	// gets the first 400 bytes of its text.

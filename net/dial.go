@@ -122,8 +122,11 @@ func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attem
 	if err != nil {
 		return err
 	}
-	began := time.Now()
-	trying, stop := t.watchDial(ctx, tr, p, turn)
+	began, first := time.Now(), turn
+	if !pinged { // nothing has shown that the way is open, so the first sign of that is news
+		first = 0
+	}
+	trying, stop := t.watchDial(ctx, tr, p, first)
 	conn, err := tr.Dial(trying, addr, t.who.dialing(p.id), quicConfig(t.conf.Timing))
 	stop()
 	if errors.Is(err, errPinged) {

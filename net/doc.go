@@ -10,7 +10,7 @@
 //	control   the first bidirectional stream of the dialer, for the whole life of the connection
 //	          frame = length (u32, big-endian) | CBOR
 //	          first frame:   [version, cluster, node, committed, certified, ended eras]
-//	          other frames:  [committed, certified, [message, ...]]
+//	          other frames:  [committed, certified, [message, ...]], and joined if the node has one
 //	push      one unidirectional stream per push
 //	          head length (u16) | head | body length (u32) | body
 //	request   one bidirectional stream per request, opened by either node

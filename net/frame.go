@@ -35,6 +35,15 @@ type frame struct {
 	Msgs      [][]byte
 }
 
+// joinedFrame is the same with [Position].Joined.
+type joinedFrame struct {
+	_         struct{} `cbor:",toarray"`
+	Committed uint64
+	Certified uint64
+	Msgs      [][]byte
+	Joined    uint64
+}
+
 const frameFields = 3
 
 // appendFrame appends a frame with this body to buf. With a single write, a small frame
@@ -47,10 +56,13 @@ func appendFrame(buf, body []byte) []byte {
 // appendMessages is appendFrame for the body that has a position and messages.
 func appendMessages(buf []byte, pos Position, msgs [][]byte) []byte {
 	at := len(buf)
-	buf = codec.BeginArray(append(buf, make([]byte, lengthSize)...), frameFields)
+	buf = codec.BeginArray(append(buf, make([]byte, lengthSize)...), frameFields+int(min(pos.Joined, 1)))
 	buf = codec.BeginSlice(codec.AppendUint(codec.AppendUint(buf, pos.Committed), pos.Certified), msgs)
 	for _, m := range msgs {
 		buf = codec.AppendBytes(buf, m)
+	}
+	if pos.Joined > 0 {
+		buf = codec.AppendUint(buf, pos.Joined)
 	}
 	binary.BigEndian.PutUint32(buf[at:], uint32(len(buf)-at-lengthSize))
 	return buf
@@ -60,7 +72,7 @@ func appendMessages(buf []byte, pos Position, msgs [][]byte) []byte {
 func decodeFrame(body []byte) (Position, [][]byte, error) {
 	r := codec.NewReader(bytes.Clone(body))
 	r.Expect(r.Array() == frameFields)
-	pos := Position{codec.ReadUint[uint64](&r), codec.ReadUint[uint64](&r)}
+	pos := Position{Committed: codec.ReadUint[uint64](&r), Certified: codec.ReadUint[uint64](&r)}
 	var msgs [][]byte
 	if !r.Null() {
 		msgs = make([][]byte, r.Array())
@@ -71,11 +83,14 @@ func decodeFrame(body []byte) (Position, [][]byte, error) {
 	if r.Done() {
 		return pos, msgs, nil
 	}
+	if j := new(joinedFrame); codec.Unmarshal(body, j) == nil {
+		return Position{j.Committed, j.Certified, j.Joined}, j.Msgs, nil
+	}
 	var f frame
 	if err := codec.Unmarshal(body, &f); err != nil {
 		return Position{}, nil, violationf("frame: %w", err)
 	}
-	return Position{f.Committed, f.Certified}, f.Msgs, nil
+	return Position{Committed: f.Committed, Certified: f.Certified}, f.Msgs, nil
 }
 
 // readFrame reads the body of the next frame. It uses buf if that is large enough. If

@@ -21,7 +21,7 @@ func TestFrameLimits(t *testing.T) {
 	if body, err := readFrame(readerOf(largest), nil, maxFrame); err != nil || len(body) != maxFrame {
 		t.Errorf("the largest frame: %v", err)
 	}
-	fits := encodeFrame(Position{1<<64 - 1, 1<<64 - 1}, [][]byte{make([]byte, MaxMessage)})
+	fits := encodeFrame(Position{Committed: 1<<64 - 1, Certified: 1<<64 - 1, Joined: 1<<64 - 1}, [][]byte{make([]byte, MaxMessage)})
 	if len(fits) > maxFrame {
 		t.Errorf("MaxMessage makes a frame of %d bytes", len(fits))
 	}
@@ -76,8 +76,8 @@ func TestFrameWithTooManyMessages(t *testing.T) {
 
 func FuzzFrame(f *testing.F) {
 	f.Add(encodeFrame(Position{}, nil))
-	f.Add(encodeFrame(Position{3, 2}, [][]byte{[]byte("abc"), {}, make([]byte, 300)}))
-	f.Add(encodeFrame(Position{1 << 40, 1 << 20}, [][]byte{nil}))
+	f.Add(encodeFrame(Position{Committed: 3, Certified: 2}, [][]byte{[]byte("abc"), {}, make([]byte, 300)}))
+	f.Add(encodeFrame(Position{Committed: 1 << 40, Certified: 1 << 20}, [][]byte{nil}))
 	f.Add([]byte{0x82, 1, 1, 0x80})
 	f.Add([]byte{0x83, 0x18, 1, 1, 0x80})
 	f.Fuzz(func(t *testing.T, body []byte) {
@@ -92,7 +92,7 @@ func FuzzFrame(f *testing.F) {
 			return
 		}
 		clear(body) // the link reuses it
-		if at != (Position{want.Committed, want.Certified}) || !reflect.DeepEqual(msgs, want.Msgs) {
+		if at != (Position{Committed: want.Committed, Certified: want.Certified}) || !reflect.DeepEqual(msgs, want.Msgs) {
 			t.Fatalf("decoded %+v %q, and by reflection %+v", at, msgs, want)
 		}
 		if got, want := appendMessages([]byte{7}, at, msgs), appendFrame([]byte{7}, encodeFrame(at, msgs)); !bytes.Equal(got, want) {
@@ -202,13 +202,13 @@ func BenchmarkFrame(b *testing.B) {
 	for i := range msgs {
 		msgs[i] = bytes.Repeat([]byte{byte(i)}, 60)
 	}
-	encoded := encodeFrame(Position{100, 99}, msgs)
+	encoded := encodeFrame(Position{Committed: 100, Certified: 99}, msgs)
 	b.Run("encode", func(b *testing.B) {
 		b.ReportAllocs()
 		b.SetBytes(int64(len(encoded)))
 		var buf []byte
 		for b.Loop() {
-			buf = appendMessages(buf[:0], Position{100, 99}, msgs)
+			buf = appendMessages(buf[:0], Position{Committed: 100, Certified: 99}, msgs)
 		}
 	})
 	b.Run("decode", func(b *testing.B) {
@@ -225,4 +225,14 @@ func BenchmarkFrame(b *testing.B) {
 // encodeFrame encodes the body of a frame by reflection, which defines the format.
 func encodeFrame(pos Position, msgs [][]byte) []byte {
 	return codec.Marshal(frame{Committed: pos.Committed, Certified: pos.Certified, Msgs: msgs})
+}
+
+// Earlier releases refuse a fourth field, so it is only there if the node votes ahead.
+func TestJoinedInFrames(t *testing.T) {
+	for at, want := range map[Position]string{{Committed: 2, Certified: 1}: "\x83\x02\x01\x81\x41m", {Committed: 2, Certified: 1, Joined: 9}: "\x84\x02\x01\x81\x41m\x09"} {
+		body := appendMessages(nil, at, [][]byte{[]byte("m")})[lengthSize:]
+		if got, msgs, err := decodeFrame(body); string(body) != want || got != at || len(msgs) != 1 || err != nil {
+			t.Errorf("%+v is %x, and is read as %+v, %q, %v", at, body, got, msgs, err)
+		}
+	}
 }

@@ -27,6 +27,9 @@ const maxHello = 96 + 48*bft.MaxEnded
 type Position struct {
 	Committed uint64
 	Certified uint64
+	// Joined is a later block than Committed, or 0. The node takes the messages of Window epochs after that one too. Only peers
+	// that know protocol version 3 understand it.
+	Joined uint64
 }
 
 // hello is the first frame in each direction of a control stream. In every version it is an array that begins with
@@ -44,7 +47,7 @@ type hello struct {
 	Rules bft.Rules `cbor:"-"`
 }
 
-func (h hello) position() Position { return Position{h.Committed, h.Certified} }
+func (h hello) position() Position { return Position{Committed: h.Committed, Certified: h.Certified} }
 
 func (h hello) encode() []byte {
 	body := codec.Marshal(h)
@@ -201,7 +204,7 @@ func (t *Transport) greet(ctx context.Context, conn *quic.Conn, p *peer,
 // exchangeHello sends our HELLO and checks theirs. The dialer sends first.
 func (l *link) exchangeHello(first bool) (hello, error) {
 	if first {
-		if _, err := l.ctrl.Write(l.own.encode()); err != nil {
+		if err := l.sendHello(l.outbox.peerPosition(l.peer.id)); err != nil {
 			return hello{}, err
 		}
 	}
@@ -213,9 +216,14 @@ func (l *link) exchangeHello(first bool) (hello, error) {
 		return hello{}, err
 	}
 	if !first {
-		_, err = l.ctrl.Write(l.own.encode())
+		err = l.sendHello(their.position())
 	}
 	return their, err
+}
+
+func (l *link) sendHello(their Position) error {
+	_, err := l.ctrl.Write(append(l.own.encode(), l.outbox.preview(l.peer.id, their.Committed, l.conf.Preview)...))
+	return err
 }
 
 // unheard turns the error for a missing or malformed HELLO into a refusal.

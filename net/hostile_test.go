@@ -292,7 +292,7 @@ func TestHostilePosition(t *testing.T) {
 	c := newCluster(t, 2, nil)
 	node := c.start(0)
 	r := c.rawLink()
-	r.write(appendFrame(nil, encodeFrame(Position{1<<64 - 1, 1<<64 - 1}, nil)))
+	r.write(appendFrame(nil, encodeFrame(Position{Committed: 1<<64 - 1, Certified: 1<<64 - 1}, nil)))
 	node.until(t, "the position", func(e Event) bool { return e.Position.Certified == 1<<64-1 })
 	node.Send(Outgoing{Epoch: 1, To: 1, Msg: []byte("skipped")}, Outgoing{To: bft.Everyone, Msg: []byte("sent")})
 	body, err := r.readFrame()

@@ -158,7 +158,7 @@ func TestHelloOfOtherReleases(t *testing.T) {
 		if err == nil {
 			err = their.check(own, 1)
 		}
-		if test.want == "" && (err != nil || their.position() != Position{5, 4}) || test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want)) {
+		if test.want == "" && (err != nil || their.position() != Position{Committed: 5, Certified: 4}) || test.want != "" && (err == nil || !strings.Contains(err.Error(), test.want)) {
 			t.Errorf("%s: %+v, %v", name, their, err)
 		}
 	}

@@ -57,7 +57,7 @@ type recipient struct {
 // lacks reports whether a position needs a frame of its own. A new certificate does only if the peer lacks it: the
 // votes and shares for its block are gone now.
 func (r *recipient) lacks(own Position) bool {
-	return r.told.Committed != own.Committed || r.told.Certified != own.Certified && r.at.Certified < own.Certified
+	return r.told.Committed != own.Committed || r.told.Joined < own.Joined || r.told.Certified != own.Certified && r.at.Certified < own.Certified
 }
 
 func newOutbox(self bft.ID, n int, window uint64) *outbox {
@@ -219,11 +219,45 @@ func (o *outbox) fill(c *cargo, peer bft.ID) {
 			return
 		}
 	}
-	for s := range o.epochs.Usable(at.Committed, at.Certified) {
+	for s := range o.epochs.Usable(at.Committed, at.Certified, at.Joined) {
 		if !s.Send(peer, c.add) {
 			return
 		}
 	}
+}
+
+// MaxPreview is the size of the messages that may follow a HELLO although the peer cannot use them yet, see [Config].Preview. It
+// is less than a new connection sends at once.
+const MaxPreview = 32 << 10
+
+// preview returns a frame with these messages for a peer that was last heard of with so many blocks, or nothing.
+func (o *outbox) preview(peer bft.ID, committed uint64, wanted func([]byte) bool) []byte {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if wanted == nil || o.withheld || committed >= o.own.Committed || !o.epochs.Waits(committed) {
+		return nil
+	}
+	var msgs [][]byte
+	room := MaxPreview
+	for s := range o.epochs.Usable(o.own.Committed, o.own.Committed, 0) {
+		for _, m := range s.Msgs {
+			if (m.To == bft.Everyone || m.To == peer) && wanted(m.Msg) {
+				if room -= len(m.Msg); room >= 0 {
+					msgs = append(msgs, m.Msg)
+				}
+			}
+		}
+	}
+	if len(msgs) == 0 {
+		return nil
+	}
+	return appendMessages(nil, o.own, msgs)
+}
+
+func (o *outbox) peerPosition(peer bft.ID) Position {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.peers[peer].at
 }
 
 // held returns the size of the outbox.

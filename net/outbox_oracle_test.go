@@ -57,7 +57,7 @@ func TestOutboxAgainstOracle(t *testing.T) {
 			"take": func(t *rapid.T) { pull(peer.Draw(t, "peer")) },
 			"connect": func(t *rapid.T) {
 				p := peer.Draw(t, "peer")
-				at[p] = Position{rapid.Uint64Range(0, 8).Draw(t, "committed"), rapid.Uint64Range(0, 4).Draw(t, "certified")}
+				at[p] = Position{Committed: rapid.Uint64Range(0, 8).Draw(t, "committed"), Certified: rapid.Uint64Range(0, 4).Draw(t, "certified")}
 				o.connect(p, at[p], Position{})
 				got[p], last[p] = map[string]bool{}, map[uint64]int{}
 			},

@@ -239,14 +239,14 @@ func TestOutboxWakesForAPosition(t *testing.T) {
 	const window, heights = 2, 5
 	var positions []Position
 	for i := range uint64(heights * heights) {
-		positions = append(positions, Position{i / heights, i % heights})
+		positions = append(positions, Position{Committed: i / heights, Certified: i % heights})
 	}
 	for _, before := range positions {
 		for _, after := range positions {
 			for epoch := range uint64(heights) {
 				o := newOutbox(0, 2, window)
 				o.connect(1, before, Position{Committed: 3})
-				o.add(&Position{3, 3}, []Outgoing{{Epoch: epoch, To: 1}})
+				o.add(&Position{Committed: 3, Certified: 3}, []Outgoing{{Epoch: epoch, To: 1}})
 				drain(o, 1)
 				<-o.peers[1].wake
 				o.setPeerPosition(1, after)
@@ -257,5 +257,42 @@ func TestOutboxWakesForAPosition(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// A returning peer gets the open epochs before its backlog. However often it claims to return, it gets each message once.
+func TestOutboxForAReturningPeer(t *testing.T) {
+	o := newOutbox(0, 2, 2)
+	for epoch := range uint64(9) {
+		send(o, epoch+1, bft.Everyone, fmt.Sprint(epoch+1))
+	}
+	o.setPeerPosition(1, Position{Joined: 7})
+	expect(t, o, 1, "8", "9", "1", "2")
+	var got []string
+	for i := range uint64(1000) {
+		o.setPeerPosition(1, Position{Joined: i % 12})
+		more, _ := drain(o, 1)
+		got = append(got, more...)
+	}
+	if !slices.Equal(got, []string{"3", "4", "5", "6", "7"}) {
+		t.Errorf("it also gets %q", got)
+	}
+}
+
+func TestPreviewIsBounded(t *testing.T) {
+	o, all := newOutbox(0, 2, 2), func([]byte) bool { return true }
+	o.add(&Position{Committed: 7}, nil)
+	send(o, 7, bft.Everyone, "old")
+	for range 100 {
+		send(o, 8, bft.Everyone, string(make([]byte, 1024)))
+	}
+	if _, msgs, err := decodeFrame(o.preview(1, 0, all)[lengthSize:]); err != nil || len(msgs) != MaxPreview/1024 || len(msgs[0]) != 1024 {
+		t.Errorf("a peer far behind gets %d messages: %v", len(msgs), err)
+	}
+	if frame := o.preview(1, 6, all); frame != nil {
+		t.Errorf("a peer that can use the open epochs gets %d bytes twice", len(frame))
+	}
+	if o.withhold(true); o.preview(1, 0, all) != nil {
+		t.Error("withheld votes are sent")
 	}
 }

@@ -48,9 +48,10 @@ const (
 type pings struct {
 	count atomic.Uint32 // of this node's
 	next  atomic.Uint32 // the number of the next pong, if none is lost
+	heard atomic.Uint32 // the number of the peer's last ping
 	// These have capacity 1, and are about the time since the last dial began.
 	got chan struct{} // a ping or a pong has arrived
-	gap chan struct{} // it shows that the peer has missed packets
+	gap chan struct{} // it shows that packets were lost
 
 	mu         sync.Mutex
 	own, their []byte // tokens; nil until they are needed or known
@@ -73,7 +74,7 @@ func (p *pings) note(kind byte, number uint32) {
 	if kind == kindPong && number >= next {
 		p.next.CompareAndSwap(next, number+1)
 	}
-	if kind == kindPong && number > next || kind == kindPing && number == 0 {
+	if kind == kindPong && number > next || kind == kindPing && (p.heard.Swap(number)+1 < number || number == 0) {
 		pace.Wake(p.gap)
 	}
 	pace.Wake(p.got)
@@ -130,7 +131,7 @@ func (t *Transport) pingForEver(ctx context.Context, tr *quic.Transport) {
 				t.ping(tr, t.peers[id])
 			}
 			many := time.Duration(missing.Len())
-			pause.Min, pause.Max = max(t.Trip(), many*many*minTrip), many*pingPause // where processors are busy, many are quiet
+			pause.Min, pause.Max = max(min(t.Trip(), pingPause), many*many*minTrip), many*pingPause // where processors are busy, many are quiet
 			if time.Since(since) >= eagerFor {
 				pause.Max *= lazyPings
 			}
@@ -227,6 +228,14 @@ func (t *Transport) token(p *peer) []byte {
 		p.pings.own = ed25519.Sign(t.conf.Key, t.pingMessage(t.conf.Self, p.id))
 	}
 	return p.pings.own
+}
+
+// HasPinged reports whether a ping or a pong of a peer has ever arrived. That takes less time than a link.
+func (t *Transport) HasPinged(id bft.ID) bool {
+	p := t.peers[id]
+	p.pings.mu.Lock()
+	defer p.pings.mu.Unlock()
+	return p.pings.their != nil
 }
 
 // isToken checks a peer's token. Once it is known, that costs nothing.

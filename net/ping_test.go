@@ -190,11 +190,13 @@ func TestPingsShowAGap(t *testing.T) {
 	}{
 		"all pongs, and a late one from before the dial": {kindPong, []uint32{3, 6, 7, 8}, false},
 		"a pong is missing":    {kindPong, []uint32{6, 8}, true},
-		"the peer pings":       {kindPing, []uint32{40}, false},
+		"the peer pings":       {kindPing, []uint32{40, 41}, false},
+		"a ping is missing":    {kindPing, []uint32{40, 42}, true},
 		"the peer has started": {kindPing, []uint32{0}, true},
 	} {
 		p := pings{got: make(chan struct{}, 1), gap: make(chan struct{}, 1)}
 		p.count.Store(5)
+		p.heard.Store(39)
 		p.forget()
 		for _, number := range c.numbers {
 			p.note(c.kind, number)

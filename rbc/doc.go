@@ -6,6 +6,8 @@
 //
 //	VAL(payload)    the proposer, to all: this is my payload
 //	ECHO(h)         I have the payload with hash h, and I vouch for what it lists
+//	NOTHING         an ECHO of nothing: I have given up, and will echo no payload
+//	PASS            the proposer, instead of VAL: I am too late, and propose nothing
 //	READY(h)        no payload other than h can be delivered
 //	FETCH(h)        I have accepted h but never saw its payload: please send it
 //	FOUND(payload)  the answer to FETCH
@@ -13,6 +15,9 @@
 // The rules, with the thresholds of [bft.Quorum]:
 //
 //	first VAL, and the owner says [Held]    -> send ECHO(h)
+//	the owner says [GiveUp] before that     -> send NOTHING instead, except as the proposer
+//	[Propose] after Amplify NOTHING         -> send PASS instead of VAL
+//	Wait NOTHING, of which PASS can be one  -> the broadcast is [Skipped]
 //	Echo ECHO(h), or Amplify READY(h)       -> send READY(h), once
 //	Deliver READY(h)                        -> accept h
 //	h accepted, its payload is here         -> deliver it
@@ -30,8 +35,15 @@
 // READY(h), at least Amplify are correct. Everybody hears those, and sends READY(h)
 // too.
 //
+// Skipping: of Wait nodes that echo nothing, n-2f are correct and never echo a payload.
+// That leaves 2f nodes, the proposer among them, which are fewer than an Echo quorum. So
+// no correct node ever sends READY. The same holds if a faulty proposer is among the Wait,
+// and a correct one that passes has sent no payload that anybody could echo.
+//
 // Departures from the paper:
 //
+//   - A node may give up, as in Mahi-Mahi's skip rule (Jovanovic et al., 2024). Then even a
+//     correct proposer's payload may never be delivered.
 //   - Votes carry a hash instead of the payload. The payload is a small header, sent once;
 //     the batches that it lists travel separately.
 //   - READY does not wait for the payload. A node that accepts a hash without having seen

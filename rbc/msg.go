@@ -8,7 +8,7 @@ import (
 	"abad/internal/codec"
 )
 
-// Kind distinguishes the five messages.
+// Kind distinguishes the messages.
 type Kind uint8
 
 // The messages. The package comment says what they mean.
@@ -18,13 +18,15 @@ const (
 	Ready
 	Fetch
 	Found
+	Nothing // an ECHO of nothing
+	Pass    // instead of VAL
 )
 
 func (k Kind) String() string {
-	if k < Val || k > Found {
+	if k < Val || k > Pass {
 		return fmt.Sprintf("rbc(%d)", uint8(k))
 	}
-	return [...]string{"VAL", "ECHO", "READY", "FETCH", "FOUND"}[k-Val]
+	return [...]string{"VAL", "ECHO", "READY", "FETCH", "FOUND", "NOTHING", "PASS"}[k-Val]
 }
 
 // MaxPayload is the largest payload in bytes. A header with the most batches allowed
@@ -54,6 +56,10 @@ func (m Msg) Check() error {
 	case Echo, Ready, Fetch:
 		if len(m.Payload) != 0 || m.Hash.IsZero() {
 			return fmt.Errorf("%w: %v without a hash or with a payload", ErrMalformed, m.Kind)
+		}
+	case Nothing, Pass:
+		if len(m.Payload) != 0 || !m.Hash.IsZero() {
+			return fmt.Errorf("%w: %v with a hash or a payload", ErrMalformed, m.Kind)
 		}
 	default:
 		return fmt.Errorf("%w: unknown kind %d", ErrMalformed, m.Kind)

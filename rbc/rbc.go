@@ -7,20 +7,24 @@ import (
 	"abad/bft"
 )
 
-// In is an input from the machine's owner: [Propose] or [Held].
+// In is an input from the machine's owner: [Propose], [Held] or [GiveUp].
 type In interface{ in() }
 
-// Propose starts the broadcast. Only the proposer may do so, and only once.
+// Propose starts the broadcast, unless it is too late: then the node sends PASS. Only the proposer may do so, and only once.
 type Propose struct{ Payload []byte }
 
 // Held answers [Seen]: the payload with this hash is well formed, and everything that
 // it lists is in the local store.
 type Held struct{ Hash bft.Hash }
 
+// GiveUp makes this node echo nothing, unless it is the proposer or has sent ECHO or READY.
+type GiveUp struct{}
+
 func (Propose) in() {}
 func (Held) in()    {}
+func (GiveUp) in()  {}
 
-// Out is an output to the machine's owner: [Seen], [Accepted] or [Delivered].
+// Out is an output to the machine's owner: [Seen], [Accepted], [Delivered] or [Skipped].
 type Out interface{ out() }
 
 // Seen gives the owner the proposer's payload to check. The owner answers with [Held].
@@ -38,7 +42,11 @@ type Delivered struct {
 	Payload []byte
 }
 
+// Skipped ends the broadcast without a payload: no correct node will ever send READY.
+type Skipped struct{}
+
 func (Seen) out()      {}
+func (Skipped) out()   {}
 func (Accepted) out()  {}
 func (Delivered) out() {}
 
@@ -49,6 +57,7 @@ var (
 	ErrPayload      = errors.New("rbc: a payload has 1 to 65536 bytes")
 	ErrConflict     = errors.New("rbc: a second, different vote or payload")
 	ErrImpostor     = errors.New("rbc: VAL from a node that is not the proposer")
+	ErrOwnNothing   = errors.New("rbc: the proposer echoes nothing")
 	ErrWrongPayload = errors.New("rbc: FOUND does not match the accepted hash")
 )
 
@@ -66,8 +75,10 @@ type Machine struct {
 	held     bool // the owner vouches for val
 	echoed   bool
 	readied  bool
+	skipped  bool
 
 	echoes, readies tally
+	nothing         bft.IDSet // nodes that have echoed nothing, and the proposer if it has passed
 
 	accepted  bft.Hash  // zero until accepted
 	payload   []byte    // of the accepted hash, once it is here
@@ -95,13 +106,21 @@ func (m *Machine) Input(in In) (Step, error) {
 		if len(in.Payload) == 0 || len(in.Payload) > MaxPayload {
 			return s, fmt.Errorf("%w, not %d", ErrPayload, len(in.Payload))
 		}
-		m.proposed = true
-		s.Broadcast(Msg{Kind: Val, Payload: in.Payload})
+		if m.proposed = true; m.nothing.Len() >= m.quorum.Amplify() {
+			s.Broadcast(Msg{Kind: Pass})
+		} else {
+			s.Broadcast(Msg{Kind: Val, Payload: in.Payload})
+		}
 	case Held:
 		if m.val == nil || in.Hash != m.valHash {
 			return s, ErrNotSeen
 		}
 		m.held = true
+	case GiveUp:
+		if m.self != m.proposer && !m.echoed && !m.readied {
+			m.echoed = true
+			s.Broadcast(Msg{Kind: Nothing})
+		}
 	}
 	m.settle(&s)
 	return s, nil
@@ -123,7 +142,7 @@ func (m *Machine) Handle(from bft.ID, msg Msg) Step {
 }
 
 // Done reports that the payload is delivered and no peer can still ask for it, because
-// every node has said that it has it.
+// every node has said that it has it. A node that has given up never says so.
 func (m *Machine) Done() bool {
 	return m.delivered && m.echoes.of(m.accepted).Len() >= m.quorum.All()
 }
@@ -136,6 +155,19 @@ func (m *Machine) SeenVal() bool { return m.val != nil }
 
 // Echoes returns the nodes that have sent ECHO, for any payload.
 func (m *Machine) Echoes() bft.IDSet { return m.echoes.voted }
+
+// Backers returns how many nodes vouch for the proposer's payload that has arrived here: those that echo it, and the proposer.
+func (m *Machine) Backers() int {
+	if m.val == nil {
+		return 0
+	}
+	from := m.echoes.of(m.valHash)
+	from.Add(m.proposer)
+	return from.Len()
+}
+
+// GivenUp returns the nodes that have echoed nothing, and the proposer if it has passed.
+func (m *Machine) GivenUp() bft.IDSet { return m.nothing }
 
 // Conflicting returns the nodes that have sent ECHO for another payload than the majority. If
 // there are any, the proposer lies, or they do.
@@ -153,7 +185,14 @@ func (m *Machine) record(s *Step, from bft.ID, msg Msg) (news bool, err error) {
 	case Val:
 		return m.recordVal(s, from, msg.Payload)
 	case Echo:
+		if m.nothing.Has(from) {
+			return false, ErrConflict
+		}
 		return m.echoes.add(from, msg.Hash)
+	case Nothing:
+		return m.recordNothing(from)
+	case Pass:
+		return m.recordPass(from)
 	case Ready:
 		return m.readies.add(from, msg.Hash)
 	case Fetch:
@@ -164,9 +203,32 @@ func (m *Machine) record(s *Step, from bft.ID, msg Msg) (news bool, err error) {
 	return false, nil
 }
 
+func (m *Machine) recordNothing(from bft.ID) (news bool, err error) {
+	switch {
+	case from == m.proposer: // it counts as an echo of every hash
+		return false, ErrOwnNothing
+	case m.echoes.voted.Has(from):
+		return false, ErrConflict
+	}
+	return m.nothing.Add(from), nil
+}
+
+func (m *Machine) recordPass(from bft.ID) (news bool, err error) {
+	switch {
+	case from != m.proposer:
+		return false, ErrImpostor
+	case m.val != nil || m.echoes.voted.Has(from):
+		return false, ErrConflict
+	}
+	return m.nothing.Add(from), nil
+}
+
 func (m *Machine) recordVal(s *Step, from bft.ID, payload []byte) (news bool, err error) {
 	if from != m.proposer {
 		return false, ErrImpostor
+	}
+	if m.nothing.Has(from) {
+		return false, ErrConflict
 	}
 	h := bft.Sum(payload)
 	if m.val != nil {
@@ -215,6 +277,10 @@ func (m *Machine) settle(s *Step) {
 	if m.held && !m.echoed {
 		m.echoed = true
 		s.Broadcast(Msg{Kind: Echo, Hash: m.valHash})
+	}
+	if !m.skipped && m.nothing.Len() >= m.quorum.Wait() {
+		m.skipped = true
+		s.Emit(Skipped{})
 	}
 	if !m.readied {
 		h, ok := m.echoes.reached(m.quorum.Echo(), m.proposer)

@@ -196,7 +196,7 @@ func TestFaultsAndErrors(t *testing.T) {
 		{"large header", 1, []Msg{{Kind: Val, Payload: make([]byte, MaxPayload+1)}}, ErrMalformed},
 		{"no hash", 1, []Msg{{Kind: Echo}}, ErrMalformed},
 		{"no kind", 1, []Msg{{}}, ErrMalformed},
-		{"unknown kind", 1, []Msg{{Kind: Found + 1}}, ErrMalformed},
+		{"unknown kind", 1, []Msg{{Kind: Pass + 1}}, ErrMalformed},
 	} {
 		m := New(q, 0, 1)
 		var faults []bft.Fault

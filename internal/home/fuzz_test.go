@@ -71,7 +71,7 @@ func FuzzCoinKey(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if again, err := encodeCoinKey(secret); err != nil || !bytes.Equal(again, bytes.TrimPrefix(data, []byte(shareFormat))) {
+		if again, err := encodeCoinKey(secret); err != nil || !bytes.Equal(again, bytes.TrimPrefix(data, []byte(shareFormats[rulesOfShare(data)]))) {
 			t.Fatalf("two spellings of one share: %v", err)
 		}
 	})

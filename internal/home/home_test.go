@@ -197,7 +197,7 @@ func TestErrorsSayWhatIsWrong(t *testing.T) {
 		{"missing", edit(ClusterFile, "era = 1", ""), `cluster.toml: "era": it is 0, but must be 1`},
 		{"era", edit(ClusterFile, "era = 1", "era = 0"), `cluster.toml:9: "era": it is 0, but must be 1`},
 		{"window", edit(ClusterFile, "window = 24", "window = 65"), `cluster.toml:12: "window": 65 is not between 1 and 64`},
-		{"edited", edit(ClusterFile, "window = 24", "window = 5"), `cluster.toml:21: "roster_hash": it is `},
+		{"edited", edit(ClusterFile, "window = 24", "window = 5"), `cluster.toml:22: "roster_hash": it is `},
 		{"threshold", edit(ClusterFile, "threshold = 2", "threshold = 3"), `"group.threshold": it is 3, but 4 nodes need f+1 = 2`},
 		{"commitments", edit(ClusterFile, "commitments = [", `commitments = ["00",`), `"group.commitments": there are 3, but a threshold of 2 needs that many`},
 		{"commitment", edit(ClusterFile, "commitments = [\n  \"", "commitments = [\n  \"zz"), `"group.commitments": coin: bad group: commitment 0: `},
@@ -213,9 +213,9 @@ func TestErrorsSayWhatIsWrong(t *testing.T) {
 		{"port", edit(ClusterFile, ":7403", ":65536"), `the port in "127.0.0.1:65536" is not a number from 1 to 65535`},
 		{"host", edit(ClusterFile, "127.0.0.1:7403", "two words:7403"), `"two words" is neither a host name nor an IP address`},
 		{"unknown node key", edit(ClusterFile, "address = ", "adress = "), `"node.adress": unknown key; did you mean node.address, or is it from a newer release?`},
-		{"rules of a newer release", edit(ClusterFile, "#rules_since = [1]", "#rules_since = [1]\n#rules_since = [1]"), `"rules_since": the log uses protocol version 3, but this release of abad supports only up to 2`},
+		{"rules of a newer release", edit(ClusterFile, "#rules_since = [1]", "#rules_since = [1]\n#rules_since = [1]"), `"rules_since": the log uses protocol version 4, but this release of abad supports only up to 3`},
 		{"rules of a later era", edit(ClusterFile, "#rules_since = [1]", "#rules_since = [2]\r"), `"rules_since": "2" is not an era from 1 to 1`},
-		{"no address", edit(ClusterFile, "address = \"127.0.0.1:7402\"", ""), `cluster.toml:53: "node.address": "" is not host:port`},
+		{"no address", edit(ClusterFile, "address = \"127.0.0.1:7402\"", ""), `cluster.toml:54: "node.address": "" is not host:port`},
 		{"no index", edit(ClusterFile, "index = 3", ""), `"node.index": it is 0, expected 3`},
 		{"no nodes", func(dir string) {
 			path := filepath.Join(dir, ClusterFile)

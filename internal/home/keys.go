@@ -11,6 +11,7 @@ import (
 	"io"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"abad/bft"
@@ -94,7 +95,7 @@ func encodeNodeKey(key ed25519.PrivateKey) ([]byte, error) {
 
 // parseCoinKey decodes coin.key.
 func parseCoinKey(data []byte) (secret coin.Secret, err error) {
-	data = bytes.TrimPrefix(data, []byte(shareFormat))
+	data = bytes.TrimPrefix(data, []byte(shareFormats[rulesOfShare(data)]))
 	wire, err := parsePEM(coinKeyType, data)
 	if err != nil {
 		return secret, err
@@ -117,17 +118,19 @@ func encodeCoinKey(secret coin.Secret) ([]byte, error) {
 	return pem.EncodeToMemory(&pem.Block{Type: coinKeyType, Bytes: wire}), nil
 }
 
-// shareFormat begins coin.key from rules 2 on. Release 34f4a9c takes cluster.toml for one with rules 1, and only this
-// keeps it from running a node by those.
-const shareFormat = "format 3\n"
+// shareFormats begin coin.key, by the rules of its era. An earlier release takes cluster.toml for one with the newest rules
+// that it knows, and only this keeps it from running a node by those.
+var shareFormats = [bft.NewestRules + 1]string{2: "format 3\n", 3: "format 4\n"}
+
+// rulesOfShare returns the rules that coin.key shows, or 0.
+func rulesOfShare(data []byte) bft.Rules {
+	return bft.Rules(max(0, slices.IndexFunc(shareFormats[:], func(f string) bool { return f != "" && bytes.HasPrefix(data, []byte(f)) })))
+}
 
 // shareFile returns coin.key for an era with these rules.
 func shareFile(secret coin.Secret, rules bft.Rules) ([]byte, error) {
 	key, err := encodeCoinKey(secret)
-	if rules >= 2 {
-		key = append([]byte(shareFormat), key...)
-	}
-	return key, err
+	return append([]byte(shareFormats[rules]), key...), err
 }
 
 // errNotPlain is for changes that PEM decoders ignore. If a key file is not exactly as

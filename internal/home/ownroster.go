@@ -1,7 +1,6 @@
 package home
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -61,8 +60,8 @@ func (r *Roster) takeRules(from Roster) {
 }
 
 func (r *Roster) takeRulesOfShare(share []byte) {
-	if bytes.HasPrefix(tidy(share), []byte(shareFormat)) && r.Rules < 2 {
-		r.Rules, r.stripped = 2, false
+	if rules := rulesOfShare(tidy(share)); r.Rules < rules {
+		r.Rules, r.stripped = rules, false
 	}
 }
 
@@ -72,7 +71,7 @@ func (r Roster) CheckRules(file string) error {
 		return nil
 	}
 	return fmt.Errorf("%s has lost its comments, which record the protocol version: copy it from a node again, or add the key rules_since before all tables, "+
-		"with the numbers of all lines #rules_since there, like rules_since = [1, 1], or [] if there are none", file)
+		"with the numbers of all lines #rules_since and #later_rules_since there, like rules_since = [1, 1, 1], or [] if there are none", file)
 }
 
 // writeRoster replaces the roster of a home.

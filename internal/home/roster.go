@@ -315,8 +315,9 @@ func formerLines(list []Former) (text string) {
 // rulesComment says with which era rules 1 of the log began, and rules 2, and so on. It looks like a comment,
 // because programs of release 112e69c read this file to check proofs and to follow a log, and refuse a key that
 // they do not know. As members they are refused, see [net.Config]. Each number has a line of its own, because
-// release 34f4a9c reads only the first line, and refuses a second number there. See also [shareFormat].
-var rulesComment = listComment("rules_since")
+// release 34f4a9c reads only the first line, and refuses a second number there. Release 9eec08b refuses a third
+// line, so the later ones have another name. See also [shareFormats].
+var rulesComment = listComment("(?:later_)?rules_since")
 
 // keptComment lists the eras that began with new shares of the same key. Nothing else tells them from those that
 // began when the log was reopened, where the numbers of the beacons jump. It is a comment for the same reason. Rules 0
@@ -387,9 +388,16 @@ func rulesLines(r Roster) string {
 	if r.Rules == 0 {
 		return ""
 	}
-	return "\n# The eras with which rules (protocol versions) 1, 2 and so on began, one per line. Do not remove\n" +
-		"# the following lines: they are settings, written as comments for the sake of older clients.\n" +
-		"#rules_since = [" + strings.Join(r.rulesSince(), "]\n#rules_since = [") + "]\n"
+	text := "\n# The eras with which rules (protocol versions) 1, 2 and so on began, one per line. Do not remove\n" +
+		"# the following lines: they are settings, written as comments for the sake of older clients.\n"
+	for i, era := range r.rulesSince() {
+		name := "rules_since"
+		if i >= 2 {
+			name = "later_rules_since"
+		}
+		text += "#" + name + " = [" + era + "]\n"
+	}
+	return text
 }
 
 func (r Roster) rulesSince() (since []string) {

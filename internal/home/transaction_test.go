@@ -135,7 +135,7 @@ func TestRosterWithoutComments(t *testing.T) {
 		put(t, path, regexp.MustCompile(lines).ReplaceAll([]byte(contents(t, dir)[path]), nil))
 		return path
 	}
-	for _, lines := range []string{`(?m)^#.*$`, `#rules_since.*`, `#rules_since.*\n\n`} {
+	for _, lines := range []string{`(?m)^#.*$`, `#.*rules_since.*`, `#later_rules_since.*\n\n`} {
 		c := newChanging(t)
 		share := c.next[1].CoinKey.Secret()
 		do(t, Enter(c.homes[1].Dir, c.to, &share))
@@ -154,7 +154,7 @@ func TestRosterWithoutComments(t *testing.T) {
 
 	// Nothing else tells the rules of the first eras of earlier releases.
 	dir := create(t, CreateOptions{Nodes: 1})[0]
-	edit(t, filepath.Join(dir, CoinKeyFile), shareFormat, "")
+	edit(t, filepath.Join(dir, CoinKeyFile), shareFormats[bft.NewestRules], "")
 	path := strip(dir, `(?m)^#.*$`)
 	if _, err := Load(dir); err == nil || !strings.Contains(err.Error(), "cluster.toml has lost its comments") {
 		t.Error(err)

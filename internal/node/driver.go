@@ -20,6 +20,7 @@ import (
 	"abad/internal/node/signer"
 	"abad/internal/pace"
 	"abad/internal/replica"
+	"abad/internal/system"
 	"abad/ledger"
 	"abad/store"
 )
@@ -41,6 +42,7 @@ const (
 // Ready says.
 type driver struct {
 	replica *replica.Replica
+	window  uint64 // K
 	store   *store.Store
 	head    *head.Head
 	peers   peers.Peers
@@ -69,7 +71,10 @@ type driver struct {
 	failed    error
 	trips     []replica.Trip
 	measured  time.Time     // when the round trips were measured
+	load      *system.Load  // nil on a simulated network, where processors take no time
 	redundant []pace.Bucket // by peer: limits messages without news
+	previewed bool          // peers may send a preview
+	previews  []preview     // by peer
 	stuck     bool          // see warnStuck
 	converted *uint64       // see [Status]
 }
@@ -166,6 +171,9 @@ func (d *driver) tellTime() {
 			}
 		}
 		d.replica.Trips(d.trips)
+		if d.load != nil {
+			d.replica.Load(d.load.Busy())
+		}
 	}
 	d.input(ledger.Clock{Now: uint64(max(0, d.now().UnixMilli()))})
 }

@@ -17,12 +17,19 @@ func (d *driver) handleEvent(e net.Event) {
 		defer d.head.Changed.Signal() // a new id may wait for links
 		d.rollback.LinkUp(e.From)
 		d.mempool.LinkUp(e.From)
+		d.expectPreview(e.From)
 	}
 	if e.Kind == net.LinkUp || e.Kind == net.Frame {
 		d.peers.Positions.Set(e.From, e.Position)
-		d.replica.Heard(e.From, e.Position.Committed)
+		before := d.replica.Log().Joined()
+		if d.replica.Heard(time.Now(), e.From, e.Position.Committed); d.replica.Log().Joined() > before {
+			d.takePreviews()
+		}
 	}
 	idle, faults := 0, d.peers.Faults.Count(e.From)
+	if d.previewed && e.Position.Committed > d.replica.Log().Height()+1 {
+		e.Msgs = givenUpFirst(d.peers.Self, e.Msgs)
+	}
 	for _, raw := range e.Msgs {
 		news, votes := d.handleMessage(e.From, raw)
 		if news && raw[0] == wire.BatchMsg {
@@ -76,6 +83,9 @@ func (d *driver) handleMessage(from bft.ID, raw []byte) (news bool, votes int) {
 	if err != nil {
 		d.peers.Faults.Record(bft.Fault{Peer: from, Why: err})
 		return false, 0
+	}
+	if d.keepPreview(from, set, len(raw)) {
+		return false, len(set.ACS)
 	}
 	return d.replica.Handle(time.Now(), from, set), len(set.ACS)
 }

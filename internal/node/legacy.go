@@ -21,3 +21,6 @@ func (n *Node) chooseProtocol() {
 	}
 	n.Attester.UseLegacyNames(c.Rules)
 }
+
+// votesAhead reports whether nodes that are behind do so, and can use a [preview].
+func (c Config) votesAhead() bool { return c.Rules >= 3 }

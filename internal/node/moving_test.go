@@ -30,8 +30,8 @@ func (m moving) String() string {
 }
 
 // pauses submits a value right after each move, at every node that is there. It returns for each move after how many delays the
-// last of these has its receipt. Each node is away once, so every quorum needs a node that has just come back.
-func (m moving) pauses(t *testing.T) (pauses []float64) {
+// first and the last of these has its receipt. Each node is away once, so every quorum needs a node that has just come back.
+func (m moving) pauses(t *testing.T) (firsts, pauses []float64) {
 	inBubble(t, func(t *testing.T) {
 		c := newClusterWithDelay(t, m.nodes, m.delay)
 		network := c.network
@@ -39,18 +39,21 @@ func (m moving) pauses(t *testing.T) (pauses []float64) {
 		value := func(n *Node) batch.Value { return batch.Value{ID: n.Mempool.NewID(), Payload: make([]byte, m.size)} }
 		submit := func(nodes []*Node) float64 {
 			began := time.Now()
+			first := sync.OnceFunc(func() { firsts = append(firsts, float64(time.Since(began))/float64(m.delay)) })
 			var all sync.WaitGroup
 			for _, n := range nodes {
 				all.Go(func() {
 					if _, err := n.Mempool.Submit(within(t), value(n)); err != nil {
 						t.Error(err)
 					}
+					first()
 				})
 			}
 			all.Wait()
 			return float64(time.Since(began)) / float64(m.delay)
 		}
 		submit(c.nodes)
+		firsts = nil
 		f := c.nodes[0].quorum.Faulty()
 		var away []int
 		for first := 0; first <= m.nodes+f; first += f {
@@ -89,7 +92,7 @@ func (m moving) pauses(t *testing.T) (pauses []float64) {
 			load.Wait()
 		}
 	})
-	return pauses
+	return firsts, pauses
 }
 
 // mostDelays is how long a move may hold up a value. An ordinary value takes 4.
@@ -97,8 +100,8 @@ const mostDelays = 50
 
 func (m moving) check(t *testing.T) {
 	t.Run(m.String(), func(t *testing.T) {
-		pauses := m.pauses(t)
-		if t.Logf("pauses of %.0f delays", pauses); slices.Max(pauses) > mostDelays {
+		firsts, pauses := m.pauses(t)
+		if t.Logf("first receipts after %.0f delays, all after %.0f", firsts, pauses); slices.Max(pauses) > mostDelays {
 			t.Errorf("want %d at most", mostDelays)
 		}
 	})
@@ -133,5 +136,19 @@ func TestMovingDuringHandshakes(t *testing.T) {
 		for lag := 1; lag <= 6; lag++ {
 			moving{nodes: 4, how: how, delay: 2 * time.Millisecond, period: 150, values: 5, size: 250, lag: lag}.check(t)
 		}
+	}
+}
+
+// The others do not wait while a returning node fetches what it has missed, however much that is.
+func TestAReturningNodeVotesAtOnce(t *testing.T) {
+	tier.Long(t)
+	for how, most := range map[absence]float64{frozen: 18, cutOff: 18, restarted: 21} {
+		m := moving{nodes: 4, how: how, delay: 50 * time.Millisecond, period: 100, values: 150, size: 12_000}
+		t.Run(m.String(), func(t *testing.T) {
+			firsts, pauses := m.pauses(t)
+			if t.Logf("first receipts after %.0f delays, all after %.0f", firsts, pauses); slices.Max(firsts) > most {
+				t.Errorf("want the first after %.0f at most", most)
+			}
+		})
 	}
 }

@@ -158,7 +158,8 @@ func (n *Node) serveTip(ctx context.Context, from bft.ID, r peers.TipRequest) (t
 	if n.head.Unconfirmed() {
 		return peers.TipAnswer{Silent: replica.Forgotten}, nil
 	}
-	if err := n.driver.do(ctx, func() { n.driver.replica.Asked(time.Now(), from, r.Silent) }); err != nil {
+	var joined uint64
+	if err := n.driver.do(ctx, func() { n.driver.replica.Asked(time.Now(), from, r.Silent); joined = n.driver.replica.Joined() }); err != nil {
 		return t, err
 	}
 	certified := n.head.Certified()
@@ -167,7 +168,7 @@ func (n *Node) serveTip(ctx context.Context, from bft.ID, r peers.TipRequest) (t
 		return t, err
 	}
 	met, err := rollback.ReadMet(n.store)
-	t = peers.TipAnswer{Height: n.store.Height(), Silent: p.Silent, Met: met.Has(from)}
+	t = peers.TipAnswer{Height: max(n.store.Height(), joined), Silent: p.Silent, Met: met.Has(from)}
 	if err == nil && certified > 0 {
 		t.Block, err = logsync.ReadRaw(n.store, certified)
 	}

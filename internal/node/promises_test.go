@@ -100,13 +100,16 @@ func TestNoPromiseBehindALongQueue(t *testing.T) {
 			t.Errorf("%d values are accepted. One of them has expired: %t", len(accepted), slices.ContainsFunc(accepted, expired))
 		}
 		// The log has just taken a burst, so the next batch may have to wait.
-		burst := make([]batch.Value, 60)
-		for i := range burst {
-			burst[i] = timeless(1000 + i)
+		var ticket *mempool.Ticket
+		var err error
+		time.Sleep(time.Second)
+		for i := range 50 {
+			if ticket, err = s.nodes[1].Mempool.Enqueue(time.Now(), timeless(1000+i)); err != nil {
+				t.Fatal(err)
+			}
 		}
-		ticket, err := s.nodes[1].Mempool.Enqueue(time.Now(), burst...)
-		if err != nil || expired(ticket) {
-			t.Fatal(err)
+		if expired(ticket) {
+			t.Fatal("the burst has expired")
 		}
 		s.network.Set(1, frozen)
 		if ticket, err = s.nodes[1].Mempool.Enqueue(time.Now(), batch.Value{ID: s.nodes[1].Mempool.NewID(), Payload: []byte("v")}); err != nil || s.promised(ticket) {

@@ -130,6 +130,9 @@ func (d *driver) send(r replica.Ready) {
 // position returns what the node tells its peers now.
 func (d *driver) position() net.Position {
 	d.head.SetClaimed(d.replica.Claimed(d.store.Height()))
+	if joined := d.replica.Joined(); joined > 0 { // the blocks up to the last one may not be durable yet
+		d.head.SetJoined(joined)
+	}
 	return d.head.Position()
 }
 

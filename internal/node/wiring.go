@@ -25,6 +25,7 @@ import (
 	"abad/internal/replica"
 	"abad/internal/system"
 	"abad/internal/unseal"
+	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
 	"abad/store"
@@ -142,6 +143,7 @@ func (n *Node) linking() net.Config {
 		},
 		OnPushBegins: func(from bft.ID, head []byte) func() { return n.Mempool.PushBegins(from, head) },
 		OnTrailer:    func(from bft.ID, msg []byte) bool { return n.rollback.Trailer(from, msg) },
+		Preview:      func(msg []byte) bool { return n.config.votesAhead() && msg[0] == wire.LedgerMsg },
 		OnRequest:    n.answer,
 		RefusalCode:  peers.RefusalCode,
 	}
@@ -160,10 +162,13 @@ func (n *Node) linking() net.Config {
 func (n *Node) newDriver() *driver {
 	c, nodes := n.config, n.quorum.All()
 	d := &driver{
-		peers: n.peers, store: n.store, head: n.head, log: c.Log, now: c.hooks.now,
+		peers: n.peers, store: n.store, head: n.head, log: c.Log, now: c.hooks.now, previewed: c.votesAhead(), window: uint64(c.Epochs),
 		inputs: make(chan ledger.In, inputQueue), decisionInputs: make(chan decision.In, inputQueue), calls: make(chan func()), ended: make(chan struct{}),
 		observers: c.Observers, history: history{counts: Counts{Slots: make([]SlotCounts, nodes)}},
-		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes), scratch: make([]byte, 0, scratchSize),
+		trips: make([]replica.Trip, nodes), redundant: make([]pace.Bucket, nodes), previews: make([]preview, nodes), scratch: make([]byte, 0, scratchSize),
+	}
+	if c.hooks.socket == nil {
+		d.load = new(system.Load)
 	}
 	archive := func(name string) (decision.Result, bool) { return d.decider.StoredResult(name) }
 	d.replica = replica.New(replica.Config{Pack: d.pack, Config: n.rules, Archive: archive, KeepDecisions: c.hooks.decisions})

@@ -86,15 +86,28 @@ func (e *Epochs[M]) Rewind(peer bft.ID) {
 }
 
 // Usable returns the shelves for a peer with so many blocks and certificates. It needs no votes for a block that it has
-// certified, and would have to drop those beyond its window.
-func (e *Epochs[M]) Usable(committed, certified uint64) iter.Seq[*Shelf[M]] {
+// certified, and would have to drop those beyond its window. A peer that has joined a later block has a second window after
+// that. It comes first, since the log may be waiting for those votes.
+func (e *Epochs[M]) Usable(committed, certified, joined uint64) iter.Seq[*Shelf[M]] {
 	return func(yield func(*Shelf[M]) bool) {
-		for _, s := range e.Shelves {
-			if e.beyond(s.Epoch, committed) || s.Epoch > certified && !yield(s) {
-				return
-			}
+		if joined > committed && !e.window(joined, max(joined, certified), yield) {
+			return
+		}
+		e.window(committed, certified, yield)
+	}
+}
+
+// window yields the shelves after an epoch, up to K after a height.
+func (e *Epochs[M]) window(height, after uint64, yield func(*Shelf[M]) bool) bool {
+	for _, s := range e.Shelves {
+		if e.beyond(s.Epoch, height) {
+			break
+		}
+		if s.Epoch > after && !yield(s) {
+			return false
 		}
 	}
+	return true
 }
 
 // Waits reports whether messages wait until a peer with so many blocks gets further.

@@ -3,6 +3,7 @@ package replica
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"abad/bft"
 	"abad/coin/cointest"
@@ -59,7 +60,7 @@ func TestLastBlockOfAnEra(t *testing.T) {
 			if s.from == 0 {
 				r.Unsealed(start, s.height)
 			} else {
-				r.Heard(s.from, s.height)
+				r.Heard(time.Time{}, s.from, s.height)
 			}
 			var want []Sign
 			switch {

@@ -36,6 +36,10 @@ const (
 	// Headers are late if nodes do not follow each other. But a faulty node that never rests must
 	// not make the others open more epochs than their processors can finish.
 	followPart = 4
+	// While processors are short, each further value of a batch makes the rest last perValue, see [pacer.gather]. They begin to
+	// be at a load of someLoad, and are fully at fullLoad.
+	perValue           = 4 * time.Millisecond
+	someLoad, fullLoad = 0.75, 0.95
 )
 
 // pacer decides how long to rest between opening an epoch and opening the next one. An
@@ -52,6 +56,9 @@ type pacer struct {
 	first time.Duration // until took is known: how long ago the first epoch had enough headers
 	trip  time.Duration // round trip to enough peers for a quorum
 	large bool          // the last batch of this node did not fit into a frame
+
+	values int     // in that batch
+	load   float64 // see [Replica.Load]
 
 	work    median        // how long the driver works for a block, with its waits for processors and disk
 	working time.Duration // the same since the last block
@@ -71,7 +78,15 @@ func (p *pacer) rest() time.Duration {
 	if !p.large {
 		most = max(most, epochTrips*p.trip)
 	}
-	return min(2*took, max(minRest, took/restParts, min(2*(p.busy()-minRest), most)))
+	return max(p.gather(), min(2*took, max(minRest, took/restParts, min(2*(p.busy()-minRest), most))))
+}
+
+// gather returns the least time between two epochs while clients compete with them for processors. Epochs that follow each
+// other would take half of the processor time, and leave the requests waiting where this node does not see them.
+func (p *pacer) gather() time.Duration {
+	short := min(1, (p.load-someLoad)/(fullLoad-someLoad))
+	wait := min(perValue*time.Duration(max(0, p.values-1)), maxBusyRest)
+	return time.Duration(short*float64(wait)) - epochTrips*p.trip
 }
 
 // busy returns the part of an epoch's time that it waits for processors. Round trips do not explain all the rest:
@@ -94,7 +109,7 @@ func (p *pacer) committed(now time.Time) {
 
 // endRest ends the rest as soon as it may.
 func (p *pacer) endRest(now time.Time) {
-	if least := p.began.Add(leastRest); now.Before(least) {
+	if least := p.began.Add(max(leastRest, p.gather())); now.Before(least) {
 		now = least
 	}
 	if p.next.After(now) {

@@ -294,3 +294,25 @@ func TestMedian(t *testing.T) {
 	}
 	add(len(took.last)/2+1, 7, 7, 7)
 }
+
+// Epochs make way for clients only if there are many, processors are short, and the network leaves no pause anyway.
+func TestEpochsMakeWayForClients(t *testing.T) {
+	ms, began := time.Millisecond, time.Now()
+	for _, c := range []struct {
+		values     int
+		load       float64
+		trip, want time.Duration
+	}{
+		{1, 1, 0, leastRest},
+		{500, someLoad, 0, leastRest},
+		{5, 1, 0, 16 * ms},
+		{50, 1, 0, maxBusyRest},
+		{50, 1, 100 * ms, leastRest},
+	} {
+		p := pacer{took: median{value: 5 * ms}, values: c.values, load: c.load, trip: c.trip}
+		p.opened(began, p.rest())
+		if p.endRest(began); p.next.Sub(began) != c.want {
+			t.Errorf("%+v: the next epoch opens after %v", c, p.next.Sub(began))
+		}
+	}
+}

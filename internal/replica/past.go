@@ -38,7 +38,7 @@ func PastAtEntry(q bft.Quorum, first bool) Past {
 
 // Answer is what a peer answers to a node that [Replica.Asks].
 type Answer struct {
-	Height uint64 // its last block
+	Height uint64 // its last block, or a later one that it has joined
 	Proved uint64 // the last block for which it has shown a certificate
 	Silent uint64 // its own [Past].Silent
 	Met    bool   // whether its [Past].Met has the asking node
@@ -99,9 +99,9 @@ func (r *Replica) Asks() bool { return r.past.New || r.past.Silent > r.log.Heigh
 //
 // A node that has lost its store does not know how it has voted, and another vote could
 // break agreement. So it stays out of every epoch in which it may have voted. Say it had
-// committed block c. Then it has voted in epochs up to c+K. Block c took the votes of n-f
+// committed or joined block c. Then it has voted in epochs up to c+K. Block c took the votes of n-f
 // nodes. At least f+1 of these were correct and not this node, and each of them had
-// committed block c-K. Any n-1-f peers include one of them. So if m is the highest block
+// committed or joined block c-K. Any n-1-f peers include one of them. So if m is the highest block
 // of so many peers, c+K is at most m+2K. No votes were needed for the blocks of earlier eras,
 // so m is at least the last one of these.
 //

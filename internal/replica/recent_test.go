@@ -3,6 +3,7 @@ package replica
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"abad/bft"
 	"abad/coin/cointest"
@@ -37,7 +38,7 @@ func TestSignsForAPeerThatIsBehind(t *testing.T) {
 		{6, []Sign{{8, hashes[8]}, {12, hashes[12]}}},
 		{0, nil},
 	} {
-		r.Heard(1, step.height)
+		r.Heard(time.Time{}, 1, step.height)
 		if got := r.Ready(start).Sign; !slices.Equal(got, step.want) {
 			t.Errorf("for a peer at block %d: signs %v, want %v", step.height, got, step.want)
 		}

@@ -70,7 +70,7 @@ type Replica struct {
 
 	peers  []peer
 	trip   time.Duration // round trip to enough peers for a quorum
-	silent bft.IDSet     // nodes that have said nothing since a timeout ended without their header
+	silent bft.IDSet     // nodes that have said nothing since a timeout ended without their header, or their link went quiet
 
 	replaying uint64       // the epoch whose journal is being replayed
 	toSelf    []ledger.Msg // this node's messages to itself
@@ -100,6 +100,7 @@ type Replica struct {
 // peer is what this node knows of another node.
 type peer struct {
 	height uint64 // its last block, as it claims
+	behind bool   // see [ledger.Lags]
 	trip   Trip
 }
 
@@ -171,19 +172,59 @@ func (r *Replica) Worked(took time.Duration) {
 	}
 }
 
+// Load sets how busy the machine's processors have lately been, from 0 to 1.
+func (r *Replica) Load(busy float64) { r.pacer.load = busy }
+
 // Heard sets the last block that a peer says it has.
-func (r *Replica) Heard(from bft.ID, height uint64) {
+func (r *Replica) Heard(now time.Time, from bft.ID, height uint64) {
 	r.peers[from].height = height
+	r.join(now, height)
+	if behind := r.log.Height()-min(height, r.log.Height()) > r.window; behind != r.peers[from].behind {
+		r.peers[from].behind = behind
+		_ = r.Input(now, ledger.Lags{Peer: from, Behind: behind}) // never fails
+	}
 	r.signEnd()
 	if r.log.Height()-min(height, r.log.Height()) >= r.window {
 		r.signRecent()
 	}
 }
 
+// join has the node vote ahead, if f+1 peers have a block that is far enough from its own. Otherwise its window has room for
+// the open epochs.
+func (r *Replica) join(now time.Time, claimed uint64) {
+	before, least := r.log.Joined(), r.log.Height()+r.window/2
+	if before > r.log.Height() {
+		least = before
+	}
+	if claimed <= least || r.having(least+1) < r.quorum.Amplify() {
+		return
+	}
+	heights := make([]uint64, len(r.peers))
+	for id, p := range r.peers {
+		heights[id] = p.height
+	}
+	slices.Sort(heights)
+	_ = r.Input(now, ledger.Join{Height: heights[len(heights)-r.quorum.Amplify()]}) // never fails
+	if r.log.Joined() > before {
+		r.synced.announce = now
+	}
+}
+
+// Joined returns the block after which this node votes ahead, or 0 if it has that block.
+func (r *Replica) Joined() uint64 {
+	if joined := r.log.Joined(); joined > r.log.Height() {
+		return joined
+	}
+	return 0
+}
+
 // Input gives an input to the log. An error means that a certified block contradicts
 // this node's log. Then more than f nodes are faulty, or the store belongs to another
 // node.
 func (r *Replica) Input(now time.Time, in ledger.In) error {
+	if link, is := in.(ledger.Link); is && !link.Up && link.Peer != r.self {
+		r.silent.Add(link.Peer)
+	}
 	step, err := r.log.Input(in)
 	r.absorb(now, step)
 	return err
@@ -193,7 +234,7 @@ func (r *Replica) Input(now time.Time, in ledger.In) error {
 func (r *Replica) Hold(now time.Time, b Batch) {
 	r.synced.batches++
 	if b.Author == r.self {
-		r.pacer.large = b.Data == nil
+		r.pacer.large, r.pacer.values = b.Data == nil, len(b.Values)
 		r.syncWithin(now, lull) // a client may be waiting for it
 	} else {
 		r.syncWithin(now, max(silentSync, r.busy()))
@@ -209,11 +250,11 @@ func (r *Replica) Hold(now time.Time, b Batch) {
 func (r *Replica) Handle(now time.Time, from bft.ID, set ledger.Set) (news bool) {
 	r.met(now, from)
 	r.silent.Remove(from)
-	if set.Epoch <= r.log.Height()+r.window { // others do not count
+	if set.Epoch <= r.log.Joined()+r.window { // others do not count
 		r.furthest = max(r.furthest, set.Epoch)
 		if slices.ContainsFunc(set.ACS, func(m acs.Msg) bool { return m.RBC.Kind == rbc.Val && m.Slot == from }) {
 			r.phase.heard(from, set.Epoch, now.Add(-r.peers[from].trip.Usual/2))
-			r.headers.heard(r.quorum, from, set.Epoch, now)
+			r.headers.heard(r.quorum, from, set.Epoch, now, r.peers[from].height+r.window/2 < r.log.Height())
 		}
 		r.beforeOpening(now, false)
 	}

@@ -193,7 +193,7 @@ func TestAnEpochThatAllNeed(t *testing.T) {
 func TestEverywhere(t *testing.T) {
 	r := newReplica(t, nil)
 	for id, height := range []uint64{0, 3, 4, 5} { // the claim of node 0 about itself does not count
-		r.Heard(bft.ID(id), height)
+		r.Heard(time.Time{}, bft.ID(id), height)
 	}
 	if got := r.everywhere(); got != 0 {
 		t.Errorf("block %d is everywhere, and this node has none", got)
@@ -271,7 +271,7 @@ func TestAnEpochThatOthersHaveFinished(t *testing.T) {
 		r.Handle(at(1), from+1, val(from+1, 1).Set())
 	}
 	for i, from := range []bft.ID{1, 2} {
-		r.Heard(from, 1)
+		r.Heard(time.Time{}, from, 1)
 		for _, ms := range []int{999, 1000} {
 			if out := r.Ready(at(ms)); out.Opens.IsZero() != (i == 1 && ms == 1000) {
 				t.Errorf("%d others have the block: after %d ms, another epoch is opened at %v", i+1, ms, out.Opens)

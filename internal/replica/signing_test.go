@@ -52,7 +52,7 @@ func (s *signer) commit(ms int) {
 	}
 	for id := bft.ID(1); id < 4; id++ {
 		if id < 3 || !s.absent {
-			s.Heard(id, s.header.Epoch)
+			s.Heard(time.Time{}, id, s.header.Epoch)
 		}
 	}
 	s.until(ms)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"abad/acs"
 	"abad/bft"
 	"abad/ledger"
 )
@@ -15,8 +16,6 @@ const (
 	//
 	// With a factor of 1, a batch of 1 MiB sometimes loses its slot because processors
 	// are busy. If only some nodes vote it out, about one slot in thirty needs a coin.
-	// A proposer that is silent, or lists batches that it never sends, costs only one
-	// such wait, and then it is suspected.
 	timeoutParts = 3
 	// maxTimeout limits that wait, unless processors keep epochs waiting for longer.
 	maxTimeout = 200 * time.Millisecond
@@ -79,13 +78,13 @@ func (t *timeouts) next(now time.Time) (at time.Time) {
 	return at
 }
 
-// undecided returns the nodes whose slots an epoch waits for: those whose header is missing,
-// and those whose header this node has seen.
+// undecided returns the nodes whose slots an epoch waits for: those whose header is missing or can no
+// longer get an Echo quorum, and the others.
 func (r *Replica) undecided(epoch uint64) (missing, seen bft.IDSet) {
 	for id, s := range r.log.Slots(epoch) {
 		switch {
-		case s.Decided:
-		case s.Seen:
+		case s.Decided, s.Readied:
+		case s.Seen && !r.hopeless(s):
 			seen.Add(bft.ID(id))
 		default:
 			missing.Add(bft.ID(id))
@@ -94,12 +93,16 @@ func (r *Replica) undecided(epoch uint64) (missing, seen bft.IDSet) {
 	return missing, seen
 }
 
-// startTimeout starts the timeout of an epoch. If only silent nodes are missing, it ends at
+func (r *Replica) hopeless(s acs.Slot) bool { return r.quorum.All()-s.GivenUp.Len() < r.quorum.Echo() }
+
+// startTimeout starts the timeout of an epoch. If only silent nodes and hopeless slots are missing, it ends at
 // once.
 func (r *Replica) startTimeout(now time.Time, epoch uint64, took time.Duration) {
-	wait := r.lastHeaders()
-	if missing, _ := r.undecided(epoch); missing.Union(r.silent) == r.silent {
-		wait = 0
+	var wait time.Duration
+	for id, s := range r.log.Slots(epoch) {
+		if !s.Decided && !s.Readied && !s.Seen && !r.hopeless(s) && !r.silent.Has(bft.ID(id)) {
+			wait = r.lastHeaders()
+		}
 	}
 	r.timeouts.begin(epoch, wait, took, r.busy(), now)
 }
@@ -157,14 +160,15 @@ func (h *headers) opened(q bft.Quorum, epoch uint64, now time.Time) {
 	}
 }
 
-// heard records that a peer's header has arrived.
-func (h *headers) heard(q bft.Quorum, from bft.ID, epoch uint64, now time.Time) {
+// heard records that a peer's header has arrived. That of a returning peer says nothing of how late headers usually are.
+func (h *headers) heard(q bft.Quorum, from bft.ID, epoch uint64, now time.Time, returning bool) {
 	a := h.of(epoch)
 	if a.epoch != epoch || !a.from.Add(from) {
 		return
 	}
 	switch {
 	case a.opened.IsZero():
+	case !a.enough.IsZero() && returning:
 	case !a.enough.IsZero():
 		a.late = now.Sub(a.enough)
 	case a.from.Len()+1 == q.Wait():

@@ -93,8 +93,8 @@ func TestHowLongHeadersTake(t *testing.T) {
 				}
 				for i, after := range c.after {
 					if at == after {
-						h.heard(q, bft.ID(i+1), e+1, start.Add(at))
-						h.heard(q, bft.ID(i+1), e+1, start.Add(at)) // the second one must not count
+						h.heard(q, bft.ID(i+1), e+1, start.Add(at), false)
+						h.heard(q, bft.ID(i+1), e+1, start.Add(at), false) // the second one must not count
 					}
 				}
 			}

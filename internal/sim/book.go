@@ -52,6 +52,9 @@ func (b *book) record(r Record) {
 	default:
 		return
 	}
+	if r.Kind == "NOTHING" && !b.add(b.fact(r, "ECHO", 0, anyValue), from) {
+		return
+	}
 	if slices.Contains([]string{"ECHO", "READY", "AUX", "CONF", "DECIDE"}, r.Kind) && !b.add(b.fact(r, r.Kind, r.Round, anyValue), from) {
 		return // only a node's first one counts
 	}
@@ -135,6 +138,10 @@ func (b *book) why(r Record) reason {
 			return reason{text: enough("ECHO", from, b.echo)}
 		}
 		return reason{text: b.oneCorrect("READY", b.of(r, "READY", 0, r.Value))}
+	case "NOTHING":
+		return reason{text: "it has accepted enough other proposals, and waits no longer for this one"}
+	case "PASS":
+		return reason{text: b.oneCorrect("NOTHING", b.of(r, "NOTHING", 0, ""))}
 	case "FETCH":
 		return reason{text: "the proposal is accepted and not here"}
 	case "FOUND":
@@ -145,7 +152,7 @@ func (b *book) why(r Record) reason {
 		if from := b.of(r, "BVAL", r.Round, r.Value); from.Len() >= b.quorum.Deliver() {
 			return reason{"B", enough("BVAL", from, b.quorum.Deliver())}
 		}
-		return reason{"B", "it has sent READY, and with at most one faulty node all others will"}
+		return reason{"B", "it has sent READY, and with at most one faulty node all others will"} // before version 3
 	case "CONF":
 		return reason{"E", "it has " + b.votes(r, "AUX")}
 	case "SHARE":
@@ -167,12 +174,15 @@ func (b *book) whyBVal(r Record) reason {
 	case r.Epoch == 0:
 		return reason{text: "that is its own vote"}
 	}
-	return reason{text: "it waits no longer for this proposal: enough others are settled, or the proposer was out before and seems down"}
+	return reason{text: "it waits no longer for this proposal: enough others are in"}
 }
 
 func (b *book) whyDecide(r Record) reason {
 	if said := b.of(r, "DECIDE", 0, r.Value); said.Len() >= b.quorum.Amplify() {
 		return reason{"H", b.oneCorrect("DECIDE", said)}
+	}
+	if from := b.of(r, "NOTHING", 0, "").Union(b.of(r, "PASS", 0, "")); from.Len() >= b.quorum.Wait() {
+		return reason{text: enough("NOTHING or PASS", from, b.quorum.Wait())}
 	}
 	first := b.fact(r, "BVAL", 0, r.Value)
 	first.first = true

@@ -67,8 +67,8 @@ type logged struct {
 	rules   bft.Rules
 	time    uint64
 	wall    uint64    // the same by the clocks of the nodes
-	headers bft.IDSet // the nodes whose headers it has
-	full    bool      // these are 2f+1
+	headers bft.IDSet // the nodes whose headers it has, but for those that were too far behind to list anything
+	full    bool      // it has 2f+1 headers
 	batches []bft.Hash
 	values  []batch.Name
 }
@@ -84,7 +84,9 @@ type slotFacts struct {
 	ready    bft.Hash   // the header for which a correct node sent READY
 	named    bft.Hash   // the header that a correct node last proposed or echoed; faulty nodes use it
 	clock    uint64     // in the header of a correct proposer
+	ahead    bool       // see noteAhead
 	rejected bool       // a correct node has input 0
+	gaveUp   bft.IDSet  // the correct nodes that have echoed nothing
 	decided  aba.Set
 	tosses   []toss // of rounds 3, 7, ...
 
@@ -148,9 +150,11 @@ func (w *world) committed(n *node, c ledger.Committed, want uint64) {
 	block := logged{hash: hash, rules: w.eras[c.Block.Header.Era-1].rules, time: c.Block.Header.Time, wall: c.Block.Wall(), values: c.Values}
 	era := w.eras[c.Block.Header.Era-1]
 	for _, place := range c.Block.Header.Accepted {
-		block.headers.Add(era.members[place])
+		if !f.slot(e, place).ahead {
+			block.headers.Add(era.members[place])
+		}
 	}
-	block.full = block.headers.Len() >= era.quorum.Deliver()
+	block.full = len(c.Block.Header.Accepted) >= era.quorum.Deliver()
 	w.validValues(c, block)
 	for _, t := range c.Block.Batches {
 		block.batches = append(block.batches, t.Digest)
@@ -164,7 +168,11 @@ func (w *world) committed(n *node, c ledger.Committed, want uint64) {
 func (w *world) validBlock(n *node, c ledger.Committed) {
 	f, h := &w.facts, c.Block.Header
 	q := w.eras[h.Era-1].quorum
-	if least := q.All() - 2*q.Faulty(); len(h.Accepted) < least {
+	least := q.Wait()
+	if w.eras[h.Era-1].rules < 3 {
+		least -= q.Faulty()
+	}
+	if len(h.Accepted) < least {
 		w.fail(Safety, "enough slots", "block %d of node %d has %d slots, fewer than %d", h.Epoch, n.id, len(h.Accepted), least)
 	}
 	if len(h.Accepted) >= q.Deliver() {
@@ -189,6 +197,9 @@ func (w *world) validBlock(n *node, c ledger.Committed) {
 // blocks, however they got there.
 func (w *world) sameState(n *node) {
 	height := int(n.m.Height())
+	if n.correct() && n.m.Joined() > n.m.Height() {
+		w.noteAhead(n)
+	}
 	if !n.correct() || height == n.compared || height > len(w.facts.log) {
 		return
 	}
@@ -223,15 +234,35 @@ func (w *world) certified(n *node, c ledger.Certified) {
 // opened checks that no node opens an epoch beyond its window.
 func (w *world) opened(n *node, epoch uint64) {
 	w.stats.Epochs = max(w.stats.Epochs, int(epoch))
-	if epoch > n.m.Height()+uint64(w.plan.window) {
+	if epoch > w.windowOf(n) {
 		w.fail(Safety, "bounded state", "node %d opens epoch %d at height %d with K=%d", n.id, epoch, n.m.Height(), w.plan.window)
 	}
+}
+
+// noteAhead records the headers that a node has made more than K epochs after its last block.
+func (w *world) noteAhead(n *node) {
+	n.jumped = n.m.Joined()
+	for _, epoch := range n.m.Open() {
+		if sl := w.facts.slot(epoch, n.place(n.id)); epoch > n.m.Height()+uint64(w.plan.window) && !sl.ahead {
+			sl.ahead = true
+			w.stats.Ahead++
+		}
+	}
+}
+
+// windowOf returns the last epoch that a node may take part in. Under version 3, a block that is in the log is as good as its own.
+func (w *world) windowOf(n *node) uint64 {
+	height := n.m.Height()
+	if n.era().rules >= 3 {
+		height = max(height, min(n.m.Joined(), uint64(len(w.facts.log))))
+	}
+	return height + uint64(w.plan.window)
 }
 
 // bounded checks that nobody can make a node keep state beyond its window, and that the
 // outbox holds no more messages per epoch than the rounds allow.
 func (w *world) bounded(n *node) {
-	if far := n.m.Height() + uint64(w.plan.window) + 1; n.m.Slots(far) != nil {
+	if far := w.windowOf(n) + 1; n.m.Slots(far) != nil {
 		w.fail(Safety, "bounded state", "node %d at height %d keeps state of epoch %d", n.id, n.m.Height(), far)
 	}
 	if most := w.n * (8 + 2*w.n + 5*maxRounds); n.peak > most {

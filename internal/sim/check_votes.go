@@ -57,6 +57,10 @@ func (w *world) saidOnce(n *node, name string, msg *ledger.Msg) {
 	switch {
 	case m.RBC.Kind == rbc.Echo || m.RBC.Kind == rbc.Ready:
 		is.kind, says = uint8(m.RBC.Kind), m.RBC.Hash
+	case m.RBC.Kind == rbc.Nothing:
+		is.kind = uint8(rbc.Echo)
+	case m.RBC.Kind == rbc.Val || m.RBC.Kind == rbc.Pass:
+		is.kind, says = uint8(rbc.Val), bft.Sum(m.RBC.Payload)
 	case m.RBC.Kind != 0:
 		return
 	case m.ABA.Kind == aba.Aux || m.ABA.Kind == aba.BVal && m.ABA.First:
@@ -94,6 +98,12 @@ func (w *world) saidBroadcast(n *node, msg *ledger.Msg, sl *slotFacts) {
 		}
 	case rbc.Echo:
 		sl.named = m.RBC.Hash
+	case rbc.Nothing:
+		sl.gaveUp.Add(n.id)
+		w.stats.Nothings++
+	case rbc.Pass:
+		sl.gaveUp.Add(n.id)
+		w.stats.Passes++
 	case rbc.Ready:
 		h := m.RBC.Hash
 		if !sl.ready.IsZero() && sl.ready != h {
@@ -138,10 +148,14 @@ func (w *world) saidAgreement(n *node, msg *ledger.Msg, sl *slotFacts) {
 }
 
 // putIn reports whether a correct node has input v for a slot. Sending READY is an
-// input of 1. Only the node's own machine knows about an input of 0.
+// input of 1. Only the node's own machine knows about an input of 0. So many echoes of
+// nothing that no header can get an Echo quorum are as good as that.
 func (w *world) putIn(v bool, epoch uint64, slot bft.ID, sl *slotFacts) bool {
 	if v {
 		return !sl.ready.IsZero()
+	}
+	if e := w.eraOf(epoch); e.quorum.All()-sl.gaveUp.Len() < e.quorum.Echo() {
+		return true
 	}
 	for _, n := range w.nodes {
 		if !sl.rejected && n.correct() && n.m != nil && n.era() == w.eraOf(epoch) {
@@ -154,7 +168,7 @@ func (w *world) putIn(v bool, epoch uint64, slot bft.ID, sl *slotFacts) bool {
 
 // noteRejections records a node's inputs of 0 before its machine forgets them.
 func (w *world) noteRejections(n *node) {
-	for epoch := n.m.CertifiedHeight() + 1; n.correct() && epoch <= n.m.Height()+uint64(w.plan.window); epoch++ {
+	for epoch := n.m.CertifiedHeight() + 1; n.correct() && epoch <= w.windowOf(n); epoch++ {
 		for id, s := range n.m.Slots(epoch) {
 			if s.Rejected {
 				w.facts.slot(epoch, bft.ID(id)).rejected = true

@@ -89,8 +89,8 @@ const (
 // drawClocks draws the rules of the first era: mostly the newest, which new clusters run. Under rules 1 it lets clocks be
 // hours ahead for a while, or up to f of them minutes slow, beside the liars. The oldest rules cannot cope with that.
 func (p *plan) drawClocks(d, newest *dice) {
-	old, now := bft.Rules(pick(d, 0, 1, 1, 1)), bft.NewestRules
-	if p.rules = pick(newest, now, now, now, now, old, old, old, now, now, now); p.rules == now {
+	old, now := bft.Rules(pick(d, 0, 1, 1, 2)), bft.NewestRules
+	if p.rules = pick(newest, now, now, now, now, old, old, old, now, now, now); p.rules >= 2 {
 		p.drawAnyClocks(newest)
 	}
 	if p.rules != 1 {

@@ -46,6 +46,7 @@ var behaviours = []behaviour{
 	{name: "malformed", says: "sends bytes that are not a message", hear: malformed},
 	{name: "stale-answers", says: "claims to be ahead, and sends old, incomplete and forged blocks", begin: func(l *liar) { l.boast = 5 }},
 	{name: "confidant", says: "signs blocks for one node alone, and gives nobody any", begin: beginConfidant, change: signForOne},
+	{name: "give-up", says: "echoes nothing on every slot at once, to some nodes or to all, and then the header too", hear: giveUp},
 	{name: "deaf", says: "never reads", begin: func(l *liar) { l.deaf = true }},
 }
 
@@ -261,6 +262,25 @@ func faceVotes(l *liar, _ bft.ID, msg *ledger.Msg) {
 			l.vote(to, e, slot, aba.Msg{Kind: aba.Conf, Round: round, Values: set})
 			if l.early {
 				l.vote(to, e, slot, l.share(e, slot, round))
+			}
+		}
+	}
+}
+
+// giveUp echoes nothing as soon as a correct node has opened an epoch, on its own slot too, or passes there.
+func giveUp(l *liar, _ bft.ID, msg *ledger.Msg) {
+	w := l.n.w
+	if msg.ACS.RBC.Kind != rbc.Val || !l.first("give-up", msg.Epoch, 0, 0) {
+		return
+	}
+	for slot := range w.eraOf(msg.Epoch).quorum.IDs() {
+		all, kind := w.dice.flip(), rbc.Nothing
+		if slot == l.n.place(l.n.id) && w.dice.flip() {
+			kind = rbc.Pass
+		}
+		for to := range bft.ID(w.n) {
+			if all || l.half[to] {
+				l.say(to, ledger.Msg{Epoch: msg.Epoch, ACS: acs.Msg{Slot: slot, RBC: rbc.Msg{Kind: kind}}})
 			}
 		}
 	}

@@ -134,7 +134,7 @@ func (n *node) ask(peer bft.ID) {
 // answer answers the question of a peer, which says how long it is silent.
 func (n *node) answer(to bft.ID, silent uint64) {
 	n.call(func() { n.r.Asked(n.now(), n.place(to), silent) })
-	a := replica.Answer{Height: n.disk.height(), Proved: n.disk.certified, Silent: n.disk.past.Silent, Met: n.disk.past.Met.Has(n.place(to))}
+	a := replica.Answer{Height: max(n.disk.height(), n.r.Joined()), Proved: n.disk.certified, Silent: n.disk.past.Silent, Met: n.disk.past.Met.Has(n.place(to))}
 	if d := n.w.dice; n.liar != nil {
 		if n.liar.mute {
 			return

@@ -56,6 +56,7 @@ type node struct {
 	emptied   bool          // it has lost a disk
 	left      bool          // it has ended for good, because it is no longer a member
 	told      uint64        // the time that the ledger was last given
+	jumped    uint64        // the last block that it has joined before it had it
 	compared  int           // the height at which the ledger's memory was last compared
 }
 
@@ -67,7 +68,7 @@ type peer struct {
 }
 
 // position is how far a node is, as it tells its peers.
-type position struct{ committed, certified uint64 }
+type position struct{ committed, certified, joined uint64 }
 
 func newNode(w *world, id bft.ID) *node {
 	n := &node{w: w, id: id, peers: make([]peer, w.n)}
@@ -300,12 +301,12 @@ func (n *node) archive() (moved bool) {
 
 func (n *node) position() position {
 	if n.liar != nil && n.liar.boast > 0 {
-		return position{n.disk.height() + n.liar.boast, n.disk.certified + n.liar.boast}
+		return position{n.disk.height() + n.liar.boast, n.disk.certified + n.liar.boast, 0}
 	}
 	if n.r == nil { // it has died, and its peers have not noticed
-		return position{n.disk.height(), n.disk.certified}
+		return position{n.disk.height(), n.disk.certified, 0}
 	}
-	return position{n.r.Claimed(n.disk.height()), n.disk.certified}
+	return position{n.r.Claimed(n.disk.height()), n.disk.certified, n.r.Joined()}
 }
 
 // announce sends this node's position to every peer.
@@ -323,7 +324,7 @@ func (n *node) announce() {
 // peer has certified more blocks, there is something to fetch.
 func (n *node) hearPosition(from bft.ID, at position) {
 	n.peers[from].at = at
-	n.r.Heard(n.place(from), at.committed)
+	n.call(func() { n.r.Heard(n.now(), n.place(from), at.committed) })
 	n.pump(from)
 	n.ask(from)
 	if at.certified > n.disk.certified {
@@ -345,6 +346,9 @@ func (n *node) release() { n.out.Release(n.disk.certified, func(*outbox.Shelf[pa
 
 // send puts messages into the outbox and sends them.
 func (n *node) send(list []bft.Envelope[ledger.Msg]) {
+	if n.w.sending != nil {
+		n.w.sending(n, list)
+	}
 	for i := range list {
 		msg := &list[i].Msg
 		p := parcel{ref: n.w.msgs.add(msg), to: int16(bft.Everyone)}
@@ -378,7 +382,7 @@ func (n *node) pump(id bft.ID) {
 	if n.w.meter != nil {
 		n.w.meter.frame()
 	}
-	for s := range n.out.Usable(p.at.committed, p.at.certified) {
+	for s := range n.out.Usable(p.at.committed, p.at.certified, p.at.joined) {
 		s.Send(id, func(m parcel) bool {
 			n.w.post(n.id, id, m, s.Epoch)
 			return true

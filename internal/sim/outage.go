@@ -63,7 +63,7 @@ func (w *world) outages() {
 	w.serve(clients, pick(w.dice, 1, 8, 32))
 	for i := 0; i < w.plan.outages && w.failure == nil && len(clients) > 1; i++ {
 		first := w.heal(w.cut(clients))
-		w.answer(clients)
+		w.stats.Backlog = max(w.stats.Backlog, first+w.answer(clients))
 		after := w.serve(clients, 16)
 		w.remark("the first receipt has taken %d message delays, and a new value %d", first, after)
 		if w.stats.Outages++; lies {
@@ -92,9 +92,9 @@ func (w *world) serve(clients []*node, values int) (longest int) {
 	return longest
 }
 
-// answer waits until no client does.
-func (w *world) answer(clients []*node) {
-	w.delaysUntil(func() bool { return !slices.ContainsFunc(clients, func(n *node) bool { return len(n.waited) > 0 }) })
+// answer waits until no client does, and returns how many delays that takes.
+func (w *world) answer(clients []*node) int {
+	return w.delaysUntil(func() bool { return !slices.ContainsFunc(clients, func(n *node) bool { return len(n.waited) > 0 }) })
 }
 
 // cut ends the links between two sides, while epochs are under way, and submits values until each correct node has opened

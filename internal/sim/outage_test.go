@@ -17,8 +17,8 @@ func TestOutages(t *testing.T) {
 		o.Nodes, o.Faulty, o.Adversary = []int{4, 4, 4, 7}[seed%4], int(seed/4%2), outage
 		total.add(clean(t, &runner, o))
 	}
-	t.Logf("%d outages, %d delays at most", total.Outages, total.Healing)
-	if total.Outages < 16 || total.Healing < 3 {
+	t.Logf("%d outages, at most %d delays until the first receipt and %d until the last", total.Outages, total.Healing, total.Backlog)
+	if total.Outages < 16 || total.Healing < 2 || total.Backlog < 4 {
 		t.Errorf("the outages are too tame: %+v", total.Stats)
 	}
 	o := Defaults(0)

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 
@@ -19,8 +20,9 @@ var notStored = []string{
 	"replica.Replica.ready", "replica.Replica.synced", "replica.Replica.given", "replica.Replica.framed", "ledger.epoch.wanted",
 	// What peers and the driver say again.
 	"replica.Replica.answers", "replica.Replica.grown", "replica.Replica.unsealed", "ledger.Machine.up", "ledger.Machine.needed",
+	"ledger.Machine.lagging", "ledger.joining.joined", "ledger.joining.began",
 	"ledger.ending.own", "ledger.ending.names", "ledger.ending.epochs",
-	"ledger.certificate.shares", "ledger.certificate.from", "ledger.certificate.combining",
+	"ledger.certificate.shares", "ledger.certificate.from", "ledger.certificate.bad", "ledger.certificate.combining",
 	// What follows from headers and held batches, which are compared.
 	"ledger.slot.missing", "ledger.slot.awaited", "ledger.slot.named", "ledger.pool.awaited",
 	// The restored one has not resumed, because then it may say something new.
@@ -50,6 +52,9 @@ func TestRestoredEqualsRanThrough(t *testing.T) {
 			if slices.ContainsFunc(n.open, n.disk.holds) { // early values are stored before the replica hears of them
 				return
 			}
+			if n.jumped > n.disk.certified+uint64(cmp.Or(w.plan.limits.Uncertified, ledger.MaxUncertified)) { // it has left epochs that a restart replays
+				return
+			}
 			twin := restoredTwin(n)
 			if diff := statetest.Diff(meaning(n), meaning(twin), notStored...); diff != "" {
 				w.fail(Safety, "restored equals ran through", "node %d:\n%s", n.id, diff)
@@ -77,10 +82,11 @@ func restoredTwin(n *node) *node {
 	twin := &node{w: n.w, id: n.id, disk: *n.disk.clone()}
 	twin.restore()
 	twin.input(ledger.Clock{Now: n.told})
+	twin.input(ledger.Join{Height: n.m.Joined()})
 	// A share of a certificate is not stored, and may be all that the node has heard of an epoch.
 	share := n.signer().Sign([]byte("any"))
-	for e := n.disk.certified + 1; n.m.Slots(e) != nil; e++ {
-		if twin.m.Slots(e) == nil {
+	for e := n.disk.certified + 1; e <= n.w.windowOf(n); e++ {
+		if n.m.Slots(e) != nil && twin.m.Slots(e) == nil {
 			twin.m.Handle(n.place(n.id), ledger.Msg{Epoch: e, Cert: ledger.Cert{Block: share, Beacon: share}})
 		}
 	}

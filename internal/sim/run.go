@@ -159,10 +159,14 @@ type Stats struct {
 	Outcomes  int // that correct nodes have read in the log
 	GivenUp   int // blocks that reopenings have dropped
 	Adopted   int // blocks that nodes took from peers, with a certificate
+	Ahead     int // epochs that nodes opened more than K after their last block
+	Nothings  int // echoes of nothing by correct nodes
+	Passes    int // of correct nodes
 	Coins     int // random rounds in which a correct node sent its share
 	Rounds    int // the highest round of any agreement
 	Outages   int // partitions with all epochs open
 	Healing   int // the most message delays from the end of one until the next receipt
+	Backlog   int // the same until the last value of the partition has its receipt
 }
 
 // Run runs one seed. An error is about the options. What went wrong in the run is in
@@ -334,10 +338,14 @@ func (t *Total) add(r Result) {
 	t.GivenUp += r.GivenUp
 	t.Blames += r.Blames
 	t.Adopted += r.Adopted
+	t.Ahead += r.Ahead
+	t.Nothings += r.Nothings
+	t.Passes += r.Passes
 	t.Coins += r.Coins
 	t.Rounds = max(t.Rounds, r.Rounds)
 	t.Outages += r.Outages
 	t.Healing = max(t.Healing, r.Healing)
+	t.Backlog = max(t.Backlog, r.Backlog)
 	if r.Failure != nil && (t.Failed == nil || r.Options.Seed < t.Failed.Options.Seed) {
 		t.Failed = &r
 	}

@@ -33,7 +33,7 @@ func TestSeeds(t *testing.T) {
 	for seed := range uint64(50) {
 		total.add(clean(t, &runner, Defaults(5000+seed)))
 	}
-	if total.Crashes == 0 || total.Lost == 0 || total.Adopted == 0 || total.Coins < 20 || total.Blames == 0 || total.Rounds < 7 || total.Outcomes == 0 {
+	if total.Crashes == 0 || total.Lost == 0 || total.Adopted == 0 || total.Ahead == 0 || total.Nothings == 0 || total.Passes == 0 || total.Coins < 20 || total.Blames == 0 || total.Rounds < 7 || total.Outcomes == 0 {
 		t.Errorf("the seeds are too tame: %+v", total.Stats)
 	}
 	t.Logf("%+v", total.Stats)

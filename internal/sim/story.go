@@ -86,6 +86,10 @@ func words(r Record) string {
 			first = ", first"
 		}
 		return fmt.Sprintf("%s(%s%s)%s", r.Kind, r.Value, first, place)
+	case "NOTHING":
+		return "ECHO(nothing)" + place
+	case "PASS":
+		return "PASS" + place
 	case "DECIDE":
 		return fmt.Sprintf("DECIDE(%s)%s", r.Value, place)
 	case "BVAL", "AUX", "CONF":
@@ -112,7 +116,7 @@ const (
 
 // colours of the messages, by their purpose.
 var colours = map[string]string{
-	"VAL": "#1b6ca8", "ECHO": "#3fa7d6", "READY": "#0b8457", "FETCH": "#888", "FOUND": "#888",
+	"VAL": "#1b6ca8", "ECHO": "#3fa7d6", "NOTHING": "#888", "PASS": "#888", "READY": "#0b8457", "FETCH": "#888", "FOUND": "#888",
 	"BVAL": "#d08700", "AUX": "#c1440e", "CONF": "#8e3b8e", "SHARE": "#b5179e", "DECIDE": "#111", "CERT": "#bbb",
 }
 

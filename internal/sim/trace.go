@@ -144,6 +144,7 @@ func describe(r *Record, msg *ledger.Msg) {
 	case !msg.Cert.IsZero():
 	case m.RBC.Kind == rbc.Val || m.RBC.Kind == rbc.Found:
 		r.Value = bft.Sum(m.RBC.Payload).Short()
+	case m.RBC.Kind == rbc.Nothing || m.RBC.Kind == rbc.Pass:
 	case m.RBC.Kind != 0:
 		r.Value, r.header = m.RBC.Hash.Short(), m.RBC.Hash
 	default:

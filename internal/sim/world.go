@@ -67,6 +67,8 @@ type world struct {
 	synced   func(*node) // if set, it is called whenever all that a node knows is on its disk
 	cores    cores       // nil: work takes no time
 	broken   error
+
+	sending func(*node, []bft.Envelope[ledger.Msg]) // see [Histories]
 }
 
 // client is the state of the clients that submit values.

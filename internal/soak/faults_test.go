@@ -6,7 +6,6 @@ import (
 	"maps"
 	"math/rand/v2"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -423,16 +422,11 @@ func (f *trouble) changeMembers() {
 	f.supervise()
 }
 
-// want runs abad member for some operators. No trial waits for a Byzantine member, so that may still be in an earlier era.
+// want runs abad member for some operators.
 func (t *trial) want(operators []*process, args ...string) {
 	t.note("abad member %.40s, by %s", strings.Join(args, " "), names(operators))
 	for _, p := range operators {
-		line := slices.Concat([]string{"member", args[0], "--home", p.home}, args[1:])
-		if p.role != byzantine {
-			command(t.t, line...)
-		} else if out, err := exec.Command(program, line...).CombinedOutput(); err != nil {
-			t.note("%s refuses: %s", p.name, out)
-		}
+		command(t.t, slices.Concat([]string{"member", args[0], "--home", p.home}, args[1:])...)
 	}
 	t.era++
 }

@@ -342,6 +342,10 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	if now := m.status(0); now.Rules != bft.NewestRules {
 		t.Errorf("the new era has rules %d", now.Rules)
 	}
+	if earlier.rules == 2 {
+		m.oldClientWorks()
+		m.oldProgramOnlyFollows()
+	}
 	t.Logf("%d values acknowledged", load.count())
 }
 

@@ -43,9 +43,7 @@ func drawPlan(seed uint64, n int) plan {
 		}
 		p.limits.Skew = p.limits.Span * ledger.MaxSkew / ledger.MemorySpan
 	}
-	if r.IntN(4) == 0 { // the first change of members brings the newest rules
-		p.rules = 1
-	}
+	p.rules = oneOf(r, 1, 2, p.rules, p.rules) // the first change of members brings the newest rules
 	p.roles = plainRoles(n)
 	for _, i := range r.Perm(n)[:(n-1)/3] {
 		p.roles[i] = oneOf(r, fragile, byzantine)

@@ -10,12 +10,13 @@ import (
 	"time"
 
 	"abad/batch"
+	"abad/bft"
 	"abad/client"
 	"abad/internal/home"
 	"abad/internal/tier"
 )
 
-// A cluster of 34f4a9c is upgraded node by node, and gets rules 2 with abad member renew. At each step it takes new values
+// A cluster of 34f4a9c is upgraded node by node, and gets the newest rules with abad member renew. At each step it takes new values
 // with all kinds of ids, and gets all earlier ones again.
 func TestNoValueIsRepeatedAcrossRules(t *testing.T) {
 	tier.Slow(t)
@@ -66,8 +67,8 @@ func TestNoValueIsRepeatedAcrossRules(t *testing.T) {
 		m.replace(i, program)
 		step(fmt.Sprint("node ", i, " is upgraded"), underRules1())
 	}
-	if got := command(t, "status", "--api", m.nodes[0].url); !strings.Contains(got, "abad member renew activates protocol version 2") {
-		t.Errorf("the status does not say how to get rules 2:\n%s", got)
+	if got := command(t, "status", "--api", m.nodes[0].url); !strings.Contains(got, "abad member renew activates protocol version 3") {
+		t.Errorf("the status does not say how to get the newest rules:\n%s", got)
 	}
 	follower := m.follower()
 	follower.start(0)
@@ -76,11 +77,11 @@ func TestNoValueIsRepeatedAcrossRules(t *testing.T) {
 	}
 	m.inEra(2)
 	m.ready(m.all()...)
-	if r := m.roster(0); r.Rules != 2 || r.Former[0].Rules != 1 {
+	if r := m.roster(0); r.Rules != bft.NewestRules || r.Former[0].Rules != 1 {
 		t.Fatalf("rules %d follow rules %d", r.Rules, r.Former[0].Rules)
 	}
-	step("rules 2, before their first block", nil)
-	step("rules 2", usual())
+	step("the newest rules, before their first block", nil)
+	step("the newest rules", usual())
 	m.kill(m.all()...)
 	m.startAll()
 	m.ready(m.all()...)
@@ -93,14 +94,20 @@ func TestNoValueIsRepeatedAcrossRules(t *testing.T) {
 		}
 	}
 	m.noFaults()
-	oldFollower := m.follower() // with the new cluster.toml
-	oldFollower.nodes[0].host[0] = m.old
-	oldFollower.start(0)
-	(&cluster{t: t, nodes: []*daemon{m.nodes[0], follower.nodes[0], oldFollower.nodes[0]}}).oneLog()
+	m.oldProgramOnlyFollows(follower.nodes[0])
+}
+
+// oldProgramOnlyFollows checks that the old release copies the log with the present cluster.toml, as others do, and runs no node.
+func (m *mixed) oldProgramOnlyFollows(others ...*daemon) {
+	m.t.Helper()
+	follower := m.follower()
+	follower.nodes[0].host[0] = m.old
+	follower.start(0)
+	(&cluster{t: m.t, nodes: append(others, m.nodes[0], follower.nodes[0])}).oneLog()
 
 	m.stop(0)
-	if out, err := exec.CommandContext(within(t), m.old, "start", "--home", m.nodes[0].home).CombinedOutput(); !strings.Contains(string(out), "written by a newer release") {
-		t.Errorf("the old program does not refuse a home with rules 2: %v\n%s", err, out)
+	if out, err := exec.CommandContext(within(m.t), m.old, "start", "--home", m.nodes[0].home).CombinedOutput(); !strings.Contains(string(out), "coin.key was written by a newer release") {
+		m.t.Errorf("the old program does not refuse a home with the newest rules: %v\n%s", err, out)
 	}
 }
 

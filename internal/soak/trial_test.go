@@ -78,7 +78,7 @@ func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 	t.dir, err = os.MkdirTemp(os.Getenv(keepEnv), fmt.Sprintf("abad-soak-%d-nodes-seed-%d-", len(p.roles), p.seed))
 	t.must(err)
 	defer t.report()
-	t.workload.oldRules.Store(p.rules < bft.NewestRules)
+	t.workload.oldRules.Store(p.rules < 2)
 	t.setUp(ownDisks)
 	t.awaitAll()
 
@@ -103,7 +103,7 @@ func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 			t.awaitAll()
 		}
 	}
-	if t.workload.oldRules.Load() {
+	if t.workload.oldRules.Load() || t.rules < bft.NewestRules && t.era == 1 {
 		t.round(r, []fault{changeFault})
 		t.awaitAll()
 	}
@@ -124,9 +124,10 @@ func (t *trial) setUp(ownDisks bool) {
 	for i, role := range t.roles {
 		d := t.nodes[i]
 		t.must(os.WriteFile(filepath.Join(d.home, home.ClusterFile), first.Encode(), 0o600))
-		if share := filepath.Join(d.home, home.CoinKeyFile); t.rules < 2 { // its first line names the rules
+		if share := filepath.Join(d.home, home.CoinKeyFile); t.rules < bft.NewestRules { // its first line names the rules
 			data, err := os.ReadFile(share)
-			t.must(errors.Join(err, os.WriteFile(share, data[bytes.IndexByte(data, '\n')+1:], 0o600)))
+			first := map[bft.Rules]string{2: "format 3\n"}[t.rules]
+			t.must(errors.Join(err, os.WriteFile(share, append([]byte(first), data[bytes.IndexByte(data, '\n')+1:]...), 0o600)))
 		}
 		if ownDisks {
 			t.mountDisk(d.home)
@@ -350,10 +351,10 @@ func (t *trial) awaitAll() {
 	if uint64(len(t.keys)) < t.era {
 		t.keys = append(t.keys, roster.Group.PublicKey())
 	}
+	if t.era > 1 && roster.Rules < bft.NewestRules {
+		t.t.Fatalf("%sprogress: era %d still has protocol version %d", violation, t.era, roster.Rules)
+	}
 	if t.workload.upgrade.Load() {
-		if roster.Rules < bft.NewestRules {
-			t.t.Fatalf("%sprogress: era %d still has protocol version %d", violation, t.era, roster.Rules)
-		}
 		t.endUpgrade()
 	}
 	t.tellAddresses()

@@ -6,6 +6,8 @@ import (
 	stdnet "net"
 	"net/netip"
 	"os"
+	"slices"
+	"sort"
 	"sync"
 	"time"
 
@@ -18,7 +20,7 @@ import (
 // whatever a test measures is message delays and timers.
 type Network struct {
 	mu    sync.Mutex
-	delay time.Duration // one way
+	delay func(from, to int) time.Duration
 	hosts map[netip.AddrPort]*host
 	nodes []*host
 	cut   func(from, to int) bool // whether packets between these nodes are lost; nil: none are
@@ -50,7 +52,7 @@ type packet struct {
 
 // NewNetwork connects these peers. It must be called in a [Bubble].
 func NewNetwork(peers []net.Peer, delay time.Duration) *Network {
-	s := &Network{delay: delay, hosts: map[netip.AddrPort]*host{}}
+	s := &Network{delay: func(_, _ int) time.Duration { return delay }, hosts: map[netip.AddrPort]*host{}}
 	for i, p := range peers {
 		h := &host{node: i, addr: netip.MustParseAddrPort(p.Addr)}
 		s.hosts[h.addr], s.nodes = h, append(s.nodes, h)
@@ -86,6 +88,13 @@ func (s *Network) Partition(cut func(from, to int) bool) {
 	s.cut = cut
 }
 
+// SetDelays sets how long packets take from now on.
+func (s *Network) SetDelays(delay func(from, to int) time.Duration) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.delay = delay
+}
+
 // forward moves a packet on: from its sender to the line, or from the line into the socket.
 func (s *Network) forward(p packet) {
 	at := p.to
@@ -97,10 +106,12 @@ func (s *Network) forward(p packet) {
 		at.held = append(at.held, p)
 	case at.away == CutOff || p.to.socket == nil || s.cut != nil && s.cut(p.from.node, p.to.node):
 	case p.due.IsZero():
-		p.due = time.Now().Add(s.delay)
+		p.due = time.Now().Add(s.delay(p.from.node, p.to.node))
 		fallthrough
 	default:
-		p.to.socket.queue = append(p.to.socket.queue, p)
+		queue := p.to.socket.queue
+		after := sort.Search(len(queue), func(i int) bool { return queue[i].due.After(p.due) })
+		p.to.socket.queue = slices.Insert(queue, after, p)
 		p.to.socket.changed.Signal()
 	}
 }

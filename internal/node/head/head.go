@@ -25,6 +25,7 @@ type Head struct {
 
 	height    atomic.Uint64
 	claimed   atomic.Uint64 // the height for peers, see [replica.Replica.Claimed]
+	joined    atomic.Uint64
 	certified atomic.Uint64
 	logTime   atomic.Uint64
 	end       atomic.Uint64
@@ -89,8 +90,15 @@ func (h *Head) Over() bool {
 
 // Position is what this node tells its peers: how many durable blocks and certificates it has.
 func (h *Head) Position() net.Position {
-	return net.Position{Committed: h.claimed.Load(), Certified: h.Certified()}
+	at := net.Position{Committed: h.claimed.Load(), Certified: h.Certified()}
+	if joined := h.joined.Load(); joined > at.Committed {
+		at.Joined = joined
+	}
+	return at
 }
+
+// SetJoined sets the block after which the node votes ahead, see [net.Position].
+func (h *Head) SetJoined(height uint64) { h.joined.Store(height) }
 
 // Want asks the driver for a certificate that proves a block.
 func (h *Head) Want(height uint64) {

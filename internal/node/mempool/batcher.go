@@ -44,6 +44,7 @@ type batcher struct {
 	opens   time.Time     // see epochOpens
 	packBy  time.Time     // the open batch is packed then at the latest, unless an epoch is opened before
 	maxWait time.Duration // the longest that a value waits for an epoch
+	share   share
 	stopped bool
 
 	submissions map[Outcome]uint64
@@ -189,7 +190,8 @@ func (b *batcher) check(v batch.Value, allowance int64) error {
 
 // fits reports whether the open batch has room for a value.
 func (b *batcher) fits(v batch.Value) bool {
-	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && (b.open.sealed < MaxSealed || !seal.Is(v.Payload))
+	return b.open.builder.Size()+int(sizeInBatch(v)) <= b.limits.BatchTarget && len(b.open.submitted) < b.expiry.Load().most() &&
+		(b.open.sealed < MaxSealed || !seal.Is(v.Payload))
 }
 
 // limit is how many bytes of own values may wait. It is half of what peers hold for us, so they
@@ -228,7 +230,12 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 	var own *ownBatch
 	switch {
 	case len(b.full) > 0:
-		own, b.full = b.full[0], b.full[1:]
+		i := max(0, slices.IndexFunc(b.full, func(own *ownBatch) bool { return own.urgent }))
+		if wait := b.share.wait(b.expiry.Load(), b.full[i]); wait > 0 {
+			return nil, wait
+		}
+		own = b.full[i]
+		b.full = slices.Delete(b.full, i, i+1)
 	case b.open == nil:
 		return nil, time.Hour
 	default:
@@ -240,7 +247,7 @@ func (b *batcher) take() (*ownBatch, time.Duration) {
 		if stalled := b.stalledUntil(); stalled.After(due) {
 			due = stalled
 		}
-		if wait := time.Until(due); wait > 0 {
+		if wait := max(time.Until(due), b.share.wait(b.expiry.Load(), b.open)); wait > 0 {
 			return nil, wait
 		}
 		own, b.open = b.open, nil
@@ -272,21 +279,24 @@ func (b *batcher) stalledUntil() time.Time {
 	return b.open.since.Add(wait)
 }
 
-// takeOpen packs the open batch. It returns nil if there is none.
+// takeOpen packs the open batch. It returns nil if there is none, or it has to wait for this node's [share].
 func (b *batcher) takeOpen() *ownBatch {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	own := b.open
-	if own != nil {
-		b.open = nil
-		b.pack(own)
+	waits := func(own *ownBatch) bool { return b.share.wait(b.expiry.Load(), own) > 0 }
+	if own == nil || waits(own) || !own.urgent && slices.ContainsFunc(b.full, waits) {
+		return nil
 	}
+	b.open = nil
+	b.pack(own)
 	return own
 }
 
 func (b *batcher) pack(own *ownBatch) {
 	own.data, own.builder = own.builder.Bytes(), nil
 	b.packing = append(b.packing, own)
+	b.share.packed(b.expiry.Load(), own)
 }
 
 // launched records that a batch is on its way to disk and peers.
@@ -316,7 +326,8 @@ func (b *batcher) landed(d bft.Hash, height uint64) (*ownBatch, bool) {
 	b.queued -= int64(len(own.data))
 	b.waiting.Add(-int64(len(own.submitted)))
 	b.load.place(b.self, own.sealed, height)
-	if len(b.packed) == stalledBatches-1 {
+	b.share.flying -= len(own.submitted)
+	if len(b.packed) == stalledBatches-1 || b.waiting.Load()+int64(len(own.submitted)) > int64(b.expiry.Load().most()) {
 		pace.Wake(b.wake)
 	}
 	return own, true

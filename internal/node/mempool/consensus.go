@@ -10,6 +10,7 @@ import (
 	"abad/bft"
 	"abad/internal/logstore"
 	"abad/internal/outcome"
+	"abad/internal/pace"
 	"abad/internal/replica"
 	"abad/ledger"
 )
@@ -116,7 +117,11 @@ func (p *Pool) Committed(height uint64, digests []bft.Hash, fetched bool) {
 func (p *Pool) AdaptTimeouts(epoch, headers time.Duration) { p.fetcher.adaptTimeouts(epoch, headers) }
 
 // SetExpiry refuses from now on what the log no longer takes.
-func (p *Pool) SetExpiry(log *ledger.Machine) { p.batcher.expiry.Store(expiryOf(log)) }
+func (p *Pool) SetExpiry(log *ledger.Machine) {
+	if before := p.batcher.expiry.Swap(expiryOf(log)); before != nil && before.newer.Crowded {
+		pace.Wake(p.batcher.wake)
+	}
+}
 
 // GiveReceipts resolves the tickets of the own batches in durable blocks.
 //

@@ -116,7 +116,7 @@ func (p *Pool) maySoonExpire(birth uint64) bool {
 // values wait here than this node's share of half of it: the others may have as many.
 func (p *Pool) backlogged() bool {
 	e := p.batcher.expiry.Load()
-	return e != nil && (e.newer.Crowded || p.batcher.waiting.Load() > int64(max(1, e.newer.Values/p.peers.Quorum.All())))
+	return e != nil && (e.newer.Crowded || p.batcher.waiting.Load() > int64(e.newer.Share))
 }
 
 // seemsEarly reports whether a birth is in the future as far as this node knows. It may be behind, or its clock slow, so

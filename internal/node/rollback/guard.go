@@ -178,7 +178,12 @@ func (w *Guard) patience(answered bft.IDSet, vouched bool) time.Duration {
 	case !w.peers.HeardAll(answered):
 		return w.peers.Trips(linkedTrips)
 	}
-	return w.peers.Trips(1) // for links that are nearly made
+	for id := range w.peers.Others() {
+		if !answered.Has(id) && w.peers.HasPinged(id) {
+			return w.peers.Trips(1) // its link is nearly made
+		}
+	}
+	return 0
 }
 
 // keepStamping asks a peer for this node's last stamp on each new link. From then on every frame with votes has a new one, and

@@ -299,6 +299,11 @@ func (t *Transfer) settle(from uint64) error {
 		return err
 	}
 	said := max(past.Silent, from+uint64(t.conf.Epochs), t.conf.Keys.Ended.Last().Height) // the last epoch with a header that it can know of
+	for _, epoch := range t.store.Epochs() {
+		if epoch <= t.store.Height() { // it may have voted ahead
+			said = max(said, epoch)
+		}
+	}
 	for h := max(from+1, t.conf.RestoreFrom(t.store.Height())); h <= t.store.Height(); h++ {
 		block, err := logstore.ReadBlock(t.store, h)
 		if err == nil && h > said && slices.Contains(block.Header.Accepted, t.peers.Self) {

@@ -51,6 +51,15 @@
 // end, even after Reject. Otherwise one node's AUX(0,1) may never count. If the proposer
 // is faulty, Held may never come.
 //
+// Under protocol version 3 the owner says TimedOut instead of Reject, and NOTHING and PASS arrive.
+// The node has accepted all other headers, and the last other slot that it needs may be decided at
+// any time. The search of the broadcast then shows these instead of B2:
+//
+//	B3  If two correct nodes send READY, in the end all do, and deliver the header.
+//	B4  If one correct node skips the slot, none sends READY.
+//
+// The searches of the rounds assume B4, and let a skip appear at any node at any time.
+//
 // # What the cuts assume
 //
 // Tests sample these two:
@@ -63,7 +72,8 @@
 // These follow from reading the code, and are not checked:
 //
 //   - The broadcast does not depend on votes of the agreement, and the agreement depends on the
-//     broadcast only through READY. The searches named broadcast+round0 do without this cut, for one header.
+//     broadcast only through READY. The searches named broadcast+round0 do without this cut, for one header,
+//     but only for versions 0 to 2. Under version 3 they need more than 5 GB.
 //   - Votes of later rounds only wait, or let a node that has decided start its next round.
 //   - DECIDE has the same effect if its sender decided in a later round than the one searched.
 //   - The two headers are alike, so the first READY of a correct node is for x. A third header,
@@ -71,7 +81,7 @@
 //
 // # What is not searched
 //
-//   - More than four nodes. So f is 1, and the slot always has the shortcut for AUX.
+//   - More than four nodes. So f is 1, and under versions 0 to 2 the slot always has the shortcut for AUX.
 //   - The rules of the epoch, which decide when to reject; several slots at once; a restart.
 //   - The slot from round 3 on. The random round is searched in aba alone, from one state: estimates
 //     0, 0 and 1, and no node has decided. No DECIDE and no share of the faulty node arrives there.
@@ -89,6 +99,7 @@
 //	decide     DECIDE arrives
 //	late       a node's own messages take any time; otherwise they arrive at once
 //	suspected  the bias is 0; otherwise it is 1
+//	v3         protocol version 3; otherwise 0 to 2
 //
 // The searches named random and tossed are of the random round, with a common coin and so many
 // shares of other nodes, and with local coins.
@@ -104,6 +115,8 @@
 //	round0,plain                                48584     2467     6747    2 s
 //	round0,plain,suspected                      48738     2458     6747    2 s
 //	round1                                      19992     2481    69047    1 s
+//	broadcast,correct,v3                        71970     3002     5680    2 s
+//	round0,plain,v3                            114100     3911    65882    4 s
 //
 //	broadcast,fetch                            180933     3592   122560    5 s
 //	broadcast,correct,fetch                     71868     1616    72896    3 s
@@ -118,6 +131,14 @@
 //	round1,late,suspected                       74029     9870  1434834   10 s
 //	round2,late                                 73299     9802  1040574    8 s
 //	round2,late,suspected                       74189     9870  1440474   10 s
+//	broadcast,v3                                85544     2136     9560    4 s
+//	broadcast,fetch,v3                         255896     5504    36816   13 s
+//	broadcast,correct,fetch,v3                 264826     4648    26248   15 s
+//	broadcast,correct,late,v3                  179692     5478    11552   11 s
+//	round0,v3                                  942435    13957   355647   51 s
+//	round0,plain,late,v3                       608647    17696   351775   21 s
+//	round1,v3                                   24336     2888   328050    2 s
+//	round2,v3                                   25040     2890   346143    2 s
 //	random,0shares                             151488    11548     3022    9 s
 //	random,1shares                             351744    22632     5591   27 s
 //	tossed                                     151488     9170     2396   14 s
@@ -132,6 +153,8 @@
 //	round2,decide                              305657    31661   923415   43 s
 //	round2,decide,suspected                    325272    32137  1195524   46 s
 //	random,2shares                            1050048    36650     8139  132 s
+//
+// That group also has broadcast,late, and the three rounds with decide, under version 3.
 //
 // make test runs the first group. make test-long runs the second, and finds all planted bugs.
 // make hunt runs all three. So does

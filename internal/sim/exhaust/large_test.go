@@ -35,6 +35,13 @@ func bothBiases(models ...slotModel) (list []large) {
 	return list
 }
 
+func version3(models ...slotModel) []large {
+	for i := range models {
+		models[i].v3 = true
+	}
+	return slots(models...)
+}
+
 // The largest searches run in a hunt only. To run one of those by its name, set ABAD_HUNT=1s.
 func TestLargeSearches(t *testing.T) {
 	tier.Long(t)
@@ -52,6 +59,16 @@ func TestLargeSearches(t *testing.T) {
 			slotModel{proposer: slotFaulty, round: 1, lateSelf: true},
 			slotModel{proposer: slotFaulty, round: 2, lateSelf: true},
 		),
+		version3(
+			slotModel{proposer: slotFaulty, round: noRound, headers: 2},
+			slotModel{proposer: slotFaulty, round: noRound, headers: 2, retrieval: true},
+			slotModel{proposer: 0, round: noRound, headers: 2, retrieval: true},
+			slotModel{proposer: 0, round: noRound, headers: 2, lateSelf: true},
+			slotModel{proposer: slotFaulty},
+			slotModel{proposer: slotFaulty, plain: true, lateSelf: true},
+			slotModel{proposer: slotFaulty, round: 1},
+			slotModel{proposer: slotFaulty, round: 2},
+		),
 		[]large{randomRound(0), randomRound(1), {"tossed", testTossedRound}},
 	)
 	if tier.Hunt(t) > 0 {
@@ -62,6 +79,11 @@ func TestLargeSearches(t *testing.T) {
 			slotModel{proposer: slotFaulty, round: 2, decides: true},
 			slotModel{proposer: slotFaulty, headers: 1, plain: true},
 			slotModel{proposer: 0, headers: 1, plain: true},
+		), version3(
+			slotModel{proposer: slotFaulty, round: noRound, headers: 2, lateSelf: true},
+			slotModel{proposer: slotFaulty, plain: true, decides: true},
+			slotModel{proposer: slotFaulty, round: 1, decides: true},
+			slotModel{proposer: slotFaulty, round: 2, decides: true},
 		))
 	}
 	for _, search := range list {

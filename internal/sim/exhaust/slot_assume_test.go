@@ -16,6 +16,7 @@ import (
 func slotSample(r *rand.Rand) slotModel {
 	coin := func() bool { return r.IntN(2) == 0 }
 	model := slotModel{proposer: slotFaulty * r.IntN(2), round: r.IntN(4) - 1, suspected: coin(), decides: coin(), lateSelf: coin()}
+	model.v3 = !model.suspected && coin()
 	if model.round == noRound || model.round == 0 && coin() {
 		model.headers, model.retrieval = 2, true
 	}

@@ -40,11 +40,15 @@ const (
 	slotHalted    = 38
 	slotBlames    = 39 // a correct node
 	slotHeld      = 40 // the owner has said Held
+	slotNothing   = 41
+	slotSkipped   = 42 // n-f nodes have echoed nothing
+	slotPass      = 43
 )
 
 // slotModel is one part of the slot. The package comment says how the parts fit together.
 type slotModel struct {
 	proposer  int
+	v3        bool // protocol version 3; otherwise 0 to 2
 	suspected bool
 	// headers is the number of headers in the broadcast. If it is 0, an Echo quorum can
 	// appear at any node at any time.
@@ -86,6 +90,8 @@ func peers(self int) []int {
 func place(of, node int) int { return node - bit(node > of) }
 
 func echo(h int) acs.Msg { return acs.Msg{RBC: rbc.Msg{Kind: rbc.Echo, Hash: slotHashes[h]}} }
+
+var nothing = acs.Msg{RBC: rbc.Msg{Kind: rbc.Nothing}}
 
 func ready(h int, first bool) acs.Msg {
 	return acs.Msg{RBC: rbc.Msg{Kind: rbc.Ready, Hash: slotHashes[h]}, First: first}
@@ -138,7 +144,7 @@ func (l *slotEvents) fromAll(name string, letter int, msg acs.Msg) {
 func (model slotModel) events(self int) []slotEvent {
 	l := slotEvents{slotModel: model, self: self}
 	if model.round <= 0 {
-		l.local("Reject", (*slotDriver).reject)
+		l.lateness()
 		l.broadcast()
 	} else {
 		l.entries()
@@ -162,6 +168,24 @@ func (model slotModel) events(self int) []slotEvent {
 		l.fromAll("BVAL(0,0,first)", slotZero, first)
 	}
 	return l.list
+}
+
+// lateness adds the events by which a slot is left out. Without headers, n-f echoes of nothing can appear at any node at any time.
+func (l *slotEvents) lateness() {
+	switch {
+	case !l.v3:
+		l.local("Reject", (*slotDriver).reject)
+	case l.headers == 0:
+		l.local("Reject", (*slotDriver).reject)
+		l.local("NOTHING of all", (*slotDriver).skip)
+	default:
+		l.local("TimedOut", func(d *slotDriver) { d.input(acs.TimedOut{}) })
+		l.fromAll("NOTHING", slotNothing, nothing)
+		l.from(l.proposer, "PASS", slotPass, 0, acs.Msg{RBC: rbc.Msg{Kind: rbc.Pass}})
+		if l.round == 0 {
+			l.local("n-f slots are in", (*slotDriver).enoughIn)
+		}
+	}
 }
 
 // broadcast adds the events of the broadcast. Correct nodes send READY for x only: see [slotModel.assumed].
@@ -218,6 +242,14 @@ func (l *slotEvents) entries() {
 			})
 		}
 	}
+	if l.v3 {
+		l.local("the last NOTHING", func(d *slotDriver) {
+			if d.agreement().Rounds() > 1 && !d.m.Slot(bft.ID(d.proposer)).Readied {
+				d.skip()
+				d.said |= 1 << slotBefore
+			}
+		})
+	}
 	l.local("the last first vote", func(d *slotDriver) {
 		if d.agreement().Rounds() > 1 {
 			d.handle(slotFaulty, ready(0, true))
@@ -238,6 +270,9 @@ func (d *slotDriver) enter(v int, decided bool) {
 	}
 	if v == 0 {
 		d.reject()
+	}
+	if v == 0 && decided && d.v3 {
+		d.skip()
 	}
 	for round := range d.round {
 		support(round, v)
@@ -265,12 +300,52 @@ func (d *slotDriver) forge(n int, msg acs.Msg) {
 	}
 }
 
-func (d *slotDriver) echoes() { d.forge(3, echo(0)) }
+func (d *slotDriver) echoes() {
+	if d.m.Slot(bft.ID(d.proposer)).GivenUp.Len() < 2 {
+		d.forge(3, echo(0))
+	}
+}
+
+// skip gives the node n-f echoes of nothing, unless it has sent READY.
+func (d *slotDriver) skip() {
+	if !d.m.Slot(bft.ID(d.proposer)).Readied {
+		for _, from := range peers(d.proposer) {
+			d.handle(from, nothing)
+		}
+	}
+}
 
 func (d *slotDriver) reject() {
 	id := bft.ID(d.proposer)
+	if d.v3 {
+		d.input(acs.TimedOut{})
+		d.enoughIn()
+		return
+	}
 	d.said |= Said(bit(!d.m.Slot(id).Readied)) << slotRejected
 	d.input(acs.Reject{Slot: id})
+}
+
+// acceptOthers gives a node all other headers, and puts all but the last of them in. Then only the owner's timeout keeps it
+// from giving up, and only that slot from voting 0.
+func (d *slotDriver) acceptOthers() {
+	for i, slot := range peers(d.proposer) {
+		d.onSlot(slot, ready(0, false))
+		if i < 2 {
+			d.onSlot(slot, vote(aba.Decide, 0, 1))
+		}
+	}
+}
+
+func (d *slotDriver) enoughIn() { d.onSlot(peers(d.proposer)[2], vote(aba.Decide, 0, 1)) }
+
+// onSlot gives the node a message about another slot from all its peers.
+func (d *slotDriver) onSlot(slot int, msg acs.Msg) {
+	msg.Slot = bft.ID(slot)
+	for _, from := range peers(d.self) {
+		d.record(d.m.Handle(bft.ID(from), msg))
+	}
+	d.loopBack()
 }
 
 // input gives the node an input. One that it refuses, like Held before VAL, can come again.
@@ -308,10 +383,13 @@ func (d *slotDriver) record(step acs.Step) {
 		case acs.Delivered:
 			d.said |= 1 << (slotDelivered + bit(!slices.Equal(out.Header, rbcPayloads[0])))
 		case acs.Decided:
-			d.said |= 1 << (slotDecided + bit(out.Accepted))
+			d.said |= Said(bit(int(out.Slot) == d.proposer)) << (slotDecided + bit(out.Accepted))
 		}
 	}
 	for _, e := range step.Send {
+		if int(e.Msg.Slot) != d.proposer {
+			continue
+		}
 		letter, searched := d.letter(e)
 		if searched {
 			d.said |= 1 << letter
@@ -333,6 +411,10 @@ func (d *slotDriver) letter(e bft.Envelope[acs.Msg]) (letter int, searched bool)
 	switch b, a := e.Msg.RBC, e.Msg.ABA; {
 	case b.Kind == rbc.Val:
 		return slotVal, true
+	case b.Kind == rbc.Pass:
+		return slotPass, true
+	case b.Kind == rbc.Nothing:
+		return slotNothing, d.headers > 0
 	case b.Kind == rbc.Echo:
 		return slotEcho + h, true
 	case b.Kind == rbc.Ready && e.Msg.First && d.round == 0:
@@ -359,6 +441,11 @@ func (d *slotDriver) deliver(m *acs.Machine, e slotEvent) Said {
 	a := d.agreement()
 	rounds := a.Rounds()
 	e.happen(d)
+	if d.v3 && d.round <= 0 {
+		s := m.Slot(bft.ID(d.proposer))
+		skipped := s.GivenUp.Len() >= 3 || d.round == noRound && s.Decided && !s.Accepted // there, nothing else decides 0
+		d.said |= Said(bit(s.Rejected))<<slotRejected | Said(bit(skipped))<<slotSkipped
+	}
 	if d.round == noRound {
 		return d.said
 	}
@@ -399,11 +486,14 @@ func (model slotModel) node(self int) Node[acs.Machine] {
 	if model.suspected {
 		cfg.Bench.Add(bft.ID(model.proposer))
 	}
+	if model.v3 {
+		cfg.Rules = 3
+	}
 	events, d := model.events(self), &slotDriver{slotModel: model, self: self}
 	node := Node[acs.Machine]{
 		Start: acs.New(cfg),
 		OneOf: OneOf{
-			3 << slotEcho, 15 << slotReady, 3 << slotDelivered, 1<<slotZero | 1<<slotBVal, 1<<slotZero | 3<<slotFirst,
+			3<<slotEcho | 1<<slotNothing, 15 << slotReady, 3 << slotDelivered, 1<<slotZero | 1<<slotBVal, 1<<slotZero | 3<<slotFirst,
 			3 << slotAux, 3 << slotDecide, 3 << slotLeft,
 		},
 		Deliver: func(m *acs.Machine, e int) Said { return d.deliver(m, events[e]) },
@@ -411,7 +501,12 @@ func (model slotModel) node(self int) Node[acs.Machine] {
 	for _, e := range events {
 		node.Events = append(node.Events, e.Event)
 	}
-	for _, other := range peers(model.proposer) {
+	unchanged := peers(model.proposer)
+	if d.m = node.Start; model.v3 {
+		d.acceptOthers()
+		unchanged = unchanged[:2]
+	}
+	for _, other := range unchanged {
 		node.Shared = append(node.Shared, slotOf(node.Start, other).UnsafePointer())
 	}
 	return node

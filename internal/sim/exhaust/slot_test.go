@@ -12,6 +12,8 @@ func TestSlot(t *testing.T) {
 		{proposer: slotFaulty, plain: true},
 		{proposer: slotFaulty, plain: true, suspected: true},
 		{proposer: slotFaulty, round: 1},
+		{v3: true, proposer: 0, headers: 2, round: noRound},
+		{v3: true, proposer: slotFaulty, plain: true},
 	} {
 		t.Run(model.String(), model.search)
 	}
@@ -30,7 +32,7 @@ func (model slotModel) String() string {
 		name string
 	}{
 		{model.proposer != slotFaulty, "correct"}, {model.retrieval, "fetch"}, {model.plain, "plain"},
-		{model.decides, "decide"}, {model.lateSelf, "late"}, {model.suspected, "suspected"},
+		{model.decides, "decide"}, {model.lateSelf, "late"}, {model.suspected, "suspected"}, {model.v3, "v3"},
 	} {
 		if option.on {
 			name += "," + option.name
@@ -83,14 +85,19 @@ func (model slotModel) search(t *testing.T) {
 // letters returns what some node must say in some run. Otherwise a property would hold
 // because its case never comes.
 func (model slotModel) letters() Said {
+	out := Said(1) << slotRejected
+	if model.v3 {
+		out = 1<<slotSkipped | 1<<slotDecided
+	}
 	if model.round == noRound {
-		return 1<<slotRejected | 2<<slotDecided | 1<<slotDelivered | Said(bit(model.retrieval))<<slotFound
+		out |= Said(bit(model.v3 && model.proposer != slotFaulty)) << slotPass
+		return out | 2<<slotDecided | 1<<slotDelivered | Said(bit(model.retrieval))<<slotFound
 	}
 	letters := 3<<slotAux | 3<<slotLeft | Said(1)<<(slotDecided+model.coin(model.round)) | Said(bit(model.decides))<<slotHalted
 	if model.round == 0 {
-		return letters | readyX | Said(bit(!model.plain))<<slotZero | 1<<slotBVal | 1<<slotUnanimous | 2<<slotDecided
+		return letters | out | 1<<slotRejected | readyX | Said(bit(!model.plain))<<slotZero | 1<<slotBVal | 1<<slotUnanimous | 2<<slotDecided
 	}
-	return letters | 3<<slotEntered | 2<<slotBefore | Said(bit(model.round > 1 || model.suspected))<<slotBefore
+	return letters | 3<<slotEntered | 2<<slotBefore | Said(bit(model.round > 1 || model.suspected || model.v3))<<slotBefore
 }
 
 // assumed reports whether a state is one that this part has to answer for.
@@ -101,6 +108,9 @@ func (model slotModel) assumed(s State) bool {
 			return false // the round before has shown that this cannot be
 		}
 	}
+	if model.headers == 0 && has(said, slotSkipped) && said&readyX != 0 {
+		return false // the search of the broadcast has shown that this cannot be
+	}
 	// If the first READY is for y, the run is the mirror image of one in which it is for x.
 	return said&readyY == 0 || said&readyX != 0 || model.proposer != slotFaulty || model.headers < 2
 }
@@ -110,6 +120,9 @@ func (model slotModel) unsafe(s State) string {
 	said := s.Any()
 	if said&readyY != 0 {
 		return "correct nodes send READY for a second header"
+	}
+	if has(said, slotSkipped) && said&readyX != 0 {
+		return "one node skips the slot, and one sends READY"
 	}
 	if has(said, slotDelivered+1) || has(said, slotDelivered) && count(s, readyX) < 2 {
 		return "a header is delivered that too few nodes are ready for"
@@ -130,7 +143,7 @@ func (model slotModel) unsafe(s State) string {
 	}
 	inputs := [2]bool{has(said, slotEntered), has(said, slotEntered+1)}
 	if model.round == 0 {
-		inputs = [2]bool{has(said, slotRejected), said&readyX != 0}
+		inputs = [2]bool{has(said, slotRejected) || has(said, slotSkipped), said&readyX != 0}
 	}
 	for v := range 2 {
 		if has(said, slotDecided+v) && has(said, slotLeft+1-v) {
@@ -156,8 +169,10 @@ func (model slotModel) fair(s State) bool {
 	switch {
 	case model.round > 0:
 		return every(s, 3<<slotEntered|1<<slotHalted)
-	case model.round == 0 && !every(s, readyX|1<<slotRejected):
+	case model.round == 0 && !every(s, readyX|1<<slotRejected|Said(bit(model.v3))*3<<slotDecided):
 		return false
+	case model.v3 && model.headers == 0:
+		return true
 	case model.headers == 0:
 		return said&readyX == 0 || every(s, readyX) // the search of the broadcast has shown it
 	}
@@ -168,10 +183,12 @@ func (model slotModel) fair(s State) bool {
 // stuck returns what is missing when all messages of correct nodes have arrived.
 func (model slotModel) stuck(s State) string {
 	said := s.Any()
-	if (said&readyX != 0 || has(said, slotVal)) && !every(s, readyX) {
+	// Where nodes give up, a header may get a single READY.
+	backed := count(s, readyX) >= 1+bit(model.v3)
+	if (backed || has(said, slotVal) && !has(said, slotNothing)) && !every(s, readyX) {
 		return "all has arrived, and a node has not sent READY"
 	}
-	if model.retrieval && said&readyX != 0 && !every(s, 1<<slotDelivered) {
+	if model.retrieval && backed && !every(s, 1<<slotDelivered) {
 		return "all has arrived, and a node has not delivered the header"
 	}
 	if model.round == noRound {
@@ -179,7 +196,7 @@ func (model slotModel) stuck(s State) string {
 	}
 	decided := every(s, 3<<slotDecided)
 	// Where DECIDE does not arrive, the searches in which it does say what comes of two.
-	if model.round > 0 && !model.decides && count(s, 3<<slotDecided) >= 2 {
+	if (model.round > 0 || model.v3) && !model.decides && count(s, 3<<slotDecided) >= 2 {
 		decided = true
 	}
 	if !decided && !every(s, 3<<slotLeft) {
@@ -190,7 +207,7 @@ func (model slotModel) stuck(s State) string {
 	}
 	against := Said(1) << (slotEntered + 1 - model.coin(model.round))
 	if model.round == 0 {
-		against = [2]Said{readyX, 1 << slotRejected}[model.coin(0)]
+		against = [2]Said{readyX, 1<<slotRejected | 1<<slotSkipped}[model.coin(0)]
 	}
 	if said&against == 0 && !decided {
 		return "all nodes began with the value of the coin, and the round has not decided"

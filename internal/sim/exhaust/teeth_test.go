@@ -79,13 +79,33 @@ var plantedBugs = []planted{
 		"step, err := sl.broadcast.Input(in)\n", "if _, held := in.(rbc.Held); held && sl.rejected {\nreturn nil\n}\nstep, err := sl.broadcast.Input(in)\n",
 		"TestLargeSearches/broadcast,correct,fetch", "a node has not sent READY",
 	}, {
-		"suspects have the usual bias", "acs/slot.go",
-		"Bias:      !suspected,", "Bias: true,",
+		"suspects have the usual bias", "acs/frozen.go",
+		"= !c.suspects(id), ", "= true, ",
 		"TestSlot/round0,plain,suspected", "the round has not decided",
 	}, {
 		"both values lead to 1, whatever the bias", "aba/settle.go",
 		"m.next(c)", "m.next(true)",
 		"TestSlot/round0,plain,suspected", "a node decides, and a node goes on with the other value",
+	}, {
+		"the proposer gives up on its own slot", "rbc/rbc.go",
+		"m.self != m.proposer && !m.echoed", "!m.echoed",
+		"TestSlot/broadcast,correct,v3", "a correct node blames another",
+	}, {
+		"n-f-1 echoes of nothing skip a slot", "rbc/rbc.go",
+		"m.nothing.Len() >= m.quorum.Wait()", "m.nothing.Len() >= m.quorum.Wait()-1",
+		"TestSlot/broadcast,correct,v3", "one node skips the slot, and one sends READY",
+	}, {
+		"a node gives up after its ECHO", "rbc/rbc.go",
+		"!m.echoed && !m.readied {", "!m.readied {",
+		"TestSlot/broadcast,correct,v3", "says two of what it may say one of",
+	}, {
+		"the proposer passes after its VAL", "rbc/rbc.go",
+		"if m.proposed = true; m.nothing.Len() >= m.quorum.Amplify() {", "s.Broadcast(Msg{Kind: Val, Payload: in.Payload})\nif m.proposed = true; m.nothing.Len() >= m.quorum.Amplify() {",
+		"TestSlot/broadcast,correct,v3", "one node skips the slot, and one sends READY",
+	}, {
+		"AUX goes out with READY although nodes give up", "acs/slot.go",
+		"Repropose: true,", "Repropose: true, Proven: true,",
+		"TestSlot/round0,plain,v3", "a node is stuck in the round",
 	}, {
 		"a decided slot ignores its broadcast", "acs/slot.go",
 		"step := sl.broadcast.Handle(from, msg.RBC)\n", "if sl.agreement.Done() {\nreturn false\n}\nstep := sl.broadcast.Handle(from, msg.RBC)\n",

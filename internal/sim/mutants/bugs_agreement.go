@@ -116,7 +116,7 @@ var thresholdBugs = []Bug{
 	},
 	{
 		Name: "reject-early", Says: "the rest is rejected after f+1 slots instead of n-f",
-		Patches: patch("acs/acs.go", "m.settled() >= m.cfg.Quorum.Wait()", "m.settled() >= m.cfg.Quorum.Amplify()"),
+		Patches: patch("acs/frozen.go", "m.count(settled) >= m.cfg.Quorum.Wait()", "m.count(settled) >= m.cfg.Quorum.Amplify()"),
 	},
 	{
 		Name: "ready-waits", Says: "READY waits for the payload",
@@ -124,6 +124,6 @@ var thresholdBugs = []Bug{
 	},
 	{
 		Name: "echo-unheld", Says: "ECHO does not wait for the batches that the header lists",
-		Patches: patch("ledger/epoch.go", "sl.hash.IsZero() || sl.missing > 0", "sl.hash.IsZero()"),
+		Patches: patch("ledger/epoch.go", " || sl.missing > 0", ""),
 	},
 }

@@ -12,7 +12,7 @@ var eraBugs = []Bug{
 	},
 	{
 		Name: "beyond-the-end", Says: "a node opens epochs after the last one of the era", Eras: 3,
-		Patches: patch(proposalFile, "next > m.reach()", "next > m.height+uint64(m.cfg.Epochs)"),
+		Patches: patch(proposalFile, "next > m.reach()", "next > m.Joined()+uint64(m.cfg.Epochs)"),
 	},
 	{
 		Name: "end-forgotten", Says: "a restarted node does not know that the era ends", Eras: 3,

@@ -13,7 +13,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "window-open", Says: "K is ignored: a node opens epochs without end",
-		Patches: patch(proposalFile, "if next > m.reach() || ", "if "),
+		Patches: patch(proposalFile, "	if next > m.reach() || !checked && m.Joined() == m.height {", "	if checked = true; false {"),
 	},
 	{
 		Name: "window-keep", Says: "K is ignored: a node keeps what comes for epochs far ahead",
@@ -79,7 +79,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "endless-absences", Says: "absences count forever, so that a restart cannot know them",
-		Patches: patch("ledger/state.go", "min(s.absences[id]+1, maxAbsences)", "s.absences[id] + 1"), Seeds: 20000,
+		Patches: patch("ledger/suspects.go", "min(s.absences[id]+1, maxAbsences)", "s.absences[id] + 1"), Seeds: 20000,
 		Plan: `^4 nodes.*(silent|crash\b).*a memory.* (\d\d\d|[5-9]\d) epochs.* [1-9]\d* crashes`,
 	},
 	{
@@ -124,7 +124,7 @@ var ledgerBugs = []Bug{
 	},
 	{
 		Name: "never-full", Says: "every epoch has suspects, so the log can stay without a block that has 2f+1 headers",
-		Patches: patch("ledger/state.go", "s.partial < s.window || ", "true || "), Seeds: 20000,
+		Patches: patch("ledger/suspects.go", "s.partial < s.window || ", "true || "), Seeds: 20000,
 	},
 	{
 		Name: "slowest-clock", Says: "one slow clock holds back the time of a block",

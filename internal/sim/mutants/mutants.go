@@ -45,11 +45,11 @@ type Patch struct{ File, Old, New string }
 func patch(file, old, changed string) []Patch { return []Patch{{file, old, changed}} }
 
 // Bugs returns all bugs. First come those that other implementations have had (the same
-// number in brackets: variants of one), then thresholds, ledger, driver, the end of an
+// number in brackets: variants of one), then thresholds, late nodes, ledger, driver, the end of an
 // era, outcomes, and sealed values.
 func Bugs() []Bug {
 	var list []Bug
-	for _, part := range [][]Bug{agreementBugs, thresholdBugs, ledgerBugs, driverBugs, eraBugs, outcomeBugs, sealedBugs} {
+	for _, part := range [][]Bug{agreementBugs, thresholdBugs, lateBugs, ledgerBugs, driverBugs, eraBugs, outcomeBugs, sealedBugs} {
 		for _, b := range part {
 			if b.Seeds == 0 {
 				b.Seeds = usualSeeds

@@ -200,8 +200,8 @@ func TestMoves(t *testing.T) {
 		{"stall:0 stall:1 run flush:0 flush:1 run", []int{1, 1, 1, 1}, ""},
 		{"step step stall:0 step kill:0", []int{0, 1, 1, 1}, "What it had not synced is lost"},
 		{"step step stall:0 step kill:0:written", []int{1, 1, 1, 1}, "after its disk has written"},
-		{"kill:3 freeze:0 run" + strings.Repeat(" step step step step step step step step submit:1", 12), []int{0, 0, 0, 0}, ""},
-		{"kill:3 freeze:0 run thaw:0 run", []int{1, 1, 1, 0}, ""},
+		{"kill:3 freeze:0 freeze:1 freeze:2 run" + strings.Repeat(" step step step step step step step step submit:1", 12), []int{0, 0, 0, 0}, ""},
+		{"kill:3 freeze:0 freeze:1 freeze:2 run thaw:0 thaw:1 thaw:2 run", []int{1, 1, 1, 0}, ""},
 		{"kill:0 run start:0 stall:0 submit:1 run", []int{1, 2, 2, 2}, ""}, // it does not fetch blocks
 		{"take:3 kill:2 run", []int{0, 0, 0, 0}, ""},
 		{"take:3 kill:2 run treat:3:0:honest treat:3:1:honest run", []int{1, 1, 0, 0}, ""},
@@ -267,7 +267,8 @@ func TestTalliesCount(t *testing.T) {
 		{"four-generals", "cut:0:1 cut:0:2 tell:3:0:attack step tell:3:0:retreat step", 0, 1, 1, ",,,"},
 		{"stop", "stall:0 step step kill:0 cut:0:1 cut:0:2 cut:0:3 start:0", 0, 1, 0, ",,,"},
 		{"stop", "stall:0 step step kill:0:written cut:0:1 cut:0:2 cut:0:3 start:0", 0, 1, 0, "+,+,+,+"},
-		{"stop", "step step kill:0 cut:0:1 cut:0:2 cut:0:3 start:0", 0, 1, 0, "+,+,+,+"},
+		{"stop", "step step kill:0 cut:0:1 cut:0:2 cut:0:3 start:0", 0, 1, 0, "+,+,+,"}, // it had nothing to say after the last ECHO
+		{"stop", "kill:3 freeze:0 freeze:1 freeze:2 run", 0, 3, 0, "–,–,–,"},
 	} {
 		if got := played(t, copyOf(c.level), 1, c.moves).View().Nodes[c.node].Rows[c.row].Tallies[c.tally]; strings.Join(got.From, ",") != c.want {
 			t.Errorf("%s: %+v, want %s", c.moves, got, c.want)

@@ -240,6 +240,10 @@ func (g *Game) phrase(r sim.Record, letter string, slots bft.IDSet) (text string
 		return fmt.Sprintf("%s for block %d", own, r.Epoch)
 	case "ECHO", "READY", "FETCH", "FOUND":
 		text = r.Kind + " for " + whose
+	case "NOTHING":
+		text = "an ECHO of nothing"
+	case "PASS":
+		return fmt.Sprint("PASS instead of a proposal for block ", r.Epoch)
 	case "SHARE":
 		text = fmt.Sprint("its SHARE of the coin of round ", r.Round)
 	case "DECIDE":

@@ -19,7 +19,7 @@ func sealed(text string) string { return text + "," + textCheck(text) + "000000"
 func TestTraceOnItsWay(t *testing.T) {
 	g := played(t, copyOf("echo"), 7, echoMoves)
 	trace := g.Trace()
-	if !strings.HasPrefix(trace, "v1,echo,7,tell:3:0:A,tell:3:1:B,tell:3:2:B,end,10xstep,") {
+	if !strings.HasPrefix(trace, "v1,echo,7,tell:3:0:A,tell:3:1:B,tell:3:2:B,end,7xstep,") {
 		t.Fatal(trace)
 	}
 	link := "http://127.0.0.1:7650/#" + trace

@@ -83,10 +83,13 @@ type Row struct {
 type Tally struct {
 	Kind  string   `json:"kind"`
 	Needs int      `json:"needs"`
-	From  []string `json:"from"` // by node: empty, the letter of the proposal that it is for, or plainVote
+	From  []string `json:"from"` // by node: empty, the letter of the proposal that it is for, plainVote or noVote
 }
 
-const plainVote = "+"
+const (
+	plainVote = "+"
+	noVote    = "–" // an ECHO of nothing
+)
 
 // Frame is a dot on a line.
 type Frame struct {
@@ -232,6 +235,7 @@ func (g *Game) slotRows(n *Node, id int) {
 		if echo := row.Tallies[0].From; echo[slot] == "" && slices.Max(echo) != "" {
 			echo[slot] = plainVote // the proposer's is implied
 		}
+		row.Tallies[0].mark(slots[slot].GivenUp, noVote)
 		row.State, row.Says = slotState(slots[slot])
 		n.Rows = append(n.Rows, row)
 	}

@@ -32,7 +32,7 @@ function votes(n, ofLog) {
 // tally has a box for each node, with the letter of the proposal that it is for.
 function tally({ from }) {
   const letter = (mark) => (mark === "+" ? "" : mark);
-  const words = from.flatMap((mark, id) => (mark ? [`${id}${letter(mark) && ` for ${mark}`}`] : [])).join(", ");
+  const words = from.flatMap((mark, id) => (mark ? [`${id}${letter(mark) && ` for ${mark === "–" ? "nothing" : mark}`}`] : [])).join(", ");
   const label = words ? `of ${words}` : "none";
   return el("td", {}, el("span", { class: "boxes", role: "img", "aria-label": label, title: label }, from.map((mark) => el("span", { class: mark ? `voted for-${letter(mark)}` : null }, letter(mark)))));
 }

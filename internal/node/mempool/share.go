@@ -1,0 +1,47 @@
+package mempool
+
+import (
+	"math"
+	"time"
+)
+
+// share keeps a flood at this node from pushing the ids that others have accepted out of the log's memory. Each node sends
+// off at most its part of half the memory at a time. While the other half is full, it sends that much only once in the time for
+// which the log remembers everything. So a block has room for a node's accepted values, also if its header was left out a few times.
+type share struct {
+	flying int       // values that are packed, and in no block
+	recent int       // values that were packed since then, while the memory was crowded
+	since  time.Time // see recent
+}
+
+// most returns the size of a share, in values.
+func (e *expiry) most() int {
+	if e == nil {
+		return math.MaxInt
+	}
+	return e.newer.Share
+}
+
+// wait returns how long a batch must wait. A block can end the wait sooner.
+func (s *share) wait(e *expiry, own *ownBatch) time.Duration {
+	switch values := len(own.submitted); {
+	case own.urgent:
+	case s.flying > 0 && s.flying+values > e.most():
+		return time.Hour
+	case s.recent > 0 && s.recent+values > e.most() && e.newer.Crowded:
+		return max(0, time.Until(s.since.Add(e.newer.Span)))
+	}
+	return 0
+}
+
+// packed counts a batch.
+func (s *share) packed(e *expiry, own *ownBatch) {
+	s.flying += len(own.submitted)
+	if e == nil || !e.newer.Crowded {
+		return
+	}
+	if time.Since(s.since) >= e.newer.Span {
+		s.recent, s.since = 0, time.Now()
+	}
+	s.recent += len(own.submitted)
+}
