@@ -1,5 +1,5 @@
-// One epoch of abad. Every node proposes a header, and the nodes agree on a common subset of
-// the headers, although one of them is Byzantine and messages may take any time.
+// One epoch of abad, under protocol version 3. Every node proposes a header, and the nodes agree on
+// a common subset of the headers, although F of them are Byzantine and messages may take any time.
 //
 // An epoch has a slot for each proposer. A slot is a reliable broadcast of the header (Bracha),
 // fused with a binary agreement (Mostéfaoui, Moumen and Raynal) on whether the header is in.
@@ -13,7 +13,7 @@ module epoch {
   type Bit = int    // 1: the header is in
 
   pure val N = 4
-  pure val F = 1
+  pure val F = (N - 1) / 3
   pure val AMPLIFY = F + 1        // one of so many nodes is correct
   pure val ECHO = (N + F) / 2 + 1 // two such sets share a correct node
   pure val DELIVER = 2 * F + 1    // AMPLIFY of so many are correct
@@ -22,14 +22,16 @@ module epoch {
   pure val NODES = 0.to(N - 1)
   pure val BITS = Set(0, 1)
   pure val VALUES = Set(Set(0), Set(1), BITS)
-  pure val HEADERS = Set(1, 2)
+  pure val HEADERS = 1.to(2)
   pure val PROPOSAL = 1 // the header of a correct proposer
 
   // ---- Messages, and what a node knows of a slot ----
 
   type Msg =
     | Val(Header)                       // the proposer: this is my header
+    | Pass                              // the proposer: I am too late, and have no header
     | Echo(Header)                      // I have this header, and the batches that it lists
+    | Nothing                           // I will never echo a header
     | Ready({ h: Header, first: bool }) // no other can be delivered; first: I have not voted 0
     | Fetch({ h: Header, dest: Node })  // please send me the header with this hash
     | Found({ h: Header, dest: Node })  // here it is
@@ -39,14 +41,18 @@ module epoch {
     | Share(Round)                      // my share of the common coin
     | Decide(Bit)
 
+  pure val PROPOSALS = HEADERS.map(h => Val(h)).union(Set(Pass))
+  pure val ECHOES = HEADERS.map(h => Echo(h)).union(Set(Nothing, Pass))
   pure val READY_FOR = HEADERS.mapBy(h => Set(true, false).map(first => Ready({ h: h, first: first })))
   pure val READIES = HEADERS.map(h => READY_FOR.get(h)).flatten()
   pure val FIRST_VOTES = HEADERS.map(h => Ready({ h: h, first: true }))
 
   // Of these messages a correct node sends only one, and counts only a sender's first.
   pure def rivals(m: Msg): Set[Msg] = match m {
-    | Val(_) => HEADERS.map(h => Val(h))
-    | Echo(_) => HEADERS.map(h => Echo(h))
+    | Val(_) => PROPOSALS
+    | Pass => PROPOSALS.union(ECHOES)
+    | Echo(_) => ECHOES
+    | Nothing => ECHOES
     | Ready(_) => READIES
     | Fetch(a) => HEADERS.map(h => Fetch({ ...a, h: h }))
     | Found(a) => HEADERS.map(h => Found({ ...a, h: h }))
@@ -61,13 +67,13 @@ module epoch {
     match m { | BVal(a) => a.r | Aux(a) => a.r | Conf(a) => a.r | _ => 0 }
 
   type Slot = {
-    self: Node, proposer: Node, suspected: bool,
+    self: Node, proposer: Node,
     heads: Set[Round],       // the random rounds whose coin is 1; only `coin` reads it
     heard: List[Set[Msg]],   // by sender; a node's own messages also come through the network
     latest: List[Round],     // by sender, the latest round in which it voted
     sent: Set[Msg],
-    seen: Set[Header], delivered: Set[Header], decided: Set[Bit], // each is empty or has one element
-    rejected: bool,
+    seen: Set[Header], accepted: Set[Header], delivered: Set[Header], decided: Set[Bit], // at most one element each
+    held: bool, rejected: bool,
     round: Round, estimate: Set[Bit],
     ends: List[Set[Bit]],    // by round, the values V with which it ended
     fired: Set[str],         // the rules that have had an effect; no rule reads it
@@ -89,15 +95,12 @@ module epoch {
   pure def bvals(r: Round, vs: Set[Bit]): Set[Msg] =
     vs.filter(v => r > 0 or v == 0).map(v => BVal({ r: r, v: v }))
 
-  // SHORTCUT: the coins are b, 1-b, b, random, and so on. The bias b is 1, but 0 for a suspect.
-  // The result is empty while a random coin is unknown.
+  // SHORTCUT: the coins are 1, 0, 1, random, and so on. The result is empty while a random coin is unknown.
   pure def isRandom(r: Round): bool = r % 4 == 3
-  pure def coin(s: Slot, r: Round): Set[Bit] = {
-    val bias = if (s.suspected) 0 else 1
-    if (not(isRandom(r))) Set(if (r % 4 == 1) 1 - bias else bias)
+  pure def coin(s: Slot, r: Round): Set[Bit] =
+    if (not(isRandom(r))) Set(1 - r % 2)
     else if (s.senders(Share(r)).size() < AMPLIFY) Set()
     else Set(if (s.heads.contains(r)) 1 else 0)
-  }
 
   pure def decide(s: Slot, rule: str, vs: Set[Bit]): Slot =
     if (some(s.decided) or not(some(vs))) s else { ...s, decided: vs }.send(rule, vs.map(v => Decide(v)))
@@ -164,20 +167,33 @@ module epoch {
     }
   }
 
-  // A node votes 0 by rejecting the slot, but never after its READY.
-  pure def reject(s: Slot, rule: str): Slot =
-    if (s.rejected or s.hasSent(READIES)) s
-    else { ...s, rejected: true }.send(rule, if (s.halted()) Set() else bvals(0, Set(0)))
+  // A node votes 0 by rejecting the slot, but never after its READY or its decision.
+  pure def reject(s: Slot): Slot =
+    if (s.rejected or some(s.decided) or s.hasSent(READIES)) s
+    else { ...s, rejected: true }.send("reject", bvals(0, Set(0)))
 
   // ---- Reliable broadcast ----
 
   // A node votes 1 by sending READY. SHORTCUT: it may do so after a 0 (re-propose).
-  // SHORTCUT: AUX(0,1) goes with it, because with F = 1 everybody will then send READY.
   pure def ready(s: Slot, rule: str, hs: Set[Header]): Slot =
     if (not(some(hs)) or s.hasSent(READIES)) s else
       (if (s.rejected) s.fire("re-propose") else s)
         .send(rule, hs.map(h => Ready({ h: h, first: not(s.hasSent(bvals(0, Set(0)))) })))
-        .send("AUX with READY", if (F <= 1 and not(s.halted())) Set(Aux({ r: 0, v: 1 })) else Set())
+
+  // The proposer counts as an echo of every header, so it cannot echo nothing as well.
+  pure def mayGiveUp(s: Slot, i: Node): bool = i != s.proposer
+  pure def giveUp(s: Slot): Slot =
+    if (s.hasSent(READIES) or not(s.mayGiveUp(s.self))) s else s.send("NOTHING", Set(Nothing))
+
+  // SHORTCUT: a proposer passes if a correct node has given up on it. That node has accepted WAIT other headers.
+  pure def propose(s: Slot): Slot =
+    if (s.senders(Nothing).size() >= AMPLIFY) s.send("PASS", Set(Pass)) else s.send("VAL", Set(Val(PROPOSAL)))
+
+  // SHORTCUT: WAIT echoes of nothing, of which PASS can be one, decide the slot out. They leave too few
+  // nodes for an ECHO quorum.
+  pure def givenUp(s: Slot): Set[Node] = s.sendersOf(Set(Nothing, Pass))
+  pure def skip(s: Slot): Slot =
+    if (s.givenUp().size() < WAIT) s else s.decide(if (some(s.senders(Pass))) "skip with PASS" else "skip", Set(0))
 
   // Asks the first AMPLIFY other nodes that echoed h. One of them is correct.
   pure def fetch(s: Slot, h: Header): Slot = range(0, N).foldl(s, (t, i) =>
@@ -193,7 +209,8 @@ module epoch {
       // SHORTCUT: the proposer counts as an echo of every header.
       .ready("the proposer counts as an echo", HEADERS.filter(h => echoed(h, Set(s.proposer))))
       .ready("READY on READY", readied(AMPLIFY))
-    if (some(s.delivered)) t else readied(DELIVER).fold(t, (x, h) =>
+    val u = if (some(s.accepted)) t else { ...t, accepted: readied(DELIVER) }
+    if (some(s.delivered)) u else u.accepted.fold(u, (x, h) =>
       if (s.seen.contains(h)) { ...x, delivered: Set(h) }.fire("deliver")
       else if (some(s.senders(Found({ h: h, dest: s.self })))) { ...x, delivered: Set(h) }.fire("deliver what was fetched")
       else x.fetch(h))
@@ -203,9 +220,14 @@ module epoch {
   pure def handle(s: Slot, i: Node, m: Msg): Slot = {
     val t = { ...s, heard: s.heard.replaceAt(i, s.heard[i].union(Set(m))),
       latest: if (roundOf(m) > s.latest[i]) s.latest.replaceAt(i, roundOf(m)) else s.latest }
-    if (rivals(m).exists(x => s.heard[i].contains(x))) s.fire("ignore a second vote") else match m {
+    if (rivals(m).exists(x => s.heard[i].contains(x))) s.fire(
+      if (s.heard[i].contains(Pass) == (m == Pass)) "ignore a second vote"
+      else if (m == Pass) "ignore PASS after its rival" else "ignore a rival after PASS")
+    else match m {
       | Val(h) => if (i == s.proposer) { ...t, seen: Set(h) }.broadcast() else s
+      | Pass => if (i == s.proposer) t.skip() else s.fire("ignore PASS of another node")
       | Echo(_) => t.broadcast()
+      | Nothing => if (s.mayGiveUp(i)) t.skip() else s.fire("ignore NOTHING of the proposer")
       | Ready(_) => t.broadcast().agree()
       | Fetch(a) => if (s.seen.union(s.delivered).contains(a.h)) t.send("FOUND", Set(Found({ ...a, dest: i }))) else s
       | Found(_) => if (s.hasSent(rivals(Fetch({ h: PROPOSAL, dest: i })))) t.broadcast() else s
@@ -219,7 +241,6 @@ module epoch {
   type Input =
     | Propose
     | Held(Node)   // the batches that this slot's header lists are here
-    | Reject(Node) // this suspect seems to be down
     | TimedOut     // any time after StartTimeout
     | Receive({ sender: Node, parts: List[Part] })
   type Output =
@@ -228,26 +249,35 @@ module epoch {
     | Done // nobody needs anything more from this node
   type Epoch = { slots: List[Slot], timedOut: bool, signals: Set[Output] }
 
+  // Node p before its first input. heads has the slots and rounds whose coin is 1.
+  pure def fresh(p: Node, heads: Set[(Node, Round)]): Epoch = {
+    def forEach(x) = range(0, N).foldl([], (l, _) => l.append(x))
+    { timedOut: false, signals: Set(), slots: range(0, N).foldl([], (l, j) => l.append({
+      self: p, proposer: j, heads: heads.filter(x => x._1 == j).map(x => x._2),
+      heard: forEach(Set()), latest: forEach(0), sent: Set(), seen: Set(), accepted: Set(), delivered: Set(), decided: Set(),
+      held: false, rejected: false, round: 0, estimate: Set(), ends: [], fired: Set() })) }
+  }
+
   pure def update(e: Epoch, j: Node, f: Slot => Slot): Epoch = { ...e, slots: e.slots.replaceAt(j, f(e.slots[j])) }
 
-  // A slot is settled if it is in, or suspected and out. Once WAIT slots are, a node rejects the
-  // rest: suspects at once, the others after the timeout.
+  // A node that has accepted WAIT headers gives up on the late slots after the timeout. Once WAIT
+  // slots are in, it rejects those that are still open.
   pure def settle(e: Epoch): Epoch = {
-    def every(p) = e.slots.select(p).length() == N
-    val enough = e.slots.select(s => s.decided == Set(1) or (s.suspected and some(s.decided))).length() >= WAIT
-    val complete = every(s => s.decided == Set(0) or (s.decided == Set(1) and some(s.delivered)))
-    val done = complete and every(s => s.halted() and (s.decided == Set(0) or s.delivered.exists(h => s.senders(Echo(h)).size() == N)))
+    def count(p) = e.slots.select(p).length()
+    val enough = count(s => some(s.accepted)) >= WAIT
+    val rejects = count(s => s.decided.contains(1)) >= WAIT
+    val complete = count(s => s.decided == Set(0) or (s.decided == Set(1) and some(s.delivered))) == N
+    val done = complete and count(s => s.halted() and (s.decided == Set(0) or s.delivered.exists(h => s.senders(Echo(h)).size() == N))) == N
     if (not(enough)) e else { ...e,
-      slots: e.slots.foldl([], (l, s) => l.append(
-        if (s.suspected) s.reject("reject a suspect, as enough slots are settled")
-        else if (e.timedOut) s.reject("reject after the timeout") else s)),
+      slots: if (e.timedOut) e.slots.foldl([], (l, s) => l.append(if (rejects) s.giveUp().reject() else s.giveUp())) else e.slots,
       signals: Set(StartTimeout).union(if (done) Set(Complete, Done) else if (complete) Set(Complete) else Set()) }
   }
 
   pure def react(e: Epoch, p: Node, input: Input): Epoch = settle(match input {
-    | Propose => e.update(p, s => s.send("VAL", Set(Val(PROPOSAL))))
-    | Held(j) => e.update(j, s => s.send("ECHO", s.seen.map(h => Echo(h))))
-    | Reject(j) => e.update(j, s => s.reject("reject a suspect early"))
+    | Propose => e.update(p, s => s.propose())
+    | Held(j) => e.update(j, s =>
+        if (s.sent.contains(Nothing)) { ...s, held: true }.fire("no ECHO after NOTHING")
+        else { ...s, held: true }.send("ECHO", s.seen.map(h => Echo(h))))
     | TimedOut => { ...e, timedOut: true }
     | Receive(a) => a.parts.foldl(e, (x, part) => x.update(part.slot, s => s.handle(a.sender, part.msg)))
   })
@@ -258,42 +288,37 @@ module epoch {
     .union(e.slots[j].delivered.exclude(d.slots[j].delivered).map(h => Delivered({ slot: j, h: h })))
     .union(e.slots[j].decided.exclude(d.slots[j].decided).map(v => Decided({ slot: j, v: v }))))
 
-  // ---- The system: three correct nodes, a Byzantine one, and the network ----
+  // ---- The system: the correct nodes, the Byzantine ones, and the network ----
 
   type Packet = { sender: Node, receiver: Node, part: Part }
-  var setup: { byzantine: Node, suspects: Set[Node], heads: Set[(Node, Round)] }
-  var nodes: List[Epoch] // the Byzantine node's entry never changes
+  var setup: { faulty: Set[Node], correct: Set[Node], heads: Set[(Node, Round)] }
+  var nodes: List[Epoch] // the entries of faulty nodes never change
   var flight: Set[Packet]
   var last: { node: Node, input: Input, sent: Set[Part], outputs: Set[Output] } // what the Go code must do too
 
-  val CORRECT = NODES.exclude(Set(setup.byzantine))
+  val FAULTY = setup.faulty
+  val CORRECT = setup.correct
   def slot(p: Node, j: Node): Slot = nodes[p].slots[j]
 
   action init = {
-    nondet byzantine = NODES.oneOf()
-    nondet suspects = NODES.powerset().filter(x => x.size() <= F).oneOf()
+    nondet faulty = NODES.powerset().filter(x => x.size() == F).oneOf()
     nondet heads = tuples(NODES, Set(3, 7, 11)).powerset().oneOf()
     all {
-      setup' = { byzantine: byzantine, suspects: suspects, heads: heads },
-      nodes' = range(0, N).foldl([], (es, p) => es.append({ timedOut: false, signals: Set(), slots: range(0, N).foldl([], (l, j) => l.append({
-        self: p, proposer: j, suspected: suspects.contains(j), heads: heads.filter(x => x._1 == j).map(x => x._2),
-        heard: [Set(), Set(), Set(), Set()], latest: [0, 0, 0, 0], sent: Set(), seen: Set(), delivered: Set(), decided: Set(),
-        rejected: false, round: 0, estimate: Set(), ends: [], fired: Set() })) })),
+      setup' = { faulty: faulty, correct: NODES.exclude(faulty), heads: heads },
+      nodes' = range(0, N).foldl([], (es, p) => es.append(fresh(p, heads))),
       flight' = Set(),
-      last' = { node: byzantine, input: Propose, sent: Set(), outputs: Set() },
+      last' = { node: -1, input: Propose, sent: Set(), outputs: Set() },
     }
   }
 
   // The inputs that node p may get from its owner now, and those that it is sure to get.
   def offered(p: Node): Set[Input] =
-    NODES.filter(j => slot(p, j).seen.exists(h => not(slot(p, j).sent.contains(Echo(h))))).map(j => Held(j))
-      .union(setup.suspects.filter(j => not(slot(p, j).rejected or slot(p, j).hasSent(READIES))).map(j => Reject(j)))
-      .union(if (slot(p, p).sent.contains(Val(PROPOSAL))) Set() else Set(Propose))
+    NODES.filter(j => some(slot(p, j).seen) and not(slot(p, j).held)).map(j => Held(j))
+      .union(if (slot(p, p).hasSent(PROPOSALS)) Set() else Set(Propose))
       .union(if (nodes[p].signals.contains(StartTimeout) and not(nodes[p].timedOut)) Set(TimedOut) else Set())
-  def owed(p: Node): Set[Input] =
-    offered(p).filter(x => match x { | Held(j) => j != setup.byzantine | Reject(_) => false | _ => true })
+  def owed(p: Node): Set[Input] = offered(p).exclude(FAULTY.map(j => Held(j)))
 
-  // Node p takes one input. The Byzantine node may say anything; the others' messages must be in flight.
+  // Node p takes one input. Faulty nodes may say anything; the others' messages must be in flight.
   action take(p: Node, input: Input): bool = {
     val e = nodes[p].react(p, input)
     val sent = NODES.map(j => e.slots[j].sent.exclude(slot(p, j).sent).map(m => { slot: j, msg: m })).flatten()
@@ -303,7 +328,7 @@ module epoch {
     }
     all {
       CORRECT.contains(p),
-      if (some(arrived)) arrived.forall(x => x.part.msg.isFor(p) and (x.sender == setup.byzantine or flight.contains(x)))
+      if (some(arrived)) arrived.forall(x => x.part.msg.isFor(p) and (FAULTY.contains(x.sender) or flight.contains(x)))
       else offered(p).contains(input),
       setup' = setup,
       nodes' = nodes.replaceAt(p, e),
@@ -326,25 +351,28 @@ module epoch {
       take(p, input),
       nondet x = flight.filter(x => x.receiver == p).oneOf()
       take(p, Receive({ sender: x.sender, parts: [x.part] })),
+      nondet i = FAULTY.oneOf()
       nondet j = NODES.oneOf()
       nondet r = 0.to(slot(p, j).round + 2).oneOf()
       nondet m = messages(p, r).oneOf()
-      take(p, Receive({ sender: setup.byzantine, parts: [{ slot: j, msg: m }] })),
+      take(p, Receive({ sender: i, parts: [{ slot: j, msg: m }] })),
     }
   }
 
   // ---- Invariants ----
 
   val decisions = NODES.mapBy(j => CORRECT.map(p => slot(p, j).decided).flatten())
+  val skipped = NODES.filter(j => CORRECT.exists(p => slot(p, j).givenUp().size() >= WAIT))
   val headers = NODES.mapBy(j => CORRECT.map(p => slot(p, j).delivered).flatten())
 
   // No two correct nodes decide differently, or deliver different headers.
   invariant agreement = NODES.forall(j => decisions.get(j).size() <= 1 and headers.get(j).size() <= 1)
 
-  // A correct proposer's slot delivers its header only. A slot is out only if a correct node rejected it.
+  // A correct proposer's slot delivers its header only. A slot is out only if a correct node rejected
+  // it, or has heard WAIT nodes echo nothing or pass.
   invariant validity = NODES.forall(j => and {
     CORRECT.contains(j) implies headers.get(j).forall(h => slot(j, j).sent.contains(Val(h))),
-    decisions.get(j).contains(0) implies CORRECT.exists(p => slot(p, j).rejected),
+    decisions.get(j).contains(0) implies (skipped.contains(j) or CORRECT.exists(p => slot(p, j).rejected)),
   })
 
   // A header that is in can be delivered: everybody will send READY for it, and a correct node has it.
@@ -353,10 +381,13 @@ module epoch {
     CORRECT.exists(p => slot(p, j).sent.contains(Echo(h))),
   }))
 
-  // At least N - 2F slots are in, and N - F if there is no suspect.
-  invariant enoughIn = NODES.filter(j => decisions.get(j).contains(0)).size() <= F + setup.suspects.size()
+  // No correct node sends READY in a skipped slot, before or afterwards.
+  invariant skipIsSafe = skipped.forall(j => CORRECT.forall(p => not(slot(p, j).hasSent(READIES))))
 
-  // When all messages of correct nodes have arrived, the epoch is over, whatever the Byzantine node withholds.
+  // At least N - F slots are in.
+  invariant enoughIn = NODES.filter(j => decisions.get(j).contains(0)).size() <= F
+
+  // When all messages of correct nodes have arrived, the epoch is over, whatever the faulty nodes withhold.
   val quiescent = not(some(flight)) and CORRECT.forall(p => not(some(owed(p))))
   invariant notStuck = quiescent implies CORRECT.forall(p =>
     nodes[p].signals.contains(Complete) and NODES.forall(j => slot(p, j).halted()))

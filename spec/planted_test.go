@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,6 +17,7 @@ type plant struct{ name, file, old, changed string }
 
 const (
 	acsFile    = "../acs/acs.go"
+	frozenCode = "../acs/frozen.go"
 	slotFile   = "../acs/slot.go"
 	settleFile = "../aba/settle.go"
 	rbcFile    = "../rbc/rbc.go"
@@ -26,11 +28,9 @@ var drifts = []plant{
 	{"ready-is-no-vote", slotFile, "&& sl.readies.Add(from) {", "&& msg.First && sl.readies.Add(from) {"},
 	{"always-says-first", slotFile, "!sl.agreement.SentBVal(false)", "true"},
 	{"always-hears-first", slotFile, "First: msg.First}", "First: true}"},
-	{"no-aux-with-ready", slotFile, "cfg.Quorum.Faulty() < 2", "false"},
+	{"aux-with-ready", slotFile, "Repropose: true,", "Repropose: true, Proven: true,"},
 	{"no-unanimity", settleFile, "if v || !m.cfg.Repropose {", "if !m.cfg.Repropose {"},
 	{"unanimity-n-f", settleFile, "m.first[bit(v)].Len() < m.cfg.Quorum.All()", "m.first[bit(v)].Len() < m.cfg.Quorum.Wait()"},
-	{"no-re-propose", slotFile, "if ready {", "if ready && !sl.rejected {"},
-	{"suspects-biased-to-1", slotFile, "!suspected,", "true,"},
 	{"proposer-is-no-echo", rbcFile, "m.quorum.Echo(), m.proposer)", "m.quorum.Echo())"},
 	{"fetch-from-one", rbcFile, "m.asked.Len() >= m.quorum.Amplify()", "m.asked.Len() >= 1"},
 	{"decide-at-f", settleFile, "if n >= m.cfg.Quorum.Amplify() {", "if n >= 1 {"},
@@ -41,11 +41,41 @@ var drifts = []plant{
 	{"early-share", settleFile, "r.confSent = true", "r.confSent = true; m.askCoin(s, coin.Release)"},
 	{"other-coin", settleFile, "m.conclude(s, r.confirmed, c)", "m.conclude(s, r.confirmed, !c)"},
 	{"no-late-coin", settleFile, "if n < m.current && ", "if false && "},
-	{"suspects-out-not-settled", acsFile, "ok && (v || sl.suspected)", "ok && v"},
-	{"settled-at-f+1", acsFile, "m.settled() >= m.cfg.Quorum.Wait()", "m.settled() >= m.cfg.Quorum.Amplify()"},
-	{"suspects-wait", acsFile, "if m.timedOut || sl.suspected {", "if m.timedOut {"},
-	{"nobody-waits", acsFile, "if m.timedOut || sl.suspected {", "if true {"},
+	{"proposer-gives-up", rbcFile, "m.self != m.proposer && !m.echoed", "!m.echoed"},
+	{"proposer-is-believed", rbcFile, "case from == m.proposer:", "case false:"},
+	{"gives-up-after-ready", rbcFile, "!m.echoed && !m.readied", "!m.echoed"},
+	{"echo-after-nothing", rbcFile, "m.echoed = true\n\t\t\ts.Broadcast(Msg{Kind: Nothing})", "s.Broadcast(Msg{Kind: Nothing})"},
+	{"skip-at-f+1", rbcFile, "m.nothing.Len() >= m.quorum.Wait()", "m.nothing.Len() >= m.quorum.Amplify()"},
+	{"passes-at-f", rbcFile, "m.nothing.Len() >= m.quorum.Amplify()", "m.nothing.Len() >= m.quorum.Faulty()"},
+	{"passes-at-n-f", rbcFile, "m.nothing.Len() >= m.quorum.Amplify()", "m.nothing.Len() >= m.quorum.Wait()"},
+	{"pass-does-not-count", rbcFile, "!m.skipped && m.nothing.Len() >=", "!m.skipped && !m.nothing.Has(m.proposer) && m.nothing.Len() >="},
+	{"anybody-passes", rbcFile, "case from != m.proposer:", "case false:"},
+	{"pass-after-val", rbcFile, "case m.val != nil || m.echoes", "case m.echoes"},
+	{"val-after-pass", rbcFile, "if m.nothing.Has(from) {\n\t\treturn", "if false {\n\t\treturn"},
+	{"no-skip", slotFile, "sl.absorbAgreement(s, sl.agreement.Exclude())", ""},
+	{"accepted-at-f+1", acsFile, "sl.accepted }) >= m.cfg.Quorum.Wait()", "sl.accepted }) >= m.cfg.Quorum.Amplify()"},
+	{"gives-up-at-once", acsFile, "m.enough && m.timedOut && !m.gaveUp", "m.enough && !m.gaveUp"},
+	{"rejects-before-giving-up", acsFile, "if m.gaveUp && m.count(", "if m.count("},
+	{"rejects-at-f+1", acsFile, ".in) >= m.cfg.Quorum.Wait()", ".in) >= m.cfg.Quorum.Amplify()"},
+	{"rejects-what-is-decided", acsFile, "Decided(); !decided {", "Decided(); !decided || true {"},
+}
+
+// frozenDrifts are those that the traces of protocol versions 0 to 2 must show.
+var frozenDrifts = []plant{
+	{"no-re-propose", slotFile, "if ready {", "if ready && !sl.rejected {"}, // only AUX with READY shows it
 	{"complete-undelivered", acsFile, "if !ok || v && !sl.delivered {", "if !ok || v && false {"},
+	{"no-aux-with-ready", frozenCode, "c.Quorum.Faulty() < 2", "false"},
+	{"suspects-biased-to-1", frozenCode, "!c.suspects(id),", "true,"},
+	{"suspects-out-not-settled", frozenCode, "decided && (v || m.cfg.suspects(sl.id))", "decided && v"},
+	{"settled-at-f+1", frozenCode, "m.count(settled) >= m.cfg.Quorum.Wait()", "m.count(settled) >= m.cfg.Quorum.Amplify()"},
+	{"suspects-wait", frozenCode, "(m.timedOut || m.cfg.suspects(sl.id))", "m.timedOut"},
+	{"nobody-waits", frozenCode, "(m.timedOut || m.cfg.suspects(sl.id))", "true"},
+}
+
+// lapses are changes of the code that the simulator's histories show. The second is harmless until a restart.
+var lapses = []plant{
+	{"gives-up-at-once", acsFile, "m.enough && m.timedOut && !m.gaveUp", "m.enough && !m.gaveUp"},
+	{"replay-forgets-the-timeout", "../ledger/journal.go", "step, err := ep.call(&e)", "if e.Kind == Timeout { return s, nil }; step, err := ep.call(&e)"},
 }
 
 // bug is a change of the specification, with an invariant that it violates.
@@ -56,28 +86,52 @@ type bug struct {
 }
 
 var bugs = []bug{
-	{plant{"decide-against-the-coin", specFile, "if (s.ends[r] == s.coin(r)) on.decide", "if (s.ends[r] != BITS) on.decide"}, "agreement", 0x2565},
-	{plant{"one-decide-0-is-believed", specFile, "s.senders(Decide(v)).size() >= AMPLIFY", "s.senders(Decide(v)).size() > F * v"}, "agreement", 0xc90},
-	{plant{"unanimity-decides-0", specFile, "if (unanimous) Set(1)", "if (unanimous) Set(0)"}, "validity", 1},
-	{plant{"echo-quorum-f+1", specFile, "union(also).size() >= ECHO", "union(also).size() >= AMPLIFY"}, "deliverable", 1},
-	{plant{"unanimity-of-one", specFile, "s.sendersOf(FIRST_VOTES).size() >= N", "s.sendersOf(FIRST_VOTES).size() >= 1"}, "deliverable", 1},
-	{plant{"settled-at-once", specFile, "some(s.decided))).length() >= WAIT", "some(s.decided))).length() >= 0"}, "enoughIn", 1},
-	{plant{"no-re-propose", specFile, "if (not(some(hs)) or s.hasSent(READIES)) s", "if (not(some(hs)) or s.hasSent(READIES) or s.rejected) s"}, "notStuck", 0x29d},
-	{plant{"halt-at-decision", specFile, "s.senders(Decide(v)).size() >= WAIT", "s.senders(Decide(v)).size() >= 0"}, "notStuck", 0x6e3},
+	{plant{"decide-against-the-coin", specFile, "if (s.ends[r] == s.coin(r)) on.decide", "if (s.ends[r] != BITS) on.decide"}, "agreement", 0x12},
+	{plant{"one-decide-0-is-believed", specFile, "s.senders(Decide(v)).size() >= AMPLIFY", "s.senders(Decide(v)).size() > F * v"}, "agreement", 0x7546},
+	{plant{"unanimity-decides-0", specFile, "if (unanimous) Set(1)", "if (unanimous) Set(0)"}, "validity", 2},
+	{plant{"echo-quorum-f+1", specFile, "union(also).size() >= ECHO", "union(also).size() >= AMPLIFY"}, "skipIsSafe", 0x1aa},
+	{plant{"unanimity-of-one", specFile, "s.sendersOf(FIRST_VOTES).size() >= N", "s.sendersOf(FIRST_VOTES).size() >= 1"}, "deliverable", 2},
+	{plant{"rejects-at-once", specFile, "if (not(enough)) e else", "if (not(enough)) { ...e, slots: e.slots.foldl([], (l, s) => l.append(s.reject())) } else"}, "enoughIn", 2},
+	{plant{"proposer-gives-up", specFile, "bool = i != s.proposer", "bool = true"}, "skipIsSafe", 0x14b},
+	{plant{"aux-with-ready", specFile, "bvals(0, Set(0)))) })))", "bvals(0, Set(0)))) }))).send(rule, if (s.halted()) Set() else Set(Aux({ r: 0, v: 1 })))"}, "notStuck", 0x27},
+	{plant{"no-re-propose", specFile, "if (not(some(hs)) or s.hasSent(READIES)) s", "if (not(some(hs)) or s.hasSent(READIES) or s.rejected) s"}, "notStuck", 0x1b85},
+	{plant{"passes-at-f", specFile, "s.senders(Nothing).size() >= AMPLIFY", "s.senders(Nothing).size() >= F"}, "notStuck", 0x225},
+	{plant{"halt-at-decision", specFile, "s.senders(Decide(v)).size() >= WAIT", "s.senders(Decide(v)).size() >= 0"}, "notStuck", 0x2275},
 }
 
 // apply returns the changed file.
 func (p plant) apply(t *testing.T) string {
 	t.Helper()
-	text := readFile(t, p.file)
+	return p.applyTo(t, readFile(t, p.file))
+}
+
+func (p plant) applyTo(t *testing.T, text string) string {
+	t.Helper()
 	if n := strings.Count(text, p.old); n != 1 {
 		t.Fatalf("%s: the text %q occurs %d times in %s, and must occur once", p.name, p.old, n, p.file)
 	}
 	return strings.Replace(text, p.old, p.changed, 1)
 }
 
+// overlay returns the flag with which go builds the changed code.
+func (p plant) overlay(t *testing.T) string {
+	t.Helper()
+	original, err := filepath.Abs(p.file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	changed, overlay := filepath.Join(t.TempDir(), "changed.go"), filepath.Join(t.TempDir(), "overlay.json")
+	list, _ := json.Marshal(map[string]any{"Replace": map[string]string{original: changed}})
+	for name, data := range map[string][]byte{changed: []byte(p.apply(t)), overlay: list} {
+		if err := os.WriteFile(name, data, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return "-overlay=" + overlay
+}
+
 func TestPlantsFit(t *testing.T) {
-	for _, p := range drifts {
+	for _, p := range slices.Concat(drifts, frozenDrifts, lapses) {
 		p.apply(t)
 	}
 	for _, b := range bugs {
@@ -85,23 +139,16 @@ func TestPlantsFit(t *testing.T) {
 	}
 }
 
-// With any of these changes in the code, the kept traces fail.
+// With any of these changes in the code, the kept or the frozen traces fail.
 func TestDriftIsNoticed(t *testing.T) {
 	tier.Long(t)
-	for _, p := range drifts {
+	for i, p := range slices.Concat(drifts, frozenDrifts) {
 		t.Run(p.name, func(t *testing.T) {
-			original, err := filepath.Abs(p.file)
-			if err != nil {
-				t.Fatal(err)
+			test := "^TestKeptTraces$"
+			if i >= len(drifts) {
+				test = "^TestFrozenTraces$"
 			}
-			changed, overlay := filepath.Join(t.TempDir(), "changed.go"), filepath.Join(t.TempDir(), "overlay.json")
-			list, _ := json.Marshal(map[string]any{"Replace": map[string]string{original: changed}})
-			for name, data := range map[string][]byte{changed: []byte(p.apply(t)), overlay: list} {
-				if err := os.WriteFile(name, data, 0o600); err != nil {
-					t.Fatal(err)
-				}
-			}
-			out, err := exec.CommandContext(t.Context(), "go", "test", "-overlay", overlay, "-vet=off", "-run", "^TestKeptTraces$").CombinedOutput()
+			out, err := exec.CommandContext(t.Context(), "go", "test", p.overlay(t), "-vet=off", "-run", test).CombinedOutput()
 			if err == nil || !strings.Contains(string(out), ": step ") {
 				t.Fatalf("not noticed: %v\n%s", err, out)
 			}

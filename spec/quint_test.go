@@ -24,8 +24,8 @@ const (
 	batch = 40
 	// maxBatches is when -update gives up on a rule that no sample exercises.
 	maxBatches = 10
-	// maxSteps is ten times the length of a usual trace. The replay refuses a trace that it cuts short.
-	maxSteps = 2000
+	// maxSteps is several times the length of a usual trace of seven nodes. The replay refuses a trace that it cuts short.
+	maxSteps = 5000
 )
 
 // quint is a directory in which Quint is installed. It is outside the tree, which Go's tools and tests walk.
@@ -37,7 +37,7 @@ func install(t *testing.T) quint {
 		tier.Lacks(t, "npm")
 	}
 	q := quint(t.TempDir())
-	for _, name := range []string{"package.json", "package-lock.json", "adversary.qnt"} {
+	for _, name := range []string{"package.json", "package-lock.json", "adversary.qnt", "history.qnt", "evaluate.mjs"} {
 		q.write(t, name, readFile(t, name))
 	}
 	if out, err := q.command(t.Context(), limit, "npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund", "--fetch-retries=5"); err != nil {
@@ -65,6 +65,13 @@ func (q quint) command(ctx context.Context, limit time.Duration, name string, ar
 	return string(out), err
 }
 
+// resize returns the specification for other numbers of nodes and of headers in a slot.
+func resize(t *testing.T, spec string, nodes, headers int) string {
+	t.Helper()
+	spec = plant{"nodes", specFile, "N = 4", fmt.Sprint("N = ", nodes)}.applyTo(t, spec)
+	return plant{"headers", specFile, "HEADERS = 1.to(2)", fmt.Sprintf("HEADERS = 1.to(%d)", headers)}.applyTo(t, spec)
+}
+
 // run typechecks a specification, and checks all its invariants in each state of so many samples.
 func (q quint) run(t *testing.T, limit time.Duration, spec string, seed uint64, samples int) (string, error) {
 	t.Helper()
@@ -81,9 +88,9 @@ func (q quint) run(t *testing.T, limit time.Duration, spec string, seed uint64, 
 func verdict(out string) string { return out[max(0, len(out)-2000):] }
 
 // sample returns new traces, in which the invariants hold.
-func (q quint) sample(t *testing.T, seed uint64, samples int) []trace {
+func (q quint) sample(t *testing.T, nodes int, seed uint64, samples int) []trace {
 	t.Helper()
-	out, err := q.run(t, limit, readFile(t, specFile), seed, samples)
+	out, err := q.run(t, limit, resize(t, readFile(t, specFile), nodes, 2), seed, samples)
 	if err != nil || !strings.Contains(out, "[ok]") {
 		t.Fatalf("--seed=%d: %v\n%s", seed, err, verdict(out))
 	}
@@ -92,7 +99,7 @@ func (q quint) sample(t *testing.T, seed uint64, samples int) []trace {
 		t.Fatalf("--seed=%d: %d of %d traces: %v", seed, len(traces), samples, err)
 	}
 	for i := range traces {
-		traces[i].Name = fmt.Sprintf("--seed=%d, trace %d", seed, i+1)
+		traces[i].Name = fmt.Sprintf("N = %d, --seed=%d, trace %d", nodes, seed, i+1)
 	}
 	return traces
 }
@@ -112,20 +119,22 @@ func TestSamples(t *testing.T) {
 		_, err := q.run(t, 100*time.Millisecond, readFile(t, specFile), 1, 1e6)
 		wantError(t, "a million samples", err, "time limit")
 	})
-	t.Run("new", func(t *testing.T) { replayNew(t, q) })
+	t.Run("new", func(t *testing.T) { replayNew(t, q, 4, 2, batch) })
+	t.Run("seven", func(t *testing.T) { replayNew(t, q, 7, 1, batch/8) })
 	for _, b := range bugs {
 		t.Run(b.name, func(t *testing.T) { findBug(t, q, b) })
 	}
 }
 
-func replayNew(t *testing.T, q quint) {
-	seed, samples := tier.Seed(t, maxBatches+1), 2 // the seeds before it are those of the kept traces
+// replayNew takes so many samples, or in a hunt one batch after another.
+func replayNew(t *testing.T, q quint, nodes, samples, batch int) {
+	seed := tier.Seed(t, maxBatches+1) // the seeds before it are those of the kept traces
 	if tier.Hunt(t) >= time.Minute {
 		samples = batch
 	}
 	traces, steps := 0, 0
 	for end := time.Now().Add(tier.Hunt(t)); traces == 0 || time.Now().Before(end); seed++ {
-		for _, tr := range q.sample(t, spread(seed), samples) {
+		for _, tr := range q.sample(t, nodes, spread(seed), samples) {
 			if err := replay(tr, map[string]bool{}); err != nil {
 				t.Fatalf("%s: %v", tr.Name, err)
 			}
@@ -135,7 +144,7 @@ func replayNew(t *testing.T, q quint) {
 	t.Logf("%d traces, %d steps", traces, steps)
 }
 
-// keep writes keptFile: a batch of traces, and as many more as it takes to exercise everything.
+// keep writes keptFile: a batch of traces, as many more as it takes to exercise everything, and two of seven nodes.
 func keep(t *testing.T, q quint) {
 	spec, met := readFile(t, specFile), map[string]bool{}
 	k := kept{Version: version(spec)}
@@ -143,7 +152,7 @@ func keep(t *testing.T, q quint) {
 		if seed > maxBatches {
 			t.Fatalf("none of %d traces exercises %q", maxBatches*batch, unmet(spec, met))
 		}
-		for _, tr := range q.sample(t, spread(seed), batch) {
+		for _, tr := range q.sample(t, 4, spread(seed), batch) {
 			before := len(met)
 			if err := replay(tr, met); err != nil {
 				t.Fatalf("%s: %v", tr.Name, err)
@@ -154,6 +163,9 @@ func keep(t *testing.T, q quint) {
 		}
 		t.Logf("%d traces do not exercise %q", seed*batch, unmet(spec, met))
 	}
+	seven := q.sample(t, 7, spread(1), 2)
+	replayAll(t, seven)
+	k.Traces = append(k.Traces, seven...)
 	if err := os.WriteFile(keptFile, pack(t, k), 0o600); err != nil {
 		t.Fatal(err)
 	}

@@ -14,17 +14,16 @@ import (
 	"abad/rbc"
 )
 
-const nodes = 4
-
 // cluster is the real code in the place of a trace's correct nodes.
 type cluster struct {
 	trace
 	quorum   bft.Quorum
 	signers  []coin.Signer
-	machines [nodes]*acs.Machine
+	machines []*acs.Machine
 	flight   map[packet]acs.Msg
-	seen     [nodes]map[bft.ID]bft.Hash // by node and slot
-	met      map[string]bool            // which of [sights] the real code has shown
+	seen     []map[bft.ID]bft.Hash  // by node and slot
+	opened   map[[2]bft.ID][]string // by node and slot, the order of the proposer's first VAL, ECHO and PASS
+	met      map[string]bool        // which of [sights] and [passSights] the real code has shown
 }
 
 type packet struct {
@@ -38,6 +37,10 @@ type done struct{}
 // replay gives the inputs of a trace to the real code, and compares what it does in each step. It
 // adds to met what the trace has exercised.
 func replay(tr trace, met map[string]bool) error {
+	nodes, rules := len(tr.Setup.Faulty)+len(tr.Setup.Correct), bft.Rules(3)
+	if tr.frozen {
+		rules = 2
+	}
 	q, err := bft.NewQuorum(nodes)
 	if err != nil {
 		return err
@@ -52,11 +55,12 @@ func replay(tr trace, met map[string]bool) error {
 		}
 		suspects.Add(id)
 	}
-	c := cluster{trace: tr, quorum: q, signers: cointest.Signers(nodes, q.Amplify(), 1), flight: map[packet]acs.Msg{}, met: met}
+	c := cluster{trace: tr, quorum: q, signers: cointest.Signers(nodes, q.Amplify(), 1), flight: map[packet]acs.Msg{}, opened: map[[2]bft.ID][]string{}, met: met}
+	c.machines, c.seen = make([]*acs.Machine, nodes), make([]map[bft.ID]bft.Hash, nodes)
 	for id := range q.IDs() {
-		if id != tr.Setup.Byzantine {
+		if !c.faulty(id) {
 			c.seen[id] = map[bft.ID]bft.Hash{}
-			c.machines[id] = acs.New(acs.Config{Quorum: q, Self: id, Bench: suspects, Signer: c.signers[id], CoinName: c.coinName})
+			c.machines[id] = acs.New(acs.Config{Quorum: q, Self: id, Rules: rules, Bench: suspects, Signer: c.signers[id], CoinName: c.coinName})
 		}
 	}
 	for i, s := range tr.Steps {
@@ -72,20 +76,30 @@ func replay(tr trace, met map[string]bool) error {
 			if m != nil && !m.Slot(id).Decided {
 				return fmt.Errorf("the trace is cut short: slot %d is not decided", id)
 			}
+			if m != nil && m.Slot(id).GivenUp.Has(id) && slices.ContainsFunc(c.machines, func(o *acs.Machine) bool { return o != nil && o.Slot(id).Seen }) {
+				met["PASS to one node, VAL to another"] = true
+			}
 		}
 	}
+	met[fmt.Sprint(nodes, " nodes")] = true
 	for _, rule := range tr.Rules {
 		met[rule] = true
 	}
 	return nil
 }
 
+func (c *cluster) faulty(id bft.ID) bool { return slices.Contains(c.Setup.Faulty, id) }
+
 // coinName finds a name whose coin is the one in the trace.
 func (c *cluster) coinName(slot bft.ID, round uint32) []byte {
 	want := slices.Contains(c.Setup.Heads, [2]int{int(slot), int(round)})
 	for try := 0; ; try++ {
 		name := fmt.Appendf(nil, "slot %d, round %d, try %d", slot, round, try)
-		sig, err := c.signers[0].Combine(name, []coin.Share{{From: 0, Sig: c.signers[0].Sign(name)}, {From: 1, Sig: c.signers[1].Sign(name)}})
+		var shares []coin.Share
+		for id := range bft.ID(c.quorum.Amplify()) {
+			shares = append(shares, coin.Share{From: id, Sig: c.signers[id].Sign(name)})
+		}
+		sig, err := c.signers[0].Combine(name, shares)
 		if err != nil {
 			panic(err)
 		}
@@ -106,7 +120,7 @@ func (c *cluster) take(s step, number int) error {
 		return err
 	}
 	for _, f := range did.Faults {
-		if f.Peer != c.Setup.Byzantine {
+		if !c.faulty(f.Peer) {
 			return fmt.Errorf("it blames the correct node %d: %w", f.Peer, f.Why)
 		}
 	}
@@ -132,8 +146,12 @@ func (c *cluster) take(s step, number int) error {
 			if slot := m.Slot(out.Slot); slot.Unanimous && slot.Rounds == 1 && slot.Aux.Len() > 0 {
 				c.met["decide before round 0 ends"] = true
 			}
+			if by := m.Slot(out.Slot).GivenUp; by.Has(out.Slot) && by.Len() == c.quorum.Wait() {
+				c.met[skipWithPass(c.faulty(out.Slot))] = true
+			}
 		}
 	}
+	c.noteLatePass(m, s)
 	if m.Done() != wasDone {
 		got = append(got, show(done{}))
 		c.met["done"] = true
@@ -160,6 +178,21 @@ func (c *cluster) take(s step, number int) error {
 	return nil
 }
 
+// noteLatePass notes when it matters that a PASS after VAL is ignored: it would have skipped the slot.
+func (c *cluster) noteLatePass(m *acs.Machine, s step) {
+	for _, p := range s.Input.Value.Parts {
+		key, tag := [2]bft.ID{s.Node, p.Slot}, p.Msg.Tag
+		if p.Slot == s.Input.Value.Sender && (tag == "Val" || tag == "Echo" || tag == "Pass") && !slices.Contains(c.opened[key], tag) {
+			c.opened[key] = append(c.opened[key], tag)
+		}
+		if order := c.opened[key]; len(order) >= 2 && order[0] == "Val" && order[1] == "Pass" {
+			if slot := m.Slot(p.Slot); !slot.Decided && slot.GivenUp.Len() == c.quorum.Wait()-1 {
+				c.met["no skip with PASS after VAL"] = true
+			}
+		}
+	}
+}
+
 func (c *cluster) input(m *acs.Machine, s step, number int) (acs.Step, error) {
 	in := s.Input.Value
 	switch slot := bft.ID(in.N); s.Input.Tag {
@@ -178,7 +211,7 @@ func (c *cluster) input(m *acs.Machine, s step, number int) (acs.Step, error) {
 			if err != nil {
 				return acs.Step{}, err
 			}
-			if in.Sender == c.Setup.Byzantine {
+			if c.faulty(in.Sender) {
 				e.Msg.ABA.First = isZeroVote(e.Msg) && number%2 == 0
 				set = append(set, e.Msg)
 				continue
@@ -213,6 +246,10 @@ func (c *cluster) envelope(from bft.ID, p part) (bft.Envelope[acs.Msg], error) {
 		e.Msg.RBC = rbc.Msg{Kind: rbc.Val, Payload: header(p.Slot, a.N)}
 	case "Echo":
 		e.Msg.RBC = rbc.Msg{Kind: rbc.Echo, Hash: bft.Sum(header(p.Slot, a.N))}
+	case "Nothing":
+		e.Msg.RBC = rbc.Msg{Kind: rbc.Nothing}
+	case "Pass":
+		e.Msg.RBC = rbc.Msg{Kind: rbc.Pass}
 	case "Ready":
 		e.Msg.RBC, e.Msg.First = rbc.Msg{Kind: rbc.Ready, Hash: bft.Sum(header(p.Slot, a.H))}, a.First
 	case "Fetch":
@@ -291,25 +328,44 @@ func describe(e bft.Envelope[acs.Msg]) string {
 
 func outcome(suspected, in bool) string { return fmt.Sprintf("suspected: %v, in: %v", suspected, in) }
 
-// sights is what the real code must show in the kept traces.
+// sights is what the real code must show under every protocol version.
 var sights = []string{
 	"send VAL", "send ECHO", "send READY", "send FETCH", "send FOUND", "send BVAL", "send AUX", "send CONF", "send SHARE", "send DECIDE",
 	"acs.Seen", "acs.Delivered", "acs.Decided", "acs.StartTimeout", "acs.Complete", "done", "decide before round 0 ends",
-	outcome(false, false), outcome(false, true), outcome(true, false), outcome(true, true),
+	outcome(false, false), outcome(false, true),
 }
+
+func skipWithPass(faulty bool) string { return fmt.Sprintf("skip with PASS, faulty: %v", faulty) }
+
+// passSights is what it must also show under version 3.
+var passSights = []string{"send PASS", "PASS to one node, VAL to another", "no skip with PASS after VAL", skipWithPass(false), skipWithPass(true)}
 
 // unmet returns the rules of the specification and the sights that no trace has exercised.
 func unmet(spec string, met map[string]bool) []string {
-	return slices.DeleteFunc(append(names(spec, `"([^"]*)"`), sights...), func(name string) bool { return met[name] })
+	return without(slices.Concat(names(spec, `"([^"]*)"`), sights, passSights), met)
 }
 
-func TestKeptTraces(t *testing.T) {
-	traces, met, steps := keptTraces(t), map[string]bool{}, 0
+func without(wanted []string, met map[string]bool) []string {
+	return slices.DeleteFunc(slices.Clone(wanted), func(name string) bool { return met[name] })
+}
+
+// replayAll returns what the traces have exercised.
+func replayAll(t *testing.T, traces []trace) map[string]bool {
+	met, steps := map[string]bool{}, 0
 	for _, tr := range traces {
 		if err := replay(tr, met); err != nil {
 			t.Fatalf("%s: %v", tr.Name, err)
 		}
 		steps += len(tr.Steps)
+	}
+	t.Logf("%d traces, %d steps", len(traces), steps)
+	return met
+}
+
+func TestKeptTraces(t *testing.T) {
+	met := replayAll(t, keptTraces(t))
+	if !met["4 nodes"] || !met["7 nodes"] {
+		t.Error("there must be traces of 4 and of 7 nodes")
 	}
 	spec := readFile(t, specFile)
 	if missing := unmet(spec, met); len(missing) > 0 {
@@ -318,7 +374,13 @@ func TestKeptTraces(t *testing.T) {
 	if !slices.Contains(unmet(spec, nil), "decide by unanimity") {
 		t.Error("the names of the rules are not found in the specification")
 	}
-	t.Logf("%d traces, %d steps", len(traces), steps)
+}
+
+func TestFrozenTraces(t *testing.T) {
+	met := replayAll(t, frozenTraces(t))
+	if missing := without(sights, met); len(missing) > 0 || !met[outcome(true, false)] || !met[outcome(true, true)] {
+		t.Errorf("no trace exercises %q, or suspects that are in and out", missing)
+	}
 }
 
 func TestDamagedTracesAreRefused(t *testing.T) {
@@ -326,7 +388,9 @@ func TestDamagedTracesAreRefused(t *testing.T) {
 	first := func(tr *trace, is func(step) bool) *step { return &tr.Steps[slices.IndexFunc(tr.Steps, is)] }
 	sends := func(s step) bool { return len(s.Sent) > 0 }
 	emits := func(s step) bool { return len(s.Outputs) > 0 }
-	receives := func(s step) bool { return s.Input.Tag == "Receive" && s.Input.Value.Sender != whole.Setup.Byzantine }
+	receives := func(s step) bool {
+		return s.Input.Tag == "Receive" && slices.Contains(whole.Setup.Correct, s.Input.Value.Sender)
+	}
 	for _, c := range []struct {
 		what   string
 		damage func(*trace)
@@ -339,9 +403,9 @@ func TestDamagedTracesAreRefused(t *testing.T) {
 		{"an output less", func(tr *trace) { first(tr, emits).Outputs = nil }, "differ"},
 		{"an output more", func(tr *trace) { tr.Steps[0].Outputs = []variant{{Tag: "Complete"}} }, "differ"},
 		{"a message before it is sent", func(tr *trace) { tr.Steps[0] = *first(tr, receives) }, "in flight"},
-		{"an unknown node", func(tr *trace) { tr.Steps[0].Node = nodes }, "no correct node"},
+		{"an unknown node", func(tr *trace) { tr.Steps[0].Node = 4 }, "no correct node"},
 		{"an unknown sender", func(tr *trace) { first(tr, receives).Input.Value.Sender = -1 }, "no node -1"},
-		{"an unknown suspect", func(tr *trace) { tr.Setup.Suspects = []bft.ID{nodes} }, "no slot 4"},
+		{"an unknown suspect", func(tr *trace) { tr.Setup.Suspects = []bft.ID{4} }, "no slot 4"},
 		{"an unknown input", func(tr *trace) { tr.Steps[0].Input.Tag = "Crash" }, "unknown input"},
 		{"an unknown message", func(tr *trace) { tr.Steps[0].Sent = []part{{}} }, "unknown message"},
 		{"an unknown output", func(tr *trace) { tr.Steps[0].Outputs = []variant{{}} }, "unknown output"},

@@ -23,16 +23,24 @@ const (
 	howTo    = "go test ./spec -run TestSamples -update -timeout 1h"
 )
 
+// frozenFile has traces of the last specification of protocol versions 0 to 2. They are never recorded again.
+const frozenFile, frozenVersion = "testdata/frozen.json.gz", "f6eef9d2bd50"
+
 // trace is one run of the specification, reduced to its variables setup and last.
 type trace struct {
 	Name  string
 	Setup struct {
-		Byzantine bft.ID
-		Suspects  []bft.ID
-		Heads     [][2]int // slot and round
+		Faulty, Correct []bft.ID
+		Heads           [][2]int // slot and round
+
+		// Only in frozenFile.
+		Byzantine bft.ID   `json:",omitempty"`
+		Suspects  []bft.ID `json:",omitempty"`
 	}
 	Steps []step
 	Rules []string // those that had an effect
+
+	frozen bool
 }
 
 type step struct {
@@ -109,8 +117,8 @@ func pack(t *testing.T, content any) []byte {
 	return b.Bytes()
 }
 
-// unpack returns the kept traces, if they are of this specification.
-func unpack(data []byte, spec string) ([]trace, error) {
+// unpack returns the kept traces, if they are of this version of the specification.
+func unpack(data []byte, want string) ([]trace, error) {
 	z, err := gzip.NewReader(bytes.NewReader(data))
 	if err == nil {
 		data, err = io.ReadAll(z)
@@ -120,7 +128,7 @@ func unpack(data []byte, spec string) ([]trace, error) {
 	if err == nil {
 		err = json.Unmarshal(data, &head)
 	}
-	if want := version(spec); err == nil && head.Version != want {
+	if err == nil && head.Version != want {
 		return nil, fmt.Errorf("the traces are of version %q of %s, which is now version %q; make new ones with: %s", head.Version, specFile, want, howTo)
 	}
 	var k kept
@@ -138,9 +146,22 @@ func unpack(data []byte, spec string) ([]trace, error) {
 
 func keptTraces(t *testing.T) []trace {
 	t.Helper()
-	traces, err := unpack([]byte(readFile(t, keptFile)), readFile(t, specFile))
+	traces, err := unpack([]byte(readFile(t, keptFile)), version(readFile(t, specFile)))
 	if err != nil {
 		t.Fatalf("%s: %v", keptFile, err)
+	}
+	return traces
+}
+
+func frozenTraces(t *testing.T) []trace {
+	t.Helper()
+	traces, err := unpack([]byte(readFile(t, frozenFile)), frozenVersion)
+	if err != nil {
+		t.Fatalf("%s: %v", frozenFile, err)
+	}
+	for i := range traces {
+		tr, b := &traces[i], traces[i].Setup.Byzantine
+		tr.frozen, tr.Setup.Faulty, tr.Setup.Correct = true, []bft.ID{b}, []bft.ID{(b + 1) % 4, (b + 2) % 4, (b + 3) % 4}
 	}
 	return traces
 }
@@ -253,11 +274,11 @@ func wantError(t *testing.T, what string, err error, texts ...string) {
 func TestOtherVersionIsRefused(t *testing.T) {
 	spec, data := readFile(t, specFile), []byte(readFile(t, keptFile))
 	other := strings.Replace(spec, ">=", ">", 1)
-	_, err := unpack(data, other)
+	_, err := unpack(data, version(other))
 	wantError(t, "a changed rule", err, version(spec), version(other), howTo)
-	_, err = unpack(pack(t, map[string]any{"Version": "0123", "Traces": "of another shape"}), spec)
+	_, err = unpack(pack(t, map[string]any{"Version": "0123", "Traces": "of another shape"}), version(spec))
 	wantError(t, "another shape", err, `"0123"`, version(spec), howTo)
-	if _, err := unpack(data, "// A comment changes nothing.\n\n"+spec); err != nil {
+	if _, err := unpack(data, version("// A comment changes nothing.\n\n"+spec)); err != nil {
 		t.Error(err)
 	}
 }
@@ -270,16 +291,16 @@ func TestMalformedFilesAreRefused(t *testing.T) {
 		"empty": nil, "half": data[:len(data)/2], "a byte short": data[:len(data)-1], "a flipped bit": flipped, "text": []byte(spec),
 		"an unknown field": pack(t, map[string]any{"Version": version(spec), "Runs": 1}),
 	} {
-		_, err := unpack(bad, spec)
+		_, err := unpack(bad, version(spec))
 		wantError(t, what, err, "malformed")
 	}
-	_, err := unpack(pack(t, kept{Version: version(spec)}), spec)
+	_, err := unpack(pack(t, kept{Version: version(spec)}), version(spec))
 	wantError(t, "no traces", err, "no traces")
 }
 
 func TestMalformedOutputIsRefused(t *testing.T) {
 	const (
-		setup = "> setup { byzantine: 3, heads: Set((0, 7)), suspects: Set() }\n"
+		setup = "> setup { correct: Set(0, 1, 2), faulty: Set(3), heads: Set((0, 7)) }\n"
 		step  = "> step {\n  input: Propose,\n  node: 1,\n  outputs: Set(),\n  sent: Set({ msg: Val(2), slot: 1 })\n}\n"
 		rules = "> rules Set(\"VAL\")\n"
 	)
