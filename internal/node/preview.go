@@ -1,15 +1,13 @@
 package node
 
 import (
-	"slices"
 	"time"
 
-	"abad/acs"
 	"abad/bft"
+	"abad/internal/replica"
 	"abad/internal/wire"
 	"abad/ledger"
 	"abad/net"
-	"abad/rbc"
 )
 
 // preview has the votes that followed a peer's HELLO, and are beyond this node's window until f+1 peers have told their heights.
@@ -59,7 +57,7 @@ func givenUpFirst(self bft.ID, msgs [][]byte) [][]byte {
 		if len(raw) > 0 && raw[0] == wire.LedgerMsg {
 			set, _ = ledger.Decode(raw[1:]) // handleMessage blames the peer
 		}
-		if slices.ContainsFunc(set.ACS, func(m acs.Msg) bool { return m.Slot == self && m.RBC.Kind == rbc.Nothing }) {
+		if replica.GivesUpOn(set, self) {
 			first = append(first, raw)
 		} else {
 			rest = append(rest, raw)

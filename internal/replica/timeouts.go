@@ -7,6 +7,7 @@ import (
 	"abad/acs"
 	"abad/bft"
 	"abad/ledger"
+	"abad/rbc"
 )
 
 const (
@@ -91,6 +92,11 @@ func (r *Replica) undecided(epoch uint64) (missing, seen bft.IDSet) {
 		}
 	}
 	return missing, seen
+}
+
+// GivesUpOn reports whether votes have an ECHO of nothing for a slot.
+func GivesUpOn(votes ledger.Set, slot bft.ID) bool {
+	return slices.ContainsFunc(votes.ACS, func(m acs.Msg) bool { return m.Slot == slot && m.RBC.Kind == rbc.Nothing })
 }
 
 func (r *Replica) hopeless(s acs.Slot) bool { return r.quorum.All()-s.GivenUp.Len() < r.quorum.Echo() }
