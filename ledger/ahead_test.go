@@ -99,3 +99,14 @@ func TestWhoJoinsHowFar(t *testing.T) {
 		}
 	}
 }
+
+// If another process with a node's key has proposed, the node makes its block from the header that was accepted, not from its own.
+func TestALateProposalReplacesNoHeader(t *testing.T) {
+	m := newWindow(t, 4, 1, Limits{}, 4).ledger(0)
+	var s Step
+	ep, accepted := m.epoch(1), Header{Time: 5}
+	m.absorb(&s, ep, acs.Delivered{Slot: 0, Header: accepted.Encode()})
+	if m.proposed(ep, Header{Time: 9}); ep.slots[0].header.Time != accepted.Time {
+		t.Errorf("the slot has the header %+v", ep.slots[0].header)
+	}
+}

@@ -109,8 +109,9 @@ func (m *Machine) adopts(author bft.ID, epoch uint64) bool {
 // comes back.
 func (m *Machine) proposed(ep *epoch, h Header) {
 	m.opened = max(m.opened, ep.number)
-	sl := &ep.slots[m.cfg.Self]
-	sl.list(h)
+	if sl := &ep.slots[m.cfg.Self]; !sl.delivered { // or another process with this node's key has proposed
+		sl.list(h)
+	}
 	m.end.named(m.cfg.Self, ep.number, h.Next)
 }
 
