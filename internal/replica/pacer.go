@@ -36,8 +36,8 @@ const (
 	// Headers are late if nodes do not follow each other. But a faulty node that never rests must
 	// not make the others open more epochs than their processors can finish.
 	followPart = 4
-	// While processors are short, each further value of a batch makes the rest last perValue, see [pacer.gather]. They begin to
-	// be at a load of someLoad, and are fully at fullLoad.
+	// On a busy machine, each further value of a batch adds up to perValue to the rest, see [pacer.gather]: nothing at a
+	// load of someLoad, and all of it from fullLoad on.
 	perValue           = 4 * time.Millisecond
 	someLoad, fullLoad = 0.75, 0.95
 )
