@@ -358,8 +358,10 @@ func testStoresLost(t *testing.T, nodes, lost int) {
 		c.startAll()
 		for i := range lost {
 			eventually(t, "a node that says that its silence cannot end", func() bool {
-				if c.nodes[i].head.IsClosed() { // enough peers are left to confirm its backup
-					c.transferred(i)
+				for k := range lost { // a node has to hear from all of them
+					if c.nodes[k].head.IsClosed() { // enough peers are left to confirm its backup
+						c.transferred(k)
+					}
 				}
 				s, err := c.nodes[i].Status(within(t))
 				return err == nil && s.Stuck && !s.Ready && strings.Contains(s.Checks[0].Text, "abad reopen")
