@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -539,5 +540,25 @@ func TestPruningGoesOnWithoutAPeer(t *testing.T) {
 		c.start(3)
 		c.transferred(3)
 		c.isWhole()
+	})
+}
+
+// A peer cannot hold up pruning by asking for the snapshot of a block that the log has passed, not even for one without parts.
+func TestNoLeaseOfThePast(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c := oldCluster(t, 0)
+		c.startAll()
+		c.kill(3)
+		c.submitEach(0, 0, 3)
+		c.quiet()
+		n := c.nodes[0]
+		for _, test := range []struct{ asked, held uint64 }{{n.Height(), n.Height()}, {1, math.MaxUint64}} {
+			if _, err := n.answer(within(t), 3, wire.AskSnapshot, codec.Marshal(peers.SnapshotRequest{Height: test.asked})); err != nil {
+				t.Fatal(err)
+			}
+			if held := n.transfer.Oldest(); held != test.held {
+				t.Errorf("a request for block %d holds the blocks from %d on, want %d", test.asked, held, test.held)
+			}
+		}
 	})
 }

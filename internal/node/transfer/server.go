@@ -116,6 +116,9 @@ func (s *Server) lease(peer bft.ID, r peers.SnapshotRequest) *lease {
 		return l
 	}
 	s.end(peer)
+	if r.Height < s.conf.Store.Height() { // or a peer could hold up pruning for ever, with lease after lease
+		return nil
+	}
 	l := &lease{height: r.Height, parts: r.Parts, began: time.Now(), used: time.Now(), cancel: func() {}, done: make(chan struct{}), captures: []Capture{}}
 	s.leases[peer] = l
 	for _, name := range r.Parts {
