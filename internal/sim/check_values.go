@@ -170,7 +170,7 @@ func (f *facts) oldHorizon() uint64 {
 // forgotten returns how many blocks a log of this height may have forgotten.
 func (f *facts) forgotten(height int) int {
 	blocks := height
-	for blocks > 0 && f.fits(uint64(blocks), height, !f.tame() || f.w.plan.fast > 0) {
+	for blocks > 0 && f.remembered(uint64(blocks), height) {
 		blocks--
 	}
 	return blocks
@@ -178,10 +178,7 @@ func (f *facts) forgotten(height int) int {
 
 // remembered reports whether a log of this height still remembers the values of a
 // block.
-func (f *facts) remembered(block uint64, height int) bool { return f.fits(block, height, !f.tame()) }
-
-// fits reports whether the memory has room for the blocks from one to a height. fast says that ids may be from fast clocks.
-func (f *facts) fits(block uint64, height int, fast bool) bool {
+func (f *facts) remembered(block uint64, height int) bool {
 	limits := f.w.plan.limits
 	if height-int(block) <= f.w.plan.window {
 		return true
@@ -193,8 +190,8 @@ func (f *facts) fits(block uint64, height int, fast bool) bool {
 	for h := int(block); h <= height; h++ {
 		values += len(f.log[h-1].values)
 	}
-	if f.log[block-1].rules == 1 && fast {
-		values *= 2 // these rules give up to half of the memory to ids from fast clocks
+	if f.log[block-1].rules == 1 {
+		values += f.carried(block, height)
 	}
 	return limits.Values == 0 || values <= limits.Values
 }
@@ -213,6 +210,23 @@ func (w *world) keptValues() {
 
 // tame reports whether a run keeps to the clocks and ids for which they promise anything about births.
 func (f *facts) tame() bool { return !f.w.plan.anyClocks }
+
+// carried returns how many names from before a block rules 1 may have carried on at a height. They give up to half of the
+// memory to ids from fast clocks, whoever has submitted them.
+func (f *facts) carried(block uint64, height int) (names int) {
+	half := f.w.plan.limits.Values / 2
+	if half == 0 || !f.tame() {
+		return half
+	}
+	for _, before := range f.log[:block-1] {
+		for _, v := range before.values {
+			if born := v.Birth(); born > before.wall+ledger.MaxSkew && born <= f.log[height-1].wall+24*hour {
+				names++
+			}
+		}
+	}
+	return min(names, half)
+}
 
 // dated reports whether rules 0 and 1 promise that a value is in it once, however late a client submits it again.
 // Its id must have a time that can come from a clock. If the log cannot tell, that clock must have been right.

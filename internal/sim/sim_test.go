@@ -68,6 +68,15 @@ func TestBatchesFitBesideCarriedNames(t *testing.T) {
 	clean(t, new(Runner), Defaults(852)) // eight values wait at one node, and the log remembers eight
 }
 
+// Under version 1, an id from a faulty node's fast clock takes room in the memory like one from a client's.
+func TestNamesCarriedForAFaultyNode(t *testing.T) {
+	o := Defaults(89006121)
+	if p := draw(o, newDice(o.Seed)); p.rules != 1 || p.fast > 0 || p.anyClocks || p.limits.Values != 5 {
+		t.Fatalf("the seed now draws %v", p)
+	}
+	clean(t, new(Runner), o)
+}
+
 // A seed determines a run: the same events in the same order, whatever ran before.
 func TestSameSeedSameRun(t *testing.T) {
 	tier.Slow(t)
