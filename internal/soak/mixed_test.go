@@ -330,6 +330,11 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	m.goBack(0) // last, because a restored node abstains from votes for the rest of its era
 	load.reach(load.count()+100, time.Now().Add(patience))
 	m.replace(0, program)
+	follower := m.follower()
+	if earlier.rules == 2 {
+		follower.nodes[0].host[0] = m.old
+		follower.start(0)
+	}
 	for _, d := range m.nodes {
 		command(t, "member", "renew", "--home", d.home)
 	}
@@ -344,7 +349,7 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	}
 	if earlier.rules == 2 {
 		m.oldClientWorks()
-		m.oldProgramOnlyFollows()
+		m.oldProgramOnlyFollows(m.restartAfterUpgrade(follower))
 	}
 	t.Logf("%d values acknowledged", load.count())
 }

@@ -3,8 +3,10 @@ package soak
 import (
 	"crypto/rand"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -109,6 +111,25 @@ func (m *mixed) oldProgramOnlyFollows(others ...*daemon) {
 	if out, err := exec.CommandContext(within(m.t), m.old, "start", "--home", m.nodes[0].home).CombinedOutput(); !strings.Contains(string(out), "coin.key was written by a newer release") {
 		m.t.Errorf("the old program does not refuse a home with the newest rules: %v\n%s", err, out)
 	}
+}
+
+// restartAfterUpgrade checks that a follower of the old release has stopped with the first era, and gives it the present cluster.toml.
+func (m *mixed) restartAfterUpgrade(follower *cluster) *daemon {
+	m.t.Helper()
+	d, now := follower.nodes[0], m.roster(0)
+	m.poll("a follower that asks for the new cluster.toml", func() error {
+		s, err := d.client.Status(within(m.t))
+		if last := now.Ended.Last().Height; err == nil && (s.Height != last || !strings.Contains(fmt.Sprint(s.Unready), "with the new cluster.toml")) {
+			err = fmt.Errorf("the era ends with block %d, and it is at %d: %q", last, s.Height, s.Unready)
+		}
+		return err
+	})
+	follower.stop(0)
+	if err := os.WriteFile(d.host[slices.Index(d.host, "--key")+1], now.Encode(), 0o600); err != nil {
+		m.t.Fatal(err)
+	}
+	follower.start(0)
+	return d
 }
 
 // oldClientWorks uses the program of the old release with the present cluster.toml.
