@@ -292,7 +292,7 @@ func (n *node) goOver(peer int32) {
 }
 
 // learns reports whether a peer can take the node to a later era. A member asks those that it knows, and
-// they prove it. A new one believes f+1 others.
+// they prove it. If those have all left, its operator gives it the membership. A new one believes f+1 others.
 func (n *node) learns(from *node) bool {
 	switch {
 	case from.r == nil, len(from.disk.ended) <= len(n.disk.ended), from.liar != nil && from.liar.secret && !from.liar.leads:
@@ -300,7 +300,9 @@ func (n *node) learns(from *node) bool {
 	case n.outside():
 		return n.w.inEra(from.disk.ended)
 	}
-	return n.place(from.id) >= 0
+	return n.place(from.id) >= 0 || n.stays() && !slices.ContainsFunc(n.era().members, func(id bft.ID) bool {
+		return id != n.id && n.w.nodes[id].correct() && n.w.nodes[id].stays()
+	})
 }
 
 // pastAtEntry returns the past with which the node begins an era. A faulty one asks nobody.

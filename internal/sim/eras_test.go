@@ -26,3 +26,10 @@ func TestEras(t *testing.T) {
 	}
 	t.Logf("%+v", total.Stats)
 }
+
+// Node 3 is down while all its peers are replaced.
+func TestAMemberOutlastsItsPeers(t *testing.T) {
+	if r := clean(t, new(Runner), Defaults(89011178)); r.Joined != 3 || r.Away != 1 {
+		t.Errorf("the seed now has %+v", r.Stats)
+	}
+}

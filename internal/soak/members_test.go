@@ -164,6 +164,37 @@ func TestNewMemberMissesItsEra(t *testing.T) {
 	m.oneLog()
 }
 
+// The operator of a member that has missed changes gives it the present cluster.toml, as is necessary if all peers that it knew have left.
+func TestEnterAnEraByHand(t *testing.T) {
+	tier.Slow(t)
+	t.Parallel()
+	m := &members{cluster: newCluster(t, 4)}
+	m.startAll()
+	m.ready(m.all()...)
+	m.submit(3, "before")
+	m.kill(3)
+	away, stay := m.nodes[3], &members{cluster: &cluster{t: t, nodes: m.nodes[:3]}}
+	for era := uint64(2); era <= 3; era++ {
+		for _, d := range stay.nodes {
+			command(t, "member", "renew", "--home", d.home)
+		}
+		stay.inEra(era)
+		stay.submit(0, fmt.Sprint("era ", era))
+	}
+	if err := os.WriteFile(filepath.Join(away.home, home.ClusterFile), m.roster(0).Encode(), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.Remove(filepath.Join(away.home, home.CoinKeyFile)); err != nil {
+		t.Fatal(err)
+	}
+	m.start(3)
+	m.ready(m.all()...)
+	m.oneLog()
+	m.noFaults()
+	m.kill(0)
+	m.submit(3, "it votes")
+}
+
 // members is a cluster whose members change.
 type members struct {
 	*cluster
