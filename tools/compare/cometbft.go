@@ -52,7 +52,7 @@ func newCometBFT() *system {
 		shortest: func(delay time.Duration) map[string]string {
 			delays := func(n time.Duration) string { return (n * max(delay, 5*time.Millisecond)).String() }
 			return map[string]string{
-				"consensus.timeout_propose": delays(6), "consensus.timeout_propose_delta": delays(1),
+				"consensus.timeout_propose": delays(3), "consensus.timeout_propose_delta": delays(1),
 				"consensus.timeout_prevote": delays(2), "consensus.timeout_prevote_delta": delays(1),
 				"consensus.timeout_precommit": delays(1), "consensus.timeout_precommit_delta": delays(1),
 				"consensus.peer_query_maj23_sleep_duration": delays(2),

@@ -19,7 +19,7 @@ func newEtcd() *system {
 		settings: map[string]string{"log-level": "error"},
 		timeouts: map[string]string{"heartbeat-interval": "5", "election-timeout": "25"},
 		shortest: func(delay time.Duration) map[string]string {
-			ms := max(delay.Milliseconds(), 5)
+			ms := max(delay.Milliseconds()/2, 5) // with an election timeout of one round trip, nobody is elected
 			return map[string]string{"heartbeat-interval": fmt.Sprint(ms), "election-timeout": fmt.Sprint(5 * ms)}
 		},
 	}

@@ -56,7 +56,7 @@ func TestADistantPeerRunsTwice(t *testing.T) {
 		t.Fatalf("%d systems", len(all))
 	}
 	usual, short := all[1].tuned(freeze).settings, all[2].tuned(none).settings
-	if usual["election-timeout"] != "" || short["election-timeout"] != "250" || usual["log-level"] != "warn" || short["log-level"] != "warn" {
+	if usual["election-timeout"] != "" || short["election-timeout"] != "125" || usual["log-level"] != "warn" || short["log-level"] != "warn" {
 		t.Errorf("with default timeouts %v, with short ones %v", usual, short)
 	}
 }
