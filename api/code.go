@@ -54,6 +54,10 @@ const (
 	CodeTwoLogs          Code = "two_logs"
 	CodeNotFresh         Code = "not_fresh"
 	CodeOverBudget       Code = "over_budget"
+	CodeNoTopics         Code = "no_topics"
+	CodeBadEntry         Code = "bad_entry"
+	CodeNotAllowed       Code = "not_allowed"
+	CodeConditionFailed  Code = "condition_failed"
 )
 
 var statusCodes = map[int]Code{

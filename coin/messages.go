@@ -10,13 +10,14 @@ import (
 // Prefixes of what the group key signs. A signature for one purpose must never serve
 // another: if a certificate were also a coin, that coin would be known too early. Prefixes
 // separate the purposes, and fixed widths make each encoding unambiguous. The lengths differ
-// too: beacon 32, block 45, opening 46, epoch coin 67, attested value 80, decision 88, decision coin 91 bytes.
+// too: beacon 32, block 45, opening 46, epoch coin 67, topics 78, attested value 80, decision 88, decision coin 91 bytes.
 const (
 	coinPrefix     = "abad/coin/v1"
 	blockPrefix    = "abad/block/v1"
 	decidedPrefix  = "abad/decided/v1"
 	attestedPrefix = "abad/attested/v1"
 	openingPrefix  = "abad/opened/v1"
+	topicsPrefix   = "abad/topics/v1"
 )
 
 // What a coin belongs to.
@@ -85,6 +86,12 @@ func DecidedMessage(cluster bft.Hash, era uint64, decision string, value bool) [
 func AttestedMessage(topic string, value []byte) []byte {
 	name, content := sha256.Sum256([]byte(topic)), sha256.Sum256(value)
 	return append(append([]byte(attestedPrefix), name[:]...), content[:]...)
+}
+
+// TopicsMessage is what the head of all topics signs: "abad/topics/v1", the hash of a block's header, and the root of the
+// topics after that block. The header names the era, so a forced restart cannot give one head two meanings.
+func TopicsMessage(header, root bft.Hash) []byte {
+	return append(append([]byte(topicsPrefix), header[:]...), root[:]...)
 }
 
 // OpeningMessage is what nodes sign to open a sealed value: "abad/opened/v1" and the key that its sender has used

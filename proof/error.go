@@ -30,6 +30,15 @@ const (
 	StepOpening     Step = "opening"
 )
 
+// The steps that only topics have.
+const (
+	StepOrder    Step = "order"
+	StepEntry    Step = "entry"
+	StepList     Step = "list"
+	StepRange    Step = "range"
+	StepComplete Step = "complete"
+)
+
 // StepOf returns the step at which a check has failed, or "" if the error is no [ErrInvalid].
 func StepOf(err error) Step {
 	if f, ok := errors.AsType[*failure](err); ok {

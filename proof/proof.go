@@ -1,6 +1,6 @@
 // Package proof checks what nodes say, with nothing but the cluster's 96-byte public key: that a value is in the log
-// ([CheckValue]), that a decision was made ([CheckDecision]), that f+1 nodes say the same ([CheckAttestation]), or that
-// a beacon is the cluster's ([CheckBeacon]). docs/proofs.md specifies the formats and the checks.
+// ([CheckValue]), that a decision was made ([CheckDecision]), that f+1 nodes say the same ([CheckAttestation]), that
+// a beacon is the cluster's ([CheckBeacon]), or that a topic has some entries and no others ([CheckTopic]). docs/proofs.md specifies the formats and the checks.
 //
 // The proof of a value is a chain from the value to the key:
 //

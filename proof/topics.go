@@ -1,0 +1,218 @@
+package proof
+
+import (
+	"bytes"
+	"errors"
+	"iter"
+	"slices"
+
+	"abad/api"
+	"abad/coin"
+	"abad/internal/topictree"
+	"abad/ledger"
+	"abad/topic"
+)
+
+// TopicChecker checks the pages that answer a query, one after the other.
+//
+// Without a key it checks that each writer has signed its entry for this topic, and that the numbers fit. A node can then still
+// hide entries, reorder them, or add those of keys that were not allowed. With a key, each page must prove that it does not.
+type TopicChecker struct {
+	Key *coin.PublicKey
+	// Query is what the next page must answer. Check advances it.
+	Query api.TopicQuery
+	// Header is that of the block up to which the last page has proved the list.
+	Header ledger.BlockHeader
+	// Count is how long the list is known to be. No later page may be of a shorter one.
+	Count uint64
+
+	last *api.TopicEntry     // so far
+	end  *topictree.Frontier // after it
+}
+
+// Check checks the next page. If that fails, the checker is unchanged, and the error is an [ErrInvalid].
+func (c *TopicChecker) Check(page api.TopicPage) error {
+	var p TopicProof
+	if err := decodePage(page, c.Key != nil, &p); err != nil {
+		return err
+	}
+	if err := c.checkOrder(page); err != nil {
+		return err
+	}
+	if err := checkSignatures(page); err != nil {
+		return err
+	}
+	var proved provedRange
+	if c.Key != nil {
+		var err error
+		if proved, err = c.checkProof(page, &p); err != nil {
+			return err
+		}
+	}
+	c.Header, c.Query = p.Head.Header, c.Query.After(page)
+	c.Count = max(proved.count, page.Offset+uint64(len(page.Entries)))
+	if n := len(page.Entries); n > 0 {
+		c.last, c.end = new(page.Entries[n-1]), &proved.end
+	}
+	return nil
+}
+
+func decodePage(page api.TopicPage, withProof bool, p *TopicProof) error {
+	if err := topic.CheckName(page.Topic); err != nil {
+		return StepEncoding.failf("%w", err)
+	}
+	if len(page.Entries) > api.MaxEntries || page.Changes && page.Writer != nil {
+		return StepEncoding.failf("the page has more than %d entries, or is of two lists", api.MaxEntries)
+	}
+	err := exact(page.Height, page.Count, page.Offset)
+	for _, e := range page.Entries {
+		if err == nil {
+			err = exact(e.Number, e.Block, e.Index, e.Time)
+		}
+	}
+	if err == nil && withProof {
+		if err = decode("the proof", page.Proof, p); err != nil {
+			return StepEncoding.failf("%w", err)
+		}
+	}
+	return err
+}
+
+// checkOrder checks what needs no proof: the page is of the list that was asked for, and begins and continues as it should.
+func (c *TopicChecker) checkOrder(page api.TopicPage) error {
+	q, whole := c.Query, page.Writer == nil && !page.Changes
+	if topictree.Selected(page.Topic, page.Writer, page.Changes) != topictree.Selected(q.Topic, q.Writer, q.Changes) {
+		return StepOrder.failf("the page is of another topic or list")
+	}
+	if page.Count < c.Count {
+		return StepOrder.failf("the list has shrunk from %d entries to %d", c.Count, page.Count)
+	}
+	offset := page.Offset
+	switch {
+	case q.Last > 0:
+		offset = page.Count - min(page.Count, q.Last)
+	case q.From > 0 && whole:
+		offset = min(q.From-1, page.Count)
+	case q.From == 0 && q.Since.IsZero():
+		offset = min(q.Offset, page.Count)
+	}
+	if n := uint64(len(page.Entries)); page.Offset != offset || offset+n > page.Count || n == 0 && !page.End() {
+		return StepOrder.failf("the page has %d of %d entries after the first %d, and should begin after %d", n, page.Count, page.Offset, offset)
+	}
+	last := c.last
+	for i, e := range page.Entries {
+		switch {
+		case whole && e.Number != offset+uint64(i)+1, q.Skips(e.Number, e.Time), page.Writer != nil && e.Writer != *page.Writer,
+			page.Changes && e.Policy == nil, !page.Changes && e.Change:
+			return StepOrder.failf("entry %d does not belong at place %d of the list", e.Number, offset+uint64(i)+1)
+		case last != nil && !(api.Position{Block: last.Block, Index: last.Index}).Before(api.Position{Block: e.Block, Index: e.Index}):
+			return StepOrder.failf("entry %d is not after entry %d in the log", e.Number, last.Number)
+		}
+		last = &page.Entries[i]
+	}
+	return nil
+}
+
+func checkSignatures(page api.TopicPage) error {
+	var signed []*topic.Signed
+	var numbers []uint64
+	for _, e := range page.Entries {
+		if e.Pruned && e.Header == "" && len(e.Value) == 0 && e.Signature == "" {
+			continue
+		}
+		s, err := topic.ParseArmored(slices.Concat([]byte(e.Signature), []byte(e.Header), e.Value))
+		if err != nil {
+			return StepEntry.failf("entry %d: %w", e.Number, err)
+		}
+		switch header, _ := s.Split(); {
+		case e.Pruned || header != e.Header || s.Armor() != e.Signature || s.Writer != e.Writer || s.Digest() != e.Digest:
+			return StepEntry.failf("entry %d: its header, value, signature, writer and digest do not fit together", e.Number)
+		case s.Cluster != page.Cluster || s.Topic != page.Topic:
+			return StepEntry.failf("entry %d is signed for another cluster or topic", e.Number)
+		case e.Change != (s.Policy != nil) || e.Change && !bytes.Equal(e.Value, e.Policy.Encode()):
+			return StepEntry.failf("entry %d is not the change that is signed", e.Number)
+		}
+		signed, numbers = append(signed, s), append(numbers, e.Number)
+	}
+	if bad := topic.VerifyAll(signed); len(bad) > 0 {
+		return StepEntry.failf("entry %d: %w", numbers[bad[0]], topic.ErrSignature)
+	}
+	return nil
+}
+
+func (c *TopicChecker) checkProof(page api.TopicPage, p *TopicProof) (r provedRange, err error) {
+	if h := p.Head.Header; h.Epoch != page.Height || h.Cluster != page.Cluster {
+		return r, StepBlock.failf("the head is of block %d in cluster %s, and the page is not", h.Epoch, h.Cluster.Short())
+	}
+	var records [][]byte
+	for _, e := range page.Entries {
+		records = append(records, topictree.RecordOf(page.Topic, e).Encode())
+	}
+	if r, err = p.verifyRange(topictree.Selected(page.Topic, page.Writer, page.Changes), page.Offset, records); err != nil {
+		return r, err
+	}
+	before, _ := topictree.DecodeRecord(p.Before) // the list has it
+	switch q := c.Query; {
+	case r.count != page.Count:
+		return r, StepRange.failf("the list has %d entries, not %d", r.count, page.Count)
+	case c.end != nil && !slices.Equal(c.end.Hashes, r.begin.Hashes):
+		return r, StepRange.failf("the page continues other entries than those before it: has there been a forced restart?")
+	case page.Offset > 0 && (q.From > 0 || !q.Since.IsZero()) && !q.Skips(before.Count, before.Time):
+		return r, StepRange.failf("the page leaves out entry %d", before.Count)
+	}
+	return r, p.Head.verify(c.Key, page.Key)
+}
+
+// ProvedTopic is what [CheckTopic] has found.
+type ProvedTopic struct {
+	Name     string
+	Header   ledger.BlockHeader // of the block up to which all this holds
+	Count    uint64             // of the topic's entries
+	Complete bool               // the proof has them all, and all changes of the policy. Otherwise it has one entry
+	Policy   *topic.Policy      // of a complete topic; nil: it does not exist
+}
+
+// CheckTopic checks what abad proof --topic prints: the pages of all entries followed by those of all changes, or a single
+// page with one entry. It passes each page to checked. Their entries are in the topic, but only a nil error shows that no
+// others are. The error is that of pages or checked, or an [ErrInvalid].
+func CheckTopic(key *coin.PublicKey, pages iter.Seq2[api.TopicPage, error], checked func(api.TopicPage) error) (t ProvedTopic, err error) {
+	if key == nil {
+		return t, errors.New("a proof cannot be checked without the cluster's key")
+	}
+	var entries, changes *TopicChecker
+	var last api.TopicPage
+	count, fromStart := 0, false
+	for page, err := range pages {
+		if err != nil {
+			return t, err
+		}
+		if count++; count == 1 {
+			t.Name, fromStart = page.Topic, page.Offset == 0
+			entries = &TopicChecker{Key: key, Query: api.TopicQuery{Topic: t.Name, Offset: page.Offset}}
+		} else if changes == nil && page.Changes && last.End() {
+			changes = &TopicChecker{Key: key, Query: api.TopicQuery{Topic: t.Name, Changes: true}}
+		}
+		if changes == nil {
+			err = entries.Check(page)
+			t.Header, t.Count = entries.Header, page.Count
+		} else {
+			err = changes.Check(page)
+		}
+		if err == nil {
+			err = checked(page)
+		}
+		if last = page; err != nil {
+			return t, err
+		}
+		for _, e := range page.Entries {
+			if page.Changes && e.Block <= t.Header.Epoch {
+				t.Policy = e.Policy
+			}
+		}
+	}
+	t.Complete = fromStart && changes != nil && last.End() && last.Height >= t.Header.Epoch
+	if !t.Complete && (count != 1 || len(last.Entries) != 1) {
+		return t, StepComplete.failf("it has neither a whole topic with its changes, nor a single entry")
+	}
+	return t, nil
+}

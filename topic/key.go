@@ -1,0 +1,73 @@
+package topic
+
+import (
+	"crypto"
+	"crypto/ed25519"
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"strings"
+)
+
+const keyType = "ssh-ed25519"
+
+// ErrKeyType says that a key is of another type.
+var ErrKeyType = errors.New("only Ed25519 keys (ssh-ed25519) can write to topics")
+
+// Key is the Ed25519 public key of a writer.
+type Key [ed25519.PublicKeySize]byte
+
+// KeyOf returns the public key of a signer. The error is an [ErrKeyType].
+func KeyOf(signer crypto.Signer) (Key, error) {
+	public, is := signer.Public().(ed25519.PublicKey)
+	if !is || len(public) != len(Key{}) {
+		return Key{}, fmt.Errorf("the key is a %T: %w", signer.Public(), ErrKeyType)
+	}
+	return Key(public), nil
+}
+
+// ParseKey reads a key as a .pub file has it: "ssh-ed25519 AAAA...", and perhaps a comment.
+func ParseKey(text string) (Key, error) {
+	fields := strings.Fields(text)
+	if len(fields) >= 2 {
+		if blob, err := base64.StdEncoding.DecodeString(fields[1]); err == nil && len(blob) > 4 && strings.HasPrefix(string(blob[4:]), fields[0]) {
+			return parseKeyBlob(blob)
+		}
+	}
+	return Key{}, errors.New(`it is not an SSH public key like "ssh-ed25519 AAAA..."`) // the text may be a private one
+}
+
+func parseKeyBlob(blob []byte) (Key, error) {
+	kind, rest := cutString(blob)
+	if string(kind) != keyType {
+		return Key{}, fmt.Errorf("the key is of type %.40q: %w", kind, ErrKeyType)
+	}
+	if key, rest := cutString(rest); len(key) == len(Key{}) && len(rest) == 0 {
+		return Key(key), nil
+	}
+	return Key{}, errors.New("the Ed25519 key is malformed")
+}
+
+// blob returns the key as SSH sends it (RFC 8709, section 4).
+func (k Key) blob() []byte { return appendStrings(nil, []byte(keyType), k[:]) }
+
+// String returns the key as a .pub file has it, without a comment.
+func (k Key) String() string { return keyType + " " + base64.StdEncoding.EncodeToString(k.blob()) }
+
+// Fingerprint returns what ssh-keygen -l prints for the key.
+func (k Key) Fingerprint() string {
+	sum := sha256.Sum256(k.blob())
+	return "SHA256:" + base64.RawStdEncoding.EncodeToString(sum[:])
+}
+
+// MarshalText returns [Key.String].
+func (k Key) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
+
+// UnmarshalText accepts exactly that.
+func (k *Key) UnmarshalText(text []byte) (err error) {
+	if *k, err = ParseKey(string(text)); err == nil && k.String() != string(text) {
+		err = errors.New("the key has a comment or extra white space")
+	}
+	return err
+}
