@@ -11,7 +11,8 @@
 //	}
 //
 // While it runs, [Node.Submit] puts values into the log, [Node.Blocks] reads it, and [Node.Decide]
-// votes. [Node.SubmitSealed] hides a value from all nodes until its place is final.
+// votes. [Node.SubmitSealed] hides a value from all nodes until its place is final. [Node.Append] and [Node.FollowTopic]
+// write and read topics.
 //
 // The command `abad start` uses this package. To use a cluster without running a node,
 // see package client. To check what nodes say, see package proof. On Windows only those work,

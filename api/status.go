@@ -53,6 +53,8 @@ type Status struct {
 	// Halted says why a node that runs does not vote, or a follower does not copy; "" if it does.
 	Halted    Halt       `json:"halted,omitempty"`
 	Integrity *Integrity `json:"integrity,omitempty"` // nil from releases that do not check their store
+	// Topics is nil before protocol version 3.
+	Topics *TopicStatus `json:"topics,omitempty"`
 	// Signature is the node's own, of its height after a fresh read. It is there if the request has a nonce.
 	Signature []byte `json:"signature,omitempty"`
 }
@@ -105,7 +107,7 @@ type Ready struct {
 
 // ReadyCheck is one condition for a node to be ready.
 type ReadyCheck struct {
-	Name string `json:"name"` // "driver", "store", "memory", "peers" or "caught_up"
+	Name string `json:"name"` // "driver", "store", "memory", "peers", "caught_up" or "topics"
 	OK   bool   `json:"ok"`
 	Text string `json:"text"` // details for people
 }

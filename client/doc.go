@@ -28,6 +28,11 @@
 //	              at this node or another
 //	other errors  the value was refused and will not be in the log
 //
+// # Topics
+//
+// [Client.Append] signs an entry and appends it to a topic, perhaps on a condition. [Client.Entries] and [Client.FollowTopic]
+// read a topic and check each signature. With Config.Key they also check that no entry is missing.
+//
 // # Sealed values
 //
 // [Client.SubmitSealed] encrypts a text, so that no node can read it before its place in the log is final. Set

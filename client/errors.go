@@ -18,6 +18,7 @@ import (
 	"abad/batch"
 	"abad/internal/text"
 	"abad/proof"
+	"abad/topic"
 )
 
 var (
@@ -53,9 +54,9 @@ const (
 
 func (e *Error) Error() string { return fmt.Sprintf("%q (status %d)", e.Message, e.Status) }
 
-// Is makes the refusal by a node of another cluster an [ErrOtherLog].
+// Is makes the refusal by a node of another cluster an [ErrOtherLog], and that by a cluster without topics a [topic.ErrOldRules].
 func (e *Error) Is(target error) bool {
-	return target == ErrOtherLog && e.Status == http.StatusPreconditionFailed
+	return target == ErrOtherLog && e.Status == http.StatusPreconditionFailed || target == topic.ErrOldRules && e.Code == api.CodeNoTopics
 }
 
 // Passing reports whether the same request may succeed later.
@@ -152,7 +153,7 @@ func isDenial(err error) bool { return hasStatus(err, http.StatusNotFound) && !c
 // cannot reports whether an address does not offer a request, which says nothing of the others.
 func cannot(err error) bool {
 	switch codeOf(err) {
-	case api.CodeUnknownParameter, api.CodeUnknownPath, api.CodeWrongAddress, api.CodeWrongHost, api.CodeReadOnly, api.CodeNoTlog:
+	case api.CodeUnknownParameter, api.CodeUnknownPath, api.CodeWrongAddress, api.CodeWrongHost, api.CodeReadOnly, api.CodeNoTlog, api.CodeNoTopics:
 		return true
 	}
 	refused, ok := errors.AsType[*Error](err)

@@ -119,6 +119,8 @@ func final(document any) bool {
 	switch d := document.(type) {
 	case Page:
 		return !d.End()
+	case api.TopicPage:
+		return !d.End()
 	case Decision:
 		return d.Proof != nil
 	case Agreement:

@@ -37,7 +37,13 @@ const namesPart = 4 << 20
 
 // Backup writes everything that is durable now, as a consistent snapshot. The store can
 // be used in the meantime, but frees no space.
-func (s *Store) Backup(w io.Writer) error {
+func (s *Store) Backup(w io.Writer) error { return s.BackupWith(w, nil) }
+
+// Exporter gives meta records that a store does not have, as they were after a block.
+type Exporter func(height uint64, put func(Meta) error) error
+
+// BackupWith is [Store.Backup] with more meta records.
+func (s *Store) BackupWith(w io.Writer, more Exporter) error {
 	digest := blake3.New()
 	out := bufio.NewWriterSize(io.MultiWriter(w, digest), 1<<20)
 	_, _ = out.WriteString(backupHeader) // the next write repeats an error
@@ -45,7 +51,7 @@ func (s *Store) Backup(w io.Writer) error {
 		defer pace.Wake(s.upkeep)
 		s.keeping.RLock()
 		defer s.keeping.RUnlock()
-		return s.export(func(key, value []byte) error {
+		return s.export(more, func(key, value []byte) error {
 			return errors.Join(putBytes(out, key), putBytes(out, value), s.calls.closing())
 		})
 	})
@@ -65,12 +71,17 @@ func (s *Store) Backup(w io.Writer) error {
 }
 
 // export gives all records as format 8 had them. So the releases with that format can restore a backup that has all blocks.
-func (s *Store) export(put func(key, value []byte) error) error {
+func (s *Store) export(more Exporter, put func(key, value []byte) error) error {
 	v, err := s.view(nil)
 	if err != nil {
 		return err
 	}
 	defer v.close()
+	if more != nil {
+		if err := more(v.marks.height, func(m Meta) error { return put(namedKey(m.Name), m.Data) }); err != nil {
+			return err
+		}
+	}
 	if err := s.eachNote(0, func(_ uint64, e entry) error { return s.exportNote(e.key, put) }); err != nil {
 		return err
 	}

@@ -28,7 +28,7 @@ func writeBadgerStore(t *testing.T, dir string, s *Store, found uint64, checksum
 	must(t, os.MkdirAll(filepath.Join(dir, filesDir), 0o700), createRedo(dir))
 	var entries, last []entry
 	file := uint64(0)
-	must(t, s.export(func(key, value []byte) error {
+	must(t, s.export(nil, func(key, value []byte) error {
 		e := entry{key: bytes.Clone(key), value: bytes.Clone(value)}
 		switch {
 		case key[0] == namesKey && len(value) == 0 && !checksums, string(key) == string(namedKey(prunedName)):

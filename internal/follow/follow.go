@@ -22,6 +22,7 @@ import (
 	"abad/internal/logsync"
 	"abad/internal/pace"
 	"abad/internal/repair"
+	"abad/internal/topics"
 	"abad/internal/unseal"
 	"abad/ledger"
 	"abad/proof"
@@ -81,6 +82,7 @@ type Follower struct {
 	filler   *filler
 	unsealer *unseal.Unsealer
 	late     *unseal.Late
+	topics   *topics.Service
 	repairer *repair.Repairer
 	beacons  *beacons.Keeper
 	heights  *fresh.Poll[freshHeight]
@@ -131,6 +133,7 @@ func New(conf Config) (*Follower, error) {
 	for i := range conf.Peers {
 		f.peers = append(f.peers, bft.ID(i))
 	}
+	f.topics = f.newTopics()
 	if err = f.checkLog(); errors.Is(err, store.ErrCorrupt) {
 		err = nil // mirror checks again after the repair
 	}
@@ -173,6 +176,7 @@ func (f *Follower) Run(ctx context.Context) error {
 	parts.Go(func() error { return f.keepPruning(ctx) })
 	parts.Go(func() error { f.repairer.Run(ctx); return nil })
 	parts.Go(func() error { f.beacons.Run(ctx); return nil })
+	parts.Go(func() error { f.topics.Run(ctx); return nil })
 	parts.Go(func() error { f.Index(ctx); return nil })
 	parts.Go(func() error { f.Anchor(ctx); return nil })
 	parts.Go(func() error { return f.store.Run(ctx) })

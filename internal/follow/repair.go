@@ -22,7 +22,8 @@ type copies struct {
 func (f *Follower) newRepairer() (*repair.Repairer, error) {
 	return repair.New(repair.Config{
 		Store: f.store, Keys: f.conf.Keys, Rules: f.conf.Rules, Quorum: f.conf.Quorum, Peers: f.peers, Source: copies{&f.conf, f.view},
-		Certify: f.certify, Rewind: func() error { return f.unsealer.Rewind() }, Scrubbed: f.beacons.Scrub, Period: f.conf.Scrub, Log: f.conf.Log,
+		Certify: f.certify, Rewind: func() error { return f.unsealer.Rewind() }, Period: f.conf.Scrub, Log: f.conf.Log,
+		Scrubbed: func(height uint64) { f.beacons.Scrub(height); f.topics.Scrubbed(height) },
 	})
 }
 

@@ -11,14 +11,15 @@ import (
 	"abad/store"
 )
 
-// newPruner makes the pruner of a follower. Values stay until the unsealer has been through them, and others who read
+// newPruner makes the pruner of a follower. Values stay until the unsealer and the topics have been through them, and others who read
 // the copy. Followers of this one do not count: nothing is known of them.
 func (f *Follower) newPruner() (*logstore.Pruner, error) {
 	conf := logstore.PrunerConfig{Store: f.store, Retain: f.conf.Retain, Ended: f.conf.Rules.Ended, Log: f.conf.Log, Unneeded: func() uint64 {
-		if f.conf.Unneeded == nil {
-			return f.unsealer.Height()
+		last := f.unsealer.Height()
+		if f.conf.Unneeded != nil {
+			last = min(last, f.conf.Unneeded())
 		}
-		return min(f.unsealer.Height(), f.conf.Unneeded())
+		return f.topics.Prunable(last)
 	}}
 	if ended := f.conf.Rules.Ended; len(ended) > 0 {
 		conf.Old = ended[0].Height

@@ -55,7 +55,9 @@ func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	if over {
 		checks = append(checks, api.ReadyCheck{Name: "members", Text: nextEra})
 	}
-	s.SetChecks(checks...)
+	topics, more := f.topics.Status()
+	s.Topics = topics
+	s.SetChecks(append(checks, more...)...)
 	return s, nil
 }
 

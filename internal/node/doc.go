@@ -28,5 +28,5 @@
 // This package owns the replica, the store's lifetime, and the status. fresh.go has linearizable reads, past.go the questions of a
 // node that is new or has lost its store, era.go the change of era, and halt.go a node that runs and cannot vote. legacy.go is the one
 // place that chooses between today's protocol and the parts' files legacy*.go. Package logstore reads the stored log, repair keeps
-// it whole, and unseal opens its sealed values.
+// it whole, unseal opens its sealed values, and topics computes its topics (topics.go).
 package node

@@ -31,6 +31,7 @@ import (
 	"abad/internal/pace"
 	"abad/internal/repair"
 	"abad/internal/replica"
+	"abad/internal/topics"
 	"abad/internal/unseal"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -63,6 +64,7 @@ type Node struct {
 	catchUp   *catchup.Syncer
 	transfer  *transfer.Transfer
 	unsealer  *unseal.Unsealer
+	topics    *topics.Service
 	repairer  *repair.Repairer
 	pruner    *logstore.Pruner
 	frontiers *fresh.Poll[replica.Frontier] // see [Node.Fresh]
@@ -176,6 +178,7 @@ func (n *Node) Run(ctx context.Context) error {
 	serving.Go(func() { n.Index(ctx) })
 	serving.Go(func() { n.Anchor(ctx) })
 	serving.Go(func() { n.transfer.Run(ctx) })
+	serving.Go(func() { n.runTopics(ctx) })
 	err := n.run(ctx)
 	cancel(nil)
 	n.head.Close()
@@ -261,7 +264,7 @@ func (n *Node) Backup(w io.Writer) error {
 	if why := n.Halted(); errors.Is(why, transfer.ErrPruned) { // the store is incomplete, and nobody could restore it
 		return why
 	}
-	return n.store.Backup(w)
+	return n.store.BackupWith(w, n.topics.Export)
 }
 
 // answer answers a peer's request.

@@ -29,6 +29,9 @@ func (n *Node) Status(ctx context.Context) (s Status, err error) {
 	}
 	n.Describe(&s.Status) // reads the store, for which the driver should not wait
 	s.Integrity = n.repairer.Status()
+	topics, checks := n.topics.Status()
+	s.Topics = topics
+	s.SetChecks(append(s.Checks, checks...)...)
 	return s, nil
 }
 

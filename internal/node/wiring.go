@@ -53,6 +53,7 @@ func (n *Node) wire() (err error) {
 		},
 		FormerBeacon: func(ctx context.Context, h uint64) (ledger.Certificate, error) { return n.Beacons.Get(ctx, h) },
 	})
+	n.wireTopics()
 	n.driver = n.newDriver()
 	if err := n.wireParts(n.driver); err != nil {
 		return err
@@ -104,7 +105,7 @@ func (n *Node) wireParts(d *driver) (err error) {
 		Peers: n.peers, Head: n.head, Store: n.store, Reader: n.Reader, Signer: n.Signer, Batches: n.Mempool, Rules: n.rules, Keys: n.keys, Log: c.Log,
 		Tell: d.tell, FirstRemembered: n.firstRemembered, Filled: n.Beacons.BlocksStored,
 	})
-	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, func() error { return n.unsealer.Rewind() }, n.Beacons.Scrub, c.Scrub); err != nil {
+	if n.repairer, err = n.catchUp.NewRepairer(n.restored.Load, func() error { return n.unsealer.Rewind() }, n.scrubbed, c.Scrub); err != nil {
 		return err
 	}
 	if n.Attester, err = attester.New(attester.Config{
@@ -127,6 +128,12 @@ func (n *Node) wireParts(d *driver) (err error) {
 	d.rollback, d.signer, d.mempool, d.catchUp, d.outcomes, d.decider = n.rollback, n.Signer, n.Mempool, n.catchUp, n.Outcomes, n.Outcomes.Decider()
 	n.unsealer, err = unseal.New(n.unsealing())
 	return err
+}
+
+// scrubbed hears of each block that the scrub has checked.
+func (n *Node) scrubbed(height uint64) {
+	n.Beacons.Scrub(height)
+	n.topics.Scrubbed(height)
 }
 
 // linking ties the transport to the parts.
@@ -218,7 +225,7 @@ func (n *Node) newPruner() (*logstore.Pruner, error) {
 	return logstore.NewPruner(conf)
 }
 
-// lastUnneeded is the last block whose values nobody needs: neither the agreements and the unsealer of this node, nor a
+// lastUnneeded is the last block whose values nobody needs: neither the agreements, the topics and the unsealer of this node, nor a
 // peer that continues from a snapshot.
 func (n *Node) lastUnneeded() uint64 {
 	// Asking for more than retention can give up would store the book of agreements, which a full disk may not take.
@@ -227,7 +234,7 @@ func (n *Node) lastUnneeded() uint64 {
 	if n.canWaitForPeers() {
 		last = min(last, n.transfer.Oldest())
 	}
-	return n.Outcomes.Prunable(last)
+	return n.Outcomes.Prunable(n.topics.Prunable(last))
 }
 
 // lastFetched is [logstore.PrunerConfig].Fetched. A peer that has not reported yet may be anywhere. If the disk runs low, the

@@ -33,7 +33,7 @@ func needed(path, method string) access.Role {
 		return access.Operate
 	case reads:
 		return access.Read
-	case path == "/v1/values" || path == "/v1/values/stream" || path == "/v1/bulk":
+	case path == "/v1/values" || path == "/v1/values/stream" || path == "/v1/bulk" || path == "/v1/topics" || path == topicPath:
 		return access.Submit
 	case path == "/v1/attestations/{name...}":
 		return access.App // if the topic is its own, see postStatement

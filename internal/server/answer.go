@@ -120,6 +120,8 @@ func (s *Server) explain(err error) *problem {
 			withHint("retry, or ask another node; without fresh, a read returns this node's log, which may be stale").withRetry()
 	case errors.As(err, &known):
 		return known
+	case explainTopics(err) != nil:
+		return explainTopics(err)
 	case errors.Is(err, mempool.ErrEmpty):
 		return problemf(http.StatusUnprocessableEntity, "the value is empty").withHint("a value has at least one byte")
 	case errors.Is(err, mempool.ErrTooLarge):

@@ -13,6 +13,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/internal/pace"
+	"abad/topic"
 )
 
 // tokenPart is the part of the member's budget that a token has by default. So one that runs wild leaves room for the
@@ -72,7 +73,7 @@ func (t *tokenBudgets) enqueue(to Node, client string, came time.Time, vs []batc
 
 func sizeInLog(vs ...batch.Value) (bytes int64) {
 	for _, v := range vs {
-		bytes += int64(len(v.Payload) + batch.Overhead)
+		bytes += int64(len(v.Payload)+batch.Overhead) + topic.Cost(v.Payload)
 	}
 	return bytes
 }

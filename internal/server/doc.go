@@ -9,6 +9,9 @@
 //	GET  /v1/blocks/{height}    a block: header, hash, batches, certificate
 //	GET  /v1/log                values from a position on, in pages
 //	GET  /v1/log/stream         the same without end, as server-sent events
+//	POST /v1/topics/{name}      append a signed entry; POST /v1/topics appends several
+//	GET  /v1/topics/{name}      a page of its entries, with a proof on request; GET /v1/topics lists topics
+//	GET  /v1/topic-stream/{name}  the same without end, as server-sent events
 //	POST /v1/decisions/{name}   this node's vote on a one-shot decision: {"vote": true}
 //	GET  /v1/decisions/{name}   its state; ?wait=30s waits until it is certified
 //	GET  /v1/decisions          a page of them, ?from=0&limit=100; DELETE one to forget it

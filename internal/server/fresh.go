@@ -30,6 +30,8 @@ var freshPaths = map[string]catchUp{
 	"/v1/values/{id}":                 nil,
 	"/v1/values/{id}/proof":           nil,
 	"/v1/values/{id}/tlog-proof":      nil,
+	"/v1/topics":                      nil,
+	topicPath:                         nil,
 	"/v1/status":                      nil,
 	"/v1/beacon/latest":               (*Server).waitCertificate,
 	"/v1/decisions/{name...}":         (*Server).waitOutcomes,

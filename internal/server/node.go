@@ -18,6 +18,7 @@ import (
 	"abad/internal/decision"
 	"abad/internal/logstore"
 	"abad/internal/node"
+	"abad/internal/topics"
 	"abad/ledger"
 	"abad/proof"
 	"abad/seal"
@@ -72,6 +73,8 @@ type Source interface {
 	KeyIn(era uint64) []byte
 	// Send writes blocks for a follower, see [logstore.Reader.Send].
 	Send(w io.Writer, from, values uint64) error
+
+	Topics() *topics.Service
 
 	Status(ctx context.Context) (node.Status, error)
 }

@@ -67,6 +67,10 @@ func (s *Server) table() map[string]methods {
 		"/v1/log/{position}":              {http.MethodGet: bare(s.getEntry)},
 		"/v1/log/{position}/proof":        {http.MethodGet: bare(s.getProofAt)},
 		"/v1/log/{position}/check":        {http.MethodGet: bare(s.getCheck)},
+		"/v1/topics":                      {http.MethodGet: s.listTopics, http.MethodPost: s.ofMembers(s.postEntries)},
+		topicPath:                         {http.MethodGet: s.getTopic, http.MethodPost: s.ofMembers(s.postEntry)},
+		topicStreamPath:                   {http.MethodGet: s.getTopicStream},
+		"/v1/topic-records":               {http.MethodGet: s.getTopicRecords},
 		"/v1/status":                      {http.MethodGet: s.getStatus},
 		"/v1/session":                     {http.MethodPost: bare(s.postSession), http.MethodDelete: bare(s.deleteSession)},
 		"/v1/openapi.json":                {http.MethodGet: bare(s.getDescription)},
@@ -127,6 +131,14 @@ func (s *Server) memberPaths() map[string]methods {
 		"/v1/links":                  {http.MethodGet: document(s.getLinks)},
 		"/v1/backup":                 {http.MethodGet: bare(s.getBackup)},
 	}
+}
+
+// ofMembers is for a method of a path that followers have too.
+func (s *Server) ofMembers(h handle) handle {
+	if s.conf.Node == nil {
+		return onlyMembers
+	}
+	return h
 }
 
 // onlyMembers takes the place of these on a follower.
@@ -228,7 +240,7 @@ func aboutTheNode(path string) bool {
 var ownLimit = map[string]bool{
 	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/bulk": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true,
 	"/v1/beacons": true, "/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
-	"/tlog/tile/{path...}": true, "/tlog/add-checkpoint": true, "/v1/values/{id}/tlog-proof": true,
+	"/tlog/tile/{path...}": true, "/tlog/add-checkpoint": true, "/v1/values/{id}/tlog-proof": true, "/v1/topics": true, topicPath: true, topicStreamPath: true,
 }
 
 // counted puts a handler under the shared limit, unless its path has its own.
@@ -302,7 +314,7 @@ func newGzip() func(http.Handler) http.HandlerFunc {
 // streamed reports whether the answers of a path are streams, or compressed already.
 func streamed(path string) bool {
 	switch path {
-	case "/v1/blocks", "/v1/log/stream", "/v1/values/stream", "/v1/bulk", "/v1/backup", "/metrics":
+	case "/v1/blocks", "/v1/log/stream", "/v1/values/stream", "/v1/bulk", "/v1/backup", "/metrics", topicStreamPath:
 		return true
 	}
 	return strings.HasPrefix(path, "/debug/")

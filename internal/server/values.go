@@ -17,6 +17,7 @@ import (
 	"abad/batch"
 	"abad/internal/logstore"
 	"abad/seal"
+	"abad/topic"
 )
 
 // How long a submission waits for its block by default, and at most. Proxies and firewalls would
@@ -225,7 +226,10 @@ func appendReceiptMembers(buf []byte, id batch.ValueID, r mempool.Receipt, seale
 // Only nodes put records into the log. All nodes check the signature of each record, and a client
 // could keep them busy with forged ones for hours.
 func (s *Server) submit(ctx context.Context, client string, came time.Time, ownIDs bool, vs ...batch.Value) (Ticket, error) {
-	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" }); {
+	isEntry := func(v batch.Value) bool { return topic.Is(v.Payload) && s.source.Topics().Enabled() == nil }
+	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" || isEntry(v) }); {
+	case record == 0 && isEntry(vs[0]):
+		return nil, problemf(http.StatusBadRequest, "the value is an entry of a topic").withCode(api.CodeBadEntry).withHint("POST it to /v1/topics/NAME")
 	case record == 0:
 		return nil, problemf(http.StatusBadRequest, "the value is a record that only nodes write").
 			withHint("to propose a value for the node, POST it to /v1/agreements/NAME")

@@ -44,6 +44,8 @@ const (
 	AskBeacons      byte = 23
 	AskBeaconShares byte = 24
 	AskOlder        byte = 25
+	AskTopics       byte = 26
+	AskTopicsShare  byte = 27
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -18,6 +18,7 @@ import (
 	"abad/internal/pace"
 	"abad/ledger"
 	"abad/seal"
+	"abad/topic"
 )
 
 // batcher collects the values of this node's clients into batches. A batch is packed when it is
@@ -140,7 +141,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, e
 		b.open.urgent = b.open.urgent || record
 		b.open.lookalike = b.open.lookalike || !record && outcome.May(v.Payload)
 		b.queued += sizeInBatch(v)
-		spent += sizeInBatch(v)
+		spent += sizeInBatch(v) + topic.Cost(v.Payload)
 		if seal.Is(v.Payload) {
 			b.load.add(b.self, 1)
 		}

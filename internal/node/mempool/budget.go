@@ -9,8 +9,10 @@ import (
 	"sync"
 	"time"
 
+	"abad/batch"
 	"abad/bft"
 	"abad/internal/pace"
+	"abad/topic"
 )
 
 // Each member may add so many bytes to this node's disk at once, and as many again each day. A node votes only for
@@ -110,6 +112,15 @@ func (b *budget) decide(of account) bool {
 	}
 	b.refused[of.id]++
 	return false
+}
+
+// costOf returns what a checked batch is charged, in bytes.
+func costOf(data []byte) int {
+	cost := len(data)
+	for _, v := range batch.Values(data) {
+		cost += int(topic.Cost(v.Payload))
+	}
+	return cost
 }
 
 // take charges a peer's batch, or returns [errOverdrawn]. One that a block needs is never refused. lent says that the

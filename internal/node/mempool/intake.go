@@ -154,7 +154,7 @@ func (in *intake) enqueue(from account, digest bft.Hash, data []byte, names []ba
 			return QueuedBatch{}, fmt.Errorf("batch %s: %w", digest.Short(), errSealed)
 		}
 	}
-	lent, err := in.budget.take(from, len(data), needed)
+	lent, err := in.budget.take(from, costOf(data), needed)
 	if err != nil {
 		return QueuedBatch{}, fmt.Errorf("batch %s: %w", digest.Short(), err)
 	}

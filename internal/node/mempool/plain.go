@@ -7,13 +7,14 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/outcome"
 	"abad/seal"
+	"abad/topic"
 )
 
 // plainRemembered is how many batches are remembered: a few seconds of a busy log.
 const plainRemembered = 1024
 
-// plainBatches remembers recent batches that have no proposals, outcomes or sealed values. They are examined when they
-// arrive, while their bytes are in memory, so the agreements and the unsealer need not read them again. Batches that
+// plainBatches remembers recent batches that have no proposals, outcomes, entries or sealed values. They are examined when they
+// arrive, while their bytes are in memory, so the agreements, the topics and the unsealer need not read them again. Batches that
 // it has forgotten are read.
 type plainBatches struct {
 	mu   sync.Mutex
@@ -28,7 +29,7 @@ func newPlainBatches() *plainBatches { return &plainBatches{set: map[bft.Hash]st
 
 // examine examines a checked batch.
 func (p *plainBatches) examine(digest bft.Hash, data []byte) {
-	if logstore.HasAny(data, func(payload []byte) bool { return outcome.May(payload) || seal.Is(payload) }) {
+	if logstore.HasAny(data, func(payload []byte) bool { return outcome.May(payload) || seal.Is(payload) || topic.Is(payload) }) {
 		if p.other != nil {
 			p.other(data)
 		}

@@ -14,6 +14,7 @@ import (
 	"abad/internal/logsync"
 	"abad/internal/outcome"
 	"abad/internal/replica"
+	"abad/internal/topics"
 	"abad/internal/unseal"
 	"abad/internal/wire"
 	"abad/ledger"
@@ -56,6 +57,10 @@ var (
 	AskDecided = Request[string, decision.Result]{wire.AskDecided, 1 << 10, 0, ""}
 	AskClaim   = Request[string, handover.Claim]{wire.AskClaim, handover.MaxClaim, readCost, ""}
 	AskLocks   = Request[string, handover.Claim]{wire.AskLocks, handover.MaxClaim, readCost, ""} // as release 9eec08bf answers
+
+	// Package node sends and serves these for package topics. The share is of the head of a height.
+	AskTopics      = Request[topics.Request, topics.Answer]{wire.AskTopics, topics.MaxAnswer, 10 * time.Millisecond, "request for the records of topics: "}
+	AskTopicsShare = Request[uint64, []byte]{wire.AskTopicsShare, coin.SignatureSize, signCost, "request to sign the topics: "}
 
 	// [Reports] sends and serves this.
 	AskLinks = Request[Nothing, report]{wire.AskLinks, maxReport, 0, ""}

@@ -20,6 +20,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/server"
+	"abad/internal/topics"
 	"abad/ledger"
 )
 
@@ -348,3 +349,6 @@ func (l *Log) Budget() mempool.Budget { defer l.lock()(); return l.budget }
 
 // SetBudget sets what the log says of its budget.
 func (l *Log) SetBudget(b mempool.Budget) { defer l.lock()(); l.budget = b }
+
+// Topics returns those of a log whose protocol version has none.
+func (l *Log) Topics() *topics.Service { return topics.New(topics.Config{}) }

@@ -1,0 +1,184 @@
+package client
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"abad/api"
+	"abad/bft"
+	"abad/topic"
+)
+
+// A receipt has a name of up to 255 bytes, and seven commas.
+var receiptsBounds = bounds{1 << 20, 16 * api.MaxEntries}
+
+// UnsettledEntries is the error if entries may count or not. To find out, pass them to [Client.AppendSigned] again.
+type UnsettledEntries struct {
+	Entries []*topic.Signed
+	Err     error
+}
+
+func (u *UnsettledEntries) Error() string {
+	return fmt.Sprintf("the entry may or may not count: %v", u.Err)
+}
+
+func (u *UnsettledEntries) Unwrap() error { return u.Err }
+
+// Append signs an entry, appends it to its topic, and waits for the outcome. It retries until ctx ends, and the entry counts
+// once. The error has one of these meanings:
+//
+//	nil                                            the entry counts
+//	topic.ErrNotAllowed, topic.ErrConditionFailed  it never will; the receipt has the topic's count
+//	*UnsettledEntries                              it may count or not
+//	other errors                                   it was refused, and is not in the log
+//
+// With several nodes, f+1 confirm the receipt unless it is that of an entry without a condition which counts.
+func (c *Client) Append(ctx context.Context, signer crypto.Signer, e topic.Entry) (api.TopicReceipt, error) {
+	signed, err := c.Sign(ctx, signer, e)
+	if err != nil {
+		return api.TopicReceipt{}, err
+	}
+	receipts, err := c.AppendSigned(ctx, signed)
+	if err != nil {
+		return api.TopicReceipt{}, err
+	}
+	return receipts[0], receipts[0].Err()
+}
+
+// Sign is [topic.Sign]. If the entry names no cluster, it is that of [Client.Bind], or else that of the nodes.
+func (c *Client) Sign(ctx context.Context, signer crypto.Signer, e topic.Entry) (_ *topic.Signed, err error) {
+	if e.Cluster.IsZero() {
+		if err := retrying(ctx, c, func() error { e.Cluster, err = c.clusterID(ctx); return err }); err != nil {
+			return nil, err
+		}
+	}
+	return topic.Sign(signer, e)
+}
+
+// clusterID asks only once.
+func (c *Client) clusterID(ctx context.Context) (bft.Hash, error) {
+	if b := c.bound.Load(); b != nil {
+		return b.cluster, nil
+	}
+	if id := c.cluster.Load(); id != nil {
+		return *id, nil
+	}
+	s, err := c.Status(ctx)
+	if err == nil {
+		c.cluster.Store(&s.Cluster)
+	}
+	return s.Cluster, err
+}
+
+// retrying calls try until it succeeds, fails for good, or ctx ends.
+func retrying(ctx context.Context, c *Client, try func() error) error {
+	for r := newRetry(c.attempts); ; {
+		err := try()
+		pause, again := r.again(err)
+		if errors.Is(err, errPending) {
+			pause, again = minPause, true
+		}
+		if !again || ctx.Err() != nil {
+			return err
+		}
+		if ended := sleepJittered(ctx, pause); ended != nil {
+			return fmt.Errorf("%w; last error: %w", ended, err)
+		}
+	}
+}
+
+// AppendSigned is [Client.Append] for entries that keep their order, with a receipt for each: see [api.TopicReceipt.Err].
+// A faulty node can get later ones in first, which only conditions prevent. There can be [api.MaxEntries]. If there are
+// several, they can have [api.MaxOrdered] bytes together.
+func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (receipts []api.TopicReceipt, err error) {
+	refusers, taken := map[*Client]bool{}, false // taken: a node may have them
+	err = retrying(ctx, c, func() error {
+		wait := c.waitPerNode(ctx)
+		receipts, err = read(ctx, c, job{need: writing, retried: true}, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
+			receipts, err := node.appendAt(ctx, entries, 0, wait)
+			if refused, is := errors.AsType[*Error](err); is && !refused.Passing() {
+				refusers[node] = true
+			} else if !neverSent(err) {
+				taken = true
+			}
+			return receipts, err
+		})
+		if err != nil || len(c.each) == 1 || !needsConfirmation(entries, receipts) {
+			return err
+		}
+		after := slices.MaxFunc(receipts, func(a, b api.TopicReceipt) int { return cmp.Compare(a.Block, b.Block) }).Block
+		if needed := c.weakQuorum(ctx); needed > len(c.each) && ctx.Err() == nil {
+			return fmt.Errorf("%d nodes must confirm its outcome, but the client knows %d", needed, len(c.each))
+		}
+		receipts, err = confirm(ctx, c, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
+			return node.appendAt(ctx, entries, after, wait)
+		})
+		return err
+	})
+	if err != nil && (taken || len(refusers) > 0 && len(refusers) < c.weakQuorum(ctx)) { // a faulty node can refuse them, and log them too
+		return nil, &UnsettledEntries{entries, err}
+	}
+	return receipts, err
+}
+
+// needsConfirmation reports whether one node's lie could make two writers win, or one repeat an entry that counts.
+func needsConfirmation(entries []*topic.Signed, receipts []api.TopicReceipt) bool {
+	return slices.ContainsFunc(entries, func(e *topic.Signed) bool { return e.IfCount != nil || e.Policy != nil }) ||
+		slices.ContainsFunc(receipts, func(r api.TopicReceipt) bool { return !r.Outcome.Counts() })
+}
+
+// appendAt sends one request to the client's only node.
+func (c *Client) appendAt(ctx context.Context, entries []*topic.Signed, after uint64, wait time.Duration) ([]api.TopicReceipt, error) {
+	request := api.Append{After: after}
+	for _, e := range entries {
+		request.Entries = append(request.Entries, e.Encode())
+	}
+	body, _ := json.Marshal(request) // it has only bytes and a number
+	attempt, cancel := context.WithTimeout(ctx, wait+min(grace, wait+time.Duration(len(body))*time.Second/slowLink))
+	defer cancel()
+	url := c.nodes.own() + "/v1/topics?timeout=" + wait.Round(time.Millisecond).String()
+	req, err := http.NewRequestWithContext(attempt, http.MethodPost, url, bytes.NewReader(body))
+	if err != nil {
+		return nil, err
+	}
+	req.Header.Set("Content-Type", "application/json")
+	_, data, err := c.do(ctx, c.submits, req, receiptsBounds)
+	if err != nil {
+		return nil, noTopics(err)
+	}
+	var answer api.Appended
+	if err := json.Unmarshal(data, &answer); err != nil || len(answer.Receipts) != len(entries) {
+		return nil, c.protocol("the receipts for %d entries are %.200q", len(entries), data)
+	}
+	for i, r := range answer.Receipts {
+		known := []api.Outcome{api.EntryAppended, api.EntryNotAllowed, api.EntryConditionFailed}
+		if entries[i].Policy != nil {
+			known[0] = api.EntryChanged
+		}
+		if r.Outcome == api.EntryPending {
+			return nil, errPending
+		} else if r.Topic != entries[i].Topic || r.Digest != entries[i].Digest() || !slices.Contains(known, r.Outcome) {
+			return nil, c.protocol("receipt %d is not one for its entry", i+1)
+		}
+	}
+	return answer.Receipts, nil
+}
+
+// noTopics explains the refusal of a node whose release does not know the path.
+func noTopics(err error) error {
+	if codeOf(err) != api.CodeUnknownPath {
+		return err
+	}
+	return &Error{
+		Status: http.StatusNotImplemented, Code: api.CodeNoTopics, Message: "this node runs a release without topics",
+		Hint: "upgrade all nodes, and then run abad member renew to activate the newest protocol version",
+	}
+}

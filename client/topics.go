@@ -1,0 +1,210 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"abad/api"
+	"abad/proof"
+	"abad/topic"
+)
+
+// A page has about 2 MiB of values and policies, and one entry more. An entry has ten commas, and one for each writer of its policy.
+var topicBounds = bounds{24 << 20, 1 << 16}
+
+// topicWait is how long one node is asked for new entries. Then the next one is, so none can withhold them for longer.
+const topicWait = 5 * time.Second
+
+// ErrNoTopic says that no entry has created a topic.
+var ErrNoTopic = errors.New("there is no such topic")
+
+// TopicPage returns the first page that answers a query. A node whose page fails the checks of [proof.TopicChecker] is passed
+// over, and so is one that has pruned entries which another one has.
+//
+// Each entry is signed by its writer, unless it is pruned. With [Config].Key the page is also proved to have all entries of its
+// range up to block Height, in their order. With [Config].Fresh, that block is no older than the call.
+func (c *Client) TopicPage(ctx context.Context, q api.TopicQuery) (api.TopicPage, error) {
+	return c.nextPage(ctx, &proof.TopicChecker{Key: c.trusted(), Query: q}, 0)
+}
+
+// TopicPages iterates over the pages from where a query begins to the end of its list. It ends after an error.
+func (c *Client) TopicPages(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicPage, error] {
+	return c.topicPages(ctx, q, 0)
+}
+
+// Entries iterates over the entries of [Client.TopicPages].
+func (c *Client) Entries(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicEntry, error] {
+	return entriesOf(c.topicPages(ctx, q, 0))
+}
+
+// FollowTopic is [Client.Entries], but waits for new entries. It reconnects until ctx ends, without a gap or a repeat.
+func (c *Client) FollowTopic(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicEntry, error] {
+	return entriesOf(c.topicPages(ctx, q, topicWait))
+}
+
+func entriesOf(pages iter.Seq2[api.TopicPage, error]) iter.Seq2[api.TopicEntry, error] {
+	return func(yield func(api.TopicEntry, error) bool) {
+		for page, err := range pages {
+			if err != nil {
+				yield(api.TopicEntry{}, err)
+				return
+			}
+			for _, e := range page.Entries {
+				if !yield(e, nil) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// topicPages does not end with the list if it waits.
+func (c *Client) topicPages(ctx context.Context, q api.TopicQuery, wait time.Duration) iter.Seq2[api.TopicPage, error] {
+	return func(yield func(api.TopicPage, error) bool) {
+		checker := &proof.TopicChecker{Key: c.trusted(), Query: q}
+		for {
+			var page api.TopicPage
+			began := time.Now()
+			next := func() (err error) { page, err = c.nextPage(ctx, checker, wait); return err }
+			var err error
+			if wait == 0 {
+				err = next()
+			} else {
+				err = retrying(ctx, c, next)
+			}
+			if !yield(page, err) || err != nil || wait == 0 && page.End() {
+				return
+			}
+			if len(page.Entries) == 0 {
+				c.nodes.leave(int(c.nodes.at.Load()))
+				_ = sleepJittered(ctx, minPause-min(minPause, time.Since(began))+1) // the next request has the error
+			}
+		}
+	}
+}
+
+// nextPage gets the page that a checker expects, and advances it.
+func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait time.Duration) (api.TopicPage, error) {
+	if err := checker.Query.Check(); err != nil {
+		return api.TopicPage{}, err
+	}
+	cluster, err := c.clusterID(ctx)
+	if err != nil {
+		return api.TopicPage{}, err
+	}
+	asked, least, j := checker.Query.Parameters(), uint64(0), job{}
+	switch {
+	case wait > 0:
+		asked.Set("wait", wait.String())
+		j = job{need: news, retried: true}
+	case c.fresh && len(c.each) == 1:
+		asked.Set("fresh", "true")
+	case c.fresh: // only a proof shows that one node's page is up to date
+		if least, err = c.Fresh(ctx); err == nil && checker.Key == nil {
+			checker.Key, err = c.Key(ctx)
+		}
+		if asked.Set("height", strconv.FormatUint(least, 10)); err != nil {
+			return api.TopicPage{}, err
+		}
+		j.need = lasting
+	}
+	if checker.Key != nil {
+		asked.Set("proof", "true")
+	}
+	var best *api.TopicPage
+	var after proof.TopicChecker
+	_, err = read(ctx, c, j, func(ctx context.Context, node *Client) (page api.TopicPage, err error) {
+		if wait > 0 {
+			ctx = withIdling(ctx, wait+turnWait)
+		}
+		if err = node.get(ctx, "/v1/topics/"+checker.Query.Topic+"?"+asked.Encode(), topicBounds, &page); err != nil {
+			return page, noTopics(err)
+		}
+		if page.Cluster != cluster || page.Height < least {
+			return page, node.protocol("the page is of another cluster, or of a block before %d", least)
+		}
+		if page.Count < checker.Count {
+			return page, &Error{Status: http.StatusServiceUnavailable, Code: api.CodeUnavailable, Message: "this node has fewer entries than were read already"}
+		}
+		check := *checker
+		if err := check.Check(page); err != nil {
+			return page, err
+		}
+		pruned := firstPruned(page)
+		if pruned < 0 || best == nil || pruned > firstPruned(*best) {
+			best, after = &page, check
+		}
+		if pruned >= 0 && len(c.each) > 1 {
+			err = errPrunedEntries
+		}
+		return page, err
+	})
+	if best == nil || err != nil && firstPruned(*best) < 0 {
+		return api.TopicPage{}, err
+	}
+	*checker = after
+	return *best, nil
+}
+
+var errPrunedEntries = &Error{Status: http.StatusGone, Code: api.CodePruned, Message: "this node has pruned the values of some entries"}
+
+func firstPruned(page api.TopicPage) int {
+	return slices.IndexFunc(page.Entries, func(e api.TopicEntry) bool { return e.Pruned && !page.Changes })
+}
+
+// Topic returns the state of a topic, with the guarantees of [Client.TopicPage]. The error can be [ErrNoTopic].
+func (c *Client) Topic(ctx context.Context, name string) (api.Topic, error) {
+	changes, err := c.TopicPage(ctx, api.TopicQuery{Topic: name, Changes: true, Last: 1})
+	if err != nil {
+		return api.Topic{}, err
+	}
+	if changes.Count == 0 {
+		return api.Topic{}, fmt.Errorf("%w: %q, up to block %d", ErrNoTopic, name, changes.Height)
+	}
+	entries, err := c.TopicPage(ctx, api.TopicQuery{Topic: name, From: 1 << 53})
+	return api.Topic{Name: name, Count: entries.Count, Version: changes.Count, Policy: *changes.Entries[0].Policy}, err
+}
+
+// Topics iterates over the topics whose names begin with a prefix, in the order of their names. That is the word of one node at a time.
+// It ends after an error.
+func (c *Client) Topics(ctx context.Context, prefix string) iter.Seq2[api.Topic, error] {
+	return func(yield func(api.Topic, error) bool) {
+		for after, more := "", true; more; {
+			path := c.freshly("/v1/topics?" + url.Values{"prefix": {prefix}, "after": {after}}.Encode())
+			list, err := read(ctx, c, job{}, func(ctx context.Context, node *Client) (list api.TopicList, err error) {
+				err, last := noTopics(node.get(ctx, path, topicBounds, &list)), after
+				for _, t := range list.Topics {
+					if t.Name <= last || !strings.HasPrefix(t.Name, prefix) || topic.CheckName(t.Name) != nil {
+						return list, node.protocol("the topic %.300q does not belong into the list", t.Name)
+					}
+					last = t.Name
+				}
+				return list, err
+			})
+			if err != nil {
+				yield(api.Topic{}, err)
+				return
+			}
+			for _, t := range list.Topics {
+				if after = t.Name; !yield(t, nil) {
+					return
+				}
+			}
+			more = list.More && len(list.Topics) > 0
+		}
+	}
+}
+
+// RawTopicRecords returns the first node's answer to a follower that needs the head of the topics, or their records. The caller
+// must not trust it. Readers need none of this.
+func (c *Client) RawTopicRecords(ctx context.Context, height, from uint64) ([]byte, error) {
+	return getting[[]byte](fmt.Sprintf("/v1/topic-records?height=%d&from=%d", height, from), bounds{4 << 20, 4 << 20})(ctx, c)
+}

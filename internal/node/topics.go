@@ -1,0 +1,87 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/node/peers"
+	"abad/internal/node/signer"
+	"abad/internal/topics"
+	"abad/proof"
+	"abad/topic"
+)
+
+// Topics returns the topics of the log.
+func (n *Node) Topics() *topics.Service { return n.topics }
+
+// AppendEntries is [topics.Service.Append] at this node.
+func (n *Node) AppendEntries(ctx context.Context, entries []*topic.Signed) ([]api.TopicReceipt, error) {
+	enqueue := func(vs []batch.Value) (topics.Ticket, error) { return n.Mempool.Enqueue(time.Now(), vs...) }
+	return n.topics.Append(ctx, entries, 0, topics.Log{NewID: n.Mempool.NewID, Enqueue: enqueue})
+}
+
+// wireTopics ties the topics to this node's links and its share of the key.
+func (n *Node) wireTopics() {
+	c := n.config
+	n.topics = topics.New(topics.Config{
+		Store: n.store, Reader: n.Reader, Dir: c.Dir, Cluster: c.Cluster, Keys: n.keys, Links: c.Links, Log: c.Log,
+		Plain: func(d bft.Hash) bool { return n.Mempool.IsPlain(d) }, Certify: n.certifyTopics, Peers: slices.Collect(n.peers.Others()),
+		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (topics.Answer, error) {
+			if !n.peers.Answers(peer) {
+				return topics.Answer{}, errors.New("it does not respond")
+			}
+			return peers.AskTopics.Ask(ctx, n.peers, peer, r)
+		},
+	})
+	peers.AskTopics.Serve(n.peers, func(ctx context.Context, _ bft.ID, r topics.Request) (topics.Answer, error) {
+		return n.topics.Answer(ctx, r, nil)
+	})
+	peers.AskTopicsShare.Serve(n.peers, func(ctx context.Context, _ bft.ID, height uint64) ([]byte, error) {
+		head, err := n.topics.Head(ctx, height)
+		if err != nil {
+			return nil, err
+		}
+		return n.signTopics(head)
+	})
+}
+
+// runTopics also runs while the node is halted, unless its store is not to be believed.
+func (n *Node) runTopics(ctx context.Context) {
+	if why := n.Halted(); n.entered && !needsTransfer(why) && !n.head.Unconfirmed() && !errors.Is(why, ErrTwoLogs) {
+		n.topics.Run(ctx)
+	}
+}
+
+func (n *Node) signTopics(head proof.TopicHead) (share []byte, err error) {
+	if n.Signer.RestsOnRetiredKey(head.Header.Epoch) || errors.Is(n.Halted(), ErrTwoLogs) {
+		return nil, topics.ErrUnsigned
+	}
+	return n.config.CoinKey.Sign(head.Message()), nil
+}
+
+// certifyTopics combines the first f+1 good shares on a head.
+func (n *Node) certifyTopics(ctx context.Context, head proof.TopicHead) (certificate []byte, err error) {
+	shares := signer.NewCollector(n.config.CoinKey, head.Message())
+	add := func(from bft.ID, share []byte) bool {
+		if sigs, _ := shares.Add(from, share); sigs != nil {
+			certificate = sigs[0]
+		}
+		return certificate != nil
+	}
+	if own, err := n.signTopics(head); err != nil || add(n.config.Self, own) {
+		return certificate, err
+	}
+	_ = n.peers.AskAll(ctx, func(ctx context.Context, id bft.ID) (func() bool, error) {
+		share, err := peers.AskTopicsShare.Ask(ctx, n.peers, id, head.Header.Epoch)
+		return func() bool { return add(id, share) }, err
+	})
+	if certificate == nil {
+		return nil, topics.ErrUnsigned
+	}
+	return certificate, nil
+}

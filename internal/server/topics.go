@@ -1,0 +1,201 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"abad/api"
+	"abad/internal/codec"
+	"abad/internal/node"
+	"abad/internal/topics"
+	"abad/topic"
+)
+
+// The paths of topics. Names may contain slashes.
+const (
+	topicPath       = "/v1/topics/{name...}"
+	topicStreamPath = "/v1/topic-stream/{name...}"
+)
+
+// explainTopics returns the answer for an error of package topics, or nil.
+func explainTopics(err error) *problem {
+	switch {
+	case errors.Is(err, topic.ErrOldRules):
+		return problemf(http.StatusNotImplemented, "%s", topic.ErrOldRules).withCode(api.CodeNoTopics).
+			withHint("upgrade all nodes, and then run abad member renew to activate the newest protocol version")
+	case errors.Is(err, topics.ErrBadEntry):
+		return problemf(http.StatusUnprocessableEntity, "%s", err).withCode(api.CodeBadEntry).withHint("nothing was submitted; docs/topics.md has the format")
+	case errors.Is(err, topics.ErrUnavailable):
+		return problemf(http.StatusServiceUnavailable, "%s", short(err.Error())).withRetry().
+			withHint("retry, or ask another node; an entry counts once, however often it is sent")
+	case errors.Is(err, topics.ErrUnsigned):
+		return problemf(http.StatusServiceUnavailable, "%s", err).withCode(api.CodeUncertified).withRetry().withHint("a proof requires the shares of f+1 nodes")
+	}
+	return nil
+}
+
+func pathTopic(r *http.Request) (string, error) {
+	name := r.PathValue("name")
+	if err := topic.CheckName(name); err != nil {
+		return "", problemf(http.StatusBadRequest, "%s", err)
+	}
+	return name, nil
+}
+
+// parseTopicQuery undoes [api.TopicQuery.Parameters]. It allows some more parameters, and returns them all.
+func parseTopicQuery(r *http.Request, more ...string) (q api.TopicQuery, given url.Values, err error) {
+	if q.Topic, err = pathTopic(r); err != nil {
+		return q, nil, err
+	}
+	if given, err = query(r, append([]string{"writer", "changes", "offset", "from", "since", "last"}, more...)...); err != nil {
+		return q, nil, err
+	}
+	var errs [7]error
+	q.Changes, errs[0] = parseTruth(given, "changes")
+	q.Offset, errs[1] = parseNumber(given, "offset")
+	q.From, errs[2] = parseNumber(given, "from")
+	q.Last, errs[3] = parseNumber(given, "last")
+	q.Limit, errs[4] = parseLimit(given)
+	if given.Has("since") {
+		if q.Since, err = time.Parse(time.RFC3339, strings.ReplaceAll(given.Get("since"), " ", "+")); err != nil { // a plus arrives as a space
+			errs[5] = problemf(http.StatusBadRequest, "since=%s: is not a time like 2027-01-31T12:00:00Z", short(given.Get("since")))
+		}
+	}
+	if given.Has("writer") {
+		kind, key, _ := strings.Cut(given.Get("writer"), " ")
+		q.Writer = new(topic.Key)
+		if *q.Writer, err = topic.ParseKey(kind + " " + strings.ReplaceAll(key[:min(len(key), keyDigits)], " ", "+")); err != nil {
+			errs[6] = problemf(http.StatusBadRequest, "writer: %s", err)
+		}
+	}
+	if err = cmp.Or(errs[:]...); err == nil {
+		if err = q.Check(); err != nil {
+			err = problemf(http.StatusBadRequest, "%s", err)
+		}
+	}
+	return q, given, err
+}
+
+// keyDigits is the length of an Ed25519 key in a .pub file.
+const keyDigits = 68
+
+func parseNumber(q url.Values, name string) (uint64, error) {
+	n, err := strconv.ParseUint(cmp.Or(q.Get(name), "0"), 10, 64)
+	if err != nil {
+		return 0, problemf(http.StatusBadRequest, "%s=%s: is not a number", name, short(q.Get(name))).withHint("write it in plain digits")
+	}
+	return n, nil
+}
+
+func (s *Server) getTopic(w *reply, r *http.Request) error {
+	q, given, err := parseTopicQuery(r, "limit", "wait", "proof", "height")
+	wait, badWait := parseWait(given)
+	proved, badProof := parseTruth(given, "proof")
+	least, badHeight := parseNumber(given, "height")
+	if err := cmp.Or(err, badWait, badProof, badHeight); err != nil {
+		return err
+	}
+	t := s.source.Topics()
+	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return t.WaitEntries(ctx, q) }); err != nil {
+		return err
+	}
+	reserved := s.readers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.readers.full(manyReaders)
+	}
+	defer reserved.release()
+	confirmed, _ := freshAt(r)
+	page, err := t.Page(r.Context(), q, topics.Read{Height: max(least, confirmed), Proof: proved, Turn: s.readersTurn})
+	if err == nil {
+		answer(w, http.StatusOK, page)
+	}
+	return err
+}
+
+// readersTurn is [topics.Read].Turn.
+func (s *Server) readersTurn(ctx context.Context) (end func(), err error) {
+	ended, err := s.reader.awaitTurn(ctx)
+	return func() { ended(0) }, err
+}
+
+// getTopicStream sends entries as server-sent events. The id of an event is its place in the list, from 1.
+func (s *Server) getTopicStream(w *reply, r *http.Request) error {
+	q, _, err := parseTopicQuery(r)
+	if err != nil {
+		return err
+	}
+	if last := r.Header.Get("Last-Event-ID"); last != "" {
+		q = api.TopicQuery{Topic: q.Topic, Writer: q.Writer, Changes: q.Changes}
+		if q.Offset, err = strconv.ParseUint(last, 10, 64); err != nil {
+			return problemf(http.StatusBadRequest, "the header Last-Event-ID: %q is not a number", short(last))
+		}
+	}
+	reserved := s.readers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.readers.full(manyReaders)
+	}
+	defer reserved.release()
+	ctx, t := r.Context(), s.source.Topics()
+	for events := []byte(streamHead); ; events = []byte(":\n\n") {
+		page, err := t.Page(ctx, q, topics.Read{Turn: s.readersTurn})
+		if w.status != 0 && (ctx.Err() != nil || errors.Is(err, node.ErrStopped) || errors.Is(err, topics.ErrUnavailable)) {
+			return nil // the client continues after its last event
+		} else if err != nil {
+			return err
+		}
+		for i, e := range page.Entries {
+			document, _ := json.Marshal(e) // it has only texts and numbers
+			events = fmt.Appendf(events, "id: %d\nevent: entry\ndata: %s\n\n", page.Offset+uint64(i)+1, document)
+		}
+		if sendEvents(w, events) != nil || r.Method == http.MethodHead {
+			return nil
+		}
+		q = q.After(page)
+		_ = waitUntil(ctx, time.Now().Add(heartbeat), func(ctx context.Context) error { return t.WaitEntries(ctx, q) }) // the next page has the error
+		_ = s.slowDown(ctx)
+	}
+}
+
+func (s *Server) listTopics(w *reply, r *http.Request) error {
+	q, err := query(r, "prefix", "after", "limit")
+	if err != nil {
+		return err
+	}
+	limit, err := parseLimit(q)
+	if err != nil {
+		return err
+	}
+	reserved := s.readers.reserve(w)
+	if !reserved.acquire(1) {
+		return s.readers.full(manyReaders)
+	}
+	defer reserved.release()
+	list, err := s.source.Topics().List(r.Context(), q.Get("prefix"), q.Get("after"), min(limit, api.MaxEntries), s.readersTurn)
+	if err == nil {
+		answer(w, http.StatusOK, list)
+	}
+	return err
+}
+
+// getTopicRecords answers a follower.
+func (s *Server) getTopicRecords(w *reply, r *http.Request) error {
+	q, err := query(r, "height", "from")
+	height, badHeight := parseNumber(q, "height")
+	from, badFrom := parseNumber(q, "from")
+	if err := cmp.Or(err, badHeight, badFrom); err != nil {
+		return err
+	}
+	a, err := s.source.Topics().Answer(r.Context(), topics.Request{Height: height, From: from}, s.readersTurn)
+	if err == nil {
+		answerText(w, http.StatusOK, "application/cbor", codec.Marshal(a))
+	}
+	return err
+}

@@ -1,0 +1,155 @@
+package topics
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/syndtr/goleveldb/leveldb"
+	lderrors "github.com/syndtr/goleveldb/leveldb/errors"
+	"github.com/syndtr/goleveldb/leveldb/filter"
+	"github.com/syndtr/goleveldb/leveldb/opt"
+	"github.com/syndtr/goleveldb/leveldb/util"
+
+	"abad/internal/system"
+)
+
+var (
+	// errDamaged says that the database must be built again.
+	errDamaged = errors.New("the index of topics is damaged")
+	errClosed  = leveldb.ErrClosed
+	errMissing = fmt.Errorf("%w: a record is missing", errDamaged)
+)
+
+// database is LevelDB behind a buffer of writes. It has no files before the first flush. Badger will not do here: the index
+// needs its tables merged, and package store says why badger must not.
+type database struct {
+	dir string
+
+	mu     sync.RWMutex
+	files  *leveldb.DB       // nil: there are none yet
+	recent map[string][]byte // nil: deleted
+	size   int               // of what was put into recent, in bytes
+	closed bool
+}
+
+// options bound the memory and the open files, however much is stored.
+var options = opt.Options{
+	WriteBuffer: 8 * opt.MiB, BlockCacheCapacity: 32 * opt.MiB, OpenFilesCacheCapacity: 128,
+	CompactionTableSize: 8 * opt.MiB, CompactionTotalSize: 16 * opt.MiB, DisableSeeksCompaction: true, DisableLargeBatchTransaction: true,
+	Filter: filter.NewBloomFilter(10), Compression: opt.NoCompression, Strict: opt.DefaultStrict | opt.StrictManifest,
+}
+
+func openDatabase(dir string, exists bool) (d *database, err error) {
+	d = &database{dir: dir, recent: map[string][]byte{}}
+	if exists {
+		d.files, err = leveldb.OpenFile(dir, &options)
+	}
+	return d, classify(err)
+}
+
+func classify(err error) error {
+	if lderrors.IsCorrupted(err) || errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("%w: %v", errDamaged, err)
+	}
+	return err
+}
+
+// find returns nil if there is no such key. Do not change the result.
+func (d *database) find(key string) ([]byte, error) {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	if d.closed {
+		return nil, errClosed
+	}
+	if value, known := d.recent[key]; known || d.files == nil {
+		return value, nil
+	}
+	value, err := d.files.Get([]byte(key), nil)
+	if err == leveldb.ErrNotFound {
+		return nil, nil
+	}
+	return value, classify(err)
+}
+
+// get is find for a key that must be there.
+func (d *database) get(key string) ([]byte, error) {
+	value, err := d.find(key)
+	if value == nil && err == nil {
+		return nil, errMissing
+	}
+	return value, err
+}
+
+// put keeps the value, which must not be empty. nil deletes the key.
+func (d *database) put(key string, value []byte) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.recent[key], d.size = value, d.size+len(key)+len(value)
+}
+
+// keys returns the first keys with a prefix that come after another one.
+func (d *database) keys(prefix, after string, limit int) (keys []string, err error) {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	if d.closed {
+		return nil, errClosed
+	}
+	if d.files != nil {
+		it := d.files.NewIterator(util.BytesPrefix([]byte(prefix)), &opt.ReadOptions{DontFillCache: true})
+		defer it.Release()
+		for some := it.Seek([]byte(after + "\x00")); some && len(keys) < limit; some = it.Next() {
+			if _, changed := d.recent[string(it.Key())]; !changed {
+				keys = append(keys, string(it.Key()))
+			}
+		}
+		err = classify(it.Error())
+	}
+	for key, value := range d.recent {
+		if value != nil && key > after && strings.HasPrefix(key, prefix) {
+			keys = append(keys, key)
+		}
+	}
+	slices.Sort(keys)
+	return keys[:min(len(keys), limit)], err
+}
+
+// flush makes all writes durable, or none. Only the goroutine that puts may call it.
+func (d *database) flush() error {
+	files := d.files
+	if files == nil {
+		var err error
+		if files, err = leveldb.OpenFile(d.dir, &options); err != nil {
+			return classify(err)
+		}
+		d.mu.Lock()
+		d.files = files
+		d.mu.Unlock()
+	}
+	writes := leveldb.MakeBatch(d.size + 8*len(d.recent))
+	for key, value := range d.recent {
+		if value == nil {
+			writes.Delete([]byte(key))
+		} else {
+			writes.Put([]byte(key), value)
+		}
+	}
+	if err := files.Write(writes, &opt.WriteOptions{Sync: true}); err != nil {
+		return classify(err)
+	}
+	d.mu.Lock()
+	d.recent, d.size = map[string][]byte{}, 0
+	d.mu.Unlock()
+	return classify(system.SyncDir(d.dir)) // LevelDB does not sync the name of a new journal
+}
+
+func (d *database) close() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.closed = true; d.files != nil {
+		_ = d.files.Close() // all that counts is synced
+	}
+}

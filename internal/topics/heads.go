@@ -1,0 +1,215 @@
+package topics
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"abad/internal/codec"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/ledger"
+	"abad/proof"
+)
+
+// One signature covers all topics. Each copy gets a new head soon after its topics have changed, and stores it. So it can prove
+// every topic, and every absence, when all others are gone.
+
+const (
+	headMeta = "topics-head"
+	// headPause is the least time between two heads that nobody waits for. Each of the others takes headCost of headBurst.
+	headPause           = time.Second
+	headCost, headBurst = 20 * time.Millisecond, time.Second
+	// headPatience is how long a reader waits for a new head, and absentPatience how long if the last attempt has failed.
+	headPatience, absentPatience = 1500 * time.Millisecond, 200 * time.Millisecond
+	// askTimeout is how long a peer has for an answer.
+	askTimeout = 10 * time.Second
+)
+
+// ErrUnsigned says that there is no head for a proof.
+var ErrUnsigned = errors.New("too few nodes respond to sign the state of the topics")
+
+// keptHead is a head with the key that has signed it, in hexadecimal.
+type keptHead struct {
+	proof.TopicHead
+	Key string `cbor:"-2,keyasint"`
+}
+
+func (s *Service) loadHead() error {
+	head := new(keptHead)
+	known, err := logstore.ReadMeta(s.conf.Store, headMeta, head)
+	if known {
+		s.update(func() { s.head = head })
+	}
+	return err
+}
+
+// provable reports whether there is a head of this height or a later one, with its map. The caller holds mu.
+func (s *Service) provable(height uint64) bool {
+	if s.head == nil || s.shown == nil {
+		return false
+	}
+	signed := s.head.Header.Epoch
+	return signed >= max(height, s.shown.state.oldest.Load()) && signed <= s.shown.height
+}
+
+// Head returns the head of a block, without a certificate. It waits briefly for the block.
+func (s *Service) Head(ctx context.Context, height uint64) (head proof.TopicHead, err error) {
+	err = s.read(ctx, height, func(v view) error {
+		if height < v.since {
+			return fmt.Errorf("the topics here begin with block %d", v.since)
+		}
+		if height < v.Block {
+			after, err := search(v.versions, func(i uint64) (bool, error) {
+				older, err := v.state.version(i + 1)
+				return older.Block > height, err
+			})
+			if err == nil {
+				v.version, err = v.state.version(after)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		head.Root = v.Root
+		return nil
+	})
+	if err == nil {
+		head.Header, err = s.header(height)
+	}
+	return head, err
+}
+
+func (s *Service) header(height uint64) (ledger.BlockHeader, error) {
+	if height == 0 {
+		return ledger.BlockHeader{Cluster: s.conf.Cluster}, nil
+	}
+	block, err := s.conf.Reader.Block(height)
+	if err != nil {
+		return ledger.BlockHeader{}, err
+	}
+	return block.Header, nil
+}
+
+// awaitHead waits for a head of a height or a later one, but not for long.
+func (s *Service) awaitHead(ctx context.Context, height uint64) {
+	s.mu.Lock()
+	done, before, patience := s.provable(height) && s.isByPresentKey(), s.attempts, headPatience
+	if s.absent && s.provable(0) {
+		patience = absentPatience
+	}
+	if s.mu.Unlock(); done {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	_ = s.changed.Wait(ctx, func() bool {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		if done = s.provable(height) && s.isByPresentKey() || s.absent && s.attempts > before+1; !done {
+			pace.Wake(s.wanted)
+		}
+		return done
+	})
+}
+
+// isByPresentKey reports whether the head is, and has all links to it. The caller holds mu.
+func (s *Service) isByPresentKey() bool {
+	return s.head.Key == s.present && len(s.head.Links) >= len(s.conf.Links)
+}
+
+// keepHead gets new heads until ctx ends.
+func (s *Service) keepHead(ctx context.Context) {
+	var used pace.Bucket
+	for next := time.Now(); ctx.Err() == nil; {
+		changed := s.changed.Next()
+		s.mu.Lock()
+		v := s.shown
+		current := v != nil && s.provable(0) && s.isByPresentKey()
+		stale := v != nil && v.Records > 0 && (!current || s.head.Root != v.Root)
+		s.mu.Unlock()
+		var due <-chan time.Time
+		if stale {
+			due, changed = time.After(time.Until(next)), nil
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-changed:
+			continue
+		case <-s.wanted:
+		case <-due:
+		}
+		if used.Add(headCost, time.Now()); pace.Sleep(ctx, used.Delay(headBurst, time.Now())) != nil {
+			return
+		}
+		err := s.renewHead(ctx)
+		if errors.Is(err, errDamaged) && v != nil {
+			v.fail(err)
+		}
+		s.update(func() { s.absent, s.attempts = err != nil, s.attempts+1 })
+		next = time.Now().Add(headPause)
+	}
+}
+
+// renewHead has the members sign the present state, or else takes the head of a peer.
+func (s *Service) renewHead(ctx context.Context) error {
+	s.mu.Lock()
+	v := s.shown
+	current := v != nil && s.provable(v.height) && s.isByPresentKey()
+	if s.mu.Unlock(); current {
+		return nil
+	} else if v == nil {
+		return ErrUnavailable
+	}
+	if s.conf.Certify != nil {
+		head, err := s.Head(ctx, v.height)
+		if err != nil {
+			return err
+		}
+		if head.Certificate, err = s.conf.Certify(ctx, head); err == nil {
+			return s.setHead(head)
+		}
+	}
+	return s.askPeers(ctx, Request{Height: v.height}, headPatience+absentPatience, func(ctx context.Context, a Answer) error {
+		theirs := a.Proof.Head
+		if err := s.conf.Keys.Present.Verify(theirs.Message(), theirs.Certificate); err != nil {
+			return err
+		}
+		head, err := s.Head(ctx, theirs.Header.Epoch)
+		switch head.Certificate = theirs.Certificate; {
+		case err != nil:
+			return err
+		case head.Header.Hash() != theirs.Header.Hash():
+			return errOtherBlock
+		case head.Root != theirs.Root:
+			return fmt.Errorf("%w: the cluster has signed other topics for block %d", errDamaged, head.Header.Epoch)
+		}
+		if err := s.setHead(head); err != nil || head.Header.Epoch >= v.height {
+			return err
+		}
+		return fmt.Errorf("it has only the head of block %d", head.Header.Epoch)
+	})
+}
+
+var errOtherBlock = errors.New("its head is of a block that a forced restart has dropped")
+
+// setHead keeps a head by the present key, unless there is a better one. Only keepHead calls it.
+func (s *Service) setHead(signed proof.TopicHead) error {
+	head := keptHead{signed, s.present}
+	head.Links = s.conf.Links
+	s.mu.Lock()
+	better := s.provable(head.Header.Epoch+1) || s.shown == nil || head.Header.Epoch < s.shown.state.oldest.Load()
+	same := s.head != nil && s.head.Root == head.Root && s.isByPresentKey()
+	if s.mu.Unlock(); better {
+		return nil
+	}
+	if !same && logstore.HasRoom(s.conf.Store) {
+		if err := s.conf.Store.SetMeta(headMeta, codec.Marshal(head)); err != nil {
+			return err
+		}
+	}
+	s.update(func() { s.head = &head })
+	return nil
+}

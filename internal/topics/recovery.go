@@ -1,0 +1,210 @@
+package topics
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"abad/internal/codec"
+	"abad/internal/topictree"
+	"abad/proof"
+	"abad/store"
+)
+
+const (
+	// An answer, and a record of a backup, end after chunkRecords of the journal, or with the one that exceeds chunkBytes.
+	chunkRecords, chunkBytes = 4096, 512 << 10
+	// MaxAnswer is the size of an encoded [Answer] at most, with room for the links of many eras.
+	MaxAnswer = 4 * chunkBytes
+	// backupMeta begins the names of the meta records in which a backup has the journal.
+	backupMeta = "topics-journal-"
+)
+
+// errNoSource says that neither the log nor a peer has what comes next.
+var errNoSource = errors.New("the blocks that they need are pruned, and no peer supplies their records")
+
+// Request asks for a head, if possible of a height or a later one, and for the records of the journal that it covers.
+type Request struct {
+	Height uint64 `cbor:"0,keyasint,omitempty"`
+	From   uint64 `cbor:"1,keyasint,omitempty"` // the first record, counted from 1; 0: only the head
+}
+
+// Answer answers a [Request].
+type Answer struct {
+	Proof   proof.TopicProof `cbor:"0,keyasint"`
+	Records [][]byte         `cbor:"1,keyasint,omitempty"`
+}
+
+// Answer answers a node or a follower.
+func (s *Service) Answer(ctx context.Context, r Request, turn Turn) (a Answer, err error) {
+	if err := s.Enabled(); err != nil {
+		return a, err
+	}
+	err = s.readSigned(ctx, min(r.Height, s.conf.Reader.Height()), 0, func(v view, head keptHead) error {
+		if a = (Answer{Proof: proof.TopicProof{Head: head.TopicHead}}); r.From == 0 {
+			return nil
+		}
+		return turn.run(ctx, func() error { return v.journal(r.From-1, &a) })
+	})
+	return a, err
+}
+
+// journal adds the records after so many others to an answer.
+func (v view) journal(offset uint64, a *Answer) error {
+	list, err := v.proveList(topictree.Journal, &a.Proof)
+	if err != nil {
+		return err
+	}
+	if offset > list.Count {
+		return fmt.Errorf("%w: the signed journal has only %d records", ErrUnsigned, list.Count)
+	}
+	if a.Records, err = v.state.chunk(offset, list.Count); err != nil {
+		return err
+	}
+	return v.proveRange(list, offset, len(a.Records), &a.Proof)
+}
+
+// chunk returns the first records of a range of the journal.
+func (x index) chunk(begin, end uint64) (records [][]byte, err error) {
+	for size := 0; begin < end && len(records) < chunkRecords && size < chunkBytes; begin++ {
+		record, err := x.item(topictree.Journal, begin)
+		if err != nil {
+			return nil, err
+		}
+		records, size = append(records, record), size+len(record)
+	}
+	return records, nil
+}
+
+// askPeers asks one peer after the other until use accepts an answer, or finds damage here. It begins with the last one that did well.
+func (s *Service) askPeers(ctx context.Context, r Request, patience time.Duration, use func(context.Context, Answer) error) error {
+	err := errors.New("there is none")
+	for range s.conf.Peers {
+		s.mu.Lock()
+		turn := s.turn
+		s.mu.Unlock()
+		asking, cancel := context.WithTimeout(ctx, patience)
+		var a Answer
+		if a, err = s.conf.Ask(asking, s.conf.Peers[turn], r); err == nil {
+			err = use(asking, a)
+		}
+		if cancel(); err == nil || errors.Is(err, errDamaged) || ctx.Err() != nil {
+			break
+		}
+		s.mu.Lock()
+		s.turn = (turn + 1) % len(s.conf.Peers)
+		s.mu.Unlock()
+	}
+	return err
+}
+
+// fetchRecords takes the state past blocks that the log here lacks. trouble is about the peers, and err about the state.
+func (f *follower) fetchRecords(ctx context.Context) (trouble, err error) {
+	st, height := f.st, f.conf.Reader.Height()
+	for {
+		var got Answer
+		var count uint64
+		trouble := f.askPeers(ctx, Request{Height: height, From: st.last.Records + 1}, askTimeout, func(ctx context.Context, a Answer) (err error) {
+			got = a
+			count, err = f.checkRecords(ctx, a)
+			return err
+		})
+		if trouble != nil {
+			f.update(func() { f.fetching = false })
+			return fmt.Errorf("%w (the last one: %v)", errNoSource, trouble), nil
+		}
+		f.update(func() { f.shown, f.known, f.fetching = nil, max(f.known, count), len(got.Records) > 0 })
+		if err := st.addAll(st.last.Records, got.Records); err != nil {
+			return nil, err
+		}
+		if head := got.Proof.Head; st.last.Records == count {
+			if st.last.Root != head.Root {
+				return nil, fmt.Errorf("%w: its records are not those that the cluster has signed", errDamaged)
+			}
+			st.Height = head.Header.Epoch
+			return nil, nil
+		}
+		if err := f.upkeep(); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// checkRecords returns the length of the journal, if an answer has its next records. It waits for the block of the head, so the
+// state never has more than the log.
+func (f *follower) checkRecords(ctx context.Context, a Answer) (count uint64, err error) {
+	have, signed := f.st.last.Records, a.Proof.Head.Header
+	if count, err = a.Proof.VerifyJournal(f.conf.Keys.Present, have, a.Records); err != nil {
+		return 0, err
+	}
+	if signed.Epoch <= f.st.Height || count > have && len(a.Records) < int(min(count-have, 32)) { // so many of the largest fit
+		return 0, errors.New("it has too little that is new")
+	}
+	if err := f.conf.Reader.WaitHeight(ctx, signed.Epoch); err != nil {
+		return 0, err
+	}
+	own, err := f.header(signed.Epoch)
+	if err == nil && own.Hash() != signed.Hash() {
+		err = errOtherBlock
+	}
+	return count, err
+}
+
+// backupChunk is a part of the journal. The last one says up to which block the journal is whole.
+type backupChunk struct {
+	Offset  uint64   `cbor:"0,keyasint,omitempty"`
+	Records [][]byte `cbor:"1,keyasint,omitempty"`
+	Height  uint64   `cbor:"2,keyasint,omitempty"`
+}
+
+// Export gives the journal up to a block, as meta records for a backup. A node keeps them only if abad reopen makes it believe
+// the backup. Then no peer may be left to ask.
+func (s *Service) Export(height uint64, put func(store.Meta) error) error {
+	if s.Enabled() != nil {
+		return nil
+	}
+	err := s.read(context.Background(), min(height, s.conf.Reader.First()-1), func(v view) error {
+		end, err := search(v.Records, func(i uint64) (bool, error) {
+			r, err := v.state.record(topictree.Journal, i)
+			return r.Block > height, err
+		})
+		for c := (backupChunk{}); err == nil && c.Offset < end; c.Offset += uint64(len(c.Records)) {
+			if c.Records, err = v.state.chunk(c.Offset, end); c.Offset+uint64(len(c.Records)) == end {
+				c.Height = min(height, v.height)
+			}
+			if err == nil {
+				err = put(store.Meta{Name: fmt.Sprintf("%s%016x", backupMeta, c.Offset), Data: codec.Marshal(c)})
+			}
+		}
+		return err
+	})
+	if errors.Is(err, ErrUnavailable) && s.knownRecords() == 0 { // nothing says that there are any
+		return nil
+	}
+	return err
+}
+
+// importBackup moves what [Service.Export] has given from the store to the state.
+func (f *follower) importBackup() error {
+	st, some := f.st, false
+	err := f.conf.Store.Metas(backupMeta, func(name string, data []byte) error {
+		var c backupChunk
+		if err := codec.Unmarshal(data, &c); err != nil {
+			return fmt.Errorf("the backup's record %q: %w", name, err)
+		}
+		if err := st.addAll(c.Offset, c.Records); err != nil {
+			return err
+		}
+		st.Height, some = max(st.Height, min(c.Height, f.conf.Store.Height())), true
+		return f.upkeep()
+	})
+	if err != nil || !some {
+		return err
+	}
+	if err := f.save(); err != nil {
+		return err
+	}
+	return f.conf.Store.FilterMetas(func(name string, _ []byte) (bool, error) { return !strings.HasPrefix(name, backupMeta), nil })
+}

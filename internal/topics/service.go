@@ -1,0 +1,503 @@
+// Package topics computes the topics from the blocks, at nodes and followers alike. It runs behind the log, which never waits
+// for it.
+//
+//	state.go     the rule, and how the index grows; index.go reads it, and database.go stores it
+//	service.go   follows the log
+//	append.go    the door for new entries
+//	reads.go     pages, receipts and lists for clients
+//	heads.go     gets the cluster's signature of the root
+//	recovery.go  the way back if the blocks are pruned: from any peer, or from a backup
+//
+// Each entry with a good signature gets a record in the journal, whether it counts or not, and all else follows from that
+// list. The signed root covers it. So a copy that lacks blocks takes records from anybody, and needs no snapshot.
+package topics
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"sync"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/bft"
+	"abad/internal/codec"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/proof"
+	"abad/store"
+	"abad/topic"
+)
+
+const (
+	// indexDir is within the directory of the store. A damaged index stays in asideDir until another one has caught up.
+	indexDir, asideDir = "topics", "topics.damaged"
+	// checkpointMeta has the [checkpoint]. It is written after each flush, and after checkpointStep blocks without entries.
+	checkpointMeta = "topics"
+	checkpointStep = 256
+	// flushPause is how long entries stay unflushed. After a crash their blocks are applied again.
+	flushPause = time.Second
+	// A version has at most groupEntries, and about groupBytes of them are in memory.
+	groupEntries, groupBytes = 1024, 4 << 20
+	// keptRecords is for how many newer records the map of a head stays readable, if no newer head can be had.
+	keptRecords = 1 << 16
+	// quietTrouble is how long trouble lasts until the log has it.
+	quietTrouble = 10 * time.Second
+)
+
+// Config is what a [Service] needs.
+type Config struct {
+	Store   *store.Store
+	Reader  *logstore.Reader
+	Dir     string // of the store
+	Cluster bft.Hash
+	Keys    logstore.Keys
+	Links   []proof.Link
+	Log     *slog.Logger
+	// Plain reports whether a batch is known to have no entries.
+	Plain func(bft.Hash) bool
+	// Certify has the members sign a head. It is nil for a follower.
+	Certify func(context.Context, proof.TopicHead) (certificate []byte, err error)
+	// Ask has one of the Peers call [Service.Answer]. It need not check the answer.
+	Peers []bft.ID
+	Ask   func(context.Context, bft.ID, Request) (Answer, error)
+}
+
+// checkpoint says that the journal has so many records after a block, and that they are durable. It is in the store, so that a log
+// without entries needs no database, and the loss of one is noticed.
+type checkpoint struct {
+	Height  uint64 `cbor:"0,keyasint"`
+	Records uint64 `cbor:"1,keyasint,omitempty"`
+}
+
+// view is the topics after a block.
+type view struct {
+	state *state // only its index and oldest
+	version
+	height          uint64
+	versions, since uint64 // see [progress]
+	fail            context.CancelCauseFunc
+}
+
+// Service has the topics of a node or a follower. It is safe for concurrent use.
+type Service struct {
+	conf    Config
+	changed pace.Broadcast // of what mu guards
+	wanted  chan struct{}  // capacity 1: somebody waits for a newer head
+	scrub   chan struct{}  // capacity 1
+	door    chan struct{}  // has a token for each request whose signatures are being verified
+	present string         // the cluster's key
+
+	mu       sync.Mutex
+	shown    *view // nil while there is none
+	durable  checkpoint
+	head     *keptHead
+	attempts uint64 // to get one
+	absent   bool   // the last one has failed
+	turn     int    // among the peers
+	trouble  error
+	since    time.Time // of the trouble
+	fetching bool      // records, from peers
+	known    uint64    // the journal has at least so many records
+
+	saving sync.Mutex
+	saved  checkpoint
+}
+
+// New reads nothing yet, see [Service.Run].
+func New(conf Config) *Service {
+	s := &Service{conf: conf, wanted: make(chan struct{}, 1), scrub: make(chan struct{}, 1), door: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2))}
+	if s.Enabled() == nil {
+		s.present = conf.Keys.Present.String()
+	}
+	return s
+}
+
+// Enabled returns [topic.ErrOldRules] or nil.
+func (s *Service) Enabled() error {
+	if s.conf.Keys.Rules < topic.Rules {
+		return topic.ErrOldRules
+	}
+	return nil
+}
+
+// lastWithout returns the last block of the protocol versions without topics.
+func (s *Service) lastWithout() (height uint64) {
+	for i, end := range s.conf.Keys.Ended {
+		if s.conf.Keys.RulesIn(uint64(i+1)) < topic.Rules {
+			height = end.Height
+		}
+	}
+	return height
+}
+
+func (s *Service) update(change func()) {
+	s.mu.Lock()
+	change()
+	s.mu.Unlock()
+	s.changed.Signal()
+}
+
+// Run follows the log until ctx ends. Whatever fails, it tries again: the node does not stop for its topics.
+func (s *Service) Run(ctx context.Context) {
+	if s.Enabled() != nil {
+		return
+	}
+	for pauses := (pace.Backoff{Min: 20 * time.Millisecond, Max: 30 * time.Second}); ; {
+		began, err := time.Now(), s.runOpen(ctx)
+		if ctx.Err() != nil {
+			return
+		}
+		if errors.Is(err, errDamaged) {
+			s.conf.Log.Warn("building the index of topics again", "why", err)
+			err = cmp.Or(s.setAside(), err)
+		}
+		if s.report(err); time.Since(began) > pauses.Max {
+			pauses.Reset()
+		}
+		if pauses.Wait(ctx) != nil {
+			return
+		}
+	}
+}
+
+// runOpen opens the database, and uses it until something fails.
+func (s *Service) runOpen(ctx context.Context) error {
+	var saved checkpoint
+	if _, err := logstore.ReadMeta(s.conf.Store, checkpointMeta, &saved); err != nil {
+		return err
+	}
+	s.saving.Lock()
+	s.saved = saved
+	s.saving.Unlock()
+	s.update(func() { s.known, s.durable = max(s.known, saved.Records), saved }) // a full disk is pruned even if the database does not open
+	st, err := openState(filepath.Join(s.conf.Dir, indexDir))
+	if err != nil {
+		return err
+	}
+	defer st.close()
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	open, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	defer s.update(func() { s.shown, s.fetching = nil, false })
+	f := &follower{Service: s, st: st, fail: fail, flushed: time.Now()}
+	if err := f.resume(saved); err != nil {
+		return err
+	}
+	tasks.Go(func() { s.keepHead(open) })
+	tasks.Go(func() { fail(s.keepScrubbing(open, st.index)) })
+	if err := f.run(open); err != nil {
+		return err
+	}
+	if ctx.Err() != nil && st.size > 0 && logstore.HasRoom(s.conf.Store) {
+		_ = f.save() // or the next start applies some blocks again
+	}
+	return context.Cause(open)
+}
+
+func (s *Service) setAside() error {
+	dir := filepath.Join(s.conf.Dir, indexDir)
+	if os.Rename(dir, filepath.Join(s.conf.Dir, asideDir)) != nil { // there is one already, which has more
+		return os.RemoveAll(dir)
+	}
+	return nil
+}
+
+// report records why the topics are not up to date, or nil.
+func (s *Service) report(trouble error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch {
+	case s.trouble == nil:
+		s.since = time.Now()
+	case trouble != nil && time.Since(s.since) > quietTrouble:
+		s.since = time.Now().Add(time.Hour)
+		s.conf.Log.Error("topics are unavailable here", "why", trouble)
+	}
+	s.trouble = trouble
+}
+
+// follower applies blocks to an open state.
+type follower struct {
+	*Service
+	st      *state
+	fail    context.CancelCauseFunc
+	flushed time.Time
+	aside   bool // there may be an index that was set aside
+}
+
+// resume finds out up to which block the state has the entries.
+func (f *follower) resume(saved checkpoint) error {
+	st, db := f.st, f.conf.Store
+	if hash, err := logstore.HashAt(db, st.Height); st.Height > db.Height() || err == nil && !st.Hash.IsZero() && hash != st.Hash {
+		return fmt.Errorf("%w: it has other blocks than the store, or more", errDamaged)
+	}
+	if err := f.importBackup(); err != nil {
+		return err
+	}
+	if saved.Records == st.last.Records && saved.Height <= db.Height() {
+		st.Height = max(st.Height, saved.Height)
+	}
+	st.Height, f.aside = max(st.Height, min(f.lastWithout(), db.Height())), true
+	f.update(func() { f.durable = checkpoint{} })
+	f.show()
+	return f.loadHead()
+}
+
+// show lets readers see the state, unless it ends within a block.
+func (f *follower) show() {
+	st := f.st
+	f.update(func() {
+		if f.shown = nil; st.last.Block <= st.Height {
+			f.shown, f.fetching = &view{st, st.last, st.Height, st.Versions, st.Since, f.fail}, false
+			if st.size == 0 {
+				f.durable = checkpoint{st.Height, st.last.Records}
+			}
+		}
+	})
+}
+
+// run returns nil when ctx ends. The state is then fit to be saved.
+func (f *follower) run(ctx context.Context) error {
+	for pauses := (pace.Backoff{Min: 20 * time.Millisecond, Max: 5 * time.Second}); ctx.Err() == nil; {
+		if err := f.upkeep(); err != nil {
+			return err
+		}
+		next := f.st.Height + 1
+		if !f.awaitBlock(ctx, next) {
+			continue
+		}
+		trouble, err := f.applyBlock(ctx, next)
+		if errors.Is(trouble, logstore.ErrPruned) || errors.Is(trouble, logstore.ErrNotFound) {
+			trouble, err = f.fetchRecords(ctx)
+		}
+		if err != nil {
+			return err
+		}
+		if f.report(trouble); trouble != nil {
+			_ = pauses.Wait(ctx)
+			continue
+		}
+		pauses.Reset()
+		f.show()
+	}
+	return nil
+}
+
+// awaitBlock gives up when a flush is due.
+func (f *follower) awaitBlock(ctx context.Context, height uint64) bool {
+	if f.conf.Reader.Height() >= height {
+		return true
+	}
+	if f.report(nil); f.aside && f.st.size == 0 && f.st.last.Records >= f.knownRecords() {
+		f.aside = os.RemoveAll(filepath.Join(f.conf.Dir, asideDir)) != nil
+	}
+	if f.st.size > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, flushPause)
+		defer cancel()
+	}
+	err := f.conf.Reader.WaitHeight(ctx, height)
+	if err != nil {
+		<-ctx.Done() // the node may be closing
+	}
+	return err == nil
+}
+
+func (s *Service) knownRecords() uint64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.known
+}
+
+// applyBlock judges the entries of the next block. trouble is about the log, and err about the state.
+func (f *follower) applyBlock(ctx context.Context, height uint64) (trouble, err error) {
+	if height <= f.lastWithout() {
+		f.st.Height = min(f.lastWithout(), f.conf.Reader.Height())
+		return nil, nil
+	}
+	if f.conf.Reader.Lacks(height) {
+		return logstore.ErrPruned, nil
+	}
+	var entries []*topic.Signed
+	var indexes []uint64
+	size := 0
+	applyGroup := func() error {
+		if len(entries) == 0 {
+			return nil
+		}
+		block, trouble := f.conf.Reader.Block(height)
+		if trouble == nil {
+			err = f.applyAll(entries, indexes, height, block.Header.Time)
+		}
+		entries, indexes, size = nil, nil, 0
+		return cmp.Or(trouble, err, ctx.Err())
+	}
+	trouble = f.conf.Reader.Scan(height, f.conf.Plain, topic.Is, func(_ int, index uint64, v batch.Value) error {
+		if e, err := topic.Parse(slices.Clone(v.Payload)); err == nil && e.Cluster == f.conf.Cluster { // a copy does not keep its batch in memory
+			entries, indexes, size = append(entries, e), append(indexes, index), size+len(v.Payload)
+		}
+		if len(entries) < groupEntries && size < groupBytes {
+			return nil
+		}
+		return applyGroup()
+	})
+	if trouble == nil {
+		trouble = applyGroup()
+	}
+	if trouble == nil {
+		f.st.Height = height
+	}
+	return trouble, err
+}
+
+// applyAll makes a version of the entries that have good signatures.
+func (f *follower) applyAll(entries []*topic.Signed, indexes []uint64, height, time uint64) error {
+	for _, i := range topic.VerifyAll(entries) {
+		entries[i] = nil
+	}
+	for i, e := range entries {
+		if e == nil {
+			continue
+		}
+		if err := f.st.apply(e, api.Position{Block: height, Index: indexes[i]}, time); err != nil {
+			return err
+		}
+	}
+	if err := f.st.commit(); err != nil || f.st.size < flushBytes {
+		return err
+	}
+	return f.save()
+}
+
+// upkeep deletes the nodes that neither the head nor readers need, and stores what is due.
+func (f *follower) upkeep() error {
+	st := f.st
+	f.mu.Lock()
+	head, hidden := f.head, f.shown == nil
+	f.mu.Unlock()
+	unneeded := func(v version) bool {
+		return hidden || v.Block <= st.Height && (head != nil && v.Block <= head.Header.Epoch || v.Records+keptRecords <= st.last.Records)
+	}
+	for {
+		if err := st.free(unneeded); err != nil {
+			return err
+		}
+		if full := st.size >= flushBytes; !full && (st.size == 0 || time.Since(f.flushed) < flushPause || !logstore.HasRoom(f.conf.Store)) {
+			return f.saveCheckpoint(checkpointStep)
+		}
+		if err := f.save(); err != nil {
+			return err
+		}
+	}
+}
+
+func (f *follower) save() error {
+	hash, _ := logstore.HashAt(f.conf.Store, f.st.Height) // zero if the header is pruned
+	if err := f.st.save(hash); err != nil {
+		return err
+	}
+	if f.flushed = time.Now(); f.st.last.Block > f.st.Height {
+		return nil
+	}
+	f.show()
+	return f.saveCheckpoint(1)
+}
+
+// saveCheckpoint stores the durable state, if it is so many blocks after the stored one.
+func (s *Service) saveCheckpoint(blocks uint64) error {
+	s.saving.Lock()
+	defer s.saving.Unlock()
+	s.mu.Lock()
+	durable := s.durable
+	s.mu.Unlock()
+	if durable.Height < s.saved.Height+blocks {
+		return nil
+	}
+	err := s.conf.Store.SetMeta(checkpointMeta, codec.Marshal(durable))
+	if err == nil {
+		s.saved = durable
+	}
+	return err
+}
+
+// Prunable returns the last block up to a height whose values the topics no longer need. It does not wait for them.
+func (s *Service) Prunable(height uint64) uint64 {
+	if s.Enabled() != nil || height <= s.lastWithout() {
+		return height
+	}
+	s.mu.Lock()
+	durable, lost := s.durable, errors.Is(s.trouble, errNoSource) || s.fetching
+	s.mu.Unlock()
+	if lost { // the blocks are of no use without those before them
+		return height
+	}
+	height = min(height, durable.Height)
+	s.saving.Lock()
+	saved := s.saved.Height
+	s.saving.Unlock()
+	if saved < height && s.saveCheckpoint(1) != nil {
+		return saved
+	}
+	return height
+}
+
+// Scrubbed hears of each block that the store's scrub has checked. When that is done, the index is read for damage too.
+func (s *Service) Scrubbed(height uint64) {
+	if logstore.Headless(s.conf.Store).Previous(height-1) == 0 {
+		pace.Wake(s.scrub)
+	}
+}
+
+// keepScrubbing returns the damage that it finds, or nil when ctx ends.
+func (s *Service) keepScrubbing(ctx context.Context, x index) error {
+	const step, pause = 1000, 10 * time.Millisecond
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-s.scrub:
+		}
+		for after := ""; pace.Sleep(ctx, pause) == nil; {
+			keys, err := x.keys("", after, step)
+			if errors.Is(err, errDamaged) {
+				return err
+			} else if len(keys) < step {
+				break
+			}
+			after = keys[step-1]
+		}
+	}
+}
+
+// Status returns nil if the log has no topics yet. The check is there while records are being fetched.
+func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
+	if s.Enabled() != nil {
+		return nil, nil
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	status = new(api.TopicStatus)
+	if s.shown != nil {
+		status.Height, status.Entries = s.shown.height, s.shown.Records
+	}
+	if s.provable(0) {
+		status.Signed = s.head.Header.Epoch
+	}
+	if s.trouble != nil {
+		status.Trouble = s.trouble.Error()
+	}
+	if s.fetching {
+		status.Trouble = fmt.Sprintf("it is fetching the records of %d entries from its peers", s.known)
+		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: " + status.Trouble})
+	}
+	return status, checks
+}
