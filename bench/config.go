@@ -17,6 +17,7 @@ import (
 	"abad/internal/pace"
 	"abad/internal/system"
 	"abad/seal"
+	"abad/topic"
 )
 
 // Config describes one run. [Config.Validate] sets the defaults.
@@ -26,7 +27,7 @@ type Config struct {
 	Rate    float64       // values per second over all connections; 0: as many as possible
 	Seconds float64       // length of the measurement
 	Warmup  time.Duration // time before the measurement
-	Clients int           // number of clients, each with a connection; 0: two per node, four without a Rate, or 1000 with Requests
+	Clients int           // number of clients, each with a connection; 0: two per node, four without a Rate, one with Topics, or 1000 with Requests
 	Depth   int           // values in flight per connection if there is no Rate; 0: 65536 over all connections, or 16 MiB if that is less
 	Alone   bool          // one value at a time, on an idle cluster with one connection
 	// Requests makes each client send one value a request, and wait for the answer before it sends the next.
@@ -40,6 +41,9 @@ type Config struct {
 	HTTP2 int
 	// Sealed seals each value, which takes the client's time too.
 	Sealed bool
+	// Topics makes each value a signed entry, and gives each client a new topic. It needs a Rate. [Run] fails unless each
+	// entry counts once.
+	Topics bool
 	// RandomIDs makes UUIDs of version 4. They have no birth, so nodes look each one up in their whole log.
 	RandomIDs bool
 	// Read reads the log at each node, for [Result].Read. It needs a Rate or Alone, and goes with no Faults.
@@ -81,6 +85,9 @@ func (c Config) clients() (all []*client.Client, err error) {
 	for i, n := range c.Nodes {
 		conf := c.Client
 		conf.URL = n.URL
+		if c.Topics {
+			conf.Connections = maxClients // no request waits for a connection
+		}
 		to, err := client.New(conf)
 		if err != nil {
 			closeAll(all)
@@ -95,6 +102,9 @@ func (c Config) clients() (all []*client.Client, err error) {
 func (c Config) valueSize() int {
 	if c.Sealed {
 		return seal.Size(c.Size)
+	}
+	if c.Topics {
+		return c.Size + topic.MaxOverhead
 	}
 	return c.Size
 }
@@ -179,6 +189,10 @@ func (c Config) Validate() (Config, error) {
 		return c, errors.New("values that are alone have no rate")
 	case c.Read && (c.Rate == 0 && !c.Alone || len(c.Faults) > 0 || c.Moving.set()):
 		return c, errors.New("readers keep up only with a rate, and only with nodes that run")
+	case c.Topics && (c.Rate == 0 || c.Requests || c.Sealed || c.RandomIDs || c.Read || len(c.Faults) > 0 || c.Moving.set()):
+		return c, errors.New("entries of topics need a rate and nodes that run, and go with no other kind of load")
+	case c.Topics && c.valueSize() > batch.MaxPayload:
+		return c, fmt.Errorf("entries of %d bytes: with a header and a signature, %d are possible", c.Size, batch.MaxPayload-topic.MaxOverhead)
 	case c.valueSize() > batch.MaxPayload:
 		return c, fmt.Errorf("texts of %d bytes have %d once padded and sealed: %d are possible", c.Size, c.valueSize(), batch.MaxPayload)
 	}
@@ -189,6 +203,9 @@ func (c Config) Validate() (Config, error) {
 	}
 	if err := c.Moving.check(c); err != nil {
 		return c, err
+	}
+	if c.Topics {
+		c.Clients = cmp.Or(c.Clients, len(c.Nodes))
 	}
 	if c.Clients == 0 {
 		c.Clients = 2 * len(c.Nodes)

@@ -22,6 +22,9 @@
 // With [Config.Read] there is also a reader at each node. It measures the time until a value's content can be
 // read, which for a sealed value ([Config.Sealed]) is later than its receipt.
 //
+// With [Config.Topics] each value is an entry that is signed when it is due. The loop is open, and the latency lasts until
+// the receipt with the entry's number.
+//
 // # The ceiling
 //
 // The speed of the network is measured in the same run. There is one bare process for

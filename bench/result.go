@@ -28,6 +28,7 @@ type Result struct {
 	Requests bool      `json:"requests,omitempty"` // one value a request, or Bulk
 	Bulk     int       `json:"bulk,omitempty"`     // values a request, as JSON Lines
 	Sealed   bool      `json:"sealed,omitempty"`
+	Topics   bool      `json:"topics,omitempty"` // the values are signed entries
 
 	RandomIDs bool        `json:"random_ids,omitempty"`
 	HTTP2     int         `json:"http2_connections,omitempty"` // to each node; 0: each client has a connection of HTTP/1.1
@@ -106,7 +107,7 @@ func (c Config) result(all *record, t total, moves int) Result {
 	payload := values * float64(c.Size)
 	r := Result{
 		Time: time.Now().UTC(), Nodes: len(c.Nodes), Size: c.Size, Rate: c.Rate, Seconds: c.Seconds, Clients: c.Clients,
-		Requests: c.Requests, Bulk: c.Bulk, HTTP2: c.HTTP2, Sealed: c.Sealed, RandomIDs: c.RandomIDs,
+		Requests: c.Requests, Bulk: c.Bulk, HTTP2: c.HTTP2, Sealed: c.Sealed, Topics: c.Topics, RandomIDs: c.RandomIDs,
 		Delay: float64(c.Delay) / 1e6, Faults: c.Faults, Moving: c.Moving, Moves: moves, Missing: all.missing, Refused: all.refused,
 		Values: values / c.Seconds, Payload: payload / c.Seconds / 1e6,
 		Coins: t.coins, RSS: t.rssMost / 1e6, RSSMean: t.rssMean / 1e6, Rounds: quotient(float64(t.rounds), float64(t.slots)),
@@ -225,28 +226,40 @@ func (r Result) Print(out io.Writer) error {
 	return w.Flush()
 }
 
-// PrintBeside writes what sealing costs, from two runs with [Config].Read.
-func PrintBeside(out io.Writer, plain, sealed Result) error {
+// PrintBeside writes what sealing costs, from two runs with [Config].Read, or what topics cost.
+func PrintBeside(out io.Writer, plain, other Result) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprint(w, "  \tplain\tsealed\n")
 	row := func(name string, cell func(r Result) string) {
-		fmt.Fprintf(w, "  %s\t%s\t%s\n", name, cell(plain), cell(sealed))
+		fmt.Fprintf(w, "  %s\t%s\t%s\n", name, cell(plain), cell(other))
 	}
-	row("receipts / read, a second", func(r Result) string { return fmt.Sprintf("%.0f / %.0f", r.Values, r.Read.Values) })
+	read, kind, clients := plain.Read != nil && other.Read != nil, "sealed", "clients and readers"
+	if other.Topics {
+		kind, clients = "topics", "clients"
+	}
+	fmt.Fprintf(w, "  \tplain\t%s\n", kind)
+	if read {
+		row("receipts / read, a second", func(r Result) string { return fmt.Sprintf("%.0f / %.0f", r.Values, r.Read.Values) })
+	} else {
+		row("receipts, a second", func(r Result) string { return fmt.Sprintf("%.0f", r.Values) })
+	}
 	row("until the receipt, p50 / p99", func(r Result) string { return fmt.Sprintf("%.1f / %.1f ms", r.P50, r.P99) })
-	row("until it can be read, p50 / p99", func(r Result) string { return fmt.Sprintf("%.1f / %.1f ms", r.Read.P50, r.Read.P99) })
+	if read {
+		row("until it can be read, p50 / p99", func(r Result) string { return fmt.Sprintf("%.1f / %.1f ms", r.Read.P50, r.Read.P99) })
+	}
 	row("CPU per value, each node", func(r Result) string { return fmt.Sprintf("%.2f ms", r.CPUPerReceiver/1e6) })
-	if sealed.ClientCPUPerValue > 0 {
-		row("CPU per value, clients and readers", func(r Result) string { return fmt.Sprintf("%.2f ms", r.ClientCPUPerValue/1e6) })
+	if other.ClientCPUPerValue > 0 {
+		row("CPU per value, "+clients, func(r Result) string { return fmt.Sprintf("%.2f ms", r.ClientCPUPerValue/1e6) })
 	}
 	row("blocks/s", func(r Result) string { return fmt.Sprintf("%.1f", r.Blocks) })
-	if plain.Missing+plain.Refused+plain.Read.Missing+sealed.Missing+sealed.Refused+sealed.Read.Missing > 0 {
+	if failed := plain.Missing + plain.Refused + other.Missing + other.Refused; read && failed+plain.Read.Missing+other.Read.Missing > 0 {
 		row("unanswered / refused / unread", func(r Result) string { return fmt.Sprintf("%d / %d / %d", r.Missing, r.Refused, r.Read.Missing) })
+	} else if failed > 0 {
+		row("unanswered / refused", func(r Result) string { return fmt.Sprintf("%d / %d", r.Missing, r.Refused) })
 	}
-	if refusal := cmp.Or(sealed.Refusal, plain.Refusal); refusal != "" {
+	if refusal := cmp.Or(other.Refusal, plain.Refusal); refusal != "" {
 		fmt.Fprintf(w, "  refused, sample reason: %s\n", refusal)
 	}
-	if max(plain.Others, sealed.Others) >= muchOfOthers {
+	if max(plain.Others, other.Others) >= muchOfOthers {
 		row("other programs used, of all processors", func(r Result) string { return fmt.Sprintf("%.0f %%", 100*r.Others) })
 	}
 	return w.Flush()

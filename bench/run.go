@@ -46,6 +46,8 @@ func Run(ctx context.Context, c Config) (Result, error) {
 		}
 		defer release()
 		loaders = callers
+	} else if c.Topics {
+		loaders = newAppenders(clients, sources)
 	} else {
 		loaders = newWorkers(clients, sources)
 	}

@@ -18,7 +18,7 @@ import (
 	"abad/seal"
 )
 
-// loader is one client of the cluster: a [worker] or a [caller].
+// loader is one client of the cluster: a [worker], a [caller] or an [appender].
 type loader interface {
 	// run sends values until the end of the measurement. Then it waits for the answers, until ctx ends.
 	run(ctx context.Context) error

@@ -24,6 +24,7 @@ type Scenario struct {
 	Bulk     int  // see [Config]
 	HTTP2    int  // see [Config]
 	Sealed   bool // each run comes twice: with plain values, and with sealed ones
+	Topics   bool // each run comes twice: with plain values, and with signed entries
 
 	RandomIDs bool // see [Config]
 	Alone     bool // one value at a time

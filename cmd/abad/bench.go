@@ -40,6 +40,9 @@ func benchCommand() *cli.Command {
 			"--sealed runs each load twice, with plain values and with sealed values (threshold encryption), and\n" +
 			"prints the results side by side. Both runs have a reader on each node, and the default rate is 50. A\n" +
 			"node accepts 200 sealed values per second from each client.\n\n" +
+			"--topics does the same with plain values and with entries of topics, each signed during the run. The\n" +
+			"default rate is 200. Each client writes to a new topic under bench/, which the cluster keeps for ever.\n" +
+			"The command fails unless every entry counts exactly once.\n\n" +
 			"Examples:\n   abad bench --ceiling\n   abad bench --rate 1000 --rate 5000 --seconds 20 --out bench.json\n" +
 			"   abad bench --nodes 7 --kill 6@10s --stop 5@10s --seconds 30\n" +
 			"   abad bench --rate 500 --delay 50ms --jitter 5ms --loss 0.1%\n" +
@@ -48,7 +51,8 @@ func benchCommand() *cli.Command {
 			"   abad bench --requests --clients 3000\n" +
 			"   abad bench --requests --bulk 100\n" +
 			"   abad bench --nodes 10 --rate 500 --matrix regions\n" +
-			"   abad bench --sealed --rate 20 --rate 100",
+			"   abad bench --sealed --rate 20 --rate 100\n" +
+			"   abad bench --topics --rate 200 --rate 2000",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes"},
 			&cli.StringFlag{Name: "cluster", TakesFile: true, Usage: "use a running cluster: its cluster.toml, a `FILE` with one URL per line, or anything that abad status --cluster accepts"},
@@ -56,7 +60,7 @@ func benchCommand() *cli.Command {
 			&cli.Float64SliceFlag{Name: "rate", Usage: "values per second for the whole cluster; may be repeated", DefaultText: "as many as possible"},
 			&cli.Float64Flag{Name: "seconds", Value: 10, Usage: "length of the measurement in seconds"},
 			&cli.DurationFlag{Name: "warmup", Value: 2 * time.Second, Usage: "how long to apply load before measuring"},
-			&cli.IntFlag{Name: "clients", Usage: "number of clients, each with its own connection", DefaultText: "two per node, four without --rate, 1000 with --requests"},
+			&cli.IntFlag{Name: "clients", Usage: "number of clients, each with its own connection", DefaultText: "two per node, four without --rate, one for the entries of --topics, 1000 with --requests"},
 			&cli.BoolFlag{Name: "requests", Usage: "make each client send one value per request and wait for the response"},
 			&cli.IntFlag{Name: "bulk", Usage: "with --requests: send `N` values per request as JSON Lines, from fewer clients by default", DefaultText: "one plain value"},
 			&cli.IntFlag{Name: "http2", Usage: "with --requests: share `N` HTTP/2 connections to each node among the clients", DefaultText: "HTTP/1.1"},
@@ -64,6 +68,7 @@ func benchCommand() *cli.Command {
 			&cli.BoolFlag{Name: "alone", Usage: "submit one value at a time"},
 			&cli.BoolFlag{Name: "random-ids", Usage: "use random UUIDs as ids, which nodes must look up in the entire log"},
 			&cli.BoolFlag{Name: "sealed", Usage: "compare plain and sealed values under the same load"},
+			&cli.BoolFlag{Name: "topics", Usage: "compare plain values and signed entries of topics under the same load"},
 			&cli.BoolFlag{Name: "idle", Usage: "submit nothing"},
 			&cli.BoolFlag{Name: "ceiling", Usage: "also measure raw QUIC throughput, before and after the run"},
 			&cli.StringSliceFlag{Name: "kill", Usage: "kill node N after time T: `N@T`, such as 3@10s"},
@@ -94,9 +99,17 @@ func benchCommand() *cli.Command {
 // sealedRate is what four nodes and their clients can open on two cores, with time to spare.
 const sealedRate = 50
 
+// topicsRate is low enough to show latency, and not queues.
+const topicsRate = 200
+
 func runBench(c *cli.Context) error {
 	if c.Bool("sealed") && slices.ContainsFunc([]string{"suite", "idle", "ceiling", "kill", "stop"}, c.IsSet) {
 		return usagef("--sealed cannot be combined with --suite, --idle, --ceiling, --kill or --stop: it compares two runs on one cluster")
+	}
+	for _, name := range []string{"sealed", "suite", "idle", "alone", "ceiling", "kill", "stop", "moving", "requests", "depth", "random-ids"} {
+		if c.Bool("topics") && c.IsSet(name) {
+			return usagef("--topics cannot be combined with --%s: it compares two runs at a fixed rate on one cluster", name)
+		}
 	}
 	if c.IsSet("moving") && (c.IsSet("suite") || c.IsSet("cluster") || c.Bool("idle") || c.Bool("sealed")) {
 		return usagef("--moving cannot be combined with --suite, --cluster, --idle or --sealed")
@@ -116,6 +129,8 @@ func runBench(c *cli.Context) error {
 		rates = []float64{0}
 		if s.Sealed && !s.Alone {
 			rates[0] = sealedRate
+		} else if s.Topics {
+			rates[0] = topicsRate
 		}
 	}
 	if len(s.Faults) > 0 && len(rates) > 1 {
@@ -158,7 +173,7 @@ func measure(c *cli.Context, b lab.Bench) ([]bench.Result, error) {
 
 func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error {
 	for i, r := range results {
-		if s.Sealed && !r.Sealed && i+1 < len(results) {
+		if (s.Sealed && !r.Sealed || s.Topics && !r.Topics) && i+1 < len(results) {
 			continue // it is printed beside the next one
 		}
 		load := "saturation"
@@ -180,7 +195,7 @@ func printResults(out io.Writer, s bench.Scenario, results []bench.Result) error
 		}
 		fmt.Fprintf(out, "%s: %d nodes, values of %d bytes, %s, %.4g s\n", s.Name, r.Nodes, r.Size, load, r.Seconds)
 		table := r.Print
-		if r.Sealed {
+		if r.Sealed || r.Topics {
 			table = func(out io.Writer) error { return bench.PrintBeside(out, results[i-1], r) }
 		}
 		if err := table(out); err != nil {
@@ -195,7 +210,7 @@ func scenarioFlags(c *cli.Context) (bench.Scenario, error) {
 	s := bench.Scenario{
 		Name: "bench", Nodes: c.Int("nodes"), Size: c.Int("size"), Seconds: c.Float64("seconds"), Warmup: c.Duration("warmup"),
 		Clients: c.Int("clients"), Alone: c.Bool("alone"), Idle: c.Bool("idle"), Ceiling: c.Bool("ceiling"),
-		Requests: c.Bool("requests"), Bulk: c.Int("bulk"), HTTP2: c.Int("http2"), Sealed: c.Bool("sealed"), RandomIDs: c.Bool("random-ids"),
+		Requests: c.Bool("requests"), Bulk: c.Int("bulk"), HTTP2: c.Int("http2"), Sealed: c.Bool("sealed"), Topics: c.Bool("topics"), RandomIDs: c.Bool("random-ids"),
 	}
 	if s.Requests && (s.Idle || s.Alone || c.IsSet("depth")) {
 		return s, usagef("--requests cannot be combined with --idle, --alone or --depth: each client has one value in flight")

@@ -193,10 +193,10 @@ func (b Bench) config(nodes []bench.Node) bench.Config {
 func (b Bench) runs(conf bench.Config) (runs []bench.Config) {
 	for _, conf.Rate = range b.Rates {
 		runs = append(runs, conf)
-		if b.Scenario.Sealed {
-			sealed := conf
-			sealed.Sealed = true
-			runs = append(runs, sealed)
+		if s := b.Scenario; s.Sealed || s.Topics {
+			other := conf
+			other.Sealed, other.Topics = s.Sealed, s.Topics
+			runs = append(runs, other)
 		}
 	}
 	return runs
