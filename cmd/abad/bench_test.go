@@ -158,7 +158,7 @@ func TestBenchUsage(t *testing.T) {
 		{"--http2", "1"}, {"--requests", "--http2", "0"}, {"--requests", "--http2", "251"},
 		{"--bulk", "2"}, {"--requests", "--bulk", "0"}, {"--requests", "--bulk", "10001"}, {"--requests", "--bulk", "9", "--size", "1048576"},
 		{"--sealed", "--idle"}, {"--sealed", "--kill", "3@1"}, {"--sealed", "--suite", "short"}, {"--sealed", "--rate", "0"}, {"--sealed", "--size", "4194304"},
-		{"--topics", "--sealed"}, {"--topics", "--kill", "3@1"}, {"--topics", "--requests"}, {"--topics", "--rate", "0"}, {"--topics", "--size", "4194304"},
+		{"--topics", "--sealed"}, {"--topics", "--kill", "3@1"}, {"--topics", "--requests"}, {"--topics", "--rate", "0"}, {"--topics", "--size", "8388500"},
 		{"--moving", "melt"}, {"--moving", ""}, {"--period", "1s"}, {"--faulty", "1"}, {"--moving", "cut", "--period", "0s"}, {"--moving", "cut", "--period", "10s"},
 		{"--moving", "cut", "--faulty", "0"}, {"--moving", "cut", "--faulty", "2"}, {"--moving", "cut", "--stop", "1@1"}, {"--moving", "cut", "--nodes", "3"},
 		{"--moving", "cut", "--idle"}, {"--moving", "cut", "--sealed"}, {"--moving", "cut", "--cluster", "x"}, {"--moving", "cut", "--suite", "short"},
