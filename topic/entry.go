@@ -218,11 +218,15 @@ func Parse(payload []byte) (*Signed, error) {
 	if !Is(payload) || len(payload) < messageAt {
 		return nil, errors.New("it is not a signed entry")
 	}
+	writer := Key(payload[len(magic):])
+	if writer == (Key{}) { // ZIP 215 lets anybody sign with it, and it would create a topic whose policy has no owner
+		return nil, errors.New("the writer's key is all zeros")
+	}
 	e, err := parseMessage(payload[messageAt:])
 	if err != nil {
 		return nil, err
 	}
-	return &Signed{e, Key(payload[len(magic):]), payload}, nil
+	return &Signed{e, writer, payload}, nil
 }
 
 // Encode returns the entry as it is in the log. Do not change the result.

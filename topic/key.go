@@ -31,7 +31,8 @@ func KeyOf(signer crypto.Signer) (Key, error) {
 func ParseKey(text string) (Key, error) {
 	fields := strings.Fields(text)
 	if len(fields) >= 2 {
-		if blob, err := base64.StdEncoding.DecodeString(fields[1]); err == nil && len(blob) > 4 && strings.HasPrefix(string(blob[4:]), fields[0]) {
+		blob, err := base64.StdEncoding.DecodeString(fields[1])
+		if kind, _ := cutString(blob); err == nil && string(kind) == fields[0] {
 			return parseKeyBlob(blob)
 		}
 	}
