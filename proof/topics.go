@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"abad/api"
+	"abad/bft"
 	"abad/coin"
 	"abad/internal/topictree"
 	"abad/ledger"
@@ -16,7 +17,8 @@ import (
 // TopicChecker checks the pages that answer a query, one after the other.
 //
 // Without a key it checks that each writer has signed its entry for this topic, and that the numbers fit. A node can then still
-// hide entries, reorder them, or add those of keys that were not allowed. With a key, each page must prove that it does not.
+// hide, repeat or reorder entries, add those of keys that were not allowed, and make up pruned ones. With a key, each page must
+// prove that it does not.
 type TopicChecker struct {
 	Key *coin.PublicKey
 	// Query is what the next page must answer. Check advances it.
@@ -26,8 +28,8 @@ type TopicChecker struct {
 	// Count is how long the list is known to be. No later page may be of a shorter one.
 	Count uint64
 
-	last *api.TopicEntry     // so far
-	end  *topictree.Frontier // after it
+	last *api.TopicEntry // so far
+	end  []bft.Hash      // the frontier after it, if that is proved
 }
 
 // Check checks the next page. If that fails, the checker is unchanged, and the error is an [ErrInvalid].
@@ -49,10 +51,9 @@ func (c *TopicChecker) Check(page api.TopicPage) error {
 			return err
 		}
 	}
-	c.Header, c.Query = p.Head.Header, c.Query.After(page)
-	c.Count = max(proved.count, page.Offset+uint64(len(page.Entries)))
-	if n := len(page.Entries); n > 0 {
-		c.last, c.end = new(page.Entries[n-1]), &proved.end
+	c.Header, c.Query, c.Count = p.Head.Header, c.Query.After(page), max(c.Count, proved.count)
+	if n := len(page.Entries); n > 0 { // without a proof, the offset of an empty page is only a claim
+		c.Count, c.last, c.end = max(c.Count, page.Offset+uint64(n)), new(page.Entries[n-1]), proved.end.Hashes
 	}
 	return nil
 }
@@ -117,6 +118,9 @@ func checkSignatures(page api.TopicPage) error {
 	var signed []*topic.Signed
 	var numbers []uint64
 	for _, e := range page.Entries {
+		if p := e.Policy; p != nil && !e.Change && (e.Number != 1 || p.Owner != e.Writer || p.Anybody || len(p.Writers) > 0) {
+			return StepEntry.failf("entry %d cannot have set this policy", e.Number)
+		}
 		if e.Pruned && e.Header == "" && len(e.Value) == 0 && e.Signature == "" {
 			continue
 		}
@@ -131,6 +135,8 @@ func checkSignatures(page api.TopicPage) error {
 			return StepEntry.failf("entry %d is signed for another cluster or topic", e.Number)
 		case e.Change != (s.Policy != nil) || e.Change && !bytes.Equal(e.Value, e.Policy.Encode()):
 			return StepEntry.failf("entry %d is not the change that is signed", e.Number)
+		case s.IfCount != nil && *s.IfCount+1 != e.Number:
+			return StepEntry.failf("entry %d is signed for another number", e.Number)
 		}
 		signed, numbers = append(signed, s), append(numbers, e.Number)
 	}
@@ -155,7 +161,7 @@ func (c *TopicChecker) checkProof(page api.TopicPage, p *TopicProof) (r provedRa
 	switch q := c.Query; {
 	case r.count != page.Count:
 		return r, StepRange.failf("the list has %d entries, not %d", r.count, page.Count)
-	case c.end != nil && !slices.Equal(c.end.Hashes, r.begin.Hashes):
+	case c.end != nil && !slices.Equal(c.end, r.begin.Hashes):
 		return r, StepRange.failf("the page continues other entries than those before it: has there been a forced restart?")
 	case page.Offset > 0 && (q.From > 0 || !q.Since.IsZero()) && !q.Skips(before.Count, before.Time):
 		return r, StepRange.failf("the page leaves out entry %d", before.Count)
@@ -210,7 +216,9 @@ func CheckTopic(key *coin.PublicKey, pages iter.Seq2[api.TopicPage, error], chec
 			}
 		}
 	}
-	t.Complete = fromStart && changes != nil && last.End() && last.Height >= t.Header.Epoch
+	// A forced restart begins an era, and the changes after it may not be those of the blocks that it has dropped.
+	t.Complete = fromStart && changes != nil && last.End() && last.Height >= t.Header.Epoch &&
+		(t.Header.Epoch == 0 || changes.Header.Era == t.Header.Era)
 	if !t.Complete && (count != 1 || len(last.Entries) != 1) {
 		return t, StepComplete.failf("it has neither a whole topic with its changes, nor a single entry")
 	}
