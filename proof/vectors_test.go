@@ -11,6 +11,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
+	"abad/topic"
 )
 
 // vector is a document, and what a checker has to say about it. docs/proofs.md has the format.
@@ -28,6 +29,10 @@ type verdict struct {
 	OtherKey    bool   `json:"other_key,omitempty"`
 	IndexProved bool   `json:"index_proved,omitempty"`
 	Text        []byte `json:"text,omitempty"`
+
+	Complete bool          `json:"complete,omitempty"`
+	Count    uint64        `json:"count,omitempty"`
+	Policy   *topic.Policy `json:"policy,omitempty"`
 }
 
 func (v verdict) String() string { return string(must(json.Marshal(v))) }
@@ -54,7 +59,10 @@ func (v vector) judge() (got verdict) {
 		api.Proof
 		Opening string `json:"opening"`
 	}
-	key := must(coin.ParsePublicKey(must(hex.DecodeString(v.Key))))
+	var key *coin.PublicKey
+	if v.Key != "" {
+		key = must(coin.ParsePublicKey(must(hex.DecodeString(v.Key))))
+	}
 	var err error
 	switch v.Kind {
 	case "value":
@@ -80,6 +88,10 @@ func (v vector) judge() (got verdict) {
 		err = checkAs(key, v.Document, CheckBeacon)
 	case "eras":
 		err = checkAs(key, v.Document, func(key *coin.PublicKey, e api.Eras) error { _, err := CheckKey(key, e); return err })
+	case "topic":
+		got, err = judgeTopic(key, v.Document)
+	case "pages":
+		got, err = judgePages(key, v.Document)
 	default:
 		panic("no such kind: " + v.Kind)
 	}

@@ -17,10 +17,10 @@ export const blockMessage = (header) => join("abad/block/v1", hash(header.encode
 export const leafOf = ({ digest, skip }) => (skip.length === 0 ? digest : hash(digest, skip));
 
 /** @type {(leaf: Uint8Array) => Uint8Array} */
-const hashLeaf = (leaf) => hash(Uint8Array.of(0), leaf);
+export const hashLeaf = (leaf) => hash(Uint8Array.of(0), leaf);
 
 /** @type {(left: Uint8Array, right: Uint8Array) => Uint8Array} */
-const hashPair = (left, right) => hash(Uint8Array.of(1), left, right);
+export const hashPair = (left, right) => hash(Uint8Array.of(1), left, right);
 
 /** @param {number} leaves at least 2 */
 const leftOf = (leaves) => 2 ** (31 - Math.clz32(leaves - 1));

@@ -1,4 +1,5 @@
-/** @typedef {"encoding" | "block" | "batch" | "taken" | "record" | "value" | "index" | "headers" | "key" | "certificate" | "opening"} Step */
+/** @typedef {"order" | "entry" | "list" | "range" | "complete"} TopicStep */
+/** @typedef {"encoding" | "block" | "batch" | "taken" | "record" | "value" | "index" | "headers" | "key" | "certificate" | "opening" | TopicStep} Step */
 
 /** ProofError says that a document does not hold. */
 export class ProofError extends Error {

@@ -4,7 +4,7 @@ import { blockMessage, header } from "./block.js";
 import { hash, same } from "./bytes.js";
 import * as cbor from "./cbor.js";
 import { need, ProofError } from "./error.js";
-import { follow, links, unreached } from "./keys.js";
+import { checkSigner, links } from "./keys.js";
 
 const maxHeaders = 4096;
 
@@ -28,10 +28,7 @@ function verify(trusted, named, block, { headers, certificate, links }) {
     need(same(next.previous, hash(last.encoded)), "headers", "a header does not follow the one before it");
     last = next;
   }
-  const message = blockMessage(last), signed = { named, message, certificate }, { key, earlier } = follow(trusted, links, signed);
-  if (named !== "" && named !== key.hex) throw unreached("the proof names a key that does not follow from the trusted one", key, signed);
-  need(key.signed(message, certificate), "certificate", "the block is not signed by this key");
-  return { key, earlier, signed: Number(last.height) };
+  return { ...checkSigner(trusted, links, { named, message: blockMessage(last), certificate }, "block"), signed: Number(last.height) };
 }
 
 /**

@@ -1,6 +1,8 @@
 export { ProofError } from "./error.js";
 export { verifyEras } from "./keys.js";
 export { verifyAttestation, verifyBeacon, verifyDecision } from "./signed.js";
+export { fingerprint } from "./entry.js";
+export { TopicChecker, verifyTopic } from "./topic.js";
 export { verifyText, verifyValue } from "./value.js";
 
 export { certifies, lockOf, openEnvelope, openValue, sealTo, sealValue, Shut } from "./seal.js";

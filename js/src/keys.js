@@ -55,6 +55,20 @@ export function follow(trusted, all, signed) {
 }
 
 /**
+ * Is the steps "key" and "certificate".
+ * @param {Key} trusted
+ * @param {ReturnType<typeof links>} all
+ * @param {Signed} signed
+ * @param {string} what is signed, for the error
+ */
+export function checkSigner(trusted, all, signed, what) {
+  const { key, earlier } = follow(trusted, all, signed);
+  if (signed.named !== "" && signed.named !== key.hex) throw unreached("the proof names a key that does not follow from the trusted one", key, signed);
+  need(key.signed(signed.message, signed.certificate), "certificate", `the ${what} is not signed by this key`);
+  return { key, earlier };
+}
+
+/**
  * Checks the answer of GET /v1/eras.
  * @param {string} key the trusted one, in hexadecimal
  * @param {unknown} document

@@ -17,6 +17,29 @@ export class Members {
     return new Members(this.#object[name]);
   }
 
+  /**
+   * @param {string} name
+   * @returns {unknown} null if it is missing
+   */
+  any(name) {
+    return this.#object[name] ?? null;
+  }
+
+  /**
+   * @param {string} name
+   * @returns {unknown[]}
+   */
+  array(name) {
+    const value = this.#object[name] ?? [];
+    need(Array.isArray(value), "encoding", `${name} is not an array`);
+    return value;
+  }
+
+  /** @param {string} name */
+  flag(name) {
+    return this.any(name) !== null && this.boolean(name);
+  }
+
   /** @param {string} name of a member that must be there */
   boolean(name) {
     const value = this.#object[name];

@@ -27,8 +27,20 @@ const checks = {
   attestation: checker.verifyAttestation, beacon: checker.verifyBeacon, eras: checker.verifyEras,
 };
 
+const topicChecks = {
+  topic(key, pages) {
+    const { complete, count, policy } = checker.verifyTopic(key, pages);
+    return { complete, count, policy };
+  },
+  pages(key, { query, pages }) {
+    const reader = new checker.TopicChecker(key || null, query);
+    return { count: pages.map((page) => reader.check(page)).at(-1).count };
+  },
+};
+
 function judge({ kind, key, document }) {
   try {
+    if (kind in topicChecks) return topicChecks[kind](key, document);
     const { indexProved, text } = checks[kind](key, document);
     return text === null ? { other_key: true } : { index_proved: indexProved, text: text && Buffer.from(text).toString("base64") };
   } catch (error) {
