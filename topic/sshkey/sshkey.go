@@ -80,8 +80,11 @@ func isPrivate(data []byte) bool { return bytes.Contains(data, []byte("PRIVATE K
 // normalPEM undoes what mail and editors do to the lines.
 func normalPEM(data []byte) ([]byte, error) {
 	blocks, err := text.PEM(data)
-	if err != nil || len(blocks) == 0 {
-		return nil, errors.Join(errors.New("the private key is malformed"), err)
+	if err != nil {
+		return nil, err
+	}
+	if len(blocks) == 0 {
+		return nil, errors.New("the private key has no BEGIN line")
 	}
 	return pem.EncodeToMemory(blocks[0]), nil
 }
@@ -128,12 +131,15 @@ func fromAgent(key topic.Key) (crypto.Signer, error) {
 	}
 	return k, k.use(func(a agent.Agent, public ssh.PublicKey) error {
 		keys, err := a.List()
+		if err != nil {
+			return fmt.Errorf("the SSH agent does not list its keys: %w", err)
+		}
 		for _, held := range keys {
 			if bytes.Equal(held.Blob, public.Marshal()) {
 				return nil
 			}
 		}
-		return errors.Join(errors.New("the SSH agent does not have the key: add it with ssh-add"), err)
+		return errors.New("the SSH agent does not have the key: add it with ssh-add")
 	})
 }
 
