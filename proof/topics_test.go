@@ -9,6 +9,7 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"os/exec"
 	"reflect"
 	"slices"
 	"strings"
@@ -173,6 +174,16 @@ func TestTopicVectors(t *testing.T) {
 func TestTopicVectorsInJavaScript(t *testing.T) {
 	tier.Slow(t)
 	bothSay(t, topicVectors(t))
+}
+
+func TestFingerprintInJavaScript(t *testing.T) {
+	tier.Slow(t)
+	needProgram(t, "node")
+	key := must(topic.KeyOf(writer))
+	script := fmt.Sprintf(`import { fingerprint } from "../js/abad-proof.js"; console.log(fingerprint(%q))`, key.String()+" me@example.org\r\n")
+	if out, err := exec.CommandContext(t.Context(), "node", "--input-type=module", "--eval", script).Output(); string(out) != key.Fingerprint()+"\n" {
+		t.Errorf("%q, want %q: %v", out, key.Fingerprint(), err)
+	}
 }
 
 // Nodes cut the entries of a block into batches as they like.

@@ -90,7 +90,7 @@ func TestTheBytesOfAnEntry(t *testing.T) {
 
 func TestSignMakesUpANonce(t *testing.T) {
 	e := with(plain(), func(e *Entry) { e.Nonce = "" })
-	if must(Sign(private, e)).Digest() == must(Sign(private, e)).Digest() {
+	if first, second := must(Sign(private, e)), must(Sign(private, e)); first.Digest() == second.Digest() {
 		t.Error("two entries with the same content would count once")
 	}
 }
