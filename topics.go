@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto"
+	"errors"
 	"iter"
 
 	"abad/api"
@@ -42,7 +43,8 @@ func (n *Node) ProveTopic(ctx context.Context, q api.TopicQuery) (api.TopicPage,
 	return n.node.Topics().Page(ctx, q, topics.Read{Proof: true})
 }
 
-// FollowTopic iterates over the entries from where a query begins, and waits for new ones. It ends with an error.
+// FollowTopic iterates over the entries from where a query begins, and waits for new ones. It ends with an error, usually
+// that of ctx or [ErrStopped].
 func (n *Node) FollowTopic(ctx context.Context, q api.TopicQuery) iter.Seq2[api.TopicEntry, error] {
 	return func(yield func(api.TopicEntry, error) bool) {
 		for q := q; ; {
@@ -52,10 +54,11 @@ func (n *Node) FollowTopic(ctx context.Context, q api.TopicQuery) iter.Seq2[api.
 					return
 				}
 			}
-			if q = q.After(page); err == nil {
+			if err == nil {
+				q = q.After(page)
 				err = n.node.Topics().WaitEntries(ctx, q)
 			}
-			if err != nil {
+			if err != nil && !errors.Is(err, ErrTopicsUnavailable) { // the read has waited for a while
 				yield(api.TopicEntry{}, err)
 				return
 			}

@@ -52,6 +52,12 @@ func (r TopicReceipt) Err() error {
 	return errors.New("the outcome of the entry is not known yet")
 }
 
+// TopicRefusal answers a single entry that does not count.
+type TopicRefusal struct {
+	Error
+	TopicReceipt
+}
+
 // MaxEntries is how many entries a request can append, and how many a page has at most.
 const MaxEntries = 1000
 

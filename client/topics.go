@@ -109,7 +109,7 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 		asked.Set("fresh", "true")
 	case c.fresh: // only a proof shows that one node's page is up to date
 		if least, err = c.Fresh(ctx); err == nil && checker.Key == nil {
-			checker.Key, err = c.Key(ctx)
+			checker.Key, err = c.SealingKey(ctx) // which is kept
 		}
 		if asked.Set("height", strconv.FormatUint(least, 10)); err != nil {
 			return api.TopicPage{}, err

@@ -64,6 +64,9 @@ var pages = map[string]page{
 		"~/tlog-tour", "tlog-tour",
 		"abad proof ", "eventually abad proof ", // on a busy machine, the value may take longer than a follower waits for it
 	}},
+	"docs/topics.md": {
+		before: "abad init --dir cluster; start cluster/node*; abad status --cluster cluster --wait 60s",
+	},
 	"docs/sealed.md": {
 		before: "abad init --dir cluster; start cluster/node*; ln -s cluster/node0/cluster.toml .; abad status --cluster cluster --wait 60s",
 	},

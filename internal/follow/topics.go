@@ -6,6 +6,7 @@ import (
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/topics"
+	"abad/store"
 )
 
 // Topics returns the topics of the log.
@@ -14,7 +15,7 @@ func (f *Follower) Topics() *topics.Service { return f.topics }
 func (f *Follower) newTopics() *topics.Service {
 	c := f.conf
 	return topics.New(topics.Config{
-		Store: f.store, Reader: f.Reader, Dir: c.Dir, Cluster: c.Rules.Cluster, Keys: c.Keys, Links: c.Links, Log: c.Log,
+		Store: f.store, Reader: f.Reader, Dir: c.Dir, Cluster: c.Rules.Cluster, Keys: c.Keys, Links: c.Links, Log: c.Log, Stopped: store.ErrClosed,
 		Plain: func(bft.Hash) bool { return false }, Peers: f.peers,
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (a topics.Answer, err error) {
 			data, err := c.Peers[peer].API.RawTopicRecords(ctx, r.Height, r.From)

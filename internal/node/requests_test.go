@@ -23,6 +23,7 @@ import (
 	"abad/internal/logstore"
 	"abad/internal/node/peers"
 	"abad/internal/outcome"
+	topicstate "abad/internal/topics"
 	"abad/internal/wire"
 	"abad/store"
 )
@@ -63,7 +64,9 @@ func TestBytesOfRequests(t *testing.T) {
 		peers.AskSnapshot.Ask(ctx, record, 0, peers.SnapshotRequest{Height: n.Height(), Parts: []string{"ledger", "outcomes"}, Next: 1})
 		peers.AskChunk.Ask(ctx, record, 0, peers.ChunkRequest{Height: n.Height()})
 		peers.AskOlder.Ask(ctx, record, 0, peers.OlderRequest{First: 1, Last: 2})
-		for kind := range wire.AskOlder + 2 {
+		peers.AskTopics.Ask(ctx, record, 0, topicstate.Request{Height: 1, From: 1})
+		peers.AskTopicsShare.Ask(ctx, record, 0, 1)
+		for kind := range wire.AskTopicsShare + 2 {
 			fmt.Fprintf(&got, "%d costs %v", kind, n.peers.Cost(kind))
 			for _, body := range [][]byte{good[kind], nil, {0xff}} {
 				if answer, err := n.answer(t.Context(), 0, kind, body); err != nil {

@@ -29,7 +29,7 @@ func (n *Node) AppendEntries(ctx context.Context, entries []*topic.Signed) ([]ap
 func (n *Node) wireTopics() {
 	c := n.config
 	n.topics = topics.New(topics.Config{
-		Store: n.store, Reader: n.Reader, Dir: c.Dir, Cluster: c.Cluster, Keys: n.keys, Links: c.Links, Log: c.Log,
+		Store: n.store, Reader: n.Reader, Dir: c.Dir, Cluster: c.Cluster, Keys: n.keys, Links: c.Links, Log: c.Log, Stopped: ErrStopped,
 		Plain: func(d bft.Hash) bool { return n.Mempool.IsPlain(d) }, Certify: n.certifyTopics, Peers: slices.Collect(n.peers.Others()),
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (topics.Answer, error) {
 			if !n.peers.Answers(peer) {

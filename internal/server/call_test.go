@@ -78,9 +78,12 @@ func (s *served) want(w *httptest.ResponseRecorder, status int, text string) {
 	}
 }
 
-// failure returns the error in a document. Only /readyz has other members next to it.
+// failure returns the error in a document. Only /readyz and refused entries have other members next to it.
 func failure(t testing.TB, data []byte) api.Error {
 	t.Helper()
+	if bytes.Contains(data, []byte(`"outcome":`)) {
+		return decode[api.TopicRefusal](t, data).Error
+	}
 	if !bytes.HasPrefix(data, []byte(`{"ready":`)) {
 		return decode[api.Error](t, data)
 	}

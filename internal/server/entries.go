@@ -46,10 +46,7 @@ func (s *Server) postEntry(w *reply, r *http.Request) error {
 		answer(w, http.StatusOK, receipt)
 	default:
 		p := problemf(http.StatusConflict, "%s", receipt.Err()).withCode(api.Code(receipt.Outcome)).withHint("this is final; a new attempt needs a new nonce")
-		answer(w, p.status, struct {
-			*api.Error
-			api.TopicReceipt
-		}{p.document(w), receipt})
+		answer(w, p.status, api.TopicRefusal{Error: *p.document(w), TopicReceipt: receipt})
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package server_test
 import (
 	"bytes"
 	"context"
+	"encoding/base64"
 	"fmt"
 	"io"
 	"log/slog"
@@ -20,6 +21,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/topic"
 )
 
 func fullConfig(n *node.Node) server.Config {
@@ -161,6 +163,16 @@ func TestDescriptionIsTrue(t *testing.T) {
 	l.ask("POST", "/v1/attestations/sum", "43", 409)
 	l.ask("GET", "/v1/attestations/sum", "", 200)
 	l.ask("GET", "/v1/attestations/product", "", 404)
+	claim := func(text string) *topic.Signed {
+		return signEntry(t, n, topic.Entry{Topic: "audit", Value: []byte(text), IfCount: new(uint64)})
+	}
+	l.ask("POST", "/v1/topics/audit", string(claim("first").Encode()), 200)
+	l.ask("POST", "/v1/topics/audit", string(claim("second").Encode()), 409)
+	l.ask("POST", "/v1/topics/audit", "unsigned", 422)
+	l.ask("POST", "/v1/topics", `{"entries":["`+base64.StdEncoding.EncodeToString(claim("third").Encode())+`"]}`, 200)
+	l.ask("GET", "/v1/topics/audit?proof=true", "", 200)
+	l.ask("GET", "/v1/topics", "", 200)
+	l.ask("GET", "/v1/topic-records?from=1", "", 200)
 	l.ask("GET", "/v1/beacon/latest", "", 200)
 	l.ask("GET", "/v1/beacons?from=1&to=1&wait=30s", "", 200)
 	l.ask("GET", "/v1/beacons?from=2&to=1", "", 400)
@@ -191,7 +203,7 @@ func TestDescriptionIsTrue(t *testing.T) {
 	l.ask("POST", "/tlog/add-checkpoint", "old 0\n\n"+string(l.ask("GET", "/tlog/checkpoint", "", 200)), 409)
 	l.ask("POST", "/tlog/add-checkpoint", "new", 400)
 	// A stream never ends, a tile has slashes in its parameter, and a cosignature needs a log that rests. They have their own tests.
-	l.all(spec, "GET /v1/log/stream", "GET /tlog/tile/{path}", "POST /tlog/add-checkpoint")
+	l.all(spec, "GET /v1/log/stream", "GET /v1/topic-stream/{name}", "GET /tlog/tile/{path}", "POST /tlog/add-checkpoint")
 }
 
 // all reports operations that never succeeded.

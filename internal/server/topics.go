@@ -14,7 +14,6 @@ import (
 
 	"abad/api"
 	"abad/internal/codec"
-	"abad/internal/node"
 	"abad/internal/topics"
 	"abad/topic"
 )
@@ -146,7 +145,7 @@ func (s *Server) getTopicStream(w *reply, r *http.Request) error {
 	ctx, t := r.Context(), s.source.Topics()
 	for events := []byte(streamHead); ; events = []byte(":\n\n") {
 		page, err := t.Page(ctx, q, topics.Read{Turn: s.readersTurn})
-		if w.status != 0 && (ctx.Err() != nil || errors.Is(err, node.ErrStopped) || errors.Is(err, topics.ErrUnavailable)) {
+		if w.status != 0 && (ctx.Err() != nil || s.explain(err) != nil) {
 			return nil // the client continues after its last event
 		} else if err != nil {
 			return err

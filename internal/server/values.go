@@ -229,7 +229,7 @@ func (s *Server) submit(ctx context.Context, client string, came time.Time, ownI
 	isEntry := func(v batch.Value) bool { return topic.Is(v.Payload) && s.source.Topics().Enabled() == nil }
 	switch record := slices.IndexFunc(vs, func(v batch.Value) bool { return recordType(v.Payload) != "" || isEntry(v) }); {
 	case record == 0 && isEntry(vs[0]):
-		return nil, problemf(http.StatusBadRequest, "the value is an entry of a topic").withCode(api.CodeBadEntry).withHint("POST it to /v1/topics/NAME")
+		return nil, problemf(http.StatusUnprocessableEntity, "the value is an entry of a topic").withCode(api.CodeBadEntry).withHint("POST it to /v1/topics/NAME")
 	case record == 0:
 		return nil, problemf(http.StatusBadRequest, "the value is a record that only nodes write").
 			withHint("to propose a value for the node, POST it to /v1/agreements/NAME")

@@ -17,7 +17,10 @@ func Bubble(t *testing.T, test func(*testing.T)) {
 	if info, ok := debug.ReadBuildInfo(); ok && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
 		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	}
-	synctest.Test(t, test)
+	synctest.Test(t, func(t *testing.T) {
+		t.Cleanup(func() { time.Sleep(2 * time.Second) }) // a goroutine of LevelDB ends a second after it is closed
+		test(t)
+	})
 }
 
 // InBubble reports whether the time is simulated. It begins in the year 2000.

@@ -27,8 +27,8 @@ const (
 // ErrUnavailable says that the topics here are behind the log, or being built again.
 var ErrUnavailable = errors.New("topics are unavailable at this node")
 
-// Await waits briefly until the topics have the entries up to a block. The errors are [topic.ErrOldRules], [ErrUnavailable]
-// and those of ctx, as for all reads.
+// Await waits briefly until the topics have the entries up to a block. The errors are [topic.ErrOldRules], [ErrUnavailable],
+// [Config].Stopped and those of ctx, as for all reads.
 func (s *Service) Await(ctx context.Context, height uint64) error {
 	_, err := s.await(ctx, height)
 	return err
@@ -45,15 +45,18 @@ func (s *Service) await(ctx context.Context, height uint64) (v view, err error) 
 		if trouble = s.trouble; s.shown != nil {
 			v = *s.shown
 		}
-		return s.shown != nil && v.height >= height
+		if s.stopped {
+			err = s.conf.Stopped
+		}
+		return s.stopped || s.shown != nil && v.height >= height
 	}
 	if reached() {
-		return v, nil
+		return v, err
 	}
 	brief, cancel := context.WithTimeout(ctx, readPatience)
 	defer cancel()
 	if s.changed.Wait(brief, reached) == nil || ctx.Err() != nil {
-		return v, context.Cause(ctx)
+		return v, cmp.Or(err, context.Cause(ctx))
 	}
 	if trouble == nil {
 		trouble = fmt.Errorf("they have reached block %d of %d", v.height, height)

@@ -18,6 +18,8 @@ const (
 	chunkRecords, chunkBytes = 4096, 512 << 10
 	// MaxAnswer is the size of an encoded [Answer] at most, with room for the links of many eras.
 	MaxAnswer = 4 * chunkBytes
+	// leastRate is how many records a peer must supply per second to be asked first for the next ones.
+	leastRate = 2000
 	// backupMeta begins the names of the meta records in which a backup has the journal.
 	backupMeta = "topics-journal-"
 )
@@ -81,10 +83,11 @@ func (x index) chunk(begin, end uint64) (records [][]byte, err error) {
 // askPeers asks one peer after the other until use accepts an answer, or finds damage here. It begins with the last one that did well.
 func (s *Service) askPeers(ctx context.Context, r Request, patience time.Duration, use func(context.Context, Answer) error) error {
 	err := errors.New("there is none")
-	for range s.conf.Peers {
-		s.mu.Lock()
-		turn := s.turn
-		s.mu.Unlock()
+	s.mu.Lock()
+	first := s.turn
+	s.mu.Unlock()
+	for i := range s.conf.Peers {
+		turn := (first + i) % len(s.conf.Peers)
 		asking, cancel := context.WithTimeout(ctx, patience)
 		var a Answer
 		if a, err = s.conf.Ask(asking, s.conf.Peers[turn], r); err == nil {
@@ -93,11 +96,15 @@ func (s *Service) askPeers(ctx context.Context, r Request, patience time.Duratio
 		if cancel(); err == nil || errors.Is(err, errDamaged) || ctx.Err() != nil {
 			break
 		}
-		s.mu.Lock()
-		s.turn = (turn + 1) % len(s.conf.Peers)
-		s.mu.Unlock()
+		s.nextPeer()
 	}
 	return err
+}
+
+func (s *Service) nextPeer() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.turn = (s.turn + 1) % len(s.conf.Peers)
 }
 
 // fetchRecords takes the state past blocks that the log here lacks. trouble is about the peers, and err about the state.
@@ -106,6 +113,7 @@ func (f *follower) fetchRecords(ctx context.Context) (trouble, err error) {
 	for {
 		var got Answer
 		var count uint64
+		began := time.Now()
 		trouble := f.askPeers(ctx, Request{Height: height, From: st.last.Records + 1}, askTimeout, func(ctx context.Context, a Answer) (err error) {
 			got = a
 			count, err = f.checkRecords(ctx, a)
@@ -114,6 +122,9 @@ func (f *follower) fetchRecords(ctx context.Context) (trouble, err error) {
 		if trouble != nil {
 			f.update(func() { f.fetching = false })
 			return fmt.Errorf("%w (the last one: %v)", errNoSource, trouble), nil
+		}
+		if time.Since(began)*leastRate > time.Duration(len(got.Records))*time.Second { // a faulty peer could trickle for ever
+			f.nextPeer()
 		}
 		f.update(func() { f.shown, f.known, f.fetching = nil, max(f.known, count), len(got.Records) > 0 })
 		if err := st.addAll(st.last.Records, got.Records); err != nil {
@@ -139,8 +150,8 @@ func (f *follower) checkRecords(ctx context.Context, a Answer) (count uint64, er
 	if count, err = a.Proof.VerifyJournal(f.conf.Keys.Present, have, a.Records); err != nil {
 		return 0, err
 	}
-	if signed.Epoch <= f.st.Height || count > have && len(a.Records) < int(min(count-have, 32)) { // so many of the largest fit
-		return 0, errors.New("it has too little that is new")
+	if signed.Epoch <= f.st.Height || count > have && len(a.Records) == 0 {
+		return 0, errors.New("it has nothing new")
 	}
 	if err := f.conf.Reader.WaitHeight(ctx, signed.Epoch); err != nil {
 		return 0, err

@@ -61,6 +61,8 @@ type Config struct {
 	Keys    logstore.Keys
 	Links   []proof.Link
 	Log     *slog.Logger
+	// Stopped is the error of reads once [Service.Run] has returned.
+	Stopped error
 	// Plain reports whether a batch is known to have no entries.
 	Plain func(bft.Hash) bool
 	// Certify has the members sign a head. It is nil for a follower.
@@ -102,6 +104,7 @@ type Service struct {
 	attempts uint64 // to get one
 	absent   bool   // the last one has failed
 	turn     int    // among the peers
+	stopped  bool
 	trouble  error
 	since    time.Time // of the trouble
 	fetching bool      // records, from peers
@@ -150,6 +153,7 @@ func (s *Service) Run(ctx context.Context) {
 	if s.Enabled() != nil {
 		return
 	}
+	defer s.update(func() { s.stopped = true })
 	for pauses := (pace.Backoff{Min: 20 * time.Millisecond, Max: 30 * time.Second}); ; {
 		began, err := time.Now(), s.runOpen(ctx)
 		if ctx.Err() != nil {
