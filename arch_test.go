@@ -154,7 +154,7 @@ var apart = []room{
 	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home"},
 	{"bench", "text pace system bft batch coin seal net api client netem chart topic"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench topic"},
-	{"cmd/abad", "text pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab topic topic/sshkey"},
+	{"cmd/abad", "codec text pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab topic topic/sshkey"},
 }
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate

@@ -69,7 +69,7 @@ func newOwnClient(c *cli.Context) (*client.Client, error) {
 	return node, err
 }
 
-// newClientWith is newClient with the Key and the Attempts of conf.
+// newClientWith is newClient with the Key, Attempts, Blocks and Fresh of conf.
 func newClientWith(c *cli.Context, conf client.Config) (*client.Client, error) {
 	conf.Notify = func(n client.Notice) { fmt.Fprintln(c.App.ErrWriter, "abad:", n) }
 	api, err := clientAt(c, c.String("api"), conf)
@@ -90,6 +90,7 @@ func clientAt(c *cli.Context, url string, more client.Config) (*client.Client, e
 		conf.URL, conf.Others = urls[0], urls[1:]
 	}
 	conf.Key, conf.Attempts, conf.Notify = more.Key, more.Attempts, more.Notify
+	conf.Blocks, conf.Fresh = more.Blocks, conf.Fresh || more.Fresh
 	return client.New(conf)
 }
 

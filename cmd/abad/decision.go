@@ -100,21 +100,21 @@ func waitFlags() []cli.Flag {
 	}
 }
 
-// topic is how to learn and print what the nodes decide, agree on or attest.
-type topic[T any] struct {
+// subject is how to learn and print what the nodes decide, agree on or attest.
+type subject[T any] struct {
 	get, wait func(node *client.Client, ctx context.Context, name string) (T, error)
 	print     func(io.Writer, T) error
 }
 
 var (
-	decisions    = topic[client.Decision]{(*client.Client).Decision, (*client.Client).WaitDecision, printDecision}
-	agreements   = topic[client.Agreement]{(*client.Client).Agreement, (*client.Client).WaitAgreement, printAgreement}
-	attestations = topic[client.Attestation]{(*client.Client).Attestation, (*client.Client).WaitAttestation, printAttestation}
+	decisions    = subject[client.Decision]{(*client.Client).Decision, (*client.Client).WaitDecision, printDecision}
+	agreements   = subject[client.Agreement]{(*client.Client).Agreement, (*client.Client).WaitAgreement, printAgreement}
+	attestations = subject[client.Attestation]{(*client.Client).Attestation, (*client.Client).WaitAttestation, printAttestation}
 )
 
 // show prints what became of the name in the first argument. With --wait, it waits for
 // the outcome. If there is a function to take part, it calls that first.
-func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Context, string) (T, error)) error {
+func (t subject[T]) show(c *cli.Context, takePart func(*client.Client, context.Context, string) (T, error)) error {
 	if c.Bool("fresh") && (takePart != nil || c.Bool("wait")) {
 		return usagef("--fresh reads the current state, so it cannot be combined with a value or --wait")
 	}
@@ -157,8 +157,8 @@ func (t topic[T]) show(c *cli.Context, takePart func(*client.Client, context.Con
 	return errors.Join(err, t.print(c.App.Writer, state))
 }
 
-// action shows the topic that the first argument names. If a value follows, it sends that first.
-func (t topic[T]) action(arg, hint string, send func(*client.Client, context.Context, string, []byte) (T, error)) cli.ActionFunc {
+// action shows the subject that the first argument names. If a value follows, it sends that first.
+func (t subject[T]) action(arg, hint string, send func(*client.Client, context.Context, string, []byte) (T, error)) cli.ActionFunc {
 	return maxArgs(2, func(c *cli.Context) error {
 		if c.NArg() == 0 {
 			return hintf(usagef("%s is missing", arg), "%s", hint)

@@ -67,6 +67,15 @@ var pages = map[string]page{
 	"docs/topics.md": {
 		before: "abad init --dir cluster; start cluster/node*; abad status --cluster cluster --wait 60s",
 	},
+	"docs/audit-log.md": {change: []string{
+		"go build -o bin/abad ./cmd/abad", `mkdir bin; ln -s "$(command -v abad)" bin`,
+		"~/audit-tour", "audit-tour",
+		`abad submit --topic audit --sign mallory`, `exits 1 abad submit --topic audit --sign mallory`,
+		`abad submit --topic audit --sign hr "carol`, `exits 1 abad submit --topic audit --sign hr "carol`,
+		`abad submit --topic names/example.org --sign mallory`, `exits 1 abad submit --topic names/example.org --sign mallory`,
+		`abad verify --key cluster.toml --proof forged`, `exits 1 abad verify --key cluster.toml --proof forged`,
+		"--from 3 --follow", "--from 3 --follow --limit 1",
+	}},
 	"docs/sealed.md": {
 		before: "abad init --dir cluster; start cluster/node*; ln -s cluster/node0/cluster.toml .; abad status --cluster cluster --wait 60s",
 	},
@@ -159,7 +168,7 @@ func TestFirstPages(t *testing.T) { testPages(t, true, "bash", "curl") }
 
 func TestDocs(t *testing.T) {
 	tier.Slow(t)
-	testPages(t, false, "bash", "curl", "python3")
+	testPages(t, false, "bash", "curl", "python3", "ssh-keygen")
 }
 
 // testPages sees that every command in the first pages, or in all others, does what its page says. The commands of a

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"strconv"
 	"text/tabwriter"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -22,12 +21,15 @@ func getCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "get",
 		Usage:     "print a value by its id or position",
-		UsageText: "abad get [OPTIONS] ID\nabad get [OPTIONS] BLOCK.INDEX",
+		UsageText: "abad get [OPTIONS] ID\nabad get [OPTIONS] BLOCK.INDEX\nabad get [OPTIONS] --topic NAME [NUMBER]",
 		Description: "Prints the raw bytes of the value and nothing else. For a sealed value, it prints the plaintext.\n" +
 			"With --key, the value's inclusion proof is verified first.\n\n" +
-			"Examples:\n   abad get contract-1 > contract.pdf\n   abad get --key cluster.toml --json 12.3",
+			"With --topic, it prints the value of an entry, by default of the last one. Add --fresh if the\n" +
+			"node may be lagging.\n\n" +
+			"Examples:\n   abad get contract-1 > contract.pdf\n   abad get --key cluster.toml --json 12.3\n" +
+			"   abad get --topic names/example.org",
 		Flags: []cli.Flag{
-			apiFlag(), keyFlag(), freshFlag(),
+			apiFlag(), keyFlag(), freshFlag(), topicFlag("print an entry of the topic `NAME`"),
 			&cli.BoolFlag{Name: "id", Usage: "treat the argument as an id even if it looks like a position"},
 			&cli.BoolFlag{Name: "json", Usage: "print the value in the format of abad log --json"},
 		},
@@ -36,6 +38,11 @@ func getCommand() *cli.Command {
 }
 
 func printValue(c *cli.Context) (err error) {
+	if err := checkTopicFlags(c, nil, []string{"id"}); err != nil {
+		return err
+	} else if c.IsSet("topic") {
+		return printTopicValue(c)
+	}
 	defer func() { err = withForeignHint(c, err) }()
 	name, err := parseValueArg(c)
 	if err != nil {
@@ -146,7 +153,7 @@ func printBlock(c *cli.Context) error {
 		}
 		w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)
 		fmt.Fprintf(w, "height\t%d\nhash\t%v\nprevious\t%v\n", b.Height, b.Hash, b.Previous)
-		fmt.Fprintf(w, "time\t%s\n", time.UnixMilli(int64(b.Time)).UTC().Format("2006-01-02T15:04:05.000Z"))
+		fmt.Fprintf(w, "time\t%s\n", blockTime(b.Time))
 		fmt.Fprintf(w, "cluster\t%s, era %d\nvalues\t%d\nproposers\t%v\n", b.Cluster.Short(), b.Era, b.Values, b.Accepted)
 		fmt.Fprintf(w, "root\t%v\ncertificate\t%s\n", b.Root, cmp.Or(text.Printable(b.Certificate.Block), "that of a later block or an earlier key: too few nodes respond to sign this one"))
 		return w.Flush()

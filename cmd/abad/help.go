@@ -27,6 +27,7 @@ func groups() []group {
 			localCommand(), initCommand(), startCommand(), submitCommand(), logCommand(),
 			getCommand(), proofCommand(), verifyCommand(), statusCommand(), memberCommand(),
 		}},
+		{"Topics: signed entries, audit logs and registries", []*cli.Command{topicCommand()}},
 		{"Blocks, keys and randomness", []*cli.Command{blockCommand(), keyCommand(), beaconCommand()}},
 		{"Votes, agreements and attestations", []*cli.Command{voteCommand(), decisionCommand(), decisionsCommand(), agreeCommand(), attestCommand()}},
 		{"Cluster setup and access control", []*cli.Command{cardCommand(), foundCommand(), joinCommand(), accessCommand(), tokenCommand(), adoptCommand()}},

@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"crypto/ed25519"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -24,6 +25,8 @@ import (
 	"abad/bft"
 	"abad/internal/freeport"
 	"abad/internal/home"
+	"abad/topic"
+	"abad/topic/sshkey"
 )
 
 // hostile sets the title, clears the screen, turns the direction, and poses as a line of the command.
@@ -64,8 +67,14 @@ func hostileNode(cluster bft.Hash, refuses *atomic.Bool) http.HandlerFunc {
 	page.Values[0].Block, page.Values[0].Type, page.Next = 1, "", api.Position{Block: 2}
 	decision, list, agreement, attestation := poisoned[api.Decision](), poisoned[api.Decisions](), poisoned[api.Agreement](), poisoned[api.Attestation]()
 	decision.Name, list.Next, agreement.Name, attestation.Topic = "x", 1, "x", "x"
+	_, writer, _ := ed25519.GenerateKey(nil)
+	signed, _ := topic.Sign(writer, topic.Entry{Cluster: cluster, Topic: "x", Value: []byte(hostile)})
+	entry := api.TopicEntry{Number: 1, Writer: signed.Writer, Digest: signed.Digest(), Signature: signed.Armor()}
+	entry.Header, entry.Value = signed.Split()
+	page.Values = append(page.Values, api.Entry{Block: 1, Index: 1, Value: signed.Encode()})
 	documents := map[string]any{
-		"/v1/status": status, "/v1/log": page, "/v1/values/" + proof.ID.String() + "/proof": proof, "/v1/values/" + proof.ID.String() + "/tlog-proof": hostile,
+		"/v1/topics/x": api.TopicPage{Cluster: cluster, Topic: "x", Count: 1, Entries: []api.TopicEntry{entry}},
+		"/v1/status":   status, "/v1/log": page, "/v1/values/" + proof.ID.String() + "/proof": proof, "/v1/values/" + proof.ID.String() + "/tlog-proof": hostile,
 		"/v1/decisions": list, "/v1/decisions/x": decision, "/v1/agreements/x": agreement, "/v1/attestations/x": attestation,
 		"/v1/members": poisoned[api.Members](), "/v1/eras": poisoned[api.Eras](), "/v1/log/level": poisoned[api.LogLevel](),
 		"/v1/links": poisoned[api.Links](), "/v1/activity": api.Activity{}, "/v1/epochs": api.Epochs{}, "/healthz": hostile,
@@ -143,7 +152,13 @@ func TestHostileTexts(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	signer, page := filepath.Join(dir, "signer"), filepath.Join(dir, "page")
+	document, _ := json.Marshal(api.TopicPage{Topic: hostile})
+	if _, err := sshkey.Create(signer, "", nil); err != nil || os.WriteFile(page, document, 0o600) != nil {
+		t.Fatal("cannot write the files: ", err)
+	}
 	words := map[string]string{
+		"SIGNER": signer, "PAGE": page,
 		"URL": node.URL, "HOME": homes[0], "KEY": filepath.Join(homes[0], home.ClusterFile), "ID": strings.Repeat("0", 32), "PORT": fmt.Sprint(port + 2),
 		"NEW": filepath.Join(dir, "new"), "BAD": bad, "FILE": filepath.Join(bad, "file"), "NOWHERE": filepath.Join(bad, "file", hostile), "EVIL": hostile,
 	}
@@ -155,6 +170,8 @@ func TestHostileTexts(t *testing.T) {
 		"vote x yes", "decision x", "decision --json x", "decisions", "decisions --json", "agree x y", "agree --json x", "attest x y", "attest --json x",
 		"status", "status --json", "status --cluster URL", "status --cluster URL --json", "top --cluster URL", "member", "member list", "member list --json",
 		"doctor --home HOME", "doctor --home HOME --json", "health --home HOME", "health --home HOME --ready", "reopen --cluster URL",
+		"topic list", "topic show x", "topic create x --sign SIGNER", "topic writers x --sign SIGNER --anybody", "topic transfer x SIGNER --sign SIGNER",
+		"submit --topic x --sign SIGNER y", "log --topic x", "log --topic x --json", "log --time", "get --topic x --json", "proof --topic x",
 		"backup NEW", "follow --key KEY --home NEW --port PORT", "bench --cluster URL --alone --warmup 0s --seconds 0.1",
 
 		"verify --key FILE --proof FILE", "verify --key KEY --proof NOWHERE", "sim explain NOWHERE", "sim replay NOWHERE", "sim play EVIL", "doctor --home BAD",
@@ -162,6 +179,7 @@ func TestHostileTexts(t *testing.T) {
 		"found --home BAD FILE", "join --home BAD NOWHERE", "token list --home BAD", "access --home BAD --operator NOWHERE", "card --home NOWHERE",
 		"identity --home NOWHERE", "bootstrap --home BAD FILE", "recover-share --home BAD",
 		"adopt --from NOWHERE --home NOWHERE", "init --dir NOWHERE", "local --dir NOWHERE",
+		"topic keygen NOWHERE", "topic create EVIL", "topic create x --sign NOWHERE", "topic create x --sign SIGNER --writer NOWHERE", "verify --key KEY --proof PAGE",
 		"tlog policy --key KEY FILE", "tlog card --home NEW --origin NOWHERE --name n --url URL", "verify --policy FILE --proof FILE x",
 	} {
 		args := strings.Fields(line)
@@ -190,6 +208,9 @@ func TestHostileTexts(t *testing.T) {
 		}
 	}
 	refuses.Store(false)
+	if said := speak(t, "doctor", "--home", homes[0]); !strings.Contains(said, "computed only up to block 0: evil") {
+		t.Errorf("abad doctor leaves out the trouble with topics: %s", said)
+	}
 	var status api.Status
 	if err := json.Unmarshal([]byte(speak(t, "status", "--json")), &status); err != nil || !slices.Equal(status.Unready, []string{hostile}) {
 		t.Errorf("JSON has become another: %q, %v", status.Unready, err)

@@ -51,14 +51,20 @@ func withCheckingClient(c *cli.Context, use func(*client.Client) error) error {
 }
 
 // withTrust also passes what --key says, which may come from standard input, and so cannot be read again.
-func withTrust(c *cli.Context, use func(*client.Client, trust) error) (err error) {
+func withTrust(c *cli.Context, use func(*client.Client, trust) error) error {
+	return withTrustAnd(c, client.Config{Attempts: 1}, use)
+}
+
+// withTrustAnd is withTrust for a client with other settings.
+func withTrustAnd(c *cli.Context, conf client.Config, use func(*client.Client, trust) error) (err error) {
 	var t trust
 	if c.String("key") != "" {
 		if t, err = readTrust(c.String("key")); err != nil {
 			return err
 		}
 	}
-	node, err := newClientWith(c, client.Config{Key: t.key, Attempts: 1})
+	conf.Key = t.key
+	node, err := newClientWith(c, conf)
 	if err != nil {
 		return err
 	}
@@ -99,14 +105,19 @@ func readTrust(key string) (trust, error) {
 		}
 		key = string(content)
 	}
-	data, err := text.Hex(key)
-	if err == nil {
-		var key *coin.PublicKey
-		if key, err = coin.ParsePublicKey(data); err == nil {
-			return trust{key: key}, nil
-		}
+	parsed, err := hexKey(key)
+	if err != nil {
+		return trust{}, hintf(usagef("--key: %v", err), "a key has 192 hexadecimal digits; cluster.toml of any node has it too")
 	}
-	return trust{}, hintf(usagef("--key: %v", err), "a key has 192 hexadecimal digits; cluster.toml of any node has it too")
+	return trust{key: parsed}, nil
+}
+
+func hexKey(digits string) (*coin.PublicKey, error) {
+	data, err := text.Hex(digits)
+	if err != nil {
+		return nil, err
+	}
+	return coin.ParsePublicKey(data)
 }
 
 // text returns the text of a sealed value whose proof holds. The roster's earlier keys count too: a value has only one
@@ -123,10 +134,16 @@ func (t trust) text(document openedProof) ([]byte, error) {
 	return shown, err
 }
 
+// ofAnotherKey reports whether a check that has failed might pass with another key.
+func ofAnotherKey(err error) bool {
+	step := proof.StepOf(err)
+	return step == proof.StepKey || step == proof.StepCertificate
+}
+
 // check runs a check with the key. If it fails, the error says whether the document is of an earlier key or another cluster.
 func (t trust) check(check func(*coin.PublicKey) error) error {
 	err := check(t.key)
-	if step := proof.StepOf(err); step != proof.StepKey && step != proof.StepCertificate {
+	if !ofAnotherKey(err) {
 		return err
 	}
 	if t.roster != nil {

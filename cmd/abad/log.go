@@ -18,6 +18,7 @@ import (
 
 	"abad/api"
 	"abad/client"
+	"abad/topic"
 )
 
 func logCommand() *cli.Command {
@@ -30,26 +31,35 @@ func logCommand() *cli.Command {
 			"For a sealed value (threshold encryption), the line shows the plaintext, always quoted and followed\n" +
 			"by the word sealed. If there is no plaintext, the reason follows. With --json, see the fields sealed\n" +
 			"and text.\n\n" +
+			"With --topic, a line has an entry's number, time, writer (the fingerprint of its key) and value, or\n" +
+			"\"\" pruned. The command checks each writer's signature. With --key, it also verifies that no entry is\n" +
+			"missing, out of order, or from a key that was not allowed. Without --topic, an entry is shown in\n" +
+			"quotes with the topic that it was sent to, whether or not it counts there.\n\n" +
 			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n" +
-			"   abad log --follow --last 10",
+			"   abad log --follow --last 10 --time\n   abad log --topic audit --follow\n" +
+			"   abad log --topic audit --since 24h --writer hr.pub --key cluster.toml",
 		Flags: []cli.Flag{
 			apiFlag(),
-			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX"},
+			&cli.StringFlag{Name: "from", Value: "1", Usage: "start at `BLOCK`, or at BLOCK.INDEX; with --topic, at the entry with this number"},
 			&cli.IntFlag{Name: "last", Usage: "start with the newest `N` values", DefaultText: "start with the oldest"},
 			&cli.IntFlag{Name: "limit", Usage: "print at most `N` values", DefaultText: "all"},
 			&cli.BoolFlag{Name: "follow", Aliases: []string{"f"}, Usage: "wait for new values, until Ctrl-C, --limit or --timeout"},
 			freshFlag(),
 			&cli.BoolFlag{Name: "records", Usage: "also show the proposals and outcomes of abad agree and abad vote"},
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value, with the value in base64"},
+			&cli.BoolFlag{Name: "time", Usage: "begin each line with the time of the value's block; with --json, add the field time"},
+			topicFlag("print the entries of the topic `NAME`"),
+			&cli.StringFlag{Name: "since", Usage: "with --topic, start at a `TIME` like 2027-01-31T12:00:00Z, at a date (UTC), or a duration like 24h ago"},
+			&cli.StringFlag{Name: "writer", TakesFile: true, Usage: "with --topic, print only the entries of this `KEY`: a file, a public key or a fingerprint"},
+			keyFlag(),
 		},
 		Action: maxArgs(0, printLog),
 	}
 }
 
 func printLog(c *cli.Context) error {
-	from, err := api.ParsePosition(c.String("from"))
-	if err != nil {
-		return usageError{fmt.Errorf("--from: %w", err)}
+	if err := checkTopicFlags(c, []string{"since", "writer", "key"}, []string{"records"}); err != nil {
+		return err
 	}
 	for _, name := range []string{"limit", "last"} {
 		if n := c.Int(name); n < 0 || n == 0 && c.IsSet(name) {
@@ -63,16 +73,30 @@ func printLog(c *cli.Context) error {
 	if c.Bool("fresh") && c.Bool("follow") {
 		return usagef("--follow waits for all new values, so it cannot be combined with --fresh")
 	}
-	node, err := newClient(c)
+	if c.IsSet("topic") {
+		return printTopicLog(c)
+	}
+	from, err := api.ParsePosition(c.String("from"))
+	if err != nil {
+		return usageError{fmt.Errorf("--from: %w", err)}
+	}
+	node, err := newClientWith(c, client.Config{Blocks: c.Bool("time")})
 	if err != nil {
 		return err
 	}
 	defer node.Close()
 	out := bufio.NewWriter(c.App.Writer)
 	count := 0
+	var block api.Summary // of the last value, with --time
 	write := func(e api.Entry) error {
-		count++
-		if c.Bool("json") {
+		if count++; c.Bool("time") {
+			if err := summarize(c.Context, node, e, &block); err != nil {
+				return err
+			} else if c.Bool("json") {
+				return json.NewEncoder(out).Encode(timedEntry{e, block.Time})
+			}
+			fmt.Fprint(out, blockTime(block.Time), " ")
+		} else if c.Bool("json") {
 			return writeEntry(out, e)
 		}
 		_, err := fmt.Fprintf(out, "%d %d %s %s\n", e.Block, e.Index, e.ID, content(e))
@@ -104,6 +128,25 @@ func printLog(c *cli.Context) error {
 	return apiError(c.String("api"), err)
 }
 
+// timedEntry is a line of abad log --time --json.
+type timedEntry struct {
+	api.Entry
+	Time uint64 `json:"time"`
+}
+
+// summarize moves a summary on to the block of an entry. Only streams bring one, and a header needs no certificate.
+func summarize(ctx context.Context, node *client.Client, e api.Entry, block *api.Summary) error {
+	if e.Of != nil {
+		*block = *e.Of
+	}
+	if block.Height == e.Block {
+		return nil
+	}
+	header, err := node.Header(ctx, e.Block)
+	*block = api.Summary{Height: header.Height, Time: header.Time}
+	return err
+}
+
 // writeEntry writes a line of JSON. Append is faster, but trusts the words in an entry, and these are a node's.
 func writeEntry(out io.Writer, e api.Entry) error {
 	if e.Type != "" || e.Sealed != "" || e.Opening != "" {
@@ -114,12 +157,18 @@ func writeEntry(out io.Writer, e api.Entry) error {
 }
 
 // content shows what an entry says. No other value looks like a sealed one: if [plain] begins with a quote, it
-// ends with one.
+// ends with one. The writer of a signed entry is left out, because nothing here checks the signature.
 func content(e api.Entry) string {
-	if e.Sealed == "" {
-		return plain(e.Value)
+	if e.Sealed != "" {
+		return strconv.Quote(string(e.Text)) + " " + sealedNote(e.Sealed)
 	}
-	return strconv.Quote(string(e.Text)) + " " + sealedNote(e.Sealed)
+	signed, err := topic.Parse(e.Value)
+	if err != nil {
+		return plain(e.Value)
+	} else if signed.Policy != nil {
+		return `"" policy sent to topic ` + signed.Topic
+	}
+	return strconv.Quote(string(signed.Value)) + " sent to topic " + signed.Topic
 }
 
 // findNewest returns where the last n values begin, and how many there are if the node has fewer. Any release can

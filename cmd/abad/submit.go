@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -25,6 +26,7 @@ import (
 	"abad/internal/text"
 	"abad/proof"
 	"abad/seal"
+	"abad/topic"
 )
 
 const (
@@ -52,9 +54,16 @@ func submitCommand() *cli.Command {
 			"value is encrypted to the cluster's public key, which is taken from --key, else from the operator\n" +
 			"directory that contains the --ca file, else from the nodes in --api. Each encryption produces a\n" +
 			"different value, so --sealed cannot be combined with --id.\n\n" +
+			"With --topic, each value becomes an entry of that topic, signed with the key in --sign, and the\n" +
+			"command prints its number. It fails if the key is not allowed to write, or if the topic does not\n" +
+			"have exactly --if-count entries. That is a compare-and-set: of several writers with --if-count 0, one\n" +
+			"wins, and owns the topic if it is new. An entry with the same --id, key, condition and value counts\n" +
+			"once, and gets the same answer again, even if that was a refusal.\n\n" +
 			"Examples:\n   abad submit hello\n   seq 1000 | abad submit -\n" +
 			"   abad submit --file photo.jpg --json --api http://127.0.0.1:7502\n" +
-			"   abad submit --sealed --key cluster.toml 'I bid 120'",
+			"   abad submit --sealed --key cluster.toml 'I bid 120'\n" +
+			"   abad submit --topic audit --sign billing 'invoice 77 paid'\n" +
+			"   abad submit --topic names/example.org --sign me --if-count 0 203.0.113.7",
 		Flags: []cli.Flag{
 			apiFlag(),
 			&cli.StringFlag{Name: "id", Usage: "`ID` of the value: a UUID, preferably of version 7, or any text of up to 128 characters", DefaultText: "a new UUID"},
@@ -63,18 +72,23 @@ func submitCommand() *cli.Command {
 			&cli.BoolFlag{Name: "json", Usage: "print a JSON object for each value"},
 			&cli.BoolFlag{Name: "verify", Usage: "verify each value's inclusion proof with --key instead of trusting the node"},
 			&cli.BoolFlag{Name: "sealed", Usage: "encrypt each value so that no node can read it until its position is final"},
-			keyFlag(),
+			keyFlag(), topicFlag("append the values to the topic `NAME`, as signed entries"), signFlag(),
+			&cli.IntFlag{Name: "if-count", Usage: "with --topic, append the value only if the topic has exactly `N` entries", DefaultText: "no condition"},
 		},
 		Action: submit,
 	}
 }
 
 func submit(c *cli.Context) error {
-	began := time.Now()
 	timeout, err := timeoutFlag(c)
 	if err != nil {
 		return err
 	}
+	author, err := authorFlags(c)
+	if err != nil {
+		return err
+	}
+	began := time.Now() // after the passphrase
 	whole := c.IsSet("timeout") && c.Args().First() != text.Dash
 	given, err := valuesWithin(c, timeout, whole)
 	if err != nil {
@@ -120,6 +134,9 @@ func submit(c *cli.Context) error {
 	}
 	if c.Bool("verify") {
 		s.key = key
+	}
+	if s.author = author; author != nil {
+		author.maxValue = status.MaxValue
 	}
 	if whole {
 		s.end = began.Add(timeout)
@@ -181,6 +198,7 @@ type submitter struct {
 	errs    io.Writer
 	json    bool
 	sealed  bool
+	author  *author         // nil without --topic
 	key     *coin.PublicKey // nil if the node is trusted
 	many    bool            // whether there are several values, so that errors must say which one they mean
 
@@ -200,7 +218,9 @@ func (s *submitter) deadline() time.Time {
 // outcome is the result for one value.
 type outcome struct {
 	receipt api.Receipt
+	entry   *api.TopicReceipt // in its place, also for an entry that does not count
 	err     error
+	final   bool // err would be that of all further values
 }
 
 // item is a value from the command line or the input, or the error in its place.
@@ -267,11 +287,16 @@ func (s *submitter) fitting(list []item) int {
 	if s.sealed {
 		list = list[:min(len(list), sealedTogether)]
 	}
+	if s.author != nil {
+		list = list[:min(len(list), api.MaxEntries)]
+	}
 	size := 0
 	for n, i := range list {
 		payload := len(i.value)
 		if s.sealed {
 			payload = seal.Size(payload)
+		} else if s.author != nil {
+			payload += topic.MaxOverhead
 		}
 		if size += api.ValueHead + payload; n > 0 && (size > api.MaxOrdered || i.err != nil || list[0].err != nil) {
 			return n
@@ -290,24 +315,11 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 	defer cancel()
 	s.spent = 0
 	defer sayWaiting(s.errs, "the cluster to decide")()
-	answers := s.send(waiting, list)
-	outcomes := make([]outcome, len(list))
-	var proved sync.WaitGroup
-	free := make(chan struct{}, proofs)
-	for i := range outcomes {
-		o := &outcomes[i]
-		o.receipt, o.err = answers[i].Receipt, answers[i].Err
-		if o.err == nil && s.key != nil {
-			free <- struct{}{}
-			proved.Go(func() {
-				if err := s.verify(waiting, o.receipt, list[i].value); err != nil { // that is no refusal
-					o.err = &client.Unsettled{ID: o.receipt.ID, Err: fmt.Errorf("its receipt for block %d is not proved: %w", o.receipt.Block, err)}
-				}
-				<-free
-			})
-		}
+	submit := s.submitValues
+	if s.author != nil {
+		submit = s.appendEntries
 	}
-	proved.Wait()
+	outcomes := submit(waiting, list)
 	trouble := ""
 	if waiting.Err() != nil && ctx.Err() == nil {
 		ctx, cancel := afterword(ctx)
@@ -317,6 +329,29 @@ func (s *submitter) submit(ctx context.Context, list []item) []outcome {
 	for i := range outcomes {
 		outcomes[i].err = s.explain(withTrouble(outcomes[i].err, trouble))
 	}
+	return outcomes
+}
+
+// submitValues submits values that are no entries, and verifies their receipts if it should.
+func (s *submitter) submitValues(ctx context.Context, list []item) []outcome {
+	answers := s.send(ctx, list)
+	outcomes := make([]outcome, len(list))
+	var proved sync.WaitGroup
+	free := make(chan struct{}, proofs)
+	for i := range outcomes {
+		o := &outcomes[i]
+		o.receipt, o.err = answers[i].Receipt, answers[i].Err
+		if o.err == nil && s.key != nil {
+			free <- struct{}{}
+			proved.Go(func() {
+				if err := s.verify(ctx, o.receipt, list[i].value); err != nil { // that is no refusal
+					o.err = &client.Unsettled{ID: o.receipt.ID, Err: fmt.Errorf("its receipt for block %d is not proved: %w", o.receipt.Block, err)}
+				}
+				<-free
+			})
+		}
+	}
+	proved.Wait()
 	return outcomes
 }
 
@@ -336,10 +371,13 @@ func (s *submitter) send(ctx context.Context, list []item) []client.Answer {
 	return s.node.SubmitAll(ctx, payloads)
 }
 
-// explain is apiError, which would advise --id.
+// explain is apiError, whose advice on --id is for plain values.
 func (s *submitter) explain(err error) error {
 	if unsettled, ok := errors.AsType[*client.Unsettled](err); ok && s.sealed {
 		return hintf(err, "abad proof %s succeeds once it is in the log. Do not just submit it again: it could be there twice", unsettled.ID)
+	}
+	if unsettled, ok := errors.AsType[*client.Unsettled](err); ok && s.author != nil {
+		return hintf(err, "to find out, submit it again with --id %s and the same --topic, --sign and --if-count: it counts only once", unsettled.ID)
 	}
 	return apiError(s.url, err)
 }
@@ -373,7 +411,9 @@ func (s *submitter) verify(ctx context.Context, r api.Receipt, value []byte) err
 func (s *submitter) printOutcome(o outcome) {
 	s.count++
 	err := o.err
-	if err == nil {
+	if o.entry != nil {
+		err = cmp.Or(s.printEntryReceipt(*o.entry), err)
+	} else if err == nil {
 		err = s.print(o.receipt)
 	}
 	if err == nil {
@@ -388,7 +428,7 @@ func (s *submitter) printOutcome(o outcome) {
 		s.gone = hintf(fmt.Errorf("standard input: %w", err), "abad submit --file - submits all its bytes as one value; - reads lines of text, and has submitted %d", s.count-s.failed)
 	case !s.many:
 		s.gone = err
-	case ofOneValue(err):
+	case ofOneValue(err) && !o.final:
 		fmt.Fprintf(s.errs, "abad: error: value %d: %s\n", s.count, text.OneLine(err.Error()))
 	default:
 		s.gone = fmt.Errorf("value %d: %w", s.count, err)

@@ -13,8 +13,8 @@ import (
 // foreignCommands says what to type here for a command of etcdctl, drand or rekor-cli.
 var foreignCommands = map[string]string{
 	// etcdctl
-	"abad put":            "abad submit VALUE appends a value to the log",
-	"abad txn":            "abad submit --id KEY VALUE appends a value only if no other has that id",
+	"abad put":            "abad submit VALUE appends a value to the log; with --topic NAME, abad get --topic NAME reads the last one back",
+	"abad txn":            "abad submit --topic NAME --sign FILE --if-count N VALUE is a compare-and-set: it appends only if the topic has N entries; see docs/audit-log.md",
 	"abad del":            "the log is append-only; store.retain in config.toml prunes old values",
 	"abad compaction":     "store.retain in config.toml prunes old values",
 	"abad compact":        "store.retain in config.toml prunes old values",
@@ -30,7 +30,7 @@ var foreignCommands = map[string]string{
 	"abad make-mirror":    "abad follow runs a read-only copy of the log",
 	"abad move-leader":    "there is no leader; abad member list shows the members",
 	"abad elect":          "abad agree NAME VALUE lets the nodes agree on one of their proposals",
-	"abad lock":           "there are no locks; abad submit --id KEY VALUE succeeds only for the first value",
+	"abad lock":           "there are no locks that expire; of several claims with abad submit --topic NAME --sign FILE --if-count 0 VALUE, exactly one wins; see docs/audit-log.md",
 	"abad lease":          "there are no leases; store.retain_age in config.toml prunes old values",
 	"abad member update":  "abad member replace changes a member; docs/members.md shows how to change only its address",
 	"abad member promote": "a new member starts voting by itself; abad member list shows its progress",
@@ -78,7 +78,7 @@ var foreignArguments = map[string]string{
 	"round":              "the round is an argument, as in abad beacon ROUND",
 	"print-value-only":   "abad get prints only the value",
 	"json":               "this command has no JSON output",
-	"prefix":             "values have no keys; abad log lists them",
+	"prefix":             "abad topic list PREFIX lists topics by name, and abad log lists the values",
 	"peer-urls":          "the address is part of the line from abad identity, as in abad member add IDENTITY",
 	"learner":            "abad follow runs a read-only copy of the log",
 	"listen-client-urls": "that is the setting api in config.toml",

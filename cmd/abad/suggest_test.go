@@ -23,7 +23,7 @@ func eachCommand(commands []*cli.Command, path string, visit func(path string, c
 // A hint is of no use if it names what does not exist, or hides a command of ours.
 func TestHintsNameOurCommands(t *testing.T) {
 	commands := newApp().Commands
-	mention := regexp.MustCompile(`abad ((?:member )?[a-z-]+(?: --[a-z-]+)*)`)
+	mention := regexp.MustCompile(`abad ((?:member |topic )?[a-z-]+(?: --[a-z-]+)*)`)
 	for _, hint := range slices.Concat(slices.Collect(maps.Values(foreignCommands)), slices.Collect(maps.Values(foreignArguments))) {
 		for _, m := range mention.FindAllStringSubmatch(hint, -1) {
 			if unknown := unknownWord(commands, strings.Fields(m[1])); unknown != "" {
@@ -45,7 +45,7 @@ func TestHintsNameOurCommands(t *testing.T) {
 
 func TestCommandsThatPrintFactsTakeJSON(t *testing.T) {
 	without := map[string][]string{
-		"prints no result":           {"start", "follow", "local", "restore", "recover-share", "member abort", "token", "token add", "token remove", "tlog"},
+		"prints no result":           {"start", "follow", "local", "restore", "recover-share", "member abort", "token", "token add", "token remove", "tlog", "topic"},
 		"prints a file's content":    {"backup", "tlog identity", "tlog policy", "completion"},
 		"is for a person to look at": {"demo", "play", "generals", "top", "sim play", "sim replay", "sim explain"},
 	}

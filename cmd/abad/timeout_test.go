@@ -38,7 +38,8 @@ func runInProcess(t *testing.T, args ...string) (stdout, stderr string, err erro
 
 func TestTimeoutHoldsForEveryCommand(t *testing.T) {
 	lines := map[string][]string{
-		"submit": {"x", "--sealed x"}, "log": {"", "-f", "--last 1", "--fresh"}, "get": {"x"}, "proof": {"x", "--format tlog x"}, "vote": {"x yes"},
+		"submit": {"x", "--sealed x"}, "log": {"", "-f", "--last 1", "--fresh", "--topic t -f"}, "get": {"x", "--topic t"},
+		"proof": {"x", "--format tlog x", "--topic t"}, "vote": {"x yes"},
 		"decision": {"x", "--prune x"}, "agree": {"x", "x y"}, "attest": {"x", "x y"}, "backup": {filepath.Join(t.TempDir(), "b")}, "status": {"", "--wait 1h"},
 	}
 	late, address := regexp.MustCompile(`(timed out after|no node answered within) 20ms`), deaf(t)

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"errors"
+	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -265,6 +266,12 @@ var (
 	options  = regexp.MustCompile(`OPTIONS|--[a-z-]+ [^ \]]+`)
 	capitals = regexp.MustCompile(`[A-Z]{2}`)
 )
+
+// fromEnvironment reports whether a flag has the value of its variable, and so may not be meant for this command.
+func fromEnvironment(c *cli.Context, flag string) bool {
+	value, set := os.LookupEnv("ABAD_" + strings.ToUpper(flag))
+	return set && value == c.String(flag)
+}
 
 // atMost returns an error if there are more than n arguments.
 func atMost(c *cli.Context, n int) error {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/json"
 	"errors"
@@ -36,9 +37,14 @@ func verifyCommand() *cli.Command {
 			"that is no newer than the value.\n\n" +
 			"The proof can also be a decision from abad decision --json, whose VALUE is yes or no, or an\n" +
 			"attestation from abad attest --json.\n\n" +
+			"For a proof from abad proof --topic, the entries are printed as by abad log --topic, and standard\n" +
+			"error says what is proved: the whole topic up to a block, its absence, or a single entry. With\n" +
+			"--json, the last line says so. Entries are printed as they are checked, so always test the exit code.\n" +
+			"In scripts, pass --topic, which accepts only the complete proof of that topic.\n\n" +
 			"A transparency log proof requires VALUE or --file, and the log's policy instead of KEY.\n\n" +
 			"Examples:\n   abad verify --key cluster.toml --proof proof.json hello\n" +
 			"   abad verify --key cluster.toml --proof proof.json --file contract.pdf\n" +
+			"   abad verify --key cluster.toml --proof audit.proof --topic audit\n" +
 			"   abad verify --policy policy --proof app.tlog-proof --file app.tar.gz\n" +
 			"   abad decision launch --json | abad verify --key cluster.toml --proof - yes",
 		Flags: []cli.Flag{
@@ -46,6 +52,7 @@ func verifyCommand() *cli.Command {
 			&cli.StringFlag{Name: "proof", Usage: "proof `FILE`, or - for standard input"},
 			&cli.StringFlag{Name: "policy", TakesFile: true, Usage: "policy `FILE` of a transparency log, from a source that you trust"},
 			&cli.StringFlag{Name: "file", TakesFile: true, Usage: "read the value from `FILE`, or from standard input if FILE is -"},
+			topicFlag("fail unless the proof is of the whole topic `NAME`, or of its absence"),
 			&cli.BoolFlag{Name: "json", Usage: "print the verified facts as JSON"},
 		},
 		Action: maxArgs(1, verify),
@@ -54,7 +61,14 @@ func verifyCommand() *cli.Command {
 
 func verify(c *cli.Context) error {
 	name := c.String("proof")
+	if c.IsSet("topic") {
+		if _, err := topicName(c); err != nil {
+			return err
+		}
+	}
 	switch {
+	case c.String("policy") != "" && c.IsSet("topic"):
+		return usagef("--policy cannot be combined with --topic")
 	case c.String("policy") != "" && name != "":
 		return verifyTlog(c)
 	case c.String("key") == "" && c.String("policy") == "":
@@ -71,14 +85,26 @@ func verify(c *cli.Context) error {
 	if v.trust, err = readTrust(c.String("key")); err != nil {
 		return err
 	}
-	data, err := text.Read(name, maxProofFile)
+	file, err := text.Open(name)
 	if err != nil {
 		return err
 	}
+	defer file.Close()
 	if c.IsSet("file") {
 		if v.value, err = readValue(c.String("file")); err != nil {
 			return err
 		}
+	}
+	in := bufio.NewReader(file)
+	if head, _ := in.Peek(in.Size()); topicPage.Match(text.Clean(head)) { // reading on repeats an error
+		return v.topic(in)
+	}
+	data, err := text.ReadFrom(in, name, maxProofFile)
+	if err != nil {
+		return err
+	}
+	if c.IsSet("topic") {
+		return hintf(fmt.Errorf("%s is not the proof of a topic", text.FileName(name)), "abad proof --topic %s prints one", c.String("topic"))
 	}
 	if c2sp.IsProof(data) {
 		return hintf(usagef("%s is the proof of a transparency log, and needs --policy", text.FileName(name)), "followers publish the file policy next to their tiles. Get it from a source that you trust")

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"syscall"
+	"time"
 
 	"github.com/charmbracelet/x/term"
 	"github.com/urfave/cli/v2"
@@ -236,6 +237,11 @@ func checkDashes(c *cli.Context) error {
 		c.App.Writer = c.App.ErrWriter
 	}
 	return nil
+}
+
+// blockTime shows the time of a block, which is in Unix milliseconds.
+func blockTime(ms uint64) string {
+	return time.UnixMilli(int64(ms)).UTC().Format("2006-01-02T15:04:05.000Z")
 }
 
 func jsonFlag() cli.Flag { return &cli.BoolFlag{Name: "json", Usage: "print JSON"} }

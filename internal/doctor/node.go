@@ -80,6 +80,9 @@ func (e *examination) state() {
 		e.fail("node", fmt.Sprintf("bring peers back until %d nodes are connected to each other", st.Nodes-st.Faulty),
 			"it is not ready: %s", why)
 	}
+	if t := st.Topics; t != nil && t.Trouble != "" {
+		e.warn("topics", "use other nodes for topics meanwhile; the node keeps trying, and plain values are not affected", "they are computed only up to block %d: %s", t.Height, t.Trouble)
+	}
 }
 
 // ports checks that the ports are free, or used by this node.

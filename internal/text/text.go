@@ -120,7 +120,17 @@ func Open(name string) (*os.File, error) {
 // Read returns the text of a file, or of standard input for [Dash], as [Clean] does. If it fails [Check], the error
 // is an [ErrNotText].
 func Read(name string, most int) ([]byte, error) {
-	data, err := ReadBytes(name, most)
+	file, err := Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return ReadFrom(file, name, most)
+}
+
+// ReadFrom is [Read] for a file that is open.
+func ReadFrom(file io.Reader, name string, most int) ([]byte, error) {
+	data, err := readAtMost(file, name, most)
 	if err != nil {
 		return Clean(data), err // the start of a long file can tell what it is
 	}
@@ -138,6 +148,10 @@ func ReadBytes(name string, most int) ([]byte, error) {
 		return nil, err
 	}
 	defer file.Close()
+	return readAtMost(file, name, most)
+}
+
+func readAtMost(file io.Reader, name string, most int) ([]byte, error) {
 	data, err := io.ReadAll(io.LimitReader(file, int64(most)+1))
 	if err == nil && len(data) > most {
 		err = fmt.Errorf("%s has more than %d bytes", FileName(name), most)

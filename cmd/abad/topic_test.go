@@ -1,0 +1,202 @@
+package main
+
+import (
+	"bytes"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+	"unicode/utf16"
+
+	"abad/api"
+	"abad/internal/node"
+	"abad/internal/server"
+	"abad/internal/server/apitest"
+	"abad/topic"
+)
+
+// topicNode starts a node for all commands, and creates the key in ABAD_SIGN. It also returns the cluster's key.
+func topicNode(t *testing.T, change func(*node.Config)) (n *node.Node, key string) {
+	t.Chdir(t.TempDir())
+	cluster := apitest.StartClusterWith(t, 1, func(conf *node.Config) {
+		if key = conf.CoinKey.Group().PublicKey().String(); change != nil {
+			change(conf)
+		}
+	}, nil)
+	t.Setenv("ABAD_API", cluster.URLs[0])
+	t.Setenv("ABAD_SIGN", "me")
+	succeed(t, "topic keygen me")
+	succeed(t, "status --wait 60s")
+	return cluster.Nodes[0], key
+}
+
+func succeed(t *testing.T, line string) string {
+	t.Helper()
+	out, errs, err := runInProcess(t, strings.Fields(line)...)
+	if err != nil {
+		t.Fatalf("abad %s: %v\n%s", line, err, errs)
+	}
+	return out + errs
+}
+
+// fail returns all that a command says, which must fail and match a pattern.
+func fail(t *testing.T, line, pattern string) string {
+	t.Helper()
+	out, errs, err := runInProcess(t, strings.Fields(line)...)
+	said := bytes.NewBufferString(out + errs)
+	if err == nil || printError(said, err) != exitFailure || !regexp.MustCompile(pattern).Match(said.Bytes()) {
+		t.Fatalf("abad %s does not fail with %s: %s", line, pattern, said)
+	}
+	return said.String()
+}
+
+// tampering returns the URL of a faulty API of the node, which changes its answers about topics. An error loses the answer.
+func tampering[T any](t *testing.T, n *node.Node, method string, change func(*T) error) string {
+	honest, err := server.New(server.Config{Node: server.Of(n)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	faulty := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method != method || !strings.HasPrefix(r.URL.Path, "/v1/topics") {
+			honest.ServeHTTP(w, r)
+			return
+		}
+		var answer T
+		recorder := httptest.NewRecorder()
+		honest.ServeHTTP(recorder, r)
+		if json.Unmarshal(recorder.Body.Bytes(), &answer) != nil || change(&answer) != nil {
+			panic(http.ErrAbortHandler)
+		}
+		maps.Copy(w.Header(), recorder.Header())
+		w.Header().Del("Content-Length")
+		json.NewEncoder(w).Encode(answer)
+	}))
+	t.Cleanup(faulty.Close)
+	return faulty.URL
+}
+
+// --verify does not believe a false number, and the id in the error gets the true one.
+func TestUnsettledEntry(t *testing.T) {
+	n, key := topicNode(t, nil)
+	succeed(t, "submit --topic t first")
+	lying := tampering(t, n, http.MethodPost, func(a *api.Appended) error { a.Receipts[0].Number = 1; return nil })
+	losing := tampering(t, n, http.MethodPost, func(*api.Appended) error { return io.EOF })
+	for i, flags := range []string{"--verify --key " + key + " --api " + lying, "--timeout 1s --api " + losing} {
+		const hint = `submit it again with (--id \w+)`
+		said := fail(t, "submit --topic t again "+flags, hint)
+		if got := succeed(t, "submit --topic t again "+regexp.MustCompile(hint).FindStringSubmatch(said)[1]); got != fmt.Sprintln(2+i) {
+			t.Errorf("the retry has the number %s after: %s", got, said)
+		}
+	}
+	fail(t, "topic create new --api "+losing, "may still take effect")
+}
+
+func TestPolicyChangesMeanwhile(t *testing.T) {
+	n, _ := topicNode(t, nil)
+	succeed(t, "topic create t")
+	var first *api.TopicPage
+	stale := tampering(t, n, http.MethodGet, func(p *api.TopicPage) error {
+		if p.Changes && first == nil {
+			first = new(*p)
+		} else if p.Changes {
+			*p = *first
+		}
+		return nil
+	})
+	succeed(t, "topic writers t --anybody --api "+stale)
+	fail(t, "topic writers t --add me.pub --api "+stale, "has changed since this command read it")
+}
+
+func TestPrunedEntries(t *testing.T) {
+	n, key := topicNode(t, nil)
+	succeed(t, "submit --topic t pruned")
+	t.Setenv("ABAD_API", tampering(t, n, http.MethodGet, func(p *api.TopicPage) error {
+		for i := range p.Entries {
+			e := &p.Entries[i]
+			e.Pruned, e.Header, e.Value, e.Signature = true, "", nil, ""
+		}
+		return nil
+	}))
+	if err := os.WriteFile("proof", []byte(succeed(t, "proof --topic t --key "+key)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for line, want := range map[string]string{
+		"log --topic t": "only the node's word", "log --topic t --key " + key: "writers are proved", "verify --proof proof --key " + key: "writers are proved",
+	} {
+		if said := succeed(t, line); !strings.Contains(said, ` "" pruned`+"\n") || !strings.Contains(said, want) {
+			t.Errorf("abad %s: %s", line, said)
+		}
+	}
+	fail(t, "get --topic t", "^abad: error: the value of entry 1 .* was pruned")
+	fail(t, "verify --proof proof pruned --key "+key, "cannot show that it is yours")
+}
+
+func TestSavedTopicProofs(t *testing.T) {
+	_, key := topicNode(t, nil)
+	succeed(t, "submit --topic t one two")
+	clean, pretty := succeed(t, "proof --topic t --key "+key), ""
+	for line := range strings.Lines(clean) {
+		var page map[string]any
+		_ = json.Unmarshal([]byte(line), &page)
+		sorted, _ := json.MarshalIndent(page, "", "  ")
+		pretty += string(sorted) + "\n"
+	}
+	windows := "\ufeff" + strings.ReplaceAll(pretty, "\n", "\r\n")
+	wide, _ := binary.Append(nil, binary.LittleEndian, utf16.Encode([]rune(windows)))
+	verify, want := "verify --topic t --proof proof --key "+key, ""
+	save := func(content string) {
+		if err := os.WriteFile("proof", []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i, content := range []string{clean, pretty, windows, string(wide)} {
+		save(content)
+		if got := succeed(t, verify); i == 0 {
+			want = got
+		} else if got != want {
+			t.Errorf("file %d gives %s, not %s", i, got, want)
+		}
+	}
+	save(`{"entries":[` + strings.Repeat("{},", maxCommas+1) + "{}]}")
+	fail(t, verify, "too large")
+}
+
+func TestTopicsOfAnOldCluster(t *testing.T) {
+	_, key := topicNode(t, func(conf *node.Config) { conf.Rules = topic.Rules - 1 })
+	for _, line := range []string{"submit --topic t a", "submit --topic t a b", "topic create t", "topic list", "log --topic t -f", "get --topic t", "proof --topic t --key " + key} {
+		fail(t, line, `\Aabad: error: .*has no topics.*\nabad: hint: upgrade all nodes.*\n\z`)
+	}
+}
+
+func TestStatusShowsTroubleWithTopics(t *testing.T) {
+	for _, trouble := range []string{"", "no peer has the records"} {
+		var out strings.Builder
+		if err := printStatus(&out, api.Status{Topics: &api.TopicStatus{Trouble: trouble}}); err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(out.String(), "topics") != (trouble != "") || !strings.Contains(out.String(), trouble) {
+			t.Error(out.String())
+		}
+	}
+}
+
+func FuzzTopicPages(f *testing.F) {
+	page, _ := json.Marshal(api.TopicPage{Topic: "t", Entries: []api.TopicEntry{{Value: []byte("v"), Policy: new(topic.Policy)}}})
+	f.Add(append(page, page...))
+	f.Fuzz(func(t *testing.T, data []byte) {
+		failed := false
+		for _, err := range pagesIn(bytes.NewReader(data)) {
+			if failed {
+				t.Fatal("it goes on after an error")
+			}
+			failed = err != nil
+		}
+	})
+}
