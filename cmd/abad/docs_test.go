@@ -302,7 +302,7 @@ func runPage(t *testing.T, p page, steps []step, shown []string) {
 		t.Fatalf("%s\n%v\n%s\n%s", at, err, stdout.String(), stderr.String())
 	}
 	for i, s := range steps {
-		if !pattern(s.want).MatchString(outputs[i]) {
+		if !pattern(s.want).MatchString(outputs[i] + "\n") { // abad get adds no line end
 			t.Errorf("%s\nprints\n%.2000s\nand not\n%s", s.command, outputs[i], s.want)
 		}
 	}
