@@ -29,10 +29,12 @@ func TestAccessible(t *testing.T) {
 	c.Kill(3)
 	p.Until("a node is down", `document.querySelector("#verdict").className === "warn"`)
 	p.Until("a value, an agreement, and a vote", `document.querySelector("#log li") && document.querySelector("#steps [aria-current]") && document.querySelector("#decisions tr")`)
+	p.Accessible("a node is down", 1280, 360)
 	p.Put("#find-what", fmt.Sprintf("%d.%d", receipt.Block, receipt.Index))
 	p.Click("#find button")
 	p.Until("a proof", `document.querySelector("#found .proof")?.textContent.includes("the proof is valid")`)
-	p.Accessible("a node is down", 1280, 360)
+	p.Accessible("a value", 360)
+	p.Click(`#tabs [href="#/"]`)
 	c.Kill(0) // whoever reads old figures has to be able to
 	p.Until("its own node does not answer", `document.body.classList.contains("stale")`)
 	p.Accessible("nothing answers", 1280)

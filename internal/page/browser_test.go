@@ -208,8 +208,9 @@ func TestSubmit(t *testing.T) {
 		t.Errorf("the id %s does not say that it was made before the first block: %v", id, err)
 	}
 	p.Put("#find-what", id)
+	p.Eval(`location.hash = "#/"`)
 	p.Click("#find button")
-	p.Until("the value by its id", fmt.Sprintf(`document.querySelector("#find-what").value === %q`, place))
+	p.Until("the value by its id", fmt.Sprintf(`location.hash === "#/log/%s" && document.querySelector("#found .chosen")`, place))
 	p.Screenshot("submit.png")
 	p.Quiet() // before the next, which is an error by intent
 	p.Put("#find-what", "77")

@@ -126,8 +126,9 @@ func TestSeal(t *testing.T) {
 		"unreadable it is truncated or has an invalid length",
 	}, "|")
 	p.Until("the log", fmt.Sprintf(`[...document.querySelectorAll("#log .what")].map((w) => w.textContent).join("|").startsWith(%q)`, want))
-	p.Click("#log li:nth-child(2) button")
+	p.Click("#log li:nth-child(2) a")
 	p.Until("why it is shut", `document.querySelector("#found .chosen")?.textContent.includes("unreadable it is sealed to a key")`)
+	p.Click(`#tabs [href="#/"]`)
 	p.Click("#receipts button")
 	p.Until("the text", fmt.Sprintf(`document.querySelector("#found .chosen .content")?.textContent === %q`, bid))
 	p.Until("what the proof is of", `document.querySelector("#found .chosen .proof").textContent.includes("decrypts them to this text")`)
@@ -140,6 +141,7 @@ func TestSeal(t *testing.T) {
 		}
 	}
 
+	p.Click(`#tabs [href="#/"]`)
 	rules0.Store(true)
 	p.Until("why it cannot seal", `document.querySelector("#seal-note").textContent.includes("protocol version 0")`)
 	sent := posts.Load()

@@ -24,7 +24,7 @@ function fill(element, properties, children) {
   return element;
 }
 
-export const byID = (id) => document.getElementById(id);
+export const byID = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 // text sets an element's text if it is another one, so that screen readers are not
 // told what they know.
@@ -34,7 +34,7 @@ export function text(element, value) {
 
 // keyed makes a parent's children follow a list. The child of an item is kept as long
 // as its key is, so a button in it keeps the focus.
-export function keyed(parent, items, key, make, update) {
+export function keyed(parent, items, key, make, update = /** @type {Function | null} */ (null)) {
   const old = new Map([...parent.children].map((child) => [child.dataset.key, child]));
   let next = parent.firstElementChild;
   for (const item of items) {

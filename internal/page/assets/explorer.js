@@ -1,106 +1,143 @@
-// The log: a block, its values, and the check of a value's proof.
+// @ts-check
+// The browser of the log: shows the view that the URL's fragment names, and keeps it up to date.
 
-import { get } from "./api.js";
+import { get, Refused, Unreachable } from "./api.js";
+import { blockView } from "./block.js";
 import { byID, el } from "./dom.js";
-import { bytes, clock, count, fromBase64, hex, nodes, plural, readable, short } from "./format.js";
-import { check, recheck } from "./proof.js";
-import { contentOf, isShut, mark, reason } from "./sealed.js";
+import { parse, parseNumber, parsePosition, toLog, toSearch } from "./links.js";
+import { recheck } from "./proof.js";
+import { asPosition, searchView } from "./search.js";
+import { logView } from "./values.js";
+import { failure, link } from "./view.js";
 
-const page = 20; // values shown at a time
+/**
+ * @typedef {import("./view.js").Status} Status
+ * @typedef {import("./view.js").View} View
+ * @typedef {object} Visit the stay at one address. Answers that arrive after its end change nothing
+ * @property {string} fragment
+ * @property {boolean} focus the view takes the focus when it appears
+ * @property {View} [view]
+ * @property {boolean} [busy]
+ * @property {boolean} [again] something has changed while it was busy
+ * @property {boolean} [failed] and it is of no use to try again
+ */
+
+/** @type {Visit} */
+let visit;
+let guessed = { what: "", fragment: "" }; // the last search that was taken for a position
+
+const field = /** @type {HTMLInputElement} */ (byID("find-what"));
 
 export function start() {
   byID("find").addEventListener("submit", (event) => {
     event.preventDefault();
-    show(byID("find-what").value);
+    if (field.value.trim()) search(field.value.trim());
   });
-  byID("key").addEventListener("input", recheck);
+  byID("key").addEventListener("input", () => {
+    recheck();
+    visit.view?.rekey?.();
+  });
+  byID("skip").addEventListener("click", (event) => {
+    event.preventDefault(); // its fragment would replace the view's
+    byID("main").focus();
+  });
+  addEventListener("hashchange", () => enter(true));
+  enter(false);
 }
 
-// show finds what was asked for: "12", "12.3" or 32 hexadecimal digits.
-export async function show(what) {
-  what = what.trim().toLowerCase().replaceAll(",", "");
-  byID("find-what").value = what;
-  const place = byID("found");
-  try {
-    if (/^[0-9a-f]{32}$/.test(what)) {
-      const { block, index } = await get(`/v1/values/${what}/proof`);
-      what = `${block}.${index}`;
-      byID("find-what").value = what;
+/** go shows a view, anew if it is the present one. @param {string} fragment */
+export function go(fragment) {
+  if (new URL(fragment, location.href).hash === location.hash) enter(true);
+  else location.hash = fragment;
+}
+
+/** @param {string} what */
+async function search(what) {
+  const began = visit, position = await get("/v1/status").then((status) => asPosition(what, status), () => null);
+  if (position) guessed = { what, fragment: position };
+  if (began === visit) go(position ?? toSearch(what));
+}
+
+/** look is called with each new status. @param {Status} status */
+export function look(status) {
+  if (status.node < 0 && !parse(location.hash).kind) location.replace(toLog()); // a follower has nothing else to show
+  else if (!visit.busy) update(status);
+}
+
+/** @param {boolean} focus */
+function enter(focus) {
+  const { kind } = parse(location.hash);
+  visit = { fragment: location.hash, focus };
+  document.body.classList.toggle("browsing", kind !== "");
+  for (const tab of byID("tabs").children) {
+    tab.ariaCurrent = parse(tab.getAttribute("href") ?? "").kind === (kind === "blocks" ? "log" : kind) ? "page" : null;
+  }
+  byID("found-note").replaceChildren();
+  if (kind) update();
+  else byID("found").replaceChildren();
+}
+
+/**
+ * open makes the view of an address, or returns the address to go to instead.
+ * @param {string} fragment @param {Status} status
+ * @returns {Promise<View | string>}
+ */
+async function open(fragment, status) {
+  const { kind, rest, parameters } = parse(fragment);
+  switch (kind) {
+    case "log": {
+      if (!rest) return logView(parameters);
+      const { block, index } = parsePosition(rest);
+      return blockView(block, index);
     }
-    if (!/^\d+(\.\d+)?$/.test(what)) throw new Error("enter a block like 12, a value like 12.3, or a value’s id of 32 hexadecimal digits");
-    const [height, index] = what.split(".");
-    const block = await get("/v1/blocks/" + height);
-    const values = block.values === 0 ? [] : await read(block, Number(index ?? 0));
-    place.replaceChildren(blockView(block, values, index === undefined ? null : Number(index)));
-    const chosen = place.querySelector(".chosen");
-    (chosen ?? byID("explore")).scrollIntoView({ block: "nearest" });
-    if (chosen) chosen.querySelector("button").click();
+    case "blocks":
+      return blockView(parseNumber(rest), null);
+    case "search":
+      return searchView(parameters.get("q") ?? "", status);
+    case "topics": // these load the checker, which is large
+      return rest ? (await import("./topic.js")).topicView(rest, parameters, () => update()) : (await import("./topics.js")).topicsView(parameters);
+  }
+  throw new Error("this page has no such view");
+}
+
+/** update opens or refreshes the view. @param {Status} [known] a status that is new enough */
+async function update(known) {
+  const mine = visit;
+  if (mine.failed || !parse(mine.fragment).kind) return;
+  mine.again = mine.busy;
+  if (mine.busy) return;
+  mine.busy = true;
+  byID("found").ariaBusy = String(!mine.view);
+  try {
+    const status = known ?? await get("/v1/status"), view = mine.view ?? await open(mine.fragment, status);
+    if (typeof view !== "string") await view.refresh?.(status);
+    if (mine !== visit) return;
+    if (typeof view === "string") return location.replace(view);
+    if (!mine.view) present(mine, view);
+    byID("found-note").querySelector(".failure")?.remove();
   } catch (error) {
-    place.replaceChildren(el("p", {}, el("b", { class: "bad" }, "✕ "), error.message + (error.hint ? "; " + error.hint : "")));
+    const noTopics = error instanceof Refused && error.status === 501 ? (await import("./topics.js")).noTopicsView() : null;
+    if (mine !== visit) return;
+    mine.failed = !(error instanceof Unreachable || (error instanceof Refused && ![400, 410, 501].includes(error.status))) && !mine.view;
+    const shown = noTopics?.element ?? failure(error, mine.view ? "this view is out of date: " : ""), where = byID(mine.view ? "found-note" : "found");
+    if (where.textContent !== shown.textContent) where.replaceChildren(shown);
+  } finally {
+    mine.busy = false;
+    if (mine === visit) byID("found").ariaBusy = "false";
+    if (mine === visit && mine.again) update();
   }
 }
 
-// read gets some of a block's values, from an index on.
-async function read(block, from) {
-  const answer = await get(`/v1/log?from=${block.height}.${from}&limit=${page}&records=true`);
-  return answer.values.filter((v) => v.block === block.height);
-}
-
-function blockView(block, values, chosen) {
-  const step = (to, words, usable) => el("button", { type: "button", class: "plain", disabled: !usable, click: () => show(String(to)) }, words);
-  return el("article", { class: "block" },
-    el("header", { class: "row" }, el("h3", {}, `Block ${count(block.height)}`),
-      step(block.height - 1, "← previous", block.height > 1), step(block.height + 1, "next →", true)),
-    el("dl", { class: "facts" },
-      fact("Hash", el("code", {}, block.hash)),
-      fact("Previous", el("code", {}, block.previous)),
-      fact("Time", clock(block.time, true) + " (the median of the proposers’ clocks)"),
-      fact("Proposers", nodes(block.accepted)),
-      fact("Batches", block.batches.length === 0 ? "none" : block.batches.map((b) => short(b.digest)).join(" ")),
-      fact("Block certificate", block.certificate ? el("code", {}, block.certificate.block)
-        : block.endorsement ? "that of a later block or an earlier key: too few nodes respond to sign this one" : "not yet"),
-      block.certificate ? fact("Beacon", el("code", {}, block.certificate.randomness)) : null),
-    el("h4", {}, plural(block.values, "value")),
-    valueList(block, values, chosen));
-}
-
-const fact = (name, ...content) => el("div", {}, el("dt", {}, name), el("dd", {}, ...content));
-
-function valueList(block, values, chosen) {
-  const list = el("ol", { class: "values" }, values.map((v) => valueView(v, v.index === chosen)));
-  const more = el("button", { type: "button", class: "plain" }, "more values");
-  let next = values.length ? values[values.length - 1].index + 1 : 0;
-  more.addEventListener("click", async () => {
-    try {
-      const further = await read(block, next);
-      list.append(...further.map((v) => valueView(v, false)));
-      next = further.length ? further[further.length - 1].index + 1 : block.values;
-      more.hidden = next >= block.values;
-    } catch (error) {
-      more.replaceWith(el("p", { class: "bad" }, "✕ " + error.message));
-    }
-  });
-  more.hidden = next >= block.values;
-  return el("div", {}, list, more);
-}
-
-function valueView(value, chosen) {
-  const data = fromBase64(value.value);
-  const said = el("div", { class: "proof" });
-  return el("li", { class: chosen ? "chosen" : "" },
-    el("span", { class: "place" }, `${value.block}.${value.index}`),
-    value.type ? el("b", {}, value.type + " ") : null,
-    mark(value),
-    isShut(value) ? el("i", { class: "content" }, reason(value.sealed)) : content(contentOf(value)),
-    el("span", { class: "quiet" }, `${bytes(data.length)}${value.sealed ? " in the log" : ""}, id `, el("code", {}, value.id), " "),
-    el("button", { type: "button", class: "link", "aria-label": `check the proof of value ${value.block}.${value.index}`, click: () => check(value, said) }, "check the proof"),
-    said);
-}
-
-const shownText = 400, shownBytes = 48;
-
-function content(data) {
-  const words = readable(data);
-  if (words === null) return el("code", { class: "content" }, hex(data, shownBytes));
-  return el("span", { class: "content" }, words.length > shownText ? words.slice(0, shownText) + "…" : words);
+/** @param {Visit} mine @param {View} view */
+function present(mine, view) {
+  const before = document.activeElement, found = byID("found");
+  const pressed = before?.closest(".pager") ? before.textContent : null; // so that Enter turns the next page too
+  mine.view = view;
+  found.replaceChildren(view.element);
+  if (guessed.fragment === mine.fragment) {
+    byID("found-note").append(el("p", { class: "quiet" }, link(toSearch(guessed.what), `Search for the id or topic “${guessed.what}” instead`)));
+  }
+  if (!mine.focus || before === field) return;
+  const same = [...found.querySelectorAll("a")].find((a) => a.href && a.closest(".pager") && a.textContent === pressed);
+  (same ?? found.querySelector("h2"))?.focus();
 }

@@ -26,7 +26,7 @@ export function bytes(n) {
 // clock shows a time in the zone of the browser, and names the zone.
 export function clock(time, withDate = false) {
   const date = new Date(time);
-  const hours = date.toLocaleTimeString("en-GB", { timeZoneName: "short" });
+  const hours = date.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit", timeZoneName: "short" });
   return withDate ? date.toLocaleDateString("en-CA") + " " + hours : hours;
 }
 
@@ -60,6 +60,15 @@ export function readable(data) {
   } catch {
     return null;
   }
+}
+
+// visible escapes the characters that hide or reorder text, as the command line does. Line ends, tabs and the joiners that
+// emoji and some scripts need stay.
+export function visible(words) {
+  return words.replace(/(?![\n\t\u200c\u200d]|\r\n)[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (c) => {
+    const code = c.codePointAt(0).toString(16);
+    return code.length > 4 ? "\\U" + code.padStart(8, "0") : "\\u" + code.padStart(4, "0");
+  });
 }
 
 export function hex(data, most) {

@@ -3,7 +3,7 @@
 
 import { Refused } from "./api.js";
 import { byID, text } from "./dom.js";
-import { ago, clock } from "./format.js";
+import { ago, clock, count, short } from "./format.js";
 
 let last = null; // when the node last answered, ms
 let downSince = null;
@@ -14,8 +14,11 @@ export const isDown = () => downSince !== null;
 export function answered(status, [mood, headline, sentence]) {
   last = Date.now();
   downSince = null;
-  text(byID("who"), `node ${status.node} of ${status.nodes}`);
-  document.title = (mood === "good" ? "" : "▲ ") + `abad node ${status.node}`;
+  const follower = status.node < 0;
+  text(byID("who"), follower ? "follower" : `node ${status.node} of ${status.nodes}`);
+  text(byID("foot"), `Cluster ${short(status.cluster)} · era ${status.era} · signed by the cluster up to block ${count(status.certified)}, so that anyone can verify it`);
+  document.title = (mood === "good" ? "" : "▲ ") + (follower ? "abad follower" : `abad node ${status.node}`);
+  document.body.classList.toggle("follower", follower);
   document.body.classList.remove("stale", "empty");
   say(mood, headline, sentence);
 }

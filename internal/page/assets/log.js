@@ -1,9 +1,10 @@
 // The newest values of the log, as they come.
 
 import { get } from "./api.js";
+import { describe } from "./content.js";
 import { byID, el, keyed, text } from "./dom.js";
-import { bytes, count, plural, readable } from "./format.js";
-import { contentOf, isShut, mark, reason } from "./sealed.js";
+import { count, plural } from "./format.js";
+import { toValue } from "./links.js";
 
 const shown = 9; // values
 const letters = 120; // of a value
@@ -11,16 +12,17 @@ const letters = 120; // of a value
 let height = -1; // what was read last
 
 // look reads the newest values when there are new blocks.
-export async function look({ status, activity }, open) {
+export async function look({ status, activity }) {
   const empty = status.height === 0;
   byID("log-empty").hidden = !empty;
+  byID("log-more").hidden = empty;
   if (empty || status.height === height) return;
   const from = start(activity.blocks);
   const values = from ? (await get(`/v1/log?from=${from}&limit=${shown}&records=true`)).values : [];
   height = values.some((v) => v.sealed === "pending") ? -1 : status.height; // then they are read again
   const last = Math.max(status.height, values.at(-1)?.block ?? 0); // blocks may have come since the status
   text(byID("log-note"), `${plural(last, "block")}, the same on every node`);
-  keyed(byID("log"), values.reverse(), (v) => `${v.block}.${v.index}${v.sealed === "pending" ? "?" : ""}`, (v) => row(v, open));
+  keyed(byID("log"), values.reverse(), (v) => `${v.block}.${v.index}${v.sealed === "pending" ? "?" : ""}`, row);
 }
 
 // start is the place from which on the newest values are.
@@ -34,10 +36,8 @@ function start(blocks) {
   return from;
 }
 
-function row(v, open) {
-  const place = `${v.block}.${v.index}`, data = contentOf(v), words = readable(data);
-  const what = isShut(v) ? el("i", {}, reason(v.sealed)) : words === null ? el("i", {}, bytes(data.length)) : words.length > letters ? words.slice(0, letters) + "…" : words;
-  return el("li", {}, el("button", { type: "button", class: "entry", click: () => open(place), title: "show this value" },
+function row(v) {
+  return el("li", {}, el("a", { class: "entry", href: toValue(v) },
     el("span", { class: "place" }, count(v.block)),
-    el("span", { class: "what" }, v.type ? el("b", {}, v.type + " ") : null, mark(v), what)));
+    el("span", { class: "what" }, describe(v, letters, false))));
 }

@@ -23,8 +23,11 @@ function every(pause, task) {
     if (!document.hidden) await task();
     setTimeout(turn, pause);
   };
-  turn();
+  return turn();
 }
+
+// showsCluster is false while the user browses the log, and always at a follower, which has none of these routes.
+const showsCluster = () => known.status?.node >= 0 && !health.isDown() && !document.body.classList.contains("browsing");
 
 async function look() {
   try {
@@ -37,12 +40,14 @@ async function look() {
     if (error instanceof Refused && error.status === 401) askToken();
     return;
   }
+  explorer.look(known.status);
+  if (!showsCluster()) return;
   await part(async () => {
     [known.activity, known.epochs] = await Promise.all([get("/v1/activity"), get("/v1/epochs")]);
     player.show(known);
     rates.show(known.activity);
     nodes.table(known);
-    await log.look(known, explorer.show);
+    await log.look(known);
   });
 }
 
@@ -77,11 +82,13 @@ byID("token").addEventListener("close", () => {
 });
 
 explorer.start();
+addEventListener("hashchange", () => showsCluster() && look()); // it was not kept up to date
 player.start();
-submit.start(explorer.show);
+submit.start(explorer.go);
 decisions.start(() => known.status?.node ?? 0);
-every(1000, look);
-every(2000, () => part(async () => { if (!health.isDown()) known.links = await get("/v1/links"); }));
-every(2000, () => part(async () => { if (!health.isDown()) await decisions.look(); }));
-every(2000, () => part(async () => { if (!health.isDown()) await members.look(); }));
+every(1000, look).then(() => { // the first status says whether this is a node
+  every(2000, () => part(async () => { if (known.status?.node >= 0 && !health.isDown()) known.links = await get("/v1/links"); }));
+  every(2000, () => part(async () => { if (showsCluster()) await decisions.look(); }));
+  every(2000, () => part(async () => { if (showsCluster()) await members.look(); }));
+});
 setInterval(health.tick, 1000);

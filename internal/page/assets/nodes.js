@@ -1,7 +1,7 @@
 // What is known of each node, and what is wrong with the cluster.
 
-import { byID, el, text } from "./dom.js";
-import { count, ms, plural, short } from "./format.js";
+import { byID, el } from "./dom.js";
+import { count, ms, plural } from "./format.js";
 import { capital, list } from "./story.js";
 
 // look finds what is wrong: a word for each node that is, and pairs of running nodes
@@ -25,8 +25,13 @@ export function look(status, links) {
 
 const pair = (a, b) => `${Math.min(a, b)} ${Math.max(a, b)}`;
 
+const unready = (status) => status.unready.map((why) => capital(why) + ".").join("\n");
+
 // verdict is how the cluster is, in a headline and a sentence, and whether that is good.
 export function verdict(status, wrong) {
+  if (status.node < 0) {
+    return status.ready ? ["good", "This follower is up to date", "It keeps a verified, read-only copy of the log."] : ["warn", "This follower is not up to date", unready(status)];
+  }
   const down = [...wrong.keys()].filter((id) => wrong.get(id) === "down"), liars = [...wrong.keys()].filter((id) => !down.includes(id));
   const needed = status.nodes - status.faulty, up = 1 + status.peers.filter((p) => p.up).length;
   const are = (ids) => (ids.length > 1 ? "are" : "is");
@@ -34,7 +39,7 @@ export function verdict(status, wrong) {
     const gone = status.peers.filter((p) => !p.up).map((p) => p.node);
     return ["bad", `${capital(list(gone))} ${are(gone)} down: the cluster has no quorum`, `The cluster needs ${needed} of ${status.nodes} nodes. New values wait until enough are back.`];
   }
-  if (!status.ready) return [status.stuck ? "bad" : "warn", "This node is not ready yet", status.unready.map((why) => capital(why) + ".").join("\n")];
+  if (!status.ready) return [status.stuck ? "bad" : "warn", "This node is not ready yet", unready(status)];
   const spare = status.faulty - wrong.size;
   const rest = spare > 0 ? `${plural(spare, "more failure")} can be tolerated` : "no further failure can be tolerated";
   if (down.length > 0) return ["warn", `${capital(list(down))} ${are(down)} down: ${rest}`, "The remaining nodes continue." + (liars.length ? ` ${capital(list(liars))} ${liars.length > 1 ? "misbehave" : "misbehaves"}.` : "")];
@@ -60,5 +65,4 @@ export function table({ status, activity, wrong, links }) {
       el("td", { class: "number" }, peer?.up ? ms(peer.rtt_ms) : "–"),
       el("td", { class: "number" }, blocks === 0 ? "–" : Math.round((100 * accepted) / blocks) + " %"));
   }));
-  text(byID("foot"), `Cluster ${short(status.cluster)} · era ${status.era} · signed by the cluster up to block ${count(status.certified)}, so that anyone can verify it`);
 }

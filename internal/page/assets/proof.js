@@ -11,13 +11,20 @@ const same = (a, b) => a.length === b.length && a.every((byte, i) => byte === b[
 const verdict = (mood, words, ...more) => el("p", {}, el("b", { class: mood }, words), more);
 const refusal = (step, reason) => [verdict("bad", "✕ the proof is invalid: ", "step ", el("code", {}, step), " fails: ", reason)];
 
+// typedKey is the cluster's key according to the user, or "".
+export const typedKey = () => byID("key").value.replace(/[\s"']/g, "").toLowerCase();
+
+export function validKey(pasted) {
+  if (!/^([0-9a-f]{192})?$/.test(pasted)) throw new Error("a cluster’s key has 192 hexadecimal digits");
+  return pasted;
+}
+
 // check shows in an element whether the proof of an entry of the log holds.
 export async function check(entry, said) {
   const mine = { entry };
   checks.set(said, mine);
   said.replaceChildren(el("p", {}, "checking …"));
-  const pasted = byID("key").value.replace(/[\s"']/g, "").toLowerCase();
-  const lines = await judge(entry, pasted).catch((error) => [verdict("bad", "✕ not checked: ", error.message + (error.hint ? "; " + error.hint : ""))]);
+  const lines = await judge(entry, typedKey()).catch((error) => [verdict("bad", "✕ not checked: ", error.message + (error.hint ? "; " + error.hint : ""))]);
   if (checks.get(said) === mine) said.replaceChildren(...lines.filter(Boolean));
 }
 
@@ -27,7 +34,7 @@ export function recheck() {
 }
 
 async function judge(entry, pasted) {
-  if (!/^([0-9a-f]{192})?$/.test(pasted)) throw new Error("a cluster’s key has 192 hexadecimal digits");
+  validKey(pasted);
   const [{ ProofError, verifyText, verifyValue }, proof] = await Promise.all([import("./abad-proof.js"), get(`/v1/log/${entry.block}.${entry.index}/proof`)]);
   const key = pasted || proof.key;
   let proved;
@@ -49,7 +56,7 @@ function holds({ block, index, indexProved, hash, time, key, signed, text }, pas
   return [
     pasted
       ? verdict("good", "✓ the proof is valid under your key")
-      : verdict("warn", "the proof is valid, but only under the key that this node reports.", " To confirm that it is the cluster’s key, paste a trusted key above."),
+      : verdict("warn", "the proof is valid, but only under the key that this node reports.", " To confirm that it is the cluster’s key, paste a trusted key below."),
     el("ol", {},
       el("li", {}, `the value is in block ${count(block)}`, indexProved ? `, at index ${index}` : "; its index is not proved"),
       el("li", {}, "the block’s header ", el("code", {}, short(hash)), ` of ${clock(time, true)} `,

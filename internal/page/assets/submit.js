@@ -3,7 +3,8 @@
 
 import { get, now, post, Refused } from "./api.js";
 import { byID, el, text } from "./dom.js";
-import { count, ms } from "./format.js";
+import { count, ms, visible } from "./format.js";
+import { toValue } from "./links.js";
 import { reason } from "./sealed.js";
 
 const kept = 5;
@@ -69,7 +70,7 @@ async function bodyOf(value) {
 
 // receipt makes the line that tells what becomes of a value.
 function receipt(value) {
-  const line = el("li", {}, el("q", {}, value.length > 40 ? value.slice(0, 40) + "…" : value), " ", el("span", {}));
+  const line = el("li", {}, el("q", {}, visible(value.length > 40 ? value.slice(0, 40) + "…" : value)), " ", el("span", {}));
   byID("receipts").prepend(line);
   while (byID("receipts").children.length > kept) byID("receipts").lastElementChild.remove();
   return line.lastElementChild;
@@ -95,14 +96,14 @@ async function placeOf(id) {
  * send submits a value under its one id. Only the user gives the same words another one.
  * @param {{words: string, seal: boolean, id?: string, sealed?: Uint8Array}} value
  * @param {Element} line says what becomes of it
- * @param {(place: string) => void} open shows a value of the log
+ * @param {(fragment: string) => void} open follows a link
  */
 async function send(value, line, open) {
   const say = (...parts) => line.replaceChildren(...parts);
   const button = (words, click, more) => el("button", { type: "button", class: "link", click, ...more }, words);
   const again = () => button("send again", () => send(value, line, open));
   const anew = () => button("submit as a new value", () => send({ words: value.words, seal: value.seal }, line, open));
-  const show = (r) => button("show", () => open(`${r.block}.${r.index}`), { "aria-label": `show value ${r.block}.${r.index}` });
+  const show = (r) => button("show", () => open(toValue(r)), { "aria-label": `show value ${r.block}.${r.index}` });
   const good = el("b", { class: "good" }, "✓"), bad = el("b", { class: "bad" }, "✕");
   say("is on its way …");
   const began = performance.now();
