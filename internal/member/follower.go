@@ -23,6 +23,7 @@ import (
 	"abad/internal/health"
 	"abad/internal/home"
 	"abad/internal/metrics"
+	"abad/internal/page"
 	"abad/internal/server"
 	"abad/internal/transparency"
 	"abad/ledger"
@@ -222,7 +223,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	}
 	meters := metrics.New(o.Version, o.Revision)
 	served := server.Config{
-		Metrics: meters.Registry, Level: l.level, Profiles: o.Profiles, Log: log,
+		Metrics: meters.Registry, Page: page.Handlers(), Level: l.level, Profiles: o.Profiles, Log: log,
 		Eras: func() (api.Eras, error) { return known.Document(), nil },
 	}
 	var room tileRoom
