@@ -13,6 +13,7 @@ import (
 	"abad/internal/node"
 	"abad/internal/server/apitest"
 	"abad/internal/testnet"
+	"abad/internal/tier"
 	"abad/topic"
 )
 
@@ -82,7 +83,15 @@ func TestAnArchiveProvesTopics(t *testing.T) {
 }
 
 func TestALateFollowerGetsTheTopics(t *testing.T) {
+	tier.Slow(t)
 	c := apitest.StartClusterWith(t, 1, func(conf *node.Config) { conf.Retain.Blocks = 4 }, nil)
+	many := make([]*topic.Signed, 4200) // more than a version has, and than an answer
+	for i := range many {
+		many[i], _ = topic.Sign(author, topic.Entry{Cluster: c.Nodes[0].Cluster(), Topic: fmt.Sprint("names/", i%100), Value: []byte("x")})
+	}
+	if receipts, err := c.Nodes[0].AppendEntries(t.Context(), many); err != nil || receipts[len(many)-1].Number != 42 {
+		t.Fatal(receipts[len(many)-1], err)
+	}
 	first := write(t, c.URLs[0], "audit", 3)
 	write(t, c.URLs[0], "other", 8)
 	testnet.Eventually(t, "pruning", func() bool { return c.Nodes[0].First() > first })
@@ -93,7 +102,7 @@ func TestALateFollowerGetsTheTopics(t *testing.T) {
 		w.Write(honest)
 	})
 	f, at, _ := run(t, config(t, c, lying, c.URLs[0]))
-	testnet.Eventually(t, "the topics", func() bool { s, _ := f.topics.Status(); return s.Entries == 11 })
+	testnet.Eventually(t, "the topics", func() bool { s, _ := f.topics.Status(); return s.Entries == 4211 })
 	if whole, pruned := proves(t, f, at, write(t, c.URLs[0], "audit", 1), "audit"); whole != 1 || pruned != 3 {
 		t.Errorf("%d entries, and %d pruned ones", whole, pruned)
 	}

@@ -178,6 +178,9 @@ func TestTopics(t *testing.T) {
 			t.Fatal(got)
 		}
 		h := c.writeTopics()
+		if sent := c.nodes[3].Mempool.Backlog().Accounts.Members[0].Sent; sent < 5*(1024+512) { // five entries in five batches
+			t.Errorf("a peer has charged node 0 only %d bytes", sent)
+		}
 		c.keepsTopics(h, 0, 3)
 		c.killAll()
 		c.startAll()

@@ -25,7 +25,9 @@ const (
 )
 
 // errNoSource says that neither the log nor a peer has what comes next.
-var errNoSource = errors.New("the blocks that they need are pruned, and no peer supplies their records")
+var errNoSource = errors.New("the blocks that they need are pruned, and their records cannot be fetched")
+
+var errNoRoom = errors.New("the disk has no room for them: free some space")
 
 // Request asks for a head, if possible of a height or a later one, and for the records of the journal that it covers.
 type Request struct {
@@ -82,7 +84,7 @@ func (x index) chunk(begin, end uint64) (records [][]byte, err error) {
 
 // askPeers asks one peer after the other until use accepts an answer, or finds damage here. It begins with the last one that did well.
 func (s *Service) askPeers(ctx context.Context, r Request, patience time.Duration, use func(context.Context, Answer) error) error {
-	err := errors.New("there is none")
+	err := errors.New("there is no peer")
 	s.mu.Lock()
 	first := s.turn
 	s.mu.Unlock()
@@ -119,9 +121,12 @@ func (f *follower) fetchRecords(ctx context.Context) (trouble, err error) {
 			count, err = f.checkRecords(ctx, a)
 			return err
 		})
+		if room, _ := f.conf.Store.Room(); trouble == nil && room < store.RoomAmple && len(got.Records) > 0 { // or the node would halt
+			trouble = errNoRoom
+		}
 		if trouble != nil {
 			f.update(func() { f.fetching = false })
-			return fmt.Errorf("%w (the last one: %v)", errNoSource, trouble), nil
+			return fmt.Errorf("%w: %v", errNoSource, trouble), nil
 		}
 		if time.Since(began)*leastRate > time.Duration(len(got.Records))*time.Second { // a faulty peer could trickle for ever
 			f.nextPeer()

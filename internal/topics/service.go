@@ -201,7 +201,7 @@ func (s *Service) runOpen(ctx context.Context) error {
 	if err := f.run(open); err != nil {
 		return err
 	}
-	if ctx.Err() != nil && st.size > 0 && logstore.HasRoom(s.conf.Store) {
+	if ctx.Err() != nil && st.size > 0 {
 		_ = f.save() // or the next start applies some blocks again
 	}
 	return context.Cause(open)
@@ -405,6 +405,9 @@ func (f *follower) upkeep() error {
 }
 
 func (f *follower) save() error {
+	if !logstore.HasRoom(f.conf.Store) {
+		return errNoRoom
+	}
 	hash, _ := logstore.HashAt(f.conf.Store, f.st.Height) // zero if the header is pruned
 	if err := f.st.save(hash); err != nil {
 		return err
