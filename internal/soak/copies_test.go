@@ -155,8 +155,8 @@ func (t *trial) beaconAt(ctx context.Context, p *process, block uint64) error {
 }
 
 // retire switches off all processes. Then the follower starts again and proves every value that it holds, and the archive and
-// one node prove some.
-func (t *trial) retire(r *rand.Rand, held map[*process][]client.Entry) {
+// one node prove some. All three prove their topics.
+func (t *trial) retire(r *rand.Rand, held map[*process][]client.Entry, topics map[*process]map[string][]api.TopicEntry) {
 	t.hold(down, t.processes...)
 	for _, p := range append(t.followers(), oneOf(r, t.with(plain, fragile)...)) {
 		values := held[p]
@@ -177,6 +177,7 @@ func (t *trial) retire(r *rand.Rand, held map[*process][]client.Entry) {
 			t.h.violate("proof", "%v", err)
 		}
 		t.total[loneProofs] += len(values)
+		t.proveTopicsAlone(p, topics[p])
 		t.hold(down, p)
 	}
 }

@@ -10,7 +10,9 @@ import (
 	"testing"
 
 	"abad/api"
+	"abad/bft"
 	"abad/client"
+	"abad/topic"
 )
 
 // The checker accepts a good history, and names the promise that each doctored one breaks.
@@ -83,6 +85,77 @@ func wantViolation(t *testing.T, name string, h *history, broken string) {
 	found := slices.ContainsFunc(h.violations, func(v string) bool { return strings.HasPrefix(v, broken+":") })
 	if broken == "" && len(h.violations) > 0 || broken != "" && !found {
 		t.Errorf("%s: %q, want %q", name, h.violations, broken)
+	}
+}
+
+// The checker accepts the true answers about a small log, and no doctored ones.
+func TestDoctoredTopics(t *testing.T) {
+	type story struct {
+		*history
+		entries     []*entry // see [workload.script]
+		log         []client.Entry
+		receipts    []api.TopicReceipt
+		page        api.TopicPage
+		list        api.TopicList
+		lastWithout uint64
+	}
+	wins := func(s *story, i int, number uint64) {
+		s.receipts[i].Outcome, s.receipts[i].Number, s.receipts[i].Count = api.EntryAppended, number, number
+	}
+	for name, c := range map[string]struct {
+		broken string
+		doctor func(*story)
+	}{
+		"nothing is doctored":    {"", func(*story) {}},
+		"a replay in the log":    {"", func(s *story) { s.log = append(s.log, client.Entry{Block: 9, Value: s.log[0].Value}) }},
+		"an older page":          {"", func(s *story) { s.page.Height, s.page.Count, s.page.Entries = 4, 1, s.page.Entries[:1] }},
+		"a gap":                  {"topics", func(s *story) { wins(s, 4, 3) }},
+		"two winners":            {"topics", func(s *story) { wins(s, 1, 1) }},
+		"no winner":              {"topics", func(s *story) { s.receipts[0].Outcome = api.EntryConditionFailed }},
+		"a writer too early":     {"topics", func(s *story) { wins(s, 2, 2) }},
+		"a removed writer":       {"topics", func(s *story) { wins(s, 7, 3) }},
+		"a change by a writer":   {"topics", func(s *story) { s.receipts[5].Outcome = api.EntryChanged }},
+		"a wrong present count":  {"topics", func(s *story) { s.receipts[1].Count = 0 }},
+		"a receipt for nothing":  {"topics", func(s *story) { s.log = s.log[:7] }},
+		"a forgery counts":       {"topics", func(s *story) { s.entries[0].forged = true }},
+		"one before the upgrade": {"topics", func(s *story) { s.lastWithout = 1 }},
+		"a retry is judged anew": {"topics", func(s *story) {
+			s.log = append(s.log, client.Entry{Block: 9, Value: s.log[2].Value})
+			s.appended(request{}, s.entries[2:3], []api.TopicReceipt{s.receipts[2]}, nil)
+			s.receipts[2].Block, s.receipts[2].Count = 9, 2
+		}},
+		"a hidden entry":   {"topics", func(s *story) { s.page.Count, s.page.Entries = 1, s.page.Entries[:1] }},
+		"another entry":    {"topics", func(s *story) { s.page.Entries[1].Digest = s.entries[2].Digest() }},
+		"another order":    {"topics", func(s *story) { slices.Reverse(s.page.Entries) }},
+		"another owner":    {"topics", func(s *story) { s.page.Entries[0].Policy = &topic.Policy{Owner: s.entries[1].Writer} }},
+		"a hidden topic":   {"topics", func(s *story) { s.list.Topics = nil }},
+		"an older policy":  {"topics", func(s *story) { s.list.Topics[0].Version-- }},
+		"another time":     {"agreement", func(s *story) { s.page.Entries[0].Time++ }},
+		"a refused entry":  {"exactly once", func(s *story) { s.entries, s.receipts = s.entries[:7], s.receipts[:7] }},
+		"a stale read":     {"fresh reads", func(s *story) { s.topicPage(request{end: sighting{end: client.Position{Block: 10}}}, s.page, true) }},
+		"an entry too old": {"order", func(s *story) { s.entries[0].after.end.Block = 2 }},
+	} {
+		s := &story{history: newHistory()}
+		s.entries = newWorkload(s.history, bft.Hash{1}).script()[:8]
+		const yes, changed, no, failed = api.EntryAppended, api.EntryChanged, api.EntryNotAllowed, api.EntryConditionFailed
+		owner := topic.Policy{Owner: s.entries[0].Writer}
+		s.page = api.TopicPage{Topic: s.entries[0].Topic, Height: 8, Count: 2}
+		s.list = api.TopicList{Height: 8, Topics: []api.Topic{{Name: s.page.Topic, Count: 2, Version: 3, Policy: owner}}}
+		for i, outcome := range []api.Outcome{yes, failed, no, changed, yes, no, changed, no} {
+			e, r := s.entries[i], api.TopicReceipt{Topic: s.page.Topic, Outcome: outcome, Count: uint64(1 + i/4), Block: uint64(1 + i)}
+			if r.Digest = e.Digest(); outcome == yes {
+				r.Number = r.Count
+				s.page.Entries = append(s.page.Entries, api.TopicEntry{Number: r.Number, Block: r.Block, Writer: e.Writer, Digest: r.Digest})
+			}
+			s.log, s.receipts = append(s.log, client.Entry{Block: r.Block, Value: e.Encode()}), append(s.receipts, r)
+		}
+		s.page.Entries[0].Policy = &owner
+		c.doctor(s)
+		s.appended(request{}, s.entries, s.receipts, nil)
+		s.topicPage(request{}, s.page, false)
+		s.topicNames(request{}, s.list)
+		s.checkTopics(s.log, s.lastWithout)
+		wantViolation(t, name, s.history, c.broken)
 	}
 }
 

@@ -211,7 +211,7 @@ func (f *trouble) fillDisk() {
 	f.leaveFree(p, diskSize)
 }
 
-// rot changes bytes in a store: anywhere in a file, or where it has a [trouble.landmark].
+// rot changes bytes in a store: anywhere in a file, or where it has a [trouble.landmark]. It also damages the index of topics.
 func (f *trouble) rot() {
 	for _, p := range f.some(f.with(fragile)) {
 		if f.r.IntN(2) == 0 { // that moves its recent writes to the segments
@@ -238,6 +238,10 @@ func (f *trouble) rot() {
 			if changeByte(path, int64(at), 1<<f.r.IntN(8)) == nil { // otherwise the file is gone
 				f.note("change byte %d of %s at %s", at, filepath.Base(path), p.name)
 			}
+		}
+		if what := damageTopics(f.t, f.r, p.daemon, oneOf(f.r, slices.Sorted(maps.Keys(damagesOfTopics))...)); what != "" {
+			f.note("damage the topics of %s: %s", p.name, what)
+			f.total[damagedTopics]++
 		}
 	}
 	f.pause(short, 2*time.Second)

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"abad/api"
 	"abad/internal/sim/mutants"
 	"abad/internal/tier"
 )
@@ -17,7 +18,11 @@ import (
 // Trials with all faults. The usual seeds have four rounds each. A hunt goes on with seed after seed.
 func TestHistoriesOfFourNodes(t *testing.T) {
 	tier.Slow(t)
-	want := []string{refusedTurns, liarsUpgrade, acceptedValues, leftBehind, gaps, filledGaps, editedOutcomes, loneProofs, loneBeacons}
+	want := []string{refusedTurns, liarsUpgrade, acceptedValues, leftBehind, gaps, filledGaps, editedOutcomes, loneProofs, loneBeacons,
+		repeatedEntries, forgedEntries, earlyEntries, damagedTopics, loneTopics}
+	for _, o := range []api.Outcome{api.EntryAppended, api.EntryChanged, api.EntryNotAllowed, api.EntryConditionFailed} {
+		want = append(want, entriesWith(o))
+	}
 	for _, f := range faults {
 		want = append(want, f.name)
 	}
@@ -69,6 +74,8 @@ var knobPatches = []mutants.Patch{
 	withKnobs("internal/node/rollback/guard.go"),
 	{File: "internal/node/rollback/guard.go", Old: "if w.peers.Quorum.All() == 1", New: "if knobs.Read().Byzantine || w.peers.Quorum.All() == 1"},
 	{File: "internal/node/rollback/guard.go", Old: "own && !s.knows(t) {", New: "own && !s.knows(t) && !knobs.Read().Byzantine {"},
+	withKnobs("internal/server/values.go"),
+	{File: "internal/server/values.go", Old: "topic.Is(v.Payload)", New: "topic.Is(v.Payload) && !knobs.Read().Byzantine"},
 	{File: "internal/home/config.go", Old: "const MinRetain = 512", New: fmt.Sprint("const MinRetain = ", leastRetain)},
 	{File: "internal/home/config.go", Old: "minRetainHeaders = 20000", New: fmt.Sprint("minRetainHeaders = ", leastHeaders)},
 	{File: "internal/logstore/pruner.go", Old: "leastWait = 2 * ledger.MaxUncertified", New: fmt.Sprint("leastWait = ", 2*leastRetain)},

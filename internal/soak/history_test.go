@@ -24,7 +24,7 @@ import (
 //     end that a fresh read gives. Every answer says where in the log it belongs, so this is all of linearizability, and needs no search.
 //     Plain reads are held to what the same store has shown.
 //
-// [history.checkAccepted] and questions_test.go add the rules for values without a receipt, and for votes.
+// [history.checkAccepted] and questions_test.go add the rules for values without a receipt and for votes, and entries_test.go that for topics.
 type history struct {
 	began time.Time
 
@@ -38,6 +38,7 @@ type history struct {
 	accepted   []*acceptance
 	offers     map[offer]int       // those under way, and those that may have counted
 	ballots    map[string]*ballots // by store and name
+	topics     topicHistory
 	violations []string
 }
 
@@ -94,7 +95,7 @@ const nowhere = "nowhere"
 func newHistory() *history {
 	return &history{
 		began: time.Now(), facts: map[string]claim{}, values: map[string]*value{}, ends: map[string]sighting{}, hashes: [][]byte{make([]byte, 32)},
-		offers: map[offer]int{}, ballots: map[string]*ballots{},
+		offers: map[offer]int{}, ballots: map[string]*ballots{}, topics: topicHistory{entries: map[string]*entry{}},
 	}
 }
 
@@ -188,7 +189,7 @@ func (h *history) entry(by string, e client.Entry) {
 	h.claim("agreement", "the id at "+at.String(), e.ID.String(), by)
 	h.claim("agreement", "the hash of the bytes at "+at.String(), fmt.Sprintf("%.8x", sha256.Sum256(e.Value)), by)
 	switch {
-	case e.Type != "", e.Sealed == api.SealedPending:
+	case e.Type != "", e.Sealed == api.SealedPending, h.topics.entries[string(e.Value)] != nil:
 		return
 	case e.Sealed == api.SealedExpired:
 		h.claim("sealed values", "the text at "+at.String(), "shut", by)

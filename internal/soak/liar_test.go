@@ -54,9 +54,12 @@ func falsify(answer *http.Response) error {
 		return nil
 	case r.Method == http.MethodPost && r.URL.Path == "/v1/values": // the node has taken the value
 		refuse([]int{http.StatusGone, http.StatusGone, http.StatusConflict, http.StatusTooEarly}[rand.IntN(4)], "")
+	case r.Method == http.MethodPost && r.URL.Path == "/v1/topics":
+		refuse(http.StatusUnprocessableEntity, api.CodeBadEntry)
 	case r.Method == http.MethodGet && strings.HasPrefix(r.URL.Path, "/v1/values/") && !strings.HasSuffix(r.URL.Path, "/proof"):
 		refuse(http.StatusNotFound, api.CodeNotFound)
-	case r.URL.Query().Has("fresh"), r.URL.Path == "/v1/status", strings.HasSuffix(r.URL.Path, "/proof"), strings.Contains(r.URL.Path, "/public/"):
+	case r.URL.Query().Has("fresh"), r.URL.Query().Has("proof") && strings.HasPrefix(r.URL.Path, "/v1/topics/"),
+		r.URL.Path == "/v1/status", strings.HasSuffix(r.URL.Path, "/proof"), strings.Contains(r.URL.Path, "/public/"):
 		var err error
 		if body, err = io.ReadAll(answer.Body); err != nil {
 			return err

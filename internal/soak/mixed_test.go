@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"abad/api"
 	"abad/bft"
 	"abad/client"
 	"abad/internal/home"
@@ -305,7 +306,7 @@ func foundersOfTwoReleases(t *testing.T, earlier release) {
 }
 
 // A release is rolled out under load, one node after the other, and the first one goes back once. Clients
-// need nothing but patience. Then a change of the key brings the new rules.
+// need nothing but patience. Then a change of the key brings the new rules, and topics.
 func TestRollingUpgrade(t *testing.T) {
 	tier.Slow(t)
 	withReleases(t, rollingUpgrade)
@@ -317,9 +318,14 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	m.ready(m.all()...)
 	load := m.load(1)
 	load.oldClient(m.old, 1)
+	topics := m.scribe()
+	early := topics.script()[0]
 	for step, i := range []int{0, 1, 2, 3} {
 		m.replace(i, program)
 		m.together(fmt.Sprint("step ", step))
+		if err := topics.appendAt(within(t), topics.at(m.nodes[3]), early); !hasCode(err, api.CodeNoTopics) { // it is the last one to be replaced
+			t.Errorf("step %d: an entry gets %v", step, err)
+		}
 		if step == 0 { // the old program has to cope with what the new one keeps
 			if err := m.nodes[0].client.PruneDecision(within(t), "step 0"); err != nil {
 				t.Error(err)
@@ -330,6 +336,9 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	m.goBack(0) // last, because a restored node abstains from votes for the rest of its era
 	load.reach(load.count()+100, time.Now().Add(patience))
 	m.replace(0, program)
+	if err := topics.submitAsValue(within(t), topics.at(m.nodes[0]), early); err != nil { // it does not count there, and can later
+		t.Fatal(err)
+	}
 	follower := m.follower()
 	if earlier.rules == 2 {
 		follower.nodes[0].host[0] = m.old
@@ -346,6 +355,11 @@ func rollingUpgrade(t *testing.T, earlier release) {
 	m.noFaults()
 	if now := m.status(0); now.Rules != bft.NewestRules {
 		t.Errorf("the new era has rules %d", now.Rules)
+	}
+	topics.resend(m.nodes...)
+	topics.check(m.nodes...)
+	if first := topics.h.settledLog()[0]; first.Block <= m.roster(0).Ended.Last().Height {
+		t.Errorf("an entry counts at %s, before the upgrade", first.Position())
 	}
 	if earlier.rules == 2 {
 		m.oldClientWorks()

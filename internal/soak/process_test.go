@@ -13,9 +13,11 @@ import (
 	"slices"
 	"strconv"
 	"syscall"
+	"testing"
 	"time"
 
 	"abad/client"
+	"abad/coin"
 	"abad/internal/home"
 	"abad/internal/proctest"
 	"abad/internal/soak/knobs"
@@ -59,7 +61,7 @@ func (t *trial) adopt(d *daemon, name string, role role) *process {
 		p.liar = newLiar(t.t, d.url)
 		url = p.liar.url
 	}
-	p.target = t.newTarget(name, url)
+	p.target = newTarget(t.t, t.keys[0], name, url)
 	p.faulty, p.store = role == byzantine, name
 	t.setClock(p, 0)
 	t.processes = append(t.processes, p)
@@ -70,16 +72,16 @@ func (p *process) commandLine(verb string, flags ...string) []string {
 	return append([]string{"env", knobs.Env + "=" + p.knobsFile(), program, verb, "--home", p.home}, flags...)
 }
 
-func (t *trial) newTarget(name string, urls ...string) *target {
+func newTarget(t *testing.T, key *coin.PublicKey, name string, urls ...string) *target {
 	open := func(fresh bool) *client.Client {
-		c, err := client.New(client.Config{URL: urls[0], Others: urls[1:], Key: t.keys[0], Records: true, Fresh: fresh})
+		c, err := client.New(client.Config{URL: urls[0], Others: urls[1:], Key: key, Records: true, Fresh: fresh})
 		if err != nil {
-			t.t.Fatal(err)
+			t.Fatal(err)
 		}
-		t.t.Cleanup(c.Close)
+		t.Cleanup(c.Close)
 		return c
 	}
-	return &target{name: name, plain: open(false), fresh: open(true)}
+	return &target{name: name, plain: open(false), fresh: open(true), key: key}
 }
 
 // plugIn makes a node listen behind its address in the roster.

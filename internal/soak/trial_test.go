@@ -18,12 +18,12 @@ import (
 	"testing"
 	"time"
 
-	"abad/api"
 	"abad/bft"
 	"abad/client"
 	"abad/coin"
 	"abad/internal/home"
 	"abad/net/nettest"
+	"abad/topic"
 )
 
 // keepEnv names a directory for the logs and the timeline of each trial. Without it, only those of a failure are kept.
@@ -70,7 +70,8 @@ const (
 func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 	test.Log(p)
 	t := &trial{cluster: newCluster(test, len(p.roles)), plan: p, h: newHistory(), network: newNetwork(test), era: 1, total: total}
-	t.workload = &workload{h: t.h, early: cmp.Or(p.limits.Values, 300) / 3, decisions: map[string]api.Decision{}}
+	t.workload = newWorkload(t.h, (&members{cluster: t.cluster}).roster(0).Cluster)
+	t.workload.early = cmp.Or(p.limits.Values, 300) / 3
 	if keep := os.Getenv(keepEnv); keep != "" {
 		t.must(os.MkdirAll(keep, 0o700))
 	}
@@ -84,7 +85,8 @@ func runTrial(test *testing.T, p plan, ownDisks bool, total tally) {
 
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	running.Go(func() { t.workload.run(ctx, p.seed) })
+	running.Go(func() { t.workload.run(ctx, p.seed, logClients) })
+	running.Go(func() { t.workload.run(ctx, p.seed, topicClients) })
 	stop := func() { cancel(); running.Wait() }
 	defer stop()
 	if p.retain > 0 {
@@ -204,7 +206,7 @@ func (t *trial) tellAddresses() {
 			to.liars = append(to.liars, p.target)
 		}
 	}
-	to.all, to.readers = t.newTarget(everybody, urls...), append(slices.Clone(to.members), t.follower.target)
+	to.all, to.readers = newTarget(t.t, t.keys[0], everybody, urls...), append(slices.Clone(to.members), t.follower.target)
 	t.workload.targets.Store(&to)
 }
 
@@ -384,21 +386,35 @@ func (t *trial) conclude(r *rand.Rand) {
 			t.try("probe for "+a.label, func(ctx context.Context) error { return w.probe(ctx, a) })
 		}
 	}
+	topics := t.finishTopics(rand.New(rand.NewPCG(t.seed, 4)))
 	for _, p := range correct { // what it has accepted comes before
 		t.submitAt(p)
 	}
 	held, end := t.checkCopies(r), t.end().Block
 	t.h.conclude(held[t.archive])
+	for what, count := range t.h.checkTopics(held[t.archive], t.lastWithoutTopics()) {
+		t.total[what] += count
+	}
 	w.checkDecisions(t.keys)
 	for _, p := range append(correct, t.followers()...) {
 		t.checkBeacons(p, end)
 	}
 	t.supervise()
 	t.checkLogs()
-	t.retire(r, held)
+	t.retire(r, held, topics)
 	for _, p := range t.processes {
 		t.checkRun(p, nil)
 	}
+}
+
+// lastWithoutTopics returns the last block before the upgrade, which is the first change of members.
+func (t *trial) lastWithoutTopics() uint64 {
+	if t.rules >= topic.Rules {
+		return 0
+	}
+	roster, err := home.ReadRoster(filepath.Join(t.with(plain)[0].home, home.ClusterFile))
+	t.must(err)
+	return roster.Ended[0].Height
 }
 
 // note adds a line to the story of the trial.

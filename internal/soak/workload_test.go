@@ -15,7 +15,9 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/bft"
 	"abad/client"
+	"abad/coin"
 	"abad/internal/pace"
 	"abad/ledger"
 	"abad/proof"
@@ -25,8 +27,9 @@ import (
 type target struct {
 	name         string
 	plain, fresh *client.Client
-	store        string // see [request]; it has the lock of the history
-	faulty       bool   // nothing is promised about its answers
+	key          *coin.PublicKey // with which they check proofs
+	store        string          // see [request]; it has the lock of the history
+	faulty       bool            // nothing is promised about its answers
 }
 
 // targets are the addresses that clients know at some time.
@@ -51,6 +54,11 @@ type workload struct {
 	questions []question              // all that have been asked
 	decisions map[string]api.Decision // by node and certificate
 	samples   []sample
+	writers
+}
+
+func newWorkload(h *history, cluster bft.Hash) *workload {
+	return &workload{h: h, decisions: map[string]api.Decision{}, writers: writers{cluster: cluster, known: map[string]api.Topic{}}}
 }
 
 // sample is an operation, for the timeline.
@@ -66,14 +74,23 @@ type operation struct {
 	do     func(w *workload, ctx context.Context, r *rand.Rand) error
 }
 
+// clients begin operations at one pace.
+type clients struct {
+	stream     uint64 // of their random numbers
+	every      time.Duration
+	most       int // operations under way
+	operations []operation
+	votes      bool // more often during the upgrade
+}
+
 const (
 	submitKind = "submit"
-	// The pace is what seven nodes keep up with on two cores.
-	operationEvery = 15 * time.Millisecond
 	// An operation without an answer keeps its place for a while, or clients that give up would flood a slow cluster.
-	maxOperations = 40
-	afterFailure  = time.Second
+	afterFailure = time.Second
 )
+
+// The pace is what seven nodes keep up with on two cores.
+var logClients = clients{stream: 1 << 32, every: 15 * time.Millisecond, most: 40, operations: operations, votes: true}
 
 var operations = []operation{
 	{submitKind, 24, (*workload).submit},
@@ -100,23 +117,23 @@ var voting = operation{"vote", 1, (*workload).vote}
 var errIdle = errors.New("nothing to do")
 
 // run goes on until ctx ends, and waits for the last answers.
-func (w *workload) run(ctx context.Context, seed uint64) {
+func (w *workload) run(ctx context.Context, seed uint64, c clients) {
 	var weighted []operation
-	for _, o := range operations {
+	for _, o := range c.operations {
 		weighted = append(weighted, slices.Repeat([]operation{o}, o.weight)...)
 	}
 	var running sync.WaitGroup
 	defer running.Wait()
-	tick, places := time.NewTicker(operationEvery), make(chan struct{}, maxOperations)
+	tick, places := time.NewTicker(c.every), make(chan struct{}, c.most)
 	defer tick.Stop()
 	for count := uint64(0); ctx.Err() == nil; count++ {
 		<-tick.C
 		places <- struct{}{}
 		running.Go(func() {
 			defer func() { <-places }()
-			r := rand.New(rand.NewPCG(seed, 1<<32+count))
+			r := rand.New(rand.NewPCG(seed, c.stream+count))
 			o, call := oneOf(r, weighted...), w.h.now()
-			if w.upgrade.Load() && r.IntN(4) == 0 { // so that the era ends in the middle of some votes
+			if c.votes && w.upgrade.Load() && r.IntN(4) == 0 { // so that the era ends in the middle of some votes
 				o = voting
 			}
 			within, cancel := context.WithTimeout(ctx, oneOf(r, 20*time.Millisecond, time.Second, 2*time.Second, 3*time.Second, 8*time.Second))
@@ -407,6 +424,7 @@ func (w *workload) headerAt(ctx context.Context, to *target, height uint64) erro
 		b, err := to.plain.Header(ctx, height)
 		return unless(err, func(r request) {
 			w.h.block(r.by, height, b.Hash)
+			w.h.blockTime(r.by, height, b.Time)
 			w.h.block(r.by+" in the next block", height-1, b.Previous)
 		})
 	})
