@@ -22,7 +22,7 @@ type Key [ed25519.PublicKeySize]byte
 func KeyOf(signer crypto.Signer) (Key, error) {
 	public, is := signer.Public().(ed25519.PublicKey)
 	if !is || len(public) != len(Key{}) {
-		return Key{}, fmt.Errorf("the key is a %T: %w", signer.Public(), ErrKeyType)
+		return Key{}, ErrKeyType
 	}
 	return Key(public), nil
 }
