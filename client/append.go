@@ -53,7 +53,7 @@ func (c *Client) Append(ctx context.Context, signer crypto.Signer, e topic.Entry
 	return receipts[0], receipts[0].Err()
 }
 
-// Sign is [topic.Sign]. If the entry names no cluster, it is that of [Client.Bind], or else that of the nodes.
+// Sign is [topic.Sign]. If the entry names no cluster, it is that of the nodes.
 func (c *Client) Sign(ctx context.Context, signer crypto.Signer, e topic.Entry) (_ *topic.Signed, err error) {
 	if e.Cluster.IsZero() {
 		if err := retrying(ctx, c, func() error { e.Cluster, err = c.clusterID(ctx); return err }); err != nil {
@@ -63,19 +63,33 @@ func (c *Client) Sign(ctx context.Context, signer crypto.Signer, e topic.Entry) 
 	return topic.Sign(signer, e)
 }
 
-// clusterID asks only once.
+// clusterID asks only once. With several nodes it takes the word of f+1, or one could have entries signed for another cluster.
 func (c *Client) clusterID(ctx context.Context) (bft.Hash, error) {
-	if b := c.bound.Load(); b != nil {
+	if b := c.bound.Load(); b != nil && len(c.each) == 1 {
 		return b.cluster, nil
 	}
 	if id := c.cluster.Load(); id != nil {
 		return *id, nil
 	}
-	s, err := c.Status(ctx)
-	if err == nil {
-		c.cluster.Store(&s.Cluster)
+	if err := c.canConfirm(ctx, "the cluster's id"); err != nil {
+		return bft.Hash{}, err
 	}
-	return s.Cluster, err
+	id, err := confirm(withStall(ctx, patience(ctx, turnWait)), c, func(ctx context.Context, node *Client) (bft.Hash, error) {
+		s, err := node.status(ctx)
+		return s.Cluster, err
+	})
+	if err == nil {
+		c.cluster.Store(&id)
+	}
+	return id, err
+}
+
+// canConfirm returns an error that no retry overcomes if the client has several addresses, but fewer than f+1.
+func (c *Client) canConfirm(ctx context.Context, what string) error {
+	if needed := c.weakQuorum(ctx); needed > len(c.each) && ctx.Err() == nil {
+		return fmt.Errorf("%d nodes must confirm %s, but the client knows %d: list more of them, or one that you trust", needed, what, len(c.each))
+	}
+	return nil
 }
 
 // retrying calls try until it succeeds, fails for good, or ctx ends.
@@ -115,8 +129,8 @@ func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (re
 			return err
 		}
 		after := slices.MaxFunc(receipts, func(a, b api.TopicReceipt) int { return cmp.Compare(a.Block, b.Block) }).Block
-		if needed := c.weakQuorum(ctx); needed > len(c.each) && ctx.Err() == nil {
-			return fmt.Errorf("%d nodes must confirm its outcome, but the client knows %d", needed, len(c.each))
+		if err := c.canConfirm(ctx, "its outcome"); err != nil {
+			return err
 		}
 		receipts, err = confirm(ctx, c, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
 			return node.appendAt(ctx, entries, after, wait)

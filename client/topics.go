@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/bft"
 	"abad/proof"
 	"abad/topic"
 )
@@ -96,7 +97,7 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 	if err := checker.Query.Check(); err != nil {
 		return api.TopicPage{}, err
 	}
-	cluster, err := c.clusterID(ctx)
+	cluster, err := c.clusterOfPages(ctx, checker)
 	if err != nil {
 		return api.TopicPage{}, err
 	}
@@ -128,7 +129,7 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 		if err = node.get(ctx, "/v1/topics/"+checker.Query.Topic+"?"+asked.Encode(), topicBounds, &page); err != nil {
 			return page, noTopics(err)
 		}
-		if page.Cluster != cluster || page.Height < least {
+		if checker.Key == nil && page.Cluster != cluster || page.Height < least {
 			return page, node.protocol("the page is of another cluster, or of a block before %d", least)
 		}
 		if page.Count < checker.Count {
@@ -152,6 +153,20 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 	}
 	*checker = after
 	return *best, nil
+}
+
+// clusterOfPages returns the cluster whose entries count, unless proofs show that. If too few nodes respond to confirm it, as
+// when only an archive is left, it is the word of one.
+func (c *Client) clusterOfPages(ctx context.Context, checker *proof.TopicChecker) (bft.Hash, error) {
+	if checker.Key != nil {
+		return bft.Hash{}, nil
+	}
+	id, err := c.clusterID(ctx)
+	if err == nil || len(c.each) == 1 {
+		return id, err
+	}
+	s, err := c.Status(ctx)
+	return s.Cluster, err
 }
 
 var errPrunedEntries = &Error{Status: http.StatusGone, Code: api.CodePruned, Message: "this node has pruned the values of some entries"}

@@ -17,6 +17,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"abad/api"
 	"abad/client"
@@ -198,5 +199,22 @@ func TestFollowTopicThroughAKill(t *testing.T) {
 		case 45:
 			return
 		}
+	}
+}
+
+// The first address says that it is of another cluster, where the writer's key may count too.
+func TestOneNodeCannotChooseTheCluster(t *testing.T) {
+	cluster := apitest.StartCluster(t, 4, nil)
+	other := apitest.StartCluster(t, 1, nil)
+	c := topicClient(t, client.Config{}, append([]string{other.URLs[0]}, cluster.URLs[1:]...)...)
+	e := topic.Entry{Topic: "audit", Value: []byte("x")}
+	if signed, err := c.Sign(t.Context(), writerNumber(1), e); err != nil || signed.Cluster != cluster.Nodes[0].Cluster() {
+		t.Fatal(signed, err)
+	}
+	alone := topicClient(t, client.Config{Attempts: 1}, other.URLs[0], "http://127.0.0.1:1")
+	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+	defer cancel()
+	if signed, err := alone.Sign(ctx, writerNumber(1), e); err == nil {
+		t.Errorf("it is signed for cluster %s, on the word of one node", signed.Cluster.Short())
 	}
 }

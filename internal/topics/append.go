@@ -81,6 +81,9 @@ func (s *Service) Append(ctx context.Context, entries []*topic.Signed, after uin
 		if err != nil || len(payloads) == 0 {
 			return receipts, err
 		}
+		if ctx.Err() != nil { // a client that has its confirmations hangs up on the nodes that lag
+			return receipts, context.Cause(ctx)
+		}
 		if height, err = log.submit(ctx, payloads); err != nil {
 			return receipts, err
 		}

@@ -205,7 +205,7 @@ func (s *Service) setHead(signed proof.TopicHead) error {
 	if s.mu.Unlock(); better {
 		return nil
 	}
-	if !same && logstore.HasRoom(s.conf.Store) {
+	if !same {
 		if err := s.conf.Store.SetMeta(headMeta, codec.Marshal(head)); err != nil {
 			return err
 		}

@@ -283,7 +283,7 @@ func (f *follower) run(ctx context.Context) error {
 		if errors.Is(trouble, logstore.ErrPruned) || errors.Is(trouble, logstore.ErrNotFound) {
 			trouble, err = f.fetchRecords(ctx)
 		}
-		if err != nil {
+		if err != nil || ctx.Err() != nil && trouble != nil {
 			return err
 		}
 		if f.report(trouble); trouble != nil {
