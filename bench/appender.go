@@ -18,8 +18,8 @@ import (
 )
 
 // requestGap is the least time between two requests of an appender. Entries that fall due meanwhile share the next one, as
-// plain values share a stream. Their wait counts as latency.
-const requestGap = 10 * time.Millisecond
+// plain values share a stream. Their wait counts as latency. Up to 50 entries per second, none has to wait.
+const requestGap = 20 * time.Millisecond
 
 // appender is a client that signs entries, with its own key and for its own topic. No request waits for the answer to another.
 type appender struct {

@@ -179,6 +179,14 @@ type Signed struct {
 	Entry
 	Writer  Key
 	encoded []byte
+	digest  bft.Hash
+}
+
+func newSigned(e Entry, writer Key, encoded []byte) *Signed {
+	h := sha256.New()
+	h.Write(writer[:])
+	h.Write(encoded[messageAt:])
+	return &Signed{e, writer, encoded, bft.Hash(h.Sum(nil))}
 }
 
 // Sign signs an entry. The signer must have an Ed25519 key, like an [ed25519.PrivateKey] or one from package sshkey.
@@ -201,7 +209,7 @@ func Sign(signer crypto.Signer, e Entry) (*Signed, error) {
 	if len(signature) != ed25519.SignatureSize {
 		return nil, fmt.Errorf("sign the entry: the signer has returned %d bytes", len(signature))
 	}
-	return &Signed{e, writer, encode(writer, signature, message)}, nil
+	return newSigned(e, writer, encode(writer, signature, message)), nil
 }
 
 func encode(writer Key, signature, message []byte) []byte {
@@ -226,7 +234,7 @@ func Parse(payload []byte) (*Signed, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Signed{e, writer, payload}, nil
+	return newSigned(e, writer, payload), nil
 }
 
 // Encode returns the entry as it is in the log. Do not change the result.
@@ -242,12 +250,7 @@ func (s *Signed) Split() (header string, value []byte) {
 }
 
 // Digest names the entry: the SHA-256 of the writer's key and the message. Another signature does not make it another entry.
-func (s *Signed) Digest() bft.Hash {
-	h := sha256.New()
-	h.Write(s.Writer[:])
-	h.Write(s.message())
-	return bft.Hash(h.Sum(nil))
-}
+func (s *Signed) Digest() bft.Hash { return s.digest }
 
 // Cost returns how many bytes a value is charged to quotas besides its size: for an entry, what outlives its pruning.
 func Cost(payload []byte) int64 {

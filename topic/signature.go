@@ -3,6 +3,7 @@ package topic
 import (
 	"bytes"
 	"crypto/ed25519"
+	"crypto/rand"
 	"crypto/sha512"
 	"encoding/base64"
 	"encoding/binary"
@@ -11,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"filippo.io/edwards25519"
 	"github.com/hdevalence/ed25519consensus"
 )
 
@@ -29,7 +31,7 @@ const (
 	// maxArmor has room for a signature by a large RSA key, so that the error can name its type.
 	maxArmor = 8 << 10
 	// verifyBatch is how many signatures are verified together. More gain nothing, and one bad one spoils them all.
-	verifyBatch = 64
+	verifyBatch = 128
 )
 
 // ErrSignature says that the writer has not signed the message.
@@ -48,7 +50,7 @@ func (s *Signed) Verify() error {
 	return nil
 }
 
-// VerifyAll returns the indexes of the entries with bad signatures. It is twice as fast as [Signed.Verify] if there are none.
+// VerifyAll returns the indexes of the entries with bad signatures. It is several times as fast as [Signed.Verify] if there are none.
 func VerifyAll(entries []*Signed) (bad []int) {
 	for first := 0; first < len(entries); first += verifyBatch {
 		some := entries[first:min(first+verifyBatch, len(entries))]
@@ -64,12 +66,36 @@ func VerifyAll(entries []*Signed) (bad []int) {
 	return bad
 }
 
+// verifyTogether checks a random combination of the equations 8·(R + k·A − S·B) = 0. Unlike the library's batches, it has each
+// key A once, which more than halves the work if writers repeat.
 func verifyTogether(entries []*Signed) bool {
-	v := ed25519consensus.NewPreallocatedBatchVerifier(len(entries))
-	for _, s := range entries {
-		v.Add(s.Writer[:], signedData(s.message()), s.signature())
+	points, scalars := []*edwards25519.Point{edwards25519.NewGeneratorPoint()}, []*edwards25519.Scalar{new(edwards25519.Scalar)}
+	add := func(point []byte, scalar *edwards25519.Scalar) bool {
+		p, err := new(edwards25519.Point).SetBytes(point)
+		points, scalars = append(points, p), append(scalars, scalar)
+		return err == nil
 	}
-	return v.Verify()
+	ofKeys := map[Key]*edwards25519.Scalar{}
+	for _, e := range entries {
+		var random [32]byte
+		rand.Read(random[:16]) // never fails
+		r, hash := e.signature()[:32], sha512.Sum512(slices.Concat(e.signature()[:32], e.Writer[:], signedData(e.message())))
+		z, _ := new(edwards25519.Scalar).SetCanonicalBytes(random[:])
+		k, _ := new(edwards25519.Scalar).SetUniformBytes(hash[:])
+		s, err := new(edwards25519.Scalar).SetCanonicalBytes(e.signature()[32:])
+		if err != nil || !add(r, z) {
+			return false
+		}
+		if ofKeys[e.Writer] == nil {
+			if ofKeys[e.Writer] = new(edwards25519.Scalar); !add(e.Writer[:], ofKeys[e.Writer]) {
+				return false
+			}
+		}
+		ofKeys[e.Writer].MultiplyAdd(z, k, ofKeys[e.Writer])
+		scalars[0].Subtract(scalars[0], s.Multiply(s, z))
+	}
+	sum := new(edwards25519.Point).VarTimeMultiScalarMult(scalars, points)
+	return sum.MultByCofactor(sum).Equal(edwards25519.NewIdentityPoint()) == 1
 }
 
 func (s *Signed) blob() []byte {

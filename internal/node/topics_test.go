@@ -202,6 +202,9 @@ func TestJunkInTheLogCountsNowhere(t *testing.T) {
 			bytes.Replace(good.Encode(), []byte("topic audit"), []byte("topic other"), 1),
 			c.signEntry(1, topic.Entry{Cluster: bft.Hash{1}, Topic: "audit", Value: []byte("elsewhere")}).Encode(),
 		}
+		_, _ = c.nodes[0].Topics().Append(within(t), []*topic.Signed{good}, 0, topics.Log{ // the node remembers its good signature
+			NewID: c.nodes[0].Mempool.NewID, Enqueue: func([]batch.Value) (topics.Ticket, error) { return nil, ErrStopped },
+		})
 		for i, payload := range junk {
 			if e, err := topic.Parse(payload); err == nil {
 				if _, err := c.nodes[0].AppendEntries(within(t), []*topic.Signed{good, e}); !errors.Is(err, topics.ErrBadEntry) {

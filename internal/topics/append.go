@@ -58,13 +58,19 @@ func (s *Service) Append(ctx context.Context, entries []*topic.Signed, after uin
 	for _, e := range entries {
 		receipts = append(receipts, api.TopicReceipt{Topic: e.Topic, Digest: e.Digest(), Outcome: api.EntryPending})
 	}
+	if err := s.Enabled(); err != nil {
+		return receipts, err
+	}
+	// A node that is far from knowing the outcome leaves the entries to another one, before it has any work with them.
+	height := s.conf.Reader.Height()
+	if err := s.Await(ctx, height-min(height, maxLag)); err != nil {
+		return receipts, err
+	}
 	if err := s.check(ctx, entries); err != nil {
 		return receipts, err
 	}
 	_ = s.Await(ctx, after) // it may be made up
-	// A node that is far from knowing the outcome leaves the entries to another one.
-	height := s.conf.Reader.Height()
-	for height -= min(height, maxLag); ; {
+	for height = 0; ; {
 		var payloads [][]byte
 		err := s.read(ctx, height, func(v view) error {
 			payloads = nil
@@ -78,7 +84,9 @@ func (s *Service) Append(ctx context.Context, entries []*topic.Signed, after uin
 			}
 			return nil
 		})
-		if err != nil || len(payloads) == 0 {
+		if errors.Is(err, ErrUnavailable) && height > 0 { // they are in the log, and a retry would put them there again
+			continue
+		} else if err != nil || len(payloads) == 0 {
 			return receipts, err
 		}
 		if ctx.Err() != nil { // a client that has its confirmations hangs up on the nodes that lag
@@ -92,9 +100,6 @@ func (s *Service) Append(ctx context.Context, entries []*topic.Signed, after uin
 
 // check takes turns, because bad signatures cost no quota.
 func (s *Service) check(ctx context.Context, entries []*topic.Signed) error {
-	if err := s.Enabled(); err != nil {
-		return err
-	}
 	for i, e := range entries {
 		if e.Cluster != s.conf.Cluster {
 			return BadEntry(i, len(entries), fmt.Errorf("it is signed for cluster %s, and this is cluster %s", e.Cluster.Short(), s.conf.Cluster.Short()))
@@ -106,7 +111,7 @@ func (s *Service) check(ctx context.Context, entries []*topic.Signed) error {
 	case <-ctx.Done():
 		return context.Cause(ctx)
 	}
-	if bad := topic.VerifyAll(entries); len(bad) > 0 {
+	if bad := s.verified.verifyAll(entries, true); len(bad) > 0 {
 		return BadEntry(bad[0], len(entries), topic.ErrSignature)
 	}
 	return nil

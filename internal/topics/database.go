@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -130,8 +131,8 @@ func (d *database) flush() error {
 		d.mu.Unlock()
 	}
 	writes := leveldb.MakeBatch(d.size + 8*len(d.recent))
-	for key, value := range d.recent {
-		if value == nil {
+	for _, key := range slices.Sorted(maps.Keys(d.recent)) { // LevelDB inserts these faster
+		if value := d.recent[key]; value == nil {
 			writes.Delete([]byte(key))
 		} else {
 			writes.Put([]byte(key), value)

@@ -3,7 +3,7 @@
 //
 //	state.go     the rule, and how the index grows; index.go reads it, and database.go stores it
 //	service.go   follows the log
-//	append.go    the door for new entries
+//	append.go    the door for new entries; verified.go remembers those that have passed
 //	reads.go     pages, receipts and lists for clients
 //	heads.go     gets the cluster's signature of the root
 //	recovery.go  the way back if the blocks are pruned: from any peer, or from a backup
@@ -96,6 +96,8 @@ type Service struct {
 	scrub   chan struct{}  // capacity 1
 	door    chan struct{}  // has a token for each request whose signatures are being verified
 	present string         // the cluster's key
+
+	verified verified
 
 	mu       sync.Mutex
 	shown    *view // nil while there is none
@@ -365,7 +367,7 @@ func (f *follower) applyBlock(ctx context.Context, height uint64) (trouble, err 
 
 // applyAll makes a version of the entries that have good signatures.
 func (f *follower) applyAll(entries []*topic.Signed, indexes []uint64, height, time uint64) error {
-	for _, i := range topic.VerifyAll(entries) {
+	for _, i := range f.verified.verifyAll(entries, false) {
 		entries[i] = nil
 	}
 	for i, e := range entries {
