@@ -173,7 +173,7 @@ func TestAMessageHasOneSpelling(t *testing.T) {
 
 // Its signature is good under ZIP 215, and the policy of its new topic could not be read again.
 func TestTheKeyOfZerosIsNoWriter(t *testing.T) {
-	s := &Signed{plain(), Key{}, encode(Key{}, make([]byte, ed25519.SignatureSize), must(plain().Message()))}
+	s := newSigned(plain(), Key{}, encode(Key{}, make([]byte, ed25519.SignatureSize), must(plain().Message())))
 	if err := s.Verify(); err != nil {
 		t.Fatal(err)
 	}
