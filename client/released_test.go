@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"iter"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -21,10 +20,12 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/bft"
 	"abad/client"
 	"abad/coin"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/topic"
 )
 
 // unserved has the releases, and which of the client's methods their nodes cannot serve.
@@ -35,10 +36,16 @@ var unserved = map[string][]string{
 	"9eec08b": {"Beacons"},
 }
 
+// topicMethods are served by no release, and say how to upgrade.
+var topicMethods = []string{"Append", "AppendSigned", "TopicPage", "TopicPages", "Entries", "FollowTopic", "Topic", "Topics", "RawTopicRecords"}
+
 // Nodes and clients are updated one after the other. So if a node of a release does not know something in a request,
 // the client asks again without it.
 func TestNodesOfReleases(t *testing.T) {
+	signer, entry := writerNumber(1), topic.Entry{Cluster: bft.Hash{1}, Topic: "info", Value: []byte("value")}
+	signed, _ := topic.Sign(signer, entry)
 	arguments := []any{
+		signer, entry, signed, api.TopicQuery{Topic: "info"},
 		t.Context(), []byte("value"), "info", client.NewID(), client.Position{Block: 1}, 1, uint64(1), time.Second, true, io.Discard,
 		new(coin.PublicKey), batch.Value{}, []string{"name"}, [][]byte{[]byte("a"), []byte("b")},
 		[]batch.Value{{ID: client.NewID(), Payload: []byte("a")}, {ID: client.NewID(), Payload: []byte("b")}},
@@ -46,14 +53,24 @@ func TestNodesOfReleases(t *testing.T) {
 	for release, missing := range unserved {
 		node := httptest.NewServer(nodeOf(t, release))
 		defer node.Close()
-		c := connect(t, client.Config{URL: node.URL, Attempts: 1})
-		for method := range reflect.TypeOf(c).Methods() {
+		c := connect(t, client.Config{URL: node.URL, Attempts: 1, Key: new(coin.PublicKey)})
+		plain := connect(t, client.Config{URL: node.URL, Attempts: 1})
+		for method := range reflect.TypeFor[*client.Client]().Methods() {
 			if method.Type.NumIn() < 2 || method.Type.In(1) != reflect.TypeFor[context.Context]() {
 				continue // it sends nothing
+			} else if method.Name == "Sign" {
+				continue // it asks only for the status, and not even that if the entry names its cluster
 			}
-			in := []reflect.Value{reflect.ValueOf(c)}
+			in, ofTopics := []reflect.Value{reflect.ValueOf(plain)}, slices.Contains(topicMethods, method.Name)
+			if ofTopics { // with a key it need not ask for the status first
+				in[0] = reflect.ValueOf(c)
+			}
 			for i := 1; i < method.Type.NumIn(); i++ {
-				at := slices.IndexFunc(arguments, func(a any) bool { return reflect.TypeOf(a).AssignableTo(method.Type.In(i)) })
+				takes := method.Type.In(i)
+				if method.Type.IsVariadic() && i == method.Type.NumIn()-1 {
+					takes = takes.Elem()
+				}
+				at := slices.IndexFunc(arguments, func(a any) bool { return reflect.TypeOf(a).AssignableTo(takes) })
 				if at < 0 {
 					t.Fatalf("client.Client.%s takes a %s: this test needs one", method.Name, method.Type.In(i))
 				}
@@ -65,7 +82,7 @@ func TestNodesOfReleases(t *testing.T) {
 				t.Fatalf("client.Client.%s: %v", method.Name, err)
 			}
 			serves := answer.Status == http.StatusTeapot
-			if serves == slices.Contains(missing, method.Name) {
+			if ofTopics && method.Name != "RawTopicRecords" && !errors.Is(err, topic.ErrOldRules) || serves == (ofTopics || slices.Contains(missing, method.Name)) {
 				t.Errorf("client.Client.%s with a node of release %s: works: %v: %v", method.Name, release, serves, err)
 			}
 		}
@@ -82,8 +99,10 @@ func failure(results []reflect.Value) error {
 			if len(r) > 0 {
 				return r[0].Err
 			}
-		case iter.Seq2[client.Entry, error]:
-			for _, err := range r {
+		}
+		if r.Kind() == reflect.Func && r.Type().CanSeq2() {
+			for _, second := range r.Seq2() {
+				err, _ := second.Interface().(error)
 				return err
 			}
 		}

@@ -107,6 +107,10 @@ func prune(t *testing.T, n *Node) {
 	running, stop := context.WithCancel(t.Context())
 	unsealing := make(chan error)
 	go func() { unsealing <- n.unsealer.Run(running) }()
+	var reading sync.WaitGroup
+	defer reading.Wait()
+	reading.Go(func() { n.topics.Run(running) })
+	eventually(t, "the topics", func() bool { return n.topics.Prunable(height) == height })
 	eventually(t, "the unsealer", func() bool { return n.unsealer.Height() == height })
 	if stop(); <-unsealing != nil {
 		t.Fatal("the unsealer has failed")

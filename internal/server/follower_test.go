@@ -17,7 +17,7 @@ func TestFollowerHasNoVote(t *testing.T) {
 	}
 	refused := 0
 	for path, methods := range s.Paths() {
-		if path == "/v1/log/stream" || strings.HasPrefix(path, "/debug/") {
+		if strings.Contains(path, "stream/") || path == "/v1/log/stream" || strings.HasPrefix(path, "/debug/") {
 			continue // they take long
 		}
 		for _, method := range methods {
@@ -35,7 +35,7 @@ func TestFollowerHasNoVote(t *testing.T) {
 			}
 		}
 	}
-	if refused != 17 {
+	if refused != 19 {
 		t.Errorf("%d methods are for members only", refused)
 	}
 }

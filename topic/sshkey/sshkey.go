@@ -71,7 +71,10 @@ func parse(data []byte, passphrase func() ([]byte, error)) (crypto.Signer, error
 	if !is {
 		return nil, topic.ErrKeyType
 	}
-	_, err = topic.KeyOf(signer)
+	public, err := ssh.NewPublicKey(signer.Public())
+	if err == nil {
+		_, err = topic.ParseKey(string(ssh.MarshalAuthorizedKey(public))) // its error names another type
+	}
 	return signer, err
 }
 
