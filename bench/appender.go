@@ -17,7 +17,7 @@ import (
 	"abad/topic"
 )
 
-// requestGap is the least time between two requests of an appender. Entries that fall due meanwhile share the next one, as
+// requestGap is the least time planned between two requests of an appender. Entries that fall due meanwhile share the next one, as
 // plain values share a stream. Their wait counts as latency. Up to 50 entries per second, none has to wait.
 const requestGap = 20 * time.Millisecond
 
@@ -47,6 +47,7 @@ func (w *appender) run(ctx context.Context) error {
 	var requests sync.WaitGroup
 	defer requests.Wait()
 	most := min(api.MaxEntries, api.MaxOrdered/w.conf.valueSize())
+	var next time.Time // follows the plan and not the clock, or late timers would add up and count as latency
 	for first, ok := w.awaitDue(ctx); ok; first, ok = w.awaitDue(ctx) {
 		now, values := time.Now(), []sent{w.draw(first)}
 		for due := w.sched.due(); due.Before(now) && due.Before(w.stop) && len(values) < most; due = w.sched.due() {
@@ -55,7 +56,11 @@ func (w *appender) run(ctx context.Context) error {
 		}
 		requests.Go(func() { w.send(ctx, values) })
 		if len(values) < most {
-			_ = pace.Sleep(ctx, requestGap-time.Since(now)) // the loop ends with ctx
+			if first.After(next) {
+				next = first
+			}
+			next = next.Add(requestGap)
+			_ = pace.Sleep(ctx, time.Until(next)) // the loop ends with ctx
 		}
 	}
 	requests.Wait()
