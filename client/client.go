@@ -101,9 +101,10 @@ type Client struct {
 	reads    *http.Client // never wait for submissions
 	probes   *http.Client // has a new connection for each request
 
-	bound   atomic.Pointer[binding]  // nil: any cluster will do
-	cluster atomic.Pointer[bft.Hash] // see [Client.clusterID]
-	dials   atomic.Uint64            // number of connections of submits and reads so far
+	bound   atomic.Pointer[binding]      // nil: any cluster will do
+	cluster atomic.Pointer[bft.Hash]     // see [Client.clusterID]
+	pageKey atomic.Pointer[confirmedKey] // see [Client.keyOfPages]
+	dials   atomic.Uint64                // number of connections of submits and reads so far
 }
 
 const (

@@ -31,7 +31,7 @@
 // # Topics
 //
 // [Client.Append] signs an entry and appends it to a topic, perhaps on a condition. [Client.Entries] and [Client.FollowTopic]
-// read a topic and check each signature. With Config.Key they also check that no entry is missing.
+// read a topic and check each signature. With Config.Key or several nodes, they also check that no entry is missing or added.
 //
 // # Sealed values
 //

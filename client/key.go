@@ -100,6 +100,14 @@ func (s *sealing) doubt() {
 	s.asked = time.Time{}
 }
 
+func parseKey(digits string) (*coin.PublicKey, error) {
+	data, err := hex.DecodeString(digits)
+	if err != nil {
+		return nil, err
+	}
+	return coin.ParsePublicKey(data)
+}
+
 func sameKey(a, b *coin.PublicKey) bool { return a.String() == b.String() }
 
 // laterKey returns the key to which this one has changed. If no node shows a change, the key stays: at worst, what is
@@ -283,11 +291,7 @@ func (c *Client) askKey(ctx context.Context, from *coin.PublicKey, rules bft.Rul
 	if err != nil {
 		return voice{err: err}
 	}
-	data, err := hex.DecodeString(eras.Key)
-	if err == nil {
-		v.key, err = coin.ParsePublicKey(data)
-	}
-	if err == nil {
+	if v.key, err = parseKey(eras.Key); err == nil {
 		v.quorum, err = bft.NewQuorum(status.Nodes)
 	}
 	if err != nil {

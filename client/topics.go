@@ -14,6 +14,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/coin"
 	"abad/proof"
 	"abad/topic"
 )
@@ -30,10 +31,10 @@ var ErrNoTopic = errors.New("there is no such topic")
 // TopicPage returns the first page that answers a query. A node whose page fails the checks of [proof.TopicChecker] is passed
 // over, and so is one that has pruned entries which another one has.
 //
-// Each entry is signed by its writer, unless it is pruned. With [Config].Key the page is also proved to have all entries of its
-// range up to block Height, in their order. With [Config].Fresh, that block is no older than the call.
+// Each entry is signed by its writer, unless it is pruned. With [Config].Key or several nodes, the page also has a Proof that it has
+// exactly the entries of its range up to block Height, in their order. With [Config].Fresh, that block is no older than the call.
 func (c *Client) TopicPage(ctx context.Context, q api.TopicQuery) (api.TopicPage, error) {
-	return c.nextPage(ctx, &proof.TopicChecker{Key: c.trusted(), Query: q}, 0)
+	return c.nextPage(ctx, &proof.TopicChecker{Query: q}, 0)
 }
 
 // TopicPages iterates over the pages from where a query begins to the end of its list. It ends after an error.
@@ -70,7 +71,7 @@ func entriesOf(pages iter.Seq2[api.TopicPage, error]) iter.Seq2[api.TopicEntry, 
 // topicPages does not end with the list if it waits.
 func (c *Client) topicPages(ctx context.Context, q api.TopicQuery, wait time.Duration) iter.Seq2[api.TopicPage, error] {
 	return func(yield func(api.TopicPage, error) bool) {
-		checker := &proof.TopicChecker{Key: c.trusted(), Query: q}
+		checker := &proof.TopicChecker{Query: q}
 		for {
 			var page api.TopicPage
 			began := time.Now()
@@ -93,11 +94,14 @@ func (c *Client) topicPages(ctx context.Context, q api.TopicQuery, wait time.Dur
 }
 
 // nextPage gets the page that a checker expects, and advances it.
-func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait time.Duration) (api.TopicPage, error) {
+func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait time.Duration) (_ api.TopicPage, err error) {
 	if err := checker.Query.Check(); err != nil {
 		return api.TopicPage{}, err
 	}
-	cluster, err := c.clusterOfPages(ctx, checker)
+	var cluster bft.Hash // a proof has its own
+	if checker.Key, err = c.keyOfPages(ctx); err == nil && checker.Key == nil {
+		cluster, err = c.clusterID(ctx)
+	}
 	if err != nil {
 		return api.TopicPage{}, err
 	}
@@ -108,13 +112,11 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 		j = job{need: news, retried: true}
 	case c.fresh && len(c.each) == 1:
 		asked.Set("fresh", "true")
-	case c.fresh: // only a proof shows that one node's page is up to date
-		if least, err = c.Fresh(ctx); err == nil && checker.Key == nil {
-			checker.Key, err = c.SealingKey(ctx) // which is kept
-		}
-		if asked.Set("height", strconv.FormatUint(least, 10)); err != nil {
+	case c.fresh: // the proof shows that one node's page is up to date
+		if least, err = c.Fresh(ctx); err != nil {
 			return api.TopicPage{}, err
 		}
+		asked.Set("height", strconv.FormatUint(least, 10))
 		j.need = lasting
 	}
 	if checker.Key != nil {
@@ -139,6 +141,9 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 		if err := check.Check(page); err != nil {
 			return page, err
 		}
+		if checker.Key == nil { // or it would look proved
+			page.Key, page.Proof = "", nil
+		}
 		pruned := firstPruned(page)
 		if pruned < 0 || best == nil || pruned > firstPruned(*best) {
 			best, after = &page, check
@@ -155,18 +160,52 @@ func (c *Client) nextPage(ctx context.Context, checker *proof.TopicChecker, wait
 	return *best, nil
 }
 
-// clusterOfPages returns the cluster whose entries count, unless proofs show that. If too few nodes respond to confirm it, as
-// when only an archive is left, it is the word of one.
-func (c *Client) clusterOfPages(ctx context.Context, checker *proof.TopicChecker) (bft.Hash, error) {
-	if checker.Key != nil {
-		return bft.Hash{}, nil
+// confirmedKey is the cluster's key, as f+1 nodes have reported it.
+type confirmedKey struct {
+	key   *coin.PublicKey
+	asked time.Time
+}
+
+// keyOfPages returns the key that must prove pages, or nil if the client has one node, and so trusts it. Writers' signatures are
+// not enough: a node could show an entry that it has signed itself, or a claim that has lost.
+func (c *Client) keyOfPages(ctx context.Context) (*coin.PublicKey, error) {
+	if key := c.trusted(); key != nil || len(c.each) == 1 {
+		return key, nil
 	}
-	id, err := c.clusterID(ctx)
-	if err == nil || len(c.each) == 1 {
-		return id, err
+	known := c.pageKey.Load()
+	if known != nil && time.Since(known.asked) < keyAge {
+		return known.key, nil
 	}
-	s, err := c.Status(ctx)
-	return s.Cluster, err
+	key, err := c.confirmKey(ctx)
+	if err != nil && known == nil {
+		return nil, err
+	} else if err != nil { // proofs have the links from it to any later key
+		key = known.key
+	}
+	c.pageKey.Store(&confirmedKey{key, time.Now()})
+	return key, nil
+}
+
+func (c *Client) confirmKey(ctx context.Context) (*coin.PublicKey, error) {
+	if err := c.canConfirm(ctx, "the cluster's key"); err != nil {
+		return nil, err
+	}
+	digits, err := confirm(withStall(ctx, patience(ctx, turnWait)), c, func(ctx context.Context, node *Client) (string, error) {
+		eras, err := node.Eras(ctx)
+		return eras.Key, err
+	})
+	if passing(err) {
+		if _, none := c.Status(ctx); none == nil { // as when only an archive is left
+			err = &Error{
+				Status: http.StatusServiceUnavailable, Code: api.CodeUnsure, Message: "too few nodes confirm the cluster's key: " + err.Error(),
+				Hint: "supply the key from a cluster.toml that you trust, or list only a node that you trust",
+			}
+		}
+	}
+	if err != nil {
+		return nil, noTopics(err)
+	}
+	return parseKey(digits)
 }
 
 var errPrunedEntries = &Error{Status: http.StatusGone, Code: api.CodePruned, Message: "this node has pruned the values of some entries"}

@@ -76,11 +76,13 @@ func readTopic(ctx context.Context, c *client.Client, q api.TopicQuery) (values 
 	return values, nil
 }
 
+func serveKey(_ int, conf *server.Config) {
+	eras := api.Eras{Era: 1, Key: hex.EncodeToString(conf.Node.PublicKey()), Links: []byte{0xf6}}
+	conf.Eras = func() (api.Eras, error) { return eras, nil }
+}
+
 func TestALyingNodeIsCaught(t *testing.T) {
-	cluster := apitest.StartCluster(t, 4, func(_ int, conf *server.Config) {
-		eras := api.Eras{Era: 1, Key: hex.EncodeToString(conf.Node.PublicKey()), Links: []byte{0xf6}}
-		conf.Eras = func() (api.Eras, error) { return eras, nil }
-	})
+	cluster := apitest.StartCluster(t, 4, serveKey)
 	key, _ := coin.ParsePublicKey(cluster.Nodes[0].PublicKey())
 	honest, q := topicClient(t, client.Config{Key: key}, cluster.URLs[0]), api.TopicQuery{Topic: "audit"}
 	var old api.TopicPage
@@ -88,6 +90,11 @@ func TestALyingNodeIsCaught(t *testing.T) {
 		old, _ = honest.TopicPage(t.Context(), q)
 		if _, err := honest.Append(t.Context(), writerNumber(1), topic.Entry{Topic: "audit", Value: []byte(value)}); err != nil {
 			t.Fatal(err)
+		}
+	}
+	for _, url := range cluster.URLs { // so that none is behind
+		if got, err := readTopic(t.Context(), topicClient(t, client.Config{Fresh: true}, url), q); got != "abc" || err != nil {
+			t.Fatal(got, err)
 		}
 	}
 	stranger, _ := honest.Sign(t.Context(), writerNumber(2), topic.Entry{Topic: "audit", Value: []byte("x")})
@@ -109,6 +116,10 @@ func TestALyingNodeIsCaught(t *testing.T) {
 		"hides all":        {func(p *api.TopicPage) { p.Entries = nil; renumber(p) }, true},
 		"reorders":         {func(p *api.TopicPage) { slices.Reverse(p.Entries[1:]); renumber(p) }, true},
 		"repeats one":      {func(p *api.TopicPage) { p.Entries = append(p.Entries, p.Entries[1]); renumber(p) }, true},
+		"adds a pruned one": {func(p *api.TopicPage) {
+			p.Entries = append(p.Entries, api.TopicEntry{Writer: p.Entries[0].Writer, Pruned: true})
+			renumber(p)
+		}, true},
 		"adds a stranger's": {func(p *api.TopicPage) {
 			e := api.TopicEntry{Writer: stranger.Writer, Digest: stranger.Digest(), Signature: stranger.Armor()}
 			e.Header, e.Value = stranger.Split()
@@ -122,6 +133,10 @@ func TestALyingNodeIsCaught(t *testing.T) {
 		}
 		if got, err := readTopic(t.Context(), topicClient(t, client.Config{}, liar), q); errors.Is(err, proof.ErrInvalid) == lie.needsKey {
 			t.Errorf("it %s, without a key: %q, %v", name, got, err)
+		}
+		several := topicClient(t, client.Config{}, append([]string{liar}, cluster.URLs[1:]...)...)
+		if got, err := readTopic(t.Context(), several, q); got != "abc" || err != nil {
+			t.Errorf("one of four %s, without a key: %q, %v", name, got, err)
 		}
 	}
 	for name, change := range map[string]func(*api.TopicPage){
@@ -141,7 +156,7 @@ func TestALyingNodeIsCaught(t *testing.T) {
 
 // One of the two racers asks a node that tells everybody that they have won.
 func TestEachRaceHasOneWinner(t *testing.T) {
-	cluster := apitest.StartCluster(t, 4, nil)
+	cluster := apitest.StartCluster(t, 4, serveKey)
 	flatterer := doctoring(t, cluster.URLs[0], http.MethodPost, func(a *api.Appended) { a.Receipts[0].Outcome, a.Receipts[0].Number = api.EntryAppended, 1 })
 	racers := []*client.Client{topicClient(t, client.Config{}, append([]string{flatterer}, cluster.URLs[1:]...)...), topicClient(t, client.Config{}, cluster.URLs[1])}
 	for race := range 30 {
@@ -216,5 +231,31 @@ func TestOneNodeCannotChooseTheCluster(t *testing.T) {
 	defer cancel()
 	if signed, err := alone.Sign(ctx, writerNumber(1), e); err == nil {
 		t.Errorf("it is signed for cluster %s, on the word of one node", signed.Cluster.Short())
+	}
+}
+
+// The first address reports a key of its own. Later only the last one responds, like an archive.
+func TestOneNodeCannotChooseTheKeyOfPages(t *testing.T) {
+	other := apitest.StartCluster(t, 1, nil)
+	cluster := apitest.StartCluster(t, 4, func(i int, conf *server.Config) {
+		if serveKey(i, conf); i == 0 {
+			conf.Eras = func() (api.Eras, error) {
+				return api.Eras{Era: 1, Key: hex.EncodeToString(other.Nodes[0].PublicKey())}, nil
+			}
+		}
+	})
+	q, key := api.TopicQuery{Topic: "audit"}, hex.EncodeToString(cluster.Nodes[0].PublicKey())
+	if page, err := topicClient(t, client.Config{}, cluster.URLs...).TopicPage(t.Context(), q); err != nil || page.Key != key {
+		t.Fatal(page, err)
+	}
+	boasting := doctoring(t, cluster.URLs[0], http.MethodGet, func(p *api.TopicPage) { p.Proof = []byte("proof") })
+	if page, err := topicClient(t, client.Config{}, boasting).TopicPage(t.Context(), q); err != nil || page.Proof != nil {
+		t.Errorf("a page has a proof that nobody has checked: %+v, %v", page, err)
+	}
+	for i := range 3 {
+		cluster.Kill(i)
+	}
+	if _, err := topicClient(t, client.Config{}, cluster.URLs...).TopicPage(t.Context(), q); !strings.Contains(client.Hint(err), "supply the key") {
+		t.Errorf("with one node of four: %v", err)
 	}
 }

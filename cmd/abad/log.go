@@ -32,9 +32,9 @@ func logCommand() *cli.Command {
 			"by the word sealed. If there is no plaintext, the reason follows. With --json, see the fields sealed\n" +
 			"and text.\n\n" +
 			"With --topic, a line has an entry's number, time, writer (the fingerprint of its key) and value, or\n" +
-			"\"\" pruned. The command checks each writer's signature. With --key, it also verifies that no entry is\n" +
-			"missing, out of order, or from a key that was not allowed. Without --topic, an entry is shown in\n" +
-			"quotes with the topic that it was sent to, whether or not it counts there.\n\n" +
+			"\"\" pruned. The command checks each writer's signature. With --key or several nodes in --api, it also\n" +
+			"verifies that no entry is missing, out of order, or from a key that was not allowed. Without --topic,\n" +
+			"an entry is shown in quotes with the topic that it was sent to, whether or not it counts there.\n\n" +
 			"Examples:\n   abad log\n   abad log --from 12 --limit 100 --json\n   abad log --fresh --last 1\n" +
 			"   abad log --follow --last 10 --time\n   abad log --topic audit --follow\n" +
 			"   abad log --topic audit --since 24h --writer hr.pub --key cluster.toml",

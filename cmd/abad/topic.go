@@ -20,7 +20,8 @@ func topicCommand() *cli.Command {
 		return append(own, signFlag(), apiFlag(), keyFlag(), &cli.BoolFlag{Name: "json", Usage: "print the receipt as JSON"})
 	}
 	const conditional = "The command reads the policy, changes it, and prints the result. It fails if the policy has changed\n" +
-		"in between. With --key, the policy that it reads is proved; otherwise it trusts the nodes in --api.\n\n"
+		"in between. With --key or several nodes in --api, the policy that it reads is proved. Otherwise it\n" +
+		"trusts the one node, which could slip in a writer.\n\n"
 	return &cli.Command{
 		Name:      "topic",
 		Usage:     "create and list topics, and manage their writers",
@@ -59,8 +60,8 @@ func topicCommand() *cli.Command {
 			Name:      "show",
 			Usage:     "show a topic's owner and writers, and their history",
 			UsageText: "abad topic show [OPTIONS] NAME",
-			Description: "Prints the number of entries, the policy, and who changed the policy when. With --key, all of it is\n" +
-				"proved.\n\n" +
+			Description: "Prints the number of entries, the policy, and who changed the policy when. With --key or several\n" +
+				"nodes in --api, all of it is proved.\n\n" +
 				"Example:\n   abad topic show audit",
 			Flags:  []cli.Flag{apiFlag(), keyFlag(), freshFlag(), &cli.BoolFlag{Name: "json", Usage: "print a JSON object for the topic, and then one for each change"}},
 			Action: maxArgs(1, showTopic),

@@ -52,7 +52,7 @@ func (p *entryPrinter) print(entries ...api.TopicEntry) error {
 func (p *entryPrinter) warnOfPruned(errs io.Writer, proved bool) {
 	if p.pruned > 0 {
 		fmt.Fprintf(errs, "abad: warning: the values of %d of these entries were pruned; %s\n", p.pruned, map[bool]string{
-			true: "their numbers, times and writers are proved", false: "without --key, their writers are only the node's word"}[proved])
+			true: "their numbers, times and writers are proved", false: "without --key or further nodes, their writers are only the node's word"}[proved])
 	}
 }
 
@@ -131,7 +131,7 @@ func printTopicLog(c *cli.Context) error {
 				break
 			}
 		}
-		if p.warnOfPruned(c.App.ErrWriter, t.key != nil); p.count == 0 {
+		if p.warnOfPruned(c.App.ErrWriter, page.Proof != nil); p.count == 0 {
 			if _, err := findTopic(c, node, q.Topic); follow && errors.Is(err, client.ErrNoTopic) {
 				fmt.Fprintf(c.App.ErrWriter, "abad: waiting for the topic %q, which does not exist yet\n", q.Topic)
 			} else if err != nil {
