@@ -110,28 +110,28 @@ func (s *Service) nextPeer() {
 }
 
 // fetchRecords takes the state past blocks that the log here lacks. trouble is about the peers, and err about the state.
-func (f *follower) fetchRecords(ctx context.Context) (trouble, err error) {
-	st, height := f.st, f.conf.Reader.Height()
+func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
+	st, height := a.st, a.conf.Reader.Height()
 	for {
 		var got Answer
 		var count uint64
 		began := time.Now()
-		trouble := f.askPeers(ctx, Request{Height: height, From: st.last.Records + 1}, askTimeout, func(ctx context.Context, a Answer) (err error) {
-			got = a
-			count, err = f.checkRecords(ctx, a)
+		trouble := a.askPeers(ctx, Request{Height: height, From: st.last.Records + 1}, askTimeout, func(ctx context.Context, answer Answer) (err error) {
+			got = answer
+			count, err = a.checkRecords(ctx, answer)
 			return err
 		})
-		if room, _ := f.conf.Store.Room(); trouble == nil && room < store.RoomAmple && len(got.Records) > 0 { // or the node would halt
+		if room, _ := a.conf.Store.Room(); trouble == nil && room < store.RoomAmple && len(got.Records) > 0 { // or the node would halt
 			trouble = errNoRoom
 		}
 		if trouble != nil {
-			f.update(func() { f.fetching = false })
+			a.update(func() { a.fetching = false })
 			return fmt.Errorf("%w: %v", errNoSource, trouble), nil
 		}
 		if time.Since(began)*leastRate > time.Duration(len(got.Records))*time.Second { // a faulty peer could trickle for ever
-			f.nextPeer()
+			a.nextPeer()
 		}
-		f.update(func() { f.shown, f.known, f.fetching = nil, max(f.known, count), len(got.Records) > 0 })
+		a.update(func() { a.shown, a.known, a.fetching = nil, max(a.known, count), len(got.Records) > 0 })
 		if err := st.addAll(st.last.Records, got.Records); err != nil {
 			return nil, err
 		}
@@ -142,7 +142,7 @@ func (f *follower) fetchRecords(ctx context.Context) (trouble, err error) {
 			st.Height = head.Header.Epoch
 			return nil, nil
 		}
-		if err := f.upkeep(); err != nil {
+		if err := a.upkeep(); err != nil {
 			return nil, err
 		}
 	}
@@ -150,18 +150,18 @@ func (f *follower) fetchRecords(ctx context.Context) (trouble, err error) {
 
 // checkRecords returns the length of the journal, if an answer has its next records. It waits for the block of the head, so the
 // state never has more than the log.
-func (f *follower) checkRecords(ctx context.Context, a Answer) (count uint64, err error) {
-	have, signed := f.st.last.Records, a.Proof.Head.Header
-	if count, err = a.Proof.VerifyJournal(f.conf.Keys.Present, have, a.Records); err != nil {
+func (a *applier) checkRecords(ctx context.Context, answer Answer) (count uint64, err error) {
+	have, signed := a.st.last.Records, answer.Proof.Head.Header
+	if count, err = answer.Proof.VerifyJournal(a.conf.Keys.Present, have, answer.Records); err != nil {
 		return 0, err
 	}
-	if signed.Epoch <= f.st.Height || count > have && len(a.Records) == 0 {
+	if signed.Epoch <= a.st.Height || count > have && len(answer.Records) == 0 {
 		return 0, errors.New("it has nothing new")
 	}
-	if err := f.conf.Reader.WaitHeight(ctx, signed.Epoch); err != nil {
+	if err := a.conf.Reader.WaitHeight(ctx, signed.Epoch); err != nil {
 		return 0, err
 	}
-	own, err := f.header(signed.Epoch)
+	own, err := a.header(signed.Epoch)
 	if err == nil && own.Hash() != signed.Hash() {
 		err = errOtherBlock
 	}
@@ -203,9 +203,9 @@ func (s *Service) Export(height uint64, put func(store.Meta) error) error {
 }
 
 // importBackup moves what [Service.Export] has given from the store to the state.
-func (f *follower) importBackup() error {
-	st, some := f.st, false
-	err := f.conf.Store.Metas(backupMeta, func(name string, data []byte) error {
+func (a *applier) importBackup() error {
+	st, some := a.st, false
+	err := a.conf.Store.Metas(backupMeta, func(name string, data []byte) error {
 		var c backupChunk
 		if err := codec.Unmarshal(data, &c); err != nil {
 			return fmt.Errorf("the backup's record %q: %w", name, err)
@@ -213,14 +213,14 @@ func (f *follower) importBackup() error {
 		if err := st.addAll(c.Offset, c.Records); err != nil {
 			return err
 		}
-		st.Height, some = max(st.Height, min(c.Height, f.conf.Store.Height())), true
-		return f.upkeep()
+		st.Height, some = max(st.Height, min(c.Height, a.conf.Store.Height())), true
+		return a.upkeep()
 	})
 	if err != nil || !some {
 		return err
 	}
-	if err := f.save(); err != nil {
+	if err := a.save(); err != nil {
 		return err
 	}
-	return f.conf.Store.FilterMetas(func(name string, _ []byte) (bool, error) { return !strings.HasPrefix(name, backupMeta), nil })
+	return a.conf.Store.FilterMetas(func(name string, _ []byte) (bool, error) { return !strings.HasPrefix(name, backupMeta), nil })
 }

@@ -2,7 +2,7 @@
 // for it.
 //
 //	state.go     the rule, and how the index grows; index.go reads it, and database.go stores it
-//	service.go   follows the log
+//	service.go   opens the index, and says what may be pruned; applier.go feeds it the blocks
 //	append.go    the door for new entries; verified.go remembers those that have passed
 //	reads.go     pages, receipts and lists for clients
 //	heads.go     gets the cluster's signature of the root
@@ -21,12 +21,10 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"sync"
 	"time"
 
 	"abad/api"
-	"abad/batch"
 	"abad/bft"
 	"abad/internal/codec"
 	"abad/internal/logstore"
@@ -42,12 +40,6 @@ const (
 	// checkpointMeta has the [checkpoint]. It is written after each flush, and after checkpointStep blocks without entries.
 	checkpointMeta = "topics"
 	checkpointStep = 256
-	// flushPause is how long entries stay unflushed. After a crash their blocks are applied again.
-	flushPause = time.Second
-	// A version has at most groupEntries, and about groupBytes of them are in memory.
-	groupEntries, groupBytes = 1024, 4 << 20
-	// keptRecords is for how many newer records the map of a head stays readable, if no newer head can be had.
-	keptRecords = 1 << 16
 	// quietTrouble is how long trouble lasts until the log has it.
 	quietTrouble = 10 * time.Second
 )
@@ -194,17 +186,17 @@ func (s *Service) runOpen(ctx context.Context) error {
 	open, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	defer s.update(func() { s.shown, s.fetching = nil, false })
-	f := &follower{Service: s, st: st, fail: fail, flushed: time.Now()}
-	if err := f.resume(saved); err != nil {
+	a := &applier{Service: s, st: st, fail: fail, flushed: time.Now()}
+	if err := a.resume(saved); err != nil {
 		return err
 	}
 	tasks.Go(func() { s.keepHead(open) })
 	tasks.Go(func() { fail(s.keepScrubbing(open, st.index)) })
-	if err := f.run(open); err != nil {
+	if err := a.run(open); err != nil {
 		return err
 	}
 	if ctx.Err() != nil && st.size > 0 {
-		_ = f.save() // or the next start applies some blocks again
+		_ = a.save() // or the next start applies some blocks again
 	}
 	return context.Cause(open)
 }
@@ -231,194 +223,10 @@ func (s *Service) report(trouble error) {
 	s.trouble = trouble
 }
 
-// follower applies blocks to an open state.
-type follower struct {
-	*Service
-	st      *state
-	fail    context.CancelCauseFunc
-	flushed time.Time
-	aside   bool // there may be an index that was set aside
-}
-
-// resume finds out up to which block the state has the entries.
-func (f *follower) resume(saved checkpoint) error {
-	st, db := f.st, f.conf.Store
-	if hash, err := logstore.HashAt(db, st.Height); st.Height > db.Height() || err == nil && !st.Hash.IsZero() && hash != st.Hash {
-		return fmt.Errorf("%w: it has other blocks than the store, or more", errDamaged)
-	}
-	if err := f.importBackup(); err != nil {
-		return err
-	}
-	if saved.Records == st.last.Records && saved.Height <= db.Height() {
-		st.Height = max(st.Height, saved.Height)
-	}
-	st.Height, f.aside = max(st.Height, min(f.lastWithout(), db.Height())), true
-	f.update(func() { f.durable = checkpoint{} })
-	f.show()
-	return f.loadHead()
-}
-
-// show lets readers see the state, unless it ends within a block.
-func (f *follower) show() {
-	st := f.st
-	f.update(func() {
-		if f.shown = nil; st.last.Block <= st.Height {
-			f.shown, f.fetching = &view{st, st.last, st.Height, st.Versions, st.Since, f.fail}, false
-			if st.size == 0 {
-				f.durable = checkpoint{st.Height, st.last.Records}
-			}
-		}
-	})
-}
-
-// run returns nil when ctx ends. The state is then fit to be saved.
-func (f *follower) run(ctx context.Context) error {
-	for pauses := (pace.Backoff{Min: 20 * time.Millisecond, Max: 5 * time.Second}); ctx.Err() == nil; {
-		if err := f.upkeep(); err != nil {
-			return err
-		}
-		next := f.st.Height + 1
-		if !f.awaitBlock(ctx, next) {
-			continue
-		}
-		trouble, err := f.applyBlock(ctx, next)
-		if errors.Is(trouble, logstore.ErrPruned) || errors.Is(trouble, logstore.ErrNotFound) {
-			trouble, err = f.fetchRecords(ctx)
-		}
-		if err != nil || ctx.Err() != nil && trouble != nil {
-			return err
-		}
-		if f.report(trouble); trouble != nil {
-			_ = pauses.Wait(ctx)
-			continue
-		}
-		pauses.Reset()
-		f.show()
-	}
-	return nil
-}
-
-// awaitBlock gives up when a flush is due.
-func (f *follower) awaitBlock(ctx context.Context, height uint64) bool {
-	if f.conf.Reader.Height() >= height {
-		return true
-	}
-	if f.report(nil); f.aside && f.st.size == 0 && f.st.last.Records >= f.knownRecords() {
-		f.aside = os.RemoveAll(filepath.Join(f.conf.Dir, asideDir)) != nil
-	}
-	if f.st.size > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, flushPause)
-		defer cancel()
-	}
-	err := f.conf.Reader.WaitHeight(ctx, height)
-	if err != nil {
-		<-ctx.Done() // the node may be closing
-	}
-	return err == nil
-}
-
 func (s *Service) knownRecords() uint64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.known
-}
-
-// applyBlock judges the entries of the next block. trouble is about the log, and err about the state.
-func (f *follower) applyBlock(ctx context.Context, height uint64) (trouble, err error) {
-	if height <= f.lastWithout() {
-		f.st.Height = min(f.lastWithout(), f.conf.Reader.Height())
-		return nil, nil
-	}
-	if f.conf.Reader.Lacks(height) {
-		return logstore.ErrPruned, nil
-	}
-	var entries []*topic.Signed
-	var indexes []uint64
-	size := 0
-	applyGroup := func() error {
-		if len(entries) == 0 {
-			return nil
-		}
-		block, trouble := f.conf.Reader.Block(height)
-		if trouble == nil {
-			err = f.applyAll(entries, indexes, height, block.Header.Time)
-		}
-		entries, indexes, size = nil, nil, 0
-		return cmp.Or(trouble, err, ctx.Err())
-	}
-	trouble = f.conf.Reader.Scan(height, f.conf.Plain, topic.Is, func(_ int, index uint64, v batch.Value) error {
-		if e, err := topic.Parse(slices.Clone(v.Payload)); err == nil && e.Cluster == f.conf.Cluster { // a copy does not keep its batch in memory
-			entries, indexes, size = append(entries, e), append(indexes, index), size+len(v.Payload)
-		}
-		if len(entries) < groupEntries && size < groupBytes {
-			return nil
-		}
-		return applyGroup()
-	})
-	if trouble == nil {
-		trouble = applyGroup()
-	}
-	if trouble == nil {
-		f.st.Height = height
-	}
-	return trouble, err
-}
-
-// applyAll makes a version of the entries that have good signatures.
-func (f *follower) applyAll(entries []*topic.Signed, indexes []uint64, height, time uint64) error {
-	for _, i := range f.verified.verifyAll(entries, false) {
-		entries[i] = nil
-	}
-	for i, e := range entries {
-		if e == nil {
-			continue
-		}
-		if err := f.st.apply(e, api.Position{Block: height, Index: indexes[i]}, time); err != nil {
-			return err
-		}
-	}
-	if err := f.st.commit(); err != nil || f.st.size < flushBytes {
-		return err
-	}
-	return f.save()
-}
-
-// upkeep deletes the nodes that neither the head nor readers need, and stores what is due.
-func (f *follower) upkeep() error {
-	st := f.st
-	f.mu.Lock()
-	head, hidden := f.head, f.shown == nil
-	f.mu.Unlock()
-	unneeded := func(v version) bool {
-		return hidden || v.Block <= st.Height && (head != nil && v.Block <= head.Header.Epoch || v.Records+keptRecords <= st.last.Records)
-	}
-	for {
-		if err := st.free(unneeded); err != nil {
-			return err
-		}
-		if full := st.size >= flushBytes; !full && (st.size == 0 || time.Since(f.flushed) < flushPause || !logstore.HasRoom(f.conf.Store)) {
-			return f.saveCheckpoint(checkpointStep)
-		}
-		if err := f.save(); err != nil {
-			return err
-		}
-	}
-}
-
-func (f *follower) save() error {
-	if !logstore.HasRoom(f.conf.Store) {
-		return errNoRoom
-	}
-	hash, _ := logstore.HashAt(f.conf.Store, f.st.Height) // zero if the header is pruned
-	if err := f.st.save(hash); err != nil {
-		return err
-	}
-	if f.flushed = time.Now(); f.st.last.Block > f.st.Height {
-		return nil
-	}
-	f.show()
-	return f.saveCheckpoint(1)
 }
 
 // saveCheckpoint stores the durable state, if it is so many blocks after the stored one.

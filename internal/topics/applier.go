@@ -1,0 +1,211 @@
+package topics
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"abad/api"
+	"abad/batch"
+	"abad/internal/logstore"
+	"abad/internal/pace"
+	"abad/topic"
+)
+
+const (
+	// flushPause is how long entries stay unflushed. After a crash their blocks are applied again.
+	flushPause = time.Second
+	// A version has at most groupEntries, and about groupBytes of them are in memory.
+	groupEntries, groupBytes = 1024, 4 << 20
+	// keptRecords is for how many newer records the map of a head stays readable, if no newer head can be had.
+	keptRecords = 1 << 16
+)
+
+// applier applies blocks to an open state.
+type applier struct {
+	*Service
+	st      *state
+	fail    context.CancelCauseFunc
+	flushed time.Time
+	aside   bool // there may be an index that was set aside
+}
+
+// resume finds out up to which block the state has the entries.
+func (a *applier) resume(saved checkpoint) error {
+	st, db := a.st, a.conf.Store
+	if hash, err := logstore.HashAt(db, st.Height); st.Height > db.Height() || err == nil && !st.Hash.IsZero() && hash != st.Hash {
+		return fmt.Errorf("%w: it has other blocks than the store, or more", errDamaged)
+	}
+	if err := a.importBackup(); err != nil {
+		return err
+	}
+	if saved.Records == st.last.Records && saved.Height <= db.Height() {
+		st.Height = max(st.Height, saved.Height)
+	}
+	st.Height, a.aside = max(st.Height, min(a.lastWithout(), db.Height())), true
+	a.update(func() { a.durable = checkpoint{} })
+	a.show()
+	return a.loadHead()
+}
+
+// show lets readers see the state, unless it ends within a block.
+func (a *applier) show() {
+	st := a.st
+	a.update(func() {
+		if a.shown = nil; st.last.Block <= st.Height {
+			a.shown, a.fetching = &view{st, st.last, st.Height, st.Versions, st.Since, a.fail}, false
+			if st.size == 0 {
+				a.durable = checkpoint{st.Height, st.last.Records}
+			}
+		}
+	})
+}
+
+// run returns nil when ctx ends. The state is then fit to be saved.
+func (a *applier) run(ctx context.Context) error {
+	for pauses := (pace.Backoff{Min: 20 * time.Millisecond, Max: 5 * time.Second}); ctx.Err() == nil; {
+		if err := a.upkeep(); err != nil {
+			return err
+		}
+		next := a.st.Height + 1
+		if !a.awaitBlock(ctx, next) {
+			continue
+		}
+		trouble, err := a.applyBlock(ctx, next)
+		if errors.Is(trouble, logstore.ErrPruned) || errors.Is(trouble, logstore.ErrNotFound) {
+			trouble, err = a.fetchRecords(ctx)
+		}
+		if err != nil || ctx.Err() != nil && trouble != nil {
+			return err
+		}
+		if a.report(trouble); trouble != nil {
+			_ = pauses.Wait(ctx)
+			continue
+		}
+		pauses.Reset()
+		a.show()
+	}
+	return nil
+}
+
+// awaitBlock gives up when a flush is due.
+func (a *applier) awaitBlock(ctx context.Context, height uint64) bool {
+	if a.conf.Reader.Height() >= height {
+		return true
+	}
+	if a.report(nil); a.aside && a.st.size == 0 && a.st.last.Records >= a.knownRecords() {
+		a.aside = os.RemoveAll(filepath.Join(a.conf.Dir, asideDir)) != nil
+	}
+	if a.st.size > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, flushPause)
+		defer cancel()
+	}
+	err := a.conf.Reader.WaitHeight(ctx, height)
+	if err != nil {
+		<-ctx.Done() // the node may be closing
+	}
+	return err == nil
+}
+
+// applyBlock judges the entries of the next block. trouble is about the log, and err about the state.
+func (a *applier) applyBlock(ctx context.Context, height uint64) (trouble, err error) {
+	if height <= a.lastWithout() {
+		a.st.Height = min(a.lastWithout(), a.conf.Reader.Height())
+		return nil, nil
+	}
+	if a.conf.Reader.Lacks(height) {
+		return logstore.ErrPruned, nil
+	}
+	var entries []*topic.Signed
+	var indexes []uint64
+	size := 0
+	applyGroup := func() error {
+		if len(entries) == 0 {
+			return nil
+		}
+		block, trouble := a.conf.Reader.Block(height)
+		if trouble == nil {
+			err = a.applyAll(entries, indexes, height, block.Header.Time)
+		}
+		entries, indexes, size = nil, nil, 0
+		return cmp.Or(trouble, err, ctx.Err())
+	}
+	trouble = a.conf.Reader.Scan(height, a.conf.Plain, topic.Is, func(_ int, index uint64, v batch.Value) error {
+		if e, err := topic.Parse(slices.Clone(v.Payload)); err == nil && e.Cluster == a.conf.Cluster { // a copy does not keep its batch in memory
+			entries, indexes, size = append(entries, e), append(indexes, index), size+len(v.Payload)
+		}
+		if len(entries) < groupEntries && size < groupBytes {
+			return nil
+		}
+		return applyGroup()
+	})
+	if trouble == nil {
+		trouble = applyGroup()
+	}
+	if trouble == nil {
+		a.st.Height = height
+	}
+	return trouble, err
+}
+
+// applyAll makes a version of the entries that have good signatures.
+func (a *applier) applyAll(entries []*topic.Signed, indexes []uint64, height, time uint64) error {
+	for _, i := range a.verified.verifyAll(entries, false) {
+		entries[i] = nil
+	}
+	for i, e := range entries {
+		if e == nil {
+			continue
+		}
+		if err := a.st.apply(e, api.Position{Block: height, Index: indexes[i]}, time); err != nil {
+			return err
+		}
+	}
+	if err := a.st.commit(); err != nil || a.st.size < flushBytes {
+		return err
+	}
+	return a.save()
+}
+
+// upkeep deletes the nodes that neither the head nor readers need, and stores what is due.
+func (a *applier) upkeep() error {
+	st := a.st
+	a.mu.Lock()
+	head, hidden := a.head, a.shown == nil
+	a.mu.Unlock()
+	unneeded := func(v version) bool {
+		return hidden || v.Block <= st.Height && (head != nil && v.Block <= head.Header.Epoch || v.Records+keptRecords <= st.last.Records)
+	}
+	for {
+		if err := st.free(unneeded); err != nil {
+			return err
+		}
+		if full := st.size >= flushBytes; !full && (st.size == 0 || time.Since(a.flushed) < flushPause || !logstore.HasRoom(a.conf.Store)) {
+			return a.saveCheckpoint(checkpointStep)
+		}
+		if err := a.save(); err != nil {
+			return err
+		}
+	}
+}
+
+func (a *applier) save() error {
+	if !logstore.HasRoom(a.conf.Store) {
+		return errNoRoom
+	}
+	hash, _ := logstore.HashAt(a.conf.Store, a.st.Height) // zero if the header is pruned
+	if err := a.st.save(hash); err != nil {
+		return err
+	}
+	if a.flushed = time.Now(); a.st.last.Block > a.st.Height {
+		return nil
+	}
+	a.show()
+	return a.saveCheckpoint(1)
+}
