@@ -138,6 +138,25 @@ func TestPrunedEntries(t *testing.T) {
 	fail(t, "verify --proof proof pruned --key "+key, "cannot show that it is yours")
 }
 
+func TestOneNodeCannotSpoilTheProofOfATopic(t *testing.T) {
+	_, otherKey := topicNode(t, nil)
+	var key string
+	cluster := apitest.StartCluster(t, 4, func(i int, conf *server.Config) {
+		key = fmt.Sprintf("%x", conf.Node.PublicKey())
+		eras := api.Eras{Era: 1, Key: key}
+		if i == 0 {
+			eras.Key = otherKey
+		}
+		conf.Eras = func() (api.Eras, error) { return eras, nil }
+	})
+	for _, url := range cluster.URLs {
+		succeed(t, "status --wait 60s --api "+url)
+	}
+	if got := succeed(t, "proof --topic t --api "+strings.Join(cluster.URLs, ",")); !strings.Contains(got, key) {
+		t.Error(got)
+	}
+}
+
 func TestSavedTopicProofs(t *testing.T) {
 	_, key := topicNode(t, nil)
 	succeed(t, "submit --topic t one two")
