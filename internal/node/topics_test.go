@@ -265,14 +265,8 @@ func agedTopics(t *testing.T, nodes int) (*cluster, *topicHistory) {
 func TestTopicsOfAnOldCluster(t *testing.T) {
 	tier.Slow(t)
 	index := func(c *cluster, node int) string { return filepath.Join(c.confs[node].Dir, "topics") }
-	for name, harm := range map[string]func(*cluster){
-		"a lost store": func(c *cluster) {
-			c.kill(3)
-			c.lose(3, nil)
-			c.start(3)
-			c.transferred(3)
-		},
-		"a deleted index, and peers that lie": func(c *cluster) {
+	lying := func(lie func(*topics.Answer)) func(*cluster) {
+		return func(c *cluster) {
 			c.killAll()
 			for _, liar := range []int{0, 1} { // one good copy is enough
 				c.confs[liar].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
@@ -281,15 +275,27 @@ func TestTopicsOfAnOldCluster(t *testing.T) {
 					if kind != wire.AskTopics || codec.Unmarshal(data, &a) != nil || len(a.Records) < 3 {
 						return data, err
 					}
-					if a.Records[2][96] = 0; liar == 0 { // it turns a refusal into an entry, or leaves it out
-						a.Records = slices.Delete(a.Records, 2, 3)
-					}
+					lie(&a)
 					return codec.Marshal(a), nil
 				}
 			}
 			os.RemoveAll(index(c, 3))
 			c.startAll()
+		}
+	}
+	for name, harm := range map[string]func(*cluster){
+		"a lost store": func(c *cluster) {
+			c.kill(3)
+			c.lose(3, nil)
+			c.start(3)
+			c.transferred(3)
 		},
+		"a peer turns a refusal into an entry": lying(func(a *topics.Answer) { a.Records[2][96] = 0 }),
+		"a peer leaves out a record":           lying(func(a *topics.Answer) { a.Records = slices.Delete(a.Records, 2, 3) }),
+		"a peer has no records, and a root that fits": lying(func(a *topics.Answer) {
+			*a = topics.Answer{Proof: proof.TopicProof{Head: a.Proof.Head}}
+			a.Proof.Head.Root = bft.Hash{}
+		}),
 		"changed bytes in the index": func(c *cluster) {
 			c.kill(3)
 			c.start(3) // moves LevelDB's journal into a table
@@ -365,6 +371,32 @@ func TestLostTopicsAreNotInvented(t *testing.T) {
 			t.Errorf("%+v", s.Topics)
 		}
 		eventually(t, "pruning", func() bool { return c.nodes[0].First() > last-retained-5 })
+	})
+}
+
+// The index cannot be opened for a while, and no peer could make up for a pruned entry.
+func TestPruningWaitsForTopics(t *testing.T) {
+	inBubble(t, func(t *testing.T) {
+		c, h := agedTopics(t, 1)
+		c.kill(0)
+		index := filepath.Join(c.confs[0].Dir, "topics")
+		if err := errors.Join(os.Rename(index, index+".away"), os.WriteFile(index, nil, 0o600)); err != nil {
+			t.Fatal(err)
+		}
+		c.start(0)
+		c.submit(0, batch.Value{ID: c.nodes[0].Mempool.NewID(), Payload: c.entry(2, "audit", "meanwhile").Encode()})
+		height := c.nodes[0].Height()
+		c.makeBlocks(2*retained, 0)
+		time.Sleep(time.Minute)
+		if first := c.nodes[0].First(); first > height {
+			t.Fatalf("the log begins with block %d, and the topics need block %d", first, height)
+		}
+		if err := errors.Join(os.Remove(index), os.Rename(index+".away", index)); err != nil {
+			t.Fatal(err)
+		}
+		h.count++
+		c.keepsTopics(h, 0)
+		eventually(t, "pruning", func() bool { c.makeBlocks(1, 0); return c.nodes[0].First() > height })
 	})
 }
 
