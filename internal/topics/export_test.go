@@ -3,6 +3,9 @@ package topics
 import (
 	"errors"
 	"path/filepath"
+	"time"
+
+	"github.com/syndtr/goleveldb/leveldb"
 
 	"abad/bft"
 	"abad/internal/topictree"
@@ -22,8 +25,19 @@ func Fill(dir string, count uint64, record func(i uint64) topictree.Record) erro
 		}
 		err = errors.Join(s.addAll(s.last.Records, records), s.save(bft.Hash{}), s.free(func(version) bool { return true }))
 	}
-	if err != nil {
+	if err = errors.Join(err, s.save(bft.Hash{})); err != nil {
 		return err
 	}
-	return s.save(bft.Hash{})
+	return awaitCompaction(s.files)
+}
+
+// awaitCompaction waits until the database has stopped writing. Otherwise each node that gets a copy would work off the backlog.
+func awaitCompaction(db *leveldb.DB) error {
+	var stats leveldb.DBStats
+	for tick := time.Tick(time.Second); ; <-tick {
+		written := stats.IOWrite
+		if err := db.Stats(&stats); err != nil || stats.IOWrite == written {
+			return err
+		}
+	}
 }
