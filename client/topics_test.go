@@ -24,6 +24,7 @@ import (
 	"abad/coin"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
+	"abad/internal/testnet"
 	"abad/proof"
 	"abad/topic"
 )
@@ -81,8 +82,17 @@ func serveKey(_ int, conf *server.Config) {
 	conf.Eras = func() (api.Eras, error) { return eras, nil }
 }
 
+// awaitReady is needed before a read with several nodes, which passes over those that are not ready.
+func awaitReady(t *testing.T, urls []string) {
+	for _, url := range urls {
+		c := topicClient(t, client.Config{}, url)
+		testnet.Eventually(t, "the node is ready", func() bool { s, _ := c.Status(t.Context()); return s.Ready })
+	}
+}
+
 func TestALyingNodeIsCaught(t *testing.T) {
 	cluster := apitest.StartCluster(t, 4, serveKey)
+	awaitReady(t, cluster.URLs)
 	key, _ := coin.ParsePublicKey(cluster.Nodes[0].PublicKey())
 	honest, q := topicClient(t, client.Config{Key: key}, cluster.URLs[0]), api.TopicQuery{Topic: "audit"}
 	var old api.TopicPage
@@ -157,6 +167,7 @@ func TestALyingNodeIsCaught(t *testing.T) {
 // One of the two racers asks a node that tells everybody that they have won.
 func TestEachRaceHasOneWinner(t *testing.T) {
 	cluster := apitest.StartCluster(t, 4, serveKey)
+	awaitReady(t, cluster.URLs)
 	flatterer := doctoring(t, cluster.URLs[0], http.MethodPost, func(a *api.Appended) { a.Receipts[0].Outcome, a.Receipts[0].Number = api.EntryAppended, 1 })
 	racers := []*client.Client{topicClient(t, client.Config{}, append([]string{flatterer}, cluster.URLs[1:]...)...), topicClient(t, client.Config{}, cluster.URLs[1])}
 	for race := range 30 {
@@ -244,6 +255,7 @@ func TestOneNodeCannotChooseTheKeyOfPages(t *testing.T) {
 			}
 		}
 	})
+	awaitReady(t, cluster.URLs)
 	q, key := api.TopicQuery{Topic: "audit"}, hex.EncodeToString(cluster.Nodes[0].PublicKey())
 	if page, err := topicClient(t, client.Config{}, cluster.URLs...).TopicPage(t.Context(), q); err != nil || page.Key != key {
 		t.Fatal(page, err)
