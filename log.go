@@ -154,8 +154,8 @@ func (n *Node) block(ctx context.Context, height uint64) (Block, error) {
 
 // Decide votes yes or no for this node, and returns the decision of the cluster. It is
 // the same at all correct nodes. It needs the votes of n-f nodes. If all correct nodes
-// vote alike, that is the decision. A node has one vote per name. Repeating it is not
-// an error, but a different vote is.
+// vote alike, that is the decision. Otherwise a minority can win: this is not a ballot.
+// A node has one vote per name. Repeating it is not an error, but a different vote is.
 func (n *Node) Decide(ctx context.Context, name string, vote bool) (bool, error) {
 	if err := n.node.Outcomes.Vote(ctx, name, vote); err != nil && !errors.Is(err, decision.ErrDecided) {
 		return false, err

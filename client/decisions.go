@@ -33,6 +33,8 @@ const maxDecisions = 1000
 // Vote casts this node's vote on a name. Repeating the same vote is not an error. A
 // different one is an [*Error] with status 409, whose text has the first vote. If the
 // connection breaks, repeat the call. The vote that was durable first counts.
+//
+// This is not a ballot: if correct nodes disagree, a minority can win.
 func (c *Client) Vote(ctx context.Context, name string, vote bool) (Decision, error) {
 	body, err := json.Marshal(api.Vote{Vote: &vote})
 	if err != nil {

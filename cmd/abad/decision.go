@@ -19,16 +19,19 @@ import (
 func voteCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "vote",
-		Usage:     "cast this node's yes or no vote on a decision",
+		Usage:     "cast this node's yes or no on a decision (not a ballot)",
 		UsageText: "abad vote [OPTIONS] NAME yes|no",
 		Description: "The first vote on a NAME opens the decision (binary agreement). Each node votes once and cannot\n" +
 			"change its vote. The cluster decides once n-f of its n nodes have voted. If all correct nodes vote\n" +
 			"the same way, that is the outcome.\n\n" +
-			"Examples:\n   abad vote \"attack at dawn\" yes\n   abad vote --wait --api http://127.0.0.1:7501 \"attack at dawn\" no",
+			"This is not a ballot: the majority need not win. If correct nodes disagree, either answer can be the\n" +
+			"outcome, and three of seven nodes can carry it. Use it where the nodes need the same answer, and\n" +
+			"any correct node's will do. To count votes, let each member write its own to a topic.\n\n" +
+			"Examples:\n   abad vote \"bid 17 came in time\" yes\n   abad vote --wait --api http://127.0.0.1:7501 \"bid 17 came in time\" no",
 		Flags: append([]cli.Flag{apiFlag()}, waitFlags()...),
 		Action: maxArgs(2, func(c *cli.Context) error {
 			if c.NArg() < 2 {
-				return hintf(usagef("a name and a vote are missing"), "abad vote \"attack at dawn\" yes")
+				return hintf(usagef("a name and a vote are missing"), "abad vote \"bid 17 came in time\" yes")
 			}
 			vote, err := parseVote(c.Args().Get(1))
 			if err != nil {
@@ -59,8 +62,8 @@ func decisionCommand() *cli.Command {
 		Description: "A decision is waiting for votes, being decided, or decided. Shortly after it is decided, it gets a\n" +
 			"certificate that anyone can verify with the cluster's public key; see abad help verify. --json\n" +
 			"includes the certificate.\n\n" +
-			"Examples:\n   abad decision \"attack at dawn\"\n   abad decision --wait --timeout 1h --json \"attack at dawn\"\n" +
-			"   abad decision --prune \"attack at dawn\"",
+			"Examples:\n   abad decision \"bid 17 came in time\"\n   abad decision --wait --timeout 1h --json \"bid 17 came in time\"\n" +
+			"   abad decision --prune \"bid 17 came in time\"",
 		Flags: append([]cli.Flag{
 			apiFlag(),
 			freshFlag(),
