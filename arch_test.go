@@ -136,6 +136,7 @@ var apart = []room{
 	{"statetest", ""},
 	{"tier", ""},
 	{"browser", "tier"},
+	{"clientcases", ""},
 	{"soak", ""},
 	{"soak/knobs", "ledger"},
 	{"spec", ""},
