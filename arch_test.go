@@ -38,6 +38,7 @@ var house = []room{
 
 	// The rules: values, no IO.
 	{"bft", ""},
+	{"names", "text bft"},
 	{"batch", "lanes bft"},
 	{"coin/bls12381", ""},
 	{"coin", "codec bft coin/bls12381"},
@@ -73,7 +74,7 @@ var house = []room{
 	{"app", "text probe codec pace system badgerdir release access bft batch coin seal api client"},
 
 	// The daemon.
-	{"home", "text codec system freeport release access bft batch coin ledger net api proof"},
+	{"home", "text names codec system freeport release access bft batch coin ledger net api proof"},
 	{"keygen", "codec pace retry bft coin dkg store net wire"},
 	{"health", "bft api"},
 	{"fresh", "pace api"},
@@ -100,7 +101,7 @@ var house = []room{
 	{"node", "codec pace system bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore beacons unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/transfer node/outcomes node/offline topic topics"},
 	{"metrics", "store net api health node/peers node/mempool node"},
 	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore beacons unseal transparency node/peers node/spelling node/attester node/mempool node/transfer node/outcomes node codec topic topics"},
-	{"member", "text pace system access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore beacons follow transparency node/mempool node/offline node metrics server"},
+	{"member", "text names pace system access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore beacons follow transparency node/mempool node/offline node metrics server"},
 	{".", "system bft batch seal decision agree outcome api client home fresh logstore node/mempool node member topic topics"},
 
 	// What looks at a cluster.
@@ -155,7 +156,7 @@ var apart = []room{
 	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home"},
 	{"bench", "text pace system bft batch coin seal net api client netem chart topic"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench topic"},
-	{"cmd/abad", "codec text pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab topic topic/sshkey"},
+	{"cmd/abad", "codec text names pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab topic topic/sshkey"},
 }
 
 // pure packages have no goroutines, clock, randomness, logs or IO, and do not iterate

@@ -32,7 +32,7 @@ func newerMap() []byte { return codec.Marshal(map[int]any{-1: 9, 0: 1.5, 1: []an
 // refused reports whether an error says that only a newer release can read something.
 func refused(err error, what string) bool {
 	newer, ok := errors.AsType[*release.NewerError](err)
-	return ok && newer.Error() == what+" was written by a newer release (format 9, this program supports 4): run that release"
+	return ok && newer.Error() == what+" was written by a newer release (format 9, this program supports 5): run that release"
 }
 
 // files returns the contents of all files in a directory.
@@ -70,7 +70,7 @@ func TestHomesOfNewerReleases(t *testing.T) {
 		t.Fatal(err)
 	}
 	founder := filepath.Join(t.TempDir(), "founder")
-	card, err := home.NewCard(founder, "127.0.0.1:7400", 7500, rand.Reader)
+	card, err := home.NewCard(founder, home.Card{Addr: "127.0.0.1:7400"}, 7500, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,8 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"net"
 	"os"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -24,18 +27,22 @@ func cardCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "identity",
 		Usage:     "create a node's home and key, and print its public identity",
-		UsageText: "abad identity --home DIR --address HOST:PORT [--api-port PORT] [--json]",
+		UsageText: "abad identity --home DIR [--name NAME] --address HOST:PORT [--api-address HOST:PORT] [--api-port PORT] [--json]",
 		Description: "This is the first step in bootstrapping a cluster whose members do not trust each other. Each member\n" +
 			"creates a node identity and sends it to all the others. Each then runs abad bootstrap with the full\n" +
 			"list.\n\n" +
 			"It is also the first step in joining a running cluster: the existing members run abad member add or\n" +
 			"abad member replace with the identity, and then the new member runs abad join.\n\n" +
 			"The identity is public. The home is secret: the node's private key never leaves it.\n\n" +
-			"Example:\n   abad identity --home a --address alice.example:7400",
+			"A name has up to 32 ASCII letters, digits and hyphens, and begins with a letter. Names that look alike\n" +
+			"cannot be in one cluster. Older releases cannot read an identity with a name or an API address.\n\n" +
+			"Example:\n   abad identity --home a --name alice --address alice.example:7400 --api-address alice.example:7500",
 		Flags: []cli.Flag{
 			homeFlag(),
+			&cli.StringFlag{Name: "name", Usage: "the member's `NAME` in commands, status and metrics, such as alice"},
 			&cli.StringFlag{Name: "address", Usage: "UDP address at which peers reach the node, such as alice.example:7400"},
-			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port of the API, for clients on the node's own machine"},
+			&cli.StringFlag{Name: "api-address", Usage: "TCP address at which clients reach the node over TLS, such as alice.example:7500"},
+			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port on which the API listens; with --api-address, the default is its port"},
 			jsonFlag(),
 		},
 		Action: maxArgs(0, makeCard),
@@ -50,7 +57,12 @@ func makeCard(c *cli.Context) error {
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) && c.String("address") == "" {
 		return hintf(usagef("--address is missing"), "it is the address at which peers reach this node, such as alice.example:7400")
 	}
-	card, err := home.NewCard(dir, c.String("address"), c.Int("api-port"), rand.Reader)
+	card := home.Card{Name: text.Trim(c.String("name")), Addr: c.String("address"), API: strings.TrimPrefix(c.String("api-address"), "https://")}
+	port := c.Int("api-port")
+	if _, public, err := net.SplitHostPort(card.API); err == nil && !c.IsSet("api-port") {
+		port, _ = strconv.Atoi(public) // NewCard refuses a wrong one
+	}
+	card, err := home.NewCard(dir, card, port, rand.Reader)
 	if errors.Is(err, fs.ErrExist) {
 		return hintf(err, "choose another --home")
 	}
@@ -135,7 +147,7 @@ func found(c *cli.Context) error {
 		if bft.ID(i) == f.Self {
 			own = "  (this node)"
 		}
-		fmt.Fprintf(w, "abad:   %d  %s%s\n", i, m.Addr, own)
+		fmt.Fprintf(w, "abad:   %d  %s%s\n", i, m.Who(), own)
 	}
 	if q.Faulty() == 0 {
 		fmt.Fprintf(w, "abad: with fewer than 4 members, each of them will know the cluster's entire private key\n")

@@ -63,8 +63,13 @@ func (c Change) Fingerprint() string { return fingerprint(c.ID()) }
 func (c Change) Encode() []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "# The members of the next era, in order. New members need this file for abad join. It has no\n# secrets. To abort the change, delete the file.\n")
+	if Detailed(c.Members) {
+		fmt.Fprintln(&b, "format", detailsFormat)
+	} else if c.KeepKey {
+		fmt.Fprintln(&b, "format 2")
+	}
 	if c.KeepKey {
-		fmt.Fprintf(&b, "format 2\n%s\n", keepKeyLine)
+		fmt.Fprintln(&b, keepKeyLine)
 	}
 	fmt.Fprintf(&b, "after %s\n", c.After)
 	for _, m := range c.Members {

@@ -432,7 +432,11 @@ func local(host string) bool {
 
 // APIURL returns the URL of the API at host:port. It uses https, unless only this
 // machine can reach the host, because an API refuses plain HTTP elsewhere.
+// An address that begins with https:// is its own URL.
 func APIURL(address string) string {
+	if strings.HasPrefix(address, cardAPI) {
+		return address
+	}
 	if host, _, err := net.SplitHostPort(address); err == nil && local(host) {
 		return "http://" + address
 	}

@@ -51,7 +51,8 @@ func ParseIntroduction(data []byte) (i Introduction, err error) {
 // hashedPart returns the nodes without what no hash covers.
 func hashedPart(nodes []Node) (list []Node) {
 	for _, n := range nodes {
-		list = append(list, Node{Key: n.Key, First: n.First, Addr: n.Addr})
+		n.API = n.Card().node().API
+		list = append(list, n)
 	}
 	return list
 }
@@ -190,7 +191,8 @@ func (r *Roster) copyAPIs(dir string) {
 	r.Nodes = slices.Clone(r.Nodes)
 	for i, n := range r.Nodes {
 		for _, o := range old.Nodes {
-			if o.Key.Equal(n.Key) || o.Addr == n.Addr { // it may have a new key
+			stays := o.Key.Equal(n.Key) || o.Addr == n.Addr        // it may have a new key
+			if stays && o.Card().API == "" && n.Card().API == "" { // an API on a card is the same at all nodes
 				r.Nodes[i].API = o.API
 			}
 		}

@@ -20,17 +20,75 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/names"
 	"abad/internal/release"
 	"abad/internal/system"
 	"abad/internal/text"
 )
 
 // Card introduces a member to the others who found a cluster with it. As text it is
-// ADDRESS/KEY, where KEY has 72 hexadecimal digits: the node's public key, and a checksum
+// [NAME@]ADDRESS[/API]/KEY, where KEY has 72 hexadecimal digits: the node's public key, and a checksum
 // of the whole card.
 type Card struct {
 	Key  ed25519.PublicKey
 	Addr string // host:port (UDP) for peers
+	Name string // can be ""
+	API  string // host:port (TCP) at which the member serves clients over TLS; can be ""
+}
+
+// detailsFormat is the format of a file in which members have names or APIs from their cards.
+const detailsFormat = 5
+
+// Detailed reports whether a card has a name or an API. Releases before format 5 cannot read those.
+func Detailed(cards []Card) bool {
+	return slices.ContainsFunc(cards, func(c Card) bool { return c.Name != "" || c.API != "" })
+}
+
+// Names returns the names on cards.
+func Names(cards []Card) (list names.List) {
+	for _, c := range cards {
+		list = append(list, c.Name)
+	}
+	return list
+}
+
+// Who returns the member's address, with its name if it has one: "alice@alice.example:7400".
+func (c Card) Who() string {
+	if c.Name == "" {
+		return c.Addr
+	}
+	return c.Name + "@" + c.Addr
+}
+
+// head returns what comes before the key.
+func (c Card) head() string {
+	if c.API == "" {
+		return c.Who()
+	}
+	return c.Who() + "/" + c.API
+}
+
+// node returns the member's entry in a roster.
+func (c Card) node() Node {
+	n := Node{Key: c.Key, Addr: c.Addr, Name: c.Name}
+	if c.API != "" {
+		n.API = cardAPI + c.API
+	}
+	return n
+}
+
+// validate checks everything but the key.
+func (c Card) validate() error {
+	err := checkAddress(c.Addr, false)
+	if err == nil && c.Name != "" {
+		err = names.Check(c.Name)
+	}
+	if err == nil && c.API != "" {
+		if err = checkAddress(c.API, false); err != nil {
+			err = fmt.Errorf("the API address: %w", err)
+		}
+	}
+	return err
 }
 
 // MaxFounders is the number of members that can found a cluster. With more, the commitments
@@ -41,12 +99,12 @@ const MaxFounders = 108
 const cardCheck = 4
 
 func (c Card) check() []byte {
-	sum := sha256.Sum256(fmt.Appendf(nil, "abad/card/v1/%s/%x", c.Addr, []byte(c.Key)))
+	sum := sha256.Sum256(fmt.Appendf(nil, "abad/card/v1/%s/%x", c.head(), []byte(c.Key)))
 	return sum[:cardCheck]
 }
 
 // String returns the text of the card.
-func (c Card) String() string { return fmt.Sprintf("%s/%x%x", c.Addr, []byte(c.Key), c.check()) }
+func (c Card) String() string { return fmt.Sprintf("%s/%x%x", c.head(), []byte(c.Key), c.check()) }
 
 // ParseCard reads the text of a card.
 func ParseCard(card string) (c Card, err error) {
@@ -54,20 +112,27 @@ func ParseCard(card string) (c Card, err error) {
 		return c, err
 	}
 	card = text.Unquote(card)
-	address, digits, ok := strings.Cut(card, "/")
-	data, err := hex.DecodeString(digits)
-	if !ok || err != nil || len(data) != ed25519.PublicKeySize+cardCheck {
+	cut := strings.LastIndexByte(card, '/')
+	data, err := hex.DecodeString(card[cut+1:])
+	if cut < 0 || err != nil || len(data) != ed25519.PublicKeySize+cardCheck {
 		return c, fmt.Errorf("%.300q is not a node identity: expected ADDRESS/KEY with %d hexadecimal digits in KEY%s", card, 2*(ed25519.PublicKeySize+cardCheck), text.Oddity(card))
 	}
-	c = Card{Key: data[:ed25519.PublicKeySize], Addr: address}
-	if !slices.Equal(c.check(), data[ed25519.PublicKeySize:]) {
+	c.Key = data[:ed25519.PublicKeySize]
+	c.Addr, c.API, _ = strings.Cut(card[:cut], "/")
+	if name, address, named := strings.Cut(c.Addr, "@"); named {
+		c.Name, c.Addr = name, address
+	}
+	if c.head() != card[:cut] || !slices.Equal(c.check(), data[ed25519.PublicKeySize:]) {
 		return c, fmt.Errorf("invalid node identity: checksum mismatch: %.300q%s", card, text.Oddity(card))
 	}
-	return c, checkAddress(address, false)
+	return c, c.validate()
 }
 
 // cardLines returns the text that [ParseCards] reads.
 func cardLines(cards []Card) (lines []byte) {
+	if Detailed(cards) {
+		lines = fmt.Appendln(lines, "format", detailsFormat)
+	}
 	for _, c := range cards {
 		lines = fmt.Appendln(lines, c)
 	}
@@ -88,7 +153,8 @@ func parseCards(file string, data []byte) (cards []Card, err error) {
 	if data, err = release.Text(file, data); err != nil {
 		return nil, err
 	}
-	keys, places := map[string]int{}, map[string]int{}
+	keys, places, apis := map[string]int{}, map[string]int{}, map[string]int{}
+	var taken names.List
 	for number, line := range text.Lines(data) {
 		cells := text.List(line) // a spreadsheet adds empty cells and rows
 		if len(cells) == 0 {
@@ -103,10 +169,16 @@ func parseCards(file string, data []byte) (cards []Card, err error) {
 		if err == nil && places[addressKey(c.Addr)] > 0 {
 			err = fmt.Errorf("the same address as in line %d: %s", places[addressKey(c.Addr)], c.Addr)
 		}
+		if err == nil && c.API != "" && apis[addressKey(c.API)] > 0 {
+			err = fmt.Errorf("the same API address as in line %d: %s", apis[addressKey(c.API)], c.API)
+		}
+		if err == nil && len(cards) <= MaxFounders { // a longer list is refused below
+			err = taken.Add(c.Name)
+		}
 		if err != nil {
 			return nil, fmt.Errorf("%s:%d: %w", file, number, err)
 		}
-		keys[string(c.Key)], places[addressKey(c.Addr)] = number, number
+		keys[string(c.Key)], places[addressKey(c.Addr)], apis[addressKey(c.API)] = number, number, number
 		cards = append(cards, c)
 	}
 	switch {
@@ -131,7 +203,7 @@ func clusterOf(cards []Card, rules bft.Rules) bft.Hash {
 		Rules  bft.Rules  `cbor:"3,keyasint,omitempty"`
 	}{Domain: "abad/founding/v1", Window: uint64(DefaultWindow), Rules: rules}
 	for _, c := range cards {
-		w.Cards = append(w.Cards, []string{c.Addr, hex.EncodeToString(c.Key)})
+		w.Cards = append(w.Cards, []string{c.head(), hex.EncodeToString(c.Key)})
 	}
 	return bft.Sum(codec.Marshal(w))
 }
@@ -148,17 +220,24 @@ const (
 var ErrFounded = errors.New("the node already belongs to a cluster")
 
 // NewCard makes the home of a node that will found a cluster with others, and returns its
-// card. If the home is there already, it returns the card again. address is where the others
-// reach the node, and api is the port for clients on its own machine.
-func NewCard(dir, address string, api int, random io.Reader) (Card, error) {
+// card. That is the given one with a new key. If the home is there already, it returns its card
+// again. api is the port for clients on its own machine.
+func NewCard(dir string, card Card, api int, random io.Reader) (Card, error) {
 	if err := finishTransaction(dir); err != nil {
 		return Card{}, err
 	}
 	data, err := read(filepath.Join(dir, CardFile), maxKey, false)
 	if err == nil {
 		c, err := ParseCard(string(data))
-		if err == nil && address != "" && address != c.Addr {
-			err = fmt.Errorf("%s already has a node identity with the address %s: delete the whole directory %[1]s to create another one", dir, c.Addr)
+		for _, part := range []struct{ what, has, given string }{{"address", c.Addr, card.Addr}, {"name", c.Name, card.Name}, {"API address", c.API, card.API}} {
+			if err != nil || part.given == "" || part.given == part.has {
+				continue
+			}
+			has := "the " + part.what + " " + part.has
+			if part.has == "" {
+				has = "no " + part.what
+			}
+			err = fmt.Errorf("%s already has a node identity with %s: delete the whole directory %[1]s to create another one", dir, has)
 		}
 		return c, err
 	}
@@ -168,10 +247,10 @@ func NewCard(dir, address string, api int, random io.Reader) (Card, error) {
 	if err := checkEmpty(dir); err != nil {
 		return Card{}, err
 	}
-	if err := checkAddress(address, false); err != nil {
+	if err := card.validate(); err != nil {
 		return Card{}, err
 	}
-	host, port, _ := net.SplitHostPort(address)
+	host, port, _ := net.SplitHostPort(card.Addr)
 	apiPort, err := portAbove("API port", api, 0)
 	if err != nil {
 		return Card{}, err
@@ -184,7 +263,8 @@ func NewCard(dir, address string, api int, random io.Reader) (Card, error) {
 	if err != nil {
 		return Card{}, err
 	}
-	at, card := newSpot(host, port, apiPort, false, false), Card{Key: private.Public().(ed25519.PublicKey), Addr: address}
+	at := newSpot(host, port, apiPort, false, false)
+	card.Key = private.Public().(ed25519.PublicKey)
 	if err := makeData(dir); err != nil {
 		return Card{}, err
 	}
@@ -346,7 +426,7 @@ func fingerprint(list bft.Hash) string {
 func (f *Founding) Finish(group coin.Group, secret coin.Secret) error {
 	r := Roster{Cluster: f.Cluster, Window: DefaultWindow, Group: group, Rules: f.Rules}
 	for _, c := range f.Members {
-		r.Nodes = append(r.Nodes, Node{Key: c.Key, Addr: c.Addr})
+		r.Nodes = append(r.Nodes, c.node())
 	}
 	if err := (&Home{Dir: f.Dir, Roster: r}).SetShare(secret); err != nil {
 		return err

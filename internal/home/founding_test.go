@@ -19,7 +19,7 @@ func cards(t *testing.T, n int) (dirs []string, list []string) {
 	t.Helper()
 	for i := range n {
 		dir := filepath.Join(t.TempDir(), "home")
-		c, err := NewCard(dir, fmt.Sprintf("127.0.0.1:%d", 7400+i), 7500+i, rand.Reader)
+		c, err := NewCard(dir, Card{Addr: fmt.Sprintf("127.0.0.1:%d", 7400+i)}, 7500+i, rand.Reader)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -101,10 +101,10 @@ func TestFoundersHaveTheSameList(t *testing.T) {
 	if _, err := Found(t.TempDir(), first.Members); err == nil {
 		t.Error("a home without a card")
 	}
-	if _, err := NewCard(dirs[0], "h:1", 7500, rand.Reader); err == nil {
+	if _, err := NewCard(dirs[0], Card{Addr: "h:1"}, 7500, rand.Reader); err == nil {
 		t.Error("a second card with another address")
 	}
-	if c, err := NewCard(dirs[0], "", 7500, rand.Reader); err != nil || c.String() != first.Members[0].String() {
+	if c, err := NewCard(dirs[0], Card{}, 7500, rand.Reader); err != nil || c.String() != first.Members[0].String() {
 		t.Errorf("the card again: %v, %v", c, err)
 	}
 }

@@ -180,7 +180,9 @@ func (h *Home) NextCard(random io.Reader) (Card, error) {
 	if err != nil {
 		return Card{}, err
 	}
-	return Card{Key: key.Public().(ed25519.PublicKey), Addr: h.Roster.Nodes[h.Self].Addr}, nil
+	card := h.Roster.Nodes[h.Self].Card()
+	card.Key = key.Public().(ed25519.PublicKey)
+	return card, nil
 }
 
 // switchToNextKey replaces the node's key if the roster has the next one.

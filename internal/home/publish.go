@@ -234,6 +234,8 @@ func (m members) urls(old []string, known []Card, host, port string) (urls []str
 			urls = append(urls, "https://"+net.JoinHostPort(host, port))
 		case at >= 0 && at < len(old):
 			urls = append(urls, old[at])
+		case card.API != "":
+			urls = append(urls, cardAPI+card.API)
 		default:
 			urls = append(urls, "https://"+net.JoinHostPort(its, port))
 		}

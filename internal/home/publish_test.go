@@ -421,7 +421,7 @@ func TestPublishIntoACopy(t *testing.T) {
 func TestPublishForgetsWhoLeft(t *testing.T) {
 	homes, operator := secured(t)
 	dir := filepath.Join(t.TempDir(), "erin")
-	card, err := NewCard(dir, "e.example:7400", 7500, rand.Reader)
+	card, err := NewCard(dir, Card{Addr: "e.example:7400"}, 7500, rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -464,7 +464,7 @@ func TestPublishRefuses(t *testing.T) {
 	full := t.TempDir()
 	put(t, filepath.Join(full, "notes"), nil)
 	card := filepath.Join(t.TempDir(), "erin")
-	if _, err := NewCard(card, "e.example:7400", 7500, rand.Reader); err != nil {
+	if _, err := NewCard(card, Card{Addr: "e.example:7400"}, 7500, rand.Reader); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ dir, operator, want string }{

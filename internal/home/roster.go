@@ -15,6 +15,7 @@ import (
 	"abad/bft"
 	"abad/coin"
 	"abad/internal/codec"
+	"abad/internal/names"
 	"abad/internal/text"
 	"abad/ledger"
 )
@@ -47,7 +48,22 @@ type Node struct {
 	// First is the key that the roster hash covers, if abad rekey of the first release has replaced it since.
 	First ed25519.PublicKey
 	Addr  string // host:port (UDP) for peers
-	API   string // host:port (TCP) for clients; "" if it is not known
+	// API is where clients reach the node, see [APIURL]; "" if it is not known. https://host:port comes from the
+	// member's card, and the members agree on it like on Addr. A bare host:port is a note in this one file.
+	API  string
+	Name string // can be ""
+}
+
+// cardAPI begins an API that is on the member's card.
+const cardAPI = "https://"
+
+// Card returns the member's card.
+func (n Node) Card() Card {
+	c := Card{Key: n.Key, Addr: n.Addr, Name: n.Name}
+	if api, agreed := strings.CutPrefix(n.API, cardAPI); agreed {
+		c.API = api
+	}
+	return c
 }
 
 // named returns the key that the roster hash covers.
@@ -79,7 +95,7 @@ type rosterWire struct {
 }
 
 // Hash returns the roster hash. It is the SHA-256 of the canonical encoding of
-// everything except for the addresses and the rules, see [rulesComment].
+// everything except for the addresses, the names and the rules, see [rulesComment].
 func (r Roster) Hash() bft.Hash {
 	w := rosterWire{Domain: "abad/roster/v1", Cluster: r.Cluster, Era: r.Ended.Era(), Window: uint64(r.Window), Group: r.Group, Ended: r.Ended}
 	for _, n := range r.Nodes {
@@ -106,6 +122,12 @@ func (r Roster) Index(key ed25519.PublicKey) (bft.ID, bool) {
 	return bft.ID(i), i >= 0
 }
 
+// Names returns the names of the members.
+func (r Roster) Names() names.List { return Names(r.Cards()) }
+
+// Label returns what a sentence calls a member: "alice", or else "node 2".
+func (r Roster) Label(id bft.ID) string { return r.Names().Label(id) }
+
 // rosterFile is cluster.toml.
 type rosterFile struct {
 	Cluster bft.Hash
@@ -128,6 +150,7 @@ type rosterFile struct {
 		Key          string
 		NewKey       string `toml:"new_key"`
 		Address, API string
+		Name         string
 	}
 }
 
@@ -183,17 +206,23 @@ func ParseRoster(file string, data []byte) (Roster, error) {
 
 func (f rosterFile) nodes(d *document, r *Roster) {
 	keys, places := make(map[string]int), make(map[string]int)
+	var taken names.List
 	for i, n := range f.Node {
 		if n.Index != i {
 			d.wrong("node.index", i, "it is %d, expected %d: nodes must be listed in order", n.Index, i)
 		}
-		node := Node{Key: d.nodeKey("node.key", i, n.Key), Addr: n.Address, API: n.API}
+		node := Node{Key: d.nodeKey("node.key", i, n.Key), Addr: n.Address, API: n.API, Name: n.Name}
 		if n.NewKey != "" {
 			node.First, node.Key = node.Key, d.nodeKey("node.new_key", i, n.NewKey)
 		}
 		d.address("node.address", i, n.Address, false)
 		if n.API != "" {
-			d.address("node.api", i, n.API, false)
+			d.address("node.api", i, strings.TrimPrefix(n.API, cardAPI), false)
+		}
+		if i < bft.MaxNodes { // a longer list is refused later
+			if err := taken.Add(n.Name); err != nil {
+				d.wrong("node.name", i, "%w", err)
+			}
 		}
 		for _, key := range []ed25519.PublicKey{node.Key, node.named()} {
 			if first, taken := keys[string(key)]; taken && first != i {
@@ -244,6 +273,10 @@ func (f rosterFile) former(d *document, r *Roster) {
 // Encode returns cluster.toml.
 func (r Roster) Encode() []byte {
 	var b bytes.Buffer
+	detailed := Detailed(r.Cards())
+	if detailed {
+		fmt.Fprintf(&b, "format = %d\n\n", detailsFormat)
+	}
 	fmt.Fprintf(&b, `# The membership of a cluster: its nodes, and everything that they must agree on. This
 # file is the same on all nodes. You can edit address and api; do so on every node.
 # Everything else is fixed for the era and protected by roster_hash.
@@ -280,8 +313,15 @@ commitments = [
 # The nodes in order. key: the node's Ed25519 public key. address: where peers reach the
 # node (UDP). api: where clients reach it (HTTP); optional.
 `)
+	if detailed {
+		b.WriteString("# Like address, name and an api that begins with https:// must be the same on all nodes.\n")
+	}
 	for i, n := range r.Nodes {
-		fmt.Fprintf(&b, "\n[[node]]\nindex = %d\nkey = %q\naddress = %q\n", i, hex.EncodeToString(n.named()), n.Addr)
+		fmt.Fprintf(&b, "\n[[node]]\nindex = %d\n", i)
+		if n.Name != "" {
+			fmt.Fprintf(&b, "name = %q\n", n.Name)
+		}
+		fmt.Fprintf(&b, "key = %q\naddress = %q\n", hex.EncodeToString(n.named()), n.Addr)
 		if n.First != nil {
 			fmt.Fprintf(&b, "new_key = %q\n", hex.EncodeToString(n.Key))
 		}
@@ -441,7 +481,7 @@ func (r Roster) String() string {
 // Cards returns the cards of the present members.
 func (r Roster) Cards() (cards []Card) {
 	for _, n := range r.Nodes {
-		cards = append(cards, Card{Key: n.Key, Addr: n.Addr})
+		cards = append(cards, n.Card())
 	}
 	return cards
 }
@@ -454,7 +494,7 @@ func (r Roster) Next(c Change, group coin.Group, last bft.Tip) Roster {
 	}
 	next.Former[len(next.Former)-1].Kept = group.PublicKey().String() == r.Group.PublicKey().String()
 	for _, m := range c.Members {
-		next.Nodes = append(next.Nodes, Node{Key: m.Key, Addr: m.Addr})
+		next.Nodes = append(next.Nodes, m.node())
 	}
 	return next
 }
@@ -482,12 +522,12 @@ func (r Roster) reopened() (eras []uint64) {
 }
 
 // Members returns the hash of everything in the roster that is known before the era begins. That includes
-// the addresses: a node that was away has them from the others.
+// what is on the cards: a node that was away has them from the others.
 func (r Roster) Members() bft.Hash {
 	r.Ended = nil
 	list := []string{"abad/members/v1", r.Hash().String()}
 	for _, n := range r.Nodes {
-		list = append(list, n.Addr)
+		list = append(list, n.Card().head())
 	}
 	if r.Rules > 0 {
 		list = append(list, "rules since "+strings.Join(r.rulesSince(), ", "))

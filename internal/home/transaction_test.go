@@ -114,11 +114,11 @@ func TestOddDirectories(t *testing.T) {
 	if list, err := StoredChanges(dir); len(list) != 1 {
 		t.Errorf("the name of the home is taken for a pattern: %v", err)
 	}
-	if _, err := NewCard(dir, "a.example:1", 1, strings.NewReader(strings.Repeat("x", 32))); !errors.Is(err, fs.ErrExist) {
+	if _, err := NewCard(dir, Card{Addr: "a.example:1"}, 1, strings.NewReader(strings.Repeat("x", 32))); !errors.Is(err, fs.ErrExist) {
 		t.Error(err)
 	}
 	do(t, os.RemoveAll(filepath.Join(dir, changeDir)))
-	if _, err := NewCard(dir, "a.example:1", 1, strings.NewReader(strings.Repeat("x", 32))); err != nil {
+	if _, err := NewCard(dir, Card{Addr: "a.example:1"}, 1, strings.NewReader(strings.Repeat("x", 32))); err != nil {
 		t.Errorf("new volumes: %v", err)
 	}
 

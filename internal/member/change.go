@@ -90,6 +90,23 @@ func check(c home.Change, r home.Roster) error {
 	return nil
 }
 
+// detailsRules are the first rules that only programs know which also read the names and APIs on cards.
+const detailsRules bft.Rules = 3
+
+// checkReaders returns an error if a change brings the first names or APIs, and a member that stays may be unable to
+// read them. The others would go on without it.
+func checkReaders(c home.Change, r home.Roster, self bft.ID, peers []net.PeerStats) error {
+	if !home.Detailed(c.Members) || home.Detailed(r.Cards()) || r.Rules >= detailsRules {
+		return nil
+	}
+	for _, m := range c.Members {
+		if id, stays := r.Index(m.Key); stays && id != self && peers[id].Rules < detailsRules {
+			return fmt.Errorf("node %d has not been seen running a release that supports names and API addresses: upgrade and start it, or make the change without them", id)
+		}
+	}
+	return nil
+}
+
 // awaitEnd is the [job] of a running node: it prepares the next era until this one has ended.
 func (n *Node) awaitEnd(ctx context.Context) (news, error) {
 	ctx, cancel := context.WithCancel(ctx)
@@ -173,6 +190,9 @@ func (n *Node) keepMaking(ctx context.Context, c home.Change) {
 func (n *Node) makeNext(ctx context.Context, c home.Change) error {
 	roster := n.Home.Roster
 	if err := check(c, roster); err != nil {
+		return err
+	}
+	if err := checkReaders(c, roster, n.Home.Self, n.Node.Transport().Stats().Peers); err != nil {
 		return err
 	}
 	// The era cannot end without its beacons, and takes no more values then. So old blocks get theirs first.

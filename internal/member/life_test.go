@@ -343,7 +343,7 @@ func goesToTheOthers(t *testing.T, list func(dir string, cards []home.Card) (bft
 	for i := range 4 {
 		defer freeport.Release(first + i)
 		dir := filepath.Join(t.TempDir(), "home")
-		card, err := home.NewCard(dir, freeport.Addr(first+i), first+i, rand.Reader)
+		card, err := home.NewCard(dir, home.Card{Addr: freeport.Addr(first + i)}, first+i, rand.Reader)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -232,7 +232,7 @@ func (p *progress) update(members []keygen.Member) {
 		default:
 			continue
 		}
-		missing, why = append(missing, p.members[i].Addr+says), append(why, p.members[i].Addr+says+reason)
+		missing, why = append(missing, p.members[i].Who()+says), append(why, p.members[i].Who()+says+reason)
 	}
 	text := fmt.Sprintf("%s: connected %d of %d members, dealt %d, rows held %d, key shares %d", p.what, here, len(members), dealt, rows, shares)
 	full := strings.Join(append([]string{text}, why...), "; ")

@@ -213,7 +213,7 @@ func TestStopAtEveryMomentOfAFounding(t *testing.T) {
 		for i := range 2 {
 			defer freeport.Release(first + i)
 			dir := filepath.Join(t.TempDir(), "home")
-			card, err := home.NewCard(dir, freeport.Addr(first+i), first+i, rand.Reader)
+			card, err := home.NewCard(dir, home.Card{Addr: freeport.Addr(first + i)}, first+i, rand.Reader)
 			if err != nil {
 				t.Fatal(err)
 			}

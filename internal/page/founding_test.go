@@ -28,7 +28,7 @@ func TestFounding(t *testing.T) {
 	dir, api := t.TempDir(), first+4
 	var cards []home.Card
 	for i := range 4 {
-		card, err := home.NewCard(filepath.Join(dir, fmt.Sprint(i)), freeport.Addr(first+i), api, rand.Reader)
+		card, err := home.NewCard(filepath.Join(dir, fmt.Sprint(i)), home.Card{Addr: freeport.Addr(first + i)}, api, rand.Reader)
 		if err != nil {
 			t.Fatal(err)
 		}

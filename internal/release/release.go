@@ -21,7 +21,8 @@ import (
 //	2  next-members.txt with the line keep-key; the snapshot of an application under rules 1
 //	3  coin.key in an era with rules 2 of the log
 //	4  a proof with headers; coin.key in an era with rules 3
-const Format = 4
+//	5  cluster.toml and lists of identities with the names or API addresses of members
+const Format = 5
 
 // NewerError says that only a newer release can read something.
 type NewerError struct {

@@ -11,7 +11,7 @@ import (
 	clean "abad/internal/text"
 )
 
-const sentence = "x.toml was written by a newer release (format 9, this program supports 4): run that release"
+const sentence = "x.toml was written by a newer release (format 9, this program supports 5): run that release"
 
 func TestText(t *testing.T) {
 	for text, rest := range map[string]string{
