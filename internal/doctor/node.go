@@ -2,6 +2,7 @@ package doctor
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	stdnet "net"
@@ -33,6 +34,7 @@ func (e *examination) askNode(ctx context.Context) {
 	defer cancel()
 	st, err := node.Status(limited)
 	var refused *client.Error
+	var untrusted *tls.CertificateVerificationError
 	switch {
 	case errors.As(err, &refused) && (refused.Status == http.StatusUnauthorized || refused.Status == http.StatusForbidden):
 		e.locked = true
@@ -42,6 +44,10 @@ func (e *examination) askNode(ctx context.Context) {
 	case errors.As(err, &refused) && refused.Status == http.StatusServiceUnavailable && refused.Hint != "":
 		e.locked = true
 		e.fail("node", refused.Hint, "it is not ready: %s", refused.Message)
+	case errors.As(err, &untrusted):
+		e.locked = true
+		e.fail("node", "if the certificate is the node's, renew it with abad access; otherwise another service has the api address of config.toml",
+			"its API responds, but this command does not trust its TLS certificate: %v", untrusted.Err)
 	case err != nil:
 		e.fail("node", "is another service listening on the api address of config.toml?", "no status from %s: %v", e.home.Config.API, err)
 	case e.home.Self >= 0 && st.Cluster != e.home.Roster.Cluster || st.Node != e.home.Self:

@@ -52,13 +52,13 @@ func (s *Survey) Problems() []Problem {
 // barriers lists the reasons why nodes did not let the command in. The same reason at
 // several nodes is one problem.
 func (s *Survey) barriers() (list []Problem) {
-	var reasons []string
-	at := map[string][]string{} // the nodes, by reason
+	var reasons []obstacle
+	at := map[obstacle][]string{} // the nodes, by reason
 	for _, a := range s.Answers {
 		if !a.Barred() {
 			continue
 		}
-		reason := barrier(a.Err).Error()
+		reason := barrier(a.Err)
 		if len(at[reason]) == 0 {
 			reasons = append(reasons, reason)
 		}
@@ -66,21 +66,37 @@ func (s *Survey) barriers() (list []Problem) {
 	}
 	for _, reason := range reasons {
 		text := "%s responds, but denies access: %s"
-		if len(at[reason]) > 1 {
+		if reason.untrusted {
+			text = "this client does not trust the TLS certificate of %s: %s"
+		} else if len(at[reason]) > 1 {
 			text = "%s respond, but deny access: %s"
 		}
-		list = append(list, Problem{nil, fmt.Sprintf(text, strings.Join(at[reason], ", "), reason)})
+		list = append(list, Problem{nil, fmt.Sprintf(text, strings.Join(at[reason], ", "), reason.text)})
 	}
 	return list
 }
 
-// barrier returns why a node did not let the command in. What the client says around an
-// untrusted certificate, "no answer", is not true of the cluster.
-func barrier(err error) error {
+// obstacle is why a command has not got in.
+type obstacle struct {
+	text      string
+	untrusted bool // it is the client that refuses the node
+}
+
+func barrier(err error) obstacle {
 	if untrusted, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
-		return untrusted.Err
+		return obstacle{untrusted.Err.Error(), true}
 	}
-	return err
+	return obstacle{text: err.Error()}
+}
+
+// untrusted counts the nodes whose certificates this client refuses.
+func (s *Survey) untrusted() (count int) {
+	for _, a := range s.Answers {
+		if a.Err != nil && barrier(a.Err).untrusted {
+			count++
+		}
+	}
+	return count
 }
 
 func nodes(list ...int) []int {

@@ -136,7 +136,13 @@ func TestProblems(t *testing.T) {
 		}, "node 0, node 1 respond", 1, "partly unknown: 2 of 4 nodes denied access: 1 more node may fail"},
 		{"no trust", func(s *Survey) {
 			s.Answers[2].Err = fmt.Errorf("get: %w", &tls.CertificateVerificationError{Err: errors.New("x")})
-		}, "node 2 responds, but denies access: x", 1, "partly unknown: 1 of 4 nodes denied access: 1 more node may fail"},
+		}, "this client does not trust the TLS certificate of node 2: x", 1, "partly unknown: this client does not trust the TLS certificates of 1 of 4 nodes: 1 more node may fail"},
+		{"no trust or token", func(s *Survey) {
+			for i := range s.Answers {
+				s.Answers[i].Err = &tls.CertificateVerificationError{Err: errors.New("x")}
+			}
+			s.Answers[3].Err = &client.Error{Status: 401, Message: "a token is required"}
+		}, "this client does not trust", 2, "unknown: 1 of 4 nodes denied access, and this client does not trust the TLS certificates of 3 of 4 nodes"},
 		{"busy", func(s *Survey) {
 			s.Answers[2].Err = &client.Error{Status: 429, Message: "busy"}
 		}, "node 2 answers with an error", 1, "degraded, 1 problem: no further node may fail"},

@@ -33,7 +33,9 @@ func (s *Survey) row(a Answer) Row {
 		r.Node = fmt.Sprint(a.Node)
 	}
 	r.Sees = s.Sees(a)
-	if a.Barred() {
+	if a.Barred() && barrier(a.Err).untrusted {
+		r.State = "not trusted"
+	} else if a.Barred() {
 		r.State = "access denied"
 	}
 	if errors.Is(a.Err, ErrStranger) {
@@ -140,8 +142,11 @@ func (s *Survey) Print(out io.Writer) error {
 // fail.
 func (s *Survey) Verdict() string {
 	n, barred := s.Nodes(), s.barred()
-	if n == 0 && barred > 0 {
+	if n == 0 && barred == len(s.Answers) && barred > 0 && s.untrusted() == 0 {
 		return "unknown: all nodes deny access"
+	}
+	if n == 0 && barred > 0 {
+		return "unknown: " + s.whyBarred(len(s.Answers))
 	}
 	if n == 0 {
 		return "no node answers"
@@ -152,7 +157,7 @@ func (s *Survey) Verdict() string {
 	case problems > 0:
 		text = fmt.Sprintf("%s, %d %s", s.State(), problems, plural("problem", problems))
 	case barred > 0:
-		text = fmt.Sprintf("partly unknown: %d of %d nodes denied access", barred, n)
+		text = "partly unknown: " + s.whyBarred(n)
 	}
 	switch spare := s.Spare(); {
 	case spare < 0:
@@ -162,6 +167,19 @@ func (s *Survey) Verdict() string {
 	default:
 		return text + fmt.Sprintf(": %d more %s may fail", spare, plural("node", spare))
 	}
+}
+
+// whyBarred says how many of n nodes refuse this client, and how many it refuses.
+func (s *Survey) whyBarred(n int) string {
+	var parts []string
+	untrusted := s.untrusted()
+	if denied := s.barred() - untrusted; denied > 0 {
+		parts = append(parts, fmt.Sprintf("%d of %d nodes denied access", denied, n))
+	}
+	if untrusted > 0 {
+		parts = append(parts, fmt.Sprintf("this client does not trust the TLS certificates of %d of %d nodes", untrusted, n))
+	}
+	return strings.Join(parts, ", and ")
 }
 
 // State is the word for a cluster with problems. A broken one decides nothing, or cannot be relied on.
