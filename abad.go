@@ -22,6 +22,7 @@ package abad
 import (
 	"context"
 	"crypto/x509"
+	"fmt"
 	"io"
 	"log/slog"
 	"net"
@@ -137,6 +138,20 @@ func (n *Node) URL() string { return n.member.URL }
 // need it, because they are read again whenever their files change.
 func (n *Node) Reload() { n.member.Reload() }
 
+// ReadCluster returns the configuration of a client that uses all nodes in a cluster.toml with this token. It verifies their
+// TLS certificates and the cluster's signatures with the keys in that file.
+func ReadCluster(file, token string) (client.Config, error) {
+	r, err := home.ReadRoster(file)
+	if err != nil {
+		return client.Config{}, err
+	}
+	urls := r.URLs(token)
+	if len(urls) == 0 {
+		return client.Config{}, fmt.Errorf("%s lists no API addresses", file)
+	}
+	return client.Config{URL: urls[0], Others: urls[1:], Token: token, Members: r.Pins(urls...), Key: r.Group.PublicKey()}, nil
+}
+
 // FollowConfig describes a read-only follower.
 type FollowConfig struct {
 	// Dir is its home. Follow makes it, and keeps the log there.
@@ -147,7 +162,7 @@ type FollowConfig struct {
 	// Roster is the path of the cluster's cluster.toml, from somebody you trust.
 	Roster string
 	// Nodes are the nodes to ask, each by itself: Others is ignored. They need no trust, and can be other
-	// followers.
+	// followers. One without a URL stands for the members whose APIs are in the membership, also after a change.
 	Nodes []client.Config
 	// Reload makes the follower do what [Node.Reload] does, each time it delivers a signal. It can be nil.
 	Reload <-chan os.Signal

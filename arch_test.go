@@ -31,7 +31,6 @@ var house = []room{
 	{"badgerdir", ""},
 	{"freeport", ""},
 	{"release", "text"},
-	{"access", "text"},
 	{"page", ""},
 	{"c2sp", "text"},
 	{"tiles", "system"},
@@ -39,6 +38,7 @@ var house = []room{
 	// The rules: values, no IO.
 	{"bft", ""},
 	{"names", "text bft"},
+	{"access", "text codec pace bft"},
 	{"batch", "lanes bft"},
 	{"coin/bls12381", ""},
 	{"coin", "codec bft coin/bls12381"},
@@ -69,7 +69,7 @@ var house = []room{
 	{"api", "bft batch topic"},
 	{"topictree", "bft topic api"},
 	{"proof", "text codec release bft batch coin seal topic ledger decision attest api topictree"},
-	{"client", "text pace bft batch coin seal topic api proof"},
+	{"client", "text pace access bft batch coin seal topic api proof"},
 	{"probe", ""},
 	{"app", "text probe codec pace system badgerdir release access bft batch coin seal api client"},
 
@@ -98,7 +98,7 @@ var house = []room{
 	{"node/transfer", "codec pace bft ledger replica store retry net logstore logsync repair node/head node/peers node/rollback node/catchup"},
 	{"node/outcomes", "text codec pace system bft batch coin aba ledger decision agree outcome handover replica store retry fresh logstore node/head node/peers node/spelling node/signer node/mempool node/transfer"},
 	{"node/offline", "codec pace bft ledger store net wire logstore beacons repair node/head node/peers node/rollback node/transfer node/outcomes"},
-	{"node", "codec pace system bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore beacons unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/transfer node/outcomes node/offline topic topics"},
+	{"node", "codec pace system access bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore beacons unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/transfer node/outcomes node/offline topic topics"},
 	{"metrics", "store net api health node/peers node/mempool node"},
 	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore beacons unseal transparency node/peers node/spelling node/attester node/mempool node/transfer node/outcomes node codec topic topics"},
 	{"member", "text names pace system access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore beacons follow transparency node/mempool node/offline node metrics server"},
@@ -154,7 +154,7 @@ var apart = []room{
 	{"generals", "text bft coin aba decision coin/cointest"},
 	{"netem", "text"},
 	{"attack", "codec pace bft batch coin seal rbc aba acs ledger decision net wire logsync client home"},
-	{"bench", "text pace system bft batch coin seal net api client netem chart topic"},
+	{"bench", "text pace system access bft batch coin seal net api client netem chart topic"},
 	{"lab", "text pace freeport access bft batch coin aba decision api proof client app home survey examples/play generals netem attack bench topic"},
 	{"cmd/abad", "codec text names pace system freeport release access c2sp tiles bft batch coin seal ledger store api proof client home keygen logstore transparency node/offline node server member . survey top doctor examples/play sim sim/play sim/play/web sim/flp generals netem attack bench lab topic topic/sshkey"},
 }

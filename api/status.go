@@ -153,6 +153,11 @@ type LogLevel struct {
 	Level string `json:"level"` // "debug", "info", "warn" or "error"
 }
 
+// TokenLists has the lists of member tokens that are not revoked. Each is signed by its member.
+type TokenLists struct {
+	Lists [][]byte `json:"lists"`
+}
+
 // Range is the blocks from First to Last.
 type Range struct {
 	First uint64 `json:"first"`

@@ -19,6 +19,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/client"
+	"abad/internal/access"
 	"abad/internal/pace"
 	"abad/internal/text"
 )
@@ -216,7 +217,7 @@ func newDoor(c Config, base string) (*door, error) {
 	}
 	d := &door{
 		url: u, most: maxAnswer + maxLine*int64(c.Bulk), header: http.Header{"Content-Type": {"application/octet-stream"}, "User-Agent": {"abad"}}, patience: c.Patience,
-		tls: &tls.Config{MinVersion: tls.VersionTLS13, RootCAs: c.Client.RootCAs, ServerName: u.Hostname()},
+		tls: access.ClientTLS(u.Hostname(), c.Client.Members[access.HostPort(u)], c.Client.RootCAs),
 	}
 	if token := text.Trim(c.Client.Token); token != "" {
 		d.header.Set("Authorization", "Bearer "+token)

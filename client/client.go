@@ -3,7 +3,7 @@ package client
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
+	"crypto/ed25519"
 	"crypto/x509"
 	"errors"
 	"fmt"
@@ -20,6 +20,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/access"
 	"abad/internal/text"
 )
 
@@ -71,6 +72,9 @@ type Config struct {
 	Token string
 	// RootCAs are the trusted certificates for https. nil: those of the system.
 	RootCAs *x509.CertPool
+	// Members has the keys of nodes from cluster.toml, by the host:port of their APIs. A TLS certificate that such a key has
+	// signed is trusted too, at that address only. abad.ReadCluster fills it in.
+	Members map[string]ed25519.PublicKey
 	// Key is the cluster's public key, from somebody you trust. Values are sealed to it, and Proof, ProofAt, Get, GetAt,
 	// CertifiedBlock and Beacon check with it what they return. It can be of an earlier era, unless f+1 shares of that one are
 	// in wrong hands. nil: the nodes' word, see [Client.SealingKey].
@@ -143,7 +147,9 @@ func New(conf Config) (*Client, error) {
 	conf.Connections = cmp.Or(conf.Connections, 1024)
 	c.submits, c.reads = pool(conf, conf.Connections, c.dial), pool(conf, 0, c.dial)
 	c.probes = pool(conf, 0, dialer.DialContext)
-	c.probes.Transport.(bearer).DisableKeepAlives = true
+	for _, t := range c.probes.Transport.(bearer).transports {
+		t.DisableKeepAlives = true
+	}
 	for i, url := range c.nodes.urls {
 		c.each = append(c.each, &Client{nodes: nodes{urls: []string{url}}, of: c, index: i, submits: c.submits, reads: c.reads})
 	}
@@ -167,10 +173,17 @@ func pool(conf Config, connections int, dial func(ctx context.Context, network, 
 		IdleConnTimeout:        idleTimeout,
 		MaxResponseHeaderBytes: maxHeader,
 		DisableCompression:     true,
-		TLSClientConfig:        &tls.Config{MinVersion: tls.VersionTLS13, RootCAs: conf.RootCAs},
+		TLSClientConfig:        access.ClientTLS("", nil, conf.RootCAs),
+	}
+	transports := map[string]*http.Transport{"": transport}
+	for address, key := range conf.Members {
+		host, _, _ := net.SplitHostPort(address)
+		pinned := transport.Clone()
+		pinned.TLSClientConfig = access.ClientTLS(host, key, conf.RootCAs)
+		transports[strings.ToLower(address)] = pinned
 	}
 	return &http.Client{
-		Transport: bearer{transport, conf.Token},
+		Transport: bearer{transports, conf.Token},
 		// The API does not redirect. A stranger's redirect must not get the values.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
@@ -242,8 +255,8 @@ func (c Config) checkToken(base string) error {
 
 // bearer adds the token to each request (RFC 6750, section 2.1).
 type bearer struct {
-	*http.Transport
-	token string
+	transports map[string]*http.Transport // for the address of each member, and "" for all others
+	token      string
 }
 
 func (b bearer) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -251,5 +264,26 @@ func (b bearer) RoundTrip(r *http.Request) (*http.Response, error) {
 		r = r.Clone(r.Context())
 		r.Header.Set("Authorization", "Bearer "+b.token)
 	}
-	return b.Transport.RoundTrip(r)
+	if len(b.transports) > 1 {
+		if pinned := b.transports[access.HostPort(r.URL)]; pinned != nil {
+			return pinned.RoundTrip(r)
+		}
+	}
+	return b.transports[""].RoundTrip(r)
+}
+
+// CloseIdleConnections is called by that of [http.Client].
+func (b bearer) CloseIdleConnections() {
+	for _, t := range b.transports {
+		t.CloseIdleConnections()
+	}
+}
+
+// clone returns a bearer without connections.
+func (b bearer) clone() bearer {
+	own := bearer{map[string]*http.Transport{}, b.token}
+	for address, t := range b.transports {
+		own.transports[address] = t.Clone()
+	}
+	return own
 }

@@ -136,8 +136,7 @@ func (p *Pipeline) stuck(context.Context, *Client) error {
 
 // pipe returns an HTTP client with a new connection: a pipeline does not retry, and an idle one may be dead.
 func (c *Client) pipe() (via *http.Client, release func()) {
-	shared := c.reads.Transport.(bearer)
-	own := bearer{shared.Clone(), shared.token}
+	own := c.reads.Transport.(bearer).clone()
 	return &http.Client{Transport: own, CheckRedirect: c.reads.CheckRedirect}, own.CloseIdleConnections
 }
 

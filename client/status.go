@@ -104,3 +104,20 @@ func (c *Client) SetLogLevel(ctx context.Context, level string) error {
 	var now api.LogLevel
 	return c.send(ctx, http.MethodPut, "/v1/log/level", "application/json", body, statusBounds, &now)
 }
+
+// tokenListBounds has room for the longest list of each member.
+var tokenListBounds = bounds{9 << 20, 256}
+
+// TokenLists returns the node's copy of the lists of member tokens.
+func (c *Client) TokenLists(ctx context.Context) (api.TokenLists, error) {
+	return getting[api.TokenLists]("/v1/token-lists", tokenListBounds)(ctx, c)
+}
+
+// SendTokenLists gives the node lists of member tokens, and returns when it has stored those that are new to it.
+func (c *Client) SendTokenLists(ctx context.Context, lists api.TokenLists) error {
+	body, err := json.Marshal(lists)
+	if err != nil {
+		return err
+	}
+	return c.send(ctx, http.MethodPost, "/v1/token-lists", "application/json", body, statusBounds, nil)
+}

@@ -5,9 +5,12 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path/filepath"
+	"slices"
 	"strings"
 	"text/tabwriter"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -80,12 +83,19 @@ func openAccess(c *cli.Context) error {
 
 // suggestAccess names the command to a new member, whose API only its own machine can use.
 func suggestAccess(c *cli.Context) {
+	if conf, err := home.ReadConfig(c.String("home")); err == nil && conf.Access.TLS {
+		fmt.Fprintf(c.App.ErrWriter, "abad: once the node is ready, this creates a token for a client: abad token issue --home %s NAME\n", text.Word(c.String("home")))
+		return
+	}
 	fmt.Fprintf(c.App.ErrWriter, "abad: if clients on other machines need this node, first run: abad access --home %s --operator %s\n", text.Word(c.String("home")), home.OperatorDir)
 }
 
 // certificateHint says what to do about a node's certificate that a client does not accept.
 func certificateHint(err *tls.CertificateVerificationError) string {
 	const renew = "on the node's machine, abad access --home DIR creates a new TLS certificate"
+	if len(err.UnverifiedCertificates) > 0 && access.SignedByMember(err.UnverifiedCertificates[0]) {
+		return "the certificate is signed by a member's key: pass a current cluster.toml with --cluster or ABAD_CLUSTER, which must list that member with this address as its api"
+	}
 	if unknown, ok := errors.AsType[x509.UnknownAuthorityError](err); ok && unknown.Cert != nil {
 		return "if the cluster was created with abad init --tls, run . DIR/operator/env first; otherwise pass the CA certificate with --ca or ABAD_CA. If the node has a newer certificate, get a new copy of the operator directory; " + renew
 	}
@@ -96,9 +106,10 @@ func tokenCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "token",
 		Usage:     "manage API tokens and their roles",
-		UsageText: "abad token new --home DIR --role ROLE [--json] NAME\nabad token add --home DIR --role ROLE [--token TOKEN] NAME\nabad token list --home DIR [--json]\nabad token remove --home DIR NAME",
-		Description: "A token is shown only once; the node stores only its hash. Once the first token has been created,\n" +
-			"every client needs one. A running node picks up changes immediately. HTTP clients send\n" +
+		UsageText: "abad token issue --home DIR [--role ROLE] [--expires TIME] [--json] NAME\nabad token new --home DIR --role ROLE [--json] NAME\nabad token add --home DIR --role ROLE [--token TOKEN] NAME\nabad token list --home DIR [--json]\nabad token remove --home DIR NAME",
+		Description: "A member token, from abad token issue, works at all nodes and can read and submit. A token from abad\n" +
+			"token new works at one node and can have any role; once a node has one, every client needs a token.\n\n" +
+			"A token is shown only once, and a running node picks up changes immediately. HTTP clients send\n" +
 			"\"Authorization: Bearer TOKEN\"; abad commands accept --token or ABAD_TOKEN.\n\n" +
 			"Roles:\n" +
 			"   read     read the log, status and metrics\n" +
@@ -107,8 +118,9 @@ func tokenCommand() *cli.Command {
 			"   operate  full access, including votes, backups and profiling\n\n" +
 			"Examples:\n   abad token new --home cluster/node0 --role submit billing\n   abad token list --home cluster/node0",
 		Subcommands: []*cli.Command{
+			issueCommand(),
 			{
-				Name: "new", Usage: "create a token and print it", UsageText: "abad token new --home DIR --role ROLE [--json] NAME",
+				Name: "new", Usage: "create a token for one node and print it", UsageText: "abad token new --home DIR --role ROLE [--json] NAME",
 				Description: "Prints the token only once; the node stores only its hash. See abad help token for the roles.\n\n" +
 					"Example:\n   abad token new --home cluster/node0 --role submit billing",
 				Flags:  []cli.Flag{homeFlag(), roleFlag(), jsonFlag()},
@@ -125,14 +137,16 @@ func tokenCommand() *cli.Command {
 			},
 			{
 				Name: "list", Usage: "list a node's tokens", UsageText: "abad token list --home DIR [--json]",
-				Description: "Prints the name, role and SHA-256 hash of each token. The hash is abbreviated unless you pass --json.\n\n" +
+				Description: "Prints the name, role and SHA-256 hash of each token. The hash is abbreviated unless you pass --json.\n" +
+					"The member tokens that this member has issued follow, with their expiry.\n\n" +
 					"Example:\n   abad token list --home cluster/node0",
 				Flags:  []cli.Flag{homeFlag(), jsonFlag()},
 				Action: maxArgs(0, listTokens),
 			},
 			{
 				Name: "remove", Usage: "revoke a token", UsageText: "abad token remove --home DIR NAME",
-				Description: "Revokes the token called NAME on this node, including for requests that are in progress.\n\n" +
+				Description: "Revokes the token called NAME on this node, including for requests that are in progress. A member\n" +
+					"token that this member has issued is revoked on all nodes, even while its own node is down.\n\n" +
 					"Example:\n   abad token remove --home cluster/node0 billing",
 				Flags:  []cli.Flag{homeFlag()},
 				Action: removeToken,
@@ -142,7 +156,7 @@ func tokenCommand() *cli.Command {
 			if c.NArg() > 0 {
 				return unknownCommand(c.Command, c.Args().First())
 			}
-			return hintf(usagef("new, add, list or remove is missing"), "abad help token")
+			return hintf(usagef("issue, new, add, list or remove is missing"), "abad help token")
 		},
 	}
 }
@@ -220,6 +234,14 @@ func newToken(c *cli.Context) error {
 type tokenList struct {
 	Enforced bool          `json:"enforced"` // false: the API needs no token
 	Tokens   []listedToken `json:"tokens"`
+	Issued   []issuedToken `json:"issued,omitempty"`
+}
+
+type issuedToken struct {
+	Name    string    `json:"name"`
+	Role    string    `json:"role"`
+	Issued  time.Time `json:"issued"`
+	Expires time.Time `json:"expires,omitzero"`
 }
 
 type listedToken struct {
@@ -237,21 +259,53 @@ func listTokens(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	if c.Bool("json") {
-		list := tokenList{Enforced: policy.Enforced, Tokens: []listedToken{}}
-		for _, g := range policy.Grants {
-			list.Tokens = append(list.Tokens, listedToken{text.Redact(g.Name), g.Role.String(), g.Hash.String()})
+	terms, err := issuedTokens(c.String("home"))
+	if err != nil {
+		return err
+	}
+	conf, err := home.ReadConfig(c.String("home"))
+	if err != nil {
+		return err
+	}
+	list := tokenList{Enforced: policy.Enforced || conf.Access.TLS, Tokens: []listedToken{}}
+	for _, g := range policy.Grants {
+		list.Tokens = append(list.Tokens, listedToken{text.Redact(g.Name), g.Role.String(), g.Hash.String()})
+	}
+	for _, t := range terms {
+		issued := issuedToken{Name: t.Name, Role: t.Role.String(), Issued: time.UnixMicro(t.Issued).UTC()}
+		if t.Expires != 0 {
+			issued.Expires = time.UnixMicro(t.Expires).UTC()
 		}
+		list.Issued = append(list.Issued, issued)
+	}
+	if c.Bool("json") {
 		return printJSON(c, list)
 	}
-	if !policy.Enforced {
-		fmt.Fprintf(c.App.ErrWriter, "no tokens: anyone on this machine can use the API\n")
-		return nil
-	}
+	return list.print(c)
+}
+
+func (list tokenList) print(c *cli.Context) error {
 	w := tabwriter.NewWriter(c.App.Writer, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(w, "name\trole\tsha256")
-	for _, g := range policy.Grants {
-		fmt.Fprintf(w, "%s\t%s\t%.16s\n", text.Redact(g.Name), g.Role, g.Hash)
+	if !list.Enforced {
+		fmt.Fprintf(c.App.ErrWriter, "no tokens: anyone on this machine can use the API\n")
+	} else if len(list.Tokens) > 0 || len(list.Issued) == 0 {
+		fmt.Fprintln(w, "name\trole\tsha256")
+	}
+	for _, t := range list.Tokens {
+		fmt.Fprintf(w, "%s\t%s\t%.16s\n", t.Name, t.Role, t.SHA256)
+	}
+	if len(list.Issued) > 0 {
+		if len(list.Tokens) > 0 {
+			fmt.Fprintln(w)
+		}
+		fmt.Fprintln(w, "member token\trole\texpires")
+	}
+	for _, t := range list.Issued {
+		expires := "never"
+		if !t.Expires.IsZero() {
+			expires = t.Expires.Format(time.RFC3339)
+		}
+		fmt.Fprintf(w, "%s\t%s\t%s\n", t.Name, t.Role, expires)
 	}
 	return w.Flush()
 }
@@ -264,5 +318,16 @@ func removeToken(c *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	return home.RemoveToken(path, c.Args().First())
+	name := text.Trim(c.Args().First())
+	local := home.RemoveToken(path, name)
+	issued, _ := issuedTokens(c.String("home")) // revokeToken reports a damaged list
+	listed := slices.ContainsFunc(issued, func(t access.Terms) bool { return t.Name == name })
+	if !listed && !errors.Is(local, home.ErrNoToken) && !errors.Is(local, fs.ErrNotExist) {
+		return local
+	}
+	h, err := issuingHome(c.String("home"))
+	if err != nil || !listed && !h.Config.Access.TLS && len(issued) == 0 && !access.Token(name).OfMember() {
+		return local // it issues none
+	}
+	return revokeToken(c, h, name)
 }

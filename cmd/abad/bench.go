@@ -144,6 +144,7 @@ func runBench(c *cli.Context) error {
 		if b.Access, err = accessFlags(c); err != nil {
 			return err
 		}
+		b.Access.Members = pins(c, b.URLs...)
 	}
 	results, err := measure(c, b)
 	if len(results) == 0 {

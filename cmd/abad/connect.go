@@ -47,12 +47,12 @@ func freshFlag() cli.Flag {
 // addAccessFlags adds --timeout and the flags for access to all commands that use an API.
 func addAccessFlags(commands []*cli.Command) {
 	for _, c := range commands {
-		for _, f := range c.Flags {
-			if name := f.Names()[0]; name == "api" || name == "cluster" {
-				addTimeout(c)
-				c.Flags = append(c.Flags, tokenFlag(), caFlag())
-				break
-			}
+		if hasFlag(c, "api") {
+			addTargetFlags(c)
+		}
+		if hasFlag(c, "api") || hasFlag(c, "cluster") {
+			addTimeout(c)
+			c.Flags = append(c.Flags, tokenFlag(), caFlag())
 		}
 		addAccessFlags(c.Subcommands)
 	}
@@ -87,7 +87,19 @@ func clientAt(c *cli.Context, url string, more client.Config) (*client.Client, e
 		return nil, err
 	}
 	if urls := text.List(url); len(urls) > 0 {
-		conf.URL, conf.Others = urls[0], urls[1:]
+		conf.URL, conf.Others, conf.Members = urls[0], urls[1:], pins(c, urls...)
+	}
+	if dir := clientHome(c); dir != "" {
+		if !typed(c, "token", "ABAD_TOKEN") && regular(filepath.Join(dir, home.NodeKeyFile)) && access.Token(conf.Token).OfMember() {
+			conf.Token = "" // it is for the cluster, and can do less
+		}
+		settings, err := home.ReadConfig(dir)
+		if err == nil {
+			err = trustHome(&conf, dir, settings)
+		}
+		if err != nil {
+			return nil, err
+		}
 	}
 	conf.Key, conf.Attempts, conf.Notify = more.Key, more.Attempts, more.Notify
 	conf.Blocks, conf.Fresh = more.Blocks, conf.Fresh || more.Fresh
@@ -134,7 +146,7 @@ func apiError(url string, err error) error {
 	case errors.As(err, &unsettled):
 		return hintf(err, "submit it again with --id %s to find out: it will be in the log only once", unsettled.ID)
 	case errors.As(err, &refused) && refused.Status == http.StatusUnauthorized:
-		return hintf(errors.New(refused.Message), "pass one with --token or ABAD_TOKEN; the node's operator creates it with abad token new")
+		return hintf(errors.New(refused.Message), "%s", tokenHint(refused))
 	case errors.As(err, &certificate):
 		return hintf(err, "%s", certificateHint(certificate))
 	case errors.As(err, &refused):
@@ -154,6 +166,14 @@ func apiError(url string, err error) error {
 		return hintf(err, "%s", hint)
 	}
 	return err
+}
+
+// tokenHint says how to get a token that a node accepts.
+func tokenHint(refused *client.Error) string {
+	if strings.Contains(refused.Hint, "abad token issue") || strings.Contains(refused.Hint, home.ClusterFile) { // about a member token
+		return refused.Hint
+	}
+	return "pass one with --token or ABAD_TOKEN; a member's operator creates it with abad token issue, or abad token new for one node"
 }
 
 func clusterFlag() *cli.StringFlag {

@@ -18,7 +18,6 @@ import (
 
 	"abad/api"
 	"abad/client"
-	"abad/internal/access"
 	"abad/internal/doctor"
 	"abad/internal/home"
 	"abad/internal/member"
@@ -76,12 +75,8 @@ func runDoctor(c *cli.Context) error {
 func ownClient(c *cli.Context) func(*home.Home) (*client.Client, error) {
 	return func(h *home.Home) (*client.Client, error) {
 		conf := client.Config{URL: h.Config.OwnURL(), Token: c.String("token")}
-		if file := h.Config.Access.Certificate; file != "" {
-			pool, err := access.Trusted(file)
-			if err != nil {
-				return nil, err
-			}
-			conf.RootCAs = pool
+		if err := trustHome(&conf, h.Dir, h.Config); err != nil {
+			return nil, err
 		}
 		return client.New(conf)
 	}

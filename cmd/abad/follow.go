@@ -92,7 +92,7 @@ func blankVariable(name string) bool {
 	return set && value == ""
 }
 
-// followedURLs returns the URLs of the nodes: those of --api, or those that the roster knows.
+// followedURLs returns the URLs of --api, or an empty one, which stands for the members of each era.
 func followedURLs(c *cli.Context) (urls []string, err error) {
 	if urls := text.List(c.String("api")); len(urls) > 0 {
 		return urls, nil
@@ -101,13 +101,8 @@ func followedURLs(c *cli.Context) (urls []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, n := range roster.Nodes {
-		if n.API != "" {
-			urls = append(urls, home.APIURL(n.API))
-		}
-	}
-	if len(urls) == 0 {
+	if len(roster.URLs("")) == 0 {
 		return nil, hintf(usagef("--api is missing"), "%s lists no API addresses", c.String("key"))
 	}
-	return urls, nil
+	return []string{""}, nil
 }

@@ -125,6 +125,7 @@ func memberCommand() *cli.Command {
 				Flags:  []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
 				Action: maxArgs(0, rekeyMember),
 			},
+			caCommand(),
 			{
 				Name: "abort", Usage: "withdraw this member's approval of a pending change", UsageText: "abad member abort --home DIR",
 				Description: "Deletes the pending membership change (" + home.ChangeFile + ") from this home. Other members withdraw\n" +
@@ -213,6 +214,7 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 	}
 	w := c.App.ErrWriter
 	printMembers(w, wants, h.Roster)
+	sayWhoLosesAccess(c, h, wants.Members)
 	fmt.Fprintf(w, "abad: %d remaining members must approve this change. Compare the fingerprint above with theirs: it must be the same\n", h.Roster.Quorum().Wait())
 	if len(member.Joiners(wants, h.Roster)) > 0 && c.Command.Name != "rekey" {
 		fmt.Fprintf(w, "abad: each new member needs the file %s, and then runs: abad join --home DIR FILE\n", home.ChangeFile)

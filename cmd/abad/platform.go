@@ -1,8 +1,6 @@
 package main
 
 import (
-	"slices"
-
 	"github.com/urfave/cli/v2"
 
 	"abad/internal/system"
@@ -32,5 +30,5 @@ func needsNode(c *cli.Context) bool {
 	case "abad reopen":
 		return !c.IsSet("cluster")
 	}
-	return slices.ContainsFunc(c.Command.Flags, func(f cli.Flag) bool { return f.Names()[0] == "home" })
+	return hasFlag(c.Command, "home") && !isClient(c.Command)
 }

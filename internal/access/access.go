@@ -5,6 +5,8 @@
 // SHA-256 of the token, the name of its holder, and the role. A token has 256 bits of
 // randomness, so nobody can guess it, and the hash needs no salt and no slow function.
 //
+// A member token works at all nodes. It is signed by a member's key, and [Members] checks it.
+//
 // Roles include each other: [Operate] includes [App], which includes [Submit], which
 // includes [Read].
 //
@@ -13,11 +15,14 @@
 package access
 
 import (
+	"crypto/ed25519"
+	"crypto/hmac"
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/base64"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"net"
 	"net/netip"
@@ -77,10 +82,23 @@ func NewToken() Token {
 	return Token(tokenPrefix + base64.RawURLEncoding.EncodeToString(secret[:]))
 }
 
+// HomeGrant is the name of the grant for [HomeToken]. No other token can have it.
+const HomeGrant = "(home)"
+
+// HomeToken returns the token with which those who can read a node's key operate that node.
+func HomeToken(key ed25519.PrivateKey) Token {
+	mac := hmac.New(sha256.New, key.Seed())
+	mac.Write([]byte("abad/api/token/v1"))
+	return Token(tokenPrefix + base64.RawURLEncoding.EncodeToString(mac.Sum(nil)))
+}
+
 var goodToken = regexp.MustCompile(`^` + tokenPrefix + `[A-Za-z0-9_-]{43}$`)
 
 // ParseToken accepts only tokens from [NewToken]. A node stores a fast hash, which keeps no shorter secret.
 func ParseToken(text string) (Token, error) {
+	if Token(text).OfMember() {
+		return "", errors.New("this is a member token, which all nodes accept already")
+	}
 	if !goodToken.MatchString(text) {
 		return "", fmt.Errorf("invalid token: a token has %d characters and begins with %s", len(tokenPrefix)+43, tokenPrefix)
 	}
@@ -115,6 +133,9 @@ type Grant struct {
 	Name string
 	Role Role
 	Hash Hash
+	// For a member token, in place of Hash: what its issuer is called, and what it says.
+	Member string
+	Claims Claims
 }
 
 // Grants are the grants of a node.

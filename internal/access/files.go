@@ -181,13 +181,3 @@ func Trusted(file string) (*x509.CertPool, error) {
 	}
 	return pool, err
 }
-
-// TLS returns the configuration for the API: TLS 1.3 with the latest certificate. It
-// offers HTTP/1.1; package server adds HTTP/2 where its limits allow.
-func TLS(certificate *File[*tls.Certificate]) *tls.Config {
-	return &tls.Config{
-		MinVersion:     tls.VersionTLS13,
-		NextProtos:     []string{"http/1.1"},
-		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return certificate.Get(), nil },
-	}
-}

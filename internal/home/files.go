@@ -150,7 +150,7 @@ func writeFiles(dir string, files []file) error {
 func checkFormats(dir string) error {
 	for _, name := range []string{
 		ConfigFile, ClusterFile, NodeKeyFile, CoinKeyFile, TokensFile, CardFile, FoundersFile,
-		ChangeFile, NextKeyFile, nextFile, nextShare, introductionFile, nextIntroduction, LogKeyFile, CosignerKeyFile, leftFile, OwnClusterFile, TokensFile + historySuffix,
+		ChangeFile, NextKeyFile, nextFile, nextShare, introductionFile, nextIntroduction, LogKeyFile, CosignerKeyFile, leftFile, OwnClusterFile, TokensFile + historySuffix, TokenListsFile,
 	} {
 		path := filepath.Join(dir, name)
 		data, err := read(path, maxRoster, false)

@@ -264,6 +264,11 @@ func NewCard(dir string, card Card, api int, random io.Reader) (Card, error) {
 		return Card{}, err
 	}
 	at := newSpot(host, port, apiPort, false, false)
+	settings := encodeConfig(at.listen, at.api, false)
+	if host, _, err := net.SplitHostPort(card.API); err == nil {
+		settings = encodeConfig(at.listen, newSpot(host, "", apiPort, true, false).api, false)
+		settings = bytes.Replace(settings, []byte("# tls = false"), []byte("tls = true"), 1)
+	}
 	card.Key = private.Public().(ed25519.PublicKey)
 	if err := makeData(dir); err != nil {
 		return Card{}, err
@@ -280,7 +285,7 @@ func NewCard(dir string, card Card, api int, random io.Reader) (Card, error) {
 	if ignore := filepath.Join(dir, ".gitignore"); !exists(ignore) {
 		t.put(ignore, []byte("*\n"), 0o644) // so that nobody commits keys
 	}
-	t.put(filepath.Join(dir, ConfigFile), encodeConfig(at.listen, at.api, false), 0o644)
+	t.put(filepath.Join(dir, ConfigFile), settings, 0o644)
 	t.put(filepath.Join(dir, NodeKeyFile), key, 0o600)
 	t.put(filepath.Join(dir, FirstFile), []byte(firstText), 0o644)
 	t.put(filepath.Join(dir, CardFile), []byte(card.String()+"\n"), 0o644)

@@ -7,6 +7,7 @@
 //	coin.key      its share of the cluster's threshold key       secret
 //	tokens.toml   who may use the API: hashes of tokens          optional
 //	              tokens.toml.history has those that must not come back
+//	token-lists   the member tokens that are not revoked         optional
 //	data/         the store
 //	first-start   exists until the node runs for the first time; first-start-2 in era 2
 //

@@ -160,6 +160,9 @@ func tokenDirs(path string) []string {
 	return []string{filepath.Dir(path)}
 }
 
+// ErrNoToken says that there is nothing to revoke.
+var ErrNoToken = errors.New("no token")
+
 // RemoveToken removes the hash of a token from a file, so the token is not valid any
 // more. name can also be the token.
 func RemoveToken(path, name string) error {
@@ -183,7 +186,7 @@ func RemoveToken(path, name string) error {
 		})
 	}
 	if i < 0 {
-		return fmt.Errorf("%s has no token %q", path, name)
+		return fmt.Errorf("%s has %w %q", path, ErrNoToken, name)
 	}
 	hash := grants[i].Hash
 	grants = slices.Delete(grants, i, i+1)

@@ -2,6 +2,7 @@ package member
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,6 +11,8 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"path/filepath"
+	"strings"
 	"time"
 
 	"abad/api"
@@ -22,34 +25,36 @@ import (
 // The address of the API answers in every state: package server while the node runs, and [progress.serve] before.
 
 // openAPI opens the socket of the API and sets its access rules.
-func openAPI(conf *server.Config, settings home.Config, s *socket) (err error) {
+func openAPI(conf *server.Config, h *home.Home, s *socket) (err error) {
+	settings := h.Config
 	conf.Listen, conf.Origins = settings.API, settings.Access.Origins
 	conf.Limits.TokenBytes = int64(settings.Limits.TokenBytes)
-	if conf.Policy, err = policy(settings.Access.Tokens, conf.Log); err != nil {
+	if conf.Policy, err = policy(h, conf.Log); err != nil {
 		return err
 	}
-	if a := settings.Access; a.Certificate != "" {
-		file, err := access.OpenCertificate(a.Certificate, a.Key, renewal(conf.Log, "api certificate", a.Certificate, "the previous one stays in use"))
-		if err != nil {
-			return fmt.Errorf("%s: access: %w", home.ConfigFile, err)
-		}
-		conf.TLS = access.TLS(file)
+	if conf.TLS, err = secure(h, conf.Log); err != nil {
+		return fmt.Errorf("%s: access: %w", home.ConfigFile, err)
 	}
 	conf.Listener, err = s.listen(conf.Listen, conf.Open)
 	return err
 }
 
-// policy returns the access rules. It reads the file of tokens again whenever that changes.
-func policy(path string, log *slog.Logger) (func() access.Policy, error) {
-	file, err := access.Open(func(old access.Policy) (access.Policy, error) { return home.ReadPolicy(path, old) },
-		renewal(log, "api tokens", path, "only previous tokens that are still in the file are accepted"), path)
-	if err != nil {
-		return nil, err
+// secure returns the TLS of a home's API, or nil if it has none.
+func secure(h *home.Home, log *slog.Logger) (_ *tls.Config, err error) {
+	a := h.Config.Access
+	var files *access.File[*tls.Certificate]
+	switch {
+	case a.Certificate != "":
+		if files, err = access.OpenCertificate(a.Certificate, a.Key, renewal(log, "api certificate", a.Certificate, "the previous one stays in use")); err != nil {
+			return nil, err
+		}
+	case !a.TLS:
+		return nil, nil
+	case h.NodeKey == nil:
+		return nil, errors.New("tls: a follower has no node key to sign a certificate with, so set certificate and key")
 	}
-	if p := file.Get(); p.Enforced && len(p.Grants) == 0 {
-		log.Warn("all tokens are revoked, so no client can use the api: abad token new creates one", "file", path)
-	}
-	return file.Get, nil
+	own, err := h.Certificate()
+	return access.ServerTLS(files, own), err
 }
 
 // renewal returns a function that logs the result of reading a file again.
@@ -117,13 +122,24 @@ func (k *keptListener) Accept() (net.Conn, error) {
 const mostSpectators = 64
 
 // serve answers every request for the API with the state of the founding, except that the process is
-// alive. The page shows this state. An address that other machines can reach needs tokens, so it
-// stays closed until the node runs.
-func (p *progress) serve(address string, o Options) (stop func(), err error) {
+// alive. The page shows this state. With tls, only the node's operator gets the details. Otherwise an address
+// that other machines can reach stays closed until the node runs.
+func (p *progress) serve(dir string, conf home.Config, o Options) (stop func(), err error) {
 	if o.NoAPI {
 		return func() {}, nil
 	}
-	listener, err := o.socket.listen(address, func() (net.Listener, error) { return server.Listen(address) })
+	served := server.Config{Listen: conf.API}
+	var operator access.Grants
+	if key, err := home.ReadNodeKey(dir); err == nil && conf.Access.TLS {
+		h := &home.Home{Config: conf, NodeKey: key}
+		h.Roster, _ = home.ReadRoster(filepath.Join(dir, home.ClusterFile)) // for the host names, if there is one yet
+		if served.TLS, err = secure(h, slog.New(slog.DiscardHandler)); err != nil {
+			return nil, err
+		}
+		operator = access.Grants{{Hash: access.HomeToken(key).Hash()}}
+		served.Policy = func() access.Policy { return access.Policy{Enforced: true} }
+	}
+	listener, err := o.socket.listen(conf.API, served.Open)
 	if errors.Is(err, server.ErrNotLoopback) {
 		return func() {}, nil
 	}
@@ -138,9 +154,10 @@ func (p *progress) serve(address string, o Options) (stop func(), err error) {
 		mux.Handle(path, file)
 	}
 	mux.HandleFunc("/healthz", func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, `{"alive":true}`) })
-	mux.HandleFunc("/", func(w http.ResponseWriter, _ *http.Request) {
+	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		answer := api.Error{Error: p.what, Code: api.CodeNotReady, Hint: p.hint}
-		if text := p.now.Load(); text != nil {
+		_, known := operator.Find(access.Token(strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")))
+		if text := p.now.Load(); text != nil && (known || operator == nil) {
 			answer.Error = *text
 		}
 		status := http.StatusServiceUnavailable
@@ -155,7 +172,7 @@ func (p *progress) serve(address string, o Options) (stop func(), err error) {
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
-		_ = server.Serve(serving, &http.Server{Handler: mux}, listener, mostSpectators) // the founding goes on without it
+		_ = server.Serve(serving, &http.Server{Handler: mux}, listener, served.TLS, mostSpectators) // the founding goes on without it
 	}()
 	return func() { cancel(); <-ended }, nil
 }

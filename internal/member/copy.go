@@ -21,7 +21,7 @@ func replaceCopy(ctx context.Context, h *home.Home, r home.Roster, peers []follo
 	log, _ := o.logger(h.Config)
 	log.Error("the store is damaged and will be replaced from the sources: check the disk", "err", damage)
 	p := &progress{log: log, what: "the store of this follower is damaged", hint: "see Troubleshooting in docs/follow.md"}
-	stop, err := p.serve(h.Config.API, o)
+	stop, err := p.serve(h.Dir, h.Config, o)
 	if err != nil {
 		return err
 	}

@@ -27,7 +27,7 @@ const (
 )
 
 // reopening calls run again and again while it ends for a cause that a new start overcomes. Meanwhile the API says what is lacking.
-func reopening(ctx context.Context, o Options, settings func() (home.Config, error), run func() error) error {
+func reopening(ctx context.Context, dir string, o Options, settings func() (home.Config, error), run func() error) error {
 	pauses, told := pace.Backoff{Min: firstReopenPause, Max: longestReopenPause}, ""
 	conf, unread := settings()
 	for {
@@ -52,7 +52,7 @@ func reopening(ctx context.Context, o Options, settings func() (home.Config, err
 			if told != why.Error() {
 				log.Error(p.what+"; "+p.hint, "err", why)
 			}
-			if end, err := p.serve(conf.API, o); err == nil {
+			if end, err := p.serve(dir, conf, o); err == nil {
 				stop = end
 			} else if !system.OutOfDescriptors(err) {
 				return err
@@ -110,7 +110,7 @@ func (l *life) replaceStore(ctx context.Context, damage error) (news, error) {
 	}
 	log, _ := l.options.logger(h.Config)
 	p := damageProgress(log, damage)
-	stop, err := p.serve(h.Config.API, l.options)
+	stop, err := p.serve(h.Dir, h.Config, l.options)
 	if err != nil {
 		return news{}, err
 	}

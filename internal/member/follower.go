@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -50,7 +51,8 @@ var errMoved = errors.New("the cluster has entered its next era")
 // follower is what outlasts an era.
 type follower struct {
 	home      *home.Home
-	peers     []follow.Peer
+	nodes     []client.Config
+	peers     []follow.Peer        // made of nodes, for one era
 	published *transparency.Config // nil without tiles
 	options   Options              // with the log
 	level     *slog.LevelVar
@@ -64,28 +66,60 @@ func Follow(ctx context.Context, c FollowerConfig, o Options) error {
 	if err != nil {
 		return err
 	}
-	for _, n := range c.Nodes {
-		n.Others = nil
-		api, err := client.New(n)
-		if err != nil {
-			return err
-		}
-		defer api.Close()
-		if !slices.ContainsFunc(l.peers, func(p follow.Peer) bool { return p.Name == api.URL() }) { // or it would count twice
-			l.peers = append(l.peers, follow.Peer{Name: api.URL(), API: api})
-		}
+	l.nodes = c.Nodes
+	if err := l.connect(l.home.Roster); err != nil {
+		return err
 	}
+	defer l.disconnect()
 	defer l.options.socket.close()
 	var reloading sync.WaitGroup
 	defer reloading.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	reloading.Go(func() { l.reload(ctx, c) })
-	err = reopening(ctx, l.options, func() (home.Config, error) { return l.home.Config, nil }, func() error { return l.run(ctx) })
+	err = reopening(ctx, c.Dir, l.options, func() (home.Config, error) { return l.home.Config, nil }, func() error { return l.run(ctx) })
 	if err == nil {
 		l.options.Log.Info("follower stopped")
 	}
 	return err
+}
+
+// connect makes the clients for an era, whose members may have other APIs and keys than the operator's file says.
+func (l *follower) connect(r home.Roster) error {
+	l.disconnect()
+	given := l.home.Roster
+	for _, n := range l.nodes {
+		urls := []string{n.URL}
+		if n.URL == "" {
+			urls = r.URLs(n.Token)
+			for _, old := range given.Nodes {
+				if old.API != "" && old.Card().API == "" { // only this file has it
+					urls = append(urls, home.APIURL(old.API))
+				}
+			}
+		}
+		for _, url := range urls {
+			conf := n
+			conf.URL, conf.Others, conf.Members = url, nil, given.Pins(url)
+			maps.Copy(conf.Members, n.Members)
+			maps.Copy(conf.Members, r.Pins(url))
+			api, err := client.New(conf)
+			if err != nil {
+				return err
+			}
+			if !slices.ContainsFunc(l.peers, func(p follow.Peer) bool { return p.Name == api.URL() }) { // or it would count twice
+				l.peers = append(l.peers, follow.Peer{Name: api.URL(), API: api})
+			}
+		}
+	}
+	return nil
+}
+
+func (l *follower) disconnect() {
+	for _, p := range l.peers {
+		p.API.Close()
+	}
+	l.peers = nil
 }
 
 // loadFollower reads the home, and makes what it lacks.
@@ -170,6 +204,9 @@ func (l *follower) reload(ctx context.Context, c FollowerConfig) {
 func (l *follower) run(ctx context.Context) error {
 	for {
 		known, err := latest(l.home)
+		if err == nil {
+			err = l.connect(known.Roster)
+		}
 		if err != nil {
 			return err
 		}
@@ -224,7 +261,8 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	meters := metrics.New(o.Version, o.Revision)
 	served := server.Config{
 		Metrics: meters.Registry, Page: page.Handlers(), Level: l.level, Profiles: o.Profiles, Log: log,
-		Eras: func() (api.Eras, error) { return known.Document(), nil },
+		Eras:    func() (api.Eras, error) { return known.Document(), nil },
+		Issuers: issuers(h.Dir, r, max(1, min(len(peers), r.Quorum().All())-r.Quorum().Faulty()), log),
 	}
 	var room tileRoom
 	if published != nil {
@@ -239,7 +277,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	}
 	url := ""
 	if !o.NoAPI {
-		if err := openAPI(&served, settings, o.socket); err != nil {
+		if err := openAPI(&served, h, o.socket); err != nil {
 			return err
 		}
 		defer served.Listener.Close()
@@ -264,6 +302,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	parts.Go(func() error { return l.awaitLinks(ctx, known) })
 	if !o.NoAPI {
 		parts.Go(func() error { return api.Run(ctx) })
+		parts.Go(func() error { followTokenLists(ctx, served.Issuers, peers, served.Policy, log); return nil })
 	}
 	parts.Go(func() error {
 		announce(ctx, log, f.Status, func(s health.Status) []any { return []any{"height", s.Height, "api", url} })

@@ -65,7 +65,7 @@ func Run(ctx context.Context, dir string, o Options, opened func(context.Context
 	o.socket = new(socket)
 	defer o.socket.close()
 	settings := func() (home.Config, error) { return home.ReadConfig(dir) }
-	return reopening(ctx, o, settings, func() error {
+	return reopening(ctx, dir, o, settings, func() error {
 		l := &life{dir: dir, options: o, opened: opened}
 		s, err := l.load()
 		if err == nil {

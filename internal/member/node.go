@@ -56,7 +56,7 @@ func Open(dir string, o Options) (*Node, error) {
 	}
 	served := server.Config{Level: n.level, Profiles: o.Profiles, Log: n.log}
 	if !o.NoAPI {
-		if err := openAPI(&served, h.Config, o.socket); err != nil {
+		if err := openAPI(&served, h, o.socket); err != nil {
 			return nil, err
 		}
 		n.URL = address(served)
@@ -82,6 +82,7 @@ func (n *Node) open(served server.Config) (err error) {
 	conf := nodeConfig(h)
 	conf.Log, conf.Wrap, conf.Observers = n.log, o.Wrap, meters.Observers()
 	conf.BeforeWrite(o.torn)
+	conf.Issuers = issuers(h.Dir, h.Roster, n.quorum.Wait()-1, n.log)
 	if n.Node, err = node.New(conf); err != nil {
 		return err
 	}
@@ -96,6 +97,7 @@ func (n *Node) open(served server.Config) (err error) {
 	meters.Watch(n.Node)
 	served.Node, served.Metrics, served.Page = server.Of(n.Node), meters.Registry, page.Handlers()
 	served.Members, served.Eras = n.members, h.Eras
+	served.Issuers, served.Self = conf.Issuers, h.Issuer()
 	served.Halted, served.Incomplete = n.Node.Halted, func() bool { return n.replacing.is.Load() || !n.Node.Entered() }
 	n.api, err = server.New(served)
 	return err

@@ -30,7 +30,7 @@ func (l *life) found(ctx context.Context) (news, error) {
 		return news{}, err
 	}
 	conf.Patience = l.options.Patience
-	stop, err := p.serve(f.Config.API, l.options)
+	stop, err := p.serve(l.dir, f.Config, l.options)
 	if err != nil {
 		return news{}, err
 	}
@@ -63,7 +63,7 @@ func (l *life) join(ctx context.Context) (news, error) {
 	if err != nil {
 		return news{}, err
 	}
-	stop, err := p.serve(l.list.Config.API, l.options)
+	stop, err := p.serve(l.dir, l.list.Config, l.options)
 	if err != nil {
 		return news{}, err
 	}
@@ -149,7 +149,7 @@ func (l *life) recover(ctx context.Context) (news, error) {
 			return news{}, nil
 		}
 		p := &progress{what: "this node is waiting for its key share, which f+1 peers supply once they are running"}
-		stop, err := p.serve(h.Config.API, l.options)
+		stop, err := p.serve(l.dir, h.Config, l.options)
 		if err == nil {
 			<-ctx.Done()
 			stop()

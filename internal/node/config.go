@@ -13,6 +13,7 @@ import (
 	"abad/batch"
 	"abad/bft"
 	"abad/coin"
+	"abad/internal/access"
 	"abad/internal/codec"
 	"abad/internal/logstore"
 	"abad/internal/node/mempool"
@@ -54,6 +55,9 @@ type Config struct {
 
 	// Scrub is how often the whole store is checked; 0: [repair.DefaultPeriod].
 	Scrub time.Duration
+
+	// Issuers has the lists of the members' tokens, which the node exchanges with its peers. It can be nil.
+	Issuers *access.Members
 
 	Limits    mempool.Limits
 	Observers Observers

@@ -179,6 +179,7 @@ func (n *Node) Run(ctx context.Context) error {
 	serving.Go(func() { n.Anchor(ctx) })
 	serving.Go(func() { n.transfer.Run(ctx) })
 	serving.Go(func() { n.runTopics(ctx) })
+	serving.Go(func() { n.askForTokenLists(ctx) })
 	err := n.run(ctx)
 	cancel(nil)
 	n.head.Close()
@@ -271,6 +272,7 @@ func (n *Node) Backup(w io.Writer) error {
 func (n *Node) answer(ctx context.Context, from bft.ID, kind byte, body []byte) ([]byte, error) {
 	switch why := n.Halted(); {
 	case kind == wire.AskLinks, kind == wire.AskHoldings, kind == wire.AskSnapshot: // they say that it cannot help
+	case kind == wire.AskTokenLists: // they are no part of the log
 	case errors.Is(why, ErrTwoLogs):
 		return nil, why
 	case kind == wire.AskTip, kind == wire.AskBatch, kind == wire.AskBeacon, kind == wire.AskBeacons: // batches and beacons prove themselves

@@ -62,6 +62,7 @@ func (n *Node) wire() (err error) {
 	peers.AskTip.Serve(n.peers, n.serveTip)
 	peers.AskFrontier.Serve(n.peers, n.serveFrontier)
 	peers.AskHoldings.Serve(n.peers, n.serveHoldings)
+	peers.AskTokenLists.Serve(n.peers, n.serveTokenLists)
 	peers.AskKey.Serve(n.peers, n.serveKey)
 	peers.AskOpenings.Serve(n.peers, func(ctx context.Context, _ bft.ID, names []logstore.OpeningName) ([]unseal.Answer, error) {
 		return n.unsealer.Answer(ctx, names)

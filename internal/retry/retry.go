@@ -65,6 +65,11 @@ func AskEvery(ctx context.Context, links Links, peer bft.ID, limits pace.Backoff
 	}
 }
 
+// Pause waits for so long, unless the peer comes back before.
+func Pause(ctx context.Context, links Links, peer bft.ID, wait time.Duration) {
+	comesBack(ctx, links, peer, links.Answers(peer), wait)
+}
+
 // comesBack waits for so long, unless a peer begins to answer before.
 func comesBack(ctx context.Context, links Links, peer bft.ID, answered bool, wait time.Duration) bool {
 	timer := time.NewTimer(wait)

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"errors"
 	"net/http"
 	"strings"
 	"time"
@@ -37,7 +38,7 @@ func needed(path, method string) access.Role {
 		return access.Submit
 	case path == "/v1/attestations/{name...}":
 		return access.App // if the topic is its own, see postStatement
-	case path == "/v1/session":
+	case path == "/v1/session" || path == tokenListsPath:
 		return access.Read
 	}
 	return access.Operate
@@ -47,9 +48,26 @@ func needed(path, method string) access.Role {
 func (s *Server) authorise(w *reply, r *http.Request, role access.Role) error {
 	grant, err := s.grant(r, w.policy, role)
 	if grant.Name != "" {
-		w.who, w.client, w.topics = grant.Name, tokenClient+grant.Name, topicsOf(grant)
+		w.who, w.client, w.topics = grant.Name, s.clientOf(grant), topicsOf(grant)
 	}
 	return err
+}
+
+// Clients that begin so are all tokens of this node's member, and of another one. No name of a token has a space.
+const (
+	ownClient   = tokenClient + "of this member"
+	guestClient = tokenClient + "of member "
+)
+
+// clientOf returns whose quotas a grant uses. A member cannot get more by issuing more tokens.
+func (s *Server) clientOf(g access.Grant) string {
+	switch {
+	case g.Member == "":
+		return tokenClient + g.Name
+	case g.Claims.Issuer == s.conf.Self:
+		return ownClient
+	}
+	return guestClient + g.Member
 }
 
 // grant returns the grant that gives a request this role. It is empty if none is needed.
@@ -57,28 +75,45 @@ func (s *Server) grant(r *http.Request, policy access.Policy, role access.Role) 
 	if role == access.Nobody || !policy.Enforced {
 		return grant, nil
 	}
-	var known bool
 	if len(r.Header["Authorization"]) > 0 {
-		grant, known = bearer(r, policy.Grants)
-	} else if grant, known = s.sessions.find(r, policy.Grants); !known {
+		grant, err = s.bearer(r, policy)
+	} else if grant, err = s.sessions.find(r, policy.Grants, s.conf.Issuers); errors.Is(err, errNoSession) {
 		return grant, problemf(http.StatusUnauthorized, "a token is required").withChallenge(`Bearer realm="abad"`).
 			withHint(`send "Authorization: Bearer TOKEN" with a token of role %s; the node's operator creates it: abad token new NAME --role %s`, role, role)
 	}
 	switch {
-	case !known && policy.Broken:
-		return access.Grant{}, problemf(http.StatusUnauthorized, "this node cannot read its tokens").withChallenge(`Bearer realm="abad", error="invalid_token"`).
-			withHint("the node's log shows why, and so does abad token list --home DIR").
-			because("token")
-	case !known:
-		return access.Grant{}, problemf(http.StatusUnauthorized, "the token is not valid on this node").withChallenge(`Bearer realm="abad", error="invalid_token"`).
-			withHint("each node has its own tokens, unless their hashes were copied; abad token list --home DIR lists them").
-			because("token")
+	case err != nil:
+		return access.Grant{}, invalidToken(err)
 	case grant.Role < role:
 		return grant, problemf(http.StatusForbidden, "token %q has the role %s, but this request requires %s", grant.Name, grant.Role, role).
 			withChallenge(`Bearer realm="abad", error="insufficient_scope", scope="`+role.String()+`"`).
 			withHint("use a token with that role; the node's operator creates it: abad token new --home DIR --role %s NAME", role)
 	}
 	return grant, nil
+}
+
+var (
+	errUnknownToken = errors.New("the token is not valid on this node")
+	errBrokenTokens = errors.New("this node cannot read its tokens")
+)
+
+// invalidToken explains why a token has no grant.
+func invalidToken(err error) *problem {
+	hint := "ask your organization for a new one: abad token issue --home DIR NAME"
+	switch {
+	case errors.Is(err, access.ErrUninformed):
+		return problemf(http.StatusServiceUnavailable, "this node %v", err).withCode(api.CodeNotReady).withRetry().
+			withHint("use another node; on the node's own machine, --home DIR needs no token")
+	case errors.Is(err, errUnknownToken):
+		hint = "each node has its own tokens, unless their hashes were copied; abad token list --home DIR lists them"
+	case errors.Is(err, errBrokenTokens):
+		hint = "the node's log shows why, and so does abad token list --home DIR"
+	case errors.Is(err, access.ErrOtherCluster):
+		hint = "use the token with the cluster.toml of the member that issued it"
+	case errors.Is(err, access.ErrNoMember):
+		hint = "tokens end when their member leaves or changes its node key; a current member issues a new one: abad token issue --home DIR NAME"
+	}
+	return problemf(http.StatusUnauthorized, "%v", err).withChallenge(`Bearer realm="abad", error="invalid_token"`).withHint("%s", hint).because("token")
 }
 
 // topicsOf returns how the topics begin that the holder of a grant may attest.
@@ -106,14 +141,23 @@ func (s *Server) checkCluster(r *http.Request) error {
 }
 
 // bearer returns the grant of the request's token.
-func bearer(r *http.Request, grants access.Grants) (access.Grant, bool) {
-	given := r.Header.Values("Authorization")
-	if len(given) != 1 {
-		return access.Grant{}, false
+func (s *Server) bearer(r *http.Request, policy access.Policy) (access.Grant, error) {
+	if given := r.Header.Values("Authorization"); len(given) == 1 {
+		scheme, text, _ := strings.Cut(given[0], " ")
+		switch token := access.Token(strings.TrimLeft(text, " ")); {
+		case !strings.EqualFold(scheme, "Bearer"):
+		case token.OfMember() && s.conf.Issuers != nil:
+			return s.conf.Issuers.Check(r.Context(), token)
+		default:
+			if grant, known := policy.Grants.Find(token); known {
+				return grant, nil
+			}
+		}
 	}
-	scheme, token, _ := strings.Cut(given[0], " ")
-	grant, known := grants.Find(access.Token(strings.TrimLeft(token, " ")))
-	return grant, known && strings.EqualFold(scheme, "Bearer")
+	if policy.Broken {
+		return access.Grant{}, errBrokenTokens
+	}
+	return access.Grant{}, errUnknownToken
 }
 
 // anyOrigin paths cost nothing and change nothing: probes, which must always get an answer, and the

@@ -153,7 +153,7 @@ func TestSecured(t *testing.T) {
 		t.Fatal(err)
 	}
 	tokens, policy := holders()
-	url, _ := apitest.Serve(t, server.Config{Node: apitest.New(), TLS: access.TLS(file), Policy: policy})
+	url, _ := apitest.Serve(t, server.Config{Node: apitest.New(), TLS: access.ServerTLS(file, nil), Policy: policy})
 	pool := x509.NewCertPool()
 	trust := func() {
 		data, err := os.ReadFile(chain)
@@ -219,7 +219,7 @@ func TestSilentHandshake(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	url, stop := apitest.Serve(t, server.Config{Node: apitest.New(), TLS: access.TLS(file)})
+	url, stop := apitest.Serve(t, server.Config{Node: apitest.New(), TLS: access.ServerTLS(file, nil)})
 	conn, err := net.Dial("tcp", strings.TrimPrefix(url, "https://"))
 	if err != nil {
 		t.Fatal(err)

@@ -342,7 +342,7 @@ func secured(t *testing.T) (ofServer, ofClient *tls.Config) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return access.TLS(file), &tls.Config{RootCAs: roots}
+	return access.ServerTLS(file, nil), &tls.Config{RootCAs: roots}
 }
 
 // With TLS, a client that finds no place for a shared connection gets HTTP/1.1.

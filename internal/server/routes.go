@@ -106,6 +106,9 @@ func (s *Server) table() map[string]methods {
 	if s.conf.Eras != nil {
 		table["/v1/eras"] = methods{http.MethodGet: document(s.getEras)}
 	}
+	if s.conf.Issuers != nil {
+		table[tokenListsPath] = methods{http.MethodGet: document(s.getTokenLists), http.MethodPost: bare(s.postTokenLists)}
+	}
 	if s.conf.Level != nil {
 		table["/v1/log/level"] = methods{http.MethodGet: document(s.getLevel), http.MethodPut: bare(s.putLevel)}
 	}
@@ -232,7 +235,7 @@ func (s *Server) dispatch(path string, m methods) func(w *reply, r *http.Request
 func aboutTheNode(path string) bool {
 	return strings.HasPrefix(path, "/debug/") || slices.Contains([]string{
 		"/", "/healthz", "/readyz", "/metrics", "/v1/status", "/v1/stats", "/v1/links", "/v1/members", "/v1/activity", "/v1/session", "/v1/openapi.json",
-		"/v1/log/level", "/v1/backup", "/v1/eras", "/v1/epochs",
+		"/v1/log/level", "/v1/backup", "/v1/eras", "/v1/epochs", tokenListsPath,
 	}, path)
 }
 

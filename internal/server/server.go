@@ -159,8 +159,8 @@ func (s *Server) drain() error {
 }
 
 // Serve runs a server with short answers until ctx ends. It keeps as many connections as most.
-func Serve(ctx context.Context, srv *http.Server, ln net.Listener, most int) error {
-	return serveConns(ctx, srv, newConns(ln, most, func(string) {}), nil, func() {})
+func Serve(ctx context.Context, srv *http.Server, ln net.Listener, secure *tls.Config, most int) error {
+	return serveConns(ctx, srv, newConns(ln, most, func(string) {}), secure, func() {})
 }
 
 // serveConns runs a server until ctx ends, and returns an error if that is not the reason. ending is called before it

@@ -7,6 +7,7 @@ import (
 	"crypto/subtle"
 	"encoding/binary"
 	"encoding/hex"
+	"errors"
 	"net/http"
 	"strconv"
 	"strings"
@@ -22,7 +23,8 @@ const sessionAge = 12 * time.Hour
 // sessions are for browsers, where some requests cannot send a token, such as those of EventSource.
 // A page posts the token once and gets a cookie (RFC 6265). The node stores one key per process, and
 // only the sessions that were logged out. The cookie contains the token's name and an expiry time, with a MAC over both
-// and the token's hash. So a session also ends when the token is revoked or the node restarts.
+// and the token's hash. So a session also ends when the token is revoked or the node restarts. For a member
+// token it contains the claims in place of the name.
 type sessions struct {
 	name string // of the cookie; browsers send cookies of a host to all its ports
 
@@ -49,13 +51,21 @@ func (s *sessions) begin(g access.Grant) string {
 	defer s.mu.Unlock()
 	s.last = max(s.last+1, time.Now().Add(sessionAge).UnixMicro())
 	end := strconv.FormatInt(s.last, 10)
+	if g.Member != "" {
+		g = access.Grant{Name: memberSession + g.Claims.String()}
+	}
 	return g.Name + ":" + end + ":" + s.code(g, end)
 }
+
+// memberSession begins the cookie of a member token, and no name.
+const memberSession = "~"
+
+var errNoSession = errors.New("no session")
 
 // end ends the session of a request, also for other tabs and for copies of the cookie.
 func (s *sessions) end(r *http.Request, grants access.Grants) {
 	cookie, err := r.Cookie(s.name)
-	if _, known := s.find(r, grants); err != nil || !known {
+	if _, known := s.signed(r, grants); err != nil || !known {
 		return
 	}
 	s.mu.Lock()
@@ -75,7 +85,21 @@ func (s *sessions) code(g access.Grant, end string) string {
 }
 
 // find returns the grant of the request's session.
-func (s *sessions) find(r *http.Request, grants access.Grants) (access.Grant, bool) {
+func (s *sessions) find(r *http.Request, grants access.Grants, issuers *access.Members) (access.Grant, error) {
+	g, known := s.signed(r, grants)
+	text, ofMember := strings.CutPrefix(g.Name, memberSession)
+	switch {
+	case !known:
+		return g, errNoSession
+	case !ofMember:
+		return g, nil
+	}
+	claims, _ := access.ParseClaims(text) // begin wrote them
+	return issuers.Admit(r.Context(), claims)
+}
+
+// signed returns the grant for which begin made the request's cookie.
+func (s *sessions) signed(r *http.Request, grants access.Grants) (access.Grant, bool) {
 	cookie, err := r.Cookie(s.name)
 	if err != nil {
 		return access.Grant{}, false
@@ -90,6 +114,9 @@ func (s *sessions) find(r *http.Request, grants access.Grants) (access.Grant, bo
 	if err != nil || time.Now().UnixMicro() >= end || s.ended[cookie.Value] {
 		return access.Grant{}, false
 	}
+	if strings.HasPrefix(parts[0], memberSession) {
+		grants = access.Grants{{Name: parts[0]}}
+	}
 	for _, g := range grants {
 		if g.Name == parts[0] && subtle.ConstantTimeCompare([]byte(s.code(g, parts[1])), []byte(parts[2])) == 1 {
 			return g, true
@@ -101,8 +128,8 @@ func (s *sessions) find(r *http.Request, grants access.Grants) (access.Grant, bo
 // postSession starts a session for the token of the request.
 func (s *Server) postSession(w *reply, r *http.Request) error {
 	if w.policy.Enforced {
-		grant, known := bearer(r, w.policy.Grants)
-		if !known {
+		grant, err := s.bearer(r, w.policy)
+		if err != nil {
 			return problemf(http.StatusUnauthorized, "creating a session requires a token").withHint(`send "Authorization: Bearer TOKEN"`)
 		}
 		s.setSession(w, r, s.sessions.begin(grant), int(sessionAge.Seconds()))

@@ -46,6 +46,7 @@ const (
 	AskOlder        byte = 25
 	AskTopics       byte = 26
 	AskTopicsShare  byte = 27
+	AskTokenLists   byte = 28
 )
 
 // BlockRequest asks for certified blocks from a height on.

@@ -62,6 +62,9 @@ var (
 	AskTopics      = Request[topics.Request, topics.Answer]{wire.AskTopics, topics.MaxAnswer, 10 * time.Millisecond, "request for the records of topics: "}
 	AskTopicsShare = Request[uint64, []byte]{wire.AskTopicsShare, coin.SignatureSize, signCost, "request to sign the topics: "}
 
+	// Package node sends and serves this. The body is the hash of the asking node's lists, and the limit depends on n.
+	AskTokenLists = Request[bft.Hash, [][]byte]{wire.AskTokenLists, 0, time.Millisecond, "request for the lists of tokens: "}
+
 	// [Reports] sends and serves this.
 	AskLinks = Request[Nothing, report]{wire.AskLinks, maxReport, 0, ""}
 

@@ -1,0 +1,253 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"abad/api"
+	"abad/bft"
+	"abad/client"
+	"abad/internal/access"
+	"abad/internal/home"
+	"abad/internal/pace"
+	"abad/internal/text"
+)
+
+func issueCommand() *cli.Command {
+	return &cli.Command{
+		Name: "issue", Usage: "issue a member token, which works at all nodes", UsageText: "abad token issue --home DIR [--role ROLE] [--expires TIME] [--json] NAME",
+		Description: "Prints a token for a client of your organization, signed by your node's key. With it and cluster.toml,\n" +
+			"the client can use every node. The token ends when it expires, when you revoke it with abad token\n" +
+			"remove, or when your node leaves the cluster or changes its key.\n\n" +
+			"Every node that the client uses sees the token, and a faulty one could reuse it, so it can only read\n" +
+			"and submit. The other members can see NAME.\n\n" +
+			"Example:\n   abad token issue --home alice --expires 90d billing",
+		Flags: []cli.Flag{
+			homeFlag(),
+			&cli.StringFlag{Name: "role", Value: "submit", Usage: "`ROLE` of the token: read or submit"},
+			&cli.StringFlag{Name: "expires", Usage: "`TIME` after which the token expires, such as 12h or 90d", DefaultText: "never"},
+			jsonFlag(),
+		},
+		Action: issueToken,
+	}
+}
+
+func issueToken(c *cli.Context) error {
+	_, name, role, err := tokenArguments(c)
+	if err != nil {
+		return err
+	}
+	if role > access.Submit {
+		return hintf(usagef("--role: a member token can only read or submit"), "abad token new creates a token with the role %s, for this node alone", role)
+	}
+	var lifetime home.Duration
+	if c.IsSet("expires") {
+		if err := lifetime.UnmarshalTOML(c.String("expires")); err != nil {
+			return usageError{fmt.Errorf("--expires: %w", err)}
+		} else if lifetime <= 0 {
+			return usagef("--expires: %q is not a positive duration", c.String("expires"))
+		}
+	}
+	h, err := issuingHome(c.String("home"))
+	if err != nil {
+		return err
+	}
+	known, err := fetchTokenLists(c, h)
+	if err != nil {
+		return err
+	}
+	token, err := h.IssueMemberToken(known, name, role, time.Duration(lifetime))
+	if err != nil {
+		return err
+	}
+	if err := printBefore(c, "token", string(token)); err != nil {
+		_, failed := h.RevokeMemberToken(nil, name) // a part of it may have got out
+		return errors.Join(err, failed)
+	}
+	fmt.Fprintf(c.App.ErrWriter, "abad: issued token %s with the role %s; it is shown only once\n", name, role)
+	fmt.Fprintf(c.App.ErrWriter, "abad: give the client this token, for ABAD_TOKEN, and a copy of the public file %s, for %s\n", home.ClusterFile, clusterVariable)
+	return nil
+}
+
+// issuingHome reads the home of a member that is in a cluster.
+func issuingHome(dir string) (*home.Home, error) {
+	h, err := home.LoadWithoutShare(dir)
+	if err == nil && h.HasLeft() {
+		return nil, fmt.Errorf("%s: %w, so no node accepts its tokens", dir, home.ErrLeft)
+	}
+	if errors.Is(err, os.ErrNotExist) {
+		if _, why := home.Load(dir); errors.Is(why, home.ErrUnfounded) {
+			return nil, hintf(why, "abad status --home %s --wait 1m waits until the node is ready", text.Word(dir))
+		} else if why != nil {
+			return nil, why
+		}
+	}
+	return h, err
+}
+
+// listPatience is how long a command waits for the nodes' lists of tokens.
+const listPatience = 5 * time.Second
+
+var errNoAPI = errors.New("cluster.toml has no API address for it")
+
+// atAllNodes calls use for each node at once, with a token of the member. It tries again at those that are starting.
+func atAllNodes(c *cli.Context, h *home.Home, use func(context.Context, *client.Client) error) []error {
+	ctx, cancel := context.WithTimeoutCause(c.Context, listPatience, timedOut(listPatience))
+	defer cancel()
+	errs := make([]error, len(h.Roster.Nodes))
+	token := string(h.BriefToken())
+	var asking sync.WaitGroup
+	for i, n := range h.Roster.Nodes {
+		conf := client.Config{URL: h.Config.OwnURL(), Token: token, Attempts: 1}
+		if bft.ID(i) != h.Self && n.API == "" {
+			errs[i] = errNoAPI
+			continue
+		} else if bft.ID(i) != h.Self {
+			conf.URL = home.APIURL(n.API)
+		}
+		conf.Members = access.Pin(conf.URL, n.Key)
+		asking.Go(func() {
+			node, err := client.New(conf)
+			if errs[i] = err; err != nil {
+				return
+			}
+			defer node.Close()
+			for pause := (pace.Backoff{Min: 50 * time.Millisecond, Max: time.Second}); ; {
+				if errs[i] = use(ctx, node); !busy(errs[i]) || pause.Wait(ctx) != nil {
+					return
+				}
+			}
+		})
+	}
+	asking.Wait()
+	return errs
+}
+
+// fetchTokenLists returns what the nodes have of the member's list. The home's copy may be from a backup, and a new list that
+// began with it would bring back revoked tokens. So its own node must answer, or a correct one.
+func fetchTokenLists(c *cli.Context, h *home.Home) (access.TokenLists, error) {
+	var mu sync.Mutex
+	known := access.TokenLists{}
+	errs := atAllNodes(c, h, func(ctx context.Context, node *client.Client) error {
+		lists, err := node.TokenLists(ctx)
+		mu.Lock()
+		defer mu.Unlock()
+		for _, signed := range lists.Lists {
+			if _, err := known.Add(signed, func(i access.Issuer) bool { return i == h.Issuer() }); err != nil {
+				return err
+			}
+		}
+		return err
+	})
+	if need := h.Roster.Quorum().Amplify(); errs[h.Self] != nil && answered(errs) < need {
+		return nil, hintf(fmt.Errorf("cannot get this member's current tokens from its node or from %d others: %w", need, errs[h.Self]),
+			"start the node; all members must run a release with member tokens")
+	}
+	return known, nil
+}
+
+func answered(errs []error) (count int) {
+	for _, err := range errs {
+		if err == nil {
+			count++
+		}
+	}
+	return count
+}
+
+// issuedTokens returns the member tokens that a home lists. Only who can read the node's key learns whose home it is.
+func issuedTokens(dir string) ([]access.Terms, error) {
+	h, err := home.LoadWithoutShare(dir)
+	if err != nil {
+		return nil, nil
+	}
+	lists, err := home.ReadTokenLists(dir)
+	return lists[h.Issuer()].Tokens, err
+}
+
+// revokeToken revokes a member token, and reports which nodes do not know that yet.
+func revokeToken(c *cli.Context, h *home.Home, name string) error {
+	known, err := fetchTokenLists(c, h)
+	if err != nil {
+		return err
+	}
+	list, err := h.RevokeMemberToken(known, name)
+	if err != nil {
+		return err
+	}
+	errs := atAllNodes(c, h, func(ctx context.Context, node *client.Client) error {
+		return node.SendTokenLists(ctx, api.TokenLists{Lists: [][]byte{list.Bytes()}})
+	})
+	if answered(errs) == 0 {
+		return hintf(fmt.Errorf("the token is revoked in this home, but no node has confirmed it: %w", errs[h.Self]), "it works until this member's node runs and tells its peers")
+	}
+	fmt.Fprintf(c.App.ErrWriter, "abad: the token is revoked; %d of %d nodes have confirmed it\n", answered(errs), len(errs))
+	for i, err := range errs {
+		if err != nil {
+			fmt.Fprintf(c.App.ErrWriter, "abad: %s learns it from its peers: %s\n", h.Roster.Label(bft.ID(i)), text.Printable(err.Error()))
+		}
+	}
+	return nil
+}
+
+// sayWhoLosesAccess tells what a change of the members means for tokens.
+func sayWhoLosesAccess(c *cli.Context, h *home.Home, next []home.Card) {
+	gone := h.Roster.Issuers()
+	for _, card := range next {
+		delete(gone, access.IssuerOf(h.Roster.Cluster, card.Key))
+	}
+	if len(gone) == 0 {
+		return
+	}
+	who := strings.Join(slices.Sorted(maps.Values(gone)), " and ")
+	fmt.Fprintf(c.App.ErrWriter, "abad: the member tokens that %s has issued end with this change\n", who)
+	var shared []string
+	grants, _ := home.ReadTokens(h.Config.Access.Tokens) // abad doctor reports a damaged file
+	for _, g := range grants {
+		shared = append(shared, g.Name)
+	}
+	if len(shared) > 0 {
+		fmt.Fprintf(c.App.ErrWriter, "abad: this node's own tokens stay valid: %s. Revoke any that %s knows, such as the one in the operator directory: abad token remove --home %s NAME\n",
+			strings.Join(shared, ", "), who, text.Word(h.Dir))
+	}
+}
+
+func caCommand() *cli.Command {
+	return &cli.Command{
+		Name: "ca", Usage: "print the CA certificate of a member's API", UsageText: "abad member ca --key FILE MEMBER",
+		Description: "For programs that cannot read cluster.toml, such as curl and Prometheus. The certificate is the member's\n" +
+			"public key in PEM. Trust it only for that member's address: with it, the member can vouch for any name.\n\n" +
+			"Example:\n   abad member ca --key cluster.toml alice > alice.crt",
+		Flags: []cli.Flag{&cli.StringFlag{Name: "key", TakesFile: true, EnvVars: []string{keyVariable, clusterVariable}, Usage: "the cluster's membership `FILE` (cluster.toml)"}},
+		Action: func(c *cli.Context) error {
+			if c.NArg() != 1 {
+				return notOne(c, "MEMBER")
+			}
+			if c.String("key") == "" {
+				return hintf(usagef("--key is missing"), "every member has cluster.toml in its home, and it is not secret")
+			}
+			roster, err := home.ReadRoster(membershipFile(c.String("key")))
+			if err != nil {
+				return err
+			}
+			i, err := memberNumber(c.Args().First(), roster.Cards())
+			if err != nil {
+				return usageError{err}
+			}
+			pem, err := access.MemberCA(roster.Nodes[i].Key)
+			if err == nil {
+				_, err = c.App.Writer.Write(pem)
+			}
+			return err
+		},
+	}
+}

@@ -1,0 +1,162 @@
+package main
+
+import (
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"abad/client"
+	"abad/internal/access"
+	"abad/internal/home"
+	"abad/internal/text"
+)
+
+// A command with --api can also name its nodes with --cluster or --home. Both end up in --api, so the commands know nothing of them.
+
+const clusterVariable = "ABAD_CLUSTER"
+
+func hasFlag(c *cli.Command, name string) bool {
+	return slices.ContainsFunc(c.Flags, func(f cli.Flag) bool { return f.Names()[0] == name })
+}
+
+// clientHomeUsage is for the --home of a client. That ignores ABAD_HOME, which people set for abad start.
+const clientHomeUsage = "use the node or follower with this home `DIR`; with access to node.key, no token is needed"
+
+// addTargetFlags gives --cluster and --home to a command with --api, unless they mean something else there.
+func addTargetFlags(command *cli.Command) {
+	if command.Name == "follow" { // its --key has the nodes
+		return
+	}
+	if !hasFlag(command, "cluster") {
+		command.Flags = append(command.Flags, &cli.StringFlag{Name: "cluster", TakesFile: true, EnvVars: []string{clusterVariable},
+			Usage: "the cluster's membership `FILE` (cluster.toml): use all its nodes, and verify their TLS certificates with it"})
+	}
+	if !hasFlag(command, "home") {
+		command.Flags = append(command.Flags, &cli.StringFlag{Name: "home", TakesFile: true, Usage: clientHomeUsage})
+	}
+	action := command.Action
+	command.Action = func(c *cli.Context) error {
+		if err := chooseTarget(c); err != nil {
+			return err
+		}
+		return action(c)
+	}
+}
+
+// clientHome returns the --home of a command that is only a client, or "".
+func clientHome(c *cli.Context) string {
+	if isClient(c.Command) {
+		return c.String("home")
+	}
+	return ""
+}
+
+func isClient(c *cli.Command) bool {
+	return slices.ContainsFunc(c.Flags, func(f cli.Flag) bool { home, is := f.(*cli.StringFlag); return is && home.Usage == clientHomeUsage })
+}
+
+// typed reports whether a flag is set, and not just by its variable.
+func typed(c *cli.Context, flag, variable string) bool {
+	return c.IsSet(flag) && c.String(flag) != os.Getenv(variable)
+}
+
+// chooseTarget sets --api. The command line comes before variables, and ABAD_API before ABAD_CLUSTER.
+func chooseTarget(c *cli.Context) error {
+	if dir := clientHome(c); dir != "" {
+		if typed(c, "api", "ABAD_API") || typed(c, "cluster", clusterVariable) {
+			return usagef("--home names the node, so it cannot be combined with --api or --cluster")
+		}
+		conf, err := home.ReadConfig(dir)
+		if err != nil {
+			return err
+		}
+		return c.Set("api", conf.OwnURL())
+	}
+	if c.Command.Name == "status" { // its --cluster compares all nodes
+		if file := os.Getenv(clusterVariable); file != "" && !c.IsSet("cluster") && !c.IsSet("api") {
+			return c.Set("cluster", file)
+		}
+		return nil
+	}
+	file := membershipFile(c.String("cluster"))
+	if file == "" {
+		return nil
+	}
+	roster, err := home.ReadRoster(file)
+	if err != nil {
+		return hintf(usageError{fmt.Errorf("--cluster: %w", err)}, "every member has cluster.toml in its home, and it is not secret")
+	}
+	if typed(c, "api", "ABAD_API") || c.IsSet("api") && !typed(c, "cluster", clusterVariable) {
+		return nil
+	}
+	if hasFlag(c.Command, "key") && !c.IsSet("key") {
+		if err := c.Set("key", file); err != nil {
+			return err
+		}
+	}
+	urls := roster.URLs(c.String("token"))
+	if len(urls) < len(roster.Nodes) { // the files beside it may have the rest
+		if places, err := rosterPlaces(file); err == nil {
+			urls = nil
+			for _, p := range places {
+				urls = append(urls, p.url)
+			}
+		} else if len(urls) == 0 {
+			return err
+		}
+	}
+	return errors.Join(beOperator(c), c.Set("api", strings.Join(urls, ",")))
+}
+
+// membershipFile returns the cluster.toml in a directory, or else the path itself.
+func membershipFile(path string) string {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		for _, near := range []string{"", home.OperatorDir, "node0"} {
+			if file := filepath.Join(path, near, home.ClusterFile); regular(file) {
+				return file
+			}
+		}
+	}
+	return path
+}
+
+func regular(file string) bool {
+	info, err := os.Stat(file)
+	return err == nil && info.Mode().IsRegular()
+}
+
+// pins returns whose keys vouch for the TLS certificates at these URLs, by the first cluster.toml that a command has.
+func pins(c *cli.Context, urls ...string) map[string]ed25519.PublicKey {
+	for _, path := range []string{c.String("cluster"), c.String("key"), os.Getenv(clusterVariable)} {
+		if file := membershipFile(path); regular(file) { // a pipe can be read only once
+			if roster, err := home.ReadRoster(file); err == nil { // otherwise it has URLs or a bare key
+				return roster.Pins(urls...)
+			}
+		}
+	}
+	return nil
+}
+
+// trustHome makes a client trust the node of a home. Unless it has a token, it gets that of the node's key, which must go to no
+// other node.
+func trustHome(conf *client.Config, dir string, settings home.Config) (err error) {
+	key, keyErr := home.ReadNodeKey(dir) // a follower has none, and other users cannot read it
+	if keyErr == nil {
+		conf.Members = access.Pin(conf.URL, key.Public().(ed25519.PublicKey))
+	} else if settings.Access.TLS && settings.Access.Certificate == "" {
+		return hintf(keyErr, "run the command as the node's user, or with --cluster FILE and a token")
+	}
+	if file := settings.Access.Certificate; file != "" && conf.RootCAs == nil {
+		conf.RootCAs, err = access.Trusted(file)
+	}
+	if keyErr == nil && text.Trim(conf.Token) == "" && (settings.Access.TLS || regular(settings.Access.Tokens)) {
+		conf.Token = string(access.HomeToken(key))
+	}
+	return err
+}

@@ -1,0 +1,193 @@
+package access
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"sync"
+	"time"
+
+	"abad/bft"
+	"abad/internal/pace"
+)
+
+const (
+	// ListPause is the time between two requests for the lists of tokens to one peer or source.
+	ListPause = 5 * time.Second
+	// savePause is the least time between two writes of the lists, because a faulty member can sign any number.
+	savePause = 100 * time.Millisecond
+	// listPatience is how long a request waits for a node that has just started to hear of revocations.
+	listPatience = 2 * time.Second
+	// maxChecked is how many tokens are remembered as signed, in 1 MB.
+	maxChecked = 4096
+)
+
+// MembersConfig describes the members of one era.
+type MembersConfig struct {
+	Cluster bft.Hash
+	Names   map[Issuer]string // what to call each member
+	// Sources is how many others must have sent their lists before any token counts. Otherwise a node that was down or
+	// restored would accept what was revoked meanwhile.
+	Sources int
+	// Stored returns the lists on disk, which a command may change at any time, and Store adds newer ones.
+	Stored func() TokenLists
+	Store  func(TokenLists) error
+}
+
+// Members checks member tokens. It is safe for concurrent use.
+type Members struct {
+	conf     MembersConfig
+	informed chan struct{} // closed when enough sources have answered
+	saving   chan struct{} // capacity 1: held by who saves
+	saved    time.Time
+
+	mu      sync.Mutex
+	lists   TokenLists // also those that a full disk has refused
+	heard   map[string]bool
+	checked map[Hash]Claims
+}
+
+// NewMembers starts with the stored lists.
+func NewMembers(conf MembersConfig) *Members {
+	m := &Members{conf: conf, informed: make(chan struct{}), saving: make(chan struct{}, 1), lists: TokenLists{}, heard: map[string]bool{}, checked: map[Hash]Claims{}}
+	if conf.Sources <= 0 {
+		close(m.informed)
+	}
+	return m
+}
+
+// Has reports whether an issuer is a member.
+func (m *Members) Has(i Issuer) bool { _, is := m.conf.Names[i]; return is }
+
+// Reasons for which a member token does not count.
+var (
+	ErrUninformed   = errors.New("cannot tell yet whether the token was revoked")
+	ErrOtherCluster = errors.New("the token is for another cluster")
+	ErrNoMember     = errors.New("the token was issued by a former member, or by a key that is not a member's")
+	ErrExpired      = errors.New("the token has expired")
+	ErrRevoked      = errors.New("the token was revoked")
+)
+
+// Check returns the grant of a member token, or why it has none.
+func (m *Members) Check(ctx context.Context, t Token) (Grant, error) {
+	hash := t.Hash()
+	m.mu.Lock()
+	c, known := m.checked[hash]
+	m.mu.Unlock()
+	if !known {
+		var err error
+		if c, err = t.Claims(); err != nil {
+			return Grant{}, err
+		}
+	}
+	g, err := m.Admit(ctx, c)
+	if !known && err == nil {
+		m.mu.Lock()
+		defer m.mu.Unlock()
+		if len(m.checked) == maxChecked {
+			clear(m.checked)
+		}
+		m.checked[hash] = c
+	}
+	return g, err
+}
+
+// Admit is [Members.Check] for a token whose signature has been checked.
+func (m *Members) Admit(ctx context.Context, c Claims) (Grant, error) {
+	member, is := m.conf.Names[c.Issuer]
+	switch {
+	case c.Issuer.Cluster != m.conf.Cluster:
+		return Grant{}, fmt.Errorf("%w: %s, and this is %s", ErrOtherCluster, c.Issuer.Cluster.Short(), m.conf.Cluster.Short())
+	case !is:
+		return Grant{}, fmt.Errorf("%w (%s)", ErrNoMember, c.Issuer.Key.Short())
+	case c.Terms.Expired(time.Now()):
+		return Grant{}, fmt.Errorf("%w: it was valid until %s", ErrExpired, time.UnixMicro(c.Terms.Expires).UTC().Format(time.RFC3339))
+	}
+	informed := m.await(ctx)
+	stored := m.conf.Stored()[c.Issuer]
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if stored.newer(m.lists[c.Issuer]) {
+		m.lists[c.Issuer] = stored
+	}
+	switch {
+	case m.lists[c.Issuer].Revokes(c.Terms):
+		return Grant{}, fmt.Errorf("%w by %s", ErrRevoked, member)
+	case !informed:
+		return Grant{}, fmt.Errorf("%w: %d other nodes must have answered since the start, and %d have", ErrUninformed, m.conf.Sources, len(m.heard))
+	}
+	return Grant{Name: c.Terms.Name, Role: c.Terms.Role, Member: member, Claims: c}, nil
+}
+
+func (m *Members) await(ctx context.Context) bool {
+	if !pace.Closed(m.informed) {
+		select {
+		case <-m.informed:
+		case <-ctx.Done():
+		case <-time.After(listPatience):
+		}
+	}
+	return pace.Closed(m.informed)
+}
+
+// Lists returns the newest list of each member that has one.
+func (m *Members) Lists() TokenLists {
+	stored := m.conf.Stored()
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.lists.Merge(stored)
+	maps.DeleteFunc(m.lists, func(i Issuer, _ TokenList) bool { return !m.Has(i) })
+	return maps.Clone(m.lists)
+}
+
+// Take applies the lists that are newer, and returns when they are on disk. They apply even if that fails.
+func (m *Members) Take(ctx context.Context, signed [][]byte) error {
+	if len(signed) > bft.MaxNodes {
+		return ErrTokenList
+	}
+	lists := m.Lists()
+	for _, one := range signed {
+		if _, err := lists.Add(one, m.Has); err != nil {
+			return err
+		}
+	}
+	m.mu.Lock()
+	m.lists.Merge(lists)
+	m.mu.Unlock()
+	return m.save(ctx, lists)
+}
+
+// Heard is [Members.Take] for all lists of a peer or a source.
+func (m *Members) Heard(ctx context.Context, source string, signed [][]byte) error {
+	err := m.Take(ctx, signed)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.heard[source] && !errors.Is(err, ErrTokenList) {
+		if m.heard[source] = true; len(m.heard) == m.conf.Sources {
+			close(m.informed)
+		}
+	}
+	return err
+}
+
+// save writes all lists, unless the disk has these already.
+func (m *Members) save(ctx context.Context, lists TokenLists) error {
+	select {
+	case m.saving <- struct{}{}:
+		defer func() { <-m.saving }()
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+	stored := m.conf.Stored()
+	for issuer, l := range lists {
+		if l.newer(stored[issuer]) {
+			if err := pace.Sleep(ctx, savePause-time.Since(m.saved)); err != nil {
+				return err
+			}
+			m.saved = time.Now()
+			return m.conf.Store(m.Lists())
+		}
+	}
+	return nil
+}

@@ -1,0 +1,43 @@
+package server
+
+import (
+	"errors"
+	"io"
+	"net/http"
+
+	"abad/api"
+	"abad/internal/access"
+	"abad/internal/text"
+)
+
+// tokenListsPath needs only the role read, also for POST: a list proves itself.
+const tokenListsPath = "/v1/token-lists"
+
+func (s *Server) getTokenLists(*http.Request) (any, error) {
+	return api.TokenLists{Lists: s.conf.Issuers.Lists().Signed()}, nil
+}
+
+// postTokenLists lets a member revoke a token at once, and while its own node is down.
+func (s *Server) postTokenLists(w *reply, r *http.Request) error {
+	const most = 2 * access.MaxTokenList // one list in base64
+	data, err := io.ReadAll(io.LimitReader(&w.body, most+1))
+	if len(data) > most {
+		return problemf(http.StatusRequestEntityTooLarge, "the body is over %d bytes", most).withHint("send one list at a time")
+	}
+	if err != nil {
+		return cutOff(err)
+	}
+	var in api.TokenLists
+	if err := text.StrictJSON(data, &in); err != nil {
+		return problemf(http.StatusBadRequest, "the body has no lists of tokens: %s", short(err.Error())).withHint("abad token remove sends them")
+	}
+	switch err := s.conf.Issuers.Take(r.Context(), in.Lists); {
+	case errors.Is(err, access.ErrTokenList):
+		return problemf(http.StatusBadRequest, "%v", err).withHint("abad token remove sends such lists")
+	case err != nil:
+		return err
+	}
+	setHeaders(w, "application/json")
+	w.WriteHeader(http.StatusNoContent)
+	return nil
+}
