@@ -30,10 +30,10 @@ import (
 
 // unserved has the releases, and which of the client's methods their nodes cannot serve.
 var unserved = map[string][]string{
-	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt", "Beacons"},
-	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt", "Beacons"},
-	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt", "Beacons"},
-	"9eec08b": {"Beacons"},
+	"fb49bce": {"Attest", "Attestation", "WaitAttestation", "Eras", "Members", "RawBlocks", "Openings", "TlogProof", "Fresh", "FreshStatus", "Find", "ProofAt", "Beacons", "TokenLists", "SendTokenLists"},
+	"112e69c": {"Openings", "TlogProof", "Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists"},
+	"34f4a9c": {"Fresh", "FreshStatus", "ProofAt", "Beacons", "TokenLists", "SendTokenLists"},
+	"9eec08b": {"Beacons", "TokenLists", "SendTokenLists"},
 }
 
 // topicMethods are served by no release, and say how to upgrade.
@@ -45,7 +45,7 @@ func TestNodesOfReleases(t *testing.T) {
 	signer, entry := writerNumber(1), topic.Entry{Cluster: bft.Hash{1}, Topic: "info", Value: []byte("value")}
 	signed, _ := topic.Sign(signer, entry)
 	arguments := []any{
-		signer, entry, signed, api.TopicQuery{Topic: "info"},
+		signer, entry, signed, api.TopicQuery{Topic: "info"}, api.TokenLists{},
 		t.Context(), []byte("value"), "info", client.NewID(), client.Position{Block: 1}, 1, uint64(1), time.Second, true, io.Discard,
 		new(coin.PublicKey), batch.Value{}, []string{"name"}, [][]byte{[]byte("a"), []byte("b")},
 		[]batch.Value{{ID: client.NewID(), Payload: []byte("a")}, {ID: client.NewID(), Payload: []byte("b")}},

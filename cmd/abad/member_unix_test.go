@@ -92,12 +92,17 @@ test $(wc -l < log) = $(($(wc -l < receipts) + 1))
 
 func TestMembersComeAndGo(t *testing.T) {
 	tier.Slow(t)
+	runMemberScript(t, memberScript)
+}
+
+// runMemberScript runs a script with the addresses for six nodes.
+func runMemberScript(t *testing.T, script string) {
 	shell, err := exec.LookPath("bash")
 	if err != nil {
 		tier.Lacks(t, "bash")
 	}
 	p := reserve(t, 6)
-	cmd := exec.CommandContext(t.Context(), shell, "-c", memberScript)
+	cmd := exec.CommandContext(t.Context(), shell, "-c", script)
 	cmd.Dir, cmd.WaitDelay = t.TempDir(), time.Second // a client may still be waiting when the script has failed
 	cmd.Env = append(os.Environ(), fmt.Sprint("PORT=", p.Peer), fmt.Sprint("APIPORT=", p.API))
 	for i := range 6 {

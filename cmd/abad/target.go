@@ -21,10 +21,6 @@ import (
 
 const clusterVariable = "ABAD_CLUSTER"
 
-func hasFlag(c *cli.Command, name string) bool {
-	return slices.ContainsFunc(c.Flags, func(f cli.Flag) bool { return f.Names()[0] == name })
-}
-
 // clientHomeUsage is for the --home of a client. That ignores ABAD_HOME, which people set for abad start.
 const clientHomeUsage = "use the node or follower with this home `DIR`; with access to node.key, no token is needed"
 

@@ -44,7 +44,7 @@ func TestFoundingEndsIdleConnections(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { freeport.Release(port) })
-	stop, err := new(progress).serve(freeport.Addr(port), Options{})
+	stop, err := new(progress).serve("", home.Config{API: freeport.Addr(port)}, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func TestFoundingAnswersEverybody(t *testing.T) {
 	}
 	defer freeport.Release(port)
 	for {
-		stop, err := new(progress).serve(freeport.Addr(port), Options{})
+		stop, err := new(progress).serve("", home.Config{API: freeport.Addr(port)}, Options{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -66,7 +66,8 @@ func TestBytesOfRequests(t *testing.T) {
 		peers.AskOlder.Ask(ctx, record, 0, peers.OlderRequest{First: 1, Last: 2})
 		peers.AskTopics.Ask(ctx, record, 0, topicstate.Request{Height: 1, From: 1})
 		peers.AskTopicsShare.Ask(ctx, record, 0, 1)
-		for kind := range wire.AskTopicsShare + 2 {
+		peers.AskTokenLists.Ask(ctx, record, 0, bft.Hash{})
+		for kind := range wire.AskTokenLists + 2 {
 			fmt.Fprintf(&got, "%d costs %v", kind, n.peers.Cost(kind))
 			for _, body := range [][]byte{good[kind], nil, {0xff}} {
 				if answer, err := n.answer(t.Context(), 0, kind, body); err != nil {

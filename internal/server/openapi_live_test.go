@@ -18,6 +18,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/internal/access"
 	"abad/internal/node"
 	"abad/internal/server"
 	"abad/internal/server/apitest"
@@ -34,6 +35,7 @@ func fullConfig(n *node.Node) server.Config {
 				Changes: []api.Change{{Members: []api.NextMember{{Node: &id, Error: "gone"}}, Wanted: []bft.ID{1}, Error: "too many"}},
 			}, nil
 		},
+		Issuers: access.NewMembers(access.MembersConfig{Stored: func() access.TokenLists { return nil }}),
 		Eras: func() (api.Eras, error) { return api.Eras{Before: []api.Era{{}}, Links: []byte{0}}, nil },
 	}
 }
@@ -191,6 +193,10 @@ func TestDescriptionIsTrue(t *testing.T) {
 	l.ask("PUT", "/v1/log/level", `{"level":"debug"}`, 200, "Content-Type", "application/json")
 	l.ask("PUT", "/v1/log/level", `{"level":"loud"}`, 400, "Content-Type", "application/json")
 	l.ask("GET", "/v1/log/level", "", 200)
+	l.ask("GET", "/v1/token-lists", "", 200)
+	l.ask("POST", "/v1/token-lists", `{"lists":[]}`, 204, "Content-Type", "application/json")
+	l.ask("POST", "/v1/token-lists", `{"lists":["AAAA"]}`, 400, "Content-Type", "application/json")
+	l.ask("POST", "/v1/token-lists", strings.Repeat(" ", 2*access.MaxTokenList+1), 413, "Content-Type", "application/json")
 	l.ask("GET", "/debug/pprof/", "", 200)
 	l.ask("GET", "/debug/pprof/goroutine?debug=1", "", 200)
 	l.ask("GET", "/debug/pprof/nothing", "", 404)

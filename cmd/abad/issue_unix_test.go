@@ -1,0 +1,103 @@
+//go:build unix
+
+package main
+
+import (
+	"testing"
+
+	"abad/internal/tier"
+)
+
+// organizationsScript has four members that exchange only public text, and a client of each.
+const organizationsScript = `
+set -eE
+trap 'echo "line $LINENO failed"; cat said' ERR
+declare -A pids
+trap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT
+go() { abad start --home $1 2>> $1.log & pids[$1]=$!; }
+die() { kill -9 ${pids[$1]}; wait ${pids[$1]} 2>/dev/null || true; }
+ready() { for home; do abad status --home $home --wait 60s > said 2>&1; done; }
+identity() { peer=PEER$2 api=API$2; abad identity --home $1 --name $1 --address ${!peer} --api-address ${!api#http://}; }
+at() { api=API$1; echo https://${!api#http://}; }
+accepts() { abad status --token $1 --api $(at $2) --wait 60s > said 2>&1; } # TOKEN NODE
+refuses() { # TOKEN NODE REASON
+	if abad log --token $1 --api $(at $2) > said 2>&1; then return 1; fi
+	grep -q "$3" said
+}
+
+{ identity alice 0; identity bob 1; identity carol 2; identity dave 3; } > identities
+for home in alice bob carol dave; do abad bootstrap --home $home identities; done
+go alice
+until abad status --home alice 2>&1 | tee said | grep -q "bootstrapping.*bob"; do sleep 0.1; done
+go bob; go carol; go dave
+ready alice bob carol dave
+cp alice/cluster.toml .
+export ABAD_CLUSTER=cluster.toml
+billing=$(abad token issue --home alice billing)
+hr=$(abad token issue --home alice hr)
+bobs=$(abad token issue --home bob billing)
+abad submit --token $billing --verify hello
+abad log --token $bobs --fresh | grep hello
+for i in 0 1 2 3; do accepts $billing $i; done
+abad status --token $bobs --wait 60s | grep dave
+abad token list --home alice | grep '^billing  *submit  *never$'
+
+# What a token may do, and what the home may.
+if abad vote --token $billing motion yes 2> said; then exit 1; fi
+grep 'requires operate' said
+abad log-level --home carol | grep info
+refuses $(abad token issue --home dave --expires 0.001s brief) 0 'has expired'
+if ABAD_CLUSTER= abad log --token $billing --api $(at 0) 2> said; then exit 1; fi
+grep 'pass a current cluster.toml' said
+abad member ca carol > carol.crt
+ABAD_CLUSTER= abad log --token $billing --api $(at 2) --ca carol.crt | grep hello
+
+# A follower needs no more than a client, and accepts the same tokens.
+ABAD_TOKEN=$hr abad follow --home mirror --port ${API5##*:} --key cluster.toml 2> mirror.log &
+until test -e mirror/config.toml; do sleep 0.1; done
+abad token new --home mirror --role read own
+abad status --home mirror --token $billing --wait 60s
+
+# A revocation reaches a node that was down and has lost its lists, while the issuer's own is down.
+cp alice/token-lists backup
+die dave
+abad token remove --home alice billing 2> said
+grep '3 of 4 nodes have confirmed' said
+grep 'dave learns it from its peers' said
+for i in 0 1 2; do refuses $billing $i 'revoked by alice'; done
+die alice
+rm -f dave/token-lists
+go dave
+accepts $bobs 3
+refuses $billing 3 'revoked by alice'
+until abad log --home mirror --token $billing 2>&1 | grep 'revoked by alice'; do sleep 0.1; done
+
+# A home from a backup does not bring it back.
+cp backup alice/token-lists
+spare=$(abad token issue --home alice spare)
+abad token remove --home alice $spare
+for i in 1 2 3; do refuses $billing $i 'revoked by alice'; refuses $spare $i 'revoked by alice'; accepts $hr $i; done
+go alice
+ready alice
+
+# One command at each member that stays ends the access of the one that goes.
+die bob
+erin=$(identity erin 4)
+for home in alice carol dave; do abad member replace --home $home bob $erin 2> said; done
+grep 'tokens that bob has issued end' said
+abad join --home erin alice/next-members.txt
+go erin
+for home in alice carol dave erin; do until grep -qs '^era = 2$' $home/cluster.toml; do sleep 0.1; done; done
+ready erin
+abad submit --token $hr "with the old file"
+cp erin/cluster.toml .
+for i in 0 2 3 4; do accepts $hr $i; refuses $bobs $i 'former member'; refuses $billing $i 'revoked by alice'; done
+abad submit --token $(abad token issue --home erin first) --verify "from erin"
+until abad log --home mirror --token $hr 2> said | grep 'from erin'; do sleep 0.1; done
+abad status --home mirror --token $hr --json | grep "${API4#http://}"
+`
+
+func TestOrganizationsShareNoSecret(t *testing.T) {
+	tier.Slow(t)
+	runMemberScript(t, organizationsScript)
+}
