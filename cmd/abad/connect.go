@@ -90,7 +90,7 @@ func clientAt(c *cli.Context, url string, more client.Config) (*client.Client, e
 		conf.URL, conf.Others, conf.Members = urls[0], urls[1:], pins(c, urls...)
 	}
 	if dir := clientHome(c); dir != "" {
-		if !typed(c, "token", "ABAD_TOKEN") && regular(filepath.Join(dir, home.NodeKeyFile)) && access.Token(conf.Token).OfMember() {
+		if !typed(c, "token") && regular(filepath.Join(dir, home.NodeKeyFile)) && access.Token(conf.Token).OfMember() {
 			conf.Token = "" // it is for the cluster, and can do less
 		}
 		settings, err := home.ReadConfig(dir)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -102,7 +101,7 @@ func printProof(c *cli.Context) error {
 		return usagef("--at: %q is not a position like 12.3", name.given)
 	case format == "tlog" && (c.Bool("at") || c.Bool("json")):
 		return usagef("--format tlog cannot be combined with --at or --json")
-	case format == "tlog" && c.String("key") != os.Getenv(keyVariable):
+	case format == "tlog" && typed(c, "key"):
 		return hintf(usagef("--key cannot verify a proof in the tlog format"), "use abad verify --policy")
 	case format == "tlog":
 		return withCheckingClient(c, func(node *client.Client) error { return name.explain(printTlogProof(c, node, name.id)) })

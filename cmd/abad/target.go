@@ -57,15 +57,16 @@ func isClient(c *cli.Command) bool {
 	return slices.ContainsFunc(c.Flags, func(f cli.Flag) bool { home, is := f.(*cli.StringFlag); return is && home.Usage == clientHomeUsage })
 }
 
-// typed reports whether a flag is set, and not just by its variable.
-func typed(c *cli.Context, flag, variable string) bool {
-	return c.IsSet(flag) && c.String(flag) != os.Getenv(variable)
+// typed reports whether a flag is on the command line, and does not just follow from a variable or from --cluster.
+func typed(c *cli.Context, flag string) bool {
+	implied := flag == "key" && c.String(flag) == membershipFile(c.String("cluster"))
+	return c.IsSet(flag) && !fromEnvironment(c, flag) && !implied
 }
 
 // chooseTarget sets --api. The command line comes before variables, and ABAD_API before ABAD_CLUSTER.
 func chooseTarget(c *cli.Context) error {
 	if dir := clientHome(c); dir != "" {
-		if typed(c, "api", "ABAD_API") || typed(c, "cluster", clusterVariable) {
+		if typed(c, "api") || typed(c, "cluster") {
 			return usagef("--home names the node, so it cannot be combined with --api or --cluster")
 		}
 		conf, err := home.ReadConfig(dir)
@@ -85,10 +86,13 @@ func chooseTarget(c *cli.Context) error {
 		return nil
 	}
 	roster, err := home.ReadRoster(file)
+	if err == nil && !regular(file) {
+		err = errors.New("it is read several times, so it cannot be a pipe")
+	}
 	if err != nil {
 		return hintf(usageError{fmt.Errorf("--cluster: %w", err)}, "every member has cluster.toml in its home, and it is not secret")
 	}
-	if typed(c, "api", "ABAD_API") || c.IsSet("api") && !typed(c, "cluster", clusterVariable) {
+	if typed(c, "api") || c.IsSet("api") && !typed(c, "cluster") {
 		return nil
 	}
 	if hasFlag(c.Command, "key") && !c.IsSet("key") {

@@ -112,7 +112,7 @@ func topicName(c *cli.Context) (string, error) {
 // ABAD_SIGN may be set for other commands.
 func checkTopicFlags(c *cli.Context, with, without []string) error {
 	for _, name := range with {
-		if c.IsSet(name) && !c.IsSet("topic") && !fromEnvironment(c, name) {
+		if typed(c, name) && !c.IsSet("topic") {
 			return usagef("--%s needs --topic", name)
 		}
 	}

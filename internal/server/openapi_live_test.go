@@ -36,7 +36,7 @@ func fullConfig(n *node.Node) server.Config {
 			}, nil
 		},
 		Issuers: access.NewMembers(access.MembersConfig{Stored: func() access.TokenLists { return nil }}),
-		Eras: func() (api.Eras, error) { return api.Eras{Before: []api.Era{{}}, Links: []byte{0}}, nil },
+		Eras:    func() (api.Eras, error) { return api.Eras{Before: []api.Era{{}}, Links: []byte{0}}, nil },
 	}
 }
 
