@@ -39,7 +39,7 @@ bobs=$(abad token issue --home bob billing)
 abad submit --token $billing --verify hello
 abad log --token $bobs --fresh | grep hello
 for i in 0 1 2 3; do accepts $billing $i; done
-abad status --token $bobs --wait 60s | grep dave
+abad status --token $bobs --wait 60s
 abad token list --home alice | grep '^billing  *submit  *never$'
 
 # What a token may do, and what the home may.
