@@ -474,6 +474,7 @@ func clusterFile(t *testing.T, c *cluster, d *driver) {
 		d.call(with(c.all(), "cluster", file), "status", nil).fails(t, "Invalid")
 	}
 	d.call(at("ftp://127.0.0.1"), "status", nil).fails(t, "Invalid")
+	d.call(with(at("http://0.0.0.0:"+c.urls[0][len("http://127.0.0.1:"):]), "token", "plain"), "status", nil).fails(t, "Invalid") // a token needs https, or loopback
 	if f := d.call(with(at(c.urls[0]), "token", "secret\nword"), "status", nil).fails(t, "Invalid"); strings.Contains(f.Message, "secret") {
 		t.Errorf("the message %q has the token", f.Message)
 	}

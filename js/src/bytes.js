@@ -36,6 +36,14 @@ export function fromHex(text) {
   }
 }
 
+/** @param {Uint8Array} bytes */
+export function toBase64(bytes) {
+  const step = 3 << 12; // a call has room for only so many arguments
+  let text = "";
+  for (let i = 0; i < bytes.length; i += step) text += btoa(String.fromCharCode(...bytes.subarray(i, i + step)));
+  return text;
+}
+
 const digits = new Int8Array(128).fill(-1);
 [..."ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"].forEach((digit, i) => (digits[digit.charCodeAt(0)] = i));
 

@@ -3,7 +3,7 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { bytesToNumberLE } from "@noble/curves/utils.js";
 import { sha512 } from "@noble/hashes/sha2.js";
-import { fromBase64, hash, join, none, view } from "./bytes.js";
+import { fromBase64, hash, join, none, toBase64, view } from "./bytes.js";
 
 /** @typedef {import("./bytes.js").Part} Part */
 /** @typedef {{owner: string, writers: string[], anybody: boolean}} Policy with keys like "ssh-ed25519 AAAA..." */
@@ -13,18 +13,15 @@ const armorBegin = "-----BEGIN SSH SIGNATURE-----\n", armorEnd = "-----END SSH S
 const keySize = 32, signatureSize = 64, maxName = 255, maxWriters = 100;
 const maxArmor = 512; // it has 298 characters
 
-/** @param {Uint8Array} bytes only a few */
-const toBase64 = (bytes) => btoa(String.fromCharCode(...bytes));
-
 /** @param {Part[]} parts become strings of RFC 4251, section 5 */
-const strings = (...parts) => join(...parts.flatMap((part) => {
+export const strings = (...parts) => join(...parts.flatMap((part) => {
   const bytes = join(part), size = new Uint8Array(4);
   view(size).setUint32(0, bytes.length);
   return [size, bytes];
 }));
 
 /** @param {Uint8Array} key */
-const keyText = (key) => `${keyType} ${toBase64(strings(keyType, key))}`;
+export const keyText = (key) => `${keyType} ${toBase64(strings(keyType, key))}`;
 
 /** The key of 32 zeros, which stands for none. */
 export const noKey = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI" + "A".repeat(43);
@@ -89,13 +86,16 @@ export function parseArmor(armor, writer) {
   return armor === armorBegin + toBase64(blob).replace(/.{1,70}/g, "$&\n") + armorEnd ? signature : null;
 }
 
+/** @param {Uint8Array} message */
+export const signedBytes = (message) => join("SSHSIG", strings(namespace, none, hashName, sha512(message)));
+
 /**
  * Is Ed25519 by ZIP 215. The library's verify hashes the points encoded anew, and refuses keys of small order.
  * @type {(writer: Uint8Array, message: Uint8Array, signature: Uint8Array) => boolean}
  */
 export function writerSigned(writer, message, signature) {
   const { Point } = ed25519, r = signature.subarray(0, 32), s = bytesToNumberLE(signature.subarray(32));
-  const k = Point.Fn.create(bytesToNumberLE(sha512(join(r, writer, "SSHSIG", strings(namespace, none, hashName, sha512(message))))));
+  const k = Point.Fn.create(bytesToNumberLE(sha512(join(r, writer, signedBytes(message)))));
   try {
     return Point.BASE.multiplyUnsafe(s).subtract(Point.fromBytes(writer, true).multiplyUnsafe(k)).subtract(Point.fromBytes(r, true)).isSmallOrder();
   } catch {

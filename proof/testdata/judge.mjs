@@ -4,7 +4,7 @@
 import { Buffer } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
-import * as checker from "../../js/abad-proof.js";
+import * as checker from "../../js/node.js";
 
 // Most changes leave the signatures alone, so the library does each piece of work on the curve once.
 function memoise(object, name, keyOf) {

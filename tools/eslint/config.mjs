@@ -2,9 +2,9 @@ import js from "@eslint/js";
 import globals from "globals";
 
 export default [
-  { ignores: ["**/abad-proof.js"] }, // generated
+  { ignores: ["**/abad-proof.js", "js/abad-client.js"] }, // generated
   js.configs.recommended,
-  { files: ["js/bundle.js", "proof/testdata/*.mjs"], languageOptions: { globals: globals.nodeBuiltin } },
+  { files: ["js/bundle.js", "js/node.js", "js/test/*.js", "proof/testdata/*.mjs"], languageOptions: { globals: globals.nodeBuiltin } },
   {
     languageOptions: { globals: globals.browser },
     rules: {

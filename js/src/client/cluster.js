@@ -1,0 +1,71 @@
+// The addresses and keys of a cluster, from cluster.toml or from the caller.
+
+import { parse } from "smol-toml";
+
+/** @typedef {import("./http.js").Address} Address */
+
+const maxFile = 1 << 20;
+
+/** @param {URL} url */
+const isLoopback = ({ hostname }) => /^(localhost|127(\.\d+){3}|\[::1\]|\[::ffff:7f..:\w+\])$/.test(hostname);
+
+/** @param {string} url */
+export const isExposed = (url) => url.startsWith("http:") && !isLoopback(new URL(url));
+
+/**
+ * @param {unknown} api a URL, or host:port, which means https unless the host is this machine
+ * @returns {string} one spelling for each address, so that no node is counted twice
+ */
+export function urlOf(api) {
+  const text = String(api).trim(), bare = !text.includes("://");
+  let url;
+  try {
+    url = new URL(bare ? "https://" + text : text);
+    if (bare && isLoopback(url)) url = new URL("http://" + text);
+  } catch {
+    url = null;
+  }
+  if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search || url.hash) {
+    throw new TypeError("the address of a node is host:port, or an http or https URL without a user or a query");
+  }
+  return url.origin + url.pathname.replace(/\/+$/, "");
+}
+
+/**
+ * @param {unknown} text
+ * @param {number} digits
+ * @param {string} name
+ */
+function hex(text, digits, name) {
+  if (typeof text !== "string" || text.length !== digits || /[^0-9a-f]/i.test(text)) throw new TypeError(`cluster.toml: ${name} does not have ${digits} hexadecimal digits`);
+  return text.toLowerCase();
+}
+
+/**
+ * @param {string | Uint8Array} file
+ * @returns {string} without a byte order mark
+ */
+export function textOf(file) {
+  if (typeof file === "string") return file.replace(/^\uFEFF/, "");
+  return new TextDecoder(file[0] === 0xff ? "utf-16le" : file[0] === 0xfe ? "utf-16be" : "utf-8").decode(file);
+}
+
+/**
+ * @param {string | Uint8Array} file
+ * @returns {{id: string, key: string, size: number, addresses: Address[]}}
+ */
+export function parseCluster(file) {
+  if (file.length > maxFile) throw new TypeError("cluster.toml is too large");
+  let /** @type {any} */ toml;
+  try {
+    toml = parse(textOf(file));
+  } catch (error) {
+    // Only the first line: the others quote the file, which may be a secret one by mistake.
+    throw new TypeError(`cluster is not the text of a cluster.toml: ${/** @type {Error} */ (error).message.split("\n")[0]}`);
+  }
+  const /** @type {any[]} */ nodes = Array.isArray(toml.node) ? toml.node : [];
+  return {
+    id: hex(toml.cluster, 64, "cluster"), key: hex(toml.group?.commitments?.[0], 192, "the first of group.commitments"), size: nodes.length,
+    addresses: nodes.filter((node) => node.api).map((node) => ({ url: urlOf(node.api), key: hex(node.new_key || node.key, 64, "a node's key") })),
+  };
+}

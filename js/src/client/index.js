@@ -1,0 +1,7 @@
+export * from "../index.js";
+export { Client } from "./client.js";
+export { Refused, Unavailable, Unknown } from "./errors.js";
+export { Signer } from "./signer.js";
+
+/** @typedef {import("./client.js").Options} Options */
+/** @typedef {import("./http.js").Connect} Connect */

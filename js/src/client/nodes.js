@@ -1,0 +1,375 @@
+// Several addresses as one cluster: which of them to ask, and how many to believe.
+
+import { toHex } from "../bytes.js";
+import { ProofError } from "../error.js";
+import { verifyEras } from "../keys.js";
+import { Failure, Refused, Unavailable, Unknown } from "./errors.js";
+import { Call, decoded, Exchange, now } from "./http.js";
+
+/** Milliseconds for one node while there are others: more than a block takes under load. */
+export const turn = 5000;
+/** Milliseconds for which a status is used. The log remembers ids for at least five seconds. */
+const reportAge = 1000;
+/** Blocks by which nodes can differ that are not behind. */
+export const heightSlack = 32;
+const maxStatus = 1 << 20, maxEras = 8 << 20;
+const minPause = 50, maxPause = 2000;
+
+/** @param {import("../members.js").Members} m */
+const decodeStatus = (m) => ({
+  cluster: toHex(m.hex("cluster", 32)), size: m.integer("nodes"), ready: m.flag("ready"), height: m.integer("height"), behind: m.integer("behind"),
+  rules: m.integer("rules"), idTime: m.integer("id_time"),
+});
+
+/**
+ * @typedef {object} Node
+ * @property {string} url
+ * @property {import("./http.js").Link} link
+ * @property {ReturnType<typeof decodeStatus>} [status] the last one
+ * @property {Failure} [failure] of the last request for it
+ * @property {number} came when that request ended
+ * @property {Promise<void>} [asking]
+ *
+ * @typedef {Map<Node, Failure | ProofError>} Failures
+ */
+
+/** @param {number} size */
+const faultyOf = (size) => Math.max(0, Math.floor((size - 1) / 3));
+
+/** @param {number} round */
+const backoff = (round) => Math.min(maxPause, minPause * 2 ** round) * (0.5 + Math.random() / 2);
+
+/** @param {Failure | ProofError} [failure] */
+const isFinal = (failure) => failure !== undefined && !(failure instanceof Failure && failure.passing);
+
+/** @param {Failure | ProofError} [failure] */
+const retryAt = (failure) => (isFinal(failure) ? Infinity : failure instanceof Failure ? failure.retryAt : 0);
+
+/**
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => unknown} nameOf
+ * @returns {T[][]} those that are alike, the largest group first
+ */
+export function groups(items, nameOf) {
+  const /** @type {Map<unknown, T[]>} */ named = new Map();
+  for (const item of items) {
+    const name = nameOf(item);
+    named.set(name, [...(named.get(name) ?? []), item]);
+  }
+  return [...named.values()].sort((a, b) => b.length - a.length);
+}
+
+/** @param {Failures} failures */
+const reasons = (failures) =>
+  groups([...failures], ([, { message }]) => message).map((alike) => `${alike.map(([{ url }]) => url).join(", ")}: ${alike[0][1].message}`).join("; ") || "no node was asked in time";
+
+/** @param {Iterable<Failure | ProofError>} failures */
+const commonestRefusal = (failures) => groups([...failures].filter((f) => f instanceof Failure).filter((f) => f.refusal), (f) => f.status)[0] ?? [];
+
+export class Nodes {
+  /** @type {Node[]} */
+  all;
+  /** Where the next tour begins. */
+  #at = 0;
+  /** @type {Record<string, string>} */
+  #headers;
+  #size;
+  /** @type {{key: string, came: number} | undefined} */
+  #confirmed;
+
+  /**
+   * @param {import("./http.js").Address[]} addresses
+   * @param {import("./http.js").Connect} connect
+   * @param {{id?: string, key?: string, size?: number, token?: string, timeout: number}} known
+   */
+  constructor(addresses, connect, { id, key, size = 0, token, timeout }) {
+    this.all = groups(addresses, ({ url }) => url).map(([address]) => ({ url: address.url, link: connect(address), came: -Infinity }));
+    this.#headers = token ? { Authorization: "Bearer " + token } : {};
+    this.#size = size;
+    /** The cluster's, from the caller or from f+1 nodes. */
+    this.id = id;
+    this.key = key;
+    this.timeout = timeout;
+    this.several = this.all.length > 1;
+    /** How many of these addresses can be faulty. A client with one trusts it. */
+    this.liars = Math.min(this.all.length - 1, Math.max(1, faultyOf(this.all.length)));
+    /** How many can be waited for. */
+    this.most = Math.max(this.all.length - this.liars, this.liars + 1);
+  }
+
+  /** Among so many nodes one is correct: f+1 of the cluster, which can have more than the client knows. */
+  get needed() {
+    const sizes = this.all.map((node) => node.status?.size ?? 0).sort((a, b) => b - a);
+    return this.several ? 1 + Math.max(this.liars, faultyOf(this.#size), faultyOf(sizes[faultyOf(sizes.length)])) : 1;
+  }
+
+  /** @param {{signal?: AbortSignal, follow?: boolean}} options */
+  call({ signal, follow }) {
+    return new Call(follow ? Infinity : this.timeout, signal);
+  }
+
+  /**
+   * Returns how long to wait for one node, leaving time for the others.
+   * @param {Call} call
+   */
+  patience(call) {
+    return Math.ceil(this.several ? Math.min(turn, Math.max(call.left / 4, 400)) : Math.min(6 * turn, call.left));
+  }
+
+  /** @param {Record<string, string>} [more] */
+  headers(more) {
+    return { ...this.#headers, ...(this.id && { "Abad-Cluster": this.id }), ...more };
+  }
+
+  /**
+   * @param {Node} node
+   * @param {Call} call
+   * @param {string} path
+   * @param {number} most bytes in the answer
+   * @param {{body?: Uint8Array, headers?: Record<string, string>, wait?: number}} [request] wait is how long the node may hold it
+   */
+  async request(node, call, path, most, { body, headers, wait = 0 } = {}) {
+    const exchange = new Exchange(call, wait + this.patience(call));
+    try {
+      const { status } = await exchange.open(node.link, path, { body, headers: this.headers(headers) });
+      const document = await exchange.json(most);
+      if (status === 202) throw new Failure("it is not in a block yet");
+      return document;
+    } finally {
+      exchange.close();
+    }
+  }
+
+  /** @type {(node: Node, call: Call, fresh?: boolean) => Promise<{document: any, status: ReturnType<typeof decodeStatus>}>} */
+  status = async (node, call, fresh) => {
+    const document = await this.request(node, call, "/v1/status" + (fresh ? "?fresh=true" : ""), maxStatus), status = decoded(document, decodeStatus);
+    if (status.size === 0) throw new Failure("it is not a node of abad", { passing: false });
+    return { document, status };
+  };
+
+  /** @param {Node} node */
+  async #report(node) {
+    try {
+      [node.status, node.failure] = [(await this.status(node, new Call(4 * turn))).status, undefined];
+    } catch (error) {
+      node.failure = /** @type {Failure} */ (error);
+      node.link.leave?.();
+    }
+    if (node.status?.ready === false) node.link.leave?.();
+    [node.came, node.asking] = [now(), undefined];
+  }
+
+  /**
+   * Has recent statuses of enough nodes, as far as they answer. All calls share the requests.
+   * @param {Call} call
+   */
+  async survey(call) {
+    const began = now(), limit = began + this.patience(call), recent = (/** @type {Node} */ node) => node.came > began - reportAge;
+    for (const node of this.all) if (node.came < began - reportAge / 2) node.asking ??= this.#report(node);
+    for (;;) {
+      const heard = this.all.filter((node) => recent(node) && !node.failure), clusters = groups(heard, (node) => node.status?.cluster);
+      const open = this.all.filter((node) => node.asking && !recent(node) && (heard.length === 0 || node.failure?.code !== "silent"));
+      const enough = heard.length >= this.most && (this.id || clusters.length === 1);
+      // Nodes are used in their order, so each gets a moment for its first status.
+      const wait = (enough ? (open.some((node) => node.came < 0) ? Math.min(limit, began + reportAge) : 0) : limit) - now();
+      if (open.length === 0 || wait <= 0 || call.left === 0) {
+        if (!this.id) await this.#choose(clusters, call);
+        return heard;
+      }
+      await call.wait(wait, Promise.race(open.map((node) => node.asking)));
+    }
+  }
+
+  /**
+   * Finds the client's cluster: the one with its key, or else that of most addresses. With a tie it uses none.
+   * @param {Node[][]} clusters
+   * @param {Call} call
+   */
+  async #choose(clusters, call) {
+    const { key } = this, heard = clusters.flat();
+    if (key && clusters.length > 1) {
+      const leads = await Promise.all(heard.map((node) => this.request(node, call, "/v1/eras", maxEras).then((eras) => verifyEras(key, eras)).catch(() => null)));
+      clusters = groups(heard.filter((_, i) => leads[i]), (node) => node.status?.cluster);
+    }
+    const ours = clusters[0]?.length > (clusters[1]?.length ?? 0) ? clusters[0] : [];
+    for (const node of heard) if (!ours.includes(node)) node.failure = new Failure("the addresses belong to different clusters", { status: 412, code: "other_cluster" });
+    if (ours.length >= this.needed) this.id ??= ours[0].status?.cluster;
+  }
+
+  /**
+   * Asks a node, unless its status says that this is useless.
+   * @template T
+   * @param {Node} node
+   * @param {Failures} failures gets its failure
+   * @param {(node: Node) => Promise<T>} ask
+   * @param {Call} call
+   */
+  async #attempt(node, failures, ask, call) {
+    try {
+      if (node.failure || !node.status) throw new Failure(node.failure?.message ?? "it does not answer in time", { ...node.failure, unsent: true });
+      const value = await ask(node);
+      failures.delete(node);
+      return { value };
+    } catch (error) {
+      if (!(error instanceof Failure || error instanceof ProofError)) throw error;
+      if (call.left > 0 || !failures.has(node)) failures.set(node, error); // the end of the call says less than the failure before it
+      if (call.left > 0 && error instanceof Failure && !error.unsent && (error.status === 0 || error.status >= 500)) node.link.leave?.();
+      return null;
+    }
+  }
+
+  /** @param {Node} node is not the first of the next tour */
+  leave(node) {
+    if (this.all[this.#at] === node) this.#at = (this.#at + 1) % this.all.length;
+  }
+
+  /**
+   * Returns the nodes in their turn, but last those that are not ready or are behind.
+   * @param {Node[]} heard
+   */
+  #order(heard) {
+    const height = heard.map((node) => node.status?.height ?? 0).sort((a, b) => b - a)[this.liars] ?? 0;
+    const unfit = (/** @type {Node} */ { status }) => Number(!status?.ready || status.height + heightSlack < height);
+    return [...this.all.slice(this.#at), ...this.all.slice(0, this.#at)].sort((a, b) => unfit(a) - unfit(b));
+  }
+
+  /**
+   * Takes a job to one node after the other until one does it, nearly all have failed for good, or the call ends.
+   * @template T
+   * @param {Call} call
+   * @param {(node: Node, heard: Node[]) => Promise<T>} ask
+   * @param {(failures: Failures) => unknown} [verdict] the error
+   * @returns {Promise<T>}
+   */
+  async tour(call, ask, verdict = (failures) => this.#verdict(call, failures)) {
+    const /** @type {Failures} */ failures = new Map();
+    for (let round = 0; call.left > 0; round++) {
+      const heard = await this.survey(call), began = now();
+      for (const node of this.#order(heard)) {
+        if (retryAt(failures.get(node)) > now() || (call.left === 0 && !node.failure)) continue;
+        const done = await this.#attempt(node, failures, () => ask(node, heard), call);
+        if (done) {
+          this.#at = this.all.indexOf(node);
+          return done.value;
+        }
+        this.leave(node);
+      }
+      const next = Math.min(...this.all.map((node) => retryAt(failures.get(node))));
+      if (next >= call.deadline || [...failures.values()].filter(isFinal).length >= this.most) break;
+      await call.wait(Math.max(next, began + backoff(round)) - now());
+    }
+    throw verdict(failures);
+  }
+
+  /**
+   * @param {Call} call
+   * @param {Failures} failures
+   * @param {string} [lack] what else the error says
+   */
+  #verdict(call, failures, lack = "") {
+    if (call.signal?.aborted) return call.signal.reason;
+    const refusals = commonestRefusal(failures.values());
+    if (refusals.length >= Math.min(this.needed, this.all.length)) return new Refused(reasons(failures), refusals[0]);
+    return [...failures.values()].find((failure) => failure instanceof ProofError) ?? new Unavailable(failures.size > 0 || !lack ? (lack && lack + ": ") + reasons(failures) : lack);
+  }
+
+  /**
+   * Is a tour for a write. A faulty node can refuse it and log it all the same, so it is only refused if f+1 say so, and none may hold it.
+   * @template T
+   * @param {Call} call
+   * @param {() => string} id
+   * @param {(node: Node, heard: Node[]) => Promise<T>} ask
+   */
+  write(call, id, ask) {
+    let sent = false, held = false;
+    return this.tour(call, (node, heard) => ask(node, heard).catch((error) => {
+      if (!error.unsent) [sent, held] = [true, held || !error.refusal];
+      throw error;
+    }), (failures) => {
+      if (!sent) return call.signal?.aborted ? call.signal.reason : new Refused(reasons(failures), commonestRefusal(failures.values())[0] ?? { status: 0, code: "unreachable" });
+      // A follower, or a node of another cluster, does not speak for the members.
+      const members = [...failures.values()].filter((f) => !(f instanceof Failure && ["read_only", "other_cluster"].includes(f.code)));
+      const refusals = commonestRefusal(members.length > 0 ? members : failures.values()), { status } = refusals[0] ?? {};
+      // An expired id may be that of a pruned value. One node can cause a conflict at all others, and log what they have no room for.
+      const open = status === 410 || (this.several && (status === 409 || status === 429));
+      return held || open || refusals.length < this.needed ? new Unknown(id(), reasons(failures)) : new Refused(reasons(failures), refusals[0]);
+    });
+  }
+
+  /**
+   * Asks all nodes at once, and again while their answers are not enough.
+   * @template T, R
+   * @param {Call} call
+   * @param {(node: Node, call: Call) => Promise<T>} ask
+   * @param {(answers: T[], needed: number) => R | undefined} judge gets the last answer of each node
+   * @returns {Promise<R>}
+   */
+  async canvass(call, ask, judge) {
+    await this.survey(call);
+    const /** @type {Failures} */ failures = new Map(), /** @type {Map<Node, T>} */ answers = new Map(), shared = call.within(Infinity);
+    const possible = () => this.all.filter((node) => answers.has(node) || !isFinal(failures.get(node))).length >= this.needed;
+    let /** @type {R | undefined} */ result;
+    await Promise.all(this.all.map(async (node) => {
+      for (let round = 0; shared.left > 0 && possible() && retryAt(failures.get(node)) < shared.deadline; round++) {
+        if (round > 0) await shared.wait(Math.max(retryAt(failures.get(node)) - now(), backoff(round)));
+        if (round > 0) await this.survey(shared);
+        if (shared.left === 0 || (answers.has(node) && answers.size < this.needed)) continue;
+        const done = await this.#attempt(node, failures, () => ask(node, shared), shared);
+        if (done) answers.set(node, done.value);
+        if (done && answers.size >= this.needed) result ??= judge([...answers.values()], this.needed);
+        if (result !== undefined || !possible()) shared.stop();
+      }
+    })).finally(shared.stop);
+    if (result !== undefined) return result;
+    const have = this.needed > this.all.length ? `the client knows only ${this.all.length}` : `${answers.size} have answered`;
+    throw this.#verdict(call, failures, `${this.needed} nodes must agree, and ${have}`);
+  }
+
+  /**
+   * Returns an answer on which f+1 nodes agree.
+   * @template T
+   * @param {Call} call
+   * @param {(node: Node, call: Call) => Promise<T>} ask
+   * @param {(answer: T) => string} [nameOf] what they must agree on
+   */
+  confirm(call, ask, nameOf = JSON.stringify) {
+    return this.canvass(call, ask, (answers, needed) => groups(answers, nameOf).find((alike) => alike.length >= needed)).then((alike) => alike[0]);
+  }
+
+  /**
+   * Returns the height of the log at some moment during the call.
+   * @param {Call} call
+   */
+  freshHeight(call) {
+    // A correct node's answer is no lower than the log was, and no higher than it is. So a height is right if f+1 have said at most that, and f+1 at least that.
+    const /** @type {Map<Node, number>} */ firsts = new Map();
+    return this.canvass(call, async (node, call) => {
+      const { height } = (await this.status(node, call, true)).status;
+      if (!firsts.has(node)) firsts.set(node, height);
+      return height;
+    }, (lasts, needed) => {
+      const height = [...firsts.values()].sort((a, b) => a - b)[needed - 1];
+      return lasts.filter((last) => last >= height).length >= needed ? height : undefined;
+    });
+  }
+
+  /** @param {Call} call */
+  async confirmedID(call) {
+    await this.survey(call);
+    return (this.id ??= await this.confirm(call, async (node, call) => (await this.status(node, call)).status.cluster));
+  }
+
+  /**
+   * Returns the caller's key, or else the one that f+1 nodes report. Those are asked again now and then, since a retired key may leak.
+   * @param {Call} call
+   */
+  async confirmedKey(call) {
+    const known = this.#confirmed;
+    if (this.key || (known && now() - known.came < 2 * turn)) return /** @type {string} */ (this.key ?? known?.key);
+    const ask = async (/** @type {Node} */ node, /** @type {Call} */ call) => decoded(await this.request(node, call, "/v1/eras", maxEras), (m) => toHex(m.hex("key", 96)));
+    const key = await (known ? this.confirm(call.within(this.patience(call)), ask).catch(() => known.key) : this.confirm(call, ask));
+    this.#confirmed = { key, came: now() };
+    return key;
+  }
+}

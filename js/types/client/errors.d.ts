@@ -1,0 +1,60 @@
+/** Refused says that a write is not in the log and will not be, or that the nodes refuse a read. */
+export class Refused extends Error {
+    /**
+     * @param {string} message
+     * @param {{status: number, code: string, first?: number}} reason
+     */
+    constructor(message: string, { status, code, first }: {
+        status: number;
+        code: string;
+        first?: number;
+    });
+    /** That of HTTP, or 0 if no node was reached. */
+    status: number;
+    /** One of docs/api.md, or "unreachable". */
+    code: string;
+    /** With the code "pruned": the block with which the log continues. */
+    first: number | undefined;
+}
+/** Unknown says that a write may be in the log. Repeat it with this id to find out. */
+export class Unknown extends Error {
+    /**
+     * @param {string} id
+     * @param {string} reason
+     */
+    constructor(id: string, reason: string);
+    id: string;
+}
+/** Unavailable says that a read has got no usable answer. */
+export class Unavailable extends Error {
+}
+/** Failure is that of one request to one node. Callers never see it. */
+export class Failure extends Error {
+    /**
+     * @param {string} message
+     * @param {{status?: number, code?: string, first?: number, retryAt?: number, passing?: boolean, unsent?: boolean}} [details]
+     */
+    constructor(message: string, { status, code, first, retryAt, passing, unsent }?: {
+        status?: number;
+        code?: string;
+        first?: number;
+        retryAt?: number;
+        passing?: boolean;
+        unsent?: boolean;
+    });
+    status: number;
+    code: string;
+    first: number | undefined;
+    /** By performance.now. */
+    retryAt: number;
+    /** The same node may answer later. */
+    passing: boolean;
+    /** The request has not left this machine. */
+    unsent: boolean;
+    /** The node says that it has done nothing. */
+    get refusal(): boolean;
+}
+export function malformed(what: string): Failure;
+/** @type {(error: unknown, status: number) => error is Failure} */
+export const hasStatus: (error: unknown, status: number) => error is Failure;
+export function isDenial(error: unknown): boolean;

@@ -1,0 +1,163 @@
+/**
+ * @template T
+ * @param {T[]} items
+ * @param {(item: T) => unknown} nameOf
+ * @returns {T[][]} those that are alike, the largest group first
+ */
+export function groups<T>(items: T[], nameOf: (item: T) => unknown): T[][];
+/** Milliseconds for one node while there are others: more than a block takes under load. */
+export const turn: 5000;
+/** Blocks by which nodes can differ that are not behind. */
+export const heightSlack: 32;
+export class Nodes {
+    /**
+     * @param {import("./http.js").Address[]} addresses
+     * @param {import("./http.js").Connect} connect
+     * @param {{id?: string, key?: string, size?: number, token?: string, timeout: number}} known
+     */
+    constructor(addresses: import("./http.js").Address[], connect: import("./http.js").Connect, { id, key, size, token, timeout }: {
+        id?: string;
+        key?: string;
+        size?: number;
+        token?: string;
+        timeout: number;
+    });
+    /** @type {Node[]} */
+    all: Node[];
+    /** The cluster's, from the caller or from f+1 nodes. */
+    id: string | undefined;
+    key: string | undefined;
+    timeout: number;
+    several: boolean;
+    /** How many of these addresses can be faulty. A client with one trusts it. */
+    liars: number;
+    /** How many can be waited for. */
+    most: number;
+    /** Among so many nodes one is correct: f+1 of the cluster, which can have more than the client knows. */
+    get needed(): number;
+    /** @param {{signal?: AbortSignal, follow?: boolean}} options */
+    call({ signal, follow }: {
+        signal?: AbortSignal;
+        follow?: boolean;
+    }): Call;
+    /**
+     * Returns how long to wait for one node, leaving time for the others.
+     * @param {Call} call
+     */
+    patience(call: Call): number;
+    /** @param {Record<string, string>} [more] */
+    headers(more?: Record<string, string>): {
+        "Abad-Cluster"?: string | undefined;
+    };
+    /**
+     * @param {Node} node
+     * @param {Call} call
+     * @param {string} path
+     * @param {number} most bytes in the answer
+     * @param {{body?: Uint8Array, headers?: Record<string, string>, wait?: number}} [request] wait is how long the node may hold it
+     */
+    request(node: Node, call: Call, path: string, most: number, { body, headers, wait }?: {
+        body?: Uint8Array;
+        headers?: Record<string, string>;
+        wait?: number;
+    }): Promise<any>;
+    /** @type {(node: Node, call: Call, fresh?: boolean) => Promise<{document: any, status: ReturnType<typeof decodeStatus>}>} */
+    status: (node: Node, call: Call, fresh?: boolean) => Promise<{
+        document: any;
+        status: ReturnType<typeof decodeStatus>;
+    }>;
+    /**
+     * Has recent statuses of enough nodes, as far as they answer. All calls share the requests.
+     * @param {Call} call
+     */
+    survey(call: Call): Promise<Node[]>;
+    /** @param {Node} node is not the first of the next tour */
+    leave(node: Node): void;
+    /**
+     * Takes a job to one node after the other until one does it, nearly all have failed for good, or the call ends.
+     * @template T
+     * @param {Call} call
+     * @param {(node: Node, heard: Node[]) => Promise<T>} ask
+     * @param {(failures: Failures) => unknown} [verdict] the error
+     * @returns {Promise<T>}
+     */
+    tour<T>(call: Call, ask: (node: Node, heard: Node[]) => Promise<T>, verdict?: (failures: Failures) => unknown): Promise<T>;
+    /**
+     * Is a tour for a write. A faulty node can refuse it and log it all the same, so it is only refused if f+1 say so, and none may hold it.
+     * @template T
+     * @param {Call} call
+     * @param {() => string} id
+     * @param {(node: Node, heard: Node[]) => Promise<T>} ask
+     */
+    write<T>(call: Call, id: () => string, ask: (node: Node, heard: Node[]) => Promise<T>): Promise<T>;
+    /**
+     * Asks all nodes at once, and again while their answers are not enough.
+     * @template T, R
+     * @param {Call} call
+     * @param {(node: Node, call: Call) => Promise<T>} ask
+     * @param {(answers: T[], needed: number) => R | undefined} judge gets the last answer of each node
+     * @returns {Promise<R>}
+     */
+    canvass<T, R>(call: Call, ask: (node: Node, call: Call) => Promise<T>, judge: (answers: T[], needed: number) => R | undefined): Promise<R>;
+    /**
+     * Returns an answer on which f+1 nodes agree.
+     * @template T
+     * @param {Call} call
+     * @param {(node: Node, call: Call) => Promise<T>} ask
+     * @param {(answer: T) => string} [nameOf] what they must agree on
+     */
+    confirm<T>(call: Call, ask: (node: Node, call: Call) => Promise<T>, nameOf?: (answer: T) => string): Promise<T>;
+    /**
+     * Returns the height of the log at some moment during the call.
+     * @param {Call} call
+     */
+    freshHeight(call: Call): Promise<number>;
+    /** @param {Call} call */
+    confirmedID(call: Call): Promise<string>;
+    /**
+     * Returns the caller's key, or else the one that f+1 nodes report. Those are asked again now and then, since a retired key may leak.
+     * @param {Call} call
+     */
+    confirmedKey(call: Call): Promise<string>;
+    #private;
+}
+export type Node = {
+    url: string;
+    link: import("./http.js").Link;
+    /**
+     * the last one
+     */
+    status?: {
+        cluster: string;
+        size: number;
+        ready: boolean;
+        height: number;
+        behind: number;
+        rules: number;
+        idTime: number;
+    } | undefined;
+    /**
+     * of the last request for it
+     */
+    failure?: Failure | undefined;
+    /**
+     * when that request ended
+     */
+    came: number;
+    asking?: Promise<void> | undefined;
+};
+export type Failures = Map<Node, Failure | ProofError>;
+import { Call } from "./http.js";
+/** @param {import("../members.js").Members} m */
+declare function decodeStatus(m: import("../members.js").Members): {
+    cluster: string;
+    size: number;
+    ready: boolean;
+    height: number;
+    behind: number;
+    rules: number;
+    idTime: number;
+};
+import { Failure } from "./errors.js";
+import { ProofError } from "../error.js";
+export {};

@@ -1,0 +1,10 @@
+/**
+ * The caller has checked that from < to <= sizeOf(slice), and that this size is small enough to allocate.
+ * @param {Uint8Array} slice
+ * @param {Uint8Array} digest of the whole
+ * @param {number} from
+ * @param {number} to
+ * @returns {Uint8Array | null} these bytes of the whole, or null if the slice does not prove them
+ */
+export function open(slice: Uint8Array, digest: Uint8Array, from: number, to: number): Uint8Array | null;
+export function sizeOf(slice: Uint8Array): number;

@@ -1,0 +1,160 @@
+/**
+ * @typedef {object} ProvedTopic
+ * @property {string} cluster in hexadecimal
+ * @property {string} topic
+ * @property {number} height of the block up to which all this holds
+ * @property {Page["signed"]} signed
+ * @property {number} count of the topic's entries
+ * @property {boolean} complete the proof has them all, and all changes of the policy. Otherwise it has one entry
+ * @property {Entry[]} entries
+ * @property {Entry[]} changes up to that block
+ * @property {Policy | null} policy of a complete topic; null: it does not exist
+ */
+/**
+ * Checks what abad proof --topic prints: the pages of all entries followed by those of all changes, or a single page with one entry.
+ * @param {string} key the trusted one, in hexadecimal
+ * @param {Iterable<unknown>} pages
+ * @returns {ProvedTopic}
+ * @throws {ProofError}
+ */
+export function verifyTopic(key: string, pages: Iterable<unknown>): ProvedTopic;
+/**
+ * Checks the pages that answer a query, one after the other.
+ *
+ * Without a key it checks that each writer has signed its entry for this topic, and that the numbers fit. A node can then still hide,
+ * repeat or reorder entries, add those of keys that were not allowed, and make up pruned ones. With a key, each page must prove that it does not.
+ */
+export class TopicChecker {
+    /**
+     * @param {string | null} key the trusted one, in hexadecimal
+     * @param {Query} query
+     * @throws {TypeError}
+     */
+    constructor(key: string | null, query: Query);
+    /** @type {Query} what the next page must answer */
+    query: Query;
+    /** How long the list is known to be. No later page may be of a shorter one. */
+    count: number;
+    /**
+     * Checks the next page, and advances the query. If that fails, the checker is unchanged.
+     * @param {unknown} document
+     * @returns {Page}
+     * @throws {ProofError}
+     */
+    check(document: unknown): Page;
+    #private;
+}
+export type ProvedTopic = {
+    /**
+     * in hexadecimal
+     */
+    cluster: string;
+    topic: string;
+    /**
+     * of the block up to which all this holds
+     */
+    height: number;
+    signed: Page["signed"];
+    /**
+     * of the topic's entries
+     */
+    count: number;
+    /**
+     * the proof has them all, and all changes of the policy. Otherwise it has one entry
+     */
+    complete: boolean;
+    entries: Entry[];
+    /**
+     * up to that block
+     */
+    changes: Entry[];
+    /**
+     * of a complete topic; null: it does not exist
+     */
+    policy: Policy | null;
+};
+export type Policy = import("./entry.js").Policy;
+export type Claimed = import("./page.js").Claimed;
+export type ClaimedPage = ReturnType<typeof decodePage>;
+/**
+ * the parameters of GET /v1/topics/NAME. At most one of offset, from, since and last may be set
+ */
+export type Query = {
+    topic: string;
+    /**
+     * only the entries of this key
+     */
+    writer?: string | undefined;
+    /**
+     * the versions of the policy, in place of the entries
+     */
+    changes?: boolean | undefined;
+    offset?: number | undefined;
+    from?: number | undefined;
+    since?: string | Date | undefined;
+    last?: number | undefined;
+};
+export type Entry = {
+    number: number;
+    block: number;
+    index: number;
+    /**
+     * of the block
+     */
+    time: Date;
+    /**
+     * like "ssh-ed25519 AAAA..."
+     */
+    writer: string;
+    /**
+     * in hexadecimal
+     */
+    digest: string;
+    /**
+     * it only changes the policy
+     */
+    change: boolean;
+    /**
+     * that it sets
+     */
+    policy: Policy | null;
+    /**
+     * the node has sent neither value nor signature
+     */
+    pruned: boolean;
+    value: Uint8Array;
+};
+export type Page = {
+    /**
+     * in hexadecimal
+     */
+    cluster: string;
+    topic: string;
+    /**
+     * the page shows the list as it was after this block
+     */
+    height: number;
+    /**
+     * the length of the whole list
+     */
+    count: number;
+    /**
+     * how many of its items come before these
+     */
+    offset: number;
+    entries: Entry[];
+    /**
+     * the list ends with this page
+     */
+    end: boolean;
+    /**
+     * that block and the key that has signed; null without a key
+     */
+    signed: {
+        era: number;
+        time: Date;
+        hash: string;
+        key: string;
+    } | null;
+};
+import { decodePage } from "./page.js";
