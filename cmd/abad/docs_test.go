@@ -48,6 +48,11 @@ var pages = map[string]page{
 	"docs/api.md": {
 		before: "abad init --dir cluster --nodes 1; start cluster/node0; abad status --wait 60s",
 	},
+	"docs/access.md": {
+		before: `unset ABAD_API; abad identity --home alice --name alice --address $ABAD_HOST --api-address 127.0.0.1:7500 >identities
+			abad bootstrap --home alice identities; start alice; abad status --home alice --wait 60s; ln -s alice/cluster.toml .`,
+		change: []string{"alice.example:7500", "127.0.0.1:7500"},
+	},
 	"docs/follow.md": {
 		before: `abad init --dir cluster --nodes 3; start cluster/node*; ln -s cluster/node0/cluster.toml .
 			abad status --cluster cluster --wait 60s; abad submit "attack at dawn"; follower=http://127.0.0.1:7503`,
@@ -156,7 +161,6 @@ var elsewhere = map[string]string{
 	"abad identity --home erin": "TestMembersComeAndGo",
 	"abad member replace":       "TestMembersComeAndGo",
 	"abad join --home erin":     "TestMembersComeAndGo",
-	"abad access":               "testdata/script/access.txtar",
 	"abad start --home erin":    "TestMembersComeAndGo",
 	"abad status --api https://node0.example.org:7500": "a second machine; testdata/script/token.txtar does it on one",
 }

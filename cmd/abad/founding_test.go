@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"regexp"
@@ -19,9 +18,9 @@ func TestFoundingPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	commands := regexp.MustCompile(`(?m)^ +(abad (?:identity|bootstrap|start) .*)$`).FindAllStringSubmatch(string(page), -1)
-	if len(commands) != 3 {
-		t.Fatalf("the page has %d commands, not identity, bootstrap and start", len(commands))
+	commands := regexp.MustCompile(`(?m)^ +(abad (?:identity|bootstrap|start|token) .*)$`).FindAllStringSubmatch(string(page), -1)
+	if len(commands) != 4 {
+		t.Fatalf("the page has %d commands, not identity, bootstrap, start and token", len(commands))
 	}
 	shell, err := exec.LookPath("bash")
 	if err != nil {
@@ -29,21 +28,18 @@ func TestFoundingPage(t *testing.T) {
 	}
 	p := reserve(t, 4)
 	script := "set -e -m\ntrap 'kill $(jobs -p) 2>/dev/null || true; wait' EXIT\n"
-	for i, then := range []string{" --api-port %d >> identities.txt", " >> fingerprints", " 2>> nodes.log &"} {
+	for i, then := range []string{" >> identities.txt", " >> fingerprints", " 2>> nodes.log &", " > alice.token"} {
 		for member, name := range []string{"alice", "bob", "carol", "dave"} {
-			own := strings.NewReplacer("alice.example:7400", freeport.Addr(p.Peer+member), "alice", name).Replace(commands[i][1])
-			if strings.Contains(then, "%d") {
-				script += own + fmt.Sprintf(then, p.API+member) + "\n"
-			} else {
-				script += own + then + "\n"
+			own := strings.NewReplacer("alice.example:7400", freeport.Addr(p.Peer+member), "alice.example:7500", freeport.Addr(p.API+member), "alice", name)
+			if i == 3 {
+				script += own.Replace("abad status --wait 60s --home alice\n")
 			}
+			script += own.Replace(commands[i][1]+then) + "\n"
 		}
 	}
-	script += "test $(sort -u fingerprints | wc -l) = 1\n"
-	for member := range 4 {
-		script += "abad status --wait 60s --api http://" + freeport.Addr(p.API+member) + "\n"
-	}
-	cmd := exec.Command(shell, "-c", script+"abad submit --api http://"+freeport.Addr(p.API)+" 'nobody knows our key'\n")
+	script += "test $(sort -u fingerprints | wc -l) = 1\ncp alice/cluster.toml .\n"
+	client := regexp.MustCompile(`(?m)^export .*\nabad submit .*$`).FindString(string(page))
+	cmd := exec.Command(shell, "-c", script+strings.Replace(client, "abad_...", "$(cat alice.token)", 1)+"\nabad log --fresh | grep 'our key'\n")
 	cmd.Dir = t.TempDir()
 	if out, err := cmd.CombinedOutput(); err != nil {
 		log, _ := os.ReadFile(cmd.Dir + "/nodes.log")

@@ -14,6 +14,7 @@ import (
 	"abad/client"
 	"abad/internal/access"
 	"abad/internal/home"
+	"abad/internal/lab"
 	"abad/internal/text"
 )
 
@@ -114,13 +115,14 @@ func chooseTarget(c *cli.Context) error {
 	return errors.Join(beOperator(c), c.Set("api", strings.Join(urls, ",")))
 }
 
-// membershipFile returns the cluster.toml in a directory, or else the path itself.
+// membershipFile returns the cluster.toml in a directory or in the first home below it, or else the path itself.
 func membershipFile(path string) string {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		for _, near := range []string{"", home.OperatorDir, "node0"} {
-			if file := filepath.Join(path, near, home.ClusterFile); regular(file) {
-				return file
-			}
+		if file := filepath.Join(path, home.ClusterFile); regular(file) {
+			return file
+		}
+		if homes, _ := lab.Find(path); len(homes) > 0 { // otherwise reading the path says what is wrong
+			return filepath.Join(homes[0].Dir, home.ClusterFile)
 		}
 	}
 	return path

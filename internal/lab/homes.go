@@ -2,6 +2,7 @@ package lab
 
 import (
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -158,6 +159,8 @@ func (h Home) client() (*client.Client, error) {
 			return nil, err
 		}
 		conf.Token, conf.RootCAs = o.Token, pool
+	} else if key, err := home.ReadNodeKey(h.Dir); err == nil && h.config.Access.TLS {
+		conf.Token, conf.Members = string(access.HomeToken(key)), access.Pin(h.API, key.Public().(ed25519.PublicKey))
 	}
 	return client.New(conf)
 }
