@@ -113,15 +113,15 @@ func (t *Transport) watchDial(ctx context.Context, tr *quic.Transport, p *peer, 
 
 // dial makes one connection and serves it until it ends.
 func (t *Transport) dial(ctx context.Context, tr *quic.Transport, p *peer, attempt int, pinged bool, turn time.Duration) error {
+	addr, err := t.locate(ctx, p, attempt) // before the wait, which a ping from there cuts short
+	if err != nil {
+		return err
+	}
 	ended, err := t.waitToDial(ctx, p, pinged)
 	if err != nil {
 		return err
 	}
 	defer ended()
-	addr, err := t.locate(ctx, p, attempt)
-	if err != nil {
-		return err
-	}
 	began, first := time.Now(), turn
 	if !pinged { // nothing has shown that the way is open, so the first sign of that is news
 		first = 0

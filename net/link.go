@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"io"
+	"net"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -48,6 +49,7 @@ type link struct {
 	outbox  *outbox
 	log     *linkLog
 	lossy   *lossy
+	known   *addresses
 	changed *pace.Broadcast
 
 	peer   *peer
@@ -84,7 +86,7 @@ type link struct {
 
 func (t *Transport) newLink(p *peer, conn *quic.Conn, ctrl *quic.Stream) *link {
 	return &link{
-		conf: &t.conf, inbox: t.inbox, outbox: t.outbox, log: t.log, lossy: &t.lossy, changed: &t.changed,
+		conf: &t.conf, inbox: t.inbox, outbox: t.outbox, log: t.log, lossy: &t.lossy, known: &t.addresses, changed: &t.changed,
 		peer: p, conn: conn, ctrl: ctrl,
 		in:     newReader(ctrl),
 		own:    t.newHello(),
@@ -363,15 +365,22 @@ func (l *link) watchSilence() error {
 	ctx := l.conn.Context()
 	var w watched
 	var way path
-	lost, addr := losses{looked: l.since}, l.conn.RemoteAddr()
-	defer l.lossy.set(addr, false)
+	var addr net.Addr
+	lost := losses{looked: l.since}
+	defer func() { l.lossy.set(addr, false) }()
 	for {
 		select {
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		case now := <-tick.C:
+			// QUIC follows a peer to a new address, as when a NAT gives it another port (RFC 9000, section 9.3).
+			if at := l.conn.RemoteAddr(); addrPort(at) != addrPort(addr) {
+				l.lossy.set(addr, false)
+				addr = at
+				l.known.remember(l.peer.id, fromLink, addr)
+			}
 			if now.Sub(l.since) > quietFor {
-				l.log.linkStillUp(l.peer, l.conn.RemoteAddr(), now)
+				l.log.linkStillUp(l.peer, addr, now)
 			}
 			s := l.conn.ConnectionStats()
 			l.pause.look(time.Now(), s.PacketsReceived) // now is when the tick was due

@@ -30,8 +30,9 @@ import (
 // (RFC 9002, section 6.2.1), so the link is replaced. But not if QUIC has had an acknowledgement since: it goes on by itself then, and
 // probably the peer was only busy. quic-go drops pings when 32 of them wait.
 //
-// The token is the sender's signature on its place and the receiver's. It is always the same, so whoever is on the path can
-// repeat it. That causes a pong and a ping of the same size, or at worst a new link.
+// The token is the sender's signature on its place and the receiver's. It is always the same, so it counts only from an address at
+// which the sender is known: that in the roster, or that of its last link. Whoever has seen it and can also forge that address causes a pong and
+// a ping of the same size, both to the peer, or at worst a new link. A peer that has moved is like one that knows no pings, until it has a link.
 const (
 	kindPing = 1
 	kindPong = 2
@@ -42,6 +43,9 @@ const (
 	// After eagerFor without a change, the pauses get lazyPings times as long.
 	eagerFor  = 2 * time.Minute
 	lazyPings = 10
+
+	// tokenChecks is how many signatures are checked at once in the name of one peer. Then it is one in each pingPause.
+	tokenChecks = 4
 )
 
 // pings is what a node knows for the pings of one peer.
@@ -55,6 +59,8 @@ type pings struct {
 
 	mu         sync.Mutex
 	own, their []byte // tokens; nil until they are needed or known
+	wrong      []byte // the last that was checked in vain: a peer in another era keeps sending the same
+	checks     pace.Bucket
 }
 
 // forget is called when a dial begins.
@@ -176,10 +182,13 @@ func (t *Transport) readPings(ctx context.Context, tr *quic.Transport) {
 
 func (t *Transport) pinged(tr *quic.Transport, packet []byte, from net.Addr) {
 	kind, id, number := packet[0], bft.ID(binary.BigEndian.Uint16(packet[1:])), binary.BigEndian.Uint32(packet[3:])
-	if kind != kindPing && kind != kindPong || !t.quorum.Valid(id) || id == t.conf.Self || !t.isToken(t.peers[id], packet[7:]) {
+	if kind != kindPing && kind != kindPong || !t.quorum.Valid(id) || id == t.conf.Self || !slices.Contains(t.addresses.of(id), addrPort(from)) {
 		return
 	}
 	p := t.peers[id]
+	if kind == kindPong && number > p.pings.count.Load() || !t.isToken(p, packet[7:]) {
+		return
+	}
 	if kind == kindPing {
 		t.send(tr, kindPong, number, p, from)
 	}
@@ -242,8 +251,14 @@ func (t *Transport) HasPinged(id bft.ID) bool {
 func (t *Transport) isToken(p *peer, token []byte) bool {
 	p.pings.mu.Lock()
 	defer p.pings.mu.Unlock()
-	if p.pings.their == nil && ed25519.Verify(t.conf.Peers[p.id].Key, t.pingMessage(p.id, t.conf.Self), token) {
-		p.pings.their = bytes.Clone(token)
+	now := time.Now()
+	if p.pings.their == nil && !bytes.Equal(p.pings.wrong, token) && p.pings.checks.Delay((tokenChecks-1)*pingPause, now) == 0 {
+		p.pings.checks.Add(pingPause, now)
+		if ed25519.Verify(t.conf.Peers[p.id].Key, t.pingMessage(p.id, t.conf.Self), token) {
+			p.pings.their = bytes.Clone(token)
+		} else {
+			p.pings.wrong = bytes.Clone(token)
+		}
 	}
 	return subtle.ConstantTimeCompare(p.pings.their, token) == 1
 }

@@ -2,14 +2,18 @@ package net
 
 import (
 	"bytes"
+	"context"
 	"encoding/binary"
 	"fmt"
 	"net"
 	"net/netip"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/quic-go/quic-go/testutils/simnet"
 
 	"abad/bft"
 	"abad/internal/netem"
@@ -149,12 +153,15 @@ func TestLossDuringHello(t *testing.T) {
 	})
 }
 
-// Only a peer's own token for this node gets an answer, and that is no larger than the ping.
+// Only a peer's own token for this node, from its own address, gets an answer. That is no larger than the ping.
 func TestForgedPings(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, _ := startOnRoutes(t, netem.Uniform(3, time.Millisecond), wide, nil)
-		stranger := c.socket("127.0.0.1:9")
+		stranger, moved := c.socket("127.0.0.1:9"), c.socket("127.0.0.1:8")
 		defer stranger.Close()
+		defer moved.Close()
+		c.nodes[0].addresses.remember(1, fromRoster, moved.LocalAddr())
+		c.nodes[0].addresses.remember(2, fromRoster, moved.LocalAddr())
 		ping := func(kind byte, from uint16, token []byte, name string) []byte {
 			return append(append(append(binary.BigEndian.AppendUint16([]byte{kind}, from), 0, 0, 0, 1), token...), name...)
 		}
@@ -162,6 +169,7 @@ func TestForgedPings(t *testing.T) {
 		good := ping(kindPing, 1, token(1, 0), defaultName)
 		for what, packet := range map[string][]byte{
 			"good":             good,
+			"replayed":         good,
 			"for another node": ping(kindPing, 1, token(1, 2), defaultName),
 			"of another node":  ping(kindPing, 2, token(1, 0), defaultName),
 			"of nobody":        ping(kindPing, 60_000, token(1, 0), defaultName),
@@ -170,11 +178,15 @@ func TestForgedPings(t *testing.T) {
 			"of no kind":       ping(3, 1, token(1, 0), defaultName),
 			"short":            good[:pingHead-1],
 		} {
-			if _, err := stranger.WriteTo(packet, net.UDPAddrFromAddrPort(netip.MustParseAddrPort(c.peers[0].Addr))); err != nil {
+			sender := moved
+			if what == "replayed" {
+				sender = stranger
+			}
+			if _, err := sender.WriteTo(packet, udpAddr(c.peers[0].Addr)); err != nil {
 				t.Fatal(err)
 			}
-			stranger.SetReadDeadline(time.Now().Add(time.Second))
-			if n, _, err := stranger.ReadFrom(make([]byte, wide)); (err == nil) != (what == "good") || n > len(packet) {
+			sender.SetReadDeadline(time.Now().Add(time.Second))
+			if n, _, err := sender.ReadFrom(make([]byte, wide)); (err == nil) != (what == "good") || n > len(packet) {
 				t.Errorf("%s: %d bytes, %v", what, n, err)
 			}
 		}
@@ -210,14 +222,153 @@ func TestPingsShowAGap(t *testing.T) {
 // A busy peer loses pings too. If QUIC has had an acknowledgement meanwhile, the link stays.
 func TestALostPingAloneEndsNoLink(t *testing.T) {
 	c := startCluster(t, 2, nil)
-	n, peer := c.nodes[0], c.nodes[1]
+	n := c.nodes[0]
 	n.linksUp(t, 1)
 	l := n.peers[1].current()
 	l.pingTrip.Store(-1) // any round trip is a newer one
 	l.firstPing.Store(1 << 30)
-	pong := binary.BigEndian.AppendUint32([]byte{kindPong, 0, 1}, 1<<30+1)
-	n.pinged(nil, append(pong, peer.token(peer.peers[0])...), nil)
+	n.peers[1].pings.count.Store(1<<30 + 1)
+	n.pinged(nil, c.pingFrom(1, kindPong, 1<<30+1), l.conn.RemoteAddr())
 	if err := l.conn.Context().Err(); err != nil || l.firstPing.Load() == 1<<30 {
 		t.Errorf("the link has ended (%v), or still waits for its first pong", err)
 	}
+}
+
+// pingFrom returns a ping or a pong of a peer for node 0.
+func (c *testCluster) pingFrom(from bft.ID, kind byte, number uint32) []byte {
+	packet := binary.BigEndian.AppendUint32([]byte{kind, 0, byte(from)}, number)
+	return append(packet, c.nodes[from].token(c.nodes[from].peers[0])...)
+}
+
+func udpAddr(text string) *net.UDPAddr { return net.UDPAddrFromAddrPort(netip.MustParseAddrPort(text)) }
+
+// Whoever has seen a token cannot end a link with it from another address, or with a number that no ping had.
+func TestReplayedPongs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, _ := startOnRoutes(t, netem.Uniform(3, time.Millisecond), wide, nil)
+		time.Sleep(searchTakes)
+		synctest.Wait()
+		n := c.nodes[0]
+		l := n.peers[1].current()
+		first := n.peers[1].pings.count.Add(2) - 1
+		l.firstPing.Store(first)
+		l.pingTrip.Store(int64(l.conn.ConnectionStats().LatestRTT))
+		for _, pong := range []struct {
+			from   string
+			number uint32
+			ends   bool
+		}{{"127.0.0.1:9", first + 1, false}, {c.peers[2].Addr, first + 1, false}, {c.peers[1].Addr, first + 2, false}, {c.peers[1].Addr, first + 1, true}} {
+			n.pinged(nil, c.pingFrom(1, kindPong, pong.number), udpAddr(pong.from))
+			if synctest.Wait(); (l.conn.Context().Err() != nil) != pong.ends {
+				t.Fatalf("%+v: %v", pong, context.Cause(l.conn.Context()))
+			}
+		}
+	})
+}
+
+// Junk costs few signature checks. A true token shows whether any are left.
+func TestJunkPings(t *testing.T) {
+	for name, junk := range map[string]struct {
+		spoofed, varied bool
+		count           int
+		checked         bool
+	}{
+		"from elsewhere":         {false, true, 1000, true},
+		"one token, of some era": {true, false, 1000, true},
+		"below the limit":        {true, true, tokenChecks - 1, true},
+		"at the limit":           {true, true, tokenChecks, false},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			c := newCluster(t, 2, nil)
+			for id := range bft.ID(2) {
+				tr, err := New(c.config(id))
+				if err != nil {
+					t.Fatal(err)
+				}
+				c.nodes[id] = &testNode{Transport: tr}
+			}
+			n, home, from := c.nodes[0], udpAddr(c.peers[1].Addr), udpAddr("127.0.0.1:9")
+			if n.addresses.remember(1, fromRoster, home); junk.spoofed {
+				from = home
+			}
+			for i := range junk.count {
+				packet := c.pingFrom(1, kindPong, 0)
+				if packet[7]++; junk.varied {
+					packet[8] += byte(i)
+				}
+				n.pinged(nil, packet, from)
+			}
+			if n.pinged(nil, c.pingFrom(1, kindPong, 0), home); n.HasPinged(1) != junk.checked {
+				t.Errorf("%s: the next token is checked: %v", name, !junk.checked)
+			}
+			time.Sleep(pingPause)
+			if n.pinged(nil, c.pingFrom(1, kindPong, 0), home); !n.HasPinged(1) {
+				t.Errorf("%s: no token is checked after a pause", name)
+			}
+		})
+	}
+}
+
+// nat shows the only peer of a socket at another address, and drops what is sent to an earlier one.
+type nat struct {
+	net.PacketConn
+	inside  net.Addr
+	outside atomic.Pointer[net.UDPAddr]
+	cut     atomic.Bool  // nothing arrives from the peer
+	pings   atomic.Int32 // that got through to it
+}
+
+func (n *nat) ReadFrom(p []byte) (int, net.Addr, error) {
+	for {
+		if size, _, err := n.PacketConn.ReadFrom(p); err != nil || !n.cut.Load() {
+			return size, n.outside.Load(), err
+		}
+	}
+}
+
+func (n *nat) WriteTo(p []byte, to net.Addr) (int, error) {
+	if to.String() != n.outside.Load().String() {
+		return len(p), nil
+	}
+	if p[0] == kindPing {
+		n.pings.Add(1)
+	}
+	return n.PacketConn.WriteTo(p, n.inside)
+}
+
+// QUIC follows a peer to whom a NAT gives another port. So do pings, copies of packets, and the places for handshakes.
+func TestNATRebinding(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCluster(t, 2, nil)
+		c.air = new(simnet.PerfectRouter)
+		before, after := udpAddr("127.0.0.1:8"), udpAddr("127.0.0.1:9")
+		way := &nat{PacketConn: c.socket(c.peers[0].Addr), inside: udpAddr(c.peers[1].Addr)}
+		way.outside.Store(before)
+		for id, socket := range []net.PacketConn{way, c.socket(c.peers[1].Addr)} {
+			conf := c.config(bft.ID(id))
+			conf.Timing, conf.Conn = Timing{}, socket
+			c.startWith(conf.Self, conf)
+		}
+		n := c.nodes[0]
+		n.linksUp(t, 1)
+		time.Sleep(searchTakes)
+		way.outside.Store(after)
+		c.deliver(1, 100)
+		time.Sleep(searchTakes)
+		if s := n.Stats().Peers[1]; s.Links != 1 || s.Addr != after.String() {
+			t.Fatalf("the link has not moved: %+v", s)
+		}
+		if _, known := n.addresses.peerAt(after); !known {
+			t.Error("the new address has no places for handshakes")
+		}
+		n.lossy.set(n.peers[1].current().conn.RemoteAddr(), true)
+		if time.Sleep(n.conf.Timing.Silence); n.lossy.has(after) {
+			t.Error("the link does not decide whether its new address gets copies")
+		}
+		way.pings.Store(0)
+		way.cut.Store(true)
+		if time.Sleep(time.Minute); way.pings.Load() == 0 {
+			t.Error("no ping goes to the new address")
+		}
+	})
 }
