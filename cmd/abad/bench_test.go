@@ -153,7 +153,7 @@ func TestBenchUsage(t *testing.T) {
 		{"--kill", "3"}, {"--kill", "4@1"}, {"--kill", "3@99"}, {"--stop", "x@1"}, {"--loss", "2"}, {"--loss", "101%"}, {"--loss", "x"}, {"--bandwidth", "-1"}, {"--bandwidth", "x"},
 		{"--delay", "-1s"}, {"--delay", "1ms", "--matrix", "regions"}, {"--rate", "-1"}, {"--size", "0"}, {"--seconds", "0"},
 		{"--rate", "5", "--rate", "x"}, {"--rate", "5", "--rate", "-1"}, {"--clients", "-1"}, {"--alone", "--rate", "1"},
-		{"--suite", "long"}, {"--kill", "3@1", "--rate", "1", "--rate", "2"}, {"--cluster", "x", "--ceiling"}, {"extra"},
+		{"--suite", "long"}, {"--suite", "short", "--only", "nothing", "--matrix", "regions"}, {"--kill", "3@1", "--rate", "1", "--rate", "2"}, {"--cluster", "x", "--ceiling"}, {"extra"},
 		{"--requests", "--alone"}, {"--requests", "--idle"}, {"--requests", "--depth", "2"}, {"--requests", "--clients", "16385"},
 		{"--http2", "1"}, {"--requests", "--http2", "0"}, {"--requests", "--http2", "251"},
 		{"--bulk", "2"}, {"--requests", "--bulk", "0"}, {"--requests", "--bulk", "10001"}, {"--requests", "--bulk", "9", "--size", "1048576"},

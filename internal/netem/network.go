@@ -231,7 +231,7 @@ func Regions() Matrix {
 }
 
 // ReadMatrix reads round-trip times in milliseconds from a [text.Table]. The first row has any cell and
-// the names of the places. Then there is a row for each place. An empty cell is 0.
+// the names of the places. Then there is a row for each place. An empty cell has the time of the way back, or 0 on the diagonal.
 func ReadMatrix(r io.Reader) (Matrix, error) {
 	var m Matrix
 	var rows []text.Row
@@ -244,6 +244,9 @@ func ReadMatrix(r io.Reader) (Matrix, error) {
 	}
 	if len(rows) < 2 || len(rows)-1 > maxNodes {
 		return m, fmt.Errorf("the matrix has %d rows: it takes one with the names of up to %d places, and one for each", len(rows), maxNodes)
+	}
+	if unnamed(rows[0].Cells) {
+		return m, fmt.Errorf("line %d of the matrix has times, and not names: begin with a line like place,a,b, and each row with its name", rows[0].Line)
 	}
 	m.Places = rows[0].Cells[1:]
 	if len(m.Places) == 0 || slices.Contains(m.Places, "") {
@@ -270,7 +273,31 @@ func ReadMatrix(r io.Reader) (Matrix, error) {
 		}
 		m.RTT = append(m.RTT, times)
 	}
+	for i, row := range rows[1:] {
+		for j, cell := range row.Cells[1:] {
+			if cell != "" || i == j {
+				continue
+			}
+			if rows[1+j].Cells[1+i] == "" {
+				return m, fmt.Errorf("line %d of the matrix has no time between %q and %q: write 0 if there is no delay", row.Line, m.Places[i], m.Places[j])
+			}
+			m.RTT[i][j] = m.RTT[j][i]
+		}
+	}
 	return m, nil
+}
+
+// unnamed reports whether the first row has only numbers. A symmetric table without names would pass for a smaller one with
+// names. But places may be counted from 0 or 1 after an empty cell, as programs write tables.
+func unnamed(cells []string) bool {
+	counted := cells[0] == "" && len(cells) > 2
+	for i, cell := range cells {
+		if _, err := strconv.ParseFloat(strings.ReplaceAll(strings.TrimRight(cell, " ms"), ",", "."), 64); err != nil && cell != "" {
+			return false
+		}
+		counted = counted && (i == 0 || cells[1] == "0" && cell == strconv.Itoa(i-1) || cells[1] == "1" && cell == strconv.Itoa(i))
+	}
+	return !counted
 }
 
 // Network puts node i into place i. If there are more nodes than places, it starts again with the

@@ -107,6 +107,34 @@ func TestRegions(t *testing.T) {
 	}
 }
 
+// No table gives other delays than its author meant.
+func TestMatrixIsNotMisread(t *testing.T) {
+	for saved, want := range map[string]string{
+		",a,b\na,,20\nb,,\n":         "[[0 20] [20 0]]", // half a table
+		",a,b\na,1,\nb,20,1\n":       "[[1 20] [20 1]]",
+		",a,b\na,0,0\nb,20,0\n":      "[[0 0] [20 0]]",
+		",0,1\n0,0,20\n1,20,0\n":     "[[0 20] [20 0]]",
+		",1,2\n1,0,20\n2,20,0\n":     "[[0 20] [20 0]]",
+		"rack,7,9\n7,0,20\n9,20,0\n": "[[0 20] [20 0]]",
+		",a,b\na,1,\nb,,1\n":         `no time between "a" and "b"`,
+		"0,20\n20,0\n":               "has times",
+		",20\n20,\n":                 "has times",
+		",1\n1,\n":                   "has times",
+		";20,5\n20,5;\n":             "has times",
+		",20 ms\n20 ms,\n":           "has times",
+		"0,20\n30,0\n":               "has times",
+		"0,1,2\n1,0,5\n2,5,0\n":      "has times",
+		",20,30\n20,,40\n30,40,\n":   "has times",
+		"a,0,20\nb,20,0\n":           "2 places in line 1, and 1 rows",
+		"a,b\n0,20\n20,0\n":          "1 places in line 1, and 2 rows",
+	} {
+		m, err := ReadMatrix(strings.NewReader(saved))
+		if got := fmt.Sprint(m.RTT); err == nil && got != want || err != nil && !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: %s, %v", saved, got, err)
+		}
+	}
+}
+
 // QUIC keeps its offload and ECN behind the wrapper. A real connection sees a round-trip time of
 // two delays.
 func TestQUIC(t *testing.T) {
