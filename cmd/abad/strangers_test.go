@@ -23,7 +23,7 @@ func TestStrangers(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	bin := t.TempDir()
-	if out, err := exec.Command("go", "build", "-C", "../../tools/tlog", "-ldflags", "-s -w", "-o", bin, "./reader", "tool").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-C", "../../tools/tlog", "-ldflags", "-s -w", "-o", bin, "./reader", "./witness", "tool").CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	scripts := scriptsIn("testdata/strangers")

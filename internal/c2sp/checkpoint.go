@@ -1,6 +1,6 @@
 // Package c2sp reads and writes the texts of transparency logs, as c2sp.org specifies them: keys (signed-note,
 // tlog-cosignature), checkpoints (tlog-checkpoint), policies (tlog-policy), proofs (tlog-proof) and requests to
-// witnesses (tlog-witness). All keys are Ed25519.
+// witnesses (tlog-witness). It signs with Ed25519, and also verifies ML-DSA-44.
 package c2sp
 
 import (
@@ -15,9 +15,13 @@ import (
 	"golang.org/x/mod/sumdb/tlog"
 )
 
-// MaxNote limits a checkpoint with its signatures, and a request to a witness, in bytes. It has room for a dozen
-// post-quantum signatures, which we ignore.
-const MaxNote = 64 << 10
+const (
+	// MaxNote limits a checkpoint with its signatures, in bytes. It has room for the 100 that package note reads, if they are
+	// post-quantum ones of 5 kB.
+	MaxNote = 512 << 10
+	// MaxRequest limits a request to a witness and its answer, in bytes. These need only the signatures of one party.
+	MaxRequest = 64 << 10
+)
 
 // Checkpoint says which tree a log has.
 type Checkpoint struct {

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// MaxPolicy limits the file, in bytes. It has room for all keys with long names and addresses.
-	MaxPolicy = 256 << 10
+	// MaxPolicy limits the file, in bytes. It has room for all keys, if they are ML-DSA-44, with long names and addresses.
+	MaxPolicy = 1 << 20
 	// maxParties limits logs, witnesses and groups, each. Package note reads no more than 100 signatures.
 	maxParties = 96
 	// none is the quorum that needs no witness.
@@ -74,7 +74,7 @@ func (p *Policy) addLine(words []string) error {
 		if len(rest) < 1 || len(rest) > 2 {
 			return errors.New("write log KEY, and perhaps a URL")
 		}
-		return addParty(&p.Logs, "", LogKey, rest)
+		return p.addParty(&p.Logs, "", LogKey, rest)
 	case "witness":
 		if len(rest) < 2 || len(rest) > 3 {
 			return errors.New("write witness NAME KEY, and perhaps a URL")
@@ -82,7 +82,7 @@ func (p *Policy) addLine(words []string) error {
 		if err := p.checkNew(rest[0]); err != nil {
 			return err
 		}
-		return addParty(&p.Witnesses, rest[0], CosignerKey, rest[1:])
+		return p.addParty(&p.Witnesses, rest[0], CosignerKey, rest[1:])
 	case "group":
 		if len(rest) < 3 {
 			return errors.New("write group NAME NUMBER, and the names of its members")
@@ -104,13 +104,14 @@ func (p *Policy) addLine(words []string) error {
 	}
 }
 
-func addParty(list *[]Party, name string, kind Kind, words []string) error {
+func (p *Policy) addParty(list *[]Party, name string, kind Kind, words []string) error {
 	key, err := ParseKey(words[0], kind)
 	if err != nil {
 		return err
 	}
 	// Under two names, one signature would count twice.
-	if slices.ContainsFunc(*list, func(o Party) bool { return o.Key.public == key.public || o.Key.name == key.name && o.Key.id == key.id }) {
+	if slices.ContainsFunc(*list, func(o Party) bool { return o.Key.public == key.public }) ||
+		slices.ContainsFunc(slices.Concat(p.Logs, p.Witnesses), func(o Party) bool { return o.Key.name == key.name && o.Key.id == key.id }) {
 		return fmt.Errorf("the key of %s %q is already listed", kind, key.name)
 	}
 	*list = append(*list, Party{Name: name, Key: key, URL: strings.Join(words[1:], "")})

@@ -17,7 +17,7 @@ const (
 	proofName   = "c2sp.org/tlog-proof@"
 	proofHeader = proofName + "v1"
 	// MaxProof limits a proof, in bytes: a note, the hashes, and extra data as long as a leaf.
-	MaxProof = 4 * MaxNote
+	MaxProof = 2 * MaxNote
 	// maxHashes is the longest path in a tree.
 	maxHashes = 63
 )

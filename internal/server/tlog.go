@@ -145,8 +145,8 @@ func (s *Server) tlogError(err error) error {
 
 func (s *Server) addCheckpoint(w *reply, r *http.Request) error {
 	// Read first: behind a proxy, strangers share the members' quota, and slow bodies would use it up.
-	request, err := s.readBody(w, r, c2sp.MaxNote, func() error {
-		return problemf(http.StatusRequestEntityTooLarge, "the request is over the limit of %d bytes", c2sp.MaxNote)
+	request, err := s.readBody(w, r, c2sp.MaxRequest, func() error {
+		return problemf(http.StatusRequestEntityTooLarge, "the request is over the limit of %d bytes", c2sp.MaxRequest)
 	})
 	defer request.cost.release()
 	if err != nil {

@@ -44,7 +44,7 @@ func newOthers(self identity, trusted *x509.CertPool) *others {
 		client: &http.Client{
 			Transport: &http.Transport{
 				Proxy: http.ProxyFromEnvironment, TLSClientConfig: &tls.Config{RootCAs: trusted},
-				TLSHandshakeTimeout: askTimeout, IdleConnTimeout: 90 * time.Second, MaxResponseHeaderBytes: c2sp.MaxNote,
+				TLSHandshakeTimeout: askTimeout, IdleConnTimeout: 90 * time.Second, MaxResponseHeaderBytes: c2sp.MaxRequest,
 			},
 			// A witness must not send us to addresses that only we can reach.
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
@@ -109,7 +109,7 @@ func (o *others) ask(ctx context.Context, w c2sp.Party, method, path string, bod
 	}
 	defer resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
-		data, _ := io.ReadAll(io.LimitReader(resp.Body, c2sp.MaxNote)) // an incomplete reason is better than none
+		data, _ := io.ReadAll(io.LimitReader(resp.Body, c2sp.MaxRequest)) // an incomplete reason is better than none
 		return nil, &answerError{resp.StatusCode, data, retryAfter(resp.Header)}
 	}
 	data, err := io.ReadAll(io.LimitReader(resp.Body, most+1))
@@ -158,7 +158,7 @@ func (o *others) cosignature(ctx context.Context, w *witness, s c2sp.Signed, our
 			}
 		}
 		requests++
-		lines, err := o.ask(ctx, w.Party, http.MethodPost, "add-checkpoint", r.Bytes(), c2sp.MaxNote)
+		lines, err := o.ask(ctx, w.Party, http.MethodPost, "add-checkpoint", r.Bytes(), c2sp.MaxRequest)
 		if err == nil {
 			cosigned, err := c2sp.Open(append([]byte(s.String()+"\n"), lines...), w.Key)
 			if err != nil {

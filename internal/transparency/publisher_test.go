@@ -183,7 +183,7 @@ func TestLyingWitnesses(t *testing.T) {
 	}
 	for name, lie := range map[string]func(*world, c2sp.Checkpoint) (int, string){
 		"nothing":      say(200, ""),
-		"too much":     say(200, strings.Repeat("x", c2sp.MaxNote+1)),
+		"too much":     say(200, strings.Repeat("x", c2sp.MaxRequest+1)),
 		"a redirect":   say(307, ""),
 		"no size":      say(409, "many\n"),
 		"one size":     say(409, "0\n"),
