@@ -245,6 +245,13 @@ func ReadMatrix(r io.Reader) (Matrix, error) {
 	if len(rows) < 2 || len(rows)-1 > maxNodes {
 		return m, fmt.Errorf("the matrix has %d rows: it takes one with the names of up to %d places, and one for each", len(rows), maxNodes)
 	}
+	if head := rows[0].Cells; head[len(head)-1] == "" { // some programs end each row with a separator
+		for i, row := range rows {
+			if len(row.Cells) == len(head) && row.Cells[len(head)-1] == "" {
+				rows[i].Cells = row.Cells[:len(head)-1]
+			}
+		}
+	}
 	if unnamed(rows[0].Cells) {
 		return m, fmt.Errorf("line %d of the matrix has times, and not names: begin with a line like place,a,b, and each row with its name", rows[0].Line)
 	}
@@ -259,7 +266,7 @@ func ReadMatrix(r io.Reader) (Matrix, error) {
 		switch {
 		case len(row.Cells) != len(rows[0].Cells):
 			return m, fmt.Errorf("line %d of the matrix has %d cells, and line %d has %d", row.Line, len(row.Cells), rows[0].Line, len(rows[0].Cells))
-		case text.Normal(row.Cells[0]) != text.Normal(m.Places[i]):
+		case !strings.EqualFold(text.Normal(row.Cells[0]), text.Normal(m.Places[i])):
 			return m, fmt.Errorf("line %d of the matrix is of %q, and %q is due", row.Line, row.Cells[0], m.Places[i])
 		}
 		times := make([]float64, len(m.Places))
