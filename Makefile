@@ -62,7 +62,7 @@ benchmarks:
 ## check: what every change has to pass before anything slower is tried
 check: lint test
 
-## lint: gofmt, go vet, staticcheck, eslint, and tsc; and whether the bundle of js is up to date
+## lint: gofmt, go vet, staticcheck, eslint, tsc, ruff and mypy; and whether the bundle of js is up to date
 lint:
 	@unformatted=$$(gofmt -l .); if [ -n "$$unformatted" ]; then \
 		echo "gofmt -w these:"; echo "$$unformatted"; exit 1; fi
@@ -72,6 +72,7 @@ lint:
 	staticcheck=$$($(GO) tool -n staticcheck) && GOOS=js GOARCH=wasm "$$staticcheck" ./internal/sim/play/site
 	tools/eslint/run
 	scripts/bundle --check
+	scripts/python lint
 
 ## lint-tools: go vet and staticcheck for the modules in tools
 lint-tools:

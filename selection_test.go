@@ -112,6 +112,7 @@ func TestAFileSelectsItsChecks(t *testing.T) {
 		{"spec/epoch.qnt", "long:./spec", "deploy"},
 		{"docs/kubernetes.md", "deploy", "hunt"},
 		{"js/src/index.js", "long:./proof", "deploy"},
+		{"python/src/abad/_client.py", "long:./proof long:./internal/clientcases", "deploy"},
 		{".ci/run", strings.Join(all, " "), ""},
 		{"unheard/of", strings.Join(all, " "), ""},
 	} {

@@ -1,0 +1,31 @@
+package clientcases
+
+import (
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"abad/internal/proctest"
+	"abad/internal/tier"
+)
+
+func init() { installers["python"] = installPython }
+
+func installPython(t *testing.T) library {
+	need(t, "micromamba")
+	venv := t.TempDir()
+	proctest.Output(t, exec.Command("../../scripts/python", "install", venv))
+	program := func(dir, text string) *exec.Cmd {
+		cmd := exec.Command(filepath.Join(venv, "bin", "python"), "-I", "-c", text)
+		cmd.Dir = dir
+		return cmd
+	}
+	return library{driver: program(venv, read(t, "../../python/tests/driver.py")), language: "python", program: program}
+}
+
+func TestPythonLibrary(t *testing.T) {
+	tier.Long(t)
+	proctest.Output(t, installPython(t).program("../../python/tests", `import sys, unittest
+sys.dont_write_bytecode = True
+unittest.main(None, argv=["unittest", "discover"])`))
+}
