@@ -76,7 +76,7 @@ var house = []room{
 	// The daemon.
 	{"home", "text names codec system freeport release access bft batch coin ledger net api proof"},
 	{"keygen", "codec pace retry bft coin dkg store net wire"},
-	{"health", "bft api"},
+	{"health", "names bft api"},
 	{"fresh", "pace api"},
 	{"idindex", "pace system bft batch api"},
 	{"logstore", "codec pace bft batch coin seal ledger chain store api proof idindex"},
@@ -85,7 +85,7 @@ var house = []room{
 	{"beacons", "codec pace coin ledger store logstore"},
 	{"logsync", "codec pace bft batch ledger chain store logstore"},
 	{"repair", "codec pace bft batch ledger chain store api logstore logsync"},
-	{"follow", "codec pace bft batch ledger store api proof client health fresh logstore beacons unseal logsync repair topics"},
+	{"follow", "names codec pace bft batch ledger store api proof client health fresh logstore beacons unseal logsync repair topics"},
 	{"transparency", "text pace system release c2sp tiles bft batch ledger"},
 	{"node/head", "pace bft replica net"},
 	{"node/peers", "codec pace bft batch coin rbc aba acs ledger decision outcome handover attest replica store retry net wire api logstore beacons unseal logsync repair topics"},
@@ -98,14 +98,14 @@ var house = []room{
 	{"node/transfer", "codec pace bft ledger replica store retry net logstore logsync repair node/head node/peers node/rollback node/catchup"},
 	{"node/outcomes", "text codec pace system bft batch coin aba ledger decision agree outcome handover replica store retry fresh logstore node/head node/peers node/spelling node/signer node/mempool node/transfer"},
 	{"node/offline", "codec pace bft ledger store net wire logstore beacons repair node/head node/peers node/rollback node/transfer node/outcomes"},
-	{"node", "codec pace system access bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore beacons unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/transfer node/outcomes node/offline topic topics"},
-	{"metrics", "store net api health node/peers node/mempool node"},
+	{"node", "names codec pace system access bft batch coin acs ledger dkg decision outcome replica store retry net wire api proof health fresh logstore beacons unseal logsync repair node/head node/peers node/rollback node/signer node/attester node/mempool node/catchup node/transfer node/outcomes node/offline topic topics"},
+	{"metrics", "names bft store net api health node/peers node/mempool node"},
 	{"server", "text pace system access c2sp tiles bft batch coin seal aba ledger decision agree outcome handover attest store api proof fresh logstore beacons unseal transparency node/peers node/spelling node/attester node/mempool node/transfer node/outcomes node codec topic topics"},
 	{"member", "text names pace system access page bft coin ledger dkg replica store retry net api proof client home keygen health logstore beacons follow transparency node/mempool node/offline node metrics server"},
 	{".", "system bft batch seal decision agree outcome api client home fresh logstore node/mempool node member topic topics"},
 
 	// What looks at a cluster.
-	{"survey", "text bft api client"},
+	{"survey", "text names bft api client"},
 	{"top", "api survey"},
 	{"doctor", "text system badgerdir release access bft store net api client home"},
 

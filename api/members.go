@@ -19,8 +19,10 @@ type Members struct {
 // Member is a member of the cluster.
 type Member struct {
 	Node  bft.ID     `json:"node"`
-	Addr  string     `json:"addr"` // for other nodes, UDP
-	Key   string     `json:"key"`  // Ed25519 public key in hexadecimal
+	Name  string     `json:"name,omitempty"`
+	API   string     `json:"api,omitempty"` // URL for clients, if the member's identity has one
+	Addr  string     `json:"addr"`          // for other nodes, UDP
+	Key   string     `json:"key"`           // Ed25519 public key in hexadecimal
 	Up    bool       `json:"up"`
 	Since *time.Time `json:"since,omitempty"` // since when it is up or down; absent for this node, and for one that was not seen yet
 }
@@ -38,6 +40,8 @@ type Change struct {
 
 // NextMember is a member of the next era. Only a node that wants the change sees Here, Ready and Error.
 type NextMember struct {
+	Name  string  `json:"name,omitempty"`
+	API   string  `json:"api,omitempty"` // URL for clients, if the member's identity has one
 	Addr  string  `json:"addr"`
 	Key   string  `json:"key"`             // Ed25519 public key in hexadecimal
 	Node  *bft.ID `json:"node,omitempty"`  // its present number; absent: it is new
@@ -52,7 +56,7 @@ type Eras struct {
 	Key    string `json:"key"`    // public key of the cluster, 96 bytes in hexadecimal
 	Before []Era  `json:"before"` // the earlier eras, from the first
 	Links  []byte `json:"links"`  // base64; proves that each key names the next one, see proof.CheckKey
-	Roster string `json:"roster"` // cluster.toml as the era began, without the addresses of the APIs
+	Roster string `json:"roster"` // cluster.toml as the era began, with only those APIs that are in the members' identities
 	// Reopened lists the eras that began when the log was reopened under rules 2 or newer. The key stayed, so what
 	// was attested because of dropped blocks is still valid: count these eras in topics that follow from the log.
 	Reopened []uint64 `json:"reopened,omitempty"`

@@ -35,6 +35,11 @@ type Status struct {
 	First     uint64    `json:"first"`               // block from which all values are here; earlier ones were pruned, unless Gaps says otherwise
 	Unindexed uint64    `json:"unindexed,omitempty"` // number of blocks that the index of ids still lacks, while it is being built
 
+	// Name is the node's name as a member, if it has one.
+	Name string `json:"name,omitempty"`
+	// Names has the names of all members in roster order, with "" for one without. It is nil if none has a name.
+	Names []string `json:"names,omitempty"`
+
 	// Gaps has all blocks whose values are not here. A member omits it if these are just the blocks before First.
 	Gaps []Range `json:"gaps,omitempty"`
 	// HeaderGaps has those of them whose headers are not here either.
@@ -88,6 +93,7 @@ type Epoch struct {
 // Peer is what a node knows of another node.
 type Peer struct {
 	Node      bft.ID  `json:"node"`
+	Name      string  `json:"name,omitempty"` // at a follower, of the member that the source says it is
 	Up        bool    `json:"up"`
 	Height    uint64  `json:"height"` // according to its last message
 	Certified uint64  `json:"certified"`

@@ -27,7 +27,7 @@ func cardCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "identity",
 		Usage:     "create a node's home and key, and print its public identity",
-		UsageText: "abad identity --home DIR [--name NAME] --address HOST:PORT [--api-address HOST:PORT] [--api-port PORT] [--json]",
+		UsageText: "abad identity --home DIR --address HOST:PORT [OPTIONS]",
 		Description: "This is the first step in bootstrapping a cluster whose members do not trust each other. Each member\n" +
 			"creates a node identity and sends it to all the others. Each then runs abad bootstrap with the full\n" +
 			"list.\n\n" +
@@ -36,7 +36,7 @@ func cardCommand() *cli.Command {
 			"The identity is public. The home is secret: the node's private key never leaves it.\n\n" +
 			"A name has up to 32 ASCII letters, digits and hyphens, and begins with a letter. Names that look alike\n" +
 			"cannot be in one cluster. Older releases cannot read an identity with a name or an API address.\n\n" +
-			"Example:\n   abad identity --home a --name alice --address alice.example:7400 --api-address alice.example:7500",
+			"Example:\n   abad identity --home a --name alice --address a.example:7400 --api-address a.example:7500",
 		Flags: []cli.Flag{
 			homeFlag(),
 			&cli.StringFlag{Name: "name", Usage: "the member's `NAME` in commands, status and metrics, such as alice"},

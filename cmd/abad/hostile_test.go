@@ -158,7 +158,7 @@ func TestHostileTexts(t *testing.T) {
 		t.Fatal("cannot write the files: ", err)
 	}
 	words := map[string]string{
-		"SIGNER": signer, "PAGE": page,
+		"SIGNER": signer, "PAGE": page, "UNMADE": filepath.Join(dir, "unmade"),
 		"URL": node.URL, "HOME": homes[0], "KEY": filepath.Join(homes[0], home.ClusterFile), "ID": strings.Repeat("0", 32), "PORT": fmt.Sprint(port + 2),
 		"NEW": filepath.Join(dir, "new"), "BAD": bad, "FILE": filepath.Join(bad, "file"), "NOWHERE": filepath.Join(bad, "file", hostile), "EVIL": hostile,
 	}
@@ -176,6 +176,7 @@ func TestHostileTexts(t *testing.T) {
 
 		"verify --key FILE --proof FILE", "verify --key KEY --proof NOWHERE", "sim explain NOWHERE", "sim replay NOWHERE", "sim play EVIL", "doctor --home BAD",
 		"start --home BAD", "inspect --home BAD", "recover --home BAD", "restore --home BAD FILE", "rekey --home BAD", "member renew --home BAD",
+		"member rename --home HOME EVIL", "member remove --home HOME EVIL", "identity --home UNMADE --address a:1 --name EVIL", "init --dir UNMADE --names EVIL",
 		"found --home BAD FILE", "join --home BAD NOWHERE", "token list --home BAD", "access --home BAD --operator NOWHERE", "card --home NOWHERE",
 		"identity --home NOWHERE", "bootstrap --home BAD FILE", "recover-share --home BAD",
 		"adopt --from NOWHERE --home NOWHERE", "init --dir NOWHERE", "local --dir NOWHERE",

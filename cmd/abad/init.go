@@ -33,11 +33,12 @@ func initCommand() *cli.Command {
 			"The command acts as a trusted dealer: it sees the keys of all nodes, so run it on a machine that you\n" +
 			"trust. If no single party may see all keys, use abad identity and abad bootstrap instead.\n\n" +
 			"Examples:\n   abad init --dir cluster\n   abad init --dir cluster --hosts 10.0.0.1,10.0.0.2,10.0.0.3,10.0.0.4\n" +
-			"   abad init --dir cluster --hosts hosts.txt --tls",
+			"   abad init --dir cluster --hosts hosts.txt --tls\n   abad init --dir cluster --names alice,bob,carol,dave",
 		Flags: []cli.Flag{
 			&cli.IntFlag{Name: "nodes", Value: 4, Usage: "number of nodes; n nodes tolerate (n-1)/3 faulty ones"},
 			&cli.StringFlag{Name: "dir", TakesFile: true, Usage: "directory for the homes"},
 			&cli.StringFlag{Name: "hosts", Usage: "one host for all nodes, or one per node: a comma-separated list, or a file with one host per line", DefaultText: "127.0.0.1"},
+			&cli.StringFlag{Name: "names", Usage: "the members' names, one per node, separated by commas", DefaultText: "none"},
 			&cli.IntFlag{Name: "port", Value: defaultPort, Usage: "UDP port of the first node on a host; further nodes on that host use the following ports"},
 			&cli.IntFlag{Name: "api-port", Value: defaultAPIPort, Usage: "TCP port of the first API on a host; further nodes on that host use the following ports"},
 			&cli.BoolFlag{Name: "tls", Usage: "enable remote access to the APIs: create TLS certificates and an operator token"},
@@ -116,6 +117,9 @@ func initOptions(c *cli.Context) (home.CreateOptions, error) {
 	var err error
 	if o.Nodes, err = nodesFlag(c); err != nil {
 		return o, err
+	}
+	if o.Names = text.List(c.String("names")); len(o.Names) > 0 && !c.IsSet("nodes") {
+		o.Nodes = len(o.Names)
 	}
 	if c.IsSet("hosts") {
 		if o.Hosts, err = readHosts(c.String("hosts")); err != nil {

@@ -239,7 +239,7 @@ func caCommand() *cli.Command {
 			if err != nil {
 				return err
 			}
-			i, err := memberNumber(c.Args().First(), roster.Cards())
+			i, err := roster.Names().Find(c.Args().First())
 			if err != nil {
 				return usageError{err}
 			}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
@@ -8,6 +9,7 @@ import (
 	"io"
 	"slices"
 	"strconv"
+	"strings"
 	"text/tabwriter"
 
 	"github.com/urfave/cli/v2"
@@ -16,6 +18,7 @@ import (
 	"abad/bft"
 	"abad/internal/home"
 	"abad/internal/member"
+	"abad/internal/names"
 	"abad/internal/text"
 	"abad/store"
 )
@@ -51,13 +54,13 @@ func memberCommand() *cli.Command {
 	return &cli.Command{
 		Name:      "member",
 		Usage:     "change a running cluster's membership, or rotate its key",
-		UsageText: "abad member list [OPTIONS]\nabad member add [OPTIONS] IDENTITY...\nabad member remove [OPTIONS] NODE...\nabad member replace [OPTIONS] NODE IDENTITY\nabad member renew|rekey|abort [OPTIONS]",
+		UsageText: "abad member list [OPTIONS]\nabad member add [OPTIONS] IDENTITY...\nabad member remove [OPTIONS] NODE...\nabad member replace [OPTIONS] NODE IDENTITY\nabad member rename [OPTIONS] NODE=NAME...\nabad member renew|rekey|abort [OPTIONS]",
 		Description: "To approve a membership change, the operators of n-f members each run the same command on the home\n" +
 			"of their running node. Compare the fingerprint that it prints: it must be the same for everyone. The\n" +
 			"nodes then generate a new key together and switch to it without downtime. A new member runs abad\n" +
 			"identity beforehand and abad join afterward.\n\n" +
 			keepKeyHelp +
-			"Example:\n   abad member replace --home alice 1 erin.example:7400/5f3a...",
+			"Example:\n   abad member replace --home alice bob erin@erin.example:7400/5f3a...",
 		Flags: []cli.Flag{homeFlag(), apiFlag(), jsonFlag()},
 		Subcommands: []*cli.Command{
 			{
@@ -75,7 +78,7 @@ func memberCommand() *cli.Command {
 				func(_ []string, cards []home.Card) ([]home.Card, error) { return cards, nil }),
 			edit("add", " IDENTITY...", "add members to the cluster",
 				"IDENTITY is the line that abad identity prints for a new node, which then runs abad join.",
-				"abad member add --home alice erin.example:7400/5f3a...", 1, bft.MaxNodes,
+				"abad member add --home alice erin@erin.example:7400/5f3a...", 1, bft.MaxNodes,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
 					for _, arg := range args {
 						card, err := home.ParseCard(arg)
@@ -87,16 +90,18 @@ func memberCommand() *cli.Command {
 					return cards, nil
 				}),
 			edit("remove", " NODE...", "remove members from the cluster",
-				"NODE is a member's number, as shown by abad member list. The members after it are renumbered.",
-				"abad member remove --home alice 3", 1, bft.MaxNodes,
+				"NODE is a member's name or number, as shown by abad member list. The members after it are\n"+
+					"renumbered, so repeating the command with a number removes another member. Names do not change.\n"+
+					"Prefer them.",
+				"abad member remove --home alice dave", 1, bft.MaxNodes,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
 					var leave bft.IDSet
 					for _, arg := range args {
-						i, err := memberNumber(arg, cards)
+						i, err := home.Names(cards).Find(arg)
 						if err != nil {
 							return nil, err
 						}
-						leave.Add(bft.ID(i))
+						leave.Add(i)
 					}
 					var stay []home.Card
 					for i, card := range cards {
@@ -107,20 +112,25 @@ func memberCommand() *cli.Command {
 					return stay, nil
 				}),
 			edit("replace", " NODE IDENTITY", "replace a member with a new node",
-				"NODE is a member's number, as shown by abad member list. IDENTITY is the line that abad identity\n"+
-					"prints for the new node, which then runs abad join.",
-				"abad member replace --home alice 1 erin.example:7400/5f3a...", 2, 2,
+				"NODE is a member's name or number, as shown by abad member list. IDENTITY is the line that abad\n"+
+					"identity prints for the new node, which then runs abad join.",
+				"abad member replace --home alice bob erin@erin.example:7400/5f3a...", 2, 2,
 				func(args []string, cards []home.Card) ([]home.Card, error) {
-					i, err := memberNumber(args[0], cards)
+					i, err := home.Names(cards).Find(args[0])
 					if err != nil {
 						return nil, err
 					}
 					cards[i], err = home.ParseCard(args[1])
 					return cards, err
 				}),
+			edit("rename", " NODE=NAME...", "give members names, or change them",
+				"NODE is a member's current name or number. An empty NAME removes the name. Upgrade all members,\n"+
+					"followers and clients first: older releases cannot read a cluster.toml with names. Like every\n"+
+					"membership change, this starts a new era.",
+				"abad member rename --home alice 0=alice 1=bob 2=carol 3=dave", 1, bft.MaxNodes, renameMembers),
 			{
 				Name: "rekey", Usage: "rotate this node's own key (node.key)", UsageText: "abad member rekey --home DIR [--keep-key] [--json]",
-				Description: "Use this command if node.key may have been compromised. The node keeps its number, its home and its\n" +
+				Description: "Use this command if node.key may have been compromised. The node keeps its name, number, home and its\n" +
 					"log. The output includes the command that the other members must run.\n\n" + keepKeyHelp + "Example:\n   abad member rekey --home alice",
 				Flags:  []cli.Flag{homeFlag(), keepKeyFlag(), jsonFlag()},
 				Action: maxArgs(0, rekeyMember),
@@ -157,12 +167,25 @@ func memberHome(c *cli.Context) (*home.Home, error) {
 	return home.LoadWithoutShare(c.String("home"))
 }
 
-func memberNumber(text string, cards []home.Card) (int, error) {
-	i, err := strconv.Atoi(text)
-	if err != nil || i < 0 || i >= len(cards) {
-		return 0, fmt.Errorf("invalid node number %q: must be 0 to %d", text, len(cards)-1)
+// renameMembers finds all members by the names that they had before, so two can swap theirs.
+func renameMembers(args []string, cards []home.Card) ([]home.Card, error) {
+	before := home.Names(cards)
+	var renamed bft.IDSet
+	for _, arg := range args {
+		node, name, ok := strings.Cut(arg, "=")
+		if !ok {
+			return nil, fmt.Errorf("%.100q is not NODE=NAME", arg)
+		}
+		id, err := before.Find(node)
+		if err != nil {
+			return nil, err
+		}
+		if !renamed.Add(id) {
+			return nil, fmt.Errorf("%s is given twice", before.Label(id))
+		}
+		cards[id].Name = text.Unquote(name)
 	}
-	return i, nil
+	return cards, nil
 }
 
 // rekeyMember puts this node in its own place, with a new key.
@@ -184,7 +207,7 @@ func rekeyMember(c *cli.Context) error {
 		if c.Bool("keep-key") {
 			flags += " --keep-key"
 		}
-		fmt.Fprintf(c.App.ErrWriter, "abad: the other members must run: abad member replace %s %d %s\n", flags, h.Self, card)
+		fmt.Fprintf(c.App.ErrWriter, "abad: the other members must run: abad member replace %s %s %s\n", flags, cmp.Or(card.Name, strconv.Itoa(int(h.Self))), card)
 	}
 	return err
 }
@@ -198,6 +221,12 @@ func wantMembers(c *cli.Context, change func([]home.Card) ([]home.Card, error)) 
 	cards, err := change(h.Roster.Cards())
 	if err != nil {
 		return usageError{err}
+	}
+	var taken names.List
+	for _, card := range cards { // before a name gets into a text that is parsed
+		if err := taken.Add(card.Name); err != nil {
+			return usageError{err}
+		}
 	}
 	wants := home.Change{After: h.Roster.Hash(), Members: cards, KeepKey: c.Bool("keep-key")}
 	if _, err := home.ParseChange("the new membership", wants.Encode()); err != nil {
@@ -235,17 +264,20 @@ func printMembers(w io.Writer, wants home.Change, old home.Roster) {
 	fmt.Fprintf(w, "abad: era %d will have %d members, of which %d may be faulty, and %s:\n", old.Ended.Era()+1, q.All(), q.Faulty(), key)
 	for i, m := range wants.Members {
 		is := ""
+		if id, stays := old.Index(m.Key); stays && old.Nodes[id].Name != m.Name {
+			is = "  (was " + old.Label(id) + ")"
+		}
 		if slices.Contains(joiners, bft.ID(i)) {
 			is = "  (new)"
 			if slices.ContainsFunc(old.Nodes, func(n home.Node) bool { return n.Addr == m.Addr }) {
 				is = "  (new key)"
 			}
 		}
-		fmt.Fprintf(w, "abad:   %d  %s%s\n", i, m.Addr, is)
+		fmt.Fprintf(w, "abad:   %d  %s%s\n", i, m.Who(), is)
 	}
 	for _, m := range old.Cards() { // the numbers change, so a second "remove 0" is another member
 		if !slices.ContainsFunc(wants.Members, func(next home.Card) bool { return next.Key.Equal(m.Key) || next.Addr == m.Addr }) {
-			fmt.Fprintf(w, "abad:   -  %s  (leaves)\n", m.Addr)
+			fmt.Fprintf(w, "abad:   -  %s  (leaves)\n", m.Who())
 		}
 	}
 	if wants.KeepKey {
@@ -266,8 +298,15 @@ type homeMembers struct {
 
 type homeMember struct {
 	Node bft.ID `json:"node"`
+	Name string `json:"name,omitempty"`
+	API  string `json:"api,omitempty"`
 	Addr string `json:"addr"`
 	Key  string `json:"key"`
+}
+
+// memberAt returns a member's name and address for a line of output.
+func memberAt(name, addr string) string {
+	return text.Printable(home.Card{Name: name, Addr: addr}.Who())
 }
 
 func (list homeMembers) print(c *cli.Context) error {
@@ -279,7 +318,7 @@ func (list homeMembers) print(c *cli.Context) error {
 		if m.Node == list.Node {
 			own = "  (this node)"
 		}
-		fmt.Fprintf(c.App.Writer, "%d  %s%s\n", m.Node, m.Addr, own)
+		fmt.Fprintf(c.App.Writer, "%d  %s%s\n", m.Node, memberAt(m.Name, m.Addr), own)
 	}
 	return nil
 }
@@ -295,7 +334,7 @@ func showMembers(c *cli.Context) error {
 	eras := home.Introduction{Roster: h.Roster}.Document()
 	list := homeMembers{Node: h.Self, Era: eras.Era, Needed: h.Roster.Quorum().Wait()}
 	for i, m := range h.Roster.Cards() {
-		list.Members = append(list.Members, homeMember{bft.ID(i), m.Addr, hex.EncodeToString(m.Key)})
+		list.Members = append(list.Members, homeMember{bft.ID(i), m.Name, m.URL(), m.Addr, hex.EncodeToString(m.Key)})
 	}
 	if err := list.print(c); err != nil {
 		return err
@@ -385,7 +424,7 @@ func askMembers(c *cli.Context) error {
 		} else if member.Since != nil {
 			is += " since " + member.Since.Local().Format("2006-01-02 15:04:05 MST")
 		}
-		fmt.Fprintf(w, "%d\t%s\t%s\n", member.Node, text.Printable(member.Addr), is)
+		fmt.Fprintf(w, "%d\t%s\t%s\n", member.Node, memberAt(member.Name, member.Addr), is)
 	}
 	fmt.Fprintln(w)
 	printKeys(w, "", eras)
@@ -457,11 +496,11 @@ func printChange(w io.Writer, c api.Change, now api.Members) {
 		case m.Node == nil && slices.Contains(c.Wanted, now.Node) && (!c.KeepKey || c.Yes >= now.Needed): // until then the node does not look
 			is += ", not participating yet"
 		}
-		fmt.Fprintf(w, "%d\t%s\t%s\n", i, text.Printable(m.Addr), is)
+		fmt.Fprintf(w, "%d\t%s\t%s\n", i, memberAt(m.Name, m.Addr), is)
 	}
 	for _, m := range now.Members {
 		if !slices.ContainsFunc(c.Members, func(next api.NextMember) bool { return next.Node != nil && *next.Node == m.Node || next.Addr == m.Addr }) {
-			fmt.Fprintf(w, "-\t%s\tleaves\n", text.Printable(m.Addr))
+			fmt.Fprintf(w, "-\t%s\tleaves\n", memberAt(m.Name, m.Addr))
 		}
 	}
 }

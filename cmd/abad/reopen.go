@@ -82,7 +82,7 @@ func lookBeforeReopen(c *cli.Context) error {
 	for i, a := range asked.Answers {
 		st := standing{name: a.Name, ended: a.Status.Ended, err: a.Err}
 		if a.Node >= 0 {
-			st.name = fmt.Sprint("node ", a.Node)
+			st.name = asked.Label(a.Node)
 		}
 		st.Last, st.Silent = bft.Tip{Height: a.Status.Height, Hash: a.Status.Hash}, a.Status.Silent > 0
 		if st.Converted = a.Status.Converted != nil; st.Converted {
@@ -109,6 +109,9 @@ func lookBeforeReopen(c *cli.Context) error {
 				return err
 			}
 			count, st.ended, st.eras = len(h.Roster.Nodes), h.Roster.Ended, len(h.Roster.Former)
+			if name := h.Roster.Nodes[h.Self].Name; name != "" {
+				st.name = name
+			}
 			st.StoreState, st.err = lookAtStore(h, st.ended)
 		}
 		nodes = append(nodes, st)
@@ -140,7 +143,7 @@ func unasked(s survey.Survey) (names []string) {
 	}
 	for _, id := range slices.Sorted(maps.Keys(linked)) {
 		if linked[id] && !asked[id] {
-			names = append(names, fmt.Sprint("node ", id))
+			names = append(names, s.Names.Label(id))
 		}
 	}
 	return names

@@ -16,7 +16,9 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"abad/api"
+	"abad/bft"
 	"abad/client"
+	"abad/internal/names"
 	"abad/internal/pace"
 	"abad/internal/survey"
 	"abad/internal/text"
@@ -92,7 +94,7 @@ func awaitReady(ctx context.Context, node *client.Client, wait time.Duration) (a
 			return status, err
 		}
 		if err == nil {
-			who := fmt.Sprint("node ", status.Node)
+			who := names.List(status.Names).Label(status.Node)
 			if status.Node < 0 {
 				who = "the follower"
 			}
@@ -122,6 +124,17 @@ func printStatus(out io.Writer, s api.Status) error {
 		fmt.Fprintf(w, "node\ta read-only follower of %d nodes, tolerating %d faulty\n", s.Nodes, s.Faulty)
 	} else {
 		fmt.Fprintf(w, "node\t%d of %d, tolerating %d faulty\n", s.Node, s.Nodes, s.Faulty)
+	}
+	members := names.List(s.Names)
+	if name := members.Of(s.Node); name != "" {
+		fmt.Fprintf(w, "name\t%s\n", name)
+	}
+	if s.Node < 0 && members.Any() { // its peers are only its sources
+		var labels []string
+		for id := range members {
+			labels = append(labels, members.Label(bft.ID(id)))
+		}
+		fmt.Fprintf(w, "members\t%s\n", strings.Join(labels, ", "))
 	}
 	fmt.Fprintf(w, "cluster\t%s, era %d\n", s.Cluster.Short(), s.Era)
 	fmt.Fprintf(w, "ready\t%s\n", yesNo(s.Ready))
@@ -200,7 +213,8 @@ func printStatus(out io.Writer, s api.Status) error {
 		} else if p.Error != "" {
 			problem = fmt.Sprintf("%q", p.Error) // the text may come from a faulty peer
 		}
-		fmt.Fprintf(w, "%d\t%s\t%d\t%s\t%s\t%d\t%s\n", p.Node, yesNo(p.Up), p.Height, rtt, text.Printable(p.Addr), p.Faults, problem)
+		who := strings.TrimSpace(fmt.Sprint(p.Node, " ", text.Printable(p.Name)))
+		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\t%d\t%s\n", who, yesNo(p.Up), p.Height, rtt, text.Printable(p.Addr), p.Faults, problem)
 	}
 	return w.Flush()
 }
@@ -234,6 +248,7 @@ type clusterDocument struct {
 
 type nodeDocument struct {
 	Node   int         `json:"node"` // -1 if unknown
+	Name   string      `json:"name,omitempty"`
 	API    string      `json:"api"`
 	Error  string      `json:"error,omitempty"`
 	Status *api.Status `json:"status,omitempty"`
@@ -321,7 +336,7 @@ func surveyDocument(s survey.Survey) clusterDocument {
 	}
 	d.Healthy = len(d.Problems) == 0
 	for _, a := range s.Answers {
-		n := nodeDocument{Node: a.Node, API: a.Name}
+		n := nodeDocument{Node: a.Node, Name: s.Names.Of(bft.ID(a.Node)), API: a.Name}
 		if a.Err != nil {
 			n.Error = a.Err.Error()
 		} else {

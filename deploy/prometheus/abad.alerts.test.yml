@@ -406,6 +406,12 @@ tests:
         values: '1x5 0x30'
       - series: 'abad_peer_up{job="abad",instance="b:1",peer="3"}'
         values: '1x5 0x30'
+      - series: 'abad_member_info{job="abad",instance="a:1",node="3",name="dave"}'
+        values: '1x40'
+      - series: 'abad_member_info{job="abad",instance="b:1",node="3",name="dave"}'
+        values: '1x40'
+      - series: 'abad_member_info{job="abad",instance="c:1",node="3",name="alice"}'
+        values: '1x40'
       - series: 'abad_peer_up{job="abad",instance="b:1",peer="0"}'
         values: '1x40'
     alert_rule_test:
@@ -420,7 +426,7 @@ tests:
               job: "abad"
               peer: "3"
             exp_annotations:
-              summary: "node 3 of abad is disconnected from peers"
+              summary: "node 3 (dave) of abad is disconnected from peers"
               description: "2 nodes have had no connection to it for ten minutes."
               runbook_url: file:///usr/share/doc/abad/docs/runbook.md#abadpeerunlinked
   - interval: 1m

@@ -137,7 +137,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "node {{ $labels.peer }} of {{ $labels.job }} is disconnected from peers"
+          summary: "node {{ $labels.peer }}{{ range printf `topk(1, count by (name) (abad_member_info{job=%q,node=%q,name!=''}))` $labels.job $labels.peer | query }} ({{ .Labels.name }}){{ end }} of {{ $labels.job }} is disconnected from peers"
           description: "{{ $value }} nodes have had no connection to it for ten minutes."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadpeerunlinked'
       - alert: AbadLinkFlaps
@@ -145,7 +145,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the connection from {{ $labels.instance }} to node {{ $labels.peer }} is flapping"
+          summary: "the connection from {{ $labels.instance }} to node {{ $labels.peer }}{{ range printf `topk(1, count by (name) (abad_member_info{job=%q,node=%q,name!=''}))` $labels.job $labels.peer | query }} ({{ .Labels.name }}){{ end }} is flapping"
           description: "The peer connection was established {{ $value | humanize }} times in 15 minutes."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadlinkflaps'
       - alert: AbadPeerLies
@@ -153,7 +153,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "node {{ $labels.peer }} of {{ $labels.job }} is violating the protocol"
+          summary: "node {{ $labels.peer }}{{ range printf `topk(1, count by (name) (abad_member_info{job=%q,node=%q,name!=''}))` $labels.job $labels.peer | query }} ({{ .Labels.name }}){{ end }} of {{ $labels.job }} is violating the protocol"
           description: "It sent a message that no correct node sends ({{ $labels.kind }}). Treat it as faulty until you know the cause."
           runbook_url: '{{ or $externalLabels.abad_docs "file:///usr/share/doc/abad/docs" }}/runbook.md#abadpeerlies'
       - alert: AbadStrangers

@@ -124,7 +124,11 @@ func (e *examination) files() bool {
 		return false
 	}
 	e.home = h
-	e.ok("home", "node %d of %d, %v; node.key and coin.key match the membership file", h.Self, len(h.Roster.Nodes), h.Roster)
+	name := h.Roster.Nodes[h.Self].Name
+	if name != "" {
+		name += ", "
+	}
+	e.ok("home", "%snode %d of %d, %v; node.key and coin.key match the membership file", name, h.Self, len(h.Roster.Nodes), h.Roster)
 	if _, err := os.Stat(h.Data()); errors.Is(err, fs.ErrNotExist) && h.First {
 		e.ok("home", "the first start will create the store's directory")
 	} else if err != nil {

@@ -23,10 +23,14 @@ func (e *examination) follower(ctx context.Context) Report {
 		e.apiPort()
 	}
 	for _, p := range e.status.Peers {
+		who := p.Addr
+		if p.Name != "" {
+			who = p.Name + " at " + p.Addr
+		}
 		if p.Up {
-			e.ok("peers", "%s has block %d", p.Addr, p.Height)
+			e.ok("peers", "%s has block %d", who, p.Height)
 		} else {
-			e.warn("peers", "see AbadFollowerSourceDown in docs/runbook.md", "%s is unusable: %q", p.Addr, p.Error)
+			e.warn("peers", "see AbadFollowerSourceDown in docs/runbook.md", "%s is unusable: %q", who, p.Error)
 		}
 	}
 	if n := len(e.status.Gaps); n > 0 && e.status.Gaps[n-1].First > 1 {

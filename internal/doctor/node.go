@@ -147,15 +147,16 @@ func (e *examination) peers(ctx context.Context) {
 
 func (e *examination) links() {
 	for _, p := range e.status.Peers {
+		who := e.home.Roster.Label(p.Node)
 		switch {
 		case !p.Up && p.Error != "":
-			e.warn("peers", e.wayTo(p.Node), "no connection to node %d at %s: %q", p.Node, p.Addr, p.Error)
+			e.warn("peers", e.wayTo(p.Node), "no connection to %s at %s: %q", who, p.Addr, p.Error)
 		case !p.Up:
-			e.warn("peers", e.wayTo(p.Node), "no connection to node %d at %s", p.Node, p.Addr)
+			e.warn("peers", e.wayTo(p.Node), "no connection to %s at %s", who, p.Addr)
 		case p.Faults > 0:
-			e.warn("peers", "contact its operator; the messages are in this node's log", "node %d sent %d messages that violate the protocol", p.Node, p.Faults)
+			e.warn("peers", "contact its operator; the messages are in this node's log", "%s sent %d messages that violate the protocol", who, p.Faults)
 		default:
-			e.ok("peers", "node %d at %s: %s, height %d, %.1f ms", p.Node, p.Addr, net.WireFormat, p.Height, p.RTT)
+			e.ok("peers", "%s at %s: %s, height %d, %.1f ms", who, p.Addr, net.WireFormat, p.Height, p.RTT)
 		}
 	}
 }
@@ -204,15 +205,15 @@ func (e *examination) probeAll(ctx context.Context) {
 
 func (e *examination) probe(ctx context.Context, conf net.Config, id bft.ID, r *Report) {
 	took, err := net.Probe(ctx, conf, id)
-	addr := conf.Peers[id].Addr
+	who, addr := e.home.Roster.Label(id), conf.Peers[id].Addr
 	switch {
 	case errors.Is(err, net.ErrOtherWire):
-		r.fail("peers", "run compatible releases on all nodes", "node %d at %s: %v", id, addr, err)
+		r.fail("peers", "run compatible releases on all nodes", "%s at %s: %v", who, addr, err)
 	case errors.Is(err, context.DeadlineExceeded):
-		r.warn("peers", e.seek(id), "node %d at %s: no response", id, addr)
+		r.warn("peers", e.seek(id), "%s at %s: no response", who, addr)
 	case err != nil:
-		r.warn("peers", e.seek(id), "node %d at %s: %v", id, addr, err)
+		r.warn("peers", e.seek(id), "%s at %s: %v", who, addr, err)
 	default:
-		r.ok("peers", "node %d at %s: %s, key verified, handshake in %.1f ms", id, addr, net.WireFormat, float64(took.Microseconds())/1000)
+		r.ok("peers", "%s at %s: %s, key verified, handshake in %.1f ms", who, addr, net.WireFormat, float64(took.Microseconds())/1000)
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"abad/internal/fresh"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
+	"abad/internal/names"
 	"abad/internal/pace"
 	"abad/internal/repair"
 	"abad/internal/topics"
@@ -36,6 +37,7 @@ type Config struct {
 	Quorum bft.Quorum
 	// Members has the node keys of this era, by id. Only their signatures confirm a fresh read.
 	Members []ed25519.PublicKey
+	Names   names.List   // of the members, for people
 	Peers   []Peer       // nodes of the cluster or other followers; at least one
 	Links   []proof.Link // from earlier keys to the present one; proofs bring them along
 	// Next looks for a later era: before the first block, and when this one seems to have ended.

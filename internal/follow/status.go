@@ -33,6 +33,7 @@ func (f *Follower) Cluster() bft.Hash { return f.conf.Rules.Cluster }
 func (f *Follower) Status(context.Context) (s health.Status, err error) {
 	s = health.New(f.conf.Quorum, f.conf.Rules.Cluster, f.conf.Rules.Ended, f.conf.Rules.Rules)
 	s.Node, s.Started, s.Integrity = -1, f.view.started, f.repairer.Status()
+	s.SetNames(f.conf.Names)
 	s.Height, s.Certified = f.Height(), f.certified()
 	f.Describe(&s.Status)
 	over := false

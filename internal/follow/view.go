@@ -89,6 +89,7 @@ func (v *view) heard(peer bft.ID, s api.Status, trouble error, asked, now time.T
 	}
 	p.status = trouble
 	if !s.Cluster.IsZero() {
+		p.Name = s.Name
 		p.Height, p.Certified, p.RTT = s.Height, s.Certified, float64(now.Sub(asked).Microseconds())/1000
 	}
 	p.claims = slices.DeleteFunc(p.claims, func(c claim) bool { return now.Sub(c.at) >= maxLag })

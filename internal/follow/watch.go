@@ -41,6 +41,7 @@ func (f *Follower) watch(ctx context.Context, peer bft.ID) {
 		if cancel(); ctx.Err() != nil {
 			return
 		}
+		s.Name = f.nameOf(s)
 		f.view.heard(peer, s, trouble, asked, time.Now())
 		f.view.reach(f.Height())
 		if s.Cluster != f.Cluster() {
@@ -61,6 +62,14 @@ func (f *Follower) watch(ctx context.Context, peer bft.ID) {
 			return
 		}
 	}
+}
+
+// nameOf returns the name of the member whose status this claims to be. It is from the follower's own roster.
+func (f *Follower) nameOf(s api.Status) string {
+	if s.Cluster != f.Cluster() || s.Era != f.conf.Rules.Ended.Era() {
+		return ""
+	}
+	return f.conf.Names.Of(s.Node)
 }
 
 var errStranger = errors.New("a different node responds at that address")

@@ -6,6 +6,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/internal/names"
 )
 
 // Status is the state of a node or a follower at one moment: the document of /v1/status, and the
@@ -29,6 +30,13 @@ func New(q bft.Quorum, cluster bft.Hash, ended bft.Ended, rules bft.Rules) Statu
 		s.NewRules = bft.NewestRules
 	}
 	return Status{Status: s}
+}
+
+// SetNames sets the names of the members, after Node.
+func (s *Status) SetNames(list names.List) {
+	if list.Any() {
+		s.Name, s.Names = list.Of(s.Node), list
+	}
 }
 
 // SetChecks sets the conditions for being ready, and what follows from them: Ready and Unready.

@@ -20,6 +20,7 @@ import (
 	"abad/coin"
 	"abad/internal/access"
 	"abad/internal/freeport"
+	"abad/internal/names"
 	"abad/internal/system"
 )
 
@@ -30,6 +31,8 @@ type CreateOptions struct {
 	// Hosts says where the nodes will run. It has one host for all nodes, or one for
 	// each. Default: 127.0.0.1 for all.
 	Hosts []string
+	// Names has the name of each member, or is empty.
+	Names []string
 	// Port and APIPort are the ports for peers (UDP) and clients (TCP) of the first
 	// node on a host. Further nodes on the same host get the next ports. Default: 7400
 	// and 7500.
@@ -72,6 +75,15 @@ func Create(o CreateOptions) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	if len(o.Names) > 0 && len(o.Names) != o.Nodes {
+		return nil, fmt.Errorf("%d names for %d nodes: give one for each", len(o.Names), o.Nodes)
+	}
+	var members names.List
+	for _, name := range o.Names {
+		if err := members.Add(name); err != nil {
+			return nil, err
+		}
+	}
 	c := &cluster{spots: spots, keys: make([]ed25519.PrivateKey, o.Nodes)}
 	c.roster = Roster{Window: DefaultWindow, Nodes: make([]Node, o.Nodes), Rules: bft.NewestRules}
 	if _, err := io.ReadFull(o.Rand, c.roster.Cluster[:]); err != nil {
@@ -81,7 +93,7 @@ func Create(o CreateOptions) ([]string, error) {
 		if c.keys[i], err = newNodeKey(o.Rand); err != nil {
 			return nil, err
 		}
-		c.roster.Nodes[i] = Node{Key: c.keys[i].Public().(ed25519.PublicKey), Addr: spots[i].address, API: spots[i].publicAPI}
+		c.roster.Nodes[i] = Node{Key: c.keys[i].Public().(ed25519.PublicKey), Addr: spots[i].address, API: spots[i].publicAPI, Name: members.Of(bft.ID(i))}
 	}
 	if o.Found {
 		c.founders = c.roster.Cards()

@@ -51,7 +51,7 @@ func ParseIntroduction(data []byte) (i Introduction, err error) {
 // hashedPart returns the nodes without what no hash covers.
 func hashedPart(nodes []Node) (list []Node) {
 	for _, n := range nodes {
-		n.API = n.Card().node().API
+		n.API = n.Card().URL()
 		list = append(list, n)
 	}
 	return list

@@ -68,14 +68,16 @@ func (c Card) head() string {
 	return c.Who() + "/" + c.API
 }
 
-// node returns the member's entry in a roster.
-func (c Card) node() Node {
-	n := Node{Key: c.Key, Addr: c.Addr, Name: c.Name}
-	if c.API != "" {
-		n.API = cardAPI + c.API
+// URL returns that of the member's API, or "".
+func (c Card) URL() string {
+	if c.API == "" {
+		return ""
 	}
-	return n
+	return cardAPI + c.API
 }
+
+// node returns the member's entry in a roster.
+func (c Card) node() Node { return Node{Key: c.Key, Addr: c.Addr, Name: c.Name, API: c.URL()} }
 
 // validate checks everything but the key.
 func (c Card) validate() error {

@@ -235,7 +235,7 @@ func (m members) urls(old []string, known []Card, host, port string) (urls []str
 		case at >= 0 && at < len(old):
 			urls = append(urls, old[at])
 		case card.API != "":
-			urls = append(urls, cardAPI+card.API)
+			urls = append(urls, card.URL())
 		default:
 			urls = append(urls, "https://"+net.JoinHostPort(its, port))
 		}

@@ -404,7 +404,7 @@ func (n *Node) members(ctx context.Context) (m api.Members, err error) {
 	}
 	m.Node, m.Era, m.Needed = n.Home.Self, roster.Ended.Era(), n.quorum.Wait()
 	for i, node := range roster.Nodes {
-		m.Members = append(m.Members, api.Member{Node: bft.ID(i), Addr: node.Addr, Key: hex.EncodeToString(node.Key), Up: bft.ID(i) == n.Home.Self})
+		m.Members = append(m.Members, api.Member{Node: bft.ID(i), Name: node.Name, API: node.Card().URL(), Addr: node.Addr, Key: hex.EncodeToString(node.Key), Up: bft.ID(i) == n.Home.Self})
 	}
 	for _, p := range status.Peers {
 		m.Members[p.Node].Up = p.Up
@@ -451,7 +451,7 @@ func (n *Node) describe(change home.Change) api.Change {
 		c.Error = own.err.Error()
 	}
 	for i, m := range change.Members {
-		next := api.NextMember{Addr: m.Addr, Key: hex.EncodeToString(m.Key)}
+		next := api.NextMember{Name: m.Name, API: m.URL(), Addr: m.Addr, Key: hex.EncodeToString(m.Key)}
 		if id, stays := n.Home.Roster.Index(m.Key); stays {
 			next.Node = &id
 		}

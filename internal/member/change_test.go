@@ -277,3 +277,25 @@ func TestRulesOfAMemberWithoutALink(t *testing.T) {
 		t.Errorf("the rules that they know are %+v", members)
 	}
 }
+
+// A member on an earlier release could not enter an era with names.
+func TestNamesWaitForUpgrades(t *testing.T) {
+	old := newChanging(t).homes[0].Roster
+	old.Rules = 2
+	peers := []net.PeerStats{{}, {Rules: 3}, {Rules: 3}, {Rules: 2}}
+	plain, named, served := old.Cards(), old.Cards(), old.Cards()
+	named[0].Name, served[1].API = "alice", "b.example:7500"
+	for _, c := range []struct {
+		cards []home.Card
+		waits bool
+	}{{plain, false}, {named, true}, {served, true}, {named[:3], false}} {
+		err := checkReaders(home.Change{Members: c.cards}, old, 0, peers)
+		if (err != nil) != c.waits || c.waits && !strings.HasPrefix(err.Error(), "node 3 has not been seen") {
+			t.Errorf("%v: %v", c.cards, err)
+		}
+	}
+	old.Rules = 3 // no earlier release runs in this era, so a member that is down holds nothing up
+	if err := checkReaders(home.Change{Members: named}, old, 0, make([]net.PeerStats, 4)); err != nil {
+		t.Error(err)
+	}
+}

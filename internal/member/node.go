@@ -80,7 +80,7 @@ func (n *Node) open(served server.Config) (err error) {
 	h, o := n.Home, n.options
 	meters := metrics.New(o.Version, o.Revision)
 	conf := nodeConfig(h)
-	conf.Log, conf.Wrap, conf.Observers = n.log, o.Wrap, meters.Observers()
+	conf.Log, conf.Wrap, conf.Observers = conf.Names.Logger(n.log), o.Wrap, meters.Observers()
 	conf.BeforeWrite(o.torn)
 	conf.Issuers = issuers(h.Dir, h.Roster, n.quorum.Wait()-1, n.log)
 	if n.Node, err = node.New(conf); err != nil {
@@ -113,6 +113,7 @@ func nodeConfig(h *home.Home) node.Config {
 		Rules:   h.Roster.Rules,
 		Epochs:  h.Roster.Window,
 		Peers:   h.Links().Peers,
+		Names:   h.Roster.Names(),
 		NodeKey: h.NodeKey,
 		CoinKey: h.CoinKey,
 		Listen:  h.Config.Listen,
@@ -183,7 +184,7 @@ func (n *Node) announce(ctx context.Context) {
 	case <-ctx.Done():
 		return
 	}
-	announce(ctx, n.log, n.Node.Status, func(s node.Status) []any {
+	announce(ctx, n.Home.Roster.Names().Logger(n.log), n.Node.Status, func(s node.Status) []any {
 		return []any{"node", s.Node, "nodes", s.Nodes, "height", s.Height, "peers", n.Node.Addr().String(), "api", n.URL}
 	})
 }

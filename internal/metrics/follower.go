@@ -40,6 +40,7 @@ func (c followerCollector) Collect(out chan<- prometheus.Metric) {
 		s.disk(usage)
 	}
 	st, err := c.follower.Status(context.Background())
+	s.members(st.Nodes, st.Names)
 	s.integrity(st.Integrity, st.Halted)
 	if err != nil {
 		s.put(ready, 0)

@@ -10,8 +10,8 @@
 // are missing, and abad_driver_answers is 0. So a node that is stuck still has the
 // other metrics.
 //
-// The number of series is limited. The labels peer and proposer are nodes of the
-// roster, source is an address that a follower was given, and all other labels have
+// The number of series is limited. The labels node, name, peer and proposer are members of
+// the roster, source is an address that a follower was given, and all other labels have
 // fixed lists of values. All series exist from the
 // first scrape on, with the value 0, so that rates and alerts notice the first event.
 //

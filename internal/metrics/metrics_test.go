@@ -43,6 +43,7 @@ func TestMetrics(t *testing.T) {
 		{"abad_nodes_needed", nil, is(3)},
 		{"abad_nodes_seen", nil, is(4)},
 		{"abad_node_info", []string{"node", "0"}, is(1)},
+		{"abad_member_info", nil, is(4)},
 		{"abad_build_info", []string{"version", "1.2.3", "revision", "0123456789ab"}, is(1)},
 		{"abad_ready", nil, is(1)},
 		{"abad_driver_answers", nil, is(1)},

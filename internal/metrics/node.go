@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"time"
 
+	"abad/bft"
+	"abad/internal/names"
 	"abad/internal/node"
 	"abad/store"
 )
@@ -12,6 +14,7 @@ import (
 // Metrics of the log, and of everything that waits for it.
 var (
 	nodeInfo    = gauge("node_info", "Always 1. The node label is this node's index in the membership.", "node")
+	memberInfo  = gauge("member_info", "Always 1, for each member. The node label is its index, as in the peer and proposer labels, and name is its name, or empty.", "node", "name")
 	nodes       = gauge("nodes", "Number of nodes in the membership (n).")
 	needed      = gauge("nodes_needed", "Quorum size (n-f): the number of nodes that must participate for the log to grow.")
 	height      = gauge("height", "Height of the last block that is durably stored here.")
@@ -37,7 +40,14 @@ var (
 	heldLimit   = gauge("batches_held_limit_bytes", "Limit on abad_batches_held_bytes for each peer, in bytes. At the limit, this node stops reading the batches that the peer pushes.")
 )
 
+func (s scrape) members(count int, list names.List) {
+	for id := range bft.ID(count) {
+		s.put(memberInfo, 1, strconv.Itoa(int(id)), list.Of(id))
+	}
+}
+
 func (s scrape) node(f node.Metrics) {
+	s.members(f.Nodes, f.Names)
 	s.put(nodeInfo, 1, strconv.Itoa(f.Self))
 	s.put(nodes, float64(f.Nodes))
 	s.put(needed, float64(f.Needed))

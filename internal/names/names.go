@@ -3,6 +3,7 @@
 package names
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -82,23 +83,23 @@ func (l List) Label(id bft.ID) string {
 	return fmt.Sprintf("node %d", id)
 }
 
+// Cell returns how a table shows a member: "2 carol", or else "2".
+func (l List) Cell(id bft.ID) string { return strings.TrimSpace(fmt.Sprint(int(id), " ", l.Of(id))) }
+
 // Find returns the member whose number or name somebody has typed. The list must be complete.
 func (l List) Find(typed string) (bft.ID, error) {
 	word := text.Unquote(typed)
 	if i, err := strconv.Atoi(word); err == nil && i >= 0 && i < len(l) {
 		return bft.ID(i), nil
-	} else if err == nil || !l.Any() {
+	} else if err == nil {
 		return 0, fmt.Errorf("invalid node number %.60q: must be 0 to %d", typed, len(l)-1)
 	}
 	var known []string
 	for i, name := range l {
-		if name == "" {
-			continue
-		}
-		if strings.EqualFold(name, word) {
+		if name != "" && strings.EqualFold(name, word) {
 			return bft.ID(i), nil
 		}
-		known = append(known, name)
+		known = append(known, cmp.Or(name, strconv.Itoa(i)))
 	}
-	return 0, fmt.Errorf("no member has the name %+.60q: the names are %s", word, strings.Join(known, ", "))
+	return 0, fmt.Errorf("no member has the name %+.60q: the members are %s", word, strings.Join(known, ", "))
 }

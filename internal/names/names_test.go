@@ -2,6 +2,7 @@ package names
 
 import (
 	"fmt"
+	"log/slog"
 	"strings"
 	"testing"
 
@@ -52,6 +53,22 @@ func TestFind(t *testing.T) {
 	for _, typed := range []string{"", " ", "3", "-1", "a1ice", "ali", "\u0430lice"} {
 		if got, err := l.Find(typed); err == nil {
 			t.Errorf("%q is member %d", typed, got)
+		}
+	}
+}
+
+func TestLogger(t *testing.T) {
+	var out strings.Builder
+	log := List{"alice", ""}.Logger(slog.New(slog.NewTextHandler(&out, nil))).With("part", "x")
+	for want, args := range map[string][]any{
+		"peer=0 peer_name=alice err=e": {"peer", bft.ID(0), "err", "e"},
+		"node=0 node_name=alice":       {"node", 0},
+		"peer=1":                       {"peer", 1},
+		"peer=http://a height=0":       {"peer", "http://a", "height", 0},
+	} {
+		out.Reset()
+		if log.Info("m", args...); !strings.HasSuffix(out.String(), " part=x "+want+"\n") {
+			t.Errorf("got %q, want %q", out.String(), want)
 		}
 	}
 }

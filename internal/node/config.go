@@ -16,6 +16,7 @@ import (
 	"abad/internal/access"
 	"abad/internal/codec"
 	"abad/internal/logstore"
+	"abad/internal/names"
 	"abad/internal/node/mempool"
 	"abad/internal/node/offline"
 	"abad/ledger"
@@ -41,6 +42,7 @@ type Config struct {
 	NodeKey ed25519.PrivateKey
 	CoinKey *coin.Key
 	Peers   []net.Peer // in roster order, this node included
+	Names   names.List // of the members, for people
 	Listen  string     // UDP address for peers
 
 	Dir string // of the store

@@ -7,6 +7,7 @@ import (
 	"abad/acs"
 	"abad/api"
 	"abad/bft"
+	"abad/internal/names"
 	"abad/internal/node/mempool"
 	"abad/internal/node/peers"
 	"abad/ledger"
@@ -80,6 +81,8 @@ func (c *Counts) add(h ledger.BlockHeader, slots []acs.Slot, now time.Time) {
 // Metrics is a snapshot for monitoring. It does not need the driver, so it works even if the driver
 // is stuck. Counters start with the process.
 type Metrics struct {
+	Names names.List // of the members
+
 	Nodes, Needed int // nodes in the roster, and how many must take part: n-f
 	Self          int
 
@@ -104,7 +107,7 @@ type Metrics struct {
 func (n *Node) Metrics() (Metrics, error) {
 	d := n.driver
 	f := Metrics{
-		Nodes: n.quorum.All(), Needed: n.quorum.Wait(), Self: int(n.config.Self),
+		Nodes: n.quorum.All(), Needed: n.quorum.Wait(), Self: int(n.config.Self), Names: n.config.Names,
 		Height: d.head.Height(), Certified: n.store.Certified(), Bytes: n.store.CommittedBytes(),
 		Unsealed: n.unsealer.Height(), Openings: n.unsealer.Opened(),
 		Counts: d.history.counted(), Backlog: n.Mempool.Backlog(), Inputs: len(d.inputs) + len(d.decisionInputs),

@@ -67,6 +67,7 @@ func (n *Node) baseStatus() Status {
 	d, counts := n.driver, n.driver.history.counted()
 	s := health.New(n.quorum, n.config.Cluster, n.config.Ended, n.config.Rules)
 	s.Node, s.Started, s.MaxValue = n.config.Self, n.head.Created(), n.config.Limits.MaxValue
+	s.SetNames(n.config.Names)
 	s.Values, s.Coins = counts.Values, counts.Coins
 	stats := n.peers.Stats()
 	s.Since = make([]time.Time, n.quorum.All())
@@ -74,7 +75,7 @@ func (n *Node) baseStatus() Status {
 		p, position := stats.Peers[id], d.peers.Positions.Of(id)
 		s.Since[id] = p.Since
 		s.Peers = append(s.Peers, api.Peer{
-			Node: id, Addr: n.config.Peers[id].Addr, Up: p.Up, RTT: milliseconds(p.RTT), Error: p.LastError,
+			Node: id, Name: n.config.Names.Of(id), Addr: n.config.Peers[id].Addr, Up: p.Up, RTT: milliseconds(p.RTT), Error: p.LastError,
 			Height: position.Committed, Certified: position.Certified, Faults: d.peers.Faults.Count(id),
 		})
 	}

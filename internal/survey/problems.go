@@ -62,7 +62,7 @@ func (s *Survey) barriers() (list []Problem) {
 		if len(at[reason]) == 0 {
 			reasons = append(reasons, reason)
 		}
-		at[reason] = append(at[reason], a.who())
+		at[reason] = append(at[reason], s.who(a))
 	}
 	for _, reason := range reasons {
 		text := "%s responds, but denies access: %s"
@@ -121,9 +121,9 @@ func (s *Survey) differences() (list []Problem) {
 			list = append(list, Problem{nodes(a.Node), fmt.Sprintf("%s is in cluster %s, and %s in %s",
 				a.Name, a.Status.Cluster.Short(), s.Answers[first].Name, one.Cluster.Short())})
 		case a.Status.Era != one.Era:
-			list = append(list, Problem{nodes(a.Node), fmt.Sprintf("node %d is in era %d, and node %d in %d", a.Node, a.Status.Era, one.Node, one.Era)})
+			list = append(list, Problem{nodes(a.Node), fmt.Sprintf("%s is in era %d, and %s in %d", s.who(a), a.Status.Era, s.who(s.Answers[first]), one.Era)})
 		case slices.ContainsFunc(s.Answers[:i], func(b Answer) bool { return b.Err == nil && b.Node == a.Node }):
-			list = append(list, Problem{nodes(a.Node), fmt.Sprintf("node %d answers twice, also at %s", a.Node, a.Name)})
+			list = append(list, Problem{nodes(a.Node), fmt.Sprintf("%s answers twice, also at %s", s.who(a), a.Name)})
 		}
 	}
 	return append(list, s.fork()...)
@@ -140,8 +140,8 @@ func (s *Survey) fork() []Problem {
 			first = i
 		case h != s.Hashes[first]:
 			return []Problem{{nodes(s.Answers[first].Node, s.Answers[i].Node), fmt.Sprintf(
-				"fork detected: block %d is %s at node %d and %s at node %d; more than f nodes are faulty, or one of these two reports a false hash",
-				s.Common, s.Hashes[first].Short(), s.Answers[first].Node, h.Short(), s.Answers[i].Node)}}
+				"fork detected: block %d is %s at %s and %s at %s; more than f nodes are faulty, or one of these two reports a false hash",
+				s.Common, s.Hashes[first].Short(), s.who(s.Answers[first]), h.Short(), s.who(s.Answers[i]))}}
 		}
 	}
 	return nil
@@ -167,16 +167,16 @@ func (s *Survey) barred() (count int) {
 	return count
 }
 
-func (a Answer) who() string {
+func (s *Survey) who(a Answer) string {
 	if a.Node >= 0 {
-		return fmt.Sprintf("node %d", a.Node)
+		return s.Label(a.Node)
 	}
 	return a.Name
 }
 
 // unheard says why a node did not answer, and whether its peers have links to it.
 func (s *Survey) unheard(a Answer) string {
-	what := a.who()
+	what := s.who(a)
 	why := a.Err.Error()
 	if errors.Is(a.Err, syscall.ECONNREFUSED) {
 		why = "nothing listens at " + a.Name
@@ -232,7 +232,7 @@ func (s *Survey) missing() (list []Problem) {
 	for n := range s.Nodes() {
 		asked := slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Node == n })
 		if up, of := s.linksTo(n); !asked && of > 0 && up == 0 {
-			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d was not queried, and no node is connected to it", n)})
+			list = append(list, Problem{nodes(n), fmt.Sprintf("%s was not queried, and no node is connected to it", s.Label(n))})
 		}
 	}
 	if len(list) <= s.nameless() {
@@ -256,9 +256,9 @@ func (s *Survey) liars() (list []Problem) {
 		switch {
 		case len(by) == 0:
 		case len(by) > faulty:
-			list = append(list, Problem{nodes(n), fmt.Sprintf("node %d violated the protocol: %s counted %d invalid messages", n, nodeList(by), count)})
+			list = append(list, Problem{nodes(n), fmt.Sprintf("%s violated the protocol: %s counted %d invalid messages", s.Label(n), s.nodeList(by), count)})
 		default:
-			list = append(list, Problem{append(nodes(n), by...), fmt.Sprintf("node %d violated the protocol, or is falsely accused: %s counted %d invalid messages", n, nodeList(by), count)})
+			list = append(list, Problem{append(nodes(n), by...), fmt.Sprintf("%s violated the protocol, or is falsely accused: %s counted %d invalid messages", s.Label(n), s.nodeList(by), count)})
 		}
 	}
 	return list
@@ -269,7 +269,7 @@ func (s *Survey) liars() (list []Problem) {
 // here.
 func (s *Survey) unwell(st api.Status) (list []Problem) {
 	say := func(format string, args ...any) {
-		list = append(list, Problem{nodes(int(st.Node)), fmt.Sprintf("node %d ", st.Node) + fmt.Sprintf(format, args...)})
+		list = append(list, Problem{nodes(int(st.Node)), s.Label(int(st.Node)) + " " + fmt.Sprintf(format, args...)})
 	}
 	if !st.Ready {
 		say("is not ready: %s", strings.Join(st.Unready, "; "))
@@ -315,6 +315,9 @@ func (s *Survey) links() (list []Problem) {
 				continue
 			}
 			text := fmt.Sprintf("no connection between nodes %d and %d", a.Node, b.Node)
+			if s.Names.Any() {
+				text = fmt.Sprintf("no connection between %s and %s", s.who(a), s.who(b))
+			}
 			if why := cmp.Or(there.Error, back.Error); why != "" {
 				text += fmt.Sprintf(": %q", why)
 			}
@@ -376,14 +379,14 @@ func linked(s api.Status) int {
 	return up
 }
 
-// nodeList returns a text like "node 0" or "nodes 0, 2".
-func nodeList(list []int) string {
-	var words []string
+// nodeList returns a text like "node 0", "nodes 0, 2" or "alice, node 2".
+func (s *Survey) nodeList(list []int) string {
+	var numbers, labels []string
 	for _, n := range list {
-		words = append(words, strconv.Itoa(n))
+		numbers, labels = append(numbers, strconv.Itoa(n)), append(labels, s.Label(n))
 	}
-	if len(list) == 1 {
-		return "node " + words[0]
+	if len(list) == 1 || s.Names.Any() {
+		return strings.Join(labels, ", ")
 	}
-	return "nodes " + strings.Join(words, ", ")
+	return "nodes " + strings.Join(numbers, ", ")
 }

@@ -11,12 +11,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"time"
 
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/names"
 )
 
 // Target is a node to ask.
@@ -46,6 +48,7 @@ type Survey struct {
 	// each node, or zero if the node did not return it.
 	Common uint64
 	Hashes []bft.Hash
+	Names  names.List // of the members, see [Survey.fillNames]
 }
 
 // Patience is how long to wait for one node. An API answers within milliseconds. It
@@ -61,6 +64,7 @@ func Ask(ctx context.Context, targets []Target) Survey {
 	}
 	asking.Wait()
 	s.fillIndexes()
+	s.fillNames()
 	return s
 }
 
@@ -79,6 +83,31 @@ func (s *Survey) fillIndexes() {
 		s.Answers[i].Node = i
 	}
 }
+
+// fillNames takes the names that most nodes report, so that a faulty one cannot pass for another.
+func (s *Survey) fillNames() {
+	var best api.Status
+	votes, most := map[string]int{}, 0
+	for _, a := range s.Answers {
+		if a.Err != nil {
+			continue
+		}
+		list := fmt.Sprintf("%q", a.Status.Names)
+		if votes[list]++; votes[list] > most {
+			best, most = a.Status, votes[list]
+		}
+	}
+	s.Names = slices.Clone(best.Names)
+	for _, a := range s.Answers {
+		elsewhere := a.Err == nil && (a.Status.Cluster != best.Cluster || a.Status.Era != best.Era)
+		if id := bft.ID(a.Node); elsewhere && s.Names.Of(id) != "" && s.Names.Of(id) != a.Status.Name {
+			s.Names[id] = "" // there the number is another member's
+		}
+	}
+}
+
+// Label returns what a sentence calls a node: "alice", or else "node 2".
+func (s *Survey) Label(node int) string { return s.Names.Label(bft.ID(node)) }
 
 // ErrStranger says that the address of a node belongs to another one.
 var ErrStranger = errors.New("a different node responds at that address")

@@ -223,3 +223,25 @@ func TestMilliseconds(t *testing.T) {
 		}
 	}
 }
+
+// A faulty node cannot rename the members, and a node of another era does not get the name of its number's new owner.
+func TestNames(t *testing.T) {
+	s := healthy(4)
+	for i := range s.Answers {
+		st := &s.Answers[i].Status
+		st.Names = []string{"alice", "bob", "", "dave"}
+		st.Name = st.Names[i]
+	}
+	s.Answers[0].Status.Names = []string{"dave", "bob", "", "alice"}
+	s.silence(3)
+	s.setPeer(0, 2, func(p *api.Peer) { p.Up = false })
+	s.fillNames()
+	want := "[dave does not answer: no answer, and no node is connected to it no connection between alice and node 2]"
+	if got := fmt.Sprint(s.Problems()); got != want || s.Rows()[0].Node != "0 alice" || s.Rows()[2].Node != "2" {
+		t.Errorf("%s\n%+v", got, s.Rows())
+	}
+	s.Answers[0].Status.Era, s.Answers[0].Status.Name = 2, "zoe"
+	if s.fillNames(); s.Label(0) != "node 0" || s.Label(1) != "bob" {
+		t.Errorf("the names are %q", s.Names)
+	}
+}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"abad/api"
+	"abad/bft"
 	"abad/internal/text"
 )
 
@@ -30,7 +31,7 @@ func (s *Survey) Rows() []Row {
 func (s *Survey) row(a Answer) Row {
 	r := Row{Node: "?", State: "no answer", Height: "-", Certified: "-", Open: "-", RTT: "-", Faults: "-", Name: text.Printable(a.Name)}
 	if a.Node >= 0 {
-		r.Node = fmt.Sprint(a.Node)
+		r.Node = s.Names.Cell(bft.ID(a.Node))
 	}
 	r.Sees = s.Sees(a)
 	if a.Barred() && barrier(a.Err).untrusted {

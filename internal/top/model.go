@@ -199,7 +199,7 @@ func (m Model) activity(s *Sample) []string {
 		m.plot("speed", s.speedLine(), values),
 		m.plot("latency", s.latencyLine(), mean),
 		"",
-		faint.Render(fmt.Sprintf("epochs at node %d: %s", s.Reporter, legend)),
+		faint.Render(fmt.Sprintf("epochs at %s: %s", s.Survey.Label(s.Reporter), legend)),
 	}
 	for _, e := range s.epochs() {
 		name := fmt.Sprintf("%-8d ", e.Epoch)

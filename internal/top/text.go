@@ -118,7 +118,7 @@ func (s Sample) Print(out io.Writer) error {
 		fmt.Fprintf(&b, "problem: %s\n", p)
 	}
 	if s.Reporter >= 0 {
-		fmt.Fprintf(&b, "\nnode %d, last %d seconds: %s, block latency %s\n", s.Reporter, recent, s.speedLine(), s.latencyLine())
+		fmt.Fprintf(&b, "\n%s, last %d seconds: %s, block latency %s\n", s.Survey.Label(s.Reporter), recent, s.speedLine(), s.latencyLine())
 		for _, e := range s.epochs() {
 			fmt.Fprintf(&b, "epoch %d  %s  %s\n", e.Epoch, slotSigns(e, s.Epochs.Thresholds), progress(e))
 		}

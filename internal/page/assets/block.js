@@ -19,11 +19,13 @@ import { fact, failure, heading, link, pager, pageSize, time } from "./view.js";
  * blockView shows a block with its values from the chosen one on.
  * @param {number} height
  * @param {number | null} chosen an index
+ * @param {import("./view.js").Status} status
  * @returns {Promise<import("./view.js").View>}
  */
-export async function blockView(height, chosen) {
+export async function blockView(height, chosen, { names, ended }) {
   /** @type {Block} */
   const block = await get("/v1/blocks/" + height);
+  const inThisEra = ended.every((tip) => height > parseInt(tip)); // in earlier ones the numbers may be other members'
   const steps = pager("← Previous block", "Next block →");
   const values = [el("h3", {}, chosen === null ? plural(block.values, "value") : ["In ", link(toBlock(height), `block ${count(height)}`), " of ", time(block.time)],
     " · ", link(toLog({ from: place({ block: height, index: chosen ?? 0 }) }), "show in the log")), await valueList(block, chosen)];
@@ -31,7 +33,7 @@ export async function blockView(height, chosen) {
     fact("Time", time(block.time), " (the median of the proposers’ clocks)"),
     fact("Block hash", el("code", {}, block.hash)),
     fact("Previous", el("code", {}, block.previous)),
-    fact("Proposers", nodes(block.accepted)),
+    fact("Proposers", nodes(block.accepted, inThisEra ? names : [])),
     fact("Batches", block.batches.length === 0 ? "none" : block.batches.map((b) => short(b.digest)).join(" ")),
     fact("Block certificate", block.certificate ? el("code", {}, block.certificate.block)
       : block.endorsement ? "that of a later block or an earlier key: too few nodes respond to sign this one" : "not yet"),

@@ -3,10 +3,11 @@
 
 import { get, post, Refused } from "./api.js";
 import { byID, el, keyed, text } from "./dom.js";
-import { plural } from "./format.js";
+import { label, plural } from "./format.js";
+import { subject } from "./story.js";
 
 const shown = 20;
-let self = () => 0; // the number of this node
+let self = () => ({ node: 0 }); // the status of this node
 
 export function start(number) {
   self = number;
@@ -48,12 +49,12 @@ const voteButton = (name, value) => el("button", {
 }, value ? "yes" : "no");
 
 async function vote(name, value) {
-  const word = value ? "yes" : "no", node = self();
-  if (!(await confirmed(`Node ${node} votes ${word} on “${name}”. A vote is final.`, `Vote ${word}`))) return;
+  const word = value ? "yes" : "no", { node, names } = self();
+  if (!(await confirmed(`${subject([node], names)} votes ${word} on “${name}”. A vote is final.`, `Vote ${word}`))) return;
   const said = byID("vote-said");
   try {
     const { document: d } = await post("/v1/decisions/" + name.split("/").map(encodeURIComponent).join("/"), JSON.stringify({ vote: value }), { "Content-Type": "application/json" });
-    text(said, `✓ node ${node} has voted ${word} on “${name}”` + (d.value === undefined ? `; ${d.votes} of ${d.needed} votes are in` : `; decided: ${d.value ? "yes" : "no"}`));
+    text(said, `✓ ${label(node, names)} has voted ${word} on “${name}”` + (d.value === undefined ? `; ${d.votes} of ${d.needed} votes are in` : `; decided: ${d.value ? "yes" : "no"}`));
     byID("vote-name").value = "";
     await look();
   } catch (error) {

@@ -88,10 +88,10 @@ async function open(fragment, status) {
     case "log": {
       if (!rest) return logView(parameters);
       const { block, index } = parsePosition(rest);
-      return blockView(block, index);
+      return blockView(block, index, status);
     }
     case "blocks":
-      return blockView(parseNumber(rest), null);
+      return blockView(parseNumber(rest), null, status);
     case "search":
       return searchView(parameters.get("q") ?? "", status);
     case "topics": // these load the checker, which is large

@@ -42,9 +42,14 @@ export const short = (hash) => hash.slice(0, 8);
 
 export const plural = (n, one, many = one + "s") => count(n) + " " + (n === 1 ? one : many);
 
-// nodes names nodes in a sentence.
-export function nodes(ids) {
+// label is what a sentence calls a member: "alice", or else "node 2".
+/** @type {(id: number, names?: string[]) => string} */
+export const label = (id, names = []) => names[id] || `node ${id}`;
+
+/** nodes names nodes in a sentence. @param {number[]} ids @param {string[]} [names] */
+export function nodes(ids, names = []) {
   if (ids.length === 0) return "no node";
+  if (ids.some((id) => names[id])) return ids.map((id) => label(id, names)).join(", ");
   return (ids.length === 1 ? "node " : "nodes ") + ids.join(", ");
 }
 

@@ -3,7 +3,7 @@
 
 import { Refused } from "./api.js";
 import { byID, text } from "./dom.js";
-import { ago, clock, count, short } from "./format.js";
+import { ago, clock, count, label, short } from "./format.js";
 
 let last = null; // when the node last answered, ms
 let downSince = null;
@@ -15,9 +15,9 @@ export function answered(status, [mood, headline, sentence]) {
   last = Date.now();
   downSince = null;
   const follower = status.node < 0;
-  text(byID("who"), follower ? "follower" : `node ${status.node} of ${status.nodes}`);
+  text(byID("who"), follower ? "follower" : `${status.name ? status.name + ", " : ""}node ${status.node} of ${status.nodes}`);
   text(byID("foot"), `Cluster ${short(status.cluster)} · era ${status.era} · signed by the cluster up to block ${count(status.certified)}, so that anyone can verify it`);
-  document.title = (mood === "good" ? "" : "▲ ") + (follower ? "abad follower" : `abad node ${status.node}`);
+  document.title = (mood === "good" ? "" : "▲ ") + (follower ? "abad follower" : `abad ${label(status.node, status.names)}`);
   document.body.classList.toggle("follower", follower);
   document.body.classList.remove("stale", "empty");
   say(mood, headline, sentence);

@@ -85,7 +85,7 @@ explorer.start();
 addEventListener("hashchange", () => showsCluster() && look()); // it was not kept up to date
 player.start();
 submit.start(explorer.go);
-decisions.start(() => known.status?.node ?? 0);
+decisions.start(() => known.status ?? { node: 0 });
 every(1000, look).then(() => { // the first status says whether this is a node
   every(2000, () => part(async () => { if (known.status?.node >= 0 && !health.isDown()) known.links = await get("/v1/links"); }));
   every(2000, () => part(async () => { if (showsCluster()) await decisions.look(); }));

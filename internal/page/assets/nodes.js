@@ -2,7 +2,7 @@
 
 import { byID, el } from "./dom.js";
 import { count, ms, plural } from "./format.js";
-import { capital, list } from "./story.js";
+import { capital, list, subject } from "./story.js";
 
 // look finds what is wrong: a word for each node that is, and pairs of running nodes
 // without a link.
@@ -37,15 +37,15 @@ export function verdict(status, wrong) {
   const are = (ids) => (ids.length > 1 ? "are" : "is");
   if (up < needed) {
     const gone = status.peers.filter((p) => !p.up).map((p) => p.node);
-    return ["bad", `${capital(list(gone))} ${are(gone)} down: the cluster has no quorum`, `The cluster needs ${needed} of ${status.nodes} nodes. New values wait until enough are back.`];
+    return ["bad", `${subject(gone, status.names)} ${are(gone)} down: the cluster has no quorum`, `The cluster needs ${needed} of ${status.nodes} nodes. New values wait until enough are back.`];
   }
   if (!status.ready) return [status.stuck ? "bad" : "warn", "This node is not ready yet", unready(status)];
   const spare = status.faulty - wrong.size;
   const rest = spare > 0 ? `${plural(spare, "more failure")} can be tolerated` : "no further failure can be tolerated";
-  if (down.length > 0) return ["warn", `${capital(list(down))} ${are(down)} down: ${rest}`, "The remaining nodes continue." + (liars.length ? ` ${capital(list(liars))} ${liars.length > 1 ? "misbehave" : "misbehaves"}.` : "")];
-  if (liars.length > 0) return ["warn", `${capital(list(liars))} ${liars.length > 1 ? "misbehave" : "misbehaves"}: ${rest}`, "The other nodes detect this and continue correctly."];
+  if (down.length > 0) return ["warn", `${subject(down, status.names)} ${are(down)} down: ${rest}`, "The remaining nodes continue." + (liars.length ? ` ${subject(liars, status.names)} ${liars.length > 1 ? "misbehave" : "misbehaves"}.` : "")];
+  if (liars.length > 0) return ["warn", `${subject(liars, status.names)} ${liars.length > 1 ? "misbehave" : "misbehaves"}: ${rest}`, "The other nodes detect this and continue correctly."];
   const missed = status.peers.filter((p) => !p.up).map((p) => p.node);
-  if (missed.length > 0) return ["warn", `This node cannot reach ${list(missed)}`, "Other nodes can."];
+  if (missed.length > 0) return ["warn", `This node cannot reach ${list(missed, status.names)}`, "Other nodes can."];
   if (status.nodes === 1) return ["good", "This cluster has one node", "It cannot tolerate a failure."];
   return ["good", `All ${status.nodes} nodes are up`, status.faulty === 0 ? "The cluster needs all of them." : `The cluster works correctly even if ${status.faulty === 1 ? "one of them crashes or acts maliciously" : `any ${status.faulty} of them crash or act maliciously`}.`];
 }
@@ -60,7 +60,7 @@ export function table({ status, activity, wrong, links }) {
     const state = word === "down" ? "down" : faults > 0 ? plural(faults, "invalid message")
       : peer && !peer.up ? "unreachable" : behind > 100 ? `${count(behind)} blocks behind` : "up";
     return el("tr", {},
-      el("th", { scope: "row" }, `Node ${node}`, peer ? null : el("span", { class: "quiet" }, " (this)")),
+      el("th", { scope: "row" }, subject([node], status.names), status.names?.[node] ? el("span", { class: "quiet" }, ` node ${node}`) : null, peer ? null : el("span", { class: "quiet" }, " (this)")),
       el("td", { class: state === "up" ? "" : "bad", title: peer?.error }, state),
       el("td", { class: "number" }, peer?.up ? ms(peer.rtt_ms) : "–"),
       el("td", { class: "number" }, blocks === 0 ? "–" : Math.round((100 * accepted) / blocks) + " %"));

@@ -3,7 +3,7 @@
 
 import { get } from "./api.js";
 import { byID, el, text } from "./dom.js";
-import { ms } from "./format.js";
+import { label, ms } from "./format.js";
 import { lie } from "./lie.js";
 import { draw, moving } from "./stage.js";
 import * as story from "./story.js";
@@ -109,7 +109,7 @@ function render(moves) {
   const { status, epochs, activity, wrong, cut } = known;
   const example = shown === lie.epoch;
   const about = example ? lie : {
-    epoch: shown, thresholds: epochs.thresholds, all: status.nodes, self: status.node, wrong, cut,
+    epoch: shown, thresholds: epochs.thresholds, all: status.nodes, self: status.node, names: status.names, wrong, cut,
     block: activity.blocks.find((b) => b.height === shown?.epoch),
   };
   const [headline, sentence] = !shown ? ["How the nodes agree", "Submit a value and watch. After five steps it is in the log of every node."]
@@ -117,7 +117,7 @@ function render(moves) {
   text(byID("stage-headline"), headline);
   text(byID("stage-sentence"), sentence);
   byID("stage-words").setAttribute("aria-live", playing ? "off" : "polite"); // who steps by hand wants to hear it
-  text(byID("stage-note"), !shown ? "" : example ? "An example, not this cluster." : live ? `Live. Waiting for ${ms(shown.for_ms)}.` : `Block ${shown.epoch} as node ${status.node} saw it, in slow motion.`);
+  text(byID("stage-note"), !shown ? "" : example ? "An example, not this cluster." : live ? `Live. Waiting for ${ms(shown.for_ms)}.` : `Block ${shown.epoch} as ${label(status.node, status.names)} saw it, in slow motion.`);
   byID("steps").hidden = !shown || live;
   byID("controls").hidden = live;
   byID("play").hidden = !shown;

@@ -7,6 +7,7 @@ import { last, needed, silent, votes } from "./story.js";
 
 const centre = { x: 210, y: 192 }, radius = 148;
 const flight = 900; // ms that a message is on its way
+const longestName = 10; // characters that fit under a node
 const most = 64; // messages drawn at once: more is a fog
 
 const still = matchMedia("(prefers-reduced-motion: reduce)");
@@ -21,10 +22,10 @@ function place(id, all) {
 
 // draw shows a step of an epoch; without an epoch only the nodes. wrong has a word for
 // each node that is down or lies, cut the pairs without a link, heard what a liar told.
-export function draw(picture, { all, self, epoch, step, thresholds, block, wrong, cut, heard, moves }) {
+export function draw(picture, { all, self, names, epoch, step, thresholds, block, wrong, cut, heard, moves }) {
   const size = Math.min(1, (2 * Math.PI * radius) / all / 84);
   const absent = new Set(epoch ? silent(epoch) : []);
-  const nodes = Array.from({ length: all }, (_, id) => node({ id, all, self, size, slot: epoch?.slots[id], step, enough: needed(step, thresholds), word: wrong.get(id), absent: absent.has(id), told: step < 2 && heard?.get(id) }));
+  const nodes = Array.from({ length: all }, (_, id) => node({ id, name: names?.[id], all, self, size, slot: epoch?.slots[id], step, enough: needed(step, thresholds), word: wrong.get(id), absent: absent.has(id), told: step < 2 && heard?.get(id) }));
   const flying = moves && epoch && !still.matches ? messages(epoch, step, self, (id) => absent.has(id) || wrong.get(id) === "down") : [];
   const dots = svg("g", { class: step === last ? "dots agreed" : "dots" });
   picture.replaceChildren(...cables(all, wrong, cut), middle(epoch, step, block), dots, ...nodes.map((n) => n.group));
@@ -79,7 +80,7 @@ function middle(epoch, step, block) {
 }
 
 // node gives a node's drawing, and how its ring fills when the messages have come.
-function node({ id, all, self, size, slot, step, enough, word, absent, told }) {
+function node({ id, name, all, self, size, slot, step, enough, word, absent, told }) {
   const at = place(id, all), r = 23 * size, around = 33 * size;
   const turn = -90 - 180 / all;
   const ring = (name, set) => svg("circle", {
@@ -91,7 +92,8 @@ function node({ id, all, self, size, slot, step, enough, word, absent, told }) {
   const heard = slot ? votes(step, slot).filter((voter) => !conflicting.includes(voter)) : [];
   const decided = slot?.decided && step > 2;
   const mood = word ? "wrong" : absent ? "absent" : "";
-  const label = told || word || (absent ? "silent" : id === self ? "this node" : "");
+  const state = told || word || (absent ? "silent" : id === self ? "this node" : "");
+  const label = [name?.length > longestName ? name.slice(0, longestName - 1) + "…" : name, state].filter(Boolean).join(": ");
   const rings = [ring("votes", decided && slot.accepted ? everybody : heard), ring("votes lie", conflicting)];
   const group = svg("g", { class: `node ${mood}` },
     slot ? ring("track", everybody) : "", ...(slot && step > 0 ? rings : []),
