@@ -39,7 +39,7 @@ SLOW_COMMANDS = ^Test(Bench|MembersComeAndGo)$$
 HUNTED = $(sort $(dir $(shell grep -rlE --include='*_test.go' 'tier\.(Hunt|Seed)\b' .)))
 
 # What is tested in a browser.
-BROWSER = ./internal/page ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./internal/site
+BROWSER = ./internal/page ./internal/clientcases ./internal/sim/play/web ./examples/play ./examples/arena ./examples/poker/internal/deck ./internal/site
 
 .PHONY: advisories attack audit bench bench-full benchmarks browser build bundle check compare demo deploy hunt lint lint-tools module race race-slow reference release screenshots site test test-long test-slow
 

@@ -582,7 +582,7 @@ let T=g.secretKey;we(B,T);let R=t(B.subarray(0,T));return a(R).subarray(0,T)},ra
 freeze({keygen:S,getPublicKey:h,sign:b,verify:m,utils:U,Point:e,lengths:g})}function of(e){let t={a:e.a,d:e.d,p:e.Fp.ORDER,n:e.n,h:e.h,Gx:e.Gx,Gy:e.Gy},n=e.Fp,r=Et(
 t.n,e.nBitLength,!0),o={Fp:n,Fn:r,uvRatio:e.uvRatio},s={randomBytes:e.randomBytes,adjustScalarBytes:e.adjustScalarBytes,domain:e.domain,prehash:e.prehash,mapToCurve:e.
 mapToCurve};return{CURVE:t,curveOpts:o,hash:e.hash,eddsaOpts:s}}function sf(e,t){let n=t.Point;return Object.assign({},t,{ExtendedPoint:n,CURVE:e,nBitLength:n.Fn.
-BITS,nByteLength:n.Fn.BYTES})}function Ti(e){let{CURVE:t,curveOpts:n,hash:r,eddsaOpts:o}=of(e),s=nf(t,n),i=rf(s,r,o);return sf(e,i)}var cf=BigInt(0),fe=BigInt(1),Oi=BigInt(2),O0=BigInt(3),af=BigInt(5),ff=BigInt(8),on=BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffed"),
+BITS,nByteLength:n.Fn.BYTES})}function Ti(e){let{CURVE:t,curveOpts:n,hash:r,eddsaOpts:o}=of(e),s=nf(t,n),i=rf(s,r,o);return sf(e,i)}var cf=BigInt(0),fe=BigInt(1),Oi=BigInt(2),k0=BigInt(3),af=BigInt(5),ff=BigInt(8),on=BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffed"),
 On={p:on,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:ff,a:BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffffec"),d:BigInt("0x52036cee2b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6dc5c692cc7609525a7b2c9562d60\
 8f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666666666666666658")};function lf(e){let t=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),
@@ -824,7 +824,7 @@ function os(e,t={}){let n={s:e,p:0,d:t.maxDepth??1e3,bi:t.integersAsBigInt??!1,l
 "drop"?1:0},r=Object.create(null),o=Object.create(null),s,i=!1,c=r,a=o;for(e.charCodeAt(0)===65279&&n.p++,Kt(n);n.p<e.length;){if(e.charCodeAt(n.p)===91){let f=e.
 charCodeAt(++n.p)===91;s=n.p+=+f,i=!1;let l=kr(n,93);f&&(e.charCodeAt(n.p)!==93&&H.x("expected end of table array declaration",n),n.p++);let u=Ic(n,l,r,o,f?2:1);
 u?(a=u[2],c=u[1]):(Nc(n,u,s),i=!0)}else{s=n.p;let f=kr(n),l=Ic(n,f,c,a,0);!l&&!i&&Nc(n,l,s),Kt(n,!0,!0);let u=Mn(n,void 0);l&&!i&&(l[1][l[0]]=u)}Kt(n,!0),n.p<e.
-length&&(s=e.charCodeAt(n.p))!==10&&(s!==13||e.charCodeAt(n.p+1)!==10)&&H.x("each key-value declaration must be followed by an end-of-line",n),Kt(n)}return r}var Nh=!!"".isWellFormed;var kl=1<<20,Uc=({hostname:e})=>/^(localhost|127(\.\d+){3}|\[::1\]|\[::ffff:7f..:\w+\])$/.test(e),Lc=e=>e.startsWith("http:")&&!Uc(new URL(e));function is(e){let t=String(
+length&&(s=e.charCodeAt(n.p))!==10&&(s!==13||e.charCodeAt(n.p+1)!==10)&&H.x("each key-value declaration must be followed by an end-of-line",n),Kt(n)}return r}var Uh=!!"".isWellFormed;var kl=1<<20,Uc=({hostname:e})=>/^(localhost|127(\.\d+){3}|\[::1\]|\[::ffff:7f..:\w+\])$/.test(e),Lc=e=>e.startsWith("http:")&&!Uc(new URL(e));function is(e){let t=String(
 e).trim(),n=!t.includes("://"),r;try{r=new URL(n?"https://"+t:t),n&&Uc(r)&&(r=new URL("http://"+t))}catch{r=null}if(!r||!/^https?:$/.test(r.protocol)||r.username||
 r.password||r.search||r.hash)throw new TypeError("the address of a node is host:port, or an http or https URL without a user or a query");return r.origin+r.pathname.
 replace(/\/+$/,"")}function ss(e,t,n){if(typeof e!="string"||e.length!==t||/[^0-9a-f]/i.test(e))throw new TypeError(`cluster.toml: ${n} does not have ${t} hexad\
@@ -856,69 +856,69 @@ a,f]of n.decode(c,{stream:!0}).split(`
 data:Cc(s)}),[o,s,i]=["","",0]),r=""),(i+=f.length+1)>t)throw _t(`an event has more than ${t} bytes`);r+=f}}close(){this.#r||this.#t.abort()}};function Cc(e){for(let t=0,
 n=/[,[{]/g;n.test(e);)if(++t>Ll)throw _t("it has too many elements");try{return JSON.parse(e)}catch{throw _t("it is not JSON")}}function Ot(e,t){try{return t(new nt(
 e))}catch(n){throw n instanceof it?_t(n.reason):n}}function Ir(e){if(typeof e!="string"&&!(e instanceof Uint8Array))throw new TypeError("a value is a string or \
-a Uint8Array");if(e.length===0)throw new TypeError("a value has at least one byte");return M(e)}var Ie=5e3,as=1e3,us=32,Dl=1<<20,qc=8<<20,ql=50,Ml=2e3,Hl=e=>({cluster:Z(e.hex("cluster",32)),size:e.integer("nodes"),ready:e.flag("ready"),height:e.integer("he\
-ight"),behind:e.integer("behind"),rules:e.integer("rules"),idTime:e.integer("id_time")}),Nr=e=>Math.max(0,Math.floor((e-1)/3)),Mc=e=>Math.min(Ml,ql*2**e)*(.5+Math.
-random()/2),ls=e=>e!==void 0&&!(e instanceof j&&e.passing),Ur=e=>ls(e)?1/0:e instanceof j?e.retryAt:0;function Ne(e,t){let n=new Map;for(let r of e){let o=t(r);
-n.set(o,[...n.get(o)??[],r])}return[...n.values()].sort((r,o)=>o.length-r.length)}var $n=e=>Ne([...e],([,{message:t}])=>t).map(t=>`${t.map(([{url:n}])=>n).join(
+a Uint8Array");if(e.length===0)throw new TypeError("a value has at least one byte");return M(e)}var Ie=5e3,as=1e3,Dl=1e3,us=32,ql=1<<20,qc=8<<20,Ml=50,Hl=2e3,Pl=e=>({cluster:Z(e.hex("cluster",32)),size:e.integer("nodes"),ready:e.flag("ready"),height:e.integer(
+"height"),behind:e.integer("behind"),rules:e.integer("rules"),idTime:e.integer("id_time")}),Nr=e=>Math.max(0,Math.floor((e-1)/3)),Mc=e=>Math.min(Hl,Ml*2**e)*(.5+
+Math.random()/2),ls=e=>e!==void 0&&!(e instanceof j&&e.passing),Ur=e=>ls(e)?1/0:e instanceof j?e.retryAt:0;function Ne(e,t){let n=new Map;for(let r of e){let o=t(
+r);n.set(o,[...n.get(o)??[],r])}return[...n.values()].sort((r,o)=>o.length-r.length)}var $n=e=>Ne([...e],([,{message:t}])=>t).map(t=>`${t.map(([{url:n}])=>n).join(
 ", ")}: ${t[0][1].message}`).join("; ")||"no node was asked in time",fs=e=>Ne([...e].filter(t=>t instanceof j).filter(t=>t.refusal),t=>t.status)[0]??[],Lr=class{all;#t=0;#e;#n;#r;constructor(t,n,{
 id:r,key:o,size:s=0,token:i,timeout:c}){this.all=Ne(t,({url:a})=>a).map(([a])=>({url:a.url,link:n(a),came:-1/0})),this.#e=i?{Authorization:"Bearer "+i}:{},this.#n=
 s,this.id=r,this.key=o,this.timeout=c,this.several=this.all.length>1,this.liars=Math.min(this.all.length-1,Math.max(1,Nr(this.all.length))),this.most=Math.max(this.
 all.length-this.liars,this.liars+1)}get needed(){let t=this.all.map(n=>n.status?.size??0).sort((n,r)=>r-n);return this.several?1+Math.max(this.liars,Nr(this.#n),
 Nr(t[Nr(t.length)])):1}call({signal:t,follow:n}){return new Pn(n?1/0:this.timeout,t)}patience(t){return Math.ceil(this.several?Math.min(Ie,Math.max(t.left/4,400)):
-Math.min(6*Ie,t.left))}headers(t){return{...this.#e,...this.id&&{"Abad-Cluster":this.id},...t}}async request(t,n,r,o,{body:s,headers:i,wait:c=0}={}){let a=new dn(
-n,c+this.patience(n));try{let{status:f}=await a.open(t.link,r,{body:s,headers:this.headers(i)}),l=await a.json(o);if(f===202)throw new j("it is not in a block y\
-et");return l}finally{a.close()}}status=async(t,n,r)=>{let o=await this.request(t,n,"/v1/status"+(r?"?fresh=true":""),Dl),s=Ot(o,Hl);if(s.size===0)throw new j("\
-it is not a node of abad",{passing:!1});return{document:o,status:s}};async#s(t){try{[t.status,t.failure]=[(await this.status(t,new Pn(4*Ie))).status,void 0]}catch(n){
-t.failure=n,t.link.leave?.()}t.status?.ready===!1&&t.link.leave?.(),[t.came,t.asking]=[dt(),void 0]}async survey(t){let n=dt(),r=n+this.patience(t),o=s=>s.came>
-n-as;for(let s of this.all)s.came<n-as/2&&(s.asking??=this.#s(s));for(;;){let s=this.all.filter(l=>o(l)&&!l.failure),i=Ne(s,l=>l.status?.cluster),c=this.all.filter(
-l=>l.asking&&!o(l)&&(s.length===0||l.failure?.code!=="silent")),f=(s.length>=this.most&&(this.id||i.length===1)?c.some(l=>l.came<0)?Math.min(r,n+as):0:r)-dt();if(c.
-length===0||f<=0||t.left===0)return this.id||await this.#o(i,t),s;await t.wait(f,Promise.race(c.map(l=>l.asking)))}}async#o(t,n){let{key:r}=this,o=t.flat();if(r&&
-t.length>1){let i=await Promise.all(o.map(c=>this.request(c,n,"/v1/eras",qc).then(a=>Oo(r,a)).catch(()=>null)));t=Ne(o.filter((c,a)=>i[a]),c=>c.status?.cluster)}
-let s=t[0]?.length>(t[1]?.length??0)?t[0]:[];for(let i of o)s.includes(i)||(i.failure=new j("the addresses belong to different clusters",{status:412,code:"other\
-_cluster"}));s.length>=this.needed&&(this.id??=s[0].status?.cluster)}async#c(t,n,r,o){try{if(t.failure||!t.status)throw new j(t.failure?.message??"it does not a\
-nswer in time",{...t.failure,unsent:!0});let s=await r(t);return n.delete(t),{value:s}}catch(s){if(!(s instanceof j||s instanceof it))throw s;return(o.left>0||!n.
-has(t))&&n.set(t,s),o.left>0&&s instanceof j&&!s.unsent&&(s.status===0||s.status>=500)&&t.link.leave?.(),null}}leave(t){this.all[this.#t]===t&&(this.#t=(this.#t+
-1)%this.all.length)}#a(t){let n=t.map(o=>o.status?.height??0).sort((o,s)=>s-o)[this.liars]??0,r=({status:o})=>+(!o?.ready||o.height+us<n);return[...this.all.slice(
-this.#t),...this.all.slice(0,this.#t)].sort((o,s)=>r(o)-r(s))}async tour(t,n,r=o=>this.#i(t,o)){let o=new Map;for(let s=0;t.left>0;s++){let i=await this.survey(
-t),c=dt();for(let f of this.#a(i)){if(Ur(o.get(f))>dt()||t.left===0&&!f.failure)continue;let l=await this.#c(f,o,()=>n(f,i),t);if(l)return this.#t=this.all.indexOf(
-f),l.value;this.leave(f)}let a=Math.min(...this.all.map(f=>Ur(o.get(f))));if(a>=t.deadline||[...o.values()].filter(ls).length>=this.most)break;await t.wait(Math.
-max(a,c+Mc(s))-dt())}throw r(o)}#i(t,n,r=""){if(t.signal?.aborted)return t.signal.reason;let o=fs(n.values());return o.length>=Math.min(this.needed,this.all.length)?
-new Dt($n(n),o[0]):[...n.values()].find(s=>s instanceof it)??new je(n.size>0||!r?(r&&r+": ")+$n(n):r)}write(t,n,r){let o=!1,s=!1;return this.tour(t,(i,c)=>r(i,c).
-catch(a=>{throw a.unsent||([o,s]=[!0,s||!a.refusal]),a}),i=>{if(!o)return t.signal?.aborted?t.signal.reason:new Dt($n(i),fs(i.values())[0]??{status:0,code:"unre\
-achable"});let c=[...i.values()].filter(u=>!(u instanceof j&&["read_only","other_cluster"].includes(u.code))),a=fs(c.length>0?c:i.values()),{status:f}=a[0]??{},
-l=f===410||this.several&&(f===409||f===429);return s||l||a.length<this.needed?new pe(n(),$n(i)):new Dt($n(i),a[0])})}async canvass(t,n,r){await this.survey(t);let o=new Map,
-s=new Map,i=t.within(1/0),c=()=>this.all.filter(l=>s.has(l)||!ls(o.get(l))).length>=this.needed,a;if(await Promise.all(this.all.map(async l=>{for(let u=0;i.left>
-0&&c()&&Ur(o.get(l))<i.deadline;u++){if(u>0&&await i.wait(Math.max(Ur(o.get(l))-dt(),Mc(u))),u>0&&await this.survey(i),i.left===0||s.has(l)&&s.size<this.needed)
+Math.min(2*Ie,t.left))}headers(t){return{...this.#e,...this.id&&{"Abad-Cluster":this.id},...t}}async request(t,n,r,o,{body:s,headers:i,wait:c=0}={}){let a=new dn(
+n,c+this.patience(n)+(r.includes("fresh=true")?Dl:0));try{let{status:f}=await a.open(t.link,r,{body:s,headers:this.headers(i)}),l=await a.json(o);if(f===202)throw new j(
+"it is not in a block yet");return l}finally{a.close()}}status=async(t,n,r)=>{let o=await this.request(t,n,"/v1/status"+(r?"?fresh=true":""),ql),s=Ot(o,Pl);if(s.
+size===0)throw new j("it is not a node of abad",{passing:!1});return{document:o,status:s}};async#s(t){try{[t.status,t.failure]=[(await this.status(t,new Pn(4*Ie))).
+status,void 0]}catch(n){t.failure=n,t.link.leave?.()}t.status?.ready===!1&&t.link.leave?.(),[t.came,t.asking]=[dt(),void 0]}async survey(t){let n=dt(),r=n+this.
+patience(t),o=s=>s.came>n-as;for(let s of this.all)s.came<n-as/2&&(s.asking??=this.#s(s));for(;;){let s=this.all.filter(l=>o(l)&&!l.failure),i=Ne(s,l=>l.status?.
+cluster),c=this.all.filter(l=>l.asking&&!o(l)&&(s.length===0||l.failure?.code!=="silent")),f=(s.length>=this.most&&(this.id||i.length===1)?c.some(l=>l.came<0)?Math.
+min(r,n+as):0:r)-dt();if(c.length===0||f<=0||t.left===0)return this.id||await this.#o(i,t),s;await t.wait(f,Promise.race(c.map(l=>l.asking)))}}async#o(t,n){let{
+key:r}=this,o=t.flat();if(r&&t.length>1){let i=await Promise.all(o.map(c=>this.request(c,n,"/v1/eras",qc).then(a=>Oo(r,a)).catch(()=>null)));t=Ne(o.filter((c,a)=>i[a]),
+c=>c.status?.cluster)}let s=t[0]?.length>(t[1]?.length??0)?t[0]:[];for(let i of o)s.includes(i)||(i.failure=new j("the addresses belong to different clusters",{
+status:412,code:"other_cluster"}));s.length>=this.needed&&(this.id??=s[0].status?.cluster)}async#c(t,n,r,o){try{if(t.failure||!t.status)throw new j(t.failure?.message??
+"it does not answer in time",{...t.failure,unsent:!0});let s=await r(t);return n.delete(t),{value:s}}catch(s){if(!(s instanceof j||s instanceof it))throw s;return(o.
+left>0||!n.has(t))&&n.set(t,s),o.left>0&&s instanceof j&&!s.unsent&&(s.status===0||s.status>=500)&&t.link.leave?.(),null}}leave(t){this.all[this.#t]===t&&(this.#t=
+(this.#t+1)%this.all.length)}#a(t){let n=t.map(o=>o.status?.height??0).sort((o,s)=>s-o)[this.liars]??0,r=({status:o})=>+(!o?.ready||o.height+us<n);return[...this.
+all.slice(this.#t),...this.all.slice(0,this.#t)].sort((o,s)=>r(o)-r(s))}async tour(t,n,r=o=>this.#i(t,o)){let o=new Map;for(let s=0;t.left>0;s++){let i=await this.
+survey(t),c=dt();for(let f of this.#a(i)){if(Ur(o.get(f))>dt()||t.left===0&&!f.failure)continue;let l=await this.#c(f,o,()=>n(f,i),t);if(l)return this.#t=this.all.
+indexOf(f),l.value;this.leave(f)}let a=Math.min(...this.all.map(f=>Ur(o.get(f))));if(a>=t.deadline||[...o.values()].filter(ls).length>=this.most)break;await t.wait(
+Math.max(a,c+Mc(s))-dt())}throw r(o)}#i(t,n,r=""){if(t.signal?.aborted)return t.signal.reason;let o=fs(n.values());return o.length>=Math.min(this.needed,this.all.
+length)?new Dt($n(n),o[0]):[...n.values()].find(s=>s instanceof it)??new je(n.size>0||!r?(r&&r+": ")+$n(n):r)}write(t,n,r){let o=!1,s=!1;return this.tour(t,(i,c)=>r(
+i,c).catch(a=>{throw a.unsent||([o,s]=[!0,s||!a.refusal]),a}),i=>{if(!o)return t.signal?.aborted?t.signal.reason:new Dt($n(i),fs(i.values())[0]??{status:0,code:"\
+unreachable"});let c=[...i.values()].filter(u=>!(u instanceof j&&["read_only","other_cluster"].includes(u.code))),a=fs(c.length>0?c:i.values()),{status:f}=a[0]??
+{},l=f===410||this.several&&(f===409||f===429);return s||l||a.length<this.needed?new pe(n(),$n(i)):new Dt($n(i),a[0])})}async canvass(t,n,r){await this.survey(t);
+let o=new Map,s=new Map,i=t.within(1/0),c=()=>this.all.filter(l=>s.has(l)||!ls(o.get(l))).length>=this.needed,a;if(await Promise.all(this.all.map(async l=>{for(let u=0;i.
+left>0&&c()&&Ur(o.get(l))<i.deadline;u++){if(u>0&&await i.wait(Math.max(Ur(o.get(l))-dt(),Mc(u))),u>0&&await this.survey(i),i.left===0||s.has(l)&&s.size<this.needed)
 continue;let d=await this.#c(l,o,()=>n(l,i),i);d&&s.set(l,d.value),d&&s.size>=this.needed&&(a??=r([...s.values()],this.needed)),(a!==void 0||!c())&&i.stop()}})).
 finally(i.stop),a!==void 0)return a;let f=this.needed>this.all.length?`the client knows only ${this.all.length}`:`${s.size} have answered`;throw this.#i(t,o,`${this.
 needed} nodes must agree, and ${f}`)}confirm(t,n,r=JSON.stringify){return this.canvass(t,n,(o,s)=>Ne(o,r).find(i=>i.length>=s)).then(o=>o[0])}freshHeight(t){let n=new Map;
 return this.canvass(t,async(r,o)=>{let{height:s}=(await this.status(r,o,!0)).status;return n.has(r)||n.set(r,s),s},(r,o)=>{let s=[...n.values()].sort((i,c)=>i-c)[o-
 1];return r.filter(i=>i>=s).length>=o?s:void 0})}async confirmedID(t){return await this.survey(t),this.id??=await this.confirm(t,async(n,r)=>(await this.status(
 n,r)).status.cluster)}async confirmedKey(t){let n=this.#r;if(this.key||n&&dt()-n.came<2*Ie)return this.key??n?.key;let r=async(s,i)=>Ot(await this.request(s,i,"\
-/v1/eras",qc),c=>Z(c.hex("key",96))),o=await(n?this.confirm(t.within(this.patience(t)),r).catch(()=>n.key):this.confirm(t,r));return this.#r={key:o,came:dt()},o}};var Hc=0xfff000000000,Pl=2**36-1,hn=e=>crypto.getRandomValues(new Uint8Array(e));function Pc(e,t){return e[6]=t<<4|e[6]&15,e[8]=128|e[8]&63,Z(e.subarray(0,16))}
+/v1/eras",qc),c=>Z(c.hex("key",96))),o=await(n?this.confirm(t.within(this.patience(t)),r).catch(()=>n.key):this.confirm(t,r));return this.#r={key:o,came:dt()},o}};var Hc=0xfff000000000,$l=2**36-1,hn=e=>crypto.getRandomValues(new Uint8Array(e));function Pc(e,t){return e[6]=t<<4|e[6]&15,e[8]=128|e[8]&63,Z(e.subarray(0,16))}
 function ds(e){let t=typeof e=="string"?e.replace(/^"(.*)"$/,"$1"):"";if(!/^[ -~]{1,128}$/.test(t))throw new TypeError("an id has 1 to 128 printable ASCII chara\
 cters");return/^([0-9a-f]{32}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i.test(t)?t.replaceAll("-","").toLowerCase():Pc(F("abad/key/v1",t),8)}function hs(e,t){
 let n=f=>f.sort((l,u)=>u-l),r=e.length>2*t,o=n(e.flatMap(({status:f})=>f&&f.rules>=2&&!f.idTime?[f.height+f.behind]:[])),s=n(e.map(({status:f,came:l})=>f?.idTime?
-f.idTime+dt()-l:Date.now())),c=o.length>t&&(r||o[0]<=o[t]+us)?Hc+Math.min(o[t],Pl):Math.min(r?s[s.length>>1]:Date.now(),Hc-1),a=hn(16);return a.set(Qt(Math.floor(
-c)).subarray(2)),Pc(a,7)}var ps=16<<20,$l=12<<20,Zl=45e3,Gl=16384,kt=({block:e,index:t})=>`${e}.${t}`;function Cr(e){let[,t,n=0]=/^(\d{1,15})(?:\.(\d{1,15}))?$/.exec(typeof e=="object"?
+f.idTime+dt()-l:Date.now())),c=o.length>t&&(r||o[0]<=o[t]+us)?Hc+Math.min(o[t],$l):Math.min(r?s[s.length>>1]:Date.now(),Hc-1),a=hn(16);return a.set(Qt(Math.floor(
+c)).subarray(2)),Pc(a,7)}var ps=16<<20,Zl=12<<20,Gl=45e3,Fl=16384,kt=({block:e,index:t})=>`${e}.${t}`;function Cr(e){let[,t,n=0]=/^(\d{1,15})(?:\.(\d{1,15}))?$/.exec(typeof e=="object"?
 kt(e):String(e))??[];if(!t)throw new TypeError('a position is like "12.3", 12 or {block: 12, index: 3}');return{block:Number(t),index:Number(n)}}var Rr=(e,t)=>e.
 block-t.block||e.index-t.index,$c=({block:e,index:t})=>({block:e,index:t+1}),Dr=e=>({block:e.integer("block"),index:e.integer("index"),id:Z(e.hex("id",16)),value:e.
 base64("value"),type:e.string("type"),sealed:e.string("sealed"),text:e.any("text")===null?W:e.base64("text")});function Zc(e,t){if(Rr(t,e)!==0&&(t.block<=e.block||
 t.index!==0))throw _t(`it has ${kt(t)} in place of ${kt(e)}`);return $c(t)}async function Gc(e,t,n,r,o){return Ot(await e.request(t,n,`/v1/log?from=${kt(r)}&rec\
 ords=true${o?"&fresh=true":""}`,ps),s=>{if(!/^\d{1,15}\.\d{1,15}$/.test(s.string("next")))throw _t("next is no position");let i=s.array("values").map(f=>Dr(new nt(
 f))),c=Cr(s.string("next")),a=c.block>s.integer("height");if(Rr(c,i.reduce(Zc,r))<0||Rr(c,r)===0&&!a)throw _t(`the page continues at ${kt(c)}`);return{entries:i,
-next:c,end:a}})}function Fl(e,t,n,r){let o=n.block>r?n:{block:r+1,index:0};return e.canvass(t,async(s,i)=>{let c=await Gc(e,s,i,n,!0),a=c.entries.filter(u=>u.block<=
+next:c,end:a}})}function zl(e,t,n,r){let o=n.block>r?n:{block:r+1,index:0};return e.canvass(t,async(s,i)=>{let c=await Gc(e,s,i,n,!0),a=c.entries.filter(u=>u.block<=
 r),f=c.next.block>r?o:c.next,l=a.map(u=>JSON.stringify([u.block,u.index,u.id,u.type,u.sealed,Z(F(u.value)),u.text.length>0&&Z(F(u.text))]));return{entries:a,next:f,
 names:[...l,kt(f)]}},(s,i)=>{for(let c=0,a=s;;c++){let f=Ne(a,d=>d.names[c])[0],{entries:l,next:u}=f[0];if(f.length<i)return c===0?void 0:{entries:l.slice(0,c),
 next:$c(l[c-1]),end:!1};if(c===l.length)return{entries:l,next:u,end:u.block>r};a=f}})}async function*Fc(e,{from:t=1,follow:n=!1,fresh:r=!1,signal:o}){let s=Cr(t),
 i;s.block===0&&(s={block:1,index:0});let c=r&&e.several?await e.freshHeight(e.call({signal:o})):null;for(let a=n&&!r;!a;){let f=e.call({signal:o}),l=await(c===null?
-e.tour(f,u=>Gc(e,u,f,s,r)):Fl(e,f,s,c));yield*l.entries.filter(u=>!u.type),[s,a,i]=[l.next,l.end,l.entries.at(-1)??i]}n&&(yield*zl(e,e.call({signal:o,follow:n}),
-s,i))}async function*zl(e,t,n,r){let o=e.several?Ie:Zl,s=!1;async function*i(c,a){let f=new dn(t,o);try{await f.open(c.link,`/v1/log/stream?from=${kt(a??n)}&rec\
-ords=true`,{headers:e.headers()});for await(let{name:l,data:u}of f.events($l)){if(l==="gap")throw f.failure(410,u);let d=Ot(u,Dr);if(a){if(Rr(d,a)!==0||d.id!==a.
+e.tour(f,u=>Gc(e,u,f,s,r)):zl(e,f,s,c));yield*l.entries.filter(u=>!u.type),[s,a,i]=[l.next,l.end,l.entries.at(-1)??i]}n&&(yield*Vl(e,e.call({signal:o,follow:n}),
+s,i))}async function*Vl(e,t,n,r){let o=e.several?Ie:Gl,s=!1;async function*i(c,a){let f=new dn(t,o);try{await f.open(c.link,`/v1/log/stream?from=${kt(a??n)}&rec\
+ords=true`,{headers:e.headers()});for await(let{name:l,data:u}of f.events(Zl)){if(l==="gap")throw f.failure(410,u);let d=Ot(u,Dr);if(a){if(Rr(d,a)!==0||d.id!==a.
 id)throw new j(`its log is not the one that was read up to ${kt(a)}`,{status:412,code:"other_log"});a=void 0;continue}[n,r]=[Zc(n,d),{...d}],f.renew(),yield d}throw new j(
 "the stream has ended")}catch(l){if(s=!a&&l instanceof j&&l.code==="silent",a&&ke(l,410))return yield*i(c);throw Hn(l)&&r?new j("it is behind"):l}finally{f.close()}}
-for(;;){let{node:c,entries:a,first:f}=await e.tour(t,async l=>{let u=i(l,s&&r&&r.value.length>Gl?void 0:r);return{node:l,entries:u,first:(await u.next()).value}});
-try{for(let l=f;;l=(await a.next()).value)l.type||(yield l)}catch(l){if(!(l instanceof j))throw l;e.leave(c)}finally{await a.return(void 0)}}}var Vl=24<<20,Kl=4096;function ms(e,t){if(t!==void 0&&!(Number.isSafeInteger(t)&&Number(t)>=0))throw new TypeError(`${e} is not an integer from 0 on`)}var jl=e=>({
+for(;;){let{node:c,entries:a,first:f}=await e.tour(t,async l=>{let u=i(l,s&&r&&r.value.length>Fl?void 0:r);return{node:l,entries:u,first:(await u.next()).value}});
+try{for(let l=f;;l=(await a.next()).value)l.type||(yield l)}catch(l){if(!(l instanceof j))throw l;e.leave(c)}finally{await a.return(void 0)}}}var Kl=24<<20,jl=4096;function ms(e,t){if(t!==void 0&&!(Number.isSafeInteger(t)&&Number(t)>=0))throw new TypeError(`${e} is not an integer from 0 on`)}var Yl=e=>({
 topic:e.string("topic"),digest:Z(e.hex("digest",32)),outcome:e.string("outcome"),number:e.integer("number"),count:e.integer("count"),block:e.integer("block"),index:e.
 integer("index"),time:new Date(e.integer("time"))});function zc(e){throw e instanceof je?new Dt(e.message,{status:0,code:"unreachable"}):e}var qr=class{#t;constructor(t,n){
 if(typeof n!="string"||!hr(n))throw new TypeError('the name of a topic has up to 255 of a-z 0-9 / . - _ @ : +, and no part is empty, "." or ".."');this.#t=t,this.
@@ -933,7 +933,7 @@ topic ${this.name}
 nonce ${s}
 ${r}
 `,t),u=Ee(M(Uint8Array.of(255),"abad-entry",f,await n.sign(Do(l)),l)),d=Z(F(f,l)),h=async(y,m,w)=>{let g=c.patience(m),E=M(JSON.stringify({entries:[u],after:w})),
-S=await c.request(y,m,`/v1/topics?timeout=${g}ms`,Kl,{body:E,wait:g,headers:{"Content-Type":"application/json"}}),_=Ot(S,k=>jl(new nt(k.array("receipts")[0])));
+S=await c.request(y,m,`/v1/topics?timeout=${g}ms`,jl,{body:E,wait:g,headers:{"Content-Type":"application/json"}}),_=Ot(S,k=>Yl(new nt(k.array("receipts")[0])));
 if(_.outcome==="pending")throw new j("it is not in a block yet");if(_.topic!==this.name||_.digest!==d||![o,"not_allowed","condition_failed"].includes(_.outcome))
 throw _t("the receipt is not one for this entry");return _},p=await c.write(a,()=>s,async y=>{let m=await h(y,a);return!c.several||!r&&m.outcome===o?m:c.confirm(
 a.within(2*c.patience(a)),(w,g)=>h(w,g,m.block)).catch(w=>{throw c.needed>c.all.length?new pe(s,w.message):new j(`its receipt is not confirmed: ${w.message}`)})});
@@ -947,16 +947,16 @@ signal:o,key:s,least:i=0}){for(let l of["from","last","offset"])ms(l,t[l]);let c
 let f=new Ve(s??null,{...t,topic:this.name});r&&(i=await c.freshHeight(a));for(let l=!1;n||!l;){let u=c.call({signal:o,follow:n}),d=await this.#r(u,f,{proof:!!s,
 height:i,wait:l?Ie:0});yield d,l&&d.page.entries.length===0&&(c.leave(d.node),await u.wait(50)),l=d.page.end}}#r(t,n,{proof:r,height:o,wait:s}){let i=this.#t,{topic:c,
 since:a,...f}=n.query,l=Object.entries({...f,since:a&&new Date(a).toISOString(),proof:r,height:o,wait:s&&s+"ms"}).filter(([,p])=>p),u=`/v1/topics/${c}?${new URLSearchParams(
-l.map(([p,b])=>[p,String(b)]))}`,d=new Map,h=0;return i.tour(t,async p=>{let b=await i.request(p,t,u,Vl,{wait:s}),y=kn(b);if(A(!i.id||y.cluster===i.id,"block","\
+l.map(([p,b])=>[p,String(b)]))}`,d=new Map,h=0;return i.tour(t,async p=>{let b=await i.request(p,t,u,Kl,{wait:s}),y=kn(b);if(A(!i.id||y.cluster===i.id,"block","\
 the page is of another cluster"),y.height<o||y.count<n.count)throw new j("it is behind");let m=y.entries.findIndex(g=>g.pruned),w=d.get(p)??0;if(m>=0&&i.several&&
-!y.changes&&(w===0||w===1&&m<h))throw d.set(p,w+1),h=Math.max(h,m),new j("it has pruned the values of some entries");return{node:p,document:b,page:n.check(b)}})}};var Vc=40<<20,Kc=4096,bs=e=>({block:e.integer("block"),index:e.integer("index"),id:Z(e.hex("id",16))});function Yl(e){try{return Z(Rn(e).id)}catch(t){if(!(t instanceof
+!y.changes&&(w===0||w===1&&m<h))throw d.set(p,w+1),h=Math.max(h,m),new j("it has pruned the values of some entries");return{node:p,document:b,page:n.check(b)}})}};var Vc=40<<20,Kc=4096,bs=e=>({block:e.integer("block"),index:e.integer("index"),id:Z(e.hex("id",16))});function Xl(e){try{return Z(Rn(e).id)}catch(t){if(!(t instanceof
 Ct))throw t;return}}var gs=class{#t;constructor({cluster:t,urls:n,key:r,token:o,timeout:s=6e4},i=Dc){let c=t===void 0?void 0:Rc(t),a=n?.map(is).map(f=>c?.addresses.
 find(l=>l.url===f)??{url:f})??c?.addresses;if(!a?.length)throw new TypeError("a client needs urls, or a cluster.toml whose nodes have an api");if(!/^[!-~]*$/.test(
 o=o?.trim()??""))throw new TypeError("the token has spaces, or characters that are not printable ASCII");if(o&&a.some(({url:f})=>Lc(f)))throw new TypeError("a t\
 oken requires https: over http, anyone on the network path could read it");if(!(s>0))throw new TypeError("timeout is a positive number of milliseconds");r??=c?.
 key,this.key=r===void 0?void 0:st(r).hex,this.#t=new Lr(a,i,{...c,key:this.key,token:o,timeout:s})}status(t={}){let n=this.#t,r=n.call(t);return n.tour(r,async o=>(await n.
 status(o,r)).document)}newId(t={}){return this.#t.tour(this.#t.call(t),async(n,r)=>hs(r,this.#t.liars))}async submit(t,{id:n,signal:r}={}){let o=this.#t,s=o.call(
-{signal:r}),i=Ir(t),c=new Set,a=n===void 0?Yl(i)??"":ds(n),f=async(l,u)=>{let d=o.patience(s),h={"Content-Type":"application/octet-stream","Idempotency-Key":a,...u},
+{signal:r}),i=Ir(t),c=new Set,a=n===void 0?Xl(i)??"":ds(n),f=async(l,u)=>{let d=o.patience(s),h={"Content-Type":"application/octet-stream","Idempotency-Key":a,...u},
 p=Ot(await o.request(l,s,`/v1/values?timeout=${d}ms`,Kc,{body:i,headers:h,wait:d}),bs);if(p.id!==a||p.block===0)throw _t("the receipt is not one for this value");
 return p};return o.write(s,()=>a,async(l,u)=>{a||=hs(u,o.liars);try{return await f(l)}catch(d){if(ke(d,409)&&n===void 0)return f(l,{"Abad-Own-Id":"true"});if(ke(
 d,409)&&o.several&&(await Promise.all(o.all.map(p=>p===l?"other":this.#e(p,s,a,i)))).filter(p=>p==="other").length>o.liars)throw new pe(a,d.message);if(ke(d,410)){
@@ -970,9 +970,9 @@ alue")}));return A(i?kt(p)===i:p.id===c,"value","the proof is of another value")
 d not the index"),{document:h,entry:p}},h=>Hn(h)?null:Promise.reject(h)),l=(d,h)=>f(s.request(d,h,a+(o?"?fresh=true":""),Vc));if(o&&!n)return s.confirm(r,l,d=>d?
 kt(d.entry)+Z(F(d.entry.id,d.entry.value)):"");let u=new Set;return s.tour(r,async d=>{let h=await l(d,r)??(o||!s.several?null:await f(this.#n(d,r,a,Vc)));if(h||
 u.add(d).size>=s.needed)return h;throw new j(`it does not have the value, which ${s.needed} nodes must confirm`,{passing:!1})})}log(t={}){return Fc(this.#t,t)}topic(t){
-return new qr(this.#t,t)}};var Mr="ssh-ed25519",ws="openssh-key-v1\0",ys=32,jc="-----BEGIN OPENSSH PRIVATE KEY-----",Yc="-----END OPENSSH PRIVATE KEY-----",Xl=65536,Hr=M(ws,Lt("none","non\
+return new qr(this.#t,t)}};var Mr="ssh-ed25519",ws="openssh-key-v1\0",ys=32,jc="-----BEGIN OPENSSH PRIVATE KEY-----",Yc="-----END OPENSSH PRIVATE KEY-----",Wl=65536,Hr=M(ws,Lt("none","non\
 e",W),Uint8Array.of(0,0,0,1)),xs=class e{#t;#e;constructor(t){this.#t=Uint8Array.from(t),this.#e=ut.getPublicKey(this.#t),this.publicKey=Ro(this.#e)}static generate(){
-return new e(hn(ys))}static parse(t){let n=t.length<=Xl?cs(t):"",r=He(n.split(jc)[1]?.split(Yc)[0].replace(/\s/g,"")??"")??W;if(!G(r.subarray(0,ws.length),M(ws)))
+return new e(hn(ys))}static parse(t){let n=t.length<=Wl?cs(t):"",r=He(n.split(jc)[1]?.split(Yc)[0].replace(/\s/g,"")??"")??W;if(!G(r.subarray(0,ws.length),M(ws)))
 throw new TypeError("this is not the text of an OpenSSH private key");if(!G(r.subarray(0,Hr.length),Hr))throw new TypeError("this key has a passphrase: ssh-keyg\
 en -p removes it from a copy");let o=Hr.length,s=()=>{let l=o+4<=r.length?St(r).getUint32(o):0;return r.subarray(o+=4,o+=l)},i=s();o+=12;let[c,,a]=[s(),s(),s()],
 f=G(c,M(Mr))&&a.length===2*ys&&new e(a.subarray(0,ys));if(!f||!G(i,Lt(Mr,f.#e)))throw new TypeError("this key is damaged, or is not of the type ssh-ed25519");return f}export(){

@@ -18,6 +18,7 @@ globalThis.crypto ??= /** @type {Crypto} */ (webcrypto); // Node.js 18 has none
 
 /** Milliseconds for which an idle connection is kept, and for which one IP address is tried before the next. */
 const idleTime = 30_000, connectTime = 1000;
+const /** @type {tls.SecureVersion} */ minVersion = "TLSv1.3";
 
 /** @type {(tag: number, ...parts: (Uint8Array | string)[]) => Buffer} A string is hexadecimal. */
 function der(tag, ...parts) {
@@ -57,26 +58,27 @@ function defaultRoots() {
  */
 function connect({ url, key }, ca) {
   const secure = url.startsWith("https:"), { Agent, request } = secure ? https : http;
-  let moves = 0, found = 0;
+  let /** @type {string[]} */ known = [], /** @type {string[]} those that have failed, the latest last */ left = [], current = "";
 
-  /** @type {import("node:net").LookupFunction} begins with another address after each move */
+  /** @type {import("node:net").LookupFunction} */
   const lookup = (host, options, done) => dns.lookup(host, { ...options, all: true }, (error, all) => {
     if (error) return done(error, "", 0);
-    found = all.length;
-    all.sort((a, b) => a.address.localeCompare(b.address));
-    all.push(...all.splice(0, moves % found));
+    known = all.sort((a, b) => left.indexOf(a.address) - left.indexOf(b.address)).map(({ address }) => address);
+    current = known[0];
     return options.all ? done(null, all) : done(null, all[0].address, all[0].family);
   });
   const settings = {
-    keepAlive: true, timeout: idleTime, lookup, autoSelectFamily: true, autoSelectFamilyAttemptTimeout: connectTime,
-    ...(secure && (key || ca) && { secureContext: tls.createSecureContext({ ca: [...defaultRoots(), ...(ca ? [ca] : []), ...(key ? [anchor(key)] : [])] }) }),
+    minVersion, keepAlive: true, timeout: idleTime, lookup, autoSelectFamily: true, autoSelectFamilyAttemptTimeout: connectTime,
+    ...(secure && (key || ca) && { secureContext: tls.createSecureContext({ minVersion, ca: [...defaultRoots(), ...(ca ? [ca] : []), ...(key ? [anchor(key)] : [])] }) }),
     ...(secure && key && { ALPNProtocols: ["http/1.1", "abad-member"] }),
   };
   let agent = new Agent(settings);
 
   return {
     leave() {
-      if (found > 1) [moves, found, agent] = [moves + 1, 0, new Agent(settings)];
+      if (known.length < 2) return;
+      left = [...left.filter((address) => address !== current && known.includes(address)), current];
+      [known, agent] = [[], new Agent(settings)];
     },
     send: (path, { headers, body, signal }) => new Promise((resolve, reject) => {
       let unsent = true;
@@ -87,7 +89,7 @@ function connect({ url, key }, ca) {
       signal.addEventListener("abort", () => sending.destroy());
       sending.on("socket", (socket) => {
         if (sending.reusedSocket) unsent = false;
-        else socket.once(secure ? "secureConnect" : "connect", () => (unsent = false));
+        else socket.once("connect", () => (current = socket.remoteAddress ?? current)).once(secure ? "secureConnect" : "connect", () => (unsent = false));
       });
       sending.on("error", (error) => {
         const untrusted = Boolean(/** @type {tls.TLSSocket | null} */ (sending.socket)?.authorizationError);

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"encoding/hex"
 	"fmt"
 	"io"
 	"net/http"
@@ -19,7 +18,6 @@ import (
 	"testing"
 
 	"abad/batch"
-	"abad/internal/node"
 	"abad/internal/server/apitest"
 	"abad/internal/tier"
 )
@@ -98,7 +96,7 @@ func needPrograms(t *testing.T, programs ...string) {
 func TestSubmitPage(t *testing.T) {
 	tier.Slow(t)
 	t.Parallel()
-	needPrograms(t, "bash", "curl", "python3", "node")
+	needPrograms(t, "bash", "curl", "python3", "node", "npm")
 	steps, shown := read(docs(t)[submitPage])
 	runPage(t, page{
 		before: fmt.Sprintf("cp '%s'/* .; abad init --dir plain --nodes 1; start plain/node0; abad status --wait 60s", savePrograms(t)),
@@ -165,32 +163,5 @@ func TestClientsInTheDocs(t *testing.T) {
 		}
 		expect("1.0 b'hello'")
 		expect(fmt.Sprintf("%d.0 b'later'", submit(t, cluster, batch.ValueID{1}, "later"))) // and not hello again
-	})
-
-	t.Run("js", func(t *testing.T) {
-		t.Parallel()
-		needPrograms(t, "node")
-		verifier, err := os.ReadFile("../../js/abad-proof.js")
-		if err == nil {
-			err = os.WriteFile(filepath.Join(dir, "abad-proof.mjs"), verifier, 0o644)
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		var key string
-		cluster := apitest.StartClusterWith(t, 1, func(conf *node.Config) { key = conf.CoinKey.Group().PublicKey().String() }, nil)
-		other := apitest.StartCluster(t, 1, nil)
-		id := batch.ValueID{1}
-		submit(t, cluster, id, "hello")
-		submit(t, other, id, "hello")
-		verify := func(api string, id batch.ValueID, value string) *exec.Cmd {
-			return command(t.Context(), api, "node", "verify.mjs", key, hex.EncodeToString(id[:]), value)
-		}
-		if out, err := verify(unreliable(t, cluster.URLs[0]), id, "hello").Output(); err != nil || string(out) != "verified at 1.0\n" {
-			t.Errorf("%v\n%s", err, out)
-		}
-		fails(t, verify(cluster.URLs[0], id, "goodbye"), "Error: the proof is for another value")
-		fails(t, verify(cluster.URLs[0], batch.ValueID{2}, "hello"), "new Error(body.error)")
-		fails(t, verify(other.URLs[0], id, "hello"), "step key: it is signed by another key")
 	})
 }

@@ -21,6 +21,7 @@ import (
 	"abad/internal/proctest"
 	"abad/internal/testnet"
 	"abad/internal/tier"
+	"abad/net/nettest"
 )
 
 // cases leave the cluster as it is, so they run at the same time.
@@ -41,11 +42,11 @@ var cases = map[string]func(*testing.T, *cluster, *driver){
 	"registry in docs": registry,
 }
 
-// events change the cluster, for all libraries at once and in this order.
+// events change the cluster or start one, for all libraries at once and in this order.
 var events = []struct {
 	name string
 	run  func(*testing.T, *cluster, []*driver)
-}{{"kill", kill}, {"pruned", pruned}, {"new key", newKey}}
+}{{"TLS and tokens", secured}, {"kill", kill}, {"pruned", pruned}, {"new key", newKey}}
 
 func TestLibraries(t *testing.T) {
 	tier.Long(t)
@@ -72,6 +73,11 @@ func TestLibraries(t *testing.T) {
 			})
 		}
 		running.Wait()
+		for _, d := range drivers {
+			if d.platform != nil {
+				t.Run("platform of "+d.name, func(t *testing.T) { d.platform(t, c) })
+			}
+		}
 		for _, event := range events {
 			t.Run(event.name, func(t *testing.T) { event.run(t, c, drivers) })
 		}
@@ -495,6 +501,70 @@ func registry(t *testing.T, shared *cluster, d *driver) {
 	if names := c.run(t, "topic", "list", "names/", "--api", c.urls[0]); !strings.Contains(names, " 2 SHA256:") {
 		t.Errorf("no name has been claimed and updated: %q", names)
 	}
+}
+
+// secured has members that were founded without a dealer, and whose clients have only cluster.toml and a token.
+func secured(t *testing.T, other *cluster, drivers []*driver) {
+	c, dir := &cluster{t: t, program: other.program, processes: make([]*proctest.Process, 4)}, t.TempDir()
+	identities, addresses := "", nettest.FreeAddrs(t, 4)
+	for i, name := range []string{"alice", "bob", "carol", "dave"} {
+		c.homes = append(c.homes, filepath.Join(dir, name))
+		identities += c.run(t, "identity", "--home", c.homes[i], "--name", name, "--address", addresses[i], "--api-address", addresses[i]) + "\n"
+	}
+	must(t, os.WriteFile(filepath.Join(dir, "identities"), []byte(identities), 0o600))
+	for i, home := range c.homes {
+		c.run(t, "bootstrap", "--home", home, filepath.Join(dir, "identities"))
+		c.start(i)
+	}
+	home := c.homes[0]
+	issue := func(args ...string) string {
+		for _, home := range c.homes {
+			c.run(t, "status", "--home", home, "--wait", "2m")
+		}
+		c.file = read(t, filepath.Join(home, "cluster.toml"))
+		return c.run(t, append([]string{"token", "issue", "--home", home}, args...)...)
+	}
+	token, expired, foreign := issue("billing"), issue("--expires", "0.001s", "brief"), c.run(t, "token", "issue", "--home", other.homes[1], "stranger")
+	value := object{"value": []byte("hello")}
+	refused := func(t *testing.T, d *driver, token, reason string) {
+		t.Helper()
+		d.call(with(c.all(), "token", token), "submit", value).fails(t, "Refused unauthorized").says(t, reason)
+		d.call(with(c.all(), "token", token), "log", object{"follow": true}).fails(t, "Refused unauthorized").says(t, reason)
+	}
+	each(t, drivers, func(t *testing.T, d *driver) {
+		client := with(c.all(), "token", token+"\n") // as from a file
+		d.call(client, "get", object{"id": d.call(client, "submit", value).ok(t).ID}).is(t, "hello")
+		d.call(c.all(), "submit", value).fails(t, "Refused unauthorized")
+		refused(t, d, expired, "expired")
+		refused(t, d, foreign, "another cluster")
+
+		// Each address is given the key of the next member.
+		key := regexp.MustCompile(`(?m)^key = "\w+"`)
+		keys, node := key.FindAllString(c.file, -1), 0
+		swapped := key.ReplaceAllStringFunc(c.file, func(string) string { node++; return keys[node%len(keys)] })
+		for _, client := range []object{at("https://" + addresses[0]), with(c.all(), "cluster", swapped)} {
+			d.call(with(with(client, "token", token), "timeout", 10), "submit", value).fails(t, "Refused unreachable").says(t, "certificate")
+		}
+	})
+
+	said, err := exec.Command(c.program, "member", "rekey", "--home", home).CombinedOutput()
+	replace := regexp.MustCompile(`abad member replace --home DIR (\S+) (\S+)`).FindStringSubmatch(string(said))
+	if err != nil || replace == nil {
+		t.Fatalf("%v\n%s", err, said)
+	}
+	for _, home := range c.homes[1:] {
+		c.run(t, "member", "replace", "--home", home, replace[1], replace[2])
+	}
+	for _, home := range c.homes {
+		testnet.Eventually(t, "the second era", func() bool { return strings.Contains(read(t, filepath.Join(home, "cluster.toml")), "\nera = 2\n") })
+	}
+	later := issue("later")
+	each(t, drivers, func(t *testing.T, d *driver) {
+		// After a forced restart, a member's present key can be in new_key.
+		reopened := strings.ReplaceAll(c.file, "\nkey = ", "\nkey = \""+strings.Repeat("ab", 32)+"\"\nnew_key = ")
+		d.call(with(with(c.all(), "cluster", reopened), "token", later), "submit", value).ok(t)
+		refused(t, d, token, "former member")
+	})
 }
 
 // kill ends the node that the libraries use while they submit and follow.

@@ -33,14 +33,21 @@ type cluster struct {
 	file, key string // cluster.toml and the public key, of the first era
 }
 
-func startCluster(t *testing.T, program string, nodes int) *cluster {
+// startCluster lets pages from these origins use the nodes.
+func startCluster(t *testing.T, program string, nodes int, origins ...string) *cluster {
 	dir, port := proctest.Init(t, program, nodes)
 	c := &cluster{t: t, program: program, processes: make([]*proctest.Process, nodes)}
 	for i := range nodes {
 		c.homes, c.urls = append(c.homes, filepath.Join(dir, fmt.Sprint("node", i))), append(c.urls, fmt.Sprint("http://127.0.0.1:", port+i))
 	}
-	config := filepath.Join(c.homes[0], "config.toml")
-	must(t, os.WriteFile(config, []byte(strings.Replace(read(t, config), "[store]\n", "[store]\nretain = 512\nprune_anyway = true\n", 1)), 0o600))
+	configure := func(home, section, lines string) {
+		config := filepath.Join(home, "config.toml")
+		must(t, os.WriteFile(config, []byte(strings.Replace(read(t, config), "\n"+section+"\n", "\n"+section+"\n"+lines+"\n", 1)), 0o600))
+	}
+	configure(c.homes[0], "[store]", "retain = 512\nprune_anyway = true")
+	for _, home := range c.homes {
+		configure(home, "[access]", "origins = "+strings.ReplaceAll(fmt.Sprintf("%q", origins), " ", ","))
+	}
 	c.file = read(t, filepath.Join(c.homes[0], "cluster.toml"))
 	c.key = keyOf(c.file)
 	for i := range nodes {

@@ -24,6 +24,8 @@ type library struct {
 	// language marks its programs in the docs, and program returns the command that runs one in a directory.
 	language string
 	program  func(dir, text string) *exec.Cmd
+	// platform is a case for what a driver cannot set up, or nil.
+	platform func(*testing.T, *cluster)
 }
 
 // installers has a function for each library, from the file of that name.

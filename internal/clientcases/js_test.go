@@ -1,6 +1,7 @@
 package clientcases
 
 import (
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,9 +24,28 @@ func installJS(t *testing.T) library {
 	packed := strings.TrimSpace(proctest.Output(t, in("../../js", "npm", "pack", "--silent", "--pack-destination", project)))
 	proctest.Output(t, in(project, "npm", "install", "--prefix", ".", "--offline", "--no-audit", "--no-fund", "./"+packed))
 	must(t, os.WriteFile(filepath.Join(project, "driver.mjs"), []byte(read(t, "../../js/test/driver.js")), 0o600))
-	return library{driver: in(project, "node", "driver.mjs"), language: "js", program: func(dir, text string) *exec.Cmd {
+	program := func(dir, text string) *exec.Cmd {
 		file := filepath.Join(project, filepath.Base(filepath.Dir(dir))+".mjs")
 		must(t, os.WriteFile(file, []byte(text), 0o600))
 		return in(dir, "node", file)
+	}
+	return library{driver: in(project, "node", "driver.mjs"), language: "js", program: program, platform: func(t *testing.T, c *cluster) {
+		if out := proctest.Output(t, program(t.TempDir(), fmt.Sprintf(severalAddresses, c.urls[1]))); out != "hello\n" {
+			t.Errorf("it prints %q", out)
+		}
 	}}
 }
+
+// severalAddresses gives localhost three addresses: the first hangs up, the second refuses, and the node has the third.
+const severalAddresses = `
+import dns from "node:dns";
+import net from "node:net";
+import { Client } from "abad-proof";
+
+const { port } = new URL(%q), broken = net.createServer((socket) => socket.destroy());
+await new Promise((listening) => broken.listen(port, "127.0.0.2", listening));
+dns.lookup = (host, options, done) => setImmediate(done, null, ["127.0.0.2", "127.0.0.3", "127.0.0.1"].map((address) => ({ address, family: 4 })));
+const client = new Client({ urls: ["localhost:" + port] });
+console.log(new TextDecoder().decode((await client.get(await client.submit("hello"))).value));
+broken.close();
+`

@@ -235,7 +235,7 @@ func withCORS(origins []string, next http.Handler) http.Handler {
 	return cors.New(cors.Options{
 		AllowedOrigins: origins,
 		AllowedMethods: []string{http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodDelete},
-		AllowedHeaders: []string{"Authorization", "Content-Type", "Last-Event-ID", api.ClusterHeader, api.CodesHeader, api.IDHeader, api.RequestIDHeader},
+		AllowedHeaders: []string{"Authorization", "Content-Type", "Last-Event-ID", api.ClusterHeader, api.CodesHeader, api.IDHeader, api.OwnIDHeader, api.RequestIDHeader},
 		ExposedHeaders: []string{"Retry-After", api.ClusterHeader, api.IDHeader, api.RequestIDHeader},
 		MaxAge:         int(preflightAge.Seconds()),
 	}).Handler(next)

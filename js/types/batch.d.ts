@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {{digest: Uint8Array, countSlice: Uint8Array}} batch
  * @param {import("./error.js").Step} step

@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {Uint8Array[]} leaves at least one
  * @returns {Uint8Array}

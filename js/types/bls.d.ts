@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * BigInt takes more time for some numbers than for others, so this multiplies by two random parts of the secret.
  * @template {{multiply(factor: bigint): Point, add(other: Point): Point}} Point

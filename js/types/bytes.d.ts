@@ -1,3 +1,4 @@
+// @ts-nocheck
 /** @param {number | bigint} n */
 export function uint64(n: number | bigint): Uint8Array<ArrayBuffer>;
 /**

@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @template T
  * @param {Type<T>} type

@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {string} text "ssh-ed25519 AAAA...", without a comment
  * @returns {Uint8Array | null} null if it is anything else

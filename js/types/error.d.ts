@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {unknown} condition
  * @param {Step} step

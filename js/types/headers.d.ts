@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * Checks that a block is in the log, by the proof's own certificate or else by a later key's.
  * @param {import("./bls.js").Key} trusted

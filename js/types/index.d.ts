@@ -1,3 +1,4 @@
+// @ts-nocheck
 export { ProofError } from "./error.js";
 export { verifyEras } from "./keys.js";
 export { fingerprint } from "./entry.js";

@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @typedef {object} Signed
  * @property {string} named the key according to the document

@@ -1,3 +1,4 @@
+// @ts-nocheck
 /** @param {{topic: string, writer: string | null, changes: boolean}} list */
 export function listID({ topic, writer, changes }: {
     topic: string;

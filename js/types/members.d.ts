@@ -1,3 +1,4 @@
+// @ts-nocheck
 export class Members {
     /** @param {unknown} object as JSON.parse returns it */
     constructor(object: unknown);

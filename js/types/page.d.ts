@@ -1,3 +1,4 @@
+// @ts-nocheck
 /** @typedef {ReturnType<typeof decodeEntry>} Claimed an entry according to a page */
 /** @param {unknown} document */
 export function decodePage(document: unknown): {

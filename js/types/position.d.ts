@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {import("./value.js").Proof} proof whose record has been opened
  * @param {Uint8Array} encoded its index proof

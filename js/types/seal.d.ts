@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {Uint8Array} payload
  * @throws {Shut}

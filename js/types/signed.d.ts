@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {string} key the trusted one, in hexadecimal
  * @param {unknown} document

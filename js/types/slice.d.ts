@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * The caller has checked that from < to <= sizeOf(slice), and that this size is small enough to allocate.
  * @param {Uint8Array} slice

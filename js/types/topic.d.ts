@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @typedef {object} ProvedTopic
  * @property {string} cluster in hexadecimal

@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * Checks that a sealed value is in the log, and opens it with the document's "opening".
  * @param {string} key the trusted one, in hexadecimal

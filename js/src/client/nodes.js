@@ -10,6 +10,8 @@ import { Call, decoded, Exchange, now } from "./http.js";
 export const turn = 5000;
 /** Milliseconds for which a status is used. The log remembers ids for at least five seconds. */
 const reportAge = 1000;
+/** A node that cannot confirm a linearizable read says why after a turn. */
+const freshGrace = 1000;
 /** Blocks by which nodes can differ that are not behind. */
 export const heightSlack = 32;
 const maxStatus = 1 << 20, maxEras = 8 << 20;
@@ -114,7 +116,7 @@ export class Nodes {
    * @param {Call} call
    */
   patience(call) {
-    return Math.ceil(this.several ? Math.min(turn, Math.max(call.left / 4, 400)) : Math.min(6 * turn, call.left));
+    return Math.ceil(this.several ? Math.min(turn, Math.max(call.left / 4, 400)) : Math.min(2 * turn, call.left));
   }
 
   /** @param {Record<string, string>} [more] */
@@ -130,7 +132,7 @@ export class Nodes {
    * @param {{body?: Uint8Array, headers?: Record<string, string>, wait?: number}} [request] wait is how long the node may hold it
    */
   async request(node, call, path, most, { body, headers, wait = 0 } = {}) {
-    const exchange = new Exchange(call, wait + this.patience(call));
+    const exchange = new Exchange(call, wait + this.patience(call) + (path.includes("fresh=true") ? freshGrace : 0));
     try {
       const { status } = await exchange.open(node.link, path, { body, headers: this.headers(headers) });
       const document = await exchange.json(most);

@@ -1,3 +1,4 @@
+// @ts-nocheck
 export class Client {
     /**
      * @param {Options} options

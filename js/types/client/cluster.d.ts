@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {unknown} api a URL, or host:port, which means https unless the host is this machine
  * @returns {string} one spelling for each address, so that no node is counted twice

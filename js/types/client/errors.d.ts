@@ -1,3 +1,4 @@
+// @ts-nocheck
 /** Refused says that a write is not in the log and will not be, or that the nodes refuse a read. */
 export class Refused extends Error {
     /**

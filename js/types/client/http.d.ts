@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * Reads a document that is no proof.
  * @template T

@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * Returns the id for an idempotency key, as a node derives it.
  * @param {unknown} given

@@ -1,3 +1,4 @@
+// @ts-nocheck
 export * from "../index.js";
 export { Client } from "./client.js";
 export { Signer } from "./signer.js";

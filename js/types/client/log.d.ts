@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @param {Position | string | number} given like "12.3", or a block
  * @returns {Position}

@@ -1,3 +1,4 @@
+// @ts-nocheck
 /**
  * @template T
  * @param {T[]} items

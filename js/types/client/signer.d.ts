@@ -1,3 +1,4 @@
+// @ts-nocheck
 /** Signer has an Ed25519 key. Anything with its publicKey and sign can take its place, and that sign may be asynchronous. */
 export class Signer {
     static generate(): Signer;

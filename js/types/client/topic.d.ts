@@ -1,3 +1,4 @@
+// @ts-nocheck
 export class Topic {
     /**
      * @param {import("./nodes.js").Nodes} nodes
