@@ -31,6 +31,9 @@ serves() { rm -f url; "$@" >url & eventually test -s url; curl -fsS "$(cat url)"
 start() { for home; do abad start --home "$home" 2>>nodes.log & done; }
 `
 
+// installPython takes the library's dependencies at their pinned versions.
+const installPython = `"$SOURCE/scripts/python" install venv`
+
 var pages = map[string]page{
 	"README.md": {change: []string{
 		"go build -o bin/abad", `go build -C "$SOURCE" -o "$PWD/bin/abad"`,
@@ -88,6 +91,7 @@ var pages = map[string]page{
 		"go build -o bin/ ./cmd/abad ./examples/counter", `mkdir bin; ln -s "$(command -v abad)" bin; go build -C "$SOURCE" -o "$PWD/bin/" ./examples/counter`,
 		"~/counter-tour", "counter-tour",
 		"$OLDPWD/examples", "$SOURCE/examples",
+		`python3 -m venv venv && venv/bin/pip install -q "$OLDPWD/python"`, installPython,
 	}},
 	"docs/operations.md": {
 		before: `abad init --dir running --tls; start running/node*; ln -s running/node0 DIR
@@ -172,7 +176,7 @@ func TestFirstPages(t *testing.T) { testPages(t, true, "bash", "curl") }
 
 func TestDocs(t *testing.T) {
 	tier.Slow(t)
-	testPages(t, false, "bash", "curl", "python3", "ssh-keygen")
+	testPages(t, false, "bash", "curl", "python3", "micromamba", "ssh-keygen")
 }
 
 // testPages sees that every command in the first pages, or in all others, does what its page says. The commands of a
