@@ -88,7 +88,8 @@ class Exhausted(Exception):
 
     def facts(self) -> tuple[str, int, str, float]:
         cause = self.cause()
-        first = sorted(self.failures.items(), key=lambda item: item[1] is not cause)[:4]
+        distinct = {failure.message: (node, failure) for node, failure in self.failures.items()}
+        first = sorted(distinct.values(), key=lambda item: item[1].message != cause.message)[:4]
         message = "; ".join(([self.why] if self.why else []) + [node.describe(failure) for node, failure in first])
         return message or "timed out", cause.status, cause.code, cause.retry_after
 
@@ -132,6 +133,7 @@ class Cluster:
     def close(self) -> None:
         self.closed.set()
         for node in self.nodes:
+            node.most_idle = 0  # also for requests that are under way
             node.close()
 
     def call(self) -> Call:

@@ -27,7 +27,6 @@ MAX_TEXT = 1000  # characters of a node's message
 MAX_COMMAS, MAX_BRACKETS = 1 << 17, 1 << 14
 SLOW_LINK = 16 << 10  # a request gets another second for so many bytes
 MAX_DRAIN = 10.0  # seconds more for the answer to a large body, which may still be in the kernel's buffers
-MAX_IDLE = 64  # connections
 PASSING = (408, 429, 502, 503, 504, 507)
 
 
@@ -117,6 +116,8 @@ def _unreachable(error: BaseException, sent: bool) -> Failure:
 
 class Endpoint:
     """An address and its connections. Redirects are not followed, and no compression is asked for or undone."""
+
+    most_idle = 64  # connections
 
     def __init__(self, address: Address, tls: ssl.SSLContext | None, token: str) -> None:
         self.address, self._tls, self._token = address, tls, token
@@ -221,7 +222,7 @@ class Endpoint:
             raise
         finally:
             with self._lock:
-                if reusable and len(self._idle) < MAX_IDLE:
+                if reusable and len(self._idle) < self.most_idle:
                     self._idle.append(connection)
                 else:
                     connection.close()
