@@ -90,12 +90,9 @@ func clientAt(c *cli.Context, url string, more client.Config) (*client.Client, e
 		conf.URL, conf.Others, conf.Members = urls[0], urls[1:], pins(c, urls...)
 	}
 	if dir := clientHome(c); dir != "" {
-		if !typed(c, "token") && regular(filepath.Join(dir, home.NodeKeyFile)) && access.Token(conf.Token).OfMember() {
-			conf.Token = "" // it is for the cluster, and can do less
-		}
 		settings, err := home.ReadConfig(dir)
 		if err == nil {
-			err = trustHome(&conf, dir, settings)
+			err = trustHome(c, &conf, dir, settings)
 		}
 		if err != nil {
 			return nil, err

@@ -75,7 +75,7 @@ func runDoctor(c *cli.Context) error {
 func ownClient(c *cli.Context) func(*home.Home) (*client.Client, error) {
 	return func(h *home.Home) (*client.Client, error) {
 		conf := client.Config{URL: h.Config.OwnURL(), Token: c.String("token")}
-		if err := trustHome(&conf, h.Dir, h.Config); err != nil {
+		if err := trustHome(c, &conf, h.Dir, h.Config); err != nil {
 			return nil, err
 		}
 		return client.New(conf)

@@ -55,7 +55,7 @@ var foreignCommands = map[string]string{
 
 // foreignFlags lists, for each of our flags, what people type in its place: mostly its names in etcd, etcdctl, drand and rekor-cli.
 var foreignFlags = map[string][]string{
-	"api":      {"endpoints", "endpoint", "url", "rekor_server", "control", "connect", "sync-nodes", "home"},
+	"api":      {"endpoints", "endpoint", "url", "rekor_server", "control", "connect", "sync-nodes"},
 	"ca":       {"cacert", "trusted-ca-file", "tls-cert", "insecure-skip-tls-verify", "insecure"},
 	"token":    {"user", "password", "cert"},
 	"json":     {"w", "write-out", "o", "output", "format"},

@@ -46,7 +46,7 @@ func TestHintsNameOurCommands(t *testing.T) {
 func TestCommandsThatPrintFactsTakeJSON(t *testing.T) {
 	without := map[string][]string{
 		"prints no result":           {"start", "follow", "local", "restore", "recover-share", "member abort", "token", "token add", "token remove", "tlog", "topic"},
-		"prints a file's content":    {"backup", "tlog identity", "tlog policy", "completion"},
+		"prints a file's content":    {"backup", "member ca", "tlog identity", "tlog policy", "completion"},
 		"is for a person to look at": {"demo", "play", "generals", "top", "sim play", "sim replay", "sim explain"},
 	}
 	excused := slices.Concat(slices.Collect(maps.Values(without))...)

@@ -15,7 +15,6 @@ import (
 	"abad/internal/access"
 	"abad/internal/home"
 	"abad/internal/lab"
-	"abad/internal/text"
 )
 
 // A command with --api can also name its nodes with --cluster or --home. Both end up in --api, so the commands know nothing of them.
@@ -23,7 +22,7 @@ import (
 const clusterVariable = "ABAD_CLUSTER"
 
 // clientHomeUsage is for the --home of a client. That ignores ABAD_HOME, which people set for abad start.
-const clientHomeUsage = "use the node or follower with this home `DIR`; with access to node.key, no token is needed"
+const clientHomeUsage = "use the node or follower with this home `DIR`; over TLS, node.key stands in for a token"
 
 // addTargetFlags gives --cluster and --home to a command with --api, unless they mean something else there.
 func addTargetFlags(command *cli.Command) {
@@ -146,8 +145,8 @@ func pins(c *cli.Context, urls ...string) map[string]ed25519.PublicKey {
 }
 
 // trustHome makes a client trust the node of a home. Unless it has a token, it gets that of the node's key, which must go to no
-// other node.
-func trustHome(conf *client.Config, dir string, settings home.Config) (err error) {
+// other program. So that takes TLS: anybody can listen on the port of a stopped node.
+func trustHome(c *cli.Context, conf *client.Config, dir string, settings home.Config) (err error) {
 	key, keyErr := home.ReadNodeKey(dir) // a follower has none, and other users cannot read it
 	if keyErr == nil {
 		conf.Members = access.Pin(conf.URL, key.Public().(ed25519.PublicKey))
@@ -157,7 +156,8 @@ func trustHome(conf *client.Config, dir string, settings home.Config) (err error
 	if file := settings.Access.Certificate; file != "" && conf.RootCAs == nil {
 		conf.RootCAs, err = access.Trusted(file)
 	}
-	if keyErr == nil && text.Trim(conf.Token) == "" && (settings.Access.TLS || regular(settings.Access.Tokens)) {
+	inherited := !typed(c, "token") && access.Token(conf.Token).OfMember() // it is meant for the cluster, and can do less
+	if keyErr == nil && settings.Access.HTTPS() && (conf.Token == "" || inherited) {
 		conf.Token = string(access.HomeToken(key))
 	}
 	return err

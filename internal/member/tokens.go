@@ -19,7 +19,7 @@ func policy(h *home.Home, log *slog.Logger) (func() access.Policy, error) {
 	path, own := h.Config.Access.Tokens, 0
 	read := func(old access.Policy) (access.Policy, error) {
 		p, err := home.ReadPolicy(path, old)
-		if own = len(p.Grants); h.NodeKey != nil {
+		if own = len(p.Grants); h.NodeKey != nil && h.Config.Access.HTTPS() {
 			p.Grants = append(p.Grants, access.Grant{Name: access.HomeGrant, Role: access.Operate, Hash: access.HomeToken(h.NodeKey).Hash()})
 		}
 		p.Enforced = p.Enforced || h.Config.Access.TLS
