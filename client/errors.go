@@ -309,6 +309,8 @@ func localHint(err error) string {
 	switch {
 	case errors.As(err, &proxy):
 		return proxy.hint
+	case errors.As(err, new(unread)):
+		return unreadHint
 	case errors.Is(err, http.ErrSchemeMismatch):
 		return "the node serves plain http at this address: write http:// before its address"
 	case errors.As(err, &name) && name.IsNotFound:

@@ -30,7 +30,7 @@ var (
 	pageBounds = bounds{16 << 20, 8 * 10_000}
 )
 
-// readTimeout limits the time of a request that reads.
+// readTimeout limits the time for which a request that reads makes no progress.
 const readTimeout = time.Minute
 
 // roundTrip sends a request. The answer has this type; "" for any. The error is that of ctx, an
@@ -42,7 +42,7 @@ func (c *Client) roundTrip(ctx context.Context, via *http.Client, req *http.Requ
 	if dog.rest(); err == nil {
 		dog.ReadCloser, resp.Body = resp.Body, dog
 	} else {
-		defer dog.cancel(nil)
+		defer dog.end()
 		err = dog.explain(err)
 	}
 	switch {
@@ -100,12 +100,7 @@ func (c *Client) get(ctx context.Context, path string, most bounds, document any
 
 // send sends a request with a body to the first node. If document is not nil, it gets the answer.
 func (c *Client) send(ctx context.Context, method, path, kind string, body []byte, most bounds, document any) error {
-	if _, set := ctx.Value(stallKey{}).(stall); !set {
-		ctx = withStall(ctx, readTimeout)
-	}
-	attempt, cancel := context.WithTimeout(ctx, readTimeout)
-	defer cancel()
-	req, err := http.NewRequestWithContext(attempt, method, c.nodes.own()+path, bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(withProgress(ctx), method, c.nodes.own()+path, bytes.NewReader(body))
 	if err != nil {
 		return err
 	}

@@ -3,7 +3,6 @@ package client
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -213,8 +212,9 @@ func (c *Client) openEvents(ctx context.Context, url string, cluster bft.Hash) (
 // events parses the server-sent events of a node (HTML standard, section 9.2.6), of
 // limited size. If the stream ends within an event, that event is ignored.
 type events struct {
-	in   *bufio.Scanner
-	most int // limit for all lines of an event in bytes, with their ends and comments
+	in   *bufio.Reader
+	long []byte // a line that does not fit into in
+	most int    // limit for all lines of an event in bytes, with their ends and comments
 }
 
 // event is one event. An event without an id has the id of the previous one.
@@ -223,21 +223,45 @@ type event struct {
 	data     []byte // valid until the next event is read
 }
 
+// eventBuffer is how much memory a stream keeps for events while it waits.
+const eventBuffer = 64 << 10
+
 func newEvents(r io.Reader, most int) *events {
-	in := bufio.NewScanner(r)
-	in.Buffer(make([]byte, 64<<10), most)
-	return &events{in, most}
+	return &events{in: bufio.NewReaderSize(r, eventBuffer), most: most}
+}
+
+// line returns the next line without its end. It stops reading one that exceeds the limit.
+func (s *events) line() ([]byte, error) {
+	line, err := s.in.ReadSlice('\n')
+	if err == bufio.ErrBufferFull {
+		for s.long = append(s.long[:0], line...); err == bufio.ErrBufferFull && len(s.long) <= s.most; {
+			line, err = s.in.ReadSlice('\n')
+			s.long = append(s.long, line...)
+		}
+		line = s.long
+	}
+	if len(line) > s.most {
+		return nil, bufio.ErrTooLong
+	}
+	if err != nil {
+		return nil, err
+	}
+	return bytes.TrimSuffix(line[:len(line)-1], []byte{'\r'}), nil
 }
 
 // next parses the next event into ev, which must be the previous event. At the end the
 // error is io.EOF, and [bufio.ErrTooLong] if an event exceeds the limit.
 func (s *events) next(ev *event) error {
 	ev.name, ev.data = "", ev.data[:0]
-	size, hasData := 0, false
-	for s.in.Scan() {
-		line := s.in.Bytes()
+	if s.long != nil && s.in.Buffered() == 0 { // the next large value may never come
+		s.long, ev.data = nil, nil
+	}
+	for size, hasData := 0, false; ; {
+		line, err := s.line()
 		size += len(line) + 1
 		switch {
+		case err != nil:
+			return err
 		case size > s.most:
 			return bufio.ErrTooLong
 		case len(line) > 0:
@@ -249,7 +273,6 @@ func (s *events) next(ev *event) error {
 			ev.name, size = "", 0 // without data it is not an event
 		}
 	}
-	return cmp.Or(s.in.Err(), io.EOF)
 }
 
 // field parses a line, and reports whether it had data.
