@@ -68,5 +68,5 @@ func (n *Node) FollowTopic(ctx context.Context, q api.TopicQuery) iter.Seq2[api.
 
 // Topics returns the first topics whose names begin with a prefix and come after a name, which can be empty.
 func (n *Node) Topics(ctx context.Context, prefix, after string) (api.TopicList, error) {
-	return n.node.Topics().List(ctx, prefix, after, api.MaxEntries, nil)
+	return n.node.Topics().List(ctx, prefix, after, api.MaxEntries, topics.Read{})
 }

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"runtime"
 	"sync/atomic"
 
 	"abad/api"
@@ -30,6 +31,7 @@ type Reader struct {
 	arrived  arrived
 	carried  carried
 	last     lastRead
+	proving  chan struct{}               // limits the batches that are in memory for proofs
 	proved   atomic.Pointer[provedIndex] // the last one, since readers prove a block's values one after another
 }
 
@@ -71,6 +73,7 @@ func NewReader(conf ReaderConfig) *Reader {
 	r := &Reader{
 		conf: conf, arrived: arrived{ids: map[bft.Hash]batchIDs{}},
 		onDemand: onDemandCertifier{store: conf.Store, certified: conf.Certified, early: map[uint64]ledger.Certificate{}},
+		proving:  make(chan struct{}, max(2, runtime.GOMAXPROCS(0)/2)),
 		former:   onDemandCertifier{gather: conf.FormerBeacon},
 	}
 	r.onDemand.gather = r.absence.watching(conf.Certify)
@@ -233,6 +236,8 @@ func (r *Reader) Prove(ctx context.Context, height, index uint64) (batch.Value, 
 	if !ok {
 		return batch.Value{}, nil, fmt.Errorf("%w: block %d has %d values", ErrNotFound, height, block.Header.Values)
 	}
+	r.proving <- struct{}{}
+	defer func() { <-r.proving }()
 	data, err := ReadTaken(r.conf.Store, height, digest)
 	if err != nil {
 		return batch.Value{}, nil, r.Missing(height, err)

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
-	"time"
 
 	"abad/internal/node/mempool"
 	"abad/internal/node/transfer"
@@ -213,6 +212,8 @@ func (s *Server) fail(w *reply, r *http.Request, err error) {
 		p = stopping()
 	case r.Context().Err() != nil:
 		return
+	case w.broken:
+		panic(http.ErrAbortHandler)
 	default:
 		s.log.Error("api request failed", "request", w.id, "method", r.Method, "path", short(r.URL.Path), "err", err)
 		p = problemf(http.StatusInternalServerError, "internal error").withHint("the reason is in the node's log")
@@ -234,11 +235,15 @@ func (s *Server) fail(w *reply, r *http.Request, err error) {
 
 // answer writes a complete JSON document.
 func answer(w http.ResponseWriter, status int, document any) {
+	answerWith(w, status, marshal(document))
+}
+
+func marshal(document any) []byte {
 	body, err := json.Marshal(document)
 	if err != nil {
 		panic(fmt.Sprintf("api: internal error: %v", err))
 	}
-	answerWith(w, status, body)
+	return body
 }
 
 // answerWith writes a document that is JSON already.
@@ -260,14 +265,13 @@ var (
 	sameOrigin = []string{"same-origin"}
 )
 
-// setHeaders sets the headers that all answers have, and the deadline for sending.
+// setHeaders sets the headers that all answers have.
 func setHeaders(w http.ResponseWriter, kind string) {
 	h := w.Header()
 	if h["Content-Type"] = jsonType; kind != jsonType[0] {
 		h.Set("Content-Type", kind)
 	}
 	h["Cache-Control"], h["X-Content-Type-Options"], h["Cross-Origin-Resource-Policy"] = noStore, noSniff, sameOrigin
-	extendDeadline(w)
 }
 
 // setStreamHeaders sets the headers of an endless answer. Proxies must forward it at once
@@ -276,18 +280,4 @@ func setStreamHeaders(w http.ResponseWriter, kind string) {
 	setHeaders(w, kind)
 	w.Header().Set("Cache-Control", "no-store, no-transform")
 	w.Header().Set("X-Accel-Buffering", "no")
-}
-
-// extendDeadline gives the connection time for the next piece. An error means that the connection
-// is closed, or that this is a test without deadlines.
-func extendDeadline(w http.ResponseWriter) {
-	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTimeout))
-}
-
-// deadlineWriter extends the deadline for each piece.
-type deadlineWriter struct{ w http.ResponseWriter }
-
-func (d deadlineWriter) Write(data []byte) (int, error) {
-	extendDeadline(d.w)
-	return d.w.Write(data)
 }

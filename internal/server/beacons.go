@@ -42,9 +42,9 @@ func (s *Server) getBeacons(w *reply, r *http.Request) error {
 	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return s.source.WaitBeacon(ctx, to) }); err != nil {
 		return err
 	}
-	reserved := s.others.reserve(w)
-	if !reserved.acquire(1) {
-		return s.others.full("too many requests are in progress on this node")
+	reserved, err := s.admitReader(w, s.others, "too many requests are in progress on this node")
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
 	list := api.Beacons{Beacons: []api.Beacon{}}

@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"abad/api"
+	"abad/batch"
 	"abad/coin"
 	"abad/internal/logstore"
 	"abad/ledger"
@@ -115,9 +116,11 @@ func uncertified(height uint64) error {
 		withHint("it follows the block within moments, if enough nodes are up; retry")
 }
 
-// maxFollowers is how many followers can be sent blocks at once. Each answer has a batch in memory,
-// which has up to 8 MiB. Those that wait for the next block do not count.
-const maxFollowers = 16
+// maxFollowers returns how many followers and backups can be sent blocks at once. Each answer has a batch in memory,
+// and all may use a quarter of it. Those that wait for the next block do not count.
+func maxFollowers() int64 { return int64(max(4, min(16, usableMemory()/4/batch.MaxSize))) }
+
+const manyFollowers = "too many followers and backups are reading this node's log"
 
 // getBlocks sends a follower the next blocks with everything in them, see package follow. It
 // verifies all of it.
@@ -141,9 +144,9 @@ func (s *Server) getBlocks(w *reply, r *http.Request) error {
 	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return s.source.WaitCertificate(ctx, from) }); err != nil {
 		return err
 	}
-	reserved := s.followers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.followers.full("too many followers are reading this node's log")
+	reserved, err := s.admitReader(w, s.followers, manyFollowers)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
 	setStreamHeaders(w, "application/octet-stream")
@@ -155,7 +158,7 @@ func (s *Server) getBlocks(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	polite := &politeWriter{to: deadlineWriter{w}, turn: turn, end: end}
+	polite := &politeWriter{to: w, turn: turn, end: end}
 	defer func() { polite.end() }()
 	out := bufio.NewWriterSize(polite, pieceBytes)
 	if err := s.source.Send(out, from, values); err != nil {

@@ -204,7 +204,10 @@ func (s *Server) answerBulk(patient context.Context, w *reply, r *http.Request, 
 		if out = s.appendLine(out, line, receipt, pending); len(out) < bulkPiece && i+1 < len(b.lines) {
 			continue
 		}
-		if sendPiece(w, api.BulkType, out) != nil {
+		if w.status == 0 {
+			setHeaders(w, api.BulkType)
+		}
+		if _, err := w.Write(out); err != nil {
 			return nil // the client has gone
 		}
 		out = out[:0]

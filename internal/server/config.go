@@ -75,7 +75,7 @@ func (c Config) validate() error {
 	if c.Node == nil && c.Follower == nil {
 		return fmt.Errorf("api config: Node: is missing")
 	}
-	if c.Limits.Connections < 0 || c.Limits.Waiting < 0 || c.Limits.Watching < 0 || c.Limits.Bodies < 0 || c.Limits.Readers < 0 || c.Limits.Requests < 0 || c.Limits.TokenBytes < 0 {
+	if c.Limits.Connections < 0 || c.Limits.Waiting < 0 || c.Limits.Watching < 0 || c.Limits.Bodies < 0 || c.Limits.Readers < 0 || c.Limits.Answers < 0 || c.Limits.Requests < 0 || c.Limits.TokenBytes < 0 {
 		return fmt.Errorf("api config: Limits: a limit is negative: %+v", c.Limits)
 	}
 	if c.Listener != nil {

@@ -47,6 +47,7 @@ func (cs *conns) Accept() (net.Conn, error) {
 		}
 		return nil, err
 	}
+	limitUnsent(inner)
 	c := &conn{Conn: inner, of: cs, from: access.Origin(inner.RemoteAddr().String()), expected: preface}
 	cs.mu.Lock()
 	cs.open++

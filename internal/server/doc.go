@@ -105,8 +105,8 @@
 // # What clients can cost
 //
 // [Limits] or a constant bounds everything: connections, waiting submissions, bodies in memory,
-// readers, and blocks in memory. Headers, bodies and answers have deadlines. A reader gets the log
-// piece by piece, and a slow one holds only one piece. Requests over a limit do not wait, but get
+// readers, and blocks in memory. Headers, bodies and each piece of an answer have deadlines. A reader gets
+// even a large value piece by piece, and a slow one holds only a piece; see reference.go. Requests over a limit do not wait, but get
 // 429 at once.
 //
 // A limit is for one client, which is a token or an address; see [Limits]. Reading, submitting and

@@ -21,6 +21,8 @@ const (
 	Heartbeat         = heartbeat
 	ReadTimeout       = readTimeout
 	WriteTimeout      = writeTimeout
+	StallTime         = stallTime
+	InlineBytes       = inlineBytes
 	IdleTimeout       = idleTimeout
 	StatusTimeout     = statusTimeout
 	LingerPause       = lingerPause
@@ -62,6 +64,9 @@ func (s *Server) Paths() map[string][]string {
 
 // Needed returns the role that a method of a path requires.
 func Needed(path, method string) access.Role { return needed(path, method) }
+
+// Answers returns the bytes that compressors and long pages hold.
+func (s *Server) Answers() int64 { return s.answers.Used() }
 
 // Short returns the number of short requests in progress.
 func (s *Server) Short() int64 { return s.others.Used() }

@@ -30,8 +30,11 @@ type Limits struct {
 	// until the node has its value.
 	Bodies int64
 	// Readers is the number of pages and streams of the log being sent; 0: 256, and at most a 40th
-	// of the connections. Each needs up to 64 KiB, or one value if that is larger.
+	// of the connections. Each needs a few pieces of 64 KiB, however large the values are.
 	Readers int
+	// Answers is how many bytes compressors and long pages of topics may hold; 0: 64 MiB, and at most
+	// a 16th of the memory. Beyond that, answers are not compressed and pages are short.
+	Answers int64
 	// Requests is the number of all other requests, which are short; 0: 256, and at most a 40th of
 	// the connections. Some of them wait for the node's driver.
 	Requests int
@@ -51,6 +54,7 @@ func (l Limits) withDefaults() Limits {
 	l.Readers = cmp.Or(l.Readers, max(1, min(256, l.Connections/40)))
 	l.Requests = cmp.Or(l.Requests, max(1, min(256, l.Connections/40)))
 	l.Bodies = cmp.Or(l.Bodies, int64(min(32<<20, usableMemory()/32)))
+	l.Answers = cmp.Or(l.Answers, int64(min(64<<20, usableMemory()/16)))
 	return l
 }
 

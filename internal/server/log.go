@@ -52,9 +52,9 @@ func (s *Server) getLog(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
 	w.Header().Set(api.ClusterHeader, s.source.Cluster().String())
@@ -64,7 +64,7 @@ func (s *Server) getLog(w *reply, r *http.Request) error {
 // writePage sends a page piece by piece while it reads the log.
 func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limit int, records bool) error {
 	buf := make([]byte, 0, pieceBytes)
-	sent, count, sealed := 0, 0, 0
+	sent, count, sealed, large := 0, 0, 0, false
 	with, patience := extras{records: records}, pageWait
 	for more := true; more; {
 		more = false
@@ -76,6 +76,10 @@ func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limi
 			if len(buf) > 0 && len(buf)+size > pieceBytes {
 				more = true
 				return false
+			}
+			if size > pieceBytes {
+				e, large = byReference(e), true
+				sent += size
 			}
 			buf = e.Append(appendSeparator(buf, count))
 			if count++; e.Sealed != "" {
@@ -101,11 +105,14 @@ func (s *Server) writePage(w *reply, ctx context.Context, pos api.Position, limi
 		if !more {
 			buf = s.endPage(buf, count, pos)
 		}
-		if err := sendPiece(w, "application/json", buf); err != nil {
-			return nil // the client has gone
+		if w.status == 0 {
+			setHeaders(w, "application/json")
+		}
+		if err := s.sendPiece(ctx, w, buf, large); err != nil {
+			return err
 		}
 		sent += len(buf)
-		buf = buf[:0]
+		buf, large = buf[:0], false
 	}
 	return nil
 }
@@ -133,12 +140,10 @@ func (s *Server) endPage(buf []byte, count int, next api.Position) []byte {
 	return append(buf, "}\n"...)
 }
 
-// sendPiece writes a piece of a longer answer.
-func sendPiece(w *reply, kind string, piece []byte) error {
-	if w.status == 0 {
-		setHeaders(w, kind)
-	} else {
-		extendDeadline(w)
+// sendPiece writes a piece of a longer answer. If it is large, it may have references.
+func (s *Server) sendPiece(ctx context.Context, w *reply, piece []byte, large bool) error {
+	if large {
+		return s.expand(ctx, w, piece)
 	}
 	_, err := w.Write(piece)
 	return err
@@ -165,16 +170,16 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
 	if err := s.canStream(r, from, with); err != nil {
 		return err
 	}
 	w.Header().Set(api.ClusterHeader, s.source.Cluster().String())
-	if err := sendEvents(w, []byte(streamHead)); err != nil || r.Method == http.MethodHead {
+	if err := s.sendEvents(r.Context(), w, []byte(streamHead), false); err != nil || r.Method == http.MethodHead {
 		return nil
 	}
 	err = s.streamValues(r.Context(), w, from, with)
@@ -183,7 +188,7 @@ func (s *Server) getStream(w *reply, r *http.Request) error {
 	}
 	if errors.Is(err, logstore.ErrPruned) {
 		document, _ := json.Marshal(s.explain(s.cannotRead(err)).document(w)) // it has only texts and numbers
-		_ = sendEvents(w, fmt.Appendf(nil, "event: gap\ndata: %s\n\n", document))
+		_ = s.sendEvents(r.Context(), w, fmt.Appendf(nil, "event: gap\ndata: %s\n\n", document), false)
 		return nil
 	}
 	return err
@@ -255,9 +260,13 @@ func (s *Server) streamValues(ctx context.Context, w *reply, pos api.Position, w
 	buf, sent, summed := make([]byte, 0, pieceBytes), time.Now(), uint64(0)
 	for {
 		buf = buf[:0]
+		large := false
 		next, err := s.reader.walk(ctx, pos, with, func(e api.Entry) bool {
-			if len(buf) > 0 && len(buf)+e.Size()+eventAround > pieceBytes {
-				return false
+			if len(buf)+e.Size()+eventAround > pieceBytes {
+				if len(buf) > 0 {
+					return false
+				}
+				e, large = byReference(e), true
 			}
 			if with.blocks && e.Block != summed {
 				buf, summed = s.appendSummary(buf, e.Block), e.Block
@@ -281,7 +290,7 @@ func (s *Server) streamValues(ctx context.Context, w *reply, pos api.Position, w
 			buf = append(buf, ":\n\n"...)
 		}
 		if len(buf) > 0 {
-			if sendEvents(w, buf) != nil {
+			if s.sendEvents(ctx, w, buf, large) != nil {
 				return nil
 			}
 			sent = time.Now()
@@ -343,14 +352,14 @@ func appendEvent(buf []byte, e api.Entry) []byte {
 	return append(buf, "\n\n"...)
 }
 
-// sendEvents writes a piece and flushes it.
-func sendEvents(w *reply, piece []byte) error {
+// sendEvents is sendPiece for a stream, which flushes.
+func (s *Server) sendEvents(ctx context.Context, w *reply, piece []byte, large bool) error {
 	if w.status == 0 {
 		setStreamHeaders(w, "text/event-stream")
+		w.WriteHeader(http.StatusOK)
 	}
-	extendDeadline(w)
-	if _, err := w.Write(piece); err != nil {
+	if err := s.sendPiece(ctx, w, piece, large); err != nil {
 		return err
 	}
-	return http.NewResponseController(w).Flush()
+	return w.FlushError()
 }

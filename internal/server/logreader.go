@@ -30,6 +30,7 @@ const (
 type logReader struct {
 	source Source
 	slots  chan struct{}
+	limit  int // of size
 
 	// crowded reports whether there are so many readers that they must leave time to the node.
 	crowded func() bool
@@ -75,7 +76,7 @@ func readSlots() int { return max(1, runtime.GOMAXPROCS(0)/2) }
 const crowdedPause = 3
 
 func newLogReader(source Source, crowded func() bool) *logReader {
-	return &logReader{source: source, slots: make(chan struct{}, readSlots()), crowded: crowded, kept: map[uint64]*loadedBlock{}}
+	return &logReader{source: source, slots: make(chan struct{}, readSlots()), limit: int(min(keptBytes, usableMemory()/4)), crowded: crowded, kept: map[uint64]*loadedBlock{}}
 }
 
 // awaitTurn waits for a slot. The caller must end its turn. With many readers the slot then stays taken for
@@ -156,6 +157,41 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, with extras, vis
 		pos = api.Position{Block: pos.Block + 1}
 	}
 	return pos, nil
+}
+
+// content returns a value, or its text. Callers must not keep it while they wait, or the cache would not bound the memory.
+func (r *logReader) content(ctx context.Context, pos api.Position, text bool) (data []byte, err error) {
+	if data = r.cached(pos, text); data != nil {
+		return data, nil
+	}
+	_, err = r.walk(ctx, pos, extras{records: true, pending: true}, func(e api.Entry) bool {
+		if data = e.Value; text {
+			data = e.Text
+		}
+		return false
+	})
+	if err == nil && len(data) == 0 {
+		err = logstore.ErrNotFound
+	}
+	return data, err
+}
+
+// cached is content for what needs no work, and so no turn. Otherwise it returns nil.
+func (r *logReader) cached(pos api.Position, text bool) []byte {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	l := r.kept[pos.Block]
+	if l == nil || !l.done {
+		return nil
+	}
+	r.uses++
+	if l.used = r.uses; !text {
+		return l.values[pos.Index].Payload
+	}
+	if u, known := l.opened.Load(pos.Index); known {
+		return u.(logstore.Unsealed).Text
+	}
+	return nil
 }
 
 // unseal opens a value of a block, once for all readers.
@@ -249,7 +285,7 @@ func (r *logReader) evict(l *loadedBlock) {
 		return
 	}
 	r.size += l.size
-	for len(r.kept) > keptBlocks || r.size > keptBytes {
+	for len(r.kept) > keptBlocks || r.size > r.limit {
 		oldest := l
 		for _, k := range r.kept {
 			if k.done && k != l && (oldest == l || k.used < oldest.used) {

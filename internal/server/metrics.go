@@ -115,15 +115,23 @@ type refusals struct {
 	counts *prometheus.CounterVec
 	log    *slog.Logger
 	lines  *pace.Throttle[string] // by reason
+	cuts   *pace.Throttle[string] // by client
 }
 
 func newRefusals(log *slog.Logger) refusals {
 	return refusals{
 		counts: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "abad_api_refused_total",
-			Help: "Requests and connections refused by the API. The limit label is the limit that was reached (waiting, watching, bodies, readers, requests, profiles, connections, budget) or the access check that failed (token, origin, host, proxy). The client label is a token, this machine or elsewhere.",
+			Help: "Requests and connections refused by the API. The limit label is the limit that was reached (waiting, watching, bodies, readers, followers, requests, profiles, connections, budget) or the access check that failed (token, origin, host, proxy). The client label is a token, this machine or elsewhere.",
 		}, []string{"limit", "client"}),
-		log: log, lines: &pace.Throttle[string]{Period: refusalLogPause},
+		log: log, lines: &pace.Throttle[string]{Period: refusalLogPause}, cuts: &pace.Throttle[string]{Period: refusalLogPause},
+	}
+}
+
+// cutOff logs why an answer ends early. Each client has its own lines, so that it can find them.
+func (r refusals) cutOff(w *reply, why string, args ...any) {
+	if due, skipped := r.cuts.Allow(w.client, time.Now()); due {
+		r.log.Warn(why, append([]any{"client", w.client, "request", w.id, "path", short(w.path), "times", skipped + 1}, args...)...)
 	}
 }
 

@@ -20,9 +20,14 @@ import (
 // getBackup streams a copy of the store. The copy ends with a digest, so a truncated one is
 // detected.
 func (s *Server) getBackup(w *reply, r *http.Request) error {
+	reserved, err := s.admitReader(w, s.followers, manyFollowers)
+	if err != nil {
+		return err
+	}
+	defer reserved.release()
 	setStreamHeaders(w, "application/octet-stream")
 	w.Header().Set("Content-Disposition", `attachment; filename="abad.backup"`)
-	return s.conf.Node.Backup(deadlineWriter{w})
+	return s.conf.Node.Backup(w)
 }
 
 var levels = []string{"debug", "info", "warn", "error"}
@@ -93,7 +98,6 @@ func (s *Server) getProfile(w *reply, r *http.Request) error {
 		return s.profiling.full("a profile is being taken")
 	}
 	defer reserved.release()
-	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(maxProfile + writeTimeout))
 	w.Header().Set("Cache-Control", "no-store")
 	serve(w, r)
 	return nil

@@ -35,15 +35,18 @@ func (s *Server) getEntry(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
 	var entry []byte
 	read := func(with extras) error {
 		_, err := s.reader.walk(r.Context(), pos, with, func(e api.Entry) bool {
 			if e.Block == pos.Block && e.Index == pos.Index {
+				if e.Size() > pieceBytes {
+					e = byReference(e)
+				}
 				entry = e.Append(nil)
 			}
 			return false
@@ -63,6 +66,5 @@ func (s *Server) getEntry(w *reply, r *http.Request) error {
 		return s.cannotRead(err)
 	}
 	w.Header().Set(api.ClusterHeader, s.source.Cluster().String())
-	answerWith(w, http.StatusOK, entry)
-	return nil
+	return s.answerExpanded(r.Context(), w, entry)
 }

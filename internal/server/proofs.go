@@ -1,6 +1,7 @@
 package server
 
 import (
+	"bytes"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -44,8 +45,7 @@ func (s *Server) answerProof(w *reply, r *http.Request, pos api.Position) error 
 	if err != nil {
 		return s.cannotRead(err)
 	}
-	answer(w, http.StatusOK, document)
-	return nil
+	return s.answerExpanded(r.Context(), w, marshal(document))
 }
 
 func (s *Server) awaitCertificate(r *http.Request, height uint64) error {
@@ -60,20 +60,25 @@ func (s *Server) awaitCertificate(r *http.Request, height uint64) error {
 }
 
 func (s *Server) prove(w *reply, r *http.Request, pos api.Position) (api.Proof, error) {
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return api.Proof{}, s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return api.Proof{}, err
 	}
 	defer reserved.release()
 	v, p, err := s.source.Prove(r.Context(), pos.Block, pos.Index)
 	if err != nil {
 		return api.Proof{}, err
 	}
-	indexProof, err := s.proveIndex(r.Context(), pos.Block)
-	return api.Proof{
-		Block: pos.Block, Index: pos.Index, ID: v.ID, Value: v.Payload,
-		Key: hex.EncodeToString(p.Key), Proof: p.Encode(), IndexProof: indexProof, Endorsement: p.Endorsement.Encode(),
-	}, err
+	document := api.Proof{
+		Block: pos.Block, Index: pos.Index, ID: v.ID, Key: hex.EncodeToString(p.Key), Proof: p.Encode(), Endorsement: p.Endorsement.Encode(),
+	}
+	if len(v.Payload) > inlineBytes {
+		document.Value = refer(pos, v.Payload, false)
+	} else {
+		document.Value = bytes.Clone(v.Payload) // or its whole batch would stay in memory during the wait for a turn
+	}
+	document.IndexProof, err = s.proveIndex(r.Context(), pos.Block)
+	return document, err
 }
 
 // proveIndex reads the whole block, and so takes turns with the other readers.
@@ -94,9 +99,9 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
 	v, p, err := s.source.Prove(r.Context(), pos.Block, pos.Index)
@@ -122,6 +127,8 @@ func (s *Server) getCheck(w *reply, r *http.Request) error {
 	if err := p.Verify(key, v); err != nil {
 		document.Valid, document.Error = false, short(err.Error())
 	}
-	answer(w, http.StatusOK, document)
-	return nil
+	if document.Size() > pieceBytes {
+		document.Entry = byReference(document.Entry)
+	}
+	return s.answerExpanded(r.Context(), w, marshal(document))
 }

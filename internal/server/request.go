@@ -32,6 +32,7 @@ type exchange struct {
 	lease  lease
 	values [2]string // room for [reply.setHeader]
 	set    int
+	sending
 
 	mu    sync.Mutex
 	under http.ResponseWriter // that of net/http; nil once the handler has returned
@@ -60,6 +61,7 @@ func (e *exchange) end() {
 type reply struct {
 	http.ResponseWriter
 	status int
+	gzip   *reservation // set if this reply writes to a compressor, and so to the other one
 	*exchange
 }
 
@@ -80,6 +82,11 @@ func (r *reply) WriteHeader(status int) {
 	if r.status == 0 {
 		r.status = status
 	}
+	if r.gzip != nil {
+		r.reserveGzip()
+	} else {
+		r.extendDeadline()
+	}
 	if r.body.err != io.EOF && !r.shared {
 		r.Header().Set("Connection", "close") // otherwise the rest of the body could be read as a request
 	}
@@ -96,7 +103,10 @@ func (r *reply) Write(data []byte) (int, error) {
 			return 0, err
 		}
 	}
-	return r.ResponseWriter.Write(data)
+	if r.gzip != nil {
+		return r.ResponseWriter.Write(data)
+	}
+	return r.send(data)
 }
 
 // ServeHTTP answers one request in the same way as [Server.Run]. It refuses foreign requests, turns
@@ -110,7 +120,9 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}{exchange: exchange{id: requestID(r), conn: connOf(r), shared: r.ProtoMajor > 1, under: w}}
 	out := &both.reply
 	out.ResponseWriter, out.exchange = w, &both.exchange
+	out.senders, out.path = &s.senders, r.URL.Path
 	defer out.end()
+	defer s.senders.remove(out.exchange)
 	if out.conn != nil {
 		out.client = out.conn.from
 	} else {

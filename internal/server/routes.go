@@ -157,7 +157,7 @@ func (s *Server) routes() http.Handler {
 	table := s.table()
 	for path, m := range table {
 		count := s.requests.of(path)
-		serve := withGzip(path, s.dispatch(path, m))
+		serve := s.withGzip(path, s.dispatch(path, m))
 		mux.HandleFunc(path, func(w http.ResponseWriter, r *http.Request) {
 			out := w.(*reply)
 			defer func() { count(out.status) }()
@@ -241,7 +241,7 @@ func aboutTheNode(path string) bool {
 
 // ownLimit paths have their own limits. All others share one.
 var ownLimit = map[string]bool{
-	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/bulk": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true,
+	"/healthz": true, "/readyz": true, "/v1/values": true, "/v1/values/stream": true, "/v1/bulk": true, "/v1/log": true, "/v1/log/stream": true, "/v1/blocks": true, "/v1/backup": true,
 	"/v1/beacons": true, "/{chain}/public/{round}": true, "/v1/decisions/{name...}": true, "/v1/agreements/{name...}": true, "/v1/attestations/{name...}": true,
 	"/tlog/tile/{path...}": true, "/tlog/add-checkpoint": true, "/v1/values/{id}/tlog-proof": true, "/v1/topics": true, topicPath: true, topicStreamPath: true,
 }
@@ -252,9 +252,9 @@ func (s *Server) counted(path string, h handle) handle {
 		return h
 	}
 	return func(w *reply, r *http.Request) error {
-		reserved := s.others.reserve(w)
-		if !reserved.acquire(1) {
-			return s.others.full("too many requests are in progress on this node")
+		reserved, err := s.admitReader(w, s.others, "too many requests are in progress on this node")
+		if err != nil {
+			return err
 		}
 		defer reserved.release()
 		return h(w, r)
@@ -270,7 +270,6 @@ func (s *Server) servePage(mux *http.ServeMux) {
 	for path, file := range s.conf.Page {
 		count := s.requests.of(pageRoute)
 		serve := s.dispatch("/", methods{http.MethodGet: func(w *reply, r *http.Request) error {
-			extendDeadline(w)
 			file.ServeHTTP(w, r)
 			return nil
 		}})
@@ -324,7 +323,7 @@ func streamed(path string) bool {
 }
 
 // withGzip wraps a handler whose answers may be compressed.
-func withGzip(path string, next func(w *reply, r *http.Request)) func(w *reply, r *http.Request) {
+func (s *Server) withGzip(path string, next func(w *reply, r *http.Request)) func(w *reply, r *http.Request) {
 	if streamed(path) {
 		return next
 	}
@@ -340,8 +339,28 @@ func withGzip(path string, next func(w *reply, r *http.Request)) func(w *reply, 
 		}
 	}
 	return func(w *reply, r *http.Request) {
+		memory := reservation{of: s.answers, conn: w.conn}
+		defer memory.release()
 		wrapGzip(http.HandlerFunc(func(inner http.ResponseWriter, r *http.Request) {
-			next(&reply{ResponseWriter: inner, exchange: w.exchange}, r)
+			next(&reply{ResponseWriter: inner, gzip: &memory, exchange: w.exchange}, r)
 		})).ServeHTTP(w, r)
+	}
+}
+
+// gzipBytes is the memory of a compressor.
+const gzipBytes = 1 << 20
+
+// reserveGzip reserves memory for a compressor, if the answer may get one. Without memory it is sent as it is.
+func (r *reply) reserveGzip() {
+	if _, accepted := r.ResponseWriter.(*gzhttp.GzipResponseWriter); !accepted {
+		return
+	}
+	if length := r.Header().Get("Content-Length"); length != "" {
+		if n, _ := strconv.Atoi(length); n < gzipMin {
+			return
+		}
+	}
+	if r.gzip.client = r.client; !r.gzip.acquire(gzipBytes) {
+		r.Header().Set(gzhttp.HeaderNoCompression, "true")
 	}
 }

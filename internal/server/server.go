@@ -21,8 +21,11 @@ import (
 const (
 	// readTimeout is enough for a body of 1 MiB at 35 kB/s.
 	readTimeout = 30 * time.Second
-	// writeTimeout is enough for a piece of the log, or a value of 1 MiB in base64, at 50 kB/s.
-	writeTimeout = 30 * time.Second
+	// writeTimeout is how long a client has for a piece of an answer. It has room for a program that waits for a
+	// passphrase, and for a slow reader whose kernel asks for more only in large steps.
+	writeTimeout = 5 * time.Minute
+	// stallTime replaces writeTimeout when another request needs the reader's place, see [senders.makeRoom].
+	stallTime = 30 * time.Second
 	// idleTimeout is longer than the 90 s after which Go's clients close idle connections. So the
 	// server never closes one just as a request arrives. It also applies to the first header: a
 	// browser opens connections before it needs them, and on a busy machine uses them much later.
@@ -50,9 +53,11 @@ type Server struct {
 	waiting   *quota // submissions
 	watchers  *quota // requests that wait for decisions, agreements and attestations
 	readers   *quota // pages and streams
-	followers *quota // that are being sent blocks
+	followers *quota // that are being sent blocks, and backups
 	others    *quota // all other requests
 	profiling *quota
+	answers   *quota // bytes
+	senders   senders
 
 	bodies *incomingBodies
 
@@ -100,12 +105,14 @@ func New(conf Config) (*Server, error) {
 		watchers:  newQuota("watching", 2*int64(conf.Limits.Watching)),
 		bodies:    newIncomingBodies(2 * max(conf.Limits.Bodies, largestCost(maxValue))),
 		readers:   newQuota("readers", 2*int64(conf.Limits.Readers)),
-		followers: newQuota("followers", maxFollowers),
+		followers: newQuota("followers", maxFollowers()),
 		others:    newQuota("requests", 2*int64(conf.Limits.Requests)),
 		profiling: newQuota("profiles", 1),
+		answers:   newQuota("answers", 2*conf.Limits.Answers),
 
 		requests: newRequests(),
 	}
+	s.senders.refused, s.senders.all = s.refused, map[*exchange]struct{}{}
 	s.reader = newLogReader(source, s.crowded)
 	for _, origin := range conf.Origins {
 		if err := s.origins.AddTrustedOrigin(origin); err != nil {

@@ -107,9 +107,9 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 	if err != nil {
 		return problemf(http.StatusNotFound, "%s", err).withHint("names are like tile/0/000, tile/1/x001/234.p/5 and tile/entries/000")
 	}
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
 	content, err := s.conf.Tlog.Tile(t)
@@ -126,7 +126,7 @@ func (s *Server) getTile(w *reply, r *http.Request) error {
 	w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
 	w.Header().Set("Accept-Ranges", "none") // a bundle is checked as a whole
 	w.Header().Set("Content-Length", strconv.FormatInt(content.Size(), 10))
-	if r.Method != http.MethodHead && content.Send(deadlineWriter{w}) != nil {
+	if r.Method != http.MethodHead && content.Send(w) != nil {
 		panic(http.ErrAbortHandler) // compressed, it has no length by which the client would notice
 	}
 	return nil

@@ -106,17 +106,31 @@ func (s *Server) getTopic(w *reply, r *http.Request) error {
 	if err := s.waitAtMost(w, r, wait, func(ctx context.Context) error { return t.WaitEntries(ctx, q) }); err != nil {
 		return err
 	}
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
 	confirmed, _ := freshAt(r)
-	page, err := t.Page(r.Context(), q, topics.Read{Height: max(least, confirmed), Proof: proved, Turn: s.readersTurn})
-	if err == nil {
-		answer(w, http.StatusOK, page)
+	memory := s.answers.reserve(w)
+	defer memory.release()
+	read := s.topicRead(memory)
+	read.Height, read.Proof = max(least, confirmed), proved
+	page, err := t.Page(r.Context(), q, read)
+	if err != nil {
+		return err
 	}
-	return err
+	return s.answerExpanded(r.Context(), w, marshal(page))
+}
+
+// topicRead reads a page that takes its memory from a reservation, and has references in place of large values.
+func (s *Server) topicRead(memory *reservation) topics.Read {
+	return topics.Read{Turn: s.readersTurn, Room: room(memory), Replace: func(e api.TopicEntry) []byte {
+		if len(e.Value) <= inlineBytes {
+			return e.Value
+		}
+		return refer(api.Position{Block: e.Block, Index: e.Index}, e.Value, false)
+	}}
 }
 
 // readersTurn is [topics.Read].Turn.
@@ -137,14 +151,16 @@ func (s *Server) getTopicStream(w *reply, r *http.Request) error {
 			return problemf(http.StatusBadRequest, "the header Last-Event-ID: %q is not a number", short(last))
 		}
 	}
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
+	memory := s.answers.reserve(w)
+	defer memory.release()
 	ctx, t := r.Context(), s.source.Topics()
 	for events := []byte(streamHead); ; events = []byte(":\n\n") {
-		page, err := t.Page(ctx, q, topics.Read{Turn: s.readersTurn})
+		page, err := t.Page(ctx, q, s.topicRead(memory))
 		if w.status != 0 && (ctx.Err() != nil || s.explain(err) != nil) {
 			return nil // the client continues after its last event
 		} else if err != nil {
@@ -154,10 +170,11 @@ func (s *Server) getTopicStream(w *reply, r *http.Request) error {
 			document, _ := json.Marshal(e) // it has only texts and numbers
 			events = fmt.Appendf(events, "id: %d\nevent: entry\ndata: %s\n\n", page.Offset+uint64(i)+1, document)
 		}
-		if sendEvents(w, events) != nil || r.Method == http.MethodHead {
+		q = q.After(page)
+		if s.sendEvents(ctx, w, events, true) != nil || r.Method == http.MethodHead {
 			return nil
 		}
-		q = q.After(page)
+		memory.release()
 		_ = waitUntil(ctx, time.Now().Add(heartbeat), func(ctx context.Context) error { return t.WaitEntries(ctx, q) }) // the next page has the error
 		_ = s.slowDown(ctx)
 	}
@@ -172,12 +189,14 @@ func (s *Server) listTopics(w *reply, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	reserved := s.readers.reserve(w)
-	if !reserved.acquire(1) {
-		return s.readers.full(manyReaders)
+	reserved, err := s.admitReader(w, s.readers, manyReaders)
+	if err != nil {
+		return err
 	}
 	defer reserved.release()
-	list, err := s.source.Topics().List(r.Context(), q.Get("prefix"), q.Get("after"), min(limit, api.MaxEntries), s.readersTurn)
+	memory := s.answers.reserve(w)
+	defer memory.release()
+	list, err := s.source.Topics().List(r.Context(), q.Get("prefix"), q.Get("after"), min(limit, api.MaxEntries), s.topicRead(memory))
 	if err == nil {
 		answer(w, http.StatusOK, list)
 	}

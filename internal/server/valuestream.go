@@ -101,7 +101,6 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 		return nil // the client has gone
 	}
 	if err := st.run(ctx, func(piece []byte) error {
-		extendDeadline(w)
 		_, err := w.Write(piece)
 		return errors.Join(err, control.Flush())
 	}); err != nil {

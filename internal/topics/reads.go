@@ -156,7 +156,16 @@ type Read struct {
 	Height uint64 // the page must be of this block or a later one
 	Proof  bool
 	Turn   Turn
+	// Room learns about how many bytes each item of a page has, and reports whether another may follow. Nil: always.
+	Room func(bytes int) bool
+	// Replace returns what the page has in place of an entry's value. Nil: the value.
+	Replace func(api.TopicEntry) []byte
 }
+
+// itemBytes is about the size of an entry or a topic, apart from its texts.
+const itemBytes = 256
+
+func (r Read) room(bytes int) bool { return r.Room == nil || r.Room(itemBytes+bytes) }
 
 // Page answers a query, as of the last block that the log has here. A proof is of an earlier one if too few nodes respond,
 // and the error can then be [ErrUnsigned].
@@ -166,7 +175,7 @@ func (s *Service) Page(ctx context.Context, q api.TopicQuery, r Read) (page api.
 	}
 	height := max(r.Height, s.conf.Reader.Height())
 	fill := func(v view, p *proof.TopicProof) error {
-		return r.Turn.run(ctx, func() (err error) { page, err = s.page(v, q, p); return err })
+		return r.Turn.run(ctx, func() (err error) { page, err = s.page(v, q, p, r); return err })
 	}
 	if !r.Proof {
 		err = s.read(ctx, height, func(v view) error { return fill(v, nil) })
@@ -198,7 +207,7 @@ func (v view) begin(q api.TopicQuery, list topictree.List) (uint64, error) {
 }
 
 // page completes p, unless that is nil.
-func (s *Service) page(v view, q api.TopicQuery, p *proof.TopicProof) (api.TopicPage, error) {
+func (s *Service) page(v view, q api.TopicQuery, p *proof.TopicProof, read Read) (api.TopicPage, error) {
 	page := api.TopicPage{Cluster: s.conf.Cluster, Topic: q.Topic, Writer: q.Writer, Changes: q.Changes, Height: v.height, Entries: []api.TopicEntry{}}
 	list, err := v.proveList(topictree.Selected(q.Topic, q.Writer, q.Changes), cmp.Or(p, new(proof.TopicProof)))
 	if page.Count = list.Count; err == nil {
@@ -208,7 +217,7 @@ func (s *Service) page(v view, q api.TopicQuery, p *proof.TopicProof) (api.Topic
 		return page, err
 	}
 	limit, size, values := min(cmp.Or(q.Limit, api.MaxEntries), api.MaxEntries), 0, s.conf.Reader.NewCursor()
-	for !page.End() && len(page.Entries) < limit && size < pageBytes && values.Work() < pageWork {
+	for room := true; room && !page.End() && len(page.Entries) < limit && size < pageBytes && values.Work() < pageWork; {
 		r, err := v.state.record(list.ID, page.Offset+uint64(len(page.Entries)))
 		if err != nil {
 			return page, err
@@ -217,7 +226,11 @@ func (s *Service) page(v view, q api.TopicQuery, p *proof.TopicProof) (api.Topic
 		if err != nil {
 			return page, err
 		}
-		page.Entries, size = append(page.Entries, e), size+len(e.Value)+len(e.Policy.Encode())
+		policy := len(e.Policy.Encode())
+		if size += len(e.Value) + policy; read.Replace != nil {
+			e.Value = read.Replace(e)
+		}
+		page.Entries, room = append(page.Entries, e), read.room(len(e.Header)+len(e.Value)+len(e.Signature)+policy)
 	}
 	if p != nil {
 		err = v.proveRange(list, page.Offset, len(page.Entries), p)
@@ -287,19 +300,19 @@ func (v view) settle(receipt *api.TopicReceipt) error {
 }
 
 // List returns the first topics whose names have a prefix, and come after another name.
-func (s *Service) List(ctx context.Context, prefix, after string, limit int, turn Turn) (found api.TopicList, err error) {
+func (s *Service) List(ctx context.Context, prefix, after string, limit int, r Read) (found api.TopicList, err error) {
 	if err := s.Enabled(); err != nil {
 		return found, err
 	}
 	err = s.read(ctx, s.conf.Reader.Height(), func(v view) error {
-		return turn.run(ctx, func() (err error) { found, err = v.topics(prefix, after, limit); return err })
+		return r.Turn.run(ctx, func() (err error) { found, err = v.topics(prefix, after, limit, r); return err })
 	})
 	return found, err
 }
 
-func (v view) topics(prefix, after string, limit int) (api.TopicList, error) {
+func (v view) topics(prefix, after string, limit int, r Read) (api.TopicList, error) {
 	found := api.TopicList{Topics: []api.Topic{}, Height: v.height}
-	for last, size := nameKey+after, 0; ; {
+	for last, size, room := nameKey+after, 0, true; ; {
 		keys, err := v.state.keys(nameKey+prefix, last, limit+1)
 		if err != nil || len(keys) == 0 {
 			return found, err
@@ -311,10 +324,11 @@ func (v view) topics(prefix, after string, limit int) (api.TopicList, error) {
 			} else if t.Version == 0 { // it is of a later block
 				continue
 			}
-			if found.More = len(found.Topics) == limit || size >= pageBytes; found.More {
+			if found.More = len(found.Topics) == limit || size >= pageBytes || !room; found.More {
 				return found, nil
 			}
-			found.Topics, size = append(found.Topics, t), size+len(t.Policy.Encode())
+			policy := len(t.Policy.Encode())
+			found.Topics, size, room = append(found.Topics, t), size+policy, r.room(len(t.Name)+policy)
 		}
 	}
 }

@@ -1,0 +1,133 @@
+package server
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/base64"
+	"encoding/binary"
+	"net/http"
+	"strconv"
+	"sync"
+
+	"abad/api"
+)
+
+// An answer never holds a large value. A short reference stands in for it, and is expanded piece by piece from the cache
+// of blocks that all readers share. So a reader needs the same memory whatever it reads, and however long it takes.
+
+// inlineBytes is the largest value that an answer holds itself: a piece in base64.
+const inlineBytes = pieceBytes / 4 * 3
+
+// reference names the last Size bytes of a value in the log, or of its text if it is sealed.
+type reference struct {
+	Mark [21]byte
+	At   api.Position
+	Size uint32
+	Text bool
+}
+
+// referenceBytes is the size of a reference. Like that of the mark, it is a multiple of three, so base64 adds no padding.
+const referenceBytes = 42
+
+// referenceMark begins every reference. It never leaves this process, so no client's value can pass for one.
+var (
+	referenceMark = [21]byte([]byte(rand.Text()))
+	encodedMark   = base64.StdEncoding.AppendEncode(nil, referenceMark[:])
+)
+
+// refer returns what to put into a document in place of data.
+func refer(at api.Position, data []byte, text bool) []byte {
+	encoded, _ := binary.Append(nil, binary.BigEndian, reference{referenceMark, at, uint32(len(data)), text}) // its size is fixed
+	return encoded
+}
+
+// byReference returns an entry with references in place of its value and its text.
+func byReference(e api.Entry) api.Entry {
+	if e.Value = refer(e.Position(), e.Value, false); len(e.Text) > 0 {
+		e.Text = refer(e.Position(), e.Text, true)
+	}
+	return e
+}
+
+// cutReference splits JSON around its first reference.
+func cutReference(document []byte) (before []byte, ref reference, after []byte, found bool) {
+	at := bytes.Index(document, encodedMark)
+	if at < 0 {
+		return document, ref, nil, false
+	}
+	end := at + referenceBytes/3*4
+	encoded, _ := base64.StdEncoding.AppendDecode(nil, document[at:end]) // refer has made it
+	var decoded reference
+	_, _ = binary.Decode(encoded, binary.BigEndian, &decoded)
+	return document[:at], decoded, document[end:], true
+}
+
+// answerExpanded answers with JSON that may have references.
+func (s *Server) answerExpanded(ctx context.Context, w *reply, document []byte) error {
+	document = append(document, '\n')
+	size := 0
+	for rest := document; len(rest) > 0; {
+		before, ref, after, _ := cutReference(rest)
+		size, rest = size+len(before)+base64.StdEncoding.EncodedLen(int(ref.Size)), after
+	}
+	setHeaders(w, "application/json")
+	w.Header()["Content-Length"] = []string{strconv.Itoa(size)}
+	if size == len(document) {
+		_, err := w.Write(document)
+		return err
+	}
+	return s.expand(ctx, w, document)
+}
+
+var pieces = sync.Pool{New: func() any { return new([pieceBytes]byte) }}
+
+// expand writes JSON with the values in place of their references.
+func (s *Server) expand(ctx context.Context, w *reply, document []byte) error {
+	for {
+		before, ref, after, found := cutReference(document)
+		if !found {
+			_, err := w.Write(document)
+			return err
+		}
+		if err := s.sendValue(ctx, w, before, ref); err != nil {
+			return err
+		}
+		document = after
+	}
+}
+
+// sendValue writes before, and then a value in base64. If it cannot be read at all, the answer can still be an error.
+func (s *Server) sendValue(ctx context.Context, w *reply, before []byte, ref reference) error {
+	buf := pieces.Get().(*[pieceBytes]byte)
+	defer pieces.Put(buf)
+	for sent := 0; sent < int(ref.Size); sent += inlineBytes {
+		piece, err := s.appendPiece(ctx, buf[:0], ref, sent)
+		if err != nil && w.status != 0 { // it has been pruned, for example; nothing can follow a part of a value
+			if ctx.Err() == nil {
+				s.refused.cutOff(w, "api cut off a reader because its value is no longer readable", "value", ref.At.String(), "err", err)
+			}
+			panic(http.ErrAbortHandler)
+		}
+		if err == nil && sent == 0 {
+			_, err = w.Write(before)
+		}
+		if err == nil {
+			_, err = w.Write(piece)
+		}
+		if err != nil {
+			return s.cannotRead(err)
+		}
+	}
+	return nil
+}
+
+// appendPiece appends the piece of a value that follows so many bytes.
+func (s *Server) appendPiece(ctx context.Context, buf []byte, ref reference, sent int) ([]byte, error) {
+	data, err := s.reader.content(ctx, ref.At, ref.Text)
+	if err != nil {
+		return nil, err
+	}
+	data = data[len(data)-int(ref.Size)+sent:]
+	return base64.StdEncoding.AppendEncode(buf, data[:min(len(data), inlineBytes)]), nil
+}
