@@ -180,7 +180,7 @@ func TestStreamReaders(t *testing.T) {
 		if p.srv.InUse()[2] != 2 {
 			t.Errorf("%v in use", p.srv.InUse())
 		}
-		time.Sleep(2 * server.IdleTimeout)
+		time.Sleep(server.WriteTimeout + server.IdleTimeout)
 		if p.srv.InUse()[2] != 1 {
 			t.Errorf("%v in use", p.srv.InUse())
 		}
