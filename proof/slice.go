@@ -16,7 +16,8 @@ import (
 // cut returns the Bao slice of a range of a batch. Package bao would hash one chunk after the other, which takes
 // several times as long.
 func cut(data []byte, begin, end int) []byte {
-	slice := binary.LittleEndian.AppendUint64(nil, uint64(len(data)))
+	// Each chunk brings a parent of 64 bytes. The rest is for the chunks at both ends, and for the path to them.
+	slice := binary.LittleEndian.AppendUint64(make([]byte, 0, (end-begin)*17/16+4*guts.ChunkSize), uint64(len(data)))
 	var subtree func(from, to int) [8]uint32
 	subtree = func(from, to int) [8]uint32 {
 		const wide = guts.MaxSIMD * guts.ChunkSize

@@ -53,6 +53,14 @@ func (s *Server) Kept() (count, size int) {
 	return len(s.reader.kept), size
 }
 
+// DropKept empties the cache, as other readers do.
+func (s *Server) DropKept() {
+	s.reader.mu.Lock()
+	defer s.reader.mu.Unlock()
+	clear(s.reader.kept)
+	s.reader.size = 0
+}
+
 // Paths returns the methods of each path.
 func (s *Server) Paths() map[string][]string {
 	list := map[string][]string{}

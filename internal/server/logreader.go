@@ -13,6 +13,7 @@ import (
 	"abad/internal/agree"
 	"abad/internal/logstore"
 	"abad/internal/outcome"
+	"abad/proof"
 	"abad/seal"
 )
 
@@ -36,16 +37,25 @@ type logReader struct {
 	crowded func() bool
 
 	mu   sync.Mutex
-	kept map[uint64]*loadedBlock
+	kept map[cacheKey]*loadedBlock
 	size int    // of all kept and loading blocks
 	uses uint64 // counts uses of kept blocks
 
 	furthest api.Position // see leads
 }
 
-// loadedBlock holds the values of a block, once ready is closed.
-type loadedBlock struct {
+// cacheKey names the values of a block, or the slice in the proof of one of them.
+type cacheKey struct {
 	height uint64
+	proved uint64 // 1 + the value's index; 0: the values
+}
+
+func sliceKey(pos api.Position) cacheKey { return cacheKey{pos.Block, pos.Index + 1} }
+
+// loadedBlock holds what its key names, once ready is closed.
+type loadedBlock struct {
+	cacheKey
+	slice  []byte
 	ready  chan struct{}
 	values []batch.Value
 	size   int
@@ -76,7 +86,7 @@ func readSlots() int { return max(1, runtime.GOMAXPROCS(0)/2) }
 const crowdedPause = 3
 
 func newLogReader(source Source, crowded func() bool) *logReader {
-	return &logReader{source: source, slots: make(chan struct{}, readSlots()), limit: int(min(keptBytes, usableMemory()/4)), crowded: crowded, kept: map[uint64]*loadedBlock{}}
+	return &logReader{source: source, slots: make(chan struct{}, readSlots()), limit: int(min(keptBytes, usableMemory()/4)), crowded: crowded, kept: map[cacheKey]*loadedBlock{}}
 }
 
 // awaitTurn waits for a slot. The caller must end its turn. With many readers the slot then stays taken for
@@ -159,13 +169,16 @@ func (r *logReader) walk(ctx context.Context, pos api.Position, with extras, vis
 	return pos, nil
 }
 
-// content returns a value, or its text. Callers must not keep it while they wait, or the cache would not bound the memory.
-func (r *logReader) content(ctx context.Context, pos api.Position, text bool) (data []byte, err error) {
-	if data = r.cached(pos, text); data != nil {
+// content returns a part of a value. Callers must not keep it while they wait, or the cache would not bound the memory.
+func (r *logReader) content(ctx context.Context, pos api.Position, of part) (data []byte, err error) {
+	if data = r.cached(pos, of); data != nil {
 		return data, nil
 	}
+	if of == slicePart {
+		return r.slice(ctx, pos)
+	}
 	_, err = r.walk(ctx, pos, extras{records: true, pending: true}, func(e api.Entry) bool {
-		if data = e.Value; text {
+		if data = e.Value; of == textPart {
 			data = e.Text
 		}
 		return false
@@ -177,21 +190,44 @@ func (r *logReader) content(ctx context.Context, pos api.Position, text bool) (d
 }
 
 // cached is content for what needs no work, and so no turn. Otherwise it returns nil.
-func (r *logReader) cached(pos api.Position, text bool) []byte {
+func (r *logReader) cached(pos api.Position, of part) []byte {
+	key := cacheKey{height: pos.Block}
+	if of == slicePart {
+		key = sliceKey(pos)
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	l := r.kept[pos.Block]
+	l := r.kept[key]
 	if l == nil || !l.done {
 		return nil
 	}
 	r.uses++
-	if l.used = r.uses; !text {
+	switch l.used = r.uses; of {
+	case payloadPart:
 		return l.values[pos.Index].Payload
+	case slicePart:
+		return l.slice
 	}
 	if u, known := l.opened.Load(pos.Index); known {
 		return u.(logstore.Unsealed).Text
 	}
 	return nil
+}
+
+// slice makes the slice of a proof again. It is always the same, unlike the rest of the proof.
+func (r *logReader) slice(ctx context.Context, pos api.Position) ([]byte, error) {
+	end, err := r.awaitTurn(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer end(0)
+	l := r.fetch(sliceKey(pos), func(l *loadedBlock) {
+		var p *proof.Proof
+		if _, p, l.err = r.source.Prove(context.WithoutCancel(ctx), pos.Block, pos.Index); l.err == nil { // others may wait for it
+			l.slice, l.size = p.Bytes, len(p.Bytes)
+		}
+	})
+	return l.slice, l.err
 }
 
 // unseal opens a value of a block, once for all readers.
@@ -237,34 +273,39 @@ func (r *logReader) pastEnd(pos api.Position) bool {
 	return err == nil && pos.Index >= block.Header.Values
 }
 
-// block returns a block, loaded or with an error. If several readers want the same block, one of them loads
-// it.
+// block returns a block, loaded or with an error.
 func (r *logReader) block(height uint64) *loadedBlock {
-	l, mine := r.find(height)
+	return r.fetch(cacheKey{height: height}, r.loadValues)
+}
+
+// fetch returns an entry of the cache. If several readers want the same one, one of them loads it.
+func (r *logReader) fetch(key cacheKey, load func(*loadedBlock)) *loadedBlock {
+	l, mine := r.find(key)
 	if mine {
-		r.load(l)
+		defer r.evict(l)
+		defer close(l.ready)
+		load(l)
+	} else {
+		<-l.ready
 	}
-	<-l.ready
 	return l
 }
 
-// find returns the entry of a block, and whether the caller must load it.
-func (r *logReader) find(height uint64) (l *loadedBlock, mine bool) {
+// find returns an entry, and whether the caller must load it.
+func (r *logReader) find(key cacheKey) (l *loadedBlock, mine bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.uses++
-	if l, ok := r.kept[height]; ok {
+	if l, ok := r.kept[key]; ok {
 		l.used = r.uses
 		return l, false
 	}
-	l = &loadedBlock{height: height, ready: make(chan struct{}), err: errLoad, used: r.uses}
-	r.kept[height] = l
+	l = &loadedBlock{cacheKey: key, ready: make(chan struct{}), err: errLoad, used: r.uses}
+	r.kept[key] = l
 	return l, true
 }
 
-func (r *logReader) load(l *loadedBlock) {
-	defer r.evict(l)
-	defer close(l.ready)
+func (r *logReader) loadValues(l *loadedBlock) {
 	l.values, l.err = r.source.Values(l.height)
 	for _, v := range l.values {
 		l.size += len(v.Payload) + valueOverhead
@@ -281,7 +322,7 @@ func (r *logReader) evict(l *loadedBlock) {
 	defer r.mu.Unlock()
 	l.done = true
 	if l.err != nil {
-		delete(r.kept, l.height)
+		delete(r.kept, l.cacheKey)
 		return
 	}
 	r.size += l.size
@@ -295,7 +336,7 @@ func (r *logReader) evict(l *loadedBlock) {
 		if oldest == l {
 			return
 		}
-		delete(r.kept, oldest.height)
+		delete(r.kept, oldest.cacheKey)
 		r.size -= oldest.size
 	}
 }

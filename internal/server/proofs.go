@@ -73,7 +73,8 @@ func (s *Server) prove(w *reply, r *http.Request, pos api.Position) (api.Proof, 
 		Block: pos.Block, Index: pos.Index, ID: v.ID, Key: hex.EncodeToString(p.Key), Proof: p.Encode(), Endorsement: p.Endorsement.Encode(),
 	}
 	if len(v.Payload) > inlineBytes {
-		document.Value = refer(pos, v.Payload, false)
+		document.Value, document.Proof = refer(pos, payloadPart, v.Payload), withoutSlice(pos, document.Proof, p.Bytes)
+		s.reader.fetch(sliceKey(pos), func(l *loadedBlock) { l.slice, l.size, l.err = p.Bytes, len(p.Bytes), nil })
 	} else {
 		document.Value = bytes.Clone(v.Payload) // or its whole batch would stay in memory during the wait for a turn
 	}

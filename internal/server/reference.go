@@ -7,6 +7,7 @@ import (
 	"encoding/base64"
 	"encoding/binary"
 	"net/http"
+	"slices"
 	"strconv"
 	"sync"
 
@@ -19,33 +20,57 @@ import (
 // inlineBytes is the largest value that an answer holds itself: a piece in base64.
 const inlineBytes = pieceBytes / 4 * 3
 
-// reference names the last Size bytes of a value in the log, or of its text if it is sealed.
+// reference names Size bytes of a part of a value, which end Tail bytes before that part does.
 type reference struct {
-	Mark [21]byte
+	Mark [18]byte
 	At   api.Position
+	Part part
 	Size uint32
-	Text bool
+	Tail uint16
 }
+
+// part is one of the things that are as large as a value.
+type part uint16
+
+const (
+	payloadPart part = iota
+	textPart         // of a sealed value
+	slicePart        // of its batch, in a proof
+)
 
 // referenceBytes is the size of a reference. Like that of the mark, it is a multiple of three, so base64 adds no padding.
 const referenceBytes = 42
 
 // referenceMark begins every reference. It never leaves this process, so no client's value can pass for one.
 var (
-	referenceMark = [21]byte([]byte(rand.Text()))
+	referenceMark = [18]byte([]byte(rand.Text()))
 	encodedMark   = base64.StdEncoding.AppendEncode(nil, referenceMark[:])
 )
 
-// refer returns what to put into a document in place of data.
-func refer(at api.Position, data []byte, text bool) []byte {
-	encoded, _ := binary.Append(nil, binary.BigEndian, reference{referenceMark, at, uint32(len(data)), text}) // its size is fixed
+// refer returns what to put into a document in place of a part, or of its end.
+func refer(at api.Position, of part, data []byte) []byte {
+	return reference{At: at, Part: of, Size: uint32(len(data))}.encode()
+}
+
+func (r reference) encode() []byte {
+	r.Mark = referenceMark
+	encoded, _ := binary.Append(nil, binary.BigEndian, r) // its size is fixed
 	return encoded
+}
+
+// withoutSlice returns an encoded proof with a reference in place of its slice. That begins and ends where a group of
+// base64 does, so up to two bytes of the slice stay on each side.
+func withoutSlice(at api.Position, encoded, slice []byte) []byte {
+	start := bytes.Index(encoded, slice)
+	begin, end := (start+2)/3*3, (start+len(slice))/3*3
+	ref := reference{At: at, Part: slicePart, Size: uint32(end - begin), Tail: uint16(start + len(slice) - end)}
+	return slices.Concat(encoded[:begin], ref.encode(), encoded[end:])
 }
 
 // byReference returns an entry with references in place of its value and its text.
 func byReference(e api.Entry) api.Entry {
-	if e.Value = refer(e.Position(), e.Value, false); len(e.Text) > 0 {
-		e.Text = refer(e.Position(), e.Text, true)
+	if e.Value = refer(e.Position(), payloadPart, e.Value); len(e.Text) > 0 {
+		e.Text = refer(e.Position(), textPart, e.Text)
 	}
 	return e
 }
@@ -124,10 +149,10 @@ func (s *Server) sendValue(ctx context.Context, w *reply, before []byte, ref ref
 
 // appendPiece appends the piece of a value that follows so many bytes.
 func (s *Server) appendPiece(ctx context.Context, buf []byte, ref reference, sent int) ([]byte, error) {
-	data, err := s.reader.content(ctx, ref.At, ref.Text)
+	data, err := s.reader.content(ctx, ref.At, ref.Part)
 	if err != nil {
 		return nil, err
 	}
-	data = data[len(data)-int(ref.Size)+sent:]
+	data = data[len(data)-int(ref.Tail)-int(ref.Size)+sent : len(data)-int(ref.Tail)]
 	return base64.StdEncoding.AppendEncode(buf, data[:min(len(data), inlineBytes)]), nil
 }

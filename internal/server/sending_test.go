@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"runtime"
 	"strings"
 	"sync"
@@ -18,7 +19,9 @@ import (
 
 	"abad/api"
 	"abad/batch"
+	"abad/coin"
 	"abad/internal/server"
+	"abad/proof"
 	"abad/topic"
 )
 
@@ -163,6 +166,7 @@ func TestStalledReadersMakeRoom(t *testing.T) {
 
 func liveBytes() int {
 	runtime.GC()
+	runtime.GC() // for pools
 	var stats runtime.MemStats
 	runtime.ReadMemStats(&stats)
 	return int(stats.HeapAlloc)
@@ -212,8 +216,7 @@ func TestAValueThatIsPrunedOnItsWay(t *testing.T) {
 		p.fill(1<<20, 1)
 		body := response(t, p.dial(head("GET", "/v1/log/stream"))).Body
 		synctest.Wait()
-		p.fill(0, make([]int, server.Scanned)...)
-		p.want(p.dial(head("GET", "/v1/log?from=2")), 200, "") // which fills the cache
+		p.srv.DropKept()
 		p.log.Prune(1)
 		if got, err := io.ReadAll(body); err == nil || bytes.Contains(got, []byte("gap")) {
 			t.Errorf("%d bytes, %v", len(got), err)
@@ -222,11 +225,22 @@ func TestAValueThatIsPrunedOnItsWay(t *testing.T) {
 	})
 }
 
+// evicting is a client that is so slow that the cache loses everything between two pieces.
+type evicting struct {
+	*httptest.ResponseRecorder
+	srv *server.Server
+}
+
+func (e evicting) Write(p []byte) (int, error) {
+	e.srv.DropKept()
+	return e.ResponseRecorder.Write(p)
+}
+
 // Every route has the same bytes on both sides of the size at which an answer stops holding a value.
 func TestLargeValuesOnEveryRoute(t *testing.T) {
 	n := single(t)
 	s := serve(t, func(c *server.Config) { c.Node = server.Of(n) })
-	for _, size := range []int{server.InlineBytes - 1000, server.InlineBytes, server.InlineBytes + 1, 3*server.InlineBytes + 2} {
+	for _, size := range []int{server.InlineBytes - 1000, server.InlineBytes, server.InlineBytes + 1, server.InlineBytes + 2, 3*server.InlineBytes + 2} {
 		value := bytes.Repeat(fmt.Append(nil, size), size)[:size]
 		entry := signEntry(t, n, topic.Entry{Topic: "large", Value: value})
 		w := s.call("POST", "/v1/topics/large", string(entry.Encode()))
@@ -237,7 +251,8 @@ func TestLargeValuesOnEveryRoute(t *testing.T) {
 			"/v1/log/" + at: entry.Encode(), "/v1/log/" + at + "/proof": entry.Encode(), "/v1/log/" + at + "/check": entry.Encode(),
 			"/v1/log": entry.Encode(), "/v1/topics/large": value, "/v1/topics/large?proof=true": value,
 		} {
-			w := s.call("GET", path, "")
+			w := httptest.NewRecorder()
+			s.srv.ServeHTTP(evicting{w, s.srv}, request("GET", path, ""))
 			decode[map[string]any](t, w.Body.Bytes())
 			if length := w.Header().Get("Content-Length"); length != "" && length != fmt.Sprint(w.Body.Len()) {
 				t.Errorf("%s has %d bytes, and announces %s", path, w.Body.Len(), length)
@@ -245,7 +260,59 @@ func TestLargeValuesOnEveryRoute(t *testing.T) {
 			if !strings.Contains(w.Body.String(), `"value":"`+base64.StdEncoding.EncodeToString(want)+`"`) {
 				t.Errorf("%s lacks the value of %d bytes: %.200s", path, size, w.Body)
 			}
+			if strings.HasSuffix(path, "/proof") {
+				document := decode[api.Proof](t, w.Body.Bytes())
+				key, _ := coin.ParsePublicKey(n.PublicKey())
+				p, err := proof.Decode(document.Proof)
+				if err == nil {
+					err = p.Verify(key, batch.Value{ID: document.ID, Payload: document.Value})
+				}
+				if err != nil {
+					t.Errorf("the proof of %d bytes: %v", size, err)
+				}
+			}
 		}
+	}
+}
+
+// halting is a client that reports the first byte of an answer, and then waits.
+type halting struct {
+	*discard
+	began chan<- struct{}
+	until <-chan struct{}
+}
+
+func (h halting) Write(p []byte) (int, error) {
+	if h.size == 0 {
+		h.began <- struct{}{}
+		<-h.until
+	}
+	return h.discard.Write(p)
+}
+
+// A proof has its value twice, and a page of a topic is made in one go.
+func TestProofsAndTopicsHoldNoLargeValue(t *testing.T) {
+	const size, readers = 1_000_000, 8
+	n := single(t)
+	s := serve(t, func(c *server.Config) { c.Node = server.Of(n) })
+	w := s.call("POST", "/v1/topics/large", string(signEntry(t, n, topic.Entry{Topic: "large", Value: make([]byte, size)}).Encode()))
+	s.want(w, 200, "")
+	at := fmt.Sprintf("/v1/log/%d.0", decode[api.TopicReceipt](t, w.Body.Bytes()).Block)
+	for _, path := range []string{at + "/proof", at + "/check", "/v1/topics/large"} {
+		s.want(s.call("GET", path, ""), 200, "")
+		before, began, until := liveBytes(), make(chan struct{}), make(chan struct{})
+		var all sync.WaitGroup
+		for range readers {
+			all.Go(func() {
+				s.srv.ServeHTTP(halting{&discard{header: http.Header{}}, began, until}, request("GET", path, ""))
+			})
+			<-began
+		}
+		if held := liveBytes() - before; held > readers*size/2 {
+			t.Errorf("the readers of %s hold %d bytes", path, held)
+		}
+		close(until)
+		all.Wait()
 	}
 }
 

@@ -129,7 +129,7 @@ func (s *Server) topicRead(memory *reservation) topics.Read {
 		if len(e.Value) <= inlineBytes {
 			return e.Value
 		}
-		return refer(api.Position{Block: e.Block, Index: e.Index}, e.Value, false)
+		return refer(api.Position{Block: e.Block, Index: e.Index}, payloadPart, e.Value)
 	}}
 }
 
