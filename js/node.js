@@ -3,18 +3,16 @@
 /// <reference types="node" />
 
 import { Buffer } from "node:buffer";
-import { webcrypto } from "node:crypto";
 import dns from "node:dns";
 import { readFileSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
 import process from "node:process";
 import tls from "node:tls";
+import "./src/webcrypto.js";
 import { Client as PortableClient } from "./abad-client.js";
 
 export * from "./abad-client.js";
-
-globalThis.crypto ??= /** @type {Crypto} */ (webcrypto); // Node.js 18 has none
 
 /** Milliseconds for which an idle connection is kept, and for which one IP address is tried before the next. */
 const idleTime = 30_000, connectTime = 1000;
