@@ -207,6 +207,13 @@ func refused(t *testing.T, c *cluster, d *driver) {
 	d.call(at(c.urls[0]), "submit", second).fails(t, "Refused id_taken")
 	d.call(c.all(), "submit", second).fails(t, "Unknown")
 	c.has(t, own(t, "second"), 0)
+
+	// An id that has expired is looked up.
+	forgetful := at(c.allFaulty(t, only("POST", func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
+		refuse(w, r, http.StatusGone, api.CodeIDExpired)
+	}))...)
+	d.call(forgetful, "submit", object{"value": own(t, "first"), "id": t.Name()}).ok(t)
+	d.call(forgetful, "submit", object{"value": own(t, "third"), "id": t.Name() + " third"}).fails(t, "Refused id_expired")
 }
 
 func unknown(t *testing.T, c *cluster, d *driver) {
@@ -245,8 +252,9 @@ func failover(t *testing.T, c *cluster, d *driver) {
 		node.ServeHTTP(w, r)
 	})
 	faults := map[string]fault{
-		"hangs":           hangs,
-		"hangs on writes": only("POST", hangs),
+		"hangs":            hangs,
+		"hangs on writes":  only("POST", hangs),
+		"hangs on the log": only("/v1/log", hangs),
 		"redirects": func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
 			http.Redirect(w, r, elsewhere+r.RequestURI, http.StatusTemporaryRedirect)
 		},

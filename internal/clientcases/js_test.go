@@ -37,6 +37,7 @@ func installJS(t *testing.T) library {
 }
 
 // severalAddresses gives localhost three addresses: the first hangs up, the second refuses, and the node has the third.
+// It also ends a call with a signal.
 const severalAddresses = `
 import dns from "node:dns";
 import net from "node:net";
@@ -48,4 +49,6 @@ dns.lookup = (host, options, done) => setImmediate(done, null, ["127.0.0.2", "12
 const client = new Client({ urls: ["localhost:" + port] });
 console.log(new TextDecoder().decode((await client.get(await client.submit("hello"))).value));
 broken.close();
+const stopped = await client.topic("none").entries({ follow: true, signal: AbortSignal.timeout(100) }).next().catch((error) => error.name);
+if (stopped !== "TimeoutError") throw new Error("a signal ends a call with " + stopped);
 `
