@@ -34,4 +34,6 @@ type LineAnswer struct {
 	Error  string `json:"error,omitempty"`
 	Code   Code   `json:"code,omitempty"`
 	Hint   string `json:"hint,omitempty"`
+
+	RetryAfter int `json:"retry_after,omitempty"` // seconds until a quota takes values again
 }

@@ -24,7 +24,7 @@ import (
 //	         6 | as 2 | length (u8) | code                        2 with the [Code] of the error
 //	         7 | as 3 | length (u8) | code                        3 with the code
 //
-// Only a request with [CodesHeader] gets 6 and 7, in place of 2 and 3.
+// Only a request with [CodesHeader] gets 6 and 7, in place of 2 and 3. A stream that a quota ends has Retry-After as a trailer.
 //
 // With ?ordered=true the values keep their order in the log. The node then reads the
 // whole body first, which can have [MaxOrdered] bytes. Without it, a value may get into

@@ -31,6 +31,11 @@ func (b *Budget[K]) Refill(perDay int64, now time.Time) {
 	b.refilled = now
 }
 
+// Payback returns how long it takes to pay back so many bytes, up to a year.
+func Payback(bytes, perDay int64) time.Duration {
+	return time.Duration(min(float64(max(bytes, 0))/float64(max(perDay, 1)), 365) * float64(day))
+}
+
 // Refund shares out bytes that were deleted. Nobody knows whose they were, so each account gets the part that it has
 // of all that is used.
 func (b *Budget[K]) Refund(bytes int64) {

@@ -27,10 +27,11 @@ type problem struct {
 	code   api.Code
 	text   string
 	hint   string
-	retry  bool    // the client should try again in a second
-	reason string  // for [refusals]; "" if the request itself is wrong
-	height *uint64 // see [api.Error]
-	first  uint64  // the same
+	retry  bool          // the client should try again in a second
+	wait   time.Duration // or after so many seconds, if that is not 0
+	reason string        // for [refusals]; "" if the request itself is wrong
+	height *uint64       // see [api.Error]
+	first  uint64        // the same
 
 	challenge string // for the header WWW-Authenticate
 }
@@ -40,6 +41,9 @@ func (p *problem) Error() string { return p.text }
 func problemf(status int, format string, args ...any) *problem {
 	return &problem{status: status, code: api.CodeOf(status), text: fmt.Sprintf(format, args...)}
 }
+
+// retryAfter returns the value of Retry-After.
+func (p *problem) retryAfter() string { return strconv.Itoa(max(int(p.wait/time.Second), 1)) }
 
 // withCode names a cause that clients have to tell from others with the same status.
 func (p *problem) withCode(code api.Code) *problem {
@@ -94,6 +98,7 @@ func (s *Server) explain(err error) *problem {
 		err = cmp.Or(s.halted(), err)
 	}
 	var known *problem
+	var over overdraft
 	switch {
 	case errors.Is(err, node.ErrDiskFull), node.OutOfSpace(err):
 		return problemf(http.StatusInsufficientStorage, "the disk of this node is full").
@@ -125,8 +130,8 @@ func (s *Server) explain(err error) *problem {
 		return problemf(http.StatusUnprocessableEntity, "the value is empty").withHint("a value has at least one byte")
 	case errors.Is(err, mempool.ErrTooLarge):
 		return problemf(http.StatusRequestEntityTooLarge, "the value is too large")
-	case errors.Is(err, mempool.ErrBudget), errors.Is(err, errTokenBudget):
-		return overBudget(err)
+	case errors.As(err, &over):
+		return overBudget(over)
 	case errors.Is(err, mempool.ErrBusy):
 		return busy("too many values are waiting on this node")
 	case errors.Is(err, mempool.ErrExpired): // the id is too old: Enqueue says so at once, or the ticket after a block has skipped the value
@@ -228,7 +233,7 @@ func (s *Server) fail(w *reply, r *http.Request, err error) {
 		w.Header().Set("WWW-Authenticate", p.challenge)
 	}
 	if p.retry {
-		w.Header().Set("Retry-After", "1")
+		w.Header().Set("Retry-After", p.retryAfter())
 	}
 	answer(w, p.status, p.document(w))
 }

@@ -20,17 +20,30 @@ import (
 // node's other clients.
 const tokenPart = 2
 
-// errTokenBudget is a [mempool.ErrBusy], so that a stream waits.
+// quotaPatience is how long a stream waits for a quota. That slows down a client that is a little too fast, and tells any other why
+// nothing happens.
+const quotaPatience = 3 * time.Second
+
 var errTokenBudget = fmt.Errorf("%w: the token has exhausted its byte quota", mempool.ErrBusy)
 
+// overdraft is [errTokenBudget] or [mempool.ErrBudget], with the time until values are taken again.
+type overdraft struct {
+	error
+	wait time.Duration
+}
+
+func (o overdraft) Unwrap() error { return o.error }
+
 // overBudget explains that a budget is used up.
-func overBudget(err error) *problem {
+func overBudget(err overdraft) *problem {
 	p := busy("this member has exhausted its byte quota").withCode(api.CodeOverBudget).
 		withHint("it refills within a day, and when nodes prune or get more disk space; other members have their own quotas")
 	if errors.Is(err, errTokenBudget) {
 		p.text = "this token has exhausted its byte quota"
 		p.withHint("it refills within a day, and when the node prunes; token_bytes in its config.toml sets it").because("budget")
 	}
+	p.wait = (max(err.wait, 1) + time.Second - 1).Truncate(time.Second)
+	p.text += fmt.Sprintf(": try again in %v", p.wait)
 	return p
 }
 
@@ -46,7 +59,7 @@ type tokenBudgets struct {
 // enqueue gives the node as many values as the client's budget allows. Like the node's, it may end in the last of them.
 func (t *tokenBudgets) enqueue(to Node, client string, came time.Time, vs []batch.Value) (Ticket, error) {
 	if !strings.HasPrefix(client, tokenClient) {
-		return to.Enqueue(came, vs...)
+		return enqueueAt(to, came, vs)
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -62,11 +75,19 @@ func (t *tokenBudgets) enqueue(to Node, client string, came time.Time, vs []batc
 		left -= sizeInLog(vs[allowed])
 	}
 	if allowed == 0 {
-		return nil, errTokenBudget
+		return nil, overdraft{errTokenBudget, max(pace.Payback(t.accounts.Used(client)-size+1, size), member.Wait)}
 	}
-	ticket, err := to.Enqueue(came, vs[:allowed]...)
+	ticket, err := enqueueAt(to, came, vs[:allowed])
 	if err == nil {
 		t.accounts.Add(client, sizeInLog(vs[:ticket.Len()]...))
+	}
+	return ticket, err
+}
+
+func enqueueAt(to Node, came time.Time, vs []batch.Value) (Ticket, error) {
+	ticket, err := to.Enqueue(came, vs...)
+	if errors.Is(err, mempool.ErrBudget) {
+		err = overdraft{err, to.Budget().Wait}
 	}
 	return ticket, err
 }

@@ -1,6 +1,12 @@
 package server_test
 
 import (
+	"bufio"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strconv"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -9,6 +15,7 @@ import (
 	"abad/internal/node/mempool"
 
 	"abad/api"
+	"abad/batch"
 	"abad/internal/access"
 	"abad/internal/node"
 	"abad/internal/server"
@@ -43,6 +50,42 @@ func TestTokenBudget(t *testing.T) {
 	}
 }
 
+// Each route says when a quota takes values again, to the second. A stream waits only if that is soon.
+func TestQuotaSaysWhen(t *testing.T) {
+	tokens, policy := holders()
+	synctest.Test(t, func(t *testing.T) {
+		p := servePipes(t, func(conf *server.Config) { conf.Policy, conf.Limits.TokenBytes = policy, 2000 })
+		defer p.end()
+		token := "Authorization: Bearer " + tokens[access.Submit]
+		post := func(path, body string) net.Conn {
+			return p.dial(head("POST", path, fmt.Sprint("Content-Length: ", len(body)), token) + body)
+		}
+		// The first line takes one byte less than a quota and a half.
+		_, lines := p.answer(post("/v1/bulk", textLines(strings.Repeat("x", 2999-batch.Overhead), "y")))
+		if !strings.Contains(lines, `"retry_after":43200`) {
+			t.Errorf("a line: %s", lines)
+		}
+		resp, err := http.ReadResponse(bufio.NewReader(post("/v1/values", "x")), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if body, _ := io.ReadAll(resp.Body); resp.Header.Get("Retry-After") != "43200" || !strings.Contains(string(body), "try again in 12h0m0s") {
+			t.Errorf("a value: %v %s", resp.Header, body)
+		}
+		stream := p.values(token)
+		stream.send("x")
+		stream.want("-429")
+		if stream.wantEnd(); stream.resp.Trailer.Get("Retry-After") != "43200" {
+			t.Errorf("a stream: %v", stream.resp.Trailer)
+		}
+		time.Sleep(12*time.Hour - 2*time.Second)
+		stream = p.values(token)
+		stream.send("x")
+		stream.want("2.0")
+		stream.close()
+	})
+}
+
 // Clients without a token have all of the member's budget, and hear when that is used up.
 func TestMemberBudget(t *testing.T) {
 	c := apitest.StartClusterWith(t, 1, func(conf *node.Config) { conf.Limits.MemberBytes = 10_000 }, nil)
@@ -54,5 +97,9 @@ func TestMemberBudget(t *testing.T) {
 	w := s.call("POST", "/v1/values", value)
 	if s.want(w, 429, "this member has exhausted its byte"); failure(t, w.Body.Bytes()).Code != api.CodeOverBudget || w.Header().Get("Retry-After") == "" {
 		t.Errorf("%v %s", w.Header(), w.Body)
+	}
+	// More than 2,000 of 10,000 bytes are owed.
+	if seconds, _ := strconv.Atoi(w.Header().Get("Retry-After")); seconds < 4*3600 || seconds > 8*3600 {
+		t.Errorf("Retry-After: %d", seconds)
 	}
 }

@@ -134,7 +134,7 @@ func (b *bulk) alike(i int) []batch.Value {
 func (s *Server) submitPatiently(patient context.Context, w *reply, r *http.Request, came time.Time, own bool, vs []batch.Value) (Ticket, error) {
 	for {
 		ticket, err := s.submit(r.Context(), w.client, came, own, vs...)
-		if !errors.Is(err, mempool.ErrBusy) || errors.Is(err, mempool.ErrBudget) || errors.Is(err, errTokenBudget) {
+		if !errors.Is(err, mempool.ErrBusy) || errors.As(err, new(overdraft)) {
 			return ticket, err
 		}
 		if err := pace.Sleep(patient, busyPause); err != nil {
@@ -227,6 +227,7 @@ func (s *Server) appendLine(out []byte, line *bulkLine, receipt mempool.Receipt,
 	}
 	if p := line.why; p != nil {
 		answer.Status, answer.Error, answer.Code, answer.Hint = p.status, text.Redact(p.text), p.code, text.Redact(p.hint)
+		answer.RetryAfter = int(p.wait / time.Second)
 	}
 	document, _ := json.Marshal(answer) // it has only numbers and strings
 	return append(append(out, document...), '\n')

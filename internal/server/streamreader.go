@@ -111,6 +111,7 @@ func (st *valueStream) read(ctx context.Context) {
 	case cancelled(ctx) != nil:
 		st.flight <- promise{answer: endAnswer(cancelled(ctx))}
 	case errors.As(err, &p):
+		st.refusal = p
 		st.flight <- promise{answer: endAnswer(p)}
 	default:
 		st.cancel(err)

@@ -106,6 +106,12 @@ func (s *Server) postStream(w *reply, r *http.Request) error {
 	}); err != nil {
 		panic(http.ErrAbortHandler) // so that the client does not take this for the normal end
 	}
+	if p := st.refusal; p != nil && p.wait > 0 { // the answers have no room for it, and the header is gone
+		w.Header().Set(http.TrailerPrefix+"Retry-After", p.retryAfter())
+		if p.reason != "" {
+			s.refused.count(p.reason, w.client)
+		}
+	}
 	return nil
 }
 
@@ -128,6 +134,7 @@ type valueStream struct {
 
 	list     []batch.Value // nil: the values come from body
 	values   []batch.Value // reused by read
+	refusal  *problem      // with which read has ended the stream
 	flight   chan promise  // values that the node has, oldest first
 	flying   atomic.Int64  // number of values in flight, at most streamFlight
 	answered chan struct{} // signals that some values have their results, so there may be room
@@ -188,7 +195,7 @@ func (st *valueStream) enqueue(ctx context.Context, vs ...batch.Value) error {
 		if errors.Is(err, mempool.ErrBusy) {
 			ticket, err = st.enqueueLater(ctx, vs[:min(due, most)])
 		}
-		if errors.Is(err, mempool.ErrBusy) { // to the end
+		if errors.Is(err, mempool.ErrBusy) && ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
 		p := promise{ticket: ticket}
@@ -232,10 +239,14 @@ func (st *valueStream) tooLarge() *problem {
 	return problemf(http.StatusRequestEntityTooLarge, "the value is over the limit of %d bytes", st.maxValue)
 }
 
-// enqueueLater tries again until the node is not busy or ctx ends.
+// enqueueLater tries again until the node is not busy or ctx ends. For a quota it has only [quotaPatience].
 func (st *valueStream) enqueueLater(ctx context.Context, vs []batch.Value) (ticket Ticket, err error) {
+	began := time.Now()
 	_ = st.retry(ctx, func() bool {
 		ticket, err = st.submit(ctx, st.client, st.body.came, st.ownIDs, vs...)
+		if over, is := errors.AsType[overdraft](err); is {
+			return time.Since(began)+over.wait > quotaPatience
+		}
 		return !errors.Is(err, mempool.ErrBusy)
 	})
 	return ticket, err

@@ -44,6 +44,9 @@ type Budget struct {
 	Size     int64 // at once, and again each day
 	Left     int64
 	Refunded int64 // by pruning, since the start of the process
+	// Wait is how long it takes until something is left, if nothing is pruned. Peers do not say what a member owes them, so
+	// for their part it is an estimate.
+	Wait time.Duration
 }
 
 // budget keeps the accounts of all members at this node, and what peers say of this node's. The zero value has no limit.
@@ -63,7 +66,8 @@ type budget struct {
 	refunded  int64 // to them
 	submitted bool  // since the last refill
 	grants    map[bft.ID]grant
-	granted   grant // the one that this node goes by
+	granted   grant     // the one that this node goes by
+	repaid    time.Time // when what was last spent beyond that is paid back
 }
 
 // grant is what a peer lets this node add.
@@ -227,6 +231,9 @@ func (b *budget) spend(bytes int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.spent += bytes
+	if over := b.spent - b.granted.until; over >= 0 {
+		b.repaid = time.Now().Add(pace.Payback(over+1, b.granted.size))
+	}
 	b.accounts.Add(account{id: b.self}, bytes)
 }
 
@@ -241,7 +248,14 @@ func (p *Pool) Budget() Budget {
 	b := p.budget
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return Budget{Size: min(b.size, b.granted.size), Left: b.ownLeft(), Refunded: b.refunded}
+	own := Budget{Size: min(b.size, b.granted.size), Left: b.ownLeft(), Refunded: b.refunded}
+	if b.size > 0 {
+		own.Wait = pace.Payback(b.accounts.Used(account{id: b.self})-b.size+1, b.size)
+	}
+	if b.granted.until <= b.spent {
+		own.Wait = max(own.Wait, time.Until(b.repaid))
+	}
+	return own
 }
 
 // Accounts describes the budgets of all members at this node.

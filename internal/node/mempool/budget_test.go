@@ -131,3 +131,18 @@ func TestWhenAGrantIsStale(t *testing.T) {
 
 // overdraw charges an account with more than it may have.
 func overdraw(n *Pool, of account, bytes int) { _, _ = n.budget.take(of, bytes, true) }
+
+// A member that has gone beyond what its peers grant has to wait at their rate, and not at its own.
+func TestWaitForPeers(t *testing.T) {
+	n := newPool(t)
+	n.budget.refill(1<<30, time.Now())
+	for peer := range n.budget.quorum.IDs() {
+		n.budget.setGrant(peer, grant{size: 2400, until: 2400})
+	}
+	if n.budget.spend(2399); n.Budget().Wait != 0 {
+		t.Errorf("within the grant: %+v", n.Budget())
+	}
+	if n.budget.spend(500); n.Budget().Wait.Round(time.Hour) != 5*time.Hour {
+		t.Errorf("beyond it: %+v", n.Budget())
+	}
+}
