@@ -113,13 +113,12 @@ func retrying(ctx context.Context, c *Client, try func() error) error {
 // A faulty node can get later ones in first, which only conditions prevent. There can be [api.MaxEntries]. If there are
 // several, they can have [api.MaxOrdered] bytes together.
 func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (receipts []api.TopicReceipt, err error) {
-	refusers, taken := map[*Client]bool{}, false // taken: a node may have them
+	refusers, taken := map[int]bool{}, false // taken: a node may have them
 	err = retrying(ctx, c, func() error {
-		wait := c.waitPerNode(ctx)
 		receipts, err = read(ctx, c, job{need: writing, retried: true}, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
-			receipts, err := node.appendAt(ctx, entries, 0, wait)
-			if refused, is := errors.AsType[*Error](err); is && !refused.Passing() {
-				refusers[node] = true
+			receipts, err := node.appendAt(ctx, entries, 0, c.waitPerNode(ctx))
+			if refused, is := errors.AsType[*Error](err); is && !refused.Passing() || outlasts(err) && len(entries) == 1 {
+				refusers[node.index] = true
 			} else if !neverSent(err) {
 				taken = true
 			}
@@ -133,7 +132,7 @@ func (c *Client) AppendSigned(ctx context.Context, entries ...*topic.Signed) (re
 			return err
 		}
 		receipts, err = confirm(ctx, c, func(ctx context.Context, node *Client) ([]api.TopicReceipt, error) {
-			return node.appendAt(ctx, entries, after, wait)
+			return node.appendAt(ctx, entries, after, c.waitPerNode(ctx))
 		})
 		return err
 	})

@@ -157,5 +157,8 @@ var beaconsBounds = bounds{128 << 10, 2048}
 // Beacons returns the beacons that a node has stored for the blocks from one to another, at most 256, without checking them. The
 // node waits up to wait for the last one. Releases up to 9eec08b answer with status 404.
 func (c *Client) Beacons(ctx context.Context, from, to uint64, wait time.Duration) (api.Beacons, error) {
+	if wait > 0 {
+		ctx = withIdling(ctx, wait+turnWait)
+	}
 	return getting[api.Beacons](fmt.Sprintf("/v1/beacons?from=%d&to=%d&wait=%s", from, to, wait), beaconsBounds)(ctx, c)
 }

@@ -100,15 +100,25 @@ type Client struct {
 	records  bool
 	blocks   bool
 	fresh    bool
-	insists  bool         // see [Config].OwnIDs
-	submits  *http.Client // has its own connections, so that readers
-	reads    *http.Client // never wait for submissions
-	probes   *http.Client // has a new connection for each request
+	insists  bool // see [Config].OwnIDs
+	connections
+
+	name      *hostName // of the first node; nil if the client does not choose among its addresses
+	at        *address  // nil unless the client stands for one of those
+	isGroup   bool      // each has those of a name
+	resolve   func(ctx context.Context, host string) ([]netip.Addr, error)
+	connectTo func(netip.Addr) connections
 
 	bound   atomic.Pointer[binding]      // nil: any cluster will do
 	cluster atomic.Pointer[bft.Hash]     // see [Client.clusterID]
 	pageKey atomic.Pointer[confirmedKey] // see [Client.keyOfPages]
 	dials   atomic.Uint64                // number of connections of submits and reads so far
+}
+
+type connections struct {
+	submits *http.Client // has its own connections, so that readers
+	reads   *http.Client // never wait for submissions
+	probes  *http.Client // has a new connection for each request
 }
 
 const (
@@ -145,16 +155,37 @@ func New(conf Config) (*Client, error) {
 		return nil, fmt.Errorf("client config: Connections or Attempts is negative")
 	}
 	conf.Connections = cmp.Or(conf.Connections, 1024)
-	c.submits, c.reads = pool(conf, conf.Connections, c.dial), pool(conf, 0, c.dial)
-	c.probes = pool(conf, 0, dialer.DialContext)
-	for _, t := range c.probes.Transport.(bearer).transports {
+	c.resolve, c.connectTo = resolve, func(ip netip.Addr) connections { return c.connect(conf, ip) }
+	c.connections = c.connectTo(netip.Addr{})
+	for i, url := range c.nodes.urls {
+		node := &Client{nodes: nodes{urls: []string{url}}, of: c, index: i, connections: c.connections}
+		node.name = hostNameOf(node)
+		c.each = append(c.each, node)
+	}
+	c.name, c.reports.nodes = c.each[0].name, make([]reporter, len(c.each))
+	return c, nil
+}
+
+// connect returns connections that go to ip, whatever the host in a URL is. With the zero ip they go to that host.
+func (c *Client) connect(conf Config, ip netip.Addr) connections {
+	dial := func(ctx context.Context, network, addr string) (net.Conn, error) {
+		if _, port, err := net.SplitHostPort(addr); err == nil && ip.IsValid() {
+			addr = net.JoinHostPort(ip.String(), port)
+		}
+		return dialer.DialContext(ctx, network, addr)
+	}
+	counted := func(ctx context.Context, network, addr string) (net.Conn, error) {
+		conn, err := dial(ctx, network, addr)
+		if err == nil {
+			c.dials.Add(1)
+		}
+		return conn, err
+	}
+	made := connections{pool(conf, conf.Connections, counted), pool(conf, 0, counted), pool(conf, 0, dial)}
+	for _, t := range made.probes.Transport.(bearer).transports {
 		t.DisableKeepAlives = true
 	}
-	for i, url := range c.nodes.urls {
-		c.each = append(c.each, &Client{nodes: nodes{urls: []string{url}}, of: c, index: i, submits: c.submits, reads: c.reads})
-	}
-	c.reports.nodes = make([]reporter, len(c.each))
-	return c, nil
+	return made
 }
 
 // whole returns the client that has the binding and the key.
@@ -195,8 +226,19 @@ func (c *Client) URL() string { return c.nodes.own() }
 // Close closes idle connections.
 func (c *Client) Close() {
 	c.reports.stop()
-	c.submits.CloseIdleConnections()
-	c.reads.CloseIdleConnections()
+	for _, node := range c.each {
+		if g := node.name.known(); g != nil {
+			g.Close()
+		}
+	}
+	c.closeIdle()
+}
+
+func (c *Client) closeIdle() {
+	for _, node := range c.each {
+		node.submits.CloseIdleConnections()
+		node.reads.CloseIdleConnections()
+	}
 }
 
 func parseURL(given string) (string, error) {

@@ -3,7 +3,6 @@ package client
 import (
 	"context"
 	"fmt"
-	"net"
 	"net/http"
 	"net/http/httptrace"
 	"net/url"
@@ -28,8 +27,9 @@ func (c *Client) Bind(cluster bft.Hash) {
 	}
 	b := &binding{cluster: cluster, name: cluster.String()}
 	for _, url := range c.nodes.urls {
-		b.nodes = append(b.nodes, &checked{probe: &Client{nodes: nodes{urls: []string{url}}, reads: c.probes, token: c.token}, turn: make(chan struct{}, 1)})
+		b.nodes = append(b.nodes, c.newChecked(url))
 	}
+	c.dials.Add(1) // the addresses of names may have been checked for another cluster
 	c.bound.Store(b)
 }
 
@@ -45,6 +45,11 @@ type checked struct {
 	probe *Client       // of this node alone, and not bound
 	turn  chan struct{} // held by who asks; the others share the answer
 	dials atomic.Uint64 // [Client.dials] before the last request for the status that had the right answer
+}
+
+func (c *Client) newChecked(url string) *checked {
+	probe := &Client{nodes: nodes{urls: []string{url}}, connections: connections{reads: c.probes}, token: c.whole().token}
+	return &checked{probe: probe, turn: make(chan struct{}, 1)}
 }
 
 // nodeOf returns the node that a request goes to.
@@ -70,15 +75,6 @@ func (b *binding) check(cluster bft.Hash) error {
 	}
 }
 
-// dial makes a connection, and counts it.
-func (c *Client) dial(ctx context.Context, network, addr string) (net.Conn, error) {
-	conn, err := dialer.DialContext(ctx, network, addr)
-	if err == nil {
-		c.dials.Add(1)
-	}
-	return conn, err
-}
-
 // unsent is why a request did not leave.
 type unsent struct{ error }
 
@@ -87,7 +83,7 @@ func (u unsent) Unwrap() error { return u.error }
 // guard returns req for the client's cluster, if it is bound. If the request is kept from a node, stopped gets the
 // reason.
 func (c *Client) guard(req *http.Request, stopped *error) *http.Request {
-	c = c.whole()
+	at, c := c.at, c.whole()
 	b, ctx := c.bound.Load(), req.Context()
 	if b == nil {
 		return req
@@ -95,7 +91,9 @@ func (c *Client) guard(req *http.Request, stopped *error) *http.Request {
 	req.Header.Set(api.ClusterHeader, b.name)
 	return req.WithContext(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		GotConn: func(got httptrace.GotConnInfo) { // in this goroutine, before anything is written
-			if *stopped == nil {
+			if *stopped == nil && at != nil {
+				*stopped = c.checkNode(ctx, b, at.checked)
+			} else if *stopped == nil {
 				*stopped = c.checkNode(ctx, b, b.nodeOf(req))
 			}
 			if *stopped != nil {

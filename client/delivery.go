@@ -25,8 +25,9 @@ type delivery struct {
 	parcels []parcel
 	ownIDs  bool // the client has made the ids, so no other value has a right to them
 	began   time.Time
-	alive   time.Time // when a node last said that it is busy, or is working on the values
-	last    error     // of the last request, if that has failed as a whole
+	alive   time.Time     // when a node last said that it is busy, or is working on the values
+	spent   map[int]error // the nodes whose quotas will not recover soon, in this round
+	last    error         // of the last request, if that has failed as a whole
 }
 
 // parcel is a value on its way.
@@ -75,23 +76,30 @@ func (c *Client) deliver(ctx context.Context, values []batch.Value, ownIDs bool)
 
 // run asks all nodes in each round, and pauses in between. It returns the cause if ctx has ended.
 func (d *delivery) run(ctx context.Context) error {
-	r, wait := newRetry(d.attempts*len(d.each)), d.waitPerNode(ctx)
+	r, wait := newRetry(0), d.waitPerNode(ctx)
 	var pause time.Duration
+	hope := false // in this round, a node has failed for a reason that may pass soon
 	round := job{need: writing, retried: true, ask: func(at context.Context, node *Client) error {
 		asked := time.Now()
-		if len(d.each) == 1 {
+		if r.attempts = d.attempts * d.choices(); len(d.each) == 1 {
 			wait = d.waitPerNode(ctx)
 		}
-		err := d.ask(ctx, at, node.index, wait)
+		err := d.ask(ctx, at, node, wait)
 		switch {
 		case !slices.ContainsFunc(d.parcels, func(p parcel) bool { return !p.done }):
 			return nil
+		case outlasts(err):
+			if d.spent == nil {
+				d.spent = map[int]error{}
+			}
+			d.spent[node.index] = err
 		case errors.Is(err, errPending):
 			r.reset()
+			hope = true
 			pause, d.alive = min(pause, max(0, quickPending-time.Since(asked))), time.Now()
 		case passing(err):
 			next, again := r.again(err)
-			if !again {
+			if hope = true; !again {
 				return errEnough
 			}
 			if pause = min(pause, next); hasStatus(err, http.StatusTooManyRequests) {
@@ -110,13 +118,16 @@ func (d *delivery) run(ctx context.Context) error {
 		d.last, pause = why, min(pause, r.backoff.Next())
 	}
 	for {
-		pause = maxRetryAfter
+		pause, hope, d.spent = maxRetryAfter, false, nil
 		err := d.tour(ctx, round)
 		switch {
 		case !slices.ContainsFunc(d.parcels, func(p parcel) bool { return !p.done }):
 			return nil
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
+		case len(d.spent) > 0 && (!hope || time.Since(d.alive) >= refusalWait || errors.Is(err, errEnough)):
+			d.refuseForQuotas(ctx)
+			return nil
 		case errors.Is(err, errEnough):
 			return nil
 		}
@@ -125,6 +136,20 @@ func (d *delivery) run(ctx context.Context) error {
 		}
 		if ended := sleepJittered(ctx, pause); ended != nil {
 			return ended
+		}
+	}
+}
+
+// refuseForQuotas ends the values that are left, rather than wait for hours.
+func (d *delivery) refuseForQuotas(ctx context.Context) {
+	for node, err := range d.spent {
+		for _, p := range d.openAt(node) {
+			p.heard[node].refusal = err
+		}
+	}
+	for i := range d.parcels {
+		if p := &d.parcels[i]; !p.done {
+			p.refuse(d.believed(ctx, p))
 		}
 	}
 }
@@ -147,13 +172,14 @@ func ahead(id batch.ValueID, err error) bool {
 
 // ask sends a node the values that it may still take, within the context at, and records what it says. The error is that of the
 // last value without an answer.
-func (d *delivery) ask(ctx, at context.Context, node int, wait time.Duration) (err error) {
+func (d *delivery) ask(ctx, at context.Context, to *Client, wait time.Duration) (err error) {
+	node := to.index
 	open := d.openAt(node)
 	values := make([]batch.Value, len(open))
 	for i, p := range open {
 		values[i] = p.Value
 	}
-	answers, failed := d.each[node].submitAt(at, values, wait, d.ownIDs)
+	answers, failed := to.submitAt(at, values, wait, d.ownIDs)
 	d.last = failed
 	placed := -1 // the last value with a receipt
 	for i, a := range answers {
@@ -178,7 +204,7 @@ func (d *delivery) ask(ctx, at context.Context, node int, wait time.Duration) (e
 		}
 		switch {
 		case expired(why): // a correct node says that only if no other can take the value, so the order is safe
-			d.lookUp(ctx, looking, node, p)
+			d.lookUp(ctx, looking, to, p)
 		case i < placed: // at another node it would come after its successors
 			p.refuse(d.believed(ctx, p))
 		case hasStatus(why, http.StatusConflict) && !d.ownIDs:
@@ -214,13 +240,13 @@ func (p *parcel) note(node, nodes int, err error) {
 
 // lookUp finds out whether the log has a value whose id has expired at a node. Only that node's 404 counts: another
 // one may lack the value's block.
-func (d *delivery) lookUp(ctx, looking context.Context, node int, p *parcel) {
-	receipt, err := d.each[node].locate(looking, p.Value)
+func (d *delivery) lookUp(ctx, looking context.Context, node *Client, p *parcel) {
+	receipt, err := node.locate(looking, p.Value)
 	if err == nil {
 		p.answer, p.done = Answer{ID: p.ID, Receipt: receipt, Came: time.Now()}, true
 		return
 	}
-	p.heard[node].denies = errors.Is(err, errNotInLog)
+	p.heard[node.index].denies = errors.Is(err, errNotInLog)
 	if denials := p.count(func(r reply) bool { return r.denies }); denials > d.nodes.liars() && denials >= d.weakQuorum(ctx) {
 		told, _ := errors.AsType[*Error](p.err)
 		p.refuse(&Error{Status: told.Status, Code: told.Code, Message: told.Message, Hint: neverInLog}) // the node's hint says to find that out

@@ -21,6 +21,9 @@
 // a repetition. So a value is in the log at most once, whatever this machine's clock says.
 // See [Client.NewID] for logs with rules 0 or 1.
 //
+// It does not wait for a quota that is exhausted for more than half a minute, but returns an [*Error] with the code
+// api.CodeOverBudget and the RetryAfter.
+//
 // The error of a submission has one of three meanings:
 //
 //	nil           the value is in the log
@@ -48,6 +51,10 @@
 // The end of the log, and that something is not in it, come only from a node that is ready and has what the others have. To know
 // that, the client asks all for their status. Votes, proposals, statements, backups and the
 // log level concern a single node, so these requests never go to another.
+//
+// The client moves among the IP addresses of a host name in the same way, and TLS verifies the name at each. But a name has one
+// voice, however many addresses it has: they may all be one node's, and whoever controls the name can add more. So a client
+// with one name trusts whichever node answers. Give each node a name of its own, and list it once.
 //
 // A faulty node can refuse a value and put it into the log all the same. So the client believes
 // a refusal, or that a value is not in the log, only from f+1 nodes. With fewer the error is an

@@ -3,9 +3,11 @@ package client
 import (
 	"bytes"
 	"cmp"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"net/url"
@@ -34,14 +36,15 @@ var (
 
 // Error is an error that the server reported.
 type Error struct {
-	Status     int      // HTTP status
-	Code       api.Code // the cause, for programs; can be empty or of a later release: go by Status then
-	Message    string   // what went wrong, for people
-	Hint       string   // what to do about it; can be empty
-	RetryAfter time.Duration
-	First      uint64 // with [api.CodePruned]: the next block whose values the node has; 0 if it does not say
+	Status     int           // HTTP status
+	Code       api.Code      // the cause, for programs; can be empty or of a later release: go by Status then
+	Message    string        // what went wrong, for people
+	Hint       string        // what to do about it; can be empty
+	RetryAfter time.Duration // as the server has said; with [api.CodeOverBudget] it can be hours
+	First      uint64        // with [api.CodePruned]: the next block whose values the node has; 0 if it does not say
 
-	kind errorKind
+	kind  errorKind
+	cause error // an [ErrUnreachable], if that has left too few nodes
 }
 
 // errorKind marks an [Error] that no node has reported.
@@ -53,6 +56,9 @@ const (
 )
 
 func (e *Error) Error() string { return fmt.Sprintf("%q (status %d)", e.Message, e.Status) }
+
+// Unwrap returns why a node that was needed has not answered, or nil.
+func (e *Error) Unwrap() error { return e.cause }
 
 // Is makes the refusal by a node of another cluster an [ErrOtherLog], and that by a cluster without topics a [topic.ErrOldRules].
 func (e *Error) Is(target error) bool {
@@ -111,8 +117,8 @@ func Hint(err error) string {
 // Limits for errors from the server.
 const (
 	maxErrorBody  = 64 << 10
-	maxText       = 1000 // in bytes, for Message and for Hint; those of our server have up to 300
-	maxRetryAfter = 30 * time.Second
+	maxText       = 1000             // in bytes, for Message and for Hint; those of our server have up to 300
+	maxRetryAfter = 30 * time.Second // the client pauses no longer, whatever a server says
 )
 
 // codeOfReleasedText stands in for the code that nodes of release 34f4a9ca and earlier do not send. Nothing else in
@@ -168,6 +174,15 @@ func passing(err error) bool {
 	return errors.Is(err, ErrUnreachable) || errors.As(err, &refused) && refused.Passing()
 }
 
+// outlasts reports whether a quota is exhausted for longer than a caller should wait unawares.
+func outlasts(err error) bool {
+	refused, ok := errors.AsType[*Error](err)
+	return ok && refused.Code == api.CodeOverBudget && refused.RetryAfter > maxRetryAfter
+}
+
+// untrusted reports whether the client has refused a node's TLS certificate.
+func untrusted(err error) bool { return errors.As(err, new(*tls.CertificateVerificationError)) }
+
 // olderNode reports whether a node has refused a request because it came from a later release.
 func olderNode(err error) bool {
 	return codeOf(err) == api.CodeUnknownParameter || codeOf(err) == api.CodeUnknownPath
@@ -205,10 +220,16 @@ func (c *Client) refusal(req *http.Request, resp *http.Response, body []byte) *E
 			out.Message, out.Hint = fmt.Sprintf("the proxy %s or its upstream reports: %s", proxy.Scheme+"://"+proxy.Host, out.Message), aroundProxy(req)
 		}
 	}
-	if seconds, err := strconv.ParseUint(resp.Header.Get("Retry-After"), 10, 32); err == nil {
-		out.RetryAfter = min(time.Duration(seconds)*time.Second, maxRetryAfter)
-	}
+	out.RetryAfter = retryAfter(resp.Header)
 	return out
+}
+
+func retryAfter(h http.Header) time.Duration {
+	seconds, err := strconv.ParseUint(h.Get("Retry-After"), 10, 32)
+	if err != nil {
+		return 0
+	}
+	return time.Duration(seconds) * time.Second
 }
 
 // basePath returns the path in the address of the client's first node.
@@ -220,6 +241,18 @@ func (c *Client) basePath() string {
 // streamRefusal returns the error in an answer of a stream of values.
 func (c *Client) streamRefusal(a api.Answer) *Error {
 	return &Error{Status: int(a.Status), Code: a.Code, Message: short(text.Hide(a.Reason, c.whole().token)), Hint: streamHints[a.Status]}
+}
+
+// streamEnd returns the error in the last answer of a stream of values. For a quota, Retry-After follows as a trailer.
+func (c *Client) streamEnd(a api.Answer, resp *http.Response) *Error {
+	end := c.streamRefusal(a)
+	if end.Code == api.CodeOverBudget {
+		if _, err := io.CopyN(io.Discard, resp.Body, 1); err == io.EOF {
+			end.RetryAfter = retryAfter(resp.Trailer)
+		}
+		end.Hint = "it refills within a day, and when the node prunes; other nodes have their own quotas"
+	}
+	return end
 }
 
 // streamHints stand in for those of the node, which the answers of a stream do not have.
@@ -241,14 +274,18 @@ func (c *Client) unreachable(err error) error {
 	if u, ok := errors.AsType[*url.Error](err); ok {
 		err = u.Err
 	}
-	return fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrUnreachable, c.discreet(err))
+	whole := fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrUnreachable, c.discreet(err))
+	if refused, ok := errors.AsType[*tls.CertificateVerificationError](err); ok { // the node has answered
+		return hidden{whole, fmt.Sprintf("%s: this client does not trust its TLS certificate: %v", c.nodes.own(), c.discreet(refused.Err))}
+	}
+	return whole
 }
 
 func (c *Client) protocol(format string, args ...any) error {
 	return fmt.Errorf("%s: %w: %w", c.nodes.own(), ErrProtocol, c.discreet(fmt.Errorf(format, args...)))
 }
 
-// hidden is an error whose text has lost a secret.
+// hidden is an error with another text, such as one that has lost a secret.
 type hidden struct {
 	error
 	text string
@@ -268,8 +305,13 @@ func (c *Client) discreet(err error) error {
 
 // neverSent reports whether the server cannot have received any part of the request.
 func neverSent(err error) bool {
-	var op *net.OpError
-	return errors.As(err, &op) && op.Op == "dial" || errors.As(err, new(unsent))
+	return notListening(err) || untrusted(err) || errors.As(err, new(unsent))
+}
+
+// notListening reports whether the client could not connect.
+func notListening(err error) bool {
+	op, ok := errors.AsType[*net.OpError](err)
+	return ok && op.Op == "dial"
 }
 
 // proxied is the error of a request that had to go through a proxy. The node may be well.
@@ -307,6 +349,8 @@ func localHint(err error) string {
 	var proxy *proxied
 	var name *net.DNSError
 	switch {
+	case untrusted(err):
+		return "the node may be healthy: trust the CA that has issued its certificate, and use a host name that the certificate has"
 	case errors.As(err, &proxy):
 		return proxy.hint
 	case errors.As(err, new(unread)):

@@ -1,14 +1,29 @@
 package client
 
 import (
+	"context"
 	"io"
 	"net/http"
+	"net/netip"
 	"time"
 )
 
 // SetTransport replaces all connections by rt.
 func (c *Client) SetTransport(rt http.RoundTripper) {
-	c.submits.Transport, c.reads.Transport = rt, rt
+	c.submits.Transport, c.reads.Transport, c.resolve = rt, rt, nil
+}
+
+// SetResolver replaces the name server.
+func (c *Client) SetResolver(resolve func(host string) []netip.Addr) {
+	c.resolve = func(_ context.Context, host string) ([]netip.Addr, error) { return resolve(host), nil }
+}
+
+// SetTransports replaces the connections to the addresses of names.
+func (c *Client) SetTransports(to func(netip.Addr) http.RoundTripper) {
+	c.connectTo = func(ip netip.Addr) connections {
+		via := &http.Client{Transport: to(ip)}
+		return connections{via, via, via}
+	}
 }
 
 // SetClock makes this machine's clock wrong by so much.

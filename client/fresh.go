@@ -3,6 +3,7 @@ package client
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"net/http"
@@ -87,7 +88,11 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 				_ = pace.Sleep(ctx, minPause<<(try-1)) // ask returns the error
 			}
 			slow := time.AfterFunc(lookEvery, func() { c.notify(Notice{URL: node.URL(), Err: stalled(lookEvery), Waiting: true}) })
-			answer, err := ask(ctx, node)
+			var answer T
+			err := node.spread(ctx, job{need: lasting, ask: func(ctx context.Context, at *Client) (err error) {
+				answer, err = ask(ctx, at)
+				return err
+			}})
 			if err == nil {
 				err = c.mayConfirm(ctx, node.index)
 			}
@@ -103,11 +108,13 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 	for answered := 0; open > 0; open-- {
 		r := <-replies
 		switch {
+		case ctx.Err() == context.DeadlineExceeded && 0 < answered && answered < needed:
+			return fmt.Errorf("%w: confirming a read requires %d nodes, but only %d answered", context.Cause(ctx), needed, answered)
 		case ctx.Err() != nil:
 			return context.Cause(ctx)
 		case r.err != nil:
 			if failures = append(failures, r.err); len(c.each)-len(failures) < needed {
-				return commonest(failures)
+				return c.tooFew(needed, failures)
 			}
 			c.notify(Notice{URL: r.node.URL(), Err: r.err})
 			continue
@@ -126,6 +133,19 @@ func canvass[T any](ctx context.Context, c *Client, ask func(context.Context, *C
 		}
 	}
 	return notFresh("confirming a read requires %d matching responses, but the nodes that respond disagree", needed)
+}
+
+// tooFew returns the error of a read that too many nodes have failed. If another one is well, it takes more addresses, and not a repair.
+func (c *Client) tooFew(needed int, failures []error) error {
+	why := commonest(failures)
+	if !errors.Is(why, ErrUnreachable) || len(c.reports.failures()) == len(c.each) {
+		return why
+	}
+	return &Error{
+		Status: http.StatusServiceUnavailable, Code: api.CodeNotFresh, cause: why,
+		Message: fmt.Sprintf("confirming a read requires %d nodes, but %d of the client's %d failed: %v", needed, len(failures), len(c.each), why),
+		Hint:    "list more nodes of the cluster, or only one that you trust",
+	}
 }
 
 // mayConfirm returns why the word of an address does not count: it is no node or follower, or of another cluster. Any status

@@ -237,7 +237,14 @@ func (c *Client) askReport(i int, now time.Time) {
 	r.nodes[i].asked, r.nodes[i].cancel = now, cancel
 	go func() {
 		defer cancel()
-		got, err := c.each[i].report(ctx, c.now)
+		var got report
+		err := c.each[i].spread(ctx, job{need: itself, hasty: true, ask: func(ctx context.Context, node *Client) (err error) {
+			got, err = node.report(ctx, c.now)
+			return err
+		}})
+		if err != nil && err == ctx.Err() { // of a tour
+			err = c.each[i].connectionError(context.Background(), err)
+		}
 		got.err, got.hung, got.came = err, ctx.Err() == context.DeadlineExceeded, time.Now()
 		r.mu.Lock()
 		if err != nil {

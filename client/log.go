@@ -182,8 +182,12 @@ func (s *sink) Write(p []byte) (n int, err error) {
 // RawBlocks returns the blocks from a height on, in the form that abad follow verifies and
 // stores. The values begin with block values. It waits for the first block, but not longer
 // than wait. The caller must close the answer, and must not trust it.
-func (c *Client) RawBlocks(ctx context.Context, from, values uint64, wait time.Duration) (io.ReadCloser, error) {
-	return c.download(ctx, fmt.Sprintf("/v1/blocks?from=%d&values=%d&wait=%s", from, values, wait))
+func (c *Client) RawBlocks(ctx context.Context, from, values uint64, wait time.Duration) (body io.ReadCloser, err error) {
+	err = c.spread(ctx, job{need: lasting, ask: func(_ context.Context, node *Client) (err error) {
+		body, err = node.download(ctx, fmt.Sprintf("/v1/blocks?from=%d&values=%d&wait=%s", from, values, wait)) // it outlives the tour
+		return err
+	}})
+	return body, err
 }
 
 // FreshStatus returns the status of the first node after a fresh read, as abad follow asks for it. Unless nonce is empty, a

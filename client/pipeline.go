@@ -34,7 +34,7 @@ var ErrClosed = errors.New("the pipeline is closed")
 // [Client.SubmitID]. Each will be in the log at most once.
 type Pipeline struct {
 	client  *Client
-	node    int // in client.each
+	node    *Client
 	ctx     context.Context
 	out     *outflow
 	resp    *http.Response
@@ -83,8 +83,13 @@ func (c *Client) Pipeline(ctx context.Context) (*Pipeline, error) {
 }
 
 func (c *Client) pipeline(ctx context.Context, node *Client) (*Pipeline, error) {
-	p := &Pipeline{client: c, node: node.index, out: newOutflow()}
+	p := &Pipeline{client: c, node: node, out: newOutflow()}
 	watched, stop := c.watch(ctx, node.index, job{need: writing, stuck: p.stuck})
+	if at, stopName := node.at, stop; at != nil {
+		var stopAddress func()
+		watched, stopAddress = at.group.watch(watched, at.place, job{need: writing})
+		stop = func() { stopAddress(); stopName() }
+	}
 	conn, cancel := context.WithCancel(watched)
 	p.ctx, p.cancel = watched, cancel
 	// Package http does not cancel a request while it waits for more of the body.
@@ -97,10 +102,10 @@ func (c *Client) pipeline(ctx context.Context, node *Client) (*Pipeline, error) 
 	}
 	req.Header.Set("Content-Type", api.StreamType)
 	req.Header.Set(api.CodesHeader, "true")
-	via, release := c.pipe()
+	via, release := node.pipe()
 	// A server without streams answers only after the end of the body.
 	limit := openTimeout
-	if len(c.each) > 1 {
+	if c.choices() > 1 {
 		limit = patience(ctx, turnWait)
 	}
 	late := time.AfterFunc(limit, cancel)
@@ -157,7 +162,7 @@ func (p *Pipeline) CloseSend() { p.out.finish() }
 func (p *Pipeline) Next() (Answer, error) {
 	p.calls.Add(1)
 	defer p.calls.Add(1)
-	node := p.client.each[p.node]
+	node := p.node
 	a, err := api.ReadAnswer(p.in)
 	for err == nil && a.Kind == api.Alive {
 		a, err = api.ReadAnswer(p.in)
@@ -174,7 +179,7 @@ func (p *Pipeline) Next() (Answer, error) {
 	case err != nil:
 		return Answer{}, p.broken(node.connectionError(p.ctx, err))
 	case a.Kind == api.Ended:
-		return Answer{}, p.broken(node.streamRefusal(a))
+		return Answer{}, p.broken(node.streamEnd(a, p.resp))
 	}
 	id, ok := p.out.answered()
 	if !ok {
@@ -207,8 +212,11 @@ func (p *Pipeline) broken(err error) error {
 // leave makes the next pipeline begin at another node.
 func (p *Pipeline) leave(why error) {
 	c := p.client
-	if c.nodes.leave(p.node); len(c.each) > 1 && (p.ctx.Err() == nil || errors.As(why, new(abandoned))) {
-		c.notify(Notice{URL: c.nodes.urls[p.node], Err: why, Next: c.nodes.urls[c.nodes.at.Load()]})
+	if at := p.node.at; at != nil {
+		at.group.nodes.leave(at.place)
+	}
+	if c.nodes.leave(p.node.index); len(c.each) > 1 && (p.ctx.Err() == nil || errors.As(why, new(abandoned))) {
+		c.notify(Notice{URL: p.node.URL(), Err: why, Next: c.nodes.urls[c.nodes.at.Load()]})
 	}
 }
 

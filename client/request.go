@@ -93,9 +93,11 @@ func (c *Client) connectionError(ctx context.Context, err error) error {
 	return c.unreachable(err)
 }
 
-// get gets a document from the first node.
+// get gets a document from the first node, at any of its addresses.
 func (c *Client) get(ctx context.Context, path string, most bounds, document any) error {
-	return c.send(ctx, http.MethodGet, path, "", nil, most, document)
+	return c.spread(ctx, job{need: lasting, ask: func(ctx context.Context, node *Client) error {
+		return node.send(ctx, http.MethodGet, path, "", nil, most, document)
+	}})
 }
 
 // send sends a request with a body to the first node. If document is not nil, it gets the answer.
@@ -152,12 +154,12 @@ func (r *retry) again(err error) (pause time.Duration, ok bool) {
 	pause = r.backoff.Next()
 	var refused *Error
 	switch {
-	case errors.As(err, &refused):
-		r.failed = 0
-		return max(refused.RetryAfter, pause), refused.Passing()
 	case errors.Is(err, ErrUnreachable):
 		r.failed++
 		return pause, r.attempts == 0 || r.failed < r.attempts
+	case errors.As(err, &refused):
+		r.failed = 0
+		return max(min(refused.RetryAfter, maxRetryAfter), pause), refused.Passing() && !outlasts(err)
 	}
 	return 0, false
 }

@@ -180,7 +180,7 @@ var errOneProof = &Error{Status: http.StatusServiceUnavailable, Code: api.CodeUn
 // f+1 nodes: with the shares of a retired key, one could forge it.
 func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value, pos Position) (*coin.PublicKey, error) {
 	for r := newRetry(c.attempts); ; {
-		proved, needed := map[string]int{}, 0
+		proved, needed := map[string][]int{}, 0 // the nodes, by key
 		then, err := find(ctx, c, func(at context.Context, node *Client) (*coin.PublicKey, error) {
 			var document api.Proof
 			err := node.get(at, fmt.Sprintf("/v1/values/%s/proof", v.ID), proofBounds, &document)
@@ -197,7 +197,10 @@ func (c *Client) keyAt(ctx context.Context, key *coin.PublicKey, v batch.Value, 
 				return then, err
 			}
 			needed = c.weakQuorum(ctx)
-			if proved[then.String()]++; proved[then.String()] < needed {
+			if by := proved[then.String()]; !slices.Contains(by, node.index) { // a name has one voice
+				proved[then.String()] = append(by, node.index)
+			}
+			if len(proved[then.String()]) < needed {
 				return nil, errOneProof
 			}
 			return then, nil

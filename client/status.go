@@ -91,7 +91,7 @@ func (c *Client) Eras(ctx context.Context) (Eras, error) {
 // "error".
 func (c *Client) LogLevel(ctx context.Context) (string, error) {
 	var l api.LogLevel
-	err := c.get(ctx, "/v1/log/level", statusBounds, &l)
+	err := c.send(ctx, http.MethodGet, "/v1/log/level", "", nil, statusBounds, &l) // where SetLogLevel goes
 	return l.Level, err
 }
 

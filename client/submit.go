@@ -39,7 +39,7 @@ const (
 var errPending = errors.New("the value is not in a block yet")
 
 // Submit puts a value into the log under a new id, and waits until it is there. It retries under that id until ctx
-// ends. See the package comment for the meaning of the errors. payload must not change
+// ends, but does not wait for a quota for more than half a minute. See the package comment for the meaning of the errors. payload must not change
 // before Submit returns. A sealed payload goes under the id that it names.
 func (c *Client) Submit(ctx context.Context, payload []byte) (Receipt, error) {
 	a := c.SubmitAll(ctx, [][]byte{payload})[0]
@@ -98,7 +98,7 @@ func (c *Client) SubmitOrdered(ctx context.Context, values []batch.Value) (answe
 
 // waitPerNode returns how long to wait for one node.
 func (c *Client) waitPerNode(ctx context.Context) time.Duration {
-	if len(c.nodes.urls) > 1 {
+	if c.choices() > 1 {
 		return patience(ctx, turnWait)
 	} else if deadline, ok := ctx.Deadline(); ok {
 		return min(max(time.Until(deadline), time.Millisecond), maxWait)
@@ -127,7 +127,7 @@ func (c *Client) submitAt(ctx context.Context, values []batch.Value, wait time.D
 // submit sends one request.
 func (c *Client) submit(ctx context.Context, v batch.Value, wait time.Duration, insist bool) (Receipt, error) {
 	more := grace
-	if len(c.whole().each) > 1 {
+	if c.choices() > 1 {
 		more = min(grace, wait+time.Duration(len(v.Payload))*time.Second/slowLink)
 	}
 	attempt, cancel := context.WithTimeout(ctx, wait+more)
@@ -195,7 +195,7 @@ func (c *Client) submitOrdered(ctx context.Context, values []batch.Value, wait t
 		case err != nil:
 			return answers, c.connectionError(ctx, fmt.Errorf("the response stream was interrupted: %w", err))
 		case a.Kind == api.Ended:
-			return answers, c.streamRefusal(a)
+			return answers, c.streamEnd(a, resp)
 		case a.Kind != api.Alive:
 			answers = append(answers, c.answerTo(values[len(answers)].ID, a, in.came))
 		}

@@ -62,6 +62,7 @@ type job struct {
 
 	home    bool                                          // begin at [Config].URL, whose own view is the best answer
 	retried bool                                          // the caller starts another tour after an error that may pass
+	hasty   bool                                          // there are other nodes, so no address of this name is worth a long wait
 	denied  func(error) bool                              // counts a 404, and reports whether there are enough; nil: one is
 	final   func() bool                                   // reports whether the answer is good even from a node that is behind
 	skip    func(node *Client) bool                       // reports whether there is nothing to ask it
@@ -76,7 +77,7 @@ var errEnough = errors.New("enough")
 // that are fit for it, then to the rest, and last it waits for one that was slow. Each move is a [Notice].
 func (c *Client) tour(ctx context.Context, j job) error {
 	if c.of != nil { // this is a stop of a tour
-		return j.ask(ctx, c)
+		return c.spread(ctx, j)
 	}
 	t := trip{Client: c, job: j, since: c.reports.mark(), failures: make([]error, len(c.each)), slow: -1}
 	if !j.home {
@@ -94,7 +95,7 @@ func (c *Client) tour(ctx context.Context, j job) error {
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
-		if len(t.stops) == 0 && t.slow >= 0 && !s.patient {
+		if len(t.stops) == 0 && t.slow >= 0 && !s.patient && !j.hasty {
 			t.stops = append(t.stops, stop{node: t.slow, second: true, patient: true})
 		}
 	}
@@ -163,6 +164,9 @@ type stop struct {
 func (t *trip) visit(ctx context.Context, s stop) (done bool, err error) {
 	node, alone := t.each[s.node], len(t.each) == 1
 	if t.skip != nil && t.skip(node) {
+		return false, nil
+	}
+	if t.isGroup && s.second && useless(t.failures[s.node]) && slices.ContainsFunc(t.failures, func(err error) bool { return err != nil && !useless(err) }) {
 		return false, nil
 	}
 	var doubt error
@@ -234,15 +238,21 @@ func (t *trip) visit(ctx context.Context, s stop) (done bool, err error) {
 
 // attend asks a node, and gives up when it hangs or falls out.
 func (t *trip) attend(ctx context.Context, s stop) error {
+	node, j := t.each[s.node], t.job
+	j.hasty = len(t.each) > 1 && !s.patient
 	if t.need == news || t.need == writing {
-		ctx, stop := t.watch(ctx, s.node, t.job)
+		watched := t.job
+		if node.name.lookUp(ctx) != nil {
+			watched.stuck = nil // the group looks at the address that has the job
+		}
+		ctx, stop := t.watch(ctx, s.node, watched)
 		defer stop()
-		return t.ask(ctx, t.each[s.node])
+		return node.spread(ctx, j)
 	}
-	if len(t.each) > 1 && !s.patient {
+	if given, _ := ctx.Value(stallKey{}).(stall); j.hasty && !given.idle {
 		ctx = withStall(ctx, patience(ctx, turnWait))
 	}
-	return t.ask(ctx, t.each[s.node])
+	return node.spread(ctx, j)
 }
 
 func (t *trip) fail(node int, err error) {
@@ -285,6 +295,9 @@ func (t *trip) verdict() error {
 	if len(lacks)+len(refusals) > 0 {
 		passes = slices.DeleteFunc(passes, isBehind)
 	}
+	if t.isGroup && slices.ContainsFunc(t.failures, func(err error) bool { return err != nil && !notListening(err) }) {
+		passes = slices.DeleteFunc(passes, notListening)
+	}
 	var verdict error
 	for _, errs := range [][]error{lacks, refusals, passes} {
 		if len(errs) > 0 && (verdict == nil || len(refusals)+gone < t.nodes.most() || !passing(errs[0])) {
@@ -300,13 +313,19 @@ func (t *trip) verdict() error {
 	return verdict
 }
 
-// commonest returns an error with the status that most nodes have given.
+// commonest returns an error with the status that most nodes have given. Among equals, one that the user can mend comes first.
 func commonest(failures []error) error {
 	counts := map[int]int{}
 	for _, err := range failures {
 		counts[statusOf(err)]++
 	}
-	return slices.MaxFunc(failures, func(a, b error) int { return cmp.Compare(counts[statusOf(a)], counts[statusOf(b)]) })
+	weight := func(err error) int {
+		if untrusted(err) || outlasts(err) {
+			return 2*counts[statusOf(err)] + 1
+		}
+		return 2 * counts[statusOf(err)]
+	}
+	return slices.MaxFunc(failures, func(a, b error) int { return cmp.Compare(weight(a), weight(b)) })
 }
 
 // find asks one node after the other for a value until one shows it. The error has status 404 only if f+1 nodes say so that

@@ -128,6 +128,9 @@ func accessFlags(c *cli.Context) (client.Config, error) {
 // port matches a URL that has one.
 var port = regexp.MustCompile(`:[0-9]+(/|,|$)|^[0-9]+$`)
 
+// overQuota marks the refusal of a value that would be that of the next ones too.
+type overQuota struct{ error }
+
 // apiError turns an error of the client into a message for the user, with a hint.
 func apiError(url string, err error) error {
 	var unsettled *client.Unsettled
@@ -147,7 +150,9 @@ func apiError(url string, err error) error {
 	case errors.As(err, &certificate):
 		return hintf(err, "%s", certificateHint(certificate))
 	case errors.As(err, &refused):
-		err = errors.New(refused.Message)
+		if err = errors.New(refused.Message); refused.Code == api.CodeOverBudget {
+			err = overQuota{err}
+		}
 		if refused.Hint != "" {
 			err = hintf(err, "%s", refused.Hint)
 		}

@@ -438,6 +438,9 @@ func (s *submitter) printOutcome(o outcome) {
 // ofOneValue reports whether an error concerns a single value, so that the others can
 // still succeed.
 func ofOneValue(err error) bool {
+	if errors.As(err, new(overQuota)) {
+		return false
+	}
 	return errors.Is(err, errLine) || !errors.As(err, new(*client.Unsettled)) && !errors.As(err, new(undecided))
 }
 

@@ -60,6 +60,7 @@ func (s *source) Signed(ctx context.Context, height uint64, hash bft.Hash) error
 // Failed decides how long a peer is distrusted: briefly if it cannot be reached or refuses, and much longer if what it
 // has sent is wrong. Never for good, because it may be repaired.
 func (s *source) Failed(peer bft.ID, err error) time.Duration {
+	s.conf.Peers[peer].API.NextAddress()
 	if errors.Is(err, logsync.ErrStalled) {
 		return unreachablePause // a busy machine is no news
 	}
