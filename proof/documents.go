@@ -144,8 +144,9 @@ func CheckBeacon(key *coin.PublicKey, document api.Beacon) error {
 	if coin.Randomness(signature).String() != document.Randomness {
 		return StepValue.failf("the randomness of round %d is not that of its signature", document.Round)
 	}
-	if err := key.Verify(coin.BeaconMessage(document.Round), signature); err != nil {
-		return StepCertificate.failf("the beacon of round %d: %w", document.Round, err)
+	signs := func(key *coin.PublicKey) error { return key.Verify(coin.BeaconMessage(document.Round), signature) }
+	if err := signs(key); err != nil {
+		return withSignature(StepCertificate.failf("the beacon of round %d: %w", document.Round, err), signs)
 	}
 	return nil
 }

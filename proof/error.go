@@ -3,6 +3,8 @@ package proof
 import (
 	"errors"
 	"fmt"
+
+	"abad/coin"
 )
 
 // ErrInvalid marks a proof that does not hold. [StepOf] says where it fails.
@@ -48,13 +50,29 @@ func StepOf(err error) Step {
 }
 
 type failure struct {
-	step Step
-	why  error
+	step  Step
+	why   error
+	signs func(*coin.PublicKey) error // checks the document's signature, if the check has got that far
+}
+
+// SignedBy reports whether the document of a check that has failed has a signature by another key, such as an earlier one of the
+// cluster. That explains the error, and proves nothing.
+func SignedBy(err error, key *coin.PublicKey) bool {
+	f, ok := errors.AsType[*failure](err)
+	return ok && f.signs != nil && f.signs(key) == nil
+}
+
+// withSignature keeps a signature for [SignedBy].
+func withSignature(err error, signs func(*coin.PublicKey) error) error {
+	if f, ok := errors.AsType[*failure](err); ok {
+		f.signs = signs
+	}
+	return err
 }
 
 func (f *failure) Error() string   { return fmt.Sprintf("%v: %v (step: %s)", ErrInvalid, f.why, f.step) }
 func (f *failure) Unwrap() []error { return []error{ErrInvalid, f.why} }
 
 func (s Step) failf(format string, args ...any) error {
-	return &failure{s, fmt.Errorf(format, args...)}
+	return &failure{step: s, why: fmt.Errorf(format, args...)}
 }

@@ -71,7 +71,7 @@ func (e *Endorsement) verify(trusted *coin.PublicKey, named string, block ledger
 		err = StepKey.failf("%w", ErrOtherSigner)
 	}
 	if err != nil {
-		return c, err
+		return c, withSignature(err, signs)
 	}
-	return c, checkSigner(c.last(), named, signs)
+	return c, withSignature(checkSigner(c.last(), named, signs), signs)
 }

@@ -27,11 +27,11 @@ func (h TopicHead) verify(trusted *coin.PublicKey, named string) error {
 	signs := func(key *coin.PublicKey) error { return key.Verify(h.Message(), h.Certificate) }
 	c, err := follow(trusted, h.Links)
 	if len(c.keys) == 1 && errors.Is(err, coin.ErrBadSignature) && signedByOther(trusted, named, signs) {
-		return StepKey.failf("%w", ErrOtherSigner)
-	} else if err != nil {
-		return err
+		err = StepKey.failf("%w", ErrOtherSigner)
+	} else if err == nil {
+		err = checkSigner(c.last(), named, signs)
 	}
-	return checkSigner(c.last(), named, signs)
+	return withSignature(err, signs)
 }
 
 // TopicProof proves the length of a list, and a range of its records.

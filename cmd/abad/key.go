@@ -69,7 +69,44 @@ func withTrustAnd(c *cli.Context, conf client.Config, use func(*client.Client, t
 		return err
 	}
 	defer node.Close()
-	return apiError(c.String("api"), use(node, t))
+	return apiError(c.String("api"), t.nameEarlierKey(c, node, use(node, t)))
+}
+
+// nameEarlierKey says so if a node's answer has failed its check because an earlier key has signed it. For a bare key, the node
+// tells which those are, so the hint must not offer one.
+func (t trust) nameEarlierKey(c *cli.Context, node *client.Client, err error) error {
+	if t.key == nil || !ofAnotherKey(err) {
+		return err
+	}
+	roster := t.roster
+	if roster == nil {
+		eras, _ := node.Eras(c.Context) // without them, the roster is invalid
+		told, invalid := home.ParseRoster("the node's membership", []byte(eras.Roster))
+		if invalid != nil {
+			return err
+		}
+		roster = &told
+	}
+	reached := roster.Group.PublicKey().String() == t.key.String()
+	for i, former := range slices.Backward(roster.Former) {
+		if former.Key.String() == t.key.String() {
+			reached = true
+		} else if reached && proof.SignedBy(err, former.Key) {
+			hint := "with a cluster.toml as --key, this error shows that key"
+			if t.roster != nil {
+				hint = fmt.Sprintf("to trust that key, pass --key %s", former.Key)
+			}
+			if c.Command.Name != "beacon" { // a round has only one signature
+				hint = "former members may still be able to sign with it, so ask a node while f+1 members are up; " + hint
+			}
+			return hintf(ofEarlierKey(i+1), "%s", hint)
+		}
+	}
+	return err
+}
+
+func ofEarlierKey(era int) error {
+	return fmt.Errorf("it is signed by the key of era %d, and the cluster has changed its key since: a later key does not verify an earlier key's signatures", era)
 }
 
 const keyVariable = "ABAD_KEY"
@@ -149,12 +186,14 @@ func (t trust) check(check func(*coin.PublicKey) error) error {
 	if t.roster != nil {
 		for i, former := range slices.Backward(t.roster.Former) {
 			if former.Key.String() != t.key.String() && check(former.Key) == nil {
-				return hintf(fmt.Errorf("it is signed by the key of era %d, and the cluster has changed its key since", i+1),
+				return hintf(ofEarlierKey(i+1),
 					"former members may still be able to sign with that key, so get a new proof from a node. If the proof has been stored safely since then, pass --key %s", former.Key)
 			}
 		}
 	}
 	switch {
+	case t.roster == nil && proof.StepOf(err) == proof.StepCertificate: // an attestation names no key
+		return hintf(err, "it may be signed by an earlier key of the cluster: with a cluster.toml as --key, abad verify can tell")
 	case !errors.Is(err, proof.ErrOtherSigner):
 		return err
 	case t.roster != nil:
