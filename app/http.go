@@ -11,6 +11,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/client"
 )
 
 // Pages is what an [App] can have besides its two methods: files that the host serves, such
@@ -178,7 +179,11 @@ func (h *Host) refuse(w http.ResponseWriter, err error) {
 		p = problem{status: http.StatusServiceUnavailable, text: err.Error(), hint: "try again, here or at another host"}
 	}
 	if p.status == http.StatusTooManyRequests || p.status == http.StatusServiceUnavailable {
-		w.Header().Set("Retry-After", "1")
+		wait := time.Second
+		if refused, ok := errors.AsType[*client.Error](err); ok { // the node's quota can take hours
+			wait = max(wait, refused.RetryAfter)
+		}
+		w.Header().Set("Retry-After", fmt.Sprint(int64(wait/time.Second)))
 	}
 	f, _ := errors.AsType[fate](err)
 	r := refusal{Error: p.text, Code: cmp.Or(f.code, api.CodeOf(p.status)), Hint: p.hint, Outcome: f.outcome, Next: f.next, Sealed: f.sealed}

@@ -87,7 +87,7 @@ type Follower struct {
 	topics   *topics.Service
 	repairer *repair.Repairer
 	beacons  *beacons.Keeper
-	heights  *fresh.Poll[freshHeight]
+	heights  *fresh.Poll[[]freshHeight]
 	full     atomic.Bool // the disk is
 	pruner   *logstore.Pruner
 	stuck    atomic.Pointer[string] // why the copy cannot go on, with the way out
@@ -123,7 +123,7 @@ func New(conf Config) (*Follower, error) {
 		return nil, errors.Join(err, s.Close())
 	}
 	f := &Follower{conf: conf, store: s, skips: logstore.SkipCheck{Store: s}, view: newView(conf.Peers, time.Now())}
-	f.heights = fresh.NewPoll[freshHeight](len(conf.Peers))
+	f.heights = fresh.NewPoll[[]freshHeight](len(conf.Peers))
 	f.source = source{conf: &f.conf, view: f.view, patience: shortestPatience, moved: true} // the key may be a retired one
 	f.copier = logsync.New(logsync.Config{Rules: conf.Rules, Keys: conf.Keys, Source: &f.source, Peers: len(conf.Peers), Turn: f.turn})
 	f.Reader = logstore.NewReader(logstore.ReaderConfig{

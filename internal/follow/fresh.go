@@ -7,6 +7,8 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"sync"
+	"time"
 
 	"abad/bft"
 	"abad/client"
@@ -19,31 +21,44 @@ import (
 // has made up is not waited for. The error is a [fresh.ErrUnconfirmed]. If ctx has ended, it is its cause too.
 func (f *Follower) Fresh(ctx context.Context) (height uint64, err error) {
 	needed := f.conf.Quorum.Amplify()
-	if known := len(f.conf.Peers); known < needed {
+	known := 0
+	for peer := range f.conf.Peers {
+		known += len(f.addressesOf(ctx, peer))
+	}
+	if known < needed {
 		return 0, fmt.Errorf("%w: %d nodes must confirm it, but this follower knows %d", fresh.ErrUnconfirmed, needed, known)
 	}
 	reached := 0
-	ended := f.heights.Read(ctx, &f.changed, func(replies []fresh.Reply[freshHeight]) bool {
+	ended := f.heights.Read(ctx, &f.changed, func(replies []fresh.Reply[[]freshHeight]) bool {
 		height = f.Height()
 		var failures []error
+		open := 0
 		answered, had := map[bft.ID]bool{}, map[bft.ID]bool{} // a node has one voice, under however many addresses
 		for _, r := range replies {
 			switch {
 			case r.Err != nil:
 				failures = append(failures, r.Err)
-			case r.Answer != nil:
-				if answered[r.Answer.node] {
-					failures = append(failures, fmt.Errorf("it is another address of node %d", r.Answer.node))
-				}
-				if answered[r.Answer.node] = true; r.Answer.height <= height {
-					had[r.Answer.node] = true
+			case r.Answer == nil:
+				open += known - len(replies) + 1 // at most
+			default:
+				for _, h := range *r.Answer {
+					if h.err != nil {
+						failures = append(failures, h.err)
+						continue
+					}
+					if answered[h.node] {
+						failures = append(failures, fmt.Errorf("it is another address of node %d", h.node))
+					}
+					if answered[h.node] = true; h.height <= height {
+						had[h.node] = true
+					}
 				}
 			}
 		}
 		reached = len(had)
-		if len(replies)-len(failures) < needed {
+		if len(answered)+open < needed && len(failures) > 0 {
 			err = fmt.Errorf("%w: %d nodes must confirm it, but %d of this follower's %d failed, the first with: %v",
-				fresh.ErrUnconfirmed, needed, len(failures), len(replies), failures[0])
+				fresh.ErrUnconfirmed, needed, len(failures), known, failures[0])
 		}
 		return err != nil || reached >= needed
 	})
@@ -66,13 +81,61 @@ var errEraOver = errors.New("the era has ended, and this follower is not in the 
 type freshHeight struct {
 	node   bft.ID
 	height uint64
+	err    error // in place of both
+}
+
+// addressesOf returns whom to ask for a peer. If the follower has too few, each address of a name counts: heights are signed, so
+// only different members add up.
+func (f *Follower) addressesOf(ctx context.Context, peer int) []*client.Client {
+	if len(f.conf.Peers) < f.conf.Quorum.Amplify() {
+		return f.conf.Peers[peer].API.Addresses(ctx)
+	}
+	return []*client.Client{f.conf.Peers[peer].API}
+}
+
+// straggle is how long the other addresses of a name have for their heights once one has answered.
+const straggle = 2 * time.Second
+
+// askHeights asks all addresses at once. It returns an error only if none has a height.
+func (f *Follower) askHeights(ctx context.Context, addresses []*client.Client) (heights []freshHeight, err error) {
+	var asking sync.WaitGroup
+	defer asking.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	answers := make(chan freshHeight, len(addresses))
+	for _, api := range addresses {
+		asking.Go(func() {
+			h, err := f.askHeight(ctx, api)
+			h.err = err
+			answers <- h
+		})
+	}
+	var late <-chan time.Time
+	members := map[bft.ID]bool{}
+	for len(heights) < len(addresses) && len(members) < f.conf.Quorum.Wait() {
+		select {
+		case h := <-answers:
+			if heights = append(heights, h); h.err == nil {
+				members[h.node] = true
+			}
+			if late == nil && h.err == nil {
+				late = time.After(straggle)
+			}
+		case <-late:
+			return append(heights, freshHeight{err: fmt.Errorf("it does not answer within %v", straggle)}), nil
+		}
+	}
+	if len(members) == 0 {
+		return nil, heights[0].err
+	}
+	return heights, nil
 }
 
 // askForHeights asks a peer whenever reads wait for it.
 func (f *Follower) askForHeights(ctx context.Context, peer int) {
 	pause := pace.Backoff{Min: firstNextPause, Max: lastNextPause}
 	for f.heights.Await(ctx, peer) {
-		if f.heights.Ask(peer, func() (freshHeight, error) { return f.askHeight(ctx, f.conf.Peers[peer].API) }) == nil {
+		if f.heights.Ask(peer, func() ([]freshHeight, error) { return f.askHeights(ctx, f.addressesOf(ctx, peer)) }) == nil {
 			pause.Reset()
 		} else {
 			_ = pause.Wait(ctx)
@@ -100,5 +163,5 @@ func (f *Follower) askHeight(ctx context.Context, api *client.Client) (h freshHe
 	if s.Node < 0 || int(s.Node) >= len(f.conf.Members) || !ed25519.Verify(f.conf.Members[s.Node], fresh.Message(s, nonce), s.Signature) {
 		return h, errNoNode
 	}
-	return freshHeight{s.Node, s.Height}, nil
+	return freshHeight{node: s.Node, height: s.Height}, nil
 }

@@ -68,6 +68,9 @@ func (s standing) checks(behind uint64) []api.ReadyCheck {
 		Name: "peers", OK: s.inTouch > 0,
 		Text: fmt.Sprintf("%d of the %d nodes that the follower asks have answered and were ready within %v, and it needs 1", s.inTouch, len(s.peers), maxLag),
 	}
+	if s.untrusted > 0 {
+		peers.Text += fmt.Sprintf("; it does not trust the TLS certificates of %d", s.untrusted)
+	}
 	caughtUp := api.ReadyCheck{Name: "caught_up", OK: s.caughtUp, Text: fmt.Sprintf("the follower is %d blocks behind", behind)}
 	if !s.caughtUp && behind == 0 {
 		caughtUp.Text = "the follower does not know how far behind it is"

@@ -2,6 +2,8 @@ package follow
 
 import (
 	"cmp"
+	"crypto/tls"
+	"errors"
 	"slices"
 	"sync"
 	"time"
@@ -139,11 +141,12 @@ func (v *view) settle(height uint64) {
 
 // standing is how a copy compares with the log.
 type standing struct {
-	peers    []api.Peer
-	inTouch  int           // peers that were ready within maxLag
-	last     uint64        // the log has this block, as far as no single peer can have made that up
-	lag      time.Duration // since the copy is known to have had the whole log, or since the start
-	caughtUp bool
+	peers     []api.Peer
+	inTouch   int           // peers that were ready within maxLag
+	untrusted int           // peers whose TLS certificates the follower refuses
+	last      uint64        // the log has this block, as far as no single peer can have made that up
+	lag       time.Duration // since the copy is known to have had the whole log, or since the start
+	caughtUp  bool
 }
 
 // standing compares a copy of this height with what is known of the log.
@@ -165,6 +168,9 @@ func (v *view) standing(height uint64, now time.Time) standing {
 		}
 		if p.Up = trouble == nil && vouches; trouble != nil {
 			p.Error = trouble.Error()
+		}
+		if errors.As(trouble, new(*tls.CertificateVerificationError)) {
+			s.untrusted++
 		}
 		s.peers = append(s.peers, p.Peer)
 	}
