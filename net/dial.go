@@ -1,12 +1,14 @@
 package net
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net"
 	"net/netip"
+	"slices"
 	"sync"
 	"time"
 
@@ -164,6 +166,24 @@ func (t *Transport) locate(ctx context.Context, p *peer, attempt int) (*net.UDPA
 // resolve returns an address for a host and port. If there are several, each attempt
 // uses the next one.
 func (t *Transport) resolve(ctx context.Context, addr string, attempt int) (*net.UDPAddr, error) {
+	all, err := lookUp(ctx, t.family(), addr)
+	if err != nil {
+		return nil, err
+	}
+	return net.UDPAddrFromAddrPort(addressFor(attempt, all)), nil
+}
+
+// addressFor begins with the address that the system prefers. Then it goes by their sorted order: a name server that rotates its
+// answers could otherwise bring up the same one each time.
+func addressFor(attempt int, all []netip.AddrPort) netip.AddrPort {
+	if attempt == 0 {
+		return all[0]
+	}
+	return slices.SortedFunc(slices.Values(all), netip.AddrPort.Compare)[attempt%len(all)]
+}
+
+// lookUp returns the addresses of a host and port, at least one.
+func lookUp(ctx context.Context, family, addr string) (all []netip.AddrPort, err error) {
 	host, service, err := net.SplitHostPort(addr)
 	if err != nil {
 		return nil, err
@@ -172,15 +192,17 @@ func (t *Transport) resolve(ctx context.Context, addr string, attempt int) (*net
 	if err != nil {
 		return nil, err
 	}
-	ips, err := net.DefaultResolver.LookupNetIP(ctx, t.family(), host)
+	ips, err := net.DefaultResolver.LookupNetIP(ctx, family, host)
 	if err != nil {
 		return nil, err
 	}
 	if len(ips) == 0 {
 		return nil, fmt.Errorf("no address of %q", host)
 	}
-	ip := ips[attempt%len(ips)].Unmap()
-	return net.UDPAddrFromAddrPort(netip.AddrPortFrom(ip, uint16(port))), nil
+	for _, ip := range ips {
+		all = append(all, netip.AddrPortFrom(ip.Unmap(), uint16(port)))
+	}
+	return all, nil
 }
 
 // family returns the kind of addresses that the socket can send to. A socket with an
@@ -227,18 +249,41 @@ func Probe(ctx context.Context, conf Config, peer bft.ID) (time.Duration, error)
 	if err != nil {
 		return 0, err
 	}
-	began := time.Now()
-	conn, err := quic.DialAddr(ctx, conf.Peers[peer].Addr, who.dialing(peer), quicConfig(conf.Timing))
-	took := time.Since(began)
-	if err == nil {
-		closeWith(conn, errShutdown)
-	} else if ctx.Err() != nil {
-		return 0, context.Cause(ctx)
-	} else if err := probeError(err); err != nil {
-		return 0, err
+	all, err := lookUp(ctx, "ip", conf.Peers[peer].Addr)
+	if err != nil {
+		return 0, cmp.Or(context.Cause(ctx), err)
 	}
-	return took, nil
+	var dials sync.WaitGroup
+	defer dials.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	all = all[:min(len(all), maxProbes)]
+	began, ends := time.Now(), make(chan error, len(all))
+	for _, addr := range all {
+		dials.Go(func() {
+			conn, err := quic.DialAddr(ctx, addr.String(), who.dialing(peer), quicConfig(conf.Timing))
+			if ends <- probeError(err); err == nil {
+				closeWith(conn, errShutdown)
+			}
+		})
+	}
+	for range all {
+		switch end := <-ends; {
+		case end == nil:
+			return time.Since(began), nil
+		case ctx.Err() != nil:
+			return 0, context.Cause(ctx)
+		case err == nil || errors.As(err, new(*net.OpError)) || err == errNoResponse: // an answer says more
+			err = end
+		}
+	}
+	return 0, err
 }
+
+// maxProbes is how many addresses of a peer's name [Probe] tries, all at once. Any of them will do, as for a link.
+const maxProbes = 16
+
+var errNoResponse = errors.New("no response")
 
 // noApplicationProtocol is the TLS alert with this name (RFC 8446, section 6.2), in the
 // form of a QUIC error code (RFC 9001, section 4.8).
@@ -256,7 +301,7 @@ func probeError(err error) error {
 	var idle *quic.IdleTimeoutError
 	var shake *quic.HandshakeTimeoutError
 	if errors.As(err, &idle) || errors.As(err, &shake) {
-		return errors.New("no response")
+		return errNoResponse
 	}
 	return err
 }

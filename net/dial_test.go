@@ -3,6 +3,7 @@ package net
 import (
 	"context"
 	"errors"
+	"net/netip"
 	"slices"
 	"strings"
 	"testing"
@@ -50,6 +51,18 @@ func (c *testCluster) probe(from, to bft.ID) error {
 
 // A probe shows that both neighbours are up. It makes no link, and leaves no line in
 // the log of a lower node.
+func TestDialsReachEachAddressOfARotatingName(t *testing.T) {
+	all := []netip.AddrPort{netip.MustParseAddrPort("192.0.2.1:1"), netip.MustParseAddrPort("192.0.2.2:1")}
+	tried := map[netip.AddrPort]bool{}
+	for attempt := range len(all) + 1 {
+		tried[addressFor(attempt, all)] = true
+		slices.Reverse(all)
+	}
+	if len(tried) != len(all) {
+		t.Error(tried)
+	}
+}
+
 func TestProbe(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	lower, higher := c.start(0), c.start(2)
