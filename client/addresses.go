@@ -136,11 +136,12 @@ func (h *hostName) newGroup(ips []netip.Addr) *Client {
 	return g
 }
 
-// pass passes on that a group has left an address. One where nothing listens is no news: localhost has one at most nodes.
+// pass passes on that a group has left an address, or has only one that is not ready. One where nothing listens is no news:
+// localhost has one at most nodes.
 func (h *hostName) pass(n Notice) {
-	if url := h.node.URL(); n.Next != "" && !notListening(n.Err) {
+	if url := h.node.URL(); n.Next != "" && !notListening(n.Err) || n.Stale && n.Err != errUnconfirmed {
 		why := fmt.Sprintf("at %s: %s", n.URL, strings.TrimPrefix(plainly(url, n.Err), url+": "))
-		h.node.notify(Notice{URL: url, Err: hidden{n.Err, why}, Next: n.Next})
+		h.node.notify(Notice{URL: url, Err: hidden{n.Err, why}, Next: n.Next, Stale: n.Stale})
 	}
 }
 
@@ -150,19 +151,19 @@ func (c *Client) spread(ctx context.Context, j job) error {
 	if g == nil {
 		return j.ask(ctx, c)
 	}
-	asked := false
+	asked, denials := 0, 0
 	var denial error
 	err := g.tour(ctx, job{need: j.need, skip: j.skip, stuck: j.stuck, hasty: j.hasty, ask: func(ctx context.Context, node *Client) error {
 		err := j.ask(ctx, node)
-		if asked = true; j.need != writing && isDenial(err) {
-			denial = err
+		if asked++; j.need != writing && isDenial(err) {
+			denial, denials = err, denials+1
 		}
 		return err
 	}})
 	switch {
-	case err != nil && denial != nil && ctx.Err() == nil: // how far it counts is for the caller to say, as with any node
+	case denials > 0 && denials == asked && ctx.Err() == nil: // how far it counts is for the caller to say, as with any node
 		return denial
-	case !asked && j.barred != nil && errors.Is(err, ErrOtherLog):
+	case asked == 0 && j.barred != nil && errors.Is(err, ErrOtherLog):
 		j.barred(c, err)
 	}
 	return err
@@ -170,7 +171,7 @@ func (c *Client) spread(ctx context.Context, j job) error {
 
 // useless reports whether an address certainly cannot do a job. Its error must not hide that of another address of the name.
 func useless(why error) bool {
-	return errors.Is(why, ErrUnreachable) || codeOf(why) == api.CodeReadOnly
+	return errors.Is(why, ErrUnreachable) && !untrusted(why) || codeOf(why) == api.CodeReadOnly
 }
 
 // choices returns how many addresses the client can choose from.
@@ -196,7 +197,7 @@ func (c *Client) Addresses(ctx context.Context) []*Client {
 	if g := c.name.lookUp(ctx); g != nil {
 		return slices.Clone(g.each)
 	}
-	return []*Client{c.each[0]}
+	return []*Client{c}
 }
 
 // NextAddress makes the client begin with another IP address of the host in [Config].URL, if it has one. That is for callers who

@@ -24,7 +24,7 @@ func ipOf(i int) netip.Addr { return netip.AddrFrom4([4]byte{192, 0, 2, byte(i)}
 // naming returns a client for which each name has an address for each of these nodes.
 func naming(t *testing.T, conf client.Config, nodes ...http.Handler) (*client.Client, *told) {
 	notices := new(told)
-	conf.URL, conf.Notify = "log.test:0", notices.add
+	conf.URL, conf.Notify = "localhost:0", notices.add
 	c := connect(t, conf)
 	c.SetResolver(func(string) (ips []netip.Addr) {
 		for i := range nodes {
@@ -39,7 +39,7 @@ func naming(t *testing.T, conf client.Config, nodes ...http.Handler) (*client.Cl
 func TestMovesOnWithinAName(t *testing.T) {
 	for fault, bad := range badAddresses {
 		for name, job := range jobs {
-			if strings.HasPrefix(name, "Submit") && (fault == "has pruned" || strings.HasPrefix(fault, "says 40") || strings.HasPrefix(fault, "is a proxy") || fault == "is older") {
+			if strings.HasPrefix(name, "Submit") && (fault == "has pruned" || fault == "says 403" || strings.HasPrefix(fault, "is a proxy") || fault == "is older") {
 				continue // that is the refusal of the client's only node
 			}
 			synctest.Test(t, func(t *testing.T) {
@@ -69,6 +69,18 @@ func TestDeadAddressHidesNoAnswer(t *testing.T) {
 					t.Errorf("%v instead of status %d", err, status)
 				}
 			}
+		}
+	})
+}
+
+// An address that is cut off must not deny a block in the name of one that is up to date.
+func TestNameDeniesOnlyAsAWhole(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		pruned := except(nodeWith(logOf(t, "a", "b")), replying(410, api.Error{Error: "no", Code: api.CodePruned}))
+		c, _ := naming(t, client.Config{}, pruned, except(reporting(api.Status{Nodes: 4, Height: 2, Unready: []string{"no"}}), replying(404, api.Error{Error: "no"})))
+		_, err := c.Header(t.Context(), 2)
+		if refused, ok := errors.AsType[*client.Error](err); !ok || refused.Status == 404 {
+			t.Error(err)
 		}
 	})
 }
@@ -104,7 +116,11 @@ func TestNameGetsOtherAddresses(t *testing.T) {
 }
 
 func TestTLSVerifiesTheName(t *testing.T) {
-	s := httptest.NewTLSServer(nodeWith(apitest.New())) // its certificate has example.com, and the address
+	node := nodeWith(apitest.New())
+	s := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { // its certificate has example.com, and the address
+		r.Host = "localhost"
+		node.ServeHTTP(w, r)
+	}))
 	defer s.Close()
 	roots, at := x509.NewCertPool(), netip.MustParseAddrPort(s.Listener.Addr().String())
 	roots.AddCert(s.Certificate())

@@ -21,7 +21,7 @@ func (c *Client) SetResolver(resolve func(host string) []netip.Addr) {
 // SetTransports replaces the connections to the addresses of names.
 func (c *Client) SetTransports(to func(netip.Addr) http.RoundTripper) {
 	c.connectTo = func(ip netip.Addr) connections {
-		via := &http.Client{Transport: to(ip)}
+		via := &http.Client{Transport: to(ip), CheckRedirect: c.reads.CheckRedirect}
 		return connections{via, via, via}
 	}
 }

@@ -133,7 +133,7 @@ func (p *Pipeline) stuck(context.Context, *Client) error {
 	if p.looks++; calls%2 == 0 || calls != p.seen || len(p.out.pending()) == 0 {
 		p.seen, p.looks = calls, 0
 	}
-	if len(p.client.each) > 1 && time.Duration(p.looks-1)*lookEvery > turnWait {
+	if p.client.choices() > 1 && time.Duration(p.looks-1)*lookEvery > turnWait {
 		return errPending
 	}
 	return nil

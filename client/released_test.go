@@ -56,7 +56,7 @@ func TestNodesOfReleases(t *testing.T) {
 		c := connect(t, client.Config{URL: node.URL, Attempts: 1, Key: new(coin.PublicKey)})
 		plain := connect(t, client.Config{URL: node.URL, Attempts: 1})
 		for method := range reflect.TypeFor[*client.Client]().Methods() {
-			if method.Type.NumIn() < 2 || method.Type.In(1) != reflect.TypeFor[context.Context]() {
+			if method.Type.NumIn() < 2 || method.Type.In(1) != reflect.TypeFor[context.Context]() || method.Name == "Addresses" {
 				continue // it sends nothing
 			} else if method.Name == "Sign" {
 				continue // it asks only for the status, and not even that if the entry names its cluster
