@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"time"
 
 	"abad/internal/node/mempool"
 	"abad/internal/node/transfer"

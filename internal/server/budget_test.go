@@ -73,7 +73,8 @@ func TestQuotaSaysWhen(t *testing.T) {
 			t.Errorf("a value: %v %s", resp.Header, body)
 		}
 		stream := p.values(token)
-		stream.send("x")
+		value := api.AppendValue(nil, valueID(0), []byte("x"))
+		fmt.Fprintf(stream.conn, "%x\r\n%s\r\n", len(value), value) // at once: a pipe has no buffer, and the server reads no further
 		stream.want("-429")
 		if stream.wantEnd(); stream.resp.Trailer.Get("Retry-After") != "43200" {
 			t.Errorf("a stream: %v", stream.resp.Trailer)
