@@ -69,7 +69,7 @@ func (u unread) Error() string {
 
 func (u unread) Unwrap() error { return u.error }
 
-const unreadHint = "a node drops a reader that takes nothing for 5 minutes, or for 30 s if it needs the room, and logs that; write to a file first"
+const unreadHint = "a node drops a reader that takes nothing for 5 minutes, or for 30 s if it needs the room, and logs that: read faster, or write to a file first"
 
 // lag tells whether the caller keeps the node waiting. A node cannot say why it drops such a reader, because nothing gets through.
 type lag struct {

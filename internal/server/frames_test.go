@@ -185,6 +185,22 @@ func TestDeafClient(t *testing.T) {
 	})
 }
 
+// Nor does it keep a place that is needed.
+func TestDeafClientMakesRoom(t *testing.T) {
+	framesInBubble(t, func(c *server.Config) { c.Limits.Readers = 1 }, func(t *testing.T, p *piped, f *framed) {
+		f.request("GET", "/v1/log/stream")
+		synctest.Wait()
+		f.deaf = true
+		f.WritePing(false, [8]byte{})
+		synctest.Wait()
+		p.fill(1000, 10)
+		time.Sleep(server.StallTime + time.Second)
+		p.want(p.dial(head("GET", "/v1/log")), 429, "readers")
+		time.Sleep(2 * time.Second)
+		p.want(p.dial(head("GET", "/v1/log")), 200, "next")
+	})
+}
+
 // A client that sends all of its body before it reads gets an early answer, and no reset.
 func TestEarlyAnswerInAStream(t *testing.T) {
 	framesInBubble(t, nil, func(t *testing.T, p *piped, f *framed) {

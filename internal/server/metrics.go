@@ -115,7 +115,7 @@ type refusals struct {
 	counts *prometheus.CounterVec
 	log    *slog.Logger
 	lines  *pace.Throttle[string] // by reason
-	cuts   *pace.Throttle[string] // by client
+	cuts   *pace.Throttle[string] // by client and path
 }
 
 func newRefusals(log *slog.Logger) refusals {
@@ -128,9 +128,9 @@ func newRefusals(log *slog.Logger) refusals {
 	}
 }
 
-// cutOff logs why an answer ends early. Each client has its own lines, so that it can find them.
+// cutOff logs why an answer ends early. Each client and path has its own lines, so that a backup is not lost among streams.
 func (r refusals) cutOff(w *reply, why string, args ...any) {
-	if due, skipped := r.cuts.Allow(w.client, time.Now()); due {
+	if due, skipped := r.cuts.Allow(w.client+" "+short(w.path), time.Now()); due {
 		r.log.Warn(why, append([]any{"client", w.client, "request", w.id, "path", short(w.path), "times", skipped + 1}, args...)...)
 	}
 }
