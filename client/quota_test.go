@@ -1,6 +1,7 @@
 package client_test
 
 import (
+	"context"
 	"errors"
 	"net/http"
 	"strings"
@@ -54,8 +55,10 @@ func TestOtherNodesHaveTheirOwnQuotas(t *testing.T) {
 			}
 		}
 		c, _ := touring(t, spent, spent, spent, nil)
-		_, err := c.Submit(t.Context(), []byte("x"))
-		if refused, ok := errors.AsType[*client.Error](err); !ok || refused.RetryAfter != time.Hour {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		_, err := c.Submit(ctx, []byte("x"))
+		if refused, ok := errors.AsType[*client.Error](err); !ok || refused.RetryAfter != time.Hour || ctx.Err() != nil {
 			t.Error(err)
 		}
 	})
