@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -238,10 +239,10 @@ type tokenList struct {
 }
 
 type issuedToken struct {
-	Name    string    `json:"name"`
-	Role    string    `json:"role"`
-	Issued  time.Time `json:"issued"`
-	Expires time.Time `json:"expires,omitzero"`
+	Name    string `json:"name"`
+	Role    string `json:"role"`
+	Issued  string `json:"issued"`
+	Expires string `json:"expires,omitempty"`
 }
 
 type listedToken struct {
@@ -272,9 +273,9 @@ func listTokens(c *cli.Context) error {
 		list.Tokens = append(list.Tokens, listedToken{text.Redact(g.Name), g.Role.String(), g.Hash.String()})
 	}
 	for _, t := range terms {
-		issued := issuedToken{Name: t.Name, Role: t.Role.String(), Issued: time.UnixMicro(t.Issued).UTC()}
+		issued := issuedToken{Name: t.Name, Role: t.Role.String(), Issued: time.UnixMicro(t.Issued).UTC().Format(time.RFC3339)}
 		if t.Expires != 0 {
-			issued.Expires = time.UnixMicro(t.Expires).UTC()
+			issued.Expires = time.UnixMicro(t.Expires).UTC().Format(time.RFC3339)
 		}
 		list.Issued = append(list.Issued, issued)
 	}
@@ -301,11 +302,7 @@ func (list tokenList) print(c *cli.Context) error {
 		fmt.Fprintln(w, "member token\trole\texpires")
 	}
 	for _, t := range list.Issued {
-		expires := "never"
-		if !t.Expires.IsZero() {
-			expires = t.Expires.Format(time.RFC3339)
-		}
-		fmt.Fprintf(w, "%s\t%s\t%s\n", t.Name, t.Role, expires)
+		fmt.Fprintf(w, "%s\t%s\t%s\n", t.Name, t.Role, cmp.Or(t.Expires, "never"))
 	}
 	return w.Flush()
 }

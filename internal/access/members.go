@@ -57,6 +57,9 @@ func NewMembers(conf MembersConfig) *Members {
 	return m
 }
 
+// Len returns the number of members.
+func (m *Members) Len() int { return len(m.conf.Names) }
+
 // Has reports whether an issuer is a member.
 func (m *Members) Has(i Issuer) bool { _, is := m.conf.Names[i]; return is }
 

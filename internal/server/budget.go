@@ -40,7 +40,7 @@ func overBudget(err overdraft) *problem {
 		withHint("it refills within a day, and when nodes prune or get more disk space; other members have their own quotas")
 	if errors.Is(err, errTokenBudget) {
 		p.text = "this token has exhausted its byte quota"
-		p.withHint("it refills within a day, and when the node prunes; token_bytes in its config.toml sets it").because("budget")
+		p.withHint("it refills within a day, and when the node prunes; token_bytes in its config.toml sets it, and the tokens that one member has issued count as one").because("budget")
 	}
 	p.wait = (max(err.wait, 1) + time.Second - 1).Truncate(time.Second)
 	p.text += fmt.Sprintf(": try again in %v", p.wait)
@@ -49,7 +49,8 @@ func overBudget(err overdraft) *problem {
 
 // tokenBudgets limits the bytes that each token adds to the log. Clients without one share the member's budget.
 type tokenBudgets struct {
-	size int64 // 0: see tokenPart
+	size    int64 // 0: see tokenPart
+	members int
 
 	mu       sync.Mutex
 	accounts pace.Budget[string]
@@ -70,16 +71,19 @@ func (t *tokenBudgets) enqueue(to Node, client string, came time.Time, vs []batc
 		t.accounts.Refund(member.Refunded - t.refunded)
 		t.refunded = member.Refunded
 	}
-	allowed := 0
+	allowed, weight := 0, int64(1)
+	if strings.HasPrefix(client, guestClient) { // all other members together have as much as one token
+		weight = int64(t.members - 1)
+	}
 	for left := size - t.accounts.Used(client); left > 0 && allowed < len(vs); allowed++ {
-		left -= sizeInLog(vs[allowed])
+		left -= weight * sizeInLog(vs[allowed])
 	}
 	if allowed == 0 {
 		return nil, overdraft{errTokenBudget, max(pace.Payback(t.accounts.Used(client)-size+1, size), member.Wait)}
 	}
 	ticket, err := enqueueAt(to, came, vs[:allowed])
 	if err == nil {
-		t.accounts.Add(client, sizeInLog(vs[:ticket.Len()]...))
+		t.accounts.Add(client, weight*sizeInLog(vs[:ticket.Len()]...))
 	}
 	return ticket, err
 }

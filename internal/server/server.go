@@ -113,6 +113,9 @@ func New(conf Config) (*Server, error) {
 		requests: newRequests(),
 	}
 	s.senders.refused, s.senders.all = s.refused, map[*exchange]struct{}{}
+	if conf.Issuers != nil {
+		s.budgets.members = conf.Issuers.Len()
+	}
 	s.reader = newLogReader(source, s.crowded)
 	for _, origin := range conf.Origins {
 		if err := s.origins.AddTrustedOrigin(origin); err != nil {
