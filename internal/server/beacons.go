@@ -55,8 +55,7 @@ func (s *Server) getBeacons(w *reply, r *http.Request) error {
 			list.Lost = append(list.Lost, from+i)
 		}
 	}
-	answer(w, http.StatusOK, list)
-	return nil
+	return answerLong(w, list)
 }
 
 // getBeacon returns the newest public randomness.

@@ -61,8 +61,7 @@ func (s *Server) getBlock(w *reply, r *http.Request) error {
 			return err
 		}
 	}
-	answer(w, http.StatusOK, document)
-	return nil
+	return answerLong(w, document)
 }
 
 func blockDocument(b *ledger.Block) api.Block {

@@ -159,8 +159,7 @@ func (s *Server) listDecisions(w *reply, r *http.Request) error {
 	for i, st := range list {
 		page.Decisions[i] = of.document(st)
 	}
-	answer(w, http.StatusOK, page)
-	return nil
+	return answerLong(w, page)
 }
 
 // pruneDecision deletes a certified decision.

@@ -32,8 +32,8 @@ type Limits struct {
 	// Readers is the number of pages and streams of the log being sent; 0: 256, and at most a 40th
 	// of the connections. Each needs a few pieces of 64 KiB, however large the values are.
 	Readers int
-	// Answers is how many bytes compressors and long pages of topics may hold; 0: 64 MiB, and at most
-	// a 16th of the memory. Beyond that, answers are not compressed and pages are short.
+	// Answers is how many bytes compressors and long answers may hold; 0: 64 MiB, and at most a 16th of
+	// the memory. Beyond that, answers are not compressed, pages are short, and long documents are refused.
 	Answers int64
 	// Requests is the number of all other requests, which are short; 0: 256, and at most a 40th of
 	// the connections. Some of them wait for the node's driver.

@@ -45,10 +45,10 @@ func queryOrNumber(r *http.Request, names ...string) (url.Values, error) {
 func document(get func(*http.Request) (any, error)) handle {
 	return bare(func(w *reply, r *http.Request) error {
 		found, err := get(r)
-		if err == nil {
-			answer(w, http.StatusOK, found)
+		if err != nil {
+			return err
 		}
-		return err
+		return answerLong(w, found)
 	})
 }
 

@@ -126,8 +126,7 @@ func (s *Server) getOpenings(w *reply, r *http.Request) error {
 		}
 		document.Openings = append(document.Openings, api.Opening{Signature: hex.EncodeToString(o.Signature), Lost: o.Lost})
 	}
-	answer(w, http.StatusOK, document)
-	return nil
+	return answerLong(w, document)
 }
 
 func parseOpeningNames(list string) (names []logstore.OpeningName, err error) {

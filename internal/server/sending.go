@@ -86,6 +86,7 @@ func (e *exchange) cut() {
 // senders holds the answers in progress that have more than one piece.
 type senders struct {
 	refused refusals
+	memory  *quota
 
 	mu  sync.Mutex
 	all map[*exchange]struct{}
@@ -128,6 +129,26 @@ func (s *Server) admitReader(w *reply, q *quota, many string) (*reservation, err
 	}
 	s.senders.makeRoom(q, w.client)
 	return nil, q.full(many)
+}
+
+// holding sends an answer of this size that is in memory as a whole, and cannot be shorter.
+func (r *reply) holding(size int, send func()) error {
+	if q := r.senders.memory; size > pieceBytes {
+		reserved := q.reserve(r)
+		if !reserved.acquire(min(int64(size), q.Limit/2)) {
+			r.senders.makeRoom(q, r.client)
+			return q.full("too many long responses are being sent")
+		}
+		defer reserved.release()
+	}
+	send()
+	return nil
+}
+
+// answerLong answers a read with a document that may be long.
+func answerLong(w *reply, document any) error {
+	body := marshal(document)
+	return w.holding(len(body), func() { answerWith(w, http.StatusOK, body) })
 }
 
 // room returns a function for [topics.Read].Room. A page grows beyond a piece only while there is memory for it. So

@@ -333,3 +333,22 @@ func TestAnswersWithoutMemory(t *testing.T) {
 		}
 	}
 }
+
+// A document that cannot be shorter counts with its bytes for as long as it is being sent.
+func TestLongDocumentsAreBoundedInBytes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := servePipes(t, func(c *server.Config) {
+			c.Limits.Answers = 3 << 20
+			c.Eras = func() (api.Eras, error) { return api.Eras{Roster: strings.Repeat("x", 1<<20)}, nil }
+		})
+		defer p.end()
+		stalled := []*http.Response{response(t, p.dial(head("GET", "/v1/eras"))), response(t, p.dial(head("GET", "/v1/eras")))}
+		p.want(p.dial(head("GET", "/v1/eras")), 429, "long responses")
+		for _, r := range stalled {
+			io.Copy(io.Discard, r.Body)
+		}
+		if synctest.Wait(); p.srv.Answers() != 0 {
+			t.Errorf("%d bytes are still held", p.srv.Answers())
+		}
+	})
+}

@@ -112,7 +112,7 @@ func New(conf Config) (*Server, error) {
 
 		requests: newRequests(),
 	}
-	s.senders.refused, s.senders.all = s.refused, map[*exchange]struct{}{}
+	s.senders.refused, s.senders.memory, s.senders.all = s.refused, s.answers, map[*exchange]struct{}{}
 	if conf.Issuers != nil {
 		s.budgets.members = conf.Issuers.Len()
 	}

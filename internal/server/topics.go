@@ -212,8 +212,9 @@ func (s *Server) getTopicRecords(w *reply, r *http.Request) error {
 		return err
 	}
 	a, err := s.source.Topics().Answer(r.Context(), topics.Request{Height: height, From: from}, s.readersTurn)
-	if err == nil {
-		answerText(w, http.StatusOK, "application/cbor", codec.Marshal(a))
+	if err != nil {
+		return err
 	}
-	return err
+	body := codec.Marshal(a)
+	return w.holding(len(body), func() { answerText(w, http.StatusOK, "application/cbor", body) })
 }
