@@ -241,7 +241,8 @@ func ofCluster(key, url string, st api.Status) error {
 // beOperator takes the token and the certificate of abad init --tls from --cluster, unless others are
 // given.
 func beOperator(c *cli.Context) error {
-	if c.IsSet("token") || c.IsSet("ca") {
+	ofMember := access.Token(text.Trim(c.String("token"))).OfMember() // it still needs the certificates
+	if c.IsSet("token") && !ofMember || c.IsSet("ca") {
 		return nil
 	}
 	dir := c.String("cluster")
@@ -253,7 +254,9 @@ func beOperator(c *cli.Context) error {
 		dir = filepath.Dir(dir)
 	}
 	for _, near := range []string{"", home.OperatorDir, filepath.Join("..", home.OperatorDir)} {
-		if o, ok := home.ReadOperator(filepath.Join(dir, near)); ok {
+		if o, ok := home.ReadOperator(filepath.Join(dir, near)); ok && ofMember {
+			return c.Set("ca", o.CA)
+		} else if ok {
 			return errors.Join(c.Set("token", o.Token), c.Set("ca", o.CA))
 		}
 	}

@@ -171,6 +171,9 @@ func issuedTokens(dir string) ([]access.Terms, error) {
 		return nil, nil
 	}
 	lists, err := home.ReadTokenLists(dir)
+	if err != nil {
+		err = hintf(err, "delete the file: the node gets it again from its peers, and tokens that no peer knows end")
+	}
 	return lists[h.Issuer()].Tokens, err
 }
 

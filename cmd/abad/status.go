@@ -289,7 +289,7 @@ func whyNot(s survey.Survey) error {
 		return hintf(err, strangerHint)
 	}
 	if n := s.Nodes(); n > 0 && len(s.Answers) > n {
-		return hintf(err, "it has %d members, and %d addresses were given. abad access --home DIR, run on a member's home, updates the addresses in the operator directory", n, len(s.Answers))
+		return hintf(err, "it has %d members, and %d addresses were given. Get the current cluster.toml from a member; abad access --home DIR, run on a member's home, updates an operator directory", n, len(s.Answers))
 	}
 	if first := s.Answers[0].Err; s.Nodes() == 0 && !errors.Is(first, syscall.ECONNREFUSED) && client.Hint(first) != "" {
 		return hintf(err, "%s", client.Hint(first)) // the cause may be here
@@ -362,6 +362,9 @@ func topCommand() *cli.Command {
 }
 
 func showTop(c *cli.Context) error {
+	if err := inheritCluster(c); err != nil {
+		return err
+	}
 	if !c.IsSet("cluster") {
 		return hintf(usagef("--cluster is missing"), "pass the directory of a local cluster, as printed by abad local, or comma-separated API URLs")
 	}

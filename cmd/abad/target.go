@@ -76,10 +76,7 @@ func chooseTarget(c *cli.Context) error {
 		return c.Set("api", conf.OwnURL())
 	}
 	if c.Command.Name == "status" { // its --cluster compares all nodes
-		if file := os.Getenv(clusterVariable); file != "" && !c.IsSet("cluster") && !c.IsSet("api") {
-			return c.Set("cluster", file)
-		}
-		return nil
+		return inheritCluster(c)
 	}
 	file := membershipFile(c.String("cluster"))
 	if file == "" {
@@ -112,6 +109,14 @@ func chooseTarget(c *cli.Context) error {
 		}
 	}
 	return errors.Join(beOperator(c), c.Set("api", strings.Join(urls, ",")))
+}
+
+// inheritCluster applies ABAD_CLUSTER to a command that shows all nodes. Those that load or reopen a cluster must name it.
+func inheritCluster(c *cli.Context) error {
+	if file := os.Getenv(clusterVariable); file != "" && !c.IsSet("cluster") && !c.IsSet("api") {
+		return c.Set("cluster", file)
+	}
+	return nil
 }
 
 // membershipFile returns the cluster.toml in a directory or in the first home below it, or else the path itself.
@@ -156,7 +161,8 @@ func trustHome(c *cli.Context, conf *client.Config, dir string, settings home.Co
 	if file := settings.Access.Certificate; file != "" && conf.RootCAs == nil {
 		conf.RootCAs, err = access.Trusted(file)
 	}
-	inherited := !typed(c, "token") && access.Token(conf.Token).OfMember() // it is meant for the cluster, and can do less
+	// ABAD_TOKEN is usually for the cluster. abad doctor keeps a local one, which nodes of older releases need.
+	inherited := !typed(c, "token") && (isClient(c.Command) || access.Token(conf.Token).OfMember())
 	if keyErr == nil && settings.Access.HTTPS() && (conf.Token == "" || inherited) {
 		conf.Token = string(access.HomeToken(key))
 	}

@@ -133,8 +133,9 @@ type Grant struct {
 	Name string
 	Role Role
 	Hash Hash
-	// For a member token, in place of Hash: what its issuer is called, and what it says.
+	// For a member token, in place of Hash: what its issuer is called, whether that is this node, and what it says.
 	Member string
+	Own    bool
 	Claims Claims
 }
 

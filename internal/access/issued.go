@@ -36,6 +36,7 @@ type Terms struct {
 	Role    Role
 	Issued  int64
 	Expires int64 // 0: never
+	Brief   bool  // a command has made it for itself, and it is on no list
 }
 
 // Expired reports whether the token's time is over.

@@ -26,6 +26,7 @@ const (
 // MembersConfig describes the members of one era.
 type MembersConfig struct {
 	Cluster bft.Hash
+	Self    Issuer            // zero at a follower
 	Names   map[Issuer]string // what to call each member
 	// Sources is how many others must have sent their lists before any token counts. Otherwise a node that was down or
 	// restored would accept what was revoked meanwhile.
@@ -114,13 +115,16 @@ func (m *Members) Admit(ctx context.Context, c Claims) (Grant, error) {
 	if stored.newer(m.lists[c.Issuer]) {
 		m.lists[c.Issuer] = stored
 	}
+	list, own := m.lists[c.Issuer], c.Issuer == m.conf.Self
 	switch {
-	case m.lists[c.Issuer].Revokes(c.Terms):
+	case list.Revokes(c.Terms):
 		return Grant{}, fmt.Errorf("%w by %s", ErrRevoked, member)
 	case !informed:
 		return Grant{}, fmt.Errorf("%w: %d other nodes must have answered since the start, and %d have", ErrUninformed, m.conf.Sources, len(m.heard))
+	case own && !c.Terms.Brief && c.Terms.Issued > list.Time: // the home lists a token before anybody gets it
+		return Grant{}, fmt.Errorf("%w, or its member has lost the list that had it", ErrRevoked)
 	}
-	return Grant{Name: c.Terms.Name, Role: c.Terms.Role, Member: member, Claims: c}, nil
+	return Grant{Name: c.Terms.Name, Role: c.Terms.Role, Member: member, Own: own, Claims: c}, nil
 }
 
 func (m *Members) await(ctx context.Context) bool {

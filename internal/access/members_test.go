@@ -127,6 +127,19 @@ func TestTokensWaitForTheLists(t *testing.T) {
 	})
 }
 
+// A cluster of one node has no peer that could supply a lost list.
+func TestALostListRevokesTheNodesOwnTokens(t *testing.T) {
+	m := access.NewMembers(access.MembersConfig{
+		Cluster: cluster, Self: alice.Issuer, Names: map[access.Issuer]string{alice.Issuer: "alice"}, Stored: func() access.TokenLists { return nil },
+	})
+	if _, err := m.Check(t.Context(), alice.token(billing)); !errors.Is(err, access.ErrRevoked) {
+		t.Error(err)
+	}
+	if _, err := m.Check(t.Context(), alice.token(access.Terms{Name: "abad", Role: access.Read, Issued: 1, Brief: true})); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestAMemberCannotKeepTheDiskBusy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var d disk

@@ -101,7 +101,7 @@ func (h *Home) editTokens(known access.TokenLists, edit func(tokens []access.Ter
 	}
 	defer end()
 	lists, err := ReadTokenLists(h.Dir)
-	if err != nil && (known[h.Issuer()].Time == 0 || !errors.Is(err, access.ErrTokenList)) {
+	if err != nil && !errors.Is(err, access.ErrTokenList) { // if no node has the list either, the next one revokes its tokens
 		return l, err
 	}
 	lists.Merge(known)
@@ -160,6 +160,6 @@ const briefToken = 10 * time.Minute
 // BriefToken returns a token with which a command reads from all nodes. The member's next list revokes it.
 func (h *Home) BriefToken() access.Token {
 	lists, _ := ReadTokenLists(h.Dir) // the clock is enough if the file is damaged
-	terms := access.Terms{Name: "abad", Role: access.Read, Issued: lists[h.Issuer()].After(time.Now()), Expires: time.Now().Add(briefToken).UnixMicro()}
+	terms := access.Terms{Name: "abad", Role: access.Read, Brief: true, Issued: lists[h.Issuer()].After(time.Now()), Expires: time.Now().Add(briefToken).UnixMicro()}
 	return access.Claims{Issuer: h.Issuer(), Terms: terms}.Sign(h.NodeKey)
 }

@@ -20,6 +20,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/access"
 	"abad/internal/follow"
 	"abad/internal/health"
 	"abad/internal/home"
@@ -262,7 +263,7 @@ func (l *follower) followEra(ctx context.Context, known home.Introduction) error
 	served := server.Config{
 		Metrics: meters.Registry, Page: page.Handlers(), Level: l.level, Profiles: o.Profiles, Log: log,
 		Eras:    func() (api.Eras, error) { return known.Document(), nil },
-		Issuers: issuers(h.Dir, r, max(1, min(len(peers), r.Quorum().All())-r.Quorum().Faulty()), log),
+		Issuers: issuers(h.Dir, r, access.Issuer{}, max(1, min(len(peers), r.Quorum().All())-r.Quorum().Faulty()), log),
 	}
 	var room tileRoom
 	if published != nil {

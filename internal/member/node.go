@@ -82,7 +82,7 @@ func (n *Node) open(served server.Config) (err error) {
 	conf := nodeConfig(h)
 	conf.Log, conf.Wrap, conf.Observers = conf.Names.Logger(n.log), o.Wrap, meters.Observers()
 	conf.BeforeWrite(o.torn)
-	conf.Issuers = issuers(h.Dir, h.Roster, n.quorum.Wait()-1, n.log)
+	conf.Issuers = issuers(h.Dir, h.Roster, h.Issuer(), n.quorum.Wait()-1, n.log)
 	if n.Node, err = node.New(conf); err != nil {
 		return err
 	}
@@ -97,7 +97,7 @@ func (n *Node) open(served server.Config) (err error) {
 	meters.Watch(n.Node)
 	served.Node, served.Metrics, served.Page = server.Of(n.Node), meters.Registry, page.Handlers()
 	served.Members, served.Eras = n.members, h.Eras
-	served.Issuers, served.Self = conf.Issuers, h.Issuer()
+	served.Issuers = conf.Issuers
 	served.Halted, served.Incomplete = n.Node.Halted, func() bool { return n.replacing.is.Load() || !n.Node.Entered() }
 	n.api, err = server.New(served)
 	return err

@@ -36,7 +36,7 @@ func policy(h *home.Home, log *slog.Logger) (func() access.Policy, error) {
 }
 
 // issuers returns what checks the member tokens of an era, once so many sources have sent their lists.
-func issuers(dir string, r home.Roster, sources int, log *slog.Logger) *access.Members {
+func issuers(dir string, r home.Roster, self access.Issuer, sources int, log *slog.Logger) *access.Members {
 	path := filepath.Join(dir, home.TokenListsFile)
 	report := func(err error) {
 		if err != nil {
@@ -46,7 +46,7 @@ func issuers(dir string, r home.Roster, sources int, log *slog.Logger) *access.M
 	file, err := access.Open(func(access.TokenLists) (access.TokenLists, error) { return home.ReadTokenLists(dir) }, report, path)
 	report(err)
 	return access.NewMembers(access.MembersConfig{
-		Cluster: r.Cluster, Names: r.Issuers(), Sources: sources,
+		Cluster: r.Cluster, Self: self, Names: r.Issuers(), Sources: sources,
 		Stored: file.Get, Store: func(newer access.TokenLists) error { return home.StoreTokenLists(dir, r, newer) },
 	})
 }

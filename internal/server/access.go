@@ -64,7 +64,7 @@ func (s *Server) clientOf(g access.Grant) string {
 	switch {
 	case g.Member == "":
 		return tokenClient + g.Name
-	case g.Claims.Issuer == s.conf.Self:
+	case g.Own:
 		return ownClient
 	}
 	return guestClient + g.Member

@@ -47,9 +47,8 @@ type Config struct {
 	// nil: everybody may do everything. An address that other machines can reach needs both.
 	TLS    *tls.Config
 	Policy func() access.Policy
-	// Issuers checks member tokens; nil: none is accepted. Self is the member whose node this is.
+	// Issuers checks member tokens; nil: none is accepted.
 	Issuers *access.Members
-	Self    access.Issuer
 	// Origins are the origins of web pages that may use the API, besides the page that it serves
 	// itself.
 	Origins []string

@@ -122,7 +122,7 @@ func newRefusals(log *slog.Logger) refusals {
 	return refusals{
 		counts: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "abad_api_refused_total",
-			Help: "Requests and connections refused by the API. The limit label is the limit that was reached (waiting, watching, bodies, readers, followers, requests, profiles, connections, budget) or the access check that failed (token, origin, host, proxy). The client label is a token, this machine or elsewhere.",
+			Help: "Requests and connections refused by the API. The limit label is the limit that was reached (waiting, watching, bodies, readers, followers, answers, requests, profiles, connections, budget) or the access check that failed (token, origin, host, proxy). The client label is a token, this machine or elsewhere.",
 		}, []string{"limit", "client"}),
 		log: log, lines: &pace.Throttle[string]{Period: refusalLogPause}, cuts: &pace.Throttle[string]{Period: refusalLogPause},
 	}

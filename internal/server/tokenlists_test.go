@@ -45,9 +45,15 @@ func ofThreeMembers(conf *server.Config) {
 	for i := range 3 {
 		names[issuer(i)] = fmt.Sprint("node ", i)
 	}
-	conf.Policy, conf.Self = func() access.Policy { return access.Policy{Enforced: true} }, issuer(0)
+	conf.Policy = func() access.Policy { return access.Policy{Enforced: true} }
+	var own []access.Terms
+	for i := range 5 {
+		own = append(own, access.Terms{Name: fmt.Sprint("token", i), Role: access.Submit, Issued: 1})
+	}
+	stored := access.TokenLists{issuer(0): issuer(0).SignList(memberKey(0), 1, own)}
 	conf.Issuers = access.NewMembers(access.MembersConfig{
-		Cluster: bft.Hash{1}, Names: names, Stored: func() access.TokenLists { return nil }, Store: func(access.TokenLists) error { return nil },
+		Cluster: bft.Hash{1}, Self: issuer(0), Names: names,
+		Stored: func() access.TokenLists { return stored }, Store: func(access.TokenLists) error { return nil },
 	})
 }
 
