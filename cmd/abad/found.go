@@ -36,7 +36,7 @@ func cardCommand() *cli.Command {
 			"The identity is public. The home is secret: the node's private key never leaves it.\n\n" +
 			"A name has up to 32 ASCII letters, digits and hyphens, and begins with a letter. Names that look alike\n" +
 			"cannot be in one cluster. Older releases cannot read an identity with a name or an API address.\n\n" +
-			"Example:\n   abad identity --home a --name alice --address a.example:7400 --api-address a.example:7500",
+			"Example:\n   abad identity --home a --name alice --address a.example:7400 \\\n      --api-address a.example:7500",
 		Flags: []cli.Flag{
 			homeFlag(),
 			&cli.StringFlag{Name: "name", Usage: "the member's `NAME` in commands, status and metrics, such as alice"},

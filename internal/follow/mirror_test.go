@@ -6,6 +6,7 @@ import (
 	"io"
 	"log/slog"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"abad/api"
 	"abad/batch"
 	"abad/bft"
+	"abad/client"
 	"abad/coin"
 	"abad/internal/logstore"
 	"abad/internal/logsync"
@@ -70,7 +72,8 @@ type sender func(ctx context.Context, peer bft.ID, r logsync.Request, w io.Write
 func piped(t *testing.T, keys logstore.Keys, peers int, send sender) *Follower {
 	t.Helper()
 	quorum, _ := bft.NewQuorum(4)
-	f, err := New(Config{Keys: keys, Quorum: quorum, Peers: make([]Peer, peers), Dir: t.TempDir(), Log: slog.New(slog.DiscardHandler)})
+	unused, _ := client.New(client.Config{URL: "127.0.0.1:1"})
+	f, err := New(Config{Keys: keys, Quorum: quorum, Peers: slices.Repeat([]Peer{{API: unused}}, peers), Dir: t.TempDir(), Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}

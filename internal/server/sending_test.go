@@ -292,7 +292,7 @@ func (h halting) Write(p []byte) (int, error) {
 
 // A proof has its value twice, and a page of a topic is made in one go.
 func TestProofsAndTopicsHoldNoLargeValue(t *testing.T) {
-	const size, readers = 1_000_000, 8
+	const size, readers = 1_000_000, 48 // so many that the node's own buffers of a few MB do not matter
 	n := single(t)
 	s := serve(t, func(c *server.Config) { c.Node = server.Of(n) })
 	w := s.call("POST", "/v1/topics/large", string(signEntry(t, n, topic.Entry{Topic: "large", Value: make([]byte, size)}).Encode()))

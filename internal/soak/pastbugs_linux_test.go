@@ -25,8 +25,8 @@ var pastBugs = map[string][]mutants.Patch{
 	}},
 	"two-outcomes": {{File: "internal/outcome/record.go", Old: "Rules bft.Rules = 2", New: "Rules bft.Rules = 99"}},
 	"repeat-by-client": {{
-		File: "client/delivery.go", Old: "			d.lookUp(ctx, looking, node, p)\n",
-		New: "if d.ownIDs { p.ID, p.heard = d.NewID(), make([]reply, len(d.each)) } else { d.lookUp(ctx, looking, node, p) }\n",
+		File: "client/delivery.go", Old: "			d.lookUp(ctx, looking, to, p)\n",
+		New: "if d.ownIDs { p.ID, p.heard = d.NewID(), make([]reply, len(d.each)) } else { d.lookUp(ctx, looking, to, p) }\n",
 	}},
 	"unchecked-rot":     {{File: "store/frame.go", Old: "return len(data) == h.size && crc32.Checksum(data, castagnoli) == h.sum", New: "return true"}},
 	"store-went-back":   {{File: "internal/node/past.go", Old: "if last > d.replica.Past().Silent {", New: "if false {"}},
