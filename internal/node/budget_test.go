@@ -56,7 +56,9 @@ func (c *cluster) fill(node, most int) (count int) {
 // A member with a large disk refuses its clients before its peers refuse it. Other members and votes go on.
 func TestClientsKeepToTheBudgetAtPeers(t *testing.T) {
 	withBudgets(t, nil, []int64{smallBudget, smallBudget}, func(s scene) {
-		if count := s.fill(3, 50); count != smallBudget/bulkSize+1 {
+		count := s.fill(3, 50)
+		time.Sleep(2 * mempool.GrantPause) // a grant counts a value twice that was on its way, and the next one does not
+		if count += s.fill(3, 50); count != smallBudget/bulkSize+1 {
 			s.t.Errorf("%d values were taken", count)
 		}
 		if b := s.nodes[3].Mempool.Budget(); b.Size != smallBudget {
