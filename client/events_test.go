@@ -103,6 +103,7 @@ func FuzzEvents(f *testing.F) {
 	f.Add([]byte("retry: 1000\n\nid: 12.3\nevent: value\ndata: {\"block\":12,\"index\":3,\"id\":\"00\",\"value\":\"eA==\"}\n\n:\n\n"), uint8(1))
 	f.Add([]byte("data: a\r\n\r\ndata\r\ndata:b\r\n\r\n"), uint8(3))
 	f.Add([]byte("id: \x00\n:\nevent:e\n\ndata:x"), uint8(7))
+	f.Add([]byte("data:\n\r"), uint8(3))
 	f.Fuzz(func(t *testing.T, text []byte, chunk uint8) {
 		got, err := client.ReadEvents(&chunks{bytes.NewReader(text), int(chunk)%7 + 1}, len(text)+1)
 		if want := oracle(string(text)); err != nil || !reflect.DeepEqual(got, want) {

@@ -243,10 +243,10 @@ func (s *events) line() ([]byte, error) {
 	if len(line) > s.most {
 		return nil, bufio.ErrTooLong
 	}
-	if err != nil {
+	if err != nil && (err != io.EOF || len(line) == 0) { // the last line may lack its end
 		return nil, err
 	}
-	return bytes.TrimSuffix(line[:len(line)-1], []byte{'\r'}), nil
+	return bytes.TrimSuffix(bytes.TrimSuffix(line, []byte{'\n'}), []byte{'\r'}), nil
 }
 
 // next parses the next event into ev, which must be the previous event. At the end the
