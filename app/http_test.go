@@ -10,6 +10,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -56,6 +57,32 @@ func TestReaderThatTakesNothing(t *testing.T) {
 	defer c.Close()
 	io.WriteString(c, "GET /page HTTP/1.1\r\nHost: x\r\n\r\n")
 	<-ended // until the test's time is over
+}
+
+// slowReader takes 64 KiB before each deadline, and no more.
+type slowReader struct {
+	*httptest.ResponseRecorder
+	left int
+}
+
+func (r *slowReader) SetWriteDeadline(time.Time) error {
+	r.left = 64 << 10
+	return nil
+}
+
+func (r *slowReader) Write(data []byte) (int, error) {
+	if r.left -= len(data); r.left < 0 {
+		return 0, os.ErrDeadlineExceeded
+	}
+	return r.ResponseRecorder.Write(data)
+}
+
+func TestSlowReaderGetsALongAnswer(t *testing.T) {
+	reader, answer := &slowReader{ResponseRecorder: httptest.NewRecorder()}, strings.Repeat("x", MaxAnswer-3)
+	reply(steady{reader}, http.StatusOK, answer)
+	if reader.Body.String() != `"`+answer+"\"\n" {
+		t.Errorf("the reader got %d bytes of %d", reader.Body.Len(), MaxAnswer)
+	}
 }
 
 // Strangers cannot wait or copy the state in any number, and one address cannot take all places.

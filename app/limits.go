@@ -39,12 +39,18 @@ func newQuota(most, each int64) *pace.Quota {
 // keep the answer in memory, and the host from stopping. Tests make it short.
 var writeWait = 30 * time.Second
 
+// pieceBytes is small, so that a slow reader can take a long answer.
+const pieceBytes = 64 << 10
+
 // steady writes to a reader who has to take each piece in time.
 type steady struct{ http.ResponseWriter }
 
-func (s steady) Write(piece []byte) (int, error) {
-	_ = http.NewResponseController(s.ResponseWriter).SetWriteDeadline(time.Now().Add(writeWait)) // not possible in some tests
-	return s.ResponseWriter.Write(piece)
+func (s steady) Write(data []byte) (sent int, err error) {
+	for n := 0; err == nil && sent < len(data); sent += n {
+		_ = http.NewResponseController(s.ResponseWriter).SetWriteDeadline(time.Now().Add(writeWait)) // not possible in some tests
+		n, err = s.ResponseWriter.Write(data[sent:min(len(data), sent+pieceBytes)])
+	}
+	return sent, err
 }
 
 // Unwrap is for [http.ResponseController].
