@@ -32,7 +32,7 @@ func apiFlag() cli.Flag {
 }
 
 func tokenFlag() cli.Flag {
-	return &cli.StringFlag{Name: "token", EnvVars: []string{"ABAD_TOKEN"}, Usage: "API `TOKEN` from abad token new; prefer ABAD_TOKEN, because other users can see command lines"}
+	return &cli.StringFlag{Name: "token", EnvVars: []string{"ABAD_TOKEN"}, Usage: "API `TOKEN` from abad token issue or new; prefer ABAD_TOKEN, because other users can see command lines"}
 }
 
 func caFlag() cli.Flag {
@@ -180,7 +180,7 @@ func tokenHint(refused *client.Error) string {
 
 func clusterFlag() *cli.StringFlag {
 	return &cli.StringFlag{Name: "cluster", TakesFile: true,
-		Usage: "all nodes, given as the directory of their homes, one home, comma-separated API URLs, or a file with one URL per line"}
+		Usage: "all nodes, given as cluster.toml, the directory of their homes, one home, comma-separated API URLs, or a file with one URL per line"}
 }
 
 // clusterTargets returns clients for all nodes. The caller closes them.

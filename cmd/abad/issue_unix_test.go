@@ -8,8 +8,8 @@ import (
 	"abad/internal/tier"
 )
 
-// organizationsScript has four members that exchange only public text, and a client of each.
-const organizationsScript = `
+// organizationsPrelude has the functions of the scripts below.
+const organizationsPrelude = `
 set -eE
 trap 'echo "line $LINENO failed"; cat said' ERR
 declare -A pids
@@ -24,7 +24,10 @@ refuses() { # TOKEN NODE REASON
 	if abad log --token $1 --api $(at $2) > said 2>&1; then return 1; fi
 	grep -q "$3" said
 }
+`
 
+// organizationsScript has four members that exchange only public text, and a client of each.
+const organizationsScript = organizationsPrelude + `
 { identity alice 0; identity bob 1; identity carol 2; identity dave 3; } > identities
 for home in alice bob carol dave; do abad bootstrap --home $home identities; done
 go alice
@@ -100,4 +103,45 @@ abad status --home mirror --token $hr --json | grep "${API4#http://}"
 func TestOrganizationsShareNoSecret(t *testing.T) {
 	tier.Slow(t)
 	runMemberScript(t, organizationsScript)
+}
+
+const disasterScript = organizationsPrelude + `
+{ identity alice 0; identity bob 1; identity carol 2; identity dave 3; } > identities
+for home in alice bob carol dave; do abad bootstrap --home $home identities; go $home; done
+ready alice bob carol dave
+cp alice/cluster.toml .
+kept=$(abad token issue --home alice kept)
+gone=$(abad token issue --home alice gone)
+abad submit --cluster cluster.toml --token $gone one
+until abad log --home carol | grep one; do sleep 0.1; done
+abad token remove --home alice gone
+
+# Bob loses his store, and Alice all but her bundle.
+for home in alice bob carol dave; do die $home; done
+mkdir bundle
+cp alice/{config.toml,cluster.toml,node.key,coin.key} bundle
+rm -r alice bob/data
+abad adopt --from bundle --home alice
+for home in alice bob carol dave; do go $home; done
+
+# A client's files are enough to learn what to do.
+until abad reopen --cluster cluster.toml --token $kept > line 2> said; do test $SECONDS -lt 180; sleep 0.1; done
+grep 'lost their stores.*alice, bob' said
+printf '%s\n' $(at 0) $(at 1) $(at 2) $(at 3) > urls
+ABAD_CLUSTER=cluster.toml abad reopen --cluster urls --token $kept 2> said | cmp - line
+if abad reopen --cluster carol 2> said; then exit 1; fi
+grep 'hint: .*abad token issue' said
+for home in alice bob carol dave; do die $home; done
+for home in alice bob carol dave; do $(sed "s/DIR/$home/" line); go $home; done
+
+export ABAD_CLUSTER=cluster.toml
+for i in 0 1 2 3; do accepts $kept $i; refuses $gone $i 'revoked by alice'; done
+abad submit --token $kept --verify two
+abad log --fresh --token $(abad token issue --home alice new) | grep one
+test "$(abad token list --home alice | grep -c submit)" = 2
+`
+
+func TestMemberTokensOutliveAForcedRestart(t *testing.T) {
+	tier.Slow(t)
+	runMemberScript(t, disasterScript)
 }

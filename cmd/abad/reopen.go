@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"net/http"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,6 +16,7 @@ import (
 
 	"abad/api"
 	"abad/bft"
+	"abad/client"
 	"abad/internal/home"
 	"abad/internal/lab"
 	"abad/internal/survey"
@@ -72,11 +74,14 @@ func lookBeforeReopen(c *cli.Context) error {
 		return err
 	}
 	defer closeTargets(targets)
-	homes, err := lab.Find(c.String("cluster")) // none if --cluster has URLs
+	homes, err := lab.Find(c.String("cluster")) // none if --cluster has URLs, or is a file
 	if err != nil {
 		return err
 	}
 	asked := survey.Ask(c.Context, targets)
+	if !slices.ContainsFunc(asked.Answers, func(a survey.Answer) bool { return !unauthorized(a.Err) }) {
+		return apiError(asked.Answers[0].Name, asked.Answers[0].Err) // all run, so starting them is no advice
+	}
 	count := max(asked.Nodes(), len(targets))
 	var nodes []standing
 	for i, a := range asked.Answers {
@@ -121,6 +126,11 @@ func lookBeforeReopen(c *cli.Context) error {
 		return err
 	}
 	return newOutlook(quorum, nodes, unasked(asked)).advise(c)
+}
+
+func unauthorized(err error) bool {
+	refused, ok := errors.AsType[*client.Error](err)
+	return ok && refused.Status == http.StatusUnauthorized
 }
 
 // erasBeforeShares returns how many eras ended before the members last got new shares.

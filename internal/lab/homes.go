@@ -72,13 +72,13 @@ func Create(dir string, nodes int, key Key, want Ports) ([]Home, Ports, error) {
 	return homes, ports, err
 }
 
-// Find returns the homes in dir, in order. If dir does not exist, there are
+// Find returns the homes in dir, in order. If dir does not exist or is a file, there are
 // none.
 func Find(dir string) ([]Home, error) {
 	var dirs []string
 	for i := 0; ; i++ {
 		path := filepath.Join(dir, fmt.Sprintf("node%d", i))
-		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
+		if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR) {
 			return Load(dirs)
 		} else if err != nil {
 			return nil, err
