@@ -62,7 +62,8 @@ type ownBatch struct {
 	skippedBy uint64 // the first block for which its values were too early; 0: none
 
 	urgent    bool // it has a record or a proposal of this node
-	lookalike bool // it has a client's value that looks like one
+	clients   bool // it has a client's value
+	lookalike bool // it has a client's value that looks like a record
 
 	reofferAfter time.Duration // see overdue
 	given        bft.IDSet     // peers that got the batch over their current links
@@ -123,7 +124,7 @@ func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, e
 	if err := b.check(vs[0], allowance); err != nil {
 		return nil, err
 	}
-	if b.open != nil && (!b.fits(vs[0]) || record && b.open.lookalike) {
+	if b.open != nil && (!b.fits(vs[0]) || b.rides(record, 1) || record && b.open.lookalike) {
 		b.full, b.open = append(b.full, b.open), nil
 	}
 	if b.open == nil {
@@ -134,11 +135,11 @@ func (b *batcher) add(came time.Time, vs []batch.Value, record bool) (*Ticket, e
 	}
 	t := &Ticket{wake: b.wake, submitted: came, result: b.open.result, first: len(b.open.submitted)}
 	for i, v := range vs {
-		if i > 0 && (b.check(v, allowance-spent) != nil || !b.fits(v)) {
+		if i > 0 && (b.check(v, allowance-spent) != nil || !b.fits(v) || b.rides(record, i+1)) {
 			break
 		}
 		b.open.add(v, came)
-		b.open.urgent = b.open.urgent || record
+		b.open.urgent, b.open.clients = b.open.urgent || record, b.open.clients || !record
 		b.open.lookalike = b.open.lookalike || !record && outcome.May(v.Payload)
 		b.queued += sizeInBatch(v)
 		spent += sizeInBatch(v) + topic.Cost(v.Payload)

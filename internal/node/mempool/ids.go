@@ -112,13 +112,6 @@ func (p *Pool) maySoonExpire(birth uint64) bool {
 	return ledger.TimeOf(birth) > 0 && (birth <= e.newer.After || p.head.Height()+e.newer.Blocks/2 < p.knownHeight())
 }
 
-// backlogged reports whether the log may forget an id before its turn comes. That is so if the log's memory is crowded, or if more
-// values wait here than this node's share of half of it: the others may have as many.
-func (p *Pool) backlogged() bool {
-	e := p.batcher.expiry.Load()
-	return e != nil && (e.newer.Crowded || p.batcher.waiting.Load() > int64(e.newer.Share))
-}
-
 // seemsEarly reports whether a birth is in the future as far as this node knows. It may be behind, or its clock slow, so
 // only a block can tell. Its clock may also be as fast as the id's. So it goes by the log's too, if a block can come.
 func (p *Pool) seemsEarly(birth uint64) bool {

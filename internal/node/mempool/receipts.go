@@ -27,7 +27,7 @@ type Receipt = logstore.Receipt
 func (p *Pool) Enqueue(came time.Time, vs ...batch.Value) (*Ticket, error) {
 	t, err := p.batcher.enqueue(came, vs...)
 	if err == nil {
-		t.doubtful, t.head = p.anyDoubtful(vs[:t.count]), p.head
+		t.pool, t.births = p, birthsOf(vs[:t.count])
 	}
 	return t, err
 }
@@ -37,18 +37,24 @@ func (p *Pool) EnqueueRecord(v batch.Value) (*Ticket, error) {
 	return p.batcher.enqueueRecord(time.Now(), v)
 }
 
-// anyDoubtful reports whether a block may refuse one of the values for its birth. It looks only at the extremes.
-func (p *Pool) anyDoubtful(vs []batch.Value) bool {
-	var times, heights birthSpan
+// mayDrop reports whether values with these births could miss the log, as things stand now.
+func (p *Pool) mayDrop(b births) bool {
+	doubtful := func(s birthSpan) bool { return s.last > 0 && (p.ids.doubtful(s) || p.batcher.backlogged(0)) }
+	return p.head.Leaving() || doubtful(b.times) || doubtful(b.heights)
+}
+
+// births has the extremes of the births of some values.
+type births struct{ times, heights birthSpan }
+
+func birthsOf(vs []batch.Value) (b births) {
 	for i := range vs {
 		if born := vs[i].ID.Birth(); born >= batch.FirstHeight {
-			heights.add(born)
+			b.heights.add(born)
 		} else if ledger.TimeOf(born) > 0 {
-			times.add(born)
+			b.times.add(born)
 		}
 	}
-	doubtful := func(s birthSpan) bool { return s.last > 0 && (p.ids.doubtful(s) || p.backlogged()) }
-	return doubtful(times) || doubtful(heights)
+	return b
 }
 
 // birthSpan is the earliest and the latest of some births.
@@ -93,8 +99,8 @@ type Ticket struct {
 	result    *batchResult
 	first     int // index in the batch
 	count     int
-	doubtful  bool       // only a block counts as stored: a value seems to be from the future, or may soon expire
-	head      *head.Head // says whether the node leaves; may be nil
+	births    births
+	pool      *Pool // may be nil
 }
 
 // Len is the number of values, at least one.
@@ -128,10 +134,6 @@ func (t *Ticket) Stored(ctx context.Context) error { return t.StoredAt(ctx, 0) }
 // early. If one of the values seems to be from the future or may soon expire, or the node leaves the cluster, it waits for the
 // block instead.
 func (t *Ticket) StoredAt(ctx context.Context, i int) error {
-	if t.doubtful || t.head != nil && t.head.Leaving() {
-		_, err := t.Wait(ctx, i)
-		return err
-	}
 	if !t.result.awaited.Swap(true) {
 		pace.Wake(t.wake)
 	}
@@ -149,6 +151,10 @@ func (t *Ticket) StoredAt(ctx context.Context, i int) error {
 		if t.result.err != nil {
 			return t.result.err
 		}
+	}
+	if t.pool != nil && t.pool.mayDrop(t.births) { // only now, because the log has moved on while the value waited
+		_, err := t.Wait(ctx, i)
+		return err
 	}
 	return t.result.promise(t.first + i)
 }

@@ -65,6 +65,40 @@ func TestStoredOfANodeThatStops(t *testing.T) {
 	}
 }
 
+// A value can wait for its batch to be stored, or its client for a timeout. What counts for a 202 is the log at the end of that wait.
+func TestStoredGoesByTheLogAsItIsThen(t *testing.T) {
+	calm, crowded := ledger.Newer{Blocks: 100, Share: 10}, ledger.Newer{Blocks: 100, Share: 10, Crowded: true}
+	for name, c := range map[string]struct {
+		meanwhile func(*Pool)
+		want      error
+	}{
+		"nothing happens":       {func(*Pool) {}, nil},
+		"the memory is crowded": {func(p *Pool) { p.batcher.expiry.Store(&expiry{newer: crowded}) }, context.Canceled},
+		"the id gets old":       {func(p *Pool) { p.head.SetHeight(101, 1) }, context.Canceled},
+		"the node is to leave":  {func(p *Pool) { p.head.SetEraEnd(50, bft.Hash{1}) }, context.Canceled},
+	} {
+		p := newPool(t)
+		p.ids = heightIDs{p}
+		p.batcher.expiry.Store(&expiry{newer: calm})
+		ticket, err := p.Enqueue(time.Now(), batch.Value{ID: batch.NewIDAfter(0, [16]byte{}), Payload: []byte("value")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		ctx, cancel := context.WithCancel(t.Context())
+		stored := make(chan error)
+		go func() { stored <- ticket.Stored(ctx) }()
+		for !ticket.result.awaited.Load() {
+			time.Sleep(time.Millisecond)
+		}
+		c.meanwhile(p)
+		ticket.result.markStored()
+		cancel()
+		if err := <-stored; !errors.Is(err, c.want) {
+			t.Errorf("%s: %v, want %v", name, err, c.want)
+		}
+	}
+}
+
 // A skipped value has no position in the block. It gets the receipt of its first occurrence, if
 // there is one.
 func TestTicketsOfABatchWithRepeats(t *testing.T) {

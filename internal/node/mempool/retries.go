@@ -65,7 +65,7 @@ func knownTicket(r Receipt) *Ticket {
 	result := newBatchResult()
 	result.block, result.taken.First = r.Block, r.Index
 	close(result.known)
-	return &Ticket{result: result, count: 1, doubtful: true}
+	return &Ticket{result: result, count: 1}
 }
 
 // SubmitOnce is [Pool.Submit] for a client's own id, which may be in the log since long ago. It waits for the index of ids.

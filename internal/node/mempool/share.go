@@ -45,3 +45,16 @@ func (s *share) packed(e *expiry, own *ownBatch) {
 	}
 	s.recent += len(own.submitted)
 }
+
+// backlogged reports whether the log may forget an id before its turn comes, once so many more values wait here. That is so if
+// the log's memory is crowded, or if more values wait than this node's share: the others may have as many.
+func (b *batcher) backlogged(more int) bool {
+	e := b.expiry.Load()
+	return e != nil && (e.newer.Crowded || b.waiting.Load()+int64(more) > int64(e.newer.Share))
+}
+
+// rides reports whether so many more values would let those of clients evade the share, in a batch that a record makes urgent.
+func (b *batcher) rides(record bool, more int) bool {
+	mixed := record && b.open.clients || !record && b.open.urgent
+	return mixed && b.backlogged(more)
+}

@@ -1,6 +1,7 @@
 package mempool
 
 import (
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -49,6 +50,43 @@ func TestAFloodGetsItsShare(t *testing.T) {
 		if _, err := b.enqueueRecord(time.Now(), batch.Value{ID: batch.ValueID{1}, Payload: []byte("vote")}); err != nil {
 			t.Fatal(err)
 		}
-		sends("with a record", 6)
+		sends("with a record", 1)
 	})
+}
+
+// Records wait for no share. Values that went with them would overtake older ones, and push those out of the log's memory.
+func TestAFloodDoesNotRideWithRecords(t *testing.T) {
+	for name, c := range map[string]struct {
+		crowded     bool
+		piece, want int
+	}{
+		"one by one":     {piece: 1, want: 9},
+		"in pieces":      {piece: 25, want: 9},
+		"crowded memory": {piece: 1, crowded: true},
+	} {
+		b := newBatcher(Limits{}.WithDefaults(), newSealedLoad(true), 0)
+		b.expiry.Store(&expiry{newer: ledger.Newer{Share: 10, Crowded: c.crowded, Span: time.Hour}})
+		const records = 5
+		for range records {
+			if _, err := b.enqueueRecord(time.Now(), batch.Value{Payload: []byte("vote")}); err != nil {
+				t.Fatal(err)
+			}
+			for left := 25; left > 0; {
+				ticket, err := b.enqueue(time.Now(), slices.Repeat([]batch.Value{{Payload: []byte("v")}}, min(left, c.piece))...)
+				if err != nil {
+					t.Fatal(err)
+				}
+				left -= ticket.Len()
+			}
+		}
+		sent := map[string]int{}
+		for own, _ := b.take(); own != nil; own, _ = b.take() {
+			for _, v := range batch.Values(own.data) {
+				sent[string(v.Payload)]++
+			}
+		}
+		if sent["vote"] != records || sent["v"] != c.want {
+			t.Errorf("%s: it sends %d records and %d values before any block, want %d and %d", name, sent["vote"], sent["v"], records, c.want)
+		}
+	}
 }
