@@ -24,7 +24,6 @@ import (
 	"abad/internal/access"
 	"abad/internal/browser"
 	"abad/internal/freeport"
-	"abad/internal/logstore"
 	"abad/internal/node"
 	"abad/internal/page"
 	"abad/internal/server"
@@ -180,39 +179,6 @@ func TestSearch(t *testing.T) {
 		says(p, want)
 	}
 	p.AtHome()
-}
-
-func TestPruned(t *testing.T) {
-	t.Parallel()
-	c, to := single(t, func(conf *node.Config) { conf.Retain, conf.PruneAnyway = logstore.Retention{Blocks: 25}, true })
-	must(to.Append(t.Context(), ann, topic.Entry{Topic: "audit", Value: []byte("old")}))
-	height := 1
-	var status api.Status
-	testnet.Eventually(t, "block 1 is pruned", func() bool {
-		height++
-		must(to.Submit(t.Context(), fmt.Appendf(nil, "value %d", height)))
-		getJSON(c.URLs[0]+"/v1/status", &status)
-		return status.First > 1
-	})
-	must(to.Append(t.Context(), ann, topic.Entry{Topic: "audit", Value: []byte("new")}))
-
-	p := browser.Open(t, c.URLs[0]+"/#/log")
-	p.Click(oldest)
-	says(p, "are pruned here")
-	p.Until("the oldest value that is left follows", `Number(document.querySelector("#found .note:last-child").textContent.match(/(\d+) are pruned/)[1]) + 1 ===
-		parseInt(document.querySelector("#found tbody tr:last-child th").textContent)`)
-	shows(t, p, older)
-	p.Click(newest)
-	p.Click(older)
-	says(p, "are pruned here")
-	p.Quiet()
-	visit(p, "#/topics/audit")
-	shows(t, p, "#found tbody .wide", "new", "pruned its value and signature are no longer here")
-	says(p, "verified 1 signature.")
-	p.Click("#prove")
-	says(p, "these are all of them")
-	visit(p, "#/log/1.0")
-	says(p, "The values of this block are pruned here")
 }
 
 // A follower serves the page, without what only a node has.

@@ -118,7 +118,7 @@ async function update(known) {
   } catch (error) {
     const noTopics = error instanceof Refused && error.status === 501 ? (await import("./topics.js")).noTopicsView() : null;
     if (mine !== visit) return;
-    mine.failed = !(error instanceof Unreachable || (error instanceof Refused && ![400, 410, 501].includes(error.status))) && !mine.view;
+    mine.failed = !(error instanceof Unreachable || (error instanceof Refused && ![400, 501].includes(error.status))) && !mine.view;
     const shown = noTopics?.element ?? failure(error, mine.view ? "this view is out of date: " : ""), where = byID(mine.view ? "found-note" : "found");
     if (where.textContent !== shown.textContent) where.replaceChildren(shown);
   } finally {

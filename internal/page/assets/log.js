@@ -17,7 +17,7 @@ export async function look({ status, activity }) {
   byID("log-empty").hidden = !empty;
   byID("log-more").hidden = empty;
   if (empty || status.height === height) return;
-  const from = start(activity.blocks);
+  const from = start(activity.blocks.filter((block) => block.height >= status.first));
   const values = from ? (await get(`/v1/log?from=${from}&limit=${shown}&records=true`)).values : [];
   height = values.some((v) => v.sealed === "pending") ? -1 : status.height; // then they are read again
   const last = Math.max(status.height, values.at(-1)?.block ?? 0); // blocks may have come since the status

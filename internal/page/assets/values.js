@@ -1,7 +1,7 @@
 // @ts-check
 // The log, page by page. The API reads forwards, so the way back is found by the counts in the blocks' headers.
 
-import { get } from "./api.js";
+import { get, Refused } from "./api.js";
 import { brief, describe } from "./content.js";
 import { el, keyed, text } from "./dom.js";
 import { count, plural } from "./format.js";
@@ -19,6 +19,7 @@ import { heading, link, pager, pageSize, table, time, whenChanged } from "./view
 const maxScanned = 200; // blocks for one page, since they can be empty
 const together = 5; // headers that are requested at once
 const maxHeaders = 2000; // that are kept
+const maxRetries = 4; // of one load, if its blocks are pruned meanwhile
 
 /** @type {Map<string, {time: number, values: number}>} */
 const headers = new Map();
@@ -37,6 +38,33 @@ const gapsOf = (status) => status.gaps ?? (status.first > 1 ? [{ first: 1, last:
 
 /** @param {number} height @param {Status} status */
 const gapAt = (height, status) => gapsOf(status).find((gap) => gap.first <= height && height <= gap.last);
+
+/** @param {Status} status */
+const lastPruned = (status) => gapAt(1, status)?.last ?? 0;
+
+/** @param {Status} status @param {number} blocks @returns {Status} as it will be when so many more are pruned */
+function afterPruning(status, blocks) {
+  const due = Math.min(lastPruned(status) + blocks, status.height - 1), last = gapAt(due + 1, status)?.last ?? due;
+  return { ...status, gaps: [{ first: 1, last }, ...gapsOf(status).filter((gap) => gap.first > last)] };
+}
+
+/**
+ * aheadOfPruning repeats a load with a new status if its blocks were pruned meanwhile. A busy node prunes several times a second,
+ * so a distant page could be late every time. From the second retry on, blocks that are about to go count as pruned.
+ * @param {(status: Status) => Promise<void>} load
+ */
+const aheadOfPruning = (load) => async (/** @type {Status} */ status) => {
+  for (let retries = 0, lead = 0; ; retries++) {
+    try {
+      return await load(lead > 0 ? afterPruning(status, lead) : status);
+    } catch (error) {
+      if (!(error instanceof Refused && error.status === 410) || retries === maxRetries) throw error;
+    }
+    const before = lastPruned(status);
+    status = await get("/v1/status");
+    lead = retries * (lastPruned(status) - before);
+  }
+};
 
 /** @param {number} block @returns {Position} */
 const startOf = (block) => ({ block, index: 0 });
@@ -116,7 +144,7 @@ export function logView(parameters) {
   let pending = 0; // counts the loads that have found a value still sealed, so that another follows
   let full = false; // new blocks do not change the page
 
-  const refresh = whenChanged((status) => [status.height, pending], async (status) => {
+  const refresh = whenChanged((status) => [status.height, pending], aheadOfPruning(async (status) => {
     const last = startOf(status.height + 1);
     if (!page || !full || gapAt(page.start.block, status)) page = await (from ? pageFrom(from, status) : pageBefore(before ?? last, status));
     const { start, end, values } = page, shut = values.some((v) => v.sealed === "pending");
@@ -133,7 +161,7 @@ export function logView(parameters) {
     text(above, gapAbove ? pruned(gapAbove) : "");
     text(below, gapBelow ? pruned(gapBelow) : values.length > 0 || gapAbove ? "" : status.height === 0 ? "The log is empty." : "This part of the log has no values.");
     pages.set((before || from) && toLog(), newer && toLog({ from: place(end) }), older && toLog({ before: place(start) }), older && toLog({ from: "1.0" }));
-  });
+  }));
   return {
     element: el("article", {}, el("header", {}, heading("The log"), note, pages.element), above, table("log", ["Position", "Time", "Value"], body), below),
     refresh,
