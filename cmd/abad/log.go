@@ -5,10 +5,8 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"strconv"
 	"strings"
 	"unicode"
@@ -102,28 +100,29 @@ func printLog(c *cli.Context) error {
 		_, err := fmt.Fprintf(out, "%d %d %s %s\n", e.Block, e.Index, e.ID, content(e))
 		return err
 	}
-	if last > 0 {
-		var found int
-		if from, found, err = findNewest(c, node, last); err != nil {
-			return apiError(c.String("api"), err)
+	read := func(from api.Position, limit int) error {
+		if c.Bool("follow") {
+			return followLog(c.Context, node, from, limit, func(e api.Entry) error {
+				return cmp.Or(write(e), out.Flush())
+			})
 		}
-		if found == 0 && !c.Bool("follow") {
-			return nil
-		}
-		if !c.Bool("follow") {
-			limit = found // and not those that come meanwhile
-		}
-	}
-	if c.Bool("follow") {
-		err = followLog(c.Context, node, from, limit, func(e api.Entry) error {
-			return cmp.Or(write(e), out.Flush())
-		})
-	} else {
-		err = readLog(c.Context, node, from, limit, write)
+		err := readLog(c.Context, node, from, limit, write)
 		err = cmp.Or(out.Flush(), err) // one that both have is told once
 		if err == nil && count == 0 && !c.Bool("json") {
 			fmt.Fprintf(c.App.ErrWriter, "abad: the log has no values from %s on\n", c.String("from"))
 		}
+		return err
+	}
+	if last > 0 {
+		err = readNewest(c, node, last, func(from api.Position, found int) (bool, error) {
+			if !c.Bool("follow") {
+				limit = found // and not those that come meanwhile
+			}
+			err := read(from, limit)
+			return count > 0, err
+		})
+	} else {
+		err = read(from, limit)
 	}
 	return apiError(c.String("api"), err)
 }
@@ -169,72 +168,6 @@ func content(e api.Entry) string {
 		return `"" policy sent to topic ` + signed.Topic
 	}
 	return strconv.Quote(string(signed.Value)) + " sent to topic " + signed.Topic
-}
-
-// findNewest returns where the last n values begin, and how many there are if the node has fewer. Any release can
-// tell: it reads backwards, each time twice as many blocks.
-func findNewest(c *cli.Context, node *client.Client, n int) (api.Position, int, error) {
-	status, err := currentStatus(c, node)
-	if err == nil && c.Bool("fresh") {
-		status.Behind = 0
-		status.Height, err = node.Fresh(c.Context)
-	}
-	if err != nil {
-		return api.Position{}, 0, err
-	}
-	var found []api.Position
-	first, end := api.Position{Block: 1}, api.Position{Block: status.Height + 1}
-	if oneNode(c.String("api")) { // otherwise another may keep more than this one
-		first.Block = max(status.First, 1)
-	}
-	for blocks := uint64(1); len(found) < n && first.Before(end); blocks *= 2 {
-		from := first
-		if end.Block-first.Block > blocks {
-			from.Block = end.Block - blocks
-		}
-		before, err := positions(c.Context, node, from, end)
-		if refused, is := errors.AsType[*client.Error](err); is && refused.Status == http.StatusGone && first.Block < status.First {
-			first.Block = status.First
-			continue
-		} else if err != nil {
-			return from, 0, err
-		}
-		found, end = append(before, found...), from
-	}
-	if status.Behind > 0 {
-		fmt.Fprintf(c.App.ErrWriter, "abad: this node is %d blocks behind, and lacks the newest values\n", status.Behind)
-	}
-	switch {
-	case len(found) >= n:
-		return found[len(found)-n], n, nil
-	case first.Block > 1 && len(status.Gaps) > 0 && status.Gaps[len(status.Gaps)-1].First > 1:
-		gap := status.Gaps[len(status.Gaps)-1]
-		fmt.Fprintf(c.App.ErrWriter, "abad: this node has %d values after blocks %d to %d, which it lacks; --from reads earlier ones\n", len(found), gap.First, gap.Last)
-	case first.Block > 1:
-		fmt.Fprintf(c.App.ErrWriter, "abad: this node has %d values: those before block %d were pruned\n", len(found), status.First)
-	case len(found) == 0:
-		fmt.Fprintln(c.App.ErrWriter, "abad: the log has no values yet")
-	}
-	return end, len(found), nil
-}
-
-// positions returns those of the values from one position up to another.
-func positions(ctx context.Context, node *client.Client, from, end api.Position) (list []api.Position, err error) {
-	for from.Before(end) {
-		page, err := node.Page(ctx, from, 0)
-		if err != nil {
-			return nil, err
-		}
-		for _, e := range page.Values {
-			if e.Position().Before(end) {
-				list = append(list, e.Position())
-			}
-		}
-		if from = page.Next; page.End() {
-			break
-		}
-	}
-	return list, nil
 }
 
 // readLog passes values to each, from a position to the end of the log. limit is the
