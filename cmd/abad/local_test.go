@@ -7,11 +7,13 @@ import (
 	"os"
 	"os/exec"
 	"os/signal"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
 
 	"abad/internal/freeport"
+	"abad/internal/home"
 	"abad/internal/lab"
 	"abad/internal/proctest"
 	"abad/internal/tier"
@@ -37,17 +39,17 @@ func reserve(t *testing.T, n int) lab.Ports {
 	return lab.Ports{Peer: first, API: first + n}
 }
 
-// running is a running `abad local` without --dir.
+// running is a running `abad local`.
 type running struct {
 	*proctest.Process
 	apis []string
 	log  *strings.Builder
 }
 
-func runLocalNodes(t *testing.T, nodes int) *running {
+func runLocalNodes(t *testing.T, nodes int, flags ...string) *running {
 	t.Helper()
 	cmd, r := program(t, "local", "--verbose", "--nodes", fmt.Sprint(nodes)), &running{log: &strings.Builder{}}
-	cmd.Stderr = r.log
+	cmd.Args, cmd.Stderr = append(cmd.Args, flags...), r.log
 	r.Process, r.apis = proctest.StartCluster(t, cmd, "node", nodes)
 	return r
 }
@@ -112,7 +114,8 @@ func TestLocalOnBusyPorts(t *testing.T) {
 	}
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP) // otherwise the nodes would ignore the signal if the tests run under nohup
 	defer signal.Reset(syscall.SIGHUP)
-	r := runLocalNodes(t, 2)
+	dir := t.TempDir()
+	r := runLocalNodes(t, 2, "--dir", dir)
 	for _, api := range r.apis {
 		abad(t, "status", "--wait", "60s", "--api", api)
 		if strings.HasSuffix(api, fmt.Sprintf(":%d", defaultAPIPort)) {
@@ -120,6 +123,12 @@ func TestLocalOnBusyPorts(t *testing.T) {
 		}
 	}
 	abad(t, "submit", "--api", r.apis[1], "hello")
+	// A copy of cluster.toml is all that a client needs to find these ports.
+	copied := filepath.Join(t.TempDir(), home.ClusterFile)
+	if err := os.Link(filepath.Join(dir, "node1", home.ClusterFile), copied); err != nil {
+		t.Fatal(err)
+	}
+	abad(t, "status", "--cluster", copied, "--wait", "60s")
 	if err := r.Signal(syscall.SIGHUP); err != nil {
 		t.Fatal(err)
 	}

@@ -346,7 +346,7 @@ func (c *cluster) writeHome(i int, dir string) error {
 	if err != nil {
 		return err
 	}
-	threshold := []file{{FoundersFile, foundersLines(c.founders, bft.NewestRules), 0o644}}
+	threshold := []file{{FoundersFile, append(foundersLines(c.founders, bft.NewestRules), apiLines(c.roster.Nodes)...), 0o644}}
 	if c.founders == nil {
 		coinKey, err := shareFile(c.secrets[i], c.roster.Rules)
 		if err != nil {

@@ -318,7 +318,8 @@ type Founding struct {
 	Config  Config
 	NodeKey ed25519.PrivateKey
 
-	journals string // the directory of the journals
+	journals string            // the directory of the journals
+	apis     map[string]string // by a member's address, see [apiLines]
 }
 
 // Found writes the list of the members into a home. The list can be replaced until the cluster
@@ -359,7 +360,35 @@ func LoadFounding(dir string) (*Founding, error) {
 	if errors.Is(err, ErrFounded) { // a crash came before the last step
 		return nil, (&Founding{Dir: dir}).clean()
 	}
+	if err == nil {
+		f.apis = parseAPILines(data)
+	}
 	return f, err
+}
+
+const apiLine = "#api %s %s\n"
+
+// apiLines returns comments for founders.txt that carry the nodes' APIs into the roster. Cards cannot, since an API
+// on a card has TLS.
+func apiLines(nodes []Node) (lines []byte) {
+	for _, n := range nodes {
+		if n.API != "" {
+			lines = fmt.Appendf(lines, apiLine, n.Addr, n.API)
+		}
+	}
+	return lines
+}
+
+// parseAPILines takes a malformed line for the comment that it looks like.
+func parseAPILines(data []byte) map[string]string {
+	apis := map[string]string{}
+	for line := range strings.Lines(string(text.Clean(data))) {
+		var address, api string
+		if _, err := fmt.Sscanf(line, apiLine, &address, &api); err == nil && checkAddress(api, false) == nil {
+			apis[address] = api
+		}
+	}
+	return apis
 }
 
 // rulesLine begins the line of founders.txt with the rules of the log.
@@ -433,7 +462,9 @@ func fingerprint(list bft.Hash) string {
 func (f *Founding) Finish(group coin.Group, secret coin.Secret) error {
 	r := Roster{Cluster: f.Cluster, Window: DefaultWindow, Group: group, Rules: f.Rules}
 	for _, c := range f.Members {
-		r.Nodes = append(r.Nodes, c.node())
+		n := c.node()
+		n.API = cmp.Or(n.API, f.apis[n.Addr])
+		r.Nodes = append(r.Nodes, n)
 	}
 	if err := (&Home{Dir: f.Dir, Roster: r}).SetShare(secret); err != nil {
 		return err

@@ -174,3 +174,10 @@ func TestCreateWithoutADealer(t *testing.T) {
 		}
 	}
 }
+
+func TestAPILines(t *testing.T) {
+	got := parseAPILines([]byte("rules 3\n#api a:1 a:2\r\n#api b:1 nonsense\n#api c:1\n#api d:1 d:2 d:3\n#api [::1]:1 [::1]:2"))
+	if len(got) != 2 || got["a:1"] != "a:2" || got["[::1]:1"] != "[::1]:2" {
+		t.Errorf("got %q", got)
+	}
+}
