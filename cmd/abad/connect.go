@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"strings"
 	"syscall"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
@@ -20,6 +21,7 @@ import (
 	"abad/internal/access"
 	"abad/internal/home"
 	"abad/internal/lab"
+	"abad/internal/pace"
 	"abad/internal/survey"
 	"abad/internal/text"
 )
@@ -71,12 +73,30 @@ func newOwnClient(c *cli.Context) (*client.Client, error) {
 
 // newClientWith is newClient with the Key, Attempts, Blocks and Fresh of conf.
 func newClientWith(c *cli.Context, conf client.Config) (*client.Client, error) {
-	conf.Notify = func(n client.Notice) { fmt.Fprintln(c.App.ErrWriter, "abad:", n) }
+	conf.Notify = noticePrinter(c.App)
 	api, err := clientAt(c, c.String("api"), conf)
 	if err != nil && !errors.As(err, new(usageError)) {
 		return nil, usageError{fmt.Errorf("--api: %w", err)}
 	}
 	return api, err
+}
+
+// noticePrinter prints a notice once, although a command can use several clients in a row that each give it.
+func noticePrinter(app *cli.App) func(client.Notice) {
+	told, ok := app.Metadata["notices"].(*pace.Throttle[string])
+	if !ok {
+		told = &pace.Throttle[string]{Period: time.Minute / 2} // a client's reminder after a minute gets through
+		app.Metadata["notices"] = told
+	}
+	return func(n client.Notice) {
+		kind := n.String()
+		if n.Stale {
+			kind = n.URL // the node's reasons change from one answer to the next
+		}
+		if due, _ := told.Allow(kind, time.Now()); due {
+			fmt.Fprintln(app.ErrWriter, "abad:", n)
+		}
+	}
 }
 
 // clientAt returns a client for the node at url, or for several nodes with commas
