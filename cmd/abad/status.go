@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 	"abad/api"
 	"abad/bft"
 	"abad/client"
+	"abad/internal/home"
 	"abad/internal/names"
 	"abad/internal/pace"
 	"abad/internal/survey"
@@ -273,14 +275,17 @@ func showCluster(c *cli.Context) error {
 		err = printSurvey(c.App.Writer, s)
 	}
 	if err == nil && len(s.Problems()) > 0 {
-		err = whyNot(s)
+		err = whyNot(s, membershipFile(c.String("cluster")))
 	}
 	return err
 }
 
-// whyNot returns the error for a cluster with problems.
-func whyNot(s survey.Survey) error {
-	barred := slices.IndexFunc(s.Answers, survey.Answer.Barred)
+// whyNot returns the error for a cluster with problems. file is where the addresses may have come from.
+func whyNot(s survey.Survey, file string) error {
+	outdated := mayNameFormerMembers(file, s)
+	barred := slices.IndexFunc(s.Answers, func(a survey.Answer) bool { // a successor at the same address has another certificate
+		return a.Barred() && !(outdated && errors.As(a.Err, new(*tls.CertificateVerificationError)))
+	})
 	if barred >= 0 { // this comes first, because it may be the only reason
 		return apiError(s.Answers[barred].Name, s.Answers[barred].Err)
 	}
@@ -291,10 +296,24 @@ func whyNot(s survey.Survey) error {
 	if n := s.Nodes(); n > 0 && len(s.Answers) > n {
 		return hintf(err, "it has %d members, and %d addresses were given. Get the current cluster.toml from a member; abad access --home DIR, run on a member's home, updates an operator directory", n, len(s.Answers))
 	}
+	if outdated {
+		return hintf(err, "%s is from before the last membership or key change, so get the current cluster.toml from a member; if the problem remains, %s", file, doctorHint)
+	}
 	if first := s.Answers[0].Err; s.Nodes() == 0 && !errors.Is(first, syscall.ECONNREFUSED) && client.Hint(first) != "" {
 		return hintf(err, "%s", client.Hint(first)) // the cause may be here
 	}
-	return hintf(err, "run abad doctor --home DIR on a node's machine to find the cause")
+	return hintf(err, doctorHint)
+}
+
+const doctorHint = "run abad doctor --home DIR on a node's machine to find the cause"
+
+// mayNameFormerMembers reports whether a node does not answer, and another is in a later era than a cluster.toml.
+func mayNameFormerMembers(file string, s survey.Survey) bool {
+	if !regular(file) || !slices.ContainsFunc(s.Answers, func(a survey.Answer) bool { return a.Err != nil }) {
+		return false
+	}
+	roster, err := home.ReadRoster(file)
+	return err == nil && slices.ContainsFunc(s.Answers, func(a survey.Answer) bool { return a.Status.Era > roster.Ended.Era() })
 }
 
 // surveyWithin asks all nodes. It repeats this until there are no problems, or the time
