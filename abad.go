@@ -24,6 +24,8 @@
 // key rotation ends the era, and Node.Run returns [ErrNextEra]. A long-running program should therefore call [Run],
 // which opens the next Node by itself.
 //
+// The file example_test.go runs four nodes in one process. Run it with go test -v -run Example.
+//
 // # Using a node
 //
 //   - The log is a sequence of blocks, numbered by their height from 1. Each block holds values, which are arbitrary

@@ -18,6 +18,8 @@
 //   - [Client.Append] and [Client.Entries] write and read signed entries in a topic.
 //   - [Client.Proof] fetches a proof that a value is in the log, which package [abad/proof] verifies offline.
 //
+// The files example_test.go and example_topic_test.go have complete programs. Run them with go test -v -run Example.
+//
 // The log is a sequence of blocks, numbered by their height from 1. A value's [Position] is its block and its index in
 // that block. Of a cluster's n nodes, f may be faulty, where n ≥ 3f+1. So whatever f+1 nodes agree on comes from at
 // least one correct node.

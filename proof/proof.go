@@ -11,7 +11,8 @@
 //
 // The proofs are documents of package [abad/api]. Fetch them with package [abad/client], or decode the JSON that abad
 // proof prints. Take the key from a source that you trust, such as your own copy of cluster.toml, and never from the
-// proof itself. [coin.ParsePublicKey] parses its bytes.
+// proof itself. [coin.ParsePublicKey] parses its bytes. The file example_test.go fetches and verifies proofs from four
+// nodes. Run it with go test -v -run Example.
 //
 // A proof that is wrong gives an error that wraps [ErrInvalid]. The other types and functions here are for programs
 // that build or inspect proofs. docs/proofs.md specifies the formats and the checks.

@@ -4,8 +4,8 @@
 //
 // To write, fill in an [Entry] and pass it to [abad/client.Client.Append] with an Ed25519 key. Package
 // [abad/topic/sshkey] loads one from an SSH key file or agent. [abad/client.Client.Entries] reads a topic, and
-// [abad/proof.CheckTopic] verifies offline that it is complete. Append and CheckTopic have examples on a running
-// cluster. [Sign] signs an entry without contacting a node.
+// [abad/proof.CheckTopic] verifies offline that it is complete. The files client/example_topic_test.go and
+// proof/example_test.go show both on a running cluster. [Sign] signs an entry without contacting a node.
 //
 // The first entry creates a topic, and its writer becomes the owner. The owner can allow other writers with a [Policy].
 // An entry counts if the topic accepts it: its signature is valid, its condition holds if it has one, and the policy
