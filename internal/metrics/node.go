@@ -26,7 +26,7 @@ var (
 	bytesTaken  = counter("committed_bytes_total", "Bytes of the batches in the blocks committed since the process started.")
 	coins       = counter("coins_total", "Common coins used by completed binary agreements.")
 	slots       = counter("slots_total", "Slots (one proposal in one epoch) of committed blocks, by proposer and outcome: accepted or rejected.", "proposer", "outcome")
-	benched     = counter("slots_benched_total", "Slots whose binary agreement started biased toward rejection because the proposer had been absent, which happens only under protocol versions 0 to 2. Counts only epochs in which this node voted.", "proposer")
+	benched     = counter("slots_benched_total", "Slots whose binary agreement started biased toward rejection because the proposer had been absent. Counts only epochs in which this node voted. Always 0 in a new cluster.", "proposer")
 	blockTime   = gauge("block_timestamp_seconds", "Timestamp in the header of the last block, in Unix seconds: the median of the proposers' clocks. 0 until this process commits a block.")
 	committedAt = gauge("block_committed_timestamp_seconds", "Unix time in seconds at which this node committed the last block, by its own clock.")
 
