@@ -33,7 +33,7 @@ func (n *Node) wireTopics() {
 		Plain: func(d bft.Hash) bool { return n.Mempool.IsPlain(d) }, Certify: n.certifyTopics, Peers: slices.Collect(n.peers.Others()),
 		Ask: func(ctx context.Context, peer bft.ID, r topics.Request) (topics.Answer, error) {
 			if !n.peers.Answers(peer) {
-				return topics.Answer{}, errors.New("it does not respond")
+				return topics.Answer{}, errors.New("a peer does not respond")
 			}
 			return peers.AskTopics.Ask(ctx, n.peers, peer, r)
 		},

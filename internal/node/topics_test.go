@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -371,6 +372,51 @@ func TestLostTopicsAreNotInvented(t *testing.T) {
 			t.Errorf("%+v", s.Topics)
 		}
 		eventually(t, "pruning", func() bool { return c.nodes[0].First() > last-retained-5 })
+	})
+}
+
+// Operators replace the next node once this one is ready.
+func TestReadinessWaitsForTopics(t *testing.T) {
+	tier.Slow(t)
+	inBubble(t, func(t *testing.T) {
+		c, h := agedTopics(t, 4)
+		c.killAll()
+		var served atomic.Bool
+		for i := range 3 {
+			c.confs[i].hooks.answer = func(_ context.Context, kind byte, honest func() ([]byte, error)) ([]byte, error) {
+				switch {
+				case kind != wire.AskTopics || i > 0 && served.Load():
+					return honest()
+				case i == 0:
+					return codec.Marshal(topics.Answer{Lacks: true}), nil
+				}
+				return nil, errors.New("busy")
+			}
+		}
+		c.lose(3, nil)
+		c.startAll()
+		c.transferred(3)
+		c.makeBlocks(retained, 0)
+		time.Sleep(time.Minute)
+		if s := c.status(3); s.Ready || len(s.Unready) != 1 || !strings.HasPrefix(s.Unready[0], "topics") {
+			t.Errorf("without its topics, the node is not ready because of %q", s.Unready)
+		}
+		if err := c.nodes[3].Backup(new(bytes.Buffer)); !errors.Is(err, topics.ErrUnavailable) {
+			t.Error("a backup without the topics: ", err)
+		}
+		served.Store(true)
+		eventually(t, "node 3 is ready", func() bool { return c.status(3).Ready })
+		c.keepsTopics(h, 3)
+
+		// If no node has them, there is nothing to wait for.
+		c.killAll()
+		for _, conf := range c.confs {
+			os.RemoveAll(filepath.Join(conf.Dir, "topics"))
+		}
+		c.startAll()
+		for i := range c.nodes {
+			eventually(t, "ready for plain values", func() bool { s := c.status(i); return s.Ready && s.Topics.Trouble != "" })
+		}
 	})
 }
 

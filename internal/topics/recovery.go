@@ -39,12 +39,18 @@ type Request struct {
 type Answer struct {
 	Proof   proof.TopicProof `cbor:"0,keyasint"`
 	Records [][]byte         `cbor:"1,keyasint,omitempty"`
+	Lacks   bool             `cbor:"2,keyasint,omitempty"` // the peer cannot get the records itself
 }
 
 // Answer answers a node or a follower.
 func (s *Service) Answer(ctx context.Context, r Request, turn Turn) (a Answer, err error) {
 	if err := s.Enabled(); err != nil {
 		return a, err
+	}
+	s.mu.Lock()
+	a.Lacks = r.From > 0 && errors.Is(s.trouble, errNoSource) && !s.fetching
+	if s.mu.Unlock(); a.Lacks {
+		return a, nil
 	}
 	err = s.readSigned(ctx, min(r.Height, s.conf.Reader.Height()), 0, func(v view, head keptHead) error {
 		if a = (Answer{Proof: proof.TopicProof{Head: head.TopicHead}}); r.From == 0 {
@@ -115,12 +121,16 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 	for {
 		var got Answer
 		var count uint64
-		began := time.Now()
+		began, lacking := time.Now(), 0
 		trouble := a.askPeers(ctx, Request{Height: height, From: st.last.Records + 1}, askTimeout, func(ctx context.Context, answer Answer) (err error) {
-			got = answer
+			if got = answer; answer.Lacks {
+				lacking++
+				return errors.New("a peer lacks them too")
+			}
 			count, err = a.checkRecords(ctx, answer)
 			return err
 		})
+		a.update(func() { a.nowhere = lacking == len(a.conf.Peers) })
 		if room, _ := a.conf.Store.Room(); trouble == nil && room < store.RoomAmple && len(got.Records) > 0 { // or the node would halt
 			trouble = errNoRoom
 		}
@@ -146,6 +156,15 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 			return nil, err
 		}
 	}
+}
+
+// awaitsRecords reports whether the topics have not got past the pruned blocks, and a peer may have their records. That
+// holds from the start and between attempts, or operators could replace one node after another until none has the topics.
+func (s *Service) awaitsRecords() bool {
+	pruned := s.conf.Reader.Lacking().Last()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return pruned > s.lastWithout() && (s.shown == nil || s.shown.height < pruned) && !s.nowhere
 }
 
 // checkRecords returns the length of the journal, if an answer has its next records. It waits for the block of the head, so the
@@ -181,6 +200,7 @@ func (s *Service) Export(height uint64, put func(store.Meta) error) error {
 	if s.Enabled() != nil {
 		return nil
 	}
+	awaited := s.awaitsRecords()
 	err := s.read(context.Background(), min(height, s.conf.Reader.First()-1), func(v view) error {
 		end, err := search(v.Records, func(i uint64) (bool, error) {
 			r, err := v.state.record(topictree.Journal, i)
@@ -196,7 +216,10 @@ func (s *Service) Export(height uint64, put func(store.Meta) error) error {
 		}
 		return err
 	})
-	if errors.Is(err, ErrUnavailable) && s.knownRecords() == 0 { // nothing says that there are any
+	s.mu.Lock()
+	open := s.shown != nil
+	s.mu.Unlock()
+	if errors.Is(err, ErrUnavailable) && s.knownRecords() == 0 && !(open && awaited) { // nothing says that there are any
 		return nil
 	}
 	return err

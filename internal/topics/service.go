@@ -102,6 +102,7 @@ type Service struct {
 	trouble  error
 	since    time.Time // of the trouble
 	fetching bool      // records, from peers
+	nowhere  bool      // every peer has said that it lacks them too
 	known    uint64    // the journal has at least so many records
 
 	saving sync.Mutex
@@ -111,6 +112,7 @@ type Service struct {
 // New reads nothing yet, see [Service.Run].
 func New(conf Config) *Service {
 	s := &Service{conf: conf, wanted: make(chan struct{}, 1), scrub: make(chan struct{}, 1), door: make(chan struct{}, max(1, runtime.GOMAXPROCS(0)/2))}
+	s.nowhere = len(conf.Peers) == 0
 	if s.Enabled() == nil {
 		s.present = conf.Keys.Present.String()
 	}
@@ -295,11 +297,12 @@ func (s *Service) keepScrubbing(ctx context.Context, x index) error {
 	}
 }
 
-// Status returns nil if the log has no topics yet. The check is there while records are being fetched.
+// Status returns nil if the log has no topics yet. The check is there until missing records have been fetched.
 func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
 	if s.Enabled() != nil {
 		return nil, nil
 	}
+	awaited := s.awaitsRecords()
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	status = new(api.TopicStatus)
@@ -315,6 +318,8 @@ func (s *Service) Status() (status *api.TopicStatus, checks []api.ReadyCheck) {
 	if s.fetching {
 		status.Trouble = fmt.Sprintf("it is fetching the records of %d entries from its peers", s.known)
 		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: " + status.Trouble})
+	} else if awaited {
+		checks = append(checks, api.ReadyCheck{Name: "topics", Text: "topics are unavailable: it does not yet have their records for the pruned blocks"})
 	}
 	return status, checks
 }
