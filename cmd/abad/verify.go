@@ -18,6 +18,7 @@ import (
 	"abad/internal/text"
 	"abad/proof"
 	"abad/seal"
+	"abad/topic"
 )
 
 // maxProofFile has room for the largest value, its proof, and that of the index in the largest block.
@@ -199,6 +200,9 @@ func (v verifier) plain(claim api.Proof) error {
 		claim.Value = v.value
 	}
 	if err := v.checkValue(claim); err != nil {
+		if entry, other := topic.Parse(proved); other == nil && !bytes.Equal(claim.Value, proved) {
+			return hintf(err, "the proof's value is a signed entry, with its header and signature; to prove its text, use abad proof --topic %s NUMBER", entry.Topic)
+		}
 		return v.respelt(err, proved)
 	}
 	return v.sayValue(claim, nil)
