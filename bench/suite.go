@@ -169,7 +169,7 @@ type Row struct {
 	Result   Result
 }
 
-// Table returns the table for the page about performance.
+// Table returns the rows as a Markdown table.
 func Table(rows []Row, machine string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "Measured %s.\n\n", machine)

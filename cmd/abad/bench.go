@@ -316,7 +316,7 @@ func saveResults(results []bench.Result, out, plots string) error {
 	return bench.PlotRates(filepath.Join(plots, "rates.png"), results)
 }
 
-// runSuite runs the scenarios for the page about performance.
+// runSuite runs the scenarios for the targets in bench/README.md.
 func runSuite(c *cli.Context) error {
 	kind := c.String("suite")
 	if kind != "short" && kind != "full" {
