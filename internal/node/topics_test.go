@@ -417,6 +417,11 @@ func TestReadinessWaitsForTopics(t *testing.T) {
 		for i := range c.nodes {
 			eventually(t, "ready for plain values", func() bool { s := c.status(i); return s.Ready && s.Topics.Trouble != "" })
 		}
+		c.kill(0)
+		time.Sleep(time.Minute)
+		if s := c.status(3); !s.Ready {
+			t.Errorf("it waits for a peer that has said that it lacks the topics: %q", s.Unready)
+		}
 	})
 }
 
