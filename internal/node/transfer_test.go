@@ -407,7 +407,7 @@ func TestOldBlocksOfABackup(t *testing.T) {
 				for i := 0; len(old.Batches) < 2; i += 8 {
 					c.submitAll(i, i+8, 0, 1, 2, 3)
 					c.quiet()
-					for h := c.nodes[3].Height(); h > 0 && len(old.Batches) < 2; h-- {
+					for h := c.nodes[3].Height(); h > 1 && len(old.Batches) < 2; h-- { // block 1 has a check of its own
 						old, _ = logstore.ReadBlock(c.nodes[3].store, h)
 					}
 				}
