@@ -130,7 +130,7 @@ func (a *applier) fetchRecords(ctx context.Context) (trouble, err error) {
 			count, err = a.checkRecords(ctx, answer)
 			return err
 		})
-		a.update(func() { a.nowhere = trouble != nil && (a.nowhere || lacking == len(a.conf.Peers)) }) // also if one stops later
+		a.update(func() { a.nowhere = trouble != nil && (a.nowhere || lacking == len(a.conf.Peers)) })
 		if room, _ := a.conf.Store.Room(); trouble == nil && room < store.RoomAmple && len(got.Records) > 0 { // or the node would halt
 			trouble = errNoRoom
 		}

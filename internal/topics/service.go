@@ -102,7 +102,7 @@ type Service struct {
 	trouble  error
 	since    time.Time // of the trouble
 	fetching bool      // records, from peers
-	nowhere  bool      // every peer has said that it lacks them too
+	nowhere  bool      // every peer has said that it lacks them too, though it may have stopped since
 	known    uint64    // the journal has at least so many records
 
 	saving sync.Mutex
