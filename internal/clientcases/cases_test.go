@@ -637,11 +637,12 @@ func pruned(t *testing.T, c *cluster, drivers []*driver) {
 	entry := drivers[0].call(c.all(), "append", object{"topic": topic, "value": []byte("old")}).ok(t)
 	value := string(own(t, "old"))
 	old := drivers[0].call(c.all(), "submit", object{"value": []byte(value)}).ok(t)
-	for i := 0; ; i++ {
+	// A node moves its first block before it deletes the values. Only its next step shows that they are gone.
+	for i, steps, first := 0, 0, old.Block; steps < 2; i++ {
 		_, err := reference.Submit(t.Context(), own(t, fmt.Sprint(i)))
 		must(t, err)
-		if s, err := reference.Status(t.Context()); err == nil && s.First > old.Block {
-			break
+		if s, err := reference.Status(t.Context()); err == nil && s.First > first {
+			steps, first = steps+1, s.First
 		}
 	}
 	// A stream from an earlier case may have read the block at this node, whose cache would then still serve it.
